@@ -334,6 +334,9 @@ schemas:
     own: 由我提出，可以撤回
     way_out: 解决办法
   BallotLift:
+    place: 电梯装在哪里
+    size: 规格和停靠站
+    drawing_ids: 所表决的这一版的图纸
     plan_id: 电梯方案编号
     version: 所表决的版本
     cost_fen: 总费用，分
@@ -552,6 +555,8 @@ schemas:
     phone: contact 为 phone 时的联系电话，不传则用账号已有的号码
     no_danger: 已询问本人，答复现在没有人处于危险中；同时传 danger 的，以 danger 为准
     about_community: 这是对社区的意见，社区不能答复
+    lift_plan_id: 业主对这个电梯方案有意见；按邻里纠纷办理，并附上姓名、房号和电话
+    property_id: 对电梯方案有意见的是本人的哪一套房屋
   DangerQuestion:
     text: 问题
     hint: 回答前的安全提示
@@ -561,6 +566,7 @@ schemas:
     label: 回答的文字
   FiledBody:
     about_community: 这是对社区的意见
+    lift_plan_id: 业主有意见的电梯方案
     own_case_id: 我的哪一件诉求并入了这一件
     danger_question: 显示应急电话之后，再问反映人的问题
     suspected_danger: 疑似险情：文字提到险情，但本人答复没有危险

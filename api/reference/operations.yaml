@@ -160,6 +160,7 @@ tasks:
         summary: 列出街道（说不出小区时选择）
       - id: post-complaints
         summary: 提交诉求
+        errors: [owners_only]
       - id: get-complaints
         summary: 列出我的诉求
       - id: get-complaints-id
@@ -223,6 +224,8 @@ tasks:
       - id: put-lift-plans-id-consent-property_id
         summary: 同意占用我家的专有部分
         errors: [not_occupied, not_your_home, other_variant_in_force]
+      - id: get-lift-plans-id-drawings-file_id
+        summary: 查看电梯方案的图纸
       - id: get-lift-plans-id-steps
         summary: 查看加装电梯的办理进度
   - name: 公告和会议

@@ -115,18 +115,33 @@ func (h *handlers) fileComplaint(ctx context.Context, in *struct {
 		Phone    string         `json:"phone,omitempty" maxLength:"40" doc:"with contact=phone, the number to call; the account's when left out"`
 
 		AboutCommunity bool `json:"about_community,omitempty" doc:"it is about the community, which then does not answer it"`
+
+		LiftPlanID string `json:"lift_plan_id,omitempty" maxLength:"64" doc:"an owner objects to this plan: the case is a dispute with the owner's name, home and phone, whatever category, place and contact say"`
+		PropertyID string `json:"property_id,omitempty" maxLength:"64" doc:"with lift_plan_id, which of one's homes objects"`
 	}
 }) (*api.Body[casebody.FiledBody], error) {
 	b := in.Body
-	filed, err := h.Complaints.FileCase(ctx, api.Caller(ctx), complaints.Filing{
+	filed, err := h.fileCase(ctx, b.PropertyID, complaints.Filing{
 		Kind: b.Kind, Channel: model.ByMiniProgram, Words: b.Text, Category: b.Category, EstateID: b.EstateID,
 		Place: b.Place, Street: b.Street, Phone: b.Phone, NoDanger: b.NoDanger, AboutCommunity: b.AboutCommunity,
-		Files: b.Files, Voice: b.Voice, Danger: b.Danger, SharePhone: b.Contact == "phone",
+		Files: b.Files, Voice: b.Voice, Danger: b.Danger, SharePhone: b.Contact == "phone", LiftPlanID: b.LiftPlanID,
 	})
 	if err != nil {
 		return nil, err
 	}
 	return api.Answer(casebody.FiledCase(filed, h.Complaints.Now())), nil
+}
+
+func (h *handlers) fileCase(ctx context.Context, propertyID string, f complaints.Filing) (complaints.Filed, error) {
+	caller := api.Caller(ctx)
+	if f.LiftPlanID == "" {
+		return h.Complaints.FileCase(ctx, caller, f)
+	}
+	home, err := h.Lifts.FindObjectingHome(ctx, caller, f.LiftPlanID, propertyID)
+	if err != nil {
+		return complaints.Filed{}, err
+	}
+	return h.Complaints.FileLiftObjection(ctx, caller, home, f)
 }
 
 func (h *handlers) listComplaints(ctx context.Context,

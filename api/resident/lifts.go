@@ -20,6 +20,7 @@ import (
 
 func (h *handlers) registerLifts(a *api.API) {
 	const tag = "加装电梯"
+	h.registerLiftDrawings(a, tag)
 	say := api.On(newRoute(http.MethodPut, "/units/{unit_id}/lift-intents/{property_id}", tag,
 		"say what one's household thinks of a lift; it binds nobody"), h.tieToUnitHome)
 	api.HandleOn(a, say, h.sayIntent)

@@ -459,6 +459,8 @@ var who = map[string]string{
 	"PUT /api/v1/staff/scheme-catalogue/contents/{code}":                              "street",
 	"GET /api/v1/staff/lift-plans/{id}/steps":                                         "street community",
 	"PUT /api/v1/staff/lift-plans/{id}/steps/{step}":                                  "street community",
+	"GET /api/v1/lift-plans/{id}/drawings/{file_id}":                                  "resident",
+	"GET /api/v1/staff/lift-plans/{id}/drawings/{file_id}":                            "street community",
 	"GET /api/v1/staff/lift-plans/{id}/steps/{step}/files/{file_id}":                  "street community",
 	"POST /api/v1/staff/lift-plans/preview":                                           "street community",
 	"POST /api/v1/staff/lift-plans":                                                   "street community",

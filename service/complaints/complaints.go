@@ -78,6 +78,7 @@ type Filing struct {
 	Due         time.Time // until when the centre wants the answer; else by the days of the category
 
 	AboutCommunity bool
+	LiftPlanID     string // see FileLiftObjection
 }
 
 // Filed is a case that was taken, and whom to call at once.
@@ -111,7 +112,7 @@ func (s *Service) fileCase(ctx context.Context, tx *gorm.DB, caller model.Caller
 		ID: store.NewID(), Kind: f.Kind, Channel: f.Channel, Words: s.Vault.Seal(caseWords, f.Words),
 		Place:    s.Vault.Seal(casePlace, f.Place),
 		Building: buildingIn(f.Place), Status: complaint.Submitted, FiledAt: now, DueFrom: now, UpdatedAt: now,
-		Ticket: f.Ticket, AboutCommunity: f.AboutCommunity,
+		Ticket: f.Ticket, AboutCommunity: f.AboutCommunity, LiftPlanID: f.LiftPlanID,
 	}
 	c.FiledMonth = string(quantity.DateOf(now))[:7]
 	estate, err := s.locateCase(tx, caller, c, f.EstateID, f.Street)
@@ -194,8 +195,8 @@ func (s *Service) setFiler(tx *gorm.DB, caller model.Caller, c *model.Complaint,
 	} else {
 		c.FiledBy = caller.ID
 		c.Anonymous = f.Anonymous
-		c.ContactName = s.Vault.Seal(contactName, f.Name)
 	}
+	c.ContactName = s.Vault.Seal(contactName, f.Name)
 	if f.Phone != "" {
 		phone, sound := roster.CleanPhone(f.Phone)
 		if !sound {

@@ -35,6 +35,7 @@ type Filter struct {
 	Category   string
 	EstateID   string
 	PropertyID string // reported by whoever is tied to this home
+	LiftPlanID string // objections to this plan
 	Named      bool   // only where the filer left a number to call
 	Area       string // exactly this area, none below it
 	Kind       model.CaseKind
@@ -110,6 +111,10 @@ func (s *Service) newQuery(caller model.Caller, f Filter, index string) *caseQue
 	}
 	if f.Work != AllWork {
 		q.matchWork(caller, f.Work, s.Now())
+	}
+	if f.LiftPlanID != "" {
+		q.index = "complaints_of_lift_plan"
+		q.where("c.lift_plan_id = ?", f.LiftPlanID)
 	}
 	if f.PropertyID != "" {
 		q.index = ""

@@ -161,8 +161,7 @@ func (d *runningStep) findMergeTarget() (*model.Complaint, error) {
 		return nil, fmt.Errorf("find the case to merge into: %w", err)
 	case other.ID == d.c.ID, !other.Status.Open():
 		return nil, fault.InvalidField("body.into", "只能并入另一件正在办理的诉求")
-	case other.ResidentID != d.c.ResidentID && (other.CategoryCode == model.DisputeCategory ||
-		d.c.CategoryCode == model.DisputeCategory):
+	case other.ResidentID != d.c.ResidentID && (isPrivate(&other) || isPrivate(d.c)):
 		return nil, fault.InvalidField("body.into", "邻里纠纷只由当事人自己看到，不同的人反映的请分别办理")
 	}
 	return &other, nil

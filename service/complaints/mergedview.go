@@ -41,7 +41,7 @@ func (s *Service) addProgress(db *gorm.DB, caller model.Caller, o *OpenedCase, c
 // readHostSteps returns what the office did with the handled case since a merge, as a neighbour may read it.
 func (s *Service) readHostSteps(db *gorm.DB, caller model.Caller, chain mergeChain) (shown []OpenedStep, _ error) {
 	host := chain.handled()
-	if len(chain) == 1 || host.CategoryCode == model.DisputeCategory && host.ResidentID != caller.ID {
+	if len(chain) == 1 || isPrivate(host) && host.ResidentID != caller.ID {
 		return nil, nil
 	}
 	history, err := readHistory(db, chain[0].ID)

@@ -39,7 +39,11 @@ func (s *Service) Revise(ctx context.Context, caller model.Caller, id string, d 
 		if err != nil {
 			return nil, err
 		}
-		return s.revise(ctx, tx, caller, held, d)
+		next := d // the transaction may run again
+		if next.Terms.DrawingIDs, err = reviseDrawings(tx, caller, held, d.Terms.DrawingIDs); err != nil {
+			return nil, err
+		}
+		return s.revise(ctx, tx, caller, held, next)
 	})
 }
 
@@ -154,10 +158,10 @@ func (s *Service) replaceVersion(ctx context.Context, tx *gorm.DB, caller model.
 	if err := figurelog.RecordPurpose(tx, model.Purpose{Type: model.ForLift, ID: held.ID}); err != nil {
 		return nil, err
 	}
-	if err := s.dropRevision(tx, held.ID); err != nil {
+	if err := s.saveVersion(tx, p); err != nil {
 		return nil, err
 	}
-	if err := s.saveVersion(tx, p); err != nil {
+	if err := s.dropRevision(tx, held.ID); err != nil {
 		return nil, err
 	}
 	if err := s.followVersion(tx, before, p); err != nil {
@@ -214,6 +218,9 @@ func (s *Service) proposeVersion(ctx context.Context, tx *gorm.DB, caller model.
 	if err := tx.Clauses(clause.OnConflict{UpdateAll: true}).Create(&row).Error; err != nil {
 		return fmt.Errorf("propose a new version of lift plan %s: %w", held.ID, err)
 	}
+	if err := releaseDrawings(tx, held.ID, d.Terms.DrawingIDs); err != nil {
+		return err
+	}
 	return s.Audit.RecordOn(ctx, tx, caller, model.PlanLifts, held, "propose_revision", d.Reason)
 }
 
@@ -232,7 +239,7 @@ func (s *Service) dropRevision(tx *gorm.DB, planID string) error {
 	if err := tx.Exec("DELETE FROM lift_revisions WHERE plan_id = ?", planID).Error; err != nil {
 		return fmt.Errorf("drop what is proposed for lift plan %s: %w", planID, err)
 	}
-	return nil
+	return releaseDrawings(tx, planID, nil)
 }
 
 // RevisionOf is what is proposed for a variant, and what it would undo; nil for

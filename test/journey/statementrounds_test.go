@@ -209,8 +209,11 @@ func (p *countedPhone) playLift() {
 	home := p.home(0)
 	p.send("POST /units/{unit_id}/lift-campaigns", nil, p.unit)
 	p.send("PUT /units/{unit_id}/lift-intents/{property_id}", object{"stance": "want", "will_pay": "yes"}, p.unit, home)
-	variant := p.variant(object{"households": []object{{"property_id": home, "occupied": true}}})
+	drawing := p.newScan()
+	variant := p.variant(object{"households": []object{{"property_id": home, "occupied": true}},
+		"drawing_ids": []string{drawing}})
 	id := p.Post(p.clerk, lifts, variant).Want(201).Text("id")
+	p.read("/lift-plans/{id}/drawings/{file_id}", id, drawing)
 	p.send("PUT /lift-plans/{id}/pledges/{property_id}", object{"plan_version": 1, "sources": []any{source("cash", 500)}},
 		id, home)
 	yes := object{"agreement_version": 1, "accept": true}

@@ -96,6 +96,7 @@ type CaseBody struct {
 
 	AboutCommunity bool   `json:"about_community,omitempty" doc:"the resident says that it is about the community"`
 	OwnCaseID      string `json:"own_case_id,omitempty" doc:"of a joined case: the reader's own case that is merged into it"`
+	LiftPlanID     string `json:"lift_plan_id,omitempty" doc:"the lift plan to which an owner objects"`
 }
 
 // Case shows a case at an instant.
@@ -107,7 +108,7 @@ func Case(c *model.Complaint, estate string, now time.Time) CaseBody {
 		Estate: estate, EstateID: c.EstateID, Building: c.Building, FiledAt: c.FiledAt, DueAt: c.DueAt,
 		Provisional: c.Provisional, Practice: access.IsPractice(c.AreaCode),
 		Overdue: c.Overdue(now), Reopened: c.Reopened, AnsweredAt: c.AnsweredAt, Stars: c.Stars,
-		AboutCommunity: c.AboutCommunity,
+		AboutCommunity: c.AboutCommunity, LiftPlanID: c.LiftPlanID,
 	}
 	if c.Danger == model.NoDanger {
 		body.Suspected = c.SuspectedDanger

@@ -30,6 +30,7 @@ type LiftTermsBody struct {
 	Running      *LiftRunningBody    `json:"running,omitempty" doc:"what the lift costs each year; absent when that is unknown, and every yearly_fen is then 0"`
 	Works        *LiftWorksBody      `json:"works,omitempty" doc:"what is built; a change of it is a new version"`
 	Clauses      []string            `json:"clauses,omitempty" maxItems:"20" doc:"added to the agreement and signed with it; 500 characters each"`
+	DrawingIDs   []string            `json:"drawing_ids,omitempty" maxItems:"9" doc:"uploaded pictures or PDFs; a change is a new version. Left out of a revision they stay, and [] removes them"`
 }
 
 // LiftWorksBody is what is built.
@@ -84,7 +85,7 @@ const mostCoefficient = 100_000
 // Terms reads what a variant says.
 func (b *LiftTermsBody) Terms() (model.LiftTerms, error) {
 	t := model.LiftTerms{Bill: share.Bill{Cost: b.Cost, Compensation: b.Compensation,
-		Other: b.Other}}
+		Other: b.Other}, DrawingIDs: b.DrawingIDs}
 	var err error
 	if t.Bill.Subsidy, err = b.Subsidy.toSubsidy(); err != nil {
 		return t, err
@@ -311,7 +312,7 @@ func liftTerms(v *model.LiftPlanVersion) LiftTermsBody {
 	t := v.Terms
 	b := LiftTermsBody{
 		Title: v.Title, Cost: t.Bill.Cost, Compensation: t.Bill.Compensation, Other: t.Bill.Other,
-		Subsidy: subsidyOf(t.Bill.Subsidy), Sharing: SharingOf(t.Sharing), Clauses: t.Clauses,
+		Subsidy: subsidyOf(t.Bill.Subsidy), Sharing: SharingOf(t.Sharing), Clauses: t.Clauses, DrawingIDs: t.DrawingIDs,
 	}
 	if t.Works != (model.LiftWorks{}) {
 		works := LiftWorksBody(t.Works)

@@ -4,9 +4,11 @@ import (
 	"context"
 
 	"gongdi/api"
+	"gongdi/api/body/casebody"
 	"gongdi/api/body/liftbody"
 	"gongdi/api/staff"
 	"gongdi/model"
+	"gongdi/service/complaints"
 	"gongdi/service/lifts"
 	"gongdi/service/registry"
 )
@@ -33,6 +35,8 @@ type liftPageBody struct {
 	Votes  map[string]string `json:"vote_statuses" doc:"the status of a variant's vote, by the variant's id"`
 
 	Way liftWayBody `json:"way"`
+
+	Objections api.List[casebody.CaseBody] `json:"objections" doc:"the latest 50 cases in which owners object to this variant"`
 }
 
 func (h *handlers) liftPage(ctx context.Context, p *model.LiftPlan, in *LiftPath) (*api.Body[liftPageBody], error) {
@@ -89,7 +93,15 @@ func (h *handlers) liftPage(ctx context.Context, p *model.LiftPlan, in *LiftPath
 	if err := h.addPapersAndVotes(ctx, &body, states); err != nil {
 		return nil, err
 	}
+	if body.Objections, err = h.listObjections(ctx, p.ID); err != nil {
+		return nil, err
+	}
 	return api.Answer(body), nil
+}
+
+func (h *handlers) listObjections(ctx context.Context, planID string) (api.List[casebody.CaseBody], error) {
+	rows, total, err := h.Complaints.List(ctx, api.Caller(ctx), complaints.Filter{LiftPlanID: planID, Limit: 50})
+	return api.ListOf(rows, total, casebody.ListedCase(h.Complaints.Now())), err
 }
 
 func (h *handlers) addPapersAndVotes(ctx context.Context, body *liftPageBody, states []*lifts.State) error {

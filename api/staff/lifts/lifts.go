@@ -40,6 +40,8 @@ func (h *handlers) registerLifts(a *api.API) {
 		})
 	api.Handle(a, h.onLift(staff.NewRoute(http.MethodPut, "/lift-plans/{id}/motion", tag,
 		"name the owners' vote on this version", model.PlanLifts)), h.tieLift)
+	api.Handle(a, h.onLift(staff.GetRoute("/lift-plans/{id}/drawings/{file_id}", tag,
+		"a drawing of any version, or of the proposed one", model.ReadLifts)), h.showDrawing)
 	h.registerJoining(a)
 	hear := staff.PostRoute("/lift-plans/{id}/hearings", tag, "note that an affected neighbour was heard", model.PlanLifts)
 	hear.Status = http.StatusCreated
@@ -148,6 +150,17 @@ func (h *handlers) showLift(ctx context.Context, plan *model.LiftPlan, in *struc
 		return nil, err
 	}
 	return h.officeLift(ctx, p)
+}
+
+func (h *handlers) showDrawing(ctx context.Context, in *struct {
+	LiftPath
+	FileID string `path:"file_id"`
+}) (*api.File, error) {
+	f, content, err := h.Files.Content(ctx, lifts.DrawingsOf(in.ID), in.FileID)
+	if err != nil {
+		return nil, err
+	}
+	return api.Shown(f, content), nil
 }
 
 // OfficeLiftBody is a variant as the office works on it.

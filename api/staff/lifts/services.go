@@ -2,6 +2,7 @@ package lifts
 
 import (
 	"gongdi/internal/files"
+	"gongdi/service/complaints"
 	"gongdi/service/doubts"
 	"gongdi/service/lifts"
 	"gongdi/service/reporting"
@@ -9,8 +10,9 @@ import (
 
 // Services are those that the routes of this package use.
 type Services struct {
-	Doubts    *doubts.Service
-	Files     *files.Service
-	Lifts     *lifts.Service
-	Reporting *reporting.Service
+	Complaints *complaints.Service
+	Doubts     *doubts.Service
+	Files      *files.Service
+	Lifts      *lifts.Service
+	Reporting  *reporting.Service
 }

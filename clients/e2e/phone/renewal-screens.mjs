@@ -85,6 +85,7 @@ export async function renewalScreens() {
     ],
     [ground.openid]: [
       ['18e-lift-of-nothing', 'lift/steps' + lift],
+      ['18g-object', 'lift/object' + lift],
       ['18g-share-of-nothing', 'lift/share' + lift],
       ['18g-consent', 'lift/consent' + lift, '看完了'],
       ['18g-consented', 'lift/consent' + lift, '看完了', /^\s*同意占用/, '提交'],

@@ -48,6 +48,10 @@ type BallotLift struct {
 	ToShare  quantity.Fen `json:"to_share_fen"`
 	Share    quantity.Fen `json:"share_fen" doc:"of the voter's homes together"`
 	Homes    int          `json:"homes" doc:"how many of the voter's homes the plan lists"`
+
+	Place    string   `json:"place,omitempty" doc:"where the lift stands"`
+	Size     string   `json:"size,omitempty" doc:"of shaft and car, stops"`
+	Drawings []string `json:"drawing_ids,omitempty" doc:"of the version that is voted on"`
 }
 
 // LiftsOnBallot returns the plans with the share of some homes. Where one question decides on the lifts
@@ -57,7 +61,8 @@ func LiftsOnBallot(lifts []VotedLift, homes map[string]bool) (shown []BallotLift
 	for i, l := range lifts {
 		v := &l.Version
 		all[i] = BallotLift{MotionID: l.MotionID, Option: l.Option, PlanID: v.PlanID, Title: v.Title,
-			Version: v.Version, Outdated: l.Outdated, Cost: v.Terms.Bill.Cost, ToShare: v.ToShare}
+			Version: v.Version, Outdated: l.Outdated, Cost: v.Terms.Bill.Cost, ToShare: v.ToShare,
+			Place: v.Terms.Works.Place, Size: v.Terms.Works.Size, Drawings: v.Terms.DrawingIDs}
 		for _, s := range l.Shares {
 			if homes[s.PropertyID] {
 				all[i].Share += s.Fen

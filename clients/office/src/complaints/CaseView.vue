@@ -87,7 +87,7 @@ async function changed() {
   <section class="card">
     <LoadState :data="c" :failed="opened.failed.value" thing="这件投诉" @again="opened.refresh">
       <template v-if="c">
-        <p class="soft">{{ c.number }}　{{ placeOf(c) }}　{{ c.anonymous ? '对部门不显示姓名' : c.contact_masked }} <span v-if="c.callable" class="tag done">可以打电话</span> <span v-if="c.about_community" class="tag note">对社区的意见</span></p>
+        <p class="soft">{{ c.number }}　{{ placeOf(c) }}　{{ c.anonymous ? '对部门不显示姓名' : c.contact_masked }} <span v-if="c.callable" class="tag done">可以打电话</span> <span v-if="c.about_community" class="tag note">对社区的意见</span> <span v-if="c.lift_plan_id" class="tag note">对电梯方案的意见</span></p>
         <h2 class="words">{{ c.text }} <span class="tag wait">{{ CODES.complaint_status[c.status] }}</span> <span v-if="c.danger" class="tag late">险情：{{ CODES.danger[c.danger] }}</span></h2>
         <ReportFiles :id="id" :files="c.files" />
         <p v-if="c.danger && c.emergency_numbers.length" class="told late">先打电话：{{ c.emergency_numbers.map((n) => `${n.label} ${n.number}`).join('、') }}</p>

@@ -14,6 +14,7 @@ import HundredthsInput from '../parts/HundredthsInput.vue'
 import { CODES, yuan } from '../words'
 import ClauseFields from './ClauseFields.vue'
 import CostFields from './CostFields.vue'
+import DrawingFields from './DrawingFields.vue'
 import FloorTable from './FloorTable.vue'
 import HouseholdTable from './HouseholdTable.vue'
 import MissingFloors from './MissingFloors.vue'
@@ -30,6 +31,7 @@ const form = ref(formOf())
 const reason = ref('')
 const estate = ref(askedEstate ?? '')
 const kept = useKept('lifts', { estate, unit, form, reason }, { draftId: () => props.id, variant: askedUnit ?? askedEstate })
+const drawings = ref<InstanceType<typeof DrawingFields>>()
 const EQUAL: Sharing = { mode: 'equal' }
 
 const given = useQuery(async () => {
@@ -117,7 +119,7 @@ const store = useAction(async () => {
         <template #crumb>
           <RouterLink to="/lifts">加装电梯</RouterLink> / {{ stairwell.data.value?.unit ?? '新建' }}
         </template>
-        <button class="go" :disabled="store.busy.value || !result">保存</button>
+        <button class="go" :disabled="store.busy.value || drawings?.busy || !result">保存</button>
       </PageHead>
       <ActionNote class="note" :refused="store.refused.value ?? stairwell.failed.value" />
       <KeptNote :kept="kept" />
@@ -179,7 +181,8 @@ const store = useAction(async () => {
                 {{ words }}<input v-model="form.works[name]" maxlength="200" />
               </label>
             </div>
-            <p class="hint">图纸文件在保存后上传：用于报批的，在“办理进度”中登记；给居民看的，作为方案公示的附件。</p>
+            <DrawingFields ref="drawings" v-model="form.drawing_ids" :stored="given.data.value?.plan" />
+            <p class="hint">业主投票前在手机上看到位置、规格和图纸。表决发布后再改动它们，须重新表决。</p>
           </section>
         </div>
       </div>

@@ -8,6 +8,7 @@ import DoubtList from '../doubts/DoubtList.vue'
 import EntryWarnings from '../doubts/EntryWarnings.vue'
 import { endingsVersion } from '../endings/endings'
 import DeedDialog from '../parts/DeedDialog.vue'
+import FileLinks from '../parts/FileLinks.vue'
 import LoadState from '../parts/LoadState.vue'
 import MenuButton from '../parts/MenuButton.vue'
 import PageHead from '../parts/PageHead.vue'
@@ -16,6 +17,7 @@ import { CODES, yuan } from '../words'
 import AgreementNote from './AgreementNote.vue'
 import BuyInDialog from './BuyInDialog.vue'
 import HearingList from './HearingList.vue'
+import LiftObjections from './LiftObjections.vue'
 import LiftPapers from './LiftPapers.vue'
 import LiftRevision from './LiftRevision.vue'
 import LiftSettlement from './LiftSettlement.vue'
@@ -28,6 +30,7 @@ import VoucherChecks from '../funds/VoucherChecks.vue'
 import LiftHomes from './LiftHomes.vue'
 import LiftIntents from './LiftIntents.vue'
 import type { Scans } from './signatures'
+import { listDrawingPaths } from './terms'
 
 // A stairwell's variants side by side; the one in force or voted on leads, unless the address names another.
 const props = defineProps<{ unit: string }>()
@@ -52,7 +55,7 @@ const page = useQuery(async () => {
   })
   if (withdrawn.includes(chosen)) variants.unshift({ listed: chosen, plan: whole.plan, state: whole.agreement })
   const votes = whole.vote_statuses as Record<string, string>
-  return { id, way: whole.way, variants, votes, withdrawn: withdrawn.filter((p) => p !== chosen), sheets: whole.waiting_sheets, changes: whole.registry_changes, steps: whole.steps.items, hearings: whole.hearings.items, scans: whole.scans as Scans }
+  return { id, way: whole.way, variants, votes, withdrawn: withdrawn.filter((p) => p !== chosen), sheets: whole.waiting_sheets, changes: whole.registry_changes, steps: whole.steps.items, hearings: whole.hearings.items, objections: whole.objections, scans: whole.scans as Scans }
 })
 const variants = computed(() => page.data.value?.variants ?? [])
 const first = computed(() => variants.value.find((v) => v.listed.id === page.data.value?.id))
@@ -117,6 +120,7 @@ async function withdraw(reason: string) {
       </template>
       <VoucherChecks ref="checks" :purpose-id="first.listed.id" data-check="check_vouchers" @checked="voucherChecked" />
       <LiftSettlement ref="settlement" :key="'money' + first.listed.id" :plan-id="first.listed.id" :name="first.listed.unit" @changed="moneyChanged" />
+      <LiftObjections :cases="page.data.value!.objections" />
       <div class="variants">
         <section v-for="{ listed, plan, state } in variants" :key="listed.id" class="card" :class="{ chosen: listed.id === first.listed.id }">
           <h2>{{ listed.title }} <small v-if="plan.status !== 'open'" class="tag none">已撤回</small><small v-else-if="voteOf(listed.id)" class="tag" :class="state.verdict === 'passed' ? 'done' : 'wait'">{{ UNDECIDED[voteOf(listed.id)!] ?? CODES.decision_ended[state.verdict] ?? CODES.outcome[state.verdict] ?? '正在表决' }}</small></h2>
@@ -130,6 +134,7 @@ async function withdraw(reason: string) {
           <p v-if="plan.status === 'open'" class="deeds">
             <RouterLink v-if="listed.id !== first.listed.id" :to="{ query: { plan: listed.id } }" :aria-label="'办理此方案：' + listed.title">办理此方案</RouterLink>
             <RouterLink v-if="voteOf(listed.id)" :to="'/motions/' + listed.motion_id">查看表决</RouterLink> <button v-if="!voteOf(listed.id) || ['not_passed', 'annulled', 'replaced'].includes(state.verdict)" class="link" @click="voted = listed">关联表决</button>
+            <FileLinks :paths="listDrawingPaths(plan, plan.drawing_ids)" words="查看图纸" />
             <RouterLink :to="`/lifts/plans/${listed.id}`">修改方案</RouterLink><button class="link" @click="dropped = listed">撤回</button>
           </p>
         </section>

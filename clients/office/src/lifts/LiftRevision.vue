@@ -2,9 +2,11 @@
 import { useAction } from '../api/action'
 import { api, want, type Schema } from '../api/client'
 import ActionNote from '../parts/ActionNote.vue'
+import FileLinks from '../parts/FileLinks.vue'
 import { dayAndTime, yuan } from '../words'
 import { listChanges } from './changes'
 import JoiningChanges from './JoiningChanges.vue'
+import { listDrawingPaths } from './terms'
 
 // A change that somebody proposed to a variant already signed, voted on or paid
 // for: another person makes it the next version, or drops it.
@@ -33,6 +35,12 @@ function effect(r: Schema['LiftRevisionBody']) {
       <thead><tr><td /><th>现在</th><th>改成</th></tr></thead>
       <tbody>
         <tr v-for="c in listChanges(plan, plan.revision, plan.shares)" :key="c.name"><td>{{ c.name }}</td><td>{{ c.before || '无' }}</td><td>{{ c.after || '无' }}</td></tr>
+        <tr v-if="plan.drawing_ids?.join() !== plan.revision.drawing_ids?.join()">
+          <td>图纸</td>
+          <td v-for="(ids, i) in [plan.drawing_ids, plan.revision.drawing_ids]" :key="i">
+            <FileLinks :paths="listDrawingPaths(plan, ids)" words="查看图纸" />{{ ids ? '' : '无' }}
+          </td>
+        </tr>
         <JoiningChanges v-if="plan.revision.joining" :shares="plan.shares" :joining="plan.revision.joining" />
         <tr><td>原因</td><td /><td>{{ plan.revision.reason }}</td></tr>
       </tbody>

@@ -18,6 +18,7 @@ export type Terms = Pick<
   | 'running'
   | 'works'
   | 'clauses'
+  | 'drawing_ids'
 >
 
 export const WORKS = {
@@ -31,6 +32,8 @@ export const weighsFloors = (sharing: Sharing) => usesCoefficients(sharing) || s
 export const usesFloors = (sharing: Sharing) => weighsFloors(sharing) || sharing.mode === 'percent_by_floor'
 export const copyOf = <T>(value: T): T => JSON.parse(JSON.stringify(value)) as T
 export const sumOf = (amounts: (number | undefined)[]) => amounts.reduce<number>((sum, fen) => sum + (fen ?? 0), 0)
+export const listDrawingPaths = (plan: Plan, ids: Plan['drawing_ids']): string[] =>
+  (ids ?? []).map((id) => `/api/v1/staff/lift-plans/${plan.id}/drawings/${id}`)
 
 /** The fields of the draft page, from a stored variant or empty. */
 export function formOf(stored?: Plan) {
@@ -50,6 +53,7 @@ export function formOf(stored?: Plan) {
     yearly_fen: plan?.running?.yearly_fen,
     yearlySharing: plan?.running?.sharing,
     clauses: plan?.clauses ?? [],
+    drawing_ids: plan?.drawing_ids ?? [],
     works: plan?.works ?? ({} as Schema['LiftWorksBody']),
   }
 }
@@ -75,6 +79,7 @@ export function termsOf(form: Form): Terms {
     compensation_fen: sumOf(households.map((h) => h.compensation_fen)) || form.unassigned_fen,
     running: form.yearly_fen === undefined ? undefined : { yearly_fen: form.yearly_fen, sharing: form.yearlySharing },
     works: { ...form.works },
+    drawing_ids: form.drawing_ids,
     clauses: form.clauses.filter((clause) => clause.trim()),
   }
 }

@@ -10,6 +10,7 @@ import { choices, type Motion } from '../words/motion'
 import { phrases, plain } from '../words/plain'
 import LiftCost from './LiftCost.vue'
 import { sayLifts, type BallotLift } from './lifts'
+import LiftSite from './LiftSite.vue'
 import { hasOptions, isElection, nameOption, sayOption, sayRule, tickOption } from './marks'
 import type { Mark, Option, Question } from './marks'
 
@@ -45,6 +46,7 @@ const options = computed(() =>
     note: option.code === tooMany.value ? `满${props.question.seats}人了，没勾上` : describe(option),
   })),
 )
+const drawnOptions = computed(() => options.value.flatMap((o) => (o.withdrawn ? [] : liftsOf(o.code))))
 const status = computed(() => {
   if (!elects.value) return [sayRule(props.question), '最下面还有“都不同意”']
   if (tooMany.value) return [`已选${ticked.value.length}人，不能再多了`, '要换人，先点掉一个勾']
@@ -121,6 +123,13 @@ const showText = () => go('text/index', { motion: props.voteId, question: props.
         @choose="choose(answer.choice)"
       />
     </view>
+    <LiftSite
+      v-for="lift in drawnOptions"
+      :key="lift.option"
+      :plan-id="lift.plan_id"
+      :name="lift.title"
+      :drawings="lift.drawing_ids"
+    />
     <button class="more" @click="showText">看这一题的全文 ›</button>
     <slot />
     <template #foot>

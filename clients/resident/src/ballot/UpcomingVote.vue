@@ -6,6 +6,9 @@ import { go } from '../platform/navigate'
 import { stateOf, type Motion, type PublicMotion } from '../words/motion'
 import { phrases, plain } from '../words/plain'
 import AgendaList from './AgendaList.vue'
+import LiftCost from './LiftCost.vue'
+import LiftObjection from './LiftObjection.vue'
+import { sayLifts } from './lifts'
 import { isAssembly } from './marks'
 
 const props = defineProps<{ vote: Motion | PublicMotion; first?: boolean; unbound?: boolean }>()
@@ -13,9 +16,10 @@ defineEmits<{ bind: [] }>()
 const state = computed(() => stateOf(props.vote))
 const headline = computed(() => (isAssembly(props.vote) ? props.vote.title : props.vote.question))
 const summary = computed(() => plain(props.vote.summary ?? ''))
+const ballot = computed(() => ('my_ballots' in props.vote ? props.vote.my_ballots[0] : undefined))
 </script>
 <template>
-  <Screen title="投票" :first="first" :who="vote.convener || ' '" :aloud="[headline, state.head, state.line, summary]">
+  <Screen title="投票" :first="first" :who="vote.convener || ' '" :aloud="[headline, state.head, state.line, summary, sayLifts(ballot?.lift_plans)]">
     <view class="ask">{{ phrases(headline) }}</view>
     <view class="paper">
       <view class="strong">{{ state.head }}</view>
@@ -23,6 +27,10 @@ const summary = computed(() => plain(props.vote.summary ?? ''))
     </view>
     <view v-if="summary" class="lead plain">{{ summary }}</view>
     <AgendaList v-if="isAssembly(vote)" :vote="vote" />
+    <template v-if="ballot">
+      <LiftCost v-for="(lift, i) in ballot.lift_plans" :key="i" :lift="lift" />
+      <LiftObjection :ballot="ballot" />
+    </template>
     <button v-if="unbound" class="more" @click="$emit('bind')">先找到您家，到时就能投 ›</button>
     <template #foot><button class="do" @click="go('text/index', { motion: vote.id })">看全文</button></template>
   </Screen>

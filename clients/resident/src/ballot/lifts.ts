@@ -3,6 +3,12 @@ import type { Schema } from '../api/call'
 import { yuan } from '../words/amounts'
 
 export type BallotLift = Schema['BallotLift']
+export type Site = Pick<BallotLift, 'place' | 'size'>
+
+export const listSiteFacts = ({ place, size }: Site = {}): string[] => [
+  ...(place ? ['装在哪里：' + place] : []),
+  ...(size ? ['有多大：' + size] : []),
+]
 
 export function sayLiftShare({ share_fen, homes }: BallotLift): string {
   if (!share_fen) return '您家不用出钱'
@@ -13,4 +19,4 @@ export const sayLiftPlan = (lift: BallotLift): string =>
   `${lift.title}（第${lift.version}版），总价${yuan(lift.cost_fen)}${lift.outdated ? '。方案后来有变动，请问问社区' : ''}`
 
 export const sayLifts = (lifts?: BallotLift[] | null): string =>
-  (lifts ?? []).map((lift) => `${sayLiftShare(lift)}。${sayLiftPlan(lift)}`).join('。')
+  (lifts ?? []).flatMap((lift) => [sayLiftShare(lift), sayLiftPlan(lift), ...listSiteFacts(lift)]).join('。')

@@ -89,7 +89,7 @@ onPageLoad((page) => {
       />
       <ListRow
         icon="calculator"
-        :head="pays ? '这笔钱怎么算的' : '看方案'"
+        :head="pays ? '看方案，这笔钱怎么算的' : '看方案'"
         :line="pays && !pledge && !isVoteOver(mine) ? '看了可以说愿不愿意' : ''"
         @open="go('lift/share', params)"
       />

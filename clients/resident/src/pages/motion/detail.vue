@@ -6,6 +6,7 @@ import { call, Refused } from '../../api/call'
 import BallotSteps from '../../ballot/BallotSteps.vue'
 import DenialLink from '../../ballot/DenialLink.vue'
 import LiftCost from '../../ballot/LiftCost.vue'
+import LiftObjection from '../../ballot/LiftObjection.vue'
 import { sayLifts } from '../../ballot/lifts'
 import MarkList from '../../ballot/MarkList.vue'
 import { isAssembly, isYesOrNo, listMarks, sayAssembly, sayMark, type Mark } from '../../ballot/marks'
@@ -161,6 +162,7 @@ function goOn() {
     <view class="lead small">{{ deadline }}</view>
     <view v-if="motion.door_list" class="small">{{ sayDoorList(motion) }}</view>
     <view v-if="helps" class="lead">先问问家里人的意思，再替他们选。家里人打开就能看到，也可以自己改。</view>
+    <LiftObjection :ballot="ballot" />
     <view class="links">
       <button class="more" @click="go('text/index', { motion: id })">看方案全文 ›</button>
       <button v-if="motion.scheme" class="more" @click="go('renewal/scheme', { id: motion.scheme.id, version: String(motion.scheme.version) })">看图纸 ›</button>
@@ -237,6 +239,7 @@ function goOn() {
     <view v-else class="ask huge good">{{ others ? '您家的票投好了' : '投好了' }}</view>
     <view class="counted">{{ phrases(countedOf(motion, ballot)) }}</view>
     <OtherHomes :homes="offer.homes.value" />
+    <LiftObjection :ballot="ballot" />
     <MarkList v-if="!isYesOrNo(motion)" :vote="motion" :ballot="ballot" />
     <view class="paper">
       <view class="facts first">

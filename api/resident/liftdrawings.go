@@ -1,0 +1,44 @@
+package resident
+
+import (
+	"context"
+	"errors"
+
+	"gongdi/api"
+	"gongdi/internal/fault"
+	"gongdi/model"
+	"gongdi/service/lifts"
+)
+
+func (h *handlers) registerLiftDrawings(a *api.API, tag string) {
+	show := getRoute("/lift-plans/{id}/drawings/{file_id}", tag, "a drawing of any version")
+	show.Check = h.maySeeLiftDrawing
+	api.Handle(a, show, h.showLiftDrawing)
+}
+
+// maySeeLiftDrawing admits the stairwell's residents, and whoever sees a vote on a version with the drawing.
+func (h *handlers) maySeeLiftDrawing(ctx context.Context, caller model.Caller, param api.Params) error {
+	versions, err := h.Lifts.ListVersionsWithDrawing(ctx, param("id"), param("file_id"))
+	if err != nil {
+		return err
+	}
+	_, err = h.Lifts.SeesPlan(ctx, caller, param("id"))
+	for i := range versions {
+		if errors.Is(err, fault.ErrNotFound) && versions[i].MotionID != "" {
+			err = h.Voting.Authority.MaySee(ctx, caller, versions[i].MotionID)
+		}
+	}
+	return err
+}
+
+func (h *handlers) showLiftDrawing(ctx context.Context, in *struct {
+	LiftPath
+	FileID string `path:"file_id"`
+	api.Sized
+}) (*api.File, error) {
+	f, content, err := in.Show(ctx, h.Files, lifts.DrawingsOf(in.ID), in.FileID)
+	if err != nil {
+		return nil, err
+	}
+	return api.Shown(f, content), nil
+}

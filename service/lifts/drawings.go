@@ -1,0 +1,74 @@
+package lifts
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/fault"
+	"gongdi/internal/files"
+	"gongdi/model"
+)
+
+// DrawingsOf returns what the drawings of all of a plan's versions are attached to.
+func DrawingsOf(planID string) model.About { return model.About{Type: "lift_drawing", ID: planID} }
+
+// attachDrawings attaches the caller's uploads to a plan. It accepts pictures and PDFs.
+func attachDrawings(tx *gorm.DB, caller model.Caller, planID string, ids []string) error {
+	const location = "body.drawing_ids"
+	if err := files.Attach(tx, caller, DrawingsOf(planID), ids, location); err != nil {
+		return err
+	}
+	attached, err := files.List(tx, DrawingsOf(planID))
+	if slices.ContainsFunc(attached, func(f model.File) bool { return strings.HasPrefix(f.MediaType, "audio/") }) {
+		return fault.InvalidField(location, "图纸应为图片或 PDF")
+	}
+	return err
+}
+
+// reviseDrawings returns the drawings of a plan's next version. With nil ids, they are those of the present one.
+func reviseDrawings(tx *gorm.DB, caller model.Caller, p *model.LiftPlan, ids []string) ([]string, error) {
+	if ids != nil {
+		return ids, attachDrawings(tx, caller, p.ID, ids)
+	}
+	present, err := readVersionRow(tx, p.ID, p.Version)
+	if err != nil {
+		return nil, err
+	}
+	return present.Terms.DrawingIDs, nil
+}
+
+// releaseDrawings detaches the drawings that are neither in a version nor proposed, so that they are removed.
+func releaseDrawings(tx *gorm.DB, planID string, proposed []string) error {
+	versions, err := listAllVersions(tx, planID)
+	if err != nil {
+		return err
+	}
+	used := slices.Clone(proposed)
+	for i := range versions {
+		used = append(used, versions[i].Terms.DrawingIDs...)
+	}
+	return files.DetachBut(tx, DrawingsOf(planID), used)
+}
+
+// ListVersionsWithDrawing returns the versions of a plan that have a drawing. One that is only proposed is not found.
+func (s *Service) ListVersionsWithDrawing(ctx context.Context, planID, fileID string) ([]model.LiftPlanVersion, error) {
+	versions, err := listAllVersions(s.DB.Read(ctx), planID)
+	versions = slices.DeleteFunc(versions, func(v model.LiftPlanVersion) bool {
+		return !slices.Contains(v.Terms.DrawingIDs, fileID)
+	})
+	if err == nil && len(versions) == 0 {
+		return nil, fault.ErrNotFound
+	}
+	return versions, err
+}
+
+func listAllVersions(db *gorm.DB, planID string) (versions []model.LiftPlanVersion, _ error) {
+	if err := db.Raw("SELECT * FROM lift_plan_versions WHERE plan_id = ?", planID).Scan(&versions).Error; err != nil {
+		return nil, fmt.Errorf("list the versions of lift plan %s: %w", planID, err)
+	}
+	return versions, nil
+}
