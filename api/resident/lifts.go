@@ -13,6 +13,7 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/document"
+	"gongdi/service/doubts"
 	"gongdi/service/lifts"
 	"gongdi/service/registry"
 	"gongdi/service/voting"
@@ -245,6 +246,8 @@ type myShareBody struct {
 	Refused      bool           `json:"refused,omitempty" doc:"the home has said that it does not sign this version"`
 	PaperWaiting bool           `json:"paper_waiting,omitempty" doc:"its paper on the agreement waits for the second check"`
 	PaperOnly    bool           `json:"paper_only,omitempty" doc:"an organisation owns the home, and signs on paper"`
+
+	Denied []doubts.OwnEntry `json:"denied,omitempty" doc:"the home's denied entries on this plan, as GET /me/entries"`
 }
 
 func newVariantBody(m lifts.OwnShare) VariantBody {
@@ -299,6 +302,12 @@ func (h *handlers) myShare(ctx context.Context, p *model.LiftPlan, in *struct {
 		body.Refused = own.Refuses(model.LiftAgreement)
 		body.PaperWaiting = own.AwaitsCheck(model.LiftAgreement)
 	}
+	if body.Denied, err = h.Doubts.ListDenied(ctx, api.Caller(ctx).ID); err != nil {
+		return nil, err
+	}
+	body.Denied = slices.DeleteFunc(body.Denied, func(e doubts.OwnEntry) bool {
+		return e.PlanID != p.ID || e.PropertyID != tie.PropertyID
+	})
 	if err := h.addOtherHomes(ctx, p.UnitID, &body); err != nil {
 		return nil, err
 	}

@@ -184,6 +184,7 @@ func TestADenialOfALiftSignatureEndsWhatTheHomeOwes(t *testing.T) {
 		w.says(w.Get(w.clerk, doubtsPath+"?lift_plan_id="+plan), scan)
 		struck := w.strikeTogether(w.second, id)
 		w.says(w.page(0), `"status":"withdrawn"`)
+		w.says(w.Get(owner, "/api/v1/lift-plans/"+plan+"/my-share"), `"denied":[{"id":"`+id, `"status":"struck"`)
 		w.says(w.Get(owner, "/api/v1/inbox"), "doubt_decided")
 		w.says(w.actTogether(struck.Text("ending", "id"), "revert"), "认缴随之恢复")
 		w.wantDoubts("signature denied")

@@ -3,10 +3,11 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { savePicture } from '../pictures.mjs'
 import { call } from '../office/staff.mjs'
+import { makeEstate } from '../office/tasks.mjs'
 import { ownerWithPaper } from './papers.mjs'
-import { asClerk } from './renewal-world.mjs'
+import { asClerk, dayAhead, liftPlan, payerOf, uploadPicture } from './renewal-world.mjs'
 import { newEstate } from './vote-news.mjs'
-import { ask, colleague, phone } from './world.mjs'
+import { ask, colleague, office, phone } from './world.mjs'
 
 async function strikeLatest(owner) {
   const { items } = await ask('GET', '/me/entries', undefined, owner.token)
@@ -74,4 +75,28 @@ test('a sum that changes under the card is asked again, and her money says that 
   await p.revisit('me/money')
   await p.sees('核实过了，这一项不算数')
   await savePicture(p.page, 'entry-struck-money')
+})
+
+test('the pages of a lift say that its signature is denied', async (t) => {
+  const { units, homes } = await makeEstate(await office(), '代录')
+  const plan = await liftPlan({ unit: units[0], homes })
+  const owner = await payerOf(plan, 0)
+  const sheet = await asClerk('POST', `/lift-plans/${plan.id}/sheets`, {
+    kind: 'agreement',
+    agreement_version: 1,
+    accept: true,
+    homes: [{ property_id: owner.home, signed_on: dayAhead(0) }],
+    scan_file_ids: [await uploadPicture()],
+  })
+  await ask('POST', `/staff/lift-plans/${plan.id}/sheets/${sheet.id}/confirm`, undefined, await colleague())
+  const p = await phone(t, owner.openid)
+  await p.go('home/index')
+  await p.sees('您家签的电梯协议')
+  for (const words of ['不是我签的', '提交：不是我签的']) await p.tap(words)
+  await p.sees('记下了，等街道核实')
+  for (const page of ['steps', 'share', 'sign', 'pay']) {
+    await p.revisit(`lift/${page}?id=${plan.id}`)
+    await p.sees('您家说没有签过，等街道核实')
+    await savePicture(p.page, 'entry-denied-lift-' + page)
+  }
 })

@@ -2,6 +2,7 @@
 // The whole agreement, which comes before every signature: the home's own sums, the terms, and then the tables.
 import { computed } from 'vue'
 import type { Schema } from '../api/call'
+import DeniedList from '../entries/DeniedList.vue'
 import { openPaper } from '../use/files'
 import { yuan } from '../words/amounts'
 import { priceOf, sayStanding, type Share } from '../words/liftsteps'
@@ -43,6 +44,7 @@ const openPdf = () => openPaper(`/api/v1/lift-plans/${props.plan.id}/agreement.p
 <template>
   <Screen title="协议" :who="mine.label" :aloud="aloud" :step="text.version">
     <view :class="['ask', changed ? 'now' : '']">{{ head }}</view>
+    <DeniedList :denied="mine.denied" />
     <view class="paper">
       <OwnSum v-if="mine.share_fen" name="您家出" :fen="priceOf(mine)" />
       <view v-for="line in ownLines" :key="line">{{ line }}</view>

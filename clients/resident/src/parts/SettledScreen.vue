@@ -35,6 +35,7 @@ const mayAnswer = computed(() => props.settlement.requested_fen > 0 && !props.pl
 </script>
 <template>
   <Screen title="电梯结算" :who="pledge.contributor.label ?? ' '" :aloud="aloud" :strip="strip">
+    <slot />
     <view class="ask">{{ head }}</view>
     <view v-if="next" class="lead">{{ next }}</view>
     <view v-if="settlement.reshared" class="lead">出钱的住户后来有变动，这是重新分过的数。</view>

@@ -2,6 +2,7 @@
 // Whether an owner lets the lift occupy the home's own part. The answer holds for one version and can be changed.
 import { computed, reactive, ref, watch } from 'vue'
 import type { Schema } from '../../api/call'
+import DeniedList from '../../entries/DeniedList.vue'
 import AgreementScreen from '../../parts/AgreementScreen.vue'
 import ChoiceScreen from '../../parts/ChoiceScreen.vue'
 import MessageScreen from '../../parts/MessageScreen.vue'
@@ -68,6 +69,7 @@ function answer(value: string) {
     :head="`记下了，您家${mine.consent.accept ? answers.yes : answers.no}`"
     line="只对这一版方案算数。方案改了，会重新问您。"
   >
+    <DeniedList :denied="mine.denied" />
     <button class="more" @click="changing = true">想改一改 ›</button>
     <button class="more" @click="go('lift/object', { id, home: mine.property_id })">有意见，告诉社区 ›</button>
     <button v-if="mine.consent.channel === 'paper'" class="more" @click="go('doubts/entered')">

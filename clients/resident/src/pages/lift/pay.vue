@@ -1,6 +1,8 @@
 <script setup lang="ts">
 // What one's home has promised: to whom, into which account and by when one pays, and that it came.
 import { computed, ref } from 'vue'
+import DeniedList from '../../entries/DeniedList.vue'
+import DeniedNote from '../../entries/DeniedNote.vue'
 import NextButton from '../../next/NextButton.vue'
 import ListRow from '../../parts/ListRow.vue'
 import Opening from '../../parts/Opening.vue'
@@ -38,6 +40,8 @@ const advice = computed(() => {
   if (signed.value || pledge.value?.pay_to || pledge.value?.own?.away) return '只转到社区公布的账户，不要转给个人。'
   return plan.value ? '没有签字以前，这只是个打算。方案改了，或者投票没有通过，就作废。' : '这只是个打算，交钱以前可以收回。'
 })
+// Where no share is read, which would bring the denied entries along.
+const ownMatter = computed(() => (named.value?.purpose.type === 'estate' ? id.value : named.value?.own?.away ? named.value.purpose.id : ''))
 const who = computed(() => pledge.value?.contributor.label ?? mine.value?.label ?? ' ')
 const isOwner = computed(() => mine.value?.relation === 'owner')
 // A signature binds the pledge; towards the estate's works, money that came in does.
@@ -58,7 +62,10 @@ async function open() {
 }
 </script>
 <template>
-  <SettledScreen v-if="pledge && settlement" :pledge="pledge" :settlement="settlement" :strip="sayStale(failed, at)" :telephone="mine?.telephone" />
+  <SettledScreen v-if="pledge && settlement" :pledge="pledge" :settlement="settlement" :strip="sayStale(failed, at)" :telephone="mine?.telephone">
+    <DeniedList v-if="plan" :denied="mine?.denied" />
+    <DeniedNote v-else-if="ownMatter" :of="ownMatter" />
+  </SettledScreen>
   <Screen
     v-else-if="data && (named || mine)"
     title="交钱"
@@ -66,6 +73,8 @@ async function open() {
     :aloud="[head, why, ...facts.flatMap((f) => [f.name, f.value]), whose, advice]"
     :strip="sayStale(failed, at)"
   >
+    <DeniedList v-if="plan" :denied="mine?.denied" />
+    <DeniedNote v-else-if="ownMatter" :of="ownMatter" />
     <view class="ask">{{ head }}</view>
     <view v-if="why" class="lead">{{ why }}</view>
     <PaymentFacts :facts="facts" />

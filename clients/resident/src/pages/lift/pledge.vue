@@ -1,6 +1,7 @@
 <script setup lang="ts">
 // Whether one's home is willing to pay its share, and on what condition.
 import { computed, ref, watch } from 'vue'
+import DeniedList from '../../entries/DeniedList.vue'
 import ChoiceButton from '../../parts/Choice.vue'
 import MessageScreen from '../../parts/MessageScreen.vue'
 import NotHandedIn from '../../parts/NotHandedIn.vue'
@@ -83,6 +84,7 @@ function handIn() {
     :inner="setsConditions"
     @back="setsConditions = false"
   >
+    <DeniedList :denied="mine.denied" />
     <view v-if="!setsConditions">
       <view class="ask">您家愿意出&#8203;{{ yuan(mine.share_fen) }}吗？</view>
       <ChoiceButton v-for="w in wills" :key="w.will" :label="w.label" :on="will === w.will" @choose="will = w.will" />

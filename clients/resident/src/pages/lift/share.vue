@@ -3,6 +3,7 @@
 import { computed, ref } from 'vue'
 import { listSiteFacts } from '../../ballot/lifts'
 import LiftSite from '../../ballot/LiftSite.vue'
+import DeniedList from '../../entries/DeniedList.vue'
 import ListRow from '../../parts/ListRow.vue'
 import Opening from '../../parts/Opening.vue'
 import Screen from '../../parts/Screen.vue'
@@ -36,6 +37,7 @@ const next = computed(() => {
   <Screen v-if="plan && mine" title="加装电梯" :who="mine.label" :aloud="[head, sayStanding(mine), ...listSiteFacts(plan.works), ...lines.map((l) => l.name + yuan(l.fen)), next.say]">
     <view class="ask">{{ phrases(head) }}</view>
     <view v-if="sayStanding(mine)" class="lead">{{ sayStanding(mine) }}</view>
+    <DeniedList :denied="mine.denied" />
     <button v-if="mine.agreement?.channel === 'paper' && mine.relation === 'owner'" class="more" @click="go('doubts/entered')">纸上的字不是我签的 ›</button>
     <LiftSite :plan-id="id" :site="plan.works" :drawings="plan.drawing_ids" />
     <view class="paper">

@@ -2,6 +2,7 @@
 // Signing how the cost of a lift is shared, or refusing to.
 import { computed, ref, watch } from 'vue'
 import type { Schema } from '../../api/call'
+import DeniedList from '../../entries/DeniedList.vue'
 import AgreementScreen from '../../parts/AgreementScreen.vue'
 import ChoiceButton from '../../parts/Choice.vue'
 import ListRow from '../../parts/ListRow.vue'
@@ -49,6 +50,7 @@ function handIn() {
 <template>
   <NotHandedIn v-if="held" title="签字" :who="mine?.label ?? ' '" :words="held.words" :no-network="noNetwork" @again="again" />
   <MessageScreen v-else-if="mine && obstacle" title="签字" :who="mine.label" :head="obstacle">
+    <DeniedList :denied="mine.denied" />
     <button v-if="mine.agreement?.accept && !mine.agreement_formed && mine.relation === 'owner'" class="more" @click="go('lift/unsign', params)">收回签字 ›</button>
     <button v-if="mine.agreement?.channel === 'paper' && mine.relation === 'owner'" class="more" @click="go('doubts/entered')">纸上的字不是我签的 ›</button>
     <button class="more" @click="go('text/paper', { plan: id })">看协议全文 ›</button>

@@ -2,6 +2,7 @@
 // One's lift: the office's stage, and the home's next step in it.
 import { computed } from 'vue'
 import { call } from '../../api/call'
+import DeniedList from '../../entries/DeniedList.vue'
 import { findPlace, listParams } from '../../next/steps'
 import CallRow from '../../parts/CallRow.vue'
 import LiftStage from '../../parts/LiftStage.vue'
@@ -64,6 +65,7 @@ onPageLoad((page) => {
     :strip="sayStale(failed, at)"
   >
     <LiftStage v-if="!mine.ended" :way="mine.way" />
+    <DeniedList :denied="mine.denied" />
     <view class="paper lift-task">
       <view class="ask">{{ head }}</view>
       <OwnSum v-if="sum" :name="sum.name" :fen="sum.fen" />
