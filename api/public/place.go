@@ -22,6 +22,7 @@ type codeBody struct {
 	At        registry.Place `json:"at"`
 	Motions   []openMotion   `json:"motions" doc:"open for everybody there; the first to close comes first"`
 	Notices   []openNotice   `json:"notices" doc:"publicity periods that run there"`
+	Outages   []outage       `json:"outages" doc:"announced for that place and not over; the earliest first"`
 	LiftPlans []openLiftPlan `json:"lift_plans" doc:"before that stairwell"`
 	Site      system.Site    `json:"site"`
 }
@@ -38,6 +39,13 @@ type openNotice struct {
 	ID     string        `json:"id"`
 	Title  string        `json:"title"`
 	EndsOn quantity.Date `json:"ends_on" format:"date"`
+}
+
+type outage struct {
+	ID    string     `json:"id" doc:"of its notice"`
+	Title string     `json:"title"`
+	From  *time.Time `json:"from,omitempty"`
+	Until *time.Time `json:"until,omitempty"`
 }
 
 type openLiftPlan struct {
@@ -84,6 +92,10 @@ func (h *handlers) addRunning(ctx context.Context, at *registry.Place, body *cod
 		return err
 	}
 	for _, n := range running {
+		if n.Kind == model.OutageNotice {
+			body.Outages = append(body.Outages, outage{ID: n.ID, Title: n.Title, From: n.HappensFrom, Until: n.HappeningEnd()})
+			continue
+		}
 		body.Notices = append(body.Notices, openNotice{ID: n.ID, Title: n.Title, EndsOn: n.EndsOn})
 	}
 	if at.UnitID == "" {
@@ -101,9 +113,12 @@ type noticeBody struct {
 	Kind      model.NoticeKind `json:"kind" enum:"@notice_kind"`
 	Title     string           `json:"title"`
 	Reference string           `json:"reference,omitempty" doc:"its document number (文号)"`
+	Issuer    string           `json:"issuer,omitempty" doc:"the office in whose name it was published"`
 	HTML      string           `json:"html" doc:"the text, sanitised"`
 	Audience  string           `json:"audience"`
 	Published *time.Time       `json:"published_at"`
+	From      *time.Time       `json:"from,omitempty" doc:"when works, an outage or a meeting take place"`
+	Until     *time.Time       `json:"until,omitempty"`
 	BeginsOn  quantity.Date    `json:"begins_on,omitempty" format:"date"`
 	EndsOn    quantity.Date    `json:"ends_on,omitempty" format:"date" doc:"of a publicity period: the last day to object"`
 	At        registry.Place   `json:"at"`
@@ -126,7 +141,7 @@ func (h *handlers) showNotice(ctx context.Context, in *struct {
 	}
 	return api.Answer(noticeBody{
 		ID: n.ID, Kind: n.Kind, Title: title, HTML: n.HTML, Audience: n.AudienceLabel,
-		Published: n.PublishedAt, Reference: n.Reference,
+		Published: n.PublishedAt, Reference: n.Reference, Issuer: n.Issuer, From: n.HappensFrom, Until: n.HappeningEnd(),
 		BeginsOn: n.BeginsOn, EndsOn: n.EndsOn, At: *at,
 	}), nil
 }

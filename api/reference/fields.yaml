@@ -51,6 +51,7 @@ fields:
   id: 编号
   intro: 问卷说明
   invalid: 无效票
+  issuer: 发布单位
   items: 本页的内容
   label: 显示名称
   marks: 业主大会各议题的选择

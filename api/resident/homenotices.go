@@ -17,6 +17,7 @@ type currentNotices struct {
 type currentNotice struct {
 	ID          string    `json:"id"`
 	Title       string    `json:"title"`
+	Issuer      string    `json:"issuer,omitempty" doc:"the office in whose name it was published"`
 	PublishedAt time.Time `json:"published_at"`
 }
 
@@ -54,7 +55,7 @@ func (h *handlers) addNotices(ctx context.Context, r homeReader, body *homeBody)
 	}
 	body.Notices.Total = total
 	for _, n := range others {
-		body.Notices.Items = append(body.Notices.Items, currentNotice{n.ID, n.Title, *n.PublishedAt})
+		body.Notices.Items = append(body.Notices.Items, currentNotice{n.ID, n.Title, n.Issuer, *n.PublishedAt})
 	}
 	return nil
 }

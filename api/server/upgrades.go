@@ -23,6 +23,7 @@ func (s *Server) DataUpgrades() upgrade.List {
 		{Number: 6, Name: "encrypt reasons, notes and messages", Run: func(ctx context.Context) error {
 			return backup.EncryptPlainTexts(ctx, s.DB, s.keys)
 		}},
+		{Number: 7, Name: "store the issuers of notices", Run: s.Notices.BackfillIssuers, Background: true},
 	}}
 }
 

@@ -6,7 +6,6 @@ import (
 	"gongdi/model"
 	"gongdi/service/document"
 	"gongdi/service/doorcode"
-	"gongdi/service/identity"
 	"gongdi/service/messages"
 	"gongdi/service/registry"
 )
@@ -35,7 +34,7 @@ func (s *Service) PreviewText(ctx context.Context, draft *model.Notice) (doorcod
 
 func (s *Service) doorTextOf(ctx context.Context, n *model.Notice) (doorcode.DoorText, error) {
 	w := doorcode.DoorText{Kind: "notice", ID: n.ID, Sort: KindWords[n.Kind], Title: n.Title, Where: n.AudienceLabel}
-	issuer, err := s.issuerOf(ctx, n)
+	issuer, err := s.findIssuer(s.DB.Read(ctx), n)
 	if err != nil {
 		return w, err
 	}
@@ -57,16 +56,6 @@ func (s *Service) doorTextOf(ctx context.Context, n *model.Notice) (doorcode.Doo
 	}
 	w.How = []string{"请各户打开查看，看后点“已知晓”。"}
 	return w, nil
-}
-
-// issuerOf is the office of whoever wrote a notice, or that of its audience where no account did.
-func (s *Service) issuerOf(ctx context.Context, n *model.Notice) (string, error) {
-	db := s.DB.Read(ctx)
-	from, err := identity.Maker(db, s.Vault, n.CreatedBy, n.CreatedAt)
-	if err != nil || from.Unit != "" {
-		return from.Unit, err
-	}
-	return identity.OfficeOf(db, n.AreaCode)
 }
 
 // formatHappening says when works, an outage or a meeting take place. The notice must have a start.

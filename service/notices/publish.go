@@ -36,6 +36,11 @@ func (s *Service) publishNotice(tx *gorm.DB, caller model.Caller, n *model.Notic
 	if at != nil && at.After(now) {
 		from = at.UTC().Truncate(time.Millisecond)
 	}
+	issuer, err := s.findIssuer(tx, n)
+	if err != nil {
+		return err
+	}
+	n.Issuer = issuer
 	n.Stage, n.PublishedAt, n.PublishedBy = model.NoticePublished, &from, caller.ID
 	return s.insertVersion(tx, n, caller, "", from)
 }

@@ -12,7 +12,6 @@ import (
 	"gongdi/internal/fault"
 	"gongdi/internal/store"
 	"gongdi/model"
-	"gongdi/model/quantity"
 	"gongdi/service/registry"
 )
 
@@ -50,8 +49,8 @@ func (s *Service) ListCurrent(ctx context.Context, audiences []string, limit int
 	filter, args := Current.filter(s.Now())
 	args = append([]any{audiences, s.Now(), "", ""}, args...)
 	var rows []model.Notice
-	query := "SELECT id, kind, title, urgent, ends_on, published_at, about_type, about_id " + noticesForHomes + filter +
-		" ORDER BY " + pinnedFirst + ", id DESC"
+	query := "SELECT id, kind, title, issuer, urgent, ends_on, published_at, about_type, about_id " + noticesForHomes +
+		filter + " ORDER BY " + pinnedFirst + ", id DESC"
 	if err := s.DB.Read(ctx).Raw(query, args...).Scan(&rows).Error; err != nil {
 		return nil, 0, fmt.Errorf("list current notices: %w", err)
 	}
@@ -149,17 +148,19 @@ func (s *Service) markHomes(tx *gorm.DB, n *model.Notice, properties []string, u
 	return nil
 }
 
-const runningFor = `SELECT id, kind, title, ends_on, urgent, audience_id, stage, published_at FROM notices
-WHERE audience_id IN ? AND stage = 'published'
-AND published_at <= ? AND kind = 'publicity' AND ends_on >= ? ORDER BY ends_on, id`
+const runningFor = `SELECT id, kind, title, ends_on, happens_from, happens_until FROM notices
+WHERE audience_id IN ? AND stage = 'published' AND published_at <= ?
+AND (kind = 'outage' OR kind = 'publicity' AND ends_on <> '')`
 
-// RunningFor lists the publicity periods that run for some audiences, without
-// their text. The first to end comes first.
+// RunningFor lists the current publicity periods and outages of some audiences, without their text.
+// Periods are ordered by their end, and outages by their start.
 func (s *Service) RunningFor(ctx context.Context, audiences []string) ([]model.Notice, error) {
+	filter, args := Current.filter(s.Now())
+	args = append([]any{audiences, s.Now()}, args...)
+	query := runningFor + filter + " ORDER BY ends_on, happens_from IS NULL, happens_from, id"
 	var rows []model.Notice
-	now := s.Now()
-	if err := s.DB.Read(ctx).Raw(runningFor, audiences, now, quantity.DateOf(now)).Scan(&rows).Error; err != nil {
-		return nil, fmt.Errorf("list running publicity periods: %w", err)
+	if err := s.DB.Read(ctx).Raw(query, args...).Scan(&rows).Error; err != nil {
+		return nil, fmt.Errorf("list current publicity periods and outages: %w", err)
 	}
 	return rows, nil
 }

@@ -165,7 +165,8 @@ func (s *Service) Announce(ctx context.Context, caller model.Caller, row *model.
 	})
 }
 
-// summaryText says in two lines what is renewed, for how much and when.
+// summaryText says in two lines what it costs, what is renewed and when. The cost comes first, so that a long list
+// of works does not push it off a small screen.
 func (v *Version) summaryText() string {
 	var names []string
 	for _, l := range v.Lines {
@@ -173,7 +174,7 @@ func (v *Version) summaryText() string {
 			names = append(names, l.Name)
 		}
 	}
-	text := "改造" + strings.Join(names, "、") + "，" + v.describeEstimate("预计花"+inShort(v.As.Estimate)) + "。"
+	text := v.describeEstimate("预计花"+inShort(v.As.Estimate)) + "，改造" + strings.Join(names, "、") + "。"
 	if v.As.StartsOn != "" {
 		begins, ends := monthOf(v.As.StartsOn), monthOf(v.As.EndsOn)
 		if year := string(v.As.StartsOn[:4]) + "年"; strings.HasPrefix(ends, year) {

@@ -17,6 +17,7 @@ type NoticeBody struct {
 	Subject   string             `json:"subject,omitempty" enum:"@publicity_subject" doc:"of a publicity period"`
 	Title     string             `json:"title"`
 	Reference string             `json:"reference,omitempty" doc:"its document number (文号)"`
+	Issuer    string             `json:"issuer,omitempty" doc:"the office in whose name it was published"`
 	Body      string             `json:"body" doc:"plain text; only '# ' headings and pipe tables are markup"`
 	HTML      string             `json:"html" doc:"of the body, sanitised"`
 	Status    model.NoticeStatus `json:"status" enum:"@notice_status"`
@@ -79,7 +80,7 @@ func Notice(n *model.Notice, now time.Time) NoticeBody {
 		Pinned: n.Pinned, Urgent: n.Urgent, Picture: n.PictureID, Files: n.Files.IDs(), Hears: n.HearsID != "",
 		From: n.HappensFrom, Until: n.HappensUntil, Published: n.PublishedAt,
 		PublicityDays: n.PublicityDays, BeginsOn: n.BeginsOn, EndsOn: n.EndsOn,
-		Provisional: n.EndsProvisional, Reason: n.WithdrawnReason, Reference: n.Reference,
+		Provisional: n.EndsProvisional, Reason: n.WithdrawnReason, Reference: n.Reference, Issuer: n.Issuer,
 	}
 	if n.Kind == model.Publicity {
 		body.Subject = n.Subject

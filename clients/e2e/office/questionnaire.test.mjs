@@ -73,23 +73,19 @@ test('a resident answers a matrix row by row, and 其他 on its question’s scr
   const p = await phone(t, owner)
   await p.go('home/index')
   await p.tap(/去填|改造满意度回访/)
-  for (const words of ['非常不满意', '下一题', '工期长', '说不上来', '其他']) await p.tap(words)
+  for (const words of ['非常不满意', '工期长', '说不上来', '其他']) await p.tap(words)
   await p.page.locator('input:visible').fill('<b>路灯</b>不亮')
   await picture(p, 'line')
   await p.tap('下一题')
   await p.sees('第3题，共6题')
   await p.sees('各项是否满意')
   await picture(p, 'row')
-  for (const words of ['非常满意', '下一题', '基本满意', '下一题', '2分']) await p.tap(words)
-  assert.deepEqual((await p.page.locator('.choice:visible').allInnerTexts()).map(squeeze), [
-    '1分',
-    '2分',
-    '3分',
-    '4分',
-    '5分',
-    '不清楚',
-  ])
-  await p.tap('下一题')
+  await p.tap('非常满意')
+  await p.sees('第4题，共6题')
+  await p.tap('基本满意')
+  await p.sees('第5题，共6题')
+  assert.deepEqual((await p.page.locator('.scale .tile').allInnerTexts()).map(squeeze), [...'12345', '不清楚'])
+  await p.tap(/^2$/)
   await p.page.locator('input:visible').fill('101')
   await p.sees('填0到100的整数')
   await p.page.locator('input:visible').fill('85')
@@ -207,7 +203,7 @@ test('an anonymous survey from a workbook says so, shows no door and offers no c
   await p.sees('想听听您的心里话。')
   await p.sees('这份问卷是匿名的')
   await picture(p, 'intro')
-  for (const words of ['开始填', '不满意', '下一步：核对']) await p.tap(words)
+  for (const words of ['开始填', '不满意']) await p.tap(words)
   await p.sees('交上去以后不能再改')
   assert.doesNotMatch(await p.page.locator('body').innerText(), /单元|意愿调查|截止前可以改/)
   await picture(p, 'anonymous')

@@ -75,7 +75,7 @@ const writes = {
   },
   'PUT /surveys/{id}/response': async (r, t) => ({
     ...r.owner, page: 'survey/fill?id=' + (await openSurvey(t, r.owner.token)).id, kept: 'survey_responses',
-    act: async (p) => (await p.tap(/^\s*是/), await p.tap('下一步：核对'), p.tap('交上去')), counts: '您家已经填好了',
+    act: async (p) => (await p.tap(/^\s*是/), p.tap('交上去')), counts: '您家已经填好了',
   }),
   'POST /complaints/{id}/me-too': async (r) => (await likeCase(r.motion.id, r.owner), {
     ...r.owner, page: 'report/check', kept: 'complaints_joined', act: (p) => p.tap('我也遇到'), counts: '我也遇到的',
@@ -94,11 +94,11 @@ const writes = {
   }),
   'POST /notices/{id}/confirm': async (r) => ({
     ...r.other, page: 'notice/detail?id=' + (await theNotice(r)).id, kept: 'notices_read', is: (n) => n.confirmed_at,
-    act: async (p) => (await p.tap('知道了'), p.tap('拒绝')), held: '1件事还没有交上去，有网时会自动交', again: openHome, counts: nothingWaits,
+    act: async (p) => (await p.tap('知道了'), await p.tap('拒绝'), p.go('home/index')), held: '1件事还没有交上去，有网时会自动交', again: openHome, counts: nothingWaits,
   }),
   'POST /notices/{id}/read': async (r) => ({
     ...(await aTenant(r)), page: 'notice/detail?id=' + (await theNotice(r, 'meeting')).id, kept: 'notices_read',
-    act: async (p) => (await p.tap('知道了'), p.tap('拒绝')), held: '1件事还没有交上去，有网时会自动交', again: openHome, counts: nothingWaits,
+    act: async (p) => (await p.tap('知道了'), await p.tap('拒绝'), p.go('home/index')), held: '1件事还没有交上去，有网时会自动交', again: openHome, counts: nothingWaits,
   }),
   'POST /complaints': async (r) => ({
     ...r.owner, page: 'report/check', kept: 'complaints',

@@ -60,7 +60,7 @@ export const hiddenAnswers = () => {
 export const hiddenButtons = async ({ choosing }) => {
   const shown = (selector) => [...document.querySelectorAll(selector)].filter((e) => e.offsetParent)
   const faults = new Set()
-  for (const answer of [undefined, ...(choosing ? shown('.choice:not(.on)').slice(0, 3) : [])]) {
+  for (const answer of [undefined, ...(choosing ? shown('.choice:not(.on):not([role=button])').slice(0, 3) : [])]) {
     answer?.click()
     for (let turn = 0; turn < 3; turn++) await new Promise((done) => setTimeout(done)) // drawn, measured, drawn again
     scrollTo(0, 0)

@@ -1,7 +1,9 @@
 // Every screen with something on it: who holds the phone, where it is, and what is done there.
 import { dayAhead } from '../dates.mjs'
 import { newAssembly } from './assemblies.mjs'
+import { makeEstate } from './landlord.mjs'
 import { ownerWithPaper } from './papers.mjs'
+import { announceOutage } from './renewal-world.mjs'
 import {
   answeredCase, ask, castByChild, colleague, formMotion, likeCase, makePerson, neighbour, office, openMotion, ownerBound, paperDiffers, rollUnderCheck,
   meetingNow, sampleOwner,
@@ -25,6 +27,7 @@ const noAnswer = (where) => async (p) => {
 const typed = (...values) => async (p) => {
   for (const [i, value] of values.entries()) await p.page.locator('input:visible, textarea:visible').nth(i).fill(value)
 }
+const question = (n) => (p) => p.sees(`第${n}题`)
 const tenSecondsLater = (p) => p.page.clock.fastForward(11_000)
 /** laterWithoutLine opens home again when what it showed is an hour old. */
 const laterWithoutLine = async (p) => {
@@ -96,8 +99,14 @@ export async function allScreens() {
   const { id: long, owner: ownerThere } = await newAssembly({ kind: 'ordinary', title: '粉刷楼道', text: summary, summary })
   const reader = await ownerThere()
   const denier = await ownerWithPaper({ door_list: true })
+  const [unit] = await list(`/staff/estates/${(await makeEstate()).near.estate.id}/units`)
+  const outage = await announceOutage(unit)
 
   return {
+    [makePerson()]: [
+      ['01-estate', 'door/index?scene=u:' + unit.id],
+      ['01-forwarded', 'home/index', (p) => p.go('door/index?scene=n:' + outage.id)],
+    ],
     [makePerson()]: [
       ['01-door', door], ['01-not-open-yet', 'door/index?scene=m:' + soon.id], ['02a-stair', door, '去投票'], ['02b-door', door, '去投票', '1单元'],
       ['02c-phone', door, '去投票', '1单元', '201', '拒绝'], ['02c-name', door, '去投票', '1单元', '201', '拒绝', '我来填'],
@@ -135,14 +144,14 @@ export async function allScreens() {
     ],
     [other.openid]: [['09b-neighbours', 'report/check'], ['10a-joined', 'report/check', '我也遇到'], ['10b-fixed', 'report/case?id=' + report.id], ['11a-preface', 'survey/fill?id=' + survey.id], ['11-survey', 'survey/fill?id=' + survey.id, '开始填']],
     [household.openid]: [
-      ['04c-form', asked], ['04c-form-many', asked, agree, '下一题', '排水管网', '加装电梯'],
+      ['04c-form', asked], ['04c-form-many', asked, agree, '排水管网', '加装电梯'],
       ['04d-form-number', asked, '屋面修缮', '下一题', '＋'],
       ['04e-form-check', asked, '这题不答'],
       ['06b-not-passed', 'motion/result?id=' + failed.id],
     ],
     [grader.openid]: [
-      ['11b-matrix', grading, agree, '下一题', '基本满意'], ['11b-scale', grading, '不满意', '下一题', '非常满意', '下一题', '2分'],
-      ['11b-line', grading, '3分', '下一题', '其他', typed('路灯不亮')],
+      ['11b-matrix', grading, agree, question(2), '基本满意', question(3), '上一题'], ['11b-scale', grading, '非常满意', question(4)],
+      ['11b-line', grading, /^3$/, '其他', typed('路灯不亮')],
     ],
     [reader.openid]: [
       ['04g-long-summary', 'motion/detail?id=' + long], ['04h-held', 'home/index', held(long, 'restored', 'open')],

@@ -22,7 +22,6 @@ test('a form or a report that was begun goes on where the app was closed', async
   const p = await phone(t, owner.openid)
   await p.go('motion/detail?id=' + motion.id)
   await p.tap(/^\s*同意/)
-  await p.tap('下一题')
   await p.tap('屋面修缮')
   await p.tap('下一题')
   await p.sees('第3题，共3题')

@@ -120,7 +120,6 @@ test('the next question begins at the top', async (t) => {
   const p = await phone(t, (await ownerBound(motion.id)).openid, { size: small })
   await p.go('motion/detail?id=' + motion.id)
   await p.tap(/^\s*同意/)
-  await p.tap('下一题')
   await p.tap('消防设施')
   assert.ok((await p.page.evaluate(() => scrollY)) > 0)
   await p.tap('下一题')

@@ -147,15 +147,29 @@ test('the codes of a notice and a survey open them, and lead a newcomer to the h
 
   const p = weapp(t, owner.openid)
   p.scan(codes[0])
-  await p.sees('更换总阀门。什么时候8点至18点，下雨顺延请提前接好水。')
+  await p.sees('更换总阀门。时间：8点至18点，下雨顺延请提前接好水。')
+  const cards = [await p.tap('转发到微信群')]
   await learned(p)
   await p.tap('知道了')
-  await p.sees('反映问题')
+  await p.sees('下一件：')
   assert.ok(templatesAsked(p).includes('standin-notice'))
   p.scan(codes[1])
   await p.sees('楼道的灯够亮吗')
+  await p.tap('否')
+  await p.sees('都对吗')
+  await p.tap('交上去')
+  await p.sees('下一件：')
+  cards.push(await p.tap('转发到微信群'))
+  assert.deepEqual(
+    cards.map((card) => [card.title, decodeURIComponent(card.path)]),
+    ['停水通知', '楼道照明'].map((title, i) => [title, '/pages/door/index?scene=' + codes[i].scene]),
+  )
 
   const newcomer = weapp(t, makePerson())
+  for (const card of cards) {
+    newcomer.open(card)
+    await newcomer.sees(card.title)
+  }
   for (const code of codes) {
     newcomer.scan(code)
     await newcomer.tap('找到您家')

@@ -7,7 +7,7 @@ import Screen from '../parts/Screen.vue'
 import { go } from '../platform/navigate'
 import { isSecondTap } from '../platform/taps'
 import { choices, type Motion } from '../words/motion'
-import { phrases, plain } from '../words/plain'
+import { phrases } from '../words/plain'
 import LiftCost from './LiftCost.vue'
 import { sayLifts, type BallotLift } from './lifts'
 import LiftSite from './LiftSite.vue'
@@ -59,7 +59,7 @@ const button = computed(() => {
 const aloud = computed(() => [
   props.question.question,
   sayLifts(liftsOf()),
-  plain(props.question.summary),
+  props.question.summary,
   ...options.value.flatMap((option) => [option.name, option.note]),
   ...answers.value.map((answer) => answer.label),
   button.value,
@@ -93,7 +93,7 @@ const showText = () => go('text/index', { motion: props.voteId, question: props.
     <view class="ask">{{ phrases(question.question) }}</view>
     <HoldNote :hold="hold" open />
     <LiftCost v-for="lift in liftsOf()" :key="lift.plan_id" :lift="lift" />
-    <view v-if="question.summary" class="lead plain text">{{ plain(question.summary) }}</view>
+    <view v-if="question.summary" class="lead plain text">{{ question.summary }}</view>
     <view v-if="listed">
       <view v-for="option in options" :key="option.code" :class="['option', option.code === tooMany ? 'refused' : '']">
         <view class="option-choice">

@@ -4,7 +4,7 @@ import { computed } from 'vue'
 import Screen from '../parts/Screen.vue'
 import { go } from '../platform/navigate'
 import { stateOf, type Motion, type PublicMotion } from '../words/motion'
-import { phrases, plain } from '../words/plain'
+import { phrases } from '../words/plain'
 import AgendaList from './AgendaList.vue'
 import LiftCost from './LiftCost.vue'
 import LiftObjection from './LiftObjection.vue'
@@ -15,7 +15,7 @@ const props = defineProps<{ vote: Motion | PublicMotion; first?: boolean; unboun
 defineEmits<{ bind: [] }>()
 const state = computed(() => stateOf(props.vote))
 const headline = computed(() => (isAssembly(props.vote) ? props.vote.title : props.vote.question))
-const summary = computed(() => plain(props.vote.summary ?? ''))
+const summary = computed(() => props.vote.summary ?? '')
 const ballot = computed(() => ('my_ballots' in props.vote ? props.vote.my_ballots[0] : undefined))
 </script>
 <template>

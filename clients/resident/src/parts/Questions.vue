@@ -1,13 +1,14 @@
 <script setup lang="ts">
 // A form, one question a screen, and all answers once more before they go up.
-import { computed, ref } from 'vue'
-import { isSecondTap } from '../platform/taps'
+import { computed, onUnmounted, ref } from 'vue'
+import { isSecondTap, shieldFromSecondTap } from '../platform/taps'
 import {
   answersTo, askedOf, boundsOf, isEmpty, isTyped, lacks, optionsOf, press, sayAnswer, takesSeveral, titleOf,
   type Answers, type Question,
 } from '../words/form'
 import { phrases } from '../words/plain'
 import ChoiceButton from './Choice.vue'
+import ForwardButton from './ForwardButton.vue'
 import Screen from './Screen.vue'
 
 const props = defineProps<{
@@ -19,6 +20,8 @@ const props = defineProps<{
   final?: boolean // the answers cannot be changed afterwards
   offersUnknown?: boolean // 不清楚, as on a survey's paper
   firstHint?: string // below the first question
+  link?: string // offered for forwarding, below the first answers
+  review?: boolean // begins at the last screen
   amend?: { head: string; hint: string } // begins with all answers, of which some are to be changed
   running?: boolean
   refused?: string
@@ -27,14 +30,17 @@ const emit = defineEmits<{ keep: [Answers, string[]]; finish: [Answers, string[]
 defineOptions({ options: { virtualHost: true } })
 
 const shortList = 7 // options in sight before 还有…样
+const markShownFor = 300 // milliseconds for which one sees the chosen answer before the next question
 const answers = ref<Answers>({ ...props.begun?.answers })
 const ticked = ref<string[]>([...(props.begun?.ticked ?? [])])
 const reached = computed(() => askedOf(props.questions, answers.value))
 const asked = computed(() => reached.value.filter((x) => !x.inline)) // the line after 其他 is on its question's screen
 const lineOf = (of: Question) => reached.value.find((x) => x.inline && x.show_if?.question === of.code)
-const firstOpen = asked.value.findIndex((q) => isEmpty(answers.value[q.code]))
+const lastAnswered = asked.value.map((x) => isEmpty(answers.value[x.code])).lastIndexOf(false)
+const firstOpen = asked.value.findIndex((x, i) => isEmpty(answers.value[x.code]) && (x.required || i > lastAnswered))
 const at = ref(props.begun ? Math.max(firstOpen, 0) : 0)
-const checks = ref(!!props.amend)
+const checks = ref(!!props.amend || props.review)
+const reviewed = ref<string[]>([]) // the questions that the last screen has listed
 const head = computed(() => props.amend?.head ?? '都对吗？对就交上去')
 const all = ref(false)
 const q = computed(() => asked.value[Math.min(at.value, asked.value.length - 1)])
@@ -42,26 +48,49 @@ const answer = computed(() => answers.value[q.value.code])
 const line = computed(() => lineOf(q.value))
 const lineAfter = computed(() => line.value?.show_if?.equals)
 const options = computed(() => optionsOf(q.value))
-const seen = computed(() => (all.value || q.value.type === 'scale' || line.value || options.value.length <= shortList + 1 ? options.value : options.value.slice(0, shortList)))
+const isChosenBelow = computed(() => options.value.slice(shortList).some((o) => isOn(o.value)))
+const seen = computed(() => (all.value || q.value.type === 'scale' || line.value || isChosenBelow.value || options.value.length <= shortList + 1 ? options.value : options.value.slice(0, shortList)))
 const unknown = computed(() => (props.offersUnknown && q.value.type !== 'text' && !q.value.sensitive ? '不清楚' : ''))
 const tick = computed(() => ticked.value.includes(q.value.code))
-const missing = computed(() => lacks(q.value, answer.value, tick.value) || (line.value ? lacks(line.value, answers.value[line.value.code], true) : ''))
-const last = computed(() => !!props.amend || at.value >= asked.value.length - 1)
+const missing = computed(() => findLack(q.value))
+// A change made from the last screen leads back there, through the questions that it has opened.
+const following = computed(() => asked.value.findIndex((x, i) => i > at.value && (!reviewed.value.includes(x.code) || findLack(x))))
+const last = computed(() => !!props.amend || following.value < 0)
+const advances = computed(() => options.value.length > 0 && !takesSeveral(q.value) && !q.value.sensitive && !line.value)
+const hasKeys = computed(() => q.value.type === 'scale' && !isTyped(q.value))
+const opening = computed(() => (at.value ? '' : (props.firstHint ?? '')))
 const hint = computed(() => {
-  if (q.value.type === 'scale') return `最低${boundsOf(q.value).min}分，最高${boundsOf(q.value).max}分`
-  if (!takesSeveral(q.value)) return at.value ? '' : (props.firstHint ?? '')
+  if (q.value.type === 'scale') return `${boundsOf(q.value).min}分最低，${boundsOf(q.value).max}分最高`
+  if (!takesSeveral(q.value)) return ''
   if (q.value.type === 'ranking') return '先点的排前面，再点一下取消'
   const has = Array.isArray(answer.value) ? answer.value.length : 0
   return q.value.most ? `最多选${q.value.most}样，已经选了${has}样` : '可以选几样'
 })
 
+function findLack(x: Question): string {
+  const its = lineOf(x)
+  return lacks(x, answers.value[x.code], ticked.value.includes(x.code)) || (its ? lacks(its, answers.value[its.code], true) : '')
+}
 function set(value: Answers[string] | undefined, code = q.value.code) {
   if (value === undefined) delete answers.value[code]
   else answers.value[code] = value
 }
+let advancing: ReturnType<typeof setTimeout> | undefined
+function stopAdvancing() {
+  clearTimeout(advancing)
+  advancing = undefined
+}
+onUnmounted(stopAdvancing)
+function give(value: Answers[string] | undefined) {
+  if (advancing) return
+  set(value)
+  if (!advances.value) return
+  shieldFromSecondTap()
+  advancing = setTimeout(goOn, markShownFor)
+}
 function choose(value: string | number | boolean) {
   if (takesSeveral(q.value) && isSecondTap(q.value.code + value)) return // it would take the tick away again
-  set(press(q.value, answer.value, value))
+  give(press(q.value, answer.value, value))
 }
 function sayWithLine(x: Question) {
   const its = lineOf(x)
@@ -92,11 +121,17 @@ const given = () => {
 }
 
 function goOn() {
+  stopAdvancing()
   if (missing.value) return
   emit('keep', ...given())
   all.value = false
   if (last.value) checks.value = true
-  else at.value++
+  else at.value = following.value
+}
+function stepBack() {
+  stopAdvancing()
+  if (props.amend) checks.value = true
+  else at.value = Math.max(at.value - 1, 0)
 }
 function skip() {
   set(undefined)
@@ -104,12 +139,13 @@ function skip() {
   goOn()
 }
 function edit(i: number) {
+  reviewed.value = asked.value.map((x) => x.code)
   at.value = i
   checks.value = false
 }
 </script>
 <template>
-  <Screen v-if="checks" :title="title" :who="who" :aloud="[head, ...asked.flatMap((x) => [titleOf(x), sayWithLine(x)])]" :inner="!!amend" @back="emit('back')">
+  <Screen v-if="checks" :title="title" :who="who" :aloud="[head, ...asked.flatMap((x) => [titleOf(x), sayWithLine(x)])]" :inner="!review" @back="amend ? emit('back') : edit(asked.length - 1)">
     <view class="ask">{{ head }}</view>
     <view class="paper list">
       <button v-for="(x, i) in asked" :key="x.code" class="row" @click="edit(i)">
@@ -127,14 +163,28 @@ function edit(i: number) {
       <button :class="['do', running ? 'off' : '']" data-eventsync="true" @click="running || emit('finish', ...given())">{{ running ? '正在交' : '交上去' }}</button>
     </template>
   </Screen>
-  <Screen v-else :title="title" :who="`第${at + 1}题，共${asked.length}题`" :aloud="[titleOf(q), hint, ...seen.map((o) => o.label), unknown]" :step="at" :after="!!missing && !q.sensitive" :inner="!!amend || at > 0" @back="amend ? (checks = true) : at--">
-    <view class="way"><view v-for="(x, i) in asked" :key="x.code" :class="['mark', i <= at ? 'on' : '']" /></view>
+  <Screen v-else :title="title" :who="`第${at + 1}题，共${asked.length}题`" :aloud="[titleOf(q), opening, hint, ...(hasKeys ? [] : seen.map((o) => o.label)), unknown]" :step="at" :after="advances || (!!missing && !q.sensitive)" :inner="!!amend || at > 0" @back="stepBack">
+    <view class="way short"><view v-for="(x, i) in asked" :key="x.code" :class="['mark', i <= at ? 'on' : '']" /></view>
     <view v-if="q.matrix" class="lead plain">{{ q.matrix }}</view>
     <view class="ask">{{ phrases(q.label) }}</view>
+    <view v-if="opening" class="lead">{{ opening }}</view>
     <view v-if="hint" class="lead" role="status">{{ hint }}</view>
-    <template v-for="o in seen" :key="String(o.value)">
+    <view v-if="advances && !last" class="small tap-hint">点一下，就到下一题</view>
+    <view v-if="hasKeys" class="scale">
+      <button
+        v-for="o in options"
+        :key="q.code + o.value"
+        :class="['tile', 'scale-key', isOn(o.value) ? 'on' : '']"
+        :aria-label="o.label + (isOn(o.value) ? '，已选' : '')"
+        @click="choose(o.value)"
+      >{{ o.value }}</button>
+      <button v-if="unknown" :class="['tile', 'scale-word', isOn('unknown') ? 'on' : '']" @click="give('unknown')">{{ unknown }}</button>
+    </view>
+    <template v-for="o in seen" :key="q.code + o.value">
       <ChoiceButton
+        v-if="!hasKeys"
         :label="o.label"
+        :leads="advances"
         :on="isOn(o.value)"
         :many="takesSeveral(q)"
         :mark="isOn(o.value) ? mark(o.value) : ''"
@@ -171,12 +221,16 @@ function edit(i: number) {
     <view v-if="q.type === 'text'" class="field">
       <textarea class="input words" :aria-label="titleOf(q)" v-model="text" :maxlength="500" />
     </view>
-    <ChoiceButton v-if="unknown" :label="unknown" :on="answer === 'unknown'" @choose="set('unknown')" />
+    <ChoiceButton v-if="unknown && !hasKeys" :leads="advances" :label="unknown" :on="answer === 'unknown'" @choose="give('unknown')" />
     <ChoiceButton v-if="q.sensitive" label="同意用它来安排改造" note="这题涉及家里情况，不答也行" many :on="tick" @choose="turn" />
+    <ForwardButton v-if="link && !at" :link="link" />
     <template #foot>
-      <view v-if="!amend" class="say soft">填到一半也会存着，下次接着填</view>
-      <button :class="['do', missing ? 'off' : '']" @click="goOn">{{ missing || (last ? '下一步：核对' : '下一题') }}</button>
-      <button v-if="q.sensitive" class="do calm" @click="skip">这题不答</button>
+      <view v-if="!amend && !at" class="say">填到一半也会存着</view>
+      <button v-if="!advances || amend" :class="['do', missing ? 'off' : '']" @click="goOn">{{ missing || (last ? '下一步：核对' : '下一题') }}</button>
+      <view class="turns">
+        <view><button v-if="at > 0 && !amend" class="more" @click="stepBack">‹ 上一题</button></view>
+        <button v-if="!q.required" class="more" @click="skip">这题不答</button>
+      </view>
     </template>
   </Screen>
 </template>

@@ -37,7 +37,7 @@ const outcomes: Record<string, string> = { passed: '通过', not_passed: '未通
 function noticeRow(n: Schema['NoticeBody']): PastRow {
   return {
     head: n.title,
-    line: n.published_at ? dated(n.published_at) : '',
+    line: [n.issuer, n.published_at && dated(n.published_at)].filter(Boolean).join('，'),
     page: 'notice/detail',
     params: { id: n.id },
   }

@@ -17,20 +17,35 @@ import { shareCard } from '../../platform/share'
 import { useAddHomes, useOtherHomes, type OtherHome } from '../../use/otherhomes'
 import { keepSeen, readSeen, useQuery } from '../../use/query'
 import { findHome, rememberPlace } from '../../use/scanned'
-import { endDayOfWeek, left } from '../../words/dates'
+import { day, endDayOfWeek, left } from '../../words/dates'
 import { sayHomes } from '../../words/homes'
 import { isToCast, stateOf, type Motion } from '../../words/motion'
-import { phrases, plain, shortTitle } from '../../words/plain'
+import { sayHappening } from '../../words/notice'
+import { phrases, shortTitle } from '../../words/plain'
+import { sayStale } from '../../words/stale'
+import EstateScreen from './EstateScreen.vue'
+import OutageRows from './OutageRows.vue'
 
 const scene = ref('')
 const known = ref(false) // whether one may vote already is known
 const neighbour = ref(false) // one lives there, and others vote
-const stranger = ref(false) // to the place of a notice or survey
+const stranger = ref(false) // to the code's place
 const waits = readSeen<Schema['ResidentHomeBody']>('home')?.homes.some((h) => h.status === 'pending')
-const { data: place, failed, show } = useQuery(
+const { data: place, at: loadedAt, failed, show } = useQuery(
   () => 'code.' + scene.value,
   () => call('get', '/api/v1/public/codes/{scene}', { path: { scene: scene.value } }),
 )
+const isGone = computed(() => failed.value instanceof Refused && failed.value.code === 'not_found')
+const title = computed(() => place.value?.community || '共缔')
+const isPlaceCode = computed(() => ['estate', 'building', 'unit'].includes(place.value?.type ?? ''))
+const outages = computed(() => (isPlaceCode.value ? (place.value?.outages ?? []) : []))
+const own = useQuery(() => 'home', () => call('get', '/api/v1/me/home', {}))
+const hasHomeHere = (status: string) => !!own.data.value?.homes.some((h) => h.status === status && h.estate_id === place.value?.at.estate_id)
+const { data: posted, show: showPosted } = useQuery(
+  () => 'posted.' + place.value!.id,
+  () => call('get', '/api/v1/public/notices/{id}', { path: { id: place.value!.id } }),
+)
+const postedAloud = computed(() => (posted.value ? [sayHappening(posted.value), posted.value.html.replace(/<[^>]*>/g, '')] : []))
 const vote = computed(() => {
   const { type = '', id, motions = [] } = place.value ?? {}
   return ['notice', 'survey', 'meeting', 'participation'].includes(type) ? undefined : motions.find((m) => type !== 'motion' || m.id === id)
@@ -42,6 +57,7 @@ const motion = useQuery(
 )
 const assembly = computed(() => (motion.data.value && isAssembly(motion.data.value) ? motion.data.value : undefined))
 const headline = computed(() => (assembly.value ? sayAssembly(assembly.value) : (vote.value?.question ?? '')))
+const invitation = computed(() => (motion.data.value?.convener ?? title.value) + '，请业主投票')
 const state = computed(() => motion.data.value && stateOf(motion.data.value))
 const others = useOtherHomes()
 const offered = ref<OtherHome[]>([]) // one's own homes at the code's place, not yet bound
@@ -56,6 +72,7 @@ onPageLoad((q) => {
 
 async function open() {
   await show()
+  if (isGone.value) place.value = undefined // a cached notice may have been withdrawn
   if (!place.value) return
   rememberPlace(place.value.at)
   const { type, id } = place.value
@@ -63,11 +80,18 @@ async function open() {
   if (type === 'notice') return openIfInvited('notice/detail', 'notice', call('get', '/api/v1/notices/{id}', { path: { id } }))
   if (type === 'participation') return openIfInvited('motion/doors', 'doors', call('get', '/api/v1/motions/{id}/participation', { path: { id } }))
   if (type === 'meeting') return replaceBy('meeting/sign', { scene: scene.value })
-  if (!asked.value) return goHome()
+  if (!asked.value) return openEstate()
   if (await openOwn(asked.value)) return
   if (neighbour.value) await findOffered()
   known.value = true
   await motion.show()
+}
+
+/** openEstate leads those who live there to their home screen, and shows everybody else what is public. */
+async function openEstate() {
+  await own.show()
+  if (hasHomeHere('verified')) goHome()
+  else stranger.value = true
 }
 
 async function findOffered() {
@@ -84,7 +108,7 @@ async function openIfInvited(page: string, kind: string, load: Promise<unknown>)
     keepSeen(`${kind}.${id}`, await load)
   } catch (e) {
     if (e instanceof Refused) {
-      await findOffered()
+      await Promise.all([findOffered(), kind === 'notice' && showPosted()])
       stranger.value = true
       return
     }
@@ -114,10 +138,10 @@ async function openOwn(id: string): Promise<boolean> {
 }
 
 const find = () => findHome(stranger.value ? { scene: scene.value } : { motion: asked.value })
-onShareAppMessage(() => shareCard(headline.value, address('door/index', { scene: scene.value })))
+onShareAppMessage(() => shareCard(headline.value || (place.value?.label ?? ''), address('door/index', { scene: scene.value })))
 </script>
 <template>
-  <Screen v-if="place && offered.length" title="共缔" first :who="offered[0].estate" :aloud="[offerHead, headline || place.label, offerButton]">
+  <Screen v-if="place && offered.length" :title="title" first :who="offered[0].estate" :aloud="[offerHead, headline || place.label, offerButton]">
     <view class="ask">{{ phrases(offerHead) }}</view>
     <view class="lead plain">加上就行，不用再填姓名和号码。</view>
     <view class="paper">{{ headline || place.label }}</view>
@@ -129,17 +153,20 @@ onShareAppMessage(() => shareCard(headline.value, address('door/index', { scene:
   </Screen>
   <Screen
     v-else-if="place && vote"
-    title="共缔"
+    :title="title"
     first
-    :who="(motion.data.value?.convener ?? place.community) + '，请业主投票'"
-    :aloud="[headline, plain(motion.data.value?.summary ?? ''), neighbour ? '' : '不用手机也能投', endDayOfWeek(vote.closes_at) + '截止', neighbour ? '' : '去投票']"
+    :who="isPlaceCode ? phrases(place.label) : invitation"
+    :aloud="[...outages.slice(0, 1).flatMap((o) => [o.title, sayHappening(o)]), headline, motion.data.value?.summary ?? '', neighbour ? '' : '不用手机也能投', endDayOfWeek(vote.closes_at) + '截止', neighbour ? '' : '去投票']"
   >
+    <OutageRows :outages="outages.slice(0, 1)" />
     <view class="ask">{{ phrases(headline) }}</view>
+    <view v-if="isPlaceCode" class="small">{{ invitation }}</view>
     <HoldNote :hold="motion.data.value?.hold" open />
-    <view v-if="motion.data.value?.summary" class="lead plain">{{ plain(motion.data.value.summary) }}</view>
+    <view v-if="motion.data.value?.summary" class="lead plain">{{ motion.data.value.summary }}</view>
     <AgendaList v-if="assembly" :vote="assembly" />
     <view v-if="motion.data.value && hasOptions(motion.data.value)" class="lead plain">{{ sayRule(motion.data.value) }}</view>
     <button class="more" @click="go('text/index', { motion: vote.id })">看{{ assembly ? '通知' : '方案' }}全文 ›</button>
+    <OutageRows :outages="outages.slice(1)" />
     <view v-if="!neighbour" class="paper">
       <view class="strong">不用手机也能投</view>
       <view class="small">房主到社区领一张纸质票，填好签名交回，一样算数。</view>
@@ -154,22 +181,36 @@ onShareAppMessage(() => shareCard(headline.value, address('door/index', { scene:
       <button :class="['do', neighbour ? 'calm' : '', known ? '' : 'off']" @click="known && find()">{{ neighbour ? '我也是房主' : '去投票' }}</button>
     </template>
   </Screen>
-  <Screen v-else-if="place && stranger" title="共缔" first :who="place.community || ' '" :aloud="[place.label, '找到您家']">
-    <view class="ask">{{ phrases(place.label) }}</view>
+  <EstateScreen v-else-if="place && stranger && isPlaceCode" :place="place" :pending="hasHomeHere('pending')" :strip="sayStale(failed, loadedAt)" />
+  <Screen v-else-if="place && stranger" :title="title" first :who="posted?.issuer || place.at.estate || ' '" :aloud="[posted?.title ?? place.label, ...postedAloud, '找到您家']">
+    <view class="ask">{{ phrases(posted?.title ?? place.label) }}</view>
     <view v-if="place.type === 'participation'" class="lead plain">先找到您家，就能核对您家的票。只有这次投票时的房主能看。</view>
-    <view v-else class="lead plain">先找到您家，就能{{ place.type === 'survey' ? '填这份问卷' : '提意见' }}。</view>
-    <button v-if="place.type === 'notice'" class="more" @click="go('text/index', { notice: place.id })">看全文 ›</button>
+    <view v-else-if="place.type === 'survey'" class="lead plain">这份问卷问的是这里的住户，请先找到您家。</view>
+    <view v-else-if="posted">
+      <view v-if="posted.from" class="paper strong text">{{ sayHappening(posted) }}</view>
+      <rich-text class="lead plain block posted" :nodes="posted.html" />
+      <view v-if="posted.ends_on" class="lead">公示到{{ day(posted.ends_on) }}。公示期间要提意见，请先找到您家。</view>
+    </view>
+    <button v-else class="more" @click="go('text/index', { notice: place.id })">看全文 ›</button>
     <button class="more" @click="go('report/say')">有别的事，反映问题 ›</button>
+    <button class="more" @click="goHome">去首页 ›</button>
     <template #foot>
       <view v-if="waits" class="say">社区正在核实您家，核实了{{ sayHowTold('binding_verified') }}</view>
       <button class="do" @click="find">找到您家</button>
     </template>
   </Screen>
   <UpcomingVote v-else-if="motion.data.value?.status === 'scheduled'" :vote="motion.data.value" first :unbound="!neighbour && !waits" @bind="find" />
-  <Screen v-else-if="motion.data.value && state" title="共缔" first :who="shortTitle(motion.data.value.title)" :aloud="[state.head, state.line]">
+  <Screen v-else-if="motion.data.value && state" :title="title" first :who="shortTitle(motion.data.value.title)" :aloud="[state.head, state.line]">
     <view class="ask">{{ state.head }}</view>
     <view class="lead plain">{{ state.line }}</view>
     <template #foot><button class="do" @click="goHome">好了</button></template>
   </Screen>
-  <Opening v-else title="共缔" first :failed="failed" @again="open" />
+  <Screen v-else-if="isGone" :title="title" first who=" ">
+    <view class="ask">没有找到，可能已经撤回了</view>
+    <template #foot><button class="do" @click="goHome">去首页</button></template>
+  </Screen>
+  <Opening v-else :title="title" first :failed="failed" @again="open" />
 </template>
+<style>
+.posted { word-break: normal; }
+</style>

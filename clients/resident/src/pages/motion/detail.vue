@@ -33,7 +33,7 @@ import type { Answers } from '../../words/form'
 import {
   ballotOf, ballotToAsk, casterOf, choices, choiceWord, countedOf, formAnswersOf, formOf, homesOf, isOwnPaper, isToCast, sayDoorList, sayDoubt, type Choice,
 } from '../../words/motion'
-import { phrases, plain, shortTitle } from '../../words/plain'
+import { phrases, shortTitle } from '../../words/plain'
 import OtherHomes from '../bind/OtherHomes.vue'
 
 const id = ref('')
@@ -152,13 +152,13 @@ function goOn() {
     title="投票"
     :who="helps ? who : who + '　' + area(ballot.area_m2)"
     :whose="helps"
-    :aloud="[sayDoubt(ballot), motion.question, sayLifts(ballot.lift_plans), plain(motion.summary), deadline, sayDoorList(motion), ...(slow ? [] : words), button]"
+    :aloud="[sayDoubt(ballot), motion.question, sayLifts(ballot.lift_plans), motion.summary, deadline, sayDoorList(motion), ...(slow ? [] : words), button]"
   >
     <view class="ask">{{ phrases(motion.question) }}</view>
     <view v-if="sayDoubt(ballot)" class="paper warning">{{ sayDoubt(ballot) }}。请您自己投。</view>
     <HoldNote :hold="motion.hold" open />
     <LiftCost v-for="lift in ballot.lift_plans" :key="lift.plan_id" :lift="lift" />
-    <view v-if="motion.summary" class="lead plain">{{ plain(motion.summary) }}</view>
+    <view v-if="motion.summary" class="lead plain">{{ motion.summary }}</view>
     <view class="lead small">{{ deadline }}</view>
     <view v-if="motion.door_list" class="small">{{ sayDoorList(motion) }}</view>
     <view v-if="helps" class="lead">先问问家里人的意思，再替他们选。家里人打开就能看到，也可以自己改。</view>

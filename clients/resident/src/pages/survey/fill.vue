@@ -1,14 +1,18 @@
 <script setup lang="ts">
 // A survey, filled in for one's home or for oneself.
+import { onShareAppMessage } from '@dcloudio/uni-app'
 import { computed, ref, watch } from 'vue'
 import { call } from '../../api/call'
+import NextButton from '../../next/NextButton.vue'
+import ForwardButton from '../../parts/ForwardButton.vue'
 import NotHandedIn from '../../parts/NotHandedIn.vue'
 import Opening from '../../parts/Opening.vue'
 import Questions from '../../parts/Questions.vue'
 import Screen from '../../parts/Screen.vue'
-import { goHome } from '../../platform/navigate'
+import { address } from '../../platform/navigate'
 import { askForNews, learnNews } from '../../platform/news'
 import { onPageLoad } from '../../platform/params'
+import { shareCard } from '../../platform/share'
 import { forgetBallotDraft, keepDraft, readDraft, type Draft } from '../../use/draft'
 import { useQuery } from '../../use/query'
 import { useWrite } from '../../use/write'
@@ -43,6 +47,14 @@ const whichHome = computed(() => {
 const preface = computed(() =>
   [whichHome.value, ...(survey.value?.anonymous ? anonymity : []), survey.value?.intro ?? ''].filter(Boolean),
 )
+const longestHint = 40 // characters of an introduction that fit below the first question
+const needsPreface = computed(() => {
+  const intro = survey.value?.intro ?? ''
+  const isBrief = !intro || (intro.length <= longestHint && title.value === survey.value?.title)
+  return !!whichHome.value || !!survey.value?.anonymous || !isBrief
+})
+const link = computed(() => address('door/index', { scene: 'q:' + id.value }))
+onShareAppMessage(() => shareCard(survey.value?.title ?? '', link.value))
 const started = ref(false)
 watch(() => home.value?.property_id, () => (started.value = false))
 
@@ -78,10 +90,11 @@ function finish(answers: Answers, ticked: string[]) {
         </view>
       </button>
     </view>
-    <template #foot><button class="do" @click="goHome">好了</button></template>
+    <ForwardButton v-if="open" :link="link" />
+    <template #foot><NextButton /></template>
   </Screen>
   <Screen
-    v-else-if="survey && ready && open && preface.length && !started && !again"
+    v-else-if="survey && ready && open && needsPreface && !started && !again"
     :title="title"
     :who="endDay(survey.closes_at) + '截止'"
     :aloud="[survey.title, ...preface]"
@@ -93,6 +106,7 @@ function finish(answers: Answers, ticked: string[]) {
       <view>{{ anonymity[1] }}</view>
     </view>
     <view v-if="survey.intro" class="lead plain text">{{ survey.intro }}</view>
+    <ForwardButton :link="link" />
     <template #foot><button class="do" @click="started = true">{{ draft ? '接着填' : '开始填' }}</button></template>
   </Screen>
   <Questions
@@ -102,7 +116,10 @@ function finish(answers: Answers, ticked: string[]) {
     :final="survey.anonymous"
     :questions="survey.questions"
     offers-unknown
-    :begun="home?.answers ? { answers: home.answers as Answers, ticked: [] } : draft"
+    :first-hint="needsPreface ? '' : survey.intro"
+    :link="needsPreface ? '' : link"
+    :review="again && !!home?.answers"
+    :begun="home?.answers ? { answers: home.answers as Answers, ticked: Object.keys(home.answers) } : draft"
     :until="endDay(survey.closes_at)"
     :running="running"
     :refused="refused"
@@ -111,7 +128,7 @@ function finish(answers: Answers, ticked: string[]) {
   />
   <Screen v-else-if="survey && ready" :title="title" :who="survey.title">
     <view class="ask">{{ survey.status === 'scheduled' ? `调查还没有开始，${day(survey.opens_at)}开始` : '调查已经截止了' }}</view>
-    <template #foot><button class="do" @click="goHome">好了</button></template>
+    <template #foot><NextButton /></template>
   </Screen>
   <Opening v-else :title="title" :failed="failed" @again="start" />
 </template>

@@ -32,10 +32,10 @@ async function read(): Promise<{ who: string; title: string; reference?: string;
   })
   if (!n) {
     const posted = await call('get', '/api/v1/public/notices/{id}', { path: { id } }) // for whoever stands before its sheet
-    return { who: posted.audience, title: posted.title, reference: posted.reference, text: posted.html.replace(/<[^>]*>/g, ''), html: posted.html, files: [] }
+    return { who: posted.issuer ?? posted.audience, title: posted.title, reference: posted.reference, text: posted.html.replace(/<[^>]*>/g, ''), html: posted.html, files: [] }
   }
   const files = n.file_ids.map((file) => `/api/v1/notices/${id}/files/${file}`)
-  return { who: n.audience.label ?? '', title: n.title, reference: n.reference, text: n.body, html: hasTable(n.body) ? undefined : n.html, files }
+  return { who: n.issuer ?? n.audience.label ?? '', title: n.title, reference: n.reference, text: n.body, html: hasTable(n.body) ? undefined : n.html, files }
 }
 onPageLoad((q) => {
   which.value = { motion: q.motion, question: q.question, notice: q.notice }
