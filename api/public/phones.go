@@ -24,6 +24,11 @@ func (h *handlers) saveCheck(ctx context.Context, in *struct{ Body phonecheck.Ph
 	if err := h.PhoneChecks.SaveCheck(ctx, in.Body); err != nil {
 		return nil, err
 	}
+	if in.Body.PhoneCode != "" {
+		if _, err := h.Identity.Phone(ctx, in.Body.PhoneCode); err != nil {
+			return nil, err
+		}
+	}
 	sample, err := h.PhoneChecks.SignSample()
 	return api.Answer(sample), err
 }

@@ -25,6 +25,15 @@ func TestThePrivacyNoticeNamesWhatIsKeptAndTheOfficesPeriod(t *testing.T) {
 	}
 }
 
+func TestThePrivacyNoticeEndsWithTheServiceAgreement(t *testing.T) {
+	t.Parallel()
+	notice := apitest.SQLite(t).Get("", "/api/v1/public/privacy").Want(http.StatusOK)
+	agreement := notice.Text("agreement")
+	if !strings.HasPrefix(agreement, "# 用户服务协议") || !strings.HasSuffix(notice.Text("text"), agreement) {
+		t.Errorf("got %s", notice.Raw)
+	}
+}
+
 func TestThePrivacyNoticeIsForEveryone(t *testing.T) {
 	t.Parallel()
 	h := apitest.SQLite(t)

@@ -10,6 +10,7 @@ import (
 	"gongdi/api"
 	"gongdi/api/body/surveybody"
 	"gongdi/api/body/votebody"
+	"gongdi/service/identity"
 	"gongdi/service/surveys"
 	"gongdi/service/voting/motion"
 
@@ -141,8 +142,9 @@ func (h *handlers) showMotion(ctx context.Context, in *struct {
 }
 
 type privacyBody struct {
-	Version string `json:"version" doc:"what a binding names as read and accepted"`
-	Text    string `json:"text" doc:"Markdown, in Chinese"`
+	Version   string `json:"version" doc:"what a binding names as read and accepted"`
+	Text      string `json:"text" doc:"Markdown, in Chinese"`
+	Agreement string `json:"agreement" doc:"the service agreement alone; the text ends with it"`
 }
 
 func (h *handlers) showPrivacyNotice(ctx context.Context, in *struct {
@@ -153,7 +155,7 @@ func (h *handlers) showPrivacyNotice(ctx context.Context, in *struct {
 	if err != nil {
 		return nil, err
 	}
-	return api.Answer(privacyBody{Version: version, Text: text}), nil
+	return api.Answer(privacyBody{Version: version, Text: text, Agreement: identity.Agreement}), nil
 }
 
 type surveyPage struct {

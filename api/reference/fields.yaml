@@ -126,6 +126,7 @@ schemas:
     resident: 当前账号
   ResidentPersonBody: {}
   PublicPrivacyBody:
+    agreement: 用户服务协议，Markdown 格式；也附在 text 末尾，共用一个版本
     text: 告知书全文，Markdown 格式
     version: 告知书的版本，绑定时作为 privacy_version 传回
   ResidentEstateChoicesBody:

@@ -23,7 +23,7 @@ tasks:
       - id: delete-me-sessions
         summary: 在所有设备上退出
   - name: 绑定房屋
-    description: 选门牌，同意告知书，核对身份
+    description: 选门牌，同意条款书，核对身份
     operations:
       - id: get-estates
         summary: 查找小区
@@ -402,7 +402,7 @@ tasks:
         summary: 获取手机自检用的文档
       - id: post-public-phone-checks
         summary: 上报手机自检结果
-        errors: [check_code_invalid, phone_reports_limited]
+        errors: [check_code_invalid, phone_code_invalid, phone_reports_limited]
       - id: post-public-script-errors
         summary: 上报脚本错误
         errors: [phone_reports_limited]

@@ -4,7 +4,7 @@
 import { baseParse, createSimpleExpression, findProp, NodeTypes } from '@vue/compiler-core'
 import type { DirectiveNode, ElementNode, RootNode, TemplateChildNode } from '@vue/compiler-core'
 
-const FIELDS = ['input', 'textarea']
+export const FIELDS = ['input', 'textarea']
 const UNSUPPORTED = ['navigator', 'picker', 'picker-view', 'switch', 'slider', 'radio', 'checkbox', 'label', 'canvas']
 const TAPS = ['click', 'tap', 'longpress', 'longtap', 'dblclick', 'touchstart', 'touchend', 'mousedown', 'mouseup']
 const CHEVRONS = /[‹›]/g
@@ -26,7 +26,7 @@ function addDirective(node: ElementNode, name: string, expression: string) {
   node.props.push({ ...directive, exp: createSimpleExpression(expression) })
 }
 
-function setDefault(node: ElementNode, name: string, value: string) {
+export function setDefault(node: ElementNode, name: string, value: string): void {
   if (!findProp(node, name)) node.props.push(...parseElement(`<view ${name}="${value}" />`).props)
 }
 

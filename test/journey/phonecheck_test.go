@@ -53,7 +53,7 @@ func TestAPhoneReportsItsSelfCheckWithoutALogIn(t *testing.T) {
 		reportCheck(h, code, 1, 2).Want(200) // overtaken on the way
 		reportCheck(h, code, 1, 4, login, login).Want(422)
 		shown := h.Get(admin, phoneReportsPath).Want(200)
-		for text, want := range map[string]int{"ELS-AN00": 2, `"detail":"HTTP 503 *"`: 1, "not_tried": 13} {
+		for text, want := range map[string]int{"ELS-AN00": 2, `"detail":"HTTP 503 *"`: 1, "not_tried": 19} {
 			if bytes.Count(shown.Raw, []byte(text)) != want {
 				t.Errorf("%s is not %d times in %s", text, want, shown.Raw)
 			}
@@ -66,6 +66,25 @@ func TestAPhoneReportsItsSelfCheckWithoutALogIn(t *testing.T) {
 		h.Wait(90 * time.Minute)
 		reportCheck(h, code, 1, 6).Code(403, "check_code_invalid")
 		wantReportsToExpire(t, h)
+	})
+}
+
+func TestASelfCheckExchangesAPhoneCodeAndDropsTheNumber(t *testing.T) {
+	t.Parallel()
+	apitest.Each(t, func(t *testing.T, h *apitest.App) {
+		const path, number = "/api/v1/public/phone-checks", "19900001234"
+		admin := h.Staff(model.RoleAdmin, apitest.Street)
+		report := phonecheck.PhoneCheckReport{
+			Code: "wrong", Run: "phone-001", Device: checkedPhone, PhoneCode: h.Wechat.PhoneCode("tester", number),
+		}
+		h.Post("", path, report).Code(403, "check_code_invalid") // which does not spend the phone code
+		report.Code = h.Post(admin, checkCodesPath, map[string]any{"client": "trial"}).Want(201).Text("code")
+		for _, answer := range []apitest.Answer{h.Post("", path, report), h.Get(admin, phoneReportsPath)} {
+			if bytes.Contains(answer.Want(200).Raw, []byte(number)) {
+				t.Errorf("the number is in %s", answer.Raw)
+			}
+		}
+		h.Post("", path, report).Code(422, "phone_code_invalid")
 	})
 }
 

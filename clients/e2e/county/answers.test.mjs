@@ -83,7 +83,7 @@ test('the handler reads, calls and asks a merged reporter, who answers on her ph
   await p.sees('几点在家？')
   await p.tap('去回话')
   await p.type('下午都在')
-  await p.tap(/^交上去$/)
+  await p.tap(/^(同意条款，)?交上去$/)
   await p.sees('您补充了情况')
 
   await openCase('department', host)

@@ -128,8 +128,8 @@ async function bindAndVote(page, room) {
   const [name, number] = OWNERS[room]
   await page.locator('input:visible').first().fill(name)
   await page.locator('input:visible').last().fill(number.slice(-6))
-  await button(page, '同意告知，核对').tap()
-  await button(page, /^\s*同意(?!告知)/).tap()
+  await button(page, '同意条款，核对').tap()
+  await button(page, /^\s*同意(?!条款)/).tap()
   assert.equal(await page.getByText('请孩子帮我投').count(), 0)
   await button(page, '提交：同意').tap()
   await sees(page, '投好了')
@@ -199,7 +199,7 @@ test('the self-check reports a log-in that does not come back, and then one that
   await click(page, '再试一次', 'link')
   await sees(page, '核对签名：通过')
   await button(page, '登录：未通过').tap()
-  for (const words of ['登录：通过', '显示图片：通过', '网页版不发微信提醒']) await sees(office, words)
+  for (const words of ['登录：通过', '显示图片：通过', '网页版不发微信提醒', '网页版不用微信手机号']) await sees(office, words)
 })
 
 test('a printed door code leads through the log-in and the binding to a counted ballot', async () => {

@@ -29,7 +29,7 @@ test('every mismatch gets the same words and reaches the community, and a slip c
     await someone.page.locator('.shield').waitFor({ state: 'detached' })
     for (const key of digits) await someone.page.locator('.keypad:visible').getByText(key).tap()
     await savePicture(someone.page, '02c-keypad')
-    await someone.tap('同意告知，核对')
+    await someone.tap('同意条款，核对')
   }
   const answers = new Set()
   for (const [someone, room, owner, digits] of [
@@ -53,7 +53,7 @@ test('every mismatch gets the same words and reaches the community, and a slip c
   }
   assert.equal(answers.size, 1, [...answers].join('\n'))
 
-  for (const words of ['等社区核实', '重新填一次', '我来填']) await p.tap(words)
+  for (const words of ['好了', '重新填一次', '我来填']) await p.tap(words)
   await claim(p, '赵测试', '31002X')
   await p.sees('往期')
   const { items } = await asClerk('GET', `/bindings?status=pending&estate_id=${estate.id}`)
@@ -80,7 +80,7 @@ test('below the keypad, neither a late click nor a second tap reaches another bu
   await p.page.locator('.crowded').waitFor()
   await p.page.locator('.shield').waitFor({ state: 'detached' })
   await p.settled()
-  const button = p.button('同意告知，核对')
+  const button = p.button('同意条款，核对')
   const box = await button.boundingBox()
 
   await button.dispatchEvent('touchend')

@@ -68,7 +68,7 @@ const writes = {
         await p.tap('我来填')
         await p.page.locator('input:visible').nth(0).fill('测试人')
         await p.page.locator('input:visible').nth(1).fill('000000')
-        await p.tap('同意告知，核对')
+        await p.tap('同意条款，核对')
       },
       counts: '交给社区核实了',
     }

@@ -55,7 +55,7 @@ test('a newcomer without sight', async (t) => {
     await keys.press('我来填')
     await keys.type('您的姓名', '赵测试')
     await keys.type('身份证最后6位', '31002x')
-    await keys.press('同意告知，核对')
+    await keys.press('同意条款，核对')
     await keys.isOn('heading', '单元门')
     assert.equal((await read('/me')).bindings[0].status, 'verified')
   })

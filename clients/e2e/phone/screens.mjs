@@ -112,10 +112,12 @@ export async function allScreens() {
       ['02c-phone', door, '去投票', '1单元', '201', '拒绝'], ['02c-name', door, '去投票', '1单元', '201', '拒绝', '我来填'],
       ['02c-keypad', door, '去投票', '1单元', '201', '拒绝', '我来填', (p) => p.page.locator('.digits:visible').tap()],
       ['02c-relation', door, '去投票', '1单元', '201', '拒绝', '我是家人或租客'],
-      ['02d-not-matched', door, '去投票', '1单元', '201', '拒绝', '我来填', typed('张某某', '123456'), '同意告知，核对'],
+      ['02d-not-matched', door, '去投票', '1单元', '201', '拒绝', '我来填', typed('张某某', '123456'), '同意条款，核对'],
       ['03-home-waiting', 'home/index'], ['12b-child-sees', 'help/child?token=' + grant.token], ['privacy', 'text/privacy'],
+      ['privacy-agreement', 'text/privacy?part=agreement'],
     ],
-    [makePerson()]: [['03-home-new', 'home/index'], ['02a-estate', 'bind/stair'], ['10-no-cases', 'report/list'], ['entered-none', 'doubts/entered'], ['13-no-messages', 'inbox/index']],
+    [makePerson()]: [['03-home-new', 'home/index'], ['terms-say', 'report/say'], ['terms-report', 'report/check'], ['terms-refused', 'report/check', '我不同意'],
+      ['02a-estate', 'bind/stair'], ['10-no-cases', 'report/list'], ['entered-none', 'doubts/entered'], ['13-no-messages', 'inbox/index']],
     [owner.openid]: [
       ['03-home', 'home/index'], ['04a-question', vote], ['04b-chosen', vote, agree], ['text', 'text/index?motion=' + motion.id],
       ['07a-notice', 'notice/detail?id=' + notice.id], ['07a-meeting', 'notice/detail?id=' + meeting.id], ['07b-object', 'notice/object?id=' + notice.id],
@@ -139,8 +141,10 @@ export async function allScreens() {
     ],
     [child]: [['12c-child-voted', vote], ['03-home-of-child', 'home/index']],
     [mother.openid]: [
-      ['12a-ask-a-child', 'help/ask'], ['30a-check-code', 'check/index'],
-      ['30b-check', 'check/index?scene=' + (await ask('POST', '/staff/system/phone-check-codes', { client: 'browser' }, await office('admin'))).code, (p) => p.sees('通过了3项')],
+      ['12a-ask-a-child', 'help/ask'], ['12a-asked', 'help/ask', '发给孩子', (p) => p.sees('链接复制好了')], ['30a-check-code', 'check/index'],
+      ['30b-check', ...(await openSelfCheck())],
+      ['30c-check-number', ...(await openSelfCheck()), '微信手机号：'],
+      ['30d-check-share', ...(await openSelfCheck()), '转发：'],
     ],
     [other.openid]: [['09b-neighbours', 'report/check'], ['10a-joined', 'report/check', '我也遇到'], ['10b-fixed', 'report/case?id=' + report.id], ['11a-preface', 'survey/fill?id=' + survey.id], ['11-survey', 'survey/fill?id=' + survey.id, '开始填']],
     [household.openid]: [
@@ -173,4 +177,10 @@ export async function allScreens() {
       ['16b-slow', vote, '想改一改', '不同意', noAnswer(write), '提交：不同意', '拒绝', tenSecondsLater],
     ],
   }
+}
+
+/** openSelfCheck returns the route of a new self-check, and the step that waits for its automatic part. */
+async function openSelfCheck() {
+  const { code } = await ask('POST', '/staff/system/phone-check-codes', { client: 'browser' }, await office('admin'))
+  return ['check/index?scene=' + code, (p) => p.sees('通过了3项')]
 }

@@ -9,11 +9,11 @@ import { makePerson, phone } from './world.mjs'
 const at = deskOf('admin')
 const userAgent = 'Mozilla/5.0 (Linux; Android 10; ELS-AN00 Build/HUAWEIELS; wv) Mobile MicroMessenger/8.0.50.2701'
 
-test('somebody without a home scans the code; failures reach the console, and then all seven pass', async (t) => {
+test('somebody without a home scans the code; failures reach the console, and then all ten pass', async (t) => {
   const { page } = await at('admin', '/system')
   const card = page.getByRole('region', { name: '手机自检' })
   const row = card.getByRole('row').filter({ hasText: 'ELS-AN00，Android 10' }).first()
-  const p = await phone(t, makePerson(), { userAgent })
+  const p = await phone(t, makePerson(), { userAgent, number: '19900001234' })
   const bothSee = (words) => Promise.all([p.sees(words), row.getByText(words).waitFor()])
 
   await p.page.route('**/auth/wechat', (route) => route.continue({ postData: { code: 'of-another-account' } }))
@@ -46,7 +46,15 @@ test('somebody without a home scans the code; failures reach the console, and th
   await p.tap('消息授权')
   await p.tap(/^\s*允许\s*$/)
   await p.sees('通过了7项')
-  await row.getByText('：通过').nth(6).waitFor()
+  for (const words of ['微信手机号：', '同意条款', /^\s*允许\s*$/]) await p.tap(words)
+  await bothSee('微信手机号：通过')
+  await p.tap('复制：')
+  await bothSee('复制：通过')
+  for (const words of ['转发：', '发一次试试']) await p.tap(words)
+  await p.sees('链接复制好了')
+  await p.tap('收到了')
+  await row.getByText('：通过').nth(9).waitFor()
+  await savePicture(card, 'selfcheck-console-passed')
   await savePicture(p.page, 'selfcheck-passed', { fullPage: true })
 })
 

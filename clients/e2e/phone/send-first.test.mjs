@@ -4,7 +4,7 @@ import { test } from 'node:test'
 import { GAS, inspect, openReporter, typeReport } from './reporter.mjs'
 import { ask, BASE } from './world.mjs'
 
-const SEND = /^\s*交上去\s*$/
+const SEND = /^\s*(同意条款，)?交上去\s*$/
 const FILING = '**/api/v1/complaints'
 const READING = '**/api/v1/complaint-suggestions'
 const UPLOAD = '**/api/v1/files'

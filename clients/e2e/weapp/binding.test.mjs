@@ -50,6 +50,6 @@ test("a newcomer at a stairwell's meeting binds and is signed in", async (t) => 
   await p.sees('身份证最后6位')
   p.type('赵测试', 0)
   p.type('31002x', 1)
-  await p.tap('同意告知，核对')
+  await p.tap('同意条款，核对')
   await p.sees('签到了')
 })

@@ -11,7 +11,7 @@ async function openBinding(t, chosen) {
   const [home] = (await freeVoter((await openMotion()).id)).properties
   const p = weapp(t, makePerson(), chosen)
   p.go(`bind/name?home=${home.id}&label=${encodeURIComponent(home.label)}`)
-  await p.tap('同意告知，用微信手机号')
+  await p.tap('同意条款，用微信手机号')
   return p
 }
 
@@ -26,7 +26,7 @@ for (const [why, phone, words] of [
     p.type('测试人', 0)
     p.type('000000', 1)
     await learned(p)
-    await p.tap('同意告知，核对')
+    await p.tap('同意条款，核对')
     await p.sees('交给社区核实了')
     await called(p, 'requestSubscribeMessage')
   })

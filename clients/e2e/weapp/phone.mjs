@@ -6,7 +6,7 @@ import { api, ask, BASE, office } from '../phone/world.mjs'
 
 const require = createRequire(new URL('../../resident/', import.meta.url))
 const { start } = require('./test/wechat.cjs')
-const built = process.env.WEAPP ?? new URL('../../resident/weapp', import.meta.url).pathname
+export const built = process.env.WEAPP ?? new URL('../../resident/weapp', import.meta.url).pathname
 
 const png = 'iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mNk+M9QDwADhgGAWjR9awAAAABJRU5ErkJggg=='
 const recording = Buffer.concat([Buffer.from([0xff, 0xfb, 0x90, 0]), Buffer.alloc(413)]) // one frame of an MP3

@@ -30,8 +30,15 @@ async function tryStep(p, name, outcome) {
   await p.sees(`${name}：${outcome}`)
 }
 
-test('the code of a trial version leads through all seven steps, with a fresh log-in', async (t) => {
-  const p = weapp(t, makePerson(), { version: 'trial' })
+async function tryNumber(p, words) {
+  await p.tap('微信手机号')
+  await p.sees('0.04元')
+  await p.tap('同意条款')
+  await p.sees(words)
+}
+
+test('the code of a trial version leads through all ten steps, with a fresh log-in', async (t) => {
+  const p = weapp(t, makePerson(), { version: 'trial', number: '19900001234' })
   p.go('home/index')
   await p.sees('先找到您家')
   const earlier = p.stored.get('gongdi.token')
@@ -42,8 +49,16 @@ test('the code of a trial version leads through all seven steps, with a fresh lo
   await p.tap('打开文件')
   await p.until('the PDF', () => p.calls.some((call) => call.name === 'openDocument'))
   await p.tap('看到了')
-  for (const name of ['上传照片', '录音', '消息授权']) await tryStep(p, name, '通过')
-  assert.deepEqual(await readFindings(p), Array(7).fill('passed'))
+  for (const name of ['上传照片', '录音', '消息授权', '复制']) await tryStep(p, name, '通过')
+  await tryNumber(p, '微信手机号：通过')
+  assert.ok(!(await ask('GET', '/me', undefined, JSON.parse(p.stored.get('gongdi.token')))).phone_masked)
+  await p.tap('转发')
+  await p.sees('以您的回答为准')
+  assert.ok(p.button('收到了').classes.includes('off'))
+  assert.equal((await p.tap('发一次试试')).path, '/pages/home/index')
+  await p.tap('收到了')
+  await p.sees('通过了10项')
+  assert.deepEqual(await readFindings(p), Array(10).fill('passed'))
   const device = {
     client: 'trial',
     model: 'HUAWEI ELS-AN00',
@@ -58,17 +73,30 @@ test('each failure names its own cause', async (t) => {
   const fails = {
     chooseMedia: { errMsg: 'chooseMedia:fail api scope is not declared in the privacy agreement', errno: 112 },
     downloadFile: { errMsg: 'downloadFile:fail url not in domain list' },
+    setClipboardData: { errMsg: 'setClipboardData:fail api scope is not declared', errno: 112 },
     record: { errMsg: 'operateRecorder:fail auth deny' },
   }
-  const p = weapp(t, makePerson(), { version: 'trial', fails, consent: 'reject' })
+  const p = weapp(t, makePerson(), { version: 'trial', fails, consent: 'reject', phone: () => 'of-another-account' })
   await scan(p)
   await loadPicture(p)
   for (const name of ['上传照片', '打开文件']) {
     await tryStep(p, name, '未通过')
     await p.dialog(false)
   }
-  for (const name of ['录音', '消息授权']) await tryStep(p, name, '未通过')
-  assert.deepEqual((await readFindings(p)).slice(3), ['undeclared', 'domain', 'permission', 'declined'])
+  for (const name of ['录音', '消息授权', '复制']) await tryStep(p, name, '未通过')
+  await tryNumber(p, '微信不认这次手机号授权')
+  for (const [why, errno, words] of [
+    ['user deny', undefined, '没有允许用手机号'],
+    ['no permission', undefined, '微信认证'],
+    ['user deny', 1400001, '额度用完了'],
+  ]) {
+    fails.phone = { errMsg: 'getRealtimePhoneNumber:fail ' + why, errno }
+    await tryNumber(p, words)
+  }
+  for (const words of ['转发', '发一次试试', '没收到']) await p.tap(words)
+  await p.sees('转发：未通过')
+  const causes = ['undeclared', 'domain', 'permission', 'declined', 'number_quota', 'undeclared', 'not_shared']
+  assert.deepEqual((await readFindings(p)).slice(3), causes)
 })
 
 test('a preview that cannot log in takes the typed code and reports it', async (t) => {
@@ -84,7 +112,8 @@ test('a preview that cannot log in takes the typed code and reports it', async (
   p.type(code)
   await p.tap('开始自检')
   await p.sees('核对签名：通过')
-  assert.deepEqual(await readFindings(p), ['other_account', 'needs_login', 'passed', ...Array(4).fill('needs_login')])
+  const rest = [...Array(4).fill('needs_login'), ...Array(3).fill('not_tried')]
+  assert.deepEqual(await readFindings(p), ['other_account', 'needs_login', 'passed', ...rest])
 })
 
 test('a phone that cannot reach the server says why, and sends that later', async (t) => {

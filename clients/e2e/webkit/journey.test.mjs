@@ -83,11 +83,11 @@ test('an owner binds, votes, checks the receipt and signs the agreement in WebKi
   await phone.press('.digits')
   for (const key of '310029') await phone.tap(key)
   await look('2-keypad', '删除')
-  await phone.tap('同意告知，核对')
+  await phone.tap('同意条款，核对')
   await look('3-mismatch', '交给社区核实了')
   await phone.tap('改一改')
   await phone.press('.digits')
-  for (const key of ['删除', 'X', '同意告知，核对']) await phone.tap(key)
+  for (const key of ['删除', 'X', '同意条款，核对']) await phone.tap(key)
 
   await look('4-ballot', '弃权')
   await phone.tap('同意')

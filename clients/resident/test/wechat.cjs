@@ -4,7 +4,7 @@ const fs = require('node:fs')
 const path = require('node:path')
 const vm = require('node:vm')
 const { mount, register } = require('./render.cjs')
-const { makeWx } = require('./wx.cjs')
+const { findFailure, makeWx } = require('./wx.cjs')
 
 const mostData = 256 * 1024 // characters of one setData: more is slow on an old phone
 const longTimer = 5000 // milliseconds from which a timer waits for `skipAhead`
@@ -131,7 +131,7 @@ function makeRouter(root, stack, define) {
 /** start runs the program in `root`; `answer` stands for the server, `chosen` for what somebody allows or picks. */
 exports.start = (root, { answer, chosen = {} }) => {
   const [faults, calls, stack, stored, waiting] = [[], [], [], new Map(), new Set()]
-  const state = { tapped: false, online: true, listeners: new Set() }
+  const state = { tapped: false, hasAgreed: false, online: true, listeners: new Set() }
   let mostSent = 0
   const router = makeRouter(root, stack, (at) => define(at))
   const globals = {
@@ -163,17 +163,28 @@ exports.start = (root, { answer, chosen = {} }) => {
     const card = stack.at(-1).instance.onShareAppMessage?.({ from })
     if (from === 'menu' && !card) return undefined // the page cannot be shared
     if (!card?.imageUrl || !fs.existsSync(root + card.imageUrl)) faults.push('a share would show a screenshot')
+    if (card?.success || card?.fail || card?.complete) faults.push('a share reports no outcome')
     return card
   }
   async function givePhone(button) {
-    const failure = chosen.fails?.phone ?? (!chosen.phone && { errMsg: 'getRealtimePhoneNumber:fail user deny' })
+    const denial = !chosen.phone && { errMsg: 'getRealtimePhoneNumber:fail user deny' }
+    const failure = findFailure('phone', { chosen, calls, state }) ?? denial
     fire(button, 'getrealtimephonenumber', failure || { code: await chosen.phone() })
+  }
+  /** checkConsent asks what WeChat's review does: consent in so many words, its texts, and a way to refuse. */
+  function checkConsent(button) {
+    if (!wordsOf(button).trim().startsWith('同意')) faults.push('consent is implied by ' + wordsOf(button))
+    for (const words of ['用户服务协议', '隐私保护指引', '不同意'])
+      if (!phone.buttons().some((label) => label.includes(words))) faults.push('consent is asked without ' + words)
   }
   /** press puts a finger on the innermost words of a button. */
   function press(button) {
     const inner = every(button.children).filter((n) => n.tag).at(-1) ?? button
     const openType = button.attrs.openType ?? ''
     if (openType.startsWith('getPhoneNumber')) faults.push('getPhoneNumber does not promise a current number')
+    const agrees = openType.split('|').includes('agreePrivacyAuthorization')
+    if (agrees || wordsOf(button).includes('同意条款')) checkConsent(button)
+    if (agrees) state.hasAgreed = true
     phone.taps++
     if (!chosen.hasty) fire(inner, 'touchend') // a hasty finger does not wait out the guard against double taps
     inTap(() => fire(inner, 'tap'))
@@ -186,6 +197,7 @@ exports.start = (root, { answer, chosen = {} }) => {
     calls,
     stored,
     taps: 0, // on the program's own buttons; WeChat's panels are answered by `chosen`
+    hasAgreed: () => state.hasAgreed, // to the privacy guide, as WeChat has it
     sent: () => mostSent,
     words: () => (stack.at(-1)?.show() ?? []).map(wordsOf).join('').replaceAll('\u200b', '').trim(),
     go: (url) => router.reLaunch({ url: '/pages/' + url }),

@@ -18,10 +18,12 @@ const deviceCalls =
 const ignoredCalls = `onAppShow onAppHide onThemeChange onPageNotFound onWindowResize
   onKeyboardHeightChange setInnerAudioOption`
 const onlyInTap = ['requestSubscribeMessage', 'shareFileMessage', 'openSetting']
+const needPrivacyConsent = ['chooseMedia', 'setClipboardData', 'record', 'phone']
 
 /** rules say, by call, what is wrong with its options. */
 const rules = {
   chooseImage: () => 'is retired: use chooseMedia',
+  setClipboardData: (o) => typeof o.data !== 'string' && 'needs a string',
   openDocument: (o) => !(o.fileType && o.showMenu) && 'needs fileType and showMenu',
   requestSubscribeMessage: ({ tmplIds }, { longTerm = [] }) =>
     (tmplIds.length > 3 && 'asks for more than three templates') ||
@@ -57,14 +59,25 @@ function makeQuery({ footHeight = 100 }) {
   return query
 }
 
-function makeRecorder(chosen, calls) {
+/** findFailure returns why a call fails. Until one has agreed to the privacy guide, WeChat's own panel asks first. */
+function findFailure(name, { chosen, calls, state }) {
+  if (chosen.fails?.[name] || state.hasAgreed || !needPrivacyConsent.includes(name)) return chosen.fails?.[name]
+  calls.push({ name: 'privacyPanel' })
+  state.hasAgreed = !chosen.refusesPrivacy
+  return state.hasAgreed ? undefined : { errMsg: name + ':fail privacy permission is not authorized', errno: 104 }
+}
+exports.findFailure = findFailure
+
+function makeRecorder(chosen, calls, state) {
   const on = {}
-  const failure = () => chosen.fails?.record
   return {
     onStart: (f) => (on.start = f),
     onStop: (f) => (on.stop = f),
     onError: (f) => (on.error = f),
-    start: () => setTimeout(() => (failure() ? on.error(failure()) : on.start())),
+    start() {
+      const failure = findFailure('record', { chosen, calls, state })
+      setTimeout(() => (failure ? on.error(failure) : on.start()))
+    },
     stop() {
       calls.push({ name: 'stopRecorder' })
       setTimeout(() => on.stop({ tempFilePath: 'wxfile://voice.mp3' }))
@@ -74,7 +87,7 @@ function makeRecorder(chosen, calls) {
 
 /**
  * makeWx returns `wx` for one phone. `answer` stands for the server: nothing, or {errMsg}, is a failure.
- * `chosen.fails` makes calls fail, by name. `state` is shared with the pages: {tapped, online, listeners}.
+ * `chosen.fails` makes calls fail, by name. `state` is shared with the pages: {tapped, hasAgreed, online, listeners}.
  */
 exports.makeWx = ({ answer, chosen, faults, calls, stored, state, router }) => {
   /** api makes a call that answers later; `work` returns its result, or throws its failure. */
@@ -87,7 +100,7 @@ exports.makeWx = ({ answer, chosen, faults, calls, stored, state, router }) => {
       if (wrong) faults.push(`${name} ${wrong}`)
       const failure = outsideTap
         ? { errMsg: name + ':fail can only be invoked by user TAP gesture.' }
-        : chosen.fails?.[name]
+        : findFailure(name, { chosen, calls, state })
       const end = (way) => (result) => setTimeout(() => (o[way]?.(result), o.complete?.(result)))
       const outcome = failure ? Promise.reject(failure) : Promise.resolve().then(() => work(o))
       outcome.then(end('success'), (e) => (e.errMsg ? end('fail')(e) : faults.push(`${name}: ${e.stack}`)))
@@ -121,7 +134,7 @@ exports.makeWx = ({ answer, chosen, faults, calls, stored, state, router }) => {
     send(name)(o)
     return { abort: () => o.fail({ errMsg: name + ':fail abort' }), onProgressUpdate: (f) => f({ progress: 50 }) }
   }
-  const recorder = makeRecorder(chosen, calls)
+  const recorder = makeRecorder(chosen, calls, state)
   const nothing = () => undefined
 
   // A plain object: uni-app copies its members with for-in.
@@ -136,6 +149,7 @@ exports.makeWx = ({ answer, chosen, faults, calls, stored, state, router }) => {
     chooseMedia: api('chooseMedia', () => ({
       tempFiles: (chosen.photos ?? ['wxfile://a.jpg']).map((tempFilePath) => ({ tempFilePath })),
     })),
+    openPrivacyContract: api('openPrivacyContract'),
     compressImage: api('compressImage', compress),
     createOffscreenCanvas: makeCanvas,
     canvasToTempFilePath: api('canvasToTempFilePath', (o) => copyOf(o.destWidth, o.quality)),

@@ -1,22 +1,25 @@
 <script setup lang="ts">
 // The button behind which WeChat gives one's phone number, as a code that only the server can read.
 // WeChat verifies the number at that moment: a number alone proves an owner, and may have changed hands.
+// The tap also tells WeChat that one agrees to its privacy guide, so the screen needs a TermsPrompt.
 import { ref } from 'vue'
+import { describeError } from './errors'
 // #ifdef H5
 import { inWechatBrowser, standInPhone } from './login'
 import { readStored, writeStored } from './store'
 // #endif
 
 defineProps<{ calm?: boolean; off?: boolean; label: string }>()
-const emit = defineEmits<{ code: [string]; failed: [why: string] }>()
+const emit = defineEmits<{ code: [string]; failed: [why: string, detail: string] }>()
 defineOptions({ options: { virtualHost: true } })
 // #ifdef MP-WEIXIN
 const quotaSpent = 1400001
 function given({ detail }: { detail: { code?: string; errMsg?: string; errno?: number } }) {
+  const fail = (why: string) => emit('failed', why, describeError(detail))
   if (detail.code) emit('code', detail.code)
-  else if (detail.errno !== quotaSpent && /deny|cancel/.test(detail.errMsg ?? '')) emit('failed', '您没有允许用手机号')
-  else if (/privacy/.test(detail.errMsg ?? '') && detail.errno !== 112) emit('failed', '还没有同意微信的隐私提示')
-  else emit('failed', '微信手机号现在用不了')
+  else if (detail.errno !== quotaSpent && /deny|cancel/.test(detail.errMsg ?? '')) fail('您没有允许用手机号')
+  else if (/privacy/.test(detail.errMsg ?? '') && detail.errno !== 112) fail('还没有同意微信的隐私提示')
+  else fail('微信手机号现在用不了')
 }
 const outdated = !uni.canIUse('requirePrivacyAuthorize') // before base library 2.32.3 the button does nothing
 // #endif
@@ -28,12 +31,12 @@ async function allow() {
   writeStored('phone', number.value)
   await standInPhone(number.value).then(
     (code) => emit('code', code),
-    () => emit('failed', '微信手机号现在用不了'),
+    (error) => emit('failed', '微信手机号现在用不了', describeError(error)),
   )
 }
 function deny() {
   asks.value = false
-  emit('failed', '您没有允许用手机号')
+  emit('failed', '您没有允许用手机号', 'user deny')
 }
 // #endif
 </script>
@@ -44,7 +47,7 @@ function deny() {
     :open-type="off ? '' : 'getRealtimePhoneNumber|agreePrivacyAuthorization'"
     :phone-number-no-quota-toast="false"
     @getrealtimephonenumber="given"
-    @click="outdated && emit('failed', '微信的版本太旧')"
+    @click="outdated && emit('failed', '微信的版本太旧', 'version too low')"
   >
     {{ label }}
   </button>

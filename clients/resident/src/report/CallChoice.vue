@@ -32,7 +32,6 @@ async function toggle() {
         type="number"
         :maxlength="20"
         :focus="!report.phone"
-        :cursor-spacing="120"
       />
       <view v-if="report.phone && !readTelephone(report.phone)" class="small" role="status"
         >号码还不对，请再看一看</view

@@ -114,3 +114,6 @@ export function sayLacking(place: boolean, phone: boolean): string {
   const lacks = [place && '还没说在哪里', phone && '电话没留对'].filter(Boolean)
   return lacks.length ? lacks.join('，') + '。方便的时候，请补充一下。' : ''
 }
+
+/** withoutTerms is for whoever would report something, but refuses the terms. */
+export const withoutTerms = '可以打电话或者到社区去说。着火、漏气、有人受伤，先打119或120。'

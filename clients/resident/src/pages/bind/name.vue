@@ -2,6 +2,7 @@
 // Finding one's home, third step: whose it is. By WeChat's phone number one types nothing.
 import { computed, ref, watch } from 'vue'
 import { call, type Schema } from '../../api/call'
+import NextButton from '../../next/NextButton.vue'
 import NotHandedIn from '../../parts/NotHandedIn.vue'
 import Opening from '../../parts/Opening.vue'
 import Screen from '../../parts/Screen.vue'
@@ -9,7 +10,8 @@ import { inWechatBrowser } from '../../platform/login'
 import ChoiceButton from '../../parts/Choice.vue'
 import PhoneButton from '../../platform/PhoneButton.vue'
 import SixDigits from '../../platform/SixDigits.vue'
-import { go, goHome, replaceBy } from '../../platform/navigate'
+import TermsPrompt from '../../platform/TermsPrompt.vue'
+import { goHome, replaceBy } from '../../platform/navigate'
 import { askForNews, learnNews, sayHowTold } from '../../platform/news'
 import { onPageLoad } from '../../platform/params'
 import { useQuery } from '../../use/query'
@@ -40,6 +42,11 @@ const question = computed(() => `您是${home.value.label}的${relation.value ==
 const pendingWords = computed(
   () => (relation.value === 'owner' ? '手机上没能对上，不一定是您填错了。' : '') + `社区核实了${sayHowTold('binding_verified')}。`,
 )
+const keptWords = computed(() => {
+  if (relation.value !== 'owner') return `姓名会加密保存。社区核实以后${sayHowTold('binding_verified')}。`
+  if (asks.value === 'phone') return '用来核对您是房主，手机号会加密保存。微信可能要您填验证码。'
+  return `用来核对您是房主。这6位数不保存，${inWechatBrowser ? '姓名' : '姓名、手机号'}会加密保存。`
+})
 const filled = computed(() => name.value.trim() && (relation.value !== 'owner' || /^[0-9]{5}[0-9Xx]$/.test(last6.value)))
 
 onPageLoad((q) => {
@@ -107,7 +114,7 @@ function become(r: Relation) {
       <button v-else class="more" @click="asks = 'words'">{{ sentDigits ? '改一改，再核对 ›' : '填姓名和号码，再核对 ›' }}</button>
       <view class="lead">着急投票，可以到社区领纸质票。</view>
     </template>
-    <template #foot><button class="do" @click="goHome">好了，等社区核实</button></template>
+    <template #foot><NextButton /></template>
   </Screen>
   <Screen v-else-if="asks === 'relation'" title="找到您家" :who="home.label" :aloud="['您是这家的什么人？']">
     <view class="ask">您是这家的什么人？</view>
@@ -120,7 +127,7 @@ function become(r: Relation) {
       @choose="become(r.relation)"
     />
   </Screen>
-  <Screen v-else title="找到您家" who="第3步，共3步" :step="asks" :aloud="[question, '只用来核对您是房主']">
+  <Screen v-else title="找到您家" who="第3步，共3步" :step="asks" :aloud="[question, keptWords]">
     <view class="ask">{{ phrases(question) }}</view>
     <template v-if="asks === 'words'">
       <view class="field">
@@ -129,19 +136,25 @@ function become(r: Relation) {
       </view>
       <SixDigits v-if="relation === 'owner'" :digits="last6" @typed="last6 = $event" />
     </template>
-    <view class="lead">{{ relation === 'owner' ? '只用来核对您是房主，核对完就删掉。' : '社区核实以后' + sayHowTold('binding_verified') + '。' }}</view>
-    <button class="more" @click="go('text/privacy', { home: home.id })">看《个人信息保护告知》 ›</button>
+    <view class="lead">{{ keptWords }}</view>
+    <TermsPrompt :home="home.id" instead="有事可以到社区办。房主可以领纸质票，一样算数。" />
     <button class="more" @click="asks = 'relation'">{{ relation === 'owner' ? '我是家人或租客 ›' : '我是房主 ›' }}</button>
     <template #foot>
       <view v-if="noPhone || refused" class="say now">{{ noPhone || refused }}</view>
-      <button v-if="asks === 'words'" :class="['do', filled && !running ? '' : 'off']" data-eventsync="true" @click="matchTyped">
-        {{ running ? '正在核对' : '同意告知，核对' }}
+      <button
+        v-if="asks === 'words'"
+        :class="['do', filled && !running ? '' : 'off']"
+        :open-type="filled && !running ? 'agreePrivacyAuthorization' : ''"
+        data-eventsync="true"
+        @click="matchTyped"
+      >
+        {{ running ? '正在核对' : '同意条款，核对' }}
       </button>
       <PhoneButton
         v-if="relation === 'owner'"
         :calm="asks === 'words'"
         :off="running"
-        :label="asks === 'words' ? '不填号码，用微信手机号' : '同意告知，用微信手机号'"
+        label="同意条款，用微信手机号"
         @code="(c: string) => ((noPhone = ''), match({ phone_code: c }))"
         @failed="typeInstead"
       />

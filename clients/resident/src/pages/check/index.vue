@@ -1,13 +1,17 @@
 <script setup lang="ts">
 // 手机自检: a member of staff tries on a real phone what residents will need.
-import { computed, ref } from 'vue'
+import { onShareAppMessage } from '@dcloudio/uni-app'
+import { computed, ref, watch } from 'vue'
 import Screen from '../../parts/Screen.vue'
 import { readDevice } from '../../platform/device'
-import { replaceBy } from '../../platform/navigate'
+import { address, replaceBy } from '../../platform/navigate'
 import { onPageLoad } from '../../platform/params'
+import { shareCard } from '../../platform/share'
 import { isSecondTap } from '../../platform/taps'
 import { sayCause, type Step } from './findings'
+import NumberTrial from './NumberTrial.vue'
 import { useReport } from './report'
+import ShareTrial from './ShareTrial.vue'
 import { useSteps } from './steps'
 
 const STEPS: [step: Step, name: string, hint?: string][] = [
@@ -18,18 +22,29 @@ const STEPS: [step: Step, name: string, hint?: string][] = [
   ['pdf', '打开文件', '点这里，看完再回来'],
   ['recording', '录音', '点这里，说三秒钟话'],
   ['consent', '消息授权', '点这里，选“允许”'],
+  ['number', '微信手机号', '点这里，微信可能按次收费'],
+  ['copy', '复制', '点这里，复制“手机自检”四个字'],
+  ['share', '转发', '点这里，发一次，看收没收到'],
 ]
 const OUTCOMES = { passed: ['通过', 'good'], failed: ['未通过', 'now'], not_tried: ['未检测', 'strong'] }
 const STATES = { sending: '正在传到工作台', sent: '结果已传到工作台', unsent: '结果没有传到工作台' }
 
 const report = useReport()
 const { run, state, refusal, send } = report
-const { running, picture, begin, tryStep, answerOfFile, settlePicture } = useSteps(report)
+const { running, opened, answers, picture, begin, tryStep, answerOfFile, settlePicture } = useSteps(report)
 const { model, system, wechat } = readDevice()
 const device = [model, system, wechat ? '微信\u00a0' + wechat : '不在微信里'].filter(Boolean).join('，')
 const typed = ref('')
 const digits = computed(() => typed.value.replace(/\D/g, ''))
 const isOpening = ref(false)
+const sharedLink = address('home/index') // not this page, whose address holds the code
+const hasShared = ref(false)
+
+watch(opened, () => (hasShared.value = false))
+onShareAppMessage(({ from }) => {
+  if (from === 'button') hasShared.value = true
+  return shareCard('手机自检：试一下转发', sharedLink)
+})
 
 onPageLoad(async ({ scene }) => {
   if (!scene) return
@@ -74,6 +89,22 @@ function enter() {
       </view>
     </template>
   </Screen>
+  <NumberTrial
+    v-else-if="opened === 'number'"
+    :device="device"
+    @back="opened = undefined"
+    @code="answers.exchangeNumber"
+    @failed="answers.failNumber"
+  />
+  <ShareTrial
+    v-else-if="opened === 'share'"
+    :device="device"
+    :link="sharedLink"
+    :tried="hasShared"
+    @back="opened = undefined"
+    @copied="hasShared = true"
+    @answer="answers.judgeShare"
+  />
   <Screen v-else title="手机自检" :who="device">
     <view class="ask">{{ STEPS.length }}项里通过了{{ passes }}项</view>
     <view :class="state === 'unsent' ? 'now' : 'small'">{{ STATES[state] }}</view>

@@ -27,14 +27,18 @@ export function useReport() {
     refusal.value = ''
   }
 
-  /** send reports all findings, so that any later request makes up for a lost one. */
+  /** post reports all findings, so that any later request makes up for a lost one. The server tries a phone code. */
+  function post(phone_code?: string): Promise<Schema['SignedSample']> {
+    const steps = Object.entries(run.findings).map(([step, finding]) => ({ step: step as Step, ...finding }))
+    const body = { code: run.code, run: run.id, revision: run.revision, device: readDevice(), steps, phone_code }
+    return call('post', '/api/v1/public/phone-checks', { body })
+  }
+
   async function send() {
     const revision = ++run.revision
-    const steps = Object.entries(run.findings).map(([step, finding]) => ({ step: step as Step, ...finding }))
-    const body = { code: run.code, run: run.id, revision, device: readDevice(), steps }
     state.value = 'sending'
     try {
-      sample.value = await call('post', '/api/v1/public/phone-checks', { body })
+      sample.value = await post()
       if (revision === run.revision) state.value = 'sent'
     } catch (e) {
       if (!(e instanceof Refused || e instanceof Unanswered)) throw e
@@ -42,5 +46,5 @@ export function useReport() {
       if (e instanceof Refused) refusal.value = e.message
     }
   }
-  return { run, state, refusal, sample, resume, send }
+  return { run, state, refusal, sample, resume, post, send }
 }

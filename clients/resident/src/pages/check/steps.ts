@@ -8,7 +8,10 @@ import { pictureAddress } from '../../platform/pictures'
 import { openPaper } from '../../use/files'
 import { diagnose, failed, notTried, passed, type Finding, type Step } from './findings'
 import type { useReport } from './report'
-import { prepareConsent, setTokenAside, tryConsent, tryLogin, tryRecording, trySignature, tryUpload } from './trials'
+import { prepareConsent, setTokenAside, tryConsent, tryCopy, tryLogin, tryRecording, trySignature, tryUpload } from './trials'
+
+/** These need a tap on one of WeChat's own buttons, and have a screen for it. */
+type ButtonStep = 'number' | 'share'
 
 const afterLogin: Step[] = ['picture', 'upload', 'pdf', 'recording', 'consent']
 const pictureTimeout = 20_000 // milliseconds
@@ -18,8 +21,9 @@ function explain(error: unknown): Finding {
   return error instanceof Unanswered ? failed('network') : diagnose(describeError(error))
 }
 
-export function useSteps({ run, sample, send }: ReturnType<typeof useReport>) {
+export function useSteps({ run, sample, post, send }: ReturnType<typeof useReport>) {
   const running = ref<Step>()
+  const opened = ref<ButtonStep>()
   const picture = reactive<{ address: string; settle?: (finding: Finding) => void }>({ address: '' })
   let lastFailure = ''
   onUnmounted(observeFailures((detail) => /cancel/i.test(detail) || (lastFailure = detail)))
@@ -38,7 +42,7 @@ export function useSteps({ run, sample, send }: ReturnType<typeof useReport>) {
     if (running.value === step) running.value = undefined
   }
 
-  const trials: Record<Step, () => Promise<Finding>> = {
+  const trials: Record<Exclude<Step, ButtonStep>, () => Promise<Finding>> = {
     async login() {
       if (inWechatBrowser) {
         run.findings.login = failed('not_returned') // stands if WeChat never leads back here
@@ -67,6 +71,7 @@ export function useSteps({ run, sample, send }: ReturnType<typeof useReport>) {
     },
     recording: tryRecording,
     consent: tryConsent,
+    copy: tryCopy,
   }
   const isLoggedIn = () => run.findings.login?.outcome === 'passed'
 
@@ -89,6 +94,7 @@ export function useSteps({ run, sample, send }: ReturnType<typeof useReport>) {
   /** begin also continues after WeChat's log-in page or a file has led back here. */
   async function begin() {
     const { asksOfFile } = run
+    if (inWechatBrowser) run.findings.number = notTried('no_number')
     const hasReturned = inWechatBrowser && !!run.findings.login
     await runAutomatic(hasReturned ? () => tryLogin(true) : trials.login)
     run.asksOfFile = asksOfFile
@@ -98,7 +104,18 @@ export function useSteps({ run, sample, send }: ReturnType<typeof useReport>) {
     // An old browser never says that its file chooser was closed, so choosing a photo blocks nothing.
     if (running.value && running.value !== 'upload') return
     if (step === 'login' || (afterLogin.includes(step) && !isLoggedIn())) return runAutomatic(trials.login)
-    return attempt(step, trials[step])
+    if (step !== 'number' && step !== 'share') return attempt(step, trials[step])
+    if (step === 'share' || !inWechatBrowser) opened.value = step
+  }
+
+  function conclude(step: ButtonStep, trial: () => Promise<Finding>): Promise<void> {
+    opened.value = undefined
+    return attempt(step, trial)
+  }
+  const answers = {
+    exchangeNumber: (code: string) => conclude('number', () => post(code).then(() => passed)),
+    failNumber: (detail: string) => conclude('number', async () => diagnose(detail)),
+    judgeShare: (wasSeen: boolean) => conclude('share', async () => (wasSeen ? passed : failed('not_shared'))),
   }
 
   function answerOfFile(wasSeen: boolean) {
@@ -106,5 +123,5 @@ export function useSteps({ run, sample, send }: ReturnType<typeof useReport>) {
     note('pdf', wasSeen ? passed : failed('not_opened'))
   }
   const settlePicture = (isShown: boolean) => picture.settle?.(isShown ? passed : failed('not_shown'))
-  return { running, picture, begin, tryStep, answerOfFile, settlePicture }
+  return { running, opened, answers, picture, begin, tryStep, answerOfFile, settlePicture }
 }

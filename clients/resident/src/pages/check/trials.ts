@@ -1,6 +1,7 @@
 // The steps that need no screen. Each uses the functions and routes that the residents' pages use.
 import { watch } from 'vue'
 import { call, sendFile, type Schema } from '../../api/call'
+import { copyText } from '../../platform/clipboard'
 import { inWechatBrowser } from '../../platform/login'
 import { record, shrinking, takePictures } from '../../platform/media'
 import { askForMoreNews, readNews } from '../../platform/news'
@@ -58,6 +59,8 @@ export async function tryRecording(): Promise<Finding> {
   await new Promise((done) => setTimeout(done, recordingLength))
   return tryFile(await recorder.stop(), 'audio/')
 }
+
+export const tryCopy = (): Promise<Finding> => new Promise((done, fail) => copyText('手机自检', () => done(passed), fail))
 
 let templates: Schema['MessagesConsent'][] = []
 

@@ -1,15 +1,17 @@
 <script setup lang="ts">
 // Let a child vote for one, this once.
 import { onShareAppMessage } from '@dcloudio/uni-app'
-import { computed, ref } from 'vue'
+import { computed, ref, watch } from 'vue'
 import { call } from '../../api/call'
 import { loadAllPages } from '../../api/pages'
+import NextButton from '../../next/NextButton.vue'
 import Opening from '../../parts/Opening.vue'
 import Screen from '../../parts/Screen.vue'
-import { address, goHome } from '../../platform/navigate'
+import { address } from '../../platform/navigate'
 import ShareButton from '../../platform/ShareButton.vue'
 import { onPageLoad, type PageParams } from '../../platform/params'
 import { shareCard } from '../../platform/share'
+import { shieldFromSecondTap } from '../../platform/taps'
 import { useQuery } from '../../use/query'
 import { useWrite } from '../../use/write'
 import { endDay } from '../../words/dates'
@@ -17,6 +19,7 @@ import { homesOf, isToCast, type Ballot } from '../../words/motion'
 import { shortTitle } from '../../words/plain'
 
 const sent = ref(false)
+const shared = ref(false) // WeChat's list of chats was opened; it does not say whether the card went
 const isOwnToCast = (b: Ballot) => b.as === 'owner' && isToCast(b) && b.voter_id === (named.value.voter ?? b.voter_id)
 const named = ref<PageParams>({}) // the vote and the voter from whose ballot one came
 const motions = useQuery(() => 'open', () => loadAllPages((page) => call('get', '/api/v1/motions', { query: { status: 'open', ...page } })))
@@ -27,6 +30,7 @@ const isForBallot = (g: { properties: { id: string }[] }) => g.properties.some((
 const grant = computed(() =>
   grants.data.value?.items.find((g) => g.as === 'principal' && g.motion_id === motion.value?.id && isForBallot(g) && ['offered', 'pending', 'active'].includes(g.status)),
 )
+const hasAsked = computed(() => !!grant.value && (sent.value || shared.value || grant.value.status === 'active'))
 const link = computed(() => address('help/child', { token: grant.value?.token }))
 const { running, refused, noNetwork, held, submit, again } = useWrite(() => 'grant.' + motion.value?.id, () => undefined)
 
@@ -44,7 +48,15 @@ const offer = () =>
     body: { voter_id: ballot.value!.voter_id, motion_id: motion.value!.id, until: motion.value!.closes_at },
   })
 const takeBack = () => submit('收回', 'help/ask', 'delete', '/api/v1/me/grants/{id}', { path: { id: grant.value!.id } })
-onShareAppMessage(() => shareCard('请帮我投票：' + (motion.value?.question ?? ''), link.value))
+onShareAppMessage(() => {
+  shared.value = true
+  return shareCard('请帮我投票：' + (motion.value?.question ?? ''), link.value)
+})
+watch(link, () => {
+  sent.value = false
+  shared.value = false
+})
+watch(hasAsked, shieldFromSecondTap)
 </script>
 <template>
   <Screen v-if="motion && ballot" title="请人帮忙" :who="homesOf(ballot)" :aloud="['请孩子帮您投票', '点下面的按钮，在微信里选您的孩子，发过去就行。']">
@@ -65,13 +77,14 @@ onShareAppMessage(() => shareCard('请帮我投票：' + (motion.value?.question
     <template #foot>
       <view v-if="refused || held" class="say now">{{ refused || `${noNetwork ? '手机没有网' : '社区的系统没有回应'}，还没有${grant ? '收回' : '准备好'}` }}</view>
       <view v-else-if="sent" class="say">链接复制好了，发给孩子</view>
-      <ShareButton v-if="grant?.token" label="发给孩子" :link="link" @sent="sent = true" />
-      <button v-else :class="['do', running ? 'off' : '']" @click="held ? again() : offer()">{{ running ? '正在准备' : '再请一次' }}</button>
+      <NextButton v-if="hasAsked" :after="motion.id" />
+      <ShareButton v-if="grant?.token" label="发给孩子" :link="link" :calm="hasAsked" @sent="sent = true" />
+      <button v-else-if="!hasAsked" :class="['do', running ? 'off' : '']" @click="held ? again() : offer()">{{ running ? '正在准备' : '再请一次' }}</button>
     </template>
   </Screen>
   <Screen v-else-if="motions.data.value" title="请人帮忙" who="请人帮忙" :aloud="['现在没有要投的票']">
     <view class="ask">现在没有要投的票</view>
-    <template #foot><button class="do" @click="goHome">好了</button></template>
+    <template #foot><NextButton /></template>
   </Screen>
   <Opening v-else title="请人帮忙" :failed="motions.failed.value" @again="open" />
 </template>

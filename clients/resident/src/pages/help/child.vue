@@ -2,12 +2,14 @@
 // A card from one's family: help them vote.
 import { computed, ref } from 'vue'
 import { call, Refused } from '../../api/call'
+import NextButton from '../../next/NextButton.vue'
 import NotHandedIn from '../../parts/NotHandedIn.vue'
 import Opening from '../../parts/Opening.vue'
 import Screen from '../../parts/Screen.vue'
-import { go, goHome, replaceBy } from '../../platform/navigate'
+import { goHome, replaceBy } from '../../platform/navigate'
 import PhoneButton from '../../platform/PhoneButton.vue'
 import { onPageLoad } from '../../platform/params'
+import TermsPrompt from '../../platform/TermsPrompt.vue'
 import { useQuery } from '../../use/query'
 import { useWrite } from '../../use/write'
 import { endDay } from '../../words/dates'
@@ -45,17 +47,17 @@ const accept = (phone_code: string) =>
       <view class="lead">{{ grant.estate }}{{ grant.properties.map((p) => p.label).join('、') }}</view>
       <view class="lead">{{ endDay(grant.closes_at ?? grant.until) }}截止</view>
     </view>
-    <view class="lead">社区要知道是谁帮忙投的。</view>
-    <button class="more" @click="go('text/privacy')">看《个人信息保护告知》 ›</button>
+    <view class="lead">社区要知道是谁帮忙投的，您的手机号会加密保存。微信可能要您填验证码。</view>
+    <TermsPrompt :home="grant.properties[0]?.id" instead="请家里人自己投，或者到社区领纸质票。" />
     <template #foot>
       <view v-if="noPhone" class="say now">{{ noPhone }}。可以再点一次，或者请家里人自己投、到社区领纸质票</view>
       <view v-else-if="refused" class="say now">{{ refused }}</view>
-      <PhoneButton :off="running" label="同意告知，用微信手机号继续" @code="(c: string) => ((noPhone = ''), accept(c))" @failed="(why: string) => (noPhone = why)" />
+      <PhoneButton :off="running" label="同意条款，用微信手机号继续" @code="(c: string) => ((noPhone = ''), accept(c))" @failed="(why: string) => (noPhone = why)" />
     </template>
   </Screen>
   <Screen v-else-if="failed instanceof Refused" title="帮家人投票" who=" ">
     <view class="ask">这张卡片不能用了，请家里人再发一次</view>
-    <template #foot><button class="do" @click="goHome">好了</button></template>
+    <template #foot><NextButton /></template>
   </Screen>
   <Opening v-else title="帮家人投票" :failed="failed" @again="open" />
 </template>

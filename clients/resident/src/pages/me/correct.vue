@@ -2,10 +2,10 @@
 // Something about one's home is wrong in the list: ask the community to correct it.
 import { computed, ref } from 'vue'
 import { call } from '../../api/call'
+import NextButton from '../../next/NextButton.vue'
 import NotHandedIn from '../../parts/NotHandedIn.vue'
 import Opening from '../../parts/Opening.vue'
 import Screen from '../../parts/Screen.vue'
-import { goBack } from '../../platform/navigate'
 import { sayHowTold } from '../../platform/news'
 import { onPageLoad } from '../../platform/params'
 import { useQuery } from '../../use/query'
@@ -28,7 +28,7 @@ function handIn() {
   <Screen v-else-if="done" title="改资料" :who="home?.label ?? ' '" :aloud="['交给社区了', '改好了' + sayHowTold('data_request')]">
     <view class="ask good">交给社区了</view>
     <view class="lead plain">改好了{{ sayHowTold('data_request') }}。</view>
-    <template #foot><button class="do" @click="goBack">好了</button></template>
+    <template #foot><NextButton /></template>
   </Screen>
   <Opening v-else-if="!me.data.value" title="改资料" :failed="me.failed.value" @again="me.show" />
   <Screen v-else-if="!home" title="改资料" who=" " :aloud="['先找到您家，才能改资料']">

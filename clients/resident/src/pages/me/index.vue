@@ -29,6 +29,7 @@ const rows = [
   { page: 'me/data', head: '看看存了我哪些资料', line: inWechatBrowser ? '' : '可以存一份' },
   { page: 'me/correct', head: '有错，请社区改', line: '' },
   { page: 'me/phones', head: '哪几部手机登录着', line: '不认识的可以退出' },
+  { page: 'text/privacy', head: '个人信息保护告知、用户服务协议', line: '' },
   { page: 'me/leave', head: '不用了，退出或注销', line: '投过的票仍然算数' },
 ]
 </script>

@@ -13,8 +13,9 @@ import { clearReport } from '../../use/report'
 type How = 'out' | 'away'
 const ways: { how: How; label: string; note: string }[] = [
   { how: 'out', label: '退出这部手机', note: '手机里不留您的资料，下次打开还能用' },
-  { how: 'away', label: '注销，不再用了', note: '手机号和消息马上删掉。票、签字、异议、出资记录一直留着，仍然算数。报修、建议、问卷到期才删' },
+  { how: 'away', label: '注销，不再用了', note: '消息马上删掉。票、签字、异议、出资记录一直留着，仍然算数。报修、建议、问卷到期才删' },
 ]
+const numberNote = '注销会删掉账号里的手机号。名册上的不删；有票、签字这些记录的，姓名和手机号也跟着记录加密留着。'
 const how = ref<How>()
 const trouble = ref('')
 const running = ref(false)
@@ -43,9 +44,10 @@ function forgetAll() {
 }
 </script>
 <template>
-  <Screen title="退出" who="退出或注销" :aloud="['您想怎么办？', ...ways.flatMap((w) => [w.label, w.note])]" :after="!how">
+  <Screen title="退出" who="退出或注销" :aloud="['您想怎么办？', ...ways.flatMap((w) => [w.label, w.note]), numberNote]" :after="!how">
     <view class="ask">您想怎么办？</view>
     <ChoiceButton v-for="w in ways" :key="w.how" :label="w.label" :note="w.note" :on="how === w.how" @choose="how = w.how" />
+    <view class="lead text">{{ numberNote }}</view>
     <template #foot>
       <view v-if="warning" class="say now">{{ warning }}</view>
       <button :class="['do', how === 'away' ? 'alarm' : '', how && !running ? '' : 'off']" @click="leave">

@@ -10,6 +10,7 @@ import { shrinking } from '../../platform/media'
 import { replaceBy } from '../../platform/navigate'
 import { onPageLoad } from '../../platform/params'
 import { isSecondTap } from '../../platform/taps'
+import TermsPrompt from '../../platform/TermsPrompt.vue'
 import CallChoice from '../../report/CallChoice.vue'
 import EmergencyNumbers from '../../report/EmergencyNumbers.vue'
 import { onlyLateFiles, sendLateFiles } from '../../report/latefiles'
@@ -22,7 +23,7 @@ import { readTelephone } from '../../report/telephone'
 import { sayUpload, sendUp } from '../../use/files'
 import { readSeen, useQuery } from '../../use/query'
 import { finishRecording, mostPictures, photos, recording, releaseMicrophoneOnLeave, removeVoice, report, speak, voice, voiceTrouble } from '../../use/report'
-import { sayLacking, type Filed } from '../../words/complaint'
+import { sayLacking, withoutTerms, type Filed } from '../../words/complaint'
 import { near } from '../../words/dates'
 
 const sameThing = '邻居反映过这些，您遇到的是同一件吗？'
@@ -33,6 +34,7 @@ releaseMicrophoneOnLeave()
 const me = useQuery(() => 'me', () => call('get', '/api/v1/me', {}))
 const home = readSeen<Schema['ResidentHomeBody']>('home') // serves until the account has loaded, and without a line
 const bindings = computed(() => me.data.value?.bindings ?? home?.homes ?? [])
+const isStranger = computed(() => !bindings.value.length) // everybody else agreed to the terms when binding
 const knownPhone = computed(() => (me.data.value ?? home)?.phone_masked)
 const at = computed(() => report.at ?? proposePlace(bindings.value))
 const area = () => ({ estate_id: at.value?.estate_id, street_code: at.value?.street_code })
@@ -69,7 +71,8 @@ const who = computed(() => {
 const question = computed(() => (empty.value ? '写下出了什么事' : '这样交上去，行吗？'))
 const button = computed(() => {
   if (shrinking.value) return '正在处理照片'
-  return ready.value && files.value.some((f) => f.refused) ? '没传上的不要了，交上去' : '交上去'
+  const act = ready.value && files.value.some((f) => f.refused) ? '没传上的不要了，交上去' : '交上去'
+  return isStranger.value ? '同意条款，' + act : act
 })
 
 onPageLoad(async () => {
@@ -189,6 +192,7 @@ const openCase = () => replaceBy('report/case', { id: filed.value?.id, fresh: '1
     <view v-if="voiceTrouble" class="lead now">{{ voiceTrouble }}</view>
     <Pictures :pictures="pictures" :most="mostPictures" @take="take" @send="send" @remove="remove" />
     <EmergencyNumbers v-if="failed" />
+    <TermsPrompt v-if="isStranger" :instead="withoutTerms" />
     <view class="pair more-said">
       <button class="do calm" aria-live="polite" @click="speak">
         {{ recording ? '说完了' : voice ? '重新说' : '说几句' }}

@@ -1,14 +1,19 @@
 <script setup lang="ts">
 // Something is wrong: say it, photograph it, or type it.
 import { computed } from 'vue'
+import type { Schema } from '../../api/call'
 import { findWaiting } from '../../api/write'
 import Screen from '../../parts/Screen.vue'
 import { shrinking } from '../../platform/media'
 import { go } from '../../platform/navigate'
+import TermsPrompt from '../../platform/TermsPrompt.vue'
 import UnsentCards from '../../report/UnsentCards.vue'
+import { readSeen } from '../../use/query'
 import { photos, recording, releaseMicrophoneOnLeave, speak, voice, voiceTrouble } from '../../use/report'
+import { withoutTerms } from '../../words/complaint'
 
 releaseMicrophoneOnLeave()
+const isStranger = !readSeen<Schema['ResidentHomeBody']>('home')?.homes.length
 const words = computed(() => (recording.value ? '正在听，说完按一下' : voice.value ? '录好了，下一步' : '按一下，说话'))
 async function say() {
   if (voice.value || (await speak())) go('report/check')
@@ -26,6 +31,10 @@ async function photograph() {
     <button class="do speak" aria-live="polite" @click="say">{{ words }}</button>
     <button class="do calm snap" @click="photograph">{{ shrinking ? '正在处理照片' : '拍张照片' }}</button>
     <button class="do calm type" @click="go('report/check')">我来打字</button>
+    <template v-if="isStranger">
+      <view class="lead small text">说的、拍的、写的会先传到系统，您交了才有人看。</view>
+      <TermsPrompt :instead="withoutTerms" />
+    </template>
   </Screen>
 </template>
 <style>

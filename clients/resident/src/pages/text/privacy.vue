@@ -1,6 +1,6 @@
 <script setup lang="ts">
-// What is kept of residents, and why.
-import { computed } from 'vue'
+// What is kept of residents, and why; or only the service agreement.
+import { computed, ref } from 'vue'
 import { call } from '../../api/call'
 import Opening from '../../parts/Opening.vue'
 import Screen from '../../parts/Screen.vue'
@@ -11,15 +11,18 @@ import { paragraphsOf } from '../../words/markdown'
 
 let home: string | undefined // each street has its own
 const { data, failed, show } = useQuery(() => 'privacy.' + home, () => call('get', '/api/v1/public/privacy', { query: { property_id: home } }))
-const paragraphs = computed(() => paragraphsOf((data.value?.text ?? '').replace(/\*\*/g, '')))
+const isAgreement = ref(false)
+const text = computed(() => (isAgreement.value ? data.value?.agreement : data.value?.text))
+const paragraphs = computed(() => paragraphsOf((text.value ?? '').replace(/\*\*/g, '')))
 onPageLoad((q) => {
   home = q.home
+  isAgreement.value = q.part === 'agreement'
   show()
 })
 </script>
 <template>
-  <Opening v-if="!data" title="告知" :failed="failed" @again="show" />
-  <Screen v-else title="告知" who="个人信息保护告知" :aloud="paragraphs.map((p) => p.words)">
+  <Opening v-if="!text" title="条款" :failed="failed" @again="show" />
+  <Screen v-else title="条款" :who="isAgreement ? '用户服务协议' : '个人信息保护告知'" :aloud="paragraphs.map((p) => p.words)">
     <view v-for="(p, i) in paragraphs" :key="i" :class="['text', 'lead', 'plain', p.head ? 'sub' : '']">{{ p.words }}</view>
     <template #foot><button class="do" @click="goBack">看完了</button></template>
   </Screen>
