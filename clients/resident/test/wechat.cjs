@@ -220,6 +220,7 @@ exports.start = (root, { answer, chosen = {} }) => {
       return press(await within('button ' + words, () => usable(phone.button(words, under))))
     },
     shielded,
+    icons: () => screen().filter((n) => n.classes?.includes('icon')).map((n) => n.attrs.style),
     classes: () => screen().flatMap((n) => n.classes ?? []),
     type: (value, i = 0) => fire(screen().filter((n) => ['input', 'textarea'].includes(n.tag))[i], 'input', { value }),
     /** dialog waits for the next dialogue, answers it, and returns its words. */
