@@ -28,7 +28,7 @@ const SLOW = {
   'phone/screens': 185,
   'install/package': 150, // it compiles nfpm on a new machine
   'phone/cut': 95,
-  'install/lift-both-sides': 100,
+  'install/lift-both-sides': 140,
   'install/estate-way': 90,
   'county/cases': 90,
   'office/counting': 75,

@@ -1,5 +1,5 @@
-// A lift from its plan to its settlement by the green button, on a small laptop. It moves the clock, and so has a demo
-// of its own. Two colleagues each keep the lift's page open, and reload it when it is their turn.
+// A lift from its plan to its settlement: the office follows its green button, and two owners their top cards. It moves
+// the clock, and so has a demo of its own. Two colleagues each keep the lift's page open, and reload it in their turn.
 import assert from 'node:assert/strict'
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
@@ -7,6 +7,8 @@ import { after, test } from 'node:test'
 import { makeClock } from '../clock.mjs'
 
 const CLAUSE = '一楼住户不承担电费和维护费。'
+const SITE = { 电梯位置: '单元门北侧，离101的窗户3米', 规格和停靠站: '井道2米见方，停3站' }
+const ANSWER = '井道用透明玻璃，不挡您家的光。'
 const clock = makeClock()
 const [program, ...args] = process.env.GONGDI ? [process.env.GONGDI] : ['go', 'run', '.']
 const demo = spawn(program, [...args, 'demo', '--listen', '127.0.0.1:0'], {
@@ -22,10 +24,12 @@ process.env.BASE = printed.match(/^\s*API\s+(\S+)/m)[1]
 
 // These read BASE when they are loaded.
 const { BASE, launch } = await import('../browser.mjs')
+const { takeStep } = await import('../county/steps.mjs')
 const { openDesk } = await import('../office/desk.mjs')
 const { call, logIn } = await import('../office/staff.mjs')
-const { fill, inspect, makeEstate, PICTURE } = await import('../office/tasks.mjs')
-const { ask, bind, login, makePerson, phone } = await import('../phone/world.mjs')
+const { fill, inspect, makeEstate, openPicture, PICTURE } = await import('../office/tasks.mjs')
+const { ask, bind, login, makePerson } = await import('../phone/world.mjs')
+const { openOwner } = await import('./lift-owner.mjs')
 
 const launched = launch()
 after(async () => {
@@ -76,6 +80,15 @@ async function sitDown(role, roleName) {
   }
 }
 
+async function drawSite() {
+  const page = await (await launched).newPage({ viewport: { width: 600, height: 360 } })
+  await page.setContent(`<body style="font-size: 40px; line-height: 140px; text-align: center">
+    <div style="width: 140px; margin: auto; border: solid red">电梯</div><div style="border: solid">1栋1单元</div>`)
+  const buffer = await page.screenshot()
+  await page.close()
+  return { name: '平面图.png', mimeType: 'image/png', buffer }
+}
+
 async function draftPlan(clerk, token, { name, homes }) {
   const { page, dialog, click, send } = clerk
   await press(page.locator('.nav').getByRole('link', { name: '小区', exact: true })) // once, on sitting down
@@ -91,11 +104,15 @@ async function draftPlan(clerk, token, { name, homes }) {
   await click('增加条款')
   await fill(page, { 分摊方式: '层内按面积', '1 层系数': '0', '2 层系数': '1', '3 层系数': '2', '第 1 条': CLAUSE })
   await page.getByText('302的单独系数 3.00 不起作用').waitFor()
+  await fill(page, { ...SITE, 添加图纸: [PICTURE, await drawSite()] })
+  await page.getByText('图纸 2：平面图.png').waitFor()
+  await click('删除图纸 1')
   await inspect(page, 'way-draft')
   await click('清除这项约定')
   await click('保存')
   await page.getByText('下一步：请本单元业主表决').waitFor()
   await inspect(page, 'way-next')
+  await openPicture(page, page.getByRole('button', { name: '查看图纸', exact: true }))
 }
 
 /** Drafts the vote twice, because a deleted draft must leave the step open, and leaves it for later. */
@@ -121,7 +138,7 @@ async function publishNotice({ click, send }) {
 }
 
 async function enterSheet({ page, next, click, dialog, send }) {
-  await next('还差 4 户签字')
+  await next('还差 3 户签字')
   await click('全选')
   await fill(dialog, { 已签字的材料: PICTURE })
   await inspect(page, 'way-sheet')
@@ -150,17 +167,79 @@ async function bookEachHome(clerk, colleague, title) {
   }
 }
 
-async function recordSteps({ page, dialog, next, send }) {
+async function recordSteps({ page, dialog, next, send }, checkStage) {
   const dated = ['方案与概算', '业主表决', '签订协议', '公示']
   const later = ['异议处理', '方案评估', '审查、许可', '安装告知', '施工', '监督检验', '竣工验收', '使用登记']
+  const stageAfter = { 方案评估: '报批', 安装告知: '施工', 监督检验: '验收' }
   for (const name of [...dated, ...later]) {
     await next(`登记“${name}”`)
     if (dated.includes(name)) assert.notEqual(await dialog.getByLabel('办结').inputValue(), '')
     else await fill(dialog, { 办结: clock.day() })
     if (await dialog.locator('[type=file]:invalid').count()) await fill(dialog, { 图纸: PICTURE })
     await send('保存')
+    if (stageAfter[name]) await checkStage(stageAfter[name])
   }
   await page.getByText('下一步：登记工程支出').waitFor()
+}
+
+async function seeSite(owner, picture) {
+  await owner.sees('装在哪里：' + SITE.电梯位置)
+  const drawing = await owner.page.locator('.lift-site:visible img').elementHandle()
+  await owner.page.waitForFunction((image) => image.naturalWidth > 1, drawing)
+  await owner.reads('有多大：' + SITE.规格和停靠站, picture)
+}
+
+async function castBallot(owner, share, choice) {
+  await owner.begin('去投票', 'vote')
+  await owner.sees(share)
+  await owner.sees('方案一（第1版），总价300,000元')
+  await seeSite(owner, 'ballot')
+  await owner.choose(new RegExp('^\\s*' + choice))
+  await owner.tap('提交：' + choice)
+  await owner.reads('投好了', 'voted')
+  assert.equal(owner.taps, 3)
+  await owner.sees('对装电梯有意见')
+}
+
+async function object(owner) {
+  await owner.tap('对装电梯有意见')
+  await owner.tap('挡光')
+  await owner.type('离我家卧室太近')
+  await owner.reads('会看到您的姓名和房号', 'object')
+  await owner.button('交给社区').dblclick()
+  await owner.reads('意见交给社区了', 'objected')
+}
+
+async function answerObjection({ page }, owner) {
+  await press(page.locator('.nav').getByRole('link', { name: '今日待办' }))
+  await press(page.getByRole('link', { name: '去办理：投诉待办理' }))
+  await press(page.locator('.pick-list').getByText('对装电梯有意见：挡光'))
+  await page.getByText(/1单元101.*对电梯方案的意见/).waitFor()
+  await inspect(page, 'way-objection')
+  await takeStep(page, '直接答复', { '答复，': ANSWER })
+  await owner.begin('去说一声', 'answer')
+  await owner.reads(ANSWER, 'answer')
+  await owner.tap('办好了，满意')
+  await owner.tap('提交')
+  await owner.sees('一步一步')
+}
+
+async function sign(owner) {
+  await owner.begin('去签字 100,000元', 'sign')
+  await owner.reads(CLAUSE, 'agreement')
+  await owner.tap('看完了')
+  await owner.reads(/^\s*不签/, 'sign')
+  await owner.tap('我签字')
+  await owner.tap('提交：我签字')
+  await owner.reads('签好了', 'signed')
+  assert.ok(owner.taps <= 5, `${owner.taps} taps`)
+}
+
+async function readPublicity(owner, words) {
+  await owner.begin('去看看公示', 'publicity')
+  await owner.reads(words, 'publicity')
+  await Promise.all([owner.page.waitForResponse('**/confirm'), owner.tap('知道了')])
+  await owner.hasNothingToDo()
 }
 
 test('the demo’s lifts stand where their money says', async () => {
@@ -181,7 +260,7 @@ test('the demo’s lifts stand where their money says', async () => {
   }
 })
 
-test('the green button leads a lift from its plan to its settlement', async (t) => {
+test('green buttons lead the office and two owners from a lift’s plan to its settlement', async (t) => {
   let token = await logIn('street')
   const estate = await makeEstate(token, '步骤', { floors: false })
   const unit = estate.units[0].id
@@ -189,13 +268,22 @@ test('the green button leads a lift from its plan to its settlement', async (t) 
   await Promise.all(people.map((person, i) => bind(person, estate.homes[i].id)))
   const clerk = await sitDown('street', '街道')
   const colleague = await sitDown('community', '社区')
+  const ground = await openOwner(t, people[0], 'ground')
+  const upstairs = await openOwner(t, people[5], 'upstairs')
+  async function agreeOnStage(stage, { page }, owner) {
+    await page.locator('[aria-label=阶段] [aria-current=step]', { hasText: stage }).waitFor()
+    await owner.looksAtLift(stage)
+  }
   async function passDays(days) {
-    await clock.passDays(days, clerk.page, colleague.page)
+    await clock.passDays(days, clerk.page, colleague.page, ground.page, upstairs.page)
     for (const desk of [clerk, colleague]) await desk.logInAgain()
     token = await logIn('street')
   }
 
   await draftPlan(clerk, token, estate)
+  await agreeOnStage('方案', clerk, ground)
+  await ground.tap('看方案')
+  await seeSite(ground, 'plan')
   await draftVote(clerk, token)
   const [plan] = (await call(token, 'GET', '/lift-plans?unit_id=' + unit)).items
   const vote = '/motions/' + plan.motion_id
@@ -204,19 +292,21 @@ test('the green button leads a lift from its plan to its settlement', async (t) 
   await clerk.click('发布')
   await clerk.send('发布')
   await clerk.goOn('收集表决票')
+  await agreeOnStage('表决', clerk, ground)
+  await ground.tap('看投票')
+  await seeSite(ground, 'upcoming')
 
   await passDays(17)
-  const p = await phone(t, people[5])
-  await clock.passDays(0, p.page)
-  await p.go('motion/detail?id=' + plan.motion_id)
-  await p.sees('您家出100,000元')
-  await p.sees('方案一（第1版），总价300,000元')
-  for (const person of people) {
+  await castBallot(upstairs, '您家出100,000元', '同意')
+  await castBallot(ground, '您家不用出钱', '不同意')
+  await object(ground)
+  await answerObjection(colleague, ground)
+  for (const person of people.slice(1, 5)) {
     const owner = await login(person)
     const [{ voter_id }] = (await ask('GET', vote, undefined, owner)).my_ballots
     await ask('PUT', `${vote}/ballots/${voter_id}`, { choice: 'agree' }, owner)
   }
-  await clock.passClose(BASE, await call(token, 'GET', vote), () => logIn('street'), p.page)
+  await clock.passClose(BASE, await call(token, 'GET', vote), () => logIn('street'))
   await passDays(0)
   await clerk.next('计票并封存')
   await clerk.click('封存结果')
@@ -224,8 +314,12 @@ test('the green button leads a lift from its plan to its settlement', async (t) 
   await clerk.goOn('公示表决结果')
   await publishNotice(clerk)
   await clerk.goOn('还差 4 户签字')
-  await p.go('lift/sign?id=' + plan.id)
-  await p.sees(CLAUSE)
+  await clerk.page.getByRole('heading', { name: '业主在手机上提的意见 1 件' }).waitFor()
+  await agreeOnStage('签字', clerk, upstairs)
+  await sign(upstairs)
+  await upstairs.sees('下一件：去看看公示')
+  for (const owner of [ground, upstairs]) await readPublicity(owner, '表决结果')
+  await clerk.page.reload()
 
   await enterSheet(clerk)
   await press(colleague.page.locator('.nav').getByRole('link', { name: '加装电梯' })) // once, on taking over
@@ -243,6 +337,8 @@ test('the green button leads a lift from its plan to its settlement', async (t) 
   assert.ok((await call(token, 'GET', `/lift-plans/${plan.id}/agreement`)).in_force)
   await publishNotice(colleague)
   await colleague.goOn('等待公示结束')
+  await agreeOnStage('公示', colleague, ground)
+  for (const owner of [ground, upstairs]) await readPublicity(owner, SITE.电梯位置)
 
   await passDays(30)
   const tasks = (await call(token, 'GET', '/todo')).items.find(({ code }) => code === 'lift_steps').places
@@ -257,9 +353,14 @@ test('the green button leads a lift from its plan to its settlement', async (t) 
   await inspect(colleague.page, 'way-ledger')
   await colleague.goOn('收取各户出资')
   await clerk.page.reload()
+  await agreeOnStage('交款', clerk, upstairs)
+  await ground.hasNothingToDo()
+  await upstairs.begin('看怎么交钱', 'pay')
+  await upstairs.reads(account.户名, 'pay')
   await bookEachHome(clerk, colleague, '收取各户出资')
+  await upstairs.hasNothingToDo()
 
-  await recordSteps(clerk)
+  await recordSteps(clerk, (stage) => agreeOnStage(stage, clerk, upstairs))
   await clerk.next('登记工程支出')
   await clerk.send('登记', { 金额: '270000', 收款方: '测试公司', 发票: '发票1', 支出用途: '电梯工程' })
   await book(clerk, colleague, '发票1')
@@ -273,6 +374,9 @@ test('the green button leads a lift from its plan to its settlement', async (t) 
   await colleague.click('确认结算')
   await colleague.send('确认结算')
   await clerk.page.reload()
+  await agreeOnStage('结算', clerk, upstairs)
+  await upstairs.begin('看电梯的账', 'refund')
+  await upstairs.reads(/退.*10,000/, 'refund')
   await bookEachHome(clerk, colleague, '退还余款')
 
   await clerk.page.getByRole('heading', { name: '已完成', exact: true }).waitFor()
@@ -280,5 +384,7 @@ test('the green button leads a lift from its plan to its settlement', async (t) 
   await inspect(clerk.page, 'way-done')
   const { stage, next, lacking } = await call(token, 'GET', `/lift-plans/${plan.id}/way`)
   assert.deepEqual([stage, next, lacking], ['done', null, []])
+  for (const owner of [ground, upstairs]) await owner.hasNothingToDo()
+  await upstairs.looksAtLift('已完成')
   t.diagnostic(`${clicks} clicks`)
 })

@@ -41,6 +41,7 @@ export async function liftPlan({ unit, homes }) {
     compensation_fen: 200_050,
     sharing: { mode: 'equal' },
     works: { place: '单元门外东侧' },
+    drawing_ids: [await uploadPicture()],
     households: [{ property_id: homes[0].id, coefficient: 0, occupied: true, compensation_fen: 200_050 }],
   })
 }
