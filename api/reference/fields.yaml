@@ -557,7 +557,7 @@ schemas:
     phone: contact 为 phone 时的联系电话，不传则用账号已有的号码
     no_danger: 已询问本人，答复现在没有人处于危险中；同时传 danger 的，以 danger 为准
     about_community: 这是对社区的意见，社区不能答复
-    lift_plan_id: 业主对这个电梯方案有意见；按邻里纠纷办理，并附上姓名、房号和电话
+    lift_plan_id: 业主对这个电梯方案有意见；按邻里纠纷办理，并附上姓名和房号
     property_id: 对电梯方案有意见的是本人的哪一套房屋
   DangerQuestion:
     text: 问题

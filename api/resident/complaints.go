@@ -116,7 +116,7 @@ func (h *handlers) fileComplaint(ctx context.Context, in *struct {
 
 		AboutCommunity bool `json:"about_community,omitempty" doc:"it is about the community, which then does not answer it"`
 
-		LiftPlanID string `json:"lift_plan_id,omitempty" maxLength:"64" doc:"an owner objects to this plan: the case is a dispute with the owner's name, home and phone, whatever category, place and contact say"`
+		LiftPlanID string `json:"lift_plan_id,omitempty" maxLength:"64" doc:"an owner objects to this plan: the case is a dispute with the owner's name and home, whatever category, place and contact say"`
 		PropertyID string `json:"property_id,omitempty" maxLength:"64" doc:"with lift_plan_id, which of one's homes objects"`
 	}
 }) (*api.Body[casebody.FiledBody], error) {

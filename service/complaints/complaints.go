@@ -188,7 +188,7 @@ const (
 func (s *Service) setFiler(tx *gorm.DB, caller model.Caller, c *model.Complaint, f Filing) error {
 	if caller.Kind == model.ResidentSession {
 		c.ResidentID = caller.ID
-		c.Anonymous = !f.SharePhone
+		c.Anonymous = !f.SharePhone && f.LiftPlanID == ""
 		if f.Phone != "" && !f.SharePhone {
 			return fault.ErrInvalid.At("body.contact", "留了电话的，请选“可以给我打电话”")
 		}

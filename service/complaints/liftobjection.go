@@ -9,7 +9,7 @@ import (
 )
 
 // FileLiftObjection files an owner's objection to the lift plan of a filing (有意见). It is a dispute that has the
-// owner's name, home and phone, so that the community can mediate.
+// owner's name and home, so that the community can mediate.
 func (s *Service) FileLiftObjection(ctx context.Context, caller model.Caller, home *registry.BoundHome,
 	f Filing) (_ Filed, err error) {
 	if f.Name, err = s.Vault.Reveal(registry.BoundNameField, home.Name); err != nil {
@@ -18,7 +18,6 @@ func (s *Service) FileLiftObjection(ctx context.Context, caller model.Caller, ho
 	f.Category = model.DisputeCategory
 	f.EstateID = home.EstateID
 	f.Place = home.Label
-	f.SharePhone = true
 	return s.FileCase(ctx, caller, f)
 }
 

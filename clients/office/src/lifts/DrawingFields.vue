@@ -35,14 +35,24 @@ defineExpose({ busy: upload.busy })
 <template>
   <ul v-if="ids.length" class="queue">
     <li v-for="(id, i) in ids" :key="id">
-      <FileLinks v-if="stored?.drawing_ids?.includes(id)" :paths="listDrawingPaths(stored, [id])" :words="`图纸 ${i + 1}`" />
+      <FileLinks
+        v-if="stored?.drawing_ids?.includes(id)"
+        :paths="listDrawingPaths(stored, [id])"
+        :words="`图纸 ${i + 1}`"
+      />
       <span v-else>图纸 {{ i + 1 }}：{{ names[id] ?? '已上传' }}</span>
       <button type="button" class="link" :aria-label="`删除图纸 ${i + 1}`" @click="remove(id)">删除</button>
     </li>
   </ul>
   <label class="button">
     {{ upload.busy.value ? '正在上传图纸…' : '添加图纸（图片或 PDF）' }}
-    <input type="file" multiple accept="image/jpeg,image/png,application/pdf" :disabled="upload.busy.value" @change="add" />
+    <input
+      type="file"
+      multiple
+      accept="image/jpeg,image/png,application/pdf"
+      :disabled="upload.busy.value"
+      @change="add"
+    />
   </label>
   <ActionNote :refused="upload.refused.value" />
 </template>

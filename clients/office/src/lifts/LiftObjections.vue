@@ -16,6 +16,8 @@ defineProps<{ cases: Schema['StaffLiftPageBody']['objections'] }>()
       <RouterLink :to="'/complaints/' + c.id">{{ c.gist }}</RouterLink>
       （{{ CODES.complaint_status[c.status] }}）
     </p>
-    <p v-if="cases.total > cases.items.length" class="hint">这里只列最近 {{ cases.items.length }} 件，其余在诉求列表中。</p>
+    <p v-if="cases.total > cases.items.length" class="hint">
+      这里只列最近 {{ cases.items.length }} 件，其余在诉求列表中。
+    </p>
   </section>
 </template>

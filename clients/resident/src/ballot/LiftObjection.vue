@@ -17,7 +17,7 @@ const home = computed(() => (props.ballot.properties.length === 1 ? props.ballot
     <ListRow
       v-for="(lift, i) in lifts"
       :key="i"
-      :head="lifts.length > 1 ? `对“${lift.title}”有意见` : '对装电梯有意见'"
+      :head="lifts.length > 1 ? `对“${lift.title}”有意见？` : '对装电梯有意见？'"
       line="不管怎么投，都可以跟社区说"
       @open="go('lift/object', { id: lift.plan_id, home })"
     />

@@ -19,7 +19,12 @@ const summary = computed(() => props.vote.summary ?? '')
 const ballot = computed(() => ('my_ballots' in props.vote ? props.vote.my_ballots[0] : undefined))
 </script>
 <template>
-  <Screen title="投票" :first="first" :who="vote.convener || ' '" :aloud="[headline, state.head, state.line, summary, sayLifts(ballot?.lift_plans)]">
+  <Screen
+    title="投票"
+    :first="first"
+    :who="vote.convener || ' '"
+    :aloud="[headline, state.head, state.line, summary, sayLifts(ballot?.lift_plans)]"
+  >
     <view class="ask">{{ phrases(headline) }}</view>
     <view class="paper">
       <view class="strong">{{ state.head }}</view>

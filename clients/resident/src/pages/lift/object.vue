@@ -20,8 +20,8 @@ import { near } from '../../words/dates'
 
 const title = '加装电梯'
 const question = '对装电梯，您有什么意见？'
-const disclosure = '社区和办这件事的人，会看到您的姓名、房号和电话。邻居看不到。'
-const limits = '提意见不改您的票，也不算公示的书面异议。'
+const disclosure = '社区和办这件事的人，会看到您的姓名和房号。邻居看不到。'
+const limits = '这不改您的票。要正式提异议，方案公示时在公示里提。'
 const worries = ['挡光、挡风', '有噪声', '进出不方便', '出钱或补偿不合适']
 
 const params = ref<PageParams>({})
@@ -68,7 +68,7 @@ function showFiled(answer: Filed): void {
     :filed="filed"
     @done="replaceBy('report/case', { id: filed?.id })"
   />
-  <MessageScreen v-else-if="filed" :title="title" who=" " head="意见交给社区了" :line="dueOf(filed)">
+  <MessageScreen v-else-if="filed" :title="title" who=" " head="意见交给社区了" :line="dueOf(filed) + limits">
     <view class="paper list">
       <ListRow head="看办到哪一步" line="也可以再补几句，发照片" @open="go('report/case', { id: filed.id })" />
     </view>

@@ -68,6 +68,7 @@ const mayReopen = computed(() => !!data.value?.allowed.includes('reopen'))
 const asks = computed(() => mayRate.value || (mayReopen.value && verdict.value === 'bad'))
 const verdicts = computed(() => allVerdicts.filter((v) => mayRate.value || v.verdict === 'bad'))
 const label = computed(() => allVerdicts.find((v) => v.verdict === verdict.value)?.label)
+const matter = computed(() => (data.value?.lift_plan_id ? '您对电梯的意见' : data.value?.category_label))
 const number = computed(() => data.value?.number.replace(/(\d{3})(?=\d)/g, '$1 '))
 const { running, refused, held, submit, again } = useWrite(() => 'rating.' + ownId.value, showUpdated)
 const unresolvedName = () => 'report.unresolved.' + ownId.value
@@ -149,12 +150,12 @@ function reportAnew() {
     v-else-if="data && asks"
     :title="title"
     :who="'编号 ' + number"
-    :aloud="[`${data.category_label}，办好了吗？`, said?.said ?? '', ...verdicts.map((v) => v.label)]"
+    :aloud="[`${matter}，办好了吗？`, said?.said ?? '', ...verdicts.map((v) => v.label)]"
     :after="!label"
     :inner="!mayRate"
     @back="verdict = undefined"
   >
-    <view class="ask">{{ data.category_label }}，办好了吗？</view>
+    <view class="ask">{{ matter }}，办好了吗？</view>
     <view class="answers-first">
       <view v-if="said" class="paper">
         <view class="small">{{ said.by }}说</view>
