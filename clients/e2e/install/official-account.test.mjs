@@ -199,7 +199,8 @@ test('the self-check reports a log-in that does not come back, and then one that
   await click(page, '再试一次', 'link')
   await sees(page, '核对签名：通过')
   await button(page, '登录：未通过').tap()
-  for (const words of ['登录：通过', '显示图片：通过', '网页版不发微信提醒', '网页版不用微信手机号']) await sees(office, words)
+  for (const words of ['登录：通过', '显示图片：通过', '网页版不发微信提醒', '网页版不用微信手机号'])
+    await sees(office, words)
 })
 
 test('a printed door code leads through the log-in and the binding to a counted ballot', async () => {

@@ -24,7 +24,7 @@ test('somebody unbound picks an estate, leaves a landline, reports gas, answers 
   await p.sees('还有什么要说的？')
   await p.tap('拍张照片')
   await p.sees('传好了')
-  await p.tap('同意条款，交上去')
+  await p.tap('交上去')
   await p.tap('看办到哪一步')
   await p.sees('您补充了情况')
   assert.deepEqual(templatesAsked(p), [])

@@ -31,6 +31,7 @@ async function tryStep(p, name, outcome) {
 }
 
 async function tryNumber(p, words) {
+  await pause(700) // sooner, the same row would take it for a double tap
   await p.tap('微信手机号')
   await p.sees('0.04元')
   await p.tap('同意条款')

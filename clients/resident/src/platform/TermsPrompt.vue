@@ -27,14 +27,14 @@ function openGuide(): void {
 </script>
 <template>
   <view class="paper terms">
-    <view class="strong">请先看条款，再选同不同意</view>
+    <view class="strong">请先看使用条款</view>
     <view class="terms-links">
       <button class="more" @click="go('text/privacy', { home, part: 'agreement' })">用户服务协议 ›</button>
       <button class="more" @click="go('text/privacy', { home })">个人信息保护告知 ›</button>
       <!-- #ifdef MP-WEIXIN -->
       <button class="more" @click="openGuide">隐私保护指引 ›</button>
       <!-- #endif -->
-      <button class="more" @click="refuse">我不同意 ›</button>
+      <button class="more" @click="refuse">我不同意这些条款 ›</button>
     </view>
   </view>
 </template>

@@ -10,5 +10,8 @@ export function copyText(text: string, copied: () => void, fail = explain): void
     showToast: false,
     success: copied,
     fail,
+    // #ifdef H5
+    complete: () => document.getElementById('#clipboard')?.remove(), // uni-app leaves this unlabelled field behind
+    // #endif
   })
 }

@@ -8,7 +8,16 @@ import { pictureAddress } from '../../platform/pictures'
 import { openPaper } from '../../use/files'
 import { diagnose, failed, notTried, passed, type Finding, type Step } from './findings'
 import type { useReport } from './report'
-import { prepareConsent, setTokenAside, tryConsent, tryCopy, tryLogin, tryRecording, trySignature, tryUpload } from './trials'
+import {
+  prepareConsent,
+  setTokenAside,
+  tryConsent,
+  tryCopy,
+  tryLogin,
+  tryRecording,
+  trySignature,
+  tryUpload,
+} from './trials'
 
 /** These need a tap on one of WeChat's own buttons, and have a screen for it. */
 type ButtonStep = 'number' | 'share'

@@ -60,7 +60,8 @@ export async function tryRecording(): Promise<Finding> {
   return tryFile(await recorder.stop(), 'audio/')
 }
 
-export const tryCopy = (): Promise<Finding> => new Promise((done, fail) => copyText('手机自检', () => done(passed), fail))
+export const tryCopy = (): Promise<Finding> =>
+  new Promise((done, fail) => copyText('手机自检', () => done(passed), fail))
 
 let templates: Schema['MessagesConsent'][] = []
 
