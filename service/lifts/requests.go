@@ -53,7 +53,7 @@ func (s *State) CountSigned() (n int) {
 func (s *State) SayRequest(kind model.LiftPaper, propertyID string) string {
 	switch {
 	case kind == model.LiftConsent:
-		return "电梯要占用您家的地方，请您回话"
+		return "电梯要占用您家的地方"
 	case s.PaysEarlier(propertyID):
 		return "有邻居要加入，请您家签新的出资协议"
 	case s.Earlier != nil:

@@ -59,7 +59,7 @@ func TestLiftRequestsFollowAPassedVote(t *testing.T) {
 		f.wantRequested(0, "", 0)
 		f.wantRequested(5, "consent", 0)
 		f.Wait(time.Hour + time.Second)
-		f.Get(f.owners[0], "/api/v1/motions/"+vote+"/result").Want(200)
+		apitest.Check(t, f.Voting.SealDue(t.Context()))
 
 		f.sign(2)
 		f.wantRequested(0, "sign", 1)
@@ -76,6 +76,27 @@ func TestLiftRequestsFollowAPassedVote(t *testing.T) {
 		wantInAnswer(t, f.Get(tenant, "/api/v1/lift-plans/"+f.plan+"/my-share"), `"stage":"agreement"`, "已签2户，还差4户")
 		f.Post(f.clerk, f.path("/withdraw"), fields{"reason": "另选方案"}).Want(204)
 		f.wantRequested(0, "", 1)
+	})
+}
+
+func TestLiftRequestsFollowAnAssemblysQuestion(t *testing.T) {
+	t.Parallel()
+	eachFiveHomes(t, func(_ *testing.T, f *fiveHomes) {
+		draft := f.Post(f.clerk, staffAPI+"assemblies", fields{"scope": fields{"type": "unit", "id": f.unit},
+			"title": "业主会议", "opens_at": f.Now().Add(-time.Minute), "closes_at": f.Now().Add(time.Hour),
+			"motions": []fields{{"kind": "special", "subject": "lift", "title": "加装电梯", "text": "是否同意？"}}}).Want(201)
+		assembly := "assemblies/" + draft.Text("id")
+		question := draft.Text("motions", 0, "id")
+		f.Put(f.clerk, f.path("/motion"), fields{"motion_id": question}).Want(204)
+		f.Post(f.clerk, staffAPI+assembly+"/publish", nil).Want(200)
+		for _, owner := range f.owners {
+			voter := f.Get(owner, "/api/v1/"+assembly).Text("my_ballots", 0, "voter_id")
+			f.Put(owner, "/api/v1/"+assembly+"/ballots/"+voter,
+				fields{"answers": []fields{{"motion_id": question, "choice": "agree"}}}).Want(200)
+		}
+		f.wantRequested(0, "", 0)
+		f.Post(f.clerk, staffAPI+assembly+"/close", fields{"reason": "都投了"}).Want(200)
+		f.wantRequested(0, "sign", 1)
 	})
 }
 

@@ -7,7 +7,7 @@ defineOptions({ options: { virtualHost: true } })
 </script>
 <template>
   <view class="own-sum">
-    <view v-if="name" class="own-sum-name">{{ name }}</view>
+    <view class="own-sum-name">{{ name }}</view>
     <view class="own-sum-figure">{{ yuan(fen) }}</view>
   </view>
 </template>

@@ -8,7 +8,7 @@ export type Share = Schema['ResidentMyShareBody']
 
 export function sayStep(step: Step): string {
   if (step.done_on) return `${dated(step.done_on)}办完，${step.department}`
-  return step.begun_on ? `${dated(step.begun_on)}开始，${step.department}在办` : `还没有登记，${step.department}办`
+  return step.begun_on ? `${dated(step.begun_on)}开始，${step.department}在办` : `还没有登记，${step.department}`
 }
 
 export function sayEnded(mine: Share): string {

@@ -16,7 +16,8 @@ const { data, at, failed, show } = useQuery(
   () => 'steps.' + id.value,
   () => call('get', '/api/v1/lift-plans/{id}/steps', { path: { id: id.value } }),
 )
-const aloud = computed(() => data.value?.items.flatMap((step) => [step.name, sayStep(step)]))
+const head = computed(() => `一共${data.value?.items.length}道手续`)
+const aloud = computed(() => [head.value, ...(data.value?.items ?? []).flatMap((step) => [step.name, sayStep(step)])])
 
 onPageLoad((params) => {
   id.value = params.id ?? ''
@@ -25,7 +26,7 @@ onPageLoad((params) => {
 </script>
 <template>
   <Screen v-if="data" :title="title" who="加装电梯" :aloud="aloud" :strip="sayStale(failed, at)">
-    <view class="ask">一共{{ data.items.length }}道手续</view>
+    <view class="ask">{{ head }}</view>
     <view class="lead">社区登记以后，这里才有日期。</view>
     <view class="paper list">
       <ListRow

@@ -28,7 +28,7 @@ const pledges = usePledges()
 const failed = computed(() => shareFailed.value ?? homeFailed.value)
 const pledge = computed(() => pledgeFor(pledges.all.value, id.value, mine.value?.property_id))
 const step = computed(() => {
-  const targets = [id.value, mine.value?.way?.motion_id, pledge.value?.id]
+  const targets = [id.value, mine.value?.way?.motion_id, mine.value?.way?.notice_id, pledge.value?.id]
   return home.value?.next?.find(
     (s) => targets.includes(s.target_id) && (!s.property_id || s.property_id === mine.value?.property_id),
   )
@@ -36,8 +36,9 @@ const step = computed(() => {
 const head = computed(() => step.value?.title ?? sayIdle(mine.value!))
 const pays = computed(() => !whyNothingToPay(mine.value!))
 const sum = computed(() => {
-  if (step.value?.amount_fen) return { name: step.value.code === 'sign' ? '您家出' : '', fen: step.value.amount_fen }
-  return pays.value && !pledge.value ? { name: '按方案您家出', fen: priceOf(mine.value!) } : undefined
+  const fen = priceOf(mine.value!)
+  if (step.value?.code === 'sign') return { name: '您家出', fen }
+  return pays.value && !pledge.value && !mine.value!.refused ? { name: '按方案您家出', fen } : undefined
 })
 const advice = computed(() => {
   const own = mine.value!
