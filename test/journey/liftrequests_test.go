@@ -40,9 +40,9 @@ func TestLiftRequestsFollowAPassedVote(t *testing.T) {
 	eachFiveHomes(t, func(t *testing.T, first *fiveHomes) {
 		f := first.another(map[int]fields{5: {"occupied": true}})
 		tenant := f.bind("tenant", f.home(0), "tenant")
-		f.exec("UPDATE properties SET tenure = 'organisation' WHERE id = ?", f.home(4))
+		f.exec("UPDATE properties SET tenure = 'unit' WHERE id = ?", f.home(4))
 		f.sign(1)
-		end := f.Now().Add(time.Hour)
+		end := f.Now().Add(10 * time.Minute)
 		vote := f.draftLiftVote(fields{"closes_at": end, "count_until": end})
 		f.Put(f.clerk, f.path("/motion"), fields{"motion_id": vote}).Want(204)
 		f.Post(f.clerk, staffAPI+"motions/"+vote+"/publish", nil).Want(200)
@@ -58,7 +58,7 @@ func TestLiftRequestsFollowAPassedVote(t *testing.T) {
 		}
 		f.wantRequested(0, "", 0)
 		f.wantRequested(5, "consent", 0)
-		f.Wait(time.Hour + time.Second)
+		f.Wait(end.Sub(f.Now()) + time.Second)
 		apitest.Check(t, f.Voting.SealDue(t.Context()))
 
 		f.sign(2)
