@@ -71,8 +71,9 @@ test('a notice leads on to a survey, and a newcomer can open both when they are 
   await asked.sees(/您家在哪|您家是哪/)
 
   await asClerk('POST', `/notices/${outage.id}/withdraw`, { reason: '不停了' })
-  await reader.revisit('door/index?scene=n:' + outage.id)
-  await inspect(reader, 'withdrawn', '可能已经撤回了')
+  const late = await phone(t, makePerson(), { size })
+  await late.page.goto(reader.page.url())
+  await inspect(late, 'withdrawn', '可能已经撤回了')
   await sender.revisit('notice/detail?id=' + outage.id)
   await sender.sees('这份通知已经撤回')
   assert.equal(await sender.button('转发').count(), 0)

@@ -4,6 +4,7 @@ import { newAssembly } from './assemblies.mjs'
 import { makeEstate } from './landlord.mjs'
 import { ownerWithPaper } from './papers.mjs'
 import { announceOutage } from './renewal-world.mjs'
+import { publishSurvey } from './surveys.mjs'
 import {
   answeredCase, ask, castByChild, colleague, formMotion, likeCase, makePerson, neighbour, office, openMotion, ownerBound, paperDiffers, rollUnderCheck,
   meetingNow, sampleOwner,
@@ -73,6 +74,7 @@ export async function allScreens() {
   const [asks] = (await list('/surveys', token)).filter((s) => s.status === 'open')
   const survey = await ask('POST', `/staff/surveys/${asks.id}/copy`, {}, staff)
   await ask('POST', `/staff/surveys/${survey.id}/publish`, undefined, staff)
+  const anonymous = await publishSurvey({ id: motion.scope.id }, { anonymous: true })
   const [archived] = await list('/complaints', token)
 
   const [payer, signer] = [await neighbour(), await neighbour()]
@@ -146,7 +148,7 @@ export async function allScreens() {
       ['30c-check-number', ...(await openSelfCheck()), '微信手机号：'],
       ['30d-check-share', ...(await openSelfCheck()), '转发：'],
     ],
-    [other.openid]: [['09b-neighbours', 'report/check'], ['10a-joined', 'report/check', '我也遇到'], ['10b-fixed', 'report/case?id=' + report.id], ['11a-preface', 'survey/fill?id=' + survey.id], ['11-survey', 'survey/fill?id=' + survey.id, '开始填']],
+    [other.openid]: [['09b-neighbours', 'report/check'], ['10a-joined', 'report/check', '我也遇到'], ['10b-fixed', 'report/case?id=' + report.id], ['11a-preface', 'survey/fill?id=' + anonymous.id], ['11-survey', 'survey/fill?id=' + survey.id]],
     [household.openid]: [
       ['04c-form', asked], ['04c-form-many', asked, agree, '排水管网', '加装电梯'],
       ['04d-form-number', asked, '屋面修缮', '下一题', '＋'],

@@ -27,6 +27,10 @@ test('the standard survey takes 15 taps from the home screen and back, and its s
   for (let n = 1; n <= 10; n++) {
     await p.sees(`第${n}题，共12题`)
     if (n <= 2) await savePicture(p.page, 'survey-question-' + n)
+    if (n > 1) {
+      const { y, height } = await p.button('上一题').boundingBox()
+      assert.ok(y + height * 0.75 < size.height, `上一题 is in sight at question ${n}`)
+    }
     await p.tap(satisfied)
   }
   await p.sees('第11题')

@@ -169,7 +169,7 @@ function edit(i: number) {
     <view class="ask">{{ phrases(q.label) }}</view>
     <view v-if="opening" class="lead">{{ opening }}</view>
     <view v-if="hint" class="lead" role="status">{{ hint }}</view>
-    <view v-if="advances && !last" class="small tap-hint">点一下，就到下一题</view>
+    <view v-if="advances && !last" :class="['small', at ? 'brief' : 'tap-hint']">点一下，就到下一题</view>
     <view v-if="hasKeys" class="scale">
       <button
         v-for="o in options"

@@ -12,6 +12,7 @@ import Screen from '../../parts/Screen.vue'
 import { address } from '../../platform/navigate'
 import { askForNews, learnNews } from '../../platform/news'
 import { onPageLoad } from '../../platform/params'
+import { large } from '../../platform/screen'
 import { shareCard } from '../../platform/share'
 import { forgetBallotDraft, keepDraft, readDraft, type Draft } from '../../use/draft'
 import { useQuery } from '../../use/query'
@@ -47,7 +48,8 @@ const whichHome = computed(() => {
 const preface = computed(() =>
   [whichHome.value, ...(survey.value?.anonymous ? anonymity : []), survey.value?.intro ?? ''].filter(Boolean),
 )
-const longestHint = 40 // characters of an introduction that fit below the first question
+// Characters of an introduction that fit between the first question and its answers.
+const longestHint = large.value ? 0 : 40
 const needsPreface = computed(() => {
   const intro = survey.value?.intro ?? ''
   const isBrief = !intro || (intro.length <= longestHint && title.value === survey.value?.title)
@@ -116,7 +118,7 @@ function finish(answers: Answers, ticked: string[]) {
     :final="survey.anonymous"
     :questions="survey.questions"
     offers-unknown
-    :first-hint="needsPreface ? '' : survey.intro"
+    :first-hint="needsPreface || large ? '' : survey.intro"
     :link="needsPreface ? '' : link"
     :review="again && !!home?.answers"
     :begun="home?.answers ? { answers: home.answers as Answers, ticked: Object.keys(home.answers) } : draft"
