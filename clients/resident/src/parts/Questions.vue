@@ -168,6 +168,7 @@ function edit(i: number) {
     <view v-if="q.matrix" class="lead plain">{{ q.matrix }}</view>
     <view class="ask">{{ phrases(q.label) }}</view>
     <view v-if="opening" class="lead">{{ opening }}</view>
+    <slot v-if="!at" />
     <view v-if="hint" class="lead" role="status">{{ hint }}</view>
     <view v-if="advances && !last" :class="['small', at ? 'brief' : 'tap-hint']">点一下，就到下一题</view>
     <view v-if="hasKeys" class="scale">

@@ -20,7 +20,7 @@ import { near } from '../../words/dates'
 
 const title = '加装电梯'
 const question = '对装电梯，您有什么意见？'
-const disclosure = '社区和办这件事的人，会看到您的姓名和房号。邻居看不到。'
+const disclosure = '社区和办这件事的人，会看到您的姓名和房号。邻居的手机上看不到。'
 const limits = '这不改您的票。要正式提异议，方案公示时在公示里提。'
 const worries = ['挡光、挡风', '有噪声', '进出不方便', '出钱或补偿不合适']
 

@@ -8,6 +8,7 @@ import DenialLink from '../../ballot/DenialLink.vue'
 import LiftCost from '../../ballot/LiftCost.vue'
 import LiftObjection from '../../ballot/LiftObjection.vue'
 import { sayLifts } from '../../ballot/lifts'
+import LiftSite from '../../ballot/LiftSite.vue'
 import MarkList from '../../ballot/MarkList.vue'
 import { isAssembly, isYesOrNo, listMarks, sayAssembly, sayMark, type Mark } from '../../ballot/marks'
 import NextButton from '../../next/NextButton.vue'
@@ -209,7 +210,9 @@ function goOn() {
     :refused="refused"
     @keep="keep"
     @finish="(answers: Answers, ticked: string[]) => handIn(ballotOf(answers, ticked))"
-  />
+  >
+    <LiftSite v-for="lift in ballot.lift_plans" :key="lift.plan_id" :plan-id="lift.plan_id" :drawings="lift.drawing_ids" />
+  </Questions>
   <NotHandedIn
     v-else-if="motion && ballot && held"
     title="投票"
