@@ -18,7 +18,7 @@ type BallotDoubt struct {
 	EntryID string            `json:"entry_id,omitempty" doc:"of a denial"`
 }
 
-var denialNotes = map[model.DoubtStatus]string{model.DoubtOpen: "您家说纸质票不是自己签的，等街道核实",
+var denialNotes = map[model.DoubtStatus]string{model.DoubtOpen: "您家说没签这张票，等街道核实",
 	model.DoubtStruck: "纸质票核实过了，不算数", model.DoubtStands: "纸质票核实过了，仍然算数"}
 
 // FindOnBallots returns, by voter, the latest denial or strike that no other ballot has overtaken. Only owners get it.

@@ -14,7 +14,7 @@ import (
 const (
 	paperCard  = "您家的纸质票："
 	pledgeCard = "您家答应出的钱或力："
-	deniedNote = `"note":"您家说纸质票不是自己签的，等街道核实"`
+	deniedNote = `"note":"您家说没签这张票，等街道核实"`
 	struckNote = "纸质票核实过了，不算数"
 )
 

@@ -70,6 +70,7 @@ test('a sum that changes under the card is asked again, and her money says that 
   await p.sees('记下了，等街道核实')
   await p.revisit('lift/pay?id=' + pledge.id)
   await p.sees('您家说没有签过，等街道核实')
+  await p.sees('这笔钱在核实')
   await savePicture(p.page, 'entry-denied-pay')
   await strikeLatest(owner)
   await p.revisit('me/money')
@@ -97,6 +98,7 @@ test('the pages of a lift say that its signature is denied', async (t) => {
   for (const page of ['steps', 'share', 'sign', 'pay']) {
     await p.revisit(`lift/${page}?id=${plan.id}`)
     await p.sees('您家说没有签过，等街道核实')
+    assert.doesNotMatch(await p.page.locator('body').innerText(), /签好了|已经答应|已经签了字/)
     await savePicture(p.page, 'entry-denied-lift-' + page)
   }
 })

@@ -12,7 +12,11 @@ defineOptions({ options: { virtualHost: true } })
 <template>
   <view v-if="step.entry">
     <EntrySays :entry="step.entry" />
-    <button v-if="step.entry.scan_file_ids.length" class="more entry-scan" @click="go('doubts/entered', listParams(step))">
+    <button
+      v-if="step.entry.scan_file_ids.length"
+      class="more entry-scan"
+      @click="go('doubts/entered', listParams(step))"
+    >
       <LineIcon name="image" />{{ step.entry.act === 'ballot' ? '看这张票的照片' : '看签字的照片' }}
     </button>
     <EntryAnswers :entry="step.entry" @deny="go('doubts/entered', { ...listParams(step), deny: '1' })" />

@@ -28,3 +28,17 @@ export function sayAnswer(entry: Entry): string[] {
   const deciders = entry.by_involved ? ['街道没有未经手这件事的人，是两名工作人员一起定的。'] : []
   return ['核实过了，这一项仍然算数', reason, ...deciders, '还有疑问，请带上身份证到街道当面问。']
 }
+
+/** restsOn reports whether a pledge is an entry, or follows from it. */
+export function restsOn(pledge: Schema['PledgeBody'], entry: Entry): boolean {
+  if (entry.act !== 'signature') return entry.pledge_id === pledge.id
+  return (
+    !pledge.gift && entry.lift_plan_id === pledge.purpose.id && entry.property_id === pledge.contributor.property_id
+  )
+}
+
+/** sayPledgeInDoubt takes the place of a pledge's headline while the street looks into it; else it is empty. */
+export function sayPledgeInDoubt(pledge: Schema['PledgeBody'] | undefined, denied?: Entry[] | null): string {
+  const isDenied = pledge && denied?.some((entry) => entry.status === 'open' && restsOn(pledge, entry))
+  return isDenied ? '这笔钱在核实，先不催您交' : ''
+}

@@ -19,8 +19,9 @@ export interface Way {
 }
 
 /** listRunning leads to the votes and publicity periods in which one has done one's part. */
-export const listRunning = ({ running }: Overview): Way[] =>
-  running.map((t) => {
+export const listRunning = ({ running, next }: Overview): Way[] =>
+  // A paper that she has not looked at is nothing that she has done.
+  running.filter((t) => !next?.some(({ entry }) => entry?.act === 'ballot' && entry.motion_id === t.id)).map((t) => {
     const way = { key: t.id, head: t.question || t.title, params: { id: t.id } }
     if (t.type === 'motion') return { ...way, line: t.note ?? `已经投好了，${until(t.ends_at!)}`, page: 'motion/detail' }
     return { ...way, line: t.ends_at ? `有意见，${endDay(t.ends_at)}前提` : '', page: 'notice/detail' }

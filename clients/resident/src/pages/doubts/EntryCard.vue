@@ -28,7 +28,12 @@ const scans = computed(() =>
     <FileGallery v-if="scans.length" :files="scans" />
     <view v-else-if="entry.shares_paper" class="small">那张纸上还有别家的签字，这里不显示照片。</view>
     <view v-else-if="!entry.status" class="small">没有留照片。</view>
-    <EntryAnswers v-if="entry.unseen && !entry.status && !unsent" :entry="entry" @deny="$emit('deny')" @seen="$emit('seen')" />
+    <EntryAnswers
+      v-if="entry.unseen && !entry.status && !unsent"
+      :entry="entry"
+      @deny="$emit('deny')"
+      @seen="$emit('seen')"
+    />
     <button v-else-if="!entry.status" class="do calm entry-state" @click="$emit('deny')">
       {{ unsent ? '还没有交上去，再试试' : '不是我签的' }}
     </button>

@@ -32,10 +32,18 @@ const entries = computed(() => data.value?.items ?? [])
 const chosen = computed(() => entries.value.find((entry) => entry.id === chosenId.value))
 const shown = computed(() => (chosen.value ? [chosen.value] : entries.value))
 const isAsking = computed(() => shown.value.some((entry) => !entry.status))
-const head = computed(() => (isAsking.value ? `${shown.value.length > 1 ? '这些' : '这'}是您家签的吗？` : '您家说没有签过的'))
+const head = computed(() =>
+  isAsking.value ? `${shown.value.length > 1 ? '这些' : '这'}是您家签的吗？` : '您家说没有签过的',
+)
 const aloud = computed(() => [
   head.value,
-  ...shown.value.flatMap((entry) => [entry.title, sayAct(entry), ...(entry.details ?? []), sayPlace(entry), ...sayAnswer(entry)]),
+  ...shown.value.flatMap((entry) => [
+    entry.title,
+    sayAct(entry),
+    ...(entry.details ?? []),
+    sayPlace(entry),
+    ...sayAnswer(entry),
+  ]),
 ])
 
 const nameWrite = (id: string): string => 'denial.' + id

@@ -2,7 +2,7 @@
 // What one's home has promised: to whom, into which account and by when one pays, and that it came.
 import { computed, ref } from 'vue'
 import DeniedList from '../../entries/DeniedList.vue'
-import DeniedNote from '../../entries/DeniedNote.vue'
+import { useDenied } from '../../entries/denied'
 import NextButton from '../../next/NextButton.vue'
 import ListRow from '../../parts/ListRow.vue'
 import Opening from '../../parts/Opening.vue'
@@ -13,6 +13,7 @@ import { go, replaceBy } from '../../platform/navigate'
 import { onPageLoad } from '../../platform/params'
 import { usePledges, useShare } from '../../use/lift'
 import { yuan } from '../../words/amounts'
+import { restsOn, sayPledgeInDoubt } from '../../words/entries'
 import { isVoteOver, whyNothingToPay } from '../../words/liftsteps'
 import { factsOfPayment, hasCertificate, headOfPledge, isEnded, isPassedOn, paid, pledgeFor, sayClaim, sayWhosePledge, sayWhyNotAsked, settlementOf } from '../../words/pledge'
 import { sayStale } from '../../words/stale'
@@ -23,6 +24,8 @@ const { all, data, at, failed, show } = usePledges()
 const { id: plan, params, mine, failed: shareFailed, show: showShare, readParams } = useShare()
 const named = computed(() => all.value.find((p) => p.id === id.value))
 const pledge = computed(() => named.value ?? pledgeFor(all.value, id.value, mine.value?.property_id))
+const { denied: deniedWithoutShare, showDenied } = useDenied((entry) => !!pledge.value && restsOn(pledge.value, entry))
+const denied = computed(() => mine.value?.denied ?? deniedWithoutShare.value)
 const stands = computed(() => !!pledge.value && !isEnded(pledge.value) && !isPassedOn(pledge.value))
 const whose = computed(() => (pledge.value ? sayWhosePledge(pledge.value) : ''))
 const why = computed(() => (pledge.value ? sayWhyNotAsked(pledge.value) : ''))
@@ -31,7 +34,7 @@ const certified = computed(() => !!pledge.value && hasCertificate(pledge.value))
 const signed = computed(() => !!mine.value?.agreement?.accept)
 const free = computed(() => (mine.value ? whyNothingToPay(mine.value) : ''))
 const isVoted = computed(() => !!mine.value && isVoteOver(mine.value))
-const head = computed(() => (pledge.value ? headOfPledge(pledge.value, signed.value) : free.value || (isVoted.value ? '您家现在不用交钱' : '您家还没有说愿不愿意')))
+const head = computed(() => (pledge.value ? sayPledgeInDoubt(pledge.value, denied.value) || headOfPledge(pledge.value, signed.value) : free.value || (isVoted.value ? '您家现在不用交钱' : '您家还没有说愿不愿意')))
 const facts = computed(() => (pledge.value ? factsOfPayment(pledge.value) : []))
 const advice = computed(() => {
   if (pledge.value?.refund_claim_fen) return sayClaim(pledge.value)
@@ -40,8 +43,6 @@ const advice = computed(() => {
   if (signed.value || pledge.value?.pay_to || pledge.value?.own?.away) return '只转到社区公布的账户，不要转给个人。'
   return plan.value ? '没有签字以前，这只是个打算。方案改了，或者投票没有通过，就作废。' : '这只是个打算，交钱以前可以收回。'
 })
-// Where no share is read, which would bring the denied entries along.
-const ownMatter = computed(() => (named.value?.purpose.type === 'estate' ? id.value : named.value?.own?.away ? named.value.purpose.id : ''))
 const who = computed(() => pledge.value?.contributor.label ?? mine.value?.label ?? ' ')
 const isOwner = computed(() => mine.value?.relation === 'owner')
 // A signature binds the pledge; towards the estate's works, money that came in does.
@@ -56,15 +57,15 @@ async function open() {
   await show()
   const { collection_id, contributor, own } = named.value ?? {}
   if (collection_id && !own?.away && !own?.payments_only) return replaceBy('renewal/collection', { id: collection_id, home: contributor!.property_id! })
-  if (!data.value || named.value?.own?.away || named.value?.purpose.type === 'estate') return
+  if (!data.value) return
+  if (named.value?.own?.away || named.value?.purpose.type === 'estate') return showDenied()
   readParams({ id: named.value?.purpose.id ?? id.value, home: named.value?.contributor.property_id ?? home.value })
   await showShare()
 }
 </script>
 <template>
   <SettledScreen v-if="pledge && settlement" :pledge="pledge" :settlement="settlement" :strip="sayStale(failed, at)" :telephone="mine?.telephone">
-    <DeniedList v-if="plan" :denied="mine?.denied" />
-    <DeniedNote v-else-if="ownMatter" :of="ownMatter" />
+    <DeniedList :denied="denied" />
   </SettledScreen>
   <Screen
     v-else-if="data && (named || mine)"
@@ -73,8 +74,7 @@ async function open() {
     :aloud="[head, why, ...facts.flatMap((f) => [f.name, f.value]), whose, advice]"
     :strip="sayStale(failed, at)"
   >
-    <DeniedList v-if="plan" :denied="mine?.denied" />
-    <DeniedNote v-else-if="ownMatter" :of="ownMatter" />
+    <DeniedList :denied="denied" />
     <view class="ask">{{ head }}</view>
     <view v-if="why" class="lead">{{ why }}</view>
     <PaymentFacts :facts="facts" />

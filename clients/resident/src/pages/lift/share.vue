@@ -11,6 +11,7 @@ import { go, replaceBy } from '../../platform/navigate'
 import { onPageLoad } from '../../platform/params'
 import { useLift, usePledges } from '../../use/lift'
 import { yuan } from '../../words/amounts'
+import { sayPledgeInDoubt } from '../../words/entries'
 import { linesOf } from '../../words/lift'
 import { isVoteOver, maySign, priceOf, sayStanding, whyNothingToPay } from '../../words/liftsteps'
 import { phrases } from '../../words/plain'
@@ -27,6 +28,8 @@ const head = computed(() => whyNothingToPay(mine.value!) || `${plan.value!.unit}
 const next = computed(() => {
   const { verdict, note, refused, paper_waiting } = mine.value!
   if ((verdict === 'passed' || note) && maySign(mine.value!) && !refused && !paper_waiting) return { say: '', button: '去看协议、签字', page: 'lift/sign' }
+  const doubt = sayPledgeInDoubt(pledge.value, mine.value!.denied)
+  if (doubt) return { say: doubt, button: '看您家的账', page: 'lift/pay' }
   if (pledge.value?.settlement || pledge.value?.not_asked_because || pledge.value?.refund_claim_fen) return { say: headOfPledge(pledge.value, true), button: '看您家的账', page: 'lift/pay' }
   if (pledge.value && !isEnded(pledge.value)) return { say: `您家已经答应出${yuan(pledge.value.amount_fen)}`, button: '看怎么交钱', page: 'lift/pay' }
   if (whyNothingToPay(mine.value!) || isVoteOver(mine.value!) || refused) return { say: '', button: '看办到哪一步了', page: 'lift/steps' }

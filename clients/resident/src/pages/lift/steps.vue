@@ -15,6 +15,7 @@ import { onPageLoad } from '../../platform/params'
 import { usePledges, useShare } from '../../use/lift'
 import { useQuery } from '../../use/query'
 import { yuan } from '../../words/amounts'
+import { sayPledgeInDoubt } from '../../words/entries'
 import { isVoteOver, maySign, priceOf, sayIdle, sayStanding, whyNothingToPay } from '../../words/liftsteps'
 import { headOfPledge, pledgeFor } from '../../words/pledge'
 import { sayStale } from '../../words/stale'
@@ -86,7 +87,7 @@ onPageLoad((page) => {
       <ListRow
         v-if="pledge"
         icon="wallet"
-        :head="headOfPledge(pledge, !!mine.agreement?.accept)"
+        :head="sayPledgeInDoubt(pledge, mine.denied) || headOfPledge(pledge, !!mine.agreement?.accept)"
         line="交钱、证明"
         @open="go('lift/pay', params)"
       />

@@ -2,27 +2,30 @@
 // All that one has promised and paid, also for a home that one has sold.
 import { onShow } from '@dcloudio/uni-app'
 import { computed } from 'vue'
+import { useDenied } from '../../entries/denied'
+import DeniedList from '../../entries/DeniedList.vue'
 import ListRow from '../../parts/ListRow.vue'
 import Opening from '../../parts/Opening.vue'
 import Screen from '../../parts/Screen.vue'
 import { go } from '../../platform/navigate'
 import { usePledges } from '../../use/lift'
+import { sayPledgeInDoubt } from '../../words/entries'
 import { headOfPledge, isEnded } from '../../words/pledge'
 import { sayStale } from '../../words/stale'
-import DeniedNote from '../../entries/DeniedNote.vue'
 
 const { all, data, at, failed, show } = usePledges()
 const shown = computed(() => all.value.filter((p) => !isEnded(p) || p.settlement || p.received_fen || p.refunded_fen))
-onShow(show)
+const { denied, showDenied } = useDenied((entry) => !!entry.amount_fen)
+onShow(() => Promise.all([show(), showDenied()]))
 </script>
 <template>
   <Screen v-if="data" title="我出的钱" who="答应的和交过的" :strip="sayStale(failed, at)">
-    <DeniedNote />
+    <DeniedList :denied="denied" />
     <view v-if="shown.length" class="paper list first">
       <ListRow
         v-for="p in shown"
         :key="p.id"
-        :head="headOfPledge(p, false)"
+        :head="sayPledgeInDoubt(p, denied) || headOfPledge(p, false)"
         :line="`${p.contributor.label}，${p.purpose.type === 'lift' ? '装电梯' : '小区改造'}`"
         @open="go('lift/pay', { id: p.id })"
       />

@@ -3,6 +3,8 @@
 import { computed, ref } from 'vue'
 import { call } from '../../api/call'
 import { isYesOrNo, listMarkLines, listMarks } from '../../ballot/marks'
+import { useDenied } from '../../entries/denied'
+import DeniedList from '../../entries/DeniedList.vue'
 import NextButton from '../../next/NextButton.vue'
 import ChoiceButton from '../../parts/Choice.vue'
 import NotHandedIn from '../../parts/NotHandedIn.vue'
@@ -14,7 +16,6 @@ import { useQuery } from '../../use/query'
 import { useWrite } from '../../use/write'
 import { day, endDay } from '../../words/dates'
 import { choiceWord, homesOf } from '../../words/motion'
-import DeniedNote from '../../entries/DeniedNote.vue'
 
 const id = ref('')
 const stands = ref<'phone' | 'paper'>()
@@ -26,6 +27,7 @@ const { running, refused, noNetwork, held, submit, again } = useWrite(
   () => 'conflict.' + id.value,
   () => replaceBy('motion/detail', { id: id.value }),
 )
+const { denied, showDenied } = useDenied((entry) => entry.act === 'ballot' && entry.voter_id === ballot.value?.voter_id)
 const options = computed(() => {
   const paper = ballot.value?.paper
   const said = (choice?: string) => (motion.value && isYesOrNo(motion.value) ? '，' + choiceWord(choice) : '')
@@ -46,6 +48,7 @@ const chosen = computed(() => options.value.find((o) => o.stands === stands.valu
 onPageLoad((q) => {
   id.value = q.id ?? ''
   show()
+  showDenied()
 })
 function handIn() {
   if (!stands.value || !ballot.value || running.value) return
@@ -65,7 +68,7 @@ function handIn() {
     :after="!chosen"
   >
     <view class="ask">您家投了两次，选的不一样，以哪次为准？</view>
-    <DeniedNote :of="id" />
+    <DeniedList :denied="denied" />
     <ChoiceButton v-for="o in options" :key="o.stands" :label="o.label" :note="o.note" :on="stands === o.stands" @choose="stands = o.stands" />
     <view v-for="d in differences" :key="d.name" class="paper">
       <view class="small">{{ d.name }}</view>

@@ -37,10 +37,7 @@ const own = computed(() =>
     return { ...door, words: sayDoubt(ballot) || OWN_WAYS[door.took_part], doubted: ballot?.doubt && ballot }
   }),
 )
-const aloud = computed(() => [
-  '您家的票，对不对？',
-  ...own.value.flatMap((door) => [door.label, door.words]),
-])
+const aloud = computed(() => ['您家的票，对不对？', ...own.value.flatMap((door) => [door.label, door.words])])
 
 function loadPage(query: { building?: string; page?: number; page_size: number }): Promise<DoorList> {
   return call('get', '/api/v1/motions/{id}/participation', { path: { id: id.value }, query })

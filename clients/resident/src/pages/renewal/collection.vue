@@ -2,6 +2,8 @@
 // What a collection asks of one's home: one tap pledges it.
 import { computed, reactive, ref } from 'vue'
 import { call } from '../../api/call'
+import { useDenied } from '../../entries/denied'
+import DeniedList from '../../entries/DeniedList.vue'
 import { useNextAct } from '../../next/nextact'
 import FormScreen from '../../parts/FormScreen.vue'
 import ListRow from '../../parts/ListRow.vue'
@@ -21,7 +23,6 @@ import {
   type Collection,
 } from '../../words/collection'
 import { sayStale } from '../../words/stale'
-import DeniedNote from '../../entries/DeniedNote.vue'
 
 const title = '小区筹资'
 const id = ref('')
@@ -31,6 +32,7 @@ const { data, at, failed, show } = useQuery(
   () => call('get', '/api/v1/collections/{id}', { path: { id: id.value } }),
 )
 const home = computed(() => data.value?.homes.find((h) => h.property_id === homeId.value) ?? data.value?.homes[0])
+const { denied, showDenied } = useDenied((entry) => !!entry.pledge_id && entry.pledge_id === home.value?.pledge_id)
 const view = computed(() => {
   const [c, h] = [data.value, home.value]
   if (!c || !h) return undefined
@@ -69,7 +71,7 @@ function send() {
 onPageLoad((params) => {
   id.value = params.id ?? ''
   homeId.value = params.home
-  show()
+  show().then(() => home.value?.pledge_id && void showDenied())
   next.load()
 })
 </script>
@@ -88,7 +90,7 @@ onPageLoad((params) => {
   >
     <view class="ask">{{ view.head }}</view>
     <view class="lead">{{ view.why }}</view>
-    <DeniedNote v-if="home.pledge_id" :of="home.pledge_id" />
+    <DeniedList :denied="denied" />
     <PaymentFacts :facts="view.facts" />
     <view v-if="view.advice" class="lead">{{ view.advice }}</view>
     <view class="paper list">
