@@ -12,7 +12,7 @@ func (h *handlers) addEntries(ctx context.Context, r homeReader, body *homeBody)
 	for i, e := range entries {
 		body.Next = append(body.Next, nextStep{Code: stepCheckEntry, Title: "社区登记了" + e.What + "：" + e.Says,
 			PropertyID: e.PropertyID, TargetID: e.ID, Amount: e.Amount, Topic: e.Title,
-			Detail: quantity.DateOf(e.EnteredAt).Start().Format("1月2日") + "登记", Button: "去核对", Entry: &entries[i]})
+			Detail: quantity.DateOf(e.EnteredAt).Words() + "登记", Button: "去核对", Entry: &entries[i]})
 	}
 	return err
 }

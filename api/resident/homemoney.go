@@ -74,7 +74,7 @@ func newPledgeStep(p *funds.Pledged) *nextStep {
 	case line != nil && line.Balance() < 0:
 		step.Code = stepCollectRefund
 		step.Amount = -line.Balance()
-		step.Title = "电梯算完账，您家应退" + step.Amount.Words()
+		step.Title = "电梯算完账，该退给您家" + step.Amount.Words()
 	default:
 		return nil
 	}

@@ -26,15 +26,13 @@ func readRecorded(db *gorm.DB, a *model.Act) (Recorded, error) {
 	case model.ActCandidacy:
 		return readCandidate(db, a)
 	case model.ActPledge:
-		return Recorded{What: "您家答应出的钱或力", Says: saySum(a)}, nil
+		return Recorded{What: "您家答应出的钱或力", Says: a.Amount.Words()}, nil
 	case model.ActTopUp:
-		return Recorded{What: "您家答应补交", Says: "一共出" + saySum(a)}, nil
+		return Recorded{What: "您家答应补交", Says: "一共出" + a.Amount.Words()}, nil
 	default:
 		return readSignature(db, a)
 	}
 }
-
-func saySum(a *model.Act) string { return strings.TrimSuffix(a.Amount.String(), ".00") + "元" }
 
 func readSignature(db *gorm.DB, a *model.Act) (Recorded, error) {
 	var accepts bool
@@ -48,7 +46,7 @@ func readSignature(db *gorm.DB, a *model.Act) (Recorded, error) {
 	if !accepts {
 		r.Says = "不同意"
 	} else if a.Amount > 0 {
-		r.Says = "出" + saySum(a)
+		r.Says = "出" + a.Amount.Words()
 	}
 	return r, nil
 }

@@ -123,7 +123,7 @@ func TestWheneverALiftWaitsForResidentsTheirPhonesSaySo(t *testing.T) {
 				l.signOnPhone(0, 1, 2)
 				l.wantPhoneSteps(owner)
 				notice = l.publicity(estate, fields{"subject": "lift_scheme", "publicity_days": 10,
-					"about": fields{"type": "lift_plan", "id": l.plan}})
+					"about": fields{"type": "lift_plan", "id": l.plan, "version": 1}})
 			}},
 			{office: "collect_payments", owner: []string{"pay 60000"}, reach: func() {
 				l.endPublicity(notice)

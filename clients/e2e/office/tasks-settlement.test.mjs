@@ -71,7 +71,7 @@ test('a paid lift goes through a late subsidy to an account of zero', async (t) 
   await (await book(ledger, '补贴')).getByText('请重新结算').waitFor()
   await settle(ledger, '重新结算', { 结算事由: '补贴到账', 账单都已付清: true }, '16,000.00')
   await p.revisit('home/index')
-  await p.sees('您家应退16,000元')
+  await p.sees('该退给您家16,000元')
   await p.tap('看电梯的账')
   await p.sees('320,000.00元')
 

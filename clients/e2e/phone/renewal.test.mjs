@@ -80,7 +80,9 @@ test('a share is pledged, due, paid and certified to the fen, and the ledger sho
   await made.spend(purpose, '地质勘察费', 300_025)
   await made.asClerk('POST', '/ledger/publish', { purpose })
 
-  const later = await atHome(t, payer, '还要交' + yuan(fen))
+  const later = await atHome(t, payer)
+  await later.sees('还要交' + yuan(fen))
+  await later.follow('看怎么交钱')
   await later.sees('还差' + yuan(fen))
   await later.follow('看出资证明')
   await later.sees('净到账：' + yuan(payer.share - fen))
@@ -198,7 +200,7 @@ test('a scrutineer confirms only what is the same as the scan', async (t) => {
 test("a report shows one's own picture and the office's, and moving out ends the binding", async (t) => {
   const tenant = await made.residentOf(place.homes[4].id, 'tenant')
   await made.caseWithPictures(tenant.token)
-  const p = await atHome(t, tenant, '办好了吗')
+  const p = await atHome(t, tenant, '去说一声')
   await p.sees('您拍的')
   await picturesLoad(p, 2)
   await p.go('home/index')

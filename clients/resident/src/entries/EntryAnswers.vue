@@ -51,16 +51,3 @@ async function putAway(): Promise<void> {
     <view v-else class="small">以后发现不对，到“我家”里说</view>
   </view>
 </template>
-<style>
-.entry-answers {
-  display: grid;
-  grid-template-columns: repeat(auto-fit, minmax(5.6em, 1fr));
-  gap: 10px;
-  margin: 12px 0 8px;
-  font-size: var(--say);
-}
-.phone .entry-answers .do.calm {
-  margin: 0;
-  padding: 8px 0;
-}
-</style>

@@ -22,9 +22,3 @@ defineOptions({ options: { virtualHost: true } })
     <EntryAnswers :entry="step.entry" @deny="go('doubts/entered', { ...listParams(step), deny: '1' })" />
   </view>
 </template>
-<style>
-.phone .more.entry-scan {
-  gap: 6px;
-  margin-bottom: -12px;
-}
-</style>

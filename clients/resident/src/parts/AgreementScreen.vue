@@ -24,7 +24,9 @@ const terms = computed(() => props.text.blocks.filter((block) => block.is_term))
 const tables = computed(() => props.text.blocks.filter((block) => !block.is_term))
 const ownLines = computed(() => {
   const { mine, plan } = props
-  const yearly = plan.running ? `以后每年${yuan(mine.yearly_fen)}，是电费和维护。` : '以后的电费和维护另外出，多少还没有估算。'
+  const yearly = plan.running
+    ? `以后每年${yuan(mine.yearly_fen)}，是电费和维护。`
+    : '以后的电费和维护另外出，多少还没有估算。'
   return [
     mine.share_fen ? '' : '装电梯，您家不用出钱。',
     mine.share_fen || mine.yearly_fen ? yearly : '',

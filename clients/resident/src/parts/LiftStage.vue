@@ -20,22 +20,3 @@ defineOptions({ options: { virtualHost: true } })
     </view>
   </view>
 </template>
-<style>
-.stage-line {
-  display: flex;
-  flex-wrap: wrap;
-  align-items: baseline;
-  justify-content: space-between;
-}
-.lift-stage .way {
-  margin: 10px 0;
-}
-.lift-stage .way .mark {
-  height: 10px;
-  border-radius: 5px;
-}
-.lift-stage .way .here {
-  background: var(--brand-soft);
-  box-shadow: inset 0 0 0 2px var(--brand);
-}
-</style>

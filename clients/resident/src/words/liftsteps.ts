@@ -36,7 +36,8 @@ export function whyNothingToPay(mine: Share): string {
 
 /** whyNoSignature says why the reader cannot sign on the phone; empty when she can. */
 export function whyNoSignature(mine: Share): string {
-  if (mine.agreement?.accept) return mine.agreement.channel === 'paper' && mine.denied?.length ? '社区登记了您家的签字' : '您家已经签了字'
+  if (mine.agreement?.accept)
+    return mine.agreement.channel === 'paper' && mine.denied?.length ? '社区登记了您家的签字' : '您家已经签了字'
   if (whyNothingToPay(mine)) return whyNothingToPay(mine)
   if (mine.relation !== 'owner') return '这个字要房主来签'
   return mine.paper_only ? '单位的房子，请把盖章的协议交给社区' : ''

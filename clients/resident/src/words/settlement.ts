@@ -8,7 +8,7 @@ export type Settlement = Schema['OwnSettlementBody']
 
 export function sayBalance(fen: number): string {
   if (!fen) return '电梯的账，您家结清了'
-  return `电梯算完账，您家${fen > 0 ? '应补' : '应退'}${yuan(Math.abs(fen))}`
+  return `电梯算完账，${fen > 0 ? '您家应补' : '该退给您家'}${yuan(Math.abs(fen))}`
 }
 
 /** sayOwnBalance leaves out a request that the home has declined. */

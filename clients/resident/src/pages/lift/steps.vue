@@ -21,7 +21,11 @@ import { headOfPledge, pledgeFor } from '../../words/pledge'
 import { sayStale } from '../../words/stale'
 
 const { id, params, mine, at, failed: shareFailed, show: showShare, readParams } = useShare()
-const { data: home, failed: homeFailed, show: showHome } = useQuery(
+const {
+  data: home,
+  failed: homeFailed,
+  show: showHome,
+} = useQuery(
   () => 'home',
   () => call('get', '/api/v1/me/home', {}),
 )
@@ -73,7 +77,11 @@ onPageLoad((page) => {
       <OwnSum v-if="sum" :name="sum.name" :fen="sum.fen" />
       <view v-if="advice" class="small">{{ advice }}</view>
       <button v-if="step" class="do" @click="go(findPlace(step).page, listParams(step))">{{ step.button }}</button>
-      <button v-else-if="mine.refused && maySign(mine)" class="more" @click="go('lift/sign', { ...params, again: '1' })">
+      <button
+        v-else-if="mine.refused && maySign(mine)"
+        class="more"
+        @click="go('lift/sign', { ...params, again: '1' })"
+      >
         改主意了，想签 ›
       </button>
     </view>
