@@ -15,17 +15,17 @@ import (
 // vote, a standing phone ballot is neither denied nor struck.
 func (h *handlers) addDoubts(ctx context.Context, mine map[string][]ballot.OwnVoter, motions ...motionBody) error {
 	var voters []authority.RepresentedVoter
-	for i := range motions {
-		for _, v := range mine[motions[i].ID] {
-			if motions[i].Status != model.StatusOpen || v.Voter.Version > 0 && v.Voter.Channel != vote.Online {
+	for _, m := range motions {
+		for _, v := range mine[m.ID] {
+			if m.Status != model.StatusOpen || v.Voter.Version > 0 && v.Voter.Channel != vote.Online {
 				voters = append(voters, v.RepresentedVoter)
 			}
 		}
 	}
 	found, err := h.Doubts.FindOnBallots(ctx, voters)
-	for i := range motions {
-		for j := range motions[i].MyBallots {
-			b := &motions[i].MyBallots[j]
+	for _, m := range motions {
+		for j := range m.MyBallots {
+			b := &m.MyBallots[j]
 			b.Doubt = found[b.VoterID]
 		}
 	}

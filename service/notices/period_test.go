@@ -47,6 +47,7 @@ func each(t *testing.T, test func(t *testing.T, c *committee)) {
 		c.must((&calendar.Service{DB: db, Audit: log}).Seed(t.Context()))
 		c.must(store.Tx(t.Context(), db, func(tx *gorm.DB) error {
 			return errors.Join(
+				tx.Create(&model.Area{Code: community, Name: "测试社区", Type: "community"}).Error,
 				tx.Create(&model.Estate{ID: "estate", AreaCode: community, Name: "测试小区", CreatedAt: c.at}).Error,
 				tx.Exec("INSERT INTO buildings (id, estate_id, label, sort_key) VALUES ('building', 'estate', '1栋', '1')").Error,
 				tx.Exec(`INSERT INTO units (id, estate_id, building_id, label, sort_key)

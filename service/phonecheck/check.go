@@ -23,7 +23,8 @@ const (
 )
 
 // Steps are what a self-check tries, in the order shown.
-var Steps = []string{"login", "picture", "signature", "upload", "pdf", "recording", "consent", "number", "copy", "share"}
+var Steps = []string{"login", "picture", "signature", "upload", "pdf", "recording", "consent",
+	"number", "copy", "share"}
 
 // PhoneCheckStep is the outcome of one step.
 type PhoneCheckStep struct { //nolint:revive // the name of its schema in the API

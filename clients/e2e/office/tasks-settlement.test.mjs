@@ -72,7 +72,7 @@ test('a paid lift goes through a late subsidy to an account of zero', async (t) 
   await settle(ledger, '重新结算', { 结算事由: '补贴到账', 账单都已付清: true }, '16,000.00')
   await p.revisit('home/index')
   await p.sees('该退给您家16,000元')
-  await p.tap('看电梯的账')
+  await p.tap(/看电梯的账|该退给您家/) // a row, if another step comes first
   await p.sees('320,000.00元')
 
   await at('street', lift)
@@ -152,7 +152,7 @@ test('a top-up is declined and accepted, and nobody is asked once the lift has e
   await book(ledger, '设计费')
   await settle(ledger, '重新结算', { 结算事由: '不装了', 账单都已付清: true }, '1,200.00')
   await p.revisit('home/index')
-  await p.tap('看电梯的账')
+  await p.tap('看怎么交钱')
   await p.sees('您家应补1,200元')
   await p.sees('不要转给个人')
 })

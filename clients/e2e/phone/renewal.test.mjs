@@ -82,7 +82,7 @@ test('a share is pledged, due, paid and certified to the fen, and the ledger sho
 
   const later = await atHome(t, payer)
   await later.sees('还要交' + yuan(fen))
-  await later.follow('看怎么交钱')
+  await later.follow(/看怎么交钱|还要交/) // a row, if another step comes first
   await later.sees('还差' + yuan(fen))
   await later.follow('看出资证明')
   await later.sees('净到账：' + yuan(payer.share - fen))

@@ -61,7 +61,7 @@ test('somebody takes a picture; cut off, it says so and goes up again', async (t
   assert.equal(saved.headers.get('Content-Type'), 'image/png')
 })
 
-test('somebody is asked to write, hands it in, and is home again', async (t) => {
+test('somebody is asked to write, hands it in, and is led on to her next step', async (t) => {
   const owner = await ownerBound((await openMotion()).id)
   const p = await phone(t, owner.openid)
   await p.go('home/index')
@@ -73,7 +73,10 @@ test('somebody is asked to write, hands it in, and is home again', async (t) => 
   await p.tap(/^交上去$/)
   await p.sees('一步一步')
   await p.settled()
-  await p.tap('知道了')
+  const [step] = (await ask('GET', '/me/home', undefined, owner.token)).next
+  await p.tap('下一件：' + step.button)
   await p.tap('拒绝')
+  await p.page.waitForURL(new RegExp(step.target_id))
+  await p.go('home/index')
   await p.sees('1件正在办')
 })

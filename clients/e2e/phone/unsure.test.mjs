@@ -87,7 +87,7 @@ test('who owns two homes votes for one after the other', async (t) => {
   await bind(owner.openid, second.id)
   const p = await phone(t, owner.openid)
   await p.go('motion/detail?id=' + motion.id)
-  for (const [press, choice, then] of [[p.choose, '不同意', '接着投'], [p.tap, '弃权', '好了']]) {
+  for (const [press, choice, then] of [[p.choose, '不同意', '接着投'], [p.tap, '弃权', '回首页']]) {
     await press(new RegExp('^\\s*' + choice))
     await p.tap('提交：' + choice)
     await p.tap('拒绝')

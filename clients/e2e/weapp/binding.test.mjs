@@ -24,7 +24,7 @@ async function scanAndTap(t, type, id, ...buttons) {
 }
 
 test("a stairwell's code leads to its doors by every way, and a neighbour finds another", async (t) => {
-  for (const way of [['找到您家'], ['我家', '找到您家']]) {
+  for (const way of [['找到您家'], ['去首页', '我家', '找到您家']]) {
     const p = await scanAndTap(t, 'unit', unit.id, ...way)
     await p.sees(name + '1栋1单元')
     await p.tap('不是这个单元')

@@ -267,6 +267,7 @@ function goOn() {
     <DenialLink :ballot="ballot" />
     <ShareButton :label="shared ? '链接复制好了' : '请邻居也来投'" :link="link" calm @sent="shared = true" />
     <button v-if="others && ballot.as === 'owner'" class="more" @click="go('motion/dispute', { id, voter: ballot.voter_id })">{{ isOwnPaper(ballot) ? '家里别人签的' : '不是我投的' }}，我不同意 ›</button>
+    <button class="more" @click="goHome">回首页 ›</button>
     <template #foot>
       <view class="say">{{ next ? `您还有一套：${homesOf(next)}` : '结果出来，这里能看到' }}</view>
       <button v-if="next" class="do" @click="goOn">接着投</button><NextButton v-else />
