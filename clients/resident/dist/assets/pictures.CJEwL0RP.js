@@ -1,1 +1,0 @@
-import{bz as n,bA as r}from"./index-D4ZJFxK1.js";var a={};function i(n){var r;let i=null!=(r=a.VITE_GONGDI_URL)?r:"";return i||(i=location.origin),i+n}function o(a){n({urls:[i(a)],fail:()=>r("大图没有打开","请再试一次。")})}export{i as p,o as z};
