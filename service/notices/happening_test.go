@@ -8,26 +8,14 @@ import (
 	"testing"
 	"time"
 
-	"gorm.io/gorm"
-
 	"gongdi/internal/fault"
-	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/service/doorcode"
 	"gongdi/service/notices"
 )
 
-// addCommunity stores the area in whose name a poster goes out.
-func (c *committee) addCommunity() {
-	c.t.Helper()
-	c.must(store.Tx(c.t.Context(), c.DB, func(tx *gorm.DB) error {
-		return tx.Create(&model.Area{Code: community, Name: "测试社区", Type: "community"}).Error
-	}))
-}
-
 func TestAnOutageSaysItsTimeOnceAndInvitesNoObjections(t *testing.T) {
 	each(t, func(t *testing.T, c *committee) {
-		c.addCommunity()
 		from := day("2026-09-25")
 		for length, want := range map[time.Duration]string{
 			0:                "时间：2026年9月25日 09:00起",
@@ -59,7 +47,6 @@ func TestAnOutageSaysItsTimeOnceAndInvitesNoObjections(t *testing.T) {
 
 func TestWithoutPhonesOnlyAPublicityInvitesObjections(t *testing.T) {
 	each(t, func(t *testing.T, c *committee) {
-		c.addCommunity()
 		codes := &doorcode.Service{DB: c.DB, OnPaper: true, Telephone: noTelephone}
 		for kind, days := range map[model.NoticeKind]int{model.Publicity: 7, model.OutageNotice: 0, model.Announcement: 0} {
 			text, err := c.DoorText(t.Context(), c.shown(func(d *notices.Draft) {
