@@ -100,7 +100,7 @@ test('a meeting is called with the notice that calls it; a questionnaire is sent
   await click('通知开会')
   await dialog.getByLabel('小区').selectOption({ label: '石岭小区' })
   await dialog.getByLabel('地点').fill('门卫室')
-  await fillTimes(dialog, `${thisYear + 1}年3月2日`, { 开始: '19:00', 结束: '21:00' })
+  await fillTimes(dialog, `${thisYear + 1}-03-02`, { 开始: '19:00', 结束: '21:00' })
   await dialog.getByRole('button', { name: '下一步，看通知' }).click()
   await page.getByRole('heading', { name: '石岭小区动员会', level: 1 }).waitFor()
   await at('street', '/surveys/new')

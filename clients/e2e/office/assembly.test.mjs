@@ -34,7 +34,7 @@ const press = async (page, keys) => {
 }
 
 async function publishNow({ page, click, dialog }) {
-  await page.getByLabel('开始时间').fill(today.replace(/(\d+)-0?(\d+)-0?(\d+)/, '$1年$2月$3日 00:00'))
+  await page.getByLabel('开始时间').fill(today + 'T00:00')
   await press(page, 'Enter')
   await page.getByText('发布至开始不足').waitFor()
   await click('发布')

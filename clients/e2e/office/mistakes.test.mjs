@@ -69,7 +69,7 @@ test('a meeting’s place is corrected, and its published notice follows', async
   const { page, dialog, click, send } = await at('street', '/meetings')
   await click('通知开会')
   await fill(dialog, { 小区: '石岭小区', 名称: '车棚议事会', 地点: '门卫室' })
-  await fillTimes(dialog, `${thisYear + 1}年3月2日`, { 开始: '19:00', 结束: '21:00' })
+  await fillTimes(dialog, `${thisYear + 1}-03-02`, { 开始: '19:00', 结束: '21:00' })
   await send('下一步，看通知')
   await click('发布')
   await send('确认发布')

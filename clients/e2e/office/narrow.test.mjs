@@ -54,9 +54,7 @@ test('a running vote shows the turnout of its tally, and a door opens in sight',
   await tap('更多')
   await assertFits('vote')
   await tap(/延长/)
-  await page.locator('dialog .el-date-editor').tap()
   await assertFits('vote-dialog')
-  await tap('确定') // at the foot of the calendar
   await tap('返回')
   await page.getByRole('link', { name: '通知与送达' }).tap()
   await page.getByText('逐户名单').waitFor()

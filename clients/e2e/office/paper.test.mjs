@@ -61,13 +61,13 @@ test('another member of staff reads the same papers once more, and only then the
   const waiting = () => call(token, 'GET', `/motions/${motion.id}/papers`)
   const { total, items: [first] } = await waiting()
   assert.equal(total, PAPERS)
-  const right = { agree: '同意', oppose: '反对', abstain: '弃权' }[first.choice]
-  const wrong = right === '同意' ? '反对' : '同意'
+  const right = { agree: '同意', oppose: '不同意', abstain: '弃权' }[first.choice]
+  const wrong = right === '同意' ? '不同意' : '同意'
   await second.page.goto(`${BASE}/office/?demo=community#/motions/${motion.id}/checks`)
   await second.page.getByText(`尚有 ${total} 张`).waitFor()
-  await second.page.getByRole('radio', { name: wrong }).click()
+  await second.page.getByRole('radio', { name: new RegExp(`^\\d ?${wrong}`) }).click()
   await second.page.getByText(`录入内容为“${right}”`).waitFor()
-  await second.page.getByRole('radio', { name: right }).click()
+  await second.page.getByRole('radio', { name: new RegExp(`^\\d ?${right}`) }).click()
   await second.page.getByRole('status').getByText('核对成功').waitFor()
   assert.equal((await waiting()).total, total - 1)
 })

@@ -26,19 +26,15 @@ async function onTheTwentySixth(t, address) {
   return page
 }
 
-async function retype(field, from, to) {
-  await field.fill((await field.inputValue()).replace(from, to))
-  await field.press('Tab')
-}
-
 test('on 26 December a start moved from 11 to 18 January stays in the next year', async (t) => {
   const page = await onTheTwentySixth(t, '/motions/new?estate=' + scope.id)
   await page.getByLabel('表决事项').selectOption('scheme')
   const start = page.getByLabel('开始', { exact: true })
-  assert.equal(await start.inputValue(), `${NEXT}年1月11日 09:00`)
-  await retype(start, '11日', '18日')
-  await start.fill('1月19日 09:00') // without its year it is not taken
-  await start.press('Tab')
+  assert.equal(await start.inputValue(), `${NEXT}-01-11T09:00`)
+  await start.fill(`${NEXT}-01-18T09:00`)
+  await start.fill('') // an instant cannot be emptied
+  await start.blur()
+  assert.equal(await start.inputValue(), `${NEXT}-01-18T09:00`)
   await page.getByLabel('票箱地点').fill('门卫室')
   await page.getByRole('button', { name: '发布', exact: true }).click()
   await page.getByRole('dialog').getByText(`${NEXT}年1月18日 09:00 开始，${NEXT}年1月26日 18:00 截止`).waitFor()
@@ -50,21 +46,18 @@ test('on 26 December a start moved from 11 to 18 January stays in the next year'
 
   await choose(page, '更多', '延长投票时间')
   const dialog = page.getByRole('dialog', { name: '延长投票时间' })
-  await dialog.getByLabel('新的截止时间').click()
-  await dialog.locator('td.available').getByText('28', { exact: true }).click() // the calendar lies above the dialog
-  await dialog.getByRole('button', { name: '确定' }).click()
+  await dialog.getByLabel('新的截止时间').fill(`${NEXT}-01-28T18:00`)
   await dialog.getByLabel('延长原因').fill('春节')
-  const shown = await dialog.getByLabel('新的截止时间').inputValue()
   await dialog.getByRole('button', { name: '延长', exact: true }).click()
   await dialog.waitFor({ state: 'detached' })
-  const [, month] = shown.match(new RegExp(`^${NEXT}年(\\d)月28日 18:00$`))
-  assert.equal((await call(token, 'GET', path)).closes_at, `${NEXT}-0${month}-28T18:00:00+08:00`)
+  assert.equal((await call(token, 'GET', path)).closes_at, `${NEXT}-01-28T18:00:00+08:00`)
   await call(token, 'POST', path + '/cancel', { reason: '演练' })
 })
 
 test('on 26 December the end of a survey keeps its year', async (t) => {
   const page = await onTheTwentySixth(t, '/surveys/new')
-  await retype(page.getByLabel('截止', { exact: true }), /\d+日/, '20日')
+  const end = page.getByLabel('截止', { exact: true })
+  await end.fill((await end.inputValue()).replace(/\d+T/, '20T'))
   await page.getByText(new RegExp(`，${NEXT}年1月20日 \\d\\d:\\d\\d 截止`)).waitFor()
 })
 

@@ -55,28 +55,23 @@ function readHeadButtons() {
 
 /**
  * Sends all presses at once, as a held key does, so that the browser need not draw the page after each.
- * A calendar opens and closes some time after a press, so a page with one gets them one by one.
  *
  * @param {import('playwright-core').Page} page
  * @param {number} times
  */
 async function pressTab(page, times) {
-  if (await page.locator('.el-date-editor').count()) {
-    for (let i = 0; i < times; i++) await page.keyboard.press('Tab')
-    return
-  }
   await Promise.all(Array.from({ length: times }, () => page.keyboard.down('Tab')))
   await page.keyboard.up('Tab')
 }
 
 /** Goes through a screen by Tab: what that does not reach, what shows no focus, and what only a mouse can click. */
 async function walkByKeyboard(page) {
-  // A list with a place of its own, a calendar and the sheet of a list of owners have keys within.
+  // A list with a place of its own and the sheet of a list of owners have keys within.
   const presses = await page.evaluate(() => {
     const controls = 'a[href], button:enabled, input:enabled:not([type=radio]), select:enabled, textarea:enabled, summary, [tabindex="0"]'
     const walked = new Map()
     const note = ({ target }) => {
-      const { outlineStyle, boxShadow } = getComputedStyle(target.closest('.el-input__wrapper') ?? target)
+      const { outlineStyle, boxShadow } = getComputedStyle(target)
       walked.set(target, outlineStyle !== 'none' || boxShadow !== 'none')
     }
     addEventListener('focusin', note)
@@ -88,11 +83,11 @@ async function walkByKeyboard(page) {
       return [
         ...shown.filter((e) => e.matches(controls) && e.tabIndex >= 0 && !walked.has(e)).map((e) => 'not reached by Tab: ' + nameOf(e)),
         ...[...walked].filter(([e, seen]) => !seen && e !== document.body).map(([e]) => 'focus not seen: ' + nameOf(e)),
-        ...shown.filter((e) => isClicked(e) && !e.closest('a, button, input, label, summary, [tabindex="0"], .el-input, .sheet')).map((e) => 'only by mouse: ' + nameOf(e)),
+        ...shown.filter((e) => isClicked(e) && !e.closest('a, button, input, label, summary, [tabindex="0"], .sheet')).map((e) => 'only by mouse: ' + nameOf(e)),
       ].slice(0, 5)
     }
     document.activeElement.blur()
-    return document.querySelectorAll(controls).length + 4 * document.querySelectorAll('input[type=date], .el-date-editor').length + 20 // each part of a date, an open calendar, the browser's own
+    return document.querySelectorAll(controls).length + 7 * document.querySelectorAll('input[type^=date]').length + 20 // each part of a date, and the browser's own
   })
   await pressTab(page, presses)
   return page.evaluate(() => globalThis.endWalk())

@@ -72,7 +72,7 @@ test('co-owners who differ sign a paper, and the office enters it', async () => 
 
   const { page } = await at('street', `/motions/${vote.id}/conflicts`)
   const dispute = page.locator('form').filter({ hasText: '我们还没有商量' })
-  await dispute.getByLabel('共有人协商结果').selectOption({ label: '反对' })
+  await dispute.getByLabel('共有人协商结果').selectOption({ label: '不同意' })
   await dispute.getByRole('button', { name: '按书面意见登记' }).click()
   await page.getByText('待另一位同事核对这张票').waitFor()
   await call(second, 'POST', `/motions/${vote.id}/ballots/${owner.voter.voter_id}/confirm`, {})

@@ -107,11 +107,10 @@ export async function choosePublicity(page, subject) {
   await fill(page, { 公示事项: subject })
 }
 
-/** Types times of a day, such as 2027年3月2日, into the fields of those labels. */
+/** Types times of a day, such as 2027-03-02, into the fields of those labels. */
 export async function fillTimes(form, day, times) {
   for (const [label, time] of Object.entries(times)) {
-    await form.getByLabel(label, { exact: true }).fill(`${day} ${time}`)
-    await form.getByLabel(label, { exact: true }).press('Tab')
+    await form.getByLabel(label, { exact: true }).fill(`${day}T${time}`)
   }
 }
 

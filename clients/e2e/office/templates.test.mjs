@@ -7,6 +7,7 @@ import { call, logIn } from './staff.mjs'
 import { download, fill, fillTimes, inDays, inspect, makeEstate } from './tasks.mjs'
 
 const at = deskOf('street')
+const DATE = `${thisYear + 1}-03-02`
 const DAY = `${thisYear + 1}年3月2日`
 let token, estate, scope
 before(async () => {
@@ -26,10 +27,10 @@ test('a water cut is published only with its times and its blanks filled, and in
   await click('发布')
   await page.getByText('请先选择开始时间和结束时间').waitFor()
   await inspect(page, 'notice-template')
-  await fillTimes(page, DAY, { 开始时间: '09:00', 结束时间: '09:00' })
+  await fillTimes(page, DATE, { 开始时间: '09:00', 结束时间: '09:00' })
   await click('发布')
   await page.getByText('结束时间应晚于开始时间').waitFor()
-  await fillTimes(page, DAY, { 结束时间: '17:00' })
+  await fillTimes(page, DATE, { 结束时间: '17:00' })
   await page.getByLabel('楼栋或单元').focus()
   await fill(page, { 楼栋或单元: '1栋2单元' })
   await click('发布')

@@ -6,6 +6,7 @@ import { api, want, type Schema } from '../api/client'
 import { saveFile } from '../api/files'
 import { useQuery } from '../api/query'
 import ActionNote from '../parts/ActionNote.vue'
+import DateField from '../parts/DateField.vue'
 import LoadState from '../parts/LoadState.vue'
 import PageHead from '../parts/PageHead.vue'
 import PageTurner from '../parts/PageTurner.vue'
@@ -80,8 +81,8 @@ const save = useAction(() =>
         </select>
       </label>
       <label>对象<input v-model.lazy.trim="form.name" maxlength="100" placeholder="编号、房屋、账号" /></label>
-      <label>开始日期<input v-model="form.from" type="date" /></label>
-      <label>结束日期<input v-model="form.until" type="date" :min="form.from" /></label>
+      <DateField v-model="form.from" label="开始日期" />
+      <DateField v-model="form.until" label="结束日期" :min="form.from" />
       <label>
         结果
         <select v-model="form.refused">
@@ -132,7 +133,7 @@ const save = useAction(() =>
 
 <style scoped>
 .filters { display: flex; flex-wrap: wrap; gap: 12px; margin-bottom: 14px; }
-.filters label { flex: 1 1 140px; min-width: 0; }
+.filters label, .filters .date-field { flex: 1 1 140px; min-width: 0; }
 .t td { white-space: nowrap; }
 .t td.text { white-space: normal; overflow-wrap: anywhere; }
 </style>

@@ -41,7 +41,7 @@ async function withdraw(reason: string) {
         :paths="(q.file_ids ?? []).map((file) => `/api/v1/staff/motions/${q.id}/files/${file}`)"
         words="附件"
       />
-      <p v-if="own?.agree && !q.options?.length">同意 {{ votes(own.agree) }}；反对 {{ votes(own.oppose) }}</p>
+      <p v-if="own?.agree && !q.options?.length">同意 {{ votes(own.agree) }}；不同意 {{ votes(own.oppose) }}</p>
       <ul class="queue">
         <li v-for="(o, n) in q.options" :key="o.code">
           <span

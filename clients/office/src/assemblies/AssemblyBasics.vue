@@ -2,8 +2,8 @@
 import { ref } from 'vue'
 import DoorListField from '../motions/DoorListField.vue'
 import ScopeFields from '../motions/ScopeFields.vue'
-import DateTimeField from '../parts/DateTimeField.vue'
 import LiveTallyWarning from '../motions/LiveTallyWarning.vue'
+import DateField from '../parts/DateField.vue'
 import DeedDialog from '../parts/DeedDialog.vue'
 import { CODES } from '../words'
 import { fromTemplate, movePlace, type AssemblyDraft } from './draft'
@@ -58,8 +58,8 @@ function close() {
       </label>
       <ScopeFields v-model="draft.scope" v-model:estate="estate" @placed="moved" />
       <label class="w">名称<input v-model="draft.title" maxlength="100" /></label>
-      <DateTimeField v-model="draft.opens_at" class="w" label="开始时间" />
-      <DateTimeField v-model="draft.closes_at" class="w" label="截止时间" />
+      <DateField v-model="draft.opens_at" class="w" label="开始时间" time />
+      <DateField v-model="draft.closes_at" class="w" label="截止时间" time />
     </div>
     <details>
       <summary>召集人、票箱和计票方式</summary>

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { reactive, ref } from 'vue'
 import { api, want } from '../api/client'
+import DateField from '../parts/DateField.vue'
 import DeedDialog from '../parts/DeedDialog.vue'
 import { dateOf } from '../words'
 import type { Counted } from './result'
@@ -28,7 +29,7 @@ async function record() {
       >
     </div>
     <div class="form">
-      <label>抽签日期<input v-model="form.drawn_on" type="date" required /></label>
+      <DateField v-model="form.drawn_on" label="抽签日期" required />
       <label>见证人（至少两人）<input v-model="form.witnesses" required placeholder="姓名之间用顿号隔开" /></label>
     </div>
   </DeedDialog>

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { reactive } from 'vue'
 import { api, want, type Schema } from '../api/client'
+import DateField from '../parts/DateField.vue'
 import FormDialog from '../parts/FormDialog.vue'
 import { dateOf } from '../words'
 import UnitField from './UnitField.vue'
@@ -22,13 +23,13 @@ const typed = { form, decisions }
 <template>
   <FormDialog title="登记联席会议" deed="登记" :keep="typed" :run="store" @close="$emit('close')">
     <label class="w">会议名称<input v-model="form.title" required maxlength="100" placeholder="例如：第 3 次联席会议" /></label>
-    <label>日期<input v-model="form.held_on" type="date" required /></label>
+    <DateField v-model="form.held_on" label="日期" required />
     <label>地点<input v-model="form.place" required maxlength="100" /></label>
     <label class="w">参加的单位，用顿号隔开<input v-model="form.present" required /></label>
     <fieldset v-for="(d, i) in decisions" :key="i" class="w">
       <legend>议定的第 {{ i + 1 }} 件事</legend>
       <label class="all">做什么<input v-model="d.text" maxlength="500" /></label>
-      <template v-if="d.text"><UnitField v-model="d.unit" /><label>完成期限<input v-model="d.due_on" type="date" required /></label></template>
+      <template v-if="d.text"><UnitField v-model="d.unit" /><DateField v-model="d.due_on" label="完成期限" required /></template>
     </fieldset>
     <p class="w"><button type="button" class="link" @click="decisions.push(newDecision())">增加一项</button></p>
     <label class="w">纪要<textarea v-model="form.minutes" rows="3" /></label>

@@ -3,6 +3,7 @@ import { reactive, ref } from 'vue'
 import CorrectButton from '../corrections/CorrectButton.vue'
 import { api, want, type Schema } from '../api/client'
 import { useQuery } from '../api/query'
+import DateField from '../parts/DateField.vue'
 import FormButton from '../parts/FormButton.vue'
 import LoadState from '../parts/LoadState.vue'
 import PageTurner from '../parts/PageTurner.vue'
@@ -56,7 +57,7 @@ async function corrected() {
               >
                 <label class="w">议定事项<textarea v-model="added.text" rows="2" required maxlength="2000" /></label>
                 <UnitField v-model="added.unit" />
-                <label>完成期限<input v-model="added.due_on" type="date" required /></label>
+                <DateField v-model="added.due_on" label="完成期限" required />
               </FormButton>
               <CorrectButton :id="m.id" of="joint-meetings" :name="m.title" @corrected="corrected" />
             </td>

@@ -6,6 +6,7 @@ import { api, want, type Schema } from '../api/client'
 import { uploadFiles } from '../api/files'
 import { useQuery } from '../api/query'
 import { session } from '../api/session'
+import DateField from '../parts/DateField.vue'
 import FileField from '../parts/FileField.vue'
 import FileLinks from '../parts/FileLinks.vue'
 import FormDialog from '../parts/FormDialog.vue'
@@ -56,11 +57,11 @@ async function store() {
     </LoadState>
   </section>
   <FormDialog v-if="writing" title="登记督查" deed="登记" :keep="form" :run="store" @close="writing = false">
-    <label>日期<input v-model="form.held_on" type="date" required /></label>
+    <DateField v-model="form.held_on" label="日期" required />
     <label>地点<input v-model="form.place" required maxlength="100" /></label>
     <label class="w">发现的问题<textarea v-model="form.findings" rows="3" required maxlength="2000" /></label>
     <UnitField v-model="form.unit" />
-    <label>整改期限<input v-model="form.due_on" type="date" /></label>
+    <DateField v-model="form.due_on" label="整改期限" />
     <FileField v-model="files" class="w" label="现场照片" accept="image/jpeg,image/png" />
   </FormDialog>
   <DoneForm v-if="done" :id="done.id" of="supervision-visits" :what="done.findings" @close="done = undefined" @done="visits.refresh" />

@@ -2,6 +2,7 @@
 import { computed, reactive } from 'vue'
 import { api, want, type Schema } from '../api/client'
 import { useQuery } from '../api/query'
+import DateField from '../parts/DateField.vue'
 import FormButton from '../parts/FormButton.vue'
 import LoadState from '../parts/LoadState.vue'
 import PageHead from '../parts/PageHead.vue'
@@ -63,7 +64,7 @@ async function store(kind: Kind) {
               {{ w.label }}
               <input v-model.number="form.weights[w.indicator]" type="number" min="0" max="100" required />
             </label>
-            <label>生效日期<input v-model="form.from" type="date" :min="dateOf()" required /></label>
+            <DateField v-model="form.from" label="生效日期" :min="dateOf()" required />
             <p class="hint w" :class="{ late: sum !== 100 }">合计 {{ sum }} 分，应为 100 分。</p>
           </FormButton>
         </div>

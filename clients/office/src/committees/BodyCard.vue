@@ -3,6 +3,7 @@ import { computed, reactive, ref } from 'vue'
 import { api, want, type Schema } from '../api/client'
 import { uploadFiles } from '../api/files'
 import CorrectButton from '../corrections/CorrectButton.vue'
+import DateField from '../parts/DateField.vue'
 import DownloadButton from '../parts/DownloadButton.vue'
 import FileField from '../parts/FileField.vue'
 import FileLinks from '../parts/FileLinks.vue'
@@ -76,8 +77,8 @@ const typed = { form, names }
     <p v-else class="hint">成员姓名尚未登记。</p>
     <p v-if="!body.ended" class="ends">
       <FormButton words="补录资料" :keep="typed" :keep-for="body.id" :run="store" @open="open(body.recorded_on)">
-        <label>任期届满日<input v-model="form.term_ends_on" type="date" /></label>
-        <label v-if="body.recorded_on">备案日期<input v-model="form.recorded_on" type="date" required /></label>
+        <DateField v-model="form.term_ends_on" label="任期届满日" />
+        <DateField v-if="body.recorded_on" v-model="form.recorded_on" label="备案日期" required />
         <label v-if="body.term_ends_on && form.term_ends_on !== body.term_ends_on" class="w">
           更正任期的依据<input v-model="form.reason" required maxlength="500" />
         </label>
@@ -97,7 +98,7 @@ const typed = { form, names }
         :run="store"
         @open="open(dateOf())"
       >
-        <label>备案日期<input v-model="form.recorded_on" type="date" required :max="dateOf()" /></label>
+        <DateField v-model="form.recorded_on" label="备案日期" required :max="dateOf()" />
         <FileField v-model="files" class="w" label="备案回执（照片或者 PDF）" />
       </FormButton>
     </p>

@@ -2,6 +2,7 @@
 import { computed, reactive, ref, watch } from 'vue'
 import { api, want, type Schema } from '../api/client'
 import { uploadFiles } from '../api/files'
+import DateField from '../parts/DateField.vue'
 import FileField from '../parts/FileField.vue'
 import FormButton from '../parts/FormButton.vue'
 import { dateOf } from '../words'
@@ -61,8 +62,8 @@ const typed = { form, deputies }
         </option>
       </select>
     </label>
-    <label>首次会议日期<input v-model="form.on" type="date" required :max="dateOf()" /></label>
-    <label>任期届满日<input v-model="form.term_ends_on" type="date" required /></label>
+    <DateField v-model="form.on" label="首次会议日期" required :max="dateOf()" />
+    <DateField v-model="form.term_ends_on" label="任期届满日" required />
     <label class="w">会议地点<input v-model="form.place" required maxlength="100" /></label>
     <label class="w">会议的其他决定<textarea v-model="form.minutes" rows="2" maxlength="2000" /></label>
     <FileField v-model="files" class="w" label="签字的会议记录（可以后补）" />

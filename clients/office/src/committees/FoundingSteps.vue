@@ -3,6 +3,7 @@ import { computed, ref } from 'vue'
 import { api, want, type Schema } from '../api/client'
 import { uploadFiles } from '../api/files'
 import CorrectButton from '../corrections/CorrectButton.vue'
+import DateField from '../parts/DateField.vue'
 import DownloadButton from '../parts/DownloadButton.vue'
 import FileField from '../parts/FileField.vue'
 import FileLinks from '../parts/FileLinks.vue'
@@ -116,7 +117,7 @@ const typed = { on, names }
       :run="record"
       @close="step = undefined"
     >
-      <label>日期<input v-model="on" type="date" required :max="dateOf()" /></label>
+      <DateField v-model="on" label="日期" required :max="dateOf()" />
       <NameFields v-if="step === 'prepared'" v-model="names" :roles="CODES.preparer_role" :required="['leader']" />
       <p v-if="step === 'posted'" class="hint w">
         会议召开 {{ page.rules.post_days }}

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { reactive, ref } from 'vue'
 import { api, want, type Schema } from '../api/client'
+import DateField from '../parts/DateField.vue'
 import FormDialog from '../parts/FormDialog.vue'
 import HomeField from '../registry/HomeField.vue'
 import { CODES, dateOf, fullDay } from '../words'
@@ -99,9 +100,7 @@ async function store() {
       v-model:door="form.door"
       :estate-id="estateId"
     />
-    <label v-if="asked.change === 'leave'">
-      离任日期<input v-model="form.left_on" type="date" required :max="dateOf()" />
-    </label>
+    <DateField v-if="asked.change === 'leave'" v-model="form.left_on" label="离任日期" required :max="dateOf()" />
     <label class="w">依据<input v-model="form.reason" required maxlength="500" /></label>
     <p v-if="asked.change === 'office' && form.office === 'director'" class="hint w">原主任同时改为委员。</p>
     <p v-if="asked.change === 'leave'" class="hint w">离任登记后不能撤销。</p>

@@ -6,6 +6,7 @@ import { saveFile } from '../api/files'
 import { useQuery } from '../api/query'
 import ActionNote from '../parts/ActionNote.vue'
 import ChoiceBar from '../parts/ChoiceBar.vue'
+import DateField from '../parts/DateField.vue'
 import LoadState from '../parts/LoadState.vue'
 import PageHead from '../parts/PageHead.vue'
 import { CODES, count, dateOf } from '../words'
@@ -28,7 +29,7 @@ const table = useAction(() => saveFile(api.GET('/api/v1/staff/complaint-statisti
   <section class="card">
     <div class="filters">
       <ChoiceBar v-model="by" :choices="BY" label="统计方式" />
-      <label>从<input v-model="from" type="date" /></label><label>到<input v-model="until" type="date" /></label>
+      <DateField v-model="from" label="从" /><DateField v-model="until" label="到" />
     </div>
     <LoadState :data="figures.data.value" :failed="figures.failed.value" @again="figures.refresh">
       <table class="t tight">

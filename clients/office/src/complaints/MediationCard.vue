@@ -6,6 +6,7 @@ import { api, want, type Schema } from '../api/client'
 import { saveFile } from '../api/files'
 import { useQuery } from '../api/query'
 import ActionNote from '../parts/ActionNote.vue'
+import DateField from '../parts/DateField.vue'
 import FormDialog from '../parts/FormDialog.vue'
 import { CODES, dateOf, day } from '../words'
 import FormButton from '../parts/FormButton.vue'
@@ -51,13 +52,13 @@ const print = useAction((m: Mediation) => {
   </div>
   <ActionNote :refused="print.refused.value" />
   <FormDialog v-if="writing" title="登记调解" deed="登记" :keep="form" :keep-for="id" :run="store" @close="writing = false">
-    <label>日期<input v-model="form.held_on" type="date" required /></label>
+    <DateField v-model="form.held_on" label="日期" required />
     <label>地点<input v-model="form.place" required maxlength="100" /></label>
     <label class="w">参加人，用顿号隔开<input v-model="form.present" required /></label>
     <label class="w">事情经过<textarea v-model="form.facts" rows="2" required maxlength="2000" /></label>
     <label>结果<select v-model="form.outcome" required><option value="" disabled>请选择</option><option v-for="(words, outcome) in CODES.mediation" :key="outcome" :value="outcome">{{ words }}</option></select></label>
     <template v-if="form.outcome === 'agreed'">
-      <label>履行期限<input v-model="form.due_on" type="date" /></label>
+      <DateField v-model="form.due_on" label="履行期限" />
       <label class="w">协议内容<textarea v-model="form.agreement" rows="2" required maxlength="2000" /></label>
     </template>
   </FormDialog>

@@ -2,7 +2,7 @@
 import { reactive, ref } from 'vue'
 import type { Schema } from '../api/client'
 import { uploadFiles } from '../api/files'
-import DateTimeField from '../parts/DateTimeField.vue'
+import DateField from '../parts/DateField.vue'
 import FormDialog from '../parts/FormDialog.vue'
 import ModalDialog from '../parts/ModalDialog.vue'
 import ChoicesField from './ChoicesField.vue'
@@ -56,7 +56,8 @@ async function save() {
       <label><input v-model="withdraw" type="checkbox" /> 整条误登，撤销这条记录</label>
     </p>
     <template v-for="f in withdraw ? [] : fields" :key="f.name">
-      <DateTimeField v-if="f.input === 'instant'" v-model="typed[f.name]!" :label="f.label" />
+      <DateField v-if="f.input === 'instant'" v-model="typed[f.name]!" :label="f.label" time />
+      <DateField v-else-if="f.input === 'date'" v-model="typed[f.name]!" :label="f.label" :required="f.required" />
       <StoredFiles
         v-else-if="f.input === 'files'"
         v-model="typed[f.name]!"

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed, reactive, ref, shallowRef } from 'vue'
 import { uploadFiles } from '../api/files'
+import DateField from '../parts/DateField.vue'
 import FileField from '../parts/FileField.vue'
 import FormDialog from '../parts/FormDialog.vue'
 import { dateOf } from '../words'
@@ -75,7 +76,7 @@ async function submit(): Promise<void> {
   <FormDialog v-if="isOpen" :title="title ?? words" :deed="deed" stays :run="submit" @close="isOpen = false">
     <div class="form w" @input="dropPreview">
       <slot />
-      <label v-if="day">{{ day }}<input v-model="form.on" type="date" :max="dateOf()" required /></label>
+      <DateField v-if="day" v-model="form.on" :label="day" :max="dateOf()" required />
       <label class="w">
         {{ reasonOptional ? '复核意见（可不填）' : (reasonLabel ?? '理由') }}
         <input v-model="form.reason" :required="!reasonOptional" maxlength="400" />

@@ -5,6 +5,7 @@ import { api, want, type Schema } from '../api/client'
 import { uploadFiles } from '../api/files'
 import VoucherForm from '../funds/VoucherForm.vue'
 import ActionNote from '../parts/ActionNote.vue'
+import DateField from '../parts/DateField.vue'
 import DeedButton from '../parts/DeedButton.vue'
 import FileField from '../parts/FileField.vue'
 import FileLinks from '../parts/FileLinks.vue'
@@ -72,7 +73,7 @@ async function revoke(reason: string): Promise<void> {
     @open="scans = []"
   >
     <p class="w">请产权人在结算表的副本上写明“同意共承担 {{ yuan(party.part_fen) }} 元”，并签字。</p>
-    <label>签字日期<input v-model="signedOn" type="date" required /></label>
+    <DateField v-model="signedOn" label="签字日期" required />
     <FileField v-model="scans" class="w" label="签字件（照片或者 PDF）" required />
   </FormButton>
   <FormButton
@@ -86,7 +87,7 @@ async function revoke(reason: string): Promise<void> {
     <p class="w">
       本户不同意多出 {{ yuan(party.requested_fen) }} 元，以后仍可同意。已绑定的产权人可在手机的“消息”里看到。
     </p>
-    <label>答复日期<input v-model="signedOn" type="date" required /></label>
+    <DateField v-model="signedOn" label="答复日期" required />
     <FileField v-model="scans" class="w" label="书面答复（照片或者 PDF，可不传）" />
   </FormButton>
   <button v-if="isToPay || party.refund_due_fen" class="link" :disabled="open.busy.value" @click="open.run">

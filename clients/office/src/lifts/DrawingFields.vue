@@ -4,6 +4,7 @@ import { useAction } from '../api/action'
 import { uploadFile } from '../api/files'
 import { Refusal } from '../api/refusal'
 import ActionNote from '../parts/ActionNote.vue'
+import FileField from '../parts/FileField.vue'
 import FileLinks from '../parts/FileLinks.vue'
 import { listDrawingPaths, type Plan } from './terms'
 
@@ -21,11 +22,6 @@ const upload = useAction(async (files: File[]) => {
     ids.value = [...ids.value, id]
   }
 })
-async function add(event: Event): Promise<void> {
-  const input = event.target as HTMLInputElement
-  await upload.run(Array.from(input.files ?? []))
-  input.value = ''
-}
 function remove(id: string): void {
   ids.value = ids.value.filter((other) => other !== id)
 }
@@ -44,21 +40,17 @@ defineExpose({ busy: upload.busy })
       <button type="button" class="link" :aria-label="`删除图纸 ${i + 1}`" @click="remove(id)">删除</button>
     </li>
   </ul>
-  <label class="button">
-    {{ upload.busy.value ? '正在上传图纸…' : '添加图纸（图片或 PDF）' }}
-    <input
-      type="file"
-      multiple
-      accept="image/jpeg,image/png,application/pdf"
-      :disabled="upload.busy.value"
-      @change="add"
-    />
-  </label>
+  <FileField
+    :model-value="[]"
+    :label="upload.busy.value ? '正在上传图纸…' : '添加图纸（图片或 PDF）'"
+    :disabled="upload.busy.value"
+    @update:model-value="upload.run"
+  />
   <ActionNote :refused="upload.refused.value" />
 </template>
 
 <style scoped>
-.button {
+.file-field {
   margin-top: 10px;
 }
 </style>

@@ -2,6 +2,7 @@
 import { reactive, ref } from 'vue'
 import CorrectButton from '../corrections/CorrectButton.vue'
 import { api, want, type Schema } from '../api/client'
+import DateField from '../parts/DateField.vue'
 import FormDialog from '../parts/FormDialog.vue'
 import { dateOf, day } from '../words'
 
@@ -26,7 +27,7 @@ async function store() {
     <p v-for="h in hearings" :key="h.id">{{ day(h.heard_on) }}　{{ h.label || '其他邻居' }}：{{ h.text }}<CorrectButton :id="h.id" of="lift-hearings" :name="h.text" @corrected="$emit('changed')" /></p>
     <FormDialog v-if="writing" title="登记意见" deed="登记" :keep="form" :keep-for="id" :run="store" @close="writing = false">
       <label>哪一户<select v-model="form.property_id"><option value="">其他邻居</option><option v-for="h in homes" :key="h.property_id" :value="h.property_id">{{ h.label }}</option></select></label>
-      <label>日期<input v-model="form.heard_on" type="date" required /></label>
+      <DateField v-model="form.heard_on" label="日期" required />
       <label class="w">意见及答复<textarea v-model="form.text" rows="3" required maxlength="2000" /></label>
     </FormDialog>
   </section>

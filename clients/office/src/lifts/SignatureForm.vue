@@ -2,6 +2,7 @@
 import { computed, reactive, ref, watch } from 'vue'
 import { api, want, type Schema } from '../api/client'
 import { uploadFiles } from '../api/files'
+import DateField from '../parts/DateField.vue'
 import FileField from '../parts/FileField.vue'
 import FormDialog from '../parts/FormDialog.vue'
 import { dateOf, yuan } from '../words'
@@ -54,7 +55,7 @@ const typed = { form, ticked, ownDates }
         <option :value="false">不签，或者撤回此前的签署</option>
       </select>
     </label>
-    <label>签字日期<input v-model="form.signed_on" type="date" required /></label>
+    <DateField v-model="form.signed_on" label="签字日期" required />
     <FileField v-model="files" label="已签字的材料（照片或者 PDF）" required />
     <p v-if="!homes.length" class="hint w">没有需要登记这份材料的住户。</p>
     <p v-else class="w">
@@ -67,7 +68,7 @@ const typed = { form, ticked, ownDates }
           <input v-model="ticked" type="checkbox" :value="id" :required="!ticked.length" />
           {{ label }}{{ form.kind === 'agreement' ? `，${yuan(share_fen)} 元` : '' }}
         </label>
-        <input v-if="ticked.includes(id)" type="date" :value="dateFor(id)" :aria-label="label + ' 签于'" @input="ownDates[id] = ($event.target as HTMLInputElement).value" />
+        <DateField v-if="ticked.includes(id)" :model-value="dateFor(id)" :label="label + ' 签于'" hide-label @update:model-value="ownDates[id] = $event" />
       </div>
     </div>
   </FormDialog>
@@ -77,5 +78,5 @@ const typed = { form, ticked, ownDates }
 .signers { max-height: 32vh; overflow-y: auto; }
 .signers > div { display: flex; align-items: center; justify-content: space-between; min-height: 32px; }
 .signers label { display: flex; align-items: center; gap: 8px; color: var(--ink); font-size: 14px; }
-.signers input { width: auto; height: auto; min-height: 0; margin: 0; padding: 2px 8px; }
+.signers :deep(input) { width: auto; height: auto; min-height: 0; margin: 0; padding: 2px 8px; }
 </style>

@@ -2,6 +2,7 @@
 import { computed, reactive, ref } from 'vue'
 import { api, want } from '../api/client'
 import { uploadFiles } from '../api/files'
+import DateField from '../parts/DateField.vue'
 import FileField from '../parts/FileField.vue'
 import FormDialog from '../parts/FormDialog.vue'
 import { dateOf } from '../words'
@@ -31,8 +32,8 @@ async function store() {
 
 <template>
   <FormDialog :title="step.name" deed="保存" :keep="form" :keep-for="id" :run="store" @close="$emit('close')">
-    <label>开始办理<input v-model="form.begun_on" type="date" :max="today" /></label>
-    <label>办结（未办完的留空）<input v-model="form.done_on" type="date" :max="today" :required="isEmpty" /></label>
+    <DateField v-model="form.begun_on" label="开始办理" :max="today" />
+    <DateField v-model="form.done_on" label="办结（未办完的留空）" :max="today" :required="isEmpty" />
     <label class="w">说明<input v-model="form.note" maxlength="500" /></label>
     <FileField v-model="files" class="w" label="图纸、批文、材料（照片或者 PDF）" :required="needsPaper" />
   </FormDialog>

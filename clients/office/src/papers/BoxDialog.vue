@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, reactive, ref } from 'vue'
 import { api, want, type Schema } from '../api/client'
-import DateTimeField from '../parts/DateTimeField.vue'
+import DateField from '../parts/DateField.vue'
 import FormDialog from '../parts/FormDialog.vue'
 import { fullDayAndTime } from '../words'
 import AttachDialog from './AttachDialog.vue'
@@ -33,10 +33,11 @@ async function log() {
     <label v-for="(name, i) in ['封箱见证人一', '封箱见证人二']" :key="name"
       >{{ name }}<input v-model="form.witnesses[i]" required maxlength="50"
     /></label>
-    <DateTimeField
+    <DateField
       v-model="form.closedAt"
       class="w"
       label="封箱时间（停止投入的时间，不是开箱时间）"
+      time
       :error="tooLate ? '晚于截止时间，无法证明箱内的票系按时交回，不能登记。' : undefined"
     />
     <label class="w attest"><input type="checkbox" required />两名见证人确认：封箱后没有再投入或补收表决票</label>

@@ -3,6 +3,7 @@ import { reactive, ref } from 'vue'
 import { useAction } from '../api/action'
 import { api, want, type Schema } from '../api/client'
 import ActionNote from '../parts/ActionNote.vue'
+import DateField from '../parts/DateField.vue'
 import { dateOf } from '../words'
 import { CHOICES } from './choices'
 import { entryOf, isComplete, newMarks, questionsOn, type Asked } from './marks'
@@ -29,7 +30,7 @@ const settle = useAction(async () => {
     <span><b>{{ dispute.properties?.map((p) => p.label).join('、') }}</b>　{{ dispute.reason }}</span>
     <QuestionBoxes v-if="questions.length" v-model="marks.ticks" class="all" :questions="questions" />
     <select v-else v-model="form.choice" class="in" required aria-label="共有人协商结果"><option value="" disabled>请选择</option><option v-for="[value, words] in CHOICES.slice(0, 3)" :key="value" :value="value">{{ words }}</option></select>
-    <input v-model="form.signed_on" class="in" type="date" required aria-label="签字日期" />
+    <DateField v-model="form.signed_on" label="签字日期" hide-label required />
     <button :disabled="settle.busy.value || (questions.length > 0 && !isComplete(marks))">按书面意见登记</button>
     <ActionNote class="all" :refused="settle.refused.value" />
   </form>

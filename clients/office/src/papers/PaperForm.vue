@@ -14,6 +14,7 @@ import { computed, nextTick, onMounted, ref, shallowRef, watch } from 'vue'
 import { useAction } from '../api/action'
 import { api, want } from '../api/client'
 import ActionNote from '../parts/ActionNote.vue'
+import DateField from '../parts/DateField.vue'
 import { area, dateOf } from '../words'
 import ChoiceKeys from './ChoiceKeys.vue'
 import { bareCode, CHOICES, describeState, INVALID, isWholeCode, type Entry, type Waits } from './choices'
@@ -178,11 +179,11 @@ onMounted(() => {
         </fieldset>
       </div>
       <div class="form">
-        <label>签名日期<input v-model="signedOn" type="date" required /></label>
+        <DateField v-model="signedOn" label="签名日期" required />
         <label>签名人<select v-model="signer"><option value="paper">本人</option><option value="proxy">代理人</option><template v-if="survey"><option value="tenant">承租人</option><option value="family">家庭成员</option></template></select></label>
         <template v-if="signer === 'proxy'">
           <label>代理人姓名<input v-model="agent" required maxlength="100" /></label>
-          <label>授权书的期限<input v-model="grantedUntil" type="date" required /></label>
+          <DateField v-model="grantedUntil" label="授权书的期限" required />
         </template>
         <label v-if="(late || receipts?.length) && !cameLate" :class="{ late: late && !receipt }">对应的收票登记
           <select v-model="receipt"><option value="">{{ late ? '未登记，暂不计入' : '无法确定' }}</option><option v-for="r in receipts" :key="r.id" :value="r.id">{{ describeReceipt(r) }}</option></select>

@@ -4,7 +4,7 @@ import { useAction } from '../api/action'
 import { api, want } from '../api/client'
 import { useQuery } from '../api/query'
 import ActionNote from '../parts/ActionNote.vue'
-import DateTimeField from '../parts/DateTimeField.vue'
+import DateField from '../parts/DateField.vue'
 import DeedDialog from '../parts/DeedDialog.vue'
 import LoadState from '../parts/LoadState.vue'
 import PageHead from '../parts/PageHead.vue'
@@ -81,7 +81,7 @@ async function strike(reason: string) {
         <label>方式<select v-model="form.way" required><option value="" disabled>请选择</option><option v-for="(words, way) in CODES.receipt_way" :key="way" :value="way">{{ words }}</option></select></label>
         <label>张数<input v-model.number="form.sheets" type="number" min="1" required /></label>
         <label class="w">地点<input v-model="form.place" required maxlength="100" placeholder="例如：1栋" /></label>
-        <DateTimeField v-model="form.received_at" class="w" label="收到的时间" />
+        <DateField v-model="form.received_at" class="w" label="收到的时间" time />
         <label class="w">经手人<input v-model="form.collectors" required :pattern="closedAt ? TWO_NAMES : undefined" title="截止后补记的，须有两名经手人" placeholder="两个人的姓名，用顿号隔开" /></label>
       </div>
       <ActionNote :refused="note.refused.value" :done="note.done.value">登记成功。</ActionNote>

@@ -3,7 +3,7 @@ import { CODES } from '../words'
 
 export type Entry = Schema['StaffEntryBody']
 
-export const CHOICES: [Entry['choice'], string][] = [['agree', '同意'], ['oppose', '反对'], ['abstain', '弃权'], ['invalid', '无效']]
+export const CHOICES: [Entry['choice'], string][] = [['agree', '同意'], ['oppose', '不同意'], ['abstain', '弃权'], ['invalid', '无效']]
 
 type Reason = NonNullable<Entry['invalid_reason']>
 const REASONS: Reason[] = ['spoiled', 'unsigned', 'not_owner', 'no_authority', 'late', 'forged']

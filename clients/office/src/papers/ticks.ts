@@ -15,7 +15,7 @@ export interface Mark {
 
 /** The boxes of a question, in printed order. */
 export const boxesOf = (q: Question) =>
-  hasOptions(q) ? [...q.options!.map((o) => o.label), '都不同意', '弃权'] : ['同意', '反对', '弃权']
+  hasOptions(q) ? [...q.options!.map((o) => o.label), '都不同意', '弃权'] : ['同意', '不同意', '弃权']
 
 export const mostTicks = (q: Question) => (q.method === 'election' ? q.seats! : 1)
 

@@ -6,6 +6,7 @@ import { useQuery } from '../api/query'
 import CorrectButton from '../corrections/CorrectButton.vue'
 import EndingList from '../endings/EndingList.vue'
 import ActionNote from '../parts/ActionNote.vue'
+import DateField from '../parts/DateField.vue'
 import DownloadButton from '../parts/DownloadButton.vue'
 import FormButton from '../parts/FormButton.vue'
 import LoadState from '../parts/LoadState.vue'
@@ -77,7 +78,7 @@ const NEW_THINGS = {
           <button @click="asked = 'open_project'">立项</button>
           <FormButton words="修改年份" :title="e.name" :run="storeDates" @open="fillDates">
             <label>建成年份<input v-model.number="form.built_year" type="number" min="1800" max="2100" :required="!!e.built_year" /></label>
-            <label>改造验收日期<input v-model="form.accepted_on" type="date" /></label>
+            <DateField v-model="form.accepted_on" label="改造验收日期" />
             <label class="w">修改依据<input v-model="form.reason" required maxlength="200" placeholder="例如：房屋档案" /></label>
           </FormButton>
           <CorrectButton :id="id" of="estates" name="小区的登记和材料" words="更正材料、查看记录" @corrected="corrections++" />

@@ -3,6 +3,7 @@ import { reactive, ref } from 'vue'
 import { api, want, type Schema } from '../api/client'
 import { uploadFiles } from '../api/files'
 import ConsequenceList from '../endings/ConsequenceList.vue'
+import DateField from '../parts/DateField.vue'
 import FileField from '../parts/FileField.vue'
 import FormDialog from '../parts/FormDialog.vue'
 import { dateOf } from '../words'
@@ -53,7 +54,7 @@ const typed = { form, owners }
         <option v-for="(words, code) in CAUSES" :key="code" :value="code">{{ words }}</option>
       </select></label
     >
-    <label>过户日期<input v-model="form.transferred_on" type="date" :max="dateOf()" required /></label>
+    <DateField v-model="form.transferred_on" label="过户日期" :max="dateOf()" required />
     <label>新不动产权证号<input v-model="form.certificate" maxlength="100" /></label>
     <label>
       过户依据<input v-model="form.reason" required maxlength="200" placeholder="例如：已核对新的不动产权证" />

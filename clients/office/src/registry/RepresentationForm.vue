@@ -3,6 +3,7 @@ import { computed, reactive, ref, watch } from 'vue'
 import { api, want, type Schema } from '../api/client'
 import { uploadFiles } from '../api/files'
 import { useQuery } from '../api/query'
+import DateField from '../parts/DateField.vue'
 import FileField from '../parts/FileField.vue'
 import FormDialog from '../parts/FormDialog.vue'
 import { CODES, dateOf } from '../words'
@@ -41,7 +42,7 @@ const typed = { form, door, death }
     <label class="w">代表依据<select v-model="form.basis" required><option value="" disabled>请选择</option><option v-for="(words, basis) in BASES" :key="basis" :value="basis">{{ words }}</option></select></label>
     <template v-if="owners.length">
       <label :class="{ w: !asksDay }">去世的产权人<select v-model="death.owner_id" required><option value="" disabled>请选择</option><option v-for="o in owners" :key="o.id" :value="o.id">{{ o.name_masked }} {{ o.document_masked }}</option></select></label>
-      <label v-if="asksDay">去世日期<input v-model="death.died_on" type="date" :max="dateOf()" required /></label>
+      <DateField v-if="asksDay" v-model="death.died_on" label="去世日期" :max="dateOf()" required />
       <p v-if="asksDay" class="hint w">审核通过时一并登记去世：其绑定和委托随之结束，去世之后投的票、签的字交街道处理。</p>
     </template>
     <label>姓名<input v-model="form.name" required maxlength="50" /></label>

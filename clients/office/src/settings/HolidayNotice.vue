@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { ref, watch } from 'vue'
 import { api, want, type Schema } from '../api/client'
+import FileField from '../parts/FileField.vue'
 import FormDialog from '../parts/FormDialog.vue'
 import HolidayTable from './HolidayTable.vue'
 
@@ -12,8 +13,8 @@ const read = ref<Schema['StaffHolidayChangeBody']>()
 watch(text, () => (read.value = undefined))
 
 /** Puts a saved notice into the field: UTF-8, or the GB 18030 of Windows' Notepad. */
-async function readFile(event: Event) {
-  const bytes = await (event.target as HTMLInputElement).files?.[0]?.arrayBuffer()
+async function readFile([file]: File[]) {
+  const bytes = await file?.arrayBuffer()
   if (!bytes) return
   const utf8 = new TextDecoder().decode(bytes)
   text.value = utf8.includes('\ufffd') ? new TextDecoder('gb18030').decode(bytes) : utf8
@@ -32,7 +33,7 @@ const typed = { text }
 <template>
   <FormDialog title="导入放假通知" :deed="read ? '确认无误，保存' : '预览'" stays :keep="typed" :run="send" @close="$emit('close')">
     <label class="w">国务院办公厅的通知，从标题复制到末尾<textarea v-model="text" rows="6" required maxlength="20000" /></label>
-    <label class="w">或选择保存的通知文件（.txt 或 .json）<input type="file" accept=".txt,.json" @change="readFile" /></label>
+    <FileField :model-value="[]" class="w" label="或选择保存的通知文件（.txt 或 .json）" accept=".txt,.json" single @update:model-value="readFile" />
     <div v-if="read" class="w" role="status">
       <p><b>{{ read.year }} 年的安排，请和通知对一对</b></p>
       <HolidayTable :days="read.days" />
