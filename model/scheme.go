@@ -49,7 +49,7 @@ type SchemeVersion struct {
 	EndsOn      quantity.Date
 	Drawings    []SchemeDrawing `gorm:"serializer:json"`
 	Estimate    quantity.Fen    // of what is planned
-	Funds       quantity.Fen    // found for it
+	Funds       quantity.Fen    // planned for it
 	Digest      string          // of a published one: what is voted on
 	MotionID    string          // the owners' vote on it
 	Reason      string          // why it replaced the one before
@@ -60,6 +60,9 @@ type SchemeVersion struct {
 
 	PublishedTitle string     // the title that the digest is of, when Title was corrected since
 	CorrectedAt    *time.Time // the last time
+
+	Homes                int  // in the scope at publication; 0 in a draft and in older rows
+	CollectionPassedOver bool // the office does not collect the residents' part for now (暂不筹资)
 }
 
 // SchemeDrawing is a drawing with its name (图纸).

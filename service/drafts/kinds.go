@@ -35,7 +35,7 @@ var (
 	Survey = Kind{{table: "surveys", where: "id = ?", held: true, ignored: surveyDelivery}}
 	Scheme = Kind{
 		{table: "schemes", where: "id = ?", held: true},
-		{table: "scheme_versions", where: "scheme_id = ?", ignored: []string{"motion_id"}},
+		{table: "scheme_versions", where: "scheme_id = ?", ignored: []string{"motion_id", "collection_passed_over"}},
 		{table: "scheme_lines", where: "scheme_id = ?"},
 		{table: "scheme_funds", where: "scheme_id = ?"},
 	}

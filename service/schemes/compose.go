@@ -45,6 +45,9 @@ func (s *Service) composeVersion(tx *gorm.DB, caller model.Caller, row model.Sch
 	if err := v.setFunds(d.Funds); err != nil {
 		return nil, err
 	}
+	if v.Homes, err = countHomes(tx, &row); err != nil {
+		return nil, err
+	}
 	ids := make([]string, 0, len(d.Drawings))
 	for _, drawing := range d.Drawings {
 		ids = append(ids, drawing.FileID)

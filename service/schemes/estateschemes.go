@@ -9,6 +9,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/model"
+	"gongdi/model/quantity"
 	"gongdi/model/rule/vote"
 	"gongdi/service/notices"
 	"gongdi/service/voting"
@@ -18,23 +19,31 @@ import (
 type EstateVersion struct {
 	SchemeID, EstateID string
 	ScopeType          model.ScopeType
+	ScopeID            string
 	Version            int
 	MotionID           string
 	CreatedAt          time.Time
 	PublishedAt        *time.Time
+
+	SchemeCreatedAt      time.Time
+	ResidentsFen         quantity.Fen // what the homes pay themselves; see residentsSources
+	CollectionPassedOver bool
 }
 
 // Matter is what notices say that the version is.
 func (v *EstateVersion) Matter() model.Matter { return model.SchemeMatter(v.SchemeID, v.Version) }
 
-const versionsOfEstates = `SELECT v.scheme_id, s.estate_id, s.scope_type, v.version, v.motion_id, v.created_at,
-v.published_at FROM schemes s JOIN scheme_versions v ON v.scheme_id = s.id
+const versionsOfEstates = `SELECT v.scheme_id, s.estate_id, s.scope_type, s.scope_id, v.version, v.motion_id,
+v.created_at, v.published_at, s.created_at AS scheme_created_at, v.collection_passed_over,
+(SELECT COALESCE(SUM(f.amount), 0) FROM scheme_funds f
+  WHERE f.scheme_id = v.scheme_id AND f.version = v.version AND f.source IN ?) AS residents_fen
+FROM schemes s JOIN scheme_versions v ON v.scheme_id = s.id
 WHERE s.estate_id IN ? AND s.stage = 'open' ORDER BY v.version DESC`
 
 // ListEstateVersions returns the versions of all standing schemes of some estates, the highest first.
 func ListEstateVersions(tx *gorm.DB, estateIDs []string) ([]EstateVersion, error) {
 	var rows []EstateVersion
-	if err := tx.Raw(versionsOfEstates, estateIDs).Scan(&rows).Error; err != nil {
+	if err := tx.Raw(versionsOfEstates, residentsSources, estateIDs).Scan(&rows).Error; err != nil {
 		return nil, fmt.Errorf("list the schemes of estates: %w", err)
 	}
 	return rows, nil

@@ -59,6 +59,9 @@ func (h *handlers) registerSchemes(a *api.API) {
 		"what the vote on the present version would say", model.DraftMotions)), h.wordSchemeMotion)
 	api.Handle(a, h.onScheme(staff.NewRoute(http.MethodPut, "/schemes/{id}/motion", schemesTag,
 		"name the owners' vote on the present version", model.WriteSchemes)), h.tieScheme)
+	api.Handle(a, h.onScheme(staff.NewRoute(http.MethodPut, "/schemes/{id}/collection", schemesTag,
+		"pass over collecting the residents' part of the passed version, or take that back", model.KeepFunds)),
+		h.passOverCollection)
 	h.registerCatalogue(a)
 }
 
@@ -234,6 +237,15 @@ func (h *handlers) tieScheme(ctx context.Context, in *struct {
 	}
 }) (*api.Nothing, error) {
 	return nil, h.Schemes.LinkMotion(ctx, api.Caller(ctx), in.ID, in.Body.MotionID)
+}
+
+func (h *handlers) passOverCollection(ctx context.Context, in *struct {
+	SchemePath
+	Body struct {
+		PassedOver bool `json:"passed_over" doc:"true for 暂不筹资: the step then stands under what the estate lacks"`
+	}
+}) (*api.Nothing, error) {
+	return nil, h.Schemes.PassOverCollection(ctx, api.Caller(ctx), in.ID, in.Body.PassedOver)
 }
 
 type adviceBody struct {

@@ -1,0 +1,77 @@
+package dues
+
+import (
+	"fmt"
+	"time"
+
+	"gorm.io/gorm"
+
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/service/schemes"
+)
+
+// EstateCollection is a collection that is not cancelled, as far as an estate's way reads it.
+type EstateCollection struct {
+	ID, EstateID, ScopeID string
+	BuildingID            string // of a stairwell's collection
+	Stage                 model.CollectionStage
+	DueOn                 quantity.Date
+	EndedAt               *time.Time
+	Standard              quantity.Fen // of all homes, before exemptions
+	Homes                 int
+}
+
+// EstateCollections are those of one estate, the newest first.
+type EstateCollections []EstateCollection
+
+// Only a collection of a part of the estate needs its sum.
+const collectionsOfEstates = `SELECT c.id, c.estate_id, c.scope_id, c.stage, c.due_on, c.ended_at,
+COALESCE((SELECT u.building_id FROM units u WHERE u.id = c.scope_id), '') AS building_id,
+CASE WHEN c.scope_id = c.estate_id THEN 0
+  ELSE (SELECT COALESCE(SUM(h.standard), 0) FROM collection_homes h WHERE h.collection_id = c.id) END AS standard,
+CASE WHEN c.scope_id = c.estate_id THEN 0
+  ELSE (SELECT COUNT(*) FROM collection_homes h WHERE h.collection_id = c.id) END AS homes
+FROM collections c WHERE c.estate_id IN ? AND c.stage <> 'cancelled' ORDER BY c.created_at DESC, c.id`
+
+// ListEstateCollections returns the collections of some estates by the estates' ids, in one statement.
+func ListEstateCollections(db *gorm.DB, estateIDs []string) (map[string]EstateCollections, error) {
+	var rows []EstateCollection
+	if err := db.Raw(collectionsOfEstates, estateIDs).Scan(&rows).Error; err != nil {
+		return nil, fmt.Errorf("list the collections of %d estates: %w", len(estateIDs), err)
+	}
+	byEstate := map[string]EstateCollections{}
+	for _, row := range rows {
+		byEstate[row.EstateID] = append(byEstate[row.EstateID], row)
+	}
+	return byEstate, nil
+}
+
+// FindFor reports whether the residents' part of a version has been asked for. If not, it returns the id of a draft
+// that would ask for it, if there is one.
+//
+// Choice: a collection that had ended or was due before the scheme was begun is for something else. Any other counts
+// if it covers the scheme's scope. Collections of parts of that scope count once they ask for the whole sum together.
+func (all EstateCollections) FindFor(v *schemes.EstateVersion) (published bool, draftID string) {
+	var inParts quantity.Fen
+	for _, c := range all {
+		isOver := c.DueOn < quantity.DateOf(v.SchemeCreatedAt) || c.EndedAt != nil && c.EndedAt.Before(v.SchemeCreatedAt)
+		covers := c.ScopeID == v.ScopeID || c.ScopeID == v.EstateID
+		isPart := v.ScopeID == v.EstateID || c.BuildingID == v.ScopeID
+		switch {
+		case isOver:
+		case c.Stage == model.CollectionDraft:
+			if covers && draftID == "" {
+				draftID = c.ID
+			}
+		case covers:
+			return true, ""
+		case isPart:
+			inParts += c.Standard + quantity.Fen(c.Homes) // each home's amount may be rounded down by a fen
+		}
+	}
+	if inParts > 0 && inParts >= v.ResidentsFen {
+		return true, ""
+	}
+	return false, draftID
+}

@@ -1,0 +1,157 @@
+package schemes
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/service/evidence"
+	"gongdi/service/registry"
+)
+
+// ErrNothingToCollect refuses to pass over a collection that no passed version calls for.
+var ErrNothingToCollect = fault.New(fault.Conflict, "scheme_nothing_to_collect", "这个方案尚未表决通过，或者不需要居民出资")
+
+// residentsSources are what each home pays itself, and what a collection asks for.
+//
+// Choice: the maintenance fund and common income are the owners' too, but are already paid in. Gifts are voluntary.
+var residentsSources = []model.Source{model.Cash, model.HousingFund}
+
+// SourceSum is the money that is planned from one source.
+type SourceSum struct {
+	Source model.Source
+	Amount quantity.Fen
+}
+
+// Financing is the money that is planned for works. None of it need have arrived.
+type Financing struct {
+	Sources   []SourceSum  // each source once, the largest first
+	Residents quantity.Fen // the part of Sources that the homes pay themselves
+	Homes     int          // among which Residents is shared; 0 if the registry has none
+}
+
+// Financing adds up a version's money by source.
+func (v *Version) Financing() Financing {
+	f := Financing{Homes: v.Homes}
+	for _, fund := range v.Funds {
+		f.add(fund.Source, fund.Amount)
+	}
+	return f
+}
+
+func (f *Financing) add(source model.Source, amount quantity.Fen) {
+	at := slices.IndexFunc(f.Sources, func(s SourceSum) bool { return s.Source == source })
+	if at < 0 {
+		at = len(f.Sources)
+		f.Sources = append(f.Sources, SourceSum{Source: source})
+	}
+	f.Sources[at].Amount += amount
+	slices.SortStableFunc(f.Sources, func(a, b SourceSum) int { return cmp.Compare(b.Amount, a.Amount) })
+	if slices.Contains(residentsSources, source) {
+		f.Residents += amount
+	}
+}
+
+// PerHome returns the residents' part for an average home, rounded half up to a fen, and whether that is exact.
+// It is 0 when there are no homes.
+func (f Financing) PerHome() (amount quantity.Fen, exact bool) {
+	homes := quantity.Fen(f.Homes)
+	if homes == 0 {
+		return 0, false
+	}
+	return (f.Residents + homes/2) / homes, f.Residents%homes == 0
+}
+
+// DescribePerHome words the average, as in 平均每户约 592.59 元. It is empty when the homes pay nothing or are unknown.
+func (f Financing) DescribePerHome() string {
+	amount, exact := f.PerHome()
+	switch {
+	case f.Residents == 0 || f.Homes == 0:
+		return ""
+	case exact:
+		return fmt.Sprintf("平均每户 %s 元", amount)
+	}
+	return fmt.Sprintf("平均每户约 %s 元", amount)
+}
+
+const homesInScope = `SELECT COUNT(*) FROM properties p WHERE p.estate_id = ?
+AND ? IN (p.unit_id, p.building_id, p.estate_id) AND ` + registry.Living + " AND " + registry.NotAccessory
+
+// countHomes counts the homes that a collection in the scheme's scope would ask.
+func countHomes(tx *gorm.DB, row *model.Scheme) (int, error) {
+	var homes int
+	if err := tx.Raw(homesInScope, row.EstateID, row.ScopeID).Scan(&homes).Error; err != nil {
+		return 0, fmt.Errorf("count the homes of scheme %s: %w", row.ID, err)
+	}
+	return homes, nil
+}
+
+// ReadEstateFinancing adds up the published schemes of an estate, each in the version that was passed, else in the
+// latest. The estate's own scheme stands for those of its buildings, and theirs for those of stairwells. Homes counts
+// only the scopes in which residents pay.
+func ReadEstateFinancing(tx *gorm.DB, key *evidence.Key, estateID string) (Financing, error) {
+	var rows []model.Scheme
+	if err := tx.Raw(standingOfEstate, estateID).Scan(&rows).Error; err != nil {
+		return Financing{}, fmt.Errorf("find the schemes of estate %s: %w", estateID, err)
+	}
+	for _, widest := range []model.ScopeType{model.ScopeEstate, model.ScopeBuilding} {
+		if slices.ContainsFunc(rows, func(row model.Scheme) bool { return row.ScopeType == widest }) {
+			rows = slices.DeleteFunc(rows, func(row model.Scheme) bool { return row.ScopeType != widest })
+		}
+	}
+	var total Financing
+	for i := range rows {
+		v, err := approvedVersion(tx, key, &rows[i])
+		if err == nil && v == nil {
+			v, err = readVersion(tx, &rows[i], rows[i].Published)
+		}
+		if err != nil {
+			return Financing{}, err
+		}
+		own := v.Financing()
+		for _, sum := range own.Sources {
+			total.add(sum.Source, sum.Amount)
+		}
+		if own.Residents > 0 {
+			total.Homes += own.Homes
+		}
+	}
+	return total, nil
+}
+
+// PassOverCollection stores that the office does not collect the residents' part of the passed version for now
+// (暂不筹资), or takes that back. A later version that is passed asks again.
+func (s *Service) PassOverCollection(ctx context.Context, caller model.Caller, id string, passedOver bool) error {
+	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
+		row, err := s.lockScheme(tx, id)
+		if err != nil {
+			return err
+		}
+		v, err := approvedVersion(tx, s.Voting.Key, row)
+		if err != nil {
+			return err
+		}
+		if v == nil || v.Financing().Residents == 0 {
+			return ErrNothingToCollect
+		}
+		if v.As.CollectionPassedOver == passedOver {
+			return nil
+		}
+		err = tx.Exec("UPDATE scheme_versions SET collection_passed_over = ? WHERE scheme_id = ? AND version = ?",
+			passedOver, id, v.As.Version).Error
+		if err != nil {
+			return fmt.Errorf("pass over the collection of scheme %s: %w", id, err)
+		}
+		if passedOver {
+			return s.Audit.RecordOn(ctx, tx, caller, model.KeepFunds, row, "skip_collection", "")
+		}
+		return s.Audit.RecordOn(ctx, tx, caller, model.KeepFunds, row, "unskip_collection", "")
+	})
+}
