@@ -5,6 +5,7 @@ import (
 
 	"gongdi/model/quantity"
 	"gongdi/model/rule/vote"
+	"gongdi/model/rule/way"
 )
 
 // Motion is a matter put to a vote or a survey of wishes (表决事项).
@@ -57,6 +58,8 @@ type Motion struct {
 	OtherMatter bool
 	// DoorList says that the result shows which doors took part, and how (参与情况表).
 	DoorList bool
+	// Ticks are the office's checklist. They are no part of the vote's MAC or of its result.
+	Ticks way.Ticks `gorm:"serializer:json"`
 
 	DemandProof Proof      // the least proof of identity for casting on a phone; empty for any
 	CheckUntil  *time.Time // the end of the check week, while it is a draft (名册核对期)

@@ -26,6 +26,7 @@ type Vote struct {
 	Title      string
 	IsAssembly bool
 	State      VoteState
+	Ticks      Ticks
 
 	PublishedOn, OpensOn, ClosesOn, CountUntil, SealedOn quantity.Date
 
@@ -53,12 +54,13 @@ func (v Vote) Next() *Step {
 			step.Link = "/assemblies/" + v.ID + "/draft"
 		}
 	case Open:
-		step.Code = "collect_ballots"
+		step.Code = CollectBallots
 		step.Title = "收集表决票"
 		step.Detail = name + v.OpensOn.Words() + "开始投票。不用手机的住户，请上门送纸质票。"
 		step.Button = "查看表决进度"
 		step.Waiting = true
 		step.DueOn = v.ClosesOn
+		step.leadToPreparation(name, votePreparations, v.Ticks)
 	case Held:
 		step.Code = "end_hold"
 		step.Title = "处理暂缓封存的表决"
@@ -66,7 +68,7 @@ func (v Vote) Next() *Step {
 		step.Button = "去处理"
 		step.Role = Street
 	case Counting:
-		step.Code = "count_and_seal"
+		step.Code = CountAndSeal
 		step.Title = "计票并封存"
 		step.Detail = name + "已截止。请录完纸质票后封存；计票期满，系统自动封存。"
 		step.Button = "去计票"

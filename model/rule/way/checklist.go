@@ -1,0 +1,261 @@
+package way
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"gongdi/model/quantity"
+)
+
+// The steps that have a checklist.
+const (
+	CollectBallots = "collect_ballots"
+	CollectAnswers = "collect_answers"
+	CountAndSeal   = "count_and_seal"
+)
+
+// ChecklistLine is one line of a checklist. It blocks nothing.
+type ChecklistLine struct {
+	Code     LineCode           `json:"code" enum:"post_notice,print_papers,tell_group,serve_homes,enter_papers,tell_owners,resolve_doubts"`
+	Title    string             `json:"title" example:"上门送票"`
+	Done     bool               `json:"done"`
+	Current  bool               `json:"current" doc:"the first open line that can be worked on now"`
+	Tickable bool               `json:"tickable" doc:"the clerk can tick or untick it now"`
+	Detail   string             `json:"detail" doc:"what was done, or what to do"`
+	Progress *ChecklistProgress `json:"progress,omitempty"`
+	Button   string             `json:"button,omitempty" doc:"the words of its action; none if there is nothing to open now"`
+	Link     string             `json:"link,omitempty" doc:"the console's address of that action"`
+	FileIDs  []string           `json:"file_ids,omitempty" doc:"photos of the posted notice"`
+	Warnings []ChecklistWarning `json:"warnings,omitempty" doc:"what the seal would warn of"`
+}
+
+// ChecklistProgress is how much of a line is done.
+type ChecklistProgress struct {
+	Done    int    `json:"done"`
+	Total   int    `json:"total"`
+	Unit    string `json:"unit" example:"户"`
+	Lacking string `json:"lacking,omitempty" example:"20 户未送"`
+}
+
+// Checklist is the lines of one vote or survey.
+type Checklist []ChecklistLine
+
+// BuildingCount is a number of voters in a building.
+type BuildingCount struct {
+	Building string
+	Heads    int
+}
+
+// VoteWork is what is stored about the office's work on a published vote.
+type VoteWork struct {
+	Vote
+	HasOpened bool
+	Photos    []string // of the posted notice
+
+	Heads    int             // of the roll
+	Printed  int             // voters who have a printed paper
+	Unserved []BuildingCount // neither served nor announced, in walking order
+	Logged   int             // sheets of the receipt log
+	Entered  int             // voters whose paper is entered
+
+	Warnings []ChecklistWarning // of the seal, with code, message and homes
+}
+
+// Checklist returns the lines of a running vote. Of one that has ended, it returns the preparations that were ticked.
+func (w VoteWork) Checklist() Checklist {
+	page := "/motions/" + w.ID
+	list := listPreparations(page, votePreparations, w.Ticks, w.Photos, w.State == Open)
+	if printing := list.find(PrintPapers); printing.Done && w.Printed > 0 {
+		printing.Detail = joinDetails(printing.Detail, fmt.Sprintf("%d 张", w.Printed))
+	} else if w.Printed > 0 {
+		printing.Detail = fmt.Sprintf("已打印 %d 张，还有 %d 户没有打印", w.Printed, w.Heads-w.Printed)
+	}
+	if !w.IsRunning() {
+		return list.keepDone()
+	}
+	list = append(list, w.serveHomes(page), w.enterPapers(page))
+	list = w.addWarnings(list, page)
+	list.markCurrent()
+	return list
+}
+
+func listPreparations(page string, preparations []preparation, ticks Ticks, photos []string, isOpen bool) Checklist {
+	var list Checklist
+	for _, p := range preparations {
+		line := ChecklistLine{Code: p.code, Title: p.title, Done: ticks.Has(p.code), Tickable: true, Detail: p.advice,
+			Button: p.button, Link: linkToLine(page, p.code)}
+		if line.Done {
+			line.Detail = ticks[p.code].describe()
+			line.Button = p.again
+		} else if !isOpen {
+			line.Detail = "没有登记"
+		}
+		if !isOpen {
+			line.Button = ""
+			line.Link = ""
+		}
+		list = append(list, line)
+	}
+	if posting := list.find(PostNotice); posting.Done && len(photos) > 0 {
+		posting.Detail = joinDetails(posting.Detail, "有照片")
+		posting.FileIDs = photos
+		posting.Button = "看照片"
+		posting.Link = linkToLine(page, PostNotice)
+	}
+	return list
+}
+
+func (t Tick) describe() string {
+	var day, places string
+	if !t.At.IsZero() {
+		day = quantity.DateOf(t.At).Words()
+	}
+	if t.Places > 0 {
+		places = fmt.Sprintf("%d 处", t.Places)
+	}
+	return joinDetails(day, places)
+}
+
+func joinDetails(parts ...string) string {
+	return strings.Join(slices.DeleteFunc(parts, func(part string) bool { return part == "" }), " · ")
+}
+
+// mostBuildings is how many buildings a line names.
+const mostBuildings = 4
+
+func (w VoteWork) serveHomes(page string) ChecklistLine {
+	left := 0
+	var places []string
+	for _, b := range w.Unserved {
+		left += b.Heads
+		places = append(places, fmt.Sprintf("%s还有 %d 户", b.Building, b.Heads))
+	}
+	line := ChecklistLine{Code: ServeHomes, Title: "上门送票", Done: left == 0, Detail: "每户都已送达或公告",
+		Progress: &ChecklistProgress{Done: w.Heads - left, Total: w.Heads, Unit: "户"},
+		Button:   "看各户", Link: page + "?tab=reach"}
+	if line.Done {
+		return line
+	}
+	if len(places) > mostBuildings {
+		places = append(places[:mostBuildings], fmt.Sprintf("另有 %d 栋没有送完", len(places)-mostBuildings))
+	}
+	line.Detail = strings.Join(places, "，")
+	line.Progress.Lacking = fmt.Sprintf("%d 户未送", left)
+	line.Button = "登记送票"
+	line.Link = linkToLine(page, ServeHomes)
+	return line
+}
+
+// enterPapers is done when every paper that came back is entered. The clerk ticks it only to say, after the close,
+// that none came back.
+func (w VoteWork) enterPapers(page string) ChecklistLine {
+	line := ChecklistLine{Code: EnterPapers, Title: "录入纸质票", Button: "去录入", Link: page + "/papers"}
+	switch {
+	case w.Logged > 0 || w.Entered > 0:
+		line.Done = w.Entered >= w.Logged
+		line.Detail = "连同照片或扫描件一起录入"
+		line.Progress = &ChecklistProgress{Done: w.Entered, Total: max(w.Logged, w.Entered), Unit: "张"}
+		if !line.Done {
+			line.Progress.Lacking = fmt.Sprintf("%d 张收回未录", w.Logged-w.Entered)
+		}
+	case !w.HasOpened:
+		line.Detail = w.OpensOn.Words() + "开始投票后录入"
+		line.Button = ""
+		line.Link = ""
+	case w.State == Open:
+		line.Detail = "收回后先做收票登记，再连同照片录入"
+	case w.Ticks.Has(EnterPapers):
+		line.Done = true
+		line.Tickable = true
+		line.Detail = joinDetails(w.Ticks[EnterPapers].describe(), "没有收回纸质票")
+	case w.Printed == 0:
+		line.Done = true
+		line.Detail = "没有使用纸质票"
+	default:
+		line.Tickable = true
+		line.Detail = "请开箱登记，再连同照片录入"
+		line.Button = "开箱计票"
+	}
+	return line
+}
+
+// SurveyWork is what is stored about the office's work on a published survey.
+type SurveyWork struct {
+	Survey
+	HasOpened, HasEnded bool
+	Photos              []string // of the poster
+	Homes, Answered     int
+}
+
+// Checklist returns the lines of a running survey. Of one that has ended, it returns the preparations that were ticked.
+func (w SurveyWork) Checklist() Checklist {
+	page := "/surveys/" + w.ID
+	list := listPreparations(page, surveyPreparations, w.Ticks, w.Photos, !w.HasEnded)
+	if w.HasEnded {
+		return list.keepDone()
+	}
+	line := ChecklistLine{Code: EnterPapers, Title: "入户并录入", Done: w.Answered >= w.Homes || w.Ticks.Has(EnterPapers),
+		Tickable: w.Answered < w.Homes, Detail: "不用手机的住户，请入户填写后录入",
+		Progress: &ChecklistProgress{Done: w.Answered, Total: w.Homes, Unit: "户"}}
+	if !line.Done {
+		line.Progress.Lacking = fmt.Sprintf("%d 户未填", w.Homes-w.Answered)
+	}
+	if w.HasOpened {
+		line.Button = "去录入"
+		line.Link = page + "/doors"
+	}
+	list = append(list, line)
+	list.markCurrent()
+	return list
+}
+
+func (c Checklist) find(code LineCode) *ChecklistLine {
+	if i := slices.IndexFunc(c, func(line ChecklistLine) bool { return line.Code == code }); i >= 0 {
+		return &c[i]
+	}
+	return nil
+}
+
+// keepDone returns the lines that are done, as a record that no longer changes.
+func (c Checklist) keepDone() Checklist {
+	c = slices.DeleteFunc(c, func(line ChecklistLine) bool { return !line.Done })
+	for i := range c {
+		c[i].Tickable = false
+	}
+	return c
+}
+
+func (c Checklist) markCurrent() {
+	if i := slices.IndexFunc(c, func(line ChecklistLine) bool { return !line.Done && line.Link != "" }); i >= 0 {
+		c[i].Current = true
+	}
+}
+
+// Lead points a step at what is left on its checklist. Whether the step is waiting does not change.
+func (c Checklist) Lead(step *Step) {
+	i := slices.IndexFunc(c, func(line ChecklistLine) bool { return line.Current })
+	switch {
+	case step.Code == CountAndSeal && i < 0:
+		step.Detail = "投票已截止，各项都已办完，可以封存；计票期满，系统自动封存。"
+		step.Button = "封存结果"
+		step.Link += "?do=seal"
+	case i >= 0 && step.Waiting:
+		c[i].lead(step)
+	}
+}
+
+func (l ChecklistLine) lead(step *Step) {
+	switch {
+	case l.Progress != nil && l.Progress.Lacking != "":
+		step.Title = fmt.Sprintf("%s，还有 %d %s", l.Title, l.Progress.Total-l.Progress.Done, l.Progress.Unit)
+		step.Detail = l.Detail + "。"
+		step.Button = l.Button
+		step.Link = l.Link
+	case len(l.Warnings) > 0:
+		step.Title = l.Title
+		step.Detail = l.Warnings[0].Message + "。"
+		step.Button = l.Warnings[0].Button
+		step.Link = l.Warnings[0].Link
+	}
+}

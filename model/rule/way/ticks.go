@@ -1,0 +1,106 @@
+package way
+
+import (
+	"time"
+
+	"gongdi/model/quantity"
+)
+
+// LineCode names a line of the checklist of a running vote or survey (办理清单).
+type LineCode string
+
+// The lines, in their order. The last two appear only when a vote needs them.
+const (
+	PostNotice    LineCode = "post_notice"
+	PrintPapers   LineCode = "print_papers"
+	TellGroup     LineCode = "tell_group"
+	ServeHomes    LineCode = "serve_homes"
+	EnterPapers   LineCode = "enter_papers"
+	TellOwners    LineCode = "tell_owners"
+	ResolveDoubts LineCode = "resolve_doubts"
+)
+
+// Tick records that a line was done. Its JSON is stored.
+type Tick struct {
+	StaffID string    `json:"staff,omitempty"` // empty for papers printed before ticks were stored
+	At      time.Time `json:"at,omitzero"`
+	Places  int       `json:"places,omitempty"` // where the notice hangs; 0 if not stated
+}
+
+// Ticks are the stored ticks of a vote or survey.
+type Ticks map[LineCode]Tick
+
+// Has reports whether a line is ticked.
+func (t Ticks) Has(code LineCode) bool {
+	_, has := t[code]
+	return has
+}
+
+// With returns a copy with a line ticked, or unticked if tick is nil.
+func (t Ticks) With(code LineCode, tick *Tick) Ticks {
+	changed := Ticks{}
+	for other, kept := range t {
+		if other != code {
+			changed[other] = kept
+		}
+	}
+	if tick != nil {
+		changed[code] = *tick
+	}
+	return changed
+}
+
+// preparation is a line that must be done before the office can wait for residents.
+type preparation struct {
+	code                         LineCode
+	title, advice, button, again string
+}
+
+var votePreparations = []preparation{
+	{PostNotice, "张贴公告", "打印公告贴到各单元门口，居民扫上面的码即可参加", "张贴公告", "补登照片"},
+	{PrintPapers, "打印表决票", "一户一张，供不用手机的住户填写", "打印表决票", "补打"},
+	{TellGroup, "发到群里", "复制写好的通知，发到居民群", "复制通知", "再发一次"},
+}
+
+var surveyPreparations = []preparation{
+	{PostNotice, "张贴海报", "打印海报贴到各单元门口，居民扫上面的码即可填写", "张贴海报", "补登照片"},
+	{PrintPapers, "打印纸质问卷", "供不用手机的住户填写", "打印纸质问卷", "补打"},
+	{TellGroup, "发到群里", "复制写好的通知，发到居民群", "复制通知", "再发一次"},
+}
+
+func linkToLine(page string, code LineCode) string { return page + "?do=" + string(code) }
+
+// leadToPreparation turns a waiting step into the task of the first preparation that is not ticked, if there is one.
+func (s *Step) leadToPreparation(name string, preparations []preparation, ticks Ticks) {
+	for _, p := range preparations {
+		if !ticks.Has(p.code) {
+			s.Title = p.title
+			s.Detail = name + "已发布。" + p.advice + "。"
+			s.Button = p.button
+			s.Link = linkToLine(s.Link, p.code)
+			s.Waiting = false
+			return
+		}
+	}
+}
+
+// Survey is what is stored about a running survey, as far as its step depends on it.
+type Survey struct {
+	ID       string
+	Title    string
+	ClosesOn quantity.Date
+	Ticks    Ticks
+	ByStreet bool // it reaches several communities, so only the street can tick its lines
+}
+
+// Next returns collect_answers. It is waiting once the poster hangs, papers are printed and the group is told.
+func (v Survey) Next() *Step {
+	name := "“" + v.Title + "”"
+	step := &Step{Code: CollectAnswers, Title: "收集问卷", Detail: name + "已发布。不用手机的住户，请入户填写。",
+		Role: Community, Waiting: true, DueOn: v.ClosesOn, TargetID: v.ID, Button: "查看问卷进度", Link: "/surveys/" + v.ID}
+	step.leadToPreparation(name, surveyPreparations, v.Ticks)
+	if v.ByStreet && !step.Waiting {
+		step.Role = Street
+	}
+	return step
+}

@@ -1,0 +1,87 @@
+package way
+
+import (
+	"slices"
+	"strings"
+)
+
+// ChecklistWarning is a warning of the seal, with the way to mend it.
+type ChecklistWarning struct {
+	Code    string   `json:"code" doc:"as in the seal's preflight"`
+	Message string   `json:"message"`
+	Homes   []string `json:"homes"`
+	Button  string   `json:"button"`
+	Link    string   `json:"link" doc:"the console's address where it is mended"`
+}
+
+// remedy says under which line a warning stands, and where it is mended. An address without a slash in front is
+// relative to the vote's page.
+type remedy struct {
+	line         LineCode
+	button, link string
+	isNote       bool // nothing that the clerk does removes it, so it keeps no line open
+}
+
+var remedies = map[string]remedy{
+	"unserved":            {ServeHomes, "查看名单", "?tab=reach&state=unserved", false},
+	"papers_unentered":    {EnterPapers, "去录入", "papers", false},
+	"receipt_log_empty":   {EnterPapers, "收票登记", "receipts", false},
+	"receipt_missing":     {EnterPapers, "补办登记", "receipts", false},
+	"papers_above_log":    {EnterPapers, "核对登记", "receipts", false},
+	"papers_without_scan": {EnterPapers, "补传照片", "?do=add_scans", false},
+	"paper_unconfirmed":   {EnterPapers, "去核对", "checks", false},
+	"paper_spoiled":       {EnterPapers, "重新录入", "papers", true},
+	"owners_not_told":     {TellOwners, "登记抽查", "?do=tell_owners", false},
+	"numbers_changed":     {ResolveDoubts, "查看各户", "?tab=reach", true},
+	"paper_conflict":      {ResolveDoubts, "去处理", "conflicts", false},
+	"ballot_disputed":     {ResolveDoubts, "去处理", "conflicts", false},
+	"proxy_agent_barred":  {ResolveDoubts, "更正录入", "papers", true},
+	"proxy_agent_many":    {ResolveDoubts, "更正录入", "papers", true},
+	"denial_open":         {ResolveDoubts, "去核实", "/doubts", false},
+	"doubt_open":          {ResolveDoubts, "去核实", "/doubts", false},
+	"candidate_in_doubt":  {ResolveDoubts, "去核实", "/doubts", false},
+	"homes_restored":      {ResolveDoubts, "更正名册", "", false},
+}
+
+func findRemedy(code string) remedy {
+	if r, isKnown := remedies[code]; isKnown {
+		return r
+	}
+	return remedy{line: ResolveDoubts, button: "查看表决", isNote: true}
+}
+
+func (r remedy) linkFrom(page string) string {
+	switch {
+	case strings.HasPrefix(r.link, "/"):
+		return r.link
+	case r.link == "" || strings.HasPrefix(r.link, "?"):
+		return page + r.link
+	}
+	return page + "/" + r.link
+}
+
+// addWarnings puts each warning under its line, and adds the two lines that exist only for warnings.
+func (w VoteWork) addWarnings(list Checklist, page string) Checklist {
+	list = append(list,
+		ChecklistLine{Code: TellOwners, Title: "抽查纸质票", Done: true, Tickable: w.Ticks.Has(TellOwners),
+			Detail: joinDetails(w.Ticks[TellOwners].describe(), "电话或上门向业主核实")},
+		ChecklistLine{Code: ResolveDoubts, Title: "核实疑问", Done: true, Detail: "封存前请核实"})
+	for _, warning := range w.Warnings {
+		if warning.Code == "receipt_log_empty" && w.Entered == 0 && w.State == Open {
+			continue // no paper has come back yet
+		}
+		r := findRemedy(warning.Code)
+		warning.Button = r.button
+		warning.Link = r.linkFrom(page)
+		line := list.find(r.line)
+		line.Warnings = append(line.Warnings, warning)
+		line.Done = line.Done && r.isNote
+		if line.Link == "" && !r.isNote {
+			line.Link = warning.Link
+		}
+	}
+	return slices.DeleteFunc(list, func(line ChecklistLine) bool {
+		isOptional := line.Code == TellOwners || line.Code == ResolveDoubts
+		return isOptional && len(line.Warnings) == 0 && !line.Tickable
+	})
+}
