@@ -4,21 +4,12 @@ import (
 	"context"
 	"fmt"
 	"slices"
-	"time"
 
 	"gorm.io/gorm"
 
 	"gongdi/model"
 	"gongdi/model/rule/opinion"
 )
-
-// EstateSurvey is a survey of a whole estate, for what hangs on it.
-type EstateSurvey struct {
-	Survey       *model.Survey
-	Answered     int64
-	Satisfaction bool      // asks how satisfied residents are
-	EndedAt      time.Time // when it has ended, or will
-}
 
 const (
 	surveysOfEstates = `SELECT v.*, (SELECT COUNT(*) FROM survey_responses r WHERE r.survey_id = v.id)

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"strconv"
 	"strings"
 	"time"
 
@@ -24,6 +23,7 @@ AND s.id > @after AND (
 EXISTS (SELECT 1 FROM survey_responses r WHERE r.survey_id = s.id AND (r.answers <> '{}' OR r.sealed <> ''))
 OR EXISTS (SELECT 1 FROM survey_answers a WHERE a.survey_id = s.id AND a.released = 1)) ORDER BY s.id LIMIT 1`
 	partsKept      = "SELECT * FROM survey_tallies WHERE survey_id = ? AND id <> ?"
+	replaceTally   = "UPDATE survey_tallies SET state = ? WHERE id = ?"
 	eraseResponses = `UPDATE survey_responses SET answers = '{}', sealed = '' WHERE id IN (SELECT id FROM (
 SELECT id FROM survey_responses WHERE survey_id = ? AND (answers <> '{}' OR sealed <> '')
 LIMIT 500) AS due)`
@@ -84,22 +84,30 @@ func (s *Service) eraseAnswers(ctx context.Context, v *model.Survey) error {
 	return nil
 }
 
-// eraseParts removes the figures of parts that are as good as single answers.
+// eraseParts removes the figures of parts that are as good as single answers. An estate keeps its consent and its
+// satisfaction, as it would keep the totals of a survey of its own.
 func (s *Service) eraseParts(ctx context.Context, k *storedFigures) error {
+	outcomes := []int{markedConsent(k.questions), opinion.FindSatisfaction(k.questions)}
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 		var rows []model.SurveyTally
 		if err := tx.Raw(partsKept, k.survey.ID, k.tallyID(whole)).Scan(&rows).Error; err != nil {
 			return fmt.Errorf("read the figures of survey %s: %w", k.survey.ID, err)
 		}
+		parts, err := s.openTallies(k, rows)
+		if err != nil {
+			return err
+		}
 		var few []string
-		for _, row := range rows {
-			state, err := s.Vault.Reveal(tallyField, row.State)
-			if err != nil {
-				return fmt.Errorf("open the figures %s: %w", row.ID, err)
-			}
-			counted, _, _ := strings.Cut(state, " ") // as Tally.Save begins
-			if n, err := strconv.Atoi(counted); err != nil || n < opinion.FewestShown {
-				few = append(few, row.ID)
+		for part, t := range parts {
+			switch {
+			case t.N >= opinion.FewestShown:
+			case isWide(k.survey) && slices.Max(outcomes) >= 0 && strings.HasPrefix(part, partOf(ByEstate, "")):
+				t.KeepOnly(outcomes...)
+				if err := tx.Exec(replaceTally, s.Vault.Seal(tallyField, t.Save()), k.tallyID(part)).Error; err != nil {
+					return fmt.Errorf("reduce the figures %s: %w", k.tallyID(part), err)
+				}
+			default:
+				few = append(few, k.tallyID(part))
 			}
 		}
 		for some := range slices.Chunk(few, 500) {

@@ -145,7 +145,8 @@ func (r *sheetReader) readQuestion(row *workbook.Record[column]) {
 		Code: p.cells[codeColumn], Label: p.cells[labelColumn], Section: p.cells[sectionColumn],
 		Unit: p.cells[unitColumn], Matrix: p.cells[matrixColumn], Required: r.readFlag(row, requiredColumn),
 		Sensitive: r.readFlag(row, sensitiveColumn), Wish: r.readFlag(row, wishColumn),
-		Least: r.readCount(&p, leastColumn), Most: r.readCount(&p, mostColumn),
+		Consent: r.readFlag(row, consentColumn),
+		Least:   r.readCount(&p, leastColumn), Most: r.readCount(&p, mostColumn),
 		Min: parseBound(p.cells[minColumn]), Max: parseBound(p.cells[maxColumn]),
 	}
 	readType(&q, p.cells[typeColumn])
@@ -208,6 +209,10 @@ func (r *sheetReader) nameAll() {
 		for j := range q.Options {
 			o := &q.Options[j]
 			if o.Code != "" {
+				continue
+			}
+			if q.Consent && o.Label == "同意" {
+				o.Code = opinion.AgreeOption
 				continue
 			}
 			o.Code = freeCode("o", j+1, func(code string) bool {
@@ -283,6 +288,7 @@ var columnOf = map[string]column{
 	"least":    leastColumn, "most": mostColumn, "min": minColumn, "max": maxColumn, "wish": wishColumn,
 	"show_if.question": ifColumn, "show_if.equals": equalsColumn,
 	"matrix": matrixColumn, "inline": typeColumn, "grades": typeColumn, "exclusive": exclusiveColumn,
+	"consent": consentColumn,
 }
 
 // placeFinding says in which cell something is wrong.

@@ -33,6 +33,7 @@ var otherHeadings = [columns]*regexp.Regexp{
 	wishColumn:       wholeCell(`是否(?:为|属于)?改造内容`),
 	matrixColumn:     wholeCell(`矩阵(?:题目|标题)`),
 	exclusiveColumn:  wholeCell(`(?:是否为?)?(?:排他|互斥)(?:选?项)?`),
+	consentColumn:    wholeCell(`是否(?:为|属于)?改造意愿题`),
 }
 
 func guessColumn(heading string) (column, bool) {
@@ -87,7 +88,7 @@ var (
 	noWords   = append(strings.Fields("否 不 不是 不对 错 错误 不要 不用 不需要 没有 × ✗ ✘ ✕ ✖ ❌ □ ☐ 0"), "false", "no", "n", "x")
 	flagWords = map[column]*regexp.Regexp{
 		requiredColumn: wholeCell(`必[答填选须][题项]?|\*`), sensitiveColumn: wholeCell(`敏感(?:信息)?|涉及`),
-		wishColumn: wholeCell(`改造内容`), exclusiveColumn: wholeCell(`排他|互斥`),
+		wishColumn: wholeCell(`改造内容`), exclusiveColumn: wholeCell(`排他|互斥`), consentColumn: wholeCell(`改造意愿题?`),
 	}
 	optionalWords = wholeCell(`选[答填][题项]?|可选|可不[答填]`)
 )

@@ -69,11 +69,15 @@ func (s *Service) FindReadable(ctx context.Context, caller model.Caller, id stri
 	return v, err
 }
 
-// Questions are what a survey asks.
+// Questions are what a survey asks. Its consent question is marked, also where it was stored without the mark.
+// A questionnaire that a vote carries has none: the vote asks that.
 func Questions(v *model.Survey) ([]opinion.Question, error) {
 	var questions []opinion.Question
 	if err := json.Unmarshal([]byte(v.Questions), &questions); err != nil {
 		return nil, fmt.Errorf("read the questions of survey %s: %w", v.ID, err)
+	}
+	if i := opinion.FindConsent(questions); i >= 0 {
+		questions[i].Consent = v.Unit == model.PerHousehold && v.MotionID == ""
 	}
 	return questions, nil
 }

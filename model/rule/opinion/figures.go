@@ -173,23 +173,37 @@ func (s *sum) addNumber(v Decimal, n int64) {
 func (t *Tally) Figures() []Figure {
 	out := make([]Figure, len(t.questions))
 	for i := range t.questions {
-		q, s := &t.questions[i], &t.sums[i]
-		f := Figure{Question: q, Valid: s.valid, Unknown: s.unknown, Missing: s.missing, NotShown: s.notShown}
-		for j, o := range q.Choices() {
-			f.Counts = append(f.Counts, Count{o, s.counts[j], Percent(s.counts[j], s.valid)})
-		}
-		switch q.Type {
-		case Satisfaction:
-			f.Rate, f.Score = f.satisfactionFigures(t.fairly)
-		case Scale, Number:
-			f.Mean, f.Median = s.mean(), s.median()
-		case Ranking:
-			f.Places = s.rankOptions(q.Options)
-		case Single, Multiple, Text, YesNo:
-		}
-		out[i] = f
+		out[i] = t.Figure(i)
 	}
 	return out
+}
+
+// Figure computes what was counted of question i.
+func (t *Tally) Figure(i int) Figure {
+	q, s := &t.questions[i], &t.sums[i]
+	f := Figure{Question: q, Valid: s.valid, Unknown: s.unknown, Missing: s.missing, NotShown: s.notShown}
+	for j, o := range q.Choices() {
+		f.Counts = append(f.Counts, Count{o, s.counts[j], Percent(s.counts[j], s.valid)})
+	}
+	switch q.Type {
+	case Satisfaction:
+		f.Rate, f.Score = f.satisfactionFigures(t.fairly)
+	case Scale, Number:
+		f.Mean, f.Median = s.mean(), s.median()
+	case Ranking:
+		f.Places = s.rankOptions(q.Options)
+	case Single, Multiple, Text, YesNo:
+	}
+	return f
+}
+
+// KeepOnly forgets what was counted of all questions but those at some indexes.
+func (t *Tally) KeepOnly(indexes ...int) {
+	for i := range t.sums {
+		if !slices.Contains(indexes, i) {
+			t.sums[i] = newSum(t.sums[i].at)
+		}
+	}
 }
 
 // gradeIndex returns the place of a grade in Grades, which is the same among four grades as among five.

@@ -1,0 +1,283 @@
+package surveys
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/store"
+	"gongdi/model"
+	"gongdi/model/rule/opinion"
+)
+
+// EstateSurvey is a survey that asks a whole estate for its consent or its satisfaction, with that estate's figures.
+type EstateSurvey struct {
+	Survey       *model.Survey
+	Satisfaction bool // asks how satisfied residents are
+	AsksConsent  bool
+	EndedAt      time.Time // when it has ended, or will
+	Homes        int64     // the estate's, at publication; 0 in a draft
+	Answered     int64
+
+	// The rest is set once the survey is closed.
+	Consent       *ConsentCount
+	Rate          *opinion.Hundredths // of the first satisfaction question; nil if hidden, unanswered or in conflict
+	GradeConflict string
+}
+
+// ConsentCount counts homes by their answer to the consent question. A hidden one has no counts.
+type ConsentCount struct {
+	Participating, Agree int64
+	ByStaff              int64 // forms that staff entered; 0 in an anonymous survey
+	IsHidden             bool
+}
+
+// questionnaire is what ListByEstate derives from a survey's questions.
+type questionnaire struct {
+	consent, satisfaction int // indexes of questions, or -1
+	gradeConflict         string
+	blank                 *opinion.Tally
+}
+
+// askedSurvey is a survey with the estates that it asks.
+type askedSurvey struct {
+	*model.Survey
+	questionnaire
+	estates []askedEstate             // in the order of the survey's results
+	tallies map[string]*opinion.Tally // by part: the whole, and the estates of a wide survey
+}
+
+type askedEstate struct {
+	SurveyID, EstateID, AreaCode string
+	Homes, Answered, ByStaff     int64
+}
+
+// An estate moves within its street only, so the street's surveys include those of its former community.
+const (
+	surveysOverEstates = `SELECT v.*, (SELECT COUNT(*) FROM survey_responses r WHERE r.survey_id = v.id)
++ (SELECT COUNT(*) FROM survey_participants p WHERE p.survey_id = v.id) AS answered,
+(SELECT COUNT(*) FROM survey_responses r WHERE r.survey_id = v.id AND r.estate_id = v.audience_id
+AND r.channel = 'door') AS by_staff
+FROM surveys v WHERE v.audience_type = 'estate' AND v.audience_id IN @estates
+UNION ALL SELECT v.*, 0, 0 FROM surveys v WHERE v.audience_type IN ('community', 'street')
+AND SUBSTR(v.audience_id, 1, 9) IN (SELECT SUBSTR(e.area_code, 1, 9) FROM estates e WHERE e.id IN @estates)`
+	// What an anonymous survey hides of one estate depends on all the others.
+	estatesOfSurveys = `SELECT v.id AS survey_id, e.id AS estate_id, e.area_code,
+(SELECT COUNT(*) FROM survey_homes h WHERE h.survey_id = v.id AND h.estate_id = e.id) AS homes,
+CASE WHEN v.anonymous = 1 THEN (SELECT COUNT(*) FROM survey_homes h CROSS JOIN survey_participants p
+WHERE h.survey_id = v.id AND h.estate_id = e.id AND p.survey_id = h.survey_id AND p.party_id = h.property_id)
+ELSE (SELECT COUNT(*) FROM survey_responses r WHERE r.survey_id = v.id AND r.estate_id = e.id) END AS answered,
+(SELECT COUNT(*) FROM survey_responses r WHERE r.survey_id = v.id AND r.estate_id = e.id
+AND r.channel = 'door') AS by_staff
+FROM surveys v CROSS JOIN estates e
+WHERE v.id IN @surveys AND e.area_code BETWEEN SUBSTR(v.audience_id, 1, 9) AND CONCAT(SUBSTR(v.audience_id, 1, 9), '999')
+AND (v.anonymous = 1 OR e.id IN @estates) ORDER BY e.name, e.id`
+)
+
+// isWide reports whether a survey's audience can hold several estates.
+func isWide(v *model.Survey) bool {
+	return v.AudienceType == model.ToCommunity || v.AudienceType == model.ToStreet
+}
+
+// markedConsent returns the index of the question that is marked as the consent question, or -1.
+func markedConsent(questions []opinion.Question) int {
+	return slices.IndexFunc(questions, func(q opinion.Question) bool { return q.Consent })
+}
+
+// ListByEstate lists for each estate the surveys of it, its community or its street that have a consent question or ask
+// for satisfaction, drafts included, the latest ending first. It sends a fixed number of statements and writes nothing.
+func (s *Service) ListByEstate(tx *gorm.DB, estateIDs []string) (map[string][]EstateSurvey, error) {
+	asked, err := readAskedSurveys(tx, estateIDs)
+	if err != nil {
+		return nil, err
+	}
+	if err := addEstatesOfWide(tx, asked, estateIDs); err != nil {
+		return nil, err
+	}
+	now := s.Now()
+	closed := slices.DeleteFunc(slices.Clone(asked), func(a *askedSurvey) bool {
+		return a.StatusAt(now) != model.SurveyClosed
+	})
+	if err := s.addFinalTallies(tx, closed); err != nil {
+		return nil, err
+	}
+	out := make(map[string][]EstateSurvey, len(estateIDs))
+	for _, id := range estateIDs {
+		out[id] = nil
+	}
+	for _, a := range asked {
+		for i, e := range a.describeEstates() {
+			id := a.estates[i].EstateID
+			if list, isWanted := out[id]; isWanted {
+				out[id] = append(list, e)
+			}
+		}
+	}
+	return out, nil
+}
+
+func readAskedSurveys(tx *gorm.DB, estateIDs []string) ([]*askedSurvey, error) {
+	var rows []struct {
+		model.Survey
+		Answered, ByStaff int64
+	}
+	if err := tx.Raw(surveysOverEstates, map[string]any{"estates": estateIDs}).Scan(&rows).Error; err != nil {
+		return nil, fmt.Errorf("list the surveys of estates: %w", err)
+	}
+	var asked []*askedSurvey
+	parsed := questionnaireCache{}
+	for i := range rows {
+		v := &rows[i].Survey
+		q, err := parsed.parse(v)
+		if err != nil {
+			return nil, err
+		}
+		if q.consent < 0 && q.satisfaction < 0 {
+			continue
+		}
+		a := &askedSurvey{Survey: v, questionnaire: q}
+		if !isWide(v) {
+			a.estates = []askedEstate{
+				{EstateID: v.AudienceID, Homes: v.Base, Answered: rows[i].Answered, ByStaff: rows[i].ByStaff},
+			}
+		}
+		asked = append(asked, a)
+	}
+	slices.SortFunc(asked, func(a, b *askedSurvey) int {
+		return cmp.Or(b.EndsAt().Compare(a.EndsAt()), cmp.Compare(b.ID, a.ID))
+	})
+	return asked, nil
+}
+
+// questionnaireCache parses equal questionnaires once: most surveys are made from a template.
+type questionnaireCache map[questionnaireKey]questionnaire
+
+type questionnaireKey struct {
+	questions               string
+	unit                    model.SurveyUnit
+	isCarried, fairlyCounts bool
+}
+
+func (c questionnaireCache) parse(v *model.Survey) (questionnaire, error) {
+	key := questionnaireKey{v.Questions, v.Unit, v.MotionID != "", v.FairlyCounts}
+	if q, isParsed := c[key]; isParsed {
+		return q, nil
+	}
+	questions, err := Questions(v)
+	if err != nil {
+		return questionnaire{}, err
+	}
+	q := questionnaire{
+		consent:      markedConsent(questions),
+		satisfaction: opinion.FindSatisfaction(questions),
+		blank:        opinion.NewTally(questions, v.FairlyCounts),
+	}
+	if q.satisfaction >= 0 {
+		q.gradeConflict = questions[q.satisfaction].GradeConflict()
+	}
+	c[key] = q
+	return q, nil
+}
+
+// addEstatesOfWide finds whom the surveys of communities and streets ask: a published one the estates whose homes it
+// took, a draft those that lie in its area now.
+func addEstatesOfWide(tx *gorm.DB, asked []*askedSurvey, estateIDs []string) error {
+	ids := surveyIDs(asked, func(a *askedSurvey) bool { return isWide(a.Survey) })
+	if len(ids) == 0 {
+		return nil
+	}
+	var rows []askedEstate
+	if err := tx.Raw(estatesOfSurveys, map[string]any{"surveys": ids, "estates": estateIDs}).Scan(&rows).Error; err != nil {
+		return fmt.Errorf("count the homes of surveys by estate: %w", err)
+	}
+	bySurvey := store.GroupBy(rows, func(e *askedEstate) string { return e.SurveyID })
+	for _, a := range asked {
+		for _, e := range bySurvey[a.ID] {
+			if e.Homes > 0 || a.Stage == model.SurveyDraft && strings.HasPrefix(e.AreaCode, a.AudienceID) {
+				a.estates = append(a.estates, e)
+			}
+		}
+	}
+	return nil
+}
+
+func surveyIDs(asked []*askedSurvey, matches func(*askedSurvey) bool) (ids []string) {
+	for _, a := range asked {
+		if matches(a) {
+			ids = append(ids, a.ID)
+		}
+	}
+	return ids
+}
+
+// describeEstates returns the survey as each of its estates sees it. Only a closed survey has tallies.
+func (a *askedSurvey) describeEstates() []EstateSurvey {
+	out := make([]EstateSurvey, len(a.estates))
+	for i, e := range a.estates {
+		out[i] = EstateSurvey{Survey: a.Survey, Satisfaction: a.satisfaction >= 0, AsksConsent: a.consent >= 0,
+			EndedAt: a.EndsAt(), Homes: e.Homes, Answered: e.Answered}
+	}
+	if a.tallies == nil {
+		return out
+	}
+	for i, t := range a.shownTallies() {
+		e := &out[i]
+		if t != nil { // anonymous persons are in no count of homes
+			e.Answered = max(e.Answered, t.N)
+		}
+		if e.AsksConsent {
+			e.Consent = a.countConsent(t, a.estates[i])
+		}
+		e.GradeConflict = a.gradeConflict
+		if e.Satisfaction && t != nil && a.gradeConflict == "" {
+			e.Rate = t.Figure(a.satisfaction).Rate
+		}
+	}
+	return out
+}
+
+// shownTallies returns each estate's tally, or nil where the survey's own results hide it.
+func (a *askedSurvey) shownTallies() []*opinion.Tally {
+	all := cmp.Or(a.tallies[whole], a.blank)
+	tallies := make([]*opinion.Tally, len(a.estates))
+	parts := make([]Slice, len(a.estates))
+	for i, e := range a.estates {
+		tallies[i] = all
+		if isWide(a.Survey) {
+			tallies[i] = cmp.Or(a.tallies[partOf(ByEstate, e.EstateID)], a.blank)
+		}
+		parts[i].Responses = tallies[i].N
+	}
+	if a.Anonymous {
+		hideSmallSlices(parts, ByEstate, nil, all.N)
+	}
+	for i := range parts {
+		if parts[i].Hidden {
+			tallies[i] = nil
+		}
+	}
+	return tallies
+}
+
+// countConsent counts an estate's consent from its tally, which is nil if hidden. A tally can lack answers: a restart
+// loses the place of a few anonymous ones. The consent is then hidden too, unless they could not change the outcome.
+func (a *askedSurvey) countConsent(t *opinion.Tally, e askedEstate) *ConsentCount {
+	if t == nil {
+		return &ConsentCount{IsHidden: true}
+	}
+	figure := t.Figure(a.consent)
+	participating, agree := figure.CountConsent()
+	lacking := max(e.Answered-t.N, 0)
+	hasQuorum, isAgreed := opinion.DecideConsent(e.Homes, participating, agree)
+	for _, more := range []int64{0, lacking} {
+		quorum, agreed := opinion.DecideConsent(e.Homes, participating+lacking, agree+more)
+		if quorum != hasQuorum || agreed != isAgreed {
+			return &ConsentCount{IsHidden: true}
+		}
+	}
+	return &ConsentCount{Participating: participating, Agree: agree, ByStaff: min(e.ByStaff, participating)}
+}
