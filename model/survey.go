@@ -1,6 +1,10 @@
 package model
 
-import "time"
+import (
+	"time"
+
+	"gongdi/model/rule/way"
+)
 
 // Survey is a questionnaire for the homes of an area (问卷): what residents
 // want (意愿调查), or how satisfied they are (满意度调查).
@@ -33,6 +37,8 @@ type Survey struct {
 	Reached string     // the last resident who was told of it
 	Told    int        // how many were
 	ToldAt  *time.Time // when all were
+
+	Ticks way.Ticks `gorm:"serializer:json"` // the office's checklist
 }
 
 // SurveyUnit is who has one answer.
