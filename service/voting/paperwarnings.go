@@ -39,9 +39,10 @@ func (s *Service) paperWarnings(tx *gorm.DB, m *model.Motion, homes []model.Roll
 	return out, nil
 }
 
-const paperInUse = `SELECT (EXISTS (SELECT 1 FROM sheet_ballots WHERE motion_id = @motion)
+const paperInUse = "SELECT (" + motion.PapersExpected + `
 OR EXISTS (SELECT 1 FROM ballots WHERE motion_id = @motion AND channel <> 'online' AND staff_id <> ''))
-AND NOT EXISTS (SELECT 1 FROM paper_receipts WHERE motion_id = @motion AND struck_at IS NULL)`
+AND NOT EXISTS (SELECT 1 FROM paper_receipts WHERE motion_id = @motion AND struck_at IS NULL)
+FROM motions m WHERE m.id = @motion`
 
 // CheckReceiptLog returns a warning for sealing when papers were printed or entered and the
 // receipt log (收票登记) is empty.

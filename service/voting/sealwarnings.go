@@ -8,7 +8,6 @@ import (
 	"gongdi/model"
 	"gongdi/service/voting/assembly"
 	"gongdi/service/voting/ballot"
-	"gongdi/service/voting/motion"
 	"gongdi/service/voting/roll"
 )
 
@@ -37,19 +36,13 @@ func warnOfHomes(code, words string, homes []string) []OpenMatter {
 	return []OpenMatter{{Code: code, Message: fmt.Sprintf(words, len(homes)), Homes: homes}}
 }
 
-const loggedSheets = "SELECT " + motion.SheetsUnentered + ` AS unentered, (SELECT COALESCE(SUM(sheets), 0)
-FROM paper_receipts WHERE motion_id = m.id AND struck_at IS NULL) AS logged FROM motions m WHERE m.id = ?`
-
 func (s *Service) checkUnentered(ctx context.Context, m *model.Motion) ([]OpenMatter, error) {
-	var sheets struct{ Logged, Unentered int }
-	if err := s.DB.Read(ctx).Raw(loggedSheets, m.ID).Scan(&sheets).Error; err != nil {
-		return nil, fmt.Errorf("count the logged papers of motion %s: %w", m.ID, err)
-	}
-	if sheets.Unentered <= 0 {
-		return nil, nil
+	papers, err := countPapers(s.DB.Read(ctx), m.ID)
+	if err != nil || papers.Logged <= papers.Entered {
+		return nil, err
 	}
 	message := fmt.Sprintf("收票登记 %d 张，只录入 %d 张，相差 %d 张。请查找补录或更正登记，封存后不能再录入",
-		sheets.Logged, sheets.Logged-sheets.Unentered, sheets.Unentered)
+		papers.Logged, papers.Entered, papers.Logged-papers.Entered)
 	return []OpenMatter{{Code: "papers_unentered", Message: message}}, nil
 }
 
@@ -80,7 +73,7 @@ func (s *Service) checkStaffPapers(ctx context.Context, m *model.Motion) ([]Open
 	})
 	unscanned := warnOfHomes("papers_without_scan", "%d 处房屋的纸质票没有照片或扫描件，业主否认时只能凭原件核实",
 		selectLabels(homes, func(h model.RollProperty) bool { return !hasScan[h.VoterID] }))
-	untold, err := s.checkTelling(db, m, homes)
+	untold, err := s.checkTelling(db, m, homes, papers)
 	return append(unscanned, untold...), err
 }
 

@@ -7,17 +7,26 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/model"
+	"gongdi/model/rule/way"
 	"gongdi/service/messages"
 	"gongdi/service/registry"
 	"gongdi/service/voting/authority"
+	"gongdi/service/voting/ballot"
 	"gongdi/service/voting/texting"
 )
 
-// checkTelling warns of those homes with a paper whose owners may not know of it.
-func (s *Service) checkTelling(db *gorm.DB, m *model.Motion, homes []model.RollProperty) ([]OpenMatter, error) {
+// checkTelling warns of those homes with a paper whose owners may not know of it. The office's spot check
+// (抽查) answers for the papers that were entered before it.
+func (s *Service) checkTelling(db *gorm.DB, m *model.Motion, homes []model.RollProperty,
+	papers []ballot.StaffPaper) ([]OpenMatter, error) {
 	told, err := texting.FindTextedOfPaper(db, m.ID)
 	if err != nil {
 		return nil, err
+	}
+	for _, p := range papers {
+		if !p.CastAt.After(m.Ticks[way.TellOwners].At) {
+			told[p.VoterID] = true
+		}
 	}
 	var changed []string
 	for some := range slices.Chunk(homes, registry.BatchSize) {

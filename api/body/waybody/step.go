@@ -11,6 +11,8 @@ import (
 type NextStepBody struct {
 	way.Step
 	Allowed bool `json:"allowed" doc:"the caller can do it"`
+
+	Checklist []ChecklistLineBody `json:"checklist,omitempty" doc:"of a running vote or survey"`
 }
 
 // NewNextStep shapes a step for a caller; it is null when nothing is to be done.

@@ -31,13 +31,16 @@ func (h *handlers) showWay(ctx context.Context, p *model.LiftPlan, _ *LiftPath) 
 	if err != nil {
 		return nil, err
 	}
-	caller := api.Caller(ctx)
-	body := liftWayBody{Stage: w.Stage, Next: waybody.NewNextStep(w.Next, caller), Lacking: w.Lacking,
+	next, err := waybody.ReadNextStep(ctx, h.Reporting, w.Next)
+	if err != nil {
+		return nil, err
+	}
+	body := liftWayBody{Stage: w.Stage, Next: next, Lacking: w.Lacking,
 		LeadingID: w.LeadingID, BegunOn: w.BegunOn, DoneOn: w.DoneOn}
 	if w.Since != "" {
 		body.Since = &w.Since
 	}
-	if w.Check.IsOnlyBy(caller.ID) {
+	if w.Check.IsOnlyBy(api.Caller(ctx).ID) {
 		body.Next.Value.Allowed = false
 	}
 	return api.Answer(body), nil

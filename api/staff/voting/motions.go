@@ -3,7 +3,6 @@ package voting
 import (
 	"context"
 	"net/http"
-	"slices"
 	"time"
 
 	"gongdi/api"
@@ -300,24 +299,14 @@ type sealPreflightBody struct {
 
 func (h *handlers) sealPreflight(ctx context.Context, m *model.Motion,
 	_ *MotionPath) (*api.Body[sealPreflightBody], error) {
-	found, err := h.Voting.CheckSeal(ctx, m)
+	if status := m.StatusAt(h.Voting.Now()); status != model.StatusOpen && status != model.StatusCounting {
+		return nil, motion.WhyNotOpen(m)
+	}
+	found, err := h.Reporting.ListSealWarnings(ctx, m)
 	if err != nil {
 		return nil, err
 	}
-	others, err := h.Voting.ListSealWarnings(ctx, m)
-	if err != nil {
-		return nil, err
-	}
-	unserved, err := h.Voting.CheckService(ctx, m)
-	if err != nil {
-		return nil, err
-	}
-	doubted, err := h.Doubts.CheckSeal(ctx, m)
-	if err != nil {
-		return nil, err
-	}
-	warnings := slices.Concat(doubted, found.Matters, others, unserved)
-	return api.Answer(sealPreflightBody{Warnings: warnings, Decides: found.Decides}), nil
+	return api.Answer(sealPreflightBody{Warnings: found.Matters, Decides: found.Decides}), nil
 }
 
 type publishedBody struct {

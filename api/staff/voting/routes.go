@@ -28,6 +28,7 @@ func Register(a *api.API, s Services) {
 	h.registerPaperwork(a)
 	h.registerServicePapers(a)
 	h.registerCounting(a)
+	h.registerChecklists(a)
 	h.registerAttachments(a)
 	h.rollChecks(a)
 	h.registerCorrections(a)

@@ -185,7 +185,8 @@ type SurveyWork struct {
 	Survey
 	HasOpened, HasEnded bool
 	Photos              []string // of the poster
-	Homes, Answered     int
+	Homes               int      // 0 where each person answers, and so no door is visited
+	Left                int      // homes that have neither answered nor refused
 }
 
 // Checklist returns the lines of a running survey. Of one that has ended, it returns the preparations that were ticked.
@@ -195,19 +196,25 @@ func (w SurveyWork) Checklist() Checklist {
 	if w.HasEnded {
 		return list.keepDone()
 	}
-	line := ChecklistLine{Code: EnterPapers, Title: "入户并录入", Done: w.Answered >= w.Homes || w.Ticks.Has(EnterPapers),
-		Tickable: w.Answered < w.Homes, Detail: "不用手机的住户，请入户填写后录入",
-		Progress: &ChecklistProgress{Done: w.Answered, Total: w.Homes, Unit: "户"}}
+	if w.Homes > 0 {
+		list = append(list, w.enterAnswers(page))
+	}
+	list.markCurrent()
+	return list
+}
+
+func (w SurveyWork) enterAnswers(page string) ChecklistLine {
+	line := ChecklistLine{Code: EnterPapers, Title: "入户并录入", Done: w.Left == 0 || w.Ticks.Has(EnterPapers),
+		Tickable: w.Left > 0, Detail: "不用手机的住户，请入户填写后录入",
+		Progress: &ChecklistProgress{Done: w.Homes - w.Left, Total: w.Homes, Unit: "户"}}
 	if !line.Done {
-		line.Progress.Lacking = fmt.Sprintf("%d 户未填", w.Homes-w.Answered)
+		line.Progress.Lacking = fmt.Sprintf("%d 户未问到", w.Left)
 	}
 	if w.HasOpened {
 		line.Button = "去录入"
 		line.Link = page + "/doors"
 	}
-	list = append(list, line)
-	list.markCurrent()
-	return list
+	return line
 }
 
 func (c Checklist) find(code LineCode) *ChecklistLine {

@@ -36,6 +36,8 @@ type PaperStatus struct {
 	Codes   []string   `json:"codes" doc:"of the printed sheets that were entered and not retracted"`
 	State   PaperState `json:"state" enum:"@paper_state"`
 	PaperWaits
+
+	ScanMissing bool `json:"scan_missing,omitempty" doc:"it stands or waits, and has no photo or scan"`
 }
 
 const (
@@ -51,7 +53,8 @@ func (s *Service) ListEntries(ctx context.Context, motionID string) ([]PaperStat
 	var ballots []model.Ballot
 	var homes []model.RollProperty
 	var sheets []model.Sheet
-	err := s.DB.ReadAtOnce(ctx, func(db *gorm.DB) error {
+	var papers []StaffPaper
+	err := s.DB.ReadAtOnce(ctx, func(db *gorm.DB) (err error) {
 		for query, into := range map[string]any{
 			votersOfPapers: &voters, sheetsEntered: &sheets,
 			"SELECT * FROM ballots" + ofTheseVoters + " ORDER BY voter_id, version":              &ballots,
@@ -61,7 +64,8 @@ func (s *Service) ListEntries(ctx context.Context, motionID string) ([]PaperStat
 				return fmt.Errorf("list the papers of motion %s: %w", motionID, err)
 			}
 		}
-		return nil
+		papers, err = ListStaffPapers(db, motionID)
+		return err
 	})
 	if err != nil {
 		return nil, err
@@ -76,10 +80,15 @@ func (s *Service) ListEntries(ctx context.Context, motionID string) ([]PaperStat
 	for _, sheet := range sheets {
 		codes[sheet.ID] = sheet.Code
 	}
+	lacksScan := map[string]bool{}
+	for _, p := range papers {
+		lacksScan[p.VoterID] = !p.HasScan
+	}
 	var out []PaperStatus
 	for _, v := range voters {
 		if status := statusOf(&v, versions[v.ID], codes); status.State != "" {
 			status.Homes = labels[v.ID]
+			status.ScanMissing = lacksScan[v.ID]
 			out = append(out, status)
 		}
 	}

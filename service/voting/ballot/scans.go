@@ -1,12 +1,17 @@
 package ballot
 
 import (
+	"context"
 	"fmt"
 	"slices"
+	"time"
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/fault"
 	"gongdi/internal/files"
+	"gongdi/internal/store"
+	"gongdi/model"
 	"gongdi/service/registry"
 	"gongdi/service/voting/motion"
 )
@@ -14,10 +19,12 @@ import (
 // StaffPaper is the last paper that staff entered for a voter.
 type StaffPaper struct {
 	ID, VoterID, SheetID string
+	CastAt               time.Time
 	HasScan              bool
 }
 
-const staffPapers = `SELECT p.id, p.voter_id, p.sheet_id FROM motions m CROSS JOIN roll_voters v ON v.motion_id = m.id
+const staffPapers = `SELECT p.id, p.voter_id, p.sheet_id, p.cast_at
+FROM motions m CROSS JOIN roll_voters v ON v.motion_id = m.id
 CROSS JOIN ballots p ON p.motion_id = m.id AND p.voter_id = v.id AND p.version = ` + motion.LatestPaper + `
 WHERE m.id = ? AND (v.channel IN ('paper', 'proxy') OR v.unconfirmed > 0 OR v.open_conflict > 0) ORDER BY v.position`
 
@@ -45,4 +52,26 @@ func ListStaffPapers(db *gorm.DB, motionID string) (papers []StaffPaper, _ error
 		}
 	}
 	return papers, nil
+}
+
+// AddScans attaches scans to the last paper that was entered for a voter. It is possible as long as papers are entered.
+func (s *Service) AddScans(ctx context.Context, caller model.Caller, motionID, voterID string, scans []string) error {
+	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
+		m, row, err := s.holdForPaper(tx, motionID, voterID)
+		if err != nil {
+			return err
+		}
+		versions, _, err := ledgerOf(tx, row)
+		if err != nil {
+			return err
+		}
+		paper := latestPaper(versions)
+		if paper == nil || retractedVersions(versions)[paper.Version] {
+			return fault.InvalidField("path.voter_id", "这一户还没有录入纸质票，请连同照片一起录入")
+		}
+		if err := files.Attach(tx, caller, scansOf(paper.ID), scans, "body.file_ids"); err != nil {
+			return err
+		}
+		return s.Audit.RecordOn(ctx, tx, caller, model.EnterPaper, &m.Motion, "add_scans", "")
+	})
 }

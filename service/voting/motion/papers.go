@@ -1,5 +1,7 @@
 package motion
 
+import "gongdi/model/rule/way"
+
 // SQL conditions on the paper that waits for a voter v of roll_voters.
 const (
 	waitingPaper = `v.unconfirmed > 0 AND EXISTS (SELECT 1 FROM ballots b WHERE b.motion_id = v.motion_id
@@ -23,12 +25,21 @@ const (
 	papersEntered = `FROM ballots b WHERE b.motion_id = m.id AND b.staff_id <> '' AND b.confirms = 0 AND b.word = ''
 AND b.invalid_reason <> 'late' AND NOT EXISTS (` + decisionOnIt + "s.word = 'retract')"
 
+	// VotersPrinted is the voters on the roll who have a printed paper.
+	VotersPrinted = `(SELECT COUNT(*) FROM roll_voters v WHERE v.motion_id = m.id
+AND EXISTS (SELECT 1 FROM sheet_ballots p WHERE p.motion_id = v.motion_id AND p.voter_id = v.id))`
+	// SheetsLogged is the sheets of the receipt log.
+	SheetsLogged = "(SELECT COALESCE(SUM(r.sheets), 0) " + receiptsKept + ")"
+	// VotersEntered is the voters whose paper is entered.
+	VotersEntered = "(SELECT COUNT(DISTINCT b.voter_id) " + papersEntered + ")"
 	// SheetsUnentered is the sheets of the receipt log less the voters whose paper is entered. It may be negative.
-	SheetsUnentered = "((SELECT COALESCE(SUM(r.sheets), 0) " + receiptsKept + ") - (SELECT COUNT(DISTINCT b.voter_id) " +
-		papersEntered + "))"
+	SheetsUnentered = "(" + SheetsLogged + " - " + VotersEntered + ")"
+	// PapersExpected holds if papers were printed, unless the office has ticked that none came back.
+	PapersExpected = `(EXISTS (SELECT 1 FROM sheet_ballots p WHERE p.motion_id = m.id)
+AND COALESCE(m.ticks, '') NOT LIKE '%"` + string(way.EnterPapers) + `"%')`
 	// LatestPaper is the version of the last paper that was entered for a voter v and not retracted, or NULL.
 	LatestPaper = "(SELECT MAX(b.version) " + papersEntered + " AND b.voter_id = v.id)"
-	// BoxUnopened holds if papers were printed, and none is logged or entered.
-	BoxUnopened = "(EXISTS (SELECT 1 FROM sheet_ballots p WHERE p.motion_id = m.id) AND NOT EXISTS (SELECT 1 " +
-		receiptsKept + ") AND NOT EXISTS (SELECT 1 " + papersEntered + "))"
+	// BoxUnopened holds if papers are expected, and none is logged or entered.
+	BoxUnopened = "(" + PapersExpected + " AND NOT EXISTS (SELECT 1 " + receiptsKept + ") AND NOT EXISTS (SELECT 1 " +
+		papersEntered + "))"
 )

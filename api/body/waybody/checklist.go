@@ -1,0 +1,59 @@
+package waybody
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"time"
+
+	"gongdi/api"
+	"gongdi/internal/fault"
+	"gongdi/model/rule/way"
+	"gongdi/service/reporting"
+)
+
+// ChecklistLineBody is a line of a checklist, with who ticked it.
+type ChecklistLineBody struct {
+	way.ChecklistLine
+	TickedBy *api.StaffName `json:"ticked_by,omitempty"`
+	TickedAt *time.Time     `json:"ticked_at,omitempty"`
+}
+
+// NewChecklist converts the lines of a checklist for a response.
+func NewChecklist(lines way.Checklist, ticks way.Ticks) []ChecklistLineBody {
+	bodies := make([]ChecklistLineBody, len(lines))
+	for i, line := range lines {
+		bodies[i].ChecklistLine = line
+		if tick := ticks[line.Code]; line.Done && tick.StaffID != "" {
+			bodies[i].TickedBy = api.StaffOf(tick.StaffID)
+			bodies[i].TickedAt = &tick.At
+		}
+	}
+	return bodies
+}
+
+var stepsWithChecklist = []string{way.CollectBallots, way.CountAndSeal, way.CollectAnswers}
+
+// ReadNextStep is NewNextStep for the page of one estate or lift: the step of a running vote or survey gets its
+// checklist, and leads to what is left on it.
+func ReadNextStep(ctx context.Context, s *reporting.Service, step *way.Step) (api.Maybe[NextStepBody], error) {
+	caller := api.Caller(ctx)
+	next := NewNextStep(step, caller)
+	if step == nil || !slices.Contains(stepsWithChecklist, step.Code) {
+		return next, nil
+	}
+	owner, err := s.FindChecklistOwner(ctx, caller, step.TargetID)
+	if errors.Is(err, fault.ErrNotFound) { // the street's survey, seen by a community
+		return next, nil
+	}
+	if err != nil {
+		return next, err
+	}
+	lines, err := s.ReadChecklist(ctx, caller, owner)
+	if err != nil {
+		return next, err
+	}
+	lines.Lead(&next.Value.Step)
+	next.Value.Checklist = NewChecklist(lines, owner.Ticks())
+	return next, nil
+}

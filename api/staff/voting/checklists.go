@@ -1,0 +1,79 @@
+package voting
+
+import (
+	"context"
+	"net/http"
+
+	"gongdi/api"
+	"gongdi/api/body/waybody"
+	"gongdi/api/staff"
+	"gongdi/model"
+	"gongdi/model/rule/way"
+	"gongdi/service/reporting"
+	"gongdi/service/ticks"
+)
+
+// registerChecklists declares the checklists of votes and of surveys, which the same roles conduct.
+func (h *handlers) registerChecklists(a *api.API) {
+	const tag = "表决管理"
+	owner := api.ByID(h.Reporting.FindChecklistOwner)
+	api.HandleOn(a, api.On(staff.GetRoute("/checklists/{id}", tag,
+		"the checklist of a vote, an assembly or a survey", model.ConductMotions), owner), h.showChecklist)
+	tick := staff.NewRoute(http.MethodPut, "/checklists/{id}/{code}", tag, "tick or untick a line", model.ConductMotions)
+	tick.Status = http.StatusNoContent
+	api.HandleOn(a, api.On(tick, owner), h.tickLine)
+	api.Handle(a, api.On(staff.GetRoute("/checklists/{id}/files/{file_id}", tag, "a photo of the posted notice",
+		model.ConductMotions), owner), h.showPostingPhoto)
+	scans := staff.PostRoute("/motions/{id}/ballots/{voter_id}/scans", "入户与纸质票",
+		"add scans to a paper that is entered", model.EnterPaper)
+	scans.Status = http.StatusNoContent
+	api.Handle(a, h.onVoter(scans), h.addScans)
+}
+
+// ChecklistPath names the vote, assembly or survey of a checklist.
+type ChecklistPath struct {
+	ID string `path:"id" doc:"of the vote, assembly or survey"`
+}
+
+func (h *handlers) showChecklist(ctx context.Context, owner reporting.ChecklistOwner,
+	_ *ChecklistPath) (*api.Body[api.List[waybody.ChecklistLineBody]], error) {
+	lines, err := h.Reporting.ReadChecklist(ctx, api.Caller(ctx), owner)
+	return api.AnswerAll(waybody.NewChecklist(lines, owner.Ticks()), err)
+}
+
+func (h *handlers) tickLine(ctx context.Context, owner reporting.ChecklistOwner, in *struct {
+	ChecklistPath
+	Code way.LineCode `path:"code" enum:"post_notice,print_papers,tell_group,enter_papers,tell_owners" doc:"of a vote, enter_papers says that no paper came back, and tell_owners that the papers entered so far were checked with their owners"`
+	Body struct {
+		Done   bool     `json:"done" doc:"false unticks; for post_notice that deletes its photos"`
+		Places int      `json:"places,omitempty" minimum:"1" maximum:"999" doc:"of post_notice: in how many places it hangs"`
+		Files  []string `json:"file_ids,omitempty" maxItems:"20" doc:"of post_notice: photos to add"`
+	}
+}) (*api.Nothing, error) {
+	change := ticks.Change{Code: in.Code, Done: in.Body.Done, Places: in.Body.Places, Photos: in.Body.Files}
+	if owner.Motion != nil {
+		return nil, h.Voting.Tick(ctx, api.Caller(ctx), in.ID, change)
+	}
+	return nil, h.Voting.Surveys.Tick(ctx, api.Caller(ctx), in.ID, change)
+}
+
+func (h *handlers) showPostingPhoto(ctx context.Context, in *struct {
+	ChecklistPath
+	FileID string `path:"file_id"`
+	api.Sized
+}) (*api.File, error) {
+	f, content, err := in.Show(ctx, h.Files, ticks.PhotosOf(in.ID), in.FileID)
+	if err != nil {
+		return nil, err
+	}
+	return api.Shown(f, content), nil
+}
+
+func (h *handlers) addScans(ctx context.Context, in *struct {
+	VoterPath
+	Body struct {
+		Files []string `json:"file_ids" minItems:"1" maxItems:"20"`
+	}
+}) (*api.Nothing, error) {
+	return nil, h.Voting.Ballots.AddScans(ctx, api.Caller(ctx), in.ID, in.VoterID, in.Body.Files)
+}

@@ -1,0 +1,101 @@
+package reporting
+
+import (
+	"context"
+	"errors"
+	"slices"
+
+	"gongdi/internal/fault"
+	"gongdi/model"
+	"gongdi/model/rule/way"
+	"gongdi/service/ticks"
+	"gongdi/service/voting"
+)
+
+// ChecklistOwner is the vote or the survey that a checklist belongs to.
+type ChecklistOwner struct {
+	Motion *model.Motion
+	Survey *model.Survey
+}
+
+// Ticks returns its stored ticks.
+func (o ChecklistOwner) Ticks() way.Ticks {
+	if o.Motion != nil {
+		return o.Motion.Ticks
+	}
+	return o.Survey.Ticks
+}
+
+// FindChecklistOwner returns the vote, assembly or survey of an id in the caller's area.
+func (s *Service) FindChecklistOwner(ctx context.Context, caller model.Caller, id string) (ChecklistOwner, error) {
+	m, err := s.Voting.FindForStaff(ctx, caller, id)
+	if !errors.Is(err, fault.ErrNotFound) {
+		return ChecklistOwner{Motion: m}, err
+	}
+	v, err := s.Surveys.FindForStaff(ctx, caller, id)
+	return ChecklistOwner{Survey: v}, err
+}
+
+// ReadChecklist returns the lines of a vote or survey. A draft has none, nor has a survey that a vote carries.
+func (s *Service) ReadChecklist(ctx context.Context, caller model.Caller, o ChecklistOwner) (way.Checklist, error) {
+	if o.Motion != nil {
+		return s.readVoteChecklist(ctx, o.Motion)
+	}
+	if o.Survey.Stage == model.SurveyDraft || o.Survey.MotionID != "" {
+		return nil, nil
+	}
+	work, err := s.Surveys.ReadWork(ctx, caller, o.Survey)
+	if err != nil {
+		return nil, err
+	}
+	if work.Photos, err = s.Files.IDs(ctx, ticks.PhotosOf(o.Survey.ID)); err != nil {
+		return nil, err
+	}
+	return work.Checklist(), nil
+}
+
+func (s *Service) readVoteChecklist(ctx context.Context, m *model.Motion) (way.Checklist, error) {
+	if m.Stage == model.StageDraft {
+		return nil, nil
+	}
+	work, err := s.Voting.ReadWork(ctx, m)
+	if err != nil {
+		return nil, err
+	}
+	if work.Photos, err = s.Files.IDs(ctx, ticks.PhotosOf(m.ID)); err != nil {
+		return nil, err
+	}
+	if !work.IsRunning() {
+		return work.Checklist(), nil
+	}
+	matters, err := s.ListSealWarnings(ctx, m)
+	if err != nil {
+		return nil, err
+	}
+	for _, w := range matters.Matters {
+		work.Warnings = append(work.Warnings, way.ChecklistWarning{Code: w.Code, Message: w.Message, Homes: w.Homes})
+	}
+	return work.Checklist(), nil
+}
+
+// ListSealWarnings returns all that the seal of a running vote would warn of.
+func (s *Service) ListSealWarnings(ctx context.Context, m *model.Motion) (voting.SealCheck, error) {
+	var check voting.SealCheck
+	var err error
+	if status := m.StatusAt(s.Now()); status == model.StatusOpen || status == model.StatusCounting {
+		if check, err = s.Voting.CheckSeal(ctx, m); err != nil {
+			return check, err
+		}
+	}
+	others, err := s.Voting.ListSealWarnings(ctx, m)
+	if err != nil {
+		return check, err
+	}
+	unserved, err := s.Voting.CheckService(ctx, m)
+	if err != nil {
+		return check, err
+	}
+	doubted, err := s.Doubts.CheckSeal(ctx, m)
+	check.Matters = slices.Concat(doubted, check.Matters, others, unserved)
+	return check, err
+}

@@ -1,0 +1,70 @@
+// Package ticks applies a clerk's tick to the checklist of a vote or survey, which stores the ticks on its own row.
+package ticks
+
+import (
+	"encoding/json"
+	"fmt"
+	"time"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/fault"
+	"gongdi/internal/files"
+	"gongdi/model"
+	"gongdi/model/rule/way"
+)
+
+// Change ticks or unticks one line.
+type Change struct {
+	Code   way.LineCode
+	Done   bool
+	Places int      // where the notice hangs; 0 keeps the stored number
+	Photos []string // of the posted notice, in addition to the stored ones
+}
+
+// Verb returns the audit log's verb.
+func (c Change) Verb() string {
+	if c.Done {
+		return "tick"
+	}
+	return "untick"
+}
+
+// PhotosOf is what the photos of a vote's or survey's posted notice belong to.
+func PhotosOf(id string) model.About { return model.About{Type: "checklist_posting", ID: id} }
+
+// Apply returns the JSON of the ticks after a change, and attaches its photos. A posting keeps its first day when
+// photos are added, and loses its photos when it is unticked.
+func Apply(tx *gorm.DB, caller model.Caller, id string, stored way.Ticks, c Change, now time.Time) (string, error) {
+	isPosting := c.Code == way.PostNotice
+	if (c.Places > 0 || len(c.Photos) > 0) && !(isPosting && c.Done) {
+		return "", fault.InvalidField("body", "只有登记张贴时才填写处数、上传照片")
+	}
+	if !c.Done {
+		if isPosting {
+			if err := files.Discard(tx, PhotosOf(id)); err != nil {
+				return "", err
+			}
+		}
+		return encode(stored.With(c.Code, nil))
+	}
+	tick := way.Tick{StaffID: caller.ID, At: now}
+	if isPosting && stored.Has(c.Code) {
+		tick = stored[c.Code]
+	}
+	if c.Places > 0 {
+		tick.Places = c.Places
+	}
+	if err := files.Attach(tx, caller, PhotosOf(id), c.Photos, "body.file_ids"); err != nil {
+		return "", err
+	}
+	return encode(stored.With(c.Code, &tick))
+}
+
+func encode(ticks way.Ticks) (string, error) {
+	text, err := json.Marshal(ticks)
+	if err != nil {
+		return "", fmt.Errorf("encode ticks: %w", err)
+	}
+	return string(text), nil
+}

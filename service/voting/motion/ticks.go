@@ -1,0 +1,22 @@
+package motion
+
+import (
+	"fmt"
+
+	"gorm.io/gorm"
+
+	"gongdi/model"
+	"gongdi/service/ticks"
+)
+
+// StoreTick changes a line of the checklist of a motion that the transaction has locked.
+func (s *Base) StoreTick(tx *gorm.DB, caller model.Caller, m *model.Motion, c ticks.Change) error {
+	changed, err := ticks.Apply(tx, caller, m.ID, m.Ticks, c, s.Now())
+	if err != nil {
+		return err
+	}
+	if err := tx.Exec("UPDATE motions SET ticks = ? WHERE id = ?", changed, m.ID).Error; err != nil {
+		return fmt.Errorf("tick the checklist of motion %s: %w", m.ID, err)
+	}
+	return nil
+}
