@@ -9,9 +9,7 @@ import (
 	"gongdi/model/quantity"
 	"gongdi/model/rule/project"
 	"gongdi/model/rule/roster"
-	"gongdi/model/rule/vote"
 	"gongdi/service/surveys"
-	"gongdi/service/voting"
 )
 
 // column is one of the ledger's in Excel: how it is called, what it shows, and
@@ -157,8 +155,8 @@ var consentColumns = slices.Concat(
 		{"入户调查答复", nil, 10,
 			func(v *View) any { return v.residentsSaid(func(c *Consents) any { return answeredCount(c.Survey) }) }, nil},
 	},
-	voteColumns("意愿调查", "户数", func(c *Consents) voting.VoteState { return c.Willing }),
-	voteColumns("方案表决", "人数", func(c *Consents) voting.VoteState { return c.Scheme }),
+	agreementColumns("意愿调查", "户数", func(c *Consents) project.Consent { return c.Willing }),
+	agreementColumns("方案表决", "人数", func(c *Consents) project.Consent { return c.Scheme }),
 	[]column{
 		{"满意度调查户数", nil, 10,
 			func(v *View) any { return v.residentsSaid(func(c *Consents) any { return askedCount(c.Satisfaction) }) }, nil},
@@ -167,13 +165,13 @@ var consentColumns = slices.Concat(
 		}, nil},
 		{"满意率(%)", nil, 10, func(v *View) any {
 			return v.residentsSaid(func(c *Consents) any {
-				if c.GradeConflict != "" {
+				if c.Satisfaction != nil && c.Satisfaction.GradeConflict != "" {
 					return "分级有误"
 				}
-				if c.Rate == nil {
+				if c.Satisfaction == nil || c.Satisfaction.Rate == nil {
 					return ""
 				}
-				return quantity.Fen(*c.Rate)
+				return quantity.Fen(*c.Satisfaction.Rate)
 			})
 		}, nil},
 	},
@@ -191,7 +189,7 @@ func askedCount(e *surveys.EstateSurvey) any {
 	if e == nil {
 		return ""
 	}
-	return e.Survey.Base
+	return e.Homes
 }
 
 func answeredCount(e *surveys.EstateSurvey) any {
@@ -201,32 +199,23 @@ func answeredCount(e *surveys.EstateSurvey) any {
 	return e.Answered
 }
 
-var outcomeWords = map[project.Outcome]string{
-	project.Annulled: "已撤销", project.Replaced: "已被取代",
-	project.Pending: "进行中", project.Passed: "通过", project.NotPassed: "未通过"}
-
-func voteColumns(name, unit string, of func(*Consents) voting.VoteState) []column {
-	one := func(head string, show func(voting.VoteState) any) column {
+func agreementColumns(name, unit string, of func(*Consents) project.Consent) []column {
+	one := func(head string, show func(project.Consent) any) column {
 		return column{head, nil, 10,
 			func(v *View) any { return v.residentsSaid(func(c *Consents) any { return show(of(c)) }) }, nil}
 	}
-	sealed := func(heads func(voting.VoteState) int64) func(voting.VoteState) any {
-		return func(at voting.VoteState) any {
-			if at.Outcome == "" {
+	counted := func(heads func(project.Consent) int64) func(project.Consent) any {
+		return func(c project.Consent) any {
+			if !c.HasCount() {
 				return ""
 			}
-			return heads(at)
+			return heads(c)
 		}
 	}
 	return []column{
-		one(name+"结果", func(at voting.VoteState) any {
-			if at.Outcome == vote.Undetermined {
-				return "待定"
-			}
-			return outcomeWords[newOutcome(at)]
-		}),
-		one(name+"参与"+unit, sealed(func(at voting.VoteState) int64 { return at.Totals.Participating().Heads })),
-		one(name+"同意"+unit, sealed(func(at voting.VoteState) int64 { return at.Totals.Agree.Heads })),
+		one(name+"结果", func(c project.Consent) any { return c.DescribeOutcome() }),
+		one(name+"参与"+unit, counted(func(c project.Consent) int64 { return c.Participating })),
+		one(name+"同意"+unit, counted(func(c project.Consent) int64 { return c.Agree })),
 	}
 }
 

@@ -22,6 +22,7 @@ type EstateWay struct {
 	project.Way
 	Project  *View // nil for none; without the estate's size and money
 	Consents Consents
+	Verdict  project.Verdict
 }
 
 // FindWays returns the stage and the next step of each estate. The number of statements does not depend on that of
@@ -47,7 +48,8 @@ func (s *Service) FindWays(ctx context.Context, estateIDs []string) (map[string]
 		if err != nil {
 			return nil, err
 		}
-		ways[id] = EstateWay{Way: project.FindWay(progress), Project: followed[id], Consents: consents}
+		ways[id] = EstateWay{Way: project.FindWay(progress), Project: followed[id], Consents: consents,
+			Verdict: progress.Verdict}
 	}
 	return ways, nil
 }
@@ -65,7 +67,7 @@ func (s *Service) readRecords(ctx context.Context, estateIDs []string) (*records
 	if err != nil {
 		return nil, nil, err
 	}
-	return r, views, r.readResultNotices(s.DB.Read(ctx))
+	return r, views, r.readDependents(s.DB.Read(ctx), estateIDs)
 }
 
 // compareToFollow puts a running project above a finished or stopped one, and then the newer above the older.
@@ -86,10 +88,10 @@ func (s *Service) readProgress(tx *gorm.DB, v *View) (project.Progress, error) {
 	if err != nil {
 		return project.Progress{}, err
 	}
-	if err := records.readResultNotices(tx); err != nil {
+	if err := s.addOfficeRecords(tx, records, estateIDs, []View{*v}); err != nil {
 		return project.Progress{}, err
 	}
-	if err := s.addOfficeRecords(tx, records, estateIDs, []View{*v}); err != nil {
+	if err := records.readDependents(tx, estateIDs); err != nil {
 		return project.Progress{}, err
 	}
 	progress, _, err := records.newProgress(v.EstateID, v)

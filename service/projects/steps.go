@@ -11,13 +11,9 @@ import (
 	"gongdi/internal/fault"
 	"gongdi/internal/store"
 	"gongdi/model"
-	"gongdi/model/rule/opinion"
 	"gongdi/model/rule/project"
-	"gongdi/model/rule/vote"
 	"gongdi/service/figurelog"
 	"gongdi/service/registry"
-	"gongdi/service/surveys"
-	"gongdi/service/voting"
 )
 
 // What is refused of a step.
@@ -33,15 +29,6 @@ type Stage struct {
 	Row     *model.ProjectStep // nil until it is completed
 	Missing []project.Gap      // now, also of a step that was completed
 	Links   map[string]string  // where each gap is closed, by its code
-}
-
-// Consents are the figures of an estate's votes and surveys.
-type Consents struct {
-	Willing, Scheme voting.VoteState
-	Survey          *surveys.EstateSurvey // the latest other survey that is over
-	Satisfaction    *surveys.EstateSurvey // the latest that is over
-	Rate            *opinion.Hundredths   // 满意率 of its first such question; nil where too few answered
-	GradeConflict   string                // of that question; Rate is then nil
 }
 
 // Stages are the five steps in their order.
@@ -64,66 +51,8 @@ func (s *Service) Stages(ctx context.Context, v *View) ([]Stage, error) {
 	return out, nil
 }
 
-// ConsentsOf reads what residents said of a project's estate.
-func (s *Service) ConsentsOf(ctx context.Context, estateID string) (Consents, error) {
-	records, err := s.readConsents(s.DB.Read(ctx), []string{estateID})
-	if err != nil {
-		return Consents{}, err
-	}
-	c, err := records.findConsents(estateID)
-	if err != nil || c.Satisfaction == nil {
-		return c, err
-	}
-	results, err := s.Surveys.Results(ctx, c.Satisfaction.Survey, surveys.Unsliced)
-	if err != nil {
-		return c, err
-	}
-	for _, q := range results.Questions {
-		if q.Question.Type == opinion.Satisfaction && q.Valid > 0 {
-			c.GradeConflict = q.Question.GradeConflict()
-			if c.GradeConflict == "" {
-				c.Rate = q.Rate
-			}
-			break
-		}
-	}
-	return c, nil
-}
-
-// consentsOf reads what residents said of several estates.
-func (s *Service) consentsOf(ctx context.Context, estateIDs []string) (map[string]*Consents, error) {
-	out := map[string]*Consents{}
-	for _, id := range estateIDs {
-		if out[id] != nil {
-			continue
-		}
-		c, err := s.ConsentsOf(ctx, id)
-		if err != nil {
-			return nil, err
-		}
-		out[id] = &c
-	}
-	return out, nil
-}
-
 // schemeSubject is what votes on a scheme are called.
 const schemeSubject model.Subject = "scheme"
-
-func newOutcome(v voting.VoteState) project.Outcome {
-	switch {
-	case v.MotionID == "":
-		return project.NoVote
-	case v.Outcome == vote.Passed:
-		return project.Passed
-	case v.Outcome == voting.OutcomeAnnulled:
-		return project.Annulled
-	case v.Outcome == voting.OutcomeReplaced:
-		return project.Replaced
-	case v.Stage == model.StageSealed:
-		return project.NotPassed
-	}
-	return project.Pending
-}
 
 // HasStep refuses, with not found, a step that there is not.
 func HasStep(step project.Step) error {

@@ -13,6 +13,7 @@ import (
 	"gongdi/model/rule/project"
 	"gongdi/model/rule/way"
 	"gongdi/service/access"
+	"gongdi/service/projects"
 	"gongdi/service/voting"
 )
 
@@ -57,11 +58,13 @@ type BoardRow struct {
 	LateProblems int64  `json:"late_problems,omitempty" doc:"the project's problems that are past their day"`
 	ProjectID    string `json:"project_id,omitempty"`
 
-	Next    *BoardStep    `json:"-"`
-	Consent *BoardConsent `json:"-"`
+	Next      *BoardStep    `json:"-"`
+	Consent   *BoardConsent `json:"-"`
+	Agreement *Agreement    `json:"-"`
 
 	stageWords string
 	vote       voting.VoteState
+	consents   projects.Consents
 }
 
 // BoardStep is a next step without its explanation, which may name homes.

@@ -38,12 +38,14 @@ func (s *Service) addConsents(ctx context.Context, rows []*BoardRow) error {
 		if row.vote.Stage == model.StagePublished {
 			running = append(running, row.vote.Motion)
 		}
+		running = append(running, row.consents.Running...)
 	}
 	turnouts, err := count.ReadTurnouts(s.DB.Read(ctx), running)
 	if err != nil {
 		return err
 	}
 	for _, row := range rows {
+		row.Agreement = NewAgreement(row.consents.Shown(), turnouts)
 		if row.vote.Stage == model.StagePublished {
 			row.Consent = s.newRunningConsent(row.vote.Motion, turnouts[row.vote.MotionID])
 		}
@@ -52,6 +54,11 @@ func (s *Service) addConsents(ctx context.Context, rows []*BoardRow) error {
 		}
 	}
 	return nil
+}
+
+// isShownByVote reports whether a row's consent is that of its one vote, if it has any.
+func (r *BoardRow) isShownByVote() bool {
+	return r.Agreement == nil || r.Consent != nil && r.Agreement.MotionID == r.Consent.MotionID
 }
 
 func (s *Service) newConsent(m *model.Motion) *BoardConsent {

@@ -33,7 +33,7 @@ func (s *Service) WriteBoard(ctx context.Context, caller model.Caller, area mode
 		newTable = newBoardPrint
 	}
 	ofEstates := newTable("小区", estates.Rows, changes)
-	ofEstates.Note = "有险情、参与不足、有超期事项的依次排在前面。居民意见取方案表决，没有的取意愿调查；同意率以参与者为基数，封存以前不列。" +
+	ofEstates.Note = "有险情、参与不足、有超期事项的依次排在前面。居民意见取方案表决，没有的取意愿调查，各栋的表决不相加；同意率以参与者为基数，封存以前不列。" +
 		"出资率按金额计，每户以应出为限。比例向下保留两位小数。近七天自" + quantity.InstantWords(changes.from) + "起，款项为同期入账的各来源合计。"
 	ofLifts := newTable("加装电梯", lifts.Rows, changes)
 	ofLifts.Note = "每个单元一行。出资率以各户分摊款之和为基数，结算后按结算金额计。"
@@ -54,7 +54,9 @@ func newBoardPrint(title string, rows []*BoardRow, changes *week) document.Repor
 			place = row.Street
 		}
 		figures := []string{"无表决记录"}
-		if row.Consent != nil {
+		if !row.isShownByVote() {
+			figures = []string{row.Agreement.Headline, row.Agreement.Words}
+		} else if row.Consent != nil {
 			figures = slices.Clone(row.Consent.Lines)
 		}
 		if row.Paid != nil {
@@ -121,14 +123,26 @@ func newBoardSheet(title string, rows []*BoardRow, changes *week) document.Repor
 		}
 		part.Rows = append(part.Rows, slices.Concat(
 			[]any{row.Name, row.Street, row.Community, row.Homes, row.stageWords, cellOf(row.Since), shareCell(row.WorksDone)},
-			listConsentCells(row.Consent), money,
+			listConsentCells(row), money,
 			[]any{cellOf(row.OverdueCases), joinLines(row.listWarnings()), joinLines(row.describeNext()),
 				joinLines(changes.listChanges(row))}))
 	}
 	return part
 }
 
-func listConsentCells(c *BoardConsent) []any {
+func listAgreementCells(a *Agreement) []any {
+	if a.Agree == nil {
+		return []any{a.Headline + "，" + a.Words, "", "", "", "", "", ""}
+	}
+	return []any{a.Headline, shareCell(new(quantity.ShareOf(*a.Participating, *a.Roll))), "",
+		shareCell(new(quantity.ShareOf(*a.Agree, *a.Participating))), "", "", ""}
+}
+
+func listConsentCells(row *BoardRow) []any {
+	if !row.isShownByVote() {
+		return listAgreementCells(row.Agreement)
+	}
+	c := row.Consent
 	if c == nil {
 		return []any{"无表决记录", "", "", "", "", "", ""}
 	}

@@ -57,7 +57,8 @@ func (s *Service) addEstateWays(ctx context.Context, caller model.Caller, rows [
 		w := ways[row.EstateID]
 		row.setStage(string(w.Stage), project.StageNames[w.Stage], w.Since)
 		row.Next = s.newBoardStep(w.Next, caller)
-		row.vote = cmp.Or(w.Consents.Scheme, w.Consents.Willing)
+		row.vote = cmp.Or(w.Consents.SchemeVote, w.Consents.WillingVote)
+		row.consents = w.Consents
 		if w.Project == nil || w.Stage == project.StageStopped {
 			continue
 		}

@@ -16,12 +16,13 @@ import (
 
 // EstateVotes are the votes of a whole estate in every stage, each assembly as its questions.
 type EstateVotes struct {
-	Motions []*model.Motion // the latest published first, then the drafts, the newest first
-	decide  func(*model.Motion) (Decision, error)
+	Motions     []*model.Motion // the latest published first, then the drafts, the newest first
+	OfBuildings []*model.Motion // of its single buildings, in the same order
+	decide      func(*model.Motion) (Decision, error)
 }
 
 const (
-	votesOfEstates = `SELECT * FROM motions WHERE estate_id IN ? AND scope_type = 'estate'
+	votesOfEstates = `SELECT * FROM motions WHERE estate_id IN ? AND scope_type IN ('estate', 'building')
 AND (kind = 'willingness' OR subject IN ? OR method = 'assembly')
 ORDER BY published_at IS NULL, published_at DESC, id DESC`
 	resultsOfMotions = "SELECT motion_id, sealed_text, signature FROM results WHERE motion_id IN ?"
@@ -57,9 +58,19 @@ func ReadEstateVotes(tx *gorm.DB, key *evidence.Key, opened *OpenedResults, esta
 		all[id] = &EstateVotes{decide: decide}
 	}
 	for _, m := range motions {
-		all[m.EstateID].Motions = append(all[m.EstateID].Motions, m)
+		if votes := all[m.EstateID]; m.ScopeType == model.ScopeEstate {
+			votes.Motions = append(votes.Motions, m)
+		} else {
+			votes.OfBuildings = append(votes.OfBuildings, m)
+		}
 	}
 	return all, nil
+}
+
+// OfBuilding returns the votes of one of the estate's buildings.
+func (v *EstateVotes) OfBuilding(buildingID string) *EstateVotes {
+	own := slices.DeleteFunc(slices.Clone(v.OfBuildings), func(m *model.Motion) bool { return m.ScopeID != buildingID })
+	return &EstateVotes{Motions: own, decide: v.decide}
 }
 
 func readStoredResults(tx *gorm.DB, motions []*model.Motion) (map[string]model.Result, error) {

@@ -17,11 +17,12 @@ import (
 // VoteState is where the votes of an estate or a lift on one matter stand. The zero
 // value is that there was none.
 type VoteState struct {
-	MotionID string
-	Motion   *model.Motion
-	Stage    model.Stage
-	Outcome  vote.Outcome // of a sealed one
-	Totals   vote.Totals  // of a sealed one
+	MotionID  string
+	Motion    *model.Motion
+	Stage     model.Stage
+	Outcome   vote.Outcome // of a sealed one
+	Totals    vote.Totals  // of a sealed one
+	QuorumMet bool
 }
 
 // NewVoteState returns where a motion stands for what a ref names, as it was signed. With options, only the votes for
@@ -35,7 +36,8 @@ func NewVoteState(m *model.Motion, d Decision, ref *model.OptionRef) VoteState {
 		d.Totals.Oppose = d.Totals.Oppose.Add(d.Totals.Agree.Sub(own))
 		d.Totals.Agree = own
 	}
-	return VoteState{MotionID: m.ID, Motion: m, Stage: m.Stage, Outcome: d.OutcomeFor(ref), Totals: d.Totals}
+	return VoteState{MotionID: m.ID, Motion: m, Stage: m.Stage, Outcome: d.OutcomeFor(ref), Totals: d.Totals,
+		QuorumMet: d.QuorumMet}
 }
 
 // Verdict is what a motion came to, for what hangs on it.

@@ -8,10 +8,10 @@ import (
 	"gongdi/internal/fault"
 	"gongdi/model"
 	"gongdi/model/quantity"
-	"gongdi/model/rule/opinion"
 	"gongdi/model/rule/project"
 	"gongdi/model/rule/vote"
 	"gongdi/service/projects"
+	"gongdi/service/reporting"
 	"gongdi/service/surveys"
 	"gongdi/service/voting"
 )
@@ -51,8 +51,11 @@ func stepOf(stage projects.Stage, at string) stepBody {
 type consentsBody struct {
 	Willing      *consentBody `json:"willingness,omitempty"`
 	Scheme       *consentBody `json:"scheme,omitempty"`
-	Survey       *askedBody   `json:"survey,omitempty" doc:"the latest other survey that is over"`
-	Satisfaction *askedBody   `json:"satisfaction,omitempty" doc:"the latest survey that is over"`
+	Survey       *askedBody   `json:"survey,omitempty" doc:"the latest closed survey with a consent question"`
+	Satisfaction *askedBody   `json:"satisfaction,omitempty" doc:"the latest closed survey that the estate answered"`
+
+	WillingAgreement *reporting.Agreement `json:"willingness_agreement,omitempty" doc:"as the gate reads it, from whichever source counts"`
+	SchemeAgreement  *reporting.Agreement `json:"scheme_agreement,omitempty"`
 }
 
 type consentBody struct {
@@ -86,15 +89,20 @@ func consentOf(v voting.VoteState) *consentBody {
 }
 
 func consentsOf(c projects.Consents) *consentsBody {
-	return &consentsBody{Willing: consentOf(c.Willing), Scheme: consentOf(c.Scheme), Survey: askedOf(c.Survey, nil),
-		Satisfaction: askedOf(c.Satisfaction, c.Rate)}
+	b := &consentsBody{Willing: consentOf(c.WillingVote), Scheme: consentOf(c.SchemeVote), Survey: askedOf(c.Survey),
+		Satisfaction: askedOf(c.Satisfaction), WillingAgreement: reporting.NewAgreement(c.Willing, nil),
+		SchemeAgreement: reporting.NewAgreement(c.Scheme, nil)}
+	if c.Satisfaction != nil {
+		b.Satisfaction.Rate = (*api.Hundredths)(c.Satisfaction.Rate)
+	}
+	return b
 }
 
-func askedOf(e *surveys.EstateSurvey, rate *opinion.Hundredths) *askedBody {
+func askedOf(e *surveys.EstateSurvey) *askedBody {
 	if e == nil {
 		return nil
 	}
-	return &askedBody{e.Survey.ID, e.Survey.Title, e.Survey.Base, e.Answered, e.EndedAt, (*api.Hundredths)(rate)}
+	return &askedBody{SurveyID: e.Survey.ID, Title: e.Survey.Title, Base: e.Homes, Answered: e.Answered, EndedAt: e.EndedAt}
 }
 
 func (h *handlers) completeStep(ctx context.Context, p *model.Project, in *struct {

@@ -7,7 +7,8 @@ import (
 	"gongdi/api/body/waybody"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/project"
-	"gongdi/model/rule/vote"
+	"gongdi/service/reporting"
+	"gongdi/service/surveys"
 )
 
 // estateWay is where an estate stands, and what comes next.
@@ -20,6 +21,25 @@ type estateWay struct {
 	WorksDone *int                            `json:"works_done_bp,omitempty" doc:"of that project, in hundredths of a percent"`
 	Willing   *estateConsent                  `json:"willingness,omitempty" doc:"the willingness vote that has passed"`
 	Scheme    *estateConsent                  `json:"scheme_vote,omitempty" doc:"the vote on the scheme that has passed"`
+
+	Verdict          project.Verdict                `json:"verdict,omitempty" doc:"of the findings: eligible, incomplete, not_eligible or excluded"`
+	Agreement        api.Maybe[reporting.Agreement] `json:"agreement" doc:"the consent to the scheme, else the willingness, as on the board"`
+	WillingAgreement api.Maybe[reporting.Agreement] `json:"willingness_agreement"`
+	Satisfaction     api.Maybe[estateSatisfaction]  `json:"satisfaction" doc:"the latest closed survey that the estate answered"`
+}
+
+type estateSatisfaction struct {
+	SurveyID string `json:"survey_id"`
+	Answers  int64  `json:"answers" doc:"from this estate"`
+	Homes    int64  `json:"homes" doc:"of this estate, when it was published"`
+	Rate     *int64 `json:"rate_bp" nullable:"true" doc:"满意率; null if anonymity hides it or its grades conflict"`
+}
+
+func newEstateSatisfaction(e *surveys.EstateSurvey) *estateSatisfaction {
+	if e == nil {
+		return nil
+	}
+	return &estateSatisfaction{SurveyID: e.Survey.ID, Answers: e.Answered, Homes: e.Homes, Rate: (*int64)(e.Rate)}
 }
 
 type estateConsent struct {
@@ -27,11 +47,11 @@ type estateConsent struct {
 	Agree         int64 `json:"agree_heads"`
 }
 
-func newEstateConsent(outcome vote.Outcome, totals vote.Totals) *estateConsent {
-	if outcome != vote.Passed {
+func newEstateConsent(c project.Consent) *estateConsent {
+	if c.Source != project.FromVote || c.Outcome != project.Passed {
 		return nil
 	}
-	return &estateConsent{Participating: totals.Participating().Heads, Agree: totals.Agree.Heads}
+	return &estateConsent{Participating: c.Participating, Agree: c.Agree}
 }
 
 func (h *handlers) showEstateWay(ctx context.Context, in *struct {
@@ -49,8 +69,13 @@ func (h *handlers) readEstateWay(ctx context.Context, estateID string) (estateWa
 	w := ways[estateID]
 	body := estateWay{
 		Stage: w.Stage, Next: waybody.NewNextStep(w.Next, api.Caller(ctx)), Lacking: w.Lacking,
-		Willing: newEstateConsent(w.Consents.Willing.Outcome, w.Consents.Willing.Totals),
-		Scheme:  newEstateConsent(w.Consents.Scheme.Outcome, w.Consents.Scheme.Totals),
+		Willing: newEstateConsent(w.Consents.Willing),
+		Scheme:  newEstateConsent(w.Consents.Scheme), Verdict: w.Verdict,
+	}
+	body.Satisfaction.Value = newEstateSatisfaction(w.Consents.Satisfaction)
+	body.WillingAgreement.Value, body.Agreement.Value, err = h.Reporting.ReadAgreements(ctx, &w.Consents)
+	if err != nil {
+		return estateWay{}, err
 	}
 	if w.Since != "" {
 		body.Since = &w.Since

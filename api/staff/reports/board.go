@@ -45,8 +45,9 @@ type boardBody struct {
 
 type boardItem struct {
 	reporting.BoardRow
-	Next    api.Maybe[reporting.BoardStep]    `json:"next" doc:"null when nothing is to be done"`
-	Consent api.Maybe[reporting.BoardConsent] `json:"consent" doc:"the vote on the scheme or the lift, else on willingness"`
+	Next      api.Maybe[reporting.BoardStep]    `json:"next" doc:"null when nothing is to be done"`
+	Consent   api.Maybe[reporting.BoardConsent] `json:"consent" doc:"the vote on the scheme or the lift, else on willingness"`
+	Agreement api.Maybe[reporting.Agreement]    `json:"agreement" doc:"an estate's consent to its scheme, else its willingness, from whichever source counts"`
 }
 
 func (h *handlers) listEstateBoard(ctx context.Context, in *struct {
@@ -89,5 +90,6 @@ func newBoardItem(row *reporting.BoardRow) boardItem {
 	item := boardItem{BoardRow: *row}
 	item.Next.Value = row.Next
 	item.Consent.Value = row.Consent
+	item.Agreement.Value = row.Agreement
 	return item
 }

@@ -28,6 +28,10 @@ var Steps = []Step{Survey, Design, Construction, Acceptance, Evaluation}
 var StepNames = map[Step]string{Survey: "摸底调查", Design: "设计", Construction: "项目建设", Acceptance: "工程验收和移交",
 	Evaluation: "评估完善"}
 
+// ConfirmWords name the completion of each step by the stages, which are the console's only ladder.
+var ConfirmWords = map[Step]string{Survey: "确认摸底和意愿", Design: "确认方案", Construction: "确认完工",
+	Acceptance: "确认验收和移交", Evaluation: "确认评估"}
+
 // Before is the step before, and whether there is one.
 func (s Step) Before() (Step, bool) {
 	for i, one := range Steps {
@@ -38,37 +42,22 @@ func (s Step) Before() (Step, bool) {
 	return "", false
 }
 
-// Outcome is where a vote stands, as a gate sees it.
-type Outcome string
-
-// The outcomes; the zero value is that there was none.
-const (
-	NoVote    Outcome = ""
-	Pending   Outcome = "pending"
-	Passed    Outcome = "passed"
-	NotPassed Outcome = "not_passed"
-	Annulled  Outcome = "annulled"
-	Replaced  Outcome = "replaced"
-)
-
 // Facts are what the gates of one project are judged by.
 type Facts struct {
 	Today quantity.Date
 	Done  map[Step]bool
 
-	Verdict Verdict
-	Willing Outcome // of the willingness survey as a motion
-	// Answered of Asked homes came to the best attended closed survey of the estate.
+	Verdict         Verdict
+	Willing, Scheme Consent
+	// Answered of Asked homes answered the consent question of the latest survey, if that was too few.
 	Answered, Asked int64
 
-	Scheme     Outcome       // the owners' vote on the scheme
-	ShownUntil quantity.Date // the last day of the scheme's publicity period
-	Objections int           // written ones that stand
-	Works      int           // lines of work
-	Untouched  []string      // those of which nothing is done
-	Total      quantity.Fen  // the budget
-	BySource   quantity.Fen  // what the sources come to
-	Named      bool          // who is responsible: unit and person
+	Shown     Publicity    // of the scheme
+	Works     int          // lines of work
+	Untouched []string     // those of which nothing is done
+	Total     quantity.Fen // the budget
+	BySource  quantity.Fen // what the sources come to
+	Named     bool         // who is responsible: unit and person
 
 	Reviewed, Tendered, AcceptanceReport, HandoverRecord bool // papers that are there
 
@@ -79,7 +68,7 @@ type Facts struct {
 	Qualified                            bool
 	AcceptedOn, ReportedOn, HandedOverOn quantity.Date
 
-	Satisfaction bool   // a survey of satisfaction ended on the day of acceptance or later
+	Satisfaction bool   // the estate answered a survey of satisfaction that ended on the day of acceptance or later
 	Unmanaged    string // why long-term management is not settled; empty when it is
 }
 
@@ -100,7 +89,7 @@ const GapEligibility = "eligibility"
 func (f Facts) Missing(step Step) []Gap {
 	var g gaps
 	if before, has := step.Before(); has {
-		g.addUnless(f.Done[before], codeStepBefore, "上一步“"+StepNames[before]+"”尚未完成")
+		g.addUnless(f.Done[before], codeStepBefore, "尚未"+ConfirmWords[before])
 	}
 	switch step {
 	case Survey:
@@ -130,41 +119,35 @@ var verdictWords = map[Verdict]string{
 }
 
 // checkSurvey: 「组织开展居民改造意愿调查工作，在群众改造意愿的基础上…提出改造建议」.
-//
-// Choice: a survey that is no motion reaches its base with two thirds of the
-// homes, as a willingness motion does by default.
 func (f Facts) checkSurvey(g *gaps) {
 	g.addUnless(f.Verdict == Eligible, GapEligibility, verdictWords[f.Verdict])
-	reached := f.Asked > 0 && f.Answered*3 >= f.Asked*2
-	switch {
-	case f.Willing == Passed || f.Willing == NoVote && reached:
-	case f.Willing == NotPassed:
-		g.addUnless(false, "willingness", "改造意愿调查没有通过")
-	case f.Willing == Annulled:
-		g.addUnless(false, "willingness", "改造意愿调查的结果已撤销")
-	case f.Willing == Pending:
-		g.addUnless(false, "willingness", "改造意愿调查尚无结果")
-	case f.Asked > 0:
-		g.addUnless(false, "willingness", fmt.Sprintf("意愿调查只有 %d 户作答，应达到 %d 户的三分之二", f.Answered, f.Asked))
-	default:
-		g.addUnless(false, "willingness", "尚未开展改造意愿调查")
-	}
+	g.addUnless(f.Willing.Outcome == Passed, "willingness", f.describeUnwilling())
 }
 
-//nolint:gosec // words of a finding
-var schemeWords = map[Outcome]string{NoVote: "改造方案尚未交业主表决", Pending: "改造方案的表决尚无结果", NotPassed: "改造方案的表决没有通过",
-	Annulled: "改造方案的表决已撤销", Replaced: "改造方案的表决已被新的决定取代"}
+func (f Facts) describeUnwilling() string {
+	switch {
+	case f.Willing.Outcome != NoVote:
+		return f.Willing.describeLack()
+	case f.Asked > 0:
+		return fmt.Sprintf("意愿调查只有 %d 户作答，应达到 %d 户的三分之二", f.Answered, f.Asked)
+	}
+	return "尚未开展改造意愿调查"
+}
 
 // checkDesign: 「先设计、拉清单、做预算、分责任、抓实施」.
 func (f Facts) checkDesign(g *gaps) {
-	g.addUnless(f.Scheme == Passed, "scheme", schemeWords[f.Scheme])
-	switch {
-	case f.ShownUntil == "":
-		g.addUnless(false, "publicity", "改造方案尚未公示")
-	case f.ShownUntil >= f.Today:
-		g.addUnless(false, "publicity", "公示期到"+f.ShownUntil.Words()+"为止，尚未结束")
+	if f.Scheme.Outcome == NoVote {
+		g.addUnless(false, "scheme", "改造方案尚未交业主表决")
+	} else {
+		g.addUnless(f.Scheme.Outcome == Passed, "scheme", f.Scheme.describeLack())
 	}
-	g.addUnless(f.Objections == 0, "objections", fmt.Sprintf("还有 %d 件书面异议没有处理完", f.Objections))
+	switch {
+	case f.Shown.Until == "":
+		g.addUnless(false, "publicity", "改造方案尚未公示")
+	case f.Shown.Until >= f.Today:
+		g.addUnless(false, "publicity", "公示期到"+f.Shown.Until.Words()+"为止，尚未结束")
+	}
+	g.addUnless(f.Shown.Objections == 0, "objections", fmt.Sprintf("还有 %d 件书面异议没有处理完", f.Shown.Objections))
 	g.addUnless(f.Works > 0, "works", "台账没有改造内容清单")
 	switch {
 	case f.Total == 0:

@@ -10,9 +10,8 @@ import (
 )
 
 const (
-	codeComplete       = "complete_step"
-	codeCollectAnswers = "collect_answers"
-	codeStepBefore     = "step_before"
+	codeComplete   = "complete_step"
+	codeStepBefore = "step_before"
 )
 
 func (p *Progress) findNext(stage Stage) *way.Step {
@@ -22,7 +21,7 @@ func (p *Progress) findNext(stage Stage) *way.Step {
 	case StageSurvey:
 		return p.nextOfGaps(Survey)
 	case StageWillingness:
-		return cmp.Or(p.nextOfWillingness(), p.Willingness.Counted.Next(), p.openProject())
+		return cmp.Or(p.nextOfWillingness(), p.postWishes(), p.openProject())
 	case StageScheme:
 		if p.Project.ID != "" && !p.Done[Survey] {
 			return p.nextOfGate(Survey)
@@ -47,8 +46,8 @@ func (p *Progress) nextOfGaps(step Step) *way.Step {
 
 func (p *Progress) nextOfGate(step Step) *way.Step {
 	return cmp.Or(p.nextOfGaps(step), &way.Step{
-		Code: codeComplete, Title: "确认完成“" + StepNames[step] + "”", Detail: "这一步需要的条件已经齐备。", Role: way.Street,
-		TargetID: p.Project.ID, Button: "去确认", Link: p.projectLink(""),
+		Code: codeComplete, Title: ConfirmWords[step], Detail: "需要的条件已经齐备。", Role: way.Street,
+		TargetID: p.Project.ID, Button: ConfirmWords[step], Link: p.projectLink(codeComplete),
 	})
 }
 
@@ -57,13 +56,19 @@ func (p *Progress) nextOfDesign() *way.Step {
 	switch {
 	case p.Project.ID == "":
 		return p.openProject()
-	case p.Plan.IsApproved && p.Works == 0 && p.Total == 0 && p.BySource == 0:
+	case p.hasApprovedPlan() && p.Works == 0 && p.Total == 0 && p.BySource == 0:
 		return &way.Step{Code: "fill_ledger", Title: "按方案填写项目台账", Detail: "把业主通过的改造内容、资金和工期填入台账。",
 			Role: way.Community, TargetID: p.Project.ID, Button: "按方案填写台账", Link: p.projectLink("fill_ledger")}
+	case p.OwesCollection():
+		return p.nextOfShares()
 	case !p.Done[Survey]:
 		return p.nextOfGate(Survey)
 	}
 	return p.nextOfGate(Design)
+}
+
+func (p *Progress) hasApprovedPlan() bool {
+	return p.Plan.IsApproved || slices.ContainsFunc(p.Buildings, func(b Building) bool { return b.Plan.IsApproved })
 }
 
 // nextOfWorks leads through construction, acceptance and evaluation. A project whose design was completed here
@@ -86,7 +91,7 @@ func (p *Progress) nextOfWorks(gate Step) *way.Step {
 	if len(missing) == 0 {
 		return p.nextOfGate(open)
 	}
-	return &way.Step{Code: codeStepBefore, Title: "补办“" + StepNames[open] + "”一步",
+	return &way.Step{Code: codeStepBefore, Title: "补办手续：" + ConfirmWords[open],
 		Detail: fmt.Sprintf("工程已经实施，这一步还缺 %d 项记录。可以补录，或报县级写明理由先行通过。", len(missing)),
 		Role:   way.Street, TargetID: p.Project.ID, Button: "查看项目", Link: p.projectLink("")}
 }
@@ -107,7 +112,7 @@ func (p *Progress) newEstateStep(code, title, detail, button string) *way.Step {
 
 func (p *Progress) fillFindings() *way.Step {
 	detail := "对照政策逐项排查，并填写建成年份。"
-	if p.Verdict == NotEligible || p.Verdict == Excluded {
+	if p.isRuledOut() {
 		detail = verdictWords[p.Verdict] + "。排查有误的请更正；确需改造的，报县级先行通过。"
 	}
 	return p.newEstateStep("fill_findings", "摸底排查", detail, "填写摸底表")
@@ -119,31 +124,48 @@ func (p *Progress) openProject() *way.Step {
 
 // nextOfWillingness returns nil when the gate accepts what residents have said.
 func (p *Progress) nextOfWillingness() *way.Step {
-	gap, lacks := p.findGap(Survey, "willingness")
-	if !lacks {
+	if p.Willing.Outcome == Passed {
 		return nil
 	}
-	ask := p.newEstateStep("ask_willingness", "征询改造意愿", gap.Message+"。", "征询意愿")
 	vote := p.Willingness.current()
 	if vote.IsRunning() || vote.State == way.Draft {
 		return vote.Next()
 	}
-	if step := nextOfPolls(p.WishSurveys); step != nil && p.Willing == NoVote { // after a vote, no survey counts
+	if step := p.nextOfBuildingWishes(); step != nil && p.Willing.AdmitsBuildings() {
 		return step
 	}
-	if vote.State == way.NoVote {
-		return ask
+	if step := nextOfPolls(p.WishSurveys); step != nil && p.Willing.AdmitsSurvey() {
+		return step
 	}
-	return cmp.Or(vote.Next(), vote.AskAgain("/motions/new?estate="+p.EstateID+"&kind=willingness"))
+	switch {
+	case p.Willing.Source == FromBuildings:
+		return cmp.Or(p.askBuildings(), p.askWillingness())
+	case p.Willing.Source == FromSurvey || vote.State == way.NoVote:
+		return p.askWillingness()
+	}
+	return cmp.Or(vote.Next(), vote.AskAgain(p.newWishLink()))
+}
+
+func (p *Progress) askWillingness() *way.Step {
+	return p.newEstateStep("ask_willingness", "征询改造意愿", p.describeUnwilling()+"。", "征询意愿")
+}
+
+func (p *Progress) newWishLink() string {
+	return "/motions/new?" + p.placeQuery() + "&kind=willingness"
+}
+
+// postWishes returns what the votes behind the estate's willingness still need; nil for nothing.
+func (p *Progress) postWishes() *way.Step {
+	if p.Willing.Source == FromBuildings {
+		return p.nextOfBuildingWishes()
+	}
+	return p.Willingness.Counted.Next()
 }
 
 // nextOfPolls returns the step of a survey that runs or is drafted; nil for none.
 func nextOfPolls(polls []Poll) *way.Step {
 	if i := slices.IndexFunc(polls, func(s Poll) bool { return !s.IsDraft && !s.IsOver }); i >= 0 {
-		s := polls[i]
-		return &way.Step{Code: codeCollectAnswers, Title: "收集问卷", Detail: "“" + s.Title + "”已发布。不用手机的住户，请入户填写。",
-			Role: way.Community, Waiting: true, DueOn: s.ClosesOn, TargetID: s.ID, Button: "查看问卷进度",
-			Link: "/surveys/" + s.ID}
+		return polls[i].Next()
 	}
 	if i := slices.IndexFunc(polls, func(s Poll) bool { return s.IsDraft }); i >= 0 {
 		s := polls[i]
@@ -157,6 +179,8 @@ func nextOfPolls(polls []Poll) *way.Step {
 func (p *Progress) nextOfSchemeVote() *way.Step {
 	vote := p.SchemeVotes.current()
 	switch {
+	case p.HasSchemesByBuilding():
+		return p.nextOfBuildingSchemes()
 	case vote.State == way.Passed || vote.IsRunning():
 		return vote.Next()
 	case vote.State == way.Draft && p.Plan.ID == "":
@@ -182,10 +206,10 @@ func (p *Progress) nextOfSchemeVote() *way.Step {
 // prepareScheme returns what the present version needs before its vote; nil for nothing.
 func (p *Progress) prepareScheme() *way.Step {
 	switch {
-	case p.Plan.ID == "" && p.HasPartialSchemes:
+	case p.Plan.ID == "" && p.HasUnitSchemes:
 		return nil
-	case p.Plan.ID == "" && p.ShownUntil != "": // the scheme is on paper
-		return p.nextOfPublicity(p.ShownUntil, p.PublicityID)
+	case p.Plan.ID == "" && p.Shown.Until != "": // the scheme is on paper
+		return p.nextOfShown()
 	case !p.Plan.IsPublished:
 		return p.writeScheme()
 	}
@@ -194,7 +218,7 @@ func (p *Progress) prepareScheme() *way.Step {
 
 func (p *Progress) writeScheme() *way.Step {
 	step := &way.Step{Code: "write_scheme", Title: "编制改造方案", Detail: "写明改造内容、概算、资金来源和工期。", Role: way.Community,
-		Button: "编制方案", Link: "/schemes/new?estate=" + p.EstateID}
+		Button: "编制方案", Link: "/schemes/new?" + p.placeQuery()}
 	if p.Plan.ID != "" {
 		step.Detail = "方案已起草，公布后居民才能看到。"
 		step.TargetID = p.Plan.ID
@@ -204,6 +228,8 @@ func (p *Progress) writeScheme() *way.Step {
 	return step
 }
 
+func (p *Progress) nextOfShown() *way.Step { return p.nextOfPublicity(p.Shown.Until, p.Shown.NoticeID) }
+
 func (p *Progress) nextOfPublicity(until quantity.Date, noticeID string) *way.Step {
 	switch {
 	case until == "":
@@ -211,7 +237,7 @@ func (p *Progress) nextOfPublicity(until quantity.Date, noticeID string) *way.St
 	case until >= p.Today:
 		return &way.Step{Code: "wait_publicity", Title: "等待方案公示期满", Detail: "公示期内，居民可以提出书面异议。",
 			Role: way.Community, Waiting: true, DueOn: until, TargetID: noticeID, Button: "查看公示", Link: "/notices/" + noticeID}
-	case p.Objections > 0:
+	case p.Shown.Objections > 0:
 		return p.answerObjections()
 	}
 	return nil
@@ -225,25 +251,25 @@ func (p *Progress) postScheme() *way.Step {
 		step.Button = "打开公示草稿"
 		step.Link = "/notices/" + p.Plan.PublicityDraftID + "/draft"
 	case !p.Plan.IsPublished:
-		step.Link = "/notices/new?estate=" + p.EstateID + "&template=scheme"
+		step.Link = "/notices/new?" + p.placeQuery() + "&template=scheme"
 	}
 	return step
 }
 
 func (p *Progress) answerObjections() *way.Step {
-	return &way.Step{Code: "answer_objections", Title: "处理书面异议", Detail: fmt.Sprintf("还有 %d 件没有处理完。", p.Objections),
-		Role: way.Community, TargetID: p.ObjectedToID, Button: "处理异议", Link: "/notices/" + p.ObjectedToID}
+	return &way.Step{Code: "answer_objections", Title: "处理书面异议", Detail: fmt.Sprintf("还有 %d 件没有处理完。", p.Shown.Objections),
+		Role: way.Community, TargetID: p.Shown.ObjectedToID, Button: "处理异议", Link: "/notices/" + p.Shown.ObjectedToID}
 }
 
 func (p *Progress) askOwners() *way.Step {
 	step := &way.Step{Code: "ask_owners", Title: "请业主表决方案", Detail: "方案已经公示，可以交全体业主表决。", Role: way.Community,
-		TargetID: p.Plan.ID, Button: "发起方案表决", Link: "/motions/new?estate=" + p.EstateID}
+		TargetID: p.Plan.ID, Button: "发起方案表决", Link: "/motions/new?" + p.placeQuery()}
 	switch {
 	case p.Plan.ID != "":
 		step.Link += "&scheme=" + p.Plan.ID
-	case p.HasPartialSchemes:
+	case p.HasUnitSchemes:
 		step.Title = "请全小区业主表决，或报县级先行通过"
-		step.Detail = "现在只有楼栋或单元的方案。“设计”一步须经全小区业主表决，或由县级写明理由先行通过。"
+		step.Detail = "现在只有单元的方案。开工前须经全小区或各栋的业主表决，或由县级写明理由先行通过。"
 	}
 	return step
 }
@@ -255,19 +281,19 @@ func (p *Progress) LinkOf(g Gap) string { return p.stepFor(g).Link }
 var ledgerSteps = map[string]struct{ title, button, form string }{
 	"works":             {"填写改造内容", "填写台账", "works"},
 	"budget":            {"填写总投资和资金来源", "填写台账", "budget"},
-	"responsible":       {"填写责任单位和责任人", "填写台账", "responsible"},
-	"budget_review":     {"上传预算评审材料", "上传材料", "budget_review"},
+	"responsible":       {"填写责任单位和责任人", "填写责任人", "responsible"},
+	"budget_review":     {"上传预算评审材料", "上传评审材料", "budget_review"},
 	"tender":            {"登记招标结果", "登记招标", "tender"},
-	"contractor":        {"登记施工单位", "填写台账", "contractor"},
+	"contractor":        {"登记施工单位", "登记施工单位", "contractor"},
 	"started":           {"登记开工", "登记开工日期", "started"},
-	"finished":          {"施工，完工后登记", "登记完工日期", "finished"},
+	"finished":          {"施工，完工后登记", "登记完工", "finished"},
 	"works_done":        {"上报工程进度", "上传进度", "works_done"},
 	"works_at_zero":     {"登记各项完成量", "登记完成量", "works_at_zero"},
 	"problems":          {"整改问题并销号", "查看问题", ""},
 	"accepted":          {"组织验收", "登记验收", "accepted"},
 	"qualified":         {"登记验收结论", "登记验收", "accepted"},
 	"warranty":          {"补录验收日期", "登记验收", "accepted"},
-	"acceptance_report": {"上传验收报告", "上传材料", "acceptance_report"},
+	"acceptance_report": {"上传验收报告", "上传验收报告", "acceptance_report"},
 	"reported":          {"向县政府办公室上报验收情况", "登记上报日期", "reported"},
 	"handover":          {"移交街道", "登记移交", "handover"},
 }
@@ -303,7 +329,10 @@ func (p *Progress) stepOutsideLedger(g Gap) *way.Step {
 	case "scheme":
 		return p.nextOfSchemeVote()
 	case "publicity":
-		return p.nextOfPublicity(p.ShownUntil, p.PublicityID)
+		if p.HasSchemesByBuilding() {
+			return p.nextOfBuildings((*Progress).nextOfShown)
+		}
+		return p.nextOfShown()
 	case "objections":
 		return p.answerObjections()
 	case "satisfaction":

@@ -40,29 +40,33 @@ type Progress struct {
 	EstateID string
 	Facts    // as the gates read them; without a project, those of the estate alone
 
-	FirstFindingOn            quantity.Date
-	Willingness, SchemeVotes  Votes
-	WishSurveys, RateSurveys  []Poll // on willingness and on satisfaction, the newest first
-	Plan                      Plan
-	HasPartialSchemes         bool   // of buildings or stairwells
-	PublicityID, ObjectedToID string // the notices behind ShownUntil and Objections
-	Project                   Entry
+	FirstFindingOn           quantity.Date
+	Willingness, SchemeVotes Votes
+	WishSurveys, RateSurveys []Poll // on willingness and on satisfaction, the newest first
+	Plan                     Plan
+	Buildings                []Building // empty unless one has a vote or a scheme
+	HasUnitSchemes           bool
+	Shares                   []Share
+	Project                  Entry
+
+	building *Building // see narrowTo
 }
 
-// Votes are the votes of the whole estate on one matter.
+// Votes are the votes of the whole estate, or of one building, on one matter.
 type Votes struct {
 	All     []way.Vote // the newest first
-	Counted way.Vote   // the one that the gate reads
+	Counted way.Vote   // the one that its consent rests on
 }
 
-// Poll is a survey of the whole estate that no vote carries.
+// Poll is a survey that asks the whole estate and that no vote carries.
 type Poll struct {
-	ID, Title             string
-	IsDraft, IsOver       bool
-	PublishedOn, ClosesOn quantity.Date
+	way.Survey
+	IsDraft, IsOver bool
+	IsShared        bool // with other estates
+	PublishedOn     quantity.Date
 }
 
-// Plan is the scheme of the whole estate; its ID is empty when there is none.
+// Plan is the scheme of the whole estate, or of one building; its ID is empty when there is none.
 type Plan struct {
 	ID          string
 	PublishedOn quantity.Date // of its first version
@@ -113,13 +117,14 @@ func FindWay(p Progress) Way {
 	var w Way
 	w.Stage, w.Since = p.findStage()
 	w.Next = p.findNext(w.Stage)
-	w.Lacking = p.listLacking(w.Stage)
+	w.Lacking = append(p.listLacking(w.Stage, w.Next), p.listUncollected(w.Stage)...)
 	w.IsTask = w.Next != nil && !w.Next.Waiting && w.Stage != StageNotStarted && !p.isDormant(w.Stage)
 	return w
 }
 
 func (p *Progress) findStage() (Stage, quantity.Date) {
 	done := p.Project.DoneOn
+	askedOn, plannedOn, votedOn := p.findFirstDays()
 	switch {
 	case p.Project.StoppedOn != "":
 		return StageStopped, p.Project.StoppedOn
@@ -131,13 +136,13 @@ func (p *Progress) findStage() (Stage, quantity.Date) {
 		return StageAcceptance, earliest(done[Construction], p.DoneOn, p.AcceptedOn)
 	case p.Done[Design] || p.StartOn != "":
 		return StageWorks, earliest(done[Design], p.StartOn)
-	case p.SchemeVotes.firstPublishedOn() != "":
-		return StageVote, p.SchemeVotes.firstPublishedOn()
-	case p.Project.ID != "" || p.Plan.PublishedOn != "":
-		return StageScheme, earliest(p.Project.OpenedOn, p.Plan.PublishedOn)
-	case p.firstAskedOn() != "":
-		return StageWillingness, p.firstAskedOn()
-	case p.Verdict == NotEligible || p.Verdict == Excluded:
+	case votedOn != "":
+		return StageVote, votedOn
+	case p.Project.ID != "" || plannedOn != "":
+		return StageScheme, earliest(p.Project.OpenedOn, plannedOn)
+	case askedOn != "":
+		return StageWillingness, askedOn
+	case p.isRuledOut():
 		return StageNotEligible, p.FirstFindingOn
 	case p.FirstFindingOn != "":
 		return StageSurvey, p.FirstFindingOn
@@ -150,17 +155,31 @@ func (p *Progress) isDormant(stage Stage) bool {
 	if !p.Project.IsImported || p.Project.IsWorkedOn {
 		return false
 	}
-	isUntouched := p.FirstFindingOn == "" && len(p.Willingness.All)+len(p.SchemeVotes.All)+len(p.WishSurveys) == 0 &&
-		p.Plan.ID == ""
+	hasOwnPoll := slices.ContainsFunc(p.WishSurveys, func(s Poll) bool { return !s.IsShared })
+	isUntouched := p.FirstFindingOn == "" && len(p.Willingness.All)+len(p.SchemeVotes.All)+len(p.Buildings) == 0 &&
+		!hasOwnPoll && p.Plan.ID == ""
 	return isUntouched || stage != StageScheme && stage != StageVote
 }
 
-func (p *Progress) firstAskedOn() quantity.Date {
-	first := p.Willingness.firstPublishedOn()
+func (p *Progress) isRuledOut() bool { return p.Verdict == NotEligible || p.Verdict == Excluded }
+
+// findFirstDays returns when willingness was first asked, a scheme first published, and its vote.
+func (p *Progress) findFirstDays() (askedOn, plannedOn, votedOn quantity.Date) {
+	askedOn = p.Willingness.firstPublishedOn()
+	plannedOn = p.Plan.PublishedOn
+	votedOn = p.SchemeVotes.firstPublishedOn()
 	for _, poll := range p.WishSurveys {
-		first = earliest(first, poll.PublishedOn)
+		if !poll.IsShared || !p.isRuledOut() { // a community's survey also reaches estates that are not to be renewed
+			askedOn = earliest(askedOn, poll.PublishedOn)
+		}
 	}
-	return first
+	for i := range p.Buildings {
+		b := &p.Buildings[i]
+		askedOn = earliest(askedOn, b.Willingness.firstPublishedOn())
+		plannedOn = earliest(plannedOn, b.Plan.PublishedOn)
+		votedOn = earliest(votedOn, b.SchemeVotes.firstPublishedOn())
+	}
+	return askedOn, plannedOn, votedOn
 }
 
 func (v Votes) firstPublishedOn() quantity.Date {
@@ -211,14 +230,17 @@ var stageOfGap = map[string]Stage{GapEligibility: StageSurvey, "publicity": Stag
 
 func (p *Progress) newLack(gate Step, g Gap) Lack {
 	step := p.stepFor(g)
-	if step.Code == codeCollectAnswers { // the gate does not know of a survey until it has ended
+	if step.Code == way.CollectAnswers { // the gate does not know of a survey until it has ended
 		g.Message = "问卷调查到" + step.DueOn.Words() + "为止，尚未结束"
 	}
-	return Lack{Code: g.Code, Message: g.Message, Link: step.Link, Stage: cmp.Or(stageOfGap[g.Code], lastStageOf[gate]),
-		Waiting: step.Waiting}
+	stage := cmp.Or(stageOfGap[g.Code], lastStageOf[gate])
+	if g.Code == codeComplete && gate == Survey { // it needs the project, and nothing more of the residents
+		stage = StageScheme
+	}
+	return Lack{Code: g.Code, Message: g.Message, Link: step.Link, Stage: stage, Waiting: step.Waiting}
 }
 
-func (p *Progress) listLacking(stage Stage) []Lack {
+func (p *Progress) listLacking(stage Stage, next *way.Step) []Lack {
 	lacking := []Lack{}
 	earlier := Steps[:max(slices.Index(Steps, gateOf[stage]), 0)]
 	if stage == StageDone {
@@ -226,7 +248,9 @@ func (p *Progress) listLacking(stage Stage) []Lack {
 	}
 	for _, step := range earlier {
 		for _, g := range p.listStanding(step) {
-			lacking = append(lacking, p.newLack(step, g))
+			if g.Code != codeComplete || next == nil || next.Code != codeComplete {
+				lacking = append(lacking, p.newLack(step, g))
+			}
 		}
 	}
 	for _, step := range []Step{Survey, Design} { // each of these gates spans two stages
@@ -239,7 +263,7 @@ func (p *Progress) listLacking(stage Stage) []Lack {
 	if stage != StageScheme && stage != StageVote {
 		return lacking
 	}
-	if post := p.Willingness.Counted.Next(); post != nil && p.Willing == Passed {
+	if post := p.postWishes(); post != nil && p.Willing.Outcome == Passed {
 		lacking = append(lacking, Lack{Code: post.Code, Message: "改造意愿调查的结果尚未公示", Link: post.Link,
 			Stage: StageWillingness})
 	}
@@ -256,7 +280,7 @@ func (p *Progress) listStanding(step Step) []Gap {
 	missing := p.ownGaps(step)
 	switch {
 	case !p.Done[step] && len(missing) == 0 && p.Project.ID != "":
-		return []Gap{{Code: codeComplete, Message: "“" + StepNames[step] + "”一步尚未确认完成"}}
+		return []Gap{{Code: codeComplete, Message: "尚未" + ConfirmWords[step]}}
 	case !p.Done[step] || p.Project.LetPass[step]:
 		return missing
 	}

@@ -10,8 +10,10 @@ import (
 
 type change func(*Progress)
 
+var prepared = way.Ticks{way.PostNotice: {}, way.PrintPapers: {}, way.TellGroup: {}}
+
 func voteIn(state way.VoteState, posted bool) Votes {
-	v := way.Vote{ID: "v", State: state, ResultPosted: posted}
+	v := way.Vote{ID: "v", State: state, ResultPosted: posted, Ticks: prepared}
 	if state != way.Draft {
 		v.PublishedOn = "2026-02-01"
 	}
@@ -22,15 +24,27 @@ func voteIn(state way.VoteState, posted bool) Votes {
 }
 
 var gateOutcomes = map[way.VoteState]Outcome{way.Open: Pending, way.Held: Pending, way.Counting: Pending,
-	way.Passed: Passed, way.Failed: NotPassed, way.Undetermined: NotPassed, way.Annulled: Annulled}
+	way.Passed: Passed, way.Failed: NotPassed, way.Undetermined: Undetermined, way.Annulled: Annulled}
+
+func consentBy(matter Matter, source Source, outcome Outcome) Consent {
+	if outcome == NoVote {
+		return Consent{Matter: matter}
+	}
+	return Consent{Matter: matter, Source: source, Result: Result{Outcome: outcome, HasQuorum: true}}
+}
 
 func wish(state way.VoteState, posted bool) change {
-	return func(p *Progress) { p.Willingness, p.Willing = voteIn(state, posted), gateOutcomes[state] }
+	return func(p *Progress) {
+		p.Willingness = voteIn(state, posted)
+		p.Willing = consentBy(OnWillingness, FromVote, gateOutcomes[state])
+	}
 }
 
 func decided(state way.VoteState, posted bool) change {
 	return func(p *Progress) {
-		p.SchemeVotes, p.Scheme, p.Plan.IsApproved = voteIn(state, posted), gateOutcomes[state], state == way.Passed
+		p.SchemeVotes = voteIn(state, posted)
+		p.Scheme = consentBy(OnScheme, FromVote, gateOutcomes[state])
+		p.Plan.IsApproved = state == way.Passed
 	}
 }
 
@@ -39,7 +53,7 @@ func found(verdict Verdict) change {
 }
 
 func shown(until quantity.Date) change {
-	return func(p *Progress) { p.ShownUntil, p.Plan.ShownUntil = until, until }
+	return func(p *Progress) { p.Shown.Until, p.Plan.ShownUntil = until, until }
 }
 
 func completed(steps ...Step) change {
@@ -64,6 +78,10 @@ func all(changes ...change) change {
 			c(p)
 		}
 	}
+}
+
+func owed(isPassedOver bool) change {
+	return func(p *Progress) { p.Shares = []Share{{SchemeID: "s", Amount: 100, IsPassedOver: isPassedOver}} }
 }
 
 func opened(p *Progress)    { p.Project.ID, p.Project.OpenedOn = "p", "2026-03-01" }
@@ -107,13 +125,12 @@ var (
 )
 
 func TestAnEstateHasOneStageAndOneNextStep(t *testing.T) {
-	polled := func(poll Poll, answered int64) change {
+	polled := func(poll Poll, outcome Outcome) change {
 		return func(p *Progress) {
 			poll.PublishedOn = "2026-02-01"
+			poll.Ticks = prepared
 			p.WishSurveys = []Poll{poll}
-			if poll.IsOver {
-				p.Answered, p.Asked = answered, 9
-			}
+			p.Willing = consentBy(OnWillingness, FromSurvey, outcome)
 		}
 	}
 	for _, c := range []struct {
@@ -136,10 +153,13 @@ func TestAnEstateHasOneStageAndOneNextStep(t *testing.T) {
 		{"a cancelled vote is asked again", wish(way.Cancelled, false), "willingness ask_again task"},
 		{"an annulled vote is asked again", wish(way.Annulled, false), "willingness ask_again task"},
 		{"an undetermined wish is asked again", wish(way.Undetermined, true), "willingness ask_again task"},
-		{"a survey collects answers", polled(Poll{}, 0), "willingness collect_answers"},
-		{"five of nine answers are too few", polled(Poll{IsOver: true}, 5), "willingness ask_willingness task"},
-		{"six of nine are enough", polled(Poll{IsOver: true}, 6), "willingness open_project task"},
-		{"a survey stands after a cancelled vote", all(polled(Poll{IsOver: true}, 6), wish(way.Cancelled, false)),
+		{"a survey collects answers", polled(Poll{}, NoVote), "willingness collect_answers"},
+		{"too few answers ask again", polled(Poll{IsOver: true}, NoVote), "willingness ask_willingness task"},
+		{"so does a survey's no", polled(Poll{IsOver: true}, NotPassed), "willingness ask_willingness task"},
+		{"a community's survey leaves an excluded estate out", all(found(Excluded), polled(Poll{IsShared: true}, NoVote)),
+			"not_eligible"},
+		{"a survey's yes leads to the project", polled(Poll{IsOver: true}, Passed), "willingness open_project task"},
+		{"a survey stands after a cancelled vote", all(wish(way.Cancelled, false), polled(Poll{IsOver: true}, Passed)),
 			"willingness open_project task"},
 		{"a yes leads to the project", willing, "willingness open_project task"},
 		{"a project opened first needs its findings", opened, "scheme fill_findings task"},
@@ -149,9 +169,9 @@ func TestAnEstateHasOneStageAndOneNextStep(t *testing.T) {
 		{"what the county let pass is not next", all(opened, letPass(Survey)), "scheme write_scheme task"},
 		{"a scheme without a project goes on", published, "scheme post_scheme task"},
 		{"the last day of a publicity waits", all(admitted, published, shown("2026-06-30")), "scheme wait_publicity"},
-		{"objections are answered", all(posted, func(p *Progress) { p.Objections = 1 }), "scheme answer_objections task"},
+		{"objections are answered", all(posted, func(p *Progress) { p.Shown.Objections = 1 }), "scheme answer_objections task"},
 		{"the owners are asked", posted, "scheme ask_owners task"},
-		{"schemes of buildings leave a choice", all(admitted, func(p *Progress) { p.HasPartialSchemes = true }),
+		{"schemes of stairwells leave a choice", all(admitted, func(p *Progress) { p.HasUnitSchemes = true }),
 			"scheme ask_owners task"},
 		{"a scheme's vote runs", all(published, decided(way.Open, false)), "vote collect_ballots"},
 		{"a refused scheme is asked again", all(posted, decided(way.Failed, true)), "vote ask_again task"},
@@ -163,6 +183,9 @@ func TestAnEstateHasOneStageAndOneNextStep(t *testing.T) {
 		{"a passed scheme needs a project", all(published, decided(way.Passed, true)), "vote open_project task"},
 		{"an empty ledger is filled", approved, "vote fill_ledger task"},
 		{"a publicity that was left out is in the way", all(approved, filled, shown("")), "vote post_scheme task"},
+		{"the ledger comes before the residents' part", all(approved, owed(false)), "vote fill_ledger task"},
+		{"which is then collected", all(approved, filled, owed(false)), "vote open_collection task"},
+		{"or passed over", all(approved, filled, owed(true)), "vote complete_step task"},
 		{"the design is completed", all(approved, filled), "vote complete_step task"},
 		{"works begin with the gate's first gap", designed, "works budget_review task"},
 		{"an annulment does not undo works", all(designed, decided(way.Annulled, true)), "works budget_review task"},
@@ -173,7 +196,8 @@ func TestAnEstateHasOneStageAndOneNextStep(t *testing.T) {
 		{"a rejection is no acceptance", all(finished, handedOver,
 			func(p *Progress) { p.Qualified, p.Project.IsRejected = false, true }), "acceptance qualified task"},
 		{"residents rate the works", delivered, "evaluation satisfaction task"},
-		{"their survey waits", all(delivered, func(p *Progress) { p.RateSurveys = []Poll{{}} }), "evaluation collect_answers"},
+		{"their survey waits", all(delivered, func(p *Progress) { p.RateSurveys = []Poll{{Survey: way.Survey{Ticks: prepared}}} }),
+			"evaluation collect_answers"},
 		{"management is settled", all(delivered, func(p *Progress) { p.Satisfaction = true }), "evaluation management task"},
 		{"the end has no step", all(delivered, rated, completed(Evaluation)), "done"},
 		{"nor has a stopped project", all(designed, func(p *Progress) { p.Project.StoppedOn = "2026-06-01" }), "stopped"},
@@ -212,6 +236,12 @@ func TestWhatEarlierStagesLackIsListed(t *testing.T) {
 		{"what the county let pass", all(opened, eligible, letPass(Survey)), "willingness:willingness"},
 		{"a consent that was lost", all(designed, decided(way.Annulled, true)), "vote:scheme"},
 		{"a result that was not posted", all(admitted, wish(way.Passed, false)), "willingness:post_result"},
+		{"the next step is not also lacking", all(willing, opened), ""},
+		{"a step that was not confirmed is not the residents'", all(willing, opened, published, shown("2026-06-29"),
+			decided(way.Open, false)), "scheme:complete_step"},
+		{"a collection that is next", all(approved, filled, owed(false)), ""},
+		{"one that was passed over", all(approved, filled, owed(true)), "vote:open_collection"},
+		{"one that the works overtook", all(designed, owed(false)), "vote:open_collection"},
 		{"a vote that still runs", all(opened, eligible, wish(way.Open, false)), "willingness:willingness waits"},
 	} {
 		var codes []string
@@ -228,7 +258,9 @@ func TestWhatEarlierStagesLackIsListed(t *testing.T) {
 }
 
 func TestASurveyThatRunsIsNotCalledMissing(t *testing.T) {
-	asked := func(p *Progress) { p.WishSurveys = []Poll{{PublishedOn: "2026-06-20", ClosesOn: "2026-07-04"}} }
+	asked := func(p *Progress) {
+		p.WishSurveys = []Poll{{PublishedOn: "2026-06-20", Survey: way.Survey{ClosesOn: "2026-07-04", Ticks: prepared}}}
+	}
 	lack := findWayAfter(all(opened, eligible, asked)).Lacking[0]
 	if lack.Message != "问卷调查到2026年7月4日为止，尚未结束" || !lack.Waiting {
 		t.Errorf("%+v", lack)
@@ -236,7 +268,7 @@ func TestASurveyThatRunsIsNotCalledMissing(t *testing.T) {
 }
 
 func TestEveryGapLeadsToItsFormOrPage(t *testing.T) {
-	p := Progress{EstateID: "e", Project: Entry{ID: "p"}, Facts: Facts{Objections: 1, OpenProblems: 1,
+	p := Progress{EstateID: "e", Project: Entry{ID: "p"}, Facts: Facts{Shown: Publicity{Objections: 1}, OpenProblems: 1,
 		Untouched: []string{"屋面"}, Unmanaged: "尚未确定"}}
 	for _, step := range Steps {
 		for _, g := range p.ownGaps(step) {
@@ -244,5 +276,43 @@ func TestEveryGapLeadsToItsFormOrPage(t *testing.T) {
 				t.Errorf("the gap %s has no step", g.Code)
 			}
 		}
+	}
+}
+
+func TestBuildingsAreLedOneByOne(t *testing.T) {
+	ownPlan := Plan{ID: "s", PublishedOn: "2026-04-01", IsPublished: true}
+	passed := Building{ID: "b1", Label: "1栋", Plan: ownPlan, SchemeVotes: voteIn(way.Passed, true)}
+	running := Building{ID: "b1", Label: "1栋", Plan: ownPlan, SchemeVotes: voteIn(way.Open, false)}
+	untouched := []Building{{ID: "b2", Label: "2栋"}, {ID: "b3", Label: "3栋"}}
+	for _, c := range []struct {
+		first   Building
+		outcome Outcome
+		want    string
+	}{
+		{Building{ID: "b1", Label: "1栋", Plan: ownPlan}, NoVote, "scheme 1栋：公示改造方案 /notices/new?scheme=s"},
+		{running, Pending, "vote 2栋、3栋：编制改造方案 /schemes/new?estate=e&building=b2"},
+		{passed, Pending, "vote 2栋、3栋：编制改造方案 /schemes/new?estate=e&building=b2"},
+	} {
+		w := findWayAfter(all(admitted, func(p *Progress) {
+			p.Buildings = append([]Building{c.first}, untouched...)
+			p.Scheme = consentBy(OnScheme, FromBuildings, c.outcome)
+		}))
+		if got := string(w.Stage) + " " + w.Next.Title + " " + w.Next.Link; got != c.want {
+			t.Errorf("got %q, want %q", got, c.want)
+		}
+		if !strings.Contains(w.Next.Detail, "2栋、3栋还没有") {
+			t.Errorf("the buildings without a scheme are not named: %s", w.Next.Detail)
+		}
+	}
+}
+
+func TestThePublicityOfBuildingsNeedsEachOfThem(t *testing.T) {
+	early := Building{Shown: Publicity{Until: "2026-05-01", Objections: 2, ObjectedToID: "n"}}
+	late := Building{Shown: Publicity{Until: "2026-06-01"}}
+	if got := SumPublicities([]Building{early, late, early}); got.Until != "2026-06-01" || got.Objections != 2 {
+		t.Errorf("%+v", got)
+	}
+	if got := SumPublicities([]Building{early, {}}); got.Until != "" {
+		t.Errorf("a building without a publicity is overlooked: %+v", got)
 	}
 }

@@ -49,7 +49,14 @@ const stageWords = computed((): string => {
       <small>{{ stageWords }}</small>
     </td>
     <td class="consent">
-      <template v-if="row.consent">
+      <template v-if="row.agreement && row.agreement.motion_id !== (row.consent?.motion_id ?? '')">
+        <FigureLink v-if="row.agreement.survey_id" :to="'/surveys/' + row.agreement.survey_id" right="surveys.read">
+          {{ row.agreement.headline }}
+        </FigureLink>
+        <FigureLink v-else :to="owner.home" right="registry.read">{{ row.agreement.headline }}</FigureLink>
+        <small>{{ row.agreement.words }}</small>
+      </template>
+      <template v-else-if="row.consent">
         <FigureLink :class="{ late: row.consent.at_risk }" :to="'/motions/' + row.consent.motion_id" right="tally.read">
           {{ row.consent.lines[0] }}
         </FigureLink>

@@ -1,0 +1,56 @@
+package project
+
+import (
+	"slices"
+
+	"gongdi/model/quantity"
+	"gongdi/model/rule/way"
+)
+
+// CodeOpenCollection is the code of the step that asks residents for their part.
+const CodeOpenCollection = "open_collection"
+
+// Share is the residents' own part of a passed scheme, for which no collection is published.
+type Share struct {
+	SchemeID     string
+	Amount       quantity.Fen
+	DraftID      string // of its collection
+	IsPassedOver bool
+}
+
+// OwesCollection reports whether a share is neither being collected nor passed over. No gate depends on it.
+func (p *Progress) OwesCollection() bool { return p.nextOfShares() != nil }
+
+func (p *Progress) nextOfShares() *way.Step {
+	i := slices.IndexFunc(p.Shares, func(s Share) bool { return !s.IsPassedOver })
+	if i < 0 {
+		return nil
+	}
+	return p.openCollection(p.Shares[i])
+}
+
+func (s Share) describe() string {
+	return "方案中的居民出资 " + s.Amount.String() + " 元尚未开始筹集"
+}
+
+func (p *Progress) openCollection(s Share) *way.Step {
+	step := &way.Step{Code: CodeOpenCollection, Title: "筹集居民出资", Detail: s.describe() + "。", Role: way.Community,
+		TargetID: s.SchemeID, Button: "发起筹资", Link: "/funds/estate/" + p.EstateID + "?do=new_collection&scheme=" + s.SchemeID}
+	if s.DraftID != "" {
+		step.Button = "打开筹资草稿"
+		step.Link = "/funds/collections/" + s.DraftID
+	}
+	return step
+}
+
+// listUncollected returns the shares that were passed over, or that the works have overtaken.
+func (p *Progress) listUncollected(stage Stage) []Lack {
+	var lacking []Lack
+	for _, s := range p.Shares {
+		if stage != StageStopped && (s.IsPassedOver || stage != StageVote) {
+			lacking = append(lacking, Lack{Code: CodeOpenCollection, Message: s.describe(), Link: p.openCollection(s).Link,
+				Stage: StageVote})
+		}
+	}
+	return lacking
+}

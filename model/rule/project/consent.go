@@ -1,0 +1,199 @@
+package project
+
+import (
+	"slices"
+	"time"
+)
+
+// Matter is what an estate's residents consent to.
+type Matter string
+
+// The matters.
+const (
+	OnWillingness Matter = "willingness"
+	OnScheme      Matter = "scheme"
+)
+
+// Source is where an estate's consent comes from.
+type Source string
+
+// The sources, the highest first.
+const (
+	FromVote      Source = "vote"
+	FromBuildings Source = "buildings"
+	FromSurvey    Source = "survey"
+)
+
+// Outcome is what a source says.
+type Outcome string
+
+// The outcomes; the zero value is that nobody was asked.
+const (
+	NoVote       Outcome = ""
+	Pending      Outcome = "pending"
+	Passed       Outcome = "passed"
+	NotPassed    Outcome = "not_passed"
+	Undetermined Outcome = "undetermined"
+	Annulled     Outcome = "annulled"
+	Replaced     Outcome = "replaced"
+	Hidden       Outcome = "hidden" // by a survey's anonymity
+)
+
+// Result is what one vote or survey came to, by heads.
+type Result struct {
+	ID                         string
+	Outcome                    Outcome
+	EndedAt                    time.Time
+	HasQuorum, IsChallenged    bool
+	Roll, Participating, Agree int64
+}
+
+func (r Result) isRefusal() bool { return r.Outcome == NotPassed && r.HasQuorum }
+
+func (r Result) lacksQuorum() bool { return r.Outcome == NotPassed && !r.HasQuorum && !r.IsChallenged }
+
+// PlaceVotes are the votes of an estate or a building on one matter. A Result without an ID means none.
+type PlaceVotes struct {
+	Label   string // of a building
+	Sealed  Result // the one that counts
+	Running Result
+}
+
+// Sources are everything that an estate's residents said on one matter, without drafts and cancelled votes.
+type Sources struct {
+	Matter    Matter
+	Estate    PlaceVotes
+	Buildings []PlaceVotes // each one with dwellings, whether or not it voted
+	Surveys   []Result     // closed ones with a consent question, the latest first
+}
+
+// Consent is what an estate's residents say on a matter. Its Source is empty when nobody was asked.
+type Consent struct {
+	Matter Matter
+	Source Source
+	Result // of buildings, only the outcome and its time: their figures are never added up
+
+	Buildings, BuildingsPassed int
+	Named                      []string // the buildings that stand in the way of a yes
+}
+
+// FindConsent returns the first source that exists, whether it says yes or no. A running vote makes that pending,
+// unless a yes stands. Gates, the way, the board and reports all read this one function.
+func (s *Sources) FindConsent() Consent {
+	standing := s.findStanding()
+	isOutranked := standing.Source == FromVote && !s.yields(standing)
+	switch {
+	case standing.Outcome == Passed:
+	case s.Estate.Running.ID != "":
+		return s.newConsent(FromVote, s.Estate.Running)
+	case !isOutranked && slices.ContainsFunc(s.Buildings, func(b PlaceVotes) bool { return b.Running.ID != "" }):
+		return s.sumBuildings(true)
+	}
+	return standing
+}
+
+// findStanding returns the consent by what has ended.
+func (s *Sources) findStanding() Consent {
+	said := slices.DeleteFunc([]Consent{s.newConsent(FromVote, s.Estate.Sealed), s.sumBuildings(false), s.findSurvey()},
+		func(c Consent) bool { return c.Outcome == NoVote })
+	if len(said) > 0 && said[0].Source == FromVote && s.yields(said[0]) {
+		later := slices.DeleteFunc(slices.Clone(said), func(c Consent) bool { return !c.EndedAt.After(said[0].EndedAt) })
+		if len(later) > 0 {
+			said = later
+		}
+	}
+	var partial *Consent // only some buildings have voted
+	for _, c := range said {
+		switch {
+		case c.Outcome == Pending:
+			partial = &c
+		case c.Outcome == Passed && s.isRefusedLater(c, said):
+		case c.Outcome == Passed || partial == nil:
+			return c
+		}
+	}
+	if partial != nil {
+		return *partial
+	}
+	return Consent{Matter: s.Matter}
+}
+
+// yields reports whether a vote gives way to a later source.
+func (s *Sources) yields(vote Consent) bool { return s.Matter == OnWillingness && vote.lacksQuorum() }
+
+// isRefusedLater reports whether a later no has ended a yes. Owners' decisions do not end that way.
+func (s *Sources) isRefusedLater(yes Consent, said []Consent) bool {
+	return s.Matter == OnWillingness &&
+		slices.ContainsFunc(said, func(c Consent) bool { return c.isRefusal() && c.EndedAt.After(yes.EndedAt) })
+}
+
+func (s *Sources) newConsent(source Source, r Result) Consent {
+	return Consent{Matter: s.Matter, Source: source, Result: r}
+}
+
+// findSurvey returns the latest survey that two thirds answered. A hidden result counts for nothing, so it is
+// returned only if there is no other.
+func (s *Sources) findSurvey() Consent {
+	var hidden Result
+	for _, r := range s.Surveys {
+		switch {
+		case !r.HasQuorum:
+		case r.Outcome != Hidden:
+			return s.newConsent(FromSurvey, r)
+		case hidden.ID == "":
+			hidden = r
+		}
+	}
+	return s.newConsent(FromSurvey, hidden)
+}
+
+// buildingOutcomes are ordered so that the first which any building has is that of the estate.
+var buildingOutcomes = []Outcome{NotPassed, Annulled, Replaced, Undetermined, Pending, Passed}
+
+// sumBuildings says no as soon as one building has refused, and yes when all have passed. With isRunning it is
+// pending whatever they said before.
+func (s *Sources) sumBuildings(isRunning bool) Consent {
+	c := Consent{Matter: s.Matter, Source: FromBuildings, Buildings: len(s.Buildings)}
+	if !isRunning && !slices.ContainsFunc(s.Buildings, func(b PlaceVotes) bool { return b.Sealed.ID != "" }) {
+		return c
+	}
+	byOutcome := map[Outcome][]PlaceVotes{}
+	for _, b := range s.Buildings {
+		outcome := b.Sealed.Outcome
+		if outcome == NoVote || b.Sealed.lacksQuorum() || isRunning && outcome != Passed {
+			outcome = Pending
+		}
+		byOutcome[outcome] = append(byOutcome[outcome], b)
+	}
+	c.BuildingsPassed = len(byOutcome[Passed])
+	c.Outcome = buildingOutcomes[slices.IndexFunc(buildingOutcomes, func(o Outcome) bool { return len(byOutcome[o]) > 0 })]
+	dated := byOutcome[c.Outcome]
+	if c.Outcome == Pending {
+		dated = s.Buildings
+	}
+	for _, b := range dated {
+		c.HasQuorum = c.HasQuorum || b.Sealed.HasQuorum
+		if b.Sealed.EndedAt.After(c.EndedAt) {
+			c.EndedAt = b.Sealed.EndedAt
+		}
+	}
+	if c.Outcome != Passed {
+		for _, b := range byOutcome[c.Outcome] {
+			c.Named = append(c.Named, b.Label)
+		}
+	}
+	if isRunning {
+		c.Outcome = Pending
+	}
+	return c
+}
+
+// AdmitsBuildings reports whether votes of buildings could still bring a yes.
+func (c Consent) AdmitsBuildings() bool {
+	return c.Source != FromVote || c.Matter == OnWillingness && c.lacksQuorum()
+}
+
+// AdmitsSurvey reports whether a new survey could still bring a yes.
+func (c Consent) AdmitsSurvey() bool {
+	return c.AdmitsBuildings() && (c.Source != FromBuildings || c.Outcome == Pending)
+}

@@ -1,0 +1,99 @@
+package project
+
+import (
+	"fmt"
+	"strings"
+)
+
+//nolint:gosec // Passed is no password
+var outcomeWords = map[Outcome]string{Pending: "进行中", Passed: "通过", NotPassed: "未通过", Undetermined: "待定",
+	Annulled: "已撤销", Replaced: "已被取代", Hidden: "不显示"}
+
+// DescribeSource names where the consent comes from.
+func (c Consent) DescribeSource() string {
+	name := "意愿调查"
+	if c.Matter == OnScheme {
+		name = "方案表决"
+	}
+	switch c.Source {
+	case FromSurvey:
+		return "入户问卷"
+	case FromBuildings:
+		return "各栋" + name
+	default:
+		return name
+	}
+}
+
+// Headline names the source and the outcome.
+func (c Consent) Headline() string {
+	if c.Outcome == Hidden {
+		return "入户问卷匿名，结果不显示"
+	}
+	return c.DescribeSource() + outcomeWords[c.Outcome]
+}
+
+// DescribeOutcome returns the outcome for a table's cell, with its source unless that is the estate's vote.
+func (c Consent) DescribeOutcome() string {
+	switch c.Source {
+	case FromBuildings:
+		return outcomeWords[c.Outcome] + "（" + c.DescribeFigures() + "）"
+	case FromSurvey:
+		return outcomeWords[c.Outcome] + "（" + c.DescribeSource() + "）"
+	default:
+		return outcomeWords[c.Outcome]
+	}
+}
+
+// HasCount reports whether Agree is known and still stands.
+func (c Consent) HasCount() bool {
+	return c.Roll > 0 && (c.Outcome == Passed || c.Outcome == NotPassed || c.Outcome == Undetermined)
+}
+
+// DescribeFigures returns the agreement with its base in a few words, or the outcome where there is no count.
+func (c Consent) DescribeFigures() string {
+	switch {
+	case c.Source == FromBuildings:
+		return fmt.Sprintf("%d/%d 栋通过", c.BuildingsPassed, c.Buildings)
+	case c.HasCount():
+		return fmt.Sprintf("同意 %d/%d 户", c.Agree, c.Roll)
+	case c.Outcome == Hidden:
+		return "结果不显示"
+	}
+	return outcomeWords[c.Outcome]
+}
+
+//nolint:gosec // words of a finding
+var lackWords = map[Outcome]string{Pending: "尚无结果", NotPassed: "没有通过", Undetermined: "结果待定", Annulled: "已撤销",
+	Replaced: "已被新的决定取代"}
+
+// describeLack says why a consent opens no gate.
+func (c Consent) describeLack() string {
+	name := "改造意愿调查"
+	if c.Matter == OnScheme {
+		name = "改造方案的表决"
+	}
+	switch {
+	case c.Outcome == Hidden:
+		return "匿名问卷不显示本小区的结果，不能作为改造意愿的依据；请用实名问卷或意愿表决再征询"
+	case c.Source == FromSurvey:
+		return fmt.Sprintf("入户问卷作答的 %d 户中只有 %d 户同意改造，不足三分之二", c.Participating, c.Agree)
+	case c.Source == FromBuildings && c.Outcome == Pending && len(c.Named) > 0:
+		return name + "还差" + joinLabels(c.Named)
+	case c.Source == FromBuildings && len(c.Named) > 0:
+		return joinLabels(c.Named) + "的" + name + lackWords[c.Outcome]
+	case c.Matter == OnWillingness && c.Outcome == Annulled:
+		return name + "的结果已撤销"
+	}
+	return name + lackWords[c.Outcome]
+}
+
+// mostLabels keeps a step's title on one line.
+const mostLabels = 8
+
+func joinLabels(labels []string) string {
+	if len(labels) > mostLabels {
+		return fmt.Sprintf("%s等 %d 栋", strings.Join(labels[:mostLabels], "、"), len(labels))
+	}
+	return strings.Join(labels, "、")
+}

@@ -1,0 +1,277 @@
+package projects
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"gorm.io/gorm"
+
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/model/rule/opinion"
+	"gongdi/model/rule/project"
+	"gongdi/model/rule/vote"
+	"gongdi/model/rule/way"
+	"gongdi/service/registry"
+	"gongdi/service/schemes"
+	"gongdi/service/surveys"
+	"gongdi/service/voting"
+)
+
+// Consents are what an estate's residents said.
+type Consents struct {
+	Willing, Scheme         project.Consent
+	WillingVote, SchemeVote voting.VoteState      // of the whole estate, whether or not the consent rests on them
+	Survey                  *surveys.EstateSurvey // the latest closed one with a consent question
+	Satisfaction            *surveys.EstateSurvey // the latest closed one that the estate answered
+
+	Running []*model.Motion // the votes that Willing and Scheme wait for
+}
+
+// Shown returns the consent that stands for the estate: the scheme's, else the willingness.
+func (c *Consents) Shown() project.Consent {
+	if c.Scheme.Source != "" {
+		return c.Scheme
+	}
+	return c.Willing
+}
+
+// ConsentsOf reads what residents said of an estate.
+func (s *Service) ConsentsOf(ctx context.Context, estateID string) (Consents, error) {
+	all, err := s.consentsOf(ctx, []string{estateID})
+	if err != nil {
+		return Consents{}, err
+	}
+	return *all[estateID], nil
+}
+
+// consentsOf reads what residents said of several estates.
+func (s *Service) consentsOf(ctx context.Context, estateIDs []string) (map[string]*Consents, error) {
+	out := map[string]*Consents{}
+	for some := range slices.Chunk(estateIDs, mostRows) {
+		records, err := s.readConsents(s.DB.Read(ctx), some)
+		if err != nil {
+			return nil, err
+		}
+		for _, id := range some {
+			c, err := records.findConsents(id)
+			if err != nil {
+				return nil, err
+			}
+			out[id] = &c
+		}
+	}
+	return out, nil
+}
+
+// readConsents reads only the votes and the surveys.
+func (s *Service) readConsents(tx *gorm.DB, estateIDs []string) (*records, error) {
+	r := &records{now: s.Now()}
+	return r, s.addConsents(tx, r, estateIDs)
+}
+
+func (s *Service) addConsents(tx *gorm.DB, r *records, estateIDs []string) (err error) {
+	subjects := append([]model.Subject{schemeSubject}, ManagementSubjects...)
+	if r.votes, err = voting.ReadEstateVotes(tx, s.Key, &s.opened, estateIDs, subjects); err != nil {
+		return err
+	}
+	if r.surveys, err = s.Surveys.ListByEstate(tx, estateIDs); err != nil {
+		return err
+	}
+	isAskedByBuilding := func(id string) bool {
+		return slices.ContainsFunc(r.votes[id].OfBuildings,
+			func(m *model.Motion) bool { return isOnWillingness(m) || isOnScheme(m) })
+	}
+	return r.addBuildings(tx, estateIDs, isAskedByBuilding)
+}
+
+// addBuildings reads the buildings of the estates that need them and do not have them yet.
+func (r *records) addBuildings(tx *gorm.DB, estateIDs []string, needs func(estateID string) bool) error {
+	ids := slices.DeleteFunc(slices.Clone(estateIDs), func(id string) bool { return r.buildings[id] != nil || !needs(id) })
+	if len(ids) == 0 {
+		return nil
+	}
+	rows, err := registry.ListDwellingBuildings(tx, ids)
+	if r.buildings == nil {
+		r.buildings = map[string][]model.Building{}
+	}
+	for _, b := range rows {
+		r.buildings[b.EstateID] = append(r.buildings[b.EstateID], b)
+	}
+	return err
+}
+
+// renewalSubjects are those on which a building's willingness vote is about the renewal. One about its lift is not.
+var renewalSubjects = []model.Subject{"", "other", "alteration", schemeSubject}
+
+func isOnWillingness(m *model.Motion) bool {
+	return m.Kind == model.Willingness && !m.OtherMatter &&
+		(m.ScopeType == model.ScopeEstate || slices.Contains(renewalSubjects, m.Subject))
+}
+
+func isOnScheme(m *model.Motion) bool { return schemes.IsOnScheme(m) && !m.OtherMatter }
+
+var motionsOn = map[project.Matter]func(*model.Motion) bool{project.OnWillingness: isOnWillingness,
+	project.OnScheme: isOnScheme}
+
+func (r *records) findConsents(estateID string) (Consents, error) {
+	var c Consents
+	var err error
+	votes := r.votes[estateID]
+	if c.WillingVote, err = votes.Latest(isOnWillingness); err != nil {
+		return c, err
+	}
+	if c.SchemeVote, err = votes.Latest(isOnScheme); err != nil {
+		return c, err
+	}
+	if c.Willing, err = r.findConsent(estateID, project.OnWillingness); err != nil {
+		return c, err
+	}
+	if c.Scheme, err = r.findConsent(estateID, project.OnScheme); err != nil {
+		return c, err
+	}
+	for _, m := range votes.Motions {
+		if m.Stage == model.StagePublished && (m.ID == c.Willing.ID || m.ID == c.Scheme.ID) {
+			c.Running = append(c.Running, m)
+		}
+	}
+	for i := range r.surveys[estateID] {
+		e := &r.surveys[estateID][i]
+		if c.Survey == nil && e.Consent != nil {
+			c.Survey = e
+		}
+		if c.Satisfaction == nil && e.Satisfaction && e.Answered > 0 && r.isOver(e) {
+			c.Satisfaction = e
+		}
+	}
+	return c, nil
+}
+
+func (r *records) isOver(e *surveys.EstateSurvey) bool {
+	return e.Survey.StatusAt(r.now) == model.SurveyClosed
+}
+
+func (r *records) findConsent(estateID string, matter project.Matter) (project.Consent, error) {
+	sources := project.Sources{Matter: matter}
+	var err error
+	if sources.Estate, err = newPlaceVotes(r.votes[estateID], matter); err != nil {
+		return project.Consent{}, err
+	}
+	for _, b := range r.buildings[estateID] {
+		votes, err := newPlaceVotes(r.votes[estateID].OfBuilding(b.ID), matter)
+		if err != nil {
+			return project.Consent{}, err
+		}
+		votes.Label = b.Label
+		sources.Buildings = append(sources.Buildings, votes)
+	}
+	for i := range r.surveys[estateID] {
+		if e := &r.surveys[estateID][i]; matter == project.OnWillingness && e.Consent != nil {
+			sources.Surveys = append(sources.Surveys, newSurveyResult(e))
+		}
+	}
+	return sources.FindConsent(), nil
+}
+
+func newPlaceVotes(votes *voting.EstateVotes, matter project.Matter) (project.PlaceVotes, error) {
+	var place project.PlaceVotes
+	matches := motionsOn[matter]
+	for _, m := range votes.Motions {
+		if m.Stage == model.StagePublished && matches(m) {
+			place.Running = project.Result{ID: m.ID, Outcome: project.Pending, Roll: m.RollHeads}
+			break
+		}
+	}
+	sealed, err := votes.Latest(func(m *model.Motion) bool { return m.Stage == model.StageSealed && matches(m) })
+	if err != nil || sealed.Motion == nil {
+		return place, err
+	}
+	place.Sealed = project.Result{ID: sealed.MotionID, Outcome: sealedOutcomes[sealed.Outcome], HasQuorum: sealed.QuorumMet,
+		IsChallenged: sealed.Motion.IsChallenged(), Roll: sealed.Totals.Roll.Heads,
+		Participating: sealed.Totals.Participating().Heads, Agree: sealed.Totals.Agree.Heads}
+	if sealed.Motion.SealedAt != nil {
+		place.Sealed.EndedAt = *sealed.Motion.SealedAt
+	}
+	return place, nil
+}
+
+var sealedOutcomes = map[vote.Outcome]project.Outcome{vote.Passed: project.Passed, vote.NotPassed: project.NotPassed,
+	vote.Undetermined: project.Undetermined, voting.OutcomeAnnulled: project.Annulled,
+	voting.OutcomeReplaced: project.Replaced}
+
+func newSurveyResult(e *surveys.EstateSurvey) project.Result {
+	r := project.Result{ID: e.Survey.ID, Outcome: project.NotPassed, EndedAt: e.EndedAt, Roll: e.Homes}
+	if e.Consent.IsHidden {
+		r.Outcome = project.Hidden
+		r.HasQuorum, _ = opinion.DecideConsent(e.Homes, e.Answered, 0)
+		return r
+	}
+	r.Participating = e.Consent.Participating
+	r.Agree = e.Consent.Agree
+	hasQuorum, isAgreed := opinion.DecideConsent(r.Roll, r.Participating, r.Agree)
+	r.HasQuorum = hasQuorum
+	if hasQuorum && isAgreed {
+		r.Outcome = project.Passed
+	}
+	return r
+}
+
+// listVotes returns the votes of an estate or a building with their steps; countedID is the one that counts.
+func (r *records) listVotes(of *voting.EstateVotes, matter project.Matter, countedID string) (project.Votes, error) {
+	var votes project.Votes
+	for _, m := range of.Motions {
+		if !motionsOn[matter](m) {
+			continue
+		}
+		outcome, err := of.OutcomeOf(m, nil)
+		if err != nil {
+			return votes, err
+		}
+		one := voting.NewWayVote(m, outcome, r.results, r.now)
+		votes.All = append(votes.All, one)
+		if m.ID == countedID {
+			votes.Counted = one
+		}
+	}
+	return votes, nil
+}
+
+func (r *records) listBuildingVotes(of *voting.EstateVotes, matter project.Matter) (project.Votes, error) {
+	counted, err := of.Latest(motionsOn[matter])
+	if err != nil {
+		return project.Votes{}, err
+	}
+	return r.listVotes(of, matter, counted.MotionID)
+}
+
+// addSurveys adds the surveys that have steps, and what the gates read of the closed ones.
+func (r *records) addSurveys(p *project.Progress, c *Consents) {
+	if e := c.Survey; e != nil {
+		p.Asked = e.Homes
+		p.Answered = e.Consent.Participating
+		if e.Consent.IsHidden {
+			p.Answered = e.Answered
+		}
+	}
+	if e := c.Satisfaction; e != nil {
+		p.Satisfaction = p.AcceptedOn != "" && !e.EndedAt.Before(p.AcceptedOn.Start())
+	}
+	for i := range r.surveys[p.EstateID] {
+		e := &r.surveys[p.EstateID][i]
+		v := e.Survey
+		poll := project.Poll{IsDraft: v.Stage == model.SurveyDraft, IsOver: r.isOver(e),
+			IsShared: v.AudienceType != model.ToEstate, PublishedOn: dayOf(v.PublishedAt)}
+		poll.Survey = way.Survey{ID: v.ID, Title: v.Title, ClosesOn: quantity.DateOf(v.ClosesAt.Add(-time.Millisecond)),
+			Ticks: v.Ticks, ByStreet: v.AudienceType == model.ToStreet}
+		if v.MotionID != "" || poll.IsDraft && poll.IsShared { // its steps are those of its vote, or of its author
+			continue
+		}
+		if e.Satisfaction {
+			p.RateSurveys = append(p.RateSurveys, poll)
+		}
+		if e.AsksConsent {
+			p.WishSurveys = append(p.WishSurveys, poll)
+		}
+	}
+}

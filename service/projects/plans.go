@@ -1,0 +1,140 @@
+package projects
+
+import (
+	"slices"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/store"
+	"gongdi/model"
+	"gongdi/model/rule/project"
+	"gongdi/service/funds/dues"
+	"gongdi/service/notices"
+	"gongdi/service/schemes"
+	"gongdi/service/voting"
+)
+
+// readSchemes reads the estates' schemes, how they were shown, and the collections that they call for.
+func (r *records) readSchemes(tx *gorm.DB, estateIDs []string) error {
+	versions, err := schemes.ListEstateVersions(tx, estateIDs)
+	if err != nil {
+		return err
+	}
+	r.versions = store.GroupBy(versions, func(v *schemes.EstateVersion) string { return v.EstateID })
+	var schemeIDs, payingIDs []string
+	for _, v := range versions {
+		if v.ScopeType != model.ScopeUnit && v.Version == 1 {
+			schemeIDs = append(schemeIDs, v.SchemeID)
+		}
+		if v.ResidentsFen > 0 && v.MotionID != "" {
+			payingIDs = append(payingIDs, v.EstateID)
+		}
+	}
+	if r.posted, err = notices.ListSchemeNotices(tx, estateIDs, schemeIDs); err != nil || len(payingIDs) == 0 {
+		return err
+	}
+	r.collections, err = dues.ListEstateCollections(tx, payingIDs)
+	return err
+}
+
+func (r *records) hasBuildingScheme(estateID string) bool {
+	return slices.ContainsFunc(r.versions[estateID],
+		func(v schemes.EstateVersion) bool { return v.ScopeType == model.ScopeBuilding })
+}
+
+// addSchemes adds the scheme of the estate and those of its buildings. An estate whose scheme is on paper has the vote
+// on the subject, and what was shown to the whole estate.
+func (r *records) addSchemes(p *project.Progress) error {
+	votes := r.votes[p.EstateID]
+	p.HasUnitSchemes = slices.ContainsFunc(r.versions[p.EstateID],
+		func(v schemes.EstateVersion) bool { return v.ScopeType == model.ScopeUnit && v.PublishedAt != nil })
+	shown := r.posted.ShownTo(p.EstateID, func(model.Matter) bool { return true })
+	var err error
+	if p.Plan, p.Shown, err = r.readPlan(p, p.EstateID, votes, shown); err != nil {
+		return err
+	}
+	for _, row := range r.buildings[p.EstateID] {
+		b, err := r.newBuilding(p, row)
+		if err != nil {
+			return err
+		}
+		p.Buildings = append(p.Buildings, b)
+	}
+	if p.HasSchemesByBuilding() {
+		p.Shown = project.SumPublicities(p.Buildings)
+	}
+	return nil
+}
+
+func (r *records) newBuilding(p *project.Progress, row model.Building) (project.Building, error) {
+	b := project.Building{ID: row.ID, Label: row.Label}
+	votes := r.votes[p.EstateID].OfBuilding(row.ID)
+	var err error
+	if b.Willingness, err = r.listBuildingVotes(votes, project.OnWillingness); err != nil {
+		return b, err
+	}
+	if b.SchemeVotes, err = r.listBuildingVotes(votes, project.OnScheme); err != nil {
+		return b, err
+	}
+	shown := r.posted.ShownTo(row.ID, func(model.Matter) bool { return true })
+	if shown.LastDay == "" && shown.Unsettled == 0 { // a notice to the estate counts, unless it is another building's
+		shown = r.posted.ShownTo(p.EstateID, func(about model.Matter) bool {
+			return about.Type != model.SchemeMatter("", 0).Type || about.ID == p.Plan.ID
+		})
+	}
+	b.Plan, b.Shown, err = r.readPlan(p, row.ID, votes, shown)
+	return b, err
+}
+
+// readPlan returns the scheme of an estate or a building, and the publicity of its passed version, or else shown.
+// It adds that version's residents' part to the estate's shares.
+func (r *records) readPlan(p *project.Progress, scopeID string, votes *voting.EstateVotes,
+	shown notices.Publicity) (project.Plan, project.Publicity, error) {
+	own := slices.DeleteFunc(slices.Clone(r.versions[p.EstateID]),
+		func(v schemes.EstateVersion) bool { return v.ScopeID != scopeID })
+	plan := project.Plan{PublicityDraftID: shown.DraftID}
+	if len(own) > 0 {
+		plan = r.newPlan(own, votes)
+	}
+	approved, err := schemes.FindApproved(own, votes)
+	if approved != nil {
+		plan.IsApproved = true
+		r.addShare(p, approved)
+		if ofVersion := r.posted.ShownOf(approved.Matter()); ofVersion.LastDay != "" {
+			shown = ofVersion
+		}
+	}
+	return plan, project.Publicity{Until: shown.LastDay, Objections: shown.Unsettled, NoticeID: shown.NoticeID,
+		ObjectedToID: shown.ObjectedToID}, err
+}
+
+// newPlan describes a scheme from its versions, the highest first.
+func (r *records) newPlan(versions []schemes.EstateVersion, votes *voting.EstateVotes) project.Plan {
+	present := versions[0]
+	shown := r.posted.ShownAsPresent(present.EstateID, present.Matter())
+	if present.ScopeType != model.ScopeEstate {
+		shown = r.posted.ShownOf(present.Matter())
+	}
+	plan := project.Plan{ID: present.SchemeID, IsPublished: present.PublishedAt != nil, ShownUntil: shown.LastDay,
+		PublicityID: shown.NoticeID, PublicityDraftID: shown.DraftID}
+	for _, v := range versions {
+		if v.PublishedAt != nil {
+			plan.PublishedOn = dayOf(v.PublishedAt)
+		}
+	}
+	motions := votes.Motions
+	if i := slices.IndexFunc(motions, isOnScheme); i >= 0 && motions[i].PublishedAt != nil {
+		plan.IsNewerThanVote = present.MotionID != motions[i].ID && !present.CreatedAt.Before(*motions[i].PublishedAt)
+	}
+	return plan
+}
+
+func (r *records) addShare(p *project.Progress, approved *schemes.EstateVersion) {
+	if approved.ResidentsFen == 0 {
+		return
+	}
+	if isAsked, draftID := r.collections[p.EstateID].FindFor(approved); !isAsked {
+		p.Shares = append(p.Shares, project.Share{SchemeID: approved.SchemeID, Amount: approved.ResidentsFen,
+			DraftID: draftID, IsPassedOver: approved.CollectionPassedOver})
+	}
+}

@@ -1,0 +1,22 @@
+package registry
+
+import (
+	"fmt"
+
+	"gorm.io/gorm"
+
+	"gongdi/model"
+)
+
+const buildingsWithDwellings = `SELECT b.id, b.estate_id, b.label FROM buildings b WHERE b.estate_id IN ?
+AND EXISTS (SELECT 1 FROM units u JOIN properties p ON p.unit_id = u.id WHERE u.building_id = b.id AND ` +
+	Dwelling + " AND " + Living + ") ORDER BY b.sort_key, b.id"
+
+// ListDwellingBuildings returns the buildings of some estates that have dwellings, in their order.
+func ListDwellingBuildings(db *gorm.DB, estateIDs []string) ([]model.Building, error) {
+	var rows []model.Building
+	if err := db.Raw(buildingsWithDwellings, estateIDs).Scan(&rows).Error; err != nil {
+		return nil, fmt.Errorf("list the buildings of %d estates: %w", len(estateIDs), err)
+	}
+	return rows, nil
+}

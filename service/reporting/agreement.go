@@ -1,0 +1,86 @@
+package reporting
+
+import (
+	"context"
+
+	"gongdi/model/rule/project"
+	"gongdi/model/rule/vote"
+	"gongdi/service/document"
+	"gongdi/service/projects"
+	"gongdi/service/voting/count"
+)
+
+// Agreement is an estate's consent as its gates read it. What is hidden or does not apply is null.
+type Agreement struct {
+	Matter  project.Matter   `json:"matter" enum:"willingness,scheme"`
+	Source  project.Source   `json:"source" enum:"vote,buildings,survey"`
+	Outcome *project.Outcome `json:"outcome" nullable:"true" doc:"pending, passed, not_passed, undetermined, annulled or replaced; null where anonymity hides it"`
+
+	Roll          *int64 `json:"roll_heads" nullable:"true" doc:"of a survey, the estate's homes; buildings are never added up"`
+	Participating *int64 `json:"participating_heads" nullable:"true"`
+	Agree         *int64 `json:"agree_heads" nullable:"true" doc:"null until the seal"`
+
+	Buildings       *int `json:"buildings" nullable:"true" doc:"those with dwellings, if the source is buildings"`
+	BuildingsPassed *int `json:"buildings_passed" nullable:"true"`
+
+	MotionID string `json:"motion_id,omitempty" doc:"in an assembly, the question's"`
+	SurveyID string `json:"survey_id,omitempty"`
+	Headline string `json:"headline" example:"入户问卷通过" doc:"the source and the outcome in words"`
+	Words    string `json:"words" example:"同意 68/81 户" doc:"the figures in words"`
+}
+
+// NewAgreement describes a consent; it returns nil when nobody was asked. Turnouts are those of running votes.
+func NewAgreement(c project.Consent, turnouts map[string]vote.Count) *Agreement {
+	if c.Source == "" {
+		return nil
+	}
+	a := &Agreement{Matter: c.Matter, Source: c.Source, Headline: c.Headline(), Words: c.DescribeFigures()}
+	if c.Outcome != project.Hidden {
+		a.Outcome = &c.Outcome
+	}
+	switch c.Source {
+	case project.FromBuildings:
+		a.Buildings = &c.Buildings
+		a.BuildingsPassed = &c.BuildingsPassed
+	case project.FromSurvey:
+		a.SurveyID = c.ID
+	case project.FromVote:
+		a.MotionID = c.ID
+	}
+	if c.Roll > 0 {
+		a.Roll = &c.Roll
+	}
+	if c.HasCount() {
+		a.Participating = &c.Participating
+		a.Agree = &c.Agree
+	}
+	if turnout, isRunning := turnouts[a.MotionID]; isRunning {
+		a.Participating = &turnout.Heads
+	}
+	return a
+}
+
+// ReadAgreements describes an estate's willingness, and the consent that stands for it on the board.
+func (s *Service) ReadAgreements(ctx context.Context, c *projects.Consents) (willing, shown *Agreement, err error) {
+	var turnouts map[string]vote.Count
+	if len(c.Running) > 0 {
+		turnouts, err = count.ReadTurnouts(s.DB.Read(ctx), c.Running)
+	}
+	return NewAgreement(c.Willing, turnouts), NewAgreement(c.Shown(), turnouts), err
+}
+
+// newAgreementPart prints an estate's consent on both matters.
+func newAgreementPart(said *projects.Consents) document.ReportPart {
+	part := document.ReportPart{Title: "全小区的结论", Heads: workHeads("事项", "依据和结果", "同意情况"),
+		Note: "依次取全小区的表决、各栋的表决、入户问卷中最先有的一种；各栋的表决不相加。入户问卷只用于改造意愿。"}
+	addRow := func(name string, c project.Consent) {
+		row := []any{name, "尚未开展", "—"}
+		if c.Source != "" {
+			row = []any{name, c.Headline(), c.DescribeFigures()}
+		}
+		part.Rows = append(part.Rows, row)
+	}
+	addRow("改造意愿", said.Willing)
+	addRow("改造方案", said.Scheme)
+	return part
+}
