@@ -29,6 +29,7 @@ type Candidate struct {
 	Homes                         int64
 	Cases                         int64 // of the past year that count
 	Project                       string
+	BuiltUntil                    int             `gorm:"-"` // the last eligible year
 	Verdict                       project.Verdict `gorm:"-"`
 	Points                        []Evidence      `gorm:"-"`
 }
@@ -37,6 +38,24 @@ type Candidate struct {
 // looked at.
 func (c *Candidate) Missing() []Evidence {
 	return slices.DeleteFunc(slices.Clone(c.Points), func(e Evidence) bool { return e.Met() })
+}
+
+// ListObstacles returns the answers that make the estate not eligible or excluded.
+func (c *Candidate) ListObstacles() []project.Gap {
+	var obstacles []project.Gap
+	for _, p := range c.Missing() {
+		message := "“" + p.Name + "”排查为“不是”"
+		switch {
+		case p.Answer == project.Unknown:
+			continue
+		case p.Aspect == project.BuiltBefore:
+			message = p.Why
+		case p.Excludes:
+			message = "“" + p.Name + "”排查为“是”，属于政策排除的情形"
+		}
+		obstacles = append(obstacles, project.Gap{Code: string(p.Aspect), Message: message})
+	}
+	return obstacles
 }
 
 // Evidence is the judgement of one aspect with what somebody found.
@@ -102,6 +121,7 @@ func (s *Service) weighCandidate(c *Candidate, profile county.Profile, found map
 	}
 	verdict, points := project.Judge(facts)
 	c.Verdict = verdict
+	c.BuiltUntil = facts.BuiltUntil
 	for _, p := range points {
 		if profile.Policy != model.DefaultPolicy {
 			p.Clause = profile.Policy.Cite()

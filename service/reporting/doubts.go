@@ -6,30 +6,23 @@ import (
 	"slices"
 
 	"gongdi/internal/store"
-	"gongdi/model"
 	"gongdi/service/access"
-	"gongdi/service/doubts"
 )
 
 var doubtWork = Job{Code: "doubts", Label: "待核实的投票和签字", List: api + "/doubts?status=open"}
 
-// addDoubts puts the open doubts first in the day's work, estate by estate.
-func (s *Service) addDoubts(ctx context.Context, caller model.Caller, t *Today) error {
-	if !caller.Role.May(model.CheckPaper) {
+// addDoubts puts the doubts that the reader may decide first in the day's work, estate by estate.
+func (s *Service) addDoubts(ctx context.Context, r *reader, t *Today) error {
+	if len(r.doubts) == 0 {
 		return nil
 	}
-	db := s.DB.Read(ctx)
-	open, err := s.Doubts.Find(db, doubts.Filter{Area: caller.AreaCode, Status: model.DoubtOpen})
-	if err != nil || len(open) == 0 {
-		return err
-	}
-	names, err := store.ReadNames(db, "SELECT id, name FROM estates WHERE area_code BETWEEN ?",
-		access.Area(caller.AreaCode))
+	names, err := store.ReadNames(s.DB.Read(ctx), "SELECT id, name FROM estates WHERE area_code BETWEEN ?",
+		access.Area(r.AreaCode))
 	if err != nil {
 		return fmt.Errorf("name the estates of doubts: %w", err)
 	}
 	job := doubtWork
-	for _, d := range open {
+	for _, d := range r.doubts {
 		i := slices.IndexFunc(job.Places, func(w Waiting) bool { return w.EstateID == d.EstateID })
 		if i < 0 {
 			i = len(job.Places)
@@ -38,6 +31,6 @@ func (s *Service) addDoubts(ctx context.Context, caller model.Caller, t *Today) 
 		job.Places[i].Count++
 	}
 	t.Jobs = slices.Insert(t.Jobs, 0, job.sumPlaces())
-	t.Total += int64(len(open))
+	t.Total += int64(len(r.doubts))
 	return nil
 }

@@ -24,7 +24,10 @@ OR NOT EXISTS (SELECT 1 FROM projects p WHERE p.estate_id = e.id)
   AND (EXISTS (SELECT 1 FROM estate_findings f WHERE f.estate_id = e.id)
   OR EXISTS (SELECT 1 FROM motions m WHERE m.estate_id = e.id)
   OR EXISTS (SELECT 1 FROM schemes c WHERE c.estate_id = e.id)
-  OR e.id IN (SELECT v.audience_id FROM surveys v WHERE v.area_code BETWEEN @area))) ORDER BY e.name, e.id`
+  OR e.id IN (SELECT v.audience_id FROM surveys v WHERE v.area_code BETWEEN @area)
+  OR EXISTS (SELECT 1 FROM surveys v WHERE v.area_code IN (e.area_code, SUBSTR(e.area_code, 1, 9))
+    AND v.audience_type IN ('community', 'street') AND v.published_at IS NOT NULL)))
+ORDER BY e.name, e.id`
 
 // addNextSteps adds a line for each estate whose next step the caller can do now.
 func (s *Service) addNextSteps(ctx context.Context, caller model.Caller, t *Today) error {

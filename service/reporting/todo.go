@@ -9,7 +9,6 @@ import (
 
 	"gongdi/model"
 	"gongdi/model/quantity"
-	"gongdi/service/access"
 	"gongdi/service/complaints"
 	"gongdi/service/registry/binding"
 	"gongdi/service/safety"
@@ -97,6 +96,7 @@ GROUP BY m.id, m.title, e.id, e.name ORDER BY e.name, m.id`
 COUNT(*) AS count, 0 AS overdue
 FROM roll_corrections x JOIN motions m ON m.id = x.motion_id JOIN estates e ON e.id = m.estate_id
 WHERE m.area_code BETWEEN @area AND +m.stage = 'published' AND x.status = 'proposed'
+AND x.proposed_by NOT IN @own
 GROUP BY m.id, m.title, e.id, e.name
 ORDER BY e.name, m.id`
 	evidenceRequests = `SELECT m.id AS motion_id, m.title, e.id AS estate_id, e.name AS estate, '' AS building,
@@ -107,7 +107,7 @@ ORDER BY e.name, m.id`
 	votesOnHold = `SELECT m.id AS motion_id, m.title, e.id AS estate_id, e.name AS estate, '' AS building,
 1 AS count, CASE WHEN m.closes_at <= @now THEN 1 ELSE 0 END AS overdue
 FROM motions m JOIN estates e ON e.id = m.estate_id
-WHERE m.id IN ` + motion.Held + ` AND m.area_code BETWEEN @area ORDER BY m.closes_at, m.id`
+WHERE @role = 'street' AND m.id IN ` + motion.Held + ` AND m.area_code BETWEEN @area ORDER BY m.closes_at, m.id`
 	papersUnlogged = `SELECT m.id AS motion_id, m.title, e.id AS estate_id, e.name AS estate, COUNT(*) AS count
 FROM motions m JOIN estates e ON e.id = m.estate_id CROSS JOIN roll_voters v ON v.motion_id = m.id
 WHERE m.area_code BETWEEN @area AND +m.stage = 'published' AND ` + motion.AwaitsReceipt + `
@@ -118,21 +118,23 @@ WHERE m.area_code BETWEEN @area AND +m.stage = 'published' AND m.closes_at <= @n
 AND (` + motion.BoxUnopened + ` OR ` + motion.SheetsUnentered + ` > 0) ORDER BY m.count_until, m.id`
 	grantsPending = `SELECT e.id AS estate_id, e.name AS estate, '' AS building, COUNT(*) AS count, 0 AS overdue
 FROM grants x JOIN estates e ON e.id = x.estate_id
-WHERE x.area_code BETWEEN @area AND x.source = 'paper' AND x.status = 'pending' GROUP BY e.id, e.name
-ORDER BY e.name, e.id`
+WHERE x.area_code BETWEEN @area AND x.source = 'paper' AND x.status = 'pending' AND x.entered_by NOT IN @own
+GROUP BY e.id, e.name ORDER BY e.name, e.id`
 	vouchersEntered = `SELECT e.id AS estate_id, e.name AS estate, '' AS building, COUNT(*) AS count, 0 AS overdue
-FROM (SELECT estate_id FROM vouchers WHERE area_code BETWEEN @area AND stage = 'entered'
-UNION ALL SELECT estate_id FROM fund_raises WHERE area_code BETWEEN @area AND stage = 'entered') x
+FROM (SELECT estate_id FROM vouchers WHERE area_code BETWEEN @area AND stage = 'entered' AND entered_by NOT IN @own
+UNION ALL SELECT estate_id FROM fund_raises WHERE area_code BETWEEN @area AND stage = 'entered'
+AND entered_by NOT IN @own) x
 JOIN estates e ON e.id = x.estate_id GROUP BY e.id, e.name ORDER BY e.name, e.id`
 	accountsNamed = `SELECT e.id AS estate_id, e.name AS estate, '' AS building, COUNT(*) AS count, 0 AS overdue
 FROM pay_account_changes x JOIN estates e ON e.id = x.estate_id
-WHERE x.area_code BETWEEN @area GROUP BY e.id, e.name ORDER BY e.name, e.id`
+WHERE x.area_code BETWEEN @area AND x.entered_by NOT IN @own GROUP BY e.id, e.name ORDER BY e.name, e.id`
 	inStairwell = `SELECT u.id AS unit_id, CONCAT(b.label, u.label) AS title, e.id AS estate_id, e.name AS estate,
 b.label AS building, COUNT(*) AS count `
 	byStairwell = ` GROUP BY u.id, u.label, e.id, e.name, b.label, b.sort_key ORDER BY e.name, e.id, b.sort_key, u.label`
 	liftSheets  = inStairwell + `FROM lift_signatures x CROSS JOIN properties p ON p.id = x.property_id
 JOIN units u ON u.id = p.unit_id JOIN buildings b ON b.id = p.building_id JOIN estates e ON e.id = p.estate_id
-WHERE e.area_code BETWEEN @area AND x.channel = 'paper' AND x.confirmed_at IS NULL AND x.lapsed_by = ''` + byStairwell
+WHERE e.area_code BETWEEN @area AND x.channel = 'paper' AND x.confirmed_at IS NULL AND x.lapsed_by = ''
+AND x.entered_by NOT IN @own` + byStairwell
 	liftsAsked = inStairwell + `
 FROM lift_campaigns x JOIN units u ON u.id = x.unit_id JOIN buildings b ON b.id = u.building_id
 JOIN estates e ON e.id = x.estate_id
@@ -141,23 +143,25 @@ WHERE l.unit_id = x.unit_id AND l.stage = 'open')` + byStairwell
 	liftsRevised = inStairwell + `
 FROM lift_revisions x JOIN lift_plans l ON l.id = x.plan_id JOIN units u ON u.id = l.unit_id
 JOIN buildings b ON b.id = u.building_id JOIN estates e ON e.id = l.estate_id
-WHERE x.area_code BETWEEN @area AND l.stage = 'open'` + byStairwell
+WHERE x.area_code BETWEEN @area AND l.stage = 'open' AND x.proposed_by NOT IN @own` + byStairwell
 	liftAccounts = `SELECT l.id AS lift_plan_id, l.unit_label AS title, e.id AS estate_id, e.name AS estate, 1 AS count
 FROM lift_plans l JOIN estates e ON e.id = l.estate_id WHERE l.area_code BETWEEN @area AND (%s) ORDER BY e.name, l.id`
 	withdrawalWaits = `l.stage = 'open'
-AND EXISTS (SELECT 1 FROM lift_withdrawals w WHERE w.plan_id = l.id AND w.version = l.version)`
-	settlementWaits  = "EXISTS (SELECT 1 FROM lift_settlements s WHERE s.plan_id = l.id AND s.stage = 'proposed')"
-	settlementNeeded = "NOT " + settlementWaits + ` AND EXISTS (SELECT 1 FROM ledgers g
+AND EXISTS (SELECT 1 FROM lift_withdrawals w WHERE w.plan_id = l.id AND w.version = l.version
+AND w.requested_by NOT IN @own)`
+	proposedSettlement = "SELECT 1 FROM lift_settlements s WHERE s.plan_id = l.id AND s.stage = 'proposed'"
+	settlementWaits    = "EXISTS (" + proposedSettlement + " AND s.computed_by NOT IN @own)"
+	settlementNeeded   = "NOT EXISTS (" + proposedSettlement + `) AND EXISTS (SELECT 1 FROM ledgers g
 WHERE g.purpose_type = 'lift' AND g.purpose_id = l.id AND g.needs_settlement = 1)`
 	revisionsWaiting = `SELECT n.id AS notice_id, n.title, n.audience_label AS estate, 1 AS count
 FROM notice_revisions x JOIN notices n ON n.id = x.notice_id
-WHERE n.area_code BETWEEN @area AND n.stage = 'published' ORDER BY n.audience_label, n.id`
+WHERE n.area_code BETWEEN @area AND n.stage = 'published' AND x.proposed_by NOT IN @own ORDER BY n.audience_label, n.id`
 	endingsWaiting = `SELECT e.id AS estate_id, e.name AS estate, COUNT(*) AS count FROM endings x
 JOIN estates e ON e.id = x.estate_id WHERE x.area_code BETWEEN @area AND x.requested_by > ''
-GROUP BY e.id, e.name ORDER BY e.name, e.id`
+AND ` + endingToConfirm + ` GROUP BY e.id, e.name ORDER BY e.name, e.id`
 	endingTasks = `SELECT e.id AS estate_id, e.name AS estate, COUNT(*) AS count FROM ending_tasks t
 JOIN endings x ON x.id = t.ending_id JOIN estates e ON e.id = x.estate_id
-WHERE x.area_code BETWEEN @area AND t.done_at IS NULL GROUP BY e.id, e.name ORDER BY e.name, e.id`
+WHERE x.area_code BETWEEN @area AND t.done_at IS NULL AND x.kind IN @kinds GROUP BY e.id, e.name ORDER BY e.name, e.id`
 )
 
 var workKinds = []workKind{
@@ -171,7 +175,7 @@ var workKinds = []workKind{
 	{"wrong_tries", "有人反复试填他人信息绑定房屋，请电话核实", "/wrong-tries", model.DecideBindings, homes +
 		fmt.Sprintf(atHome, "("+binding.GuessedHomes+")", "1 = 1")},
 	{"representations", "代表、监护等身份待审核", "/representations?status=pending", model.DecideBindings, homes +
-		fmt.Sprintf(atHome, "representations", "x.status = 'pending'")},
+		fmt.Sprintf(atHome, "representations", "x.status = 'pending' AND x.entered_by NOT IN @own")},
 	{"grants", "纸质委托书待审核", "/grants?status=pending", model.CheckPaper, grantsPending},
 	{"disputes", "共有人争议待处理", "/motions/{id}/disputes", model.CheckPaper, disputesOpen},
 	{"paper_readings", "纸质票复核不一致，待更正", "/motions/{id}/readings", model.EnterPaper, readingsOpen},
@@ -232,7 +236,14 @@ type Today struct {
 
 // Todo reads what the first screen of a member of staff shows.
 func (s *Service) Todo(ctx context.Context, caller model.Caller) (*Today, error) {
-	jobs, total, err := s.listJobs(ctx, caller)
+	r, err := s.newReader(ctx, caller)
+	if err != nil {
+		return nil, err
+	}
+	if err := s.sortDoubts(ctx, r); err != nil {
+		return nil, err
+	}
+	jobs, total, err := s.listJobs(ctx, caller, s.newParameters(r))
 	if err != nil {
 		return nil, err
 	}
@@ -245,7 +256,7 @@ func (s *Service) Todo(ctx context.Context, caller model.Caller) (*Today, error)
 	if t.Soon, err = s.upcomingDeadlines(ctx, caller); err != nil {
 		return nil, err
 	}
-	if err := s.addDoubts(ctx, caller, t); err != nil {
+	if err := s.addDoubts(ctx, r, t); err != nil {
 		return nil, err
 	}
 	if err := s.addNextSteps(ctx, caller, t); err != nil {
@@ -283,8 +294,9 @@ func sumOf(jobs []Job) (n int64) {
 
 // listJobs are all kinds of work that wait; what nobody has to do is left out. In the total a
 // case that stands in several jobs is one.
-func (s *Service) listJobs(ctx context.Context, caller model.Caller) (_ []Job, total int64, _ error) {
-	jobs, err := s.doorJobs(ctx, caller)
+func (s *Service) listJobs(ctx context.Context, caller model.Caller,
+	values map[string]any) (_ []Job, total int64, _ error) {
+	jobs, err := s.doorJobs(ctx, caller, values)
 	if err != nil {
 		return nil, 0, err
 	}
@@ -293,8 +305,6 @@ func (s *Service) listJobs(ctx context.Context, caller model.Caller) (_ []Job, t
 		return nil, 0, err
 	}
 	jobs = append(jobs, unserved)
-	values := map[string]any{"area": access.Area(caller.AreaCode),
-		"today": quantity.DateOf(s.Now()), "staff": caller.ID, "now": s.Now()}
 	for _, c := range workKinds {
 		if !caller.Role.May(c.right) {
 			continue
@@ -342,7 +352,7 @@ func (j Job) sumPlaces() Job {
 const doorsWaiting = `SELECT m.id AS motion_id, m.title, m.estate_id, e.name AS estate, d.building,
 CASE WHEN m.closes_at > @now THEN d.doors ELSE 0 END AS doors, d.papers, d.conflicts
 FROM (SELECT v.motion_id, v.building, MIN(v.position) AS position, SUM(` + doors.ToVisit + `) AS doors,
-SUM(` + motion.AwaitsCheck + `) AS papers, SUM(v.open_conflict > 0) AS conflicts FROM roll_voters v
+SUM(` + paperToCheck + `) AS papers, SUM(` + conflictToSettle + `) AS conflicts FROM roll_voters v
 WHERE v.motion_id IN (SELECT id FROM motions
 WHERE area_code BETWEEN @area AND +stage = 'published' AND opens_at <= @now
 AND (count_until > @now OR id IN ` + motion.Held + `))
@@ -351,17 +361,15 @@ LEFT JOIN estates e ON e.id = m.estate_id
 LEFT JOIN buildings b ON b.estate_id = m.estate_id AND ` + motion.RollLabelOf + ` = d.building WHERE @grid
 ORDER BY e.name, m.id, d.position`
 
-func (s *Service) doorJobs(ctx context.Context, caller model.Caller) ([]Job, error) {
+func (s *Service) doorJobs(ctx context.Context, caller model.Caller, values map[string]any) ([]Job, error) {
 	if !caller.Role.May(model.ReadVoters) {
 		return nil, nil
 	}
-	grid := access.GridBuilding(caller, "b.id")
 	var rows []struct {
 		Waiting
 		Doors, Papers, Conflicts int64
 	}
-	err := s.DB.Read(ctx).Raw(doorsWaiting, map[string]any{"area": access.Area(caller.AreaCode),
-		"now": s.Now(), "grid": grid}).Scan(&rows).Error
+	err := s.DB.Read(ctx).Raw(doorsWaiting, values).Scan(&rows).Error
 	if err != nil {
 		return nil, fmt.Errorf("count the doors that wait: %w", err)
 	}
@@ -369,8 +377,8 @@ func (s *Service) doorJobs(ctx context.Context, caller model.Caller) ([]Job, err
 	for _, r := range rows {
 		list := api + "/motions/" + r.MotionID
 		doors.addWaiting(r.Waiting, r.Doors, list+"/voters?status=none&building="+url.QueryEscape(r.Building))
-		conflicts.addWaiting(r.Waiting, r.Conflicts, list+"/voters?status=conflict&building="+url.QueryEscape(r.Building))
 		if caller.Role.May(model.CheckPaper) {
+			conflicts.addWaiting(r.Waiting, r.Conflicts, list+"/voters?status=conflict&building="+url.QueryEscape(r.Building))
 			papers.addWaiting(r.Waiting, r.Papers, list+"/papers")
 		}
 	}
@@ -392,16 +400,20 @@ type caseList struct {
 var caseWork = []caseList{{"cases", "投诉待办理", complaints.WorkMine}, {"cases_due", "投诉今日到期", complaints.WorkDueToday},
 	{"cases_overdue", "投诉超期", complaints.WorkOverdue}}
 
+// listCaseWork returns the lists of cases that are the caller's work.
+func listCaseWork(caller model.Caller) []complaints.Work {
+	if caller.Role == model.RoleCommunity { // where others are late, a community can only look on
+		return []complaints.Work{complaints.WorkMine}
+	}
+	return []complaints.Work{complaints.WorkMine, complaints.WorkDueToday, complaints.WorkOverdue}
+}
+
 // caseJobs are the complaints' own work lists, and how many cases stand in any of them.
 func (s *Service) caseJobs(ctx context.Context, caller model.Caller) (jobs []Job, cases int64, _ error) {
 	if !caller.Role.May(model.ReadComplaints) {
 		return nil, 0, nil
 	}
-	lists := []complaints.Work{complaints.WorkMine}
-	if caller.Role != model.RoleCommunity { // where others are late, a community can only look on
-		lists = append(lists, complaints.WorkDueToday, complaints.WorkOverdue)
-	}
-	places, cases, err := s.Complaints.CountWork(ctx, caller, lists...)
+	places, cases, err := s.Complaints.CountWork(ctx, caller, listCaseWork(caller)...)
 	if err != nil {
 		return nil, 0, err
 	}

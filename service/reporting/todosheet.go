@@ -96,21 +96,21 @@ func (s *Service) doorsTo(ctx context.Context, caller model.Caller, at *Estate, 
 	if err := s.DB.Read(ctx).Raw(motionsToWalk, at.ID, now, now).Scan(&motions).Error; err != nil {
 		return fmt.Errorf("find the motions of estate %s: %w", at.ID, err)
 	}
+	r, err := s.newReader(ctx, caller)
+	if err != nil {
+		return err
+	}
 	for i := range motions {
 		m := &motions[i]
-		for _, kind := range []struct {
-			of    doors.Participation
-			title string
-			asked bool
-		}{
-			{doors.NotYet, "待入户：" + m.Title, m.ClosesAt.After(now)},
-			{doors.Waiting, "纸质票待复核：" + m.Title, caller.Role.May(model.CheckPaper)},
-			{doors.Disputed, "纸质与手机不一致：" + m.Title, true},
+		for _, kind := range []doorKind{
+			{doors.NotYet, "待入户：" + m.Title, doors.ToVisit, m.ClosesAt.After(now)},
+			{doors.Waiting, "纸质票待复核：" + m.Title, paperToCheck, caller.Role.May(model.CheckPaper)},
+			{doors.Disputed, "纸质与手机不一致：" + m.Title, conflictToSettle, caller.Role.May(model.CheckPaper)},
 		} {
 			if !kind.asked {
 				continue
 			}
-			if err := s.doorsOf(ctx, caller, m, kind.of, kind.title, list); err != nil {
+			if err := s.doorsOf(ctx, r, m, kind, list); err != nil {
 				return err
 			}
 		}
@@ -118,10 +118,23 @@ func (s *Service) doorsTo(ctx context.Context, caller model.Caller, at *Estate, 
 	return nil
 }
 
-func (s *Service) doorsOf(ctx context.Context, caller model.Caller, m *model.Motion, of doors.Participation,
-	title string, list *worklist) error {
+// doorKind is one kind of work at the doors of a vote.
+type doorKind struct {
+	of        doors.Participation
+	title     string
+	condition string // under which the screen counts a voter v
+	asked     bool
+}
+
+func (s *Service) doorsOf(ctx context.Context, r *reader, m *model.Motion, kind doorKind, list *worklist) error {
+	counted, err := store.ReadNames(s.DB.Read(ctx),
+		"SELECT v.id, v.id FROM roll_voters v WHERE v.motion_id = @motion AND "+kind.condition,
+		map[string]any{"motion": m.ID, "own": r.own})
+	if err != nil {
+		return fmt.Errorf("find the voters that wait in motion %s: %w", m.ID, err)
+	}
 	for offset := 0; ; offset += pageOfDoors {
-		doors, total, err := s.Voting.Doors.ListFor(ctx, caller, m, doors.Query{MotionID: m.ID, Participation: of,
+		doors, total, err := s.Voting.Doors.ListFor(ctx, r.Caller, m, doors.Query{MotionID: m.ID, Participation: kind.of,
 			Building: list.only, Offset: offset, Limit: pageOfDoors})
 		if err != nil {
 			return err
@@ -135,7 +148,10 @@ func (s *Service) doorsOf(ctx context.Context, caller model.Caller, m *model.Mot
 			return err
 		}
 		for _, d := range doors {
-			list.addWork(d.Building, title, doorHeads, d.Unit, homesOf(d), d.OwnersMasked, doorWords(of, reached[d.ID]), "", "")
+			if counted[d.ID] != "" {
+				list.addWork(d.Building, kind.title, doorHeads, d.Unit, homesOf(d), d.OwnersMasked,
+					doorWords(kind.of, reached[d.ID]), "", "")
+			}
 		}
 		if int64(offset+pageOfDoors) >= total {
 			return nil
@@ -233,14 +249,19 @@ func (s *Service) casesTo(ctx context.Context, caller model.Caller, at *Estate, 
 		return fmt.Errorf("read the categories: %w", err)
 	}
 	now := s.Now()
+	lists := listCaseWork(caller)
 	for _, w := range caseWork {
+		if !slices.Contains(lists, w.work) {
+			continue
+		}
 		rows, err := s.listAllCases(ctx, caller, complaints.Filter{Work: w.work, EstateID: at.ID})
 		if err != nil {
 			return err
 		}
 		for i := range rows {
 			c := &rows[i]
-			if w.work == complaints.WorkMine && c.DueAt.Before(quantity.DateOf(now).AddDays(1).Start()) {
+			isDue := c.DueAt.Before(quantity.DateOf(now).AddDays(1).Start())
+			if w.work == complaints.WorkMine && isDue && slices.Contains(lists, complaints.WorkOverdue) {
 				continue // listed as due or overdue
 			}
 			building := c.Building

@@ -31,16 +31,18 @@ func (h *handlers) onCandidate(r api.Route) api.RouteOn[*model.Estate] {
 }
 
 type candidateBody struct {
-	EstateID  string          `json:"estate_id"`
-	Estate    string          `json:"estate"`
-	Community string          `json:"community"`
-	BuiltYear *int            `json:"built_year" nullable:"true"`
-	Homes     int64           `json:"homes"`
-	Cases     int64           `json:"cases" doc:"complaints and requests for help of the past year"`
-	Project   string          `json:"project,omitempty" doc:"the number of its latest project"`
-	Verdict   project.Verdict `json:"verdict" enum:"@eligibility"`
-	Missing   []project.Gap   `json:"missing" doc:"what speaks against it, or is not known"`
-	Points    []evidence      `json:"conditions,omitempty" doc:"all of them; of one estate only"`
+	EstateID   string          `json:"estate_id"`
+	Estate     string          `json:"estate"`
+	Community  string          `json:"community"`
+	BuiltYear  *int            `json:"built_year" nullable:"true"`
+	BuiltUntil int             `json:"built_until" doc:"the last year of completion that is eligible"`
+	Homes      int64           `json:"homes"`
+	Cases      int64           `json:"cases" doc:"complaints and requests for help of the past year"`
+	Project    string          `json:"project,omitempty" doc:"the number of its latest project"`
+	Verdict    project.Verdict `json:"verdict" enum:"@eligibility"`
+	Missing    []project.Gap   `json:"missing" doc:"what speaks against it, or is not known"`
+	Obstacles  []project.Gap   `json:"obstacles" doc:"the answers that make it not eligible or excluded"`
+	Points     []evidence      `json:"conditions,omitempty" doc:"all of them; of one estate only"`
 }
 
 type evidence struct {
@@ -61,8 +63,8 @@ type evidence struct {
 func newCandidateBody(c projects.Candidate) candidateBody {
 	b := candidateBody{
 		EstateID: c.ID, Estate: c.Name, Community: c.Community, BuiltYear: c.BuiltYear, Homes: c.Homes, Cases: c.Cases,
-		Project: c.Project,
-		Verdict: c.Verdict,
+		Project: c.Project, BuiltUntil: c.BuiltUntil,
+		Verdict: c.Verdict, Obstacles: c.ListObstacles(),
 	}
 	for _, p := range c.Missing() {
 		b.Missing = append(b.Missing, project.Gap{Code: string(p.Aspect), Message: p.Name + "：" + p.Why})

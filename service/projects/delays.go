@@ -1,0 +1,49 @@
+package projects
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/model/rule/project"
+)
+
+// worksMilestones are the milestones whose planned days make works late, in their order.
+var worksMilestones = []struct {
+	milestone model.Milestone
+	name      string
+	step      project.Step // that covers it
+}{
+	{model.Started, "开工", project.Construction},
+	{model.Finished, "完工", project.Construction},
+	{model.Accepted, "验收", project.Acceptance},
+	{model.HandedOver, "移交", project.Acceptance},
+}
+
+// ListDelays returns what is late in a project's works: planned days that have passed, and overdue problems.
+// A milestone is not late once a later one has been reached, or its step is complete.
+func (v *View) ListDelays(today quantity.Date) []project.Gap {
+	if v.StoppedOn != "" {
+		return nil
+	}
+	var delays []project.Gap
+	for _, m := range slices.Backward(worksMilestones) {
+		date := v.Dates[m.milestone]
+		if date.Actual != "" || v.IsCompleted(m.step) {
+			break
+		}
+		if date.Planned == "" || date.Planned >= today {
+			continue
+		}
+		days := today.Start().Sub(date.Planned.Start()) / (24 * time.Hour)
+		delays = append(delays, project.Gap{Code: string(m.milestone),
+			Message: fmt.Sprintf("计划%s%s，已超期 %d 天", date.Planned.Words(), m.name, days)})
+	}
+	slices.Reverse(delays)
+	if v.LateProblems > 0 {
+		delays = append(delays, project.Gap{Code: "problems", Message: fmt.Sprintf("%d 个问题整改超期", v.LateProblems)})
+	}
+	return delays
+}

@@ -1,0 +1,92 @@
+package reporting
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/service/access"
+	"gongdi/service/doubts"
+	"gongdi/service/voting/motion"
+)
+
+// SQL conditions that keep from a reader the checks which the services would refuse her. Their parameters are those
+// of newParameters.
+const (
+	// On a voter v of roll_voters.
+	ownPaper = `EXISTS (SELECT 1 FROM ballots o WHERE o.motion_id = v.motion_id AND o.voter_id = v.id
+AND o.version = v.unconfirmed AND o.staff_id IN @own)`
+	paperToCheck     = "(" + motion.AwaitsCheck + " AND NOT " + ownPaper + ")"
+	conflictToSettle = "(v.open_conflict > 0 AND NOT (v.unconfirmed = v.open_conflict AND " + ownPaper + "))"
+
+	// On a row x of endings.
+	endingToConfirm = "x.requested_by NOT IN @own AND x.kind IN @kinds AND x.subject_id NOT IN @barred"
+)
+
+// linkedAccounts are those that identity.OtherThan takes for the same person.
+const linkedAccounts = `SELECT e.staff_id FROM staff_wechat c
+JOIN staff_wechat e ON e.app_id = c.app_id AND e.open_id = c.open_id WHERE c.staff_id = ?`
+
+// barredProposals are the doubts whose proposed decision the reader may not confirm: it is her own, or neither of the
+// two is from the street.
+const barredProposals = `SELECT x.subject_id FROM endings x LEFT JOIN staff a ON a.id = x.requested_by
+WHERE x.area_code BETWEEN @area AND x.kind = '` + doubts.KindDecided + `' AND x.status = 'proposed'
+AND (x.requested_by IN @own OR @role <> 'street' AND a.role <> 'street')`
+
+// reader is whom the day's work is listed for.
+type reader struct {
+	model.Caller
+	own    []string        // her accounts
+	barred []string        // the open doubts that she may not decide
+	doubts []*doubts.Doubt // the other open ones
+}
+
+func (s *Service) newReader(ctx context.Context, caller model.Caller) (*reader, error) {
+	r := &reader{Caller: caller, barred: []string{""}} // NOT IN needs a list that is not empty
+	if err := s.DB.Read(ctx).Raw(linkedAccounts, caller.ID).Scan(&r.own).Error; err != nil {
+		return nil, fmt.Errorf("find the other accounts of %s: %w", caller.ID, err)
+	}
+	r.own = append(r.own, caller.ID)
+	return r, nil
+}
+
+// newParameters returns the named parameters of the queries of the day's work.
+func (s *Service) newParameters(r *reader) map[string]any {
+	var kinds []string
+	for _, event := range s.Doubts.Endings.Events {
+		if r.May(event.Right) {
+			kinds = append(kinds, event.Kind)
+		}
+	}
+	return map[string]any{
+		"area": access.Area(r.AreaCode), "grid": access.GridBuilding(r.Caller, "b.id"),
+		"today": quantity.DateOf(s.Now()), "now": s.Now(),
+		"staff": r.ID, "role": string(r.Role), "own": r.own, "kinds": kinds, "barred": r.barred,
+	}
+}
+
+// sortDoubts tells the open doubts that the reader may decide from those that are barred to her.
+func (s *Service) sortDoubts(ctx context.Context, r *reader) error {
+	if !r.Role.May(model.CheckPaper) {
+		return nil
+	}
+	db := s.DB.Read(ctx)
+	open, err := s.Doubts.Find(db, doubts.Filter{Area: r.AreaCode, Status: model.DoubtOpen})
+	if err != nil || len(open) == 0 {
+		return err
+	}
+	var barred []string
+	if err := db.Raw(barredProposals, s.newParameters(r)).Scan(&barred).Error; err != nil {
+		return fmt.Errorf("find the proposed decisions on doubts: %w", err)
+	}
+	for _, d := range open {
+		if slices.Contains(r.own, d.RecordedBy) || slices.Contains(barred, d.ID) {
+			r.barred = append(r.barred, d.ID)
+		} else {
+			r.doubts = append(r.doubts, d)
+		}
+	}
+	return nil
+}
