@@ -38,7 +38,7 @@ var layers = [][]string{
 	{"internal/vault"},
 	{"internal/store", "internal/wechat", "service/document", "service/registry/roster", "service/access"},
 	{"service/audit", "service/settings", "service/figurelog", "service/evidence", "internal/files", "internal/upgrade"},
-	{"service/corrections", "service/county", "service/endings"},
+	{"service/corrections", "service/ticks", "service/county", "service/endings"},
 	{"service/identity", "service/messages", "service/calendar", "service/doorcode"},
 	{"service/registry", "service/safety", "service/sms", "service/phonecheck"},
 	{"service/registry/importing", "service/registry/places", "service/registry/binding"},

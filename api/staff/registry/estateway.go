@@ -22,6 +22,7 @@ type estateWay struct {
 	Willing   *estateConsent                  `json:"willingness,omitempty" doc:"the willingness vote that has passed"`
 	Scheme    *estateConsent                  `json:"scheme_vote,omitempty" doc:"the vote on the scheme that has passed"`
 
+	Delays           []project.Gap                  `json:"delays" doc:"the project's planned days that have passed, and its overdue problems"`
 	Verdict          project.Verdict                `json:"verdict,omitempty" doc:"of the findings: eligible, incomplete, not_eligible or excluded"`
 	Agreement        api.Maybe[reporting.Agreement] `json:"agreement" doc:"the consent to the scheme, else the willingness, as on the board"`
 	WillingAgreement api.Maybe[reporting.Agreement] `json:"willingness_agreement"`
@@ -68,9 +69,12 @@ func (h *handlers) readEstateWay(ctx context.Context, estateID string) (estateWa
 	}
 	w := ways[estateID]
 	body := estateWay{
-		Stage: w.Stage, Next: waybody.NewNextStep(w.Next, api.Caller(ctx)), Lacking: w.Lacking,
+		Stage: w.Stage, Lacking: w.Lacking,
 		Willing: newEstateConsent(w.Consents.Willing),
 		Scheme:  newEstateConsent(w.Consents.Scheme), Verdict: w.Verdict,
+	}
+	if body.Next, err = waybody.ReadNextStep(ctx, h.Reporting, w.Next); err != nil {
+		return estateWay{}, err
 	}
 	body.Satisfaction.Value = newEstateSatisfaction(w.Consents.Satisfaction)
 	body.WillingAgreement.Value, body.Agreement.Value, err = h.Reporting.ReadAgreements(ctx, &w.Consents)
@@ -83,6 +87,7 @@ func (h *handlers) readEstateWay(ctx context.Context, estateID string) (estateWa
 	if w.Project != nil {
 		body.ProjectID = w.Project.ID
 		body.WorksDone = &w.Project.WorksDone
+		body.Delays = w.Project.ListDelays(quantity.DateOf(h.Projects.Now()))
 	}
 	return body, nil
 }
