@@ -31,6 +31,10 @@ func all(changes ...change) change {
 	}
 }
 
+func madeKnown(f *lift.Facts) {
+	f.Vote.Ticks = way.Ticks{way.PostNotice: {}, way.PrintPapers: {}, way.TellGroup: {}}
+}
+
 func vote(state way.VoteState) change {
 	return func(f *lift.Facts) {
 		f.Vote = way.Vote{ID: "vote", State: state, PublishedOn: "2026-02-01", SealedOn: "2026-03-01"}
@@ -114,7 +118,8 @@ func TestStageAndNextStep(t *testing.T) {
 	}{
 		{"a new plan is put to the vote", all(), "plan ask_owners"},
 		{"a drafted vote is published", vote(way.Draft), "plan publish_draft"},
-		{"an open vote waits for ballots", vote(way.Open), "vote collect_ballots …"},
+		{"an open vote is made known", vote(way.Open), "vote collect_ballots"},
+		{"and then waits for ballots", all(vote(way.Open), madeKnown), "vote collect_ballots …"},
 		{"a held vote is released", vote(way.Held), "vote end_hold"},
 		{"a closed vote is counted", vote(way.Counting), "vote count_and_seal"},
 		{"a failed vote is posted too", vote(way.Failed), "vote post_result"},

@@ -233,8 +233,16 @@ func (c Checklist) keepDone() Checklist {
 	return c
 }
 
+// markCurrent marks the first open line that has work to do. Papers that may still come back are no such work.
 func (c Checklist) markCurrent() {
-	if i := slices.IndexFunc(c, func(line ChecklistLine) bool { return !line.Done && line.Link != "" }); i >= 0 {
+	isOpen := func(line ChecklistLine) bool { return !line.Done && line.Link != "" }
+	i := slices.IndexFunc(c, func(line ChecklistLine) bool {
+		return isOpen(line) && (line.Tickable || line.Progress != nil || len(line.Warnings) > 0)
+	})
+	if i < 0 {
+		i = slices.IndexFunc(c, isOpen)
+	}
+	if i >= 0 {
 		c[i].Current = true
 	}
 }

@@ -2,7 +2,7 @@
 import { computed, ref } from 'vue'
 import type { Refusal } from '../api/refusal'
 import ChoiceBar from '../parts/ChoiceBar.vue'
-import DateTimeField from '../parts/DateTimeField.vue'
+import DateField from '../parts/DateField.vue'
 import { CODES, fullDayAndTime } from '../words'
 import { daysAhead, movePlace, setMatter, type Draft } from './draft'
 import DoorListField from './DoorListField.vue'
@@ -54,8 +54,8 @@ const COUNTING_DAYS = 3
       <label class="w">全文（选填）<textarea v-model="draft.text" rows="3" maxlength="5000" placeholder="不填的，以上面的问题和摘要为全文" /><span v-if="error('text')" class="late">{{ error('text') }}</span></label>
       <label v-if="draft.kind === 'willingness'" class="w other"><input v-model="draft.other_matter" type="checkbox" /> 另一事项：不取代此前的意愿调查，也不作为改造项目的依据</label>
       <ReplacesField v-else v-model="draft.replaces" :estate="estate" :scope="draft.scope.id" :kind="draft.kind" />
-      <DateTimeField v-model="draft.opens_at" label="开始" :error="error('opens_at')" />
-      <DateTimeField v-model="draft.closes_at" label="截止" :error="error('closes_at')" />
+      <DateField v-model="draft.opens_at" time label="开始" :error="error('opens_at')" />
+      <DateField v-model="draft.closes_at" time label="截止" :error="error('closes_at')" />
       <div><span class="label">纸质票</span><br /><ChoiceBar v-model="draft.paper_check!" :choices="CHECKS" label="纸质票" /></div>
       <div><span class="label">投票期间公布</span><br /><ChoiceBar v-model="draft.live_tally!" :choices="SHOWN" label="投票期间公布" /></div>
       <LiveTallyWarning v-if="draft.live_tally === 'full'" />

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import { api, want, type Schema } from '../api/client'
-import DateTimeField from '../parts/DateTimeField.vue'
+import DateField from '../parts/DateField.vue'
 import FormDialog from '../parts/FormDialog.vue'
 import { daysAhead } from './draft'
 
@@ -20,6 +20,6 @@ async function extend() {
 <template>
   <FormDialog title="延长投票时间" deed="延长" :run="extend" @close="$emit('close')">
     <label class="w">延长原因（向业主公布）<input v-model="reason" required maxlength="200" /></label>
-    <DateTimeField v-model="until" class="w" label="新的截止时间" />
+    <DateField v-model="until" time class="w" label="新的截止时间" />
   </FormDialog>
 </template>

@@ -5,7 +5,7 @@ import { api, want } from '../api/client'
 import KeptNote from '../drafts/KeptNote.vue'
 import { useKept } from '../drafts/useKept'
 import ActionNote from '../parts/ActionNote.vue'
-import DateTimeField from '../parts/DateTimeField.vue'
+import DateField from '../parts/DateField.vue'
 import SealDialog from './SealDialog.vue'
 import { daysAhead } from './draft'
 import { fullInstant, hasPassed, type Motion } from './hold'
@@ -62,7 +62,7 @@ const resume = useAction(async () => {
     <section class="card">
       <h2>延长表决</h2>
       <p>现有 {{ tally.participating.heads }} 户的投票继续有效，系统通知全体业主核对并补投。</p>
-      <DateTimeField v-model="until" class="until" label="新的截止时间" />
+      <DateField v-model="until" time class="until" label="新的截止时间" />
       <p class="hint">{{ sealsAt }} 自动封存</p>
       <label class="reason">
         延长理由（必填，向业主公布）

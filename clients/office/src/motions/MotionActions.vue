@@ -6,6 +6,7 @@ import { api, want, type Schema } from '../api/client'
 import { session } from '../api/session'
 import ActionNote from '../parts/ActionNote.vue'
 import MenuButton from '../parts/MenuButton.vue'
+import { onAskedForm } from '../way/errand'
 import DecisionActions from './DecisionActions.vue'
 import MotionChanges from './MotionChanges.vue'
 import MotionPapers from './MotionPapers.vue'
@@ -21,6 +22,8 @@ const conducts = session.member!.rights.includes('motions.conduct')
 const here = computed(() => '/motions/' + props.motion.id)
 const state = computed(() => (props.motion.hold && props.motion.status !== 'cancelled' ? 'held' : props.motion.status))
 
+onAskedForm(['seal'], () => (isSealing.value = state.value === 'counting' && may('close')))
+
 const copy = useAction(async () => {
   const draft = await want(api.POST('/api/v1/staff/motions/{id}/copy', { params: { path: { id: props.motion.id } } }))
   await router.push(`/motions/${draft.id}/draft`)
@@ -33,7 +36,7 @@ const copy = useAction(async () => {
     <RouterLink v-if="may('check_paper')" class="button" :to="here + '/receipts'">收票登记</RouterLink>
     <RouterLink v-if="may('enter_paper')" class="button" :to="here + '/papers'">录入纸质票</RouterLink>
   </template>
-  <MenuButton words="打印"><MotionPapers :motion="motion" /></MenuButton>
+  <MenuButton words="打印"><MotionPapers :motion="motion" @printed="emit('changed')" /></MenuButton>
   <MenuButton words="更多">
     <template v-if="state === 'closed'">
       <button v-if="may('copy')" :disabled="copy.busy.value" @click="copy.run">复制为新表决</button>

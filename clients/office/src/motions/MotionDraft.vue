@@ -33,7 +33,7 @@ let known = '' // the draft that the form already holds
 const estate = ref('')
 const draft = reactive<Draft>(newDraft())
 const asked = { ...route.query }
-const variant = [asked.estate, asked.kind, asked.scheme].join('')
+const variant = [asked.estate, asked.kind, asked.scheme, asked.building].join('')
 const kept = useKept('motions', { draft, estate }, { draftId: () => id.value, variant })
 
 // A scheme's words stand in a new draft as long as its matter and scope are the scheme's.
@@ -50,7 +50,7 @@ async function begin() {
   const origin = await loadOrigin(asked)
   if (origin.motionId) return void (await router.replace(`/motions/${origin.motionId}/draft`))
   estate.value = origin.estate
-  draft.scope = origin.scheme ? { ...origin.scheme.scope } : { type: 'estate', id: origin.estate }
+  draft.scope = { ...origin.scope }
   if (origin.scheme) setMatter(draft, 'scheme', origin.place)
   else if (asked.kind === 'willingness') setMatter(draft, 'willingness', origin.place)
   scheme.value = origin.scheme

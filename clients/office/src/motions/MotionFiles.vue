@@ -3,6 +3,7 @@ import { useAction } from '../api/action'
 import { api, want } from '../api/client'
 import { uploadFiles } from '../api/files'
 import ActionNote from '../parts/ActionNote.vue'
+import FileField from '../parts/FileField.vue'
 import FileLinks from '../parts/FileLinks.vue'
 
 // The attachments of a draft; each change is stored at once.
@@ -14,11 +15,6 @@ const change = useAction(async (kept: string[], added: File[]) => {
   await want(api.PUT('/api/v1/staff/motions/{id}/files', { params: { path: { id: props.id } }, body: { file_ids } }))
   ids.value = file_ids
 })
-async function add(event: Event) {
-  const input = event.target as HTMLInputElement
-  await change.run(ids.value, Array.from(input.files ?? []))
-  input.value = ''
-}
 const remove = (id: string) =>
   change.run(
     ids.value.filter((other) => other !== id),
@@ -36,22 +32,19 @@ defineExpose({ busy: change.busy })
         <button class="link" :aria-label="`删除附件 ${i + 1}`" @click="remove(file)">删除</button>
       </li>
     </ul>
-    <label class="button">
-      {{ change.busy.value ? '正在保存附件…' : '添加附件（图片或 PDF）' }}
-      <input
-        type="file"
-        multiple
-        accept="image/jpeg,image/png,application/pdf"
-        :disabled="change.busy.value"
-        @change="add"
-      />
-    </label>
+    <FileField
+      class="add"
+      :model-value="[]"
+      :label="change.busy.value ? '正在保存附件…' : '添加附件（图片或 PDF）'"
+      :disabled="change.busy.value"
+      @update:model-value="change.run(ids, $event)"
+    />
     <ActionNote :refused="change.refused.value" />
   </section>
 </template>
 
 <style scoped>
-.button {
+.add {
   margin-top: 10px;
 }
 </style>

@@ -80,7 +80,7 @@ async function refresh() {
         :heads-only="headsOnly"
       />
       <p class="hint">
-        {{ tally.agree ? '' : '封存前不显示同意和反对的票数。' }}所选处理方式、理由和经办人将载入结果公告。
+        {{ tally.agree ? '' : '封存前不显示同意和不同意的票数。' }}所选处理方式、理由和经办人将载入结果公告。
       </p>
     </section>
   </div>

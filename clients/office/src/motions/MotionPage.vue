@@ -6,6 +6,7 @@ import { session } from '../api/session'
 import AssemblyAgenda from '../assemblies/AssemblyAgenda.vue'
 import AssemblyResult from '../assemblies/AssemblyResult.vue'
 import { hasQuestions } from '../assemblies/questions'
+import ChecklistCard from '../checklist/ChecklistCard.vue'
 import DoubtList from '../doubts/DoubtList.vue'
 import ResultDoubts from '../doubts/ResultDoubts.vue'
 import EndingList from '../endings/EndingList.vue'
@@ -15,7 +16,7 @@ import PageHead from '../parts/PageHead.vue'
 import StepBar from '../parts/StepBar.vue'
 import ReachTab from '../reach/ReachTab.vue'
 import UnreleasedNote from '../system/UnreleasedNote.vue'
-import { daysLeft, fullDay } from '../words'
+import { daysLeft, fullDay, fullDayAndTime } from '../words'
 import DecisionState from './DecisionState.vue'
 import MotionActions from './MotionActions.vue'
 import MotionHold from './MotionHold.vue'
@@ -52,6 +53,11 @@ const steps = computed(() => {
     m.sealed_at ? fullDay(m.sealed_at) + ' 已封存' : fullDay(m.count_until) + ' 封存',
   ]
 })
+const isRunning = computed(() => STEPS.slice(0, 3).includes(motion.value?.status ?? ''))
+const sealNote = computed(() => {
+  const m = motion.value
+  return m?.status === 'counting' && !m.hold ? `${fullDayAndTime(m.count_until)} 自动封存，届时未办完的票不计入结果` : undefined
+})
 const now = computed(() => 1 + STEPS.indexOf(motion.value?.status ?? ''))
 </script>
 
@@ -77,6 +83,8 @@ const now = computed(() => 1 + STEPS.indexOf(motion.value?.status ?? ''))
           通知与送达
         </RouterLink>
       </nav>
+      <!-- Once the vote has ended, the checklist is a record of how the owners were told. -->
+      <ChecklistCard v-if="isRunning !== onReach" :id="motion.id" of="motions" :version="motion" :note="sealNote" @changed="page.refresh" />
       <ReachTab v-if="onReach" :motion="motion" @changed="page.refresh" />
       <AssemblyResult v-else-if="motion.status === 'closed' && hasQuestions(motion)" :motion="motion" :tally="page.data.value.tally" @changed="page.refresh" />
       <MotionResult v-else-if="motion.status === 'closed'" :motion="motion" :tally="page.data.value.tally" />
@@ -86,7 +94,7 @@ const now = computed(() => 1 + STEPS.indexOf(motion.value?.status ?? ''))
       <template v-if="!onReach">
         <MotionTurnout v-if="motion.status === 'closed'" :tally="page.data.value.tally" :closes-at="motion.closes_at" />
         <EndingList v-if="motion.status === 'closed'" class="endings" :of="motion.id" @changed="page.refresh" />
-        <RollCorrections v-if="readsRoll" :id="motion.id" :estate-id="motion.estate_id" :changes="motion.registry_changes" :there="motion.waiting?.roll_corrections ?? 0" :open="STEPS.slice(0, 3).includes(motion.status)" @applied="page.refresh" />
+        <RollCorrections v-if="readsRoll" :id="motion.id" :estate-id="motion.estate_id" :changes="motion.registry_changes" :there="motion.waiting?.roll_corrections ?? 0" :open="isRunning" @applied="page.refresh" />
         <p v-if="motion.file_ids?.length" class="hint"><FileLinks :paths="motion.file_ids.map((file) => `/api/v1/staff/motions/${id}/files/${file}`)" words="附件" /></p>
         <p v-if="motion.silence_rule" class="hint">从多数规则（仅供参考）：《{{ motion.silence_rule.rule }}》{{ motion.silence_rule.clause }}，“{{ motion.silence_rule.quote }}”</p>
         <UnreleasedNote v-if="motion.allowed.includes('print_papers')" />

@@ -8,9 +8,15 @@ import { loadServiceList } from '../service/service'
 
 // The entries of 打印 on a vote's page.
 const props = defineProps<{ motion: Schema['StaffMotionBody'] }>()
+const emit = defineEmits<{ printed: [] }>()
 const isPrinting = ref(false)
 const conducts = session.member!.rights.includes('motions.conduct')
 const path = { id: props.motion.id }
+
+function closePrinting() {
+  isPrinting.value = false
+  emit('printed')
+}
 
 const loadNotice = () => api.GET('/api/v1/staff/motions/{id}/notice.pdf', { params: { path }, parseAs: 'blob' })
 const loadAuthorisation = () =>
@@ -39,5 +45,5 @@ const loadResult = () =>
   >
     打印送达情况表
   </DownloadButton>
-  <PrintDialog v-if="isPrinting" :motion="motion" @close="isPrinting = false" />
+  <PrintDialog v-if="isPrinting" :motion="motion" @close="closePrinting" />
 </template>

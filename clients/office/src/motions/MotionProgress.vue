@@ -2,7 +2,6 @@
 import { computed } from 'vue'
 import type { Schema } from '../api/client'
 import { session } from '../api/session'
-import UncountedNote from '../papers/UncountedNote.vue'
 import ConsentMeter from '../parts/ConsentMeter.vue'
 import { linkToUnserved } from '../service/service'
 import MotionDoors from './MotionDoors.vue'
@@ -13,6 +12,7 @@ import { ratioWords } from './ratios'
 const props = defineProps<{ motion: Schema['StaffMotionBody']; tally: Tally }>()
 defineEmits<{ changed: [] }>()
 const headsOnly = props.motion.kind === 'willingness'
+const hasChecklist = session.member!.rights.includes('motions.conduct')
 const readsVoters = session.member!.rights.includes('voters.read')
 
 const missing = computed(() => {
@@ -23,9 +23,11 @@ const missing = computed(() => {
 const waiting = computed(() => {
   const of = props.motion.waiting
   const here = '/motions/' + props.motion.id
+  const bindings = { count: of?.bindings, words: '位居民待核对身份，核对后才能投票', link: '/bindings?estate=' + props.motion.estate_id, act: '去核对' }
+  if (hasChecklist) return bindings.count ? [bindings] : []
   return [
     { count: of?.unserved, words: '户的表决票未送达，也未公告', link: linkToUnserved(props.motion.id), act: '查看名单' },
-    { count: of?.bindings, words: '位居民待核对身份，核对后才能投票', link: '/bindings?estate=' + props.motion.estate_id, act: '去核对' },
+    bindings,
     { count: of?.papers_unentered, words: '张纸质票已登记收票，待录入', link: here + '/papers', act: '去录入' },
     { count: of?.papers_unlogged, words: '张纸质票待对应收票登记，尚未计入', link: here + '/receipts', act: '去对应' },
     { count: of?.papers, words: '张纸质票待第二人核对', link: here + '/checks', act: '去核对' },
@@ -33,17 +35,17 @@ const waiting = computed(() => {
     { count: of?.disputes, words: '户共有人意见不一', link: here + '/conflicts', act: '查看' },
   ].filter((row) => row.count)
 })
+const showsWaiting = computed(() => readsVoters && (!hasChecklist || waiting.value.length > 0))
 </script>
 
 <template>
-  <UncountedNote :motion="motion" />
-  <section v-if="!motion.hold || waiting.length" class="two" :class="{ held: motion.hold, single: !readsVoters }">
+  <section v-if="!motion.hold || waiting.length" class="two" :class="{ held: motion.hold, single: !showsWaiting }">
     <div v-if="!motion.hold" class="card">
       <h2>参与情况 <small>{{ headsOnly ? '须达到' + ratioWords(tally.rule.quorum) : '人数和面积均须达到三分之二' }}</small></h2>
       <ConsentMeter :part="tally.participating" :whole="tally.roll" :ratio="tally.rule.quorum" :missing="missing" :heads-only="headsOnly" />
       <p class="hint">{{ motion.live_tally === 'full' ? '投票期间公布全部票数。' : '封存前仅显示参与情况，不显示各项票数。' }}</p>
     </div>
-    <div v-if="readsVoters" class="card">
+    <div v-if="showsWaiting" class="card">
       <h2>待处理</h2>
       <ul v-if="waiting.length" class="queue">
         <li v-for="row in waiting" :key="row.words">

@@ -4,7 +4,7 @@ import { useAction } from '../api/action'
 import { api, want } from '../api/client'
 import { useQuery } from '../api/query'
 import ActionNote from '../parts/ActionNote.vue'
-import DateTimeField from '../parts/DateTimeField.vue'
+import DateField from '../parts/DateField.vue'
 import ModalDialog from '../parts/ModalDialog.vue'
 import { fullDay } from '../words'
 import { daysAhead } from './draft'
@@ -33,7 +33,7 @@ const ask = useAction(async () => {
   <ModalDialog v-if="asking" title="请业主核对名册" @close="$emit('close')">
     <form @submit.prevent="ask.run">
       <p>已绑定房屋的业主可从手机首页进入，核对姓名、面积和门牌并提出意见。</p>
-      <DateTimeField v-model="until" class="until" label="核对截止时间" />
+      <DateField v-model="until" time class="until" label="核对截止时间" />
       <ActionNote :refused="ask.refused.value" />
       <p class="ends"><button type="button" @click="$emit('close')">返回</button> <button class="go" autofocus :disabled="ask.busy.value">请业主核对</button></p>
     </form>

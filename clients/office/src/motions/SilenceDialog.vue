@@ -2,6 +2,7 @@
 import { reactive, ref } from 'vue'
 import { api, want, type Schema } from '../api/client'
 import { uploadFiles } from '../api/files'
+import DateField from '../parts/DateField.vue'
 import FileField from '../parts/FileField.vue'
 import FormDialog from '../parts/FormDialog.vue'
 
@@ -26,7 +27,7 @@ async function store() {
     <label>文件名称<input v-model="form.rule" required maxlength="100" /></label>
     <label>条款<input v-model="form.clause" required maxlength="50" placeholder="例如：第十二条" /></label>
     <label class="w">条款原文<textarea v-model="form.quote" rows="3" required maxlength="500" /></label>
-    <label>通过日期（须早于表决发布）<input v-model="form.adopted_on" type="date" required /></label>
+    <DateField v-model="form.adopted_on" label="通过日期（须早于表决发布）" required />
     <FileField v-model="files" label="文件照片或扫描件" required />
   </FormDialog>
 </template>

@@ -12,6 +12,7 @@ export interface VotedScheme {
 /** What the address of a new vote names. */
 export interface Origin {
   estate: string
+  scope: Draft['scope']
   place: string
   scheme?: VotedScheme
   /** The scheme's vote that exists already, and is opened instead. */
@@ -30,10 +31,10 @@ export async function loadEstateName(id: string): Promise<string> {
   return (await want(api.GET('/api/v1/staff/estates/{id}/page', { params: { path: { id } } }))).estate.name
 }
 
-/** Returns the published scheme of the whole estate that waits for its vote, if there is exactly one. */
-async function findWaitingScheme(estate_id: string): Promise<Scheme | undefined> {
+/** Returns the published scheme of a scope that waits for its vote, if there is exactly one. */
+async function findWaitingScheme(estate_id: string, scope: Draft['scope']): Promise<Scheme | undefined> {
   const { items } = await want(allPages.GET('/api/v1/staff/schemes', { params: { query: { estate_id } } }))
-  const shown = items.filter((s) => s.scope.type === 'estate' && s.status !== 'withdrawn' && s.published_at)
+  const shown = items.filter((s) => s.scope.id === scope.id && s.status !== 'withdrawn' && s.published_at)
   const waiting = shown.filter((s) => needsVote(s) && !s.motion_id)
   return waiting.length === 1 ? waiting[0] : undefined
 }
@@ -47,7 +48,7 @@ async function loadWording(scheme: Scheme): Promise<VotedScheme> {
 
 async function loadSchemeOrigin(id: string): Promise<Origin> {
   const scheme = await want(api.GET('/api/v1/staff/schemes/{id}', { params: { path: { id } } }))
-  const origin = { estate: scheme.estate_id, place: '' }
+  const origin = { estate: scheme.estate_id, scope: { type: scheme.scope.type, id: scheme.scope.id }, place: '' }
   if (scheme.motion_id) {
     const params = { path: { id: scheme.motion_id } }
     const isDraft = async (): Promise<boolean> =>
@@ -57,13 +58,23 @@ async function loadSchemeOrigin(id: string): Promise<Origin> {
   return { ...origin, scheme: await loadWording(scheme) }
 }
 
-/** Reads `estate`, `kind` and `scheme` of the address. It stores nothing. */
+async function loadPlaceName(estate: string, scope: Draft['scope']): Promise<string> {
+  const name = await loadEstateName(estate)
+  if (scope.type === 'estate') return name
+  const params = { path: { id: estate } }
+  const { items } = await want(allPages.GET('/api/v1/staff/estates/{id}/buildings', { params }))
+  return name + (items.find((building) => building.id === scope.id)?.building ?? '')
+}
+
+/** Reads `estate`, `building`, `kind` and `scheme` of the address. It stores nothing. */
 export async function loadOrigin(query: LocationQuery): Promise<Origin> {
   if (query.scheme) return loadSchemeOrigin(String(query.scheme))
   const estate = String(query.estate ?? '')
+  const building = estate && String(query.building ?? '')
+  const scope: Draft['scope'] = building ? { type: 'building', id: building } : { type: 'estate', id: estate }
   const [place, scheme] = await Promise.all([
-    loadEstateName(estate),
-    estate && !query.kind ? findWaitingScheme(estate) : undefined,
+    loadPlaceName(estate, scope),
+    estate && !query.kind ? findWaitingScheme(estate, scope) : undefined,
   ])
-  return { estate, place, scheme: scheme && (await loadWording(scheme)) }
+  return { estate, scope, place, scheme: scheme && (await loadWording(scheme)) }
 }

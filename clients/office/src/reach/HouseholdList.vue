@@ -3,6 +3,7 @@ import { computed, ref, watch } from 'vue'
 import { useRoute } from 'vue-router'
 import { api, want } from '../api/client'
 import { useQuery } from '../api/query'
+import DateField from '../parts/DateField.vue'
 import FormButton from '../parts/FormButton.vue'
 import LoadState from '../parts/LoadState.vue'
 import PageTurner from '../parts/PageTurner.vue'
@@ -89,7 +90,7 @@ const opened = ref<Household>()
         @open="day = dateOf()"
       >
         <p class="w">{{ tickedRows.map(labelOf).join('、') }}</p>
-        <label>送达日期<input v-model="day" type="date" required /></label>
+        <DateField v-model="day" label="送达日期" required />
         <p class="w hint">请对照领取签名表登记。交给租户的，不算送达业主。</p>
       </FormButton>
     </div>

@@ -2,6 +2,7 @@
 import { reactive } from 'vue'
 import { api, want } from '../api/client'
 import { uploadFiles } from '../api/files'
+import DateField from '../parts/DateField.vue'
 import FileField from '../parts/FileField.vue'
 import FormButton from '../parts/FormButton.vue'
 import { dateOf } from '../words'
@@ -45,9 +46,7 @@ async function record(way: (typeof WAYS)[number]['way']) {
   >
     <label v-if="way === 'letter'" class="w">挂号单号<input v-model="form.number" required maxlength="64" /></label>
     <FileField v-model="form.files" class="w" :label="picture" :required="way === 'posted'" />
-    <label class="w"
-      >{{ way === 'letter' ? '交寄日期' : '送达日期' }}<input v-model="form.day" type="date" required
-    /></label>
+    <DateField v-model="form.day" class="w" :label="way === 'letter' ? '交寄日期' : '送达日期'" required />
     <p class="w hint">{{ hint }}</p>
   </FormButton>
 </template>

@@ -4,6 +4,7 @@ import { useAction } from '../api/action'
 import { api, type Schema } from '../api/client'
 import ActionNote from '../parts/ActionNote.vue'
 import DownloadButton from '../parts/DownloadButton.vue'
+import MenuButton from '../parts/MenuButton.vue'
 import { CODES, count, fullDay } from '../words'
 import AnnounceDialog from './AnnounceDialog.vue'
 import MailingDialog from './MailingDialog.vue'
@@ -14,6 +15,7 @@ import TrackingDialog from './TrackingDialog.vue'
 // How many are served, and the steps for the rest in their order.
 const props = defineProps<{ motion: Motion; service: Service }>()
 defineEmits<{ changed: [] }>()
+const isWillingness = props.motion.kind === 'willingness' // no law asks for letters or an announcement there
 const asked = ref<'' | 'mail' | 'announce'>('')
 const recipients = shallowRef<Schema['DoorsRecipient'][]>()
 const track = useAction(async () => (recipients.value = await loadRecipients(props.motion.id)))
@@ -37,13 +39,13 @@ const loadPoster = (id: string) =>
     </h2>
     <div class="summary">
       <ServiceCounts :motion="motion" :service="service" />
-      <div class="acts">
+      <component :is="isWillingness ? MenuButton : 'div'" v-bind="isWillingness ? { words: '更多' } : { class: 'acts' }">
         <button v-if="motion.allowed.includes('print_papers')" @click="asked = 'mail'">打印邮寄材料</button>
         <button v-if="service.may_record" @click="track.run">登记挂号信</button>
         <button v-if="service.may_announce && service.unserved.heads" @click="asked = 'announce'">
           发布未送达公告
         </button>
-      </div>
+      </component>
     </div>
     <ActionNote :refused="track.refused.value" />
     <p v-if="ways.length" class="hint">{{ ways.join('，') }}。</p>

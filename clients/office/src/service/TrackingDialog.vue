@@ -2,6 +2,7 @@
 import { computed, onMounted, reactive, ref } from 'vue'
 import type { Schema } from '../api/client'
 import { asRefusal, Refusal } from '../api/refusal'
+import DateField from '../parts/DateField.vue'
 import FormDialog from '../parts/FormDialog.vue'
 import { dateOf } from '../words'
 import { recordDeliveries } from './service'
@@ -99,7 +100,7 @@ async function record() {
     </div>
     <p v-else class="w">没有待登记的信。</p>
     <p v-if="repeated" class="w late" role="alert">{{ repeated }}</p>
-    <label>交寄日期<input v-model="form.day" type="date" required /></label>
+    <DateField v-model="form.day" label="交寄日期" required />
   </FormDialog>
 </template>
 

@@ -1,0 +1,38 @@
+<script setup lang="ts">
+import { api, want } from '../api/client'
+import { useQuery } from '../api/query'
+import { session } from '../api/session'
+import ActionNote from '../parts/ActionNote.vue'
+import type { Owner } from './checklist'
+import ChecklistRows from './ChecklistRows.vue'
+
+// The checklist on the page of its vote or survey. It is loaded again whenever `version` changes.
+const props = defineProps<{ id: string; of: Owner; version?: unknown; note?: string }>()
+const emit = defineEmits<{ changed: [] }>()
+const { data, failed, refresh } = useQuery(async () => {
+  void props.version
+  if (!session.member!.rights.includes('motions.conduct')) return undefined
+  return want(api.GET('/api/v1/staff/checklists/{id}', { params: { path: { id: props.id } } }))
+})
+
+function reload(): void {
+  if (props.version) emit('changed')
+  else void refresh()
+}
+</script>
+
+<template>
+  <ActionNote :refused="failed" />
+  <section v-if="data?.items.length" class="card flat checklist-card" aria-label="办理清单">
+    <h2>
+      办理清单 <small>{{ note }}</small>
+    </h2>
+    <ChecklistRows :id="id" :of="of" :lines="data.items" @changed="reload" />
+  </section>
+</template>
+
+<style scoped>
+.checklist-card {
+  margin-bottom: 16px;
+}
+</style>

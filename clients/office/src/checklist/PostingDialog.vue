@@ -1,0 +1,75 @@
+<script setup lang="ts">
+import { computed, ref } from 'vue'
+import { useAction } from '../api/action'
+import { api } from '../api/client'
+import { uploadFiles } from '../api/files'
+import ActionNote from '../parts/ActionNote.vue'
+import DownloadButton from '../parts/DownloadButton.vue'
+import FileField from '../parts/FileField.vue'
+import FileLinks from '../parts/FileLinks.vue'
+import FormDialog from '../parts/FormDialog.vue'
+import ModalDialog from '../parts/ModalDialog.vue'
+import UnreleasedNote from '../system/UnreleasedNote.vue'
+import { tick, type Line, type Owner } from './checklist'
+
+// Prints the notice, and records that it hangs. After the end it only shows the photos.
+const props = defineProps<{ id: string; of: Owner; line: Line }>()
+const emit = defineEmits<{ close: [] }>()
+const sheet = props.of === 'motions' ? '公告' : '海报'
+const places = ref<number | ''>('')
+const photos = ref<File[]>([])
+const stored = computed(() => props.line.file_ids?.map((id) => `/api/v1/staff/checklists/${props.id}/files/${id}`) ?? [])
+
+function loadSheet() {
+  const params = { path: { id: props.id } }
+  if (props.of === 'surveys') return api.GET('/api/v1/staff/surveys/{id}/poster.pdf', { params, parseAs: 'blob' })
+  return api.GET('/api/v1/staff/motions/{id}/notice.pdf', { params, parseAs: 'blob' })
+}
+
+async function record(): Promise<void> {
+  const body = { done: true, places: places.value || undefined, file_ids: await uploadFiles(photos.value) }
+  await tick(props.id, 'post_notice', body)
+}
+
+const untick = useAction(async () => {
+  await tick(props.id, 'post_notice', { done: false })
+  emit('close')
+})
+</script>
+
+<template>
+  <FormDialog
+    v-if="line.tickable"
+    :title="line.title"
+    :deed="line.done ? '保存' : '已张贴'"
+    :run="record"
+    @close="emit('close')"
+  >
+    <p class="w">{{ sheet }}上印有二维码，居民扫码即可参加。请贴到每个单元门口，并拍照留存。</p>
+    <p class="w">
+      <DownloadButton :name="sheet + '.pdf'" :load="loadSheet">打印{{ sheet }}</DownloadButton>
+    </p>
+    <UnreleasedNote in-dialog />
+    <label>贴了几处（选填）<input v-model.number="places" type="number" min="1" max="999" /></label>
+    <FileField v-model="photos" class="w" label="张贴照片（选填）" accept="image/jpeg,image/png" />
+    <p v-if="stored.length" class="w stored">
+      <FileLinks :paths="stored" words="查看照片" />
+      <button type="button" class="link" @click="untick.run">撤销登记并删除照片</button>
+    </p>
+    <ActionNote class="w" :refused="untick.refused.value" />
+  </FormDialog>
+  <ModalDialog v-else :title="line.title" @close="emit('close')">
+    <p>{{ line.detail }}</p>
+    <p><FileLinks :paths="stored" words="查看照片" /></p>
+    <p class="ends"><button @click="emit('close')">关闭</button></p>
+  </ModalDialog>
+</template>
+
+<style scoped>
+.stored {
+  display: flex;
+  flex-wrap: wrap;
+  justify-content: space-between;
+  gap: 8px;
+}
+</style>
