@@ -3,6 +3,7 @@ package model
 import (
 	"gongdi/model/rule/committee"
 	"gongdi/model/rule/vote"
+	"strings"
 )
 
 // Contest is the options of a motion and the terms on which they win. It is stored as JSON, and a
@@ -45,6 +46,15 @@ type Option struct {
 
 	Withdrawn bool       `json:"withdrawn,omitempty"` // after publication
 	Ref       *OptionRef `json:"ref,omitempty"`
+	Financing string     `json:"financing,omitempty"` // who would pay for the scheme that Ref names, in sentences
+}
+
+// FullDetail returns what voters read of an option beside its label.
+func (o Option) FullDetail() string {
+	if o.Financing == "" {
+		return o.Detail
+	}
+	return strings.TrimSpace(o.Financing + "\n" + o.Detail)
 }
 
 // OptionRef is what an option stands for, so that what follows from the vote can hang on the winner.

@@ -54,7 +54,7 @@ func (s *sheet) drawQuestionBallot(p Papers, v *PaperVoter) {
 			heading = chineseNumeral(int64(i+1)) + "、" + heading
 		}
 		rows := slices.Concat(b.textRows(heading+m.tickLimit(), 13), b.textRows(m.Summary, bodySize),
-			b.textRows(v.Notes[i], bodySize), b.textRows(m.Replaces, bodySize), b.boxRows(m))
+			b.textRows(v.Notes[i], bodySize), b.textRows(m.Replaces, bodySize), b.financingRows(m), b.boxRows(m))
 		height := heightOf(rows)
 		if height > freshPage { // it is divided anyway, but does not begin without a box
 			height = 4 * tickRow
@@ -191,10 +191,24 @@ func (b questionBallot) textRows(text string, size float64) (rows []ballotRow) {
 	return rows
 }
 
+// financingRows says of each option that is a scheme who would pay for it.
+func (b questionBallot) financingRows(m PaperMotion) (rows []ballotRow) {
+	if m.Selection == nil {
+		return nil
+	}
+	for i, o := range m.Selection.Options {
+		if o.Financing != "" {
+			text := fmt.Sprintf("选项%d：%s", i+1, strings.ReplaceAll(o.Financing, "\n", ""))
+			rows = append(rows, b.textRows(text, bodySize)...)
+		}
+	}
+	return rows
+}
+
 // boxRows returns the boxes of a question, in the order of the keys by which a clerk enters them.
 func (b questionBallot) boxRows(m PaperMotion) []ballotRow {
 	if m.Selection == nil {
-		return b.gridRows([]string{"同意", "反对", "弃权"})
+		return b.gridRows([]string{"同意", "不同意", "弃权"})
 	}
 	labels := make([]string, 0, len(m.Selection.Options))
 	for i, o := range m.Selection.Options {

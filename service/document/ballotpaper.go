@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"io"
 	"regexp"
+	"slices"
 	"strings"
 	"time"
 
@@ -170,7 +171,8 @@ func (m PaperMotion) explanation() string {
 		}
 	}
 	if summary = blankLines.ReplaceAllString(summary, "\n"); summary != question && !strings.Contains(text, summary) {
-		text = summary + text
+		isInText := func(line string) bool { return strings.Contains(text, "\n"+line+"\n") }
+		text = strings.Join(slices.DeleteFunc(strings.Split(summary, "\n"), isInText), "\n") + text
 	}
 	return strings.TrimSpace(text)
 }
@@ -268,7 +270,7 @@ func (s *sheet) drawBallot(p Papers, v *PaperVoter) {
 		if note != "" {
 			s.drawPlain(note)
 		}
-		s.writeInSize(largeSize, "☐ 同意　　☐ 反对　　☐ 弃权　（只选一项，打√）")
+		s.writeInSize(largeSize, "☐ 同意　　☐ 不同意　　☐ 弃权　（只选一项，打√）")
 		if len(m.Items) > 0 {
 			s.drawPlain("希望改造的内容（可多选）：")
 			s.drawChoices(m.boxedItems())

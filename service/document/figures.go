@@ -17,7 +17,7 @@ type countedLine struct {
 
 // countedLines are the figures in the order in which they are announced.
 func (r *Result) countedLines() []countedLine {
-	agree, oppose := "同意", "反对"
+	agree, oppose := "同意", "不同意"
 	if r.Selection != nil {
 		agree, oppose = "作出选择", "都不同意"
 	}

@@ -78,7 +78,7 @@ func WriteFiling(w io.Writer, f *Filing) error {
 	for i := range f.Meetings {
 		s.drawFilingMeeting(&f.Meetings[i])
 	}
-	s.endFiling(f, "以上票数取自封存时签署的表决结果；同意、反对和各选项的比例以参与表决的人数、面积为基数。",
+	s.endFiling(f, "以上票数取自封存时签署的表决结果；同意、不同意和各选项的比例以参与表决的人数、面积为基数。",
 		f.Estate+"业主大会", "记录人", "监票人")
 	for _, rule := range f.RuleTexts {
 		s.beginPaper("", rule.Name)

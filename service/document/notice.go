@@ -15,7 +15,8 @@ type NoticeText struct {
 	Attachments int
 	Issuer      string
 	IssuedOn    quantity.Date
-	Draft       bool // every page says that it is a preview
+	Draft       bool    // every page says that it is a preview
+	Result      *Result // of a result's notice, which is printed as the result's sheet instead
 }
 
 const (
@@ -27,6 +28,9 @@ const (
 // the issuer and the date.
 func writeNotice(w io.Writer, p PosterText) error {
 	n, name := p.Notice, p.Sort+"："+p.Title
+	if n.Result != nil {
+		return WriteResult(w, *n.Result, WallOnly)
+	}
 	if n.Draft {
 		name = "预览，尚未发布　" + name
 	}

@@ -112,6 +112,8 @@ type Result struct {
 
 	Draft bool // a notice that is only a preview
 
+	Publicity []string // of a result that is printed as its notice: the period, and how to object
+
 	Selection *Selection // nil for yes or no
 	Questions []Result   // of an assembly
 

@@ -97,9 +97,9 @@ func (b *book) writeParts(name, head string, r *Result, parts []Part) {
 		return
 	}
 	fields := []field{{head, 20}}
-	agree, oppose := "同意", "反对"
+	agree, oppose := "同意", "不同意"
 	if r.hasSelection() {
-		agree, oppose = "同意或作出选择", "反对或都不同意"
+		agree, oppose = "同意或作出选择", "不同意或都不同意"
 	}
 	for _, column := range []string{"名册", "参与", "参与率", agree, oppose, "弃权", "无效"} {
 		unit := [2]string{"人数", "面积（㎡）"}

@@ -24,6 +24,7 @@ type Scheme struct {
 	Classes                   []SchemeClass
 	Estimate, Funds           quantity.Fen
 	Money                     []SchemeMoney
+	ResidentsPart             string // in words, with the average for a home; empty for none
 	Drawings                  []string
 	Warning, Digest, Reason   string
 	Issuer                    string // in whose name it goes out
@@ -189,9 +190,12 @@ func (s *sheet) drawMoney(p Scheme, below float64) {
 	if p.Estimate > 0 {
 		total = estimateText(p.Estimate, incomplete) + " 元"
 	}
-	facts := []fact{{"估算合计", total}, {"落实资金", p.Funds.String() + " 元"}}
+	facts := []fact{{"估算合计", total}, {"计划资金", p.Funds.String() + " 元"}}
 	if gap > 0 {
 		facts = append(facts, fact{"资金缺口", estimateText(gap, incomplete) + " 元"})
+	}
+	if p.ResidentsPart != "" {
+		facts = append(facts, fact{"居民出资", p.ResidentsPart})
 	}
 	s.drawFacts(textWidth, facts...)
 	t := table{columns: []column{{"资金来源", 3, flushLeft}, {"用于", 3, flushLeft}, {"金额（元）", 3, flushRight},

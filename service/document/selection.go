@@ -36,6 +36,7 @@ const (
 // An Option is a candidate or a proposal. Votes, Standing and Rank are known after the seal.
 type Option struct {
 	Label, Detail string
+	Financing     string // the part of Detail that stands on the ballot too
 	Building      string // of a candidate; may be empty
 	Withdrawn     bool
 	Withdrawal    Decision // when and why; zero in a notice

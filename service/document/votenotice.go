@@ -97,9 +97,9 @@ func (a *announcement) howToVote() {
 		"共有的房屋由一名共有人投票即可；其他共有人有异议的，请在截止以前提出。",
 		"弃权计入参与；未投票的不计入参与，也不视为同意。",
 	}
-	phone := "手机：用微信扫码，绑定房屋后，打开本事项，选择同意、反对或弃权并提交。截止以前可以更改，以最后一次为准，每次提交都有回执。手机与纸质意见不一致的，以手机为准，直到本人确认。"
+	phone := "手机：用微信扫码，绑定房屋后，打开本事项，选择同意、不同意或弃权并提交。截止以前可以更改，以最后一次为准，每次提交都有回执。手机与纸质意见不一致的，以手机为准，直到本人确认。"
 	if a.r.isAssembly() || a.r.Selection != nil {
-		phone = strings.Replace(phone, "选择同意、反对或弃权并提交", "逐项作答，核对后一并提交", 1)
+		phone = strings.Replace(phone, "选择同意、不同意或弃权并提交", "逐项作答，核对后一并提交", 1)
 		lines = append(lines, "纸质票上未填写的议题按弃权计；超选或者涂改不清的，仅该议题无效；未签名的，整张无效。")
 	}
 	if a.r.isSurvey() {
@@ -144,7 +144,7 @@ func AuthorisationForm(w io.Writer, r Result) error {
 		return fmt.Errorf("prepare a power of attorney: %w", err)
 	}
 	matter := "“" + cmp.Or(SubjectOf(r.Title), r.Title) + "”的表决"
-	instruction := "☐ 只投：☐同意　☐反对　☐弃权"
+	instruction := "☐ 只投：☐同意　☐不同意　☐弃权"
 	if r.isAssembly() || r.Selection != nil {
 		instruction = "☐ 按委托人另附的书面意见投票"
 	}

@@ -81,6 +81,9 @@ func (w wall) drawPage() {
 	if notes := r.listPeculiarities(); len(notes) > 0 {
 		w.writeInSize(w.size, "特别说明："+strings.Join(notes, "；")+"。详见附件。")
 	}
+	if len(r.Publicity) > 0 {
+		w.writeInSize(w.size, strings.Join(r.Publicity, ""))
+	}
 	w.drawFoot()
 	w.noteMissing()
 }

@@ -38,12 +38,12 @@ func TestTheResultForTheWallKeepsToItsPages(t *testing.T) {
 		pages int
 		wants []string
 	}{
-		"lift":       {lift, 1, []string{"表决问题：您是否同意加装电梯？", "表决结果：通过", "同意1885.71%1,440.9085.71%达到", "反对29.52%", "曾延期"}},
+		"lift":       {lift, 1, []string{"表决问题：您是否同意加装电梯？", "表决结果：通过", "同意1885.71%1,440.9085.71%达到", "不同意29.52%", "曾延期"}},
 		"survey":     {wish, 1, []string{"调查问题：您是否愿意改造？", "调查结果：通过", "同意71190.68%65.83%达到"}},
 		"annulled":   {annulled, 1, []string{"人民法院判决", "已撤销（原为通过）"}},
 		"extreme":    {extreme(), 1, []string{"表决结果：待定", "提前截止", SubjectOf(extreme().Title)}},
 		"crowd":      {crowd, 1, []string{elected, "另有56个候选人"}},
-		"four":       {four, 1, []string{"您是否同意管理规约？", elected, "19.04%未当选", "反对29.52%", "四、管理规约：通过", "曾暂缓封存"}},
+		"four":       {four, 1, []string{"您是否同意管理规约？", elected, "19.04%未当选", "不同意29.52%", "四、管理规约：通过", "曾暂缓封存"}},
 		"twelve":     {twelve, 2, []string{elected, "十二、选举业主委员会委员：当选4名，空缺1名"}},
 		"longest":    {longest(0), 1, []string{longest(0).Question, "已被取代（原为当选59名，空缺1名）"}},
 		"longest-4":  {longest(4), 1, []string{"已被取代（原为当选59名，空缺1名）"}},

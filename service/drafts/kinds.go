@@ -22,7 +22,7 @@ var bookkeeping = []string{"lock_version", "created_at", "created_by", "updated_
 // The kinds of draft. A Vote is a motion or an assembly.
 var (
 	Vote = Kind{
-		{table: "motions", where: "id = ?", held: true, ignored: []string{"check_until", "mac"}},
+		{table: "motions", where: "id = ?", held: true, ignored: []string{"check_until", "mac", "ticks"}},
 		{table: "surveys", where: "motion_id = ?", held: true, ignored: surveyDelivery},
 		{table: "files", where: "about_type = 'motion' AND about_id = ?"},
 		{table: "files",
@@ -51,7 +51,7 @@ var (
 	}
 )
 
-var surveyDelivery = []string{"reached", "told", "told_at"}
+var surveyDelivery = []string{"reached", "told", "told_at", "ticks"}
 
 // createdID returns the id of the draft that a transaction has created.
 func createdID(outcome any) (string, error) {

@@ -10,11 +10,15 @@ import (
 const versionOnBallot = `SELECT v.* FROM lift_plans p JOIN lift_plan_versions v ON v.plan_id = p.id
 WHERE p.id = ? AND p.estate_id = ? AND p.stage = 'open' AND v.version = COALESCE(NULLIF(?, 0), p.version)`
 
-// FindForOption returns the number and digest of a variant's version that an option of a vote names.
-func FindForOption(db *gorm.DB, estateID, id string, version int) (int, string, error) {
-	v, err := store.One[model.LiftPlanVersion](db, "a version of lift plan "+id, versionOnBallot, id, estateID, version)
+// FindForOption implements motion.FindVersion for a variant.
+func FindForOption(db *gorm.DB, estateID string, o *model.Option) error {
+	id := o.Ref.ID
+	v, err := store.One[model.LiftPlanVersion](db, "a version of lift plan "+id, versionOnBallot, id, estateID,
+		o.Ref.Version)
 	if err != nil {
-		return 0, "", err
+		return err
 	}
-	return v.Version, v.Digest, nil
+	o.Ref.Version = v.Version
+	o.Ref.Digest = v.Digest
+	return nil
 }

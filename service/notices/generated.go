@@ -33,16 +33,7 @@ func (s *Service) AnnounceUnserved(ctx context.Context, tx *gorm.DB, caller mode
 		AreaCode: m.AreaCode, AudienceType: model.AudienceType(m.ScopeType), AudienceID: m.ScopeID,
 		AudienceLabel: m.ScopeLabel, AboutType: aboutService, AboutID: m.ID,
 	}
-	if err := s.saveDraft(ctx, tx, caller, n, Draft{}); err != nil || s.demandsReview(n) {
-		return n, err
-	}
-	if err := s.publishNotice(tx, caller, n, nil); err != nil {
-		return nil, err
-	}
-	if err := s.updateNotice(tx, n); err != nil {
-		return nil, err
-	}
-	return n, s.Audit.RecordOn(ctx, tx, caller, model.WriteNotices, n, "publish", "")
+	return n, s.saveAndPublish(ctx, tx, caller, n, Draft{})
 }
 
 // ListOfUnserved returns a vote's 未送达公告 of every stage, the oldest first.

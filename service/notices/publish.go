@@ -8,6 +8,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/calendar"
@@ -19,6 +20,34 @@ func (s *Service) Publish(ctx context.Context, caller model.Caller, id string, a
 	return s.changeNotice(ctx, caller, id, "publish", "", func(tx *gorm.DB, n *model.Notice) error {
 		return s.publishNotice(tx, caller, n, at)
 	})
+}
+
+// WriteAndPublish is Write and Publish within the caller's transaction. A notice that needs a review stays a draft.
+func (s *Service) WriteAndPublish(ctx context.Context, tx *gorm.DB, caller model.Caller, d Draft) error {
+	n := &model.Notice{ID: store.NewID(), Stage: model.NoticeDraft, CreatedBy: caller.ID, CreatedAt: s.Now()}
+	if err := s.fillNotice(ctx, caller, n, d); err != nil {
+		return err
+	}
+	return s.saveAndPublish(ctx, tx, caller, n, d)
+}
+
+func (s *Service) saveAndPublish(ctx context.Context, tx *gorm.DB, caller model.Caller, n *model.Notice,
+	d Draft) error {
+	if err := s.saveDraft(ctx, tx, caller, n, d); err != nil || s.demandsReview(n) {
+		return err
+	}
+	if err := s.publishNotice(tx, caller, n, nil); err != nil {
+		return err
+	}
+	if err := s.updateNotice(tx, n); err != nil {
+		return err
+	}
+	return s.Audit.RecordOn(ctx, tx, caller, model.WriteNotices, n, "publish", "")
+}
+
+// NeedsReview reports whether a second person must review notices of a kind before they are published.
+func (s *Service) NeedsReview(kind model.NoticeKind) bool {
+	return s.demandsReview(&model.Notice{Kind: kind})
 }
 
 func (s *Service) publishNotice(tx *gorm.DB, caller model.Caller, n *model.Notice, at *time.Time) error {

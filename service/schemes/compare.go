@@ -93,7 +93,7 @@ type OpenContent struct {
 
 // Words is a warning as people read it.
 func (w *Warning) Words() string {
-	words := map[scheme.Cause]string{scheme.Unsaid: "未摸底", scheme.IsDeferred: "暂缓", scheme.WithoutMoney: "资金未落实"}
+	words := map[scheme.Cause]string{scheme.Unsaid: "未摸底", scheme.IsDeferred: "暂缓", scheme.WithoutMoney: "未安排资金"}
 	text := "提升类内容（" + joinNames(w.Early) + "）已安排资金，而下列房屋安全、地下管线内容尚未落实："
 	for i, o := range w.Open {
 		if i > 0 {

@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strings"
 
 	"gorm.io/gorm"
 
@@ -29,6 +30,9 @@ type SourceSum struct {
 	Source model.Source
 	Amount quantity.Fen
 }
+
+// IsResidents reports whether the homes pay this sum themselves.
+func (s SourceSum) IsResidents() bool { return slices.Contains(residentsSources, s.Source) }
 
 // Financing is the money that is planned for works. None of it need have arrived.
 type Financing struct {
@@ -79,6 +83,46 @@ func (f Financing) DescribePerHome() string {
 		return fmt.Sprintf("平均每户 %s 元", amount)
 	}
 	return fmt.Sprintf("平均每户约 %s 元", amount)
+}
+
+// DescribeResidents words the residents' part, as in 平均每户 500.00 元（96 户，共 48,000.00 元）. It is empty for none.
+func (f Financing) DescribeResidents() string {
+	switch {
+	case f.Residents == 0:
+		return ""
+	case f.Homes == 0:
+		return fmt.Sprintf("共 %s 元", f.Residents)
+	}
+	return fmt.Sprintf("%s（%d 户，共 %s 元）", f.DescribePerHome(), f.Homes, f.Residents)
+}
+
+// DescribeFinancing words what the residents would pay and, on a second line, each source with its sum. Notices,
+// votes and ballots all state it in these words.
+func (v *Version) DescribeFinancing() string {
+	f := v.Financing()
+	if len(f.Sources) == 0 {
+		return "资金来源尚未确定。"
+	}
+	own := "本方案没有安排居民直接出资。"
+	if f.Residents > 0 {
+		own = "居民出资：" + f.DescribeResidents() + "。"
+	}
+	var sums []string
+	for _, sum := range f.Sources {
+		sums = append(sums, fmt.Sprintf("%s %s 元", sourceWords(sum.Source), sum.Amount))
+	}
+	if gap := v.As.Estimate - v.As.Funds; gap > 0 {
+		sums = append(sums, fmt.Sprintf("另有 %s 元尚无来源", gap))
+	}
+	return own + "\n计划资金来源：" + strings.Join(sums, "；") + "。"
+}
+
+// sourceWords names a source for residents, who may not know that 直接出资 means themselves.
+func sourceWords(source model.Source) string {
+	if source == model.Cash {
+		return "居民" + model.Sources[source]
+	}
+	return model.Sources[source]
 }
 
 const homesInScope = `SELECT COUNT(*) FROM properties p WHERE p.estate_id = ?

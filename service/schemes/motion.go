@@ -41,6 +41,10 @@ func (s *Service) LinkMotion(ctx context.Context, caller model.Caller, id, motio
 		if !fits {
 			return fault.InvalidField("body.motion_id", "应为本范围业主对改造方案的表决，并且尚未开始")
 		}
+		outdated, err := describeLinked(tx, row, motionID)
+		if err != nil {
+			return err
+		}
 		for _, change := range []struct {
 			statement string
 			args      []any
@@ -59,8 +63,29 @@ func (s *Service) LinkMotion(ctx context.Context, caller model.Caller, id, motio
 		if err := voting.BindVersion(s.DB, tx, s.Voting.Vault, motionID, v.As.Digest); err != nil {
 			return err
 		}
+		if err := s.Voting.StateFinancing(tx, motionID, v.DescribeFinancing(), outdated); err != nil {
+			return err
+		}
 		return s.Audit.RecordOn(ctx, tx, caller, model.WriteSchemes, row, "tie_motion", "")
 	})
+}
+
+// describeLinked returns the financing of the version that a motion was linked to so far; empty for none.
+func describeLinked(tx *gorm.DB, row *model.Scheme, motionID string) (string, error) {
+	var numbers []int
+	err := tx.Raw("SELECT version FROM scheme_versions WHERE scheme_id = ? AND motion_id = ?", row.ID,
+		motionID).Scan(&numbers).Error
+	if err != nil {
+		return "", fmt.Errorf("find the version of motion %s: %w", motionID, err)
+	}
+	if len(numbers) == 0 {
+		return "", nil
+	}
+	v, err := readVersion(tx, row, numbers[0])
+	if err != nil {
+		return "", err
+	}
+	return v.DescribeFinancing(), nil
 }
 
 // checkVotable refuses a present version that is not published, or that the owners
@@ -117,7 +142,7 @@ func (s *Service) WordMotion(ctx context.Context, row *model.Scheme) (MotionWord
 		Title:   store.FitColumn("关于"+v.As.Title+"的表决", 100),
 		Summary: store.FitColumn(v.summaryText(), 300),
 		Text: store.FitColumn(v.fullText(), 4800) + "\n\n请各位业主就是否同意上述方案（第 " + fmt.Sprint(v.As.Version) +
-			" 版）表示同意、反对或者弃权。",
+			" 版）表示同意、不同意或者弃权。",
 		digest: v.As.Digest,
 	}, nil
 }
@@ -156,16 +181,21 @@ func (s *Service) Announce(ctx context.Context, caller model.Caller, row *model.
 	if err != nil {
 		return nil, err
 	}
-	about := model.SchemeMatter(row.ID, row.Version)
-	return s.Notices.Write(ctx, caller, notices.Draft{
-		Kind: model.Publicity, Subject: "renovation_scheme", Title: store.FitColumn("改造方案公示："+v.As.Title, 100),
-		Body:         v.fullText(),
-		AudienceType: model.AudienceType(row.ScopeType), AudienceID: row.ScopeID, PublicityDays: days,
-		AboutType: about.Type, AboutID: about.ID, AboutVersion: about.Version,
-	})
+	return s.Notices.Write(ctx, caller, v.PublicityDraft(days))
 }
 
-// summaryText says in two lines what it costs, what is renewed and when. The cost comes first, so that a long list
+// PublicityDraft is the notice that publicises a version, for so many days; 0 for the least that the street has set.
+func (v *Version) PublicityDraft(days int) notices.Draft {
+	about := model.SchemeMatter(v.Scheme.ID, v.As.Version)
+	return notices.Draft{
+		Kind: model.Publicity, Subject: notices.SchemeSubject, Title: store.FitColumn("改造方案公示："+v.As.Title, 100),
+		Body:         "为广泛听取" + v.Scheme.ScopeLabel + "居民的意见，现将改造方案予以公示。\n\n" + v.fullText(),
+		AudienceType: model.AudienceType(v.Scheme.ScopeType), AudienceID: v.Scheme.ScopeID, PublicityDays: days,
+		AboutType: about.Type, AboutID: about.ID, AboutVersion: about.Version,
+	}
+}
+
+// summaryText says what it costs, who pays, what is renewed and when. The money comes first, so that a long list
 // of works does not push it off a small screen.
 func (v *Version) summaryText() string {
 	var names []string
@@ -174,7 +204,8 @@ func (v *Version) summaryText() string {
 			names = append(names, l.Name)
 		}
 	}
-	text := v.describeEstimate("预计花"+inShort(v.As.Estimate)) + "，改造" + strings.Join(names, "、") + "。"
+	text := v.describeEstimate("预计花"+inShort(v.As.Estimate)) + "。\n" + v.DescribeFinancing() +
+		"\n改造" + strings.Join(names, "、") + "。"
 	if v.As.StartsOn != "" {
 		begins, ends := monthOf(v.As.StartsOn), monthOf(v.As.EndsOn)
 		if year := string(v.As.StartsOn[:4]) + "年"; strings.HasPrefix(ends, year) {
@@ -210,7 +241,7 @@ func inShort(f quantity.Fen) string {
 // monthOf is the month of a day: 2027年1月.
 func monthOf(d quantity.Date) string { return d.Start().In(quantity.Shanghai).Format("2006年1月") }
 
-// fullText are a version in plain paragraphs.
+// fullText is a version in plain paragraphs. The money comes first, because a vote's text is cut at its limit.
 func (v *Version) fullText() string {
 	var b strings.Builder
 	put := func(name, text string) {
@@ -219,6 +250,8 @@ func (v *Version) fullText() string {
 		}
 	}
 	put("改造方案", fmt.Sprintf("%s（%s，第 %d 版）", v.As.Title, v.Scheme.ScopeLabel, v.As.Version))
+	put("投资估算", v.describeEstimate(v.As.Estimate.String()+" 元"))
+	b.WriteString(v.DescribeFinancing() + "\n\n")
 	put("改造范围", v.As.Coverage)
 	put("改造重点", v.As.Focus)
 	var names []string
@@ -232,7 +265,6 @@ func (v *Version) fullText() string {
 		}
 	}
 	put("改造内容", strings.Join(names, "；"))
-	put("投资估算", v.describeEstimate(v.As.Estimate.String()+" 元")+"；已落实资金 "+v.As.Funds.String()+" 元")
 	if v.As.StartsOn != "" {
 		put("计划工期", v.As.StartsOn.Words()+"至"+v.As.EndsOn.Words())
 	}

@@ -1,21 +1,32 @@
 package schemes
 
 import (
+	"cmp"
+
 	"gorm.io/gorm"
 
+	"gongdi/internal/fault"
 	"gongdi/internal/store"
 	"gongdi/model"
 )
 
-const versionOnBallot = `SELECT v.* FROM schemes s JOIN scheme_versions v ON v.scheme_id = s.id
-WHERE s.id = ? AND s.estate_id = ? AND s.stage = 'open' AND v.digest <> ''
-AND v.version = COALESCE(NULLIF(?, 0), s.published)`
+const schemeOnBallot = "SELECT * FROM schemes WHERE id = ? AND estate_id = ? AND stage = 'open'"
 
-// FindForOption returns the number and digest of a published version that an option of a vote names.
-func FindForOption(db *gorm.DB, estateID, id string, version int) (int, string, error) {
-	v, err := store.One[model.SchemeVersion](db, "a version of scheme "+id, versionOnBallot, id, estateID, version)
+// FindForOption implements motion.FindVersion for a published version of a scheme.
+func FindForOption(db *gorm.DB, estateID string, o *model.Option) error {
+	row, err := store.One[model.Scheme](db, "scheme "+o.Ref.ID, schemeOnBallot, o.Ref.ID, estateID)
 	if err != nil {
-		return 0, "", err
+		return err
 	}
-	return v.Version, v.Digest, nil
+	v, err := readVersion(db, row, cmp.Or(o.Ref.Version, row.Published))
+	if err != nil {
+		return err
+	}
+	if v.As.Digest == "" {
+		return fault.ErrNotFound
+	}
+	o.Ref.Version = v.As.Version
+	o.Ref.Digest = v.As.Digest
+	o.Financing = v.DescribeFinancing()
+	return nil
 }

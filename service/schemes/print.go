@@ -37,7 +37,7 @@ func (s *Service) Print(ctx context.Context, v *Version, w io.Writer) error {
 		Coverage: v.As.Coverage, VoteEnded: found.EndedText(),
 		Focus: v.As.Focus, Measures: v.As.Measures,
 		Issuer: issuer, StartsOn: v.As.StartsOn, EndsOn: v.As.EndsOn, Estimate: v.As.Estimate, Funds: v.As.Funds,
-		Digest: v.As.Digest, Reason: v.As.Reason,
+		Digest: v.As.Digest, Reason: v.As.Reason, ResidentsPart: v.Financing().DescribeResidents(),
 	}
 	if v.As.PublishedTitle != "" && v.As.PublishedTitle != v.As.Title {
 		p.PublishedTitle, p.CorrectedOn = v.As.PublishedTitle, quantity.DateOf(*v.As.CorrectedAt)
@@ -69,7 +69,7 @@ func (s *Service) Print(ctx context.Context, v *Version, w io.Writer) error {
 		p.Put(l.ClassName, line)
 	}
 	for _, f := range v.Funds {
-		p.Money = append(p.Money, document.SchemeMoney{Source: model.Sources[f.Source], For: names[f.Content],
+		p.Money = append(p.Money, document.SchemeMoney{Source: sourceWords(f.Source), For: names[f.Content],
 			Amount: f.Amount, Note: f.Note})
 	}
 	for _, d := range v.As.Drawings {

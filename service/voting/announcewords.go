@@ -87,7 +87,7 @@ func silenceWords(r *count.SilentReading) string {
 	if !r.Follows {
 		return text + "参与表决者中没有人数、面积均占多数的一方，不适用该规定。以上仅供参考，本公告以实际参与表决的结果为准。"
 	}
-	return text + fmt.Sprintf("若按该规定计入多数一方，同意 %d 人、%s 平方米，反对 %d 人、%s 平方米，为%s。以上仅供参考，本公告以实际参与表决的结果为准。",
+	return text + fmt.Sprintf("若按该规定计入多数一方，同意 %d 人、%s 平方米，不同意 %d 人、%s 平方米，为%s。以上仅供参考，本公告以实际参与表决的结果为准。",
 		r.Totals.Agree.Heads, r.Totals.Agree.Area, r.Totals.Oppose.Heads, r.Totals.Oppose.Area, verdict)
 }
 

@@ -68,7 +68,7 @@ func TestTheResultOnTheWallNamesNobody(t *testing.T) {
 		}
 		_, parts, there := strings.Cut(text, "分单元")
 		parts, _, _ = strings.Cut(parts, "分渠道")
-		if !there || area == nil || !strings.Contains(parts, "参与率") || strings.Contains(parts, "反对") ||
+		if !there || area == nil || !strings.Contains(parts, "参与率") || strings.Contains(parts, "不同意") ||
 			strings.Contains(text, fmt.Sprintf(" %.2f", area)) {
 			t.Errorf("the area %v opposed; the wall says:\n%s", area, text)
 		}

@@ -89,6 +89,8 @@ type SchemeBody struct {
 	Found    quantity.Fen        `json:"funds_fen"`
 	Gap      quantity.Fen        `json:"gap_fen" doc:"what is missing; 0 when nothing is"`
 
+	ResidentsPart *SchemeResidentsPart `json:"residents_part,omitempty" doc:"absent when the homes pay nothing"`
+
 	Warnings []SchemeWarningBody `json:"warnings" doc:"forbid nothing"`
 
 	Publicity *SchemePublicityBody `json:"publicity,omitempty" doc:"of this version, where staff read one scheme"`
@@ -99,6 +101,18 @@ type SchemePublicityBody struct {
 	NoticeID string        `json:"notice_id,omitempty" doc:"of the latest period"`
 	EndsOn   quantity.Date `json:"ends_on,omitempty" format:"date" doc:"its last day"`
 	DraftID  string        `json:"draft_id,omitempty" doc:"a notice that is not yet published"`
+
+	Title       string `json:"title" doc:"of a new notice on this version"`
+	Text        string `json:"text" doc:"of a new notice on this version"`
+	NeedsReview bool   `json:"needs_review,omitempty" doc:"a second person must review such a notice first"`
+}
+
+// SchemeResidentsPart is what the homes of a scheme's scope would pay themselves, in cash or from their housing fund.
+type SchemeResidentsPart struct {
+	Amount  quantity.Fen `json:"amount_fen"`
+	Homes   int          `json:"homes" doc:"in the scope when the version was published"`
+	PerHome quantity.Fen `json:"per_home_fen" doc:"the average, rounded half up; 0 without homes"`
+	Words   string       `json:"words" doc:"as notices and ballots state it"`
 }
 
 // SchemeWarningBody is what may be objected to in a scheme.
@@ -185,6 +199,11 @@ func Scheme(v *schemes.Version, f SchemeFacts) SchemeBody {
 	for _, m := range v.Funds {
 		b.Funds = append(b.Funds, SchemeFundBody{Source: m.Source, Content: m.Content, Amount: m.Amount,
 			Ground: m.Ground, Note: m.Note})
+	}
+	if money := v.Financing(); money.Residents > 0 {
+		perHome, _ := money.PerHome()
+		b.ResidentsPart = &SchemeResidentsPart{Amount: money.Residents, Homes: money.Homes, PerHome: perHome,
+			Words: money.DescribeResidents()}
 	}
 	for _, d := range v.As.Drawings {
 		b.Drawings = append(b.Drawings, SchemeDrawingBody(d))

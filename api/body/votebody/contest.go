@@ -53,8 +53,8 @@ func TermsOf(m *model.Motion) ContestTerms {
 func contestOf(m *model.Motion) Contest {
 	c := Contest{ContestTerms: TermsOf(m)}
 	for _, o := range m.Contest.Options {
-		c.Options = append(c.Options,
-			MotionOption{Code: o.Code, Label: o.Label, Detail: o.Detail, Building: o.Building, Withdrawn: o.Withdrawn})
+		c.Options = append(c.Options, MotionOption{Code: o.Code, Label: o.Label, Detail: o.FullDetail(),
+			Building: o.Building, Withdrawn: o.Withdrawn})
 	}
 	return c
 }

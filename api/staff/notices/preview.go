@@ -22,6 +22,9 @@ func (h *handlers) previewNotice(ctx context.Context, n *model.Notice, in *Notic
 	if err != nil {
 		return nil, err
 	}
+	if err := h.Voting.AttachResult(ctx, n, &text); err != nil {
+		return nil, err
+	}
 	return api.Save("application/pdf", "preview-"+in.ID+".pdf",
 		func(w io.Writer) error { return h.Codes.Poster(ctx, text, w) })
 }

@@ -113,13 +113,20 @@ func (h *handlers) listSchemes(ctx context.Context, in *struct {
 func (h *handlers) showScheme(ctx context.Context, row *model.Scheme,
 	in *schemeVersionQuery) (*api.Body[schemebody.SchemeBody], error) {
 	v, err := h.Schemes.Read(ctx, row, in.Version)
+	return h.answerWithPublicity(ctx, v, err)
+}
+
+func (h *handlers) answerWithPublicity(ctx context.Context, v *schemes.Version,
+	err error) (*api.Body[schemebody.SchemeBody], error) {
 	answer, err := h.answerWithScheme(ctx, v, err)
 	if err != nil {
 		return nil, err
 	}
 	shown, err := h.Schemes.ReadPublicity(ctx, v)
+	proposed := v.PublicityDraft(0)
 	answer.Body.Publicity = &schemebody.SchemePublicityBody{NoticeID: shown.NoticeID, EndsOn: shown.LastDay,
-		DraftID: shown.DraftID}
+		DraftID: shown.DraftID, Title: proposed.Title, Text: proposed.Body,
+		NeedsReview: h.Notices.NeedsReview(proposed.Kind)}
 	return answer, err
 }
 
@@ -134,9 +141,21 @@ func (h *handlers) reviseScheme(ctx context.Context, in *struct {
 	return h.answerWithScheme(ctx, v, err)
 }
 
-func (h *handlers) publishScheme(ctx context.Context, in *SchemePath) (*api.Body[schemebody.SchemeBody], error) {
-	v, err := h.Schemes.Publish(ctx, api.Caller(ctx), in.ID)
-	return h.answerWithScheme(ctx, v, err)
+type schemePublication struct {
+	WithPublicity bool `json:"with_publicity,omitempty" doc:"also publishes the version's 公示; it stays a draft where it needs a review"`
+	Days          int  `json:"publicity_days,omitempty" minimum:"0" maximum:"366" doc:"implies with_publicity; the least that the street has set when left out"`
+}
+
+func (h *handlers) publishScheme(ctx context.Context, in *struct {
+	SchemePath
+	Body *schemePublication
+}) (*api.Body[schemebody.SchemeBody], error) {
+	if in.Body == nil || *in.Body == (schemePublication{}) {
+		v, err := h.Schemes.Publish(ctx, api.Caller(ctx), in.ID)
+		return h.answerWithScheme(ctx, v, err)
+	}
+	v, err := h.Schemes.PublishWithPublicity(ctx, api.Caller(ctx), in.ID, in.Body.Days)
+	return h.answerWithPublicity(ctx, v, err)
 }
 
 func (h *handlers) withdrawScheme(ctx context.Context, in *struct {

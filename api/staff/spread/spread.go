@@ -22,6 +22,7 @@ type spread[T any] struct {
 	right     model.Right
 	load      api.Loader[T]
 	doorText  func(context.Context, T) (doorcode.DoorText, error)
+	onPaper   func(context.Context, T, *doorcode.DoorText) error // completes the text for print; may be nil
 	toRemind  func(ctx context.Context, thing T, of registry.DoorFilter) ([]document.Reminder, int64, error)
 	messages  func(context.Context, T, *Path) (*api.Body[mailingsBody], error)
 }
@@ -44,7 +45,7 @@ func Register(a *api.API, s Services) {
 	})
 	registerSpread(h, a, spread[*model.Notice]{
 		path: "/notices/{id}", tag: staff.NoticesTag, right: model.ReadNotices, load: api.ByID(h.Notices.FindReadable),
-		messages: splitOneMessage(h, h.Notices.ReadMailing),
+		messages: splitOneMessage(h, h.Notices.ReadMailing), onPaper: h.Voting.AttachResult,
 		doorText: func(ctx context.Context, n *model.Notice) (doorcode.DoorText, error) {
 			text, err := h.Notices.DoorText(ctx, n)
 			if err == nil {
@@ -112,6 +113,9 @@ func (s spread[T]) makeKit(codes *doorcode.Service) func(context.Context, T, *Pa
 func (s spread[T]) writePoster(codes *doorcode.Service) func(context.Context, T, *Path) (*api.File, error) {
 	return func(ctx context.Context, thing T, in *Path) (*api.File, error) {
 		w, err := s.doorText(ctx, thing)
+		if err == nil && s.onPaper != nil {
+			err = s.onPaper(ctx, thing, &w)
+		}
 		if err != nil {
 			return nil, err
 		}

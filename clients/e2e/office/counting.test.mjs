@@ -153,7 +153,7 @@ async function keyInPile(page, name) {
     await waitForPaper(page, i)
     if (i === PAPERS / 2) await page.reload().then(() => waitForPaper(page, i))
     if (i < 3) await assertUpright(page)
-    await assertInView(page, assembly, ['议事规则', '反对'])
+    await assertInView(page, assembly, ['议事规则', '不同意'])
     await page.keyboard.type(`${i % 4 ? 1 : 2}12`)
     await assertInView(page, assembly, ['候选甲', '候选庚'])
     if (i === 1) await inspect(page, name)
@@ -190,7 +190,7 @@ test('papers that were entered and checked without a receipt say so, and are att
     if (i) await clerk.click('清空') // the same files, chosen again, go on where they were left
     await page.setInputFiles('input[type=file]', single.files)
     await waitForPaper(page, i)
-    await assertInView(page, single, ['反对'])
+    await assertInView(page, single, ['不同意'])
     await page.keyboard.type(keys)
     await page
       .getByRole('row', { name: room(i) })

@@ -95,7 +95,7 @@ test('forms that open filled in store nothing, and are published as they are', a
     assert.equal(await page.getByText(/已找回|已存为草稿/).count(), 0, address)
     assert.equal(await countStored(), count, address)
     await click(/^发布(公示)?$/)
-    await send('确认发布')
+    if (!address.includes('?motion=')) await send('确认发布')
     await publishedAt(page, address.split('/')[0])
     const stored = await readShown(page)
     assert.deepEqual(stored, { ...stored, ...fields, title, audience: { ...scope, label: estate.name } })

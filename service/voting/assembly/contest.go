@@ -163,7 +163,7 @@ func (s *Service) resolveRef(db *gorm.DB, m *model.Motion, o *model.Option) (err
 	case find == nil:
 		return fault.InvalidField("body.ref", "没有这种管理方式或方案")
 	default:
-		o.Ref.Version, o.Ref.Digest, err = find(db, m.EstateID, o.Ref.ID, o.Ref.Version)
+		err = find(db, m.EstateID, o)
 	}
 	if errors.Is(err, fault.ErrNotFound) {
 		return fault.InvalidField("body.ref", "本小区没有这个方案，或者这一版尚未公布、已经撤回")

@@ -71,7 +71,7 @@ func (m *lockedMotion) checkAnswers(in marking) (vote.Choice, []vote.Mark, error
 		case marks[at].Choice != "":
 			return "", nil, fault.InvalidField(location+"motion_id", "这项议题填了两次")
 		case given.Choice == "" || given.Choice == vote.Invalid && !in.onPaper:
-			return "", nil, fault.InvalidField(location+"choice", "请选同意、反对或弃权")
+			return "", nil, fault.InvalidField(location+"choice", "请选同意、不同意或弃权")
 		}
 		var err error
 		if marks[at], err = checkMark(m.form[at], given, location+"options"); err != nil {

@@ -39,8 +39,8 @@ func SelectionOf(m *model.Motion) *document.Selection {
 		BySumOfShares: c.Order == vote.SumOfShares, TiesByLot: c.Tie == vote.ByLot,
 	}
 	for _, o := range c.Options {
-		out.Options = append(out.Options,
-			document.Option{Label: o.Label, Detail: o.Detail, Building: o.Building, Withdrawn: o.Withdrawn})
+		out.Options = append(out.Options, document.Option{Label: o.Label, Detail: o.FullDetail(),
+			Financing: o.Financing, Building: o.Building, Withdrawn: o.Withdrawn})
 	}
 	return out
 }

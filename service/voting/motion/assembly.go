@@ -17,9 +17,9 @@ import (
 // ErrPartOfAssembly refuses on one question what is done for its assembly as a whole.
 var ErrPartOfAssembly = fault.New(fault.Conflict, "part_of_assembly", "业主大会的各项议题须一并办理、一并提交")
 
-// FindVersion returns the number and digest of a version of an estate's scheme or lift plan, for 0 of the
-// present one. It refuses with not found.
-type FindVersion func(db *gorm.DB, estateID, id string, version int) (int, string, error)
+// FindVersion completes an option that names an estate's scheme or lift plan: the version's number, for 0 the present
+// one's, its digest, and what voters are told of it. It refuses with not found.
+type FindVersion func(db *gorm.DB, estateID string, o *model.Option) error
 
 // AssemblyOf returns the id of a question's assembly. It refuses any other id with not found.
 func AssemblyOf(tx *gorm.DB, questionID string) (string, error) {

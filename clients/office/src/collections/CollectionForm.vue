@@ -3,32 +3,50 @@ import { computed, reactive, ref } from 'vue'
 import { useRouter } from 'vue-router'
 import { api, want } from '../api/client'
 import ScopeFields from '../motions/ScopeFields.vue'
+import AudienceSize from '../parts/AudienceSize.vue'
+import DateField from '../parts/DateField.vue'
 import FormDialog from '../parts/FormDialog.vue'
 import HundredthsInput from '../parts/HundredthsInput.vue'
 import YuanField from '../parts/YuanField.vue'
+import type { Scheme } from '../schemes/scheme'
 import { CODES, dateOf } from '../words'
-import { saveDraft, toDraft, type Detail, type Draft } from './collection'
+import { proposeDraft, saveDraft, toDraft, type Detail, type Draft } from './collection'
 
-const props = defineProps<{ estateId?: string; draft?: Detail }>()
+const props = defineProps<{ estateId?: string; draft?: Detail; scheme?: Scheme }>()
 const emit = defineEmits<{ close: []; stored: [] }>()
 const router = useRouter()
-const estate = ref(props.draft?.estate_id ?? props.estateId ?? '')
+const estate = ref(props.draft?.estate_id ?? props.scheme?.estate_id ?? props.estateId ?? '')
 const UNCHOSEN = '' as Draft['basis'] // the form is not sent with it
+const proposed = props.scheme && proposeDraft(props.scheme)
 const form = reactive<Draft>(
   props.draft
     ? toDraft(props.draft)
-    : { scope: { type: 'estate', id: estate.value }, title: '', basis: UNCHOSEN, amount_fen: 0, due_on: '' },
+    : { scope: { type: 'estate', id: estate.value }, title: '', basis: UNCHOSEN, amount_fen: 0, due_on: '', ...proposed },
 )
+// What the owners have voted on needs no preview; any other amounts do.
+const isAsPassed = computed(
+  () =>
+    form.scope.id === proposed?.scope.id &&
+    form.basis === proposed.basis &&
+    form.amount_fen === proposed.amount_fen &&
+    !form.include_accessories,
+)
+const hasExemptions = ref(false)
+const publishesAtOnce = computed(() => isAsPassed.value && !hasExemptions.value)
 const AMOUNTS = { per_home: '每户金额', per_m2: '每平方米金额', total_by_area: '筹资总额' }
 const losesExemptions = computed(() => !!props.draft?.exemptions.length && form.scope.id !== props.draft.scope.id)
 
+let createdId = '' // a refused publication is tried again with the same draft
 async function store() {
   if (props.draft) {
     await saveDraft(props.draft.id, losesExemptions.value ? { ...form, exemptions: [] } : form)
     return emit('stored')
   }
-  const { id } = await want(api.POST('/api/v1/staff/collections', { body: form }))
-  await router.push('/funds/collections/' + id)
+  if (createdId) await saveDraft(createdId, form)
+  else createdId = (await want(api.POST('/api/v1/staff/collections', { body: form }))).id
+  if (publishesAtOnce.value)
+    await want(api.POST('/api/v1/staff/collections/{id}/publish', { params: { path: { id: createdId } } }))
+  await router.push('/funds/collections/' + createdId)
 }
 const typed = { form, estate }
 </script>
@@ -36,11 +54,15 @@ const typed = { form, estate }
 <template>
   <FormDialog
     :title="draft ? '修改筹资' : '发起筹资'"
-    deed="保存并预览"
+    :deed="publishesAtOnce ? '发布筹资' : '保存并预览'"
     :keep="typed"
+    :keep-for="scheme?.id"
     :run="store"
     @close="$emit('close')"
   >
+    <p v-if="scheme" class="w told ok">
+      业主通过的第 {{ scheme.version }} 版方案，居民出资：<b>{{ scheme.residents_part?.words }}</b>
+    </p>
     <ScopeFields v-model="form.scope" v-model:estate="estate" question="筹资范围" />
     <label class="w">筹资事项<input v-model="form.title" required maxlength="100" /></label>
     <label>
@@ -51,11 +73,19 @@ const typed = { form, estate }
       </select>
     </label>
     <YuanField v-model="form.amount_fen" :label="AMOUNTS[form.basis] ?? '金额'" required />
-    <label>交款期限<input v-model="form.due_on" type="date" :min="dateOf()" required /></label>
+    <DateField v-model="form.due_on" label="交款期限" :min="dateOf()" required />
     <label>目标出资率（%，可不填）<HundredthsInput v-model="form.target_bp" /></label>
     <label class="w tick"><input v-model="form.include_accessories" type="checkbox" /> 车位、储藏室也出资</label>
     <p v-if="losesExemptions" class="late w">范围改了，免交的住户要重新登记。</p>
-    <p class="hint w">下一页可以核对各户金额、登记免交。发布以前居民看不到。</p>
+    <label v-if="isAsPassed" class="w tick">
+      <input v-model="hasExemptions" type="checkbox" /> 有住户免交，先核对再发布
+    </label>
+    <template v-if="publishesAtOnce">
+      <AudienceSize :audience="form.scope" />
+      <p class="hint w">发布后各户金额固定，已绑定的业主在手机首页和“消息”里看到应出多少、怎么交。</p>
+    </template>
+    <p v-else class="hint w">下一页可以核对各户金额、登记免交。发布以前居民看不到。</p>
+    <slot />
   </FormDialog>
 </template>
 

@@ -4,6 +4,7 @@ import { useRouter } from 'vue-router'
 import { api, want } from '../api/client'
 import { useQuery } from '../api/query'
 import VoucherChecks from '../funds/VoucherChecks.vue'
+import DateField from '../parts/DateField.vue'
 import DeedButton from '../parts/DeedButton.vue'
 import DownloadButton from '../parts/DownloadButton.vue'
 import FormButton from '../parts/FormButton.vue'
@@ -73,7 +74,7 @@ async function changeStage(verb: keyof typeof ENDS | 'reopen' | 'continue', reas
         </template>
         <template v-else-if="c.status === 'open'">
           <FormButton v-if="!c.paused" words="延长期限" :run="extend">
-            <label>新的期限<input v-model="extension.due_on" type="date" :min="c.due_on" required /></label>
+            <DateField v-model="extension.due_on" label="新的期限" :min="c.due_on" required />
             <label class="w">原因<input v-model="extension.reason" maxlength="200" required /></label>
             <p class="hint w">已绑定、未交齐的业主可在手机的“消息”里看到。已发的通知单仍可用于交款。</p>
           </FormButton>

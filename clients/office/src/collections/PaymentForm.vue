@@ -2,6 +2,7 @@
 import { reactive, ref, watch } from 'vue'
 import { api, want } from '../api/client'
 import { uploadFiles } from '../api/files'
+import DateField from '../parts/DateField.vue'
 import FileField from '../parts/FileField.vue'
 import FormDialog from '../parts/FormDialog.vue'
 import YuanField from '../parts/YuanField.vue'
@@ -45,7 +46,7 @@ async function store() {
     @close="$emit('close')"
   >
     <YuanField v-model="form.amount_fen" label="金额" required />
-    <label>日期<input v-model="form.received_on" type="date" required /></label>
+    <DateField v-model="form.received_on" label="日期" required />
     <label>银行流水号或者收据号<input v-model="form.reference" required maxlength="64" /></label>
     <label>
       来源

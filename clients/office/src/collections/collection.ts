@@ -1,5 +1,6 @@
 import { api, want, type Schema } from '../api/client'
-import { CODES } from '../words'
+import type { Scheme } from '../schemes/scheme'
+import { CODES, dateOf } from '../words'
 
 export type Collection = Schema['CollectionBody']
 export type Detail = Schema['StaffCollectionDetail']
@@ -28,6 +29,19 @@ export function toDraft(c: Detail): Draft {
   const { title, basis, amount_fen, due_on, target_bp, include_accessories, exemptions } = c
   const scope = { type: c.scope.type, id: c.scope.id }
   return { scope, title, basis, amount_fen, due_on, target_bp, include_accessories, exemptions }
+}
+
+const DAYS_TO_PAY = 30
+
+/** The collection of a scheme's residents' part: each home is asked for the average that the owners were told. */
+export function proposeDraft(scheme: Scheme): Draft {
+  return {
+    scope: { type: scheme.scope.type, id: scheme.scope.id },
+    title: [...scheme.title.replace(/方案$/, '')].slice(0, 96).join('') + '居民出资',
+    basis: 'per_home',
+    amount_fen: scheme.residents_part?.per_home_fen ?? 0,
+    due_on: dateOf(new Date(Date.now() + DAYS_TO_PAY * 86_400_000)),
+  }
 }
 
 export const saveDraft = (id: string, body: Draft) =>

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { reactive } from 'vue'
 import { api, want, type Schema } from '../api/client'
+import DateField from '../parts/DateField.vue'
 import FormDialog from '../parts/FormDialog.vue'
 import type { Purpose } from './purpose'
 
@@ -23,7 +24,7 @@ async function store() {
     <label class="w">户名<input v-model="form.holder" required minlength="2" maxlength="100" /></label>
     <label>开户行<input v-model="form.bank" required minlength="2" maxlength="100" /></label>
     <label>账号<input v-model="form.number" required inputmode="numeric" maxlength="40" /></label>
-    <label>交款期限<input v-model="form.due_on" type="date" required /></label>
+    <DateField v-model="form.due_on" label="交款期限" required />
     <p class="hint w">请对照银行的开户证明填写。另一位同事核对以后才算数，认缴了的住户那时收到通知，在手机上看到户名、开户行和账号。</p>
   </FormDialog>
 </template>

@@ -2,6 +2,7 @@
 import { ref } from 'vue'
 import { api, want } from '../api/client'
 import { useQuery } from '../api/query'
+import DateField from '../parts/DateField.vue'
 import LoadState from '../parts/LoadState.vue'
 import PageHead from '../parts/PageHead.vue'
 import PageTurner from '../parts/PageTurner.vue'
@@ -33,7 +34,7 @@ const estateId = useQuery(async () => {
     <template #crumb>
       <RouterLink to="/funds">资金</RouterLink> / <RouterLink :to="`/funds/${type}/${id}`">收支</RouterLink>
     </template>
-    <label>对账日期<input v-model="asOf" type="date" :max="dateOf()" required /></label>
+    <DateField v-model="asOf" label="对账日期" :max="dateOf()" required />
   </PageHead>
   <section class="card">
     <LoadState :data="homes.data.value" :failed="homes.failed.value" thing="这本台账" @again="homes.refresh">

@@ -85,7 +85,7 @@ function divide(row: Row, parts: Part[]) {
     <button v-if="open.length" class="go" :disabled="book.busy.value || !ready.length" @click="book.run">登记 {{ ready.length }} 笔到账</button>
   </PageHead>
   <form class="card pick" @submit.prevent="read.run">
-    <FileField v-model="files" label="银行流水（Excel、WPS 或 CSV）" :accept="TABLE_FILES" required />
+    <FileField v-model="files" label="银行流水（Excel、WPS 或 CSV）" :accept="TABLE_FILES" single required />
     <button :class="{ go: !list }" :disabled="read.busy.value">{{ read.busy.value ? '正在读取…' : '读取' }}</button>
   </form>
   <ActionNote :refused="read.refused.value ?? book.refused.value" :done="book.done.value && booked > 0">登记成功，待另一位同事核对后入账。</ActionNote>

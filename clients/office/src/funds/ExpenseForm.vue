@@ -4,6 +4,7 @@ import { api, want } from '../api/client'
 import { uploadFiles } from '../api/files'
 import { Refusal } from '../api/refusal'
 import type { Collection } from '../collections/collection'
+import DateField from '../parts/DateField.vue'
 import FileField from '../parts/FileField.vue'
 import FormDialog from '../parts/FormDialog.vue'
 import YuanField from '../parts/YuanField.vue'
@@ -33,7 +34,7 @@ async function store() {
 <template>
   <FormDialog title="登记支出" deed="登记" :keep="form" :run="store" @close="$emit('close')">
     <YuanField v-model="form.amount_fen" label="金额" required />
-    <label>日期<input v-model="form.paid_on" type="date" required /></label>
+    <DateField v-model="form.paid_on" label="日期" required />
     <label>收款方<input v-model="form.payee" required maxlength="100" /></label>
     <label>资金来源<select v-model="form.source" required><option value="" disabled>请选择</option><option v-for="(words, source) in SOURCES" :key="source" :value="source">{{ words }}{{ balances[source] ? `，结余 ${yuan(balances[source])} 元` : '' }}</option></select></label>
     <label>发票或者流水号<input v-model="form.reference" required maxlength="64" /></label>

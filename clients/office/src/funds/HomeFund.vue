@@ -2,6 +2,7 @@
 import { reactive } from 'vue'
 import { api, want, type Schema } from '../api/client'
 import { useQuery } from '../api/query'
+import DateField from '../parts/DateField.vue'
 import DeedButton from '../parts/DeedButton.vue'
 import FormButton from '../parts/FormButton.vue'
 import HundredthsInput from '../parts/HundredthsInput.vue'
@@ -67,13 +68,13 @@ async function reverse(id: string, reason: string) {
     <div class="ends">
       <FormButton words="登记续筹" deed="登记" :run="storeRaise">
         <YuanField v-model="raise.amount_fen" label="金额" required />
-        <label>到账日期<input v-model="raise.received_on" type="date" :max="dateOf()" required /></label>
+        <DateField v-model="raise.received_on" label="到账日期" :max="dateOf()" required />
         <label class="w">银行流水号或者收据号<input v-model="raise.reference" required maxlength="64" /></label>
         <p class="hint w">须先经业主表决同意筹集维修资金。另一位同事复核后计入余额。</p>
       </FormButton>
       <FormButton words="登记余额" title="登记维修资金余额" :run="storeBalance">
         <label>账面余额（元）<HundredthsInput v-model="balance.fen" required /></label>
-        <label>对账日期<input v-model="balance.as_of" type="date" :max="dateOf()" required /></label>
+        <DateField v-model="balance.as_of" label="对账日期" :max="dateOf()" required />
       </FormButton>
     </div>
   </section>

@@ -2,6 +2,7 @@
 import { computed, reactive, ref, watch, watchEffect } from 'vue'
 import { api, want, type Schema } from '../api/client'
 import { useQuery } from '../api/query'
+import DateField from '../parts/DateField.vue'
 import FormDialog from '../parts/FormDialog.vue'
 import HundredthsInput from '../parts/HundredthsInput.vue'
 import YuanField from '../parts/YuanField.vue'
@@ -111,12 +112,12 @@ const typed = { form, type, name, door, home, giver, ground, balance }
     <template v-if="lacksBalance">
       <p class="told w">本户的维修资金余额尚未登记，请对照维修资金对账单填写。</p>
       <label>账面余额（元）<HundredthsInput v-model="balance.fen" required /></label>
-      <label>对账日期<input v-model="balance.as_of" type="date" :max="dateOf()" required /></label>
+      <DateField v-model="balance.as_of" label="对账日期" :max="dateOf()" required />
     </template>
     <p v-else-if="fund.data.value" class="hint w">
       本户维修资金余额 {{ yuan(fund.data.value.balance_fen!) }} 元（{{ day(fund.data.value.as_of!) }}对账）。
     </p>
     <p v-if="form.source === 'maintenance_fund'" class="hint w">登记到账前，须经业主表决同意使用维修资金。</p>
-    <label>交款期限<input v-model="form.due_on" type="date" /></label>
+    <DateField v-model="form.due_on" label="交款期限" />
   </FormDialog>
 </template>

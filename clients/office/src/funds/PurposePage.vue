@@ -1,12 +1,13 @@
 <script setup lang="ts">
 import { computed, reactive, ref, watchEffect } from 'vue'
-import { useRouter } from 'vue-router'
+import { useRoute, useRouter } from 'vue-router'
 import { useAction } from '../api/action'
 import { api, want, type Schema } from '../api/client'
 import { saveFile } from '../api/files'
 import { useQuery } from '../api/query'
 import CollectionForm from '../collections/CollectionForm.vue'
 import CollectionsCard from '../collections/CollectionsCard.vue'
+import SchemeCollection from '../collections/SchemeCollection.vue'
 import LiftSettlement from '../lifts/LiftSettlement.vue'
 import SplitTable from '../messages/SplitTable.vue'
 import ActionNote from '../parts/ActionNote.vue'
@@ -31,16 +32,17 @@ import VoucherChecks from './VoucherChecks.vue'
 
 // Income and expenditure of one lift or one estate, each with its voucher.
 const props = defineProps<{ type: Purpose['type']; id: string }>()
+const route = useRoute()
 const router = useRouter()
 const purpose = computed<Purpose>(() => ({ type: props.type, id: props.id }))
 const query = computed(() => ({ purpose_type: props.type, purpose_id: props.id }))
-type Form = '' | 'pledge' | 'expense' | 'account' | 'publish' | 'collection' | 'receipts' | 'refunds'
+type Form = '' | 'pledge' | 'expense' | 'account' | 'publish' | 'collection' | 'scheme' | 'receipts' | 'refunds'
 const asked = ref<Form>('')
 const FORMS: Record<string, Form> = {
   name_account: 'account', collect_payments: 'receipts', collect_balances: 'receipts', pay_refunds: 'refunds',
   record_expenses: 'expense', ...(props.type === 'estate' && { new_collection: 'collection' }),
 }
-onAskedForm(Object.keys(FORMS), (code) => (asked.value = FORMS[code]!))
+onAskedForm(Object.keys(FORMS), (code) => (asked.value = code === 'new_collection' && route.query.scheme ? 'scheme' : FORMS[code]!))
 
 const SIZE = 200
 const pages = reactive({ ledger: 1, pledges: 1 })
@@ -56,6 +58,7 @@ const checksAccount = ref(false) // stays set, so that the check can say whom it
 watchEffect(() => account.data.value?.waiting && (checksAccount.value = true))
 const sums = computed(() => ledger.data.value?.overview)
 const published = computed(() => ledger.data.value?.collections?.filter((c) => c.status !== 'draft') ?? [])
+const running = computed(() => published.value.filter((c) => c.status === 'open').map((c) => c.title))
 const changed = () => Promise.all([ledger.refresh(), pledges.refresh(), account.refresh(), accountChecks.value?.refresh(), checks.value?.refresh(), settlement.value?.refresh()])
 
 const table = useAction(() => saveFile(api.GET('/api/v1/staff/ledger.xlsx', { params: { query: query.value }, parseAs: 'blob' }), name.value + '收支.xlsx'))
@@ -123,6 +126,7 @@ const remindAll = async () => (reminded.value = await remind.run())
   <PledgeForm v-if="asked === 'pledge' && place" :purpose="purpose" :estate-id="place.estate_id" @close="asked = ''" @stored="changed" />
   <AccountForm v-if="asked === 'account' && account.data.value" :purpose="purpose" :named="account.data.value" @close="asked = ''" @stored="changed" />
   <CollectionForm v-if="asked === 'collection'" :estate-id="id" @close="asked = ''" />
+  <SchemeCollection v-if="asked === 'scheme' && account.data.value" :scheme-id="String(route.query.scheme)" :has-account="!!account.data.value.account" :running="running" @close="asked = ''" />
   <PublishDialog v-if="asked === 'publish' && place" :title="name + '收支公布'" :audience="place.unit_id ? { type: 'unit', id: place.unit_id } : { type: 'estate', id: place.estate_id }" :run="publish" @close="asked = ''">
     <p>以公告公布本台账的收支，不写住户的门牌。</p>
   </PublishDialog>

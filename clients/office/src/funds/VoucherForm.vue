@@ -2,6 +2,7 @@
 import { reactive, ref } from 'vue'
 import { api, want } from '../api/client'
 import { uploadFiles } from '../api/files'
+import DateField from '../parts/DateField.vue'
 import FileField from '../parts/FileField.vue'
 import FormDialog from '../parts/FormDialog.vue'
 import YuanField from '../parts/YuanField.vue'
@@ -33,7 +34,7 @@ async function store() {
     <p v-if="isRefund && pledge.payer" class="told w">应退给：{{ describePayer(pledge.payer) }}</p>
     <p v-if="refunds.some((part) => part.source !== 'cash')" class="hint w">原路退回，每个来源登记一笔：{{ refunds.map((part) => `${SOURCES[part.source]} ${yuan(part.refund_due_fen!)} 元`).join('，') }}。</p>
     <YuanField v-model="form.amount_fen" label="金额" required />
-    <label>日期<input v-model="form.received_on" type="date" required /></label>
+    <DateField v-model="form.received_on" label="日期" required />
     <label>银行流水号或者收据号<input v-model="form.reference" required maxlength="64" /></label>
     <label>来源<select v-model="form.source"><option v-for="part in pledge.sources" :key="part.source" :value="part.source">{{ SOURCES[part.source] }}</option></select></label>
     <label class="w">说明<input v-model="form.note" maxlength="200" /></label>

@@ -20,7 +20,7 @@ const total = (pick: 'agree' | 'oppose' | 'abstain' | 'invalid') =>
       <section class="card">
         <h2>表决票来源</h2>
         <table class="t tight">
-          <thead><tr><td /><th class="n">同意</th><th class="n">反对</th><th class="n">弃权</th><th class="n">无效</th><th class="n">参与面积（㎡）</th></tr></thead>
+          <thead><tr><td /><th class="n">同意</th><th class="n">不同意</th><th class="n">弃权</th><th class="n">无效</th><th class="n">参与面积（㎡）</th></tr></thead>
           <tbody>
             <tr v-for="c in tally.by_channel" :key="c.channel">
               <td>{{ CHANNELS[c.channel] }}</td><td class="n">{{ heads(c.agree) }}</td><td class="n">{{ heads(c.oppose) }}</td>

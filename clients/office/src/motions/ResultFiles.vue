@@ -14,14 +14,14 @@ const headsOnly = props.motion.kind === 'willingness'
 const who = headsOnly ? '居民' : '业主'
 const path = { id: props.motion.id }
 
-const sm3 = computed(() => (props.motion.roll?.sm3 ?? '').slice(0, 8).replace(/(.{4})/, '$1 '))
+const sm3 = computed(() => (props.motion.roll?.sm3 ?? '').slice(0, 8))
 const title = props.motion.title
-const file = useAction((name: 'wall' | 'annex' | 'doors' | 'result.xlsx' | 'evidence.zip') => {
+const file = useAction((name: 'annex' | 'doors' | 'result.xlsx' | 'evidence.zip') => {
   const params = { path }
-  if (name === 'wall' || name === 'annex')
+  if (name === 'annex')
     return saveFile(
       api.GET('/api/v1/staff/motions/{id}/result.pdf', { params: { path, query: { part: name } }, parseAs: 'blob' }),
-      title + (name === 'wall' ? '结果公告.pdf' : '结果公告附件.pdf'),
+      title + '结果公告附件.pdf',
     )
   if (name === 'doors')
     return saveFile(
@@ -39,8 +39,7 @@ const file = useAction((name: 'wall' | 'annex' | 'doors' | 'result.xlsx' | 'evid
   )
 })
 const FILES = [
-  ['wall', '结果公告', 'A4，盖章后张贴'],
-  ['doors', '参与情况表', '已附在公告后，按楼栋张贴；可单独补印'],
+  ['doors', '参与情况表', '已附在结果公示后，按楼栋张贴；可单独补印'],
   ['annex', '公告附件', '全文、分项统计和说明，盖章后备查'],
   ['result.xlsx', '计票明细', '含各楼栋、单元的选择，不得张贴'],
   ['evidence.zip', '核验材料', '可重新计票；可能凭面积认出住户，不得公开'],
@@ -74,7 +73,7 @@ const offered = FILES.filter(([name]) => name !== 'doors' || props.motion.door_l
       }}。
     </p>
     <p>
-      <b>任何人</b>：对照公告上的名册编号 <b>{{ sm3 }}</b>。名册有任何改动，编号即不同。
+      <b>任何人</b>：对照公告上的名册指纹，开头是 <b>{{ sm3 }}</b>。名册有任何改动，指纹即不同。
     </p>
     <p><b>复核单位</b>：用核验材料重新计票，数字应当完全一致。</p>
     <p v-if="headsOnly" class="hint">本次调查用于了解居民的改造意愿，不是业主共同决定，不替代依法应当进行的表决。</p>

@@ -1,7 +1,9 @@
 <script setup lang="ts">
 import { computed } from 'vue'
+import BigFigure from '../parts/BigFigure.vue'
 import ConsentMeter from '../parts/ConsentMeter.vue'
 import { CODES, count } from '../words'
+import { share } from './ratios'
 import { markEnded, type Tally } from './tally'
 
 // The verdict of one question, and the comparisons that it rests on.
@@ -16,6 +18,19 @@ const approvalMissing = computed(() => ({
   heads: short.value.approval_heads ?? 0,
   area_m2: short.value.approval_area_m2 ?? 0,
 }))
+
+/** The agreement in per cent of the base that the rule names; nothing where that base is empty. */
+const shares = computed(() => {
+  const { agree, roll, participating, rule } = props.tally
+  const base = rule.agree_base === 'roll' ? roll : participating
+  const of = rule.agree_base === 'roll' ? '全体' : '参与'
+  if (hasOptions || !agree || !base.heads) return []
+  const byHeads = { value: share(agree.heads, base.heads), base: `同意户数占${of}户数` }
+  const byArea = { value: share(agree.area_m2, base.area_m2), base: `同意面积占${of}面积` }
+  if (!headsOnly) return [byHeads, byArea]
+  if (base === roll) return [byHeads]
+  return [byHeads, { value: share(agree.heads, roll.heads), base: '同意户数占全体户数' }]
+})
 
 const why = computed(() => {
   if (hasOptions && props.tally.outcome !== 'undetermined') return ''
@@ -39,12 +54,19 @@ const why = computed(() => {
   <p v-if="tally.records_altered" class="told late">
     数据库中的名册或表决票在封存后被改动过。所列数字取自签署的结果，分项统计不予显示。
   </p>
-  <h3>参与情况</h3>
+  <div v-if="shares.length" class="shares" role="group" aria-label="同意比例">
+    <p v-for="figure in shares" :key="figure.base">
+      <BigFigure :value="figure.value" size="large" />
+      <small>{{ figure.base }}</small>
+    </p>
+  </div>
+  <h3>全体{{ who }}的参与情况</h3>
   <ConsentMeter
     :part="tally.participating"
     :whole="tally.roll"
     :ratio="tally.rule.quorum"
     :missing="quorumMissing"
+    percent
     :heads-only="headsOnly"
   />
   <h3 v-if="!hasOptions">
@@ -57,15 +79,17 @@ const why = computed(() => {
     :whole="tally.rule.agree_base === 'roll' ? tally.roll : tally.participating"
     :ratio="tally.rule.approval"
     :missing="approvalMissing"
+    agreed
+    percent
     :heads-only="headsOnly"
   />
   <p v-if="verdict" class="hint">
-    {{ hasOptions ? '都不同意' : '反对' }} {{ count(tally.oppose!.heads) }} 户，弃权
+    {{ hasOptions ? '都不同意' : '不同意' }} {{ count(tally.oppose!.heads) }} 户，弃权
     {{ count(tally.abstain!.heads) }} 户，无效 {{ count(tally.invalid!.heads) }} 户。
   </p>
   <details class="hint">
     <summary>
-      未参与的 {{ count(tally.roll.heads - tally.participating.heads) }} 户不计为同意，也不计为反对。<span class="law"
+      未参与的 {{ count(tally.roll.heads - tally.participating.heads) }} 户不计为同意，也不计为不同意。<span class="law"
         >查看条文</span
       >
     </summary>
@@ -109,7 +133,14 @@ h3 small {
   font-size: 14px;
   font-weight: 400;
 }
-.meter {
-  grid-template-columns: auto 1fr 250px;
+.shares {
+  display: flex;
+  flex-wrap: wrap;
+  gap: 8px 40px;
+  margin-top: 12px;
+}
+.shares small {
+  display: block;
+  color: var(--ink-2);
 }
 </style>

@@ -4,7 +4,7 @@ import { useRouter } from 'vue-router'
 import { allPages, api, want } from '../api/client'
 import { useQuery } from '../api/query'
 import { Refusal } from '../api/refusal'
-import DateTimeField from '../parts/DateTimeField.vue'
+import DateField from '../parts/DateField.vue'
 import FormDialog from '../parts/FormDialog.vue'
 import { CODES } from '../words'
 
@@ -32,8 +32,8 @@ function name() {
     <label>小区<select v-model="form.estate" required @change="name"><option value="" disabled>选择小区</option><option v-for="e in estates.data.value?.items" :key="e.id" :value="e.id">{{ e.name }}</option></select></label>
     <label>名称<input v-model="form.title" required maxlength="100" /></label>
     <label>地点<input v-model="form.place" required maxlength="100" /></label>
-    <DateTimeField v-model="form.from" label="开始" />
-    <DateTimeField v-model="form.until" label="结束" />
+    <DateField v-model="form.from" label="开始" time />
+    <DateField v-model="form.until" label="结束" time />
     <label class="w">议程，一行一项<textarea v-model="form.agenda" rows="3" maxlength="2000" /></label>
   </FormDialog>
 </template>

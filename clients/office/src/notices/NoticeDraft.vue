@@ -111,9 +111,13 @@ const lacking = computed(() => {
   const blanks = listBlanks(draft.title + draft.body)
   return blanks.length ? `还有 ${blanks.length} 处没有填写：${blanks.join('')}` : ''
 })
+const resultOf = computed(() => (draft.about?.type === 'motion' && body.value.subject === 'result' ? draft.about.id : undefined))
 const check = useAction(async () => {
   if (lacking.value) throw new Refusal(422, 'invalid', lacking.value)
-  confirming.value = await isStored()
+  const isSealedText = !!asked.motion && !id.value && !changed.value // nobody has typed in it, and its sheet is on the screen
+  if (!(await isStored())) return
+  if (isSealedText) await publish()
+  else confirming.value = true
 })
 watch(lacking, () => (check.refused.value = undefined))
 async function publish() {
@@ -141,12 +145,12 @@ const refused = computed(() => check.refused.value ?? save.refused.value ?? revi
         <template v-if="offersTemplates" #template>
           <TemplatePicker
             v-model="purpose" :facts="{ ...factsOf(draft), telephone: stored.data.value!.own.telephone }" :estate-id="estateId"
-            :source-id="draft.about?.id" :has-own-text="!isTemplateText && !!(draft.title || draft.body)" @fill="fill"
+            :part-id="asked.building ? String(asked.building) : undefined" :source-id="draft.about?.id" :has-own-text="!isTemplateText && !!(draft.title || draft.body)" @fill="fill"
           />
         </template>
         <NoticeFiles v-model="draft.file_ids" :notice-id="id" @uploading="uploading = $event" />
       </NoticeForm>
-      <NoticePoster :id="id" :saves="saves" :outdated="changed" />
+      <NoticePoster :id="id" :result-of="resultOf" :saves="saves" :outdated="changed" />
     </div>
     <PublishDialog v-if="confirming" :title="draft.title" :audience="draft.audience" :run="publish" @close="confirming = false">
       <p class="soft">{{ [draft.reference, body.publicity_days && `公示 ${body.publicity_days} 天`, `附件 ${draft.file_ids?.length ?? 0} 份`].filter(Boolean).join('，') }}</p>

@@ -3,6 +3,7 @@ import { reactive, watch } from 'vue'
 import { useAction } from '../api/action'
 import { api, want } from '../api/client'
 import ActionNote from '../parts/ActionNote.vue'
+import FileField from '../parts/FileField.vue'
 import FileLinks from '../parts/FileLinks.vue'
 
 // The attachments of a notice. Each is uploaded when it is chosen.
@@ -11,10 +12,7 @@ const emit = defineEmits<{ uploading: [busy: boolean] }>()
 const ids = defineModel<string[] | null | undefined>({ required: true })
 const names = reactive<Record<string, string>>({}) // of those chosen here; the server stores no names
 
-const upload = useAction(async (event: Event) => {
-  const input = event.target as HTMLInputElement
-  const files = Array.from(input.files ?? [])
-  input.value = ''
+const upload = useAction(async (files: File[]) => {
   for (const file of files) {
     const body = new FormData()
     body.append('file', file)
@@ -28,16 +26,13 @@ watch(upload.busy, (busy) => emit('uploading', busy))
 
 <template>
   <div class="w">
-    <label>
-      附件（照片、PDF、不含宏的 .docx 或 .xlsx，居民可以查看）
-      <input
-        type="file"
-        multiple
-        accept="image/jpeg,image/png,application/pdf,.docx,.xlsx"
-        :disabled="upload.busy.value"
-        @change="upload.run"
-      />
-    </label>
+    <FileField
+      :model-value="[]"
+      label="附件（照片、PDF、不含宏的 .docx 或 .xlsx，居民可以查看）"
+      accept="image/jpeg,image/png,application/pdf,.docx,.xlsx"
+      :disabled="upload.busy.value"
+      @update:model-value="upload.run"
+    />
     <p v-for="(id, i) in ids" :key="id" class="attachment">
       <span v-if="names[id]" class="cut">{{ names[id] }}</span>
       <FileLinks v-else :paths="[`/api/v1/staff/notices/${noticeId}/files/${id}`]" :words="`附件 ${i + 1}`" />

@@ -3,7 +3,7 @@ import { computed, ref } from 'vue'
 import type { Schema } from '../api/client'
 import type { Refusal } from '../api/refusal'
 import ChoiceBar from '../parts/ChoiceBar.vue'
-import DateTimeField from '../parts/DateTimeField.vue'
+import DateField from '../parts/DateField.vue'
 import { naturalDays } from '../parts/days'
 import DayStrip from '../parts/DayStrip.vue'
 import { fullDay } from '../words'
@@ -57,8 +57,8 @@ const error = (field: string) => props.refused?.fieldError(field)
       <label v-if="kind === 'publicity' && !hasTemplate">公示事项<select v-model="subject"><option value="" disabled>请选择</option><option v-for="t in terms" :key="t.subject" :value="t.subject">{{ t.words }}</option></select></label>
       <AudienceFields :model-value="draft.audience" :own="own" @update:model-value="change({ audience: $event })" />
       <div v-if="hasPeriod(kind)" class="w form">
-        <DateTimeField :model-value="draft.from ?? ''" label="开始时间" :error="error('from')" @update:model-value="change({ from: $event })" />
-        <DateTimeField :model-value="draft.until ?? ''" label="结束时间" :error="error('until')" @update:model-value="change({ until: $event })" />
+        <DateField :model-value="draft.from ?? ''" label="开始时间" time :error="error('from')" @update:model-value="change({ from: $event })" />
+        <DateField :model-value="draft.until ?? ''" label="结束时间" time :error="error('until')" @update:model-value="change({ until: $event })" />
       </div>
       <label class="w">标题<input v-model="draft.title" maxlength="100" @input="$emit('typed')" /><span v-if="error('title')" class="late">{{ error('title') }}</span></label>
       <label class="w">文号（选填）<input v-model="draft.reference" maxlength="50" placeholder="例如：×街办发〔2026〕12号" /></label>

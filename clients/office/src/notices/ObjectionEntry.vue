@@ -2,6 +2,7 @@
 import { reactive, ref } from 'vue'
 import { api, want } from '../api/client'
 import { uploadFiles } from '../api/files'
+import DateField from '../parts/DateField.vue'
 import FileField from '../parts/FileField.vue'
 import FormButton from '../parts/FormButton.vue'
 import { dateOf } from '../words'
@@ -28,7 +29,7 @@ async function store() {
 <template>
   <FormButton words="登记书面异议" deed="登记" :keep="form" :run="store" @open="files = []">
     <label>异议人<input v-model="form.name" required maxlength="50" /></label>
-    <label>收到日期<input v-model="form.on" type="date" :max="dateOf()" required /></label>
+    <DateField v-model="form.on" label="收到日期" :max="dateOf()" required />
     <label class="w">异议内容<textarea v-model="form.text" rows="3" required maxlength="2000" /></label>
     <FileField v-model="files" class="w" label="书面材料（照片或者 PDF）" />
   </FormButton>

@@ -5,6 +5,7 @@ import { allPages, api, want, type Schema } from '../api/client'
 import { saveFile, uploadFiles } from '../api/files'
 import { useQuery } from '../api/query'
 import ActionNote from '../parts/ActionNote.vue'
+import DateField from '../parts/DateField.vue'
 import FileField from '../parts/FileField.vue'
 import FormDialog from '../parts/FormDialog.vue'
 import { dateOf } from '../words'
@@ -48,7 +49,7 @@ const list = useAction(() => saveFile(api.GET('/api/v1/staff/notices/{id}/remind
     <p class="ends"><button v-if="left.length" :disabled="list.busy.value" @click="list.run">下载未读名单</button><button @click="posting = true">登记张贴</button></p>
     <FormDialog v-if="posting" title="登记张贴" deed="登记" :run="post" @close="posting = false">
       <label>张贴地点<input v-model="form.place" required maxlength="100" placeholder="例如：1栋单元门口" /></label>
-      <label>张贴日期<input v-model="form.posted_on" type="date" required /></label>
+      <DateField v-model="form.posted_on" label="张贴日期" required />
       <FileField v-model="files" class="w" label="张贴照片" accept="image/jpeg,image/png" required />
     </FormDialog>
   </section>

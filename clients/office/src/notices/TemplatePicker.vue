@@ -13,7 +13,7 @@ import { schemeNotice } from './schemeNotice'
 import { fillTemplate, PURPOSES, type Facts, type Purpose } from './templates'
 
 // What a new notice is for. The publicity of a scheme or a result can be filled in from its record.
-const props = defineProps<{ facts: Facts; estateId?: string; sourceId?: string; hasOwnText: boolean }>()
+const props = defineProps<{ facts: Facts; estateId?: string; partId?: string; sourceId?: string; hasOwnText: boolean }>()
 const emit = defineEmits<{ fill: [fields: Partial<NoticeDraft>] }>()
 const purpose = defineModel<Purpose>({ required: true })
 
@@ -24,6 +24,7 @@ const sources = useQuery(async () => {
     const { items } = await want(allPages.GET('/api/v1/staff/schemes', { params: { query } }))
     return items
       .filter((scheme) => scheme.status !== 'withdrawn' && scheme.published_at)
+      .filter((scheme) => !props.partId || scheme.scope.id === props.partId)
       .map((scheme) => ({ id: scheme.id, words: `${scheme.title}（第 ${scheme.version} 版）` }))
   }
   if (purpose.value !== 'result') return []

@@ -4,11 +4,14 @@ import { useQuery } from '../api/query'
 
 export type Audience = Schema['AudienceBody']
 
-/** The whole of an estate as an audience, with its name. */
-export async function loadEstateAudience(id: string): Promise<Audience> {
-  const { label } = await want(api.GET('/api/v1/staff/audience', { params: { query: { type: 'estate', id } } }))
-  return { type: 'estate', id, label }
+/** An estate or a building as an audience, with its name. */
+export async function loadAudience(type: 'estate' | 'building', id: string): Promise<Audience> {
+  const { label } = await want(api.GET('/api/v1/staff/audience', { params: { query: { type, id } } }))
+  return { type, id, label }
 }
+
+/** The whole of an estate as an audience, with its name. */
+export const loadEstateAudience = (id: string): Promise<Audience> => loadAudience('estate', id)
 
 /** The id of the estate that an audience is or lies in; a street or community has none. */
 export function useEstateOf(read: () => Audience | undefined): ComputedRef<string | undefined> {

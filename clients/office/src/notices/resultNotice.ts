@@ -2,6 +2,7 @@ import type { Schema } from '../api/client'
 import { questionsOf } from '../assemblies/draft'
 import { hasQuestions, numbered } from '../assemblies/questions'
 import { ranked, standingInWords, verdictOf } from '../assemblies/result'
+import { share } from '../motions/ratios'
 import { loadCounted, markEnded, talliesOf, type Count, type Tally } from '../motions/tally'
 import { area, CODES, count, fullDay, fullDayAndTime } from '../words'
 import type { NoticeDraft } from './kinds'
@@ -16,26 +17,37 @@ export async function resultNotice(id: string): Promise<Partial<NoticeDraft>> {
   }
 }
 
+/** What residents read on the phone. On paper the notice is the result's own sheet. */
 function wordsOf(m: Schema['StaffMotionBody'], t: Tally): string {
-  const measure = (c: Count) => `${count(c.heads)} 户` + (m.kind === 'willingness' ? '' : `，${area(c.area_m2)} 平方米`)
+  const headsOnly = m.kind === 'willingness'
+  const roll = `名册：${count(t.roll.heads)} 户` + (headsOnly ? '' : `，${area(t.roll.area_m2)} 平方米`)
+  function measure(c: Count, base: Count, of: string): string {
+    const heads = `${count(c.heads)} 户` + (base.heads ? `，占${of}户数的 ${share(c.heads, base.heads)}` : '')
+    if (headsOnly) return heads
+    return `${heads}；${area(c.area_m2)} 平方米` + (base.area_m2 ? `，占${of}面积的 ${share(c.area_m2, base.area_m2)}` : '')
+  }
+  function listFigures(own: Tally): string {
+    const ofRoll = (c: Count) => measure(c, own.roll, '全体')
+    const ofVoters = (c: Count) => measure(c, own.participating, '参与')
+    const agree = own.rule.agree_base === 'roll' ? ofRoll : ofVoters
+    const votes = own.options?.length
+      ? [...ranked(own).map((o) => `${o.label}：${ofVoters(o)}，${standingInWords(o, own)}`), `都不同意：${ofVoters(own.oppose!)}`]
+      : [`同意：${agree(own.agree!)}`, `不同意：${ofVoters(own.oppose!)}`]
+    const lot = own.lot ? [`${fullDay(own.lot.drawn_on)}抽签，见证人：${own.lot.witnesses.join('、')}`] : []
+    return [`参与：${ofRoll(own.participating)}`, ...votes, `弃权：${ofVoters(own.abstain!)}`, `无效：${ofRoll(own.invalid!)}`, ...lot].join('\n')
+  }
   const end = m.closed_early ? fullDayAndTime(m.sealed_at!) + '（提前截止）' : fullDayAndTime(m.closes_at)
   const period = `表决时间：${fullDayAndTime(m.opens_at)}至${end}`
-  const digest = `名册编号：${m.roll?.sm3?.slice(0, 8) ?? ''}`
+  const digest = `名册指纹：${m.roll?.sm3?.slice(0, 8) ?? ''}…`
   if (hasQuestions(m)) {
     const questions = questionsOf(m).flatMap((q, i, all) => {
       const own = talliesOf(t)[i]!
-      const votes = own.options?.length
-        ? [...ranked(own).map((o) => `${o.label}：${measure(o)}，${standingInWords(o, own)}`), `都不同意：${measure(own.oppose!)}`]
-        : [`同意：${measure(own.agree!)}`, `反对：${measure(own.oppose!)}`]
-      const lot = own.lot ? [`${fullDay(own.lot.drawn_on)}抽签，见证人：${own.lot.witnesses.join('、')}`] : []
-      const figures = [`参与：${measure(own.participating)}`, ...votes, `弃权：${measure(own.abstain!)}`, `无效：${measure(own.invalid!)}`, ...lot]
-      return [`# ${numbered(q.title, i, all.length)}：${verdictOf(q, own)}`, figures.join('\n')]
+      return [`# ${numbered(q.title, i, all.length)}：${verdictOf(q, own)}`, listFigures(own)]
     })
-    return [period, `名册：${measure(t.roll)}`, ...questions, digest].join('\n\n')
+    return [period, roll, ...questions, digest].join('\n\n')
   }
   return [
-    ...(m.question && !m.text.includes(m.question) ? [`表决问题：${m.question}`] : []), `表决事项：${m.text}`, period,
-    [['名册', t.roll], ['参与', t.participating], ['同意', t.agree], ['反对', t.oppose], ['弃权', t.abstain], ['无效', t.invalid]].map(([name, c]) => `${name}：${measure(c as Count)}`).join('\n'),
-    `# 结果：${markEnded(t, CODES.verdict[t.outcome!]!)}`, digest,
+    `# 结果：${markEnded(t, CODES.verdict[t.outcome!]!)}`, roll + '\n' + listFigures(t),
+    ...(m.question && !m.text.includes(m.question) ? [`表决问题：${m.question}`] : []), `表决事项：${m.text}`, period, digest,
   ].join('\n\n')
 }

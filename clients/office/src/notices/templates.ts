@@ -62,7 +62,7 @@ function listTemplates(facts: Facts): Record<Exclude<Purpose, 'blank'>, Template
         `表决事项：${blank('表决的事项')}`,
         `表决时间：${blank('起止日期')}`,
         `参与情况：${blank('应参与、实际参与的户数和面积')}`,
-        `表决结果：${blank('同意、反对、弃权的户数和面积，是否通过')}`,
+        `表决结果：${blank('同意、不同意、弃权的户数和面积，是否通过')}`,
         contact,
       ],
     },

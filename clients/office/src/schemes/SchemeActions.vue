@@ -6,11 +6,13 @@ import { saveFile } from '../api/files'
 import { session } from '../api/session'
 import ActionNote from '../parts/ActionNote.vue'
 import DeedDialog from '../parts/DeedDialog.vue'
+import DownloadButton from '../parts/DownloadButton.vue'
 import MenuButton from '../parts/MenuButton.vue'
+import { onAskedForm } from '../way/errand'
 import { dateOf } from '../words'
 import type { Scheme } from './scheme'
+import SchemePublish from './SchemePublish.vue'
 import SchemeVote from './SchemeVote.vue'
-import PublishDialog from '../parts/PublishDialog.vue'
 
 // The way of a scheme: shown to residents, publicised, voted on.
 const props = defineProps<{ scheme: Scheme }>()
@@ -22,10 +24,7 @@ const withdrawing = ref(false)
 
 const print = useAction(() => saveFile(api.GET('/api/v1/staff/schemes/{id}/scheme.pdf', { params, parseAs: 'blob' }), props.scheme.title + '.pdf'))
 const confirming = ref(false)
-async function publish() {
-  await want(api.POST('/api/v1/staff/schemes/{id}/publish', { params }))
-  emit('changed')
-}
+onAskedForm(['publish'], () => (confirming.value = mayWrite && !props.scheme.published_at))
 async function withdraw(reason: string) {
   await want(api.POST('/api/v1/staff/schemes/{id}/withdraw', { params, body: { reason } }))
   emit('changed')
@@ -34,6 +33,7 @@ const needsVote = computed(() => !props.scheme.motion_id || ['not_passed', 'annu
 const voteLink = '/motions/new?scheme=' + props.scheme.id
 const isPosted = computed(() => !!props.scheme.publicity?.notice_id)
 const isBeingShown = computed(() => (props.scheme.publicity?.ends_on ?? '') >= dateOf())
+const loadPoster = () => api.GET('/api/v1/staff/notices/{id}/poster.pdf', { params: { path: { id: props.scheme.publicity!.notice_id! } }, parseAs: 'blob' })
 const publicityStep = computed(() => {
   const draft = props.scheme.publicity?.draft_id
   if (draft) return { words: '打开公示草稿', link: `/notices/${draft}/draft` }
@@ -44,6 +44,7 @@ const publicityStep = computed(() => {
 <template>
   <ActionNote :refused="print.refused.value" />
   <button :disabled="print.busy.value" @click="print.run">打印</button>
+  <DownloadButton v-if="isBeingShown && mayWrite" class="go" :name="scheme.title + '公示.pdf'" :load="loadPoster">打印张贴公示</DownloadButton>
   <template v-if="mayWrite && scheme.status === 'open'">
     <MenuButton words="更多">
       <RouterLink v-if="scheme.published_at" class="button" :to="`/schemes/${scheme.id}/draft`">修改方案</RouterLink>
@@ -53,13 +54,11 @@ const publicityStep = computed(() => {
       <button v-if="scheme.verdict !== 'passed'" @click="withdrawing = true">撤回</button>
     </MenuButton>
     <RouterLink v-if="!scheme.published_at" class="button" :to="`/schemes/${scheme.id}/draft`">修改方案</RouterLink>
-    <button v-if="!scheme.published_at" class="go" :disabled="!scheme.contents.length" @click="confirming = true">公布方案</button>
+    <button v-if="!scheme.published_at" class="go" :disabled="!scheme.contents.length" @click="confirming = true">公布并公示</button>
     <RouterLink v-else-if="!isPosted" class="button go" :to="publicityStep.link">{{ publicityStep.words }}</RouterLink>
     <RouterLink v-else-if="needsVote" class="button" :class="{ go: !isBeingShown }" :to="voteLink">发起方案表决</RouterLink>
   </template>
-  <PublishDialog v-if="confirming" :title="scheme.title" :audience="{ type: 'estate', id: scheme.estate_id }" :run="publish" @close="confirming = false">
-    <p>共 {{ scheme.contents.length }} 项改造内容，发布后居民可以在手机上查看。</p>
-  </PublishDialog>
+  <SchemePublish v-if="confirming" :scheme="scheme" @close="confirming = false" @published="$emit('changed')" />
   <SchemeVote v-if="naming" :id="scheme.id" @close="naming = false" @named="$emit('changed')" />
   <DeedDialog v-if="withdrawing" title="撤回这个方案？" deed="撤回" stay="不撤回" reason="撤回的原因，居民会看到" :run="withdraw" @close="withdrawing = false">
     <p>{{ scheme.title }}。撤回后不能恢复，要重新写。</p>

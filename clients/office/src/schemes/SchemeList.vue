@@ -25,7 +25,7 @@ const mayWrite = session.member!.rights.includes('schemes.write')
       <div v-if="!schemes.data.value?.total" class="empty"><p>暂无改造方案。小区立项以后，在小区页面编制方案。</p><p v-if="mayWrite"><RouterLink class="button" to="/estates">查看小区</RouterLink></p></div>
       <template v-else>
         <table class="t">
-          <thead><tr><th>方案</th><th>范围</th><th>状态</th><th class="n">概算（元）</th><th class="n">已落实资金（元）</th></tr></thead>
+          <thead><tr><th>方案</th><th>范围</th><th>状态</th><th class="n">概算（元）</th><th class="n">计划资金（元）</th></tr></thead>
           <tbody>
             <tr v-for="s in schemes.data.value.items" :key="s.id">
               <td><RouterLink :to="'/schemes/' + s.id">{{ s.title }}</RouterLink> <span class="soft">第 {{ s.version }} 版</span></td><td class="soft">{{ s.scope.label }}</td>

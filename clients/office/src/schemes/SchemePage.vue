@@ -48,13 +48,14 @@ const words = computed(() => ([['改造范围', s.value?.coverage], ['重点', s
             <p v-else class="soft">公示以后，请业主表决。</p>
           </section>
           <section class="card">
-            <h2>资金来源 <small v-if="s.gap_fen" class="late">还差 {{ yuan(s.gap_fen) }} 元</small></h2>
+            <h2>计划资金来源 <small v-if="s.gap_fen" class="late">还差 {{ yuan(s.gap_fen) }} 元</small></h2>
             <table class="t tight">
               <tbody>
                 <tr v-for="(f, i) in s.funds" :key="i"><td>{{ SOURCES[f.source] }} <small class="soft">{{ f.ground && CODES.fiscal_ground[f.ground] }}</small></td><td class="n">{{ yuan(f.amount_fen) }}</td></tr>
                 <tr class="sum"><td>合计</td><td class="n">{{ yuan(s.funds_fen) }}</td></tr>
               </tbody>
             </table>
+            <p v-if="s.residents_part">居民出资：<b>{{ s.residents_part.words }}</b></p>
           </section>
           <section v-if="words.length || s.starts_on || s.drawings.length" class="card">
             <h2>实施安排</h2>

@@ -30,7 +30,7 @@ const ballot = computed(() => ('my_ballots' in props.vote ? props.vote.my_ballot
       <view class="strong">{{ state.head }}</view>
       <view class="small">{{ state.line }}</view>
     </view>
-    <view v-if="summary" class="lead plain">{{ summary }}</view>
+    <view v-if="summary" class="lead plain text">{{ summary }}</view>
     <AgendaList v-if="isAssembly(vote)" :vote="vote" />
     <template v-if="ballot">
       <LiftCost v-for="(lift, i) in ballot.lift_plans" :key="i" :lift="lift" />

@@ -33,6 +33,7 @@ export function listFacts(s: Scheme): Entry[] {
     { head: '在哪里', line: s.coverage ?? '' },
     { head: '改哪些', line: s.focus ?? '' },
     { head: '预计花', line: sayEstimate(s.estimate_fen) + rest },
+    { head: '居民出', line: s.residents_part?.words ?? '' },
     { head: '计划开工', line: s.starts_on ? dated(s.starts_on) : '' },
     { head: '计划完工', line: s.ends_on ? dated(s.ends_on) : '' },
   ].filter((fact) => fact.line)

@@ -162,7 +162,7 @@ onShareAppMessage(() => shareCard(headline.value || (place.value?.label ?? ''), 
     <view class="ask">{{ phrases(headline) }}</view>
     <view v-if="isPlaceCode" class="small">{{ invitation }}</view>
     <HoldNote :hold="motion.data.value?.hold" open />
-    <view v-if="motion.data.value?.summary" class="lead plain">{{ motion.data.value.summary }}</view>
+    <view v-if="motion.data.value?.summary" class="lead plain text">{{ motion.data.value.summary }}</view>
     <AgendaList v-if="assembly" :vote="assembly" />
     <view v-if="motion.data.value && hasOptions(motion.data.value)" class="lead plain">{{ sayRule(motion.data.value) }}</view>
     <button class="more" @click="go('text/index', { motion: vote.id })">看{{ assembly ? '通知' : '方案' }}全文 ›</button>

@@ -16,7 +16,7 @@ const codeOf = (name: string) => '.' + name
 
 function askMark(q: BallotQuestion, label: string): Question {
   // The words on the printed ballot, since that is what they are compared with.
-  const words = hasOptions(q) ? { oppose: '都不同意' } : { agree: '同意', oppose: '反对' }
+  const words = hasOptions(q) ? { oppose: '都不同意' } : { agree: '同意', oppose: '不同意' }
   const options = [
     ...(q.options ?? []).map((option) => ({ code: option.code, label: nameOption(q, option) })),
     ...Object.entries({ ...words, abstain: '弃权', invalid: '废票' }).map(([c, label]) => ({ code: codeOf(c), label })),

@@ -1,0 +1,75 @@
+// The residents' share from a scheme's form to an owner's phone, and the result's sheet on the way.
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { bind, makePerson, phone } from '../phone/world.mjs'
+import { deskOf } from './desk.mjs'
+import { call, logIn } from './staff.mjs'
+import { download, fill, inspect, makeEstate, today } from './tasks.mjs'
+
+const at = deskOf('street')
+const squeeze = (text) => text.replace(/\s/g, '')
+const OWN_PART = '平均每户 4,000.00 元（12 户，共 48,000.00 元）'
+
+test('owners read their share, vote, and are asked for that share', async (t) => {
+  const token = await logIn('street')
+  const estate = await makeEstate(token, '出资')
+  const openid = makePerson()
+  await bind(openid, estate.homes[0].id)
+
+  const { page, dialog, click, send } = await at('street', '/schemes/new?estate=' + estate.id)
+  const work = page.getByRole('checkbox').first()
+  const name = await work.evaluate((box) => box.parentElement.textContent.trim())
+  await work.check()
+  await fill(page, { [name + '的概算，元']: '660000' })
+  await click('增加财政资金')
+  await page.getByLabel('金额').fill('612000')
+  await page.getByLabel('财政出资依据').selectOption('public_infrastructure')
+  await click('增加居民出资') // it proposes what is missing
+  await inspect(page, 'financing-draft')
+  await click('公布并公示')
+  await dialog.getByText(OWN_PART).waitFor()
+  await dialog.getByText('24:00').waitFor()
+  await inspect(page, 'financing-publish')
+  await send('确认发布')
+  assert.ok(squeeze(await download(page, '打印张贴公示')).includes(squeeze(OWN_PART)))
+  await inspect(page, 'financing-scheme')
+
+  const scheme = page.url().split('/').pop()
+  const time = { opens_at: new Date(Date.now() - 60_000), closes_at: new Date(Date.now() + 86_400_000) }
+  const vote = await call(token, 'POST', `/schemes/${scheme}/motion`, { kind: 'ordinary', door_list: true, ...time })
+  await call(token, 'POST', `/motions/${vote.id}/publish`)
+  const resident = await phone(t, openid)
+  await resident.go('home/index')
+  await resident.tap('去投票')
+  await resident.sees(OWN_PART)
+  await resident.sees('财政资金 612,000.00 元')
+
+  const colleague = await logIn('community')
+  const { items } = await call(token, 'GET', `/motions/${vote.id}/voters`)
+  for (const [i, { voter_id }] of items.slice(0, 10).entries()) {
+    const path = `/motions/${vote.id}/ballots/${voter_id}`
+    await call(token, 'PUT', path, { channel: 'paper', choice: i ? 'agree' : 'oppose', signed_on: today })
+    if (vote.paper_check === 'double') await call(colleague, 'POST', path + '/confirm', {})
+  }
+  await call(token, 'POST', `/motions/${vote.id}/close`, { reason: '演练' })
+  await at('street', '/motions/' + vote.id)
+  const shares = squeeze(await page.getByRole('group', { name: '同意比例' }).innerText())
+  assert.equal(shares, '90.00%同意户数占参与户数90.00%同意面积占参与面积')
+  await inspect(page, 'financing-result')
+  await page.getByRole('link', { name: '起草结果公示' }).click()
+  await page.getByRole('img', { name: '打印预览，第 2 页' }).waitFor()
+  await inspect(page, 'financing-result-notice')
+  await click('发布公示')
+  assert.match(squeeze(await download(page, '打印张贴')), /同意990\.00%.*不同意110\.00%.*公示期到.*参与情况表/)
+  await page.getByText('同意：9 户，占参与户数的 90.00%').waitFor()
+
+  await at('street', `/funds/estate/${estate.id}?do=new_collection&scheme=${scheme}`)
+  await dialog.getByText('共 12 套房屋').waitFor()
+  await inspect(page, 'financing-collection')
+  await send('发布筹资')
+  await page.getByRole('button', { name: '打印交款通知单' }).waitFor()
+  await resident.revisit('home/index')
+  await resident.sees('您家应出4,000元')
+  await resident.tap('看怎么出')
+  await resident.sees('到社区交')
+})

@@ -1,0 +1,47 @@
+package voting
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	"gongdi/internal/fault"
+	"gongdi/model"
+	"gongdi/service/doorcode"
+	"gongdi/service/voting/motion"
+)
+
+// AttachResult makes the notice of a sealed vote's result print as the result's own sheet, with the notice's period.
+// It leaves the text of any other notice as it is.
+func (s *Service) AttachResult(ctx context.Context, n *model.Notice, text *doorcode.DoorText) error {
+	if n.AboutType != "motion" || n.Subject != "result" {
+		return nil
+	}
+	m, err := motion.Read(s.DB.Read(ctx), n.AboutID)
+	if errors.Is(err, fault.ErrNotFound) {
+		return nil
+	}
+	if err != nil {
+		return err
+	}
+	// A notice may name any id. The list of doors goes only to those whom the vote concerns.
+	isForVoters := n.AudienceID == m.ScopeID || n.AudienceID == m.EstateID
+	if m.Stage != model.StageSealed || !isForVoters {
+		return nil
+	}
+	r, err := s.sealedResult(ctx, m.VoteID())
+	if err != nil {
+		return err
+	}
+	r.Draft = text.Notice.Draft
+	r.Publicity = slices.Clone(text.Lines)
+	if n.Reference != "" {
+		r.Publicity = append(r.Publicity, "文号："+n.Reference+"。")
+	}
+	if count := text.Notice.Attachments; count > 0 {
+		r.Publicity = append(r.Publicity, fmt.Sprintf("另有材料 %d 份，可向发布单位查阅。", count))
+	}
+	text.Notice.Result = &r
+	return nil
+}

@@ -1,0 +1,58 @@
+package voting
+
+import (
+	"fmt"
+	"strings"
+	"unicode/utf8"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
+	"gongdi/model"
+	"gongdi/service/voting/assembly"
+	"gongdi/service/voting/motion"
+)
+
+// The most characters of a summary and of a text.
+const (
+	longestSummary = 300
+	longestText    = 5000
+)
+
+// StateFinancing puts who would pay for a scheme before the summary and the text of a draft, or of a draft assembly's
+// question, in place of an outdated statement. A published vote stays as it is.
+func (s *Service) StateFinancing(tx *gorm.DB, motionID, financing, outdated string) error {
+	of, err := motion.Read(tx, motionID)
+	if err != nil || of.Stage != model.StageDraft {
+		return err
+	}
+	m, err := store.HoldOne[model.Motion](s.DB, tx, "motion", "motions", of.VoteID())
+	if err != nil {
+		return err
+	}
+	summary, text := &m.Summary, &m.Text
+	if q := assembly.QuestionIn(m, motionID); q != nil {
+		summary, text = &q.Summary, &q.Text
+	}
+	return motion.KeepAuthentic(tx, s.Vault, m, func() error {
+		*summary = withFinancing(*summary, financing, outdated)
+		*text = withFinancing(*text, financing, outdated)
+		over := max(utf8.RuneCountInString(*summary)-longestSummary, utf8.RuneCountInString(*text)-longestText)
+		if over > 0 {
+			return fault.InvalidField("body.motion_id", fmt.Sprintf("表决的摘要或全文太长，写不下资金来源，请先删去 %d 个字", over))
+		}
+		return motion.Save(tx, m)
+	})
+}
+
+func withFinancing(text, financing, outdated string) string {
+	if outdated != "" {
+		text = strings.Replace(text, outdated, financing, 1)
+	}
+	// A summary that was drafted from the scheme may be cut after the first line.
+	if first, _, _ := strings.Cut(financing, "\n"); strings.Contains(text, first) {
+		return text
+	}
+	return strings.TrimSpace(financing + "\n" + text)
+}
