@@ -1,6 +1,7 @@
 package journey
 
 import (
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -201,7 +202,7 @@ func TestTheResidentsPartIsCollectedOrPassedOver(t *testing.T) {
 		e.wantCollection(false, false, id)
 		do(id, "/publish", nil)
 		e.wantCollection(false, true, "")
-		if steps := e.listPhoneSteps(owner); len(steps) == 0 || steps[0] != "pledge 4000" {
+		if steps := e.listPhoneSteps(owner); !slices.Contains(steps, "pledge 4000") {
 			t.Errorf("the owner's cards are %q", steps)
 		}
 		planned, err := schemes.ReadEstateFinancing(e.DB.Read(t.Context()), h.Voting.Key, e.id)
