@@ -59,6 +59,8 @@ func TestAnEstateIsLedFromItsFindingsToItsLedger(t *testing.T) {
 		s.wantWay(estate, "survey ask_willingness")
 		cancelled := s.put(estate, nil)
 		s.wantWay(estate, "willingness collect_ballots")
+		s.wantNextSteps(s.clerk, "collect_ballots")
+		s.prepare(cancelled)
 		s.wantNextSteps(s.clerk)
 		s.Post(s.clerk, "/api/v1/staff/motions/"+cancelled+"/cancel", fields{"reason": "日期有误"}).Want(200)
 		s.wantWay(estate, "willingness ask_again")

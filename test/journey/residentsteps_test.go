@@ -52,6 +52,13 @@ func (s *street) checkWaits(way, owner, tenant string, waits []officeWait) {
 		apitest.Check(s.T, s.Voting.SendReminders(s.T.Context()))
 		apitest.Check(s.T, s.Notices.Deliver(s.T.Context()))
 		apitest.Check(s.T, s.Surveys.Deliver(s.T.Context()))
+		if wait.office == "collect_ballots" || wait.office == "collect_answers" {
+			asked := s.Get(s.clerk, way).Want(200)
+			if asked.At("next", "waiting") != false || len(asked.Items("next", "checklist")) < 4 {
+				s.T.Fatalf("the office waits before its checklist is ticked: %s", asked.Raw)
+			}
+			s.prepare(asked.Text("next", "target_id"))
+		}
 		next := s.Get(s.clerk, way).Want(200)
 		if next.Text("next", "code") != wait.office || next.At("next", "waiting") != true {
 			s.T.Fatalf("the office does not wait in %s: %s", wait.office, next.Raw)

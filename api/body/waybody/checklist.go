@@ -34,12 +34,15 @@ func NewChecklist(lines way.Checklist, ticks way.Ticks) []ChecklistLineBody {
 
 var stepsWithChecklist = []string{way.CollectBallots, way.CountAndSeal, way.CollectAnswers}
 
-// ReadNextStep is NewNextStep for the page of one estate or lift: the step of a running vote or survey gets its
-// checklist, and leads to what is left on it.
+// ReadNextStep shapes the step of one estate or lift for the caller; it is null when nothing is to be done. The step
+// of a running vote or survey gets its checklist, and leads to what is left on it.
 func ReadNextStep(ctx context.Context, s *reporting.Service, step *way.Step) (api.Maybe[NextStepBody], error) {
+	if step == nil {
+		return api.Maybe[NextStepBody]{}, nil
+	}
 	caller := api.Caller(ctx)
-	next := NewNextStep(step, caller)
-	if step == nil || !slices.Contains(stepsWithChecklist, step.Code) {
+	next := api.Some(NextStepBody{Step: *step, Allowed: step.IsFor(way.Role(caller.Role))})
+	if !slices.Contains(stepsWithChecklist, step.Code) {
 		return next, nil
 	}
 	owner, err := s.FindChecklistOwner(ctx, caller, step.TargetID)

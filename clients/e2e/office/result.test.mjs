@@ -51,7 +51,7 @@ test('the same owner has signed a paper that says otherwise: the owner tells whi
   await page.keyboard.press('Enter')
   await page.getByText('待业主确认').waitFor()
   await page.getByRole('link', { name: '结束录入' }).click()
-  await page.getByRole('listitem').filter({ hasText: '不一致' }).getByRole('link', { name: '查看' }).click()
+  await page.locator('[data-warning=paper_conflict]').getByRole('link', { name: '去处理' }).click()
   await page.getByLabel(home.label + '见证人').fill('刘一、陈二')
   await page.getByRole('button', { name: '业主确认以纸质票为准' }).click()
   await page.getByRole('button', { name: '业主确认以纸质票为准' }).waitFor({ state: 'detached' })

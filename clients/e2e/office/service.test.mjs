@@ -66,7 +66,7 @@ test('the list is imported, the vote published, and the clerk warned of the unse
   await at('street', `/motions/${motion}/draft`)
   await click('发布')
   await send('发布')
-  await page.getByText('20 户的表决票未送达，也未公告').waitFor()
+  await page.getByText('20 户未送').waitFor()
   await inspect(page, 'service-warning')
 
   await at('street', '/today')
