@@ -4,6 +4,7 @@ package ticks
 import (
 	"encoding/json"
 	"fmt"
+	"slices"
 	"time"
 
 	"gorm.io/gorm"
@@ -33,9 +34,15 @@ func (c Change) Verb() string {
 // PhotosOf is what the photos of a vote's or survey's posted notice belong to.
 func PhotosOf(id string) model.About { return model.About{Type: "checklist_posting", ID: id} }
 
+// byClerk are the lines that store a tick. The others follow from stored facts alone.
+var byClerk = []way.LineCode{way.PostNotice, way.PrintPapers, way.TellGroup, way.EnterPapers, way.TellOwners}
+
 // Apply returns the JSON of the ticks after a change, and attaches its photos. A posting keeps its first day when
 // photos are added, and loses its photos when it is unticked.
 func Apply(tx *gorm.DB, caller model.Caller, id string, stored way.Ticks, c Change, now time.Time) (string, error) {
+	if !slices.Contains(byClerk, c.Code) {
+		return "", fault.InvalidField("path.code", "清单上没有可以手工打勾的这一项")
+	}
 	isPosting := c.Code == way.PostNotice
 	if (c.Places > 0 || len(c.Photos) > 0) && !(isPosting && c.Done) {
 		return "", fault.InvalidField("body", "只有登记张贴时才填写处数、上传照片")

@@ -67,7 +67,7 @@ test('the card’s button serves all homes at once, and letters stand under 更�
 
 test('what the seal would warn of is mended from the checklist', async () => {
   const [{ voter_id }] = (await staff('GET', motion + '/voters')).items
-  await staff('PUT', `${motion}/ballots/${voter_id}`, { channel: 'paper', choice: 'agree', signed_on: today() })
+  await staff('PUT', `${motion}/ballots/${voter_id}`, { channel: 'paper', choice: 'agree', signed_on: today })
   const { page, dialog, click, send } = await at('street', motion)
   await page.locator('[data-warning=papers_without_scan]').waitFor()
   await inspect(page, 'checklist-warnings')
