@@ -182,7 +182,7 @@ func votingWords() map[string]WordList {
 		"barred_because": listOf([]word[string]{{"staff", "街道、社区工作人员"}, {"property_company", "物业服务企业人员"}}),
 		"channel":        listOf([]word[string]{{"phone", "手机"}, {"paper", "纸质"}}),
 		"choice": listOf([]word[vote.Choice]{
-			{vote.Agree, "同意"}, {vote.Oppose, "反对"}, {vote.Abstain, "弃权"}, {vote.Invalid, "无效"},
+			{vote.Agree, "同意"}, {vote.Oppose, "不同意"}, {vote.Abstain, "弃权"}, {vote.Invalid, "无效"},
 		}),
 		"correction_status": listOf([]word[model.CorrectionStatus]{
 			{model.CorrectionProposed, "待复核"}, {model.CorrectionApplied, "已更正"}, {model.CorrectionRefused, "未更正"},

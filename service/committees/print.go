@@ -236,7 +236,7 @@ func newQuestion(d *voting.Decided) document.FilingQuestion {
 	}
 	if len(d.Options) == 0 {
 		add("同意", "", d.Totals.Agree)
-		add("反对", "", d.Totals.Oppose)
+		add("不同意", "", d.Totals.Oppose)
 	} else {
 		add("都不同意", "", d.Totals.Oppose)
 	}

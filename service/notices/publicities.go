@@ -16,7 +16,6 @@ type SchemeNotice struct {
 	Kind               model.NoticeKind
 	Stage              model.NoticeStage
 	Subject            string
-	AudienceType       model.AudienceType
 	AudienceID         string
 	AboutType, AboutID string
 	AboutVersion       int
@@ -33,7 +32,7 @@ func (n *SchemeNotice) About() model.Matter {
 // SchemeNotices are what was posted on some estates' schemes, the latest period first.
 type SchemeNotices []SchemeNotice
 
-const noticesOnSchemes = `SELECT n.id, n.kind, n.stage, n.subject, n.audience_type, n.audience_id, n.about_type,
+const noticesOnSchemes = `SELECT n.id, n.kind, n.stage, n.subject, n.audience_id, n.about_type,
 n.about_id, n.about_version, n.ends_on,
 (SELECT COUNT(*) FROM objections o WHERE o.notice_id = n.id AND o.status NOT IN ('settled', 'withdrawn')) AS standing,
 (SELECT COUNT(*) FROM objections o WHERE o.notice_id = n.id
@@ -46,8 +45,8 @@ const audiencesOfSchemes = "SELECT DISTINCT audience_id FROM notices WHERE about
 // SchemeSubject is the subject of a scheme's publicity period.
 const SchemeSubject = "renovation_scheme"
 
-// ListSchemeNotices returns the notices of every stage on some estates' schemes, in two statements.
-func ListSchemeNotices(tx *gorm.DB, estateIDs, schemeIDs []string) (SchemeNotices, error) {
+// ListSchemeNotices returns the notices of every stage on the schemes of some estates or buildings, in two statements.
+func ListSchemeNotices(tx *gorm.DB, placeIDs, schemeIDs []string) (SchemeNotices, error) {
 	var audiences []string
 	if len(schemeIDs) > 0 {
 		if err := tx.Raw(audiencesOfSchemes, schemeIDs).Scan(&audiences).Error; err != nil {
@@ -55,7 +54,7 @@ func ListSchemeNotices(tx *gorm.DB, estateIDs, schemeIDs []string) (SchemeNotice
 		}
 	}
 	var rows []SchemeNotice
-	if err := tx.Raw(noticesOnSchemes, slices.Concat(estateIDs, audiences), SchemeSubject).Scan(&rows).Error; err != nil {
+	if err := tx.Raw(noticesOnSchemes, slices.Concat(placeIDs, audiences), SchemeSubject).Scan(&rows).Error; err != nil {
 		return nil, fmt.Errorf("find what was posted on schemes: %w", err)
 	}
 	return rows, nil
@@ -88,14 +87,14 @@ func (p *Publicity) addObjections(n *SchemeNotice, count int) {
 	}
 }
 
-// ShownTo is how far schemes were shown to a whole estate, with the objections to withdrawn notices. It reads the
+// ShownTo is how far schemes were shown to a whole estate or to a building, with the objections to withdrawn notices. It reads the
 // notices about things that match.
-func (l SchemeNotices) ShownTo(estateID string, matches func(about model.Matter) bool) Publicity {
+func (l SchemeNotices) ShownTo(placeID string, matches func(about model.Matter) bool) Publicity {
 	var p Publicity
 	for i := range l {
 		n := &l[i]
 		isOnScheme := n.Kind == model.Publicity && n.Subject == SchemeSubject
-		if isOnScheme && n.AudienceType == model.ToEstate && n.AudienceID == estateID && matches(n.About()) {
+		if isOnScheme && n.AudienceID == placeID && matches(n.About()) {
 			p.add(n)
 		}
 	}

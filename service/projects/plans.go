@@ -23,7 +23,7 @@ func (r *records) readSchemes(tx *gorm.DB, estateIDs []string) error {
 	r.versions = store.GroupBy(versions, func(v *schemes.EstateVersion) string { return v.EstateID })
 	var schemeIDs, payingIDs []string
 	for _, v := range versions {
-		if v.ScopeType != model.ScopeUnit && v.Version == 1 {
+		if v.ScopeType == model.ScopeEstate && v.Version == 1 {
 			schemeIDs = append(schemeIDs, v.SchemeID)
 		}
 		if v.ResidentsFen > 0 && v.MotionID != "" {
@@ -35,6 +35,33 @@ func (r *records) readSchemes(tx *gorm.DB, estateIDs []string) error {
 	}
 	r.collections, err = dues.ListEstateCollections(tx, payingIDs)
 	return err
+}
+
+// readBuildingNotices reads how schemes were shown in the estates whose buildings were read.
+func (r *records) readBuildingNotices(tx *gorm.DB) (err error) {
+	var placeIDs, schemeIDs []string
+	for estateID, buildings := range r.buildings {
+		for _, b := range buildings {
+			placeIDs = append(placeIDs, b.ID)
+		}
+		for _, v := range r.versions[estateID] {
+			if v.ScopeType == model.ScopeBuilding && v.Version == 1 {
+				schemeIDs = append(schemeIDs, v.SchemeID)
+			}
+		}
+	}
+	if len(placeIDs) > 0 {
+		r.postedByBuilding, err = notices.ListSchemeNotices(tx, placeIDs, schemeIDs)
+	}
+	return err
+}
+
+// listPosted returns the notices among which those on a version are.
+func (r *records) listPosted(v *schemes.EstateVersion) notices.SchemeNotices {
+	if v.ScopeType == model.ScopeBuilding {
+		return r.postedByBuilding
+	}
+	return r.posted
 }
 
 func (r *records) hasBuildingScheme(estateID string) bool {
@@ -76,7 +103,7 @@ func (r *records) newBuilding(p *project.Progress, row model.Building) (project.
 	if b.SchemeVotes, err = r.listBuildingVotes(votes, project.OnScheme); err != nil {
 		return b, err
 	}
-	shown := r.posted.ShownTo(row.ID, func(model.Matter) bool { return true })
+	shown := r.postedByBuilding.ShownTo(row.ID, func(model.Matter) bool { return true })
 	if shown.LastDay == "" && shown.Unsettled == 0 { // a notice to the estate counts, unless it is another building's
 		shown = r.posted.ShownTo(p.EstateID, func(about model.Matter) bool {
 			return about.Type != model.SchemeMatter("", 0).Type || about.ID == p.Plan.ID
@@ -100,7 +127,7 @@ func (r *records) readPlan(p *project.Progress, scopeID string, votes *voting.Es
 	if approved != nil {
 		plan.IsApproved = true
 		r.addShare(p, approved)
-		if ofVersion := r.posted.ShownOf(approved.Matter()); ofVersion.LastDay != "" {
+		if ofVersion := r.listPosted(approved).ShownOf(approved.Matter()); ofVersion.LastDay != "" {
 			shown = ofVersion
 		}
 	}
@@ -113,7 +140,7 @@ func (r *records) newPlan(versions []schemes.EstateVersion, votes *voting.Estate
 	present := versions[0]
 	shown := r.posted.ShownAsPresent(present.EstateID, present.Matter())
 	if present.ScopeType != model.ScopeEstate {
-		shown = r.posted.ShownOf(present.Matter())
+		shown = r.postedByBuilding.ShownOf(present.Matter())
 	}
 	plan := project.Plan{ID: present.SchemeID, IsPublished: present.PublishedAt != nil, ShownUntil: shown.LastDay,
 		PublicityID: shown.NoticeID, PublicityDraftID: shown.DraftID}

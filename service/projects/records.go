@@ -21,23 +21,27 @@ import (
 
 // records are what the gates and the way read of some estates, by estate.
 type records struct {
-	now         time.Time
-	candidates  map[string][]Candidate
-	votes       map[string]*voting.EstateVotes
-	surveys     map[string][]surveys.EstateSurvey
-	versions    map[string][]schemes.EstateVersion
-	managements map[string][]model.EstateManagement
-	bodies      map[string][]model.ResidentBody
-	buildings   map[string][]model.Building // with dwellings, where one has a vote or a scheme
-	collections map[string]dues.EstateCollections
-	marks       map[string][]entryMark // by project
-	posted      notices.SchemeNotices
-	results     []notices.ResultNotice
+	now              time.Time
+	candidates       map[string][]Candidate
+	votes            map[string]*voting.EstateVotes
+	surveys          map[string][]surveys.EstateSurvey
+	versions         map[string][]schemes.EstateVersion
+	managements      map[string][]model.EstateManagement
+	bodies           map[string][]model.ResidentBody
+	buildings        map[string][]model.Building // with dwellings, where one has a vote or a scheme
+	collections      map[string]dues.EstateCollections
+	marks            map[string][]entryMark // by project
+	posted           notices.SchemeNotices
+	postedByBuilding notices.SchemeNotices
+	results          []notices.ResultNotice
 }
 
 // readDependents reads what follows from addConsents and addOfficeRecords together.
 func (r *records) readDependents(tx *gorm.DB, estateIDs []string) (err error) {
 	if err := r.addBuildings(tx, estateIDs, r.hasBuildingScheme); err != nil {
+		return err
+	}
+	if err := r.readBuildingNotices(tx); err != nil {
 		return err
 	}
 	var voteIDs []string

@@ -30,17 +30,18 @@ type estateWay struct {
 }
 
 type estateSatisfaction struct {
-	SurveyID string `json:"survey_id"`
-	Answers  int64  `json:"answers" doc:"from this estate"`
-	Homes    int64  `json:"homes" doc:"of this estate, when it was published"`
-	Rate     *int64 `json:"rate_bp" nullable:"true" doc:"满意率; null if anonymity hides it or its grades conflict"`
+	SurveyID string          `json:"survey_id"`
+	Answers  int64           `json:"answers" doc:"from this estate"`
+	Homes    int64           `json:"homes" doc:"of this estate, when it was published"`
+	Rate     *api.Hundredths `json:"satisfied_percent" nullable:"true" doc:"满意率; null if anonymity hides it or its grades conflict"`
 }
 
 func newEstateSatisfaction(e *surveys.EstateSurvey) *estateSatisfaction {
 	if e == nil {
 		return nil
 	}
-	return &estateSatisfaction{SurveyID: e.Survey.ID, Answers: e.Answered, Homes: e.Homes, Rate: (*int64)(e.Rate)}
+	return &estateSatisfaction{SurveyID: e.Survey.ID, Answers: e.Answered, Homes: e.Homes,
+		Rate: (*api.Hundredths)(e.Rate)}
 }
 
 type estateConsent struct {
