@@ -23,9 +23,9 @@ import (
 // What is refused of an acceptance.
 var (
 	ErrNotAccepted  = fault.New(fault.Conflict, "project_not_accepted", "尚未登记验收")
-	ErrWorksNotDone = fault.New(fault.Conflict, "works_not_done", "改造内容尚未完成，不能登记为验收合格；确需验收的，由县级在“项目建设”一步写明理由放行")
+	ErrWorksNotDone = fault.New(fault.Conflict, "works_not_done", "改造内容尚未完成，不能登记为验收合格；确需验收的，由县级写明理由，让“施工”先行通过")
 
-	ErrAcceptanceConfirmed = fault.New(fault.Conflict, "acceptance_confirmed", "“工程验收和移交”一步已经确认完成，验收登记请由街道或社区修改")
+	ErrAcceptanceConfirmed = fault.New(fault.Conflict, "acceptance_confirmed", "验收和移交已经确认完成，验收登记请由街道或社区修改")
 )
 
 // Acceptance is what an acceptance came to, and what followed it.

@@ -36,7 +36,7 @@ func (s *Service) ProjectRecord(db *gorm.DB, caller model.Caller, id string) (*c
 		completed += "（先行通过：" + last.PassReason + "）"
 	}
 	r := &corrections.Record{Audited: p, Note: "从最后完成的一步起逐步退回；再次完成时重新核对条件。已定稿的考核结果不变。",
-		Fields: []corrections.Field{corrections.OneOf(string(last.Step), project.StepNames[last.Step], &state,
+		Fields: []corrections.Field{corrections.OneOf(string(last.Step), StepStageNames[last.Step], &state,
 			corrections.Choice{Value: "done", Label: completed}, corrections.Choice{Value: "open", Label: "尚未完成"})},
 		Apply: func(corrections.Correction) error { return s.reopenStep(db, p, last.Step) },
 	}
@@ -67,7 +67,7 @@ func (s *Service) reopenStep(tx *gorm.DB, p *model.Project, step project.Step) e
 	if err := figurelog.Record(tx, figurelog.Estate, p.EstateID); err != nil {
 		return err
 	}
-	return s.notifyOfCorrection(tx, p, "项目的“"+project.StepNames[step]+"”一步更正为尚未完成")
+	return s.notifyOfCorrection(tx, p, "项目的“"+StepStageNames[step]+"”一步更正为尚未完成")
 }
 
 const lastAcceptance = `SELECT COALESCE(MAX(d.actual), '') FROM projects p

@@ -73,6 +73,7 @@ func TestADenialRemovesNothingUntilAClerkStrikes(t *testing.T) {
 
 		id = w.denyAtCounter(w.second, motion, 2, "丁").Want(201).Text("id")
 		w.decideDoubt(w.second, id, "struck").Code(403, "own_denial")
+		w.wantLeftToOthers(w.second, "doubts")
 		ofTwo, _ := w.claim("丁", 3, "丁", "document", "verified")
 		w.cast(ofTwo, motion, 2, "oppose").Want(200)
 		w.says(w.decideDoubt(w.clerk, id, "struck").Want(200), "只作标记")
@@ -257,6 +258,7 @@ func TestADenialStopsTheAskingForAnEnteredTopUpOrGift(t *testing.T) {
 		const community = apitest.Street + "001"
 		l.decideDoubt(l.Staff(model.RoleCommunity, community), id, "struck").Want(202)
 		l.decideDoubt(l.Staff(model.RoleCommunity, community), id, "struck").Code(403, "doubt_needs_street")
+		l.wantLeftToOthers(l.Staff(model.RoleCommunity, community), "doubts")
 		wantInAnswer(t, l.decideDoubt(l.clerk, id, "struck").Want(200), "结算须重新计算")
 		l.wantDunned(0, 0, 0)
 

@@ -15,6 +15,7 @@ func TestAnEndingIsPreviewedConfirmedAndTakenBackByTwoPeople(t *testing.T) {
 		s := open(t, h)
 		const list = "/api/v1/staff/endings"
 		second, home := h.Staff(model.RoleStreet, apitest.Street), s.stairwell("临江花园").home(0)
+		third := h.Staff(model.RoleStreet, apitest.Street)
 		retire, reason := "/api/v1/staff/properties/"+home+"/retire", map[string]any{"reason": "某甲说已拆除"}
 		wantState := func(when string, retired, waiting bool) {
 			t.Helper()
@@ -22,7 +23,7 @@ func TestAnEndingIsPreviewedConfirmedAndTakenBackByTwoPeople(t *testing.T) {
 				t.Errorf("%s: retired is %t", when, got)
 			}
 			listed := s.Get(second, list+"?open=true").Want(200).Number("total") == 1
-			todo := strings.Contains(string(s.Get(second, "/api/v1/staff/todo").Want(200).Raw), `"endings"`)
+			todo := strings.Contains(string(s.Get(third, "/api/v1/staff/todo").Want(200).Raw), `"endings"`)
 			if listed != waiting || todo != waiting {
 				t.Errorf("%s: listed as waiting %t, in the day's work %t", when, listed, todo)
 			}
@@ -46,6 +47,7 @@ func TestAnEndingIsPreviewedConfirmedAndTakenBackByTwoPeople(t *testing.T) {
 		}
 		ending := list + "/" + id
 		s.Post(s.clerk, ending+"/confirm", nil).Code(403, "own_ending")
+		s.wantLeftToOthers(s.clerk, "endings")
 		s.Post(h.Staff(model.RoleAdmin, apitest.Street), ending+"/confirm", nil).Want(404)
 		wantState("proposed", false, true)
 		done := s.Post(second, retire+"/confirm", nil).Want(200)

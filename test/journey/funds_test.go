@@ -122,6 +122,7 @@ func TestAPledgeBecomesMoneyInTheLedger(t *testing.T) {
 		m.Post(m.clerk, path, late).Code(422, "invalid_request")
 		check := "/api/v1/staff/receipts/" + entered.Text("id")
 		m.Post(m.clerk, check+"/check", nil).Code(403, "own_voucher")
+		m.wantLeftToOthers(m.clerk, "vouchers")
 		m.Post(m.colleague, check+"/reverse", map[string]any{"reason": "x"}).Code(409, "voucher_not_booked")
 		if booked := m.Post(m.colleague, check+"/check", nil).Want(200); booked.Text("status") != "booked" ||
 			m.status(id) != "part_received" {
@@ -423,6 +424,7 @@ func TestTheMaintenanceFundIsRaisedAfterASpecialVote(t *testing.T) {
 		raise(map[string]any{"motion_id": passed}).Code(409, "receipt_known")
 		one := "/api/v1/staff/fund-raises/" + entered.Text("id")
 		m.Post(m.clerk, one+"/check", nil).Code(403, "own_voucher")
+		m.wantLeftToOthers(m.clerk, "vouchers")
 		m.Post(m.colleague, one+"/reverse", map[string]any{"reason": "x"}).Code(409, "voucher_not_booked")
 		m.atOnce(one+"/check", 200)
 		if got := m.Get(m.clerk, fund).Want(200); got.Number("balance_fen") != 30000 {
@@ -552,6 +554,7 @@ func TestHouseholdsLearnWhereToPay(t *testing.T) {
 		named := m.Put(m.clerk, at, map[string]any{"account": account, "due_on": due}).Want(200)
 		confirm := "/api/v1/staff/ledger/accounts/" + named.Text("waiting", "id") + "/confirm"
 		m.Post(m.clerk, confirm, nil).Code(403, "own_pay_account")
+		m.wantLeftToOthers(m.clerk, "pay_accounts")
 		m.Post(m.colleague, strings.Replace(confirm, named.Text("waiting", "id"), swindle, 1), nil).Want(404)
 		if _, err := m.Funds.ConfirmPayAccount(t.Context(), checker, read); !errors.Is(err, fundstest.ErrAccountChanged) {
 			t.Errorf("an account that was replaced while somebody read it: %v", err)

@@ -124,6 +124,7 @@ func TestAPowerOfAttorneyOnPaper(t *testing.T) {
 		id := s.Post(s.clerk, "/api/v1/staff/grants", asked("19900000009")).Want(201).Text("id")
 		path := "/api/v1/staff/grants/" + id
 		s.Post(s.clerk, path+"/approve", nil).Code(403, "own_grant_entry")
+		s.wantLeftToOthers(s.clerk, "grants")
 		colleague := h.Staff(model.RoleStreet, apitest.Street)
 		s.Post(colleague, path+"/approve", nil).Code(409, "agent_unknown")
 		agent := h.Resident("agent")

@@ -93,6 +93,7 @@ func TestATypingErrorUndoesNothing(t *testing.T) {
 			t.Errorf("nobody is told to look: %s", todo.Raw)
 		}
 		m.Post(m.clerk, office+"/confirm", nil).Code(403, "own_revision")
+		m.wantLeftToOthers(m.clerk, "lift_revisions")
 		m.Do("DELETE", m.clerk, office, nil).Want(204)
 		m.Do("DELETE", m.clerk, office, nil).Code(409, "no_revision")
 		if got := state(); got.At("in_force") != true {

@@ -216,6 +216,7 @@ func TestAStairwellFindsItsLift(t *testing.T) {
 			t.Errorf("%s", entered.Raw)
 		}
 		s.Post(s.clerk, office+"/confirm", nil).Code(403, "own_signature")
+		s.wantLeftToOthers(s.clerk, "lift_papers")
 		colleague := h.Staff(model.RoleStreet, apitest.Street)
 		s.Get(colleague, lifts+"/"+id+"/signatures/"+entered.Text("id")+"/scans/"+
 			paper["scan_file_ids"].([]string)[0]).Want(200)

@@ -168,6 +168,7 @@ func TestAnEditOfAReviewedKindWaitsForReview(t *testing.T) {
 			t.Errorf("%s", got.Raw)
 		}
 		s.Post(s.clerk, path+"/review", nil).Code(403, "own_review")
+		s.wantLeftToOthers(s.clerk, "revisions")
 		if got := s.Post(colleague, path+"/review", nil).Want(200); got.Number("version") != 2 || got.Text("title") != "新方案" {
 			t.Errorf("%s", got.Raw)
 		}

@@ -58,6 +58,7 @@ func TestAGuardianVotesInAChildsPlace(t *testing.T) {
 		path, ballot := all+"/"+made.Text("id"), "/api/v1/motions/"+motion+"/ballots/"+voter
 		s.Put(guardian, ballot, map[string]any{"choice": "agree"}).Want(403)
 		s.Post(s.clerk, path+"/approve", nil).Code(403, "own_representation")
+		s.wantLeftToOthers(s.clerk, "representations")
 		colleague := h.Staff(model.RoleStreet, apitest.Street)
 		s.Post(colleague, path+"/approve", nil).Want(200)
 		s.Post(colleague, path+"/approve", nil).Code(409, "representation_decided")
@@ -163,6 +164,7 @@ func TestAPublishedRollIsCorrectedOverHTTP(t *testing.T) {
 		}
 		path := all + "/" + made.Text("id")
 		s.Post(s.clerk, path+"/apply", nil).Code(403, "own_correction")
+		s.wantLeftToOthers(s.clerk, "roll_corrections")
 		colleague := h.Staff(model.RoleStreet, apitest.Street)
 		s.Post(colleague, all+"/none/apply", "{").Code(404, "not_found")
 		done := s.Post(colleague, path+"/apply", nil).Want(200)

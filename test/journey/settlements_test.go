@@ -30,7 +30,7 @@ func TestASettledSurplusGoesBackAndIsNoDebt(t *testing.T) {
 		l.propose(0).Code(409, "nothing_to_settle")
 		l.pay(threeShares...)
 		stale := l.at("/settlements/" + l.propose(0).Want(201).Text("id"))
-		l.wantTasks("lift_settlements")
+		l.wantLeftToOthers(l.clerk, "lift_settlements")
 		l.wantRefundsDue(0, 0, 0)
 		l.Post(l.clerk, stale+"/confirm", nil).Code(403, "own_settlement")
 		l.spend("cash", 270_000)
@@ -159,6 +159,7 @@ func TestALiftThatIsGivenUpIsSettledEvenly(t *testing.T) {
 			l.Post(l.colleague, l.at("/withdraw"), map[string]any{"reason": "点错了"}).Code(409, "second_person_needed")
 		}
 		l.wantTasks("lift_withdrawals")
+		l.wantLeftToOthers(l.colleague, "lift_withdrawals")
 		l.Do("DELETE", l.clerk, l.at("/withdrawal"), nil).Want(204)
 		l.giveUp()
 		l.wantTold(5, "管线迁不了")

@@ -132,8 +132,8 @@ func TestWhatWaitsToday(t *testing.T) {
 		motion := s.put("临江花园", map[string]any{"paper_check": "double"})
 		staff := "/api/v1/staff/motions/" + motion
 		voters := s.voters(motion)
-		if got := counted(s.Get(s.clerk, "/api/v1/staff/todo").Want(200)); len(got) != 2 || got["unserved"] != 1 ||
-			got["doors"] != float64(len(voters)) {
+		if got := counted(s.Get(s.clerk, "/api/v1/staff/todo").Want(200)); len(got) != 3 || got["unserved"] != 1 ||
+			got["next_steps"] != 1 || got["doors"] != float64(len(voters)) {
 			t.Fatalf("%v of %d doors", got, len(voters))
 		}
 		voter, home := homeOf(voters[0])
@@ -141,7 +141,7 @@ func TestWhatWaitsToday(t *testing.T) {
 		s.Put(owner, "/api/v1/motions/"+motion+"/ballots/"+voter, map[string]any{"choice": "agree"}).Want(200)
 		second, _ := homeOf(voters[1])
 		ballot := map[string]any{"channel": "paper", "choice": "agree", "signed_on": s.today()}
-		s.Put(s.clerk, staff+"/ballots/"+second, ballot).Want(200)
+		s.Put(h.Staff(model.RoleStreet, apitest.Street), staff+"/ballots/"+second, ballot).Want(200)
 		_, third := homeOf(voters[2])
 		s.Post(s.Resident("waiting"), "/api/v1/me/bindings", map[string]any{
 			"property_id": third, "name": "某人", "relation": "tenant",

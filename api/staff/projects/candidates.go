@@ -43,6 +43,8 @@ type candidateBody struct {
 	Missing    []project.Gap   `json:"missing" doc:"what speaks against it, or is not known"`
 	Obstacles  []project.Gap   `json:"obstacles" doc:"the answers that make it not eligible or excluded"`
 	Points     []evidence      `json:"conditions,omitempty" doc:"all of them; of one estate only"`
+
+	Opening *projects.Completion `json:"opening,omitempty" doc:"the step that the caller can complete on opening a project; when one estate is read"`
 }
 
 type evidence struct {
@@ -108,7 +110,12 @@ func (h *handlers) listCandidates(ctx context.Context, in *struct {
 func (h *handlers) showEligibility(ctx context.Context, in *struct {
 	ID string `path:"id"`
 }) (*api.Body[candidateBody], error) {
-	return answerWithCandidate(h.Projects.EligibilityOf(ctx, in.ID))
+	answer, err := answerWithCandidate(h.Projects.EligibilityOf(ctx, in.ID))
+	if err != nil {
+		return nil, err
+	}
+	answer.Body.Opening, err = h.Projects.FindOpeningCompletion(ctx, api.Caller(ctx), in.ID)
+	return answer, err
 }
 
 type findingRequest struct {

@@ -241,6 +241,11 @@ type projectBody struct {
 	Consents      *consentsBody                        `json:"consents,omitempty" doc:"of one project only"`
 	Allowed       []string                             `json:"allowed,omitempty" enum:"edit,withdraw,set_dates,report,add_paper,accept,print_acceptance,print_handover,complete,pass" doc:"what the caller may do with it now; complete and pass are of the step that it is at. Of one project only"`
 	MayStop       bool                                 `json:"may_stop,omitempty" doc:"the caller may stop it. Of one project only"`
+
+	Stage      project.Stage        `json:"stage,omitempty" enum:"@estate_stage" doc:"when one project is read, or with with_stage"`
+	Delays     []project.Gap        `json:"delays,omitempty" doc:"what is late in its works; given with the stage"`
+	Way        *projectWay          `json:"way,omitempty" doc:"when one project is read"`
+	Completion *projects.Completion `json:"completion,omitempty" doc:"the step that the caller is offered to complete, when one project is read"`
 }
 
 type moneyGroupBody struct {
@@ -412,19 +417,38 @@ func (f LedgerFilter) toFilter() projects.Filter {
 func (h *handlers) listProjects(ctx context.Context, in *struct {
 	api.Page
 	LedgerFilter
+	WithStage bool `query:"with_stage" doc:"also each project's stage and delays, which takes longer"`
 }) (*api.Body[api.List[projectBody]], error) {
 	rows, total, err := h.Projects.List(ctx, api.Caller(ctx), in.toFilter(), in.Offset(), in.PageSize)
 	if err != nil {
 		return nil, err
 	}
-	return api.Answer(api.ListOf(rows, total, projectOf)), nil
+	if !in.WithStage {
+		return api.Answer(api.ListOf(rows, total, projectOf)), nil
+	}
+	stages, err := h.Projects.FindStages(ctx, rows)
+	if err != nil {
+		return nil, err
+	}
+	return api.Answer(api.ListOf(rows, total, func(v projects.View) projectBody {
+		b := projectOf(v)
+		b.Stage = stages[v.ID]
+		b.Delays = v.ListDelays(quantity.DateOf(h.Projects.Now()))
+		return b
+	})), nil
 }
 
 func (h *handlers) showProject(ctx context.Context, in *ProjectPath) (*api.Body[projectBody], error) {
 	v, err := h.Projects.Read(ctx, in.ID)
 	answer, err := h.answerWithProject(ctx, v, err)
-	if err != nil || !api.Caller(ctx).May(model.ReadOverview) {
-		return answer, err
+	if err != nil {
+		return nil, err
+	}
+	if err := h.addStanding(ctx, &answer.Body, v); err != nil {
+		return nil, err
+	}
+	if !api.Caller(ctx).May(model.ReadOverview) {
+		return answer, nil
 	}
 	views, err := h.Collections.ListPublishedCollections(ctx, answer.Body.EstateID)
 	answer.Body.Collections = api.AllOf(views, fundbody.NewCollectionBody).Items

@@ -76,6 +76,6 @@ test('a community checks papers, hears the owners, reads what others will see, a
   const left = (await call(token, 'GET', '/todo')).items.filter(({ code }) => code !== 'doors')
   assert.deepEqual(left.map(({ code }) => code), ['next_steps'])
   await page.goto(BASE + '/office/#/today')
-  await page.getByRole('link', { name: '去办理：' + left[0].places[0].step.title }).first().waitFor()
-  assert.equal(await page.getByRole('link', { name: /^去办理：/ }).count(), left[0].count)
+  await page.getByRole('region', { name: '小区改造' }).getByText(`${left[0].count} 项`).waitFor()
+  assert.equal(await page.getByRole('link', { name: /^去办理：/, includeHidden: true }).count(), left[0].count)
 })

@@ -115,7 +115,7 @@ const FORMS = [
   ['street', '/projects/:project', '上传进度', { '工程做到（%）': '42', '付款付到（%）': '30' }, '上传', '42.00%'],
   ['street', '/projects/:project', '写一天的安排', { '做什么，居民要注意什么': '测试停水' }, '告诉居民', '测试停水'],
   ['county', '/projects/:project', '先行通过', {}, '先行通过', WORDS],
-  ['street', '/projects/:project', /^填写：尚无验收日期/, { 验收日期: today, 结论: 'qualified', 接收人: '测试接收人' }, '保存'],
+  ['street', '/projects/:project', '登记验收和移交', { 验收日期: today, 结论: 'qualified', 接收人: '测试接收人' }, '保存'],
   ['street', '/schemes/:scheme', '撤回', {}, '撤回'],
   ['street', '/funds/lift/:lift', '登记支出', { '金额': '12.50', 发票或者流水号: '测试-支出' }, '登记'],
   ['street', '/funds/lift/:lift', /^冲销 /, {}, '冲销'],

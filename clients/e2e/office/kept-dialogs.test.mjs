@@ -45,7 +45,7 @@ for (const [path, button, personal] of [
   [project, '上传进度'],
   [complaint, '登记一次调解', /参加人/],
   [complaint, /^更正：/, /姓名|电话/],
-  ['/estates/' + estate.id, '登记管理方式'],
+  ['/estates/' + estate.id, '登记管理方式', /名称|主任|委员|成员/],
   ['/funds/estate/' + estate.id, '登记认缴'],
   ['/funds/estate/' + estate.id, '登记支出', /收款/],
   ['/funds', '发起筹资'],

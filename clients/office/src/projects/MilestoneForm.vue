@@ -1,16 +1,19 @@
 <script setup lang="ts">
 import { reactive } from 'vue'
 import { api, want, type Schema } from '../api/client'
+import DateField from '../parts/DateField.vue'
 import FormDialog from '../parts/FormDialog.vue'
 import { CODES } from '../words'
 
 // The planned and actual days from setting up to completion. Acceptance and handover have a form of their own.
 type Milestone = { planned?: string; actual?: string }
-const props = defineProps<{ project: Schema['StaffProjectBody']; asked?: string }>()
+const props = defineProps<{ project: Schema['StaffProjectBody'] }>()
 const emit = defineEmits<{ close: []; stored: [] }>()
 const NAMES = ['set_up', 'approved', 'tendered', 'started', 'finished']
 const stored = props.project.dates as Record<string, Milestone>
-const rows = reactive(NAMES.map((name) => ({ name, planned: stored[name]?.planned, actual: stored[name]?.actual })))
+const rows = reactive(
+  NAMES.map((name) => ({ name, planned: stored[name]?.planned ?? '', actual: stored[name]?.actual ?? '' })),
+)
 
 async function store() {
   const dates = Object.fromEntries(
@@ -25,10 +28,8 @@ async function store() {
 <template>
   <FormDialog title="节点日期" deed="保存" :keep="{ rows }" :run="store" @close="$emit('close')">
     <template v-for="row in rows" :key="row.name">
-      <label>计划{{ CODES.milestone[row.name] }}<input v-model="row.planned" type="date" /></label>
-      <label
-        >实际{{ CODES.milestone[row.name] }}<input v-model="row.actual" type="date" :required="asked === row.name"
-      /></label>
+      <DateField v-model="row.planned" :label="'计划' + CODES.milestone[row.name]" />
+      <DateField v-model="row.actual" :label="'实际' + CODES.milestone[row.name]" />
     </template>
   </FormDialog>
 </template>

@@ -28,7 +28,7 @@ const opening = ref<{ estate_id: string; estate: string }>()
         <tbody>
           <tr v-for="e in estates.data.value.items" :key="e.estate_id">
             <td><RouterLink v-if="mayKeep" :to="'/estates/' + e.estate_id">{{ e.estate }}</RouterLink><template v-else>{{ e.estate }}</template></td><td class="n">{{ e.built_year }}</td><td class="n">{{ count(e.homes) }}</td><td class="n">{{ e.cases }}</td>
-            <td><span class="tag" :class="VERDICTS[e.verdict][1]">{{ VERDICTS[e.verdict][0] }}</span></td><td class="soft">{{ missingWords(e.missing) }}</td>
+            <td><span class="tag" :class="VERDICTS[e.verdict][1]">{{ VERDICTS[e.verdict][0] }}</span></td><td class="soft">{{ missingWords(e.obstacles.length ? e.obstacles : e.missing) }}</td>
             <td class="n"><span v-if="e.project">{{ e.project }}</span><button v-else-if="mayKeep && e.verdict === 'eligible'" :aria-label="'立项：' + e.estate" @click="opening = e">立项</button></td>
           </tr>
         </tbody>

@@ -1,27 +1,45 @@
 <script setup lang="ts">
-import { reactive } from 'vue'
+import { computed, ref } from 'vue'
 import { api, want } from '../api/client'
-import FormDialog from '../parts/FormDialog.vue'
+import { useQuery } from '../api/query'
 import { dateOf } from '../words'
+import StepDialog from './StepDialog.vue'
 
 // 立项: enters an estate into the project ledger.
 const props = defineProps<{ estateId: string; name: string }>()
-const emit = defineEmits<{ close: []; opened: [id: string] }>()
+const emit = defineEmits<{ opened: [id: string] }>()
 const thisYear = Number(dateOf().slice(0, 4))
-const form = reactive({ batch_year: '' as number | '', responsible_unit: '', responsible_person: '' })
+const year = ref<number | ''>('')
+const projectId = ref('')
 
-async function store(): Promise<void> {
-  const body = { ...form, batch_year: Number(form.batch_year), estate_id: props.estateId }
-  emit('opened', (await want(api.POST('/api/v1/staff/projects', { body }))).id)
+const params = { path: { id: props.estateId } }
+const estate = useQuery(() => want(api.GET('/api/v1/staff/estates/{id}/eligibility', { params })))
+const completion = computed(() => {
+  const offered = estate.data.value?.opening
+  return offered && { ...offered, awaits: ['open_project'] }
+})
+
+async function store(): Promise<string> {
+  const body = { batch_year: Number(year.value), estate_id: props.estateId }
+  projectId.value = (await want(api.POST('/api/v1/staff/projects', { body }))).id
+  return projectId.value
 }
 </script>
 
 <template>
-  <FormDialog :title="'立项：' + name" deed="立项" :run="store" @close="$emit('close')">
+  <StepDialog
+    v-if="estate.data.value || estate.failed.value"
+    :title="'立项：' + name"
+    deed="立项"
+    :run="store"
+    :completion="completion"
+    :supplies="['open_project']"
+    @stored="emit('opened', projectId)"
+  >
     <label class="w">
       列入哪一年的计划
       <input
-        v-model.number="form.batch_year"
+        v-model.number="year"
         type="number"
         min="1990"
         :max="thisYear + 10"
@@ -29,7 +47,5 @@ async function store(): Promise<void> {
         required
       />
     </label>
-    <label>责任单位（可以后补）<input v-model.trim="form.responsible_unit" maxlength="100" /></label>
-    <label>责任人（可以后补）<input v-model.trim="form.responsible_person" maxlength="50" /></label>
-  </FormDialog>
+  </StepDialog>
 </template>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { useRouter } from 'vue-router'
+import { useRoute, useRouter } from 'vue-router'
 import { useAction } from '../api/action'
 import { api, want } from '../api/client'
 import { saveFile } from '../api/files'
@@ -15,10 +15,13 @@ import FormDialog from '../parts/FormDialog.vue'
 import LoadState from '../parts/LoadState.vue'
 import MenuButton from '../parts/MenuButton.vue'
 import PageHead from '../parts/PageHead.vue'
-import { onAskedForm } from '../way/errand'
+import { errand, onAskedForm } from '../way/errand'
 import { area, count, fullDay } from '../words'
 import AcceptanceCard from './AcceptanceCard.vue'
 import AcceptanceForm from './AcceptanceForm.vue'
+import { completeStep } from './completion'
+import FinishForm from './FinishForm.vue'
+import LedgerFilling from './LedgerFilling.vue'
 import { FORMS, type Form } from './needs'
 import PaperList from './PaperList.vue'
 import PaperUpload from './PaperUpload.vue'
@@ -28,7 +31,9 @@ import ProjectFigures from './ProjectFigures.vue'
 import ProjectProblems from './ProjectProblems.vue'
 import ProjectStop from './ProjectStop.vue'
 import ProjectTerms from './ProjectTerms.vue'
-import StepGates from './StepGates.vue'
+import ProjectWay from './ProjectWay.vue'
+import StartForm from './StartForm.vue'
+import TenderForm from './TenderForm.vue'
 import WorkDays from './WorkDays.vue'
 import WorksDone from './WorksDone.vue'
 import DeedButton from '../parts/DeedButton.vue'
@@ -38,8 +43,8 @@ const props = defineProps<{ id: string }>()
 const params = { path: { id: props.id } }
 const project = useQuery(() => want(api.GET('/api/v1/staff/projects/{id}', { params })))
 const p = computed(() => project.data.value)
-const steps = computed(() => p.value?.steps?.filter((s) => !p.value?.stopped_on || s.status === 'done') ?? [])
-const open = computed(() => steps.value.find((s) => s.status === 'open'))
+const open = computed(() => p.value?.steps?.find((s) => s.status === 'open'))
+const openName = computed(() => p.value?.way?.step_names[p.value.step])
 const asked = ref<'' | 'pass' | Form>('')
 const gap = ref<string>() // that the form was opened for
 function askFor(code: string) {
@@ -55,26 +60,22 @@ const papers = ref<InstanceType<typeof PaperList>>()
 type Deed = NonNullable<NonNullable<typeof p.value>['allowed']>[number]
 const may = (deed: Deed) => !!p.value?.allowed?.includes(deed)
 
-const complete = async (pass_reason?: string) => {
-  const path = { id: props.id, step: open.value!.step }
-  await want(api.POST('/api/v1/staff/projects/{id}/steps/{step}/complete', { params: { path }, body: pass_reason ? { pass_reason } : {} }))
-  await project.refresh()
+const router = useRouter()
+const cameFrom = useRoute().query.do === 'complete_step' ? errand.value?.owner.home : undefined
+async function complete(passReason?: string) {
+  await completeStep(props.id, open.value!.step, passReason)
+  await (cameFrom ? router.push(cameFrom) : project.refresh())
 }
-const finish = useAction(() => complete())
 const PRINTS = { 'acceptance-report': '验收报告', 'handover-record': '移交记录', representatives: '居民代表验收意见表' }
 const print = useAction((what: keyof typeof PRINTS) =>
   saveFile(api.GET(`/api/v1/staff/projects/{id}/${what}.pdf`, { params, parseAs: 'blob' }), p.value!.name + PRINTS[what] + '.pdf'),
 )
-const router = useRouter()
 async function withdraw(reason: string) {
   await want(api.POST('/api/v1/staff/projects/{id}/withdraw', { params, body: { reason } }))
   await router.push('/projects')
 }
-async function fillLedger() {
-  await want(api.POST('/api/v1/staff/projects/{id}/fill-ledger', { params }))
-  await project.refresh()
-}
 const stored = () => Promise.all([project.refresh(), papers.value?.refresh()])
+const handlers = { close, stored }
 </script>
 
 <template>
@@ -84,7 +85,7 @@ const stored = () => Promise.all([project.refresh(), papers.value?.refresh()])
         <template #crumb><RouterLink to="/projects">改造项目</RouterLink> / {{ p.number }}</template>
         <button v-if="may('report')" @click="asked = 'report'">上传进度</button>
         <button v-if="may('add_paper')" @click="asked = 'paper'">上传材料</button>
-        <button v-if="open?.missing.length && may('pass')" @click="asked = 'pass'">先行通过</button>
+        <button v-if="may('pass')" @click="asked = 'pass'">先行通过</button>
         <MenuButton words="打印">
           <button v-if="may('print_acceptance')" :disabled="print.busy.value" @click="print.run('acceptance-report')">打印验收报告</button>
           <button v-if="may('print_handover')" :disabled="print.busy.value" @click="print.run('handover-record')">打印移交记录</button>
@@ -94,15 +95,15 @@ const stored = () => Promise.all([project.refresh(), papers.value?.refresh()])
           <button v-if="may('edit')" @click="asked = 'terms'">修改台账</button>
           <button v-if="may('edit') && !p.works.length && !p.total_fen" @click="asked = 'fill'">按方案填写台账</button>
           <button v-if="may('edit') && p.works.length" @click="asked = 'done'">登记完成量</button>
+          <button v-if="may('complete') && p.way?.next?.code !== 'complete_step'" @click="asked = 'complete'">确认完成“{{ openName }}”</button>
           <CorrectButton :id="id" of="projects" :name="p.name" words="更正步骤、查看记录" @corrected="project.refresh" />
           <DeedButton v-if="may('withdraw')" words="撤回项目" title="撤回这个项目？" reason="撤回原因" :run="withdraw">{{ p.number }} {{ p.name }}。只用于误建的项目，撤回后从台账中删除，不能恢复。</DeedButton>
           <ProjectStop v-if="p.may_stop" :id="id" @done="project.refresh" />
         </MenuButton>
-        <button v-if="open && (may('complete') || open.missing.length)" class="go" :disabled="!may('complete') || open.missing.length > 0 || finish.busy.value" @click="finish.run">完成“{{ open.name }}”</button>
       </PageHead>
-      <ActionNote :refused="finish.refused.value ?? print.refused.value" />
+      <ActionNote :refused="print.refused.value" />
       <p v-if="p.stopped_on" class="stopped" role="status"><b>本项目已于{{ fullDay(p.stopped_on) }}终止。</b>已有记录保留，仍可上传材料、销号遗留问题。</p>
-      <StepGates v-if="steps.length" :steps="steps" :allowed="p.allowed ?? []" @ask="askFor" />
+      <ProjectWay :project="p" @ask="askFor" @changed="project.refresh" />
       <div class="cols">
         <ProjectFigures :project="p" @changed="project.refresh"><button v-if="may('set_dates')" @click="asked = 'milestones'">节点日期</button></ProjectFigures>
         <ProjectProblems :id="id" :may-close="!!session.member?.rights.includes('projects.report')" :may-report="may('report')" @changed="project.refresh" />
@@ -113,17 +114,21 @@ const stored = () => Promise.all([project.refresh(), papers.value?.refresh()])
         <CollectionsCard class="wide" :collections="p.collections" />
       </div>
       <div class="history"><EndingList :of="id" @changed="project.refresh" /></div>
-      <ProjectTerms v-if="asked === 'terms'" :project="p" :asked="gap" @close="close" @stored="project.refresh" />
-      <MilestoneForm v-if="asked === 'milestones'" :project="p" :asked="gap" @close="close" @stored="project.refresh" />
-      <AcceptanceForm v-if="asked === 'acceptance'" :project="p" :asked="gap" @close="close" @stored="project.refresh" />
-      <ProgressReport v-if="asked === 'report'" :project="p" @close="close" @stored="project.refresh" />
-      <PaperUpload v-if="asked === 'paper'" :project="p" :asked="gap" @close="close" @stored="stored" />
-      <WorksDone v-if="asked === 'done'" :project="p" @close="close" @stored="project.refresh" />
-      <FormDialog v-if="asked === 'fill'" title="按方案填写台账" deed="填入台账" :run="fillLedger" @close="close">
-        <p class="w">把业主表决通过的方案中的改造内容、资金和计划工期填入台账。财政资金先记为县级，以后可以修改。</p>
+      <ProjectTerms v-if="asked === 'terms'" :project="p" :asked="gap" v-on="handlers" />
+      <LedgerFilling v-if="asked === 'fill' || asked === 'responsible'" :project="p" :from-scheme="asked === 'fill'" v-on="handlers" />
+      <TenderForm v-if="asked === 'tender' || asked === 'contractor'" :project="p" :asked="gap" v-on="handlers" />
+      <StartForm v-if="asked === 'start'" :project="p" v-on="handlers" />
+      <FinishForm v-if="asked === 'finish'" :project="p" v-on="handlers" />
+      <MilestoneForm v-if="asked === 'milestones'" :project="p" v-on="handlers" />
+      <AcceptanceForm v-if="asked === 'acceptance'" :project="p" :asked="gap" v-on="handlers" />
+      <ProgressReport v-if="asked === 'report'" :project="p" v-on="handlers" />
+      <PaperUpload v-if="asked === 'paper'" :project="p" :asked="gap" v-on="handlers" />
+      <WorksDone v-if="asked === 'done'" :project="p" :asked="gap" v-on="handlers" />
+      <FormDialog v-if="asked === 'complete' && may('complete')" :title="`确认完成“${openName}”`" deed="确认" :run="() => complete()" @close="close">
+        <p class="w">{{ p.estate }}在“{{ openName }}”需要的条件已经齐备。确认有误的，可以在“更多”中更正。</p>
       </FormDialog>
-      <DeedDialog v-if="asked === 'pass'" title="材料没有齐，先行通过？" deed="先行通过" stay="待材料齐全" reason="先行的理由，会一直留在这一步上" :run="complete" @close="close">
-        <p>“{{ open!.name }}”还差 {{ open!.missing.length }} 项：{{ open!.missing.map((m) => m.message).join('；') }}。</p>
+      <DeedDialog v-if="asked === 'pass' && open" title="材料没有齐，先行通过？" deed="先行通过" stay="待材料齐全" reason="先行的理由，会一直留在项目上" :run="complete" @close="close">
+        <p>“{{ openName }}”还差 {{ open.missing.length }} 项：{{ open.missing.map((m) => m.message).join('；') }}。</p>
       </DeedDialog>
     </template>
   </LoadState>

@@ -6,6 +6,7 @@ import { allPages, api, want } from '../api/client'
 import { useQuery } from '../api/query'
 import { session } from '../api/session'
 import ActionNote from '../parts/ActionNote.vue'
+import DateField from '../parts/DateField.vue'
 import { day } from '../words'
 
 const props = defineProps<{ id: string; mayReport: boolean; mayClose: boolean }>()
@@ -49,7 +50,7 @@ const close = useAction(async (problem_id: string) => {
     <form v-if="writing" @submit.prevent="add.run">
       <label>问题描述<input v-model="form.text" required maxlength="500" /></label>
       <label>整改单位<input v-model="form.owner" required maxlength="100" /></label>
-      <label>完成期限<input v-model="form.due_on" type="date" required /></label>
+      <DateField v-model="form.due_on" label="完成期限" required />
       <p class="ends"><button type="button" @click="writing = false">返回</button><button class="go" :disabled="add.busy.value">保存</button></p>
     </form>
     <p v-else-if="mayReport" class="more"><button @click="writing = true">登记问题</button></p>

@@ -3,6 +3,7 @@ import { reactive, ref } from 'vue'
 import { allPages, api, want } from '../api/client'
 import { useQuery } from '../api/query'
 import { session } from '../api/session'
+import DateField from '../parts/DateField.vue'
 import FormDialog from '../parts/FormDialog.vue'
 import { dateOf, day } from '../words'
 import AudienceSize from '../parts/AudienceSize.vue'
@@ -34,7 +35,7 @@ async function cancel() {
     <p v-for="d in days.data.value?.items" :key="d.id"><b>{{ day(d.on) }}</b>　{{ d.place }} {{ d.text }} <button v-if="mayReport" @click="cancelling = d">取消施工</button></p>
     <p v-if="mayReport" class="more"><button @click="writing = true">写一天的安排</button></p>
     <FormDialog v-if="writing" title="告诉居民哪天施工" deed="告诉居民" :keep="form" :run="store" @close="writing = false">
-      <label>日期<input v-model="form.on" type="date" required /></label>
+      <DateField v-model="form.on" label="日期" required />
       <label>哪一栋<select v-model="form.building_id" required><option value="" disabled>请选择</option><option :value="estateId">整个小区</option><option v-for="b in buildings.data.value" :key="b.id" :value="b.id">{{ b.building }}</option></select></label>
       <label class="w">做什么，居民要注意什么<textarea v-model="form.text" rows="2" required maxlength="500" placeholder="例如：更换入户水管，9 点至 12 点停水" /></label>
       <AudienceSize v-if="form.building_id" :audience="{ type: form.building_id === estateId ? 'estate' : 'building', id: form.building_id }" />

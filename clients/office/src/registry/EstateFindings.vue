@@ -2,10 +2,12 @@
 import { computed, reactive, ref } from 'vue'
 import { api, want, type Schema } from '../api/client'
 import { uploadFiles } from '../api/files'
+import { useQuery } from '../api/query'
 import { Refusal } from '../api/refusal'
 import FileField from '../parts/FileField.vue'
 import FileLinks from '../parts/FileLinks.vue'
-import FormDialog from '../parts/FormDialog.vue'
+import { loadCompletion } from '../projects/completion'
+import StepDialog from '../projects/StepDialog.vue'
 import { CODES } from '../words'
 
 // 摸底 in one form: the year of completion, and each of the policy's conditions with what was found on the spot.
@@ -21,6 +23,18 @@ const year = ref<number | ''>(props.estate.built_year ?? '')
 const storedYear = ref(year.value)
 const basis = ref('')
 
+const completion = useQuery(async () => (props.estate.project ? loadCompletion(props.estate.estate_id) : undefined))
+
+const ANSWERS = { yes: '是', no: '不是', unknown: '未排查' }
+const favourable = (i: number) => (conditions[i]!.excludes ? 'no' : 'yes')
+const isAgainst = (i: number): boolean => rows[i]!.answer !== 'unknown' && rows[i]!.answer !== favourable(i)
+const unanswered = computed((): number[] => [...rows.keys()].filter((i) => rows[i]!.answer === 'unknown'))
+const isTooNew = computed((): boolean => Number(year.value) > props.estate.built_until)
+const isAllMet = computed((): boolean => !isTooNew.value && rows.every((row, i) => row.answer === favourable(i)))
+function answerRest(): void {
+  for (const i of unanswered.value) rows[i]!.answer = favourable(i)
+}
+
 const changed = computed((): number[] =>
   [...conditions.keys()].filter((i) => {
     const { answer, words = '' } = conditions[i]!
@@ -33,8 +47,9 @@ function wordsOf(i: number): string {
   const isOutdated = rows[i]!.answer !== conditions[i]!.answer && rows[i]!.words === conditions[i]!.words
   return (!isOutdated && rows[i]!.words.trim()) || basis.value.trim()
 }
+const isFirstTime = conditions.every((condition) => !condition.found_at)
 const needsBasis = computed(
-  () => year.value !== storedYear.value || changed.value.some((i) => rows[i]!.answer !== 'unknown' && !wordsOf(i)),
+  () => isFirstTime || year.value !== storedYear.value || changed.value.some((i) => rows[i]!.answer !== 'unknown' && !wordsOf(i)),
 )
 
 /** The server stores nothing of a condition that is 未排查. */
@@ -44,8 +59,8 @@ function wouldBeLost(i: number): boolean {
 }
 
 async function store(): Promise<void> {
-  const unanswered = conditions.find((_, i) => wouldBeLost(i))
-  if (unanswered) throw new Refusal(422, 'invalid', `“${unanswered.name}”写了说明或传了照片，请选择“是”或“不是”。`)
+  const lost = conditions.find((_, i) => wouldBeLost(i))
+  if (lost) throw new Refusal(422, 'invalid', `“${lost.name}”写了说明或传了照片，请选择“是”或“不是”。`)
   if (year.value !== '' && year.value !== storedYear.value) {
     await want(api.PATCH('/api/v1/staff/estates/{id}', { params, body: { built_year: year.value, reason: basis.value } }))
     storedYear.value = year.value
@@ -64,39 +79,65 @@ const typed = { rows, year, basis }
 </script>
 
 <template>
-  <FormDialog :title="'摸底排查：' + CODES.eligibility[estate.verdict]" deed="保存" :keep="typed" :run="store" @close="$emit('close')">
+  <StepDialog :title="'摸底排查：' + CODES.eligibility[estate.verdict]" deed="保存" :keep="typed" :run="store" :completion="completion.data.value" :supplies="isAllMet ? ['eligibility'] : []" @close="$emit('close')">
     <label>建成年份<input v-model.number="year" type="number" min="1800" max="2100" required /></label>
     <label>排查依据<input v-model="basis" :required="needsBasis" maxlength="200" placeholder="例如：房屋档案，入户排查" /></label>
+    <p v-if="isTooNew" class="told late w" role="status">{{ year }} 年建成的不符合条件：须在 {{ estate.built_until }} 年底以前建成。</p>
+    <p v-if="unanswered.length" class="w">
+      <button type="button" @click="answerRest">{{ unanswered.length < rows.length ? '其余各项' : '各项' }}都符合改造条件</button>
+      <small class="soft"> 条件选“是”，排除情形选“不是”，可再逐项改。</small>
+    </p>
     <div class="w">
-      <div v-for="(condition, i) in conditions" :key="condition.aspect" class="condition">
-        <details>
-          <summary>{{ condition.name }} <small class="soft">{{ condition.words || '说明和照片' }}</small></summary>
-          <label>具体情况（{{ condition.why }}）<input v-model="rows[i]!.words" maxlength="500" /></label>
-          <FileField v-model="files[i]!" label="照片" />
-          <FileLinks :paths="condition.file_ids.map((file) => pathOf(condition.aspect, file))" words="查看照片" />
-        </details>
-        <select v-model="rows[i]!.answer" class="in" :aria-label="condition.name">
-          <option value="unknown">未排查</option>
-          <option value="yes">是</option>
-          <option value="no">不是</option>
-        </select>
-      </div>
+      <template v-for="(condition, i) in conditions" :key="condition.aspect">
+        <h3 v-if="condition.excludes !== conditions[i - 1]?.excludes">{{ condition.excludes ? '排除情形，须都没有' : '改造条件，须都具备' }}</h3>
+        <div class="condition">
+          <details>
+            <summary>
+              {{ condition.name }}
+              <b v-if="isAgainst(i)" class="late">因这一项{{ condition.excludes ? '不在改造范围' : '不符合条件' }}</b>
+              <small v-else class="soft">{{ condition.words || '说明和照片' }}</small>
+            </summary>
+            <label>具体情况（{{ condition.why }}）<input v-model="rows[i]!.words" maxlength="500" /></label>
+            <FileField v-model="files[i]!" label="照片" />
+            <FileLinks :paths="condition.file_ids.map((file) => pathOf(condition.aspect, file))" words="查看照片" />
+          </details>
+          <div class="answers" role="radiogroup" :aria-label="condition.name">
+            <label v-for="(words, answer) in ANSWERS" :key="answer"><input v-model="rows[i]!.answer" type="radio" :name="condition.aspect" :value="answer" />{{ words }}</label>
+          </div>
+        </div>
+      </template>
     </div>
-  </FormDialog>
+  </StepDialog>
 </template>
 
 <style scoped>
+h3 {
+  margin: 0 0 2px;
+  font-size: 13px;
+}
+.condition + h3 {
+  margin-top: 8px;
+}
 .condition {
   display: grid;
-  grid-template-columns: minmax(0, 1fr) 100px;
+  grid-template-columns: minmax(0, 1fr) auto;
   gap: 12px;
   align-items: baseline;
-  padding: 2px 0;
+  padding: 3px 0;
   border-top: 1px solid var(--line);
 }
-.condition select {
-  margin: 0;
-  padding: 4px 8px;
+.answers {
+  display: flex;
+  gap: 12px;
+}
+.answers label {
+  color: var(--ink);
+  white-space: nowrap;
+}
+.answers input {
+  display: inline;
+  width: auto;
+  margin: 0 3px 0 0;
 }
 summary {
   cursor: pointer;

@@ -5,11 +5,13 @@ import { uploadFiles } from '../api/files'
 import { useQuery } from '../api/query'
 import NameFields from '../committees/NameFields.vue'
 import { listNames, type NamesByRole } from '../committees/names'
+import DateField from '../parts/DateField.vue'
 import FileField from '../parts/FileField.vue'
 import FileLinks from '../parts/FileLinks.vue'
-import FormDialog from '../parts/FormDialog.vue'
 import LoadState from '../parts/LoadState.vue'
 import YuanField from '../parts/YuanField.vue'
+import { loadCompletion } from '../projects/completion'
+import StepDialog from '../projects/StepDialog.vue'
 import { CODES, dateOf, fullDay } from '../words'
 import FormButton from '../parts/FormButton.vue'
 import { onAskedForm } from '../way/errand'
@@ -24,6 +26,7 @@ const MODES = CODES.management as Record<'self' | 'company', string>
 const BODIES = CODES.body_kind as Record<'committee' | 'group', string>
 const asked = ref<'' | 'management' | 'body'>('')
 const files = ref<File[]>([])
+const bodyFiles = ref<File[]>([])
 const terms = reactive({ mode: '' as keyof typeof MODES, begins_on: dateOf(), ends_on: '', text: '' })
 const own = reactive({ from_residents_fen: 0, from_common_fen: 0 }) // in a year
 const hired = reactive({ company: '', fee_area_fen: 0 })
@@ -34,6 +37,7 @@ function ask(form: 'management' | 'body') {
   if (chosen.value) terms.mode = chosen.value.mode
   if (chosen.value?.company) hired.company = chosen.value.company
   files.value = []
+  bodyFiles.value = []
   names.value = {}
   asked.value = form
 }
@@ -42,19 +46,13 @@ onAskedForm(['management'], async () => {
   ask('management')
 })
 
-// Residents who manage the estate themselves need a body on record. Its form then comes first, and leads back.
+// Residents who manage the estate themselves need a body on record. The form then asks for it too.
 const hasBody = computed(() => kept.data.value?.bodies.some((b) => (!b.ended_on || b.ended_on > dateOf()) && !(b.term_ends_on && b.term_ends_on < dateOf())))
 const needsBody = computed(() => terms.mode === 'self' && !hasBody.value)
-const leadsBack = ref(false)
-function close() {
-  asked.value = ''
-  leadsBack.value = false
-}
+const isEmpty = computed(() => !!kept.data.value && !management.value && !chosen.value && !kept.data.value.task && !kept.data.value.bodies.length)
+const completion = useQuery(async () => (asked.value ? loadCompletion(props.id) : undefined))
 async function settle() {
-  if (needsBody.value) {
-    leadsBack.value = true
-    return ask('body')
-  }
+  if (needsBody.value) await addBody()
   const money = terms.mode === 'self' ? own : hired
   await want(api.PUT('/api/v1/staff/estates/{id}/management', { params, body: { ...terms, ends_on: terms.ends_on || undefined, ...money, file_ids: await uploadFiles(files.value) } }))
   await kept.refresh()
@@ -66,58 +64,76 @@ async function endBody(body_id: string) {
 }
 async function addBody() {
   const people = listNames<Schema['NewMember']['office']>(names.value, CODES.member_office).map(({ name, role }) => ({ name, office: role }))
-  await want(api.POST('/api/v1/staff/estates/{id}/bodies', { params, body: { ...body, members: Number(body.members), term_ends_on: body.term_ends_on || undefined, people, file_ids: await uploadFiles(files.value) } }))
+  await want(api.POST('/api/v1/staff/estates/{id}/bodies', { params, body: { ...body, members: Number(body.members), term_ends_on: body.term_ends_on || undefined, people, file_ids: await uploadFiles(bodyFiles.value) } }))
   await kept.refresh()
-  if (leadsBack.value) ask('management')
 }
-const typed = { body, names }
+const typed = { terms, own, hired, body, names }
 </script>
 
 <template>
-  <section class="card">
-    <h2>管理主体 <RouterLink :to="`/estates/${id}/committee`">业委会筹建和名单</RouterLink></h2>
-    <LoadState :data="kept.data.value" :failed="kept.failed.value" @again="kept.refresh">
+  <section :class="{ card: !isEmpty }" aria-label="管理主体">
+    <p v-if="isEmpty" class="line">
+      <span><b>管理主体</b> <span class="soft">尚未确定</span></span>
+      <button class="link" @click="ask('management')">登记管理方式</button>
+      <button class="link" @click="ask('body')">登记业委会、自治小组</button>
+      <RouterLink :to="`/estates/${id}/committee`">业委会筹建和名单</RouterLink>
+    </p>
+    <h2 v-else>管理主体 <RouterLink :to="`/estates/${id}/committee`">业委会筹建和名单</RouterLink></h2>
+    <LoadState v-if="!isEmpty" :data="kept.data.value" :failed="kept.failed.value" @again="kept.refresh">
       <p v-if="management">{{ MODES[management.mode] }}{{ management.company && '：' + management.company }}，{{ fullDay(management.begins_on) }}起{{ management.ends_on && '，至' + fullDay(management.ends_on) }} <span class="tag none">{{ CODES.record_source[management.source] }}</span> <RouterLink v-if="management.dismissal_id" :to="'/motions/' + management.dismissal_id">已解聘</RouterLink> <span class="soft">{{ management.text }}</span> <FileLinks :paths="kept.data.value!.file_ids.map((file) => `/api/v1/staff/estates/${id}/management/files/${file}`)" /></p>
       <p v-else class="soft">尚未确定。</p>
       <p v-if="kept.data.value!.task" class="bad">{{ kept.data.value!.task }}。</p>
       <p v-if="chosen" class="soft">业主表决选定：<RouterLink :to="'/motions/' + chosen.vote_id">{{ chosen.company ?? MODES[chosen.mode] }}</RouterLink>（{{ fullDay(chosen.sealed_at) }}封存）</p>
       <div v-for="b in kept.data.value!.bodies" :key="b.id">{{ b.name }}，{{ b.members }} 人，{{ fullDay(b.set_up_on) }}成立{{ b.ended_on ? (b.ended_on > dateOf() ? `，将于${fullDay(b.ended_on)}终止` : '，已经解散') : b.term_ends_on && b.term_ends_on < dateOf() ? '，任期已届满' : '' }} <span class="tag none">{{ CODES.record_source[b.source] }}</span> <FileLinks :paths="b.file_ids.map((file) => `/api/v1/staff/estates/${id}/bodies/${b.id}/files/${file}`)" />
         <FormButton v-if="!b.ended_on || b.ended_on > dateOf()" class="link" words="登记终止" :title="'登记终止：' + b.name" :aria-label="'登记终止：' + b.name" :run="() => endBody(b.id)">
-          <label>终止日期<input v-model="ending.on" type="date" required /></label>
+          <DateField v-model="ending.on" label="终止日期" required />
           <label class="w">终止原因<input v-model="ending.reason" required maxlength="500" /></label>
         </FormButton>
       </div>
     </LoadState>
-    <p class="ends"><button @click="ask('body')">登记业委会、自治小组</button><button @click="ask('management')">登记管理方式</button></p>
-    <FormDialog v-if="asked === 'management'" title="登记管理方式" :deed="needsBody ? '先登记自治组织' : '登记'" :stays="needsBody" :keep="{ terms, own, hired }" :run="settle" @close="close">
-      <label>方式<select v-model="terms.mode" required><option value="" disabled>请选择</option><option v-for="(words, mode) in MODES" :key="mode" :value="mode">{{ words }}</option></select></label>
-      <label>起始日期<input v-model="terms.begins_on" type="date" required /></label>
-      <label>到期日（可不填）<input v-model="terms.ends_on" type="date" /></label>
-      <template v-if="terms.mode === 'self'">
-        <YuanField v-model="own.from_residents_fen" label="居民一年共交" />
-        <YuanField v-model="own.from_common_fen" label="公共收益一年" />
+    <p v-if="!isEmpty" class="ends"><button @click="ask('body')">登记业委会、自治小组</button><button @click="ask('management')">登记管理方式</button></p>
+    <StepDialog v-if="asked" :title="asked === 'body' ? '登记业委会、自治小组' : '登记管理方式'" deed="登记" :keep="typed" :run="asked === 'body' ? addBody : settle" :completion="completion.data.value" :supplies="asked === 'management' ? ['management'] : []" @close="asked = ''">
+      <template v-if="asked === 'management'">
+        <label>方式<select v-model="terms.mode" required><option value="" disabled>请选择</option><option v-for="(words, mode) in MODES" :key="mode" :value="mode">{{ words }}</option></select></label>
+        <DateField v-model="terms.begins_on" label="起始日期" required />
+        <template v-if="terms.mode === 'self'">
+          <YuanField v-model="own.from_residents_fen" label="居民一年共交" :required="!own.from_common_fen" />
+          <YuanField v-model="own.from_common_fen" label="公共收益一年" />
+        </template>
+        <template v-else-if="terms.mode">
+          <label>物业公司<input v-model="hired.company" :readonly="!!chosen?.company" required maxlength="100" /></label>
+          <YuanField v-model="hired.fee_area_fen" label="物业费，每平方米每月" required />
+        </template>
+        <details class="w">
+          <summary>到期日、说明、合同和决议</summary>
+          <div class="form">
+            <DateField v-model="terms.ends_on" label="到期日" />
+            <FileField v-model="files" label="合同、决议（照片或者 PDF）" />
+            <label class="w">说明<textarea v-model="terms.text" rows="2" maxlength="2000" placeholder="例如：保洁、门卫、楼道灯" /></label>
+          </div>
+        </details>
+        <p v-if="needsBody" class="told w">居民自治须有业主委员会或居民自治小组，请一并登记。</p>
       </template>
-      <template v-else-if="terms.mode">
-        <label>物业公司<input v-model="hired.company" :readonly="!!chosen?.company" required maxlength="100" /></label>
-        <YuanField v-model="hired.fee_area_fen" label="物业费，每平方米每月" required />
+      <template v-if="asked === 'body' || needsBody">
+        <label>种类<select v-model="body.kind" required><option value="" disabled>请选择</option><option v-for="(words, kind) in BODIES" :key="kind" :value="kind">{{ words }}</option></select></label>
+        <label>人数<input v-model.number="body.members" type="number" min="1" required /></label>
+        <label>名称<input v-model="body.name" required maxlength="100" /></label>
+        <DateField v-model="body.set_up_on" label="成立日期" required />
+        <FileField v-model="bodyFiles" class="w" label="选举记录、备案材料" required />
+        <details class="w" :open="asked === 'body' || body.kind === 'committee'">
+          <summary>任期和成员（本小区居民能看到姓名和职务）</summary>
+          <div class="form">
+            <DateField v-model="body.term_ends_on" label="任期届满日" :required="body.kind === 'committee'" />
+            <NameFields v-model="names" :roles="CODES.member_office" :required="body.kind === 'committee' ? ['director', 'member'] : []" />
+          </div>
+        </details>
       </template>
-      <label class="w">说明<textarea v-model="terms.text" rows="2" maxlength="2000" placeholder="例如：保洁、门卫、楼道灯" /></label>
-      <p v-if="needsBody" class="told w">居民自治须有业主委员会或居民自治小组。登记后回到这张表。</p>
-      <FileField v-else v-model="files" class="w" label="合同、决议（照片或者 PDF）" />
-    </FormDialog>
-    <FormDialog v-if="asked === 'body'" title="登记业委会、自治小组" deed="登记" :stays="leadsBack" :keep="typed" :run="addBody" @close="close">
-      <label>种类<select v-model="body.kind" required><option value="" disabled>请选择</option><option v-for="(words, kind) in BODIES" :key="kind" :value="kind">{{ words }}</option></select></label>
-      <label>人数<input v-model.number="body.members" type="number" min="1" required /></label>
-      <label>名称<input v-model="body.name" required maxlength="100" /></label>
-      <label>成立日期<input v-model="body.set_up_on" type="date" required /></label>
-      <label>任期届满日<input v-model="body.term_ends_on" type="date" :required="body.kind === 'committee'" /></label>
-      <p class="w">成员（本小区居民能看到姓名和职务）：</p>
-      <NameFields v-model="names" :roles="CODES.member_office" :required="body.kind === 'committee' ? ['director', 'member'] : []" />
-      <FileField v-model="files" class="w" label="选举记录、备案材料" required />
-    </FormDialog>
+    </StepDialog>
   </section>
 </template>
 
 <style scoped>
-p a { text-decoration: underline; }
+.card p a { text-decoration: underline; }
+.line { display: flex; flex-wrap: wrap; gap: 4px 16px; }
+summary { cursor: pointer; color: var(--brand); }
 </style>

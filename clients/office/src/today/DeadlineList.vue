@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import type { Schema } from '../api/client'
+import LineIcon from '../parts/LineIcon.vue'
 import { CODES, daysLeft, fullDay, timeOf, weekday } from '../words'
 
 type Deadline = Schema['ReportingDeadline']
@@ -14,7 +15,7 @@ const soon = (d: Deadline) => daysLeft(d.at) <= 1
 
 <template>
   <section class="card">
-    <h2>近期期限 <small>七天内</small></h2>
+    <h2><LineIcon name="clock" />近期期限 <small>七天内</small></h2>
     <p v-if="!deadlines.length" class="soft">七天内没有到期事项。</p>
     <ul class="story">
       <li v-for="d in deadlines" :key="d.id + d.event">

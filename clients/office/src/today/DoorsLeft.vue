@@ -4,6 +4,7 @@ import { useAction } from '../api/action'
 import { api, type Schema } from '../api/client'
 import { saveFile } from '../api/files'
 import ActionNote from '../parts/ActionNote.vue'
+import LineIcon from '../parts/LineIcon.vue'
 import { count } from '../words'
 
 // Doors still to be visited, building by building.
@@ -24,7 +25,7 @@ const print = useAction((place: Schema['ReportingWaiting']) => {
 
 <template>
   <section class="card">
-    <h2>待入户 <small>{{ count(item.count) }} 户尚未参与，选择楼栋可查看门牌</small></h2>
+    <h2><LineIcon name="door-open" />待入户 <small>{{ count(item.count) }} 户尚未参与，选择楼栋可查看门牌</small></h2>
     <div class="cols">
       <div v-for="[id, places] in motions" :key="id">
         <p><b>{{ places[0]!.estate }}</b> <span class="soft">{{ places[0]!.title }}</span></p>

@@ -1,0 +1,56 @@
+package projects
+
+import (
+	"context"
+	"strings"
+
+	"gongdi/api"
+	"gongdi/api/body/waybody"
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/model/rule/project"
+	"gongdi/model/rule/way"
+	"gongdi/service/projects"
+)
+
+// projectWay is the estate's way as one project's facts give it.
+type projectWay struct {
+	Stage     project.Stage                   `json:"stage" enum:"@estate_stage"`
+	Since     quantity.Date                   `json:"since,omitempty" format:"date" doc:"the day on which the stage began"`
+	Step      project.Step                    `json:"step,omitempty" enum:"@project_step" doc:"that closes the stage"`
+	StepNames map[project.Step]string         `json:"step_names" doc:"each step, named by the stages that it closes"`
+	Next      api.Maybe[waybody.NextStepBody] `json:"next" doc:"null for none, and for a step that the caller may not read"`
+	Lacking   []project.Stage                 `json:"lacking_stages" enum:"@estate_stage" doc:"earlier ones with a gap"`
+}
+
+// addStanding adds a project's way, and the step that the caller is offered to complete.
+func (h *handlers) addStanding(ctx context.Context, b *projectBody, v *projects.View) error {
+	caller := api.Caller(ctx)
+	standing, err := h.Projects.FindStanding(ctx, caller, v)
+	if err != nil {
+		return err
+	}
+	b.Stage = standing.Stage
+	b.Delays = v.ListDelays(quantity.DateOf(h.Projects.Now()))
+	b.Completion = standing.Completion
+	b.Way = &projectWay{Stage: standing.Stage, Since: standing.Since, Step: standing.Step,
+		StepNames: projects.StepStageNames, Next: newNextStep(standing.Next, caller, v)}
+	for _, lack := range standing.Lacking {
+		b.Way.Lacking = append(b.Way.Lacking, lack.Stage)
+	}
+	return nil
+}
+
+// newNextStep shapes a step also for the roles that read no estate: the county and the departments.
+func newNextStep(step *way.Step, caller model.Caller, v *projects.View) api.Maybe[waybody.NextStepBody] {
+	if step == nil || caller.May(model.ReadRegistry) {
+		return waybody.NewNextStep(step, caller)
+	}
+	if !strings.HasPrefix(step.Link, "/projects/") { // only its name: the rest tells of votes and surveys
+		return api.Some(waybody.NextStepBody{Step: way.Step{Code: step.Code, Title: step.Title, Role: step.Role,
+			Waiting: step.Waiting, DueOn: step.DueOn}})
+	}
+	completes := step.Code == "complete_step" && caller.May(model.CompleteSteps)
+	isNamed := caller.Role == model.RoleDepartment && len(step.Departments) > 0 && v.HasDepartment(caller.Department)
+	return api.Some(waybody.NextStepBody{Step: *step, Allowed: completes || isNamed})
+}

@@ -1,0 +1,37 @@
+<script setup lang="ts">
+import { reactive } from 'vue'
+import { api, want } from '../api/client'
+import StepDialog from './StepDialog.vue'
+import { changeTerms, type Project } from './writes'
+
+// Who is responsible. With fromScheme, the ledger is first filled from the scheme that has passed.
+const props = defineProps<{ project: Project; fromScheme?: boolean }>()
+const form = reactive({
+  responsible_unit: props.project.responsible_unit ?? '',
+  responsible_person: props.project.responsible_person ?? '',
+})
+let isFilled = !props.fromScheme
+
+async function store(): Promise<void> {
+  if (!isFilled)
+    await want(api.POST('/api/v1/staff/projects/{id}/fill-ledger', { params: { path: { id: props.project.id } } }))
+  isFilled = true
+  await changeTerms(props.project, form)
+}
+</script>
+
+<template>
+  <StepDialog
+    :title="fromScheme ? '按方案填写台账' : '责任单位和责任人'"
+    :deed="fromScheme ? '填入台账' : '保存'"
+    :run="store"
+    :completion="project.completion"
+    :supplies="fromScheme ? ['works', 'budget', 'responsible'] : ['responsible']"
+  >
+    <p v-if="fromScheme" class="w">
+      把业主表决通过的方案中的改造内容、资金和计划工期填入台账。财政资金先记为县级，以后可以修改。
+    </p>
+    <label>责任单位<input v-model.trim="form.responsible_unit" required maxlength="100" /></label>
+    <label>责任人<input v-model.trim="form.responsible_person" required maxlength="50" /></label>
+  </StepDialog>
+</template>

@@ -1,0 +1,32 @@
+import { api, want, type Schema } from '../api/client'
+import { CODES } from '../words'
+import { termsOf, type Terms } from './terms'
+
+// The writes of which a step's form is made. All but addPaper can be repeated, so a form sends that one last.
+
+export type Project = Schema['StaffProjectBody']
+type Paper = Schema['Post-staff-projects-id-papersRequest']
+export type PaperKind = Paper['kind']
+
+const toParams = (project: Project) => ({ path: { id: project.id } })
+
+export const hasGap = (project: Project, code: string): boolean =>
+  !!project.steps?.some((step) => step.missing.some((gap) => gap.code === code))
+
+/** Changes some terms, and leaves the others as the server has them now. */
+export async function changeTerms(project: Project, changes: Partial<Terms>): Promise<void> {
+  const params = toParams(project)
+  const present = await want(api.GET('/api/v1/staff/projects/{id}', { params }))
+  await want(api.PUT('/api/v1/staff/projects/{id}', { params, body: { ...termsOf(present), ...changes } }))
+}
+
+export async function setActualDay(project: Project, milestone: string, day: string): Promise<void> {
+  const body = { dates: { [milestone]: { actual: day } } }
+  await want(api.PUT('/api/v1/staff/projects/{id}/dates', { params: toParams(project), body }))
+}
+
+/** Stores a paper; without a title it is named after its kind. */
+export async function addPaper(project: Project, paper: Omit<Paper, 'title'> & { title?: string }): Promise<void> {
+  const body = { ...paper, title: paper.title || CODES.project_paper[paper.kind]! }
+  await want(api.POST('/api/v1/staff/projects/{id}/papers', { params: toParams(project), body }))
+}

@@ -1,0 +1,63 @@
+import type { Schema } from '../api/client'
+import type { IconName } from '../parts/icons'
+import { splitTasks } from './links'
+
+type Job = Schema['ReportingJob']
+
+/** One kind of work, with a task for each page on which a part of it is done. */
+export interface Kind {
+  key: string
+  label: string
+  tasks: Job[]
+}
+
+export interface Group {
+  name: string
+  icon: IconName
+  kinds: Kind[]
+  count: number
+}
+
+/** The subjects in their order, each with the codes of its jobs or their beginnings. The last takes the rest. */
+const SUBJECTS: [string, IconName, RegExp][] = [
+  ['投诉', 'message-square-warning', /^cases/],
+  ['表决', 'vote', /^(doubts|holds|paper|conflicts|disputes|grants|roll_|evidence_|unserved)/],
+  ['小区改造', 'building', /^next_steps/],
+  ['加装电梯', 'arrow-up-down', /^lift/],
+  ['资金', 'wallet', /^(collection|vouchers|pay_accounts)/],
+  ['住户和名册', 'house', /^(bindings|wrong_tries|representations|data_requests|ending|content_checks)/],
+  ['公告公示', 'megaphone', /^(objections|revisions)/],
+  ['业委会和物业', 'users', /^(foundings|committee_|managers)/],
+  ['其他', 'list-todo', /./],
+]
+
+export const sumOf = (tasks: Job[], field: 'count' | 'overdue'): number =>
+  tasks.reduce((sum, task) => sum + task[field], 0)
+
+const overdueFirst = (a: Job[], b: Job[]): number => Number(sumOf(b, 'overdue') > 0) - Number(sumOf(a, 'overdue') > 0)
+const listTasks = (kinds: Kind[]): Job[] => kinds.flatMap((kind) => kind.tasks)
+
+/** A job is one kind; the next steps are one kind for each step. */
+function splitKinds(job: Job): Kind[] {
+  const kinds = new Map<string, Kind>()
+  for (const task of splitTasks(job).sort((a, b) => overdueFirst([a], [b]))) {
+    const step = task.places[0]?.step
+    const key = `${job.code} ${step?.code}`
+    const kind = kinds.get(key) ?? { key, label: task.label, tasks: [] }
+    if (kind.label !== task.label) kind.label = step!.button // a step's title can name a figure or a stage
+    kind.tasks.push(task)
+    kinds.set(key, kind)
+  }
+  return [...kinds.values()]
+}
+
+/** Sorts the day's work by subject, and what is overdue first. */
+export function groupJobs(jobs: Job[]): Group[] {
+  const subjectOf = (job: Job) => SUBJECTS.find(([, , codes]) => codes.test(job.code))
+  const groups = SUBJECTS.map((subject): Group => {
+    const kinds = jobs.filter((job) => subjectOf(job) === subject).flatMap(splitKinds)
+    kinds.sort((a, b) => overdueFirst(a.tasks, b.tasks))
+    return { name: subject[0], icon: subject[1], kinds, count: sumOf(listTasks(kinds), 'count') }
+  })
+  return groups.filter((group) => group.count > 0).sort((a, b) => overdueFirst(listTasks(a.kinds), listTasks(b.kinds)))
+}
