@@ -1,32 +1,34 @@
 import type { StaffMember } from './api/session'
+import type { IconName } from './parts/icons'
 
 export interface Entry {
   path: string
   words: string
+  icon: IconName
   right: string // a code of model/rights.go: who has it sees the entry
   within?: string[] // pages elsewhere that belong to it
 }
 
 // The daily pages come first. An entry stands here when its pages work.
 const ENTRIES: Entry[] = [
-  { path: '/today', words: '今日待办', right: 'todo.read' },
-  { path: '/estates', words: '小区', right: 'overview.read', within: ['/homes', '/bindings', '/representations', '/data-requests', '/grid-members', '/endings'] },
-  { path: '/motions', words: '表决', right: 'motions.read', within: ['/assemblies', '/doubts'] },
-  { path: '/lifts', words: '加装电梯', right: 'lifts.read' },
-  { path: '/funds', words: '资金', right: 'funds.read' },
-  { path: '/notices', words: '公告公示', right: 'notices.write', within: ['/meetings', '/messages'] },
-  { path: '/complaints', words: '投诉', right: 'complaints.read' },
-  { path: '/surveys', words: '问卷', right: 'surveys.read' },
-  { path: '/schemes', words: '改造方案', right: 'schemes.read' },
-  { path: '/projects', words: '改造项目', right: 'projects.read' },
-  { path: '/overview', words: '总览', right: 'overview.read' },
-  { path: '/assessments', words: '考核与督查', right: 'assessments.read' },
-  { path: '/exports', words: '导出', right: 'exports.run' },
-  { path: '/system', words: '系统状态', right: 'system.manage' },
-  { path: '/settings', words: '设置', right: 'complaints.routing' },
-  { path: '/areas', words: '辖区', right: 'areas.manage' },
-  { path: '/accounts', words: '账号', right: 'accounts.manage' },
-  { path: '/audit', words: '操作记录', right: 'audit.read' },
+  { path: '/today', words: '今日待办', icon: 'list-todo', right: 'todo.read' },
+  { path: '/estates', words: '小区', icon: 'building', right: 'overview.read', within: ['/homes', '/bindings', '/representations', '/data-requests', '/grid-members', '/endings'] },
+  { path: '/motions', words: '表决', icon: 'vote', right: 'motions.read', within: ['/assemblies', '/doubts'] },
+  { path: '/lifts', words: '加装电梯', icon: 'arrow-up-down', right: 'lifts.read' },
+  { path: '/funds', words: '资金', icon: 'wallet', right: 'funds.read' },
+  { path: '/notices', words: '公告公示', icon: 'megaphone', right: 'notices.write', within: ['/meetings', '/messages'] },
+  { path: '/complaints', words: '投诉', icon: 'message-square-warning', right: 'complaints.read' },
+  { path: '/surveys', words: '问卷', icon: 'clipboard-list', right: 'surveys.read' },
+  { path: '/schemes', words: '改造方案', icon: 'file-text', right: 'schemes.read' },
+  { path: '/projects', words: '改造项目', icon: 'hard-hat', right: 'projects.read' },
+  { path: '/overview', words: '总览', icon: 'chart-column', right: 'overview.read' },
+  { path: '/assessments', words: '考核与督查', icon: 'clipboard-check', right: 'assessments.read' },
+  { path: '/exports', words: '导出', icon: 'download', right: 'exports.run' },
+  { path: '/system', words: '系统状态', icon: 'activity', right: 'system.manage' },
+  { path: '/settings', words: '设置', icon: 'settings', right: 'complaints.routing' },
+  { path: '/areas', words: '辖区', icon: 'map', right: 'areas.manage' },
+  { path: '/accounts', words: '账号', icon: 'user-cog', right: 'accounts.manage' },
+  { path: '/audit', words: '操作记录', icon: 'scroll-text', right: 'audit.read' },
 ]
 const MOST_ENTRIES = 9 // 更多 among them
 const HOMES: Partial<Record<string, string>> = { county: '/overview', department: '/complaints' }

@@ -69,7 +69,6 @@ function remove(removed: File) {
 }
 .button {
   position: relative;
-  border-color: var(--none);
 }
 .button:focus-within {
   outline: 2px solid var(--brand);

@@ -1,9 +1,12 @@
 <script setup lang="ts">
 import { onBeforeUnmount, onMounted, ref } from 'vue'
+import type { IconName } from './icons'
+import LineIcon from './LineIcon.vue'
 
-// 打印 or 更多 in a page's head: a button that opens a list of buttons and links. The entries stay mounted while the
-// list is closed, so the dialogs that they open stay too. Without entries the button is not shown.
+// 新建, 打印 or 更多 in a page's head: a button that opens a list of buttons and links. The entries stay mounted while
+// the list is closed, so the dialogs that they open stay too. Without entries the button is not shown.
 defineProps<{ words: string }>()
+const ICONS: Record<string, IconName> = { 新建: 'plus', 打印: 'printer' }
 const root = ref<HTMLElement>()
 const toggle = ref<HTMLButtonElement>()
 const list = ref<HTMLElement>()
@@ -53,7 +56,7 @@ onBeforeUnmount(() => {
 <template>
   <div ref="root" class="menu-button" :class="{ unused: !hasEntries }" @keydown.esc="isOpen && close()">
     <button v-if="hasEntries" ref="toggle" type="button" :aria-expanded="isOpen" @click="isOpen = !isOpen">
-      {{ words }}<span class="arrow" aria-hidden="true">▾</span>
+      <LineIcon v-if="ICONS[words]" :name="ICONS[words]!" />{{ words }}<LineIcon name="chevron-down" />
     </button>
     <div ref="list" class="entries" :class="{ open: isOpen }" @click.capture="closeAfterChoice"><slot /></div>
   </div>
@@ -66,8 +69,10 @@ onBeforeUnmount(() => {
 .unused {
   position: absolute;
 }
-.arrow {
-  margin-left: 4px;
+.menu-button > button {
+  display: flex;
+  align-items: center;
+  gap: 6px;
 }
 .entries {
   position: absolute;

@@ -6,6 +6,7 @@ import { loadSections, type Section } from '../api/manual'
 import { asRefusal } from '../api/refusal'
 import type { StaffMember } from '../api/session'
 import { findActions, findSections, type Action } from '../search/find'
+import LineIcon from './LineIcon.vue'
 
 // One search for whoever stands at the counter or calls: a name, a door, a
 // telephone number. It also finds actions, and sections of the manual.
@@ -94,6 +95,7 @@ onUnmounted(() => removeEventListener('keydown', slash))
 
 <template>
   <form class="search" role="search" @submit.prevent="openFirst" @keydown.esc="words = ''">
+    <LineIcon name="search" />
     <input ref="field" v-model="words" :aria-label="findsRecords ? '查找姓名、门牌、电话、功能' : '查找功能和手册'" placeholder="查找 /" autocomplete="off" />
     <ul v-if="hits || refused" aria-label="找到的">
       <li v-for="hit in hits" :key="hit.kind + hit.id">
@@ -116,8 +118,10 @@ onUnmounted(() => removeEventListener('keydown', slash))
 </template>
 
 <style scoped>
-.search { padding: 0 12px 8px; }
-input { width: 100%; padding: 5px 8px; border: 1px solid rgba(255, 255, 255, .3); border-radius: var(--radius); background: rgba(255, 255, 255, .1); color: #fff; font: inherit; }
+.search { position: relative; padding: 0 14px 10px; }
+.search > .icon { position: absolute; margin: 9px 0 0 10px; pointer-events: none; }
+input { width: 100%; padding: 5px 8px 5px 31px; border: 1px solid transparent; border-radius: var(--radius); background: rgba(255, 255, 255, .1); color: #fff; font: inherit; }
+input:focus { outline-color: #fff; }
 input::placeholder { color: #dcebe9; }
 ul { position: fixed; left: 12px; z-index: 10; width: 420px; max-height: 60vh; overflow: auto; margin: 4px 0 0; padding: 6px; list-style: none; background: var(--surface); color: var(--ink); border: 1px solid var(--line); border-radius: 8px; box-shadow: 0 8px 30px rgba(28, 38, 48, .16); }
 li button, li .button { display: flex; justify-content: space-between; align-items: baseline; gap: 12px; width: 100%; padding: 6px 14px; border: 0; color: var(--ink); text-align: left; white-space: normal; }

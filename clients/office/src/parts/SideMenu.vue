@@ -11,6 +11,7 @@ import { logOut } from '../session/reopen'
 import { useStatus } from '../system/status'
 import { isTodoStale, lastTodo, loadTodo } from '../today/todo'
 import { CODES } from '../words'
+import LineIcon from './LineIcon.vue'
 import SearchBox from './SearchBox.vue'
 
 const props = defineProps<{ member: StaffMember }>()
@@ -53,12 +54,12 @@ onScopeDispose(() => clearTimeout(later))
         <template v-if="i > 0 && more.length">
           <hr />
           <button type="button" :class="{ on: isUnderMore && !showsMore }" :aria-expanded="showsMore" @click="showsMore = !showsMore">
-            更多<em v-if="!showsMore && countUnder(more)">{{ countUnder(more) }}</em><span aria-hidden="true">{{ showsMore ? '▴' : '▾' }}</span>
+            <LineIcon name="ellipsis" />更多<em v-if="!showsMore && countUnder(more)">{{ countUnder(more) }}</em>
           </button>
         </template>
         <template v-for="entry in group" :key="entry.path">
           <RouterLink :to="entry.path" :class="{ on: isWithin(entry, route.path), under: i > 0 }" @click="showsMore = i > 0">
-            {{ entry.words }}<em v-if="counts[entry.path]?.count" :class="{ late: counts[entry.path]!.late }">{{ counts[entry.path]!.count }}</em>
+            <LineIcon :name="entry.icon" />{{ entry.words }}<em v-if="counts[entry.path]?.count" :class="{ late: counts[entry.path]!.late }">{{ counts[entry.path]!.count }}</em>
           </RouterLink>
           <hr v-if="entry.path === '/estates'" />
         </template>
@@ -74,12 +75,20 @@ onScopeDispose(() => clearTimeout(later))
 
 <style scoped>
 .nav { position: sticky; top: 0; height: 100vh; overflow: auto; }
-nav button { display: flex; justify-content: space-between; align-items: center; width: 100%; padding: 7px 18px; border: 0; border-radius: 0; background: none; color: inherit; }
+nav button { display: flex; align-items: center; gap: 10px; width: 100%; padding: 8px 18px; border: 0; border-radius: 0; background: none; color: inherit; }
 nav button.on { background: rgba(255, 255, 255, .13); color: #fff; box-shadow: inset 3px 0 #fff; font-weight: 600; }
 nav button:focus-visible { outline-color: #fff; outline-offset: -2px; }
 @media (min-width: 961px) {
-  nav a { padding: 7px 18px; }
-  nav a.under { padding: 2px 18px 2px 32px; }
+  nav a { gap: 10px; padding: 8px 18px; }
+  nav a.under { padding: 2px 18px; }
+  nav em { margin-left: auto; }
+  nav .icon { font-size: 15.5px; }
+}
+@media (min-width: 961px) and (min-height: 740px) {
+  nav a, nav button { padding: 10px 18px; }
+}
+@media (max-width: 600px) {
+  nav .icon { display: none; }
 }
 @media (max-width: 960px) {
   nav button { flex: none; gap: 6px; width: auto; padding: 6px 12px; }

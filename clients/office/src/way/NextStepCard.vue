@@ -1,14 +1,20 @@
 <script setup lang="ts">
 import { computed } from 'vue'
+import ChecklistRows from '../checklist/ChecklistRows.vue'
+import LineIcon from '../parts/LineIcon.vue'
 import { CODES, fullDay } from '../words'
 import { beginErrand, type NextStep, type WayOwner } from './errand'
 
-// 下一步 with the page's one green button. The slot is for a grey button beside it.
+// 下一步 with the page's one green button, and the checklist of a running vote or survey. The slot is for grey buttons.
 const props = defineProps<{ step: NextStep; owner: WayOwner }>()
+defineEmits<{ changed: [] }>()
+
+// While residents vote, the office may still have a line of the checklist to do.
+const isWaiting = computed((): boolean => props.step.waiting && !props.step.checklist?.some((line) => line.current))
 
 const terms = computed((): string => {
-  const { waiting, due_on: dueOn, role, allowed, departments } = props.step
-  if (waiting) return dueOn ? `等到${fullDay(dueOn)}。` : ''
+  const { due_on: dueOn, role, allowed, departments } = props.step
+  if (isWaiting.value) return dueOn ? `等到${fullDay(dueOn)}。` : ''
   const due = dueOn ? `期限${fullDay(dueOn)}。` : ''
   if (departments) return `${due}由${departments.join('、')}办理，社区或街道也可以登记。`
   return due + (allowed && role === 'community' ? '由社区或街道办理。' : `由${CODES.role[role]}办理。`)
@@ -16,38 +22,68 @@ const terms = computed((): string => {
 </script>
 
 <template>
-  <section class="card next-step" aria-label="下一步" :data-step="step.code">
-    <div>
-      <h2>下一步：{{ step.title }}</h2>
-      <p class="soft">{{ step.detail }}{{ terms }}</p>
-    </div>
-    <slot />
-    <RouterLink v-if="step.allowed" class="button go" :to="step.link" @click="beginErrand(owner, step)">
-      {{ step.button }}
-    </RouterLink>
-    <span v-else class="tag wait">等待{{ CODES.role[step.role] }}办理</span>
+  <section class="card flat next-step" aria-label="下一步" :data-step="step.code">
+    <header>
+      <span class="badge desk-only"><LineIcon :name="isWaiting ? 'hourglass' : 'list-todo'" /></span>
+      <div class="words">
+        <h2>下一步：{{ step.title }}</h2>
+        <p class="soft">{{ step.detail }}{{ terms }}</p>
+      </div>
+      <slot />
+      <RouterLink v-if="step.allowed" class="button go" :to="step.link" @click="beginErrand(owner, step)">
+        {{ step.button }}<LineIcon name="arrow-right" />
+      </RouterLink>
+      <span v-else class="tag wait">等待{{ CODES.role[step.role] }}办理</span>
+    </header>
+    <ChecklistRows
+      v-if="step.checklist"
+      :id="step.target_id!"
+      :of="step.code === 'collect_answers' ? 'surveys' : 'motions'"
+      :lines="step.checklist"
+      @changed="$emit('changed')"
+    />
   </section>
 </template>
 
 <style scoped>
 .next-step {
-  display: flex;
-  align-items: center;
-  gap: 8px;
   margin-bottom: 16px;
   border-color: var(--brand);
 }
-.next-step > div:first-child {
-  flex: 1;
+header {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: center;
+  gap: 8px;
+  padding: 14px 20px;
+  background: var(--brand-soft);
+}
+.badge {
+  display: grid;
+  place-items: center;
+  width: 46px;
+  height: 46px;
+  margin-right: 6px;
+  border-radius: 12px;
+  background: var(--brand);
+  color: #fff;
+  font-size: 21px;
+}
+.words {
+  flex: 1 1 220px;
   min-width: 0;
 }
-.next-step h2 {
-  font-size: 18px;
+.words h2 {
+  font-size: 21px;
+  line-height: 1.35;
 }
-.next-step h2 + p {
-  margin-top: 2px;
+.words h2 + p {
+  margin-top: 0;
 }
 .go {
+  display: flex;
+  align-items: center;
+  gap: 6px;
   padding: 9px 22px;
   font-size: 15px;
 }

@@ -1,8 +1,9 @@
 <script setup lang="ts">
+import LineIcon from '../parts/LineIcon.vue'
 import { daysLeft } from '../words'
 
 // The stages of an estate or a lift. now: the index of the present one, -1 before the first, their number after the
-// last. since: the day on which it began. notes: a few words beside a stage, by its index, in the place of its tick.
+// last. since: the day on which it began. notes: a few words under a stage, by its index.
 // lacking: the indexes of the stages that still lack something.
 const props = defineProps<{
   stages: string[]
@@ -12,25 +13,113 @@ const props = defineProps<{
   notes?: Record<number, string>
 }>()
 
+const isLacking = (index: number): boolean => index < props.now && props.lacking.includes(index)
+
 function describe(index: number): string {
-  if (index < props.now && props.lacking.includes(index)) return '· 待补'
-  const note = props.notes?.[index]
-  if (note) return note
-  if (index < props.now) return '✓'
   const days = index === props.now && props.since ? -daysLeft(props.since) : 0
-  return days > 0 ? `· 已 ${days} 天` : ''
+  const parts = [isLacking(index) && '待补', props.notes?.[index], days > 0 && `已 ${days} 天`]
+  return parts.filter(Boolean).join(' · ')
 }
 </script>
 
 <template>
-  <ol class="steps" aria-label="阶段">
+  <ol class="ladder" aria-label="阶段">
     <li
       v-for="(words, i) in stages"
       :key="words"
-      :class="{ done: i < now, now: i === now }"
+      :class="{ done: i < now, now: i === now, lacking: isLacking(i) }"
       :aria-current="i === now ? 'step' : undefined"
     >
-      {{ words }} {{ describe(i) }}
+      <span v-if="i < now && !isLacking(i)" class="rung" role="img" aria-label="已办完"><LineIcon name="check" /></span>
+      <span v-else class="rung" :data-number="i + 1" aria-hidden="true" />
+      <span>
+        {{ words }} <small v-if="describe(i)">{{ describe(i) }}</small>
+      </span>
     </li>
   </ol>
 </template>
+
+<style scoped>
+.ladder {
+  display: flex;
+  flex-wrap: wrap;
+  row-gap: 8px;
+  margin: 2px 0 16px;
+  padding: 0;
+  list-style: none;
+}
+li {
+  display: flex;
+  flex: auto;
+  align-items: center;
+  gap: 8px;
+  color: var(--ink-2);
+  font-size: 15px;
+  line-height: 1.3;
+}
+li:last-child {
+  flex: none;
+}
+li:not(:last-child)::after {
+  content: '';
+  flex: 1;
+  height: 2px;
+  margin: 0 12px 0 4px;
+  background: var(--none);
+}
+small {
+  display: block;
+  color: var(--ink-2);
+  font-size: 13px;
+  font-weight: 400;
+}
+.rung {
+  display: grid;
+  flex: none;
+  place-items: center;
+  width: 30px;
+  height: 30px;
+  border: 1.5px solid var(--none);
+  border-radius: 50%;
+  background: var(--surface);
+}
+.rung[data-number]::before {
+  content: attr(data-number);
+}
+.done {
+  color: var(--ink);
+}
+.ladder .done::after {
+  background: var(--brand);
+}
+.done .rung {
+  border-color: currentColor;
+  color: var(--brand);
+}
+.lacking .rung,
+.lacking small {
+  color: var(--wait);
+}
+.now {
+  color: var(--brand-deep);
+  font-size: 17px;
+  font-weight: 600;
+}
+.now .rung {
+  margin-right: 4px;
+  border: 0;
+  background: var(--brand);
+  color: #fff;
+  box-shadow: 0 0 0 4px #c5dbda;
+}
+@media screen and (max-width: 600px) {
+  li {
+    flex: none;
+    gap: 6px;
+    margin-right: 12px;
+  }
+  li:not(:last-child)::after {
+    content: none;
+  }
+}
+</style>
