@@ -17,12 +17,18 @@ import { onAskedForm } from '../way/errand'
 import EstateWay from '../way/EstateWay.vue'
 import WillingnessDialog from '../way/WillingnessDialog.vue'
 import { area, count, fullDay } from '../words'
+import { findRunningVote } from './affairs'
 import EstateAffairs from './EstateAffairs.vue'
+import EstateAgreement from './EstateAgreement.vue'
 import EstateFindings from './EstateFindings.vue'
+import EstateHistory from './EstateHistory.vue'
 import EstateManagement from './EstateManagement.vue'
+import EstateMoney from './EstateMoney.vue'
 import EstatePlaces from './EstatePlaces.vue'
 import EstateRelocation from './EstateRelocation.vue'
 import EstateResidents from './EstateResidents.vue'
+import EstateSatisfaction from './EstateSatisfaction.vue'
+import RunningVote from './RunningVote.vue'
 
 // The place of work for an estate: where it stands, what comes next, what else runs, and what was done.
 const props = defineProps<{ id: string }>()
@@ -33,6 +39,12 @@ const estate = useQuery(() => {
 })
 const page = computed(() => estate.data.value!)
 const e = computed(() => estate.data.value?.estate)
+const vote = computed(() => findRunningVote(page.value))
+// A pending consent has nothing to show, unless some buildings have voted.
+const agreement = computed(() => {
+  const said = page.value.way.agreement
+  return said && (said.outcome !== 'pending' || said.buildings_passed) ? said : undefined
+})
 const loadConsent = (type: 'pdf' | 'xlsx') => api.GET(`/api/v1/staff/estates/{id}/consent.${type}`, { params, parseAs: 'blob' })
 
 const asked = ref('')
@@ -66,13 +78,17 @@ const NEW_THINGS = {
           <RouterLink to="/estates">小区</RouterLink> /
           {{ [e.community, e.built_year ? e.built_year + ' 年建成' : '建成年份不详', `${count(e.properties)} 套 ${area(e.area_m2)} ㎡`].filter(Boolean).join(' · ') }}
         </template>
-        <RouterLink class="button" :to="'/homes?estate=' + id + (e.retired_at ? '&retired=1' : '')">房屋名册</RouterLink>
+        <RouterLink v-if="e.retired_at" class="button" :to="`/homes?estate=${id}&retired=1`">房屋名册</RouterLink>
+        <MenuButton v-else words="新建">
+          <RouterLink v-for="(to, words) in NEW_THINGS" :key="words" class="button" :to="to">{{ words }}</RouterLink>
+        </MenuButton>
         <MenuButton words="打印">
           <DownloadButton :name="e.name + '居民同意情况.pdf'" :load="() => loadConsent('pdf')">打印居民同意情况</DownloadButton>
           <DownloadButton :name="e.name + '居民同意情况.xlsx'" :load="() => loadConsent('xlsx')">下载同意情况</DownloadButton>
           <RouterLink class="button" :to="'/exports?kind=estate_file&of=' + id">一小区一档</RouterLink>
         </MenuButton>
         <MenuButton v-if="!e.retired_at" words="更多">
+          <RouterLink v-if="page.way.project_id" class="button" :to="'/projects/' + page.way.project_id">项目台账</RouterLink>
           <button @click="openFindings.run">摸底排查</button>
           <button @click="asked = 'ask_willingness'">征询意愿</button>
           <button @click="asked = 'open_project'">立项</button>
@@ -87,20 +103,22 @@ const NEW_THINGS = {
         </MenuButton>
       </PageHead>
       <p v-if="e.retired_at" class="told changes" role="status">这个小区已于{{ fullDay(e.retired_at) }}注销，不再列入名单和统计。注销有误的，在下方“变更登记”中撤回。</p>
-      <EstateWay v-else :id="id" :name="e.name" :way="page.way" />
+      <EstateWay v-else :id="id" :name="e.name" :way="page.way">
+        <template v-if="vote" #default><RunningVote :motion="vote" /></template>
+      </EstateWay>
       <ActionNote :refused="openFindings.refused.value" />
-      <div class="cols">
-        <div class="stack"><EstateAffairs :page="page" /></div>
-        <div v-if="!e.retired_at" class="stack">
-          <EstateResidents :id="id" :homes="e.properties" :residents="page.residents" />
-          <section class="card" aria-label="为本小区新建">
-            <h2>为本小区新建</h2>
-            <p class="things"><RouterLink v-for="(to, words) in NEW_THINGS" :key="words" class="button" :to="to">{{ words }}</RouterLink></p>
-          </section>
-          <EstateManagement :id="id" :key="corrections" />
+      <div class="stack">
+        <div class="tiles">
+          <EstateResidents v-if="!e.retired_at" :estate="e" :residents="page.residents" />
+          <EstateMoney :page="page" />
+          <EstateAgreement v-if="agreement" :agreement="agreement" :motions="page.motions" />
+          <EstateSatisfaction v-if="page.way.satisfaction" :satisfaction="page.way.satisfaction" />
+          <EstateAffairs :page="page" />
         </div>
+        <EstateHistory :page="page" />
+        <EstateManagement v-if="!e.retired_at" :id="id" :key="corrections" />
+        <EndingList :of="id" />
       </div>
-      <EndingList :of="id" />
       <EstateFindings v-if="findings" :estate="findings" @close="findings = undefined" />
       <WillingnessDialog v-if="asked === 'ask_willingness'" :id="id" :name="e.name" @close="asked = ''" />
       <ProjectOpening v-if="asked === 'open_project'" :estate-id="id" :name="e.name" @close="asked = ''" />
@@ -109,7 +127,11 @@ const NEW_THINGS = {
 </template>
 
 <style scoped>
-.cols { grid-template-columns: minmax(0, 1.5fr) minmax(0, 1fr); margin: 0 0 16px; }
+.stack { grid-template-columns: minmax(0, 1fr); gap: 12px; }
+.tiles { display: flex; flex-wrap: wrap; gap: 16px; }
+.tiles > :deep(.card) { flex: 1 1 300px; min-width: 0; margin: 0; }
+@media (min-width: 1300px) {
+  .tiles > :deep(.card:nth-child(3n)) { flex: 0 0 430px; }
+}
 .changes { margin-bottom: 16px; }
-.things { display: flex; flex-wrap: wrap; gap: 8px; }
 </style>

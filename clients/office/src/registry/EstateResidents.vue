@@ -1,37 +1,45 @@
 <script setup lang="ts">
-import type { Schema } from '../api/client'
+import { api } from '../api/client'
 import BarLine from '../parts/BarLine.vue'
+import BigFigure from '../parts/BigFigure.vue'
+import DownloadButton from '../parts/DownloadButton.vue'
+import LineIcon from '../parts/LineIcon.vue'
 import { count } from '../words'
+import type { Page } from './affairs'
 
 // How an estate's households can be reached.
-defineProps<{ id: string; homes: number; residents: Schema['StaffEstatePage']['residents'] }>()
+const props = defineProps<{ estate: Page['estate']; residents: Page['residents'] }>()
+const homeList = '/homes?estate=' + props.estate.id
+const loadCard = () =>
+  api.GET('/api/v1/staff/codes/{type}/{id}/card.pdf', {
+    params: { path: { type: 'estate', id: props.estate.id } },
+    parseAs: 'blob',
+  })
 </script>
 
 <template>
   <section class="card" aria-label="居民">
-    <h2>居民</h2>
-    <table class="t tight">
-      <tbody>
-        <tr>
-          <td>已绑定手机</td>
-          <td class="gb"><BarLine :whole="homes" :parts="[{ value: residents.bound }]" /></td>
-          <td class="n">{{ count(residents.bound) }} / {{ count(homes) }} 户</td>
-        </tr>
-        <tr>
-          <td>出租或空置</td>
-          <td class="gb"><BarLine :whole="homes" :parts="[{ value: residents.absent, look: 'grey' }]" /></td>
-          <td class="n">{{ count(residents.absent) }} 户</td>
-        </tr>
-        <tr>
-          <td>号码有误</td>
-          <td class="gb"><BarLine :whole="homes" :parts="[{ value: residents.wrong_number, look: 'bad' }]" /></td>
-          <td class="n">
-            <RouterLink :to="`/homes?estate=${id}&only=wrong_number`"
-              >{{ count(residents.wrong_number) }} 户</RouterLink
-            >
-          </td>
-        </tr>
-      </tbody>
-    </table>
+    <h2><LineIcon name="users" />居民 <RouterLink :to="homeList">房屋名册</RouterLink></h2>
+    <p class="headline"><BigFigure :value="residents.bound" :whole="estate.properties" unit="户已绑定手机" /></p>
+    <BarLine :whole="estate.properties" :parts="[{ value: residents.bound }]" />
+    <ul class="lines">
+      <li v-if="residents.bound < estate.properties">
+        <span>{{ count(estate.properties - residents.bound) }} 户未绑定</span>
+        <DownloadButton v-if="residents.binds_by_code" class="link" :name="estate.name + '二维码.pdf'" :load="loadCard">
+          打印小区二维码
+        </DownloadButton>
+      </li>
+      <li v-if="residents.pending">
+        <span class="amber">{{ count(residents.pending) }} 人待核对身份</span>
+        <RouterLink :to="'/bindings?estate=' + estate.id">去核对</RouterLink>
+      </li>
+      <li v-if="residents.wrong_number">
+        <span>{{ count(residents.wrong_number) }} 户号码有误</span>
+        <RouterLink :to="homeList + '&only=wrong_number'">看名单</RouterLink>
+      </li>
+      <li v-if="residents.absent">
+        <span>{{ count(residents.absent) }} 户出租或空置</span>
+      </li>
+    </ul>
   </section>
 </template>

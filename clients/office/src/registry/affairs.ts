@@ -3,6 +3,7 @@ import { CODES, count, fullDay, yuan } from '../words'
 
 // What runs in an estate and what was done there, as rows of its page.
 export type Page = Schema['StaffEstatePage']
+export type Agreement = NonNullable<Page['way']['agreement']>
 type Motion = Page['motions'][number]
 export interface Affair {
   link: string
@@ -18,8 +19,24 @@ export interface Done {
   state?: string
 }
 
-export const hasEnded = (m: Motion): boolean => !!m.sealed_at || m.status === 'cancelled'
+const hasEnded = (m: Motion): boolean => !!m.sealed_at || m.status === 'cancelled'
 const isBeingShown = (n: Page['notices'][number]): boolean => n.status === 'published' && !!n.ends_on
+
+/** The published vote on which the estate's way depends, until it is sealed. */
+export function findRunningVote({ motions, way }: Page): Motion | undefined {
+  const running = motions.filter((m) => m.status !== 'draft' && !hasEnded(m))
+  return running.find((m) => m.id === way.next?.target_id) ?? running.find((m) => m.id === way.agreement?.motion_id)
+}
+
+function voteRow({ id, title, status, hold, roll, tally, closes_at: closesAt }: Motion): Affair {
+  const state = [
+    hold ? '暂缓封存' : CODES.motion_status[status],
+    roll && tally && status !== 'scheduled' && `${count(tally.participating.heads)}/${count(roll.heads)} 户已参与`,
+    status === 'open' && fullDay(closesAt) + '截止',
+  ]
+  const link = '/motions/' + id + (status === 'draft' ? '/draft' : '')
+  return { link, tag: '表决', name: title, state: state.filter(Boolean).join('，') }
+}
 
 function caseRow(c: Page['cases'][number]): Affair {
   return {
@@ -40,9 +57,11 @@ function liftRow(l: Page['lifts'][number]): Affair {
 const describeCollection = (c: Page['collections'][number]): string =>
   `${CODES.collection_status[c.status]}，${c.homes_asked} 户中 ${c.homes_paid} 户交齐`
 
-/** What runs beside the next step, apart from votes; what is late comes first. */
+/** What runs beside the next step; what is late comes first. */
 export function listRunning(page: Page): Affair[] {
-  const rows: Affair[] = page.lifts.map(liftRow)
+  const shownAbove = [page.way.next?.target_id, findRunningVote(page)?.id]
+  const votes = page.motions.filter((m) => !hasEnded(m) && !shownAbove.includes(m.id))
+  const rows: Affair[] = [...votes.map(voteRow), ...page.lifts.map(liftRow)]
   for (const c of page.collections.filter(({ status }) => status === 'open')) {
     rows.push({ link: '/funds/collections/' + c.id, tag: '筹资', name: c.title, state: describeCollection(c) })
   }
@@ -50,7 +69,7 @@ export function listRunning(page: Page): Affair[] {
     const state = `第 ${s.version} 版，${s.published_at ? '已公布' : '草稿'}`
     rows.push({ link: '/schemes/' + s.id, tag: '方案', name: s.title, state })
   }
-  for (const s of page.surveys.filter(({ over }) => !over)) {
+  for (const s of page.surveys.filter(({ id, over }) => !over && !shownAbove.includes(id))) {
     const state = s.draft ? '草稿' : fullDay(s.ends_at) + '截止'
     rows.push({ link: '/surveys/' + s.id, tag: '问卷', name: s.title, state })
   }
@@ -61,7 +80,7 @@ export function listRunning(page: Page): Affair[] {
   for (const n of page.notices.filter(isBeingShown)) {
     rows.push({ link: '/notices/' + n.id, tag: '公示', name: n.title, state: '公示到' + fullDay(n.ends_on!) })
   }
-  for (const l of page.money) {
+  for (const l of page.money.filter(({ type }) => type === 'lift')) {
     const state = `到账 ${yuan(l.received_fen)} 元，结余 ${yuan(l.balance_fen)} 元`
     rows.push({ link: `/funds/${l.type}/${l.id}`, tag: '资金', name: l.label, state })
   }
@@ -107,7 +126,7 @@ export function listDone(page: Page): Done[] {
   }
   for (const s of page.project_steps) {
     const state = s.passed_by_county ? '县级同意先行通过' : '完成'
-    rows.push({ link: '/projects/' + s.project_id, at: s.done_at, name: CODES.project_step[s.step]!, state })
+    rows.push({ link: '/projects/' + s.project_id, at: s.done_at, name: s.words, state })
   }
   return rows.reverse().sort((a, b) => Date.parse(b.at) - Date.parse(a.at))
 }

@@ -1,28 +1,40 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { Schema } from '../api/client'
+import LineIcon from '../parts/LineIcon.vue'
+import EstateObstacles from '../registry/EstateObstacles.vue'
 import { CODES, fullDay } from '../words'
 import { newEstateOwner } from './errand'
 import NextStepCard from './NextStepCard.vue'
+import PassOverButton from './PassOverButton.vue'
 import StageBar from './StageBar.vue'
 import { ESTATE_STAGES, indexOfStage } from './stages'
 
-// Where an estate stands, and its next step.
+// Where an estate stands, and its next step. The slot is for a card beside the step.
 type Way = Schema['StaffEstateWay']
 const props = defineProps<{ id: string; name: string; way: Way }>()
 const STAGES = ESTATE_STAGES.along
 
 const now = computed((): number => indexOfStage(ESTATE_STAGES, props.way.stage))
 
-function describeConsent(consent: Way['willingness']): string {
-  return consent ? `✓ 同意 ${Math.floor((consent.agree_heads * 100) / consent.participating_heads)}%` : ''
-}
+const VERDICTS: Record<string, string> = { eligible: '符合条件', not_eligible: '不符合条件', excluded: '不在范围内' }
 
 const notes = computed((): Record<number, string> => {
-  const { stage, willingness, scheme_vote: schemeVote, works_done_bp: built = 0 } = props.way
-  const all = ['', describeConsent(willingness), '', describeConsent(schemeVote)]
-  if (stage === 'works') all[now.value] = `· 已完成 ${built / 100}%`
-  return all
+  const { stage, verdict, agreement, willingness_agreement: willingness, satisfaction, works_done_bp: built } = props.way
+  const rate = satisfaction?.rate_bp
+  const byStage: Record<string, string | undefined> = {
+    survey: VERDICTS[verdict],
+    willingness: willingness?.words,
+    vote: agreement?.matter === 'scheme' ? agreement.words : '',
+    works: stage === 'works' ? `已完成 ${(built ?? 0) / 100}%` : '',
+    evaluation: typeof rate === 'number' ? `满意率 ${rate / 100}%` : '',
+  }
+  return STAGES.map((code) => byStage[code] ?? '')
+})
+
+const schemeToCollect = computed((): string | null => {
+  const { next } = props.way
+  return next?.can_pass_over && next.allowed ? new URLSearchParams(next.link.split('?')[1]).get('scheme') : null
 })
 
 const END_WORDS: Record<string, string> = {
@@ -40,31 +52,60 @@ const END_WORDS: Record<string, string> = {
     :since="way.since"
     :notes="notes"
   />
-  <NextStepCard v-if="way.next" :step="way.next" :owner="newEstateOwner(id, name)">
-    <RouterLink v-if="way.project_id" class="button" :to="'/projects/' + way.project_id">查看项目</RouterLink>
-  </NextStepCard>
-  <section v-else class="card ended" aria-label="下一步">
-    <div>
-      <h2>
-        {{ CODES.estate_stage[way.stage] }} <small v-if="way.since">{{ fullDay(way.since) }}</small>
-      </h2>
-      <p v-if="way.stage === 'done' && way.lacking.length" class="soft">各步骤都已确认完成，还缺的记录列在下面。</p>
-      <p v-else class="soft">{{ END_WORDS[way.stage] }}</p>
-    </div>
-    <RouterLink v-if="way.project_id" class="button" :to="'/projects/' + way.project_id">查看项目</RouterLink>
-    <RouterLink v-if="way.stage === 'stopped'" class="button go" to="?do=open_project">重新立项</RouterLink>
-    <RouterLink v-if="way.stage === 'not_eligible'" class="button" to="?do=fill_findings">查看摸底表</RouterLink>
-  </section>
+  <p v-if="way.delays.length" class="now-do" role="status" aria-label="工程超期">
+    <b><LineIcon name="clock-alert" /> 工程超期</b>
+    <span>{{ way.delays.map(({ message }) => message).join('；') }}。</span>
+    <RouterLink class="button" :to="'/projects/' + way.project_id">去处理</RouterLink>
+  </p>
+  <div class="step" :class="{ paired: $slots.default }">
+    <NextStepCard v-if="way.next" :step="way.next" :owner="newEstateOwner(id, name)">
+      <PassOverButton v-if="schemeToCollect" :scheme-id="schemeToCollect" />
+      <RouterLink v-if="way.project_id && !$slots.default" class="button" :to="'/projects/' + way.project_id">
+        查看项目
+      </RouterLink>
+    </NextStepCard>
+    <section v-else class="card ended" aria-label="下一步">
+      <div>
+        <h2>
+          {{ CODES.estate_stage[way.stage] }} <small v-if="way.since">{{ fullDay(way.since) }}</small>
+        </h2>
+        <p v-if="way.stage === 'done' && way.lacking.length" class="soft">各阶段都已办完，还缺的记录列在下面。</p>
+        <p v-else class="soft">{{ END_WORDS[way.stage] }}</p>
+        <EstateObstacles v-if="way.stage === 'not_eligible'" :id="id" />
+      </div>
+      <RouterLink v-if="way.project_id" class="button" :to="'/projects/' + way.project_id">查看项目</RouterLink>
+      <RouterLink v-if="way.stage === 'stopped'" class="button go" to="?do=open_project">重新立项</RouterLink>
+      <RouterLink v-if="way.stage === 'not_eligible'" class="button" to="?do=fill_findings">查看摸底表</RouterLink>
+    </section>
+    <slot />
+  </div>
 </template>
 
 <style scoped>
-.ended {
-  display: flex;
-  align-items: center;
-  gap: 8px;
+.step {
+  display: grid;
+  grid-template-columns: minmax(0, 1fr);
+  gap: 16px;
   margin-bottom: 16px;
 }
+.step > :deep(.card) {
+  margin: 0;
+}
+@media (min-width: 1200px) {
+  .paired {
+    grid-template-columns: minmax(0, 1fr) 430px;
+  }
+}
+.now-do b {
+  flex: none;
+}
+.ended {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: center;
+  gap: 8px;
+}
 .ended > div {
-  flex: 1;
+  flex: 1 1 220px;
 }
 </style>

@@ -1,0 +1,69 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import { share } from '../motions/ratios'
+import BarLine from '../parts/BarLine.vue'
+import BigFigure from '../parts/BigFigure.vue'
+import LineIcon from '../parts/LineIcon.vue'
+import { area, CODES, count } from '../words'
+import type { Agreement, Page } from './affairs'
+
+// What the estate's residents said, as the gates read it. Each share names its base.
+const props = defineProps<{ agreement: Agreement; motions: Page['motions'] }>()
+const MATTERS = { willingness: '改造意愿', scheme: '方案表决' }
+const OUTCOMES: Record<string, string> = { ...CODES.verdict, pending: '尚无结论', hidden: '不予显示' }
+
+const link = computed((): string => {
+  const { motion_id: motionId, survey_id: surveyId } = props.agreement
+  return motionId ? '/motions/' + motionId : surveyId ? '/surveys/' + surveyId : ''
+})
+
+const heads = computed(() => {
+  const { roll_heads: roll, participating_heads: part, agree_heads: agree } = props.agreement
+  return roll && typeof part === 'number' && typeof agree === 'number' ? { roll, part, agree } : undefined
+})
+
+/** An assembly's listed tally is that of another question, so only a single vote gives its areas. */
+const areas = computed(() => {
+  const { kind, method, roll, tally } = props.motions.find(({ id }) => id === props.agreement.motion_id) ?? {}
+  if (kind === 'willingness' || method !== 'yes_no' || !roll || !tally?.agree) return undefined
+  return { roll: roll.area_m2, part: tally.participating.area_m2, agree: tally.agree.area_m2 }
+})
+</script>
+
+<template>
+  <section class="card" :aria-label="MATTERS[agreement.matter]">
+    <h2>
+      <LineIcon name="vote" />{{ MATTERS[agreement.matter] }}
+      <span class="tag" :class="agreement.outcome === 'passed' ? 'done' : 'wait'">{{ OUTCOMES[agreement.outcome] }}</span>
+      <RouterLink v-if="link" :to="link">{{ agreement.source === 'survey' ? '看问卷' : '看结果' }}</RouterLink>
+    </h2>
+    <template v-if="agreement.source === 'buildings'">
+      <p class="headline">
+        <BigFigure :value="agreement.buildings_passed ?? 0" :whole="agreement.buildings ?? 0" unit="栋通过" />
+      </p>
+      <BarLine :whole="agreement.buildings ?? 0" :parts="[{ value: agreement.buildings_passed ?? 0 }]" />
+      <p class="hint">各栋分别表决，票数不合并。每一栋都通过才算通过。</p>
+    </template>
+    <template v-else-if="heads">
+      <p class="headline"><BigFigure :value="heads.agree" :whole="heads.roll" unit="户同意" /></p>
+      <BarLine :whole="heads.roll" :parts="[{ value: heads.agree }, { value: heads.part - heads.agree, look: 'half' }]" />
+      <ul class="lines">
+        <li>
+          <span>{{ count(heads.roll) }} 户中 {{ count(heads.part) }} 户参与</span>
+          <b>{{ share(heads.part, heads.roll) }}</b>
+        </li>
+        <li>
+          <span>参与的 {{ count(heads.part) }} 户中同意</span>
+          <b>{{ share(heads.agree, heads.part) }}</b>
+        </li>
+        <li v-if="areas">
+          <small>
+            按面积：{{ area(areas.roll) }} ㎡中 {{ share(areas.part, areas.roll) }} 参与，其中
+            {{ share(areas.agree, areas.part) }} 同意
+          </small>
+        </li>
+      </ul>
+    </template>
+    <p v-else class="soft">{{ agreement.words }}</p>
+  </section>
+</template>

@@ -1,0 +1,25 @@
+<script setup lang="ts">
+import BarLine from '../parts/BarLine.vue'
+import BigFigure from '../parts/BigFigure.vue'
+import LineIcon from '../parts/LineIcon.vue'
+import { count } from '../words'
+import type { Page } from './affairs'
+
+// This estate's answers to the satisfaction survey, and their rate.
+defineProps<{ satisfaction: NonNullable<Page['way']['satisfaction']> }>()
+</script>
+
+<template>
+  <section class="card" aria-label="满意度">
+    <h2><LineIcon name="smile" />满意度 <RouterLink :to="'/surveys/' + satisfaction.survey_id">看问卷</RouterLink></h2>
+    <template v-if="typeof satisfaction.rate_bp === 'number'">
+      <p class="headline"><BigFigure label="满意率" :value="satisfaction.rate_bp / 100 + '%'" /></p>
+      <BarLine :whole="10_000" :parts="[{ value: satisfaction.rate_bp }]" />
+      <p class="hint">{{ count(satisfaction.homes) }} 户，收到 {{ count(satisfaction.answers) }} 份答卷。满意率按答卷计算。</p>
+    </template>
+    <template v-else>
+      <p class="headline"><BigFigure :value="satisfaction.answers" unit="份答卷" /></p>
+      <p class="hint">共 {{ count(satisfaction.homes) }} 户。满意率暂不显示，详见问卷。</p>
+    </template>
+  </section>
+</template>
