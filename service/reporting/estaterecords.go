@@ -51,6 +51,7 @@ type EstateProject struct {
 type EstateStep struct {
 	ProjectID string       `json:"project_id"`
 	Step      project.Step `json:"step" enum:"@project_step"`
+	Words     string       `json:"words" gorm:"-" doc:"the step as the estate's stages name it"`
 	DoneAt    time.Time    `json:"done_at"`
 	LetPass   bool         `json:"passed_by_county"`
 }
@@ -58,6 +59,7 @@ type EstateStep struct {
 // EstateResidents counts an estate's homes by how their people are reached.
 type EstateResidents struct {
 	Bound       int64 `json:"bound" doc:"homes to which a phone is bound"`
+	Pending     int64 `json:"pending" doc:"people whose request to bind waits for staff"`
 	Absent      int64 `json:"absent" doc:"homes that are let or empty"`
 	WrongNumber int64 `json:"wrong_number" doc:"homes with a living owner whose number is marked as wrong"`
 }
@@ -74,6 +76,8 @@ ORDER BY batch_year, id`
 JOIN project_steps t ON t.project_id = p.id WHERE p.estate_id = @estate ORDER BY t.done_at`
 	residentsOnPage = `SELECT (SELECT COUNT(DISTINCT x.property_id) FROM ` + registry.ActiveBindingsNow + ` x
   WHERE x.estate_id = @estate) AS bound,
+(SELECT COUNT(*) FROM properties p JOIN bindings x ON x.property_id = p.id
+  WHERE p.estate_id = @estate AND x.status = 'pending') AS pending,
 (SELECT COUNT(*) FROM properties p WHERE p.estate_id = @estate AND p.retired_at IS NULL
   AND p.occupancy IN ('let', 'empty')) AS absent,
 (SELECT COUNT(DISTINCT p.id) FROM wrong_numbers w CROSS JOIN owners o ON o.id = w.owner_id
@@ -92,6 +96,9 @@ func (s *Service) ReadRecords(ctx context.Context, at *Estate) (EstateRecords, e
 		if err := s.DB.Read(ctx).Raw(query, values).Scan(into).Error; err != nil {
 			return r, fmt.Errorf("read the records of estate %s: %w", at.ID, err)
 		}
+	}
+	for i, step := range r.Steps {
+		r.Steps[i].Words = project.ConfirmWords[step.Step]
 	}
 	for i := range surveys {
 		v := &surveys[i]

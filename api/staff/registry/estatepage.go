@@ -26,6 +26,7 @@ type estatePage struct {
 	Cases       []casebody.CaseBody       `json:"cases" doc:"that are open; at most 200"`
 	Way         estateWay                 `json:"way"`
 	reporting.EstateRecords
+	reporting.EstateMoney
 }
 
 type estateNotice struct {
@@ -60,6 +61,9 @@ func (h *handlers) showEstatePage(ctx context.Context, in *struct {
 		return nil, err
 	}
 	if body.EstateRecords, err = h.Reporting.ReadRecords(ctx, at); err != nil {
+		return nil, err
+	}
+	if body.EstateMoney, err = h.Reporting.ReadEstateMoney(ctx, in.ID); err != nil {
 		return nil, err
 	}
 	for i := range affairs.Notices {

@@ -203,7 +203,7 @@ test('a street’s clerk imports a list, and the community publishes a vote', as
   await page.getByRole('link', { name: '进入试点小区' }).waitFor()
   await goTo(page, '小区')
   await page.getByRole('link', { name: '试点小区', exact: true }).click()
-  await page.getByRole('region', { name: '为本小区新建' }).getByRole('link', { name: '表决' }).click()
+  await choose(page, '新建', '表决')
   await page.getByLabel('表决事项').selectOption('scheme')
   await page.getByLabel('票箱地点').fill('门卫室')
   await click('发布')

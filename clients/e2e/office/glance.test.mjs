@@ -27,6 +27,7 @@ test('consent is seen at a glance, and the result is one page', async () => {
 
   await at('street', '/estates/' + estate.id)
   const votes = page.getByRole('region', { name: '办过的事' })
+  await votes.getByRole('button', { name: '全部 1 件' }).click()
   assert.match(await votes.innerText(), /通过：6 户中 4 户参与，4 户同意/)
   await page.getByRole('region', { name: '同时在办' }).getByRole('link', { name: '楼道水管漏水' }).waitFor()
   await inspect(page, 'estate-affairs')
@@ -59,7 +60,7 @@ test('the demo has an estate in each stage', async () => {
   assert.equal(stages.size, 11, [...stages].join())
   const [built] = (await call(token, 'GET', '/estates?q=纺织厂宿舍')).items
   const { page } = await at('street', '/estates/' + built.id)
-  await page.getByText(/^施工 · 已完成 \d/).waitFor()
+  await page.locator('[aria-current=step]', { hasText: /施工\s+已完成 \d/ }).waitFor()
   await inspect(page, 'estate-works')
 })
 

@@ -1,6 +1,6 @@
 // What stands under 打印 and 更多 in a page's head, and under 更多 in the main menu.
 
-/** Opens 打印 or 更多 in the page's head, and returns the list of its entries. */
+/** Opens 新建, 打印 or 更多 in the page's head, and returns the list of its entries. */
 export async function openMenu(page, menu) {
   const toggle = page.locator('main .menu-button > button').filter({ hasText: menu }).first()
   if ((await toggle.getAttribute('aria-expanded')) !== 'true') await toggle.click()

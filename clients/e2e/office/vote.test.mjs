@@ -32,7 +32,7 @@ test('an Excel list becomes a published vote in 粮食局家属院', async () =>
   await page.getByRole('status').getByText('已保存').waitFor()
   await click('link', '粮食局家属院')
   steps++
-  await page.getByRole('region', { name: '为本小区新建' }).getByRole('link', { name: '表决' }).click()
+  await choose(page, '新建', '表决')
   steps++
   await page.getByLabel('表决事项').selectOption('scheme')
   await page.getByText('3 套房屋面积不明').waitFor()

@@ -52,7 +52,7 @@ function leadOn(): void {
     <h2>“{{ plan.title }}”已撤回</h2>
     <p class="soft">仍要加装电梯的，请点“更多”里的“新增方案”。</p>
   </section>
-  <NextStepCard v-if="way.next" :step="way.next" :owner="owner" />
+  <NextStepCard v-if="way.next" :step="way.next" :owner="owner" @changed="emit('changed')" />
   <section v-else-if="way.stage === 'done'" class="card ended">
     <h2>已完成</h2>
     <p class="soft">{{ way.since ? fullDay(way.since) + '起' : '' }}没有待办的步骤，也没有应补、应退的款项。</p>

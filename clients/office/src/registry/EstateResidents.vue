@@ -1,15 +1,18 @@
 <script setup lang="ts">
+import { computed } from 'vue'
 import { api } from '../api/client'
 import BarLine from '../parts/BarLine.vue'
 import BigFigure from '../parts/BigFigure.vue'
 import DownloadButton from '../parts/DownloadButton.vue'
 import LineIcon from '../parts/LineIcon.vue'
+import { site } from '../system/site'
 import { count } from '../words'
 import type { Page } from './affairs'
 
 // How an estate's households can be reached.
 const props = defineProps<{ estate: Page['estate']; residents: Page['residents'] }>()
 const homeList = '/homes?estate=' + props.estate.id
+const hasCodes = computed(() => !site.value?.mini_program_unreleased || site.value.official_account)
 const loadCard = () =>
   api.GET('/api/v1/staff/codes/{type}/{id}/card.pdf', {
     params: { path: { type: 'estate', id: props.estate.id } },
@@ -25,7 +28,7 @@ const loadCard = () =>
     <ul class="lines">
       <li v-if="residents.bound < estate.properties">
         <span>{{ count(estate.properties - residents.bound) }} 户未绑定</span>
-        <DownloadButton v-if="residents.binds_by_code" class="link" :name="estate.name + '二维码.pdf'" :load="loadCard">
+        <DownloadButton v-if="hasCodes" class="link" :name="estate.name + '二维码.pdf'" :load="loadCard">
           打印小区二维码
         </DownloadButton>
       </li>

@@ -1,0 +1,69 @@
+package reporting
+
+import (
+	"context"
+
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/service/funds/dues"
+	"gongdi/service/schemes"
+)
+
+// EstateMoney is what an estate's renewal is planned to cost, and what its residents have paid.
+type EstateMoney struct {
+	Planned   *PlannedMoney   `json:"planned_money,omitempty" doc:"left out until a published scheme names money"`
+	Collected *CollectedMoney `json:"collected,omitempty" doc:"left out while no collection asks for anything"`
+}
+
+// PlannedMoney adds up an estate's published schemes. None of it need have arrived.
+type PlannedMoney struct {
+	Total   quantity.Fen    `json:"total_fen"`
+	Sources []PlannedSource `json:"sources" doc:"the largest first"`
+	PerHome string          `json:"per_home_words,omitempty" doc:"the residents' part for an average home"`
+}
+
+// PlannedSource is the money that is planned from one source.
+type PlannedSource struct {
+	Source      model.Source `json:"source" enum:"@source"`
+	Amount      quantity.Fen `json:"amount_fen"`
+	IsResidents bool         `json:"from_residents" doc:"the homes pay it themselves"`
+}
+
+// CollectedMoney adds up an estate's open and closed collections, as the board does.
+type CollectedMoney struct {
+	Asked   quantity.Fen         `json:"asked_fen"`
+	Counted quantity.Fen         `json:"counted_fen" doc:"each home's payments up to its amount"`
+	Paid    quantity.BasisPoints `json:"paid_bp" doc:"counted_fen of asked_fen, rounded down"`
+}
+
+// ReadEstateMoney reads an estate's planned and collected money.
+func (s *Service) ReadEstateMoney(ctx context.Context, estateID string) (EstateMoney, error) {
+	var money EstateMoney
+	financing, err := schemes.ReadEstateFinancing(s.DB.Read(ctx), s.Voting.Key, estateID)
+	if err != nil {
+		return money, err
+	}
+	money.Planned = newPlannedMoney(financing)
+	sums, err := dues.SumEstates(s.DB.Read(ctx), []string{estateID})
+	if err != nil {
+		return money, err
+	}
+	if sum := sums[estateID]; sum.Asked > 0 {
+		money.Collected = &CollectedMoney{Asked: sum.Asked, Counted: sum.Counted,
+			Paid: quantity.ShareOf(sum.Counted, sum.Asked)}
+	}
+	return money, nil
+}
+
+func newPlannedMoney(f schemes.Financing) *PlannedMoney {
+	planned := &PlannedMoney{PerHome: f.DescribePerHome()}
+	for _, sum := range f.Sources {
+		planned.Total += sum.Amount
+		planned.Sources = append(planned.Sources,
+			PlannedSource{Source: sum.Source, Amount: sum.Amount, IsResidents: sum.IsResidents()})
+	}
+	if planned.Total == 0 {
+		return nil
+	}
+	return planned
+}
