@@ -9,7 +9,7 @@ import { join } from 'node:path'
 import { after, before, test } from 'node:test'
 import { open } from '../browser.mjs'
 import { thisYear } from '../dates.mjs'
-import { goTo } from '../office/menus.mjs'
+import { choose, goTo } from '../office/menus.mjs'
 import { workbookOf } from '../office/workbook.mjs'
 
 const PASSWORD = 'Wen-Teng-2027'

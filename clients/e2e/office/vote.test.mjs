@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict'
 import { after, before, test } from 'node:test'
 import { BASE, open } from '../browser.mjs'
+import { choose } from './menus.mjs'
 import { call, logIn } from './staff.mjs'
 
 const ROSTER = new URL('testdata/roster.xlsx', import.meta.url).pathname
