@@ -35,7 +35,14 @@ async function store() {
 
 <template>
   <FormDialog v-if="!checked" :title="title" deed="先核对" stays :run="check" @close="emit('close')">
-    <FileField v-model="files" class="w" :label="`${label}（Excel、WPS 或 CSV）`" :accept="TABLE_FILES" single required />
+    <FileField
+      v-model="files"
+      class="w"
+      :label="`${label}（Excel、WPS 或 CSV）`"
+      :accept="TABLE_FILES"
+      single
+      required
+    />
     <slot name="questions" />
   </FormDialog>
   <FormDialog

@@ -4,13 +4,11 @@ import { share } from '../motions/ratios'
 import BarLine from '../parts/BarLine.vue'
 import BigFigure from '../parts/BigFigure.vue'
 import LineIcon from '../parts/LineIcon.vue'
-import { area, CODES, count } from '../words'
+import { area, count } from '../words'
 import type { Agreement, Page } from './affairs'
 
 // What the estate's residents said, as the gates read it. Each share names its base.
 const props = defineProps<{ agreement: Agreement; motions: Page['motions'] }>()
-const MATTERS = { willingness: '改造意愿', scheme: '方案表决' }
-const OUTCOMES: Record<string, string> = { ...CODES.verdict, pending: '尚无结论', hidden: '不予显示' }
 
 const link = computed((): string => {
   const { motion_id: motionId, survey_id: surveyId } = props.agreement
@@ -31,10 +29,10 @@ const areas = computed(() => {
 </script>
 
 <template>
-  <section class="card" :aria-label="MATTERS[agreement.matter]">
+  <section class="card" aria-label="居民同意情况">
     <h2>
-      <LineIcon name="vote" />{{ MATTERS[agreement.matter] }}
-      <span class="tag" :class="agreement.outcome === 'passed' ? 'done' : 'wait'">{{ OUTCOMES[agreement.outcome] }}</span>
+      <LineIcon name="vote" />
+      <span :class="{ amber: agreement.outcome !== 'passed' }">{{ agreement.headline }}</span>
       <RouterLink v-if="link" :to="link">{{ agreement.source === 'survey' ? '看问卷' : '看结果' }}</RouterLink>
     </h2>
     <template v-if="agreement.source === 'buildings'">
@@ -46,7 +44,10 @@ const areas = computed(() => {
     </template>
     <template v-else-if="heads">
       <p class="headline"><BigFigure :value="heads.agree" :whole="heads.roll" unit="户同意" /></p>
-      <BarLine :whole="heads.roll" :parts="[{ value: heads.agree }, { value: heads.part - heads.agree, look: 'half' }]" />
+      <BarLine
+        :whole="heads.roll"
+        :parts="[{ value: heads.agree }, { value: heads.part - heads.agree, look: 'half' }]"
+      />
       <ul class="lines">
         <li>
           <span>{{ count(heads.roll) }} 户中 {{ count(heads.part) }} 户参与</span>
@@ -64,6 +65,6 @@ const areas = computed(() => {
         </li>
       </ul>
     </template>
-    <p v-else class="soft">{{ agreement.words }}</p>
+    <p v-else class="soft">不能作为居民同意的依据。</p>
   </section>
 </template>

@@ -15,11 +15,13 @@ defineProps<{ satisfaction: NonNullable<Page['way']['satisfaction']> }>()
     <template v-if="typeof satisfaction.rate_bp === 'number'">
       <p class="headline"><BigFigure label="满意率" :value="satisfaction.rate_bp / 100 + '%'" /></p>
       <BarLine :whole="10_000" :parts="[{ value: satisfaction.rate_bp }]" />
-      <p class="hint">{{ count(satisfaction.homes) }} 户，收到 {{ count(satisfaction.answers) }} 份答卷。满意率按答卷计算。</p>
+      <p class="hint">
+        {{ count(satisfaction.homes) }} 户，收到 {{ count(satisfaction.answers) }} 份答卷。满意率按答卷计算。
+      </p>
     </template>
     <template v-else>
       <p class="headline"><BigFigure :value="satisfaction.answers" unit="份答卷" /></p>
-      <p class="hint">共 {{ count(satisfaction.homes) }} 户。满意率暂不显示，详见问卷。</p>
+      <p class="hint">共 {{ count(satisfaction.homes) }} 户。满意率因匿名保护或选项的等级有矛盾而不显示。</p>
     </template>
   </section>
 </template>

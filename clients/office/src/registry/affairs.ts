@@ -22,10 +22,13 @@ export interface Done {
 const hasEnded = (m: Motion): boolean => !!m.sealed_at || m.status === 'cancelled'
 const isBeingShown = (n: Page['notices'][number]): boolean => n.status === 'published' && !!n.ends_on
 
+const decides = (m: Motion, agreement: Agreement | null): boolean =>
+  [m, ...(m.motions ?? [])].some(({ id }) => id === agreement?.motion_id)
+
 /** The published vote on which the estate's way depends, until it is sealed. */
 export function findRunningVote({ motions, way }: Page): Motion | undefined {
   const running = motions.filter((m) => m.status !== 'draft' && !hasEnded(m))
-  return running.find((m) => m.id === way.next?.target_id) ?? running.find((m) => m.id === way.agreement?.motion_id)
+  return running.find((m) => m.id === way.next?.target_id) ?? running.find((m) => decides(m, way.agreement))
 }
 
 function voteRow({ id, title, status, hold, roll, tally, closes_at: closesAt }: Motion): Affair {

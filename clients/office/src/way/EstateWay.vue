@@ -20,21 +20,23 @@ const now = computed((): number => indexOfStage(ESTATE_STAGES, props.way.stage))
 const VERDICTS: Record<string, string> = { eligible: '符合条件', not_eligible: '不符合条件', excluded: '不在范围内' }
 
 const notes = computed((): Record<number, string> => {
-  const { stage, verdict, agreement, willingness_agreement: willingness, satisfaction, works_done_bp: built } = props.way
+  const {
+    stage,
+    verdict,
+    agreement,
+    willingness_agreement: willingness,
+    satisfaction,
+    works_done_bp: built,
+  } = props.way
   const rate = satisfaction?.rate_bp
   const byStage: Record<string, string | undefined> = {
-    survey: VERDICTS[verdict],
+    survey: VERDICTS[verdict ?? ''],
     willingness: willingness?.words,
     vote: agreement?.matter === 'scheme' ? agreement.words : '',
     works: stage === 'works' ? `已完成 ${(built ?? 0) / 100}%` : '',
     evaluation: typeof rate === 'number' ? `满意率 ${rate / 100}%` : '',
   }
   return STAGES.map((code) => byStage[code] ?? '')
-})
-
-const schemeToCollect = computed((): string | null => {
-  const { next } = props.way
-  return next?.can_pass_over && next.allowed ? new URLSearchParams(next.link.split('?')[1]).get('scheme') : null
 })
 
 const END_WORDS: Record<string, string> = {
@@ -59,7 +61,7 @@ const END_WORDS: Record<string, string> = {
   </p>
   <div class="step" :class="{ paired: $slots.default }">
     <NextStepCard v-if="way.next" :step="way.next" :owner="newEstateOwner(id, name)">
-      <PassOverButton v-if="schemeToCollect" :scheme-id="schemeToCollect" />
+      <PassOverButton v-if="way.next.code === 'open_collection' && way.next.allowed" :scheme-id="way.next.target_id!" />
       <RouterLink v-if="way.project_id && !$slots.default" class="button" :to="'/projects/' + way.project_id">
         查看项目
       </RouterLink>

@@ -41,6 +41,7 @@ const terms = computed((): string => {
       :of="step.code === 'collect_answers' ? 'surveys' : 'motions'"
       :lines="step.checklist"
       @changed="$emit('changed')"
+      @leave="beginErrand(owner, step)"
     />
   </section>
 </template>
