@@ -31,17 +31,18 @@ async function doStep({ page, dialog, send }, code, values, deed, offer) {
   await send(deed)
 }
 
-async function passWillingness() {
-  const scope = { type: 'estate', id: estate.id }
-  const time = { opens_at: inDays(-0.01), closes_at: inDays(1) }
-  const draft = { scope, kind: 'willingness', title: '意愿', text: '是否同意？', paper_check: 'single', ...time }
-  const { id } = await post('/motions', draft)
-  await post(`/motions/${id}/publish`)
-  const ballot = { channel: 'paper', choice: 'agree', signed_on: today }
-  for (const voter of (await call(token, 'GET', `/motions/${id}/voters`)).items)
-    await call(token, 'PUT', `/motions/${id}/ballots/${voter.voter_id}`, ballot)
+/** Publishes a vote of the estate, in which every home agrees on paper, and seals it. */
+async function pass(id) {
+  const { paper_check: check } = await post(`/motions/${id}/publish`)
+  const colleague = await logIn('community')
+  for (const voter of (await call(token, 'GET', `/motions/${id}/voters`)).items) {
+    const ballot = `/motions/${id}/ballots/${voter.voter_id}`
+    await call(token, 'PUT', ballot, { channel: 'paper', choice: 'agree', signed_on: today })
+    if (check === 'double') await call(colleague, 'POST', ballot + '/confirm', {})
+  }
   await post(`/motions/${id}/close`, { reason: '全部收回' })
 }
+const time = { opens_at: inDays(-0.01), closes_at: inDays(1) }
 
 test('the findings name the answer that stands against an estate', async () => {
   const { page, dialog, click, send } = await at('street', `/estates/${estate.id}?do=fill_findings`)
@@ -62,7 +63,8 @@ test('the findings name the answer that stands against an estate', async () => {
 })
 
 test('立项 on an eligible, willing estate leads to the scheme, on both pages', async () => {
-  await passWillingness()
+  const scope = { type: 'estate', id: estate.id }
+  await pass((await post('/motions', { scope, kind: 'willingness', title: '意愿', text: '是否同意？', ...time })).id)
   const { page, dialog, send } = await at('street', `/estates/${estate.id}?do=open_project`)
   await fill(dialog, { 列入哪一年的计划: String(thisYear) })
   assert.ok(await dialog.getByLabel('同时确认摸底和意愿').isChecked())
@@ -77,11 +79,30 @@ test('立项 on an eligible, willing estate leads to the scheme, on both pages',
   await inspect(page, 'step-project')
 })
 
+test('the ledger is filled from the scheme together with who is responsible', async () => {
+  const scheme = await post('/schemes', {
+    scope: { type: 'estate', id: estate.id },
+    title: '改造方案',
+    coverage: '全部楼栋',
+    starts_on: '2020-03-01',
+    ends_on: '2099-06-30',
+    contents: [{ code: 'roof', quantity_hundredths: 12_000, estimate_fen: 3_000_000 }],
+    funds: [{ source: 'fiscal', ground: 'public_infrastructure', amount_fen: 3_000_000 }],
+  })
+  await post(`/schemes/${scheme.id}/publish`)
+  await pass((await post(`/schemes/${scheme.id}/motion`, { kind: 'ordinary', ...time })).id)
+  const { dialog, send } = await at('street', path + '?do=fill_ledger')
+  await fill(dialog, { 责任单位: '县住建局', 责任人: '测试' })
+  assert.equal(await dialog.getByLabel(/同时确认/).count(), 0, 'the publicity is still lacking')
+  await send('填入台账')
+  const stored = await call(token, 'GET', path)
+  assert.deepEqual([stored.total_fen, stored.responsible_person], [3_000_000, '测试'])
+  assert.deepEqual(stored.completion.awaits, ['publicity'])
+})
+
 test('the county reads what is lacking, and lets it pass', async () => {
-  const works = [{ class: 'basic', item: '屋面防水', unit: '平方米', quantity_hundredths: 12_000 }]
-  await call(token, 'PUT', path, { batch_year: thisYear, works, dates: { started: { planned: '2020-03-01' } } })
   const { page, dialog, click, send } = await at('county', path)
-  await page.getByRole('region', { name: '还缺' }).getByText('改造方案尚未交业主表决').waitFor()
+  await page.getByRole('region', { name: '还缺' }).getByText('改造方案尚未公示').waitFor()
   await page.getByText('计划2020年3月1日开工，已超期').waitFor()
   await click('先行通过')
   await fill(dialog, { 先行的理由: '汛期在即' })

@@ -79,9 +79,14 @@ function leadOn({ places: [place] }: Job): void {
 td.n:first-child {
   width: 34px;
 }
-.part td {
-  padding-top: 5px;
-  padding-bottom: 5px;
+@media (min-width: 601px) {
+  td:nth-child(2) {
+    width: 32%;
+  }
+  td:nth-child(n + 4) {
+    width: 1%;
+    white-space: nowrap;
+  }
 }
 @media screen {
   .folded {

@@ -16,7 +16,7 @@ const todo = useQuery(loadTodo)
 const minute = window.setInterval(todo.refresh, 60_000)
 onScopeDispose(() => clearInterval(minute))
 
-const groups = computed(() => groupJobs((todo.data.value?.items ?? []).filter((item) => item.code !== 'doors')))
+const groups = computed(() => (todo.data.value ? groupJobs(todo.data.value) : []))
 const doors = computed(() => todo.data.value?.items?.find((item) => item.code === 'doors'))
 const danger = computed(() => todo.data.value?.danger?.[0]) // never two on a screen
 
@@ -49,7 +49,7 @@ onScopeDispose(() => removeEventListener('keydown', key))
         <section v-if="!groups.length && !doors" class="card"><h2>待处理</h2><p class="soft">今天没有待处理事项。</p></section>
         <section v-for="group in groups" :key="group.name" class="card" :aria-label="group.name">
           <h2><LineIcon :name="group.icon" />{{ group.name }} <small>{{ group.count }} 项</small></h2>
-          <table class="t cards">
+          <table class="t tight cards">
             <tbody><KindRows v-for="kind in group.kinds" :key="kind.key" :kind="kind" /></tbody>
           </table>
         </section>

@@ -18,9 +18,11 @@ export interface Group {
   count: number
 }
 
+const CASES = /^cases/
+
 /** The subjects in their order, each with the codes of its jobs or their beginnings. The last takes the rest. */
 const SUBJECTS: [string, IconName, RegExp][] = [
-  ['投诉', 'message-square-warning', /^cases/],
+  ['投诉', 'message-square-warning', CASES],
   ['表决', 'vote', /^(doubts|holds|paper|conflicts|disputes|grants|roll_|evidence_|unserved)/],
   ['小区改造', 'building', /^next_steps/],
   ['加装电梯', 'arrow-up-down', /^lift/],
@@ -42,7 +44,7 @@ function splitKinds(job: Job): Kind[] {
   const kinds = new Map<string, Kind>()
   for (const task of splitTasks(job).sort((a, b) => overdueFirst([a], [b]))) {
     const step = task.places[0]?.step
-    const key = `${job.code} ${step?.code}`
+    const key = [job.code, step?.code, step?.button].join(' ')
     const kind = kinds.get(key) ?? { key, label: task.label, tasks: [] }
     if (kind.label !== task.label) kind.label = step!.button // a step's title can name a figure or a stage
     kind.tasks.push(task)
@@ -51,13 +53,17 @@ function splitKinds(job: Job): Kind[] {
   return [...kinds.values()]
 }
 
-/** Sorts the day's work by subject, and what is overdue first. */
-export function groupJobs(jobs: Job[]): Group[] {
+/** Sorts the day's work by subject, and what is overdue first. The doors have a card of their own. */
+export function groupJobs({ items, total }: Schema['StaffTodoBody']): Group[] {
+  const jobs = items.filter((job) => job.code !== 'doors')
+  const others = items.filter((job) => !CASES.test(job.code))
+  const cases = total - sumOf(others, 'count') // a case can stand in several rows, and is one in the total
   const subjectOf = (job: Job) => SUBJECTS.find(([, , codes]) => codes.test(job.code))
   const groups = SUBJECTS.map((subject): Group => {
     const kinds = jobs.filter((job) => subjectOf(job) === subject).flatMap(splitKinds)
     kinds.sort((a, b) => overdueFirst(a.tasks, b.tasks))
-    return { name: subject[0], icon: subject[1], kinds, count: sumOf(listTasks(kinds), 'count') }
+    const [name, icon, codes] = subject
+    return { name, icon, kinds, count: codes === CASES ? cases : sumOf(listTasks(kinds), 'count') }
   })
   return groups.filter((group) => group.count > 0).sort((a, b) => overdueFirst(listTasks(a.kinds), listTasks(b.kinds)))
 }
