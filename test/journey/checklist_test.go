@@ -249,7 +249,8 @@ func TestAChecklistRefusesWhatItCannotStore(t *testing.T) {
 		d.Put(d.clerk, path+"/post_notice", object{"done": true, "file_ids": []string{"nothing"}}).Want(422)
 		draft := d.Post(d.clerk, d.path+"/copy", nil).Want(201).Text("id")
 		d.Put(d.clerk, checklists+draft+"/post_notice", object{"done": true}).Code(409, "motion_not_published")
-		other := workbook(t, []any{"社区", "小区名称", "楼栋", "房号"}, []any{"东门社区", "东门里", "1栋", "101"})
+		other := workbook(t, []any{"社区", "小区名称", "楼栋", "房号", "专有部分面积", "产权人"},
+			[]any{"东门社区", "东门里", "1栋", "101", "90", "测试丙"})
 		estate := d.Upload(d.clerk, importsPath, "other.xlsx", other).Want(201).Text("estates", 0, "id")
 		stranger := h.Staff(model.RoleCommunity, d.Get(d.clerk, staffAPI+"estates?id="+estate).Text("items", 0, "area"))
 		d.Get(stranger, path).Want(404)

@@ -185,7 +185,7 @@ func TestWheneverAnEstateWaitsForResidentsTheirPhonesSaySo(t *testing.T) {
 		s.checkWaits(staffAPI+"estates/"+s.estates[estate]+"/way", owner, tenant, []officeWait{
 			{office: "collect_answers", owner: []string{"answer_survey"}, tenant: []string{"answer_survey"}, reach: func() {
 				survey = s.survey(estate, fields{"title": "改造意愿",
-					"questions": []fields{{"code": "agree", "type": "yesno", "label": "同意改造吗？"}}})
+					"questions": []fields{{"code": "agree", "type": "yesno", "label": "同意改造吗？", "consent": true}}})
 			}},
 			{office: "collect_ballots", owner: []string{"vote"}, tenant: []string{"vote"}, reach: func() {
 				s.Post(s.clerk, staffAPI+"surveys/"+survey+"/close", nil).Want(200)
