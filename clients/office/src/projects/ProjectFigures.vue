@@ -25,7 +25,7 @@ const tenThousands = (fen: number) => (fen / 1_000_000).toFixed(2) // 万元
     <p class="ends"><button @click="showsHistory = true">进度记录</button><slot /></p>
     <ReportHistory v-if="showsHistory" :id="project.id" :may-correct="!!project.allowed?.includes('report')" @changed="$emit('changed')" @close="showsHistory = false" />
   </section>
-  <section class="card">
+  <section v-if="project.total_fen || money.length" class="card">
     <h2>资金 <small>{{ project.total_fen ? `${tenThousands(project.total_fen)} 万元` : '总投资未填写' }}</small></h2>
     <table class="t tight">
       <thead><tr><th>来源</th><th class="n">计划（万元）</th><th class="n">到账（万元）</th></tr></thead>

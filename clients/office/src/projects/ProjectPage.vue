@@ -110,7 +110,7 @@ const handlers = { close, stored }
         <WorkDays v-if="!p.stopped_on" :id="id" :estate-id="p.estate_id" :may-report="may('report')" />
         <PaperList :id="id" ref="papers" class="wide" :may-correct="may('add_paper')" @changed="project.refresh" />
         <ProjectDepartments :project="p" @changed="project.refresh" />
-        <AcceptanceCard class="wide" :project="p"><button v-if="may('accept')" @click="asked = 'acceptance'">登记验收和移交</button></AcceptanceCard>
+        <AcceptanceCard v-if="p.result || may('accept')" class="wide" :project="p"><button v-if="may('accept')" @click="asked = 'acceptance'">登记验收和移交</button></AcceptanceCard>
         <CollectionsCard class="wide" :collections="p.collections" />
       </div>
       <div class="history"><EndingList :of="id" @changed="project.refresh" /></div>
@@ -135,7 +135,7 @@ const handlers = { close, stored }
 </template>
 
 <style scoped>
-.cols { grid-template-columns: 1fr 1fr 1fr; align-items: stretch; }
+.cols { grid-template-columns: 1fr 1fr 1fr; grid-auto-flow: dense; align-items: stretch; }
 .card { margin: 0 !important; }
 @media (min-width: 961px) { .wide { grid-column: span 2; } }
 .stopped { margin-bottom: 16px; padding: 12px 16px; border: 1px solid; border-radius: var(--radius); background: var(--surface); }

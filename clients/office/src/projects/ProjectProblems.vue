@@ -36,7 +36,7 @@ const close = useAction(async (problem_id: string) => {
 </script>
 
 <template>
-  <section class="card">
+  <section v-if="mayReport || problems.data.value?.total" class="card">
     <h2>待整改 <small>{{ open.length }} 个</small></h2>
     <div v-for="p in open" :key="p.id" class="problem">
       {{ p.text }}<br /><span class="soft">{{ p.owner }}，{{ day(p.due_on) }}前</span>

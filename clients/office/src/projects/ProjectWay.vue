@@ -1,9 +1,11 @@
 <script setup lang="ts">
 import { computed, watch } from 'vue'
+import { writeCount } from '../api/client'
 import { session } from '../api/session'
 import LineIcon from '../parts/LineIcon.vue'
 import { errand, newEstateOwner } from '../way/errand'
 import NextStepCard from '../way/NextStepCard.vue'
+import PassOverButton from '../way/PassOverButton.vue'
 import StageBar from '../way/StageBar.vue'
 import { ESTATE_STAGES, indexOfStage } from '../way/stages'
 import { CODES, fullDay } from '../words'
@@ -12,7 +14,7 @@ import type { Project } from './writes'
 
 // The estate's stages as this project's facts give them, the next step, and what is lacking or late.
 const props = defineProps<{ project: Project }>()
-defineEmits<{ ask: [code: string]; changed: [] }>()
+const emit = defineEmits<{ ask: [code: string]; changed: [] }>()
 const STAGES = ESTATE_STAGES.along
 const way = computed(() => props.project.way!)
 const owner = newEstateOwner(props.project.estate_id, props.project.estate)
@@ -23,6 +25,9 @@ if (errand.value?.owner.id === owner.id) errand.value = null
 watch(errand, (begun) => {
   if (begun?.step.link?.startsWith('/projects/' + props.project.id)) errand.value = null
 })
+
+const mayPassOver = computed((): boolean => way.value.next?.code === 'open_collection' && way.value.next.allowed)
+watch(writeCount, () => mayPassOver.value && emit('changed'))
 
 const notes = computed((): string[] => {
   const { willingness_agreement: willingness, scheme_agreement: scheme } = props.project.consents ?? {}
@@ -49,17 +54,20 @@ const steps = computed(() => {
     :since="way.since"
     :notes="notes"
   />
-  <p v-if="project.delays?.length" class="told late delays" role="status">
-    <LineIcon name="clock-alert" /> {{ project.delays.map((delay) => delay.message).join('；') }}。
+  <p v-if="project.delays?.length" class="now-do delays" role="status">
+    <b><LineIcon name="clock-alert" /> 工程超期</b>
+    <span>{{ project.delays.map((delay) => delay.message).join('；') }}。</span>
   </p>
-  <NextStepCard v-if="way.next" class="next" :step="way.next" :owner="owner" @changed="$emit('changed')" />
+  <NextStepCard v-if="way.next" class="next" :step="way.next" :owner="owner" @changed="$emit('changed')">
+    <PassOverButton v-if="mayPassOver" :scheme-id="way.next.target_id!" />
+  </NextStepCard>
   <section v-else-if="way.stage === 'done'" class="card ended" aria-label="下一步">
     <h2>
       已完成 <small v-if="way.since">{{ fullDay(way.since) }}</small>
     </h2>
     <RouterLink v-if="readsEstate" :to="owner.home">回到{{ owner.name }}</RouterLink>
   </section>
-  <section v-if="steps.begun.length || steps.later.length" class="card gaps" aria-label="还缺">
+  <section v-if="steps.begun.length || steps.later.length" class="card" aria-label="还缺">
     <h2>还缺</h2>
     <StageGaps
       v-for="step in steps.begun"
@@ -86,8 +94,7 @@ const steps = computed(() => {
 <style scoped>
 .delays,
 .next,
-.ended,
-.gaps {
+.ended {
   margin: 0 0 16px;
 }
 summary {

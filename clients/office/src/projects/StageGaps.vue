@@ -67,5 +67,6 @@ li a,
 li button {
   margin-left: 8px;
   white-space: nowrap;
+  text-decoration: underline;
 }
 </style>

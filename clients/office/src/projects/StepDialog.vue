@@ -71,6 +71,7 @@ useRequiredMarks(() => start.value?.closest('form'))
 
 <style scoped>
 .legend {
+  margin: -12px 0 -6px;
   font-size: 13px;
 }
 :deep([data-required])::before {

@@ -29,7 +29,7 @@ async function cancel() {
 </script>
 
 <template>
-  <section class="card">
+  <section v-if="mayReport || days.data.value?.total" class="card">
     <h2>这几天施工 <small>填写、修改或取消后，已绑定的住户可在手机的“消息”里看到</small></h2>
     <p v-if="!days.data.value?.total" class="soft">暂无施工安排。</p>
     <p v-for="d in days.data.value?.items" :key="d.id"><b>{{ day(d.on) }}</b>　{{ d.place }} {{ d.text }} <button v-if="mayReport" @click="cancelling = d">取消施工</button></p>

@@ -112,7 +112,7 @@ const typed = { terms, own, hired, body, names }
             <label class="w">说明<textarea v-model="terms.text" rows="2" maxlength="2000" placeholder="例如：保洁、门卫、楼道灯" /></label>
           </div>
         </details>
-        <p v-if="needsBody" class="told w">居民自治须有业主委员会或居民自治小组，请一并登记。</p>
+        <p v-if="needsBody" class="w">居民自治须有业主委员会或居民自治小组，请一并登记。</p>
       </template>
       <template v-if="asked === 'body' || needsBody">
         <label>种类<select v-model="body.kind" required><option value="" disabled>请选择</option><option v-for="(words, kind) in BODIES" :key="kind" :value="kind">{{ words }}</option></select></label>
