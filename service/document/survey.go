@@ -14,7 +14,8 @@ type SurveyReport struct {
 	Title, Audience, Period, Unit, Rule string // Rule says how 满意率 and 满意度得分 were computed
 	Base, Responses                     int64
 	Rate                                string
-	Few                                 bool // fewer than five took part in an anonymous survey
+	Few                                 bool           // fewer than five took part in an anonymous survey
+	Consent                             *SurveyConsent // nil without a consent question
 	Questions                           []SurveyQuestion
 	Earlier                             *SurveyRound // nil for none
 	From                                Provenance
@@ -87,6 +88,9 @@ func SurveyBook(w io.Writer, r SurveyReport, c CodedAnswers) error {
 		}
 	}
 	t.finishSheet()
+	if r.Consent != nil {
+		r.Consent.writeSheet(b)
+	}
 	if r.Earlier != nil {
 		r.Earlier.writeSheet(b, r)
 	}
@@ -169,6 +173,8 @@ func SurveyPDF(w io.Writer, r SurveyReport) error {
 		fact{"应答与收回", fmt.Sprintf("应答 %d 户，收回 %d 份，应答率 %s", r.Base, r.Responses, r.Rate)}, fact{"计算口径", r.Rule})
 	if r.Few {
 		s.drawPlain("匿名问卷收回不足五份，不公布结果。")
+	} else if r.Consent != nil {
+		s.drawSurveyConsent(r.Consent)
 	}
 	words := "各项占比以有效回答为基数，四舍五入保留两位小数；多选题和排序题各项占比之和可以超过 100%。" + r.From.toSentence()
 	for rest := r.Questions; len(rest) > 0; {

@@ -12,6 +12,7 @@ const (
 	SignatureEntered = "signature_entered"
 	MoneyEntered     = "money_entered"
 	CandidateEntered = "candidate_entered"
+	AnswerEntered    = "answer_entered"
 )
 
 // DenialAdvice ends such a message where the owner can deny the entry on the phone.
@@ -20,7 +21,8 @@ const DenialAdvice = "不是您签的，请点“不是我签的”。"
 // mayReplace is the condition that a later message l may hide a message t. Other news of the same thing, such as
 // a vote's result, must not hide an entry before the owner has seen it.
 const mayReplace = "(t.kind NOT IN ('" + BallotEntered + "', '" + SignatureEntered + "', '" + MoneyEntered + "', '" +
-	CandidateEntered + "') OR l.kind = t.kind OR t.kind = '" + BallotEntered + "' AND l.kind = 'ballot_retracted')"
+	CandidateEntered + "', '" + AnswerEntered + "') OR l.kind = t.kind" +
+	" OR t.kind = '" + BallotEntered + "' AND l.kind = 'ballot_retracted')"
 
 const toldOfPaper = `SELECT resident_id FROM resident_tidings WHERE resident_id IN ? AND about_type = 'motion'
 AND about_id = ? AND kind IN (?, 'ballot_conflict')`

@@ -29,13 +29,6 @@ type EstateSurvey struct {
 	GradeConflict string
 }
 
-// ConsentCount counts homes by their answer to the consent question. A hidden one has no counts.
-type ConsentCount struct {
-	Participating, Agree int64
-	ByStaff              int64 // forms that staff entered; 0 in an anonymous survey
-	IsHidden             bool
-}
-
 // questionnaire is what ListByEstate derives from a survey's questions.
 type questionnaire struct {
 	consent, satisfaction int // indexes of questions, or -1
@@ -81,11 +74,6 @@ AND (v.anonymous = 1 OR e.id IN @estates) ORDER BY e.name, e.id`
 // isWide reports whether a survey's audience can hold several estates.
 func isWide(v *model.Survey) bool {
 	return v.AudienceType == model.ToCommunity || v.AudienceType == model.ToStreet
-}
-
-// markedConsent returns the index of the question that is marked as the consent question, or -1.
-func markedConsent(questions []opinion.Question) int {
-	return slices.IndexFunc(questions, func(q opinion.Question) bool { return q.Consent })
 }
 
 // ListByEstate lists for each estate the surveys of it, its community or its street that have a consent question or ask
@@ -263,21 +251,13 @@ func (a *askedSurvey) shownTallies() []*opinion.Tally {
 	return tallies
 }
 
-// countConsent counts an estate's consent from its tally, which is nil if hidden. A tally can lack answers: a restart
-// loses the place of a few anonymous ones. The consent is then hidden too, unless they could not change the outcome.
+// countConsent counts an estate's consent from its tally, which is nil if hidden. No tally tells by estate who entered
+// an answer, so ByStaff also counts entered forms that skipped the question, up to Participating.
 func (a *askedSurvey) countConsent(t *opinion.Tally, e askedEstate) *ConsentCount {
 	if t == nil {
 		return &ConsentCount{IsHidden: true}
 	}
-	figure := t.Figure(a.consent)
-	participating, agree := figure.CountConsent()
-	lacking := max(e.Answered-t.N, 0)
-	hasQuorum, isAgreed := opinion.DecideConsent(e.Homes, participating, agree)
-	for _, more := range []int64{0, lacking} {
-		quorum, agreed := opinion.DecideConsent(e.Homes, participating+lacking, agree+more)
-		if quorum != hasQuorum || agreed != isAgreed {
-			return &ConsentCount{IsHidden: true}
-		}
-	}
-	return &ConsentCount{Participating: participating, Agree: agree, ByStaff: min(e.ByStaff, participating)}
+	count := countFinalConsent(t.Figure(a.consent), e.Homes, e.Answered)
+	count.ByStaff = min(e.ByStaff, count.Participating)
+	return &count
 }

@@ -105,7 +105,12 @@ func newSurveyReport(r *Results, earlier *Comparison) document.SurveyReport {
 // now, beside an earlier round if there is one.
 func (s *Service) Printed(ctx context.Context, caller model.Caller, r *Results,
 	earlier *Comparison) (document.SurveyReport, error) {
-	out, err := newSurveyReport(r, earlier), error(nil)
+	out := newSurveyReport(r, earlier)
+	consent, err := s.ReadConsent(ctx, r, Unsliced)
+	if err != nil {
+		return out, err
+	}
+	out.Consent = newConsentReport(r.Survey, consent)
 	out.From, err = identity.Maker(s.DB.Read(ctx), s.Vault, caller.ID, s.Now())
 	return out, err
 }

@@ -86,6 +86,8 @@ type GivenAnswers struct {
 	Final      bool            `json:"final,omitempty" doc:"the caller cannot replace the answer: it is anonymous, or the owner's"`
 	Answers    opinion.Answers `json:"answers,omitempty" doc:"one's own; never of an anonymous survey"`
 	At         *time.Time      `json:"answered_at,omitempty"`
+
+	EnteredConsent string `json:"entered_consent,omitempty" example:"同意" doc:"for an owner: the answer to the consent question on a form that staff entered, in words"`
 }
 
 // GivenBy says for each of a resident's homes whether it has answered, and
@@ -110,6 +112,10 @@ func (s *Service) GivenBy(ctx context.Context, caller model.Caller, v *model.Sur
 	if err != nil {
 		return nil, fmt.Errorf("read what a resident answered: %w", err)
 	}
+	questions, err := Questions(v)
+	if err != nil {
+		return nil, err
+	}
 	out := make([]GivenAnswers, 0, len(own))
 	for _, h := range own {
 		g := GivenAnswers{PropertyID: h.PropertyID, Label: h.Label}
@@ -121,18 +127,33 @@ func (s *Service) GivenBy(ctx context.Context, caller model.Caller, v *model.Sur
 			if rows[i].PartyID != partyOf(v, h.PropertyID, caller.ID) {
 				continue
 			}
-			g.Answered = true
-			g.Final = outranks(&rows[i], h.Relation)
-			if rows[i].ResidentID == caller.ID {
-				g.At = &rows[i].AnsweredAt
-				if g.Answers, err = s.answersOf(&rows[i]); err != nil {
-					return nil, err
-				}
+			if err := s.describeResponse(&g, &rows[i], questions, caller.ID, h.Relation); err != nil {
+				return nil, err
 			}
 		}
 		out = append(out, g)
 	}
 	return out, nil
+}
+
+// describeResponse adds what a resident may read of their home's response: all of their own, and as an owner the consent
+// that staff entered.
+func (s *Service) describeResponse(g *GivenAnswers, row *model.SurveyResponse, questions []opinion.Question,
+	residentID string, relation model.Relation) error {
+	g.Answered = true
+	g.Final = outranks(row, relation)
+	answers, err := s.answersOf(row)
+	if err != nil {
+		return err
+	}
+	switch i := markedConsent(questions); {
+	case row.ResidentID == residentID:
+		g.At = &row.AnsweredAt
+		g.Answers = answers
+	case i >= 0 && row.Channel == model.SurveyAtDoor && relation == model.RelationOwner:
+		g.EnteredConsent = sayConsent(&questions[i], answers)
+	}
+	return nil
 }
 
 // partyOf is whose one answer it is.

@@ -182,6 +182,9 @@ func (s *Service) takeReply(ctx context.Context, v *model.Survey, r Reply,
 		if err := s.noteAnswered(tx, v.ID, row.ResidentID); err != nil {
 			return nil, err
 		}
+		if err := s.notifyOfEnteredConsent(tx, v, questions, row, answers); err != nil {
+			return nil, err
+		}
 		if r.attach != nil {
 			if err := r.attach(tx, row.ID); err != nil {
 				return nil, err

@@ -43,6 +43,8 @@ type Results struct {
 	Questions []opinion.Figure
 	Slices    []Slice
 	Kept      bool // whether the survey keeps by what the slices were asked for
+
+	entered *opinion.Tally // of the responses that staff entered; nil for none
 }
 
 // Slice are the figures of a part of the audience.
@@ -155,6 +157,7 @@ func (s *Service) addParts(db *gorm.DB, k *storedFigures, by Slicing, r *Results
 		if err != nil {
 			return err
 		}
+		r.entered = channels[string(model.SurveyAtDoor)]
 		r.Channels = make(map[string]int64, len(channels))
 		for channel, t := range channels {
 			r.Channels[channel] = t.N

@@ -80,6 +80,7 @@ type ResultsBody struct {
 	SlicesKept   bool               `json:"slices_kept" doc:"an anonymous survey keeps estates and buildings only"`
 	Slices       []SliceBody        `json:"slices,omitempty"`
 	Compared     *ComparedBody      `json:"compared,omitempty" doc:"the round before; for the office"`
+	Consent      *SurveyConsentBody `json:"consent,omitempty" doc:"of a survey with a consent question; for the office"`
 }
 
 // SurveyResults shows the figures of a survey.

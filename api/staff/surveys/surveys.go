@@ -260,7 +260,12 @@ func (h *handlers) surveyResults(ctx context.Context, survey *model.Survey, in *
 	if err != nil {
 		return nil, err
 	}
+	consent, err := h.Surveys.ReadConsent(ctx, r, by)
+	if err != nil {
+		return nil, err
+	}
 	body := surveybody.SurveyResults(r, by)
+	body.Consent = surveybody.NewSurveyConsent(consent)
 	body.Compared = surveybody.Compared(earlier)
 	return api.Answer(body), nil
 }

@@ -3,7 +3,18 @@ import { computed, reactive } from 'vue'
 import FormDialog from '../parts/FormDialog.vue'
 import { CODES } from '../words'
 import { choicesOf, takesSeveral, titleOf, UNKNOWN, type Question } from './answers'
-import { blockOf, fitsMatrix, formOf, gradesWithout, hasOptions, hasRange, isMatrix, linesOf } from './blockForm'
+import {
+  blockOf,
+  fitsConsent,
+  fitsMatrix,
+  formOf,
+  gradesWithout,
+  hasOptions,
+  hasRange,
+  isConsent,
+  isMatrix,
+  linesOf,
+} from './blockForm'
 import { blocksOf, numbersOf, type Block } from './blocks'
 import { SCALE_WORDS } from './grades'
 
@@ -55,7 +66,9 @@ const submit = async () => props.save(blockOf(form, props.questions, before))
       <label><input v-model="form.sensitive" type="checkbox" /> 涉及年龄、残疾、低保等</label>
       <label v-if="fitsMatrix(form)"><input v-model="form.matrix" type="checkbox" /> 矩阵题：几个项目逐项评价</label>
       <label v-if="takesSeveral(form)"><input v-model="form.wish" type="checkbox" /> 计入改造意愿排名</label>
+      <label v-if="fitsConsent(form)"><input v-model="form.consent" type="checkbox" /> 改造意愿题：问是否同意改造</label>
     </div>
+    <p v-if="isConsent(form) && form.type === 'yesno'" class="w soft">答“是”算作同意改造。</p>
     <label v-if="isMatrix(form)" class="w"
       >评价项目（每行一个）<textarea v-model="form.rows" rows="4" required />
     </label>
@@ -77,6 +90,11 @@ const submit = async () => props.save(blockOf(form, props.questions, before))
     </template>
     <template v-if="hasOptions(form)">
       <label class="w">选项（每行一个）<textarea v-model="form.options" rows="4" required /></label>
+      <label v-if="isConsent(form)" class="w"
+        >哪一项算作同意改造<select v-model="form.agreeLabel" required>
+          <option v-for="label in options" :key="label" :value="label">{{ label }}</option>
+        </select></label
+      >
       <label v-if="!isMatrix(form)" class="w"
         >在哪一项后留横线填写（如“其他”）<select v-model="form.lineAfter">
           <option value="">不留</option>

@@ -2,7 +2,7 @@
 import { ref } from 'vue'
 import { api, want } from '../api/client'
 import { daysAhead } from '../motions/draft'
-import DateTimeField from '../parts/DateTimeField.vue'
+import DateField from '../parts/DateField.vue'
 import FormDialog from '../parts/FormDialog.vue'
 
 const props = defineProps<{ id: string; closesAt: string }>()
@@ -20,7 +20,7 @@ async function extend() {
 <template>
   <FormDialog title="延长填写时间" deed="延长" :run="extend" @close="$emit('close')">
     <label class="w">延长原因（向住户公布）<input v-model="reason" required maxlength="200" /></label>
-    <DateTimeField v-model="until" class="w" label="新的截止时间" />
+    <DateField v-model="until" time class="w" label="新的截止时间" />
     <p class="w soft">尚未填写的住户可在手机端的“消息”中查看。已张贴的海报请重新打印。</p>
   </FormDialog>
 </template>

@@ -8,10 +8,12 @@ import AnswerFields from './AnswerFields.vue'
 import { sayAnswer, type Answers, type Question } from './answers'
 import BlockDialog from './BlockDialog.vue'
 import { blocksOf, headingOf, isReachable, numbersOf, type Block } from './blocks'
+import { newConsentQuestion } from './consent'
 import { SCALE_WORDS } from './grades'
 
 // The questions of a new survey: listed to be changed, or tried out as a form.
 const questions = defineModel<Question[]>({ required: true })
+const { consentUse = '' } = defineProps<{ consentUse?: string }>() // what the survey counts for
 const blocks = computed(() => blocksOf(questions.value))
 const edited = ref<number>()
 const trial = ref<Answers>()
@@ -23,6 +25,7 @@ function splice(index: number, count: number, ...added: Block[]) {
   if (lost)
     throw new Refusal(422, 'invalid', `这样改以后，“${headingOf(lost)}”的显示条件就对不上了。请先修改它的显示条件。`)
   if (blocksOf(all).length < next.length) throw new Refusal(422, 'invalid', '相邻两道矩阵题的题目不能相同。')
+  if (all.filter((q) => q.consent).length > 1) throw new Refusal(422, 'invalid', '一份问卷只能有一道改造意愿题。')
   questions.value = all
 }
 const rearrange = useAction(async (index: number, count: number, ...added: Block[]) => splice(index, count, ...added))
@@ -66,6 +69,7 @@ function describe(block: Block) {
         <button class="link" :aria-label="`删除第 ${i + 1} 题`" @click="rearrange.run(i, 1)">删除</button>
       </span>
       {{ headingOf(block) }}
+      <span v-if="block[0].consent" class="tag done">改造意愿题</span>
       <small class="soft">{{ describe(block) }}</small>
     </li>
   </ol>
@@ -74,7 +78,11 @@ function describe(block: Block) {
       {{ trial ? '结束试填' : '预览试填' }}
     </button>
     <button @click="((trial = undefined), (edited = blocks.length))">添加题目</button>
+    <button v-if="!questions.some((q) => q.consent)" @click="rearrange.run(0, 0, [newConsentQuestion(questions)])">
+      加上改造意愿题
+    </button>
   </p>
+  <p v-if="consentUse" class="hint" role="status">{{ consentUse }}</p>
   <BlockDialog
     v-if="edited !== undefined"
     :questions="questions"

@@ -11,7 +11,8 @@ import KeptNote from '../drafts/KeptNote.vue'
 import { useKept } from '../drafts/useKept'
 import { pageTurn } from '../drafts/versions'
 import ActionNote from '../parts/ActionNote.vue'
-import DateTimeField from '../parts/DateTimeField.vue'
+import DateField from '../parts/DateField.vue'
+import FileField from '../parts/FileField.vue'
 import LoadState from '../parts/LoadState.vue'
 import PageHead from '../parts/PageHead.vue'
 import { TABLE_FILES } from '../parts/tables'
@@ -20,6 +21,7 @@ import { loadEstateAudience, useEstateOf } from '../notices/audience'
 import AudienceFields from '../notices/AudienceFields.vue'
 import PublishDialog from '../parts/PublishDialog.vue'
 import { blocksOf, byNumber, headingOf } from './blocks'
+import { sayConsentUse } from './consent'
 import QuestionEditor from './QuestionEditor.vue'
 
 // A questionnaire begins from a ready one or from nothing. Its questions are edited here, or as a table.
@@ -69,13 +71,12 @@ const edited = new Map<string, typeof own.value>() // a look at another question
 watch(own, (list) => edited.set(form.template, list))
 const kept = useKept('surveys', { form, questions: own }, { draftId: () => '', variant })
 const questions = computed(() => own.value ?? template.value?.questions ?? [])
+const consentUse = computed(() => sayConsentUse(questions.value, form.audience.type, form.anonymous))
 const table = useAction(() => saveFile(api.GET('/api/v1/staff/survey-templates/questionnaire.xlsx', { params: { query: { code: form.template } }, parseAs: 'blob' }), form.title + '题目.xlsx'))
 const unread = ref<{ location: string; message: string }[]>([])
-const read = useAction(async (event: Event) => {
-  const input = event.target as HTMLInputElement
+const read = useAction(async ([file]: File[]) => {
   const body = new FormData()
-  body.append('file', input.files![0]!)
-  input.value = '' // so that the same file can be chosen again after it was mended
+  body.append('file', file!)
   unread.value = []
   const sheet = await want(api.POST('/api/v1/staff/questionnaires', { body: body as never })).catch(byCell)
   own.value = sheet.questions
@@ -125,17 +126,20 @@ async function publish() {
           <label class="w">标题<input v-model="form.title" maxlength="100" /></label>
           <label class="w">卷首语<textarea v-model="form.intro" rows="2" maxlength="2000" placeholder="居民答题前看到的话，可以不填" /></label>
           <div class="w form"><AudienceFields :model-value="form.audience" :own="given.data.value!.own" label="调查范围" @update:model-value="change({ audience: $event })" /></div>
-          <DateTimeField v-model="form.opens_at" label="开始" />
-          <DateTimeField v-model="form.closes_at" label="截止" />
+          <DateField v-model="form.opens_at" time label="开始" />
+          <DateField v-model="form.closes_at" time label="截止" />
           <div class="w ticks"><label><input v-model="form.anonymous" type="checkbox" /> 匿名（查不到各户的答案）</label></div>
           <div v-if="questions.some((q) => q.type === 'satisfaction')" class="w ticks"><label><input v-model="form.fairly_counts" type="checkbox" /> “基本满意”计入满意率</label></div>
         </div>
         <p class="hint">发布后{{ startWords(form.opens_at) }}，{{ fullDayAndTime(form.closes_at) }} 截止。</p>
       </section>
       <section class="card">
-        <QuestionEditor :key="form.template" :model-value="questions" @update:model-value="own = $event" />
+        <QuestionEditor :key="form.template" :model-value="questions" :consent-use="consentUse" @update:model-value="own = $event" />
         <p class="hint">也可以下载内置问卷的题目表格，在 Excel 里改好再选回来，它会替换上面的全部题目。</p>
-        <p class="ends"><button :disabled="table.busy.value || !template" @click="table.run">下载题目表格</button><label class="button">选择改好的表格<input type="file" :accept="TABLE_FILES" @change="read.run" /></label></p>
+        <div class="sheet">
+          <button :disabled="table.busy.value || !template" @click="table.run">下载题目表格</button>
+          <FileField :model-value="[]" single label="选择改好的表格" :accept="TABLE_FILES" @update:model-value="read.run" />
+        </div>
         <ActionNote :refused="table.refused.value ?? read.refused.value" :done="read.done.value">换成您的题目了。</ActionNote>
         <ul v-if="unread.length" class="checks" aria-label="表格的提醒">
           <li v-for="w in unread" :key="w.location + w.message"><span class="tag wait">提醒</span><span>{{ w.location }}：{{ w.message }}</span></li>
@@ -144,6 +148,7 @@ async function publish() {
     </div>
     <PublishDialog v-if="confirming" :title="form.title" :audience="form.audience" :run="publish" @close="confirming = false">
       <p>{{ startWords(form.opens_at) }}，{{ fullDayAndTime(form.closes_at) }} 截止。</p>
+      <p v-if="consentUse">{{ consentUse }}</p>
       <ol><li v-for="block in blocksOf(questions)" :key="block[0].code">{{ headingOf(block) }}</li></ol>
     </PublishDialog>
   </LoadState>
@@ -151,5 +156,6 @@ async function publish() {
 
 <style scoped>
 .cols { grid-template-columns: 1fr 1fr; }
+.sheet { display: flex; gap: 12px; align-items: flex-end; margin-top: 8px; }
 li { padding: 2px 0; }
 </style>

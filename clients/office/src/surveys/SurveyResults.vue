@@ -4,10 +4,12 @@ import { useRouter } from 'vue-router'
 import { useAction } from '../api/action'
 import { api, want } from '../api/client'
 import { useQuery } from '../api/query'
+import ChecklistCard from '../checklist/ChecklistCard.vue'
 import { daysAhead } from '../motions/draft'
 import { useEstateOf } from '../notices/audience'
 import ActionNote from '../parts/ActionNote.vue'
 import BarLine from '../parts/BarLine.vue'
+import BigFigure from '../parts/BigFigure.vue'
 import DeedDialog from '../parts/DeedDialog.vue'
 import LoadState from '../parts/LoadState.vue'
 import MenuButton from '../parts/MenuButton.vue'
@@ -21,6 +23,7 @@ import OtherAnswers from './OtherAnswers.vue'
 import { GRADES, gradesOf } from './grades'
 import DeedButton from '../parts/DeedButton.vue'
 import DownloadButton from '../parts/DownloadButton.vue'
+import SurveyConsent from './SurveyConsent.vue'
 import SurveyWishes from './SurveyWishes.vue'
 import { Refusal } from '../api/refusal'
 import { session } from '../api/session'
@@ -129,8 +132,10 @@ async function end() {
       <ExtendSurvey v-if="extending" :id="id" :closes-at="survey.closes_at" @changed="page.refresh" @close="extending = false" />
       <RemindDialog v-if="reminding" :id="id" of="surveys" title="提醒未填写的住户" @close="reminding = false" />
       <DeedDialog v-if="ending" title="提前结束这份问卷？" deed="结束" stay="不结束" :run="end" @close="ending = false"><p>{{ survey.title }}，已有 {{ count(results.responses) }} 户作答。结束后不能再填。</p></DeedDialog>
+      <ChecklistCard v-if="survey.status !== 'draft' && !survey.motion_id" :id="id" :key="survey.status + survey.closes_at" of="surveys" class="note" />
       <div class="cols">
         <div class="stack">
+          <SurveyConsent v-if="results.consent && survey.status !== 'draft' && !results.suppressed" :consent="results.consent" :survey="survey" />
           <section v-if="results.suppressed" class="card"><p>这是匿名问卷，收到 5 份以后才显示结果。</p></section>
           <section v-if="rated.length" class="card">
             <h2>满意率 <small>{{ count(results.responses) }} 户作答</small></h2>
@@ -154,7 +159,7 @@ async function end() {
         <div class="stack">
           <section class="card">
             <h2>作答户数</h2>
-            <p class="rate"><b>{{ results.response_rate.toFixed(2) }}%</b> {{ count(results.responses) }} / {{ count(results.base) }} 户</p>
+            <p class="rate"><BigFigure :value="results.response_rate.toFixed(2) + '%'" /> {{ count(results.responses) }} / {{ count(results.base) }} 户</p>
             <BarLine :whole="results.base" :parts="[{ value: results.responses }]" />
           </section>
           <SurveyWishes v-if="survey.questions.some((q) => q.wish)" :id="id" />
@@ -166,7 +171,7 @@ async function end() {
                 <tr v-for="s in results.slices" :key="s.key">
                   <td>{{ s.label }}</td>
                   <template v-if="!s.suppressed"><td class="n">{{ s.questions[overall]?.satisfaction_rate?.toFixed(2) }}{{ s.questions[overall]?.satisfaction_rate === undefined ? '' : '%' }}</td><td class="n soft">{{ count(s.responses ?? 0) }} 户</td></template>
-                  <td v-else class="n soft" colspan="2">不足 5 户，不单列</td>
+                  <td v-else class="n soft" colspan="2">为保护匿名，不单列</td>
                 </tr>
               </tbody>
             </table>
@@ -180,6 +185,5 @@ async function end() {
 <style scoped>
 .cols { grid-template-columns: 1.75fr 1fr; }
 .note { margin-bottom: 14px; }
-.rate b { font-size: 26px; }
 .t td.ask { min-width: 170px; }
 </style>

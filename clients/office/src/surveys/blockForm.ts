@@ -16,6 +16,10 @@ export const hasOptions = (form: BlockForm) => form.type === 'single' || takesSe
 export const fitsMatrix = (form: BlockForm) => ['satisfaction', 'scale', 'single', 'yesno'].includes(form.type)
 export const hasRange = (form: BlockForm) => form.type === 'scale' || form.type === 'number'
 export const isMatrix = (form: BlockForm) => form.matrix && fitsMatrix(form)
+export const fitsConsent = (form: BlockForm) => (form.type === 'single' || form.type === 'yesno') && !isMatrix(form)
+export const isConsent = (form: BlockForm) => form.consent && fitsConsent(form)
+/** The code of the option that means yes in a consent question. */
+export const AGREE = 'agree'
 /** Omitted holds the codes of the grades left out, parted by commas. */
 export const gradesWithout = (omitted: string): Coded[] =>
   Object.entries(CODES.grade)
@@ -37,6 +41,8 @@ export function formOf(block: Block = [{ code: '', type: 'single', label: '' }])
     required: !!q.required,
     sensitive: !!q.sensitive,
     wish: !!q.wish,
+    consent: !!q.consent,
+    agreeLabel: options.find((o) => o.code === AGREE)?.label ?? '同意',
     matrix: !!q.matrix,
     rows: q.matrix ? labelsOf(block).join('\n') : '',
     options: q.type === 'satisfaction' ? '' : labelsOf(options).join('\n'),
@@ -54,7 +60,7 @@ export function formOf(block: Block = [{ code: '', type: 'single', label: '' }])
 }
 
 /** Returns a source of codes that none of a list has. */
-function codesBeside(list: Coded[], letter: string) {
+export function codesBeside(list: Coded[], letter: string) {
   let n = 0
   return () => {
     do n++
@@ -71,7 +77,10 @@ function optionsOf(form: BlockForm, before: Coded[]): Question['options'] {
   if (form.type === 'satisfaction')
     return gradesWithout(form.omittedGrade).map((grade) => before.find((o) => o.code === grade.code) ?? grade)
   if (!hasOptions(form)) return undefined
-  return withCodes(linesOf(form.options), before, codesBeside(before, 'o')).map((option) => ({
+  const kept = isConsent(form)
+    ? [{ code: AGREE, label: form.agreeLabel }, ...before.filter((o) => o.code !== AGREE)]
+    : before
+  return withCodes(linesOf(form.options), kept, codesBeside(before, 'o')).map((option) => ({
     ...option,
     exclusive: takesSeveral(form) && form.exclusive.includes(option.label),
   }))
@@ -89,20 +98,25 @@ function findMistake(form: BlockForm, q: Question): string | undefined {
   if (isMatrix(form) && !rows.length) return '请填写评价项目，每行一个。'
   if (isMatrix(form) && choicesOf(q).length > MOST_COLUMNS) return `矩阵题最多 ${MOST_COLUMNS} 个选项或分值。`
   if (q.sensitive && (q.required || isMatrix(form))) return '涉及敏感个人信息的题不能设为必答，也不能做成矩阵题。'
+  if (q.consent && hasOptions(form) && !options.includes(form.agreeLabel)) return '请选择哪一项算作同意改造。'
+  if (q.consent && (q.sensitive || form.after)) return '改造意愿题每户都要问，不能有显示条件，也不能设为敏感信息。'
   if (form.after && !form.equals.length) return '请勾选答了什么才问本题。'
 }
 
 /** Turns the form into questions, or throws what is wrong with it. The server checks the rest on publishing. */
 export function blockOf(form: BlockForm, all: Question[], before?: Block): Block {
   const newCode = codesBeside(all, 'q')
+  // By its code the server knows the template's consent question, even without the mark.
+  const isUnmarked = before?.[0].code === AGREE && before[0].consent && !isConsent(form)
   const q: Question = {
-    code: before && !before[0].matrix ? before[0].code : '',
+    code: before && !before[0].matrix && !isUnmarked ? before[0].code : '',
     type: form.type,
     label: form.label.trim(),
     section: form.section.trim(),
     required: form.required,
     sensitive: form.sensitive,
     options: optionsOf(form, before?.[0].options ?? []),
+    ...(isConsent(form) && { consent: true }),
     ...(form.type === 'satisfaction' && form.omittedGrade && { grades: gradesWithout(form.omittedGrade).length }),
     ...(takesSeveral(form) && { least: fromField(form.least), most: fromField(form.most), wish: form.wish }),
     ...(hasRange(form) && { min: fromField(form.min), max: fromField(form.max) }),

@@ -27,9 +27,21 @@ const again = ref(false)
 const { data: survey, failed, show } = useQuery(() => 'survey.' + id.value, () =>
   call('get', '/api/v1/surveys/{id}', { path: { id: id.value } }),
 )
-const home = computed(() => survey.value?.my_responses.find((r) => !r.answered) ?? survey.value?.my_responses[0])
+const homes = computed(() => survey.value?.my_responses ?? [])
+const changed = ref('') // the home whose entered answer is being changed
+const home = computed(() => homes.value.find((r) => r.property_id === changed.value) ?? homes.value.find((r) => !r.answered) ?? homes.value[0])
+const entered = computed(() => homes.value.filter((r) => r.entered_consent))
+const isChecked = ref(false) // the owner has seen what staff entered
+const consentQuestion = computed(() => survey.value?.questions.find((q) => q.consent)?.label ?? '')
+const enteredHead = '工作人员替您家填了问卷'
+const sayEntered = (r: { label: string; entered_consent?: string }) => `${r.label}填的是“${r.entered_consent}”`
+function change(propertyId: string) {
+  changed.value = propertyId
+  again.value = true
+}
 const write = useWrite(() => 'survey.' + id.value, () => {
   again.value = false
+  changed.value = ''
   draft.value = undefined
   forgetBallotDraft(id.value) // the next person at this phone must not find the answers
 })
@@ -41,9 +53,8 @@ const title = computed(() => (survey.value && survey.value.title.length <= longe
 const thanks = computed(() => (survey.value?.unit === 'person' ? '您已经填好了' : '您家已经填好了'))
 const anonymity = ['这份问卷是匿名的', '工作人员只知道您填过，查不到哪份是您填的。所以交上去以后不能再改。']
 const whichHome = computed(() => {
-  const homes = survey.value?.unit === 'household' ? survey.value.my_responses : []
-  const done = homes.filter((r) => r.answered).length
-  return homes.length > 1 ? `${done ? `已经交了${done}份。` : ''}每套房填一份，现在填${home.value!.label}的。` : ''
+  const done = homes.value.filter((r) => r.answered).length
+  return survey.value?.unit === 'household' && homes.value.length > 1 ? `${done ? `已经交了${done}份。` : ''}每套房填一份，现在填${home.value!.label}的。` : ''
 })
 const preface = computed(() =>
   [whichHome.value, ...(survey.value?.anonymous ? anonymity : []), survey.value?.intro ?? ''].filter(Boolean),
@@ -80,6 +91,24 @@ function finish(answers: Answers, ticked: string[]) {
 </script>
 <template>
   <NotHandedIn v-if="survey && held" :title="title" :who="survey.title" :words="held.words" :no-network="noNetwork" @again="write.again" />
+  <Screen v-else-if="survey && entered.length && !isChecked && !again" :title="title" :who="survey.title" :aloud="[enteredHead, consentQuestion, ...entered.map(sayEntered)]">
+    <view class="ask">{{ enteredHead }}</view>
+    <view class="lead plain">{{ consentQuestion }}</view>
+    <view v-for="r in entered" :key="r.property_id" class="paper list">
+      <view class="row"><view class="strong">{{ sayEntered(r) }}</view></view>
+      <button v-if="open" class="row" @click="change(r.property_id)">
+        <view>
+          <view class="strong">不对，我自己填</view>
+          <view class="small">{{ endDay(survey.closes_at) }}以前都可以</view>
+        </view>
+      </button>
+    </view>
+    <view v-if="!open" class="lead">调查已经截止了。填得不对的，请跟社区说。</view>
+    <template #foot>
+      <button v-if="open && !home?.answered" class="do" @click="isChecked = true">没错，填下一套</button>
+      <NextButton v-else />
+    </template>
+  </Screen>
   <Screen v-else-if="survey && home?.answered && !again" :title="title" :who="survey.title" :aloud="[thanks]">
     <view class="ask huge good">{{ thanks }}</view>
     <view class="lead plain">谢谢您。{{ home.answered_at ? near(home.answered_at) + '交的。' : '' }}</view>

@@ -1,0 +1,47 @@
+package surveybody
+
+import (
+	"gongdi/model/rule/opinion"
+	"gongdi/service/surveys"
+)
+
+// PlaceConsentBody counts the homes of a place by their answer to the consent question.
+type PlaceConsentBody struct {
+	EstateID      string `json:"estate_id,omitempty" doc:"in the list of estates"`
+	Label         string `json:"label"`
+	Homes         int64  `json:"homes"`
+	Participating *int64 `json:"participating,omitempty" doc:"answered the question, also with 不清楚; left out where anonymity hides it"`
+	Agree         *int64 `json:"agree,omitempty"`
+	Agreed        bool   `json:"agreed" doc:"the survey is closed, two thirds of this estate's homes took part and two thirds of those agreed"`
+	Verdict       string `json:"verdict,omitempty" example:"同意改造" doc:"of a whole estate, once the survey is closed"`
+}
+
+// SurveyConsentBody is the result of a survey's consent question.
+type SurveyConsentBody struct {
+	PlaceConsentBody
+	ByStaff int64              `json:"by_staff" doc:"answers to the question that staff entered; 0 in an anonymous survey"`
+	Estates []PlaceConsentBody `json:"estates" doc:"of a community's or a street's survey"`
+}
+
+// NewSurveyConsent shows the result of a consent question; nil for none.
+func NewSurveyConsent(c *surveys.ConsentResults) *SurveyConsentBody {
+	if c == nil {
+		return nil
+	}
+	body := &SurveyConsentBody{PlaceConsentBody: newPlaceConsent(c.Whole), ByStaff: c.Whole.ByStaff}
+	for _, estate := range c.Estates {
+		body.Estates = append(body.Estates, newPlaceConsent(estate))
+	}
+	return body
+}
+
+func newPlaceConsent(p surveys.PlaceConsent) PlaceConsentBody {
+	_, isAgreed := opinion.DecideConsent(p.Homes, p.Participating, p.Agree)
+	body := PlaceConsentBody{EstateID: p.EstateID, Label: p.Label, Homes: p.Homes, Agreed: p.IsFinal && isAgreed,
+		Verdict: p.Verdict()}
+	if !p.IsHidden {
+		body.Participating = &p.Participating
+		body.Agree = &p.Agree
+	}
+	return body
+}

@@ -1,0 +1,60 @@
+package document
+
+import "fmt"
+
+// SurveyConsent is the result of a survey's consent question (改造意愿).
+type SurveyConsent struct {
+	Places []SurveyConsentPlace // the whole audience, then its estates
+	Notes  []string
+}
+
+// SurveyConsentPlace counts the homes of one place. Verdict is empty where the count decides nothing.
+type SurveyConsentPlace struct {
+	Label, Verdict              string
+	Homes, Participating, Agree int64
+	IsHidden                    bool
+}
+
+// consentShare is rounded down, so that a share below two thirds never reads as reaching it.
+func consentShare(part, whole int64) string {
+	if whole == 0 {
+		return "—"
+	}
+	return shareText(part * 10_000 / whole)
+}
+
+func (s *sheet) drawSurveyConsent(c *SurveyConsent) {
+	t := table{columns: []column{{"范围", 2, flushLeft}, {"应答户数", 1, centred}, {"参与户数", 1, centred},
+		{"占应答", 1, centred}, {"同意户数", 1, centred}, {"占参与", 1, centred}, {"结论", 2, flushLeft}}}
+	for _, p := range c.Places {
+		counts := []string{"—", "—", "—", "—"}
+		if !p.IsHidden {
+			counts = []string{fmt.Sprint(p.Participating), consentShare(p.Participating, p.Homes),
+				fmt.Sprint(p.Agree), consentShare(p.Agree, p.Participating)}
+		}
+		row := append([]string{p.Label, fmt.Sprint(p.Homes)}, counts...)
+		t.rows = append(t.rows, append(row, p.Verdict))
+	}
+	const heading = "改造意愿"
+	s.needHeight(s.headingHeight(heading) + tableStart)
+	s.drawHeading(heading)
+	s.drawTable(t.filled())
+	for _, note := range c.Notes {
+		s.drawNote(note)
+	}
+}
+
+func (c *SurveyConsent) writeSheet(b *book) {
+	t := b.newSheet("改造意愿", field{"范围", 40}, field{"应答户数", 10}, field{"参与户数", 10}, field{"同意户数", 10}, field{"结论", 24})
+	for _, p := range c.Places {
+		if p.IsHidden {
+			t.addRow(p.Label, p.Homes, "", "", p.Verdict)
+		} else {
+			t.addRow(p.Label, p.Homes, p.Participating, p.Agree, p.Verdict)
+		}
+	}
+	for _, note := range c.Notes {
+		t.addRow(note, "", "", "", "")
+	}
+	t.finishSheet()
+}

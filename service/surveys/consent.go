@@ -1,0 +1,155 @@
+package surveys
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"gorm.io/gorm"
+
+	"gongdi/model"
+	"gongdi/model/rule/opinion"
+	"gongdi/service/messages"
+	"gongdi/service/registry"
+)
+
+// ConsentCount counts homes by their answer to the consent question. A hidden one has no counts.
+type ConsentCount struct {
+	Participating, Agree int64
+	ByStaff              int64 // how many of them staff entered; 0 in an anonymous survey
+	IsHidden             bool
+}
+
+// PlaceConsent is the consent of a survey's audience, or of one estate in it.
+type PlaceConsent struct {
+	ConsentCount
+	EstateID, Label string
+	Homes           int64
+	IsFinal         bool // the survey is closed and the place is a whole estate: the count decides
+}
+
+// ConsentResults are the answers to a survey's consent question.
+type ConsentResults struct {
+	Question string
+	Whole    PlaceConsent
+	Estates  []PlaceConsent // of a community's or a street's survey
+}
+
+// markedConsent returns the index of the question that is marked as the consent question, or -1.
+func markedConsent(questions []opinion.Question) int {
+	return slices.IndexFunc(questions, func(q opinion.Question) bool { return q.Consent })
+}
+
+// countFinalConsent counts an estate's consent in a closed survey that some of its homes answered. The figure can lack
+// answers: a restart loses the place of a few anonymous ones. The consent is then hidden, unless they could not change
+// the outcome.
+func countFinalConsent(f opinion.Figure, homes, answered int64) ConsentCount {
+	participating, agree := f.CountConsent()
+	lacking := max(answered-participating-f.Missing, 0)
+	hasQuorum, isAgreed := opinion.DecideConsent(homes, participating, agree)
+	for _, more := range []int64{0, lacking} {
+		quorum, agreed := opinion.DecideConsent(homes, participating+lacking, agree+more)
+		if quorum != hasQuorum || agreed != isAgreed {
+			return ConsentCount{IsHidden: true}
+		}
+	}
+	return ConsentCount{Participating: participating, Agree: agree}
+}
+
+// ReadConsent returns the consent in a survey's results, or nil without a consent question. It reads the slices by
+// estate unless by says that the results have them.
+func (s *Service) ReadConsent(ctx context.Context, r *Results, by Slicing) (*ConsentResults, error) {
+	v := r.Survey
+	questions, err := Questions(v)
+	if err != nil {
+		return nil, err
+	}
+	i := markedConsent(questions)
+	if i < 0 {
+		return nil, nil
+	}
+	isClosed := v.StatusAt(s.Now()) == model.SurveyClosed
+	out := &ConsentResults{Question: questions[i].Label}
+	out.Whole = PlaceConsent{Label: v.AudienceLabel, Homes: r.Base, IsFinal: isClosed && v.AudienceType == model.ToEstate}
+	out.Whole.IsHidden = r.Hidden
+	if !r.Hidden {
+		out.Whole.Participating, out.Whole.Agree = r.Questions[i].CountConsent()
+	}
+	if door := r.entered; door != nil {
+		figure := door.Figure(i)
+		out.Whole.ByStaff, _ = figure.CountConsent()
+	}
+	if !isWide(v) {
+		return out, nil
+	}
+	if by != ByEstate {
+		if r, err = s.Results(ctx, v, ByEstate); err != nil {
+			return nil, err
+		}
+	}
+	out.Estates, err = readEstateConsents(s.DB.Read(ctx), r, i, isClosed)
+	return out, err
+}
+
+func readEstateConsents(db *gorm.DB, r *Results, question int, isClosed bool) ([]PlaceConsent, error) {
+	answered := map[string]int64{}
+	if isClosed {
+		var rows []askedEstate
+		query := "SELECT h.estate_id, COUNT(r.party_id) AS answered FROM survey_homes h" + joinAnswer(r.Survey) +
+			" WHERE h.survey_id = ? GROUP BY h.estate_id"
+		if err := db.Raw(query, r.Survey.ID).Scan(&rows).Error; err != nil {
+			return nil, fmt.Errorf("count who answered survey %s by estate: %w", r.Survey.ID, err)
+		}
+		for _, row := range rows {
+			answered[row.EstateID] = row.Answered
+		}
+	}
+	out := make([]PlaceConsent, len(r.Slices))
+	for i, slice := range r.Slices {
+		out[i] = PlaceConsent{EstateID: slice.Key, Label: slice.Label, Homes: slice.Base, IsFinal: isClosed}
+		switch {
+		case slice.Hidden:
+			out[i].IsHidden = true
+		case isClosed:
+			out[i].ConsentCount = countFinalConsent(slice.Questions[question], slice.Base, answered[slice.Key])
+		default:
+			out[i].Participating, out[i].Agree = slice.Questions[question].CountConsent()
+		}
+	}
+	return out, nil
+}
+
+// sayConsent words a home's answer to the consent question, as its owner reads it.
+func sayConsent(q *opinion.Question, answers opinion.Answers) string {
+	answer, isGiven := answers[q.Code]
+	if !isGiven {
+		return "没有回答"
+	}
+	return opinion.Say(q, answer)
+}
+
+// notifyOfEnteredConsent tells a home's bound owners that staff entered its answer to the consent question, or replaced
+// an earlier form by one without it. As with a ballot, the message does not show the answer.
+func (s *Service) notifyOfEnteredConsent(tx *gorm.DB, v *model.Survey, questions []opinion.Question,
+	row *model.SurveyResponse, answers opinion.Answers) error {
+	i := markedConsent(questions)
+	if i < 0 || row.Channel != model.SurveyAtDoor {
+		return nil
+	}
+	if _, isGiven := answers[questions[i].Code]; !isGiven && row.Version == 1 {
+		return nil
+	}
+	var door string
+	if err := tx.Raw("SELECT label FROM properties WHERE id = ?", row.PropertyID).Scan(&door).Error; err != nil {
+		return fmt.Errorf("read the door of a home in survey %s: %w", v.ID, err)
+	}
+	text := fmt.Sprintf("工作人员替您家填了改造意愿，请您看一下\n%s，%s。填得不对，%s以前可以自己改。",
+		door, v.Title, messages.FormatInstant(v.ClosesAt))
+	return registry.SendToOwners(tx, row.PropertyID, messages.Notification{
+		Kind: messages.AnswerEntered, AboutType: "survey", AboutID: v.ID, Text: text,
+		PushText: "工作人员替您家填了问卷，请核对",
+		Fields: map[string]string{
+			"title": v.Title, "estate": v.AudienceLabel, "closes": messages.FormatInstant(v.ClosesAt),
+		},
+	}, s.Now())
+}

@@ -1,0 +1,47 @@
+package surveys
+
+import (
+	"fmt"
+
+	"gongdi/model"
+	"gongdi/model/rule/opinion"
+	"gongdi/service/document"
+)
+
+const consentRule = "一个小区三分之二以上的住户回答本题，其中三分之二以上同意，为同意改造。答“不清楚”的算作参与，不算同意；没有回答本题的不算参与。"
+
+// Verdict says in the office's words what a final count means for its estate; it is empty for any other count.
+func (p PlaceConsent) Verdict() string {
+	hasQuorum, isAgreed := opinion.DecideConsent(p.Homes, p.Participating, p.Agree)
+	switch {
+	case !p.IsFinal:
+		return ""
+	case p.IsHidden:
+		return "不公布，不计入改造意愿"
+	case isAgreed:
+		return "同意改造"
+	case hasQuorum:
+		return "同意不足三分之二"
+	default:
+		return "参与不足三分之二"
+	}
+}
+
+// newConsentReport puts the consent as it is printed; nil for none.
+func newConsentReport(v *model.Survey, c *ConsentResults) *document.SurveyConsent {
+	if c == nil {
+		return nil
+	}
+	out := &document.SurveyConsent{Notes: []string{"题目：" + c.Question, consentRule}}
+	if !isWide(v) && v.AudienceType != model.ToEstate {
+		out.Notes = append(out.Notes, "本问卷只调查了小区的一部分，不计入小区的改造意愿。")
+	}
+	if !v.Anonymous {
+		out.Notes = append(out.Notes, fmt.Sprintf("本题的 %d 份回答中，由工作人员代为录入 %d 份。", c.Whole.Participating, c.Whole.ByStaff))
+	}
+	for _, p := range append([]PlaceConsent{c.Whole}, c.Estates...) {
+		out.Places = append(out.Places, document.SurveyConsentPlace{Label: p.Label, Verdict: p.Verdict(), Homes: p.Homes,
+			Participating: p.Participating, Agree: p.Agree, IsHidden: p.IsHidden})
+	}
+	return out
+}
