@@ -159,7 +159,9 @@ func TestACommunitysSurveyIsCountedForEachEstate(t *testing.T) {
 			}
 		}
 
-		other := e.column("SELECT code FROM areas WHERE parent = ? AND code <> ?", apitest.Street, e.community)[0]
+		e.Upload(e.clerk, staffAPI+"roster-imports", "list.csv",
+			[]byte("小区,社区,楼栋,单元,楼层,房号,用途,面积,产权人\n别的小区,石岭社区,1栋,1单元,1,101,住宅,80,测试乙\n")).Want(201)
+		other := e.column("SELECT area_code FROM estates WHERE name = '别的小区'")[0]
 		e.relocate(e.clerk, e.ids[0], object{"area_code": other}).Want(200)
 		e.Post(e.clerk, staffAPI+"surveys/"+id+"/copy", nil).Want(201)
 		apitest.Check(t, h.Surveys.Erase(t.Context(), h.Now().Add(time.Hour)))

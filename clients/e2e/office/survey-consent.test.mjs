@@ -1,0 +1,74 @@
+// A survey's consent question: marked in the editor, entered by staff, corrected by the owner, and read by estate.
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { bind, makePerson, phone } from '../phone/world.mjs'
+import { savePicture } from '../pictures.mjs'
+import { deskOf } from './desk.mjs'
+import { openMenu } from './menus.mjs'
+import { call, logIn } from './staff.mjs'
+import { download, fill, inspect, makeEstate } from './tasks.mjs'
+
+const at = deskOf('street')
+const picture = (page, name) => savePicture(page, `survey-consent-${name}`, { fullPage: true })
+let token, estate, id
+
+test('the editor says what counts, and marks one question', async () => {
+  token = await logIn('street')
+  estate = await makeEstate(token, '意愿')
+  const { page, dialog, click, send } = await at('street', `/surveys/new?estate=${estate.id}&template=willingness`)
+  await page.getByText('改造意愿题计入小区的改造意愿').waitFor()
+  await picture(page, 'template')
+  await fill(page, { 问卷内容: '自己出题', 标题: '改造意愿调查' })
+  await page.getByText('这份问卷不算改造意愿调查').waitFor()
+  await click('加上改造意愿题')
+  await click('添加题目')
+  await dialog.getByLabel('题目', { exact: true }).fill('您家愿意改造吗')
+  await fill(dialog, { 选项: '愿意\n不愿意', 改造意愿题: true })
+  await dialog.getByLabel('哪一项算作同意改造').selectOption('愿意')
+  await inspect(page, 'survey-consent-dialog')
+  await click('确定')
+  await dialog.getByText('只能有一道改造意愿题').waitFor()
+  await dialog.getByRole('checkbox', { name: /改造意愿题/ }).uncheck()
+  await send('确定')
+  await click('删除第 1 题')
+  await click('修改第 1 题')
+  await dialog.getByRole('checkbox', { name: /改造意愿题/ }).check()
+  await dialog.getByLabel('哪一项算作同意改造').selectOption('愿意')
+  await picture(page, 'dialog')
+  await send('确定')
+  await click('发布')
+  await click('确认发布')
+  await page.waitForURL(/surveys\/(?!new)/)
+  id = page.url().split('/').pop()
+})
+
+test('an owner reads what staff entered for her home, and changes it', async (t) => {
+  const owner = makePerson()
+  await bind(owner, estate.homes[0].id, 'owner')
+  const [{ code }] = (await call(token, 'GET', '/surveys/' + id)).questions
+  for (const home of estate.homes.slice(0, 9))
+    await call(token, 'PUT', `/surveys/${id}/responses/${home.id}`, { visit: 'answered', answers: { [code]: 'agree' } })
+  const p = await phone(t, owner)
+  await p.go('inbox/index')
+  await p.tap(/工作人员替您家填了改造意愿/)
+  await p.sees(/填的是“愿意”/)
+  await picture(p.page, 'entered')
+  await p.tap(/不对，我自己填/)
+  await p.tap('不愿意')
+  await p.tap('交上去')
+  await p.sees('您家已经填好了')
+})
+
+test('the results and the report count agreement, participation and entries', async () => {
+  const { page, click, send } = await at('street', '/surveys/' + id)
+  await page.getByText('问卷结束后才作数').waitFor()
+  await picture(page, 'running')
+  await openMenu(page, '更多')
+  await click('提前结束')
+  await send('结束')
+  await page.getByText('同意改造', { exact: true }).waitFor()
+  assert.match((await page.locator('.figures').innerText()).replace(/\s/g, ''), /参与9\/12户，75.00%同意8\/9户，88.88%/)
+  await inspect(page, 'survey-consent')
+  await openMenu(page, '打印')
+  assert.match((await download(page, '打印报告')).replace(/\s/g, ''), /9份回答中，由工作人员代为录入8份/)
+})
