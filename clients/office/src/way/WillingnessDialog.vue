@@ -4,6 +4,7 @@ import { useRouter } from 'vue-router'
 import { api, want } from '../api/client'
 import { newDraft, setMatter, wordingOf } from '../motions/draft'
 import FormDialog from '../parts/FormDialog.vue'
+import { CONSENT_RULE } from '../surveys/consent'
 
 // The one place where willingness is asked: by a vote, by a vote with the questionnaire, or by the questionnaire.
 const props = defineProps<{ id: string; name: string }>()
@@ -12,7 +13,7 @@ const router = useRouter()
 const FORMS = {
   vote: ['只问是否同意改造', '每户答一道题，封存后出具结果。'],
   both: ['问是否同意，并附调查问卷', '同一张表上再问想改什么、愿不愿出资，供编制方案时参考。'],
-  survey: ['只做入户问卷', '不出具表决结果；三分之二的住户作答即可。'],
+  survey: ['只做入户问卷', '不出具表决结果；' + CONSENT_RULE],
 }
 const form = ref<keyof typeof FORMS>()
 let motionId = '' // so that a second try drafts no second vote
@@ -20,7 +21,7 @@ let motionId = '' // so that a second try drafts no second vote
 async function draftVoteWithQuestionnaire(): Promise<string> {
   const { items } = await want(api.GET('/api/v1/staff/survey-templates'))
   const { title, intro, questions: all } = items.find((template) => template.code === 'household_wishes')!
-  const questions = all.filter((question) => question.code !== 'agree') // the vote asks that
+  const questions = all.filter((question) => !question.consent) // the vote asks that
   const draft = { ...newDraft(), scope: { type: 'estate' as const, id: props.id } }
   setMatter(draft, 'willingness', props.name)
   motionId ||= (await want(api.POST('/api/v1/staff/motions', { body: { ...draft, text: wordingOf(draft) } }))).id
