@@ -24,7 +24,7 @@ type Consents struct {
 	Willing, Scheme         project.Consent
 	WillingVote, SchemeVote voting.VoteState      // of the whole estate, whether or not the consent rests on them
 	Survey                  *surveys.EstateSurvey // the latest closed one with a consent question
-	Satisfaction            *surveys.EstateSurvey // the latest closed one that the estate answered
+	Satisfaction            *surveys.EstateSurvey // the latest closed one that the estate answered, else the latest closed
 
 	Running []*model.Motion // the votes that Willing and Scheme wait for
 }
@@ -141,7 +141,7 @@ func (r *records) findConsents(estateID string) (Consents, error) {
 		if c.Survey == nil && e.Consent != nil {
 			c.Survey = e
 		}
-		if c.Satisfaction == nil && e.Satisfaction && e.Answered > 0 && r.isOver(e) {
+		if e.Satisfaction && r.isOver(e) && (c.Satisfaction == nil || c.Satisfaction.Answered == 0 && e.Answered > 0) {
 			c.Satisfaction = e
 		}
 	}
@@ -254,7 +254,7 @@ func (r *records) addSurveys(p *project.Progress, c *Consents) {
 			p.Answered = e.Answered
 		}
 	}
-	if e := c.Satisfaction; e != nil {
+	if e := c.Satisfaction; e != nil && e.Answered > 0 {
 		p.Satisfaction = p.AcceptedOn != "" && !e.EndedAt.Before(p.AcceptedOn.Start())
 	}
 	for i := range r.surveys[p.EstateID] {

@@ -204,8 +204,9 @@ func TestAProjectGoesThroughFiveGates(t *testing.T) {
 		group := s.Post(s.clerk, own+"/bodies", map[string]any{"kind": "group", "name": "东门新村居民自治小组", "members": 5,
 			"set_up_on": s.day(-1), "file_ids": []string{s.paperPicture(t)}}).Want(201)
 		s.Put(s.clerk, own+"/management", self).Want(200)
-		survey := s.survey(estate, nil)
-		s.Post(s.clerk, "/api/v1/staff/surveys/"+survey+"/close", nil).Want(200)
+		s.fillSurvey(s.survey(estate, nil), estate, 0, nil)
+		gate("evaluation", "satisfaction")
+		s.fillSurvey(s.survey(estate, nil), estate, 1, fields{"s": "satisfied"})
 		body := "/bodies/" + group.Text("bodies", 0, "id")
 		s.Post(s.clerk, own+body+"/end", map[string]any{"on": s.day(0), "reason": "换届"}).Want(200)
 		s.Post(s.clerk, own+body+"/end", map[string]any{"on": s.day(0), "reason": "换届"}).Code(409, "body_ended")

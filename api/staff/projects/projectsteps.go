@@ -52,7 +52,7 @@ type consentsBody struct {
 	Willing      *consentBody `json:"willingness,omitempty"`
 	Scheme       *consentBody `json:"scheme,omitempty"`
 	Survey       *askedBody   `json:"survey,omitempty" doc:"the latest closed survey with a consent question"`
-	Satisfaction *askedBody   `json:"satisfaction,omitempty" doc:"the latest closed survey that the estate answered"`
+	Satisfaction *askedBody   `json:"satisfaction,omitempty" doc:"the latest closed survey that the estate answered, else the latest closed"`
 
 	WillingAgreement *reporting.Agreement `json:"willingness_agreement,omitempty" doc:"as the gate reads it, from whichever source counts"`
 	SchemeAgreement  *reporting.Agreement `json:"scheme_agreement,omitempty"`

@@ -26,7 +26,7 @@ type estateWay struct {
 	Verdict          project.Verdict                `json:"verdict,omitempty" doc:"of the findings: eligible, incomplete, not_eligible or excluded"`
 	Agreement        api.Maybe[reporting.Agreement] `json:"agreement" doc:"the consent to the scheme, else the willingness, as on the board"`
 	WillingAgreement api.Maybe[reporting.Agreement] `json:"willingness_agreement"`
-	Satisfaction     api.Maybe[estateSatisfaction]  `json:"satisfaction" doc:"the latest closed survey that the estate answered"`
+	Satisfaction     api.Maybe[estateSatisfaction]  `json:"satisfaction" doc:"the latest closed survey that the estate answered, else the latest closed"`
 }
 
 type estateSatisfaction struct {
