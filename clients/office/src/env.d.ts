@@ -1,2 +1,1 @@
 /// <reference types="vite/client" />
-declare module 'element-plus/es/locale/lang/zh-cn'

@@ -5,6 +5,5 @@ import { router } from './router'
 import './styles/tokens.css'
 import './styles/office.css'
 import './styles/phone.css'
-import './styles/element.css'
 
 createApp(App).use(router).mount('#app')

@@ -12,9 +12,9 @@ defineProps<{ satisfaction: NonNullable<Page['way']['satisfaction']> }>()
 <template>
   <section class="card" aria-label="满意度">
     <h2><LineIcon name="smile" />满意度 <RouterLink :to="'/surveys/' + satisfaction.survey_id">看问卷</RouterLink></h2>
-    <template v-if="typeof satisfaction.rate_bp === 'number'">
-      <p class="headline"><BigFigure label="满意率" :value="satisfaction.rate_bp / 100 + '%'" /></p>
-      <BarLine :whole="10_000" :parts="[{ value: satisfaction.rate_bp }]" />
+    <template v-if="typeof satisfaction.satisfied_percent === 'number'">
+      <p class="headline"><BigFigure label="满意率" :value="satisfaction.satisfied_percent + '%'" /></p>
+      <BarLine :whole="100" :parts="[{ value: satisfaction.satisfied_percent }]" />
       <p class="hint">
         {{ count(satisfaction.homes) }} 户，收到 {{ count(satisfaction.answers) }} 份答卷。满意率按答卷计算。
       </p>

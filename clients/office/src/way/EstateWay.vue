@@ -28,13 +28,13 @@ const notes = computed((): Record<number, string> => {
     satisfaction,
     works_done_bp: built,
   } = props.way
-  const rate = satisfaction?.rate_bp
+  const rate = satisfaction?.satisfied_percent
   const byStage: Record<string, string | undefined> = {
     survey: VERDICTS[verdict ?? ''],
     willingness: willingness?.words,
     vote: agreement?.matter === 'scheme' ? agreement.words : '',
     works: stage === 'works' ? `已完成 ${(built ?? 0) / 100}%` : '',
-    evaluation: typeof rate === 'number' ? `满意率 ${rate / 100}%` : '',
+    evaluation: typeof rate === 'number' ? `满意率 ${rate}%` : '',
   }
   return STAGES.map((code) => byStage[code] ?? '')
 })
