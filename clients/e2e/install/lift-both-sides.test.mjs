@@ -29,7 +29,7 @@ const { openDesk } = await import('../office/desk.mjs')
 const { call, logIn } = await import('../office/staff.mjs')
 const { fill, inspect, makeEstate, openPicture, PICTURE } = await import('../office/tasks.mjs')
 const { ask, bind, login, makePerson } = await import('../phone/world.mjs')
-const { openOwner } = await import('./lift-owner.mjs')
+const { openOwner } = await import('./owner.mjs')
 
 const launched = launch()
 after(async () => {
