@@ -45,6 +45,8 @@ export function makeClock() {
       }
       await passDays(0, ...pages)
     },
+    /** Returns how many days, with their fraction, lie between the clock and an instant. */
+    daysUntil: (instant) => (Date.parse(instant) - now()) / DAY,
     /** Returns the date so many days from the clock's today. */
     day: (days = 0) => dayAhead(passed + days),
     remove: () => rmSync(folder, { recursive: true }),

@@ -29,7 +29,7 @@ const SLOW = {
   'install/package': 150, // it compiles nfpm on a new machine
   'phone/cut': 95,
   'install/lift-both-sides': 140,
-  'install/estate-way': 90,
+  'install/estate-both-sides': 140,
   'county/cases': 90,
   'office/counting': 75,
   'phone/send-first': 60,

@@ -1,164 +1,143 @@
-// From an empty installation to 已完成 by each step's green button. The clock moves; ballots come through the API.
-// GONGDI names a built program.
+// From an empty installation to 已完成: the clerk follows her green button, and an owner her top card. One home votes on
+// paper, and the other four through the API. The clock moves. GONGDI names a built program.
 import assert from 'node:assert/strict'
 import { execFileSync, spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { mkdtempSync, rmSync } from 'node:fs'
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { after, before, test } from 'node:test'
-import { open } from '../browser.mjs'
+import { after, test } from 'node:test'
 import { makeClock } from '../clock.mjs'
-import { fill, PICTURE } from '../office/tasks.mjs'
-import { workbookOf } from '../office/workbook.mjs'
-import { savePicture } from '../pictures.mjs'
+import { scan } from './camera.mjs'
 
-const [FIRST_PASSWORD, PASSWORD] = ['Wen-Teng-2027', 'Wen-Teng-2028']
-const root = mkdtempSync(join(tmpdir(), 'gongdi-estate-way-'))
+const FIRST_PASSWORD = 'Wen-Teng-2027'
+const PASSWORD = 'Wen-Teng-2028'
+const ROOMS = ['101', '102', '201', '202', '301', '302'] // the owner's, the paper's, and the others
+const NUMBER = '19900000101'
+const SHARE = '平均每户 8,000.00 元（6 户，共 48,000.00 元）'
+const MOST_CLICKS = 75
+
+const root = mkdtempSync(join(tmpdir(), 'gongdi-estate-'))
+const program = process.env.GONGDI ?? join(root, 'gongdi')
+if (!process.env.GONGDI) execFileSync('go', ['build', '-o', program, '.'], { cwd: new URL('../../..', import.meta.url) })
 const clock = makeClock()
-let server, link, browser, page, seen, dialog
-let clicks = 0
-let isMidway = false
+const running = []
 
-before(async () => {
-  const program = process.env.GONGDI ?? join(root, 'gongdi')
-  if (!process.env.GONGDI)
-    execFileSync('go', ['build', '-o', program, '.'], { cwd: new URL('../../..', import.meta.url) })
-  const env = { GONGDI_LOG_LEVEL: 'error', GONGDI_LISTEN: '127.0.0.1:0', ...clock.env }
-  server = spawn(program, ['serve'], { cwd: root, env, stdio: ['ignore', 'pipe', 'inherit'] })
+/** Starts the program, and returns the first address that it prints. */
+async function start(args, settings) {
+  const wechat = { GONGDI_WECHAT_APPID: 'wx-test', GONGDI_WECHAT_SECRET: 'secret' }
+  const env = { GONGDI_LOG_LEVEL: 'error', ...wechat, ...clock.env, ...settings }
+  const child = spawn(program, args, { cwd: root, env, stdio: ['ignore', 'pipe', 'inherit'] })
+  running.push(child)
   let printed = ''
-  for await (const part of server.stdout.iterator({ destroyOnReturn: false })) {
-    link = (printed += part).match(/(http\S+)\n/)?.[1]
-    if (link) break
+  for await (const part of child.stdout.iterator({ destroyOnReturn: false })) {
+    const address = (printed += part).match(/(http\S+)\n/)?.[1]
+    if (address) return address
   }
-  ;({ browser, page, seen } = await open({ width: 1366, height: 650 }))
-  page.setDefaultTimeout(30_000)
-  dialog = page.getByRole('dialog')
-})
+  throw new Error('no address was printed: ' + printed)
+}
+
+const standin = await start(['wechat-standin', '--listen', '127.0.0.1:0'])
+const link = await start(['serve'], { GONGDI_LISTEN: '127.0.0.1:0', GONGDI_WECHAT_BASE_URL: standin })
+process.env.BASE = new URL(link).origin
+
+// These read BASE when they are loaded.
+const { launch, open } = await import('../browser.mjs')
+const { fill, inspect, PICTURE } = await import('../office/tasks.mjs')
+const { workbookOf } = await import('../office/workbook.mjs')
+const { ask, login } = await import('../phone/world.mjs')
+const { openOwner } = await import('./owner.mjs')
+
+const launched = launch()
+const { page, seen } = await open({ width: 1366, height: 768 }, {}, launched)
+page.setDefaultTimeout(30_000)
+const dialog = page.getByRole('dialog')
 
 after(async () => {
-  await browser?.close()
-  if (server?.kill()) await once(server, 'exit')
+  await (await launched).close()
+  for (const child of running) if (child.kill()) await once(child, 'exit')
   clock.remove()
   rmSync(root, { recursive: true })
 })
 
-/** A test that goes on from the one before it, and fails at once if that did not reach its end. */
-function part(name, walk) {
-  test(name, async () => {
-    assert.ok(!isMidway, 'an earlier part failed')
-    isMidway = true
-    await walk()
-    isMidway = false
-  })
+// The work for residents is counted apart: checklists, the paper and the collection.
+const effort = { file: { clicks: 0, fields: 0 }, residents: { clicks: 0, fields: 0 } }
+let counted = effort.file
+
+async function forResidents(work) {
+  counted = effort.residents
+  await work()
+  counted = effort.file
+}
+
+async function click(control) {
+  await control.first().click()
+  counted.clicks++
+}
+
+function findControl(name, within = page) {
+  const named = { name, exact: true }
+  return within.getByRole('button', named).or(within.getByRole('link', named))
 }
 
 /** Presses the green button of that name; one of another colour is not found. */
-async function press(name, within = page) {
-  const named = { name, exact: true }
-  const control = within.getByRole('button', named).or(within.getByRole('link', named))
-  await control.and(page.locator('.go')).first().click()
-  clicks++
+const press = (name, within) => click(findControl(name, within).and(page.locator('.go')))
+const pressAnyColour = (name, within) => click(findControl(name, within))
+
+async function enter(form, values) {
+  await fill(form, values)
+  counted.fields += Object.keys(values).length
 }
 
 async function submit(deed, values = {}) {
   await dialog.waitFor()
-  await fill(dialog, values)
-  await press(deed, dialog)
+  await enter(dialog, values)
+  await pressAnyColour(deed, dialog)
+  await dialog.waitFor({ state: 'detached' }).catch(async () => assert.fail('not sent: ' + (await dialog.innerText())))
 }
-
-async function pressAnyColour(name, within = page) {
-  await within.getByRole('button', { name, exact: true }).click()
-  clicks++
-}
-
-/** Confirms what cannot be undone, whose button is never green. */
-const confirm = (name) => pressAnyColour(name, dialog)
 
 async function doStep(button, deed, values) {
   await press(button, page.getByLabel(/^(下一步|继续办理)$/))
   if (deed) await submit(deed, values)
 }
 
-async function backTo(stage, code) {
-  await doStep('回到试点小区')
-  await expectStep(stage, code)
+async function download(name, within) {
+  const [file] = await Promise.all([page.waitForEvent('download'), pressAnyColour(name, within)])
+  return readFileSync(await file.path())
 }
+
+const readPDF = (pdf) => execFileSync('pdftotext', ['-', '-'], { input: pdf }).toString().replace(/\s/g, '')
+const assertPrinted = (pdf, words) => assert.ok(readPDF(pdf).includes(words.replace(/\s/g, '')), words)
 
 async function expectStep(stage, code) {
   await page.locator(`[data-step=${code}]`).waitFor()
-  assert.match(await page.locator('[aria-current=step]').innerText(), new RegExp('^' + stage))
-  await savePicture(page, `way-${code}`)
+  assert.match(await page.locator('[aria-current=step]').innerText(), new RegExp(stage))
+  await inspect(page, `estate-${stage}-${code}`)
+}
+
+async function backTo(stage, code) {
+  await pressAnyColour('回到试点小区')
+  await expectStep(stage, code)
 }
 
 async function logIn(username, password) {
-  await page.getByLabel('用户名').fill(username)
+  await enter(page, { 用户名: username })
   await page.getByLabel('密码', { exact: true }).fill(password)
   await press('登录')
 }
 
+/** Comes back to the page that was left open. */
 async function logInAgain() {
   await page.reload()
   await logIn('first', PASSWORD)
 }
 
-/** Comes back so many days later to the page that was left open. */
-async function passDays(days) {
-  await clock.passDays(days, page)
-  await logInAgain()
-}
+const tokenOf = async (username) => (await ask('POST', '/staff/session', { username, password: PASSWORD })).token
+const asClerk = async (method, path, body) => ask(method, '/staff' + path, body, await tokenOf('first'))
 
-async function call(token, method, path, body) {
-  const headers = { 'Content-Type': 'application/json', Authorization: 'Bearer ' + token }
-  const url = new URL('/api/v1/staff' + path, link)
-  const answer = await fetch(url, { method, headers, body: JSON.stringify(body) })
-  const text = await answer.text()
-  assert.ok(answer.ok, `${method} ${path}: ${text}`)
-  return text && JSON.parse(text)
-}
-const tokenOf = async (username) => (await call('', 'POST', '/session', { username, password: PASSWORD })).token
-
-/** Every household agrees on paper, and a colleague checks the papers where the vote asks for that. */
-async function agreeAll() {
-  const [clerk, colleague] = [await tokenOf('first'), await tokenOf('second')]
-  const [vote] = (await call(clerk, 'GET', '/motions?status=open')).items
-  for (const { voter_id: voter } of (await call(clerk, 'GET', `/motions/${vote.id}/voters`)).items) {
-    const path = `/motions/${vote.id}/ballots/${voter}`
-    await call(clerk, 'PUT', path, { channel: 'paper', choice: 'agree', signed_on: clock.day() })
-    if (vote.paper_check === 'double') await call(colleague, 'POST', path + '/confirm', {})
-  }
-  return vote
-}
-
-/** From a vote's draft to the notice of its result. */
-async function holdVote(stage, daysToStart) {
-  await press('发布')
-  await dialog.getByLabel('将要发布的内容').waitFor()
-  await confirm('发布')
-  await backTo(stage, 'collect_ballots')
-  await clock.passDays(daysToStart + 1, page)
-  await clock.passClose(link, await agreeAll(), () => tokenOf('first'), page)
-  await logInAgain()
-  await expectStep(stage, 'count_and_seal')
-  await doStep('去计票')
-  await press('封存结果')
-  await confirm('封存结果')
-  await doStep('起草结果公示')
-  await publishNotice()
-}
-
-async function publishNotice() {
-  await press('发布公示')
-  await confirm('确认发布')
-}
-
-async function completeStep(name) {
-  await press(`完成“${name}”`)
-}
-
-part('the setup and the list of owners lead to the estate', async () => {
+async function setUp() {
   await page.goto(link)
-  await fill(page, {
+  await enter(page, {
     '县（区）名称': '织金县',
     县级行政区划代码: '520524',
     '街道（乡镇）名称': '文腾街道',
@@ -167,125 +146,294 @@ part('the setup and the list of owners lead to the estate', async () => {
   await press('下一步')
   for (const [title, username] of Object.entries({ 系统管理员: 'boss', 工作人员一: 'first', 工作人员二: 'second' })) {
     const account = page.getByRole('group', { name: title })
-    await fill(account, { 姓名: '测试', 用户名: username })
+    await enter(account, { 姓名: '测试', 用户名: username })
     for (const field of [/^(初始)?密码/, '确认密码']) await account.getByLabel(field).fill(FIRST_PASSWORD)
   }
   await press('下一步')
   await page.getByLabel('最后 4 位').waitFor()
   const [passphrase] = (await page.locator('body').textContent()).match(/(\w{4}-){5}\w{4}/)
-  await page.getByLabel('最后 4 位').fill(passphrase.slice(-4))
+  await enter(page, { '最后 4 位': passphrase.slice(-4) })
   await press('下一步')
-  await press('跳过，下一步')
-  await fill(page, { 社区名称: '城东社区', 工作人员姓名: '测试', 用户名: 'east' })
+  await press(/下一步$/)
+  await enter(page, { 社区名称: '城东社区', 工作人员姓名: '测试', 用户名: 'east' })
   await press('建立社区和账号')
   await press('前往登录')
-
   for (const username of ['second', 'first']) {
     await logIn(username, FIRST_PASSWORD)
-    await fill(page, { 现在的密码: FIRST_PASSWORD, 新密码: PASSWORD })
+    await enter(page, { 现在的密码: FIRST_PASSWORD, 新密码: PASSWORD })
     await press('修改密码')
     if (username === 'second') await pressAnyColour('退出')
   }
-  await press('导入名册')
-  const homes = ['101', '102', '201'].map((room, i) => ['试点小区', '1栋', '1单元', room, '80', `${'赵钱孙'[i]}测试`])
-  const head = ['小区', '楼栋', '单元', '房号', '建筑面积', '产权人']
-  await page.setInputFiles('input[type=file]', workbookOf('名册.xlsx', [head, ...homes]))
-  await page.getByLabel('试点小区属于哪个社区').selectOption('城东社区')
-  await press('照这样再核对')
-  await press(/^存入 3 套/)
-  await press('进入试点小区')
-  await page.locator('[data-step=fill_findings]').waitFor()
-})
+}
 
-part('findings, willingness and the project', async () => {
+async function importList() {
+  await press('导入名册')
+  const head = ['小区', '楼栋', '单元', '房号', '建筑面积', '产权人', '联系电话']
+  const homes = ROOMS.map((room, i) => ['试点小区', '1栋', '1单元', room, '80', '赵钱孙李周吴'[i] + '测试', '19900000' + room])
+  await page.setInputFiles('input[type=file]', workbookOf('名册.xlsx', [head, ...homes]))
+  await enter(page, { 试点小区属于哪个社区: '城东社区' })
+  await press('照这样再核对')
+  await press(/^存入 6 套/)
+  await press('进入试点小区')
+}
+
+/** Publishes the open draft and prepares the vote as its checklist says. Returns what was printed. */
+async function publishVote(stage) {
+  await press('发布')
+  await dialog.getByLabel('将要发布的内容').waitFor()
+  await submit('发布')
+  const printed = {}
+  await forResidents(async () => {
+    await doStep('张贴公告')
+    printed.notice = await download('打印公告', dialog)
+    await submit('已张贴', { 张贴照片: PICTURE })
+    await doStep('打印表决票')
+    printed.ballots = await download('生成 PDF', dialog)
+    await doStep('复制通知', '复制')
+  })
+  await backTo(stage, 'collect_ballots')
+  await forResidents(() => doStep('登记送票', '登记已当面送达', { 全选: true }))
+  return printed
+}
+
+/** Returns a picture of a home's ballot, as a scanner would. */
+function scanBallot(ballots, room) {
+  const pages = execFileSync('pdftotext', ['-', '-'], { input: ballots }).toString().split('\f')
+  const number = String(pages.findIndex((text) => text.includes('1单元' + room) && text.includes('交回截止')) + 1)
+  const buffer = execFileSync('pdftoppm', ['-jpeg', '-r', '110', '-f', number, '-l', number, '-singlefile', '-'], {
+    input: ballots,
+  })
+  return { name: '表决票.jpg', mimeType: 'image/jpeg', buffer }
+}
+
+/** Types one home's ballot in from its paper, and follows the checklist until nothing is left. */
+async function enterPaper(ballots, vote) {
+  const backToEstate = async () => {
+    await page.goBack()
+    await page.locator('[data-step=collect_ballots]').waitFor()
+  }
+  await doStep('去录入')
+  await page.setInputFiles('input[type=file]', scanBallot(ballots, ROOMS[1]))
+  await page.getByText('尚未投票').waitFor()
+  await page.keyboard.press('1')
+  await page.keyboard.press('Enter')
+  await page.getByText('本次已录入 1 张').waitFor()
+  await backToEstate()
+  await inspect(page, 'estate-warnings')
+  await pressAnyColour('收票登记', page.getByLabel('下一步'))
+  await page.getByLabel('方式').selectOption('box')
+  await enter(page, { 张数: '1', 地点: '门厅', 经手人: '甲某、乙某' })
+  await pressAnyColour('登记')
+  await page.getByText('登记成功').waitFor()
+  if (vote.paper_check === 'double') {
+    const [{ voter_id: voter }] = (await asClerk('GET', `/motions/${vote.id}/papers`)).items
+    await ask('POST', `/staff/motions/${vote.id}/ballots/${voter}/confirm`, {}, await tokenOf('second'))
+  }
+  await backToEstate()
+  await doStep('登记抽查', '已抽查')
+}
+
+async function bindOthers(estateId) {
+  const { version } = await ask('GET', '/public/privacy')
+  for (const room of ROOMS.slice(2)) {
+    const token = await login(room)
+    const { items } = await ask('GET', `/estates/${estateId}/properties`, undefined, token)
+    const { code } = await ask('POST', '/_standin/phone-codes', { openid: room, phone: '19900000' + room })
+    const home = items.find((one) => one.room === room)
+    const request = { property_id: home.id, relation: 'owner', phone_code: code, privacy_version: version }
+    assert.equal((await ask('POST', '/me/bindings', request, token)).status, 'verified')
+  }
+}
+
+/** The other homes vote, and the last of them says no. */
+async function castOthers(vote) {
+  for (const room of ROOMS.slice(2)) {
+    const token = await login(room)
+    const [{ voter_id: voter }] = (await ask('GET', '/motions/' + vote.id, undefined, token)).my_ballots
+    await ask('PUT', `/motions/${vote.id}/ballots/${voter}`, { choice: room === '302' ? 'oppose' : 'agree' }, token)
+  }
+}
+
+async function comeInByCode(owner, notice) {
+  const [, path, scene] = /^standin:\/\/pages\/(.+)\?scene=(.+)$/.exec(scan(notice, '-r 150'))
+  await owner.go(`${path}?scene=${scene}`)
+  await owner.tap('去投票')
+  await owner.settled()
+  await owner.tap(ROOMS[0])
+  await owner.button('允许').tap() // WeChat's panel for messages
+  await owner.tap('用微信手机号')
+  await owner.tap('允许')
+  await owner.reads(/^\s*同意/, 'bound')
+}
+
+async function castBallot(owner, picture, ...texts) {
+  await owner.begin('去投票', picture)
+  for (const words of texts) await owner.reads(words, picture)
+  await owner.tap(/^\s*同意/)
+  await owner.tap('提交：同意')
+  await owner.reads('投好了', picture + '-done')
+}
+
+async function readPublicity(owner, words, picture) {
+  await owner.begin('去看看公示', picture)
+  await owner.reads(words, picture)
+  await Promise.all([owner.page.waitForResponse('**/confirm'), owner.tap('知道了')])
+}
+
+/** Lets a vote open, has everybody vote, seals it without a warning and posts its result. */
+async function holdVote(stage, ballots, owner, castOwn) {
+  const [vote] = (await asClerk('GET', '/motions')).items.filter(({ status }) => status !== 'closed')
+  await clock.passDays(Math.ceil(clock.daysUntil(vote.opens_at)) + 1, page, owner.page)
+  await logInAgain()
+  await castOwn(vote)
+  await castOthers(vote)
+  await page.reload()
+  await forResidents(() => enterPaper(ballots, vote))
+  await expectStep(stage, 'collect_ballots')
+  await clock.passClose(link, vote, () => tokenOf('first'), page, owner.page)
+  await logInAgain()
+  await expectStep(stage, 'count_and_seal')
+  assert.deepEqual((await asClerk('GET', `/motions/${vote.id}/seal-preflight`)).warnings, [])
+  await doStep('封存结果', '封存结果')
+  await page.getByRole('group', { name: '同意比例' }).getByText('83.33%').first().waitFor()
+  await doStep('起草结果公示')
+  await press('发布公示')
+  await forResidents(async () => {
+    const sheet = await download('打印张贴')
+    for (const words of ['83.33%', '参与情况表']) assertPrinted(sheet, words)
+  })
+  await readPublicity(owner, /83\.33%/, stage + '-result')
+}
+
+async function askWillingness(owner) {
   await doStep('填写摸底表')
-  await dialog.locator('select').first().waitFor()
-  for (const [i, answer] of (await dialog.locator('select').all()).entries())
-    await answer.selectOption(i < 5 ? 'yes' : 'no')
-  await savePicture(page, 'way-findings')
+  await pressAnyColour('各项都符合改造条件', dialog)
   await submit('保存', { 建成年份: '1994', 排查依据: '房屋档案，入户排查' })
   await expectStep('摸底', 'ask_willingness')
   await doStep('征询意愿')
-  await dialog.getByLabel('并附调查问卷').check()
+  await dialog.getByLabel('只问是否同意改造').check()
+  counted.fields++
   await submit('起草')
-  await holdVote('意愿', 1)
+  const { notice, ballots } = await publishVote('意愿')
+  await holdVote('意愿', ballots, owner, async (vote) => {
+    await comeInByCode(owner, notice)
+    await castBallot(owner, 'willingness')
+    await bindOthers(vote.scope.id)
+  })
   await doStep('立项', '立项', { 列入哪一年的计划: clock.day().slice(0, 4) })
-  await expectStep('方案', 'complete_step')
-  await doStep('去确认')
-  await completeStep('摸底调查')
-})
+  await expectStep('方案', 'write_scheme')
+  assert.match(await page.getByRole('list', { name: '阶段' }).innerText(), /同意 5\/6 户/)
+  assert.doesNotMatch(await page.locator('main').innerText(), /待补|还缺/)
+}
 
-part('the scheme is written, posted and passed', async () => {
+async function passScheme(owner) {
   await doStep('编制方案')
   const work = page.getByRole('checkbox').first()
   const name = await work.evaluate((box) => box.parentElement.textContent.trim())
   await work.check()
-  await fill(page, { [name + '的数量']: '120', [name + '的概算，元']: '30000' })
-  await page.getByLabel(name + '的概算，元').press('Tab')
-  await pressAnyColour('增加一笔')
-  await page.getByRole('combobox', { name: /^来源/ }).selectOption('fiscal')
+  counted.fields++
+  await enter(page, { [name + '的数量']: '120', [name + '的概算，元']: '660000' })
+  await pressAnyColour('增加财政资金')
   await page.getByLabel('财政出资依据').selectOption('public_infrastructure')
-  await press('保存')
-  await press('公布方案')
-  await confirm('确认发布')
-  await page.getByLabel('继续办理').getByText('起草方案公示').waitFor()
-  await savePicture(page, 'way-scheme')
-  await doStep('起草方案公示')
-  await publishNotice()
+  counted.fields++
+  await forResidents(async () => {
+    await enter(page, { 金额: '612000' })
+    await pressAnyColour('增加居民出资')
+  })
+  await press('公布并公示')
+  await submit('确认发布')
   await backTo('方案', 'wait_publicity')
-  await passDays(20) // holidays can put off the end of the publicity
+  await readPublicity(owner, SHARE, 'scheme')
+
+  await clock.passDays(20, page, owner.page) // holidays can put off the end of the publicity
+  await logInAgain()
   await doStep('发起方案表决')
-  await holdVote('表决', 16)
-  await doStep('按方案填写台账', '填入台账')
-  await doStep('填写台账', '保存', { 责任单位: '县住建局', 责任人: '测试' })
-  await completeStep('设计')
-})
+  const { notice, ballots } = await publishVote('表决')
+  for (const paper of [notice, ballots]) {
+    for (const words of [SHARE, '612,000.00']) assertPrinted(paper, words)
+    assert.doesNotMatch(readPDF(paper), /已落实/)
+  }
+  await holdVote('表决', ballots, owner, () => castBallot(owner, 'scheme-vote', SHARE))
+  await doStep('按方案填写台账', '填入台账', { 责任单位: '县住建局', 责任人: '测试' })
+}
 
-part('works, acceptance and evaluation lead to 已完成', async () => {
-  const file = { 文件: PICTURE }
-  await doStep('上传材料', '上传', file)
-  await page.getByLabel('继续办理').getByText('登记招标', { exact: true }).waitFor()
-  await savePicture(page, 'way-project')
-  await doStep('登记招标', '上传', { 招标日期: clock.day(), ...file })
-  await doStep('填写台账', '保存', { 施工单位: '测试建筑公司' })
-  await doStep('登记开工日期', '保存', { 实际开工: clock.day() })
-  await doStep('登记完工日期', '保存', { 实际完工: clock.day() })
-  await page.reload() // the bar outlasts it
-  await doStep('上传进度', '上传', { 工程做到: '100' })
-  await doStep('登记完成量', '保存', { '计划 120': '120' })
-  await completeStep('项目建设')
-  await doStep('登记验收', '保存', { 验收日期: clock.day(), 结论: '合格' })
-  await doStep('上传材料', '上传', file)
-  await doStep('登记上报日期', '保存', { 报县政府办公室日期: clock.day() })
-  await doStep('登记移交', '保存', { 移交街道日期: clock.day() })
-  await doStep('上传移交记录', '上传', file)
-  await completeStep('工程验收和移交')
+async function collectShare(owner) {
+  await forResidents(async () => {
+    await doStep('发起筹资')
+    await dialog.getByText('共 6 套房屋').waitFor()
+    await submit('发布筹资')
+  })
+  await owner.begin('看怎么出', 'pay')
+  await owner.reads(/8,000/, 'pay')
+  await doStep('确认方案', '确认')
+}
 
+async function buildAndHandOver() {
+  const today = clock.day()
+  await doStep('上传评审材料', '上传', { 文件: PICTURE })
+  await doStep('登记招标', '保存', { 招标日期: today, 中标: PICTURE, 施工单位: '测试建筑公司' })
+  await doStep('登记开工日期', '保存', { 开工日期: today })
+  await doStep('登记完工', '保存', { 完工日期: today, 已经核对: true })
+  await doStep('登记验收', '保存', { 验收日期: today, 结论: '合格', 居民参与: '没有居民代表', 验收报告: PICTURE })
+  await doStep('登记上报日期', '保存', { 报县政府办公室日期: today })
+  await doStep('登记移交', '保存', { 移交街道日期: today, 移交记录: PICTURE })
+}
+
+async function answerSurvey(owner) {
+  await owner.begin('去填', 'survey')
+  for (let n = 1; n <= 10; n++) {
+    await owner.sees(`第${n}题`)
+    await owner.tap(/^\s*满意/)
+  }
+  await owner.sees('第11题')
+  await owner.tap(/^9$/)
+  await owner.sees('第12题')
+  await owner.tap('这题不答')
+  await owner.tap('交上去')
+  await owner.reads('填好了', 'answered')
+}
+
+async function evaluate(owner) {
   await doStep('发起满意度调查')
   await press('发布')
-  await confirm('确认发布')
+  await submit('确认发布')
+  await forResidents(async () => {
+    await doStep('张贴海报', '已张贴')
+    await Promise.all([page.waitForEvent('download'), doStep('打印纸质问卷')])
+    await doStep('复制通知', '复制')
+  })
   await backTo('评估', 'collect_answers')
-  await passDays(15)
-  await doStep('登记管理方式', '先登记自治组织', { 方式: '自治', 居民一年共交: '2400' })
-  await dialog.getByLabel('种类').waitFor()
-  await submit('登记', {
+  await answerSurvey(owner)
+  await clock.passDays(15, page)
+  await logInAgain()
+  await doStep('登记管理方式', '登记', {
+    方式: '自治',
+    居民一年共交: '2400',
     种类: '自治小组',
     人数: '3',
     名称: '试点小区自治小组',
     成立日期: clock.day(),
     备案材料: PICTURE,
   })
-  await dialog.getByLabel('居民一年共交').waitFor()
-  await submit('登记')
-  await doStep('去确认')
-  await completeStep('评估完善')
-  await doStep('回到试点小区')
+}
+
+test('green buttons lead the office and an owner from an empty installation to 已完成', async (t) => {
+  await setUp()
+  await importList()
+  const fieldsOfSetup = counted.fields
+  const owner = await openOwner(t, 'zhao', 'estate-owner', { number: NUMBER })
+  await askWillingness(owner)
+  await passScheme(owner)
+  await collectShare(owner)
+  await buildAndHandOver()
+  await evaluate(owner)
+
   await page.getByRole('heading', { name: /^已完成/ }).waitFor()
   assert.equal(await page.getByRole('region', { name: '还缺' }).count(), 0)
-  await savePicture(page, 'way-done')
-  assert.deepEqual(
-    seen.errors.filter((error) => !error.includes('Failed to load resource')),
-    [],
-  )
-  console.log(`# from an empty installation to 已完成: ${clicks} clicks`)
+  assert.match(await page.getByRole('region', { name: '满意度' }).innerText(), /1\s*\/\s*6/)
+  await inspect(page, 'estate-done')
+  const errors = seen.errors.filter((error) => !error.includes('Failed to load resource'))
+  assert.deepEqual(errors, [])
+  t.diagnostic(`${JSON.stringify(effort)}; ${fieldsOfSetup} of the fields are the setup's`)
+  assert.ok(effort.file.clicks <= MOST_CLICKS, `${effort.file.clicks} clicks`)
 })

@@ -93,6 +93,7 @@ async function draftPlan(clerk, token, { name, homes }) {
   const { page, dialog, click, send } = clerk
   await press(page.locator('.nav').getByRole('link', { name: '小区', exact: true })) // once, on sitting down
   await press(page.getByRole('link', { name, exact: true }))
+  await click('新建')
   await press(page.getByRole('link', { name: '电梯方案' }))
   await page.getByRole('combobox', { name: /^单元/ }).selectOption({ label: '1栋1单元' })
   await fill(page, { 方案名称: '方案一', '总价（元）': '300000', 分摊方式: '按楼层系数', '302 单独系数': '3' })
@@ -268,8 +269,8 @@ test('green buttons lead the office and two owners from a lift’s plan to its s
   await Promise.all(people.map((person, i) => bind(person, estate.homes[i].id)))
   const clerk = await sitDown('street', '街道')
   const colleague = await sitDown('community', '社区')
-  const ground = await openOwner(t, people[0], 'ground')
-  const upstairs = await openOwner(t, people[5], 'upstairs')
+  const ground = await openOwner(t, people[0], 'lift-ground')
+  const upstairs = await openOwner(t, people[5], 'lift-upstairs')
   async function agreeOnStage(stage, { page }, owner) {
     await page.locator('[aria-label=阶段] [aria-current=step]', { hasText: stage }).waitFor()
     await owner.looksAtLift(stage)
@@ -291,7 +292,9 @@ test('green buttons lead the office and two owners from a lift’s plan to its s
   assert.deepEqual([scope.id, kind, subject], [unit, 'special', 'lift'])
   await clerk.click('发布')
   await clerk.send('发布')
-  await clerk.goOn('收集表决票')
+  await clerk.goOn('张贴公告')
+  await clerk.send('已张贴')
+  await press(clerk.page.getByRole('link', { name: /^回到/ }))
   await agreeOnStage('表决', clerk, ground)
   await ground.tap('看投票')
   await seeSite(ground, 'upcoming')
@@ -312,7 +315,7 @@ test('green buttons lead the office and two owners from a lift’s plan to its s
   await clerk.click('封存结果')
   await clerk.send('封存结果')
   await clerk.goOn('公示表决结果')
-  await publishNotice(clerk)
+  await clerk.click('发布公示')
   await clerk.goOn('还差 4 户签字')
   await clerk.page.getByRole('heading', { name: '业主在手机上提的意见 1 件' }).waitFor()
   await agreeOnStage('签字', clerk, upstairs)

@@ -1,4 +1,4 @@
-// An owner in the lift's journey. The only address that the phone opens is that of the home screen.
+// An owner in a journey of both sides. Every act starts on the home screen's top card.
 import assert from 'node:assert/strict'
 import { findBarriers } from '../phone/unsighted.mjs'
 import { phone } from '../phone/world.mjs'
@@ -10,9 +10,10 @@ import { savePicture } from '../pictures.mjs'
  * @param {import('node:test').TestContext} t
  * @param {string} openid
  * @param {string} name for the pictures
+ * @param {object} [options] of the phone
  */
-export async function openOwner(t, openid, name) {
-  const p = await phone(t, openid)
+export async function openOwner(t, openid, name, options) {
+  const p = await phone(t, openid, options)
   const card = p.page.locator('.top-card:visible')
   await p.go('home/index')
 
@@ -28,7 +29,7 @@ export async function openOwner(t, openid, name) {
     await p.settled()
     await p.closePanel()
     assert.deepEqual(await findBarriers(p.page), [], picture)
-    await savePicture(p.page, `lift-${name}-${picture}`)
+    await savePicture(p.page, `${name}-${picture}`)
   }
 
   return Object.assign(p, {
