@@ -30,21 +30,27 @@ func (h *handlers) addStanding(ctx context.Context, b *projectBody, v *projects.
 	if err != nil {
 		return err
 	}
+	next := newOutsidersStep(standing.Next, caller, v)
+	if caller.May(model.ReadRegistry) {
+		if next, err = waybody.ReadNextStep(ctx, h.Reporting, standing.Next); err != nil {
+			return err
+		}
+	}
 	b.Stage = standing.Stage
 	b.Delays = v.ListDelays(quantity.DateOf(h.Projects.Now()))
 	b.Completion = standing.Completion
 	b.Way = &projectWay{Stage: standing.Stage, Since: standing.Since, Step: standing.Step,
-		StepNames: projects.StepStageNames, Next: newNextStep(standing.Next, caller, v)}
+		StepNames: projects.StepStageNames, Next: next}
 	for _, lack := range standing.Lacking {
 		b.Way.Lacking = append(b.Way.Lacking, lack.Stage)
 	}
 	return nil
 }
 
-// newNextStep shapes a step also for the roles that read no estate: the county and the departments.
-func newNextStep(step *way.Step, caller model.Caller, v *projects.View) api.Maybe[waybody.NextStepBody] {
-	if step == nil || caller.May(model.ReadRegistry) {
-		return waybody.NewNextStep(step, caller)
+// newOutsidersStep shapes a step for the roles that read no estate: the county and the departments.
+func newOutsidersStep(step *way.Step, caller model.Caller, v *projects.View) api.Maybe[waybody.NextStepBody] {
+	if step == nil {
+		return api.Maybe[waybody.NextStepBody]{}
 	}
 	if !strings.HasPrefix(step.Link, "/projects/") { // only its name: the rest tells of votes and surveys
 		return api.Some(waybody.NextStepBody{Step: way.Step{Code: step.Code, Title: step.Title, Role: step.Role,
