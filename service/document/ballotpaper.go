@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"io"
 	"regexp"
-	"slices"
 	"strings"
 	"time"
 
@@ -160,8 +159,9 @@ func (s *sheet) drawContinuation(v *PaperVoter) {
 }
 
 // explanation is what stands above the question: the summary and the text, without repeating
-// each other or the question, which stands at the boxes.
-func (m PaperMotion) explanation() string {
+// each other or the question, which stands at the boxes. Lines that both have, such as what a home would pay, are
+// returned apart: they stand at the boxes too, on the page that is signed.
+func (m PaperMotion) explanation() (above, atBoxes string) {
 	question, summary := strings.TrimSpace(m.Question), strings.TrimSpace(m.Summary)
 	text := "\n" + strings.TrimSpace(blankLines.ReplaceAllString(lineEnds.Replace(m.Text), "\n")) + "\n"
 	if question != "" {
@@ -170,11 +170,23 @@ func (m PaperMotion) explanation() string {
 			text = "\n" + strings.TrimPrefix(text[1:], question)
 		}
 	}
-	if summary = blankLines.ReplaceAllString(summary, "\n"); summary != question && !strings.Contains(text, summary) {
-		isInText := func(line string) bool { return strings.Contains(text, "\n"+line+"\n") }
-		text = strings.Join(slices.DeleteFunc(strings.Split(summary, "\n"), isInText), "\n") + text
+	summary = blankLines.ReplaceAllString(summary, "\n")
+	if summary == question || strings.Contains(text, summary) {
+		return strings.TrimSpace(text), ""
 	}
-	return strings.TrimSpace(text)
+	var own, shared []string
+	for line := range strings.SplitSeq(summary, "\n") {
+		if before, after, found := strings.Cut(text, "\n"+line+"\n"); found {
+			text = before + "\n" + after
+			shared = append(shared, line)
+		} else {
+			own = append(own, line)
+		}
+	}
+	if len(shared) > 0 {
+		summary = strings.Join(own, "")
+	}
+	return strings.TrimSpace(summary + text), strings.Join(shared, "\n")
 }
 
 func (p Papers) isSurvey() bool { return len(p.Motions) > 0 && p.Motions[0].Kind == Willingness }
@@ -247,10 +259,14 @@ func (s *sheet) drawBallot(p Papers, v *PaperVoter) {
 	for i, m := range p.Motions {
 		s.drawHeading(m.heading())
 		page := s.pages
-		if text := m.explanation(); text != "" {
+		text, atBoxes := m.explanation()
+		if text != "" {
 			s.drawParagraph(text)
 		}
 		ticking := bodyLead * 5
+		if atBoxes != "" { // two lines of the reserve are spare
+			ticking += max(s.sizedHeight(bodySize, atBoxes)-2*bodyLead, 0)
+		}
 		note := strings.TrimSpace(v.Notes[i] + "\n" + m.Replaces)
 		if note != "" {
 			ticking += s.sizedHeight(bodySize, note)
@@ -261,6 +277,9 @@ func (s *sheet) drawBallot(p Papers, v *PaperVoter) {
 		s.keepTogether(ticking)
 		if s.pages > page { // nobody ticks a box without its question
 			s.drawPlain("（接上页）" + m.heading())
+		}
+		if atBoxes != "" {
+			s.drawPlain(atBoxes)
 		}
 		s.skipHeight(6)
 		endBand := s.measureBand(fmt.Sprintf("question:%d", i))

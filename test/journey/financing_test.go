@@ -72,6 +72,7 @@ func TestOwnersReadWhatTheyWillPayBeforeTheyVote(t *testing.T) {
 		for _, paper := range []string{"/notice.pdf", "/specimen.pdf"} {
 			wantTold(t, paper, printedWords(t, e.Get(e.clerk, decisionPath+vote+paper)), toldOwnPart, toldSources)
 		}
+		wantPrinted(t, e.Get(e.clerk, decisionPath+vote+"/specimen.pdf"), toldSources+"您同意") // at the boxes
 	})
 }
 

@@ -46,7 +46,7 @@ test('owners read their share, vote, and are asked for that share', async (t) =>
 
   const colleague = await logIn('community')
   const { items } = await call(token, 'GET', `/motions/${vote.id}/voters`)
-  for (const [i, { voter_id }] of items.slice(0, 10).entries()) {
+  for (const [i, { voter_id }] of items.slice(1, 11).entries()) {
     const path = `/motions/${vote.id}/ballots/${voter_id}`
     await call(token, 'PUT', path, { channel: 'paper', choice: i ? 'agree' : 'oppose', signed_on: today })
     if (vote.paper_check === 'double') await call(colleague, 'POST', path + '/confirm', {})

@@ -75,15 +75,12 @@ const typed = { form, estate }
     <YuanField v-model="form.amount_fen" :label="AMOUNTS[form.basis] ?? '金额'" required />
     <DateField v-model="form.due_on" label="交款期限" :min="dateOf()" required />
     <label>目标出资率（%，可不填）<HundredthsInput v-model="form.target_bp" /></label>
-    <label class="w tick"><input v-model="form.include_accessories" type="checkbox" /> 车位、储藏室也出资</label>
+    <label class="tick"><input v-model="form.include_accessories" type="checkbox" /> 车位、储藏室也出资</label>
     <p v-if="losesExemptions" class="late w">范围改了，免交的住户要重新登记。</p>
-    <label v-if="isAsPassed" class="w tick">
+    <label v-if="isAsPassed" class="tick">
       <input v-model="hasExemptions" type="checkbox" /> 有住户免交，先核对再发布
     </label>
-    <template v-if="publishesAtOnce">
-      <AudienceSize :audience="form.scope" />
-      <p class="hint w">发布后各户金额固定，已绑定的业主在手机首页和“消息”里看到应出多少、怎么交。</p>
-    </template>
+    <AudienceSize v-if="publishesAtOnce" :audience="form.scope" words="发布后金额固定，通知" />
     <p v-else class="hint w">下一页可以核对各户金额、登记免交。发布以前居民看不到。</p>
     <slot />
   </FormDialog>
