@@ -264,8 +264,8 @@ func (s *sheet) drawBallot(p Papers, v *PaperVoter) {
 			s.drawParagraph(text)
 		}
 		ticking := bodyLead * 5
-		if atBoxes != "" { // two lines of the reserve are spare
-			ticking += max(s.sizedHeight(bodySize, atBoxes)-2*bodyLead, 0)
+		if atBoxes != "" { // three lines of the reserve are for the question
+			ticking += max(s.sizedHeight(bodySize, atBoxes+"\n"+m.Question)-3*bodyLead, 0)
 		}
 		note := strings.TrimSpace(v.Notes[i] + "\n" + m.Replaces)
 		if note != "" {

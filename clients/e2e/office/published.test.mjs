@@ -129,11 +129,10 @@ test('the notice of a result has its result and whole dates', async () => {
   await call(token, 'POST', `/motions/${id}/close`, { reason: '演练' })
   const { page, click } = await at('street', '/notices/new?motion=' + id)
   await click('发布公示')
-  await click('确认发布')
   await page.getByRole('button', { name: '打印张贴' }).waitFor()
   const poster = await call(token, 'GET', `/notices/${page.url().split('/').pop()}/poster.pdf`)
   const printed = execFileSync('pdftotext', ['-raw', '-', '-'], { input: Buffer.from(poster) }).toString()
-  assert.match(printed.replace(/\s/g, ''), /表决时间：\d{4}年\d+月\d+日[\d:]+至\d{4}年.*结果：未通过/)
+  assert.match(printed.replace(/\s/g, ''), /于\d{4}年\d+月\d+日[\d:]+开始，结果于\d{4}年.*结果：未通过.*公示期到/)
 })
 
 test('the ranking shows the rate that orders it, and the overview keeps the treasury apart', async () => {
