@@ -243,7 +243,10 @@ test('a withdrawal and a lot decide the committee, whose filing papers are print
     assert.ok(filing.includes(words), words)
 
   await at('street', '/notices/new?motion=' + id)
-  assert.match(await page.getByLabel('正文').inputValue(), /测试己：6 户，占参与户数的 [\d.]+%；420.00 平方米，占参与面积的 [\d.]+%，抽签当选/)
+  assert.match(
+    await page.getByLabel('正文').inputValue(),
+    /测试己：6 户，占参与户数的 [\d.]+%；420.00 平方米，占参与面积的 [\d.]+%，抽签当选/,
+  )
 })
 
 test('without a winner the run-off is drafted with one click, and entered as a single motion', async () => {

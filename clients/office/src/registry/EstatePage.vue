@@ -112,8 +112,8 @@ const NEW_THINGS = {
           <EstateResidents v-if="!e.retired_at" :estate="e" :residents="page.residents" />
           <EstateMoney :page="page" />
           <EstateAgreement v-if="agreement" :agreement="agreement" :motions="page.motions" />
-          <EstateSatisfaction v-if="page.way.satisfaction" :satisfaction="page.way.satisfaction" />
           <EstateAffairs :page="page" />
+          <EstateSatisfaction v-if="page.way.satisfaction" :satisfaction="page.way.satisfaction" />
         </div>
         <EstateHistory :page="page" />
         <EstateManagement v-if="!e.retired_at" :id="id" :key="corrections" />

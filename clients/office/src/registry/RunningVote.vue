@@ -12,7 +12,7 @@ import { CODES, count, daysLeft, fullDayAndTime } from '../words'
 const props = defineProps<{ motion: Schema['StaffMotionBody'] }>()
 const MOST_BUILDINGS = 3
 
-const { data: turnout } = useQuery(() =>
+const { data: turnout, failed } = useQuery(() =>
   want(api.GET('/api/v1/staff/motions/{id}/turnout', { params: { path: { id: props.motion.id } } })),
 )
 const buildings = computed(() =>
@@ -66,6 +66,7 @@ const term = computed((): [string, string] => {
         <BarLine size="thin" :whole="whole" :parts="[{ value: part, look: 'half' }]" />
       </li>
     </ul>
+    <p v-if="failed" class="hint">未能读取各楼栋的参与情况：{{ failed.message }}</p>
     <p class="hint">
       <template v-if="buildings.length > MOST_BUILDINGS">
         以上是 {{ buildings.length }} 栋中参与率最低的 {{ MOST_BUILDINGS }} 栋。<br />

@@ -34,7 +34,7 @@ const notes = computed((): Record<number, string> => {
     willingness: willingness?.words,
     vote: agreement?.matter === 'scheme' ? agreement.words : '',
     works: stage === 'works' ? `已完成 ${(built ?? 0) / 100}%` : '',
-    evaluation: typeof rate === 'number' ? `满意率 ${rate}%` : '',
+    evaluation: typeof rate === 'number' && now.value >= STAGES.indexOf('evaluation') ? `满意率 ${rate}%` : '',
   }
   return STAGES.map((code) => byStage[code] ?? '')
 })
@@ -96,6 +96,11 @@ const END_WORDS: Record<string, string> = {
 @media (min-width: 1200px) {
   .paired {
     grid-template-columns: minmax(0, 1fr) 430px;
+  }
+  /* The card beside the step grows with it, but not with a long list of warnings. */
+  .paired > :deep(:last-child) {
+    align-self: start;
+    min-height: min(100%, 400px);
   }
 }
 .now-do b {

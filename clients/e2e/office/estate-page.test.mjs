@@ -1,0 +1,108 @@
+// The estate's page states turnout, money and late works; the shared fields hold what was chosen.
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { BASE, open } from '../browser.mjs'
+import { dayAhead, thisYear } from '../dates.mjs'
+import { ask, bind, makePerson } from '../phone/world.mjs'
+import { deskOf } from './desk.mjs'
+import { call, logIn } from './staff.mjs'
+import { inDays, inspect, makeEstate, PICTURE } from './tasks.mjs'
+
+const at = deskOf('street')
+const readCard = (page, name) => page.getByRole('region', { name, exact: true }).innerText()
+
+async function publishScheme(token, estate, fiscalFen, cashFen) {
+  const { id } = await call(token, 'POST', '/schemes', {
+    scope: { type: 'estate', id: estate.id },
+    title: '改造方案',
+    coverage: '全部楼栋',
+    focus: '屋面',
+    starts_on: dayAhead(30),
+    ends_on: dayAhead(200),
+    contents: [{ code: 'roof', quantity_hundredths: 100, estimate_fen: fiscalFen + cashFen }],
+    funds: [
+      { source: 'fiscal', ground: 'public_infrastructure', amount_fen: fiscalFen },
+      { source: 'cash', amount_fen: cashFen },
+    ],
+  })
+  await call(token, 'POST', `/schemes/${id}/publish`)
+}
+
+test('a running vote shows its turnout and no choices, and a sealed one its agreement', async () => {
+  const token = await logIn('street')
+  const estate = await makeEstate(token, '页面')
+  const empty = await at('street', '/estates/' + estate.id)
+  await empty.page.getByRole('region', { name: '居民', exact: true }).waitFor()
+  assert.equal(await empty.page.getByRole('region', { name: /资金|同时在办|还缺|办过的事|满意度/ }).count(), 0)
+
+  const owners = []
+  for (const home of estate.homes) owners.push(await bind(makePerson(), home.id))
+  const { id } = await call(token, 'POST', '/motions', {
+    scope: { type: 'estate', id: estate.id },
+    kind: 'willingness',
+    subject: 'willingness',
+    title: '改造意愿',
+    text: '是否同意？',
+    opens_at: inDays(-0.01),
+    closes_at: inDays(1),
+  })
+  await call(token, 'POST', `/motions/${id}/publish`)
+  async function vote(voters, choice) {
+    for (const owner of voters) {
+      const [{ voter_id }] = (await ask('GET', '/motions/' + id, undefined, owner)).my_ballots
+      await ask('PUT', `/motions/${id}/ballots/${voter_id}`, { choice }, owner)
+    }
+  }
+
+  await vote(owners.slice(0, 3), 'oppose')
+  const { page } = await at('street', '/estates/' + estate.id)
+  const running = await readCard(page, '正在表决')
+  assert.match(running, /3\/12 户已参与[^]*即 8 户[^]*还差 5 户/)
+  assert.doesNotMatch(running, /同意/)
+  await inspect(page, 'estate-running')
+
+  await vote(owners.slice(3), 'agree')
+  await call(token, 'POST', `/motions/${id}/close`, { reason: '全部投完' })
+  await at('street', '/estates/' + estate.id)
+  assert.match(await readCard(page, '居民同意情况'), /意愿调查通过[^]*9\/12 户同意[^]*100\.00%[^]*75\.00%/)
+  assert.match(await page.getByRole('list', { name: '阶段' }).innerText(), /意愿\s+同意 9\/12 户/)
+})
+
+test('planned money is in 万元 only where that is exact', async () => {
+  const token = await logIn('street')
+  for (const [cashFen, shown] of [
+    [48_000_00, /计划投资 66 万元[^]*61\.2 万元[^]*居民出资\s+4\.8 万元[^]*平均每户 4,000\.00 元/],
+    [48_049_00, /计划投资 660,049\.00 元[^]*居民出资\s+48,049\.00 元[^]*平均每户约 4,004\.08 元/],
+  ]) {
+    const estate = await makeEstate(token, '资金')
+    await publishScheme(token, estate, 612_000_00, cashFen)
+    const { page } = await at('street', '/estates/' + estate.id)
+    assert.match(await readCard(page, '资金'), shown)
+    await inspect(page, 'estate-money')
+  }
+})
+
+test('late works show on the estate', async () => {
+  const token = await logIn('street')
+  const estate = await makeEstate(token, '超期')
+  const dates = { started: { actual: dayAhead(-60) }, finished: { planned: dayAhead(-12) } }
+  await call(token, 'POST', '/projects', { estate_id: estate.id, batch_year: thisYear, dates })
+  const { page } = await at('street', '/estates/' + estate.id)
+  assert.match(await page.getByRole('status', { name: '工程超期' }).innerText(), /完工，已超期 12 天/)
+  await inspect(page, 'estate-late')
+})
+
+test('a time is Chinese time in any zone, and chosen files are added and removed', async (t) => {
+  const { browser, page } = await open({ width: 1366, height: 650 }, { timezoneId: 'America/Los_Angeles' })
+  t.after(() => browser.close())
+  await page.goto(`${BASE}/office/?demo=street#/parts`)
+  assert.equal(await page.getByLabel('截止时间').inputValue(), '2026-12-21T18:00')
+
+  await page.getByLabel('张贴照片').setInputFiles(PICTURE)
+  await page.getByLabel('张贴照片').setInputFiles([PICTURE, { ...PICTURE, name: '二.png' }])
+  const readNames = () => page.locator('.file-field .file > span').allInnerTexts()
+  assert.deepEqual(await readNames(), ['材料.png', '二.png'])
+  await inspect(page, 'parts-fields')
+  await page.getByRole('button', { name: '移除' }).first().click()
+  assert.deepEqual(await readNames(), ['二.png'])
+})
