@@ -28,8 +28,10 @@ func TestMigrationTicksThePapersThatAreAllPrinted(t *testing.T) {
 			must(db.MigrateTo(ctx, 694_999))
 			now := time.Now()
 			for id, heads := range map[string]int64{"all": 1, "some": 2} {
-				m := model.Motion{ID: id, Stage: model.StagePublished, RollHeads: heads, OpensAt: now, ClosesAt: now,
-					CountUntil: now}
+				m := model.Motion{ID: id, Stage: model.StagePublished, RollHeads: heads, OpensAt: now.Add(-time.Hour), ClosesAt: now,
+					CountUntil: now, Items: []model.Item{}, IncludeUses: []model.Use{}, Questions: []model.Question{},
+					ScopeType: model.ScopeEstate, Kind: model.Willingness, AgreeBase: "participants",
+					LiveTally: model.LiveParticipation, PaperCheck: model.PaperSingle}
 				must(store.Tx(ctx, db, func(tx *gorm.DB) error { return tx.Omit("ticks").Create(&m).Error }))
 				for _, sheet := range []string{"first", "reprint"} {
 					line := model.SheetBallot{SheetID: sheet, MotionID: id, VoterID: "voter"}

@@ -189,7 +189,7 @@ test('papers are handed over, and one that was ticked by mistake is taken back',
   await fill(dialog, { 撤回原因: '空置房，勾错了' })
   await send('撤回登记')
   await page.getByText('登记有误：空置房，勾错了').waitFor()
-  await page.getByText('2 户的表决票未送达，也未公告').waitFor()
+  await page.getByText('2 户未送').waitFor()
   await inspect(page, 'service-door')
 })
 

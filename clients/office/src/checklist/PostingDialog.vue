@@ -18,7 +18,9 @@ const emit = defineEmits<{ close: [] }>()
 const sheet = props.of === 'motions' ? '公告' : '海报'
 const places = ref<number | ''>('')
 const photos = ref<File[]>([])
-const stored = computed(() => props.line.file_ids?.map((id) => `/api/v1/staff/checklists/${props.id}/files/${id}`) ?? [])
+const stored = computed(
+  () => props.line.file_ids?.map((id) => `/api/v1/staff/checklists/${props.id}/files/${id}`) ?? [],
+)
 
 function loadSheet() {
   const params = { path: { id: props.id } }
@@ -45,7 +47,7 @@ const untick = useAction(async () => {
     :run="record"
     @close="emit('close')"
   >
-    <p class="w">{{ sheet }}上印有二维码，居民扫码即可参加。请贴到每个单元门口，并拍照留存。</p>
+    <p class="w">{{ sheet }}上写明了怎样参加。请打印后贴到每个单元门口，并拍照留存。</p>
     <p class="w">
       <DownloadButton :name="sheet + '.pdf'" :load="loadSheet">打印{{ sheet }}</DownloadButton>
     </p>

@@ -39,7 +39,10 @@ const loadPoster = (id: string) =>
     </h2>
     <div class="summary">
       <ServiceCounts :motion="motion" :service="service" />
-      <component :is="isWillingness ? MenuButton : 'div'" v-bind="isWillingness ? { words: '更多' } : { class: 'acts' }">
+      <component
+        :is="isWillingness ? MenuButton : 'div'"
+        v-bind="isWillingness ? { words: '更多' } : { class: 'acts' }"
+      >
         <button v-if="motion.allowed.includes('print_papers')" @click="asked = 'mail'">打印邮寄材料</button>
         <button v-if="service.may_record" @click="track.run">登记挂号信</button>
         <button v-if="service.may_announce && service.unserved.heads" @click="asked = 'announce'">
