@@ -35,9 +35,8 @@ func (s *sheet) drawSurveyConsent(c *SurveyConsent) {
 		row := append([]string{p.Label, fmt.Sprint(p.Homes)}, counts...)
 		t.rows = append(t.rows, append(row, p.Verdict))
 	}
-	const heading = "改造意愿"
-	s.needHeight(s.headingHeight(heading) + tableStart)
-	s.drawHeading(heading)
+	s.needHeight(bodyLead + tableStart)
+	s.drawPlain("改造意愿（比例只舍不入）：") // the numbered headings are the questions
 	s.drawTable(t.filled())
 	for _, note := range c.Notes {
 		s.drawNote(note)

@@ -67,7 +67,8 @@ ELSE (SELECT COUNT(*) FROM survey_responses r WHERE r.survey_id = v.id AND r.est
 (SELECT COUNT(*) FROM survey_responses r WHERE r.survey_id = v.id AND r.estate_id = e.id
 AND r.channel = 'door') AS by_staff
 FROM surveys v CROSS JOIN estates e
-WHERE v.id IN @surveys AND e.area_code BETWEEN SUBSTR(v.audience_id, 1, 9) AND CONCAT(SUBSTR(v.audience_id, 1, 9), '999')
+WHERE v.id IN @surveys
+AND e.area_code BETWEEN SUBSTR(v.audience_id, 1, 9) AND CONCAT(SUBSTR(v.audience_id, 1, 9), '999')
 AND (v.anonymous = 1 OR e.id IN @estates) ORDER BY e.name, e.id`
 )
 
@@ -179,7 +180,8 @@ func addEstatesOfWide(tx *gorm.DB, asked []*askedSurvey, estateIDs []string) err
 		return nil
 	}
 	var rows []askedEstate
-	if err := tx.Raw(estatesOfSurveys, map[string]any{"surveys": ids, "estates": estateIDs}).Scan(&rows).Error; err != nil {
+	args := map[string]any{"surveys": ids, "estates": estateIDs}
+	if err := tx.Raw(estatesOfSurveys, args).Scan(&rows).Error; err != nil {
 		return fmt.Errorf("count the homes of surveys by estate: %w", err)
 	}
 	bySurvey := store.GroupBy(rows, func(e *askedEstate) string { return e.SurveyID })

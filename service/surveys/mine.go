@@ -136,8 +136,8 @@ func (s *Service) GivenBy(ctx context.Context, caller model.Caller, v *model.Sur
 	return out, nil
 }
 
-// describeResponse adds what a resident may read of their home's response: all of their own, and as an owner the consent
-// that staff entered.
+// describeResponse adds what a resident may read of their home's response: all of their own, and as an owner the
+// consent that staff entered.
 func (s *Service) describeResponse(g *GivenAnswers, row *model.SurveyResponse, questions []opinion.Question,
 	residentID string, relation model.Relation) error {
 	g.Answered = true

@@ -67,7 +67,7 @@ test('the results and the report count agreement, participation and entries', as
   await click('提前结束')
   await send('结束')
   await page.getByText('同意改造', { exact: true }).waitFor()
-  assert.match((await page.locator('.figures').innerText()).replace(/\s/g, ''), /参与9\/12户，75.00%同意8\/9户，88.88%/)
+  assert.match((await page.locator('.figures').innerText()).replace(/\s/g, ''), /参与9\/12户同意8\/9户，88.88%/)
   await inspect(page, 'survey-consent')
   await openMenu(page, '打印')
   assert.match((await download(page, '打印报告')).replace(/\s/g, ''), /9份回答中，由工作人员代为录入8份/)

@@ -66,7 +66,9 @@ const submit = async () => props.save(blockOf(form, props.questions, before))
       <label><input v-model="form.sensitive" type="checkbox" /> 涉及年龄、残疾、低保等</label>
       <label v-if="fitsMatrix(form)"><input v-model="form.matrix" type="checkbox" /> 矩阵题：几个项目逐项评价</label>
       <label v-if="takesSeveral(form)"><input v-model="form.wish" type="checkbox" /> 计入改造意愿排名</label>
-      <label v-if="fitsConsent(form)"><input v-model="form.consent" type="checkbox" /> 改造意愿题：问是否同意改造</label>
+      <label v-if="fitsConsent(form)"
+        ><input v-model="form.consent" type="checkbox" /> 改造意愿题：问是否同意改造</label
+      >
     </div>
     <p v-if="isConsent(form) && form.type === 'yesno'" class="w soft">答“是”算作同意改造。</p>
     <label v-if="isMatrix(form)" class="w"

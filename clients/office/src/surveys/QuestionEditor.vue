@@ -52,6 +52,7 @@ function describe(block: Block) {
   <h2>
     要问的 <small>{{ blocks.length }} 题</small>
   </h2>
+  <p v-if="consentUse" class="hint" role="status">{{ consentUse }}</p>
   <ActionNote class="refusal" :refused="rearrange.refused.value" />
   <AnswerFields v-if="trial" v-model="trial" :questions="questions" />
   <ol v-else>
@@ -82,7 +83,6 @@ function describe(block: Block) {
       加上改造意愿题
     </button>
   </p>
-  <p v-if="consentUse" class="hint" role="status">{{ consentUse }}</p>
   <BlockDialog
     v-if="edited !== undefined"
     :questions="questions"

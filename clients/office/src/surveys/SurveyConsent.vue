@@ -23,12 +23,7 @@ const barOf = ({ agree = 0, participating = 0 }: Schema['PlaceConsentBody']) => 
       <small v-if="survey.status !== 'closed'">问卷结束后才作数</small>
     </h2>
     <p class="figures">
-      <BigFigure
-        label="参与"
-        :value="consent.participating ?? 0"
-        :whole="consent.homes"
-        :unit="`户，${share(consent.participating ?? 0, consent.homes)}`"
-      />
+      <BigFigure label="参与" :value="consent.participating ?? 0" :whole="consent.homes" unit="户" />
       <BigFigure
         label="同意"
         :value="consent.agree ?? 0"
@@ -64,8 +59,8 @@ const barOf = ({ agree = 0, participating = 0 }: Schema['PlaceConsentBody']) => 
     <BarLine v-else size="thick" :whole="consent.homes" :parts="barOf(consent)" />
     <p class="hint">
       {{ isPartOfEstate(survey.audience.type) ? PART_ONLY : '一个小区' + CONSENT_RULE }}答“不清楚”的算参与，不算同意。
-      <template v-if="consent.by_staff">工作人员代为录入 {{ count(consent.by_staff) }} 户。</template>
     </p>
+    <p v-if="consent.by_staff" class="hint">工作人员代为录入 {{ count(consent.by_staff) }} 户。</p>
   </section>
 </template>
 

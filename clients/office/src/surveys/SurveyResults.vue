@@ -132,7 +132,7 @@ async function end() {
       <ExtendSurvey v-if="extending" :id="id" :closes-at="survey.closes_at" @changed="page.refresh" @close="extending = false" />
       <RemindDialog v-if="reminding" :id="id" of="surveys" title="提醒未填写的住户" @close="reminding = false" />
       <DeedDialog v-if="ending" title="提前结束这份问卷？" deed="结束" stay="不结束" :run="end" @close="ending = false"><p>{{ survey.title }}，已有 {{ count(results.responses) }} 户作答。结束后不能再填。</p></DeedDialog>
-      <ChecklistCard v-if="survey.status !== 'draft' && !survey.motion_id" :id="id" :key="survey.status + survey.closes_at" of="surveys" class="note" />
+      <ChecklistCard v-if="survey.status !== 'draft' && !survey.motion_id" :id="id" :key="survey.status + survey.closes_at" of="surveys" />
       <div class="cols">
         <div class="stack">
           <SurveyConsent v-if="results.consent && survey.status !== 'draft' && !results.suppressed" :consent="results.consent" :survey="survey" />
@@ -184,6 +184,7 @@ async function end() {
 
 <style scoped>
 .cols { grid-template-columns: 1.75fr 1fr; }
+.rate { margin-bottom: 8px; }
 .note { margin-bottom: 14px; }
 .t td.ask { min-width: 170px; }
 </style>

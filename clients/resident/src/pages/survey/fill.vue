@@ -94,15 +94,17 @@ function finish(answers: Answers, ticked: string[]) {
   <Screen v-else-if="survey && entered.length && !isChecked && !again" :title="title" :who="survey.title" :aloud="[enteredHead, consentQuestion, ...entered.map(sayEntered)]">
     <view class="ask">{{ enteredHead }}</view>
     <view class="lead plain">{{ consentQuestion }}</view>
-    <view v-for="r in entered" :key="r.property_id" class="paper list">
-      <view class="row"><view class="strong">{{ sayEntered(r) }}</view></view>
-      <button v-if="open" class="row" @click="change(r.property_id)">
-        <view>
-          <view class="strong">不对，我自己填</view>
-          <view class="small">{{ endDay(survey.closes_at) }}以前都可以</view>
-        </view>
-      </button>
-    </view>
+    <template v-for="r in entered" :key="r.property_id">
+      <view class="paper"><view class="strong">{{ sayEntered(r) }}</view></view>
+      <view v-if="open" class="paper list">
+        <button class="row" @click="change(r.property_id)">
+          <view>
+            <view class="strong">不对，我自己填</view>
+            <view class="small">{{ endDay(survey.closes_at) }}以前都可以</view>
+          </view>
+        </button>
+      </view>
+    </template>
     <view v-if="!open" class="lead">调查已经截止了。填得不对的，请跟社区说。</view>
     <template #foot>
       <button v-if="open && !home?.answered" class="do" @click="isChecked = true">没错，填下一套</button>
