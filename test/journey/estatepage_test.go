@@ -17,16 +17,16 @@ func TestAnEstatesPageStatesPlannedAndCollectedMoney(t *testing.T) {
 
 		c.Post(c.clerk, schemeOffice+"/"+scheme+"/publish", nil).Want(200)
 		page = readPage()
-		wantAt(t, page, 130_000_00, "planned_money", "total_fen")
+		wantAt(t, page, float64(130_000_00), "planned_money", "total_fen")
 		wantAt(t, page, "fiscal", "planned_money", "sources", 0, "source")
 		wantAt(t, page, false, "planned_money", "sources", 0, "from_residents")
-		wantAt(t, page, 10_000_00, "planned_money", "sources", 1, "amount_fen")
+		wantAt(t, page, float64(10_000_00), "planned_money", "sources", 1, "amount_fen")
 		wantAt(t, page, true, "planned_money", "sources", 1, "from_residents")
 		wantAt(t, page, "平均每户 2,500.00 元", "planned_money", "per_home_words")
 
 		// The first home owes 1,200 yuan; what it pays beyond that does not count.
 		c.start(nil)
-		c.check(c.pay(0, 1300_00, "cash")).Want(200)
+		c.check(c.pay(0, 1300_00, "")).Want(200)
 		page = readPage()
 		wantAt(t, page, 4571_00, "collected", "asked_fen")
 		wantAt(t, page, 1200_00, "collected", "counted_fen")

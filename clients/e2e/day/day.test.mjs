@@ -53,7 +53,7 @@ test('a community checks papers, hears the owners, reads what others will see, a
   await until(await open('纸质票待复核', '没有待您核对的纸质票'), paper, async () => {
     const [left, id] = [await paper.textContent(), page.url().split('/').at(-2)]
     const { items: [{ choice }] } = await call(token, 'GET', `/motions/${id}/papers`)
-    await page.getByRole('radio', { name: { agree: /^\d ?同意/, oppose: '不同意', abstain: '弃权', invalid: '无效' }[choice] }).click()
+    await page.getByRole('radio', { name: { agree: /^\d? ?同意/, oppose: '不同意', abstain: '弃权', invalid: '无效' }[choice] }).click()
     await page.waitForFunction((words) => !document.body.innerText.includes(words), left)
   })
 

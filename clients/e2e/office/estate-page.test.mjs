@@ -26,6 +26,20 @@ async function publishScheme(token, estate, fiscalFen, cashFen) {
     ],
   })
   await call(token, 'POST', `/schemes/${id}/publish`)
+  return id
+}
+
+async function vote(motionId, owners, choice) {
+  for (const owner of owners) {
+    const [{ voter_id }] = (await ask('GET', '/motions/' + motionId, undefined, owner)).my_ballots
+    await ask('PUT', `/motions/${motionId}/ballots/${voter_id}`, { choice }, owner)
+  }
+}
+
+async function bindOwners(estate) {
+  const owners = []
+  for (const home of estate.homes) owners.push(await bind(makePerson(), home.id))
+  return owners
 }
 
 test('a running vote shows its turnout and no choices, and a sealed one its agreement', async () => {
@@ -35,33 +49,25 @@ test('a running vote shows its turnout and no choices, and a sealed one its agre
   await empty.page.getByRole('region', { name: '居民', exact: true }).waitFor()
   assert.equal(await empty.page.getByRole('region', { name: /资金|同时在办|还缺|办过的事|满意度/ }).count(), 0)
 
-  const owners = []
-  for (const home of estate.homes) owners.push(await bind(makePerson(), home.id))
+  const owners = await bindOwners(estate)
   const { id } = await call(token, 'POST', '/motions', {
     scope: { type: 'estate', id: estate.id },
     kind: 'willingness',
-    subject: 'willingness',
     title: '改造意愿',
     text: '是否同意？',
     opens_at: inDays(-0.01),
     closes_at: inDays(1),
   })
   await call(token, 'POST', `/motions/${id}/publish`)
-  async function vote(voters, choice) {
-    for (const owner of voters) {
-      const [{ voter_id }] = (await ask('GET', '/motions/' + id, undefined, owner)).my_ballots
-      await ask('PUT', `/motions/${id}/ballots/${voter_id}`, { choice }, owner)
-    }
-  }
 
-  await vote(owners.slice(0, 3), 'oppose')
+  await vote(id, owners.slice(0, 3), 'oppose')
   const { page } = await at('street', '/estates/' + estate.id)
   const running = await readCard(page, '正在表决')
   assert.match(running, /3\/12 户已参与[^]*即 8 户[^]*还差 5 户/)
   assert.doesNotMatch(running, /同意/)
   await inspect(page, 'estate-running')
 
-  await vote(owners.slice(3), 'agree')
+  await vote(id, owners.slice(3), 'agree')
   await call(token, 'POST', `/motions/${id}/close`, { reason: '全部投完' })
   await at('street', '/estates/' + estate.id)
   assert.match(await readCard(page, '居民同意情况'), /意愿调查通过[^]*9\/12 户同意[^]*100\.00%[^]*75\.00%/)
@@ -80,6 +86,39 @@ test('planned money is in 万元 only where that is exact', async () => {
     assert.match(await readCard(page, '资金'), shown)
     await inspect(page, 'estate-money')
   }
+})
+
+test('a residents’ part that is passed over stands under 还缺', async () => {
+  const token = await logIn('street')
+  const estate = await makeEstate(token, '暂缓')
+  const owners = await bindOwners(estate)
+  const scheme = await publishScheme(token, estate, 612_000_00, 48_000_00)
+  const terms = { kind: 'ordinary', opens_at: inDays(-0.01), closes_at: inDays(1) }
+  const { id } = await call(token, 'POST', `/schemes/${scheme}/motion`, terms)
+  await call(token, 'POST', `/motions/${id}/publish`)
+  await vote(id, owners, 'agree')
+  await call(token, 'POST', `/motions/${id}/close`, { reason: '全部投完' })
+  const project = {
+    estate_id: estate.id,
+    batch_year: thisYear,
+    responsible_unit: '县住建局',
+    responsible_person: '测试',
+  }
+  await call(token, 'POST', '/projects', project)
+
+  const { page, click } = await at('street', '/estates/' + estate.id)
+  assert.match(await readCard(page, '居民同意情况'), /方案表决通过[^]*按面积：960\.00 ㎡中 100\.00% 参与/)
+  await page.locator('[data-step=post_result] .go').click()
+  await click('发布公示')
+  await page.getByRole('link', { name: '回到' + estate.name }).click()
+  await page.locator('[data-step=open_collection]').waitFor()
+  await inspect(page, 'estate-collect')
+  await click('暂不筹资')
+  await page.locator('[data-step=open_collection]').waitFor({ state: 'detached' })
+  const lacking = page.getByRole('region', { name: '还缺' })
+  const unfold = lacking.getByRole('button', { name: /^展开/ })
+  if (await unfold.count()) await unfold.click()
+  assert.match(await lacking.innerText(), /居民出资 48,000\.00 元尚未开始筹集/)
 })
 
 test('late works show on the estate', async () => {

@@ -72,7 +72,7 @@ test('a paper is found by its door, entered with its ticked items, and says that
     await click('按门牌查找')
     await chooseDoor(dialog, voter)
     await send('确定')
-    await page.getByRole('radio', { name: /^\d ?同意/ }).click()
+    await page.getByRole('radio', { name: /^\d? ?同意/ }).click()
     await page.getByLabel('雨污分流').check()
     await page.getByRole('button', { name: '保存，下一张' }).click()
     await page
@@ -88,7 +88,7 @@ test('a paper is found by its door, entered with its ticked items, and says that
 
 test('a different reading reaches the first clerk, who corrects the entry', async () => {
   const checker = await at('community', path + '/checks')
-  await checker.page.getByRole('radio', { name: /^\d ?同意/ }).click()
+  await checker.page.getByRole('radio', { name: /^\d? ?同意/ }).click()
   await checker.page.getByLabel('屋面防水').check()
   await checker.click('核对')
   await checker.click('纸上确为“同意（屋面防水）”，通知录入人')
@@ -103,14 +103,14 @@ test('a different reading reaches the first clerk, who corrects the entry', asyn
     .click()
   await page.getByText(/您录入“同意（雨污分流）”，.*读作“同意（屋面防水）”/).waitFor()
   await click('更正' + labelOf(voters[0]))
-  await page.getByRole('radio', { name: /^\d ?同意/ }).click()
+  await page.getByRole('radio', { name: /^\d? ?同意/ }).click()
   await page.getByLabel('屋面防水').check()
   await page.getByLabel('更正的原因').fill('看错行')
   await page.getByRole('button', { name: '保存，下一张' }).click()
   await page.getByText('复核不一致，待更正').waitFor({ state: 'detached' })
 
   await checker.page.reload()
-  await checker.page.getByRole('radio', { name: /^\d ?同意/ }).click()
+  await checker.page.getByRole('radio', { name: /^\d? ?同意/ }).click()
   await checker.page.getByLabel('屋面防水').check()
   await checker.click('核对')
   await checker.page.getByText('核对成功').waitFor()
@@ -201,7 +201,7 @@ test('the answers of a questionnaire are entered with the choice', async () => {
   const of = '/motions/' + form.id
   const [voter] = (await call(token, 'GET', of + '/voters')).items
   const { page } = await at('street', `${of}/papers?voter=${voter.voter_id}`)
-  await page.getByRole('radio', { name: /^\d ?同意/ }).click()
+  await page.getByRole('radio', { name: /^\d? ?同意/ }).click()
   await page.getByLabel('停车位').check()
   await page.getByLabel('同意填写本题').check()
   await page.getByRole('spinbutton').fill('2')
@@ -233,7 +233,7 @@ test('the second check reads the answers too, and the grid worker corrects them 
 
   const checker = await at('community', of + '/checks')
   const read = async (page) => {
-    await page.getByRole('radio', { name: /^\d ?同意/ }).click()
+    await page.getByRole('radio', { name: /^\d? ?同意/ }).click()
     await page.getByRole('spinbutton').fill('3')
   }
   await read(checker.page)

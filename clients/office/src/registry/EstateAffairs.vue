@@ -26,7 +26,7 @@ function leadBack(): void {
   <AffairCard v-slot="{ row }" title="还缺" icon="triangle-alert" :rows="page.way.lacking">
     <div>
       {{ row.message }}
-      <EstateObstacles v-if="row.code === 'eligibility'" :id="page.estate.id" />
+      <EstateObstacles v-if="row.code === 'eligibility' && page.way.verdict !== 'incomplete'" :id="page.estate.id" />
     </div>
     <RouterLink v-if="row.waiting" :to="row.link" :aria-label="'查看：' + row.message">查看</RouterLink>
     <RouterLink v-else :to="row.link" :aria-label="'去补：' + row.message" @click="leadBack">去补</RouterLink>

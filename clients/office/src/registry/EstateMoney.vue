@@ -12,7 +12,7 @@ const props = defineProps<{ page: Page }>()
 const LOOKS: Look[] = ['full', 'half', 'dark', 'third', 'grey']
 
 const planned = computed(() => props.page.planned_money)
-const sources = computed(() =>
+const sources = computed((): { name: string; value: number; look: Look }[] =>
   (planned.value?.sources ?? []).map(({ source, amount_fen: value, from_residents: isResidents }, i) => ({
     name: isResidents ? `居民${source === 'cash' ? '出资' : CODES.source[source]}` : CODES.source[source]!,
     value,

@@ -33,7 +33,7 @@ const notes = computed((): Record<number, string> => {
     survey: VERDICTS[verdict ?? ''],
     willingness: willingness?.words,
     vote: agreement?.matter === 'scheme' ? agreement.words : '',
-    works: stage === 'works' ? `已完成 ${(built ?? 0) / 100}%` : '',
+    works: stage === 'works' && built ? `已完成 ${built / 100}%` : '',
     evaluation: typeof rate === 'number' && now.value >= STAGES.indexOf('evaluation') ? `满意率 ${rate}%` : '',
   }
   return STAGES.map((code) => byStage[code] ?? '')
