@@ -101,6 +101,12 @@ async function doStep(button, deed, values) {
   if (deed) await submit(deed, values)
 }
 
+/** Does a line of the checklist, whose form opens on the estate's page. */
+async function doLine(button, deed, values) {
+  await pressAnyColour(button, page.locator('[data-line]'))
+  await submit(deed, values)
+}
+
 async function download(name, within) {
   const [file] = await Promise.all([page.waitForEvent('download'), pressAnyColour(name, within)])
   return readFileSync(await file.path())
@@ -192,7 +198,7 @@ async function publishVote(stage) {
     await doStep('复制通知', '复制')
   })
   await backTo(stage, 'collect_ballots')
-  await forResidents(() => doStep('登记送票', '登记已当面送达', { 全选: true }))
+  await forResidents(() => doLine('登记送票', '登记已当面送达', { 全选: true }))
   return printed
 }
 
@@ -212,7 +218,7 @@ async function enterPaper(ballots, vote) {
     await page.goBack()
     await page.locator('[data-step=collect_ballots]').waitFor()
   }
-  await doStep('去录入')
+  await pressAnyColour('去录入', page.locator('[data-line]'))
   await page.setInputFiles('input[type=file]', scanBallot(ballots, ROOMS[1]))
   await page.getByText('尚未投票').waitFor()
   await page.keyboard.press('1')
@@ -230,7 +236,7 @@ async function enterPaper(ballots, vote) {
     await ask('POST', `/staff/motions/${vote.id}/ballots/${voter}/confirm`, {}, await tokenOf('second'))
   }
   await backToEstate()
-  await doStep('登记抽查', '已抽查')
+  await doLine('登记抽查', '已抽查')
 }
 
 async function bindOthers(estateId) {
@@ -255,9 +261,10 @@ async function castOthers(vote) {
 }
 
 async function comeInByCode(owner, notice) {
-  const [, path, scene] = /^standin:\/\/pages\/(.+)\?scene=(.+)$/.exec(scan(notice, '-r 150'))
+  const [, path, scene] = /^standin:\/\/pages\/(.+)\?scene=(.+)$/.exec(scan(notice, '-r 100'))
   await owner.go(`${path}?scene=${scene}`)
   await owner.tap('去投票')
+  await owner.tap('1单元')
   await owner.settled()
   await owner.tap(ROOMS[0])
   await owner.button('允许').tap() // WeChat's panel for messages
