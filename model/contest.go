@@ -1,9 +1,10 @@
 package model
 
 import (
+	"strings"
+
 	"gongdi/model/rule/committee"
 	"gongdi/model/rule/vote"
-	"strings"
 )
 
 // Contest is the options of a motion and the terms on which they win. It is stored as JSON, and a
