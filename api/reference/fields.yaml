@@ -376,6 +376,7 @@ schemas:
     label: 题干
     section: 所属部分
     required: 是否必答
+    consent: 改造意愿题，其答案计入小区的改造意愿
     options: 选项
     least: 至少选几项
     most: 最多选几项
@@ -614,6 +615,7 @@ schemas:
     final: 本人不能再改：问卷是匿名的，或业主已经作答
     answered_at: 作答时间
     answers: 本人的答案，匿名问卷不返回
+    entered_consent: 工作人员为本户录入的改造意愿，只返回给业主
   Put-surveys-id-responseRequest:
     property_id: 房屋编号，只有一套时可以不传
     answers: 以题目代码为键：单选和满意度填选项代码，多选和排序填代码列表，数字和量表填数字，是否题填布尔值，文字题填字符串

@@ -19,6 +19,7 @@ import (
 	"gongdi/model/rule/scheme"
 	"gongdi/model/rule/share"
 	"gongdi/model/rule/vote"
+	"gongdi/model/rule/way"
 	"gongdi/service/audit"
 	"gongdi/service/committees"
 	"gongdi/service/complaints"
@@ -181,6 +182,13 @@ func votingWords() map[string]WordList {
 		"agree_base":     listOf([]word[vote.Base]{{vote.Participants, "参与者"}, {vote.Roll, "全体"}}),
 		"barred_because": listOf([]word[string]{{"staff", "街道、社区工作人员"}, {"property_company", "物业服务企业人员"}}),
 		"channel":        listOf([]word[string]{{"phone", "手机"}, {"paper", "纸质"}}),
+		"checklist_line": listOf([]word[way.LineCode]{
+			{way.PostNotice, "张贴公告"}, {way.PrintPapers, "打印表决票"}, {way.TellGroup, "发到群里"}, {way.ServeHomes, "上门送票"},
+			{way.EnterPapers, "录入纸质票"}, {way.TellOwners, "抽查纸质票"}, {way.ResolveDoubts, "核实疑问"},
+		}),
+		"consent_source": listOf([]word[project.Source]{
+			{project.FromVote, "全小区的表决"}, {project.FromBuildings, "各栋的表决"}, {project.FromSurvey, "入户问卷"},
+		}),
 		"choice": listOf([]word[vote.Choice]{
 			{vote.Agree, "同意"}, {vote.Oppose, "不同意"}, {vote.Abstain, "弃权"}, {vote.Invalid, "无效"},
 		}),

@@ -87,8 +87,8 @@ func (p *Publicity) addObjections(n *SchemeNotice, count int) {
 	}
 }
 
-// ShownTo is how far schemes were shown to a whole estate or to a building, with the objections to withdrawn notices. It reads the
-// notices about things that match.
+// ShownTo is how far schemes were shown to an estate or a building, with the objections to withdrawn notices. It reads
+// the notices about things that match.
 func (l SchemeNotices) ShownTo(placeID string, matches func(about model.Matter) bool) Publicity {
 	var p Publicity
 	for i := range l {

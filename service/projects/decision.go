@@ -30,7 +30,7 @@ func ReviewDecision(r *endings.Run, m *model.Motion) error {
 		return fmt.Errorf("find the projects that rest on motion %s: %w", m.ID, err)
 	}
 	for _, p := range rows {
-		text := fmt.Sprintf("项目“%s”已完成“%s”，请决定继续、重新表决还是终止", p.Name, project.StepNames[step])
+		text := fmt.Sprintf("项目“%s”已经%s，请决定继续、重新表决还是终止", p.Name, project.ConfirmWords[step])
 		if err := r.AddTask(text, "/projects/"+p.ID); err != nil {
 			return err
 		}

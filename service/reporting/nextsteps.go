@@ -48,11 +48,16 @@ func (s *Service) addNextSteps(ctx context.Context, caller model.Caller, t *Toda
 		return err
 	}
 	job := nextStepWork
+	listedSurveys := map[string]bool{} // a community's survey is one task, however many estates wait for it
 	for _, e := range estates {
 		w := ways[e.ID]
-		if w.IsTask && w.Next.IsFor(way.Role(caller.Role)) {
-			s.addStep(&job, w.Next, Waiting{EstateID: e.ID, Estate: e.Name, List: api + "/estates/" + e.ID + "/way"})
+		if !w.IsTask || !w.Next.IsFor(way.Role(caller.Role)) || listedSurveys[w.Next.TargetID] {
+			continue
 		}
+		if w.Next.Code == way.CollectAnswers {
+			listedSurveys[w.Next.TargetID] = true
+		}
+		s.addStep(&job, w.Next, Waiting{EstateID: e.ID, Estate: e.Name, List: api + "/estates/" + e.ID + "/way"})
 	}
 	t.addJob(job)
 	return nil

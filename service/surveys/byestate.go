@@ -46,26 +46,22 @@ type askedSurvey struct {
 
 type askedEstate struct {
 	SurveyID, EstateID, AreaCode string
-	Homes, Answered, ByStaff     int64
+	Homes, Answered              int64
 }
 
 // An estate moves within its street only, so the street's surveys include those of its former community.
 const (
 	surveysOverEstates = `SELECT v.*, (SELECT COUNT(*) FROM survey_responses r WHERE r.survey_id = v.id)
-+ (SELECT COUNT(*) FROM survey_participants p WHERE p.survey_id = v.id) AS answered,
-(SELECT COUNT(*) FROM survey_responses r WHERE r.survey_id = v.id AND r.estate_id = v.audience_id
-AND r.channel = 'door') AS by_staff
++ (SELECT COUNT(*) FROM survey_participants p WHERE p.survey_id = v.id) AS answered
 FROM surveys v WHERE v.audience_type = 'estate' AND v.audience_id IN @estates
-UNION ALL SELECT v.*, 0, 0 FROM surveys v WHERE v.audience_type IN ('community', 'street')
+UNION ALL SELECT v.*, 0 FROM surveys v WHERE v.audience_type IN ('community', 'street')
 AND SUBSTR(v.audience_id, 1, 9) IN (SELECT SUBSTR(e.area_code, 1, 9) FROM estates e WHERE e.id IN @estates)`
 	// What an anonymous survey hides of one estate depends on all the others.
 	estatesOfSurveys = `SELECT v.id AS survey_id, e.id AS estate_id, e.area_code,
 (SELECT COUNT(*) FROM survey_homes h WHERE h.survey_id = v.id AND h.estate_id = e.id) AS homes,
 CASE WHEN v.anonymous = 1 THEN (SELECT COUNT(*) FROM survey_homes h CROSS JOIN survey_participants p
 WHERE h.survey_id = v.id AND h.estate_id = e.id AND p.survey_id = h.survey_id AND p.party_id = h.property_id)
-ELSE (SELECT COUNT(*) FROM survey_responses r WHERE r.survey_id = v.id AND r.estate_id = e.id) END AS answered,
-(SELECT COUNT(*) FROM survey_responses r WHERE r.survey_id = v.id AND r.estate_id = e.id
-AND r.channel = 'door') AS by_staff
+ELSE (SELECT COUNT(*) FROM survey_responses r WHERE r.survey_id = v.id AND r.estate_id = e.id) END AS answered
 FROM surveys v CROSS JOIN estates e
 WHERE v.id IN @surveys
 AND e.area_code BETWEEN SUBSTR(v.audience_id, 1, 9) AND CONCAT(SUBSTR(v.audience_id, 1, 9), '999')
@@ -112,7 +108,7 @@ func (s *Service) ListByEstate(tx *gorm.DB, estateIDs []string) (map[string][]Es
 func readAskedSurveys(tx *gorm.DB, estateIDs []string) ([]*askedSurvey, error) {
 	var rows []struct {
 		model.Survey
-		Answered, ByStaff int64
+		Answered int64
 	}
 	if err := tx.Raw(surveysOverEstates, map[string]any{"estates": estateIDs}).Scan(&rows).Error; err != nil {
 		return nil, fmt.Errorf("list the surveys of estates: %w", err)
@@ -131,7 +127,7 @@ func readAskedSurveys(tx *gorm.DB, estateIDs []string) ([]*askedSurvey, error) {
 		a := &askedSurvey{Survey: v, questionnaire: q}
 		if !isWide(v) {
 			a.estates = []askedEstate{
-				{EstateID: v.AudienceID, Homes: v.Base, Answered: rows[i].Answered, ByStaff: rows[i].ByStaff},
+				{EstateID: v.AudienceID, Homes: v.Base, Answered: rows[i].Answered},
 			}
 		}
 		asked = append(asked, a)
@@ -253,13 +249,10 @@ func (a *askedSurvey) shownTallies() []*opinion.Tally {
 	return tallies
 }
 
-// countConsent counts an estate's consent from its tally, which is nil if hidden. No tally tells by estate who entered
-// an answer, so ByStaff also counts entered forms that skipped the question, up to Participating.
+// countConsent counts an estate's consent from its tally, which is nil if hidden.
 func (a *askedSurvey) countConsent(t *opinion.Tally, e askedEstate) *ConsentCount {
 	if t == nil {
 		return &ConsentCount{IsHidden: true}
 	}
-	count := countFinalConsent(t.Figure(a.consent), e.Homes, e.Answered)
-	count.ByStaff = min(e.ByStaff, count.Participating)
-	return &count
+	return new(countFinalConsent(t.Figure(a.consent), e.Homes, e.Answered))
 }

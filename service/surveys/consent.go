@@ -16,7 +16,6 @@ import (
 // ConsentCount counts homes by their answer to the consent question. A hidden one has no counts.
 type ConsentCount struct {
 	Participating, Agree int64
-	ByStaff              int64 // how many of them staff entered; 0 in an anonymous survey
 	IsHidden             bool
 }
 
@@ -32,6 +31,7 @@ type PlaceConsent struct {
 type ConsentResults struct {
 	Question string
 	Whole    PlaceConsent
+	ByStaff  int64          // how many of its answers staff entered; 0 in an anonymous survey
 	Estates  []PlaceConsent // of a community's or a street's survey
 }
 
@@ -77,7 +77,7 @@ func (s *Service) ReadConsent(ctx context.Context, r *Results, by Slicing) (*Con
 	}
 	if door := r.entered; door != nil {
 		figure := door.Figure(i)
-		out.Whole.ByStaff, _ = figure.CountConsent()
+		out.ByStaff, _ = figure.CountConsent()
 	}
 	if !isWide(v) {
 		return out, nil

@@ -37,7 +37,7 @@ func newConsentReport(v *model.Survey, c *ConsentResults) *document.SurveyConsen
 		out.Notes = append(out.Notes, "本问卷只调查了小区的一部分，不计入小区的改造意愿。")
 	}
 	if !v.Anonymous {
-		out.Notes = append(out.Notes, fmt.Sprintf("本题的 %d 份回答中，由工作人员代为录入 %d 份。", c.Whole.Participating, c.Whole.ByStaff))
+		out.Notes = append(out.Notes, fmt.Sprintf("本题的 %d 份回答中，由工作人员代为录入 %d 份。", c.Whole.Participating, c.ByStaff))
 	}
 	for _, p := range append([]PlaceConsent{c.Whole}, c.Estates...) {
 		out.Places = append(out.Places, document.SurveyConsentPlace{Label: p.Label, Verdict: p.Verdict(), Homes: p.Homes,

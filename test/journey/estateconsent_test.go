@@ -124,6 +124,7 @@ func TestACommunitysSurveyCountsForEachOfItsEstates(t *testing.T) {
 			e.enterForms(survey, i, marks[i])
 		}
 		e.wantAgreement(e.ids[29], "")
+		e.wantNextSteps(e.clerk, "collect_answers")
 		e.closeSurvey(survey)
 
 		wants := []string{"survey passed 同意 2/3 户", "survey not_passed 同意 1/3 户", "", ""}

@@ -256,6 +256,11 @@ func TestWhichQuestionIsTheConsentQuestion(t *testing.T) {
 		first := template[0].(map[string]any)
 		byPerson := e.surveyFor("", object{"audience": object{"type": "estate", "id": e.ids[0]}, "unit": "person",
 			"questions": template})
+		accepted := e.Post(e.clerk, staffAPI+"surveys", byPerson).Want(201)
+		if strings.Contains(string(accepted.Raw), `"consent":true`) {
+			t.Errorf("a survey of persons has a consent question: %s", accepted.Raw)
+		}
+		byPerson["questions"] = consentAndRate
 		refused := e.Post(e.clerk, staffAPI+"surveys", byPerson).Code(422, "invalid_request")
 		if refused.Text("errors", 0, "location") != "body.questions[0].consent" {
 			t.Errorf("%s", refused.Raw)

@@ -28,7 +28,7 @@ func NewSurveyConsent(c *surveys.ConsentResults) *SurveyConsentBody {
 	if c == nil {
 		return nil
 	}
-	body := &SurveyConsentBody{PlaceConsentBody: newPlaceConsent(c.Whole), ByStaff: c.Whole.ByStaff}
+	body := &SurveyConsentBody{PlaceConsentBody: newPlaceConsent(c.Whole), ByStaff: c.ByStaff}
 	for _, estate := range c.Estates {
 		body.Estates = append(body.Estates, newPlaceConsent(estate))
 	}

@@ -19,7 +19,8 @@ const MOST_CLICKS = 75
 
 const root = mkdtempSync(join(tmpdir(), 'gongdi-estate-'))
 const program = process.env.GONGDI ?? join(root, 'gongdi')
-if (!process.env.GONGDI) execFileSync('go', ['build', '-o', program, '.'], { cwd: new URL('../../..', import.meta.url) })
+if (!process.env.GONGDI)
+  execFileSync('go', ['build', '-o', program, '.'], { cwd: new URL('../../..', import.meta.url) })
 const clock = makeClock()
 const running = []
 
@@ -175,7 +176,15 @@ async function setUp() {
 async function importList() {
   await press('导入名册')
   const head = ['小区', '楼栋', '单元', '房号', '建筑面积', '产权人', '联系电话']
-  const homes = ROOMS.map((room, i) => ['试点小区', '1栋', '1单元', room, '80', '赵钱孙李周吴'[i] + '测试', '19900000' + room])
+  const homes = ROOMS.map((room, i) => [
+    '试点小区',
+    '1栋',
+    '1单元',
+    room,
+    '80',
+    '赵钱孙李周吴'[i] + '测试',
+    '19900000' + room,
+  ])
   await page.setInputFiles('input[type=file]', workbookOf('名册.xlsx', [head, ...homes]))
   await enter(page, { 试点小区属于哪个社区: '城东社区' })
   await press('照这样再核对')
@@ -364,6 +373,15 @@ async function passScheme(owner) {
   await doStep('按方案填写台账', '填入台账', { 责任单位: '县住建局', 责任人: '测试' })
 }
 
+/** The owner has paid at the counter, and a colleague checks the receipt. */
+async function bookPayment() {
+  const [{ id }] = (await asClerk('GET', '/collections')).items
+  const [{ property_id: home }] = (await asClerk('GET', `/collections/${id}/homes`)).items
+  const payment = { amount_fen: 800_000, received_on: clock.day(), reference: '收据1' }
+  const receipt = await asClerk('POST', `/collections/${id}/homes/${home}/receipts`, payment)
+  await ask('POST', `/staff/receipts/${receipt.id}/check`, undefined, await tokenOf('second'))
+}
+
 async function collectShare(owner) {
   await forResidents(async () => {
     await doStep('发起筹资')
@@ -372,6 +390,8 @@ async function collectShare(owner) {
   })
   await owner.begin('看怎么出', 'pay')
   await owner.reads(/8,000/, 'pay')
+  await bookPayment()
+  await owner.hasNothingToDo()
   await doStep('确认方案', '确认')
 }
 

@@ -145,3 +145,16 @@ test('a time is Chinese time in any zone, and chosen files are added and removed
   await page.getByRole('button', { name: '移除' }).first().click()
   assert.deepEqual(await readNames(), ['二.png'])
 })
+
+test('willingness can be asked by a vote that carries the questionnaire', async () => {
+  const token = await logIn('street')
+  const estate = await makeEstate(token, '附卷')
+  const { page, dialog, send } = await at('street', `/estates/${estate.id}?do=ask_willingness`)
+  await dialog.getByLabel('并附调查问卷').check()
+  await send('起草')
+  await page.waitForURL(/\/draft$/)
+  const [, motionId] = page.url().match(/motions\/(.+)\/draft/)
+  const { id } = (await call(token, 'GET', '/surveys')).items.find((survey) => survey.motion_id === motionId)
+  const { questions } = await call(token, 'GET', '/surveys/' + id)
+  assert.ok(questions.length > 0 && questions.every(({ code }) => code !== 'agree'), 'the vote asks for the consent')
+})

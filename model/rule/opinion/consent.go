@@ -11,16 +11,19 @@ const AgreeOption = "agree"
 // templateConsentLabel is the first question of 入户意愿调查表, which earlier releases stored without a mark.
 const templateConsentLabel = "您家是否同意对本小区进行改造"
 
-// FindConsent returns the index of the consent question, or -1. Without a marked one it is our template's question,
-// recognized by its code and its words: a clerk may have reworded the template to ask anything.
+// FindConsent returns the index of the consent question, or -1. Without a marked one it is our template's question.
 func FindConsent(questions []Question) int {
 	if i := slices.IndexFunc(questions, func(q Question) bool { return q.Consent }); i >= 0 {
 		return i
 	}
-	return slices.IndexFunc(questions, func(q Question) bool {
-		return q.Code == "agree" && q.Label == templateConsentLabel && q.whyUnfitForConsent() == "" &&
-			slices.Contains(q.Options, Option{Code: AgreeOption, Label: "同意"})
-	})
+	return slices.IndexFunc(questions, func(q Question) bool { return q.IsTemplateConsent() })
+}
+
+// IsTemplateConsent recognizes our template's question by its code and its words: a clerk may have reworded the
+// template to ask anything.
+func (q *Question) IsTemplateConsent() bool {
+	return q.Code == "agree" && q.Label == templateConsentLabel && q.whyUnfitForConsent() == "" &&
+		slices.Contains(q.Options, Option{Code: AgreeOption, Label: "同意"})
 }
 
 // whyUnfitForConsent says why a question cannot be the consent question; it is empty if it can.

@@ -21,7 +21,14 @@ const proposed = props.scheme && proposeDraft(props.scheme)
 const form = reactive<Draft>(
   props.draft
     ? toDraft(props.draft)
-    : { scope: { type: 'estate', id: estate.value }, title: '', basis: UNCHOSEN, amount_fen: 0, due_on: '', ...proposed },
+    : {
+        scope: { type: 'estate', id: estate.value },
+        title: '',
+        basis: UNCHOSEN,
+        amount_fen: 0,
+        due_on: '',
+        ...proposed,
+      },
 )
 // What the owners have voted on needs no preview; any other amounts do.
 const isAsPassed = computed(

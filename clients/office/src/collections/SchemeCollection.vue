@@ -23,7 +23,9 @@ const passed = useQuery(async () => {
 
 <template>
   <CollectionForm v-if="passed.data.value" :scheme="passed.data.value" @close="$emit('close')">
-    <p v-if="running.length" class="w told late">本小区已有正在进行的筹资：{{ running.join('、') }}。请不要重复收取。</p>
+    <p v-if="running.length" class="w told late">
+      本小区已有正在进行的筹资：{{ running.join('、') }}。请不要重复收取。
+    </p>
     <p v-if="!hasAccount" class="w hint">尚未登记收款账户，居民看到的是“到社区交”。要收转账，请在下一页登记账户。</p>
   </CollectionForm>
   <ModalDialog v-else-if="passed.failed.value" title="发起筹资" @close="$emit('close')">

@@ -13,7 +13,13 @@ import { schemeNotice } from './schemeNotice'
 import { fillTemplate, PURPOSES, type Facts, type Purpose } from './templates'
 
 // What a new notice is for. The publicity of a scheme or a result can be filled in from its record.
-const props = defineProps<{ facts: Facts; estateId?: string; partId?: string; sourceId?: string; hasOwnText: boolean }>()
+const props = defineProps<{
+  facts: Facts
+  estateId?: string
+  partId?: string
+  sourceId?: string
+  hasOwnText: boolean
+}>()
 const emit = defineEmits<{ fill: [fields: Partial<NoticeDraft>] }>()
 const purpose = defineModel<Purpose>({ required: true })
 
