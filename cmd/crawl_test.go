@@ -43,6 +43,7 @@ var rowsOf = map[string]string{
 	"wrong-tries": "properties", "voters": "roll_voters", "scopes": "estates", "purposes": "estates",
 	"audiences": "estates", "objects": "motions", "abouts": "motions", "actors": "staff", "codes": "estates",
 	"pictures": "files", "scan_files": "files", "plans": "lift_plans",
+	"checklists":      "SELECT id FROM motions UNION SELECT id FROM surveys",
 	"ledger/accounts": "pay_account_changes", "sheets": "SELECT code FROM sheets",
 	"assemblies": "SELECT DISTINCT assembly_id FROM assembly_motions",
 	"areas":      "SELECT code FROM areas WHERE type <> 'county' AND added_later = 0",

@@ -22,6 +22,7 @@ func TestWhatLiesElsewhereIsNotThere(t *testing.T) {
 	motion := s.put("临江花园", nil)
 	voter, home := homeOf(s.voters(motion)[0])
 	ids := s.things(motion, voter, home)
+	ids["checklists"] = motion
 	const elsewhere = apitest.Street + "002"
 	neighbour := s.Staff(model.RoleCommunity, elsewhere)
 	asked := 0

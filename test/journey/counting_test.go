@@ -54,7 +54,7 @@ func (d countingDay) attach(line string) apitest.Answer {
 // wantWaiting compares the papers' states, and the counts of the vote's page, the checker's list and 今日待办.
 func (d countingDay) wantWaiting(states string, unchecked, unlogged int) {
 	d.T.Helper()
-	entries, todo := d.Get(d.clerk, d.path+"/entries").Want(200), d.Get(d.clerk, "/api/v1/staff/todo").Want(200)
+	entries, todo := d.Get(d.clerk, d.path+"/entries").Want(200), d.Get(d.checker, "/api/v1/staff/todo").Want(200)
 	var listed []string
 	for i := range entries.Items("items") {
 		listed = append(listed, entries.Text("items", i, "state"))

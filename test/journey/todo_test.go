@@ -172,6 +172,9 @@ func TestWhatWaitsToday(t *testing.T) {
 				if list, there := todo.At("items", i, "places", p).(map[string]any)["list"].(string); there {
 					s.Get(s.clerk, list).Want(200)
 				}
+				if todo.Text("items", i, "code") == "next_steps" { // a step is done on its page, and has no sheet
+					continue
+				}
 				paper := todo.Text("items", i, "places", p, "print")
 				if sheet := s.Get(s.clerk, paper).Want(200); !strings.HasPrefix(string(sheet.Raw), "%PDF") {
 					t.Errorf("%s prints %q", paper, sheet.Raw[:20])

@@ -32,7 +32,7 @@ func (q *Question) whyUnfitForConsent() string {
 	case q.Type != YesNo && q.Type != Single:
 		return "改造意愿题应为是否题或单选题"
 	case q.Type == Single && !hasOption(q.Options, AgreeOption):
-		return "改造意愿题应有一个表示同意的选项，选项编码为 agree"
+		return "改造意愿题应有一个表示同意的选项，选项编码为 " + AgreeOption
 	case q.ShowIf != nil:
 		return "改造意愿题每户都要问，不能有显示条件"
 	case q.Matrix != "":

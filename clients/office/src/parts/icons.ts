@@ -19,6 +19,7 @@ import ellipsis from 'lucide-static/icons/ellipsis.svg?raw'
 import fileText from 'lucide-static/icons/file-text.svg?raw'
 import hardHat from 'lucide-static/icons/hard-hat.svg?raw'
 import hourglass from 'lucide-static/icons/hourglass.svg?raw'
+import house from 'lucide-static/icons/house.svg?raw'
 import layers from 'lucide-static/icons/layers.svg?raw'
 import listTodo from 'lucide-static/icons/list-todo.svg?raw'
 import lock from 'lucide-static/icons/lock.svg?raw'
@@ -59,6 +60,7 @@ export const icons = {
   'file-text': fileText,
   'hard-hat': hardHat,
   hourglass,
+  house,
   layers,
   'list-todo': listTodo,
   lock,
