@@ -187,8 +187,8 @@ func newPlaceVotes(votes *voting.EstateVotes, matter project.Matter) (project.Pl
 	if err != nil || sealed.Motion == nil {
 		return place, err
 	}
-	place.Sealed = project.Result{ID: sealed.MotionID, Outcome: sealedOutcomes[sealed.Outcome], HasQuorum: sealed.QuorumMet,
-		IsChallenged: sealed.Motion.IsChallenged(), Roll: sealed.Totals.Roll.Heads,
+	place.Sealed = project.Result{ID: sealed.MotionID, Outcome: sealedOutcomes[sealed.Outcome],
+		HasQuorum: sealed.QuorumMet, IsChallenged: sealed.Motion.IsChallenged(), Roll: sealed.Totals.Roll.Heads,
 		Participating: sealed.Totals.Participating().Heads, Agree: sealed.Totals.Agree.Heads}
 	if sealed.Motion.SealedAt != nil {
 		place.Sealed.EndedAt = *sealed.Motion.SealedAt

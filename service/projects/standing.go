@@ -53,7 +53,8 @@ func (s *Service) FindStanding(ctx context.Context, caller model.Caller, v *View
 
 // FindOpeningCompletion returns the step that the caller may complete as soon as a project of the estate is opened;
 // nil if the estate lacks something for it.
-func (s *Service) FindOpeningCompletion(ctx context.Context, caller model.Caller, estateID string) (*Completion, error) {
+func (s *Service) FindOpeningCompletion(ctx context.Context, caller model.Caller,
+	estateID string) (*Completion, error) {
 	unopened := &View{Entry: Entry{Project: model.Project{EstateID: estateID}}}
 	standing, err := s.FindStanding(ctx, caller, unopened)
 	if err != nil || standing.Completion == nil || len(standing.Completion.Awaits) > 0 {

@@ -176,13 +176,7 @@ func (s *Service) takeReply(ctx context.Context, v *model.Survey, r Reply,
 		if err := s.insertResponse(tx, row); err != nil {
 			return nil, err
 		}
-		if err := deleteDraft(tx, v.ID, row.ResidentID); err != nil {
-			return nil, err
-		}
-		if err := s.noteAnswered(tx, v.ID, row.ResidentID); err != nil {
-			return nil, err
-		}
-		if err := s.notifyOfEnteredConsent(tx, v, questions, row, answers); err != nil {
+		if err := s.followResponse(tx, v, questions, row, answers); err != nil {
 			return nil, err
 		}
 		if r.attach != nil {
@@ -198,6 +192,19 @@ func (s *Service) takeReply(ctx context.Context, v *model.Survey, r Reply,
 		receipt, err = store.Do(ctx, s.DB, save)
 	}
 	return receipt, err
+}
+
+// followResponse deletes the respondent's draft, notes that she has answered, and tells the owners of what staff
+// entered.
+func (s *Service) followResponse(tx *gorm.DB, v *model.Survey, questions []opinion.Question,
+	row *model.SurveyResponse, answers opinion.Answers) error {
+	if err := deleteDraft(tx, v.ID, row.ResidentID); err != nil {
+		return err
+	}
+	if err := s.noteAnswered(tx, v.ID, row.ResidentID); err != nil {
+		return err
+	}
+	return s.notifyOfEnteredConsent(tx, v, questions, row, answers)
 }
 
 const responseOfParty = "SELECT * FROM survey_responses WHERE survey_id = ? AND party_id = ?"

@@ -44,7 +44,7 @@ func Apply(tx *gorm.DB, caller model.Caller, id string, stored way.Ticks, c Chan
 		return "", fault.InvalidField("path.code", "清单上没有可以手工打勾的这一项")
 	}
 	isPosting := c.Code == way.PostNotice
-	if (c.Places > 0 || len(c.Photos) > 0) && !(isPosting && c.Done) {
+	if (c.Places > 0 || len(c.Photos) > 0) && (!isPosting || !c.Done) {
 		return "", fault.InvalidField("body", "只有登记张贴时才填写处数、上传照片")
 	}
 	if !c.Done {

@@ -102,7 +102,8 @@ func askedOf(e *surveys.EstateSurvey) *askedBody {
 	if e == nil {
 		return nil
 	}
-	return &askedBody{SurveyID: e.Survey.ID, Title: e.Survey.Title, Base: e.Homes, Answered: e.Answered, EndedAt: e.EndedAt}
+	return &askedBody{SurveyID: e.Survey.ID, Title: e.Survey.Title, Base: e.Homes, Answered: e.Answered,
+		EndedAt: e.EndedAt}
 }
 
 func (h *handlers) completeStep(ctx context.Context, p *model.Project, in *struct {

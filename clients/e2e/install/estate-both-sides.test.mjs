@@ -408,6 +408,7 @@ async function buildAndHandOver() {
 
 async function answerSurvey(owner) {
   await owner.begin('去填', 'survey')
+  await owner.tap('开始填')
   for (let n = 1; n <= 10; n++) {
     await owner.sees(`第${n}题`)
     await owner.tap(/^\s*满意/)
@@ -457,7 +458,7 @@ test('green buttons lead the office and an owner from an empty installation to �
 
   await page.getByRole('heading', { name: /^已完成/ }).waitFor()
   assert.equal(await page.getByRole('region', { name: '还缺' }).count(), 0)
-  assert.match(await page.getByRole('region', { name: '满意度' }).innerText(), /1\s*\/\s*6/)
+  assert.match(await page.getByRole('region', { name: '满意度' }).innerText(), /满意率 100%\s+6 户，收到 1 份答卷/)
   await inspect(page, 'estate-done')
   const errors = seen.errors.filter((error) => !error.includes('Failed to load resource'))
   assert.deepEqual(errors, [])

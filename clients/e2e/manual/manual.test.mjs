@@ -23,6 +23,8 @@ test('each screen that the manual shows opens without an error', async (t) => {
   const estate = (await list('/estates')).find(({ name }) => name === '临江花园')
   const [lift] = await list('/lift-plans')
   const [notice] = await list('/notices')
+  for (const line of ['post_notice', 'print_papers', 'tell_group'])
+    await call(token, 'PUT', `/checklists/${running.id}/${line}`, { done: true })
   const { page, seen } = await openConsole(t)
   const shoot = async (name, address) => {
     await page.goto(`${BASE}/office/#${address}`)

@@ -72,7 +72,10 @@ test('a committee is founded and filed, and what follows reaches the day’s wor
   const { page, dialog, click, send } = await at('street', '/estates/' + estate.id)
   async function openTask(words) {
     await page.getByRole('link', { name: /^今日待办/ }).click()
-    const row = page.getByRole('row').filter({ hasText: estate.name }).filter({ hasText: words })
+    await page.locator('tr', { hasText: estate.name }).filter({ hasText: words }).last().waitFor({ state: 'attached' })
+    const folded = page.getByRole('button', { name: /^展开：/ })
+    while (await folded.count()) await folded.first().click()
+    const row = page.getByRole('row').filter({ hasText: estate.name }).filter({ hasText: words }).last()
     await row.waitFor()
     await inspect(page, 'committee-todo')
     await row.getByRole('link').click()
