@@ -50,7 +50,7 @@ func (s *Service) ConsentsOf(ctx context.Context, estateID string) (Consents, er
 func (s *Service) consentsOf(ctx context.Context, estateIDs []string) (map[string]*Consents, error) {
 	out := map[string]*Consents{}
 	for some := range slices.Chunk(estateIDs, mostRows) {
-		records, err := s.readConsents(s.DB.Read(ctx), some)
+		records, err := s.readConsents(s.DB.Read(ctx), some, surveys.WithRates)
 		if err != nil {
 			return nil, err
 		}
@@ -66,17 +66,17 @@ func (s *Service) consentsOf(ctx context.Context, estateIDs []string) (map[strin
 }
 
 // readConsents reads only the votes and the surveys.
-func (s *Service) readConsents(tx *gorm.DB, estateIDs []string) (*records, error) {
+func (s *Service) readConsents(tx *gorm.DB, estateIDs []string, rates surveys.Rates) (*records, error) {
 	r := &records{now: s.Now()}
-	return r, s.addConsents(tx, r, estateIDs)
+	return r, s.addConsents(tx, r, estateIDs, rates)
 }
 
-func (s *Service) addConsents(tx *gorm.DB, r *records, estateIDs []string) (err error) {
+func (s *Service) addConsents(tx *gorm.DB, r *records, estateIDs []string, rates surveys.Rates) (err error) {
 	subjects := append([]model.Subject{schemeSubject}, ManagementSubjects...)
 	if r.votes, err = voting.ReadEstateVotes(tx, s.Key, &s.opened, estateIDs, subjects); err != nil {
 		return err
 	}
-	if r.surveys, err = s.Surveys.ListByEstate(tx, estateIDs); err != nil {
+	if r.surveys, err = s.Surveys.ListByEstate(tx, estateIDs, rates); err != nil {
 		return err
 	}
 	isAskedByBuilding := func(id string) bool {

@@ -15,13 +15,14 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/project"
+	"gongdi/service/surveys"
 )
 
 // EstateWay is where an estate stands, with the project that this follows and its votes as the gates read them.
 type EstateWay struct {
 	project.Way
-	Project  *View // nil for none; without the estate's size and money
-	Consents Consents
+	Project  *View    // nil for none; without the estate's size and money
+	Consents Consents // without the rate of satisfaction
 	Verdict  project.Verdict
 }
 
@@ -58,7 +59,8 @@ func (s *Service) FindWays(ctx context.Context, estateIDs []string) (map[string]
 func (s *Service) readRecords(ctx context.Context, estateIDs []string) (*records, []View, error) {
 	r := &records{now: s.Now()}
 	var views []View
-	err := capacity.RunBoth(func() error { return s.addConsents(s.DB.Read(ctx), r, estateIDs) }, func() (err error) {
+	readVotes := func() error { return s.addConsents(s.DB.Read(ctx), r, estateIDs, surveys.WithoutRates) }
+	err := capacity.RunBoth(readVotes, func() (err error) {
 		if views, err = s.readProjects(s.DB.Read(ctx), "p.estate_id IN ?", estateIDs); err != nil {
 			return err
 		}
@@ -84,7 +86,7 @@ func compareToFollow(a, b *View) int {
 // readProgress gathers what the gates of a project are judged by.
 func (s *Service) readProgress(tx *gorm.DB, v *View) (project.Progress, error) {
 	estateIDs := []string{v.EstateID}
-	records, err := s.readConsents(tx, estateIDs)
+	records, err := s.readConsents(tx, estateIDs, surveys.WithoutRates)
 	if err != nil {
 		return project.Progress{}, err
 	}

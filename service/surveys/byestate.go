@@ -73,9 +73,24 @@ func isWide(v *model.Survey) bool {
 	return v.AudienceType == model.ToCommunity || v.AudienceType == model.ToStreet
 }
 
+// Rates says whether ListByEstate computes the rates of satisfaction, which no gate reads.
+type Rates bool
+
+// The two choices.
+const (
+	WithRates    Rates = true
+	WithoutRates Rates = false
+)
+
+// needsTallies reports whether a gate reads more of a closed survey than its rows say. Only the tallies know the
+// estates of persons who answered anonymously.
+func (a *askedSurvey) needsTallies() bool {
+	return a.consent >= 0 || isWide(a.Survey) && a.Anonymous && a.Unit != model.PerHousehold
+}
+
 // ListByEstate lists for each estate the surveys of it, its community or its street that have a consent question or ask
 // for satisfaction, drafts included, the latest ending first. It sends a fixed number of statements and writes nothing.
-func (s *Service) ListByEstate(tx *gorm.DB, estateIDs []string) (map[string][]EstateSurvey, error) {
+func (s *Service) ListByEstate(tx *gorm.DB, estateIDs []string, rates Rates) (map[string][]EstateSurvey, error) {
 	asked, err := readAskedSurveys(tx, estateIDs)
 	if err != nil {
 		return nil, err
@@ -85,7 +100,7 @@ func (s *Service) ListByEstate(tx *gorm.DB, estateIDs []string) (map[string][]Es
 	}
 	now := s.Now()
 	closed := slices.DeleteFunc(slices.Clone(asked), func(a *askedSurvey) bool {
-		return a.StatusAt(now) != model.SurveyClosed
+		return a.StatusAt(now) != model.SurveyClosed || rates == WithoutRates && !a.needsTallies()
 	})
 	if err := s.addFinalTallies(tx, closed); err != nil {
 		return nil, err

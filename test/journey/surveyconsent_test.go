@@ -82,12 +82,12 @@ func (e *smallEstates) closeSurvey(id string) {
 func (e *smallEstates) wantByEstate(service *surveys.Service, when string, want ...string) {
 	e.T.Helper()
 	apitest.Check(e.T, store.Tx(e.T.Context(), e.DB, func(tx *gorm.DB) error {
-		all, err := service.ListByEstate(tx, e.ids)
+		all, err := service.ListByEstate(tx, e.ids, surveys.WithRates)
 		if err != nil {
 			return err
 		}
 		for i, words := range want {
-			alone, err := service.ListByEstate(tx, e.ids[i:i+1])
+			alone, err := service.ListByEstate(tx, e.ids[i:i+1], surveys.WithRates)
 			if err != nil {
 				return err
 			}
@@ -225,7 +225,7 @@ func TestSurveysOfEstatesCostAFixedNumberOfStatements(t *testing.T) {
 		e := openSmallEstates(t, h, 5, 5, 5, 5, 5, 5, 5, 5)
 		statements := func(estates int) int64 {
 			before := h.DB.CountStatements()
-			_, err := h.Surveys.ListByEstate(h.DB.Read(t.Context()), e.ids[:estates])
+			_, err := h.Surveys.ListByEstate(h.DB.Read(t.Context()), e.ids[:estates], surveys.WithRates)
 			apitest.Check(t, err)
 			return h.DB.CountStatements() - before
 		}

@@ -77,7 +77,13 @@ func (h *handlers) readEstateWay(ctx context.Context, estateID string) (estateWa
 	if body.Next, err = waybody.ReadNextStep(ctx, h.Reporting, w.Next); err != nil {
 		return estateWay{}, err
 	}
-	body.Satisfaction.Value = newEstateSatisfaction(w.Consents.Satisfaction)
+	if w.Consents.Satisfaction != nil {
+		rated, err := h.Projects.ConsentsOf(ctx, estateID)
+		if err != nil {
+			return estateWay{}, err
+		}
+		body.Satisfaction.Value = newEstateSatisfaction(rated.Satisfaction)
+	}
 	body.WillingAgreement.Value, body.Agreement.Value, err = h.Reporting.ReadAgreements(ctx, &w.Consents)
 	if err != nil {
 		return estateWay{}, err
