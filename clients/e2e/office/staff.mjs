@@ -13,7 +13,7 @@ export async function call(token, method, path, body) {
   const headers = { 'Content-Type': 'application/json', ...(token && { Authorization: 'Bearer ' + token }) }
   const answer = await fetch(BASE + '/api/v1/staff' + path, { method, headers, body: body && JSON.stringify(body) })
   if (!answer.ok) throw new Error(`${method} ${path}: ${answer.status} ${await answer.text()}`)
-  return answer.headers.get('Content-Type').includes('json') ? answer.json() : answer.arrayBuffer()
+  return answer.headers.get('Content-Type')?.includes('json') ? answer.json() : answer.arrayBuffer()
 }
 
 /** Tries to bind a home with a wrong document number, as somebody else's phone. */
