@@ -247,10 +247,10 @@ func checkReleasedBackup(t *testing.T, folder, name, passphrase string) {
 }
 
 // releasedWays are the stages and next steps of the demo's estates in the backups of 7d6a9f1 and c0571d2.
-// A restore puts the running votes on hold.
+// A restore puts the running votes on hold. 东门新村 answered the street's survey, and one building of 供电局家属院 voted.
 var releasedWays = map[string]string{
-	"临江花园": "vote end_hold", "纺织厂宿舍": "works budget_review", "东门新村": "evaluation satisfaction",
-	"石岭小区": "willingness end_hold", "供电局家属院": "not_started fill_findings",
+	"临江花园": "vote end_hold", "纺织厂宿舍": "works budget_review", "东门新村": "evaluation management",
+	"石岭小区": "willingness end_hold", "供电局家属院": "vote post_result",
 }
 
 // checkReleasedWays reads the way of every restored estate.
@@ -409,6 +409,8 @@ var intendedDifferences = map[string]string{
 	`\.promise is .*日, and was .*日（暂定）$`:          "the holidays of 2027 have come",
 
 	`^c0571d2 .*/complaints/.* \.actions has (4 items, and had 3|2 items, and had 1)$`: "direct answers, and messages in merged cases",
+
+	`^c0571d2 .*/projects/.* \.steps\.links\.satisfaction is <nil>`: "the street's survey counts for each estate",
 }
 
 func isIntended(difference string) bool {
