@@ -159,8 +159,8 @@ function goOn() {
     <view v-if="sayDoubt(ballot)" class="paper warning">{{ sayDoubt(ballot) }}。请您自己投。</view>
     <HoldNote :hold="motion.hold" open />
     <LiftCost v-for="lift in ballot.lift_plans" :key="lift.plan_id" :lift="lift" />
-    <view v-if="motion.summary" class="lead plain text">{{ motion.summary }}</view>
     <view class="lead small">{{ deadline }}</view>
+    <view v-if="motion.summary" class="lead plain text">{{ motion.summary }}</view>
     <view v-if="motion.door_list" class="small">{{ sayDoorList(motion) }}</view>
     <view v-if="helps" class="lead">先问问家里人的意思，再替他们选。家里人打开就能看到，也可以自己改。</view>
     <LiftObjection :ballot="ballot" />
