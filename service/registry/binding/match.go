@@ -1,0 +1,101 @@
+package binding
+
+import (
+	"fmt"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/store"
+	"gongdi/model"
+	"gongdi/service/registry"
+)
+
+// judgeClaim makes the binding of a claim, verified where it matches, or says why it
+// is pending.
+func (s *Service) judgeClaim(tx *gorm.DB, c claim) (*model.Binding, PendingBecause, error) {
+	now := s.Now()
+	b := &model.Binding{
+		ID: store.NewID(), ResidentID: c.residentID, PropertyID: c.PropertyID, Relation: c.Relation,
+		Status: model.BindingPending,
+		Name:   s.Vault.Seal(registry.BoundNameField, c.Name), Phone: s.Vault.Seal(registry.BoundPhoneField, c.phone),
+		PrivacyVersion: c.PrivacyVersion,
+		CreatedAt:      now,
+	}
+	if !c.isTry() {
+		return b, ForCommunity, nil
+	}
+	if because, err := s.checkMatching(tx, c); err != nil || because != "" {
+		return b, because, err
+	}
+	owner, proof, err := s.matchOwner(tx, c)
+	if err != nil {
+		return nil, "", err
+	}
+	if proof == model.ProofNone {
+		return b, NothingMatched, s.insertTry(tx, c.residentID, c.PropertyID)
+	}
+	if proof == model.ProofRosterPhone {
+		if because, err := s.checkPhoneProof(tx, c, owner); err != nil || because != "" {
+			return b, because, err
+		}
+	}
+	b.Proof, b.Status, b.DecidedAt = proof, model.BindingVerified, &now
+	if c.Relation == model.RelationOwner {
+		b.OwnerID = owner
+	}
+	return b, "", nil
+}
+
+// checkMatching returns why the list cannot verify this account at this home; empty if it can.
+func (s *Service) checkMatching(tx *gorm.DB, c claim) (PendingBecause, error) {
+	tries, err := s.checkTries(tx, c)
+	if err != nil {
+		return "", err
+	}
+	if waits, err := s.needsClerk(c, false); err != nil || waits {
+		return ForCommunity, err
+	}
+	return tries.matchingEnded(len(c.home.owners) > 0), nil
+}
+
+// checkPhoneProof returns why an owner's listed phone is not enough; empty if it is.
+func (s *Service) checkPhoneProof(tx *gorm.DB, c claim, ownerID string) (PendingBecause, error) {
+	if waits, err := s.needsClerk(c, true); err != nil || waits {
+		return ForCommunity, err
+	}
+	if wrong, err := hasWrongNumber(tx, ownerID); err != nil || wrong {
+		return ForCommunity, err
+	}
+	return "", nil
+}
+
+// hasWrongNumber reports whether an owner's listed number is known to be somebody else's, and so proves nothing.
+func hasWrongNumber(tx *gorm.DB, ownerID string) (wrong bool, _ error) {
+	err := tx.Raw("SELECT "+registry.HasWrongNumber+" FROM owners o WHERE o.id = ?", ownerID).Scan(&wrong).Error
+	if err != nil {
+		return false, fmt.Errorf("read the marks of owner %s: %w", ownerID, err)
+	}
+	return wrong, nil
+}
+
+// matchOwner compares a claim with each living owner of the home; the stronger proof goes first.
+func (s *Service) matchOwner(tx *gorm.DB, c claim) (ownerID string, proof model.Proof, err error) {
+	owners, err := registry.ReadLivingOwners(tx, c.PropertyID)
+	if err != nil {
+		return "", model.ProofNone, err
+	}
+	name, number, phone := s.NameIndex(c.Name), s.Vault.Index(registry.OwnerTailField, c.IDLast6),
+		s.Vault.Index(registry.OwnerPhoneField, c.phone)
+	for _, o := range owners {
+		switch {
+		case c.Name == "" && phone != "" && o.PhoneIndex == phone:
+			return o.ID, model.ProofRosterPhone, nil
+		case o.NameIndex != name:
+		case number != "" && o.DocumentTailIndex == number:
+			return o.ID, model.ProofDocument, nil
+		case phone != "" && o.PhoneIndex == phone && proof == model.ProofNone:
+			ownerID, proof = o.ID, model.ProofRosterPhone
+		}
+	}
+	return ownerID, proof, nil
+}
