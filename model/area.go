@@ -27,6 +27,8 @@ type Area struct {
 	Type      AreaType
 	Parent    string
 	Telephone string // whom residents call; may be empty
+	Address   string // where residents come in person; may be empty
+	Hours     string // when the office is open; may be empty
 	CreatedAt time.Time
 	// AddedLater tells the streets that were added from the one that the installation began with.
 	AddedLater bool

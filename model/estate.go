@@ -57,6 +57,7 @@ type Property struct {
 	Occupancy     Occupancy
 	Incomplete    string // the finding that keeps it incomplete; none when sound
 	Note          string // sealed
+	SparePhones   string // encrypted; the list's numbers beyond one for each owner
 	ImportID      string // the last import that changed it
 	FirstImport   string // the one that brought it
 	ListDigest    string // of the line that the last list had for it; the same line again changes nothing

@@ -45,6 +45,11 @@ type Binding struct {
 	UntilAt          *time.Time // when that ends
 	EndingID         string     // where the office ended it
 	SourceID         string     // the binding to another home of the same owner, whose proof this one took over
+
+	ContactPhone   string // encrypted; typed by the applicant for the clerk to call, so it proves nothing
+	CameFor        string // what the applicant was about to do when she was asked to bind
+	DigitsCompared bool   // the last six characters of a document were compared with the list; they are not stored
+	DigitsOwnerID  string // the owner whose document ends with them, whatever the name
 }
 
 // BindingTry is a wrong try at the owners of a home.

@@ -76,7 +76,7 @@ func (s *Service) recomputeKeys(o model.Owner) ownerIndexes {
 
 // How the personal data of ties that are over is erased.
 var (
-	EraseBindingContact = store.EmptyColumns("bindings", "name", "phone", "reason")
+	EraseBindingContact = store.EmptyColumns("bindings", "name", "phone", "contact_phone", "reason")
 	EraseRepresentative = store.EmptyColumns("representations", "name", "phone", "phone_index", "words", "reason")
 )
 

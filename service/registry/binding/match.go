@@ -84,14 +84,18 @@ func (s *Service) matchOwner(tx *gorm.DB, c claim) (ownerID string, proof model.
 	if err != nil {
 		return "", model.ProofNone, err
 	}
-	name, number, phone := s.NameIndex(c.Name), s.Vault.Index(registry.OwnerTailField, c.IDLast6),
-		s.Vault.Index(registry.OwnerPhoneField, c.phone)
+	name := s.NameIndex(c.Name)
+	phone := s.Vault.Index(registry.OwnerPhoneField, c.phone)
 	for _, o := range owners {
+		sameDigits, err := s.MatchesDigits(&o, c.IDLast6)
+		if err != nil {
+			return "", model.ProofNone, err
+		}
 		switch {
 		case c.Name == "" && phone != "" && o.PhoneIndex == phone:
 			return o.ID, model.ProofRosterPhone, nil
 		case o.NameIndex != name:
-		case number != "" && o.DocumentTailIndex == number:
+		case sameDigits:
 			return o.ID, model.ProofDocument, nil
 		case phone != "" && o.PhoneIndex == phone && proof == model.ProofNone:
 			ownerID, proof = o.ID, model.ProofRosterPhone
