@@ -31,34 +31,6 @@ func (s *Service) HasCase(ctx context.Context, caller model.Caller, id string) e
 	return s.RequireInArea(ctx, caller, placeOfBinding, id)
 }
 
-// Verify accepts a pending binding whose resident has shown in person who they
-// are (核实).
-func (s *Service) Verify(ctx context.Context, caller model.Caller, id string) (Bound, error) {
-	return s.decideBinding(ctx, caller, id, func(tx *gorm.DB, b *model.Binding,
-		p *model.Property) (messages.Notification, error) {
-		if p.RetiredAt != nil {
-			return messages.Notification{}, registry.ErrPropertyRetired
-		}
-		b.Status, b.Proof = model.BindingVerified, model.ProofInPerson
-		text := textAdmitted
-		if b.Relation == model.RelationOwner {
-			text = textVerified
-			owner, err := s.findNamesake(tx, b)
-			if err == nil {
-				err = refuseDeceased(tx, p.ID, owner)
-			}
-			if err != nil {
-				return messages.Notification{}, err
-			}
-			b.OwnerID = owner
-		}
-		if err := tx.Exec(endOthers, b.DecidedAt, b.ResidentID, b.PropertyID, b.ID).Error; err != nil {
-			return messages.Notification{}, fmt.Errorf("end earlier bindings: %w", err)
-		}
-		return registry.NewNotification(registry.MessageVerified, b.ID, fmt.Sprintf(text, p.Label)), nil
-	})
-}
-
 const endOthers = `UPDATE bindings SET status = 'ended', decided_at = ? WHERE status = 'verified'
 AND resident_id = ? AND property_id = ? AND id <> ?`
 
@@ -142,28 +114,4 @@ func (s *Service) holdCase(tx *gorm.DB, id string) (*model.Binding, *model.Prope
 // holdHome keeps others from the homes' bindings and owners until the transaction ends.
 func (s *Service) holdHome(tx *gorm.DB, id string) (*model.Property, error) {
 	return store.HoldOne[model.Property](s.DB, tx, "home", "properties", id)
-}
-
-// findNamesake is the one owner of the home by the name that a binding gives; none
-// when there is no such owner, or are several.
-func (s *Service) findNamesake(tx *gorm.DB, b *model.Binding) (string, error) {
-	name, err := s.Vault.Reveal(registry.BoundNameField, b.Name)
-	if err != nil {
-		return "", fmt.Errorf("read binding %s: %w", b.ID, err)
-	}
-	owners, err := registry.ReadOwners(tx, []string{b.PropertyID})
-	if err != nil {
-		return "", err
-	}
-	index, found := s.NameIndex(name), ""
-	for _, o := range owners[b.PropertyID] {
-		if o.NameIndex != index {
-			continue
-		}
-		if found != "" {
-			return "", nil
-		}
-		found = o.ID
-	}
-	return found, nil
 }
