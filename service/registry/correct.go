@@ -87,31 +87,40 @@ func (s *Service) changeHome(ctx context.Context, caller model.Caller, dryRun bo
 	revise func(*gorm.DB) (*Revision, error)) (sentences []string, err error) {
 	_, err = s.Endings.Transact(ctx, dryRun, func(ctx context.Context, tx *gorm.DB) (*endings.View, error) {
 		r, err := revise(tx)
-		if err != nil || len(ChangedFields(r.Before, r.After)) == 0 {
-			return nil, err
-		}
-		r.Entry.StaffID = caller.ID
-		ofSale, err := s.ChangeOwners(ctx, tx, caller, []*Revision{r})
 		if err != nil {
 			return nil, err
 		}
-		ofPhones, err := s.DescribeOldPhones(tx, r)
-		if err != nil {
-			return nil, err
-		}
-		sentences = slices.Concat(ofSale, ofPhones)
-		if err := saveRevision(tx, r); err != nil {
-			return nil, err
-		}
-		if r.transfer != nil {
-			return nil, s.AuditHome(ctx, tx, caller, &r.Property, "transfer", reasonInHistory)
-		}
-		if len(ofSale) > 0 {
-			return nil, s.AuditHome(ctx, tx, caller, &r.Property, "correct", reasonInHistory)
-		}
-		return nil, s.AuditHome(ctx, tx, caller, &r.Property, "correct", r.Entry.Reason)
+		sentences, err = s.storeChange(ctx, tx, caller, r)
+		return nil, err
 	})
 	return sentences, err
+}
+
+// storeChange is changeHome within a transaction.
+func (s *Service) storeChange(ctx context.Context, tx *gorm.DB, caller model.Caller, r *Revision) ([]string, error) {
+	if len(ChangedFields(r.Before, r.After)) == 0 {
+		return nil, nil
+	}
+	r.Entry.StaffID = caller.ID
+	ofSale, err := s.ChangeOwners(ctx, tx, caller, []*Revision{r})
+	if err != nil {
+		return nil, err
+	}
+	ofPhones, err := s.DescribeOldPhones(tx, r)
+	if err != nil {
+		return nil, err
+	}
+	sentences := slices.Concat(ofSale, ofPhones)
+	if err := saveRevision(tx, r); err != nil {
+		return nil, err
+	}
+	if r.transfer != nil {
+		return sentences, s.AuditHome(ctx, tx, caller, &r.Property, "transfer", reasonInHistory)
+	}
+	if len(ofSale) > 0 {
+		return sentences, s.AuditHome(ctx, tx, caller, &r.Property, "correct", reasonInHistory)
+	}
+	return sentences, s.AuditHome(ctx, tx, caller, &r.Property, "correct", r.Entry.Reason)
 }
 
 // reasonInHistory stands in the audit log for why a home changed hands, which is the family's private matter.

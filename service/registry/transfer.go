@@ -29,6 +29,13 @@ type Transfer struct {
 // passes on: phone, address, share, certificate and tenure.
 func (s *Service) TransferHome(ctx context.Context, caller model.Caller, id string, t Transfer,
 	dryRun bool) (consequences []string, err error) {
+	return s.changeHome(ctx, caller, dryRun, func(tx *gorm.DB) (*Revision, error) {
+		return s.planTransfer(tx, id, t)
+	})
+}
+
+// planTransfer validates a transfer, locks the home and changes it in memory.
+func (s *Service) planTransfer(tx *gorm.DB, id string, t Transfer) (_ *Revision, err error) {
 	switch t.Reason, err = CheckReason(t.Reason); {
 	case err != nil:
 		return nil, err
@@ -37,18 +44,17 @@ func (s *Service) TransferHome(ctx context.Context, caller model.Caller, id stri
 	case t.On > quantity.DateOf(s.Now()):
 		return nil, fault.InvalidField("body.transferred_on", "过户日期不能晚于今天")
 	}
-	return s.changeHome(ctx, caller, dryRun, func(tx *gorm.DB) (*Revision, error) {
-		r, err := s.lockRevision(tx, id, t.Version)
-		if err != nil {
-			return nil, err
-		}
-		if err := t.applyTo(&r.After, quantity.DateOf(s.Now())); err != nil {
-			return nil, err
-		}
-		err = s.ReviseHome(r)
-		r.transfer, r.Entry.Reason = &t, fmt.Sprintf("过户（%s）：%s", t.On.Words(), t.Reason)
-		return r, err
-	})
+	r, err := s.lockRevision(tx, id, t.Version)
+	if err != nil {
+		return nil, err
+	}
+	if err := t.applyTo(&r.After, quantity.DateOf(s.Now())); err != nil {
+		return nil, err
+	}
+	err = s.ReviseHome(r)
+	r.transfer = &t
+	r.Entry.Reason = fmt.Sprintf("过户（%s）：%s", t.On.Words(), t.Reason)
+	return r, err
 }
 
 func (t *Transfer) applyTo(h *HomeState, today quantity.Date) error {

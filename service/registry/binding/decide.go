@@ -63,35 +63,46 @@ func (s *Service) decideBinding(ctx context.Context, caller model.Caller, id str
 			return Bound{}, ErrBindingDecided
 		}
 		now := s.Now()
-		b.DecidedBy, b.DecidedAt = caller.ID, &now
+		b.DecidedBy = caller.ID
+		b.DecidedAt = &now
 		told, err := fn(tx, b, p)
 		if err != nil {
 			return Bound{}, err
 		}
-		if err := tx.Select("*").Where("id = ?", id).Updates(b).Error; err != nil {
-			return Bound{}, fmt.Errorf("decide binding %s: %w", id, err)
-		}
-		if err := messages.Decided(tx, told.AboutType, told.AboutID); err != nil {
-			return Bound{}, err
-		}
-		if err := messages.Send(tx, []string{b.ResidentID}, told, now); err != nil {
-			return Bound{}, err
-		}
-		if err := s.followBinding(tx, b); err != nil {
-			return Bound{}, err
-		}
-		area, err := s.AreaOf(tx, b.EstateID)
-		if err != nil {
-			return Bound{}, err
-		}
-		err = s.Audit.Record(ctx, tx, audit.Entry{
-			Actor: caller, Right: model.DecideBindings, Verb: string(b.Status), ObjectType: "binding", ObjectID: id,
-			AreaCode: area, Reason: b.Reason,
-		})
-		if err != nil {
+		if err := s.storeDecision(ctx, tx, caller, b, told); err != nil {
 			return Bound{}, err
 		}
 		return s.readBinding(tx, id)
+	})
+}
+
+// storeDecision stores a decided binding, tells its resident and writes the audit entry.
+func (s *Service) storeDecision(ctx context.Context, tx *gorm.DB, caller model.Caller, b *model.Binding,
+	told messages.Notification) error {
+	if b.Status == model.BindingVerified {
+		if err := tx.Exec(endOthers, b.DecidedAt, b.ResidentID, b.PropertyID, b.ID).Error; err != nil {
+			return fmt.Errorf("end earlier bindings: %w", err)
+		}
+	}
+	if err := tx.Select("*").Where("id = ?", b.ID).Updates(b).Error; err != nil {
+		return fmt.Errorf("decide binding %s: %w", b.ID, err)
+	}
+	if err := messages.Decided(tx, told.AboutType, told.AboutID); err != nil {
+		return err
+	}
+	if err := messages.Send(tx, []string{b.ResidentID}, told, s.Now()); err != nil {
+		return err
+	}
+	if err := s.followBinding(tx, b); err != nil {
+		return err
+	}
+	area, err := s.AreaOf(tx, b.EstateID)
+	if err != nil {
+		return err
+	}
+	return s.Audit.Record(ctx, tx, audit.Entry{
+		Actor: caller, Right: model.DecideBindings, Verb: string(b.Status), ObjectType: "binding", ObjectID: b.ID,
+		AreaCode: area, Reason: b.Reason,
 	})
 }
 

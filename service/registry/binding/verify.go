@@ -32,9 +32,6 @@ func (s *Service) Verify(ctx context.Context, caller model.Caller, id string) (B
 			}
 			b.OwnerID = owner
 		}
-		if err := tx.Exec(endOthers, b.DecidedAt, b.ResidentID, b.PropertyID, b.ID).Error; err != nil {
-			return messages.Notification{}, fmt.Errorf("end earlier bindings: %w", err)
-		}
 		return registry.NewNotification(registry.MessageVerified, b.ID, fmt.Sprintf(text, p.Label)), nil
 	})
 }
