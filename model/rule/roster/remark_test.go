@@ -1,0 +1,96 @@
+package roster
+
+import (
+	"strings"
+	"testing"
+
+	"pgregory.net/rapid"
+)
+
+func TestARemarksNumbersAreMasked(t *testing.T) {
+	for remark, want := range map[string]string{
+		"女儿19900000001":                  "女儿199****0001",
+		"199 0000 0001/199-0000-0002":    "199****0001/199****0002",
+		"１９９　００００　０００１":                  "199****0001",
+		"1 9 9 0 0 0 0 0 0 0 1":          "199****0001",
+		"+86 199.0000.0001":              "+86 199****0001",
+		"199，0000，0001":                  "199****0001",
+		"1990000000119900000002":         "****002",
+		"0857—7230001，或723 0002":         "0857****001，或****002",
+		"522424 1975-05-01 700x":         "522424********700X",
+		"522424750501700":                "522424********1700",
+		"卡6222 0212 1201 1302 555":       "卡****555",
+		"护照E12345678":                    "护照E****678",
+		"2023-05-01 19900000001 1-1-101": "2023-05-01 199****0001 1-1-101",
+		"产权人栏：赵试甲（已故）、钱乙；女儿住":            "产权人栏：赵*甲（已故）、钱*；女儿住",
+		"产权人栏：赵试甲已故":                     "产权人栏：赵*甲已故",
+	} {
+		if got := MaskRemark(remark); got != want {
+			t.Errorf("%s is shown as %s, want %s", remark, got, want)
+		}
+	}
+}
+
+func TestARemarksDatesDoorsAndAreasStayReadable(t *testing.T) {
+	for _, remark := range []string{"2023年5月1日去世", "2023-05-01 10:30", "2019.3.15-2023.12.31", "20230501过户",
+		"２０２３／０５／０１", "2019-2023出租", "住12-2-1101", "1-1-101 1-1-102", "101、102、103", "1101 1102打通",
+		"1201 120.55㎡", "85.50/92.30", "1200000元", "1,200,000元"} {
+		if got := MaskRemark(remark); got != remark {
+			t.Errorf("%s is shown as %s", remark, got)
+		}
+	}
+}
+
+func TestAnEditedRemarkNeverStoresAMask(t *testing.T) {
+	const two = "女199 0000 0001，子19900000002"
+	const alike = "女19900000001，子19901110001"
+	for _, c := range []struct{ name, stored, edited, want, unresolved string }{
+		{"moved masks keep their digits", two, "子199****0002 女199****0001", "子19900000002 女199 0000 0001", ""},
+		{"a number is replaced", two, "女19900000003", "女19900000003", ""},
+		{"a changed mask is refused", two, "女199****0003", "", "199****0003"},
+		{"a shortened mask is refused", two, "女199*0001", "", "199*0001"},
+		{"a lengthened mask is refused", two, "女199****00012", "", "199****00012"},
+		{"equal masks keep their order", alike, "女199****0001，儿199****0001", "女19900000001，儿19901110001", ""},
+		{"one of two equal masks is refused", alike, "199****0001", "", "199****0001"},
+		{"the list's own stars stay", "199****0009", "女199****0009，棚3*4", "女199****0009，棚3*4", ""},
+		{"a name is restored", "产权人栏：赵甲（故）", "空；产权人栏：赵*（故）", "空；产权人栏：赵甲（故）", ""},
+	} {
+		got, unresolved := UnmaskRemark(c.edited, c.stored)
+		if unresolved != c.unresolved || unresolved == "" && got != c.want {
+			t.Errorf("%s: %q, unresolved %q", c.name, got, unresolved)
+		}
+	}
+}
+
+func TestWordsAddedToAMaskedRemarkLoseNothing(t *testing.T) {
+	parts := rapid.SampledFrom([]string{"19900000001", "7230001", "２０２３", "05", "-", " ", ".", "，", "元", "女儿",
+		OwnerCellLead, "赵甲", "（已故）"})
+	rapid.Check(t, func(t *rapid.T) {
+		stored := strings.Join(rapid.SliceOf(parts).Draw(t, "parts"), "")
+		shown := MaskRemark(stored)
+		got, unresolved := UnmaskRemark(shown+"；已核", stored)
+		if unresolved == "" && got != stored+"；已核" || strings.Contains(shown, "19900000001") {
+			t.Fatalf("%s is shown as %s and saved as %s", stored, shown, got)
+		}
+	})
+}
+
+// The remarks are invented and model-labelled.
+func TestARemarkHintsAtDeathsAndSales(t *testing.T) {
+	for want, remarks := range map[HintKind]string{
+		HintDeath: "已故，女儿住 户主2020年去世 老人过世了 赵甲（故） 病故 业主死亡，未过户 已故李试甲 人已不在世 夫妻均已故",
+		HintSale:  "已卖 已售 已过户 已经出售 房子卖给李家 2019年转让 已卖未过户 已于2020年5月过户 已被法院拍卖 房和车位已卖",
+		"": "未售 已售未交付 已售，尚未交房 门铃故障 电梯已故障 未过户 没有去世 并非已故 没卖掉 准备卖给儿子 计划明年出售 " +
+			"待售 因故外出 已售公房 车位已卖 租客去世 小卖部 是否已故 王世故 已换锁 未售出 尚未办理过户",
+	} {
+		for remark := range strings.FieldsSeq(remarks) {
+			var got HintKind
+			for _, hint := range FindHints(remark) {
+				got += hint.Kind
+			}
+			if got != want {
+				t.Errorf("%s hints at %q, want %q", remark, got, want)
+			}
+		}
+	}
+}

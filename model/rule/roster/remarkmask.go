@@ -1,0 +1,103 @@
+package roster
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+	"unicode"
+	"unicode/utf8"
+)
+
+// OwnerCellLead introduces, in a remark, the copy of an owners' cell that held more than names.
+const OwnerCellLead = "产权人栏："
+
+var personsName = regexp.MustCompile(`^[\p{Han}\p{Co}]{2,4}$|^\p{Han}+(?:·\p{Han}+)+$`)
+
+// secret is a part of a remark that is shown as a mask. Its bounds count characters.
+type secret struct {
+	start, end int
+	mask       string
+}
+
+// findSecrets returns a remark's numbers and the names in its copy of the owners' cell, in order.
+func findSecrets(remark string) []secret {
+	found := findNumbers([]rune(remark))
+	_, cell, isCopied := strings.Cut(remark, OwnerCellLead)
+	if !isCopied {
+		return found
+	}
+	from := len(remark) - len(cell)
+	if end := strings.IndexAny(cell, "；。"); end >= 0 {
+		cell = cell[:end]
+	}
+	for _, name := range Names(cell, 0) {
+		name = withoutHints(name)
+		at := strings.Index(remark[from:], name)
+		if at < 0 || !personsName.MatchString(name) {
+			continue
+		}
+		start := utf8.RuneCountInString(remark[:from+at])
+		found = append(found, secret{start, start + utf8.RuneCountInString(name), MaskName(Person, name)})
+		from += at + len(name)
+	}
+	slices.SortFunc(found, func(a, b secret) int { return a.start - b.start })
+	return found
+}
+
+// MaskRemark masks the phone, document and account numbers in a remark (备注), and the names that an import copied
+// into it. Dates, doors, areas and sums stay readable.
+func MaskRemark(remark string) string {
+	if !strings.ContainsFunc(remark, unicode.IsDigit) && !strings.Contains(remark, OwnerCellLead) {
+		return remark
+	}
+	text := []rune(remark)
+	var masked strings.Builder
+	end := 0
+	for _, s := range findSecrets(remark) {
+		masked.WriteString(string(text[end:s.start]) + s.mask)
+		end = s.end
+	}
+	return masked.String() + string(text[end:])
+}
+
+// anyMask matches what looks like a masked number or name, but no product such as 3*4.
+const anyMask = `\p{Nd}*[*＊]{2,}\p{Nd}*X?|\p{Nd}+[*＊]\p{Nd}{4,}|\p{Han}[*＊]\p{Han}`
+
+// UnmaskRemark returns an edited remark with each mask replaced by what it stands for in the stored one. If a mask
+// was changed, or could stand for either of two numbers, it returns that mask as unresolved.
+func UnmaskRemark(edited, stored string) (remark, unresolved string) {
+	if edited == MaskRemark(stored) {
+		return stored, ""
+	}
+	text := []rune(stored)
+	originals := map[string][]string{}
+	var patterns []string
+	for _, s := range findSecrets(stored) {
+		originals[s.mask] = append(originals[s.mask], string(text[s.start:s.end]))
+		if !strings.ContainsFunc(s.mask, unicode.IsDigit) {
+			patterns = append(patterns, regexp.QuoteMeta(s.mask))
+		}
+	}
+	slices.SortFunc(patterns, func(a, b string) int { return len(b) - len(a) })
+	masks := regexp.MustCompile(strings.Join(append(patterns, anyMask), "|"))
+	left := map[string]int{}
+	for _, mask := range masks.FindAllString(edited, -1) {
+		left[mask]++
+	}
+	listed := masks.FindAllString(stored, -1) // the list itself had these stars
+	remark = masks.ReplaceAllStringFunc(edited, func(mask string) string {
+		candidates := originals[mask]
+		switch {
+		case len(candidates) == left[mask]:
+			originals[mask] = candidates[1:]
+			left[mask]--
+			return candidates[0]
+		case len(slices.Compact(slices.Clone(candidates))) == 1:
+			return candidates[0]
+		case len(candidates) > 0 || !slices.Contains(listed, mask):
+			unresolved = mask
+		}
+		return mask
+	})
+	return remark, unresolved
+}

@@ -1,0 +1,122 @@
+package roster
+
+import (
+	"regexp"
+	"strings"
+	"unicode"
+)
+
+// The patterns below match the outline of a remark; see outlineRemark.
+const (
+	yearPattern  = `(?:19|20)\d\d`
+	monthPattern = `(?:1[0-2]|0?[1-9])`
+	dayPattern   = `(?:3[01]|[12]\d|0?[1-9])`
+	monthAndDay  = `(?:0[1-9]|1[0-2])(?:0[1-9]|[12]\d|3[01])`
+	datePattern  = yearPattern + `[-./]` + monthPattern + `(?:[-./]` + dayPattern + `)?`
+	roomPattern  = `(?:[1-3]\d|[1-9])0[1-9]`
+
+	shortestNumber = 7  // digits of a local landline
+	longestKnown   = 18 // characters of a resident's number
+)
+
+var (
+	digitGroup = regexp.MustCompile(`\d+X?`)
+	// knownNumber is a mobile, a landline with its area code, or a resident's number of 18 or 15 characters.
+	knownNumber = regexp.MustCompile(`^(?:1[3-9]\d{9}|0[1-9]\d{9,10}|` +
+		`[1-8]\d{5}` + yearPattern + monthAndDay + `\d{3}[\dX]|[1-8]\d{7}` + monthAndDay + `\d{3})$`)
+	// readableFigure is a date, a span of years, a door, a decimal, or a figure with its unit.
+	readableFigure = regexp.MustCompile(`^(?:` + datePattern + `|` + yearPattern + `(?:` + monthAndDay +
+		`|-` + yearPattern + `)|[1-9]\d?-(?:\d\d?-){1,2}\d{3,4}|[1-9]\d?-` + roomPattern +
+		`|\d{1,8}(?:\.\d{1,4})?\$|\d{1,6}\.\d\d?)(?:\b|$|[^\dX])`)
+	dateRange = regexp.MustCompile(`^` + datePattern + `[- ]+` + datePattern + `\b`)
+	roomList  = regexp.MustCompile(`^` + roomPattern + `(?:[-./ ]+` + roomPattern + `)+\b`)
+)
+
+// outlineRemark returns one ASCII byte for each character: digits and the marks between them in one spelling, $ for
+// a unit of money or area, and # for anything else.
+func outlineRemark(text []rune) string {
+	outline := make([]byte, len(text))
+	for i, r := range text {
+		if r >= '！' && r <= '～' {
+			r -= '！' - '!'
+		}
+		switch r = foldRune(r); {
+		case r >= '0' && r <= '9', strings.ContainsRune("-./,Xx", r):
+			outline[i] = byte(unicode.ToUpper(r))
+		case r < 0, strings.ContainsRune("()_~·•・'", r):
+			outline[i] = ' '
+		case strings.ContainsRune("元㎡", r):
+			outline[i] = '$'
+		default:
+			outline[i] = '#'
+		}
+	}
+	return string(outline)
+}
+
+// findNumbers returns the phone, document and account numbers of a remark, in order. Seven digits or more count as
+// one unless they read as something else.
+func findNumbers(text []rune) (found []secret) {
+	outline := outlineRemark(text)
+	groups := digitGroup.FindAllStringIndex(outline, -1)
+	end := 0
+	for i, group := range groups {
+		start := group[0]
+		if start < end {
+			continue
+		}
+		digits, last := readKnownNumber(outline, groups[i:])
+		if rest := outline[start:]; digits == "" || dateRange.MatchString(rest) {
+			if n := max(len(readableFigure.FindString(rest)), len(roomList.FindString(rest))); n > 0 {
+				end = start + n
+				continue
+			}
+			digits, last = readOtherNumber(outline, groups[i:])
+		}
+		end = last
+		if len(digits) >= shortestNumber {
+			found = append(found, secret{start: start, end: end, mask: maskDigits(digits)})
+		}
+	}
+	return found
+}
+
+// readKnownNumber returns the longest knownNumber that begins with the first group, and where it ends.
+func readKnownNumber(outline string, groups [][]int) (number string, end int) {
+	digits := ""
+	for i, group := range groups {
+		if len(digits) >= longestKnown || i > 0 && strings.ContainsAny(outline[groups[i-1][1]:group[0]], "#$") {
+			break
+		}
+		digits += outline[group[0]:group[1]]
+		if knownNumber.MatchString(digits) {
+			number = digits
+			end = group[1]
+		}
+	}
+	return number, end
+}
+
+// readOtherNumber joins groups of digits up to a word, a comma, a knownNumber or a readableFigure.
+func readOtherNumber(outline string, groups [][]int) (digits string, end int) {
+	for i, group := range groups {
+		if i > 0 {
+			if strings.ContainsAny(outline[end:group[0]], "#$,") || readableFigure.MatchString(outline[group[0]:]) {
+				break
+			}
+			if known, _ := readKnownNumber(outline, groups[i:]); known != "" && known[0] != '0' {
+				break
+			}
+		}
+		digits += outline[group[0]:group[1]]
+		end = group[1]
+	}
+	return digits, end
+}
+
+func maskDigits(digits string) string {
+	if len(digits) >= 15 && knownNumber.MatchString(digits) {
+		return MaskDocument(digits)
+	}
+	return MaskPhone(digits)
+}
