@@ -168,6 +168,7 @@ type Owner struct {
 	DocumentKind      string // id_card, passport, …; empty of an organisation's code
 	DocumentIndex     string // of a sound number only: it joins heads
 	DocumentTailIndex string // of the last six characters, for binding
+	OldTailIndex      string // of the last six of 15 digits, if the number was listed in that form
 	Phone             string // sealed
 	PhoneIndex        string
 	PhoneEndIndex     string // of the last four digits, for staff who look for somebody

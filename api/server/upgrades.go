@@ -24,6 +24,7 @@ func (s *Server) DataUpgrades() upgrade.List {
 			return backup.EncryptPlainTexts(ctx, s.DB, s.keys)
 		}},
 		{Number: 7, Name: "store the issuers of notices", Run: s.Notices.BackfillIssuers, Background: true},
+		{Number: 8, Name: "index old resident numbers and rare characters", Run: s.Registry.ReindexOwners},
 	}}
 }
 

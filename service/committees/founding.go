@@ -97,7 +97,7 @@ func encodePreparers(given []Preparer) (string, error) {
 	}
 	list := slices.Clone(given)
 	for i := range list {
-		if list[i].Name = roster.Clean(list[i].Name, registry.NameLimit); roster.IsBlank(list[i].Name) {
+		if list[i].Name = roster.CleanName(list[i].Name, registry.NameLimit); roster.IsBlank(list[i].Name) {
 			return "", fault.InvalidField(fmt.Sprintf("body.preparers[%d].name", i), "请填写姓名")
 		}
 	}

@@ -15,6 +15,8 @@ import (
 	"unicode"
 
 	"github.com/signintech/gopdf"
+
+	"gongdi/model/rule/roster"
 )
 
 //go:embed font/NotoSansSC-Regular.ttf.gz
@@ -143,6 +145,9 @@ func (f *typeface) replaceUnprintable(text string) (string, []rune) {
 	var out strings.Builder
 	var missing []rune
 	for _, r := range strings.ReplaceAll(text, "\r\n", "\n") {
+		if standard := roster.StandardCharacter(r); standard != r && (f.hasGlyph(standard) || !f.hasGlyph(r)) {
+			r = standard
+		}
 		switch {
 		case r == '\n' || f.hasGlyph(r) || strings.ContainsRune(boxes, r):
 			out.WriteRune(r)

@@ -66,6 +66,7 @@ func TestMissingNamesWhatTheFontLacks(t *testing.T) {
 		"𬬭㛃䶮㎡≥½①〓":            "",
 		"𠮷田与𠮷野😀":              "𠮷😀",
 		"零\u200b宽\ufe0f\n\t ": "",
+		"刘\ue863\u2ee9\ue000": "\ue000",
 		"\x00\x1b":            "",
 	} {
 		got, err := Missing(text)

@@ -77,10 +77,32 @@ func (s *Service) lookUpsOf(q string) []lookUp {
 		end, _ := s.endDigests(Person{Phone: q})
 		by = append(by, lookUp{"o.phone_end_index = ? AND o.phone_index = ?", []any{end, s.Vault.Index(OwnerPhoneField, q)}})
 	}
+	if (len(q) == endLength || len(q) == tailLength) && strings.Trim(q, "0123456789") == "" {
+		by = append(by, s.lookUpOldEnd(q))
+	}
+	q, _ = rule.ExpandOldNumber(rule.IDCard, q, "")
 	if _, kind, sound := rule.JudgeDocument("", q, "", quantity.DateOf(s.Now())); sound {
 		_, end := s.endDigests(Person{Document: q, DocumentKind: kind, Sound: true})
 		by = append(by, lookUp{"o.document_end_index = ? AND o.document_index = ?",
 			[]any{end, s.Vault.Index(ownerNumber, rule.DocumentKey(kind, q, ""))}})
 	}
 	return by
+}
+
+// lookUpOldEnd finds the last four or six of a number that was listed with 15 digits. The stored number ends in
+// the last three of those and a check character.
+func (s *Service) lookUpOldEnd(digits string) lookUp {
+	var ends []string
+	for _, check := range "0123456789X" {
+		ends = append(ends, s.Vault.Index(ownerNumberEnd, lastDigits(digits, endLength-1)+string(check)))
+	}
+	var tails []string
+	if len(digits) == tailLength {
+		tails = append(tails, s.Vault.Index(OwnerTailField, digits))
+	} else {
+		for start := range 100 {
+			tails = append(tails, s.Vault.Index(OwnerTailField, fmt.Sprintf("%02d%s", start, digits)))
+		}
+	}
+	return lookUp{"o.document_end_index IN ? AND o.old_tail_index IN ?", []any{ends, tails}}
 }

@@ -131,6 +131,7 @@ func ChangedFields(before, after HomeState) []string {
 func EqualOwners(a, b []Person) bool {
 	return slices.EqualFunc(a, b, func(p, q Person) bool {
 		p.Address = q.Address
+		p.FromOldNumber = q.FromOldNumber // both forms are one number
 		return p == q
 	})
 }

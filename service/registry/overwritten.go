@@ -8,6 +8,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/model"
+	"gongdi/model/quantity"
 )
 
 func (h HomeState) findOwner(id string) (Person, bool) {
@@ -27,6 +28,7 @@ func (s *Service) DecryptState(sealed string) (h HomeState, _ error) {
 	if err != nil {
 		return h, fmt.Errorf("read a home's history: %w", err)
 	}
+	h.standardizeOwners(quantity.DateOf(s.Now()))
 	return h, nil
 }
 

@@ -112,7 +112,7 @@ func (g OwnerCorrection) documentKind() rule.DocumentKind {
 }
 
 func (g OwnerCorrection) toPerson(at string, today quantity.Date) (Person, error) {
-	p := Person{Name: rule.Clean(g.Name, NameLimit)}
+	p := Person{Name: rule.CleanName(g.Name, NameLimit)}
 	if rule.IsBlank(p.Name) {
 		return p, fault.InvalidField(at+".name", "请填写产权人姓名或者名称")
 	}

@@ -25,6 +25,8 @@ type Person struct {
 	ShareNum     int64             `json:"share_num,omitempty"`
 	ShareDen     int64             `json:"share_den,omitempty"`
 	Address      string            `json:"address,omitempty"`
+	// FromOldNumber says that Document was given as 15 digits, whose last six therefore match too.
+	FromOldNumber bool `json:"from_old_number,omitempty"`
 }
 
 // NameKey returns the form in which names are compared.
@@ -77,6 +79,9 @@ func (s *Service) sealOwner(p Person, propertyID string, position int) model.Own
 	if !p.hasSeveralNumbers() {
 		o.DocumentTailIndex = s.Vault.Index(OwnerTailField, rule.DocumentEnd(p.DocumentKind, p.Document, tailLength))
 	}
+	if p.FromOldNumber {
+		o.OldTailIndex = s.Vault.Index(OwnerTailField, rule.OldNumberTail(p.Document))
+	}
 	o.PhoneEndIndex, o.DocumentEndIndex = s.endDigests(p)
 	return o
 }
@@ -98,7 +103,7 @@ func NameIndex(v *vault.Vault, name string) string { return v.Index(ownerName, N
 // openOwner reads the row of an owner.
 func (s *Service) openOwner(o model.Owner) (p Person, err error) {
 	p = Person{ID: o.ID, Kind: o.Kind, DocumentKind: rule.DocumentKind(o.DocumentKind), Sound: o.DocumentIndex != "",
-		ShareNum: o.ShareNum, ShareDen: o.ShareDen}
+		ShareNum: o.ShareNum, ShareDen: o.ShareDen, FromOldNumber: o.OldTailIndex != ""}
 	if p.Name, err = s.Vault.Reveal(ownerName, o.Name); err != nil {
 		return p, err
 	}
@@ -115,6 +120,7 @@ func (s *Service) openOwner(o model.Owner) (p Person, err error) {
 // setIdentity sets what follows from the number, its kind where one is told, and
 // the name.
 func (p *Person) setIdentity(told rule.DocumentKind, today quantity.Date) {
+	p.Document, p.FromOldNumber = rule.ExpandOldNumber(told, p.Document, p.Name)
 	kind, from, sound := rule.JudgeDocument(told, p.Document, p.Name, today)
 	p.Kind, p.DocumentKind, p.Sound = model.OwnerKind(kind), from, sound
 }

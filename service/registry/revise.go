@@ -25,6 +25,11 @@ type Revision struct {
 func (s *Service) ReviseHome(r *Revision) (err error) {
 	r.Property.Version++
 	r.Property.UpdatedAt = s.Now()
+	for i, now := range r.After.Owners { // the same digits match for as long as the number stays
+		if was, stays := r.Before.findOwner(now.ID); stays && was.Document == now.Document {
+			r.After.Owners[i].FromOldNumber = was.FromOldNumber
+		}
+	}
 	r.Owners = s.CloseHome(&r.Property, r.After)
 	for i := range r.Owners { // new ones have their ids now
 		r.After.Owners[i].ID = r.Owners[i].ID

@@ -35,20 +35,25 @@ var (
 // SoundResident reports whether a number keeps GB 11643-1999: 18 characters,
 // a day of birth that exists and is not after today, and the check character.
 // Residence permits of Hong Kong, Macao and Taiwan residents keep it too; the
-// old numbers of 15 digits are void.
+// old numbers of 15 digits need ExpandOldNumber first.
 func SoundResident(number string, today quantity.Date) bool {
 	if len(number) != numberLength || number[0] == '0' || !allDigits(number[:17]) {
 		return false
 	}
-	sum := 0
-	for i, w := range residentWeights {
-		sum += w * int(number[i]-'0')
-	}
-	if number[17] != residentChecks[sum%11] {
+	if number[17] != residentCheck(number) {
 		return false
 	}
 	born, err := quantity.ParseDate(number[6:10] + "-" + number[10:12] + "-" + number[12:14])
 	return err == nil && born >= "1800-01-01" && born <= today
+}
+
+// residentCheck returns the check character for the first 17 digits of a number.
+func residentCheck(digits string) byte {
+	sum := 0
+	for i, w := range residentWeights {
+		sum += w * int(digits[i]-'0')
+	}
+	return residentChecks[sum%11]
 }
 
 // MayBeRounded reports whether a number of 18 digits looks as a spreadsheet leaves one that it took for

@@ -8,6 +8,7 @@ var compoundSurnames = strings.Fields("欧阳 太史 端木 上官 司马 东方
 // MaskName hides a name: 张*, 张*三, 欧阳**. A body keeps its first and last
 // two characters, which are its place and its sort.
 func MaskName(kind Kind, name string) string {
+	name = StandardText(name)
 	r := []rune(name)
 	switch {
 	case len(r) == 0:

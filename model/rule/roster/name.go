@@ -52,6 +52,7 @@ func ReadNames(text string, count int) OwnerNames {
 	if len(text) > cellLimit {
 		text = strings.ToValidUTF8(text[:cellLimit], "")
 	}
+	text = StandardText(text)
 	if strings.ContainsAny(text, "0123456789") {
 		text = listNumber.ReplaceAllString(shares.ReplaceAllString(text, " "), "$1、")
 	}

@@ -27,7 +27,7 @@ func NameKey(name string) string {
 			return -1
 		}
 		return r
-	}, Fold(name))
+	}, Fold(StandardText(name)))
 	if read := ReadNames(s, 1).Names; NameKind(s) == Person && len(read) == 1 {
 		s = read[0]
 	}

@@ -72,7 +72,7 @@ var (
 
 // foldNote returns a note in one spelling of width, case and hyphens.
 func foldNote(words string) string {
-	fields := strings.Fields(words)
+	fields := strings.Fields(rule.StandardText(words))
 	for i := range fields {
 		fields[i] = strings.ToUpper(rule.Compact(fields[i]))
 	}

@@ -155,7 +155,7 @@ func (l *line) takeOwners(row *roster.Row) {
 		numbered = numbered || o.Document != ""
 		l.home.Owners = append(l.home.Owners, registry.Person{
 			Kind: model.OwnerKind(o.Kind), Name: o.Name, Document: o.Document, DocumentKind: o.DocumentKind,
-			Sound: o.DocumentSound, Address: o.Address,
+			Sound: o.DocumentSound, Address: o.Address, FromOldNumber: o.FromOldNumber,
 			Phone: o.Phone, ShareNum: o.ShareNum, ShareDen: o.ShareDen,
 		})
 	}

@@ -102,6 +102,7 @@ func (g *ownerGroup) documentKindAt(i int) rule.DocumentKind {
 func (o *owners) addGroup(g ownerGroup, today quantity.Date) {
 	if o.mismatched {
 		for i, number := range g.documents {
+			number, _ = rule.ExpandOldNumber(g.documentKindAt(i), number, "")
 			_, _, sound := rule.JudgeDocument(g.documentKindAt(i), number, "", today)
 			o.unsound = o.unsound || !sound
 		}
@@ -109,7 +110,7 @@ func (o *owners) addGroup(g ownerGroup, today quantity.Date) {
 	for i, name := range g.Names {
 		one := Owner{Name: name}
 		if !o.mismatched && i < len(g.documents) {
-			one.Document = g.documents[i]
+			one.Document, one.FromOldNumber = rule.ExpandOldNumber(g.documentKindAt(i), g.documents[i], name)
 		}
 		one.Kind, one.DocumentKind, one.DocumentSound = rule.JudgeDocument(g.documentKindAt(i), one.Document, name, today)
 		one.DocumentSound = one.DocumentSound && !g.cut

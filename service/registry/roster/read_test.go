@@ -64,7 +64,7 @@ func TestEveryErrorOfARow(t *testing.T) {
 		{"an owner not known", map[int]any{9: "不详"}, OwnerMissing, "J"},
 		{"a wrong check character", map[int]any{10: person(1)[:17] + "A"}, IDNumberInvalid, "K"},
 		{"a number kept as a binary fraction", map[int]any{10: 5.22424196001010e17}, NumberCut, "K"},
-		{"fifteen digits", map[int]any{10: "522424600101001"}, IDNumberInvalid, "K"},
+		{"fifteen digits with an impossible birthday", map[int]any{10: "522424600230001"}, IDNumberInvalid, "K"},
 		{"no number is no error", map[int]any{10: ""}, "", ""},
 		{"no number for two is no error", map[int]any{9: "张三、李四", 10: ""}, "", ""},
 		{"two owners, one number", map[int]any{9: "张三、李四"}, OwnerIDMismatch, "K"},

@@ -15,6 +15,7 @@ type Owner struct {
 	Document      string
 	DocumentKind  rule.DocumentKind // empty of an organisation's code
 	DocumentSound bool
+	FromOldNumber bool // the list has Document as 15 digits
 	Phone         string
 	Address       string // postal
 

@@ -1,0 +1,35 @@
+package roster
+
+import (
+	"cmp"
+	"strings"
+	"unicode/utf8"
+
+	"golang.org/x/text/unicode/norm"
+)
+
+// StandardCharacter returns the standard code of a character that has a second one: a private-use code of GBK,
+// a radical, or a compatibility ideograph. A traditional or variant form is another character, and stays.
+func StandardCharacter(r rune) rune {
+	if r >= 0xE000 && r <= 0xF8FF { // some of these are radicals
+		r = cmp.Or(gbkPrivateUse[r], r)
+	}
+	switch {
+	case r >= 0x2E80 && r <= 0x2EFF:
+		return cmp.Or(supplementRadicals[r], r)
+	case r >= 0x2F00 && r <= 0x2FDF, // Kangxi radicals
+		r >= 0xF900 && r <= 0xFAFF, r >= 0x2F800 && r <= 0x2FA1F: // compatibility ideographs
+		unified, _ := utf8.DecodeRuneInString(norm.NFKC.String(string(r)))
+		return unified
+	}
+	return r
+}
+
+// StandardText applies StandardCharacter to a text. Clean and Compact must not do so, because the stored keys of
+// bank movements are derived from their results.
+func StandardText(text string) string {
+	return strings.Map(StandardCharacter, strings.ToValidUTF8(text, ""))
+}
+
+// CleanName returns a typed name as it is stored, with at most limit characters.
+func CleanName(text string, limit int) string { return StandardText(Clean(text, limit)) }

@@ -1,0 +1,124 @@
+package registry
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"log/slog"
+	"slices"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/store"
+	"gongdi/internal/vault"
+	"gongdi/model"
+	"gongdi/model/quantity"
+	rule "gongdi/model/rule/roster"
+	"gongdi/service/figurelog"
+	"gongdi/service/registry/roster"
+)
+
+// Only a number that was stored as invalid can be an old one, so no other is decrypted.
+const ownersToReindex = `SELECT id, property_id, name, document_kind,
+CASE WHEN document_index = '' THEN document ELSE '' END AS document FROM owners WHERE id > ? ORDER BY id LIMIT ?`
+
+// ReindexOwners rewrites the owners who were stored with a 15-digit number or with a character's second code.
+// They keep their ids and their homes keep their versions, so it is neither a sale nor a correction.
+// A damaged row is logged and left as it is, because an error would stop the server's start.
+func (s *Service) ReindexOwners(ctx context.Context) error {
+	for after := ""; ; {
+		var owners []model.Owner
+		if err := s.DB.Read(ctx).Raw(ownersToReindex, after, BatchSize).Scan(&owners).Error; err != nil {
+			return fmt.Errorf("list owners to index: %w", err)
+		}
+		if len(owners) == 0 {
+			return nil
+		}
+		after = owners[len(owners)-1].ID
+		outdated := slices.DeleteFunc(owners, s.isStandardOwner)
+		if len(outdated) == 0 {
+			continue
+		}
+		if err := store.Tx(ctx, s.DB, func(tx *gorm.DB) error { return s.reindexHomesOf(ctx, tx, outdated) }); err != nil {
+			return err
+		}
+	}
+}
+
+// isStandardOwner reports whether a row can be decrypted and needs no rewriting.
+func (s *Service) isStandardOwner(o model.Owner) bool {
+	p, err := s.openOwner(o)
+	return err == nil && !p.needsExpansion() && p.Name == rule.StandardText(p.Name)
+}
+
+func (p Person) needsExpansion() bool {
+	_, isOld := rule.ExpandOldNumber(p.DocumentKind, p.Document, p.Name)
+	return isOld
+}
+
+func (s *Service) reindexHomesOf(ctx context.Context, tx *gorm.DB, outdated []model.Owner) error {
+	var ids []string
+	for _, o := range outdated {
+		ids = append(ids, o.PropertyID)
+	}
+	if err := s.DB.HoldRows(tx, "properties", "id IN ?", ids); err != nil {
+		return err
+	}
+	var homes []model.Property
+	if err := tx.Raw(HomesByID, ids).Scan(&homes).Error; err != nil {
+		return fmt.Errorf("read homes to index: %w", err)
+	}
+	owners, err := ReadOwners(tx, ids)
+	if err != nil {
+		return err
+	}
+	var estates []string
+	for _, home := range homes {
+		err := s.reindexHome(tx, home, owners[home.ID])
+		if errors.Is(err, vault.ErrTorn) || errors.Is(err, vault.ErrForeign) {
+			slog.WarnContext(ctx, "a home cannot be decrypted, and its owners keep their indexes", "error", err)
+		} else if err != nil {
+			return fmt.Errorf("index the owners of home %s: %w", home.ID, err)
+		}
+		estates = append(estates, home.EstateID)
+	}
+	return figurelog.Record(tx, figurelog.Estate, slices.Compact(estates)...)
+}
+
+func (s *Service) reindexHome(tx *gorm.DB, home model.Property, owners []model.Owner) error {
+	state, err := s.OpenHome(home, owners)
+	if err != nil {
+		return err
+	}
+	state.standardizeOwners(quantity.DateOf(s.Now()))
+	for i, p := range state.Owners {
+		owners[i] = s.sealOwner(p, home.ID, owners[i].Position)
+	}
+	if err := UpdateRows(tx, owners); err != nil {
+		return err
+	}
+	return tx.Exec("UPDATE properties SET incomplete = ? WHERE id = ?", state.Incomplete, home.ID).Error
+}
+
+// standardizeOwners gives a stored state the names and numbers that an import would store today.
+func (h *HomeState) standardizeOwners(today quantity.Date) {
+	for i := range h.Owners {
+		p := &h.Owners[i]
+		p.Name = rule.StandardText(p.Name)
+		switch {
+		case !p.needsExpansion():
+		case h.mayHaveUnassignedNumber():
+			h.AssessCompleteness(string(roster.OwnerIDMismatch), h.Incomplete)
+		default:
+			p.setIdentity(p.DocumentKind, today)
+			h.AssessCompleteness(h.Incomplete)
+		}
+	}
+}
+
+// mayHaveUnassignedNumber reports whether the list may have had one number beside several names. An import stores
+// such a number with the first owner, though it can be any of theirs.
+func (h *HomeState) mayHaveUnassignedNumber() bool {
+	hasNumber := func(p Person) bool { return p.Document != "" }
+	return len(h.Owners) > 1 && h.Owners[0].DocumentKind == "" && !slices.ContainsFunc(h.Owners[1:], hasNumber)
+}
