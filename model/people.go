@@ -50,6 +50,8 @@ type Binding struct {
 	CameFor        string // what the applicant was about to do when she was asked to bind
 	DigitsCompared bool   // the last six characters of a document were compared with the list; they are not stored
 	DigitsOwnerID  string // the owner whose document ends with them, whatever the name
+
+	AnsweredAt *time.Time // when the request was passed or refused; unlike DecidedAt, it stays when the binding ends
 }
 
 // BindingTry is a wrong try at the owners of a home.
@@ -99,9 +101,10 @@ const (
 	ProofDocument    Proof = "document"     // name and the document's last six
 	ProofInPerson    Proof = "in_person"    // shown to the community
 	ProofPaper       Proof = "paper"        // a signed paper
+	ProofByOwner     Proof = "by_owner"     // a tenant or relative whom an owner confirmed
 )
 
-// Rank orders proofs from the weakest; a signature on paper is beside them.
+// Rank orders proofs from the weakest; a signature on paper and an owner's confirmation are beside them.
 func (p Proof) Rank() int {
 	return slices.Index([]Proof{ProofNone, ProofRosterPhone, ProofDocument, ProofInPerson}, p)
 }

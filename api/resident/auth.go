@@ -8,6 +8,7 @@ import (
 	"gongdi/api"
 	"gongdi/api/body/accountbody"
 	"gongdi/model"
+	"gongdi/model/rule/roster"
 	"gongdi/service/registry/binding"
 )
 
@@ -50,6 +51,13 @@ type TieBody struct {
 	CreatedAt  time.Time              `json:"created_at"`
 	DecidedAt  *time.Time             `json:"decided_at" nullable:"true"`
 	Pending    binding.PendingBecause `json:"pending_because,omitempty" enum:"@pending_because" doc:"of a request that was just made: nothing matched, or somebody has to look"`
+
+	NeedsName     bool     `json:"needs_name,omitempty" doc:"it is pending, and came with a phone alone"`
+	ContactPhone  string   `json:"contact_phone_masked,omitempty" doc:"what the office calls while it is pending"`
+	FileIDs       []string `json:"file_ids,omitempty" doc:"its photos, while it is pending"`
+	CameFor       string   `json:"came_for,omitempty" doc:"of a request that had to wait"`
+	OfficeAddress string   `json:"office_address,omitempty" doc:"where to come in person"`
+	OfficeHours   string   `json:"office_hours,omitempty"`
 }
 
 func (h *handlers) registerSessions(a *api.API) {
@@ -121,5 +129,7 @@ func newBindingBody(b binding.Bound) TieBody {
 		Telephone: b.Telephone, Pending: b.Pending,
 		Relation: b.Relation, Status: b.Status, Reason: b.Reason,
 		CreatedAt: b.CreatedAt, DecidedAt: b.DecidedAt,
+		NeedsName: b.Status == model.BindingPending && !b.HasName, ContactPhone: roster.MaskPhone(b.Callback),
+		FileIDs: b.FileIDs, CameFor: b.CameFor, OfficeAddress: b.OfficeAddress, OfficeHours: b.OfficeHours,
 	}
 }

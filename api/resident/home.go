@@ -126,6 +126,7 @@ func (h *handlers) showHome(ctx context.Context, _ *struct{}) (*api.Body[homeBod
 		{plan.IsScrutineer, h.addScrutinies},
 		{plan.HasCollections, h.addCollections},
 		{plan.HasLiftPlans, h.addLiftPlans},
+		{plan.HasHouseholdRequests, h.addHouseholdRequests},
 		{plan.HasUnread, h.addUnread},
 	}
 	for _, part := range parts {

@@ -44,6 +44,7 @@ const (
 	stepPay            stepCode = "pay"             // pledge
 	stepCheckPapers    stepCode = "check_papers"    // motion
 	stepAnswerCase     stepCode = "answer_case"     // complaint
+	stepAnswerBinding  stepCode = "answer_binding"  // binding
 	stepCheckRoll      stepCode = "check_roll"      // motion
 	stepReadNotice     stepCode = "read_notice"     // notice
 	stepAnswerSurvey   stepCode = "answer_survey"   // survey
@@ -60,7 +61,7 @@ var stepTiers = [][]stepCode{
 	{stepConsent},
 	{stepSign, stepAnswerTopUp},
 	{stepPledge, stepPay, stepSettleDispute},
-	{stepAnswerCase},
+	{stepAnswerCase, stepAnswerBinding},
 	{stepCheckRoll, stepReadNotice, stepAnswerSurvey, stepRateCase},
 	{stepCollectRefund},
 }

@@ -12,7 +12,7 @@ import (
 func (h *handlers) registerInbox(a *api.API) {
 	const tag = "消息"
 	inbox := accountbody.Inbox{Messages: h.Messages}
-	api.Handle(a, getRoute("/inbox", tag, "one's messages, for each thing its newest, the newest first"), inbox.List)
+	api.Handle(a, getRoute("/inbox", tag, "one's messages, for each thing its newest, the newest first"), h.listInbox)
 	all := newRoute(http.MethodPost, "/inbox/read", tag, "everything in one's inbox was read")
 	all.Status = http.StatusNoContent
 	api.Handle(a, all, inbox.ReadAll)

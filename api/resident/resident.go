@@ -23,6 +23,7 @@ func Register(a *api.API, s Services) {
 	h.firstScreen(a)
 	h.registerEstates(a)
 	h.registerBindings(a)
+	h.registerHousehold(a)
 	h.registerMotions(a)
 	h.registerEvidence(a)
 	h.registerPapers(a)

@@ -13,6 +13,7 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/vote"
+	"gongdi/service/county"
 	"gongdi/service/identity"
 	"gongdi/service/notices"
 	"gongdi/service/registry"
@@ -137,7 +138,10 @@ func (s *Street) createStaff(ctx context.Context) error {
 		}
 		s.logins = append(s.logins, l)
 	}
-	return s.Identity.SetTelephone(ctx, s.clerk, StreetCode, "0857-7200000")
+	address := "示范路18号 便民服务中心"
+	hours := "工作日上午9点至下午5点"
+	contact := county.Contact{Telephone: "0857-7200000", Address: &address, Hours: &hours}
+	return s.Identity.SetContact(ctx, s.clerk, StreetCode, contact)
 }
 
 // assignGrid gives a member of the grid the first two buildings of 临江花园.

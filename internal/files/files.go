@@ -357,5 +357,8 @@ func (s *Service) RemoveUnused(ctx context.Context) error {
 	return nil
 }
 
+// EraseFile gives files up: nobody can read them any more, and the next sweep removes them.
+var EraseFile = store.MarkRows("files", "about_type", discarded)
+
 // EraseLink takes files from what they belong to; they are then swept.
 var EraseLink = store.EmptyColumns("files", "about_type", "about_id")

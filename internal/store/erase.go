@@ -21,6 +21,11 @@ func EmptyColumns(table string, columns ...string) Erasure {
 	return Erasure{table, "UPDATE " + table + " SET " + strings.Join(columns, " = '', ") + " = ''", "id"}
 }
 
+// MarkRows is the erasure of rows that their package removes once a column has a constant mark.
+func MarkRows(table, column, mark string) Erasure {
+	return Erasure{table, "UPDATE " + table + " SET " + column + " = '" + mark + "'", "id"}
+}
+
 // By names the column by which EraseSome takes the rows of a table that has no id.
 func (e Erasure) By(key string) Erasure {
 	e.key = key

@@ -20,9 +20,16 @@ func SetAreaName(tx *gorm.DB, code, name string) error {
 	return tx.Exec("UPDATE areas SET name = ? WHERE code = ?", name, code).Error
 }
 
-// SetTelephone stores the number that an area's residents call.
-func SetTelephone(tx *gorm.DB, code, number string) error {
-	return tx.Exec("UPDATE areas SET telephone = ? WHERE code = ?", number, code).Error
+// Contact is how residents reach the office of an area. An empty text removes the stored one, and nil leaves it.
+type Contact struct {
+	Telephone      string
+	Address, Hours *string
+}
+
+// SetContact stores how an area's residents reach its office.
+func SetContact(tx *gorm.DB, code string, c Contact) error {
+	return tx.Exec(`UPDATE areas SET telephone = ?, address = COALESCE(?, address), hours = COALESCE(?, hours)
+WHERE code = ?`, c.Telephone, c.Address, c.Hours, code).Error
 }
 
 // DeleteArea deletes one area and leaves those below it.

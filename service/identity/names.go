@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"strings"
 
 	"gorm.io/gorm"
 
@@ -36,17 +37,21 @@ func (s *Service) Names(ctx context.Context, ids []string) (map[string]string, e
 	return names, nil
 }
 
-// SetTelephone says whom the residents of a street or community call; an empty
-// number takes it back.
-func (s *Service) SetTelephone(ctx context.Context, caller model.Caller, code, number string) error {
-	if number != "" {
-		if _, sound := roster.CleanPhone(number); !sound {
+// SetContact says whom the residents of a street or community call, and where and when they can come.
+func (s *Service) SetContact(ctx context.Context, caller model.Caller, code string, c county.Contact) error {
+	if c.Telephone != "" {
+		if _, sound := roster.CleanPhone(c.Telephone); !sound {
 			return fault.InvalidField("body.telephone", "电话号码不正确")
 		}
-		number = roster.Clean(number, 40) // as it was written: 0857-…
+		c.Telephone = roster.Clean(c.Telephone, 40) // as it was written: 0857-…
+	}
+	for _, text := range []*string{c.Address, c.Hours} {
+		if text != nil {
+			*text = strings.TrimSpace(*text)
+		}
 	}
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
-		if err := county.SetTelephone(tx, code, number); err != nil {
+		if err := county.SetContact(tx, code, c); err != nil {
 			return fmt.Errorf("set the telephone of area %s: %w", code, err)
 		}
 		return s.Audit.Record(ctx, tx, audit.Entry{

@@ -37,6 +37,9 @@ func (s *Service) Erase(ctx context.Context) error {
 	if kept == 0 {
 		kept = 3 * 365 * 24 * time.Hour
 	}
+	if err := s.eraseBefore(ctx, expiredTitlePhotos, now.AddDate(0, 0, -titlePhotoDays)); err != nil {
+		return err
+	}
 	for _, e := range expired {
 		if err := s.eraseBefore(ctx, e, now.Add(-kept)); err != nil {
 			return err
@@ -65,6 +68,8 @@ var ofLeaver = []erasure{
 	{authority.EraseGrantNames, `(principal_id = @id OR agent_id = @id)
 AND NOT EXISTS (SELECT 1 FROM ballots b WHERE b.grant_id = grants.id)`},
 	{registry.EraseBindingContact, "resident_id = @id AND " + hasNoRecords("@id") + isNoPayer},
+	{registry.EraseBindingDetails, "resident_id = @id"},
+	{files.EraseFile, "owner_kind = 'resident' AND owner_id = @id AND about_type IN ('binding', '')"},
 	{complaints.EraseContact, "resident_id = @id"},
 	{surveys.EraseForm, "id IN (SELECT form_id FROM ballots WHERE resident_id = @id AND form_id <> '')"},
 	{surveys.EraseDraft, "resident_id = @id"},

@@ -69,10 +69,11 @@ WHERE kind = 'resident' AND subject_id = @id ORDER BY created_at`, nil},
 	{"wrong_tries", `SELECT e.name AS estate, p.label AS home, t.at FROM binding_tries t JOIN properties p
 ON p.id = t.property_id JOIN estates e ON e.id = p.estate_id WHERE t.resident_id = @id ORDER BY t.at`, nil},
 	{"bindings", `SELECT e.name AS estate, p.label AS home, b.relation, b.status, b.proof, b.name, b.phone, b.reason,
-b.created_at, b.decided_at, b.until_at
+b.contact_phone, b.came_for, b.created_at, b.decided_at, b.until_at
 FROM bindings b JOIN properties p ON p.id = b.property_id JOIN estates e ON e.id = b.estate_id
 WHERE b.resident_id = @id ORDER BY b.created_at`,
-		map[string]vault.Field{"name": "binding.name", "phone": "binding.phone", "reason": "binding.reason"}},
+		map[string]vault.Field{"name": "binding.name", "phone": "binding.phone", "reason": "binding.reason",
+			"contact_phone": "binding.phone"}},
 	{"register", `SELECT e.name AS estate, p.label AS home, o.kind, o.name, o.document, o.document_kind, o.phone,
 o.share_num, o.share_den, p.area, p.area_source, p.certificate, p.occupancy, o.address,
 w.at AS wrong_number_since, n.at AS no_sms_since

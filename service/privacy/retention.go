@@ -80,6 +80,14 @@ const isNoPayer = ` AND NOT EXISTS (SELECT 1 FROM pledges g LEFT JOIN vouchers v
 WHERE g.property_id = bindings.property_id
 AND (INSTR(g.payer, bindings.resident_id) > 0 OR INSTR(v.payer, bindings.resident_id) > 0))`
 
+// titlePhotoDays is how long the photos of a request for a home outlast its decision or withdrawal.
+const titlePhotoDays = 30
+
+// expiredTitlePhotos spares a photo that was added after a binding was sent back for verification.
+var expiredTitlePhotos = expiry{files.EraseFile, `about_type = 'binding' AND NOT EXISTS (SELECT 1 FROM bindings b
+WHERE b.id = files.about_id AND (b.status = 'pending' OR b.decided_at > @before)
+AND (b.answered_at IS NULL OR b.answered_at > @before OR b.answered_at < files.created_at))`}
+
 // expired is erased about once an hour, in this order; @before is the end of what must be kept.
 // Names and phones of ties that are over go, unless a record rests on them. The files of erased
 // rows are unlinked, and later deleted as unused.
@@ -137,6 +145,8 @@ AND NOT EXISTS (SELECT 1 FROM evidence_requests q WHERE q.id = record_correction
 		hasNoRecords("privacy_acceptances.resident_id")},
 	{registry.EraseBindingContact, `status IN ('ended', 'rejected') AND decided_at < @before
 AND (name <> '' OR phone <> '' OR reason <> '') AND ` + hasNoRecords("bindings.resident_id") + isNoPayer},
+	{registry.EraseBindingDetails, `status IN ('ended', 'rejected') AND decided_at < @before
+AND (contact_phone <> '' OR came_for <> '')`},
 	{authority.EraseGrantNames, `COALESCE(ended_at, until_at) < @before
 AND (agent_name <> '' OR principal_name <> '' OR reason <> '')
 AND NOT EXISTS (SELECT 1 FROM ballots b WHERE b.grant_id = grants.id)`},

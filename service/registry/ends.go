@@ -76,7 +76,8 @@ func (s *Service) recomputeKeys(o model.Owner) ownerIndexes {
 
 // How the personal data of ties that are over is erased.
 var (
-	EraseBindingContact = store.EmptyColumns("bindings", "name", "phone", "contact_phone", "reason")
+	EraseBindingContact = store.EmptyColumns("bindings", "name", "phone", "reason")
+	EraseBindingDetails = store.EmptyColumns("bindings", "contact_phone", "came_for") // no record rests on these
 	EraseRepresentative = store.EmptyColumns("representations", "name", "phone", "phone_index", "words", "reason")
 )
 

@@ -20,7 +20,7 @@ const (
 
 // pushTexts are what the phone shows of them: no home, no reason.
 var pushTexts = map[string]string{
-	MessageRequested: "有人申请绑定您的房子，是您家里人吗？",
+	MessageRequested: "有人申请绑定您的房子，请看一看",
 	MessageGuessed:   "有人多次试着绑定您的房子，请看一看",
 	MessageVerified:  "您的房子核实好了",
 	MessageRejected:  "您的房子没有核实通过，请改一改",
@@ -34,5 +34,5 @@ var pushTexts = map[string]string{
 // NewNotification returns a message about a binding.
 func NewNotification(kind, bindingID, text string) messages.Notification {
 	return messages.Notification{Kind: kind, AboutType: "binding", AboutID: bindingID, Text: text,
-		Asks: kind == MessageRequested, PushText: pushTexts[kind]}
+		PushText: pushTexts[kind]}
 }

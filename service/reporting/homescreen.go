@@ -20,6 +20,7 @@ type HomeScreen struct {
 
 	IsAgent, IsFormerOwner, IsScrutineer bool
 	HasUnseenEntries, HasDoubts          bool
+	HasHouseholdRequests                 bool
 
 	HasCases, HasJoinedCases, HasUnread, HasPledges        bool
 	HasOtherHomes, HasLiftPlans, HasSurveys, HasRollChecks bool
@@ -97,6 +98,8 @@ func (s *Service) probeHomes(h *HomeScreen, homes []string) []probe {
 		{&h.HasOtherHomes, `owners one CROSS JOIN owners o ON o.document_end_index = one.document_end_index
 AND o.document_index = one.document_index AND o.property_id <> one.property_id
 WHERE one.property_id IN ? AND one.document_index <> ''`, []any{homes}},
+		{&h.HasHouseholdRequests, "bindings" + s.DB.ForceIndex("bindings_property") +
+			" WHERE property_id IN ? AND status = 'pending' AND relation <> 'owner'", []any{homes}},
 		{&h.HasLiftPlans, "lift_plans WHERE unit_id IN ? AND stage = 'open'", []any{h.Units}},
 		{&h.HasSurveys, `survey_homes h CROSS JOIN surveys s ON s.id = h.survey_id
 WHERE h.property_id IN ? AND s.closes_at > ?`, []any{homes, s.Now()}},

@@ -65,6 +65,7 @@ var ProofWords = map[model.Proof]string{
 	model.ProofDocument:    "姓名与证件号码相符",
 	model.ProofInPerson:    "当面核实证件",
 	model.ProofPaper:       "纸质签名",
+	model.ProofByOwner:     "产权人确认",
 }
 
 // BasisWords are why somebody votes in an owner's place in the office's words.

@@ -7,6 +7,7 @@ import (
 	"gongdi/api"
 	"gongdi/api/staff"
 	"gongdi/model"
+	"gongdi/service/county"
 	"gongdi/service/endings"
 	"gongdi/service/identity"
 )
@@ -16,6 +17,8 @@ type areaBody struct {
 	Name     string         `json:"name"`
 	Type     model.AreaType `json:"type" enum:"@area_type"`
 	Call     string         `json:"telephone,omitempty" doc:"whom its residents call"`
+	Address  string         `json:"address,omitempty" doc:"where they come in person"`
+	Hours    string         `json:"hours,omitempty" doc:"when the office is open"`
 	Children []areaBody     `json:"children"`
 }
 
@@ -46,11 +49,11 @@ func (h *handlers) registerAccounts(a *api.API) {
 		"let an account be used that another administrator has made or reset", model.ManageAccounts)), h.confirmAccount)
 	api.Handle(a, staff.GetRoute("/areas", tag, "one's own part of the division", model.ReadAreas), h.listAreas)
 	call := api.On(staff.WithStatusNoContent(staff.NewRoute(http.MethodPut, "/areas/{code}/telephone", tag,
-		"say whom the residents of a street or community call", model.EditRegistry)),
+		"say whom the residents of a street or community call, and where and when they come", model.EditRegistry)),
 		func(ctx context.Context, caller model.Caller, param api.Params) (*model.Area, error) {
 			return h.Identity.HasArea(ctx, caller, param("code"))
 		})
-	api.Handle(a, call, h.setTelephone)
+	api.Handle(a, call, h.setContact)
 }
 
 // onAccount puts a route under an account of the caller's area.
@@ -154,20 +157,22 @@ func (h *handlers) listAreas(ctx context.Context, _ *struct{}) (*api.Body[[]area
 	return api.Answer(newAreaBodies(tree)), nil
 }
 
-func (h *handlers) setTelephone(ctx context.Context, in *struct {
+func (h *handlers) setContact(ctx context.Context, in *struct {
 	Code string `path:"code"`
 	Body struct {
-		Telephone string `json:"telephone" maxLength:"40" doc:"empty takes it back"`
+		Telephone string  `json:"telephone" maxLength:"40" doc:"empty takes it back"`
+		Address   *string `json:"address,omitempty" maxLength:"100" doc:"of the office; left out, it stays"`
+		Hours     *string `json:"hours,omitempty" maxLength:"100" doc:"when the office is open; left out, they stay"`
 	}
 }) (*api.Nothing, error) {
-	return nil, h.Identity.SetTelephone(ctx, api.Caller(ctx), in.Code, in.Body.Telephone)
+	return nil, h.Identity.SetContact(ctx, api.Caller(ctx), in.Code, county.Contact(in.Body))
 }
 
 func newAreaBodies(parts []identity.Division) []areaBody {
 	bodies := make([]areaBody, 0, len(parts))
 	for _, d := range parts {
 		bodies = append(bodies, areaBody{Code: d.Code, Name: d.Name, Type: d.Type, Call: d.Telephone,
-			Children: newAreaBodies(d.Parts)})
+			Address: d.Address, Hours: d.Hours, Children: newAreaBodies(d.Parts)})
 	}
 	return bodies
 }

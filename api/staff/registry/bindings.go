@@ -20,7 +20,7 @@ type TieBody struct {
 	Estate     string              `json:"estate"`
 	Relation   model.Relation      `json:"relation" enum:"owner,tenant,family"`
 	Status     model.BindingStatus `json:"status" enum:"@binding_status"`
-	Proof      model.Proof         `json:"proof" enum:"document,roster_phone,in_person," doc:"document, roster_phone, in_person; empty until verified"`
+	Proof      model.Proof         `json:"proof" enum:"document,roster_phone,in_person,by_owner," doc:"empty until verified"`
 	Reason     string              `json:"reason" doc:"of a rejection"`
 	CreatedAt  time.Time           `json:"created_at"`
 	DecidedAt  *time.Time          `json:"decided_at" nullable:"true"`

@@ -1,6 +1,7 @@
 package binding
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -27,6 +28,7 @@ type BindRequest struct {
 	PhoneCode      string // of the platform's phone button; may be empty
 	Relation       model.Relation
 	PrivacyVersion string
+	Details
 }
 
 // claim is a request with what is known of it beforehand.
@@ -73,7 +75,7 @@ func (r *BindRequest) normalizeRequest() error {
 	case !slices.Contains([]model.Relation{model.RelationOwner, model.RelationTenant, model.RelationFamily}, r.Relation):
 		return fault.InvalidField("body.relation", "应为产权人、承租人或者家庭成员")
 	}
-	return nil
+	return r.normalizePhone()
 }
 
 // isTry reports whether the request is a try at matching: an owner's, or that
@@ -141,7 +143,7 @@ func (s *Service) bindHome(ctx context.Context, tx *gorm.DB, c claim) (Bound, er
 			return s.readBinding(tx, b.ID)
 		}
 	}
-	b, because, err := s.judgeClaim(tx, c)
+	b, because, err := s.makeBinding(tx, c)
 	if err != nil {
 		return Bound{}, err
 	}
@@ -160,6 +162,19 @@ func (s *Service) bindHome(ctx context.Context, tx *gorm.DB, c claim) (Bound, er
 	out, err := s.readBinding(tx, b.ID)
 	out.Pending = because
 	return out, err
+}
+
+// makeBinding compares a claim with the list, and gives the binding its details if it has to wait.
+func (s *Service) makeBinding(tx *gorm.DB, c claim) (b *model.Binding, because PendingBecause, err error) {
+	// The photos are checked first: a refusal after the comparison would tell its result and undo the wrong try.
+	if c.FileIDs, err = takePhotos(tx, c.residentID, c.home.standing, c.FileIDs); err != nil {
+		return nil, "", err
+	}
+	b, because, err = s.judgeClaim(tx, c)
+	if err != nil || b.Status != model.BindingPending {
+		return b, because, err
+	}
+	return b, because, s.setDetails(tx, b, c.Details, c.home.earlier)
 }
 
 func (s *Service) notifyOwners(ctx context.Context, tx *gorm.DB, c claim) error {
@@ -201,7 +216,7 @@ func (s *Service) followBinding(tx *gorm.DB, b *model.Binding) error {
 	return s.OwnerBound(tx, b)
 }
 
-const textRequested = "有人申请绑定您的房子，是您家里人吗？\n%s。不认识的话，请联系社区。"
+const textRequested = "%s\n%s。不认识的话，请联系社区。"
 
 // NotifyOfBinding tells every other bound owner of the home, without saying who asks.
 func (s *Service) NotifyOfBinding(tx *gorm.DB, b *model.Binding, label string) error {
@@ -214,8 +229,13 @@ func (s *Service) NotifyOfBinding(tx *gorm.DB, b *model.Binding, label string) e
 
 func (s *Service) notifyOtherOwners(tx *gorm.DB, b *model.Binding, label string, owners []string) error {
 	others := slices.DeleteFunc(slices.Clone(owners), func(id string) bool { return id == b.ResidentID })
-	return messages.Send(tx, others, registry.NewNotification(registry.MessageRequested, b.ID,
-		fmt.Sprintf(textRequested, label)), s.Now())
+	head := "有人申请绑定您的房子，说是" + cmp.Or(HouseholdWords[b.Relation], "房主")
+	if b.RepresentationID != "" {
+		head = "有人作为房主的代表，绑定了您的房子"
+	}
+	message := registry.NewNotification(registry.MessageRequested, b.ID, fmt.Sprintf(textRequested, head, label))
+	message.Asks = b.Status == model.BindingPending && b.Relation != model.RelationOwner
+	return messages.Send(tx, others, message, s.Now())
 }
 
 // ownersToTell are the residents bound as owners of a home.

@@ -27,6 +27,13 @@ type Bound struct {
 	DecidedAt *time.Time
 	Pending   PendingBecause // of a request that was just made
 	Retired   bool           `json:"-"` // the home is; not stored with an idempotency key
+
+	HasName       bool
+	Callback      string   `gorm:"serializer:encrypted" vault:"binding.phone"` // the number to call while it is pending
+	FileIDs       []string `gorm:"-"`                                          // the photos, while it is pending
+	CameFor       string
+	OfficeAddress string // the community's, or the street's if the community has typed neither this nor its hours
+	OfficeHours   string
 }
 
 // PendingBecause is why a request for a home was not settled at once.
@@ -43,7 +50,10 @@ const boundFrom = `SELECT b.id, b.property_id, b.relation, b.status, b.proof, b.
 CONCAT(p.label, CASE WHEN p.retired_at IS NULL THEN '' ELSE '（已注销）' END) AS label,
 p.retired_at IS NOT NULL AS retired, b.decided_at, ` + registry.EstateColumns + `,
 COALESCE(g.id, '') AS building_id, COALESCE(g.label, '') AS building, COALESCE(u.id, '') AS unit_id,
-COALESCE(u.label, '') AS unit
+COALESCE(u.label, '') AS unit, b.name <> '' AS has_name, b.came_for,
+CASE WHEN b.status <> 'pending' THEN '' WHEN b.contact_phone <> '' THEN b.contact_phone ELSE b.phone END AS callback,
+CASE WHEN a.address <> '' OR a.hours <> '' THEN a.address ELSE COALESCE(s.address, '') END AS office_address,
+CASE WHEN a.address <> '' OR a.hours <> '' THEN a.hours ELSE COALESCE(s.hours, '') END AS office_hours
 FROM bindings b JOIN properties p ON p.id = b.property_id JOIN estates e ON e.id = b.estate_id` +
 	registry.AreasOfEstate + `
 LEFT JOIN buildings g ON g.id = p.building_id LEFT JOIN units u ON u.id = p.unit_id AND p.retired_at IS NULL WHERE `
@@ -53,7 +63,9 @@ func (s *Service) readBinding(tx *gorm.DB, id string) (Bound, error) {
 	if err := tx.Raw(boundFrom+"b.id = ?", id).Take(&b).Error; err != nil {
 		return Bound{}, fmt.Errorf("read binding %s: %w", id, err)
 	}
-	return b, nil
+	rows := []Bound{b}
+	err := fillPhotos(tx, rows)
+	return rows[0], err
 }
 
 // BindingsOf lists a resident's ties, those that ended apart, the oldest first.
@@ -65,7 +77,7 @@ func (s *Service) BindingsOf(ctx context.Context, residentID string) ([]Bound, e
 	if err != nil {
 		return nil, fmt.Errorf("list a resident's bindings: %w", err)
 	}
-	return rows, nil
+	return rows, fillPhotos(s.DB.Read(ctx), rows)
 }
 
 const (

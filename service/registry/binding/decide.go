@@ -84,6 +84,7 @@ func (s *Service) storeDecision(ctx context.Context, tx *gorm.DB, caller model.C
 			return fmt.Errorf("end earlier bindings: %w", err)
 		}
 	}
+	b.AnsweredAt = b.DecidedAt
 	if err := tx.Select("*").Where("id = ?", b.ID).Updates(b).Error; err != nil {
 		return fmt.Errorf("decide binding %s: %w", b.ID, err)
 	}

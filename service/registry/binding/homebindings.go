@@ -15,6 +15,7 @@ type homeBindings struct {
 	standing []model.Binding // the resident's own, pending or verified
 	removed  []model.Binding // anybody's that the office has ended
 	owners   []string        // the residents who are bound as owners, sorted
+	earlier  model.Binding   // the resident's last request that is pending or was refused; zero if none
 }
 
 const bindingsForClaim = `SELECT * FROM bindings b WHERE b.property_id = ?
@@ -30,6 +31,9 @@ func (s *Service) readHomeBindings(tx *gorm.DB, residentID, propertyID string) (
 	for _, b := range rows {
 		if b.ResidentID == residentID && (b.Status == model.BindingPending || b.Status == model.BindingVerified) {
 			home.standing = append(home.standing, b)
+		}
+		if b.ResidentID == residentID && (b.Status == model.BindingPending || b.Status == model.BindingRejected) {
+			home.earlier = b
 		}
 		if b.EndingID != "" {
 			home.removed = append(home.removed, b)

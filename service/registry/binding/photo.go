@@ -1,6 +1,80 @@
 package binding
 
-import "gongdi/model"
+import (
+	"fmt"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/fault"
+	"gongdi/internal/files"
+	"gongdi/model"
+)
+
+const titlePhotoType = "binding"
 
 // TitlePhotos is what the photos of an applicant's title (房产证) are attached to.
-func TitlePhotos(bindingID string) model.About { return model.About{Type: "binding", ID: bindingID} }
+func TitlePhotos(bindingID string) model.About {
+	return model.About{Type: titlePhotoType, ID: bindingID}
+}
+
+// checkPhotos returns a field error unless all files are pictures that the resident uploaded and that belong to
+// nothing.
+func checkPhotos(tx *gorm.DB, residentID string, ids []string) error {
+	if err := attachPhotos(tx, residentID, model.About{}, ids); err != nil {
+		return err
+	}
+	for i, id := range ids {
+		isPicture, err := files.IsPicture(tx, id)
+		if err != nil {
+			return err
+		}
+		if !isPicture {
+			return fault.InvalidField(fmt.Sprintf("body.file_ids[%d]", i), "这里只能传照片")
+		}
+	}
+	return nil
+}
+
+func attachPhotos(tx *gorm.DB, residentID string, to model.About, ids []string) error {
+	return files.Attach(tx, model.Caller{Kind: model.ResidentSession, ID: residentID}, to, ids, "body.file_ids")
+}
+
+// takePhotos detaches the photos of a resident's pending requests, and returns those to attach next: the named ones,
+// or the detached ones if named is nil. The others are removed like any unused upload.
+func takePhotos(tx *gorm.DB, residentID string, from []model.Binding, named []string) ([]string, error) {
+	var detached []string
+	for _, b := range from {
+		if b.Status != model.BindingPending {
+			continue
+		}
+		photos, err := files.List(tx, TitlePhotos(b.ID))
+		if err != nil {
+			return nil, err
+		}
+		for _, photo := range photos {
+			detached = append(detached, photo.ID)
+		}
+		if err := files.DetachBut(tx, TitlePhotos(b.ID), nil); err != nil {
+			return nil, err
+		}
+	}
+	if named == nil {
+		return detached, nil
+	}
+	return named, checkPhotos(tx, residentID, named)
+}
+
+// fillPhotos sets the FileIDs of the bindings that are pending.
+func fillPhotos(db *gorm.DB, bindings []Bound) error {
+	var pending []string
+	for _, b := range bindings {
+		if b.Status == model.BindingPending {
+			pending = append(pending, b.ID)
+		}
+	}
+	photos, err := files.IDsOf(db, titlePhotoType, pending)
+	for i := range bindings {
+		bindings[i].FileIDs = photos[bindings[i].ID]
+	}
+	return err
+}

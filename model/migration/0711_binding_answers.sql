@@ -1,0 +1,2 @@
+-- compatible
+ALTER TABLE bindings ADD COLUMN answered_at DATETIME(3) NULL;

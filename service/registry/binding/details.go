@@ -1,0 +1,106 @@
+package binding
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"strings"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
+	"gongdi/model"
+	rule "gongdi/model/rule/roster"
+	"gongdi/service/registry"
+)
+
+// Details are what a request has only because it must wait. They are never compared with the owners' list.
+// An empty field keeps its earlier value.
+type Details struct {
+	ContactPhone string
+	FileIDs      []string // all photos of the title; an empty list that is not nil removes them
+	CameFor      string   // where the phone leads the applicant once she is verified
+}
+
+func (d *Details) normalizePhone() error {
+	d.ContactPhone = strings.TrimSpace(d.ContactPhone)
+	if d.ContactPhone == "" {
+		return nil
+	}
+	phone, isValid := rule.CleanPhone(d.ContactPhone)
+	if !isValid {
+		return fault.InvalidField("body.contact_phone", "电话号码不对。请填11位手机号，或者座机号")
+	}
+	d.ContactPhone = phone
+	return nil
+}
+
+// setDetails gives a pending request the details, and the earlier request's number and destination where they are
+// missing. The photos are those that takePhotos returned.
+func (s *Service) setDetails(tx *gorm.DB, b *model.Binding, d Details, earlier model.Binding) error {
+	b.ContactPhone = cmp.Or(s.Vault.Seal(registry.BoundPhoneField, d.ContactPhone), earlier.ContactPhone)
+	if b.ContactPhone == "" && b.Phone == "" {
+		b.ContactPhone = earlier.Phone
+	}
+	b.CameFor = cmp.Or(d.CameFor, earlier.CameFor)
+	return attachPhotos(tx, b.ResidentID, TitlePhotos(b.ID), d.FileIDs)
+}
+
+// AddDetails completes the caller's pending request. It compares nothing, so it is no try. It returns
+// ErrBindingDecided if the request no longer waits.
+func (s *Service) AddDetails(ctx context.Context, caller model.Caller, id, name string, d Details) (Bound, error) {
+	if err := s.HasBinding(ctx, caller, id); err != nil {
+		return Bound{}, err
+	}
+	if err := d.normalizePhone(); err != nil {
+		return Bound{}, err
+	}
+	return store.Do(ctx, s.DB, func(tx *gorm.DB) (Bound, error) { return s.storeDetails(tx, id, name, d) })
+}
+
+func (s *Service) storeDetails(tx *gorm.DB, id, name string, d Details) (Bound, error) {
+	b, _, err := s.holdCase(tx, id)
+	if err != nil {
+		return Bound{}, err
+	}
+	if b.Status != model.BindingPending {
+		return Bound{}, ErrBindingDecided
+	}
+	if err := s.setMissingName(b, name); err != nil {
+		return Bound{}, err
+	}
+	if d.FileIDs, err = takePhotos(tx, b.ResidentID, []model.Binding{*b}, d.FileIDs); err != nil {
+		return Bound{}, err
+	}
+	if err := s.setDetails(tx, b, d, *b); err != nil {
+		return Bound{}, err
+	}
+	err = tx.Exec("UPDATE bindings SET name = ?, contact_phone = ?, came_for = ? WHERE id = ?",
+		b.Name, b.ContactPhone, b.CameFor, id).Error
+	if err != nil {
+		return Bound{}, fmt.Errorf("complete binding %s: %w", id, err)
+	}
+	return s.readBinding(tx, id)
+}
+
+// setMissingName names a request that came with a phone alone. A stored name never changes, because a clerk may be
+// deciding on it.
+func (s *Service) setMissingName(b *model.Binding, name string) error {
+	if name == "" {
+		return nil
+	}
+	name = rule.Clean(name, registry.NameLimit)
+	stored, err := s.Vault.Reveal(registry.BoundNameField, b.Name)
+	switch {
+	case err != nil:
+		return fmt.Errorf("read binding %s: %w", b.ID, err)
+	case registry.NameKey(name) == "":
+		return fault.InvalidField("body.name", "请填写姓名")
+	case stored == "":
+		b.Name = s.Vault.Seal(registry.BoundNameField, name)
+	case stored != name:
+		return fault.InvalidField("body.name", "这份申请已经有姓名了。要改姓名，请重新申请")
+	}
+	return nil
+}

@@ -1,0 +1,148 @@
+package binding
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"time"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
+	"gongdi/model"
+	rule "gongdi/model/rule/roster"
+	"gongdi/service/audit"
+	"gongdi/service/registry"
+)
+
+// ErrOfficeDecides refuses an owner's answer to a request that only the office can decide.
+var ErrOfficeDecides = fault.New(fault.Forbidden, "office_decides", "这项申请要由社区核实。不认识申请的人，请联系社区")
+
+// HouseholdWords name the relations that an owner can confirm, in the words of the phone.
+var HouseholdWords = map[model.Relation]string{model.RelationTenant: "租客", model.RelationFamily: "家里人"}
+
+// HouseholdRequest is somebody else's request for a home, as a bound owner of that home sees it.
+type HouseholdRequest struct {
+	ID          string              `json:"id"`
+	PropertyID  string              `json:"property_id"`
+	Label       string              `json:"label"`
+	Telephone   string              `json:"telephone" doc:"of the community; empty when it has given none"`
+	Relation    model.Relation      `json:"relation" enum:"owner,tenant,family"`
+	Status      model.BindingStatus `json:"status" enum:"@binding_status"`
+	CreatedAt   time.Time           `json:"created_at"`
+	CanAnswer   bool                `json:"can_answer"`
+	Name        string              `json:"name,omitempty" doc:"as the applicant typed it; only with can_answer"`
+	PhoneMasked string              `json:"phone_masked,omitempty" doc:"only with can_answer"`
+	AreaCode    string              `json:"-"`
+}
+
+const (
+	// ownerCanAnswer is the condition on a request r for a home p. It leaves to the office an applicant whom the
+	// office once removed, and one who is bound as an owner, because a confirmation would end that binding.
+	ownerCanAnswer = `(r.status = 'pending' AND r.relation IN ('tenant', 'family') AND ` + registry.Living + `
+AND NOT EXISTS (SELECT 1 FROM bindings x WHERE x.resident_id = r.resident_id AND x.property_id = r.property_id
+AND (x.ending_id <> '' OR x.relation = 'owner' AND x.status = 'verified')))`
+
+	// requestsToOwner takes the owner's account and the present instant.
+	requestsToOwner = `SELECT DISTINCT r.id, r.property_id, p.label, r.relation, r.status, r.created_at, ` +
+		ownerCanAnswer + " AS can_answer, " + registry.EstateColumns + `
+FROM bindings b CROSS JOIN bindings r ON r.property_id = b.property_id AND r.resident_id <> b.resident_id
+JOIN properties p ON p.id = r.property_id JOIN estates e ON e.id = p.estate_id` + registry.AreasOfEstate + `
+WHERE b.resident_id = ? AND b.relation = 'owner' AND ` + registry.ActiveBinding + " AND "
+
+	textOwnerConfirmed = "房主确认了，您可以看公告、反映问题了\n房子：%s。"
+	textOwnerRefused   = "房主没有同意您的申请，有疑问请联系房主或社区\n%s：%s"
+)
+
+// ListHouseholdRequests lists the requests that a resident can answer as an owner, the oldest first, without names.
+func (s *Service) ListHouseholdRequests(ctx context.Context, residentID string) ([]HouseholdRequest, error) {
+	var requests []HouseholdRequest
+	err := s.DB.Read(ctx).Raw(requestsToOwner+ownerCanAnswer+" ORDER BY r.id", residentID, s.Now()).Scan(&requests).Error
+	if err != nil {
+		return nil, fmt.Errorf("list the requests for an owner's homes: %w", err)
+	}
+	return requests, nil
+}
+
+func (s *Service) findHouseholdRequest(db *gorm.DB, residentID, id string) (*HouseholdRequest, error) {
+	return store.One[HouseholdRequest](db, "binding "+id, requestsToOwner+"r.id = ?", residentID, s.Now(), id)
+}
+
+// HasHouseholdRequest returns not found unless a request is somebody else's, for a home that the caller owns.
+func (s *Service) HasHouseholdRequest(ctx context.Context, caller model.Caller, id string) error {
+	_, err := s.findHouseholdRequest(s.DB.Read(ctx), caller.ID, id)
+	return err
+}
+
+// ShowHouseholdRequest returns a request for the caller's home. It says who asks only while the caller can answer,
+// and logs that.
+func (s *Service) ShowHouseholdRequest(ctx context.Context, caller model.Caller, id string) (*HouseholdRequest, error) {
+	request, err := s.findHouseholdRequest(s.DB.Read(ctx), caller.ID, id)
+	if err != nil || !request.CanAnswer {
+		return request, err
+	}
+	b, err := store.One[model.Binding](s.DB.Read(ctx), "binding "+id, bindingByID, id)
+	if err != nil {
+		return nil, err
+	}
+	if request.Name, err = s.Vault.Reveal(registry.BoundNameField, b.Name); err != nil {
+		return nil, fmt.Errorf("read binding %s: %w", id, err)
+	}
+	phone, err := s.Vault.Reveal(registry.BoundPhoneField, cmp.Or(b.ContactPhone, b.Phone))
+	if err != nil {
+		return nil, fmt.Errorf("read binding %s: %w", id, err)
+	}
+	request.PhoneMasked = rule.MaskPhone(phone)
+	return request, store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
+		return s.Audit.Record(ctx, tx, audit.Entry{Actor: caller, Right: model.DecideBindings, Verb: "read",
+			ObjectType: "binding", ObjectID: id, AreaCode: request.AreaCode})
+	})
+}
+
+// AnswerHouseholdRequest confirms or refuses a tenant or relative of a home that the caller owns. Repeating one's
+// answer changes nothing. It returns ErrBindingDecided or ErrOfficeDecides if the caller cannot answer.
+func (s *Service) AnswerHouseholdRequest(ctx context.Context, caller model.Caller, id string,
+	confirms bool) (*HouseholdRequest, error) {
+	status := model.BindingRejected
+	if confirms {
+		status = model.BindingVerified
+	}
+	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*HouseholdRequest, error) {
+		b, home, err := s.holdCase(tx, id)
+		if err != nil {
+			return nil, err
+		}
+		request, err := s.findHouseholdRequest(tx, caller.ID, id)
+		switch {
+		case err != nil:
+			return nil, err
+		case b.Status == status && b.DecidedBy == caller.ID:
+			return request, nil
+		case b.Status != model.BindingPending:
+			return nil, ErrBindingDecided
+		case !request.CanAnswer:
+			return nil, ErrOfficeDecides
+		}
+		b.Status = status
+		if err := s.storeOwnerAnswer(ctx, tx, caller, b, home.Label); err != nil {
+			return nil, err
+		}
+		return s.findHouseholdRequest(tx, caller.ID, id)
+	})
+}
+
+func (s *Service) storeOwnerAnswer(ctx context.Context, tx *gorm.DB, owner model.Caller, b *model.Binding,
+	label string) error {
+	now := s.Now()
+	b.DecidedBy = owner.ID
+	b.DecidedAt = &now
+	if b.Status == model.BindingVerified {
+		b.Proof = model.ProofByOwner
+		text := fmt.Sprintf(textOwnerConfirmed, label)
+		return s.storeDecision(ctx, tx, owner, b, registry.NewNotification(registry.MessageVerified, b.ID, text))
+	}
+	b.Reason = "房主答复：不是这套房子的" + HouseholdWords[b.Relation]
+	text := fmt.Sprintf(textOwnerRefused, label, b.Reason)
+	return s.storeDecision(ctx, tx, owner, b, registry.NewNotification(registry.MessageRejected, b.ID, text))
+}
