@@ -147,7 +147,16 @@ schemas:
     id_last6: 证件号码的后六位
     phone_code: 微信手机号按钮返回的 code
     privacy_version: 居民已同意的告知书版本
+    contact_phone: 供社区联系的电话，不用于核对；仅在申请待核实时保存
+    file_ids: 房产证等证明的全部照片；不传则沿用上一份待核实申请的
+    came_for: 通过后返回哪里：motion:表决编号，或 scene:二维码参数
   ResidentTieBody: &binding
+    needs_name: 待核实的申请还没有姓名
+    contact_phone_masked: 待核实时社区拨打的电话，隐去部分数字
+    file_ids: 待核实时所附的照片
+    came_for: 申请时提交的 came_for
+    office_address: 当面核实的地址
+    office_hours: 办公时间
     id: 绑定编号
     label: 完整门牌
     status: pending 待核实，verified 已生效，rejected 未通过，ended 已结束
@@ -430,7 +439,7 @@ schemas:
   ChannelTally:
     channel: online 手机，paper 纸质，proxy 委托
   ProofTally:
-    proof: document 证件，in_person 当面，paper 纸质票，roster_phone 名册中的手机号
+    proof: by_owner 产权人确认，document 证件，in_person 当面，paper 纸质票，roster_phone 名册中的手机号
   ReasonTally: {}
   ItemTally: {}
   DrawnLot:

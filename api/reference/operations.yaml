@@ -36,6 +36,14 @@ tasks:
       - id: post-me-bindings
         summary: 申请绑定房屋
         errors: [phone_code_invalid, practice_refused, privacy_not_accepted, too_many_tries]
+      - id: post-me-bindings-id-details
+        summary: 给待核实的申请补充电话、照片或姓名
+        errors: [binding_decided]
+      - id: get-me-household-requests-id
+        summary: 查看别人对我的房屋的绑定申请
+      - id: post-me-household-requests-id-answer
+        summary: 确认或拒绝我的租客、家人
+        errors: [binding_decided, office_decides]
       - id: get-me-bindings
         summary: 列出我绑定的房屋
       - id: get-me-other-homes

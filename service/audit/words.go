@@ -70,7 +70,7 @@ var Verbs = map[string]string{ //nolint:gosec // words of actions, no passwords
 	"solve":          "问题已解决", "step_": "办理步骤", "strike_item": "收回加减分", "strike_receipt": "作废收票", "suggestion_": "建议",
 	"surveys.answered": "录入答卷", "surveys.nobody_home": "没人在家", "surveys.refused": "不愿填",
 	"start_calls": "开始电话提醒", "record_call": "登记通话结果", "undo_call": "撤回通话结果",
-	"take_back_visit": "收回走访", "take_export": "下载导出的文件", "telephone": "查看电话", "registry.telephone": "修改电话",
+	"take_back_visit": "收回走访", "take_export": "下载导出的文件", "telephone": "查看电话", "registry.telephone": "修改联系方式",
 	"tell_in_person": "当面告知", "tend": "处理没有送达的消息", "tie_motion": "对应表决", "unbar": "恢复代理", "unlink_wechat": "解绑微信",
 	"rename": "更名", "retire": "停用", "adopt_county": "成为县级管理员",
 	"transfer": "登记过户", "set_contacts": "登记居住情况和通讯地址",
