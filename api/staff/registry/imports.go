@@ -66,6 +66,9 @@ func (h *handlers) registerImports(a *api.API) {
 		model.ImportRoster)
 	marked.MaxBody = largestList
 	api.Handle(a, marked, h.markRoster)
+	api.Handle(a, staff.PostRoute("/roster-imports/outline", tag,
+		"a dry run of the homes of an estate without a list, from its buildings, stairwells, floors and doors",
+		model.ImportRoster), h.previewOutline)
 	api.Handle(a, staff.GetRoute("/roster-imports/template", tag, "an empty list to fill in", model.ImportRoster),
 		h.writeRosterTemplate)
 	api.Handle(a, staff.GetRoute("/roster-imports", tag, "the imports of one's area, the latest first",
@@ -120,6 +123,15 @@ func (h *handlers) importRoster(ctx context.Context, in *struct {
 	}
 	body, err := h.newImportedBody(ctx, report)
 	return &importAnswer{Status: http.StatusCreated, Body: body}, err
+}
+
+func (h *handlers) previewOutline(ctx context.Context,
+	in *struct{ Body roster.Outline }) (*api.Body[reportBody], error) {
+	report, err := h.Imports.PreviewOutline(ctx, api.Caller(ctx), in.Body)
+	if err != nil {
+		return nil, err
+	}
+	return api.Answer(reportOf(report)), nil
 }
 
 // newImportedBody answers with a list that was stored, and the votes that it leaves as they are.

@@ -15,10 +15,11 @@ import (
 // in words, and to tell the list of another estate. Parking spaces and storage
 // rooms are left out of the comparison, as of a roll.
 type differences struct {
-	owned     int // stored homes whose owners are known
-	replaced  int // of them, those that the list gives to other people
-	standing  int // stored homes of the buildings that the list speaks of
-	added     int // new homes in these buildings
+	owned     int    // stored homes whose owners are known
+	replaced  int    // of them, those that the list gives to other people
+	standing  int    // stored homes of the buildings that the list speaks of
+	added     int    // new homes in these buildings
+	unmatched string // why new homes seem to be outlined ones
 	sentences [kinds]group
 }
 
@@ -28,6 +29,7 @@ const (
 	someOwners
 	otherArea
 	newHomes
+	filledIn
 	missingHomes
 	otherDetails
 	kinds
@@ -38,6 +40,7 @@ var differenceLabels = [kinds]string{
 	someOwners:   "%d 套房屋的共有人有增减，如%s",
 	otherArea:    "%d 套房屋的面积有变化，最大的是%s",
 	newHomes:     "新增 %d 套房屋，如%s",
+	filledIn:     "%d 套房屋补上了产权人或面积，如%s",
 	missingHomes: "已有的 %d 套房屋不在名册中，仍然保留，如%s",
 	otherDetails: "%d 套房屋补充或者更正了其他信息，如%s",
 }
@@ -79,6 +82,10 @@ func (d *differences) whyStrange(estate string) *workbook.Finding {
 	}
 	if d.standing >= fewestStanding && d.added*doubledDen >= d.standing*doubledNum {
 		why = append(why, fmt.Sprintf("已有楼栋现有 %d 套房屋，会再增加 %d 套", d.standing, d.added))
+	}
+	if d.unmatched != "" {
+		why = append(why, d.unmatched)
+		return &workbook.Finding{Code: ErrRosterReplaces.Code, Label: estate, Message: estate + "：" + strings.Join(why, "；")}
 	}
 	if len(why) == 0 {
 		return nil
@@ -131,6 +138,8 @@ func (d *differences) noteChange(r *registry.Revision) {
 			d.replaced++
 		}
 		d.sentences[otherOwners].addHome(areaOf(is), owners())
+	case len(was.Owners) == 0 && len(is.Owners) > 0, len(lost) == 0 && was.Area == nil && is.Area != nil:
+		d.sentences[filledIn].addHome(0, label)
 	case len(lost) > 0 || len(was.Owners) != len(is.Owners):
 		d.sentences[someOwners].addHome(areaOf(is), owners())
 	case areaOf(was) != areaOf(is):

@@ -38,6 +38,7 @@ type savedOptions struct {
 	Communities map[string]string `json:"communities,omitempty"`
 
 	OmitCommonRooms bool `json:"omit_common_rooms,omitempty"`
+	Outlined        int  `json:"outlined,omitempty"`
 }
 
 func fileOfDryRun(id string) model.About { return model.About{Type: "roster_dry_run", ID: id} }
@@ -60,7 +61,8 @@ func (s *Service) saveDryRun(
 		estate = o.placedIn
 	}
 	options, err := json.Marshal(savedOptions{FileName: o.FileName, Estate: estate, Building: o.Building,
-		Columns: o.Columns, Overrule: o.Overrule, Communities: o.Communities, OmitCommonRooms: o.OmitCommonRooms})
+		Columns: o.Columns, Overrule: o.Overrule, Communities: o.Communities, OmitCommonRooms: o.OmitCommonRooms,
+		Outlined: o.outlined})
 	if err != nil {
 		return Report{}, fmt.Errorf("write the options of a dry run: %w", err)
 	}
@@ -133,6 +135,7 @@ func (s *Service) ApplyDryRun(ctx context.Context, caller model.Caller, id strin
 	o.FileName, o.Estate, o.Building, o.Columns, o.dryRun = then.FileName, then.Estate, then.Building, then.Columns, id
 	o.Overrule = append(then.Overrule, o.Overrule...)
 	o.Communities = then.Communities
+	o.outlined = then.Outlined
 	o.OmitCommonRooms = o.OmitCommonRooms || then.OmitCommonRooms
 	caller.AreaCode = row.AreaCode
 	return s.ImportRoster(ctx, caller, bytes.NewReader(content), int64(len(content)), o)

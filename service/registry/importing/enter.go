@@ -36,9 +36,6 @@ func (e *entry) enterSite(site *listedEstate) error {
 	if err := s.setBuiltYear(); err != nil {
 		return err
 	}
-	if err := s.placeAmongStored(); err != nil {
-		return err
-	}
 	if l := site.byFormerName; l != nil {
 		s.warn(l, "former_label", fmt.Sprintf("%s现为%s，按现在的小区核对", l.community+l.estate, site.community+site.estate.Name))
 	}
@@ -53,6 +50,7 @@ func (e *entry) enterSite(site *listedEstate) error {
 		return err
 	}
 	s.told.compareStock(st, site.lines, fresh)
+	s.told.unmatched = s.findUnmatchedDoors(fresh)
 	if err := s.enterPlaces(fresh); err != nil {
 		return err
 	}
@@ -86,7 +84,7 @@ func (s *siteEntry) countUnchanged(known []match) (differing []match) {
 	for _, m := range known {
 		h := m.stored
 		s.matched[h.ID], s.matched[h.UnitID], s.matched[h.BuildingID] = true, true, true
-		if h.ListDigest != m.digest || h.Edited {
+		if s.outlined == 0 && (h.ListDigest != m.digest || h.Edited) { // an outline changes no stored home
 			differing = append(differing, m)
 			continue
 		}

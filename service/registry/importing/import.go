@@ -46,6 +46,7 @@ type ImportOptions struct {
 	placedIn string   // id of the estate that Estate names, when it is stored
 	stored   []string // names of the estates of the caller's area
 	dryRun   string   // id of the dry run that is applied
+	outlined int      // the number of homes, if the list was written from an outline
 }
 
 // importAttempts bounds how often an import starts again because somebody else
@@ -64,6 +65,9 @@ func (s *Service) ImportRoster(ctx context.Context, caller model.Caller, src io.
 		return Report{}, err
 	}
 	p, err := s.readList(ctx, src, size, o)
+	if o.outlined > 0 && (err == nil || errors.Is(err, roster.ErrEstateUnknown)) {
+		err = p.acceptOutline(o.outlined)
+	}
 	if errors.Is(err, roster.ErrEstateUnknown) {
 		if o.DryRun {
 			return p.report, nil

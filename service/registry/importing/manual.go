@@ -139,7 +139,9 @@ func (h history) dropOutdated(stored, said registry.HomeState) registry.HomeStat
 	}
 	listed := said.Owners
 	said.Owners = h.dropOutdatedDetails(stored.Owners, listed)
-	if !samePeople(mergeOwners(stored, said), stored.Owners) && h.namesFormerOwners(listed, said.Owners) {
+	merged := mergeOwners(stored, said)
+	if !samePeople(merged, stored.Owners) &&
+		(h.namesFormerOwners(listed, said.Owners) || h.dropsFirstOwners(stored.Owners, merged)) {
 		said.Owners = withPhonesOf(stored.Owners, said.Owners)
 		said.Certificate, said.Tenure = stored.Certificate, stored.Tenure // the line's are the former owners'
 		said.Occupancy = stored.Occupancy

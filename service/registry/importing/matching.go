@@ -19,6 +19,7 @@ type match struct {
 type formerPlaces struct {
 	homes  map[string][]*storedHome // the latest holder first
 	blocks map[string]rule.Home     // the present labels of buildings and stairwells
+	places map[*storedHome][]rule.Home
 }
 
 func buildingKey(p rule.Home) string { return rule.Building(p.Building) }
@@ -27,7 +28,8 @@ func unitKey(p rule.Home) string     { return rule.Key(p.Building, p.Unit, "") }
 // readFormerPlaces leaves out a building or stairwell whose former label another one has now, and one that the list
 // calls by its present label: the former one is then a new place.
 func (s *siteEntry) readFormerPlaces() (formerPlaces, error) {
-	former := formerPlaces{homes: map[string][]*storedHome{}, blocks: map[string]rule.Home{}}
+	former := formerPlaces{homes: map[string][]*storedHome{}, blocks: map[string]rule.Home{},
+		places: map[*storedHome][]rule.Home{}}
 	labels, err := registry.FormerLabelsIn(s.tx, s.site.estate.ID)
 	if err != nil || len(labels) == 0 {
 		return former, err
@@ -44,6 +46,7 @@ func (s *siteEntry) readFormerPlaces() (formerPlaces, error) {
 		if h := s.stock.byID[f.PlaceID]; h != nil {
 			key := rule.Key(f.Building, f.Unit, f.Room)
 			former.homes[key] = append(former.homes[key], h)
+			former.places[h] = append(former.places[h], rule.Home{Building: f.Building, Unit: f.Unit, Room: f.Room})
 			continue
 		}
 		keyOf := unitKey
@@ -94,6 +97,9 @@ func (s *siteEntry) matchLines() (known []match, fresh []*line, _ error) {
 	if err != nil {
 		return nil, nil, err
 	}
+	if err := s.identifyLines(former); err != nil {
+		return nil, nil, err
+	}
 	var relabelled []match // they come after the lines that use a present label
 	added := map[string]bool{}
 	for _, l := range s.site.lines {
@@ -117,6 +123,12 @@ func (s *siteEntry) matchLines() (known []match, fresh []*line, _ error) {
 			relabelled = append(relabelled, match{l, h})
 		}
 	}
+	return s.matchRelabelled(relabelled, known, fresh, added)
+}
+
+// matchRelabelled adds the lines that use a former label to the known or the new ones.
+func (s *siteEntry) matchRelabelled(relabelled, known []match, fresh []*line,
+	added map[string]bool) ([]match, []*line, error) {
 	for _, m := range relabelled {
 		if !m.stored.said {
 			s.warn(m.line, "former_label", fmt.Sprintf("这套房屋已改为%s，按改后的房屋核对", m.stored.label()))

@@ -68,7 +68,7 @@ type Changes struct {
 	Unchanged   int `json:"unchanged"`
 	Missing     int `json:"missing" doc:"stored and not in the list; they are kept"`
 	Kept        int `json:"kept" doc:"of the updated and unchanged homes, those in which a value set by hand stays"`
-	Skipped     int `json:"skipped" doc:"rows of retired places, of estates that moved away, or repeated under a former label"`
+	Skipped     int `json:"skipped" doc:"rows of retired places, of estates that moved away, repeated under a former label, or ambiguous"`
 	Buildings   int `json:"buildings" doc:"new ones, as the three below"`
 	Units       int `json:"units"`
 	Estates     int `json:"estates"`

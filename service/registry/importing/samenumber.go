@@ -2,6 +2,7 @@ package importing
 
 import (
 	"slices"
+	"strings"
 
 	"gongdi/model"
 	rule "gongdi/model/rule/roster"
@@ -9,21 +10,25 @@ import (
 	"gongdi/service/registry/roster"
 )
 
-// A cellar or a parking space often bears the number of its flat. It is then stored as 储藏室101 or
-// 车位101, so that neither takes the other's place.
+// A cellar or a parking space often bears the number of its flat. It is stored as 储藏室101 or
+// 车位101, so that neither takes the other's place, whichever is imported first.
+const (
+	storageWord = "储藏室"
+	parkingWord = "车位"
+)
 
 func mayShareNumber(use model.Use) bool { return use == model.UseParking || use == model.UseStorage }
 
 // apartRoom is the room under which an accessory space is stored when its number is taken.
 func (l *line) apartRoom() string {
-	word := "储藏室"
+	word := storageWord
 	if rule.Use(l.home.Use) == rule.Parking {
-		word = "车位"
+		word = parkingWord
 	}
 	return rule.Clean(rule.Room(word+l.place.Room), labelLimit)
 }
 
-// setAccessoriesApart renames the accessory spaces whose number another line of the list has.
+// setAccessoriesApart renames the accessory spaces whose number a flat could have, or another line has.
 func setAccessoriesApart(lines []*line) {
 	type place struct {
 		community, estate string
@@ -43,60 +48,77 @@ func setAccessoriesApart(lines []*line) {
 	}
 	for at, some := range accessories {
 		for _, l := range some {
-			if shared[at] {
+			if a := readAddress(l.place, nil); shared[at] || a.Building != "" && !l.isApart() && (a.bare || a.floor != nil) {
 				l.place.Room = l.apartRoom()
 			}
 		}
 	}
 }
 
-// placeAmongStored finds where the lines of an estate belong when stored homes are labelled otherwise.
-func (s *siteEntry) placeAmongStored() error {
-	if len(s.stock.homes) == 0 {
-		return nil
+func (l *line) isApart() bool {
+	return strings.HasPrefix(l.place.Room, storageWord) || strings.HasPrefix(l.place.Room, parkingWord)
+}
+
+// keepAccessoryApart renames an accessory space whose number another kind of stored space has.
+// A line without a use is such a space if it has its area, and not that of the flat.
+func (s *siteEntry) keepAccessoryApart(l *line) *line {
+	if l.isApart() || l.home.Use != model.UseUnknown && !mayShareNumber(l.home.Use) {
+		return l
 	}
-	claimed := map[string]bool{}
-	for _, l := range s.site.lines {
-		claimed[l.homeKey()] = true
+	stored := s.stock.homes[l.homeKey()]
+	if mayShareNumber(l.home.Use) {
+		apart := l.withRoom(l.apartRoom())
+		if stored != nil && stored.Use != l.home.Use && !s.site.seen[apart.homeKey()] {
+			return apart
+		}
+		return l
 	}
-	for _, l := range s.site.lines {
-		stored := s.stock.homes[l.homeKey()]
+	if stored == nil || l.hasAreaOf(stored) {
+		return l
+	}
+	for _, word := range []string{storageWord, parkingWord} {
+		apart := l.withRoom(word + l.place.Room)
+		if h := s.stock.homes[apart.homeKey()]; h != nil && l.hasAreaOf(h) && !s.site.seen[apart.homeKey()] {
+			return apart
+		}
+	}
+	return l
+}
+
+func (l *line) hasAreaOf(h *storedHome) bool {
+	return h.Area != nil && registry.EqualValues(h.Area, l.home.Area)
+}
+
+// dropOtherSpaces leaves out the flats for a cellar's line, and the reverse. A home under the line's number stays if
+// it has the line's area, or had its use and area before a correction.
+func (s *siteEntry) dropOtherSpaces(l *openLine, candidates []*candidate) ([]*candidate, error) {
+	var same, corrected []*candidate
+	for _, c := range candidates {
+		h := c.home
 		switch {
-		case stored == nil && l.withoutPhase != "": // stored from a list whose column 期 was not read
-			key := rule.Key(l.withoutPhase, l.place.Unit, l.place.Room)
-			if h := s.stock.homes[key]; h != nil && !claimed[key] && (h.ListDigest == l.digest ||
-				registry.EqualValues(h.Area, l.home.Area)) {
-				l.place.Building, claimed[key] = l.withoutPhase, true
+		case h.Use == l.home.Use || !mayShareNumber(h.Use) && !mayShareNumber(l.home.Use):
+			same = append(same, c)
+		case !l.isAt(c):
+		case l.hasAreaOf(h):
+			corrected = append(corrected, c)
+		case h.Edited:
+			past, err := s.readHistories([]string{h.ID})
+			if err != nil {
+				return nil, err
 			}
-		case stored == nil || registry.EqualValues(stored.Area, l.home.Area): // the same space, whatever its use is called
-		case mayShareNumber(l.home.Use) && l.home.Use != stored.Use:
-			if err := s.setApart(l, stored, claimed); err != nil {
-				return err
+			if slices.ContainsFunc(past[h.ID], func(p pastChange) bool {
+				return p.manual && p.before.Use == l.home.Use && registry.EqualValues(p.before.Area, l.home.Area)
+			}) {
+				corrected = append(corrected, c)
 			}
-		case mayShareNumber(stored.Use) && !mayShareNumber(l.home.Use):
-			s.warnOfAccessory(l)
 		}
 	}
-	return nil
+	return append(same, corrected...), nil
 }
 
-// setApart renames an accessory space whose number a stored home has, unless it is that home before a correction.
-func (s *siteEntry) setApart(l *line, stored *storedHome, claimed map[string]bool) error {
-	if stored.Edited {
-		past, err := s.readHistories([]string{stored.ID})
-		if err != nil || slices.ContainsFunc(past[stored.ID], func(c pastChange) bool {
-			return c.manual && c.before.Use == l.home.Use && registry.EqualValues(c.before.Area, l.home.Area)
-		}) {
-			return err
-		}
+// warnOfAccessory warns if a flat takes the place of a stored accessory space with its number.
+func (s *siteEntry) warnOfAccessory(l *line, h *storedHome) {
+	if mayShareNumber(h.Use) && !mayShareNumber(l.home.Use) && !registry.EqualValues(h.Area, l.home.Area) {
+		s.warn(l, string(roster.NumberOfAccessory), roster.NumberOfAccessory.Message())
 	}
-	if key := rule.Key(l.place.Building, l.place.Unit, l.apartRoom()); !claimed[key] {
-		l.place.Room, claimed[key] = l.apartRoom(), true
-	}
-	return nil
-}
-
-// warnOfAccessory warns that a flat takes the place of a stored accessory space with its number.
-func (s *siteEntry) warnOfAccessory(l *line) {
-	s.warn(l, string(roster.NumberOfAccessory), roster.NumberOfAccessory.Message())
 }

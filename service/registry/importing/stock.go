@@ -25,7 +25,8 @@ type storedEstate struct {
 type storedHome struct {
 	ID, Building, Unit, Room string
 	BuildingID, UnitID       string
-	SortKey                  string
+	SortKey, LabelPrinted    string
+	Floor                    *int
 	Retired                  bool
 	Edited                   bool // by hand, so that it may differ from its last line
 	ListDigest               string
@@ -34,6 +35,7 @@ type storedHome struct {
 	Tenure                   model.Tenure
 	Incomplete               string
 	numbers                  []string // of its owners
+	names                    []string // HMACs of theirs
 	withoutDocument          int      // owners whose last six digits are unknown
 	said                     bool
 }
@@ -56,11 +58,12 @@ const (
 WHERE u.estate_id = ?`
 	stockHomes = `SELECT p.id, b.label AS building, u.label AS unit, p.room, p.list_digest, p.property_use, p.area,
 p.tenure, p.incomplete, p.building_id, p.unit_id, p.sort_key, p.retired_at IS NOT NULL AS retired,
+p.floor, p.label_printed,
 EXISTS (SELECT 1 FROM property_changes c WHERE c.property_id = p.id AND (c.import_id = '' OR EXISTS
 (SELECT 1 FROM endings n JOIN deaths d ON d.ending_id = n.id WHERE n.page_id = p.id) OR EXISTS
 (SELECT 1 FROM owners o JOIN deaths d ON d.owner_id = o.id WHERE o.property_id = p.id))) AS edited
 FROM properties p JOIN buildings b ON b.id = p.building_id JOIN units u ON u.id = p.unit_id WHERE p.estate_id = ?`
-	stockNumbers = `SELECT o.property_id, o.document_index, o.document_tail_index
+	stockNumbers = `SELECT o.property_id, o.document_index, o.document_tail_index, o.name_index
 FROM owners o JOIN properties p ON p.id = o.property_id
 WHERE p.estate_id = ? ORDER BY o.property_id, o.position`
 )
@@ -112,13 +115,14 @@ func (st *storedEstate) readHomes(tx *gorm.DB, estateID string) error {
 		}
 		st.homes[key] = h
 	}
-	var numbers []struct{ PropertyID, DocumentIndex, DocumentTailIndex string }
+	var numbers []struct{ PropertyID, DocumentIndex, DocumentTailIndex, NameIndex string }
 	if err := tx.Raw(stockNumbers, estateID).Scan(&numbers).Error; err != nil {
 		return fmt.Errorf("read owners: %w", err)
 	}
 	for _, n := range numbers {
 		if h := st.byID[n.PropertyID]; h != nil {
 			h.addOwner(n.DocumentIndex, n.DocumentTailIndex)
+			h.names = append(h.names, n.NameIndex)
 		}
 	}
 	return nil

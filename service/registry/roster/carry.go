@@ -57,6 +57,7 @@ func (c *carriedPlace) completeRecord(r *record, hasBuilding bool) {
 		c.lastBuilding = ""
 		if c.home.Building != "" && (!hasBuilding || c.entered || !c.buildingRepeated) && takesBuilding(r) {
 			r.text[building] = c.home.Building
+			r.carried = r.carried || hasBuilding && !c.entered
 		}
 	} else {
 		c.buildingRepeated = c.buildingRepeated || said == c.lastBuilding && !r.merged[building]
@@ -95,6 +96,7 @@ func (c *carriedPlace) carryUnit(r *record) {
 	within := r.text[building] == c.home.Building && takesBuilding(r) && !saysUnit.MatchString(rule.Compact(r.text[room]))
 	if within && c.home.Unit != "" && (c.entered || !c.unitRepeated) && isDwelling(r) {
 		r.text[unit] = c.home.Unit
+		r.carried = r.carried || !c.entered
 	}
 }
 

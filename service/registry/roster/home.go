@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 
 	"gongdi/internal/workbook"
@@ -19,13 +18,13 @@ type tableReader struct {
 	place   place
 	origin  origin
 	carried carriedPlace
+	doors   numbering
 	above   []workbook.Cell // what counted in the last row, for marks that repeat it
 	line    []workbook.Cell // the same of the row at hand
 	homes   []*listedHome   // that further rows may still add owners to
 	byKey   map[homeKey]*listedHome
 
 	alone    bool // no other table stands beside it
-	byFloor  bool // doors are counted anew on each floor
 	collects bool // keeps its homes to be joined with those of another sheet
 
 	fields    int // of the header's line in a text file
@@ -54,7 +53,7 @@ type listedHome struct {
 // readRows goes through the rows of the table.
 func (t *tableReader) readRows() error {
 	t.makeLines()
-	t.byFloor = t.countsByFloor()
+	t.doors = t.findNumbering()
 	for row := t.first; row < t.last; row++ {
 		switch kind, p := t.classifyRow(row); kind {
 		case sectionLine:
@@ -85,34 +84,6 @@ func (t *tableReader) readStrange(row int) {
 	}
 	t.carried.enterSection(place{estate: name})
 	t.addWarning(t.newFinding(EstateInferred, number, -1, name))
-}
-
-// doorOfFloor is a door that may come again on the next floor.
-var doorOfFloor = regexp.MustCompile(`^(?:[0-9]{1,2}[号室户]?|[东南西北中左右]+[户边侧室]?|[A-Z])$`)
-
-// countsByFloor reports whether the same doors come again on other floors: 东户 and
-// 西户, or 1 and 2.
-func (t *tableReader) countsByFloor() bool {
-	if t.at[floor] < 0 || t.at[room] < 0 {
-		return false
-	}
-	floors := map[[3]string]string{}
-	said := func(row int, f field) string {
-		c, _ := t.grid.cellFromAbove(row, t.at[f])
-		return cellText(c)
-	}
-	for row := t.first; row < t.last; row++ {
-		door, on := said(row, room), said(row, floor)
-		if on == "" || len(door) > 9 || !doorOfFloor.MatchString(rule.Compact(door)) {
-			continue
-		}
-		at := [3]string{said(row, building), said(row, unit), door}
-		if before, seen := floors[at]; seen && before != on {
-			return true
-		}
-		floors[at] = on
-	}
-	return false
 }
 
 func (t *tableReader) makeLines() {
@@ -164,6 +135,9 @@ func (t *tableReader) joinsEarlierHome(h *listedHome) bool {
 	}
 	if first == nil {
 		t.byKey[key] = h
+		if h.row.Door != "" && !t.doors.repeats { // a co-owner's line may leave the floor out
+			t.byKey[keyWithoutFloor(&h.row)] = h
+		}
 		return false
 	}
 	if h.row.Room == "" || !first.namesCoOwner(h) {
@@ -310,7 +284,7 @@ func (t *tableReader) locateHome(r *record) Row {
 		said = r.text[address] // 户号 is a number of the program's own
 	}
 	row := Row{
-		Sheet: t.grid.name, Number: r.number, Use: t.useOf(r),
+		Sheet: t.grid.name, Number: r.number, Use: t.useOf(r), Carried: r.carried,
 		Printed: rule.Home{
 			Building: rule.Clean(r.text[building], labelLimit),
 			Unit:     rule.Clean(r.text[unit], labelLimit),
@@ -322,11 +296,6 @@ func (t *tableReader) locateHome(r *record) Row {
 	if r.fault == CellIsDate && r.at != floor && r.at >= building && r.at <= address {
 		return row // the home cannot be told
 	}
-	if t.byFloor && doorOfFloor.MatchString(rule.Compact(said)) {
-		if n, ok := rule.Floor(r.text[floor]); ok {
-			said = strconv.Itoa(n) + "楼" + said
-		}
-	}
 	place := rule.Place(cmp.Or(r.text[building], t.options.Building), r.text[unit], said)
 	if within := t.addressOfHome(r); place.Building == "" && r.text[room] != "" && within != "" {
 		beside := rule.Place("", "", within)
@@ -337,7 +306,8 @@ func (t *tableReader) locateHome(r *record) Row {
 	}
 	row.Building, row.Unit, row.Room = place.Building, place.Unit, place.Room
 	t.addPhase(&row, r.text[phase])
-	row.Key = rule.Key(row.Building, place.Unit, place.Room)
+	t.addFloor(&row, r)
+	row.Key = rule.Key(row.Building, row.Unit, row.Room)
 	return row
 }
 

@@ -114,9 +114,16 @@ func joinByRoom(homes, people []*listedHome) {
 		if p.row.Room != "" {
 			byKey[keyOf(&p.row)] = append(byKey[keyOf(&p.row)], p)
 		}
+		if p.row.Door != "" && !p.table.doors.repeats {
+			byKey[keyWithoutFloor(&p.row)] = byKey[keyOf(&p.row)]
+		}
 	}
 	for _, h := range homes {
 		rows := byKey[keyOf(&h.row)]
+		if bare := byKey[keyWithoutFloor(&h.row)]; rows == nil && bare != nil && bare[0].row.Door == "" &&
+			!h.table.doors.repeats {
+			rows = bare
+		}
 		if number := h.text[homeNumber]; rows == nil && number != "" {
 			rows = byKey[homeKey{estateName{h.row.Community, h.row.Estate}, rule.Key("", "", number)}]
 		}

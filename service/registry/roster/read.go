@@ -80,6 +80,7 @@ type reader struct {
 	hand      func(Row) error
 	report    Report
 	seen      map[homeKey]rowPlace
+	bareDoors map[homeKey]bool // of the homes seen, without their floors
 	figures   map[estateName]int
 	kinds     map[estateName]areaKind
 	people    map[string]listedOwner // by their numbers, of sheets that list owners alone
@@ -142,6 +143,7 @@ func newReader(options Options, hand func(Row) error) *reader {
 	return &reader{
 		options: options, hand: hand, seen: map[homeKey]rowPlace{}, figures: map[estateName]int{},
 		kinds: map[estateName]areaKind{}, people: map[string]listedOwner{}, told: map[toldOnce]bool{},
+		bareDoors: map[homeKey]bool{},
 	}
 }
 
@@ -351,6 +353,9 @@ func (r *reader) isRepeated(h *listedHome) bool {
 		return true
 	}
 	r.seen[key] = rowPlace{h.row.Sheet, h.row.Number, h.row.Use, h.text[area]}
+	if h.row.Door != "" {
+		r.bareDoors[keyWithoutFloor(&h.row)] = true
+	}
 	return false
 }
 
@@ -365,5 +370,5 @@ func (r *reader) seenKey(h *listedHome) homeKey {
 
 func (r *reader) lists(row *Row) bool {
 	_, ok := r.seen[keyOf(row)]
-	return ok
+	return ok || r.bareDoors[keyOf(row)]
 }

@@ -24,6 +24,7 @@ type record struct {
 	empty  bool  // no cell says which home it is, or only that it is the one above
 
 	occupancy model.Occupancy
+	carried   bool // its building or stairwell is that of the row above
 	innerOnly bool // its area lacks the shared parts, which other homes have
 
 	shares          []*big.Rat // of its owners
@@ -102,6 +103,8 @@ func (t *tableReader) readPlace(r *record, f field, c workbook.Cell, ownCell boo
 		r.text[f] = ""
 	} else if f != floor && ownCell {
 		r.empty = false
+	} else if (f == building || f == unit) && !r.merged[f] { // 同上
+		r.carried = true
 	}
 }
 

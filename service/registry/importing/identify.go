@@ -1,0 +1,258 @@
+package importing
+
+import (
+	"fmt"
+	"slices"
+
+	"gongdi/internal/workbook"
+	"gongdi/model"
+	"gongdi/service/registry"
+	"gongdi/service/registry/roster"
+)
+
+// A line means the stored home at its building, stairwell, floor and door, however either is labelled. Where the
+// line or the home lacks one of these, the owners decide. A line that may still mean several homes is an error.
+
+// openLine is a line whose label alone does not find its home.
+type openLine struct {
+	*line
+	position   int // among the estate's lines
+	at         address
+	candidates []*candidate
+}
+
+// identification gives the lines of one estate the labels of their stored homes.
+type identification struct {
+	*siteEntry
+	former  formerPlaces
+	claimed map[*storedHome]bool
+	doors   *doorIndex
+}
+
+// identifyLines replaces lines by copies under the stored labels, and leaves out the ambiguous ones.
+func (s *siteEntry) identifyLines(former formerPlaces) error {
+	n := &identification{siteEntry: s, former: former, claimed: map[*storedHome]bool{}}
+	var open []*openLine
+	for i, l := range s.site.lines {
+		l = s.preferFullLabel(s.keepAccessoryApart(l))
+		s.site.lines[i] = l
+		if holders := s.findHolders(l, former); len(holders) > 0 && n.isSettled(l, holders[0]) {
+			n.claimed[holders[0]] = true
+			s.warnOfAccessory(l, holders[0])
+			continue
+		}
+		open = append(open, &openLine{line: l, position: i, at: readAddress(former.relabel(l.place), l.home.Floor)})
+	}
+	if len(open) == 0 {
+		return nil
+	}
+	n.doors = indexDoors(s.stock, former)
+	for _, l := range open {
+		var err error
+		if l.candidates, err = s.dropOtherSpaces(l, n.doors.findCandidates(l)); err != nil {
+			return err
+		}
+	}
+	open = slices.DeleteFunc(open, n.rejectMiscarried)
+	open = n.matchByDoor(open)
+	open = slices.DeleteFunc(open, n.matchByOwner)
+	open = slices.DeleteFunc(open, n.matchOnlyCandidate)
+	for _, l := range open {
+		n.addOrReject(l)
+	}
+	s.site.lines = slices.DeleteFunc(s.site.lines, func(l *line) bool { return l == nil })
+	return nil
+}
+
+// preferFullLabel reads door 6 on floor 3 as 3楼6 if a home is labelled so.
+func (s *siteEntry) preferFullLabel(l *line) *line {
+	if l.home.Floor == nil || !roster.IsDoorOfFloor(l.place.Room) {
+		return l
+	}
+	full := l.withRoom(roster.RoomOnFloor(*l.home.Floor, l.place.Room))
+	if h := s.stock.homes[full.homeKey()]; h != nil && !h.Retired && !s.site.seen[full.homeKey()] {
+		return full
+	}
+	return l
+}
+
+// withRoom returns a copy, because the import may run again.
+func (l *line) withRoom(room string) *line {
+	renamed := *l
+	renamed.place.Room = room
+	return &renamed
+}
+
+// isSettled reports whether nothing speaks against the home that has a line's label.
+func (n *identification) isSettled(l *line, h *storedHome) bool {
+	switch {
+	case h.ListDigest == l.digest:
+		return true
+	case h.Floor != nil && !registry.EqualValues(h.Floor, l.home.Floor) && readAddress(l.place, nil).bare:
+		return false
+	}
+	return !l.carried || len(h.names) == 0 || n.sharesOwner(l, h)
+}
+
+func (s *siteEntry) sharesOwner(l *line, h *storedHome) bool {
+	return slices.ContainsFunc(l.home.Owners, func(p registry.Person) bool {
+		return slices.Contains(h.names, s.NameIndex(p.Name))
+	})
+}
+
+func (n *identification) unclaimed(candidates []*candidate) []*candidate {
+	return slices.DeleteFunc(slices.Clone(candidates), func(c *candidate) bool { return n.claimed[c.home] })
+}
+
+func (n *identification) claim(l *openLine, h *storedHome) {
+	placed := *l.line
+	placed.place = h.place()
+	n.site.lines[l.position] = &placed
+	n.claimed[h] = true
+}
+
+// rejectMiscarried rejects a line that took its building or stairwell from the row above, if its owner has this door
+// elsewhere: the row that named its own stairwell was probably deleted.
+func (n *identification) rejectMiscarried(l *openLine) bool {
+	if !l.carried || len(l.home.Owners) == 0 || l.home.Owners[0].Kind == model.OwnerOrganisation ||
+		slices.ContainsFunc(l.candidates, func(c *candidate) bool { return n.sharesOwner(l.line, c.home) }) {
+		return false
+	}
+	for _, c := range n.doors.byOwner[[2]string{n.NameIndex(l.home.Owners[0].Name), l.at.door}] {
+		if !n.claimed[c.home] && !c.home.Retired && !c.sharesStairwell(l.at) && !floorsDiffer(c.floor, l.at.floor) {
+			n.reject(l, []*candidate{c})
+			return true
+		}
+	}
+	return false
+}
+
+// matchByDoor matches the lines whose whole address is a stored one, and returns the others.
+func (n *identification) matchByDoor(open []*openLine) (rest []*openLine) {
+	var respelt []match
+	for _, l := range open {
+		free := n.unclaimed(l.candidates)
+		at := slices.IndexFunc(free, func(c *candidate) bool { return c.Home == l.at.Home && l.isAt(c) })
+		if at < 0 {
+			at = slices.IndexFunc(free, l.isAt)
+		}
+		if at < 0 {
+			rest = append(rest, l)
+			continue
+		}
+		c := free[at]
+		n.claim(l, c.home)
+		if c.Room != l.at.Room && c.Room != l.door && c.home.LabelPrinted != l.printed {
+			respelt = append(respelt, match{l.line, c.home})
+		}
+	}
+	if len(respelt) > 0 {
+		first := respelt[0]
+		n.warn(first.line, "door_respelt", fmt.Sprintf("%d 行的房号写法与名册不同，已按楼层和门牌对应，如%s即%s；名册里的房号不变",
+			len(respelt), labelOf(first.place), first.stored.label()))
+	}
+	return rest
+}
+
+func (l *openLine) isAt(c *candidate) bool {
+	return l.at.sharesStairwell(c.address) && registry.EqualValues(l.at.floor, c.floor)
+}
+
+// matchByOwner matches a line to the only candidate that has one of its owners. One person may own 西户 on two floors,
+// so another floor fits only a number that counts through the stairwell, or a home that a clerk has corrected.
+func (n *identification) matchByOwner(l *openLine) bool {
+	owned := slices.DeleteFunc(n.unclaimed(l.candidates), func(c *candidate) bool {
+		elsewhere := floorsDiffer(l.at.floor, c.floor) && !l.at.bare && !c.home.Edited
+		return c.home.ListDigest != l.digest && (elsewhere || !n.sharesOwner(l.line, c.home))
+	})
+	if len(owned) != 1 {
+		return false
+	}
+	n.assume(l, owned[0].home)
+	return true
+}
+
+// matchOnlyCandidate matches a line to the only home that it can mean, unless it may name a stairwell that is new.
+func (n *identification) matchOnlyCandidate(l *openLine) bool {
+	if len(l.candidates) != 1 {
+		return false
+	}
+	c := l.candidates[0]
+	switch {
+	case n.claimed[c.home] || floorsDiffer(l.at.floor, c.floor):
+		return false
+	case l.at.sharesStairwell(c.address) && l.at.floor == nil:
+	case c.mayLieIn(l.at) && c.floor != nil && (c.home.isOutlined() || c.home.LabelPrinted == l.printed):
+	case c.home.isOutlined() && c.Building == l.at.Building && l.at.Unit == "1单元":
+	case l.withoutPhase != "" && l.withoutPhase == c.Building && registry.EqualValues(c.home.Area, l.home.Area):
+	default:
+		return false
+	}
+	n.assume(l, c.home)
+	return true
+}
+
+// assume claims a home for a line whose address does not prove it, and says so.
+func (n *identification) assume(l *openLine, h *storedHome) {
+	n.claim(l, h)
+	if h.ListDigest != l.digest && !h.isOutlined() && (h.place() != l.place || floorsDiffer(h.Floor, l.home.Floor)) {
+		n.warn(l.line, "home_assumed", "这一行的楼栋、单元或楼层与名册不完全一致，按"+h.describe()+"核对；不是这一套的，请把地址写全")
+	}
+}
+
+// addOrReject decides on a line without a home: it is a new one only if it says what tells it from each candidate.
+func (n *identification) addOrReject(l *openLine) {
+	doubtful := slices.DeleteFunc(n.unclaimed(l.candidates), func(c *candidate) bool {
+		otherFloor := floorsDiffer(l.at.floor, c.floor) && !l.at.bare && !n.sharesOwner(l.line, c.home)
+		return c.home.Retired || otherFloor || !c.mayLieIn(l.at)
+	})
+	if len(doubtful) > 0 {
+		n.reject(l, doubtful)
+		return
+	}
+	added := l.line
+	byFloor := n.doors.byFloor[[2]string{l.at.Building, l.at.Unit}] && !mayShareNumber(l.home.Use)
+	if l.at.bare && l.at.floor != nil && (byFloor || n.stock.homes[l.homeKey()] != nil) {
+		added = l.withRoom(roster.RoomOnFloor(*l.at.floor, l.place.Room))
+	}
+	holder := n.stock.homes[added.homeKey()]
+	if n.claimed[holder] || added != l.line && n.site.seen[added.homeKey()] {
+		n.reportRepeat(l.line)
+		n.site.lines[l.position] = nil
+		return
+	}
+	n.site.lines[l.position] = added
+	if holder != nil {
+		n.claimed[holder] = true
+		n.warnOfAccessory(added, holder)
+		return
+	}
+	for _, c := range l.candidates {
+		if !c.home.Retired && (!n.claimed[c.home] || c.mayLieIn(l.at) && !floorsDiffer(l.at.floor, c.floor)) {
+			n.warn(l.line, "home_similar", fmt.Sprintf("名册里已有%s，这一行按另一套房屋%s新增；是同一套的，请照名册填写",
+				c.home.describe(), labelOf(added.place)))
+			return
+		}
+	}
+}
+
+func (n *identification) reject(l *openLine, candidates []*candidate) {
+	homes := candidates[0].home.describe()
+	if len(candidates) > 1 {
+		homes += fmt.Sprintf("等 %d 套中的一套", len(candidates))
+	}
+	n.site.lines[l.position] = nil
+	n.changes.Skipped++
+	n.report.Errors = append(n.report.Errors, workbook.Finding{
+		Sheet: l.sheet, Row: l.number, Code: "home_ambiguous", Label: l.printed,
+		Message: "看不出这一行是不是" + homes + "，没有导入：请在这一行照名册写全楼栋、单元、楼层和房号；确是另一套的，请在小区页面“新增房屋”",
+	})
+}
+
+// describe returns the label, with the floor if the label needs it.
+func (h *storedHome) describe() string {
+	if h.Floor != nil && roster.IsDoorOfFloor(h.Room) {
+		return fmt.Sprintf("%s（%d 楼）", h.label(), *h.Floor)
+	}
+	return h.label()
+}

@@ -1,0 +1,112 @@
+package importing
+
+import (
+	"bytes"
+	"context"
+	"fmt"
+	"slices"
+
+	"gongdi/internal/fault"
+	"gongdi/internal/workbook"
+	"gongdi/model"
+	rule "gongdi/model/rule/roster"
+	"gongdi/service/registry"
+	"gongdi/service/registry/roster"
+)
+
+// outlineDigest is the ListDigest of a home that an outline made and that no list has had yet.
+const outlineDigest = "outline"
+
+func (h *storedHome) isOutlined() bool { return h.ListDigest == outlineDigest }
+
+// PreviewOutline makes a dry run of the homes of an estate that has no list; ApplyDryRun stores them.
+func (s *Service) PreviewOutline(ctx context.Context, caller model.Caller, outline roster.Outline) (Report, error) {
+	if !chinese.MatchString(rule.PlaceName(outline.Estate)) {
+		return Report{}, fault.InvalidField("body.estate", "请填写小区的中文名称")
+	}
+	if outline.Community != "" && !chinese.MatchString(rule.PlaceName(outline.Community)) {
+		return Report{}, fault.InvalidField("body.community", "请填写社区的中文名称")
+	}
+	list, homes, err := outline.WriteList()
+	if err != nil {
+		return Report{}, err
+	}
+	return s.ImportRoster(ctx, caller, bytes.NewReader(list), int64(len(list)),
+		ImportOptions{DryRun: true, Keep: true, outlined: homes})
+}
+
+// acceptOutline drops the findings on owners and areas, which an outline does not claim to know.
+func (p *paper) acceptOutline(homes int) error {
+	if len(p.lines) != homes || p.lines[0].estate == "" {
+		return fault.InvalidField("body.buildings", "小区或楼栋的名称无法识别，请照门牌填写，不要用“合计”“同上”等字样")
+	}
+	p.report.Errors = []workbook.Finding{}
+	p.report.Warnings = []workbook.Finding{}
+	for _, l := range p.lines {
+		l.digest = outlineDigest
+	}
+	return nil
+}
+
+// findUnmatchedDoors says why new homes are probably outlined ones under other labels; empty if nothing suggests it.
+// That is so while their building has outlined homes that the list lacks, or, if their building is new, while the
+// list lacks a whole outlined building.
+func (s *siteEntry) findUnmatchedDoors(fresh []*line) string {
+	if s.outlined > 0 {
+		return ""
+	}
+	left := s.stock.findOutlinedLeft()
+	unmatched := 0
+	var example string
+	for _, l := range fresh {
+		h := left[s.stock.buildings[l.place.Building]]
+		if h == nil || l.home.Use.Accessory() || isBusiness(l.home.Use) {
+			continue
+		}
+		if unmatched++; unmatched == 1 {
+			example = fmt.Sprintf("表格里有%s，名册里是%s", labelOf(l.place), h.label())
+		}
+	}
+	if unmatched == 0 {
+		return ""
+	}
+	return fmt.Sprintf("%d 行与按楼栋建立的房屋对不上（如%s），存入后可能重复。是同一批房屋的，请把表格的楼栋、单元和房号改成名册的写法",
+		unmatched, example)
+}
+
+// findOutlinedLeft returns by building id the first outlined home that the list lacks, and under the empty id one of
+// a building that no list has had.
+func (st *storedEstate) findOutlinedLeft() map[string]*storedHome {
+	left := map[string]*storedHome{}
+	listed := map[string]bool{}
+	note := func(id string, h *storedHome) {
+		if left[id] == nil || h.SortKey < left[id].SortKey {
+			left[id] = h
+		}
+	}
+	for _, h := range st.byID {
+		if h.said || h.ListDigest != "" && !h.isOutlined() {
+			listed[h.BuildingID] = true
+		} else if h.isOutlined() && !h.Retired {
+			note(h.BuildingID, h)
+		}
+	}
+	for _, id := range st.buildings {
+		if left[id] != nil && !listed[id] {
+			note("", left[id])
+		}
+	}
+	return left
+}
+
+// dropsFirstOwners reports whether a list lacks an owner whom a clerk entered into a home that was imported without
+// owners and area, and whose owners no list has changed since. Such a list is no evidence of a sale.
+func (h history) dropsFirstOwners(stored, merged []registry.Person) bool {
+	first := h[0].before
+	if len(first.Owners) > 0 || first.Incomplete != string(roster.AreaMissing) {
+		return false
+	}
+	return slices.Contains(matchPeople(stored, merged), nil) && !slices.ContainsFunc(h, func(c pastChange) bool {
+		return !c.manual && !registry.EqualOwners(c.before.Owners, c.after.Owners)
+	})
+}

@@ -1,0 +1,107 @@
+package roster
+
+import (
+	"cmp"
+	"regexp"
+	"strconv"
+	"strings"
+
+	rule "gongdi/model/rule/roster"
+)
+
+var doorOfFloor = regexp.MustCompile(`^(?:[0-9]{1,2}|[东南西北中左右]+[户边侧室门套]?|[A-Z甲乙丙丁])$`)
+
+// IsDoorOfFloor reports whether a normalised room may come again on the next floor: 西户, 2, A.
+func IsDoorOfFloor(room string) bool { return !hasThreeDigits(room) && doorOfFloor.MatchString(room) }
+
+// ShortenDoor returns one word for such a door: 西 for 西户 and 西边.
+func ShortenDoor(door string) string { return strings.TrimRight(door, "户边侧室门套") }
+
+// RoomOnFloor returns the room of such a door with its floor: 3楼西户.
+func RoomOnFloor(floor int, door string) string { return strconv.Itoa(floor) + "楼" + door }
+
+// hasThreeDigits reports whether a text holds a number of at least 100, as most rooms do.
+func hasThreeDigits(text string) bool {
+	digits := 0
+	for _, c := range text {
+		switch {
+		case c < '0' || c > '9':
+			digits = 0
+		case digits == 2:
+			return true
+		case digits > 0 || c != '0':
+			digits++
+		}
+	}
+	return false
+}
+
+// usualDoors is the most doors that a landing usually has.
+const usualDoors = 4
+
+// numbering is how a table counts its doors. It only chooses how a new home is labelled: the importer finds a stored
+// home by floor and door under either label.
+type numbering struct {
+	repeats bool // a stairwell has one door on several floors
+	highest int
+}
+
+func (t *tableReader) findNumbering() (found numbering) {
+	if t.at[floor] < 0 {
+		return found
+	}
+	said := func(row int, f field) string {
+		c, _ := t.grid.cellFromAbove(row, t.columnOf(f))
+		return cellText(c)
+	}
+	floors := map[rule.Home]int{}
+	var above rule.Home
+	for row := t.first; row < t.last && !found.repeats; row++ {
+		door := said(row, room)
+		if hasThreeDigits(door) {
+			continue
+		}
+		above.Building = cmp.Or(said(row, building), above.Building)
+		above.Unit = cmp.Or(said(row, unit), above.Unit)
+		at := rule.Place(above.Building, above.Unit, door)
+		on, known := rule.Floor(said(row, floor))
+		if !known || !IsDoorOfFloor(at.Room) {
+			continue
+		}
+		before, seen := floors[at]
+		found.repeats = seen && before != on
+		floors[at] = on
+		if n, err := strconv.Atoi(at.Room); err == nil {
+			found.highest = max(found.highest, n)
+		}
+	}
+	return found
+}
+
+// addFloor puts the floor before a door that may come again. Numbers that count through a stairwell (1 to 12), and
+// those of shops and the like, need none.
+func (t *tableReader) addFloor(row *Row, r *record) {
+	if !IsDoorOfFloor(row.Room) {
+		return
+	}
+	on, known := rule.Floor(r.text[floor])
+	if !known {
+		return
+	}
+	_, err := strconv.Atoi(row.Room)
+	isNumber := err == nil
+	if isNumber && !t.doors.repeats && (t.doors.highest > usualDoors || t.use != "" || !isDwelling(r)) {
+		return
+	}
+	row.Door = row.Room
+	row.Room = RoomOnFloor(on, row.Door)
+}
+
+// keyWithoutFloor is the key under which a sheet without floors has a row's home.
+func keyWithoutFloor(row *Row) homeKey {
+	key := keyOf(row)
+	if row.Door != "" {
+		key.key = rule.Key(row.Building, row.Unit, row.Door)
+	}
+	return key
+}

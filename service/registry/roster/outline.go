@@ -1,0 +1,109 @@
+package roster
+
+import (
+	"bytes"
+	"cmp"
+	"encoding/csv"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+	"unicode"
+
+	"gongdi/internal/fault"
+	rule "gongdi/model/rule/roster"
+)
+
+// Limits of an outline.
+const (
+	maxOutlinedHomes = 5000
+	maxOutlinedDoors = 30
+)
+
+// Outline describes an estate that has no list of owners.
+type Outline struct {
+	Estate    string            `json:"estate" minLength:"1" maxLength:"30" doc:"its name; a stored estate gets the homes that it lacks"`
+	Community string            `json:"community,omitempty" maxLength:"30" doc:"its name; without it the caller's own area"`
+	Buildings []OutlineBuilding `json:"buildings" minItems:"1" maxItems:"200" doc:"with at most 5,000 homes together"`
+}
+
+// OutlineBuilding is a building whose stairwells and floors all have the same doors.
+type OutlineBuilding struct {
+	Label      string `json:"label" minLength:"1" maxLength:"20" example:"1栋"`
+	Units      int    `json:"units" minimum:"0" maximum:"20" doc:"how many stairwells; 0 if it is not divided"`
+	FirstFloor int    `json:"first_floor,omitempty" minimum:"1" maximum:"40" doc:"the lowest floor with homes; 1 without it"`
+	Floors     int    `json:"floors" minimum:"1" maximum:"40" doc:"the highest floor"`
+	Doors      string `json:"doors" minLength:"1" maxLength:"150" example:"01、02" doc:"those of one landing, at most 30: 01、02 gives 301 and 302, 东户、西户 gives 3楼东户 and 3楼西户"`
+}
+
+// WriteList returns the outline as a list in CSV, without owners and areas, and the number of its homes.
+func (o Outline) WriteList() (list []byte, homes int, _ error) {
+	rows := [][]string{{"社区", "小区名称", "楼栋", "单元", "楼层", "房号"}}
+	seen := map[string]bool{}
+	for i, b := range o.Buildings {
+		at := fmt.Sprintf("body.buildings[%d]", i)
+		b.Label = rule.Building(b.Label)
+		b.FirstFloor = cmp.Or(b.FirstFloor, 1)
+		switch {
+		case b.Label == "" || strings.ContainsAny(b.Label, "、,;~至到") || strings.Contains(b.Label, "单元"):
+			return nil, 0, fault.InvalidField(at+".label", fmt.Sprintf("第 %d 行请填写一栋楼的楼栋号，如 1栋", i+1))
+		case seen[b.Label]:
+			return nil, 0, fault.InvalidField(at+".label", b.Label+"填了两次")
+		case b.FirstFloor > b.Floors:
+			return nil, 0, fault.InvalidField(at+".first_floor", b.Label+"的起始层高于最高层")
+		}
+		seen[b.Label] = true
+		doors, err := b.readDoors(at + ".doors")
+		if err != nil {
+			return nil, 0, err
+		}
+		homes += max(b.Units, 1) * (b.Floors - b.FirstFloor + 1) * len(doors)
+		if homes > maxOutlinedHomes {
+			return nil, 0, fault.InvalidField("body.buildings",
+				fmt.Sprintf("一次最多建立 %d 套房屋，到%s已有 %d 套；请核对，或者分几次建立", maxOutlinedHomes, b.Label, homes))
+		}
+		rows = append(rows, o.listRows(b, doors)...)
+	}
+	text := bytes.NewBufferString("\ufeff")
+	if err := csv.NewWriter(text).WriteAll(rows); err != nil {
+		return nil, 0, fmt.Errorf("write an outline: %w", err)
+	}
+	return text.Bytes(), homes, nil
+}
+
+func (b OutlineBuilding) readDoors(location string) (doors []string, _ error) {
+	isSeparator := func(c rune) bool { return unicode.IsSpace(c) || strings.ContainsRune("、,，;；/／", c) }
+	for typed := range strings.FieldsFuncSeq(b.Doors, isSeparator) {
+		door := rule.Room(typed)
+		switch {
+		case !IsDoorOfFloor(door) || door == "0":
+			return nil, fault.InvalidField(location, b.Label+"的门牌“"+typed+"”无法识别：不带楼层，逐个填写，如 01、02 或 东户、西户")
+		case slices.ContainsFunc(doors, func(other string) bool { return ShortenDoor(other) == ShortenDoor(door) }):
+			return nil, fault.InvalidField(location, b.Label+"的门牌“"+typed+"”填了两次")
+		}
+		doors = append(doors, door)
+	}
+	if len(doors) == 0 || len(doors) > maxOutlinedDoors {
+		return nil, fault.InvalidField(location, fmt.Sprintf("%s每层请填写 1 至 %d 个门牌", b.Label, maxOutlinedDoors))
+	}
+	if n, err := strconv.Atoi(doors[0]); err == nil && n > 1 && len(doors) == 1 {
+		return nil, fault.InvalidField(location, b.Label+"请逐个填写门牌，如 01、02，不要填户数")
+	}
+	return doors, nil
+}
+
+func (o Outline) listRows(b OutlineBuilding, doors []string) (rows [][]string) {
+	for unit := min(b.Units, 1); unit <= b.Units; unit++ { // a list's stairwell 0 is none
+		for floor := b.FirstFloor; floor <= b.Floors; floor++ {
+			for _, door := range doors {
+				room := RoomOnFloor(floor, door)
+				if n, err := strconv.Atoi(door); err == nil {
+					room = strconv.Itoa(100*floor + n)
+				}
+				rows = append(rows,
+					[]string{o.Community, o.Estate, b.Label, rule.Unit(strconv.Itoa(unit)), strconv.Itoa(floor), room})
+			}
+		}
+	}
+	return rows
+}
