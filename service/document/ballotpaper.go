@@ -88,7 +88,7 @@ func (v *PaperVoter) homesText() string {
 const homesInLines = 8
 
 func (v *PaperVoter) totalArea() string {
-	text := formatArea(v.Area)
+	text := formatHomeArea(v.Area)
 	if len(v.Homes) > 1 {
 		return "合计 " + text
 	}

@@ -14,7 +14,7 @@ type Head struct {
 
 // Metres is an area for a cell of a list; text where it is unknown.
 func Metres(a *quantity.Area) any {
-	if a == nil {
+	if a == nil || *a == 0 {
 		return ""
 	}
 	return squareMetres(*a)

@@ -176,7 +176,8 @@ func (p ProjectPaper) drawOverview(s *sheet) {
 	s.drawHeading("项目概况")
 	s.drawFacts(textWidth,
 		fact{"项目编号", p.Number}, fact{"小区", p.Estate}, fact{"社区", p.Community}, fact{"地址", p.Address},
-		fact{"规模", fmt.Sprintf("%d 栋、%d 个单元、%d 户，建筑面积 %s", p.Buildings, p.Units, p.Households, formatArea(p.Area))},
+		fact{"规模", fmt.Sprintf("%d 栋、%d 个单元、%d 户，建筑面积 %s", p.Buildings, p.Units, p.Households,
+			formatHomeArea(p.Area))},
 		fact{"代建单位", p.Party}, fact{"施工单位", p.Contractor}, fact{"监理单位", p.Supervisor}, fact{"设计单位", p.Designer},
 		fact{"工期", dateRange(p.Started, p.Finished)})
 }

@@ -149,6 +149,8 @@ func ReportBook(w io.Writer, r Report) error {
 	return b.writeFile(w)
 }
 
+func areaInBook(homes int64, a quantity.Area) any { return inBook(AreaCell(homes, a)) }
+
 func inBook(cell any) any {
 	switch v := cell.(type) {
 	case Share:

@@ -39,15 +39,15 @@ func (b *book) writeResult(name string, r *Result, from Provenance) {
 	}
 	for _, l := range r.countedLines() {
 		t.addRow(l.name, l.figure.Heads, proportion{l.figure.Heads, l.base.Heads},
-			squareMetres(l.figure.Area), proportion{int64(l.figure.Area), int64(l.base.Area)}, l.of)
+			areaInBook(l.figure.Heads, l.figure.Area), proportion{int64(l.figure.Area), int64(l.base.Area)}, l.of)
 	}
 	if r.isSurvey() {
 		t.addRow("同意（占全体户数）", r.Agree.Heads, proportion{r.Agree.Heads, r.Roll.Heads},
-			squareMetres(r.Agree.Area), proportion{int64(r.Agree.Area), int64(r.Roll.Area)}, "名册")
+			areaInBook(r.Agree.Heads, r.Agree.Area), proportion{int64(r.Agree.Area), int64(r.Roll.Area)}, "名册")
 	}
 	for _, reason := range r.InvalidReasons {
 		t.addRow("无效："+reason.Label, reason.Heads, proportion{reason.Heads, r.Roll.Heads},
-			squareMetres(reason.Area), proportion{int64(reason.Area), int64(r.Roll.Area)}, "名册")
+			areaInBook(reason.Heads, reason.Area), proportion{int64(reason.Area), int64(r.Roll.Area)}, "名册")
 	}
 	for _, c := range r.compareWithRule() {
 		t.addRow(c.name+"应达到", c.needed, "实际", c.reached, metText(c.met))
@@ -113,10 +113,13 @@ func (b *book) writeParts(name, head string, r *Result, parts []Part) {
 	}
 	t := b.newSheet(name, fields...)
 	for _, p := range parts {
-		t.addRow(p.Label, p.Roll.Heads, squareMetres(p.Roll.Area), p.Participating.Heads, squareMetres(p.Participating.Area),
+		t.addRow(p.Label, p.Roll.Heads, areaInBook(p.Roll.Heads, p.Roll.Area),
+			p.Participating.Heads, areaInBook(p.Participating.Heads, p.Participating.Area),
 			proportion{p.Participating.Heads, p.Roll.Heads}, proportion{int64(p.Participating.Area), int64(p.Roll.Area)},
-			p.Agree.Heads, squareMetres(p.Agree.Area), p.Oppose.Heads, squareMetres(p.Oppose.Area),
-			p.Abstain.Heads, squareMetres(p.Abstain.Area), p.Invalid.Heads, squareMetres(p.Invalid.Area))
+			p.Agree.Heads, areaInBook(p.Agree.Heads, p.Agree.Area),
+			p.Oppose.Heads, areaInBook(p.Oppose.Heads, p.Oppose.Area),
+			p.Abstain.Heads, areaInBook(p.Abstain.Heads, p.Abstain.Area),
+			p.Invalid.Heads, areaInBook(p.Invalid.Heads, p.Invalid.Area))
 	}
 	t.finishSheet()
 }
@@ -167,7 +170,7 @@ func (b *book) writeVoters(voters []VoterRow) {
 	t := b.newSheet("名册", field{"楼栋", 14}, field{"单元", 14}, field{"房屋", 40}, field{"业主", 24}, field{"面积（㎡）", 16},
 		field{"参与情况", 14})
 	for _, v := range voters {
-		t.addRow(v.Building, v.Unit, joinLabels(v.Labels), v.OwnersMasked, squareMetres(v.Area), v.Participation.Words())
+		t.addRow(v.Building, v.Unit, joinLabels(v.Labels), v.OwnersMasked, areaInBook(1, v.Area), v.Participation.Words())
 	}
 	t.finishSheet()
 }
@@ -182,9 +185,9 @@ func (b *book) writeService(c *ServiceCounts, k Kind) {
 		t.writeAcrossColumns("说明", c.summaryText(k))
 		return
 	}
-	t.addRow("已送达", c.Served.Heads, squareMetres(c.Served.Area))
-	t.addRow("已公告", c.Announced.Heads, squareMetres(c.Announced.Area))
-	t.addRow("未送达", c.Unserved.Heads, squareMetres(c.Unserved.Area))
+	t.addRow("已送达", c.Served.Heads, areaInBook(c.Served.Heads, c.Served.Area))
+	t.addRow("已公告", c.Announced.Heads, areaInBook(c.Announced.Heads, c.Announced.Area))
+	t.addRow("未送达", c.Unserved.Heads, areaInBook(c.Unserved.Heads, c.Unserved.Area))
 	for _, w := range c.Ways {
 		t.addRow("送达方式："+w.Label, w.Heads, "")
 	}

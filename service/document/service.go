@@ -127,7 +127,11 @@ func WriteServiceList(w io.Writer, l ServiceList) error {
 		if r.At != nil {
 			day = dayText(quantity.DateOf(*r.At))
 		}
-		t.rows = append(t.rows, []string{fmt.Sprint(i + 1), joinLabels(r.Homes), r.OwnersMasked, r.Area.Grouped(), r.State,
+		area := unknownArea
+		if r.Area > 0 {
+			area = r.Area.Grouped()
+		}
+		t.rows = append(t.rows, []string{fmt.Sprint(i + 1), joinLabels(r.Homes), r.OwnersMasked, area, r.State,
 			day, strings.TrimSpace(r.Way + "\n" + strings.Join(r.Notes, "\n"))})
 	}
 	s.tableAndEnd(t, ending{words: []string{"本表存档备查，不得张贴。" + l.From.toSentence()},

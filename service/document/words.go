@@ -84,6 +84,25 @@ func percentText(part, base int64) string {
 // formatArea is an area as a sentence has it.
 func formatArea(a quantity.Area) string { return a.Grouped() + " ㎡" }
 
+// unknownArea stands for the area of homes that add up to 0 ㎡.
+const unknownArea = "不明"
+
+// formatHomeArea is formatArea for the area of at least one home.
+func formatHomeArea(a quantity.Area) string {
+	if a == 0 {
+		return unknownArea
+	}
+	return formatArea(a)
+}
+
+// AreaCell returns the area of so many homes for a cell of a report.
+func AreaCell(homes int64, a quantity.Area) any {
+	if homes > 0 && a == 0 {
+		return unknownArea
+	}
+	return a
+}
+
 // instantText prints a moment as people in Shanghai read it; none for the zero.
 func instantText(t time.Time) string {
 	if t.IsZero() {

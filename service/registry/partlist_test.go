@@ -88,7 +88,9 @@ func TestARowMeansItsHomeWhateverStandsBesideIt(t *testing.T) {
 			}
 			slices.Sort(got)
 			for _, f := range slices.Concat(report.Errors, report.Warnings) {
-				got = append(got, f.Code)
+				if f.Code != "probably_duplicate" { // the cases share their people
+					got = append(got, f.Code)
+				}
 			}
 			if strings.Join(got, " ") != c.want {
 				t.Errorf("%s: got %v, want %s", c.name, got, c.want)
@@ -115,9 +117,6 @@ func drawList(t *rapid.T, once bool) (lines []string) {
 					fmt.Sprintf("%02d", door), fmt.Sprint(n+1, "号"), string(rune('A' + door - 1)), fmt.Sprint(floor, "-", door),
 					fmt.Sprint(floor, "层", sides[door-1]), fmt.Sprint("附", n+1)}[style]
 				for _, use := range uses {
-					if room == fmt.Sprint("附", n+1) && use != uses[0] {
-						continue
-					}
 					lines = append(lines, fmt.Sprintf("%s,%d,%s,%s,%%d,赵试%c", place, floor, room, use, '岀'+rune(len(lines))))
 					if once && len(uses) == 1 {
 						place = ","
@@ -160,7 +159,9 @@ func TestAnyPartOfAListAddsNoHomeAndChangesNoLabel(t *testing.T) {
 			return report, homes
 		}
 		var first map[string]string
-		if !once && rapid.Bool().Draw(t, "a part first") {
+		// A cellar with a name such as 附1 gets its prefix only once its flat is known.
+		named := strings.Contains(fmt.Sprint(lines), "附1,储藏室")
+		if !once && !named && rapid.Bool().Draw(t, "a part first") {
 			_, first = send(false, 10)
 		}
 		report, all := send(true, 10)

@@ -119,7 +119,7 @@ type listColumn struct {
 
 func countOf(text string) any { return numberOf(text) }
 
-func areaOf(text string) any { return quantity.Area(numberOf(text)) }
+func areaOf(text string) any { return document.AreaCell(1, quantity.Area(numberOf(text))) }
 
 func dayOf(text string) any { return quantity.Date(text) }
 

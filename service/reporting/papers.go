@@ -154,7 +154,8 @@ func (s *Service) Monthly(ctx context.Context, caller model.Caller, area model.A
 			Share: document.Share{Part: r.DoneHouseholds, Base: r.Households}})
 	}
 	for _, r := range append(rows, all) {
-		stock.Rows = append(stock.Rows, []any{r.Name, r.Estates, r.Buildings, r.Households, r.Area, r.DoneEstates,
+		stock.Rows = append(stock.Rows, []any{r.Name, r.Estates, r.Buildings, r.Households,
+			document.AreaCell(r.Households, r.Area), r.DoneEstates,
 			r.DoneHouseholds, document.Share{Part: r.DoneHouseholds, Base: r.Households}})
 	}
 	stock.Note = "完成率为应改造户数累计完成率：已完成工程验收和移交的应改造小区户数除以应改造户数，向下保留两位小数。应改造小区为按摸底排查不属于政策排除、也没有不符合条件的小区；" +
@@ -285,7 +286,8 @@ func (s *Service) consentReport(ctx context.Context, at *Estate) (document.Repor
 		agreed, agreedRate, agreedArea, areaRate := any("—"), any("—"), any("—"), any("—")
 		if f.Agree != nil {
 			agreed, agreedRate = f.Agree.Heads, document.Share{Part: f.Agree.Heads, Base: f.Part.Heads}
-			agreedArea, areaRate = f.Agree.Area, document.Share{Part: int64(f.Agree.Area), Base: int64(f.Part.Area)}
+			agreedArea = document.AreaCell(f.Agree.Heads, f.Agree.Area)
+			areaRate = document.Share{Part: int64(f.Agree.Area), Base: int64(f.Part.Area)}
 		}
 		result := cmp.Or(f.Ended.Words(), OutcomeWords[f.Outcome])
 		if result == "" {
@@ -293,7 +295,8 @@ func (s *Service) consentReport(ctx context.Context, at *Estate) (document.Repor
 		}
 		people.Rows = append(people.Rows, []any{f.Title, MotionKindWords[f.Kind], MotionStatusWords[f.Status], f.Roll.Heads,
 			f.Reached.Heads, f.Part.Heads, document.Share{Part: f.Part.Heads, Base: f.Roll.Heads}, agreed, agreedRate, result})
-		areas.Rows = append(areas.Rows, []any{f.Title, f.Roll.Area, f.Reached.Area, f.Part.Area,
+		areas.Rows = append(areas.Rows, []any{f.Title, document.AreaCell(f.Roll.Heads, f.Roll.Area),
+			document.AreaCell(f.Reached.Heads, f.Reached.Area), document.AreaCell(f.Part.Heads, f.Part.Area),
 			document.Share{Part: int64(f.Part.Area), Base: int64(f.Roll.Area)}, agreedArea, areaRate})
 		people.Bars = append(people.Bars, document.ReportBar{Label: f.Title,
 			Share: document.Share{Part: f.Part.Heads, Base: f.Roll.Heads}})

@@ -3,6 +3,7 @@ package importing
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"gongdi/internal/workbook"
 	"gongdi/model"
@@ -114,8 +115,14 @@ func (n *identification) claim(l *openLine, h *storedHome) {
 // rejectMiscarried rejects a line that took its building or stairwell from the row above, if its owner has this door
 // elsewhere: the row that named its own stairwell was probably deleted.
 func (n *identification) rejectMiscarried(l *openLine) bool {
-	if !l.carried || len(l.home.Owners) == 0 || l.home.Owners[0].Kind == model.OwnerOrganisation ||
-		slices.ContainsFunc(l.candidates, func(c *candidate) bool { return n.sharesOwner(l.line, c.home) }) {
+	if !l.carried || len(l.home.Owners) == 0 || l.home.Owners[0].Kind == model.OwnerOrganisation {
+		return false
+	}
+	meant := l.candidates
+	if at := slices.IndexFunc(meant, l.isAt); at >= 0 {
+		meant = meant[at : at+1]
+	}
+	if slices.ContainsFunc(meant, func(c *candidate) bool { return n.sharesOwner(l.line, c.home) }) {
 		return false
 	}
 	for _, c := range n.doors.byOwner[[2]string{n.NameIndex(l.home.Owners[0].Name), l.at.door}] {
@@ -178,12 +185,13 @@ func (n *identification) matchOnlyCandidate(l *openLine) bool {
 		return false
 	}
 	c := l.candidates[0]
+	expected := c.home.isOutlined() || c.home.LabelPrinted == l.printed
 	switch {
 	case n.claimed[c.home] || floorsDiffer(l.at.floor, c.floor):
 		return false
 	case l.at.sharesStairwell(c.address) && l.at.floor == nil:
-	case c.mayLieIn(l.at) && c.floor != nil && (c.home.isOutlined() || c.home.LabelPrinted == l.printed):
-	case c.home.isOutlined() && c.Building == l.at.Building && l.at.Unit == "1单元":
+	case c.mayLieIn(l.at) && c.floor != nil && expected:
+	case expected && c.Building == l.at.Building && c.Unit == "" && l.at.Unit == "1单元":
 	case l.withoutPhase != "" && l.withoutPhase == c.Building && registry.EqualValues(c.home.Area, l.home.Area):
 	default:
 		return false
@@ -213,7 +221,8 @@ func (n *identification) addOrReject(l *openLine) {
 	added := l.line
 	byFloor := n.doors.byFloor[[2]string{l.at.Building, l.at.Unit}] && !mayShareNumber(l.home.Use)
 	if l.at.bare && l.at.floor != nil && (byFloor || n.stock.homes[l.homeKey()] != nil) {
-		added = l.withRoom(roster.RoomOnFloor(*l.at.floor, l.place.Room))
+		kind := strings.TrimSuffix(l.place.Room, l.at.Room) // 储藏室
+		added = l.withRoom(kind + roster.RoomOnFloor(*l.at.floor, l.at.Room))
 	}
 	holder := n.stock.homes[added.homeKey()]
 	if n.claimed[holder] || added != l.line && n.site.seen[added.homeKey()] {

@@ -27,6 +27,8 @@ type line struct {
 	place             rule.Home
 	printed           string
 	withoutPhase      string // the building without the phase that a column 期 puts before it
+	door              string // the room without the floor that a column 楼层 puts before it
+	carried           bool   // its building or stairwell is that of the row above
 	builtYear         int
 	commonRoom        string // the words by which it seems to be one
 	home              registry.HomeState
@@ -129,6 +131,8 @@ func lineOf(row *roster.Row) *line {
 		printed:      row.Printed.Building + row.Printed.Unit + row.Printed.Room,
 		commonRoom:   rule.Clean(row.CommonRoom, labelLimit),
 		withoutPhase: rule.Clean(row.WithoutPhase, labelLimit),
+		door:         row.Door,
+		carried:      row.Carried,
 		home: registry.HomeState{
 			Area: row.Area, AreaSource: model.AreaSource(row.AreaSource),
 			Floor: row.Floor, FloorPrinted: rule.Clean(row.FloorLabel, floorLimit), Use: model.Use(row.Use),

@@ -90,7 +90,11 @@ func retireHomes(r *endings.Run) error {
 	for _, h := range homes {
 		ids, area = append(ids, h.ID), area+h.Area
 	}
-	r.Describe("%d 套房屋（%s ㎡）不再列入此后的表决名册、公告、问卷、电梯方案和统计，也不能再绑定", len(ids), area)
+	size := "面积不明"
+	if area > 0 {
+		size = area.String() + " ㎡"
+	}
+	r.Describe("%d 套房屋（%s）不再列入此后的表决名册、公告、问卷、电梯方案和统计，也不能再绑定", len(ids), size)
 	if err := notifyResidents(r, "%s已从名册中注销\n以后的表决和通知不再包括它。您还住在这里的话，请绑定正确的门牌，或者问社区。"); err != nil {
 		return err
 	}

@@ -35,6 +35,8 @@ type Row struct {
 	Room         string
 	Printed      rule.Home
 	WithoutPhase string // the building without the phase that a column 期 puts before it; else empty
+	Door         string // the room without the floor that a column 楼层 puts before it; else empty
+	Carried      bool   // its building or stairwell is that of the row above
 	Floor        *int
 	FloorLabel   string
 	Use          rule.Use
