@@ -6,6 +6,7 @@ export interface Entry {
   words: string
   icon: IconName
   right: string // a code of model/rights.go: who has it sees the entry
+  orRight?: string // or who has this one
   within?: string[] // pages elsewhere that belong to it
 }
 
@@ -25,7 +26,7 @@ const ENTRIES: Entry[] = [
   { path: '/assessments', words: '考核与督查', icon: 'clipboard-check', right: 'assessments.read' },
   { path: '/exports', words: '导出', icon: 'download', right: 'exports.run' },
   { path: '/system', words: '系统状态', icon: 'activity', right: 'system.manage' },
-  { path: '/settings', words: '设置', icon: 'settings', right: 'complaints.routing' },
+  { path: '/settings', words: '设置', icon: 'settings', right: 'complaints.routing', orRight: 'registry.edit' },
   { path: '/areas', words: '辖区', icon: 'map', right: 'areas.manage' },
   { path: '/accounts', words: '账号', icon: 'user-cog', right: 'accounts.manage' },
   { path: '/audit', words: '操作记录', icon: 'scroll-text', right: 'audit.read' },
@@ -40,7 +41,8 @@ export const isWithin = (entry: Entry, path: string): boolean =>
 /** Somebody's entries, beginning with their home page: those in front, and those under 更多. */
 export function menuOf(member: StaffMember): { front: Entry[]; more: Entry[] } {
   const isHome = (entry: Entry): number => Number(entry.path === HOMES[member.role])
-  const own = ENTRIES.filter((entry) => member.rights.includes(entry.right)).sort((a, b) => isHome(b) - isHome(a))
+  const isShown = (entry: Entry): boolean => member.rights.some((held) => [entry.right, entry.orRight].includes(held))
+  const own = ENTRIES.filter(isShown).sort((a, b) => isHome(b) - isHome(a))
   const inFront = own.length > MOST_ENTRIES ? MOST_ENTRIES - 1 : own.length
   return { front: own.slice(0, inFront), more: own.slice(inFront) }
 }

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { ref } from 'vue'
+import { reactive, ref } from 'vue'
 import { loadAreas, type Area } from '../api/areas'
 import { api, want } from '../api/client'
 import { useQuery } from '../api/query'
@@ -9,33 +9,38 @@ import LoadState from '../parts/LoadState.vue'
 defineProps<{ mayEdit: boolean }>()
 const areas = useQuery(loadAreas)
 const chosen = ref<Area>()
-const telephone = ref('')
+const contact = reactive({ telephone: '', address: '', hours: '' })
 
 function open(area: Area) {
   chosen.value = area
-  telephone.value = area.telephone ?? ''
+  contact.telephone = area.telephone ?? ''
+  contact.address = area.address ?? ''
+  contact.hours = area.hours ?? ''
 }
 async function store() {
-  await want(api.PUT('/api/v1/staff/areas/{code}/telephone', { params: { path: { code: chosen.value!.code } }, body: { telephone: telephone.value.trim() } }))
+  await want(api.PUT('/api/v1/staff/areas/{code}/telephone', { params: { path: { code: chosen.value!.code } }, body: contact }))
   await areas.refresh()
 }
 </script>
 
 <template>
   <section class="card">
-    <h2>辖区和电话 <small>居民在手机上看到的电话</small></h2>
+    <h2>电话、地址和办公时间 <small>居民在手机上看到；社区未填写的，显示街道的</small></h2>
     <LoadState :data="areas.data.value" :failed="areas.failed.value" @again="areas.refresh">
       <table class="t tight">
         <tbody>
           <tr v-for="area in areas.data.value" :key="area.code">
             <td :style="{ paddingLeft: area.depth * 20 + 'px' }">{{ area.name }}</td><td>{{ area.telephone || '没有填写' }}</td>
-            <td class="n"><button v-if="mayEdit && area.type !== 'county'" class="link" :aria-label="'修改' + area.name + '的电话'" @click="open(area)">修改</button></td>
+            <td>{{ area.address || '未填地址' }}</td><td>{{ area.hours || '未填办公时间' }}</td>
+            <td class="n"><button v-if="mayEdit && area.type !== 'county'" class="link" :aria-label="'修改' + area.name + '的电话、地址和办公时间'" @click="open(area)">修改</button></td>
           </tr>
         </tbody>
       </table>
     </LoadState>
-    <FormDialog v-if="chosen" :title="chosen.name + '的电话'" deed="保存" :run="store" @close="chosen = undefined">
-      <label class="w">电话<input v-model="telephone" inputmode="tel" maxlength="40" /></label>
+    <FormDialog v-if="chosen" :title="chosen.name + '的电话、地址和办公时间'" deed="保存" :run="store" @close="chosen = undefined">
+      <label class="w">电话<input v-model.trim="contact.telephone" inputmode="tel" maxlength="40" /></label>
+      <label class="w">地址（居民来核实身份的地方）<input v-model.trim="contact.address" maxlength="100" /></label>
+      <label class="w">办公时间<input v-model.trim="contact.hours" maxlength="100" placeholder="如：工作日上午9点至下午5点" /></label>
     </FormDialog>
   </section>
 </template>
