@@ -43,7 +43,7 @@ tasks:
         summary: 查看别人对我的房屋的绑定申请
       - id: post-me-household-requests-id-answer
         summary: 确认或拒绝我的租客、家人
-        errors: [binding_decided, office_decides]
+        errors: [binding_decided]
       - id: get-me-bindings
         summary: 列出我绑定的房屋
       - id: get-me-other-homes
