@@ -1,0 +1,66 @@
+package address
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+
+	rule "gongdi/model/rule/roster"
+)
+
+// Clue is some words, separated by spaces, that a label contains. It lets a database skip most homes.
+type Clue string
+
+var (
+	typedFloor = regexp.MustCompile(`(?:负|地下)?[0-9` + numerals + `]+[楼层]|无单元`)
+	clueWord   = regexp.MustCompile(`[0-9]+|[A-Z]+|[^0-9A-Z` + numerals + `]+`)
+	placeEnd   = regexp.MustCompile(`[0-9A-Z` + numerals + `](?:栋|幢|座|号楼|单元)$`)
+	numberEnd  = regexp.MustCompile(`([0-9]+)[号室房户#]*$`)
+)
+
+// findClue returns the words of a text that every reading keeps, the last and rarest first.
+func findClue(text string) Clue {
+	isOptional := func(r rune) bool { return strings.ContainsRune(separators+counters+"第门洞梯房户", r) }
+	var words []string
+	for _, field := range strings.FieldsFunc(typedFloor.ReplaceAllString(text, "-"), isOptional) {
+		if number := rule.Room(field); isDecimal(number) {
+			field = number
+		}
+		for _, word := range clueWord.FindAllString(field, -1) {
+			if word = strings.TrimLeft(word, "0"); word != "" && !slices.Contains(words, word) {
+				words = append(words, word)
+			}
+		}
+	}
+	slices.Reverse(words)
+	return Clue(strings.Join(words, " "))
+}
+
+// Clues returns clues of which at least one holds for each home that fits better than a given fit.
+func (m Matcher) Clues(above Fit) []Clue {
+	q := m.query
+	if above == Exact || above >= Around && placeEnd.MatchString(string(q.text)) {
+		return nil
+	}
+	var clues []Clue
+	for _, s := range m.starts {
+		if above < Around || s.at < len(q.text) {
+			clues = append(clues, q.clues[s.at])
+		}
+	}
+	if above == None {
+		for _, literal := range slices.Concat(q.literals, m.rests) {
+			clues = append(clues, Clue(literal))
+		}
+	}
+	slices.Sort(clues)
+	return slices.Compact(clues)
+}
+
+// LastNumber returns the number that ends the room of every home that fits better than Around, or "" if unknown.
+func (q *Query) LastNumber() string {
+	if m := numberEnd.FindStringSubmatch(string(q.text)); m != nil {
+		return rule.WithoutZeros(m[1])
+	}
+	return ""
+}

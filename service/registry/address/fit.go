@@ -1,0 +1,156 @@
+package address
+
+import (
+	"slices"
+	"strings"
+
+	rule "gongdi/model/rule/roster"
+)
+
+// Fit is how well a typed door fits a home; a greater one is better.
+type Fit int
+
+// The fits.
+const (
+	None    Fit = iota
+	Literal     // the address merely contains the text, as 12栋 contains 2栋
+	Around      // the text names the home's estate, building, stairwell or floor
+	Partial     // it names the room, but leaves out the building or the stairwell
+	Exact
+)
+
+// IsCertain reports whether the best fit may be chosen without asking, given the second best.
+func IsCertain(best, second Fit) bool {
+	return best == Exact && second < Exact || best == Partial && second < Around
+}
+
+// Home is a home under one of its labels.
+type Home struct {
+	Building, Unit, Room string
+	Label                string
+	Floor                *int
+}
+
+// Matcher compares a typed door with the homes of one estate.
+type Matcher struct {
+	query  *Query
+	starts []start
+	rests  []string // what a literal that begins in the estate's name leaves for the label
+}
+
+// start is where the next piece begins, with the best fit that the pieces before it allow.
+type start struct {
+	at    int
+	limit Fit
+}
+
+// In returns the matcher for an estate with its present and former names.
+func (q *Query) In(names ...string) Matcher {
+	m := Matcher{query: q}
+	if q.clues[0] != "" || slices.ContainsFunc(q.text, isNumber) {
+		m.starts = []start{{0, Exact}}
+	}
+	for _, name := range names {
+		m.addStarts(name)
+		for _, spelling := range slices.Compact([]string{name, rule.WithoutZeros(name)}) {
+			m.addRests(spelling)
+		}
+	}
+	return m
+}
+
+func (m *Matcher) addStarts(name string) {
+	if len(m.query.estates) == 0 {
+		return
+	}
+	stored := ParseName(name)
+	for _, prefix := range m.query.estates {
+		switch fit := prefix.name.Compare(stored); {
+		case fit >= PartOfName:
+			m.starts = append(m.starts, start{prefix.next, Exact})
+		case fit == SimilarName && !prefix.endsInNumber:
+			m.starts = append(m.starts, start{prefix.next, Partial})
+		}
+	}
+}
+
+func (m *Matcher) addRests(name string) {
+	for _, literal := range m.query.literals {
+		if strings.Contains(name, literal) {
+			m.rests = append(m.rests, "")
+		}
+		for i := range literal {
+			if i > 0 && strings.HasSuffix(name, literal[:i]) {
+				m.rests = append(m.rests, literal[i:])
+			}
+		}
+	}
+}
+
+// Compare returns the best fit of any reading.
+func (m Matcher) Compare(h Home) Fit {
+	q := m.query
+	if slices.Contains(q.literals, h.Label) {
+		return Exact
+	}
+	best := None
+	if slices.ContainsFunc(q.literals, func(s string) bool { return strings.Contains(h.Label, s) }) ||
+		slices.ContainsFunc(m.rests, func(s string) bool { return strings.HasPrefix(h.Label, s) }) {
+		best = Literal
+	}
+	h.Building = rule.Building(h.Building)
+	h.Unit = rule.Unit(h.Unit)
+	for _, s := range m.starts {
+		best = max(best, min(s.limit, q.compareBuilding(s.at, h)))
+	}
+	return best
+}
+
+// compareBuilding compares the text from a position with a home's building, stairwell and room.
+func (q *Query) compareBuilding(at int, h Home) Fit {
+	best := q.compareUnit(at, h, false)
+	if h.Building == "" {
+		return best
+	}
+	best = min(best, Partial)
+	for _, c := range q.cells[at] {
+		limit := Exact
+		switch {
+		case slices.Contains(c.buildings, h.Building):
+		case slices.Contains(c.buildings, trimPhase(h.Building)):
+			limit = Partial
+		default:
+			continue
+		}
+		best = max(best, min(limit, q.compareUnit(c.next, h, true)))
+	}
+	return best
+}
+
+func (q *Query) compareUnit(at int, h Home, followsBuilding bool) Fit {
+	best := q.compareRoom(at, h, false)
+	if h.Unit != "" {
+		best = min(best, Partial)
+	}
+	for _, c := range q.cells[at] {
+		if c.unit == h.Unit && (c.unit != "" || followsBuilding) {
+			best = max(best, q.compareRoom(c.next, h, followsBuilding))
+		}
+	}
+	return best
+}
+
+func (q *Query) compareRoom(at int, h Home, followsUnit bool) Fit {
+	if at == len(q.text) {
+		return Around
+	}
+	return q.rooms[at].compare(h, followsUnit)
+}
+
+// trimPhase returns the 1栋 of 2期1栋 or 东区1栋.
+func trimPhase(building string) string {
+	if at := strings.LastIndexAny(building, "期区"); at >= 0 {
+		return building[at+len("期"):]
+	}
+	return building
+}

@@ -1,0 +1,40 @@
+package address
+
+import (
+	"regexp"
+	"strings"
+
+	rule "gongdi/model/rule/roster"
+)
+
+const spokenNumber = `(?:[0-9]+|[一二三四五六七八九十]+|[A-Z])`
+
+var (
+	// countedBuilding names no building: 这一栋, 旁边一座桥.
+	countedBuilding = regexp.MustCompile(`[这那哪每同整另有前后的][一二三四五六七八九十]+[栋幢]|[一二三四五六七八九十]座`)
+	mentionedDoor   = regexp.MustCompile(`(?:\b[A-Z]?[0-9]{1,3}|\b[A-Z]|[一二三四五六七八九十]{1,3})(?:栋|幢|座|号楼|#楼?)` +
+		`(?:` + spokenNumber + `单元)?(?:` + spokenNumber + `[楼层])?(?:[0-9]+(?:-[0-9]+)?|[东南西北中左右]+户)?` +
+		`|\b[A-Z]?[0-9]{1,2}-[0-9]{1,2}-[0-9]{3,4}\b`)
+)
+
+// FindMentions returns the buildings, stairwells and doors that a sentence names, such as 二号楼1单元门口.
+func FindMentions(sentence string) []Home {
+	if !strings.ContainsAny(sentence, "栋幢座号#＃-－—") {
+		return nil
+	}
+	text := countedBuilding.ReplaceAllString(string(foldDoor(sentence)), ",")
+	var homes []Home
+	for _, mention := range mentionedDoor.FindAllString(text, -1) {
+		homes = append(homes, ReadLabel(mention))
+	}
+	return homes
+}
+
+// ReadLabel splits a label whose parts are not stored.
+func ReadLabel(label string) Home {
+	place, isSection := rule.Section(label)
+	if !isSection {
+		place = rule.Place("", "", label)
+	}
+	return Home{Building: place.Building, Unit: place.Unit, Room: place.Room, Label: label}
+}
