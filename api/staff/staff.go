@@ -5,6 +5,7 @@ package staff
 import (
 	"context"
 	"net/http"
+	"strings"
 
 	"gongdi/api"
 	"gongdi/internal/fault"
@@ -60,6 +61,14 @@ type ReasonBody struct {
 		Reason string `json:"reason" minLength:"1" maxLength:"500"`
 	}
 }
+
+// DoorQuery narrows a list to the homes that a typed door fits.
+type DoorQuery struct {
+	Q string `query:"q" maxLength:"64" doc:"a door in any spelling, such as 1-1-101 or 1号楼1单元101, or a part of one; the best fits come first"`
+}
+
+// Door returns the typed door, or "" for none.
+func (q DoorQuery) Door() string { return strings.TrimSpace(q.Q) }
 
 // SpreadDoors narrows doors to a building or a unit.
 type SpreadDoors struct {

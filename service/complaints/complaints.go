@@ -7,7 +7,6 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -27,6 +26,7 @@ import (
 	"gongdi/service/audit"
 	"gongdi/service/calendar"
 	"gongdi/service/identity"
+	"gongdi/service/registry/address"
 )
 
 // Service keeps cases.
@@ -220,21 +220,13 @@ func (s *Service) setFiler(tx *gorm.DB, caller model.Caller, c *model.Complaint,
 	return nil
 }
 
-var buildingPattern = regexp.MustCompile(`([0-9]{1,3})\s*(?:栋|幢|号楼|#)`)
-
 // buildingIn finds the block that a place names, normalised; none is "".
 func buildingIn(place string) string {
-	half := strings.Map(func(r rune) rune {
-		if r >= '０' && r <= '９' {
-			return r - '０' + '0'
-		}
-		return r
-	}, place)
-	found := buildingPattern.FindStringSubmatch(half)
-	if found == nil {
+	mentions := address.FindMentions(place)
+	if len(mentions) == 0 {
 		return ""
 	}
-	return strings.TrimLeft(found[1], "0") + "栋"
+	return mentions[0].Building
 }
 
 // setDeadlines sets the deadlines that run from c.DueFrom. A deadline that the 12345

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"encoding/json"
 	"fmt"
+	"slices"
 	"strings"
 	"unicode"
 
@@ -12,6 +13,7 @@ import (
 	"gongdi/internal/vault"
 	"gongdi/model"
 	"gongdi/service/access"
+	"gongdi/service/registry/address"
 )
 
 const casesByKey = "SELECT id FROM complaints WHERE number = ? UNION SELECT id FROM complaints WHERE ticket IN ?"
@@ -49,13 +51,19 @@ func (s *Service) matchWords(db *gorm.DB, caller model.Caller, q *caseQuery, que
 		isFound = gorm.Expr("c.id IN (SELECT value FROM json_each(?))", string(list))
 	}
 	street := access.Area(cmp.Or(model.StreetOf(caller.AreaCode), caller.AreaCode))
-	q.where(`(c.building = ? OR INSTR(c.department_name, ?) > 0 OR ?
+	buildings := []string{joined}
+	if named := address.FindMentions(query); len(named) == 1 && named[0].Unit+named[0].Room == "" &&
+		address.Parse(query).In().Compare(named[0]) > address.Literal {
+		buildings = append(buildings, named[0].Building)
+	}
+	q.where(`(c.building IN ? OR INSTR(c.department_name, ?) > 0 OR ?
 OR c.estate_id IN (SELECT id FROM estates WHERE area_code BETWEEN ? AND INSTR(name, ?) > 0))`,
-		joined, query, isFound, street, joined)
+		buildings, query, isFound, street, joined)
 	return nil
 }
 
-// searchTexts returns the selected cases whose text, place and messages contain every word of a query.
+// searchTexts returns the selected cases whose text, place and messages contain every word of a query,
+// or mention the door that it names.
 // It decrypts them one by one, because an index would give away what they say and outlive their erasure.
 func (s *Service) searchTexts(db *gorm.DB, q *caseQuery, words []string) ([]string, error) {
 	conversations := map[string]string{}
@@ -66,6 +74,7 @@ func (s *Service) searchTexts(db *gorm.DB, q *caseQuery, words []string) ([]stri
 	if err != nil {
 		return nil, err
 	}
+	mentionsDoor := matchMentions(strings.Join(words, " "))
 	for i := range words {
 		words[i] = foldText(words[i])
 	}
@@ -75,11 +84,22 @@ func (s *Service) searchTexts(db *gorm.DB, q *caseQuery, words []string) ([]stri
 	err = s.scanTexts(cases, caseWords, func(id, text string) {
 		text += conversations[id]
 		// Masked numbers must not be guessed digit by digit. Masking is slow, so it comes last.
-		if containsAll(text, words) && (!hasDigits || containsAll(maskNumbers(text), words)) {
+		if containsAll(text, words) && (!hasDigits || containsAll(maskNumbers(text), words)) ||
+			mentionsDoor(text) && mentionsDoor(maskNumbers(text)) {
 			found = append(found, id)
 		}
 	})
 	return found, err
+}
+
+// matchMentions returns a test of whether a text mentions the stairwell or door that a query names, in any spelling.
+func matchMentions(query string) func(text string) bool {
+	if named := address.FindMentions(query); len(named) != 1 || named[0].Unit+named[0].Room == "" {
+		return func(string) bool { return false }
+	}
+	door := address.Parse(query).In()
+	fits := func(h address.Home) bool { return door.Compare(h) > address.Literal }
+	return func(text string) bool { return slices.ContainsFunc(address.FindMentions(text), fits) }
 }
 
 // scanTexts decrypts the rows of a query for id, text and place.

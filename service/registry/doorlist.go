@@ -1,11 +1,14 @@
 package registry
 
 import (
+	"context"
 	"fmt"
 	"slices"
 
 	"gorm.io/gorm"
+	"gorm.io/gorm/clause"
 
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/service/access"
 )
@@ -40,7 +43,8 @@ func findEstatePage(db *gorm.DB, p Page, query string, args ...any) (estatePage,
 type DoorFilter struct {
 	Building, Unit string // labels, which recur in other estates
 	UnitID         string
-	Pending        bool // only homes still to be told or asked; each list adds its own condition
+	Door           string // as typed; for SearchDoors
+	Pending        bool   // only homes still to be told or asked; each list adds its own condition
 	Page
 }
 
@@ -105,12 +109,33 @@ func PageOfDoors[T any](db *gorm.DB, l DoorList, f DoorFilter) (rows []T, total 
 	err = db.Raw("SELECT p.id FROM estates e CROSS JOIN "+l.Tables+" "+l.JoinHomes+where+" AND e.id IN ?"+doorOrder+
 		" LIMIT ? OFFSET ?", append(args, page.estateIDs, f.Limit, page.skip)...).Scan(&ids).Error
 	if err == nil {
-		err = db.Raw("SELECT "+l.Columns+" "+HomesJoined+"JOIN buildings b ON b.id = p.building_id "+
-			"JOIN units u ON u.id = p.unit_id "+l.Joins+" WHERE p.id IN ?"+doorOrder,
+		err = db.Raw(l.selectColumns()+"p.id IN ?"+doorOrder,
 			append(slices.Clone(l.JoinArgs), ids)...).Scan(&rows).Error
 	}
 	if err != nil {
 		return nil, 0, fmt.Errorf("list %s: %w", l.Of, err)
 	}
 	return rows, page.total, nil
+}
+
+// selectColumns returns the query for a page's rows, up to its WHERE.
+func (l DoorList) selectColumns() string {
+	return "SELECT " + l.Columns + " " + HomesJoined + "JOIN buildings b ON b.id = p.building_id " +
+		"JOIN units u ON u.id = p.unit_id " + l.Joins + " WHERE "
+}
+
+// SearchDoors returns a page of the homes of a list that a typed door fits, and all that were found.
+func SearchDoors[T any](ctx context.Context, db *store.DB, l DoorList, f DoorFilter) ([]T, []FoundHome, error) {
+	estates, ofEstates := l.WhereEstates()
+	among := func(estateIDs []string) clause.Expr {
+		where, args := l.WhereHomes(f)
+		return gorm.Expr("p.id IN (SELECT p.id FROM estates e CROSS JOIN "+l.Tables+" "+l.JoinHomes+" WHERE "+l.Alias+
+			".estate_id = e.id AND "+where+" AND e.id IN ?)", append(args, estateIDs)...)
+	}
+	found, err := SearchHomes(ctx, db, HomeSearch{Door: f.Door, Estates: gorm.Expr(estates, ofEstates...), Among: among})
+	if err != nil {
+		return nil, nil, err
+	}
+	rows, _, err := readRanked[T](db.Read(ctx), ListFoundIDs(found), f.Page, "p.id", l.selectColumns(), l.JoinArgs...)
+	return rows, found, err
 }

@@ -3,14 +3,12 @@ package registry
 import (
 	"context"
 	"fmt"
-	"strings"
 
 	"gorm.io/gorm"
 
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
-	rule "gongdi/model/rule/roster"
 	"gongdi/service/access"
 )
 
@@ -36,25 +34,14 @@ const (
 		"COALESCE(a.name, '') AS community"
 )
 
-// filterByName narrows a list of estates to those whose name holds a text.
-func filterByName(where string, args []any, q string) (string, []any) {
-	if q = strings.TrimSpace(q); q == "" {
-		return where, args
-	}
-	if folded := rule.PlaceName(q); folded != "" {
-		q = folded
-	}
-	return where + " AND ?", append(args, EstateNamed(q))
-}
-
 // Estates lists the estates of the street by name, for whoever looks for
 // their home.
 func (s *Service) Estates(ctx context.Context, q string, p Page) ([]EstateName, int64, error) {
-	where, args := filterByName("e.retired_at IS NULL AND e.area_code NOT"+access.InPractice, nil, q)
-	return store.Page[EstateName](s.DB.Read(ctx), store.List{
-		Of: "estates", Columns: "e.id, e.name, COALESCE(a.name, '') AS community", From: "FROM estates e WHERE " + where,
-		Order: "e.name, e.id", Reversed: "e.name DESC, e.id DESC", Args: args, ByID: estatesNamed + "e.id",
-	}, p.Offset, p.Limit)
+	return PageOfEstates[EstateName](s.DB.Read(ctx), store.List{
+		Columns: "e.id, e.name, COALESCE(a.name, '') AS community",
+		From:    "FROM estates e WHERE e.retired_at IS NULL AND e.area_code NOT" + access.InPractice,
+		Order:   "e.name, e.id", Reversed: "e.name DESC, e.id DESC",
+	}, q, p)
 }
 
 // EstateFilter narrows the office's list of estates.
@@ -67,17 +54,17 @@ type EstateFilter struct {
 // FindEstates lists some of the estates in the caller's area.
 func (s *Service) FindEstates(ctx context.Context, caller model.Caller, f EstateFilter, p Page) ([]Estate, int64,
 	error) {
-	where, args := filterByName("e.area_code BETWEEN ?", []any{access.Area(caller.AreaCode)}, f.Name)
+	where := "e.area_code BETWEEN ?"
+	args := []any{access.Area(caller.AreaCode)}
 	if f.ID != "" {
 		where, args = where+" AND e.id = ?", append(args, f.ID)
 	} else {
 		where, args = where+" AND (e.retired_at IS NOT NULL) = ?", append(args, f.Retired)
 	}
 	db := s.DB.Read(ctx)
-	estates, total, err := store.Page[Estate](db, store.List{
-		Of: "estates", Columns: listedEstateColumns, From: "FROM estates e WHERE " + where, Args: args,
-		Order: "e.area_code, e.name, e.id", ByID: estatesNamed + "e.id",
-	}, p.Offset, p.Limit)
+	estates, total, err := PageOfEstates[Estate](db, store.List{
+		Columns: listedEstateColumns, From: "FROM estates e WHERE " + where, Args: args, Order: "e.area_code, e.name, e.id",
+	}, f.Name, p)
 	if err != nil {
 		return nil, 0, err
 	}

@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"gorm.io/gorm"
-	"gorm.io/gorm/clause"
 
 	"gongdi/internal/store"
 	"gongdi/model"
@@ -43,9 +42,9 @@ func readFormerLabels(db *gorm.DB, where string, arg any) (labels []model.Former
 	return labels, nil
 }
 
-// EstateAliases stands for a table of estate_id and label: former names that no estate of that community has now.
-const EstateAliases = `(SELECT f.estate_id, f.label FROM former_labels f WHERE f.place_type = 'estate' AND NOT EXISTS (
-SELECT 1 FROM estates o WHERE o.area_code = f.area_code AND o.name = f.label AND o.retired_at IS NULL))`
+// estateAliases lists the former names of estates that no estate of that community has now.
+const estateAliases = `SELECT f.estate_id AS id, f.label AS name FROM former_labels f WHERE f.place_type = 'estate'
+AND NOT EXISTS (SELECT 1 FROM estates o WHERE o.area_code = f.area_code AND o.name = f.label AND o.retired_at IS NULL)`
 
 // EstatesByName stands for the table of living estates in an import, with one more row for each former name
 // that no estate of the street has now.
@@ -54,14 +53,8 @@ UNION SELECT x.id, f.label, x.area_code, x.built_year FROM former_labels f JOIN 
 WHERE f.place_type = 'estate' AND x.retired_at IS NULL AND NOT EXISTS (SELECT 1 FROM estates o
 WHERE o.name = f.label AND o.retired_at IS NULL AND SUBSTR(o.area_code, 1, 9) = SUBSTR(x.area_code, 1, 9)))`
 
-// EstateNamed is the condition that the name of an estate e, or an alias of it, holds a text.
-func EstateNamed(text string) clause.Expr {
-	return gorm.Expr("(INSTR(e.name, ?) > 0 OR e.id IN (SELECT n.estate_id FROM "+EstateAliases+
-		" n WHERE INSTR(n.label, ?) > 0))", text, text)
-}
-
-// AddressIsFree is the condition that no home has the address of a former label f now.
-const AddressIsFree = `NOT EXISTS (SELECT 1 FROM buildings fb JOIN units fu ON fu.building_id = fb.id
+// addressIsFree is the condition that no home has the address of a former label f now.
+const addressIsFree = `NOT EXISTS (SELECT 1 FROM buildings fb JOIN units fu ON fu.building_id = fb.id
 JOIN properties fp ON fp.estate_id = fb.estate_id AND fp.building_id = fb.id AND fp.unit_id = fu.id
 WHERE fb.estate_id = f.estate_id AND fb.label = f.building AND fu.label = f.unit AND fp.room = f.room
 AND fp.retired_at IS NULL)`

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"gorm.io/gorm"
+	"gorm.io/gorm/clause"
 
 	"gongdi/internal/store"
 	"gongdi/model"
@@ -24,6 +25,7 @@ type Homes struct {
 	EstateID       string
 	Building, Unit string // in any spelling
 	Room           string
+	Door           string // as typed; the best fits come first
 	Incomplete     string // a finding's code, or Any
 	Retired        bool   // the retired homes instead of the others
 	Occupancy      model.Occupancy
@@ -105,7 +107,19 @@ func (s *Service) HomesOf(ctx context.Context, caller model.Caller, h Homes) ([]
 	if h.EstateID != "" {
 		inArea, args = inArea+" AND id = ?", append(args, h.EstateID)
 	}
-	return s.listHomes(ctx, propertyColumns, h, inArea, args...)
+	if h.Door == "" {
+		return s.listHomes(ctx, propertyColumns, h, inArea, args...)
+	}
+	among := func(estateIDs []string) clause.Expr {
+		from, ofHomes := h.buildFrom(s.DB, "?", estateIDs)
+		return gorm.Expr("p.id IN (SELECT p.id "+from+")", ofHomes...)
+	}
+	found, err := SearchHomes(ctx, s.DB, HomeSearch{Door: h.Door, Estates: gorm.Expr(inArea, args...), Among: among})
+	if err != nil {
+		return nil, 0, err
+	}
+	query := "SELECT " + propertyColumns + " " + propertiesFrom
+	return readRanked[Property](s.DB.Read(ctx), ListFoundIDs(found), h.Page, "p.id", query)
 }
 
 // listHomes counts the homes of each estate that meets a condition, and then sorts only the homes of the

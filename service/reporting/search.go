@@ -1,16 +1,14 @@
 package reporting
 
 import (
-	"cmp"
 	"context"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/store"
 	"gongdi/model"
-	rule "gongdi/model/rule/roster"
 	"gongdi/service/access"
 	"gongdi/service/complaints"
 	"gongdi/service/projects"
@@ -27,6 +25,7 @@ type Hit struct {
 	Label    string `json:"label" doc:"people are masked"`
 	Detail   string `json:"detail,omitempty"`
 	EstateID string `json:"estate_id,omitempty"`
+	Certain  bool   `json:"certain,omitempty" doc:"q names this home and no other, so it may be chosen without asking"`
 }
 
 // SearchKinds are what can be looked for, in the order in which it is shown.
@@ -126,25 +125,16 @@ func (s *Service) readHits(ctx context.Context, q Query, query string, args ...a
 	return hits, nil
 }
 
-// shortDoor is a door as people say it: 1-2-301 for 1栋2单元301.
-var shortDoor = regexp.MustCompile(`([0-9A-Za-z]+)-([0-9]+)-([0-9]+)$`)
-
-// normalizeName gives a text as the names of places are kept.
-func normalizeName(q string) string { return cmp.Or(rule.PlaceName(q), q) }
-
-// expandDoor spells out a short door at the end of an address.
-func expandDoor(q string) string { return shortDoor.ReplaceAllString(q, "${1}栋${2}单元${3}") }
-
-// normalizeAddress gives a text as the addresses of homes are kept.
-func normalizeAddress(q string) string { return rule.WithoutZeros(expandDoor(normalizeName(q))) }
-
 func (s *Service) searchEstates(ctx context.Context, caller model.Caller, q Query) ([]Hit, error) {
 	inArea, args := access.WhereArea("e.area_code", caller.AreaCode)
 	grid := access.GridEstate(caller, "e.id")
-	return s.readHits(ctx, q, `SELECT 'estate' AS kind, e.id, e.name AS label, e.id AS estate_id,
-COALESCE((SELECT a.name FROM areas a WHERE a.code = e.area_code), '') AS detail FROM estates e WHERE `+
-		inArea+" AND ? AND ? AND e.retired_at IS NULL ORDER BY e.name, e.id",
-		append(args, grid, registry.EstateNamed(normalizeName(q.Words)))...)
+	hits, _, err := registry.PageOfEstates[Hit](s.DB.Read(ctx), store.List{
+		Columns: "'estate' AS kind, e.id, e.name AS label, e.id AS estate_id, " +
+			"COALESCE((SELECT name FROM areas WHERE code = e.area_code), '') AS detail",
+		From: "FROM estates e WHERE " + inArea + " AND ? AND e.retired_at IS NULL",
+		Args: append(args, grid), Order: "e.name, e.id",
+	}, q.typed, registry.Page{Offset: q.Offset, Limit: q.Limit})
+	return hits, err
 }
 
 // searchMotions finds a word in the titles of the motions that the caller may open, the newest first.

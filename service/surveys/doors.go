@@ -16,6 +16,7 @@ type Door struct {
 	Unit       string            `json:"unit"`
 	Visit      model.SurveyVisit `json:"visit,omitempty" enum:"@survey_visit"`
 	Answered   bool              `json:"answered"`
+	Certain    bool              `json:"certain,omitempty" doc:"q names this home and no other of the list"`
 }
 
 const doorColumns = `h.property_id, p.label, e.name AS estate, b.label AS building, u.label AS unit, h.visit,
@@ -46,5 +47,12 @@ func (s *Service) Doors(ctx context.Context, caller model.Caller, v *model.Surve
 	if q.Pending {
 		l.Tables, l.Where = l.Tables+joinAnswer(v), l.Where+" AND r.party_id IS NULL AND h.visit <> 'refused'"
 	}
-	return registry.PageOfDoors[Door](s.DB.Read(ctx), l, q)
+	if q.Door == "" {
+		return registry.PageOfDoors[Door](s.DB.Read(ctx), l, q)
+	}
+	doors, found, err := registry.SearchDoors[Door](ctx, s.DB, l, q)
+	if len(doors) > 0 && doors[0].PropertyID == found[0].ID {
+		doors[0].Certain = found[0].Certain
+	}
+	return doors, int64(len(found)), err
 }

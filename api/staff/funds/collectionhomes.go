@@ -33,6 +33,7 @@ func (h *handlers) registerCollectionHomes(a *api.API) {
 // AskedHomesQuery narrows the homes of a collection.
 type AskedHomesQuery struct {
 	PledgePath
+	staff.DoorQuery
 	Building   string `query:"building" maxLength:"100" doc:"its label"`
 	PropertyID string `query:"property_id" maxLength:"64"`
 }
@@ -46,7 +47,10 @@ func (h *handlers) viewHomes(ctx context.Context, c *model.Collection,
 	v.Homes = slices.DeleteFunc(v.Homes, func(home dues.AskedHome) bool {
 		return q.Building != "" && home.Building != q.Building || q.PropertyID != "" && home.PropertyID != q.PropertyID
 	})
-	return v, nil
+	if q.Door() != "" {
+		v.Homes, err = h.Collections.NarrowToDoor(ctx, c.EstateID, v.Homes, q.Door())
+	}
+	return v, err
 }
 
 type collectionHomeBody struct {

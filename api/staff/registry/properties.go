@@ -96,6 +96,7 @@ func (h *handlers) onHome(r api.Route) api.Route {
 
 func (h *handlers) listHomes(ctx context.Context, in *struct {
 	api.Page
+	staff.DoorQuery
 	EstateID    string          `query:"estate_id" maxLength:"64"`
 	Building    string          `query:"building" maxLength:"64"`
 	Unit        string          `query:"unit" maxLength:"64"`
@@ -109,7 +110,7 @@ func (h *handlers) listHomes(ctx context.Context, in *struct {
 	homes, total, err := h.Registry.Listing(ctx, api.Caller(ctx), registry.Homes{
 		EstateID: in.EstateID, Building: in.Building, Unit: in.Unit, Room: in.Room, Incomplete: in.Incomplete,
 		Retired: in.Retired, Occupancy: in.Occupancy, NoAddress: in.NoAddress, WrongNumber: in.WrongNumber,
-		Page: toPage(in.Page),
+		Door: in.Door(), Page: toPage(in.Page),
 	})
 	if err != nil {
 		return nil, err

@@ -177,10 +177,11 @@ func (h *handlers) surveyDoors(ctx context.Context, survey *model.Survey, in *st
 	SurveyPath
 	api.Page
 	staff.SpreadDoors
+	staff.DoorQuery
 	Open bool `query:"open" doc:"only those that are still to be asked"`
 }) (*api.Body[api.List[surveys.Door]], error) {
 	return api.AnswerPage(h.Surveys.Doors(ctx, api.Caller(ctx), survey,
-		registry.DoorFilter{Pending: in.Open, Building: in.Building, Unit: in.Unit,
+		registry.DoorFilter{Pending: in.Open, Building: in.Building, Unit: in.Unit, Door: in.Door(),
 			Page: registry.Page{Offset: in.Offset(), Limit: in.PageSize}}))
 }
 

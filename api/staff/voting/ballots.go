@@ -45,6 +45,7 @@ type voterBody struct {
 	Participation doors.Participation `json:"participation" enum:"none,online,paper,proxy"`
 	Unconfirmed   bool                `json:"unconfirmed"`
 	Conflict      bool                `json:"conflict"`
+	Match         *doors.DoorMatch    `json:"match,omitempty" doc:"with q"`
 }
 
 type propertyBody struct {
@@ -55,13 +56,14 @@ type propertyBody struct {
 func (h *handlers) listVoters(ctx context.Context, m *model.Motion, in *struct {
 	MotionPath
 	api.Page
+	staff.DoorQuery
 	Status   doors.Participation `query:"status" enum:"@participation"`
 	Building string              `query:"building" maxLength:"64"`
 	Unit     string              `query:"unit" maxLength:"64"`
 }) (*api.Body[api.List[voterBody]], error) {
 	doors, total, err := h.Voting.Doors.ListFor(ctx, api.Caller(ctx), m, doors.Query{
 		MotionID: m.VoteID(), Participation: in.Status, Building: in.Building, Unit: in.Unit,
-		Offset: in.Offset(), Limit: in.PageSize,
+		Door: in.Door(), Offset: in.Offset(), Limit: in.PageSize,
 	})
 	if err != nil {
 		return nil, err
@@ -73,7 +75,7 @@ func newVoterBody(d doors.Door) voterBody {
 	body := voterBody{
 		VoterID: d.ID, OwnersMasked: d.OwnersMasked, Building: d.Building, Unit: d.Unit,
 		Area: d.Area, Heads: 1, Incomplete: d.Incomplete, Participation: d.Participation,
-		Unconfirmed: d.Unconfirmed > 0, Conflict: d.OpenConflict > 0,
+		Unconfirmed: d.Unconfirmed > 0, Conflict: d.OpenConflict > 0, Match: d.Match,
 	}
 	for _, p := range d.Properties {
 		body.Properties = append(body.Properties, propertyBody{ID: p.PropertyID, Label: p.Label})

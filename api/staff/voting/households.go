@@ -37,7 +37,11 @@ func (h *handlers) listHouseholds(ctx context.Context, m *model.Motion, in *stru
 	if err != nil {
 		return nil, err
 	}
-	found = slices.DeleteFunc(found, func(one *doors.Household) bool { return in.excludes(one.VoterService) })
+	found, err = filterVoters(ctx, h.Voting.Doors, m, in.ServiceFilter, found,
+		func(one *doors.Household) *doors.VoterService { return one.VoterService })
+	if err != nil {
+		return nil, err
+	}
 	heads := map[doors.Action]int{}
 	for _, one := range found {
 		heads[one.Next]++

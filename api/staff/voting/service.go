@@ -5,7 +5,6 @@ import (
 	"io"
 	"net/http"
 	"slices"
-	"strings"
 	"time"
 
 	"gongdi/api"
@@ -114,13 +113,24 @@ type voterServiceBody struct {
 type ServiceFilter struct {
 	State    vote.ServiceState `query:"state" enum:"@service_state"`
 	Building string            `query:"building" maxLength:"64"`
-	Door     string            `query:"q" maxLength:"64" doc:"part of a home's label"`
+	staff.DoorQuery
 }
 
-func (f ServiceFilter) excludes(v *doors.VoterService) bool {
-	matches := func(home string) bool { return strings.Contains(home, strings.TrimSpace(f.Door)) }
-	return f.State != "" && v.State != f.State || f.Building != "" && v.Building != f.Building ||
-		!slices.ContainsFunc(v.Homes, matches)
+// filterVoters narrows rows that each belong to a voter.
+func filterVoters[T any](ctx context.Context, s *doors.Service, m *model.Motion, f ServiceFilter, rows []T,
+	voterOf func(T) *doors.VoterService) ([]T, error) {
+	rows = slices.DeleteFunc(rows, func(row T) bool {
+		v := voterOf(row)
+		return f.State != "" && v.State != f.State || f.Building != "" && v.Building != f.Building
+	})
+	if f.Door() == "" {
+		return rows, nil
+	}
+	matches, err := s.MatchDoor(ctx, m, f.Door())
+	if err != nil {
+		return nil, err
+	}
+	return doors.KeepMatched(rows, matches, func(row T) string { return voterOf(row).VoterID }), nil
 }
 
 func (h *handlers) listService(ctx context.Context, m *model.Motion, in *struct {
@@ -132,7 +142,11 @@ func (h *handlers) listService(ctx context.Context, m *model.Motion, in *struct 
 	if err != nil {
 		return nil, err
 	}
-	found := slices.DeleteFunc(t.Voters, in.excludes)
+	found, err := filterVoters(ctx, h.Voting.Doors, m, in.ServiceFilter, t.Voters,
+		func(v *doors.VoterService) *doors.VoterService { return v })
+	if err != nil {
+		return nil, err
+	}
 	page := found[min(in.Offset(), len(found)):min(in.Offset()+in.PageSize, len(found))]
 	return api.Answer(api.ListOf(page, int64(len(found)),
 		func(v *doors.VoterService) voterServiceBody { return voterServiceBody(*v) })), nil

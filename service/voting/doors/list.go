@@ -12,6 +12,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/model"
+	rule "gongdi/model/rule/roster"
 	"gongdi/model/rule/vote"
 	"gongdi/service/registry"
 	"gongdi/service/voting/motion"
@@ -40,6 +41,7 @@ type Door struct {
 	model.RollVoter
 	Participation Participation
 	Properties    []model.RollProperty
+	Match         *DoorMatch // in a search
 }
 
 // Query asks for a page of a roll; empty fields do not narrow it.
@@ -48,6 +50,7 @@ type Query struct {
 	Participation Participation
 	Building      string
 	Unit          string
+	Door          string   // as typed; for ListFor
 	Buildings     []string // no others, unless nil
 	Offset, Limit int
 }
@@ -86,10 +89,12 @@ func (d Query) buildWhere() (string, []any) {
 		terms, args = append(terms, "building IN ?"), append(args, d.Buildings)
 	}
 	if d.Building != "" {
-		terms, args = append(terms, "building = ?"), append(args, d.Building)
+		terms = append(terms, "building IN ?")
+		args = append(args, rule.BuildingSpellings(d.Building))
 	}
 	if d.Unit != "" {
-		terms, args = append(terms, "unit = ?"), append(args, d.Unit)
+		terms = append(terms, "unit IN ?")
+		args = append(args, append(rule.UnitSpellings(d.Unit), d.Unit)) // an old roll may have 0单元
 	}
 	return strings.Join(terms, " AND "), args
 }
@@ -101,6 +106,9 @@ func (s *Service) ListFor(ctx context.Context, caller model.Caller, m *model.Mot
 		return nil, 0, err
 	}
 	d.Buildings = buildings
+	if d.Door != "" {
+		return s.search(ctx, m, d)
+	}
 	return s.List(ctx, d)
 }
 
@@ -120,22 +128,28 @@ func (s *Service) List(ctx context.Context, d Query) ([]Door, int64, error) {
 	if err := db.Raw(fmt.Sprintf(doorPage, where), append(args, d.Limit, d.Offset)...).Scan(&ids).Error; err != nil {
 		return nil, 0, fmt.Errorf("find the doors of motion %s: %w", d.MotionID, err)
 	}
+	doors, err := s.readDoors(ctx, d.MotionID, ids)
+	return doors, total, err
+}
+
+// readDoors reads some voters with their homes, in walking order.
+func (s *Service) readDoors(ctx context.Context, motionID string, ids []string) ([]Door, error) {
 	var voters []model.RollVoter
 	if len(ids) > 0 {
-		if err := db.Raw(doorRows, d.MotionID, ids).Scan(&voters).Error; err != nil {
-			return nil, 0, fmt.Errorf("list the doors of motion %s: %w", d.MotionID, err)
+		if err := s.DB.Read(ctx).Raw(doorRows, motionID, ids).Scan(&voters).Error; err != nil {
+			return nil, fmt.Errorf("list the doors of motion %s: %w", motionID, err)
 		}
 	}
 	slices.SortFunc(voters, func(a, b model.RollVoter) int { return a.Position - b.Position })
 	properties, err := roll.HomesByVoter(s.DB.Read(ctx), voters)
 	if err != nil {
-		return nil, 0, err
+		return nil, err
 	}
 	doors := make([]Door, 0, len(voters))
 	for _, v := range voters {
 		doors = append(doors, Door{RollVoter: v, Participation: ParticipationOf(&v), Properties: properties[v.ID]})
 	}
-	return doors, total, nil
+	return doors, nil
 }
 
 // ParticipationOf says whether and how a voter took part, never what was chosen.

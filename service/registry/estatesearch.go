@@ -1,0 +1,74 @@
+package registry
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/store"
+	"gongdi/service/registry/address"
+)
+
+// namedEstate is an estate with its present name, followed by its aliases.
+type namedEstate struct {
+	id    string
+	names []string
+}
+
+// readEstateNames reads the estates e of a query that begins with FROM.
+func readEstateNames(db *gorm.DB, from string, args ...any) ([]namedEstate, error) {
+	var present, former []struct{ ID, Name string }
+	if err := db.Raw("SELECT e.id, e.name "+from, args...).Scan(&present).Error; err != nil {
+		return nil, fmt.Errorf("read the names of estates: %w", err)
+	}
+	if err := db.Raw(estateAliases).Scan(&former).Error; err != nil {
+		return nil, fmt.Errorf("read the former names of estates: %w", err)
+	}
+	aliases := map[string][]string{}
+	for _, e := range former {
+		aliases[e.ID] = append(aliases[e.ID], e.Name)
+	}
+	estates := make([]namedEstate, len(present))
+	for i, e := range present {
+		estates[i] = namedEstate{e.ID, append([]string{e.Name}, aliases[e.ID]...)}
+	}
+	return estates, nil
+}
+
+// PageOfEstates reads a page of a list of estates e, whose columns may name their community a.
+// A typed name narrows the list, and puts the best fits first.
+func PageOfEstates[T any](db *gorm.DB, l store.List, name string, p Page) ([]T, int64, error) {
+	l.Of = "estates"
+	l.ByID = estatesNamed + "e.id"
+	if strings.TrimSpace(name) == "" {
+		return store.Page[T](db, l, p.Offset, p.Limit)
+	}
+	estates, err := readEstateNames(db, l.From+" ORDER BY "+l.Order, l.Args...)
+	if err != nil {
+		return nil, 0, err
+	}
+	typed := address.ParseName(name)
+	byFit := map[address.NameFit][]string{}
+	for _, e := range estates {
+		fit := address.OtherName
+		for _, stored := range e.names {
+			fit = max(fit, typed.Compare(address.ParseName(stored)))
+		}
+		byFit[fit] = append(byFit[fit], e.id)
+	}
+	ids := slices.Concat(byFit[address.SameName], byFit[address.PartOfName], byFit[address.SimilarName])
+	return readRanked[T](db, ids, p, "e.id", "SELECT "+l.Columns+" "+estatesNamed)
+}
+
+// readRanked reads the rows of a page of ids in their order, and counts all ids. The query ends with WHERE.
+func readRanked[T any](db *gorm.DB, ids []string, p Page, idColumn, query string, args ...any) ([]T, int64, error) {
+	page := ids[min(p.Offset, len(ids)):min(p.Offset+p.Limit, len(ids))]
+	query += idColumn + " IN ? ORDER BY INSTR(?, " + idColumn + ")"
+	var rows []T
+	if err := db.Raw(query, slices.Concat(args, []any{page, strings.Join(page, ",")})...).Scan(&rows).Error; err != nil {
+		return nil, 0, fmt.Errorf("read a page of search results: %w", err)
+	}
+	return rows, int64(len(ids)), nil
+}

@@ -1,0 +1,184 @@
+package registry
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"gorm.io/gorm"
+	"gorm.io/gorm/clause"
+
+	"gongdi/internal/store"
+	"gongdi/service/registry/address"
+)
+
+// HomeSearch looks for the homes that a typed door fits, under their present and former labels.
+type HomeSearch struct {
+	Door    string
+	Estates clause.Expr                          // a condition on estates e
+	Among   func(estateIDs []string) clause.Expr // a condition on the properties p of some of them
+	RollOf  string                               // a motion whose frozen labels count too
+	Limit   int                                  // at least two; 0 for all
+}
+
+// FoundHome is a home that a typed door fits, with its present label.
+type FoundHome struct {
+	ID, Label        string
+	EstateID, Estate string
+	Fit              address.Fit
+	Certain          bool // the door names this home and no other
+
+	estateOrder int
+	sortKey     string
+}
+
+// estatesAtOnce is how many estates one query searches, so that a full page narrows or ends the search early.
+const estatesAtOnce = 32
+
+// Each query takes the estates or the motion, the clues, and the condition on homes.
+const (
+	foundColumns  = "SELECT p.id, p.estate_id, p.label, p.sort_key, p.floor, "
+	presentLabels = foundColumns + `(SELECT label FROM buildings WHERE id = p.building_id),
+(SELECT label FROM units WHERE id = p.unit_id), p.label FROM properties p%s WHERE p.estate_id IN ? AND ? AND ?`
+	formerLabels = foundColumns + `f.building, f.unit, f.label FROM former_labels f
+CROSS JOIN properties p ON p.id = f.place_id WHERE f.place_type = 'home' AND f.estate_id IN ? AND ? AND ? AND ` +
+		addressIsFree
+	frozenLabels = foundColumns + `r.building, r.unit, r.label FROM roll_properties r
+CROSS JOIN properties p ON p.id = r.property_id WHERE r.motion_id = ? AND ? AND ? AND r.label <> p.label`
+)
+
+// SearchHomes returns the best fits first, and equal ones by their estates' names and in walking order.
+func SearchHomes(ctx context.Context, db *store.DB, s HomeSearch) ([]FoundHome, error) {
+	estates, err := readEstateNames(db.Read(ctx), "FROM estates e WHERE ? ORDER BY e.name, e.id", s.Estates)
+	if err != nil {
+		return nil, err
+	}
+	query := address.Parse(s.Door)
+	var found []FoundHome
+	above := address.None // what a further home must beat
+	for some := range slices.Chunk(estates, estatesAtOnce) {
+		more, err := newSearchBatch(query, some, above).search(ctx, db, s)
+		if err != nil {
+			return nil, fmt.Errorf("search for a door: %w", err)
+		}
+		found = append(found, more...)
+		slices.SortStableFunc(found, func(a, b FoundHome) int { return cmp.Compare(b.Fit, a.Fit) })
+		if s.Limit > 0 && len(found) >= s.Limit {
+			found = found[:s.Limit]
+			above = found[s.Limit-1].Fit
+		}
+	}
+	second := address.None
+	if len(found) > 1 {
+		second = found[1].Fit
+	}
+	if len(found) > 0 {
+		found[0].Certain = address.IsCertain(found[0].Fit, second)
+	}
+	return found, nil
+}
+
+// searchBatch searches a few estates. The database selects labels by clues, and the matchers decide.
+type searchBatch struct {
+	estates    []namedEstate
+	ids        []string
+	matchers   []address.Matcher
+	clues      map[address.Clue][]string // with the estates for which each counts
+	lastNumber string
+	found      map[string]FoundHome
+}
+
+func newSearchBatch(query *address.Query, estates []namedEstate, above address.Fit) *searchBatch {
+	b := &searchBatch{estates: estates, clues: map[address.Clue][]string{}, found: map[string]FoundHome{}}
+	for _, e := range estates {
+		matcher := query.In(e.names...)
+		b.ids = append(b.ids, e.id)
+		b.matchers = append(b.matchers, matcher)
+		for _, clue := range matcher.Clues(above) {
+			b.clues[clue] = append(b.clues[clue], e.id)
+		}
+	}
+	if above >= address.Around {
+		b.lastNumber = query.LastNumber()
+	}
+	return b
+}
+
+func (b *searchBatch) search(ctx context.Context, db *store.DB, s HomeSearch) ([]FoundHome, error) {
+	if len(b.clues) == 0 {
+		return nil, nil
+	}
+	present := b.matchClues("p.label")
+	if n := len(b.lastNumber); n > 0 { // the label ends with that number, and not with a longer one
+		present = gorm.Expr("? AND SUBSTR(p.label, ?) = ? AND SUBSTR(p.label, ?, 1) NOT BETWEEN '1' AND '9'",
+			present, -n, b.lastNumber, -n-1)
+	}
+	among := s.Among(b.ids)
+	query := fmt.Sprintf(presentLabels, db.ForceIndex("properties_listed")) + " UNION ALL " + formerLabels
+	args := []any{b.ids, present, among, b.ids, b.matchClues("f.label"), among}
+	if s.RollOf != "" {
+		query += " UNION ALL " + frozenLabels
+		args = append(args, s.RollOf, gorm.Expr("? AND p.estate_id IN ?", b.matchClues("r.label"), b.ids), among)
+	}
+	if err := b.compareLabels(db.Read(ctx).Raw(query, args...)); err != nil {
+		return nil, err
+	}
+	return slices.SortedFunc(maps.Values(b.found), func(x, y FoundHome) int {
+		return cmp.Or(x.estateOrder-y.estateOrder, strings.Compare(x.sortKey, y.sortKey), strings.Compare(x.ID, y.ID))
+	}), nil
+}
+
+// matchClues is the condition that a label of a home p contains all words of some clue.
+func (b *searchBatch) matchClues(label string) clause.Expr {
+	var alternatives []string
+	var args []any
+	for _, clue := range slices.Sorted(maps.Keys(b.clues)) {
+		var terms []string
+		if ids := b.clues[clue]; len(ids) < len(b.ids) || clue == "" {
+			terms = append(terms, "p.estate_id IN ?")
+			args = append(args, ids)
+		}
+		for word := range strings.FieldsSeq(string(clue)) {
+			terms = append(terms, "INSTR("+label+", ?) > 0")
+			args = append(args, word)
+		}
+		alternatives = append(alternatives, strings.Join(terms, " AND "))
+	}
+	return gorm.Expr("("+strings.Join(alternatives, " OR ")+")", args...)
+}
+
+// compareLabels records the best fit among each home's labels.
+func (b *searchBatch) compareLabels(query *gorm.DB) error {
+	rows, err := query.Rows()
+	if err != nil {
+		return err
+	}
+	defer rows.Close()
+	for rows.Next() {
+		var f FoundHome
+		var h address.Home
+		if err := rows.Scan(&f.ID, &f.EstateID, &f.Label, &f.sortKey, &h.Floor, &h.Building, &h.Unit, &h.Label); err != nil {
+			return err
+		}
+		h.Room = strings.TrimPrefix(h.Label, h.Building+h.Unit) // a roll stores no room
+		f.estateOrder = slices.Index(b.ids, f.EstateID)
+		f.Estate = b.estates[f.estateOrder].names[0]
+		f.Fit = b.matchers[f.estateOrder].Compare(h)
+		if f.Fit > b.found[f.ID].Fit {
+			b.found[f.ID] = f
+		}
+	}
+	return rows.Err()
+}
+
+// ListFoundIDs returns the ids of found homes in their order.
+func ListFoundIDs(found []FoundHome) []string {
+	ids := make([]string, len(found))
+	for i := range found {
+		ids[i] = found[i].ID
+	}
+	return ids
+}
