@@ -36,6 +36,7 @@ export const router = createRouter({
     { path: '/complaints/:id?', component: () => import('./complaints/ComplaintsPage.vue'), props: true, meta: { stays: 'cases' } },
     { path: '/estates', component: () => import('./board/EstateBoard.vue') },
     { path: '/estates/import', component: () => import('./registry/RosterImport.vue') },
+    { path: '/estates/outline', component: () => import('./registry/OutlineImport.vue') },
     { path: '/estates/:id/committee', component: () => import('./committees/CommitteePage.vue'), props: true },
     { path: '/estates/:id', component: () => import('./registry/EstatePage.vue'), props: true },
     { path: '/homes', component: () => import('./registry/HomeList.vue') },

@@ -10,6 +10,11 @@ const twoDecimals = new Intl.NumberFormat('zh-CN', { minimumFractionDigits: 2, m
 
 export const count = (n: number) => number.format(n)
 export const area = (squareMetres: number) => twoDecimals.format(squareMetres)
+/** The area of one or more homes with its unit. No home has 0 ㎡, so that sum means that none is known. */
+export const homeArea = (squareMetres: number | null) => (squareMetres ? area(squareMetres) + ' ㎡' : '面积不明')
+/** The area of some voters for a table's cell. */
+export const votersArea = (of: { heads: number; area_m2: number }) =>
+  of.area_m2 ? area(of.area_m2) : of.heads ? '不明' : '—'
 export const yuan = (fen: number) => twoDecimals.format(fen / 100)
 /** The fen of an amount typed in yuan; 0 where it is no number. */
 export const toFen = (typed: string) => Math.round(Number(typed.replace(/[,，\s元]/g, '')) * 100) || 0

@@ -40,6 +40,7 @@ const { data: firstDay } = useQuery(async () =>
           <RouterLink class="button" to="/representations">谁替业主投票</RouterLink>
           <RouterLink class="button" to="/data-requests">居民申请更正</RouterLink>
           <RouterLink v-if="storedEstate" class="button" to="/estates/import">导入名册</RouterLink>
+          <RouterLink class="button" to="/estates/outline">按楼栋建立小区</RouterLink>
         </MenuButton>
         <RouterLink v-if="keepsRegistry && !isEmpty && !storedEstate" class="button go desk-only" to="/estates/import"
           >导入名册</RouterLink
@@ -59,6 +60,7 @@ const { data: firstDay } = useQuery(async () =>
         <NoEstate v-if="firstDay" :day="firstDay" />
         <p v-if="keepsRegistry" class="acts">
           <RouterLink class="button" :class="{ go: !firstDay?.unassigned }" to="/estates/import">导入名册</RouterLink>
+          <RouterLink class="button" to="/estates/outline">没有名册，按楼栋建立</RouterLink>
         </p>
         <p v-else>街道或社区导入名册以后，小区列在这里。</p>
       </BoardTable>

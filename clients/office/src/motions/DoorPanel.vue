@@ -7,7 +7,7 @@ import LoadState from '../parts/LoadState.vue'
 import VisitLog from '../reach/VisitLog.vue'
 import DeliveryButtons from '../service/DeliveryButtons.vue'
 import DeliveryList from '../service/DeliveryList.vue'
-import { area, CODES } from '../words'
+import { homeArea, CODES } from '../words'
 
 const props = defineProps<{ motion: Schema['StaffMotionBody']; home: Schema['DoorsHome'] }>()
 const emit = defineEmits<{ noted: [] }>()
@@ -34,7 +34,7 @@ async function noted() {
     <LoadState :data="door.data.value" :failed="door.failed.value" thing="这套房屋" @again="door.refresh">
       <template v-if="door.data.value">
         <h3>{{ home.label }} <span v-if="home.visit && home.state !== 'took_part'" class="tag wait">{{ CODES.visit[home.visit] }}</span></h3>
-        <p>{{ door.data.value.home.owners?.map((o) => o.name_masked).join('、') }} · {{ area(door.data.value.home.area_m2 ?? 0) }} ㎡</p>
+        <p>{{ door.data.value.home.owners?.map((o) => o.name_masked).join('、') }} · {{ homeArea(door.data.value.home.area_m2) }}</p>
         <p v-if="door.data.value.vote && door.data.value.vote.participation !== 'none'" class="met-w">{{ CODES.participation[door.data.value.vote.participation] }}，已参与</p>
         <VisitLog :motion="motion" :voter-id="home.voter_id" :visits="door.data.value.contacts.visits" :noting="noting" @changed="noted" />
         <DeliveryList

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import type { Schema } from '../api/client'
-import { area, count } from '../words'
+import { count, votersArea } from '../words'
 import ResultFiles from './ResultFiles.vue'
 import ResultVerdict from './ResultVerdict.vue'
 import type { Count, Tally } from './tally'
@@ -24,11 +24,11 @@ const total = (pick: 'agree' | 'oppose' | 'abstain' | 'invalid') =>
           <tbody>
             <tr v-for="c in tally.by_channel" :key="c.channel">
               <td>{{ CHANNELS[c.channel] }}</td><td class="n">{{ heads(c.agree) }}</td><td class="n">{{ heads(c.oppose) }}</td>
-              <td class="n">{{ heads(c.abstain) }}</td><td class="n">{{ heads(c.invalid) }}</td><td class="n">{{ c.participating && area(c.participating.area_m2) }}</td>
+              <td class="n">{{ heads(c.abstain) }}</td><td class="n">{{ heads(c.invalid) }}</td><td class="n">{{ c.participating && votersArea(c.participating) }}</td>
             </tr>
             <tr class="sum">
               <td>合计</td><td class="n">{{ total('agree') }}</td><td class="n">{{ total('oppose') }}</td><td class="n">{{ total('abstain') }}</td>
-              <td class="n">{{ total('invalid') }}</td><td class="n">{{ area(tally.participating.area_m2) }}</td>
+              <td class="n">{{ total('invalid') }}</td><td class="n">{{ votersArea(tally.participating) }}</td>
             </tr>
           </tbody>
         </table>

@@ -15,7 +15,7 @@ import { useAction } from '../api/action'
 import { api, want } from '../api/client'
 import ActionNote from '../parts/ActionNote.vue'
 import DateField from '../parts/DateField.vue'
-import { area, dateOf } from '../words'
+import { homeArea, dateOf } from '../words'
 import ChoiceKeys from './ChoiceKeys.vue'
 import { bareCode, CHOICES, describeState, INVALID, isWholeCode, type Entry, type Waits } from './choices'
 import { entryOf, isComplete, newMarks, questionsOn, type Line, type Marks } from './marks'
@@ -157,7 +157,7 @@ onMounted(() => {
       <label>纸上的编号<input ref="codeField" v-model="code" class="code" autocomplete="off" spellcheck="false" /></label>
       <p v-if="home" class="home">
         <b>{{ home.properties?.map((p) => p.label).join('、') }}</b>　{{ home.owners_masked }}<br />
-        <span class="soft">{{ area(home.area_m2) }} ㎡，{{ describeHome(home) }}</span>
+        <span class="soft">{{ homeArea(home.area_m2) }}，{{ describeHome(home) }}</span>
       </p>
     </div>
     <p v-if="find.refused.value" class="late" role="alert">

@@ -16,7 +16,7 @@ import LoadState from '../parts/LoadState.vue'
 import MenuButton from '../parts/MenuButton.vue'
 import PageHead from '../parts/PageHead.vue'
 import { errand, onAskedForm } from '../way/errand'
-import { area, count, fullDay } from '../words'
+import { homeArea, count, fullDay } from '../words'
 import AcceptanceCard from './AcceptanceCard.vue'
 import AcceptanceForm from './AcceptanceForm.vue'
 import { completeStep } from './completion'
@@ -81,7 +81,7 @@ const handlers = { close, stored }
 <template>
   <LoadState :data="p" :failed="project.failed.value" thing="这个项目" @again="project.refresh">
     <template v-if="p">
-      <PageHead :title="p.name" :estate-id="p.estate_id" :lead="[`${p.batch_year} 年`, `${p.buildings} 栋 ${count(p.households)} 户 ${area(p.area_m2)} ㎡`, p.party_name && p.party_name + '代建', p.contractor && p.contractor + '施工'].filter(Boolean).join(' · ')">
+      <PageHead :title="p.name" :estate-id="p.estate_id" :lead="[`${p.batch_year} 年`, `${p.buildings} 栋 ${count(p.households)} 户 ${homeArea(p.area_m2)}`, p.party_name && p.party_name + '代建', p.contractor && p.contractor + '施工'].filter(Boolean).join(' · ')">
         <template #crumb><RouterLink to="/projects">改造项目</RouterLink> / {{ p.number }}</template>
         <button v-if="may('report')" @click="asked = 'report'">上传进度</button>
         <button v-if="may('add_paper')" @click="asked = 'paper'">上传材料</button>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, onScopeDispose, ref } from 'vue'
 import type { Schema } from '../api/client'
-import { CODES, area, fullDayAndTime } from '../words'
+import { CODES, homeArea, fullDayAndTime } from '../words'
 import { OUTCOMES, onDigit, type Outcome } from './calls'
 
 const props = defineProps<{ call: Schema['ReachOpenCall']; busy: boolean }>()
@@ -33,7 +33,7 @@ onDigit((digit) => (digit === 9 ? (noSms.value = !noSms.value) : record(OUTCOMES
         <span v-if="home.occupancy" class="tag none">{{ CODES.occupancy[home.occupancy] }}</span>
       </span>
       <span v-if="call.homes.length > HOMES_SHOWN">等 {{ call.homes.length }} 套</span>
-      <span>{{ area(call.area_m2) }} ㎡</span>
+      <span>{{ homeArea(call.area_m2) }}</span>
       <span>{{ call.bound ? '已绑定微信' : '未绑定微信' }}</span>
     </p>
     <p v-if="call.last_outcome && call.last_at" class="soft">

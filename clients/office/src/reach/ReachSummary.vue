@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import type { Schema } from '../api/client'
-import { CODES, area, count } from '../words'
+import { CODES, count, votersArea } from '../words'
 import { describeAmount } from './calls'
 import ReachVoters from './ReachVoters.vue'
 
@@ -36,7 +36,7 @@ const verdict = computed(() => {
             </button>
           </td>
           <td class="n">{{ count(row.heads) }}</td>
-          <td class="n">{{ area(row.area_m2) }}</td>
+          <td class="n">{{ votersArea(row) }}</td>
         </tr>
       </tbody>
     </table>

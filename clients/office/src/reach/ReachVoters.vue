@@ -42,7 +42,7 @@ const { data, failed, refresh } = useQuery(() => {
                 <span v-if="voter.wrong_number" class="tag wait">号码有误</span>
                 <span v-if="voter.has_address" class="tag done">有通讯地址</span>
               </td>
-              <td class="n">{{ area(voter.area_m2) }}</td>
+              <td class="n">{{ voter.area_m2 ? area(voter.area_m2) : '不明' }}</td>
             </tr>
           </tbody>
         </table>

@@ -92,6 +92,7 @@ const checkWords = computed(() => (report.value?.errors?.length ? `核对 · ${r
         <p class="acts">
           <button class="go" @click="chooser?.click()">选择文件</button>
           <button :disabled="template.busy.value" @click="template.run">下载样表</button>
+          <RouterLink class="button" to="/estates/outline">没有名册，按楼栋建立</RouterLink>
         </p>
       </template>
       <ActionNote :refused="check.refused.value ?? template.refused.value" />

@@ -22,7 +22,8 @@ const updated = computed(() => {
 })
 const commonRooms = computed(() => props.report.warnings.filter((w) => w.code === 'common_room').length)
 const omitsCommon = ref(false)
-const replaces = computed(() => store.refused.value?.code === 'roster_replaces_estate' || !!props.report.errors?.some((e) => e.code === 'roster_replaces_estate'))
+const doubts = computed(() => props.report.errors.filter((e) => e.code === 'roster_replaces_estate'))
+const replaces = computed(() => store.refused.value?.code === 'roster_replaces_estate' || doubts.value.length > 0)
 
 const store = useAction(async () => {
   const body = { accept_valid: true, overrule: overrule.value, omit_common_rooms: omitsCommon.value, ...(replaces.value && { replace: true, reason: reason.value.trim() }) }
@@ -45,7 +46,8 @@ const store = useAction(async () => {
     <p v-else>没有读到可以存入的房屋。</p>
     <form @submit.prevent="store.run">
       <template v-if="replaces">
-        <p class="late">这份名册会改掉小区里大多数房屋的产权人，或者让房屋多出近一倍。</p>
+        <p v-for="doubt in doubts" :key="doubt.message" class="late">{{ doubt.message }}。</p>
+        <p v-if="!doubts.length" class="late">这份名册会改掉小区里大多数房屋的产权人，或者让房屋多出近一倍。</p>
         <ul v-for="e in report.estates" :key="e.name" class="hint"><li v-for="change in e.largest_changes" :key="change">{{ change }}</li></ul>
         <label>确实要换，写明原因<input v-model="reason" required maxlength="500" placeholder="例如：按不动产登记重新核对过" /></label>
       </template>

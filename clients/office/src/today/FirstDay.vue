@@ -29,6 +29,7 @@ const steps = computed(() => [
       <NoEstate v-if="day.unassigned || day.elsewhere" :day="day" />
       <p class="acts">
         <RouterLink class="button" :class="{ go: !day.unassigned }" to="/estates/import">导入名册</RouterLink>
+        <RouterLink class="button" to="/estates/outline">没有名册，按楼栋建立</RouterLink>
         <PracticeButton />
       </p>
       <p class="hint">练习小区里的人员均为虚构，练习结束后可整体删除。</p>

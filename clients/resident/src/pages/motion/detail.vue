@@ -151,7 +151,7 @@ function goOn() {
   <Screen
     v-if="motion && ballot && shows === 'question'"
     title="投票"
-    :who="helps ? who : who + '　' + area(ballot.area_m2)"
+    :who="helps || !ballot.area_m2 ? who : who + '　' + area(ballot.area_m2)"
     :whose="helps"
     :aloud="[sayDoubt(ballot), motion.question, sayLifts(ballot.lift_plans), motion.summary, deadline, sayDoorList(motion), ...(slow ? [] : words), button]"
   >
@@ -189,7 +189,7 @@ function goOn() {
     v-else-if="motion && ballot && shows === 'steps'"
     :motion="motion"
     :ballot="ballot"
-    :who="helps ? who : who + '　' + area(ballot.area_m2)"
+    :who="helps || !ballot.area_m2 ? who : who + '　' + area(ballot.area_m2)"
     :begun="readMarks(name()) ?? (ballot.doubt ? [] : listMarks(motion, ballot))"
     :introduced="introduced"
     :running="running"
