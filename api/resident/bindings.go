@@ -49,21 +49,15 @@ func (h *handlers) isMine(ctx context.Context, caller model.Caller, param api.Pa
 	return h.Bindings.HasBinding(ctx, caller, param("id"))
 }
 
-// RequestDetails are stored only with a request that has to wait; exported because it is embedded.
-type RequestDetails struct {
-	ContactPhone string   `json:"contact_phone,omitempty" maxLength:"40" doc:"for the office to call; it proves nothing"`
-	FileIDs      []string `json:"file_ids,omitempty" maxItems:"6" doc:"all photos of the title; left out, the earlier ones stay"`
-	CameFor      string   `json:"came_for,omitempty" maxLength:"200" pattern:"^(motion|scene):[!-~]+$" doc:"the vote or scanned code to return to"`
-}
-
 func (h *handlers) addDetails(ctx context.Context, in *struct {
 	ID   string `path:"id"`
 	Body struct {
-		Name string `json:"name,omitempty" maxLength:"100" doc:"a request's name never changes once it has one"`
-		RequestDetails
+		Name         string   `json:"name,omitempty" maxLength:"100" doc:"a request's name never changes once it has one"`
+		ContactPhone string   `json:"contact_phone,omitempty" maxLength:"40" doc:"for the office to call; it proves nothing"`
+		FileIDs      []string `json:"file_ids,omitempty" maxItems:"6" doc:"all photos of the title; left out, the earlier ones stay"`
 	}
 }) (*api.Body[TieBody], error) {
-	details := binding.Details(in.Body.RequestDetails)
+	details := binding.Details{ContactPhone: in.Body.ContactPhone, FileIDs: in.Body.FileIDs}
 	bound, err := h.Bindings.AddDetails(ctx, api.Caller(ctx), in.ID, in.Body.Name, details)
 	if err != nil {
 		return nil, err
@@ -79,13 +73,16 @@ func (h *handlers) requestBinding(ctx context.Context, in *struct {
 		PhoneCode      string         `json:"phone_code,omitempty" maxLength:"200" doc:"of the platform's phone button"`
 		Relation       model.Relation `json:"relation" enum:"owner,tenant,family"`
 		PrivacyVersion string         `json:"privacy_version" maxLength:"64"`
-		RequestDetails
+
+		ContactPhone string   `json:"contact_phone,omitempty" maxLength:"40" doc:"for the office to call; it proves nothing"`
+		FileIDs      []string `json:"file_ids,omitempty" maxItems:"6" doc:"all photos of the title; left out, the earlier ones stay"`
+		CameFor      string   `json:"came_for,omitempty" maxLength:"200" pattern:"^(motion|scene):[!-~]+$" doc:"the vote or scanned code to return to"`
 	}
 }) (*api.Body[TieBody], error) {
 	request := binding.BindRequest{
 		PropertyID: in.Body.PropertyID, Name: in.Body.Name, IDLast6: in.Body.IDLast6, PhoneCode: in.Body.PhoneCode,
 		Relation: in.Body.Relation, PrivacyVersion: in.Body.PrivacyVersion,
-		Details: binding.Details(in.Body.RequestDetails),
+		Details: binding.Details{ContactPhone: in.Body.ContactPhone, FileIDs: in.Body.FileIDs, CameFor: in.Body.CameFor},
 	}
 	if err := h.Practice.Admit(ctx, api.Caller(ctx), &request); err != nil {
 		return nil, err

@@ -76,8 +76,7 @@ func (s *Service) storeDetails(tx *gorm.DB, id, name string, d Details) (Bound, 
 	if err := s.setDetails(tx, b, d, *b); err != nil {
 		return Bound{}, err
 	}
-	err = tx.Exec("UPDATE bindings SET name = ?, contact_phone = ?, came_for = ? WHERE id = ?",
-		b.Name, b.ContactPhone, b.CameFor, id).Error
+	err = tx.Exec("UPDATE bindings SET name = ?, contact_phone = ? WHERE id = ?", b.Name, b.ContactPhone, id).Error
 	if err != nil {
 		return Bound{}, fmt.Errorf("complete binding %s: %w", id, err)
 	}
