@@ -16,6 +16,7 @@ const isFile = (path) => statSync(join(root, path), { throwIfNoEntry: false })?.
 const read = (path) => (isFile(path) ? readFileSync(join(root, path), 'utf8') : '')
 
 const MAIN = [
+  [/^clients\/shared\//, ['office/estimate', 'phone/renewal']],
   [/^clients\/office\//, ['office/vote']],
   [/^clients\/resident\/(?!test\/)/, ['phone/vote', 'weapp/journeys']],
   [/^clients\/resident\/test\//, ['weapp/journeys', 'weapp/smoke']],

@@ -3,6 +3,8 @@ import { reactive, ref } from 'vue'
 import { api, want } from '../api/client'
 import DateField from '../parts/DateField.vue'
 import DeedDialog from '../parts/DeedDialog.vue'
+import { readNames } from '../parts/nameList'
+import NamesInput from '../parts/NamesInput.vue'
 import { dateOf } from '../words'
 import type { Counted } from './result'
 
@@ -13,7 +15,7 @@ const asking = ref(false)
 const form = reactive({ drawn: [] as string[], drawn_on: dateOf(), witnesses: '' })
 
 async function record() {
-  const body = { ...form, witnesses: form.witnesses.split(/[、,，\s]+/).filter(Boolean) }
+  const body = { ...form, witnesses: readNames(form.witnesses).names }
   await want(api.POST('/api/v1/staff/motions/{id}/lot', { params: { path: { id: props.id } }, body }))
   emit('drawn')
 }
@@ -30,7 +32,7 @@ async function record() {
     </div>
     <div class="form">
       <DateField v-model="form.drawn_on" label="抽签日期" required />
-      <label>见证人（至少两人）<input v-model="form.witnesses" required placeholder="姓名之间用顿号隔开" /></label>
+      <label>见证人（至少两人）<NamesInput v-model="form.witnesses" required placeholder="姓名之间用顿号隔开" /></label>
     </div>
   </DeedDialog>
 </template>

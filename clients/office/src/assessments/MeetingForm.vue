@@ -3,6 +3,8 @@ import { reactive } from 'vue'
 import { api, want, type Schema } from '../api/client'
 import DateField from '../parts/DateField.vue'
 import FormDialog from '../parts/FormDialog.vue'
+import { readNames } from '../parts/nameList'
+import NamesInput from '../parts/NamesInput.vue'
 import { dateOf } from '../words'
 import UnitField from './UnitField.vue'
 
@@ -13,7 +15,7 @@ const newDecision = (): Decision => ({ text: '', due_on: '', unit: { kind: 'comm
 const decisions = reactive([newDecision()])
 
 async function store() {
-  const present = form.present.split(/[、,，;；\n]+/).map((name) => name.trim()).filter(Boolean)
+  const present = readNames(form.present).names
   await want(api.POST('/api/v1/staff/joint-meetings', { body: { ...form, present, decisions: decisions.filter((d) => d.text) } }))
   emit('stored')
 }
@@ -25,7 +27,7 @@ const typed = { form, decisions }
     <label class="w">会议名称<input v-model="form.title" required maxlength="100" placeholder="例如：第 3 次联席会议" /></label>
     <DateField v-model="form.held_on" label="日期" required />
     <label>地点<input v-model="form.place" required maxlength="100" /></label>
-    <label class="w">参加的单位，用顿号隔开<input v-model="form.present" required /></label>
+    <label class="w">参加的单位，用顿号隔开<NamesInput v-model="form.present" required /></label>
     <fieldset v-for="(d, i) in decisions" :key="i" class="w">
       <legend>议定的第 {{ i + 1 }} 件事</legend>
       <label class="all">做什么<input v-model="d.text" maxlength="500" /></label>

@@ -1,13 +1,12 @@
+import { readNames } from '../parts/nameList'
+
 /** Names typed into one field for each role, such as 主任 or 业主代表. */
 export type NamesByRole = Record<string, string>
 
 /** Splits the fields into people, in the order of the roles. */
 export function listNames<Role extends string>(typed: NamesByRole, roles: Record<string, string>) {
   return Object.keys(roles).flatMap((role) =>
-    (typed[role] ?? '')
-      .split(/[、,，;；]/)
-      .map((name) => ({ name: name.trim(), role: role as Role }))
-      .filter((person) => person.name),
+    readNames(typed[role] ?? '').names.map((name) => ({ name, role: role as Role })),
   )
 }
 

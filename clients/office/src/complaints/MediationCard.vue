@@ -10,6 +10,8 @@ import DateField from '../parts/DateField.vue'
 import FormDialog from '../parts/FormDialog.vue'
 import { CODES, dateOf, day } from '../words'
 import FormButton from '../parts/FormButton.vue'
+import { readNames } from '../parts/nameList'
+import NamesInput from '../parts/NamesInput.vue'
 
 // Neighbours who were brought to one table, and what they agreed on.
 type Mediation = Schema['StaffMediationBody']
@@ -21,7 +23,7 @@ const form = reactive({ held_on: dateOf(), place: '', present: '', facts: '', ou
 
 async function store() {
   const { agreement, due_on, ...rest } = form
-  const present = form.present.split(/[、,，;；\s]+/).filter(Boolean)
+  const present = readNames(form.present).names
   const agreed = form.outcome === 'agreed' ? { agreement, ...(due_on && { due_on }) } : {}
   await want(api.POST('/api/v1/staff/complaints/{id}/mediations', { params, body: { ...rest, present, ...agreed } }))
   await mediations.refresh()
@@ -54,7 +56,7 @@ const print = useAction((m: Mediation) => {
   <FormDialog v-if="writing" title="登记调解" deed="登记" :keep="form" :keep-for="id" :run="store" @close="writing = false">
     <DateField v-model="form.held_on" label="日期" required />
     <label>地点<input v-model="form.place" required maxlength="100" /></label>
-    <label class="w">参加人，用顿号隔开<input v-model="form.present" required /></label>
+    <label class="w">参加人，用顿号隔开<NamesInput v-model="form.present" required /></label>
     <label class="w">事情经过<textarea v-model="form.facts" rows="2" required maxlength="2000" /></label>
     <label>结果<select v-model="form.outcome" required><option value="" disabled>请选择</option><option v-for="(words, outcome) in CODES.mediation" :key="outcome" :value="outcome">{{ words }}</option></select></label>
     <template v-if="form.outcome === 'agreed'">

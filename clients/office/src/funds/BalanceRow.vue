@@ -29,7 +29,7 @@ const store = useAction(async () => {
     <td>{{ recorded.as_of && day(recorded.as_of) }}</td>
     <td>
       <form @submit.prevent="store.run()">
-        <HundredthsInput v-model="fen" required :aria-label="home.label + ' 账面余额'" />
+        <div><HundredthsInput v-model="fen" unit="元" required :aria-label="home.label + ' 账面余额'" /></div>
         <button :disabled="store.busy.value" :aria-label="'保存 ' + home.label">保存</button>
       </form>
       <ActionNote :refused="store.refused.value" />
@@ -40,9 +40,10 @@ const store = useAction(async () => {
 <style scoped>
 form {
   display: flex;
+  align-items: flex-start;
   gap: 8px;
 }
-.in {
+form :deep(.in) {
   width: 160px;
   margin: 0;
 }

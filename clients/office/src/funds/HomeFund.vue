@@ -73,7 +73,7 @@ async function reverse(id: string, reason: string) {
         <p class="hint w">须先经业主表决同意筹集维修资金。另一位同事复核后计入余额。</p>
       </FormButton>
       <FormButton words="登记余额" title="登记维修资金余额" :run="storeBalance">
-        <label>账面余额（元）<HundredthsInput v-model="balance.fen" required /></label>
+        <label>账面余额（元）<HundredthsInput v-model="balance.fen" unit="元" required /></label>
         <DateField v-model="balance.as_of" label="对账日期" :max="dateOf()" required />
       </FormButton>
     </div>

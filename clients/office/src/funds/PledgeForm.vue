@@ -111,7 +111,7 @@ const typed = { form, type, name, door, home, giver, ground, balance }
     </label>
     <template v-if="lacksBalance">
       <p class="told w">本户的维修资金余额尚未登记，请对照维修资金对账单填写。</p>
-      <label>账面余额（元）<HundredthsInput v-model="balance.fen" required /></label>
+      <label>账面余额（元）<HundredthsInput v-model="balance.fen" unit="元" required /></label>
       <DateField v-model="balance.as_of" label="对账日期" :max="dateOf()" required />
     </template>
     <p v-else-if="fund.data.value" class="hint w">

@@ -23,7 +23,11 @@ function set(floor: number, value?: number) {
   <div class="w floors">
     <label v-for="floor in shown" :key="floor">
       {{ floor }} 层{{ field === 'percent_bp' ? '比例（%）' : '系数' }}
-      <HundredthsInput :model-value="table[floor]" @update:model-value="set(floor, $event)" />
+      <HundredthsInput
+        :model-value="table[floor]"
+        :unit="field === 'percent_bp' ? '%' : ''"
+        @update:model-value="set(floor, $event)"
+      />
     </label>
   </div>
   <p v-if="field === 'percent_bp'" class="hint w">各层合计 {{ sumOf(Object.values(table)) / 100 }}%，应为 100%。</p>

@@ -60,6 +60,7 @@ function set(home: Share, change: Partial<Household>) {
             v-else-if="sharing.mode === 'fixed'"
             key="fixed"
             :model-value="termsFor(home).fixed_fen"
+            unit="元"
             :aria-label="home.label + ' 约定金额'"
             @update:model-value="set(home, { fixed_fen: $event, coefficient: undefined })"
           />
@@ -75,6 +76,7 @@ function set(home: Share, change: Partial<Household>) {
         <td>
           <HundredthsInput
             :model-value="termsFor(home).compensation_fen"
+            unit="元"
             :aria-label="home.label + ' 获得补偿'"
             @update:model-value="set(home, { compensation_fen: $event })"
           />
@@ -95,7 +97,7 @@ function set(home: Share, change: Partial<Household>) {
 </template>
 
 <style scoped>
-.in {
+td :deep(.in) {
   width: 130px;
   margin: 0;
   padding: 2px 8px;

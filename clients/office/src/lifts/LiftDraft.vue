@@ -169,7 +169,7 @@ const store = useAction(async () => {
           <section class="card">
             <h2>运行费用和工程信息</h2>
             <div class="form">
-              <label>每年运行维护费（元）<HundredthsInput v-model="form.yearly_fen" placeholder="未估算" /></label>
+              <label>每年运行维护费（元）<HundredthsInput v-model="form.yearly_fen" unit="元" placeholder="未估算" /></label>
               <label>
                 运行费分摊
                 <select v-model="form.yearlySharing">

@@ -8,6 +8,8 @@ import DateField from '../parts/DateField.vue'
 import DeedDialog from '../parts/DeedDialog.vue'
 import LoadState from '../parts/LoadState.vue'
 import PageHead from '../parts/PageHead.vue'
+import { readNames } from '../parts/nameList'
+import NamesInput from '../parts/NamesInput.vue'
 import { CODES, dayAndTime } from '../words'
 import AttachDialog from './AttachDialog.vue'
 import BoxDialog from './BoxDialog.vue'
@@ -27,7 +29,9 @@ watch(closedAt, (instant) => instant && (form.received_at = instant))
 const unlogged = computed(() => (motion.data.value?.allowed.includes('check_paper') && entries.data.value?.items.filter(awaitsReceipt).length) || 0)
 const hasRoom = computed(() => log.data.value?.items.some((r) => r.room))
 const asked = ref<'' | 'box' | 'attach'>('')
-const TWO_NAMES = '.*[^、,，\\s][、,，\\s]+[^、,，\\s].*'
+const collectorsProblem = computed(() =>
+  closedAt.value && readNames(form.collectors).names.length === 1 ? '截止后补记的，须有两名经手人' : undefined,
+)
 
 async function refresh() {
   asked.value = ''
@@ -35,7 +39,7 @@ async function refresh() {
 }
 
 const note = useAction(async () => {
-  const collectors = form.collectors.split(/[、,，\s]+/).filter(Boolean)
+  const collectors = readNames(form.collectors).names
   const received_at = closedAt.value ? receivedBy(form.received_at, closedAt.value) : form.received_at
   const body = { ...form, way: form.way as Receipt['way'], sheets: Number(form.sheets), collectors, received_at }
   await want(api.POST('/api/v1/staff/motions/{id}/receipts', { params, body }))
@@ -82,7 +86,7 @@ async function strike(reason: string) {
         <label>张数<input v-model.number="form.sheets" type="number" min="1" required /></label>
         <label class="w">地点<input v-model="form.place" required maxlength="100" placeholder="例如：1栋" /></label>
         <DateField v-model="form.received_at" class="w" label="收到的时间" time />
-        <label class="w">经手人<input v-model="form.collectors" required :pattern="closedAt ? TWO_NAMES : undefined" title="截止后补记的，须有两名经手人" placeholder="两个人的姓名，用顿号隔开" /></label>
+        <label class="w">经手人<NamesInput v-model="form.collectors" required :problem="collectorsProblem" placeholder="两个人的姓名，用顿号隔开" /></label>
       </div>
       <ActionNote :refused="note.refused.value" :done="note.done.value">登记成功。</ActionNote>
       <p class="ends"><button class="go" :disabled="note.busy.value">登记</button></p>

@@ -5,6 +5,8 @@ import { uploadFiles } from '../api/files'
 import { session } from '../api/session'
 import DateField from '../parts/DateField.vue'
 import FileField from '../parts/FileField.vue'
+import { readNames } from '../parts/nameList'
+import NamesInput from '../parts/NamesInput.vue'
 import { CODES, dateOf } from '../words'
 import StepDialog from './StepDialog.vue'
 import { addPaper, hasGap, type Project } from './writes'
@@ -26,7 +28,7 @@ const review = reactive({
   verdict: stored?.verdict ?? ('' as const),
   opinion: stored?.opinion ?? '',
 })
-const names = computed((): string[] => review.names.split(/[、，,；;]/).map((name) => name.trim()).filter(Boolean))
+const names = computed((): string[] => readNames(review.names).names)
 
 function readReview(): Schema['ProjectsNewReview'] | undefined {
   if (review.attendance === 'none') return { names: [] }
@@ -70,7 +72,7 @@ async function store() {
       </label>
       <p v-else class="w soft">居民代表及其意见由街道或社区登记。</p>
       <template v-if="review.attendance === 'some'">
-        <label>代表姓名（用顿号分开，已填 {{ names.length }} 位）<input v-model="review.names" required autocomplete="off" /></label>
+        <label>代表姓名（用顿号分开，已填 {{ names.length }} 位）<NamesInput v-model="review.names" required autocomplete="off" /></label>
         <label>
           总体意见（和人数一起向居民公开）
           <select v-model="review.verdict" required>

@@ -1,4 +1,5 @@
 import type { Finding } from '../parts/tables'
+import { readNames } from '../parts/nameList'
 import type { Rows } from './workbook'
 
 export type { Finding }
@@ -14,7 +15,7 @@ export interface Column {
 const asIs = (text: string) => text
 export const maskName = (text: string) =>
   text.length > 4 ? text : text.slice(0, 1) + '*'.repeat(Math.max(1, text.length - 1)) // an organisation is no person
-const maskNames = (text: string) => text.split(/[、,，;；/]/).map(maskName).join('、')
+const maskNames = (text: string) => readNames(text).names.map(maskName).join('、')
 const maskNumber = (text: string) => '…' + text.slice(-4)
 const maskPhone = (text: string) => (/^1\d{10}$/.test(text) ? text.slice(0, 3) + '****' + text.slice(-4) : text)
 

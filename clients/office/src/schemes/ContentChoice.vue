@@ -4,7 +4,8 @@ import { api, want } from '../api/client'
 import { useQuery } from '../api/query'
 import LoadState from '../parts/LoadState.vue'
 import ChoiceBar from '../parts/ChoiceBar.vue'
-import { toFen, yuan } from '../words'
+import { checkFields } from '../parts/fields'
+import HundredthsInput from '../parts/HundredthsInput.vue'
 import { STATES, type Content, type Entry } from './scheme'
 
 // What may be renovated, class by class, beside what residents wished for and
@@ -18,6 +19,12 @@ const classes = computed(() => Object.fromEntries((catalogue.data.value?.classes
 const chosen = ref('')
 const open = computed(() => chosen.value || (catalogue.data.value?.classes[0]?.code ?? ''))
 const contents = computed(() => (catalogue.data.value?.contents ?? []).filter((c) => c.class === open.value && !c.retired))
+
+const table = ref<HTMLElement>()
+/** Another class would hide a field that cannot be read. */
+function openClass(code: string) {
+  if (checkFields(table.value)) chosen.value = code
+}
 
 const entryOf = (c: Content) => entries.value.find((e) => e.code === c.code)
 function set(c: Content, change: Partial<Entry>) {
@@ -36,16 +43,32 @@ const valueOf = (event: Event) => (event.target as HTMLInputElement).value
   <section class="card">
     <h2>改造内容 <small>已选 {{ entries.length }} 项</small></h2>
     <LoadState :data="catalogue.data.value" :failed="catalogue.failed.value" @again="catalogue.refresh">
-      <ChoiceBar :model-value="open" :choices="classes" label="类别" @update:model-value="chosen = $event" />
-      <table class="t tight">
+      <ChoiceBar :model-value="open" :choices="classes" label="类别" @update:model-value="openClass" />
+      <table ref="table" class="t tight">
         <thead><tr><th>内容</th><th>居民意见</th><th>安排</th><th class="n">数量</th><th class="n">概算（元）</th></tr></thead>
         <tbody>
           <tr v-for="c in contents" :key="c.code">
             <td class="name"><label><input type="checkbox" :checked="!!entryOf(c)" @change="toggle(c)" />{{ c.name }}</label></td><td class="soft">{{ wishOf(c) }}</td>
             <template v-if="entryOf(c)">
               <td><select class="in" :aria-label="c.name + '安排'" :value="entryOf(c)!.state" @change="set(c, { state: valueOf($event) as Entry['state'] })"><option v-for="(words, state) in STATES" :key="state" :value="state">{{ words }}</option></select></td>
-              <td class="n"><input class="in short" inputmode="decimal" :aria-label="c.name + '的数量'" :value="(entryOf(c)!.quantity_hundredths ?? 0) / 100 || ''" @change="set(c, { quantity_hundredths: toFen(valueOf($event)) })" /> {{ c.unit }}</td>
-              <td class="n"><input class="in" inputmode="decimal" :aria-label="c.name + '的概算，元'" :value="entryOf(c)!.estimate_fen ? yuan(entryOf(c)!.estimate_fen!) : ''" @change="set(c, { estimate_fen: toFen(valueOf($event)) })" /></td>
+              <td class="n">
+                <HundredthsInput
+                  :model-value="entryOf(c)!.quantity_hundredths || undefined"
+                  class="short"
+                  :unit="c.unit"
+                  :aria-label="c.name + '的数量'"
+                  @update:model-value="set(c, { quantity_hundredths: $event ?? 0 })"
+                />
+                {{ c.unit }}
+              </td>
+              <td class="n">
+                <HundredthsInput
+                  :model-value="entryOf(c)!.estimate_fen || undefined"
+                  unit="元"
+                  :aria-label="c.name + '的概算，元'"
+                  @update:model-value="set(c, { estimate_fen: $event ?? 0 })"
+                />
+              </td>
             </template>
             <td v-else colspan="3" />
           </tr>
@@ -59,7 +82,8 @@ const valueOf = (event: Event) => (event.target as HTMLInputElement).value
 .t { margin-top: 10px; }
 .name label { font-size: 14px; color: var(--ink); }
 .name input { display: inline; width: auto; margin: 0 8px 0 0; }
-.in { display: inline; width: 110px; margin: 0; padding: 2px 8px; text-align: right; }
-select.in { text-align: left; }
-.short { width: 70px; }
+td :deep(.in) { display: inline; width: 110px; margin: 0; padding: 2px 8px; text-align: right; }
+.t td select.in { text-align: left; }
+td :deep(.short) { width: 70px; }
+td :deep(.problem) { width: 110px; margin-left: auto; }
 </style>

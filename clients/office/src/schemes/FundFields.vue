@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import YuanField from '../parts/YuanField.vue'
+import { keyOfRow } from '../parts/fields'
 import { CODES, yuan } from '../words'
 import { describeEstimate } from './estimate'
 import { SOURCES, type Fund } from './scheme'
@@ -19,7 +20,7 @@ function setSource(fund: Fund, source: Fund['source']) {
 <template>
   <section class="card">
     <h2>计划资金来源 <small :class="{ late: gap > 0 }">概算 {{ describeEstimate(estimate) }}{{ gap > 0 ? `，还差 ${yuan(gap)} 元` : '' }}</small></h2>
-    <div v-for="(fund, i) in funds" :key="i" class="fund">
+    <div v-for="fund in funds" :key="keyOfRow(fund)" class="fund">
       <label>来源<select :value="fund.source" @change="setSource(fund, ($event.target as HTMLSelectElement).value as Fund['source'])"><option value="" disabled>请选择</option><option v-for="(words, source) in SOURCES" :key="source" :value="source">{{ words }}</option></select></label>
       <YuanField v-model="fund.amount_fen" label="金额" required />
       <button type="button" class="link" :aria-label="'删除' + (SOURCES[fund.source] ?? '这一笔')" @click="funds = funds.filter((f) => f !== fund)">删除</button>

@@ -14,6 +14,7 @@ import DateField from '../parts/DateField.vue'
 import FileField from '../parts/FileField.vue'
 import LoadState from '../parts/LoadState.vue'
 import PageHead from '../parts/PageHead.vue'
+import { checkFields } from '../parts/fields'
 import ContentChoice from './ContentChoice.vue'
 import FundFields from './FundFields.vue'
 import { draftOf, newDraft, type Draft } from './scheme'
@@ -44,7 +45,9 @@ const stored = useQuery(async () => {
 const wasShown = computed(() => !!stored.data.value?.published_at)
 const estimate = computed(() => draft.contents.reduce((sum, c) => sum + (c.state === 'planned' ? (c.estimate_fen ?? 0) : 0), 0))
 
+const fields = ref<HTMLElement>()
 const save = useAction(async (thenPublish: boolean) => {
+  if (!checkFields(fields.value)) return
   if (thenPublish && !draft.contents.length) throw new Refusal(422, 'invalid', '请先勾选改造内容。')
   if (draft.funds.some((f) => !f.source || (f.source === 'fiscal' && !f.ground))) throw new Refusal(422, 'invalid', '请选择每笔资金的来源；财政资金还要选择出资依据。')
   for (const file of drawings.value.splice(0)) draft.drawings.push({ file_id: await uploadFile(file), title: file.name.slice(0, 100) })
@@ -71,7 +74,7 @@ const placed = (name: string) => {
     </PageHead>
     <ActionNote class="note" :refused="save.refused.value" />
     <KeptNote :kept="kept" />
-    <div :key="kept.turn" class="cols">
+    <div :key="kept.turn" ref="fields" class="cols">
       <ContentChoice v-model="draft.contents" :scope="scope" />
       <div class="stack">
         <section class="card">

@@ -1,4 +1,5 @@
 // Money and areas in words; what is computed with stays in fen.
+import { readSum, type NumberReading } from '../../../shared/numbers'
 
 /** yuanAndFen is 36,750.00元, for sums that stand in a column. */
 export function yuanAndFen(fen: number): string {
@@ -10,11 +11,10 @@ export function yuanAndFen(fen: number): string {
 /** yuan is 36,750元 or 41,176.47元: never rounded. */
 export const yuan = (fen: number): string => yuanAndFen(fen).replace('.00元', '元')
 
-/** parseYuan reads a typed sum as fen; undefined unless it is above zero and has at most two decimals. */
-export function parseYuan(typed: string): number | undefined {
-  const text = typed.replace(/[０-９．]/g, (c) => String.fromCharCode(c.charCodeAt(0) - 0xfee0)).replace('。', '.').trim()
-  const [, whole, decimals = ''] = /^(\d{1,9}|\d{1,3}(?:,\d{3}){1,2})(?:\.(\d{0,2}))?元?$/.exec(text) ?? []
-  return (whole && Number(whole.replace(/,/g, '') + decimals.padEnd(2, '0'))) || undefined
+/** readPositiveSum reads a typed sum as fen, and refuses zero. */
+export function readPositiveSum(typed: string): NumberReading {
+  const sum = readSum(typed)
+  return sum.value === 0 ? { problem: '请填大于0的数' } : sum
 }
 
 /** area is 94.75平方米. */

@@ -8,9 +8,10 @@ import NotHandedIn from '../../parts/NotHandedIn.vue'
 import Opening from '../../parts/Opening.vue'
 import Screen from '../../parts/Screen.vue'
 import { replaceBy } from '../../platform/navigate'
+import { sumInputType } from '../../platform/sumInput'
 import { useLift } from '../../use/lift'
 import { useWrite } from '../../use/write'
-import { parseYuan, yuan } from '../../words/amounts'
+import { readPositiveSum, yuan } from '../../words/amounts'
 import { homesIn } from '../../words/lift'
 import { isVoteOver, whyNothingToPay } from '../../words/liftsteps'
 
@@ -28,10 +29,11 @@ const fund = ref(false) // paid from the housing fund
 const all = computed(() => (plan.value ? homesIn(plan.value) : 0))
 const label = computed(() => wills.find((w) => w.will === will.value)?.label)
 const fundPays = computed(() => !!mine.value && mine.value.housing_fund_at_most_fen >= mine.value.share_fen)
-const limit = computed(() => parseYuan(most.value))
+const sum = computed(() => readPositiveSum(most.value))
+const limit = computed(() => sum.value.value)
 const mistake = computed(() => {
   if (!setsConditions.value || !most.value.trim() || !mine.value) return ''
-  if (!limit.value) return '最多出多少，请填一个数，或者不填'
+  if (!limit.value) return sum.value.problem ?? ''
   return limit.value < mine.value.share_fen ? `这个方案要您家出${yuan(mine.value.share_fen)}，比您填的多` : ''
 })
 const declined = ref(false)
@@ -101,7 +103,8 @@ function handIn() {
         v-model="most"
         class="input"
         aria-label="您家最多出多少元"
-        type="digit"
+        :type="sumInputType()"
+        inputmode="decimal"
         placeholder-class="hint"
         placeholder="可以不填"
       />

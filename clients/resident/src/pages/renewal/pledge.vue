@@ -7,10 +7,11 @@ import FormScreen from '../../parts/FormScreen.vue'
 import MessageScreen from '../../parts/MessageScreen.vue'
 import Opening from '../../parts/Opening.vue'
 import { replaceBy } from '../../platform/navigate'
+import { sumInputType } from '../../platform/sumInput'
 import { onPageLoad } from '../../platform/params'
 import { useHousehold } from '../../use/household'
 import { useWrite } from '../../use/write'
-import { parseYuan, yuan } from '../../words/amounts'
+import { readPositiveSum, yuan } from '../../words/amounts'
 
 const title = '为改造出一份'
 const { id, home, otherHomes, overview, readParams, failed, show } = useHousehold('estate_id')
@@ -28,7 +29,8 @@ const sources = computed<Record<string, string>>(() => ({
   in_kind: '出工、出物',
 }))
 const question = computed(() => (source.value === 'in_kind' ? '大约值多少元？' : '您家愿意出多少元？'))
-const fen = computed(() => parseYuan(typed.value))
+const sum = computed(() => readPositiveSum(typed.value))
+const fen = computed(() => sum.value.value)
 const chooseSource = (value: string) => (source.value = value as typeof source.value)
 
 function send() {
@@ -53,13 +55,13 @@ onPageLoad((params) => {
     :write="write"
     :button="fen ? `提交：愿意出${yuan(fen)}` : '先填一个数'"
     :ready="!!fen"
-    :mistake="typed.trim() && !fen ? '请填大于0的数，比如200或200.50' : ''"
+    :mistake="sum.problem ?? ''"
     hint="现在不用交钱。交钱以前可以收回"
     @send="send"
   >
     <view class="ask">{{ question }}</view>
     <view class="field">
-      <input v-model="typed" class="input" :aria-label="question" type="digit" :maxlength="12" />
+      <input v-model="typed" class="input" :aria-label="question" :type="sumInputType()" inputmode="decimal" />
     </view>
     <view class="lead">以前这样答应过的，以这次的数为准。</view>
     <button class="more" @click="source = undefined">‹ 换一种出法</button>
