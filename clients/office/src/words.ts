@@ -16,8 +16,6 @@ export const homeArea = (squareMetres: number | null) => (squareMetres ? area(sq
 export const votersArea = (of: { heads: number; area_m2: number }) =>
   of.area_m2 ? area(of.area_m2) : of.heads ? '不明' : '—'
 export const yuan = (fen: number) => twoDecimals.format(fen / 100)
-/** The fen of an amount typed in yuan; 0 where it is no number. */
-export const toFen = (typed: string) => Math.round(Number(typed.replace(/[,，\s元]/g, '')) * 100) || 0
 
 const DAY = 86_400_000
 const EAST = 8 * 3_600_000 // China has one time zone; the computer's own may be set wrongly
