@@ -107,6 +107,9 @@ func (s *Service) makeCertificates(ctx context.Context, caller model.Caller, p *
 		if h != nil {
 			c.Owners = h.listNames(group[0].payer, func(m *registry.Member) bool { return h.mayReadName(caller, m) })
 		}
+		if h != nil && slices.ContainsFunc(group, h.isPayerInDoubt) {
+			c.Owners = nil
+		}
 		if h != nil && state != nil && slices.ContainsFunc(group, func(c *contribution) bool { return !c.pledge.IsGift() }) {
 			c.Share = new(certifiedShare(state, group))
 		}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"time"
 
 	"gorm.io/gorm"
 
@@ -15,7 +16,9 @@ import (
 // household says who of a home's people promised, owes and paid.
 type household struct {
 	*registry.Household
-	sellers []model.SellerAccount
+	sellers   []model.SellerAccount
+	corrected []string // see readCorrected
+	now       time.Time
 }
 
 // readHouseholds reads the homes of some pledges, by their ids. Other contributors have none.
@@ -34,7 +37,10 @@ func (s *Service) readHouseholds(tx *gorm.DB, pledges []model.Pledge) (map[strin
 			return nil, err
 		}
 		for id, h := range read {
-			out[id] = &household{Household: h}
+			out[id] = &household{Household: h, now: s.Now()}
+			if err := out[id].readCorrected(tx); err != nil {
+				return nil, err
+			}
 		}
 		var sellers []model.SellerAccount
 		if err := tx.Raw("SELECT * FROM seller_accounts WHERE property_id IN ?", some).Scan(&sellers).Error; err != nil {
@@ -76,6 +82,9 @@ func (h *household) isPersonal(p *model.Pledge) bool {
 
 // promiserOf is who made a pledge. For a row without a payer it is the author, or the owners of its day.
 func (h *household) promiserOf(p *model.Pledge) model.Payer {
+	if author := h.unlistedAuthor(p, p.UpdatedAt); author != "" && !h.isPersonal(p) {
+		return author
+	}
 	switch a := h.AccountOf(p.ResidentID); {
 	case p.Payer != "":
 		return p.Payer
@@ -96,11 +105,11 @@ func (h *household) holderOf(p *model.Pledge) model.Payer {
 	if h.isPersonal(p) {
 		return h.promiserOf(p)
 	}
-	return cmp.Or(p.KeptBy, h.owners())
+	return cmp.Or(p.KeptBy, h.unlistedAuthor(p, h.now), h.owners())
 }
 
-// payerOf is who paid a voucher or got it back. For a row without a payer it is the giver, or the owners of its day.
-func (h *household) payerOf(p *model.Pledge, v *model.Voucher) model.Payer {
+// recordedPayerOf is the payer stored with a voucher. For a row without one it is the giver, or the owners of its day.
+func (h *household) recordedPayerOf(p *model.Pledge, v *model.Voucher) model.Payer {
 	cameLater := p.ResidentID != "" && !slices.ContainsFunc(h.Accounts, func(a registry.Account) bool {
 		return a.ResidentID == p.ResidentID && !a.CreatedAt.After(v.EnteredAt)
 	})

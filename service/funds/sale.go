@@ -66,7 +66,8 @@ func (s *Service) passOnShares(r *endings.Run, d *registry.Departure) error {
 	if err := s.notifyOfDebts(r.Tx, all, ""); err != nil { // a buyer may have been bound before the sale was recorded
 		return err
 	}
-	return doubtPayers(r, d, "过户日之后已有款项记在原产权人名下", "v.on_date > ?", r.HappenedOn)
+	return doubtPayers(r, d, "过户日之后已有款项记在原产权人名下",
+		"v.on_date > ? AND (v.payer = '' OR v.payer <> pledges.resident_id)", r.HappenedOn)
 }
 
 // NotifyNewOwner tells an owner who has just been bound what they owe with the home.

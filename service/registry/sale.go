@@ -64,7 +64,10 @@ func (s *Service) ChangeOwners(ctx context.Context, tx *gorm.DB, caller model.Ca
 			q.Cause = CauseImport
 		}
 	}
-	if err := s.saveOwners(tx, revisions); err != nil || len(sales) == 0 {
+	if err := s.saveOwners(tx, revisions); err != nil {
+		return nil, err
+	}
+	if err := s.linkUnlisted(tx, revisions); err != nil || len(sales) == 0 {
 		return nil, err
 	}
 	q.Input = sales

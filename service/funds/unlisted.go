@@ -1,0 +1,100 @@
+package funds
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"gorm.io/gorm"
+
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/service/endings"
+	"gongdi/service/registry"
+)
+
+// A clerk can pass an owner whom the list lacks. The listed owners may then have sold long ago, so the list alone does
+// not say whose money comes in.
+
+// readCorrected reads the vouchers whose payer the office has named, where that matters.
+func (h *household) readCorrected(tx *gorm.DB) error {
+	for _, a := range h.Accounts {
+		if a.DecidedAt == nil || len(h.UnlistedAt(*a.DecidedAt)) == 0 {
+			continue
+		}
+		err := tx.Raw("SELECT e.subject_id FROM "+endings.Effective+" e WHERE e.page_id = ? AND e.kind = ?", a.PropertyID,
+			KindVoucherPayer).Scan(&h.corrected).Error
+		if err != nil {
+			return fmt.Errorf("read the corrected payers of home %s: %w", a.PropertyID, err)
+		}
+		break
+	}
+	return nil
+}
+
+// unlistedAuthor returns the author of a pledge if the list lacked her at an instant; else it is empty.
+func (h *household) unlistedAuthor(p *model.Pledge, at time.Time) model.Payer {
+	for _, a := range h.UnlistedAt(at) {
+		if a.ResidentID == p.ResidentID {
+			return model.NewPayer(a.MemberID())
+		}
+	}
+	return ""
+}
+
+// unlistedPayers returns the owners whom the list lacked and who may have paid a voucher.
+func (h *household) unlistedPayers(p *model.Pledge, v *model.Voucher) []*registry.Account {
+	if p.KeptBy != "" || h.isPersonal(p) || slices.Contains(h.corrected, v.ID) {
+		return nil
+	}
+	return slices.DeleteFunc(h.UnlistedAt(v.EnteredAt), func(a *registry.Account) bool {
+		return v.OnDate < quantity.DateOf(*a.DecidedAt)
+	})
+}
+
+// payerOf is who paid a voucher or got it back. An owner whom the list lacked is the payer if the pledge is hers, or
+// once the list says that she has replaced those whom it named.
+func (h *household) payerOf(p *model.Pledge, v *model.Voucher) model.Payer {
+	recorded := h.recordedPayerOf(p, v)
+	if a := h.AccountOf(string(recorded)); a != nil && !h.isPersonal(p) {
+		return h.listedAs(a)
+	}
+	unlisted := h.unlistedPayers(p, v)
+	var buyers []string
+	for _, a := range unlisted {
+		if a.ResidentID == p.ResidentID {
+			return model.NewPayer(a.MemberID())
+		}
+		if a.OwnerID != "" && !recorded.Overlaps(h.owners()) {
+			buyers = append(buyers, a.OwnerID)
+		}
+	}
+	if len(buyers) > 0 {
+		return model.NewPayer(buyers...)
+	}
+	return recorded
+}
+
+// listedAs returns an account's person under the id that the list has given her since.
+func (h *household) listedAs(a *registry.Account) model.Payer {
+	if a.Active {
+		return model.NewPayer(a.MemberID())
+	}
+	return model.NewPayer(a.ResidentID)
+}
+
+// isPayerInDoubt reports whether money that stands under the listed owners may be that of an owner whom the list still
+// lacks. Its certificate then names the home and no person.
+func (h *household) isPayerInDoubt(c *contribution) bool {
+	p := &c.pledge.Pledge
+	isStillUnlisted := func(a *registry.Account) bool { return a.OwnerID == "" }
+	if !c.payer.Overlaps(h.owners()) {
+		return false
+	}
+	if len(c.vouchers) == 0 {
+		return p.ResidentID == "" && !h.isPersonal(p) && slices.ContainsFunc(h.UnlistedAt(h.now), isStillUnlisted)
+	}
+	return slices.ContainsFunc(c.vouchers, func(v model.Voucher) bool {
+		return slices.ContainsFunc(h.unlistedPayers(p, &v), isStillUnlisted)
+	})
+}

@@ -1,0 +1,96 @@
+package registry
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	"gorm.io/gorm"
+
+	"gongdi/model"
+)
+
+// IsUnlisted is the condition on a binding, given by its alias, that a clerk has passed it as an owner's and that it
+// is linked to nobody on the list.
+func IsUnlisted(alias string) string {
+	return fmt.Sprintf(`%[1]s.proof = 'in_person' AND %[1]s.owner_id = '' AND %[1]s.relation = 'owner'
+AND %[1]s.status = 'verified' AND %[1]s.representation_id = ''`, alias)
+}
+
+// FindNamesake returns the id of the one owner with a name; empty if there is none, or are several.
+func (s *Service) FindNamesake(owners []model.Owner, name string) string {
+	index := s.NameIndex(name)
+	found := slices.DeleteFunc(slices.Clone(owners), func(o model.Owner) bool { return o.NameIndex != index })
+	if name == "" || len(found) != 1 {
+		return ""
+	}
+	return found[0].ID
+}
+
+// linkUnlisted links the unlisted bindings of revised homes to the owners who now have their names. It runs before a
+// sale's consequences, which would take such a buyer for the seller.
+func (s *Service) linkUnlisted(tx *gorm.DB, revisions []*Revision) error {
+	var homes []string
+	owners := map[string][]model.Owner{}
+	for _, r := range revisions {
+		homes = append(homes, r.Property.ID)
+		owners[r.Property.ID] = r.Owners
+	}
+	bound, err := readBindings(tx, "b.property_id IN ? AND "+IsUnlisted("b"), homes)
+	if err != nil {
+		return err
+	}
+	for _, b := range bound {
+		name, err := s.Vault.Reveal(BoundNameField, b.Name)
+		if err != nil {
+			return fmt.Errorf("read binding %s: %w", b.ID, err)
+		}
+		ownerID := s.FindNamesake(owners[b.PropertyID], name)
+		if ownerID == "" {
+			continue
+		}
+		if err := tx.Exec("UPDATE bindings SET owner_id = ? WHERE id = ?", ownerID, b.ID).Error; err != nil {
+			return fmt.Errorf("link binding %s to its owner: %w", b.ID, err)
+		}
+	}
+	return nil
+}
+
+// PlanOwners validates a correction of a home's owners, or a transfer if t.On is set, and stores nothing.
+// The revision's owners are in the order of t.Owners.
+func (s *Service) PlanOwners(tx *gorm.DB, propertyID string, t Transfer) (*Revision, error) {
+	if t.On != "" {
+		return s.planTransfer(tx, propertyID, t)
+	}
+	r, err := s.correctHome(tx, propertyID, Correction{Owners: t.Owners})
+	if err != nil {
+		return nil, err
+	}
+	r.Entry.Reason = t.Reason
+	return r, nil
+}
+
+// StoreOwners stores what PlanOwners returned, and returns its consequences.
+func (s *Service) StoreOwners(ctx context.Context, tx *gorm.DB, caller model.Caller, r *Revision) ([]string, error) {
+	return s.storeChange(ctx, tx, caller, r)
+}
+
+// UnlistedAt returns the present owners' accounts that a clerk had passed by an instant, and whose person the list
+// did not have then, under any spelling.
+func (h *Household) UnlistedAt(at time.Time) (accounts []*Account) {
+	listed := h.OwnersListedAt(at.Add(time.Millisecond))
+	for i := range h.Accounts {
+		a := &h.Accounts[i]
+		isPassed := a.Active && a.Relation == model.RelationOwner && a.Proof == model.ProofInPerson
+		if !isPassed || a.RepresentationID != "" || a.DecidedAt == nil || a.DecidedAt.After(at) {
+			continue
+		}
+		name := NameKey(h.Member(a.ResidentID).Name)
+		isHer := func(id string) bool { return id == a.OwnerID || NameKey(h.Member(id).Name) == name }
+		if !slices.ContainsFunc(listed, isHer) {
+			accounts = append(accounts, a)
+		}
+	}
+	return accounts
+}
