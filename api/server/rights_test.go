@@ -638,6 +638,8 @@ var who = map[string]string{
 	"POST /api/v1/staff/properties/{id}/reveal":                                       "street community",
 	"POST /api/v1/staff/properties/{id}/complaints/reveal":                            "street community",
 	"GET /api/v1/staff/bindings":                                                      "street community",
+	"GET /api/v1/staff/bindings/{id}":                                                 "street community",
+	"GET /api/v1/staff/bindings/{id}/files/{file_id}":                                 "street community",
 	"POST /api/v1/staff/bindings/{id}/verify":                                         "street community",
 	"POST /api/v1/staff/bindings/{id}/reject":                                         "street community",
 	"POST /api/v1/staff/motions":                                                      "street community",

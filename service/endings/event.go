@@ -127,6 +127,12 @@ func (r *Run) AddTask(text, link string) error {
 // Effective stands for a table in other packages' queries: the endings that are in effect.
 const Effective = "(SELECT * FROM endings WHERE status = 'effective')"
 
+// IsProposed is the condition that an ending of a kind waits for its second person; subject is a column of ids.
+func IsProposed(kind, subject string) string {
+	return "EXISTS (SELECT 1 FROM endings w WHERE w.subject_id = " + subject + " AND w.kind = '" + kind +
+		"' AND w.status = 'proposed')"
+}
+
 // MoveEstate moves the endings of an estate to another community, the one that is running included.
 func (r *Run) MoveEstate(areaCode string) error {
 	r.AreaCode = areaCode

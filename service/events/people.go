@@ -26,7 +26,7 @@ var (
 
 func (s *Services) peopleEvents() []endings.Event {
 	return []endings.Event{s.bindingEndEvent(), s.deathEvent(), s.saleEvent(), s.Doubts.NewStrikeEvent(),
-		s.Doubts.NewEvent()}
+		s.Doubts.NewEvent(), s.mendingEvent()}
 }
 
 const peopleColumns = "property_id owner_id binding_id"

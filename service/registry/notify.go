@@ -15,7 +15,7 @@ const (
 	MessageGone      = "binding_gone"     // the home is no longer on a list
 
 	messageUnbound       = "binding_ended" // by the office
-	messageOwnersChanged = "home_changed"  // to the owners who stay
+	MessageOwnersChanged = "home_changed"  // to the owners who stay
 )
 
 // pushTexts are what the phone shows of them: no home, no reason.
@@ -28,7 +28,7 @@ var pushTexts = map[string]string{
 	MessageGone:      "名册要重做，请过几天再绑定",
 
 	messageUnbound:       "您的房子解除绑定了，请看一看",
-	messageOwnersChanged: "您家的登记有变动，请看一看",
+	MessageOwnersChanged: "您家的登记有变动，请看一看",
 }
 
 // NewNotification returns a message about a binding.

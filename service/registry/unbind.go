@@ -273,7 +273,7 @@ func NotifyOwners(applied, reverted string) endings.Consequence {
 			var told []model.InboxMessage
 			for _, b := range owners {
 				if !slices.ContainsFunc(d.Bindings, func(past PastBinding) bool { return past.ID == b.ID }) {
-					told = append(told, b.newMessage(messageOwnersChanged, text).For([]string{b.ResidentID}, r.Now)...)
+					told = append(told, b.newMessage(MessageOwnersChanged, text).For([]string{b.ResidentID}, r.Now)...)
 				}
 			}
 			if len(told) > 0 {

@@ -10,6 +10,7 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/complaints"
+	"gongdi/service/registry"
 	"gongdi/service/registry/binding"
 	"gongdi/service/safety"
 	"gongdi/service/voting/doors"
@@ -171,7 +172,10 @@ var workKinds = []workKind{
 	{"endings", "变更登记待复核", "/endings?open=true", model.HandleEndings, endingsWaiting},
 	{"ending_tasks", "变更后续事项待处理", "/endings?open=true", model.ReviewEndings, endingTasks},
 	{"bindings", "住户身份待核实", "/bindings?status=pending", model.DecideBindings, homes +
-		fmt.Sprintf(atHome, "bindings", "x.status = 'pending'")},
+		fmt.Sprintf(atHome, "bindings", "x.status = 'pending' AND NOT "+binding.AwaitsSecond("x"))},
+	{"bindings_unlisted", "已通过的产权人不在名册上，待更正名册", "/bindings?queue=unlisted", model.DecideBindings, homes +
+		fmt.Sprintf(atHome, "bindings",
+			registry.IsUnlisted("x")+" AND "+registry.Living+" AND NOT "+binding.AwaitsSecond("x"))},
 	{"wrong_tries", "有人反复试填他人信息绑定房屋，请电话核实", "/wrong-tries", model.DecideBindings, homes +
 		fmt.Sprintf(atHome, "("+binding.GuessedHomes+")", "1 = 1")},
 	{"representations", "代表、监护等身份待审核", "/representations?status=pending", model.DecideBindings, homes +

@@ -32,6 +32,27 @@ func RequireSecondDuringVote(r *endings.Run, d *registry.Departure) error {
 	return err
 }
 
+// IsRunningAt reports whether a home is on the roll of a vote that is not sealed.
+func IsRunningAt(r *endings.Run, propertyID string) (bool, error) {
+	votes, err := findRunningVotes(r, &registry.Departure{Homes: []string{propertyID}})
+	return len(votes) > 0, err
+}
+
+// ProposeCoOwner proposes to correct the rolls of a home's running votes, which lack one of its co-owners.
+func (s *Service) ProposeCoOwner(r *endings.Run, propertyID string) error {
+	homes := []string{propertyID}
+	votes, err := findRunningVotes(r, &registry.Departure{Homes: homes})
+	if err != nil {
+		return err
+	}
+	for _, m := range votes {
+		if err := s.proposeOwners(r, m.ID, homes, "名册漏列了共有人", "表决“"+m.Title+"”的名册漏列了这位共有人"); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
 // FollowSale proposes to correct the roll of each running vote that was published after the day of a sale. A vote of
 // before stays the seller's.
 func (s *Service) FollowSale() endings.Consequence {
@@ -46,22 +67,26 @@ func (s *Service) followSale(r *endings.Run, d *registry.Departure) error {
 	for _, m := range votes {
 		if r.HappenedOn >= quantity.DateOf(*m.PublishedAt) {
 			r.Describe("正在进行的表决“%s”名册不变，仍由名册上的产权人或其继承人参加", m.Title)
-		} else if err := s.proposeBuyers(r, m.ID, d.Homes); err != nil {
+			continue
+		}
+		reason := "房屋已于" + r.HappenedOn.Words() + "过户，早于表决发布"
+		if err := s.proposeOwners(r, m.ID, d.Homes, reason, "过户早于表决“"+m.Title+"”发布"); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-func (s *Service) proposeBuyers(r *endings.Run, motionID string, homes []string) error {
+// proposeOwners proposes a roll correction with a reason; finding begins the sentence that the clerk reads.
+func (s *Service) proposeOwners(r *endings.Run, motionID string, homes []string, reason, finding string) error {
 	m, err := s.LockMotion(r.Tx, motionID)
 	if err != nil {
 		return err
 	}
-	_, err = s.Roll.ProposeIn(r.Ctx, r.Tx, r.Caller, m, homes, "房屋已于"+r.HappenedOn.Words()+"过户，早于表决发布", nil)
+	_, err = s.Roll.ProposeIn(r.Ctx, r.Tx, r.Caller, m, homes, reason, nil)
 	if refusal, isRefused := errors.AsType[*fault.Error](err); isRefused {
-		return r.AddTask("过户早于表决“"+m.Title+"”发布，但未能提出名册更正（"+refusal.Detail+"），请核对名册", "/motions/"+m.ID)
+		return r.AddTask(finding+"，但未能提出名册更正（"+refusal.Detail+"），请核对名册", "/motions/"+m.ID)
 	}
-	r.Describe("过户早于表决“%s”发布，提出名册更正；另一名工作人员在表决页面确认后，由新产权人参加", m.Title)
+	r.Describe("%s，提出名册更正；另一名工作人员在表决页面确认后，新产权人可以参加", finding)
 	return err
 }

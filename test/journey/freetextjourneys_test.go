@@ -47,6 +47,7 @@ var journeysWithPersonalTexts = []func(*testing.T){
 	TestCorrectingEachKindOfRecord,
 	TestCountingDayAttachesPapersToOneReceipt,
 	TestDepartureOfAStrangerWithTheOwnersOldPhone,
+	TestMendingOneClerkCorrectsANameWhoseDigitsMatched,
 	TestDoubtsFollowPapersDatedAfterTheOnlyOwnersDeath,
 	TestFiguresAreThoseOfTheCodedData,
 	TestFromAListInExcelToACheckedResult,

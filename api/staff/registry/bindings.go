@@ -2,12 +2,14 @@ package registry
 
 import (
 	"context"
+	"fmt"
 	"net/http"
 	"time"
 
 	"gongdi/api"
 	"gongdi/api/staff"
 	"gongdi/model"
+	"gongdi/model/rule/roster"
 	"gongdi/service/registry/binding"
 )
 
@@ -32,12 +34,19 @@ type caseBody struct {
 	PhoneMasked string             `json:"phone_masked"`
 	Owners      []binding.Likeness `json:"owners" doc:"the home's owners in the roster, and what of the request matches them"`
 	EndedBefore bool               `json:"ended_before" doc:"the office has ended a binding of this account to this home"`
+	Unlisted    bool               `json:"unlisted" doc:"passed as an owner, and not yet on the list"`
+	NeedsSecond bool               `json:"needs_second" doc:"one clerk has passed it with a change of the list"`
 }
 
 func (h *handlers) registerBindings(a *api.API) {
 	const tag = "绑定审核"
 	api.Handle(a, staff.GetRoute("/bindings", tag, "residents' ties to homes of one's area, the oldest first",
 		model.DecideBindings), h.listBindings)
+	api.Handle(a, h.onCase(staff.GetRoute("/bindings/{id}", tag,
+		"an undecided request beside the list, with names and her number in full; logged", model.DecideBindings)),
+		h.openBinding)
+	api.Handle(a, h.onCase(staff.GetRoute("/bindings/{id}/files/{file_id}", tag, "an applicant's photo; logged",
+		model.DecideBindings)), h.showTitlePhoto)
 	api.Handle(a, staff.GetRoute("/wrong-tries", tag,
 		"homes whose owners somebody keeps guessing at, with the telephones to call; logged", model.DecideBindings),
 		h.listWrongTries)
@@ -48,7 +57,8 @@ func (h *handlers) registerBindings(a *api.API) {
 		return h.Registry.HasProperty(ctx, caller, param("property_id"))
 	}
 	api.Handle(a, followed, h.followUpTries)
-	api.Handle(a, h.onCase(staff.PostRoute("/bindings/{id}/verify", tag, "accept who has shown in person who they are",
+	api.Handle(a, h.onCase(staff.PostRoute("/bindings/{id}/verify", tag,
+		"accept who has shown who they are, and put an owner whom the list lacks on it",
 		model.DecideBindings)), h.verifyBinding)
 	api.Handle(a, h.onCase(staff.PostRoute("/bindings/{id}/reject", tag,
 		"refuse, with the reason that the resident is told",
@@ -66,22 +76,28 @@ func (h *handlers) onCase(r api.Route) api.Route {
 
 func (h *handlers) listBindings(ctx context.Context, in *struct {
 	api.Page
-	Status   model.BindingStatus `query:"status" enum:"@binding_status"`
-	EstateID string              `query:"estate_id" maxLength:"64"`
+	Status     model.BindingStatus `query:"status" enum:"@binding_status"`
+	EstateID   string              `query:"estate_id" maxLength:"64"`
+	PropertyID string              `query:"property_id" maxLength:"64"`
+	Queue      string              `query:"queue" enum:"unlisted,review,decided" doc:"owners who were passed and are not on the list; what waits for a second person; or what a person decided, the latest first"`
+	Masked     bool                `query:"masked" doc:"mask the names; else reading them is logged"`
 }) (*api.Body[api.List[caseBody]], error) {
 	cases, total, err := h.Bindings.CasesOf(ctx, api.Caller(ctx), binding.Cases{
-		Status: in.Status, EstateID: in.EstateID, Page: toPage(in.Page),
+		Status: in.Status, EstateID: in.EstateID, PropertyID: in.PropertyID, Queue: in.Queue, Page: toPage(in.Page),
 	})
 	if err != nil {
 		return nil, err
 	}
+	if in.Masked {
+		for i := range cases {
+			cases[i].Name = roster.MaskName(roster.Person, cases[i].Name)
+		}
+	} else if len(cases) > 0 {
+		if err := h.Bindings.LogReading(ctx, api.Caller(ctx), "", fmt.Sprintf("%d 位申请人的姓名", len(cases))); err != nil {
+			return nil, err
+		}
+	}
 	return api.Answer(api.ListOf(cases, total, caseOf)), nil
-}
-
-func (h *handlers) verifyBinding(ctx context.Context, in *struct {
-	ID string `path:"id"`
-}) (*api.Body[TieBody], error) {
-	return answerWithBinding(h.Bindings.Verify(ctx, api.Caller(ctx), in.ID))
 }
 
 func (h *handlers) rejectBinding(ctx context.Context, in *staff.ReasonBody) (*api.Body[TieBody], error) {
@@ -119,5 +135,5 @@ func newBindingBody(b binding.Bound) TieBody {
 
 func caseOf(c binding.Case) caseBody {
 	return caseBody{TieBody: newBindingBody(c.Bound), Name: c.Name, PhoneMasked: c.PhoneMasked, Owners: c.Owners,
-		EndedBefore: c.EndedBefore}
+		EndedBefore: c.EndedBefore, Unlisted: c.Unlisted, NeedsSecond: c.AwaitsSecond}
 }

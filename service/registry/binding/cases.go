@@ -8,6 +8,7 @@ import (
 	"gongdi/model"
 	rule "gongdi/model/rule/roster"
 	"gongdi/service/access"
+	"gongdi/service/endings"
 	"gongdi/service/registry"
 )
 
@@ -25,9 +26,11 @@ type Case struct {
 
 // Standing is what endings have done, and can do, to the account of a binding at its home.
 type Standing struct {
-	Endable     bool
-	Former      bool // it has a seller's say in earlier votes
-	EndedBefore bool // by the office
+	Endable      bool
+	Former       bool // it has a seller's say in earlier votes
+	EndedBefore  bool // by the office
+	Unlisted     bool // passed as an owner, and linked to nobody on the list
+	AwaitsSecond bool // one clerk has passed it with a change of the list
 }
 
 // Likeness is how a request compares with one owner of the home.
@@ -36,33 +39,40 @@ type Likeness struct {
 	Name       bool   `json:"name_matches"`  // the names are the same
 	Phone      bool   `json:"phone_matches"` // the phones are the same
 	NoDocument bool   `json:"no_document,omitempty" doc:"listed without a document number, so that no digits can match"`
+	Digits     bool   `json:"digits_match,omitempty" doc:"the last six of the document number were the same"`
 }
 
 type caseRow struct {
 	Bound
 	Standing
 	Name, Phone, OwnerID string
+	DigitsOwnerID        string
 	SourcePhone          string // the index of the listed phone at the home whose proof it took over
 }
 
-const (
+var (
 	caseColumns = `b.id, b.property_id, p.label, b.estate_id, e.name AS estate, b.relation, b.status, b.proof, b.reason,
 b.created_at, b.decided_at, b.name, b.phone, b.owner_id, ` + isEndable + " AS endable, " + hasFormerSay + ` AS former,
 EXISTS (SELECT 1 FROM bindings x WHERE x.resident_id = b.resident_id AND x.property_id = b.property_id
 AND x.ending_id <> '') AS ended_before,
 COALESCE((SELECT o.phone_index FROM bindings f JOIN owners o ON o.id = f.owner_id WHERE f.id = b.source_id), '')
-AS source_phone`
+AS source_phone, b.digits_owner_id, ` + registry.IsUnlisted("b") + " AS unlisted, " + AwaitsSecond("b") +
+		" AS awaits_second"
 	casesByID = `FROM bindings b JOIN properties p ON p.id = b.property_id JOIN estates e ON e.id = b.estate_id
 WHERE b.id`
 	casesFrom = `FROM bindings b WHERE b.estate_id IN (SELECT id FROM estates WHERE area_code BETWEEN ?)
 AND (b.status <> 'verified' OR ` + registry.ActiveBinding + ")"
 )
 
+// AwaitsSecond is the condition on a binding, given by its alias, that its mending waits for a second person.
+func AwaitsSecond(alias string) string { return endings.IsProposed(KindMending, alias+".id") }
+
 // Cases asks for bindings; empty fields do not narrow it.
 type Cases struct {
 	Status     model.BindingStatus
 	EstateID   string
 	PropertyID string
+	Queue      string // "unlisted", "review", or "decided" for what a person has decided, the latest first
 	registry.Page
 }
 
@@ -78,9 +88,20 @@ func (s *Service) CasesOf(ctx context.Context, caller model.Caller, c Cases) ([]
 	if c.PropertyID != "" {
 		from, args = from+" AND b.property_id = ?", append(args, c.PropertyID)
 	}
-	rows, total, err := store.Page[caseRow](s.DB.Read(ctx), store.List{Of: "bindings", Columns: caseColumns, From: from,
-		Order: "b.created_at, b.id", Reversed: "b.created_at DESC, b.id DESC", ByID: casesByID, Args: args},
-		c.Offset, c.Limit)
+	list := store.List{Of: "bindings", Columns: caseColumns, From: from, Order: "b.created_at, b.id",
+		Reversed: "b.created_at DESC, b.id DESC", ByID: casesByID, Args: args}
+	switch c.Queue {
+	case "unlisted":
+		list.From += " AND " + registry.IsUnlisted("b") +
+			" AND EXISTS (SELECT 1 FROM properties p WHERE p.id = b.property_id AND " + registry.Living + ")"
+	case "review":
+		list.From += " AND " + AwaitsSecond("b")
+	case "decided":
+		list.From += " AND b.status IN ('verified', 'rejected') AND b.decided_by <> ''"
+		list.Order = "b.decided_at DESC, b.id DESC"
+		list.Reversed = "b.decided_at, b.id"
+	}
+	rows, total, err := store.Page[caseRow](s.DB.Read(ctx), list, c.Offset, c.Limit)
 	if err != nil {
 		return nil, 0, err
 	}
@@ -122,7 +143,7 @@ func (s *Service) compareWithOwners(r caseRow, owners []model.Owner) (Case, erro
 	}
 	c := Case{Bound: r.Bound, Name: name, PhoneMasked: rule.MaskPhone(phone), Standing: r.Standing,
 		OnOldPhone: r.Status == model.BindingVerified && r.Proof == model.ProofRosterPhone}
-	nameIndex, phoneIndex := s.NameIndex(name), s.Vault.Index(registry.OwnerPhoneField, phone)
+	phoneIndex := s.Vault.Index(registry.OwnerPhoneField, phone)
 	if r.SourcePhone != "" && r.SourcePhone == phoneIndex {
 		c.OnOldPhone = false
 	}
@@ -130,10 +151,17 @@ func (s *Service) compareWithOwners(r caseRow, owners []model.Owner) (Case, erro
 		if o.PhoneIndex == phoneIndex && (r.OwnerID == "" || r.OwnerID == o.ID) {
 			c.OnOldPhone = false
 		}
-		c.Owners = append(c.Owners, Likeness{
-			NameMasked: o.NameMasked, Name: o.NameIndex == nameIndex, Phone: phone != "" && o.PhoneIndex == phoneIndex,
-			NoDocument: o.DocumentTailIndex == "",
-		})
+		c.Owners = append(c.Owners, s.compareOwner(&o, name, phone, r.DigitsOwnerID))
 	}
 	return c, nil
+}
+
+func (s *Service) compareOwner(o *model.Owner, name, phone, digitsOwnerID string) Likeness {
+	return Likeness{
+		NameMasked: o.NameMasked,
+		Name:       o.NameIndex == s.NameIndex(name),
+		Phone:      phone != "" && o.PhoneIndex == s.Vault.Index(registry.OwnerPhoneField, phone),
+		NoDocument: o.DocumentTailIndex == "",
+		Digits:     o.ID == digitsOwnerID,
+	}
 }

@@ -65,6 +65,7 @@ func (s *Service) decideBinding(ctx context.Context, caller model.Caller, id str
 		now := s.Now()
 		b.DecidedBy = caller.ID
 		b.DecidedAt = &now
+		b.AnsweredAt = &now
 		told, err := fn(tx, b, p)
 		if err != nil {
 			return Bound{}, err
@@ -84,7 +85,6 @@ func (s *Service) storeDecision(ctx context.Context, tx *gorm.DB, caller model.C
 			return fmt.Errorf("end earlier bindings: %w", err)
 		}
 	}
-	b.AnsweredAt = b.DecidedAt
 	if err := tx.Select("*").Where("id = ?", b.ID).Updates(b).Error; err != nil {
 		return fmt.Errorf("decide binding %s: %w", b.ID, err)
 	}

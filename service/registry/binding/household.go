@@ -137,6 +137,7 @@ func (s *Service) storeOwnerAnswer(ctx context.Context, tx *gorm.DB, owner model
 	now := s.Now()
 	b.DecidedBy = owner.ID
 	b.DecidedAt = &now
+	b.AnsweredAt = b.DecidedAt
 	if b.Status == model.BindingVerified {
 		b.Proof = model.ProofByOwner
 		text := fmt.Sprintf(textOwnerConfirmed, label)

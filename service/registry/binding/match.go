@@ -27,7 +27,7 @@ func (s *Service) judgeClaim(tx *gorm.DB, c claim) (*model.Binding, PendingBecau
 	if because, err := s.checkMatching(tx, c); err != nil || because != "" {
 		return b, because, err
 	}
-	owner, proof, err := s.matchOwner(tx, c)
+	owner, proof, err := s.matchOwner(tx, c, b)
 	if err != nil {
 		return nil, "", err
 	}
@@ -79,17 +79,22 @@ func hasWrongNumber(tx *gorm.DB, ownerID string) (wrong bool, _ error) {
 }
 
 // matchOwner compares a claim with each living owner of the home; the stronger proof goes first.
-func (s *Service) matchOwner(tx *gorm.DB, c claim) (ownerID string, proof model.Proof, err error) {
+// It notes in b whose digits were given, for the clerk.
+func (s *Service) matchOwner(tx *gorm.DB, c claim, b *model.Binding) (ownerID string, proof model.Proof, err error) {
 	owners, err := registry.ReadLivingOwners(tx, c.PropertyID)
 	if err != nil {
 		return "", model.ProofNone, err
 	}
 	name := s.NameIndex(c.Name)
 	phone := s.Vault.Index(registry.OwnerPhoneField, c.phone)
+	b.DigitsCompared = c.IDLast6 != ""
 	for _, o := range owners {
 		sameDigits, err := s.MatchesDigits(&o, c.IDLast6)
 		if err != nil {
 			return "", model.ProofNone, err
+		}
+		if sameDigits {
+			b.DigitsOwnerID = o.ID
 		}
 		switch {
 		case c.Name == "" && phone != "" && o.PhoneIndex == phone:

@@ -1,0 +1,72 @@
+package registry
+
+import (
+	"cmp"
+	"context"
+	"reflect"
+
+	"gongdi/api"
+	"gongdi/api/staff"
+	"gongdi/internal/fault"
+	"gongdi/service/registry/binding"
+)
+
+type bindingDecision struct {
+	binding.Mending
+	Reason string `json:"reason,omitempty" maxLength:"400" doc:"needed with list"`
+}
+
+type verifiedBinding struct {
+	TieBody
+	NeedsSecond  bool     `json:"needs_second,omitempty" doc:"nothing changes until another clerk sends the same, or confirms the ending"`
+	EndingID     string   `json:"ending_id,omitempty" doc:"the record of the list's change"`
+	Consequences []string `json:"consequences,omitempty"`
+}
+
+func (h *handlers) openBinding(ctx context.Context, in *struct {
+	ID string `path:"id"`
+}) (*api.Body[binding.CaseFile], error) {
+	file, err := h.Bindings.OpenCase(ctx, api.Caller(ctx), in.ID)
+	if err != nil {
+		return nil, err
+	}
+	return api.Answer(*file), nil
+}
+
+func (h *handlers) showTitlePhoto(ctx context.Context, in *struct {
+	ID     string `path:"id"`
+	FileID string `path:"file_id"`
+	api.Sized
+}) (*api.File, error) {
+	f, content, err := in.Show(ctx, h.Files, binding.TitlePhotos(in.ID), in.FileID)
+	if err != nil {
+		return nil, err
+	}
+	if err := h.Bindings.LogReading(ctx, api.Caller(ctx), in.ID, "申请人附的照片"); err != nil {
+		return nil, err
+	}
+	return api.Shown(f, content), nil
+}
+
+func (h *handlers) verifyBinding(ctx context.Context, in *struct {
+	staff.EndingPath
+	Body *bindingDecision
+}) (*api.Body[verifiedBinding], error) {
+	body := cmp.Or(in.Body, &bindingDecision{})
+	if body.List != "" {
+		bound, ending, err := h.Bindings.VerifyAndMend(ctx, api.Caller(ctx), in.ID, body.Mending, body.Reason, in.DryRun)
+		if err != nil {
+			return nil, err
+		}
+		return api.Answer(verifiedBinding{TieBody: newBindingBody(bound), NeedsSecond: ending.NeedsSecond,
+			EndingID: ending.ID, Consequences: ending.Consequences}), nil
+	}
+	if in.DryRun || !reflect.DeepEqual(body.Mending, binding.Mending{Seen: body.Seen}) {
+		return nil, fault.InvalidField("body.list", "请选择名册上为什么没有这位产权人")
+	}
+	bound, err := h.Bindings.VerifySeen(ctx, api.Caller(ctx), in.ID, body.Seen)
+	if err != nil {
+		return nil, err
+	}
+	return api.Answer(verifiedBinding{TieBody: newBindingBody(bound)}), nil
+}

@@ -1,0 +1,2 @@
+-- compatible
+CREATE INDEX bindings_unlisted ON bindings (proof, owner_id, relation);

@@ -1,0 +1,40 @@
+package events
+
+import (
+	"gongdi/model"
+	"gongdi/service/endings"
+	"gongdi/service/lifts"
+	"gongdi/service/registry/binding"
+	"gongdi/service/voting"
+)
+
+// mendingEvent is undone by correcting the list or taking its sale back, and by ending the binding.
+func (s *Services) mendingEvent() endings.Event {
+	return endings.Event{
+		Kind: binding.KindMending, Title: "核对身份并更正名册", Right: model.EditRegistry,
+		Causes: map[string]string{
+			binding.ListMisspelt: "名册写错或漏写", binding.ListCoOwner: "是共有人", binding.ListSold: "房子已过户",
+		},
+		Prepare: func(r *endings.Run) error { return s.Bindings.PrepareMending(r, hasVoteOrLift) },
+		Consequences: []endings.Consequence{
+			{Tables: "bindings owners property_changes", Apply: s.Bindings.ApplyMending},
+			{Tables: "roll_properties", Apply: s.followCoOwner},
+		},
+		Columns: "binding_id",
+	}
+}
+
+// hasVoteOrLift reports whether a vote or a lift is running at an ending's home.
+func hasVoteOrLift(r *endings.Run) (bool, error) {
+	if running, err := voting.IsRunningAt(r, r.PageID); err != nil || running {
+		return running, err
+	}
+	return lifts.IsRunningAt(r.Tx, r.PageID)
+}
+
+func (s *Services) followCoOwner(r *endings.Run) error {
+	if r.Cause != binding.ListCoOwner {
+		return nil
+	}
+	return s.Voting.ProposeCoOwner(r, r.PageID)
+}

@@ -1,0 +1,118 @@
+package binding
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"gongdi/internal/fault"
+	"gongdi/model"
+	"gongdi/service/endings"
+	"gongdi/service/messages"
+	"gongdi/service/registry"
+)
+
+// KindMending is the ending that passes an owner and puts her on the list. Its subject is her binding, its cause is
+// Mending.List, and its input is the Mending.
+const KindMending = "list_mending"
+
+const (
+	listedOwnersKey = "listed_owners"
+	textListed      = "社区核实好了，名册上已经有您的名字\n房子：%s。"
+	textListChanged = "社区核实了一位产权人，改了名册上您家的产权人\n%s。您不知道这件事的话，请联系社区。"
+)
+
+var errOwnersChanged = fault.New(fault.Conflict, "property_changed", "提交之后，这套房屋的产权人又有变动；请选“不予通过”，再重新核对")
+
+// PrepareMending validates the answer and decides whether it needs a second person. isBusy reports whether a vote or
+// a lift is running at the ending's home.
+func (s *Service) PrepareMending(r *endings.Run, isBusy func(*endings.Run) (bool, error)) error {
+	plan, err := s.planMending(r)
+	if err != nil {
+		return err
+	}
+	if err := s.LocateAtHome(r, &plan.revision.Property); err != nil {
+		return err
+	}
+	if err := refuseChangedOwners(r, plan.applicant.owners); err != nil {
+		return err
+	}
+	r.Describe("%s；%s", seenWords[plan.Seen], plan.describe())
+	if plan.isEvident() {
+		return nil
+	}
+	busy, err := isBusy(r)
+	r.NeedsSecond = busy || plan.applicant.boundOwners > 0
+	return err
+}
+
+// refuseChangedOwners keeps a second person from confirming an answer that was given about other owners.
+func refuseChangedOwners(r *endings.Run, owners []model.Owner) error {
+	ids := make([]string, len(owners))
+	for i, o := range owners {
+		ids[i] = o.ID
+	}
+	proposed := slices.Clone(ids)
+	if err := r.Load(listedOwnersKey, &proposed); err != nil {
+		return err
+	}
+	if !slices.Equal(proposed, ids) {
+		return errOwnersChanged
+	}
+	return r.Save(listedOwnersKey, ids)
+}
+
+// ApplyMending stores the correction or transfer, and binds the applicant as the owner that it lists.
+func (s *Service) ApplyMending(r *endings.Run) error {
+	plan, err := s.planMending(r)
+	if err != nil {
+		return err
+	}
+	b := plan.applicant.Binding
+	// An unlisted binding is linked by its name while the owners are stored, before a sale could end it.
+	b.Name = s.Vault.Seal(registry.BoundNameField, plan.Name)
+	if err := r.Tx.Exec("UPDATE bindings SET name = ? WHERE id = ?", b.Name, b.ID).Error; err != nil {
+		return fmt.Errorf("name binding %s: %w", b.ID, err)
+	}
+	sentences, err := s.StoreOwners(r.Ctx, r.Tx, r.Caller, plan.revision)
+	if err != nil {
+		return err
+	}
+	for _, sentence := range sentences {
+		r.Describe("%s", sentence)
+	}
+	if err := s.notifyOfMending(r, plan); err != nil {
+		return err
+	}
+	if b.Status == model.BindingPending {
+		b.AnsweredAt = &r.Now
+	}
+	// She is verified against the changed list. One who was passed earlier and is added now keeps that instant,
+	// because it says from when the home's payments are hers.
+	if b.Status == model.BindingPending || plan.OwnerID != "" {
+		b.Status = model.BindingVerified
+		b.Proof = model.ProofInPerson
+		b.DecidedBy = r.ProposedBy
+		b.DecidedAt = new(plan.revision.Entry.At.Add(time.Millisecond))
+	}
+	b.OwnerID = plan.revision.Owners[plan.position].ID
+	text := fmt.Sprintf(textListed, plan.revision.Property.Label)
+	return s.storeDecision(r.Ctx, r.Tx, r.Caller, b, registry.NewNotification(registry.MessageVerified, b.ID, text))
+}
+
+// notifyOfMending tells the home's other bound owners of a correction. A sale sends its own messages.
+func (s *Service) notifyOfMending(r *endings.Run, plan *mendingPlan) error {
+	if plan.List == ListSold || plan.keepsName() {
+		return nil
+	}
+	home, err := s.readHomeBindings(r.Tx, plan.applicant.ResidentID, r.PageID)
+	if err != nil {
+		return err
+	}
+	others := slices.DeleteFunc(home.owners, func(id string) bool { return id == plan.applicant.ResidentID })
+	if len(others) > 0 {
+		r.Describe("在手机的“消息”里通知其他 %d 位已绑定的产权人", len(others))
+	}
+	text := fmt.Sprintf(textListChanged, plan.revision.Property.Label)
+	return messages.Send(r.Tx, others, registry.NewNotification(registry.MessageOwnersChanged, r.SubjectID, text), r.Now)
+}

@@ -1,0 +1,163 @@
+package binding
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/fault"
+	"gongdi/model"
+	"gongdi/model/quantity"
+	rule "gongdi/model/rule/roster"
+	"gongdi/service/endings"
+	"gongdi/service/registry"
+)
+
+// Why the list lacks an owner's name.
+const (
+	ListMisspelt = "misspelt" // or the list names nobody
+	ListCoOwner  = "co_owner"
+	ListSold     = "sold"
+)
+
+// Mending is a clerk's answer to why the list lacks an applicant. Its JSON is stored with the ending.
+type Mending struct {
+	List          string        `json:"list,omitempty" enum:"misspelt,co_owner,sold" doc:"why the list lacks her name; misspelt also where it names nobody. Left out, the list stays as it is"`
+	Seen          Seen          `json:"seen,omitempty" enum:"in_person,video,photo" doc:"in_person if left out; photo only where the digits or the phone matched"`
+	Name          string        `json:"name,omitempty" maxLength:"100" doc:"as her papers have it; the request's if left out"`
+	OwnerID       string        `json:"owner_id,omitempty" maxLength:"64" doc:"misspelt: which of several owners she is"`
+	Document      string        `json:"document,omitempty" maxLength:"64" doc:"of an owner who is added"`
+	Phone         string        `json:"phone,omitempty" maxLength:"40" doc:"of an owner who is added"`
+	TransferredOn quantity.Date `json:"transferred_on,omitempty" format:"date" doc:"sold: needed"`
+	Cause         string        `json:"cause,omitempty" enum:"sale,inheritance,gift" doc:"sold: as for a transfer"`
+	StayingIDs    []string      `json:"staying_ids,omitempty" maxItems:"200" doc:"sold: the owners who stay"`
+}
+
+// mendingPlan is a validated Mending with the change that it makes.
+type mendingPlan struct {
+	Mending
+	applicant *applicant
+	revision  *registry.Revision
+	position  int // hers among the revision's owners
+}
+
+// planMending locks the home and the binding of an ending, and stores nothing.
+func (s *Service) planMending(r *endings.Run) (*mendingPlan, error) {
+	b, home, err := s.holdCase(r.Tx, r.SubjectID)
+	if err != nil {
+		return nil, err
+	}
+	plan := &mendingPlan{}
+	if plan.applicant, err = s.readApplicant(r.Tx, b); err != nil {
+		return nil, err
+	}
+	if err := r.ReadInput(&plan.Mending); err != nil {
+		return nil, err
+	}
+	plan.Name = cmp.Or(rule.Clean(plan.Name, registry.NameLimit), plan.applicant.name)
+	if err := plan.chooseOwner(); err != nil {
+		return nil, err
+	}
+	if err := s.checkMending(r.Tx, plan); err != nil {
+		return nil, err
+	}
+	plan.revision, err = s.PlanOwners(r.Tx, home.ID,
+		registry.Transfer{Owners: plan.listOwners(), On: plan.TransferredOn, Cause: plan.Cause, Reason: r.Reason})
+	return plan, err
+}
+
+func (a *applicant) hasOwner(id string) bool {
+	return slices.ContainsFunc(a.owners, func(o model.Owner) bool { return o.ID == id })
+}
+
+// chooseOwner sets OwnerID to the listed owner whom she is; it stays empty where she is added.
+func (p *mendingPlan) chooseOwner() error {
+	a := p.applicant
+	switch {
+	case a.Status != model.BindingPending && !a.isUnlisted():
+		return ErrBindingDecided
+	case a.Relation != model.RelationOwner:
+		return fault.InvalidField("body.list", "承租人和家庭成员不列入名册，直接通过即可")
+	case p.OwnerID != "" && (p.List != ListMisspelt || !a.hasOwner(p.OwnerID)):
+		return fault.InvalidField("body.owner_id", "只有更正姓名时才选产权人，并且须是这套房屋名册上的")
+	case p.OwnerID != "" || p.List != ListMisspelt || len(a.owners) == 0:
+	case len(a.owners) == 1:
+		p.OwnerID = a.owners[0].ID
+	case len(a.matched) == 1:
+		p.OwnerID = a.matched[0]
+	default:
+		return fault.InvalidField("body.owner_id", "名册上有多位产权人，请选择写错的是哪一位")
+	}
+	return nil
+}
+
+func (s *Service) checkMending(tx *gorm.DB, p *mendingPlan) error {
+	a := p.applicant
+	namesake := s.FindNamesake(a.owners, p.Name)
+	switch {
+	case registry.NameKey(p.Name) == "":
+		return fault.InvalidField("body.name", "申请人没有留姓名，请按证件填写")
+	case namesake != "" && namesake != p.OwnerID:
+		return fault.InvalidField("body.list", "名册上已有同名的产权人，不能再列一次")
+	case p.Seen == SeenInPhoto && !a.matches(p.OwnerID):
+		return errPhotoAlone
+	case p.OwnerID != "" && p.Document+p.Phone != "":
+		return fault.InvalidField("body.list", "这里只更正姓名；证件号码和电话请在房屋页面更正")
+	case p.List == ListSold && p.TransferredOn == "":
+		return fault.InvalidField("body.transferred_on", "请填写过户日期")
+	case p.List != ListSold && (p.TransferredOn != "" || p.Cause != "" || len(p.StayingIDs) > 0):
+		return fault.InvalidField("body.list", "只有房子已过户的，才填过户日期、过户方式和保留的产权人")
+	case slices.ContainsFunc(p.StayingIDs, func(id string) bool { return !a.hasOwner(id) }):
+		return fault.InvalidField("body.staying_ids", "没有找到这位产权人")
+	case p.OwnerID != "":
+		return refuseDeceased(tx, a.PropertyID, p.OwnerID)
+	}
+	return nil
+}
+
+// listOwners returns all owners as they are to be, and sets her position among them.
+func (p *mendingPlan) listOwners() (owners []registry.OwnerCorrection) {
+	for _, o := range p.applicant.owners {
+		switch {
+		case o.ID == p.OwnerID:
+			p.position = len(owners)
+			owners = append(owners, registry.OwnerCorrection{ID: o.ID, Name: p.Name})
+		case p.List != ListSold || slices.Contains(p.StayingIDs, o.ID):
+			owners = append(owners, registry.OwnerCorrection{ID: o.ID})
+		}
+	}
+	if p.OwnerID != "" {
+		return owners
+	}
+	p.position = len(owners)
+	return append(owners, registry.OwnerCorrection{Name: p.Name, Document: &p.Document, Phone: &p.Phone})
+}
+
+// keepsName reports whether she is a listed owner whose name is right already.
+func (p *mendingPlan) keepsName() bool {
+	return p.OwnerID != "" && registry.NameKey(p.revision.Before.Owners[p.position].Name) == registry.NameKey(p.Name)
+}
+
+// isEvident reports whether one clerk is enough whatever is going on at the home.
+func (p *mendingPlan) isEvident() bool {
+	a := p.applicant
+	isListedAlready := p.keepsName() && registry.NameKey(p.Name) == registry.NameKey(a.name)
+	return p.List == ListMisspelt && (len(a.owners) == 0 || a.matches(p.OwnerID) || isListedAlready)
+}
+
+func (p *mendingPlan) describe() string {
+	name := p.revision.After.Owners[p.position].MaskedName()
+	switch {
+	case p.List == ListSold:
+		return fmt.Sprintf("房屋已于%s过户给申请人 %s", p.TransferredOn.Words(), name)
+	case p.List == ListCoOwner:
+		return fmt.Sprintf("申请人 %s 作为共有人加入名册，这户仍是一票", name)
+	case p.OwnerID == "":
+		return fmt.Sprintf("名册补上产权人 %s", name)
+	case p.keepsName():
+		return fmt.Sprintf("申请人就是名册上的 %s，名册不变", name)
+	}
+	return fmt.Sprintf("名册上 %s 的姓名更正为申请人的（%s），证件号码和电话不变", p.revision.Before.Owners[p.position].MaskedName(), name)
+}

@@ -1,0 +1,113 @@
+package binding
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/store"
+	"gongdi/model"
+	rule "gongdi/model/rule/roster"
+	"gongdi/service/audit"
+	"gongdi/service/registry"
+)
+
+// CaseFile is what the clerk needs to decide one request. It has personal data in full.
+type CaseFile struct {
+	Name           string          `json:"name" doc:"as the applicant wrote it"`
+	Phone          string          `json:"phone" doc:"to call her; empty if she left none"`
+	WechatPhone    string          `json:"wechat_phone" doc:"confirmed by WeChat; only this one is compared"`
+	DigitsCompared bool            `json:"digits_compared"`
+	Owners         []ComparedOwner `json:"owners"`
+	BoundOwners    int             `json:"bound_owners" doc:"other accounts that are bound as owners"`
+	WasOwner       bool            `json:"was_owner" doc:"her name is that of an owner whom the list no longer has"`
+	Remark         string          `json:"remark" doc:"the list's, with its numbers masked"`
+	FileIDs        []string        `json:"file_ids" doc:"her photos"`
+}
+
+// ComparedOwner is a listed owner beside a request.
+type ComparedOwner struct {
+	Likeness
+	ID           string `json:"id"`
+	FullName     string `json:"name"`
+	PhoneMasked  string `json:"phone_masked"`
+	Proven       bool   `json:"proven" doc:"the digits matched, or a phone that is not in doubt"`
+	Deceased     bool   `json:"deceased"`
+	Organisation bool   `json:"organisation"`
+}
+
+// OpenCase returns the file of a request that waits for a decision, or of an unlisted binding, and logs that it was
+// read. Any other binding is ErrBindingDecided.
+func (s *Service) OpenCase(ctx context.Context, caller model.Caller, id string) (*CaseFile, error) {
+	db := s.DB.Read(ctx)
+	b, err := store.One[model.Binding](db, "binding "+id, bindingByID, id)
+	if err != nil {
+		return nil, err
+	}
+	a, err := s.readApplicant(db, b)
+	if err != nil {
+		return nil, err
+	}
+	if b.Status != model.BindingPending && !a.isUnlisted() {
+		return nil, ErrBindingDecided
+	}
+	typed, err := s.Vault.Reveal(registry.BoundPhoneField, b.ContactPhone)
+	if err != nil {
+		return nil, fmt.Errorf("read binding %s: %w", id, err)
+	}
+	file := &CaseFile{Name: a.name, Phone: cmp.Or(typed, a.phone), WechatPhone: a.phone,
+		DigitsCompared: b.DigitsCompared, BoundOwners: a.boundOwners}
+	if file.FileIDs, err = s.Files.IDs(ctx, TitlePhotos(id)); err != nil {
+		return nil, err
+	}
+	if err := s.addList(db, a, file); err != nil {
+		return nil, err
+	}
+	return file, s.LogReading(ctx, caller, id, "申请人的姓名、电话和名册上的姓名")
+}
+
+// addList adds the list's side to a file.
+func (s *Service) addList(db *gorm.DB, a *applicant, file *CaseFile) error {
+	households, err := registry.ReadHouseholds(db, s.Vault, []string{a.PropertyID}, s.Now())
+	if err != nil {
+		return err
+	}
+	members := households[a.PropertyID].Members
+	file.WasOwner = s.FindNamesake(a.owners, a.name) == "" && slices.ContainsFunc(members, func(m registry.Member) bool {
+		return m.IsOwner && !a.hasOwner(m.ID) && registry.NameKey(m.Name) == registry.NameKey(a.name)
+	})
+	p, err := store.One[model.Property](db, "home "+a.PropertyID, registry.PropertyByID, a.PropertyID)
+	if err != nil {
+		return err
+	}
+	home, err := s.OpenHome(*p, a.owners)
+	if err != nil {
+		return err
+	}
+	for i, o := range home.Owners {
+		hasDied := func(m registry.Member) bool { return m.ID == o.ID && m.DiedOn != "" }
+		file.Owners = append(file.Owners, ComparedOwner{
+			Likeness: s.compareOwner(&a.owners[i], a.name, a.phone, a.DigitsOwnerID),
+			ID:       o.ID, FullName: o.Name, PhoneMasked: rule.MaskPhone(o.Phone), Proven: a.matches(o.ID),
+			Deceased: slices.ContainsFunc(members, hasDied), Organisation: o.Kind == model.OwnerOrganisation,
+		})
+	}
+	file.Remark, err = s.MaskedRemark(p)
+	return err
+}
+
+// LogReading logs that a clerk has seen personal data of a request, or with an empty id of a list of requests.
+// Deciding is the purpose, so she types none.
+func (s *Service) LogReading(ctx context.Context, caller model.Caller, id, what string) error {
+	place := struct{ AreaCode string }{caller.AreaCode}
+	if err := s.DB.Read(ctx).Raw(placeOfBinding, id).Scan(&place).Error; err != nil {
+		return fmt.Errorf("find the area of binding %s: %w", id, err)
+	}
+	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
+		return s.Audit.Record(ctx, tx, audit.Entry{Actor: caller, Right: model.DecideBindings, Verb: "read",
+			ObjectType: "binding", ObjectID: id, AreaCode: place.AreaCode, Reason: "核对身份：" + what})
+	})
+}
