@@ -37,8 +37,10 @@ after(() => browser?.close())
 
 test('a resident whose telephone is not in the list is recognised, and votes', async () => {
   await page.getByRole('listitem').filter({ hasText: '核对身份' }).getByRole('link', { name: '去核对' }).click()
-  await page.getByRole('button', { name: '测试人，看过证件，通过' }).click()
-  await page.getByText('居民马上可以投票').waitFor()
+  await page.locator('.pick-list button', { hasText: voter.properties[0].label }).last().click()
+  await page.getByLabel('当面看过本人和证件').check()
+  await page.getByRole('button', { name: '通过', exact: true }).click()
+  await page.getByText('已通过，并已通知申请人').waitFor()
   await ask('PUT', `/motions/${motion.id}/ballots/${voter.voter_id}`, { choice: 'oppose' }, resident)
 })
 

@@ -13,6 +13,7 @@ const emit = defineEmits<{ changed: [] }>()
 
 const path = computed(() => ({ id: props.ending.id }))
 const isReverting = computed(() => props.ending.needs_second && props.ending.status === 'effective')
+const showsRequest = computed(() => props.linked && props.ending.kind === 'list_mending' && props.ending.needs_second)
 const name = computed(() => `${isReverting.value ? '撤回' : ''}${props.ending.title}：${props.ending.label}`)
 const papers = computed(() =>
   props.ending.file_ids?.map((file) => `/api/v1/staff/endings/${props.ending.id}/files/${file}`),
@@ -48,6 +49,7 @@ async function completeTask(task_id: string, reason: string): Promise<void> {
       <span class="tag" :class="ending.needs_second ? 'wait' : 'none'">
         {{ isReverting ? '撤回待复核' : CODES.ending_status[ending.status] }}
       </span>
+      <RouterLink v-if="showsRequest" :to="'/bindings?tab=review&home=' + ending.page_id">看申请和比对</RouterLink>
       <FileLinks :paths="papers ?? []" />
     </p>
     <div v-for="(step, i) in ending.steps" :key="i">

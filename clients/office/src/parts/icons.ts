@@ -1,5 +1,6 @@
 // The Lucide icons that the console uses, as SVG, by their names in Lucide.
 import activity from 'lucide-static/icons/activity.svg?raw'
+import arrowLeftRight from 'lucide-static/icons/arrow-left-right.svg?raw'
 import arrowRight from 'lucide-static/icons/arrow-right.svg?raw'
 import arrowUpDown from 'lucide-static/icons/arrow-up-down.svg?raw'
 import building from 'lucide-static/icons/building.svg?raw'
@@ -16,6 +17,7 @@ import clockAlert from 'lucide-static/icons/clock-alert.svg?raw'
 import doorOpen from 'lucide-static/icons/door-open.svg?raw'
 import download from 'lucide-static/icons/download.svg?raw'
 import ellipsis from 'lucide-static/icons/ellipsis.svg?raw'
+import eye from 'lucide-static/icons/eye.svg?raw'
 import fileText from 'lucide-static/icons/file-text.svg?raw'
 import hardHat from 'lucide-static/icons/hard-hat.svg?raw'
 import hourglass from 'lucide-static/icons/hourglass.svg?raw'
@@ -27,6 +29,8 @@ import map from 'lucide-static/icons/map.svg?raw'
 import megaphone from 'lucide-static/icons/megaphone.svg?raw'
 import messageSquareWarning from 'lucide-static/icons/message-square-warning.svg?raw'
 import paperclip from 'lucide-static/icons/paperclip.svg?raw'
+import pencilLine from 'lucide-static/icons/pencil-line.svg?raw'
+import phone from 'lucide-static/icons/phone.svg?raw'
 import plus from 'lucide-static/icons/plus.svg?raw'
 import printer from 'lucide-static/icons/printer.svg?raw'
 import scrollText from 'lucide-static/icons/scroll-text.svg?raw'
@@ -35,12 +39,16 @@ import settings from 'lucide-static/icons/settings.svg?raw'
 import smile from 'lucide-static/icons/smile.svg?raw'
 import triangleAlert from 'lucide-static/icons/triangle-alert.svg?raw'
 import userCog from 'lucide-static/icons/user-cog.svg?raw'
+import userRoundSearch from 'lucide-static/icons/user-round-search.svg?raw'
+import userRoundX from 'lucide-static/icons/user-round-x.svg?raw'
 import users from 'lucide-static/icons/users.svg?raw'
 import vote from 'lucide-static/icons/vote.svg?raw'
 import wallet from 'lucide-static/icons/wallet.svg?raw'
+import zoomIn from 'lucide-static/icons/zoom-in.svg?raw'
 
 export const icons = {
   activity,
+  'arrow-left-right': arrowLeftRight,
   'arrow-right': arrowRight,
   'arrow-up-down': arrowUpDown,
   building,
@@ -57,6 +65,7 @@ export const icons = {
   'door-open': doorOpen,
   download,
   ellipsis,
+  eye,
   'file-text': fileText,
   'hard-hat': hardHat,
   hourglass,
@@ -68,6 +77,8 @@ export const icons = {
   megaphone,
   'message-square-warning': messageSquareWarning,
   paperclip,
+  'pencil-line': pencilLine,
+  phone,
   plus,
   printer,
   'scroll-text': scrollText,
@@ -76,9 +87,12 @@ export const icons = {
   smile,
   'triangle-alert': triangleAlert,
   'user-cog': userCog,
+  'user-round-search': userRoundSearch,
+  'user-round-x': userRoundX,
   users,
   vote,
   wallet,
+  'zoom-in': zoomIn,
 }
 
 export type IconName = keyof typeof icons

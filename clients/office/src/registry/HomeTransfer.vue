@@ -8,17 +8,16 @@ import FileField from '../parts/FileField.vue'
 import FormDialog from '../parts/FormDialog.vue'
 import { dateOf } from '../words'
 import OwnerFields from './OwnerFields.vue'
-import { blankOwner, ownersOf, rowsOf } from './owners'
+import { blankOwner, ownersOf, rowsOf, TRANSFER_CAUSES } from './owners'
 import { usePreviewed } from './previewed'
 
 // A sale, an inheritance or a gift: the former owners go unless they are kept.
 const props = defineProps<{ home: Schema['StaffSheetBody']; hasDeath: boolean }>()
 const emit = defineEmits<{ close: []; stored: [home: Schema['StaffSheetBody']] }>()
 const owners = ref([...rowsOf(props.home).map((row) => ({ ...row, share: '', removed: true })), blankOwner()])
-const CAUSES = { sale: '买卖', inheritance: '继承', gift: '赠与' }
 const files = ref<File[]>([])
 const form = reactive({
-  cause: (props.hasDeath ? 'inheritance' : '') as keyof typeof CAUSES,
+  cause: (props.hasDeath ? 'inheritance' : '') as keyof typeof TRANSFER_CAUSES,
   transferred_on: '',
   certificate: '',
   reason: '',
@@ -51,7 +50,7 @@ const typed = { form, owners }
     <label
       >过户方式<select v-model="form.cause" required>
         <option value="" disabled>请选择</option>
-        <option v-for="(words, code) in CAUSES" :key="code" :value="code">{{ words }}</option>
+        <option v-for="(words, code) in TRANSFER_CAUSES" :key="code" :value="code">{{ words }}</option>
       </select></label
     >
     <DateField v-model="form.transferred_on" label="过户日期" :max="dateOf()" required />

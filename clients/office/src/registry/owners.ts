@@ -2,6 +2,8 @@ import type { Schema } from '../api/client'
 
 type Correction = Schema['RegistryOwnerCorrection']
 
+export const TRANSFER_CAUSES = { sale: '买卖', inheritance: '继承', gift: '赠与' }
+
 /** One owner in a form. What is stored is only known masked, so an empty field leaves it as it is. */
 export interface OwnerRow {
   id: string

@@ -1,12 +1,10 @@
 import { computed, shallowRef, type ComputedRef } from 'vue'
-import type { Schema } from '../api/client'
-import { endingsVersion } from '../endings/endings'
+import { endingsVersion, type Preview } from '../endings/endings'
 
-type Sheet = Schema['StaffSheetBody']
 const DOUBLE_CLICK_MS = 400
 
 /** Stores a change of a home. One with consequences shows them first, and is stored when submitted again unchanged. */
-export function usePreviewed(
+export function usePreviewed<Sheet extends Preview>(
   typed: () => unknown,
   send: (dryRun: boolean) => Promise<Sheet>,
   done: (home: Sheet) => void,

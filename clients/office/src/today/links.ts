@@ -9,7 +9,7 @@ type Place = Job['places'][number]
 const LISTS: Partial<Record<Job['code'], string>> = {
   bindings: '/bindings', wrong_tries: '/bindings', representations: '/representations', grants: '/representations',
   endings: '/endings', ending_tasks: '/endings', data_requests: '/data-requests', content_checks: '/content-checks',
-  vouchers: '/funds', pay_accounts: '/funds', doubts: '/doubts',
+  vouchers: '/funds', pay_accounts: '/funds', doubts: '/doubts', bindings_unlisted: '/bindings?tab=unlisted',
   cases: '/complaints', cases_due: '/complaints?list=due_today', cases_overdue: '/complaints?list=overdue',
 }
 
