@@ -24,6 +24,7 @@ const places: Record<string, { page: string; icon: IconName }> = {
   read_notice: { page: 'notice/detail', icon: 'megaphone' },
   answer_survey: { page: 'survey/fill', icon: 'clipboardList' },
   answer_case: { page: 'report/case', icon: 'messageSquareWarning' },
+  answer_binding: { page: 'me/household', icon: 'house' },
   rate_case: { page: 'report/case', icon: 'messageSquareWarning' },
 }
 

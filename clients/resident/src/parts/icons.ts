@@ -2,16 +2,21 @@
 import arrowUpDown from 'lucide-static/icons/arrow-up-down.svg?raw'
 import bell from 'lucide-static/icons/bell.svg?raw'
 import calculator from 'lucide-static/icons/calculator.svg?raw'
+import camera from 'lucide-static/icons/camera.svg?raw'
 import clipboardList from 'lucide-static/icons/clipboard-list.svg?raw'
+import clock from 'lucide-static/icons/clock.svg?raw'
 import dropletOff from 'lucide-static/icons/droplet-off.svg?raw'
 import fileSearch from 'lucide-static/icons/file-search.svg?raw'
 import fileText from 'lucide-static/icons/file-text.svg?raw'
 import house from 'lucide-static/icons/house.svg?raw'
+import idCard from 'lucide-static/icons/id-card.svg?raw'
 import image from 'lucide-static/icons/image.svg?raw'
 import landmark from 'lucide-static/icons/landmark.svg?raw'
+import mapPin from 'lucide-static/icons/map-pin.svg?raw'
 import megaphone from 'lucide-static/icons/megaphone.svg?raw'
 import messageSquareWarning from 'lucide-static/icons/message-square-warning.svg?raw'
 import penLine from 'lucide-static/icons/pen-line.svg?raw'
+import phone from 'lucide-static/icons/phone.svg?raw'
 import vote from 'lucide-static/icons/vote.svg?raw'
 import wallet from 'lucide-static/icons/wallet.svg?raw'
 
@@ -19,16 +24,21 @@ export const icons = {
   arrowUpDown,
   bell,
   calculator,
+  camera,
   clipboardList,
+  clock,
   dropletOff,
   fileSearch,
   fileText,
   house,
+  idCard,
   image,
   landmark,
+  mapPin,
   megaphone,
   messageSquareWarning,
   penLine,
+  phone,
   vote,
   wallet,
 }

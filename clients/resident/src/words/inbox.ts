@@ -18,6 +18,8 @@ const pages: Record<string, string> = {
 }
 const pagesOfKind: Record<string, string> = { lift_sign: 'lift/sign', lift_consent: 'lift/consent', payer_changed: 'me/money', ballot_conflict: 'motion/conflict', roll_check: 'me/roll', roll_report: 'me/roll', evidence_request: 'motion/evidence' }
 for (const kind of ['ballot_entered', 'signature_entered', 'money_entered']) pagesOfKind[kind] = 'doubts/entered'
+for (const kind of ['binding_verified', 'binding_rejected']) pagesOfKind[kind] = 'bind/request'
+pagesOfKind.binding_requested = 'me/household'
 
 /** rowsOf shows messages by their first lines; the server keeps one for each thing. */
 export function rowsOf(messages: Message[]): Row[] {

@@ -2,7 +2,6 @@
 // Finding one's home, third step: whose it is. By WeChat's phone number one types nothing.
 import { computed, ref, watch } from 'vue'
 import { call, type Schema } from '../../api/call'
-import NextButton from '../../next/NextButton.vue'
 import NotHandedIn from '../../parts/NotHandedIn.vue'
 import Opening from '../../parts/Opening.vue'
 import Screen from '../../parts/Screen.vue'
@@ -14,7 +13,8 @@ import TermsPrompt from '../../platform/TermsPrompt.vue'
 import { goHome, replaceBy } from '../../platform/navigate'
 import { askForNews, learnNews, sayHowTold } from '../../platform/news'
 import { onPageLoad } from '../../platform/params'
-import { useQuery } from '../../use/query'
+import { keepSeen, useQuery } from '../../use/query'
+import { formatCameFor, typedRequests } from '../../use/request'
 import { forgetPlace, type AfterBinding } from '../../use/scanned'
 import { useWrite } from '../../use/write'
 import { phrases } from '../../words/plain'
@@ -28,9 +28,8 @@ const relations: { relation: Relation; label: string; note: string }[] = [
 const home = ref({ id: '', label: '' })
 const after = ref<AfterBinding>({})
 const relation = ref<Relation>('owner')
-const asks = ref<'phone' | 'words' | 'relation' | 'pending'>(inWechatBrowser ? 'words' : 'phone')
+const asks = ref<'phone' | 'words' | 'relation'>(inWechatBrowser ? 'words' : 'phone')
 const name = ref('')
-const because = ref<Schema['ResidentTieBody']['pending_because']>()
 const last6 = ref('')
 const sentDigits = ref('')
 const noPhone = ref('')
@@ -38,12 +37,8 @@ let asked = false // for messages
 const privacy = useQuery(() => 'privacy.' + home.value.id, () => call('get', '/api/v1/public/privacy', { query: { property_id: home.value.id } }))
 const { running, refused, noNetwork, held, submit, again } = useWrite<Schema['ResidentTieBody']>(() => 'binding.' + home.value.id, matched)
 const question = computed(() => `您是${home.value.label}的${relation.value === 'owner' ? '房主' : relation.value === 'tenant' ? '租客' : '家里人'}吗？`)
-// The same words whatever did not match: they must not tell who is listed, or with what.
-const pendingWords = computed(
-  () => (relation.value === 'owner' ? '手机上没能对上，不一定是您填错了。' : '') + `社区核实了${sayHowTold('binding_verified')}。`,
-)
 const keptWords = computed(() => {
-  if (relation.value !== 'owner') return `姓名会加密保存。社区核实以后${sayHowTold('binding_verified')}。`
+  if (relation.value !== 'owner') return `姓名会加密保存，房主能看到。核实以后${sayHowTold('binding_verified')}。`
   if (asks.value === 'phone') return '用来核对您是房主，手机号会加密保存。微信可能要您填验证码。'
   return `用来核对您是房主。这6位数不保存，${inWechatBrowser ? '姓名' : '姓名、手机号'}会加密保存。`
 })
@@ -52,12 +47,19 @@ const filled = computed(() => name.value.trim() && (relation.value !== 'owner' |
 onPageLoad((q) => {
   home.value = { id: q.home ?? '', label: q.label ?? '' }
   after.value = { motion: q.motion, scene: q.scene }
-  asked = !!q.asked
+  asked = !!q.asked || typedRequests.has(q.earlier ?? '')
   if (q.relation === 'tenant' || q.relation === 'family') become(q.relation)
+  if (q.earlier) fillFrom(q.earlier)
   privacy.show()
   learnNews()
 })
 
+/** fillFrom opens the form with what an earlier request said, as far as this phone still knows it. */
+function fillFrom(id: string) {
+  name.value = typedRequests.get(id)?.name ?? ''
+  last6.value = typedRequests.get(id)?.digits ?? ''
+  asks.value = 'words'
+}
 function matchTyped() {
   if (!filled.value || running.value) return
   if (!asked) askForNews('binding')
@@ -78,19 +80,25 @@ function match(how: { phone_code?: string; id_last6?: string }) {
     ...how,
     property_id: home.value.id,
     relation: relation.value,
+    came_for: formatCameFor(after.value),
     privacy_version: privacy.data.value!.version,
     ...(name.value.trim() ? { name: name.value.trim() } : {}),
   }
   submit('您填的', 'bind/name', 'post', '/api/v1/me/bindings', { body })
 }
 function matched(tie: Schema['ResidentTieBody']) {
-  because.value = tie.pending_because ?? 'community'
-  if (tie.status !== 'verified') return void (asks.value = 'pending')
+  if (tie.status !== 'verified') return showWaiting(tie)
   forgetPlace()
   const { motion, scene } = after.value
   if (motion) replaceBy('motion/detail', { id: motion, introduced: '1' })
   else if (scene) replaceBy('door/index', { scene })
   else goHome()
+}
+function showWaiting(binding: Schema['ResidentTieBody']) {
+  const { id, needs_name, contact_phone_masked, pending_because } = binding
+  typedRequests.set(id, { name: name.value.trim(), digits: sentDigits.value, paused: pending_because === 'paused' })
+  keepSeen('request.' + id, { binding })
+  replaceBy('bind/request', { id, contact: needs_name || !contact_phone_masked ? '1' : '' })
 }
 function become(r: Relation) {
   relation.value = r
@@ -100,22 +108,6 @@ function become(r: Relation) {
 <template>
   <NotHandedIn v-if="held" title="找到您家" :who="home.label" :words="held.words" :no-network="noNetwork" @again="again" />
   <Opening v-else-if="!privacy.data.value" title="找到您家" :failed="privacy.failed.value" @again="privacy.show" />
-  <Screen v-else-if="asks === 'pending'" title="找到您家" :who="home.label" :aloud="['交给社区核实了', pendingWords]">
-    <view class="ask">交给社区核实了</view>
-    <view class="lead plain">{{ pendingWords }}</view>
-    <view v-if="sentDigits" class="paper">
-      <view class="facts first">
-        <view class="name">姓名</view><view class="value">{{ name }}</view>
-        <view class="name">身份证后6位</view><view class="value">{{ sentDigits.split('').join(' ') }}</view>
-      </view>
-    </view>
-    <template v-if="relation === 'owner'">
-      <view v-if="because === 'paused'" class="lead">这套房子今天核对的次数太多，明天可以再填。</view>
-      <button v-else class="more" @click="asks = 'words'">{{ sentDigits ? '改一改，再核对 ›' : '填姓名和号码，再核对 ›' }}</button>
-      <view class="lead">着急投票，可以到社区领纸质票。</view>
-    </template>
-    <template #foot><NextButton /></template>
-  </Screen>
   <Screen v-else-if="asks === 'relation'" title="找到您家" :who="home.label" :aloud="['您是这家的什么人？']">
     <view class="ask">您是这家的什么人？</view>
     <ChoiceButton

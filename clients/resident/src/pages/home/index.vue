@@ -21,9 +21,11 @@ import { lateFilesNote } from '../../report/latefiles'
 import { isReport } from '../../report/sending'
 import UnsentCards from '../../report/UnsentCards.vue'
 import { useQuery } from '../../use/query'
+import { listOpenRequests, listResumable, resume, type Binding } from '../../use/request'
 import { findHome } from '../../use/scanned'
 import { dated } from '../../words/dates'
 import { sayHomes } from '../../words/homes'
+import { sayRequest } from '../../words/request'
 import { sayStale } from '../../words/stale'
 import { hasUnlistedNotices, listLiftWays, listMoney, listResults, listRunning, listUpcoming, type Way } from '../../words/todo'
 import { isOn, listHappenings, sayRenewal, sayWhen } from '../../words/works'
@@ -74,9 +76,13 @@ const workDays = computed(() =>
 const liftWays = computed(() => listLiftWays(home.value?.homes.filter((h) => h.status === 'verified') ?? []))
 const estateOf = (id: string) => (renewals.value.length > 1 ? home.value?.homes.find((h) => h.estate_id === id)?.estate + '，' : '')
 const verified = computed(() => home.value?.homes.some((h) => h.status === 'verified'))
-const pending = computed(() => home.value?.homes.find((h) => h.status === 'pending'))
-const telephone = computed(() => home.value?.homes.find((h) => h.telephone)?.telephone)
-const place = computed(() => sayHomes(home.value?.homes.map((h) => ({ label: `${h.estate} ${h.label}` })) ?? [], 1) || '小区的事，大家一起定')
+const requests = computed(() => listOpenRequests(home.value?.homes ?? []))
+const topRequest = computed(() => (verified.value || steps.value.length ? undefined : requests.value[0]))
+const otherRequests = computed(() => requests.value.filter((r) => r !== topRequest.value))
+const resumable = computed(() => (home.value ? listResumable(home.value) : []))
+const openRequest = (request: Binding) => go('bind/request', { id: request.id })
+const ownHomes = computed(() => home.value?.homes.filter((h) => h.status !== 'rejected'))
+const place = computed(() => sayHomes(ownHomes.value?.map((h) => ({ label: `${h.estate} ${h.label}` })) ?? [], 1) || '小区的事，大家一起定')
 const title = computed(() => home.value?.homes[0]?.community || '共缔')
 const strip = computed(() => {
   const unsent = waiting.value.filter((w) => !isReport(w)).length // a report has its card
@@ -105,11 +111,15 @@ function openList(section: string) {
     <UnsentCards />
     <TopCard v-if="steps.length" :step="steps[0]" :door="findDoor(steps[0])" />
     <OtherHomes v-else-if="offered.length" :homes="offered" first dismissible @dismiss="dismissOffer" />
-    <view v-else-if="verified" class="paper first top-card"><view class="sub">今天没有要办的事</view></view>
-    <view v-else-if="pending" class="paper first top-card">
-      <view class="sub">社区正在核实您家</view>
-      <view class="lead">核实了{{ sayHowTold('binding_verified') }}。{{ pending.relation === 'owner' ? '着急投票，可以到社区领纸质票。' : '' }}{{ telephone ? '社区电话 ' + telephone : '' }}</view>
-      <button class="more" @click="go('bind/name', { home: pending.property_id, label: pending.label, relation: pending.relation })">重新填一次 ›</button>
+    <view v-else-if="verified" class="paper first top-card">
+      <view class="sub">{{ resumable.length ? '您家核实好了' : '今天没有要办的事' }}</view>
+    </view>
+    <view v-else-if="topRequest" class="paper first top-card">
+      <view class="sub">{{ sayRequest(topRequest).head }}</view>
+      <view v-if="topRequest.status === 'pending'" class="lead">
+        核实了{{ sayHowTold('binding_verified') }}。{{ topRequest.relation === 'owner' ? '着急投票，可以到社区领纸质票。' : '' }}
+      </view>
+      <button class="do" @click="openRequest(topRequest)">{{ sayRequest(topRequest).button }}</button>
     </view>
     <view v-else class="paper first top-card">
       <view class="sub">先找到您家</view>
@@ -121,6 +131,10 @@ function openList(section: string) {
       <button class="tile place" @click="openList('current')"><view class="badge"><LineIcon name="megaphone" /></view>公告</button>
       <button class="tile place" @click="go('report/say')"><view class="badge"><LineIcon name="messageSquareWarning" /></view>反映问题</button>
       <button class="tile place" @click="go('me/index')"><view class="badge"><LineIcon name="house" /></view>我家</button>
+    </view>
+    <view v-if="resumable.length + otherRequests.length" class="paper list">
+      <ListRow v-for="r in resumable" :key="r.id" head="接着办之前的事" :line="r.label + '，核实好了'" @open="resume(r, go)" />
+      <ListRow v-for="r in otherRequests" :key="r.id" :head="sayRequest(r).head" :line="r.label" @open="openRequest(r)" />
     </view>
     <view v-if="outages.length" class="paper list">
       <ListRow v-for="d in outages" :key="d.notice_id" icon="dropletOff" :head="d.title" :line="sayWhen(d)" @open="go('notice/detail', { id: d.notice_id })" />

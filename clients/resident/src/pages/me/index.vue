@@ -12,6 +12,7 @@ import TryOut from '../../platform/TryOut.vue'
 import { useOtherHomes } from '../../use/otherhomes'
 import { useQuery } from '../../use/query'
 import { findHome } from '../../use/scanned'
+import { relationWords, sayRequest } from '../../words/request'
 import OtherHomes from '../bind/OtherHomes.vue'
 
 const { data: me, failed, show } = useQuery(() => 'me', () => call('get', '/api/v1/me', {}))
@@ -20,8 +21,7 @@ const reminders = computed(() => sayConsentsLeft(news.data.value?.items ?? []))
 const offer = useOtherHomes()
 onShow(() => Promise.all([show(), offer.show(), news.show()]))
 const addReminders = () => askForMoreNews().then(news.refresh)
-const relations = { owner: '房主', tenant: '租客', family: '家里人' }
-const states = { verified: '已核对', pending: '等社区核实', rejected: '没有对上', ended: '已经搬走' }
+const states = { verified: '已核对', pending: '等社区核实', rejected: '没有通过', ended: '已经搬走' }
 const isOwner = computed(() => me.value?.bindings.some((b) => b.relation === 'owner' && b.status === 'verified'))
 const rows = [
   { page: 'me/money', head: '我出的钱', line: '' },
@@ -40,9 +40,10 @@ const rows = [
       <view v-for="b in me.bindings" :key="b.id" class="row still">
         <view>
           <view class="strong">{{ b.estate }} {{ b.label }}</view>
-          <view class="small">{{ relations[b.relation] }}，{{ states[b.status] }}</view>
+          <view class="small">{{ relationWords[b.relation] }}，{{ states[b.status] }}</view>
           <view v-if="b.telephone" class="small">社区电话 {{ b.telephone }}</view>
           <button v-if="b.status === 'verified'" class="more" @click="go('renewal/committee', { id: b.estate_id })">业委会和物业 ›</button>
+          <button v-else class="more" @click="go('bind/request', { id: b.id })">{{ sayRequest(b).button }} ›</button>
           <button v-if="b.status !== 'ended'" class="more" @click="go('me/move', { id: b.id })">搬走了，或者加错了 ›</button>
         </view>
       </view>

@@ -1,0 +1,103 @@
+<script setup lang="ts">
+// One's own request for a home: waiting, refused or passed.
+import { onHide, onShow } from '@dcloudio/uni-app'
+import { computed, onUnmounted, ref } from 'vue'
+import { call } from '../../api/call'
+import CallRow from '../../parts/CallRow.vue'
+import MessageScreen from '../../parts/MessageScreen.vue'
+import Opening from '../../parts/Opening.vue'
+import Screen from '../../parts/Screen.vue'
+import { go, replaceBy } from '../../platform/navigate'
+import { onPageLoad } from '../../platform/params'
+import { useQuery } from '../../use/query'
+import { findLatest, parseCameFor, resume, type Binding } from '../../use/request'
+import { sayStale } from '../../words/stale'
+import ContactForm from './ContactForm.vue'
+import WaitingScreen from './WaitingScreen.vue'
+
+const title = '找到您家'
+const POLL_EVERY = 15_000 // milliseconds; she may be standing at the clerk's desk
+const id = ref('')
+const asksContact = ref(false)
+const { data, at, failed, show, refresh } = useQuery(
+  () => 'request.' + id.value,
+  async () => {
+    const { items } = await call('get', '/api/v1/me/bindings', {})
+    const found = items.find((b) => b.id === id.value)
+    return { binding: found?.status === 'rejected' ? findLatest(items, found) : found }
+  },
+)
+const binding = computed(() => data.value?.binding)
+
+onPageLoad(async (params) => {
+  id.value = params.id ?? ''
+  asksContact.value = !!params.contact
+  await show()
+  if (binding.value?.status === 'verified' && binding.value.came_for) proceed()
+})
+
+let timer: ReturnType<typeof setTimeout> | undefined
+const stopPolling = () => clearTimeout(timer)
+function pollLater() {
+  stopPolling()
+  timer = setTimeout(() => {
+    if (binding.value?.status === 'pending') refresh()
+    pollLater()
+  }, POLL_EVERY)
+}
+onShow(pollLater)
+onHide(stopPolling)
+onUnmounted(stopPolling)
+
+function showSaved(saved: Binding) {
+  data.value = { binding: saved }
+  asksContact.value = false
+}
+function applyAgain() {
+  const { id: earlier, property_id: home, label, relation, came_for } = binding.value!
+  replaceBy('bind/name', { home, label, relation, earlier, ...parseCameFor(came_for) })
+}
+const proceed = () => resume(binding.value!, replaceBy)
+const withdraw = () => go('me/move', { id: binding.value!.id })
+</script>
+<template>
+  <view v-if="binding">
+    <ContactForm
+      v-if="binding.status === 'pending' && asksContact"
+      :binding="binding"
+      @saved="showSaved"
+      @skip="asksContact = false"
+      @edit="applyAgain"
+    />
+    <WaitingScreen
+      v-else-if="binding.status === 'pending'"
+      :binding="binding"
+      :strip="sayStale(failed, at)"
+      @saved="showSaved"
+      @leave-number="asksContact = true"
+      @edit="applyAgain"
+    />
+    <Screen
+      v-else-if="binding.status === 'rejected'"
+      :title="title"
+      :who="binding.label"
+      :aloud="['您的申请没有通过', binding.reason ?? '']"
+    >
+      <view class="ask">您的申请没有通过</view>
+      <view v-if="binding.reason" class="paper">
+        <view class="small">原因</view>
+        <view class="strong text">{{ binding.reason }}</view>
+      </view>
+      <view v-if="binding.telephone" class="paper list"><CallRow name="社区电话" :number="binding.telephone" /></view>
+      <button class="more" @click="withdraw">不是这套房子，去掉 ›</button>
+      <template #foot><button class="do" @click="applyAgain">改一改，再申请</button></template>
+    </Screen>
+    <Screen v-else-if="binding.came_for" :title="title" :who="binding.label" :aloud="['核实好了']">
+      <view class="ask">核实好了</view>
+      <template #foot><button class="do" @click="proceed">接着办之前的事</button></template>
+    </Screen>
+    <MessageScreen v-else :title="title" :who="binding.label" head="核实好了" />
+  </view>
+  <MessageScreen v-else-if="data" :title="title" who=" " head="这份申请已经结束了" line="现在的房子，在“我家”里看。" />
+  <Opening v-else :title="title" :failed="failed" @again="show" />
+</template>
