@@ -43,17 +43,22 @@ test('every mismatch gets the same words and reaches the community, and a slip c
     for (const words of [room, '拒绝', '我来填']) await someone.tap(words)
     await claim(someone, owner, digits)
     await someone.sees('交给社区核实了')
+    await someone.tap('先不填')
+    await someone.sees('请到社区核实一下')
     const shown = await someone.page.locator('.phone:visible').textContent()
     answers.add(
       shown
         .replace(owner, '')
-        .replace([...digits].join(' '), '')
+        .replace(digits, '')
         .replace('单元' + room, ''),
     )
   }
   assert.equal(answers.size, 1, [...answers].join('\n'))
 
-  for (const words of ['好了', '重新填一次', '我来填']) await p.tap(words)
+  for (const words of ['好了', '看去哪里']) await p.tap(words)
+  await p.sees('填错了')
+  await p.page.reload() // the phone forgets what was typed
+  await p.tap('填错了')
   await claim(p, '赵测试', '31002X')
   await p.sees('往期')
   const { items } = await asClerk('GET', `/bindings?status=pending&estate_id=${estate.id}`)

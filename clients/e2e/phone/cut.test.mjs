@@ -7,6 +7,7 @@ import { landlordWrites } from './landlord.mjs'
 import { ownerWithPaper } from './papers.mjs'
 import { newVote, seal } from './receipts.mjs'
 import { askedIfWilling, renewalWrites } from './renewal-writes.mjs'
+import { applyFor } from './requests.mjs'
 import {
   answeredCase, ask, bind, freeVoter, likeCase, login, makePerson, meetingNow, neighbour, newNumber, openMotion, openSurvey, ownerBound,
   paperDiffers, phone, rollUnderCheck, voterWithPhone,
@@ -71,6 +72,28 @@ const writes = {
         await p.tap('同意条款，核对')
       },
       counts: '交给社区核实了',
+    }
+  },
+  'POST /me/bindings/{id}/details': async (r) => {
+    const tenant = await applyFor((await freeVoter(r.motion.id)).properties[0].id)
+    return {
+      ...tenant, page: `bind/request?id=${tenant.id}&contact=1`, kept: 'bindings', is: (b) => b.contact_phone,
+      act: async (p) => {
+        await p.page.locator('input:visible').fill('19900000788')
+        await p.tap('留给社区')
+      },
+      counts: '199****0788',
+    }
+  },
+  'POST /me/household-requests/{id}/answer': async (r) => {
+    const { openid, voter } = await ownerBound(r.motion.id)
+    const { id, token } = await applyFor(voter.properties[0].id)
+    return {
+      openid, token, page: 'me/household?id=' + id, kept: 'messages', is: (m) => m.kind === 'binding_verified',
+      act: async (p) => {
+        for (const words of ['是我的租客', '提交']) await p.tap(words)
+      },
+      counts: '这份申请通过了',
     }
   },
   'PUT /surveys/{id}/response': async (r, t) => ({

@@ -132,7 +132,7 @@ test('a tenant searches for his estate, finds its 203rd stairwell, and is not se
   await p.settled()
   for (const words of ['101', '我是家人或租客', '我是租客']) await p.tap(words)
   await p.page.locator('input:visible').fill('测试租客')
-  for (const words of ['同意条款，核对', '好了']) await p.tap(words)
+  for (const words of ['同意条款，核对', '先不填', '好了']) await p.tap(words)
   await p.sees('社区正在核实您家')
   assert.doesNotMatch(await shownText(p), /着急投票|纸质票/)
 })

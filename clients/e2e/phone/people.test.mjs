@@ -128,6 +128,7 @@ test('whom the roll does not know by number hears so, and that the community loo
   await p.tap('用微信手机号')
   await p.tap('允许')
   await p.sees('手机上没能对上')
+  await p.tap('先不填')
   await p.tap('好了')
   await p.sees('社区正在核实您家')
   await p.go('door/index?scene=m:' + motion.id)

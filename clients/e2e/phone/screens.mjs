@@ -4,6 +4,7 @@ import { newAssembly } from './assemblies.mjs'
 import { makeEstate } from './landlord.mjs'
 import { ownerWithPaper } from './papers.mjs'
 import { announceOutage } from './renewal-world.mjs'
+import { applyFor, refuseRequest } from './requests.mjs'
 import { publishSurvey } from './surveys.mjs'
 import {
   answeredCase, ask, castByChild, colleague, formMotion, likeCase, makePerson, neighbour, office, openMotion, ownerBound, paperDiffers, rollUnderCheck,
@@ -103,8 +104,17 @@ export async function allScreens() {
   const denier = await ownerWithPaper({ door_list: true })
   const [unit] = await list(`/staff/estates/${(await makeEstate()).near.estate.id}/units`)
   const outage = await announceOutage(unit)
+  const landlord = await ownerBound(motion.id)
+  const tenant = await applyFor(landlord.voter.properties[0].id, { contact_phone: '19900000789' })
+  const refused = await applyFor(landlord.voter.properties[0].id)
+  await refuseRequest(refused.id, '租房合同已经到期，请带新的合同来')
 
   return {
+    [tenant.openid]: [['02e-waiting', 'bind/request?id=' + tenant.id]],
+    [refused.openid]: [['02f-refused', 'bind/request?id=' + refused.id], ['02f-home', 'home/index']],
+    [landlord.openid]: [
+      ['02g-landlord', 'me/household?id=' + tenant.id], ['02g-settled', 'me/household?id=' + refused.id],
+    ],
     [makePerson()]: [
       ['01-estate', 'door/index?scene=u:' + unit.id],
       ['01-forwarded', 'home/index', (p) => p.go('door/index?scene=n:' + outage.id)],

@@ -86,6 +86,7 @@ test('a message is promised only to who has allowed it', async (t) => {
     await p.page.locator('input:visible').first().fill('测试人')
     await p.tap('同意条款')
     if (answer) await p.tap(answer)
+    await p.tap('先不填')
     await p.sees(words)
   }
 })
