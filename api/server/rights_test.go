@@ -97,6 +97,7 @@ var who = map[string]string{
 	"POST /api/v1/staff/estates/{id}/retire":                                          "street community",
 	"POST /api/v1/staff/estates/{id}/retire/confirm":                                  "street community",
 	"POST /api/v1/staff/properties/{id}/renumber":                                     "street community",
+	"POST /api/v1/staff/buildings/{id}/reveal":                                        "street community",
 	"POST /api/v1/staff/buildings/{id}/renumber":                                      "street community",
 	"POST /api/v1/staff/units/{id}/renumber":                                          "street community",
 	"POST /api/v1/staff/projects/{id}/stop":                                           "street community",

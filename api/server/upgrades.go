@@ -25,6 +25,7 @@ func (s *Server) DataUpgrades() upgrade.List {
 		}},
 		{Number: 7, Name: "store the issuers of notices", Run: s.Notices.BackfillIssuers, Background: true},
 		{Number: 8, Name: "index old resident numbers and rare characters", Run: s.Registry.ReindexOwners},
+		{Number: 9, Name: "move spare phones out of remarks", Run: s.Registry.MoveSparePhones},
 	}}
 }
 

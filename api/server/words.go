@@ -140,7 +140,7 @@ func homeWords() map[string]WordList {
 		"home_field": listOf([]word[string]{
 			{"area_m2", "面积"}, {"area_source", "面积来源"}, {"floor", "楼层"}, {"use", "用途"}, {"certificate", "产权证号"},
 			{"tenure", "产权性质"}, {"note", "备注"}, {"owners", "产权人"}, {"incomplete", "待补全"},
-			{"occupancy", "居住情况"}, {"address", "通讯地址"},
+			{"occupancy", "居住情况"}, {"address", "通讯地址"}, {"other_phones", "其他电话"},
 		}),
 		"incomplete": listOf([]word[findings.Code]{
 			{findings.AreaMissing, "缺少面积"}, {findings.AreaInvalid, "面积无法识别"}, {findings.AreaNotPositive, "面积应当大于零"},

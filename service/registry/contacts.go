@@ -5,7 +5,6 @@ import (
 	"context"
 	"fmt"
 	"slices"
-	"strings"
 
 	"gorm.io/gorm"
 
@@ -55,15 +54,16 @@ func (s *Service) ListContacts(ctx context.Context, propertyID string) ([]OwnerC
 
 func (s *Service) addContacts(db *gorm.DB, ids []string, all map[string]HomeContacts) error {
 	var homes []model.Property
-	if err := db.Raw("SELECT id, occupancy, note FROM properties WHERE id IN ?", ids).Scan(&homes).Error; err != nil {
-		return err
-	}
-	for _, p := range homes {
-		all[p.ID] = HomeContacts{Occupancy: p.Occupancy}
-	}
-	spare, err := s.readSpareNumbers(db, homes)
+	err := db.Raw("SELECT id, occupancy, spare_phones FROM properties WHERE id IN ?", ids).Scan(&homes).Error
 	if err != nil {
 		return err
+	}
+	spare := map[string][]string{}
+	for _, p := range homes {
+		all[p.ID] = HomeContacts{Occupancy: p.Occupancy}
+		if spare[p.ID], err = decryptSparePhones(s.Vault, p.SparePhones); err != nil {
+			return err
+		}
 	}
 	owners, err := ReadLivingOwners(db, ids...)
 	if err != nil {
@@ -107,59 +107,4 @@ func listValidPhones(own string, spare []string) (phones []string) {
 		}
 	}
 	return phones
-}
-
-// SparePhonesRemark introduces, in a home's note, a list's numbers beyond one for each owner.
-const SparePhonesRemark = "其他电话"
-
-func parseSpareNumbers(note string) []string {
-	const lead = SparePhonesRemark + "："
-	if at := strings.LastIndex(note, lead); at >= 0 {
-		return strings.Split(note[at+len(lead):], "、")
-	}
-	return nil
-}
-
-// readSpareNumbers returns the further numbers by home. A note outlasts a sale, so those are left out that it
-// already had under an owner who has gone.
-func (s *Service) readSpareNumbers(db *gorm.DB, homes []model.Property) (map[string][]string, error) {
-	spare := map[string][]string{}
-	var ids []string
-	for _, p := range homes {
-		note, err := s.Vault.Reveal(propertyNote, p.Note)
-		if err != nil {
-			return nil, err
-		}
-		if numbers := parseSpareNumbers(note); numbers != nil {
-			spare[p.ID], ids = numbers, append(ids, p.ID)
-		}
-	}
-	if len(ids) == 0 {
-		return spare, nil
-	}
-	return spare, s.dropSellersNumbers(db, ids, spare)
-}
-
-func (s *Service) dropSellersNumbers(db *gorm.DB, ids []string, spare map[string][]string) error {
-	var history []model.PropertyChange
-	if err := db.Raw(changesOfOwners, ids).Scan(&history).Error; err != nil {
-		return err
-	}
-	present, sold := map[string]HomeState{}, map[[2]string]bool{}
-	for _, c := range history { // the latest first, so the earliest state with a number decides
-		before, err := s.DecryptState(c.BeforeState)
-		if _, known := present[c.PropertyID]; err == nil && !known {
-			present[c.PropertyID], err = s.DecryptState(c.AfterState)
-		}
-		if err != nil {
-			return err
-		}
-		for _, phone := range parseSpareNumbers(before.Note) {
-			sold[[2]string{c.PropertyID, phone}] = len(RemovedOwners(before, present[c.PropertyID])) > 0
-		}
-	}
-	for id := range present {
-		spare[id] = slices.DeleteFunc(spare[id], func(phone string) bool { return sold[[2]string{id, phone}] })
-	}
-	return nil
 }

@@ -29,6 +29,7 @@ type Correction struct {
 	Use         *model.Use
 	Certificate *string // empty removes it
 	Tenure      *model.Tenure
+	Note        *string // masks stand for the stored numbers; empty removes it
 	Reason      string
 	Version     *int // that was read, for whoever must not overwrite another's change
 }
@@ -152,7 +153,7 @@ var areaSources = []model.AreaSource{
 
 func (c *Correction) checkCorrection() error {
 	if c.Area == nil && c.AreaSource == nil && c.Owners == nil && c.Floor == nil && c.Use == nil &&
-		c.Certificate == nil && c.Tenure == nil {
+		c.Certificate == nil && c.Tenure == nil && c.Note == nil {
 		return fault.InvalidField("body", "没有要修改的内容")
 	}
 	return c.CheckValues()
@@ -207,6 +208,7 @@ func (s *Service) correctHome(tx *gorm.DB, id string, c Correction) (*Revision, 
 		return nil, err
 	}
 	r.After.Occupancy = r.Before.OccupancyUnder(r.After.Owners)
+	r.After.DropSellersPhones(r.Before)
 	if c.Floor != nil {
 		if r.Property.SortKey, err = s.OrderOf(tx, &r.Property, c.Floor); err != nil {
 			return nil, err
@@ -234,6 +236,11 @@ func (s *Service) ApplyCorrection(h *HomeState, c Correction) (err error) {
 	}
 	if c.Tenure != nil {
 		h.Tenure = *c.Tenure
+	}
+	if c.Note != nil {
+		if err := h.editRemark(*c.Note); err != nil {
+			return err
+		}
 	}
 	if c.Owners != nil {
 		if h.Owners, err = ownersAfter(h.Owners, c.Owners, quantity.DateOf(s.Now())); err != nil {

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"time"
 
 	"gorm.io/gorm"
 
@@ -43,6 +44,20 @@ func ReadDeaths(db *gorm.DB, propertyIDs []string) (map[string]quantity.Date, er
 // DeathsOf is ReadDeaths for one home.
 func (s *Service) DeathsOf(ctx context.Context, propertyID string) (map[string]quantity.Date, error) {
 	return ReadDeaths(s.DB.Read(ctx), []string{propertyID})
+}
+
+// ListDeadAt returns those of some present or former owners whose death was recorded by an instant.
+func ListDeadAt(db *gorm.DB, owners []model.Owner, at time.Time) (dead []string, _ error) {
+	ids := make([]string, len(owners))
+	for i := range owners {
+		ids[i] = owners[i].ID
+	}
+	err := db.Raw(`SELECT d.owner_id FROM deaths d JOIN endings n ON n.id = d.ending_id
+WHERE d.owner_id IN ? AND n.effective_at <= ?`, ids, at).Scan(&dead).Error
+	if err != nil {
+		return nil, fmt.Errorf("read the deaths of owners: %w", err)
+	}
+	return dead, nil
 }
 
 const isAlive = "NOT EXISTS (SELECT 1 FROM deaths d WHERE d.owner_id = o.id)"

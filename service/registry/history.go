@@ -8,6 +8,7 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
+	rule "gongdi/model/rule/roster"
 )
 
 // Change is one entry of a home's history, personal data masked.
@@ -31,6 +32,7 @@ type State struct {
 	Incomplete string           `json:"incomplete" enum:"@incomplete,"`
 	Owners     []Owner          `json:"owners"`
 	Occupancy  model.Occupancy  `json:"occupancy,omitempty" enum:"@occupancy"`
+	Note       string           `json:"note_masked,omitempty"`
 }
 
 // HistoryOf lists the changes of a home, the latest first.
@@ -66,6 +68,6 @@ func (s *Service) readState(sealed string) (State, error) {
 	}
 	return State{
 		Area: h.Area, AreaSource: h.AreaSource, Floor: h.Floor, Use: h.Use, Incomplete: h.Incomplete,
-		Owners: maskOwners(h.Owners), Occupancy: h.Occupancy,
+		Owners: maskOwners(h.Owners), Occupancy: h.Occupancy, Note: rule.MaskRemark(h.Note),
 	}, nil
 }

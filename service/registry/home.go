@@ -25,7 +25,8 @@ type HomeState struct {
 	Incomplete   string           `json:"incomplete"`
 	Owners       []Person         `json:"owners"`
 	Occupancy    model.Occupancy  `json:"occupancy,omitempty"`
-	MoreOwners   bool             `json:"-"` // of a list that does not name them all: 李四等3人
+	SparePhones  []string         `json:"spare_phones,omitempty"` // beyond one for each owner
+	MoreOwners   bool             `json:"-"`                      // of a list that does not name them all: 李四等3人
 }
 
 // OpenHome reads a stored home; owners come in their order.
@@ -39,6 +40,9 @@ func (s *Service) OpenHome(p model.Property, owners []model.Owner) (HomeState, e
 		return h, fmt.Errorf("read home %s: %w", p.ID, err)
 	}
 	if h.Note, err = s.Vault.Reveal(propertyNote, p.Note); err != nil {
+		return h, fmt.Errorf("read home %s: %w", p.ID, err)
+	}
+	if h.SparePhones, err = decryptSparePhones(s.Vault, p.SparePhones); err != nil {
 		return h, fmt.Errorf("read home %s: %w", p.ID, err)
 	}
 	for _, o := range owners {
@@ -56,6 +60,7 @@ func (s *Service) CloseHome(p *model.Property, h HomeState) []model.Owner {
 	p.Area, p.AreaSource, p.Floor, p.FloorPrinted, p.Use = h.Area, h.AreaSource, h.Floor, h.FloorPrinted, h.Use
 	p.Tenure, p.Incomplete, p.Occupancy = h.Tenure, h.Incomplete, h.Occupancy
 	p.Certificate, p.Note = s.Vault.Seal(certificate, h.Certificate), s.Vault.Seal(propertyNote, h.Note)
+	p.SparePhones = s.Vault.Seal(sparePhonesField, strings.Join(h.SparePhones, " "))
 	owners := make([]model.Owner, 0, len(h.Owners))
 	for i, owner := range h.Owners {
 		owners = append(owners, s.sealOwner(owner, p.ID, i+1))
@@ -117,6 +122,7 @@ func ChangedFields(before, after HomeState) []string {
 	note("certificate", before.Certificate == after.Certificate)
 	note("tenure", before.Tenure == after.Tenure)
 	note("note", before.Note == after.Note)
+	note("other_phones", slices.Equal(before.SparePhones, after.SparePhones))
 	note("owners", EqualOwners(before.Owners, after.Owners))
 	note("incomplete", before.Incomplete == after.Incomplete)
 	note("occupancy", before.Occupancy == after.Occupancy)

@@ -182,7 +182,7 @@ func TestWhatCannotBeToldApartIsKeptForTheOffice(t *testing.T) {
 			o.must(err)
 			full, err := o.Reveal(o.ctx, street, id, "核对")
 			o.must(err)
-			all := full.Note
+			all := full.Note + strings.Join(full.OtherPhones, "、")
 			for _, owner := range full.Owners {
 				all += owner.Document + owner.Phone
 			}

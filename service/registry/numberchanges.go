@@ -46,7 +46,7 @@ func FindChangedNumbers(db *gorm.DB, v *vault.Vault, propertyIDs []string, since
 }
 
 func listNumbers(home HomeState) []string {
-	numbers := parseSpareNumbers(home.Note)
+	numbers := slices.Clone(home.SparePhones)
 	for _, o := range home.Owners {
 		if o.Phone != "" {
 			numbers = append(numbers, o.Phone)

@@ -120,6 +120,7 @@ func (s *Service) renewOwners(r *Revision, earlier map[string][]Person) error {
 	if r.After.Occupancy == r.Before.Occupancy {
 		r.After.Occupancy = r.Before.OccupancyUnder(r.After.Owners)
 	}
+	r.After.DropSellersPhones(r.Before)
 	entry := r.Entry
 	r.Property.Version-- // the same change, closed again
 	err := s.ReviseHome(r)

@@ -31,7 +31,10 @@ type Homes struct {
 	Occupancy      model.Occupancy
 	NoAddress      bool // let or empty, and no living owner has an address
 	WrongNumber    bool // of a living owner
+	Hinted         bool // the remark mentions a death or sale that is not recorded
 	Page
+
+	hintedIDs []string
 }
 
 // Any asks for every incomplete home, whatever it lacks.
@@ -74,6 +77,7 @@ ON p.estate_id = b.estate_id AND p.building_id = b.id AND p.unit_id = u.id WHERE
 	const hasOwner = "EXISTS (SELECT 1 FROM owners o WHERE o.property_id = p.id AND " + isAlive + " AND "
 	narrow(h.Occupancy != "", "p.occupancy = ?", h.Occupancy)
 	narrow(h.NoAddress, "p.occupancy IN ('let', 'empty') AND NOT "+hasOwner+"o.address <> '')")
+	narrow(h.Hinted, "p.id IN ?", h.hintedIDs)
 	narrow(h.WrongNumber, hasOwner+HasWrongNumber+")")
 	return from, args
 }
@@ -106,6 +110,12 @@ func (s *Service) HomesOf(ctx context.Context, caller model.Caller, h Homes) ([]
 	inArea, args := access.WhereArea("area_code", caller.AreaCode)
 	if h.EstateID != "" {
 		inArea, args = inArea+" AND id = ?", append(args, h.EstateID)
+	}
+	if h.Hinted {
+		var err error
+		if h.hintedIDs, err = s.findHintedHomes(ctx, inArea, args...); err != nil {
+			return nil, 0, err
+		}
 	}
 	if h.Door == "" {
 		return s.listHomes(ctx, propertyColumns, h, inArea, args...)
@@ -205,6 +215,8 @@ type Owner struct {
 type Sheet struct {
 	Property
 	CertificateMasked string
+	NoteMasked        string
+	SparePhonesMasked []string
 	Owners            []Owner
 }
 
@@ -228,7 +240,8 @@ func (s *Service) readSheet(db *gorm.DB, caller model.Caller, id string) (Sheet,
 	if err != nil {
 		return Sheet{}, err
 	}
-	return Sheet{Property: p, CertificateMasked: rule.MaskCertificate(h.Certificate), Owners: maskOwners(h.Owners)}, nil
+	return Sheet{Property: p, CertificateMasked: rule.MaskCertificate(h.Certificate), Owners: maskOwners(h.Owners),
+		NoteMasked: rule.MaskRemark(h.Note), SparePhonesMasked: h.MaskedSparePhones()}, nil
 }
 
 func maskOwners(people []Person) []Owner {

@@ -72,11 +72,7 @@ func (s *Service) Reveal(ctx context.Context, caller model.Caller, propertyID, r
 		if err != nil {
 			return err
 		}
-		spare, err := s.readSpareNumbers(tx, []model.Property{p})
-		if err != nil {
-			return err
-		}
-		out = Revealed{Certificate: h.Certificate, Note: h.Note, OtherPhones: spare[p.ID]}
+		out = Revealed{Certificate: h.Certificate, Note: h.Note, OtherPhones: h.SparePhones}
 		for _, o := range h.Owners {
 			out.Owners = append(out.Owners, RevealedOwner{
 				ID: o.ID, Kind: o.Kind, Name: o.Name, Document: o.Document, DocumentKind: o.DocumentKind, Phone: o.Phone,

@@ -2,18 +2,17 @@ package registry
 
 import (
 	"fmt"
-	"maps"
 	"slices"
 
 	"gorm.io/gorm"
 
 	"gongdi/internal/store"
 	"gongdi/internal/vault"
-	"gongdi/model"
 )
 
 // The marks are joined: a subquery would double the time on MariaDB. So an owner comes once for each mark.
-const phonesOfRoll = `SELECT o.id, o.property_id, o.position, o.name, o.phone, p.note, COALESCE(w.phone_index, '')
+const phonesOfRoll = `SELECT o.id, o.property_id, o.position, o.name, o.phone, COALESCE(p.spare_phones, ''),
+COALESCE(w.phone_index, '')
 FROM roll_properties r CROSS JOIN properties p ON p.id = r.property_id
 CROSS JOIN owners o ON o.property_id = r.property_id LEFT JOIN wrong_numbers w ON w.owner_id = o.id
 WHERE r.motion_id = ? AND ` + isAlive
@@ -23,10 +22,10 @@ type OwnerPhones struct {
 	ID     string
 	Phones []string // decrypted
 
-	propertyID        string
-	position          int
-	name, phone, note string // encrypted
-	wrongIndex        string
+	propertyID         string
+	position           int
+	name, phone, spare string // encrypted
+	wrongIndex         string
 }
 
 // RevealName decrypts the owner's name.
@@ -38,16 +37,12 @@ func ReadRollPhones(db *gorm.DB, v *vault.Vault, voteID string) (map[string][]*O
 	var rows []*OwnerPhones
 	err := store.RunQueries(db, store.Query{SQL: phonesOfRoll, Args: []any{voteID},
 		NextRow: store.AppendTo(&rows, func(o *OwnerPhones) []any {
-			return []any{&o.ID, &o.propertyID, &o.position, &o.name, &o.phone, &o.note, &o.wrongIndex}
+			return []any{&o.ID, &o.propertyID, &o.position, &o.name, &o.phone, &o.spare, &o.wrongIndex}
 		})})
 	if err != nil {
 		return nil, fmt.Errorf("read the numbers of owners: %w", err)
 	}
 	slices.SortFunc(rows, func(a, b *OwnerPhones) int { return a.position - b.position })
-	spare, err := (&Service{Vault: v}).readSpareNumbersOf(db, rows)
-	if err != nil {
-		return nil, fmt.Errorf("read the further numbers of homes: %w", err)
-	}
 	homes := make(map[string][]*OwnerPhones, len(rows))
 	for _, row := range rows {
 		owners := homes[row.propertyID]
@@ -59,8 +54,13 @@ func ReadRollPhones(db *gorm.DB, v *vault.Vault, voteID string) (map[string][]*O
 			if err != nil {
 				return nil, fmt.Errorf("decrypt the number of owner %s: %w", row.ID, err)
 			}
-			owner.Phones = listValidPhones(own, spare[row.propertyID])
-			delete(spare, row.propertyID) // they are the first owner's
+			var spare []string
+			if len(owners) == 0 { // they are the first owner's
+				if spare, err = decryptSparePhones(v, row.spare); err != nil {
+					return nil, err
+				}
+			}
+			owner.Phones = listValidPhones(own, spare)
 			homes[row.propertyID] = append(owners, owner)
 		}
 		owner.Phones = slices.DeleteFunc(owner.Phones, func(phone string) bool {
@@ -68,22 +68,4 @@ func ReadRollPhones(db *gorm.DB, v *vault.Vault, voteID string) (map[string][]*O
 		})
 	}
 	return homes, nil
-}
-
-func (s *Service) readSpareNumbersOf(db *gorm.DB, owners []*OwnerPhones) (map[string][]string, error) {
-	var homes []model.Property
-	for _, o := range owners {
-		if o.note != "" {
-			homes = append(homes, model.Property{ID: o.propertyID, Note: o.note})
-		}
-	}
-	all := map[string][]string{}
-	for some := range slices.Chunk(homes, BatchSize) {
-		spare, err := s.readSpareNumbers(db, some)
-		if err != nil {
-			return nil, err
-		}
-		maps.Copy(all, spare)
-	}
-	return all, nil
 }

@@ -117,6 +117,8 @@ func (s *Service) planSaleRevert(r *endings.Run) (*Revision, error) {
 	if v.After.Occupancy == after.Occupancy {
 		v.After.Occupancy = before.Occupancy
 	}
+	v.After.DropSellersPhones(v.Before)
+	v.After.SparePhones = listValidPhones("", slices.Concat(before.SparePhones, v.After.SparePhones))
 	v.After.AssessCompleteness(before.Incomplete)
 	return v, nil
 }

@@ -46,6 +46,9 @@ type ContactChange struct {
 	Occupancy *model.Occupancy `json:"occupancy,omitempty" enum:"@occupancy," doc:"empty for unknown"`
 	Addresses []OwnerAddress   `json:"addresses,omitempty" maxItems:"200"`
 	Version   *int             `json:"version,omitempty" doc:"the one that was read; another's change since then is 409"`
+
+	AddPhones    string `json:"add_other_phones,omitempty" maxLength:"400" doc:"spare numbers, written as in a list's cell"`
+	RemovePhones []int  `json:"remove_other_phones,omitempty" maxItems:"200" doc:"positions in other_phones_masked, from 0; needs version"`
 }
 
 // OwnerAddress is where letters reach an owner.
@@ -54,7 +57,7 @@ type OwnerAddress struct {
 	Address string `json:"address" maxLength:"200" doc:"empty removes it"`
 }
 
-// SetContacts stores a home's occupancy and its owners' addresses.
+// SetContacts stores a home's occupancy, its spare numbers and its owners' addresses.
 func (s *Service) SetContacts(ctx context.Context, caller model.Caller, id string, c ContactChange) error {
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 		r, err := s.lockRevision(tx, id, c.Version)
@@ -71,6 +74,9 @@ func (s *Service) SetContacts(ctx context.Context, caller model.Caller, id strin
 func (c *ContactChange) applyTo(h *HomeState) (err error) {
 	if c.Occupancy != nil {
 		h.Occupancy = *c.Occupancy
+	}
+	if h.SparePhones, err = c.editSparePhones(h.SparePhones); err != nil {
+		return err
 	}
 	h.Owners = slices.Clone(h.Owners)
 	for i, a := range c.Addresses {

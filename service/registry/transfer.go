@@ -78,6 +78,9 @@ func (t *Transfer) applyTo(h *HomeState, today quantity.Date) error {
 	if len(staying) == len(h.Owners) && len(owners) == len(h.Owners) {
 		return fault.InvalidField("body.owners", "产权人没有变化；只改份额或联系方式，请使用“更正”")
 	}
+	if len(staying) < len(h.Owners) {
+		h.SparePhones = nil
+	}
 	h.Occupancy = h.OccupancyUnder(owners)
 	h.Owners, h.Certificate, h.Tenure = owners, rule.Clean(t.Certificate, certificateLimit), model.TenurePrivate
 	if !slices.ContainsFunc(owners, func(p Person) bool { return rule.Kind(p.Kind) != rule.Organisation }) {

@@ -16,9 +16,9 @@ import (
 const usableAccounts = "SELECT role, area_code FROM staff WHERE disabled_at IS NULL AND unconfirmed_by = ''"
 
 // paperWarnings returns what will go wrong with a draft's papers: nobody to check them, and
-// characters that cannot be printed.
+// what is printed on them.
 func (s *Service) paperWarnings(tx *gorm.DB, m *model.Motion, homes []model.RollProperty) ([]motion.Remark, error) {
-	out, err := s.Doors.GlyphWarnings(tx, m, homes)
+	out, err := s.Doors.WarnOfPapers(tx, m, homes)
 	if err != nil || m.PaperCheck != model.PaperDouble {
 		return out, err
 	}

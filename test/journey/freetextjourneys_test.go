@@ -153,7 +153,11 @@ func sendTextsAboutHomes(t *testing.T) {
 		wantAccepted(w.Post(w.clerk, staffMotion(motion)+"/voters/"+first+"/occupancy",
 			fields{"property_id": w.home(0), "occupancy": "let", "address": "贵阳市试验路1号"}))
 		wantAccepted(w.Do(http.MethodPatch, w.clerk, staffHomes+w.home(0)+"/contacts",
-			fields{"addresses": []fields{{"owner_id": w.owner(0), "address": "遵义市试验路2号"}}}))
+			fields{"addresses": []fields{{"owner_id": w.owner(0), "address": "遵义市试验路2号"}},
+				"add_other_phones": "19900000089"}))
+		wantAccepted(w.Do(http.MethodPatch, w.clerk, staffHomes+w.home(0), withFields(fields{"note": privateText}, why)))
+		building := w.Get(w.clerk, estate+"/buildings").Text("items", 0, "id")
+		wantAccepted(w.Post(w.clerk, staffAPI+"buildings/"+building+"/reveal", why))
 		wantAccepted(w.Post(owner, "/api/v1/me/grants",
 			fields{"voter_id": voter, "agent_phone": "19900000088", "until": w.Now().Add(time.Hour)}))
 		wantAccepted(w.cast(owner, motion, 1, "agree"))

@@ -26,6 +26,7 @@ type homePage struct {
 	Bindings []boundBody              `json:"bindings" doc:"who is tied to it on the phone"`
 	Past     []pastBinding            `json:"past_bindings" doc:"over, but not ended by the office, which can still do so"`
 	Deaths   map[string]quantity.Date `json:"deaths" doc:"the day of death by owner id"`
+	Hints    []roster.HintKind        `json:"note_hints,omitempty" enum:"death,sale" doc:"what the remark mentions and nobody has recorded"`
 	Contacts []maskedContact          `json:"contacts"`
 	Motions  []homeMotion             `json:"motions" doc:"the newest ten"`
 	Cases    []casebody.CaseBody      `json:"cases" doc:"the newest ten that who is tied to it filed with a number to call; all of them are revealed for a reason"`
@@ -82,7 +83,11 @@ func (h *handlers) showPage(ctx context.Context, in *HomePath) (*api.Body[homePa
 	if err != nil {
 		return nil, err
 	}
-	body := homePage{Home: home.Body}
+	hints, err := h.Registry.OpenHintsOf(ctx, in.ID)
+	if err != nil {
+		return nil, err
+	}
+	body := homePage{Home: home.Body, Hints: hints[in.ID]}
 	if body.Deaths, err = h.Registry.DeathsOf(ctx, in.ID); err != nil {
 		return nil, err
 	}

@@ -9,6 +9,7 @@ import (
 	"gongdi/api/staff"
 	"gongdi/model"
 	"gongdi/model/quantity"
+	"gongdi/model/rule/roster"
 	"gongdi/service/registry"
 	"gongdi/service/registry/binding"
 )
@@ -40,6 +41,8 @@ type HomeBody struct {
 	Owners      []string           `json:"owners_masked"`
 	Bindings    []binding.Occupant `json:"bindings" doc:"who is bound to it on the phone, or waits to be"`
 	WrongNumber bool               `json:"wrong_number,omitempty" doc:"an owner's number is marked as wrong"`
+	Note        string             `json:"note_masked,omitempty" doc:"the remark, its numbers masked"`
+	Hints       []roster.HintKind  `json:"note_hints,omitempty" enum:"death,sale" doc:"what the remark mentions and nobody has recorded"`
 }
 
 // sheetBody is a home with its owners, masked.
@@ -49,6 +52,8 @@ type sheetBody struct {
 	FloorPrinted      string           `json:"floor_printed"`
 	CertificateMasked string           `json:"certificate_masked"`
 	Owners            []registry.Owner `json:"owners"`
+	Note              string           `json:"note_masked,omitempty" doc:"the remark, its numbers masked"`
+	OtherPhones       []string         `json:"other_phones_masked,omitempty" doc:"the spare numbers"`
 	AddedByHand       bool             `json:"added_by_hand" doc:"no imported list has written it"`
 	Votes             []stayingVote    `json:"votes_unchanged,omitempty" doc:"after a change of owners: votes under way that still belong to whoever owned the home when the roll was published"`
 	Consequences      []string         `json:"consequences,omitempty" doc:"of a dry run, which answers with the home unchanged, and of a transfer"`
@@ -84,6 +89,8 @@ func (h *handlers) registerProperties(a *api.API) {
 	api.Handle(a, h.onHome(staff.PostRoute("/properties/{id}/complaints/reveal", tag,
 		"what a home reported, also without leaving a contact; logged with the reason", model.RevealPerson)),
 		h.revealHomeCases)
+	api.Handle(a, h.onPlace(model.PlaceBuilding, staff.PostRoute("/buildings/{id}/reveal", tag,
+		"the names and phones of a building; each home is logged with the reason", model.RevealPerson)), h.revealBuilding)
 }
 
 // onHome puts a route under a home of the caller's area.
@@ -106,18 +113,27 @@ func (h *handlers) listHomes(ctx context.Context, in *struct {
 	Occupancy   model.Occupancy `query:"occupancy" enum:"@occupancy"`
 	NoAddress   bool            `query:"no_address" doc:"only let and empty homes without a postal address"`
 	WrongNumber bool            `query:"wrong_number" doc:"only homes in which an owner's number is marked as wrong"`
+	Hinted      bool            `query:"note_hints" doc:"only homes whose remark mentions a death or sale that is not recorded"`
 }) (*api.Body[api.List[HomeBody]], error) {
 	homes, total, err := h.Registry.Listing(ctx, api.Caller(ctx), registry.Homes{
 		EstateID: in.EstateID, Building: in.Building, Unit: in.Unit, Room: in.Room, Incomplete: in.Incomplete,
 		Retired: in.Retired, Occupancy: in.Occupancy, NoAddress: in.NoAddress, WrongNumber: in.WrongNumber,
-		Door: in.Door(), Page: toPage(in.Page),
+		Door: in.Door(), Hinted: in.Hinted, Page: toPage(in.Page),
 	})
 	if err != nil {
 		return nil, err
 	}
 	ids := make([]string, len(homes))
-	for i := range homes {
-		ids[i] = homes[i].ID
+	remarks := map[string]string{}
+	for i, home := range homes {
+		ids[i] = home.ID
+		if remarks[home.ID], err = h.Registry.MaskedRemark(&home.Property.Property); err != nil {
+			return nil, err
+		}
+	}
+	hints, err := h.Registry.OpenHintsOf(ctx, ids...)
+	if err != nil {
+		return nil, err
 	}
 	occupants, err := h.Bindings.ListOccupants(ctx, ids)
 	if err != nil {
@@ -125,7 +141,7 @@ func (h *handlers) listHomes(ctx context.Context, in *struct {
 	}
 	return api.Answer(api.ListOf(homes, total, func(l registry.Listed) HomeBody {
 		return HomeBody{HomeFacts: homeOf(l.Property), Owners: l.Owners, Bindings: occupants[l.ID],
-			WrongNumber: l.WrongNumber}
+			WrongNumber: l.WrongNumber, Note: remarks[l.ID], Hints: hints[l.ID]}
 	})), nil
 }
 
@@ -141,6 +157,7 @@ type correctionBody struct {
 	Use         *model.Use                 `json:"use,omitempty" enum:"@use"`
 	Certificate *string                    `json:"certificate,omitempty" maxLength:"100" doc:"empty removes it"`
 	Tenure      *model.Tenure              `json:"tenure,omitempty" enum:"@tenure"`
+	Note        *string                    `json:"note,omitempty" maxLength:"2000" doc:"the remark; an unchanged mask keeps its number; empty removes it"`
 	Version     *int                       `json:"version,omitempty" doc:"the one that was read; another's change since then is 409"`
 	Reason      string                     `json:"reason" minLength:"1" maxLength:"500"`
 }
@@ -152,7 +169,7 @@ func (h *handlers) correctHome(ctx context.Context, in *struct {
 	b := &in.Body
 	c := registry.Correction{
 		Area: (*quantity.Area)(b.Area), AreaSource: b.AreaSource, Owners: b.Owners, Floor: b.Floor, Use: b.Use,
-		Certificate: b.Certificate, Tenure: b.Tenure, Reason: b.Reason, Version: b.Version,
+		Certificate: b.Certificate, Tenure: b.Tenure, Note: b.Note, Reason: b.Reason, Version: b.Version,
 	}
 	if in.DryRun {
 		consequences, err := h.Registry.PreviewCorrection(ctx, api.Caller(ctx), in.ID, c)
@@ -204,6 +221,15 @@ func (h *handlers) revealPerson(ctx context.Context, in *staff.ReasonBody) (*api
 	return api.Answer(full), err
 }
 
+type revealedBuilding struct {
+	Homes []registry.RevealedHome `json:"homes"`
+}
+
+func (h *handlers) revealBuilding(ctx context.Context, in *staff.ReasonBody) (*api.Body[revealedBuilding], error) {
+	homes, err := h.Registry.RevealBuilding(ctx, api.Caller(ctx), in.ID, in.Body.Reason)
+	return api.Answer(revealedBuilding{Homes: homes}), err
+}
+
 func homeOf(p registry.Property) HomeFacts {
 	return HomeFacts{
 		ID: p.ID, EstateID: p.EstateID, Estate: p.Estate, Label: p.Label, Building: p.Building, Unit: p.Unit, Room: p.Room,
@@ -220,5 +246,6 @@ func answerWithSheet(s registry.Sheet, err error) (*api.Body[sheetBody], error) 
 	return api.Answer(sheetBody{
 		HomeFacts: homeOf(s.Property), LabelPrinted: s.LabelPrinted, FloorPrinted: s.FloorPrinted,
 		CertificateMasked: s.CertificateMasked, Owners: s.Owners, AddedByHand: s.ImportID == "",
+		Note: s.NoteMasked, OtherPhones: s.SparePhonesMasked,
 	}), nil
 }

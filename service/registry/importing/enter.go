@@ -154,7 +154,7 @@ func (s *siteEntry) createHomes(lines []*line) (err error) {
 	s.changes.Created += len(lines)
 	for _, l := range lines {
 		s.listHome(HomeCreated, "", labelOf(l.place), registry.HomeState{},
-			registry.HomeState{Area: l.home.Area, Owners: l.home.Owners, Occupancy: l.home.Occupancy})
+			registry.HomeState{Area: l.home.Area, Owners: l.home.Owners, Occupancy: l.home.Occupancy, Note: l.home.Note})
 	}
 	ready := make(chan homeRows, 2)
 	go func() {

@@ -322,7 +322,7 @@ const findingsKept = 2000
 func (r Report) toJSON() (string, error) {
 	r.Errors, r.Warnings = r.Errors[:min(len(r.Errors), findingsKept)], r.Warnings[:min(len(r.Warnings), findingsKept)]
 	r.Duplicates = r.Duplicates[:min(len(r.Duplicates), findingsKept)]
-	text, err := json.Marshal(r)
+	text, err := json.Marshal(r.withoutRemarks())
 	if err != nil {
 		return "", fmt.Errorf("write the report of an import: %w", err)
 	}

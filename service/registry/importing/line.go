@@ -32,6 +32,7 @@ type line struct {
 	builtYear         int
 	commonRoom        string // the words by which it seems to be one
 	home              registry.HomeState
+	digestedNote      string // the remark with the spare numbers, as stored digests cover them
 	digest            string // keyed, of all that the list says
 }
 
@@ -106,6 +107,8 @@ func (s *Service) digestLines(lines []*line) error {
 // lists that are stored already.
 func (s *Service) digestLine(l *line) error {
 	said := l.home
+	said.Note = l.digestedNote
+	said.SparePhones = nil
 	said.Owners = slices.Clone(said.Owners)
 	for i := range said.Owners {
 		if said.Owners[i].DocumentKind == rule.IDCard {
@@ -152,7 +155,7 @@ func lineOf(row *roster.Row) *line {
 
 // takeOwners takes the owners over. What cannot be told to whom it belongs is kept
 // where the office finds it: numbers with the first owner, unsound; further
-// phones in the note.
+// phones with the home.
 func (l *line) takeOwners(row *roster.Row) {
 	numbered := false
 	for _, o := range row.Owners {
@@ -175,9 +178,8 @@ func (l *line) takeOwners(row *roster.Row) {
 			l.addRemark("证件号码", row.RawDocument)
 		}
 	}
-	if len(phones) > 0 {
-		l.addRemark(registry.SparePhonesRemark, strings.Join(phones, "、"))
-	}
+	l.digestedNote = registry.RemarkWithPhones(l.home.Note, phones)
+	l.home.TakeSparePhones(phones)
 }
 
 func (l *line) addRemark(what, text string) {

@@ -137,6 +137,12 @@ func (h history) dropOutdated(stored, said registry.HomeState) registry.HomeStat
 	if outdated(func(a, b registry.HomeState) bool { return a.Occupancy == b.Occupancy }) {
 		said.Occupancy = model.OccupancyUnknown // the stored one stays, unless the home is sold
 	}
+	if outdated(func(a, b registry.HomeState) bool { return a.Note == b.Note }) {
+		said.Note = stored.Note
+	}
+	if outdated(func(a, b registry.HomeState) bool { return slices.Equal(a.SparePhones, b.SparePhones) }) {
+		said.SparePhones = stored.SparePhones
+	}
 	listed := said.Owners
 	said.Owners = h.dropOutdatedDetails(stored.Owners, listed)
 	merged := mergeOwners(stored, said)
@@ -145,6 +151,7 @@ func (h history) dropOutdated(stored, said registry.HomeState) registry.HomeStat
 		said.Owners = withPhonesOf(stored.Owners, said.Owners)
 		said.Certificate, said.Tenure = stored.Certificate, stored.Tenure // the line's are the former owners'
 		said.Occupancy = stored.Occupancy
+		said.SparePhones = stored.SparePhones
 	}
 	return said
 }

@@ -26,6 +26,10 @@ func mergeHome(before, said registry.HomeState) registry.HomeState {
 	after.Tenure = firstNonEmpty(after.Tenure, before.Tenure)
 	after.Note = firstNonEmpty(after.Note, before.Note)
 	after.Owners = mergeOwners(before, said)
+	if len(after.SparePhones) == 0 {
+		after.SparePhones = before.SparePhones
+	}
+	after.DropSellersPhones(before)
 	after.Occupancy = firstNonEmpty(said.Occupancy, before.OccupancyUnder(after.Owners))
 	after.AssessCompleteness(said.Incomplete, before.Incomplete)
 	return after

@@ -117,10 +117,7 @@ func compareStates(stored, listed registry.HomeState) []Difference {
 		found = append(found, Difference{Name: "产权证号",
 			Stored: rule.MaskCertificate(stored.Certificate), Listed: rule.MaskCertificate(listed.Certificate)})
 	}
-	if stored.Note != listed.Note {
-		found = append(found, Difference{Name: "备注"}) // free text cannot be masked
-	}
-	return found
+	return append(found, compareRemarks(stored, listed)...)
 }
 
 func compareOwners(stored, listed []registry.Person) (found []Difference) {

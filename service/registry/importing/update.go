@@ -22,9 +22,13 @@ func (s *siteEntry) updateHomes(lines []match) error {
 	if err != nil {
 		return err
 	}
+	sellers, err := s.readSellers(lines)
+	if err != nil {
+		return err
+	}
 	revisions, failures := make([]*registry.Revision, len(lines)), make([]error, len(lines))
 	registry.RunParallel(len(lines), func(i int) {
-		revisions[i], failures[i] = s.compareLine(lines[i], homes[ids[i]], owners[ids[i]], past[ids[i]])
+		revisions[i], failures[i] = s.compareLine(lines[i], homes[ids[i]], owners[ids[i]], past[ids[i]], sellers[ids[i]])
 	})
 	for _, err := range failures {
 		if err != nil {
@@ -62,11 +66,12 @@ func (s *siteEntry) updateHomes(lines []match) error {
 // compareLine merges a line into its home. A line that only says in other words
 // what is stored leaves it as it is.
 func (s *siteEntry) compareLine(l match, p model.Property, owners []model.Owner,
-	past history) (*registry.Revision, error) {
+	past history, sellers registry.OwnerHistory) (*registry.Revision, error) {
 	before, err := s.OpenHome(p, owners)
 	if err != nil {
 		return nil, err
 	}
+	l.dropSellersPhones(before, sellers)
 	r := &registry.Revision{Property: p, Owners: owners, Before: before, After: before}
 	if l.commonRoom != "" && before.Use == model.UseCommon { // the office has decided already
 		l.home.Use = model.UseCommon

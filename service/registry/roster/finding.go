@@ -60,7 +60,9 @@ const (
 	OccupancyOpen          Code = "occupancy_open"  // once a sheet: a no that leaves two kinds
 	OccupancyApart         Code = "occupancy_apart" // in a further sheet without owners and areas
 	AddressUnclear         Code = "address_unclear"
-	CommonRoom             Code = "common_room" // 物业用房, 配电室
+	CommonRoom             Code = "common_room"  // 物业用房, 配电室
+	RemarkDeath            Code = "remark_death" // 已故, in the remark or beside a name
+	RemarkSale             Code = "remark_sale"  // 已卖, 已过户
 )
 
 var messages = map[Code]string{
@@ -109,6 +111,8 @@ var messages = map[Code]string{
 	OccupancyOpen:          "只填“否”的行看不出是自住、出租还是空置，居住情况保持原样；请直接填写自住、出租或空置",
 	OccupancyApart:         "这张工作表的居住情况没有录入，请把这一列放到有产权人的工作表中",
 	CommonRoom:             "像是公共用房：业主共有的房屋没有表决权，核实后可以不计入表决",
+	RemarkDeath:            "产权人可能已故：房屋照常导入；尚未登记的，请核实后到房屋页面登记去世",
+	RemarkSale:             "房屋可能已卖或已过户：照常导入；名册上仍是原产权人的，请核实后到房屋页面登记过户",
 	AddressUnclear:         "不像一个能收到信的完整地址，没有录入；房屋照常导入",
 }
 
@@ -123,6 +127,7 @@ var warnings = []Code{
 	OwnerUncertain, OwnersUnnamed, OwnerNameAside, CoOwnerAssumed, EstateInferred, LineUnknown,
 	OthersLeftOut, OwnersTogether, RoomsTogether, FormerLeftOut, NameStruck, UseUnclear, ShareUnreadable,
 	NumberOfAccessory, OccupancyUnclear, OccupancyDiffers, OccupancyOpen, OccupancyApart, AddressUnclear, CommonRoom,
+	RemarkDeath, RemarkSale,
 }
 
 // isError reports whether the code is an error and not a warning.

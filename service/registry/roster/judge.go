@@ -31,8 +31,9 @@ func (t *tableReader) judgeHome(h *listedHome) error {
 	if owners.unsound || owners.mismatched {
 		row.RawDocument = rule.Clean(owners.documents, documentLimit)
 	}
-	if owners.Notes {
-		row.Note = rule.Clean(strings.TrimPrefix(row.Note+"；产权人栏："+owners.written, "；"), noteLimit)
+	besideNames := rule.FindHints(owners.written)
+	if owners.Notes || len(besideNames) > 0 {
+		row.Note = rule.Clean(strings.TrimPrefix(row.Note+"；"+rule.OwnerCellLead+owners.written, "；"), noteLimit)
 	}
 	if code, f := t.firstFault(h, &owners); code != "" {
 		finding := t.cellFinding(code, h, f)
@@ -49,6 +50,7 @@ func (t *tableReader) judgeHome(h *listedHome) error {
 	t.countRow(row, h.doubt != nil)
 	t.warnAboutHome(h, &owners)
 	t.warnOfCommonRoom(h)
+	t.warnOfHints(h, besideNames)
 	return t.hand(*row)
 }
 

@@ -121,7 +121,7 @@ func TestListsOfPrograms(t *testing.T) {
 			"金园小区 108 80.00 金沙县试验（集团）公司", "金园小区 109 80.00", "金园小区 110 80.00 赵试辛", "金园小区 111 80.00", "金园小区 112 80.00",
 			"金园小区 113 80.00", "金园小区 114 80.00 赵试壬;钱试壬", "金园小区 115 80.00 赵试癸;钱试癸", "金园小区 116 80.00 赵试子;钱试子", "金园小区 117 80.00 赵试丑",
 			"金园小区 118 80.00", "金园小区 119 80.00 开发商"), lines("C10 owner_missing", "C12 owner_missing", "C13 owner_missing",
-			"C14 owner_missing", "C19 owner_missing"), lines("C4 owners_unnamed", "C7 owner_name_aside", "C11 owners_unnamed"),
+			"C14 owner_missing", "C19 owner_missing"), lines("C4 owners_unnamed", "C6 remark_death", "C7 owner_name_aside", "C11 owners_unnamed"),
 			[]tab{{name: "金园小区", rows: [][]any{
 				{"房号", "面积", "产权人"}, {"101", "80", "1、赵试甲 2、钱试甲"}, {"102", "80", "赵试乙（夫）钱试乙（妻）"}, {"103", "80", "赵试丙夫妇"}, {"104",
 					"80", "赵试丁(1/2)、钱试丁(1/2)"}, {"105", "80", "赵试戊（已故）"}, {"106", "80", "赵试己(李试丙代)"}, {"107", "80", "户主：赵试庚"},

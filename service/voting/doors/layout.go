@@ -20,7 +20,7 @@ func (s *Service) MeasureSheet(ctx context.Context, sheet *model.Sheet,
 	if err != nil {
 		return layout, err
 	}
-	names, err := s.ownerNames(db, line.Homes)
+	names, err := s.ownerNames(db, line.Homes, sheet.PrintedAt)
 	if err != nil {
 		return layout, err
 	}

@@ -16,18 +16,18 @@ import (
 // PrintCheck is what printing papers would give.
 type PrintCheck struct {
 	Papers   int             `json:"papers"`
-	Warnings []motion.Remark `json:"warnings" doc:"glyph_missing, phone_code_missing"`
+	Warnings []motion.Remark `json:"warnings" doc:"glyph_missing, phone_code_missing, remark_death, remark_sale"`
 }
 
-// CheckPrinting counts the papers of one motion that a printing would make and warns of characters
-// that the font lacks and of a missing phone code. It refuses with ErrNothingToPrint and stores no sheet.
+// CheckPrinting counts the papers of one motion that a printing would make and warns as WarnOfPapers
+// does, and of a missing phone code. It refuses with ErrNothingToPrint and stores no sheet.
 func (s *Service) CheckPrinting(ctx context.Context, m *model.Motion, p Printing) (PrintCheck, error) {
 	db := s.DB.Read(ctx)
 	voters, err := s.sheetVoters(db, []*model.Motion{m}, p)
 	if err != nil {
 		return PrintCheck{}, err
 	}
-	warnings, err := s.GlyphWarnings(db, m, homesOfVoters(voters))
+	warnings, err := s.WarnOfPapers(db, m, homesOfVoters(voters))
 	if err != nil {
 		return PrintCheck{}, err
 	}
@@ -38,7 +38,7 @@ func (s *Service) CheckPrinting(ctx context.Context, m *model.Motion, p Printing
 // GlyphWarnings warns of characters that cannot be printed on a motion's papers: in its text, and
 // in the owners' names of the given homes.
 func (s *Service) GlyphWarnings(tx *gorm.DB, m *model.Motion, homes []model.RollProperty) ([]motion.Remark, error) {
-	names, err := s.ownerNames(tx, homes)
+	names, err := s.ownerNames(tx, homes, s.Now())
 	if err != nil {
 		return nil, err
 	}

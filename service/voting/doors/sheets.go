@@ -8,6 +8,7 @@ import (
 	"maps"
 	"slices"
 	"strings"
+	"time"
 
 	"gorm.io/gorm"
 
@@ -199,7 +200,7 @@ func (s *Service) drawSheets(tx *gorm.DB, caller model.Caller, motions []*model.
 	if err != nil {
 		return out, err
 	}
-	names, err := s.ownerNames(tx, homesOfVoters(voters))
+	names, err := s.ownerNames(tx, homesOfVoters(voters), s.Now())
 	if err != nil {
 		return out, err
 	}
@@ -361,10 +362,13 @@ func homesOfVoters(voters []*sheetVoter) []model.RollProperty {
 	return homes
 }
 
+// heirsName stands on a paper in place of a dead owner's name.
+const heirsName = "已故产权人的继承人"
+
 // ownerNames reads the full names of the owners that the roll has, by home: a
 // paper names whom it is for. A home whose owner the roll did not know takes
-// the owners of today.
-func (s *Service) ownerNames(tx *gorm.DB, homes []model.RollProperty) (map[string][]string, error) {
+// the owners of today. Who was recorded as dead by the time of printing is not named.
+func (s *Service) ownerNames(tx *gorm.DB, homes []model.RollProperty, printed time.Time) (map[string][]string, error) {
 	names := map[string][]string{}
 	for chunk := range slices.Chunk(homes, 500) {
 		ids := make([]string, 0, len(chunk))
@@ -375,18 +379,32 @@ func (s *Service) ownerNames(tx *gorm.DB, homes []model.RollProperty) (map[strin
 		if err != nil {
 			return nil, err
 		}
+		dead, err := registry.ListDeadAt(tx, owners, printed)
+		if err != nil {
+			return nil, err
+		}
 		for _, h := range chunk {
-			for _, o := range owners {
-				if o.PropertyID != h.PropertyID || h.OwnerIDs != "" && !slices.Contains(strings.Split(h.OwnerIDs, ","), o.ID) {
-					continue
-				}
-				name, err := s.Vault.Reveal("owner.name", o.Name)
-				if err != nil {
-					return nil, fmt.Errorf("read an owner to print: %w", err)
-				}
-				names[h.PropertyID] = append(names[h.PropertyID], name)
+			if names[h.PropertyID], err = s.nameOwnersOf(&h, owners, dead); err != nil {
+				return nil, err
 			}
 		}
+	}
+	return names, nil
+}
+
+func (s *Service) nameOwnersOf(h *model.RollProperty, owners []model.Owner, dead []string) (names []string, _ error) {
+	for _, o := range owners {
+		if o.PropertyID != h.PropertyID || h.OwnerIDs != "" && !slices.Contains(strings.Split(h.OwnerIDs, ","), o.ID) {
+			continue
+		}
+		name, err := s.Vault.Reveal("owner.name", o.Name)
+		if err != nil {
+			return nil, fmt.Errorf("read an owner to print: %w", err)
+		}
+		if slices.Contains(dead, o.ID) {
+			name = heirsName
+		}
+		names = append(names, name)
 	}
 	return names, nil
 }

@@ -20,8 +20,8 @@ func TestTheCallListFollowsTheRegistry(t *testing.T) {
 		d := openDesk(o, Flats(5)...)
 		homes := d.Estate.Properties
 		// The homes have: a further number, an heir, a buyer, a deceased owner, an invalid number.
-		o.Exec("UPDATE properties SET occupancy = 'let', note = ? WHERE id = ?",
-			o.Vault.Seal("property.note", registry.SparePhonesRemark+"："+phonePrefix+"7"), homes["1-1-1"])
+		o.Exec("UPDATE properties SET occupancy = 'let', spare_phones = ? WHERE id = ?",
+			o.Vault.Seal("property.spare_phones", phonePrefix+"7"), homes["1-1-1"])
 		o.Insert([]model.SmsRefusal{{PhoneIndex: o.Vault.Index(registry.OwnerPhoneField, phonePrefix+"7"), At: o.Now()}})
 		d.Estate.Sell("1-1-2", "heir")
 		o.Exec("UPDATE former_owners SET heir_ids = (SELECT id FROM owners WHERE property_id = ?)", homes["1-1-2"])
@@ -130,8 +130,8 @@ func changeContacts(b *Meeting, at string, random *rand.Rand) {
 	case 3: // one share changes hands
 		b.Exec("UPDATE owners SET id = ?"+ofOwner, store.NewID(), home, position)
 	case 4, 5:
-		note := registry.SparePhonesRemark + "：" + pickPhone() + "、" + pickPhone()
-		b.Exec("UPDATE properties SET note = ? WHERE id = ?", b.Vault.Seal("property.note", note), home)
+		spare := b.Vault.Seal("property.spare_phones", pickPhone()+" "+pickPhone())
+		b.Exec("UPDATE properties SET spare_phones = ? WHERE id = ?", spare, home)
 	default:
 		b.Exec("REPLACE INTO wrong_numbers (owner_id, phone_index, at) SELECT id, ?, ? FROM owners"+ofOwner,
 			b.Vault.Index(registry.OwnerPhoneField, pickPhone()), b.Now(), home, position)

@@ -1,0 +1,60 @@
+package registry
+
+import (
+	"fmt"
+	"slices"
+
+	"gorm.io/gorm"
+
+	"gongdi/model"
+	rule "gongdi/model/rule/roster"
+)
+
+// OwnerHistory is the changes of one home's owners, the oldest first.
+type OwnerHistory []ownerChange
+
+type ownerChange struct{ before, after HomeState }
+
+// ReadOwnerHistories returns the histories of at most BatchSize homes, by home.
+func (s *Service) ReadOwnerHistories(db *gorm.DB, ids []string) (map[string]OwnerHistory, error) {
+	var rows []model.PropertyChange
+	if err := db.Raw(changesOfOwners, ids).Scan(&rows).Error; err != nil {
+		return nil, fmt.Errorf("read the changes of owners: %w", err)
+	}
+	histories := map[string]OwnerHistory{}
+	for _, row := range slices.Backward(rows) {
+		c, err := s.decryptChange(&row)
+		if err != nil {
+			return nil, err
+		}
+		histories[row.PropertyID] = append(histories[row.PropertyID], c)
+	}
+	return histories, nil
+}
+
+func (s *Service) decryptChange(row *model.PropertyChange) (c ownerChange, err error) {
+	if c.before, err = s.DecryptState(row.BeforeState); err != nil {
+		return c, err
+	}
+	c.after, err = s.DecryptState(row.AfterState)
+	return c, err
+}
+
+// hasOwnerLeft reports whether one who owned the home before the first matching change is no owner any more.
+func (h OwnerHistory) hasOwnerLeft(matches func(ownerChange) bool) bool {
+	first := slices.IndexFunc(h, func(c ownerChange) bool { return len(c.before.Owners) > 0 && matches(c) })
+	return first >= 0 && len(RemovedOwners(h[first].before, h[len(h)-1].after)) > 0
+}
+
+// hasOwnerLeftSince reports whether a hint is about a former owner. A list may bring 已过户 together with the buyer.
+func (h OwnerHistory) hasOwnerLeftSince(hint rule.Hint) bool {
+	hasHint := func(state HomeState) bool { return slices.Contains(rule.FindHints(state.Note), hint) }
+	return h.hasOwnerLeft(func(c ownerChange) bool {
+		return hasHint(c.before) || hint.Kind == rule.HintSale && hasHint(c.after)
+	})
+}
+
+// IsSellersPhone reports whether the home had a spare number under an owner who has gone.
+func (h OwnerHistory) IsSellersPhone(phone string) bool {
+	return h.hasOwnerLeft(func(c ownerChange) bool { return slices.Contains(c.before.SparePhones, phone) })
+}

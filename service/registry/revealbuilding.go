@@ -1,0 +1,117 @@
+package registry
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
+	"gongdi/model"
+	"gongdi/service/audit"
+)
+
+// homesRevealedADay is how many different homes one account may see by whole buildings in 24 hours.
+const homesRevealedADay = 1000
+
+// ErrTooManyRevealed keeps one account from copying the whole registry building by building.
+var ErrTooManyRevealed = fault.New(fault.TooMany, "too_many_revealed",
+	"每个账号 24 小时内最多整栋查看 1000 户，加上本栋将超过限额；请明天再查看，急用的到房屋页面逐户查看")
+
+// RevealedHome is a home's living owners with their names and phones in full, and nothing else.
+type RevealedHome struct {
+	PropertyID string            `json:"property_id"`
+	Owners     []RevealedContact `json:"owners"`
+}
+
+// RevealedContact is an owner with the valid numbers; the first owner also has the home's spare ones.
+type RevealedContact struct {
+	Name   string   `json:"name"`
+	Phones []string `json:"phones" doc:"without those that are marked as wrong"`
+}
+
+// RevealBuilding returns the names and phones of a building in the caller's area. It logs each home with the reason.
+func (s *Service) RevealBuilding(ctx context.Context, caller model.Caller, buildingID,
+	reason string) (homes []RevealedHome, _ error) {
+	reason, err := CheckReason(reason)
+	if err != nil {
+		return nil, err
+	}
+	place, err := s.PlaceOf(ctx, string(model.PlaceBuilding), buildingID)
+	if err != nil {
+		return nil, err
+	}
+	if err := CheckArea(caller, place.AreaCode); err != nil {
+		return nil, err
+	}
+	line := audit.Entry{Actor: caller, Right: model.RevealPerson, Verb: "building_contacts", ObjectType: "property",
+		AreaCode: place.AreaCode, Reason: reason}
+	err = store.Tx(ctx, s.DB, func(tx *gorm.DB) (err error) { // not Do, which would store the answer
+		if err := s.Identity.HoldAccount(tx, caller.ID); err != nil {
+			return err
+		}
+		if homes, err = s.readBuildingContacts(tx, place); err != nil {
+			return err
+		}
+		return s.logWithinLimit(ctx, tx, line, homes)
+	})
+	if err != nil {
+		return nil, err
+	}
+	return homes, nil
+}
+
+func (s *Service) readBuildingContacts(tx *gorm.DB, place *Place) (homes []RevealedHome, _ error) {
+	var ids []string
+	query := "SELECT id FROM properties p WHERE estate_id = ? AND building_id = ? AND " + Living + " ORDER BY sort_key, id"
+	if err := tx.Raw(query, place.EstateID, place.BuildingID).Scan(&ids).Error; err != nil {
+		return nil, fmt.Errorf("list the homes of building %s: %w", place.BuildingID, err)
+	}
+	if len(ids) > homesRevealedADay {
+		return nil, fault.InvalidField("path.id", fmt.Sprintf("本栋超过 %d 户，请到房屋页面逐户查看", homesRevealedADay))
+	}
+	contacts, err := ReadContacts(tx, s.Vault, ids)
+	if err != nil {
+		return nil, err
+	}
+	for _, id := range ids {
+		home := RevealedHome{PropertyID: id}
+		for _, o := range contacts[id].Owners {
+			owner := RevealedContact{Name: o.Name}
+			for _, n := range o.Numbers {
+				if !n.Wrong {
+					owner.Phones = append(owner.Phones, n.Phone)
+				}
+			}
+			home.Owners = append(home.Owners, owner)
+		}
+		homes = append(homes, home)
+	}
+	return homes, nil
+}
+
+func (s *Service) logWithinLimit(ctx context.Context, tx *gorm.DB, line audit.Entry, homes []RevealedHome) error {
+	seen, err := audit.ListObjects(tx, line, s.Now().Add(-24*time.Hour))
+	if err != nil {
+		return err
+	}
+	total := len(seen)
+	for _, home := range homes {
+		if !slices.Contains(seen, home.PropertyID) {
+			total++
+		}
+	}
+	if total > homesRevealedADay {
+		return ErrTooManyRevealed.After(time.Hour)
+	}
+	for _, home := range homes {
+		line.ObjectID = home.PropertyID
+		if err := s.Audit.Record(ctx, tx, line); err != nil {
+			return err
+		}
+	}
+	return nil
+}

@@ -1,0 +1,97 @@
+package registry
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"gongdi/internal/fault"
+	"gongdi/internal/vault"
+	rule "gongdi/model/rule/roster"
+)
+
+const (
+	sparePhonesField vault.Field = "property.spare_phones" // valid numbers, with spaces between them
+	// mostSparePhones bounds what a clerk can add.
+	mostSparePhones = 20
+	// sparePhonesLead introduces spare numbers in a remark, where releases up to 0.3.0 stored them.
+	sparePhonesLead = "其他电话："
+)
+
+func decryptSparePhones(v *vault.Vault, encrypted string) ([]string, error) {
+	text, err := v.Reveal(sparePhonesField, encrypted)
+	if err != nil {
+		return nil, fmt.Errorf("decrypt spare numbers: %w", err)
+	}
+	return strings.Fields(text), nil
+}
+
+// RemarkWithPhones appends entries of a phone column to a remark.
+func RemarkWithPhones(remark string, entries []string) string {
+	if len(entries) == 0 {
+		return remark
+	}
+	return strings.TrimPrefix(remark+"；"+sparePhonesLead+strings.Join(entries, "、"), "；")
+}
+
+// TakeSparePhones stores the valid numbers among a list's entries; without entries, those that the remark lists
+// after 其他电话. An entry that is not just a number stays in the remark, so that nothing is lost.
+func (h *HomeState) TakeSparePhones(entries []string) {
+	remark := h.Note
+	if at := strings.LastIndex(remark, sparePhonesLead); at >= 0 && len(entries) == 0 {
+		entries = strings.Split(remark[at+len(sparePhonesLead):], "、")
+		remark = strings.TrimSuffix(remark[:at], "；")
+	}
+	var others []string
+	for _, entry := range entries {
+		phone, valid := rule.CleanPhone(entry)
+		if valid && !slices.Contains(h.SparePhones, phone) {
+			h.SparePhones = append(h.SparePhones, phone)
+		}
+		if !valid || strings.ContainsAny(entry, ":：") {
+			others = append(others, entry)
+		}
+	}
+	h.Note = RemarkWithPhones(remark, others)
+}
+
+// DropSellersPhones removes the earlier spare numbers if an owner has gone: nobody knows whose they were.
+func (h *HomeState) DropSellersPhones(before HomeState) {
+	if len(RemovedOwners(before, *h)) > 0 {
+		h.SparePhones = slices.DeleteFunc(slices.Clone(h.SparePhones), func(phone string) bool {
+			return slices.Contains(before.SparePhones, phone)
+		})
+	}
+}
+
+// MaskedSparePhones returns the spare numbers as a page shows them.
+func (h HomeState) MaskedSparePhones() (masked []string) {
+	for _, phone := range h.SparePhones {
+		masked = append(masked, rule.MaskPhone(phone))
+	}
+	return masked
+}
+
+// editSparePhones returns the stored numbers without the removed ones, and then the added ones.
+func (c *ContactChange) editSparePhones(stored []string) (phones []string, _ error) {
+	if len(c.RemovePhones) > 0 && c.Version == nil {
+		return nil, fault.InvalidField("body.version", "删除电话时须提供读取到的版本号")
+	}
+	if slices.ContainsFunc(c.RemovePhones, func(at int) bool { return at < 0 || at >= len(stored) }) {
+		return nil, fault.InvalidField("body.remove_other_phones", "没有找到这个号码，请刷新后再试")
+	}
+	for i, phone := range stored {
+		if !slices.Contains(c.RemovePhones, i) {
+			phones = append(phones, phone)
+		}
+	}
+	added, valid := rule.Phones(c.AddPhones)
+	if !valid {
+		return nil, fault.InvalidField("body.add_other_phones", "请填写完整的手机或者固定电话号码，几个号码用顿号分开")
+	}
+	phones = listValidPhones("", append(phones, added...))
+	if len(phones) > max(mostSparePhones, len(stored)) {
+		return nil, fault.InvalidField("body.add_other_phones", fmt.Sprintf("其他电话最多 %d 个", mostSparePhones))
+	}
+	return phones, nil
+}

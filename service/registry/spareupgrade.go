@@ -1,0 +1,113 @@
+package registry
+
+import (
+	"context"
+	"fmt"
+	"log/slog"
+	"slices"
+	"strings"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/store"
+	"gongdi/model"
+)
+
+// Only a home that an earlier release stored has NULL for its spare numbers.
+const (
+	homesToUpgrade = `SELECT id FROM properties p WHERE spare_phones IS NULL AND id > ?
+AND (note <> '' OR EXISTS (SELECT 1 FROM property_changes c WHERE c.property_id = p.id)) ORDER BY id LIMIT ?`
+	remarksToUpgrade = "SELECT id, note FROM properties WHERE id IN ? AND spare_phones IS NULL ORDER BY id"
+	statesToUpgrade  = `SELECT id, property_id, before_state, after_state FROM property_changes
+WHERE property_id IN ? AND before_state <> '' ORDER BY property_id, version`
+)
+
+// MoveSparePhones moves spare numbers out of stored remarks into their own field. It does the same in the homes'
+// histories, from which imports and sales are taken back.
+func (s *Service) MoveSparePhones(ctx context.Context) error {
+	for after := ""; ; {
+		var ids []string
+		if err := s.DB.Read(ctx).Raw(homesToUpgrade, after, BatchSize).Scan(&ids).Error; err != nil {
+			return fmt.Errorf("find remarks to upgrade: %w", err)
+		}
+		if len(ids) == 0 {
+			return nil
+		}
+		if err := store.Tx(ctx, s.DB, func(tx *gorm.DB) error { return s.moveSparePhonesOf(ctx, tx, ids) }); err != nil {
+			return fmt.Errorf("move spare numbers: %w", err)
+		}
+		after = ids[len(ids)-1]
+	}
+}
+
+func (s *Service) moveSparePhonesOf(ctx context.Context, tx *gorm.DB, ids []string) error {
+	var homes []model.Property
+	if err := tx.Raw(s.DB.Locked(remarksToUpgrade), ids).Scan(&homes).Error; err != nil {
+		return err
+	}
+	var rows []model.PropertyChange
+	if err := tx.Raw(statesToUpgrade, ids).Scan(&rows).Error; err != nil {
+		return err
+	}
+	changes := map[string][]model.PropertyChange{}
+	for _, row := range rows {
+		changes[row.PropertyID] = append(changes[row.PropertyID], row)
+	}
+	for _, p := range homes {
+		rewritten, err := s.splitRemarks(&p, changes[p.ID])
+		if err != nil { // one damaged home must not keep the server from starting
+			slog.ErrorContext(ctx, "spare numbers stay in the remark of an unreadable home", "home", p.ID, "error", err)
+			continue
+		}
+		for _, row := range rewritten {
+			const update = "UPDATE property_changes SET before_state = ?, after_state = ? WHERE id = ?"
+			if err := tx.Exec(update, row.BeforeState, row.AfterState, row.ID).Error; err != nil {
+				return err
+			}
+		}
+		const update = "UPDATE properties SET note = ?, spare_phones = ? WHERE id = ?"
+		if err := tx.Exec(update, p.Note, p.SparePhones, p.ID).Error; err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// splitRemarks upgrades a home in memory, and returns the changed rows of its history. A remark outlasted a sale,
+// so each state loses the numbers that were a seller's by then.
+func (s *Service) splitRemarks(p *model.Property, rows []model.PropertyChange) ([]model.PropertyChange, error) {
+	var past OwnerHistory
+	var rewritten []model.PropertyChange
+	split := func(h *HomeState) {
+		h.TakeSparePhones(nil)
+		h.SparePhones = slices.DeleteFunc(h.SparePhones, past.IsSellersPhone)
+	}
+	for _, row := range rows {
+		c, err := s.decryptChange(&row)
+		if err != nil {
+			return nil, err
+		}
+		hasNumbers := strings.Contains(c.before.Note+c.after.Note, sparePhonesLead)
+		split(&c.before)
+		if !EqualOwners(c.before.Owners, c.after.Owners) {
+			past = append(past, c)
+		}
+		if !hasNumbers {
+			continue
+		}
+		split(&c.after)
+		entry, err := s.newChange(p, c.before, c.after)
+		if err != nil {
+			return nil, err
+		}
+		entry.ID = row.ID
+		rewritten = append(rewritten, entry)
+	}
+	home, err := s.OpenHome(*p, nil)
+	if err != nil {
+		return nil, err
+	}
+	split(&home)
+	s.CloseHome(p, home)
+	return rewritten, nil
+}

@@ -1,0 +1,56 @@
+package doors
+
+import (
+	"slices"
+	"strings"
+
+	"gorm.io/gorm"
+
+	"gongdi/model"
+	rule "gongdi/model/rule/roster"
+	"gongdi/service/registry"
+	"gongdi/service/voting/motion"
+)
+
+const hintedHomesNamed = 10
+
+var hintWarnings = []struct {
+	kind         rule.HintKind
+	code, format string
+}{
+	{rule.HintDeath, "remark_death", "%d 套房屋的备注提到去世，尚未登记：%s。请先核实并登记去世，否则表决票仍印原产权人的姓名"},
+	{rule.HintSale, "remark_sale", "%d 套房屋的备注提到已卖或过户，尚未登记：%s。请核实并登记过户；表决发布后才登记的，表决名册不会自动改变"},
+}
+
+// WarnOfPapers returns what may be wrong on the papers of some homes: owners who have died or sold according to a
+// remark, and characters that cannot be printed.
+func (s *Service) WarnOfPapers(db *gorm.DB, m *model.Motion, homes []model.RollProperty) ([]motion.Remark, error) {
+	warnings, err := s.GlyphWarnings(db, m, homes)
+	if err != nil {
+		return nil, err
+	}
+	ids := make([]string, len(homes))
+	for i := range homes {
+		ids[i] = homes[i].PropertyID
+	}
+	open, err := registry.ReadOpenHints(db, s.Vault, ids)
+	if err != nil {
+		return nil, err
+	}
+	for _, w := range hintWarnings {
+		var labels []string
+		for _, h := range homes {
+			if slices.Contains(open[h.PropertyID], w.kind) {
+				labels = append(labels, h.Label)
+			}
+		}
+		named := strings.Join(labels[:min(len(labels), hintedHomesNamed)], "、")
+		if len(labels) > hintedHomesNamed {
+			named += "等"
+		}
+		if len(labels) > 0 {
+			warnings = append(warnings, motion.NewRemark(w.code, w.format, len(labels), named))
+		}
+	}
+	return warnings, nil
+}
