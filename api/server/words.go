@@ -137,6 +137,7 @@ func homeWords() map[string]WordList {
 			{roster.HKMacaoPermit, "港澳居民来往内地通行证"}, {roster.TaiwanPermit, "台湾居民来往大陆通行证"},
 			{roster.ResidencePermit, "外国人永久居留身份证"}, {roster.OtherDocument, "其他证件"},
 		}),
+		"remark_hint": listOf([]word[roster.HintKind]{{roster.HintDeath, "去世待核实"}, {roster.HintSale, "过户待核实"}}),
 		"home_field": listOf([]word[string]{
 			{"area_m2", "面积"}, {"area_source", "面积来源"}, {"floor", "楼层"}, {"use", "用途"}, {"certificate", "产权证号"},
 			{"tenure", "产权性质"}, {"note", "备注"}, {"owners", "产权人"}, {"incomplete", "待补全"},

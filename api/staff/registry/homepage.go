@@ -26,7 +26,7 @@ type homePage struct {
 	Bindings []boundBody              `json:"bindings" doc:"who is tied to it on the phone"`
 	Past     []pastBinding            `json:"past_bindings" doc:"over, but not ended by the office, which can still do so"`
 	Deaths   map[string]quantity.Date `json:"deaths" doc:"the day of death by owner id"`
-	Hints    []roster.HintKind        `json:"note_hints,omitempty" enum:"death,sale" doc:"what the remark mentions and nobody has recorded"`
+	Hints    []roster.HintKind        `json:"note_hints,omitempty" enum:"@remark_hint" doc:"what the remark mentions and nobody has recorded"`
 	Contacts []maskedContact          `json:"contacts"`
 	Motions  []homeMotion             `json:"motions" doc:"the newest ten"`
 	Cases    []casebody.CaseBody      `json:"cases" doc:"the newest ten that who is tied to it filed with a number to call; all of them are revealed for a reason"`

@@ -42,7 +42,7 @@ type HomeBody struct {
 	Bindings    []binding.Occupant `json:"bindings" doc:"who is bound to it on the phone, or waits to be"`
 	WrongNumber bool               `json:"wrong_number,omitempty" doc:"an owner's number is marked as wrong"`
 	Note        string             `json:"note_masked,omitempty" doc:"the remark, its numbers masked"`
-	Hints       []roster.HintKind  `json:"note_hints,omitempty" enum:"death,sale" doc:"what the remark mentions and nobody has recorded"`
+	Hints       []roster.HintKind  `json:"note_hints,omitempty" enum:"@remark_hint" doc:"what the remark mentions and nobody has recorded"`
 }
 
 // sheetBody is a home with its owners, masked.
