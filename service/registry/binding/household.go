@@ -17,7 +17,7 @@ import (
 )
 
 // ErrOfficeDecides refuses an owner's answer to a request that only the office can decide.
-var ErrOfficeDecides = fault.New(fault.Forbidden, "office_decides", "这项申请要由社区核实。不认识申请的人，请联系社区")
+var ErrOfficeDecides = fault.New(fault.Forbidden, fault.ErrForbidden.Code, "这项申请要由社区核实。不认识申请的人，请联系社区")
 
 // HouseholdWords name the relations that an owner can confirm, in the words of the phone.
 var HouseholdWords = map[model.Relation]string{model.RelationTenant: "租客", model.RelationFamily: "家里人"}
