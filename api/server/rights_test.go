@@ -614,6 +614,7 @@ var who = map[string]string{
 	"GET /api/v1/staff/audit":                                                         "auditor",
 	"POST /api/v1/staff/roster-imports":                                               "street community",
 	"POST /api/v1/staff/roster-imports/marked":                                        "street community",
+	"POST /api/v1/staff/roster-imports/outline":                                       "street community",
 	"GET /api/v1/staff/roster-imports/template":                                       "street community",
 	"GET /api/v1/staff/roster-imports":                                                "street community",
 	"POST /api/v1/staff/roster-imports/{id}/apply":                                    "street community",

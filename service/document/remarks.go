@@ -60,7 +60,9 @@ func (a *announcement) drawRemarks() {
 
 func (a *announcement) writeAnnotatedHomes(e annotatedHomes) {
 	a.drawPlain(fmt.Sprintf("%s：共%d处%s。", e.what, len(e.homes), e.effect))
-	a.drawListing(e.homes)
+	if !a.r.isSurvey() || int64(len(e.homes)) != a.r.Roll.Heads { // all homes of an estate without a list need no naming
+		a.drawListing(e.homes)
+	}
 }
 
 // drawCorrections tells how the roll was changed after it was published, and

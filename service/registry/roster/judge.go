@@ -57,7 +57,7 @@ func (t *tableReader) judgeHome(h *listedHome) error {
 // describeHome reads what a list says of a home beside its owners.
 func (t *tableReader) describeHome(h *listedHome) {
 	row := &h.row
-	row.FloorLabel = rule.Clean(h.text[floor], labelLimit)
+	row.FloorLabel = rule.Clean(strings.TrimSuffix(h.text[floor], ".0"), labelLimit)
 	if h.people != nil { // the use may stand in the other sheet
 		row.Use = cmp.Or(rule.UseOf(h.text[use]), row.Use)
 	}
@@ -70,7 +70,7 @@ func (t *tableReader) describeHome(h *listedHome) {
 	if n, ok := rule.Floor(h.text[floor]); ok {
 		row.Floor = &n
 	}
-	if n, ok := rule.BuiltYear(h.text[builtYear]); ok {
+	if n, ok := rule.BuiltYear(ungroupYear(h.text[builtYear])); ok {
 		row.BuiltYear = &n
 	}
 	exact, err := rule.ReadExactArea(h.text[area])
@@ -81,6 +81,14 @@ func (t *tableReader) describeHome(h *listedHome) {
 			t.addWarning(t.cellFinding(AreaRounded, h, area))
 		}
 	}
+}
+
+// ungroupYear returns 1996 for a year that a spreadsheet wrote with a thousands separator: 1,996.
+func ungroupYear(text string) string {
+	if len(text) == len("1,996") && strings.Contains(",. ", text[1:2]) {
+		return text[:1] + text[2:]
+	}
+	return text
 }
 
 // firstFault gives the first error that applies to a home, and the field it is in.

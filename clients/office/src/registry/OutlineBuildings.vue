@@ -34,7 +34,7 @@ function removeBuilding(at: number): void {
         <th>单元数</th>
         <th>起始层</th>
         <th>最高层</th>
-        <th class="doors">每个单元每层的门牌</th>
+        <th class="landing-doors">每个单元每层的门牌</th>
         <td />
       </tr>
     </thead>
@@ -103,7 +103,7 @@ function removeBuilding(at: number): void {
 input {
   width: 100%;
 }
-.doors {
+.landing-doors {
   width: 36%;
 }
 button {
