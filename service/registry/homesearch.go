@@ -50,6 +50,10 @@ CROSS JOIN properties p ON p.id = f.place_id WHERE f.place_type = 'home' AND f.e
 CROSS JOIN properties p ON p.id = r.property_id WHERE r.motion_id = ? AND ? AND ? AND r.label <> p.label`
 )
 
+// endsInNumber skips most labels that end with another number: 1 ends 3楼1 and A01, but not 11 or 101.
+const endsInNumber = `SUBSTR(p.label, ?) = ? AND SUBSTR(p.label, ?, 1) NOT BETWEEN '1' AND '9'
+AND (SUBSTR(p.label, ?, 1) <> '0' OR SUBSTR(p.label, ?, 1) NOT BETWEEN '1' AND '9')`
+
 // SearchHomes returns the best fits first, and equal ones by their estates' names and in walking order.
 func SearchHomes(ctx context.Context, db *store.DB, s HomeSearch) ([]FoundHome, error) {
 	estates, err := readEstateNames(db.Read(ctx), "FROM estates e WHERE ? ORDER BY e.name, e.id", s.Estates)
@@ -57,6 +61,7 @@ func SearchHomes(ctx context.Context, db *store.DB, s HomeSearch) ([]FoundHome, 
 		return nil, err
 	}
 	query := address.Parse(s.Door)
+	bestFirst := func(a, b FoundHome) int { return cmp.Compare(b.Fit, a.Fit) }
 	var found []FoundHome
 	above := address.None // what a further home must beat
 	for some := range slices.Chunk(estates, estatesAtOnce) {
@@ -65,12 +70,13 @@ func SearchHomes(ctx context.Context, db *store.DB, s HomeSearch) ([]FoundHome, 
 			return nil, fmt.Errorf("search for a door: %w", err)
 		}
 		found = append(found, more...)
-		slices.SortStableFunc(found, func(a, b FoundHome) int { return cmp.Compare(b.Fit, a.Fit) })
 		if s.Limit > 0 && len(found) >= s.Limit {
+			slices.SortStableFunc(found, bestFirst)
 			found = found[:s.Limit]
 			above = found[s.Limit-1].Fit
 		}
 	}
+	slices.SortStableFunc(found, bestFirst)
 	second := address.None
 	if len(found) > 1 {
 		second = found[1].Fit
@@ -112,9 +118,8 @@ func (b *searchBatch) search(ctx context.Context, db *store.DB, s HomeSearch) ([
 		return nil, nil
 	}
 	present := b.matchClues("p.label")
-	if n := len(b.lastNumber); n > 0 { // the label ends with that number, and not with a longer one
-		present = gorm.Expr("? AND SUBSTR(p.label, ?) = ? AND SUBSTR(p.label, ?, 1) NOT BETWEEN '1' AND '9'",
-			present, -n, b.lastNumber, -n-1)
+	if n := len(b.lastNumber); n > 0 {
+		present = gorm.Expr(endsInNumber+" AND ?", -n, b.lastNumber, -n-1, -n-1, -n-2, present)
 	}
 	among := s.Among(b.ids)
 	query := fmt.Sprintf(presentLabels, db.ForceIndex("properties_listed")) + " UNION ALL " + formerLabels

@@ -145,8 +145,7 @@ func TestResidentsAndStaffFindAnEstateByTheTellingPartOfItsName(t *testing.T) {
 func TestACollectionAndItsBankSearchFindATypedDoor(t *testing.T) {
 	t.Parallel()
 	eachCollecting(t, func(t *testing.T, c *collecting) {
-		c.id = c.Post(c.clerk, staffAPI+"collections", c.terms(nil)).Want(201).Text("id")
-		c.Post(c.clerk, c.path("/publish"), nil).Want(200)
+		c.start(nil)
 		for _, list := range []string{c.path("/homes"), staffAPI + "bank-candidates"} {
 			found := c.Get(c.clerk, list+"?q="+url.QueryEscape("筹资小区 一号楼1单元102室")).Want(200)
 			if found.Number("total") != 1 || !strings.Contains(string(found.Raw), "1栋1单元102") {

@@ -20,9 +20,7 @@ func compare(t rapid.TB, typed, stored string) Fit {
 	q := Parse(typed)
 	m := q.In("县二中教师宿舍", "2号院")
 	fit := m.Compare(h)
-	holds := func(c Clue) bool {
-		return !slices.ContainsFunc(strings.Fields(string(c)), func(w string) bool { return !strings.Contains(h.Label, w) })
-	}
+	holds := func(c Clue) bool { return c.holdsFor(h.Label) }
 	for above := range fit {
 		if !slices.ContainsFunc(m.Clues(above), holds) {
 			t.Errorf("%s: the clues %q miss %s", typed, m.Clues(above), stored)
@@ -42,7 +40,7 @@ func TestATypedDoorFitsByWholeNumbers(t *testing.T) {
 			Partial: "301;301室;2-301;1单元301;2栋301;3楼301;二中宿舍2-1-301",
 			Around:  "2号楼;二栋一单元;2-1;2栋3楼;二中小区",
 			Literal: "2-1-30;单元",
-			None:    "21301;1-2-301;2-3-301;1-3-301;2-1-1;2-1-3-1;2栋1单元3楼1号;2栋1单元4楼301;2-1--301;一中2-1-301;--;无;%",
+			None:    "21301;1-2-301;2-3-301;1-3-301;2-1-1;2-1-3-1;2栋1单元3楼1号;2栋1单元4楼301;2-1--301;一中2-1-301;宿舍2号楼;--;无;%",
 		},
 		"12栋|1单元|301":  {Exact: "十二栋一单元301", Literal: "2-1-301;2栋", None: "二栋一单元301;1-2-1-301"},
 		"1栋|2单元|102":   {None: "1-1-102;2-1-102"},
@@ -88,7 +86,7 @@ func TestAWholeDoorNamesOnlyTheHomeThatTheImportReads(t *testing.T) {
 
 func TestAnEstateIsFoundByTheTellingPartOfItsName(t *testing.T) {
 	for stored, fits := range map[string]map[NameFit]string{
-		"县二中教师宿舍": {PartOfName: "二中;宿舍", SimilarName: "二中宿舍;2中家属楼;教师 二中", OtherName: "一中宿舍;市二中;小区;。"},
+		"县二中教师宿舍": {PartOfName: "二中;宿舍", SimilarName: "二中宿舍;2中家属楼;教师 二中", OtherName: "一中宿舍;市二中;小区;。;2-"},
 		"粮食局宿舍（东院）": {
 			SameName:    "粮食局宿舍(东院)",
 			SimilarName: "粮食局小区;粮食局家属院;粮食局宿舍。;粮食局东院;“粮食局”职工宿舍;县粮食局大院",

@@ -14,9 +14,14 @@ type Clue string
 var (
 	typedFloor = regexp.MustCompile(`(?:负|地下)?[0-9` + numerals + `]+[楼层]|无单元`)
 	clueWord   = regexp.MustCompile(`[0-9]+|[A-Z]+|[^0-9A-Z` + numerals + `]+`)
-	placeEnd   = regexp.MustCompile(`[0-9A-Z` + numerals + `](?:栋|幢|座|号楼|单元)$`)
+	placeEnd   = regexp.MustCompile(`[0-9A-Z` + numerals + `](?:栋|幢|座|号?楼|层|单元)$`)
 	numberEnd  = regexp.MustCompile(`([0-9]+)[号室房户#]*$`)
 )
+
+func (c Clue) holdsFor(label string) bool {
+	isMissing := func(word string) bool { return !strings.Contains(label, word) }
+	return !slices.ContainsFunc(strings.Fields(string(c)), isMissing)
+}
 
 // findClue returns the words of a text that every reading keeps, the last and rarest first.
 func findClue(text string) Clue {
@@ -50,7 +55,9 @@ func (m Matcher) Clues(above Fit) []Clue {
 	}
 	if above == None {
 		for _, literal := range slices.Concat(q.literals, m.rests) {
-			clues = append(clues, Clue(literal))
+			if !slices.ContainsFunc(clues, func(c Clue) bool { return c.holdsFor(literal) }) {
+				clues = append(clues, Clue(literal))
+			}
 		}
 	}
 	slices.Sort(clues)

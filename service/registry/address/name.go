@@ -55,7 +55,7 @@ func (n Name) Compare(stored Name) NameFit {
 		return SameName
 	case strings.Contains(stored.text, n.text):
 		return PartOfName
-	case len(n.telling) == 0:
+	case len(n.telling) == 0, !strings.ContainsFunc(n.text, unicode.IsLetter):
 		return OtherName
 	}
 	rest := strings.Join(stored.telling, "")

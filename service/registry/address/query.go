@@ -66,9 +66,11 @@ func Parse(typed string) *Query {
 	q.readFrom(0, cuts)
 	for _, c := range cuts {
 		q.readFrom(c.next, cuts)
-		// A bare number is never an estate, although names contain numbers.
-		if prefix := q.text[:c.end]; len(prefix) > 1 && slices.ContainsFunc(prefix, isChinese) {
-			q.estates = append(q.estates, estatePrefix{ParseName(string(prefix)), c.next, isNumber(prefix[c.end-1])})
+		// A number or an ending such as 小区 is no estate, although names contain them.
+		prefix := q.text[:c.end]
+		name := ParseName(string(prefix))
+		if len(prefix) > 1 && len(name.telling) > 0 && slices.ContainsFunc(prefix, isChinese) {
+			q.estates = append(q.estates, estatePrefix{name, c.next, isNumber(prefix[c.end-1])})
 		}
 	}
 	return q
