@@ -14,20 +14,22 @@ const homes = shallowRef<Hit[]>([]) // to choose from
 const owners = shallowRef<DraftOption[]>([]) // of one home, to choose from
 const note = ref('')
 
+async function search(kind: 'home' | 'person') {
+  const query = { q: words.value.trim(), kind, estate_id: props.estate, page_size: 50 }
+  const { items, more } = await want(api.GET('/api/v1/staff/search', { params: { query } }))
+  return { found: items.filter((hit) => hit.estate_id === props.estate), more }
+}
+
 const find = useAction(async () => {
-  const q = words.value.trim()
   homes.value = owners.value = []
   note.value = ''
-  const kind = /\d/.test(q) ? 'home' : 'person'
-  const { items, more } = await want(
-    api.GET('/api/v1/staff/search', { params: { query: { q, kind, estate_id: props.estate, page_size: 50 } } }),
-  )
-  const found = items.filter((hit) => hit.estate_id === props.estate)
-  const exact = found.filter((hit) => hit.label === q)
-  homes.value = exact.length ? exact : found
-  if (!found.length) note.value = '本小区名册中未找到，请输入完整的姓名或门牌。'
-  else if (!exact.length && more) note.value = `只列出前 ${items.length} 套，请输入完整的门牌。`
-  if (homes.value.length === 1) await open.run(homes.value[0]!)
+  const byDoor = await search('home')
+  const { found, more } = byDoor.found.length ? byDoor : await search('person')
+  const [first] = found
+  if (first?.certain || (first?.kind === 'person' && found.length === 1)) return open.run(first)
+  homes.value = found
+  if (!first) note.value = '本小区名册中未找到，请输入完整的姓名或门牌。'
+  else if (more) note.value = `只列出前 ${found.length} 套，请输入完整的门牌。`
 })
 
 const open = useAction(async (hit: Hit) => {

@@ -3,6 +3,7 @@ import { computed, ref, watch } from 'vue'
 import { api, want, type Schema } from '../api/client'
 import { useQuery } from '../api/query'
 import DownloadButton from '../parts/DownloadButton.vue'
+import DoorSearch from '../parts/DoorSearch.vue'
 import LoadState from '../parts/LoadState.vue'
 import PageTurner from '../parts/PageTurner.vue'
 import { area, yuan } from '../words'
@@ -20,10 +21,13 @@ const building = ref(
 )
 const page = ref(1)
 const picked = ref<string>()
-watch(building, () => (page.value = 1))
-watch([building, page], () => (picked.value = undefined))
+const door = ref('') // searched in all buildings
+watch(building, () => (door.value = ''))
+watch([building, door], () => (page.value = 1))
+watch([building, door, page], () => (picked.value = undefined))
 const { data, failed, refresh } = useQuery(() => {
-  const query = { building: building.value, page: page.value, page_size: SIZE }
+  const filter = door.value ? { q: door.value } : { building: building.value }
+  const query = { ...filter, page: page.value, page_size: SIZE }
   return want(api.GET('/api/v1/staff/collections/{id}/homes', { params: { path: { id: props.collection.id }, query } }))
 })
 const rows = computed(() => data.value?.items.filter((h) => !picked.value || h.property_id === picked.value))
@@ -65,10 +69,12 @@ const describeHome = (h: Home) =>
         :load="() => loadSlips(collection.id, { building })"
         >打印本栋通知单</DownloadButton
       >
+      <DoorSearch v-model="door" />
       <button v-if="picked" @click="picked = undefined">显示全部住户</button>
     </p>
     <LoadState :data="data" :failed="failed" @again="refresh">
-      <CollectionDoors v-if="!isDraft" v-model="picked" :homes="data!.items" />
+      <p v-if="door && !data!.total" class="told" role="status">这项筹资中没有这个门牌。</p>
+      <CollectionDoors v-if="!isDraft && !door" v-model="picked" :homes="data!.items" />
       <table class="t tight">
         <thead>
           <tr>

@@ -9,7 +9,7 @@ defineEmits<{ noted: [result: Result]; close: []; occupancy: []; photo: []; deli
 const DEEDS: [Result, string][] = [['nobody_home', '没人在家'], ['met', '见到人了'], ['left_form', '放下表决票'], ['refused', '不愿参加']]
 
 const owners = ref('') // only while there is a signal; never kept
-const query = { building: props.home.label.split(/(?<=栋|幢|号楼)/)[0] }
+const query = { q: props.home.label }
 allPages.GET('/api/v1/staff/motions/{id}/voters', { params: { path: { id: props.motion }, query } }).then(
   ({ data }) => (owners.value = data?.items.find((v) => v.voter_id === props.home.voter_id)?.owners_masked ?? ''),
   () => {},

@@ -132,7 +132,7 @@ onUnmounted(() => removeEventListener('keydown', key))
         </template>
         <div class="empty">
           <p>可一次选择多张照片或扫描仪生成的多页 PDF，系统自动分页并按编号归并。</p>
-          <p class="soft">没有照片的，可输入票面编号或使用扫码枪。</p>
+          <p class="soft">没有照片的，可输入门牌、票面编号，或使用扫码枪。</p>
           <p><button :disabled="pile.choose.busy" @click="chooser?.click()">选择照片或 PDF</button></p>
         </div>
       </PaperView>

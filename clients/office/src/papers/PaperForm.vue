@@ -15,16 +15,19 @@ import { useAction } from '../api/action'
 import { api, want } from '../api/client'
 import ActionNote from '../parts/ActionNote.vue'
 import DateField from '../parts/DateField.vue'
+import { findVoters, type FoundHomes } from '../registry/findHomes'
 import { homeArea, dateOf } from '../words'
 import ChoiceKeys from './ChoiceKeys.vue'
 import { bareCode, CHOICES, describeState, INVALID, isWholeCode, type Entry, type Waits } from './choices'
+import DoorChoices from './DoorChoices.vue'
 import { entryOf, isComplete, newMarks, questionsOn, type Line, type Marks } from './marks'
 import PaperAnswers from './PaperAnswers.vue'
 import { storePicture, type Picture } from './pictures'
 import QuestionMarks from './QuestionMarks.vue'
 import { describeReceipt, type Receipt } from './receipts'
+import { useTypeAhead } from './useTypeAhead'
 
-// One paper: its code, what was ticked for each question on it, who signed when.
+// One paper: its code or door, what was ticked for each question on it, who signed when.
 const props = defineProps<{
   motionId?: string // whose papers are being entered
   survey?: boolean // a tenant or a relative may sign
@@ -51,9 +54,19 @@ const receipt = computed({
 const signedOn = ref(dateOf()) // stays from paper to paper
 const codeField = ref<HTMLInputElement>()
 const choiceLists = ref<{ focus: () => void }[]>([])
+const root = ref<HTMLElement>()
+const keys = useTypeAhead(root, codeField)
+const isDoor = computed(() => !!props.motionId && !!code.value.trim() && !isWholeCode(code.value))
+const offered = shallowRef<FoundHomes>() // for a door that names no home for certain
+const offers = ref<InstanceType<typeof DoorChoices>>()
+const pictured = shallowRef<Line[]>() // the paper whose code the picture shows
 
 const home = computed(() => sheet.value?.lines.find((line) => line.motion_id === props.motionId) ?? sheet.value?.lines[0])
-const otherPaper = computed(() => !!sheet.value?.code && !!props.picture?.code && bareCode(sheet.value.code) !== bareCode(props.picture.code))
+const otherPaper = computed(() => {
+  if (!sheet.value || !props.picture?.code) return false
+  if (sheet.value.code) return bareCode(sheet.value.code) !== bareCode(props.picture.code)
+  return !!pictured.value && !pictured.value.some((line) => line.voter_id === home.value!.voter_id)
+})
 const again = computed(() => !!sheet.value?.lines.some((l) => l.paper_state && l.paper_state !== 'retracted'))
 const STANDS = { none: '尚未投票', online: '已在手机上投票', paper: '已录入，更正须填写原因', proxy: '代理人已投票' }
 const describeHome = (line: Line) =>
@@ -64,11 +77,23 @@ const describeHome = (line: Line) =>
 const cameLate = computed(() => entries.value.every((e) => e.choice === 'invalid' && e.invalid_reason === 'late') && (!again.value || home.value?.receipt_missing))
 
 const find = useAction(async (voter_id?: string) => {
-  const typed = bareCode(code.value)
+  const typed = code.value
+  if (!voter_id && isDoor.value) {
+    const voters = await findVoters(typed.trim(), props.motionId!)
+    if (typed !== code.value) return true // outdated
+    voter_id = voters.certainId
+    if (!voter_id) return void (offered.value = voters)
+  }
   const found = voter_id
     ? { code: '', lines: [await want(api.GET('/api/v1/staff/motions/{id}/voters/{voter_id}/paper', { params: { path: { id: props.motionId!, voter_id } } }))] }
-    : await want(api.GET('/api/v1/staff/sheets/{code}', { params: { path: { code: typed } } }))
-  if (typed !== bareCode(code.value)) return true // outdated
+    : await want(api.GET('/api/v1/staff/sheets/{code}', { params: { path: { code: bareCode(typed) } } }))
+  if (voter_id && props.picture?.code) {
+    const params = { path: { code: bareCode(props.picture.code) } }
+    const answer = api.GET('/api/v1/staff/sheets/{code}', { params })
+    pictured.value = (await answer).response.status === 404 ? undefined : (await want(answer)).lines
+  }
+  if (typed !== code.value) return true // outdated
+  offered.value = undefined
   entries.value = found.lines.map(newMarks)
   sheet.value = found
   const findReceipt = (id?: string) => props.receipts?.find((r) => r.id === id)
@@ -81,8 +106,16 @@ const find = useAction(async (voter_id?: string) => {
 async function findCode() {
   if (isWholeCode(code.value) && (await find.run())) await findCode()
 }
+function openDoor(voterId?: string) {
+  return keys.holdDuring(async () => {
+    await find.run(voterId)
+    if (!sheet.value && isDoor.value) keys.halt()
+  })
+}
 watch(code, () => {
   sheet.value = undefined
+  offered.value = undefined
+  find.refused.value = undefined
   void findCode()
 })
 
@@ -91,7 +124,7 @@ function choose(i: number, choice: Entry['choice']) {
   entries.value[i] = { ...entries.value[i]!, choice, invalid_reason: undefined }
   if (choice !== 'invalid') choiceLists.value[i + 1]?.focus()
 }
-const complete = computed(() => entries.value.length > 0 && entries.value.every(isComplete))
+const complete = computed(() => !!sheet.value && entries.value.length > 0 && entries.value.every(isComplete))
 
 const save = useAction(async () => {
   const { code: printed, lines } = sheet.value!
@@ -112,12 +145,28 @@ const save = useAction(async () => {
       ? await want(api.PUT('/api/v1/staff/assemblies/{id}/ballots/{voter_id}', { params, body: { ...body, answers: marks[0]!.marks ?? [], invalid_reason: marks[0]!.invalid_reason } }))
       : await want(api.PUT('/api/v1/staff/motions/{id}/ballots/{voter_id}', { params, body: { ...body, ...marks[0]! } }))
   emit('entered', { code: printed, voterId: voter_id, label: properties[0]?.label ?? '', standing, waits, warnings: warnings?.map((w) => w.message) ?? [] }, picture)
-  void clear()
+  await clear()
 })
 
 function submit() {
-  if (!sheet.value) void find.run()
-  else if (complete.value) void save.run()
+  if (sheet.value && complete.value) void keys.holdDuring(savePaper)
+  else if (sheet.value && isDoor.value) keys.halt()
+  else if (isDoor.value) void openDoor()
+  else if (!sheet.value && code.value.trim()) void find.run()
+}
+async function savePaper() {
+  await save.run()
+  if (save.refused.value && isDoor.value) keys.halt()
+  else if (save.refused.value || props.picture) keys.discard() // nobody has read the next picture yet
+}
+
+/** A character that answers nothing belongs to the next door: this paper's Enter was missed. */
+function haltOnStrayKey(event: KeyboardEvent) {
+  if (!isDoor.value || event.defaultPrevented || event.ctrlKey || event.metaKey || !/^\S$/.test(event.key)) return
+  if (!(event.target as HTMLElement).matches('[role=radiogroup], [role=group]')) return
+  entries.value = sheet.value!.lines.map(newMarks) // that door's first digits have changed them
+  choiceLists.value[0]?.focus()
+  keys.halt()
 }
 
 /** Makes room for the next paper, with the code of its picture. */
@@ -152,22 +201,29 @@ onMounted(() => {
 </script>
 
 <template>
-  <form class="card" @submit.prevent="submit">
+  <form ref="root" class="card" @submit.prevent="submit" @input="keys.resume">
     <div class="whose">
-      <label>纸上的编号<input ref="codeField" v-model="code" class="code" autocomplete="off" spellcheck="false" /></label>
+      <label>{{ motionId ? '门牌或纸上的编号' : '纸上的编号' }}
+        <input
+          ref="codeField" v-model="code" class="code" autocomplete="off" spellcheck="false" maxlength="64"
+          @keydown.enter.prevent="$event.isComposing || submit()" @keydown.down.prevent="offers?.moveFocus(1)"
+        />
+      </label>
       <p v-if="home" class="home">
         <b>{{ home.properties?.map((p) => p.label).join('、') }}</b>　{{ home.owners_masked }}<br />
         <span class="soft">{{ homeArea(home.area_m2) }}，{{ describeHome(home) }}</span>
       </p>
+      <p v-else-if="motionId" class="home hint">输入门牌（如 1-1-102）后回车，按数字选择，再回车保存。</p>
     </div>
+    <DoorChoices v-if="offered" ref="offers" :found="offered" @choose="openDoor" />
     <p v-if="find.refused.value" class="late" role="alert">
       {{ find.refused.value.status === 404 ? '没有这个编号，请对照纸面重新输入，或者按门牌查找。' : find.refused.value.message }}
     </p>
     <template v-if="sheet && home">
       <p v-if="motionId && !sheet.lines.some((line) => line.motion_id === motionId)" class="told">这张票属于另一次表决：{{ home.title }}</p>
       <p v-if="correcting && picture" class="told">正在更正此前录入的票，左侧照片不会附上。</p>
-      <p v-else-if="otherPaper" class="told">编号与照片上的不同，照片不会附上。</p>
-      <div class="asked" data-band="question:0">
+      <p v-else-if="otherPaper" class="told">{{ sheet.code ? '编号' : '门牌' }}与照片上的不同，照片不会附上。</p>
+      <div class="asked" data-band="question:0" @keydown="haltOnStrayKey">
         <fieldset v-for="(line, i) in sheet.lines" :key="line.motion_id">
           <legend v-if="sheet.lines!.length > 1">{{ line.title }}</legend>
           <QuestionMarks v-if="entries[i]?.ticks.length" ref="choiceLists" v-model="entries[i]" :questions="questionsOn(line)" @enter="submit" />
@@ -195,6 +251,9 @@ onMounted(() => {
     <p class="ends">
       <button class="go" :disabled="!complete || save.busy.value">保存，下一张　回车</button>
       <button type="button" @click="$emit('aside')">跳过</button>
+    </p>
+    <p v-if="keys.isHalted.value" class="told" role="alert">
+      这张票尚未保存，其后的按键没有录入。请核对后按方向键继续，或按 Esc 重新输入。
     </p>
   </form>
 </template>

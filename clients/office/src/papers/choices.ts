@@ -21,4 +21,4 @@ export function describeState(state: string, waits: Waits): string {
 const CODE_LENGTH = 12
 /** A code as it is compared: case, blanks and dashes do not matter. */
 export const bareCode = (typed: string) => typed.toUpperCase().replace(/[^0-9A-Z]/g, '')
-export const isWholeCode = (typed: string) => bareCode(typed).length >= CODE_LENGTH
+export const isWholeCode = (typed: string) => bareCode(typed).length >= CODE_LENGTH && !/\p{Script=Han}/u.test(typed)

@@ -5,6 +5,7 @@ import { api, want } from '../api/client'
 import { useQuery } from '../api/query'
 import DateField from '../parts/DateField.vue'
 import FormButton from '../parts/FormButton.vue'
+import DoorSearch from '../parts/DoorSearch.vue'
 import LoadState from '../parts/LoadState.vue'
 import PageTurner from '../parts/PageTurner.vue'
 import { recordDeliveries, STATES, type Motion, type Service } from '../service/service'
@@ -67,14 +68,7 @@ const opened = ref<Household>()
   <section class="card">
     <div class="tools">
       <h2>逐户名单</h2>
-      <input
-        v-model.lazy.trim="search"
-        class="in"
-        type="search"
-        maxlength="64"
-        aria-label="查找门牌"
-        placeholder="楼栋或门牌，回车查找"
-      />
+      <DoorSearch v-model="search" />
       <select v-model="state" class="in" aria-label="送达情况">
         <option value="">全部送达情况</option>
         <option v-for="code in STATES" :key="code" :value="code">{{ CODES.service_state[code] }}</option>

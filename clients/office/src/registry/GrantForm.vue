@@ -5,6 +5,7 @@ import { uploadFiles } from '../api/files'
 import { useQuery } from '../api/query'
 import FileField from '../parts/FileField.vue'
 import FormDialog from '../parts/FormDialog.vue'
+import HomeField from './HomeField.vue'
 
 // A power of attorney that an owner signed on paper, for one vote.
 const emit = defineEmits<{ close: []; stored: [] }>()
@@ -15,16 +16,6 @@ const files = ref<File[]>([])
 const motions = useQuery(async () => {
   const { items } = await want(allPages.GET('/api/v1/staff/motions', { params: { query: { status: 'open' } } }))
   return items
-})
-const voters = useQuery(async () => {
-  const id = form.motion_id
-  const wanted = door.value.replace(/\s/g, '')
-  if (!id || !wanted) return []
-  const building = wanted.split(/(?<=栋|幢|号楼)/)[0]!
-  const { items } = await want(allPages.GET('/api/v1/staff/motions/{id}/voters', { params: { path: { id }, query: { building } } }))
-  const found = items.filter((v) => v.properties.some((p) => p.label.includes(wanted)))
-  form.voter_id = found[0]?.voter_id ?? ''
-  return found
 })
 
 async function store() {
@@ -38,8 +29,7 @@ const typed = { form, door }
 <template>
   <FormDialog title="登记委托书" deed="登记" :keep="typed" :run="store" @close="$emit('close')">
     <label class="w">哪一次表决<select v-model="form.motion_id" required><option value="" disabled>请选择</option><option v-for="m in motions.data.value" :key="m.id" :value="m.id">{{ m.title }}</option></select></label>
-    <label>门牌<input v-model.lazy="door" required placeholder="例如：1栋1单元101" /></label>
-    <label>哪一户<select v-model="form.voter_id" required><option v-if="!voters.data.value?.length" value="" disabled>先写门牌</option><option v-for="v in voters.data.value" :key="v.voter_id" :value="v.voter_id">{{ v.properties[0]?.label }} {{ v.owners_masked }}</option></select></label>
+    <HomeField v-model="form.voter_id" v-model:door="door" :motion-id="form.motion_id" />
     <label class="w">业主，照委托书写全名<input v-model="form.principal" required maxlength="50" /></label>
     <label>代理人姓名<input v-model="form.agent" required maxlength="50" /></label>
     <label>代理人电话<input v-model="form.agent_phone" required inputmode="tel" /></label>

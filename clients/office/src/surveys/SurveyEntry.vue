@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, reactive, ref, watch } from 'vue'
+import { computed, nextTick, reactive, ref, watch } from 'vue'
 import { useAction } from '../api/action'
 import { api, want, type Schema } from '../api/client'
 import { useQuery } from '../api/query'
@@ -7,6 +7,7 @@ import KeptNote from '../drafts/KeptNote.vue'
 import { useKept } from '../drafts/useKept'
 import { useEstateOf } from '../notices/audience'
 import ActionNote from '../parts/ActionNote.vue'
+import DoorSearch from '../parts/DoorSearch.vue'
 import LoadState from '../parts/LoadState.vue'
 import PageHead from '../parts/PageHead.vue'
 import PageTurner from '../parts/PageTurner.vue'
@@ -27,13 +28,37 @@ const showsAll = ref(false)
 const viewed = ref<Door>()
 const survey = useQuery(() => want(api.GET('/api/v1/staff/surveys/{id}', { params: { path } })))
 const estateId = useEstateOf(() => survey.data.value?.audience)
-const doors = useQuery(() => want(api.GET('/api/v1/staff/surveys/{id}/doors', { params: { path, query: { open: !showsAll.value, page: page.value, page_size: SIZE } } })))
+const search = ref('')
+const searchField = ref<InstanceType<typeof DoorSearch>>()
+const doors = useQuery(async () => {
+  const q = search.value || undefined
+  const query = { q, open: !showsAll.value && !q, page: page.value, page_size: SIZE }
+  return { ...(await want(api.GET('/api/v1/staff/surveys/{id}/doors', { params: { path, query } }))), q }
+})
 // Every estate has a 1栋1单元101.
 const nameOf = (d: Door) => (['street', 'community'].includes(survey.data.value!.audience.type) ? d.estate : '') + d.label
 const chosen = ref<Door>()
 const unanswered = computed(() => doors.data.value?.items.filter((d) => !d.answered) ?? [])
 const nextId = ref<string>() // the door after the last paper's, so that doors without a paper stay behind
-const door = computed(() => chosen.value ?? unanswered.value.find((d) => d.property_id === nextId.value) ?? unanswered.value[0])
+const door = computed(() => {
+  if (chosen.value) return chosen.value
+  if ((doors.data.value?.q ?? '') !== search.value) return undefined // the list is still that of another search
+  if (search.value) return unanswered.value.find((d) => d.certain)
+  return unanswered.value.find((d) => d.property_id === nextId.value) ?? unanswered.value[0]
+})
+const whyNoDoor = computed(() => {
+  if (doors.loading.value) return '正在查找。'
+  if (doors.failed.value) return doors.failed.value.message
+  if (!search.value) return showsAll.value ? '本页住户均已作答。' : '全部录入完成。'
+  const first = doors.data.value?.items[0]
+  if (!first) return '这份问卷的范围内没有这个门牌。'
+  return first.certain ? `${nameOf(first)} 已作答。` : '请在左侧选择是哪一户。'
+})
+function lookFor(typed: string) {
+  search.value = typed
+  page.value = 1
+  if (typed) chosen.value = undefined
+}
 const doorBeside = (by: number) => unanswered.value[unanswered.value.findIndex((d) => d.property_id === door.value?.property_id) + by]
 
 const answers = reactive<Answers>({})
@@ -60,6 +85,11 @@ const store = useAction(async (visit: 'answered' | keyof typeof VISITS) => {
   kept.saved()
   await doors.refresh()
   papersSaved.value++
+  if (!search.value) return
+  await nextTick() // after the form has taken the focus
+  const field = searchField.value?.$el as HTMLInputElement | undefined
+  field?.focus()
+  field?.select()
 })
 </script>
 
@@ -67,6 +97,7 @@ const store = useAction(async (visit: 'answered' | keyof typeof VISITS) => {
   <LoadState :data="survey.data.value" :failed="survey.failed.value" thing="这份问卷" @again="survey.refresh">
     <PageHead title="录入纸质问卷" :estate-id="estateId">
       <template #crumb><RouterLink to="/surveys">问卷</RouterLink> / <RouterLink :to="'/surveys/' + id">{{ survey.data.value!.title }}</RouterLink></template>
+      <DoorSearch ref="searchField" :model-value="search" @update:model-value="lookFor" />
       <button :aria-pressed="showsAll" @click="(showsAll = !showsAll), (page = 1)">{{ showsAll ? '只显示未作答' : '显示已作答' }}</button>
     </PageHead>
     <ResponseDialog v-if="viewed" :id="id" :door="{ ...viewed, label: nameOf(viewed) }" :questions="survey.data.value!.questions" @close="viewed = undefined" />
@@ -77,7 +108,7 @@ const store = useAction(async (visit: 'answered' | keyof typeof VISITS) => {
           <ul class="pick-list">
             <li v-for="d in doors.data.value!.items" :key="d.property_id" :class="{ on: d.property_id === door?.property_id }"><button class="link" :aria-pressed="d.property_id === door?.property_id" @click="chosen = d">{{ nameOf(d) }}</button> <small v-if="d.visit && d.visit !== 'answered'">{{ VISITS[d.visit] }}</small><button v-if="d.answered" class="link" :aria-label="'查看答卷：' + nameOf(d)" @click="viewed = d">查看答卷</button></li>
           </ul>
-          <div class="inside"><PageTurner v-model="page" :total="doors.data.value!.total" :size="SIZE" :unit="showsAll ? '户' : '户未作答'" /></div>
+          <div class="inside"><PageTurner v-model="page" :total="doors.data.value!.total" :size="SIZE" :unit="showsAll || search ? '户' : '户未作答'" /></div>
         </LoadState>
       </section>
       <KeyedForm v-if="door" :paper="`${door.property_id} ${papersSaved}`" :busy="store.busy.value" class="card" @turn="chosen = doorBeside($event) ?? chosen" @submit.prevent="store.run('answered')">
@@ -90,7 +121,7 @@ const store = useAction(async (visit: 'answered' | keyof typeof VISITS) => {
         <ActionNote :refused="store.refused.value" :done="store.done.value" />
         <p class="ends"><button v-for="(words, visit) in VISITS" :key="visit" type="button" :disabled="store.busy.value" @click="store.run(visit)">{{ words }}</button><button class="go" :disabled="store.busy.value">保存，下一户</button></p>
       </KeyedForm>
-      <section v-else class="card"><p>{{ showsAll ? '本页住户均已作答。' : '全部录入完成。' }}</p></section>
+      <section v-else class="card"><p>{{ whyNoDoor }}</p></section>
     </div>
   </LoadState>
 </template>

@@ -1,0 +1,77 @@
+import { nextTick, onMounted, onUnmounted, ref, type Ref } from 'vue'
+
+const RESUMES = /^(Arrow.*|Backspace|Delete|Home|End|Tab|Escape)$/
+const isEntry = (key: string) => key.length === 1 || key === 'Enter'
+
+/**
+ * Keeps a fast typist's keys with the paper that they are meant for. Keys pressed during a request are held, and
+ * replayed after it. Once something has gone wrong, characters and Enter are ignored until the clerk reacts:
+ * they would otherwise complete a wrong door, or answer for the previous one.
+ */
+export function useTypeAhead(form: Ref<HTMLElement | undefined>, field: Ref<HTMLInputElement | undefined>) {
+  const isHalted = ref(false)
+  let held: string[] = []
+  let requests = 0
+
+  /** Drops the held keys. If they began a door, its remainder must not be taken for a whole one. */
+  function discard() {
+    if (held.some((key) => key.length === 1)) isHalted.value = true
+    held = []
+  }
+  function halt() {
+    held = []
+    isHalted.value = true
+  }
+  function resume() {
+    isHalted.value = false
+  }
+
+  /** Holds the keys while a request runs. */
+  async function holdDuring(request: () => Promise<void>) {
+    requests++
+    try {
+      await request()
+      await nextTick()
+    } finally {
+      requests--
+    }
+    while (!requests && held.length) {
+      replay(held.shift()!)
+      await nextTick() // the key may move the focus
+    }
+  }
+
+  function replay(key: string) {
+    const target = document.activeElement!
+    const isHandled = !target.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true, cancelable: true }))
+    if (isHandled) return
+    const input = field.value
+    if (!input || target !== input || (key.length > 1 && key !== 'Backspace')) return halt()
+    input.value = key === 'Backspace' ? input.value.slice(0, -1) : input.value + key
+    input.dispatchEvent(new Event('input'))
+  }
+
+  function intercept(event: KeyboardEvent) {
+    const { key, target } = event
+    // A button that is disabled while it saves leaves the focus on the body.
+    if (target !== document.body && !form.value?.contains(target as Node)) return
+    if (event.ctrlKey || event.altKey || event.metaKey || event.isComposing) return
+    if (RESUMES.test(key)) resume()
+    else if (!isEntry(key)) return
+    if (key === 'Escape') return void (held = [])
+    if (!requests && !isHalted.value) return
+    event.preventDefault()
+    event.stopPropagation()
+    if (!isHalted.value && !event.repeat) held.push(key)
+  }
+
+  onMounted(() => {
+    addEventListener('keydown', intercept, true)
+    addEventListener('pointerdown', resume)
+  })
+  onUnmounted(() => {
+    removeEventListener('keydown', intercept, true)
+    removeEventListener('pointerdown', resume)
+  })
+  return { isHalted, holdDuring, halt, resume, discard }
+}
