@@ -17,6 +17,8 @@ const asks = defineModel<string>({ required: true })
 const router = useRouter()
 const REPEATED = [
   'common_rooms',
+  'remark_death',
+  'remark_sale',
   'reach_short',
   'notice_short',
   'roll_check_running',

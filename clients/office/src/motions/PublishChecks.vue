@@ -27,6 +27,7 @@ const allHomes = computed(() => `/homes?estate=${props.estate}&back=${props.back
         <span class="tag wait">提醒</span><span>{{ w.message }}</span>
         <button v-if="w.code === 'notice_short'" class="link below" @click="$emit('postpone')">改到{{ fullDay(lawfulStart) }}</button>
         <button v-else-if="w.code === 'common_rooms'" class="link below" @click="checksRooms = true">核实公共用房</button>
+        <RouterLink v-else-if="w.code.startsWith('remark_')" :to="allHomes + '&only=note_hints'">去核实</RouterLink>
         <RouterLink v-else-if="w.code === 'roll_incomplete'" :to="missingHomes">查看</RouterLink>
       </li>
       <li>

@@ -6,15 +6,16 @@ import { CODES } from '../words'
 
 const props = defineProps<{ page: Schema['StaffHomePage']; refresh: () => Promise<unknown> }>()
 defineEmits<{ close: [] }>()
-const { id, version } = props.page.home
+const { id, version, other_phones_masked: otherPhones } = props.page.home
 const occupancy = ref(props.page.home.occupancy ?? ('' as const))
 const owners = reactive(props.page.contacts.map((owner) => ({ ...owner, address: '', removed: false })))
+const phones = reactive({ add_other_phones: '', remove_other_phones: [] as number[] })
 
 async function save() {
   const addresses = owners
     .filter((owner) => owner.address || owner.removed)
     .map((owner) => ({ owner_id: owner.owner_id, address: owner.removed ? '' : owner.address }))
-  const body = { occupancy: occupancy.value, addresses, version }
+  const body = { occupancy: occupancy.value, addresses, ...phones, version }
   await want(api.PATCH('/api/v1/staff/properties/{id}/contacts', { params: { path: { id } }, body }))
   await props.refresh()
 }
@@ -43,6 +44,15 @@ async function save() {
       <label v-if="owner.address_masked" class="remove"
         ><input v-model="owner.removed" type="checkbox" />删除这个地址</label
       >
+    </div>
+    <div class="w">
+      <label>
+        添加本户其他电话
+        <input v-model.trim="phones.add_other_phones" autocomplete="off" placeholder="几个号码用顿号分开" />
+      </label>
+      <label v-for="(phone, i) in otherPhones" :key="i" class="remove">
+        <input v-model="phones.remove_other_phones" type="checkbox" :value="i" />删除 {{ phone }}
+      </label>
     </div>
   </FormDialog>
 </template>

@@ -24,6 +24,7 @@ const mark = useAction(async (owner_id: string, position: number, marks: { wrong
     <p>
       居住情况：{{ CODES.occupancy[page.home.occupancy ?? ''] ?? '不明' }}
       <button class="link" @click="editing = true">登记居住情况和地址</button>
+      <button class="link" @click="editing = true">修改其他电话</button>
     </p>
     <div v-for="owner in page.contacts" :key="owner.owner_id" class="owner">
       <span>{{ owner.name_masked }}的通讯地址：{{ owner.address_masked || '未登记' }}</span>
@@ -42,6 +43,9 @@ const mark = useAction(async (owner_id: string, position: number, marks: { wrong
         <span v-if="!owner.numbers.length" class="soft">无有效电话</span>
       </div>
     </div>
+    <p v-if="!page.contacts.length && page.home.other_phones_masked">
+      本户其他电话 {{ page.home.other_phones_masked.join('、') }}
+    </p>
     <p v-if="page.contacts.some((owner) => owner.numbers[0]?.wrong)" class="hint">
       问到新号码后，点页面上方的“{{ page.home.incomplete ? '补全' : '更正' }}”填写，标记随之消除。
     </p>

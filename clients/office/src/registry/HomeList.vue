@@ -9,6 +9,7 @@ import PageHead from '../parts/PageHead.vue'
 import PageTurner from '../parts/PageTurner.vue'
 import { area, CODES } from '../words'
 import AreaField from './AreaField.vue'
+import BuildingReveal, { type Contacts } from './BuildingReveal.vue'
 import HomeNew from './HomeNew.vue'
 
 const SIZE = 50
@@ -27,6 +28,7 @@ const FILTERS = [
   { name: 'empty', words: '空置的', query: { occupancy: 'empty' } },
   { name: 'no_address', words: '出租、空置且缺地址的', query: { no_address: true } },
   { name: 'wrong_number', words: '号码有误的', query: { wrong_number: true } },
+  { name: 'note_hints', words: '备注提到去世或过户的', query: { note_hints: true } },
 ] as const
 const filter = computed({ get: () => text('only'), set: (only) => void change({ only }) })
 
@@ -42,6 +44,12 @@ const title = computed(() => {
   const name = estate.value ? (homes.data.value?.items?.[0]?.estate ?? '') : ''
   return name + (retired.value ? '已注销的房屋' : onlyIncomplete.value ? '待补的房屋' : '房屋名册')
 })
+const shownBuilding = computed(() => {
+  const all = buildings.data.value ?? []
+  return all.length === 1 ? all[0] : all.find((b) => b.building === building.value)
+})
+const contacts = ref<Contacts>()
+const hasRemarks = computed(() => homes.data.value?.items.some((home) => home.note_masked))
 const adding = ref(false)
 const ownerWords = (names: string[]) => names.slice(0, 3).join('、') + (names.length > 3 ? `等 ${names.length} 人` : '')
 const lacksArea = (incomplete: string) => incomplete.startsWith('area')
@@ -69,16 +77,32 @@ const lacksArea = (incomplete: string) => incomplete.startsWith('area')
       <button v-for="b in buildings.data.value" :key="b.id" :class="{ on: building === b.building }" :aria-pressed="building === b.building" @click="change({ building: b.building })">{{ b.building }}</button>
     </div>
     <div class="inside">
+      <template v-if="buildings.data.value?.length && !retired && !onlyIncomplete">
+        <BuildingReveal
+          v-if="shownBuilding"
+          :id="shownBuilding.id"
+          :key="shownBuilding.id"
+          v-model="contacts"
+          :label="shownBuilding.building"
+        />
+        <p v-else class="hint">选择一栋，可以整栋查看姓名和电话。</p>
+      </template>
       <LoadState :data="homes.data.value" :failed="homes.failed.value" @again="homes.refresh">
         <div v-if="!homes.data.value?.total" class="empty"><p>{{ onlyIncomplete ? '没有待补的房屋，都完整了。' : filter ? '没有符合条件的房屋。' : '暂无房屋。' }}</p><p v-if="!onlyIncomplete && !filter && !retired" class="acts"><RouterLink class="button" to="/estates/import">导入名册</RouterLink></p></div>
         <template v-else>
           <table class="t tight">
-            <thead><tr><th v-if="!estate">小区</th><th>房屋</th><th>产权人</th><th>手机绑定</th><th>用途</th><th class="n">面积（㎡）</th><th v-if="onlyIncomplete">待补内容</th><td v-else /></tr></thead>
+            <thead><tr><th v-if="!estate">小区</th><th>房屋</th><th>产权人</th><th>手机绑定</th><th>用途</th><th class="n">面积（㎡）</th><th v-if="hasRemarks">备注</th><th v-if="onlyIncomplete">待补内容</th><td v-else /></tr></thead>
             <tbody>
               <tr v-for="home in homes.data.value.items" :key="home.id">
                 <td v-if="!estate" class="soft">{{ home.estate }}</td>
                 <td><RouterLink :to="'/homes/' + home.id">{{ home.label }}</RouterLink></td>
-                <td>{{ ownerWords(home.owners_masked) }} <span v-if="home.wrong_number" class="tag late">号码有误</span></td>
+                <td>
+                  <div v-for="(owner, i) in contacts?.get(home.id)" :key="i">
+                    {{ owner.name }}　{{ owner.phones.join('、') || '无有效电话' }}
+                  </div>
+                  <template v-if="!contacts?.get(home.id)?.length">{{ ownerWords(home.owners_masked) }}</template>
+                  <span v-if="home.wrong_number" class="tag late">号码有误</span>
+                </td>
                 <td>
                   <div v-for="(b, i) in home.bindings" :key="i">
                     {{ b.name_masked }} <span class="soft">{{ CODES.relation[b.relation] }}</span><span v-if="b.status === 'pending'" class="tag wait">待核实</span>
@@ -87,6 +111,10 @@ const lacksArea = (incomplete: string) => incomplete.startsWith('area')
                 </td>
                 <td class="soft">{{ CODES.use[home.use] }} <span v-if="home.occupancy" class="tag none">{{ CODES.occupancy[home.occupancy] }}</span></td>
                 <td class="n">{{ home.area_m2 === null ? '' : area(home.area_m2) }}</td>
+                <td v-if="hasRemarks" class="remark">
+                  {{ home.note_masked }}
+                  <span v-for="hint in home.note_hints" :key="hint" class="tag wait">{{ CODES.remark_hint[hint] }}</span>
+                </td>
                 <td>
                   <span v-if="home.retired_at" class="tag none">已注销</span>
                   <AreaField v-else-if="lacksArea(home.incomplete)" :home="home" />
@@ -106,4 +134,5 @@ const lacksArea = (incomplete: string) => incomplete.startsWith('area')
 .tabs { flex-wrap: wrap; }
 .filter { width: auto; margin: 0; }
 .inside { padding: 12px 20px 16px; }
+.remark { max-width: 24em; white-space: normal; overflow-wrap: anywhere; }
 </style>

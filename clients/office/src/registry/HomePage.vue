@@ -19,6 +19,7 @@ import HomeDealings from './HomeDealings.vue'
 import HomeFund from '../funds/HomeFund.vue'
 import DeedButton from '../parts/DeedButton.vue'
 import HomePlace from './HomePlace.vue'
+import HomeRemark from './HomeRemark.vue'
 import HomeTransfer from './HomeTransfer.vue'
 import OwnerDeath from './OwnerDeath.vue'
 
@@ -35,6 +36,7 @@ const staying = ref('') // votes under way that go on with the owners of before
 async function reveal(reason: string) {
   const whole = await want(api.POST('/api/v1/staff/properties/{id}/reveal', { params: params.value, body: { reason } }))
   const others = (whole.other_phones ?? []).map((phone) => ['本户其他电话', phone, '—', '—'])
+  if (whole.note && whole.note !== home.value?.note_masked) others.push(['备注', whole.note, '—', '—'])
   return (whole.owners ?? []).map((o) => [o.name, o.phone, o.document, o.address ?? '']).concat(others)
 }
 const router = useRouter()
@@ -95,13 +97,23 @@ watch(endingsVersion, refresh)
           </dl>
         </section>
       </div>
+      <HomeRemark :page="page.data.value!" :refresh="refresh" @transfer="asks = 'transfer'" />
       <HomeContacts v-if="!home.retired_at" :page="page.data.value!" :refresh="refresh" />
       <HomeDealings :page="page.data.value!"><HomeFund v-if="!home.retired_at" :id="id" :raised="page.data.value!.raised" @changed="page.refresh" /></HomeDealings>
       <EndingList :of="id" />
       <section v-if="history.data.value?.total" class="card">
         <h2>修改记录</h2>
         <ul class="story">
-          <li v-for="change in history.data.value.items" :key="change.id"><time>{{ fullDayAndTime(change.at) }}</time><span>{{ change.reason || '导入名册' }}<small>{{ change.staff?.name }}　{{ change.fields.map((field) => CODES.home_field[field]).join('、') }}</small></span></li>
+          <li v-for="change in history.data.value.items" :key="change.id">
+            <time>{{ fullDayAndTime(change.at) }}</time>
+            <span>
+              {{ change.reason || '导入名册' }}
+              <small>{{ change.staff?.name }}　{{ change.fields.map((f) => CODES.home_field[f]).join('、') }}</small>
+              <small v-if="change.fields.includes('note') && change.before.note_masked">
+                原备注：{{ change.before.note_masked }}
+              </small>
+            </span>
+          </li>
         </ul>
       </section>
       <HomeCorrection v-if="asks === 'correct'" :home="home" @close="asks = ''" @stored="stored" />
