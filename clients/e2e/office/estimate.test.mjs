@@ -1,17 +1,18 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { deskOf } from './desk.mjs'
-import { logIn } from './staff.mjs'
+import { call, logIn } from './staff.mjs'
 import { inspect, makeEstate } from './tasks.mjs'
 
 const at = deskOf('street')
 
 test('an estimate of 12万 is saved, and an unreadable one stays in its field', async () => {
-  const estate = await makeEstate(await logIn('street'), '概算')
+  const token = await logIn('street')
+  const estate = await makeEstate(token, '概算')
   const { page, click } = await at('street', '/schemes/new?estate=' + estate.id)
-  const saved = []
+  let saves = 0
   page.on('request', (request) => {
-    if (request.method() === 'POST' && request.url().endsWith('/schemes')) saved.push(request.postDataJSON())
+    if (request.method() === 'POST' && request.url().endsWith('/schemes')) saves++
   })
   await page.getByRole('checkbox').first().check()
   const estimate = page.getByLabel('的概算，元')
@@ -26,8 +27,7 @@ test('an estimate of 12万 is saved, and an unreadable one stays in its field', 
   await click('保存')
   await estimate.waitFor({ state: 'detached' })
   await page.getByText('120,000.00').first().waitFor()
-  assert.deepEqual(
-    saved.map((scheme) => scheme.contents[0].estimate_fen),
-    [12_000_000],
-  )
+  const scheme = await call(token, 'GET', '/schemes/' + page.url().split('/').pop())
+  assert.equal(scheme.estimate_fen, 12_000_000)
+  assert.equal(saves, 1)
 })
