@@ -41,8 +41,9 @@ const outcome = computed(
 )
 
 async function answer(value: string) {
-  const ask = { path: { id: id.value }, body: { confirm: value === 'confirm' } }
-  await write.submit('您的回话', 'me/household', 'post', '/api/v1/me/household-requests/{id}/answer', ask)
+  const path = { id: id.value }
+  const body = { confirm: value === 'confirm' }
+  await write.submit('您的回话', 'me/household', 'post', '/api/v1/me/household-requests/{id}/answer', { path, body })
   if (write.refused) await refresh() // somebody else may have decided
 }
 
