@@ -17,6 +17,8 @@ var journeysWithPersonalTexts = []func(*testing.T){
 	sendTextsAboutHomes,
 	sendTextsAboutLiftsAndMoney,
 	sendTextsOfCases,
+	TestAWaitingRequestIsCompletedWithoutATry,
+	TestAWaitingRequestKeepsItsDetailsWhenCorrected,
 	TestACaseFromItsFilingToTheLastWord,
 	TestACaseOffersExactlyTheActionsThatWork,
 	TestACollectionIsDraftedFrozenAndCorrected,

@@ -26,8 +26,17 @@ func (p *countedPhone) playRound(round int) {
 	p.playRenewal(round)
 	p.playCollection(round)
 	p.playLift()
+	p.playTenant()
 	p.playAccount()
 	neighbour.leave()
+}
+
+func (p *countedPhone) playTenant() {
+	tenant := p.as(p.Resident("tenant"))
+	id := p.applyAs(tenant.token, "tenant")
+	tenant.send("POST /me/bindings/{id}/details", object{"file_ids": []string{p.uploadTitle(tenant.token)}}, id)
+	p.read("/me/household-requests/{id}", id)
+	p.send("POST /me/household-requests/{id}/answer", object{"confirm": false}, id)
 }
 
 func (p *countedPhone) newScan() string { return p.paperPicture(p.T) }
