@@ -253,8 +253,8 @@ func (n *identification) reject(l *openLine, candidates []*candidate) {
 	n.site.lines[l.position] = nil
 	n.changes.Skipped++
 	n.report.Errors = append(n.report.Errors, workbook.Finding{
-		Sheet: l.sheet, Row: l.number, Code: "home_ambiguous", Label: l.printed,
-		Message: "看不出这一行是不是" + homes + "，没有导入：请在这一行照名册写全楼栋、单元、楼层和房号；确是另一套的，请在小区页面“新增房屋”",
+		Sheet: l.sheet, Row: l.number, Code: "home_ambiguous", Label: labelOf(l.place),
+		Message: "看不出这一行是不是" + homes + "，没有导入：请在这一行照名册写全楼栋、单元、楼层和房号；确是另一套的，请在房屋名册中“新增房屋”",
 	})
 }
 

@@ -62,7 +62,7 @@ func (s *siteEntry) describeSale(stored, listed registry.HomeState) []string {
 
 func (e *entry) warn(l *line, code, message string) {
 	e.report.Warnings = append(e.report.Warnings, workbook.Finding{
-		Sheet: l.sheet, Row: l.number, Code: code, Message: message, Label: l.printed,
+		Sheet: l.sheet, Row: l.number, Code: code, Message: message, Label: labelOf(l.place),
 	})
 }
 

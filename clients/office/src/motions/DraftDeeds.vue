@@ -2,7 +2,7 @@
 import { useRouter } from 'vue-router'
 import { api, want } from '../api/client'
 import DeedDialog from '../parts/DeedDialog.vue'
-import { area, count, fullDayAndTime, startWords } from '../words'
+import { homeArea, count, fullDayAndTime, startWords } from '../words'
 import type { Draft, Preflight } from './draft'
 import FrozenWording from './FrozenWording.vue'
 
@@ -52,8 +52,8 @@ async function discard() {
     @close="asks = ''"
   >
     <p>
-      {{ draft.title }}，{{ count(preflight!.roll.heads) }} 户，{{ area(preflight!.roll.area_m2) }}
-      ㎡。发布后不能修改表决内容和名册，已绑定的业主可在手机首页看到，其他业主须另行通知。
+      {{ draft.title }}，{{ count(preflight!.roll.heads) }} 户，{{ homeArea(preflight!.roll.area_m2) }}。
+      发布后不能修改表决内容和名册，已绑定的业主可在手机首页看到，其他业主须另行通知。
     </p>
     <p>
       <b>{{ startWords(draft.opens_at) }}</b>，{{ fullDayAndTime(draft.closes_at) }} 截止。

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import ReachSummary from '../reach/ReachSummary.vue'
-import { area, count, fullDay } from '../words'
+import { homeArea, count, fullDay } from '../words'
 import CommonRooms from './CommonRooms.vue'
 import type { Preflight } from './draft'
 
@@ -32,7 +32,7 @@ const allHomes = computed(() => `/homes?estate=${props.estate}&back=${props.back
       </li>
       <li>
         <span class="tag done">正常</span>
-        <span>业主名册 {{ count(preflight.roll.heads) }} 户<small>{{ area(preflight.roll.area_m2) }} ㎡，发布时固定</small><small v-if="byOwner">同一业主的多套房屋计为一户</small></span>
+        <span>业主名册 {{ count(preflight.roll.heads) }} 户<small>{{ homeArea(preflight.roll.area_m2) }}，发布时固定</small><small v-if="byOwner">同一业主的多套房屋计为一户</small></span>
         <RouterLink :to="allHomes">查看名册</RouterLink>
       </li>
     </ul>

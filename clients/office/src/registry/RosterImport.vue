@@ -73,6 +73,8 @@ const mark = useAction(() =>
   saveFile(api.POST('/api/v1/staff/roster-imports/marked', { body: formOf(file.value!), parseAs: 'blob' }), '标好的' + file.value!.name),
 )
 const template = useAction(() => saveFile(api.GET('/api/v1/staff/roster-imports/template', { parseAs: 'blob' }), '名册样表.xlsx'))
+const UNMARKED = ['home_ambiguous', 'roster_replaces_estate'] // the marked copy knows nothing of stored homes
+const hasMarks = computed(() => report.value?.errors?.some((e) => !UNMARKED.includes(e.code)))
 const checkWords = computed(() => (report.value?.errors?.length ? `核对 · ${report.value.errors.length} 处要改` : '核对'))
 </script>
 
@@ -113,7 +115,7 @@ const checkWords = computed(() => (report.value?.errors?.length ? `核对 · ${r
     <div class="stack">
       <ImportFigures :report="report" />
       <StoreCard :key="report.id" :report="report" :overruled="overruled" :open-question="openQuestion" @stored="stored">
-        <button v-if="report.errors?.length" :disabled="mark.busy.value" @click="mark.run">下载标好的名册，改完再来</button>
+        <button v-if="hasMarks" :disabled="mark.busy.value" @click="mark.run">下载标好的名册，改完再来</button>
         <ActionNote :refused="mark.refused.value" />
       </StoreCard>
     </div>

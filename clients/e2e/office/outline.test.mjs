@@ -1,0 +1,84 @@
+// An estate without a list begins from its buildings, asks willingness, and is filled in by a later list.
+import assert from 'node:assert/strict'
+import { execFileSync } from 'node:child_process'
+import { test } from 'node:test'
+import { deskOf } from './desk.mjs'
+import { call, logIn } from './staff.mjs'
+
+const at = deskOf('street')
+const ZERO_AREA = /(?<![\d,.])0\.00(?!\d*\s*[%元])/
+
+test('an estate begins from its buildings, and a later list fills in the same homes', async () => {
+  const { page, dialog, click, send } = await at('street', '/estates/import')
+  const see = (text) => page.getByText(text).first().waitFor()
+  async function look(name) {
+    if (process.env.GONGDI_PICTURES) {
+      await page.screenshot({
+        path: new URL(`../pictures/outline-${name}.png`, import.meta.url).pathname,
+        fullPage: true,
+      })
+    }
+    assert.doesNotMatch(await page.locator('body').innerText(), ZERO_AREA)
+  }
+  async function upload(...lines) {
+    await at('street', '/estates/import')
+    const text = ['小区,楼栋,单元,楼层,房号,登记面积,产权人', ...lines.map((line) => '无册苑,' + line)].join('\n')
+    await page
+      .locator('input[type=file]')
+      .setInputFiles({ name: '名册.csv', mimeType: 'text/csv', buffer: Buffer.from(text) })
+  }
+
+  await page.getByRole('link', { name: '没有名册，按楼栋建立' }).click()
+  await page.getByLabel('小区名称').fill('无册苑')
+  await page.getByLabel('属于哪个社区').selectOption({ index: 1 })
+  await page.getByLabel('1栋的单元数').fill('1')
+  await page.getByLabel('1栋的最高层').fill('2')
+  await page.getByLabel('1栋每层的门牌').fill('01、02')
+  await click('再加一栋')
+  await page.getByLabel('2栋的最高层').fill('3')
+  await page.getByLabel('2栋每层的门牌').fill('东户、东户')
+  await click('生成房屋并核对')
+  await see('2栋的门牌“东户”填了两次')
+  await look('form')
+  await page.getByLabel('2栋每层的门牌').fill('东户/西户')
+  await page.reload()
+  await see('已找回您上次填写的内容')
+  await click('生成房屋并核对')
+  await see('无册苑2栋1单元3楼西户')
+  assert.equal(await page.getByText('没有填写').count(), 0)
+  await look('preview')
+  await click('存入 10 套，待补的以后补')
+  await see('10 套 面积不明')
+  const estate = page.url().split('/').pop()
+  await look('estate')
+
+  await page.getByRole('main').getByText('更多', { exact: true }).first().click()
+  await click('征询意愿')
+  await dialog.getByLabel('只问是否同意改造').check()
+  await send('起草')
+  await click('发布')
+  await dialog.getByLabel('将要发布的内容').waitFor()
+  await look('publish')
+  await send('发布')
+  await click('打印表决票')
+  const [file] = await Promise.all([page.waitForEvent('download'), click('生成 PDF')])
+  const printed = execFileSync('pdftotext', [await file.path(), '-']).toString()
+  assert.match(printed.replace(/\s/g, ''), /2栋1单元3楼西户/)
+  assert.doesNotMatch(printed, ZERO_AREA)
+  await look('vote')
+
+  await upload('1,1,1,左,80,赵试', '2,1,,西户,85,钱试')
+  await see('与按楼栋建立的房屋对不上')
+  await see('等 3 套中的一套')
+  await look('unmatched')
+  await upload('1,1,1,1号,80,赵试', '2,1,3,西,85,钱试')
+  await see('新增 0 套，变更 2 套')
+  await look('filled')
+  await click('存入 2 套')
+  await see('已保存 2 套')
+  const { items } = await call(await logIn('street'), 'GET', `/properties?estate_id=${estate}`)
+  assert.deepEqual(
+    items.map((home) => home.area_m2),
+    [80, ...Array(8).fill(null), 85],
+  )
+})
