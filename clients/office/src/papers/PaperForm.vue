@@ -160,10 +160,17 @@ async function savePaper() {
   else if (save.refused.value || props.picture) keys.discard() // nobody has read the next picture yet
 }
 
-/** A character that answers nothing belongs to the next door: this paper's Enter was missed. */
+const MOST_CHOICE_KEYS = 3 // a choice followed by a room's number has more
+let choiceKeys = 0
+watch(entries, () => (choiceKeys = 0))
+
+/** A character that answers nothing, or a run of choices, belongs to the next door: this paper's Enter was missed. */
 function haltOnStrayKey(event: KeyboardEvent) {
-  if (!isDoor.value || event.defaultPrevented || event.ctrlKey || event.metaKey || !/^\S$/.test(event.key)) return
-  if (!(event.target as HTMLElement).matches('[role=radiogroup], [role=group]')) return
+  if (!isDoor.value || event.ctrlKey || event.metaKey || event.key.length > 1) return
+  const role = (event.target as HTMLElement).getAttribute('role')
+  if (role === 'radiogroup') choiceKeys++
+  else if (role !== 'group') return
+  if (event.defaultPrevented && choiceKeys <= MOST_CHOICE_KEYS) return
   entries.value = sheet.value!.lines.map(newMarks) // that door's first digits have changed them
   choiceLists.value[0]?.focus()
   keys.halt()
@@ -177,6 +184,7 @@ async function clear() {
   code.value = props.picture?.code ?? ''
 }
 async function reset() {
+  save.refused.value = undefined
   code.value = reason.value = agent.value = ''
   signer.value = 'paper'
   entries.value = []
@@ -213,7 +221,7 @@ onMounted(() => {
         <b>{{ home.properties?.map((p) => p.label).join('、') }}</b>　{{ home.owners_masked }}<br />
         <span class="soft">{{ homeArea(home.area_m2) }}，{{ describeHome(home) }}</span>
       </p>
-      <p v-else-if="motionId" class="home hint">输入门牌（如 1-1-102）后回车，按数字选择，再回车保存。</p>
+      <p v-else-if="motionId" class="home hint">如 1-1-102，回车；按数字选择，再回车保存。</p>
     </div>
     <DoorChoices v-if="offered" ref="offers" :found="offered" @choose="openDoor" />
     <p v-if="find.refused.value" class="late" role="alert">
@@ -253,7 +261,7 @@ onMounted(() => {
       <button type="button" @click="$emit('aside')">跳过</button>
     </p>
     <p v-if="keys.isHalted.value" class="told" role="alert">
-      这张票尚未保存，其后的按键没有录入。请核对后按方向键继续，或按 Esc 重新输入。
+      这张票尚未保存，其后的按键未录入。核对后按方向键继续，或按 Esc 跳过。
     </p>
   </form>
 </template>

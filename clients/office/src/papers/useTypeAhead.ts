@@ -67,11 +67,11 @@ export function useTypeAhead(form: Ref<HTMLElement | undefined>, field: Ref<HTML
 
   onMounted(() => {
     addEventListener('keydown', intercept, true)
-    addEventListener('pointerdown', resume)
+    addEventListener('click', resume, true)
   })
   onUnmounted(() => {
     removeEventListener('keydown', intercept, true)
-    removeEventListener('pointerdown', resume)
+    removeEventListener('click', resume, true)
   })
   return { isHalted, holdDuring, halt, resume, discard }
 }
