@@ -3,6 +3,7 @@ import { computed, ref } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
 import { allPages, api, want } from '../api/client'
 import { useQuery } from '../api/query'
+import DoorSearch from '../parts/DoorSearch.vue'
 import LoadState from '../parts/LoadState.vue'
 import MenuButton from '../parts/MenuButton.vue'
 import PageHead from '../parts/PageHead.vue'
@@ -31,10 +32,12 @@ const FILTERS = [
   { name: 'note_hints', words: '备注提到去世或过户的', query: { note_hints: true } },
 ] as const
 const filter = computed({ get: () => text('only'), set: (only) => void change({ only }) })
+const door = computed({ get: () => text('q'), set: (q) => void change({ q, building: '' }) })
 
 const buildings = useQuery(async () => (estate.value ? (await want(allPages.GET('/api/v1/staff/estates/{id}/buildings', { params: { path: { id: estate.value } } }))).items : []))
 const homes = useQuery(() => {
   const query = {
+    q: door.value || undefined,
     page: page.value, page_size: SIZE, retired: retired.value || undefined, ...FILTERS.find((f) => f.name === filter.value)?.query,
     ...(estate.value && { estate_id: estate.value }), ...(building.value && { building: building.value }), ...(onlyIncomplete.value && { incomplete: 'any' as const }),
   }
@@ -58,6 +61,7 @@ const lacksArea = (incomplete: string) => incomplete.startsWith('area')
 <template>
   <PageHead :title="title" :estate-id="estate" :lead="onlyIncomplete ? '待补的也算在表决总数里。面积照不动产权证填写，回车保存，到下一户。' : undefined">
     <template v-if="!estate" #crumb><RouterLink to="/estates">小区</RouterLink></template>
+    <DoorSearch v-model="door" />
     <select v-if="!onlyIncomplete" v-model="filter" class="in filter" aria-label="筛选">
       <option value="">不筛选</option>
       <option v-for="f in FILTERS" :key="f.name" :value="f.name">{{ f.words }}</option>
@@ -88,7 +92,8 @@ const lacksArea = (incomplete: string) => incomplete.startsWith('area')
         <p v-else class="hint">选择一栋，可以整栋查看姓名和电话。</p>
       </template>
       <LoadState :data="homes.data.value" :failed="homes.failed.value" @again="homes.refresh">
-        <div v-if="!homes.data.value?.total" class="empty"><p>{{ onlyIncomplete ? '没有待补的房屋，都完整了。' : filter ? '没有符合条件的房屋。' : '暂无房屋。' }}</p><p v-if="!onlyIncomplete && !filter && !retired" class="acts"><RouterLink class="button" to="/estates/import">导入名册</RouterLink></p></div>
+        <div v-if="door && !homes.data.value?.total" class="empty"><p>当前列表中没有这个门牌。</p></div>
+        <div v-else-if="!homes.data.value?.total" class="empty"><p>{{ onlyIncomplete ? '没有待补的房屋，都完整了。' : filter ? '没有符合条件的房屋。' : '暂无房屋。' }}</p><p v-if="!onlyIncomplete && !filter && !retired" class="acts"><RouterLink class="button" to="/estates/import">导入名册</RouterLink></p></div>
         <template v-else>
           <table class="t tight">
             <thead><tr><th v-if="!estate">小区</th><th>房屋</th><th>产权人</th><th>手机绑定</th><th>用途</th><th class="n">面积（㎡）</th><th v-if="hasRemarks">备注</th><th v-if="onlyIncomplete">待补内容</th><td v-else /></tr></thead>
