@@ -83,7 +83,7 @@ func ReadHouseholds(tx *gorm.DB, v *vault.Vault, homes []string, now time.Time) 
 	out := make(map[string]*Household, len(homes))
 	for _, id := range homes {
 		h := &Household{}
-		if err := errors.Join(h.addOwners(v, owners[id], dead), h.addHistory(v, changes[id], now)); err != nil {
+		if err := errors.Join(h.addOwners(v, owners[id], dead), h.addHistory(v, changes[id])); err != nil {
 			return nil, fmt.Errorf("read the owners of home %s: %w", id, err)
 		}
 		out[id] = h
@@ -111,8 +111,8 @@ func (h *Household) addOwners(v *vault.Vault, owners []model.Owner, dead map[str
 }
 
 // addHistory walks back through the changes of owners, the latest first.
-func (h *Household) addHistory(v *vault.Vault, changes []model.PropertyChange, now time.Time) error {
-	s := Service{Vault: v, Clock: func() time.Time { return now }}
+func (h *Household) addHistory(v *vault.Vault, changes []model.PropertyChange) error {
+	s := Service{Vault: v}
 	overwritten := map[string]string{} // early releases let a buyer be typed over the seller, under the same id
 	for _, c := range changes {
 		before, errBefore := s.DecryptState(c.BeforeState)

@@ -28,7 +28,7 @@ func FindChangedNumbers(db *gorm.DB, v *vault.Vault, propertyIDs []string, since
 	if err := db.Raw(changesSince, propertyIDs, since).Scan(&history).Error; err != nil {
 		return nil, fmt.Errorf("read the recent changes of homes: %w", err)
 	}
-	s := &Service{Vault: v, Clock: func() time.Time { return since }} // telephone numbers do not depend on the day
+	s := &Service{Vault: v}
 	for _, c := range history {
 		before, err := s.DecryptState(c.BeforeState)
 		if err != nil {

@@ -8,7 +8,6 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/model"
-	"gongdi/model/quantity"
 )
 
 func (h HomeState) findOwner(id string) (Person, bool) {
@@ -28,7 +27,7 @@ func (s *Service) DecryptState(sealed string) (h HomeState, _ error) {
 	if err != nil {
 		return h, fmt.Errorf("read a home's history: %w", err)
 	}
-	h.standardizeOwners(quantity.DateOf(s.Now()))
+	h.standardizeOwners()
 	return h, nil
 }
 

@@ -90,7 +90,7 @@ func (s *Service) reindexHome(tx *gorm.DB, home model.Property, owners []model.O
 	if err != nil {
 		return err
 	}
-	state.standardizeOwners(quantity.DateOf(s.Now()))
+	state.standardizeOwners()
 	for i, p := range state.Owners {
 		owners[i] = s.sealOwner(p, home.ID, owners[i].Position)
 	}
@@ -101,7 +101,8 @@ func (s *Service) reindexHome(tx *gorm.DB, home model.Property, owners []model.O
 }
 
 // standardizeOwners gives a stored state the names and numbers that an import would store today.
-func (h *HomeState) standardizeOwners(today quantity.Date) {
+func (h *HomeState) standardizeOwners() {
+	const afterOldBirthdays quantity.Date = "2000-01-01"
 	for i := range h.Owners {
 		p := &h.Owners[i]
 		p.Name = rule.StandardText(p.Name)
@@ -110,7 +111,7 @@ func (h *HomeState) standardizeOwners(today quantity.Date) {
 		case h.mayHaveUnassignedNumber():
 			h.AssessCompleteness(string(roster.OwnerIDMismatch), h.Incomplete)
 		default:
-			p.setIdentity(p.DocumentKind, today)
+			p.setIdentity(p.DocumentKind, afterOldBirthdays)
 			h.AssessCompleteness(h.Incomplete)
 		}
 	}
