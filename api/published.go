@@ -117,8 +117,12 @@ func (a *API) Document() ([]byte, error) {
 	if err != nil {
 		return nil, fmt.Errorf("describe the routes: %w", err)
 	}
-	return shortValue.ReplaceAllFunc(text.Bytes(),
-		func(value []byte) []byte { return lineBreak.ReplaceAll(value, nil) }), nil
+	joinLines := func(value []byte) []byte { return lineBreak.ReplaceAll(value, nil) }
+	document := text.Bytes()
+	for shortValue.Match(document) { // such objects may be nested
+		document = shortValue.ReplaceAllFunc(document, joinLines)
+	}
+	return document, nil
 }
 
 func (a *API) serveDocument(path string, document func() ([]byte, error)) {
