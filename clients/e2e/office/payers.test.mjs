@@ -14,7 +14,7 @@ async function sellPartPaidHome(second, seller, buyer) {
   const home = homes[4].id
   const variant = { unit_id: units[0].id, title: '方案一', cost_fen: 300_000_00, sharing: { mode: 'area' } }
   const plan = (await call(token, 'POST', '/lift-plans', variant)).id
-  const resident = await bind(seller, home)
+  const resident = await bind(seller, home, 'owner', '测试甲')
   await ask('PUT', `/lift-plans/${plan}/agreement/${home}`, { agreement_version: 1, accept: true }, resident)
   const [pledge] = (await ask('GET', '/pledges', undefined, resident)).items
   const slip = { amount_fen: 30_000_00, received_on: today, reference: '过户前-1' }
@@ -22,7 +22,7 @@ async function sellPartPaidHome(second, seller, buyer) {
   await call(second, 'POST', `/receipts/${id}/check`)
   const sale = { owners: [{ name: '测试丙' }], transferred_on: today, reason: '买卖' }
   await call(token, 'POST', `/properties/${home}/transfer`, sale)
-  await bind(buyer, home)
+  await bind(buyer, home, 'owner', '测试丙')
   return { home, plan }
 }
 

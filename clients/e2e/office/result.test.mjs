@@ -20,9 +20,10 @@ before(async () => {
   home = voter.properties[0]
 
   // Somebody whose telephone is not the one in the list.
+  const { owners } = await call(token, 'POST', `/properties/${home.id}/reveal`, { reason: '核对' })
   resident = await login(makePerson())
   const { version } = await ask('GET', '/public/privacy')
-  await ask('POST', '/me/bindings', { property_id: home.id, name: '测试人', relation: 'owner', id_last6: '000000', privacy_version: version }, resident)
+  await ask('POST', '/me/bindings', { property_id: home.id, name: owners[0].name, relation: 'owner', id_last6: '000000', privacy_version: version }, resident)
 
   // The list that is printed with the papers names the code of each home.
   const folder = mkdtempSync(join(tmpdir(), 'papers-'))

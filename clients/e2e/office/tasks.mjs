@@ -59,7 +59,7 @@ export async function passMotion(token, unit, homes, kind, subject) {
   const time = { opens_at: inDays(-0.01), closes_at: inDays(1) }
   const draft = { scope: { type: 'unit', id: unit.id }, kind, subject, title: '维修资金', text: '是否同意？', ...time }
   const { id } = await call(token, 'POST', '/motions', draft)
-  for (const home of homes) home.owner ??= await bind(makePerson(), home.id)
+  for (const home of homes) home.owner ??= await bind(makePerson(), home.id, 'owner', '测试甲')
   await call(token, 'POST', `/motions/${id}/publish`)
   for (const { owner } of homes) {
     const [{ voter_id }] = (await ask('GET', '/motions/' + id, undefined, owner)).my_ballots

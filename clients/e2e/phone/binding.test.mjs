@@ -72,8 +72,8 @@ test('every mismatch gets the same words and reaches the community, and a slip c
   await p.go('home/index?strip=' + encodeURIComponent('链接里的话'))
   await p.sees('往期')
   assert.equal(await p.page.getByText('链接里的话').count(), 0, 'an address puts no words on the screen')
-  await desk.goto(`${BASE}/office/#/bindings`)
-  await desk.getByText('名册无证件号码').last().scrollIntoViewIfNeeded()
+  await desk.goto(`${BASE}/office/#/bindings?estate=${estate.id}`)
+  await desk.getByText('名册无号码').last().scrollIntoViewIfNeeded()
   await savePicture(desk, 'office-binding-no-number')
 })
 

@@ -81,10 +81,10 @@ export async function voterWithPhone(motion) {
 }
 
 /** bind ties somebody to a home; the office confirms it. */
-export async function bind(openid, home, relation = 'owner') {
+export async function bind(openid, home, relation = 'owner', name = '测试人') {
   const token = await login(openid)
   const { version } = await ask('GET', '/public/privacy')
-  const body = { property_id: home, name: '测试人', relation, privacy_version: version, ...(relation === 'owner' ? { id_last6: '000000' } : {}) }
+  const body = { property_id: home, name, relation, privacy_version: version, ...(relation === 'owner' ? { id_last6: '000000' } : {}) }
   const tie = await ask('POST', '/me/bindings', body, token)
   if (tie.status !== 'verified') await ask('POST', `/staff/bindings/${tie.id}/verify`, {}, await office())
   return token
