@@ -52,6 +52,7 @@ type TieBody struct {
 	DecidedAt  *time.Time             `json:"decided_at" nullable:"true"`
 	Pending    binding.PendingBecause `json:"pending_because,omitempty" enum:"@pending_because" doc:"of a request that was just made: nothing matched, or somebody has to look"`
 
+	InReview      bool     `json:"in_review,omitempty" doc:"a clerk has seen her; a second one has yet to confirm"`
 	NeedsName     bool     `json:"needs_name,omitempty" doc:"it is pending, and came with a phone alone"`
 	ContactPhone  string   `json:"contact_phone_masked,omitempty" doc:"what the office calls while it is pending"`
 	FileIDs       []string `json:"file_ids,omitempty" doc:"its photos, while it is pending"`
@@ -126,7 +127,7 @@ func newBindingBody(b binding.Bound) TieBody {
 	return TieBody{
 		ID: b.ID, PropertyID: b.PropertyID, Label: b.Label, EstateID: b.EstateID, Estate: b.Estate,
 		BuildingID: b.BuildingID, Building: b.Building, UnitID: b.UnitID, Unit: b.Unit, Community: b.Community,
-		Telephone: b.Telephone, Pending: b.Pending,
+		Telephone: b.Telephone, Pending: b.Pending, InReview: b.InReview,
 		Relation: b.Relation, Status: b.Status, Reason: b.Reason,
 		CreatedAt: b.CreatedAt, DecidedAt: b.DecidedAt,
 		NeedsName: b.Status == model.BindingPending && !b.HasName, ContactPhone: roster.MaskPhone(b.Callback),

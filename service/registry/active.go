@@ -31,6 +31,13 @@ const ActiveBindingsNow = "(SELECT b.* FROM bindings b WHERE " + activeUntil + "
 const ActiveBindingsOfOne = `(SELECT b.property_id, b.estate_id, b.relation, b.owner_id
 FROM bindings b /*! FORCE INDEX (bindings_resident) */ WHERE ` + ActiveBinding + " AND b.resident_id = ?)"
 
+// IsUnlisted is the condition on a binding, given by its alias, that a clerk has passed it as an owner's and that it
+// is linked to nobody on the list. Only a representative's binding has a term.
+func IsUnlisted(alias string) string {
+	return fmt.Sprintf(`%[1]s.proof = 'in_person' AND %[1]s.owner_id = '' AND %[1]s.relation = 'owner'
+AND %[1]s.status = 'verified' AND %[1]s.representation_id = ''`, alias)
+}
+
 // BoundHome is a home with what binds a resident to it now.
 type BoundHome struct {
 	PropertyID, UnitID, BuildingID, EstateID, AreaCode string

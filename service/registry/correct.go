@@ -91,14 +91,14 @@ func (s *Service) changeHome(ctx context.Context, caller model.Caller, dryRun bo
 		if err != nil {
 			return nil, err
 		}
-		sentences, err = s.storeChange(ctx, tx, caller, r)
+		sentences, err = s.StoreChange(ctx, tx, caller, r)
 		return nil, err
 	})
 	return sentences, err
 }
 
-// storeChange is changeHome within a transaction.
-func (s *Service) storeChange(ctx context.Context, tx *gorm.DB, caller model.Caller, r *Revision) ([]string, error) {
+// StoreChange stores the revision of a locked home, and returns its consequences.
+func (s *Service) StoreChange(ctx context.Context, tx *gorm.DB, caller model.Caller, r *Revision) ([]string, error) {
 	if len(ChangedFields(r.Before, r.After)) == 0 {
 		return nil, nil
 	}

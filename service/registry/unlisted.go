@@ -1,7 +1,6 @@
 package registry
 
 import (
-	"context"
 	"fmt"
 	"slices"
 	"time"
@@ -10,13 +9,6 @@ import (
 
 	"gongdi/model"
 )
-
-// IsUnlisted is the condition on a binding, given by its alias, that a clerk has passed it as an owner's and that it
-// is linked to nobody on the list.
-func IsUnlisted(alias string) string {
-	return fmt.Sprintf(`%[1]s.proof = 'in_person' AND %[1]s.owner_id = '' AND %[1]s.relation = 'owner'
-AND %[1]s.status = 'verified' AND %[1]s.representation_id = ''`, alias)
-}
 
 // FindNamesake returns the id of the one owner with a name; empty if there is none, or are several.
 func (s *Service) FindNamesake(owners []model.Owner, name string) string {
@@ -69,11 +61,6 @@ func (s *Service) PlanOwners(tx *gorm.DB, propertyID string, t Transfer) (*Revis
 	}
 	r.Entry.Reason = t.Reason
 	return r, nil
-}
-
-// StoreOwners stores what PlanOwners returned, and returns its consequences.
-func (s *Service) StoreOwners(ctx context.Context, tx *gorm.DB, caller model.Caller, r *Revision) ([]string, error) {
-	return s.storeChange(ctx, tx, caller, r)
 }
 
 // UnlistedAt returns the present owners' accounts that a clerk had passed by an instant, and whose person the list

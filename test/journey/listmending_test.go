@@ -120,11 +120,12 @@ func TestMendingNeedsASecondPersonWhereSomethingIsAtStake(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			eachHouseholds(t, func(t *testing.T, w *households) {
 				// A typed number proves nothing, even the listed one.
-				_, request := w.applyAsOwner("new", 0, map[string]any{"name": "测试戊", "contact_phone": inventedPerson("甲").phone()})
+				token, request := w.applyAsOwner("new", 0, map[string]any{"name": "测试戊", "contact_phone": inventedPerson("甲").phone()})
 				if c.stake != nil {
 					c.stake(w)
 					first := w.mend(w.clerk, request, c.list).Want(200)
 					w.says(first, `"status":"pending"`, `"needs_second":true`)
+					w.says(w.Get(token, "/api/v1/me"), `"in_review":true`)
 					w.mend(w.clerk, request, c.list).Code(409, "ending_waiting")
 					w.act(w.clerk, first.Text("ending_id"), "confirm").Code(403, "own_ending")
 					w.mend(w.second, request, c.list, "name", "测试己").Code(409, "ending_waiting")

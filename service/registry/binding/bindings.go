@@ -28,6 +28,7 @@ type Bound struct {
 	Pending   PendingBecause // of a request that was just made
 	Retired   bool           `json:"-"` // the home is; not stored with an idempotency key
 
+	InReview      bool // a clerk has seen her, and a second one has yet to confirm
 	HasName       bool
 	Callback      string   `gorm:"serializer:encrypted" vault:"binding.phone"` // the number to call while it is pending
 	FileIDs       []string `gorm:"-"`                                          // the photos, while it is pending
@@ -46,11 +47,12 @@ const (
 	ForCommunity   PendingBecause = "community"
 )
 
-const boundFrom = `SELECT b.id, b.property_id, b.relation, b.status, b.proof, b.reason, b.created_at,
+var boundFrom = `SELECT b.id, b.property_id, b.relation, b.status, b.proof, b.reason, b.created_at,
 CONCAT(p.label, CASE WHEN p.retired_at IS NULL THEN '' ELSE '（已注销）' END) AS label,
 p.retired_at IS NOT NULL AS retired, b.decided_at, ` + registry.EstateColumns + `,
 COALESCE(g.id, '') AS building_id, COALESCE(g.label, '') AS building, COALESCE(u.id, '') AS unit_id,
 COALESCE(u.label, '') AS unit, b.name <> '' AS has_name, b.came_for,
+b.status = 'pending' AND ` + AwaitsSecond("b") + ` AS in_review,
 CASE WHEN b.status <> 'pending' THEN '' WHEN b.contact_phone <> '' THEN b.contact_phone ELSE b.phone END AS callback,
 CASE WHEN a.address <> '' OR a.hours <> '' THEN a.address ELSE COALESCE(s.address, '') END AS office_address,
 CASE WHEN a.address <> '' OR a.hours <> '' THEN a.hours ELSE COALESCE(s.hours, '') END AS office_hours

@@ -97,7 +97,7 @@ func (s *Service) CasesOf(ctx context.Context, caller model.Caller, c Cases) ([]
 	case "review":
 		list.From += " AND " + AwaitsSecond("b")
 	case "decided":
-		list.From += " AND b.status IN ('verified', 'rejected') AND b.decided_by <> ''"
+		list.From += " AND b.status <> 'ended' AND b.decided_by <> ''"
 		list.Order = "b.decided_at DESC, b.id DESC"
 		list.Reversed = "b.decided_at, b.id"
 	}

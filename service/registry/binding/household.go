@@ -42,14 +42,16 @@ const (
 	// office once removed, and one who is bound as an owner, because a confirmation would end that binding.
 	ownerCanAnswer = `(r.status = 'pending' AND r.relation IN ('tenant', 'family') AND ` + registry.Living + `
 AND NOT EXISTS (SELECT 1 FROM bindings x WHERE x.resident_id = r.resident_id AND x.property_id = r.property_id
-AND (x.ending_id <> '' OR x.relation = 'owner' AND x.status = 'verified')))`
+AND x.ending_id <> '') AND NOT EXISTS (SELECT 1 FROM ` + registry.ActiveBindingsNow + ` o
+WHERE o.resident_id = r.resident_id AND o.property_id = r.property_id AND o.relation = 'owner'))`
 
-	// requestsToOwner takes the owner's account and the present instant.
+	// requestsToOwner takes @owner, her account, and @now.
 	requestsToOwner = `SELECT DISTINCT r.id, r.property_id, p.label, r.relation, r.status, r.created_at, ` +
 		ownerCanAnswer + " AS can_answer, " + registry.EstateColumns + `
-FROM bindings b CROSS JOIN bindings r ON r.property_id = b.property_id AND r.resident_id <> b.resident_id
+FROM ` + registry.ActiveBindingsNow + ` b
+CROSS JOIN bindings r ON r.property_id = b.property_id AND r.resident_id <> b.resident_id
 JOIN properties p ON p.id = r.property_id JOIN estates e ON e.id = p.estate_id` + registry.AreasOfEstate + `
-WHERE b.resident_id = ? AND b.relation = 'owner' AND ` + registry.ActiveBinding + " AND "
+WHERE b.resident_id = @owner AND b.relation = 'owner' AND `
 
 	textOwnerConfirmed = "房主确认了，您可以看公告、反映问题了\n房子：%s。"
 	textOwnerRefused   = "房主没有同意您的申请，有疑问请联系房主或社区\n%s：%s"
@@ -58,7 +60,8 @@ WHERE b.resident_id = ? AND b.relation = 'owner' AND ` + registry.ActiveBinding 
 // ListHouseholdRequests lists the requests that a resident can answer as an owner, the oldest first, without names.
 func (s *Service) ListHouseholdRequests(ctx context.Context, residentID string) ([]HouseholdRequest, error) {
 	var requests []HouseholdRequest
-	err := s.DB.Read(ctx).Raw(requestsToOwner+ownerCanAnswer+" ORDER BY r.id", residentID, s.Now()).Scan(&requests).Error
+	err := s.DB.Read(ctx).Raw(requestsToOwner+ownerCanAnswer+" ORDER BY r.id",
+		map[string]any{"owner": residentID, "now": s.Now()}).Scan(&requests).Error
 	if err != nil {
 		return nil, fmt.Errorf("list the requests for an owner's homes: %w", err)
 	}
@@ -66,7 +69,8 @@ func (s *Service) ListHouseholdRequests(ctx context.Context, residentID string) 
 }
 
 func (s *Service) findHouseholdRequest(db *gorm.DB, residentID, id string) (*HouseholdRequest, error) {
-	return store.One[HouseholdRequest](db, "binding "+id, requestsToOwner+"r.id = ?", residentID, s.Now(), id)
+	return store.One[HouseholdRequest](db, "binding "+id, requestsToOwner+"r.id = @id",
+		map[string]any{"owner": residentID, "now": s.Now(), "id": id})
 }
 
 // HasHouseholdRequest returns not found unless a request is somebody else's, for a home that the caller owns.

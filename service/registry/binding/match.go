@@ -89,10 +89,7 @@ func (s *Service) matchOwner(tx *gorm.DB, c claim, b *model.Binding) (ownerID st
 	phone := s.Vault.Index(registry.OwnerPhoneField, c.phone)
 	b.DigitsCompared = c.IDLast6 != ""
 	for _, o := range owners {
-		sameDigits, err := s.MatchesDigits(&o, c.IDLast6)
-		if err != nil {
-			return "", model.ProofNone, err
-		}
+		sameDigits := s.MatchesDigits(&o, c.IDLast6)
 		if sameDigits {
 			b.DigitsOwnerID = o.ID
 		}

@@ -74,7 +74,7 @@ func (s *Service) ApplyMending(r *endings.Run) error {
 	if err := r.Tx.Exec("UPDATE bindings SET name = ? WHERE id = ?", b.Name, b.ID).Error; err != nil {
 		return fmt.Errorf("name binding %s: %w", b.ID, err)
 	}
-	sentences, err := s.StoreOwners(r.Ctx, r.Tx, r.Caller, plan.revision)
+	sentences, err := s.StoreChange(r.Ctx, r.Tx, r.Caller, plan.revision)
 	if err != nil {
 		return err
 	}

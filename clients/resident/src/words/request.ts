@@ -11,5 +11,5 @@ export const sayReceived = (binding: Binding): string =>
 
 export const sayRequest = (binding: Binding): { head: string; button: string } =>
   binding.status === 'pending'
-    ? { head: '社区正在核实您家', button: '看去哪里、带什么' }
+    ? { head: '社区正在核实您家', button: binding.in_review ? '看进度' : '看去哪里、带什么' }
     : { head: '您的申请没有通过', button: '看原因，再申请' }

@@ -62,8 +62,15 @@ const withdraw = () => go('me/move', { id: binding.value!.id })
 </script>
 <template>
   <view v-if="binding">
+    <MessageScreen
+      v-if="binding.in_review"
+      :title="title"
+      :who="binding.label"
+      head="社区看过您的证件了"
+      line="还要另一位工作人员再看一遍。您先不用再来。"
+    />
     <ContactForm
-      v-if="binding.status === 'pending' && asksContact"
+      v-else-if="binding.status === 'pending' && asksContact"
       :binding="binding"
       @saved="showSaved"
       @skip="asksContact = false"
