@@ -8,14 +8,12 @@ import (
 
 	"gorm.io/gorm"
 
-	"gongdi/internal/vault"
 	"gongdi/model"
 	rule "gongdi/model/rule/roster"
 )
 
 // ReadOpenHints returns, by home, the deaths and sales that remarks mention and that nobody has recorded.
-func ReadOpenHints(db *gorm.DB, v *vault.Vault, propertyIDs []string) (map[string][]rule.HintKind, error) {
-	s := &Service{Vault: v}
+func (s *Service) ReadOpenHints(db *gorm.DB, propertyIDs []string) (map[string][]rule.HintKind, error) {
 	open := map[string][]rule.HintKind{}
 	for some := range slices.Chunk(propertyIDs, BatchSize) {
 		hints, err := s.readHints(db, some)
@@ -34,7 +32,7 @@ func ReadOpenHints(db *gorm.DB, v *vault.Vault, propertyIDs []string) (map[strin
 
 // OpenHintsOf is ReadOpenHints outside a transaction.
 func (s *Service) OpenHintsOf(ctx context.Context, propertyIDs ...string) (map[string][]rule.HintKind, error) {
-	return ReadOpenHints(s.DB.Read(ctx), s.Vault, propertyIDs)
+	return s.ReadOpenHints(s.DB.Read(ctx), propertyIDs)
 }
 
 // findHintedHomes returns the homes with open hints in the estates that meet a condition.

@@ -33,7 +33,8 @@ func (s *Service) WarnOfPapers(db *gorm.DB, m *model.Motion, homes []model.RollP
 	for i := range homes {
 		ids[i] = homes[i].PropertyID
 	}
-	open, err := registry.ReadOpenHints(db, s.Vault, ids)
+	owners := registry.Service{Vault: s.Vault, Clock: s.Now}
+	open, err := owners.ReadOpenHints(db, ids)
 	if err != nil {
 		return nil, err
 	}
