@@ -22,9 +22,7 @@ const FORMER = '仍可参加过户前发布的表决'
           </td>
           <td>{{ CODES.relation[b.relation] }}</td>
           <td>
-            <RouterLink v-if="b.status === 'pending'" :to="'/bindings?home=' + page.home.id"
-              >去核对</RouterLink
-            >
+            <RouterLink v-if="b.status === 'pending'" :to="'/bindings?home=' + page.home.id">去核对</RouterLink>
             <template v-else>{{ CODES.binding_status[b.status] }}</template>
           </td>
           <td><BindingEnd v-if="b.endable" :binding="b" /></td>

@@ -13,7 +13,13 @@ export interface Verdict {
 
 export const VERDICTS = {
   pass: { title: '情况属实', icon: 'check', effect: '绑定这套房屋。名册不变。', deed: '通过' },
-  listed: { title: '就是名册上的人', icon: 'check', effect: '名册已经改过了，不用再改。', deed: '确认', list: 'misspelt' },
+  listed: {
+    title: '就是名册上的人',
+    icon: 'check',
+    effect: '名册已经改过了，不用再改。',
+    deed: '确认',
+    list: 'misspelt',
+  },
   misspelt: {
     title: '名册写错了',
     icon: 'pencil-line',
