@@ -123,6 +123,9 @@ func Words() map[string]WordList {
 // homeWords are of homes, their owners and who is bound to them.
 func homeWords() map[string]WordList {
 	return map[string]WordList{
+		"binding_list":  sortWords(binding.ListWords),
+		"binding_seen":  sortWords(binding.SeenWords),
+		"binding_queue": sortWords(map[string]string{"unlisted": "待改名册", "review": "待复核", "decided": "已办理"}),
 		"area_source": listOf([]word[model.AreaSource]{
 			{model.AreaRegistered, "登记"}, {model.AreaSurveyed, "实测"}, {model.AreaContracted, "合同"},
 			{model.AreaDeclared, "申报"},

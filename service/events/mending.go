@@ -12,9 +12,7 @@ import (
 func (s *Services) mendingEvent() endings.Event {
 	return endings.Event{
 		Kind: binding.KindMending, Title: "核对身份并更正名册", Right: model.EditRegistry,
-		Causes: map[string]string{
-			binding.ListMisspelt: "名册写错或漏写", binding.ListCoOwner: "是共有人", binding.ListSold: "房子已过户",
-		},
+		Causes:  binding.ListWords,
 		Prepare: func(r *endings.Run) error { return s.Bindings.PrepareMending(r, hasVoteOrLift) },
 		Consequences: []endings.Consequence{
 			{Tables: "bindings owners property_changes", Apply: s.Bindings.ApplyMending},

@@ -47,9 +47,7 @@ func (h *household) unlistedPayers(p *model.Pledge, v *model.Voucher) []*registr
 	if p.KeptBy != "" || h.isPersonal(p) || slices.Contains(h.corrected, v.ID) {
 		return nil
 	}
-	return slices.DeleteFunc(h.UnlistedAt(v.EnteredAt), func(a *registry.Account) bool {
-		return v.OnDate < quantity.DateOf(*a.DecidedAt)
-	})
+	return h.UnlistedAt(v.EnteredAt)
 }
 
 // payerOf is who paid a voucher or got it back. An owner whom the list lacked is the payer if the pledge is hers, or
@@ -59,13 +57,12 @@ func (h *household) payerOf(p *model.Pledge, v *model.Voucher) model.Payer {
 	if a := h.AccountOf(string(recorded)); a != nil && !h.isPersonal(p) {
 		return h.listedAs(a)
 	}
-	unlisted := h.unlistedPayers(p, v)
 	var buyers []string
-	for _, a := range unlisted {
+	for _, a := range h.unlistedPayers(p, v) {
 		if a.ResidentID == p.ResidentID {
 			return model.NewPayer(a.MemberID())
 		}
-		if a.OwnerID != "" && !recorded.Overlaps(h.owners()) {
+		if a.OwnerID != "" && !recorded.Overlaps(h.owners()) && v.OnDate >= quantity.DateOf(*a.DecidedAt) {
 			buyers = append(buyers, a.OwnerID)
 		}
 	}

@@ -1,6 +1,7 @@
 package binding
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"time"
@@ -37,7 +38,10 @@ func (s *Service) PrepareMending(r *endings.Run, isBusy func(*endings.Run) (bool
 	if err := refuseChangedOwners(r, plan.applicant.owners); err != nil {
 		return err
 	}
-	r.Describe("%s；%s", seenWords[plan.Seen], plan.describe())
+	r.Describe("%s；%s", SeenWords[cmp.Or(plan.Seen, SeenInPerson)], plan.describe())
+	if plan.Name != plan.applicant.name {
+		r.Describe("姓名由工作人员按证件填写，与申请人填的不同")
+	}
 	if plan.isEvident() {
 		return nil
 	}

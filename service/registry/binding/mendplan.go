@@ -22,6 +22,9 @@ const (
 	ListSold     = "sold"
 )
 
+// ListWords are those answers in the office's words.
+var ListWords = map[string]string{ListMisspelt: "名册写错或漏写", ListCoOwner: "是共有人", ListSold: "房子已过户"}
+
 // Mending is a clerk's answer to why the list lacks an applicant. Its JSON is stored with the ending.
 type Mending struct {
 	List          string        `json:"list,omitempty" enum:"misspelt,co_owner,sold" doc:"why the list lacks her name; misspelt also where it names nobody. Left out, the list stays as it is"`

@@ -25,8 +25,9 @@ const (
 	SeenInPhoto  Seen = "photo" // with a telephone call; enough only where the digits or the phone matched
 )
 
-var seenWords = map[Seen]string{
-	"": "当面核对本人和证件", SeenInPerson: "当面核对本人和证件", SeenByVideo: "视频核对本人和证件", SeenInPhoto: "联系本人并查看证件照片",
+// SeenWords are the ways in the office's words.
+var SeenWords = map[Seen]string{
+	SeenInPerson: "当面核对本人和证件", SeenByVideo: "视频核对本人和证件", SeenInPhoto: "联系本人并查看证件照片",
 }
 
 var errPhotoAlone = fault.InvalidField("body.seen", "证件后六位和电话都没有对上，只看照片不能通过；请当面或者通过视频核对本人和证件")

@@ -150,6 +150,7 @@ form > * + * {
   padding: 12px 14px;
   border: 1px solid var(--none);
   border-radius: 8px;
+  word-break: keep-all;
   cursor: pointer;
 }
 .verdicts .on {
