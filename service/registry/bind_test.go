@@ -125,7 +125,7 @@ func TestANewRequestReplacesThePendingOne(t *testing.T) {
 		if n := o.number("SELECT COUNT(*) FROM binding_tries"); n != 1 {
 			t.Errorf("%d failures, of one wrong try", n)
 		}
-		_, err = o.Verify(o.ctx, street, first.ID)
+		_, err = o.Verify(o.ctx, street, first.ID, "")
 		o.refuses(err, binding.ErrBindingDecided)
 	})
 }

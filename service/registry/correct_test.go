@@ -96,7 +96,7 @@ func TestAnOwnerWithoutANameEndsWithTheSale(t *testing.T) {
 		who := o.resident()
 		b, err := o.request(who, binding.BindRequest{PropertyID: o.door(door), Name: "继承人某", Relation: model.RelationOwner})
 		o.must(err)
-		_, err = o.Verify(o.ctx, clerkOf(firstCode), b.ID)
+		_, err = o.Verify(o.ctx, clerkOf(firstCode), b.ID, "")
 		o.must(err)
 		if owner := o.text("SELECT owner_id FROM bindings WHERE id = ?", b.ID); owner != "" {
 			t.Fatalf("bound as %s", owner)

@@ -59,7 +59,7 @@ func TestVerifyingAndRejectingAreLoggedAndTold(t *testing.T) {
 	each(t, func(t *testing.T, o *office) {
 		o.settle()
 		clerk := clerkOf(firstCode)
-		verified, err := o.Verify(o.ctx, clerk, o.waiting().ID)
+		verified, err := o.Verify(o.ctx, clerk, o.waiting().ID, "")
 		o.must(err)
 		if verified.Status != model.BindingVerified || verified.Proof != model.ProofInPerson {
 			t.Errorf("%+v", verified)
@@ -91,7 +91,7 @@ func TestVerifyingAndRejectingAreLoggedAndTold(t *testing.T) {
 				t.Errorf("%d: %s", n, query)
 			}
 		}
-		_, err = o.Verify(o.ctx, clerkOf("520523001009"), tenant.ID)
+		_, err = o.Verify(o.ctx, clerkOf("520523001009"), tenant.ID, "")
 		o.refuses(err, fault.ErrNotFound)
 	})
 }

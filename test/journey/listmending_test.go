@@ -69,11 +69,11 @@ func TestMendingTheClerkCanCallWhomTheListCannotMatch(t *testing.T) {
 			t.Errorf("the masked queue names her: %s", queue.Raw)
 		}
 		w.says(w.Get(w.clerk, request).Want(200), `"name":"测试甲"`, `"phone":"19900000555"`, `"no_document":true`, `"proven":false`)
-		w.says(w.Get(w.Staff(model.RoleAuditor, apitest.Street), "/api/v1/staff/audit").Want(200), "申请人的姓名、电话")
 
 		w.Post(w.clerk, request+"/verify", map[string]any{"seen": "photo"}).Want(422)
 		w.Post(w.clerk, request+"/verify?dry_run=true", nil).Want(422)
 		w.Post(w.clerk, request+"/verify", map[string]any{"seen": "video"}).Want(200)
+		w.says(w.Get(w.Staff(model.RoleAuditor, apitest.Street), "/api/v1/staff/audit").Want(200), "申请人的姓名、电话", "视频核对")
 		w.cast(token, w.openVote(), 0, "agree").Want(200)
 		w.Get(w.clerk, request).Code(409, "binding_decided")
 		w.says(w.Get(w.clerk, "/api/v1/staff/bindings?queue=decided").Want(200), `"total":1`)
@@ -93,7 +93,7 @@ func TestMendingOneClerkCorrectsANameWhoseDigitsMatched(t *testing.T) {
 		w.mend(w.clerk, request, "misspelt", "seen", "photo", "owner_id", w.owner(1)).Want(422)
 		w.Post(w.clerk, request+"/verify?dry_run=true", map[string]any{"list": "misspelt", "reason": "试"}).Want(200)
 		w.wantListed(1, "测试乙 测试丙")
-		w.says(w.mend(w.clerk, request, "misspelt", "seen", "photo").Want(200), `"status":"verified"`)
+		w.says(w.mend(w.clerk, request, "misspelt", "seen", "photo").Want(200), `"status":"verified"`, `"proof":"document"`)
 		w.mend(w.clerk, request, "misspelt").Code(409, "binding_decided")
 		w.wantListed(1, "测试乙 测试饼")
 		w.cast(token, motion, 1, "agree").Want(200)
@@ -133,10 +133,38 @@ func TestMendingNeedsASecondPersonWhereSomethingIsAtStake(t *testing.T) {
 				}
 				w.says(w.mend(w.second, request, c.list).Want(200), `"status":"verified"`)
 				w.wantListed(0, c.listed)
+				w.Upload(w.clerk, importsPath, "list.csv", householdList("甲")).Want(201) // the old list undoes nothing
+				w.wantListed(0, c.listed)
 				w.wantUnlisted(0)
 			})
 		})
 	}
+}
+
+func TestMendingOneClerkNamesTheOwnerOfANamelessHome(t *testing.T) {
+	t.Parallel()
+	eachHouseholds(t, func(t *testing.T, w *households) {
+		list := "小区名称,楼栋,单元,房号,楼层,专有部分面积,产权人\n变迁里,1栋,1单元,601,6,80,\n"
+		w.Upload(w.clerk, importsPath+"?accept_valid=true", "list.csv", []byte(list)).Want(201)
+		w.stairwell = w.street.stairwell("变迁里")
+		motion := w.openVote()
+		token, request := w.claim("new", 4, "戊", "document", "pending")
+		w.mend(w.clerk, request, "misspelt", "seen", "photo").Want(422)
+		w.says(w.mend(w.clerk, request, "misspelt").Want(200), `"status":"verified"`)
+		w.wantListed(4, "测试戊")
+		w.cast(token, motion, 4, "agree").Want(200)
+	})
+}
+
+func TestMendingOneClerkCorrectsANameWhosePhoneMatched(t *testing.T) {
+	t.Parallel()
+	eachHouseholds(t, func(t *testing.T, w *households) {
+		w.openVote()
+		code := w.Wechat.PhoneCode("owner", inventedPerson("甲").phone())
+		_, request := w.applyAsOwner("owner", 0, map[string]any{"name": "测试佳", "phone_code": code})
+		w.says(w.mend(w.clerk, request, "misspelt").Want(200), `"status":"verified"`)
+		w.wantListed(0, "测试佳")
+	})
 }
 
 func TestMendingACoOwnerVotesOnceTheRollIsCorrected(t *testing.T) {

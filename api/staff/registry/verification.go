@@ -64,7 +64,7 @@ func (h *handlers) verifyBinding(ctx context.Context, in *struct {
 	if in.DryRun || !reflect.DeepEqual(body.Mending, binding.Mending{Seen: body.Seen}) {
 		return nil, fault.InvalidField("body.list", "请选择名册上为什么没有这位产权人")
 	}
-	bound, err := h.Bindings.VerifySeen(ctx, api.Caller(ctx), in.ID, body.Seen)
+	bound, err := h.Bindings.Verify(ctx, api.Caller(ctx), in.ID, body.Seen)
 	if err != nil {
 		return nil, err
 	}

@@ -22,6 +22,17 @@ type applicant struct {
 
 func (a *applicant) matches(ownerID string) bool { return slices.Contains(a.matched, ownerID) }
 
+// proofOf returns what her binding rests on. A photo adds nothing to what matched.
+func (a *applicant) proofOf(seen Seen, ownerID string) model.Proof {
+	switch {
+	case seen != SeenInPhoto || a.Proof == model.ProofInPerson:
+		return model.ProofInPerson
+	case a.DigitsOwnerID == ownerID:
+		return model.ProofDocument
+	}
+	return model.ProofRosterPhone
+}
+
 func (a *applicant) isUnlisted() bool {
 	return a.Status == model.BindingVerified && a.Proof == model.ProofInPerson && a.Relation == model.RelationOwner &&
 		a.OwnerID == "" && a.RepresentationID == ""

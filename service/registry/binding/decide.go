@@ -40,7 +40,7 @@ func (s *Service) Reject(ctx context.Context, caller model.Caller, id, reason st
 	if err != nil {
 		return Bound{}, err
 	}
-	return s.decideBinding(ctx, caller, id,
+	return s.decideBinding(ctx, caller, id, reason,
 		func(_ *gorm.DB, b *model.Binding, p *model.Property) (messages.Notification, error) {
 			b.Status, b.Reason = model.BindingRejected, reason
 			return registry.NewNotification(registry.MessageRejected, b.ID, fmt.Sprintf(textRejected, p.Label, reason)), nil
@@ -49,7 +49,7 @@ func (s *Service) Reject(ctx context.Context, caller model.Caller, id, reason st
 
 // decideBinding runs fn on a pending binding that nobody else decides meanwhile. The
 // home is held before the binding, as everywhere.
-func (s *Service) decideBinding(ctx context.Context, caller model.Caller, id string,
+func (s *Service) decideBinding(ctx context.Context, caller model.Caller, id, grounds string,
 	fn func(*gorm.DB, *model.Binding, *model.Property) (messages.Notification, error)) (Bound, error) {
 	if err := s.HasCase(ctx, caller, id); err != nil {
 		return Bound{}, err
@@ -70,16 +70,16 @@ func (s *Service) decideBinding(ctx context.Context, caller model.Caller, id str
 		if err != nil {
 			return Bound{}, err
 		}
-		if err := s.storeDecision(ctx, tx, caller, b, told); err != nil {
+		if err := s.storeDecision(ctx, tx, caller, b, told, grounds); err != nil {
 			return Bound{}, err
 		}
 		return s.readBinding(tx, id)
 	})
 }
 
-// storeDecision stores a decided binding, tells its resident and writes the audit entry.
+// storeDecision stores a decided binding, tells its resident and logs the grounds.
 func (s *Service) storeDecision(ctx context.Context, tx *gorm.DB, caller model.Caller, b *model.Binding,
-	told messages.Notification) error {
+	told messages.Notification, grounds string) error {
 	if b.Status == model.BindingVerified {
 		if err := tx.Exec(endOthers, b.DecidedAt, b.ResidentID, b.PropertyID, b.ID).Error; err != nil {
 			return fmt.Errorf("end earlier bindings: %w", err)
@@ -103,7 +103,7 @@ func (s *Service) storeDecision(ctx context.Context, tx *gorm.DB, caller model.C
 	}
 	return s.Audit.Record(ctx, tx, audit.Entry{
 		Actor: caller, Right: model.DecideBindings, Verb: string(b.Status), ObjectType: "binding", ObjectID: b.ID,
-		AreaCode: area, Reason: b.Reason,
+		AreaCode: area, Reason: grounds,
 	})
 }
 

@@ -145,9 +145,9 @@ func (s *Service) storeOwnerAnswer(ctx context.Context, tx *gorm.DB, owner model
 	if b.Status == model.BindingVerified {
 		b.Proof = model.ProofByOwner
 		text := fmt.Sprintf(textOwnerConfirmed, label)
-		return s.storeDecision(ctx, tx, owner, b, registry.NewNotification(registry.MessageVerified, b.ID, text))
+		return s.storeDecision(ctx, tx, owner, b, registry.NewNotification(registry.MessageVerified, b.ID, text), "")
 	}
 	b.Reason = "房主答复：不是这套房子的" + HouseholdWords[b.Relation]
 	text := fmt.Sprintf(textOwnerRefused, label, b.Reason)
-	return s.storeDecision(ctx, tx, owner, b, registry.NewNotification(registry.MessageRejected, b.ID, text))
+	return s.storeDecision(ctx, tx, owner, b, registry.NewNotification(registry.MessageRejected, b.ID, text), b.Reason)
 }

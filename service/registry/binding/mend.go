@@ -95,13 +95,14 @@ func (s *Service) ApplyMending(r *endings.Run) error {
 	// because it says from when the home's payments are hers.
 	if b.Status == model.BindingPending || plan.OwnerID != "" {
 		b.Status = model.BindingVerified
-		b.Proof = model.ProofInPerson
+		b.Proof = plan.applicant.proofOf(plan.Seen, plan.OwnerID)
 		b.DecidedBy = r.ProposedBy
 		b.DecidedAt = new(plan.revision.Entry.At.Add(time.Millisecond))
 	}
 	b.OwnerID = plan.revision.Owners[plan.position].ID
 	text := fmt.Sprintf(textListed, plan.revision.Property.Label)
-	return s.storeDecision(r.Ctx, r.Tx, r.Caller, b, registry.NewNotification(registry.MessageVerified, b.ID, text))
+	told := registry.NewNotification(registry.MessageVerified, b.ID, text)
+	return s.storeDecision(r.Ctx, r.Tx, r.Caller, b, told, SeenWords[plan.Seen])
 }
 
 // notifyOfMending tells the home's other bound owners of a correction. A sale sends its own messages.

@@ -32,15 +32,10 @@ var SeenWords = map[Seen]string{
 
 var errPhotoAlone = fault.InvalidField("body.seen", "证件后六位和电话都没有对上，只看照片不能通过；请当面或者通过视频核对本人和证件")
 
-// Verify accepts a pending binding whose resident has shown in person who they
-// are (核实).
-func (s *Service) Verify(ctx context.Context, caller model.Caller, id string) (Bound, error) {
-	return s.VerifySeen(ctx, caller, id, SeenInPerson)
-}
-
-// VerifySeen is Verify with the way of the check. The list stays as it is, so an owner whom it lacks leaves a task.
-func (s *Service) VerifySeen(ctx context.Context, caller model.Caller, id string, seen Seen) (Bound, error) {
-	return s.decideBinding(ctx, caller, id, func(tx *gorm.DB, b *model.Binding,
+// Verify accepts a pending binding whose resident has shown who they are (核实). The list stays as it is, so an owner
+// whom it lacks leaves a task.
+func (s *Service) Verify(ctx context.Context, caller model.Caller, id string, seen Seen) (Bound, error) {
+	return s.decideBinding(ctx, caller, id, SeenWords[seen], func(tx *gorm.DB, b *model.Binding,
 		p *model.Property) (none messages.Notification, _ error) {
 		if p.RetiredAt != nil {
 			return none, registry.ErrPropertyRetired
@@ -54,7 +49,7 @@ func (s *Service) VerifySeen(ctx context.Context, caller model.Caller, id string
 			return none, errPhotoAlone
 		}
 		b.Status = model.BindingVerified
-		b.Proof = model.ProofInPerson
+		b.Proof = a.proofOf(seen, namesake)
 		if b.Relation != model.RelationOwner {
 			return registry.NewNotification(registry.MessageVerified, b.ID, fmt.Sprintf(textAdmitted, p.Label)), nil
 		}
