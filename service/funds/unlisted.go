@@ -84,7 +84,7 @@ func (h *household) listedAs(a *registry.Account) model.Payer {
 // lacks. Its certificate then names the home and no person.
 func (h *household) isPayerInDoubt(c *contribution) bool {
 	p := &c.pledge.Pledge
-	isStillUnlisted := func(a *registry.Account) bool { return a.OwnerID == "" }
+	isStillUnlisted := func(a *registry.Account) bool { return a.Active && a.OwnerID == "" }
 	if !c.payer.Overlaps(h.owners()) {
 		return false
 	}
@@ -94,4 +94,37 @@ func (h *household) isPayerInDoubt(c *contribution) bool {
 	return slices.ContainsFunc(c.vouchers, func(v model.Voucher) bool {
 		return slices.ContainsFunc(h.unlistedPayers(p, &v), isStillUnlisted)
 	})
+}
+
+// KeepUnlistedPayers stores the payers that follow from bindings, before a sale resets those bindings.
+func (s *Service) KeepUnlistedPayers() endings.Consequence {
+	return endings.Consequence{Tables: "vouchers", Apply: registry.WithDeparture(s.storeUnlistedPayers)}
+}
+
+func (s *Service) storeUnlistedPayers(r *endings.Run, d *registry.Departure) error {
+	pledges, err := findPledges(r.Tx, "property_id IN ? AND gift = 0", d.Homes)
+	if err != nil {
+		return err
+	}
+	homes, err := s.readHouseholds(r.Tx, pledges)
+	if err != nil {
+		return err
+	}
+	for _, p := range pledges {
+		var vouchers []model.Voucher
+		if err := r.Tx.Raw("SELECT * FROM vouchers WHERE pledge_id = ?", p.ID).Scan(&vouchers).Error; err != nil {
+			return fmt.Errorf("read the vouchers of pledge %s: %w", p.ID, err)
+		}
+		h := homes[p.PropertyID]
+		for _, v := range vouchers {
+			payer := h.payerOf(&p, &v)
+			if payer == h.recordedPayerOf(&p, &v) || h.AccountOf(string(v.Payer)) != nil {
+				continue
+			}
+			if err := r.Tx.Exec("UPDATE vouchers SET payer = ? WHERE id = ?", payer, v.ID).Error; err != nil {
+				return fmt.Errorf("store the payer of voucher %s: %w", v.ID, err)
+			}
+		}
+	}
+	return nil
 }

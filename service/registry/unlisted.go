@@ -63,14 +63,13 @@ func (s *Service) PlanOwners(tx *gorm.DB, propertyID string, t Transfer) (*Revis
 	return r, nil
 }
 
-// UnlistedAt returns the present owners' accounts that a clerk had passed by an instant, and whose person the list
+// UnlistedAt returns the accounts that a clerk had passed as owners at an instant, and whose person the list
 // did not have then, under any spelling.
 func (h *Household) UnlistedAt(at time.Time) (accounts []*Account) {
 	listed := h.OwnersListedAt(at.Add(time.Millisecond))
 	for i := range h.Accounts {
 		a := &h.Accounts[i]
-		isPassed := a.Active && a.Relation == model.RelationOwner && a.Proof == model.ProofInPerson
-		if !isPassed || a.RepresentationID != "" || a.DecidedAt == nil || a.DecidedAt.After(at) {
+		if !a.wasPassedAt(at) {
 			continue
 		}
 		name := NameKey(h.Member(a.ResidentID).Name)
@@ -80,4 +79,16 @@ func (h *Household) UnlistedAt(at time.Time) (accounts []*Account) {
 		}
 	}
 	return accounts
+}
+
+// wasPassedAt reports whether a clerk had verified the account as an owner in her own right at an instant.
+func (a *Account) wasPassedAt(at time.Time) bool {
+	isOwner := a.Relation == model.RelationOwner && a.RepresentationID == ""
+	switch {
+	case !isOwner || a.Proof != model.ProofInPerson || a.DecidedAt == nil:
+		return false
+	case a.Active:
+		return !a.DecidedAt.After(at)
+	}
+	return !a.CreatedAt.After(at) && !at.After(*a.DecidedAt) // an ended binding's DecidedAt is its end
 }

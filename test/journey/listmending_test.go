@@ -225,6 +225,34 @@ func (w *soldHome) signAndPay(token string) {
 	w.Wait(time.Second)
 }
 
+// storeUnderListedOwner makes the vouchers what 0.3.0 stored.
+func (w *soldHome) storeUnderListedOwner() {
+	seller := w.owner(0)
+	apitest.Check(w.T, store.Tx(w.T.Context(), w.DB, func(tx *gorm.DB) error {
+		return tx.Exec("UPDATE vouchers SET payer = ?", seller).Error
+	}))
+}
+
+func TestMendingHerStoredPaymentStaysHersWhenSheLeaves(t *testing.T) {
+	t.Parallel()
+	for _, how := range []string{"sells", "moves out"} {
+		t.Run(how, func(t *testing.T) {
+			eachUnlistedBuyer(t, func(w *soldHome, buyer, request string) {
+				w.signAndPay(buyer)
+				w.storeUnderListedOwner()
+				if how == "sells" {
+					w.transfer(0, "", "己")
+				} else {
+					w.Do("DELETE", buyer, strings.Replace(request, "/staff/", "/me/", 1), nil).Want(204)
+				}
+				w.Wait(time.Second)
+				w.wantCertificate(w.clerk, w.share, "测试戊 PAID -甲 -测试己")
+				w.wantCertificate(buyer, w.share, "测试戊 PAID -甲 -测试己")
+			})
+		})
+	}
+}
+
 func (w *soldHome) mendTogether(request, list string) {
 	w.mend(w.clerk, request, list).Want(200)
 	w.mend(w.second, request, list).Want(200)
@@ -233,15 +261,14 @@ func (w *soldHome) mendTogether(request, list string) {
 func TestMendingNoCertificateNamesTheSellerForTheBuyersMoney(t *testing.T) {
 	t.Parallel()
 	for name, mend := range map[string]func(*soldHome, string){
-		"sold":      func(w *soldHome, request string) { w.mendTogether(request, "sold") },
-		"misspelt":  func(w *soldHome, request string) { w.mendTogether(request, "misspelt") },
-		"by hand":   func(w *soldHome, _ string) { w.transfer(0, "", "戊") },
-		"by import": func(w *soldHome, _ string) { w.Upload(w.clerk, importsPath, "list.csv", householdList("戊")).Want(201) },
+		"sold":     func(w *soldHome, request string) { w.mendTogether(request, "sold") },
+		"misspelt": func(w *soldHome, request string) { w.mendTogether(request, "misspelt") },
+		"by hand":  func(w *soldHome, _ string) { w.transfer(0, "", "戊") },
+		"by import": func(w *soldHome, _ string) {
+			w.Upload(w.clerk, importsPath, "list.csv", householdList("戊")).Want(201)
+		},
 		"stored under the seller": func(w *soldHome, request string) {
-			seller := w.owner(0)
-			apitest.Check(w.T, store.Tx(w.T.Context(), w.DB, func(tx *gorm.DB) error {
-				return tx.Exec("UPDATE vouchers SET payer = ?", seller).Error
-			}))
+			w.storeUnderListedOwner()
 			w.wantCertificate(w.clerk, w.share, "测试戊 PAID -甲")
 			w.mendTogether(request, "sold")
 		},
