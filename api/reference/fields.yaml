@@ -151,6 +151,7 @@ schemas:
     file_ids: 房产证等证明的全部照片；不传则沿用上一份待核实申请的
     came_for: 通过后返回哪里：motion:表决编号，或 scene:二维码参数
   ResidentTieBody: &binding
+    in_review: 工作人员已经核对，等另一人复核
     needs_name: 待核实的申请还没有姓名
     contact_phone_masked: 待核实时社区拨打的电话，隐去部分数字
     file_ids: 待核实时所附的照片

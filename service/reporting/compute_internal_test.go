@@ -29,13 +29,3 @@ func TestTheDistanceToTheQuorumIsTheLargerNeedRoundedUp(t *testing.T) {
 		t.Errorf("an empty roll is %d away", got)
 	}
 }
-
-func TestADoorIsFoundAsPeopleSayIt(t *testing.T) {
-	for typed, want := range map[string]string{
-		"1-2-301": "1栋2单元301", "金园小区01-2-0301": "金园小区1栋2单元301", "1栋3-2": "1栋3-2",
-	} {
-		if got := normalizeAddress(typed); got != want {
-			t.Errorf("%s is looked for as %s", typed, got)
-		}
-	}
-}

@@ -332,6 +332,7 @@ func (r Report) toJSON() (string, error) {
 // insertImport stores the report of an import, and the line in the audit log.
 func (e *entry) insertImport() error {
 	e.report.ID, e.report.Applied = e.id, true
+	e.report = e.report.withoutRemarks() // the answer is the stored report; only a preview quotes remarks
 	text, err := e.report.toJSON()
 	if err != nil {
 		return err
