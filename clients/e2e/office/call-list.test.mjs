@@ -42,7 +42,7 @@ test('a draft shows who can be reached, against the quorum', async () => {
   for (const [kind, id] of Object.entries({ motions: single, assemblies: assembly })) {
     const { page, dialog, click } = await at('street', `/${kind}/${id}/draft`)
     const text = await page.getByRole('region', { name: '能联系到多少业主' }).innerText()
-    assert.match(text, /已绑定微信\s+0\s+0.00\s+可打电话\s+3\s+270.00\s+只能上门\s+1\s+60.00\s+联系不上\s+2\s+210.00/)
+    assert.match(text, /已绑定微信\s+0\s+—\s+可打电话\s+3\s+270.00\s+只能上门\s+1\s+60.00\s+联系不上\s+2\s+210.00/)
     assert.match(text, /至少须 4 户、360.00 ㎡参与。\s*能联系到的全部参加，仍差 30.00 ㎡/)
     await page.getByText('2 户联系不上，其余业主全部参加也达不到参与要求').waitFor()
     await inspect(page, 'reach-' + kind)

@@ -149,7 +149,7 @@ test('a supervision note, a street’s telephone and a found condition are kept'
   assert.equal(await visits.page.getByRole('button', { name: '整改好了：工地没有围挡' }).count(), 0, 'no day was set: nothing is to be mended')
 
   const settings = await at('street', '/settings')
-  await settings.click('修改石岭社区的电话')
+  await settings.click('修改石岭社区的电话、地址和办公时间')
   await settings.dialog.getByLabel('电话').fill('0857-7200001')
   await settings.send('保存')
   await settings.page.getByText('0857-7200001').waitFor()

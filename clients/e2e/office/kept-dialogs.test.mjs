@@ -24,7 +24,7 @@ async function changeFields(dialog) {
     const field = dialog.locator(FIELDS).nth(i)
     const type = await field.evaluate((element) => element.type)
     if (type === 'select-one') await field.selectOption({ index: 1 })
-    else if ((await field.getAttribute('placeholder'))?.includes('1栋'))
+    else if ((await field.getAttribute('placeholder'))?.includes('1-1-101'))
       await field.fill('1栋1单元').then(() => field.blur())
     else await field.fill(type === 'date' ? '2025-03-04' : String(11 + i))
     // The server's answer inserts two fields after this one.
