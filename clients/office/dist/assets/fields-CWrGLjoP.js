@@ -1,0 +1,1 @@
+function l(e){return Array.from((e==null?void 0:e.querySelectorAll("input, textarea"))??[]).every(r=>!r.validity.customError||r.reportValidity())}const t=new WeakMap;function y(e){return t.has(e)||t.set(e,Symbol()),t.get(e)}export{l as c,y as k};
