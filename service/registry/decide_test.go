@@ -106,7 +106,7 @@ func TestOfTwoClerksOneDecides(t *testing.T) {
 			for i := range errs {
 				desks.Go(func() {
 					if i%2 == 0 {
-						_, errs[i] = o.Verify(o.ctx, clerkOf(firstCode), id)
+						_, errs[i] = o.Verify(o.ctx, clerkOf(firstCode), id, "")
 					} else {
 						_, errs[i] = o.Reject(o.ctx, street, id, "不符")
 					}

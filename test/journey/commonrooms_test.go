@@ -26,7 +26,7 @@ func TestCommonRoomsVoteUntilTheClerkLeavesThemOff(t *testing.T) {
 		s.estates["甲试花园"] = report.Text("estates", 0, "id")
 		homes := s.Get(s.clerk, "/api/v1/staff/properties?estate_id="+s.estates["甲试花园"]).Want(200)
 		wantText(t, "uses", columnOfItems(homes, "use"),
-			"[residential   other storage storage parking other other other other other]")
+			"[residential   other other other other other other storage storage parking]") // 储藏室105 follows the plain numbers
 		wantText(t, "occupancy", homes.Text("items", 1, "occupancy"), "let")
 
 		draft := func() string {

@@ -81,6 +81,8 @@ func (c *planChecker) readParts(caller model.Caller, plan *reporting.HomeScreen)
 		"HasUnseenEntries": slices.ContainsFunc(entries, func(e doubts.OwnEntry) bool { return e.Unseen }),
 		"HasDoubts":        slices.ContainsFunc(entries, func(e doubts.OwnEntry) bool { return e.Status != "" }),
 
+		"HasHouseholdRequests": hasRows(c.Bindings.ListHouseholdRequests(ctx, caller.ID)),
+
 		"IsAgent":        votesDiffer && !plan.IsFormerOwner,
 		"IsFormerOwner":  votesDiffer && !plan.IsAgent,
 		"IsScrutineer":   hasRows(c.Voting.Authority.ScrutiniesOf(ctx, caller)),

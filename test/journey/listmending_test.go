@@ -152,7 +152,7 @@ func TestMendingOneClerkNamesTheOwnerOfANamelessHome(t *testing.T) {
 		w.mend(w.clerk, request, "misspelt", "seen", "photo").Want(422)
 		w.says(w.mend(w.clerk, request, "misspelt").Want(200), `"status":"verified"`)
 		w.wantListed(4, "测试戊")
-		w.cast(token, motion, 4, "agree").Want(200)
+		w.cast(token, motion, 3, "agree").Want(200) // two of the five homes are one voter
 	})
 }
 

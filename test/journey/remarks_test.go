@@ -19,9 +19,16 @@ func wantInText[T string | []byte](t *testing.T, text T, words string) {
 	}
 }
 
+func listWithRemark(owner, remark string) string {
+	return "社区,小区,楼栋,单元,房号,登记面积,产权人,电话,备注|东试社区,甲试花园,1栋,1单元,101,80," + owner + ",19900000001、19900000002," + remark
+}
+
 func (d *listDesk) sendRemark(owner, remark string) apitest.Answer {
-	return d.send(d.clerk, "", clerksList, "社区,小区,楼栋,单元,房号,登记面积,产权人,电话,备注|"+
-		"东试社区,甲试花园,1栋,1单元,101,80,"+owner+",19900000001、19900000002,"+remark).Want(201)
+	return d.send(d.clerk, "", clerksList, listWithRemark(owner, remark)).Want(201)
+}
+
+func (d *listDesk) previewRemark(owner, remark string) apitest.Answer {
+	return d.send(d.clerk, "dry_run=true", clerksList, listWithRemark(owner, remark)).Want(200)
 }
 
 func TestRemarksReachOnlyThoseWhoMayReadPeople(t *testing.T) {
@@ -41,9 +48,10 @@ func TestRemarksAreMaskedAndEdited(t *testing.T) {
 	eachListDesk(t, func(t *testing.T, d *listDesk) {
 		const cell = "已故，女儿住 199 0000 0003"
 		path := staffHomes + d.home("101")
+		preview := d.previewRemark("赵甲", cell)
 		report := d.sendRemark("赵甲", cell)
 		wantInText(t, report.Raw, "remark_death")
-		for _, shown := range []apitest.Answer{report, d.Get(d.clerk, path+"/page"), d.Get(d.clerk, path+"/history"),
+		for _, shown := range []apitest.Answer{preview, d.Get(d.clerk, path+"/page"), d.Get(d.clerk, path+"/history"),
 			d.Get(d.clerk, staffAPI+"properties?note_hints=true")} {
 			wantInText(t, shown.Raw, "已故，女儿住 199****0003 -19900000002")
 		}
@@ -57,7 +65,7 @@ func TestRemarksAreMaskedAndEdited(t *testing.T) {
 		wantInText(t, d.sendRemark("赵甲", cell).Raw, "manual_value_kept")
 		wantText(t, "stored", d.Post(d.clerk, path+"/reveal", object{"reason": "联系"}).Text("note"), "儿子住 199 0000 0003")
 		wantInText(t, d.Get(d.clerk, staffAPI+"properties?note_hints=true").Want(200).Raw, `"total":0`)
-		wantInText(t, d.sendRemark("赵甲（已卖）", "").Raw, "remark_sale 赵*（已卖） -赵甲")
+		wantInText(t, d.previewRemark("赵甲（已卖）", "").Raw, "remark_sale 赵*（已卖） -赵甲")
 	})
 }
 

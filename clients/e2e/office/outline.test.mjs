@@ -8,7 +8,7 @@ import { call, logIn } from './staff.mjs'
 const at = deskOf('street')
 const ZERO_AREA = /(?<![\d,.])0\.00(?!\d*\s*[%元])/
 
-test('an estate begins from its buildings, and a later list fills in the same homes', async () => {
+test('an estate begins from its buildings, and a later list fills in the same homes', async (t) => {
   const { page, dialog, click, send } = await at('street', '/estates/import')
   const see = (text) => page.getByText(text).first().waitFor()
   async function look(name) {
@@ -60,6 +60,11 @@ test('an estate begins from its buildings, and a later list fills in the same ho
   await dialog.getByLabel('将要发布的内容').waitFor()
   await look('publish')
   await send('发布')
+  t.after(async () => {
+    const token = await logIn('street')
+    const vote = (await call(token, 'GET', '/motions?page_size=200')).items.find(({ scope }) => scope.id === estate)
+    await call(token, 'POST', `/motions/${vote.id}/cancel`, { reason: '演练' })
+  })
   await click('打印表决票')
   const [file] = await Promise.all([page.waitForEvent('download'), click('生成 PDF')])
   const printed = execFileSync('pdftotext', [await file.path(), '-']).toString()

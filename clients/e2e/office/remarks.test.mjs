@@ -13,7 +13,7 @@ const LIST = `社区,小区,楼栋,房号,登记面积,产权人,电话,备注
 临江社区,附言苑,1,102,70.4,沈试乙（已卖）,19900007104,
 临江社区,附言苑,1,201,70.5,韩试丙,,2023-05-01 门铃故障`
 
-test('a clerk follows up a remark, and the ballot does not name the dead owner', async () => {
+test('a clerk follows up a remark, and the ballot does not name the dead owner', async (t) => {
   const { page, dialog, click, send } = await at('street', '/estates/import')
   const see = (text) => page.getByText(text).first().waitFor()
   const file = { name: '名册.csv', mimeType: 'text/csv', buffer: Buffer.from(LIST) }
@@ -43,6 +43,7 @@ test('a clerk follows up a remark, and the ballot does not name the dead owner',
   await see('蒋*甲')
 
   await call(token, 'POST', `/motions/${vote.id}/publish`)
+  t.after(() => call(token, 'POST', `/motions/${vote.id}/cancel`, { reason: '演练' }))
   const openPrinting = async () => {
     await at('street', '/motions/' + vote.id)
     await choose(page, '打印', '打印表决票')
