@@ -32,10 +32,10 @@ func (h *household) readCorrected(tx *gorm.DB) error {
 	return nil
 }
 
-// unlistedAuthor returns the author of a pledge if the list lacked her at an instant; else it is empty.
+// unlistedAuthor returns the author of a pledge if she is bound and the list lacked her at an instant; else "".
 func (h *household) unlistedAuthor(p *model.Pledge, at time.Time) model.Payer {
 	for _, a := range h.UnlistedAt(at) {
-		if a.ResidentID == p.ResidentID {
+		if a.Active && a.ResidentID == p.ResidentID {
 			return model.NewPayer(a.MemberID())
 		}
 	}

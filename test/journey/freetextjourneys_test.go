@@ -50,6 +50,7 @@ var journeysWithPersonalTexts = []func(*testing.T){
 	TestCountingDayAttachesPapersToOneReceipt,
 	TestDepartureOfAStrangerWithTheOwnersOldPhone,
 	TestMendingOneClerkCorrectsANameWhoseDigitsMatched,
+	TestMendingRefusesWhatCannotBeMeant,
 	TestDoubtsFollowPapersDatedAfterTheOnlyOwnersDeath,
 	TestFiguresAreThoseOfTheCodedData,
 	TestFromAListInExcelToACheckedResult,

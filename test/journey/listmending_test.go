@@ -190,7 +190,8 @@ func TestMendingRefusesWhatCannotBeMeant(t *testing.T) {
 		w.says(w.mend(w.clerk, request, "co_owner", "document", "522424195013019001").Want(422), "证件号码有误")
 		w.says(w.mend(w.clerk, request, "sold", "transferred_on", w.day(1)).Want(422), "不能晚于今天")
 		w.says(w.Post(w.clerk, request+"/verify", map[string]any{"list": "sold", "reason": "新证"}).Want(422), "过户日期")
-		w.mend(w.clerk, request, "sold", "staying_ids", []string{w.owner(1)}).Want(200)
+		w.mend(w.clerk, request, "sold", "staying_ids", []string{w.owner(1)},
+			"name", "测试戊", "document", inventedPerson("戊").document(), "phone", inventedPerson("戊").phone()).Want(200)
 		w.wantListed(1, "测试乙 测试戊")
 
 		w.openVote()
