@@ -38,6 +38,7 @@ func newOpenAPIConfig(version string) huma.Config {
 		Description: "the client's own name of this write: the same again answers the same",
 		Schema:      &huma.Schema{Type: huma.TypeString, MaxLength: new(longestKey)},
 	}}
+	addETagComponents(config.Components)
 	config.Info.Description = "Backend of a mini-program with which a street office renews its old housing estates: " +
 		"rolls, votes and results as the Civil Code counts them. Times carry +08:00; areas are square metres with two " +
 		"decimals; problems are RFC 9457."

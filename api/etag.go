@@ -84,9 +84,17 @@ func describeIfMatch(r Route) []*huma.Param {
 	if draftKindOf(r) == nil || r.Method == http.MethodGet || !strings.Contains(r.Path, "{id}") {
 		return nil
 	}
-	return []*huma.Param{{
+	return []*huma.Param{{Ref: "#/components/parameters/IfMatch"}}
+}
+
+// addETagComponents describes the two headers once for all routes.
+func addETagComponents(c *huma.Components) {
+	c.Parameters["IfMatch"] = &huma.Param{
 		Name: "If-Match", In: "header", Schema: &huma.Schema{Type: huma.TypeString},
 		Description: "the ETag of the draft as it was read; 412 draft_changed if it has changed since",
+	}
+	c.Headers = map[string]*huma.Param{"ETag": {
+		Description: "the draft's version, for If-Match", Schema: &huma.Schema{Type: huma.TypeString},
 	}}
 }
 
@@ -96,9 +104,7 @@ func (c *call) describeETag() {
 	}
 	for status, response := range c.api.catalog.operations[c.id].described.Responses {
 		if strings.HasPrefix(status, "2") {
-			response.Headers = map[string]*huma.Param{"ETag": {
-				Description: "the draft's version, for If-Match", Schema: &huma.Schema{Type: huma.TypeString},
-			}}
+			response.Headers = map[string]*huma.Param{"ETag": {Ref: "#/components/headers/ETag"}}
 		}
 	}
 }
