@@ -193,6 +193,8 @@ func (s *Service) readTitles(db *gorm.DB, estateIDs []string) (registry.Titles, 
 		}
 		return titles.AddEnding(r, d, onPaper)
 	})
+	byKind := store.GroupBy(runs, func(r **endings.Run) string { return (*r).Kind })
+	runs = slices.Concat(byKind[registry.KindBindingEnd], byKind[registry.KindDeath], byKind[registry.KindSale])
 	for _, r := range runs {
 		if err := add(r); err != nil {
 			return nil, err

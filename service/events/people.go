@@ -82,7 +82,7 @@ func (s *Services) deathEvent() endings.Event {
 		Prepare: s.Registry.PrepareDeath, PrepareRevert: registry.WithDeparture(s.Registry.PrepareDeathRevert),
 		Consequences: []endings.Consequence{
 			registry.MarkDeceased, s.Registry.EndBindings(), registry.EndFormerSay, s.Voting.Authority.EndGrants(),
-			lifts.HideIntents,
+			lifts.HideIntents, s.Registry.FollowLateDeath(),
 			registry.NotifyOwners("社区登记了您家一位产权人去世，您仍然可以替家里投票\n%s。登记有误请联系社区。",
 				"社区撤回了您家产权人的去世登记\n%s。有疑问请联系社区。"),
 			s.Collections.HandOverAmounts(), funds.KeepPledges,

@@ -25,13 +25,16 @@ type Death struct {
 
 // ReadDeaths returns, by owner id, the day of death of those owners of some homes who have died.
 func ReadDeaths(db *gorm.DB, propertyIDs []string) (map[string]quantity.Date, error) {
+	const query = "SELECT d.* FROM owners o JOIN deaths d ON d.owner_id = o.id WHERE o.property_id IN ?"
+	return queryDeaths(db, query, propertyIDs)
+}
+
+func queryDeaths(db *gorm.DB, query string, ids []string) (map[string]quantity.Date, error) {
 	var rows []struct {
 		OwnerID string
 		DiedOn  quantity.Date
 	}
-	err := db.Raw("SELECT d.* FROM owners o JOIN deaths d ON d.owner_id = o.id WHERE o.property_id IN ?",
-		propertyIDs).Scan(&rows).Error
-	if err != nil {
+	if err := db.Raw(query, ids).Scan(&rows).Error; err != nil {
 		return nil, fmt.Errorf("read the deaths of owners: %w", err)
 	}
 	days := make(map[string]quantity.Date, len(rows))
@@ -76,17 +79,19 @@ func ReadLivingOwners(db *gorm.DB, propertyIDs ...string) (owners []model.Owner,
 type ownedHome struct{ OwnerID, PropertyID, EstateID, Label string }
 
 // findOtherHomes lists the other homes in the street that a death's subject owns under the same document.
-func findOtherHomes(r *endings.Run) (homes []ownedHome, err error) {
-	err = r.Tx.Raw(`SELECT o.id AS owner_id, o.property_id, p.estate_id, p.label FROM owners one
-JOIN owners o ON o.document_end_index = one.document_end_index AND o.document_index = one.document_index
+func findOtherHomes(r *endings.Run, one *model.Owner) (homes []ownedHome, err error) {
+	err = r.Tx.Raw(`SELECT o.id AS owner_id, o.property_id, p.estate_id, p.label FROM owners o
 JOIN properties p ON p.id = o.property_id JOIN estates e ON e.id = p.estate_id
-WHERE one.id = ? AND one.document_index <> '' AND o.id <> one.id AND +e.area_code BETWEEN ? AND `+Living+" AND "+
-		isAlive+" ORDER BY p.sort_key, p.id", r.SubjectID, access.Area(model.StreetOf(r.AreaCode))).Scan(&homes).Error
+WHERE o.document_end_index = ? AND o.document_index = ? AND o.document_index <> '' AND o.id <> ?
+AND +e.area_code BETWEEN ? AND `+Living+" AND "+isAlive+" ORDER BY p.sort_key, p.id",
+		one.DocumentEndIndex, one.DocumentIndex, one.ID, access.Area(model.StreetOf(r.AreaCode))).Scan(&homes).Error
 	if err != nil {
 		return nil, fmt.Errorf("find the other homes of owner %s: %w", r.SubjectID, err)
 	}
 	return homes, nil
 }
+
+const otherHomesKey = "other_homes"
 
 // PrepareDeath covers all of the person's homes in the estate, because they are one voter.
 func (s *Service) PrepareDeath(r *endings.Run) error {
@@ -98,28 +103,21 @@ func (s *Service) PrepareDeath(r *endings.Run) error {
 	if err != nil {
 		return err
 	}
-	at := slices.IndexFunc(home.Owners, func(o model.Owner) bool { return o.ID == r.SubjectID })
-	switch dead, err := ReadDeaths(r.Tx, []string{in.PropertyID}); {
-	case err != nil:
-		return err
-	case at < 0:
-		return fault.InvalidField("body.owner_id", "没有找到这位产权人")
-	case home.Owners[at].Kind == model.OwnerOrganisation:
-		return fault.InvalidField("body.owner_id", "单位不能登记去世，请办理过户")
-	case dead[r.SubjectID] != "":
-		return ErrOwnerDeceased
-	}
 	r.NeedsSecond = true
 	if err := s.LocateAtHome(r, &home.Property); err != nil {
 		return err
 	}
-	r.Describe("去世的产权人：%s", home.Owners[at].NameMasked)
-	others, err := findOtherHomes(r)
+	d := &Departure{Homes: []string{in.PropertyID}, Owners: []string{r.SubjectID},
+		Doubt: "提交时产权人已经去世", DoubtFrom: r.HappenedOn.AddDays(1).Start(), DoubtUntil: r.Now}
+	owner, err := s.findDeceased(r, d, home.Owners)
 	if err != nil {
 		return err
 	}
-	d := &Departure{Homes: []string{in.PropertyID}, Owners: []string{r.SubjectID},
-		Doubt: "提交时产权人已经去世", DoubtFrom: r.HappenedOn.AddDays(1).Start(), DoubtUntil: r.Now}
+	r.Describe("去世的产权人：%s", owner.NameMasked)
+	others, err := findOtherHomes(r, owner)
+	if err != nil {
+		return err
+	}
 	for _, other := range others {
 		if other.EstateID == r.EstateID {
 			d.Homes, d.Owners = append(d.Homes, other.PropertyID), append(d.Owners, other.OwnerID)
@@ -128,12 +126,42 @@ func (s *Service) PrepareDeath(r *endings.Run) error {
 	if err := s.DB.HoldRows(r.Tx, "properties", "id IN ?", d.Homes); err != nil {
 		return err
 	}
-	for _, id := range d.Homes {
+	for _, id := range d.listOwnedHomes() {
 		if err := d.addTiesOfDeceased(r.Tx, id); err != nil {
 			return err
 		}
 	}
+	if err := r.Save(otherHomesKey, others); err != nil {
+		return err
+	}
 	return d.SaveTo(r)
+}
+
+// findDeceased returns the subject of a death: one of a home's present owners, or else a former one, whose accounts
+// it adds to the departure.
+func (s *Service) findDeceased(r *endings.Run, d *Departure, present []model.Owner) (*model.Owner, error) {
+	at := slices.IndexFunc(present, func(o model.Owner) bool { return o.ID == r.SubjectID })
+	switch dead, err := ReadDeaths(r.Tx, d.Homes); {
+	case err != nil:
+		return nil, err
+	case dead[r.SubjectID] != "":
+		return nil, ErrOwnerDeceased
+	case at >= 0 && present[at].Kind == model.OwnerOrganisation:
+		return nil, fault.InvalidField("body.owner_id", "单位不能登记去世，请办理过户")
+	case at >= 0:
+		return &present[at], nil
+	}
+	former, err := s.findFormerOwner(r)
+	switch {
+	case err != nil:
+		return nil, err
+	case former == nil:
+		return nil, fault.InvalidField("body.owner_id", "没有找到这位产权人")
+	case former.DiedOn != "":
+		return nil, ErrOwnerDeceased
+	}
+	d.HadLeft = true
+	return new(s.sealOwner(former.person, r.PageID, 0)), d.addTiesOfFormer(r.Tx, former)
 }
 
 // addTiesOfDeceased adds the bindings and guardians of the deceased at one home. An owner's binding that names
@@ -164,13 +192,17 @@ AND (b.representation_id = '' OR b.representation_id IN ?)`, home, guardians)
 			if named && b.RepresentationID == "" {
 				d.OwnAccounts = append(d.OwnAccounts, b.ResidentID)
 			}
-		case named && !slices.ContainsFunc(bound, func(other labelledBinding) bool {
-			return other.ResidentID == b.ResidentID && other.Status == model.BindingVerified
-		}): // it has ended already, but may have cast since the death
+		case named && !hasVerified(bound, b.ResidentID): // it has ended already, but may have cast since the death
 			d.Accounts = append(d.Accounts, b.ResidentID)
 		}
 	}
 	return err
+}
+
+func hasVerified(bound []labelledBinding, residentID string) bool {
+	return slices.ContainsFunc(bound, func(b labelledBinding) bool {
+		return b.ResidentID == residentID && b.Status == model.BindingVerified
+	})
 }
 
 // PrepareDeathRevert refuses once somebody has taken the owner's place.
@@ -185,7 +217,7 @@ WHERE property_id IN ? AND owner_id IN ? AND basis = 'heir' AND status = 'active
 	switch {
 	case err != nil:
 		return fmt.Errorf("find who followed owner %s: %w", r.SubjectID, err)
-	case n.Present < len(d.Owners):
+	case n.Present < len(d.listOwnedHomes()):
 		return RefuseRevert("房屋此后已经过户，请先撤回过户")
 	case n.Heirs > 0:
 		return RefuseRevert("已有继承人代为投票，请先在“谁替业主投票”中结束其代表资格")
@@ -205,9 +237,11 @@ var MarkDeceased = endings.Consequence{
 
 func markDeceased(r *endings.Run, d *Departure) error {
 	r.Describe("登记为%s去世，任何人不能再以其身份绑定", r.HappenedOn.Words())
-	r.Describe("房屋留在各表决名册上，由共有人或继承人投票；继承人须登记代表资格或办理过户")
-	others, err := findOtherHomes(r)
-	if err != nil {
+	if len(d.listOwnedHomes()) > 0 {
+		r.Describe("房屋留在各表决名册上，由共有人或继承人投票；继承人须登记代表资格或办理过户")
+	}
+	var others []ownedHome
+	if err := r.Load(otherHomesKey, &others); err != nil {
 		return err
 	}
 	for _, other := range others {

@@ -33,6 +33,7 @@ type Departure struct {
 	// OwnAccounts are the deceased's own: they also stop acting for other homes of the estate.
 	OwnAccounts []string `json:"own_accounts,omitempty"`
 	AsOwner     bool     `json:"as_owner,omitempty"` // the ended account had an owner's say
+	HadLeft     bool     `json:"had_left,omitempty"` // the deceased had left the list of the first home before
 	// Doubt says why what Accounts cast or signed between the two instants may be struck; empty if it stands.
 	// A vote's result prints it.
 	Doubt      string    `json:"doubt,omitempty"`
@@ -66,6 +67,14 @@ func (d *Departure) AddBinding(b *model.Binding, ends bool) {
 	if ends && !slices.Contains(d.Accounts, b.ResidentID) {
 		d.Accounts = append(d.Accounts, b.ResidentID)
 	}
+}
+
+// listOwnedHomes leaves out the home that the deceased had left before.
+func (d *Departure) listOwnedHomes() []string {
+	if d.HadLeft {
+		return d.Homes[1:]
+	}
+	return d.Homes
 }
 
 // IsDoubted reports whether an act of that instant may be struck.

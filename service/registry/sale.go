@@ -177,10 +177,22 @@ func removeSellers(r *endings.Run, d *Departure) error {
 			return fmt.Errorf("remove owners: %w", err)
 		}
 	}
+	isDead := func(id string) bool { return dead[id] != "" }
+	if r.Cause == CauseInheritance && len(d.Owners) > 0 && !slices.ContainsFunc(d.Owners, isDead) {
+		r.Describe("原产权人没有登记去世。登记并经第二人复核以前，继承人不能参加正在进行的表决，原产权人的手机再投的票列入“待核实”")
+		return r.AddTask("房屋已按继承过户，请补登原产权人去世", linkToFormerOwners(d.Homes[0]))
+	}
+	return storeHeirs(r, sales, r.Cause, dead)
+}
+
+func (sale *homeSale) joinBuyers() string { return strings.Join(sale.Buyers, ",") + "," }
+
+// storeHeirs lets the buyers follow dead sellers in the votes that were published before.
+func storeHeirs(r *endings.Run, sales []homeSale, cause string, dead map[string]quantity.Date) error {
 	inherited := false
 	for _, sale := range sales {
-		for _, id := range sale.listTestators(r.Cause, dead) {
-			if err := r.Tx.Exec(addHeirs, strings.Join(sale.Buyers, ",")+",", sale.PropertyID, id, id).Error; err != nil {
+		for _, id := range sale.listTestators(cause, dead) {
+			if err := r.Tx.Exec(addHeirs, sale.joinBuyers(), sale.PropertyID, id, id).Error; err != nil {
 				return fmt.Errorf("note the heirs of owner %s: %w", id, err)
 			}
 			inherited = true
@@ -188,8 +200,6 @@ func removeSellers(r *endings.Run, d *Departure) error {
 	}
 	if inherited {
 		r.Describe("接替已故产权人的新产权人按继承人对待，绑定后可以参加正在进行的表决")
-	} else if r.Cause == CauseInheritance && len(dead) == 0 {
-		r.Describe("原产权人没有登记去世，继承人不能参加正在进行的表决；如需参加，应先登记去世再过户")
 	}
 	return nil
 }

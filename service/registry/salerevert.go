@@ -3,7 +3,6 @@ package registry
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"slices"
 
@@ -87,14 +86,14 @@ func (s *Service) planSaleRevert(r *endings.Run) (*Revision, error) {
 	if err != nil {
 		return nil, err
 	}
-	var change model.PropertyChange
-	if err := r.Tx.Take(&change, "id = ?", sales[0].ChangeID).Error; err != nil {
-		return nil, fmt.Errorf("read the history of home %s: %w", v.Property.ID, err)
+	change, err := s.readChangeOf(r.Tx, &sales[0])
+	if err != nil {
+		return nil, err
 	}
-	before, errBefore := s.DecryptState(change.BeforeState)
-	after, errAfter := s.DecryptState(change.AfterState)
-	dead, errDead := ReadDeaths(r.Tx, []string{v.Property.ID})
-	if err := errors.Join(errBefore, errAfter, errDead); err != nil {
+	before := change.before
+	after := change.after
+	dead, err := ReadDeaths(r.Tx, []string{v.Property.ID})
+	if err != nil {
 		return nil, err
 	}
 	if len(RemovedOwners(after, v.Before))+len(RemovedOwners(v.Before, after)) > 0 ||

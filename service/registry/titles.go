@@ -26,8 +26,8 @@ func (t Titles) Of(home string) *title.History {
 	return t[home]
 }
 
-// AddEnding adds a sale, a death or an impostor; grants are the powers of attorney that it ended. Endings come in the
-// order of their entry.
+// AddEnding adds a sale, a death or an impostor; grants are the powers of attorney that it ended. Sales come last,
+// in the order of their entry.
 func (t Titles) AddEnding(r *endings.Run, d *Departure, grants []string) error {
 	if r.Kind == KindSale {
 		return t.addSales(r, d)
@@ -56,6 +56,9 @@ func (t Titles) addSales(r *endings.Run, d *Departure) error {
 		h := t.Of(sale.PropertyID)
 		dead := map[string]quantity.Date{}
 		for _, death := range h.Deaths {
+			if death.At.After(*r.EffectiveAt) && !canBequeath(r, death.On) {
+				continue
+			}
 			for _, owner := range death.Owners {
 				dead[owner] = death.On
 			}
@@ -75,10 +78,12 @@ func (t Titles) addSales(r *endings.Run, d *Departure) error {
 
 // ListUnsettled returns the homes in which an act can be in doubt: a sale that was entered on its day raises none.
 func (t Titles) ListUnsettled() []string {
-	isLateOrReverted := func(s title.Sale) bool { return s.RevertedOn != "" || s.On < quantity.DateOf(s.At) }
+	isUnsettling := func(s title.Sale) bool {
+		return s.RevertedOn != "" || s.On < quantity.DateOf(s.At) || s.BuyersAreHeirs
+	}
 	return slices.DeleteFunc(slices.Sorted(maps.Keys(t)), func(home string) bool {
 		h := t[home]
-		return len(h.Deaths)+len(h.Impostors) == 0 && !slices.ContainsFunc(h.Sales, isLateOrReverted)
+		return len(h.Deaths)+len(h.Impostors) == 0 && !slices.ContainsFunc(h.Sales, isUnsettling)
 	})
 }
 

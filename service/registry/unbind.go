@@ -266,7 +266,8 @@ AND (property_id IN ? OR resident_id IN ? AND property_id IN ?)`, r.ID, d.Accoun
 func NotifyOwners(applied, reverted string) endings.Consequence {
 	notify := func(text string) func(*endings.Run) error {
 		return WithDeparture(func(r *endings.Run, d *Departure) error {
-			owners, err := readBindings(r.Tx, "b.property_id IN ? AND b.relation = 'owner' AND "+ActiveBinding, d.Homes, r.Now)
+			owners, err := readBindings(r.Tx, "b.property_id IN ? AND b.relation = 'owner' AND "+ActiveBinding,
+				d.listOwnedHomes(), r.Now)
 			if err != nil {
 				return err
 			}

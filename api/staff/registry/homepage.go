@@ -26,6 +26,7 @@ type homePage struct {
 	Bindings []boundBody              `json:"bindings" doc:"who is tied to it on the phone"`
 	Past     []pastBinding            `json:"past_bindings" doc:"over, but not ended by the office, which can still do so"`
 	Deaths   map[string]quantity.Date `json:"deaths" doc:"the day of death by owner id"`
+	Former   []registry.FormerOwner   `json:"former_owners,omitempty"`
 	Hints    []roster.HintKind        `json:"note_hints,omitempty" enum:"@remark_hint" doc:"what the remark mentions and nobody has recorded"`
 	Contacts []maskedContact          `json:"contacts"`
 	Motions  []homeMotion             `json:"motions" doc:"the newest ten"`
@@ -89,6 +90,9 @@ func (h *handlers) showPage(ctx context.Context, in *HomePath) (*api.Body[homePa
 	}
 	body := homePage{Home: home.Body, Hints: hints[in.ID]}
 	if body.Deaths, err = h.Registry.DeathsOf(ctx, in.ID); err != nil {
+		return nil, err
+	}
+	if body.Former, err = h.Registry.FormerOwnersOf(ctx, body.Home.EstateID, in.ID); err != nil {
 		return nil, err
 	}
 	if body.Contacts, err = h.listContacts(ctx, in.ID); err != nil {

@@ -203,6 +203,8 @@ func (h *History) checkBinding(binding Binding, a Act) *Finding {
 		case s.RevertedOn != "" || s.IsInheritance:
 		case s.On < day && s.isSeller(binding):
 			return &Finding{Sold, s.Entry}
+		case s.BuyersAreHeirs && s.isSeller(binding) && (s.On < a.On || s.At.Before(a.At)): // its death is not recorded yet
+			return &Finding{Dead, s.Entry}
 		case s.On > day && s.isBuyer(binding) && !slices.Contains(a.RollOwners, binding.OwnerID):
 			return &Finding{NotYetBought, s.Entry}
 		}
