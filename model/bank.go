@@ -55,3 +55,12 @@ type BankReceipt struct {
 	VoucherID  string `gorm:"primaryKey"`
 	MovementID string
 }
+
+// TwinAnswer is a clerk's answer to whether two records that look alike are the same payment.
+type TwinAnswer struct {
+	SubjectID string `gorm:"primaryKey"` // a receipt or a bank movement
+	TwinID    string `gorm:"primaryKey"` // a receipt
+	IsSame    bool
+	StaffID   string
+	At        time.Time
+}

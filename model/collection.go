@@ -1,6 +1,7 @@
 package model
 
 import (
+	"strings"
 	"time"
 
 	"gongdi/model/quantity"
@@ -27,13 +28,19 @@ type Collection struct {
 	CreatedAt       time.Time
 	PublishedAt     *time.Time
 	EndedAt         *time.Time
-	PausedBy        string // ids of the project stops that pause it, separated by spaces
+	PausedBy        string // ids of project stops, and PauseByVote with ids of motions, separated by spaces
 	// OverpaymentsFirst is false if it ended under the earlier rule, which shared overpayments like any payment.
 	OverpaymentsFirst bool
 }
 
 // IsPaused reports whether nobody is asked to pay until the office has decided how the collection goes on.
 func (c *Collection) IsPaused() bool { return c.PausedBy != "" }
+
+// PauseByVote marks the id of an annulled or challenged motion in Collection.PausedBy.
+const PauseByVote = "vote:"
+
+// IsPausedByVote reports whether the collection is paused because the vote on its scheme does not stand.
+func (c *Collection) IsPausedByVote() bool { return strings.Contains(c.PausedBy, PauseByVote) }
 
 // AuditObject implements Audited.
 func (c *Collection) AuditObject() Object { return Object{"collection", c.ID, c.AreaCode} }

@@ -2,7 +2,6 @@ package model
 
 import (
 	"fmt"
-	"strings"
 	"time"
 
 	"gongdi/model/quantity"
@@ -48,7 +47,7 @@ type Replacement struct {
 	EndingID string        `json:"ending_id"`
 }
 
-// Ended says why a decision no longer stands; it is empty while it does.
+// Ended says what has ended a decision. Caveat also covers a decision that is only suspended.
 type Ended string
 
 // The causes. Only an assembly can be partly ended.
@@ -97,10 +96,8 @@ func (m *Motion) Ended() Ended {
 	return ""
 }
 
-// EndedText is what screens and papers say before the result: one line, or one for each ended question.
-// It is empty while the decision stands.
+// EndedText says what has ended the decision: in one line, or in one for each ended question.
 func (m *Motion) EndedText() string {
-	var lines []string
 	switch m.Ended() {
 	case Annulled:
 		return "已撤销：" + m.Annulment().Describe() + "。"
@@ -108,11 +105,7 @@ func (m *Motion) EndedText() string {
 		r := m.Replacement()
 		return fmt.Sprintf("已被取代：业主于%s表决通过了“%s”。", r.On.Words(), r.ByTitle)
 	case PartlyEnded:
-		for _, q := range m.Motions() {
-			if q.Ended() != "" {
-				lines = append(lines, "议题“"+q.Title+"”"+q.EndedText())
-			}
-		}
+		return m.describeQuestions((*Motion).EndedText)
 	}
-	return strings.Join(lines, "\n")
+	return ""
 }

@@ -1,6 +1,7 @@
 package model
 
 import (
+	"slices"
 	"time"
 
 	"gongdi/model/quantity"
@@ -32,6 +33,15 @@ type Doubt struct {
 // Latest returns the act that stands for all of a doubt's.
 func (d *Doubt) Latest() *Act { return &d.Acts[len(d.Acts)-1] }
 
+// ListActIDs returns the ids of a doubt's acts.
+func (d *Doubt) ListActIDs() []string {
+	ids := make([]string, len(d.Acts))
+	for i := range d.Acts {
+		ids[i] = d.Acts[i].ID
+	}
+	return ids
+}
+
 // DoubtCause is why an act is in doubt.
 type DoubtCause string
 
@@ -47,9 +57,10 @@ type DoubtStatus string
 
 // The statuses.
 const (
-	DoubtOpen   DoubtStatus = "open"
-	DoubtStruck DoubtStatus = "struck"
-	DoubtStands DoubtStatus = "stands"
+	DoubtOpen     DoubtStatus = "open"
+	DoubtStruck   DoubtStatus = "struck"
+	DoubtStands   DoubtStatus = "stands"
+	DoubtUnneeded DoubtStatus = "unneeded" // its vote was cancelled before anybody decided it
 )
 
 // ActKind is what was done in a home's name.
@@ -109,19 +120,18 @@ type SeenEntry struct {
 // opens no gate and no fund.
 type Challenge struct {
 	MotionID     string        `json:"motion_id"`
-	EndingID     string        `json:"ending_id"` // the strike that holds the street's task
+	EndingID     string        `json:"ending_id"`              // the strike that holds the street's task
+	OfRejection  bool          `json:"of_rejection,omitempty"` // the signed outcome is not_passed
 	UpheldOn     quantity.Date `json:"upheld_on,omitempty"`
 	UpheldReason string        `json:"upheld_reason,omitempty"` // public
 }
 
-// IsChallenged reports whether a standing decision, or one of an assembly's, waits to be annulled or upheld.
-func (m *Motion) IsChallenged() bool {
-	for _, c := range m.Ends.Challenges {
-		if q := m.FindMotion(c.MotionID); q != nil && c.UpheldOn == "" && q.Ended() == "" {
-			return true
-		}
-	}
-	return false
+// IsChallenged reports whether the street has to annul or uphold the decision, or one of an assembly's.
+func (m *Motion) IsChallenged() bool { return slices.ContainsFunc(m.Ends.Challenges, m.isUndecided) }
+
+func (m *Motion) isUndecided(c Challenge) bool {
+	q := m.FindMotion(c.MotionID)
+	return q != nil && c.UpheldOn == "" && q.Ended() == ""
 }
 
 // DescribeChallenges says to the public what has become of each challenge.

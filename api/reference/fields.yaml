@@ -41,6 +41,11 @@ fields:
   due_on: 缴款截止日期
   ended: 决定已失效：annulled 被撤销，replaced 被取代，partly_ended 部分失效
   ended_text: 失效说明，须显示在结论之前
+  caveat: 签署的结论现在为何不算数；没有此项，结论才有效
+  caveat_text: 上述原因的说明，须显示在结论之前
+  vote_caveat: 所依据的表决现在为何不算数
+  suspended: 表决结果待定，暂不签字、不催缴
+  paused_by_vote: 因改造方案的表决已撤销或结果待定而暂停；否则是项目已终止
   estate: 小区名称
   estate_id: 小区编号
   filed_at: 提交时间
@@ -203,7 +208,7 @@ schemas:
     label: 门牌
   OwnAmount:
     refund_claim_fen: 应退给本户的金额，分
-    paused: 项目已终止，暂不催缴
+    paused: 暂不催缴
     answered: 本户是否已认缴或缴款
     asked_fen: 本户的金额，分
     label: 门牌
@@ -532,7 +537,7 @@ schemas:
     names: 脱敏的姓名
     note: 与房屋或认缴的关系
   OwnSettlementBody:
-    paused: 暂不按此补缴：结算已过时，或者本户须重新签字
+    paused: 暂不按此补缴：结算已过时、表决结果待定，或者本户须重新签字
     reshared: 结算后有住户加入，已重新分摊
     declined_on: 不同意补缴的日期；以后仍可同意
     outdated_because: 结算过时的原因

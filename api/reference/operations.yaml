@@ -141,10 +141,10 @@ tasks:
         errors: [agreement_signed, money_came_in, pledge_over]
       - id: post-pledges-id-top-up
         summary: 同意结算后超出签约份额的补缴
-        errors: [settlement_outdated, top_up_changed]
+        errors: [lift_suspended, settlement_outdated, top_up_changed]
       - id: post-pledges-id-top-up-decline
         summary: 不同意补缴；以后仍可同意
-        errors: [settlement_outdated, top_up_changed]
+        errors: [lift_suspended, settlement_outdated, top_up_changed]
       - id: get-pledges-id-certificate
         summary: 读取出资证明的文字
         errors: [nothing_to_certify]
@@ -227,7 +227,7 @@ tasks:
         summary: 下载分摊协议
       - id: put-lift-plans-id-agreement-property_id
         summary: 签署当前版本的分摊协议
-        errors: [agreement_formed, agreement_outdated, home_not_joined, motion_not_passed, not_your_home,
+        errors: [agreement_formed, agreement_outdated, home_not_joined, lift_suspended, motion_not_passed, not_your_home,
           other_variant_in_force, owners_only, plan_withdrawn, writing_required]
       - id: put-lift-plans-id-consent-property_id
         summary: 同意占用我家的专有部分

@@ -46,7 +46,7 @@ func (h *handlers) addLiftPlans(ctx context.Context, r homeReader, body *homeBod
 
 func newPlanTitle(v reporting.LiftVariant, home *placedHome) planTitle {
 	own := v.Home(home.PropertyID)
-	maySign := home.Relation == model.RelationOwner && own != nil && !v.HasEnded()
+	maySign := home.Relation == model.RelationOwner && own != nil && !v.HasEnded() && !v.IsSuspended()
 	isVoted := v.Plan.As.MotionID != ""
 	return planTitle{ID: v.Plan.Plan.ID, Title: v.Plan.As.Title, Leading: v.IsLeading, Voted: isVoted,
 		Displaced:     isVoted && v.Rival != nil,
@@ -58,7 +58,7 @@ func newPlanTitle(v reporting.LiftVariant, home *placedHome) planTitle {
 // too, since a no changes the plan.
 func (h *handlers) listLiftSteps(ctx context.Context, v reporting.LiftVariant, home *placedHome) ([]nextStep, error) {
 	own := v.Home(home.PropertyID)
-	if home.Relation != model.RelationOwner || own == nil || v.HasEnded() {
+	if home.Relation != model.RelationOwner || own == nil || v.HasEnded() || v.IsSuspended() {
 		return nil, nil
 	}
 	asksConsent := (v.AwaitsSignatures || v.IsLeading) && own.OwesAnswer(model.LiftConsent)

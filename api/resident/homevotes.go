@@ -29,6 +29,7 @@ type finishedVote struct {
 	Cancelled bool         `json:"cancelled,omitempty"`
 	Outcome   vote.Outcome `json:"outcome,omitempty" enum:"@outcome" doc:"of a yes-or-no vote whose decision stands"`
 	Ended     model.Ended  `json:"ended,omitempty" enum:"@decision_ended"`
+	Caveat    model.Caveat `json:"caveat,omitempty" enum:"@caveat"`
 }
 
 // addMotions adds the votes that are to come, that run, and that have just ended.
@@ -75,7 +76,8 @@ func (h *handlers) addVoteCard(ctx context.Context, m *model.Motion, now time.Ti
 	if at == nil || len(body.Results) == mostTasks {
 		return nil
 	}
-	card := finishedVote{ID: m.ID, Title: m.Title, At: *at, Cancelled: m.Stage == model.StageCancelled, Ended: m.Ended()}
+	card := finishedVote{ID: m.ID, Title: m.Title, At: *at, Cancelled: m.Stage == model.StageCancelled, Ended: m.Ended(),
+		Caveat: m.Caveat()}
 	if !card.Cancelled && card.Ended == "" && m.IsPlain() {
 		card.Outcome, err = h.Voting.CachedOutcome(ctx, m)
 	}

@@ -243,6 +243,7 @@ type myShareBody struct {
 
 	Way          liftStageBody  `json:"way" doc:"the stage that the office sees"`
 	Verdict      voting.Verdict `json:"verdict" enum:"@verdict" doc:"of the owners' vote on this version"`
+	Suspended    bool           `json:"suspended,omitempty" doc:"the vote is challenged: no signature is taken, no money asked for"`
 	Refused      bool           `json:"refused,omitempty" doc:"the home has said that it does not sign this version"`
 	PaperWaiting bool           `json:"paper_waiting,omitempty" doc:"its paper on the agreement waits for the second check"`
 	PaperOnly    bool           `json:"paper_only,omitempty" doc:"an organisation owns the home, and signs on paper"`
@@ -289,6 +290,7 @@ func (h *handlers) myShare(ctx context.Context, p *model.LiftPlan, in *struct {
 	body.Relation = tie.Relation
 	body.Formed = state.IsFinalFor(tie.PropertyID)
 	body.Ended = state.HasEnded()
+	body.Suspended = state.IsSuspended()
 	body.VoteEnded, body.Note = state.Verdict.HasEnded(), state.NoteFor(tie.PropertyID)
 	if state.Rival != nil {
 		body.OtherInForce = state.Rival.Plan.ID

@@ -25,6 +25,7 @@ type managerBody struct {
 	BeginsOn    quantity.Date        `json:"begins_on" format:"date"`
 	EndsOn      quantity.Date        `json:"ends_on,omitempty" format:"date"`
 	VoteEnded   model.Ended          `json:"vote_ended,omitempty" enum:"@decision_ended"`
+	VoteCaveat  model.Caveat         `json:"vote_caveat,omitempty" enum:"@caveat"`
 	DismissedOn quantity.Date        `json:"dismissed_on,omitempty" format:"date"`
 }
 
@@ -64,7 +65,7 @@ func (h *handlers) showManagement(ctx context.Context, in *struct {
 	if m := k.Management; m != nil {
 		b.Manager = api.Some(managerBody{Mode: m.Mode, Company: m.Company, Source: m.Source, FeeMonthly: m.FeeMonthly,
 			FeeArea: m.FeeArea, Services: m.Services, BeginsOn: m.BeginsOn, EndsOn: m.EndsOn, DismissedOn: k.DismissedOn,
-			VoteEnded: k.VoteEnded})
+			VoteEnded: k.VoteEnded, VoteCaveat: k.VoteCaveat})
 	}
 	if k.IsPending() {
 		b.Elected = k.Chosen.Company

@@ -12,12 +12,14 @@ func endingWords() map[string]WordList {
 	return map[string]WordList{
 		"binding_cause":  sortWords(events.BindingCauses, "not_the_person", "phone_changed"),
 		"decision_ended": sortWords(model.EndedWords),
+		"caveat":         sortWords(model.CaveatWords),
 		"doubted_act":    sortWords(model.ActWords),
 		"doubt_cause": listOf([]word[model.DoubtCause]{
 			{model.DoubtDenied, "业主否认"}, {model.DoubtNotEntitled, "当时无权"}, {model.DoubtImpostor, "账号被冒用"},
 		}),
 		"doubt_status": listOf([]word[model.DoubtStatus]{
 			{model.DoubtOpen, "待核实"}, {model.DoubtStruck, "已作废"}, {model.DoubtStands, "认定有效"},
+			{model.DoubtUnneeded, "表决已取消"},
 		}),
 		"ending_action": sortWords(endings.Actions),
 		"ending_status": listOf([]word[model.EndingStatus]{

@@ -24,6 +24,7 @@ func (s *Server) checkHooks() error {
 		"SMS.Check":                  s.SMS.Check != nil,
 		"SMS.ReadConfig":             s.SMS.ReadConfig != nil,
 		"Voting.Assembly.Committees": s.Voting.Assembly.Committees != nil,
+		"Voting.CaveatHooks":         len(s.Voting.CaveatHooks) > 0,
 		"Voting.Code":                s.Voting.Code != nil || s.Codes.OnPaper,
 		"Voting.DoorListCode":        s.Voting.DoorListCode != nil || s.Codes.OnPaper,
 		"Voting.Lifts":               s.Voting.Lifts != nil,

@@ -286,6 +286,7 @@ func (s *Server) addRenewal(o Options, key *evidence.Key) {
 		Clock: o.Now}
 	s.Voting.Unlinks = []voting.Unlink{schemes.Unlink, lifts.Unlink}
 	s.Voting.OutcomeHooks = []voting.OutcomeHook{s.Lifts.FollowOutcome}
+	s.Voting.CaveatHooks = []voting.CaveatHook{s.Lifts.FollowChallenge, s.Collections.FollowCaveat}
 	s.Voting.Links = map[model.RefType]voting.LinkOption{
 		model.RefScheme: s.Schemes.LinkOption, model.RefLiftPlan: s.Lifts.LinkOption,
 	}
@@ -316,6 +317,7 @@ func (s *Server) addDoubts(o Options) {
 		Voting: s.Voting, Funds: s.Funds, Clock: o.Now}
 	s.Funds.ListDoubtedActs = s.Doubts.ListDoubtedActs
 	s.Voting.SummarizeDoubts = s.Doubts.Summarize
+	s.Voting.OutcomeHooks = append(s.Voting.OutcomeHooks, s.Doubts.FollowCancellation)
 }
 
 // addEvents lists what can end, now that the services with its consequences exist.

@@ -26,6 +26,9 @@ func (s *Server) DataUpgrades() upgrade.List {
 		{Number: 7, Name: "store the issuers of notices", Run: s.Notices.BackfillIssuers, Background: true},
 		{Number: 8, Name: "index old resident numbers and rare characters", Run: s.Registry.ReindexOwners},
 		{Number: 9, Name: "move spare phones out of remarks", Run: s.Registry.MoveSparePhones},
+		{Number: 10, Name: "store the caveats of decisions", Run: s.Voting.BackfillCaveats},
+		{Number: 11, Name: "pause collections whose vote does not stand", Run: s.Collections.BackfillPauses},
+		{Number: 12, Name: "reopen denials of struck papers that count", Run: s.Doubts.ReopenCounted},
 	}}
 }
 

@@ -408,11 +408,12 @@ func moneyWords() map[string]WordList {
 		}),
 		"not_asked": listOf([]word[funds.NotAsked]{
 			{funds.NotAskedOtherVariant, "本户已改选其他方案"}, {funds.NotAskedJoining, "后加入尚未签齐"},
-			{funds.NotAskedPaused, "筹资已暂停"},
+			{funds.NotAskedPaused, "筹资已暂停"}, {funds.NotAskedChallenged, "业主表决结果待定"},
 		}),
-		"expense_warning": listOf([]word[string]{{"takes_from_refunds", "占用应退款"}, {"lift_ended", "方案已终止"}}),
-		"area_review":     listOf([]word[string]{{"recompute", "按新面积重算"}, {"keep", "维持原金额"}}),
-		"bank_direction":  listOf([]word[model.Direction]{{model.MoneyIn, "收入"}, {model.MoneyOut, "支出"}}),
+		"expense_warning": listOf([]word[string]{{"takes_from_refunds", "占用应退款"}, {"lift_ended", "方案已终止"},
+			{"vote_challenged", "表决结果待定"}, {"possible_duplicate", "可能重复"}}),
+		"area_review":    listOf([]word[string]{{"recompute", "按新面积重算"}, {"keep", "维持原金额"}}),
+		"bank_direction": listOf([]word[model.Direction]{{model.MoneyIn, "收入"}, {model.MoneyOut, "支出"}}),
 		"bank_reason": listOf([]word[bank.Reason]{
 			{bank.WhyCode, "写了汇款码"}, {bank.WhyHome, "写了房号"}, {bank.WhyName, "姓名相同"}, {bank.WhyEstate, "写了小区"},
 			{bank.WhyFormerHome, "写的是旧门牌，请核实"}, {bank.WhyNamedOwner, "写了业主姓名"},

@@ -37,7 +37,7 @@ var Verbs = map[string]string{ //nolint:gosec // words of actions, no passwords
 	"phone_voter_retracted": "撤回手机已投户的纸质票",
 	"deny":                  "否认代录的签字", "open_doubted_scan": "查看存疑的扫描件",
 	"board": "进展表",
-	"book":  "入账", "call": "发会议通知",
+	"book":  "入账", "call": "发会议通知", "same_payment": "认定是同一笔", "other_payment": "认定是另一笔",
 	"call_back": "回访", "cancel": "取消", "cancel_export": "取消导出", "cancelled": "取消", "cases": "查看反映过的事",
 	"catalogue": "改造内容目录",
 	"change":    "修改", "change_password": "修改密码", "check": "核对", "close": "结束", "closed": "封存", "complete": "完成步骤",

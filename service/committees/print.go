@@ -246,8 +246,8 @@ func newQuestion(d *voting.Decided) document.FilingQuestion {
 
 func describeOutcome(d *voting.Decided) string {
 	switch {
-	case d.Motion.Ended() != "":
-		return d.Motion.Ended().Words()
+	case d.Motion.Caveat() != "":
+		return d.Motion.Caveat().Words()
 	case d.Outcome == vote.Undetermined:
 	case d.Method == vote.Election:
 		return fmt.Sprintf("应选 %d 名，当选 %d 名", d.Seats, len(d.Elected()))

@@ -117,13 +117,21 @@ func (r *Result) paperName(vote, survey string) (about, what string) {
 	return about, what
 }
 
-// drawTop sets the paper's name and, where the decision has ended, says so first.
+// drawTop sets the paper's name and, where the decision does not stand, says so first.
 func (a *announcement) drawTop(about, what string) {
 	a.drawTitle(about, what)
-	if a.r.Ended != "" {
-		a.drawVerdict(a.r.Ended)
-		a.drawParagraph(a.r.EndedText + "该决定不再作为办理依据，其原有内容列出备查。")
+	if a.r.Caveat != "" {
+		a.drawVerdict(a.r.Caveat)
+		a.drawParagraph(a.r.CaveatText + a.r.describeEffect() + "，其原有内容列出备查。")
 	}
+}
+
+// describeEffect says what follows from a caveat.
+func (r *Result) describeEffect() string {
+	if r.IsSuspended {
+		return "该决定暂不作为办理和用款的依据"
+	}
+	return "该决定不再作为办理依据"
 }
 
 func (a *announcement) drawOpening() {

@@ -65,8 +65,8 @@ func (a *announcement) drawDoorList() {
 		a.drawTitle(name)
 		a.y -= bodyLead
 		a.writeInSize(bodySize, a.r.Title+"（"+dayText(quantity.DateOf(a.r.Period.Sealed))+"封存）")
-		if a.r.Ended != "" {
-			a.writeInSize(bodySize, a.r.EndedText)
+		if a.r.Caveat != "" {
+			a.writeInSize(bodySize, a.r.CaveatText)
 		}
 		a.writeInSize(doorSize+2, "请找到您家，看看对不对。")
 		a.writeInSize(doorTextSize, "本表不写选了什么。“—”是没有交票，或者票没有计入。")

@@ -108,7 +108,8 @@ type Result struct {
 	Citation string // the rule's source, in Chinese
 	Period   Period
 
-	Ended, EndedText string // why the decision no longer stands: in a word, and in sentences
+	Caveat, CaveatText string // why the decision does not stand: in a word, and in sentences
+	IsSuspended        bool   // it may stand again
 
 	Draft bool // a notice that is only a preview
 

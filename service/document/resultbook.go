@@ -34,8 +34,8 @@ func ResultWorkbook(w io.Writer, r Result, voters []VoterRow, from Provenance) e
 func (b *book) writeResult(name string, r *Result, from Provenance) {
 	t := b.newSheet(name, field{"项目", 22}, field{"人数（户数）", 44}, field{"占比", 14}, field{"面积（㎡）", 18}, field{"面积占比", 14},
 		field{"占比的基数", 14})
-	if r.Ended != "" {
-		t.writeAcrossColumns(r.Ended, r.EndedText)
+	if r.Caveat != "" {
+		t.writeAcrossColumns(r.Caveat, r.CaveatText)
 	}
 	for _, l := range r.countedLines() {
 		t.addRow(l.name, l.figure.Heads, proportion{l.figure.Heads, l.base.Heads},

@@ -123,10 +123,10 @@ func (c *Selection) seatsText() string {
 	return text
 }
 
-// outcomeText is the verdict of a motion, after what has ended it.
+// outcomeText is the verdict of a motion, after its caveat.
 func (r *Result) outcomeText() string {
-	if r.Ended != "" {
-		return r.Ended + "（原为" + r.signedOutcomeText() + "）"
+	if r.Caveat != "" {
+		return r.Caveat + "（原为" + r.signedOutcomeText() + "）"
 	}
 	return r.signedOutcomeText()
 }
@@ -184,7 +184,7 @@ func (r *Result) thresholdText() string {
 
 // optionStanding is an option's standing; none is announced where the outcome is undetermined.
 func (r *Result) optionStanding(o Option) string {
-	if r.Outcome == Undetermined && !o.Withdrawn {
+	if (r.Outcome == Undetermined || r.IsSuspended) && !o.Withdrawn {
 		return "待定"
 	}
 	return r.Selection.standingText(o)

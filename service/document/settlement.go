@@ -17,6 +17,7 @@ type Settlement struct {
 	Number               int
 	Version              int // of the agreement; 0 if none came into force
 	InEffect             bool
+	IsSuspended          bool // the lift's vote is challenged
 	settle.Result
 	Unpaid                  quantity.Fen
 	Returned                quantity.Fen // to the givers of outside money
@@ -45,6 +46,8 @@ func WriteSettlement(w io.Writer, t *Settlement) error {
 		state, day = fmt.Sprintf("第 %d 次结算", t.Number), dayText(quantity.DateOf(*t.ConfirmedAt))
 		if !t.InEffect {
 			state += "，已经失效，仅供存档"
+		} else if t.IsSuspended {
+			state += "。业主表决结果待定，应补的款项暂不收取"
 		}
 	}
 	s.drawNote(fmt.Sprintf("%s。账目截至%s。金额单位：元。事由：%s", state, instantText(t.ComputedAt),

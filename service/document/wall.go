@@ -63,8 +63,8 @@ func newWall(r *Result) (*announcement, error) {
 func (w wall) drawPage() {
 	r := w.r
 	w.drawName()
-	if r.Ended != "" {
-		w.writeInSize(w.size+2, shorten(r.EndedText, 4*w.longest)+"该决定不再作为办理依据。")
+	if r.Caveat != "" {
+		w.writeInSize(w.size+2, shorten(r.CaveatText, 4*w.longest)+r.describeEffect()+"。")
 	}
 	w.writeInSize(w.size, w.openingText())
 	if r.isAssembly() {
@@ -235,7 +235,7 @@ func (w wall) drawRows(q *Result) {
 }
 
 func (r *Result) requirementVerdict(q Requirement) string {
-	if r.Outcome == Undetermined {
+	if r.Outcome == Undetermined || r.IsSuspended {
 		return ""
 	}
 	return metText(q.HeadsMet && (q.AreaMet || r.isSurvey()))

@@ -12,7 +12,7 @@ func longest(questions int) Result {
 	r, long := extreme(), strings.Repeat("名称很长的", 20)
 	r.Convener, r.Scope, r.KeyDigest, r.Altered = long, long, r.RollDigest, true
 	r.Question = strings.Repeat("问题很长的", 20)
-	r.Ended, r.EndedText = "已被取代", "已被取代："+strings.Repeat(long+"\n", 12)
+	r.Caveat, r.CaveatText = "已被取代", "已被取代："+strings.Repeat(long+"\n", 12)
 	r.Holds, r.VoidedMissing, r.Unlogged = firstAssembly().Holds, &Figure{}, r.Conflicts
 	r.Outcome, r.Selection = PartlyElected, &Selection{Election: true, Seats: 60, Lot: &Lot{},
 		Options: slices.Repeat([]Option{{Label: long, Standing: Elected, Votes: figure(18)}}, 59)}
@@ -25,7 +25,7 @@ func TestTheResultForTheWallKeepsToItsPages(t *testing.T) {
 	four.Questions = append(four.Questions, four.Questions[0])
 	twelve.Questions = slices.Repeat(twelve.Questions, 4)
 	crowd.Selection.Options = append(crowd.Selection.Options, slices.Repeat(crowd.Selection.Options[6:], 53)...)
-	annulled.Ended, annulled.EndedText = "已撤销", "已撤销：人民法院判决。"
+	annulled.Caveat, annulled.CaveatText = "已撤销", "已撤销：人民法院判决。"
 	lift, wish := liftMotion(), survey()
 	lift.Question = "您是否同意加装电梯？"
 	wish.Question = "您是否愿意改造？"

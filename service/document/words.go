@@ -139,6 +139,8 @@ func (r *Result) isSurvey() bool { return r.Kind == Willingness }
 // requirement that was not met.
 func (r *Result) explainOutcome() string {
 	switch {
+	case r.IsSuspended:
+		return "所列票数是封存时的，含此后作废的票。"
 	case r.Selection != nil && r.Outcome != Undetermined && r.Quorum.HeadsMet && r.Quorum.AreaMet:
 		return r.explainSelection()
 	case r.Outcome == Passed && r.isSurvey():

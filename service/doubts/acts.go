@@ -162,14 +162,6 @@ func listPapers(a *model.Act) []model.About {
 	return []model.About{lifts.FilesOf(cmp.Or(a.SheetID, a.PaperID))}
 }
 
-func (d *Doubt) listActIDs() []string {
-	ids := make([]string, len(d.Acts))
-	for i := range d.Acts {
-		ids[i] = d.Acts[i].ID
-	}
-	return ids
-}
-
 // Label names the homes of a doubt.
 func (d *Doubt) Label() string {
 	labels := make([]string, len(d.Acts))

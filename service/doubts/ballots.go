@@ -19,7 +19,7 @@ type BallotDoubt struct {
 }
 
 var denialNotes = map[model.DoubtStatus]string{model.DoubtOpen: "您家说没签这张票，等街道核实",
-	model.DoubtStruck: "纸质票核实过了，不算数", model.DoubtStands: "纸质票核实过了，仍然算数"}
+	model.DoubtStruck: "纸质票核实过了，不算数", model.DoubtStands: "纸质票核实过了，仍然算数", model.DoubtUnneeded: unneededNote}
 
 // FindOnBallots returns, by voter, the latest denial or strike that no other ballot has overtaken. Only owners get it.
 func (s *Service) FindOnBallots(ctx context.Context,
@@ -71,5 +71,5 @@ func isOvertaken(db *gorm.DB, d *Doubt, v *model.RollVoter) (bool, error) {
 	if err != nil {
 		return false, fmt.Errorf("read the standing ballot of voter %s: %w", v.ID, err)
 	}
-	return !slices.Contains(d.listActIDs(), id), nil
+	return !slices.Contains(d.ListActIDs(), id), nil
 }

@@ -147,7 +147,7 @@ func (s *Service) needsSecondToStrike(r *endings.Run, d *Doubt, m *model.Motion)
 		return true, nil
 	}
 	isOwn := slices.ContainsFunc(d.Acts, func(a model.Act) bool { return a.EnteredBy == r.Caller.ID })
-	plan, err := s.Voting.Ballots.PlanStrike(r.Tx, m.ID, d.Latest().VoterID, d.listActIDs())
+	plan, err := s.Voting.Ballots.PlanStrike(r.Tx, m.ID, d.Latest().VoterID, d.ListActIDs())
 	return plan.MustVoid || len(plan.Retract) > 0 && isOwn && m.PaperCheck == model.PaperDouble, err
 }
 
@@ -173,14 +173,20 @@ func prepareStanding(r *endings.Run, d *Doubt) error {
 	if err := r.ReadInput(&in); err != nil {
 		return err
 	}
-	scans, err := listScans(r.Tx, listPapers(d.Latest()))
+	needsScan, err := d.needsScan(r.Tx)
 	if err != nil {
 		return err
 	}
-	if d.Latest().EnteredBy != "" && !in.HasScan && len(scans) == 0 {
+	if needsScan && !in.HasScan {
 		return fault.InvalidField("body.file_ids", "认定有效须有签字原件的扫描件，请上传")
 	}
 	return r.Save(byInvolvedKey, r.NeedsSecond)
+}
+
+// needsScan reports whether the act can stand only if a scan is added. The scan of an earlier paper does not do.
+func (d *Doubt) needsScan(db *gorm.DB) (bool, error) {
+	scans, err := listScans(db, listPapers(d.Latest()))
+	return d.Latest().EnteredBy != "" && len(scans) == 0, err
 }
 
 func listImpartial(db *gorm.DB, area string, d *Doubt) ([]string, error) {
@@ -195,7 +201,7 @@ func listImpartial(db *gorm.DB, area string, d *Doubt) ([]string, error) {
 	// A paper may have been checked since it was denied.
 	present, err := listActs(db, listHomes(d.Acts), d.MotionID)
 	for _, a := range present {
-		if slices.Contains(d.listActIDs(), a.ID) {
+		if slices.Contains(d.ListActIDs(), a.ID) {
 			involved = append(involved, a.CheckedBy)
 		}
 	}
@@ -294,6 +300,9 @@ func (s *Service) prepareRevert(r *endings.Run) error {
 	if err != nil {
 		return err
 	}
+	if d.EndingID != r.ID || m != nil && m.Stage == model.StageCancelled {
+		return registry.RefuseRevert("表决已经取消，或者这一项已重新核实，不必撤回")
+	}
 	isBeforeSeal := m != nil && (m.SealedAt == nil || !d.DecidedAt.After(*m.SealedAt))
 	if d.Status == model.DoubtStruck && (isBeforeSeal || d.Latest().PledgeID != "") {
 		return registry.RefuseRevert("已作废的表决票、认缴、补缴和候选人资格不能恢复；确属本人意愿的，请重新提交或录入")
@@ -322,6 +331,9 @@ func (s *Service) reopenDoubts(r *endings.Run) error {
 	return nil
 }
 
+const reopenDenial = `UPDATE doubts SET status = 'open', ending_id = '', answer = '', by_involved = 0,
+decided_at = NULL WHERE id = ?`
+
 func (s *Service) reopenDoubt(r *endings.Run, d *Doubt) error {
 	if r.Kind == registry.KindStrike && d.MotionID != "" {
 		r.Describe("已作废的表决票不恢复，本户可以在截止前重新投票")
@@ -330,8 +342,7 @@ func (s *Service) reopenDoubt(r *endings.Run, d *Doubt) error {
 	r.Describe("本户的%s重新列入待核实", model.ActWords[d.Latest().Kind])
 	reopen := "DELETE FROM doubts WHERE id = ?"
 	if d.Cause == model.DoubtDenied {
-		reopen = `UPDATE doubts SET status = 'open', ending_id = '', answer = '', by_involved = 0, decided_at = NULL
-WHERE id = ?`
+		reopen = reopenDenial
 		if err := s.notifyOwners(r, d, "原来的结论撤回了，街道会重新核实", ""); err != nil {
 			return err
 		}

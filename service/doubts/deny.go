@@ -176,7 +176,7 @@ func (s *Service) findDeniable(db *gorm.DB, caller model.Caller, t *Target, name
 	isOfOthers := func(d *Doubt) bool { return !slices.Contains(e.listDeniers(d), caller.ID) }
 	d := cmp.Or(t.findIn(slices.DeleteFunc(slices.Clone(e.all), isOfOthers)), t.findIn(e.all))
 	switch {
-	case d == nil || d.Status == model.DoubtStruck:
+	case d == nil || d.Status == model.DoubtStruck || d.Status == model.DoubtUnneeded:
 		return nil, nil, ErrNothingToDeny
 	case caller.Kind != model.StaffSession && isOfOthers(d):
 		return nil, nil, ErrNotOwnerThen

@@ -35,7 +35,7 @@ func (s *Service) strikeActs(r *endings.Run, d *Doubt) error {
 	case model.ActTopUp:
 		return s.Funds.StrikeTopUp(r, a)
 	default:
-		return s.Funds.Lifts.StrikeSignatures(r, d.listActIDs())
+		return s.Funds.Lifts.StrikeSignatures(r, d.ListActIDs())
 	}
 }
 
@@ -44,14 +44,11 @@ func (s *Service) strikeBallot(r *endings.Run, d *Doubt) error {
 	switch {
 	case err != nil:
 		return err
-	case m.Stage == model.StageCancelled:
-		r.Describe("表决“%s”已经取消，只作标记", m.Title)
-		return nil
 	case m.Stage == model.StageSealed:
 		r.Describe("表决“%s”已经封存，签署的计票结果不变；结果页面写明有票作废", m.Title)
 		return s.weighStruck(r, m.ID)
 	}
-	return s.Voting.StrikeBallot(r, m, d.Latest().VoterID, d.listActIDs(), d.Why)
+	return s.Voting.StrikeBallot(r, m, d.Latest().VoterID, d.ListActIDs(), d.Why)
 }
 
 func (s *Service) weighStruck(r *endings.Run, motionID string) error {
@@ -61,7 +58,7 @@ func (s *Service) weighStruck(r *endings.Run, motionID string) error {
 	}
 	var ballotIDs []string
 	for _, d := range struck {
-		ballotIDs = append(ballotIDs, d.listActIDs()...)
+		ballotIDs = append(ballotIDs, d.ListActIDs()...)
 	}
 	return s.Voting.WeighStruck(r, motionID, ballotIDs)
 }

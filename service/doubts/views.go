@@ -55,9 +55,10 @@ type DoubtView struct {
 	Name     string           `json:"name,omitempty" doc:"of who denied at the counter, masked"`
 	Words    string           `json:"words,omitempty"`
 
-	EndingID string              `json:"ending_id,omitempty" doc:"the decision, also while it waits for a second person"`
-	Proposed model.DoubtStatus   `json:"proposed,omitempty" enum:"@doubt_status" doc:"the outcome that waits; reason is then its"`
-	Allowed  []model.DoubtStatus `json:"allowed" doc:"the outcomes that the caller can send now"`
+	EndingID  string              `json:"ending_id,omitempty" doc:"the decision, also while it waits for a second person"`
+	Proposed  model.DoubtStatus   `json:"proposed,omitempty" enum:"@doubt_status" doc:"the outcome that waits; reason is then its"`
+	Allowed   []model.DoubtStatus `json:"allowed" doc:"the outcomes that the caller can send now"`
+	NeedsScan bool                `json:"needs_scan,omitempty" doc:"stands requires file_ids"`
 }
 
 // listShownPapers returns what holds the scans of a doubt's acts and of its decision. An owner sees no paper with
@@ -164,6 +165,9 @@ func (s *Service) newView(ctx context.Context, caller model.Caller, d *Doubt) (D
 	if proposal != nil {
 		v.Proposed = model.DoubtStatus(proposal.Cause)
 		v.Reason = proposal.Reason
+	}
+	if v.NeedsScan, err = d.needsScan(db); err != nil {
+		return v, err
 	}
 	v.Allowed, err = listAllowed(db, caller, estate.AreaCode, d, proposal)
 	return v, err

@@ -152,15 +152,32 @@ func (s *Service) supersedeProposal(r *Run, q Request) error {
 	if err != nil || r.NeedsSecond {
 		return cmp.Or[error](err, ErrWaiting)
 	}
-	earlier, err := s.hold(r.Ctx, r.Tx, r.Caller, waiting.ID)
+	if q.On == "" && q.ProposedBy != "" {
+		r.HappenedOn = waiting.HappenedOn
+	}
+	return s.dropWaiting(r.Ctx, r.Tx, r.Caller, waiting.ID, "同一事项已另行登记")
+}
+
+// DropProposal closes the ending of a kind that waits for its second person, if there is one.
+func (s *Service) DropProposal(tx *gorm.DB, caller model.Caller, kind, subjectID, reason string) error {
+	waiting, err := FindProposal(tx, kind, subjectID)
+	if errors.Is(err, ErrNotWaiting) {
+		return nil
+	}
 	if err != nil {
 		return err
 	}
-	if q.On == "" && q.ProposedBy != "" {
-		r.HappenedOn = earlier.HappenedOn
+	return s.dropWaiting(tx.Statement.Context, tx, caller, waiting.ID, reason)
+}
+
+func (s *Service) dropWaiting(ctx context.Context, tx *gorm.DB, caller model.Caller, id, reason string) error {
+	r, err := s.hold(ctx, tx, caller, id)
+	if err != nil {
+		return err
 	}
-	earlier.Status, earlier.RequestedBy = model.EndingDeclined, ""
-	_, err = s.saveStep(earlier, "cancel", "同一事项已另行登记")
+	r.Status = model.EndingDeclined
+	r.RequestedBy = ""
+	_, err = s.saveStep(r, "cancel", reason)
 	return err
 }
 

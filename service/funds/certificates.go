@@ -140,6 +140,12 @@ func (s *Service) certificateFrame(db *gorm.DB, caller model.Caller,
 	state, err := s.stateOf(db, &model.Pledge{PurposeType: p.Type, PurposeID: p.ID})
 	if state != nil {
 		c.Scheme = fmt.Sprintf("%s（第 %d 版）", state.Plan.As.Title, state.Plan.As.Version)
+		if state.Earlier != nil {
+			c.Scheme += fmt.Sprintf("，签齐以前原出资户按第 %d 版分摊", state.Earlier.Plan.As.Version)
+		}
+		if caveat := state.Verdict.CaveatText(); caveat != "" {
+			c.Scheme += "，" + caveat
+		}
 	}
 	return c, state, err
 }
@@ -193,8 +199,12 @@ func movedFor(db *gorm.DB, of []Pledged) (map[string][]model.Voucher, error) {
 func certifiedShare(state *planState, group []*contribution) quantity.Fen {
 	for _, c := range group {
 		if line := c.pledge.Standing.Settled; line != nil {
-			return line.Part - line.Requested()
+			return line.committed()
 		}
 	}
-	return state.shareOf(group[0].pledge.PropertyID)
+	home := group[0].pledge.PropertyID
+	if state.PaysEarlier(home) {
+		return state.Earlier.Plan.Share(home).Fen
+	}
+	return state.shareOf(home)
 }

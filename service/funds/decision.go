@@ -68,7 +68,7 @@ func (s *Service) checkFundDecision(tx *gorm.DB, v *model.Voucher) error {
 	return nil
 }
 
-// describeEndedVotes says of each ended vote that ledger entries cite what became of it.
+// describeEndedVotes returns the caveats of the votes that ledger entries cite.
 func describeEndedVotes(db *gorm.DB, rows []LedgerEntry) (map[string]string, error) {
 	words := map[string]string{"": ""}
 	for i := range rows {
@@ -79,8 +79,8 @@ func describeEndedVotes(db *gorm.DB, rows []LedgerEntry) (map[string]string, err
 		if err != nil {
 			return nil, err
 		}
-		if words[m.ID] = ""; m.Ended() != "" {
-			words[m.ID] = "业主表决" + m.Ended().Words()
+		if words[m.ID] = ""; m.Caveat() != "" {
+			words[m.ID] = "业主表决" + m.Caveat().Words()
 		}
 	}
 	return words, nil

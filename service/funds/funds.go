@@ -35,8 +35,9 @@ type Service struct {
 	ListDoubtedActs func(tx *gorm.DB, estateID string) ([]*model.Act, error)
 }
 
+// The encrypted fields.
 const (
-	pledgeName   vault.Field = "pledge.name"
+	PledgeName   vault.Field = "pledge.name"
 	voucherPayee vault.Field = "voucher.payee"
 )
 

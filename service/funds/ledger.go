@@ -71,7 +71,7 @@ func (s *Service) Ledger(ctx context.Context, f Filter, offset, limit int) ([]Le
 		return nil, 0, fmt.Errorf("list a ledger: %w", err)
 	}
 	for i := range rows {
-		if rows[i].CalledBy, err = s.Vault.Reveal(pledgeName, rows[i].CalledBy); err != nil {
+		if rows[i].CalledBy, err = s.Vault.Reveal(PledgeName, rows[i].CalledBy); err != nil {
 			return nil, 0, fmt.Errorf("read who contributed: %w", err)
 		}
 		if rows[i].Payee, err = s.Vault.Reveal(voucherPayee, rows[i].Payee); err != nil {

@@ -3,6 +3,7 @@ package funds
 import (
 	"fmt"
 	"slices"
+	"time"
 
 	"gorm.io/gorm"
 
@@ -38,6 +39,8 @@ type party struct {
 	expected quantity.Fen // the claim that the next settlement would give, while the last is outdated
 	payable  quantity.Fen // of the claim, now
 	capped   bool         // no other refund is allowed
+
+	refundedAt time.Time // when its last refund was entered
 }
 
 // holding is the money that one pledge has paid from one source, less refunds.
@@ -120,6 +123,9 @@ func (a *LiftAccount) planID() string { return a.state.Plan.Plan.ID }
 
 // End returns why the lift has ended; it is empty while the lift goes on.
 func (a *LiftAccount) End() model.LiftEnd { return a.state.End() }
+
+// IsSuspended reports whether the lift waits for the street to annul or uphold its vote.
+func (a *LiftAccount) IsSuspended() bool { return a.state.IsSuspended() }
 
 func (a *LiftAccount) findParty(id string) *party {
 	if i := slices.IndexFunc(a.parties, func(p *party) bool { return p.ID == id }); i >= 0 {
@@ -223,7 +229,7 @@ func (p *party) addHolding(h holding) {
 	}
 }
 
-const vouchersOfLift = `SELECT pledge_id, kind, source, amount, stage FROM vouchers
+const vouchersOfLift = `SELECT pledge_id, kind, source, amount, stage, entered_at FROM vouchers
 WHERE purpose_type = 'lift' AND purpose_id = ? AND stage <> 'rejected' ORDER BY checked_at, id`
 
 func (a *LiftAccount) readBookings(tx *gorm.DB, byPledge map[string]*party) error {
@@ -250,6 +256,7 @@ func (a *LiftAccount) applyVouchers(vouchers []model.Voucher, byPledge map[strin
 			payer.Refunded = max(payer.Refunded-v.Amount, 0)
 		case v.Kind == model.Refund:
 			payer.Refunded += v.Amount
+			payer.refundedAt = v.EnteredAt
 		}
 	}
 	a.Bookings = len(vouchers) - a.Waiting

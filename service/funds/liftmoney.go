@@ -31,8 +31,8 @@ type liftTotal struct {
 
 const (
 	pledgesOfLifts  = "SELECT * FROM pledges WHERE purpose_type = 'lift' AND purpose_id IN ? ORDER BY created_at, id"
-	vouchersOfLifts = `SELECT purpose_id, pledge_id, kind, source, amount, stage, on_date, entered_by FROM vouchers
-WHERE purpose_type = 'lift' AND purpose_id IN ? AND stage <> 'rejected' ORDER BY checked_at, id`
+	vouchersOfLifts = `SELECT purpose_id, pledge_id, kind, source, amount, stage, on_date, entered_by, entered_at
+FROM vouchers WHERE purpose_type = 'lift' AND purpose_id IN ? AND stage <> 'rejected' ORDER BY checked_at, id`
 	totalsOfLifts = "SELECT l.purpose_id, l.source AS `key`, " + movedOf +
 		" AND l.purpose_type = 'lift' AND l.purpose_id IN ? GROUP BY l.purpose_id, l.source"
 	settlementsOfLifts = "SELECT * FROM lift_settlements WHERE plan_id IN ? AND stage IN ('proposed', 'confirmed')"

@@ -71,17 +71,21 @@ func (a *LiftAccount) applyOutdatedLine(p *party, line *SettledLine) {
 	least := min(signed, line.Part)
 	if a.Confirmed.LiftEnd != "" { // its parts shared the cost of giving up
 		least = signed
-		if a.Confirmed.Number > 1 && !a.hasSignedSince(p.ID) { // an earlier settlement may have refunded a surplus
+		if a.Confirmed.Number > 1 && !a.hasSignedSince(p) { // an earlier settlement may have refunded a surplus
 			least -= min(line.Refunded, p.pledge.Standing.Refunded, least)
 		}
 	}
 	p.setPledged(max(least, min(p.Paid, max(signed, p.Share, line.Part))))
 }
 
-// hasSignedSince reports whether a home has signed for its share after the settlement was computed.
-func (a *LiftAccount) hasSignedSince(id string) bool {
-	h := a.state.Home(id)
-	return h != nil && h.Agreement != nil && h.Agreement.At.After(a.Confirmed.ComputedAt)
+// hasSignedSince reports whether a home has signed for its share after the settlement was computed, or after its last
+// refund.
+func (a *LiftAccount) hasSignedSince(p *party) bool {
+	h := a.state.Home(p.ID)
+	if h == nil || h.Agreement == nil {
+		return false
+	}
+	return h.Agreement.At.After(a.Confirmed.ComputedAt) || h.Agreement.At.After(p.refundedAt)
 }
 
 // setPledged has a home's standing pledge promise another sum than the stored one.
@@ -150,6 +154,16 @@ func (a *LiftAccount) staysOut(p *Pledged) bool {
 	return !a.state.HasEnded() && (Lapse(p.Lapse) == LapseMotion || Lapse(p.Lapse) == LapseVariant)
 }
 
+// wasSettledBeforeJoining reports whether a lost joiner came and went after the confirmed settlement. If that knew
+// the joiner, the refunds of his money were made before its top-ups were accepted.
+func (a *LiftAccount) wasSettledBeforeJoining() bool {
+	isUnknown := func(p *party) bool {
+		isOnIt := slices.ContainsFunc(a.Confirmed.Homes, func(line SettledLine) bool { return line.ID == p.ID })
+		return !p.Outside && p.Share == 0 && !isOnIt
+	}
+	return a.Confirmed.PlanVersion <= a.agreed.Version && slices.ContainsFunc(a.parties, isUnknown)
+}
+
 // CarryTopUp returns the acceptance that passes from the confirmed settlement to a line of the next; nil for none.
 // It falls to a lower part, unless the lift has ended: then it stays the most that the home has agreed to.
 func (a *LiftAccount) CarryTopUp(next *SettledLine) *model.TopUp {
@@ -162,7 +176,7 @@ func (a *LiftAccount) CarryTopUp(next *SettledLine) *model.TopUp {
 	case !a.Confirmed.Struck:
 	case a.isUnsigned(next.ID):
 		return nil
-	case a.hasLostJoiner() && next.Refunded > 0 && a.Confirmed.PlanVersion <= a.agreed.Version:
+	case a.hasLostJoiner() && next.Refunded > 0 && a.wasSettledBeforeJoining():
 		row.Part = p.deductRefunds(row.Part, next.Paid) // some went back with the joiner's money
 	}
 	if !a.state.HasEnded() {

@@ -164,7 +164,7 @@ func (s *Service) newPledge(p *Purpose, d Draft, by author) model.Pledge {
 		Stage: model.PledgeMade, CreatedBy: by.staff, CreatedAt: now, UpdatedAt: now,
 	}
 	if d.Name != "" {
-		row.Name = s.Vault.Seal(pledgeName, d.Name)
+		row.Name = s.Vault.Seal(PledgeName, d.Name)
 	}
 	return row
 }

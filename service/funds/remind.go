@@ -93,3 +93,36 @@ func (s *Service) notifyWhoOwes(tx *gorm.DB, p *Purpose, all []Pledged, why stri
 		messages.Mailing{Kinds: []string{"pledge_due"}, Since: since, Households: slices.Collect(maps.Values(homes))})
 	return told, err
 }
+
+// NotifyDebtors implements lifts.Pledges.
+func (s *Service) NotifyDebtors(tx *gorm.DB, planID, why string) error {
+	return s.notifyOfNewDebts(tx, why, pledgesOfPlan, planID)
+}
+
+// notifyOfNewDebts tells those who owe money on the pledges of a condition why that has changed, and how much it is.
+func (s *Service) notifyOfNewDebts(tx *gorm.DB, why, where string, args ...any) error {
+	rows, err := findPledges(tx, where, args...)
+	if err != nil {
+		return err
+	}
+	all, err := s.ReadStandings(tx, rows)
+	if err != nil {
+		return err
+	}
+	all = slices.DeleteFunc(all, func(p Pledged) bool { return p.MoneyToCome() == 0 || !p.signed && p.DueOn == "" })
+	if all, err = s.dropDoubted(tx, all); err != nil {
+		return err
+	}
+	debtors, err := s.residentsToRemind(tx, all)
+	if err != nil {
+		return err
+	}
+	var told []model.InboxMessage
+	for i := range all {
+		p := &all[i]
+		n := messages.Notification{Kind: "lift", AboutType: "pledge", AboutID: p.ID, PushText: "您家的账有变动，请看一看",
+			Text: fmt.Sprintf("%s\n%s还有%s元没交。手机上不收钱，谁在手机上向您要都别给。", why, p.Label, p.MoneyToCome())}
+		told = append(told, n.For(debtors[p.ID], s.Now())...)
+	}
+	return messages.SendAll(tx, told)
+}

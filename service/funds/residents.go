@@ -75,7 +75,7 @@ func (s PledgeState) OpenBalance() quantity.Fen {
 		return -s.Refund.Claim
 	case s.Settled == nil:
 		return 0
-	case s.Settled.Refusal != nil:
+	case s.Settled.Refusal != nil, s.Settled.IsPaused:
 		return s.Settled.Owed()
 	}
 	return s.Settled.Balance()

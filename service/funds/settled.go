@@ -33,7 +33,7 @@ type SettledLine struct {
 	Agreed          quantity.Fen // the most that the home has signed for or accepted
 	TopUp           *model.TopUp
 	Refusal         *model.TopUp // of the request, while that is open
-	IsPaused        bool         // nothing is asked by it: the settlement is outdated, or the home has to sign again
+	IsPaused        bool         // nothing is asked: it is outdated, the lift is suspended, or the home has to sign again
 	RefundDue       quantity.Fen // only in the confirmed settlement
 }
 
@@ -45,8 +45,11 @@ func (l *SettledLine) Requested() quantity.Fen {
 	if l.IsPaused {
 		return 0
 	}
-	return max(l.Part-max(l.Agreed, l.Paid), 0)
+	return l.Part - l.committed()
 }
+
+// committed is the home's part as far as it is agreed or paid.
+func (l *SettledLine) committed() quantity.Fen { return min(l.Part, max(l.Agreed, l.Paid)) }
 
 // Owed is the part of the balance that the home is reminded of.
 func (l *SettledLine) Owed() quantity.Fen {
@@ -239,6 +242,7 @@ func (a *LiftAccount) updateLine(line *SettledLine, answers []model.TopUp) {
 		return
 	}
 	line.Paid = p.Paid
+	line.Agreed = a.findAgreed(line.Party) // it depends on what is paid
 	p.claim = p.Paid - line.Part
 	p.capped = true
 	for i, t := range answers {
@@ -268,6 +272,7 @@ func (a *LiftAccount) applyToHome(line *SettledLine) {
 	case a.staysOut(p.pledge) && line.Balance() > 0:
 		line.IsPaused = true
 	default:
+		line.IsPaused = a.IsSuspended() && line.Balance() > 0
 		p.pledge.applyLine(line)
 	}
 }
@@ -277,7 +282,7 @@ func (p *Pledged) applyLine(line *SettledLine) {
 	st := &p.Standing
 	st.Settled, st.signedParts = line, p.Parts
 	if !st.Ended {
-		p.setAmount(line.Part-line.Requested(), line.Paid)
+		p.setAmount(line.committed(), line.Paid)
 	}
 	for _, source := range model.SourceOrder { // so that money can come and go by each
 		isUsed := st.BySource[source] > 0 || amountFrom(st.signedParts, source) > 0 || p.RoomFor(source) > 0

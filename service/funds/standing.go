@@ -197,7 +197,9 @@ func standingOf(p *model.Pledge, parts []model.PledgePart, state *planState, got
 	}
 	left, because, signed := got.in-got.back, lapseOf(p, state), state.binds(p)
 	st.Ended = p.Stage == model.PledgeWithdrawn || because != "" || got.superseded
-	if !st.Ended {
+	if state != nil && state.IsSuspended() { // even an ended pledge can have a settled balance
+		st.NotAsked = NotAskedChallenged
+	} else if !st.Ended {
 		st.NotAsked = state.findNotAsked(p)
 	}
 	switch {
@@ -324,7 +326,7 @@ func (s *Service) standEach(tx *gorm.DB, rows []model.Pledge, states map[string]
 		}
 		p := Pledged{Pledge: *r, Parts: parts[r.ID], Standing: standingOf(r, parts[r.ID], states[r.PurposeID], got[r.ID]),
 			PayTo: accounts[r.PurposeID], signed: states[r.PurposeID].binds(r)}
-		if p.Called, err = s.Vault.Reveal(pledgeName, r.Name); err != nil {
+		if p.Called, err = s.Vault.Reveal(PledgeName, r.Name); err != nil {
 			return nil, fmt.Errorf("read who made pledge %s: %w", r.ID, err)
 		}
 		out = append(out, p)

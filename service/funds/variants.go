@@ -17,6 +17,7 @@ const (
 	NotAskedOtherVariant NotAsked = "other_variant"   // the home has chosen another variant of its stairwell since
 	NotAskedJoining      NotAsked = "joining_pending" // it joins by a version that is not fully signed yet
 	NotAskedPaused       NotAsked = "paused"          // its collection is paused
+	NotAskedChallenged   NotAsked = "vote_challenged" // its lift is suspended
 )
 
 func (s *planState) findNotAsked(p *model.Pledge) NotAsked {

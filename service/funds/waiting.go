@@ -54,7 +54,7 @@ func (s *Service) Waiting(ctx context.Context, caller model.Caller, purposeID st
 	for i := range rows {
 		v := &rows[i]
 		v.FileIDs = scans[v.ID]
-		if v.Name, err = s.Vault.Reveal(pledgeName, v.Name); err != nil {
+		if v.Name, err = s.Vault.Reveal(PledgeName, v.Name); err != nil {
 			return nil, 0, fmt.Errorf("read who contributed: %w", err)
 		}
 		if v.Payee, err = s.Vault.Reveal(voucherPayee, v.Payee); err != nil {

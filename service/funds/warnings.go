@@ -12,11 +12,13 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/funds/dues"
+	"gongdi/service/lifts"
+	"gongdi/service/schemes"
 )
 
-// ExpenseWarning is what both clerks should know before an expense is booked. It refuses nothing.
+// ExpenseWarning is what both clerks should know before a voucher is booked. It refuses nothing.
 type ExpenseWarning struct {
-	Code    string       `json:"code" enum:"takes_from_refunds,lift_ended"`
+	Code    string       `json:"code" enum:"takes_from_refunds,lift_ended,vote_challenged,possible_duplicate"`
 	Message string       `json:"message"`
 	Amount  quantity.Fen `json:"amount_fen" doc:"what the expense takes from the refunds"`
 }
@@ -52,8 +54,7 @@ func (s *Service) listWarnings(tx *gorm.DB, v *model.Voucher) ([]ExpenseWarning,
 		return nil, nil
 	}
 	if v.PurposeType != model.ForLift {
-		taken, err := dues.TakenFromRefunds(tx, v)
-		return warnOfRefunds("", taken), err
+		return listEstateWarnings(tx, v)
 	}
 	a, err := s.ReadLiftAccount(tx, v.PurposeID)
 	if err != nil {
@@ -65,6 +66,9 @@ func (s *Service) listWarnings(tx *gorm.DB, v *model.Voucher) ([]ExpenseWarning,
 	}
 	others = max(min(others, a.SumHeld()-v.Amount), 0) // no more can be booked beside it
 	taken := a.sumRefundableAfter(others) - a.sumRefundableAfter(others+v.Amount)
+	if a.IsSuspended() {
+		return append(warnOfRefunds("", taken), warnOfChallenge("加装电梯的")), nil
+	}
 	if !a.state.HasEnded() {
 		return warnOfRefunds("", taken), nil
 	}
@@ -73,6 +77,23 @@ func (s *Service) listWarnings(tx *gorm.DB, v *model.Voucher) ([]ExpenseWarning,
 		return []ExpenseWarning{{Code: "lift_ended", Message: ended + "请核实这笔支出确应支付，并办理结算。"}}, nil
 	}
 	return warnOfRefunds(ended, taken), nil
+}
+
+func listEstateWarnings(tx *gorm.DB, v *model.Voucher) ([]ExpenseWarning, error) {
+	taken, err := dues.TakenFromRefunds(tx, v)
+	if err != nil {
+		return nil, err
+	}
+	warnings := warnOfRefunds("", taken)
+	challenged, err := schemes.ListChallenged(tx, v.EstateID)
+	if len(challenged) > 0 {
+		warnings = append(warnings, warnOfChallenge(challenged[0].ScopeLabel+"改造方案的"))
+	}
+	return warnings, err
+}
+
+func warnOfChallenge(matter string) ExpenseWarning {
+	return ExpenseWarning{Code: "vote_challenged", Message: matter + lifts.SuspendedText + "请核实这笔支出确应支付。"}
 }
 
 func warnOfRefunds(preface string, taken quantity.Fen) []ExpenseWarning {

@@ -24,6 +24,8 @@ type State struct {
 	Waiting int         // papers that a second person is still to compare
 	Earlier *State      // the version that all have signed, while this one lets homes join and lacks signatures
 	Rival   *Plan       // another variant of the stairwell that is in force
+	// IsChallenged says that the vote adopted this version, and that ballots struck since would turn it.
+	IsChallenged bool
 
 	variants []*State // of the stairwell: at least the open ones with a vote or a signature
 }
@@ -66,11 +68,13 @@ func (s *State) Formed() bool {
 
 // InForce reports whether the agreement binds those who signed it: the vote
 // passed this version, all who pay have signed, whoever's own part is
-// occupied consents, and no other variant is in force.
+// occupied consents, and no other variant is in force. A challenge of the
+// vote does not dissolve it.
 func (s *State) InForce() bool { return s.isComplete() && s.Rival == nil }
 
 func (s *State) isComplete() bool {
-	return s.Verdict == voting.VerdictPassed && s.Plan.Plan.Stage == model.LiftOpen && s.isSigned()
+	isAdopted := s.Verdict == voting.VerdictPassed || s.IsChallenged
+	return isAdopted && s.Plan.Plan.Stage == model.LiftOpen && s.isSigned()
 }
 
 // isSigned reports whether no signature and no consent is missing.
@@ -146,9 +150,11 @@ func (s *Service) readState(tx *gorm.DB, p *model.LiftPlan, number int) (*State,
 	if err != nil {
 		return nil, err
 	}
-	if out.Verdict, err = s.verdictOn(tx, as); err != nil {
+	d, err := s.readVote(tx, as)
+	if err != nil {
 		return nil, err
 	}
+	out.applyVote(d)
 	return out, findEarlier(tx, out)
 }
 
@@ -228,11 +234,11 @@ func (s *Service) linkVersion(tx *gorm.DB, held *model.LiftPlan, m *model.Motion
 	if err != nil {
 		return nil, err
 	}
-	verdict, err := s.verdictOn(tx, p)
+	d, err := s.readVote(tx, p)
 	if err != nil {
 		return nil, err
 	}
-	if err := refuseDecided(verdict); err != nil {
+	if err := refuseDecided(p.findVerdict(d)); err != nil {
 		return nil, err
 	}
 	err = tx.Exec("UPDATE lift_plan_versions SET motion_id = ?, voted_version = 0 WHERE plan_id = ? AND version = ?",

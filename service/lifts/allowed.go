@@ -37,7 +37,7 @@ func (s *Service) Allowed(ctx context.Context, caller model.Caller, p *model.Lif
 			_, err := readRevision(db, p.ID)
 			return err
 		}},
-		identity.Step{Name: "enter_signature", Right: model.SignLifts, Refuse: state.RefuseEnded},
+		identity.Step{Name: "enter_signature", Right: model.SignLifts, Refuse: state.refuseSigning},
 		identity.Step{Name: "confirm_signature", Right: model.SignLifts,
 			Refuse: func() error { return refuseOwnPapers(db, caller, state.Plan) }},
 	)

@@ -119,7 +119,7 @@ func (s *Service) Join(ctx context.Context, caller model.Caller, id string, n Ne
 		if err != nil {
 			return nil, err
 		}
-		if err := state.RefuseEnded(); err != nil {
+		if err := state.refuseSigning(); err != nil {
 			return nil, err
 		}
 		next, _, err := s.admit(tx, state.Plan, n, "body")

@@ -175,5 +175,20 @@ func (s *Service) markOfHome(r *endings.Run, plan *model.LiftPlan, home string, 
 			return err
 		}
 	}
-	return s.followDeclaration(r.Tx, plan, &model.LiftSignature{PropertyID: home, Kind: model.LiftAgreement})
+	err = s.followDeclaration(r.Tx, plan, &model.LiftSignature{PropertyID: home, Kind: model.LiftAgreement})
+	if err != nil || after.Owes(home) || !after.Plan.hasJoiner(home) {
+		return err
+	}
+	return s.notifyOfLostJoiner(r, after.Plan)
+}
+
+// notifyOfLostJoiner corrects the message that promised the neighbours money back.
+func (s *Service) notifyOfLostJoiner(r *endings.Run, p *Plan) error {
+	const news = "后加入的邻居签的字不算数了，各家还按原来的协议出钱"
+	r.Describe("其他各户恢复按原协议分摊，在手机上告知原因和还要交的金额")
+	err := s.notifyUnit(r.Tx, p, news+"\n因为这家加入而少交、要退的钱，不再少交，也不退了。已经退了的，等社区算账。方案："+p.As.Title)
+	if err != nil {
+		return err
+	}
+	return s.Pledges.NotifyDebtors(r.Tx, p.Plan.ID, news)
 }

@@ -51,9 +51,11 @@ func (s *State) listUnsigned() (homes []string) {
 
 // hasLostJoiner reports, of a version that came into force, whether a joiner's signature was struck.
 func (s *State) hasLostJoiner() bool {
-	return slices.ContainsFunc(s.listUnsigned(), func(id string) bool {
-		return slices.Contains(s.Plan.As.Joining.Joiners, id)
-	})
+	return slices.ContainsFunc(s.listUnsigned(), s.Plan.hasJoiner)
+}
+
+func (p *Plan) hasJoiner(propertyID string) bool {
+	return slices.Contains(p.As.Joining.Joiners, propertyID)
 }
 
 // findEarlier sets State.Earlier.
@@ -74,7 +76,9 @@ func findEarlier(tx *gorm.DB, state *State) error {
 			continue
 		}
 		if earlier.Formed() {
-			state.Earlier, earlier.Verdict = earlier, state.Verdict
+			state.Earlier = earlier
+			earlier.Verdict = state.Verdict
+			earlier.IsChallenged = state.IsChallenged
 		}
 		for _, h := range state.Homes {
 			if was := earlier.Home(h.Share.PropertyID); was != nil {
@@ -181,7 +185,7 @@ func (s *Service) followVersion(tx *gorm.DB, before *State, p *Plan) error {
 	if err := s.notifyUnit(tx, p, text+"方案："+p.As.Title); err != nil {
 		return err
 	}
-	return s.finishSigning(tx, after)
+	return s.finishSigning(tx, after, false)
 }
 
 // carryOver moves to a joining version the pledges that it takes nothing from.
@@ -217,14 +221,15 @@ func (s *Service) followDeclaration(tx *gorm.DB, plan *model.LiftPlan, row *mode
 			return err
 		}
 	}
-	return s.finishSigning(tx, state)
+	return s.finishSigning(tx, state, row.Kind == model.LiftAgreement && state.Plan.hasJoiner(row.PropertyID))
 }
 
 // finishSigning lowers the pledges once all have signed a joining version, and stores what has come into force.
-func (s *Service) finishSigning(tx *gorm.DB, state *State) error {
+// A joiner who signs again after a strike lowers the shares although no stored pledge changes.
+func (s *Service) finishSigning(tx *gorm.DB, state *State, byJoiner bool) error {
 	if p := state.Plan; p.IsJoining() && state.Formed() {
 		changed, err := s.Pledges.FollowShares(tx, p)
-		if err == nil && changed {
+		if err == nil && (changed || byJoiner) {
 			err = s.notifyUnit(tx, p, "后加入装电梯的手续签齐了，请看新的分摊\n多交的钱，等后加入的邻居交了钱，由社区退给您。方案："+p.As.Title)
 		}
 		if err != nil {

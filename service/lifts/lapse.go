@@ -69,7 +69,7 @@ func (s *Service) storeLapse(tx *gorm.DB, state *State, by string) error {
 	}
 	why := "表决没有通过，或者已经取消"
 	if state.End() == model.LiftEndVoteEnded {
-		why = state.Verdict.EndedText()
+		why = state.Verdict.CaveatText()
 	} else if state.Rival != nil {
 		why = "本单元按“" + state.Rival.As.Title + "”办"
 	}
@@ -156,8 +156,11 @@ func (s *Service) restoreLapsed(r *endings.Run, p votedPlan) error {
 	if len(stayOut) > 0 {
 		r.Describe("%d 户须重新签署或认缴", len(stayOut))
 	}
-	if err := s.notifyUnit(r.Tx, state.Plan, "装电梯的表决仍然有效，请看看您家的签字\n"+
-		"先前的撤销登记错了。这期间退过钱的，要重新签字才算参加。方案："+p.Title); err != nil {
+	news := "装电梯的表决仍然有效，请看看您家的签字"
+	if state.IsSuspended() {
+		news = suspendedNews
+	}
+	if err := s.notifyUnit(r.Tx, state.Plan, news+"\n先前的撤销登记错了。这期间退过钱的，要重新签字才算参加。方案："+p.Title); err != nil {
 		return err
 	}
 	return s.reconcile(r.Tx, p.UnitID, "")

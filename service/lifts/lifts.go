@@ -60,6 +60,8 @@ type Pledges interface {
 	ReviewSettlement(tx *gorm.DB, state *State, by string) error
 	// OutdateSettlement marks a lift's settlements, because something that they rested on was struck or restored.
 	OutdateSettlement(r *endings.Run, planID string) error
+	// NotifyDebtors tells those who owe money for a variant why their debt has changed, and how much it is.
+	NotifyDebtors(tx *gorm.DB, planID, why string) error
 	// CarryOver moves the standing pledges of some homes to a new version.
 	CarryOver(tx *gorm.DB, p *Plan, homes []string) error
 	// FollowShares sets the homes' standing pledges to their shares, and reports whether one changed.

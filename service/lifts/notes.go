@@ -12,6 +12,8 @@ func (s *State) Note() string {
 	case s.Rival != nil:
 		return "本单元的“" + s.Rival.As.Title + "”已经生效，本方案不能同时生效，其签署和认缴失效，已收款项应当退还。" +
 			"不再采用的，请撤回本方案；要改用本方案的，请先撤回已生效的方案，再请各户重新签署。"
+	case s.IsSuspended():
+		return SuspendedText + "其间不催缴、不收签字；已到的款项照常登记，退款照常办理。"
 	case s.Earlier != nil:
 		return fmt.Sprintf("后加入正在办理，还差 %s 签署。签齐以前，原出资户仍按第 %d 版协议出资；不再加入的，请取消后加入。",
 			s.listHomes(func(h *HomeState) bool { return h.Share.Fen > 0 && !h.Signed() }), s.Earlier.Plan.As.Version)
@@ -29,6 +31,8 @@ func (s *State) NoteFor(propertyID string) string {
 	switch {
 	case s.Rival != nil:
 		return "本单元按“" + s.Rival.As.Title + "”办。为这个方案交过钱的，请找社区退。"
+	case s.IsSuspended():
+		return suspendedAdvice
 	case h == nil || !h.Share.Joins || s.HasEnded():
 		return ""
 	case s.PaysEarlier(propertyID) && h.Signed():

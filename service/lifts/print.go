@@ -65,7 +65,7 @@ func newLiftPaper(state *State) document.LiftPaper {
 	as, t := state.Plan.As, state.Plan.As.Terms
 	p := document.LiftPaper{
 		Unit: state.Plan.Plan.UnitLabel, Title: as.Title, Version: as.Version, Digest: as.Digest, WrittenAt: as.CreatedAt,
-		Withdrawn: state.Plan.Plan.Stage == model.LiftWithdrawn, VoteEnded: state.Verdict.EndedText(),
+		Withdrawn: state.Plan.Plan.Stage == model.LiftWithdrawn, VoteEnded: state.Verdict.CaveatText(),
 		Cost: t.Bill.Cost, Compensation: t.Bill.Compensation, Subsidy: as.Subsidy, Other: t.Bill.Other,
 		ToShare:       as.ToShare,
 		YearlyUnknown: !t.Running.IsKnown() && !as.SignedBlankAsZero,

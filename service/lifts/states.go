@@ -64,7 +64,7 @@ func (s *Service) ReadStates(tx *gorm.DB, rows []model.LiftPlan) ([]VotedState, 
 	states := make([]VotedState, 0, len(ids))
 	for _, id := range ids {
 		state := VotedState{State: newState(plans[id], signed[id]), Vote: votes[plans[id].As.MotionID]}
-		state.Verdict = state.findVerdict()
+		state.applyVote(state.Vote)
 		if err := findEarlier(tx, state.State); err != nil {
 			return nil, err
 		}
@@ -84,14 +84,27 @@ func (s VotedState) VoteState() voting.VoteState {
 	return voting.NewVoteState(s.Vote.Motion, s.Vote.Decision, s.Plan.asOption())
 }
 
-func (s VotedState) findVerdict() voting.Verdict {
+// readVote returns the owners' vote on a version; the zero value if there is none.
+func (s *Service) readVote(tx *gorm.DB, p *Plan) (voting.Decided, error) {
+	if p.As.MotionID == "" {
+		return voting.Decided{}, nil
+	}
+	return voting.ReadDecision(tx, s.Key, p.As.MotionID)
+}
+
+func (s *State) applyVote(d voting.Decided) {
+	s.Verdict = s.Plan.findVerdict(d)
+	s.IsChallenged = d.IsSuspendedFor(s.Plan.asOption())
+}
+
+func (p *Plan) findVerdict(d voting.Decided) voting.Verdict {
 	switch {
-	case s.Plan.As.MotionID == "":
+	case p.As.MotionID == "":
 		return voting.VerdictNone
-	case s.Vote.Motion == nil: // a deleted draft
+	case d.Motion == nil: // a deleted draft
 		return voting.VerdictPending
 	}
-	return voting.VerdictOf(s.Vote.Motion.Stage, s.Outcome())
+	return voting.VerdictOf(d.Motion.Stage, d.OutcomeFor(p.asOption()))
 }
 
 func (s *Service) markAllRivals(tx *gorm.DB, states []VotedState) error {

@@ -31,6 +31,7 @@ func (k *Management) applyVotes(votes []voting.Decided) {
 	for _, d := range votes {
 		if k.Management != nil && k.Management.MotionID == d.Motion.ID {
 			k.VoteEnded = d.Motion.Ended()
+			k.VoteCaveat = d.Motion.Caveat()
 		}
 	}
 	votes = slices.DeleteFunc(votes, func(d voting.Decided) bool { return d.OutcomeFor(nil) != vote.Passed })

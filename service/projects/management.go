@@ -38,6 +38,7 @@ type Management struct {
 	DismissedOn quantity.Date // the seal of the vote that dismissed the company on record
 	DismissalID string
 	VoteEnded   model.Ended // of the vote that the record cites
+	VoteCaveat  model.Caveat
 	Chosen      *Chosen
 	Files       []string
 	Bodies      []Body

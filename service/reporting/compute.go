@@ -109,7 +109,7 @@ func (s *Service) computeMotions(ctx context.Context, ids []string, byID map[str
 			Funnel: Funnel{
 				MotionID: m.ID, Title: m.Title, EstateID: m.EstateID, Estate: motions[i].Estate, ScopeLabel: m.ScopeLabel,
 				Kind: m.Kind, ClosesAt: m.ClosesAt, Roll: vote.Count{Heads: m.RollHeads, Area: m.RollArea},
-				Reached: c.reached, Part: c.part, Ended: m.Ended(),
+				Reached: c.reached, Part: c.part, Ended: m.Ended(), Caveat: m.Caveat(),
 			},
 			Stage: m.Stage, OpensAt: m.OpensAt, CountUntil: m.CountUntil, Turnout: sortDays(c.days), Hold: m.HoldReason,
 			Question: questionKey(m),

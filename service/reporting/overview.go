@@ -61,7 +61,8 @@ type Funnel struct {
 	ClosesAt                                      time.Time
 	Roll, Reached, Part                           vote.Count
 	Agree                                         *vote.Count
-	Ended                                         model.Ended `json:",omitempty"`
+	Ended                                         model.Ended  `json:",omitempty"`
+	Caveat                                        model.Caveat `json:",omitempty"`
 	Outcome                                       string
 	Quorum                                        vote.Count  // missing for it
 	ToPass                                        *vote.Count // missing, nil before the seal
@@ -248,7 +249,7 @@ func (s *Sums) withTotals() Sums {
 
 func (s *Stage) addMotion(m *motionFigures) {
 	s.addStage(Stage{Motions: 1, Roll: m.Roll, Reached: m.Reached, Part: m.Part, Agree: m.Agree})
-	if m.Outcome == string(vote.Passed) && m.Ended == "" {
+	if m.Outcome == string(vote.Passed) && m.Caveat == "" {
 		s.Passed++
 	}
 }

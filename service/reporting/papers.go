@@ -289,7 +289,7 @@ func (s *Service) consentReport(ctx context.Context, at *Estate) (document.Repor
 			agreedArea = document.AreaCell(f.Agree.Heads, f.Agree.Area)
 			areaRate = document.Share{Part: int64(f.Agree.Area), Base: int64(f.Part.Area)}
 		}
-		result := cmp.Or(f.Ended.Words(), OutcomeWords[f.Outcome])
+		result := cmp.Or(f.Caveat.Words(), OutcomeWords[f.Outcome])
 		if result == "" {
 			result = "—"
 		}

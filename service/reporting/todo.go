@@ -197,7 +197,7 @@ var workKinds = []workKind{
 	{"lifts_unsettled", "加装电梯待结算", "/lift-plans", model.KeepFunds, fmt.Sprintf(liftAccounts, settlementNeeded)},
 	{"lift_settlements", "加装电梯结算待复核", "/lift-plans", model.CheckFunds, fmt.Sprintf(liftAccounts, settlementWaits)},
 	{"collection_refunds", "筹资余款待退还", "/collections", model.KeepFunds, collectionRefunds},
-	{"collections_paused", "项目已终止，筹资待结束或继续", "/collections", model.KeepFunds, collectionsPaused},
+	{"collections_paused", "筹资已暂停，待结束或继续", "/collections", model.KeepFunds, collectionsPaused},
 	{"collection_areas", "面积已更正，筹资金额待核对", "/collections", model.KeepFunds, collectionAreas},
 	{"vouchers", "收支凭证待复核", "/receipts", model.CheckFunds, vouchersEntered},
 	{"pay_accounts", "收款账户待复核", "/ledger/accounts", model.CheckFunds, accountsNamed},

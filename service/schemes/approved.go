@@ -18,17 +18,23 @@ import (
 // is for. It was a draft when it was tied, and might have become another one
 // before it was published.
 func isDecidedBy(tx *gorm.DB, m *model.Motion, row *model.Scheme) (bool, error) {
+	covers, err := Covers(tx, m, row.EstateID, row.ScopeType, row.ScopeID)
+	return IsOnScheme(m) && covers, err
+}
+
+// Covers reports whether an estate, a building or a stairwell lies within a motion's scope.
+func Covers(tx *gorm.DB, m *model.Motion, estateID string, scope model.ScopeType, scopeID string) (bool, error) {
 	building, unit := "", ""
-	if row.ScopeType == model.ScopeBuilding {
-		building = row.ScopeID
+	if scope == model.ScopeBuilding {
+		building = scopeID
 	}
-	if row.ScopeType == model.ScopeUnit {
-		unit = row.ScopeID
+	if scope == model.ScopeUnit {
+		unit = scopeID
 		if err := tx.Raw("SELECT building_id FROM units WHERE id = ?", unit).Scan(&building).Error; err != nil {
 			return false, fmt.Errorf("find the building of unit %s: %w", unit, err)
 		}
 	}
-	return IsOnScheme(m) && m.Asks(row.EstateID, building, unit), nil
+	return m.Asks(estateID, building, unit), nil
 }
 
 func verdictOf(tx *gorm.DB, key *evidence.Key, row *model.Scheme, version int,

@@ -2,11 +2,13 @@ package schemes
 
 import (
 	"fmt"
+	"slices"
 
 	"gorm.io/gorm"
 
 	"gongdi/model"
 	"gongdi/service/endings"
+	"gongdi/service/voting"
 )
 
 const schemesOfMotion = `SELECT * FROM schemes WHERE stage = 'open'
@@ -31,6 +33,13 @@ func ReviewDecision(r *endings.Run, m *model.Motion) error {
 		}
 	}
 	return nil
+}
+
+// ListChallenged returns an estate's votes on schemes that wait for the street to annul or uphold them.
+func ListChallenged(tx *gorm.DB, estateID string) ([]*model.Motion, error) {
+	all, err := voting.ListWithCaveats(tx, estateID)
+	isOther := func(m *model.Motion) bool { return !IsOnScheme(m) || m.Caveat() != model.Challenged }
+	return slices.DeleteFunc(all, isOther), err
 }
 
 // Unlink implements voting.Unlink.

@@ -34,7 +34,7 @@ func (s *Service) Print(ctx context.Context, v *Version, w io.Writer) error {
 		Place: v.Scheme.ScopeLabel, Title: v.As.Title, Version: v.As.Version, WrittenAt: v.As.CreatedAt,
 		PublishedAt: v.As.PublishedAt,
 		Withdrawn:   v.Scheme.Stage == model.SchemeWithdrawn, Approved: found == voting.VerdictPassed,
-		Coverage: v.As.Coverage, VoteEnded: found.EndedText(),
+		Coverage: v.As.Coverage, VoteEnded: found.CaveatText(),
 		Focus: v.As.Focus, Measures: v.As.Measures,
 		Issuer: issuer, StartsOn: v.As.StartsOn, EndsOn: v.As.EndsOn, Estimate: v.As.Estimate, Funds: v.As.Funds,
 		Digest: v.As.Digest, Reason: v.As.Reason, ResidentsPart: v.Financing().DescribeResidents(),

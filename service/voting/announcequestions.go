@@ -23,7 +23,9 @@ func addWording(r *document.Result, m *model.Motion) {
 	r.DoorList = m.DoorList
 	r.Quorum, r.Approval = newRequirement(rule.Quorum, 0, 0), newRequirement(rule.Approval, 0, 0)
 	r.AgreeOfRoll, r.Selection, r.Subject = rule.Base == vote.Roll, doors.SelectionOf(m), ""
-	r.Ended, r.EndedText = m.Ended().Words(), m.EndedText()
+	r.Caveat = m.Caveat().Words()
+	r.CaveatText = m.CaveatText()
+	r.IsSuspended = m.Caveat() == model.Challenged || m.Caveat() == model.PartlyChallenged
 	if m.Stage == model.StageDraft {
 		r.Text = motion.WithReplaces(r.Text, m.Contest)
 	}

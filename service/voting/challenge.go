@@ -9,7 +9,6 @@ import (
 	"gongdi/service/endings"
 	"gongdi/service/messages"
 	"gongdi/service/voting/count"
-	"gongdi/service/voting/motion"
 )
 
 // KindUpheld is the ending by which the street lets a challenged decision stand (维持决定).
@@ -32,12 +31,24 @@ func (s *Service) WeighStruck(r *endings.Run, motionID string, ballotIDs []strin
 	if err := closeChallengeTasks(r, m); err != nil {
 		return err
 	}
-	m.Ends.Challenges = nil
+	var challenges []model.Challenge
 	for _, id := range turned {
-		m.Ends.Challenges = append(m.Ends.Challenges, model.Challenge{MotionID: id, EndingID: r.ID})
+		challenges = append(challenges, model.Challenge{MotionID: id, EndingID: r.ID})
 	}
-	if err := motion.Save(r.Tx, m); err != nil || !m.IsChallenged() {
+	if err := s.markRejections(r.Tx, m, challenges); err != nil {
 		return err
+	}
+	changed, err := s.saveEnds(r, m, func(e *model.DecisionEnds) { e.Challenges = challenges })
+	if err != nil {
+		return err
+	}
+	if len(changed) > 0 {
+		if err := s.announceStanding(r, m, m); err != nil {
+			return err
+		}
+	}
+	if !m.IsChallenged() {
+		return nil
 	}
 	return addChallengeTask(r, m)
 }
@@ -95,18 +106,20 @@ func (s *Service) upholdDecision(r *endings.Run) error {
 	if err != nil {
 		return err
 	}
-	for i, c := range m.Ends.Challenges {
-		if c.UpheldOn == "" && slices.Contains([]string{m.ID, c.MotionID}, r.SubjectID) {
-			m.Ends.Challenges[i].UpheldOn = quantity.DateOf(r.Now)
-			m.Ends.Challenges[i].UpheldReason = r.Reason
+	_, err = s.saveEnds(r, m, func(e *model.DecisionEnds) {
+		for i, c := range e.Challenges {
+			if c.UpheldOn == "" && slices.Contains([]string{m.ID, c.MotionID}, r.SubjectID) {
+				e.Challenges[i].UpheldOn = quantity.DateOf(r.Now)
+				e.Challenges[i].UpheldReason = r.Reason
+			}
 		}
-	}
-	if err := motion.Save(r.Tx, m); err != nil {
+	})
+	if err != nil {
 		return err
 	}
 	r.Describe("这项决定恢复作为办理和用款的依据；理由向居民公开，并印在结果公告的附件上")
 	n := messages.Notification{Kind: "decision_ended", AboutType: "motion", AboutID: m.ID, PushText: "有票作废，街道决定维持投票结果",
 		Fields: map[string]string{"title": m.Title, "estate": m.ScopeLabel}}
 	n.Text = n.PushText + "：" + m.Title + "\n点开可以看理由。"
-	return s.notifyVoters(r.Tx, m, n)
+	return s.notifyOfStanding(r, m, n)
 }

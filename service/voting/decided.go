@@ -95,8 +95,12 @@ func (d Decision) Adopted() *count.Option {
 }
 
 // OutcomeFor returns the outcome for what hangs on a motion. A motion with options has passed only for the
-// option that won: for a ref, the winner must name it; for nil, any adopted option will do.
+// option that won: for a ref, the winner must name it; for nil, any adopted option will do. A challenge suspends
+// the winner, and revives no loser.
 func (d Decision) OutcomeFor(ref *model.OptionRef) vote.Outcome {
+	if ref != nil && d.isSuspended() && !d.IsSuspendedFor(ref) {
+		return vote.NotPassed
+	}
 	if len(d.Options) == 0 || d.Outcome == "" || d.Outcome == vote.Undetermined || d.HasEnded() {
 		return d.Outcome
 	}
@@ -106,6 +110,17 @@ func (d Decision) OutcomeFor(ref *model.OptionRef) vote.Outcome {
 		return vote.NotPassed
 	}
 	return vote.Passed
+}
+
+func (d Decision) isSuspended() bool {
+	return d.Outcome == vote.Undetermined && d.signed == vote.Passed
+}
+
+// IsSuspendedFor reports whether the owners adopted what a ref names, and only a challenge keeps that from standing.
+func (d Decision) IsSuspendedFor(ref *model.OptionRef) bool {
+	upheld := d
+	upheld.Outcome = d.signed
+	return d.isSuspended() && upheld.OutcomeFor(ref) == vote.Passed
 }
 
 // LinkOption records that a motion which is being published decides on the version that an option names.

@@ -31,6 +31,8 @@ type Decision struct {
 	FollowsID        string
 	SealedAt         time.Time
 	Options          []count.Option // by rank
+
+	signed vote.Outcome // Outcome without the motion's caveat
 }
 
 // DecisionOf returns what a motion decided. A result that was changed, or that is of another kind, subject,
@@ -62,16 +64,16 @@ func decideBy(key *evidence.Key, m *model.Motion, read func() (*signedResult, er
 		return d, nil
 	}
 	t := r.signedTally().Find(m.ID)
-	d.Outcome, d.Totals, d.OpenSeats, d.Options = t.Result.Outcome, t.Totals, t.OpenSeats, t.Options
+	d.signed = t.Result.Outcome
+	d.Outcome = m.Verdict(d.signed)
+	d.Totals = t.Totals
+	d.OpenSeats = t.OpenSeats
+	d.Options = t.Options
 	d.SealedAt, d.QuorumMet = r.Motion.SealedAt, t.Result.QuorumMet
 	for i := range d.Options {
 		d.Options[i].Option = m.Contest.Options[i] // with the candidate's home, which was signed by its digest
 	}
-	if m.IsChallenged() && d.Outcome != vote.NotPassed {
-		d.Outcome = vote.Undetermined
-	}
-	if ended := m.Ended(); ended == model.Annulled || ended == model.Replaced {
-		d.Outcome = vote.Outcome(ended)
+	if d.HasEnded() {
 		for i := range d.Options {
 			d.Options[i].Standing, d.Options[i].ByLot = "", false
 		}
@@ -98,6 +100,9 @@ func (s *Service) CachedOutcome(ctx context.Context, m *model.Motion) (vote.Outc
 func (d Decision) HasEnded() bool {
 	return d.Outcome == OutcomeAnnulled || d.Outcome == OutcomeReplaced
 }
+
+// WasRejected reports whether the owners voted the motion down, whatever became of that decision.
+func (d Decision) WasRejected() bool { return d.signed == vote.NotPassed }
 
 // Elected returns the elected by rank; nobody where the outcome is undetermined.
 func (d Decision) Elected() []count.Option { return d.optionsWith(vote.Elected) }

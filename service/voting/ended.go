@@ -9,6 +9,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/rule/vote"
 	"gongdi/service/endings"
@@ -71,8 +72,7 @@ func (s *Service) changeEnds(r *endings.Run, change func(*model.DecisionEnds)) e
 	if err != nil {
 		return err
 	}
-	change(&whole.Ends)
-	if err := motion.Save(r.Tx, whole); err != nil {
+	if _, err := s.saveEnds(r, whole, change); err != nil {
 		return err
 	}
 	before := m.Ended()
@@ -118,24 +118,32 @@ func ReviewAdopted(tables string, review func(*endings.Run, *model.Motion) error
 	}}
 }
 
-// announceStanding tells those who are told of a result: the voters, and whoever has bought a home since.
+// announceStanding tells the residents how a vote, or one of its questions, stands now.
 func (s *Service) announceStanding(r *endings.Run, whole, m *model.Motion) error {
 	push, detail := "投票结果恢复有效了", "以原来公布的结果为准。"
-	switch m.Ended() {
-	case model.Annulled:
+	switch m.Caveat() {
+	case model.Challenged, model.PartlyChallenged:
+		push = "有票作废，投票结果还定不下来"
+		detail = store.FitColumn(m.CaveatText(), 200)
+	case model.Caveat(model.Annulled):
 		push, detail = "投票结果被撤销了", m.Annulment().Describe()+"。这个结果不再算数。"
-	case model.Replaced:
+	case model.Caveat(model.Replaced):
 		push, detail = "原来的决定被取代了", m.EndedText()
-	case model.PartlyEnded:
+	case model.Caveat(model.PartlyEnded):
 		push, detail = "投票结果部分恢复有效了", m.EndedText()
 	}
-	if ended := m.Ended(); ended == model.Annulled || ended == model.Replaced {
-		r.Describe("页面和新打印的材料先标明“%s”，不再作为办理和用款的依据；封存的计票结果不变", ended.Words())
+	if caveat := m.Caveat(); caveat != "" && caveat != model.Caveat(model.PartlyEnded) {
+		r.Describe("页面和新打印的材料先标明“%s”，不再作为办理和用款的依据；封存的计票结果不变", caveat.Words())
 	} else {
 		r.Describe("这项决定恢复效力。%s", m.EndedText())
 	}
 	n := messages.Notification{Kind: "decision_ended", AboutType: "motion", AboutID: whole.ID, PushText: push,
 		Text: push + "：" + m.Title + "\n" + detail, Fields: map[string]string{"title": m.Title, "estate": m.ScopeLabel}}
+	return s.notifyOfStanding(r, whole, n)
+}
+
+// notifyOfStanding tells those who are told of a result: the voters, and whoever has bought a home since.
+func (s *Service) notifyOfStanding(r *endings.Run, whole *model.Motion, n messages.Notification) error {
 	for last, told := "", 0; ; {
 		residents, err := s.Authority.ResidentsToNotify(r.Tx, whole, model.RemindResult, false, last, toldAtOnce)
 		if err != nil {
@@ -153,7 +161,7 @@ func (s *Service) announceStanding(r *endings.Run, whole, m *model.Motion) error
 }
 
 // MarkNoticeTitle returns the title of a notice as residents read it: after a mark, if it is about a vote whose
-// decision has ended. The published text stays as it is.
+// decision does not stand. The published text stays as it is.
 func (s *Service) MarkNoticeTitle(ctx context.Context, n *model.Notice) (string, error) {
 	if n.AboutType != "motion" {
 		return n.Title, nil
@@ -169,10 +177,10 @@ func (s *Service) MarkNoticeTitle(ctx context.Context, n *model.Notice) (string,
 }
 
 func markTitle(title string, m *model.Motion) string {
-	if m.Ended() == "" {
+	if m.Caveat() == "" {
 		return title
 	}
-	return "【表决" + m.Ended().Words() + "】" + title
+	return "【表决" + m.Caveat().Words() + "】" + title
 }
 
 // MarkNoticeTitles applies MarkNoticeTitle to a page of notices.
@@ -221,15 +229,15 @@ func (s *Service) checkAnnulments(db *gorm.DB, m *model.Motion) error {
 	return nil
 }
 
-// markEnded returns a tally that says what has ended its decisions. The signed tally is shared, so it is copied.
-func markEnded(signed *count.Tally, m *model.Motion) *count.Tally {
-	if m == nil || m.Ended() == "" {
+// addCaveats returns a tally that says why its decisions do not stand. The signed tally is shared, so it is copied.
+func addCaveats(signed *count.Tally, m *model.Motion) *count.Tally {
+	if m == nil || m.Caveat() == "" {
 		return signed
 	}
 	t := *signed
 	t.Ended, t.Next, t.Motions = m, "", slices.Clone(t.Motions)
 	for i, q := range t.Motions {
-		t.Motions[i] = markEnded(q, m.FindMotion(q.MotionID))
+		t.Motions[i] = addCaveats(q, m.FindMotion(q.MotionID))
 	}
 	return &t
 }

@@ -57,12 +57,16 @@ const (
 // HasEnded reports whether the decision was annulled or replaced.
 func (v Verdict) HasEnded() bool { return v == VerdictAnnulled || v == VerdictReplaced }
 
-// EndedText says so on a paper; it is empty for any other verdict.
-func (v Verdict) EndedText() string {
-	if !v.HasEnded() {
-		return ""
+// CaveatText says on the paper of a scheme or lift plan that its vote has ended or is undetermined; else it is empty.
+func (v Verdict) CaveatText() string {
+	const subject = "对本版方案的业主表决"
+	switch {
+	case v.HasEnded():
+		return subject + model.Ended(v).Words()
+	case v == VerdictUndetermined:
+		return subject + "结果待定"
 	}
-	return "对本版方案的业主表决" + model.Ended(v).Words()
+	return ""
 }
 
 // VerdictOf is the verdict of a motion that is at a stage and, when sealed, has
@@ -88,15 +92,24 @@ func VerdictOf(stage model.Stage, outcome vote.Outcome) Verdict {
 // Among options, the version that a ref names has passed only as the winner.
 func OutcomeOf(tx *gorm.DB, key *evidence.Key, motionID string,
 	ref *model.OptionRef) (model.Stage, vote.Outcome, error) {
+	d, err := ReadDecision(tx, key, motionID)
+	if d.Motion == nil {
+		return model.StageDraft, "", err
+	}
+	return d.Motion.Stage, d.OutcomeFor(ref), err
+}
+
+// ReadDecision returns a motion or a question with its decision. The motion of a deleted draft is nil.
+func ReadDecision(tx *gorm.DB, key *evidence.Key, motionID string) (Decided, error) {
 	m, err := motion.Read(tx, motionID)
 	switch {
 	case errors.Is(err, fault.ErrNotFound):
-		return model.StageDraft, "", nil
+		return Decided{}, nil
 	case err != nil:
-		return "", "", err
+		return Decided{}, err
 	}
 	d, err := DecisionOf(tx, key, m)
-	return m.Stage, d.OutcomeFor(ref), err
+	return Decided{m, d}, err
 }
 
 const sealedForHome = `SELECT m.* FROM motions m JOIN properties p ON p.id = ?

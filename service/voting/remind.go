@@ -1,6 +1,7 @@
 package voting
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -209,13 +210,11 @@ func (s *Service) notificationOf(tx *gorm.DB, m *model.Motion,
 	if err != nil {
 		return n, err
 	}
-	words := outcomeWords[t.Result.Outcome]
-	if m.Ended() == model.Annulled {
-		words = m.Ended().Words()
-	}
+	verdict := m.Verdict(t.Result.Outcome)
+	words := cmp.Or(outcomeWords[verdict], m.Caveat().Words())
 	n.Fields["result"] = words
 	n.PushText = "投票有结果了，" + words
-	if t.Result.Outcome == vote.Undetermined {
+	if verdict == vote.Undetermined {
 		n.PushText = "投票截止了，结果" + words
 	}
 	n.Text = n.PushText + "：" + m.Title + "\n结果会公告；您可以用回执核对自己的票。"

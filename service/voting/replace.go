@@ -139,7 +139,7 @@ func (s *Service) planReplacement(tx *gorm.DB, q *model.Motion) (request endings
 	if err != nil {
 		return request, err
 	}
-	passed := d.OutcomeFor(nil) == vote.Passed || d.Outcome == OutcomeReplaced
+	passed := d.OutcomeFor(nil) == vote.Passed || d.IsSuspendedFor(nil) || d.Outcome == OutcomeReplaced
 	at := slices.IndexFunc(old.Ends.Replacements, func(r model.Replacement) bool { return r.ByID == q.ID })
 	switch request.SubjectID = old.ID; {
 	case passed && at < 0:

@@ -122,7 +122,7 @@ func (s *Service) signLot(tx *gorm.DB, of *model.Motion, drawn count.Lot) (strin
 		return "", err
 	}
 	t, now := r.signedTally().Find(of.ID), s.Now()
-	if t == nil || t.Next != count.DrawLot || of.Annulment() != nil {
+	if t == nil || t.Next != count.DrawLot || of.Caveat() != "" {
 		return "", ErrNoLot
 	}
 	if drawn.DrawnOn < quantity.DateOf(r.Motion.SealedAt) || drawn.DrawnOn > quantity.DateOf(now) {
@@ -217,7 +217,7 @@ func (s *Service) planRunOff(db *gorm.DB, of *model.Motion) (Draft, error) {
 		return Draft{}, ErrResultBroken
 	}
 	t := r.signedTally().Find(of.ID)
-	if t.Next != count.HoldRunOff || of.Annulment() != nil {
+	if t.Next != count.HoldRunOff || of.Caveat() != "" {
 		return Draft{}, ErrNoRunOff
 	}
 	codes, terms := t.Seating().RunOff(of.Method, of.Contest.Terms())

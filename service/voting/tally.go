@@ -74,7 +74,7 @@ func (s *Service) loadTally(request context.Context, id string) (*count.Tally, e
 	if err != nil {
 		return nil, err
 	}
-	if t, err = s.addDoubts(ctx, markEnded(t, m), m); err != nil {
+	if t, err = s.addDoubts(ctx, addCaveats(t, m), m); err != nil {
 		return nil, err
 	}
 	s.Tallies.Put(id, t, ticket, m.OpensAt, m.ClosesAt, m.CountUntil) // the status changes then

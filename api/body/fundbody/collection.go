@@ -40,14 +40,15 @@ type CollectionHead struct {
 	PayTo      *AccountBody          `json:"pay_to,omitempty" doc:"the account of the estate's ledger"`
 	EndedAt    *time.Time            `json:"ended_at,omitempty"`
 	EndReason  string                `json:"end_reason,omitempty"`
-	Paused     bool                  `json:"paused,omitempty" doc:"the project was stopped; nobody is asked to pay for now"`
+	Paused     bool                  `json:"paused,omitempty" doc:"nobody is asked to pay for now"`
+	ByVote     bool                  `json:"paused_by_vote,omitempty" doc:"the scheme's vote is annulled or challenged; else the project was stopped"`
 }
 
 // NewCollectionHead shows a collection without its figures.
 func NewCollectionHead(v *collection.View) CollectionHead {
 	return CollectionHead{
 		ID: v.ID, EstateID: v.EstateID, Status: v.Stage, BasisWords: v.DescribeBasis(), PayTo: AccountOf(v.PayTo),
-		EndedAt: v.EndedAt, EndReason: v.EndReason, Paused: v.IsPaused(),
+		EndedAt: v.EndedAt, EndReason: v.EndReason, Paused: v.IsPaused(), ByVote: v.IsPausedByVote(),
 		CollectionTerms: CollectionTerms{
 			Scope: CollectionScope{Type: v.ScopeType, ID: v.ScopeID, Label: v.ScopeLabel}, Title: v.Title, Basis: v.Basis,
 			Amount: v.Amount, DueOn: v.DueOn, Target: v.Target, WithAccessories: v.WithAccessories,

@@ -44,7 +44,7 @@ type SettledLineBody struct {
 	Requested  quantity.Fen  `json:"requested_fen" doc:"of the balance; owed only once the home accepts it"`
 	AcceptedOn quantity.Date `json:"accepted_on,omitempty" format:"date"`
 	DeclinedOn quantity.Date `json:"declined_on,omitempty" format:"date" doc:"the home can still accept"`
-	IsPaused   bool          `json:"paused,omitempty" doc:"the balance is not asked for: the settlement is outdated, or the home has to sign again"`
+	IsPaused   bool          `json:"paused,omitempty" doc:"the balance is not asked for: the settlement is outdated, the lift is suspended, or the home has to sign again"`
 }
 
 // SettledLine shows a party's line.

@@ -51,13 +51,14 @@ func LiftSignature(s *model.LiftSignature) LiftSignatureBody {
 
 // LiftStateBody is how far the agreement on a version has come.
 type LiftStateBody struct {
-	Version int            `json:"version"`
-	Verdict voting.Verdict `json:"verdict" enum:"@verdict" doc:"of the owners' vote on this version"`
-	Formed  bool           `json:"formed" doc:"all who pay have signed"`
-	InForce bool           `json:"in_force" doc:"and the vote has passed it, and whoever's own part is occupied consents; while homes are joining, that of the earlier version"`
-	Paying  int            `json:"paying"`
-	Signed  int            `json:"signed" doc:"of those who pay"`
-	Waiting int            `json:"waiting" doc:"papers that are still to be compared"`
+	Version   int            `json:"version"`
+	Verdict   voting.Verdict `json:"verdict" enum:"@verdict" doc:"of the owners' vote on this version"`
+	Suspended bool           `json:"suspended,omitempty" doc:"the vote is challenged: no signature is taken, no money asked for"`
+	Formed    bool           `json:"formed" doc:"all who pay have signed"`
+	InForce   bool           `json:"in_force" doc:"and the vote has passed it, and whoever's own part is occupied consents; while homes are joining, that of the earlier version"`
+	Paying    int            `json:"paying"`
+	Signed    int            `json:"signed" doc:"of those who pay"`
+	Waiting   int            `json:"waiting" doc:"papers that are still to be compared"`
 
 	InForceVersion int    `json:"in_force_version,omitempty"`
 	Joining        bool   `json:"joining,omitempty" doc:"homes are joining later, and that can still be cancelled"`
@@ -84,8 +85,9 @@ func LiftState(s *lifts.State) LiftStateBody {
 	b := LiftStateBody{
 		Version: s.Plan.As.Version, Verdict: s.Verdict, Formed: s.Formed(), Waiting: s.Waiting, Signed: s.CountSigned(),
 		Homes: make([]LiftHomeStateBody, 0, len(s.Homes)), Joining: s.CanCancelJoining(), Note: s.Note(),
+		Suspended: s.IsSuspended(),
 	}
-	if binding := s.Binding(); binding != nil {
+	if binding := s.Binding(); binding != nil && !b.Suspended {
 		b.InForce, b.InForceVersion = true, binding.Plan.As.Version
 	}
 	if s.Rival != nil {

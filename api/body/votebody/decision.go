@@ -14,6 +14,8 @@ type DecisionEnd struct {
 	ReplacedBy string               `json:"replaced_by,omitempty" doc:"the motion that passed in its place"`
 	Ended      model.Ended          `json:"ended,omitempty" enum:"@decision_ended"`
 	EndedText  string               `json:"ended_text,omitempty" doc:"to be shown before the outcome"`
+	Caveat     model.Caveat         `json:"caveat,omitempty" enum:"@caveat" doc:"the outcome stands only without one"`
+	CaveatText string               `json:"caveat_text,omitempty"`
 }
 
 // Annulment is the signed record that gongdi verify --annulment checks.
@@ -28,12 +30,14 @@ type Annulment struct {
 	Signature  string        `json:"signature"`
 }
 
-// endOf shapes what has ended a motion's decision; the motion may be nil.
+// endOf says whether a motion's decision stands; the motion may be nil.
 func endOf(m *model.Motion) (end DecisionEnd) {
 	if m == nil {
 		return end
 	}
 	end.Ended, end.EndedText = m.Ended(), m.EndedText()
+	end.Caveat = m.Caveat()
+	end.CaveatText = m.CaveatText()
 	if a := m.Annulment(); a != nil {
 		a.RecordedAt = api.Time(a.RecordedAt)
 		end.Annulled = api.Some(Annulment(*a))

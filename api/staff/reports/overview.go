@@ -89,6 +89,7 @@ type funnelBody struct {
 	Part     votebody.Count            `json:"participating"`
 	Agree    api.Maybe[votebody.Count] `json:"agree" doc:"null before the seal; of an assembly, on its least agreed question"`
 	Ended    model.Ended               `json:"ended,omitempty" enum:"@decision_ended"`
+	Caveat   model.Caveat              `json:"caveat,omitempty" enum:"@caveat"`
 	Outcome  *string                   `json:"outcome" nullable:"true" enum:"@outcome" doc:"null before the seal"`
 	Quorum   votebody.Count            `json:"missing_for_quorum"`
 	ToPass   api.Maybe[votebody.Count] `json:"missing_to_pass" doc:"null before the seal"`
@@ -203,7 +204,7 @@ func funnelOf(f *reporting.Funnel) funnelBody {
 		Estate: f.Estate, Status: f.Status, ClosesAt: f.ClosesAt,
 		Roll: votebody.CountOf(f.Roll), Reached: votebody.CountOf(f.Reached), Part: votebody.CountOf(f.Part),
 		Agree:  maybeCount(f.Agree),
-		Quorum: votebody.CountOf(f.Quorum), ToPass: maybeCount(f.ToPass), Ended: f.Ended,
+		Quorum: votebody.CountOf(f.Quorum), ToPass: maybeCount(f.ToPass), Ended: f.Ended, Caveat: f.Caveat,
 	}
 	if f.Outcome != "" {
 		b.Outcome = &f.Outcome

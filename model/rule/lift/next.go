@@ -60,7 +60,7 @@ func (f *Facts) findCheck() (*way.Step, Check) {
 		return f.onPage("check_withdrawal", "复核方案撤回", detail, button), f.Withdrawal
 	case isOpen && len(f.Revision) > 0:
 		return f.onPage("check_revision", "复核方案修改", detail, button), f.Revision
-	case isOpen && f.RivalID == "" && len(f.Signatures) > 0:
+	case isOpen && f.RivalID == "" && !f.Vote.IsChallenged && len(f.Signatures) > 0:
 		return f.onPage("check_signatures", "复核签字", detail, button), f.Signatures
 	case len(m.Account) > 0:
 		return f.inLedger("check_account", "复核收款账户", detail, button), m.Account

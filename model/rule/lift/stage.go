@@ -92,7 +92,7 @@ func (f *Facts) standing() int {
 		return -2
 	case f.RivalID != "":
 		return -1
-	case f.Vote.State == way.Passed:
+	case f.Vote.State == way.Passed, f.Vote.State == way.Undetermined && f.Vote.IsChallenged:
 		return 3
 	case f.Vote.IsRunning():
 		return 2
@@ -139,9 +139,12 @@ func (f *Facts) listOmissions() []Omission {
 	add := func(stage Stage, code, message string) {
 		all = append(all, Omission{Code: code, Message: message, Stage: stage})
 	}
-	if f.Vote.State != way.Passed {
+	switch {
+	case f.Vote.State == way.Undetermined:
+		add(Voting, "vote", "业主表决结果待定")
+	case f.Vote.State != way.Passed:
 		add(Voting, "vote", "现行版本没有经业主表决通过")
-	} else if !f.Vote.ResultPosted {
+	case !f.Vote.ResultPosted:
 		add(Voting, "post_result", "表决结果没有公示")
 	}
 	if n := len(f.Agreement.Missing); n > 0 {

@@ -171,7 +171,7 @@ func (s *Service) PublishCollection(ctx context.Context, caller model.Caller, of
 		}
 		now := s.Now()
 		c.Stage, c.PublishedAt = model.CollectionOpen, &now
-		if err := tx.Save(c).Error; err != nil {
+		if err := saveOpened(tx, c); err != nil {
 			return err
 		}
 		return s.notifyAsked(tx, c, homes, "小区开始筹资了")
@@ -251,7 +251,7 @@ func (s *Service) ReopenCollection(ctx context.Context, caller model.Caller, of 
 			return ErrCollectionStays
 		}
 		c.Stage, c.EndedAt, c.EndReason = model.CollectionOpen, nil, ""
-		if err := tx.Save(c).Error; err != nil {
+		if err := saveOpened(tx, c); err != nil {
 			return err
 		}
 		if homes, _, err = dues.ListAskedHomes(tx, c); err != nil { // the remainder is no claim any more

@@ -27,6 +27,8 @@ func (s *Service) notifyAsked(tx *gorm.DB, c *model.Collection, homes []dues.Ask
 			return "不用出" + describeOverpayment(h)
 		case h.Unpaid() == 0:
 			return fmt.Sprintf("应出%s元，已经交齐", h.Asked) + describeOverpayment(h)
+		case c.IsPausedByVote():
+			return "先不用交：改造方案的投票结果现在不算数，等社区通知"
 		case c.IsPaused():
 			return "先不用交，等社区通知"
 		case c.DueOn < quantity.DateOf(s.Now()):

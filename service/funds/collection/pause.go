@@ -24,40 +24,53 @@ func (s *Service) PauseCollections() endings.Consequence {
 }
 
 func (s *Service) followStop(r *endings.Run) error {
-	if err := s.LockLedger(r.Tx, model.Purpose{Type: model.ForEstate, ID: r.EstateID}); err != nil {
-		return err
-	}
-	all, err := dues.ListPublished(r.Tx, r.EstateID)
+	running, err := s.lockRunning(r.Tx, r.EstateID)
 	if err != nil {
 		return err
 	}
+	return s.setPauses(r, running, r.ID, r.Status != model.EndingReverted)
+}
+
+// lockRunning locks an estate's ledger and returns its running collections.
+func (s *Service) lockRunning(tx *gorm.DB, estateID string) ([]model.Collection, error) {
+	if err := s.LockLedger(tx, model.Purpose{Type: model.ForEstate, ID: estateID}); err != nil {
+		return nil, err
+	}
+	all, err := dues.ListPublished(tx, estateID)
+	return slices.DeleteFunc(all, func(c model.Collection) bool { return c.Stage != model.CollectionOpen }), err
+}
+
+// listOtherCauses returns the causes of a collection's pause, except one.
+func listOtherCauses(c *model.Collection, cause string) []string {
+	return slices.DeleteFunc(strings.Fields(c.PausedBy), func(other string) bool { return other == cause })
+}
+
+// setPauses adds a cause to the pauses of some collections, or removes it.
+func (s *Service) setPauses(r *endings.Run, all []model.Collection, cause string, pauses bool) error {
 	for i := range all {
 		c := &all[i]
-		if c.Stage != model.CollectionOpen {
-			continue
-		}
-		stops := slices.DeleteFunc(strings.Fields(c.PausedBy), func(id string) bool { return id == r.ID })
+		causes := listOtherCauses(c, cause)
 		switch {
-		case r.Status != model.EndingReverted:
-			stops = append(stops, r.ID)
+		case pauses:
+			causes = append(causes, cause)
 			r.Describe("筹资“%s”暂停催缴，列入今日待办，待决定结束还是继续", c.Title)
-		case c.IsPaused() && len(stops) == 0:
+		case c.IsPaused() && len(causes) == 0:
 			r.Describe("筹资“%s”继续进行", c.Title)
 		}
-		if err := s.storePause(r.Tx, c, stops); err != nil {
+		if err := s.storePause(r.Tx, c, causes); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-// ContinueCollection lets a paused collection go on although the project stays stopped.
+// ContinueCollection lets a paused collection go on although the cause of its pause remains.
 func (s *Service) ContinueCollection(ctx context.Context, caller model.Caller, of *model.Collection,
 	reason string) error {
 	if strings.TrimSpace(reason) == "" {
 		return fault.InvalidField("body.reason", "请写明原因")
 	}
-	note := "项目终止后继续筹资：" + reason
+	note := "暂停后继续筹资：" + reason
 	return s.changeCollection(ctx, caller, of, "restore", note, func(tx *gorm.DB, c *model.Collection) error {
 		if !c.IsPaused() {
 			return ErrNotPaused
@@ -66,10 +79,10 @@ func (s *Service) ContinueCollection(ctx context.Context, caller model.Caller, o
 	})
 }
 
-// storePause stores the stops that pause a collection. Who has yet to pay is told when the pause begins or ends.
-func (s *Service) storePause(tx *gorm.DB, c *model.Collection, stops []string) error {
+// storePause stores why a collection is paused. Who has yet to pay is told when the pause begins or ends.
+func (s *Service) storePause(tx *gorm.DB, c *model.Collection, causes []string) error {
 	wasPaused := c.IsPaused()
-	c.PausedBy = strings.Join(stops, " ")
+	c.PausedBy = strings.Join(causes, " ")
 	if err := tx.Exec("UPDATE collections SET paused_by = ? WHERE id = ?", c.PausedBy, c.ID).Error; err != nil {
 		return fmt.Errorf("store the pause of collection %s: %w", c.ID, err)
 	}

@@ -30,7 +30,7 @@ type OwnAmount struct {
 	DueOn        quantity.Date         `json:"due_on" format:"date"`
 	Asked        quantity.Fen          `json:"asked_fen"`
 	Answered     bool                  `json:"answered" doc:"the home has promised or paid something"`
-	Paused       bool                  `json:"paused,omitempty" doc:"the project was stopped; nobody is asked to pay for now"`
+	Paused       bool                  `json:"paused,omitempty" doc:"nobody is asked to pay for now"`
 	Claim        quantity.Fen          `json:"refund_claim_fen,omitempty" doc:"what is to go back to the home"`
 	MayClaim     bool                  `json:"-"`
 }

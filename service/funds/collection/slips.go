@@ -9,10 +9,15 @@ import (
 	"gongdi/service/funds"
 )
 
+var errSlipsPaused = fault.New(fault.Conflict, "collection_paused", "改造方案的表决已撤销或结果待定，继续筹资以后才能打印交款通知单")
+
 // ListSlips returns the payment slips of a view's homes, and logs the export. An exempt home gets none.
 func (s *Service) ListSlips(ctx context.Context, caller model.Caller, v *View) (*document.Slips, error) {
 	if v.Stage != model.CollectionOpen {
 		return nil, funds.ErrCollectionNotOpen
+	}
+	if v.IsPausedByVote() {
+		return nil, errSlipsPaused
 	}
 	from, err := s.NewProvenance(s.DB.Read(ctx), caller)
 	if err != nil {

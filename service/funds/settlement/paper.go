@@ -25,7 +25,7 @@ func (s *Service) SettlementPaper(ctx context.Context, caller model.Caller,
 		Unit: plan.UnitLabel, Number: row.Number, Reason: row.Reason, Result: row.Result, Unpaid: row.Basis.Unpaid,
 		Version: row.PlanVersion, ComputedAt: row.ComputedAt, ConfirmedAt: row.ConfirmedAt,
 		ComputedBy: names[row.ComputedBy], ConfirmedBy: names[row.ConfirmedBy],
-		InEffect: a.Current() != nil && a.Current().ID == row.ID,
+		InEffect: a.Current() != nil && a.Current().ID == row.ID, IsSuspended: a.IsSuspended(),
 	}
 	for i := range lines.Homes {
 		h := &lines.Homes[i]

@@ -151,7 +151,7 @@ func (s *Service) ConfirmSettlement(ctx context.Context, caller model.Caller, of
 		}
 		for i := range a.Confirmed.Homes {
 			line := &a.Confirmed.Homes[i]
-			if err := s.NotifyOfBalance(tx, a, line, "电梯的账算好了，"+describeBalance(line)); err != nil {
+			if err := s.NotifyOfBalance(tx, a, line, "电梯的账算好了，"+describeBalance(a, line)); err != nil {
 				return nil, err
 			}
 		}
@@ -188,8 +188,10 @@ func (s *Service) replaceSettlement(tx *gorm.DB, a *funds.LiftAccount, row *mode
 	return carryTopUps(tx, a, a.Describe(*row))
 }
 
-func describeBalance(line *funds.SettledLine) string {
+func describeBalance(a *funds.LiftAccount, line *funds.SettledLine) string {
 	switch balance := line.Balance(); {
+	case line.IsPaused && a.IsSuspended():
+		return "投票结果还定不下来，现在不用交钱"
 	case line.IsPaused:
 		return "您家没有重新签字，现在不用交钱"
 	case balance < 0:

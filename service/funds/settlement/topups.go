@@ -128,6 +128,8 @@ func (s *Service) insertTopUp(tx *gorm.DB, a *funds.LiftAccount, line *funds.Set
 	switch {
 	case a.Confirmed.Outdated:
 		return false, ErrOutdated
+	case a.IsSuspended():
+		return false, lifts.ErrSuspended
 	case in.SettlementID != a.Confirmed.ID, in.Part != line.Part, in.Declines && line.Requested() == 0:
 		return false, ErrTopUpChanged
 	case line.Requested() == 0, in.Declines && line.Refusal != nil:

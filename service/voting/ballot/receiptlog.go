@@ -277,6 +277,9 @@ func (s *Service) detachFromReceipt(tx *gorm.DB, caller model.Caller, m *model.M
 			}
 			versions = append(versions, b)
 		}
+		if err := s.retractRevived(tx, caller.ID, row); err != nil {
+			return err
+		}
 	}
 	return nil
 }

@@ -17,7 +17,7 @@ import (
 var ErrNothingToRetract = fault.New(fault.Conflict, "nothing_to_retract", "没有可以撤回的纸质票录入")
 
 // RetractPaper takes back a paper that was entered for the wrong voter, for a reason
-// (录错撤回): what it displaced stands again. Of several, the one that waits for
+// (录错撤回): what it displaced stands again, unless that was struck. Of several, the one that waits for
 // its check goes first, then one that differs from the phone. Where papers are
 // checked twice, whoever entered it does not take it back alone.
 //
@@ -74,6 +74,9 @@ func (s *Service) retractEntries(tx *gorm.DB, caller model.Caller, m *lockedMoti
 		if same, err = s.samePaper(entry, paper); err != nil {
 			return err
 		}
+	}
+	if err := s.retractRevived(tx, caller.ID, row); err != nil {
+		return err
 	}
 	text := "社区录错了一张票，已经撤回，请看您家的票还在不在\n您自己投过的照算。"
 	if m.StatusAt(m.now) == model.StatusOpen {

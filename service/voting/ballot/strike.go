@@ -1,14 +1,20 @@
 package ballot
 
 import (
+	"fmt"
 	"slices"
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/fault"
 	"gongdi/model"
 	"gongdi/model/rule/vote"
 	"gongdi/service/voting/motion"
 )
+
+// ErrRevivesStruck refuses to remove a paper if a struck ballot, which cannot be retracted, would count in its place.
+var ErrRevivesStruck = fault.New(fault.Conflict, "revives_struck_ballot",
+	"这样会让本户已经作废的票重新计入；请把现在这张票改录为无效票，或者登记业主否认后作废")
 
 // StrikePlan is how some versions of a voter's ballot leave the count. With neither, they no longer count anyway.
 type StrikePlan struct {
@@ -16,7 +22,8 @@ type StrikePlan struct {
 	MustVoid bool  // one stands that the ledger does not let go
 }
 
-// PlanStrike asks a voter's ledger what striking some versions takes. It changes nothing.
+// PlanStrike asks a voter's ledger what striking some versions takes. The plan also covers versions that were struck
+// earlier and would count in their place. It changes nothing.
 func (s *Service) PlanStrike(tx *gorm.DB, motionID, voterID string, ballotIDs []string) (StrikePlan, error) {
 	var plan StrikePlan
 	versions, err := readBallots(tx, motionID, voterID)
@@ -27,6 +34,11 @@ func (s *Service) PlanStrike(tx *gorm.DB, motionID, voterID string, ballotIDs []
 	if err != nil {
 		return plan, err
 	}
+	earlier, err := s.listStruckEarlier(tx, motionID, versions)
+	if err != nil {
+		return plan, err
+	}
+	struck = append(struck, earlier...)
 	ledger := replayVersions(versions)
 	for {
 		i := slices.IndexFunc(struck, ledger.Retractable)
@@ -38,10 +50,46 @@ func (s *Service) PlanStrike(tx *gorm.DB, motionID, voterID string, ballotIDs []
 	}
 	standing := []vote.Entry{ledger.Current(), ledger.Unconfirmed(), ledger.OpenConflict()}
 	if dispute := ledger.OpenDispute(); dispute.Version > 0 { // withdrawing it would bring back what it disputes
-		standing = append(standing, replayVersions(versions[:dispute.Version-1]).Current())
+		ledger.Apply(vote.Entry{Kind: vote.Withdraw, Confirms: dispute.Version})
+		standing = append(standing, ledger.Current())
 	}
 	plan.MustVoid = slices.ContainsFunc(standing, func(e vote.Entry) bool { return slices.Contains(struck, e.Version) })
 	return plan, nil
+}
+
+// listStruckEarlier returns those of a voter's versions that decided doubts have struck. A paper that was entered
+// after the decision is a new one, even if it says the same.
+func (s *Service) listStruckEarlier(tx *gorm.DB, motionID string, versions []model.Ballot) ([]int, error) {
+	const query = "SELECT acts, decided_at FROM doubts WHERE motion_id = ? AND status = 'struck'"
+	var doubts []model.Doubt
+	if err := tx.Raw(query, motionID).Scan(&doubts).Error; err != nil {
+		return nil, fmt.Errorf("read the struck ballots of motion %s: %w", motionID, err)
+	}
+	var all []int
+	for _, d := range doubts {
+		known := slices.DeleteFunc(slices.Clone(versions), func(b model.Ballot) bool {
+			return !b.CastAt.Before(*d.DecidedAt) && !slices.Contains(d.ListActIDs(), b.ID)
+		})
+		struck, err := s.listStruckVersions(known, d.ListActIDs())
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, struck...)
+	}
+	return all, nil
+}
+
+// retractRevived retracts the struck papers that count again because a later paper has left the ledger. The ledger
+// cannot retract them sooner, and its rules are part of the signed evidence.
+func (s *Service) retractRevived(tx *gorm.DB, staffID string, row *model.RollVoter) error {
+	plan, err := s.PlanStrike(tx, row.MotionID, row.ID, nil)
+	if err != nil {
+		return err
+	}
+	if plan.MustVoid {
+		return ErrRevivesStruck
+	}
+	return s.RetractStruck(tx, staffID, row, plan, "这张票先前已经查实作废")
 }
 
 // listStruckVersions returns the named versions and other entries of the same papers, the latest first.

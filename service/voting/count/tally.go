@@ -49,7 +49,7 @@ type Tally struct {
 	Papers *evidence.Papers `json:",omitempty"`
 	// Altered says that the stored ballots differ from the signed result, which is then given without breakdowns.
 	Altered bool `json:",omitempty"`
-	// Ended is the motion, if a decision of it was annulled or replaced.
+	// Ended is the motion, if a decision of it has a caveat.
 	Ended *model.Motion `json:"-"`
 	// Doubts is set for a sealed vote with open or struck acts; never for one of its questions.
 	Doubts *ResultDoubts `json:"-"`

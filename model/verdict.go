@@ -1,0 +1,73 @@
+package model
+
+import (
+	"slices"
+	"strings"
+
+	"gongdi/model/rule/vote"
+)
+
+// Caveat says why the signed outcome of a vote does not stand today. It is empty while the outcome stands.
+type Caveat string
+
+// The caveats besides those of Ended. Only an assembly can be partly challenged.
+const (
+	Challenged       Caveat = "challenged"
+	PartlyChallenged Caveat = "partly_challenged"
+)
+
+// CaveatWords are the caveats in the office's words.
+var CaveatWords = map[Caveat]string{
+	Caveat(Annulled): Annulled.Words(), Caveat(Replaced): Replaced.Words(), Caveat(PartlyEnded): PartlyEnded.Words(),
+	Challenged: "待定", PartlyChallenged: "有议题待定",
+}
+
+// Words returns the caveat in the office's words.
+func (c Caveat) Words() string { return CaveatWords[c] }
+
+// Caveat answers whether a sealed decision stands. Every page, paper, message and demand that uses a signed outcome
+// must use this too, directly or through Verdict; test/architecture checks that.
+//
+// Choice: a challenged rejection stays a rejection, because neither annulling nor upholding it adopts anything.
+func (m *Motion) Caveat() Caveat {
+	isSuspended := func(c Challenge) bool { return m.isUndecided(c) && !c.OfRejection }
+	switch {
+	case !slices.ContainsFunc(m.Ends.Challenges, isSuspended):
+		return Caveat(m.Ended())
+	case m.IsAssembly():
+		return PartlyChallenged
+	}
+	return Challenged
+}
+
+// Verdict returns what a signed outcome amounts to today: itself, undetermined, annulled or replaced.
+func (m *Motion) Verdict(signed vote.Outcome) vote.Outcome {
+	switch caveat := m.Caveat(); caveat {
+	case Challenged, PartlyChallenged:
+		return vote.Undetermined
+	case Caveat(Annulled), Caveat(Replaced):
+		return vote.Outcome(caveat)
+	}
+	return signed
+}
+
+// CaveatText is what screens and papers say before the result: one line, or one for each question concerned.
+func (m *Motion) CaveatText() string {
+	switch m.Caveat() {
+	case Challenged:
+		return Challenged.Words() + "：封存后查实作废的票足以改变结论，等待街道撤销或维持。"
+	case PartlyChallenged:
+		return m.describeQuestions((*Motion).CaveatText)
+	}
+	return m.EndedText()
+}
+
+func (m *Motion) describeQuestions(describe func(*Motion) string) string {
+	var lines []string
+	for _, q := range m.Motions() {
+		if text := describe(q); text != "" {
+			lines = append(lines, "议题“"+q.Title+"”"+text)
+		}
+	}
+	return strings.Join(lines, "\n")
+}

@@ -1,0 +1,119 @@
+package collection
+
+import (
+	"context"
+	"fmt"
+	"strings"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/store"
+	"gongdi/model"
+	"gongdi/service/endings"
+	"gongdi/service/schemes"
+	"gongdi/service/voting"
+)
+
+// FollowCaveat implements voting.CaveatHook. When an adopted scheme's vote is annulled or challenged, the running
+// collections within its scope pause until a clerk decides or the decision stands again.
+func (s *Service) FollowCaveat(r *endings.Run, d voting.Decided, before model.Caveat) error {
+	m := d.Motion
+	stands := m.Caveat() == ""
+	hadEnded := before != "" && before != model.Challenged
+	if !schemes.IsOnScheme(m) || !stands && (hadEnded || !pausesCollections(d)) {
+		return nil
+	}
+	within, err := s.lockWithin(r.Tx, m)
+	if err != nil {
+		return err
+	}
+	return s.setPauses(r, within, model.PauseByVote+m.ID, !stands)
+}
+
+// pausesCollections is false for a decision that no collection rests on: a rejection, or one that was replaced.
+func pausesCollections(d voting.Decided) bool {
+	return schemes.IsOnScheme(d.Motion) && !d.WasRejected() && d.Motion.Replacement() == nil
+}
+
+// lockWithin is lockRunning for the collections within a vote's scope.
+func (s *Service) lockWithin(tx *gorm.DB, m *model.Motion) ([]model.Collection, error) {
+	running, err := s.lockRunning(tx, m.EstateID)
+	if err != nil {
+		return nil, err
+	}
+	var within []model.Collection
+	for _, c := range running {
+		covers, err := schemes.Covers(tx, m, c.EstateID, c.ScopeType, c.ScopeID)
+		if err != nil {
+			return nil, err
+		}
+		if covers {
+			within = append(within, c)
+		}
+	}
+	return within, nil
+}
+
+// saveOpened stores a collection that is published or reopened. While its scheme's vote is challenged it is paused
+// from the start. After an annulment, opening it is the clerk's decision to go on.
+func saveOpened(tx *gorm.DB, c *model.Collection) error {
+	challenged, err := schemes.ListChallenged(tx, c.EstateID)
+	if err != nil {
+		return err
+	}
+	var causes []string
+	for _, m := range challenged {
+		covers, err := schemes.Covers(tx, m, c.EstateID, c.ScopeType, c.ScopeID)
+		if err != nil {
+			return err
+		}
+		if covers {
+			causes = append(causes, model.PauseByVote+m.ID)
+		}
+	}
+	c.PausedBy = strings.Join(causes, " ")
+	return tx.Save(c).Error
+}
+
+// BackfillPauses pauses the collections that earlier releases kept running on an annulled or challenged vote.
+func (s *Service) BackfillPauses(ctx context.Context) error {
+	const query = "SELECT DISTINCT estate_id FROM collections WHERE stage = 'open'"
+	var estateIDs []string
+	if err := s.DB.Read(ctx).Raw(query).Scan(&estateIDs).Error; err != nil {
+		return fmt.Errorf("list the estates with running collections: %w", err)
+	}
+	for _, id := range estateIDs {
+		motions, err := voting.ListWithCaveats(s.DB.Read(ctx), id)
+		if err != nil {
+			return err
+		}
+		for _, m := range motions {
+			if err := store.Tx(ctx, s.DB, func(tx *gorm.DB) error { return s.backfillPause(tx, m) }); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+func (s *Service) backfillPause(tx *gorm.DB, m *model.Motion) error {
+	d, err := voting.DecisionOf(tx, s.Lifts.Key, m)
+	if err != nil || !pausesCollections(voting.Decided{Motion: m, Decision: d}) {
+		return err
+	}
+	within, err := s.lockWithin(tx, m)
+	if err != nil {
+		return err
+	}
+	cause := model.PauseByVote + m.ID
+	for i := range within {
+		c := &within[i]
+		if a := m.Annulment(); a != nil && c.PublishedAt.After(a.RecordedAt) {
+			continue
+		}
+		if err := s.storePause(tx, c, append(listOtherCauses(c, cause), cause)); err != nil {
+			return err
+		}
+	}
+	return nil
+}

@@ -1,0 +1,88 @@
+package voting
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/store"
+	"gongdi/model"
+	"gongdi/service/endings"
+	"gongdi/service/voting/motion"
+)
+
+// CaveatHook follows a motion, or a question of an assembly, whose caveat has changed.
+type CaveatHook func(r *endings.Run, d Decided, before model.Caveat) error
+
+// saveEnds changes what has ended or challenged the decisions of a locked vote, and runs the hooks.
+// It returns the questions whose caveat has changed.
+func (s *Service) saveEnds(r *endings.Run, m *model.Motion, change func(*model.DecisionEnds)) ([]*model.Motion, error) {
+	before := map[string]model.Caveat{}
+	for _, q := range m.Motions() {
+		before[q.ID] = q.Caveat()
+	}
+	change(&m.Ends)
+	if err := motion.Save(r.Tx, m); err != nil {
+		return nil, err
+	}
+	changed := slices.DeleteFunc(m.Motions(), func(q *model.Motion) bool { return q.Caveat() == before[q.ID] })
+	decided, err := decideAll(r.Tx, s.Key, changed)
+	if err != nil {
+		return nil, err
+	}
+	for _, d := range decided {
+		for _, follow := range s.CaveatHooks {
+			if err := follow(r, d, before[d.Motion.ID]); err != nil {
+				return nil, err
+			}
+		}
+	}
+	return changed, nil
+}
+
+// hasEnds is the condition that a decision of a vote was annulled, replaced or challenged.
+const hasEnds = "INSTR(decision_ends, 'motion_id') > 0"
+
+// ListWithCaveats returns those motions and questions of an estate whose signed outcome does not stand.
+func ListWithCaveats(tx *gorm.DB, estateID string) ([]*model.Motion, error) {
+	return readQuestions(tx, func(m *model.Motion) bool { return m.Caveat() != "" },
+		"SELECT * FROM motions WHERE estate_id = ? AND "+hasEnds+" ORDER BY id", estateID)
+}
+
+// BackfillCaveats marks the challenges of rejections that earlier releases stored, and refreshes the stored figures
+// of all votes with a caveat.
+func (s *Service) BackfillCaveats(ctx context.Context) error {
+	var ids []string
+	if err := s.DB.Read(ctx).Raw("SELECT id FROM motions WHERE " + hasEnds).Scan(&ids).Error; err != nil {
+		return fmt.Errorf("list the votes with caveats: %w", err)
+	}
+	for _, id := range ids {
+		err := store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
+			m, err := s.LockMotion(tx, id)
+			if err != nil {
+				return err
+			}
+			if err := s.markRejections(tx, m, m.Ends.Challenges); err != nil {
+				return err
+			}
+			return motion.Save(tx, m)
+		})
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// markRejections sets Challenge.OfRejection from a vote's signed result.
+func (s *Service) markRejections(tx *gorm.DB, m *model.Motion, challenges []model.Challenge) error {
+	decided, err := decideAll(tx, s.Key, m.Motions())
+	for i, c := range challenges {
+		challenges[i].OfRejection = slices.ContainsFunc(decided, func(d Decided) bool {
+			return d.Motion.ID == c.MotionID && d.WasRejected()
+		})
+	}
+	return err
+}
