@@ -388,6 +388,7 @@ var who = map[string]string{
 	"POST /api/v1/staff/fund-raises/{id}/check":                                       "street community",
 	"POST /api/v1/staff/fund-raises/{id}/reject":                                      "street community",
 	"POST /api/v1/staff/fund-raises/{id}/reverse":                                     "street community",
+	"POST /api/v1/staff/twin-answers":                                                 "street community",
 	"POST /api/v1/staff/bank-lists":                                                   "street community",
 	"GET /api/v1/staff/bank-lists/{id}":                                               "street community",
 	"POST /api/v1/staff/bank-lists/{id}/book":                                         "street community",

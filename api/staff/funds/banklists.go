@@ -32,6 +32,8 @@ func (h *handlers) bankLists(a *api.API) {
 		"enter rows of a bank's list as receipts; another person books them", model.KeepFunds)), h.bookBankList)
 	api.Handle(a, staff.GetRoute("/bank-candidates", fundsTag, "find the homes and pledges that can take a transfer",
 		model.KeepFunds), h.searchBankCandidates)
+	api.Handle(a, staff.PostRoute("/twin-answers", fundsTag, "say whether records that look alike are the same payment",
+		model.KeepFunds), h.answerTwins)
 }
 
 func (h *handlers) onBankList(r api.Route) api.RouteOn[*model.BankList] {
@@ -70,12 +72,14 @@ type bankRowBody struct {
 	Receipts []bankReceiptBody   `json:"receipts" doc:"entered or booked; several if it was divided"`
 	Parts    []bankCandidateBody `json:"proposed_parts" doc:"candidates whose left_fen add up to open_fen"`
 	Caution  string              `json:"caution,omitempty" doc:"why the likeliest candidate is not proposed"`
+	Twins    []bank.Twin         `json:"twins,omitempty" doc:"receipts that may be the same payment"`
 }
 
 type bankReceiptBody struct {
 	ID     string       `json:"id"`
 	Label  string       `json:"label,omitempty" doc:"of the home"`
 	Amount quantity.Fen `json:"amount_fen"`
+	SameAs string       `json:"same_as,omitempty" doc:"its reference, if a clerk has said that it is this row"`
 }
 
 type bankCandidateBody struct {
@@ -149,7 +153,7 @@ func bankRowOf(r *bank.Row) bankRowBody {
 	b := bankRowBody{
 		Sheet: r.Sheet, Row: r.Line, Status: "open", Known: r.Known, Direction: m.Direction, OnDate: m.OnDate,
 		Amount: m.Amount, Reference: m.Reference,
-		Payer: r.Payer, Words: r.Words, Open: r.OpenAmount(),
+		Payer: r.Payer, Words: r.Words, Open: r.OpenAmount(), Twins: r.Twins,
 	}
 	switch {
 	case m.Direction == model.MoneyOut:
@@ -157,6 +161,8 @@ func bankRowOf(r *bank.Row) bankRowBody {
 	case !r.Open():
 		b.Status = r.Receipts.Stage()
 		b.ReceiptID = r.Receipts[0].ID
+	case bank.HasUnanswered(r.Twins):
+		b.Caution = bank.TwinCaution
 	case len(r.Proposed) == 0:
 	case r.Proposed[0].Sure == bank.SureHigh:
 		b.Proposed = r.Proposed[0].Pledge.ID
@@ -164,7 +170,11 @@ func bankRowOf(r *bank.Row) bankRowBody {
 		b.Caution = r.Proposed[0].Caution
 	}
 	for _, v := range r.Receipts {
-		b.Receipts = append(b.Receipts, bankReceiptBody{ID: v.ID, Label: v.Label, Amount: v.Amount})
+		receipt := bankReceiptBody{ID: v.ID, Label: v.Label, Amount: v.Amount}
+		if v.IsSame {
+			receipt.SameAs = v.Reference
+		}
+		b.Receipts = append(b.Receipts, receipt)
 	}
 	for _, c := range r.Proposed {
 		b.Candidates = append(b.Candidates, newBankCandidateBody(c))

@@ -126,5 +126,9 @@ func (h *handlers) receiveForHome(ctx context.Context, c *model.Collection, in *
 	EntryRequest
 	PropertyID string `path:"property_id"`
 }) (*api.Body[voucherBody], error) {
-	return answerWithVoucher(h.Collections.ReceiveForHome(ctx, api.Caller(ctx), c, in.PropertyID, in.toEntry()))
+	v, err := h.Collections.ReceiveForHome(ctx, api.Caller(ctx), c, in.PropertyID, in.toEntry())
+	if err != nil {
+		return nil, err
+	}
+	return h.showVoucher(ctx, v, nil)
 }

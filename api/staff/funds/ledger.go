@@ -10,6 +10,7 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/funds"
+	"gongdi/service/funds/bank"
 	"gongdi/service/messages"
 )
 
@@ -74,7 +75,8 @@ type voucherBody struct {
 	Payer     *funds.PayerNames  `json:"payer,omitempty" doc:"in lists: who of a home paid, or was paid back"`
 	Details   *voucherDetails    `json:"details,omitempty" doc:"in the list of those that wait for their check"`
 
-	Warnings []funds.ExpenseWarning `json:"warnings,omitempty" doc:"of an expense that waits for its check"`
+	Warnings []funds.ExpenseWarning `json:"warnings,omitempty" doc:"of an expense that waits for its check, or a receipt with twins"`
+	Twins    []bank.Twin            `json:"twins,omitempty" doc:"receipts that may be the same payment"`
 }
 
 func voucherOf(v model.Voucher) voucherBody {
@@ -117,7 +119,11 @@ func (in *entryRequest) toEntry() funds.Entry {
 
 func (h *handlers) enterReceipt(ctx context.Context, pledge *model.Pledge,
 	in *entryRequest) (*api.Body[voucherBody], error) {
-	return answerWithVoucher(h.Funds.Receive(ctx, api.Caller(ctx), pledge, in.toEntry()))
+	v, err := h.Funds.Receive(ctx, api.Caller(ctx), pledge, in.toEntry())
+	if err != nil {
+		return nil, err
+	}
+	return h.showVoucher(ctx, v, nil)
 }
 
 func (h *handlers) enterRefund(ctx context.Context, pledge *model.Pledge,
@@ -171,7 +177,13 @@ func answerWithWarnings(v *model.Voucher, warnings []funds.ExpenseWarning, err e
 func (h *handlers) showVoucher(ctx context.Context, voucher *model.Voucher,
 	_ *PledgePath) (*api.Body[voucherBody], error) {
 	warnings, err := h.Funds.ListWarnings(ctx, voucher)
-	return answerWithWarnings(voucher, warnings, err)
+	if err != nil {
+		return nil, err
+	}
+	bodies := []voucherBody{voucherOf(*voucher)}
+	bodies[0].Warnings = warnings
+	err = h.addTwins(ctx, bodies, []model.Voucher{*voucher})
+	return api.Answer(bodies[0]), err
 }
 
 func (h *handlers) voucherFile(ctx context.Context, in *struct {
@@ -191,6 +203,9 @@ func (h *handlers) listVouchers(ctx context.Context, in *PledgePath) (*api.Body[
 		return nil, err
 	}
 	list := api.AllOf(rows, voucherOf)
+	if err := h.addTwins(ctx, list.Items, rows); err != nil {
+		return nil, err
+	}
 	err = h.addPayers(ctx, list.Items, rows)
 	return api.Answer(list), err
 }

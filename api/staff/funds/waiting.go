@@ -48,6 +48,9 @@ func (h *handlers) waitingVouchers(ctx context.Context, in *struct {
 	if err := h.addPayers(ctx, body.Items, vouchers); err != nil {
 		return nil, err
 	}
+	if err := h.addTwins(ctx, body.Items, vouchers); err != nil {
+		return nil, err
+	}
 	if in.PurposeID != "" {
 		return api.Answer(body), nil
 	}

@@ -179,6 +179,7 @@ func TestProposalsSayWhyAndHowSure(t *testing.T) {
 			p.whole += part.Amount
 		}
 		open.addPledge(p)
+		open.estates = append(open.estates, estate)
 	}
 	cash := func(fen quantity.Fen) model.PledgePart { return model.PledgePart{Source: model.Cash, Amount: fen} }
 	add("01aaaaaaaaaaaaaaaaaaaaaaa1", "3栋2单元501", "h1", "", "金园小区", cash(500))

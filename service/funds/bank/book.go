@@ -200,16 +200,20 @@ func (s *Service) holdBank(tx *gorm.DB, rows []choiceWithRow) (map[string]*model
 	for i := range found {
 		out[found[i].ID] = &found[i]
 	}
-	slices.SortFunc(ledgers, func(a, b model.Purpose) int {
+	return out, s.lockLedgers(tx, ledgers)
+}
+
+func (s *Service) lockLedgers(tx *gorm.DB, ledgers []model.Purpose) error {
+	sorted := slices.SortedFunc(slices.Values(ledgers), func(a, b model.Purpose) int {
 		return cmp.Or(cmp.Compare(a.Type, b.Type),
 			cmp.Compare(a.ID, b.ID))
 	})
-	for _, l := range slices.Compact(ledgers) {
+	for _, l := range slices.Compact(sorted) {
 		if err := s.LockLedger(tx, l); err != nil {
-			return nil, err
+			return err
 		}
 	}
-	return out, nil
+	return nil
 }
 
 // enterRow enters one row, or notes why it is refused; only what is no refusal
@@ -307,11 +311,18 @@ func (s *Service) enterPart(ctx context.Context, tx *gorm.DB, caller model.Calle
 	if err != nil {
 		return "", err
 	}
-	// Writing the movement's own row makes two clerks conflict on different Galera nodes too.
-	if err := tx.Exec("UPDATE bank_movements SET voucher_id = ? WHERE id = ?", v.ID, m.ID).Error; err != nil {
-		return "", fmt.Errorf("note the receipt of bank movement %s: %w", m.ID, err)
+	if err := noteReceipt(tx, m, v.ID); err != nil {
+		return "", err
 	}
 	return v.ID, tx.Create(&model.BankReceipt{VoucherID: v.ID, MovementID: m.ID}).Error
+}
+
+// noteReceipt writes the movement's own row, which makes two clerks conflict on different Galera nodes too.
+func noteReceipt(tx *gorm.DB, m *model.BankMovement, voucherID string) error {
+	if err := tx.Exec("UPDATE bank_movements SET voucher_id = ? WHERE id = ?", voucherID, m.ID).Error; err != nil {
+		return fmt.Errorf("note the receipt of bank movement %s: %w", m.ID, err)
+	}
+	return nil
 }
 
 // newReference returns the bank's reference, with a number if the pledge has a part of the row already.

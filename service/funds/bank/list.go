@@ -19,6 +19,7 @@ import (
 	"gongdi/model/quantity"
 	"gongdi/service/access"
 	"gongdi/service/registry"
+	"gongdi/service/registry/address"
 )
 
 const (
@@ -51,6 +52,7 @@ type Row struct {
 	Receipts Receipts    // that stand for it
 	Proposed []Candidate // of one that is open
 	Parts    []Candidate // among which it may be divided
+	Twins    []Twin      // receipts that may be the same payment
 }
 
 // OpenAmount is what can still be entered of the row.
@@ -174,8 +176,10 @@ func (s *Service) BankList(ctx context.Context, caller model.Caller, list *model
 const (
 	bankCounts = `SELECT COUNT(*) AS ` + "`rows`" +
 		`, COALESCE(SUM(r.known), 0) AS known, COALESCE(SUM(CASE WHEN m.direction = 'out' THEN 1 ELSE 0 END), 0) AS outgoing,
-COALESCE(SUM(m.amount <= (SELECT SUM(v.amount) FROM bank_receipts b JOIN vouchers v ON v.id = b.voucher_id
-WHERE b.movement_id = m.id AND ` + isStanding + `)), 0) AS entered ` + bankRowsOf
+COALESCE(SUM(m.amount <= (SELECT COALESCE(SUM(v.amount), 0) FROM bank_receipts b
+JOIN vouchers v ON v.id = b.voucher_id WHERE b.movement_id = m.id AND ` + isStanding + `)
++ (SELECT COALESCE(SUM(v.amount), 0) FROM twin_answers a JOIN vouchers v ON v.id = a.twin_id
+WHERE a.subject_id = m.id AND a.is_same AND ` + isStanding + `)), 0) AS entered ` + bankRowsOf
 	bankRowsOf   = "FROM bank_rows r JOIN bank_movements m ON m.id = r.movement_id WHERE r.list_id = ?"
 	bankRowsPage = "SELECT m.*, r.sheet, r.line, r.known " + bankRowsOf + " ORDER BY r.position LIMIT ? OFFSET ?"
 )
@@ -216,6 +220,7 @@ func (s *Service) readBankList(db *gorm.DB, caller model.Caller, list *model.Ban
 		for i, receipt := range row.Receipts {
 			if !caller.Covers(receipt.AreaCode) {
 				row.Receipts[i].Label = ""
+				row.Receipts[i].Reference = ""
 			}
 		}
 	}
@@ -238,7 +243,7 @@ func (s *Service) proposeAll(db *gorm.DB, caller model.Caller, rows []Row) error
 			open.proposeFor(&rows[i])
 		}
 	}
-	return nil
+	return s.addTwins(db, caller.AreaCode, open, rows)
 }
 
 func (o *openPledges) proposeFor(r *Row) {
@@ -322,15 +327,12 @@ func (s *Service) openIn(db *gorm.DB, area string) (*openPledges, error) {
 		access.Area(area)).Scan(&estates).Error; err != nil {
 		return nil, fmt.Errorf("list the estates of area %s: %w", area, err)
 	}
-	out := &openPledges{
-		byCode: map[string][]*openPledge{}, byDoor: map[string][]*openPledge{}, byProperty: map[string][]*openPledge{},
-		byName: map[string][]*openPledge{},
-		byLeft: map[quantity.Fen][]*openPledge{}, estateNames: map[string]string{},
-	}
+	out := newOpenPledges()
 	called := map[string]string{}
 	for _, e := range estates {
 		called[e.ID] = foldNote(e.Name)
 		out.estateNames[e.ID] = e.Name
+		out.shortNames[called[e.ID]] = address.Shorten(called[e.ID])
 	}
 	out.estates = slices.SortedFunc(maps.Values(called), func(a, b string) int { return len(b) - len(a) })
 	for i := range all {

@@ -2,8 +2,8 @@ package bank
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
-	"strings"
 
 	"gongdi/model"
 	"gongdi/model/quantity"
@@ -43,7 +43,9 @@ type Candidate struct {
 	Sure    Certainty
 	Estate  string
 	Caution string // why it is not preselected, in the office's words
-	points  int
+
+	points     int
+	isRuledOut bool // by the note
 }
 
 // openPledge is one for which money may come in.
@@ -64,7 +66,16 @@ type openPledges struct {
 	all         []*openPledge
 	estateNames map[string]string   // by id
 	estates     []string            // their folded names, the longest first
+	shortNames  map[string]string   // by folded name
 	homesOf     map[string][]string // the homes of the owners that payers and notes name
+}
+
+func newOpenPledges() *openPledges {
+	return &openPledges{
+		byCode: map[string][]*openPledge{}, byDoor: map[string][]*openPledge{}, byProperty: map[string][]*openPledge{},
+		byName: map[string][]*openPledge{}, byLeft: map[quantity.Fen][]*openPledge{},
+		estateNames: map[string]string{}, shortNames: map[string]string{},
+	}
 }
 
 // addPledge indexes a pledge. One with nothing left to pay is proposed by its code or door alone.
@@ -132,14 +143,19 @@ func (o *openPledges) proposePledges(m *model.BankMovement, payer, words string,
 	if len(found)+len(n.doors) == 0 && len(o.byLeft[m.Amount]) <= mostCandidates {
 		say(WhyAmount, o.byLeft[m.Amount])
 	}
-	text := foldNote(words)
 	out := make([]Candidate, 0, len(found))
 	for p, why := range found {
-		c := p.newCandidate(m.Amount, text, why)
+		c := p.newCandidate(m.Amount, n, why)
 		c.Estate = o.estateNames[p.EstateID]
 		if c.Caution = n.findCaution(p, why, isClear[p]); c.Caution != "" {
 			c.points -= 10
 			c.doubt()
+		}
+		if c.isRuledOut = n.rulesOut(p, why); c.isRuledOut {
+			c.points -= reasonPoints[WhyCode]
+		}
+		if c.Caution == "" && c.Sure == SureLow && m.Amount > p.whole {
+			c.Caution = fmt.Sprintf("比这一户还差的多 %s 元", m.Amount-p.whole)
 		}
 		out = append(out, c)
 	}
@@ -180,8 +196,8 @@ func (c *Candidate) doubt() {
 	}
 }
 
-func (p *openPledge) newCandidate(amount quantity.Fen, text string, why []Reason) Candidate {
-	if p.estate != "" && strings.Contains(text, p.estate) {
+func (p *openPledge) newCandidate(amount quantity.Fen, n *note, why []Reason) Candidate {
+	if slices.Contains(n.estates, p.estate) {
 		why = append(why, WhyEstate)
 	}
 	exact := slices.Contains(p.fittingAmounts(), amount)

@@ -24,6 +24,7 @@ var (
 	forAnother    = regexp.MustCompile(`[代替帮幫]|垫[付交缴资]|委托|之托|[给为].{1,16}[交缴付出转]|` +
 		`[爸妈爷奶婆哥姐弟妹叔姨舅姑]|父母|[父母]亲|岳[父母]|儿子|女儿|邻居|隔壁|对门|房东|朋友|亲戚`)
 	forSeveral = regexp.MustCompile(`(?:[两俩二三四五六几多]|(?:^|[^0-9])[2-9])[户套家]`)
+	beginsDoor = regexp.MustCompile(`^(?:小区)?\p{P}?(?:[0-9A-Z]+|[` + numerals + `]+)[-#号栋幢座单]`)
 	hanRun     = regexp.MustCompile(`\p{Han}{2,}`)
 )
 
@@ -69,6 +70,9 @@ func (o *openPledges) readNote(m *model.BankMovement, payer, words string) *note
 		}
 	}
 	text = removePayer(text, payer)
+	if len(n.estates) == 0 {
+		n.estates = o.findByShortName(text)
+	}
 	for _, name := range listPossibleNames(payer, text) {
 		n.homesNamed = append(n.homesNamed, o.homesOf[name]...)
 	}
@@ -76,6 +80,38 @@ func (o *openPledges) readNote(m *model.BankMovement, payer, words string) *note
 	n.forAnother = forAnother.MatchString(notForAnother.ReplaceAllString(text, filler))
 	n.forSeveral = forSeveral.MatchString(text)
 	return n
+}
+
+// findByShortName returns the estates that a text names without their ending. Such a name may be an ordinary word, so
+// it counts only directly before a door, and only the longest counts.
+func (o *openPledges) findByShortName(text string) (found []string) {
+	longest := len("两字")
+	for estate, short := range o.shortNames {
+		_, rest, isThere := strings.Cut(text, short)
+		switch {
+		case !isThere || len(short) < longest || !beginsDoor.MatchString(rest):
+		case len(short) > longest:
+			longest = len(short)
+			found = []string{estate}
+		default:
+			found = append(found, estate)
+		}
+	}
+	return found
+}
+
+func (n *note) namesOtherEstate(estate string) bool {
+	return len(n.estates) > 0 && !slices.Contains(n.estates, estate)
+}
+
+// rulesOut reports whether the note names another place than a candidate's. No fitting sum or name outweighs that.
+func (n *note) rulesOut(p *openPledge, reasons []Reason) bool {
+	if slices.Contains(reasons, WhyCode) {
+		return false
+	}
+	isAtDoor := p.PropertyID == "" || slices.Contains(reasons, WhyFormerHome) ||
+		slices.ContainsFunc(n.doors, func(d door) bool { return d.mayMean(p.home) })
+	return n.namesOtherEstate(p.estate) || len(n.estates) > 0 && len(n.doors) > 0 && !isAtDoor
 }
 
 // findCaution says why a candidate must not be preselected, or nothing.
@@ -94,7 +130,7 @@ func (n *note) findCaution(p *openPledge, reasons []Reason, isClear bool) string
 		return "可能是替别人交的"
 	case has(WhyCode):
 		return ""
-	case len(n.estates) > 0 && !slices.Contains(n.estates, p.estate):
+	case n.namesOtherEstate(p.estate):
 		return "附言写的是另一个小区"
 	case len(n.homesNamed) > 0 && !has(WhyNamedOwner):
 		return "附言写了别户业主的姓名"

@@ -17,6 +17,7 @@ type Receipt struct {
 	MovementID                               string // empty if it was entered by hand
 	Stage                                    model.VoucherStage
 	Amount                                   quantity.Fen
+	IsSame                                   bool // a clerk has said that it is this movement
 }
 
 // Receipts are those of one movement.
@@ -47,6 +48,9 @@ const (
 	receiptColumns  = "SELECT v.id, v.pledge_id, v.reference, v.stage, v.amount, v.area_code, p.label"
 	receiptsOfLists = receiptColumns + `, b.movement_id FROM bank_receipts b JOIN vouchers v ON v.id = b.voucher_id
 JOIN pledges p ON p.id = v.pledge_id WHERE b.movement_id IN ? AND ` + isStanding + " ORDER BY v.id"
+	receiptsByAnswer = receiptColumns + `, a.subject_id AS movement_id, a.is_same FROM twin_answers a
+JOIN vouchers v ON v.id = a.twin_id JOIN pledges p ON p.id = v.pledge_id
+WHERE a.subject_id IN ? AND a.is_same AND ` + isStanding + " ORDER BY v.id"
 	receiptsByHand = receiptColumns + ` FROM vouchers v JOIN pledges p ON p.id = v.pledge_id
 WHERE v.reference IN ? AND v.kind = 'receipt' AND ` + isStanding + `
 AND NOT EXISTS (SELECT 1 FROM bank_receipts b WHERE b.voucher_id = v.id) ORDER BY v.id`
@@ -68,7 +72,8 @@ func groupRows[T any](db *gorm.DB, query string, keys []string, keyOf func(*T) s
 	return store.GroupBy(all, keyOf), nil
 }
 
-// addReceipts finds what stands for each row: from any list that named it, or by hand under the bank's reference.
+// addReceipts finds what stands for each row: from any list that named it, by hand under the bank's reference,
+// or by a clerk's answer.
 func addReceipts(db *gorm.DB, rows []Row) error {
 	var ids, references []string
 	for i := range rows {
@@ -91,6 +96,13 @@ func addReceipts(db *gorm.DB, rows []Row) error {
 	ofLists, err := groupRows(db, receiptsOfLists, ids, func(r *Receipt) string { return r.MovementID })
 	if err != nil {
 		return err
+	}
+	byAnswer, err := groupRows(db, receiptsByAnswer, ids, func(r *Receipt) string { return r.MovementID })
+	if err != nil {
+		return err
+	}
+	for id, receipts := range byAnswer {
+		ofLists[id] = append(ofLists[id], receipts...)
 	}
 	byHand, err := groupRows(db, receiptsByHand, references, func(r *Receipt) string { return r.Reference })
 	if err != nil {

@@ -29,7 +29,7 @@ func (s *Service) SearchCandidates(ctx context.Context, caller model.Caller, wor
 	var found []Candidate
 	for _, p := range open.all {
 		isAtDoor := slices.ContainsFunc(n.doors, func(d door) bool { return d.mayMean(p.home) }) &&
-			(len(n.estates) == 0 || slices.Contains(n.estates, p.estate))
+			!n.namesOtherEstate(p.estate)
 		fit := address.None
 		if matcher, ok := matchers[p.EstateID]; ok {
 			fit = matcher.Compare(address.ReadLabel(p.Label))

@@ -72,3 +72,6 @@ func (n Name) Compare(stored Name) NameFit {
 	}
 	return SimilarName
 }
+
+// Shorten returns an estate's name without an ending such as 小区, as people write it before a door.
+func Shorten(name string) string { return commonEnding.ReplaceAllString(name, "") }

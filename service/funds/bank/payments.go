@@ -1,0 +1,163 @@
+package bank
+
+import (
+	"fmt"
+	"slices"
+
+	"gorm.io/gorm"
+
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/service/access"
+	"gongdi/service/funds"
+	"gongdi/service/registry"
+)
+
+// twinWithin is by how many days two records of one payment may be dated apart: cash can wait over a holiday.
+const twinWithin = 7
+
+// Twin is a receipt that may be the same payment as a bank's row or as another receipt.
+type Twin struct {
+	ID        string             `json:"id"`
+	Stage     model.VoucherStage `json:"status" enum:"@voucher_status"`
+	Label     string             `json:"label" doc:"the estate and the home"`
+	Amount    quantity.Fen       `json:"amount_fen"`
+	OnDate    quantity.Date      `json:"received_on" format:"date"`
+	Reference string             `json:"reference"`
+	IsOther   bool               `json:"other,omitempty" doc:"a clerk has said that it is another payment"`
+}
+
+// payment is an entered or booked receipt, with what tells it from others.
+type payment struct {
+	ID, PledgeID, PropertyID, EstateID string
+	Estate, Home, Reference            string
+	Stage                              model.VoucherStage
+	Amount                             quantity.Fen
+	OnDate                             quantity.Date
+	Name                               string // of a contributor without a home; encrypted
+
+	payers   []string // name indexes of the home's owners, the contributor, and whoever the bank names
+	listings []listing
+}
+
+// listing is a movement in one of the lists that name it.
+type listing struct{ VoucherID, MovementID, Reference, Payer, ListID string }
+
+func (p *payment) toTwin() Twin {
+	return Twin{ID: p.ID, Stage: p.Stage, Label: p.Estate + p.Home, Amount: p.Amount, OnDate: p.OnDate,
+		Reference: p.Reference}
+}
+
+// fits reports whether a receipt can be the payment of a day that some lists name. The bank has settled the question
+// where one list has both, or where each has a reference of its own.
+func (p *payment) fits(day quantity.Date, listings []listing) bool {
+	for _, a := range p.listings {
+		for _, b := range listings {
+			if a.ListID == b.ListID || namesOneMovement(a.Reference) && namesOneMovement(b.Reference) {
+				return false
+			}
+		}
+	}
+	return p.OnDate >= day.AddDays(-twinWithin) && p.OnDate <= day.AddDays(twinWithin)
+}
+
+const (
+	standingPayments = `SELECT v.id, v.pledge_id, v.property_id, v.estate_id, v.reference, v.stage, v.amount, v.on_date,
+e.name AS estate, p.label AS home, p.name FROM vouchers v CROSS JOIN pledges p ON p.id = v.pledge_id
+CROSS JOIN estates e ON e.id = v.estate_id WHERE v.area_code BETWEEN ? AND v.kind = 'receipt' AND v.source <> 'in_kind'
+AND ` + isStanding + " AND v.on_date BETWEEN ? AND ?"
+	listingColumns      = "SELECT m.id AS movement_id, m.reference, m.payer, r.list_id"
+	joinRows            = " CROSS JOIN bank_rows r ON r.movement_id = m.id WHERE "
+	listingsOfMovements = listingColumns + " FROM bank_movements m" + joinRows + "m.id IN ?"
+	answersOfSubjects   = "SELECT * FROM twin_answers WHERE subject_id IN ?"
+)
+
+// listingsOfReceipts are the three ways in which a receipt stands for a movement; see addReceipts.
+var listingsOfReceipts = []string{
+	listingColumns + ", b.voucher_id FROM bank_receipts b CROSS JOIN bank_movements m ON m.id = b.movement_id" +
+		joinRows + "b.voucher_id IN ?",
+	listingColumns + ", a.twin_id AS voucher_id FROM twin_answers a CROSS JOIN bank_movements m ON m.id = a.subject_id" +
+		joinRows + "a.is_same AND a.twin_id IN ?",
+	listingColumns + ", v.id AS voucher_id FROM vouchers v CROSS JOIN bank_movements m ON m.reference = v.reference" +
+		joinRows + "LENGTH(v.reference) >= 8 AND m.amount = v.amount AND v.id IN ?",
+}
+
+// readPayments returns the receipts of an area that are dated near some days; narrow continues the condition.
+func (s *Service) readPayments(db *gorm.DB, area string, days []quantity.Date, narrow string,
+	args ...any) ([]*payment, error) {
+	near := []any{access.Area(area), slices.Min(days).AddDays(-twinWithin), slices.Max(days).AddDays(twinWithin)}
+	var all []*payment
+	if err := db.Raw(standingPayments+narrow+" ORDER BY v.id", slices.Concat(near, args)...).Scan(&all).Error; err != nil {
+		return nil, fmt.Errorf("list the receipts of area %s: %w", area, err)
+	}
+	ids := make([]string, len(all))
+	for i, p := range all {
+		ids[i] = p.ID
+	}
+	for _, query := range listingsOfReceipts {
+		found, err := groupRows(db, query, ids, func(l *listing) string { return l.VoucherID })
+		if err != nil {
+			return nil, err
+		}
+		for _, p := range all {
+			p.listings = append(p.listings, found[p.ID]...)
+		}
+	}
+	return all, s.addPayerNames(db, all)
+}
+
+func (s *Service) addPayerNames(db *gorm.DB, all []*payment) error {
+	homes := make([]string, len(all))
+	for i, p := range all {
+		homes[i] = p.PropertyID
+	}
+	owners, err := groupRows(db, "SELECT property_id, name_index FROM owners WHERE property_id IN ?", homes,
+		func(o *model.Owner) string { return o.PropertyID })
+	if err != nil {
+		return err
+	}
+	for _, p := range all {
+		name, err := s.Vault.Reveal(funds.PledgeName, p.Name)
+		if err != nil {
+			return fmt.Errorf("read who made pledge %s: %w", p.PledgeID, err)
+		}
+		if len(p.listings) > 0 {
+			if name, err = s.Vault.Reveal(bankPayer, p.listings[0].Payer); err != nil {
+				return fmt.Errorf("read who paid: %w", err)
+			}
+		}
+		p.payers = []string{registry.NameIndex(s.Vault, name)}
+		for _, o := range owners[p.PropertyID] {
+			p.payers = append(p.payers, o.NameIndex)
+		}
+		p.payers = slices.DeleteFunc(p.payers, func(index string) bool { return index == "" })
+	}
+	return nil
+}
+
+func readListings(db *gorm.DB, movementIDs []string) (map[string][]listing, error) {
+	return groupRows(db, listingsOfMovements, movementIDs, func(l *listing) string { return l.MovementID })
+}
+
+// answers are clerks' answers, by the id of the receipt or movement that they were asked about.
+type answers map[string][]model.TwinAnswer
+
+func readAnswers(db *gorm.DB, subjectIDs []string) (answers, error) {
+	return groupRows(db, answersOfSubjects, subjectIDs, func(a *model.TwinAnswer) string { return a.SubjectID })
+}
+
+// saysOther reports whether a clerk has said that one of some records is another payment than a receipt.
+func (all answers) saysOther(twinID string, subjectIDs ...string) bool {
+	return slices.ContainsFunc(subjectIDs, func(id string) bool {
+		return slices.ContainsFunc(all[id], func(a model.TwinAnswer) bool { return a.TwinID == twinID && !a.IsSame })
+	})
+}
+
+// listRecordIDs returns the ids of a receipt and of the movements that it stands for.
+func (p *payment) listRecordIDs() []string {
+	ids := []string{p.ID}
+	for _, l := range p.listings {
+		ids = append(ids, l.MovementID)
+	}
+	return ids
+}
