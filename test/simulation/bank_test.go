@@ -107,3 +107,51 @@ func (w *world) divideTransfer() bool {
 	w.checkPot(second.pot)
 	return true
 }
+
+// enterTwice has one sum come by hand and from the bank, in either order. It counts once or twice, as the clerk answers.
+func (w *world) enterTwice() bool {
+	s := w.pickStake(func(s *stake) bool { return paysByBank(s) && s.toCome() > 200 })
+	if s == nil {
+		return false
+	}
+	fen := 50 + w.draw(s.toCome()/2-50)
+	content := w.writeBankList(fen, w.readRemitCode(s), s.home)
+	isSame := w.draw(2) == 0
+	if w.draw(2) == 0 {
+		w.enterHandFirst(s, fen, content, isSame)
+	} else {
+		w.enterBankFirst(s, fen, content, isSame)
+	}
+	again := w.uploadBankList(content).list("items")[0]
+	w.require(again.text("status") == "booked" && again["twins"] == nil, "the clerk is asked again: %v", again)
+	return true
+}
+
+func (w *world) enterHandFirst(s *stake, fen int, content []byte, isSame bool) {
+	receipt := w.book(w.enter(s, fen))
+	w.notePayment(s, fen, receipt)
+	list := w.uploadBankList(content)
+	found := list.list("items")[0]
+	w.require(found.by("twins", "id")[receipt.text("id")] != nil && found["proposed_pledge_id"] == nil, "no twin: %v", found)
+	w.must(w.street, "POST /staff/twin-answers", object{"bank_list_id": list.text("id"), "row": transferRow,
+		"twin_ids": []string{receipt.text("id")}, "same": isSame})
+	row := object{"row": transferRow, "pledge_id": s.pledge}
+	if isSame {
+		w.expectRowRefusal("receipt_known", list, row)
+	} else {
+		w.bookBankRow(list, row, []*stake{s}, []int{fen})
+	}
+}
+
+func (w *world) enterBankFirst(s *stake, fen int, content []byte, isSame bool) {
+	w.bookBankRow(w.uploadBankList(content), object{"row": transferRow, "pledge_id": s.pledge}, []*stake{s}, []int{fen})
+	receipt := w.enter(s, fen)
+	twin := receipt.by("twins", "reference")[s.payments[len(s.payments)-1].reference]
+	w.require(twin != nil, "no twin: %s", receipt)
+	w.must(w.second, "POST /staff/twin-answers",
+		object{"receipt_id": receipt.text("id"), "twin_ids": []string{twin.text("id")}, "same": isSame})
+	checked := w.try(w.second, "POST /staff/receipts/"+receipt.text("id")+"/check", nil)
+	if w.expect(refuseIf(isSame, "voucher_checked"), checked) {
+		w.notePayment(s, fen, checked)
+	}
+}

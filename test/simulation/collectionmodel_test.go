@@ -8,10 +8,27 @@ import (
 // This file is the model of a collection. Like the rest of the model it imports nothing of the program.
 
 type collection struct {
-	basis    string
-	rate     int // per home, per m² or in total
-	area     int // of all homes at the publication
-	isPaused bool
+	basis     string
+	rate      int  // per home, per m² or in total
+	area      int  // of all homes at the publication
+	isStopped bool // its project
+	pausedBy  []*vote
+}
+
+func (c collection) isPaused() bool { return c.isStopped || len(c.pausedBy) > 0 }
+
+// followCaveat pauses an estate's running collections when its scheme is annulled or challenged, until that stands again.
+func (v *vote) followCaveat(pots []*pot) {
+	before := v.followed
+	v.followed = v.caveat()
+	for _, p := range filter(pots, func(p *pot) bool { return p.estate == v.estate && p.isCollecting() }) {
+		switch {
+		case v.followed == "":
+			p.pausedBy = filter(p.pausedBy, func(other *vote) bool { return other != v })
+		case v.followed != before && v.followed != "replaced" && (before == "" || before == "challenged"):
+			p.pausedBy = append(p.pausedBy, v)
+		}
+	}
 }
 
 func isCollection(p *pot) bool    { return p.kind == "collection" }
@@ -46,8 +63,10 @@ func (s *stake) isAskedByArea() bool {
 }
 
 func (s *stake) setAmount(fen int) {
+	if s.amount > 0 { // nobody was shown the corrected area of an exempt home
+		s.area = s.home.area
+	}
 	s.amount = fen
-	s.area = s.home.area
 	s.lowerPromise(fen)
 }
 
@@ -67,7 +86,7 @@ func (s *stake) positionInCollection() position {
 	if s.stands() {
 		at.toCome = max(s.amount-s.paid(), 0)
 	}
-	if s.stands() && !s.pot.isPaused {
+	if s.stands() && !s.pot.isPaused() {
 		at.owed = max(s.promisedBy("pledge")-s.paid(), 0)
 	}
 	return at

@@ -18,6 +18,7 @@ func (w *world) collect(e *estate, basis string) {
 		"amount_fen": terms.rate, "due_on": w.today(), "target_bp": 100 * targetPercent}
 	p := w.newPot("collection", w.must(w.clerk(e), "POST /staff/collections", body).text("id"), e)
 	p.collection = terms
+	p.pausedBy = e.listChallengedSchemes()
 	exempt := homes[w.draw(len(homes))]
 	body["exemptions"] = []object{{"property_id": exempt.id, "reason": "低保"}}
 	w.must(w.clerk(e), "PUT "+p.path(), body)
@@ -126,12 +127,13 @@ func (w *world) continueCollection() bool {
 	if p == nil {
 		return false
 	}
-	if !p.isPaused && w.draw(2) == 0 {
+	if !p.isPaused() && w.draw(2) == 0 {
 		w.stopProjectOf(p.estate)
 		w.remindOf(p)
 	}
-	refusal := refuseIf(!p.isPaused, "collection_not_paused")
-	p.isPaused = false
+	refusal := refuseIf(!p.isPaused(), "collection_not_paused")
+	p.isStopped = false
+	p.pausedBy = nil
 	return w.expect(refusal, w.try(w.street, "POST "+p.path()+"/continue", object{"reason": "继续"}))
 }
 
@@ -142,7 +144,8 @@ func (w *world) endCollection() bool {
 	}
 	w.must(w.street, "POST "+p.path()+[]string{"/close", "/cancel"}[w.draw(2)], object{"reason": "结束"})
 	p.ended = true
-	p.isPaused = false
+	p.isStopped = false
+	p.pausedBy = nil
 	for _, s := range p.stakes {
 		s.lowerPromise(0)
 		s.paidAtEnd = s.paid()
@@ -164,5 +167,6 @@ func (w *world) reopenCollection() bool {
 		return false
 	}
 	p.ended = false
+	p.pausedBy = p.estate.listChallengedSchemes()
 	return true
 }

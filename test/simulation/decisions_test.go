@@ -205,7 +205,7 @@ func (w *world) stopProject() bool {
 func (w *world) stopProjectOf(e *estate) {
 	w.record(w.street, "POST "+e.project+"/stop", object{}, nil)
 	for _, p := range filter(w.pots, func(p *pot) bool { return p.estate == e && p.isCollecting() }) {
-		p.isPaused = true
+		p.isStopped = true
 		w.checkPot(p)
 	}
 	w.startProject(e)

@@ -9,9 +9,11 @@
 //
 // Each step also moves money:
 //   - lifts: shares, gifts, settlements, top-ups, joining later, struck signatures, annulled and restored votes,
-//     and giving up;
-//   - collections: pledges, exemptions, corrected amounts and areas, stopped projects, ending and reopening;
-//   - every ledger: payments, expenses and their warnings, refunds, reminders, bank lists and divided transfers.
+//     ballots struck after the seal, and giving up;
+//   - collections: pledges, exemptions, corrected amounts and areas, stopped projects, annulled and challenged
+//     schemes, ending and reopening;
+//   - every ledger: payments, expenses and their warnings, refunds, reminders, bank lists, divided transfers, and
+//     payments entered both by hand and from the bank.
 //
 // The model computes every share, debt, claim and payable refund to the fen, and takes no sum from the server.
 // The ledger, the phone, the overview and the papers must agree with it, also on who paid and who is asked to pay.
@@ -24,7 +26,7 @@
 // # What it leaves out
 //
 // It plays no concurrent requests, assemblies, rival variants, lost or replaced lift votes, housing or maintenance
-// funds, or labour. It revises a lift plan only to let a home join. It never strikes a gift or a ballot on a lift,
+// funds, or labour. It revises a lift plan only to let a home join. It never strikes a gift,
 // confirms no roll correction, and enters each home's sales in their order.
 //
 // # Running it

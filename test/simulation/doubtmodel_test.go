@@ -184,9 +184,12 @@ func (a *act) strike() {
 	}
 }
 
-// isChallenged reports whether a passed vote would have failed without the ballots struck after its seal.
+// isChallenged reports whether a vote that did not fail would have ended otherwise without the ballots struck after
+// its seal.
 func (v *vote) isChallenged() bool {
-	without := *v
+	with := *v
+	with.undetermined = false
+	without := with
 	without.roll = map[*home]*rollLine{}
 	for h, line := range v.roll {
 		without.roll[h] = line
@@ -194,5 +197,22 @@ func (v *vote) isChallenged() bool {
 			without.roll[h] = &rollLine{area: line.area}
 		}
 	}
-	return !v.isUpheld && v.hasPassed() && !without.hasPassed()
+	return !v.isUpheld && (v.hasPassed() || v.undetermined) && with.hasPassed() != without.hasPassed()
+}
+
+// caveat says why a sealed outcome does not stand.
+func (v *vote) caveat() string {
+	switch {
+	case v.annulled:
+		return "annulled"
+	case v.hasEnded():
+		return "replaced"
+	case v.isChallenged():
+		return "challenged"
+	}
+	return ""
+}
+
+func (e *estate) listChallengedSchemes() []*vote {
+	return filter(e.votes, func(v *vote) bool { return v.kind == "ordinary" && v.caveat() == "challenged" })
 }

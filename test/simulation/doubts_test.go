@@ -157,11 +157,11 @@ func (w *world) decideSomeDoubt() bool {
 	return true
 }
 
-// decide strikes a doubt's acts or lets them stand. Gifts and the ballots on a lift always stand.
+// decide strikes a doubt's acts or lets them stand. Gifts always stand.
 func (w *world) decide(d *doubt) (outcome string) {
 	a := d.latest()
 	outcome = "struck"
-	isSpared := a.stake != nil && a.stake.giver != nil || a.vote != nil && a.vote.kind == "special"
+	isSpared := a.stake != nil && a.stake.giver != nil
 	if isSpared || !a.isStruck && !a.isGone && w.draw(4) == 0 {
 		outcome = "stands"
 	}
@@ -186,6 +186,7 @@ func (w *world) decideAs(d *doubt, outcome string) {
 	decided := w.must(w.impartial, request, body)
 	w.require(decided.text("status") == outcome, "%s", decided)
 	d.decide(outcome)
+	w.followCaveats()
 	w.doubted[a.kind+" "+outcome]++
 	if v := a.vote; v != nil && v.kind != "election" && !v.hasEnded() && v.isChallenged() {
 		w.answerChallenge(v)
@@ -199,9 +200,30 @@ func (w *world) decideAs(d *doubt, outcome string) {
 func (w *world) answerChallenge(v *vote) {
 	w.doubted["decision challenged"]++
 	w.checkGates(v.estate)
-	if w.draw(2) == 0 {
-		w.record(w.street, "POST /staff/motions/"+v.id+"/uphold", object{}, nil)
-		v.isUpheld = true
+	w.checkCaveat(v)
+	if v.kind != "special" && w.draw(2) == 0 { // a lift waits for upholdLift
+		w.uphold(v)
+	}
+}
+
+func (w *world) uphold(v *vote) {
+	w.record(w.street, "POST /staff/motions/"+v.id+"/uphold", object{}, nil)
+	v.isUpheld = true
+	w.followCaveats()
+	w.checkCaveat(v)
+}
+
+func (w *world) followCaveats() {
+	for _, v := range filter(w.votes, func(v *vote) bool { return v.kind == "ordinary" }) {
+		v.followCaveat(w.pots)
+	}
+}
+
+// checkCaveat: the office and the public read the same answer to whether a decision stands.
+func (w *world) checkCaveat(v *vote) {
+	for _, path := range []string{"/staff/motions/" + v.id + "/tally", "/public/motions/" + v.id} {
+		got := w.get(w.street, path)
+		w.require(v.kind == "election" || got.text("caveat") == v.caveat(), "want the caveat %q: %s", v.caveat(), got)
 	}
 }
 

@@ -75,6 +75,7 @@ func (w *world) checkEverything() {
 	for _, v := range w.votes {
 		if !isRunning(v) {
 			w.checkBundle(v)
+			w.checkCaveat(v)
 		}
 	}
 }

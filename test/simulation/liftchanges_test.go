@@ -9,6 +9,9 @@ func (w *world) joinLater() bool {
 		return false
 	}
 	request := "POST " + p.path() + "/buy-in"
+	if p.isSuspended() {
+		return w.expect("lift_suspended", w.try(w.street, request, object{"property_ids": []string{p.outsider.id}}))
+	}
 	w.expect("joins_already", w.try(w.street, request, object{"property_ids": []string{p.shares()[0].home.id}}))
 	w.checkQuote(p)
 	w.must(w.street, request, object{"property_ids": []string{p.outsider.id}})
@@ -104,10 +107,48 @@ func (w *world) strikeTopUp() bool {
 
 func (w *world) signAgain() bool {
 	s := w.pickStake(func(s *stake) bool { return s.isShare() && !s.stands() && !s.pot.hasEnded() && s != s.pot.joiner })
+	if s != nil && s.pot.isSuspended() {
+		return w.expect("lift_suspended", w.try(w.street, "POST "+s.pot.path()+"/sheets", object{"kind": "agreement",
+			"agreement_version": s.pot.version, "accept": true, "scan_file_ids": w.uploadPaper(w.street),
+			"homes": []object{{"property_id": s.home.id, "signed_on": w.today()}}}))
+	}
 	if s != nil {
 		w.signShares(s.pot, s)
 	}
 	return s != nil
+}
+
+// strikeQuorum strikes papers of a lift's sealed vote until they would turn it.
+func (w *world) strikeQuorum() bool {
+	p := w.pickPot(func(p *pot) bool { return p.vote != nil && !p.hasEnded() && !p.isSuspended() })
+	if p == nil { // make room for a lift with a vote
+		if unvoted := w.pickPot(func(p *pot) bool { return p.isLift() && p.vote == nil && !p.ended }); unvoted != nil {
+			w.withdraw(unvoted)
+		}
+		w.agreeOnLift()
+		return false
+	}
+	for !p.isSuspended() {
+		paper := pick(w, w.acts, func(a *act) bool { return a.vote == p.vote && isDeniable(a) })
+		if paper == nil {
+			return false
+		}
+		w.deny(func(a *act) bool { return a == paper })
+		w.strikeAct(paper)
+	}
+	w.require(!w.remindOf(p), "somebody was reminded")
+	return true
+}
+
+func (w *world) upholdLift() bool {
+	if !slices.ContainsFunc(w.pots, (*pot).isSuspended) {
+		w.strikeQuorum()
+	}
+	p := w.pickPot((*pot).isSuspended)
+	if p != nil {
+		w.uphold(p.vote)
+	}
+	return p != nil
 }
 
 // annulLift annuls the vote. Half of the time the office settles at once, and asks or refunds.

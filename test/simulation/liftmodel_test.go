@@ -41,6 +41,9 @@ func (p *pot) isInForce() bool {
 		!slices.ContainsFunc(p.shares(), func(s *stake) bool { return s.amount > 0 && !s.stands() })
 }
 
+// isSuspended reports whether a lift waits for the street to annul or uphold its vote.
+func (p *pot) isSuspended() bool { return p.vote != nil && !p.hasEnded() && p.vote.isChallenged() }
+
 // unpaid are the bills that the last settlement reserves, outdated or not.
 func (p *pot) unpaid() int {
 	if p.settlement == nil {
@@ -290,7 +293,10 @@ func (p *pot) annul() (undo func()) {
 func (s *stake) lapse() (undo func()) {
 	before := *s
 	refunded := s.refunded()
-	topUps := s.listActs("top_up")
+	topUps := map[*act]int{}
+	for _, a := range s.listActs("top_up") {
+		topUps[a] = a.fen
+	}
 	lapsed := slices.Concat(s.listActs("signature"), s.listActs("pledge"))
 	endActs(lapsed)
 	s.isLapsed = !s.isStruck
@@ -301,7 +307,8 @@ func (s *stake) lapse() (undo func()) {
 			a.isGone = s.isLapsed
 		}
 		endActs(s.listActs("top_up"))
-		for _, a := range topUps {
+		for a, fen := range topUps {
+			a.fen = fen
 			a.isGone = false
 		}
 	}

@@ -21,6 +21,8 @@ var liftActions = map[string]action{
 	"strike a signature":     {1, (*world).strikeSignature},
 	"strike a joiner":        {1, (*world).strikeJoiner},
 	"sign again":             {3, (*world).signAgain},
+	"strike a lift's quorum": {1, (*world).strikeQuorum},
+	"uphold a lift":          {2, (*world).upholdLift},
 	"annul a lift":           {1, (*world).annulLift},
 	"restore a lift":         {2, (*world).restoreLift},
 	"give up a lift":         {1, (*world).giveUpLift},

@@ -142,7 +142,8 @@ type vote struct {
 	undetermined bool // the voided ballots could turn the verdict
 	bundle       []byte
 	candidacies  []*act
-	isUpheld     bool // against the ballots struck so far
+	isUpheld     bool   // against the ballots struck so far
+	followed     string // the caveat that the collections have followed
 }
 
 // count sums heads and area of the ballots with some choices; "" is no ballot.

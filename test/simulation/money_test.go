@@ -17,6 +17,7 @@ var moneyActions = map[string]action{
 	"pay too much":        {2, (*world).payTooMuch},
 	"reject a slip":       {1, (*world).rejectSlip},
 	"bank list":           {2, (*world).importBankList},
+	"enter twice":         {2, (*world).enterTwice},
 	"divide a transfer":   {1, (*world).divideTransfer},
 	"start collecting":    {1, (*world).startCollection},
 	"promise an amount":   {3, (*world).promiseAmount},
@@ -212,7 +213,9 @@ func (w *world) payBill(p *pot, fen int) {
 		fen -= part
 		warnings := entered.by("warnings", "code")
 		w.require(warnings["takes_from_refunds"].number("amount_fen") == taken, "it takes %d from refunds: %s", taken, entered)
-		w.require((len(warnings) > 0) == (taken > 0 || isUnforeseen), "the warnings of %s", entered)
+		isChallenged := p.isSuspended() || !p.isLift() && len(p.estate.listChallengedSchemes()) > 0
+		w.require((warnings["vote_challenged"] != nil) == isChallenged, "want challenged %t: %s", isChallenged, entered)
+		w.require((len(warnings) > 0) == (taken > 0 || isUnforeseen || isChallenged), "the warnings of %s", entered)
 	}
 	w.require(fen == 0, "the sources lack %d", fen)
 }

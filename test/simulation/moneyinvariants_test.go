@@ -104,7 +104,7 @@ func (w *world) checkCollection(p *pot) {
 		w.require(got.number(key) == want, "want %s %d: %s", key, want, got)
 	}
 	w.require(asked == 0 || got.object["target_met"] == (100*counted >= targetPercent*asked), "%s", got)
-	w.require((got.object["paused"] == true) == p.isPaused, "want paused %t: %s", p.isPaused, got)
+	w.require((got.object["paused"] == true) == p.isPaused(), "want paused %t: %s", p.isPaused(), got)
 	rows := w.get(w.street, p.path()+"/homes").by("items", "property_id")
 	for _, s := range filter(p.stakes, (*stake).isLiving) {
 		w.expectFigures(rows[s.home.id], map[string]int{"asked_fen": s.amount, "promised_fen": s.promisedBy("pledge"),

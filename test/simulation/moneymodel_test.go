@@ -87,6 +87,11 @@ func (s *stake) stands() bool { return !s.pot.hasEnded() && !s.isLapsed && !s.is
 
 func (s *stake) position() position {
 	switch {
+	case s.pot.isSuspended():
+		at := s.positionInLift()
+		at.owed = 0
+		at.requested = 0
+		return at
 	case s.pot.isLift():
 		return s.positionInLift()
 	case s.pot.kind == "collection":

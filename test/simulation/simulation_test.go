@@ -160,6 +160,7 @@ func simulate(t *testing.T, seed string, newDatabase func(testing.TB) string) {
 		step := func(*rapid.T) {
 			steps++
 			w.advanceClock()
+			w.followCaveats()
 			for _, d := range decks {
 				turns := []string{d.deal(w)}
 				if w.elapsed > twoYears/2 {
@@ -168,7 +169,9 @@ func simulate(t *testing.T, seed string, newDatabase func(testing.TB) string) {
 				for _, name := range turns {
 					run.Logf("== %s", name)
 					w.app.Wait(time.Second)
-					if d.actions[name].run(w) {
+					hasHappened := d.actions[name].run(w)
+					w.followCaveats()
+					if hasHappened {
 						met.happened[name]++
 						seen[name] = true
 						w.checkMoneyMoved()
