@@ -206,7 +206,7 @@ var owners = map[string]string{
 	"internal/files":   "files",
 	"service/funds": `bank_lists bank_movements bank_receipts bank_rows fund_raises ledger_lines ledgers maintenance_balances
 		collections collection_homes collection_outlays
-		lift_settlements top_ups pay_account_changes pledge_parts pledges seller_accounts vouchers`,
+		lift_settlements top_ups pay_account_changes pledge_parts pledges seller_accounts twin_answers vouchers`,
 	"service/identity": `failures privacy_acceptances residents sessions staff staff_recovery staff_wechat
 		used_login_states wechat_accounts`,
 	"service/jobs":     "jobs",
@@ -271,7 +271,7 @@ var exceptions = []struct{ pkg, tables, reason string }{
 	{"service/voting/texting", "sms_messages sms_runs", "receipts say which voters an SMS reached"},
 	{"service/voting", "doubts files owners property_changes representations roster_import_homes staff surveys",
 		"a roll is drawn from the owners and their history in one statement; lists name staff and questionnaires; " +
-			"a denial holds the seal up, and the result counts missing scans"},
+			"a denial holds the seal up, a struck paper stays out, and the result counts missing scans"},
 }
 
 // exceptedWriters may also write the tables of their exception; the others only read them.

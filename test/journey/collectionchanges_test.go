@@ -263,3 +263,15 @@ func TestACollectionsProgressOnThePhoneFollowsItsHomes(t *testing.T) {
 		says(c.onPhone(0), "已收到0.00元")
 	})
 }
+
+func TestAnAreaCorrectedDuringAnExemptionIsPointedOutAfterIt(t *testing.T) {
+	t.Parallel()
+	eachCollecting(t, func(t *testing.T, c *collecting) {
+		c.start(nil)
+		c.correctArea(3, 110)
+		c.wantTask("collection_areas", false)
+		c.setAmount(3, 2_000_00)
+		c.wantTask("collection_areas", true)
+		wantInAnswer(t, c.Get(c.clerk, c.path("")), `"proposed_fen":220000`)
+	})
+}

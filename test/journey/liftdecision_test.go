@@ -403,3 +403,77 @@ func TestLiftUpgradeKeepsTheMoneyAndAsksNobodyAnew(t *testing.T) {
 		upgrade(l.settle(6_000), nil)
 	})
 }
+
+func TestLiftNeighboursAreToldWhenAJoinerIsStruck(t *testing.T) {
+	t.Parallel()
+	apitest.Each(t, func(t *testing.T, h *apitest.App) {
+		l := newLiftAccount(h, sixOf(60_000)[:5]...)
+		l.pay(50_000, 60_000)
+		l.revise(sixOf(50_000)...)
+		l.signShare(5, 2)
+		l.wantTold(1, "由社区退给您")
+		l.strike(5, "signature")
+		l.wantTold(0, "还有10,000.00元没交")
+		l.wantTold(1, "各家还按原来的协议出钱")
+		wantNotInAnswer(t, l.Get(l.owners[1], "/api/v1/inbox"), "由社区退给您", "没交")
+		l.wantMoney(firstHomes(homeMoney{owed: 10_000}, homeMoney{}, homeMoney{owed: 60_000})[:5]...)
+		wantPrinted(t, l.Get(l.clerk, pledges+"/"+l.pledges[0]+"/certificate.pdf"), "本户分摊额：60,000.00")
+		l.signShare(5, 2)
+		l.wantTold(1, "由社区退给您")
+	})
+}
+
+// The home signs the joining version, which is not in force without its joiner. Its signature on the earlier one lapsed.
+func TestLiftRefundIsNoDebtUnderARestoredSettlementWithoutItsJoiner(t *testing.T) {
+	t.Parallel()
+	apitest.Each(t, func(t *testing.T, h *apitest.App) {
+		l := newLiftAccount(h, sixOf(60_000)[:5]...)
+		l.pay(sixOf(60_000)[:5]...)
+		l.revise(sixOf(50_000)...)
+		l.signShare(5, 2)
+		l.strike(5, "signature")
+		l.settle(300_000)
+		annulment := l.annul().Text("id")
+		l.settle(0)
+		l.pay(-40_000)
+		l.revertAtStreet(annulment)
+		l.trySigning(l.plan, 0, 2).Want(200)
+		l.wantMoney(homeMoney{requested: 40_000})
+		l.settle(300_000)
+		l.wantMoney(homeMoney{requested: 40_000})
+	})
+}
+
+func TestLiftTopUpAcceptedAfterAJoinerLeftOutlastsAnotherStrike(t *testing.T) {
+	t.Parallel()
+	apitest.Each(t, func(t *testing.T, h *apitest.App) {
+		l := newLiftAccount(h, sixOf(60_000)[:5]...)
+		l.pay(sixOf(60_000)[:5]...)
+		l.revise(sixOf(50_000)...)
+		l.signShare(5, 2)
+		l.pay(0, 0, 0, 0, 0, 50_000)
+		l.pay(-10_000)
+		l.strike(5, "signature")
+		id := l.settle(350_000)
+		l.answerTopUp(0, "", id, 70_000).Want(204)
+		l.answerTopUp(1, "", id, 70_000).Want(204)
+		l.strike(1, "top_up")
+		l.settle(350_000)
+		l.wantMoney(homeMoney{owed: 20_000}, homeMoney{requested: 10_000})
+	})
+}
+
+func TestLiftShareSignedAgainAfterARefundIsOwedThroughASecondAnnulment(t *testing.T) {
+	eachSixHomes(t, func(t *testing.T, l *liftAccount) {
+		l.pay(sixOf(50_000)...)
+		annulment := l.annul().Text("id")
+		l.settle(0)
+		l.pay(-20_000)
+		l.revertAtStreet(annulment)
+		l.trySigning(l.plan, 0, 1).Want(200)
+		annulment = l.annul().Text("id")
+		l.settle(0)
+		l.revertAtStreet(annulment)
+		l.wantMoney(homeMoney{owed: 20_000})
+	})
+}

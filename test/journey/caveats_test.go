@@ -1,0 +1,244 @@
+package journey
+
+import (
+	"encoding/json"
+	"maps"
+	"slices"
+	"testing"
+	"time"
+
+	"gongdi/api/apitest"
+	"gongdi/model"
+)
+
+func (m *money) asHouseholds() *households {
+	return &households{stairwell: m.stairwell, second: m.colleague}
+}
+
+// sealOnPapers has the first homes hand in a paper each, and seals the vote.
+func (m *money) sealOnPapers(motion string, choices ...string) {
+	m.T.Helper()
+	for home, choice := range choices {
+		m.asHouseholds().enterYes(motion, home, fields{"choice": choice})
+	}
+	m.Post(m.clerk, decisionPath+motion+"/close", fields{"reason": "都投了"}).Want(200)
+}
+
+func (m *money) strikePaper(motion string, home int) (ending string) {
+	m.T.Helper()
+	m.Wait(time.Second)
+	denial := m.asHouseholds().deny(m.owners[home], motion, home).Want(201)
+	return m.strikeTogether(m.colleague, denial.Text("id")).Text("ending", "id")
+}
+
+func (m *money) uphold(motion string) {
+	m.T.Helper()
+	proposal := m.Post(m.clerk, decisionPath+motion+"/uphold", fields{"reason": "已书面追认"}).Want(200)
+	m.confirmAtStreet(proposal)
+}
+
+func (m *money) confirmAtStreet(proposal apitest.Answer) {
+	m.T.Helper()
+	m.asHouseholds().act(m.Staff(model.RoleStreet, apitest.Street), proposal.Text("id"), "confirm").Want(200)
+}
+
+func (m *money) revertAtStreet(ending string) {
+	m.T.Helper()
+	m.confirmAtStreet(m.takeBackChange(ending).Want(200))
+}
+
+// wantVerdict checks an estate's only vote on the console, the phone, the public page and the papers.
+func (m *money) wantVerdict(t *testing.T, motion, signed, caveat, word string) {
+	t.Helper()
+	m.Wait(2 * time.Second)
+	for path, token := range map[string]string{
+		decisionPath + motion + "/tally": m.clerk, staffAPI + "motions": m.clerk, "/api/v1/public/motions/" + motion: "",
+		"/api/v1/motions?outcomes=true": m.owners[1], "/api/v1/motions/" + motion + "/tally": m.owners[1],
+	} {
+		got := m.Get(token, path).Want(200)
+		wantInAnswer(t, got, `"outcome":"`+signed+`"`)
+		if caveat == "" {
+			wantNotInAnswer(t, got, "caveat")
+		} else {
+			wantInAnswer(t, got, `"caveat":"`+caveat+`"`)
+		}
+	}
+	estate := m.Get(m.clerk, staffAPI+"estates").Text("items", 0, "id")
+	wantPrinted(t, m.Get(m.clerk, staffAPI+"estates/"+estate+"/consent.pdf"), "%"+word)
+	wantPrinted(t, m.Get(m.clerk, decisionPath+motion+"/result.pdf"), "结果："+word)
+}
+
+// newNarrowLift has a vote whose four papers of six just make the quorum. Some homes have signed.
+func newNarrowLift(h *apitest.App, signed int) *liftAccount {
+	l := newPlannedLift(h, sixOf(50_000)...)
+	l.vote = l.Post(l.clerk, staffAPI+"motions", fields{"scope": fields{"type": "unit", "id": l.unit}, "kind": "special",
+		"subject": "lift", "title": "加装电梯", "text": "是否同意？", "opens_at": l.Now(), "closes_at": l.Now().Add(time.Hour),
+	}).Want(201).Text("id")
+	l.Put(l.clerk, l.at("/motion"), fields{"motion_id": l.vote}).Want(204)
+	l.Post(l.clerk, decisionPath+l.vote+"/publish", nil).Want(200)
+	l.sealOnPapers(l.vote, "agree", "agree", "agree", "agree")
+	for home := range signed {
+		l.signShare(home, 1)
+	}
+	return l
+}
+
+func (l *liftAccount) trySigning(plan string, home, version int) apitest.Answer {
+	return l.Put(l.owners[home], "/api/v1/lift-plans/"+plan+"/agreement/"+l.home(home), fields{"accept": true, "agreement_version": version})
+}
+
+func TestCaveatSuspendsALiftUntilItsVoteIsUpheld(t *testing.T) {
+	t.Parallel()
+	apitest.Each(t, func(t *testing.T, h *apitest.App) {
+		l := newNarrowLift(h, 5)
+		l.wantVerdict(t, l.vote, "passed", "", "通过")
+		bundle := l.Get(l.clerk, decisionPath+l.vote+"/evidence.zip").Want(200).Raw
+		l.strikePaper(l.vote, 0)
+		l.wantVerdict(t, l.vote, "passed", "challenged", "待定")
+		wantInAnswer(t, l.Get(l.clerk, staffAPI+"board/lifts"), "表决待定")
+		l.wantTold(1, "先不用签字、交钱")
+		l.wantTold(1, "投票结果还定不下来")
+		l.wantMoney(allSix(homeMoney{})[:5]...)
+		l.trySigning(l.plan, 5, 1).Code(409, "lift_suspended")
+		wantNotInAnswer(t, l.Get(l.owners[5], "/api/v1/me/home"), `"code":"sign"`)
+		wantPrinted(t, l.Get(l.clerk, l.at("/agreement.pdf")), "结果待定，不得签署")
+		l.pay(20_000)
+		wantPrinted(t, l.Get(l.clerk, pledges+"/"+l.pledges[0]+"/certificate.pdf"), "结果待定")
+		wantInAnswer(t, l.enterExpense("", 1_000), "vote_challenged")
+		wantInAnswer(t, l.Get(l.colleague, staffAPI+"receipts"), "vote_challenged")
+
+		l.uphold(l.vote)
+		l.wantVerdict(t, l.vote, "passed", "", "通过")
+		l.wantTold(0, "还有30,000.00元没交")
+		l.wantTold(5, "请您家签出资协议")
+		l.signShare(5, 1)
+		l.wantMoney(firstHomes(homeMoney{owed: 30_000}, homeMoney{owed: 50_000})...)
+		if !slices.Equal(bundle, l.Get(l.clerk, decisionPath+l.vote+"/evidence.zip").Raw) {
+			t.Error("the evidence has changed")
+		}
+	})
+}
+
+func TestCaveatKeepsASettlementAndItsRefunds(t *testing.T) {
+	t.Parallel()
+	apitest.Each(t, func(t *testing.T, h *apitest.App) {
+		l := newNarrowLift(h, 6)
+		rival := l.Post(l.clerk, lifts, l.fixedTerms(sixOf(40_000)...)).Want(201).Text("id")
+		settlement := l.overrun()
+		strike := l.strikePaper(l.vote, 0)
+		l.wantMoney(allSix(homeMoney{})...)
+		l.answerTopUp(2, "", settlement, 60_000).Code(409, "lift_suspended")
+		wantNotInAnswer(t, l.Get(l.owners[2], "/api/v1/me/home"), "balance_fen", "top_up")
+		wantPrinted(t, l.Get(l.clerk, l.at("/settlements/"+settlement+"/sheet.pdf")), "暂不收取")
+		l.trySigning(rival, 0, 1).Code(409, "other_variant_in_force")
+
+		annulment := l.annul().Text("id")
+		l.wantVerdict(t, l.vote, "passed", "annulled", "已撤销")
+		l.revertAtStreet(annulment)
+		l.wantMoney(allSix(homeMoney{})...)
+		wantNotInAnswer(t, l.Get(l.owners[2], "/api/v1/inbox"), "仍然有效", "恢复有效")
+		l.revertAtStreet(strike)
+		l.wantMoney(afterOverrun...)
+
+		l.strikePaper(l.vote, 1)
+		l.settle(0)
+		l.wantMoney(firstHomes(homeMoney{claim: 10_000, due: 10_000}, homeMoney{})...)
+		l.pay(-10_000)
+		l.wantClosed()
+	})
+}
+
+func (c *collecting) voteOnScheme(more fields, choices ...string) (motion string) {
+	terms := fields{"scope": fields{"type": "estate", "id": c.estateID}, "kind": "ordinary", "subject": "scheme"}
+	maps.Copy(terms, more)
+	motion = c.put("", terms)
+	c.sealOnPapers(motion, choices...)
+	return motion
+}
+
+func TestCaveatOfASchemePausesItsCollections(t *testing.T) {
+	t.Parallel()
+	eachCollecting(t, func(t *testing.T, c *collecting) {
+		motion := c.voteOnScheme(nil, "agree", "agree", "agree")
+		c.start(object{"basis": "per_home", "amount_fen": 800_00})
+		c.promise(0, 800_00).Want(200)
+		annulment := c.annulDecision(motion).Text("id")
+		c.wantPaused(true)
+		c.wantReminded(0)
+		c.wantVerdict(t, motion, "passed", "annulled", "已撤销")
+		wantInAnswer(t, c.Get(c.owners[0], "/api/v1/inbox"), "先不用交：改造方案的投票结果")
+		c.Get(c.clerk, c.path("/slips.pdf")).Code(409, "collection_paused")
+		c.revertAtStreet(annulment)
+		c.wantPaused(false)
+
+		c.strikePaper(motion, 1)
+		c.wantPaused(true)
+		c.wantVerdict(t, motion, "passed", "challenged", "待定")
+		wantInAnswer(t, c.Get(c.clerk, staffAPI+"board"), "表决待定")
+		c.check(c.pay(1, 800_00, "cash")).Want(200)
+		wantInAnswer(t, c.payBill(100_00, c.id), "vote_challenged")
+		c.change("continue").Want(200)
+		c.wantReminded(1)
+		c.start(object{"title": "门禁"})
+		c.wantPaused(true)
+		c.uphold(motion)
+		c.wantPaused(false)
+	})
+}
+
+// rerunUpgrades runs the data upgrades that follow version 0.3.0's decisions, and checks that they change no voucher,
+// ballot or result.
+func (s *street) rerunUpgrades(t *testing.T) {
+	t.Helper()
+	dump := func() (text string) {
+		for _, table := range []string{"vouchers", "ledger_lines", "ballots", "results"} {
+			var rows []map[string]any
+			apitest.Check(t, s.DB.Read(t.Context()).Table(table).Order("1, 2").Find(&rows).Error)
+			encoded, err := json.Marshal(rows)
+			apitest.Check(t, err)
+			text += string(encoded)
+		}
+		return text
+	}
+	before := dump()
+	for _, step := range s.DataUpgrades().Steps[9:12] {
+		apitest.Check(t, step.Run(t.Context()))
+	}
+	wantText(t, "the records", dump(), before)
+}
+
+func TestCaveatLeavesRejectionsAndOtherScopesAloneAlsoInAnUpgrade(t *testing.T) {
+	t.Parallel()
+	eachCollecting(t, func(t *testing.T, c *collecting) {
+		c.start(nil)
+		c.check(c.pay(1, 100_00, "cash")).Want(200)
+		rejected := c.voteOnScheme(nil, "oppose", "oppose", "agree", "agree")
+		c.strikePaper(rejected, 0)
+		wantInAnswer(t, c.Get(c.clerk, decisionPath+rejected+"/tally"), `"challenged":true`)
+		c.wantVerdict(t, rejected, "not_passed", "", "未通过")
+		c.exec(`UPDATE motions SET decision_ends = REPLACE(decision_ends, ',"of_rejection":true', '')`)
+		c.rerunUpgrades(t)
+		c.wantVerdict(t, rejected, "not_passed", "", "未通过")
+		c.annulDecision(rejected)
+		c.annulDecision(c.voteOnScheme(fields{"scope": fields{"type": "unit", "id": c.unit}}, "agree", "agree", "agree"))
+		c.rerunUpgrades(t)
+		c.wantPaused(false)
+
+		c.annulDecision(c.voteOnScheme(nil, "agree", "agree", "agree"))
+		c.exec("UPDATE collections SET paused_by = ''")
+		c.rerunUpgrades(t)
+		c.wantPaused(true)
+	})
+}
+
+func TestCaveatOfAReplacingVoteRevivesNoEarlierDecision(t *testing.T) {
+	t.Parallel()
+	eachCollecting(t, func(t *testing.T, c *collecting) {
+		first := c.voteOnScheme(nil, "agree", "agree", "agree")
+		second := c.voteOnScheme(fields{"replaces": first}, "agree", "agree", "agree")
+		c.strikePaper(second, 0)
+		c.revertAtStreet(c.annulDecision(second).Text("id"))
+		c.uphold(second)
+		wantInAnswer(t, c.Get(c.clerk, decisionPath+first), `"caveat":"replaced"`)
+	})
+}
