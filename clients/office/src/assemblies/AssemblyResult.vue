@@ -64,7 +64,7 @@ const detailed = ref<(typeof rows.value)[number]>()
               <td class="n" data-label="面积（㎡）">{{ area(row.tally.participating.area_m2) }}</td>
               <td class="n" data-label="同意（户）">{{ row.agree ? count(row.agree.heads) : '—' }}</td>
               <td class="n" data-label="面积（㎡）">{{ row.agree ? area(row.agree.area_m2) : '—' }}</td>
-              <td class="verdict" :class="row.tally.ended ?? row.tally.outcome">
+              <td class="verdict" :class="row.tally.caveat ?? row.tally.outcome">
                 {{ verdictOf(row.question, row.tally) }}
               </td>
               <td class="n">
@@ -84,7 +84,7 @@ const detailed = ref<(typeof rows.value)[number]>()
       />
     </div>
     <div class="stack">
-      <NextSteps :motion="motion" :rows="rows.filter((row) => !row.tally.ended)" />
+      <NextSteps :motion="motion" :rows="rows.filter((row) => !row.tally.caveat)" />
       <ResultFiles :motion="motion" />
     </div>
   </div>

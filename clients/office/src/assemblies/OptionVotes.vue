@@ -25,7 +25,7 @@ const majority = num * 2 === den ? '二分之一' : '四分之三'
 const tied = computed(() => withStanding(props.tally, 'tied'))
 const unsettled = computed(() => {
   const { outcome, quorum_met, open_seats, next_step } = props.tally
-  if (props.tally.ended) return props.tally.ended_text
+  if (props.tally.caveat) return props.tally.caveat_text
   if (outcome === 'undetermined') return '无效票或作废的票足以改变结果，暂不能认定，建议重新表决。'
   if (!quorum_met) return '参与人数或面积未达到三分之二，须重新表决。'
   if (tied.value.length) return `${namesOf(tied.value)}票数相同，须${next_step === 'lot' ? '抽签决定' : '再次投票'}。`
@@ -43,7 +43,7 @@ const runOff = useAction(async () => {
 })
 
 const isElected = (o: Counted) =>
-  o.standing === 'elected' && props.tally.outcome !== 'undetermined' && !props.tally.ended
+  o.standing === 'elected' && props.tally.outcome !== 'undetermined' && !props.tally.caveat
 const bar = (o: Counted, value: number) => [{ value, look: isElected(o) ? ('full' as const) : ('half' as const) }]
 </script>
 

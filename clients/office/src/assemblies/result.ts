@@ -1,4 +1,4 @@
-import { markEnded, type Tally } from '../motions/tally'
+import { withCaveat, type Tally } from '../motions/tally'
 import { CODES } from '../words'
 import type { Question } from './questions'
 
@@ -12,13 +12,13 @@ export const namesOf = (options: Counted[]) => options.map((o) => o.label).join(
 /** The standing of an option. Nobody is named elected while the outcome is undetermined. */
 export function standingInWords(option: Counted, tally: Tally): string {
   if (option.withdrawn) return '已退出'
-  if (tally.ended && option.standing !== 'not_elected') return CODES.decision_ended[tally.ended]!
+  if (tally.caveat && option.standing !== 'not_elected') return CODES.caveat[tally.caveat]!
   if (tally.outcome === 'undetermined') return '待定'
   return option.by_lot && option.standing === 'elected' ? '抽签当选' : CODES.option_standing[option.standing]!
 }
 
 /** The verdict of one question, with its winner or its seats. */
-export const verdictOf = (question: Question, tally: Tally): string => markEnded(tally, signedVerdict(question, tally))
+export const verdictOf = (question: Question, tally: Tally): string => withCaveat(tally, signedVerdict(question, tally))
 
 function signedVerdict(question: Question, tally: Tally): string {
   const verdict = CODES.verdict[tally.outcome!]!

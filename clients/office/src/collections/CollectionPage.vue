@@ -13,7 +13,7 @@ import MenuButton from '../parts/MenuButton.vue'
 import PageHead from '../parts/PageHead.vue'
 import { CODES, count, fullDay, yuan } from '../words'
 import AreaChanges from './AreaChanges.vue'
-import { describeStatus, loadSlips } from './collection'
+import { describeStatus, explainPause, loadSlips } from './collection'
 import CollectionForm from './CollectionForm.vue'
 import CollectionHomes from './CollectionHomes.vue'
 import SharePaid from './SharePaid.vue'
@@ -99,7 +99,7 @@ async function changeStage(verb: keyof typeof ENDS | 'reopen' | 'continue', reas
           <DeedButton
             v-if="c.paused"
             words="继续筹资"
-            title="项目已终止，仍继续筹资？"
+            :title="explainPause(c) + '，仍继续筹资？'"
             reason="原因"
             :run="(reason) => changeStage('continue', reason)"
           >
@@ -120,7 +120,7 @@ async function changeStage(verb: keyof typeof ENDS | 'reopen' | 'continue', reas
         </DeedButton>
       </PageHead>
       <p v-if="c.paused" class="told late" role="status">
-        小区的改造项目已终止，这项筹资暂停催缴，居民看到的是“先不用交”。请决定结束还是继续。
+        {{ explainPause(c) }}，这项筹资暂停催缴，居民看到的是“先不用交”。请决定结束还是继续。
       </p>
       <section class="card">
         <p v-if="c.obstacle" class="late" role="alert">还不能发布：{{ c.obstacle }}。</p>

@@ -2,6 +2,8 @@
 import { reactive, ref, watch } from 'vue'
 import { api, want } from '../api/client'
 import { uploadFiles } from '../api/files'
+import TwinDialog from '../funds/TwinDialog.vue'
+import type { Voucher } from '../funds/twins'
 import DateField from '../parts/DateField.vue'
 import FileField from '../parts/FileField.vue'
 import FormDialog from '../parts/FormDialog.vue'
@@ -15,6 +17,7 @@ const emit = defineEmits<{ close: []; stored: [] }>()
 const sources = props.isRefund ? props.home.refunds_due.map((r) => r.source) : ['cash', 'maintenance_fund', 'in_kind']
 const form = reactive({ amount_fen: props.home.unpaid_fen, received_on: dateOf(), reference: '', source: sources[0] })
 const files = ref<File[]>([])
+const doubted = ref<Voucher>() // entered, and perhaps a duplicate
 if (props.isRefund) {
   const dueFrom = (source?: string) => props.home.refunds_due.find((r) => r.source === source)?.amount_fen ?? 0
   watch(
@@ -27,23 +30,31 @@ if (props.isRefund) {
 async function store() {
   const body = { ...form, file_ids: await uploadFiles(files.value) }
   const path = { id: props.id, property_id: props.home.property_id }
-  await want(
+  const voucher = await want(
     props.isRefund
       ? api.POST('/api/v1/staff/pledges/{id}/refunds', { params: { path: { id: props.home.pledge_id! } }, body })
       : api.POST('/api/v1/staff/collections/{id}/homes/{property_id}/receipts', { params: { path }, body }),
   )
+  if (voucher.twins?.length) doubted.value = voucher
+  else emit('stored')
+}
+
+function finish(): void {
   emit('stored')
+  emit('close')
 }
 </script>
 
 <template>
+  <TwinDialog v-if="doubted" :voucher="doubted" @close="finish" />
   <FormDialog
+    v-else
     :title="(isRefund ? '登记退还 ' : '登记交款 ') + home.label"
     deed="登记"
     :keep="form"
     :keep-for="home.property_id + isRefund"
     :run="store"
-    @close="$emit('close')"
+    @close="doubted || $emit('close')"
   >
     <YuanField v-model="form.amount_fen" label="金额" required />
     <DateField v-model="form.received_on" label="日期" required />

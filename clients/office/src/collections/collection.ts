@@ -51,3 +51,6 @@ export const loadSlips = (id: string, query: { building?: string; property_id?: 
   api.GET('/api/v1/staff/collections/{id}/slips.pdf', { params: { path: { id }, query }, parseAs: 'blob' })
 
 export const describeStatus = (c: Collection) => (c.paused ? '已暂停催缴' : CODES.collection_status[c.status])
+
+export const explainPause = (c: Collection): string =>
+  c.paused_by_vote ? '改造方案的表决已撤销或结果待定' : '小区的改造项目已终止'

@@ -44,7 +44,8 @@ function loadScan(file_id: string): Promise<unknown> {
           >查看表决</RouterLink
         >
       </p>
-      <template v-if="doubt.decided_at">
+      <p v-if="doubt.status === 'unneeded'">表决已取消，这一项不再计入，无须核实。</p>
+      <template v-else-if="doubt.decided_at">
         <p>
           <span class="soft">{{ fullDayAndTime(doubt.decided_at) }}</span>
           {{ doubt.status === 'struck' ? '作废' : '认定有效' }}，理由：{{ doubt.reason }}

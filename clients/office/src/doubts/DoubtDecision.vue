@@ -16,8 +16,7 @@ type Outcome = keyof typeof OUTCOMES
 const allowed = computed(() => props.doubt.allowed as Outcome[])
 const proposed = computed(() => props.doubt.proposed && OUTCOMES[props.doubt.proposed as Outcome])
 const isDenied = computed(() => props.doubt.cause === 'denied')
-const needsScan = (outcome: Outcome): boolean =>
-  outcome === 'stands' && props.doubt.on_paper && !props.doubt.scan_file_ids.length
+const needsScan = (outcome: Outcome): boolean => outcome === 'stands' && !!props.doubt.needs_scan
 
 function labelPapers(outcome: Outcome): string {
   if (outcome === 'struck' || !props.doubt.on_paper) return '核查材料（可不传）'
@@ -58,6 +57,7 @@ async function decide(outcome: Outcome, { reason, file_ids }: EndingFields, dry_
   <p v-else-if="!allowed.length" class="told">这项否认由您登记，请街道或本社区的其他工作人员核实。</p>
   <template v-else>
     <p v-if="doubt.act !== 'candidacy'">当天有权的产权人、共有人或代理人所签的，认定有效；否则作废。</p>
+    <p v-if="doubt.needs_scan">认定有效须上传签字原件的扫描件；作废不用。</p>
     <div class="outcomes">
       <EndingButton
         v-for="outcome in allowed"

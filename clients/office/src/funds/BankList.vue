@@ -11,6 +11,8 @@ import { formOf, snapshotOf, TABLE_FILES } from '../parts/tables'
 import { fullDay, yuan } from '../words'
 import { describeCandidate, nameCandidate, type BankRow as Row, type Part } from './bank'
 import BankParts from './BankParts.vue'
+import TwinList from './TwinList.vue'
+import { answerTwins, listUnanswered } from './twins'
 
 // A bank's list of a month: each row beside the pledge that it seems to belong to.
 const files = ref<File[]>([])
@@ -20,30 +22,35 @@ const divided = ref<Record<string, Part[]>>({}) // or its parts
 const dividing = shallowRef<Row>()
 const keyOf = (row: { sheet: string; row: number }) => `${row.sheet}!${row.row}`
 const open = computed(() => list.value?.items.filter((row) => row.status === 'open' && row.direction === 'in') ?? [])
-const ready = computed(() => open.value.filter((row) => divided.value[keyOf(row)] || chosen.value[keyOf(row)]))
+const isDoubted = (row: Row): boolean => listUnanswered(row.twins).length > 0
+const ready = computed(() => open.value.filter((row) => !isDoubted(row) && (divided.value[keyOf(row)] || chosen.value[keyOf(row)])))
 
 const receipts = computed(() => open.value.reduce((sum, row) => sum + row.open_fen, 0))
 const warned = computed(() => new Set(list.value?.warnings.map(keyOf)))
 const left = ref<Schema['BankOutcome'][]>([])
 const ROWS_A_REQUEST = 200
 let source: File
+let storedId: string | undefined
 
 const send = (dry_run: boolean) =>
   want(api.POST('/api/v1/staff/bank-lists', { params: { query: { dry_run } }, body: formOf(source) }))
+
+const storeList = async (): Promise<string> => (storedId ??= (await send(false)).id!)
+const proposed = (row: Row): string => (warned.value.has(keyOf(row)) ? '' : (row.proposed_pledge_id ?? '')) // the clerk decides
 
 const read = useAction(async () => {
   list.value = undefined
   left.value = []
   divided.value = {}
   booked.value = 0
+  storedId = undefined
   source = await snapshotOf(files.value[0]!)
   list.value = await send(true)
-  const proposed = (row: Row) => (warned.value.has(keyOf(row)) ? '' : (row.proposed_pledge_id ?? '')) // the clerk decides
   chosen.value = Object.fromEntries(open.value.map((row) => [keyOf(row), proposed(row)]))
 })
 const book = useAction(async () => {
   const all = ready.value.map((row) => ({ sheet: row.sheet, row: row.row, parts: listParts(row) }))
-  const params = { path: { id: (await send(false)).id! } }
+  const params = { path: { id: await storeList() } }
   left.value = []
   let entered = 0
   try {
@@ -59,6 +66,18 @@ const book = useAction(async () => {
   booked.value = entered
 })
 const booked = ref(0)
+
+/** An answer can settle other rows too, so all that were in doubt are proposed anew. */
+async function answer(row: Row, twins: { id: string }[], same: boolean): Promise<void> {
+  await answerTwins({ bank_list_id: await storeList(), sheet: row.sheet, row: row.row }, twins, same)
+  const settled = new Set(open.value.filter((other) => !isDoubted(other)).map(keyOf))
+  list.value = await send(true)
+  for (const other of open.value) {
+    if (!settled.has(keyOf(other))) chosen.value[keyOf(other)] = proposed(other)
+  }
+}
+const matched = computed(() => list.value?.items.flatMap((row) => row.receipts.filter((v) => v.same_as).map((receipt) => ({ row, receipt }))) ?? [])
+const unmatch = useAction((row: Row, receipt: { id: string }) => answer(row, [receipt], false))
 
 /** A request of which no row was entered is refused as a whole, and says why at each row. */
 function refusedRows(error: unknown) {
@@ -88,7 +107,7 @@ function divide(row: Row, parts: Part[]) {
     <FileField v-model="files" label="银行流水（Excel、WPS 或 CSV）" :accept="TABLE_FILES" single required />
     <button :class="{ go: !list }" :disabled="read.busy.value">{{ read.busy.value ? '正在读取…' : '读取' }}</button>
   </form>
-  <ActionNote :refused="read.refused.value ?? book.refused.value" :done="book.done.value && booked > 0">登记成功，待另一位同事核对后入账。</ActionNote>
+  <ActionNote :refused="read.refused.value ?? book.refused.value ?? unmatch.refused.value" :done="book.done.value && booked > 0">登记成功，待另一位同事核对后入账。</ActionNote>
   <p v-for="r in left" :key="r.sheet + r.row" class="told late">第 {{ r.row }} 行没有登记：{{ r.message }}</p>
   <ImportPreview v-if="list && list.errors.length + list.warnings.length" class="card" :errors="list.errors" :warnings="list.warnings" error-word="不登记" />
   <section v-if="list" class="card">
@@ -101,10 +120,11 @@ function divide(row: Row, parts: Part[]) {
           <td>
             <p v-for="v in row.receipts" :key="v.id" class="soft">已登记 {{ v.label }} {{ yuan(v.amount_fen) }} 元</p>
             <p v-if="row.receipts.length">还有 {{ yuan(row.open_fen) }} 元未登记</p>
+            <TwinList v-if="row.twins" :twins="row.twins" :answer="(twins, same) => answer(row, twins, same)" />
             <template v-if="divided[keyOf(row)]">
               <p v-for="part in divided[keyOf(row)]" :key="part.to.pledge_id">{{ nameCandidate(part.to) }} {{ yuan(part.amount_fen) }} 元</p>
             </template>
-            <template v-else>
+            <template v-else-if="!isDoubted(row)">
               <select v-model="chosen[keyOf(row)]" class="in" :aria-label="`第 ${row.row} 行对应的出资人`"><option value="">不登记</option><option v-for="c in row.candidates" :key="c.pledge_id" :value="c.pledge_id">{{ describeCandidate(c) }}</option></select>
               <small v-if="row.caution" class="late">{{ row.caution }}，请核实</small>
             </template>
@@ -114,12 +134,16 @@ function divide(row: Row, parts: Part[]) {
               <button class="link" @click="dividing = row">修改</button>
               <button class="link" @click="delete divided[keyOf(row)]">不登记</button>
             </template>
-            <button v-else class="link" @click="dividing = row">{{ row.proposed_parts.length ? `分给 ${row.proposed_parts.length} 户` : '另选或分户' }}</button>
+            <button v-else-if="!isDoubted(row)" class="link" @click="dividing = row">{{ row.proposed_parts.length ? `分给 ${row.proposed_parts.length} 户` : '另选或分户' }}</button>
           </td>
         </tr>
       </tbody>
     </table>
     <p v-else class="soft">没有要登记的到账。</p>
+    <p v-for="{ row, receipt } in matched" :key="keyOf(row) + receipt.id" class="hint">
+      第 {{ row.row }} 行已认定与凭证 {{ receipt.same_as }}（{{ receipt.label }}，{{ yuan(receipt.amount_fen) }} 元）是同一笔。
+      <button class="link" :disabled="unmatch.busy.value" @click="unmatch.run(row, receipt)">改为另一笔</button>
+    </p>
   </section>
   <BankParts v-if="dividing" :row="dividing" :chosen="divided[keyOf(dividing)]" @divided="divide(dividing, $event)" @close="dividing = undefined" />
 </template>

@@ -8,6 +8,8 @@ import { CODES, day, yuan } from '../words'
 import PayerButton from './PayerButton.vue'
 import { describePayer, listPeople } from './payers'
 import { whoPledged, type Pledge } from './purpose'
+import TwinList from './TwinList.vue'
+import { answerTwins, listUnanswered, type Twin } from './twins'
 
 // Every voucher of one pledge, also those that wait or were sent back.
 const props = defineProps<{ pledge: Pledge }>()
@@ -20,6 +22,15 @@ const query = useQuery(async () => (home ? listPeople(home) : []))
 const people = computed(() => query.data.value ?? [])
 const sellers = computed(() => people.value.filter((p) => p.owner && p.former))
 const submitted = ref(false)
+// A receipt that waits for its check is asked about there.
+const doubted = computed(() =>
+  vouchers.data.value?.items.find((v) => v.status === 'booked' && listUnanswered(v.twins).length),
+)
+
+async function answer(twins: Twin[], same: boolean): Promise<void> {
+  await answerTwins({ receipt_id: doubted.value!.id }, twins, same)
+  await vouchers.refresh()
+}
 </script>
 
 <template>
@@ -64,6 +75,10 @@ const submitted = ref(false)
           </tr>
         </tbody>
       </table>
+      <template v-if="doubted">
+        <p>凭证 {{ doubted.reference }}：</p>
+        <TwinList :twins="doubted.twins!" is-booked :answer="answer" />
+      </template>
     </LoadState>
     <p class="ends"><button @click="$emit('close')">关闭</button></p>
   </ModalDialog>

@@ -8,6 +8,8 @@ import DeedButton from '../parts/DeedButton.vue'
 import FileLinks from '../parts/FileLinks.vue'
 import { CODES, day, yuan } from '../words'
 import { filesOf, nameOf } from './purpose'
+import TwinList from './TwinList.vue'
+import { answerTwins, listUnanswered, type Twin } from './twins'
 
 // What one person entered and another books: everything, or what belongs to one purpose.
 const props = defineProps<{ purposeId?: string }>()
@@ -26,6 +28,7 @@ const rows = computed(() => [
     purpose: v.details!.purpose_label,
     link: `/funds/${v.details!.purpose.type}/${v.details!.purpose.id}`,
     files: filesOf(v, v.details!.file_ids),
+    warnings: v.warnings?.filter((w) => w.code !== 'possible_duplicate'), // TwinList says that
   })),
   ...(waiting.data.value?.fund_raises.items ?? []).map((r) => ({
     ...r,
@@ -36,6 +39,7 @@ const rows = computed(() => [
     link: '/homes/' + r.property_id,
     files: [],
     warnings: [],
+    twins: [],
   })),
 ])
 type Row = (typeof rows.value)[number]
@@ -51,6 +55,10 @@ const check = useAction(async ({ of, id }: Row) => {
 })
 async function reject({ of, id }: Row, reason: string) {
   await want(api.POST(`/api/v1/staff/${of}/{id}/reject`, { params: { path: { id } }, body: { reason } }))
+  await changed()
+}
+async function answer({ id }: Row, twins: Twin[], same: boolean): Promise<void> {
+  await answerTwins({ receipt_id: id }, twins, same)
   await changed()
 }
 </script>
@@ -75,6 +83,7 @@ async function reject({ of, id }: Row, reason: string) {
           <td>
             <RouterLink :to="row.link">{{ row.purpose }}</RouterLink><br /><small class="soft">{{ row.note }}</small>
             <p v-for="w in row.warnings" :key="w.code" class="told">{{ w.message }}</p>
+            <TwinList v-if="row.twins?.length" :twins="row.twins" :answer="(twins, same) => answer(row, twins, same)" />
           </td>
           <td>{{ row.reference }}<br /><FileLinks :paths="row.files" words="查看单据" /></td>
           <td>{{ day(row.received_on) }}<br /><small class="soft">{{ row.entered_staff.name }}</small></td>
@@ -85,7 +94,7 @@ async function reject({ of, id }: Row, reason: string) {
             </DeedButton>
             <button
               class="go"
-              :disabled="check.busy.value"
+              :disabled="check.busy.value || listUnanswered(row.twins).length > 0"
               :aria-label="'核对无误，入账 ' + row.reference"
               @click="check.run(row)"
             >

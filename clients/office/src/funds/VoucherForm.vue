@@ -2,6 +2,8 @@
 import { reactive, ref } from 'vue'
 import { api, want } from '../api/client'
 import { uploadFiles } from '../api/files'
+import TwinDialog from './TwinDialog.vue'
+import type { Voucher } from './twins'
 import DateField from '../parts/DateField.vue'
 import FileField from '../parts/FileField.vue'
 import FormDialog from '../parts/FormDialog.vue'
@@ -20,17 +22,25 @@ const form = reactive({
   received_on: dateOf(), reference: '', note: '', source: refunds[0]?.source ?? (props.pledge.settlement ? undefined : props.pledge.sources[0]?.source) ?? 'cash',
 })
 const files = ref<File[]>([])
+const doubted = ref<Voucher>() // entered, and perhaps a duplicate
 
 async function store() {
   const { note, ...rest } = form
   const body = { ...rest, ...(note && { note }), file_ids: await uploadFiles(files.value) }
-  await want(api.POST(`/api/v1/staff/pledges/{id}/${props.kind}`, { params: { path: { id: props.pledge.id } }, body }))
+  const voucher = await want(api.POST(`/api/v1/staff/pledges/{id}/${props.kind}`, { params: { path: { id: props.pledge.id } }, body }))
+  if (voucher.twins?.length) doubted.value = voucher
+  else emit('stored')
+}
+
+function finish(): void {
   emit('stored')
+  emit('close')
 }
 </script>
 
 <template>
-  <FormDialog :title="(isRefund ? '登记退还 ' : '登记到账 ') + whoPledged(pledge)" deed="登记" :keep="form" :keep-for="pledge.id" :run="store" @close="$emit('close')">
+  <TwinDialog v-if="doubted" :voucher="doubted" @close="finish" />
+  <FormDialog v-else :title="(isRefund ? '登记退还 ' : '登记到账 ') + whoPledged(pledge)" deed="登记" :keep="form" :keep-for="pledge.id" :run="store" @close="doubted || $emit('close')">
     <p v-if="isRefund && pledge.payer" class="told w">应退给：{{ describePayer(pledge.payer) }}</p>
     <p v-if="refunds.some((part) => part.source !== 'cash')" class="hint w">原路退回，每个来源登记一笔：{{ refunds.map((part) => `${SOURCES[part.source]} ${yuan(part.refund_due_fen!)} 元`).join('，') }}。</p>
     <YuanField v-model="form.amount_fen" label="金额" required />

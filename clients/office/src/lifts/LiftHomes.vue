@@ -61,7 +61,7 @@ const amount = (fen: number) => (fen ? yuan(fen) : '')
         </tr>
       </tbody>
     </table>
-    <p v-if="isOpen && !state.other_in_force && !hasFailed" class="ends">
+    <p v-if="isOpen && !state.other_in_force && !hasFailed && !state.suspended" class="ends">
       <button @click="$emit('sign')">登记签字</button>
     </p>
   </section>

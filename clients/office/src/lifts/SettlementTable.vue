@@ -52,7 +52,7 @@ const positive = (fen: number): string => (fen > 0 ? yuan(fen) : '')
       </tbody>
     </table>
     <p v-if="!settlement.outdated && parties.some((party) => party.paused)" class="hint">
-      划去的金额暂不收取：该户的签字已失效，重新签字以后才计入。
+      划去的金额暂不收取：业主表决结果待定的，等街道处理；该户的签字已失效的，重新签字以后才计入。
     </p>
     <p v-if="parties.some((party) => party.requested_fen)" class="hint">
       超过协议分摊额的部分可以先交；本户在手机上或者签字同意以后，才算欠款，才列入“提醒交款”。

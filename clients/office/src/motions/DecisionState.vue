@@ -5,10 +5,10 @@ import { saveBlob } from '../api/files'
 import { questionsOf } from '../assemblies/draft'
 import { fullDay } from '../words'
 
-// What has ended a vote's decisions, and what they replace. It stands before everything else on the page.
+// Why a vote's decisions do not stand, and what they replace. It stands before everything else on the page.
 const props = defineProps<{ motion: Schema['StaffMotionBody'] }>()
 const questions = computed(() => questionsOf(props.motion))
-const ended = computed(() => (props.motion.annulled ? [props.motion] : questions.value.filter((q) => q.ended)))
+const inDoubt = computed(() => (props.motion.annulled ? [props.motion] : questions.value.filter((q) => q.caveat)))
 const replacing = computed(() => questions.value.filter((q) => q.replaces && !q.annulled))
 const nameOf = (q: { id: string; title: string }) => (q.id === props.motion.id ? '' : `议题“${q.title}”`)
 
@@ -18,11 +18,11 @@ function saveRecord(record: unknown, title: string): void {
 </script>
 
 <template>
-  <p v-for="q in ended" :key="q.id" class="told">
-    <b>{{ nameOf(q) }}{{ q.ended_text }}</b>
-    不再作为办理依据，原计票结果留存备查。
+  <p v-for="q in inDoubt" :key="q.id" class="told">
+    <b>{{ nameOf(q) }}{{ q.caveat_text }}</b>
+    {{ q.ended ? '不再' : '暂不' }}作为办理依据，原计票结果留存备查。
     <button v-if="q.annulled" class="link" @click="saveRecord(q.annulled, q.title)">下载撤销记录</button>
-    <RouterLink v-else :to="'/motions/' + q.replaced_by">查看新的决定</RouterLink>
+    <RouterLink v-else-if="q.replaced_by" :to="'/motions/' + q.replaced_by">查看新的决定</RouterLink>
   </p>
   <p v-if="motion.superseded_by" class="told">
     <b>以{{ fullDay(motion.superseded_by.sealed_at) }}封存的调查为准：</b>

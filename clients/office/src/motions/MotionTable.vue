@@ -15,9 +15,9 @@ function whenWords(m: Motion): string {
   return m.sealed_at ? fullDay(m.sealed_at) + '封存' : ''
 }
 
-function outcomeWords({ tally, ended, status }: Motion): string {
+function outcomeWords({ tally, caveat, status }: Motion): string {
   if (!tally || status === 'scheduled') return ''
-  if (tally.outcome) return (ended ? '原为' : '') + CODES.outcome[tally.outcome]
+  if (tally.outcome) return (caveat ? '原为' : '') + CODES.outcome[tally.outcome]
   const { heads, area_m2 } = tally.missing_for_quorum
   if (heads) return `参与还差 ${count(heads)} 户`
   return area_m2 ? `参与还差 ${area(area_m2)} ㎡` : '参与已达到要求'
@@ -31,7 +31,7 @@ function agreementWords({ tally, method }: Motion): string {
 }
 
 const linkOf = (m: Motion) => (m.status === 'draft' ? `/motions/${m.id}/draft` : `/motions/${m.id}`)
-const lookOf = (m: Motion) => (m.ended || m.status === 'counting' ? 'wait' : m.status === 'open' ? 'done' : 'none')
+const lookOf = (m: Motion) => (m.caveat || m.status === 'counting' ? 'wait' : m.status === 'open' ? 'done' : 'none')
 </script>
 
 <template>
@@ -52,7 +52,7 @@ const lookOf = (m: Motion) => (m.ended || m.status === 'counting' ? 'wait' : m.s
         </td>
         <td class="when">
           <span class="tag" :class="lookOf(m)">
-            {{ m.ended ? CODES.decision_ended[m.ended] : CODES.motion_status[m.status] }}
+            {{ m.caveat ? CODES.caveat[m.caveat] : CODES.motion_status[m.status] }}
           </span>
           <small>{{ whenWords(m) }}</small>
         </td>
@@ -69,7 +69,7 @@ const lookOf = (m: Motion) => (m.ended || m.status === 'counting' ? 'wait' : m.s
           {{ m.roll ? `名册 ${count(m.roll.heads)} 户` : '' }}
         </td>
         <td class="outcome">
-          <span :class="{ decided: m.tally?.outcome && !m.ended }">{{ outcomeWords(m) }}</span>
+          <span :class="{ decided: m.tally?.outcome && !m.caveat }">{{ outcomeWords(m) }}</span>
           <small>{{ agreementWords(m) }}</small>
         </td>
       </tr>

@@ -4,7 +4,7 @@ import BigFigure from '../parts/BigFigure.vue'
 import ConsentMeter from '../parts/ConsentMeter.vue'
 import { CODES, count } from '../words'
 import { share } from './ratios'
-import { markEnded, type Tally } from './tally'
+import { withCaveat, type Tally } from './tally'
 
 // The verdict of one question, and the comparisons that it rests on.
 const props = defineProps<{ tally: Tally; headsOnly?: boolean; verdict?: string }>()
@@ -33,6 +33,7 @@ const shares = computed(() => {
 })
 
 const why = computed(() => {
+  if (props.tally.caveat === 'challenged') return '以下是封存时的票数，含此后作废的票。'
   if (hasOptions && props.tally.outcome !== 'undetermined') return ''
   const measures = headsOnly ? '参与和同意，两项' : '参与和同意，人数和面积，四项'
   if (props.tally.outcome === 'passed') return measures + '都达到比例。'
@@ -48,7 +49,7 @@ const why = computed(() => {
 
 <template>
   <div class="verdict">
-    <h2 :class="tally.ended ?? tally.outcome">{{ verdict ?? markEnded(tally, CODES.verdict[tally.outcome!]!) }}</h2>
+    <h2 :class="tally.caveat ?? tally.outcome">{{ verdict ?? withCaveat(tally, CODES.verdict[tally.outcome!]!) }}</h2>
     <span>{{ why }}</span>
   </div>
   <p v-if="tally.records_altered" class="told late">
@@ -114,7 +115,8 @@ const why = computed(() => {
 .passed {
   color: var(--brand);
 }
-.undetermined {
+.undetermined,
+.challenged {
   color: var(--wait);
 }
 h3 {

@@ -16,9 +16,9 @@ export async function loadCounted(id: string) {
   return { motion, tally }
 }
 
-/** A verdict after what has ended the decision: 已撤销（原为通过）. */
-export const markEnded = (tally: Tally, verdict: string): string =>
-  tally.ended ? `${CODES.decision_ended[tally.ended]}（原为${verdict}）` : verdict
+/** A verdict after its caveat: 已撤销（原为通过）. */
+export const withCaveat = (tally: Tally, verdict: string): string =>
+  tally.caveat ? `${CODES.caveat[tally.caveat]}（原为${verdict}）` : verdict
 
 /** The count of each question of an assembly; a single motion has its own. */
 export const talliesOf = (tally: Tally): Tally[] => tally.motions ?? [tally]

@@ -3,7 +3,7 @@ import { questionsOf } from '../assemblies/draft'
 import { hasQuestions, numbered } from '../assemblies/questions'
 import { ranked, standingInWords, verdictOf } from '../assemblies/result'
 import { share } from '../motions/ratios'
-import { loadCounted, markEnded, talliesOf, type Count, type Tally } from '../motions/tally'
+import { loadCounted, withCaveat, talliesOf, type Count, type Tally } from '../motions/tally'
 import { area, CODES, count, fullDay, fullDayAndTime } from '../words'
 import type { NoticeDraft } from './kinds'
 
@@ -13,7 +13,7 @@ export async function resultNotice(id: string): Promise<Partial<NoticeDraft>> {
   return {
     kind: 'publicity', subject: 'result', about: { type: 'motion', id }, audience: { type: motion.scope.type, id: motion.scope.id, label: motion.scope.label },
     title: [...motion.title].slice(0, 96).join('') + (motion.annulled ? '撤销通告' : '结果公示'),
-    body: [motion.ended_text || `“${motion.title}”已计票完毕，现将结果公示如下。`, ...(tally.doubts?.notes ?? []), wordsOf(motion, tally)].filter(Boolean).join('\n\n'),
+    body: [motion.caveat_text || `“${motion.title}”已计票完毕，现将结果公示如下。`, ...(tally.doubts?.notes ?? []), wordsOf(motion, tally)].filter(Boolean).join('\n\n'),
   }
 }
 
@@ -47,7 +47,7 @@ function wordsOf(m: Schema['StaffMotionBody'], t: Tally): string {
     return [period, roll, ...questions, digest].join('\n\n')
   }
   return [
-    `# 结果：${markEnded(t, CODES.verdict[t.outcome!]!)}`, roll + '\n' + listFigures(t),
+    `# 结果：${withCaveat(t, CODES.verdict[t.outcome!]!)}`, roll + '\n' + listFigures(t),
     ...(m.question && !m.text.includes(m.question) ? [`表决问题：${m.question}`] : []), `表决事项：${m.text}`, period, digest,
   ].join('\n\n')
 }

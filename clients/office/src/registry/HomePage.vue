@@ -20,6 +20,7 @@ import HomeFund from '../funds/HomeFund.vue'
 import DeedButton from '../parts/DeedButton.vue'
 import HomePlace from './HomePlace.vue'
 import HomeRemark from './HomeRemark.vue'
+import FormerOwners from './FormerOwners.vue'
 import HomeTransfer from './HomeTransfer.vue'
 import OwnerDeath from './OwnerDeath.vue'
 
@@ -85,6 +86,7 @@ watch(endingsVersion, refresh)
             </tbody>
           </table>
           <p v-if="Object.keys(deaths).length" class="hint">继承人已办理不动产登记的，请登记过户；尚未办理的，请<RouterLink to="/representations">登记为继承人</RouterLink>。</p>
+          <FormerOwners v-if="page.data.value?.former_owners && !home.retired_at" :home-id="id" :owners="page.data.value.former_owners" />
         </section>
         <section class="card">
           <h2>房屋</h2>

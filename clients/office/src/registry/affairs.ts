@@ -90,8 +90,8 @@ export function listRunning(page: Page): Affair[] {
   return [...rows, ...page.cases.map(caseRow)].sort((a, b) => Number(!!b.late) - Number(!!a.late))
 }
 
-function describeVote({ tally, roll, ended, status, method }: Motion): string {
-  if (ended) return CODES.decision_ended[ended]!
+function describeVote({ tally, roll, caveat, status, method }: Motion): string {
+  if (caveat) return CODES.caveat[caveat]!
   if (!tally?.outcome || !roll) return CODES.motion_status[status]!
   const agreed = method === 'yes_no' && tally.agree ? `，${count(tally.agree.heads)} 户同意` : ''
   const turnout = `${count(roll.heads)} 户中 ${count(tally.participating.heads)} 户参与`

@@ -1,5 +1,5 @@
 // Who is elected, or which option won, in everyday words.
-import { endedWords, reasonOf, stampOf, type OptionCount, type Tally } from '../words/result'
+import { caveatWords, reasonOf, stampOf, whyChallenged, type OptionCount, type Tally } from '../words/result'
 import { hasOptions, isElection, nameOption, type Question } from './marks'
 
 export interface StandingGroup {
@@ -11,10 +11,10 @@ const having = (t: Tally, standing: string) =>
   (t.options ?? []).filter((option) => option.standing === standing).sort((a, b) => a.rank - b.rank)
 const sayTie = (q: Question) => (q.tie === 'lot' ? '要抽签' : '要再投一次')
 const percent = (part: number, whole: number) => `占${whole ? ((100 * part) / whole).toFixed(2) : 0}%`
-const isDecided = (t: Tally) => !t.ended && t.outcome !== 'undetermined' && t.quorum_met
+const isDecided = (t: Tally) => !t.caveat && t.outcome !== 'undetermined' && t.quorum_met
 
 export function sayStamp(q: Question, t: Tally): string {
-  if (t.ended) return endedWords[t.ended]
+  if (t.caveat) return caveatWords[t.caveat]
   if (!hasOptions(q) || t.outcome === 'undetermined') return stampOf(t)
   const elected = having(t, 'elected').length
   if (!elected) return '没有选出'
@@ -29,7 +29,8 @@ export function sayOutcome(q: Question, t: Tally): string {
 
 /** sayReason says why a question is not settled, and nothing when it is. */
 export function sayReason(q: Question, t: Tally): string {
-  if (t.ended) return t.ended_text!.replace(endedWords[t.ended] + '：', '') + '原来的结果不算数了。'
+  if (t.caveat === 'challenged') return whyChallenged
+  if (t.caveat) return t.caveat_text!.replace(caveatWords[t.caveat] + '：', '') + '原来的结果不算数了。'
   if (!hasOptions(q) || !isDecided(t)) return reasonOf(t)
   if (t.outcome === 'passed') return ''
   if (!isElection(q)) return '没有哪一个的人数和面积都够。光是票最多，还不算选上。'
@@ -60,11 +61,11 @@ export function listStandings(q: Question, t: Tally): StandingGroup[] {
     not_elected: '没有选上的',
   }
   const groups = Object.entries(headings).map(([standing, heading]) => ({
-    heading: t.ended ? '' : heading,
+    heading: t.caveat ? '' : heading,
     rows: having(t, standing).map((option) => ({
       name: nameOption(q, option),
-      standing: t.ended ? 'not_elected' : standing,
-      word: t.ended && standing !== 'not_elected' ? endedWords[t.ended] : sayStanding(q, option),
+      standing: t.caveat ? 'not_elected' : standing,
+      word: t.caveat && standing !== 'not_elected' ? caveatWords[t.caveat] : sayStanding(q, option),
       heads: `${option.heads}位业主选，${percent(option.heads, t.participating.heads)}`,
       area: `${option.area_m2}平方米，${percent(option.area_m2, t.participating.area_m2)}`,
     })),

@@ -6,7 +6,9 @@ import { sayDenied, type Entry } from '../words/entries'
 
 const props = defineProps<{ denied?: Entry[] | null }>()
 defineOptions({ options: { virtualHost: true } })
-const entries = computed(() => props.denied?.filter((entry) => entry.status !== 'stands') ?? [])
+const entries = computed(
+  () => props.denied?.filter((entry) => entry.status === 'open' || entry.status === 'struck') ?? [],
+)
 </script>
 <template>
   <view v-if="entries.length" class="denied-notes">

@@ -24,6 +24,7 @@ export function headOfAmount(c: Collection, home: Home): string {
 export function explainAmount(c: Collection, home: Home): string {
   if (c.status !== 'open') return `原因：${c.end_reason}`
   if (!home.asked_fen) return (home.refund_claim_fen ? '这次您家不用出。' : '') + '只有您家和社区知道，别家不用多出。'
+  if (c.paused_by_vote) return '改造方案的投票结果现在不算数，还筹不筹，等社区通知。'
   if (c.paused) return '小区的改造项目停了，还筹不筹，等社区通知。'
   if (home.area_changed) return '您家的面积更正过，这还是原来的数，等社区核对了再来看。'
   if (home.checked_area_m2)

@@ -23,6 +23,7 @@ export const sayPlace = (entry: Entry): string => `${entry.label}，日期是${d
 export function sayAnswer(entry: Entry): string[] {
   if (!entry.status) return []
   if (entry.status === 'open') return ['记下了，等街道核实', '核实完，这里能看到结论和理由。']
+  if (entry.status === 'unneeded') return ['投票取消了，不用再核实', '这一项不算数。']
   const reason = `理由：“${entry.reason ?? ''}”`
   if (entry.status === 'struck') return ['核实过了，这一项不算数', reason]
   const deciders = entry.by_involved ? ['街道没有未经手这件事的人，是两名工作人员一起定的。'] : []

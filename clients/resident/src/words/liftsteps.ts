@@ -17,6 +17,8 @@ export function sayEnded(mine: Share): string {
   return mine.vote_ended ? '这个方案的投票已撤销或被取代' : '这个方案投票没有通过'
 }
 
+export const liftSuspended = '装电梯暂停了，先不用签字、交钱'
+
 /** priceOf is what a signature commits a home to. A settlement can lower it; what it adds is asked for separately. */
 export const priceOf = (mine: Share): number => Math.min(mine.share_fen, mine.settled_part_fen ?? mine.share_fen)
 
@@ -30,6 +32,7 @@ export function sayStanding({ note = '', share_fen: share, settled_part_fen: par
 /** whyNothingToPay says why a home is not asked for money; empty when it is. */
 export function whyNothingToPay(mine: Share): string {
   if (mine.ended) return sayEnded(mine)
+  if (mine.suspended) return liftSuspended
   if (!mine.joins) return '您家不参加，不用出钱'
   return mine.share_fen ? '' : '装电梯，您家不用出钱'
 }
@@ -51,6 +54,7 @@ export const isVoteOver = (mine: Share): boolean => mine.verdict === 'passed' ||
 /** sayIdle says where a home stands while the reader has no next step. */
 export function sayIdle(mine: Share): string {
   if (mine.ended) return sayEnded(mine)
+  if (mine.suspended) return liftSuspended
   if (mine.paper_waiting) return '您家纸上的签字，社区正在核对'
   if (mine.refused) return '您家说了不签'
   const isUnsigned = mine.way.stage === 'agreement' && mine.share_fen > 0 && !mine.agreement?.accept

@@ -4,7 +4,7 @@ import { area } from './amounts'
 import { clock, dated, day, endDay, endMoment } from './dates'
 import type { Answers, Question } from './form'
 import { sayHold } from './hold'
-import { endedWords } from './result'
+import { caveatWords, whyChallenged } from './result'
 
 export type Motion = Schema['ResidentMotionBody']
 export type PublicMotion = Schema['PublicMotionBody']
@@ -63,14 +63,14 @@ export function stateOf(m: Motion | PublicMotion): { head: string; line: string 
       if (m.hold) return { head: '投票截止了，结果要晚些出来', line: closed + sayHold(m.hold, false) }
       return { head: '投票已经截止了', line: `${closed}正在数票，最晚${endDay(m.count_until)}有结果。` }
   }
-  if (m.ended) return { head: sayResult(m), line: m.ended_text! }
+  if (m.caveat) return { head: sayResult(m), line: m.caveat === 'challenged' ? whyChallenged : m.caveat_text! }
   const yesOrNo = (m.method ?? 'yes_no') === 'yes_no'
   return { head: m.outcome ? sayResult(yesOrNo ? m : {}) : '投票已经截止了', line: closed }
 }
 
 /** sayResult is how a sealed vote stands. Pass the outcome only of a vote for yes or no. */
-export function sayResult({ ended, outcome }: Pick<Motion, 'ended' | 'outcome'>): string {
-  if (ended) return (ended === 'partly_ended' ? '' : '投票结果') + endedWords[ended]
+export function sayResult({ caveat, outcome }: Pick<Motion, 'caveat' | 'outcome'>): string {
+  if (caveat) return (caveat.startsWith('partly_') ? '' : '投票结果') + caveatWords[caveat]
   const outcomes: Record<string, string> = { passed: '投票通过了', not_passed: '投票没有通过', undetermined: '投票的结果还定不下来' }
   return outcomes[outcome ?? ''] ?? '投票的结果出来了'
 }

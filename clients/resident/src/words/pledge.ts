@@ -20,13 +20,14 @@ export const paid = (p: Pledge): number => p.received_fen - p.refunded_fen
 
 export const stillToPay = (p: Pledge): number => p.owed_fen
 
-/** settlementOf is the settlement that applies to a pledge: none while it is outdated. */
-export const settlementOf = (p?: Pledge): Settlement | undefined => (p?.settlement?.outdated ? undefined : p?.settlement)
+/** settlementOf is the settlement that applies to a pledge: none while it is outdated or its balance is not asked for. */
+export const settlementOf = (p?: Pledge): Settlement | undefined => (p?.settlement?.outdated || p?.settlement?.paused ? undefined : p?.settlement)
 
 const NOT_ASKED = {
   other_variant: '您家后来选了另一个方案。一部电梯只交一份钱，最后按生效的方案交。',
   joining_pending: '您家是后加入的，大家签齐以后再交钱。',
   paused: '这次筹资暂停了，请等社区通知。',
+  vote_challenged: '有票查实作废，装电梯的投票结果还定不下来，请等街道通知。',
 }
 
 /** sayWhyNotAsked explains why a pledge, or the balance of its settlement, is not asked for; else it is empty. */

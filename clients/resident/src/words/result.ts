@@ -23,8 +23,8 @@ export interface Tally {
   oppose: Measure | null
   abstain: Measure | null
   outcome: 'passed' | 'partly_passed' | 'partly_elected' | 'not_passed' | 'undetermined' | null
-  ended?: keyof typeof endedWords
-  ended_text?: string
+  caveat?: keyof typeof caveatWords
+  caveat_text?: string
   replaced_by?: string
   doubts?: { notes: string[] } // of the whole vote
   options?: OptionCount[] | null
@@ -51,7 +51,14 @@ export interface Stage {
 const fractions: Record<string, string> = { '1/2': '一半', '2/3': '三分之二', '3/4': '四分之三', '3/5': '五分之三', '1/1': '全部' }
 const fraction = (r: number[]): string => fractions[r.join('/')] ?? (r[1] === 100 ? `${r[0]}%` : `${r[1]}分之${r[0]}`)
 
-export const endedWords = { annulled: '已撤销', replaced: '已被取代', partly_ended: '有的结果不算数了' }
+export const caveatWords = {
+  annulled: '已撤销',
+  replaced: '已被取代',
+  partly_ended: '有的结果不算数了',
+  challenged: '还定不下来',
+  partly_challenged: '有的结果还定不下来',
+}
+export const whyChallenged = '数完票以后有票查实作废，可能改变结果，在等街道处理。'
 
 export const stampOf = (t: Tally): string =>
   t.outcome === 'passed' ? '通过' : t.outcome === 'not_passed' ? '未通过' : '还定不下来'

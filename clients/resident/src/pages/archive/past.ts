@@ -4,7 +4,7 @@ import { isYesOrNo } from '../../ballot/marks'
 import { dated } from '../../words/dates'
 import { sayDoubt } from '../../words/motion'
 import { shortTitle } from '../../words/plain'
-import { endedWords } from '../../words/result'
+import { caveatWords } from '../../words/result'
 
 export const sections = { current: '公告', notices: '公告', meetings: '会议', motions: '投票', surveys: '问卷' }
 export type Section = keyof typeof sections
@@ -50,7 +50,7 @@ function meetingRow(m: Schema['MeetingBody']): PastRow {
 
 function motionRow(m: Schema['ResidentMotionBody']): PastRow {
   const outcome = m.outcome && (isYesOrNo(m) ? outcomes[m.outcome] : '结果出来了')
-  const line = `${dated(m.opens_at)}开始，${m.ended ? endedWords[m.ended] : (outcome ?? motionStates[m.status])}`
+  const line = `${dated(m.opens_at)}开始，${m.caveat ? caveatWords[m.caveat] : (outcome ?? motionStates[m.status])}`
   const page = m.status === 'open' ? 'motion/detail' : 'motion/result'
   const doubt = m.my_ballots.map(sayDoubt).find(Boolean)
   return { head: shortTitle(m.title), line: doubt ? `${line}。${doubt}` : line, page, params: { id: m.id } }

@@ -11,7 +11,7 @@ import { go } from '../../platform/navigate'
 import { useAgreement } from '../../use/agreement'
 import { useWrite } from '../../use/write'
 import { yuan } from '../../words/amounts'
-import { sayEnded } from '../../words/liftsteps'
+import { liftSuspended, sayEnded } from '../../words/liftsteps'
 
 const title = '加装电梯'
 const answers = { yes: '同意占用', no: '不同意占用' }
@@ -29,6 +29,7 @@ const write = reactive(
 const obstacle = computed(() => {
   if (!mine.value?.occupied) return '这个方案不占用您家的地方'
   if (mine.value.ended) return sayEnded(mine.value)
+  if (mine.value.suspended) return liftSuspended
   return mine.value.relation === 'owner' ? '' : '这件事要房主来回话'
 })
 const terms = computed(() => {

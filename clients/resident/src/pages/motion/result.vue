@@ -89,10 +89,10 @@ async function open() {
   >
     <view v-if="shown">
       <view class="ask">{{ phrases(shortTitle(shown.question.title)) }}</view>
-      <view :class="['stamp', shown.tally.outcome === 'passed' && !shown.tally.ended ? '' : 'not']">{{ shown.stamp }}</view>
+      <view :class="['stamp', shown.tally.outcome === 'passed' && !shown.tally.caveat ? '' : 'not']">{{ shown.stamp }}</view>
       <view v-if="shown.reason" class="lead plain">{{ shown.reason }}</view>
       <button v-if="later" class="more" @click="go('motion/result', { id: later })">后来又投过，以新的为准 ›</button>
-      <view v-if="shown.tally.ended" class="small">下面是当时数的票，留着备查。</view>
+      <view v-if="shown.tally.caveat" class="small">下面是当时数的票，留着备查。</view>
       <view v-if="doubts" class="paper warning">{{ doubts }}</view>
       <StandingList :groups="shown.standings" />
     </view>

@@ -34,6 +34,7 @@ const manager = computed(() => {
       head: m.vote_ended === 'annulled' ? '原来的投票已撤销' : '原来的投票已被取代',
       lines: [`原来定的是${name}，要重新确定`],
     }
+  if (m.vote_caveat) return { head: '投票结果还定不下来', lines: [`原来定的是${name}；有票作废，在等街道处理`] }
   if (m.ends_on && daysAhead(m.ends_on) < 0) return { head: name, lines: [`${dated(m.ends_on)}已经到期`] }
   const lines = [
     `${dated(m.begins_on)}起${m.ends_on ? `，到${dated(m.ends_on)}` : ''}`,
