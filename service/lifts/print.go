@@ -65,11 +65,14 @@ func newLiftPaper(state *State) document.LiftPaper {
 	as, t := state.Plan.As, state.Plan.As.Terms
 	p := document.LiftPaper{
 		Unit: state.Plan.Plan.UnitLabel, Title: as.Title, Version: as.Version, Digest: as.Digest, WrittenAt: as.CreatedAt,
-		Withdrawn: state.Plan.Plan.Stage == model.LiftWithdrawn, VoteEnded: state.Verdict.CaveatText(),
-		Cost: t.Bill.Cost, Compensation: t.Bill.Compensation, Subsidy: as.Subsidy, Other: t.Bill.Other,
+		Withdrawn: state.Plan.Plan.Stage == model.LiftWithdrawn,
+		Cost:      t.Bill.Cost, Compensation: t.Bill.Compensation, Subsidy: as.Subsidy, Other: t.Bill.Other,
 		ToShare:       as.ToShare,
 		YearlyUnknown: !t.Running.IsKnown() && !as.SignedBlankAsZero,
 		Sharing:       ModeWords[t.Sharing.Mode], FloorParts: describeFloorParts(state.Plan), Clauses: t.Clauses,
+	}
+	if state.Verdict.HasEnded() || state.IsSuspended() {
+		p.VoteEnded = state.Verdict.CaveatText()
 	}
 	if p.Joining = state.joiningText(); state.Rival != nil {
 		p.VoteEnded = "本单元已有另一个方案生效"
