@@ -1,6 +1,10 @@
 package document
 
-import "fmt"
+import (
+	"fmt"
+
+	"gongdi/model/quantity"
+)
 
 // PaperDoubts says how far a vote's papers can be checked, and what came of doubts about them.
 type PaperDoubts struct {
@@ -9,6 +13,7 @@ type PaperDoubts struct {
 	StruckLater        int
 	ByInvolved         int // let stand by two people, for want of an impartial one
 	Challenges         []string
+	LastStruckOn       quantity.Date // of those struck later
 }
 
 func (p PaperDoubts) listFacts() []fact {

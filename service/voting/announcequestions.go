@@ -64,6 +64,10 @@ func addCounts(r *document.Result, m *model.Motion, t *count.Tally, events []evi
 	for _, replacement := range m.Ends.Replacements {
 		r.Signed = max(r.Signed, replacement.On)
 	}
+	for _, challenge := range m.Ends.Challenges {
+		r.Signed = max(r.Signed, challenge.UpheldOn)
+	}
+	r.Signed = max(r.Signed, r.Doubts.LastStruckOn)
 	for i, q := range t.Motions {
 		addTally(&r.Questions[i], m, q)
 		addVotes(&r.Questions[i], q, events)

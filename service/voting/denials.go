@@ -6,6 +6,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/model"
+	"gongdi/model/quantity"
 	"gongdi/service/document"
 	"gongdi/service/endings"
 	"gongdi/service/messages"
@@ -91,6 +92,7 @@ func readPaperDoubts(db *gorm.DB, m *model.Motion) (document.PaperDoubts, error)
 		case d.Status != model.DoubtStruck:
 		case d.DecidedAt.After(*m.SealedAt):
 			p.StruckLater++
+			p.LastStruckOn = max(p.LastStruckOn, quantity.DateOf(*d.DecidedAt))
 		case isDenied:
 			p.Struck++
 		}

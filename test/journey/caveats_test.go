@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"maps"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -240,5 +241,35 @@ func TestCaveatOfAReplacingVoteRevivesNoEarlierDecision(t *testing.T) {
 		c.revertAtStreet(c.annulDecision(second).Text("id"))
 		c.uphold(second)
 		wantInAnswer(t, c.Get(c.clerk, decisionPath+first), `"caveat":"replaced"`)
+	})
+}
+
+func TestCaveatOfAnAssemblyNamesItsQuestionAndDatesThePaper(t *testing.T) {
+	t.Parallel()
+	eachHouseholds(t, func(t *testing.T, w *households) {
+		made := w.Post(w.clerk, staffAPI+"assemblies", fields{"title": "业主大会", "paper_check": "single",
+			"scope": fields{"type": "estate", "id": w.estates["变迁里"]}, "opens_at": w.Now(), "closes_at": w.Now().Add(time.Hour),
+			"motions": []fields{yesNo("other", "门禁"), yesNo("other", "车棚")}}).Want(201)
+		assembly := made.Text("id")
+		path := staffAPI + "assemblies/" + assembly
+		w.Post(w.clerk, path+"/publish", nil).Want(200)
+		// Two of three owners carry the shed, and one of two would not.
+		for voter, onShed := range []string{"agree", "oppose", "agree"} {
+			answers := []fields{{"motion_id": made.Text("motions", 0, "id"), "choice": "agree"},
+				{"motion_id": made.Text("motions", 1, "id"), "choice": onShed}}
+			ballot := strings.Replace(w.ballotOf(assembly, voter), "motions", "assemblies", 1)
+			w.Put(w.clerk, staffAPI+ballot, fields{"channel": "paper", "signed_on": w.day(0), "answers": answers}).Want(200)
+		}
+		w.closeAndVerify(assembly)
+
+		w.Wait(48 * time.Hour)
+		w.clerk = w.Staff(model.RoleStreet, apitest.Street)
+		w.second = w.Staff(model.RoleStreet, apitest.Street)
+		owner, _ := w.claim("甲", 0, "甲", "document", "verified")
+		w.strikeTogether(w.second, w.deny(owner, assembly, 0).Want(201).Text("id"))
+		got := w.Get(w.clerk, path).Want(200)
+		wantInAnswer(t, got, `"caveat":"partly_challenged"`, "议题“车棚”待定")
+		wantNotInAnswer(t, got, "议题“门禁”")
+		wantPrinted(t, w.Get(w.clerk, decisionPath+assembly+"/result.pdf"), "待定", "2026年10月14日")
 	})
 }
