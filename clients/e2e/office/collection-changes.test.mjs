@@ -104,7 +104,7 @@ test('a stop, a corrected area and a claim reach the clerk and the owner', async
     await fill(dialog, { 原因: '已核实' })
     await send(deed)
   }
-  await openTask('筹资待结束或继续')
+  await openTask('筹资已暂停，待结束或继续')
   await inspect(page, 'collection-paused')
   await decide('继续筹资')
 

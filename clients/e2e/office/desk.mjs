@@ -29,9 +29,15 @@ export async function showPage({ page, seen }, address) {
     await empty.waitFor()
   }
   const isAtWork = wasBusy || seen.isBusy() || seen.calls.length > calls
-  await page.goto(`${BASE}/office/#${address}`)
-  if (isAtWork) await page.reload()
-  else if (address !== '/nowhere') await empty.waitFor({ state: 'detached' })
+  const url = `${BASE}/office/#${address}`
+  if (isAtWork) {
+    // The old page must not see the address: it would open a form named there and remove the name before the reload.
+    await page.evaluate((url) => globalThis.history.replaceState(null, '', url), url)
+    await page.reload()
+    return
+  }
+  await page.goto(url)
+  if (address !== '/nowhere') await empty.waitFor({ state: 'detached' })
 }
 
 /** Opens a desk for each role, and gives what brings one of them to a page. */
