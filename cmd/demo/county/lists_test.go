@@ -345,11 +345,14 @@ OR id IN (SELECT complaint_id FROM complaint_handlers))`,
 		checkPages(t, h, water, "staff/complaints?q="+url.QueryEscape("没有的"), "SELECT id FROM complaints WHERE 1 = 0")
 		for token, where := range map[string]string{
 			water: "status IN @open AND id IN (SELECT complaint_id FROM complaint_handlers WHERE state <> 'answered')",
-			h.Staff(model.RoleCommunity, street+"001"): "status IN ('rated', 'not_rated') AND area_code = '520523002001'",
+			h.Staff(model.RoleCommunity, street+"001"): `area_code = '520523002001' AND (status IN ('rated', 'not_rated')
+OR status IN ('submitted', 'accepted') AND danger = '' AND suspected_danger = '' AND came_by <> 'hotline_12345' AND reopened = 0
+AND about_community = 0)`, // to call back, or to answer directly
 			h.Staff(model.RoleStreet, street): `(status IN ('submitted', 'accepted', 'returned', 'extension_asked', 'reopened')
 OR status IN @open AND department_code <> 'water')`, // the only department with an account
 		} {
-			query := "SELECT id FROM complaints WHERE area_code LIKE '520523002%' AND filed_at <= @now AND " + where + work
+			query := "SELECT id FROM complaints WHERE area_code LIKE '520523002%' AND filed_at <= @now AND " + where +
+				" ORDER BY status IN ('rated', 'not_rated'), danger = '', due_at, id"
 			if n := checkPages(t, h, token, "staff/complaints?list=mine", query, values); n < 5 {
 				t.Errorf("only %d cases wait where %s", n, where)
 			}
