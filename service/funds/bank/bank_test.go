@@ -200,7 +200,7 @@ func TestProposalsSayWhyAndHowSure(t *testing.T) {
 		{"home, not the amount", "三栋2单元601缴费", "", nil, 5, "2medium", model.Cash},
 		{"more than is to come in", "3号楼2单元601", "", nil, 1001, "2low", ""},
 		{"the home of two estates", "3栋2单元501", "", nil, 500, "1medium 3medium", model.Cash},
-		{"the home with its estate", "江花园3栋2单元501", "", nil, 500, "3high 1high", model.Cash},
+		{"the home with its estate", "江花园3栋2单元501", "", nil, 500, "3high 1medium", model.Cash},
 		{"the home with its owner", "3栋2单元501", "王某", []string{"h1"}, 20, "1high 3medium", model.Cash},
 		{"the owner of two homes", "", "王某", []string{"h1", "h2"}, 700, "2high 1low", model.Cash},
 		{"a contributor without a home", "", "某通信公司", nil, 90000, "4high", model.Cash},
