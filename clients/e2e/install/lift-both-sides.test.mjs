@@ -158,12 +158,19 @@ async function book(clerk, colleague, reference) {
   await clerk.page.reload()
 }
 
-async function bookEachHome(clerk, colleague, title) {
+/** Twins are the rooms whose owners have just paid the same sum for another home. */
+async function bookEachHome(clerk, colleague, title, twins = []) {
   for (const room of [201, 202, 301, 302]) {
     await clerk.next(title)
     await fill(clerk.dialog, { 出资人: '1单元' + room })
     await clerk.click('下一步')
-    await clerk.send('登记', { 银行流水号: title + room })
+    await fill(clerk.dialog, { 银行流水号: title + room })
+    if (twins.includes(room)) {
+      await press(clerk.dialog.getByRole('button', { name: '登记', exact: true }))
+      await clerk.send('是另一笔，都要记')
+    } else {
+      await clerk.send('登记')
+    }
     await book(clerk, colleague, title + room)
   }
 }
@@ -359,7 +366,7 @@ test('green buttons lead the office and two owners from a lift’s plan to its s
   await ground.hasNothingToDo()
   await upstairs.begin('看怎么交钱', 'pay')
   await upstairs.reads(account.户名, 'pay')
-  await bookEachHome(clerk, colleague, '收取各户出资')
+  await bookEachHome(clerk, colleague, '收取各户出资', [202, 302])
   await upstairs.hasNothingToDo()
 
   await recordSteps(clerk, (stage) => agreeOnStage(stage, clerk, upstairs))
