@@ -183,7 +183,8 @@ type Complaint struct {
 	DangerLowerable bool   // only the reporter's words raised the danger, and nobody has accepted or confirmed it
 	RatedDepartment string // who gave the rated answer; if empty, the lead
 
-	LiftPlanID string // the lift plan to which an owner objects with this case
+	LiftPlanID      string // the lift plan to which an owner objects with this case
+	OutsideRecordID string // the outside record to which an owner objects with this case
 }
 
 // HasRating reports whether the reporter has rated an answer, perhaps an earlier one.
@@ -205,7 +206,7 @@ const (
 // Facts are what the table of steps asks of a case.
 func (c *Complaint) Facts() complaint.Facts {
 	f := complaint.Facts{State: c.Status, Final: c.Final, Extended: c.Extended, Rated: c.RatedAt != nil,
-		Reopened: c.Reopened}
+		Reopened: c.Reopened, IsOnlyAnswered: c.OutsideRecordID != ""}
 	if c.ReturnDueAt != nil {
 		f.ReturnDue = *c.ReturnDueAt
 	}
@@ -299,6 +300,8 @@ const (
 
 	StepMessage complaint.Step = "message" // between the reporting resident and the office
 	StepSplit   complaint.Step = "split"
+
+	StepProposeAnswer complaint.Step = "propose-answer" // the first of two answers to an objection
 )
 
 // Steps by which the street puts a mistake right. They return a case to an earlier state.

@@ -227,6 +227,7 @@ type LiftSignature struct {
 	Digest      string // of the version that was signed
 	Receipt     string // the office's signature under the receipt
 	SignedOn    quantity.Date
+	IsOutside   bool   // it is on the owners' own paper agreement, which is older than the version's text
 	EnteredBy   string // of a paper
 	SheetID     string // shared by the homes on one paper; empty for a paper entered for one home
 	EndingID    string // that struck it

@@ -398,6 +398,8 @@ type EstateManagement struct {
 	Words         string
 	StaffID       string
 	UpdatedAt     time.Time
+
+	OutsideRecordID string // the outside record of the vote that hired the company; empty for none
 }
 
 // ManagementMode is one of the policy's two modes.

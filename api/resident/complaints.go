@@ -118,6 +118,8 @@ func (h *handlers) fileComplaint(ctx context.Context, in *struct {
 
 		LiftPlanID string `json:"lift_plan_id,omitempty" maxLength:"64" doc:"an owner objects to this plan: the case is a dispute with the owner's name and home, whatever category, place and contact say"`
 		PropertyID string `json:"property_id,omitempty" maxLength:"64" doc:"with lift_plan_id, which of one's homes objects"`
+
+		OutsideRecordID string `json:"outside_record_id,omitempty" maxLength:"64" doc:"an owner objects to this record, as with lift_plan_id"`
 	}
 }) (*api.Body[casebody.FiledBody], error) {
 	b := in.Body
@@ -125,6 +127,7 @@ func (h *handlers) fileComplaint(ctx context.Context, in *struct {
 		Kind: b.Kind, Channel: model.ByMiniProgram, Words: b.Text, Category: b.Category, EstateID: b.EstateID,
 		Place: b.Place, Street: b.Street, Phone: b.Phone, NoDanger: b.NoDanger, AboutCommunity: b.AboutCommunity,
 		Files: b.Files, Voice: b.Voice, Danger: b.Danger, SharePhone: b.Contact == "phone", LiftPlanID: b.LiftPlanID,
+		OutsideRecordID: b.OutsideRecordID,
 	})
 	if err != nil {
 		return nil, err
@@ -134,6 +137,10 @@ func (h *handlers) fileComplaint(ctx context.Context, in *struct {
 
 func (h *handlers) fileCase(ctx context.Context, propertyID string, f complaints.Filing) (complaints.Filed, error) {
 	caller := api.Caller(ctx)
+	if f.OutsideRecordID != "" {
+		f.LiftPlanID = ""
+		return h.Complaints.FileRecordObjection(ctx, caller, f)
+	}
 	if f.LiftPlanID == "" {
 		return h.Complaints.FileCase(ctx, caller, f)
 	}

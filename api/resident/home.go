@@ -120,7 +120,7 @@ func (h *handlers) showHome(ctx context.Context, _ *struct{}) (*api.Body[homeBod
 		{plan.HasSurveys, h.addSurveys},
 		{plan.HasRollChecks, h.addChecks},
 		{plan.HasCases || plan.HasJoinedCases, h.addCases},
-		{plan.HasProjects || plan.HasSchemes, h.addRenewals},
+		{plan.HasProjects || plan.HasSchemes || plan.HasOutsideRecords, h.addRenewals},
 		{plan.HasNotices, h.addDisruptions},
 		{plan.HasPledges, h.addPayments},
 		{plan.IsScrutineer, h.addScrutinies},

@@ -47,11 +47,11 @@ func (h *handlers) addLiftPlans(ctx context.Context, r homeReader, body *homeBod
 func newPlanTitle(v reporting.LiftVariant, home *placedHome) planTitle {
 	own := v.Home(home.PropertyID)
 	maySign := home.Relation == model.RelationOwner && own != nil && !v.HasEnded() && !v.IsSuspended()
-	isVoted := v.Plan.As.MotionID != ""
+	isVoted := v.Plan.As.MotionID != "" || v.Record != nil
 	return planTitle{ID: v.Plan.Plan.ID, Title: v.Plan.As.Title, Leading: v.IsLeading, Voted: isVoted,
 		Displaced:     isVoted && v.Rival != nil,
 		AsksConsent:   maySign && own.OwesAnswer(model.LiftConsent),
-		NothingToSign: v.IsLeading && (!maySign || own.Signed() || v.Formed())}
+		NothingToSign: v.IsLeading && (!maySign || own.Signed() || v.Formed() || v.AwaitsOldSheets())}
 }
 
 // listLiftSteps returns what a variant asks of a home's owner. The leading one asks for consent before its vote

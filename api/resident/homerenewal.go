@@ -10,9 +10,10 @@ import (
 	"gongdi/api/body/projectbody"
 	"gongdi/model"
 	"gongdi/model/quantity"
+	"gongdi/service/outside"
 )
 
-// renewalBody says that an estate has a project or a published scheme.
+// renewalBody says that an estate has a project, a published scheme or an outside record.
 type renewalBody struct {
 	EstateID  string                `json:"estate_id"`
 	WorksDone *int                  `json:"works_done_bp,omitempty" doc:"hundredths of a percent; absent without a project"`
@@ -40,6 +41,12 @@ func (h *handlers) addRenewals(ctx context.Context, r homeReader, body *homeBody
 	if err != nil {
 		return err
 	}
+	var records map[string]outside.Records
+	if r.HasOutsideRecords {
+		if records, err = outside.ListByScope(h.Projects.DB.Read(ctx), r.Estates...); err != nil {
+			return err
+		}
+	}
 	for _, id := range r.Estates {
 		if p, hasProject := progress[id]; hasProject {
 			days, err := h.nearDays(ctx, r.caller, id)
@@ -48,7 +55,7 @@ func (h *handlers) addRenewals(ctx context.Context, r homeReader, body *homeBody
 			}
 			body.Renewals = append(body.Renewals,
 				renewalBody{EstateID: id, WorksDone: &p.WorksDone, StoppedOn: p.StoppedOn, Days: days})
-		} else if slices.Contains(planned, id) {
+		} else if slices.Contains(planned, id) || len(records[id].Where((*outside.Record).WasConfirmed)) > 0 {
 			body.Renewals = append(body.Renewals, renewalBody{EstateID: id})
 		}
 	}

@@ -9,6 +9,7 @@ import (
 
 	"gongdi/api"
 	"gongdi/api/body/liftbody"
+	"gongdi/api/body/outsidebody"
 	"gongdi/api/body/votebody"
 	"gongdi/model"
 	"gongdi/model/quantity"
@@ -249,6 +250,8 @@ type myShareBody struct {
 	PaperOnly    bool           `json:"paper_only,omitempty" doc:"an organisation owns the home, and signs on paper"`
 
 	Denied []doubts.OwnEntry `json:"denied,omitempty" doc:"the home's denied entries on this plan, as GET /me/entries"`
+
+	OutsideRecords []outsidebody.OutsideRecordBody `json:"outside_records,omitempty"`
 }
 
 func newVariantBody(m lifts.OwnShare) VariantBody {
@@ -288,6 +291,7 @@ func (h *handlers) myShare(ctx context.Context, p *model.LiftPlan, in *struct {
 		return nil, err
 	}
 	body.Relation = tie.Relation
+	body.OutsideRecords = outsidebody.ListConfirmed(state.ListRecords())
 	body.Formed = state.IsFinalFor(tie.PropertyID)
 	body.Ended = state.HasEnded()
 	body.Suspended = state.IsSuspended()

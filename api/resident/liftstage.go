@@ -43,6 +43,8 @@ func describeLiftStage(w *reporting.LiftWay) string {
 	switch f := w.Facts; {
 	case w.State.IsSuspended():
 		return "暂停了，在等街道处理"
+	case f.AwaitsOldSheets:
+		return "在等社区登记纸上的签字"
 	case f.AwaitsSignatures():
 		return fmt.Sprintf("已签%d户，还差%d户", w.State.CountSigned(), len(f.Agreement.Missing))
 	case f.Vote.State == way.Open:

@@ -16,17 +16,18 @@ type managementBody struct {
 }
 
 type managerBody struct {
-	Mode        model.ManagementMode `json:"mode" enum:"@management"`
-	Company     string               `json:"company,omitempty"`
-	Source      model.RecordSource   `json:"source" enum:"@record_source"`
-	FeeMonthly  quantity.Fen         `json:"fee_monthly_fen" doc:"of a home, a month"`
-	FeeArea     quantity.Fen         `json:"fee_area_fen" doc:"of a square metre, a month"`
-	Services    []string             `json:"services"`
-	BeginsOn    quantity.Date        `json:"begins_on" format:"date"`
-	EndsOn      quantity.Date        `json:"ends_on,omitempty" format:"date"`
-	VoteEnded   model.Ended          `json:"vote_ended,omitempty" enum:"@decision_ended"`
-	VoteCaveat  model.Caveat         `json:"vote_caveat,omitempty" enum:"@caveat"`
-	DismissedOn quantity.Date        `json:"dismissed_on,omitempty" format:"date"`
+	Mode            model.ManagementMode `json:"mode" enum:"@management"`
+	Company         string               `json:"company,omitempty"`
+	Source          model.RecordSource   `json:"source" enum:"@record_source"`
+	FeeMonthly      quantity.Fen         `json:"fee_monthly_fen" doc:"of a home, a month"`
+	FeeArea         quantity.Fen         `json:"fee_area_fen" doc:"of a square metre, a month"`
+	Services        []string             `json:"services"`
+	BeginsOn        quantity.Date        `json:"begins_on" format:"date"`
+	EndsOn          quantity.Date        `json:"ends_on,omitempty" format:"date"`
+	OutsideRecordID string               `json:"outside_record_id,omitempty" doc:"the outside record of the vote that hired it"`
+	VoteEnded       model.Ended          `json:"vote_ended,omitempty" enum:"@decision_ended"`
+	VoteCaveat      model.Caveat         `json:"vote_caveat,omitempty" enum:"@caveat"`
+	DismissedOn     quantity.Date        `json:"dismissed_on,omitempty" format:"date"`
 }
 
 type committeeBody struct {
@@ -65,7 +66,7 @@ func (h *handlers) showManagement(ctx context.Context, in *struct {
 	if m := k.Management; m != nil {
 		b.Manager = api.Some(managerBody{Mode: m.Mode, Company: m.Company, Source: m.Source, FeeMonthly: m.FeeMonthly,
 			FeeArea: m.FeeArea, Services: m.Services, BeginsOn: m.BeginsOn, EndsOn: m.EndsOn, DismissedOn: k.DismissedOn,
-			VoteEnded: k.VoteEnded, VoteCaveat: k.VoteCaveat})
+			VoteEnded: k.VoteEnded, VoteCaveat: k.VoteCaveat, OutsideRecordID: m.OutsideRecordID})
 	}
 	if k.IsPending() {
 		b.Elected = k.Chosen.Company

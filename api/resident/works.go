@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"gongdi/api"
+	"gongdi/api/body/outsidebody"
 	"gongdi/api/body/projectbody"
 	"gongdi/model"
 	"gongdi/model/quantity"
@@ -19,6 +20,8 @@ func (h *handlers) registerWorks(a *api.API) {
 		h.worksPicture)
 	api.Handle(a, h.onHomeEstate(getRoute("/estates/{id}/management", "长效管理",
 		"the committee and the manager of one's estate")), h.showManagement)
+	api.Handle(a, getRoute("/outside-records/{id}", tag, "what was done in one's estate without Gongdi"),
+		h.showOutsideRecord)
 }
 
 // onHomeEstate puts a route under an estate in which the caller has a home.
@@ -33,6 +36,8 @@ type worksBody struct {
 	Project api.Maybe[worksProjectBody] `json:"project" doc:"null while there is none"`
 	Days    []projectbody.DayBody       `json:"days" doc:"from today on, of the own stairwells and the whole estate"`
 	Reports []projectbody.ReportBody    `json:"reports" doc:"the latest, with pictures"`
+
+	OutsideRecords []outsidebody.OutsideRecordBody `json:"outside_records,omitempty"`
 }
 
 type worksProjectBody struct {
@@ -61,7 +66,11 @@ func (h *handlers) showWorks(ctx context.Context, in *struct {
 	if err != nil {
 		return nil, err
 	}
-	b := worksBody{}
+	records, err := h.Reporting.ListOutsideRecords(ctx, in.ID)
+	if err != nil {
+		return nil, err
+	}
+	b := worksBody{OutsideRecords: outsidebody.ListConfirmed(records)}
 	for _, d := range site.Days {
 		b.Days = append(b.Days, projectbody.WorksDay(d))
 	}

@@ -2,6 +2,7 @@ package server
 
 import (
 	"gongdi/model"
+	"gongdi/model/rule/way"
 	"gongdi/service/endings"
 	"gongdi/service/events"
 	"gongdi/service/projects"
@@ -29,6 +30,7 @@ func endingWords() map[string]WordList {
 		"home_change": listOf([]word[string]{
 			{"created", "新增"}, {"updated", "变更"}, {"missing", "表格里没有"}, {"kept", "保留手工登记"},
 		}),
+		"outside_kind": sortWords(way.RecordNames),
 		"place_type":   listOf([]word[string]{{"estate", "小区"}, {"building", "楼栋"}, {"unit", "单元"}, {"property", "房屋"}}),
 		"retire_cause": sortWords(events.RetireCauses),
 		"sale_cause":   sortWords(events.SaleCauses),

@@ -68,7 +68,7 @@ func (s *Server) registerRoutes() {
 	})
 	projects.Register(s.API, projects.Services{
 		Collections: s.Collections, Committees: s.Committees, Endings: s.Endings, Files: s.Files, Notices: s.Notices,
-		Projects: s.Projects, Reporting: s.Reporting, Schemes: s.Schemes, Voting: s.Voting,
+		Projects: s.Projects, Reporting: s.Reporting, Schemes: s.Schemes, Voting: s.Voting, Outside: s.Outside,
 	})
 	committees.Register(s.API, committees.Services{
 		Committees: s.Committees, Files: s.Files, Projects: s.Projects,

@@ -48,6 +48,7 @@ import (
 	"gongdi/service/lifts"
 	"gongdi/service/messages"
 	"gongdi/service/notices"
+	"gongdi/service/outside"
 	"gongdi/service/phonecheck"
 	"gongdi/service/practice"
 	"gongdi/service/privacy"
@@ -266,6 +267,7 @@ func (s *Server) addCases(o Options) {
 
 // addRenewal adds lifts, the money, projects and schemes.
 func (s *Server) addRenewal(o Options, key *evidence.Key) {
+	s.Outside = &outside.Service{DB: o.DB, Endings: s.Endings, Registry: s.Registry, Clock: o.Now}
 	s.Lifts = &lifts.Service{DB: o.DB, Vault: o.Vault, Audit: s.Audit, Key: key, Clock: o.Now,
 		ObjectionsPass: o.Settings.LiftObjectionsPass, Corrections: s.Corrections}
 	s.Funds = &funds.Service{DB: o.DB, Vault: o.Vault, Audit: s.Audit, Lifts: s.Lifts, Messages: s.Messages, Clock: o.Now}
@@ -325,6 +327,7 @@ func (s *Server) addEvents() {
 	s.Endings.Events = (&events.Services{
 		Bindings: s.Bindings, Collections: s.Collections, Endings: s.Endings, Funds: s.Funds, Identity: s.Identity,
 		Lifts: s.Lifts, Projects: s.Projects, Registry: s.Registry, Voting: s.Voting, Doubts: s.Doubts,
+		Outside: s.Outside,
 	}).List()
 }
 

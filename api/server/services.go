@@ -22,6 +22,7 @@ import (
 	"gongdi/service/lifts"
 	"gongdi/service/messages"
 	"gongdi/service/notices"
+	"gongdi/service/outside"
 	"gongdi/service/phonecheck"
 	"gongdi/service/practice"
 	"gongdi/service/privacy"
@@ -67,6 +68,7 @@ type Services struct {
 	Messages        *messages.Service
 	Notices         *notices.Service
 	PhoneChecks     *phonecheck.Service
+	Outside         *outside.Service
 	Projects        *projects.Service
 	Registry        *registry.Service
 	Imports         *importing.Service

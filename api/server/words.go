@@ -192,6 +192,7 @@ func votingWords() map[string]WordList {
 		}),
 		"consent_source": listOf([]word[project.Source]{
 			{project.FromVote, "全小区的表决"}, {project.FromBuildings, "各栋的表决"}, {project.FromSurvey, "入户问卷"},
+			{project.FromOutside, "线下登记"},
 		}),
 		"choice": listOf([]word[vote.Choice]{
 			{vote.Agree, "同意"}, {vote.Oppose, "不同意"}, {vote.Abstain, "弃权"}, {vote.Invalid, "无效"},

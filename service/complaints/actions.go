@@ -66,7 +66,7 @@ func (s *Service) addStaffActions(db *gorm.DB, caller model.Caller, o *OpenedCas
 	}
 	o.offer("record-reply", slices.ContainsFunc(o.WithoutAccount, func(h PaperHandler) bool { return !h.Answered }))
 	o.offer("handover", c.Status.IsAssigned() && (c.DepartmentCode != model.StreetDepartment || len(o.WithoutAccount) > 0))
-	o.offer("transfer", c.Status.Open() && hasOtherStreets)
+	o.offer("transfer", c.Status.Open() && hasOtherStreets && c.OutsideRecordID == "")
 	o.offer("split", c.Status.Open())
 	o.offer("unmerge", c.Status == complaint.Merged && c.Words != "")
 	o.offer("withdraw-answer", c.Status.HasAnswer() && c.Words != "")

@@ -77,8 +77,9 @@ type Filing struct {
 	At          time.Time // when the centre took it; else now
 	Due         time.Time // until when the centre wants the answer; else by the days of the category
 
-	AboutCommunity bool
-	LiftPlanID     string // see FileLiftObjection
+	AboutCommunity  bool
+	LiftPlanID      string // see FileLiftObjection
+	OutsideRecordID string // see FileRecordObjection
 }
 
 // Filed is a case that was taken, and whom to call at once.
@@ -112,7 +113,7 @@ func (s *Service) fileCase(ctx context.Context, tx *gorm.DB, caller model.Caller
 		ID: store.NewID(), Kind: f.Kind, Channel: f.Channel, Words: s.Vault.Seal(caseWords, f.Words),
 		Place:    s.Vault.Seal(casePlace, f.Place),
 		Building: buildingIn(f.Place), Status: complaint.Submitted, FiledAt: now, DueFrom: now, UpdatedAt: now,
-		Ticket: f.Ticket, AboutCommunity: f.AboutCommunity, LiftPlanID: f.LiftPlanID,
+		Ticket: f.Ticket, AboutCommunity: f.AboutCommunity, LiftPlanID: f.LiftPlanID, OutsideRecordID: f.OutsideRecordID,
 	}
 	c.FiledMonth = string(quantity.DateOf(now))[:7]
 	estate, err := s.locateCase(tx, caller, c, f.EstateID, f.Street)
@@ -188,7 +189,7 @@ const (
 func (s *Service) setFiler(tx *gorm.DB, caller model.Caller, c *model.Complaint, f Filing) error {
 	if caller.Kind == model.ResidentSession {
 		c.ResidentID = caller.ID
-		c.Anonymous = !f.SharePhone && f.LiftPlanID == ""
+		c.Anonymous = !f.SharePhone && f.LiftPlanID == "" && f.OutsideRecordID == ""
 		if f.Phone != "" && !f.SharePhone {
 			return fault.ErrInvalid.At("body.contact", "留了电话的，请选“可以给我打电话”")
 		}

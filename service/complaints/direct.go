@@ -20,7 +20,7 @@ func isFreeToAnswer(caller model.Caller, c *model.Complaint) bool {
 	if !c.Status.Open() || caller.Role != model.RoleStreet && caller.Role != model.RoleCommunity {
 		return false
 	}
-	if !c.Status.IsAssigned() || model.IsCommunityHandler(c.DepartmentCode) {
+	if !c.Status.IsAssigned() || model.IsCommunityHandler(c.DepartmentCode) || c.OutsideRecordID != "" {
 		return true
 	}
 	return caller.Role == model.RoleStreet && c.DepartmentCode == model.StreetDepartment
@@ -34,6 +34,9 @@ AND c.about_community = 0`
 // The answer would also close the cases that are merged into it, so those count too.
 func explainStreetOnly(db *gorm.DB, c *model.Complaint) (string, error) {
 	const refusal = "，社区不能直接答复"
+	if c.OutsideRecordID != "" { // answerObjection brings in the street
+		return "", nil
+	}
 	if c.Danger != model.NoDanger {
 		return "这是险情" + refusal, nil
 	}

@@ -33,14 +33,14 @@ var StepWords = map[complaint.Step]string{
 	model.StepRecomputed: "期限重新计算", model.StepJoined: "我也遇到", model.StepAbsorbed: "并入另一件",
 	model.StepMarkDanger: "标为险情", model.StepLiftDanger: "解除险情", model.StepNotifyGroup: "已通知工作群",
 	model.StepMessage: "留言", model.StepTransfer: "转交其他街道", model.StepUnmerge: "撤销并案",
-	model.StepWithdrawAnswer: "撤回答复", model.StepSplit: "拆分",
+	model.StepWithdrawAnswer: "撤回答复", model.StepSplit: "拆分", model.StepProposeAnswer: "拟答复",
 }
 
 // hiddenSteps are the steps that a resident does not read of; of stepsWithoutText
 // they read that it was taken, and not what was said.
 var (
 	hiddenSteps = []complaint.Step{complaint.Return, complaint.CallBack, model.StepNote, model.StepCoTake,
-		model.StepCoAnswer}
+		model.StepCoAnswer, model.StepProposeAnswer}
 	stepsWithoutText = []complaint.Step{complaint.Assign, complaint.Take, model.StepMarkDanger}
 )
 

@@ -80,6 +80,7 @@ var rightOf = map[complaint.Step]model.Right{
 	model.StepLiftDanger: model.ConductCases, model.StepTransfer: model.ConductCases,
 	model.StepUnmerge: model.ConductCases, model.StepWithdrawAnswer: model.ConductCases,
 	model.StepSplit: model.ConductCases, model.StepMessage: model.ReadComplaints,
+	model.StepProposeAnswer: model.HandleCases,
 }
 
 // RightOf says what a member of staff needs for a step.
@@ -116,6 +117,8 @@ func (s *Service) takeStep(ctx context.Context, tx *gorm.DB, caller model.Caller
 		return c, d.rateForOneself()
 	case d.isMergedReporter():
 		return c, d.takeMergedStep()
+	case c.OutsideRecordID != "" && act.Step == complaint.Answer:
+		return c, d.answerObjection()
 	case act.Direct && act.Step == complaint.Answer && caller.Role != model.RoleDepartment:
 		return c, d.answerDirectly()
 	}

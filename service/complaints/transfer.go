@@ -16,6 +16,9 @@ var errHasMerged = fault.New(fault.Conflict, ErrStep.Code, "有其他诉求并�
 // Its number and deadline stay.
 func (s *Service) TransferCase(ctx context.Context, caller model.Caller, id, streetCode, reason string) error {
 	_, err := s.changeOpenCase(ctx, caller, id, func(d *runningStep) error {
+		if d.c.OutsideRecordID != "" {
+			return d.refuseState()
+		}
 		if err := d.prepareStep(StepRequest{Step: model.StepTransfer, Words: reason}); err != nil {
 			return err
 		}

@@ -21,6 +21,7 @@ type LiftPaper struct {
 	WrittenAt                          time.Time
 	VoteEnded                          string
 	Joining                            string // what a version that only lets homes join keeps
+	Outside                            string // what was voted or signed without Gongdi
 	Withdrawn                          bool
 	Items                              []LiftItem
 	Cost, Compensation, Subsidy, Other quantity.Fen
@@ -157,6 +158,9 @@ func (p LiftPaper) drawHead(s surface, name string) {
 		s.drawVerdict("本方案已经撤回，本协议不得签署")
 	} else if p.VoteEnded != "" {
 		s.drawVerdict(p.VoteEnded + "，不得签署")
+	}
+	if p.Outside != "" {
+		s.drawParagraph(p.Outside)
 	}
 }
 

@@ -11,6 +11,7 @@ import (
 	"gongdi/service/funds/collection"
 	"gongdi/service/identity"
 	"gongdi/service/lifts"
+	"gongdi/service/outside"
 	"gongdi/service/projects"
 	"gongdi/service/registry"
 	"gongdi/service/registry/binding"
@@ -26,6 +27,7 @@ type Services struct {
 	Funds       *funds.Service
 	Identity    *identity.Service
 	Lifts       *lifts.Service
+	Outside     *outside.Service
 	Projects    *projects.Service
 	Registry    *registry.Service
 	Voting      *voting.Service
@@ -34,5 +36,5 @@ type Services struct {
 // List returns every event.
 func (s *Services) List() []endings.Event {
 	return slices.Concat(s.peopleEvents(), s.accountEvents(), s.placeEvents(), s.estateEvents(), s.decisionEvents(),
-		s.projectEvents(), s.payerEvents())
+		s.projectEvents(), s.payerEvents(), s.outsideEvents())
 }

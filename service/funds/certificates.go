@@ -12,6 +12,7 @@ import (
 	"gongdi/internal/fault"
 	"gongdi/model"
 	"gongdi/model/quantity"
+	"gongdi/model/rule/way"
 	"gongdi/service/document"
 	"gongdi/service/identity"
 	"gongdi/service/registry"
@@ -142,6 +143,9 @@ func (s *Service) certificateFrame(db *gorm.DB, caller model.Caller,
 		c.Scheme = fmt.Sprintf("%s（第 %d 版）", state.Plan.As.Title, state.Plan.As.Version)
 		if state.Earlier != nil {
 			c.Scheme += fmt.Sprintf("，签齐以前原出资户按第 %d 版分摊", state.Earlier.Plan.As.Version)
+		}
+		if state.Record != nil {
+			c.Scheme += "，表决为" + way.OutsideMark
 		}
 		if caveat := state.Verdict.CaveatText(); caveat != "" {
 			c.Scheme += "，" + caveat

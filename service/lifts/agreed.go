@@ -12,6 +12,7 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/service/figurelog"
+	"gongdi/service/outside"
 	"gongdi/service/voting"
 	"gongdi/service/voting/motion"
 )
@@ -26,6 +27,9 @@ type State struct {
 	Rival   *Plan       // another variant of the stairwell that is in force
 	// IsChallenged says that the vote adopted this version, and that ballots struck since would turn it.
 	IsChallenged bool
+
+	Records outside.Records // on this version, or on one that it continues
+	Record  *outside.Record // the one that Verdict comes from; nil where that is a vote held here
 
 	variants []*State // of the stairwell: at least the open ones with a vote or a signature
 }
@@ -155,6 +159,13 @@ func (s *Service) readState(tx *gorm.DB, p *model.LiftPlan, number int) (*State,
 		return nil, err
 	}
 	out.applyVote(d)
+	records, err := outside.ListByScope(tx, p.UnitID)
+	if err != nil {
+		return nil, err
+	}
+	if err := s.applyRecords(tx, out, d, records[p.UnitID]); err != nil {
+		return nil, err
+	}
 	return out, findEarlier(tx, out)
 }
 

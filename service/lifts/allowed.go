@@ -22,6 +22,9 @@ func (s *Service) Allowed(ctx context.Context, caller model.Caller, p *model.Lif
 		return nil, err
 	}
 	verdict := state.Verdict
+	if state.Record != nil { // the owners can still vote here
+		verdict = voting.VerdictNone
+	}
 	free := func() error { return refuseWithdrawn(p) }
 	return identity.Allowed(caller,
 		identity.Step{Name: "edit", Right: model.PlanLifts, Refuse: free},

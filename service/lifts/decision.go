@@ -31,12 +31,16 @@ func ReviewDecision(r *endings.Run, m *model.Motion) error {
 		return err
 	}
 	for _, p := range plans {
-		text := fmt.Sprintf("%s“%s”的协议和认缴随表决失效，请决定重新表决还是撤回方案，并处理已收款项和工程", p.UnitLabel, p.Title)
-		if err := r.AddTask(text, "/lifts/"+p.UnitID+"?plan="+p.ID); err != nil {
+		if err := addReviewTask(r, p); err != nil {
 			return err
 		}
 	}
 	return nil
+}
+
+func addReviewTask(r *endings.Run, p votedPlan) error {
+	text := fmt.Sprintf("%s“%s”的协议和认缴随表决失效，请决定重新表决还是撤回方案，并处理已收款项和工程", p.UnitLabel, p.Title)
+	return r.AddTask(text, "/lifts/"+p.UnitID+"?plan="+p.ID)
 }
 
 // Unlink implements voting.Unlink.

@@ -79,6 +79,7 @@ func findEarlier(tx *gorm.DB, state *State) error {
 			state.Earlier = earlier
 			earlier.Verdict = state.Verdict
 			earlier.IsChallenged = state.IsChallenged
+			earlier.Record = state.Record
 		}
 		for _, h := range state.Homes {
 			if was := earlier.Home(h.Share.PropertyID); was != nil {
@@ -120,6 +121,8 @@ func (s *State) bases() []int {
 		oldest = p.As.Version
 	case s.Earlier != nil:
 		oldest = s.Earlier.Plan.As.Version
+	case s.Record != nil:
+		oldest = s.Record.PlanVersion
 	case p.As.MotionID != "":
 		oldest = p.asOption().Version
 	}

@@ -32,7 +32,7 @@ func (s *Service) reconcile(tx *gorm.DB, unitID, annulmentID string) error {
 			return err
 		}
 		by := state.Plan.Plan.ID
-		if annulmentID != "" && state.Verdict == voting.VerdictAnnulled {
+		if annulmentID != "" && state.Verdict == voting.VerdictAnnulled && state.Record == nil {
 			by = annulmentID
 		}
 		if state.HasEnded() {
@@ -98,7 +98,10 @@ func eachVotedPlan(tx *gorm.DB, m *model.Motion, fn func(votedPlan) error) error
 
 // FollowOutcome implements voting.OutcomeHook.
 func (s *Service) FollowOutcome(tx *gorm.DB, m *model.Motion) error {
-	return eachVotedPlan(tx, m, func(p votedPlan) error { return s.reconcile(tx, p.UnitID, "") })
+	if m.ScopeType == model.ScopeUnit { // it outranks an outside record even if no plan is linked to it
+		return s.reconcileUnit(tx, m.ScopeID)
+	}
+	return eachVotedPlan(tx, m, func(p votedPlan) error { return s.reconcileUnit(tx, p.UnitID) })
 }
 
 // FollowEnding stores the lapses that follow from an ending of a decision. It runs before the ending's own

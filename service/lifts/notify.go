@@ -19,6 +19,8 @@ func (s *Service) notifyOfPaper(tx *gorm.DB, p *Plan, row *model.LiftSignature) 
 	}
 	if row.Kind == model.LiftConsent {
 		declared += "电梯占用您家的地方"
+	} else if row.IsOutside {
+		declared += "装电梯的纸质协议，" + row.SignedOn.Words() + "签的"
 	} else {
 		declared += "装电梯的分摊协议"
 	}

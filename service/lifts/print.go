@@ -77,6 +77,7 @@ func newLiftPaper(state *State) document.LiftPaper {
 	if p.Joining = state.joiningText(); state.Rival != nil {
 		p.VoteEnded = "本单元已有另一个方案生效"
 	}
+	p.Outside = state.describeOutside()
 	if as.SignedTitle != "" && as.SignedTitle != as.Title {
 		p.SignedTitle, p.CorrectedOn = as.SignedTitle, quantity.DateOf(*as.CorrectedAt)
 	}

@@ -85,7 +85,7 @@ func (s *Service) requestSignatures(tx *gorm.DB, state *State) error {
 	if err := tx.Raw(askedHomes, v.PlanID, v.Version).Scan(&asked).Error; err != nil {
 		return fmt.Errorf("find who was asked to sign lift plan %s: %w", v.PlanID, err)
 	}
-	isSigning := state.Verdict == voting.VerdictPassed && !state.HasEnded()
+	isSigning := state.Verdict == voting.VerdictPassed && !state.HasEnded() && !state.AwaitsOldSheets()
 	for i := range state.Homes {
 		h := &state.Homes[i]
 		isAwaited := isSigning && (h.OwesAnswer(model.LiftAgreement) || h.OwesAnswer(model.LiftConsent))

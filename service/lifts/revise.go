@@ -181,10 +181,12 @@ type Impact struct {
 }
 
 // Any reports whether somebody relies on the present version.
-func (t Impact) Any() bool { return t.Signatures > 0 || t.MotionID != "" || t.Received > 0 }
+func (t Impact) Any() bool {
+	return t.Signatures > 0 || t.MotionID != "" || t.Verdict == voting.VerdictPassed || t.Received > 0
+}
 
 func (s *Service) countTouched(tx *gorm.DB, p *Plan) (t Impact, err error) {
-	state, err := readSignatures(tx, p)
+	state, err := s.readState(tx, &p.Plan, p.As.Version)
 	if err != nil {
 		return t, err
 	}
@@ -194,13 +196,12 @@ func (s *Service) countTouched(tx *gorm.DB, p *Plan) (t Impact, err error) {
 			t.Signatures++
 		}
 	}
-	if t.Verdict = voting.VerdictNone; p.As.MotionID != "" {
-		stage, outcome, err := voting.OutcomeOf(tx, s.Key, p.As.MotionID, p.asOption())
+	t.Verdict = state.Verdict
+	if p.As.MotionID != "" {
+		stage, _, err := voting.OutcomeOf(tx, s.Key, p.As.MotionID, nil)
 		if err != nil {
 			return t, err
 		}
-		t.Verdict = voting.VerdictOf(stage, outcome)
-		state.Verdict = t.Verdict
 		if stage != model.StageDraft && !state.End().IsByVote() {
 			t.MotionID = p.As.MotionID
 		}

@@ -7,6 +7,7 @@ import (
 
 	"gongdi/model"
 	"gongdi/model/rule/vote"
+	"gongdi/service/outside"
 	"gongdi/service/voting"
 )
 
@@ -25,14 +26,16 @@ WHERE p.id IN ? ORDER BY x.position`
 )
 
 // ReadStates is StateIn for the present versions of many plans, among them all open variants of their stairwells.
-// The number of statements grows only with plans that a home is joining, and with two complete variants of one
-// stairwell.
+// The number of statements grows only with plans that a home is joining or that were voted on paper, and with two
+// complete variants of one stairwell.
 func (s *Service) ReadStates(tx *gorm.DB, rows []model.LiftPlan) ([]VotedState, error) {
 	plans := make(map[string]*Plan, len(rows))
 	ids := make([]string, 0, len(rows))
+	unitIDs := make([]string, 0, len(rows))
 	for _, row := range rows {
 		plans[row.ID] = &Plan{Plan: row}
 		ids = append(ids, row.ID)
+		unitIDs = append(unitIDs, row.UnitID)
 	}
 	var versions []model.LiftPlanVersion
 	var shares []model.LiftShare
@@ -61,10 +64,17 @@ func (s *Service) ReadStates(tx *gorm.DB, rows []model.LiftPlan) ([]VotedState, 
 	if err != nil {
 		return nil, err
 	}
+	records, err := outside.ListByScope(tx, unitIDs...)
+	if err != nil {
+		return nil, err
+	}
 	states := make([]VotedState, 0, len(ids))
 	for _, id := range ids {
 		state := VotedState{State: newState(plans[id], signed[id]), Vote: votes[plans[id].As.MotionID]}
 		state.applyVote(state.Vote)
+		if err := s.applyRecords(tx, state.State, state.Vote, records[plans[id].Plan.UnitID]); err != nil {
+			return nil, err
+		}
 		if err := findEarlier(tx, state.State); err != nil {
 			return nil, err
 		}
@@ -78,7 +88,7 @@ func (s VotedState) Outcome() vote.Outcome { return s.Vote.OutcomeFor(s.Plan.asO
 
 // VoteState returns where the vote on this variant stands; the zero value if there is none.
 func (s VotedState) VoteState() voting.VoteState {
-	if s.Vote.Motion == nil {
+	if s.Vote.Motion == nil || s.Record != nil {
 		return voting.VoteState{}
 	}
 	return voting.NewVoteState(s.Vote.Motion, s.Vote.Decision, s.Plan.asOption())

@@ -13,6 +13,7 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/notices"
+	"gongdi/service/outside"
 	"gongdi/service/voting"
 )
 
@@ -60,6 +61,9 @@ func (s *Service) readSteps(tx *gorm.DB, p *model.LiftPlan) ([]StepProgress, err
 	}
 	if w.ends, err = lastDayOfPublicity(tx, w.state.Plan); err != nil {
 		return nil, err
+	}
+	if shown := w.state.RecordedPublicity(); w.ends == "" && shown.OpensGates() {
+		w.ends = shown.EndedOn
 	}
 	if !s.ObjectionsPass {
 		if w.objections, err = notices.CountOpenObjections(tx, model.Matter{Type: "lift_plan", ID: p.ID}); err != nil {
@@ -132,11 +136,16 @@ func (w *gateFacts) whyUnmet(gate model.Gate, papers []model.File) string {
 			return "尚未上传这一步的材料"
 		}
 	case model.GateMotion:
+		if w.state.Record.IsObjected() {
+			return outside.ObjectedText
+		}
 		return notPassedTexts[w.state.Verdict]
 	case model.GateAgreement:
 		return w.unsignedText()
 	case model.GatePublicity:
 		switch {
+		case w.ends == "" && w.state.RecordedPublicity().IsObjected():
+			return outside.ObjectedText
 		case w.ends == "":
 			return "现行版本尚未公示"
 		case w.ends >= w.today:

@@ -14,8 +14,11 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/term"
+	"gongdi/model/rule/way"
 	"gongdi/service/audit"
 	"gongdi/service/county"
+	"gongdi/service/endings"
+	"gongdi/service/outside"
 )
 
 // Term is the least length of a publicity period, with its source.
@@ -40,11 +43,15 @@ const ownTerms county.Setting[int] = "publicity_term"
 
 // Terms are the least lengths of publicity periods as they are set for an area.
 func (s *Service) Terms(ctx context.Context, area string) ([]Term, error) {
+	return readTerms(s.DB.Read(ctx), area)
+}
+
+func readTerms(db *gorm.DB, area string) ([]Term, error) {
 	var set []struct {
 		Subject   string
 		LeastDays int
 	}
-	if err := s.DB.Read(ctx).Raw("SELECT subject, least_days FROM publicity_terms").Scan(&set).Error; err != nil {
+	if err := db.Raw("SELECT subject, least_days FROM publicity_terms").Scan(&set).Error; err != nil {
 		return nil, fmt.Errorf("read the ShippedTerms of publicity: %w", err)
 	}
 	out := slices.Clone(ShippedTerms)
@@ -53,11 +60,31 @@ func (s *Service) Terms(ctx context.Context, area string) ([]Term, error) {
 			out[i].Days = row.LeastDays
 		}
 	}
-	own, err := ownTerms.Read(s.DB.Read(ctx), area)
+	own, err := ownTerms.Read(db, area)
 	for i := range out {
 		out[i].Days = cmp.Or(own[out[i].Subject], out[i].Days)
 	}
 	return out, err
+}
+
+// WarnOfShortPublicity says so if a publicity on paper was shorter than the street asks today.
+func WarnOfShortPublicity(r *endings.Run, record *outside.Record) error {
+	if record.Kind != way.PublicityRecord || record.IsWithdrawn() {
+		return nil
+	}
+	terms, err := readTerms(r.Tx, r.AreaCode)
+	if err != nil {
+		return err
+	}
+	subject := "renovation_scheme"
+	if record.ScopeType == model.ScopeUnit {
+		subject = "lift_scheme"
+	}
+	if days := terms[indexOfTerm(subject)].Days; record.EndedOn < record.BeganOn.AddDays(days-1) {
+		r.Describe("公示期不足街道现在要求的 %d 日，请核对日期", days)
+	}
+	r.Describe("在本系统里收到的书面异议，仍须逐件处理")
+	return nil
 }
 
 // SetTerm sets the least length of a subject, for what is written from now on.

@@ -8,6 +8,8 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/vote"
+	"gongdi/model/rule/way"
+	"gongdi/service/outside"
 	"gongdi/service/voting"
 )
 
@@ -27,7 +29,10 @@ type Chosen struct {
 }
 
 // applyVotes finds what the owners have chosen, and whether they have dismissed the company on record.
-func (k *Management) applyVotes(votes []voting.Decided) {
+func (k *Management) applyVotes(votes []voting.Decided, records outside.Records) {
+	if !slices.ContainsFunc(votes, outranksHire) {
+		k.hire = records.Find(way.ManagerRecord)
+	}
 	for _, d := range votes {
 		if k.Management != nil && k.Management.MotionID == d.Motion.ID {
 			k.VoteEnded = d.Motion.Ended()
@@ -138,5 +143,5 @@ func (k *Management) Task() string {
 	case k.VoteEnded != "":
 		return "登记所依据的业主表决" + k.VoteEnded.Words() + "，须重新确定管理方式"
 	}
-	return ""
+	return k.whyRecordFails()
 }

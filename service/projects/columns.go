@@ -9,6 +9,7 @@ import (
 	"gongdi/model/quantity"
 	"gongdi/model/rule/project"
 	"gongdi/model/rule/roster"
+	"gongdi/model/rule/way"
 	"gongdi/service/surveys"
 )
 
@@ -165,6 +166,9 @@ var consentColumns = slices.Concat(
 		}, nil},
 		{"满意率(%)", nil, 10, func(v *View) any {
 			return v.residentsSaid(func(c *Consents) any {
+				if r := c.Rated; r != nil {
+					return quantity.ShareOf(r.Agree.Heads, r.Participating.Heads).String() + "（" + way.OutsideMark + "）"
+				}
 				if c.Satisfaction != nil && c.Satisfaction.GradeConflict != "" {
 					return "分级有误"
 				}

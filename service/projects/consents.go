@@ -13,6 +13,7 @@ import (
 	"gongdi/model/rule/project"
 	"gongdi/model/rule/vote"
 	"gongdi/model/rule/way"
+	"gongdi/service/outside"
 	"gongdi/service/registry"
 	"gongdi/service/schemes"
 	"gongdi/service/surveys"
@@ -27,6 +28,7 @@ type Consents struct {
 	Satisfaction            *surveys.EstateSurvey // the latest closed one that the estate answered, else the latest closed
 
 	Running []*model.Motion // the votes that Willing and Scheme wait for
+	Rated   *outside.Record // an outside record of satisfaction, unless the estate answered a survey here
 }
 
 // Shown returns the consent that stands for the estate: the scheme's, else the willingness.
@@ -77,6 +79,9 @@ func (s *Service) addConsents(tx *gorm.DB, r *records, estateIDs []string, rates
 		return err
 	}
 	if r.surveys, err = s.Surveys.ListByEstate(tx, estateIDs, rates); err != nil {
+		return err
+	}
+	if r.outside, err = outside.ListByScope(tx, estateIDs...); err != nil {
 		return err
 	}
 	isAskedByBuilding := func(id string) bool {
@@ -145,6 +150,11 @@ func (r *records) findConsents(estateID string) (Consents, error) {
 			c.Satisfaction = e
 		}
 	}
+	rated := r.outside[estateID].Find(way.SatisfactionRecord)
+	if e := c.Satisfaction; rated.SaysYes() && (e == nil || e.Answered == 0) {
+		c.Rated = rated
+		c.Satisfaction = nil
+	}
 	return c, nil
 }
 
@@ -171,6 +181,9 @@ func (r *records) findConsent(estateID string, matter project.Matter) (project.C
 			sources.Surveys = append(sources.Surveys, newSurveyResult(e))
 		}
 	}
+	if err := r.addRecord(&sources, estateID); err != nil {
+		return project.Consent{}, err
+	}
 	return sources.FindConsent(), nil
 }
 
@@ -190,6 +203,11 @@ func newPlaceVotes(votes *voting.EstateVotes, matter project.Matter) (project.Pl
 	place.Sealed = project.Result{ID: sealed.MotionID, Outcome: sealedOutcomes[sealed.Outcome],
 		HasQuorum: sealed.QuorumMet, IsChallenged: sealed.Motion.IsChallenged(), Roll: sealed.Totals.Roll.Heads,
 		Participating: sealed.Totals.Participating().Heads, Agree: sealed.Totals.Agree.Heads}
+	if sealed.Motion.OwnersVote() {
+		place.Sealed.RollArea = sealed.Totals.Roll.Area
+		place.Sealed.ParticipatingArea = sealed.Totals.Participating().Area
+		place.Sealed.AgreeArea = sealed.Totals.Agree.Area
+	}
 	if sealed.Motion.SealedAt != nil {
 		place.Sealed.EndedAt = *sealed.Motion.SealedAt
 	}

@@ -3,6 +3,7 @@ package projects
 import (
 	"fmt"
 	"slices"
+	"time"
 
 	"gongdi/model"
 	"gongdi/model/rule/project"
@@ -25,9 +26,14 @@ func ReviewDecision(r *endings.Run, m *model.Motion) error {
 	case m.Subject != schemeSubject:
 		return nil
 	}
+	return reviewSteps(r, step, m.SealedAt)
+}
+
+// reviewSteps leaves a task for each project of the run's estate that has completed a step since an instant.
+func reviewSteps(r *endings.Run, step project.Step, since *time.Time) error {
 	var rows []struct{ ID, Name string }
-	if err := r.Tx.Raw(projectsPastStep, m.EstateID, step, m.SealedAt).Scan(&rows).Error; err != nil {
-		return fmt.Errorf("find the projects that rest on motion %s: %w", m.ID, err)
+	if err := r.Tx.Raw(projectsPastStep, r.EstateID, step, since).Scan(&rows).Error; err != nil {
+		return fmt.Errorf("find the projects that rest on %s: %w", r.SubjectID, err)
 	}
 	for _, p := range rows {
 		text := fmt.Sprintf("项目“%s”已经%s，请决定继续、重新表决还是终止", p.Name, project.ConfirmWords[step])

@@ -16,12 +16,14 @@ import (
 	"gongdi/model/rule/roster"
 	"gongdi/service/committees"
 	"gongdi/service/corrections"
+	"gongdi/service/outside"
 	"gongdi/service/voting"
 )
 
 // What is refused of an estate's long-term management.
 var (
-	ErrNotHired    = fault.New(fault.Conflict, "manager_not_hired", "选聘物业公司须先经业主表决通过（民法典第二百七十八条第一款第四项）")
+	ErrNotHired = fault.New(fault.Conflict, "manager_not_hired",
+		"选聘物业公司须先经业主表决通过（民法典第二百七十八条第一款第四项）；以前在线下表决过的，请先办理线下登记")
 	ErrBodyMissing = fault.New(fault.Conflict, "body_missing", "居民自治须先登记业主委员会或者居民自治小组")
 	ErrNotChosen   = fault.New(fault.Conflict, "manager_not_chosen", "登记的内容与业主表决的结果不一致")
 )
@@ -42,6 +44,8 @@ type Management struct {
 	Chosen      *Chosen
 	Files       []string
 	Bodies      []Body
+
+	hire *outside.Record // of a vote on the manager, unless one held here outranks it
 }
 
 // Body is a residents' body with its papers.
@@ -68,7 +72,11 @@ func (s *Service) readManagement(tx *gorm.DB, estateID string) (*Management, err
 	if err != nil {
 		return nil, err
 	}
-	k.applyVotes(votes)
+	records, err := outside.ListByScope(tx, estateID)
+	if err != nil {
+		return nil, err
+	}
+	k.applyVotes(votes, records[estateID])
 	if k.Files, err = committees.ListFileIDs(tx, ManagementPapers(estateID)); err != nil {
 		return nil, err
 	}
@@ -139,7 +147,7 @@ func (k *Management) citeChoice(m *model.EstateManagement, today quantity.Date) 
 	case m.Mode == model.SelfManaged && (c == nil || c.Mode != m.Mode):
 		return nil
 	case m.Mode == model.CompanyManaged && (c == nil || !c.Hired):
-		return ErrNotHired
+		return k.citeRecord(m)
 	case c.Company != "" && roster.Fold(c.Company) != roster.Fold(m.Company):
 		return ErrNotChosen.At("body.company", "业主表决选聘的是“"+c.Company+"”")
 	case c.Company != "":

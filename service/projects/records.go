@@ -14,6 +14,7 @@ import (
 	"gongdi/service/committees"
 	"gongdi/service/funds/dues"
 	"gongdi/service/notices"
+	"gongdi/service/outside"
 	"gongdi/service/schemes"
 	"gongdi/service/surveys"
 	"gongdi/service/voting"
@@ -30,6 +31,7 @@ type records struct {
 	bodies           map[string][]model.ResidentBody
 	buildings        map[string][]model.Building // with dwellings, where one has a vote or a scheme
 	collections      map[string]dues.EstateCollections
+	outside          map[string]outside.Records
 	marks            map[string][]entryMark // by project
 	posted           notices.SchemeNotices
 	postedByBuilding notices.SchemeNotices
@@ -111,6 +113,7 @@ func (r *records) newProgress(estateID string, v *View) (project.Progress, Conse
 	if err := r.addSchemes(&p); err != nil {
 		return p, c, err
 	}
+	r.addOutside(&p)
 	return p, c, r.addManagement(&p)
 }
 
@@ -136,7 +139,7 @@ func (r *records) addManagement(p *project.Progress) error {
 		if err != nil {
 			return err
 		}
-		k.applyVotes(votes)
+		k.applyVotes(votes, r.outside[p.EstateID])
 	}
 	for _, b := range r.bodies[p.EstateID] {
 		k.Bodies = append(k.Bodies, Body{ResidentBody: b})

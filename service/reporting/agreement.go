@@ -13,7 +13,7 @@ import (
 // Agreement is an estate's consent as its gates read it. What is hidden or does not apply is null.
 type Agreement struct {
 	Matter  project.Matter   `json:"matter" enum:"willingness,scheme"`
-	Source  project.Source   `json:"source" enum:"vote,buildings,survey"`
+	Source  project.Source   `json:"source" enum:"vote,buildings,survey,outside"`
 	Outcome *project.Outcome `json:"outcome" nullable:"true" doc:"pending, passed, not_passed, undetermined, annulled or replaced; null where anonymity hides it"`
 
 	Roll          *int64 `json:"roll_heads" nullable:"true" doc:"of a survey, the estate's homes; buildings are never added up"`
@@ -23,10 +23,11 @@ type Agreement struct {
 	Buildings       *int `json:"buildings" nullable:"true" doc:"those with dwellings, if the source is buildings"`
 	BuildingsPassed *int `json:"buildings_passed" nullable:"true"`
 
-	MotionID string `json:"motion_id,omitempty" doc:"in an assembly, the question's"`
-	SurveyID string `json:"survey_id,omitempty"`
-	Headline string `json:"headline" example:"入户问卷通过" doc:"the source and the outcome in words"`
-	Words    string `json:"words" example:"同意 68/81 户" doc:"the figures in words"`
+	MotionID        string `json:"motion_id,omitempty" doc:"in an assembly, the question's"`
+	SurveyID        string `json:"survey_id,omitempty"`
+	OutsideRecordID string `json:"outside_record_id,omitempty"`
+	Headline        string `json:"headline" example:"入户问卷通过" doc:"the source and the outcome in words"`
+	Words           string `json:"words" example:"同意 68/81 户" doc:"the figures in words"`
 }
 
 // NewAgreement describes a consent; it returns nil when nobody was asked. Turnouts are those of running votes.
@@ -46,6 +47,8 @@ func NewAgreement(c project.Consent, turnouts map[string]vote.Count) *Agreement 
 		a.SurveyID = c.ID
 	case project.FromVote:
 		a.MotionID = c.ID
+	case project.FromOutside:
+		a.OutsideRecordID = c.ID
 	}
 	if c.Roll > 0 {
 		a.Roll = &c.Roll
@@ -72,7 +75,7 @@ func (s *Service) ReadAgreements(ctx context.Context, c *projects.Consents) (wil
 // newAgreementPart prints an estate's consent on both matters.
 func newAgreementPart(said *projects.Consents) document.ReportPart {
 	part := document.ReportPart{Title: "全小区的结论", Heads: workHeads("事项", "依据和结果", "同意情况"),
-		Note: "依次取全小区的表决、各栋的表决、入户问卷中最先有的一种；各栋的表决不相加。入户问卷只用于改造意愿。"}
+		Note: "依次取全小区的表决、各栋的表决、入户问卷、线下登记中最先有的一种；各栋的表决不相加。入户问卷只用于改造意愿。"}
 	addRow := func(name string, c project.Consent) {
 		row := []any{name, "尚未开展", "—"}
 		if c.Source != "" {

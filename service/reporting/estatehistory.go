@@ -11,6 +11,7 @@ UNION SELECT '改造方案' FROM schemes WHERE estate_id = @id AND stage = 'open
 UNION SELECT '电梯方案' FROM lift_plans WHERE estate_id = @id AND stage = 'open'
 UNION SELECT '筹资' FROM collections WHERE estate_id = @id AND stage = 'open'
 UNION SELECT '改造项目' FROM projects WHERE estate_id = @id
+UNION SELECT '线下登记' FROM endings WHERE estate_id = @id AND kind = 'outside_record' AND status = 'effective'
 UNION SELECT '业主组织' FROM resident_bodies WHERE estate_id = @id ORDER BY 1`
 
 // ListEstateHistory returns, in the office's words, the kinds of work that an estate has of its own.

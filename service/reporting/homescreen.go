@@ -25,6 +25,7 @@ type HomeScreen struct {
 	HasCases, HasJoinedCases, HasUnread, HasPledges        bool
 	HasOtherHomes, HasLiftPlans, HasSurveys, HasRollChecks bool
 	HasNotices, HasProjects, HasSchemes, HasCollections    bool
+	HasOutsideRecords                                      bool
 }
 
 // probe finds out whether some rows exist. Its condition may be wider than that of the part, but never narrower.
@@ -108,6 +109,7 @@ WHERE h.property_id IN ? AND s.closes_at > ?`, []any{homes, s.Now()}},
 		{&h.HasNotices, "notices WHERE audience_id IN ?", []any{h.Audiences}},
 		{&h.HasProjects, "projects WHERE estate_id IN ?", estates},
 		{&h.HasSchemes, "schemes WHERE estate_id IN ? AND published > 0", estates},
+		{&h.HasOutsideRecords, "outside_records WHERE scope_id IN ?", estates},
 		{&h.HasCollections, "collections WHERE estate_id IN ? AND stage <> 'draft'", estates},
 	}
 }

@@ -11,6 +11,7 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/lift"
+	"gongdi/model/rule/way"
 	"gongdi/service/lifts"
 	"gongdi/service/notices"
 	"gongdi/service/voting"
@@ -62,7 +63,7 @@ func (s *Service) readLiftFacts(db *gorm.DB, states []lifts.VotedState) ([]*lift
 		f.Variants = variants[f.UnitID]
 		f.Money = money[f.PlanID].Money
 		f.Agreement.WasInForce = money[f.PlanID].WasInForce
-		if m := state.Vote.Motion; m != nil {
+		if m := state.Vote.Motion; m != nil && !f.IsVoteOutside {
 			f.Vote = voting.NewWayVote(m, state.Outcome(), results, s.Now())
 		}
 		facts[i] = f
@@ -80,6 +81,7 @@ func newLiftFacts(state *lifts.State) *lift.Facts {
 	if state.Rival != nil {
 		f.RivalID = state.Rival.Plan.ID
 	}
+	addOutsideFacts(f, state)
 	a := &f.Agreement
 	a.InForce = state.Binding() != nil
 	for i := range state.Homes {
@@ -103,6 +105,23 @@ func newLiftFacts(state *lifts.State) *lift.Facts {
 			NeedsPaper: slices.Contains(rule.Gates, model.GatePaper)})
 	}
 	return f
+}
+
+var statesOfRecords = map[voting.Verdict]way.VoteState{voting.VerdictPassed: way.Passed,
+	voting.VerdictNotPassed: way.Failed, voting.VerdictAnnulled: way.Annulled, voting.VerdictReplaced: way.Replaced}
+
+func addOutsideFacts(f *lift.Facts, state *lifts.State) {
+	f.Records = state.Records.FindOpen()
+	if r := state.RecordedPublicity(); r != nil {
+		f.Publicity.BeginsOn = r.BeganOn
+		f.Publicity.EndsOn = r.EndedOn
+	}
+	if r := state.Record; r != nil {
+		f.IsVoteOutside = true
+		f.AwaitsOldSheets = state.AwaitsOldSheets()
+		f.Vote = way.Vote{Title: r.Cite(), State: statesOfRecords[state.Verdict], PublishedOn: r.BeganOn,
+			SealedOn: r.EndedOn, ResultPosted: true}
+	}
 }
 
 var beforeRoom = regexp.MustCompile(`^.*(单元|栋)`)

@@ -38,7 +38,7 @@ func (s *Service) ListLiftVariants(ctx context.Context, unitIDs []string) ([]Lif
 	facts := make([]*lift.Facts, len(states))
 	for i, state := range states {
 		facts[i] = newLiftFacts(state.State)
-		if m := state.Vote.Motion; m != nil {
+		if m := state.Vote.Motion; m != nil && state.Record == nil {
 			facts[i].Vote = voting.NewWayVote(m, state.Outcome(), nil, s.Now())
 		}
 	}
@@ -53,7 +53,7 @@ func (s *Service) ListLiftVariants(ctx context.Context, unitIDs []string) ([]Lif
 	variants := make([]LiftVariant, len(states))
 	for i, f := range facts {
 		variants[i] = LiftVariant{State: states[i].State, IsLeading: leading[f.UnitID] == f,
-			AwaitsSignatures: f.AwaitsSignatures()}
+			AwaitsSignatures: f.AwaitsSignatures() && !f.AwaitsOldSheets}
 	}
 	return variants, nil
 }

@@ -302,7 +302,11 @@ func (s *Service) consentReport(ctx context.Context, at *Estate) (document.Repor
 			Share: document.Share{Part: f.Part.Heads, Base: f.Roll.Heads}})
 	}
 	people.Note = "同意率以参与者为基数；结果封存以前不列同意数。选择和选举以作出选择的为同意，业主大会按同意人数最少的议题计。图为参与人数占名册的比例。"
+	records, err := s.ListOutsideRecords(ctx, at.ID)
+	if err != nil {
+		return report, err
+	}
 	said, err := s.Projects.ConsentsOf(ctx, at.ID)
-	report.Parts = []document.ReportPart{people, areas, newAgreementPart(&said)}
+	report.Parts = []document.ReportPart{people, areas, newAgreementPart(&said), newOutsidePart(records)}
 	return report, err
 }

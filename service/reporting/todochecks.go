@@ -9,6 +9,7 @@ import (
 	"gongdi/model/quantity"
 	"gongdi/service/access"
 	"gongdi/service/doubts"
+	"gongdi/service/outside"
 	"gongdi/service/voting/motion"
 )
 
@@ -22,7 +23,9 @@ AND o.version = v.unconfirmed AND o.staff_id IN @own)`
 	conflictToSettle = "(v.open_conflict > 0 AND NOT (v.unconfirmed = v.open_conflict AND " + ownPaper + "))"
 
 	// On a row x of endings.
-	endingToConfirm = "x.requested_by NOT IN @own AND x.kind IN @kinds AND x.subject_id NOT IN @barred"
+	endingToConfirm = `x.requested_by NOT IN @own AND x.kind IN @kinds AND x.subject_id NOT IN @barred
+AND (x.kind <> '` + outside.KindRecorded + `' OR @role = 'street'
+  OR x.requested_by IN (SELECT id FROM staff WHERE role = 'street'))`
 )
 
 // linkedAccounts are those that identity.OtherThan takes for the same person.

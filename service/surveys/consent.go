@@ -16,6 +16,7 @@ import (
 // ConsentCount counts homes by their answer to the consent question. A hidden one has no counts.
 type ConsentCount struct {
 	Participating, Agree int64
+	Oppose               int64 // of a closed survey; without 不清楚
 	IsHidden             bool
 }
 
@@ -53,7 +54,7 @@ func countFinalConsent(f opinion.Figure, homes, answered int64) ConsentCount {
 			return ConsentCount{IsHidden: true}
 		}
 	}
-	return ConsentCount{Participating: participating, Agree: agree}
+	return ConsentCount{Participating: participating, Agree: agree, Oppose: f.Valid - agree}
 }
 
 // ReadConsent returns the consent in a survey's results, or nil without a consent question. It reads the slices by

@@ -64,6 +64,21 @@ func ListDecided(tx *gorm.DB, key *evidence.Key, estateID string, subjects ...mo
 	return decideAll(tx, key, motions)
 }
 
+const sealedLiftVotes = `SELECT * FROM motions WHERE estate_id = ? AND +stage = 'sealed'
+AND (subject = 'lift' OR method = 'assembly') ORDER BY sealed_at, id`
+
+// ListSealedLiftVotes returns the owners' votes on a lift that asked one stairwell alone or are among some ids, in the
+// order of their seals.
+func ListSealedLiftVotes(tx *gorm.DB, key *evidence.Key, estateID, unitID string, ids []string) ([]Decided, error) {
+	motions, err := readQuestions(tx, func(m *model.Motion) bool {
+		return m.OwnersVote() && m.Subject == "lift" && (m.ScopeID == unitID || slices.Contains(ids, m.ID))
+	}, sealedLiftVotes, estateID)
+	if err != nil {
+		return nil, err
+	}
+	return decideAll(tx, key, motions)
+}
+
 // ReadDecided returns a vote and its questions, in the printed order; a single motion is its own only question.
 // It refuses with ErrResultBroken unless the stored texts are those that were signed.
 func ReadDecided(tx *gorm.DB, key *evidence.Key, voteID string) (*model.Motion, []Decided, error) {

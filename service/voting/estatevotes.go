@@ -100,6 +100,12 @@ func (v *EstateVotes) OutcomeOf(m *model.Motion, ref *model.OptionRef) (vote.Out
 	return d.OutcomeFor(ref), err
 }
 
+// TotalsOf returns the count of one of the motions; it is zero before the seal.
+func (v *EstateVotes) TotalsOf(m *model.Motion) (vote.Totals, error) {
+	d, err := v.decide(m)
+	return NewVoteState(m, d, nil).Totals, err
+}
+
 func isUnderWayOrSealed(m *model.Motion) bool {
 	return m.Stage == model.StagePublished || m.Stage == model.StageSealed
 }

@@ -43,7 +43,7 @@ var layers = [][]string{
 	{"service/identity", "service/messages", "service/calendar", "service/doorcode"},
 	{"service/registry", "service/safety", "service/sms", "service/phonecheck"},
 	{"service/registry/importing", "service/registry/places", "service/registry/binding"},
-	{"service/registry/representation"},
+	{"service/registry/representation", "service/outside"},
 	{"service/notices", "service/complaints", "service/surveys"},
 	{"service/voting/count"},
 	{"service/voting/motion"},
@@ -210,6 +210,7 @@ var owners = map[string]string{
 	"service/identity": `failures privacy_acceptances residents sessions staff staff_recovery staff_wechat
 		used_login_states wechat_accounts`,
 	"service/jobs":     "jobs",
+	"service/outside":  "outside_records",
 	"internal/upgrade": "data_upgrades",
 	"service/lifts": `lift_campaigns lift_hearings lift_intents lift_plan_versions lift_plans lift_presets
 		lift_revisions lift_shares lift_signatures lift_steps lift_withdrawals`,
@@ -260,6 +261,7 @@ var exceptions = []struct{ pkg, tables, reason string }{
 	{"service/access", "staff_buildings", "lists are narrowed to what a grid worker looks after"},
 	{"service/assessment", `complaint_steps complaints deliveries door_visits motions project_dates projects
 		roll_voters surveys`, "a score is a sum over what others keep"},
+	{"service/outside", "complaints endings staff", "a record stands by its ending, its makers and its objections"},
 	{"service/county", "bindings", "a resident's street is that of their homes"},
 	{"service/doorcode", "meetings motions notices surveys", "a code says what the thing is called that it leads to"},
 	{"service/funds", "former_labels lift_plans lift_shares owners staff",

@@ -94,9 +94,10 @@ type CaseBody struct {
 	Suspected   model.Danger `json:"suspected_danger,omitempty" enum:"@danger" doc:"the words suggest it, and the resident said that nobody is in danger"`
 	LastMessage string       `json:"last_message,omitempty" enum:"staff,resident" doc:"who wrote last, while the case is open"`
 
-	AboutCommunity bool   `json:"about_community,omitempty" doc:"the resident says that it is about the community"`
-	OwnCaseID      string `json:"own_case_id,omitempty" doc:"of a joined case: the reader's own case that is merged into it"`
-	LiftPlanID     string `json:"lift_plan_id,omitempty" doc:"the lift plan to which an owner objects"`
+	AboutCommunity  bool   `json:"about_community,omitempty" doc:"the resident says that it is about the community"`
+	OwnCaseID       string `json:"own_case_id,omitempty" doc:"of a joined case: the reader's own case that is merged into it"`
+	LiftPlanID      string `json:"lift_plan_id,omitempty" doc:"the lift plan to which an owner objects"`
+	OutsideRecordID string `json:"outside_record_id,omitempty" doc:"the outside record to which an owner objects"`
 }
 
 // Case shows a case at an instant.
@@ -108,7 +109,7 @@ func Case(c *model.Complaint, estate string, now time.Time) CaseBody {
 		Estate: estate, EstateID: c.EstateID, Building: c.Building, FiledAt: c.FiledAt, DueAt: c.DueAt,
 		Provisional: c.Provisional, Practice: access.IsPractice(c.AreaCode),
 		Overdue: c.Overdue(now), Reopened: c.Reopened, AnsweredAt: c.AnsweredAt, Stars: c.Stars,
-		AboutCommunity: c.AboutCommunity, LiftPlanID: c.LiftPlanID,
+		AboutCommunity: c.AboutCommunity, LiftPlanID: c.LiftPlanID, OutsideRecordID: c.OutsideRecordID,
 	}
 	if c.Danger == model.NoDanger {
 		body.Suspected = c.SuspectedDanger

@@ -20,6 +20,7 @@ type LiftSignatureBody struct {
 	Channel    string           `json:"channel" enum:"@channel"`
 	SignedOn   quantity.Date    `json:"signed_on" format:"date"`
 	At         time.Time        `json:"at"`
+	IsOutside  bool             `json:"outside,omitempty" doc:"the home signed its own paper agreement, not this text"`
 	Receipt    *LiftReceiptBody `json:"receipt,omitempty" doc:"of a declaration on the phone"`
 
 	Warnings []voting.OpenMatter `json:"warnings,omitempty" doc:"on entering a paper that nobody could have signed"`
@@ -35,7 +36,7 @@ type LiftReceiptBody struct {
 func LiftSignature(s *model.LiftSignature) LiftSignatureBody {
 	b := LiftSignatureBody{
 		ID: s.ID, PropertyID: s.PropertyID, Version: s.Version, Accept: s.Accept, Status: "signed", Channel: s.Channel,
-		Kind: s.Kind, SignedOn: s.SignedOn, At: s.At,
+		Kind: s.Kind, SignedOn: s.SignedOn, At: s.At, IsOutside: s.IsOutside,
 	}
 	switch {
 	case !s.Stands():
@@ -60,10 +61,11 @@ type LiftStateBody struct {
 	Signed    int            `json:"signed" doc:"of those who pay"`
 	Waiting   int            `json:"waiting" doc:"papers that are still to be compared"`
 
-	InForceVersion int    `json:"in_force_version,omitempty"`
-	Joining        bool   `json:"joining,omitempty" doc:"homes are joining later, and that can still be cancelled"`
-	OtherInForce   string `json:"other_in_force,omitempty" doc:"the id of the variant that keeps this one out of force"`
-	Note           string `json:"note,omitempty" doc:"of a lapse, a joining or another variant: what holds and what to do"`
+	InForceVersion  int    `json:"in_force_version,omitempty"`
+	OutsideRecordID string `json:"outside_record_id,omitempty" doc:"the outside record that the verdict comes from"`
+	Joining         bool   `json:"joining,omitempty" doc:"homes are joining later, and that can still be cancelled"`
+	OtherInForce    string `json:"other_in_force,omitempty" doc:"the id of the variant that keeps this one out of force"`
+	Note            string `json:"note,omitempty" doc:"of a lapse, a joining or another variant: what holds and what to do"`
 
 	Homes []LiftHomeStateBody `json:"homes"`
 }
@@ -89,6 +91,9 @@ func LiftState(s *lifts.State) LiftStateBody {
 	}
 	if binding := s.Binding(); binding != nil && !b.Suspended {
 		b.InForce, b.InForceVersion = true, binding.Plan.As.Version
+	}
+	if s.Record != nil {
+		b.OutsideRecordID = s.Record.ID
 	}
 	if s.Rival != nil {
 		b.OtherInForce = s.Rival.Plan.ID

@@ -6,6 +6,7 @@ import (
 	"gongdi/api"
 	"gongdi/api/body/casebody"
 	"gongdi/api/body/liftbody"
+	"gongdi/api/body/outsidebody"
 	"gongdi/api/staff"
 	"gongdi/model"
 	"gongdi/service/complaints"
@@ -37,6 +38,8 @@ type liftPageBody struct {
 	Way liftWayBody `json:"way"`
 
 	Objections api.List[casebody.CaseBody] `json:"objections" doc:"the latest 50 cases in which owners object to this variant"`
+
+	OutsideRecords []outsidebody.OutsideRecordBody `json:"outside_records,omitempty"`
 }
 
 func (h *handlers) liftPage(ctx context.Context, p *model.LiftPlan, in *LiftPath) (*api.Body[liftPageBody], error) {
@@ -69,7 +72,7 @@ func (h *handlers) liftPage(ctx context.Context, p *model.LiftPlan, in *LiftPath
 		return nil, err
 	}
 	body := liftPageBody{
-		Way:  way.Body,
+		Way: way.Body, OutsideRecords: outsidebody.List(own.ListRecords()),
 		Plan: plan.Body, Agreement: liftbody.LiftState(own), Steps: steps.Body, Hearings: hearings.Body,
 		Variants: api.List[OfficeLiftBody]{Total: int64(len(variants))}, Changes: map[string][]registry.OutdatedHome{},
 	}

@@ -64,6 +64,8 @@ type managementBody struct {
 	Source      model.RecordSource `json:"source" enum:"@record_source"`
 	DismissedOn quantity.Date      `json:"dismissed_on,omitempty" format:"date" doc:"ends_on is then no later"`
 	DismissalID string             `json:"dismissal_id,omitempty" doc:"the assembly or motion that dismissed it"`
+
+	OutsideRecordID string `json:"outside_record_id,omitempty" doc:"the outside record of the vote that hired it"`
 }
 
 type chosenBody struct {
@@ -111,7 +113,7 @@ func answerWithManagement(k *projects.Management, err error) (*api.Body[estateMa
 		b.Management = api.Some(managementBody{ManagementTerms{
 			m.Mode, m.FromResidents, m.FromCommon, m.FeeMonthly, m.FeeArea,
 			append([]string{}, m.Services...), m.Company, m.BeginsOn, endsOn, m.Words,
-		}, m.MotionID, m.UpdatedAt, m.Source, k.DismissedOn, k.DismissalID})
+		}, m.MotionID, m.UpdatedAt, m.Source, k.DismissedOn, k.DismissalID, m.OutsideRecordID})
 	}
 	for _, one := range k.Bodies {
 		b.Bodies = append(b.Bodies, bodyBody{

@@ -15,4 +15,5 @@ func Register(a *api.API, s Services) {
 	h.registerProjects(a)
 	h.registerManagements(a)
 	h.registerSchemes(a)
+	h.registerOutsideRecords(a)
 }

@@ -6,6 +6,7 @@ import (
 	"gongdi/service/endings"
 	"gongdi/service/funds/collection"
 	"gongdi/service/notices"
+	"gongdi/service/outside"
 	"gongdi/service/projects"
 	"gongdi/service/reporting"
 	"gongdi/service/schemes"
@@ -19,6 +20,7 @@ type Services struct {
 	Endings     *endings.Service
 	Files       *files.Service
 	Notices     *notices.Service
+	Outside     *outside.Service
 	Projects    *projects.Service
 	Reporting   *reporting.Service
 	Schemes     *schemes.Service

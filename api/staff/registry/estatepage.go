@@ -7,6 +7,7 @@ import (
 	"gongdi/api"
 	"gongdi/api/body/casebody"
 	"gongdi/api/body/fundbody"
+	"gongdi/api/body/outsidebody"
 	staffvoting "gongdi/api/staff/voting"
 	"gongdi/internal/fault"
 	"gongdi/model"
@@ -17,14 +18,15 @@ import (
 
 // estatePage is an estate with what goes on in it.
 type estatePage struct {
-	Estate      estateBody                `json:"estate"`
-	Motions     []staffvoting.MotionBody  `json:"motions" doc:"those under way first, then the newest; at most 200"`
-	Lifts       []reporting.EstateLift    `json:"lifts"`
-	Money       []reporting.EstateLedger  `json:"money"`
-	Collections []fundbody.CollectionBody `json:"collections" doc:"without drafts"`
-	Notices     []estateNotice            `json:"notices" doc:"to the estate or a part of it; the newest 200"`
-	Cases       []casebody.CaseBody       `json:"cases" doc:"that are open; at most 200"`
-	Way         estateWay                 `json:"way"`
+	Estate         estateBody                      `json:"estate"`
+	Motions        []staffvoting.MotionBody        `json:"motions" doc:"those under way first, then the newest; at most 200"`
+	Lifts          []reporting.EstateLift          `json:"lifts"`
+	Money          []reporting.EstateLedger        `json:"money"`
+	Collections    []fundbody.CollectionBody       `json:"collections" doc:"without drafts"`
+	Notices        []estateNotice                  `json:"notices" doc:"to the estate or a part of it; the newest 200"`
+	Cases          []casebody.CaseBody             `json:"cases" doc:"that are open; at most 200"`
+	Way            estateWay                       `json:"way"`
+	OutsideRecords []outsidebody.OutsideRecordBody `json:"outside_records,omitempty"`
 	reporting.EstateRecords
 	reporting.EstateMoney
 }
@@ -66,6 +68,11 @@ func (h *handlers) showEstatePage(ctx context.Context, in *struct {
 	if body.EstateMoney, err = h.Reporting.ReadEstateMoney(ctx, in.ID); err != nil {
 		return nil, err
 	}
+	records, err := h.Reporting.ListOutsideRecords(ctx, in.ID)
+	if err != nil {
+		return nil, err
+	}
+	body.OutsideRecords = outsidebody.List(records)
 	for i := range affairs.Notices {
 		n := &affairs.Notices[i]
 		body.Notices = append(body.Notices, estateNotice{n.ID, n.Title, n.StatusAt(now), n.PublishedAt, n.EndsOn})

@@ -103,6 +103,8 @@ type Facts struct {
 	Rated      bool
 	Reopened   int
 	AnsweredAt time.Time // the latest answer
+
+	IsOnlyAnswered bool // an objection to the office's own record is not refused, assigned or merged away
 }
 
 // Next is the state after a step at an instant, and whether the step is lawful.
@@ -122,7 +124,9 @@ func (f Facts) Next(step Step, at time.Time) (State, bool) {
 		ok = !at.Before(f.AnsweredAt.AddDate(0, 0, RatingDays))
 	case Reopen:
 		ok = f.Reopened < MostReopened && !at.After(f.AnsweredAt.AddDate(0, 0, ReopenDays))
-	case Accept, Refuse, Assign, Take, Contact, DecideExtension, Answer, CallBack, Archive, Merge:
+	case Refuse, Assign, Merge:
+		ok = !f.IsOnlyAnswered
+	case Accept, Take, Contact, DecideExtension, Answer, CallBack, Archive:
 	}
 	if !ok {
 		return f.State, false

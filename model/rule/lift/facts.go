@@ -25,6 +25,10 @@ type Facts struct {
 	Money     Money
 
 	Withdrawal, Revision, Signatures Check
+
+	Records         way.OpenRecords
+	IsVoteOutside   bool // Vote is an outside record, and has no id
+	AwaitsOldSheets bool // and no signature stands yet
 }
 
 // Agreement is how far the signing has come.

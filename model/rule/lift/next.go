@@ -14,7 +14,7 @@ const mostRooms = 12
 
 // hasOwnJob lists the steps that 今日待办 shows as jobs of their own.
 var hasOwnJob = []string{"check_withdrawal", "check_revision", "check_signatures", "check_account", "check_vouchers",
-	"check_settlement", "settle_again", "end_hold"}
+	"check_settlement", "settle_again", "end_hold", way.CheckRecord, way.AnswerRecord}
 
 // IsTask reports whether the next step needs a line in 今日待办.
 func (w *Way) IsTask() bool {
@@ -50,6 +50,10 @@ func (f *Facts) inLedger(code, title, detail, button string) *way.Step {
 	return f.at("/funds/lift/"+f.PlanID+"?do="+code, code, title, detail, button)
 }
 
+func (f *Facts) offerRecord(kind way.RecordKind, step *way.Step) *way.Step {
+	return f.Records.Offer(step, kind, f.pageLink(way.CheckRecord))
+}
+
 // findCheck returns the first thing that waits for a second person. Whatever follows depends on it.
 func (f *Facts) findCheck() (*way.Step, Check) {
 	const detail = "须由登记人以外的同事复核。"
@@ -81,12 +85,14 @@ func (f *Facts) findNext() *way.Step {
 			"follow_variant", "办理已生效的方案",
 			"本单元另一个方案已经生效。本方案可以撤回。", "打开已生效的方案"))
 	}
-	return cmp.Or(f.nextOfVote(), f.nextOfAgreement(), f.settleAgain(), f.payRefunds(), f.nextOfPublicity(),
-		f.nextOfPayment(), f.nextOfficialStep(), f.settle(), f.collectBalances(), f.payBills())
+	return cmp.Or(f.Records.AnswerObjection(), f.nextOfVote(), f.nextOfAgreement(), f.settleAgain(), f.payRefunds(),
+		f.nextOfPublicity(), f.nextOfPayment(), f.nextOfficialStep(), f.settle(), f.collectBalances(), f.payBills())
 }
 
 // wasEnteredLate reports whether the lift is being built although its vote and signatures were never entered.
-func (f *Facts) wasEnteredLate() bool { return f.isBuilding() && !f.Agreement.WasInForce }
+func (f *Facts) wasEnteredLate() bool {
+	return f.isBuilding() && !f.Agreement.WasInForce && !f.IsVoteOutside
+}
 
 func (f *Facts) nextOfVote() *way.Step {
 	v := f.Vote
@@ -98,12 +104,14 @@ func (f *Facts) nextOfVote() *way.Step {
 		if f.Variants > 1 {
 			detail += fmt.Sprintf("本单元有 %d 个方案，请先选定要表决的一个。", f.Variants)
 		}
-		return f.onPage("ask_owners", "请本单元业主表决", detail, "新建表决")
+		return f.offerRecord(way.LiftRecord, f.onPage("ask_owners", "请本单元业主表决", detail, "新建表决"))
 	case v.State == way.Passed:
 		if f.Agreement.InForce || f.Publicity.BeginsOn > v.SealedOn || f.Money.Paid > 0 || f.isBuilding() {
 			return nil // the homes evidently know the result
 		}
 		return v.Next()
+	case f.IsVoteOutside && v.State != way.Replaced:
+		return f.offerRecord(way.LiftRecord, v.AskAgain(f.pageLink("ask_owners")))
 	case v.State == way.Undetermined:
 		return cmp.Or(v.Next(), f.at("/lifts/plans/"+f.PlanID, "revise_plan", "修改方案",
 			v.DescribeEnd()+"这一版不能再表决，请修改方案后重新表决。", "修改方案"))
@@ -124,6 +132,10 @@ func (f *Facts) nextOfAgreement() *way.Step {
 	a := f.Agreement
 	step := f.onPage("collect_signatures", fmt.Sprintf("还差 %d 户签字", len(a.Missing)),
 		listRooms(a.Missing)+"。手机上或纸上都可以签。", "登记签字")
+	if f.AwaitsOldSheets {
+		step.Detail = "在纸上签过协议的，请按真实日期登记；还没签的，请打印协议上门签。有一户的签字生效后，手机上才提醒其余各户。"
+		return step
+	}
 	step.Waiting = len(a.Refused) == 0
 	if step.Waiting {
 		return step
@@ -147,7 +159,7 @@ func listRooms(rooms []string) string {
 func (f *Facts) nextOfPublicity() *way.Step {
 	p := f.Publicity
 	switch {
-	case f.isBuilding() || f.doneOn("permit") != "":
+	case f.isBuilding() && (!f.IsVoteOutside || f.isSettled()) || f.doneOn("permit") != "":
 		return nil
 	case p.Objections > 0:
 		return f.at("/notices/"+p.ObjectedNoticeID, "answer_objections", "处理异议",
@@ -162,7 +174,8 @@ func (f *Facts) nextOfPublicity() *way.Step {
 	case p.DraftID != "":
 		return f.at("/notices/"+p.DraftID+"/draft", "post_publicity", "公示方案", "公示已起草，居民还看不到。", "打开公示草稿")
 	}
-	return f.at("/notices/new?lift="+f.PlanID, "post_publicity", "公示方案", "现行版本尚未公示。", "起草方案公示")
+	return f.offerRecord(way.PublicityRecord,
+		f.at("/notices/new?lift="+f.PlanID, "post_publicity", "公示方案", "现行版本尚未公示。", "起草方案公示"))
 }
 
 // nextOfPayment asks for the signed shares until the office goes on without them.

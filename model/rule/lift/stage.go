@@ -180,6 +180,9 @@ var lastSteps = []struct {
 func (f *Facts) knownDates(code string) (begunOn, doneOn quantity.Date) {
 	switch code {
 	case "scheme":
+		if f.IsVoteOutside { // the scheme is older than its entry here
+			return "", ""
+		}
 		return f.CreatedOn, f.CreatedOn
 	case "vote":
 		return f.Vote.PublishedOn, f.Vote.SealedOn

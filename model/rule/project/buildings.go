@@ -53,7 +53,7 @@ func (p *Progress) HasSchemesByBuilding() bool {
 	switch {
 	case p.Scheme.Source == FromBuildings && p.Scheme.Outcome == Passed:
 		return true
-	case p.Scheme.Source == FromVote || p.SchemeVotes.current().State == way.Draft:
+	case p.isSchemeRecorded() || p.Scheme.Source == FromVote || p.SchemeVotes.current().State == way.Draft:
 		return false
 	}
 	return p.Scheme.Source == FromBuildings ||

@@ -3,6 +3,8 @@ package project
 import (
 	"slices"
 	"time"
+
+	"gongdi/model/quantity"
 )
 
 // Matter is what an estate's residents consent to.
@@ -22,6 +24,7 @@ const (
 	FromVote      Source = "vote"
 	FromBuildings Source = "buildings"
 	FromSurvey    Source = "survey"
+	FromOutside   Source = "outside"
 )
 
 // Outcome is what a source says.
@@ -39,13 +42,14 @@ const (
 	Hidden       Outcome = "hidden" // by a survey's anonymity
 )
 
-// Result is what one vote or survey came to, by heads.
+// Result is what one vote or survey came to.
 type Result struct {
-	ID                         string
-	Outcome                    Outcome
-	EndedAt                    time.Time
-	HasQuorum, IsChallenged    bool
-	Roll, Participating, Agree int64
+	ID                                     string
+	Outcome                                Outcome
+	EndedAt                                time.Time
+	HasQuorum, IsChallenged                bool
+	Roll, Participating, Agree             int64
+	RollArea, ParticipatingArea, AgreeArea quantity.Area // of an owners' vote
 }
 
 func (r Result) isRefusal() bool { return r.Outcome == NotPassed && r.HasQuorum }
@@ -65,7 +69,12 @@ type Sources struct {
 	Estate    PlaceVotes
 	Buildings []PlaceVotes // each one with dwellings, whether or not it voted
 	Surveys   []Result     // closed ones with a consent question, the latest first
+	Outside   Result       // the latest outside record; undetermined while an objection to its yes is open
+	IsOpposed bool         // over a third of the homes said no in a vote or survey held here, or a result is hidden
 }
+
+// IsOverAThird reports whether so many homes said no that two thirds of all cannot have agreed.
+func IsOverAThird(oppose, homes int64) bool { return 3*oppose > homes }
 
 // Consent is what an estate's residents say on a matter. Its Source is empty when nobody was asked.
 type Consent struct {
@@ -75,6 +84,7 @@ type Consent struct {
 
 	Buildings, BuildingsPassed int
 	Named                      []string // the buildings that stand in the way of a yes
+	ByBuilding                 []PlaceVotes
 }
 
 // FindConsent returns the first source that exists, whether it says yes or no. A running vote makes that pending,
@@ -94,8 +104,8 @@ func (s *Sources) FindConsent() Consent {
 
 // findStanding returns the consent by what has ended.
 func (s *Sources) findStanding() Consent {
-	said := slices.DeleteFunc([]Consent{s.newConsent(FromVote, s.Estate.Sealed), s.sumBuildings(false), s.findSurvey()},
-		func(c Consent) bool { return c.Outcome == NoVote })
+	said := []Consent{s.newConsent(FromVote, s.Estate.Sealed), s.sumBuildings(false), s.findSurvey(), s.findOutside()}
+	said = slices.DeleteFunc(said, func(c Consent) bool { return c.Outcome == NoVote })
 	if len(said) > 0 && said[0].Source == FromVote && s.yields(said[0]) {
 		later := slices.DeleteFunc(slices.Clone(said), func(c Consent) bool { return !c.EndedAt.After(said[0].EndedAt) })
 		if len(later) > 0 {
@@ -147,13 +157,21 @@ func (s *Sources) findSurvey() Consent {
 	return s.newConsent(FromSurvey, hidden)
 }
 
+// findOutside returns the outside record, unless it is a yes against what was counted here.
+func (s *Sources) findOutside() Consent {
+	if s.IsOpposed && s.Outside.Outcome != NotPassed {
+		return Consent{}
+	}
+	return s.newConsent(FromOutside, s.Outside)
+}
+
 // buildingOutcomes are ordered so that the first which any building has is that of the estate.
 var buildingOutcomes = []Outcome{NotPassed, Annulled, Replaced, Undetermined, Pending, Passed}
 
 // sumBuildings says no as soon as one building has refused, and yes when all have passed. With isRunning it is
 // pending whatever they said before.
 func (s *Sources) sumBuildings(isRunning bool) Consent {
-	c := Consent{Matter: s.Matter, Source: FromBuildings, Buildings: len(s.Buildings)}
+	c := Consent{Matter: s.Matter, Source: FromBuildings, Buildings: len(s.Buildings), ByBuilding: s.Buildings}
 	if !isRunning && !slices.ContainsFunc(s.Buildings, func(b PlaceVotes) bool { return b.Sealed.ID != "" }) {
 		return c
 	}

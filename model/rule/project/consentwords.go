@@ -3,6 +3,8 @@ package project
 import (
 	"fmt"
 	"strings"
+
+	"gongdi/model/rule/way"
 )
 
 //nolint:gosec // Passed is no password
@@ -30,6 +32,9 @@ func (c Consent) Headline() string {
 	if c.Outcome == Hidden {
 		return "入户问卷匿名，结果不显示"
 	}
+	if c.Source == FromOutside {
+		return c.DescribeSource() + c.DescribeOutcome()
+	}
 	return c.DescribeSource() + outcomeWords[c.Outcome]
 }
 
@@ -40,6 +45,8 @@ func (c Consent) DescribeOutcome() string {
 		return outcomeWords[c.Outcome] + "（" + c.DescribeFigures() + "）"
 	case FromSurvey:
 		return outcomeWords[c.Outcome] + "（" + c.DescribeSource() + "）"
+	case FromOutside:
+		return outcomeWords[c.Outcome] + "（" + way.OutsideMark + "）"
 	default:
 		return outcomeWords[c.Outcome]
 	}
@@ -76,6 +83,10 @@ func (c Consent) describeLack() string {
 	switch {
 	case c.Outcome == Hidden:
 		return "匿名问卷不显示本小区的结果，不能作为改造意愿的依据；请用实名问卷或意愿表决再征询"
+	case c.Source == FromOutside && c.Outcome == Undetermined:
+		return "有业主对" + name + "的线下登记提出异议，尚未答复"
+	case c.Source == FromOutside:
+		return name + lackWords[c.Outcome] + "（" + way.OutsideMark + "）"
 	case c.Source == FromSurvey:
 		return fmt.Sprintf("入户问卷作答的 %d 户中只有 %d 户同意改造，不足三分之二", c.Participating, c.Agree)
 	case c.Source == FromBuildings && c.Outcome == Pending && len(c.Named) > 0:

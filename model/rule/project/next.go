@@ -140,7 +140,7 @@ func (p *Progress) nextOfWillingness() *way.Step {
 	switch {
 	case p.Willing.Source == FromBuildings:
 		return cmp.Or(p.askBuildings(), p.askWillingness())
-	case p.Willing.Source == FromSurvey || vote.State == way.NoVote:
+	case p.Willing.Source == FromSurvey || p.Willing.Source == FromOutside || vote.State == way.NoVote:
 		return p.askWillingness()
 	}
 	return cmp.Or(vote.Next(), vote.AskAgain(p.newWishLink()))
@@ -179,6 +179,10 @@ func nextOfPolls(polls []Poll) *way.Step {
 func (p *Progress) nextOfSchemeVote() *way.Step {
 	vote := p.SchemeVotes.current()
 	switch {
+	case p.isSchemeRecorded() && p.Scheme.Outcome == Passed:
+		return nil
+	case p.isSchemeRecorded():
+		return p.Outside.AnswerObjection()
 	case p.HasSchemesByBuilding():
 		return p.nextOfBuildingSchemes()
 	case vote.State == way.Passed || vote.IsRunning():

@@ -48,6 +48,7 @@ type Progress struct {
 	HasUnitSchemes           bool
 	Shares                   []Share
 	Project                  Entry
+	Outside                  Outside
 
 	building *Building // see narrowTo
 }
@@ -98,6 +99,8 @@ type Lack struct {
 	Link    string `json:"link" doc:"the console's address where it is done"`
 	Stage   Stage  `json:"stage" enum:"@estate_stage" doc:"the stage to which it belongs"`
 	Waiting bool   `json:"waiting" doc:"only time or residents can supply it"`
+
+	Outside way.RecordKind `json:"outside,omitempty" enum:"@outside_kind" doc:"as in a step"`
 }
 
 // Way is where an estate stands, and what comes next.
@@ -116,9 +119,10 @@ type Way struct {
 func FindWay(p Progress) Way {
 	var w Way
 	w.Stage, w.Since = p.findStage()
-	w.Next = p.findNext(w.Stage)
+	w.Next = p.offerRecord(p.findNext(w.Stage))
 	w.Lacking = append(p.listLacking(w.Stage, w.Next), p.listUncollected(w.Stage)...)
-	w.IsTask = w.Next != nil && !w.Next.Waiting && w.Stage != StageNotStarted && !p.isDormant(w.Stage)
+	w.IsTask = w.Next != nil && !w.Next.Waiting && w.Stage != StageNotStarted && !p.isDormant(w.Stage) &&
+		w.Next.Code != way.CheckRecord && w.Next.Code != way.AnswerRecord
 	return w
 }
 
@@ -157,7 +161,7 @@ func (p *Progress) isDormant(stage Stage) bool {
 	}
 	hasOwnPoll := slices.ContainsFunc(p.WishSurveys, func(s Poll) bool { return !s.IsShared })
 	isUntouched := p.FirstFindingOn == "" && len(p.Willingness.All)+len(p.SchemeVotes.All)+len(p.Buildings) == 0 &&
-		!hasOwnPoll && p.Plan.ID == ""
+		!hasOwnPoll && p.Plan.ID == "" && p.Outside.AskedOn == "" && p.Outside.VotedOn == ""
 	return isUntouched || stage != StageScheme && stage != StageVote
 }
 
@@ -165,9 +169,9 @@ func (p *Progress) isRuledOut() bool { return p.Verdict == NotEligible || p.Verd
 
 // findFirstDays returns when willingness was first asked, a scheme first published, and its vote.
 func (p *Progress) findFirstDays() (askedOn, plannedOn, votedOn quantity.Date) {
-	askedOn = p.Willingness.firstPublishedOn()
-	plannedOn = p.Plan.PublishedOn
-	votedOn = p.SchemeVotes.firstPublishedOn()
+	askedOn = earliest(p.Willingness.firstPublishedOn(), p.Outside.AskedOn)
+	plannedOn = earliest(p.Plan.PublishedOn, p.Outside.ShownOn)
+	votedOn = earliest(p.SchemeVotes.firstPublishedOn(), p.Outside.VotedOn)
 	for _, poll := range p.WishSurveys {
 		if !poll.IsShared || !p.isRuledOut() { // a community's survey also reaches estates that are not to be renewed
 			askedOn = earliest(askedOn, poll.PublishedOn)
@@ -229,7 +233,7 @@ var lastStageOf = map[Step]Stage{Survey: StageWillingness, Design: StageVote, Co
 var stageOfGap = map[string]Stage{GapEligibility: StageSurvey, "publicity": StageScheme, "objections": StageScheme}
 
 func (p *Progress) newLack(gate Step, g Gap) Lack {
-	step := p.stepFor(g)
+	step := p.offerRecord(p.stepFor(g))
 	if step.Code == way.CollectAnswers { // the gate does not know of a survey until it has ended
 		g.Message = "问卷调查到" + step.DueOn.Words() + "为止，尚未结束"
 	}
@@ -237,7 +241,8 @@ func (p *Progress) newLack(gate Step, g Gap) Lack {
 	if g.Code == codeComplete && gate == Survey { // it needs the project, and nothing more of the residents
 		stage = StageScheme
 	}
-	return Lack{Code: g.Code, Message: g.Message, Link: step.Link, Stage: stage, Waiting: step.Waiting}
+	return Lack{Code: g.Code, Message: g.Message, Link: step.Link, Stage: stage, Waiting: step.Waiting,
+		Outside: step.Outside}
 }
 
 func (p *Progress) listLacking(stage Stage, next *way.Step) []Lack {

@@ -4,6 +4,10 @@
 // result compute the same.
 package vote
 
+import (
+	"gongdi/model/quantity"
+)
+
 // A Fraction is Num/Den. Strict means "more than" (过半数); otherwise the
 // number itself is enough (以上, Civil Code art. 1259).
 type Fraction struct {
@@ -106,4 +110,19 @@ func Willingness(quorum, approval Fraction, base Base) Rule {
 		Citation: "《金沙县2021-2022年度城镇老旧小区改造工作方案》（金府办〔2021〕140号）第三部分第（一）项：" +
 			"“组织开展居民改造意愿调查工作”；" + WillingnessTerms,
 	}
+}
+
+// CivilCodeFrom is the first day of the Civil Code (art. 1260).
+const CivilCodeFrom quantity.Date = "2021-01-01"
+
+// PropertyLaw checks an owners' vote that ended before CivilCodeFrom, and whose papers say that it passed. That law
+// had no separate quorum, so the quorum here is only what the majority implies.
+//
+// Law: 物权法 art. 76 para. 2, 「专有部分占建筑物总面积过半数的业主且占总人数过半数的业主同意」.
+// Choice: it asked two thirds for 改建、重建. Whether a matter was that is not decided again years later.
+var PropertyLaw = Rule{
+	Code:     "property_law",
+	Quorum:   Fraction{Num: 1, Den: 2, Strict: true},
+	Approval: Fraction{Num: 1, Den: 2, Strict: true},
+	Base:     Roll,
 }

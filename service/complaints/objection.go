@@ -1,0 +1,132 @@
+package complaints
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
+	"gongdi/model"
+	"gongdi/model/rule/complaint"
+	"gongdi/service/identity"
+	"gongdi/service/outside"
+	"gongdi/service/registry"
+)
+
+// FileLiftObjection files an owner's objection to the lift plan of a filing (有意见).
+func (s *Service) FileLiftObjection(ctx context.Context, caller model.Caller, home *registry.BoundHome,
+	f Filing) (Filed, error) {
+	return store.Do(ctx, s.DB, func(tx *gorm.DB) (Filed, error) { return s.fileObjection(ctx, tx, caller, home, f) })
+}
+
+var errObjectedBefore = fault.New(fault.Conflict, "objected_before", "您已经提过意见，可以在“我反映的事”里看答复、补充")
+
+// FileRecordObjection files an owner's objection to the outside record of a filing. An owner objects once, and can
+// then add to the case or reopen it.
+func (s *Service) FileRecordObjection(ctx context.Context, caller model.Caller, f Filing) (Filed, error) {
+	return store.Do(ctx, s.DB, func(tx *gorm.DB) (Filed, error) {
+		if err := outside.Hold(s.DB, tx, f.OutsideRecordID); err != nil {
+			return Filed{}, err
+		}
+		record, err := outside.ReadForResident(tx, caller.ID, f.OutsideRecordID, s.Now())
+		switch {
+		case errors.Is(err, fault.ErrNotFound):
+			return Filed{}, fault.InvalidField("body.outside_record_id", "您家的小区没有这项登记")
+		case err != nil:
+			return Filed{}, err
+		case record.CaseID != "":
+			return Filed{}, errObjectedBefore
+		}
+		if err := record.CheckObjector(); err != nil {
+			return Filed{}, err
+		}
+		return s.fileObjection(ctx, tx, caller, record.Home, f)
+	})
+}
+
+// fileObjection files a dispute that has the owner's name and home, so that the office can talk to her.
+func (s *Service) fileObjection(ctx context.Context, tx *gorm.DB, caller model.Caller, home *registry.BoundHome,
+	f Filing) (_ Filed, err error) {
+	if f.Name, err = s.Vault.Reveal(registry.BoundNameField, home.Name); err != nil {
+		return Filed{}, fmt.Errorf("read the name of an objecting owner: %w", err)
+	}
+	f.Category = model.DisputeCategory
+	f.EstateID = home.EstateID
+	f.Place = home.Label
+	return s.fileCase(ctx, tx, caller, f)
+}
+
+var errOwnAnswer = fault.New(fault.Conflict, "second_person_needed", "您的答复已记下，须由另一名工作人员答复后才发给居民")
+
+// answerObjection answers an objection to an outside record. A street account that did not make the record does so
+// alone. Anybody else's answer is only noted, until a second person answers too; one of the two is from the street.
+func (d *runningStep) answerObjection() error {
+	if !isFreeToAnswer(d.caller, d.c) {
+		return d.refuseState()
+	}
+	isIndependent, err := d.isIndependent()
+	if err != nil {
+		return err
+	}
+	if isIndependent {
+		return d.answerDirectly()
+	}
+	history, err := readHistory(d.tx, d.c.ID)
+	if err != nil {
+		return err
+	}
+	first := findProposedAnswer(history)
+	if first == nil {
+		d.act.Step = model.StepProposeAnswer
+		if err := d.prepareStep(d.act); err != nil {
+			return err
+		}
+		return d.saveStep()
+	}
+	if err := identity.OtherThan(d.tx, d.caller, first.ActorID, errOwnAnswer); err != nil {
+		return err
+	}
+	if err := outside.CheckOneOfStreet(d.tx, d.caller, first.ActorID); err != nil {
+		return err
+	}
+	return d.answerDirectly()
+}
+
+// isIndependent reports whether the caller is from the street, and did not make the record that the case is about.
+func (d *runningStep) isIndependent() (bool, error) {
+	record, err := outside.Read(d.tx, d.c.OutsideRecordID)
+	if err != nil {
+		return false, err
+	}
+	for _, maker := range []string{record.ProposedBy, record.ConfirmedBy} {
+		switch err := identity.OtherThan(d.tx, d.caller, maker, errOwnAnswer); {
+		case errors.Is(err, errOwnAnswer):
+			return false, nil
+		case err != nil:
+			return false, err
+		}
+	}
+	return d.caller.Role == model.RoleStreet, nil
+}
+
+// findProposedAnswer returns the answer that waits for a second person; nil for none.
+func findProposedAnswer(history []model.ComplaintStep) *model.ComplaintStep {
+	for _, step := range slices.Backward(history) {
+		if step.Step == complaint.Answer {
+			break
+		}
+		if step.Step == model.StepProposeAnswer {
+			return &step
+		}
+	}
+	return nil
+}
+
+// isPrivate reports whether neighbours must not learn of a case. An objection stays private under any category.
+func isPrivate(c *model.Complaint) bool {
+	return c.CategoryCode == model.DisputeCategory || c.LiftPlanID != "" || c.OutsideRecordID != ""
+}

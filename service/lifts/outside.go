@@ -1,0 +1,197 @@
+package lifts
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/fault"
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/model/rule/vote"
+	"gongdi/model/rule/way"
+	"gongdi/service/endings"
+	"gongdi/service/figurelog"
+	"gongdi/service/outside"
+	"gongdi/service/voting"
+)
+
+// FindRecordedPlan implements outside.PlanFinder: a stairwell's record is about the present version of the variant
+// that it names, or of the only one.
+func FindRecordedPlan(tx *gorm.DB, record *model.OutsideRecord) error {
+	var plans []model.LiftPlan
+	if err := tx.Raw(openPlansOfUnit, record.ScopeID).Scan(&plans).Error; err != nil {
+		return fmt.Errorf("list the variants of a stairwell: %w", err)
+	}
+	plans = slices.DeleteFunc(plans, func(p model.LiftPlan) bool { return record.PlanID != "" && p.ID != record.PlanID })
+	switch {
+	case len(plans) > 1:
+		return fault.InvalidField("body.lift_plan_id", "本单元有几个方案，请写明是哪一个")
+	case len(plans) == 1:
+		record.PlanID = plans[0].ID
+		record.PlanVersion = plans[0].Version
+	case record.PlanID != "":
+		return fault.InvalidField("body.lift_plan_id", "本单元没有这个方案，或者方案已经撤回")
+	}
+	return nil
+}
+
+// applyRecords lets an outside record stand in for the owners' vote on a version; d is the vote that is linked to it.
+// A sealed vote outranks the record. A running one does too, unless the record says yes.
+func (s *Service) applyRecords(tx *gorm.DB, state *State, d voting.Decided, ofUnit outside.Records) error {
+	p := state.Plan
+	state.Records = ofUnit.Where(func(r *outside.Record) bool {
+		return r.PlanID == p.Plan.ID && p.Continues(r.PlanVersion)
+	})
+	record := state.Records.Find(way.LiftRecord)
+	if record == nil || d.Motion != nil && d.Motion.Stage == model.StageSealed {
+		return nil
+	}
+	outrankedAt, err := s.findOutranking(tx, &p.Plan)
+	if err != nil {
+		return err
+	}
+	verdict := voting.VerdictPassed
+	switch {
+	case !outrankedAt.IsZero() && outrankedAt.Before(*record.ConfirmedAt): // it never counted
+		return nil
+	case record.IsWithdrawn():
+		verdict = voting.VerdictAnnulled
+	case !record.IsPassed:
+		verdict = voting.VerdictNotPassed
+	case !outrankedAt.IsZero():
+		verdict = voting.VerdictReplaced
+	}
+	if verdict == voting.VerdictPassed || state.Verdict != voting.VerdictPending {
+		state.Verdict = verdict
+		state.Record = record
+	}
+	return nil
+}
+
+const motionsOfUnit = `SELECT DISTINCT v.motion_id FROM lift_plans p JOIN lift_plan_versions v ON v.plan_id = p.id
+WHERE p.unit_id = ? AND v.motion_id <> ''`
+
+// findOutranking returns when a vote on a stairwell's lift was first sealed here, on whichever variant or version;
+// zero for never. A yes that is linked to no plan contradicts no record.
+func (s *Service) findOutranking(tx *gorm.DB, p *model.LiftPlan) (first time.Time, _ error) {
+	var linked []string
+	if err := tx.Raw(motionsOfUnit, p.UnitID).Scan(&linked).Error; err != nil {
+		return first, fmt.Errorf("list the votes on the lift of unit %s: %w", p.UnitID, err)
+	}
+	votes, err := voting.ListSealedLiftVotes(tx, s.Key, p.EstateID, p.UnitID, linked)
+	for _, d := range votes {
+		if slices.Contains(linked, d.Motion.ID) || d.OutcomeFor(nil) != vote.Passed {
+			return *d.Motion.SealedAt, nil
+		}
+	}
+	return first, err
+}
+
+// IsOutranked reports whether a record on this plan counts for nothing, because another vote or version has its place.
+func (s *State) IsOutranked(record *outside.Record) bool {
+	if record.Kind == way.PublicityRecord {
+		return !s.Plan.Continues(record.PlanVersion)
+	}
+	return s.Record == nil || s.Record.ID != record.ID || s.Verdict == voting.VerdictReplaced
+}
+
+// ListRecords returns the version's outside records, and marks those that are outranked.
+func (s *State) ListRecords() outside.Records {
+	all := slices.Clone(s.Records)
+	for i := range all {
+		all[i].IsOutranked = s.IsOutranked(&all[i])
+	}
+	return all
+}
+
+// RecordedPublicity returns the outside record of the version's publicity; nil for none that stands.
+func (s *State) RecordedPublicity() *outside.Record {
+	if record := s.Records.Find(way.PublicityRecord); record.SaysYes() {
+		return record
+	}
+	return nil
+}
+
+// AwaitsOldSheets reports whether the vote was held on paper and no signature stands yet. The homes may have signed
+// long ago, so it is the office's turn and nobody is asked.
+func (s *State) AwaitsOldSheets() bool {
+	return s.Record != nil && s.Earlier == nil && s.CountSigned() == 0
+}
+
+// checkSigningDay refuses a day on which a paper cannot have been signed. It reports whether the paper is older than
+// the version, and so is the owners' own agreement and not our text.
+func (s *State) checkSigningDay(day, today quantity.Date) (isOutside bool, _ error) {
+	switch {
+	case day > today:
+		return false, fault.InvalidField("body.signed_on", "签署日期不能在将来")
+	case day >= quantity.DateOf(s.Plan.As.CreatedAt):
+		return false, nil
+	case !s.Record.SaysYes():
+		return false, fault.InvalidField("body.signed_on", "签署日期应在这一版方案编制之后；以前在线下表决、签字的，请先办理线下登记")
+	case s.Record.IsObjected():
+		return false, outside.ErrObjected
+	case day < s.Record.BeganOn.AddDays(-366):
+		return false, fault.InvalidField("body.signed_on", "比线下表决早一年以上，请核对年份")
+	}
+	return true, nil
+}
+
+// describeOutside says on a lift's papers what was done without Gongdi; it is empty if nothing was.
+func (s *State) describeOutside() string {
+	var text string
+	if s.Record != nil {
+		text = "本方案的表决为" + s.Record.Cite() + "。"
+	}
+	if slices.ContainsFunc(s.Homes, func(h HomeState) bool { return h.Signed() && h.Agreement.IsOutside }) {
+		text += "签署日期早于本方案编制日期的住户，签的是另行订立的纸质协议，其内容以原件为准，不是本系统的协议文本。"
+	}
+	return text
+}
+
+// FollowRecord stores what follows from the record of a lift's vote. Taking it back works like an annulment.
+func (s *Service) FollowRecord(r *endings.Run, record *outside.Record) error {
+	if record.ScopeType != model.ScopeUnit || record.PlanID == "" {
+		return nil
+	}
+	if err := s.reconcileUnit(r.Tx, record.ScopeID); err != nil {
+		return err
+	}
+	state, err := s.StateIn(r.Tx, record.PlanID, 0)
+	if err != nil {
+		return err
+	}
+	p := state.Plan
+	switch {
+	case !p.Continues(record.PlanVersion):
+		r.Describe("电梯方案“%s”在登记以后修改过，这项登记不适用于现行版本", p.As.Title)
+	case record.Kind == way.PublicityRecord:
+	case record.IsWithdrawn() && state.Record != nil && state.Verdict == voting.VerdictAnnulled:
+		return addReviewTask(r, votedPlan{ID: p.Plan.ID, UnitID: p.Plan.UnitID, UnitLabel: p.Plan.UnitLabel,
+			Title: p.As.Title})
+	case record.IsWithdrawn():
+	case state.IsOutranked(record):
+		r.Describe("%s", outside.OutrankedText)
+	case record.IsPassed:
+		r.Describe("作为电梯方案“%s”第 %d 版的表决。各户的签字可以按真实日期登记；没有签字的户不欠款", p.As.Title, p.As.Version)
+	default:
+		r.Describe("电梯方案“%s”不能再签署，已有的签署和认缴失效", p.As.Title)
+	}
+	return nil
+}
+
+// reconcileUnit is reconcile after a change that can reach variants which no vote names.
+func (s *Service) reconcileUnit(tx *gorm.DB, unitID string) error {
+	records, err := outside.ListByScope(tx, unitID)
+	if err != nil {
+		return err
+	}
+	for _, record := range records[unitID].Where(func(r *outside.Record) bool { return r.PlanID != "" }) {
+		if err := figurelog.RecordPurpose(tx, model.Purpose{Type: model.ForLift, ID: record.PlanID}); err != nil {
+			return err
+		}
+	}
+	return s.reconcile(tx, unitID, "")
+}

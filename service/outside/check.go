@@ -1,0 +1,136 @@
+package outside
+
+import (
+	"fmt"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/fault"
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/model/rule/vote"
+	"gongdi/model/rule/way"
+	"gongdi/service/registry"
+)
+
+// Entry is what a clerk types from the papers.
+type Entry struct {
+	model.OutsideRecord
+	IsSpecial    bool // a vote on a scheme needed three quarters
+	StatedFailed bool // the papers say that it did not pass
+	FileIDs      []string
+}
+
+const firstDay quantity.Date = "1990-01-01"
+
+// check refuses what cannot be.
+func (e *Entry) check(today quantity.Date) error {
+	isOfUnit := e.ScopeType == model.ScopeUnit
+	switch {
+	case e.Kind == way.LiftRecord && !isOfUnit:
+		return fault.InvalidField("body.scope", "加装电梯的表决按单元登记")
+	case isOfUnit && e.Kind != way.LiftRecord && e.Kind != way.PublicityRecord:
+		return fault.InvalidField("body.scope", way.RecordNames[e.Kind]+"按整个小区登记")
+	case !isOfUnit && e.PlanID != "":
+		return fault.InvalidField("body.lift_plan_id", "电梯方案的表决和公示按单元登记")
+	case e.BeganOn < firstDay:
+		return fault.InvalidField("body.began_on", "请核对年份")
+	case e.EndedOn > today:
+		return fault.InvalidField("body.ended_on", "只能登记已经结束的事，日期不能晚于今天")
+	case e.EndedOn < e.BeganOn:
+		return fault.InvalidField("body.ended_on", "不能早于开始日期")
+	case e.Organiser == "":
+		return fault.InvalidField("body.organiser", "请填写组织单位")
+	case e.Company != "" && e.Kind != way.ManagerRecord:
+		return fault.InvalidField("body.company", "只有选聘物业的表决填写物业公司")
+	case len(e.FileIDs) == 0:
+		return fault.InvalidField("body.file_ids", "请上传至少一份扫描件或照片")
+	}
+	return e.checkTotals()
+}
+
+func (e *Entry) checkTotals() error {
+	switch {
+	case e.Kind == way.PublicityRecord:
+		return nil
+	case e.Roll.Heads == 0:
+		return fault.InvalidField("body.roll.heads", "请填写总户数")
+	case e.Participating.Heads == 0:
+		return fault.InvalidField("body.participating.heads", "没有人参与的，不用登记")
+	case e.Kind.IsOwnersVote() && e.Roll.Area == 0:
+		return fault.InvalidField("body.roll.area_m2", "业主表决按人数和面积计票，请填写总面积")
+	}
+	if err := e.checkPart("body.participating", e.Participating, e.Roll, "总"); err != nil {
+		return err
+	}
+	return e.checkPart("body.agree", e.Agree, e.Participating, "参与")
+}
+
+// checkPart refuses a part that exceeds its whole, and areas that would leave a head without area or area without a
+// head.
+func (e *Entry) checkPart(at string, part, whole vote.Count, wholeName string) error {
+	switch {
+	case part.Heads > whole.Heads:
+		return fault.InvalidField(at+".heads", "不能多于"+wholeName+"户数")
+	case !e.Kind.IsOwnersVote():
+		return nil
+	case part.Area > whole.Area:
+		return fault.InvalidField(at+".area_m2", "不能大于"+wholeName+"面积")
+	case part.Heads > 0 && part.Area == 0:
+		return fault.InvalidField(at+".area_m2", "业主表决按人数和面积计票，请填写面积")
+	case part.Heads == 0 && part.Area > 0:
+		return fault.InvalidField(at+".area_m2", "户数是 0，面积也应是 0")
+	case part.Heads == whole.Heads && part.Area < whole.Area:
+		return fault.InvalidField(at+".area_m2", "户数等于"+wholeName+"户数，面积也应等于"+wholeName+"面积")
+	case part.Heads < whole.Heads && part.Area == whole.Area:
+		return fault.InvalidField(at+".area_m2", "户数少于"+wholeName+"户数，面积也应小于"+wholeName+"面积")
+	}
+	return nil
+}
+
+// decide applies our rules to the totals. What the papers call failed has failed, whatever the totals.
+func (e *Entry) decide() {
+	rule := vote.Ordinary
+	switch {
+	case e.Kind == way.WillingnessRecord:
+		rule = vote.DefaultWillingness
+	case !e.Kind.IsOwnersVote():
+		e.IsPassed = true
+		return
+	case e.EndedOn < vote.CivilCodeFrom:
+		rule = vote.PropertyLaw
+	case e.Kind == way.LiftRecord || e.Kind == way.SchemeRecord && e.IsSpecial:
+		rule = vote.Special
+	}
+	result := rule.Decide(vote.Totals{Roll: e.Roll, Agree: e.Agree, Abstain: e.Participating.Sub(e.Agree)})
+	e.RuleCode = rule.Code
+	e.HasQuorum = result.QuorumMet
+	e.IsPassed = result.Passed && !e.StatedFailed
+}
+
+const sizeOfPlace = `SELECT COUNT(*) AS homes, COALESCE(SUM(p.area), 0) AS area,
+COALESCE(SUM(CASE WHEN ` + registry.Dwelling + ` THEN 1 ELSE 0 END), 0) AS dwellings
+FROM properties p WHERE p.estate_id = ? AND ? IN (p.estate_id, p.unit_id) AND ` + registry.Living
+
+// compareWithRegistry says how a record's roll differs from the register; it is empty if they agree.
+func compareWithRegistry(db *gorm.DB, r *model.OutsideRecord) (string, error) {
+	var size struct {
+		Homes, Dwellings int64
+		Area             quantity.Area
+	}
+	if err := db.Raw(sizeOfPlace, r.EstateID, r.ScopeID).Scan(&size).Error; err != nil {
+		return "", fmt.Errorf("count the homes of an outside record: %w", err)
+	}
+	hasSameHeads := r.Roll.Heads == size.Homes || r.Roll.Heads == size.Dwellings
+	hasSameArea := !r.Kind.IsOwnersVote() || r.Roll.Area == size.Area
+	if r.Kind == way.PublicityRecord || hasSameHeads && hasSameArea {
+		return "", nil
+	}
+	stated := fmt.Sprintf("%d 户", r.Roll.Heads)
+	listed := fmt.Sprintf("%d 套房屋（住宅 %d 套）", size.Homes, size.Dwellings)
+	if r.Kind.IsOwnersVote() {
+		stated += "、" + r.Roll.Area.Grouped() + " ㎡"
+		listed += "、" + size.Area.Grouped() + " ㎡"
+	}
+	return "登记的总数与名册不一致：登记 " + stated + "，名册现有 " + listed + "。请对照原件核对", nil
+}

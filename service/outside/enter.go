@@ -1,0 +1,165 @@
+package outside
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"strings"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/model/rule/way"
+	"gongdi/service/endings"
+	"gongdi/service/registry"
+)
+
+// KindRecorded is the kind of ending that makes a record.
+const KindRecorded = "outside_record"
+
+// What is refused of a record.
+var (
+	ErrNeedsStreet = fault.New(fault.Forbidden, "record_needs_street", "两名工作人员中须有一名来自街道，请交街道办理")
+	ErrRepeated    = fault.New(fault.Conflict, "record_exists", "同样的内容已经登记过，不用再登记")
+	ErrObjected    = fault.New(fault.Conflict, "record_objected", ObjectedText+"；答复以前不能据此办理")
+)
+
+// Service enters records.
+type Service struct {
+	DB       *store.DB
+	Endings  *endings.Service
+	Registry *registry.Service
+	store.Clock
+}
+
+// Enter validates a record, and stores it for its second person. It also returns how the roll differs from the
+// register, if it does.
+func (s *Service) Enter(ctx context.Context, caller model.Caller, e Entry, dryRun bool) (*endings.View, string, error) {
+	place, err := s.Registry.PlaceOf(ctx, string(e.ScopeType), e.ScopeID)
+	if errors.Is(err, fault.ErrNotFound) || err == nil && !caller.Covers(place.AreaCode) {
+		return nil, "", fault.InvalidField("body.scope.id", "没有找到，或者不在您的辖区之内")
+	}
+	if err != nil {
+		return nil, "", err
+	}
+	e.EstateID = place.EstateID
+	e.Organiser = strings.TrimSpace(e.Organiser)
+	e.Company = strings.TrimSpace(e.Company)
+	if err := e.check(quantity.DateOf(s.Now())); err != nil {
+		return nil, "", err
+	}
+	e.decide()
+	warning, err := compareWithRegistry(s.DB.Read(ctx), &e.OutsideRecord)
+	if err != nil {
+		return nil, "", err
+	}
+	record := Record{OutsideRecord: e.OutsideRecord, Place: place.Estate + place.Building + place.Unit}
+	view, err := s.Endings.Submit(ctx, caller, endings.Request{Kind: KindRecorded, On: e.EndedOn, FileIDs: e.FileIDs,
+		Reason: strings.Join(record.ListFacts(), "；") + "（" + way.OutsideMark + "）", Input: record}, dryRun)
+	return view, warning, err
+}
+
+// PlanFinder sets the lift plan that a stairwell's new record is about.
+type PlanFinder func(*gorm.DB, *model.OutsideRecord) error
+
+// Prepare returns the event's Prepare, which stores a new record.
+func (s *Service) Prepare(findPlan PlanFinder) func(*endings.Run) error {
+	return func(r *endings.Run) error {
+		var record Record
+		if err := r.ReadInput(&record); err != nil {
+			return err
+		}
+		estate, err := store.HoldOne[model.Estate](s.DB, r.Tx, "estate", "estates", record.EstateID)
+		if err != nil {
+			return err
+		}
+		if estate.RetiredAt != nil {
+			return registry.ErrEstateRetired
+		}
+		r.SubjectID = r.ID
+		r.Locate(estate.AuditObject(), estate.ID, record.Place+record.Title())
+		if err := RequireTwo(r); err != nil || r.RequestedBy != "" {
+			return err
+		}
+		if err := findPlan(r.Tx, &record.OutsideRecord); err != nil {
+			return err
+		}
+		return insert(r, record.OutsideRecord)
+	}
+}
+
+func insert(r *endings.Run, row model.OutsideRecord) error {
+	earlier, err := listBy(r.Tx, "scope_id", row.ScopeID)
+	if err != nil {
+		return err
+	}
+	row.ID = r.ID
+	row.EnteredAt = r.Now
+	for _, other := range earlier {
+		if other.Kind == row.Kind && other.ObjectionID != "" { // a fresh record must not take the place of an answer
+			return ErrObjected
+		}
+		other.ID = row.ID
+		other.EnteredAt = row.EnteredAt
+		if other.OutsideRecord == row && !other.IsWithdrawn() {
+			return ErrRepeated
+		}
+	}
+	if err := r.Tx.Create(&row).Error; err != nil {
+		return fmt.Errorf("store an outside record: %w", err)
+	}
+	return nil
+}
+
+// RequireTwo makes a record or its reversal wait for a second person, and refuses two who are not from the street.
+func RequireTwo(r *endings.Run) error {
+	r.NeedsSecond = true
+	if r.RequestedBy == "" {
+		return nil
+	}
+	return CheckOneOfStreet(r.Tx, r.Caller, r.RequestedBy)
+}
+
+// CheckOneOfStreet refuses a second person unless she or the first is from the street.
+func CheckOneOfStreet(db *gorm.DB, second model.Caller, firstID string) error {
+	var first model.Role
+	if err := db.Raw("SELECT role FROM staff WHERE id = ?", firstID).Scan(&first).Error; err != nil {
+		return fmt.Errorf("read the role of account %s: %w", firstID, err)
+	}
+	if second.Role != model.RoleStreet && first != model.RoleStreet {
+		return ErrNeedsStreet
+	}
+	return nil
+}
+
+// Follow returns a consequence that runs with the record when it is confirmed, and when it is taken back.
+func Follow(tables string, follow func(*endings.Run, *Record) error) endings.Consequence {
+	run := func(r *endings.Run) error {
+		record, err := Read(r.Tx, r.ID)
+		if err != nil {
+			return err
+		}
+		return follow(r, record)
+	}
+	return endings.Consequence{Tables: tables, Apply: run, Revert: run}
+}
+
+// Explain tells both people how the totals were judged.
+func Explain(r *endings.Run, record *Record) error {
+	if record.IsWithdrawn() {
+		r.Describe("这项登记不再作为办理的依据；登记的内容和扫描件保留")
+		return nil
+	}
+	if rule := record.DescribeRule(); rule != "" {
+		r.Describe("结论：%s。通过的条件：%s", record.DescribeOutcome(), rule)
+	}
+	warning, err := compareWithRegistry(r.Tx, &record.OutsideRecord)
+	if warning != "" {
+		r.Describe("%s", warning)
+	}
+	r.Describe("页面和打印的材料都标明“%s”", way.OutsideMark)
+	return err
+}

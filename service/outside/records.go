@@ -1,0 +1,151 @@
+// Package outside stores what an office did without Gongdi (线下登记): a vote, a survey or a publicity with its true
+// dates, its totals and its scans. A record is an ending, which gives it a preview, a second person and a reversal.
+// The packages above decide what it counts for.
+package outside
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"time"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/model/rule/complaint"
+	"gongdi/model/rule/way"
+)
+
+// Record is an outside record with where it stands.
+type Record struct {
+	model.OutsideRecord
+	Place                                string // the estate or stairwell, by its present name
+	Status                               model.EndingStatus
+	ProposedBy, ConfirmedBy, RequestedBy string
+	ConfirmedAt                          *time.Time
+	ObjectionID                          string // the oldest objection that is not answered; empty for none
+	IsOutranked                          bool   `gorm:"-"` // set by the packages that weigh it against votes held here
+}
+
+// Records are ordered by their last day, the latest first.
+type Records []Record
+
+const recordsWhere = `SELECT r.*, CONCAT(e.name, COALESCE(b.label, ''), COALESCE(u.label, '')) AS place, x.status,
+x.proposed_by, x.confirmed_by, x.requested_by, x.effective_at AS confirmed_at,
+COALESCE((SELECT MIN(c.id) FROM complaints c WHERE c.outside_record_id = r.id AND c.status IN ?), '') AS objection_id
+FROM outside_records r CROSS JOIN endings x ON x.id = r.id CROSS JOIN estates e ON e.id = r.estate_id
+LEFT JOIN units u ON u.id = r.scope_id LEFT JOIN buildings b ON b.id = u.building_id
+WHERE r.%s IN ? AND x.status <> 'declined' ORDER BY r.ended_on DESC, r.id DESC`
+
+var openStates = slices.DeleteFunc(slices.Clone(complaint.States), func(s complaint.State) bool { return !s.Open() })
+
+func listBy(db *gorm.DB, column string, ids ...string) (Records, error) {
+	var rows []Record
+	if err := db.Raw(fmt.Sprintf(recordsWhere, column), openStates, ids).Scan(&rows).Error; err != nil {
+		return nil, fmt.Errorf("list outside records: %w", err)
+	}
+	return rows, nil
+}
+
+// ListByScope returns the records of some estates or stairwells, by the id of each. An estate's do not include those
+// of its stairwells.
+func ListByScope(db *gorm.DB, scopeIDs ...string) (map[string]Records, error) {
+	rows, err := listBy(db, "scope_id", scopeIDs...)
+	byScope := map[string]Records{}
+	for _, r := range rows {
+		byScope[r.ScopeID] = append(byScope[r.ScopeID], r)
+	}
+	return byScope, err
+}
+
+// ListInEstate returns the records of an estate and of its stairwells.
+func ListInEstate(db *gorm.DB, estateID string) (Records, error) {
+	return listBy(db, "estate_id", estateID)
+}
+
+// Read returns one record. A declined one is not found.
+func Read(db *gorm.DB, id string) (*Record, error) {
+	rows, err := listBy(db, "id", id)
+	if err != nil {
+		return nil, err
+	}
+	if len(rows) == 0 {
+		return nil, fault.ErrNotFound
+	}
+	return &rows[0], nil
+}
+
+// Hold locks a record until the transaction ends.
+func Hold(db *store.DB, tx *gorm.DB, id string) error {
+	return db.HoldRows(tx, "outside_records", "id = ?", id)
+}
+
+// Where returns the records that match.
+func (all Records) Where(matches func(*Record) bool) Records {
+	return slices.DeleteFunc(slices.Clone(all), func(r Record) bool { return !matches(&r) })
+}
+
+// Find returns the latest confirmed record of a kind, or else the latest yes that was taken back; nil for neither.
+func (all Records) Find(kind way.RecordKind) *Record {
+	var withdrawn *Record
+	for i := range all {
+		switch r := &all[i]; {
+		case r.Kind != kind:
+		case r.Status == model.EndingEffective:
+			return r
+		case r.IsWithdrawn() && r.IsPassed:
+			withdrawn = cmp.Or(withdrawn, r)
+		}
+	}
+	return withdrawn
+}
+
+// FindOpen returns what the records still need.
+func (all Records) FindOpen() way.OpenRecords {
+	var open way.OpenRecords
+	for i := range all {
+		r := &all[i]
+		if r.Status == model.EndingProposed {
+			open.Unconfirmed = append(open.Unconfirmed, r.Kind)
+		}
+		if r.SaysYes() {
+			open.ObjectionID = cmp.Or(open.ObjectionID, r.ObjectionID)
+		}
+	}
+	return open
+}
+
+// WasConfirmed reports whether residents were told of the record.
+func (r *Record) WasConfirmed() bool { return r.ConfirmedAt != nil }
+
+// IsWithdrawn reports whether two people have taken the record back.
+func (r *Record) IsWithdrawn() bool { return r.Status == model.EndingReverted }
+
+// SaysYes reports whether a record, which may be nil, is confirmed and has passed.
+func (r *Record) SaysYes() bool { return r != nil && r.Status == model.EndingEffective && r.IsPassed }
+
+// IsObjected reports whether a record, which may be nil, says yes and an owner's objection is not answered.
+func (r *Record) IsObjected() bool { return r.SaysYes() && r.ObjectionID != "" }
+
+// OpensGates reports whether anything new may rest on a record, which may be nil.
+func (r *Record) OpensGates() bool { return r.SaysYes() && r.ObjectionID == "" }
+
+// EndedAt returns the latest instant at which what it records can have ended.
+func (r *Record) EndedAt() time.Time {
+	if r.EndedOn == quantity.DateOf(r.EnteredAt) {
+		return r.EnteredAt
+	}
+	return r.EndedOn.AddDays(1).Start()
+}
+
+// AdoptPlan ties a stairwell's records that were entered before it had a plan to its first one.
+func AdoptPlan(tx *gorm.DB, plan *model.LiftPlan) error {
+	const adopt = "UPDATE outside_records SET plan_id = ?, plan_version = ? WHERE scope_id = ? AND plan_id = ''"
+	if err := tx.Exec(adopt, plan.ID, plan.Version, plan.UnitID).Error; err != nil {
+		return fmt.Errorf("tie outside records to lift plan %s: %w", plan.ID, err)
+	}
+	return nil
+}

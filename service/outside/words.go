@@ -1,0 +1,86 @@
+package outside
+
+import (
+	"fmt"
+
+	"gongdi/model"
+	"gongdi/model/rule/vote"
+	"gongdi/model/rule/way"
+)
+
+// ObjectedText says why a record opens no gate.
+const ObjectedText = "有业主对线下登记提出异议，尚未答复"
+
+// OutrankedText says why a confirmed record counts for nothing.
+const OutrankedText = "这项登记只存档，不作为办理的依据：本系统里已有表决或问卷，或者已有日期更晚的登记"
+
+// Title names what was done.
+func (r *Record) Title() string {
+	if r.Kind == way.PublicityRecord && r.ScopeType == model.ScopeUnit {
+		return "加装电梯方案公示"
+	}
+	return way.RecordNames[r.Kind]
+}
+
+// DescribeDates returns the day or the period.
+func (r *Record) DescribeDates() string {
+	if r.BeganOn == r.EndedOn {
+		return r.EndedOn.Words()
+	}
+	return r.BeganOn.Words() + "至" + r.EndedOn.Words()
+}
+
+// DescribeOutcome says where the record stands, in a word or two.
+func (r *Record) DescribeOutcome() string {
+	switch {
+	case r.Status == model.EndingProposed:
+		return "待复核"
+	case r.IsWithdrawn():
+		return "已撤回"
+	case r.IsOutranked:
+		return "只存档，不作依据"
+	case r.IsObjected():
+		return "有异议，待答复"
+	case r.RuleCode == "":
+		return "已登记"
+	case r.IsPassed:
+		return "通过"
+	}
+	return "未通过"
+}
+
+// ListFacts returns the dates, the organiser and the totals, a line for each.
+func (r *Record) ListFacts() []string {
+	lines := []string{r.DescribeDates(), "由" + r.Organiser + "组织"}
+	if r.Company != "" {
+		lines = append(lines, "选聘"+r.Company)
+	}
+	if r.Kind == way.PublicityRecord {
+		return lines
+	}
+	yes := "同意"
+	if r.Kind == way.SatisfactionRecord {
+		yes = "满意"
+	}
+	lines = append(lines, fmt.Sprintf("共%d户，参与%d户，%s%d户", r.Roll.Heads, r.Participating.Heads, yes, r.Agree.Heads))
+	if r.Kind.IsOwnersVote() {
+		lines = append(lines, fmt.Sprintf("面积共%s㎡，参与%s㎡，同意%s㎡", r.Roll.Area.Grouped(),
+			r.Participating.Area.Grouped(), r.Agree.Area.Grouped()))
+	}
+	return lines
+}
+
+// Cite names the record with its mark, for a paper that rests on it.
+func (r *Record) Cite() string {
+	return r.EndedOn.Words() + "的" + r.Title() + "（" + way.OutsideMark + "）"
+}
+
+var ruleWords = map[string]string{
+	vote.DefaultWillingness.Code: "三分之二以上的户参与，其中三分之二以上同意",
+	vote.Ordinary.Code:           "人数和面积都有三分之二以上参与，其中过半数同意",
+	vote.Special.Code:            "人数和面积都有三分之二以上参与，其中四分之三以上同意",
+	vote.PropertyLaw.Code:        "2021年以前的表决，原结论为通过，且同意的人数和面积都超过全体的一半",
+}
+
+// DescribeRule says what passing takes; it is empty for a record that decides nothing.
+func (r *Record) DescribeRule() string { return ruleWords[r.RuleCode] }

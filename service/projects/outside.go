@@ -1,0 +1,182 @@
+package projects
+
+import (
+	"cmp"
+	"slices"
+
+	"gorm.io/gorm"
+
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/model/rule/project"
+	"gongdi/model/rule/roster"
+	"gongdi/model/rule/vote"
+	"gongdi/model/rule/way"
+	"gongdi/service/endings"
+	"gongdi/service/outside"
+	"gongdi/service/surveys"
+	"gongdi/service/voting"
+)
+
+var recordsOn = map[project.Matter]way.RecordKind{project.OnWillingness: way.WillingnessRecord,
+	project.OnScheme: way.SchemeRecord}
+
+// addRecord adds an estate's outside record to the sources of a consent, with what was said against it here.
+func (r *records) addRecord(s *project.Sources, estateID string) error {
+	record := r.outside[estateID].Find(recordsOn[s.Matter])
+	if record == nil {
+		return nil
+	}
+	s.Outside = NewRecordResult(record)
+	votes := r.votes[estateID]
+	for _, m := range slices.Concat(votes.Motions, votes.OfBuildings) {
+		if m.Stage != model.StageSealed || !motionsOn[s.Matter](m) {
+			continue
+		}
+		totals, err := votes.TotalsOf(m)
+		if err != nil {
+			return err
+		}
+		isUnreadable := totals.Roll.Heads == 0
+		s.IsOpposed = s.IsOpposed || isUnreadable || project.IsOverAThird(totals.Oppose.Heads, totals.Roll.Heads)
+	}
+	for _, e := range r.surveys[estateID] {
+		if s.Matter == project.OnWillingness && e.Consent != nil && e.Answered > 0 {
+			s.IsOpposed = s.IsOpposed || e.Consent.IsHidden || project.IsOverAThird(e.Consent.Oppose, e.Homes)
+		}
+	}
+	return nil
+}
+
+// NewRecordResult returns what a confirmed outside record of a vote came to.
+func NewRecordResult(record *outside.Record) project.Result {
+	result := project.Result{ID: record.ID, Outcome: project.NotPassed, EndedAt: record.EndedAt(),
+		HasQuorum: record.HasQuorum, Roll: record.Roll.Heads, Participating: record.Participating.Heads,
+		Agree: record.Agree.Heads}
+	if record.Kind.IsOwnersVote() {
+		result.RollArea = record.Roll.Area
+		result.ParticipatingArea = record.Participating.Area
+		result.AgreeArea = record.Agree.Area
+	}
+	switch {
+	case record.IsWithdrawn():
+		result.Outcome = project.Annulled
+	case record.IsObjected():
+		result.Outcome = project.Undetermined
+	case record.IsPassed:
+		result.Outcome = project.Passed
+	}
+	return result
+}
+
+// addOutside adds what outside records supply beside consent. A publicity held here, and its objections, stay.
+func (r *records) addOutside(p *project.Progress) {
+	all := r.outside[p.EstateID]
+	beganOn := func(kind way.RecordKind) quantity.Date {
+		if record := all.Find(kind); record != nil && !record.IsWithdrawn() {
+			return record.BeganOn
+		}
+		return ""
+	}
+	p.Outside = project.Outside{OpenRecords: all.FindOpen(), AskedOn: beganOn(way.WillingnessRecord),
+		ShownOn: beganOn(way.PublicityRecord), VotedOn: beganOn(way.SchemeRecord)}
+	if shown := all.Find(way.PublicityRecord); shown.OpensGates() && p.Shown.Until == "" {
+		p.Shown.Until = shown.EndedOn
+		p.Plan.ShownUntil = shown.EndedOn
+		for i := range p.Buildings {
+			b := &p.Buildings[i]
+			b.Shown.Until = cmp.Or(b.Shown.Until, shown.EndedOn)
+			b.Plan.ShownUntil = cmp.Or(b.Plan.ShownUntil, shown.EndedOn)
+		}
+	}
+	if rated := all.Find(way.SatisfactionRecord); rated.OpensGates() && p.AcceptedOn != "" {
+		p.Satisfaction = p.Satisfaction || rated.EndedOn >= p.AcceptedOn
+	}
+}
+
+// outranksHire reports whether a vote held here takes the place of an outside record that a manager was hired.
+func outranksHire(d voting.Decided) bool {
+	switch {
+	case d.Motion.Stage != model.StageSealed:
+		return false
+	case d.Motion.Subject == "hire_manager":
+		return true
+	case d.OutcomeFor(nil) != vote.Passed:
+		return false
+	}
+	chosen := newChosen(&d)
+	return d.Motion.Subject == "dismiss_manager" || chosen != nil && (chosen.Hired || chosen.Mode != model.CompanyManaged)
+}
+
+// citeRecord has a company's management rest on the outside record of its hire.
+func (k *Management) citeRecord(m *model.EstateManagement) error {
+	switch {
+	case !k.hire.SaysYes():
+		return ErrNotHired
+	case k.hire.IsObjected():
+		return outside.ErrObjected
+	case k.hire.Company != "" && roster.Fold(k.hire.Company) != roster.Fold(m.Company):
+		return ErrNotChosen.At("body.company", "线下登记的表决选聘的是“"+k.hire.Company+"”")
+	}
+	m.OutsideRecordID = k.hire.ID
+	return nil
+}
+
+// whyRecordFails says why the outside record on which the management rests does not hold; else it is empty.
+func (k *Management) whyRecordFails() string {
+	switch {
+	case k.Management == nil || k.Management.OutsideRecordID == "":
+		return ""
+	case !k.hire.SaysYes() || k.hire.ID != k.Management.OutsideRecordID:
+		return "登记所依据的线下登记已撤回，或者已有新的表决，须重新确定管理方式"
+	case k.hire.IsObjected():
+		return outside.ObjectedText
+	}
+	return ""
+}
+
+var stepsOfRecords = map[way.RecordKind]project.Step{way.WillingnessRecord: project.Survey,
+	way.SchemeRecord: project.Design, way.PublicityRecord: project.Design, way.ManagerRecord: project.Evaluation,
+	way.SatisfactionRecord: project.Evaluation}
+
+// FollowRecord says so if an estate's new record does not count. When one is taken back, the street reviews what was
+// done on it, as after an annulment.
+func (s *Service) FollowRecord(r *endings.Run, record *outside.Record) error {
+	switch {
+	case record.ScopeType != model.ScopeEstate:
+		return nil
+	case !record.IsWithdrawn():
+		return s.warnIfOutranked(r, record)
+	case !record.IsPassed:
+		return nil
+	case record.Kind == way.ManagerRecord:
+		return r.AddTask("选聘物业的线下登记已撤回，请核查物业服务合同和登记的内容", "/estates/"+record.EstateID)
+	}
+	return reviewSteps(r, stepsOfRecords[record.Kind], record.ConfirmedAt)
+}
+
+func (s *Service) warnIfOutranked(r *endings.Run, record *outside.Record) error {
+	isOutranked, err := s.IsOutranked(r.Tx, record)
+	if isOutranked {
+		r.Describe("%s", outside.OutrankedText)
+	}
+	return err
+}
+
+// IsOutranked reports whether an estate's record counts for nothing, because another source has its place.
+func (s *Service) IsOutranked(tx *gorm.DB, record *outside.Record) (bool, error) {
+	switch record.Kind {
+	case way.ManagerRecord:
+		k, err := s.readManagement(tx, record.EstateID)
+		return err == nil && (k.hire == nil || k.hire.ID != record.ID), err
+	case way.WillingnessRecord, way.SchemeRecord:
+		all, err := s.readConsents(tx, []string{record.EstateID}, surveys.WithoutRates)
+		if err != nil {
+			return false, err
+		}
+		c, err := all.findConsents(record.EstateID)
+		return c.Willing.ID != record.ID && c.Scheme.ID != record.ID, err
+	default:
+		return false, nil
+	}
+}

@@ -1,0 +1,48 @@
+package reporting
+
+import (
+	"context"
+	"strings"
+
+	"gongdi/model"
+	"gongdi/model/rule/way"
+	"gongdi/service/document"
+	"gongdi/service/outside"
+)
+
+// ListOutsideRecords returns the outside records of an estate and its stairwells, each weighed by WeighRecord.
+func (s *Service) ListOutsideRecords(ctx context.Context, estateID string) (outside.Records, error) {
+	all, err := outside.ListInEstate(s.DB.Read(ctx), estateID)
+	for i := range all { // a handful
+		if err := s.WeighRecord(ctx, &all[i]); err != nil {
+			return nil, err
+		}
+	}
+	return all, err
+}
+
+// WeighRecord sets whether a confirmed record is outranked.
+func (s *Service) WeighRecord(ctx context.Context, record *outside.Record) (err error) {
+	if record.Status != model.EndingEffective {
+		return nil
+	}
+	if record.PlanID == "" {
+		record.IsOutranked, err = s.Projects.IsOutranked(s.DB.Read(ctx), record)
+		return err
+	}
+	state, err := s.Funds.Lifts.StateIn(s.DB.Read(ctx), record.PlanID, 0)
+	if err == nil {
+		record.IsOutranked = state.IsOutranked(record)
+	}
+	return err
+}
+
+// newOutsidePart prints the records that were confirmed.
+func newOutsidePart(all outside.Records) document.ReportPart {
+	part := document.ReportPart{Title: way.OutsideMark, Heads: []document.WorkHead{{Name: "事项", Share: 3},
+		{Name: "登记的内容", Share: 7}, {Name: "结论", Share: 2}}}
+	for _, r := range all.Where((*outside.Record).WasConfirmed) {
+		part.Rows = append(part.Rows, []any{r.Place + r.Title(), strings.Join(r.ListFacts(), "\n"), r.DescribeOutcome()})
+	}
+	return part
+}
