@@ -61,6 +61,8 @@ type Motion struct {
 	// Ticks are the office's checklist. They are no part of the vote's MAC or of its result.
 	Ticks way.Ticks `gorm:"serializer:json"`
 
+	CopiedFrom string // the vote of another estate of which this is a copy
+
 	DemandProof Proof      // the least proof of identity for casting on a phone; empty for any
 	CheckUntil  *time.Time // the end of the check week, while it is a draft (名册核对期)
 	Silence     *Silence   `gorm:"serializer:json"` // the estate's own rule on silence (从多数)

@@ -37,6 +37,7 @@ type estateNotice struct {
 	Status      model.NoticeStatus `json:"status" enum:"@notice_status"`
 	PublishedAt *time.Time         `json:"published_at,omitempty"`
 	EndsOn      quantity.Date      `json:"ends_on,omitempty" format:"date" doc:"the last day of a publicity period"`
+	ResultOf    string             `json:"result_of,omitempty" doc:"the vote whose result it posts"`
 }
 
 func (h *handlers) showEstatePage(ctx context.Context, in *struct {
@@ -75,7 +76,12 @@ func (h *handlers) showEstatePage(ctx context.Context, in *struct {
 	body.OutsideRecords = outsidebody.List(records)
 	for i := range affairs.Notices {
 		n := &affairs.Notices[i]
-		body.Notices = append(body.Notices, estateNotice{n.ID, n.Title, n.StatusAt(now), n.PublishedAt, n.EndsOn})
+		listed := estateNotice{ID: n.ID, Title: n.Title, Status: n.StatusAt(now), PublishedAt: n.PublishedAt,
+			EndsOn: n.EndsOn}
+		if n.AboutType == "motion" && n.Subject == "result" {
+			listed.ResultOf = n.AboutID
+		}
+		body.Notices = append(body.Notices, listed)
 	}
 	collections, err := h.Collections.ListPublishedCollections(ctx, in.ID)
 	if err != nil {

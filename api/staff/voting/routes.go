@@ -26,6 +26,7 @@ func Register(a *api.API, s Services) {
 	h.registerDoorContacts(a)
 	h.registerSheets(a)
 	h.registerPaperwork(a)
+	h.registerCopies(a)
 	h.registerServicePapers(a)
 	h.registerCounting(a)
 	h.registerChecklists(a)

@@ -1,0 +1,24 @@
+package voting
+
+import (
+	"context"
+
+	"gongdi/api"
+	"gongdi/api/staff"
+	"gongdi/model"
+	"gongdi/service/voting"
+)
+
+func (h *handlers) registerCopies(a *api.API) {
+	api.HandleOn(a, h.onMotion(staff.WithStatusCreated(staff.PostRoute("/motions/{id}/copies", "表决管理",
+		"draft the vote for other estates, all or none, without its questionnaire", model.DraftMotions))), h.copyToEstates)
+}
+
+func (h *handlers) copyToEstates(ctx context.Context, m *model.Motion, in *struct {
+	MotionPath
+	Body struct {
+		EstateIDs []string `json:"estate_ids" minItems:"1" maxItems:"200" uniqueItems:"true" doc:"one that has an unfinished copy keeps it"`
+	}
+}) (*api.Body[api.List[voting.EstateCopy]], error) {
+	return api.AnswerAll(h.Voting.CopyToEstates(ctx, api.Caller(ctx), m, in.Body.EstateIDs))
+}
