@@ -27,7 +27,9 @@ type Project struct {
 	BatchYear         int    // 批次
 	EstateID          string
 	AreaCode          string
-	StreetCode        string // within which its number is unique
+	StreetCode        string // within which its number is unique, or shared by one zone
+	Zone              string // 片区: the name that it shares with projects of other estates; empty for none
+	NumberSlot        string // its estate where it shares its number, so that the unique index admits it
 	Name              string
 	Address           string
 	BuiltYear         *int
@@ -63,6 +65,14 @@ type Project struct {
 	CreatedBy         string
 	CreatedAt         time.Time
 	UpdatedAt         time.Time
+}
+
+// ZoneBudget is the money that is planned for the projects of a zone together. It counts once, and is never split.
+type ZoneBudget struct {
+	StreetCode string `gorm:"primaryKey"`
+	Zone       string `gorm:"primaryKey"`
+	Total      quantity.Fen
+	Money      map[InvestedSource]quantity.Fen `gorm:"serializer:json"`
 }
 
 // ProjectOrigin is how a project came into the ledger.

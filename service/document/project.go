@@ -1,6 +1,7 @@
 package document
 
 import (
+	"cmp"
 	"fmt"
 	"io"
 	"strings"
@@ -10,6 +11,8 @@ import (
 
 // ProjectPaper is a project as its acceptance and handover are written of.
 type ProjectPaper struct {
+	ZoneMoney string // a sentence on what its zone shares; empty for nothing
+
 	Number, Name, Estate, Community, Address string
 	Office, County                           string // the street's office, the county
 	Policy                                   string // as it is cited
@@ -215,9 +218,9 @@ func (p ProjectPaper) drawMoney(s *sheet) {
 		planned, received = planned+m.Planned, received+m.Received
 	}
 	if p.Total == 0 {
-		s.drawPlain("总投资未填写。")
+		s.drawPlain(cmp.Or(p.ZoneMoney, "总投资未填写。"))
 	} else {
-		s.drawPlain("总投资 " + p.Total.String() + " 元。")
+		s.drawPlain("总投资 " + p.Total.String() + " 元。" + p.ZoneMoney)
 	}
 	if len(t.rows) > 0 {
 		t.rows = append(t.rows, []string{"合计", planned.String(), received.String()})

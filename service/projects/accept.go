@@ -204,7 +204,7 @@ func (s *Service) newProjectPaper(ctx context.Context, caller model.Caller, v *V
 		Accepted: accepted, Qualified: v.Result == model.Qualified, Opinion: v.Opinion,
 		HandedOver: v.Dates[model.HandedOver].Actual, Receiver: v.Receiver,
 		Waterproofing: warranty.Waterproofing, Equipment: warranty.Equipment, OpenProblems: v.OpenProblems,
-		SharedWith: v.SharedWith, WrittenOn: quantity.DateOf(s.Now()), From: from,
+		SharedWith: v.SharedWith, ZoneMoney: v.DescribeShared(), WrittenOn: quantity.DateOf(s.Now()), From: from,
 	}
 	review, err := s.ReadReview(ctx, caller, v)
 	if err != nil {

@@ -1,6 +1,7 @@
 package projects
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -38,6 +39,8 @@ type rowImport struct {
 const (
 	numberHead = "项目编号"
 	estateHead = "小区"
+	zoneHead   = "片区"
+	totalHead  = "总投资(元)"
 )
 
 // section is a group of columns under one name.
@@ -83,7 +86,7 @@ var sections = slices.Concat([]section{{"基本情况", []column{
 	degreeColumn("纬度", func(e *Entry) **quantity.Degree { return &e.Latitude }),
 	textColumn("改造前管理方式", 16, 100, func(e *Entry) *string { return &e.ManagedBefore }),
 	textColumn("改造后管理方式", 16, 100, func(e *Entry) *string { return &e.ManagedAfter }),
-}}, {"资金来源", append([]column{{"总投资(元)",
+}}, {"资金来源", append([]column{{totalHead,
 	[]string{"总投资", "项目总投资", "投资额", "计划投资", "计划总投资", "计划投资额", "总投资额", "投资总额", "概算总投资", "总投资概算"}, 16,
 	func(v *View) any { return v.Total },
 	func(r *rowImport, _ string) string {
@@ -110,7 +113,7 @@ var sections = slices.Concat([]section{{"基本情况", []column{
 	{"未销号问题", nil, 10, func(v *View) any { return int64(v.OpenProblems) }, nil},
 	{"当前步骤", nil, 14, func(v *View) any { return v.StatusWords() }, nil},
 	{"县级放行", nil, 30, func(v *View) any { return passedGates(v) }, nil},
-}}})
+}}, {"片区共用", zoneColumns()}})
 
 var columns = func() (all []column) {
 	for _, part := range sections {
@@ -371,6 +374,30 @@ func plannedColumns() (out []column) {
 	}
 	return out
 }
+
+// zoneColumns are the zone's name and the money that it shares, which groupZones reads for all its rows together.
+// Each head is that of the project's own column, after 片区.
+func zoneColumns() []column {
+	read := func(r *rowImport, _ string) string {
+		if r.entry.Zone == "" {
+			return "有共用投资的，请填写片区名称"
+		}
+		return readMoney(r, func(quantity.Fen) {})
+	}
+	shared := func(v *View) *Budget { return cmp.Or(v.Shared, &Budget{}) }
+	out := []column{
+		textColumn(zoneHead, 18, longestName, func(e *Entry) *string { return &e.Zone }, "片区名称", "所属片区"),
+		{zoneHead + totalHead, nil, 16, func(v *View) any { return shared(v).Total }, read},
+	}
+	for _, s := range model.InvestedSources {
+		out = append(out, column{zoneHead + s.Name + "资金(元)", nil, 14,
+			func(v *View) any { return shared(v).Money[s.Source] }, read})
+	}
+	return out
+}
+
+// isShared reports whether a column holds money of the zone.
+func (c column) isShared() bool { return c.isMoney() && strings.HasPrefix(c.head, zoneHead) }
 
 // receivedColumns are the ledger of money's own, and with whom they are shared.
 func receivedColumns() (out []column) {

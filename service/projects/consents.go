@@ -192,26 +192,35 @@ func newPlaceVotes(votes *voting.EstateVotes, matter project.Matter) (project.Pl
 	matches := motionsOn[matter]
 	for _, m := range votes.Motions {
 		if m.Stage == model.StagePublished && matches(m) {
-			place.Running = project.Result{ID: m.ID, Outcome: project.Pending, Roll: m.RollHeads}
+			place.Running = NewVoteResult(voting.VoteState{Motion: m})
 			break
 		}
 	}
 	sealed, err := votes.Latest(func(m *model.Motion) bool { return m.Stage == model.StageSealed && matches(m) })
-	if err != nil || sealed.Motion == nil {
-		return place, err
+	if err == nil && sealed.Motion != nil {
+		place.Sealed = NewVoteResult(sealed)
 	}
-	place.Sealed = project.Result{ID: sealed.MotionID, Outcome: sealedOutcomes[sealed.Outcome],
-		HasQuorum: sealed.QuorumMet, IsChallenged: sealed.Motion.IsChallenged(), Roll: sealed.Totals.Roll.Heads,
-		Participating: sealed.Totals.Participating().Heads, Agree: sealed.Totals.Agree.Heads}
-	if sealed.Motion.OwnersVote() {
-		place.Sealed.RollArea = sealed.Totals.Roll.Area
-		place.Sealed.ParticipatingArea = sealed.Totals.Participating().Area
-		place.Sealed.AgreeArea = sealed.Totals.Agree.Area
+	return place, err
+}
+
+// NewVoteResult returns what a published or sealed vote has come to.
+func NewVoteResult(v voting.VoteState) project.Result {
+	m := v.Motion
+	if m.Stage != model.StageSealed {
+		return project.Result{ID: m.ID, Outcome: project.Pending, Roll: m.RollHeads}
 	}
-	if sealed.Motion.SealedAt != nil {
-		place.Sealed.EndedAt = *sealed.Motion.SealedAt
+	r := project.Result{ID: m.ID, Outcome: sealedOutcomes[v.Outcome], HasQuorum: v.QuorumMet,
+		IsChallenged: m.IsChallenged(), Roll: v.Totals.Roll.Heads, Participating: v.Totals.Participating().Heads,
+		Agree: v.Totals.Agree.Heads}
+	if m.OwnersVote() {
+		r.RollArea = v.Totals.Roll.Area
+		r.ParticipatingArea = v.Totals.Participating().Area
+		r.AgreeArea = v.Totals.Agree.Area
 	}
-	return place, nil
+	if m.SealedAt != nil {
+		r.EndedAt = *m.SealedAt
+	}
+	return r
 }
 
 var sealedOutcomes = map[vote.Outcome]project.Outcome{vote.Passed: project.Passed, vote.NotPassed: project.NotPassed,

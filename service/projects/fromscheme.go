@@ -2,6 +2,7 @@ package projects
 
 import (
 	"context"
+	"fmt"
 
 	"gorm.io/gorm"
 
@@ -70,6 +71,10 @@ func (s *Service) fillFromSchemes(ctx context.Context, tx *gorm.DB, e *Entry) er
 	if err != nil {
 		return err
 	}
+	isShared, err := sharesMoney(tx, e)
+	if err != nil {
+		return err
+	}
 	at := map[string]int{}
 	for _, v := range approved {
 		for _, l := range v.Lines {
@@ -86,9 +91,11 @@ func (s *Service) fillFromSchemes(ctx context.Context, tx *gorm.DB, e *Entry) er
 			}
 			e.Works[at[l.Code]].Quantity += l.Quantity
 		}
-		e.Total += v.As.Estimate
-		for _, f := range v.Funds {
-			e.Money[plannedSources[model.GroupOf(f.Source)]] += f.Amount
+		if !isShared {
+			e.Total += v.As.Estimate
+			for _, f := range v.Funds {
+				e.Money[plannedSources[model.GroupOf(f.Source)]] += f.Amount
+			}
 		}
 		begins, ends := e.Dates[model.Started], e.Dates[model.Finished]
 		if v.As.StartsOn != "" && (begins.Planned == "" || v.As.StartsOn < begins.Planned) {
@@ -98,4 +105,17 @@ func (s *Service) fillFromSchemes(ctx context.Context, tx *gorm.DB, e *Entry) er
 		e.Dates[model.Started], e.Dates[model.Finished] = begins, ends
 	}
 	return nil
+}
+
+// sharesMoney reports whether a project's zone has a budget, in which the schemes' money would count twice.
+func sharesMoney(tx *gorm.DB, e *Entry) (bool, error) {
+	if e.Shared != nil || e.Zone == "" {
+		return e.Shared != nil && !e.Shared.isEmpty(), nil
+	}
+	var area string
+	if err := tx.Raw("SELECT area_code FROM estates WHERE id = ?", e.EstateID).Scan(&area).Error; err != nil {
+		return false, fmt.Errorf("read the area of estate %s: %w", e.EstateID, err)
+	}
+	zones, err := readZones(tx, []string{e.Zone})
+	return !zones[zoneKey{model.StreetOf(area), e.Zone}].shared.isEmpty(), err
 }

@@ -38,7 +38,7 @@ func snapshotProject(v, other *View) (values corrections.Snapshot) {
 	for _, c := range columns {
 		switch {
 		case c.read == nil:
-		case c.isMoney() && v.Total != 0: // beside a total, a source of 0 is a statement
+		case c.isMoney() && !c.isShared() && v.Total != 0: // beside a total, a source of 0 is a statement
 			values.AddKnown(c.head, c.head, c.show(v))
 		default:
 			values.Add(c.head, c.head, c.show(v))

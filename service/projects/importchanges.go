@@ -36,7 +36,8 @@ func describeChanges(r ledgerRow, e *Entry, old *View) ImportedProject {
 		after.PartyName = r.cellText("代建单位")
 	}
 	for i, c := range columns {
-		if _, said := r.cells[i]; !said || c.read == nil || slices.Contains([]string{numberHead, estateHead, "社区"}, c.head) {
+		if _, said := r.cells[i]; !said && !c.isMoney() && c.head != zoneHead || c.read == nil ||
+			slices.Contains([]string{numberHead, estateHead, "社区"}, c.head) {
 			continue
 		}
 		was, is := fmt.Sprint(c.show(&before)), fmt.Sprint(c.show(&after))

@@ -36,6 +36,8 @@ type Entry struct {
 	Works []model.ProjectWork
 	Money map[model.InvestedSource]quantity.Fen
 	Dates map[model.Milestone]model.ProjectDate
+
+	Shared *Budget // of its zone; nil leaves that as it is
 }
 
 // Create opens a project for an estate (立项). Without a number it gets the next
@@ -80,6 +82,9 @@ func (s *Service) createProject(ctx context.Context, tx *gorm.DB, caller model.C
 	row := e.Project
 	row.StreetCode = model.StreetOf(of.AreaCode)
 	row.ResponsiblePerson = s.sealPerson(e.ResponsiblePerson)
+	if err := claimNumber(tx, &row); err != nil {
+		return err
+	}
 	err = tx.Create(&row).Error
 	if errors.Is(err, gorm.ErrDuplicatedKey) {
 		return ErrProjectExists
@@ -88,6 +93,9 @@ func (s *Service) createProject(ctx context.Context, tx *gorm.DB, caller model.C
 		return fmt.Errorf("write a project: %w", err)
 	}
 	if err := saveParts(tx, e); err != nil {
+		return err
+	}
+	if err := saveShared(tx, caller, &row, e.Shared); err != nil {
 		return err
 	}
 	return s.Audit.RecordOn(ctx, tx, caller, model.KeepProjects, &e.Project, "create", "")
@@ -150,6 +158,12 @@ func (s *Service) replaceProject(ctx context.Context, tx *gorm.DB, caller model.
 		row.Name = held.Name
 	}
 	row.ResponsiblePerson = s.sealPerson(e.ResponsiblePerson)
+	row.NumberSlot = held.NumberSlot
+	if row.Number != held.Number {
+		if err := claimNumber(tx, &row); err != nil {
+			return err
+		}
+	}
 	err = tx.Select("*").Updates(&row).Error
 	if errors.Is(err, gorm.ErrDuplicatedKey) {
 		return ErrProjectExists
@@ -159,6 +173,12 @@ func (s *Service) replaceProject(ctx context.Context, tx *gorm.DB, caller model.
 	}
 	e.ID = row.ID
 	if err := saveParts(tx, e); err != nil {
+		return err
+	}
+	if err := saveShared(tx, caller, &row, e.Shared); err != nil {
+		return err
+	}
+	if err := dropEmptyZone(tx, &held.Project); err != nil {
 		return err
 	}
 	if err := s.updateEstate(tx, &row); err != nil {
@@ -203,6 +223,9 @@ func (s *Service) Withdraw(ctx context.Context, caller model.Caller, p *model.Pr
 		}
 		if err := tx.Exec("DELETE FROM projects WHERE id = ?", p.ID).Error; err != nil {
 			return fmt.Errorf("withdraw project %s: %w", p.ID, err)
+		}
+		if err := dropEmptyZone(tx, held); err != nil {
+			return err
 		}
 		return s.Audit.RecordOn(ctx, tx, caller, model.KeepProjects, held, "withdraw", held.Number+"："+reason)
 	})
@@ -257,6 +280,8 @@ func (s *Service) checkEntry(tx *gorm.DB, e *Entry) error {
 		return fault.InvalidField("body.built_year", "年份不对")
 	case (e.Longitude == nil) != (e.Latitude == nil) || e.Longitude != nil && !quantity.InChina(*e.Longitude, *e.Latitude):
 		return fault.InvalidField("body.longitude", "经度和纬度应一并填写，为我国境内的位置（GCJ-02），经度在前")
+	case e.Zone == "" && e.Shared != nil && !e.Shared.isEmpty():
+		return fault.InvalidField("body.zone", "有共用投资的，请填写片区名称")
 	case overrides && e.OverrideReason == "":
 		return fault.InvalidField("body.override_reason", "与房屋档案不同的，请写明理由")
 	}

@@ -6,8 +6,10 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"maps"
 	"reflect"
 	"slices"
+	"strings"
 
 	"gorm.io/gorm"
 
@@ -65,7 +67,7 @@ func (s *Service) ImportLedger(ctx context.Context, caller model.Caller, src io.
 		if err != nil {
 			return err
 		}
-		for _, r := range sheet.rows {
+		for _, r := range l.listInOrder() {
 			if err := l.loadRow(ctx, r); err != nil {
 				return err
 			}
@@ -91,8 +93,11 @@ type loader struct {
 	tx      *gorm.DB
 	caller  model.Caller
 	sheet   *ledgerSheet
-	known   map[string]*View  // by number
-	places  map[string][]site // estates by name
+	rows    []ledgerRow         // a copy of the sheet's, because the transaction may run again
+	known   map[string][]*View  // by number
+	budgets map[string]*Budget  // of the stored zones, by name
+	estates map[string][]string // that the file names, by number
+	places  map[string][]site   // estates by name
 	parties map[string]string
 	seen    map[string]bool
 	out     *ImportResult
@@ -132,9 +137,10 @@ func (s *Service) saidIn(ctx context.Context, caller model.Caller, sheet *ledger
 func (s *Service) newLoader(tx *gorm.DB, caller model.Caller, sheet *ledgerSheet,
 	said map[string]*Consents) (*loader, error) {
 	l := &loader{
-		Service: s, tx: tx, caller: caller, sheet: sheet, known: map[string]*View{}, places: map[string][]site{},
-		parties: map[string]string{}, seen: map[string]bool{},
-		out: &ImportResult{Rows: len(sheet.rows), Errors: slices.Clone(sheet.faults), Warnings: slices.Clone(sheet.odd)},
+		Service: s, tx: tx, caller: caller, sheet: sheet, known: map[string][]*View{}, places: map[string][]site{},
+		parties: map[string]string{}, seen: map[string]bool{}, budgets: map[string]*Budget{},
+		estates: map[string][]string{},
+		out:     &ImportResult{Rows: len(sheet.rows), Errors: slices.Clone(sheet.faults), Warnings: slices.Clone(sheet.odd)},
 	}
 	views, err := s.loadProjects(tx, "p.area_code BETWEEN ?", access.Area(caller.AreaCode))
 	if err != nil {
@@ -142,7 +148,8 @@ func (s *Service) newLoader(tx *gorm.DB, caller model.Caller, sheet *ledgerSheet
 	}
 	for i := range views {
 		views[i].Consents = said[views[i].EstateID]
-		l.known[views[i].Number] = &views[i]
+		l.known[views[i].Number] = append(l.known[views[i].Number], &views[i])
+		l.budgets[views[i].Zone] = views[i].Shared
 	}
 	var places []site
 	directory, err := county.ReadDirectory(tx)
@@ -165,7 +172,40 @@ func (s *Service) newLoader(tx *gorm.DB, caller model.Caller, sheet *ledgerSheet
 		}
 	}
 	l.parties = directory.CodesByName(caller.AreaCode)
+	for _, r := range sheet.rows {
+		r.cells = maps.Clone(r.cells)
+		r.wrong = maps.Clone(r.wrong)
+		l.rows = append(l.rows, r)
+	}
+	l.groupZones()
 	return l, nil
+}
+
+// listInOrder returns the rows, first those that put a stored project into a zone: others can then share its number.
+func (l *loader) listInOrder() []ledgerRow {
+	var first, rest []ledgerRow
+	for _, r := range l.rows {
+		joins := func(v *View) bool { return v.Estate == r.cellText(estateHead) && v.Zone != r.zone.name }
+		if r.zone != nil && slices.ContainsFunc(l.known[l.numberOf(&r)], joins) {
+			first = append(first, r)
+		} else {
+			rest = append(rest, r)
+		}
+	}
+	return append(first, rest...)
+}
+
+// numberOf returns a row's number as the ledger has it, also if the row writes it in full-width digits.
+func (l *loader) numberOf(r *ledgerRow) string {
+	number := r.cellText(numberHead)
+	if l.known[number] == nil && l.known[roster.Compact(number)] != nil {
+		return roster.Compact(number)
+	}
+	return number
+}
+
+func (l *loader) addWarning(r *ledgerRow, column, code, message string) {
+	l.out.Warnings = append(l.out.Warnings, r.newFinding(column, code, message))
 }
 
 func (l *loader) addFault(r ledgerRow, column, code, message string) {
@@ -182,6 +222,8 @@ func (l *loader) findEstate(r ledgerRow) (site, bool) {
 		found = slices.DeleteFunc(slices.Clone(found), func(p site) bool { return p.Community != community })
 	}
 	switch {
+	case len(found) == 0 && strings.ContainsAny(r.cellText(estateHead), "、，,；;"):
+		l.addFault(r, estateHead, "estate_unknown", "没有这个小区；一个项目有几个小区的，请每个小区写一行，项目编号相同")
 	case len(found) == 0:
 		l.addFault(r, estateHead, "estate_unknown", "没有这个小区")
 	case len(found) > 1:
@@ -193,10 +235,7 @@ func (l *loader) findEstate(r ledgerRow) (site, bool) {
 }
 
 func (l *loader) loadRow(ctx context.Context, r ledgerRow) error {
-	number := r.cellText(numberHead)
-	if l.known[number] == nil && l.known[roster.Compact(number)] != nil { // in full-width digits
-		number = roster.Compact(number)
-	}
+	number := l.numberOf(&r)
 	switch {
 	case r.overflows:
 		l.addFault(r, numberHead, "row_overflows", workbook.OverflowMessage)
@@ -213,18 +252,22 @@ func (l *loader) loadRow(ctx context.Context, r ledgerRow) error {
 	case len([]rune(number)) > 32:
 		l.addFault(r, numberHead, "too_long", "最多 32 个字")
 		return nil
-	case l.seen[number]:
-		l.addFault(r, numberHead, "repeated", "同一文件中已有这个项目编号")
-		return nil
 	}
-	l.seen[number] = true
 	place, found := l.findEstate(r)
 	if !found {
 		return nil
 	}
-	old := l.known[number]
-	if old != nil && old.EstateID != place.ID {
-		l.addFault(r, estateHead, "estate_differs", "这个项目编号是"+old.Estate+"的")
+	if l.seen[place.ID+number] {
+		l.addFault(r, numberHead, "repeated", "同一文件中已有这个小区的这个项目编号")
+		return nil
+	}
+	l.seen[place.ID+number] = true
+	var old *View
+	known := l.known[number]
+	if i := slices.IndexFunc(known, func(v *View) bool { return v.EstateID == place.ID }); i >= 0 {
+		old = known[i]
+	} else if len(known) > 0 && r.zone == nil {
+		l.addFault(r, estateHead, "estate_differs", "这个项目编号是"+known[0].Estate+"的；同属一个片区的，请把这些小区都写在表里")
 		return nil
 	}
 	entry, sound := l.readEntry(r, number, place, old)
@@ -245,6 +288,7 @@ func (l *loader) readEntry(r ledgerRow, number string, place site, old *View) (*
 		stands = old.EffectiveRegister()
 	}
 	e.Number = number
+	l.applyZone(r, e)
 	sound := true
 	reads := &rowImport{entry: e, register: register, stands: stands, parties: l.parties}
 	for i, c := range columns {
@@ -261,10 +305,10 @@ func (l *loader) readEntry(r ledgerRow, number string, place site, old *View) (*
 			l.addFault(r, c.head, "unreadable", wrong)
 			sound = false
 		} else if reads.monthOnly {
-			l.out.Warnings = append(l.out.Warnings, r.newFinding(c.head, "day_assumed", "只写了月份，按当月 1 日录入"))
+			l.addWarning(&r, c.head, "day_assumed", "只写了月份，按当月 1 日录入")
 		}
 	}
-	if works := l.sheet.works[number]; len(works) > 0 {
+	if works := l.findWorks(r, number); len(works) > 0 {
 		e.Works = works
 	}
 	overridden := e.BuiltYear != nil || e.Buildings != nil || e.Units != nil || e.Households != nil || e.Area != nil
@@ -285,7 +329,7 @@ func (l *loader) warnComputedColumn(r ledgerRow, i int, old *View) {
 	if noted || old != nil && cellShows(r.cells[i], c.show(old)) {
 		return
 	}
-	l.out.Warnings = append(l.out.Warnings, r.newFinding(c.head, "column_reckoned", "这一列由系统计算，表中的内容未录入"))
+	l.addWarning(&r, c.head, "column_reckoned", "这一列由系统计算，表中的内容未录入")
 }
 
 func (l *loader) saveEntry(ctx context.Context, r ledgerRow, e *Entry, old *View) error {
@@ -341,6 +385,7 @@ func copyEntry(e *Entry) Entry {
 		out.Dates[k] = v
 	}
 	out.Works = slices.Clone(e.Works)
+	out.Shared = new(cmp.Or(e.Shared, &Budget{}).clone())
 	return out
 }
 

@@ -20,9 +20,14 @@ import (
 // ledgerSheet is what was found in a file.
 type ledgerSheet struct {
 	rows   []ledgerRow
-	works  map[string][]model.ProjectWork // by the project's number
-	odd    []workbook.Finding             // what was not read, or as what
-	faults []workbook.Finding             // of lines of work
+	works  map[string][]workLine // by the project's number
+	odd    []workbook.Finding    // what was not read, or as what
+	faults []workbook.Finding    // of lines of work
+}
+
+type workLine struct {
+	model.ProjectWork
+	estate string // may be empty
 }
 
 type ledgerRow struct {
@@ -32,13 +37,18 @@ type ledgerRow struct {
 	wrong map[int]string        // what is wrong with a cell before it is read, for the person
 	heads map[int]columnHeading
 
-	overflows bool // a line of text with more fields than the header
+	overflows bool  // a line of text with more fields than the header
+	merged    []int // the amounts whose cell is merged with that of the project above
+
+	// These are set by groupZones.
+	zone   *zoneImport // nil if the file puts the project in none
+	shared []int       // the columns whose money is the zone's and not the project's
 }
 
 func (r ledgerRow) cellText(head string) string { return cellText(r.cells[columnNamed(head)].Words()) }
 
 func readLedger(ctx context.Context, src io.ReaderAt, size int64) (*ledgerSheet, error) {
-	r := ledgerReader{out: &ledgerSheet{works: map[string][]model.ProjectWork{}}}
+	r := ledgerReader{out: &ledgerSheet{works: map[string][]workLine{}}}
 	err := workbook.Spread(ctx, src, size, r.takeRow)
 	if err == nil && !r.found {
 		err = ErrNoLedger
@@ -88,7 +98,7 @@ func (r *ledgerReader) readProject(row workbook.Row, wide []workbook.Cell) error
 		}
 	}
 	switch number, estate := p.cellText(numberHead), p.cellText(estateHead); {
-	case row.MergedFromAbove(r.heads[numberColumn].at):
+	case row.MergedFromAbove(r.heads[numberColumn].at) && (estate == "" || estate == r.lastEstate()):
 		r.out.odd = append(r.out.odd, p.newFinding(numberHead, "row_continued", "合并单元格的续行未录入，改造内容请写在“改造内容”表中"))
 		return nil
 	case number+estate == "" || isSum(number) || isSum(estate):
@@ -98,13 +108,20 @@ func (r *ledgerReader) readProject(row workbook.Row, wide []workbook.Cell) error
 	}
 	for i, c := range columns {
 		if h, there := r.heads[i]; there && c.read != nil && slices.Contains(amounts, h.at) && row.MergedFromAbove(h.at) {
-			r.out.odd = append(r.out.odd, p.newFinding(c.head, "amount_merged", "合并单元格中的数量只计入第一个项目，本行未录入，请分别填写"))
+			p.merged = append(p.merged, i)
 		}
 	}
 	if r.out.rows = append(r.out.rows, p); len(r.out.rows) > mostRows {
 		return ErrLedgerLong
 	}
 	return nil
+}
+
+func (r *ledgerReader) lastEstate() string {
+	if len(r.out.rows) == 0 {
+		return ""
+	}
+	return r.out.rows[len(r.out.rows)-1].cellText(estateHead)
 }
 
 // whatIsWrong says why a cell cannot be read in any way; empty if it may be.
@@ -165,6 +182,10 @@ func worksHead(cells []string) map[string]int {
 	if len(found) < len(worksHeads) {
 		return nil
 	}
+	at := slices.IndexFunc(cells, func(text string) bool { return columnByName(normalizeHead(text)) == estateColumn })
+	if at >= 0 {
+		found[estateHead] = at
+	}
 	return found
 }
 
@@ -173,7 +194,7 @@ func (r *ledgerReader) readWork(row workbook.Row, wide []workbook.Cell) {
 	amounts := []int{r.works["数量"], r.works["完成"]}
 	cells := r.resolveCells(row, wide, amounts)
 	cell := func(name string) workbook.Cell {
-		if at := r.works[name]; at < len(cells) && !cells[at].IsNothing() {
+		if at, there := r.works[name]; there && at < len(cells) && !cells[at].IsNothing() {
 			return cells[at]
 		}
 		return workbook.Cell{}
@@ -196,7 +217,7 @@ func (r *ledgerReader) readWork(row workbook.Row, wide []workbook.Cell) {
 	case wrong == "" && (w.Item == "" || len([]rune(w.Item)) > 100 || len([]rune(w.Unit)) > 16):
 		wrong, at = "没有写明，或者太长", "内容"
 	case wrong == "":
-		r.out.works[of(numberHead)] = append(r.out.works[of(numberHead)], w)
+		r.out.works[of(numberHead)] = append(r.out.works[of(numberHead)], workLine{w, of(estateHead)})
 		return
 	}
 	r.out.faults = append(r.out.faults, headFinding(r.sheet, row.Number, r.works[at], at, "work_unreadable", wrong))
@@ -237,20 +258,16 @@ func (s *Service) Export(ctx context.Context, caller model.Caller, f Filter, w i
 	for i, name := range worksHeads {
 		works.Heads = append(works.Heads, document.GridHead{Name: name, Width: []float64{14, 10, 30, 10, 14, 14}[i]})
 	}
+	works.Heads = append(works.Heads, document.GridHead{Name: estateHead, Width: 18})
+	listed := map[zoneKey]bool{}
 	for i := range views {
 		views[i].Consents = said[views[i].EstateID]
-		row := make([]any, 0, len(columns))
-		for _, c := range columns {
-			cell := c.show(&views[i])
-			if c.read != nil && views[i].Total == 0 && cell == any(quantity.Fen(0)) {
-				cell = "" // without a total, planned money is unknown
-			}
-			row = append(row, cell)
-		}
-		ledger.Rows = append(ledger.Rows, row)
+		key := zoneKey{views[i].StreetCode, views[i].Zone}
+		ledger.Rows = append(ledger.Rows, listCells(&views[i], !listed[key]))
+		listed[key] = true
 		for _, work := range views[i].Works {
 			works.Rows = append(works.Rows, []any{views[i].Number, model.WorkClasses[work.Class], work.Item, work.Unit,
-				work.Planned(), work.Finished()})
+				work.Planned(), work.Finished(), views[i].Estate})
 		}
 	}
 	from, err := identity.Maker(s.DB.Read(ctx), s.Vault, caller.ID, s.Now())
@@ -258,4 +275,17 @@ func (s *Service) Export(ctx context.Context, caller model.Caller, f Filter, w i
 		return err
 	}
 	return document.WriteGrids(w, from, ledger, works)
+}
+
+// listCells returns a project's row. A zone's money stands in its first row only, so that a column's sum has it once.
+func listCells(v *View, isFirstOfZone bool) []any {
+	row := make([]any, len(columns))
+	for i, c := range columns {
+		row[i] = c.show(v)
+		isUnknown := c.read != nil && (v.Total == 0 || c.isShared()) && row[i] == any(quantity.Fen(0))
+		if isUnknown || c.isShared() && !isFirstOfZone {
+			row[i] = ""
+		}
+	}
+	return row
 }

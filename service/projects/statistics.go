@@ -93,7 +93,9 @@ func (s *Service) StatisticsOf(ctx context.Context, areaCode string, first, last
 	for i, done := range short {
 		out.Done[i] += done / 1000
 	}
-	return out, nil
+	shared, err := sumPaidOfZones(db, areaCode)
+	out.Invested += shared
+	return out, err
 }
 
 // headingOf is the first heading that a line of works belongs under; -1 for none.

@@ -33,6 +33,8 @@ type View struct {
 	Consents                   *Consents // of workbooks only
 	Steps                      []model.ProjectStep
 	OpenProblems, LateProblems int
+
+	zone zone
 }
 
 // Register is what the register knows of an estate.
@@ -247,7 +249,7 @@ func (s *Service) readProjects(tx *gorm.DB, where string, args ...any) ([]View, 
 			return nil, err
 		}
 	}
-	return views, nil
+	return views, addZones(tx, views)
 }
 
 // estateFacts are of projects' estates the sizes, what has come in for them, and all their

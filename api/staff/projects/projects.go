@@ -5,6 +5,7 @@ import (
 	"context"
 	"io"
 	"net/http"
+	"strings"
 	"time"
 
 	"gongdi/api"
@@ -119,6 +120,15 @@ type ProjectTerms struct {
 	Designer          string                               `json:"designer,omitempty" maxLength:"100"`
 	WorksDone         *int                                 `json:"works_done_bp,omitempty" minimum:"0" maximum:"10000" doc:"hundredths of a percent; as it is unless given"`
 	Paid              *int                                 `json:"paid_bp,omitempty" minimum:"0" maximum:"10000"`
+
+	Zone       *string     `json:"zone,omitempty" maxLength:"100" doc:"片区, whose projects may share a number; as it is unless given"`
+	ZoneBudget *zoneBudget `json:"zone_budget,omitempty" doc:"as it is unless given"`
+}
+
+// zoneBudget is the money that the projects of a zone share. It is in no project's own total.
+type zoneBudget struct {
+	Total quantity.Fen            `json:"total_fen" minimum:"0" maximum:"1000000000000"`
+	Money map[string]quantity.Fen `json:"money_fen,omitempty"`
 }
 
 // toEntry reads a request over a project as it is, or over a new one.
@@ -147,6 +157,13 @@ func (b *ProjectTerms) toEntry(p model.Project) (projects.Entry, error) {
 			Quantity: w.Quantity, Done: w.Done})
 	}
 	var err error
+	e.Zone = strings.TrimSpace(*cmp.Or(b.Zone, &p.Zone))
+	if b.ZoneBudget != nil {
+		e.Shared = &projects.Budget{Total: b.ZoneBudget.Total}
+		if e.Shared.Money, err = moneyOf(b.ZoneBudget.Money); err != nil {
+			return e, err
+		}
+	}
 	if e.Money, err = moneyOf(b.Money); err != nil {
 		return e, err
 	}
@@ -242,6 +259,10 @@ type projectBody struct {
 	Allowed       []string                             `json:"allowed,omitempty" enum:"edit,withdraw,set_dates,report,add_paper,accept,print_acceptance,print_handover,complete,pass" doc:"what the caller may do with it now; complete and pass are of the step that it is at. Of one project only"`
 	MayStop       bool                                 `json:"may_stop,omitempty" doc:"the caller may stop it. Of one project only"`
 
+	Zone         string      `json:"zone,omitempty" doc:"片区"`
+	ZoneProjects int         `json:"zone_projects,omitempty" doc:"how many share that name"`
+	ZoneBudget   *zoneBudget `json:"zone_budget,omitempty" doc:"what they share; it counts once, and is in no total_fen"`
+
 	Stage      project.Stage        `json:"stage,omitempty" enum:"@estate_stage" doc:"when one project is read, or with with_stage"`
 	Delays     []project.Gap        `json:"delays,omitempty" doc:"what is late in its works; given with the stage"`
 	Way        *projectWay          `json:"way,omitempty" doc:"when one project is read"`
@@ -283,6 +304,14 @@ func projectOf(v projects.View) projectBody {
 		Receiver: v.Receiver, Warranty: projectbody.Warranty(&v), OpenProblems: v.OpenProblems, LateProblems: v.LateProblems,
 		Step: string(v.CurrentStep()), SharedWith: v.SharedWith,
 		UpdatedAt: v.UpdatedAt, StoppedOn: v.StoppedOn, Departments: v.Departments,
+	}
+	if v.Zone != "" {
+		b.Zone = v.Zone
+		b.ZoneProjects = v.CountZoneProjects()
+		b.ZoneBudget = &zoneBudget{Total: v.Shared.Total, Money: map[string]quantity.Fen{}}
+		for source, fen := range v.Shared.Money {
+			b.ZoneBudget.Money[string(source)] = fen
+		}
 	}
 	if v.Fund != model.FundUnknown {
 		there := v.Fund == model.HasFund

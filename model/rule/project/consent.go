@@ -14,6 +14,7 @@ type Matter string
 const (
 	OnWillingness Matter = "willingness"
 	OnScheme      Matter = "scheme"
+	OnLift        Matter = "lift" // only for showing a stairwell's vote like an estate's
 )
 
 // Source is where an estate's consent comes from.

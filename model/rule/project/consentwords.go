@@ -11,12 +11,14 @@ import (
 var outcomeWords = map[Outcome]string{Pending: "进行中", Passed: "通过", NotPassed: "未通过", Undetermined: "待定",
 	Annulled: "已撤销", Replaced: "已被取代", Hidden: "不显示"}
 
+var matterWords = map[Matter]string{OnWillingness: "意愿调查", OnScheme: "方案表决", OnLift: "电梯表决"}
+
+// Words returns the outcome in the office's words.
+func (o Outcome) Words() string { return outcomeWords[o] }
+
 // DescribeSource names where the consent comes from.
 func (c Consent) DescribeSource() string {
-	name := "意愿调查"
-	if c.Matter == OnScheme {
-		name = "方案表决"
-	}
+	name := matterWords[c.Matter]
 	switch c.Source {
 	case FromSurvey:
 		return "入户问卷"

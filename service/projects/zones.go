@@ -1,0 +1,205 @@
+package projects
+
+import (
+	"fmt"
+	"reflect"
+	"slices"
+
+	"gorm.io/gorm"
+	"gorm.io/gorm/clause"
+
+	"gongdi/internal/fault"
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/model/rule/project"
+	"gongdi/service/access"
+)
+
+var errZoneOfOthers = fault.New(fault.Forbidden, "zone_of_others", "这个片区还有其他社区的小区，共用的投资请由街道修改")
+
+// Budget is a total with its sources.
+type Budget struct {
+	Total quantity.Fen
+	Money map[model.InvestedSource]quantity.Fen
+}
+
+// clone returns a copy without sources of 0.
+func (b Budget) clone() Budget {
+	money := map[model.InvestedSource]quantity.Fen{}
+	for source, fen := range b.Money {
+		if fen != 0 {
+			money[source] = fen
+		}
+	}
+	return Budget{Total: b.Total, Money: money}
+}
+
+func (b Budget) sumSources() (sum quantity.Fen) {
+	for _, fen := range b.Money {
+		sum += fen
+	}
+	return sum
+}
+
+func (b Budget) isEmpty() bool { return b.Total == 0 && b.sumSources() == 0 }
+
+type zoneKey struct{ StreetCode, Zone string }
+
+// zone (片区) is the projects of a street that share a name, with the money that they share.
+type zone struct {
+	shared  Budget
+	members []zoneMember
+}
+
+type zoneMember struct {
+	StreetCode, Zone, AreaCode string
+	Total, BySource            quantity.Fen // its own
+	Paid                       int
+}
+
+const membersOfZones = `SELECT p.street_code, p.zone, p.area_code, p.total, p.paid,
+(SELECT COALESCE(SUM(m.planned), 0) FROM project_money m WHERE m.project_id = p.id) AS by_source
+FROM projects p WHERE p.zone IN ?`
+
+// readZones reads the zones of some names, in every street.
+func readZones(tx *gorm.DB, names []string) (map[zoneKey]zone, error) {
+	zones := map[zoneKey]zone{}
+	names = slices.DeleteFunc(slices.Compact(slices.Sorted(slices.Values(names))), func(n string) bool { return n == "" })
+	if len(names) == 0 {
+		return zones, nil
+	}
+	var budgets []model.ZoneBudget
+	if err := tx.Raw("SELECT * FROM zone_budgets WHERE zone IN ?", names).Scan(&budgets).Error; err != nil {
+		return nil, fmt.Errorf("read the budgets of zones: %w", err)
+	}
+	for _, b := range budgets {
+		zones[zoneKey{b.StreetCode, b.Zone}] = zone{shared: Budget{Total: b.Total, Money: b.Money}}
+	}
+	var members []zoneMember
+	if err := tx.Raw(membersOfZones, names).Scan(&members).Error; err != nil {
+		return nil, fmt.Errorf("read the projects of zones: %w", err)
+	}
+	for _, m := range members {
+		key := zoneKey{m.StreetCode, m.Zone}
+		z := zones[key]
+		z.members = append(z.members, m)
+		zones[key] = z
+	}
+	return zones, nil
+}
+
+func (z zone) liesWithin(areaCode string) bool {
+	return !slices.ContainsFunc(z.members, func(m zoneMember) bool { return !model.Within(m.AreaCode, areaCode) })
+}
+
+func addZones(tx *gorm.DB, views []View) error {
+	names := make([]string, len(views))
+	for i := range views {
+		names[i] = views[i].Zone
+	}
+	zones, err := readZones(tx, names)
+	for i := range views {
+		v := &views[i]
+		v.zone = zones[zoneKey{v.StreetCode, v.Zone}]
+		v.Shared = new(v.zone.shared.clone())
+	}
+	return err
+}
+
+// CountZoneProjects returns how many projects share the zone's name, this one included; 0 without a zone.
+func (v *View) CountZoneProjects() int { return len(v.zone.members) }
+
+// sumBudget returns the total and the sum of the sources that the design gate compares. Where a zone shares money,
+// they are those of the whole zone.
+func (v *View) sumBudget() (total, bySource quantity.Fen) {
+	if v.zone.shared.isEmpty() {
+		return v.Total, Budget{Money: v.Money}.sumSources()
+	}
+	total = v.zone.shared.Total
+	bySource = v.zone.shared.sumSources()
+	for _, m := range v.zone.members {
+		total += m.Total
+		bySource += m.BySource
+	}
+	return total, bySource
+}
+
+// DescribeShared says in a sentence what the project's zone shares; it is empty for nothing.
+func (v *View) DescribeShared() string {
+	if v.zone.shared.Total == 0 {
+		return ""
+	}
+	return fmt.Sprintf("“%s”的 %d 个小区共用投资 %s 元，没有分到各小区。", v.Zone, len(v.zone.members), v.zone.shared.Total)
+}
+
+// claimNumber refuses a number that a project outside the row's zone has, and sets the row's slot.
+func claimNumber(tx *gorm.DB, row *model.Project) error {
+	var zones []string
+	err := tx.Raw("SELECT zone FROM projects WHERE number = ? AND street_code = ? AND id <> ?", row.Number,
+		row.StreetCode, row.ID).Scan(&zones).Error
+	if err != nil {
+		return fmt.Errorf("find the projects with number %s: %w", row.Number, err)
+	}
+	row.NumberSlot = ""
+	if len(zones) == 0 {
+		return nil
+	}
+	if row.Zone == "" || !slices.Contains(zones, row.Zone) {
+		return ErrProjectExists
+	}
+	row.NumberSlot = row.EstateID
+	return nil
+}
+
+// saveShared stores the budget of a project's zone, if one is given and differs.
+func saveShared(tx *gorm.DB, caller model.Caller, row *model.Project, given *Budget) error {
+	if given == nil || row.Zone == "" {
+		return nil
+	}
+	zones, err := readZones(tx, []string{row.Zone})
+	if err != nil {
+		return err
+	}
+	z := zones[zoneKey{row.StreetCode, row.Zone}]
+	shared := given.clone()
+	switch {
+	case reflect.DeepEqual(shared, z.shared.clone()):
+		return nil
+	case !z.liesWithin(caller.AreaCode):
+		return errZoneOfOthers
+	}
+	budget := model.ZoneBudget{StreetCode: row.StreetCode, Zone: row.Zone, Total: shared.Total, Money: shared.Money}
+	if err := tx.Clauses(clause.OnConflict{UpdateAll: true}).Create(&budget).Error; err != nil {
+		return fmt.Errorf("store the budget of a zone: %w", err)
+	}
+	return nil
+}
+
+// dropEmptyZone deletes the budget of the zone that a project has left, if no other is in it.
+func dropEmptyZone(tx *gorm.DB, left *model.Project) error {
+	const drop = `DELETE FROM zone_budgets WHERE zone = @zone AND street_code = @street
+AND NOT EXISTS (SELECT 1 FROM projects WHERE zone = @zone AND street_code = @street)`
+	if err := tx.Exec(drop, map[string]any{"zone": left.Zone, "street": left.StreetCode}).Error; err != nil {
+		return fmt.Errorf("delete the budget of an empty zone: %w", err)
+	}
+	return nil
+}
+
+// sumPaidOfZones returns what is paid of the budgets of the zones that lie wholly in an area.
+//
+// Choice: a zone has come as far as its slowest project. Anything more would guess at each estate's part.
+func sumPaidOfZones(db *gorm.DB, areaCode string) (sum quantity.Fen, _ error) {
+	var names []string
+	err := db.Raw("SELECT DISTINCT zone FROM projects WHERE area_code BETWEEN ?", access.Area(areaCode)).Scan(&names).Error
+	if err != nil {
+		return 0, fmt.Errorf("list the zones of area %s: %w", areaCode, err)
+	}
+	zones, err := readZones(db, names)
+	for _, z := range zones {
+		if len(z.members) > 0 && z.liesWithin(areaCode) {
+			slowest := slices.MinFunc(z.members, func(a, b zoneMember) int { return a.Paid - b.Paid })
+			sum += z.shared.Total * quantity.Fen(slowest.Paid) / project.AllDone
+		}
+	}
+	return sum, err
+}
