@@ -23,7 +23,7 @@ func (s *Service) FileLiftObjection(ctx context.Context, caller model.Caller, ho
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (Filed, error) { return s.fileObjection(ctx, tx, caller, home, f) })
 }
 
-var errObjectedBefore = fault.New(fault.Conflict, "objected_before", "您已经提过意见，可以在“我反映的事”里看答复、补充")
+var errObjectedBefore = fault.New(fault.Conflict, "objected_before", "您已经提过意见，可以在“我反映的”里看答复、补充")
 
 // FileRecordObjection files an owner's objection to the outside record of a filing. An owner objects once, and can
 // then add to the case or reopen it.

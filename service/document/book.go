@@ -172,7 +172,7 @@ func (t *bookSheet) writeGroups(names []string) {
 		}
 		from = to + 1
 	}
-	t.writeRow(cells)
+	t.setRow(cells, 2) // a name spans its columns, so the first one's width says nothing
 }
 
 // cellName names a cell of the first row by its column from 0.

@@ -115,6 +115,11 @@ func printedValue(cell any) string {
 // ReportBook writes the same report as .xlsx, a part to a sheet.
 func ReportBook(w io.Writer, r Report) error {
 	b := newBook(r.From)
+	b.addReport(r)
+	return b.writeFile(w)
+}
+
+func (b *book) addReport(r Report) {
 	about := b.newSheet("说明", field{"项目", 20}, field{"内容", 60})
 	about.addRow("名称", r.Scope+r.Title)
 	about.writeFacts(r.From)
@@ -138,15 +143,19 @@ func ReportBook(w io.Writer, r Report) error {
 		}
 		t := b.newSheet(p.Title, fields...)
 		for _, row := range p.Rows {
-			cells := make([]any, 0, len(row))
-			for _, cell := range row {
-				cells = append(cells, inBook(cell))
-			}
-			t.addRow(cells...)
+			t.addFigures(row)
 		}
 		t.finishSheet()
 	}
-	return b.writeFile(w)
+}
+
+// addFigures writes a row of a report.
+func (t *bookSheet) addFigures(row []any) {
+	cells := make([]any, 0, len(row))
+	for _, cell := range row {
+		cells = append(cells, inBook(cell))
+	}
+	t.addRow(cells...)
 }
 
 func areaInBook(homes int64, a quantity.Area) any { return inBook(AreaCell(homes, a)) }

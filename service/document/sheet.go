@@ -58,12 +58,16 @@ func (s *sheet) beginSection(name string) {
 // newSheet begins a document. Its name stands in the foot of each page and in
 // the file's properties.
 func newSheet(name string) (*sheet, error) {
+	return newSheetOfSize(name, gopdf.Rect{W: pageWidth, H: pageHeight})
+}
+
+func newSheetOfSize(name string, size gopdf.Rect) (*sheet, error) {
 	face, err := loadFace()
 	if err != nil {
 		return nil, err
 	}
 	s := &sheet{pdf: &gopdf.GoPdf{}, face: face}
-	s.pdf.Start(gopdf.Config{PageSize: gopdf.Rect{W: pageWidth, H: pageHeight}})
+	s.pdf.Start(gopdf.Config{PageSize: size})
 	if err := s.pdf.AddTTFFontFromFontContainer(family, &face.container); err != nil {
 		return nil, fmt.Errorf("start sheet: %w", err)
 	}

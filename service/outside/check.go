@@ -57,7 +57,7 @@ func (e *Entry) checkTotals() error {
 		return fault.InvalidField("body.roll.heads", "请填写总户数")
 	case e.Participating.Heads == 0:
 		return fault.InvalidField("body.participating.heads", "没有人参与的，不用登记")
-	case e.Kind.IsOwnersVote() && e.Roll.Area == 0:
+	case e.Kind.IsOwnersVote() && e.Roll.Area <= 0:
 		return fault.InvalidField("body.roll.area_m2", "业主表决按人数和面积计票，请填写总面积")
 	}
 	if err := e.checkPart("body.participating", e.Participating, e.Roll, "总"); err != nil {
@@ -72,6 +72,8 @@ func (e *Entry) checkPart(at string, part, whole vote.Count, wholeName string) e
 	switch {
 	case part.Heads > whole.Heads:
 		return fault.InvalidField(at+".heads", "不能多于"+wholeName+"户数")
+	case part.Area < 0:
+		return fault.InvalidField(at+".area_m2", "面积不能是负数")
 	case !e.Kind.IsOwnersVote():
 		return nil
 	case part.Area > whole.Area:

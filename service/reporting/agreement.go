@@ -12,7 +12,7 @@ import (
 
 // Agreement is an estate's consent as its gates read it. What is hidden or does not apply is null.
 type Agreement struct {
-	Matter  project.Matter   `json:"matter" enum:"willingness,scheme"`
+	Matter  project.Matter   `json:"matter" enum:"willingness,scheme,lift"`
 	Source  project.Source   `json:"source" enum:"vote,buildings,survey,outside"`
 	Outcome *project.Outcome `json:"outcome" nullable:"true" doc:"pending, passed, not_passed, undetermined, annulled or replaced; null where anonymity hides it"`
 

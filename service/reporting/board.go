@@ -13,14 +13,13 @@ import (
 	"gongdi/model/rule/project"
 	"gongdi/model/rule/way"
 	"gongdi/service/access"
-	"gongdi/service/projects"
 	"gongdi/service/voting"
 )
 
 // BoardFilter selects rows of the board (进展表). A Limit of 0 is all of them.
 type BoardFilter struct {
 	Area          model.Area
-	Stage         string
+	Stage, Zone   string
 	Offset, Limit int
 }
 
@@ -31,7 +30,9 @@ type Board struct {
 	Total          int            // in the filter's stage
 	Stages         map[string]int // of all rows, whatever the filter's stage
 	Estates, Lifts int
-	Parts          []model.Area // the streets or communities directly below the reader's own area
+	Parts          []model.Area  // the streets or communities directly below the reader's own area
+	Zones          []string      // of the area's estates
+	Summary        *BoardSummary // nil for lifts
 }
 
 // BoardRow is an estate, or a stairwell's lift.
@@ -57,6 +58,10 @@ type BoardRow struct {
 	DangerCases  int64  `json:"danger_cases,omitempty" doc:"open cases with a danger"`
 	LateProblems int64  `json:"late_problems,omitempty" doc:"the project's problems that are past their day"`
 	ProjectID    string `json:"project_id,omitempty"`
+	Zone         string `json:"zone,omitempty" doc:"片区 of that project"`
+
+	Bar          *ConsentBar   `json:"bar,omitempty" doc:"left out where nobody was asked"`
+	BuildingBars []*ConsentBar `json:"building_bars,omitempty" doc:"where the source is buildings"`
 
 	Next      *BoardStep    `json:"-"`
 	Consent   *BoardConsent `json:"-"`
@@ -64,7 +69,8 @@ type BoardRow struct {
 
 	stageWords string
 	vote       voting.VoteState
-	consents   projects.Consents
+	shown      project.Consent
+	running    []*model.Motion // the votes that its consents wait for
 }
 
 // BoardStep is a next step without its explanation, which may name homes.
@@ -114,6 +120,10 @@ func (r *BoardRow) hasOverdue() bool {
 	return r.OverdueCases != nil && *r.OverdueCases > 0 || r.LateProblems > 0 || r.Next != nil && r.Next.Overdue
 }
 
+func (r *BoardRow) isAtRisk() bool {
+	return r.Consent != nil && r.Consent.AtRisk || r.Bar != nil && r.Bar.Lacks != ""
+}
+
 var endedStages = []string{string(project.StageDone), string(project.StageStopped), string(project.StageNotEligible),
 	string(lift.GivenUp)}
 
@@ -122,7 +132,7 @@ func (r *BoardRow) rankAttention() int {
 	switch {
 	case r.DangerCases > 0:
 		return 0
-	case r.Consent != nil && r.Consent.AtRisk:
+	case r.isAtRisk():
 		return 1
 	case r.hasOverdue():
 		return 2

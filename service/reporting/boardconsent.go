@@ -7,6 +7,7 @@ import (
 
 	"gongdi/model"
 	"gongdi/model/quantity"
+	"gongdi/model/rule/project"
 	"gongdi/model/rule/vote"
 	"gongdi/service/voting"
 	"gongdi/service/voting/count"
@@ -28,7 +29,7 @@ type BoardConsent struct {
 	LackingArea  quantity.Area `json:"lacking_area_m2"`
 	AtRisk       bool          `json:"at_risk" doc:"it has opened, is not sealed, and lacks its quorum"`
 
-	Lines []string `json:"lines" doc:"the figures in words, as screen and print show them; the first is the headline"`
+	Lines []string `json:"lines" doc:"the figures in words; the first is the headline"`
 }
 
 // addConsents describes each row's vote: a sealed one by its signed result, a running one by its turnout.
@@ -38,14 +39,17 @@ func (s *Service) addConsents(ctx context.Context, rows []*BoardRow) error {
 		if row.vote.Stage == model.StagePublished {
 			running = append(running, row.vote.Motion)
 		}
-		running = append(running, row.consents.Running...)
+		running = append(running, row.running...)
 	}
 	turnouts, err := count.ReadTurnouts(s.DB.Read(ctx), running)
 	if err != nil {
 		return err
 	}
 	for _, row := range rows {
-		row.Agreement = NewAgreement(row.consents.Shown(), turnouts)
+		s.setBar(row, turnouts)
+		if row.LiftPlanID == "" || row.shown.Source == project.FromOutside {
+			row.Agreement = NewAgreement(row.shown, turnouts)
+		}
 		if row.vote.Stage == model.StagePublished {
 			row.Consent = s.newRunningConsent(row.vote.Motion, turnouts[row.vote.MotionID])
 		}

@@ -12,6 +12,8 @@ import (
 	"gongdi/model/rule/project"
 	"gongdi/service/complaints"
 	"gongdi/service/funds/dues"
+	"gongdi/service/lifts"
+	"gongdi/service/projects"
 	"gongdi/service/registry"
 )
 
@@ -30,13 +32,14 @@ func (s *Service) ReadEstateBoard(ctx context.Context, caller model.Caller, f Bo
 			return nil, err
 		}
 	}
+	rows = board.selectZone(rows, f.Zone)
 	err = capacity.RunBoth(func() error { return s.addConsents(ctx, rows) },
 		func() error { return s.addOpenCases(ctx, caller, rows) })
 	if err != nil {
 		return nil, err
 	}
-	board.selectPage(rows, f) // the order does not depend on homes and money
-	return board, capacity.RunBoth(func() error { return s.addHomes(ctx, board.Rows) },
+	board.selectPage(slices.Clone(rows), f) // the order does not depend on homes and money
+	return board, capacity.RunBoth(func() error { return s.addSummary(ctx, board, rows) },
 		func() error { return s.addCollected(ctx, board.Rows) })
 }
 
@@ -58,11 +61,13 @@ func (s *Service) addEstateWays(ctx context.Context, caller model.Caller, rows [
 		row.setStage(string(w.Stage), project.StageNames[w.Stage], w.Since)
 		row.Next = s.newBoardStep(w.Next, caller)
 		row.vote = cmp.Or(w.Consents.SchemeVote, w.Consents.WillingVote)
-		row.consents = w.Consents
+		row.shown = w.Consents.Shown()
+		row.running = w.Consents.Running
 		if w.Project == nil || w.Stage == project.StageStopped {
 			continue
 		}
 		row.ProjectID = w.Project.ID
+		row.Zone = w.Project.Zone
 		row.LateProblems = int64(w.Project.LateProblems)
 		if w.Stage == project.StageWorks {
 			row.WorksDone = new(quantity.BasisPoints(w.Project.WorksDone))
@@ -142,6 +147,7 @@ func (s *Service) newLiftRow(caller model.Caller, estate *BoardRow, w *LiftWay) 
 		Community: estate.Community, Homes: int64(len(w.State.Homes)), Next: s.newBoardStep(w.Next, caller),
 		vote: w.State.VoteState()}
 	row.setStage(string(w.Stage), lift.StageNames[w.Stage], w.Since)
+	row.setLiftConsent(w.State)
 	if w.Check.IsOnlyBy(caller.ID) {
 		row.Next.Link = ""
 	}
@@ -149,6 +155,22 @@ func (s *Service) newLiftRow(caller model.Caller, estate *BoardRow, w *LiftWay) 
 		row.setMoney(w.Facts.Money.Asked+w.sumUnsigned(), w.Facts.Money.Asked-w.Facts.Money.Owed)
 	}
 	return row
+}
+
+func (r *BoardRow) setLiftConsent(state lifts.VotedState) {
+	switch {
+	case state.Record != nil:
+		r.shown = project.Consent{Source: project.FromOutside, Result: projects.NewRecordResult(state.Record)}
+		if state.IsOutranked(state.Record) {
+			r.shown.Outcome = project.Replaced
+		}
+	case r.vote.Stage == model.StagePublished || r.vote.Stage == model.StageSealed:
+		r.shown = project.Consent{Source: project.FromVote, Result: projects.NewVoteResult(r.vote)}
+	}
+	r.shown.Matter = project.OnLift
+	if r.vote.Stage == model.StagePublished {
+		r.running = []*model.Motion{r.vote.Motion}
+	}
 }
 
 // sumUnsigned adds up the shares that an agreement still lacks, so that the first home's payment is not 100 %.

@@ -20,16 +20,22 @@ func (h *handlers) registerBoard(a *api.API) {
 	for _, form := range []reporting.Form{reporting.AsPDF, reporting.AsBook} {
 		name := "board." + string(form)
 		route := staff.GetRoute("/"+name, tag, "all estates and lifts, with the last seven days", model.ExportReports)
-		api.Handle(a, route, func(ctx context.Context, in *AreaQuery) (*api.File, error) {
+		api.Handle(a, route, func(ctx context.Context, in *ZoneQuery) (*api.File, error) {
 			area, err := h.Reporting.Area(ctx, api.Caller(ctx), in.Area)
 			if err != nil {
 				return nil, err
 			}
 			return api.Save(mediaTypes[form], name, func(w io.Writer) error {
-				return h.Reporting.WriteBoard(ctx, api.Caller(ctx), area, form, w)
+				return h.Reporting.WriteBoard(ctx, api.Caller(ctx), reporting.BoardFilter{Area: area, Zone: in.Zone}, form, w)
 			})
 		})
 	}
+}
+
+// ZoneQuery narrows the board.
+type ZoneQuery struct {
+	AreaQuery
+	Zone string `query:"zone" maxLength:"100" doc:"片区"`
 }
 
 type boardBody struct {
@@ -41,6 +47,9 @@ type boardBody struct {
 	Stages  map[string]int `json:"stages" doc:"how many rows each stage has, whichever was asked for"`
 	Estates int            `json:"estates" doc:"in the area"`
 	Lifts   int            `json:"lifts" doc:"in the area"`
+
+	Zones   []string                `json:"zones,omitempty" doc:"of the area's estates"`
+	Summary *reporting.BoardSummary `json:"summary,omitempty" doc:"of the estates in the area and zone"`
 }
 
 type boardItem struct {
@@ -51,11 +60,11 @@ type boardItem struct {
 }
 
 func (h *handlers) listEstateBoard(ctx context.Context, in *struct {
-	AreaQuery
+	ZoneQuery
 	api.Page
 	Stage string `query:"stage" enum:"@estate_stage"`
 }) (*api.Body[boardBody], error) {
-	return h.answerBoard(ctx, h.Reporting.ReadEstateBoard, in.Area, in.Stage, in.Page)
+	return h.answerBoard(ctx, h.Reporting.ReadEstateBoard, in.ZoneQuery, in.Stage, in.Page)
 }
 
 func (h *handlers) listLiftBoard(ctx context.Context, in *struct {
@@ -63,18 +72,19 @@ func (h *handlers) listLiftBoard(ctx context.Context, in *struct {
 	api.Page
 	Stage string `query:"stage" enum:"@lift_stage"`
 }) (*api.Body[boardBody], error) {
-	return h.answerBoard(ctx, h.Reporting.ReadLiftBoard, in.Area, in.Stage, in.Page)
+	return h.answerBoard(ctx, h.Reporting.ReadLiftBoard, ZoneQuery{AreaQuery: in.AreaQuery}, in.Stage, in.Page)
 }
 
 type boardReader func(context.Context, model.Caller, reporting.BoardFilter) (*reporting.Board, error)
 
-func (h *handlers) answerBoard(ctx context.Context, read boardReader, areaCode, stage string,
+func (h *handlers) answerBoard(ctx context.Context, read boardReader, where ZoneQuery, stage string,
 	page api.Page) (*api.Body[boardBody], error) {
-	area, err := h.Reporting.Area(ctx, api.Caller(ctx), areaCode)
+	area, err := h.Reporting.Area(ctx, api.Caller(ctx), where.Area)
 	if err != nil {
 		return nil, err
 	}
-	filter := reporting.BoardFilter{Area: area, Stage: stage, Offset: page.Offset(), Limit: page.PageSize}
+	filter := reporting.BoardFilter{Area: area, Zone: where.Zone, Stage: stage, Offset: page.Offset(),
+		Limit: page.PageSize}
 	board, err := read(ctx, api.Caller(ctx), filter)
 	if err != nil {
 		return nil, err
@@ -82,7 +92,7 @@ func (h *handlers) answerBoard(ctx context.Context, read boardReader, areaCode, 
 	return api.Answer(boardBody{
 		Items: api.AllOf(board.Rows, newBoardItem).Items, Total: board.Total, AsOf: board.AsOf,
 		Area: overviewAreaOf(area), Parts: api.AllOf(board.Parts, overviewAreaOf).Items,
-		Stages: board.Stages, Estates: board.Estates, Lifts: board.Lifts,
+		Stages: board.Stages, Estates: board.Estates, Lifts: board.Lifts, Zones: board.Zones, Summary: board.Summary,
 	}), nil
 }
 

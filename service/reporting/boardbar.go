@@ -1,0 +1,129 @@
+package reporting
+
+import (
+	"cmp"
+	"fmt"
+	"strings"
+
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/model/rule/project"
+	"gongdi/model/rule/vote"
+	"gongdi/model/rule/way"
+)
+
+// ConsentBar is a row's consent as the board and its print show it, from whichever source. Every figure is by heads,
+// and has the source's own roll as its base.
+type ConsentBar struct {
+	Label         string               `json:"label" example:"业主表决" doc:"the source, or the building of a part"`
+	Source        project.Source       `json:"source,omitempty" enum:"@consent_source"`
+	TargetID      string               `json:"target_id,omitempty" doc:"the vote, survey or outside record"`
+	Outcome       project.Outcome      `json:"outcome"`
+	State         string               `json:"state" example:"投票中"`
+	Lacks         string               `json:"lacks,omitempty" example:"还差 7 户" doc:"for the quorum of a running vote"`
+	Detail        string               `json:"detail,omitempty"`
+	Roll          int64                `json:"roll,omitempty"`
+	Participating *int64               `json:"participating,omitempty"`
+	Agree         *int64               `json:"agree,omitempty"`
+	Quorum        quantity.BasisPoints `json:"quorum_bp,omitempty" doc:"of a running vote"`
+
+	matter project.Matter
+}
+
+var sourceLabels = map[project.Source]string{project.FromVote: "业主表决", project.FromBuildings: "各栋",
+	project.FromSurvey: "问卷", project.FromOutside: "线下登记"}
+
+func newBar(label string, r project.Result) *ConsentBar {
+	bar := &ConsentBar{Label: label, TargetID: r.ID, Outcome: r.Outcome, State: cmp.Or(r.Outcome.Words(), "未表决"),
+		Roll: r.Roll}
+	if (project.Consent{Result: r}).HasCount() {
+		bar.Participating = &r.Participating
+		bar.Agree = &r.Agree
+	}
+	return bar
+}
+
+// setBar describes the consent that stands for a row.
+func (s *Service) setBar(row *BoardRow, turnouts map[string]vote.Count) {
+	c := row.shown
+	if c.Source == "" {
+		return
+	}
+	bar := newBar(sourceLabels[c.Source], c.Result)
+	bar.Source = c.Source
+	bar.matter = c.Matter
+	bar.Detail = describeCount(c)
+	if c.Source == project.FromVote && c.Matter == project.OnWillingness {
+		bar.Label = "意愿征询"
+	}
+	for _, m := range row.running {
+		if m.ID == c.ID {
+			s.setTurnout(bar, m, turnouts[m.ID])
+		}
+	}
+	for _, b := range c.ByBuilding {
+		result := b.Sealed
+		if b.Running.ID != "" && result.Outcome != project.Passed {
+			result = b.Running
+		}
+		row.BuildingBars = append(row.BuildingBars, newBar(b.Label, result))
+	}
+	if c.Outcome == project.Pending && c.BuildingsPassed > 0 {
+		bar.State = "部分通过"
+	}
+	row.Bar = bar
+}
+
+// describeCount returns what a bar by heads does not show, each share with its base.
+func describeCount(c project.Consent) string {
+	var parts []string
+	if c.HasCount() {
+		parts = append(parts, fmt.Sprintf("参与 %d 户", c.Participating))
+	}
+	if c.HasCount() && !c.HasQuorum {
+		parts = append(parts, "参与不足")
+	}
+	if c.HasCount() && c.RollArea > 0 {
+		parts = append(parts, describeAreaShares(c))
+	}
+	switch {
+	case c.Source == project.FromOutside:
+		parts = append(parts, way.OutsideMark)
+	case c.Outcome == project.Hidden:
+		parts = append(parts, "问卷匿名")
+	case c.Source == project.FromVote && c.Roll == 0:
+		parts = append(parts, "封存的结果未通过核验")
+	}
+	return strings.Join(parts, "；")
+}
+
+func describeAreaShares(c project.Consent) string {
+	return fmt.Sprintf("全体面积中 %s 参与、%s 同意", quantity.ShareOf(c.ParticipatingArea, c.RollArea),
+		quantity.ShareOf(c.AgreeArea, c.RollArea))
+}
+
+func (s *Service) setTurnout(bar *ConsentBar, m *model.Motion, turnout vote.Count) {
+	c := s.newRunningConsent(m, turnout)
+	quorum := m.Rule().Quorum
+
+	bar.Participating = &turnout.Heads
+	bar.Quorum = quantity.ShareOf(quorum.Num, quorum.Den)
+	bar.State = c.stateWords()
+	if m.HoldReason != "" {
+		bar.State = "暂缓封存"
+	}
+	if c.Status == model.StatusScheduled {
+		bar.Detail = quantity.DateOf(m.OpensAt).Words() + "开始"
+		return
+	}
+	var lacks []string
+	if c.LackingHeads > 0 {
+		lacks = append(lacks, fmt.Sprintf("还差 %d 户", c.LackingHeads))
+	}
+	if c.LackingArea > 0 {
+		lacks = append(lacks, "面积还差 "+c.LackingArea.Grouped()+" ㎡")
+	}
+	if bar.Lacks = strings.Join(lacks, "，"); bar.Lacks == "" {
+		bar.Detail = "已达到参与比例"
+	}
+}

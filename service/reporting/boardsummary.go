@@ -1,0 +1,84 @@
+package reporting
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"gongdi/service/registry"
+)
+
+// BoardSummary is the figures above the board of estates. They follow its area and zone, but not its stage.
+type BoardSummary struct {
+	Estates         int   `json:"estates"`
+	Communities     int   `json:"communities"`
+	Homes           int64 `json:"homes"`
+	BoundHomes      int64 `json:"bound_homes"`
+	OpenWishes      int64 `json:"open_willingness_votes"`
+	OpenOwnersVotes int64 `json:"open_owners_votes"`
+
+	Attention int `json:"attention" doc:"estates with at least one of the next three"`
+	InDanger  int `json:"in_danger"`
+	AtRisk    int `json:"at_risk" doc:"a running vote lacks its quorum"`
+	Overdue   int `json:"overdue"`
+}
+
+// selectZone lists the zones of some rows, and returns the rows of one; for an empty name, all.
+func (b *Board) selectZone(rows []*BoardRow, zone string) []*BoardRow {
+	for _, row := range rows {
+		if row.Zone != "" && !slices.Contains(b.Zones, row.Zone) {
+			b.Zones = append(b.Zones, row.Zone)
+		}
+	}
+	slices.Sort(b.Zones)
+	return slices.DeleteFunc(rows, func(row *BoardRow) bool { return zone != "" && row.Zone != zone })
+}
+
+const reachAndVotes = `SELECT (SELECT COUNT(DISTINCT x.property_id) FROM ` + registry.ActiveBindingsNow + ` x
+  WHERE x.estate_id IN @ids) AS bound,
+COALESCE(SUM(kind = 'willingness'), 0) AS wishes, COALESCE(SUM(kind <> 'willingness'), 0) AS votes
+FROM motions WHERE estate_id IN @ids AND +stage = 'published' AND opens_at <= @now AND closes_at > @now`
+
+// addSummary counts the homes of all rows, and adds the rows up.
+func (s *Service) addSummary(ctx context.Context, board *Board, rows []*BoardRow) error {
+	sum := &BoardSummary{Estates: len(rows)}
+	for some := range slices.Chunk(rows, waysAtOnce) {
+		if err := s.addHomes(ctx, some); err != nil {
+			return err
+		}
+		var n struct{ Bound, Wishes, Votes int64 }
+		values := map[string]any{"ids": listEstateIDs(some), "now": s.Now()}
+		if err := s.DB.Read(ctx).Raw(reachAndVotes, values).Scan(&n).Error; err != nil {
+			return fmt.Errorf("count bound homes and open votes: %w", err)
+		}
+		sum.BoundHomes += n.Bound
+		sum.OpenWishes += n.Wishes
+		sum.OpenOwnersVotes += n.Votes
+	}
+	communities := map[string]bool{}
+	for _, row := range rows {
+		if row.Community != "" {
+			communities[row.Street+row.Community] = true
+		}
+		sum.addRow(row)
+	}
+	sum.Communities = len(communities)
+	board.Summary = sum
+	return nil
+}
+
+func (sum *BoardSummary) addRow(row *BoardRow) {
+	sum.Homes += row.Homes
+	if row.DangerCases > 0 {
+		sum.InDanger++
+	}
+	if row.isAtRisk() {
+		sum.AtRisk++
+	}
+	if row.hasOverdue() {
+		sum.Overdue++
+	}
+	if row.DangerCases > 0 || row.isAtRisk() || row.hasOverdue() {
+		sum.Attention++
+	}
+}
