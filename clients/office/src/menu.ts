@@ -8,6 +8,7 @@ export interface Entry {
   right: string // a code of model/rights.go: who has it sees the entry
   orRight?: string // or who has this one
   within?: string[] // pages elsewhere that belong to it
+  role?: string // only this role sees it
 }
 
 // The daily pages come first. An entry stands here when its pages work.
@@ -22,7 +23,7 @@ const ENTRIES: Entry[] = [
   { path: '/surveys', words: '问卷', icon: 'clipboard-list', right: 'surveys.read' },
   { path: '/schemes', words: '改造方案', icon: 'file-text', right: 'schemes.read' },
   { path: '/projects', words: '改造项目', icon: 'hard-hat', right: 'projects.read' },
-  { path: '/overview', words: '总览', icon: 'chart-column', right: 'overview.read' },
+  { path: '/overview', words: '总览', icon: 'chart-column', right: 'overview.read', role: 'county' },
   { path: '/assessments', words: '考核与督查', icon: 'clipboard-check', right: 'assessments.read' },
   { path: '/exports', words: '导出', icon: 'download', right: 'exports.run' },
   { path: '/system', words: '系统状态', icon: 'activity', right: 'system.manage' },
@@ -41,7 +42,8 @@ export const isWithin = (entry: Entry, path: string): boolean =>
 /** Somebody's entries, beginning with their home page: those in front, and those under 更多. */
 export function menuOf(member: StaffMember): { front: Entry[]; more: Entry[] } {
   const isHome = (entry: Entry): number => Number(entry.path === HOMES[member.role])
-  const isShown = (entry: Entry): boolean => member.rights.some((held) => [entry.right, entry.orRight].includes(held))
+  const isShown = (entry: Entry): boolean =>
+    (entry.role ?? member.role) === member.role && member.rights.some((held) => [entry.right, entry.orRight].includes(held))
   const own = ENTRIES.filter(isShown).sort((a, b) => isHome(b) - isHome(a))
   const inFront = own.length > MOST_ENTRIES ? MOST_ENTRIES - 1 : own.length
   return { front: own.slice(0, inFront), more: own.slice(inFront) }

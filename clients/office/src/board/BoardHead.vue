@@ -1,22 +1,27 @@
 <script setup lang="ts">
+import { useRoute } from 'vue-router'
 import { api } from '../api/client'
 import type { saveFile } from '../api/files'
 import DownloadButton from '../parts/DownloadButton.vue'
+import LineIcon from '../parts/LineIcon.vue'
 import PageHead from '../parts/PageHead.vue'
-import { dateOf, dayAndTime } from '../words'
+import { dateOf, fullDayAndTime } from '../words'
 import type { Board } from './board'
 
-// The head of the board with its papers, which always hold all estates and lifts of the area.
+// The head of the board with its papers, which hold all estates and lifts of the area or zone.
 const props = defineProps<{ board: Board; title: string }>()
+const route = useRoute()
+
 const PAPERS = { pdf: '打印进展表', xlsx: '下载 Excel' }
 
 function loadPaper(type: keyof typeof PAPERS): Parameters<typeof saveFile>[0] {
-  return api.GET(`/api/v1/staff/board.${type}`, { params: { query: { area: props.board.area.code } }, parseAs: 'blob' })
+  const query = { area: props.board.area.code, zone: route.query.zone as string }
+  return api.GET(`/api/v1/staff/board.${type}`, { params: { query }, parseAs: 'blob' })
 }
 </script>
 
 <template>
-  <PageHead :title="title" :crumb="dayAndTime(board.as_of) + ' 的数字'">
+  <PageHead :title="title" :crumb="'截至 ' + fullDayAndTime(board.as_of)">
     <template v-if="board.estates">
       <DownloadButton
         v-for="(words, type) in PAPERS"
@@ -24,7 +29,7 @@ function loadPaper(type: keyof typeof PAPERS): Parameters<typeof saveFile>[0] {
         :name="`${board.area.name}进展表${dateOf()}.${type}`"
         :load="() => loadPaper(type)"
       >
-        {{ words }}
+        <LineIcon :name="type === 'pdf' ? 'printer' : 'download'" /> {{ words }}
       </DownloadButton>
     </template>
     <slot />

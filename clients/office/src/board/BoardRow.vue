@@ -4,6 +4,7 @@ import { beginErrand, newEstateOwner, newLiftOwner, type WayOwner } from '../way
 import { indexOfStage, type Stages } from '../way/stages'
 import { CODES, count, day, daysLeft, fullDay, yuan } from '../words'
 import { percentOf, type BoardItem } from './board'
+import BoardConsent from './BoardConsent.vue'
 import FigureLink from './FigureLink.vue'
 
 // An estate or a lift on the board: a row of the table, and on a phone a card.
@@ -16,7 +17,7 @@ const owner = computed((): WayOwner => {
 const isLift = computed((): boolean => !!props.row.lift_plan_id)
 const now = computed((): number => indexOfStage(props.stages, props.row.stage))
 const place = computed((): string =>
-  [props.namesStreet && props.row.street, props.row.community].filter(Boolean).join(' '),
+  [props.namesStreet && props.row.street, props.row.community, props.row.zone].filter(Boolean).join(' · '),
 )
 
 const stageWords = computed((): string => {
@@ -30,10 +31,30 @@ const stageWords = computed((): string => {
 
 <template>
   <tr>
+    <slot />
     <td class="name">
       <FigureLink class="title" :to="owner.home" :right="isLift ? 'lifts.read' : 'registry.read'">{{
         row.name
       }}</FigureLink>
+      <FigureLink
+        v-if="row.danger_cases"
+        class="tag late"
+        :to="`/complaints?estate_id=${row.estate_id}&list=danger`"
+        right="complaints.read"
+      >
+        {{ row.danger_cases }} 件险情
+      </FigureLink>
+      <FigureLink
+        v-if="row.overdue_cases"
+        class="tag late"
+        :to="`/complaints?estate_id=${row.estate_id}&list=overdue`"
+        right="complaints.read"
+      >
+        {{ row.overdue_cases }} 件投诉超期
+      </FigureLink>
+      <FigureLink v-if="row.late_problems" class="tag late" :to="'/projects/' + row.project_id" right="projects.read">
+        {{ row.late_problems }} 个问题整改超期
+      </FigureLink>
       <small>
         <template v-if="place">{{ place }} · </template>{{ count(row.homes) }} 户
         <FigureLink v-if="row.incomplete" :to="`/homes?estate=${row.estate_id}&incomplete=any`" right="registry.read">
@@ -43,55 +64,25 @@ const stageWords = computed((): string => {
       <span v-if="!row.community && !isLift" class="tag wait">未划入社区，社区账号看不到</span>
     </td>
     <td class="stage">
+      <small>{{ stageWords }}</small>
       <span class="marks" aria-hidden="true">
         <i v-for="(stage, i) in stages.along" :key="stage" :class="{ passed: i < now, present: i === now }" />
       </span>
-      <small>{{ stageWords }}</small>
     </td>
     <td class="consent">
-      <template v-if="row.agreement && row.agreement.motion_id !== (row.consent?.motion_id ?? '')">
-        <FigureLink v-if="row.agreement.survey_id" :to="'/surveys/' + row.agreement.survey_id" right="surveys.read">
-          {{ row.agreement.headline }}
-        </FigureLink>
-        <FigureLink v-else :to="owner.home" right="registry.read">{{ row.agreement.headline }}</FigureLink>
-        <small>{{ row.agreement.words }}</small>
-      </template>
-      <template v-else-if="row.consent">
-        <FigureLink :class="{ late: row.consent.at_risk }" :to="'/motions/' + row.consent.motion_id" right="tally.read">
-          {{ row.consent.lines[0] }}
-        </FigureLink>
-        <small v-for="line in row.consent.lines.slice(1)" :key="line">{{ line }}</small>
-      </template>
-      <span v-else class="soft">无表决记录</span>
+      <BoardConsent v-if="row.bar" :bar="row.bar" :buildings="row.building_bars" :home="owner.home" />
+      <span v-else class="soft">尚未征询</span>
     </td>
     <td class="n paid">
       <template v-if="row.paid_bp !== null">
-        <FigureLink :to="`/funds/${isLift ? 'lift' : 'estate'}/${owner.id}`" right="funds.read">
+        <FigureLink
+          :to="`/funds/${isLift ? 'lift' : 'estate'}/${owner.id}`"
+          right="funds.read"
+          :title="`应出 ${yuan(row.asked_fen)} 元`"
+        >
           <span class="on-card">出资率 </span>{{ percentOf(row.paid_bp) }}
         </FigureLink>
-        <small>应出 {{ yuan(row.asked_fen) }} 元</small>
       </template>
-    </td>
-    <td v-if="!isLift" class="warnings">
-      <FigureLink
-        v-if="row.danger_cases"
-        class="late"
-        :to="`/complaints?estate_id=${row.estate_id}&list=danger`"
-        right="complaints.read"
-      >
-        {{ row.danger_cases }} 件险情
-      </FigureLink>
-      <FigureLink
-        v-if="row.overdue_cases"
-        class="late"
-        :to="`/complaints?estate_id=${row.estate_id}&list=overdue`"
-        right="complaints.read"
-      >
-        {{ row.overdue_cases }} 件投诉超期
-      </FigureLink>
-      <FigureLink v-if="row.late_problems" class="late" :to="'/projects/' + row.project_id" right="projects.read">
-        {{ row.late_problems }} 个问题整改超期
-      </FigureLink>
     </td>
     <td class="next">
       <template v-if="row.next">
@@ -128,11 +119,11 @@ small a {
 .marks {
   display: flex;
   gap: 3px;
-  margin: 7px 0;
+  margin: 4px 0;
 }
 .marks i {
-  width: 17px;
-  height: 8px;
+  width: 11px;
+  height: 5px;
   border-radius: 2px;
   background: #e0e6e7;
 }
@@ -142,9 +133,17 @@ small a {
 .marks .present {
   background: var(--brand-deep);
 }
-.warnings > * {
+.tag {
+  display: inline-block;
+}
+.consent {
+  width: 47%;
+}
+.paid {
   white-space: nowrap;
-  display: block;
+}
+.next > a {
+  font-weight: 600;
 }
 .next {
   max-width: 14em;
@@ -168,6 +167,7 @@ small a {
     grid-column: 1 / -1;
     min-width: 0;
     max-width: none;
+    width: auto;
     padding: 0;
     border: 0;
     overflow-wrap: anywhere;
@@ -185,16 +185,13 @@ small a {
   .marks {
     justify-content: end;
   }
-  .marks i {
-    width: 11px;
-  }
+
   td:not(.name) > a {
     display: inline-block;
     margin-right: 10px;
     padding: 6px 0 2px;
   }
   .on-card,
-  .paid small,
   .next small {
     display: inline;
   }

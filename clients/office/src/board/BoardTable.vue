@@ -3,45 +3,55 @@ import { computed } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
 import PageTurner from '../parts/PageTurner.vue'
 import { ESTATE_STAGES, LIFT_STAGES } from '../way/stages'
-import { PAGE_SIZE, type Board } from './board'
+import { PAGE_SIZE, type Board, type BoardItem } from './board'
 import BoardRow from './BoardRow.vue'
 
 // The board's rows under its filters. The slot says what to do where there are none at all.
 const props = defineProps<{ board: Board; of: 'estates' | 'lifts' }>()
+const ticked = defineModel<BoardItem[]>('ticked') // without it, nothing can be ticked
 const route = useRoute()
 const router = useRouter()
 const stages = props.of === 'lifts' ? LIFT_STAGES : ESTATE_STAGES
 const TABS = { estates: '小区', lifts: '电梯' }
 
 const offered = computed((): string[] =>
-  Object.keys(stages.words).filter((stage) => stages.along.includes(stage) || props.board.stages[stage]),
+  Object.keys(stages.words).filter((stage) => props.board.stages[stage] || stage === route.query.stage),
 )
+
+const isTicked = (row: BoardItem): boolean => !!ticked.value?.some((other) => other.estate_id === row.estate_id)
+const isAllTicked = computed((): boolean => props.board.items.every(isTicked))
+
+/** Ticks stay when the page or the filter changes. */
+function tick(rows: BoardItem[], isOn: boolean): void {
+  const others = ticked.value!.filter((other) => !rows.some((row) => row.estate_id === other.estate_id))
+  ticked.value = isOn ? [...others, ...rows] : others
+}
 
 const readChoice = (event: Event): string | undefined => (event.target as HTMLSelectElement).value || undefined
 
-function filterBy(change: { area?: string; stage?: string; page?: number }): void {
-  const { area, stage } = route.query
-  void router.replace({ query: { area, stage, ...change } })
+function filterBy(change: { area?: string; zone?: string; stage?: string; page?: number }): void {
+  const { area, zone, stage } = route.query
+  void router.replace({ query: { area, zone, stage, ...change } })
 }
 </script>
 
 <template>
-  <div v-if="board[of]" class="stages" role="group" aria-label="按阶段筛选">
-    <button :aria-pressed="!route.query.stage" @click="filterBy({ stage: undefined })">
-      全部 <b>{{ board[of] }}</b>
-    </button>
-    <button
-      v-for="stage in offered"
-      :key="stage"
-      :aria-pressed="route.query.stage === stage"
-      @click="filterBy({ stage: route.query.stage === stage ? undefined : stage })"
-    >
-      {{ stages.words[stage] }} <b>{{ board.stages[stage] ?? 0 }}</b>
-    </button>
-  </div>
   <section class="card board">
     <div class="caption">
-      <h2>需要关注的排在前面</h2>
+      <div v-if="board[of]" class="stages" role="group" aria-label="按阶段筛选">
+        <button :aria-pressed="!route.query.stage" @click="filterBy({ stage: undefined })">
+          全部 <b>{{ board.summary?.estates ?? board[of] }}</b>
+        </button>
+        <button
+          v-for="stage in offered"
+          :key="stage"
+          :aria-pressed="route.query.stage === stage"
+          @click="filterBy({ stage: route.query.stage === stage ? undefined : stage })"
+        >
+          {{ stages.words[stage] }} <b>{{ board.stages[stage] ?? 0 }}</b>
+        </button>
+      </div>
+
       <select
         class="in stage-choice"
         aria-label="阶段"
@@ -58,10 +68,20 @@ function filterBy(change: { area?: string; stage?: string; page?: number }): voi
         class="in"
         aria-label="辖区"
         :value="route.query.area ?? ''"
-        @change="filterBy({ area: readChoice($event) })"
+        @change="filterBy({ area: readChoice($event), zone: undefined })"
       >
         <option value="">{{ board.parts[0]!.type === 'street' ? '全部街道' : '全部社区' }}</option>
         <option v-for="part in board.parts" :key="part.code" :value="part.code">{{ part.name }}</option>
+      </select>
+      <select
+        v-if="board.zones || route.query.zone"
+        class="in"
+        aria-label="片区"
+        :value="route.query.zone ?? ''"
+        @change="filterBy({ zone: readChoice($event) })"
+      >
+        <option value="">全部片区</option>
+        <option v-for="zone in board.zones" :key="zone">{{ zone }}</option>
       </select>
       <p class="tabs">
         <RouterLink
@@ -82,11 +102,23 @@ function filterBy(change: { area?: string; stage?: string; page?: number }): voi
     <table v-else class="t">
       <thead>
         <tr>
-          <th>{{ of === 'lifts' ? '单元' : '小区' }}</th>
+          <th v-if="ticked" class="choose">
+            <input
+              type="checkbox"
+              aria-label="全选本页"
+              :checked="isAllTicked"
+              :indeterminate="!isAllTicked && board.items.some(isTicked)"
+              @change="tick(board.items, !isAllTicked)"
+            />
+          </th>
+          <th>{{ of === 'lifts' ? '单元' : '小区' }}（需要关注的在前）</th>
           <th>阶段</th>
-          <th>居民意见</th>
+          <th>
+            居民意见
+            <span class="colours"><i class="agree" />同意 <i class="part" />参与 <i class="quorum" />参与须达到</span>
+          </th>
           <th class="n">出资率</th>
-          <th v-if="of === 'estates'">险情和超期</th>
+
           <th>下一步</th>
         </tr>
       </thead>
@@ -97,7 +129,17 @@ function filterBy(change: { area?: string; stage?: string; page?: number }): voi
           :row="row"
           :stages="stages"
           :names-street="board.area.type === 'county'"
-        />
+          :class="{ ticked: isTicked(row) }"
+        >
+          <td v-if="ticked" class="choose desk-only">
+            <input
+              type="checkbox"
+              :aria-label="'选择' + row.name"
+              :checked="isTicked(row)"
+              @change="tick([row], !isTicked(row))"
+            />
+          </td>
+        </BoardRow>
       </tbody>
     </table>
     <PageTurner
@@ -115,23 +157,21 @@ function filterBy(change: { area?: string; stage?: string; page?: number }): voi
 .stages {
   display: flex;
   flex-wrap: wrap;
-  gap: 4px;
-  margin-bottom: 16px;
+  flex: 1;
+  gap: 2px;
 }
 .stages button {
-  flex: 1;
-  padding: 7px 12px;
+  padding: 4px 11px;
   border: 0;
-  background: #e7ebec;
+  border-radius: 15px;
+  background: none;
   color: var(--ink-2);
-  font-size: 13px;
-  text-align: left;
+
   white-space: nowrap;
 }
 .stages [aria-pressed='true'] {
-  background: var(--brand-soft);
-  box-shadow: inset 0 -2px var(--brand);
-  color: var(--brand-deep);
+  background: var(--brand-deep);
+  color: #fff;
 }
 .caption {
   display: flex;
@@ -139,12 +179,45 @@ function filterBy(change: { area?: string; stage?: string; page?: number }): voi
   gap: 12px;
   margin-bottom: 8px;
 }
-.caption h2 {
-  flex: 1;
+.t tr > .choose:first-child {
+  width: 30px;
+  min-width: 0;
+  padding: 0 8px 0 2px;
+  vertical-align: middle;
+}
+.choose input {
+  display: block;
+  width: 17px;
+  height: 17px;
+  accent-color: var(--brand);
+}
+.ticked {
+  background: #f0f7f6;
+}
+.colours {
+  margin-left: 128px;
+  font-size: 12px;
+}
+.colours i {
+  display: inline-block;
+  width: 12px;
+  height: 9px;
+  margin: 0 4px 0 12px;
+}
+.colours .agree {
+  background: var(--brand);
+}
+.colours .part {
+  background: var(--half);
+}
+.colours .quorum {
+  width: 2px;
+  background: var(--ink);
 }
 .caption select {
   width: auto;
   min-width: 0;
+  max-width: 12em;
   margin: 0;
   padding: 4px;
 }
@@ -164,7 +237,6 @@ function filterBy(change: { area?: string; stage?: string; page?: number }): voi
     flex: 1 0 6em;
   }
   .stages,
-  .caption h2,
   thead {
     display: none;
   }

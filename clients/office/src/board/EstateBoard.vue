@@ -1,23 +1,30 @@
 <script setup lang="ts">
-import { computed } from 'vue'
+import { computed, ref } from 'vue'
 import { useRoute } from 'vue-router'
 import { api, want } from '../api/client'
 import { useQuery } from '../api/query'
+import BatchBar from '../batch/BatchBar.vue'
+import DownloadButton from '../parts/DownloadButton.vue'
 import LoadState from '../parts/LoadState.vue'
 import MenuButton from '../parts/MenuButton.vue'
 import NoEstate from '../registry/NoEstate.vue'
 import PracticeEstate from '../registry/PracticeEstate.vue'
 import RetiredEstates from '../registry/RetiredEstates.vue'
 import { count } from '../words'
-import { may, useBoard } from './board'
+import { may, useBoard, type BoardItem } from './board'
 import BoardHead from './BoardHead.vue'
+import BoardMoney from './BoardMoney.vue'
 import BoardTable from './BoardTable.vue'
+import BoardTiles from './BoardTiles.vue'
 
 // An import leads here with its number of homes, its first estate, and the votes that keep their earlier owners.
 const route = useRoute()
 const { stored, estate: storedEstate, name: storedName, votes } = route.query
 const keepsRegistry = may('registry.read')
 const { data: board, failed, refresh } = useBoard('/api/v1/staff/board')
+const ticked = ref<BoardItem[] | undefined>(may('motions.conduct') ? [] : undefined)
+const showsMoney = ref(false)
+const loadMonthly = () => api.GET('/api/v1/staff/reports/monthly.xlsx', { parseAs: 'blob' })
 const isEmpty = computed((): boolean => board.value?.estates === 0)
 
 const { data: bindings } = useQuery(async () => {
@@ -41,8 +48,13 @@ const { data: firstDay } = useQuery(async () =>
           <RouterLink class="button" to="/data-requests">居民申请更正</RouterLink>
           <RouterLink v-if="storedEstate" class="button" to="/estates/import">导入名册</RouterLink>
           <RouterLink class="button" to="/estates/outline">按楼栋建立小区</RouterLink>
+          <DownloadButton name="本月报表.xlsx" :load="loadMonthly">下载本月报表</DownloadButton>
         </MenuButton>
-        <RouterLink v-if="keepsRegistry && !isEmpty && !storedEstate" class="button go desk-only" to="/estates/import"
+        <RouterLink
+          v-if="keepsRegistry && !isEmpty && !storedEstate"
+          class="button desk-only"
+          :class="{ go: !ticked?.length }"
+          to="/estates/import"
           >导入名册</RouterLink
         >
       </BoardHead>
@@ -55,7 +67,8 @@ const { data: firstDay } = useQuery(async () =>
       <p v-if="votes" class="told stored" role="status">
         正在进行的表决（{{ votes }}）照旧，由名册公布时的产权人参加。
       </p>
-      <BoardTable :board="board" of="estates">
+      <BoardTiles v-if="!isEmpty" :summary="board.summary!" />
+      <BoardTable v-model:ticked="ticked" :board="board" of="estates">
         <p>暂无小区。</p>
         <NoEstate v-if="firstDay" :day="firstDay" />
         <p v-if="keepsRegistry" class="acts">
@@ -65,14 +78,23 @@ const { data: firstDay } = useQuery(async () =>
         <p v-else>街道或社区导入名册以后，小区列在这里。</p>
       </BoardTable>
       <template v-if="keepsRegistry">
+        <details v-if="!isEmpty" class="card money" @toggle="showsMoney = true">
+          <summary>全辖区的完成情况、资金和筹资</summary>
+          <BoardMoney v-if="showsMoney" />
+        </details>
         <RetiredEstates />
         <PracticeEstate :is-offered="!isEmpty" />
       </template>
+      <BatchBar v-if="ticked?.length" :estates="ticked" @clear="ticked = []" @changed="refresh" />
     </template>
   </LoadState>
 </template>
 
 <style scoped>
+.money summary {
+  
+  cursor: pointer;
+}
 .stored {
   margin-bottom: 14px;
 }

@@ -26,8 +26,14 @@ export function useBoard(
     (query) => route.path === ownPath && (asked.value = query),
   )
   return useQuery(() => {
-    const { area, stage, page } = asked.value
-    const query = { area: area as string, stage: stage as never, page: Number(page ?? 1), page_size: PAGE_SIZE }
+    const { area, zone, stage, page } = asked.value
+    const query = {
+      area: area as string,
+      zone: zone as string,
+      stage: stage as never,
+      page: Number(page ?? 1),
+      page_size: PAGE_SIZE,
+    }
     return want(api.GET(path, { params: { query } }))
   })
 }

@@ -4,6 +4,7 @@ import { useAction } from '../api/action'
 import { api, want } from '../api/client'
 import { saveFile } from '../api/files'
 import { useQuery } from '../api/query'
+import CasesCard from '../overview/CasesCard.vue'
 import ActionNote from '../parts/ActionNote.vue'
 import ChoiceBar from '../parts/ChoiceBar.vue'
 import DateField from '../parts/DateField.vue'
@@ -20,6 +21,7 @@ const until = ref(dateOf())
 const query = computed(() => ({ by: by.value, ...(from.value && { from: from.value }), ...(until.value && { until: until.value }) }))
 const figures = useQuery(() => want(api.GET('/api/v1/staff/complaint-statistics', { params: { query: query.value } })))
 const rows = computed(() => [...(figures.data.value?.items ?? []), ...(figures.data.value ? [{ ...figures.data.value.whole, code: 'whole', label: '合计' }] : [])])
+const overview = useQuery(() => want(api.GET('/api/v1/staff/overview')))
 const table = useAction(() => saveFile(api.GET('/api/v1/staff/complaint-statistics.xlsx', { params: { query: query.value }, parseAs: 'blob' }), '投诉统计.xlsx'))
 </script>
 
@@ -43,6 +45,9 @@ const table = useAction(() => saveFile(api.GET('/api/v1/staff/complaint-statisti
       </table>
     </LoadState>
   </section>
+  <LoadState :data="overview.data.value" :failed="overview.failed.value" @again="overview.refresh">
+    <CasesCard :cases="overview.data.value!.cases ?? []" />
+  </LoadState>
   <ProposalFigures :from="from" :until="until" />
 </template>
 

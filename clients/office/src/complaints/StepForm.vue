@@ -77,7 +77,7 @@ const take = useAction(async (more: Act = {}) => {
       <select v-model="form.result" required><option value="resolved">已解决</option><option value="unresolved">未解决</option><option value="unreached">没有联系上</option></select>
     </label>
     <DangerChoice v-if="sorts || words.needs === 'danger'" v-model="form.danger" :none="!sorts ? undefined : props.case.danger ? '不变：' + CODES.danger[props.case.danger] : '不是险情'" />
-    <p v-if="words.effect">{{ words.effect }}</p>
+    <p v-if="words.effect && !(form.direct && props.case.outside_record_id)">{{ words.effect }}</p>
     <p v-if="form.in_own_name">这将记为街道自己的答复。{{ props.case.department.name }}交回的答复，请返回后点“登记部门答复”。</p>
     <label>{{ words.label }}<textarea v-model="form.text" rows="3" required maxlength="2000" autofocus /></label>
     <FileField v-if="words.files" v-model="files" :label="words.files" accept="image/jpeg,image/png" />

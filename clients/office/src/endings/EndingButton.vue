@@ -20,6 +20,9 @@ const props = defineProps<{
   previewsPapers?: boolean // the dry run needs the papers too
   reasonLabel?: string
   reasonOptional?: boolean
+  withoutReason?: boolean
+  keep?: object // as in FormDialog
+  keepFor?: string
   send: (fields: EndingFields, dryRun: boolean) => Promise<Preview>
 }>()
 const emit = defineEmits<{ open: []; done: [] }>()
@@ -73,11 +76,20 @@ async function submit(): Promise<void> {
 
 <template>
   <button type="button" v-bind="$attrs" @click="open">{{ words }}</button>
-  <FormDialog v-if="isOpen" :title="title ?? words" :deed="deed" stays :run="submit" @close="isOpen = false">
+  <FormDialog
+    v-if="isOpen"
+    :title="title ?? words"
+    :deed="deed"
+    stays
+    :keep="keep"
+    :keep-for="keepFor"
+    :run="submit"
+    @close="isOpen = false"
+  >
     <div class="form w" @input="dropPreview">
       <slot />
       <DateField v-if="day" v-model="form.on" :label="day" :max="dateOf()" required />
-      <label class="w">
+      <label v-if="!withoutReason" class="w">
         {{ reasonOptional ? '复核意见（可不填）' : (reasonLabel ?? '理由') }}
         <input v-model="form.reason" :required="!reasonOptional" maxlength="400" />
       </label>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { ref, watch } from 'vue'
+import { computed, ref, watch } from 'vue'
 import { api, want } from '../api/client'
 import { useQuery } from '../api/query'
 import { session } from '../api/session'
@@ -24,6 +24,10 @@ const { data, failed, refresh } = useQuery(async (): Promise<{ items: Ending[]; 
   }
   return want(api.GET('/api/v1/staff/endings', { params: { query } }))
 })
+// An estate's page has a card of its own for outside records.
+const listed = computed(() =>
+  data.value?.items.filter((e) => !props.of || e.kind !== 'outside_record' || e.status === 'declined'),
+)
 watch(endingsVersion, refresh)
 watch(data, (list) => {
   if (!list?.items.length) page.value = 1
@@ -31,12 +35,12 @@ watch(data, (list) => {
 </script>
 
 <template>
-  <section v-if="empty || failed || data?.total" class="card">
+  <section v-if="empty || failed || listed?.length || (data && data.total > PAGE_SIZE)" class="card">
     <h2>{{ open ? '待办' : '变更登记' }}</h2>
     <LoadState :data="data" :failed="failed" @again="refresh">
       <p v-if="!data?.total">{{ empty }}</p>
       <EndingCard
-        v-for="ending in data?.items"
+        v-for="ending in listed"
         :key="ending.id"
         :ending="ending"
         :linked="!of"

@@ -16,7 +16,7 @@ const hasFailed = computed(() => props.state.verdict === 'not_passed' || !!CODES
 function standing(home: HomeState, kind: Signature['kind']) {
   if (home.paper?.kind === kind) return '待复核'
   const signature = home[kind]
-  if (signature?.accept) return fullDay(signature.signed_on) + '已签'
+  if (signature?.accept) return fullDay(signature.signed_on) + (signature.outside ? '已签纸质协议' : '已签')
   const refusal = kind === 'consent' ? signature : home.refused && (signature ?? home.lapsed)
   if (refusal) return fullDay(refusal.signed_on) + '表示不签'
   if (kind === 'consent') return home.occupied ? '未签' : ''

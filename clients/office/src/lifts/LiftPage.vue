@@ -7,12 +7,15 @@ import { asRefusal } from '../api/refusal'
 import DoubtList from '../doubts/DoubtList.vue'
 import EntryWarnings from '../doubts/EntryWarnings.vue'
 import { endingsVersion } from '../endings/endings'
+import OutsideButton from '../outside/OutsideButton.vue'
+import OutsideRecords from '../outside/OutsideRecords.vue'
 import DeedDialog from '../parts/DeedDialog.vue'
 import FileLinks from '../parts/FileLinks.vue'
 import LoadState from '../parts/LoadState.vue'
 import MenuButton from '../parts/MenuButton.vue'
 import PageHead from '../parts/PageHead.vue'
 import StairwellShares from '../parts/StairwellShares.vue'
+import { newLiftOwner } from '../way/errand'
 import { CODES, yuan } from '../words'
 import AgreementNote from './AgreementNote.vue'
 import BuyInDialog from './BuyInDialog.vue'
@@ -55,7 +58,7 @@ const page = useQuery(async () => {
   })
   if (withdrawn.includes(chosen)) variants.unshift({ listed: chosen, plan: whole.plan, state: whole.agreement })
   const votes = whole.vote_statuses as Record<string, string>
-  return { id, way: whole.way, variants, votes, withdrawn: withdrawn.filter((p) => p !== chosen), sheets: whole.waiting_sheets, changes: whole.registry_changes, steps: whole.steps.items, hearings: whole.hearings.items, objections: whole.objections, scans: whole.scans as Scans }
+  return { id, records: whole.outside_records, way: whole.way, variants, votes, withdrawn: withdrawn.filter((p) => p !== chosen), sheets: whole.waiting_sheets, changes: whole.registry_changes, steps: whole.steps.items, hearings: whole.hearings.items, objections: whole.objections, scans: whole.scans as Scans }
 })
 const variants = computed(() => page.data.value?.variants ?? [])
 const first = computed(() => variants.value.find((v) => v.listed.id === page.data.value?.id))
@@ -108,6 +111,7 @@ async function withdraw(reason: string) {
           <RouterLink class="button" :to="'/lifts/new?unit=' + unit">新增方案</RouterLink>
           <template v-if="first.plan.status === 'open'">
             <RouterLink class="button" :to="'/notices/new?lift=' + first.listed.id">起草方案公示</RouterLink>
+            <OutsideButton :owner="newLiftOwner(first.listed.id, unit, first.listed.unit + '电梯')" words="线下登记" @done="page.refresh" />
             <button v-if="outside.length && !first.state.other_in_force" @click="buyingIn = true">住户后加入</button>
           </template>
         </MenuButton>
@@ -120,17 +124,18 @@ async function withdraw(reason: string) {
       </template>
       <VoucherChecks ref="checks" :purpose-id="first.listed.id" data-check="check_vouchers" @checked="voucherChecked" />
       <LiftSettlement ref="settlement" :key="'money' + first.listed.id" :plan-id="first.listed.id" :name="first.listed.unit" @changed="moneyChanged" />
+      <OutsideRecords v-if="page.data.value!.records" class="records" :estate-id="first.plan.estate_id!" :records="page.data.value!.records" @changed="voucherChecked" />
       <LiftObjections :cases="page.data.value!.objections" />
       <div class="variants">
         <section v-for="{ listed, plan, state } in variants" :key="listed.id" class="card" :class="{ chosen: listed.id === first.listed.id }">
-          <h2>{{ listed.title }} <small v-if="plan.status !== 'open'" class="tag none">已撤回</small><small v-else-if="voteOf(listed.id)" class="tag" :class="state.verdict === 'passed' ? 'done' : 'wait'">{{ UNDECIDED[voteOf(listed.id)!] ?? CODES.decision_ended[state.verdict] ?? CODES.outcome[state.verdict] ?? '正在表决' }}</small></h2>
+          <h2>{{ listed.title }} <small v-if="plan.status !== 'open'" class="tag none">已撤回</small><small v-else-if="state.outside_record_id" class="tag none">线下登记，未经本系统计票</small><small v-else-if="voteOf(listed.id)" class="tag" :class="state.verdict === 'passed' ? 'done' : 'wait'">{{ UNDECIDED[voteOf(listed.id)!] ?? CODES.decision_ended[state.verdict] ?? CODES.outcome[state.verdict] ?? '正在表决' }}</small></h2>
           <div v-if="page.data.value!.changes[listed.id]?.length" class="told outdated">
             <p v-for="d in page.data.value!.changes[listed.id]" :key="d.property_id"><b>{{ d.label }}</b>　{{ d.message }}。</p>
             <p>要按现在的名册分摊，请点“修改方案”保存新的一版。</p>
           </div>
           <p v-for="w in plan.warnings" :key="w.message" class="told outdated">{{ plan.revision ? '待复核的修改中，' : '' }}{{ w.message }}。</p>
           <AgreementNote v-if="plan.status === 'open'" :plan="plan" :state="state" @changed="page.refresh" />
-          <StairwellShares :homes="state.homes" :most="most" :plain="!listed.motion_id" />
+          <StairwellShares :homes="state.homes" :most="most" :plain="!listed.motion_id && !state.outside_record_id" />
           <p v-if="plan.status === 'open'" class="deeds">
             <RouterLink v-if="listed.id !== first.listed.id" :to="{ query: { plan: listed.id } }" :aria-label="'办理此方案：' + listed.title">办理此方案</RouterLink>
             <RouterLink v-if="voteOf(listed.id)" :to="'/motions/' + listed.motion_id">查看表决</RouterLink> <button v-if="!voteOf(listed.id) || ['not_passed', 'annulled', 'replaced'].includes(state.verdict)" class="link" @click="voted = listed">关联表决</button>
@@ -155,6 +160,7 @@ async function withdraw(reason: string) {
 </template>
 
 <style scoped>
+.records { margin-bottom: 16px; }
 .variants { display: grid; grid-auto-flow: column; grid-auto-columns: minmax(420px, 1fr); gap: 16px; overflow-x: auto; padding: 2px; }
 .card + .variants { margin-top: 16px; }
 .variants .card { margin: 0; }

@@ -11,7 +11,7 @@ import { PAPERS, type HomeState, type Signature } from './signatures'
 // One paper on which homes signed, refused, or took their signatures back; another person confirms the entry.
 const props = defineProps<{ planId: string; state: Schema['LiftStateBody'] }>()
 const emit = defineEmits<{ close: []; stored: [warnings: string[]] }>()
-const form = reactive({ kind: 'agreement' as Signature['kind'], accept: true, signed_on: dateOf() })
+const form = reactive({ kind: 'agreement' as Signature['kind'], accept: true, signed_on: props.state.outside_record_id ? '' : dateOf() })
 const files = ref<File[]>([])
 
 function isOpen(home: HomeState) {

@@ -2,6 +2,7 @@
 import { computed, ref } from 'vue'
 import type { Schema } from '../api/client'
 import BarLine from '../parts/BarLine.vue'
+import { CODES, yuan } from '../words'
 import ReportHistory from './ReportHistory.vue'
 
 // How far works and payments have come, and whose money it is.
@@ -24,6 +25,14 @@ const tenThousands = (fen: number) => (fen / 1_000_000).toFixed(2) // 万元
     </table>
     <p class="ends"><button @click="showsHistory = true">进度记录</button><slot /></p>
     <ReportHistory v-if="showsHistory" :id="project.id" :may-correct="!!project.allowed?.includes('report')" @changed="$emit('changed')" @close="showsHistory = false" />
+  </section>
+  <section v-if="project.zone" class="card" aria-label="片区">
+    <h2>{{ project.zone }} <small>{{ project.zone_projects }} 个小区</small></h2>
+    <template v-if="project.zone_budget?.total_fen">
+      <p>共用总投资 {{ yuan(project.zone_budget.total_fen) }} 元，没有分到各小区。</p>
+      <p v-for="(fen, source) in project.zone_budget.money_fen" :key="source" class="soft">{{ CODES.invested_source[source] }} {{ yuan(fen) }} 元</p>
+    </template>
+    <p v-else class="soft">没有共用的总投资。</p>
   </section>
   <section v-if="project.total_fen || money.length" class="card">
     <h2>资金 <small>{{ project.total_fen ? `${tenThousands(project.total_fen)} 万元` : '总投资未填写' }}</small></h2>

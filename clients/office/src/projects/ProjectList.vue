@@ -37,7 +37,7 @@ const table = useAction(() => saveFile(api.GET('/api/v1/staff/projects.xlsx', { 
           <thead><tr><th>项目</th><th>阶段</th><th>工程进度</th><td /><th class="n">待整改</th><th class="n">户数</th></tr></thead>
           <tbody>
             <tr v-for="p in projects.data.value.items" :key="p.id">
-              <td><RouterLink :to="'/projects/' + p.id">{{ p.name }}</RouterLink></td><td>{{ CODES.estate_stage[p.stage!] }} <span v-if="p.delays?.length" class="late" :title="p.delays.map((delay) => delay.message).join('；')">超期</span></td>
+              <td><RouterLink :to="'/projects/' + p.id">{{ p.name }}</RouterLink><span v-if="p.zone" class="soft">　{{ p.estate }}{{ p.zone === p.name ? '' : ' · ' + p.zone }}</span></td><td>{{ CODES.estate_stage[p.stage!] }} <span v-if="p.delays?.length" class="late" :title="p.delays.map((delay) => delay.message).join('；')">超期</span></td>
               <td class="gb"><BarLine :whole="10000" :parts="[{ value: p.works_done_bp }]" /></td><td class="n">{{ p.works_done_bp / 100 }}%</td>
               <td class="n" :class="{ late: p.late_problems }">{{ p.open_problems || '' }}</td><td class="n">{{ count(p.households) }}</td>
             </tr>

@@ -32,6 +32,7 @@ import ProjectProblems from './ProjectProblems.vue'
 import ProjectStop from './ProjectStop.vue'
 import ProjectTerms from './ProjectTerms.vue'
 import ProjectWay from './ProjectWay.vue'
+import ProjectZone from './ProjectZone.vue'
 import StartForm from './StartForm.vue'
 import TenderForm from './TenderForm.vue'
 import WorkDays from './WorkDays.vue'
@@ -82,7 +83,7 @@ const handlers = { close, stored }
   <LoadState :data="p" :failed="project.failed.value" thing="这个项目" @again="project.refresh">
     <template v-if="p">
       <PageHead :title="p.name" :estate-id="p.estate_id" :lead="[`${p.batch_year} 年`, `${p.buildings} 栋 ${count(p.households)} 户 ${homeArea(p.area_m2)}`, p.party_name && p.party_name + '代建', p.contractor && p.contractor + '施工'].filter(Boolean).join(' · ')">
-        <template #crumb><RouterLink to="/projects">改造项目</RouterLink> / {{ p.number }}</template>
+        <template #crumb><RouterLink to="/projects">改造项目</RouterLink> / {{ p.number }}{{ p.zone && ' · ' + p.estate }}</template>
         <button v-if="may('report')" @click="asked = 'report'">上传进度</button>
         <button v-if="may('add_paper')" @click="asked = 'paper'">上传材料</button>
         <button v-if="may('pass')" @click="asked = 'pass'">先行通过</button>
@@ -94,6 +95,7 @@ const handlers = { close, stored }
         <MenuButton words="更多">
           <button v-if="may('edit')" @click="asked = 'terms'">修改台账</button>
           <button v-if="may('edit') && !p.works.length && !p.total_fen" @click="asked = 'fill'">按方案填写台账</button>
+          <ProjectZone v-if="may('edit')" :project="p" @changed="project.refresh" />
           <button v-if="may('edit') && p.works.length" @click="asked = 'done'">登记完成量</button>
           <button v-if="may('complete') && p.way?.next?.code !== 'complete_step'" @click="asked = 'complete'">确认完成“{{ openName }}”</button>
           <CorrectButton :id="id" of="projects" :name="p.name" words="更正步骤、查看记录" @corrected="project.refresh" />

@@ -51,6 +51,7 @@ const typed = { form, money, dates, works }
       <label>监理单位<input v-model="form.supervisor" maxlength="100" /></label>
     </template>
     <template v-if="asked !== 'works'">
+      <p v-if="project.zone_budget?.total_fen" class="w told">这里只填本小区单独的投资。片区共用的投资和来源，在“更多”的“片区”里填写。</p>
       <YuanField v-model="form.total_fen" label="总投资" :required="!!asked" />
       <details class="w" :open="!!asked">
         <summary>资金来源，合计要等于总投资</summary>

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { beginErrand, newEstateOwner } from '../way/errand'
+import OutsideButton from '../outside/OutsideButton.vue'
 import AffairCard from './AffairCard.vue'
 import { listRunning, type Page } from './affairs'
 import EstateObstacles from './EstateObstacles.vue'
@@ -27,6 +28,9 @@ function leadBack(): void {
     <div>
       {{ row.message }}
       <EstateObstacles v-if="row.code === 'eligibility' && page.way.verdict !== 'incomplete'" :id="page.estate.id" />
+      <div v-if="row.outside">
+        <OutsideButton class="link" :owner="newEstateOwner(page.estate.id, page.estate.name)" :kind="row.outside" />
+      </div>
     </div>
     <RouterLink v-if="row.waiting" :to="row.link" :aria-label="'查看：' + row.message">查看</RouterLink>
     <RouterLink v-else :to="row.link" :aria-label="'去补：' + row.message" @click="leadBack">去补</RouterLink>

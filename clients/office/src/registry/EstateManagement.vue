@@ -5,6 +5,7 @@ import { uploadFiles } from '../api/files'
 import { useQuery } from '../api/query'
 import NameFields from '../committees/NameFields.vue'
 import { listNames, type NamesByRole } from '../committees/names'
+import OutsideButton from '../outside/OutsideButton.vue'
 import DateField from '../parts/DateField.vue'
 import FileField from '../parts/FileField.vue'
 import FileLinks from '../parts/FileLinks.vue'
@@ -14,10 +15,10 @@ import { loadCompletion } from '../projects/completion'
 import StepDialog from '../projects/StepDialog.vue'
 import { CODES, dateOf, fullDay } from '../words'
 import FormButton from '../parts/FormButton.vue'
-import { onAskedForm } from '../way/errand'
+import { newEstateOwner, onAskedForm } from '../way/errand'
 
 // Who keeps an estate after its renovation, and the bodies of its residents.
-const props = defineProps<{ id: string }>()
+const props = defineProps<{ id: string; name: string }>()
 const params = { path: { id: props.id } }
 const kept = useQuery(() => want(api.GET('/api/v1/staff/estates/{id}/management', { params })))
 const management = computed(() => kept.data.value?.management)
@@ -80,7 +81,7 @@ const typed = { terms, own, hired, body, names }
     </p>
     <h2 v-else>管理主体 <RouterLink :to="`/estates/${id}/committee`">业委会筹建和名单</RouterLink></h2>
     <LoadState v-if="!isEmpty" :data="kept.data.value" :failed="kept.failed.value" @again="kept.refresh">
-      <p v-if="management">{{ MODES[management.mode] }}{{ management.company && '：' + management.company }}，{{ fullDay(management.begins_on) }}起{{ management.ends_on && '，至' + fullDay(management.ends_on) }} <span class="tag none">{{ CODES.record_source[management.source] }}</span> <RouterLink v-if="management.dismissal_id" :to="'/motions/' + management.dismissal_id">已解聘</RouterLink> <span class="soft">{{ management.text }}</span> <FileLinks :paths="kept.data.value!.file_ids.map((file) => `/api/v1/staff/estates/${id}/management/files/${file}`)" /></p>
+      <p v-if="management">{{ MODES[management.mode] }}{{ management.company && '：' + management.company }}，{{ fullDay(management.begins_on) }}起{{ management.ends_on && '，至' + fullDay(management.ends_on) }} <span class="tag none">{{ management.outside_record_id ? '线下登记，未经本系统计票' : CODES.record_source[management.source] }}</span> <RouterLink v-if="management.dismissal_id" :to="'/motions/' + management.dismissal_id">已解聘</RouterLink> <span class="soft">{{ management.text }}</span> <FileLinks :paths="kept.data.value!.file_ids.map((file) => `/api/v1/staff/estates/${id}/management/files/${file}`)" /></p>
       <p v-else class="soft">尚未确定。</p>
       <p v-if="kept.data.value!.task" class="bad">{{ kept.data.value!.task }}。</p>
       <p v-if="chosen" class="soft">业主表决选定：<RouterLink :to="'/motions/' + chosen.vote_id">{{ chosen.company ?? MODES[chosen.mode] }}</RouterLink>（{{ fullDay(chosen.sealed_at) }}封存）</p>
@@ -103,6 +104,7 @@ const typed = { terms, own, hired, body, names }
         <template v-else-if="terms.mode">
           <label>物业公司<input v-model="hired.company" :readonly="!!chosen?.company" required maxlength="100" /></label>
           <YuanField v-model="hired.fee_area_fen" label="物业费，每平方米每月" required />
+          <div v-if="!chosen" class="w soft">选聘物业须先经业主表决。以前表决过的，先登记那次表决：<OutsideButton class="link" :owner="newEstateOwner(id, name)" kind="manager" /></div>
         </template>
         <details class="w">
           <summary>到期日、说明、合同和决议</summary>

@@ -5,6 +5,8 @@ import { api, want, writeCount, type Schema } from '../api/client'
 import { useQuery } from '../api/query'
 import CorrectButton from '../corrections/CorrectButton.vue'
 import EndingList from '../endings/EndingList.vue'
+import OutsideButton from '../outside/OutsideButton.vue'
+import OutsideRecords from '../outside/OutsideRecords.vue'
 import ActionNote from '../parts/ActionNote.vue'
 import DateField from '../parts/DateField.vue'
 import DownloadButton from '../parts/DownloadButton.vue'
@@ -13,7 +15,7 @@ import LoadState from '../parts/LoadState.vue'
 import MenuButton from '../parts/MenuButton.vue'
 import PageHead from '../parts/PageHead.vue'
 import ProjectOpening from '../projects/ProjectOpening.vue'
-import { onAskedForm } from '../way/errand'
+import { newEstateOwner, onAskedForm } from '../way/errand'
 import EstateWay from '../way/EstateWay.vue'
 import WillingnessDialog from '../way/WillingnessDialog.vue'
 import { homeArea, count, fullDay } from '../words'
@@ -92,6 +94,7 @@ const NEW_THINGS = {
           <button @click="openFindings.run">摸底排查</button>
           <button @click="asked = 'ask_willingness'">征询意愿</button>
           <button @click="asked = 'open_project'">立项</button>
+          <OutsideButton :owner="newEstateOwner(id, e.name)" words="线下登记" />
           <FormButton words="修改年份" :title="e.name" :run="storeDates" @open="fillDates">
             <label>建成年份<input v-model.number="form.built_year" type="number" min="1800" max="2100" :required="!!e.built_year" /></label>
             <DateField v-model="form.accepted_on" label="改造验收日期" />
@@ -115,8 +118,9 @@ const NEW_THINGS = {
           <EstateAffairs :page="page" />
           <EstateSatisfaction v-if="page.way.satisfaction" :satisfaction="page.way.satisfaction" />
         </div>
+        <OutsideRecords v-if="page.outside_records" :estate-id="id" :records="page.outside_records" />
         <EstateHistory :page="page" />
-        <EstateManagement v-if="!e.retired_at" :id="id" :key="corrections" />
+        <EstateManagement v-if="!e.retired_at" :id="id" :key="corrections" :name="e.name" />
         <EndingList :of="id" />
       </div>
       <EstateFindings v-if="findings" :estate="findings" @close="findings = undefined" />

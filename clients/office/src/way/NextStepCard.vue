@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import ChecklistRows from '../checklist/ChecklistRows.vue'
+import OutsideButton from '../outside/OutsideButton.vue'
 import LineIcon from '../parts/LineIcon.vue'
 import { CODES, fullDay } from '../words'
 import { beginErrand, type NextStep, type WayOwner } from './errand'
@@ -30,6 +31,13 @@ const terms = computed((): string => {
         <p class="soft">{{ step.detail }}{{ terms }}</p>
       </div>
       <slot />
+      <OutsideButton
+        v-if="step.outside && step.allowed"
+        :owner="owner"
+        :kind="step.outside"
+        :words="step.outside === 'manager' ? '选聘物业已在线下办过' : undefined"
+        @done="$emit('changed')"
+      />
       <RouterLink v-if="step.allowed" class="button go" :to="step.link" @click="beginErrand(owner, step)">
         {{ step.button }}<LineIcon name="arrow-right" />
       </RouterLink>

@@ -5,6 +5,7 @@ import { api, want } from '../api/client'
 import { newDraft, setMatter, wordingOf } from '../motions/draft'
 import FormDialog from '../parts/FormDialog.vue'
 import { CONSENT_RULE } from '../surveys/consent'
+import { attachWishes } from '../surveys/wishes'
 
 // The one place where willingness is asked: by a vote, by a vote with the questionnaire, or by the questionnaire.
 const props = defineProps<{ id: string; name: string }>()
@@ -19,15 +20,10 @@ const form = ref<keyof typeof FORMS>()
 let motionId = '' // so that a second try drafts no second vote
 
 async function draftVoteWithQuestionnaire(): Promise<string> {
-  const { items } = await want(api.GET('/api/v1/staff/survey-templates'))
-  const { title, intro, questions: all } = items.find((template) => template.code === 'household_wishes')!
-  const questions = all.filter((question) => !question.consent) // the vote asks that
   const draft = { ...newDraft(), scope: { type: 'estate' as const, id: props.id } }
   setMatter(draft, 'willingness', props.name)
   motionId ||= (await want(api.POST('/api/v1/staff/motions', { body: { ...draft, text: wordingOf(draft) } }))).id
-  const { scope: audience, opens_at, closes_at } = draft
-  const body = { title, intro, questions, unit: 'household', audience, opens_at, closes_at, motion_id: motionId }
-  await want(api.POST('/api/v1/staff/surveys', { body: body as never }))
+  await attachWishes(motionId, draft)
   return `/motions/${motionId}/draft`
 }
 

@@ -14,6 +14,7 @@ export interface WayOwner {
   id: string
   name: string
   home: string
+  unitId?: string // of a lift
 }
 
 export const newEstateOwner = (id: string, name: string): WayOwner => ({
@@ -28,6 +29,7 @@ export const newLiftOwner = (planId: string, unitId: string, name: string): WayO
   id: planId,
   name,
   home: '/lifts/' + unitId,
+  unitId,
 })
 
 export async function loadNextStep({ of, id }: WayOwner): Promise<NextStep | null> {

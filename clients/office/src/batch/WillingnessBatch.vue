@@ -1,0 +1,67 @@
+<script setup lang="ts">
+import { reactive } from 'vue'
+import { allPages, want } from '../api/client'
+import { useQuery } from '../api/query'
+import { newDraft, setMatter } from '../motions/draft'
+import ActionNote from '../parts/ActionNote.vue'
+import DateField from '../parts/DateField.vue'
+import { ESTATE_NAME, type Estate } from './batch'
+import BatchDialog from './BatchDialog.vue'
+import PrintBatch from './PrintBatch.vue'
+import { asksWillingness, newWillingnessBatch } from './willingness'
+
+defineProps<{ estates: Estate[] }>()
+
+const form = reactive({ draft: newDraft(), modelId: '', hasQuestionnaire: false })
+setMatter(form.draft, 'willingness', ESTATE_NAME)
+const batch = newWillingnessBatch(form)
+
+const { data: models, failed } = useQuery(async () => {
+  const lists = (['draft', 'scheduled', 'open'] as const).map((status) =>
+    want(allPages.GET('/api/v1/staff/motions', { params: { query: { status } } })),
+  )
+  return (await Promise.all(lists)).flatMap(({ items }) => items).filter(asksWillingness)
+})
+</script>
+
+<template>
+  <BatchDialog
+    title="发起意愿征询"
+    deed="发布"
+    hint="各小区分别计票。发布后名册固定，居民马上看得到。"
+    :estates="estates"
+    :batch="batch"
+    :keep="form"
+  >
+    <label v-if="models?.length" class="w">
+      内容
+      <select v-model="form.modelId">
+        <option value="">在这里填写</option>
+        <option v-for="m in models" :key="m.id" :value="m.id">照“{{ m.title }}”</option>
+      </select>
+    </label>
+    <ActionNote class="w" :refused="failed" />
+    <p v-if="form.modelId" class="w soft">
+      沿用它的文字、日期、比例和附件，不含所附问卷。小区名称、召集人和票箱换成各小区自己的。
+    </p>
+    <template v-else>
+      <label class="w">标题<input v-model="form.draft.title" required maxlength="100" /></label>
+      <label class="w">问居民的话<input v-model="form.draft.question" required maxlength="100" /></label>
+      <label class="w">说明（选填）<textarea v-model="form.draft.summary" rows="1" maxlength="300" /></label>
+      <DateField v-model="form.draft.opens_at" label="开始" time required />
+      <DateField v-model="form.draft.closes_at" label="截止" time required :min="form.draft.opens_at" />
+      <p class="w soft">
+        {{
+          ESTATE_NAME
+        }}会换成各小区的名称，由所在社区召集。三分之二以上的户参与、其中三分之二以上同意为通过。要用别的比例或加附件，先在一个小区起草，再到这里照它发起。
+      </p>
+    </template>
+    <div class="w ticks">
+      <label><input v-model="form.hasQuestionnaire" type="checkbox" /> 附入户调查问卷</label>
+    </div>
+    <template #after="{ done }">
+      <PrintBatch paper="notices" :estates="done" />
+      <PrintBatch paper="ballots" :estates="done" />
+    </template>
+  </BatchDialog>
+</template>

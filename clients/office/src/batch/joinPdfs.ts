@@ -1,0 +1,17 @@
+import { ParseSpeeds, PDFDocument } from '@cantoo/pdf-lib'
+
+/** Puts the pages of some PDF files into one, unchanged. The library is large, so import this file on demand. */
+export async function joinPdfs(files: Blob[], title: string): Promise<Blob> {
+  const joined = await PDFDocument.create({ updateMetadata: false })
+  joined.setTitle(title)
+  for (const file of files) {
+    const part = await PDFDocument.load(await file.arrayBuffer(), {
+      parseSpeed: ParseSpeeds.Fastest,
+      throwOnInvalidObject: true,
+    })
+    for (const page of await joined.copyPages(part, part.getPageIndices())) joined.addPage(page)
+  }
+  // The library would pause by timers, which a tab in the background gets only once a second.
+  const bytes = await joined.save({ useObjectStreams: false, objectsPerTick: Infinity })
+  return new Blob([bytes as BlobPart], { type: 'application/pdf' })
+}

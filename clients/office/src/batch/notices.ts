@@ -1,0 +1,88 @@
+import { api, type Schema } from '../api/client'
+import { proposeDays, type NoticeDraft } from '../notices/kinds'
+import { resultNotice } from '../notices/resultNotice'
+import { fullDay } from '../words'
+import {
+  byId,
+  fillName,
+  joinTitles,
+  listLatestResults,
+  retry,
+  send,
+  type Batch,
+  type EstatePage,
+  type Plan,
+} from './batch'
+
+type Listed = EstatePage['notices'][number]
+
+export const isPosted = ({ status }: Listed): boolean => status !== 'draft' && status !== 'withdrawn'
+
+async function publish(draftId: string | undefined, write: () => Promise<NoticeDraft>): Promise<void> {
+  const create = async (body: NoticeDraft) => (await send(() => api.POST('/api/v1/staff/notices', { body }))).id
+  const id = draftId ?? (await create(await write()))
+  await send(() => api.POST('/api/v1/staff/notices/{id}/publish', { ...byId(id), body: {} }))
+}
+
+/** Finds the estate's newest notice that says the same, drafted or published. */
+async function findTwin(page: EstatePage, draft: NoticeDraft): Promise<Listed | undefined> {
+  const timeOf = (instant?: string): number => (instant ? Date.parse(instant) : 0)
+  for (const listed of page.notices.filter((n) => n.title === draft.title && n.status !== 'withdrawn')) {
+    const n = await send(() => api.GET('/api/v1/staff/notices/{id}', byId(listed.id)))
+    const hasSamePeriod = timeOf(n.from) === timeOf(draft.from) && timeOf(n.until) === timeOf(draft.until)
+    if (n.body === draft.body && n.kind === draft.kind && n.audience.id === page.estate.id && hasSamePeriod)
+      return listed
+  }
+  return undefined
+}
+
+/** Publishes a notice of its own in each estate. */
+export function newNoticeBatch(readForm: () => Omit<NoticeDraft, 'audience'>): Batch {
+  async function plan(page: EstatePage): Promise<Plan> {
+    const form = readForm()
+    const text = { title: fillName(form.title, page).trim(), body: fillName(form.body, page).trim() }
+    const draft: NoticeDraft = { ...form, ...text, audience: { type: 'estate', id: page.estate.id } }
+    const twin = await findTwin(page, draft)
+    const isRepeated = !!twin && isPosted(twin)
+    const found = await send(() => api.POST('/api/v1/staff/notice-checks', { body: text }))
+    const warnings = found.warnings.map(({ message }) => message)
+    if (isRepeated) warnings.unshift(`${fullDay(twin.published_at!)}已经发布过同样的通知`)
+    const { bound } = page.residents
+    if (!bound) warnings.push('还没有住户绑定手机，请打印张贴')
+    const run = () => publish(isRepeated ? undefined : twin?.id, async () => draft)
+    return { note: `“${text.title}”，${bound} 户能在手机上看到`, warnings, isDoubtful: isRepeated, run }
+  }
+  return { plan }
+}
+
+/** Posts each estate's latest result, in the words that its own page proposes. */
+export function newResultsBatch(): Batch {
+  let terms: Schema['NoticesTerm'][] | undefined
+
+  async function plan(page: EstatePage): Promise<Plan> {
+    const sealed = listLatestResults(page)
+    const unposted = sealed.filter((m) => !page.notices.some((n) => n.result_of === m.id && isPosted(n)))
+    if (!unposted.length) return { note: sealed.length ? '结果已经公示' : '没有已封存的表决' }
+    terms ??= (await send(() => api.GET('/api/v1/staff/publicity-terms'))).items
+    const publicity_days = proposeDays(terms, 'result')
+    const draftOf = (id: string) => page.notices.find((n) => n.result_of === id && n.status === 'draft')
+    const caveats = unposted.flatMap((m) => m.caveat_text || [])
+    const drafts = unposted.flatMap((m) => draftOf(m.id) ?? [])
+    const warnings = drafts.length ? [...caveats, `已有草稿${joinTitles(drafts)}，按草稿发布`] : caveats
+
+    async function run(): Promise<void> {
+      for (const { id } of unposted) {
+        const write = async () => ({ ...(await retry(() => resultNotice(id))), publicity_days }) as NoticeDraft
+        await publish(draftOf(id)?.id, write)
+      }
+    }
+    const sealedOn = fullDay(unposted[0]!.sealed_at!)
+    return {
+      note: `${joinTitles(unposted)}，${sealedOn}封存，公示 ${publicity_days} 天`,
+      warnings,
+      isDoubtful: caveats.length > 0,
+      run,
+    }
+  }
+  return { plan }
+}

@@ -1,0 +1,96 @@
+import { api } from '../api/client'
+import { saveBlob } from '../api/files'
+import { downloadPapers } from '../papers/printPapers'
+import { dateOf } from '../words'
+import {
+  byId,
+  joinTitles,
+  listLatestResults,
+  listVotes,
+  retry,
+  send,
+  type Batch,
+  type EstatePage,
+  type Plan,
+} from './batch'
+import { isPosted } from './notices'
+
+interface Paper {
+  words: string
+  none: string
+  find: (page: EstatePage) => { id: string; title: string; caveat_text?: string }[]
+  load: (id: string) => Promise<Blob>
+  check?: (id: string) => Promise<{ papers: number; warnings: { message: string }[] }>
+}
+
+const listRunning = (page: EstatePage) =>
+  listVotes(page).filter(({ status }) => status === 'scheduled' || status === 'open')
+
+export const PAPERS: Record<'notices' | 'ballots' | 'results' | 'posters', Paper> = {
+  notices: {
+    words: '表决公告',
+    none: '没有已发布、未截止的表决',
+    find: listRunning,
+    load: (id) => send(() => api.GET('/api/v1/staff/motions/{id}/notice.pdf', { ...byId(id), parseAs: 'blob' })),
+  },
+  ballots: {
+    words: '表决票',
+    none: '没有已发布、未截止的表决',
+    find: listRunning,
+    load: (id) => retry(() => downloadPapers(id, {}, () => undefined)),
+    check: (id) => send(() => api.GET('/api/v1/staff/motions/{id}/print-check', byId(id))),
+  },
+  results: {
+    words: '表决结果',
+    none: '没有已封存的表决',
+    find: listLatestResults,
+    load: (id) =>
+      send(() =>
+        api.GET('/api/v1/staff/motions/{id}/result.pdf', {
+          params: { path: { id }, query: { part: 'wall' } },
+          parseAs: 'blob',
+        }),
+      ),
+  },
+  posters: {
+    words: '最新通知',
+    none: '没有已发布的通知',
+    find: ({ notices }) =>
+      notices
+        .filter(isPosted)
+        .sort((a, b) => Date.parse(b.published_at!) - Date.parse(a.published_at!))
+        .slice(0, 1),
+    load: (id) => send(() => api.GET('/api/v1/staff/notices/{id}/poster.pdf', { ...byId(id), parseAs: 'blob' })),
+  },
+}
+
+/** Downloads each estate's own paper, and saves them as one file in the order of the list. */
+export function newPrintBatch(paper: Paper): Batch {
+  const files = new Map<string, Blob[]>()
+
+  async function plan(page: EstatePage): Promise<Plan> {
+    const found = paper.find(page)
+    if (!found.length) return { note: paper.none }
+    files.set(page.estate.id, [])
+    const checks = paper.check ? await Promise.all(found.map(({ id }) => paper.check!(id))) : []
+    const papers = checks.reduce((sum, check) => sum + check.papers, 0)
+    const warnings = checks.flatMap((check) => check.warnings.map(({ message }) => message))
+
+    async function run(): Promise<void> {
+      const own: Blob[] = []
+      for (const { id } of found) own.push(await paper.load(id))
+      files.set(page.estate.id, own)
+    }
+    const note = joinTitles(found) + (papers ? `，${papers} 张` : '')
+    return { note, warnings: [...warnings, ...found.flatMap((one) => one.caveat_text || [])], run }
+  }
+
+  async function finish(): Promise<void> {
+    const { joinPdfs } = await import('./joinPdfs')
+    const ready = [...files.values()].filter((own) => own.length)
+    const name = `${ready.length}个小区的${paper.words}${dateOf()}`
+    saveBlob(await joinPdfs(ready.flat(), name), name + '.pdf')
+  }
+
+  return { plan, finish }
+}

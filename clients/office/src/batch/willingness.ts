@@ -1,0 +1,87 @@
+import { api } from '../api/client'
+import { asRefusal, Refusal } from '../api/refusal'
+import { wordingOf, type Draft } from '../motions/draft'
+import { attachWishes } from '../surveys/wishes'
+import { fullDay } from '../words'
+import { byId, fillName, retry, send, type Batch, type EstatePage, type Motion, type Plan } from './batch'
+
+export interface WillingnessForm {
+  draft: Draft
+  modelId: string // a vote to copy in place of the draft; empty for none
+  hasQuestionnaire: boolean
+}
+
+export const asksWillingness = (m: Motion): boolean =>
+  m.kind === 'willingness' && m.scope.type === 'estate' && !m.other_matter && !m.sealed_at && m.status !== 'cancelled'
+
+/** Reading a draft also notes its version, which publishing then expects. */
+const readDraft = (id: string): Promise<Motion> => send(() => api.GET('/api/v1/staff/motions/{id}', byId(id)))
+
+function listDoubts({ way }: EstatePage): string[] {
+  const said = way.willingness_agreement
+  if (said?.outcome === 'passed') return [`${said.headline}，一般不用再征询`]
+  if (way.stage === 'not_eligible') return ['这个小区不符合改造条件']
+  return ['works', 'acceptance', 'evaluation', 'done'].includes(way.stage) ? ['这个小区的改造已经开工或完成'] : []
+}
+
+/** Drafts a willingness vote in each estate, so that the server can check it, and then publishes it. */
+export function newWillingnessBatch(form: WillingnessForm): Batch {
+  const ownDrafts = new Set<string>()
+  const withQuestionnaire = new Set<string>()
+
+  async function createDraft(page: EstatePage): Promise<Motion> {
+    if (form.modelId) {
+      const body = { estate_ids: [page.estate.id] }
+      const { items } = await send(() => api.POST('/api/v1/staff/motions/{id}/copies', { ...byId(form.modelId), body }))
+      return readDraft(items[0]!.motion_id)
+    }
+    const { title, question = '', summary = '' } = form.draft
+    const words = { title: fillName(title, page), question: fillName(question, page), summary: fillName(summary, page) }
+    const body: Draft = {
+      ...form.draft,
+      ...words,
+      text: wordingOf(words),
+      scope: { type: 'estate', id: page.estate.id },
+    }
+    return send(() => api.POST('/api/v1/staff/motions', { body }))
+  }
+
+  async function publish(m: Motion): Promise<void> {
+    if (form.hasQuestionnaire && ownDrafts.has(m.id) && !withQuestionnaire.has(m.id)) {
+      await retry(() => attachWishes(m.id, { ...m, scope: { type: 'estate', id: m.scope.id } }))
+      withQuestionnaire.add(m.id)
+await readDraft(m.id)
+    }
+    await send(() => api.POST('/api/v1/staff/motions/{id}/publish', byId(m.id)))
+    ownDrafts.delete(m.id)
+  }
+
+  async function plan(page: EstatePage): Promise<Plan> {
+    const earlier = page.motions.find(asksWillingness) // running ones come first
+    if (earlier && earlier.status !== 'draft') return { note: `“${earlier.title}”已经发布，不重复发起` }
+    const m = await (earlier ? readDraft(earlier.id) : createDraft(page))
+    if (!earlier) ownDrafts.add(m.id)
+    const found = await send(() => api.GET('/api/v1/staff/motions/{id}/preflight', byId(m.id)))
+    if (found.missing.length) throw new Refusal(409, '', found.missing.map(({ message }) => message).join('；'))
+
+    const doubts = listDoubts(page)
+    const warnings = [...doubts, ...found.warnings.map(({ message }) => message)]
+    if (!ownDrafts.has(m.id) && m.id !== form.modelId)
+      warnings.unshift(`已有草稿“${m.title}”，按那份草稿的内容和日期发布`)
+    const note = `${found.roll.heads} 户，${fullDay(m.closes_at)}截止，票箱在${m.ballot_box}`
+    return { note, warnings, isDoubtful: doubts.length > 0, run: () => publish(m) }
+  }
+
+  async function cleanUp(): Promise<void> {
+    for (const id of ownDrafts) {
+      try {
+        await send(() => api.DELETE('/api/v1/staff/motions/{id}', byId(id)))
+      } catch (error) {
+        if (![404, 409].includes(asRefusal(error).status)) throw error // else it was deleted or published meanwhile
+      }
+      ownDrafts.delete(id)
+    }
+  }
+
+  return { plan, cleanUp }
+}
