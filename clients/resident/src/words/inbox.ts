@@ -13,7 +13,7 @@ export interface Row {
 
 const pages: Record<string, string> = {
   motion: 'motion/detail', notice: 'notice/detail', survey: 'survey/fill', complaint: 'report/case', lift_plan: 'lift/share', pledge: 'lift/pay',
-  collection: 'renewal/collection', doubt: 'doubts/entered', property: 'me/index',
+  collection: 'renewal/collection', doubt: 'doubts/entered', property: 'me/index', outside_record: 'renewal/record',
   estate: 'me/index', works: 'renewal/index', work_day: 'home/index', unit: 'lift/wish', binding: 'me/index', grant: inWechatBrowser ? 'home/index' : 'help/ask',
 }
 const pagesOfKind: Record<string, string> = { lift_sign: 'lift/sign', lift_consent: 'lift/consent', payer_changed: 'me/money', ballot_conflict: 'motion/conflict', roll_check: 'me/roll', roll_report: 'me/roll', evidence_request: 'motion/evidence' }

@@ -46,6 +46,12 @@ export function whyNoSignature(mine: Share): string {
   return mine.paper_only ? '单位的房子，请把盖章的协议交给社区' : ''
 }
 
+/** sayOwnPaper says that the home signed an agreement which is older than our text; else it is empty. */
+export function sayOwnPaper({ agreement }: Share): string {
+  if (!agreement?.outside || !agreement.accept) return ''
+  return `社区登记：您家${dated(agreement.signed_on)}签过纸质协议。内容以那份纸为准，手机上没有。`
+}
+
 export const maySign = (mine: Share): boolean => !whyNoSignature(mine)
 
 /** isVoteOver is true once the vote has a result. From then on nobody is asked whether they are willing. */

@@ -14,7 +14,7 @@ import { onPageLoad } from '../../platform/params'
 import { usePledges, useShare } from '../../use/lift'
 import { yuan } from '../../words/amounts'
 import { restsOn, sayPledgeInDoubt } from '../../words/entries'
-import { isVoteOver, whyNothingToPay } from '../../words/liftsteps'
+import { isVoteOver, whyNothingToPay, sayOwnPaper } from '../../words/liftsteps'
 import { factsOfPayment, hasCertificate, headOfPledge, isEnded, isPassedOn, paid, pledgeFor, sayClaim, sayWhosePledge, sayWhyNotAsked, settlementOf } from '../../words/pledge'
 import { sayStale } from '../../words/stale'
 
@@ -91,7 +91,8 @@ async function open() {
         line="答应了多少，到账了多少"
         @open="go('text/paper', { pledge: pledge.id })"
       />
-      <ListRow v-if="signed" head="看协议全文" @open="go('text/paper', { plan })" />
+      <ListRow v-if="mine && sayOwnPaper(mine)" head="您家签的是纸质协议" :line="sayOwnPaper(mine)" still />
+      <ListRow v-else-if="signed" head="看协议全文" @open="go('text/paper', { plan })" />
       <ListRow v-if="mine" head="电梯办到哪一步了" @open="go('lift/steps', params)" />
       <ListRow v-if="signed && isOwner && !mine?.agreement_formed" head="收回签字" line="大家签齐以前可以收回" @open="go('lift/unsign', params)" />
       <ListRow v-if="isOwner && mine?.agreement?.channel === 'paper'" head="纸上的字不是我签的" @open="go('doubts/entered')" />

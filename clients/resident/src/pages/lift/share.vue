@@ -13,7 +13,7 @@ import { useLift, usePledges } from '../../use/lift'
 import { yuan } from '../../words/amounts'
 import { sayPledgeInDoubt } from '../../words/entries'
 import { linesOf } from '../../words/lift'
-import { isVoteOver, maySign, priceOf, sayStanding, whyNothingToPay } from '../../words/liftsteps'
+import { isVoteOver, maySign, priceOf, sayOwnPaper, sayStanding, whyNothingToPay } from '../../words/liftsteps'
 import { phrases } from '../../words/plain'
 import { headOfPledge, isEnded, pledgeFor } from '../../words/pledge'
 
@@ -40,6 +40,7 @@ const next = computed(() => {
   <Screen v-if="plan && mine" title="加装电梯" :who="mine.label" :aloud="[head, sayStanding(mine), ...listSiteFacts(plan.works), ...lines.map((l) => l.name + yuan(l.fen)), next.say]">
     <view class="ask">{{ phrases(head) }}</view>
     <view v-if="sayStanding(mine)" class="lead">{{ sayStanding(mine) }}</view>
+    <view v-if="sayOwnPaper(mine)" class="lead plain">{{ sayOwnPaper(mine) }}</view>
     <DeniedList :denied="mine.denied" />
     <button v-if="mine.agreement?.channel === 'paper' && mine.relation === 'owner'" class="more" @click="go('doubts/entered')">纸上的字不是我签的 ›</button>
     <LiftSite :plan-id="id" :site="plan.works" :drawings="plan.drawing_ids" />

@@ -16,7 +16,7 @@ import { useAgreement } from '../../use/agreement'
 import { useWrite } from '../../use/write'
 import { yuan } from '../../words/amounts'
 import { homesIn } from '../../words/lift'
-import { priceOf, sayStanding, whyNoSignature } from '../../words/liftsteps'
+import { priceOf, sayStanding, sayOwnPaper, whyNoSignature } from '../../words/liftsteps'
 
 const { id, params, plan, mine, unread, readVersion, failed, refresh } = useAgreement()
 const signs = ref<boolean>()
@@ -49,11 +49,11 @@ function handIn() {
 </script>
 <template>
   <NotHandedIn v-if="held" title="签字" :who="mine?.label ?? ' '" :words="held.words" :no-network="noNetwork" @again="again" />
-  <MessageScreen v-else-if="mine && obstacle" title="签字" :who="mine.label" :head="obstacle">
+  <MessageScreen v-else-if="mine && obstacle" title="签字" :who="mine.label" :head="obstacle" :line="sayOwnPaper(mine)">
     <DeniedList :denied="mine.denied" />
     <button v-if="mine.agreement?.accept && !mine.agreement_formed && mine.relation === 'owner'" class="more" @click="go('lift/unsign', params)">收回签字 ›</button>
     <button v-if="mine.agreement?.channel === 'paper' && mine.relation === 'owner'" class="more" @click="go('doubts/entered')">纸上的字不是我签的 ›</button>
-    <button class="more" @click="go('text/paper', { plan: id })">看协议全文 ›</button>
+    <button v-if="!mine.agreement?.outside" class="more" @click="go('text/paper', { plan: id })">看协议全文 ›</button>
   </MessageScreen>
   <MessageScreen v-else-if="mine?.refused && !reconsiders" title="签字" :who="mine.label" head="记下了，您家不签" line="这一版协议，手机上不再催您。社区看得到，可能会找您商量。">
     <view class="paper list">

@@ -9,6 +9,7 @@ import LiftStage from '../../parts/LiftStage.vue'
 import ListRow from '../../parts/ListRow.vue'
 import Opening from '../../parts/Opening.vue'
 import OwnSum from '../../parts/OwnSum.vue'
+import OutsideRows from '../../parts/OutsideRows.vue'
 import Screen from '../../parts/Screen.vue'
 import { go, replaceBy } from '../../platform/navigate'
 import { onPageLoad } from '../../platform/params'
@@ -142,6 +143,7 @@ onPageLoad((page) => {
       />
       <CallRow v-if="mine.telephone" name="想问一问，找社区" :number="mine.telephone" />
     </view>
+    <OutsideRows v-if="mine.outside_records" :records="mine.outside_records" />
   </Screen>
   <Opening v-else title="加装电梯" :failed="failed ?? pledges.failed.value" @again="open" />
 </template>

@@ -8,6 +8,7 @@ import CallRow from '../../parts/CallRow.vue'
 import FileGallery from '../../parts/FileGallery.vue'
 import ListRow from '../../parts/ListRow.vue'
 import Opening from '../../parts/Opening.vue'
+import OutsideRows from '../../parts/OutsideRows.vue'
 import Screen from '../../parts/Screen.vue'
 import { dial } from '../../platform/media'
 import { go, goBack } from '../../platform/navigate'
@@ -118,6 +119,7 @@ onShow(open)
       </view>
       <button v-if="data.reports.length > reports.length" class="more" @click="allReports = true">以前的进度 ›</button>
     </view>
+    <OutsideRows v-if="data.outside_records" :records="data.outside_records" />
     <template v-if="home.telephone || project?.contractor_telephone">
       <view class="part">有事找谁</view>
       <view class="paper list first">
