@@ -575,6 +575,7 @@ schemas:
     about_community: 这是对社区的意见，社区不能答复
     lift_plan_id: 业主对这个电梯方案有意见；按邻里纠纷办理，并附上姓名和房号
     property_id: 对电梯方案有意见的是本人的哪一套房屋
+    outside_record_id: 业主对这项线下登记有异议；同样附上姓名和房号
   DangerQuestion:
     text: 问题
     hint: 回答前的安全提示
@@ -585,6 +586,7 @@ schemas:
   FiledBody:
     about_community: 这是对社区的意见
     lift_plan_id: 业主有意见的电梯方案
+    outside_record_id: 业主有异议的线下登记
     own_case_id: 我的哪一件诉求并入了这一件
     danger_question: 显示应急电话之后，再问反映人的问题
     suspected_danger: 疑似险情：文字提到险情，但本人答复没有危险

@@ -168,7 +168,7 @@ tasks:
         summary: 列出街道（说不出小区时选择）
       - id: post-complaints
         summary: 提交诉求
-        errors: [owners_only]
+        errors: [owners_only, objected_before, record_withdrawn]
       - id: get-complaints
         summary: 列出我的诉求
       - id: get-complaints-id
@@ -288,6 +288,8 @@ tasks:
         summary: 下载施工照片
       - id: get-estates-id-management
         summary: 查看业委会和物业管理方
+      - id: get-outside-records-id
+        summary: 查看线下登记
   - name: 委托投票
     description: 请他人代投
     operations:

@@ -34,7 +34,7 @@ func TestTheDescriptionIsAsPublished(t *testing.T) {
 	}
 	want, err := os.ReadFile(golden)
 	apitest.Check(t, err)
-	if len(want) > 1_500_000 {
+	if len(want) > 1_550_000 {
 		t.Errorf("docs/openapi.json has %d bytes", len(want))
 	}
 	if !bytes.Equal(got, want) {
@@ -61,7 +61,7 @@ func TestTheDescriptionIsSound(t *testing.T) {
 	t.Parallel()
 	h := apitest.SQLite(t)
 	served := h.Get("", "/openapi.json").Want(http.StatusOK)
-	if len(served.Raw) > 1350*len(h.API.Routes()) { // bytes a route; shared schemas are not repeated
+	if len(served.Raw) > 1400*len(h.API.Routes()) { // bytes a route; shared schemas are not repeated
 		t.Errorf("the description has %d bytes", len(served.Raw))
 	}
 	loader := openapi3.NewLoader()

@@ -31,6 +31,8 @@ const SLOW = {
   'install/lift-both-sides': 140,
   'install/estate-both-sides': 140,
   'county/cases': 90,
+  'street/many-estates': 70,
+  'street/begun-on-paper': 70,
   'office/counting': 75,
   'phone/send-first': 60,
   'office/assembly': 45,

@@ -22,6 +22,7 @@ type Weekly struct {
 // WeeklyTable has cells as a ReportPart has them.
 type WeeklyTable struct {
 	Title, Sheet string
+	Mark         string // stands above the table on every page; may be empty
 	Heads        []WeeklyHead
 	Rows         [][]any
 	Totals       []any
@@ -138,7 +139,8 @@ func (p weeklyPage) drawCaption() {
 	length := p.newMeasure(1, 0, 0).textLength(title)
 	size := min(20, wideWidth/length)
 	p.drawLine((pageHeight-length*size)/2, wideMargin, 28, title, textStyle{size: size})
-	p.drawSpread(wideMargin+34, "填报单位（盖章）："+p.printableText(p.from.Unit), "截至"+quantity.InstantWords(p.from.At))
+	p.drawSpread(wideMargin+34, "填报单位（盖章）："+p.printableText(p.from.Unit), p.table.Mark,
+		"截至"+quantity.InstantWords(p.from.At))
 	p.y = wideMargin + 52
 }
 
@@ -242,7 +244,7 @@ func WeeklyBook(w io.Writer, weekly Weekly, details Report) error {
 		for i, h := range table.Heads {
 			fields[i] = field{h.Name, 2*h.Width + 3}
 		}
-		caption := table.Title + "（截至" + quantity.InstantWords(weekly.From.At) + "）"
+		caption := table.Title + "（截至" + quantity.InstantWords(weekly.From.At) + "）" + table.Mark
 		t := b.newGroupedSheet(table.Sheet, slices.Repeat([]string{SafeText(caption)}, len(fields)), fields...)
 		for _, row := range table.Rows {
 			t.addFigures(row)

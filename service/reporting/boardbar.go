@@ -18,8 +18,8 @@ type ConsentBar struct {
 	Label         string               `json:"label" example:"业主表决" doc:"the source, or the building of a part"`
 	Source        project.Source       `json:"source,omitempty" enum:"@consent_source"`
 	TargetID      string               `json:"target_id,omitempty" doc:"the vote, survey or outside record"`
-	Outcome       project.Outcome      `json:"outcome"`
-	State         string               `json:"state" example:"投票中"`
+	Outcome       project.Outcome      `json:"outcome,omitempty" enum:"@consent_outcome"`
+	State         string               `json:"state_words" example:"投票中"`
 	Lacks         string               `json:"lacks,omitempty" example:"还差 7 户" doc:"for the quorum of a running vote"`
 	Detail        string               `json:"detail,omitempty"`
 	Roll          int64                `json:"roll,omitempty"`
@@ -34,8 +34,8 @@ var sourceLabels = map[project.Source]string{project.FromVote: "业主表决", p
 	project.FromSurvey: "问卷", project.FromOutside: "线下登记"}
 
 func newBar(label string, r project.Result) *ConsentBar {
-	bar := &ConsentBar{Label: label, TargetID: r.ID, Outcome: r.Outcome, State: cmp.Or(r.Outcome.Words(), "未表决"),
-		Roll: r.Roll}
+	bar := &ConsentBar{Label: label, TargetID: r.ID, Outcome: r.Outcome, Roll: r.Roll,
+		State: cmp.Or(project.OutcomeWords[r.Outcome], "未表决")}
 	if (project.Consent{Result: r}).HasCount() {
 		bar.Participating = &r.Participating
 		bar.Agree = &r.Agree

@@ -31,11 +31,7 @@ func (s *Service) WriteBoard(ctx context.Context, caller model.Caller, f BoardFi
 	if err != nil {
 		return err
 	}
-	from, err := s.newProvenance(ctx, caller)
-	if err != nil {
-		return err
-	}
-	err = s.recordExport(ctx, caller, model.ExportReports, "board_"+string(form), f.Area.Code, f.Area.Code)
+	from, err := s.recordReport(ctx, caller, "board", f.Area.Code, f.Area.Code, form)
 	if err != nil {
 		return err
 	}

@@ -70,7 +70,7 @@ var caseColumns = []weeklyColumn{
 
 var stepColumns = []weeklyColumn{
 	newStepColumn("待办事项", 8, func(s *BoardStep) any { return s.Title }),
-	newStepColumn("办理单位", 3, func(s *BoardStep) any { return s.nameOffice() }),
+	newStepColumn("办理单位", 8, func(s *BoardStep) any { return s.nameOffice() }),
 	newStepColumn("截止日期", 7.8, func(s *BoardStep) any {
 		if s.DueOn == "" {
 			return ""
@@ -133,6 +133,9 @@ func (s *Service) newWeeklyTable(title string, board *Board, changes *week) docu
 	}
 	table.Totals[0] = "合计"
 	table.Totals[2] = fmt.Sprintf("%d个%s", len(rows), unit)
+	if slices.ContainsFunc(rows, func(r *BoardRow) bool { return r.shown.Source == project.FromOutside }) {
+		table.Mark = "注：" + way.OutsideMark
+	}
 	table.Notes = listWeeklyNotes(rows, unit, changes)
 	return table
 }
@@ -155,9 +158,6 @@ func listWeeklyNotes(rows []*BoardRow, unit string, changes *week) []document.We
 	add("其他超期", (*BoardRow).listDelays)
 	add("近七天变化", changes.listChanges)
 	text := "序号不是名次。居民意见各取一次表决或问卷，分别计票，不合计；应参与户数是那一次的名册，可能与户数不同。投票中只列参与户数。"
-	if slices.ContainsFunc(rows, func(r *BoardRow) bool { return r.shown.Source == project.FromOutside }) {
-		text += "来源为" + way.OutsideMark + "。"
-	}
 	return append(notes, document.WeeklyNote{Name: "说明", Text: text})
 }
 

@@ -75,14 +75,21 @@ func workHeads(names ...string) []document.WorkHead {
 	return out
 }
 
+// recordReport notes that a report leaves, and returns its day and author.
+func (s *Service) recordReport(ctx context.Context, caller model.Caller, verb, area, about string,
+	form Form) (document.Provenance, error) {
+	from, err := s.newProvenance(ctx, caller)
+	if err != nil {
+		return from, err
+	}
+	return from, s.recordExport(ctx, caller, model.ExportReports, verb+"_"+string(form), area, about)
+}
+
 // writeReport gives a report its day and author, notes that it left, and writes it.
 func (s *Service) writeReport(ctx context.Context, caller model.Caller, verb, area, about string, r document.Report,
 	form Form, w io.Writer) error {
 	var err error
-	if r.From, err = s.newProvenance(ctx, caller); err != nil {
-		return err
-	}
-	if err := s.recordExport(ctx, caller, model.ExportReports, verb+"_"+string(form), area, about); err != nil {
+	if r.From, err = s.recordReport(ctx, caller, verb, area, about, form); err != nil {
 		return err
 	}
 	if form == AsBook {

@@ -367,7 +367,7 @@ func TestALedgerInExcelComesInAndGoesOut(t *testing.T) {
 			[]any{2, "纺织厂宿舍", 80, nil, 44260, "GS-02", "2021", "100%", nil, "混合", nil, nil},
 			[]any{3, "没有的小区", 1, nil, nil, "GS-03", 2021},
 			[]any{4, "石岭小区", "很多", nil, "明年", "GS-04", 2021},
-			[]any{5, "东门新村", 1, nil, nil, "GS-01", 2021},
+			[]any{5, "临江花园", 1, nil, nil, "GS-01", 2021},
 			[]any{6, "东门新村", 1, nil, "2099-01-01", "GS-06", 2021},
 			[]any{7, "东门新村", 1, nil, nil, nil, 2021})
 		dry := s.Upload(s.clerk, load+"?dry_run=true", "a.xlsx", list).Want(200)

@@ -196,6 +196,11 @@ func (p *countedPhone) playRenewal(round int) {
 		object{"on": p.day(0), "works_done_bp": 1000, "paid_bp": 0, "file_ids": []string{picture}}).Want(201)
 	p.read("/estates/{id}/works /estates/{id}/management /estates/{id}/units /estates/{id}/properties", estate)
 	p.read("/estates/{id}/works/files/{file_id}", estate, picture)
+
+	record := p.Post(p.clerk, recordsPath, object{"scope": object{"type": "estate", "id": estate}, "kind": "publicity",
+		"began_on": p.day(-9), "ended_on": p.day(-1), "organiser": "居民委员会", "file_ids": []string{p.newScan()}}).Want(201).Text("id")
+	p.Post(p.Staff(model.RoleStreet, apitest.Street), recordsPath+"/"+record+"/confirm", nil).Want(200)
+	p.read("/outside-records/{id}", record)
 }
 
 func (p *countedPhone) playCollection(round int) {

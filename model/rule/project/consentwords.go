@@ -7,14 +7,13 @@ import (
 	"gongdi/model/rule/way"
 )
 
+// OutcomeWords are the outcomes in the office's words.
+//
 //nolint:gosec // Passed is no password
-var outcomeWords = map[Outcome]string{Pending: "进行中", Passed: "通过", NotPassed: "未通过", Undetermined: "待定",
+var OutcomeWords = map[Outcome]string{Pending: "进行中", Passed: "通过", NotPassed: "未通过", Undetermined: "待定",
 	Annulled: "已撤销", Replaced: "已被取代", Hidden: "不显示"}
 
 var matterWords = map[Matter]string{OnWillingness: "意愿调查", OnScheme: "方案表决", OnLift: "电梯表决"}
-
-// Words returns the outcome in the office's words.
-func (o Outcome) Words() string { return outcomeWords[o] }
 
 // DescribeSource names where the consent comes from.
 func (c Consent) DescribeSource() string {
@@ -37,20 +36,20 @@ func (c Consent) Headline() string {
 	if c.Source == FromOutside {
 		return c.DescribeSource() + c.DescribeOutcome()
 	}
-	return c.DescribeSource() + outcomeWords[c.Outcome]
+	return c.DescribeSource() + OutcomeWords[c.Outcome]
 }
 
 // DescribeOutcome returns the outcome for a table's cell, with its source unless that is the estate's vote.
 func (c Consent) DescribeOutcome() string {
 	switch c.Source {
 	case FromBuildings:
-		return outcomeWords[c.Outcome] + "（" + c.DescribeFigures() + "）"
+		return OutcomeWords[c.Outcome] + "（" + c.DescribeFigures() + "）"
 	case FromSurvey:
-		return outcomeWords[c.Outcome] + "（" + c.DescribeSource() + "）"
+		return OutcomeWords[c.Outcome] + "（" + c.DescribeSource() + "）"
 	case FromOutside:
-		return outcomeWords[c.Outcome] + "（" + way.OutsideMark + "）"
+		return OutcomeWords[c.Outcome] + "（" + way.OutsideMark + "）"
 	default:
-		return outcomeWords[c.Outcome]
+		return OutcomeWords[c.Outcome]
 	}
 }
 
@@ -64,12 +63,14 @@ func (c Consent) DescribeFigures() string {
 	switch {
 	case c.Source == FromBuildings:
 		return fmt.Sprintf("%d/%d 栋通过", c.BuildingsPassed, c.Buildings)
+	case c.HasCount() && c.Source == FromOutside:
+		return fmt.Sprintf("同意 %d/%d 户（%s）", c.Agree, c.Roll, way.OutsideMark)
 	case c.HasCount():
 		return fmt.Sprintf("同意 %d/%d 户", c.Agree, c.Roll)
 	case c.Outcome == Hidden:
 		return "结果不显示"
 	}
-	return outcomeWords[c.Outcome]
+	return OutcomeWords[c.Outcome]
 }
 
 //nolint:gosec // words of a finding

@@ -1,0 +1,290 @@
+package journey
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"testing"
+
+	"gongdi/api/apitest"
+	"gongdi/model"
+)
+
+const (
+	recordsPath = "/api/v1/staff/outside-records"
+	outsideMark = "线下登记，未经本系统计票"
+)
+
+// recorder is a street whose clerk and a community's colleague make outside records.
+type recorder struct {
+	*street
+	second string
+}
+
+func eachRecorder(t *testing.T, test func(t *testing.T, r recorder), estates ...string) {
+	t.Parallel()
+	apitest.Each(t, func(t *testing.T, h *apitest.App) {
+		test(t, recorder{openBoard(h, estates...), h.Staff(model.RoleCommunity, apitest.Street)})
+	})
+}
+
+func newCount(heads, area float64) fields { return fields{"heads": heads, "area_m2": area} }
+
+// newRecord returns a yes of five homes in six, from last year.
+func (r recorder) newRecord(estate, kind string, more fields) fields {
+	body := fields{"scope": fields{"type": "estate", "id": r.estates[estate]}, "kind": kind, "began_on": "2025-03-01",
+		"ended_on": "2025-03-15", "organiser": "居民委员会", "roll": newCount(6, 450), "participating": newCount(5, 400),
+		"agree": newCount(5, 400), "file_ids": []string{r.paperPicture(r.T)}}
+	maps.Copy(body, more)
+	return body
+}
+
+func (r recorder) record(estate, kind string, more fields) apitest.Answer {
+	r.T.Helper()
+	id := r.Post(r.clerk, recordsPath, r.newRecord(estate, kind, more)).Want(201).Text("id")
+	return r.Post(r.second, recordsPath+"/"+id+"/confirm", nil).Want(200)
+}
+
+func (r recorder) takeBack(id string) apitest.Answer {
+	r.T.Helper()
+	r.Post(r.clerk, "/api/v1/staff/endings/"+id+"/revert", fields{"reason": "抄错了"}).Want(200)
+	r.Post(r.clerk, "/api/v1/staff/endings/"+id+"/confirm", nil).Code(403, "own_ending")
+	return r.Post(r.second, "/api/v1/staff/endings/"+id+"/confirm", nil).Want(200)
+}
+
+func (r recorder) wantSource(estate, want string) {
+	r.T.Helper()
+	way := r.Get(r.clerk, "/api/v1/staff/estates/"+r.estates[estate]+"/way").Want(200)
+	got := ""
+	if way.At("agreement") != nil {
+		got = fmt.Sprint(way.At("agreement", "source"), " ", way.At("agreement", "outcome"))
+	}
+	if got != want {
+		r.T.Errorf("%s: the consent is %q, want %q", estate, got, want)
+	}
+}
+
+func (r recorder) openProject(estate string) string {
+	return projects + "/" + r.Post(r.clerk, projects, r.renewal(fields{"estate_id": r.estates[estate]})).Want(201).Text("id")
+}
+
+func (r recorder) wantGaps(project string, step int, want ...string) {
+	r.T.Helper()
+	got := slices.DeleteFunc(missing(r.Get(r.clerk, project).Want(200), "steps", step),
+		func(code string) bool { return code == "step_before" || code == "eligibility" })
+	if !slices.Equal(got, want) {
+		r.T.Errorf("step %d lacks %v, want %v", step, got, want)
+	}
+}
+
+func TestOnePersonAloneMakesNoOutsideRecord(t *testing.T) {
+	eachRecorder(t, func(t *testing.T, r recorder) {
+		owner := r.bind("owner", r.stairwell("甲").home(0), "owner")
+		community := recorder{&street{App: r.App, clerk: r.second, estates: r.estates}, ""}
+		id := r.Post(r.second, recordsPath, community.newRecord("甲", "willingness", nil)).Want(201).Text("id")
+		confirm := recordsPath + "/" + id + "/confirm"
+		r.Post(r.second, confirm, nil).Code(403, "own_ending")
+		other := r.Staff(model.RoleCommunity, apitest.Street)
+		r.Post(other, confirm, nil).Code(403, "record_needs_street")
+		r.Post(other, "/api/v1/staff/endings/"+id+"/confirm", nil).Code(403, "record_needs_street")
+		r.wantMention(other, "/api/v1/staff/todo", "变更登记待复核", false)
+		r.wantMention(r.clerk, "/api/v1/staff/todo", "变更登记待复核", true)
+		r.wantSource("甲", "")
+		r.Get(owner, "/api/v1/outside-records/"+id).Want(404)
+		r.Post(r.clerk, recordsPath, r.newRecord("甲", "willingness", nil)).Code(409, "record_exists")
+
+		r.Post(r.clerk, confirm, nil).Want(200)
+		r.wantSource("甲", "outside passed")
+		if since := r.wantWay("甲", "willingness open_project").Text("since"); since != "2025-03-01" {
+			t.Errorf("the stage began on %s", since)
+		}
+		for _, path := range []string{"/inbox", "/outside-records/" + id, "/estates/" + r.estates["甲"] + "/works"} {
+			wantInAnswer(t, r.Get(owner, "/api/v1"+path).Want(200), outsideMark, "共6户，参与5户，同意5户", "2025年3月15日")
+		}
+		r.Get(r.bind("stranger", r.stairwell("乙").home(0), "owner"), "/api/v1/outside-records/"+id).Want(404)
+
+		r.Post(r.second, "/api/v1/staff/endings/"+id+"/revert", fields{"reason": "抄错了"}).Want(200)
+		r.Post(other, "/api/v1/staff/endings/"+id+"/confirm", nil).Code(403, "record_needs_street")
+		r.wantSource("甲", "outside passed")
+		r.Post(r.clerk, "/api/v1/staff/endings/"+id+"/confirm", nil).Want(200)
+		r.wantSource("甲", "outside annulled")
+		wantInAnswer(t, r.Get(owner, "/api/v1/inbox").Want(200), "登记撤回了")
+	}, "甲", "乙")
+}
+
+func TestOurRulesJudgeTheTotalsOfARecord(t *testing.T) {
+	eachRecorder(t, func(t *testing.T, r recorder) {
+		try := func(kind string, more fields) apitest.Answer {
+			return r.Post(r.clerk, recordsPath+"?dry_run=true", r.newRecord("甲", kind, more))
+		}
+		for at, more := range map[string]fields{
+			"body.participating.heads":   {"participating": newCount(7, 400)},
+			"body.participating.area_m2": {"participating": newCount(6, 400)},
+			"body.agree.heads":           {"agree": newCount(6, 400)},
+			"body.agree.area_m2":         {"agree": newCount(4, 400)},
+			"body.roll.area_m2":          {"roll": fields{"heads": 6}},
+			"body.ended_on":              {"ended_on": r.day(1)},
+			"body.began_on":              {"began_on": "1925-03-01"},
+			"body.file_ids":              {"file_ids": []string{}},
+			"body.organiser":             {"organiser": " "},
+		} {
+			if got := try("scheme", more).Want(422).Text("errors", 0, "location"); got != at {
+				t.Errorf("%v is refused at %s", more, got)
+			}
+		}
+		ofNinety := func(day string, part, agree, agreeArea float64, more fields) fields {
+			body := fields{"began_on": day, "ended_on": day, "roll": newCount(90, 9000), "participating": newCount(part, 100*part),
+				"agree": newCount(agree, agreeArea)}
+			maps.Copy(body, more)
+			return body
+		}
+		for _, c := range []struct {
+			kind, want string
+			body       fields
+		}{
+			{"willingness", "通过", ofNinety("2020-01-01", 60, 40, 0, nil)},
+			{"willingness", "未通过", ofNinety("2025-01-01", 60, 39, 0, nil)},
+			{"scheme", "通过", ofNinety("2021-01-01", 60, 31, 3000.01, nil)},
+			{"scheme", "未通过", ofNinety("2021-01-01", 60, 31, 3000, nil)},
+			{"scheme", "未通过", ofNinety("2021-01-01", 60, 44, 4500, fields{"special": true})},
+			{"scheme", "通过", ofNinety("2021-01-01", 60, 45, 4500, fields{"special": true})},
+			{"manager", "未通过", ofNinety("2021-01-01", 50, 46, 4600, nil)},
+			{"manager", "通过", ofNinety("2020-12-31", 50, 46, 4600, nil)},
+			{"manager", "未通过", ofNinety("2020-12-31", 60, 45, 4600, nil)},
+			{"manager", "未通过", ofNinety("2020-12-31", 50, 46, 4600, fields{"stated_failed": true})},
+		} {
+			wantInAnswer(t, try(c.kind, c.body).Want(201), "结论："+c.want, "roll_differs")
+		}
+		if warnings := try("scheme", nil).Want(201).Items("warnings"); len(warnings) > 0 {
+			t.Errorf("the register's own totals get %v", warnings)
+		}
+		wantInAnswer(t, try("publicity", fields{"ended_on": "2025-03-03"}).Want(201), "公示期不足")
+		r.wantSource("甲", "")
+	}, "甲")
+}
+
+func TestAnOutsideYesNeverOutweighsANoCountedHere(t *testing.T) {
+	eachRecorder(t, func(t *testing.T, r recorder) {
+		no := []string{"oppose", "oppose", "oppose", "agree"}
+		survey := func(estate string, homes int) {
+			r.fillSurvey(r.askByTemplate(estate), estate, homes, fields{"agree": "oppose"})
+		}
+		for i, c := range []struct {
+			kind, want string
+			here       func(estate string)
+		}{
+			{"willingness", "vote not_passed", func(e string) { r.sealWith(r.put(e, nil), no...) }},
+			{"willingness", "vote not_passed", func(e string) { r.sealWith(r.put(e, nil), no[:3]...) }},
+			{"scheme", "vote not_passed", func(e string) { r.sealWith(r.openSchemeVote(e), no...) }},
+			{"willingness", "survey not_passed", func(e string) { survey(e, 6) }},
+			{"willingness", "survey <nil>", func(e string) {
+				r.fillSurvey(r.survey(e, fields{"questions": consentAndRate, "anonymous": true}), e, 4, fields{"c": true})
+			}},
+			{"willingness", "", func(e string) { survey(e, 3) }},
+		} {
+			before, after := fmt.Sprint("先", i), fmt.Sprint("后", i)
+			maps.Copy(r.estates, openBoard(r.App, before, after).estates)
+			today := fields{"ended_on": r.day(0)}
+			r.record(before, c.kind, today)
+			c.here(before)
+			c.here(after)
+			wantInAnswer(t, r.record(after, c.kind, today), "只存档")
+			r.wantSource(before, c.want)
+			r.wantSource(after, c.want)
+		}
+
+		// Without a quorum, and with no more than a third against, a vote yields to a later record only.
+		r.sealWith(r.put("甲", nil), "oppose", "oppose")
+		r.record("甲", "willingness", nil)
+		r.wantSource("甲", "vote not_passed")
+		r.record("甲", "willingness", fields{"ended_on": r.day(0)})
+		r.wantSource("甲", "outside passed")
+
+		r.sealWith(r.put("乙", nil), "agree", "agree", "agree", "agree")
+		r.record("乙", "willingness", fields{"ended_on": r.day(0), "agree": newCount(1, 0)})
+		r.wantSource("乙", "outside not_passed")
+	}, "甲", "乙")
+}
+
+func TestAnEstateBeginsWhereItsPaperLeftOff(t *testing.T) {
+	eachRecorder(t, func(t *testing.T, r recorder) {
+		project := r.openProject("甲")
+		county := r.Staff(model.RoleCounty, "520523")
+		r.wantGaps(project, 0, "willingness")
+		r.record("甲", "willingness", nil)
+		r.wantGaps(project, 0)
+		r.Post(county, project+"/steps/survey/complete", fields{"pass_reason": "摸底表在县里"}).Want(200)
+		if got := r.wantWay("甲", "scheme write_scheme").Text("next", "outside"); got != "scheme" {
+			t.Errorf("the step offers %q", got)
+		}
+		vote := r.Post(r.clerk, recordsPath, r.newRecord("甲", "scheme", nil)).Want(201).Text("id")
+		r.wantWay("甲", "scheme check_record")
+		r.Post(r.second, recordsPath+"/"+vote+"/confirm", nil).Want(200)
+		r.wantWay("甲", "vote post_scheme")
+		r.record("甲", "publicity", nil)
+		r.Post(r.clerk, project+"/steps/design/complete", fields{}).Want(200)
+
+		estate := "/api/v1/staff/estates/" + r.estates["甲"]
+		for _, paper := range []string{estate + "/consent.pdf", boardPath + ".pdf"} {
+			wantPrinted(t, r.Get(r.clerk, paper).Want(200), outsideMark)
+		}
+		for _, book := range [][2]string{{estate + "/consent.xlsx", "全小区的结论"}, {boardPath + ".xlsx", "进展表"},
+			{boardPath + ".xlsx", "小区"}, {projects + ".xlsx", "项目台账"}} {
+			if rows := fmt.Sprint(table(t, r.Get(r.clerk, book[0]).Want(200).Raw, book[1])); !strings.Contains(rows, outsideMark) {
+				t.Errorf("%v has no mark: %s", book, rows)
+			}
+		}
+
+		r.Put(r.clerk, project, r.renewal(fields{"dates": fields{"accepted": fields{"actual": "2025-09-01"}}})).Want(200)
+		r.record("甲", "satisfaction", nil)
+		r.wantGaps(project, 4, "satisfaction", "management")
+		r.record("甲", "satisfaction", fields{"ended_on": "2025-09-01"})
+		terms := fields{"mode": "company", "company": "安居物业", "fee_area_fen": 50, "begins_on": "2018-06-01"}
+		r.Put(r.clerk, estate+"/management", terms).Code(409, "manager_not_hired")
+		r.record("甲", "manager", fields{"began_on": "2018-05-01", "ended_on": "2018-05-20", "company": "安居物业"})
+		r.Put(r.clerk, estate+"/management", terms).Want(200)
+		r.wantGaps(project, 4)
+		terms["company"] = "别家物业"
+		r.Put(r.clerk, estate+"/management", terms).Code(409, "manager_not_chosen")
+		hire := r.put("甲", fields{"kind": "ordinary", "subject": "hire_manager", "paper_check": "single"})
+		r.sealWith(hire, slices.Repeat([]string{"oppose"}, 6)...)
+		r.wantGaps(project, 4, "management")
+		r.Put(r.clerk, estate+"/management", terms).Code(409, "manager_not_hired")
+
+		wantInAnswer(t, r.takeBack(vote), "请决定继续、重新表决还是终止")
+		r.wantGaps(project, 1, "scheme")
+	}, "甲")
+}
+
+func TestAnObjectionHoldsARecordUntilOthersAnswerIt(t *testing.T) {
+	eachRecorder(t, func(t *testing.T, r recorder) {
+		w := r.stairwell("甲")
+		owner := r.bind("owner", w.home(0), "owner")
+		project := r.openProject("甲")
+		objection := fields{"text": "没有问过我家", "outside_record_id": r.record("甲", "willingness", nil).Text("id")}
+		r.Post(r.bind("tenant", w.home(1), "tenant"), "/api/v1/complaints", objection).Code(403, "owners_only")
+		id := r.Post(owner, "/api/v1/complaints", objection).Want(201).Text("id")
+		r.Post(owner, "/api/v1/complaints", objection).Code(409, "objected_before")
+		r.wantSource("甲", "outside undetermined")
+		r.Post(r.clerk, recordsPath, r.newRecord("甲", "willingness", fields{"ended_on": "2025-04-01"})).Code(409, "record_objected")
+		r.Post(r.clerk, cases+id+"/refuse", word("reason", "repeated")).Code(409, "step_not_allowed")
+
+		answer := fields{"text": "已核对原件", "direct": true}
+		r.Post(r.clerk, cases+id+"/answer", answer).Want(200)
+		r.Post(r.clerk, cases+id+"/answer", answer).Code(409, "second_person_needed")
+		r.wantGaps(project, 0, "willingness")
+		r.wantMention(owner, "/api/v1/complaints/"+id, "已核对原件", false)
+		r.wantMention(owner, "/api/v1/inbox", "已核对原件", false)
+		r.Post(r.second, cases+id+"/answer", answer).Want(200)
+		r.wantGaps(project, 0)
+		r.wantMention(owner, "/api/v1/complaints/"+id, "已核对原件", true)
+
+		r.Post(owner, "/api/v1/complaints/"+id+"/reopen", fields{"reason": "还是不对"}).Want(200)
+		r.Post(r.second, cases+id+"/answer", answer).Want(200)
+		r.Post(r.Staff(model.RoleCommunity, apitest.Street), cases+id+"/answer", answer).Code(403, "record_needs_street")
+		r.wantGaps(project, 0, "willingness")
+		r.Post(r.Staff(model.RoleStreet, apitest.Street), cases+id+"/answer", answer).Want(200)
+		r.wantGaps(project, 0)
+	}, "甲")
+}
