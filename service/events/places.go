@@ -89,7 +89,8 @@ func (s *Services) newEstateRetirement(p places.Service) endings.Event {
 	e.Consequences = append(e.Consequences, places.RetireEstate(),
 		endings.Consequence{Tables: "projects schemes resident_bodies", Apply: reportRemainingWork})
 	e.Unaffected["the estate's history stays, and its cases are still answered"] = `buildings units former_labels endings
-		doubts
+		doubts outside_records
+
 		complaints estate_findings estate_managements foundings grants sheets ledger_lines pay_account_changes project_days`
 	return e
 }

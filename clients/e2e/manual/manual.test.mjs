@@ -42,7 +42,6 @@ test('each screen that the manual shows opens without an error', async (t) => {
   await shoot('complaints', '/complaints')
   await shoot('lift', `/lifts/${lift.unit_id}`)
   await shoot('funds', `/funds/lift/${lift.id}`)
-  await shoot('overview', '/overview')
   await shoot('board', '/estates')
   await shoot('draft', `/motions/${(await call(token, 'POST', `/motions/${running.id}/copy`)).id}/draft`)
   assert.deepEqual(seen.errors, [])

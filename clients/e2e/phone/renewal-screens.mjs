@@ -1,7 +1,7 @@
 // The screens of the renewal, for the test that measures every screen.
 import * as made from './renewal-world.mjs'
 import { askedToTopUp, passedLift } from './settled-lift.mjs'
-import { ask } from './world.mjs'
+import { ask, colleague } from './world.mjs'
 
 const typed = (words) => (p) => p.page.locator('input:visible').fill(words)
 
@@ -19,6 +19,22 @@ async function publicSurvey() {
   const { id } = items.findLast((survey) => survey.status === 'closed' && !survey.motion_id)
   await made.asClerk('POST', `/surveys/${id}/results-page`, { open: true })
   return id
+}
+
+async function recordOutside(estateId) {
+  const { id } = await made.asClerk('POST', '/outside-records', {
+    kind: 'satisfaction',
+    scope: { type: 'estate', id: estateId },
+    began_on: made.dayAhead(-400),
+    ended_on: made.dayAhead(-390),
+    organiser: '临江社区居民委员会',
+    roll: { heads: 12 },
+    participating: { heads: 10 },
+    agree: { heads: 9 },
+    file_ids: [await made.uploadPicture()],
+  })
+  await ask('POST', `/staff/outside-records/${id}/confirm`, undefined, await colleague())
+  return 'renewal/record?id=' + id
 }
 
 /** renewalScreens are [name, page, steps…] by who holds the phone. */
@@ -48,12 +64,15 @@ export async function renewalScreens() {
   const scheme = await made.schemeOf(binding.estate_id, checker.token)
   const [meeting] = (await ask('GET', '/meetings', undefined, checker.token)).items
   const reader = await revisedScheme()
+  const record = await recordOutside(place.estate.id)
   const [estate, lift, wish] = ['?id=' + place.estate.id, '?id=' + plan.id, 'lift/wish?id=' + binding.unit_id]
 
   return {
     [payer.openid]: [
       ['18a-home-outage', 'home/index'],
       ['18b-renewal', 'renewal/index' + estate],
+      ['18b-record', record],
+      ['18b-objection', record, '跟我知道的不一样'],
       ['18c-no-scheme', 'renewal/schemes' + estate],
       ['18l-no-committee', 'renewal/committee' + estate],
       ['18d-money', 'renewal/funds' + estate],

@@ -109,7 +109,7 @@ test('a lift that was signed last year reaches its settlement without a false da
   await at('street', lift)
   await street.click('确认结算')
   await street.send('确认结算')
-  await street.page.getByRole('heading', { name: '已完成' }).waitFor()
+  await street.page.getByRole('heading', { name: '已完成', exact: true }).waitFor()
   await inspect(street.page, 'old-lift-done')
 
   const done = (await asClerk('GET', `/lift-plans/${plan.id}/steps`)).items.slice(1, -2)

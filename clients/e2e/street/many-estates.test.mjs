@@ -30,7 +30,6 @@ async function printPages(page, count) {
   const button = page.getByRole('button', { name: `打印 ${count} 个小区` })
   await button.waitFor({ timeout: 60_000 })
   const [file] = await Promise.all([page.waitForEvent('download', { timeout: 120_000 }), button.click()])
-  if (process.env.GONGDI_PICTURES) await file.saveAs('/tmp/pdf/' + file.suggestedFilename())
   const pages = execFileSync('pdftotext', [await file.path(), '-']).toString().split('\f')
   return pages.map((text) => text.replace(/\s/g, '')).filter(Boolean)
 }

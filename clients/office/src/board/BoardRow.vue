@@ -104,7 +104,11 @@ const stageWords = computed((): string => {
 tr > td {
   vertical-align: middle;
 }
+.name {
+  min-width: 11em;
+}
 .title {
+  margin-right: 6px;
   font-weight: 600;
 }
 small {
