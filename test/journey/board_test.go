@@ -83,11 +83,14 @@ func (s *street) wantConsent(path, motion string, outcome any, lines ...string) 
 		}
 	}
 	printed := strings.Join(strings.Fields(printedWords(s.T.(*testing.T), s.Get(s.clerk, boardPath+".pdf"))), "")
-	if !strings.Contains(printed, strings.ReplaceAll(lines[0], " ", "")) {
-		s.T.Errorf("the print lacks %q: %s", lines[0], printed)
+	counts := fmt.Sprintf("%v%v", tally.At("roll", "heads"), tally.At("participating", "heads"))
+	cells := counts + "未计票进行中"
+	if outcome != nil {
+		counts += fmt.Sprint(tally.At("agree", "heads"))
+		cells = map[any]string{"passed": counts + "通过", "undetermined": counts + "待定", "annulled": "已撤销"}[outcome]
 	}
-	if rows, _, _ := strings.Cut(printed, "依次排在前面"); outcome == nil && strings.Contains(rows, "同意") {
-		s.T.Errorf("the print shows a choice before the seal: %s", rows)
+	if !strings.Contains(printed, cells) {
+		s.T.Errorf("the print lacks %q: %s", cells, printed)
 	}
 }
 

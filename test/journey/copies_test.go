@@ -44,5 +44,8 @@ func TestEachEstateGetsItsOwnCopyOfAVote(t *testing.T) {
 		r.wantSource("竹园", "vote passed")
 		r.wantSource("梅园", "vote pending")
 		r.wantSource("兰园", "")
+
+		ofUnit := r.put("兰园", fields{"scope": fields{"type": "unit", "id": r.stairwell("兰园").unit}})
+		r.Post(r.clerk, decisionPath+ofUnit+"/copies", all).Code(409, "motion_not_copyable")
 	}, "梅园", "竹园", "兰园")
 }

@@ -12,6 +12,7 @@ import (
 	"gongdi/service/complaints"
 	"gongdi/service/doubts"
 	"gongdi/service/notices"
+	"gongdi/service/outside"
 	"gongdi/service/reporting"
 )
 
@@ -81,6 +82,7 @@ func (c *planChecker) readParts(caller model.Caller, plan *reporting.HomeScreen)
 		"HasUnseenEntries": slices.ContainsFunc(entries, func(e doubts.OwnEntry) bool { return e.Unseen }),
 		"HasDoubts":        slices.ContainsFunc(entries, func(e doubts.OwnEntry) bool { return e.Status != "" }),
 
+		"HasOutsideRecords":    hasRows(outside.ListByScope(c.DB.Read(ctx), plan.Estates...)),
 		"HasHouseholdRequests": hasRows(c.Bindings.ListHouseholdRequests(ctx, caller.ID)),
 
 		"IsAgent":        votesDiffer && !plan.IsFormerOwner,

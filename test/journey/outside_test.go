@@ -110,6 +110,7 @@ func TestOnePersonAloneMakesNoOutsideRecord(t *testing.T) {
 		r.Post(r.clerk, "/api/v1/staff/endings/"+id+"/confirm", nil).Want(200)
 		r.wantSource("甲", "outside annulled")
 		wantInAnswer(t, r.Get(owner, "/api/v1/inbox").Want(200), "登记撤回了")
+		r.Post(owner, "/api/v1/complaints", fields{"text": "数字不对", "outside_record_id": id}).Code(409, "record_withdrawn")
 	}, "甲", "乙")
 }
 

@@ -63,6 +63,7 @@ func TestABuildingIsAGridOfDoors(t *testing.T) {
 		}
 		visit(0, "nobody_home")
 		visit(1, "nobody_home")
+		s.Wait(time.Second)
 		visit(1, "met")
 		s.Post(s.clerk, staff+"/voters/"+at(2)+"/deliveries", map[string]any{"way": "handed"}).Want(201)
 		_, home := homeOf(inside[3])
