@@ -15,7 +15,9 @@ test('a stage filters the board, and a figure leads to its vote, ledger or cases
   const rows = await readRows()
   const { page } = await at('street', '/estates')
   const voting = rows.find((row) => row.consent?.at_risk)
-  await rowOf(page, voting).getByRole('link', { name: `参与 ${voting.bar.participating}` }).click()
+  await rowOf(page, voting)
+    .getByRole('link', { name: `参与 ${voting.bar.participating}` })
+    .click()
   await page.waitForURL(/#\/motions\/\w+/)
   await page.goBack()
 

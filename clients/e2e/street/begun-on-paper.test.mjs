@@ -18,7 +18,14 @@ const goOn = (desk, name) => nextOf(desk).getByRole('link', { name }).click()
 
 function totalsOf(homes) {
   const [all, some] = [homes, homes - 1]
-  const totals = { 总户数: all, 参与户数: all, 同意户数: some, 总面积: 80 * all, 参与面积: 80 * all, 同意面积: 80 * some }
+  const totals = {
+    总户数: all,
+    参与户数: all,
+    同意户数: some,
+    总面积: 80 * all,
+    参与面积: 80 * all,
+    同意面积: 80 * some,
+  }
   return Object.fromEntries(Object.entries(totals).map(([label, n]) => [label, String(n)]))
 }
 
@@ -50,7 +57,12 @@ async function bookAll(address, count) {
 test('a lift that was signed last year reaches its settlement without a false date', async (t) => {
   const estate = await makeEstate(await office(), '旧梯')
   const owner = await openOwner(t, (await residentOf(estate.homes[5].id)).openid, 'old-lift')
-  const plan = await asClerk('POST', '/lift-plans', { unit_id: estate.units[0].id, title: '方案一', cost_fen: 300_000_00, sharing: { mode: 'area' } })
+  const plan = await asClerk('POST', '/lift-plans', {
+    unit_id: estate.units[0].id,
+    title: '方案一',
+    cost_fen: 300_000_00,
+    sharing: { mode: 'area' },
+  })
   const lift = '/lifts/' + estate.units[0].id
   const clerk = await at('community', lift)
   const { page, dialog, click, send } = clerk
@@ -81,7 +93,10 @@ test('a lift that was signed last year reaches its settlement without a false da
 
   await at('community', '/funds/lift/' + plan.id)
   for (const [i, room] of ['101', '102', '201', '202', '301', '302'].entries()) {
-    await page.getByRole('row', { name: '单元' + room }).getByRole('button', { name: '登记到账' }).click()
+    await page
+      .getByRole('row', { name: '单元' + room })
+      .getByRole('button', { name: '登记到账' })
+      .click()
     await fill(dialog, { 收据号: '旧' + room, 日期: lastYear(`0${4 + i}-26`) })
     await send('登记')
   }
@@ -113,7 +128,10 @@ test('a lift that was signed last year reaches its settlement without a false da
   await inspect(street.page, 'old-lift-done')
 
   const done = (await asClerk('GET', `/lift-plans/${plan.id}/steps`)).items.slice(1, -2)
-  assert.deepEqual(done.slice(0, 4).map((step) => step.done_on), ['02-10', '03-15', '03-20', '04-12'].map(lastYear))
+  assert.deepEqual(
+    done.slice(0, 4).map((step) => step.done_on),
+    ['02-10', '03-15', '03-20', '04-12'].map(lastYear),
+  )
   assert.ok(done.every((step) => step.done_on.startsWith(YEAR) && !(step.begun_on > step.done_on)))
 })
 
@@ -123,10 +141,18 @@ test("an owner's objection holds last year's vote until two people have answered
   const address = '/estates/' + estate.id
   const clerk = await at('community', address)
   await choose(clerk.page, '更多', '线下登记')
-  const vote = { 办过的事: '改造方案表决', 开始日期: lastYear('03-01'), 结束日期: lastYear('03-15'), 表决规则: '过半数' }
+  const vote = {
+    办过的事: '改造方案表决',
+    开始日期: lastYear('03-01'),
+    结束日期: lastYear('03-15'),
+    表决规则: '过半数',
+  }
   await record(clerk, '/endings', { ...vote, ...totalsOf(13) }, 'scheme')
   const street = await at('street', '/estates?stage=vote')
-  assert.match(await street.page.getByRole('row', { name: estate.name }).innerText(), new RegExp(`同意 12/13 户[^]*${MARK}`))
+  assert.match(
+    await street.page.getByRole('row', { name: estate.name }).innerText(),
+    new RegExp(`同意 12/13 户[^]*${MARK}`),
+  )
   await at('street', address)
   await openMenu(street.page, '打印')
   assert.match(await download(street.page, '打印居民同意情况'), new RegExp(MARK))

@@ -19,18 +19,25 @@ const BOARD = '/estates?zone=河东片区'
 async function upload(path, lines) {
   const body = new FormData()
   body.append('file', new Blob([lines.join('\n')]), '表.csv')
-  const answer = await fetch(BASE + '/api/v1/staff' + path, { method: 'POST', headers: { Authorization: 'Bearer ' + (await office()) }, body })
+  const answer = await fetch(BASE + '/api/v1/staff' + path, {
+    method: 'POST',
+    headers: { Authorization: 'Bearer ' + (await office()) },
+    body,
+  })
   assert.ok(answer.ok, await answer.text())
 }
 
-const listOf = async (path) => (await asClerk('GET', path + '?page_size=200')).items.filter((one) => one.title.startsWith('河东'))
+const listOf = async (path) =>
+  (await asClerk('GET', path + '?page_size=200')).items.filter((one) => one.title.startsWith('河东'))
 
 /** Presses the green button of a print, and returns the file's pages without white space. */
 async function printPages(page, count) {
   const button = page.getByRole('button', { name: `打印 ${count} 个小区` })
   await button.waitFor({ timeout: 60_000 })
   const [file] = await Promise.all([page.waitForEvent('download', { timeout: 120_000 }), button.click()])
-  const pages = execFileSync('pdftotext', [await file.path(), '-']).toString().split('\f')
+  const pages = execFileSync('pdftotext', [await file.path(), '-'])
+    .toString()
+    .split('\f')
   return pages.map((text) => text.replace(/\s/g, '')).filter(Boolean)
 }
 
@@ -42,12 +49,19 @@ async function openBoard(address = BOARD) {
 }
 
 test('a ledger with one number for thirty estates makes a zone, whose sum counts once', async () => {
-  const homes = NAMES.flatMap((name) => [101, 201, 301].map((room) => `${name},${communityOf(name)},1栋,1单元,${room},80,测试甲`))
+  const homes = NAMES.flatMap((name) =>
+    [101, 201, 301].map((room) => `${name},${communityOf(name)},1栋,1单元,${room},80,测试甲`),
+  )
   await upload('/roster-imports', ['小区,社区,楼栋,单元,房号,面积,产权人', ...homes])
   const { page, dialog, click, send } = await at('street', '/projects')
-  const ledger = ['项目编号,项目名称,小区,年度,总投资（万元）', ...NAMES.map((name, i) => `HD-1,河东片区,${name},${thisYear},${i ? '' : 900}`)]
+  const ledger = [
+    '项目编号,项目名称,小区,年度,总投资（万元）',
+    ...NAMES.map((name, i) => `HD-1,河东片区,${name},${thisYear},${i ? '' : 900}`),
+  ]
   await click('导入台账')
-  await dialog.locator('[type=file]').setInputFiles({ name: '台账.csv', mimeType: 'text/csv', buffer: Buffer.from(ledger.join('\n')) })
+  await dialog
+    .locator('[type=file]')
+    .setInputFiles({ name: '台账.csv', mimeType: 'text/csv', buffer: Buffer.from(ledger.join('\n')) })
   await dialog.locator('.go').click()
   await dialog.getByText('9,000,000.00 元按 30 个小区共用录入').waitFor()
   await inspect(page, 'zone-import')
@@ -59,7 +73,10 @@ test('a ledger with one number for thirty estates makes a zone, whose sum counts
   await fill(dialog, { 中央: '900万' })
   await inspect(page, 'zone-form')
   await send('保存')
-  await page.getByRole('region', { name: '片区' }).getByText(/中央.* 9,000,000.00 元/).waitFor()
+  await page
+    .getByRole('region', { name: '片区' })
+    .getByText(/中央.* 9,000,000.00 元/)
+    .waitFor()
   await inspect(page, 'zone-project')
 })
 
@@ -107,7 +124,10 @@ test('a willingness vote is published and printed for thirty estates in at most 
     assert.equal(ballots.filter((text) => text.includes(`您是否愿意对${name}`)).length, 3, name)
   }
   const votes = await listOf('/motions')
-  assert.deepEqual(votes.map((m) => [m.status, m.roll.heads]), NAMES.map(() => ['open', 3]))
+  assert.deepEqual(
+    votes.map((m) => [m.status, m.roll.heads]),
+    NAMES.map(() => ['open', 3]),
+  )
   const [home] = (await asClerk('GET', '/properties?estate_id=' + votes[0].scope.id)).items
   const owner = await openOwner(t, (await residentOf(home.id)).openid, 'batch')
   await owner.begin('去投票', 'vote')
@@ -140,7 +160,10 @@ test('one estate that fails stops no other, and trying again doubles nothing', a
   await click('打印最新通知')
   assert.match((await printPages(page, 3))[0], /请河东11号院的住户/)
   const notices = (await listOf('/notices')).map((n) => n.title + n.status).sort()
-  assert.deepEqual(notices, NAMES.slice(0, 4).map((name) => name + '清理楼道published'))
+  assert.deepEqual(
+    notices,
+    NAMES.slice(0, 4).map((name) => name + '清理楼道published'),
+  )
 })
 
 test('each estate has its own result, posted and printed at once', async () => {
@@ -158,7 +181,10 @@ test('each estate has its own result, posted and printed at once', async () => {
   await dialog.getByText('跳过 3 个').waitFor()
   await click('返回')
   await choose(page, '打印', '打印表决结果')
-  assert.deepEqual((await printPages(page, 2)).filter((text) => text.includes('结果公告')).map((text) => text.includes('未通过')), [false, true])
+  assert.deepEqual(
+    (await printPages(page, 2)).filter((text) => text.includes('结果公告')).map((text) => text.includes('未通过')),
+    [false, true],
+  )
   await click('关闭')
   assert.match(await download(page, '打印进展表'), /合计\s+30个小区\s+90/)
 })

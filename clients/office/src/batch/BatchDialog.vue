@@ -49,14 +49,16 @@ const warned = computed((): number => lines.value.filter(hasWarning).length)
 
 // What needs the clerk's eye comes first, because the list scrolls.
 const rankOf = (line: Line): number => (line.state === 'failed' ? 0 : hasWarning(line) ? 1 : 2)
-const shown = computed((): Line[] => (busy.value ? lines.value : [...lines.value].sort((a, b) => rankOf(a) - rankOf(b))))
+const shown = computed((): Line[] =>
+  busy.value ? lines.value : [...lines.value].sort((a, b) => rankOf(a) - rankOf(b)),
+)
 
 const DOUBLE_CLICK_MS = 400
 
 async function check(): Promise<void> {
-const pause = new Promise((resolve) => setTimeout(resolve, DOUBLE_CLICK_MS)) // a double click must publish nothing
-await goThrough(left.value, '检查', (line) => planLine(line, props.batch))
-await pause
+  const pause = new Promise((resolve) => setTimeout(resolve, DOUBLE_CLICK_MS)) // a double click must publish nothing
+  await goThrough(left.value, '检查', (line) => planLine(line, props.batch))
+  await pause
 }
 
 async function begin(): Promise<void> {

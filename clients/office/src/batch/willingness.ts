@@ -50,7 +50,7 @@ export function newWillingnessBatch(form: WillingnessForm): Batch {
     if (form.hasQuestionnaire && ownDrafts.has(m.id) && !withQuestionnaire.has(m.id)) {
       await retry(() => attachWishes(m.id, { ...m, scope: { type: 'estate', id: m.scope.id } }))
       withQuestionnaire.add(m.id)
-await readDraft(m.id)
+      await readDraft(m.id)
     }
     await send(() => api.POST('/api/v1/staff/motions/{id}/publish', byId(m.id)))
     ownDrafts.delete(m.id)

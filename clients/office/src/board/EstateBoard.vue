@@ -92,7 +92,6 @@ const { data: firstDay } = useQuery(async () =>
 
 <style scoped>
 .money summary {
-  
   cursor: pointer;
 }
 .stored {
