@@ -1,6 +1,10 @@
 package document
 
-import "fmt"
+import (
+	"fmt"
+
+	"gongdi/model"
+)
 
 // The notice, the announcement and the workbook of an assembly (业主大会). Its Result holds what the
 // questions share; each of Result.Questions holds its own wording, rule and figures.
@@ -83,7 +87,7 @@ func (a *announcement) drawCounts() {
 }
 
 // writeQuestions writes the verdicts of an assembly on one sheet, then a sheet for each question.
-func (b *book) writeQuestions(r *Result, from Provenance) {
+func (b *book) writeQuestions(r *Result, from model.Provenance) {
 	t := b.newSheet("结果", field{"序号", 16}, field{"议题", 40}, field{"参与人数", 12}, field{"参与面积（㎡）", 18},
 		field{"结果", 40})
 	for i := range r.Questions {

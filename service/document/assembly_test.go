@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"gongdi/model"
 	"gongdi/service/document/papertest"
 )
 
@@ -161,7 +162,7 @@ func TestPapersOfASelection(t *testing.T) {
 
 func TestAssemblyWorkbook(t *testing.T) {
 	var file bytes.Buffer
-	if err := ResultWorkbook(&file, firstAssembly(), nil, Provenance{}); err != nil {
+	if err := ResultWorkbook(&file, firstAssembly(), nil, model.Provenance{}); err != nil {
 		t.Fatal(err)
 	}
 	cells := strings.Join(papertest.Cells(t, file.Bytes()), "|")

@@ -6,6 +6,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"gongdi/model"
 )
 
 // TestACircularPrintsEveryPlaceAndWhyItIs prints both kinds, items by hand and
@@ -60,7 +62,7 @@ func TestASealStandsWithWords(t *testing.T) {
 		a := Assessment{Period: "2026年11月", Issuer: "鼓场街道办事处", Day: "2026-12-01", Version: 2,
 			Reason: strings.Repeat("字", 30*(lines+1)), Units: []AssessedUnit{{Place: 1, Name: "河滨社区"}}}
 		paper := ProjectPaper{Name: "河滨小区改造项目", Accepted: "2026-10-24", Qualified: true, Opinion: a.Reason,
-			From: Provenance{At: at(3, 9), By: "王敏"}}
+			From: model.Provenance{At: at(3, 9), By: "王敏"}}
 		for words, write := range map[string]func(io.Writer) error{
 			"各项得分＝": func(w io.Writer) error { return AssessmentBulletin(w, a) },
 			"数据截至":  func(w io.Writer) error { return AcceptanceReport(w, paper) },

@@ -10,7 +10,7 @@ import (
 
 // BlankSurvey writes a questionnaire to hand out: A4. Its fields and numbers are those of the
 // console's form for entering papers.
-func BlankSurvey(w io.Writer, v *model.Survey, questions []opinion.Question, from Provenance) error {
+func BlankSurvey(w io.Writer, v *model.Survey, questions []opinion.Question, from model.Provenance) error {
 	s, err := newSheet(v.Title)
 	if err != nil {
 		return fmt.Errorf("write a blank questionnaire: %w", err)

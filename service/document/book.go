@@ -11,6 +11,7 @@ import (
 
 	"github.com/xuri/excelize/v2"
 
+	"gongdi/model"
 	"gongdi/model/quantity"
 )
 
@@ -50,7 +51,7 @@ const (
 	instantFormat = dayFormat + " hh:mm"
 )
 
-func newBook(from Provenance) *book {
+func newBook(from model.Provenance) *book {
 	b := &book{file: excelize.NewFile(), footer: pageFooter(from)}
 	b.keepError(b.file.SetDocProps(fileProperties(from)))
 	border := []excelize.Border{
@@ -74,14 +75,14 @@ func newBook(from Provenance) *book {
 
 // pageFooter names the sheet at the left of each printed page, numbers it, and says
 // at the right from when its data are and who made it.
-func pageFooter(from Provenance) string {
+func pageFooter(from model.Provenance) string {
 	const most = 100 // characters of a maker; all of a footer has at most 255
 	by := []rune(from.By)
-	words := Provenance{At: from.At, By: string(by[:min(len(by), most)])}.toSentence()
+	words := provenanceText(model.Provenance{At: from.At, By: string(by[:min(len(by), most)])})
 	return "&L&A&C第&P页/共&N页&R" + strings.ReplaceAll(words, "&", "&&")
 }
 
-func fileProperties(from Provenance) *excelize.DocProperties {
+func fileProperties(from model.Provenance) *excelize.DocProperties {
 	at := from.At.UTC().Format(time.RFC3339)
 	return &excelize.DocProperties{Creator: from.By, LastModifiedBy: from.By, Created: at, Modified: at}
 }
@@ -379,8 +380,8 @@ func (b *book) instantCell(style int, at time.Time) excelize.Cell {
 }
 
 // writeFacts writes from when the data are and who made the paper, a row each.
-func (t *bookSheet) writeFacts(from Provenance) {
-	for _, f := range from.toFacts() {
+func (t *bookSheet) writeFacts(from model.Provenance) {
+	for _, f := range provenanceFacts(from) {
 		t.addRow(f.name, f.value)
 	}
 }

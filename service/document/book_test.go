@@ -10,10 +10,11 @@ import (
 
 	"github.com/xuri/excelize/v2"
 
+	"gongdi/model"
 	"gongdi/model/quantity"
 )
 
-var taken = Provenance{At: at(3, 9), By: "鼓场街道　王敏"}
+var taken = model.Provenance{At: at(3, 9), By: "鼓场街道　王敏"}
 
 func workbook(t *testing.T, r Result, voters []VoterRow) ([]byte, *excelize.File) {
 	t.Helper()
@@ -279,7 +280,7 @@ func TestAMakerOfAnyNameFitsAFooter(t *testing.T) {
 	for _, by := range []string{"", "系统", "鼓场街道　王&敏&P", strings.Repeat("𬬭", 300), strings.Repeat("&", 300), "王\x01敏",
 		"<王敏>"} {
 		var file bytes.Buffer
-		if err := WriteReminders(&file, nil, Provenance{At: at(3, 9), By: by}); err != nil {
+		if err := WriteReminders(&file, nil, model.Provenance{At: at(3, 9), By: by}); err != nil {
 			t.Fatalf("%q: %v", by, err)
 		}
 		f, err := excelize.OpenReader(&file)

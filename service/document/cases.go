@@ -4,6 +4,7 @@ import (
 	"io"
 	"time"
 
+	"gongdi/model"
 	"gongdi/model/quantity"
 )
 
@@ -50,7 +51,7 @@ func writeProposals(b *book, p CaseProposals) {
 
 // CaseStatistics writes the statistics of cases as .xlsx, a part to a row and
 // the whole last; shares are rounded down, each with its base.
-func CaseStatistics(w io.Writer, part string, rows []CaseFigures, proposals CaseProposals, from Provenance) error {
+func CaseStatistics(w io.Writer, part string, rows []CaseFigures, proposals CaseProposals, from model.Provenance) error {
 	b := newBook(from)
 	t := b.newSheet("诉求件统计", field{part, 26}, field{"受理", 10}, field{"按期办结", 10}, field{"逾期", 10}, field{"在办未到期", 12},
 		field{"不予受理或并案", 16}, field{"退回", 10}, field{"重办", 10},
@@ -117,7 +118,7 @@ type CaseLine struct {
 
 // CaseList writes cases as .xlsx, in the order and the selection of the list on
 // the screen; the heads are those that an import knows.
-func CaseList(w io.Writer, rows []CaseLine, from Provenance) error {
+func CaseList(w io.Writer, rows []CaseLine, from model.Provenance) error {
 	b := newBook(from)
 	t := b.newSheet("诉求件", field{"工单编号", 20}, field{"诉求编号", 12}, field{"诉求类型", 10}, field{"诉求内容", 50}, field{"分类", 16},
 		field{"小区", 16}, field{"地址", 20},

@@ -6,6 +6,7 @@ import (
 
 	"github.com/signintech/gopdf"
 
+	"gongdi/model"
 	"gongdi/model/quantity"
 )
 
@@ -98,7 +99,7 @@ func (s *sheet) endingSealed(words, issuer, day string) {
 type ending struct {
 	words   []string
 	offices []string // 经办人, 复核人
-	from    Provenance
+	from    model.Provenance
 	sealed  bool
 }
 

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"gongdi/model"
 	"gongdi/model/quantity"
 )
 
@@ -111,7 +112,7 @@ func (s *sheet) beginPaper(estate, name string) {
 
 func (s *sheet) endFiling(f *Filing, note, issuer string, signers ...string) {
 	s.end(ending{words: []string{note}, offices: signers, sealed: true,
-		from: Provenance{Unit: issuer, At: f.PrintedOn.Start()}})
+		from: model.Provenance{Unit: issuer, At: f.PrintedOn.Start()}})
 }
 
 func (s *sheet) drawFilingForm(f *Filing) {

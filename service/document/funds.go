@@ -4,24 +4,17 @@ import (
 	"fmt"
 	"io"
 	"strconv"
-	"time"
 
+	"gongdi/model"
 	"gongdi/model/quantity"
 )
 
-// Provenance is from when the figures of a paper are, and who made it.
-type Provenance struct {
-	At   time.Time
-	By   string
-	Unit string // in whose name it goes out, and whose seal it bears: 石岭社区居民委员会
-}
-
-func (p Provenance) toSentence() string {
+func provenanceText(p model.Provenance) string {
 	return "数据截至" + instantText(p.At) + "；制表：" + p.By + "。"
 }
 
-// toFacts are the same, one to a line.
-func (p Provenance) toFacts() []fact {
+// provenanceFacts are the same, one to a line.
+func provenanceFacts(p model.Provenance) []fact {
 	return []fact{{"数据截至", instantText(p.At)}, {"制表", p.By}}
 }
 
@@ -50,7 +43,7 @@ type PledgeList struct {
 	Lines       []PledgeLine
 	Collections []string // a sentence on each
 	Sources     []SourceTotal
-	From        Provenance
+	From        model.Provenance
 }
 
 func sumSources(of []SourceTotal) (t SourceTotal) {
@@ -70,7 +63,7 @@ func WritePledges(w io.Writer, l PledgeList) error {
 	for _, line := range l.Collections {
 		s.drawPlain(line)
 	}
-	closing := ending{words: []string{pledgeNote, pledgeWords(l.Lift), l.From.toSentence()}}
+	closing := ending{words: []string{pledgeNote, pledgeWords(l.Lift), provenanceText(l.From)}}
 	if len(l.Lines) == 0 {
 		s.drawPlain("暂无认缴。")
 		s.end(closing)
@@ -169,7 +162,7 @@ func bySource(b *book, of []SourceTotal, pledged bool) {
 }
 
 // writeAboutSheet says on a sheet of its own what a workbook is, from when and by whom.
-func writeAboutSheet(b *book, name string, from Provenance, notes ...string) {
+func writeAboutSheet(b *book, name string, from model.Provenance, notes ...string) {
 	t := b.newSheet("说明", field{"项目", 16}, field{"内容", 80})
 	t.addRow("名称", name)
 	t.writeFacts(from)
@@ -201,7 +194,7 @@ type LedgerList struct {
 	Entries     []LedgerEntry
 	Collections []string // a sentence on each
 	Sources     []SourceTotal
-	From        Provenance
+	From        model.Provenance
 }
 
 // WriteLedger writes a ledger: A4.
@@ -214,7 +207,7 @@ func WriteLedger(w io.Writer, l LedgerList) error {
 	for _, line := range l.Collections {
 		s.drawPlain(line)
 	}
-	closing := ending{words: []string{"按入账先后排列；冲销以负数另记一笔，抵销原凭证；原凭证注明“已冲销”，不抹去。", l.From.toSentence()},
+	closing := ending{words: []string{"按入账先后排列；冲销以负数另记一笔，抵销原凭证；原凭证注明“已冲销”，不抹去。", provenanceText(l.From)},
 		offices: []string{"制表", "复核"}}
 	if len(l.Entries) == 0 {
 		s.drawPlain("暂无收支。")
@@ -299,7 +292,7 @@ type Certificate struct {
 	PaidByOthers    quantity.Fen // for the same home, such as by former owners
 	Issuer          string       // 社区居民委员会, 街道办事处
 	On              quantity.Date
-	From            Provenance
+	From            model.Provenance
 }
 
 // CertifiedPart is what was pledged and paid from one source.
@@ -391,6 +384,6 @@ func drawCertificate(s surface, c *Certificate) {
 		}
 		s.drawParagraph(words)
 	}
-	s.drawLastNotes(signedAndSealedHeight, pledgeWords(c.Lift)+"本证明不作收款凭据，涂改、未盖章无效。", c.From.toSentence())
+	s.drawLastNotes(signedAndSealedHeight, pledgeWords(c.Lift)+"本证明不作收款凭据，涂改、未盖章无效。", provenanceText(c.From))
 	s.signedAndSealed(c.Issuer, dayText(c.On), "经办人", "复核人")
 }

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"gongdi/model"
 	"gongdi/model/quantity"
 )
 
@@ -30,7 +31,7 @@ func pagesOf(t *testing.T, write func(io.Writer) error) [][]placed {
 
 // TestALongLedgerKeepsItsHeadAndItsSum prints many entries over several pages.
 func TestALongLedgerKeepsItsHeadAndItsSum(t *testing.T) {
-	l := LedgerList{Purpose: "春晖小区3栋2单元加装电梯", From: Provenance{At: at(1, 9), By: "王敏"}}
+	l := LedgerList{Purpose: "春晖小区3栋2单元加装电梯", From: model.Provenance{At: at(1, 9), By: "王敏"}}
 	sum := quantity.Fen(0)
 	for i := range 120 {
 		e := LedgerEntry{On: "2026-09-01", Kind: "到账", Source: "直接出资", Who: fmt.Sprintf("3栋2单元%d01", i),
@@ -85,7 +86,7 @@ func TestACertificateSaysWhatWasPaid(t *testing.T) {
 			{Source: "住房公积金", Pledged: 1_692_308, HousingFund: true}},
 		Vouchers: []CertifiedVoucher{{"2026-09-02", "到账", "直接出资", "回单1", 600_000},
 			{"2026-09-05", "退还", "直接出资", "回单2", 100_000}},
-		RefundDue: 12_300, Issuer: "金沙县鼓场街道新城社区居民委员会", On: "2026-09-10", From: Provenance{At: at(10, 9), By: "王敏"},
+		RefundDue: 12_300, Issuer: "金沙县鼓场街道新城社区居民委员会", On: "2026-09-10", From: model.Provenance{At: at(10, 9), By: "王敏"},
 	}
 	other := c
 	other.Number, other.Home, other.Vouchers, other.Share = "CZ20260901-GHIJKL", "", nil, nil

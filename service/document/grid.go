@@ -2,6 +2,8 @@ package document
 
 import (
 	"io"
+
+	"gongdi/model"
 )
 
 // Grid is a sheet of rows under a head, of what a report's cells may be.
@@ -21,7 +23,7 @@ type GridHead struct {
 
 // WriteGrids writes sheets as .xlsx; texts that a sheet could take for a formula are
 // guarded.
-func WriteGrids(w io.Writer, from Provenance, grids ...Grid) error {
+func WriteGrids(w io.Writer, from model.Provenance, grids ...Grid) error {
 	b := newBook(from)
 	for _, g := range grids {
 		fields, groups := make([]field, 0, len(g.Heads)), []string(nil)

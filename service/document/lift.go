@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"gongdi/model"
 	"gongdi/model/quantity"
 )
 
@@ -227,7 +228,7 @@ func (p LiftPaper) agreementClauses() []string {
 }
 
 // LiftShares writes what each home pays under a version (分摊表): A4.
-func LiftShares(w io.Writer, p LiftPaper, from Provenance) error {
+func LiftShares(w io.Writer, p LiftPaper, from model.Provenance) error {
 	s, err := p.newPage("加装电梯费用分摊表")
 	if err != nil {
 		return err
@@ -241,14 +242,14 @@ func LiftShares(w io.Writer, p LiftPaper, from Provenance) error {
 		s.drawParagraph(p.FloorParts)
 	}
 	s.tableAndEnd(p.shareTable(), ending{
-		words:   []string{"楼层为入口以上的自然楼层。各户出资合计等于由出资各户分摊的总额，尾差按最大余额法分到各户。", lapseWords, p.fingerprint(), from.toSentence()},
+		words:   []string{"楼层为入口以上的自然楼层。各户出资合计等于由出资各户分摊的总额，尾差按最大余额法分到各户。", lapseWords, p.fingerprint(), provenanceText(from)},
 		offices: []string{"制表", "复核"},
 	})
 	return s.writeFile(w)
 }
 
 // LiftSharesBook writes what each home pays under a version as .xlsx.
-func LiftSharesBook(w io.Writer, p LiftPaper, from Provenance) error {
+func LiftSharesBook(w io.Writer, p LiftPaper, from model.Provenance) error {
 	b := newBook(from)
 	t := b.newSheet("费用分摊表", field{"房屋", 24}, field{"楼层", 8}, field{"面积（㎡）", 12}, field{"参加", 8}, field{"权重", 14},
 		field{"出资（元）", 16}, field{"年运行费（元）", 16}, field{"补偿（元）", 16}, field{"签署协议", 16})

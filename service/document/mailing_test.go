@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"gongdi/model"
 	"gongdi/service/document/papertest"
 )
 
@@ -51,7 +52,7 @@ func TestEveryPageOfAnUnsignedServiceListSaysSo(t *testing.T) {
 		"（表决已取消）": {Period: Period{Cancelled: at}},
 		"":        {Period: Period{Sealed: at}, ServiceCounts: ServiceCounts{Digest: liftMotion().RollDigest}},
 	} {
-		l.Title, l.From = "改造方案", Provenance{At: at, By: "测试甲", Unit: "城北社区居民委员会"}
+		l.Title, l.From = "改造方案", model.Provenance{At: at, By: "测试甲", Unit: "城北社区居民委员会"}
 		l.Rows = slices.Repeat([]ServiceRow{{Homes: []string{"1栋101"}, State: "已送达", Way: "挂号信", At: &at}}, 40)
 		var file bytes.Buffer
 		if err := WriteServiceList(&file, l); err != nil {

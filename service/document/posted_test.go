@@ -36,7 +36,7 @@ func everyPaper(n int) map[string]func(io.Writer) error {
 	failed.Title, failed.Outcome, failed.Quorum.HeadsMet, failed.Approval.AreaMet = "关于3栋2单元加装电梯的表决", NotPassed, false,
 		false
 	undetermined.Outcome, undetermined.UndeterminedReason = Undetermined, "有产权人交来的表决票因填写有误未计入参与表决"
-	from := Provenance{At: at(3, 9), By: "鼓场街道　王敏", Unit: "鼓场街道办事处"}
+	from := model.Provenance{At: at(3, 9), By: "鼓场街道　王敏", Unit: "鼓场街道办事处"}
 	ballots := papers(n + 1)
 	pledges, ledger := PledgeList{Purpose: "春晖小区改造", From: from}, LedgerList{Purpose: "春晖小区改造", From: from}
 	report := ReportPart{Title: "小区与户数", Note: "截至数据日。", Heads: []WorkHead{{Name: "社区", Share: 16},

@@ -6,6 +6,7 @@ import (
 	"io"
 	"strings"
 
+	"gongdi/model"
 	"gongdi/model/quantity"
 )
 
@@ -34,7 +35,7 @@ type ProjectPaper struct {
 	Papers      []string
 	CountyWords []CountyWord
 	WrittenOn   quantity.Date
-	From        Provenance
+	From        model.Provenance
 }
 
 // CountyWord is why the county let a step pass, and what the step lacked.
@@ -83,9 +84,9 @@ func AcceptanceReport(w io.Writer, p ProjectPaper) error {
 		then = "验收合格的小区交付" + p.Office + "接管，建立长效管理机制。"
 	}
 	p.drawCountyWords(s)
-	s.needHeight(3*bodyLead + s.sealedHeight(p.From.toSentence()))
+	s.needHeight(3*bodyLead + s.sealedHeight(provenanceText(p.From)))
 	s.drawParagraph(then)
-	s.endingSealed(p.From.toSentence(), p.Issuer, dayText(p.WrittenOn))
+	s.endingSealed(provenanceText(p.From), p.Issuer, dayText(p.WrittenOn))
 	return s.writeFile(w)
 }
 
@@ -101,7 +102,7 @@ func WriteReviewSheet(w io.Writer, p ProjectPaper, names []string, opinion strin
 	s.drawFacts(textWidth, fact{"项目编号", p.Number}, fact{"小区", p.Estate}, fact{"社区", p.Community},
 		fact{"居民参与", p.Review}, fact{"具体意见", opinion})
 	s.drawNote("本表有居民姓名，由街道和社区留存，不随验收报告上报，不张贴。")
-	s.drawNote(p.From.toSentence())
+	s.drawNote(provenanceText(p.From))
 	var signatories []fact
 	for _, name := range names {
 		signatories = append(signatories, fact{"居民代表", name})
@@ -144,7 +145,7 @@ func HandoverRecord(w io.Writer, p ProjectPaper) error {
 	}
 	s.drawFacts(textWidth, fact{"移交日期", handed}, fact{"接管单位", p.Office}, fact{"接管人", p.Receiver},
 		fact{"遗留问题", openProblems(p.OpenProblems)})
-	s.drawLastNotes(bodyLead/2+3*signatureLead, p.From.toSentence())
+	s.drawLastNotes(bodyLead/2+3*signatureLead, provenanceText(p.From))
 	s.skipHeight(bodyLead / 2)
 	s.drawSignatures(fact{"移交单位（建设、代建）", p.Party}, fact{"施工单位", p.Contractor}, fact{"接管单位", p.Office})
 	return s.writeFile(w)

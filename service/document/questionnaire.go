@@ -3,6 +3,8 @@ package document
 import (
 	"io"
 	"strings"
+
+	"gongdi/model"
 )
 
 // QuestionnaireColumn is the head of a column and its width in characters.
@@ -14,7 +16,7 @@ type QuestionnaireColumn struct {
 // WriteQuestionnaire writes a questionnaire as a workbook that somebody edits and
 // gives back: a sheet of rows under the columns' heads, and one of notes.
 func WriteQuestionnaire(w io.Writer, columns []QuestionnaireColumn, rows [][]string, notes []string,
-	from Provenance) error {
+	from model.Provenance) error {
 	b := newBook(from)
 	fields := make([]field, 0, len(columns))
 	for _, c := range columns {

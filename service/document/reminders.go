@@ -1,6 +1,10 @@
 package document
 
-import "io"
+import (
+	"io"
+
+	"gongdi/model"
+)
 
 // Reminder is a door that is still to be reminded of something. Names are
 // masked; it never says what anybody answered. A vote's has no Estate: it has only one.
@@ -8,7 +12,7 @@ type Reminder struct{ Estate, Building, Unit, Homes, Who string }
 
 // WriteReminders writes the doors to remind as .xlsx, in walking order, with room
 // to tick them off: for whoever looks after a building (楼栋长).
-func WriteReminders(w io.Writer, rows []Reminder, from Provenance) error {
+func WriteReminders(w io.Writer, rows []Reminder, from model.Provenance) error {
 	b := newBook(from)
 	fields := []field{{"楼栋", 12}, {"单元", 12}, {"房屋", 40}, {"产权人", 24}, {"已提醒", 10}, {"备注", 30}}
 	if len(rows) > 0 && rows[0].Estate != "" {

@@ -5,6 +5,7 @@ import (
 	"io"
 	"slices"
 
+	"gongdi/model"
 	"gongdi/model/quantity"
 )
 
@@ -13,7 +14,7 @@ import (
 type Report struct {
 	Title, Scope string
 	Parts        []ReportPart
-	From         Provenance
+	From         model.Provenance
 }
 
 // ReportPart is a table with what has to be said of it. A cell is a text, an
@@ -48,7 +49,7 @@ func ReportPDF(w io.Writer, r Report) error {
 		s.drawHeading(p.Title)
 		t := table{}
 		if i == len(parts)-1 {
-			t.below = s.barsHeight(p.chart()) + s.noteHeight(p.Note) + s.sealedHeight(r.From.toSentence())
+			t.below = s.barsHeight(p.chart()) + s.noteHeight(p.Note) + s.sealedHeight(provenanceText(r.From))
 		}
 		for i, h := range p.Heads {
 			stand := centred
@@ -74,7 +75,7 @@ func ReportPDF(w io.Writer, r Report) error {
 	if len(parts) == 0 {
 		s.drawPlain("没有记录。")
 	}
-	s.endingSealed(r.From.toSentence(), r.From.Unit, dayText(quantity.DateOf(r.From.At)))
+	s.endingSealed(provenanceText(r.From), r.From.Unit, dayText(quantity.DateOf(r.From.At)))
 	return s.writeFile(w)
 }
 

@@ -4,13 +4,15 @@ import (
 	"fmt"
 	"io"
 	"strings"
+
+	"gongdi/model"
 )
 
 // ResultWorkbook writes a sealed result as .xlsx: 结果 and, of 分楼栋, 分单元, 渠道,
 // 改造内容, 需说明的房屋, 收票登记, those that there is something in; and 名册 with the
 // voters given: who took part and how, never what anyone chose. Areas are numbers
 // in square metres, shares are rounded down. 送达情况 comes last, so that no sheet changes its place.
-func ResultWorkbook(w io.Writer, r Result, voters []VoterRow, from Provenance) error {
+func ResultWorkbook(w io.Writer, r Result, voters []VoterRow, from model.Provenance) error {
 	b := newBook(from)
 	if r.isAssembly() {
 		b.writeQuestions(&r, from)
@@ -31,7 +33,7 @@ func ResultWorkbook(w io.Writer, r Result, voters []VoterRow, from Provenance) e
 }
 
 // writeResult lists the figures, the comparisons and what describes the motion.
-func (b *book) writeResult(name string, r *Result, from Provenance) {
+func (b *book) writeResult(name string, r *Result, from model.Provenance) {
 	t := b.newSheet(name, field{"项目", 22}, field{"人数（户数）", 44}, field{"占比", 14}, field{"面积（㎡）", 18}, field{"面积占比", 14},
 		field{"占比的基数", 14})
 	if r.Caveat != "" {
@@ -57,7 +59,7 @@ func (b *book) writeResult(name string, r *Result, from Provenance) {
 			t.writeAcrossColumns(f.name, f.value)
 		}
 	}
-	for _, f := range from.toFacts() {
+	for _, f := range provenanceFacts(from) {
 		t.writeAcrossColumns(f.name, f.value)
 	}
 	t.finishSheet()

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"gongdi/model"
 	"gongdi/model/quantity"
 )
 
@@ -25,7 +26,7 @@ type ServiceList struct {
 	Title, Scope string
 	Period       Period
 	Rows         []ServiceRow
-	From         Provenance
+	From         model.Provenance
 }
 
 // ServiceRow is one voter's service, in words.
@@ -134,7 +135,7 @@ func WriteServiceList(w io.Writer, l ServiceList) error {
 		t.rows = append(t.rows, []string{fmt.Sprint(i + 1), joinLabels(r.Homes), r.OwnersMasked, area, r.State,
 			day, strings.TrimSpace(r.Way + "\n" + strings.Join(r.Notes, "\n"))})
 	}
-	s.tableAndEnd(t, ending{words: []string{"本表存档备查，不得张贴。" + l.From.toSentence()},
+	s.tableAndEnd(t, ending{words: []string{"本表存档备查，不得张贴。" + provenanceText(l.From)},
 		offices: []string{"经办人", "复核人"}, from: l.From, sealed: true})
 	return s.writeFile(w)
 }

@@ -3,6 +3,7 @@ package document
 import (
 	"io"
 
+	"gongdi/model"
 	"gongdi/model/quantity"
 )
 
@@ -12,7 +13,7 @@ type Slips struct {
 	DueOn                 quantity.Date
 	Holder, Bank, Account string // empty until the office has named an account
 	Homes                 []Slip
-	From                  Provenance
+	From                  model.Provenance
 }
 
 // Slip is what one home is asked for.

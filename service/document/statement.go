@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"gongdi/model"
 	"gongdi/model/quantity"
 )
 
@@ -21,7 +22,7 @@ type PublicityStatement struct {
 	Homes, Read, Confirmed, InPerson int64
 	Objections                       []PublicObjection
 	Suggestions                      []PublicSuggestion
-	From                             Provenance
+	From                             model.Provenance
 }
 
 // PublicVersion is a version of what was publicised.
@@ -85,7 +86,7 @@ func WriteStatement(w io.Writer, p PublicityStatement) error {
 		}
 		s.drawTable(t)
 	}
-	closing := ending{words: []string{p.From.toSentence()}, offices: []string{"经办人", "负责人"}, from: p.From, sealed: true}
+	closing := ending{words: []string{provenanceText(p.From)}, offices: []string{"经办人", "负责人"}, from: p.From, sealed: true}
 	s.needHeight(s.endingHeight(closing) + 4*bodyLead)
 	s.drawHeading("意见建议及采纳情况")
 	if len(p.Suggestions) == 0 {

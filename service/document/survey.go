@@ -6,6 +6,7 @@ import (
 	"io"
 	"strings"
 
+	"gongdi/model"
 	"gongdi/model/quantity"
 )
 
@@ -18,7 +19,7 @@ type SurveyReport struct {
 	Consent                             *SurveyConsent // nil without a consent question
 	Questions                           []SurveyQuestion
 	Earlier                             *SurveyRound // nil for none
-	From                                Provenance
+	From                                model.Provenance
 }
 
 // SurveyRound is an earlier round of a survey, and what changed since.
@@ -176,7 +177,7 @@ func SurveyPDF(w io.Writer, r SurveyReport) error {
 	} else if r.Consent != nil {
 		s.drawSurveyConsent(r.Consent)
 	}
-	words := "各项占比以有效回答为基数，四舍五入保留两位小数；多选题和排序题各项占比之和可以超过 100%。" + r.From.toSentence()
+	words := "各项占比以有效回答为基数，四舍五入保留两位小数；多选题和排序题各项占比之和可以超过 100%。" + provenanceText(r.From)
 	for rest := r.Questions; len(rest) > 0; {
 		q, n, below := rest[0], 1, 0.0
 		for q.Matrix != "" && n < len(rest) && rest[n].Matrix == q.Matrix {

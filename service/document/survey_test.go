@@ -11,6 +11,8 @@ import (
 	"testing"
 
 	"github.com/xuri/excelize/v2"
+
+	"gongdi/model"
 )
 
 // dangerous are texts that Excel would take for formulas.
@@ -146,7 +148,7 @@ func pageWith(pages [][]placed, text string) int {
 func TestAQuestionStandsWithItsFigures(t *testing.T) {
 	for lines := 0; lines < 36; lines += 3 {
 		r := SurveyReport{Title: "满意度调查", Unit: "一户一表", Rule: strings.Repeat("字", 35*(lines+1)), Rate: "90.00%",
-			From: Provenance{At: at(3, 9), By: "鼓场街道　王敏"}}
+			From: model.Provenance{At: at(3, 9), By: "鼓场街道　王敏"}}
 		q := SurveyQuestion{Label: "总体是否满意", Valid: 9, Marks: []SurveyMark{{"满意率", "77.77%"}, {"满意度得分", "92.00"}}}
 		for i := range 5 {
 			q.Options = append(q.Options, SurveyOption{Label: fmt.Sprintf("选项甲%d", i), N: 600, Share: 6000})

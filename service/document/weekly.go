@@ -9,13 +9,14 @@ import (
 
 	"github.com/signintech/gopdf"
 
+	"gongdi/model"
 	"gongdi/model/quantity"
 )
 
 // Weekly is the table for the weekly meeting (进展表), on A4 in landscape.
 type Weekly struct {
 	Tables    []WeeklyTable // each begins a page or a sheet
-	From      Provenance
+	From      model.Provenance
 	Telephone string // may be empty
 }
 
@@ -51,7 +52,7 @@ const (
 type weeklyPage struct {
 	*sheet
 	table  WeeklyTable
-	from   Provenance
+	from   model.Provenance
 	widths []float64
 }
 

@@ -1,13 +1,17 @@
 package document
 
-import "io"
+import (
+	"io"
+
+	"gongdi/model"
+)
 
 // Worklist is what waits in an estate, building by building, to be taken along
 // (今日待办清单). Names are masked, and nothing says what anybody chose.
 type Worklist struct {
 	Estate    string
 	Buildings []WorkPlace
-	From      Provenance
+	From      model.Provenance
 }
 
 // WorkPlace is a building with what waits there.
@@ -71,7 +75,7 @@ func (p WorkPart) toTable() table {
 }
 
 // drawProvenance sets as of when a paper's figures are and who made it.
-func (s *sheet) drawProvenance(from Provenance) {
-	s.drawNote(from.toSentence())
+func (s *sheet) drawProvenance(from model.Provenance) {
+	s.drawNote(provenanceText(from))
 	s.skipHeight(smallLead / 2)
 }

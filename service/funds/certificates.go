@@ -128,7 +128,7 @@ func (s *Service) makeCertificates(ctx context.Context, caller model.Caller, p *
 func (s *Service) certificateFrame(db *gorm.DB, caller model.Caller,
 	p *Purpose) (document.Certificate, *planState, error) {
 	c := document.Certificate{Purpose: p.Label, Lift: p.Type == model.ForLift, On: quantity.DateOf(s.Now()),
-		From: document.Provenance{At: s.Now(), By: "住户在手机上自行下载"}}
+		From: model.Provenance{At: s.Now(), By: "住户在手机上自行下载"}}
 	var err error
 	if c.Issuer, err = identity.OfficeOf(db, p.AreaCode); err != nil {
 		return c, nil, err

@@ -63,7 +63,7 @@ var (
 )
 
 // NewProvenance is who makes a paper, and when.
-func (s *Service) NewProvenance(tx *gorm.DB, caller model.Caller) (document.Provenance, error) {
+func (s *Service) NewProvenance(tx *gorm.DB, caller model.Caller) (model.Provenance, error) {
 	return identity.Maker(tx, s.Vault, caller.ID, s.Now())
 }
 

@@ -11,13 +11,12 @@ import (
 	"gongdi/internal/vault"
 	"gongdi/model"
 	"gongdi/service/county"
-	"gongdi/service/document"
 )
 
 // Maker is when and by whom a paper is made, as it is printed on it: an
 // account's area at that time, and the name of its person; 系统 where no account makes it.
-func Maker(db *gorm.DB, v *vault.Vault, staffID string, at time.Time) (document.Provenance, error) {
-	from := document.Provenance{At: at, By: "系统"}
+func Maker(db *gorm.DB, v *vault.Vault, staffID string, at time.Time) (model.Provenance, error) {
+	from := model.Provenance{At: at, By: "系统"}
 	var rows []model.Staff
 	if err := db.Raw("SELECT * FROM staff WHERE id = ?", staffID).Scan(&rows).Error; err != nil {
 		return from, fmt.Errorf("find who makes a paper: %w", err)
@@ -47,6 +46,6 @@ func OfficeOf(db *gorm.DB, areaCode string) (string, error) {
 }
 
 // Maker is when and by whom a paper is made now.
-func (s *Service) Maker(ctx context.Context, caller model.Caller) (document.Provenance, error) {
+func (s *Service) Maker(ctx context.Context, caller model.Caller) (model.Provenance, error) {
 	return Maker(s.DB.Read(ctx), s.Vault, caller.ID, s.Now())
 }

@@ -39,19 +39,19 @@ func (s *Service) PrintSignatures(state *State, w io.Writer) error {
 
 // PrintShares writes what each home pays (分摊表), A4; SharesBook as .xlsx. That
 // they left is logged before.
-func (s *Service) PrintShares(state *State, from document.Provenance, w io.Writer) error {
+func (s *Service) PrintShares(state *State, from model.Provenance, w io.Writer) error {
 	return document.LiftShares(w, newLiftPaper(state), from)
 }
 
 // SharesBook writes what each home pays as .xlsx.
-func (s *Service) SharesBook(state *State, from document.Provenance, w io.Writer) error {
+func (s *Service) SharesBook(state *State, from model.Provenance, w io.Writer) error {
 	return document.LiftSharesBook(w, newLiftPaper(state), from)
 }
 
 // SharesLeave logs that the table of shares left the office, and says when and
 // by whom.
 func (s *Service) SharesLeave(ctx context.Context, caller model.Caller,
-	p *model.LiftPlan) (document.Provenance, error) {
+	p *model.LiftPlan) (model.Provenance, error) {
 	from, err := identity.Maker(s.DB.Read(ctx), s.Vault, caller.ID, s.Now())
 	if err != nil {
 		return from, err

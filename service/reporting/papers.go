@@ -77,7 +77,7 @@ func workHeads(names ...string) []document.WorkHead {
 
 // recordReport notes that a report leaves, and returns its day and author.
 func (s *Service) recordReport(ctx context.Context, caller model.Caller, verb, area, about string,
-	form Form) (document.Provenance, error) {
+	form Form) (model.Provenance, error) {
 	from, err := s.newProvenance(ctx, caller)
 	if err != nil {
 		return from, err

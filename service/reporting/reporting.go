@@ -20,7 +20,6 @@ import (
 	"gongdi/service/audit"
 	"gongdi/service/committees"
 	"gongdi/service/complaints"
-	"gongdi/service/document"
 	"gongdi/service/doubts"
 	"gongdi/service/funds"
 	"gongdi/service/identity"
@@ -75,7 +74,7 @@ func (s *Service) Estate(ctx context.Context, caller model.Caller, id string) (*
 }
 
 // newProvenance is when and by whom a paper is made, as it is printed on it.
-func (s *Service) newProvenance(ctx context.Context, caller model.Caller) (document.Provenance, error) {
+func (s *Service) newProvenance(ctx context.Context, caller model.Caller) (model.Provenance, error) {
 	return identity.Maker(s.DB.Read(ctx), s.Vault, caller.ID, s.Now())
 }
 

@@ -8,8 +8,8 @@ import (
 	"testing"
 
 	"gongdi/internal/fault"
+	"gongdi/model"
 	"gongdi/model/rule/opinion"
-	"gongdi/service/document"
 )
 
 const clerksSheet = `题型,题目,必答,选项,排他选项,矩阵题干,最小值,最大值,显示条件：题号,显示条件：答案
@@ -37,7 +37,7 @@ func TestAClerkWritesMatricesLinesAndSeveralAnswers(t *testing.T) {
 		}
 	}
 	var file bytes.Buffer
-	if err := WriteQuestionnaire(&file, got, document.Provenance{}); err != nil {
+	if err := WriteQuestionnaire(&file, got, model.Provenance{}); err != nil {
 		t.Fatal(err)
 	}
 	if again, err := read(t, file.Bytes()); err != nil || !reflect.DeepEqual(again, got) {

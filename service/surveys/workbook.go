@@ -93,7 +93,7 @@ var notes = []string{
 
 // WriteQuestionnaire writes questions as a workbook that ReadQuestionnaire
 // takes back as they are.
-func WriteQuestionnaire(w io.Writer, questions []opinion.Question, from document.Provenance) error {
+func WriteQuestionnaire(w io.Writer, questions []opinion.Question, from model.Provenance) error {
 	var rows [][]string
 	for i := range questions {
 		first := len(rows)

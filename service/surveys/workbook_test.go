@@ -11,6 +11,7 @@ import (
 	"pgregory.net/rapid"
 
 	"gongdi/internal/fault"
+	"gongdi/model"
 	"gongdi/model/rule/opinion"
 	"gongdi/service/document"
 	"gongdi/service/registry/roster"
@@ -28,7 +29,7 @@ func TestAQuestionnaireComesBackFromItsWorkbook(t *testing.T) {
 	}
 	for _, template := range all {
 		var file bytes.Buffer
-		if err := WriteQuestionnaire(&file, template.Questions, document.Provenance{}); err != nil {
+		if err := WriteQuestionnaire(&file, template.Questions, model.Provenance{}); err != nil {
 			t.Fatal(err)
 		}
 		if got, err := read(t, file.Bytes()); err != nil || !reflect.DeepEqual(got, template.Questions) {
@@ -41,7 +42,7 @@ func TestAQuestionnaireComesBackFromItsWorkbook(t *testing.T) {
 			t.Fatalf("%+v: %v", questions, findings)
 		}
 		var file bytes.Buffer
-		if err := WriteQuestionnaire(&file, questions, document.Provenance{}); err != nil {
+		if err := WriteQuestionnaire(&file, questions, model.Provenance{}); err != nil {
 			t.Fatal(err)
 		}
 		if got, err := read(t, file.Bytes()); err != nil || !reflect.DeepEqual(got, questions) {
@@ -124,7 +125,7 @@ func edited(t *testing.T, rows ...[]string) []byte {
 	for _, c := range used {
 		some = append(some, heads[c])
 	}
-	if err := document.WriteQuestionnaire(&file, some, rows, notes, document.Provenance{}); err != nil {
+	if err := document.WriteQuestionnaire(&file, some, rows, notes, model.Provenance{}); err != nil {
 		t.Fatal(err)
 	}
 	return file.Bytes()

@@ -10,7 +10,6 @@ import (
 	"gongdi/api/staff"
 	"gongdi/model"
 	"gongdi/model/quantity"
-	"gongdi/service/document"
 	"gongdi/service/doubts"
 	"gongdi/service/lifts"
 )
@@ -58,7 +57,7 @@ func (h *handlers) liftPapers(a *api.API) {
 	}
 	for _, table := range []struct {
 		path, mediaType, name string
-		write                 func(*lifts.State, document.Provenance, io.Writer) error
+		write                 func(*lifts.State, model.Provenance, io.Writer) error
 	}{
 		{"shares.pdf", staff.PDFType, "what each home pays, A4; logged", h.Lifts.PrintShares},
 		{"shares.xlsx", staff.WorkbookType, "what each home pays as a workbook; logged", h.Lifts.SharesBook},
