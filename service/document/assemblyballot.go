@@ -133,17 +133,18 @@ func (b questionBallot) drawHeader() {
 	b.drawCentred(codeCentre, b.y+ballotCodeSide+5, v.Code, textStyle{size: bodySize})
 
 	values := b.newMeasure(bodySize, ballotWidth-nameColumn-ballotCodeSide-42, 0)
-	for _, f := range []fact{
-		{"房屋", joinLabels(v.homeLabels())}, {"产权人", orUnknown(joinLabels(v.Owners))},
+	lists := []fact{{"房屋", joinLabels(v.homeLabels())}, {"产权人", orUnknown(joinLabels(v.Owners))}}
+	others := []fact{
 		{"专有部分面积", v.totalArea()}, {"交回截止", instantText(p.earliestClose())}, {"召集人", p.Convener},
 		{"票箱", p.BallotBox}, {"咨询电话", p.Telephone},
-	} {
+	}
+	for i, f := range slices.Concat(lists, others) {
 		if f.value == "" {
 			continue
 		}
 		b.drawLine(ballotLeft, b.y, ballotLead, f.name, textStyle{size: bodySize})
 		values.separator = 0
-		if f.name == "房屋" || f.name == "产权人" {
+		if i < len(lists) {
 			values.separator = '、'
 		}
 		lines := values.wrapText(b.printableText(f.value))

@@ -12,8 +12,19 @@ type countedLine struct {
 	name   string
 	figure Figure
 	base   Figure
-	of     string
+	of     shareBase
 }
+
+// shareBase says what a share is taken of.
+type shareBase int
+
+const (
+	ofNothing shareBase = iota
+	ofRoll
+	ofParticipants
+)
+
+var baseWords = map[shareBase]string{ofNothing: "—", ofRoll: "名册", ofParticipants: "参与"}
 
 // countedLines are the figures in the order in which they are announced.
 func (r *Result) countedLines() []countedLine {
@@ -22,12 +33,12 @@ func (r *Result) countedLines() []countedLine {
 		agree, oppose = "作出选择", "都不同意"
 	}
 	return []countedLine{
-		{"名册", r.Roll, Figure{}, "—"},
-		{"参与", r.Participating, r.Roll, "名册"},
-		{agree, r.Agree, r.Participating, "参与"},
-		{oppose, r.Oppose, r.Participating, "参与"},
-		{"弃权", r.Abstain, r.Participating, "参与"},
-		{"无效", r.Invalid, r.Roll, "名册"},
+		{"名册", r.Roll, Figure{}, ofNothing},
+		{"参与", r.Participating, r.Roll, ofRoll},
+		{agree, r.Agree, r.Participating, ofParticipants},
+		{oppose, r.Oppose, r.Participating, ofParticipants},
+		{"弃权", r.Abstain, r.Participating, ofParticipants},
+		{"无效", r.Invalid, r.Roll, ofRoll},
 	}
 }
 
@@ -42,7 +53,7 @@ func (r *Result) figureTable() table {
 	for _, l := range r.countedLines() {
 		t.rows = append(t.rows, []string{l.name,
 			numberText(l.figure.Heads), percentText(l.figure.Heads, l.base.Heads),
-			l.figure.Area.Grouped(), percentText(int64(l.figure.Area), int64(l.base.Area)), l.of})
+			l.figure.Area.Grouped(), percentText(int64(l.figure.Area), int64(l.base.Area)), baseWords[l.of]})
 	}
 	return t
 }
@@ -52,7 +63,7 @@ func (r *Result) surveyFigures() table {
 		{"项目", 3, centred}, {"户数（户）", 3, centred}, {"占参与户数", 3, centred}, {"占全体户数", 3, centred}}}
 	for _, l := range r.countedLines() {
 		ofParticipating := "—"
-		if l.of == "参与" {
+		if l.of == ofParticipants {
 			ofParticipating = percentText(l.figure.Heads, r.Participating.Heads)
 		}
 		t.rows = append(t.rows, []string{l.name, numberText(l.figure.Heads), ofParticipating,

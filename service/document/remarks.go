@@ -2,6 +2,7 @@ package document
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 )
 
@@ -142,13 +143,15 @@ func (a *announcement) drawChecking() {
 	a.notes(prints)
 }
 
-// fingerprints are what a roll, a result and the office's key are told by, with
-// their names.
+// fingerprintFacts are what a roll, a result and the office's key are told by, as far as they exist.
+func (r *Result) fingerprintFacts() []fact {
+	all := []fact{{"名册指纹", r.RollDigest}, {"证据链末值", r.ChainHead}, {"签章公钥指纹", r.KeyDigest}}
+	return slices.DeleteFunc(all, func(f fact) bool { return f.value == "" })
+}
+
 func (r *Result) fingerprints() (lines []string) {
-	for _, f := range []fact{{"名册指纹", r.RollDigest}, {"证据链末值", r.ChainHead}, {"签章公钥指纹", r.KeyDigest}} {
-		if f.value != "" {
-			lines = append(lines, f.name+"："+f.value)
-		}
+	for _, f := range r.fingerprintFacts() {
+		lines = append(lines, f.name+"："+f.value)
 	}
 	return lines
 }

@@ -3,7 +3,6 @@ package document
 import (
 	"fmt"
 	"io"
-	"strings"
 
 	"gongdi/model"
 )
@@ -67,9 +66,8 @@ func (b *book) writeResult(name string, r *Result, from model.Provenance) {
 
 // motionFacts describe the motion, one to a row.
 func (r *Result) motionFacts() []fact {
-	_, verdict, _ := strings.Cut(r.verdictText(), "：")
 	facts := []fact{
-		{"结论", verdict}, {"待定的原因", r.UndeterminedReason},
+		{"结论", r.outcomeText()}, {"待定的原因", r.UndeterminedReason},
 		{"事项名称", r.Title}, {"小区", r.Estate}, {"范围", r.Scope}, {"召集人", r.Convener},
 	}
 	facts = append(append(facts, r.ruleFacts()...), []fact{
@@ -103,16 +101,18 @@ func (b *book) writeParts(name, head string, r *Result, parts []Part) {
 	if r.hasSelection() {
 		agree, oppose = "同意或作出选择", "不同意或都不同意"
 	}
-	for _, column := range []string{"名册", "参与", "参与率", agree, oppose, "弃权", "无效"} {
-		unit := [2]string{"人数", "面积（㎡）"}
-		if r.isSurvey() {
-			unit[0] = "户数"
-		}
-		if column == "参与率" {
-			unit = [2]string{"（按" + unit[0] + "）", "（按面积）"}
-		}
-		fields = append(fields, field{column + unit[0], 10}, field{column + unit[1], 13})
+	heads := "人数"
+	if r.isSurvey() {
+		heads = "户数"
 	}
+	addCounts := func(names ...string) {
+		for _, name := range names {
+			fields = append(fields, field{name + heads, 10}, field{name + "面积（㎡）", 13})
+		}
+	}
+	addCounts("名册", "参与")
+	fields = append(fields, field{"参与率（按" + heads + "）", 10}, field{"参与率（按面积）", 13})
+	addCounts(agree, oppose, "弃权", "无效")
 	t := b.newSheet(name, fields...)
 	for _, p := range parts {
 		t.addRow(p.Label, p.Roll.Heads, areaInBook(p.Roll.Heads, p.Roll.Area),

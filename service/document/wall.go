@@ -224,7 +224,7 @@ func (w wall) drawRows(q *Result) {
 		w.drawOptionRows(q)
 	}
 	for _, l := range others {
-		if w.rows == allRows || w.rows == decidingRows && q.Selection == nil && l.of == "参与" {
+		if w.rows == allRows || w.rows == decidingRows && q.Selection == nil && l.of == ofParticipants {
 			w.drawCounted(l, "")
 		}
 	}
@@ -262,7 +262,7 @@ func (w wall) drawCounted(l countedLine, verdict string) {
 			percentText(int64(l.figure.Area), int64(l.base.Area)), verdict)
 		return
 	}
-	if l.of != "参与" {
+	if l.of != ofParticipants {
 		share = "—"
 	}
 	w.drawFigureRow(l.name, heads, share, percentText(l.figure.Heads, w.r.Roll.Heads), "", verdict)
@@ -323,10 +323,9 @@ func (w wall) footText() string {
 // shortFingerprints is one line with the first 80 bits of each fingerprint, which tie the posted page to the annex.
 func (r *Result) shortFingerprints() string {
 	const digits = 20
-	lines := r.fingerprints()
-	for i, line := range lines {
-		name, value, _ := strings.Cut(line, "：")
-		lines[i] = name + "：" + value[:min(digits, len(value))] + "…"
+	var lines []string
+	for _, f := range r.fingerprintFacts() {
+		lines = append(lines, f.name+"："+f.value[:min(digits, len(f.value))]+"…")
 	}
 	return strings.Join(lines, " ")
 }
