@@ -3,7 +3,10 @@ package api
 import (
 	"io"
 	"log/slog"
+	"mime"
 	"net/http"
+	"slices"
+	"strconv"
 	"time"
 
 	"github.com/danielgtaylor/huma/v2"
@@ -19,26 +22,62 @@ type Stream struct {
 // must have been refused before: when write fails, the connection is cut, so that no client
 // takes half a file for a whole one.
 func SaveStream(mediaType, name string, write func(w io.Writer) error) *Stream {
+	return newStream(map[string]string{
+		"Content-Type":        mediaType,
+		"Content-Disposition": `attachment; filename="` + name + `"`,
+	}, write)
+}
+
+// SaveSized is SaveStream for a document of a known size, whose name may be Chinese.
+func SaveSized(mediaType, name string, size int64, write func(w io.Writer) error) *Stream {
+	return newStream(map[string]string{
+		"Content-Type":        mediaType,
+		"Content-Disposition": mime.FormatMediaType("attachment", map[string]string{"filename": name}),
+		"Content-Length":      strconv.FormatInt(size, 10),
+	}, write)
+}
+
+func newStream(headers map[string]string, write func(w io.Writer) error) *Stream {
 	return &Stream{Body: func(hc huma.Context) {
-		hc.SetHeader("Content-Type", mediaType)
-		hc.SetHeader("Content-Disposition", `attachment; filename="`+name+`"`)
+		for name, value := range headers {
+			hc.SetHeader(name, value)
+		}
 		hc.SetHeader("X-Accel-Buffering", "no") // nginx passes each part on at once
 		w := humagin.Unwrap(hc).Writer
-		if err := write(flushingWriter{w}); err != nil {
+		out := flushingWriter{to: w}
+		if server, found := hc.Context().Value(http.ServerContextKey).(*http.Server); found {
+			out.patience = server.WriteTimeout
+		}
+		if err := write(out); err != nil {
 			cut := http.NewResponseController(w).SetWriteDeadline(time.Unix(1, 0))
-			slog.ErrorContext(hc.Context(), "a document was not sent to its end", "name", name, "error", err, "cut", cut)
+			slog.ErrorContext(hc.Context(), "a document was not sent to its end", "route", hc.Operation().Path,
+				"error", err, "cut", cut)
 		}
 	}}
 }
 
+// flushingWriter sends at once, and keeps a long download from being cut off while it makes progress.
 type flushingWriter struct {
 	to interface {
-		io.Writer
+		http.ResponseWriter
 		http.Flusher
 	}
+	patience time.Duration // for each piece; 0 for no limit
 }
 
-func (f flushingWriter) Write(b []byte) (int, error) {
+func (f flushingWriter) Write(b []byte) (sent int, _ error) {
 	defer f.to.Flush()
-	return f.to.Write(b)
+	for piece := range slices.Chunk(b, 1<<20) {
+		if f.patience > 0 {
+			if err := http.NewResponseController(f.to).SetWriteDeadline(time.Now().Add(f.patience)); err != nil {
+				slog.Warn("extend the deadline of a download", "error", err)
+			}
+		}
+		n, err := f.to.Write(piece)
+		sent += n
+		if err != nil {
+			return sent, err
+		}
+	}
+	return sent, nil
 }

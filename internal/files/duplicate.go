@@ -19,7 +19,7 @@ func (s *Service) Duplicate(ctx context.Context, caller model.Caller, of model.A
 	}
 	var ids []string
 	for _, f := range originals {
-		if err := s.checkRoom(); err != nil {
+		if err := s.CheckRoom(); err != nil {
 			return nil, err
 		}
 		sealed, err := s.Place.Get(ctx, f.ID)

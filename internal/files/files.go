@@ -37,7 +37,7 @@ const content vault.Field = "file.content"
 // CheckMayUpload refuses with ErrNoRoom on a disk that fills up, and with
 // ErrQuota whoever sends more than they use: before their file is read.
 func (s *Service) CheckMayUpload(ctx context.Context, caller model.Caller) error {
-	if err := s.checkRoom(); err != nil {
+	if err := s.CheckRoom(); err != nil {
 		return err
 	}
 	return s.checkQuota(ctx, caller)

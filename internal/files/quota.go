@@ -15,7 +15,7 @@ import (
 // What keeps uploads from filling the disk.
 var (
 	ErrQuota  = fault.New(fault.TooMany, "upload_quota", "您最近上传的文件太多。请先提交已经上传的，或者两天后再传").After(time.Hour)
-	ErrNoRoom = fault.New(fault.Unavailable, "storage_low", "服务器空间不足，暂时不能上传文件；投票和其他操作不受影响").After(10 * time.Minute)
+	ErrNoRoom = fault.New(fault.Unavailable, "storage_low", "服务器空间不足，暂时不能上传文件或导出大文件；投票和其他操作不受影响").After(10 * time.Minute)
 )
 
 // Of what somebody sent within two days so much may belong to nothing, and a
@@ -47,8 +47,8 @@ func (s *Service) checkQuota(ctx context.Context, caller model.Caller) error {
 	return nil
 }
 
-// checkRoom is ErrNoRoom below the reserve.
-func (s *Service) checkRoom() error {
+// CheckRoom is ErrNoRoom below the reserve.
+func (s *Service) CheckRoom() error {
 	free, err := s.Place.Free()
 	if err != nil {
 		return fmt.Errorf("see how much room is left for files: %w", err)

@@ -98,9 +98,11 @@ func (o *office) stage(t testing.TB, c model.Caller, id string) *model.Job {
 
 func (o *office) content(t testing.TB, c model.Caller, id string) string {
 	t.Helper()
-	_, content, err := o.File(t.Context(), c, o.stage(t, c, id))
+	file, err := o.File(t.Context(), c, o.stage(t, c, id))
 	must(t, err)
-	return string(content)
+	var content strings.Builder
+	must(t, file.Write(&content))
+	return content.String()
 }
 
 func TestAnExportIsMadeForWhoAskedAndGoesInTime(t *testing.T) {
@@ -111,7 +113,7 @@ func TestAnExportIsMadeForWhoAskedAndGoesInTime(t *testing.T) {
 		id := o.ask(t, me, "hello", "！")
 		_, err := o.Find(t.Context(), other, id)
 		refuses(t, err, fault.ErrNotFound)
-		_, _, err = o.File(t.Context(), me, o.stage(t, me, id))
+		_, err = o.File(t.Context(), me, o.stage(t, me, id))
 		refuses(t, err, jobs.ErrNotDone)
 		must(t, o.WorkOff(t.Context(), store.NewID()))
 		if got := o.content(t, me, id); got != "你好！" {
@@ -123,7 +125,7 @@ func TestAnExportIsMadeForWhoAskedAndGoesInTime(t *testing.T) {
 			t.Errorf("%d lines in the log", logged)
 		}
 		o.ahead = 48*time.Hour + time.Second
-		_, _, err = o.File(t.Context(), me, o.stage(t, me, id))
+		_, err = o.File(t.Context(), me, o.stage(t, me, id))
 		refuses(t, err, jobs.ErrGone)
 		must(t, o.Expire(t.Context()))
 		must(t, o.Files.RemoveUnused(t.Context()))

@@ -13,7 +13,6 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/internal/fault"
-	"gongdi/internal/files"
 	"gongdi/internal/store"
 	"gongdi/model"
 )
@@ -125,8 +124,9 @@ var errLost = errors.New("the job was cancelled or taken up by another worker")
 
 // madeFile is a file that is kept and not yet the job's.
 type madeFile struct {
-	file *model.File
+	file *model.File // its first part
 	name string
+	size int64
 }
 
 // makeFile has a kind make its file and keeps it, holding the job meanwhile.
@@ -178,9 +178,7 @@ func (s *Service) storeFile(ctx context.Context, row *model.Job, k Kind, j Job,
 	if err != nil {
 		return nil, err
 	}
-	f, err := s.Files.Store(ctx, files.NewFile{OwnerID: row.StaffID, About: aboutJob(row.ID), MediaType: r.MediaType,
-		Write: r.Write})
-	return &madeFile{f, r.Name}, err
+	return s.storeInParts(ctx, row, r)
 }
 
 // renewLease says that the worker lives and how far it has come, three times a lease,
@@ -236,19 +234,9 @@ func (s *Service) requestOf(ctx context.Context, row *model.Job, k Kind) (Job, e
 	return j, nil
 }
 
-// finishJob says that the job is done with its file. A file of a try that came to
-// nothing is given up.
+// finishJob says that the job is done with its file. What other tries have stored goes when the job ends.
 func (s *Service) finishJob(ctx context.Context, row *model.Job, worker string, m *madeFile) error {
 	now := s.Now()
-	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
-		done := tx.Exec(doneJob, m.file.ID, m.name, m.file.Size, now, now.Add(keptFor), row.ID, worker)
-		if done.Error != nil {
-			return fmt.Errorf("finish job %s: %w", row.ID, done.Error)
-		}
-		kept := m.file.ID
-		if done.RowsAffected == 0 {
-			kept = ""
-		}
-		return files.DiscardBut(tx, aboutJob(row.ID), kept, m.file.ID)
-	})
+	_, err := s.updateHeld(ctx, doneJob, m.file.ID, m.name, m.size, now, now.Add(keptFor), row.ID, worker)
+	return err
 }

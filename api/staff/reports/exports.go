@@ -2,7 +2,6 @@ package reports
 
 import (
 	"context"
-	"mime"
 	"net/http"
 	"time"
 
@@ -70,7 +69,7 @@ func (h *handlers) askExport(ctx context.Context, in *struct {
 	Body struct {
 		Kind    string            `json:"kind" minLength:"1" maxLength:"40" doc:"voters (of a motion), roster (of an estate), survey, complaints, ledger, estate_file (一小区一档, a zip with an index), and others that the office is given"`
 		ID      string            `json:"id,omitempty" maxLength:"64" doc:"of the motion, estate, survey or purpose; of complaints an estate, or all"`
-		Options map[string]string `json:"options,omitempty" doc:"voters: status, building, unit; roster: building, unit, incomplete; complaints: status, department, category, kind, from, until, q; ledger: purpose_type"`
+		Options map[string]string `json:"options,omitempty" doc:"voters: status, building, unit; roster: building, unit, incomplete; complaints: status, department, category, kind, from, until, q; ledger: purpose_type; estate_file: without_personal (true)"`
 	}
 }) (*api.Body[exportBody], error) {
 	j, err := h.Jobs.Request(ctx, api.Caller(ctx), in.Body.Kind, jobs.Params{ID: in.Body.ID, Options: in.Body.Options})
@@ -101,11 +100,10 @@ func (h *handlers) cancelExport(ctx context.Context, in *ExportPath) (*api.Nothi
 	return nil, h.Jobs.Cancel(ctx, api.Caller(ctx), in.ID)
 }
 
-func (h *handlers) exportFile(ctx context.Context, row *model.Job, _ *ExportPath) (*api.File, error) {
-	f, content, err := h.Jobs.File(ctx, api.Caller(ctx), row)
+func (h *handlers) exportFile(ctx context.Context, row *model.Job, _ *ExportPath) (*api.Stream, error) {
+	f, err := h.Jobs.File(ctx, api.Caller(ctx), row)
 	if err != nil {
 		return nil, err
 	}
-	return &api.File{ContentType: f.MediaType, ContentDisposition: mime.FormatMediaType("attachment",
-		map[string]string{"filename": row.FileName}), Body: content}, nil
+	return api.SaveSized(f.MediaType, f.Name, row.FileSize, f.Write), nil
 }

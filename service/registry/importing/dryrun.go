@@ -73,12 +73,13 @@ func (s *Service) saveDryRun(
 	if err := store.Tx(ctx, s.DB, func(tx *gorm.DB) error { return tx.Create(&row).Error }); err != nil {
 		return Report{}, fmt.Errorf("keep a dry run: %w", err)
 	}
+	content, err := io.ReadAll(io.NewSectionReader(src, 0, size))
+	if err != nil {
+		return Report{}, fmt.Errorf("read the list of a dry run: %w", err)
+	}
 	_, err = s.Files.Store(ctx, files.NewFile{
 		OwnerID: caller.ID, About: fileOfDryRun(row.ID), MediaType: "application/octet-stream",
-		Write: func(w io.Writer) error {
-			_, err := io.Copy(w, io.NewSectionReader(src, 0, size))
-			return err
-		},
+		Content: content,
 	})
 	if err != nil {
 		return Report{}, err

@@ -1,0 +1,101 @@
+package jobs
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"io"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/files"
+	"gongdi/model"
+)
+
+// An export is stored in parts, so that neither making nor sending it holds more than one in memory. The first part is
+// the job's file; each further one names the job, the first part and its own number.
+const (
+	partSize      = 4 << 20
+	largestExport = 16 << 30
+)
+
+func aboutPart(jobID, firstID string, n int) model.About {
+	return aboutJob(fmt.Sprintf("%s/%s/%d", jobID, firstID, n))
+}
+
+// partWriter passes what is written on in parts. The last one needs flush.
+type partWriter struct {
+	part  []byte
+	store func(part []byte) error
+}
+
+func (w *partWriter) Write(p []byte) (int, error) {
+	for rest := p; len(rest) > 0; {
+		if len(w.part) == partSize {
+			if err := w.flush(); err != nil {
+				return len(p) - len(rest), err
+			}
+		}
+		n := min(len(rest), partSize-len(w.part))
+		w.part = append(w.part, rest[:n]...)
+		rest = rest[n:]
+	}
+	return len(p), nil
+}
+
+func (w *partWriter) flush() error {
+	if err := w.store(w.part); err != nil {
+		return err
+	}
+	w.part = w.part[:0]
+	return nil
+}
+
+func (s *Service) storeInParts(ctx context.Context, row *model.Job, r *Result) (*madeFile, error) {
+	made := &madeFile{name: r.Name}
+	w := partWriter{store: func(part []byte) error {
+		if made.size >= largestExport {
+			return files.ErrMadeTooLarge
+		}
+		about := aboutJob(row.ID)
+		if made.file != nil {
+			about = aboutPart(row.ID, made.file.ID, int(made.size/partSize))
+			if err := s.Files.CheckRoom(); err != nil {
+				return err
+			}
+		}
+		f, err := s.Files.Store(ctx, files.NewFile{OwnerID: row.StaffID, About: about, MediaType: r.MediaType, Content: part})
+		made.file = cmp.Or(made.file, f)
+		made.size += int64(len(part))
+		return err
+	}}
+	if err := r.Write(&w); err != nil {
+		return nil, fmt.Errorf("make the file of job %s: %w", row.ID, err)
+	}
+	return made, w.flush()
+}
+
+// sendParts writes a job's whole file, given its first part.
+func (s *Service) sendParts(ctx context.Context, row *model.Job, part []byte, w io.Writer) error {
+	left := row.FileSize
+	for n := 1; ; n++ {
+		left -= int64(len(part))
+		if _, err := w.Write(part); err != nil || left <= 0 {
+			return err
+		}
+		about := aboutPart(row.ID, row.FileID, n)
+		next, err := files.List(s.DB.Read(ctx), about)
+		if err != nil || len(next) == 0 {
+			return cmp.Or(err, error(ErrGone))
+		}
+		if _, part, err = s.Files.Content(ctx, about, next[0].ID); err != nil {
+			return err
+		}
+	}
+}
+
+// discardEnded gives up the files of all jobs that have failed, were cancelled or have expired.
+func discardEnded(tx *gorm.DB) error {
+	return files.DiscardWhere(tx, aboutJob("").Type,
+		"SUBSTR(about_id, 1, 26) NOT IN (SELECT id FROM jobs WHERE stage IN ('waiting', 'running', 'done'))")
+}
