@@ -21,6 +21,7 @@ type Notice struct {
 	AudienceType  AudienceType
 	AudienceID    string
 	AudienceLabel string
+	Buildings     string // the ids of those in its estate that it is for, apart by spaces; empty for all
 	// a building or estate whose homes are heard, too, though the notice is not for them; empty for none
 	HearsID         string
 	PictureID       string // the file that is shown large; empty for none
@@ -118,6 +119,9 @@ func (n *Notice) StatusAt(now time.Time) NoticeStatus {
 	}
 	return NoticeIsPublished
 }
+
+// ListBuildings returns the buildings that a notice to an estate is limited to.
+func (n *Notice) ListBuildings() []string { return strings.Fields(n.Buildings) }
 
 // HappeningEnd returns when works, an outage or a meeting end. It returns nil if no end is given, or one in the
 // minute of the start, which says nothing about the length.

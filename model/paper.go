@@ -11,6 +11,8 @@ type Sheet struct {
 	AreaCode  string
 	PrintedBy string
 	PrintedAt time.Time
+
+	IsEnlarged bool // to fill its page; scans are read by the layout that was printed
 }
 
 // SheetBallot is one motion on a sheet.

@@ -18,6 +18,7 @@ type Survey struct {
 	AudienceLabel string
 	Unit          SurveyUnit
 	Anonymous     bool
+	ByDoor        bool // its introduction says that answers are exported with their doors
 	FairlyCounts  bool // 基本满意 counts as satisfied; stated with every figure
 	OpensAt       time.Time
 	ClosesAt      time.Time

@@ -8,6 +8,7 @@ import (
 	"gongdi/api/body/votebody"
 	"gongdi/model"
 	"gongdi/model/quantity"
+	"gongdi/model/rule/roster"
 	"gongdi/model/rule/vote"
 	"gongdi/service/registry"
 	"gongdi/service/system"
@@ -92,6 +93,7 @@ func (h *handlers) addRunning(ctx context.Context, at *registry.Place, body *cod
 		return err
 	}
 	for _, n := range running {
+		n.Title = roster.MaskNumbersIn(n.Title)
 		if n.Kind == model.OutageNotice {
 			body.Outages = append(body.Outages, outage{ID: n.ID, Title: n.Title, From: n.HappensFrom, Until: n.HappeningEnd()})
 			continue
@@ -140,8 +142,9 @@ func (h *handlers) showNotice(ctx context.Context, in *struct {
 		return nil, err
 	}
 	return api.Answer(noticeBody{
-		ID: n.ID, Kind: n.Kind, Title: title, HTML: n.HTML, Audience: n.AudienceLabel,
-		Published: n.PublishedAt, Reference: n.Reference, Issuer: n.Issuer, From: n.HappensFrom, Until: n.HappeningEnd(),
+		ID: n.ID, Kind: n.Kind, Title: roster.MaskNumbersIn(title), HTML: roster.MaskNumbersIn(n.HTML),
+		Audience: n.AudienceLabel, Published: n.PublishedAt, Reference: roster.MaskNumbersIn(n.Reference),
+		Issuer: n.Issuer, From: n.HappensFrom, Until: n.HappeningEnd(),
 		BeginsOn: n.BeginsOn, EndsOn: n.EndsOn, At: *at,
 	}), nil
 }

@@ -670,6 +670,7 @@ var who = map[string]string{
 	"GET /api/v1/staff/motions/{id}/reminders":                                        "street community grid",
 	"GET /api/v1/staff/motions/{id}/reminders.xlsx":                                   "street community grid",
 	"GET /api/v1/staff/notices/{id}/kit":                                              "street community grid",
+	"GET /api/v1/staff/notices/{id}/notice.docx":                                      "street community grid",
 	"GET /api/v1/staff/notices/{id}/poster.pdf":                                       "street community grid",
 	"GET /api/v1/staff/notices/{id}/messages":                                         "street community grid",
 	"GET /api/v1/staff/notices/{id}/reminders":                                        "street community grid",

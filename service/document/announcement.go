@@ -183,10 +183,6 @@ func (s *sheet) drawFigures(r *Result) {
 
 func (a *announcement) drawMotion() {
 	r := a.r
-	if r.isAssembly() {
-		a.drawAgenda()
-		return
-	}
 	scope, what := "表决范围", "表决事项"
 	if r.isSurvey() {
 		scope, what = "调查范围", "调查事项"

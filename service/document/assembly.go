@@ -23,21 +23,6 @@ func (r *Result) hasSelection() bool {
 
 func questionNumber(i int) string { return "议题" + chineseNumeral(int64(i+1)) }
 
-// drawAgenda sets each question of a notice with its rule and its options.
-func (a *announcement) drawAgenda() {
-	a.drawHeading("议题")
-	if a.r.Text != "" {
-		a.drawParagraph(blankLines.ReplaceAllString(a.r.Text, "\n"))
-	}
-	a.drawPlain(fmt.Sprintf("本次业主大会共%d项议题，使用同一份名册、同一张表决票，各议题分别计票。", len(a.r.Questions)))
-	for i := range a.r.Questions {
-		q := &a.r.Questions[i]
-		a.drawSubheading(q.Title)
-		a.drawWording(q)
-		a.drawOptions(q.Selection)
-	}
-}
-
 // drawWording sets what a question asks and by which rule it is counted.
 func (a *announcement) drawWording(q *Result) {
 	a.drawFacts(textWidth, append(q.ruleFacts(), fact{"全文", blankLines.ReplaceAllString(q.Text, "\n")})...)

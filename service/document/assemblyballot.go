@@ -48,13 +48,20 @@ func (s *sheet) drawQuestionBallot(p Papers, v *PaperVoter) {
 	b.drawHeader()
 	freshPage := signingTop - s.y
 	b.drawInstructions()
+	s.fillBallot(p, v, func(on *sheet) { questionBallot{on, p, v}.drawAgenda(freshPage) })
+}
+
+// drawAgenda sets the questions and the place to sign. An empty page has room for the height freshPage.
+func (b questionBallot) drawAgenda(freshPage float64) {
+	s := b.sheet
+	p := b.papers
 	for i, m := range p.Motions {
 		heading := cmp.Or(m.Question, m.Title)
 		if len(p.Motions) > 1 {
 			heading = chineseNumeral(int64(i+1)) + "、" + heading
 		}
 		rows := slices.Concat(b.textRows(heading+m.tickLimit(), 13), b.textRows(m.Summary, bodySize),
-			b.textRows(v.Notes[i], bodySize), b.textRows(m.Replaces, bodySize), b.financingRows(m), b.boxRows(m))
+			b.textRows(b.voter.Notes[i], bodySize), b.textRows(m.Replaces, bodySize), b.financingRows(m), b.boxRows(m))
 		height := heightOf(rows)
 		if height > freshPage { // it is divided anyway, but does not begin without a box
 			height = 4 * tickRow
@@ -183,6 +190,7 @@ func (b questionBallot) textRows(text string, size float64) (rows []ballotRow) {
 	if text == "" {
 		return nil
 	}
+	size *= b.zoom
 	lead := size * 1.55
 	for _, l := range b.newMeasure(size, ballotWidth, 0).wrapText(b.printableText(text)) {
 		rows = append(rows, ballotRow{lead, func(y float64) {
@@ -224,8 +232,11 @@ func (b questionBallot) boxRows(m PaperMotion) []ballotRow {
 
 // gridRows sets boxes in three columns; in two or one where a label needs the width.
 func (b questionBallot) gridRows(labels []string) (rows []ballotRow) {
-	m, columns := b.newMeasure(bodySize, 0, 0), 3
-	labelWidth := func() float64 { return (ballotWidth-tickIndent)/float64(columns) - tickSide - 3*tickGap }
+	side := tickSide * b.zoom
+	height := tickRow * b.zoom
+	lead := ballotLead * b.zoom
+	m, columns := b.newMeasure(b.size(), 0, 0), 3
+	labelWidth := func() float64 { return (ballotWidth-tickIndent)/float64(columns) - side - 3*tickGap }
 	for columns > 1 && slices.ContainsFunc(labels, func(l string) bool { return m.textLength(l) > labelWidth() }) {
 		columns--
 	}
@@ -235,12 +246,12 @@ func (b questionBallot) gridRows(labels []string) (rows []ballotRow) {
 		for i, label := range row {
 			cells[i] = m.wrapText(label)
 		}
-		rows = append(rows, ballotRow{tickRow + ballotLead*float64(mostLines(cells)-1), func(y float64) {
+		rows = append(rows, ballotRow{height + lead*float64(mostLines(cells)-1), func(y float64) {
 			for i, lines := range cells {
 				x := ballotLeft + tickIndent + float64(i)*(ballotWidth-tickIndent)/float64(columns)
-				b.drawFrame(x, y+(tickRow-tickSide)/2, tickSide, tickSide, 1.3)
+				b.drawFrame(x, y+(height-side)/2, side, side, 1.3)
 				for j, l := range lines {
-					b.drawLine(x+tickSide+tickGap, y+ballotLead*float64(j), tickRow, l.text, textStyle{size: bodySize})
+					b.drawLine(x+side+tickGap, y+lead*float64(j), height, l.text, textStyle{size: b.size()})
 				}
 			}
 		}})

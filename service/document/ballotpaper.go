@@ -3,6 +3,7 @@ package document
 import (
 	"fmt"
 	"io"
+	"math"
 	"regexp"
 	"strings"
 	"time"
@@ -16,6 +17,7 @@ type Papers struct {
 	Estate, Convener string
 	Title            string // of an assembly or a motion with options, whose papers have a layout of their own
 	Specimen         bool   // a sample, without a list to sign
+	IsCompact        bool   // not enlarged to fill the page, as those printed before 0.4.0
 	BallotBox        string // where papers are put; may be empty
 	Telephone        string // whom to ask; may be empty
 	ByPhone          bool   // whether one can vote on the phone too
@@ -134,7 +136,6 @@ func (s *sheet) drawPaper(p Papers, v *PaperVoter) {
 	s.beginSection(p.Estate + p.ballotName() + "　" + v.Code)
 	s.continued = func() { s.drawContinuation(v) }
 	s.drawBallot(p, v)
-	s.noteMissing()
 	s.continued = nil
 }
 
@@ -251,8 +252,17 @@ func (s *sheet) drawBallot(p Papers, v *PaperVoter) {
 			fact{"房屋", v.homesText()}, fact{"产权人", orUnknown(joinLabels(v.Owners))},
 			fact{"专有部分面积", v.totalArea()}, fact{"交回截止", instantText(p.earliestClose())}, fact{"召集人", p.Convener})
 	})
+	s.fillBallot(p, v, func(on *sheet) {
+		on.drawMotions(p, v)
+		on.noteMissing()
+	})
+}
+
+// drawMotions sets a ballot below its head: each motion with its boxes, and the places to sign.
+func (s *sheet) drawMotions(p Papers, v *PaperVoter) {
+	advice := adviceSize * min(s.zoom, 1.2)
 	instructions := strings.Join(p.fillingInstructions(), "\n")
-	signing := s.sizedHeight(adviceSize, instructions) + 4 + signingHeight
+	signing := s.sizedHeight(advice, instructions) + 4 + signingHeight
 	if len(s.missing) > 0 {
 		signing += bodyLead/2 + s.noteHeight(missingNote(s.missing))
 	}
@@ -289,7 +299,7 @@ func (s *sheet) drawBallot(p Papers, v *PaperVoter) {
 		if note != "" {
 			s.drawPlain(note)
 		}
-		s.writeInSize(largeSize, "☐ 同意　　☐ 不同意　　☐ 弃权　（只选一项，打√）")
+		s.drawYesOrNo()
 		if len(m.Items) > 0 {
 			s.drawPlain("希望改造的内容（可多选）：")
 			s.drawChoices(m.boxedItems())
@@ -301,12 +311,25 @@ func (s *sheet) drawBallot(p Papers, v *PaperVoter) {
 	}
 	s.skipHeight(bodyLead / 2)
 	s.needHeight(signing) // nobody signs under nothing
-	s.writeInSize(adviceSize, instructions)
+	s.writeInSize(advice, instructions)
 	s.skipHeight(4)
 	s.drawPlacesToSign(p)
 }
 
+// drawYesOrNo sets the three boxes. Enlarged, they have their line to themselves.
+func (s *sheet) drawYesOrNo() {
+	const choices, hint = "☐ 同意　　☐ 不同意　　☐ 弃权", "（只选一项，打√）"
+	if s.zoom == 1 {
+		s.writeInSize(largeSize, choices+"　"+hint)
+		return
+	}
+	s.writeInSize(largeSize*s.zoom, choices)
+	s.writeInSize(bodySize, hint)
+}
+
 func (s *sheet) drawPlacesToSign(p Papers) {
+	room := strings.Repeat("\n", int(math.Ceil(s.zoom)))
+	s.zoom = 1 // the heads of the table fill their cells
 	s.requireHeight(signingHeight)
 	endBand := s.measureBand("signature")
 	places := table{
@@ -314,7 +337,7 @@ func (s *sheet) drawPlacesToSign(p Papers) {
 			{"产权人签名（单位盖章）", 40, flushLeft}, {"代理人签名（附授权委托书）", 40, flushLeft}, {"监护人签名（未成年人等）", 38, flushLeft}, {"签署日期", 29,
 				centred},
 		},
-		rows: [][]string{{"\n", "", "", "\n年　　月　　日"}},
+		rows: [][]string{{room, "", "", "\n年　　月　　日"}},
 	}
 	if p.isSurvey() {
 		places.columns[1].head, places.columns[2].head = "承租人或家庭成员签名", "与产权人的关系"

@@ -73,10 +73,13 @@ func (s *sheet) drawSubheading(text string) {
 }
 
 func (s *sheet) drawHead(text string, size float64) {
+	zoom := min(s.zoom, 1.35) // it stays smaller than the title
+	size *= zoom
+	lead := 24 * zoom
 	for _, l := range s.newMeasure(size, textWidth, 0).wrapText(s.printableText(text)) {
-		s.needHeight(24)
-		s.placeLine(left, 24, l.text, textStyle{size: size}, true)
-		s.y += 24
+		s.needHeight(lead)
+		s.placeLine(left, lead, l.text, textStyle{size: size}, true)
+		s.y += lead
 	}
 	s.y += 3
 }
@@ -84,12 +87,12 @@ func (s *sheet) drawHead(text string, size float64) {
 // drawParagraph sets body text, each newline a paragraph whose first line is set
 // in by two characters.
 func (s *sheet) drawParagraph(text string) {
-	s.drawLines(left, s.newMeasure(bodySize, textWidth, 2*bodySize), text, bodyLead)
+	s.drawLines(left, s.newMeasure(s.size(), textWidth, 2*s.size()), text, s.lead())
 }
 
 // drawPlain sets body text that is not set in, such as the address of a letter.
 func (s *sheet) drawPlain(text string) {
-	s.drawLines(left, s.newMeasure(bodySize, textWidth, 0), text, bodyLead)
+	s.drawLines(left, s.newMeasure(s.size(), textWidth, 0), text, s.lead())
 }
 
 // writeInSize sets text in a size of its own, not set in.

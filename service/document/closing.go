@@ -185,6 +185,9 @@ func (s *sheet) newPictureSquare(of []byte) square {
 		return nil
 	}
 	return func(x, y, side float64) {
+		if s.isTrial {
+			return
+		}
 		s.flushLines()
 		holder, err := gopdf.ImageHolderByBytes(of)
 		if err == nil {

@@ -12,7 +12,6 @@ import (
 	"slices"
 	"strings"
 	"sync"
-	"unicode"
 
 	"github.com/signintech/gopdf"
 
@@ -140,7 +139,7 @@ func MissingWarning(subject, text string) (string, error) {
 }
 
 // replaceUnprintable gives the text as it can be printed, and the characters it had to
-// replace. Invisible marks (zero width, variation selectors, controls) go.
+// replace. Ornaments and invisible marks go.
 func (f *typeface) replaceUnprintable(text string) (string, []rune) {
 	var out strings.Builder
 	var missing []rune
@@ -155,8 +154,11 @@ func (f *typeface) replaceUnprintable(text string) (string, []rune) {
 			out.WriteRune(' ')
 		case r == '\r' || r == '\u2028' || r == '\u2029':
 			out.WriteRune('\n')
-		case unicode.In(r, unicode.Cc, unicode.Cf, unicode.Variation_Selector):
 		default:
+			if plain, isOrnament := replaceOrnament(r); isOrnament {
+				out.WriteString(plain)
+				continue
+			}
 			out.WriteRune(substitute)
 			if !slices.Contains(missing, r) {
 				missing = append(missing, r)

@@ -63,7 +63,9 @@ func (s *sheet) drawMatrix(label string, rows []opinion.Question, numbers []stri
 	for _, o := range rows[0].Choices() {
 		t.columns = append(t.columns, column{o.Label, 1, centred})
 	}
-	t.columns = append(t.columns, column{"不清楚", 1, centred})
+	if rows[0].UnknownOption == "" {
+		t.columns = append(t.columns, column{"不清楚", 1, centred})
+	}
 	boxes := slices.Repeat([]string{"☐"}, len(t.columns)-1)
 	for i, q := range rows {
 		t.rows = append(t.rows, append([]string{numbers[i] + " " + q.Label}, boxes...))
@@ -110,6 +112,9 @@ func boxedOptions(mark string, block []opinion.Question) (out []string) {
 			text += "（" + block[1].Label + "）" + fillIn + fillIn
 		}
 		out = append(out, text)
+	}
+	if block[0].UnknownOption != "" {
+		return out
 	}
 	return append(out, dontKnow)
 }
@@ -172,26 +177,26 @@ func limitText(q *opinion.Question) (text string) {
 // drawChoices sets boxes in lines, none of them torn from its words.
 func (s *sheet) drawChoices(texts []string) {
 	const gap = 2 * bodySize
-	m, x := s.newMeasure(bodySize, textWidth, 0), left+bodySize
+	m, x := s.newMeasure(s.size(), textWidth, 0), left+bodySize
 	begun := false
 	for _, text := range texts {
 		text = s.printableText(text)
 		width := m.textLength(text)
 		if begun && x+width > left+textWidth {
-			s.y, x, begun = s.y+bodyLead, left+bodySize, false
+			s.y, x, begun = s.y+s.lead(), left+bodySize, false
 		}
 		if width > textWidth-bodySize { // longer than a line: by itself
 			m.width = textWidth - bodySize
-			s.drawLines(left+bodySize, m, text, bodyLead)
+			s.drawLines(left+bodySize, m, text, s.lead())
 			continue
 		}
 		if !begun {
-			s.needHeight(bodyLead)
+			s.needHeight(s.lead())
 		}
-		s.drawLine(x, s.y, bodyLead, text, textStyle{size: bodySize})
+		s.drawLine(x, s.y, s.lead(), text, textStyle{size: s.size()})
 		x, begun = x+width+gap, true
 	}
 	if begun {
-		s.y += bodyLead
+		s.y += s.lead()
 	}
 }

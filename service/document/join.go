@@ -25,11 +25,11 @@ type joinedPDF struct {
 }
 
 var (
-	errNoTable  = errors.New("a part has no cross-reference table")
-	xrefEntry   = regexp.MustCompile(`(\d{10}) 00000 n`)
-	reference   = regexp.MustCompile(`(\d+) 0 (R|obj)\b`)
-	plainStream = regexp.MustCompile(`^(\d+ 0 obj\n)<<\n/Length (\d+)\n>>\nstream\n`)
-	infoEntry   = regexp.MustCompile(`(?s)/Info <<.*?>>\n`)
+	errNoTable      = errors.New("a part has no cross-reference table")
+	xrefEntry       = regexp.MustCompile(`(\d{10}) 00000 n`)
+	objectReference = regexp.MustCompile(`(\d+) 0 (R|obj)\b`)
+	plainStream     = regexp.MustCompile(`^(\d+ 0 obj\n)<<\n/Length (\d+)\n>>\nstream\n`)
+	infoEntry       = regexp.MustCompile(`(?s)/Info <<.*?>>\n`)
 )
 
 // writeInParts writes many papers as one PDF, and holds at most partSize of them in memory. draw draws the papers
@@ -91,7 +91,7 @@ func (j *joinedPDF) addPart(file []byte, pages int, comment string) error {
 		if end < 0 {
 			end = len(object)
 		}
-		dictionary := reference.ReplaceAllFunc(object[:end], func(ref []byte) []byte {
+		dictionary := objectReference.ReplaceAllFunc(object[:end], func(ref []byte) []byte {
 			number, rest, _ := bytes.Cut(ref, []byte(" "))
 			return fmt.Appendf(nil, "%d %s", atoi(number)+shift, rest)
 		})
@@ -114,13 +114,13 @@ func (j *joinedPDF) addPart(file []byte, pages int, comment string) error {
 // allocate a new compressor, of about a megabyte, for each page.
 func (j *joinedPDF) compressPage(object []byte) ([]byte, error) {
 	head := plainStream.FindSubmatch(object)
-	if head == nil || toUnicode.Match(object) {
+	if head == nil || toUnicode.Match(object) || !bytes.Contains(object, []byte("BT\n")) {
 		return object, nil
 	}
 	content := object[len(head[0]):][:atoi(head[2])]
 	var compressed bytes.Buffer
 	j.zip.Reset(&compressed)
-	if _, err := j.zip.Write(content); err != nil {
+	if _, err := j.zip.Write(embolden(content)); err != nil {
 		return nil, err
 	}
 	if err := j.zip.Close(); err != nil {

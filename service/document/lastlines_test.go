@@ -17,7 +17,7 @@ func TestTheSealOfAVotesNoticeStandsUnderItsLastSection(t *testing.T) {
 		pages := read(t, file.Bytes())
 		keepsMargins(t, pages)
 		last := body(pages[len(pages)-1:])
-		if !strings.Contains(last, "每位参与人可以用回执核对") || !strings.Contains(last, "盖章处") {
+		if !strings.Contains(last, "每位参与人可以用回执核对") || !strings.Contains(last, "微信扫一扫参加") {
 			t.Fatalf("with %d lines the last page is %q", lines+1, last)
 		}
 	}

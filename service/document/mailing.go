@@ -98,7 +98,7 @@ func (s *sheet) drawAddressSheet(p Papers, i int) {
 	s.pdf.Line(left, s.y, right, s.y)
 	s.y += bodyLead
 	s.drawTitle("请您填写并交回" + name)
-	s.writeInSize(noticeSize, fmt.Sprintf("现就“%s”征求您的意见，随信寄上%s%s的%s。请您填写、签名，并写明日期。",
+	s.writeInSize(letterSize, fmt.Sprintf("现就“%s”征求您的意见，随信寄上%s%s的%s。请您填写、签名，并写明日期。",
 		orElse(p.Title, p.Motions[0].Title), p.Estate, shorten(joinLabels(v.homeLabels()), 80), name))
 	s.y += bodyLead / 2
 	s.drawVerdict("请在" + instantText(p.earliestClose()) + "前寄到或交回")
@@ -112,6 +112,9 @@ func (s *sheet) drawAddressSheet(p Papers, i int) {
 	if p.Telephone != "" {
 		lines = append(lines, "咨询电话："+p.Telephone)
 	}
-	s.writeInSize(noticeSize, strings.Join(lines, "\n"))
+	s.writeInSize(letterSize, strings.Join(lines, "\n"))
 	s.noteMissing()
 }
+
+// letterSize is that of the covering letter.
+const letterSize = 14.0

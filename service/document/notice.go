@@ -2,8 +2,10 @@ package document
 
 import (
 	"fmt"
-	"io"
+	"regexp"
+	"slices"
 	"strings"
+	"time"
 
 	"gongdi/model/quantity"
 )
@@ -13,106 +15,104 @@ type NoticeText struct {
 	Body        string // see ParseText
 	Reference   string // 文号
 	Attachments int
-	Issuer      string
 	IssuedOn    quantity.Date
-	Draft       bool    // every page says that it is a preview
-	Result      *Result // of a result's notice, which is printed as the result's sheet instead
+	From, Until *time.Time // of works, an outage or a meeting
+	Period      []string   // how long a publicity period runs
+	Objections  []string   // where to object while it does
+	Draft       bool       // every page says so
+	Result      *Result    // of a result's notice, which is printed as the result's sheet instead
 }
 
-const (
-	noticeSize     = 14.0 // read standing, at a notice board
-	noticeCodeSide = 130.0
-)
+// salutation matches a first line such as 各位居民：, which is not indented.
+var salutation = regexp.MustCompile(`^[^，。]{0,60}(居民|业主|住户|商户|朋友|邻居|同志|们)[：:]$`)
 
-// writeNotice writes a notice in full, over as many A4 pages as it needs. Its code stands beside
-// the issuer and the date.
-func writeNotice(w io.Writer, p PosterText) error {
-	n, name := p.Notice, p.Sort+"："+p.Title
-	if n.Result != nil {
-		return WriteResult(w, *n.Result, WallOnly)
+func newNoticeSheet(p PosterText) *wallSheet {
+	n := p.Notice
+	w := &wallSheet{title: p.Title, isDraft: n.Draft, code: p.Code, codeToCome: p.CodeToCome, caption: "微信扫一扫查看",
+		telephone: p.Telephone, issuer: p.Issuer, day: dayText(n.IssuedOn)}
+	if n.Reference != "" {
+		w.subtitles = append(w.subtitles, n.Reference)
 	}
-	if n.Draft {
-		name = "预览，尚未发布　" + name
+	opening, _, _ := strings.Cut(strings.TrimSpace(n.Body), "\n")
+	if n.From != nil {
+		w.banner = append([]string{p.Where}, describeHappening(*n.From, n.Until)...)
+	} else if !strings.Contains(p.Title+opening, p.Where) {
+		w.subtitles = append(w.subtitles, p.Where)
 	}
-	s, err := newSheet(name)
-	if err != nil {
-		return fmt.Errorf("make a notice: %w", err)
+	w.addText(n.Body)
+	w.blocks = slices.DeleteFunc(w.blocks, p.isPrintedAnyway)
+	if len(w.blocks) > 0 && salutation.MatchString(w.blocks[0].text) {
+		w.blocks[0].style = flush
 	}
-	s.inMiddle(bodySize, bodyLead*1.5, "【"+p.Sort+"】"+p.Where)
-	if n.Reference != "" { // above the title, as in GB/T 9704
-		s.inMiddle(bodySize, bodyLead*1.5, n.Reference)
+	if len(n.Period) > 0 {
+		w.add(subhead, "公示时间")
+		w.add(indented, n.Period...)
 	}
-	s.drawTitle(p.Title)
-	for _, b := range ParseText(n.Body) {
-		s.drawBlock(b)
+	if len(n.Objections) > 0 {
+		w.add(subhead, "意见反馈")
+		w.add(indented, n.Objections...)
+		w.caption = "微信扫一扫提意见"
 	}
-	closing := p.Lines
 	if n.Attachments > 0 {
-		closing = append([]string{fmt.Sprintf("附件 %d 份，可向发布单位查阅。", n.Attachments)}, closing...)
+		w.add(indented, fmt.Sprintf("附件 %d 份，可向发布单位查阅。", n.Attachments))
 	}
-	words := strings.Join(closing, "\n")
-	s.skipHeight(bodyLead / 2)
-	s.keepTogether(s.sizedHeight(bodySize, words) + noticeCodeSide + 2*bodyLead)
-	if words != "" {
-		s.writeInSize(bodySize, words)
-	}
-	s.drawNoticeEnd(p)
-	return s.writeFile(w)
+	return w
 }
 
-func (s *sheet) drawBlock(b Block) {
+// labelledLine is a line such as 停水时间：…, which the console's templates write for the phone.
+var labelledLine = regexp.MustCompile(`^(?:停水|停电|施工|会议|咨询)?(?:时间|范围|电话)：(.+)$`)
+
+// isPrintedAnyway reports whether a line says exactly what the banner or the foot says.
+func (p PosterText) isPrintedAnyway(b wallBlock) bool {
+	values := []string{p.Telephone}
+	if n := p.Notice; n.From != nil && n.Until != nil {
+		from := instantText(*n.From)
+		asInCall := from + " 至 " + n.Until.In(quantity.Shanghai).Format("1月2日 15:04")
+		values = append(values, p.Where, from+"至"+instantText(*n.Until), asInCall)
+	}
+	found := labelledLine.FindStringSubmatch(b.text)
+	return found != nil && slices.Contains(values, found[1])
+}
+
+// addText appends a typed text with its headings and tables.
+func (w *wallSheet) addText(text string) {
+	for _, b := range ParseText(text) {
+		switch {
+		case b.Rows != nil:
+			w.blocks = append(w.blocks, wallBlock{style: grid, rows: b.Rows})
+		case b.Heading > 0:
+			w.add(subhead, b.Text)
+		default:
+			w.add(indented, b.Text)
+		}
+	}
+}
+
+// describeHappening words a period in two lines, as people say it.
+func describeHappening(from time.Time, until *time.Time) []string {
 	switch {
-	case b.Rows != nil:
-		s.drawTextTable(b.Rows)
-	case b.Heading > 0:
-		s.skipHeight(bodyLead * 0.3)
-		s.needHeight(bodyLead * 4)
-		s.drawHead(b.Text, max(18-float64(b.Heading), noticeSize+1))
-	default:
-		s.writeInSize(noticeSize, b.Text)
-		s.skipHeight(noticeSize / 2)
+	case until == nil:
+		return []string{sayDay(from), sayClock(from) + "起"}
+	case quantity.DateOf(from) == quantity.DateOf(*until):
+		return []string{sayDay(from), sayClock(from) + "至" + sayClock(*until)}
 	}
+	return []string{sayDay(from) + " " + sayClock(from), "至" + sayDay(*until) + " " + sayClock(*until)}
 }
 
-// drawTextTable sets a typed table, each column as wide as its longest cell deserves.
-func (s *sheet) drawTextTable(rows [][]string) {
-	const narrowest, widest = 5 * smallSize, 16 * smallSize
-	m := s.newMeasure(smallSize, 0, 0)
-	var t table
-	for _, row := range rows {
-		for i, cell := range row {
-			if i == len(t.columns) {
-				t.columns = append(t.columns, column{share: narrowest, stand: flushLeft})
-			}
-			t.columns[i].share = max(t.columns[i].share, min(m.textLength(cell)+2*cellPad, widest))
-		}
-	}
-	// A head that is alone, or too tall to repeat on every page, is set as a row.
-	if len(rows) == 1 || rowHeight(s.wrapCells(t.columnWidths(), rows[0])) > 6*smallLead {
-		for _, row := range rows {
-			s.drawRow(t, t.columnWidths(), nil, s.wrapCells(t.columnWidths(), row))
-		}
-		s.y += underTable
-		return
-	}
-	for i, head := range rows[0] {
-		t.columns[i].head = head
-	}
-	t.rows = rows[1:]
-	s.drawTable(t)
+func sayDay(t time.Time) string {
+	return quantity.DateOf(t).Words() + " 星期" + string([]rune("日一二三四五六")[t.In(quantity.Shanghai).Weekday()])
 }
 
-// drawNoticeEnd sets the code on the left, and the issuer and date over the seal's place on the right.
-func (s *sheet) drawNoticeEnd(p PosterText) {
-	s.needClosing(noticeCodeSide + 2*bodyLead)
-	y, centre := s.y+bodyLead/2, left+noticeCodeSide/2
-	if draw := s.newPictureSquare(p.Code); draw != nil {
-		draw(left, y, noticeCodeSide)
-		s.drawCentred(centre, y+noticeCodeSide, "微信扫一扫查看", textStyle{size: smallSize})
-	} else if p.CodeToCome {
-		s.drawFrame(left, y, noticeCodeSide, noticeCodeSide, 0.4)
-		s.drawCentred(centre, y+(noticeCodeSide-bodyLead)/2, "发布后生成二维码", textStyle{size: smallSize, shade: 90})
+func sayClock(t time.Time) string {
+	hour, minute, _ := t.In(quantity.Shanghai).Clock()
+	part := [...]string{"凌晨", "上午", "下午", "晚上"}[hour/6]
+	if hour == 12 {
+		part = "中午"
+	} else {
+		hour %= 12
 	}
-	s.drawSealPlace(p.Notice.Issuer, dayText(p.Notice.IssuedOn))
-	s.y = max(s.y, y+noticeCodeSide+bodyLead)
+	if minute == 0 {
+		return fmt.Sprintf("%s%d点", part, hour)
+	}
+	return fmt.Sprintf("%s%d点%02d分", part, hour, minute)
 }

@@ -15,8 +15,8 @@ func noticeOf(t *testing.T, text string) PosterText {
 		t.Fatal(err)
 	}
 	return PosterText{Sort: "公示", Title: "加装电梯方案公示", Where: "临江花园", Code: code,
-		Lines:  []string{"公示期到2027年1月4日为止，含当日。"},
-		Notice: &NoticeText{Body: text, Issuer: "城北社区居民委员会", IssuedOn: "2026-12-26", Attachments: 2}}
+		Issuer: "城北社区居民委员会", Telephone: "19900000100",
+		Notice: &NoticeText{Body: text, Period: []string{"公示期到2027年1月4日为止，含当日。"}, IssuedOn: "2026-12-26", Attachments: 2}}
 }
 
 func TestANoticeIsPrintedInFull(t *testing.T) {

@@ -8,7 +8,8 @@ import (
 // PosterText is what a poster says (张贴海报).
 type PosterText struct {
 	Sort, Title, Where string
-	Lines              []string
+	Issuer, Telephone  string
+	Lines              []string    // of a vote or a survey
 	Code               []byte      // a picture; none where there is no mini-program
 	CodeToCome         bool        // its place is marked
 	Notice             *NoticeText // nil for the poster of a vote or a survey
@@ -18,25 +19,17 @@ const posterSize = 15.0 // of the words of a poster
 
 // WritePoster writes a sheet for a stairwell: what it is about, by when, and a code
 // that is scanned from two steps away. A4, one page; a notice is printed in full.
-func WritePoster(w io.Writer, p PosterText) error {
+func WritePoster(out io.Writer, p PosterText) error {
+	if p.Notice != nil && p.Notice.Result != nil {
+		return WriteResult(out, *p.Notice.Result, WallOnly)
+	}
 	if p.Notice != nil {
-		return writeNotice(w, p)
+		return newNoticeSheet(p).writePDF(out)
 	}
-	s, err := newSheet(p.Sort + "：" + p.Title)
-	if err != nil {
-		return fmt.Errorf("make a poster: %w", err)
-	}
-	s.y += bodyLead
-	s.inMiddle(posterSize, bodyLead*2, "【"+p.Sort+"】"+p.Where)
-	s.drawTitle(p.Title)
-	s.inMiddle(posterSize, bodyLead*1.4, p.Lines...)
-	if len(p.Code) > 0 {
-		s.skipHeight(bodyLead)
-		s.largeCode(p.Code, 270)
-		s.skipHeight(bodyLead / 2)
-		s.inMiddle(posterSize, bodyLead, "打开微信扫一扫")
-	}
-	return s.writeFile(w)
+	w := wallSheet{title: p.Title, subtitles: []string{p.Where + "　" + p.Sort}, code: p.Code, isPoster: true,
+		caption: "打开微信扫一扫", issuer: p.Issuer, telephone: p.Telephone}
+	w.add(indented, p.Lines...)
+	return w.writePDF(out)
 }
 
 // DoorCard writes a card with a large code for a door or a notice board, or

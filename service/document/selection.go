@@ -235,6 +235,11 @@ func (s *sheet) drawOptions(c *Selection) {
 	if c == nil {
 		return
 	}
+	s.skipHeight(4)
+	s.drawTable(c.optionTable())
+}
+
+func (c *Selection) optionTable() table {
 	t := table{columns: []column{{"序号", 1, centred}, {c.noun(), 4, flushLeft}, {"简介", 8, flushLeft}}}
 	for i, o := range c.Options {
 		name := o.name()
@@ -243,8 +248,7 @@ func (s *sheet) drawOptions(c *Selection) {
 		}
 		t.rows = append(t.rows, []string{numberText(int64(i + 1)), name, o.Detail})
 	}
-	s.skipHeight(4)
-	s.drawTable(t.filled())
+	return t.filled()
 }
 
 // writeVotes lists the options of all motions that have some.

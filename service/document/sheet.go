@@ -39,6 +39,10 @@ type sheet struct {
 	continued func()
 	layout    *BallotLayout // nil unless a ballot is being measured
 	lastLines []flowLine    // of this page, placed and not yet drawn
+
+	zoom    float64            // by which running text and tables are enlarged
+	isTrial bool               // it only finds out whether something fits, and draws no text
+	fitted  map[string]float64 // the zoom of ballots that are laid out alike
 }
 
 // subdocument is a document of its own among several in one file, such as one
@@ -66,7 +70,7 @@ func newSheetOfSize(name string, size gopdf.Rect) (*sheet, error) {
 	if err != nil {
 		return nil, err
 	}
-	s := &sheet{pdf: &gopdf.GoPdf{}, face: face}
+	s := &sheet{pdf: &gopdf.GoPdf{}, face: face, zoom: 1, fitted: map[string]float64{}}
 	s.pdf.Start(gopdf.Config{PageSize: size})
 	if err := s.pdf.AddTTFFontFromFontContainer(family, &face.container); err != nil {
 		return nil, fmt.Errorf("start sheet: %w", err)
@@ -148,6 +152,9 @@ type textStyle struct {
 
 // drawLine sets one line whose box of the given height begins at x, y.
 func (s *sheet) drawLine(x, y, height float64, text string, k textStyle) {
+	if s.isTrial {
+		return
+	}
 	s.flushLines()
 	baseline := y + height/2 + k.size*0.38
 	m := s.newMeasure(k.size, 0, 0)
@@ -171,6 +178,9 @@ func (s *sheet) drawLine(x, y, height float64, text string, k textStyle) {
 }
 
 func (s *sheet) drawText(x, baseline float64, text string, k textStyle) {
+	if k.shade == bold {
+		s.setPen(k.size*boldStroke, 0)
+	}
 	s.pdf.SetTextColor(k.shade, k.shade, k.shade)
 	s.pdf.SetXY(x, baseline)
 	s.keepError(s.pdf.SetFontSize(k.size))

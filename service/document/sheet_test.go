@@ -64,7 +64,7 @@ func TestBoxesAreDrawnAmongText(t *testing.T) {
 func TestMissingNamesWhatTheFontLacks(t *testing.T) {
 	for text, want := range map[string]string{
 		"𬬭㛃䶮㎡≥½①〓":            "",
-		"𠮷田与𠮷野😀":              "𠮷😀",
+		"𠮷田与𠮷野😀":              "𠮷",
 		"零\u200b宽\ufe0f\n\t ": "",
 		"刘\ue863\u2ee9\ue000": "\ue000",
 		"\x00\x1b":            "",

@@ -12,7 +12,7 @@ func TestSlipsInSeveralPartsAreOneDocument(t *testing.T) {
 	for i := range slipsInPart + 1 {
 		all.Homes = append(all.Homes, Slip{Home: fmt.Sprintf("1栋%d室", i), Code: "123456", Asked: 100})
 	}
-	all.Homes[0].Home += "😀"
+	all.Homes[0].Home += "𠮷"
 	var file bytes.Buffer
 	if err := WriteSlips(&file, all); err != nil {
 		t.Fatal(err)
@@ -26,7 +26,7 @@ func TestSlipsInSeveralPartsAreOneDocument(t *testing.T) {
 		if !strings.Contains(text, fmt.Sprintf("1栋%d室", i)) || !strings.Contains(feet(page), "第1页/共1页") {
 			t.Errorf("page %d: %s %s", i+1, text, feet(page))
 		}
-		if strings.Contains(text, "U+1F600") != (i == len(pages)-1) {
+		if strings.Contains(text, "U+20BB7") != (i == len(pages)-1) {
 			t.Errorf("page %d: the last page alone names an unprintable character: %s", i+1, text)
 		}
 	}

@@ -48,6 +48,8 @@ type SurveyQuestion struct {
 	Options                 []SurveyOption
 	Marks                   []SurveyMark // 满意率, mean and the like
 	Condition               string       // when it was shown; empty for always
+
+	HasUnknownOption bool // 不清楚 is among its options
 }
 
 // SurveyOption is how often an option was chosen; Share is in 0.01 per cent.
@@ -249,6 +251,9 @@ func (s *sheet) answersTo(q SurveyQuestion, below float64) {
 		return
 	}
 	said := fmt.Sprintf("有效 %d 份；不清楚 %d 份、未作答 %d 份，均不计入基数。", q.Valid, q.Unknown, q.Missing)
+	if q.HasUnknownOption {
+		said = fmt.Sprintf("有效 %d 份；未作答 %d 份，不计入基数。", q.Valid, q.Missing)
+	}
 	marks := make([]string, 0, len(q.Marks))
 	whole, end := s.headingHeight(q.Label)+s.noteHeight(said), below
 	for _, m := range q.Marks {

@@ -43,22 +43,21 @@ func (t table) filled() table {
 
 const cellPad = 3.5
 
+func (s *sheet) cellSize() float64 { return smallSize * s.zoom }
+func (s *sheet) cellLead() float64 { return smallLead * s.zoom }
+
 // drawTable sets a grid across the page.
 func (s *sheet) drawTable(t table) {
 	if len(t.rows) == 0 {
 		return
 	}
 	widths := t.columnWidths()
-	heads := make([]string, len(t.columns))
-	for i, c := range t.columns {
-		heads[i] = c.head
-	}
-	head := s.wrapCells(widths, heads)
-	s.needHeight(rowHeight(head) + 3*smallLead)
+	head := s.wrapCells(widths, t.listHeads())
+	s.needHeight(s.rowHeight(head) + 3*s.cellLead())
 	if len(t.rows) <= 2 { // which are its last, and no head stands alone
-		whole := rowHeight(head) + underTable + t.below
+		whole := s.rowHeight(head) + underTable + t.below
 		for _, row := range t.rows {
-			whole += rowHeight(s.wrapCells(widths, row))
+			whole += s.rowHeight(s.wrapCells(widths, row))
 		}
 		s.keepTogether(whole)
 	}
@@ -66,11 +65,11 @@ func (s *sheet) drawTable(t table) {
 	for i, row := range t.rows {
 		cells := s.wrapCells(widths, row)
 		if i == len(t.rows)-2 {
-			rest := rowHeight(cells) + rowHeight(s.wrapCells(widths, t.rows[i+1]))
+			rest := s.rowHeight(cells) + s.rowHeight(s.wrapCells(widths, t.rows[i+1]))
 			if t.below > 0 {
 				rest += underTable + t.below
 			}
-			if s.heightLeft() < rest && rest <= bottom-top-rowHeight(head) {
+			if s.heightLeft() < rest && rest <= bottom-top-s.rowHeight(head) {
 				s.newPage()
 				s.drawGridRow(t, widths, head, true)
 			}
@@ -82,6 +81,14 @@ func (s *sheet) drawTable(t table) {
 
 // underTable is the white space under a table.
 const underTable = 8.0
+
+func (t table) listHeads() []string {
+	heads := make([]string, len(t.columns))
+	for i, c := range t.columns {
+		heads[i] = c.head
+	}
+	return heads
+}
 
 func (t table) columnWidths() []float64 {
 	sum := 0.0
@@ -103,7 +110,7 @@ func (s *sheet) wrapCells(widths []float64, row []string) [][]line {
 		if i < len(row) {
 			text = s.printableText(row[i])
 		}
-		cells[i] = s.newMeasure(smallSize, widths[i]-2*cellPad, 0).wrapText(text)
+		cells[i] = s.newMeasure(s.cellSize(), widths[i]-2*cellPad, 0).wrapText(text)
 	}
 	return cells
 }
@@ -116,18 +123,21 @@ func mostLines(cells [][]line) int {
 	return n
 }
 
-func rowHeight(cells [][]line) float64 { return float64(mostLines(cells))*smallLead + 2*cellPad }
+func (s *sheet) rowHeight(cells [][]line) float64 {
+	return float64(mostLines(cells))*s.cellLead() + 2*cellPad
+}
 
 // drawRow sets a row, on a new page under the head if it does not fit on this
 // one, and in pieces if it fits on none.
 func (s *sheet) drawRow(t table, widths []float64, head, cells [][]line) {
-	page := bottom - top - rowHeight(head)
+	page := bottom - top - s.rowHeight(head)
 	for {
-		if s.heightLeft() < rowHeight(cells) && (rowHeight(cells) <= page || s.heightLeft() < rowHeight(nil)+smallLead) {
+		height := s.rowHeight(cells)
+		if s.heightLeft() < height && (height <= page || s.heightLeft() < s.rowHeight(nil)+s.cellLead()) {
 			s.newPage()
 			s.drawGridRow(t, widths, head, true)
 		}
-		n := min(mostLines(cells), max(1, int((s.heightLeft()-2*cellPad)/smallLead)))
+		n := min(mostLines(cells), max(1, int((s.heightLeft()-2*cellPad)/s.cellLead())))
 		part, rest := splitLines(cells, n)
 		s.drawGridRow(t, widths, part, false)
 		if rest == nil {
@@ -155,16 +165,16 @@ func (s *sheet) drawGridRow(t table, widths []float64, cells [][]line, head bool
 	if cells == nil { // a table without a head
 		return
 	}
-	h := rowHeight(cells)
+	h := s.rowHeight(cells)
 	x := left
 	for i, lines := range cells {
 		if head {
 			s.drawShade(x, s.y, widths[i], h, 236)
 		}
 		s.drawFrame(x, s.y, widths[i], h, 0.5)
-		y := s.y + (h-float64(len(lines))*smallLead)/2
+		y := s.y + (h-float64(len(lines))*s.cellLead())/2
 		for _, l := range lines {
-			m := s.newMeasure(smallSize, 0, 0)
+			m := s.newMeasure(s.cellSize(), 0, 0)
 			at := x + cellPad
 			switch {
 			case head || t.columns[i].stand == centred:
@@ -172,8 +182,8 @@ func (s *sheet) drawGridRow(t table, widths []float64, cells [][]line, head bool
 			case t.columns[i].stand == flushRight:
 				at = x + widths[i] - cellPad - m.textLength(l.text)
 			}
-			s.drawLine(at, y, smallLead, l.text, textStyle{size: smallSize})
-			y += smallLead
+			s.drawLine(at, y, s.cellLead(), l.text, textStyle{size: s.cellSize()})
+			y += s.cellLead()
 		}
 		x += widths[i]
 	}

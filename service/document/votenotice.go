@@ -4,7 +4,9 @@ import (
 	"cmp"
 	"fmt"
 	"io"
+	"regexp"
 	"strings"
+	"time"
 
 	"gongdi/model/quantity"
 )
@@ -15,123 +17,144 @@ import (
 // what is known when the roll is frozen.
 //
 // Law: 物业管理条例 art. 14; Civil Code art. 278.
-func VoteNotice(w io.Writer, r Result) error {
+func VoteNotice(out io.Writer, r Result) error {
 	if !r.Period.Cancelled.IsZero() {
-		return cancelNotice(w, r)
+		return r.newCancelNotice().writePDF(out)
 	}
-	a, err := newSheetOf(&r, "表决公告", "意愿调查公告")
-	if err != nil {
-		return fmt.Errorf("announce a motion: %w", err)
-	}
-	a.drawInvitation()
-	a.whenAndWhere()
-	a.drawMotion()
-	a.drawChoices()
-	a.howToVote()
-	a.roll()
-	a.drawLastNotes(sealHeight, r.fingerprints()...)
-	a.drawSealPlace(r.Convener, dayText(quantity.DateOf(r.Period.Published)))
-	return a.writeFile(w)
-}
-
-// cancelNotice tells at the doors that a motion was cancelled, and why (表决取消公告).
-func cancelNotice(w io.Writer, r Result) error {
-	a, err := newSheetOf(&r, "表决取消公告", "意愿调查取消公告")
-	if err != nil {
-		return fmt.Errorf("announce that a motion is cancelled: %w", err)
-	}
-	who, what, day := "业主", "表决", dayText(quantity.DateOf(r.Period.Cancelled))
+	w := r.newWallSheet("表决公告", "意愿调查公告", r.Period.Published)
+	w.code = r.Code
+	w.caption = "微信扫一扫参加"
 	if r.isSurvey() {
-		who, what = "居民", "意愿调查"
+		w.add(indented, "现就下列事项按户征询改造意愿，请各户在规定的时间内表示意见。")
+	} else {
+		w.add(indented, r.Convener+"召集本次表决，请各位业主在规定的时间内投票。")
 	}
-	a.drawPlain(r.Scope + "全体" + who + "：")
-	a.drawParagraph(fmt.Sprintf("%s在%s范围内组织的%s已于%s取消，没有结果，已经提交的意见不计票。", r.Convener, r.Scope, what, day))
-	a.drawFacts(textWidth, fact{"取消原因", r.Period.CancelReason}, fact{"咨询电话", r.Telephone})
-	a.drawMotion()
-	a.drawSealPlace(r.Convener, day)
-	return a.writeFile(w)
+	w.add(subhead, "一、时间："+instantText(r.Period.Opens)+"至"+instantText(r.Period.Closes))
+	w.addFacts(r.Period.extensionFacts()...)
+	w.add(subhead, "二、事项")
+	r.addAgenda(w)
+	w.add(subhead, "三、怎样投票")
+	w.add(indented, r.listWaysToVote()...)
+	w.addFacts(fact{"票箱", r.BallotBox})
+	w.add(smallPrint, "说明："+r.describeCounting()+r.describeRoll())
+	w.add(digest, r.fingerprints()...)
+	return w.writePDF(out)
 }
 
-func (a *announcement) drawInvitation() {
-	r := a.r
+// newWallSheet begins a notice about a motion, under the name that it has in an owners' vote or in a survey.
+func (r *Result) newWallSheet(vote, survey string, issued time.Time) *wallSheet {
+	about, what := r.paperName(vote, survey)
+	w := &wallSheet{title: about + what, telephone: r.Telephone, issuer: r.Convener, day: dayText(quantity.DateOf(issued))}
+	if r.Caveat != "" {
+		w.banner = []string{r.Caveat}
+		w.add(indented, r.CaveatText+r.describeEffect()+"，其原有内容列出备查。")
+	}
 	if r.isSurvey() {
-		a.drawPlain(r.Scope + "全体居民：")
-		a.drawParagraph(fmt.Sprintf("%s就下列事项在%s范围内按户征询改造意愿，请各户在规定的时间内表示意见。", r.Convener, r.Scope))
-		return
+		w.add(flush, r.Scope+"全体居民：")
+	} else {
+		w.add(flush, r.Scope+"全体业主：")
 	}
-	a.drawPlain(r.Scope + "全体业主：")
-	a.drawParagraph(fmt.Sprintf("%s作为召集人，就下列事项组织%s范围内的业主表决，请各位业主在规定的时间内投票。", r.Convener, r.Scope))
+	return w
 }
 
-func (a *announcement) whenAndWhere() {
-	r := a.r
-	a.drawHeading("时间和地点")
-	a.drawBesideCode(a.newPictureSquare(r.Code), "微信扫一扫参加", func(width float64) {
-		a.drawFacts(width,
-			fact{"开始时间", instantText(r.Period.Opens)},
-			fact{"截止时间", instantText(r.Period.Closes)},
-			fact{"计票截止", instantText(r.Period.CountUntil)},
-			fact{"票箱", r.BallotBox},
-			fact{"咨询电话", r.Telephone})
-	})
-	a.drawFacts(textWidth, r.Period.extensionFacts()...)
+// newCancelNotice tells at the doors that a motion was cancelled, and why (表决取消公告).
+func (r *Result) newCancelNotice() *wallSheet {
+	w := r.newWallSheet("表决取消公告", "意愿调查取消公告", r.Period.Cancelled)
+	what := "表决"
+	if r.isSurvey() {
+		what = "意愿调查"
+	}
+	w.add(indented, fmt.Sprintf("%s在%s范围内组织的%s已于%s取消，没有结果，已经提交的意见不计票。", r.Convener, r.Scope, what, w.day))
+	w.addFacts(fact{"取消原因", r.Period.CancelReason})
+	w.add(subhead, "原定事项")
+	r.addAgenda(w)
+	return w
 }
 
-func (a *announcement) drawChoices() {
-	if len(a.r.Items) == 0 {
-		return
-	}
-	a.drawPlain("可以选择的改造内容（可多选）：")
-	labels := make([]string, 0, len(a.r.Items))
-	for _, item := range a.r.Items {
-		labels = append(labels, item.Label)
-	}
-	a.drawListing(labels)
-}
+// quotedLaw is the wording of an article. A notice only names the article; the result's annex quotes it.
+var quotedLaw = regexp.MustCompile(`：“[^”]{12,}”`)
 
-func (a *announcement) howToVote() {
-	a.drawHeading("怎样投票")
-	lines := []string{
-		"纸质：填写社区送达的表决票，由产权人签名并写明日期，于截止以前投入票箱或交给入户人员。截止以前收到的纸质票，可以在截止之后录入。",
-		"委托：可以委托他人代为投票，须有载明代理人姓名、代理事项、权限和期限并由委托人签名的授权委托书（《民法典》第一百六十五条）。",
-		"共有的房屋由一名共有人投票即可；其他共有人有异议的，请在截止以前提出。",
-		"弃权计入参与；未投票的不计入参与，也不视为同意。",
-	}
-	phone := "手机：用微信扫码，绑定房屋后，打开本事项，选择同意、不同意或弃权并提交。截止以前可以更改，以最后一次为准，每次提交都有回执。手机与纸质意见不一致的，以手机为准，直到本人确认。"
-	if a.r.isAssembly() || a.r.Selection != nil {
-		phone = strings.Replace(phone, "选择同意、不同意或弃权并提交", "逐项作答，核对后一并提交", 1)
-		lines = append(lines, "纸质票上未填写的议题按弃权计；超选或者涂改不清的，仅该议题无效；未签名的，整张无效。")
-	}
-	if a.r.isSurvey() {
-		lines = []string{
-			"纸质：填写社区送达的征询意见表，签名并写明日期，于截止以前投入票箱或交给入户人员。",
-			"每户一份；产权人、承租人或者家庭成员均可填写，产权人的意见优先。",
+// addAgenda appends each question with its options and its rule.
+func (r *Result) addAgenda(w *wallSheet) {
+	w.addText(cmp.Or(r.Text, r.Question))
+	if r.isAssembly() {
+		w.add(indented, fmt.Sprintf("本次业主大会共%d项议题，使用同一份名册、同一张表决票，各议题分别计票。", len(r.Questions)))
+		for i := range r.Questions {
+			w.add(subhead, "（"+chineseNumeral(int64(i+1))+"）"+r.Questions[i].Title)
+			r.Questions[i].addAgenda(w)
 		}
-		phone = "手机：用微信扫码，绑定房屋后，打开本事项，选择意见并提交。截止以前可以更改，以最后一次为准。"
+		return
 	}
-	if len(a.r.Code) > 0 {
-		lines = append([]string{phone}, lines...)
+	var items []string
+	for _, item := range r.Items {
+		items = append(items, item.Label)
 	}
-	for i, line := range lines {
-		a.drawParagraph(fmt.Sprintf("%d. %s", i+1, line))
+	w.addFacts(fact{"可以选择的改造内容（可多选）", joinLabels(items)})
+	if r.Selection != nil {
+		w.addFacts(fact{"名额", r.Selection.seatsText()})
+		t := r.Selection.optionTable()
+		w.blocks = append(w.blocks, wallBlock{style: grid, rows: append([][]string{t.listHeads()}, t.rows...)})
 	}
+	w.addFacts(fact{"计票规则", r.ruleText()})
+	citation := quotedLaw.ReplaceAllString(r.Citation, "")
+	var grounds string
+	for _, f := range []fact{{"事项类别", r.procedureText()}, {"法定事项", r.Subject}, {"依据", citation}} {
+		if f.value != "" {
+			grounds += f.name + "：" + strings.TrimSuffix(f.value, "。") + "。"
+		}
+	}
+	w.add(smallPrint, grounds)
 }
 
-// roll says who may vote, and how the list of them is put right.
-func (a *announcement) roll() {
-	r := a.r
-	a.drawHeading("名册和计票")
-	roll := fmt.Sprintf("名册共%d人，专有部分面积合计%s。", r.Roll.Heads, formatArea(r.Roll.Area))
+func (r *Result) listWaysToVote() (ways []string) {
+	if len(r.Code) > 0 {
+		ways = append(ways, "手机：用微信扫码，绑定房屋后提交意见。截止以前可以更改，以最后一次为准。")
+	}
 	if r.isSurvey() {
-		roll = fmt.Sprintf("名册共%d户。", r.Roll.Heads)
+		return append(ways, "纸质：填写征询意见表，签名并写明日期，于截止以前投入票箱或交给入户人员。",
+			"每户一份；产权人、承租人或者家庭成员均可填写，产权人的意见优先。")
 	}
-	a.drawParagraph(roll + "对名册、面积或者产权人有异议的，请在截止以前向召集人提出，更正须经两人办理并在结果公告中写明。计票由监票人监督，结果封存后公告，每位参与人可以用回执核对。")
+	return append(ways, "纸质：由产权人在表决票上签名并写明日期，于截止以前投入票箱或交给入户人员。",
+		"弃权计入参与；未投票的不计入参与，也不视为同意。")
+}
+
+// describeCounting words the rules that few voters need.
+func (r *Result) describeCounting() (text string) {
+	if !r.Period.CountUntil.IsZero() {
+		text = "计票截止于" + instantText(r.Period.CountUntil) + "，按时收到的纸质票可以在此之前录入。"
+	}
+	if r.isSurvey() {
+		return text
+	}
+	if len(r.Code) > 0 {
+		text += "手机与纸质意见不一致的，以手机为准，直到本人确认。"
+	}
+	if r.isAssembly() || r.Selection != nil {
+		text += "纸质票上未填写的议题按弃权计；超选或者涂改不清的，仅该议题无效；未签名的，整张无效。"
+	}
+	return text + "委托他人投票的，须有载明代理人姓名、代理事项、权限和期限并由委托人签名的授权委托书（《民法典》第一百六十五条）。" +
+		"共有的房屋由一名共有人投票即可；其他共有人有异议的，请在截止以前提出。"
+}
+
+// describeRoll says who may vote, and how the list of them is put right.
+func (r *Result) describeRoll() string {
+	text := fmt.Sprintf("名册共%d人，专有部分面积合计%s。", r.Roll.Heads, formatArea(r.Roll.Area))
+	if r.isSurvey() {
+		text = fmt.Sprintf("名册共%d户。", r.Roll.Heads)
+	}
+	text += "对名册、面积或者产权人有异议的，请在截止以前向召集人提出，更正须经两人办理并在结果公告中写明。" +
+		"计票由监票人监督，结果封存后公告，每位参与人可以用回执核对。"
 	if r.DoorList {
-		a.drawParagraph(doorListNotice)
+		text += doorListNotice
 	}
-	if len(r.Incomplete) > 0 {
-		a.writeAnnotatedHomes(annotatedHomes{"名册中信息不完整的房屋", "，均计入名册，请产权人尽快到社区补全", r.Incomplete})
+	if len(r.Incomplete) == 0 {
+		return text
 	}
+	text += fmt.Sprintf("\n名册中信息不完整的房屋：共%d处，均计入名册，请产权人尽快到社区补全。", len(r.Incomplete))
+	if r.isSurvey() && int64(len(r.Incomplete)) == r.Roll.Heads { // all homes of an estate without a list need no naming
+		return text
+	}
+	return text + joinLabels(r.Incomplete) + "。"
 }
 
 // AuthorisationForm writes a power of attorney to be filled in and signed: A4,

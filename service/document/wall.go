@@ -26,6 +26,7 @@ const (
 
 // wallLayouts are tried in order. The last fits the longest result that the API accepts.
 var wallLayouts = []wallLayout{
+	{14, 100, allRows},
 	{13, 100, allRows}, {12, 100, allRows}, {10.5, 100, allRows}, {10.5, 100, decidingRows}, {9.5, 100, decidingRows},
 	{9, 100, decidingRows}, {12, 100, winningRows}, {9.5, 60, winningRows}, {9.5, 40, noOptionRows}, {9, 14, noOptionRows},
 }

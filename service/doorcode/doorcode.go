@@ -15,6 +15,7 @@ import (
 	"gongdi/internal/fault"
 	"gongdi/internal/store"
 	"gongdi/model"
+	"gongdi/model/rule/roster"
 	"gongdi/service/document"
 )
 
@@ -115,7 +116,8 @@ func (s *Service) Resolve(ctx context.Context, scene string) (Destination, error
 		if t.Since != nil && t.Since.After(s.Now()) {
 			return Destination{}, fault.ErrNotFound
 		}
-		p := Destination{Type: kind, ID: cmp.Or(t.ID, id), Label: t.Label, PlaceType: t.PlaceType, PlaceID: t.PlaceID}
+		p := Destination{Type: kind, ID: cmp.Or(t.ID, id), Label: roster.MaskNumbersIn(t.Label),
+			PlaceType: t.PlaceType, PlaceID: t.PlaceID}
 		if err := s.DB.Read(ctx).Raw("SELECT name FROM areas WHERE code = ?",
 			t.AreaCode).Scan(&p.Community).Error; err != nil {
 			return Destination{}, fmt.Errorf("find where a code leads to: %w", err)

@@ -8,6 +8,8 @@ import (
 	"slices"
 	"strings"
 
+	"gongdi/model/rule/roster"
+	"gongdi/service/county"
 	"gongdi/service/document"
 )
 
@@ -18,6 +20,8 @@ type DoorText struct {
 	Sort     string // 表决, 公示, 问卷
 	Title    string
 	Where    string
+	AreaCode string               // whose telephone is printed
+	Issuer   string               // the office of that area unless given
 	Lines    []string             // by when
 	How      []string             // to take part with the mini-program; none once it is over
 	Notice   *document.NoticeText // printed in full; nil for a vote or a survey
@@ -40,7 +44,7 @@ func (s *Service) KitOf(ctx context.Context, w DoorText) (GroupText, error) {
 	if err != nil {
 		return k, err
 	}
-	head := w.Title
+	head := roster.MaskNumbersIn(w.Title)
 	if !strings.Contains(head, w.Where) {
 		head = w.Where + "：" + head
 	}
@@ -69,11 +73,7 @@ func (s *Service) linesOf(ctx context.Context, w DoorText) ([]string, error) {
 	if !s.OnPaper || len(w.How) == 0 {
 		return slices.Concat(w.Lines, w.How), nil
 	}
-	query := kinds[w.Kind].query
-	if w.isDraft() {
-		query = "SELECT area_code, publicity_days FROM notices WHERE id = ?"
-	}
-	t, err := s.lookUpTarget(ctx, query, w.ID)
+	t, err := s.lookUpTarget(ctx, kinds[w.Kind].query, w.ID)
 	if err != nil {
 		return nil, err
 	}
@@ -83,23 +83,35 @@ func (s *Service) linesOf(ctx context.Context, w DoorText) ([]string, error) {
 
 // Poster writes what a stairwell is told, with the code that leads to it: A4.
 func (s *Service) Poster(ctx context.Context, w DoorText, out io.Writer) error {
-	lines, err := s.linesOf(ctx, w)
+	p, err := s.PosterTextOf(ctx, w)
 	if err != nil {
 		return err
 	}
-	if w.Notice != nil { // a template's text has the time already
-		lines = slices.DeleteFunc(lines, func(line string) bool { return strings.Contains(w.Notice.Body, line) })
+	return document.WritePoster(out, p)
+}
+
+// PosterTextOf completes a text with its issuer, telephone and code.
+func (s *Service) PosterTextOf(ctx context.Context, w DoorText) (p document.PosterText, _ error) {
+	area, err := county.ReadArea(s.DB.Read(ctx), w.AreaCode)
+	if err != nil {
+		return p, err
 	}
-	p := document.PosterText{Sort: cmp.Or(w.Sort, "通知"), Title: w.Title, Where: w.Where, Lines: lines,
-		Notice: w.Notice}
-	p.CodeToCome = !s.OnPaper && w.isDraft()
-	if s.OnPaper || p.CodeToCome {
-		return document.WritePoster(out, p)
+	p = document.PosterText{Sort: w.Sort, Title: roster.MaskNumbersIn(w.Title), Where: w.Where, Notice: w.Notice,
+		Issuer: cmp.Or(w.Issuer, area.Office()), CodeToCome: !s.OnPaper && w.isDraft()}
+	if w.Notice == nil {
+		p.Lines, err = s.linesOf(ctx, w)
+		if err != nil || s.OnPaper { // those lines name the telephone
+			return p, err
+		}
+	}
+	p.Telephone, err = s.Telephone(ctx, w.AreaCode)
+	if err != nil || s.OnPaper || p.CodeToCome {
+		return p, err
 	}
 	c, err := s.drawCode(ctx, w.Title, w.toScene())
 	if err != nil {
-		return err
+		return p, err
 	}
 	p.Code = c.Picture
-	return document.WritePoster(out, p)
+	return p, nil
 }

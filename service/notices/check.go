@@ -1,11 +1,17 @@
 package notices
 
 import (
+	"cmp"
 	"fmt"
 	"regexp"
 	"slices"
+	"time"
+	"unicode/utf8"
 
 	"gongdi/internal/fault"
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/model/rule/roster"
 	"gongdi/service/document"
 )
 
@@ -31,6 +37,9 @@ func refuseBlanks(title, body string) error {
 // CheckText returns the warnings about a notice's title and body. None of them forbids publishing.
 func CheckText(title, body string) ([]Warning, error) {
 	var out []Warning
+	if text := title + "\n" + body; roster.MaskNumbersIn(text) != text {
+		out = append(out, Warning{"id_number", "文中有完整的身份证号码，请删去。公开页面和打印件会遮住号码，但已绑定的居民仍能看到全文"})
+	}
 	missing, err := document.MissingWarning("标题或正文", title+body)
 	if err != nil {
 		return nil, err
@@ -46,4 +55,31 @@ func CheckText(title, body string) ([]Warning, error) {
 			fmt.Sprintf("表格超过 %d 列，将按普通文字显示。请拆分表格，或作为附件上传", document.MaxTableColumns)})
 	}
 	return out, nil
+}
+
+// CheckTime warns of works, an outage or a meeting that are over when their notice is published.
+func CheckTime(n *model.Notice, now time.Time) []Warning {
+	if n.HappensFrom == nil {
+		return nil
+	}
+	published := *cmp.Or(n.PublishedAt, &now)
+	isOver := quantity.DateOf(*n.HappensFrom) < quantity.DateOf(published)
+	if end := n.HappeningEnd(); end != nil {
+		isOver = !end.After(published)
+	}
+	if !isOver {
+		return nil
+	}
+	return []Warning{{"time_past", "所填时间（" + quantity.InstantWords(*n.HappensFrom) + "起）已经过去，居民的首页不会提醒。请核对年份和日期"}}
+}
+
+// longestBody is in characters.
+const longestBody = 20000
+
+// TidyBody returns a text as it is stored: with pasted rows as a table, unless that would make it too long.
+func TidyBody(typed string) string {
+	if tidy := document.TidyText(typed); utf8.RuneCountInString(tidy) <= longestBody {
+		return tidy
+	}
+	return typed
 }

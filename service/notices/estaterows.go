@@ -27,7 +27,8 @@ var RowsOfEstate = []registry.EstateRows{
 }
 
 // RefreshLabels lets drafts follow a renamed place.
-var RefreshLabels = registry.RefreshLabels("notices", "audience_label", "audience_id", "stage = 'draft'")
+var RefreshLabels = registry.RefreshLabels("notices", "audience_label", "audience_id",
+	"stage = 'draft' AND notices.buildings = ''")
 
 const unfinishedInCommunity = `SELECT id, title FROM notices n WHERE audience_type = 'community' AND area_code = @area
 AND (stage = 'published' AND (ends_on >= @today OR COALESCE(happens_until, happens_from) > @now)

@@ -10,7 +10,8 @@ import (
 )
 
 // A notice without an end lasts for the day on which it begins.
-const disruptionsForHomes = `SELECT * FROM notices WHERE audience_id IN ? AND stage = 'published' AND published_at <= ?
+const disruptionsForHomes = `SELECT * FROM notices WHERE ` + toAudiences + `
+AND stage = 'published' AND published_at <= ?
 AND kind IN ('outage', 'works') AND happens_from < ?
 AND (happens_until > ? OR happens_until IS NULL AND happens_from >= ?) ORDER BY happens_from, id`
 
@@ -19,8 +20,8 @@ AND (happens_until > ? OR happens_until IS NULL AND happens_from >= ?) ORDER BY 
 func (s *Service) Disruptions(ctx context.Context, audiences []string, before time.Time) ([]model.Notice, error) {
 	db, now := s.DB.Read(ctx), s.Now()
 	var rows []model.Notice
-	err := db.Raw(disruptionsForHomes, audiences, now, before.UTC(), now, quantity.DateOf(now).Start().UTC()).
-		Scan(&rows).Error
+	today := quantity.DateOf(now).Start().UTC()
+	err := db.Raw(disruptionsForHomes, audiences, audiences, now, before.UTC(), now, today).Scan(&rows).Error
 	if err != nil {
 		return nil, fmt.Errorf("list outages and works: %w", err)
 	}

@@ -18,7 +18,7 @@ const (
 	// Those bound to a home of the audience, in the order of their ids.
 	nextResidents = `SELECT DISTINCT b.resident_id FROM ` + registry.ActiveBindings + ` b
 JOIN properties p ON p.id = b.property_id JOIN estates e ON e.id = p.estate_id
-WHERE %s AND b.resident_id > ? ORDER BY b.resident_id LIMIT 500`
+WHERE ? AND b.resident_id > ? ORDER BY b.resident_id LIMIT 500`
 	openBroadcasts = "SELECT id FROM broadcasts WHERE done_at IS NULL AND made_at <= ? ORDER BY made_at LIMIT 20"
 	broadcastByID  = "SELECT * FROM broadcasts WHERE id = ?"
 )
@@ -93,8 +93,7 @@ func (s *Service) deliverSome(ctx context.Context, id string) (more bool, err er
 			return err
 		}
 		var residents []string
-		if err := tx.Raw(fmt.Sprintf(nextResidents, registry.InAudience[n.AudienceType]), s.Now(), n.AudienceID,
-			b.Reached).Scan(&residents).Error; err != nil {
+		if err := tx.Raw(nextResidents, s.Now(), homesOf(n), b.Reached).Scan(&residents).Error; err != nil {
 			return fmt.Errorf("find whom to tell of notice %s: %w", n.ID, err)
 		}
 		now := s.Now()

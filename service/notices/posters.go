@@ -2,8 +2,10 @@ package notices
 
 import (
 	"context"
+	"slices"
 
 	"gongdi/model"
+	"gongdi/model/rule/roster"
 	"gongdi/service/document"
 	"gongdi/service/doorcode"
 	"gongdi/service/messages"
@@ -32,30 +34,47 @@ func (s *Service) PreviewText(ctx context.Context, draft *model.Notice) (doorcod
 	return s.doorTextOf(ctx, &n)
 }
 
-func (s *Service) doorTextOf(ctx context.Context, n *model.Notice) (doorcode.DoorText, error) {
-	w := doorcode.DoorText{Kind: "notice", ID: n.ID, Sort: KindWords[n.Kind], Title: n.Title, Where: n.AudienceLabel}
-	issuer, err := s.findIssuer(s.DB.Read(ctx), n)
-	if err != nil {
+func (s *Service) doorTextOf(ctx context.Context, n *model.Notice) (w doorcode.DoorText, err error) {
+	w = doorcode.DoorText{Kind: "notice", ID: n.ID, Sort: KindWords[n.Kind], Title: n.Title, Where: n.AudienceLabel,
+		AreaCode: n.AreaCode, How: []string{"请各户打开查看，看后点“知道了”。"}}
+	if n.Kind == model.OutageNotice { // its title says which of the two
+		w.Sort = "通知"
+	}
+	if w.Issuer, err = s.findIssuer(s.DB.Read(ctx), n); err != nil {
 		return w, err
 	}
-	w.Notice = &document.NoticeText{Body: n.Body, Attachments: len(n.Files.IDs()), Issuer: issuer,
-		IssuedOn: n.BeginsOn, Draft: n.Stage == model.NoticeDraft, Reference: n.Reference}
+	w.Notice = &document.NoticeText{Body: roster.MaskNumbersIn(n.Body), Attachments: len(n.Files.IDs()),
+		IssuedOn: n.BeginsOn, Draft: n.Stage == model.NoticeDraft, Reference: roster.MaskNumbersIn(n.Reference),
+		From: n.HappensFrom, Until: n.HappeningEnd()}
 	if n.HappensFrom != nil {
 		w.Lines = append(w.Lines, formatHappening(n))
 	}
 	if n.EndsOn != "" {
-		if n.StatusAt(s.Now()) == model.NoticeHasEnded {
-			w.Lines = append(w.Lines, "公示期已于"+n.EndsOn.Words()+"届满。")
-		} else {
-			w.Lines = append(w.Lines, "公示期到"+n.EndsOn.Until(n.EndsProvisional)+"为止，含当日。")
-			if n.EndsProvisional {
-				w.Lines = append(w.Lines, "国务院办公厅公布该年节假日安排后，如有调整另行告知。")
-			}
-			w.Lines = append(w.Lines, "对内容有异议的，请在公示期内书面提出。")
-		}
+		err = s.describePeriod(ctx, n, w.Notice)
 	}
-	w.How = []string{"请各户打开查看，看后点“已知晓”。"}
-	return w, nil
+	w.Lines = slices.Concat(w.Lines, w.Notice.Period, w.Notice.Objections)
+	return w, err
+}
+
+// describePeriod says until when a publicity period runs, and where objections are handed in.
+func (s *Service) describePeriod(ctx context.Context, n *model.Notice, to *document.NoticeText) error {
+	if n.StatusAt(s.Now()) == model.NoticeHasEnded {
+		to.Period = []string{"公示期已于" + n.EndsOn.Words() + "届满。"}
+		return nil
+	}
+	to.Period = []string{"公示期到" + n.EndsOn.Until(n.EndsProvisional) + "为止，含当日。"}
+	if n.EndsProvisional {
+		to.Period[0] += "国务院办公厅公布该年节假日安排后，如有调整另行告知。"
+	}
+	office, err := findContact(s.DB.Read(ctx), n.AreaCode)
+	if err != nil {
+		return err
+	}
+	to.Objections = []string{"对内容有异议的，请在公示期内书面提出，交到" + office.Office() + "。"}
+	if address := formatAddress(office); address != "" {
+		to.Objections = append(to.Objections, "地址："+address+"。")
+	}
+	return nil
 }
 
 // formatHappening says when works, an outage or a meeting take place. The notice must have a start.

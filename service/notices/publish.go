@@ -69,6 +69,9 @@ func (s *Service) publishNotice(tx *gorm.DB, caller model.Caller, n *model.Notic
 	if err != nil {
 		return err
 	}
+	if err := narrowToBuildings(tx, n, n.ListBuildings()); err != nil { // they may have been renamed
+		return err
+	}
 	n.Issuer = issuer
 	n.Stage, n.PublishedAt, n.PublishedBy = model.NoticePublished, &from, caller.ID
 	return s.insertVersion(tx, n, caller, "", from)

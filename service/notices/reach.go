@@ -23,9 +23,8 @@ func (s *Service) RecordToldInPerson(ctx context.Context, caller model.Caller, n
 			return ErrNotPublished
 		}
 		var there []string
-		query := "SELECT p.id " + registry.HomesJoined + "WHERE p.id IN ? AND " + registry.InAudience[n.AudienceType] +
-			" AND ?"
-		if err := tx.Raw(query, propertyIDs, n.AudienceID, registry.LookedAfter(caller)).Scan(&there).Error; err != nil {
+		query := "SELECT p.id " + registry.HomesJoined + "WHERE p.id IN ? AND ? AND ?"
+		if err := tx.Raw(query, propertyIDs, homesOf(n), registry.LookedAfter(caller)).Scan(&there).Error; err != nil {
 			return fmt.Errorf("find homes: %w", err)
 		}
 		for i, id := range propertyIDs {
@@ -38,17 +37,6 @@ func (s *Service) RecordToldInPerson(ctx context.Context, caller model.Caller, n
 		}
 		return s.Audit.RecordOn(ctx, tx, caller, model.WriteNotices, n, "tell_in_person", "")
 	})
-}
-
-// CountAudience returns a place in the caller's area, and the number of homes that a notice to it reaches.
-func (s *Service) CountAudience(ctx context.Context, caller model.Caller, kind model.AudienceType,
-	id string) (_ registry.Audience, homes int64, _ error) {
-	place, err := registry.FindAudience(ctx, s.DB, caller, kind, id)
-	if err != nil {
-		return place, 0, err
-	}
-	reach, err := s.ReachOf(ctx, caller, &model.Notice{AreaCode: place.AreaCode, AudienceType: kind, AudienceID: place.ID})
-	return place, reach.Homes, err
 }
 
 // Reach counts the households that know of a notice's latest version.
@@ -67,13 +55,13 @@ r.read_at, r.confirmed_at, r.told_at`
 func audienceOf(caller model.Caller, n *model.Notice, withReads bool) registry.DoorList {
 	l := registry.DoorList{
 		Of: "the readers of notice " + n.ID, Caller: caller, AreaCode: n.AreaCode, Tables: "properties p", Alias: "p",
-		Where:   registry.InAudience[n.AudienceType] + " AND " + registry.NotAccessory,
+		Where:   "? AND " + registry.NotAccessory,
 		Columns: readerColumns, Joins: readJoined, JoinArgs: []any{n.ID, n.Version},
 	}
 	if withReads {
 		l.Tables, l.Args = l.Tables+" "+readJoined, slices.Clone(l.JoinArgs)
 	}
-	l.Args = append(l.Args, n.AudienceID)
+	l.Args = append(l.Args, homesOf(n))
 	return l
 }
 

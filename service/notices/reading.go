@@ -26,7 +26,7 @@ func (s *Service) audiencesOf(tx *gorm.DB, residentID string) ([]string, error) 
 	return slices.Compact(audiences), err
 }
 
-const noticesForHomes = `FROM notices WHERE audience_id IN ? AND stage = 'published' AND published_at <= ?
+const noticesForHomes = `FROM notices WHERE ` + toAudiences + ` AND stage = 'published' AND published_at <= ?
 AND (? = '' OR kind = ?)`
 
 const pinnedFirst = "pinned DESC, published_at DESC"
@@ -39,7 +39,7 @@ func (s *Service) ForResident(ctx context.Context, caller model.Caller, l Listin
 		return nil, 0, err
 	}
 	filter, args := l.Period.filter(s.Now())
-	args = append([]any{audiences, s.Now(), l.Kind, l.Kind}, args...)
+	args = append([]any{audiences, audiences, s.Now(), l.Kind, l.Kind}, args...)
 	return s.listNotices(ctx, noticesForHomes+filter, args, pinnedFirst, l)
 }
 
@@ -47,7 +47,7 @@ func (s *Service) ForResident(ctx context.Context, caller model.Caller, l Listin
 // text, and how many there are.
 func (s *Service) ListCurrent(ctx context.Context, audiences []string, limit int) ([]model.Notice, int64, error) {
 	filter, args := Current.filter(s.Now())
-	args = append([]any{audiences, s.Now(), "", ""}, args...)
+	args = append([]any{audiences, audiences, s.Now(), "", ""}, args...)
 	var rows []model.Notice
 	query := "SELECT id, kind, title, issuer, urgent, ends_on, published_at, about_type, about_id " + noticesForHomes +
 		filter + " ORDER BY " + pinnedFirst + ", id DESC"
@@ -82,10 +82,6 @@ func (s *Service) noticeForResident(tx *gorm.DB, caller model.Caller,
 		return nil, nil, fault.ErrNotFound
 	}
 	return n, homes, nil
-}
-
-func isReached(h registry.BoundHome, n *model.Notice) bool {
-	return slices.Contains(h.Scopes(), n.AudienceID)
 }
 
 // wasShown reports whether residents have ever been able to read a notice.
@@ -149,14 +145,14 @@ func (s *Service) markHomes(tx *gorm.DB, n *model.Notice, properties []string, u
 }
 
 const runningFor = `SELECT id, kind, title, ends_on, happens_from, happens_until FROM notices
-WHERE audience_id IN ? AND stage = 'published' AND published_at <= ?
+WHERE ` + toAudiences + ` AND stage = 'published' AND published_at <= ?
 AND (kind = 'outage' OR kind = 'publicity' AND ends_on <> '')`
 
 // RunningFor lists the current publicity periods and outages of some audiences, without their text.
 // Periods are ordered by their end, and outages by their start.
 func (s *Service) RunningFor(ctx context.Context, audiences []string) ([]model.Notice, error) {
 	filter, args := Current.filter(s.Now())
-	args = append([]any{audiences, s.Now()}, args...)
+	args = append([]any{audiences, audiences, s.Now()}, args...)
 	query := runningFor + filter + " ORDER BY ends_on, happens_from IS NULL, happens_from, id"
 	var rows []model.Notice
 	if err := s.DB.Read(ctx).Raw(query, args...).Scan(&rows).Error; err != nil {

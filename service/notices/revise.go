@@ -74,7 +74,7 @@ func (s *Service) Revise(ctx context.Context, caller model.Caller, id string, d 
 			return err
 		}
 		r := model.NoticeRevision{
-			NoticeID: n.ID, Title: strings.TrimSpace(d.Title), Body: d.Body, Files: n.Files, Reason: d.Reason,
+			NoticeID: n.ID, Title: strings.TrimSpace(d.Title), Body: TidyBody(d.Body), Files: n.Files, Reason: d.Reason,
 			ProposedBy: caller.ID, At: s.Now(), Reference: n.Reference,
 		}
 		if d.Reference != nil {

@@ -188,11 +188,21 @@ func (s *Service) Announce(ctx context.Context, caller model.Caller, row *model.
 func (v *Version) PublicityDraft(days int) notices.Draft {
 	about := model.SchemeMatter(v.Scheme.ID, v.As.Version)
 	return notices.Draft{
-		Kind: model.Publicity, Subject: notices.SchemeSubject, Title: store.FitColumn("改造方案公示："+v.As.Title, 100),
-		Body:         "为广泛听取" + v.Scheme.ScopeLabel + "居民的意见，现将改造方案予以公示。\n\n" + v.fullText(),
+		Kind: model.Publicity, Subject: notices.SchemeSubject, Title: v.publicityTitle(),
+		Body: fmt.Sprintf("%s全体居民：\n\n现将《%s》（第 %d 版）予以公示，征求意见。\n\n# 资金来源\n\n%s\n\n# 改造安排\n\n%s",
+			v.Scheme.ScopeLabel, v.As.Title, v.As.Version, v.moneyText(), v.worksText()),
 		AudienceType: model.AudienceType(v.Scheme.ScopeType), AudienceID: v.Scheme.ScopeID, PublicityDays: days,
 		AboutType: about.Type, AboutID: about.ID, AboutVersion: about.Version,
 	}
+}
+
+// publicityTitle says 方案 and 公示 once each, whatever the scheme's own title says.
+func (v *Version) publicityTitle() string {
+	subject := strings.TrimPrefix(strings.TrimSuffix(strings.TrimSuffix(v.As.Title, "公示"), "的"), "关于")
+	if !strings.Contains(subject, "方案") {
+		subject += "方案"
+	}
+	return "关于" + store.FitColumn(subject, 95) + "的公示"
 }
 
 // summaryText says what it costs, who pays, what is renewed and when. The money comes first, so that a long list
@@ -243,15 +253,21 @@ func monthOf(d quantity.Date) string { return d.Start().In(quantity.Shanghai).Fo
 
 // fullText is a version in plain paragraphs. The money comes first, because a vote's text is cut at its limit.
 func (v *Version) fullText() string {
+	return strings.TrimSpace(fmt.Sprintf("改造方案：%s（%s，第 %d 版）\n\n%s\n\n%s", v.As.Title, v.Scheme.ScopeLabel,
+		v.As.Version, v.moneyText(), v.worksText()))
+}
+
+func (v *Version) moneyText() string {
+	return "投资估算：" + v.describeEstimate(v.As.Estimate.String()+" 元") + "\n\n" + v.DescribeFinancing()
+}
+
+func (v *Version) worksText() string {
 	var b strings.Builder
 	put := func(name, text string) {
 		if text != "" {
 			b.WriteString(name + "：" + text + "\n\n")
 		}
 	}
-	put("改造方案", fmt.Sprintf("%s（%s，第 %d 版）", v.As.Title, v.Scheme.ScopeLabel, v.As.Version))
-	put("投资估算", v.describeEstimate(v.As.Estimate.String()+" 元"))
-	b.WriteString(v.DescribeFinancing() + "\n\n")
 	put("改造范围", v.As.Coverage)
 	put("改造重点", v.As.Focus)
 	var names []string

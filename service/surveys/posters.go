@@ -13,7 +13,8 @@ import (
 // DoorText is what a stairwell is told of a survey. It refuses with
 // ErrNotPublished for a draft and for one that is over.
 func (s *Service) DoorText(v *model.Survey) (doorcode.DoorText, error) {
-	w := doorcode.DoorText{Kind: "survey", ID: v.ID, Sort: "问卷", Title: v.Title, Where: v.AudienceLabel}
+	w := doorcode.DoorText{Kind: "survey", ID: v.ID, Sort: "问卷", Title: v.Title, Where: v.AudienceLabel,
+		AreaCode: v.AreaCode}
 	if status := v.StatusAt(s.Now()); status != model.SurveyOpen && status != model.SurveyScheduled {
 		return w, ErrNotPublished
 	}

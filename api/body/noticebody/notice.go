@@ -22,6 +22,7 @@ type NoticeBody struct {
 	HTML      string             `json:"html" doc:"of the body, sanitised"`
 	Status    model.NoticeStatus `json:"status" enum:"@notice_status"`
 	Audience  AudienceBody       `json:"audience"`
+	Buildings []string           `json:"building_ids,omitempty" doc:"those of its estate that it is limited to"`
 	About     *AboutBody         `json:"about,omitempty"`
 	Version   int                `json:"version"`
 	Pinned    bool               `json:"pinned"`
@@ -44,13 +45,14 @@ type NoticeBody struct {
 
 // NoticeWarning says that something of a notice will not reach its reader as it was meant.
 type NoticeWarning struct {
-	Code    string `json:"code" doc:"glyph_missing, relative_date, table_too_wide"`
+	Code    string `json:"code" doc:"glyph_missing, relative_date, table_too_wide, id_number, time_past"`
 	Message string `json:"message"`
 }
 
-// NoticeWarnings checks a notice's title and body for its writer.
-func NoticeWarnings(title, body string) ([]NoticeWarning, error) {
-	found, err := notices.CheckText(title, body)
+// NoticeWarnings checks a notice's text and time for its writer.
+func NoticeWarnings(n *model.Notice, now time.Time) ([]NoticeWarning, error) {
+	found, err := notices.CheckText(n.Title+"\n"+n.Reference, n.Body)
+	found = append(found, notices.CheckTime(n, now)...)
 	out := make([]NoticeWarning, 0, len(found))
 	for _, w := range found {
 		out = append(out, NoticeWarning(w))
@@ -81,6 +83,7 @@ func Notice(n *model.Notice, now time.Time) NoticeBody {
 		From: n.HappensFrom, Until: n.HappensUntil, Published: n.PublishedAt,
 		PublicityDays: n.PublicityDays, BeginsOn: n.BeginsOn, EndsOn: n.EndsOn,
 		Provisional: n.EndsProvisional, Reason: n.WithdrawnReason, Reference: n.Reference, Issuer: n.Issuer,
+		Buildings: n.ListBuildings(),
 	}
 	if n.Kind == model.Publicity {
 		body.Subject = n.Subject
@@ -183,7 +186,7 @@ func Suggestion(caller model.Caller) func(notices.Suggested) SuggestionBody {
 
 // AnswerWithNotice answers with a notice as it stands at now, with its warnings.
 func AnswerWithNotice(n *model.Notice, now time.Time) (*api.Body[NoticeBody], error) {
-	warnings, err := NoticeWarnings(n.Title, n.Body)
+	warnings, err := NoticeWarnings(n, now)
 	if err != nil {
 		return nil, err
 	}

@@ -6,6 +6,7 @@ import (
 	"gongdi/api"
 	"gongdi/api/staff"
 	"gongdi/model"
+	"gongdi/service/notices"
 )
 
 func (h *handlers) registerAudience(a *api.API) {
@@ -13,20 +14,16 @@ func (h *handlers) registerAudience(a *api.API) {
 		model.ReadOwnAccount), h.showAudience)
 }
 
-type audienceSize struct {
-	Label string `json:"label"`
-	Homes int64  `json:"homes" doc:"without parking spaces and storage rooms"`
-
-	EstateID string `json:"estate_id,omitempty" doc:"the estate that it is or lies in; absent for a street or community"`
-}
+type audienceSize notices.Audience
 
 func (h *handlers) showAudience(ctx context.Context, in *struct {
-	Type model.AudienceType `query:"type" required:"true" enum:"@audience"`
-	ID   string             `query:"id" required:"true" maxLength:"64"`
+	Type      model.AudienceType `query:"type" required:"true" enum:"@audience"`
+	ID        string             `query:"id" required:"true" maxLength:"64"`
+	Buildings []string           `query:"building_ids,explode" maxItems:"100" doc:"of that estate"`
 }) (*api.Body[audienceSize], error) {
-	place, homes, err := h.Notices.CountAudience(ctx, api.Caller(ctx), in.Type, in.ID)
+	found, err := h.Notices.DescribeAudience(ctx, api.Caller(ctx), in.Type, in.ID, in.Buildings)
 	if err != nil {
 		return nil, err
 	}
-	return api.Answer(audienceSize{Label: place.Label, Homes: homes, EstateID: place.EstateID}), nil
+	return api.Answer(audienceSize(found)), nil
 }

@@ -51,9 +51,10 @@ type noticeDraft struct {
 	Urgent   bool                    `json:"urgent,omitempty"`
 	Files    []string                `json:"file_ids,omitempty" maxItems:"20"`
 
-	Reference  string `json:"reference,omitempty" maxLength:"50" doc:"its document number (文号)"`
-	Picture    string `json:"picture_id,omitempty" maxLength:"26" doc:"an upload that is shown large"`
-	Neighbours *bool  `json:"neighbours,omitempty" doc:"of a publicity period in a unit or building: whether the owners of the rest of the building or estate may read it and object; those of a lift may unless this says no"`
+	Buildings  []string `json:"building_ids,omitempty" maxItems:"100" doc:"limits a notice to an estate, with no about or subject, to these"`
+	Reference  string   `json:"reference,omitempty" maxLength:"50" doc:"its document number (文号)"`
+	Picture    string   `json:"picture_id,omitempty" maxLength:"26" doc:"an upload that is shown large"`
+	Neighbours *bool    `json:"neighbours,omitempty" doc:"of a publicity period in a unit or building: whether the owners of the rest of the building or estate may read it and object; those of a lift may unless this says no"`
 }
 
 func (d noticeDraft) toDraft() (notices.Draft, error) {
@@ -65,7 +66,7 @@ func (d noticeDraft) toDraft() (notices.Draft, error) {
 		Kind: kind, Subject: d.Subject, Title: d.Title, Body: d.Body, AudienceType: d.Audience.Type,
 		AudienceID:    d.Audience.ID,
 		PublicityDays: d.Days, From: d.From, Until: d.Until, Pinned: d.Pinned, Urgent: d.Urgent, Files: d.Files,
-		Picture: d.Picture, Neighbours: d.Neighbours, Reference: d.Reference,
+		Picture: d.Picture, Neighbours: d.Neighbours, Reference: d.Reference, Buildings: d.Buildings,
 	}
 	if d.About != nil {
 		draft.AboutType, draft.AboutID, draft.AboutVersion = d.About.Type, d.About.ID, d.About.Version
@@ -170,7 +171,7 @@ func (h *handlers) showNotice(ctx context.Context, n *model.Notice, in *NoticePa
 	if body.Allowed, err = h.Notices.Allowed(ctx, api.Caller(ctx), n); err != nil {
 		return nil, err
 	}
-	if body.Warnings, err = noticebody.NoticeWarnings(n.Title+n.Reference, n.Body); err != nil {
+	if body.Warnings, err = noticebody.NoticeWarnings(n, h.Notices.Now()); err != nil {
 		return nil, err
 	}
 	err = h.withHistory(ctx, n, &body)

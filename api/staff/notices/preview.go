@@ -3,16 +3,22 @@ package notices
 import (
 	"context"
 	"io"
+	"time"
 
 	"gongdi/api"
 	"gongdi/api/body/noticebody"
 	"gongdi/api/staff"
+	"gongdi/internal/fault"
 	"gongdi/model"
+	"gongdi/service/document"
+	"gongdi/service/notices"
 )
 
 func (h *handlers) registerPreview(a *api.API) {
 	api.HandleOn(a, h.onNotice(staff.GetRoute("/notices/{id}/preview.pdf", staff.NoticesTag,
 		"a draft as it would be printed if it were published now, without its code", model.WriteNotices)), h.previewNotice)
+	api.HandleOn(a, h.onNotice(staff.GetRoute("/notices/{id}/notice.docx", staff.NoticesTag,
+		"a notice or a draft for Word or WPS", model.ReadNotices)), h.writeDocx)
 	api.Handle(a, staff.PostRoute("/notice-checks", staff.NoticesTag,
 		"what will not reach the reader of a text as it was meant; nothing is stored", model.ReadNotices), h.checkText)
 }
@@ -29,19 +35,52 @@ func (h *handlers) previewNotice(ctx context.Context, n *model.Notice, in *Notic
 		func(w io.Writer) error { return h.Codes.Poster(ctx, text, w) })
 }
 
+var errResultIsPDF = fault.New(fault.Conflict, "result_not_editable", "表决结果按封存的数字生成，只提供 PDF")
+
+func (h *handlers) writeDocx(ctx context.Context, n *model.Notice, in *NoticePath) (*api.File, error) {
+	read := h.Notices.DoorText
+	if n.Stage == model.NoticeDraft {
+		read = h.Notices.PreviewText
+	}
+	text, err := read(ctx, n)
+	if err != nil {
+		return nil, err
+	}
+	if text.Title, err = h.Voting.MarkNoticeTitle(ctx, n); err != nil {
+		return nil, err
+	}
+	if err := h.Voting.AttachResult(ctx, n, &text); err != nil {
+		return nil, err
+	}
+	if text.Notice.Result != nil {
+		return nil, errResultIsPDF
+	}
+	p, err := h.Codes.PosterTextOf(ctx, text)
+	if err != nil {
+		return nil, err
+	}
+	return api.Save(document.DocxType, "notice-"+in.ID+".docx",
+		func(w io.Writer) error { return document.WriteNoticeDocx(w, p) })
+}
+
 type textCheckBody struct {
+	Body     string                     `json:"body" doc:"as it would be stored: rows copied from a spreadsheet become a table"`
 	Warnings []noticebody.NoticeWarning `json:"warnings"`
 }
 
 func (h *handlers) checkText(_ context.Context, in *struct {
 	Body struct {
-		Title string `json:"title,omitempty" maxLength:"100"`
-		Body  string `json:"body,omitempty" maxLength:"20000"`
+		Title string     `json:"title,omitempty" maxLength:"100"`
+		Body  string     `json:"body,omitempty" maxLength:"20000"`
+		From  *time.Time `json:"from,omitempty"`
+		Until *time.Time `json:"until,omitempty"`
 	}
 }) (*api.Body[textCheckBody], error) {
-	warnings, err := noticebody.NoticeWarnings(in.Body.Title, in.Body.Body)
+	n := &model.Notice{Title: in.Body.Title, Body: notices.TidyBody(in.Body.Body), HappensFrom: in.Body.From,
+		HappensUntil: in.Body.Until}
+	warnings, err := noticebody.NoticeWarnings(n, h.Notices.Now())
 	if err != nil {
 		return nil, err
 	}
-	return api.Answer(textCheckBody{warnings}), nil
+	return api.Answer(textCheckBody{Body: n.Body, Warnings: warnings}), nil
 }

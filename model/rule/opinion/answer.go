@@ -32,6 +32,7 @@ func CheckAnswers(questions []Question, answers Answers, ticked []string) (Answe
 			findings = append(findings, InvalidField{fmt.Sprintf("body.sensitive_consents[%d]", i), "这道题不需要单独同意"})
 		}
 	}
+	answers = foldUnknown(questions, answers)
 	kept, shown := Answers{}, Shown(questions, answers)
 	for i := range questions {
 		q := &questions[i]

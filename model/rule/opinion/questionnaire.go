@@ -74,6 +74,8 @@ type Question struct {
 	Grades    int        `json:"grades,omitempty" doc:"of satisfaction: 2 to 5, and 5 unless given; options names which, and may be left out for the best four"`
 	Matrix    string     `json:"matrix,omitempty" doc:"consecutive questions with this same stem are the rows of a matrix"`
 	Inline    bool       `json:"inline,omitempty" doc:"a text that is the line after an option (其他) of the question before; show_if names it"`
+
+	UnknownOption string `json:"unknown_option,omitempty" doc:"set by the server: the option that says 不清楚 itself; unknown is then not offered, and is counted as it"`
 }
 
 // InvalidField is something wrong, and where.

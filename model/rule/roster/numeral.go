@@ -119,3 +119,8 @@ func shiftDecimalPoint(sign, whole, fraction, power string) string {
 	}
 	return sign + whole + "." + fraction
 }
+
+// Digits folds a text and writes its Chinese numerals in figures.
+func Digits(text string) string {
+	return numeralsToDigits(strings.ReplaceAll(Fold(text), "两", "二"))
+}

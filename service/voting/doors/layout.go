@@ -28,6 +28,7 @@ func (s *Service) MeasureSheet(ctx context.Context, sheet *model.Sheet,
 	if err != nil {
 		return layout, err
 	}
+	papers.IsCompact = !sheet.IsEnlarged
 	voter := sheetVoter{row: line.Voter, homes: line.Homes}
 	papers.Voters = append(papers.Voters, voter.toPrinted(sheet.Code, names, notes.forHomes(line.Homes)))
 	if layout, err = document.MeasureBallot(papers); err != nil {

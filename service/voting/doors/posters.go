@@ -16,7 +16,8 @@ var howToVote = []string{"在手机上提交后，截止以前可以更改。", 
 // how the vote stands. It refuses with ErrNotPublished for a draft, and
 // ErrCalledOff for one that was cancelled.
 func (s *Service) DoorText(m *model.Motion) (doorcode.DoorText, error) {
-	w := doorcode.DoorText{Kind: "motion", ID: m.ID, Sort: "业主表决", Title: m.Title, Where: m.ScopeLabel}
+	w := doorcode.DoorText{Kind: "motion", ID: m.ID, Sort: "业主表决", Title: m.Title, Where: m.ScopeLabel,
+		AreaCode: m.AreaCode, Issuer: m.Convener}
 	if !m.OwnersVote() {
 		w.Sort = "意愿调查"
 	}

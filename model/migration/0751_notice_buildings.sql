@@ -1,0 +1,2 @@
+-- compatible
+ALTER TABLE notices ADD COLUMN buildings VARCHAR(2700) NOT NULL DEFAULT '';

@@ -1,0 +1,2 @@
+-- compatible
+ALTER TABLE surveys ADD COLUMN by_door BOOLEAN NOT NULL DEFAULT FALSE;

@@ -1,0 +1,44 @@
+package opinion
+
+import (
+	"maps"
+	"regexp"
+	"slices"
+)
+
+var dontKnow = regexp.MustCompile(`不清楚|不知道|说不清`)
+
+// MarkUnknownOptions lets an option that says 不清楚 take the place of the answer Unknown, in a questionnaire that
+// nobody has answered. It is counted like any option: beside 很清楚, it is an opinion.
+func MarkUnknownOptions(questions []Question) {
+	recoded := map[string]map[string]string{}
+	for i := range questions {
+		q := &questions[i]
+		if q.ShowIf != nil {
+			q.ShowIf.recode(recoded[q.ShowIf.Question])
+		}
+		q.UnknownOption = ""
+		at := slices.IndexFunc(q.Options, func(o Option) bool {
+			return isNoOpinion(o.Label) && dontKnow.MatchString(o.Label)
+		})
+		if at >= 0 && (q.Type == Single || q.Type == Multiple && q.Least <= 1) {
+			q.UnknownOption = q.Options[at].Code
+			recoded[q.Code] = map[string]string{Unknown: q.UnknownOption}
+		}
+	}
+}
+
+// foldUnknown returns answers in which Unknown is the question's own option for it.
+func foldUnknown(questions []Question, answers Answers) Answers {
+	folded := maps.Clone(answers)
+	for _, q := range questions {
+		switch v := answers[q.Code]; {
+		case q.UnknownOption == "" || v.Kind != Word || v.Text != Unknown:
+		case q.Type == Multiple:
+			folded[q.Code] = Value{Kind: List, Codes: []string{q.UnknownOption}}
+		default:
+			folded[q.Code] = Value{Kind: Word, Text: q.UnknownOption}
+		}
+	}
+	return folded
+}

@@ -1,0 +1,39 @@
+package roster
+
+import (
+	"regexp"
+	"strings"
+)
+
+var (
+	otherLabel    = regexp.MustCompile(`(账号|帐号|账户|卡号|编号|编码|代码|单号|注册号)[\s\p{Zs}：:为是]*$`)
+	documentLabel = regexp.MustCompile(`身份证|证件号|身份号`)
+)
+
+// MaskNumbersIn hides the resident numbers in a public text, also those written in groups. Only the county's six
+// digits stay: the last six, with the name, would bind a stranger to the home.
+func MaskNumbersIn(text string) string {
+	const labelLength = 12
+	const beforeDatedCodes = "2009-12-31" // a later date may be that of a project's code
+	characters := []rune(text)
+	outline := outlineRemark(characters)
+	groups := digitGroup.FindAllStringIndex(outline, -1)
+	speaksOfDocuments := documentLabel.MatchString(text)
+	var out strings.Builder
+	written := 0
+	for i, group := range groups {
+		start := group[0]
+		number, end := readKnownNumber(outline, groups[i:])
+		if start < written || len(number) < oldNumberLength {
+			continue
+		}
+		before := string(characters[max(start-labelLength, 0):start])
+		isSomethingElse := otherLabel.MatchString(before) && !documentLabel.MatchString(before)
+		isLikely := speaksOfDocuments || end-start == oldNumberLength || SoundResident(number, "2099-12-31")
+		if SoundResident(number, beforeDatedCodes) || isLikely && !isSomethingElse {
+			out.WriteString(string(characters[written:start]) + number[:6] + strings.Repeat("*", len(number)-6))
+			written = end
+		}
+	}
+	return out.String() + string(characters[written:])
+}

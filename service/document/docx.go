@@ -1,0 +1,135 @@
+package document
+
+import (
+	"archive/zip"
+	"bytes"
+	_ "embed"
+	"encoding/xml"
+	"errors"
+	"io"
+	"maps"
+	"net/http"
+	"path"
+	"slices"
+	"strings"
+	"text/template"
+)
+
+// DocxType is the media type of a Word document.
+const DocxType = "application/vnd.openxmlformats-officedocument.wordprocessingml.document"
+
+// docxSource defines each XML part of a document under its name in the archive.
+//
+//go:embed docx.tmpl
+var docxSource string
+
+var docxParts = template.Must(template.New("").Funcs(template.FuncMap{
+	"times": func(factor, points float64) int { return int(factor * points) },
+	"escape": func(text string) (string, error) {
+		var out strings.Builder
+		err := xml.EscapeText(&out, []byte(text))
+		return out.String(), err
+	},
+}).Parse(docxSource))
+
+// A docxParagraph has its measures in points.
+type docxParagraph struct {
+	Text            string
+	Align           string
+	Size, Indent    float64
+	IsBold, IsRuled bool
+}
+
+// A docxBlock is a paragraph or, with rows, a table.
+type docxBlock struct {
+	docxParagraph
+	Widths []float64
+	Rows   [][]docxParagraph
+}
+
+type docxFile struct {
+	Header          docxParagraph
+	Blocks          []docxBlock
+	Contact, Issuer []docxParagraph
+	CodeName        string // of the picture's part; empty for none
+}
+
+// WriteNoticeDocx writes a notice for Word or WPS, with the words and about the layout of its PDF.
+func WriteNoticeDocx(out io.Writer, p PosterText) error {
+	s, err := newSheet("")
+	if err != nil {
+		return err
+	}
+	w := newNoticeSheet(p)
+	s.zoom = max(w.findSize(s)*0.92, smallestOnWall) / bodySize // other fonts break lines elsewhere
+	file := w.newDocx(s)
+	parts := map[string][]byte{}
+	if len(w.code) > 0 {
+		file.CodeName = "code." + path.Base(http.DetectContentType(w.code))
+		parts["word/"+file.CodeName] = w.code
+	}
+	for _, name := range []string{"[Content_Types].xml", "_rels/.rels", "word/_rels/document.xml.rels",
+		"word/document.xml", "word/header.xml"} {
+		part := bytes.NewBufferString(xml.Header)
+		s.keepError(docxParts.ExecuteTemplate(part, name, file))
+		parts[name] = part.Bytes()
+	}
+	archive := zip.NewWriter(out)
+	for _, name := range slices.Sorted(maps.Keys(parts)) {
+		entry, err := archive.Create(name)
+		if err == nil {
+			_, err = entry.Write(parts[name])
+		}
+		s.keepError(err)
+	}
+	return errors.Join(s.err, archive.Close())
+}
+
+func (w *wallSheet) newDocx(s *sheet) (file docxFile) {
+	add := func(style docxParagraph, texts ...string) {
+		for _, p := range s.newParagraphs(style, texts...) {
+			file.Blocks = append(file.Blocks, docxBlock{docxParagraph: p})
+		}
+	}
+	file.Header = docxParagraph{Align: "center", Size: 14}
+	if w.isDraft {
+		file.Header.Text = draftMark
+		w.title += "（草稿）" // viewers on phones hide the header
+	}
+	add(docxParagraph{Align: "center", Size: w.titleSize(s) * 0.92, IsBold: true}, w.title)
+	add(docxParagraph{Align: "center", Size: s.size()}, w.subtitles...)
+	add(docxParagraph{Align: "center", Size: w.bannerSize(s) * 0.88, IsBold: true, IsRuled: true}, w.banner...)
+	for _, b := range w.blocks {
+		style := docxParagraph{Align: "both", Size: s.size(), IsBold: b.style == subhead}
+		if b.style != flush {
+			style.Indent = 2 * s.size()
+		}
+		if b.style == grid {
+			file.Blocks = append(file.Blocks, s.newDocxTable(b.rows))
+		} else {
+			add(style, b.text)
+		}
+	}
+	file.Contact = s.newParagraphs(docxParagraph{Align: "left", Size: 14}, w.listContact()...)
+	file.Issuer = s.newParagraphs(docxParagraph{Align: "center", Size: 14}, w.issuer, w.day)
+	return file
+}
+
+func (s *sheet) newParagraphs(style docxParagraph, texts ...string) (all []docxParagraph) {
+	for _, text := range texts {
+		style.Text = s.face.withoutOrnaments(text)
+		all = append(all, style)
+	}
+	return all
+}
+
+func (s *sheet) newDocxTable(rows [][]string) docxBlock {
+	t, size := s.measureTextTable(rows)
+	block := docxBlock{Widths: t.columnWidths()}
+	for i, row := range rows {
+		cells := make([]string, len(t.columns))
+		copy(cells, row)
+		block.Rows = append(block.Rows, s.newParagraphs(docxParagraph{Align: "center", Size: size, IsBold: i == 0}, cells...))
+	}
+	return block
+}

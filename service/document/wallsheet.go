@@ -1,0 +1,265 @@
+package document
+
+import (
+	"cmp"
+	"io"
+	"math"
+	"strings"
+)
+
+// A wallSheet is the content of a paper for a notice board, from which its PDF and its .docx are made.
+type wallSheet struct {
+	title     string
+	subtitles []string
+	banner    []string // place and time, between two rules
+	blocks    []wallBlock
+	isDraft   bool
+
+	code        []byte // a picture; none where there is no mini-program
+	codeToCome  bool   // its place is marked
+	isPoster    bool   // the code is large, to be scanned from two steps away
+	caption     string // what the code is for
+	telephone   string
+	issuer, day string
+}
+
+type blockStyle int
+
+const (
+	indented blockStyle = iota
+	flush
+	subhead
+	smallPrint
+	digest
+	grid
+)
+
+// A wallBlock is one paragraph or table.
+type wallBlock struct {
+	style blockStyle
+	text  string
+	rows  [][]string
+}
+
+const draftMark = "草稿，尚未发布，请勿张贴或转发"
+
+// add appends each line of some texts as a paragraph. The style's indent replaces a typed one.
+func (w *wallSheet) add(style blockStyle, texts ...string) {
+	for line := range strings.SplitSeq(lineEnds.Replace(strings.Join(texts, "\n")), "\n") {
+		if line = strings.TrimSpace(line); line != "" {
+			w.blocks = append(w.blocks, wallBlock{style: style, text: line})
+		}
+	}
+}
+
+// addFacts appends a paragraph for each fact that has a value.
+func (w *wallSheet) addFacts(facts ...fact) {
+	for _, f := range facts {
+		if f.value != "" {
+			w.add(indented, f.name+"："+f.value)
+		}
+	}
+}
+
+// listContact returns the lines beside the code.
+func (w *wallSheet) listContact() (lines []string) {
+	switch {
+	case w.codeToCome:
+		lines = append(lines, "发布后生成二维码")
+	case len(w.code) > 0 && !w.isPoster:
+		lines = append(lines, w.caption)
+	}
+	if w.telephone != "" {
+		lines = append(lines, "咨询电话：", w.telephone)
+	}
+	return lines
+}
+
+// The type of a wall sheet, in points.
+const (
+	smallestOnWall  = 10.5
+	largestOnWall   = 28.0
+	overPagesOnWall = 14.0 // of a text that takes several pages anyway
+	wallLead        = 1.5  // of the type size
+	wallCodeSide    = 92.0
+	posterCodeSide  = 240.0
+)
+
+// findSize returns the largest size of running text that keeps the sheet on one page.
+func (w *wallSheet) findSize(s *sheet) float64 {
+	return cmp.Or(s.findZoom(smallestOnWall, largestOnWall, w.draw)*bodySize, overPagesOnWall)
+}
+
+func (w *wallSheet) writePDF(out io.Writer) error {
+	return writeInParts(out, w.title, 1, 1, func(s *sheet, _, _ int) {
+		s.zoom = w.findSize(s) / bodySize
+		w.draw(s)
+		if s.pages == 1 {
+			s.copies = []subdocument{{first: 1, footer: func(int, int) {}}}
+		}
+	})
+}
+
+func (w *wallSheet) draw(s *sheet) {
+	const titleRise = 16 // into the margin
+	if w.isDraft {       // in the margin, so that the draft is laid out as the print
+		s.continued = func() { s.drawCentred(pageWidth/2, 24, draftMark, textStyle{size: 18, shade: 90}) }
+		s.continued()
+	}
+	s.y -= titleRise
+	s.drawInMiddle(textStyle{size: w.titleSize(s), shade: bold}, w.title)
+	s.drawInMiddle(textStyle{size: s.size()}, w.subtitles...)
+	s.y += s.size() / 2
+	if len(w.banner) > 0 {
+		s.drawRule()
+		s.drawInMiddle(textStyle{size: w.bannerSize(s), shade: bold}, w.banner...)
+		s.y += s.size() / 2
+		s.drawRule()
+	}
+	for _, b := range w.blocks {
+		s.drawWallBlock(b)
+	}
+	if w.isPoster && len(w.code) > 0 {
+		s.y += bodyLead / 2
+		s.largeCode(w.code, posterCodeSide)
+		s.drawInMiddle(textStyle{size: s.size()}, w.caption)
+	}
+	w.drawFoot(s)
+}
+
+func (w *wallSheet) titleSize(s *sheet) float64 {
+	return s.sizeForOneLine(min(s.size()*1.6, 34), min(s.size()*4, 90), w.title)
+}
+
+func (w *wallSheet) bannerSize(s *sheet) float64 {
+	return s.sizeForOneLine(min(s.size()*1.2, 24), min(s.size()*2, 40), w.banner...)
+}
+
+// sizeForOneLine returns the size at which the longest of some texts fills a line, within bounds.
+func (s *sheet) sizeForOneLine(least, most float64, texts ...string) float64 {
+	longest := 1.0
+	for _, text := range texts {
+		longest = max(longest, s.newMeasure(1, 0, 0).textLength(s.printableText(text)))
+	}
+	return max(least, min(most, math.Floor(textWidth/longest)))
+}
+
+func (s *sheet) drawInMiddle(k textStyle, texts ...string) {
+	m := s.newMeasure(k.size, textWidth, 0)
+	lead := k.size * 1.35
+	for _, text := range texts {
+		for _, l := range balanceLines(m, s.printableText(text)) {
+			s.needHeight(lead)
+			s.drawLine((pageWidth-m.textLength(l.text))/2, s.y, lead, l.text, k)
+			s.y += lead
+		}
+	}
+}
+
+func (s *sheet) drawRule() {
+	s.setPen(2.5, 0)
+	s.pdf.Line(left, s.y, right, s.y)
+	s.y += s.size() / 2
+}
+
+func (s *sheet) smallPrintSize() float64 { return max(8, min(s.size()*0.72, 10.5)) }
+
+func (s *sheet) drawWallBlock(b wallBlock) {
+	size := s.size()
+	lead := size * wallLead
+	switch b.style {
+	case grid:
+		s.drawTextTable(b.rows)
+	case subhead:
+		s.skipHeight(size / 4)
+		s.needHeight(3 * lead)
+		for _, l := range s.newMeasure(size, textWidth-2*size, 0).wrapText(s.printableText(b.text)) {
+			s.needHeight(lead)
+			s.placeLine(left+2*size, lead, l.text, textStyle{size: size, shade: bold}, true)
+			s.y += lead
+		}
+	case smallPrint:
+		s.drawLines(left, s.newMeasure(s.smallPrintSize(), textWidth, 0), b.text, s.smallPrintSize()*wallLead)
+	case digest:
+		s.writeInSize(7, b.text)
+	case flush:
+		s.drawLines(left, s.newMeasure(size, textWidth, 0), b.text, lead)
+	case indented:
+		s.drawLines(left, s.newMeasure(size, textWidth, 2*size), b.text, lead)
+	}
+}
+
+// measureTextTable gives each column of a typed table the width that its longest cell deserves, and returns the
+// largest size up to that of the text at which the columns keep their widths.
+func (s *sheet) measureTextTable(rows [][]string) (t table, size float64) {
+	const narrowest, widest, longText = 3.0, 16.0, 10.0 // characters
+	m := s.newMeasure(1, 0, 0)
+	for _, row := range rows {
+		for i, cell := range row {
+			if i == len(t.columns) {
+				t.columns = append(t.columns, column{share: narrowest})
+			}
+			t.columns[i].share = max(t.columns[i].share, min(m.textLength(cell)+1, widest))
+		}
+	}
+	characters := 0.0
+	for i, c := range t.columns {
+		characters += c.share
+		if c.share > longText {
+			t.columns[i].stand = flushLeft
+		}
+	}
+	return t, max(smallSize, min(s.size()*0.9, textWidth/characters))
+}
+
+func (s *sheet) drawTextTable(rows [][]string) {
+	t, size := s.measureTextTable(rows)
+	defer func(zoom float64) { s.zoom = zoom }(s.zoom)
+	s.zoom = size / smallSize
+	s.skipHeight(4)
+	// A head that is alone, or too tall to repeat on every page, is set as a row.
+	if len(rows) == 1 || mostLines(s.wrapCells(t.columnWidths(), rows[0])) > 5 {
+		for _, row := range rows {
+			s.drawRow(t, t.columnWidths(), nil, s.wrapCells(t.columnWidths(), row))
+		}
+		s.y += underTable
+		return
+	}
+	for i, head := range rows[0] {
+		t.columns[i].head = head
+	}
+	t.rows = rows[1:]
+	s.drawTable(t)
+}
+
+// drawFoot sets the code and the telephone on the left, and the issuer and the day on the right, where the seal goes.
+// On a single page they stand at its lower edge.
+func (w *wallSheet) drawFoot(s *sheet) {
+	const contactWidth, issuerWidth, gap = 140.0, 200.0, 8.0
+	k := textStyle{size: max(bodySize, min(s.size(), 15))}
+	contact := s.newMeasure(k.size, contactWidth, 0).wrapText(s.printableText(strings.Join(w.listContact(), "\n")))
+	issuer := balanceLines(s.newMeasure(k.size, issuerWidth, 0), s.printableText(w.issuer+"\n"+w.day))
+	s.noteMissing()
+	height := max(wallCodeSide, bodyLead*float64(max(len(contact), len(issuer))))
+	s.needClosing(gap + height)
+	s.y += gap
+	if s.pages == 1 {
+		s.y = bottom - height
+	}
+	x := float64(left)
+	if w.codeToCome {
+		s.drawFrame(x, s.y, wallCodeSide, wallCodeSide, 0.4)
+		x += wallCodeSide + gap
+	} else if draw := s.newPictureSquare(w.code); draw != nil && !w.isPoster {
+		draw(x, s.y, wallCodeSide)
+		x += wallCodeSide + gap
+	}
+	topOf := func(i int, lines []line) float64 { return s.y + height/2 + bodyLead*(float64(i)-float64(len(lines))/2) }
+	for i, l := range contact {
+		s.drawLine(x, topOf(i, contact), bodyLead, l.text, k)
+	}
+	for i, l := range issuer {
+		s.drawCentred(right-issuerWidth/2, topOf(i, issuer), l.text, k)
+	}
+	s.y += height
+}

@@ -1,0 +1,52 @@
+package notices
+
+import (
+	"context"
+	"fmt"
+
+	"gongdi/model"
+	"gongdi/service/registry"
+)
+
+// Audience is whom a notice would reach, and how it would be signed.
+type Audience struct {
+	Label     string `json:"label"`
+	Homes     int64  `json:"homes" doc:"without parking spaces and storage rooms"`
+	Bound     int64  `json:"bound" doc:"those of them that a resident is bound to"`
+	EstateID  string `json:"estate_id,omitempty" doc:"the estate that it is or lies in; absent for a street or community"`
+	Issuer    string `json:"issuer" doc:"the caller's office"`
+	Telephone string `json:"telephone"`
+	Address   string `json:"address" doc:"of the office that takes objections, with its hours"`
+}
+
+const countAudience = `SELECT COUNT(*), COALESCE(SUM(EXISTS (SELECT 1 FROM ` + registry.ActiveBindings +
+	" b WHERE b.property_id = p.id)), 0) " + registry.HomesJoined + "WHERE ? AND ? AND " + registry.NotAccessory
+
+// DescribeAudience returns a place in the caller's area, or some buildings of it.
+func (s *Service) DescribeAudience(ctx context.Context, caller model.Caller, kind model.AudienceType, id string,
+	buildings []string) (a Audience, _ error) {
+	db := s.DB.Read(ctx)
+	place, err := registry.FindAudience(ctx, s.DB, caller, kind, id)
+	if err != nil {
+		return a, err
+	}
+	n := &model.Notice{AreaCode: place.AreaCode, AudienceType: kind, AudienceID: place.ID, AudienceLabel: place.Label,
+		Subject: "other", CreatedBy: caller.ID, CreatedAt: s.Now()}
+	if err := narrowToBuildings(db, n, buildings); err != nil {
+		return a, err
+	}
+	office, err := findContact(db, n.AreaCode)
+	if err != nil {
+		return a, err
+	}
+	a = Audience{Label: n.AudienceLabel, EstateID: place.EstateID, Telephone: office.Telephone,
+		Address: formatAddress(office)}
+	if a.Issuer, err = s.findIssuer(db, n); err != nil {
+		return a, err
+	}
+	err = db.Raw(countAudience, s.Now(), homesOf(n), registry.LookedAfter(caller)).Row().Scan(&a.Homes, &a.Bound)
+	if err != nil {
+		return a, fmt.Errorf("count the homes of %s %s: %w", kind, id, err)
+	}
+	return a, nil
+}
