@@ -23,6 +23,7 @@ fields:
   amount_fen: 金额，分
   annulled: 决定被撤销的记录，没有则为 null
   anonymous: 是否匿名
+  by_door: 回答是否可按房号导出；卷首语中已告知
   area_m2: 面积，平方米，最多两位小数
   audience: 面向的范围
   balance_fen: 结算差额，分；正数应补，负数应退

@@ -54,7 +54,13 @@ func countFinalConsent(f opinion.Figure, homes, answered int64) ConsentCount {
 			return ConsentCount{IsHidden: true}
 		}
 	}
-	return ConsentCount{Participating: participating, Agree: agree, Oppose: f.Valid - agree}
+	oppose := f.Valid - agree
+	for _, c := range f.Counts {
+		if c.Code == f.Question.UnknownOption {
+			oppose -= c.N
+		}
+	}
+	return ConsentCount{Participating: participating, Agree: agree, Oppose: oppose}
 }
 
 // ReadConsent returns the consent in a survey's results, or nil without a consent question. It reads the slices by

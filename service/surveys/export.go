@@ -71,7 +71,8 @@ func newSurveyReport(r *Results, earlier *Comparison) document.SurveyReport {
 	for i, f := range r.Questions {
 		q := document.SurveyQuestion{Code: f.Question.Code, Type: typeWord(f.Question), Label: f.Question.Title(),
 			Matrix: f.Question.Matrix, Row: f.Question.Label, Inline: f.Question.Inline,
-			Valid: f.Valid, Unknown: f.Unknown, Missing: f.Missing, Condition: opinion.SayCondition(questions, i)}
+			HasUnknownOption: f.Question.UnknownOption != "",
+			Valid:            f.Valid, Unknown: f.Unknown, Missing: f.Missing, Condition: opinion.SayCondition(questions, i)}
 		for _, c := range f.Counts {
 			if c.N == 0 && f.Question.IsWideScale() {
 				continue

@@ -40,7 +40,7 @@ func (r *sheetReader) readOptions(row *workbook.Record[column]) {
 		q := &r.questions[len(r.questions)-1]
 		p := &r.places[len(r.places)-1]
 		if len(q.Options) <= opinion.MostOptions {
-			label := document.PlainText(cellAt(i).Words())
+			label := trimTickBox(document.PlainText(cellAt(i).Words()))
 			q.Options = append(q.Options, opinion.Option{Code: code, Label: label, Exclusive: exclusive})
 			p.options = append(p.options, optionPlace{row.Number, i})
 		}
@@ -54,7 +54,7 @@ func (p *questionPlace) optionLocation(j int) string {
 // tidyOptions splits options that share one cell, and drops the 是 and 否 that a yes/no question has anyway.
 func (r *sheetReader) tidyOptions(q *opinion.Question, p *questionPlace) {
 	if len(q.Options) == 1 && q.Options[0].Code == "" && !q.Options[0].Exclusive {
-		separators := "\n;；|"
+		separators := "\n;；|" + tickBoxes
 		if q.Type == opinion.Satisfaction || q.Type == opinion.YesNo {
 			separators += "、,，/"
 		}

@@ -33,6 +33,8 @@ func ReadQuestionnaire(ctx context.Context, src io.ReaderAt, size int64) ([]opin
 		return nil, nil, ErrNoHeader
 	}
 	r.completeQuestions()
+	r.tidyLabels()
+
 	for _, f := range opinion.Check(r.questions, "") {
 		r.placeFinding(f)
 	}
@@ -269,7 +271,7 @@ func answerOf(q *opinion.Question, how string) opinion.Value {
 		return word
 	}
 	for _, o := range slices.Concat(choices, q.Options) {
-		if o.Label == how {
+		if o.Label == trimTickBox(how) {
 			word.Text = o.Code
 			return word
 		}

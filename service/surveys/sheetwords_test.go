@@ -52,7 +52,7 @@ func countByLabel(t *rapid.T, scale, answers []string) opinion.Figure {
 	for _, answer := range answers {
 		code := opinion.Unknown
 		for _, o := range questions[0].Choices() {
-			if o.Label == answer[1:] {
+			if o.Label == trimTickBox(answer[1:]) {
 				code = o.Code
 			}
 		}

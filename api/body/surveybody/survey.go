@@ -31,6 +31,7 @@ type SurveyBody struct {
 	Audience     noticebody.AudienceBody `json:"audience"`
 	Unit         model.SurveyUnit        `json:"unit" enum:"@survey_unit"`
 	Anonymous    bool                    `json:"anonymous"`
+	ByDoor       bool                    `json:"by_door,omitempty" doc:"answers can be exported with their doors, as the intro says"`
 	FairlyCounts bool                    `json:"fairly_counts"`
 	OpensAt      time.Time               `json:"opens_at"`
 	ClosesAt     time.Time               `json:"closes_at"`
@@ -48,6 +49,7 @@ func Survey(v *model.Survey, now time.Time) SurveyBody {
 	return SurveyBody{
 		ID: v.ID, Title: v.Title, Intro: v.Intro, Unit: v.Unit,
 		Audience:  noticebody.AudienceBody{Type: v.AudienceType, ID: v.AudienceID, Label: v.AudienceLabel},
+		ByDoor:    v.ByDoor,
 		Anonymous: v.Anonymous, FairlyCounts: v.FairlyCounts, OpensAt: v.OpensAt, ClosesAt: v.ClosesAt,
 		Status:  v.StatusAt(now),
 		Version: v.Version, FollowsID: v.FollowsID, MotionID: v.MotionID, ResultsOpen: v.Open,

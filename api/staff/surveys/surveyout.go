@@ -65,7 +65,14 @@ func (h *handlers) surveyPDF(ctx context.Context, survey *model.Survey, in *Comp
 	})
 }
 
-func (h *handlers) surveyBook(ctx context.Context, survey *model.Survey, in *ComparedPath) (*api.File, error) {
+func (h *handlers) surveyBook(ctx context.Context, survey *model.Survey, in *struct {
+	ComparedPath
+	ByDoor bool `query:"by_door" doc:"instead, a row in words for each door, of a survey with by_door"`
+}) (*api.File, error) {
+	if in.ByDoor {
+		return api.Save(staff.WorkbookType, "doors.xlsx",
+			func(w io.Writer) error { return h.Surveys.ExportByDoor(ctx, api.Caller(ctx), survey, w) })
+	}
 	r, coded, err := h.Surveys.Export(ctx, api.Caller(ctx), survey, staff.IgnoreProgress)
 	if err != nil {
 		return nil, err

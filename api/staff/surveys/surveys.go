@@ -81,6 +81,7 @@ type surveyDraft struct {
 	Audience     noticebody.AudienceBody `json:"audience"`
 	Unit         model.SurveyUnit        `json:"unit" enum:"@survey_unit"`
 	Anonymous    bool                    `json:"anonymous,omitempty"`
+	ByDoor       bool                    `json:"by_door,omitempty" doc:"answers can be exported with their doors; a sentence that says so ends the intro"`
 	FairlyCounts bool                    `json:"fairly_counts,omitempty" doc:"基本满意 counts as satisfied"`
 	OpensAt      time.Time               `json:"opens_at"`
 	ClosesAt     time.Time               `json:"closes_at"`
@@ -92,6 +93,7 @@ func (d surveyDraft) toDraft() surveys.Draft {
 	return surveys.Draft{
 		Title: d.Title, Intro: d.Intro, AudienceType: d.Audience.Type, AudienceID: d.Audience.ID,
 		Unit:      d.Unit,
+		ByDoor:    d.ByDoor,
 		Anonymous: d.Anonymous, FairlyCounts: d.FairlyCounts, OpensAt: d.OpensAt, ClosesAt: d.ClosesAt,
 		Questions: d.Questions, MotionID: d.MotionID,
 	}

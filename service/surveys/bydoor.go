@@ -1,0 +1,106 @@
+package surveys
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"strings"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/model/rule/opinion"
+	"gongdi/service/document"
+	"gongdi/service/identity"
+)
+
+// byDoorNotice ends the introduction, which every release of the phone shows and the paper prints.
+const byDoorNotice = "本问卷记名，工作人员会按房号查看、导出回答，以便处理。"
+
+var errNotByDoor = fault.New(fault.Conflict, "survey_not_by_door", "这份问卷没有告知居民会按户导出，不能导出房号")
+
+func (d Draft) completeIntro() string {
+	intro := strings.TrimSpace(strings.ReplaceAll(d.Intro, byDoorNotice, ""))
+	if d.ByDoor {
+		intro += "\n" + byDoorNotice
+	}
+	return strings.TrimSpace(intro)
+}
+
+const answersByDoor = `SELECT e.name AS estate, p.label AS door, r.id, r.relation, r.channel, r.answers, r.sealed,
+r.answered_at FROM survey_homes h JOIN properties p ON p.id = h.property_id JOIN estates e ON e.id = p.estate_id
+JOIN buildings b ON b.id = p.building_id JOIN units u ON u.id = p.unit_id
+LEFT JOIN survey_responses r ON r.survey_id = h.survey_id AND r.property_id = h.property_id
+WHERE h.survey_id = ? ORDER BY e.name, e.id, b.sort_key, u.sort_key, p.sort_key, p.id, r.id`
+
+type doorAnswer struct {
+	model.SurveyResponse
+	Estate, Door string
+}
+
+// ExportByDoor writes what each door answered, in words and in walking order, and logs that. It leaves out sensitive
+// questions, and those that are asked only after one.
+func (s *Service) ExportByDoor(ctx context.Context, caller model.Caller, v *model.Survey, w io.Writer) error {
+	if !v.ByDoor || v.Anonymous || !strings.Contains(v.Intro, byDoorNotice) {
+		return errNotByDoor
+	}
+	all, err := Questions(v)
+	if err != nil {
+		return err
+	}
+	heads := []document.Head{{Name: "小区", Width: 18}, {Name: "房屋", Width: 18}, {Name: "填写人", Width: 10},
+		{Name: "填写方式", Width: 12}, {Name: "填写日期", Width: 16}}
+	var questions []opinion.Question
+	isLeftOut := map[string]bool{}
+	for i, number := range opinion.Numbers(all) {
+		q := all[i]
+		isLeftOut[q.Code] = q.Sensitive || q.ShowIf != nil && isLeftOut[q.ShowIf.Question]
+		if !isLeftOut[q.Code] {
+			questions = append(questions, q)
+			heads = append(heads, document.Head{Name: number + " " + q.Title(), Width: 28})
+		}
+	}
+	var doors []doorAnswer
+	if err := s.DB.Read(ctx).Raw(answersByDoor, v.ID).Scan(&doors).Error; err != nil {
+		return fmt.Errorf("read the doors of survey %s: %w", v.ID, err)
+	}
+	from, err := identity.Maker(s.DB.Read(ctx), s.Vault, caller.ID, s.Now())
+	if err != nil {
+		return err
+	}
+	err = document.WriteList(w, "逐户答卷", from, heads,
+		func(add func(...any)) error { return s.addDoorRows(add, questions, doors) })
+	if err != nil {
+		return err
+	}
+	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
+		return s.Audit.RecordOn(ctx, tx, caller, model.ExportSurveys, v, "export", "逐户答卷，含房号")
+	})
+}
+
+func (s *Service) addDoorRows(add func(...any), questions []opinion.Question, doors []doorAnswer) error {
+	for _, d := range doors {
+		if d.ID == "" {
+			add(d.Estate, d.Door, "无答卷")
+			continue
+		}
+		answers, err := s.answersOf(&d.SurveyResponse)
+		if err != nil {
+			return err
+		}
+		row := []any{d.Estate, d.Door, sliceWords[string(d.Relation)], sliceWords[string(d.Channel)],
+			quantity.DateOf(d.AnsweredAt)}
+		for _, q := range questions {
+			words := answers[q.Code].Text
+			if value, given := answers[q.Code]; given && q.Type != opinion.Text {
+				words = opinion.Say(&q, value)
+			}
+			row = append(row, words)
+		}
+		add(row...)
+	}
+	return nil
+}

@@ -1,0 +1,98 @@
+package surveys
+
+import (
+	"cmp"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"gongdi/model/rule/opinion"
+	rule "gongdi/model/rule/roster"
+)
+
+// A questionnaire that was typed for paper has numbers, boxes and limits in its words. We add those ourselves.
+
+const (
+	tickBoxes = "□☐▢◻○◯"
+	numerals  = `0-9０-９一二两三四五六七八九十`
+)
+
+var (
+	typedNumber = regexp.MustCompile(`^(?:[(（QqＱ]?[` + numerals + `]{1,3}\s*[、.．)）]|第[` + numerals + `]{1,3}题[、.．:：]?|` +
+		`[Qq]\d{1,3}[\s:：]|[①-⑳])[\s\p{Zs}]*`)
+	beginsWithFigure = regexp.MustCompile(`^[` + numerals + `]`)
+	typedLimit       = regexp.MustCompile(`(最多|至多|不超过|限|最少|至少)(?:只?可以?|只?能|要)?(?:勾?选择?)?\s*([` + numerals +
+		`]{1,3})\s*[项个条种]`)
+	otherLimit  = regexp.MustCompile(`选[择出]?\s*[` + numerals + `]|[` + numerals + `]\s*项`)
+	typedRemark = regexp.MustCompile(`\s*[(（【](?:可?多选题?|[，,、；;\s]|` + typedLimit.String() + `)+[)）】]`)
+)
+
+func trimTickBox(label string) string { return cmp.Or(strings.Trim(label, tickBoxes+" 　"), label) }
+
+// dropTypedNumbers removes the number before each question. One that a figure follows, as in 1、2栋 or 1.5米, is
+// taken for part of the wording unless the questionnaire is numbered throughout.
+func (r *sheetReader) dropTypedNumbers() {
+	isNumbered := len(r.questions) > 1 && !slices.ContainsFunc(r.questions, func(q opinion.Question) bool {
+		return !q.Inline && !typedNumber.MatchString(cmp.Or(q.Matrix, q.Label))
+	})
+	for i, number := range opinion.Numbers(r.questions) {
+		label := &r.questions[i].Label
+		if r.questions[i].Matrix != "" {
+			label = &r.questions[i].Matrix
+		}
+		typed := typedNumber.FindString(*label)
+		rest := (*label)[len(typed):]
+		place, _, _ := strings.Cut(number, ".")
+		isItsPlace := isNumbered && strings.Trim(rule.Digits(typed), "q(第题、.):") == place
+		if rest != "" && (isItsPlace || !beginsWithFigure.MatchString(rest)) {
+			*label = rest
+		}
+	}
+}
+
+// readTypedLimits takes 最多选2项 and the like from the words of a question with several choices.
+func (r *sheetReader) readTypedLimits(q *opinion.Question, p *questionPlace) {
+	location := cellLocation(p.sheet, p.at[labelColumn][0], p.row)
+	limits := typedLimit.FindAllStringSubmatch(q.Label, -1)
+	if len(limits) == 0 && q.Most == 0 && otherLimit.MatchString(q.Label) {
+		r.warn(location, "题目似乎限定了项数，但“"+heads[mostColumn].Head+"”一栏没有填，居民可以全选")
+	}
+	for _, limit := range limits {
+		bound := &q.Most
+		if strings.HasSuffix(limit[1], "少") {
+			bound = &q.Least
+		}
+		n, err := strconv.Atoi(rule.Digits(limit[2]))
+		if err != nil || n > len(q.Options) || *bound != 0 && *bound != n {
+			r.warn(location, quoteCell(limit[0])+"与选项数或所填的项数不符，没有采用")
+			return
+		}
+		*bound = n
+	}
+	q.Label = cmp.Or(typedRemark.ReplaceAllString(q.Label, ""), q.Label)
+}
+
+// warnOfUngraded points out a single choice whose options are grades of satisfaction.
+func (r *sheetReader) warnOfUngraded(q *opinion.Question, p *questionPlace) {
+	_, err := opinion.ReadGrades(q.Options)
+	namesIt := func(o opinion.Option) bool { return strings.Contains(o.Label, "满意") }
+	if slices.ContainsFunc(q.Options, namesIt) || err == nil && strings.Contains(q.Title(), "满意") {
+		r.warn(cellLocation(p.sheet, p.at[typeColumn][0], p.row), "单选题不计算满意率；要计算，请把题型改为“满意度”")
+	}
+}
+
+// tidyLabels runs after the conditions, which may name a question by its typed words.
+func (r *sheetReader) tidyLabels() {
+	r.dropTypedNumbers()
+	for i := range r.questions {
+		q := &r.questions[i]
+		if q.Type == opinion.Multiple || q.Type == opinion.Ranking {
+			r.readTypedLimits(q, &r.places[i])
+		}
+		if q.Type == opinion.Single {
+			r.warnOfUngraded(q, &r.places[i])
+		}
+	}
+	opinion.MarkUnknownOptions(r.questions)
+}
