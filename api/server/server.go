@@ -301,7 +301,7 @@ func (s *Server) addReporting(o Options) {
 		Surveys: s.Surveys, Clock: o.Now}
 	s.Reporting = &reporting.Service{
 		DB: o.DB, Vault: o.Vault, Audit: s.Audit, Voting: s.Voting, Complaints: s.Complaints, Surveys: s.Surveys,
-		Funds: s.Funds, Committees: s.Committees, Doubts: s.Doubts,
+		Funds: s.Funds, Committees: s.Committees, Doubts: s.Doubts, Notices: s.Notices,
 		Projects: s.Projects, Registry: s.Registry, Schemes: s.Schemes, Safety: s.Safety, Files: s.Files, Clock: o.Now,
 	}
 	s.Jobs = &jobs.Service{DB: o.DB, Vault: o.Vault, Audit: s.Audit, Files: s.Files, Clock: o.Now,

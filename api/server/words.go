@@ -576,7 +576,7 @@ func officeWords() map[string]WordList {
 			{"founding_due", "业委会筹建期限"}, {"renewal_due", "换届选举期限"},
 		}),
 		"export": listOf([]word[string]{
-			{"roster", "房屋和产权人名册"}, {"estate_file", "一小区一档（全部材料）"}, {"voters", "一次表决的名单"}, {"complaints", "投诉台账"},
+			{"roster", "房屋和产权人名册"}, {"estate_file", "一小区一档"}, {"voters", "一次表决的名单"}, {"complaints", "投诉台账"},
 			{"ledger", "资金收支"}, {"survey", "问卷的答案"},
 		}),
 		"lift_paper": listOf([]word[model.LiftPaper]{

@@ -1,11 +1,9 @@
 package reporting
 
 import (
-	"archive/zip"
 	"context"
 	"fmt"
 	"io"
-	"slices"
 	"strconv"
 	"strings"
 	"sync"
@@ -15,79 +13,9 @@ import (
 	"gongdi/service/complaints"
 	"gongdi/service/document"
 	"gongdi/service/funds"
-	"gongdi/service/jobs"
 	"gongdi/service/notices"
 	"gongdi/service/projects"
 )
-
-// Offer registers an estate's whole file as an export.
-func (s *Service) Offer(to *jobs.Service) {
-	to.Register("estate_file", jobs.Kind{Right: model.ExportDossier, Check: s.checkEstateFile, Make: s.estateFile})
-}
-
-func (s *Service) checkEstateFile(ctx context.Context, j jobs.Job) error {
-	if err := j.Among(); err != nil {
-		return err
-	}
-	_, err := s.Estate(ctx, j.Caller, j.Params.ID)
-	return jobs.Unseen(err)
-}
-
-func (s *Service) estateFile(ctx context.Context, j jobs.Job, progress func(done, total int64)) (*jobs.Result, error) {
-	at, err := s.Estate(ctx, j.Caller, j.Params.ID)
-	if err != nil {
-		return nil, err
-	}
-	return &jobs.Result{Name: "一小区一档-" + fileName(at.Name) + "-" + string(quantity.DateOf(s.Now())) + ".zip",
-		MediaType: "application/zip", Write: func(w io.Writer) error {
-			return s.EstateFile(ctx, j.Caller, at, w, progress)
-		}}, nil
-}
-
-// paper is one of an estate's whole file, made when its turn comes.
-type paper struct {
-	name, says string
-	write      func(io.Writer) error
-}
-
-// EstateFile writes an estate's whole file (一小区一档) as a zip, paper after
-// paper, with an index at its end: what the homes are, where consent stands,
-// every sealed result, notices with their texts, lifts with their agreements,
-// money, cases, works, schemes and what surveys came to. Names are masked or not
-// in it, but on the scans of signed papers and vouchers. Progress is told after each paper; that
-// it was written is logged.
-func (s *Service) EstateFile(ctx context.Context, caller model.Caller, at *Estate, w io.Writer,
-	progress func(done, total int64)) error {
-	papers, err := s.papersOf(ctx, caller, at)
-	if err != nil {
-		return err
-	}
-	if err := s.recordExport(ctx, caller, model.ExportDossier, "zip", at.AreaCode, at.ID); err != nil {
-		return err
-	}
-	index := document.ReportPart{Title: "目录", Heads: workHeads("文件", "内容")}
-	papers = append(papers, paper{"00-目录.xlsx", "目录", s.writeDated(ctx, caller, document.ReportBook,
-		func() (document.Report, error) {
-			return document.Report{Title: "档案目录", Scope: at.Name, Parts: []document.ReportPart{index}}, nil
-		})})
-	file := zip.NewWriter(w)
-	for i, p := range papers {
-		progress(int64(i), int64(len(papers)))
-		if err := ctx.Err(); err != nil {
-			return err
-		}
-		entry, err := file.CreateHeader(&zip.FileHeader{Name: p.name, Method: zip.Deflate, Modified: s.Now()})
-		if err == nil {
-			err = p.write(entry)
-		}
-		if err != nil {
-			return fmt.Errorf("add %s to the file of estate %s: %w", p.says, at.ID, err)
-		}
-		index.Rows = append(index.Rows, []any{p.name, p.says})
-	}
-	progress(int64(len(papers)), int64(len(papers)))
-	return file.Close()
-}
 
 // writeDated writes a report with the day of its data and its author.
 func (s *Service) writeDated(ctx context.Context, caller model.Caller, write func(io.Writer, document.Report) error,
@@ -155,63 +83,36 @@ ORDER BY l.created_at, l.id`,
 		[]listColumn{{"单元", nil}, {"方案", nil}, {"版本", countOf}, {"状态", labelLookup(stageWords)}}}
 )
 
-// papersOf are an estate's papers in the order of their numbers.
+// papersOf are the papers that the program writes for an estate's file.
 func (s *Service) papersOf(ctx context.Context, caller model.Caller, at *Estate) ([]paper, error) {
 	consent := sync.OnceValues(func() (document.Report, error) { return s.consentReport(ctx, at) }) // one for both forms
-	results, err := s.resultsOf(ctx, caller, at)
-	if err != nil {
-		return nil, err
+	money := func() (document.Report, error) { return s.moneyOf(ctx, at) }
+	all := []paper{
+		s.listOf(ctx, caller, at, homesList),
+		{name: "02-意愿与表决汇总.pdf", says: "意愿与表决汇总", write: s.writeDated(ctx, caller, document.ReportPDF, consent)},
+		{name: "02-意愿与表决汇总.xlsx", says: "意愿与表决汇总", write: s.writeDated(ctx, caller, document.ReportBook, consent)},
+		s.listOf(ctx, caller, at, noticesList),
+		s.listOf(ctx, caller, at, liftsList),
+		{name: "06-资金台账.xlsx", says: "资金汇总", write: s.writeDated(ctx, caller, document.ReportBook, money)},
+		s.ledgerOf(ctx, caller, at),
+		{name: "07-诉求统计.xlsx", says: "诉求统计（按分类）", write: func(w io.Writer) error {
+			return s.Complaints.FiguresSheet(ctx, caller, complaints.Filter{EstateID: at.ID}, complaints.ByCategory, w)
+		}},
 	}
-	works, err := s.worksOf(ctx, caller, at)
-	if err != nil {
-		return nil, err
-	}
-	planned, err := s.schemesOf(ctx, caller, at)
-	if err != nil {
-		return nil, err
-	}
-	asked, err := s.surveysOf(ctx, caller, at)
-	if err != nil {
-		return nil, err
-	}
-	texts, err := s.textsOf(ctx, at)
-	if err != nil {
-		return nil, err
-	}
-	agreements, err := s.agreementsOf(ctx, at)
-	if err != nil {
-		return nil, err
-	}
-	behind := map[string][]paper{}
-	for of := range scans {
-		if behind[of], err = s.scansOf(ctx, at, of); err != nil {
+	for _, listPapers := range []func(context.Context, model.Caller, *Estate) ([]paper, error){
+		s.resultsOf, s.textsOf, s.statementsOf, s.agreementsOf, s.worksOf, s.schemesOf, s.surveysOf, s.outsideRecordsOf,
+	} {
+		some, err := listPapers(ctx, caller, at)
+		if err != nil {
 			return nil, err
 		}
+		all = append(all, some...)
 	}
-	return slices.Concat(
-		[]paper{
-			s.listOf(ctx, caller, at, homesList),
-			{"02-意愿与表决汇总.pdf", "意愿与表决汇总", s.writeDated(ctx, caller, document.ReportPDF, consent)},
-			{"02-意愿与表决汇总.xlsx", "意愿与表决汇总", s.writeDated(ctx, caller, document.ReportBook, consent)},
-		},
-		results, behind["ballots"],
-		[]paper{s.listOf(ctx, caller, at, noticesList)}, texts,
-		[]paper{s.listOf(ctx, caller, at, liftsList)}, agreements, behind["lifts"],
-		[]paper{
-			{"06-资金台账.xlsx", "资金汇总", s.writeDated(ctx, caller, document.ReportBook,
-				func() (document.Report, error) { return s.moneyOf(ctx, at) })},
-		}, behind["money"],
-		[]paper{
-			{"07-诉求统计.xlsx", "诉求统计（按分类）", func(w io.Writer) error {
-				return s.Complaints.FiguresSheet(ctx, caller, complaints.Filter{EstateID: at.ID}, complaints.ByCategory, w)
-			}},
-		},
-		works, planned, asked,
-	), nil
+	return all, nil
 }
 
 func (s *Service) listOf(ctx context.Context, caller model.Caller, at *Estate, l list) paper {
-	return paper{l.file + ".xlsx", l.title, s.writeDated(ctx, caller, document.ReportBook,
+	return paper{name: l.file + ".xlsx", says: l.title, write: s.writeDated(ctx, caller, document.ReportBook,
 		func() (document.Report, error) {
 			part, err := s.newReportPart(ctx, l, at.ID)
 			return document.Report{Title: l.title, Scope: at.Name, Parts: []document.ReportPart{part}}, err
@@ -229,7 +130,8 @@ func (s *Service) worksOf(ctx context.Context, caller model.Caller, at *Estate) 
 	if err != nil || len(views) == 0 {
 		return nil, err
 	}
-	out := []paper{{"08-项目台账.xlsx", "项目台账", func(w io.Writer) error { return s.Projects.Export(ctx, caller, f, w) }}}
+	out := []paper{{name: "08-项目台账.xlsx", says: "项目台账",
+		write: func(w io.Writer) error { return s.Projects.Export(ctx, caller, f, w) }}}
 	for i := range views {
 		v := &views[i]
 		if !v.Accepted() {
@@ -237,10 +139,10 @@ func (s *Service) worksOf(ctx context.Context, caller model.Caller, at *Estate) 
 		}
 		name := fmt.Sprintf("08-工程验收/%02d-", i+1)
 		out = append(out,
-			paper{name + "验收情况报告.pdf", "验收情况报告：" + v.Name,
-				func(w io.Writer) error { return s.Projects.PrintAcceptance(ctx, caller, v, w) }},
-			paper{name + "移交接管记录.pdf", "移交接管记录：" + v.Name,
-				func(w io.Writer) error { return s.Projects.PrintHandover(ctx, caller, v, w) }},
+			paper{name: name + "验收情况报告.pdf", says: "验收情况报告：" + v.Name,
+				write: func(w io.Writer) error { return s.Projects.PrintAcceptance(ctx, caller, v, w) }},
+			paper{name: name + "移交接管记录.pdf", says: "移交接管记录：" + v.Name,
+				write: func(w io.Writer) error { return s.Projects.PrintHandover(ctx, caller, v, w) }},
 		)
 	}
 	return out, nil
@@ -262,8 +164,8 @@ func (s *Service) schemesOf(ctx context.Context, caller model.Caller, at *Estate
 		row := &rows[i].Scheme
 		add := func(version int, words string) {
 			name := fmt.Sprintf("09-改造方案/%02d-%s-第%d版.pdf", i+1, fileName(row.ScopeLabel), version)
-			out = append(out, paper{name, fmt.Sprintf("改造方案：%s（第 %d 版，%s）", row.ScopeLabel, version, words),
-				func(w io.Writer) error {
+			out = append(out, paper{name: name, says: fmt.Sprintf("改造方案：%s（第 %d 版，%s）", row.ScopeLabel, version, words),
+				write: func(w io.Writer) error {
 					v, err := s.Schemes.Read(ctx, row, version)
 					if err != nil {
 						return err
@@ -301,7 +203,8 @@ func (s *Service) surveysOf(ctx context.Context, caller model.Caller, at *Estate
 	for i := range over {
 		v := &over[i]
 		name := fmt.Sprintf("10-问卷调查/%02d-%s.pdf", i+1, fileName(v.Title))
-		out = append(out, paper{name, "问卷调查报告：" + v.Title + "（" + v.AudienceLabel + "）", func(w io.Writer) error {
+		says := "问卷调查报告：" + v.Title + "（" + v.AudienceLabel + "）"
+		out = append(out, paper{name: name, says: says, write: func(w io.Writer) error {
 			return s.Surveys.Report(ctx, caller, v, "", w)
 		}})
 	}
@@ -311,7 +214,7 @@ func (s *Service) surveysOf(ctx context.Context, caller model.Caller, at *Estate
 func (s *Service) resultsOf(ctx context.Context, caller model.Caller, at *Estate) ([]paper, error) {
 	var sealed []model.Motion
 	err := s.DB.Read(ctx).Raw(
-		"SELECT id, title FROM motions WHERE estate_id = ? AND stage = 'sealed' ORDER BY sealed_at, id",
+		"SELECT id, title, sealed_at FROM motions WHERE estate_id = ? AND stage = 'sealed' ORDER BY sealed_at, id",
 		at.ID).Scan(&sealed).Error
 	if err != nil {
 		return nil, fmt.Errorf("list the results of estate %s: %w", at.ID, err)
@@ -319,8 +222,8 @@ func (s *Service) resultsOf(ctx context.Context, caller model.Caller, at *Estate
 	out := make([]paper, 0, len(sealed))
 	for i, m := range sealed {
 		name := fmt.Sprintf("03-表决结果/%02d-%s.pdf", i+1, fileName(m.Title))
-		out = append(out, paper{name, "表决结果：" + m.Title,
-			func(w io.Writer) error { return s.Voting.Announce(ctx, caller, m.ID, w) }})
+		out = append(out, paper{name: name, says: "表决结果：" + m.Title, on: quantity.DateOf(*m.SealedAt),
+			write: func(w io.Writer) error { return s.Voting.Announce(ctx, caller, m.ID, w) }})
 	}
 	return out, nil
 }

@@ -8,6 +8,9 @@ import (
 
 	"gongdi/model"
 	"gongdi/model/quantity"
+	"gongdi/model/rule/way"
+	"gongdi/service/document"
+	"gongdi/service/funds"
 )
 
 const (
@@ -31,7 +34,7 @@ OR n.audience_type = 'unit' AND n.audience_id IN (SELECT u.id FROM units u WHERE
 
 // textsOf are the notices of an estate in their words, version by version, as
 // pages that any browser shows and prints.
-func (s *Service) textsOf(ctx context.Context, at *Estate) ([]paper, error) {
+func (s *Service) textsOf(ctx context.Context, _ model.Caller, at *Estate) ([]paper, error) {
 	var rows []struct {
 		model.NoticeVersion
 		AudienceLabel string
@@ -45,10 +48,10 @@ func (s *Service) textsOf(ctx context.Context, at *Estate) ([]paper, error) {
 			number++
 		}
 		name := fmt.Sprintf("04-公告公示/%02d-%s-第%d版.html", number, fileName(v.Title), v.Version)
-		out = append(out, paper{name, "公告原文：" + v.Title, func(w io.Writer) error {
-			on := quantity.DateOf(v.PublishedAt).Start().Format("2006年1月2日")
-			_, err := fmt.Fprintf(w, noticePage, html.EscapeString(v.Title), html.EscapeString(v.AudienceLabel), on, v.Version,
-				v.HTML)
+		on := quantity.DateOf(v.PublishedAt)
+		out = append(out, paper{name: name, says: "公告原文：" + v.Title, on: on, write: func(w io.Writer) error {
+			_, err := fmt.Fprintf(w, noticePage, html.EscapeString(v.Title), html.EscapeString(v.AudienceLabel), on.Words(),
+				v.Version, v.HTML)
 			return err
 		}})
 	}
@@ -57,7 +60,7 @@ func (s *Service) textsOf(ctx context.Context, at *Estate) ([]paper, error) {
 
 // agreementsOf are the cost agreements of an estate's lifts, each in the version
 // that holds now.
-func (s *Service) agreementsOf(ctx context.Context, at *Estate) ([]paper, error) {
+func (s *Service) agreementsOf(ctx context.Context, _ model.Caller, at *Estate) ([]paper, error) {
 	var plans []model.LiftPlan
 	if err := s.DB.Read(ctx).Raw("SELECT * FROM lift_plans WHERE estate_id = ? ORDER BY created_at, id",
 		at.ID).Scan(&plans).Error; err != nil {
@@ -75,7 +78,7 @@ func (s *Service) agreementsOf(ctx context.Context, at *Estate) ([]paper, error)
 		if p.Stage == model.LiftWithdrawn {
 			about += "，已撤回"
 		}
-		out = append(out, paper{name, about, func(w io.Writer) error {
+		out = append(out, paper{name: name, says: about, write: func(w io.Writer) error {
 			state, err := s.Funds.Lifts.StateOf(ctx, p, p.Version)
 			if err != nil {
 				return err
@@ -86,54 +89,53 @@ func (s *Service) agreementsOf(ctx context.Context, at *Estate) ([]paper, error)
 	return out, nil
 }
 
-// scans are the signed papers and vouchers behind an estate's results, lifts and
-// money: a folder, what they are, and a query of their files with what each is
-// called. Of a vote they come with its seal.
-var scans = map[string]struct{ folder, says, query string }{
-	"ballots": {"03-表决结果/纸质票", "纸质表决票扫描件", `SELECT f.*, CONCAT(m.title, ' ',
-(SELECT MIN(p.label) FROM roll_properties p WHERE p.motion_id = b.motion_id AND p.voter_id = b.voter_id)) AS label
-FROM motions m JOIN ballots b ON b.motion_id = m.id JOIN files f ON f.about_type = 'ballot' AND f.about_id = b.id
-OR f.about_type = 'sheet' AND f.about_id = b.sheet_id
-WHERE m.estate_id = ? AND m.stage = 'sealed' ORDER BY m.sealed_at, f.created_at, f.id`},
-	"lifts": {"05-加装电梯/签名", "加装电梯纸质签名扫描件", `SELECT f.*,
-CASE WHEN x.sheet_id = '' THEN p.label ELSE CONCAT(l.unit_label, '签字表') END AS label FROM lift_plans l
-JOIN lift_signatures x ON x.plan_id = l.id
-JOIN files f ON f.about_type = 'lift_signature' AND f.about_id = COALESCE(NULLIF(x.sheet_id, ''), x.id)
-JOIN properties p ON p.id = x.property_id WHERE l.estate_id = ? AND (x.sheet_id = ''
-OR x.id = (SELECT MIN(y.id) FROM lift_signatures y WHERE y.plan_id = l.id AND y.sheet_id = x.sheet_id))
-ORDER BY f.created_at, f.id`},
-	"money": {"06-资金台账/凭证", "收支凭证扫描件", `SELECT f.*, CONCAT(v.on_date, ' ', v.reference) AS label FROM vouchers v
-JOIN files f ON f.about_type = 'voucher' AND f.about_id = v.id WHERE v.estate_id = ? ORDER BY f.created_at, f.id`},
-}
-
-var fileExtensions = map[string]string{"image/jpeg": ".jpg", "image/png": ".png", "application/pdf": ".pdf"}
-
-// scansOf are the scans behind an estate's ballots, lifts or money, each once.
-func (s *Service) scansOf(ctx context.Context, at *Estate, behind string) ([]paper, error) {
-	of := scans[behind]
-	var rows []struct {
-		model.File
-		Label string
+// statementsOf are what came of an estate's publicity periods (公示情况). One that runs or was withdrawn has none.
+func (s *Service) statementsOf(ctx context.Context, caller model.Caller, at *Estate) (out []paper, _ error) {
+	const query = "SELECT * FROM notices n WHERE n.stage <> 'draft' AND " + toEstate + " ORDER BY n.published_at, n.id"
+	var rows []*model.Notice
+	if err := s.DB.Read(ctx).Raw(query, map[string]any{"estate": at.ID}).Scan(&rows).Error; err != nil {
+		return nil, fmt.Errorf("read the publicity periods of estate %s: %w", at.ID, err)
 	}
-	if err := s.DB.Read(ctx).Raw(of.query, at.ID).Scan(&rows).Error; err != nil {
-		return nil, fmt.Errorf("find the scans of estate %s: %w", at.ID, err)
-	}
-	out, seen := make([]paper, 0, len(rows)), map[string]bool{}
-	for i := range rows {
-		f := &rows[i]
-		if seen[f.ID] { // one sheet holds several ballots
+	for i, n := range rows {
+		if n.Kind != model.Publicity {
 			continue
 		}
-		seen[f.ID] = true
-		name := fmt.Sprintf("%s/%04d-%s%s", of.folder, len(out)+1, fileName(f.Label), fileExtensions[f.MediaType])
-		out = append(out, paper{name, of.says + "：" + f.Label, func(w io.Writer) error {
-			_, content, err := s.Files.Content(ctx, model.About{Type: f.AboutType, ID: f.AboutID}, f.ID)
-			if err != nil {
-				return err
-			}
-			_, err = w.Write(content)
-			return err
-		}})
+		p := paper{name: fmt.Sprintf("04-公告公示/%02d-%s-公示情况.pdf", i+1, fileName(n.Title)), says: "公示情况：" + n.Title,
+			on: n.EndsOn, write: func(w io.Writer) error { return s.Notices.Statement(ctx, caller, n, w) }}
+		if n.Stage == model.NoticeWithdrawn {
+			p.whyNot = "公示已撤回"
+		} else if n.StatusAt(s.Now()) != model.NoticeHasEnded {
+			p.whyNot = "公示期尚未结束"
+		}
+		out = append(out, p)
 	}
 	return out, nil
+}
+
+// mostEntries is how many entries of an estate's ledger its file can hold; more are refused.
+const mostEntries = 100_000
+
+// ledgerOf is every booked entry of an estate and its lifts.
+func (s *Service) ledgerOf(ctx context.Context, caller model.Caller, at *Estate) paper {
+	return paper{name: "06-资金台账/收支明细.xlsx", says: "收支台账", write: func(w io.Writer) error {
+		list, err := s.Funds.LedgerPaper(ctx, caller, funds.Filter{Area: at.AreaCode, EstateID: at.ID}, nil, mostEntries)
+		if err != nil {
+			return err
+		}
+		list.Purpose = at.Name
+		return document.LedgerBook(w, list)
+	}}
+}
+
+// outsideRecordsOf lists what was done without Gongdi, if anything was.
+func (s *Service) outsideRecordsOf(ctx context.Context, caller model.Caller, at *Estate) ([]paper, error) {
+	all, err := s.ListOutsideRecords(ctx, at.ID)
+	part := newOutsidePart(all)
+	if err != nil || len(part.Rows) == 0 {
+		return nil, err
+	}
+	write := s.writeDated(ctx, caller, document.ReportPDF, func() (document.Report, error) {
+		return document.Report{Title: "线下办理的事项", Scope: at.Name, Parts: []document.ReportPart{part}}, nil
+	})
+	return []paper{{name: outsideFolder + "/登记表.pdf", says: way.OutsideMark, write: write}}, nil
 }

@@ -23,6 +23,7 @@ import (
 	"gongdi/service/doubts"
 	"gongdi/service/funds"
 	"gongdi/service/identity"
+	"gongdi/service/notices"
 	"gongdi/service/projects"
 	"gongdi/service/registry"
 	"gongdi/service/safety"
@@ -47,6 +48,7 @@ type Service struct {
 	Safety     *safety.Service
 	Doubts     *doubts.Service
 	Files      *files.Service
+	Notices    *notices.Service
 	store.Clock
 
 	cache  figureCache

@@ -71,7 +71,7 @@ func TestPapersGoUpward(t *testing.T) {
 			t.Errorf("%s of %d papers", done.Raw, len(files))
 		}
 		for _, want := range []string{"00-目录.xlsx", "01-房屋概况.xlsx", "02-意愿与表决汇总.pdf", "03-表决结果/01-改造意愿.pdf", "04-公告公示.xlsx",
-			"05-加装电梯.xlsx", "03-表决结果/纸质票/0001-改造意愿 " + label + ".png", "06-资金台账.xlsx", "07-诉求统计.xlsx"} {
+			"05-加装电梯.xlsx", "90-居民个人意见/纸质票/0001-改造意愿 " + label + ".png", "06-资金台账.xlsx", "07-诉求统计.xlsx"} {
 			if len(files[want]) == 0 {
 				t.Errorf("the file has no %s", want)
 			}
