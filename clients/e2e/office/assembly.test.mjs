@@ -244,7 +244,7 @@ test('a withdrawal and a lot decide the committee, whose filing papers are print
 
   await at('street', '/notices/new?motion=' + id)
   assert.match(
-    await page.getByLabel('正文').inputValue(),
+    await page.getByLabel('正文').innerText(),
     /测试己：6 户，占参与户数的 [\d.]+%；420.00 平方米，占参与面积的 [\d.]+%，抽签当选/,
   )
 })

@@ -23,7 +23,7 @@ const readShown = (page) => call(token, 'GET', new URL(page.url()).hash.slice(1)
 test('a water cut is published only with its times and its blanks filled, and invites no objections', async () => {
   const { page, dialog, click, send } = await at('street', '/notices/new?estate=' + estate.id)
   await page.getByRole('radio', { name: '停水', exact: true }).click()
-  assert.deepEqual([await valueOf(page, '标题'), await valueOf(page, '开始时间')], [estate.name + '停水通知', ''])
+  assert.deepEqual([await valueOf(page, '标题'), await valueOf(page, '开始时间')], ['停水通知', ''])
   await click('发布')
   await page.getByText('请先选择开始时间和结束时间').waitFor()
   await inspect(page, 'notice-template')
@@ -35,7 +35,7 @@ test('a water cut is published only with its times and its blanks filled, and in
   await fill(page, { 楼栋或单元: '1栋2单元' })
   await click('发布')
   await page.getByText(/处没有填写：【请填写：停水原因】/).waitFor()
-  for (const blank of await page.locator('.blanks button').allInnerTexts()) {
+  for (const blank of await page.getByText('还要填写').getByRole('button').allInnerTexts()) {
     await click(blank)
     await page.keyboard.insertText(blank === '停水原因' ? '更换阀门' : '0857-7200000')
   }
@@ -43,11 +43,12 @@ test('a water cut is published only with its times and its blanks filled, and in
   await send('不替换')
   await click('发布')
   await dialog.getByText('因更换阀门，需暂停供水').waitFor()
+  await fill(dialog, { 同时下载张贴稿: false })
   await send('确认发布')
   await publishedAt(page, 'notices')
   const printed = (await download(page, '打印张贴')).replace(/\s/g, '')
-  assert.equal(printed.split(`时间：${DAY}09:00至${DAY}17:00`).length, 2, printed)
-  assert.ok(printed.includes(`停水范围：${estate.name}1栋2单元`), printed)
+  assert.match(printed, new RegExp(`^停水通知${estate.name}1栋2单元${DAY}星期.上午9点至下午5点`))
+  assert.equal(printed.split(DAY).length, 2, printed)
   assert.doesNotMatch(printed, /异议|公示|【请/)
   await page.getByRole('link', { name: '回到小区' }).waitFor()
   await inspect(page, 'notice-outage')
@@ -75,7 +76,7 @@ test('forms that open filled in store nothing, and are published as they are', a
   const forms = {
     [`notices/new?motion=${motion.id}`]: ['车棚结果公示', { publicity_days: 15, subject: 'result' }],
     [`notices/new?scheme=${scheme.id}`]: [
-      '改造方案公示：屋面方案',
+      '关于屋面方案的公示',
       { about: { type: 'scheme', id: scheme.id, version: 1 } },
     ],
     [`notices/new?estate=${estate.id}&template=result`]: ['车棚结果公示', { publicity_days: 15 }],

@@ -13,7 +13,8 @@ const inDays = (days) => new Date(Date.now() + days * 86_400_000).toISOString()
 const remove = (path, token = colleague) =>
   fetch(BASE + '/api/v1/staff' + path, { method: 'DELETE', headers: { Authorization: 'Bearer ' + token } })
 const field = (page, name) => page.getByRole('textbox', { name }).first()
-const holds = async (page, name, text) => assert.equal(await field(page, name).inputValue(), text)
+const holds = async (page, name, text) =>
+  assert.equal(await field(page, name).evaluate((e) => e.value ?? e.textContent), text)
 
 async function leaveByMenu(page) {
   await page.locator('.nav').getByRole('link', { name: '今日待办' }).click()

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { reactive } from 'vue'
+import { TextEditor } from '../notices/editor'
 import { hasPeriod, KINDS, type Kind } from '../notices/kinds'
 import DateField from '../parts/DateField.vue'
 import { ESTATE_NAME, type Estate } from './batch'
@@ -35,7 +36,7 @@ const batch = newNoticeBatch(() => (hasPeriod(form.kind) ? form : { ...form, fro
       <DateField v-model="form.until" label="结束时间" time required :min="form.from" />
     </template>
     <label class="w">标题<input v-model="form.title" required maxlength="100" /></label>
-    <label class="w">正文<textarea v-model="form.body" rows="9" required /></label>
+    <TextEditor v-model="form.body" />
     <p class="w soft">写{{ ESTATE_NAME }}的地方，会换成各小区的名称。</p>
     <template #after="{ done }"><PrintBatch paper="posters" :estates="done" /></template>
   </BatchDialog>

@@ -30,8 +30,8 @@ async function findTwin(page: EstatePage, draft: NoticeDraft): Promise<Listed | 
   for (const listed of page.notices.filter((n) => n.title === draft.title && n.status !== 'withdrawn')) {
     const n = await send(() => api.GET('/api/v1/staff/notices/{id}', byId(listed.id)))
     const hasSamePeriod = timeOf(n.from) === timeOf(draft.from) && timeOf(n.until) === timeOf(draft.until)
-    if (n.body === draft.body && n.kind === draft.kind && n.audience.id === page.estate.id && hasSamePeriod)
-      return listed
+    const isToAll = n.audience.id === page.estate.id && !n.building_ids
+    if (n.body === draft.body && n.kind === draft.kind && isToAll && hasSamePeriod) return listed
   }
   return undefined
 }
@@ -41,10 +41,11 @@ export function newNoticeBatch(readForm: () => Omit<NoticeDraft, 'audience'>): B
   async function plan(page: EstatePage): Promise<Plan> {
     const form = readForm()
     const text = { title: fillName(form.title, page).trim(), body: fillName(form.body, page).trim() }
-    const draft: NoticeDraft = { ...form, ...text, audience: { type: 'estate', id: page.estate.id } }
+    const asked = { ...text, from: form.from, until: form.until }
+    const found = await send(() => api.POST('/api/v1/staff/notice-checks', { body: asked }))
+    const draft: NoticeDraft = { ...form, ...text, body: found.body, audience: { type: 'estate', id: page.estate.id } }
     const twin = await findTwin(page, draft)
     const isRepeated = !!twin && isPosted(twin)
-    const found = await send(() => api.POST('/api/v1/staff/notice-checks', { body: text }))
     const warnings = found.warnings.map(({ message }) => message)
     if (isRepeated) warnings.unshift(`${fullDay(twin.published_at!)}已经发布过同样的通知`)
     const { bound } = page.residents

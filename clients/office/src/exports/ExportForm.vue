@@ -23,8 +23,10 @@ const choices = useQuery(async () => {
   if (about.value === 'survey') return (await want(allPages.GET('/api/v1/staff/surveys'))).items.map((s) => ({ id: s.id, words: s.title }))
   return []
 })
+const withoutPersonal = ref(false)
 const make = useAction(async () => {
-  await want(api.POST('/api/v1/staff/exports', { body: { kind: kind.value, ...(of.value && { id: of.value }) } }))
+  const options = kind.value === 'estate_file' ? { without_personal: String(withoutPersonal.value) } : undefined
+  await want(api.POST('/api/v1/staff/exports', { body: { kind: kind.value, options, ...(of.value && { id: of.value }) } }))
   emit('made')
 })
 </script>
@@ -34,6 +36,10 @@ const make = useAction(async () => {
     <h2>导出内容</h2>
     <label>名单<select v-model="kind"><option v-for="[code] in kinds" :key="code" :value="code">{{ CODES.export[code] }}</option></select></label>
     <label v-if="about">导出对象<select v-model="of" required><option value="" disabled>请选择</option><option v-for="c in choices.data.value" :key="c.id" :value="c.id">{{ c.words }}</option></select></label>
+    <template v-if="kind === 'estate_file'">
+      <div class="ticks"><label><input v-model="withoutPersonal" type="checkbox" /> 不含表决票、异议和问卷原件（送审用）</label></div>
+      <p class="hint">目录写明每份文件的日期和指纹，以及哪些没有收入。协议、凭证和签到表上仍有居民姓名。</p>
+    </template>
     <p class="hint">会留下记录。</p>
     <ActionNote :refused="make.refused.value" :done="make.done.value">已开始导出。</ActionNote>
     <p class="ends"><button class="go" :disabled="make.busy.value">导出</button></p>
@@ -42,4 +48,5 @@ const make = useAction(async () => {
 
 <style scoped>
 label { margin-top: 10px; }
+.ticks { display: block; }
 </style>

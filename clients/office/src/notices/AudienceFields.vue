@@ -5,7 +5,7 @@ import { useQuery } from '../api/query'
 
 // Who gets a notice or a survey: the whole area, an estate, one building or one stairwell. None is preselected.
 type Audience = Schema['AudienceBody']
-const props = defineProps<{ own: { code: string; name: string; type: string }; label?: string }>()
+const props = defineProps<{ own: { code: string; name: string; type: string }; label?: string; hasTicks?: boolean }>()
 const audience = defineModel<Audience>({ required: true })
 
 // A stored draft names its building or stairwell, and not the estate of it.
@@ -70,7 +70,7 @@ const part = computed({
   <label v-if="isEstate">
     楼栋或单元
     <select v-model="part" @pointerenter="isChoosing = true" @focus="isChoosing = true">
-      <option :value="wider">整个小区</option>
+      <option :value="wider">{{ hasTicks ? '下面勾选的楼栋' : '整个小区' }}</option>
       <option v-for="p in parts.loading.value ? [] : parts.data.value" :key="p.id" :value="p.id">
         {{ p.name }}，{{ p.homes }} 套
       </option>

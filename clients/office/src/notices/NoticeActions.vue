@@ -8,6 +8,7 @@ import DeedDialog from '../parts/DeedDialog.vue'
 import MenuButton from '../parts/MenuButton.vue'
 import RemindDialog from '../parts/RemindDialog.vue'
 import { count } from '../words'
+import { toPrint } from './kinds'
 import ReviseDialog from './ReviseDialog.vue'
 
 type Notice = Schema['StaffOfficeNotice']
@@ -19,6 +20,7 @@ const may = (deed: Notice['allowed'][number]) => props.notice.allowed.includes(d
 const isPublic = computed(() => props.notice.status === 'published' || props.notice.status === 'ended')
 
 const print = useAction(() => saveFile(api.GET('/api/v1/staff/notices/{id}/poster.pdf', { params, parseAs: 'blob' }), props.notice.title + '.pdf'))
+if (toPrint.delete(props.notice.id)) void print.run()
 const statement = useAction(() => saveFile(api.GET('/api/v1/staff/notices/{id}/statement.pdf', { params, parseAs: 'blob' }), props.notice.title + '公示情况.pdf'))
 const review = useAction(async () => {
   await want(api.POST('/api/v1/staff/notices/{id}/review', { params }))

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed, reactive, ref, watch } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
+import { paragraphsOf } from '../../../resident/src/words/markdown'
 import { useAction } from '../api/action'
 import { api, want, type Schema } from '../api/client'
 import { useDraft } from '../api/draft'
@@ -14,13 +15,15 @@ import LoadState from '../parts/LoadState.vue'
 import MenuButton from '../parts/MenuButton.vue'
 import PageHead from '../parts/PageHead.vue'
 import { dateOf, fullDayAndTime } from '../words'
-import { useEstateOf } from './audience'
-import { hasPeriod, proposeDays, type NoticeDraft } from './kinds'
+import { useEstateOf, type Audience } from './audience'
+import { hasPeriod, proposeDays, toPrint, type NoticeDraft } from './kinds'
+import NoticeDownloads from './NoticeDownloads.vue'
 import NoticeForm from './NoticeForm.vue'
 import NoticePoster from './NoticePoster.vue'
 import { loadOrigin } from './origin'
+import PhonePreview from './PhonePreview.vue'
 import TemplatePicker from './TemplatePicker.vue'
-import { factsOf, fillTemplate, listBlanks, PURPOSES, type Purpose } from './templates'
+import { factsOf, fillTemplate, listBlanks, PURPOSES, updateText, type Purpose } from './templates'
 import TextWarnings from './TextWarnings.vue'
 import NoticeFiles from './NoticeFiles.vue'
 import PublishDialog from '../parts/PublishDialog.vue'
@@ -43,14 +46,18 @@ watch([() => props.id, isOtherNew], ([other, isNew]) => (other !== id.value || i
 let terms: Schema['NoticesTerm'][] = []
 function fill(fields: Partial<NoticeDraft>) {
   Object.assign(draft, { about: undefined, publicity_days: proposeDays(terms, fields.subject) }, fields)
+  if (fields.audience) draft.building_ids = undefined
   isTemplateText.value = offersTemplates && !!fields.body
 }
 
+const telephone = ref<string>() // that a template has written into the text
 /** Fills a new notice from what its address names. */
-async function begin(telephone?: string) {
+async function begin(own: Audience) {
   fill(await loadOrigin(asked))
+  const { type, id } = draft.audience.id ? draft.audience : own
+  telephone.value = (await want(api.GET('/api/v1/staff/audience', { params: { query: { type, id } } }))).telephone
   purpose.value = (offersTemplates && (Object.keys(PURPOSES) as Purpose[]).find((p) => p === asked.template)) || 'blank'
-  if (purpose.value !== 'blank') fill(fillTemplate(purpose.value, { ...factsOf(draft), telephone }))
+  if (purpose.value !== 'blank') fill(fillTemplate(purpose.value, { ...factsOf(draft), telephone: telephone.value }))
 }
 
 const stored = useQuery(async () => {
@@ -62,12 +69,22 @@ const stored = useQuery(async () => {
     const notice = await want(api.GET('/api/v1/staff/notices/{id}', { params: { path: { id: props.id } } }))
     if (notice.status !== 'draft') return void (await router.replace('/notices/' + notice.id))
     mayReview = notice.allowed.includes('review')
-    const { kind, subject, about, audience, title, reference, body, from, until, file_ids, picture_id, pinned, urgent, neighbours } = notice
+    const { kind, subject, about, audience, title, reference, body, from, until, file_ids, picture_id, pinned, urgent, neighbours, building_ids } = notice
     const publicity_days = notice.publicity_days ?? proposeDays(terms, subject)
-    Object.assign(draft, { kind, subject, about, audience, title, reference, body, publicity_days, from, until, file_ids, picture_id, pinned, urgent, neighbours })
-  } else await begin(own.telephone)
+    Object.assign(draft, { kind, subject, about, audience, title, reference, body, publicity_days, from, until, file_ids, picture_id, pinned, urgent, neighbours, building_ids })
+  } else await begin({ type: own.type as Audience['type'], id: own.code })
   opened()
   return { own, mayReview, terms }
+})
+const place = computed(() => JSON.stringify({ type: draft.audience.type, id: draft.audience.id, building_ids: draft.building_ids }))
+const { data: reach } = useQuery(async () => {
+  const query = JSON.parse(place.value)
+  return query.id ? want(api.GET('/api/v1/staff/audience', { params: { query } })) : undefined
+})
+watch(reach, (now) => {
+  if (!now) return
+  draft.body = updateText(draft.body, { telephone: telephone.value }, { telephone: now.telephone })
+  telephone.value = now.telephone
 })
 const uploading = ref(false)
 const today = dateOf()
@@ -101,6 +118,8 @@ const discard = useAction(async () => {
   await router.push('/notices')
 })
 const confirming = ref(false)
+const printsToo = ref(true)
+const findStoredId = async () => ((await isStored()) ? id.value : undefined)
 /** What must be chosen or filled in before publishing. */
 const lacking = computed(() => {
   const { audience, kind, subject, from, until } = draft
@@ -123,6 +142,7 @@ watch(lacking, () => (check.refused.value = undefined))
 async function publish() {
   await want(api.POST('/api/v1/staff/notices/{id}/publish', { params: { path: { id: id.value! } }, body: {} }))
   kept.finish()
+  if (confirming.value && printsToo.value) toPrint.add(id.value!)
   await router.push('/notices/' + id.value)
 }
 const refused = computed(() => check.refused.value ?? save.refused.value ?? review.refused.value ?? discard.refused.value)
@@ -138,29 +158,50 @@ const refused = computed(() => check.refused.value ?? save.refused.value ?? revi
       <button class="go" :disabled="check.busy.value || kept.conflicts.length > 0 || uploading || !draft.title || !draft.body" @click="check.run">{{ draft.kind === 'publicity' ? '发布公示' : '发布' }}</button>
     </PageHead>
     <ActionNote class="note" :refused="refused" :done="review.done.value" />
-    <TextWarnings :title="draft.title" :body="draft.body" />
+    <TextWarnings v-if="!confirming" :title="draft.title" :body="draft.body" :from="body.from" :until="body.until" @tidied="draft.body = $event" />
     <KeptNote :kept="kept" />
     <div :key="kept.turn" class="cols">
-      <NoticeForm v-model="draft" :own="stored.data.value!.own" :terms="stored.data.value!.terms" :today="today" :end="end.data.value?.date" :refused="refused" :has-template="offersTemplates && purpose !== 'blank'" @typed="isTemplateText = false">
+      <NoticeForm v-model="draft" :own="stored.data.value!.own" :terms="stored.data.value!.terms" :today="today" :reach="reach" :end="end.data.value?.date" :refused="refused" :has-template="offersTemplates && purpose !== 'blank'" @typed="isTemplateText = false">
         <template v-if="offersTemplates" #template>
           <TemplatePicker
-            v-model="purpose" :facts="{ ...factsOf(draft), telephone: stored.data.value!.own.telephone }" :estate-id="estateId"
+            v-model="purpose" :facts="{ ...factsOf(draft), telephone }" :estate-id="estateId"
             :part-id="asked.building ? String(asked.building) : undefined" :source-id="draft.about?.id" :has-own-text="!isTemplateText && !!(draft.title || draft.body)" @fill="fill"
           />
         </template>
         <NoticeFiles v-model="draft.file_ids" :notice-id="id" @uploading="uploading = $event" />
       </NoticeForm>
-      <NoticePoster :id="id" :result-of="resultOf" :saves="saves" :outdated="changed" />
+      <section class="previews" aria-label="预览">
+        <div>
+          <p class="caption"><b>手机</b> <span v-if="reach" class="soft">{{ reach.bound }} 套已绑定</span></p>
+          <PhonePreview :draft="body" :issuer="reach?.issuer" />
+        </div>
+        <div>
+          <p class="caption"><b>张贴</b> <span v-if="reach && reach.homes > reach.bound" class="soft">{{ reach.homes - reach.bound }} 套未绑定，请贴到单元门口</span></p>
+          <NoticePoster :id="id" :result-of="resultOf" :saves="saves" :outdated="changed" />
+        </div>
+        <div v-if="draft.title && draft.body" class="below">
+          <NoticeDownloads :title="draft.title" is-draft :is-result="!!resultOf" :find-id="findStoredId" />
+          <p class="hint">发布前，图片和文件带“草稿”字样，没有二维码。</p>
+        </div>
+      </section>
     </div>
-    <PublishDialog v-if="confirming" :title="draft.title" :audience="draft.audience" :run="publish" @close="confirming = false">
+    <PublishDialog v-if="confirming" :title="draft.title" :audience="draft.audience" :building-ids="draft.building_ids" :run="publish" @close="confirming = false">
+      <template #above>
+        <TextWarnings :title="draft.title" :body="draft.body" :from="body.from" :until="body.until" />
+        <div class="ticks"><label><input v-model="printsToo" type="checkbox" /> 同时下载张贴稿</label></div>
+      </template>
       <p class="soft">{{ [draft.reference, body.publicity_days && `公示 ${body.publicity_days} 天`, `附件 ${draft.file_ids?.length ?? 0} 份`].filter(Boolean).join('，') }}</p>
       <p v-if="body.from && body.until"><b>{{ fullDayAndTime(body.from) }}至{{ fullDayAndTime(body.until) }}</b></p>
-      <p>{{ draft.body }}</p>
+      <p v-for="(p, i) in paragraphsOf(draft.body)" :key="i">{{ p.words }}</p>
     </PublishDialog>
   </LoadState>
 </template>
 
 <style scoped>
-.cols { grid-template-columns: minmax(0, 1fr) 400px; }
+.cols { grid-template-columns: minmax(0, 5fr) minmax(0, 6fr); }
+.previews { display: grid; grid-template-columns: minmax(0, 3fr) minmax(0, 4fr); gap: 0 14px; padding: 12px 14px; border-radius: var(--radius); background: var(--track); }
+.below { grid-column: 1 / -1; }
+.caption { margin-bottom: 6px; }
+@media (max-width: 1150px) { .cols { grid-template-columns: minmax(0, 1fr); } }
 .note { margin-bottom: 14px; }
 </style>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, ref } from 'vue'
+import { computed, watch } from 'vue'
 import type { Schema } from '../api/client'
 import type { Refusal } from '../api/refusal'
 import ChoiceBar from '../parts/ChoiceBar.vue'
@@ -9,7 +9,9 @@ import DayStrip from '../parts/DayStrip.vue'
 import { fullDay } from '../words'
 import { hasPeriod, KINDS, proposeDays, type Kind, type NoticeDraft } from './kinds'
 import AudienceFields from './AudienceFields.vue'
-import { factsOf, listBlanks, updateText } from './templates'
+import BuildingTicks from './BuildingTicks.vue'
+import { TextEditor } from './editor'
+import { factsOf, updateText } from './templates'
 
 // hasTemplate: the template has said which kind it is.
 const props = defineProps<{
@@ -19,6 +21,7 @@ const props = defineProps<{
   end?: string
   refused?: Refusal
   hasTemplate: boolean
+  reach?: Schema['StaffAudienceSize']
 }>()
 defineEmits<{ typed: [] }>()
 const draft = defineModel<NoticeDraft>({ required: true })
@@ -38,14 +41,17 @@ function change(fields: Partial<NoticeDraft>) {
   draft.value.body = updateText(draft.value.body, before, after)
 }
 
-const bodyField = ref<HTMLTextAreaElement>()
-const blanks = computed(() => listBlanks(draft.value.body).filter((blank) => blank.startsWith('【请填写')))
-function selectBlank(blank: string) {
-  const at = draft.value.body.indexOf(blank)
-  bodyField.value!.focus()
-  bodyField.value!.setSelectionRange(at, at + blank.length)
-}
-
+const mayNarrow = computed(() => {
+  const { audience, about, subject = 'other' } = draft.value
+  return audience.type === 'estate' && !!audience.id && !about && (kind.value !== 'publicity' || subject === 'other')
+})
+watch(
+  () => props.reach?.label,
+  (label, before) => {
+    const wasChosenHere = before || draft.value.building_ids?.length
+    if (wasChosenHere && label && label !== draft.value.audience.label) change({ audience: { ...draft.value.audience, label } })
+  },
+)
 const error = (field: string) => props.refused?.fieldError(field)
 </script>
 
@@ -55,17 +61,20 @@ const error = (field: string) => props.refused?.fieldError(field)
       <slot name="template" />
       <div v-if="!hasTemplate" class="w"><p class="soft caption">种类</p><ChoiceBar v-model="kind" :choices="KINDS" label="种类" /></div>
       <label v-if="kind === 'publicity' && !hasTemplate">公示事项<select v-model="subject"><option value="" disabled>请选择</option><option v-for="t in terms" :key="t.subject" :value="t.subject">{{ t.words }}</option></select></label>
-      <AudienceFields :model-value="draft.audience" :own="own" @update:model-value="change({ audience: $event })" />
+      <AudienceFields :model-value="draft.audience" :own="own" :has-ticks="!!draft.building_ids?.length" @update:model-value="change({ audience: $event, building_ids: undefined })" />
+      <BuildingTicks v-if="mayNarrow || draft.building_ids?.length" :key="draft.audience.id" :estate-id="draft.audience.id" :ids="draft.building_ids ?? []" @change="draft.building_ids = $event" />
       <div v-if="hasPeriod(kind)" class="w form">
         <DateField :model-value="draft.from ?? ''" label="开始时间" time :error="error('from')" @update:model-value="change({ from: $event })" />
         <DateField :model-value="draft.until ?? ''" label="结束时间" time :error="error('until')" @update:model-value="change({ until: $event })" />
       </div>
       <label class="w">标题<input v-model="draft.title" maxlength="100" @input="$emit('typed')" /><span v-if="error('title')" class="late">{{ error('title') }}</span></label>
-      <label class="w">文号（选填）<input v-model="draft.reference" maxlength="50" placeholder="例如：×街办发〔2026〕12号" /></label>
-      <label class="w">正文<textarea ref="bodyField" v-model="draft.body" rows="12" @input="$emit('typed')" /><span v-if="error('body')" class="late">{{ error('body') }}</span></label>
-      <p v-if="blanks.length" class="w told blanks">
-        还要填写：<button v-for="blank in blanks" :key="blank" type="button" class="link" @click="selectBlank(blank)">{{ blank.slice(5, -1) }}</button>
+      <TextEditor v-model="draft.body" @typed="$emit('typed')" />
+      <p v-if="error('body')" class="w late">{{ error('body') }}</p>
+      <p v-if="reach" class="w">
+        <span class="soft">落款</span> {{ reach.issuer }} · {{ reach.telephone || '电话未填' }}<template v-if="kind === 'publicity'"> · {{ reach.address || '收异议的地址未填' }}</template>
+        <RouterLink class="edit" to="/settings">去设置</RouterLink>
       </p>
+      <label class="w">文号（选填）<input v-model="draft.reference" maxlength="50" placeholder="例如：×街办发〔2026〕12号" /></label>
       <slot />
     </div>
     <template v-if="kind === 'publicity'">
@@ -81,7 +90,7 @@ const error = (field: string) => props.refused?.fieldError(field)
 
 <style scoped>
 .caption { margin-bottom: 4px; }
-.blanks button { margin-right: 12px; }
+.edit { margin-left: 8px; text-decoration: underline; }
 .term { display: flex; align-items: end; gap: 16px; margin-top: 12px; }
 .term label { width: 96px; flex: none; }
 .term .daybar { flex: 1; }

@@ -10,6 +10,7 @@ import { CODES, day, fullDayAndTime } from '../words'
 import { useEstateOf } from './audience'
 import { KINDS } from './kinds'
 import NoticeActions from './NoticeActions.vue'
+import NoticeDownloads from './NoticeDownloads.vue'
 import NoticeReach from './NoticeReach.vue'
 import NoticeText from './NoticeText.vue'
 import ObjectionCase from './ObjectionCase.vue'
@@ -36,7 +37,7 @@ const estateId = useEstateOf(() => n.value?.audience)
       <p v-if="n.status === 'withdrawn'" class="told">已经撤回：{{ n.withdrawn_reason }}</p>
       <p v-if="n.revision" class="told">正文已修改，待另一位同事审核后发布：{{ n.revision.reason }}</p>
       <UnreleasedNote />
-      <p v-for="w in n.warnings?.filter((w) => w.code === 'glyph_missing')" :key="w.code" class="told">{{ w.message }}</p>
+      <p v-for="w in n.warnings?.filter((w) => ['glyph_missing', 'id_number'].includes(w.code))" :key="w.code" class="told">{{ w.message }}</p>
       <div class="two">
         <section class="card">
           <h2>{{ CODES.notice_status[n.status] }} <small>{{ n.published_at && day(n.published_at) + '发布' }}{{ n.ends_on ? `，公示到${day(n.ends_on)}${n.ends_provisional ? '（暂定）' : ''}` : '' }}</small></h2>
@@ -44,6 +45,7 @@ const estateId = useEstateOf(() => n.value?.audience)
           <p v-if="n.from" class="soft">{{ fullDayAndTime(n.from) }}{{ n.until && fullDayAndTime(n.until) !== fullDayAndTime(n.from) ? '至' + fullDayAndTime(n.until) : '起' }}</p>
           <NoticeText :html="n.html" />
           <FileLinks :paths="(n.file_ids ?? []).map((file) => `/api/v1/staff/notices/${id}/files/${file}`)" words="附件" />
+          <NoticeDownloads v-if="['published', 'ended'].includes(n.status)" :title="n.title" :is-result="n.subject === 'result' && n.about?.type === 'motion'" :find-id="async () => id" />
         </section>
         <NoticeReach :notice="n" @changed="notice.refresh" />
       </div>

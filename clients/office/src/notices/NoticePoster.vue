@@ -21,7 +21,7 @@ const pdf = useQuery(async () => {
 <template>
   <figure>
     <p v-if="resultOf" class="hint">张贴的是这份结果公告，按封存的结果生成，发布后加印公示期。标题和正文显示在居民的手机上。</p>
-    <p v-if="!id && !resultOf" class="card soft">保存草稿后，此处显示打印效果。</p>
+    <p v-if="!id && !resultOf" class="card soft">选好范围、写下正文，此处就显示打印效果。</p>
     <LoadState v-else :data="pdf.data.value ?? undefined" :failed="pdf.failed.value" @again="pdf.refresh">
       <PdfView :file="pdf.data.value!.file" label="打印预览" />
     </LoadState>

@@ -4,7 +4,9 @@ import { api, want } from '../api/client'
 import { useQuery } from '../api/query'
 
 // What of a notice will not reach its reader as it was meant, checked while it is typed.
-const props = defineProps<{ title: string; body: string }>()
+const props = defineProps<{ title: string; body: string; from?: string; until?: string }>()
+// tidied: the text as it will be stored, where pasted rows have become a table.
+const emit = defineEmits<{ tidied: [body: string] }>()
 const PAUSE = 300 // milliseconds after the last key
 
 const text = ref({ ...props })
@@ -17,7 +19,10 @@ onScopeDispose(() => clearTimeout(timer))
 
 const found = useQuery(async () => {
   const body = text.value
-  return body.title || body.body ? (await want(api.POST('/api/v1/staff/notice-checks', { body }))).warnings : []
+  if (!body.title && !body.body) return []
+  const checked = await want(api.POST('/api/v1/staff/notice-checks', { body }))
+  if (checked.body !== body.body && body.body === props.body) emit('tidied', checked.body)
+  return checked.warnings
 })
 </script>
 

@@ -11,3 +11,6 @@ export const proposeDays = (terms: Schema['NoticesTerm'][], subject?: string): n
   Math.max(subject === 'result' ? 15 : 7, terms.find((term) => term.subject === subject)?.least_days ?? 0)
 
 export const hasPeriod = (kind: string) => ['works', 'outage', 'meeting'].includes(kind)
+
+/** The notices whose sheet is printed as soon as their page opens. */
+export const toPrint = new Set<string>()

@@ -37,7 +37,7 @@ const formatCall = ({ from, until }: Facts): string =>
 function listTemplates(facts: Facts): Record<Exclude<Purpose, 'blank'>, Template> {
   const place = facts.place || '【请选择：发布范围】'
   const period = formatPeriod(facts)
-  const greeting = `${place}各位居民：`
+  const greeting = '各位居民：'
   const contact = `咨询电话：${facts.telephone || blank('联系电话')}`
   const apology = '由此带来不便，敬请谅解。'
   return {
@@ -68,7 +68,7 @@ function listTemplates(facts: Facts): Record<Exclude<Purpose, 'blank'>, Template
     },
     water: {
       kind: 'outage',
-      title: `${place}停水通知`,
+      title: '停水通知',
       paragraphs: [
         greeting,
         `因${blank('停水原因')}，需暂停供水，现将有关事项通知如下。`,
@@ -80,7 +80,7 @@ function listTemplates(facts: Facts): Record<Exclude<Purpose, 'blank'>, Template
     },
     power: {
       kind: 'outage',
-      title: `${place}停电通知`,
+      title: '停电通知',
       paragraphs: [
         greeting,
         `因${blank('停电原因')}，需暂停供电，现将有关事项通知如下。`,
@@ -92,7 +92,7 @@ function listTemplates(facts: Facts): Record<Exclude<Purpose, 'blank'>, Template
     },
     works: {
       kind: 'works',
-      title: `${place}施工通知`,
+      title: '施工通知',
       paragraphs: [
         greeting,
         '现将施工安排通知如下。',

@@ -5,10 +5,14 @@ import { count } from '../words'
 import LoadState from './LoadState.vue'
 
 // Names the place that something is about to reach, with its number of homes.
-const props = defineProps<{ audience: Schema['AudienceBody']; words?: string }>()
+const props = defineProps<{ audience: Schema['AudienceBody']; buildingIds?: string[] | null; words?: string }>()
 const { data, failed, refresh } = useQuery(() => {
   const { type, id } = props.audience
-  return want(api.GET('/api/v1/staff/audience', { params: { query: { type, id } } }))
+  return want(
+    api.GET('/api/v1/staff/audience', {
+      params: { query: { type, id, building_ids: props.buildingIds ?? undefined } },
+    }),
+  )
 })
 const WHOLE: Record<string, string> = { street: '（全街道）', community: '（全社区）' }
 </script>

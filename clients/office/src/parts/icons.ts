@@ -20,9 +20,11 @@ import ellipsis from 'lucide-static/icons/ellipsis.svg?raw'
 import eye from 'lucide-static/icons/eye.svg?raw'
 import fileText from 'lucide-static/icons/file-text.svg?raw'
 import hardHat from 'lucide-static/icons/hard-hat.svg?raw'
+import heading from 'lucide-static/icons/heading.svg?raw'
 import hourglass from 'lucide-static/icons/hourglass.svg?raw'
 import house from 'lucide-static/icons/house.svg?raw'
 import layers from 'lucide-static/icons/layers.svg?raw'
+import listOrdered from 'lucide-static/icons/list-ordered.svg?raw'
 import listTodo from 'lucide-static/icons/list-todo.svg?raw'
 import lock from 'lucide-static/icons/lock.svg?raw'
 import map from 'lucide-static/icons/map.svg?raw'
@@ -37,6 +39,7 @@ import scrollText from 'lucide-static/icons/scroll-text.svg?raw'
 import search from 'lucide-static/icons/search.svg?raw'
 import settings from 'lucide-static/icons/settings.svg?raw'
 import smile from 'lucide-static/icons/smile.svg?raw'
+import table from 'lucide-static/icons/table.svg?raw'
 import triangleAlert from 'lucide-static/icons/triangle-alert.svg?raw'
 import userCog from 'lucide-static/icons/user-cog.svg?raw'
 import userRoundSearch from 'lucide-static/icons/user-round-search.svg?raw'
@@ -68,9 +71,11 @@ export const icons = {
   eye,
   'file-text': fileText,
   'hard-hat': hardHat,
+  heading,
   hourglass,
   house,
   layers,
+  'list-ordered': listOrdered,
   'list-todo': listTodo,
   lock,
   map,
@@ -85,6 +90,7 @@ export const icons = {
   search,
   settings,
   smile,
+  table,
   'triangle-alert': triangleAlert,
   'user-cog': userCog,
   'user-round-search': userRoundSearch,

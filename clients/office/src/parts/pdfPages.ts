@@ -1,4 +1,5 @@
 import { getDocument, PDFWorker, type PDFPageProxy } from 'pdfjs-dist/legacy/build/pdf.mjs'
+import { Refusal } from '../api/refusal'
 import PdfWorker from './pdfWorker?worker'
 
 /** One page of a PDF as a picture. */
@@ -35,6 +36,21 @@ export async function* renderPages(file: Blob, side: number): AsyncGenerator<Pdf
   } finally {
     void task.destroy().finally(() => port.terminate())
   }
+}
+
+/** All pages of a PDF, one under the other, as one JPEG. */
+export async function renderStrip(file: Blob): Promise<Blob> {
+  const SIDE = 1754 // A4 at 150 dpi
+  const MOST_PAGES = 9 // a canvas ends at 16,384 pixels in some browsers
+  let strip: HTMLCanvasElement | undefined
+  for await (const { picture, number, total } of renderPages(file, SIDE)) {
+    if (total > MOST_PAGES)
+      throw new Refusal(0, 'too_long', `共 ${total} 页，一张图片最多 ${MOST_PAGES} 页，请改发 PDF。`)
+    const page = await createImageBitmap(picture)
+    strip ??= newCanvas(page.width, page.height * total)
+    strip.getContext('2d')!.drawImage(page, 0, page.height * (number - 1))
+  }
+  return toJpeg(strip!)
 }
 
 const STREAM_ERROR = 5 // of pdf.js's StreamKind

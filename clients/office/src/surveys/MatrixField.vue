@@ -6,7 +6,7 @@ import type { Block } from './blocks'
 // A matrix of a paper questionnaire, as it was answered.
 const props = defineProps<{ rows: Block; number: number }>()
 const answers = defineModel<Answers>({ required: true })
-const choices = computed(() => [...choicesOf(props.rows[0]), UNKNOWN])
+const choices = computed(() => [...choicesOf(props.rows[0]), ...(props.rows[0].unknown_option ? [] : [UNKNOWN])])
 </script>
 
 <template>

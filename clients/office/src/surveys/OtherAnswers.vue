@@ -11,13 +11,13 @@ import TextAnswers from './TextAnswers.vue'
 const props = defineProps<{ surveyId: string; question: Schema['FigureBody']; asked: Question; line?: Question; lineFigure?: Schema['FigureBody'] }>()
 const written = computed(() => (props.question.type === 'text' ? props.question : props.lineFigure))
 const rows = computed(() => {
-  const { counts, ranking, type } = props.question
+  const { counts, shares, ranking, type, valid } = props.question
   if (ranking) {
-    return ranking.map((r) => ({ words: r.label, value: r.points, figure: `${count(r.points)} 分，${r.first} 户排第一` }))
+    return ranking.map((r) => ({ words: r.label, value: r.points, figure: `${count(r.points)} 分，${r.first} 户排第一`, share: '' }))
   }
   const chosen = choicesOf(props.asked).map(({ value: code, words }) => {
     const value = Number(counts[String(code)] ?? 0)
-    return { words, value, figure: count(value) + ' 户' }
+    return { words, value, figure: count(value) + ' 户', share: valid ? Number(shares[String(code)] ?? 0).toFixed(2) + '%' : '' }
   })
   if (isWideScale(props.asked)) return chosen.filter((row) => row.value)
   return type === 'multiple' ? chosen.sort((a, b) => b.value - a.value) : chosen
@@ -37,9 +37,11 @@ const reading = ref(false)
           <td>{{ row.words }}</td>
           <td class="gb"><BarLine :whole="whole" :parts="[{ value: row.value }]" /></td>
           <td class="n">{{ row.figure }}</td>
+          <td class="n"><b>{{ row.share }}</b></td>
         </tr>
       </tbody>
     </table>
+    <p v-if="question.unknown" class="hint">另有 {{ count(question.unknown) }} 户答“不清楚”，不计入比例。</p>
     <p v-if="line && lineFigure" class="hint">选“{{ sayAnswer(asked, line.show_if!.equals) }}”的，有 {{ count(lineFigure.valid) }} 户写了具体内容。</p>
     <template v-if="written?.valid && mayRead">
       <TextAnswers v-if="reading" :id="surveyId" :question="written.code" />

@@ -26,7 +26,7 @@ const mayClear = computed(() => !props.question.required && answer.value !== und
     </template>
     <input v-else-if="question.type !== 'text'" v-model.number="figure" class="in" type="number" :step="question.type === 'scale' ? 1 : 'any'" :min="question.min" :max="question.max" :aria-label="question.label" />
     <textarea v-else v-model="answer as string" class="in" rows="2" maxlength="500" :aria-label="question.label" />
-    <label v-if="question.type !== 'text'"><input v-model="answer" type="radio" :name="question.code" :value="UNKNOWN.value" />{{ UNKNOWN.words }}</label>
+    <label v-if="question.type !== 'text' && !question.unknown_option"><input v-model="answer" type="radio" :name="question.code" :value="UNKNOWN.value" />{{ UNKNOWN.words }}</label>
     <button v-if="mayClear" type="button" class="link" @click="answer = undefined">清除</button>
     <slot />
   </fieldset>

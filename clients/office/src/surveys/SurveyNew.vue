@@ -31,7 +31,7 @@ const asked = { ...route.query }
 const variant = JSON.stringify(asked)
 watch(() => route.path === '/surveys/new' && JSON.stringify(route.query) !== variant, () => pageTurn.value++)
 const askedTemplate = asked.template === 'willingness' ? 'household_wishes' : asked.template
-const form = reactive({ template: '', title: '', intro: '', anonymous: false, fairly_counts: false, audience: { type: 'estate', id: '' } as Schema['AudienceBody'], opens_at: new Date().toISOString(), closes_at: daysAhead(14, '18:00') })
+const form = reactive({ template: '', title: '', intro: '', anonymous: false, by_door: true, fairly_counts: false, audience: { type: 'estate', id: '' } as Schema['AudienceBody'], opens_at: new Date().toISOString(), closes_at: daysAhead(14, '18:00') })
 const given = useQuery(async () => {
   const [templates, areas, audience] = await Promise.all([
     want(api.GET('/api/v1/staff/survey-templates')), want(api.GET('/api/v1/staff/areas')),
@@ -99,7 +99,7 @@ const check = useAction(async () => {
 let draftId = '' // of a draft whose publication was refused: the next try publishes that one
 async function publish() {
   const unit = template.value?.unit ?? 'household'
-  const body = { title: form.title, intro: form.intro, anonymous: form.anonymous, questions: questions.value, unit, fairly_counts: form.fairly_counts, audience: form.audience, opens_at: form.opens_at, closes_at: form.closes_at }
+  const body = { title: form.title, intro: form.intro, anonymous: form.anonymous, by_door: form.by_door && !form.anonymous, questions: questions.value, unit, fairly_counts: form.fairly_counts, audience: form.audience, opens_at: form.opens_at, closes_at: form.closes_at }
   const saving = draftId
     ? api.PUT('/api/v1/staff/surveys/{id}', { params: { path: { id: draftId } }, body: body as never })
     : api.POST('/api/v1/staff/surveys', { body: body as never })
@@ -128,7 +128,7 @@ async function publish() {
           <div class="w form"><AudienceFields :model-value="form.audience" :own="given.data.value!.own" label="调查范围" @update:model-value="change({ audience: $event })" /></div>
           <DateField v-model="form.opens_at" time label="开始" />
           <DateField v-model="form.closes_at" time label="截止" />
-          <div class="w ticks"><label><input v-model="form.anonymous" type="checkbox" /> 匿名（查不到各户的答案）</label></div>
+          <div class="w ticks"><label><input v-model="form.anonymous" type="checkbox" /> 匿名（查不到各户的答案）</label><label v-if="!form.anonymous"><input v-model="form.by_door" type="checkbox" /> 可按房号导出（卷首告知居民）</label></div>
           <div v-if="questions.some((q) => q.type === 'satisfaction')" class="w ticks"><label><input v-model="form.fairly_counts" type="checkbox" /> “基本满意”计入满意率</label></div>
         </div>
         <p class="hint">发布后{{ startWords(form.opens_at) }}，{{ fullDayAndTime(form.closes_at) }} 截止。</p>

@@ -64,8 +64,8 @@ const nextClose = daysAhead(14, '18:00')
 async function again() {
   const draft = await want(api.POST('/api/v1/staff/surveys/{id}/copy', { params }))
   if (draft.grade_conflicts) return void (await router.push('/surveys/' + draft.id)) // its page says what to do
-  const { title, intro, audience, unit, anonymous, fairly_counts, questions } = draft // its period is the last round's
-  const body = { title, intro, audience, unit, anonymous, fairly_counts, questions, opens_at: new Date().toISOString(), closes_at: nextClose }
+  const { title, intro, audience, unit, anonymous, by_door, fairly_counts, questions } = draft // its period is the last round's
+  const body = { title, intro, audience, unit, anonymous, by_door, fairly_counts, questions, opens_at: new Date().toISOString(), closes_at: nextClose }
   await want(api.PUT('/api/v1/staff/surveys/{id}', { params: { path: { id: draft.id } }, body }))
   await want(api.POST('/api/v1/staff/surveys/{id}/publish', { params: { path: { id: draft.id } } }))
   await router.push('/surveys/' + draft.id)
@@ -161,6 +161,11 @@ async function end() {
             <h2>作答户数</h2>
             <p class="rate"><BigFigure :value="results.response_rate.toFixed(2) + '%'" /> {{ count(results.responses) }} / {{ count(results.base) }} 户</p>
             <BarLine :whole="results.base" :parts="[{ value: results.responses }]" />
+            <p v-if="mayExport && survey.by_door && results.responses" class="hint">
+              <DownloadButton :name="survey.title + '逐户答卷.xlsx'" :load="() => api.GET('/api/v1/staff/surveys/{id}/results.xlsx', { params: { ...params, query: { by_door: true } }, parseAs: 'blob' })">下载逐户答卷</DownloadButton>
+              含房号，不含敏感题，会留下记录。
+            </p>
+            <p v-else-if="mayExport && !survey.anonymous && results.responses" class="hint">这份问卷没有告知居民会按户导出，所以表格不含房号。</p>
           </section>
           <SurveyWishes v-if="survey.questions.some((q) => q.wish)" :id="id" />
           <section v-if="overall >= 0 && results.slices?.length" class="card">

@@ -92,7 +92,6 @@ function findMistake(form: BlockForm, q: Question): string | undefined {
   const span = (q.max ?? 10) - (q.min ?? 0)
   if (!q.label) return '请填写题目。'
   if (hasOptions(form) && options.length < 2) return '请至少写两个选项，每行一个。'
-  if (options.includes('不清楚')) return '“不清楚”是每道题都有的回答，不必列为选项。'
   if ([options, rows].some((list) => new Set(list).size < list.length)) return '有两行写得一样，请删去一行。'
   if (q.type === 'scale' && (span < 1 || span > 100)) return '最高分应大于最低分，最多相差 100 分。'
   if (isMatrix(form) && !rows.length) return '请填写评价项目，每行一个。'

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed, onScopeDispose, ref } from 'vue'
 import { useQuery } from '../api/query'
+import { session } from '../api/session'
 import LineIcon from '../parts/LineIcon.vue'
 import LoadState from '../parts/LoadState.vue'
 import PageHead from '../parts/PageHead.vue'
@@ -35,7 +36,7 @@ onScopeDispose(() => removeEventListener('keydown', key))
 </script>
 
 <template>
-  <PageHead title="今日待办" :crumb="today"><RouterLink class="button" to="/inbox">我的消息</RouterLink><button @click="printPage">打印今天的清单</button></PageHead>
+  <PageHead title="今日待办" :crumb="today"><RouterLink v-if="session.member!.rights.includes('notices.write')" class="button" to="/notices/new">写通知</RouterLink><RouterLink class="button" to="/inbox">我的消息</RouterLink><button @click="printPage">打印今天的清单</button></PageHead>
   <FirstDay />
   <LoadState :data="todo.data.value" :failed="todo.failed.value" @again="todo.refresh">
     <div v-if="danger" class="now-do">

@@ -50,7 +50,7 @@ const lineAfter = computed(() => line.value?.show_if?.equals)
 const options = computed(() => optionsOf(q.value))
 const isChosenBelow = computed(() => options.value.slice(shortList).some((o) => isOn(o.value)))
 const seen = computed(() => (all.value || q.value.type === 'scale' || line.value || isChosenBelow.value || options.value.length <= shortList + 1 ? options.value : options.value.slice(0, shortList)))
-const unknown = computed(() => (props.offersUnknown && q.value.type !== 'text' && !q.value.sensitive ? '不清楚' : ''))
+const unknown = computed(() => (props.offersUnknown && q.value.type !== 'text' && !q.value.sensitive && !q.value.unknown_option ? '不清楚' : ''))
 const tick = computed(() => ticked.value.includes(q.value.code))
 const missing = computed(() => findLack(q.value))
 // A change made from the last screen leads back there, through the questions that it has opened.

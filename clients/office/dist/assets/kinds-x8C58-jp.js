@@ -1,1 +1,0 @@
-import{C as e}from"./index-BSDmR6Gj.js";const i=e.notice_kind,r=(s,o)=>{var a;return Math.max(o==="result"?15:7,((a=s.find(t=>t.subject===o))==null?void 0:a.least_days)??0)},c=s=>["works","outage","meeting"].includes(s);export{i as K,c as h,r as p};
