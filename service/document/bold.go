@@ -5,8 +5,8 @@ import "regexp"
 // The font has one weight, and gopdf cannot set a text rendering mode. So bold text is drawn in a shade of its own,
 // which embolden turns into black with a stroked outline. Only writeInParts does that.
 const (
-	bold       uint8 = 1
-	boldStroke       = 0.032 // of the type size
+	bold       = 1
+	boldStroke = 0.032 // of the type size
 )
 
 var boldText = regexp.MustCompile(`0\.004 0\.004 0\.004 rg\n(\[<[0-9A-F]*>\] TJ)`)

@@ -51,7 +51,8 @@ func writeProposals(b *book, p CaseProposals) {
 
 // CaseStatistics writes the statistics of cases as .xlsx, a part to a row and
 // the whole last; shares are rounded down, each with its base.
-func CaseStatistics(w io.Writer, part string, rows []CaseFigures, proposals CaseProposals, from model.Provenance) error {
+func CaseStatistics(w io.Writer, part string, rows []CaseFigures, proposals CaseProposals,
+	from model.Provenance) error {
 	b := newBook(from)
 	t := b.newSheet("诉求件统计", field{part, 26}, field{"受理", 10}, field{"按期办结", 10}, field{"逾期", 10}, field{"在办未到期", 12},
 		field{"不予受理或并案", 16}, field{"退回", 10}, field{"重办", 10},

@@ -31,7 +31,8 @@ func Yuan(f quantity.Fen) any {
 
 // WriteList writes one list as .xlsx, row by row, so that a long one takes little
 // memory: of texts, whole numbers, days, Metres and Yuan.
-func WriteList(w io.Writer, name string, from model.Provenance, heads []Head, rows func(add func(cells ...any)) error) error {
+func WriteList(w io.Writer, name string, from model.Provenance, heads []Head,
+	rows func(add func(cells ...any)) error) error {
 	b := newBook(from)
 	fields := make([]field, 0, len(heads))
 	for _, h := range heads {
