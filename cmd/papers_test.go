@@ -9,6 +9,7 @@ import (
 	"io/fs"
 	"net/http"
 	"net/http/httptest"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -224,7 +225,9 @@ func (c *clerk) check(name string, answer *httptest.ResponseRecorder) int {
 	case bytes.HasPrefix(file, []byte("%PDF-")):
 		papertest.CheckPDF(c.T, name, file)
 	default:
-		papertest.CheckWords(c.T, name, papertest.Cells(c.T, file))
+		// An auditor cannot check the index of an estate's file without the name of its digest.
+		cells := slices.DeleteFunc(papertest.Cells(c.T, file), func(cell string) bool { return cell == "指纹（SHA-256）" })
+		papertest.CheckWords(c.T, name, cells)
 	}
 	return 1
 }

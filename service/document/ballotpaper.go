@@ -253,6 +253,7 @@ func (s *sheet) drawBallot(p Papers, v *PaperVoter) {
 			fact{"专有部分面积", v.totalArea()}, fact{"交回截止", instantText(p.earliestClose())}, fact{"召集人", p.Convener})
 	})
 	s.fillBallot(p, v, func(on *sheet) {
+		on.continued = func() { on.drawContinuation(v) }
 		on.drawMotions(p, v)
 		on.noteMissing()
 	})
@@ -262,10 +263,11 @@ func (s *sheet) drawBallot(p Papers, v *PaperVoter) {
 func (s *sheet) drawMotions(p Papers, v *PaperVoter) {
 	advice := adviceSize * min(s.zoom, 1.2)
 	instructions := strings.Join(p.fillingInstructions(), "\n")
-	signing := s.sizedHeight(advice, instructions) + 4 + signingHeight
+	signing := s.sizedHeight(advice, instructions) + 4 + signingHeight + smallLead*math.Ceil(s.zoom-1)
 	if len(s.missing) > 0 {
 		signing += bodyLead/2 + s.noteHeight(missingNote(s.missing))
 	}
+	boxesPage := 0
 	for i, m := range p.Motions {
 		s.drawHeading(m.heading())
 		page := s.pages
@@ -273,16 +275,16 @@ func (s *sheet) drawMotions(p Papers, v *PaperVoter) {
 		if text != "" {
 			s.drawParagraph(text)
 		}
-		ticking := bodyLead * 5
+		ticking := s.lead() * 5
 		if atBoxes != "" { // three lines of the reserve are for the question
-			ticking += max(s.sizedHeight(bodySize, atBoxes+"\n"+m.Question)-3*bodyLead, 0)
+			ticking += max(s.sizedHeight(s.size(), atBoxes+"\n"+m.Question)-3*s.lead(), 0)
 		}
 		note := strings.TrimSpace(v.Notes[i] + "\n" + m.Replaces)
 		if note != "" {
-			ticking += s.sizedHeight(bodySize, note)
+			ticking += s.sizedHeight(s.size(), note)
 		}
 		if i == len(p.Motions)-1 && m.Form == nil { // the last choice and the name to it share a page
-			ticking += s.sizedHeight(bodySize, "☐ "+strings.Join(m.Items, "　　☐ ")) + signing
+			ticking += s.sizedHeight(s.size(), "☐ "+strings.Join(m.Items, "　　☐ ")) + signing
 		}
 		s.keepTogether(ticking)
 		if s.pages > page { // nobody ticks a box without its question
@@ -308,12 +310,16 @@ func (s *sheet) drawMotions(p Papers, v *PaperVoter) {
 		if m.Form != nil {
 			s.drawForm(*m.Form)
 		}
+		boxesPage = s.pages
 	}
 	s.skipHeight(bodyLead / 2)
 	s.needHeight(signing) // nobody signs under nothing
 	s.writeInSize(advice, instructions)
 	s.skipHeight(4)
 	s.drawPlacesToSign(p)
+	if s.isTrial && s.pages > boxesPage { // no size may part the signature from the boxes
+		s.newPage()
+	}
 }
 
 // drawYesOrNo sets the three boxes. Enlarged, they have their line to themselves.

@@ -215,6 +215,9 @@ func (s *sheet) newQRSquare(text string) square {
 
 // drawCode draws a QR code in squares, sharp at any size of print.
 func (s *sheet) drawCode(text string, x, y, side float64) {
+	if s.isTrial {
+		return
+	}
 	rows, err := qrModules(text)
 	if err != nil {
 		s.keepError(err)

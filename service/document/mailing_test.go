@@ -76,6 +76,7 @@ func TestALetterHasTheFullTextOnce(t *testing.T) {
 	assembly.Motions[0].Title, assembly.Motions[1].Title = "议事规则", "管理规约"
 	for name, p := range map[string]Papers{"plain": papers(1), "options": single, "assembly": assembly} {
 		p.Voters, p.Mailing = p.Voters[:1], &Mailing{ReturnTo: "社区", To: []Addressee{{1, "测试甲", "外地路1号"}}}
+		p.IsCompact = true // so that no page break divides a text
 		var wanted []string
 		for i := range p.Motions {
 			m := &p.Motions[i]

@@ -87,7 +87,7 @@ const (
 
 // findSize returns the largest size of running text that keeps the sheet on one page.
 func (w *wallSheet) findSize(s *sheet) float64 {
-	return cmp.Or(s.findZoom(smallestOnWall, largestOnWall, w.draw)*bodySize, overPagesOnWall)
+	return cmp.Or(s.findZoom(smallestOnWall, largestOnWall, 1, w.draw)*bodySize, overPagesOnWall)
 }
 
 func (w *wallSheet) writePDF(out io.Writer) error {

@@ -9,6 +9,7 @@ import (
 	"io"
 	"io/fs"
 	"maps"
+	"math"
 	"slices"
 	"strings"
 	"testing"
@@ -107,8 +108,22 @@ func TestABallotFillsItsPageUnlessItWasPrintedCompact(t *testing.T) {
 			}
 			heights[p.IsCompact] = layout.Pages[0].Bands[0].Bottom - layout.Pages[0].Bands[0].Top
 		}
-		if heights[false] < 1.5*heights[true] {
+		asReleased := map[string]float64{"": 45.8, "业主大会": 45.15}[title]
+		if heights[false] < 1.5*heights[true] || math.Abs(heights[true]-asReleased) > 0.01 {
 			t.Errorf("%q: the question's heights are %v", title, heights)
+		}
+	}
+}
+
+func TestAnEnlargedBallotGainsNoPageAndIsSignedUnderItsBoxes(t *testing.T) {
+	for lines := range 30 {
+		p := papers(1)
+		p.Motions = []PaperMotion{{Title: "车棚", Question: strings.Repeat("是否同意建车棚？", 9), Text: strings.Repeat("一行。\n", lines)}}
+		large, err := MeasureBallot(p)
+		p.IsCompact = true
+		compact, compactErr := MeasureBallot(p)
+		if err != nil || compactErr != nil || len(large.Pages) != len(compact.Pages) || len(large.Pages[len(large.Pages)-1].Bands) != 2 {
+			t.Errorf("%d lines: %v, %v, %v", lines, large, err, compactErr)
 		}
 	}
 }

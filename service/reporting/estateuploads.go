@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"path"
+	"regexp"
 	"strings"
 
 	"gongdi/internal/files"
@@ -46,7 +47,7 @@ func (s *Service) uploadsOf(ctx context.Context, caller model.Caller, at *Estate
 			extension := cmp.Or(fileExtensions[f.MediaType], files.OfficeExtensions[f.MediaType], path.Base(f.MediaType))
 			out = append(out, paper{
 				name: fmt.Sprintf("%s/%04d-%s.%s", kind.folder, inFolder[kind.folder], fileName(label), extension),
-				says: kind.says + "：" + label, on: quantity.DateOf(f.CreatedAt), upload: &f.File,
+				says: kind.says + "：" + wordDays(label), on: quantity.DateOf(f.CreatedAt), upload: &f.File,
 			})
 		}
 	}
@@ -85,4 +86,13 @@ func namePart(recordID string) string {
 		}
 	}
 	return ""
+}
+
+var storedDay = regexp.MustCompile(`^\d{4}-\d\d-\d\d`)
+
+// wordDays writes the day with which a label begins as people do.
+func wordDays(label string) string {
+	return storedDay.ReplaceAllStringFunc(label, func(day string) string {
+		return cmp.Or(quantity.Date(day).Words(), day)
+	})
 }

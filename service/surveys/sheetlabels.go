@@ -21,8 +21,9 @@ const (
 var (
 	typedNumber = regexp.MustCompile(`^(?:[(（QqＱ]?[` + numerals + `]{1,3}\s*[、.．)）]|第[` + numerals + `]{1,3}题[、.．:：]?|` +
 		`[Qq]\d{1,3}[\s:：]|[①-⑳])[\s\p{Zs}]*`)
-	beginsWithFigure = regexp.MustCompile(`^[` + numerals + `]`)
-	typedLimit       = regexp.MustCompile(`(最多|至多|不超过|限|最少|至少)(?:只?可以?|只?能|要)?(?:勾?选择?)?\s*([` + numerals +
+	beginsWithFigure  = regexp.MustCompile(`^[` + numerals + `]`)
+	beginsWithDecimal = regexp.MustCompile(`^\d+[.．]\d{1,3}(\D|$)`)
+	typedLimit        = regexp.MustCompile(`(最多|至多|不超过|限|最少|至少)(?:只?可以?|只?能|要)?(?:勾?选择?)?\s*([` + numerals +
 		`]{1,3})\s*[项个条种]`)
 	otherLimit  = regexp.MustCompile(`选[择出]?\s*[` + numerals + `]|[` + numerals + `]\s*项`)
 	typedRemark = regexp.MustCompile(`\s*[(（【](?:可?多选题?|[，,、；;\s]|` + typedLimit.String() + `)+[)）】]`)
@@ -30,25 +31,32 @@ var (
 
 func trimTickBox(label string) string { return cmp.Or(strings.Trim(label, tickBoxes+" 　"), label) }
 
-// dropTypedNumbers removes the number before each question. One that a figure follows, as in 1、2栋 or 1.5米, is
-// taken for part of the wording unless the questionnaire is numbered throughout.
+// dropTypedNumbers removes the number before each question. One that a figure follows, as in 1、2栋, is taken for
+// part of the wording unless the questionnaire is numbered throughout. A decimal such as 1.5米 always is.
 func (r *sheetReader) dropTypedNumbers() {
-	isNumbered := len(r.questions) > 1 && !slices.ContainsFunc(r.questions, func(q opinion.Question) bool {
-		return !q.Inline && !typedNumber.MatchString(cmp.Or(q.Matrix, q.Label))
-	})
-	for i, number := range opinion.Numbers(r.questions) {
+	isNumbered := isNumberedThroughout(r.questions)
+	for i := range r.questions {
 		label := &r.questions[i].Label
 		if r.questions[i].Matrix != "" {
 			label = &r.questions[i].Matrix
 		}
-		typed := typedNumber.FindString(*label)
-		rest := (*label)[len(typed):]
-		place, _, _ := strings.Cut(number, ".")
-		isItsPlace := isNumbered && strings.Trim(rule.Digits(typed), "q(第题、.):") == place
-		if rest != "" && (isItsPlace || !beginsWithFigure.MatchString(rest)) {
+		rest := typedNumber.ReplaceAllString(*label, "")
+		if rest != "" && (isNumbered && !beginsWithDecimal.MatchString(*label) || !beginsWithFigure.MatchString(rest)) {
 			*label = rest
 		}
 	}
+}
+
+func isNumberedThroughout(questions []opinion.Question) bool {
+	count := 0
+	for i := 0; i < len(questions); i += len(opinion.BlockAt(questions, i)) {
+		count++
+		typed := typedNumber.FindString(cmp.Or(questions[i].Matrix, questions[i].Label))
+		if rule.Digits(strings.Trim(rule.Fold(typed), "q(第题、.):")) != strconv.Itoa(count) {
+			return false
+		}
+	}
+	return count > 1
 }
 
 // readTypedLimits takes 最多选2项 and the like from the words of a question with several choices.

@@ -22,7 +22,8 @@ func TestWhatTheAuthorTypedForPaperIsShownOnce(t *testing.T) {
 	for typed, want := range map[string]string{
 		"1、您满意吗#（二）为何#Q3.何时#4、2026年修过吗":   "您满意吗#为何#何时#2026年修过吗",
 		"1、2栋之间的路#1.5米宽够吗#60岁以上几人#一、二楼潮吗": "",
-		"哪些（多选，最多选2项）":                    "哪些",
+		"1.5米宽够吗#2.5米呢": "",
+		"哪些（多选，最多选2项）":  "哪些",
 	} {
 		questions, err := read(t, []byte("题型,选项,题目"+strings.ReplaceAll("#"+typed, "#", "\n多选,甲；乙,")))
 		var labels []string

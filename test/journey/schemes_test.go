@@ -260,7 +260,7 @@ func TestASchemeIsShownSuggestedOnVotedAndChanged(t *testing.T) {
 			if !bytes.Equal(files[name], s.Get(s.clerk, fmt.Sprintf("%s/scheme.pdf?version=%d", path, version)).Want(200).Raw) {
 				t.Errorf("%s is not the scheme's own print", name)
 			}
-			if line := fmt.Sprintf("[%s 改造方案：%s（第 %d 版，%s）]", name, estate, version, words); !strings.Contains(index, line) {
+			if line := fmt.Sprintf("[%s 改造方案：%s（第 %d 版，%s） ", name, estate, version, words); !strings.Contains(index, line) {
 				t.Errorf("no %s in %s", line, index)
 			}
 		}
