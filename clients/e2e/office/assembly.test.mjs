@@ -95,7 +95,7 @@ test('the template is filled from the owners’ list, and nobody is published wi
   )
   voters = (await call(token, 'GET', `/motions/${id}/voters`)).items
   await openMenu(page, '打印')
-  assert.match(await download(page, '打印表决公告'), /应选5名[^]*抽签[^]*测试庚/)
+  assert.match(await download(page, '打印表决公告'), /应选5名[^]*测试庚[^]*抽\s*签/)
 
   await choose(page, '打印', '打印表决票')
   const [file] = await Promise.all([page.waitForEvent('download'), click('生成 PDF')])

@@ -140,10 +140,10 @@ test('the console, the report, the export and the phone show the same figures', 
   const rows = (await page.getByRole('row').allInnerTexts()).map((row) => row.trim().replace(/\s+/g, ' '))
   for (const row of [
     '总体是否满意 40.00% 56.00',
-    '其他 2 户',
-    '噪声大 1 户',
-    '说不上来 1 户',
-    '工期长 0 户',
+    '其他 2 户 66.67%',
+    '噪声大 1 户 33.33%',
+    '说不上来 1 户 33.33%',
+    '工期长 0 户 0.00%',
     '道路 2 2 0 1 5 80.00% 80.00',
     '绿化 0 1 1 1 3 33.33% 60.00',
   ])
@@ -155,6 +155,8 @@ test('the console, the report, the export and the phone show the same figures', 
   assert.match(await download(page, '下载表格'), /各项是否满意（绿化）/)
   await openMenu(page, '更多')
   assert.match(await download(page, '下载编码数据'), /dissatisfied,o2\|o3,车棚没修,dissatisfied,unknown,1,60/)
+
+  assert.match(await download(page, '下载逐户答卷'), /1栋1单元101[^]*车棚没修/)
 
   await click('公开结果')
   await page.getByRole('button', { name: '停止公开' }).waitFor()

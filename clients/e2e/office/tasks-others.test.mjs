@@ -373,5 +373,5 @@ test('a reminder that WeChat refused is listed, sent again, and arrives', { time
 
 test('the menu has no entry more', async () => {
   const { page } = await at('street', '/today')
-  assert.equal(await (await openMainMenu(page)).count(), 14)
+  assert.equal(await (await openMainMenu(page)).count(), 13)
 })

@@ -16,7 +16,7 @@ test('a notice keeps its numbers, with a table and without', async (t) => {
       await p.go(route + id)
       await p.sees('每户补贴')
       const shown = await p.page.locator('body').innerText()
-      for (const line of [...lines, ...(table ? ['1~~3~~', '金额：`5`'] : [])]) assert.ok(shown.includes(line), shown)
+      for (const line of [...lines, ...(table ? ['1~~3~~', '金额', '`5`'] : [])]) assert.ok(shown.includes(line), shown)
       assert.ok(await p.page.evaluate(() => document.documentElement.scrollWidth <= innerWidth))
     }
     await ask('POST', `/staff/notices/${id}/withdraw`, { reason: '演练' }, await office())

@@ -15,7 +15,7 @@ import LoadState from '../parts/LoadState.vue'
 import MenuButton from '../parts/MenuButton.vue'
 import PageHead from '../parts/PageHead.vue'
 import { dateOf, fullDayAndTime } from '../words'
-import { useEstateOf, type Audience } from './audience'
+import type { Audience } from './audience'
 import { hasPeriod, proposeDays, toPrint, type NoticeDraft } from './kinds'
 import NoticeDownloads from './NoticeDownloads.vue'
 import NoticeForm from './NoticeForm.vue'
@@ -39,7 +39,6 @@ const purpose = ref<Purpose>('blank')
 const isTemplateText = ref(false) // nothing was typed into it yet
 const variant = JSON.stringify(asked)
 const kept = useKept('notices', { draft, purpose, isTemplateText }, { draftId: () => id.value, variant })
-const estateId = useEstateOf(() => draft.audience)
 const isOtherNew = () => route.path === '/notices/new' && JSON.stringify(route.query) !== variant
 watch([() => props.id, isOtherNew], ([other, isNew]) => (other !== id.value || isNew) && pageTurn.value++)
 
@@ -54,9 +53,10 @@ const telephone = ref<string>() // that a template has written into the text
 /** Fills a new notice from what its address names. */
 async function begin(own: Audience) {
   fill(await loadOrigin(asked))
+  if (!offersTemplates) return
   const { type, id } = draft.audience.id ? draft.audience : own
   telephone.value = (await want(api.GET('/api/v1/staff/audience', { params: { query: { type, id } } }))).telephone
-  purpose.value = (offersTemplates && (Object.keys(PURPOSES) as Purpose[]).find((p) => p === asked.template)) || 'blank'
+  purpose.value = (Object.keys(PURPOSES) as Purpose[]).find((p) => p === asked.template) ?? 'blank'
   if (purpose.value !== 'blank') fill(fillTemplate(purpose.value, { ...factsOf(draft), telephone: telephone.value }))
 }
 
@@ -81,6 +81,7 @@ const { data: reach } = useQuery(async () => {
   const query = JSON.parse(place.value)
   return query.id ? want(api.GET('/api/v1/staff/audience', { params: { query } })) : undefined
 })
+const estateId = computed(() => (draft.audience.type === 'estate' ? draft.audience.id : reach.value?.estate_id))
 watch(reach, (now) => {
   if (!now) return
   draft.body = updateText(draft.body, { telephone: telephone.value }, { telephone: now.telephone })

@@ -124,6 +124,9 @@ export function blockOf(form: BlockForm, all: Question[], before?: Block): Block
       show_if: { question: form.after, equals: form.equals.length > 1 ? [...form.equals] : form.equals[0] },
     }),
   }
+  // For the preview; the server decides again when it stores the question.
+  if (hasOptions(form))
+    q.unknown_option = q.options!.find((o) => /^[^一-龥]*(不清楚|不知道|说不清)$/.test(o.label))?.code
   const mistake = findMistake(form, q)
   if (mistake) throw new Refusal(422, 'invalid', mistake)
   if (isMatrix(form))

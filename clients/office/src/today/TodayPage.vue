@@ -36,7 +36,7 @@ onScopeDispose(() => removeEventListener('keydown', key))
 </script>
 
 <template>
-  <PageHead title="今日待办" :crumb="today"><RouterLink v-if="session.member!.rights.includes('notices.write')" class="button" to="/notices/new">写通知</RouterLink><RouterLink class="button" to="/inbox">我的消息</RouterLink><button @click="printPage">打印今天的清单</button></PageHead>
+  <PageHead title="今日待办" :crumb="today"><RouterLink class="button" to="/inbox">我的消息</RouterLink><button @click="printPage">打印今天的清单</button><RouterLink v-if="session.member!.rights.includes('notices.write')" class="button go" to="/notices/new">写通知</RouterLink></PageHead>
   <FirstDay />
   <LoadState :data="todo.data.value" :failed="todo.failed.value" @again="todo.refresh">
     <div v-if="danger" class="now-do">

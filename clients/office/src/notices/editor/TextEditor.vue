@@ -135,8 +135,9 @@ watch(text, (given) => {
   border: 1px solid var(--none);
   border-radius: var(--radius);
 }
-.editor:focus-within {
+:deep(.ProseMirror:focus) {
   outline: 2px solid var(--brand);
+  outline-offset: -2px;
 }
 .tools {
   padding: 3px 6px;
@@ -162,7 +163,6 @@ watch(text, (given) => {
   max-height: 60vh;
   padding: 12px 14px;
   overflow: auto;
-  outline: 0;
   font-size: 15px;
   line-height: 1.7;
 }

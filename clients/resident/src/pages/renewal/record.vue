@@ -79,8 +79,8 @@ function showFiled(answer: Filed): void {
   </MessageScreen>
   <Screen v-else-if="isObjecting" :title="title" who="跟街道说" :aloud="[question, disclosure, ...worries, text]">
     <view class="ask">{{ question }}</view>
-    <view class="lead plain">{{ disclosure }}</view>
     <ChoiceButton v-for="w in worries" :key="w" :label="w" :on="worry === w" @choose="worry = w" />
+    <view class="lead plain">{{ disclosure }}</view>
     <view class="field">
       <textarea
         v-model="text"
