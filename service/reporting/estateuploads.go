@@ -88,11 +88,11 @@ func namePart(recordID string) string {
 	return ""
 }
 
-var storedDay = regexp.MustCompile(`^\d{4}-\d\d-\d\d`)
+var leadingDay = regexp.MustCompile(`^\d{4}-\d\d-\d\d`)
 
 // wordDays writes the day with which a label begins as people do.
 func wordDays(label string) string {
-	return storedDay.ReplaceAllStringFunc(label, func(day string) string {
+	return leadingDay.ReplaceAllStringFunc(label, func(day string) string {
 		return cmp.Or(quantity.Date(day).Words(), day)
 	})
 }
