@@ -109,6 +109,7 @@ test('a meeting is called with the notice that calls it; a questionnaire is sent
   await page.getByLabel('调查范围').selectOption('520523001')
   await click('发布')
   await click('确认发布')
+  await page.waitForURL(/surveys\/\w{26}$/) // the dialog has that heading too
   await page.getByRole('heading', { name: '测试问卷' }).waitFor()
 })
 
