@@ -77,7 +77,7 @@ function showFiled(answer: Filed): void {
       <ListRow head="看办到哪一步" line="也可以再补几句，发照片" @open="go('report/case', { id: filed.id })" />
     </view>
   </MessageScreen>
-  <Screen v-else-if="isObjecting" :title="title" who="跟街道说" :aloud="[question, disclosure, ...worries, text]">
+  <Screen v-else-if="isObjecting" :title="title" who="跟街道说" :aloud="[question, ...worries, disclosure, text]">
     <view class="ask">{{ question }}</view>
     <ChoiceButton v-for="w in worries" :key="w" :label="w" :on="worry === w" @choose="worry = w" />
     <view class="lead plain">{{ disclosure }}</view>
