@@ -80,7 +80,7 @@ func (r *Result) addAgenda(w *wallSheet) {
 	if r.isAssembly() {
 		w.add(indented, fmt.Sprintf("本次业主大会共%d项议题，使用同一份名册、同一张表决票，各议题分别计票。", len(r.Questions)))
 		for i := range r.Questions {
-			w.add(subhead, "（"+chineseNumeral(int64(i+1))+"）"+r.Questions[i].Title+"：")
+			w.add(subhead, "（"+chineseNumeral(int64(i+1))+"）"+r.Questions[i].Title)
 			r.Questions[i].addAgenda(w)
 		}
 		return

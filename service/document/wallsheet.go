@@ -173,9 +173,10 @@ func (s *sheet) drawWallBlock(b wallBlock) {
 	case subhead:
 		s.skipHeight(size / 4)
 		s.needHeight(3 * lead)
-		for _, l := range s.newMeasure(size, textWidth-2*size, 0).wrapText(s.printableText(b.text)) {
+		k := textStyle{size: size + 0.5, shade: bold}
+		for _, l := range s.newMeasure(k.size, textWidth-2*size, 0).wrapText(s.printableText(b.text)) {
 			s.needHeight(lead)
-			s.placeLine(left+2*size, lead, l.text, textStyle{size: size, shade: bold}, true)
+			s.placeLine(left+2*size, lead, l.text, k, true)
 			s.y += lead
 		}
 	case smallPrint:
