@@ -41,6 +41,7 @@ func WriteSecret(path string, content []byte, put func(draft, path string) error
 		return err
 	}
 	defer os.Remove(draft.Name())
+	KeepOwner(draft, path)
 	_, err = draft.Write(content)
 	if err = errors.Join(err, draft.Chmod(0o600), draft.Sync(), draft.Close()); err != nil {
 		return err

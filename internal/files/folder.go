@@ -31,7 +31,7 @@ func OpenFolder(address string) (*Folder, error) {
 	if kind != "file" || folder == "" {
 		return nil, ErrAddress
 	}
-	if err := os.MkdirAll(folder, 0o700); err != nil {
+	if err := durable.MakeFolder(folder); err != nil {
 		return nil, fmt.Errorf("make the folder of files: %w", err)
 	}
 	root, err := os.OpenRoot(folder)
@@ -78,6 +78,7 @@ func (f *Folder) WriteObject(ctx context.Context, name string, content io.Reader
 	if err != nil {
 		return fmt.Errorf("write file %s: %w", name, err)
 	}
+	durable.KeepOwner(file)
 	if err = errors.Join(writeGently(ctx, file, content, size), file.Close()); err == nil {
 		err = f.root.Rename(half, name)
 	}
@@ -97,7 +98,12 @@ func (f *Folder) makeFolder(name string) error {
 	if err := f.root.Mkdir(name, 0o700); err != nil && !errors.Is(err, fs.ErrExist) {
 		return err
 	}
-	return f.syncParent(name)
+	made, err := f.root.Open(name)
+	if err != nil {
+		return err
+	}
+	durable.KeepOwner(made)
+	return errors.Join(made.Close(), f.syncParent(name))
 }
 
 func (f *Folder) syncParent(name string) error {

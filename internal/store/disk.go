@@ -48,6 +48,7 @@ func (d *DB) CopyTo(ctx context.Context, path string) error {
 		return fmt.Errorf("copy the database: %w", err)
 	}
 	defer os.Remove(draft.Name()) // gone already when all went well
+	durable.KeepOwner(draft)
 	err = d.write.WithContext(ctx).Exec("VACUUM INTO ?", draft.Name()).Error
 	if err = errors.Join(err, draft.Sync(), draft.Close()); err != nil {
 		return fmt.Errorf("copy the database: %w", err)

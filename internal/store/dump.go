@@ -256,6 +256,9 @@ func (l *Loading) inspectTable(ctx context.Context, table string) (err error) {
 	return rows.Err()
 }
 
+// HasTable reports whether the schema that is being filled has a table.
+func (l *Loading) HasTable(table string) bool { return l.columns[table] != nil }
+
 // mostPlaceholders of one statement stays below every engine's limit.
 const mostPlaceholders = 20_000
 

@@ -56,7 +56,7 @@ func (d *DB) openInUseFile(mode string, waitMillis int) (*sql.DB, error) {
 	if err := restrictToOwner(path); err != nil {
 		return nil, err
 	}
-	lock, err := sql.Open("sqlite", fmt.Sprintf("file:%s?_txlock=%s&_pragma=busy_timeout(%d)", path, mode, waitMillis))
+	lock, err := sql.Open("sqlite", sqliteURI(path, fmt.Sprintf("_txlock=%s&_pragma=busy_timeout(%d)", mode, waitMillis)))
 	if err != nil {
 		return nil, fmt.Errorf("open the server's lock: %w", err)
 	}

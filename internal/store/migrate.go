@@ -68,7 +68,7 @@ func (d *DB) holdFile(ctx context.Context) (release func(), err error) {
 	if err := restrictToOwner(d.path + ".migrate"); err != nil {
 		return nil, err
 	}
-	beside, err := sql.Open("sqlite", "file:"+d.path+".migrate?_txlock=exclusive&_pragma=busy_timeout(60000)")
+	beside, err := sql.Open("sqlite", sqliteURI(d.path+".migrate", "_txlock=exclusive&_pragma=busy_timeout(60000)"))
 	if err != nil {
 		return nil, fmt.Errorf("open the migration's lock: %w", err)
 	}

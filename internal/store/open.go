@@ -24,6 +24,8 @@ import (
 	"gorm.io/gorm"
 	"gorm.io/gorm/logger"
 	sqlite "modernc.org/sqlite" // no cgo
+
+	"gongdi/internal/durable"
 )
 
 // ErrAddress says that GONGDI_DATABASE names no engine that is served.
@@ -67,7 +69,12 @@ func OpenWith(ctx context.Context, address string, options Options) (*DB, error)
 	kind, rest, _ := strings.Cut(address, ":")
 	switch {
 	case kind == string(engineSQLite) && rest != "":
-		return openSQLite(ctx, rest)
+		path := locateSQLite(rest)
+		if path != rest {
+			slog.WarnContext(ctx, "the database is not at its address, because of a #, ? or % in that; "+
+				"name this path in GONGDI_DATABASE", "path", path)
+		}
+		return openSQLite(ctx, path)
 	case kind == string(engineMySQL) && rest != "":
 		return openMySQL(ctx, rest, options)
 	}
@@ -75,7 +82,7 @@ func OpenWith(ctx context.Context, address string, options Options) (*DB, error)
 }
 
 func openSQLite(ctx context.Context, path string) (*DB, error) {
-	if err := os.MkdirAll(filepath.Dir(path), 0o700); err != nil {
+	if err := durable.MakeFolder(filepath.Dir(path)); err != nil {
 		return nil, fmt.Errorf("make the database's folder: %w", err)
 	}
 	if err := restrictToOwner(path); err != nil {
@@ -101,7 +108,12 @@ func openSQLite(ctx context.Context, path string) (*DB, error) {
 
 // restrictToOwner lets only the owner read the file; those beside it take its mode.
 func restrictToOwner(path string) error {
-	file, err := os.OpenFile(path, os.O_CREATE|os.O_RDWR, 0o600)
+	file, err := os.OpenFile(path, os.O_CREATE|os.O_EXCL|os.O_RDWR, 0o600)
+	if err == nil {
+		durable.KeepOwner(file)
+	} else {
+		file, err = os.OpenFile(path, os.O_CREATE|os.O_RDWR, 0o600)
+	}
 	if err != nil {
 		return fmt.Errorf("make the database's file: %w", fileFault(err))
 	}
@@ -121,7 +133,7 @@ func sqlitePool(ctx context.Context, path string, connections int, sent *atomic.
 	query.Set("_time_format", "sqlite")
 	query.Set("_texttotime", "1")
 	query.Set("_timezone", "UTC")
-	connector, err := sqlite.NewConnector("file:" + path + "?" + query.Encode())
+	connector, err := sqlite.NewConnector(sqliteURI(path, query.Encode()))
 	if err != nil {
 		return nil, fmt.Errorf("open sqlite: %w", err)
 	}

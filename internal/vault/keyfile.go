@@ -202,7 +202,7 @@ func makeFile(path string) error {
 // createKeyFile makes a key file and its folder, unless it is there: of two starters
 // one wins and both use the same key.
 func createKeyFile(path string, content []byte) error {
-	if err := os.MkdirAll(filepath.Dir(path), 0o700); err != nil {
+	if err := durable.MakeFolder(filepath.Dir(path)); err != nil {
 		return fmt.Errorf("make the data key's folder: %w", err)
 	}
 	if err := durable.WriteSecret(path, content, os.Link); err != nil && !errors.Is(err, fs.ErrExist) {

@@ -63,6 +63,11 @@ func newRing() *ring {
 // Current is the name of the key that seals now.
 func (v *Vault) Current() string { return v.keys.Load().current }
 
+// IsRelated reports whether two vaults hold the keys of one installation, before or after a rotation.
+func (v *Vault) IsRelated(other *Vault) bool {
+	return hmac.Equal(v.keys.Load().index, other.keys.Load().index)
+}
+
 // Sealed says under which key a text is sealed; empty when it is not.
 func Sealed(text string) (key string) {
 	if parts := strings.SplitN(text, ":", 3); len(parts) == 3 && parts[0] == "1" {

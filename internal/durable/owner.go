@@ -1,0 +1,48 @@
+package durable
+
+import (
+	"errors"
+	"io/fs"
+	"log/slog"
+	"os"
+	"path/filepath"
+)
+
+// KeepOwner gives a file that root has just made to the owner of its folder, so that the service can still use it.
+// In a folder of root's, it takes the owner of a file that it is to replace. A failure is logged.
+func KeepOwner(made *os.File, replaces ...string) {
+	if os.Geteuid() != 0 {
+		return
+	}
+	for _, path := range append([]string{filepath.Dir(made.Name())}, replaces...) {
+		user, group := readOwner(path)
+		if user == 0 {
+			continue
+		}
+		if err := made.Chown(user, group); err != nil {
+			slog.Warn("a new file did not get the owner of its folder", "error", err)
+		}
+		return
+	}
+}
+
+// MakeFolder makes a private folder and its missing parents, each with KeepOwner.
+func MakeFolder(path string) error {
+	path = filepath.Clean(path)
+	parent := filepath.Dir(path)
+	if _, err := os.Stat(path); !errors.Is(err, fs.ErrNotExist) || parent == path {
+		return os.MkdirAll(path, 0o700) // it names what is in the way
+	}
+	if err := MakeFolder(parent); err != nil {
+		return err
+	}
+	if err := os.MkdirAll(path, 0o700); err != nil || os.Geteuid() != 0 {
+		return err
+	}
+	made, err := os.OpenInRoot(parent, filepath.Base(path)) // a link put in its place cannot lead elsewhere
+	if err != nil {
+		return err
+	}
+	KeepOwner(made)
+	return made.Close()
+}
