@@ -2,6 +2,7 @@ package files
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -102,7 +103,7 @@ func openBucket(ctx context.Context, address string, keys Keys, dial dialFunc) (
 	b := &bucket{client: client, name: at.Host, prefix: strings.Trim(at.Path, "/"), idle: line}
 	ctx, cancel := context.WithTimeout(ctx, bucketPatience)
 	defer cancel()
-	there, err := client.BucketExists(ctx, b.name)
+	there, err := b.findBucket(ctx)
 	if err != nil {
 		return nil, errors.Join(fmt.Errorf("open bucket %s: %w", b.name, b.addAdvice(err)), b.Close())
 	}
@@ -110,6 +111,23 @@ func openBucket(ctx context.Context, address string, keys Keys, dial dialFunc) (
 		return nil, errors.Join(fmt.Errorf("there is no bucket %s", b.name), b.Close())
 	}
 	return b, nil
+}
+
+// findBucket lists the prefix, because a key that is limited to it may not call HeadBucket.
+// A key that may not list is tried with that call.
+func (b *bucket) findBucket(ctx context.Context) (bool, error) {
+	options := minio.ListObjectsOptions{Prefix: strings.TrimPrefix(b.prefix+"/", "/"), MaxKeys: 1, UseV1: true}
+	var first minio.ObjectInfo
+	for first = range b.client.ListObjectsIter(ctx, b.name, options) {
+		break
+	}
+	switch answer := minio.ToErrorResponse(first.Err); {
+	case answer.Code == minio.NoSuchBucket:
+		return false, nil
+	case answer.StatusCode == http.StatusForbidden:
+		return b.client.BucketExists(ctx, b.name)
+	}
+	return true, cmp.Or(first.Err, ctx.Err())
 }
 
 // CheckWritable writes, reads and removes an object, so that a bucket's refusal shows at the

@@ -307,6 +307,14 @@ func (s *Service) Find(ctx context.Context, id string) (*model.File, error) {
 // discarded marks what is to be removed: nothing can be made to own it any more.
 const discarded = "(discarded)"
 
+// ListWanted returns the uploads for which IsWanted holds.
+func ListWanted(db *gorm.DB) (all []model.File, _ error) {
+	if err := db.Raw("SELECT * FROM files WHERE about_type <> ?", discarded).Scan(&all).Error; err != nil {
+		return nil, fmt.Errorf("list the uploads: %w", err)
+	}
+	return all, nil
+}
+
 // IsWanted reports whether an upload has its row and is not being removed.
 func IsWanted(db *gorm.DB, id string) (is bool, _ error) {
 	err := db.Raw("SELECT COUNT(*) > 0 FROM files WHERE id = ? AND about_type <> ?", id, discarded).Scan(&is).Error

@@ -20,8 +20,9 @@ type Shelf struct {
 	ReadOnly, HostStyle bool
 	// Domain is the bucket's custom domain. With one, other hosts are refused, as for a newer account of OSS.
 	Domain string
-
-	parts map[string][]byte // of the multipart upload, by number
+	// Prefix limits the keys to what lies below it, and refuses calls on the bucket as a whole.
+	Prefix string
+	parts  map[string][]byte // of the multipart upload, by number
 }
 
 // ServeHTTP answers for the bucket "uploads", to whoever signs with the keys "access" and "secret".
@@ -48,7 +49,7 @@ func (s *Shelf) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	switch {
 	case s.Domain != "" && r.Host != s.Domain:
 		writeRefusal(w, http.StatusBadRequest, "PublicEndpointForbidden")
-	case s.Down, s.ReadOnly && r.Method == http.MethodPut:
+	case s.Down, s.ReadOnly && r.Method == http.MethodPut, !strings.HasPrefix(key+r.URL.Query().Get("prefix"), s.Prefix):
 		writeRefusal(w, http.StatusForbidden, "AccessDenied")
 	case bucket != "uploads":
 		writeRefusal(w, http.StatusNotFound, "NoSuchBucket")
