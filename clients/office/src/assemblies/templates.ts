@@ -1,5 +1,6 @@
 import type { Schema } from '../api/client'
-import type { DraftQuestion } from './draft'
+
+type Question = Schema['StaffAssemblyDraftBody']['motions'][number]
 
 export interface Topic {
   words: string
@@ -8,8 +9,8 @@ export interface Topic {
   question: (place: string) => string
   special?: boolean // three quarters must agree: Civil Code art. 278, items 6 to 8
   seats?: number
-  purpose?: DraftQuestion['purpose']
-  options?: DraftQuestion['options']
+  purpose?: Question['purpose']
+  options?: NonNullable<Question['options']>
 }
 
 /** The questions that can be added to an assembly. */

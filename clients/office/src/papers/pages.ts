@@ -1,13 +1,6 @@
 import { uploadFile } from '../api/files'
-import { readCode, type CodePlace } from './readCode'
-
-/** A photographed or scanned page, upright where its code could be read. */
-export interface Scan {
-  blob: Blob
-  code: string // what its QR code says; empty where none could be read
-  place?: CodePlace
-  source: string // the file and page that it came from
-}
+import type { Scan } from './pileStore'
+import { readCode } from './readCode'
 
 /** A scan on the screen. */
 export interface Page extends Scan {

@@ -1,6 +1,14 @@
-import type { Scan } from './pages'
+import type { CodePlace } from './readCode'
 
 // The scans that a clerk has yet to enter stay in this browser, so that a reload does not drop them.
+
+/** A photographed or scanned page, upright where its code could be read. */
+export interface Scan {
+  blob: Blob
+  code: string // what its QR code says; empty where none could be read
+  place?: CodePlace
+  source: string // the file and page that it came from
+}
 
 /** One paper of a pile. Once it is entered, only where it came from and whose it was remain. */
 export interface StoredPaper {
