@@ -19,6 +19,7 @@ import (
 	"gongdi/internal/fault"
 	"gongdi/internal/store"
 	"gongdi/service/audit"
+	"gongdi/service/identity"
 )
 
 var (
@@ -131,6 +132,9 @@ func wellFormed(s string) bool { return utf8.ValidString(s) && !strings.Contains
 func (a *API) limitRequests(c *gin.Context) {
 	address := addressOf(c)
 	ctx := capacity.WithAddress(c.Request.Context(), address)
+	if c.GetHeader("X-Unattended") == "true" {
+		ctx = identity.WithUnattended(ctx)
+	}
 	c.Request = c.Request.WithContext(ctx)
 	if a.limits == nil || !strings.HasPrefix(c.Request.URL.Path, "/api/") {
 		c.Next()

@@ -72,4 +72,5 @@ func (s *Service) residentSession() time.Duration {
 
 func (s *Service) staffSession() time.Duration { return cmp.Or(s.StaffSession, 12*time.Hour) }
 
-func (s *Service) staffIdle() time.Duration { return cmp.Or(s.StaffIdle, 30*time.Minute) }
+// IdleLimit is how long a log-in of the office lasts without use.
+func (s *Service) IdleLimit() time.Duration { return cmp.Or(s.StaffIdle, 30*time.Minute) }

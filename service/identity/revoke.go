@@ -16,7 +16,7 @@ func (s *Service) Sessions(ctx context.Context, caller model.Caller) ([]model.Se
 	now := s.Now()
 	query := s.DB.Read(ctx).Where("kind = ? AND subject_id = ? AND expires_at > ?", caller.Kind, caller.ID, now)
 	if caller.Kind == model.StaffSession {
-		query = query.Where("seen_at > ?", now.Add(-s.staffIdle()))
+		query = query.Where("seen_at > ?", now.Add(-s.IdleLimit()))
 	}
 	var sessions []model.Session
 	if err := query.Order("created_at DESC, id DESC").Find(&sessions).Error; err != nil {

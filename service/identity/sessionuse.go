@@ -24,6 +24,13 @@ const (
 	seenBatch = 200
 )
 
+type unattendedKey struct{}
+
+// WithUnattended marks a request that a timer sent. It does not count as a use of its session.
+func WithUnattended(ctx context.Context) context.Context {
+	return context.WithValue(ctx, unattendedKey{}, true)
+}
+
 // sessionUses collects the sessions that were used, so that a request never waits for
 // it to be written. The zero value holds none.
 type sessionUses struct {

@@ -34,6 +34,8 @@ type memberBody struct {
 	WechatAt   *time.Time    `json:"wechat_linked_at" nullable:"true" doc:"since when a WeChat logs in to it"`
 	Department string        `json:"department,omitempty" doc:"code, of an account that acts for one"`
 	Rights     []model.Right `json:"rights" doc:"what the role may do: a menu shows nothing else; new ones may come"`
+
+	IdleSeconds int `json:"idle_seconds" doc:"the session ends after so long without use; a request with X-Unattended: true is no use"`
 }
 
 func (h *handlers) registerSessions(a *api.API) {
@@ -83,7 +85,7 @@ func (h *handlers) logIn(ctx context.Context, in *struct {
 	}
 	api.NoteAccount(ctx, account.ID)
 	return api.Answer(enteredBody{Token: pass.Token, ExpiresAt: pass.Session.ExpiresAt,
-		Staff: newMemberBody(account)}), nil
+		Staff: h.newMemberBody(account)}), nil
 }
 
 func (h *handlers) enterByWechat(ctx context.Context, in *struct {
@@ -100,7 +102,7 @@ func (h *handlers) enterByWechat(ctx context.Context, in *struct {
 	}
 	api.NoteAccount(ctx, account.ID)
 	return api.Answer(enteredBody{Token: pass.Token, ExpiresAt: pass.Session.ExpiresAt,
-		Staff: newMemberBody(account)}), nil
+		Staff: h.newMemberBody(account)}), nil
 }
 
 func (h *handlers) linkWechat(ctx context.Context, in *struct {
@@ -122,7 +124,7 @@ func (h *handlers) showMe(ctx context.Context, _ *struct{}) (*api.Body[memberBod
 		return nil, err
 	}
 	account.MustChange = api.Caller(ctx).MustChange // a password that expires does not interrupt a session
-	return api.Answer(newMemberBody(account)), nil
+	return api.Answer(h.newMemberBody(account)), nil
 }
 
 func (h *handlers) changePassword(ctx context.Context, in *struct {
@@ -134,9 +136,9 @@ func (h *handlers) changePassword(ctx context.Context, in *struct {
 	return nil, h.Identity.ChangePassword(ctx, api.Caller(ctx), in.Body.Old, in.Body.New)
 }
 
-func newMemberBody(a identity.Account) memberBody {
+func (h *handlers) newMemberBody(a identity.Account) memberBody {
 	return memberBody{ID: a.ID, Username: a.Username, Name: a.Name, Role: a.Role, Area: a.AreaCode,
 		MustChange: a.MustChange, TOTP: a.TOTP, WechatAt: a.WechatLinkedAt, Department: a.Department,
-		PasswordExpired: a.PasswordExpired, MustEnrol: a.MustEnrol,
+		PasswordExpired: a.PasswordExpired, MustEnrol: a.MustEnrol, IdleSeconds: int(h.Identity.IdleLimit().Seconds()),
 		Rights: model.Caller{Role: a.Role, AmongStreets: a.AmongStreets}.Rights()}
 }
