@@ -99,6 +99,9 @@ func (h *app) startServices(ctx context.Context) error {
 	if err := h.newServices(ctx, effective); err != nil {
 		return err
 	}
+	if h.accessLog != nil {
+		h.accessLog.Days = effective.AccessLogDays
+	}
 	if !wasInUse {
 		if err := h.System.Backups.StartIncremental(ctx); err != nil {
 			return err
@@ -159,7 +162,7 @@ func (h *app) newServices(ctx context.Context, effective config.Settings) error 
 	}
 	made.AddSystem(o, system.Host{StartedAt: h.startedAt, CheckWechat: checkWechat, Reload: h.requestReload,
 		AccessLog: h.accessLog})
-	made.System.WechatRefusal = func() int64 { return cmp.Or(platform.LastRefusal(), official.LastRefusal()) }
+	made.System.WechatRefusal = func() error { return cmp.Or(platform.LastRefusal(), official.LastRefusal()) }
 	made.System.CheckRelease = func(ctx context.Context) error { return platform.CheckReleased(ctx, doorcode.Page) }
 	h.Server, h.effective = made, effective
 	if h.adjust != nil {

@@ -26,7 +26,7 @@ func (s *environment) withApp(work func(*app) error) error {
 	if err != nil {
 		return err
 	}
-	h, err := openApp(s, given, true, s.now)
+	h, err := s.openApp(given)
 	if err != nil {
 		return err
 	}
@@ -85,6 +85,7 @@ func (areaListCommand) Help() string { return "Example:\n  gongdi area list" }
 
 // Run prints the tree of areas.
 func (areaListCommand) Run(s *environment) error {
+	s.onlyReads = true
 	return s.withApp(func(h *app) error {
 		d, err := county.ReadDivision(h.db.Read(s))
 		if err != nil {

@@ -1,13 +1,12 @@
 package cmd
 
 import (
-	"bufio"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"io"
 	"log/slog"
-	"strings"
 	"time"
 
 	"gongdi/config"
@@ -27,16 +26,22 @@ type backupCommand struct {
 
 // Help shows an example.
 func (backupCommand) Help() string {
-	return "The passphrase comes on standard input. The office works on meanwhile.\n\nExample:\n  gongdi backup " +
+	return "The passphrase is typed or piped in. The office works on meanwhile.\n\nExample:\n  gongdi backup " +
 		"gongdi-2026-11-24.age < passphrase.txt"
 }
 
 // Run writes a backup and restores it to see that it can be. Only then it
 // takes its name.
 func (c backupCommand) Run(s *environment) (err error) {
+	s.onlyReads = true
 	settings, passphrase, err := s.settingsAndPassphrase(readForBackup)
 	if err != nil {
 		return err
+	}
+	if isTerminal(s.in) { // a slip that nobody saw would lock the backup for good
+		if again, err := s.readSecret("请再输入一遍"); err != nil || again != passphrase {
+			return cmp.Or(err, errPassphrasesDiffer)
+		}
 	}
 	lock, err := backup.PassphraseLock(passphrase)
 	if err != nil {
@@ -60,6 +65,11 @@ func (c backupCommand) Run(s *environment) (err error) {
 		slog.WarnContext(s, "the backup is whole, but is not in the audit log", "error", err)
 	}
 	p := printSummary(s.out, "备份完成，所含时点：", written.Summary)
+	p.printLine("房屋 %d 套，表决 %d 项，投票记录 %d 条", written.Homes, written.Tables["motions"].Rows,
+		written.Tables["ballots"].Rows)
+	if written.Homes == 0 {
+		p.printLine("注意：这份备份里没有任何房屋，请确认要备份的是 %s。", store.DescribeAddress(settings.Database))
+	}
 	for _, name := range written.DamagedTexts {
 		p.printLine("加密记录 %s 已损坏，无法打开", name)
 	}
@@ -85,7 +95,7 @@ func newBackups(settings config.Settings, db *store.DB, folder files.Storage, ke
 	now func() time.Time) *backup.Service {
 	access, secret := settings.BackupCopyKeys()
 	return &backup.Service{
-		Source: backup.Source{DB: db, Files: folder, KeyFile: settings.DataKeyFile, Now: now},
+		Source: backup.Source{DB: db, Files: folder, KeyFile: settings.DataKeyFile, Now: now, Settings: settings.Export()},
 		Vault:  keys, Audit: &audit.Log{DB: db, Vault: keys, Now: now},
 		Folder: settings.BackupFolder(), FolderFixed: settings.IsFixed("GONGDI_BACKUP_DIR"),
 		Copy: settings.BackupCopy, CopyKeys: files.Keys{Access: access, Secret: secret},
@@ -121,106 +131,22 @@ func printSummary(out io.Writer, what string, sum backup.Summary) *printer {
 	return p
 }
 
-var errNoPassphrase = errors.New("the passphrase comes on standard input and has at least 12 characters")
+var (
+	errNoPassphrase      = errors.New("the passphrase comes on standard input and has at least 12 characters")
+	errPassphrasesDiffer = errors.New("the two passphrases differ")
+)
 
 func (s *environment) settingsAndPassphrase(read settingsReader) (config.Settings, string, error) {
 	settings, err := s.readSettingsBy(read)
 	if err != nil {
 		return settings, "", err
 	}
-	line, err := bufio.NewReader(s.in).ReadString('\n')
-	if err != nil && !errors.Is(err, io.EOF) {
+	passphrase, err := s.readSecret("请输入备份口令 (passphrase)")
+	if err != nil {
 		return settings, "", fmt.Errorf("read the passphrase: %w", err)
 	}
-	passphrase := strings.TrimRight(line, "\r\n")
 	if len([]rune(passphrase)) < backup.PassphraseLeast {
 		return settings, "", errNoPassphrase
 	}
 	return settings, passphrase, nil
-}
-
-type rotateCommand struct {
-	ResealOnly bool `help:"Add no key; go on sealing with the current one, as after a rotation that was cut short."`
-	Retire     bool `help:"Remove the earlier keys from the file when nothing is sealed with them any more; takes some minutes."`
-}
-
-// Help shows an example.
-func (rotateCommand) Help() string {
-	return "Adds a data key, which running servers take up within seconds, and seals everything anew with it while they " +
-		"work. With --retire the earlier keys go; a backup of before needs them no longer, it holds its " +
-		"own.\n\nExample:\n  " +
-		"gongdi rotate-key --retire"
-}
-
-// Run changes the data key.
-func (c rotateCommand) Run(s *environment) error {
-	settings, err := s.readSettings()
-	if err != nil {
-		return err
-	}
-	keys, err := vault.Open(settings.DataKeyFile, false)
-	if err != nil {
-		return err
-	}
-	db, folder, err := openStores(s, settings)
-	if err != nil {
-		return err
-	}
-	r := rotation{db: db, folder: folder, keys: keys, out: &printer{to: s.out}}
-	err = r.rotateKey(s, c)
-	return errors.Join(err, r.out.err, folder.Close(), db.Close())
-}
-
-type rotation struct {
-	db     *store.DB
-	folder files.Storage
-	keys   *vault.Vault
-	out    *printer
-}
-
-// How long it takes until running servers have read a new key, and until what
-// they sealed before has been written down.
-var (
-	takenUp = 12 * time.Second
-	settled = writeTimeout + readTimeout
-)
-
-func (r *rotation) rotateKey(ctx context.Context, c rotateCommand) error {
-	schema, err := store.ReadSchema(ctx, r.db)
-	if err = errors.Join(err, schema.CheckKnown()); err != nil { // it may have encrypted columns that are unknown here
-		return err
-	}
-	if !c.ResealOnly {
-		if err := r.keys.Rotate(); err != nil {
-			return err
-		}
-		r.out.printLine("现用密钥 %s，等待运行中的服务读取", r.keys.Current())
-	}
-	if err := r.resealAll(ctx, takenUp); err != nil || !c.Retire {
-		return err
-	}
-	r.out.printLine("等待进行中的写入完成，再移除更早的密钥")
-	if err := r.resealAll(ctx, settled); err != nil {
-		return err
-	}
-	if err := r.keys.Retire(); err != nil {
-		return err
-	}
-	r.out.printLine("已移除更早的密钥")
-	return nil
-}
-
-// resealAll waits, and then seals anew until nothing is left to.
-func (r *rotation) resealAll(ctx context.Context, after time.Duration) error {
-	if !sleepFor(ctx, after) {
-		return ctx.Err()
-	}
-	for again := 1; again > 0; {
-		var err error
-		if again, err = backup.Reseal(ctx, r.db, r.folder, r.keys); err != nil {
-			return err
-		}
-		r.out.printLine("用密钥 %s 重新封存 %d 处", r.keys.Current(), again)
-	}
-	return nil
 }

@@ -35,7 +35,7 @@ func (c calendarImportCommand) Run(s *environment) error {
 		defer file.Close()
 		notice = file
 	}
-	h, err := openApp(s, settings, true, s.now)
+	h, err := s.openApp(settings)
 	if err != nil {
 		return err
 	}

@@ -3,6 +3,8 @@
 package cmd
 
 import (
+	"bufio"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -17,6 +19,7 @@ import (
 
 	"gongdi/api/server"
 	"gongdi/config"
+	"gongdi/internal/store"
 )
 
 // commands is what `gongdi --help` shows.
@@ -45,7 +48,7 @@ type commands struct {
 	} `cmd:"" help:"Figures that are kept ready."`
 	Generate generateCommand `cmd:"" help:"Fill an empty database with a made-up county, to measure with."`
 	Backup   backupCommand   `cmd:"" help:"Write everything into one sealed file, while the office works on."`
-	Restore  restoreCommand  `cmd:"" help:"Restore a backup into a new database."`
+	Restore  restoreCommand  `cmd:"" help:"Restore a backup into a new database, or complete one that has survived."`
 	Rotate   rotateCommand   `cmd:"" name:"rotate-key" help:"Change the data key without a stop."`
 	Verify   verifyCommand   `cmd:"" help:"Check the evidence of a result; needs no database."`
 	Standin  standinCommand  `cmd:"" name:"wechat-standin" help:"Play the WeChat platform for tests."`
@@ -61,6 +64,14 @@ type environment struct {
 	in     io.Reader
 	out    io.Writer
 	now    func() time.Time
+
+	remarks   io.Writer    // standard error, unless a test reads it
+	installed installation // zero where none is looked for
+	args      []string
+	onlyReads bool          // the command may be pointed at the installation
+	isServer  bool          // its standard error is a log
+	found     bool          // config is the installation's, and was not given
+	lines     *bufio.Reader // of in; see input
 }
 
 func (s *environment) readSettings() (config.Settings, error) { return s.readSettingsBy(config.Read) }
@@ -69,14 +80,32 @@ func (s *environment) readSettings() (config.Settings, error) { return s.readSet
 type settingsReader func(file string) (config.Settings, error)
 
 func (s *environment) readSettingsBy(read settingsReader) (config.Settings, error) {
+	if err := s.findInstallation(); err != nil {
+		return config.Settings{}, err
+	}
 	settings, err := read(s.config)
+	if s.config == "" {
+		settings.InspectFile(s.installed.settingsFile)
+	}
 	if err == nil {
 		err = startLog(settings.LogLevel)
 	}
 	for _, warning := range settings.Warnings() {
 		slog.WarnContext(s, warning)
 	}
+	switch database := store.DescribeAddress(settings.Database); {
+	case settings.Env == "": // nothing could be read
+	case s.isServer:
+		slog.InfoContext(s, "using the database", "database", database)
+	default:
+		s.remark("数据库 (database)：%s", database)
+	}
 	return settings, err
+}
+
+// remark writes a line for the person, apart from the command's output.
+func (s *environment) remark(format string, args ...any) {
+	(&printer{to: s.remarks}).printLine(format, args...)
 }
 
 // Main runs a command and gives the process's exit code: 0 done, 1 failed, 2
@@ -84,7 +113,8 @@ func (s *environment) readSettingsBy(read settingsReader) (config.Settings, erro
 func Main(args []string) int {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
-	return runCommand(&environment{Context: ctx, in: os.Stdin, out: os.Stdout, now: newClock(os.Getenv)}, args)
+	return runCommand(&environment{Context: ctx, in: os.Stdin, out: os.Stdout, now: newClock(os.Getenv),
+		installed: packaged}, args)
 }
 
 // errSaid is a failure that the command has told about itself.
@@ -106,15 +136,17 @@ func runCommand(s *environment, args []string) int {
 		return 2
 	}
 	return recoverCommand(func() int {
+		s.remarks = cmp.Or[io.Writer](s.remarks, os.Stderr)
 		k, err := parser.Parse(args)
 		if err != nil {
-			fmt.Fprintln(os.Stderr, "gongdi:", err)
+			s.remark("gongdi: %v%s", err, translateRefusal(err))
 			return 2
 		}
 		s.config = c.Config
+		s.args = args
 		if err := k.Run(s); err != nil {
 			if !errors.Is(err, errSaid) {
-				fmt.Fprintln(os.Stderr, "gongdi:", err)
+				s.remark("gongdi: %v%s", err, translateRefusal(err))
 			}
 			return 1
 		}

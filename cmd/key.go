@@ -3,7 +3,6 @@ package cmd
 import (
 	"context"
 	"errors"
-	"io/fs"
 	"log/slog"
 	"os"
 	"path/filepath"
@@ -26,7 +25,7 @@ var errKeyThere = errors.New("there is a data key already: what is stored can on
 
 // Run makes the key. The other settings need not be complete yet.
 func (createKeyCommand) Run(s *environment) error {
-	settings, err := config.Parse(s.config)
+	settings, err := s.readSettingsBy(config.Parse)
 	if err != nil {
 		return err
 	}
@@ -57,7 +56,7 @@ func (createKeyCommand) Run(s *environment) error {
 
 func isDatabaseInUse(ctx context.Context, settings config.Settings) (bool, error) {
 	if path, isFile := strings.CutPrefix(settings.Database, "sqlite:"); isFile {
-		if _, err := os.Stat(path); errors.Is(err, fs.ErrNotExist) {
+		if isMissing(path) {
 			return false, nil // opening would make it
 		}
 	}

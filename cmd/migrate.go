@@ -74,10 +74,13 @@ func backUpAndMigrate(ctx context.Context, db *store.DB, settings config.Setting
 type configCommand struct{}
 
 // Help shows an example.
-func (configCommand) Help() string { return "Example:\n  gongdi config --config /etc/gongdi.env" }
+func (configCommand) Help() string {
+	return "Example:\n  gongdi config --config /etc/gongdi/gongdi.env"
+}
 
 // Run prints the settings, also those that are refused, and then why.
 func (configCommand) Run(s *environment) error {
+	s.onlyReads = true
 	settings, err := s.readSettings()
 	if settings.Env == "" { // nothing could be read
 		return err

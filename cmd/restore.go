@@ -22,17 +22,23 @@ type restoreCommand struct {
 	From                string `arg:"" optional:"" help:"Backup to restore." type:"path"`
 	FromCopy            bool   `help:"Read it from GONGDI_BACKUP_COPY, by its name; without a name, its owner's newest."`
 	AllowMissingUploads bool   `help:"Restore an incremental backup although some of its uploads are lost."`
-	Replace             bool   `xor:"purpose" help:"This replaces the server: take over its places of backups."`
+	Replace             bool   `xor:"purpose" help:"This replaces the server: take over its places of backups, and keep its database if that has survived."`
 	Rehearse            bool   `xor:"purpose" help:"This is a rehearsal: leave the server's backups alone. So is a restore that gets no answer."`
 
-	pipe io.ReadCloser // the backup, where From is no regular file
+	pipe  io.ReadCloser     // the backup, where From is no regular file
+	saved map[string]string // the settings in the backup
 }
 
-var errNoCopy = errors.New("GONGDI_BACKUP_COPY holds no backup")
+var (
+	errNoCopy        = errors.New("GONGDI_BACKUP_COPY holds no backup")
+	errCopyUnset     = errors.New("GONGDI_BACKUP_COPY is not set")
+	errNoBackupNamed = errors.New("name a backup's file, or give --from-copy")
+)
 
 // Help shows an example.
 func (restoreCommand) Help() string {
-	return "Restores into the database, the folder and the key file that the settings name. The database must be new; a " +
+	return "Restores into the database, the folder and the key file that the settings name. The database must be new, " +
+		"or with --replace this installation's own, which is then kept. A " +
 		"backup of one engine restores into the other. An incremental backup needs the folder " + backup.PoolFolder +
 		" beside it. The passphrase comes on standard input. It says what the backup holds, and asks whether this " +
 		"replaces the server or rehearses.\n\nExample:\n  " +
@@ -46,16 +52,13 @@ func (c restoreCommand) Validate() error {
 	}
 	info, err := os.Stat(c.From)
 	if c.From == "" || err == nil && info.IsDir() {
-		return errors.New("name a backup's file, or give --from-copy")
+		return errNoBackupNamed
 	}
 	return err
 }
 
 // Run restores a backup.
 func (c restoreCommand) Run(s *environment) error {
-	onTerminal := isTerminal(s.in)
-	input := bufio.NewReader(s.in)
-	s.in = input // passphrase and answer share one buffer
 	settings, passphrase, err := s.settingsAndPassphrase(config.ReadWithoutKey)
 	if err != nil {
 		return err
@@ -67,10 +70,20 @@ func (c restoreCommand) Run(s *environment) error {
 	if err := c.announceBackup(s, passphrase, settings, out); err != nil {
 		return err
 	}
+	survives, err := c.announceDatabase(s, settings, out)
+	if err != nil {
+		return err
+	}
 	if !c.Replace && !c.Rehearse {
-		if c.Replace, err = askWhetherReplacing(s, input, out, onTerminal); err != nil {
+		if c.Replace, err = askWhetherReplacing(s, s.input(), out, isTerminal(s.in)); err != nil {
 			return fmt.Errorf("nothing was restored: %w", err)
 		}
+	}
+	if survives && !c.Replace {
+		return fmt.Errorf("%w, or keep it with --replace", store.ErrNotEmpty)
+	}
+	if survives {
+		return c.keepDatabase(s, passphrase, settings, out)
 	}
 	sum, err := c.restoreBackup(s, passphrase, settings)
 	switch {
@@ -86,15 +99,18 @@ func (c restoreCommand) Run(s *environment) error {
 	if err := holdRestoredVotes(s, settings, printSummary(s.out, "恢复完成，逐表核对无误，数据的时点：", sum)); err != nil {
 		return err
 	}
-	if err := c.resumeBackups(s, settings, sum, out); err != nil {
-		return fmt.Errorf("the data is restored; look at its backups on the status page: %w", err)
-	}
-	return out.err
+	return c.finish(s, settings, out, func(backups *backup.Service) error {
+		if !c.Replace {
+			return nil
+		}
+		return backups.RecordReplacement(s, backup.RestorePoint{Name: filepath.Base(c.From), At: sum.At})
+	})
 }
 
-// resumeBackups gives a replacement the places of its server. A restore that is killed before is a rehearsal.
-func (c restoreCommand) resumeBackups(s *environment, settings config.Settings, sum backup.Summary,
-	out *printer) (err error) {
+// finish records what was done, resumes the backups and lists the settings that differ.
+// A restore that is killed before is a rehearsal.
+func (c restoreCommand) finish(s *environment, settings config.Settings, out *printer,
+	record func(*backup.Service) error) (err error) {
 	keys, err := vault.Open(settings.DataKeyFile, false)
 	if err != nil {
 		return err
@@ -104,26 +120,43 @@ func (c restoreCommand) resumeBackups(s *environment, settings config.Settings, 
 		return err
 	}
 	defer func() { err = errors.Join(err, db.Close()) }()
+	if err := backUpAndMigrate(s, db, settings, s.now); err != nil { // a surviving database may be older
+		return err
+	}
 	backups := newBackups(settings, db, nil, keys, s.now)
+	if err = record(backups); err == nil {
+		err = c.resumeBackups(s, backups, out)
+	}
+	if err != nil {
+		err = fmt.Errorf("the data is restored; look at its backups on the status page: %w", err)
+	}
+	return errors.Join(err, c.reportSettings(s, settings, backups, out))
+}
+
+// resumeBackups gives a replacement the places of its server.
+func (c restoreCommand) resumeBackups(ctx context.Context, backups *backup.Service, out *printer) error {
 	if !c.Replace {
 		out.printLine("这是演练：本机不改动原服务器的备份。以后要正式使用，请管理员在“系统状态”中点“接管”。")
 		out.printLine("演练的系统启动后，同样会向居民发微信提醒和短信，请先断开它的外网。")
-		return backups.ResumeAfterRestore(s)
-	}
-	if err := backups.RecordReplacement(s, backup.RestorePoint{Name: filepath.Base(c.From), At: sum.At}); err != nil {
-		return err
+		return backups.ResumeAfterRestore(ctx)
 	}
 	out.printLine("本机已替换原服务器，请不要再启动原服务器。")
 	for _, place := range []backup.Place{backup.FolderPlace, backup.CopyPlace} {
-		if err := backups.InheritPlace(s, place); err != nil {
+		if err := backups.InheritPlace(ctx, place); err != nil {
 			out.printLine("%s尚未接管，启动后请查看“系统状态”：%v", place.Title(), err)
 		}
 	}
-	return backups.ResumeAfterRestore(s)
+	return backups.ResumeAfterRestore(ctx)
 }
 
 func (c restoreCommand) restoreBackup(ctx context.Context, passphrase string,
-	settings config.Settings) (sum backup.Summary, err error) {
+	settings config.Settings) (backup.Summary, error) {
+	return applyBackup(ctx, c, passphrase, settings, backup.Restore)
+}
+
+// applyBackup opens the backup and what the settings name, for backup.Restore or backup.Recover.
+func applyBackup[T any](ctx context.Context, c restoreCommand, passphrase string, settings config.Settings,
+	apply func(context.Context, io.Reader, string, backup.Target) (T, error)) (sum T, err error) {
 	to := backup.Target{KeyFile: settings.DataKeyFile, AllowMissing: c.AllowMissingUploads,
 		OpenPool: func() (files.Storage, error) { return c.openPlace(ctx, settings) }}
 	from, err := c.openBackup(ctx, settings)
@@ -134,7 +167,7 @@ func (c restoreCommand) restoreBackup(ctx context.Context, passphrase string,
 	if to.DB, to.Files, err = openStores(ctx, settings); err != nil {
 		return sum, err
 	}
-	sum, err = backup.Restore(ctx, bufio.NewReaderSize(from, 1<<20), passphrase, to)
+	sum, err = apply(ctx, bufio.NewReaderSize(from, 1<<20), passphrase, to)
 	return sum, errors.Join(err, to.Files.Close(), to.DB.Close())
 }
 
@@ -148,7 +181,7 @@ func (c restoreCommand) openPlace(ctx context.Context, settings config.Settings)
 		return files.Open(ctx, "file:"+filepath.Dir(path), files.Keys{})
 	}
 	if settings.BackupCopy == "" {
-		return nil, errors.New("GONGDI_BACKUP_COPY is not set")
+		return nil, errCopyUnset
 	}
 	access, secret := settings.BackupCopyKeys()
 	return files.Open(ctx, settings.BackupCopy, files.Keys{Access: access, Secret: secret})
@@ -180,6 +213,6 @@ func (c restoreCommand) openBackup(ctx context.Context, settings config.Settings
 	case slices.Contains(names, name):
 		return place.OpenObject(ctx, name)
 	default:
-		return nil, fmt.Errorf("GONGDI_BACKUP_COPY has no %s, but %s", name, strings.Join(names, ", "))
+		return nil, fmt.Errorf("%w %s, but %s", errNoCopy, name, strings.Join(names, ", "))
 	}
 }

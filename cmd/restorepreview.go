@@ -50,6 +50,7 @@ func (c *restoreCommand) announceBackup(ctx context.Context, passphrase string, 
 	if failure != nil {
 		return failure
 	}
+	c.saved = preview.Settings
 	if preview.Homes == 0 {
 		out.printLine("注意：这份备份里没有任何房屋，请确认没有选错。")
 	}

@@ -3,12 +3,7 @@ package cmd
 import (
 	"bufio"
 	"context"
-	"io"
-	"os"
-	"strings"
 	"time"
-
-	"golang.org/x/text/unicode/norm"
 )
 
 // How long the question waits. A script may hold its input open without answering, on a terminal too.
@@ -16,15 +11,6 @@ const (
 	terminalPatience = time.Minute
 	pipePatience     = 2 * time.Second
 )
-
-func isTerminal(in io.Reader) bool {
-	file, isFile := in.(*os.File)
-	if !isFile {
-		return false
-	}
-	info, err := file.Stat()
-	return err == nil && info.Mode()&os.ModeCharDevice != 0
-}
 
 // askWhetherReplacing asks what a restore is for. Without an answer it is a rehearsal.
 func askWhetherReplacing(ctx context.Context, in *bufio.Reader, out *printer, onTerminal bool) (bool, error) {
@@ -41,7 +27,7 @@ func askWhetherReplacing(ctx context.Context, in *bufio.Reader, out *printer, on
 		if ctx.Err() != nil {
 			return false, ctx.Err()
 		}
-		switch strings.ToLower(strings.TrimSpace(norm.NFKC.String(line))) {
+		switch normalizeAnswer(line) {
 		case "1", "替换", "replace":
 			return true, nil
 		case "2", "演练", "rehearse":
@@ -53,20 +39,4 @@ func askWhetherReplacing(ctx context.Context, in *bufio.Reader, out *printer, on
 	}
 	out.printLine("没有收到 1 或 2，按演练恢复。")
 	return false, nil
-}
-
-// awaitLine returns the next line with its line break, or nothing if none comes. Then in is not to be read again.
-func awaitLine(ctx context.Context, in *bufio.Reader, patience time.Duration) string {
-	lines := make(chan string, 1)
-	go func() {
-		line, _ := in.ReadString('\n') // an input that ends or fails has not answered
-		lines <- line
-	}()
-	select {
-	case line := <-lines:
-		return line
-	case <-time.After(patience):
-	case <-ctx.Done():
-	}
-	return ""
 }

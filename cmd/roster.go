@@ -43,6 +43,7 @@ With errors and without --accept-valid nothing is stored and the exit code is 1.
 
 // Run imports for the whole street.
 func (c rosterImportCommand) Run(s *environment) error {
+	s.onlyReads = c.DryRun
 	settings, err := s.readSettings()
 	if err != nil {
 		return err
@@ -56,7 +57,7 @@ func (c rosterImportCommand) Run(s *environment) error {
 	if err != nil {
 		return fmt.Errorf("open the list: %w", err)
 	}
-	h, err := openApp(s, settings, true, s.now)
+	h, err := s.openApp(settings)
 	if err != nil {
 		return err
 	}

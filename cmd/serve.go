@@ -33,6 +33,7 @@ func (serveCommand) Help() string {
 
 // Run serves until the context ends.
 func (c serveCommand) Run(s *environment) error {
+	s.isServer = true
 	settings, err := s.readSettings()
 	if err != nil {
 		return err
@@ -64,7 +65,7 @@ func (c serveCommand) Run(s *environment) error {
 			return errors.Join(fmt.Errorf("GONGDI_ACCESS_LOG: %w", err), web.closeEarly(), h.closeAll())
 		}
 	}
-	if err := h.System.SeedRelease(s); err != nil {
+	if err := errors.Join(h.System.SeedRelease(s), h.forgetAgreedSettings(s)); err != nil {
 		return errors.Join(err, web.closeEarly(), h.closeAll())
 	}
 	if err := h.announceStart(s, listener.Addr()); err != nil {

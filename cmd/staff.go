@@ -1,11 +1,8 @@
 package cmd
 
 import (
-	"bufio"
 	"errors"
 	"fmt"
-	"io"
-	"strings"
 
 	"gongdi/model"
 	"gongdi/service/identity"
@@ -33,17 +30,17 @@ func (c staffCreateCommand) Run(s *environment) error {
 	if err != nil {
 		return err
 	}
-	password, err := bufio.NewReader(s.in).ReadString('\n')
-	if err != nil && !errors.Is(err, io.EOF) {
+	password, err := s.readSecret("请输入新账号的密码 (password)")
+	if err != nil {
 		return fmt.Errorf("read the password: %w", err)
 	}
-	h, err := openApp(s, settings, true, s.now)
+	h, err := s.openApp(settings)
 	if err != nil {
 		return err
 	}
 	account, err := h.Identity.CreateStaff(s, identity.Console, identity.NewStaff{
 		Username: c.Username, Role: model.Role(c.Role), AreaCode: c.Area, Department: c.Department, Name: c.Name,
-		Password: strings.TrimRight(password, "\r\n"),
+		Password: password,
 	})
 	if err = errors.Join(explainRefusal(err), h.closeAll()); err != nil {
 		return err

@@ -31,7 +31,10 @@ var errNotLoopback = errors.New("the stand-in serves on a loopback address only"
 
 // Run serves until the context ends.
 func (c standinCommand) Run(s *environment) error {
-	settings, err := s.readSettings()
+	settings, err := config.Read(s.config) // it has no database
+	if err == nil {
+		err = startLog(settings.LogLevel)
+	}
 	if err != nil {
 		return err
 	}

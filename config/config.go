@@ -5,13 +5,11 @@ package config
 import (
 	"errors"
 	"fmt"
-	"io"
 	"maps"
 	"net"
 	"net/netip"
 	"net/url"
 	"os"
-	"reflect"
 	"slices"
 	"strings"
 	"time"
@@ -99,7 +97,10 @@ type Settings struct {
 	// PublicityDays is retired: its values are stored at the start, and changed in the console.
 	PublicityDays map[string]int `env:"GONGDI_PUBLICITY_DAYS"`
 
-	given map[string]string // the environment and the file
+	given    map[string]string // the environment and the file
+	exported map[string]string // see Export
+	restored map[string]string // those of a restored backup
+	repeated []string          // names that the file sets more than once
 }
 
 // Wechat is the mini-program's registration with the platform.
@@ -136,13 +137,16 @@ const (
 	TOTPRequired TOTP = "required"
 )
 
+// ErrKeyMissing refuses production without a data key.
+var ErrKeyMissing = errors.New("GONGDI_DATA_KEY_FILE is missing: for a new database make it once with " +
+	"gongdi create-key; for one in use put your copy back, or run gongdi restore: every backup holds the key")
+
 // Read takes the settings from the environment, on top of those of a file when
 // one is named: a line NAME=VALUE each, # before remarks.
 func Read(file string) (Settings, error) {
 	s, err := ReadWithoutKey(file)
 	if _, missing := os.Stat(s.DataKeyFile); s.Env == Production && missing != nil && !s.DataKeyCreate {
-		err = errors.Join(err, errors.New("GONGDI_DATA_KEY_FILE is missing: for a new database make it once with "+
-			"gongdi create-key; for one in use put your copy back, or run gongdi restore: every backup holds the key"))
+		err = errors.Join(err, ErrKeyMissing)
 	}
 	return s, err
 }
@@ -167,10 +171,11 @@ func Parse(file string) (Settings, error) {
 func parse(file string) (s Settings, unknown, err error) {
 	values := env.ToMap(os.Environ())
 	if file != "" {
-		fromFile, err := readFile(file)
+		fromFile, repeated, err := readFile(file)
 		if err != nil {
 			return s, nil, err
 		}
+		s.repeated = repeated
 		for name, value := range fromFile {
 			if _, set := values[name]; !set {
 				values[name] = value
@@ -181,6 +186,7 @@ func parse(file string) (s Settings, unknown, err error) {
 		return s, nil, fmt.Errorf("read the settings: %w", err)
 	}
 	s.given = values
+	s.exported = s.exportValues()
 	if s.Env != Production {
 		return s, nil, nil
 	}
@@ -197,12 +203,12 @@ func parse(file string) (s Settings, unknown, err error) {
 	return s, unknown, nil
 }
 
-func readFile(path string) (map[string]string, error) {
+func readFile(path string) (values map[string]string, repeated []string, _ error) {
 	content, err := os.ReadFile(path)
 	if err != nil {
-		return nil, fmt.Errorf("read the settings' file: %w", err)
+		return nil, nil, fmt.Errorf("read the settings' file: %w", err)
 	}
-	values := map[string]string{}
+	values = map[string]string{}
 	for number, line := range strings.Split(string(content), "\n") {
 		line = strings.TrimSpace(line)
 		if line == "" || strings.HasPrefix(line, "#") {
@@ -210,11 +216,26 @@ func readFile(path string) (map[string]string, error) {
 		}
 		name, value, ok := strings.Cut(strings.TrimPrefix(line, "export "), "=")
 		if !ok {
-			return nil, fmt.Errorf("settings' file, line %d: expected NAME=VALUE", number+1)
+			return nil, nil, fmt.Errorf("settings' file, line %d: expected NAME=VALUE", number+1)
 		}
-		values[strings.TrimSpace(name)] = trimQuotes(strings.TrimSpace(value))
+		name = strings.TrimSpace(name)
+		if _, isSet := values[name]; isSet && !slices.Contains(repeated, name) {
+			repeated = append(repeated, name)
+		}
+		values[name] = trimQuotes(strings.TrimSpace(value))
 	}
-	return values, nil
+	return values, repeated, nil
+}
+
+// ListRepeated returns the names that the settings' file sets more than once.
+func (s Settings) ListRepeated() []string { return s.repeated }
+
+// InspectFile looks for repeated names in a file that systemd has turned into the environment.
+// A file that cannot be read, or names another database, is not that of these settings.
+func (s *Settings) InspectFile(path string) {
+	if values, repeated, err := readFile(path); err == nil && values["GONGDI_DATABASE"] == s.Database {
+		s.repeated = repeated
+	}
 }
 
 func trimQuotes(value string) string {
@@ -263,6 +284,9 @@ func (s *Settings) checkSettings() error {
 
 // Warnings names the settings that are accepted but need attention.
 func (s Settings) Warnings() (warnings []string) {
+	for _, name := range s.repeated {
+		warnings = append(warnings, name+" is set twice in the settings' file, and the last line prevails（重复填写，最后一行生效）")
+	}
 	if len(s.PublicityDays) > 0 {
 		warnings = append(warnings, "GONGDI_PUBLICITY_DAYS is retired: the server stores its values once, "+
 			"after which they are changed in the console and the setting can be removed")
@@ -355,85 +379,4 @@ func Division(text string, digits int) (code, name string, err error) {
 		return "", "", fmt.Errorf("expected a code of %d digits and a name", digits)
 	}
 	return code, name, nil
-}
-
-// Print shows the effective settings with secrets hidden.
-func (s Settings) Print(w io.Writer) error {
-	return printFields(w, "", reflect.ValueOf(s))
-}
-
-func printFields(w io.Writer, prefix string, v reflect.Value) error {
-	for i := range v.NumField() {
-		field := v.Type().Field(i)
-		if !field.IsExported() {
-			continue
-		}
-		if nested, ok := field.Tag.Lookup("envPrefix"); ok {
-			if err := printFields(w, prefix+nested, v.Field(i)); err != nil {
-				return err
-			}
-			continue
-		}
-		value := fmt.Sprint(v.Field(i).Interface())
-		if list, ok := v.Field(i).Interface().([]string); ok {
-			value = strings.Join(list, ",")
-		}
-		if days, ok := v.Field(i).Interface().(map[string]int); ok {
-			value = formatPairs(days)
-		}
-		if field.Tag.Get("secret") != "" {
-			value = hideSecrets(value)
-		} else if strings.Contains(value, "://") {
-			value = hideInURL(value)
-		}
-		if _, err := fmt.Fprintf(w, "%s%s=%s\n", prefix, field.Tag.Get("env"), value); err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
-func formatPairs(values map[string]int) string {
-	var pairs []string
-	for _, name := range slices.Sorted(maps.Keys(values)) {
-		pairs = append(pairs, fmt.Sprintf("%s:%d", name, values[name]))
-	}
-	return strings.Join(pairs, ",")
-}
-
-// hideInURL drops what may be a key from an address: who logs in, and all
-// parameters but those of a bucket that are none.
-func hideInURL(value string) string {
-	u, err := url.Parse(value)
-	if err != nil {
-		return "****"
-	}
-	if u.User != nil {
-		u.User = url.User("hidden")
-	}
-	query := u.Query()
-	for name, given := range query {
-		for i := range given {
-			switch {
-			case name == "endpoint" && strings.Contains(given[i], "://"):
-				given[i] = hideInURL(given[i])
-			case name != "endpoint" && name != "region" && name != "style":
-				given[i] = "hidden"
-			}
-		}
-	}
-	u.RawQuery, u.Fragment = query.Encode(), ""
-	return u.String()
-}
-
-// hideSecrets keeps what helps and drops what a password could stand in: of a
-// database the engine and, for a file, its path.
-func hideSecrets(value string) string {
-	if value == "" || strings.HasPrefix(value, "sqlite:") {
-		return value
-	}
-	if engine, _, ok := strings.Cut(value, ":"); ok && (engine == "mysql" || engine == "redis" || engine == "rediss") {
-		return engine + ":****"
-	}
-	return "****"
 }

@@ -47,6 +47,8 @@ func (s Settings) WithStored(stored map[string]string) Settings {
 	}
 	released, known := stored[settings.ReleasedAppID]
 	s.Wechat.unreleased = known && released != s.Wechat.AppID
+	s.restored = settings.FindRestored(stored)
+	s.keepLongerRetention()
 	return s
 }
 
@@ -75,4 +77,10 @@ func (s Settings) dataFolder() string {
 		return filepath.Dir(database)
 	}
 	return filepath.Dir(s.DataKeyFile)
+}
+
+// HasRelativePath reports whether the working folder decides where the database, the uploads or the key are.
+func (s Settings) HasRelativePath() bool {
+	uploads, isFolder := strings.CutPrefix(s.Files, "file:")
+	return !filepath.IsAbs(s.dataFolder()) || !filepath.IsAbs(s.DataKeyFile) || isFolder && !filepath.IsAbs(uploads)
 }

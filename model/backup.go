@@ -36,6 +36,7 @@ type BackupKind string
 // The kinds of backup.
 const (
 	BackupNightly BackupKind = "nightly"
+	BackupHourly  BackupKind = "hourly" // while ballots come in
 	BackupManual  BackupKind = "manual" // requested in the console
 	BackupCommand BackupKind = "command"
 	BackupUpgrade BackupKind = "upgrade" // before a migration

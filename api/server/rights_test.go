@@ -247,6 +247,7 @@ var who = map[string]string{
 	"GET /api/v1/staff/system/status":                                                 "street admin",
 	"GET /api/v1/staff/system/backups":                                                "street admin",
 	"GET /api/v1/staff/system/backup-warning":                                         "street admin",
+	"DELETE /api/v1/staff/system/restored-settings":                                   "admin",
 	"POST /api/v1/staff/system/robot-test":                                            "admin",
 	"GET /api/v1/staff/system/practice":                                               "admin",
 	"POST /api/v1/staff/system/practice":                                              "admin",

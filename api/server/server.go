@@ -365,6 +365,10 @@ func (s *Server) serveReady(c *gin.Context) {
 		api.WriteFault(c, cmp.Or(store.FaultOf(err), store.ErrAbsent))
 		return
 	}
+	if s.keys.Refresh() != nil { // the job that reads the keys logs why
+		api.WriteFault(c, errNotReady)
+		return
+	}
 	free, err := s.freeStorage()
 	switch {
 	case err != nil:

@@ -47,8 +47,9 @@ func (s *Server) AddSystem(o Options, host system.Host) {
 		StaffNetworks: o.Settings.StaffNetworks, TrustsProxy: len(o.Settings.TrustedProxies) > 0,
 		County: s.County, Robot: robot.Robot{Webhook: o.Settings.AlarmWebhook, Secret: o.Settings.AlarmSecret},
 		Backups: &backup.Service{
-			Source: backup.Source{DB: o.DB, Files: o.Files, KeyFile: o.Settings.DataKeyFile, Now: o.Now},
-			Vault:  o.Vault, Audit: s.Audit, Folder: o.Settings.BackupFolder(),
+			Source: backup.Source{DB: o.DB, Files: o.Files, KeyFile: o.Settings.DataKeyFile, Now: o.Now,
+				Settings: o.Settings.Export()},
+			Vault: o.Vault, Audit: s.Audit, Folder: o.Settings.BackupFolder(),
 			FolderFixed: o.Settings.IsFixed(settings.BackupFolder),
 			Copy:        o.Settings.BackupCopy, CopyKeys: files.Keys{Access: access, Secret: secret},
 		},
@@ -86,7 +87,7 @@ func systemWords() map[string]WordList {
 	return map[string]WordList{
 		"backup_kind": listOf([]word[model.BackupKind]{
 			{model.BackupNightly, "每日自动"}, {model.BackupManual, "手动"}, {model.BackupCommand, "命令行"},
-			{model.BackupUpgrade, "升级前"},
+			{model.BackupUpgrade, "升级前"}, {model.BackupHourly, "每小时自动"},
 		}),
 		"backup_place": listOf([]word[backup.Place]{
 			{backup.FolderPlace, backup.FolderPlace.Title()}, {backup.CopyPlace, backup.CopyPlace.Title()},
@@ -105,6 +106,7 @@ func systemWords() map[string]WordList {
 			{"second_factor", "动态口令"}, {"second_admin", "管理员复核"}, {"password_age", "密码有效期"},
 			{"areas", "辖区设置"}, {"backup_copy", "备份副本"}, {"certificate", "HTTPS 证书"}, {"holds", "表决封存"},
 			{"alarms", "告警通知"}, {"sms", "短信"}, {"mini_program", "小程序"}, {"database", "数据库"},
+			{"settings", "服务器配置"}, {"dangers", "险情提醒"},
 		}),
 	}
 }

@@ -17,26 +17,26 @@ func (c *Client) CheckConnection(ctx context.Context) error {
 
 // accountRefusal is an errcode that only the office can mend: its AppID, secret, address, rights or quota.
 type accountRefusal struct {
-	code int64
-	at   time.Time
+	err error
+	at  time.Time
 }
 
 func (c *Client) noteOutcome(api string, err error) {
 	if code := codeOf(err); accountCodes[code] != "" {
-		c.refusals.Store(api, accountRefusal{code, c.tokens.now()})
+		c.refusals.Store(api, accountRefusal{err, c.tokens.now()})
 	}
 	if err == nil {
 		c.refusals.Delete(api)
 	}
 }
 
-// LastRefusal returns an errcode with which WeChat refused the account within the last hour, at an
-// endpoint that has not worked since; else zero. A cached token hides these from CheckConnection.
-func (c *Client) LastRefusal() (code int64) {
+// LastRefusal returns an error with which WeChat refused the account within the last hour, at an
+// endpoint that has not worked since; else nil. A cached token hides these from CheckConnection.
+func (c *Client) LastRefusal() (refusal error) {
 	for _, value := range c.refusals.Range {
-		if r, ok := value.(accountRefusal); ok && c.tokens.now().Sub(r.at) < time.Hour {
-			code = max(code, r.code)
+		if r, ok := value.(accountRefusal); ok && c.tokens.now().Sub(r.at) < time.Hour && codeOf(r.err) > codeOf(refusal) {
+			refusal = r.err
 		}
 	}
-	return code
+	return refusal
 }

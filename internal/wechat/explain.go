@@ -1,6 +1,9 @@
 package wechat
 
-import "cmp"
+import (
+	"cmp"
+	"errors"
+)
 
 // accountCodes are the refusals that only the account's administrator can mend.
 var accountCodes = map[int64]string{
@@ -33,3 +36,11 @@ var noteCodes = map[int64]string{
 
 // Explain says in the office's language what an errcode means and what to do. It is empty for an unknown one.
 func Explain(code int64) string { return cmp.Or(accountCodes[code], noteCodes[code]) }
+
+// RefusedAddress returns this server's address as WeChat sees it, if that is why a call failed.
+func RefusedAddress(err error) string {
+	if f, is := errors.AsType[*failure](err); is {
+		return f.address
+	}
+	return ""
+}

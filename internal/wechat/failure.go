@@ -21,11 +21,12 @@ import (
 // the SDK, of the transport and of the platform is dropped, since it repeats
 // addresses with their secrets and pieces of answers.
 type failure struct {
-	api    string
-	code   int64  // the platform's errcode; 0 when there was none
-	rid    string // the platform's reference for its support desk
-	reason string
-	cause  error // only the context's own errors
+	api     string
+	code    int64  // the platform's errcode; 0 when there was none
+	rid     string // the platform's reference for its support desk
+	address string // of this server, where the platform refuses that
+	reason  string
+	cause   error // only the context's own errors
 }
 
 func (f *failure) Error() string {
@@ -35,6 +36,9 @@ func (f *failure) Error() string {
 		if f.reason != "" {
 			text += " (" + f.reason + ")"
 		}
+	}
+	if f.address != "" {
+		text += ", address " + f.address
 	}
 	if f.rid != "" {
 		text += ", rid " + f.rid
@@ -62,6 +66,8 @@ var adviceByCode = map[int64]string{
 
 var requestIDPattern = regexp.MustCompile(`rid: ?([0-9a-f]{8}-[0-9a-f]{8}-[0-9a-f]{8})`)
 
+var refusedAddressPattern = regexp.MustCompile(`invalid ip ([0-9A-Fa-f.:]+)`)
+
 // scrubError keeps of an error what may be logged and returned; nil stays nil.
 func scrubError(api string, err error) error {
 	var known *failure
@@ -75,6 +81,9 @@ func scrubError(api string, err error) error {
 		f := &failure{api: api, code: refused.ErrCode, reason: adviceByCode[refused.ErrCode]}
 		if m := requestIDPattern.FindStringSubmatch(refused.ErrMsg); m != nil {
 			f.rid = m[1]
+		}
+		if m := refusedAddressPattern.FindStringSubmatch(refused.ErrMsg); m != nil && net.ParseIP(m[1]) != nil {
+			f.address = m[1]
 		}
 		return f
 	case errors.Is(err, context.Canceled):

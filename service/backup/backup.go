@@ -36,6 +36,13 @@ type Start struct {
 	Version int64     `json:"schema"`
 }
 
+// opening is the first entry. The settings are no entry of their own, which an earlier release would refuse
+// in the backup that was made before an upgrade.
+type opening struct {
+	Start
+	Settings map[string]string `json:"settings,omitempty"`
+}
+
 // Table says how many rows a table has, and a digest of them in any order.
 type Table struct {
 	Rows   int64  `json:"rows"`
@@ -49,6 +56,7 @@ type Summary struct {
 	Files   int              `json:"files"`
 	Missing []string         `json:"missing_files,omitempty"` // named in the database, not in the folder
 	Damaged []string         `json:"damaged_files,omitempty"` // in the folder, and unreadable
+	Homes   int              `json:"homes,omitempty"`         // that are not retired
 }
 
 // Source is what is backed up.
@@ -57,6 +65,8 @@ type Source struct {
 	Files   files.Storage
 	KeyFile string // without its keys nothing that is sealed could be read again
 	Now     func() time.Time
+	// Settings are those of the environment and the settings' file, with their secrets.
+	Settings map[string]string
 }
 
 // WorkFactor makes guessing a passphrase slow: two to this power of rounds,
@@ -133,7 +143,7 @@ func (b *bundle) writeBundle(ctx context.Context, from Source) error {
 		return fmt.Errorf("read the data key file: %w", err)
 	}
 	if err := store.TakeSnapshot(ctx, from.DB, from.Now,
-		func(s *store.Snapshot) error { return b.addDatabase(ctx, s, keys) }); err != nil {
+		func(s *store.Snapshot) error { return b.addDatabase(ctx, s, keys, from.Settings) }); err != nil {
 		return err
 	}
 	if err := b.addUploads(ctx, from); err != nil {
@@ -150,9 +160,9 @@ func (b *bundle) writeBundle(ctx context.Context, from Source) error {
 	return b.addJSON(summaryName, b.sum)
 }
 
-func (b *bundle) addDatabase(ctx context.Context, s *store.Snapshot, keys []byte) error {
+func (b *bundle) addDatabase(ctx context.Context, s *store.Snapshot, keys []byte, given map[string]string) error {
 	b.sum.At, b.sum.Version = s.At.UTC().Truncate(time.Millisecond), s.Version
-	if err := errors.Join(b.addJSON(startName, b.sum.Start), b.addFile(keyName, keys)); err != nil {
+	if err := errors.Join(b.addJSON(startName, opening{b.sum.Start, given}), b.addFile(keyName, keys)); err != nil {
 		return err
 	}
 	tables, err := s.Tables(ctx)
@@ -200,6 +210,11 @@ func (b *bundle) addTable(ctx context.Context, s *store.Snapshot, table string) 
 	err := s.Rows(ctx, table, begin, func(row []any) error {
 		if table == "files" {
 			b.uploads = append(b.uploads, row[slices.Index(columns, "id")].(string))
+		}
+		if table == "properties" {
+			if i := slices.Index(columns, "retired_at"); i < 0 || row[i] == nil {
+				b.sum.Homes++
+			}
 		}
 		if lines.Len() == 0 {
 			if err := writeLine(&lines, columns); err != nil {

@@ -2,6 +2,7 @@ package backup
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"errors"
@@ -119,6 +120,7 @@ func (s *Service) copyFolder(ctx context.Context, folder, newest string) (err er
 		return fmt.Errorf("%s: %w", newest, fs.ErrNotExist)
 	}
 	c.poolBytes = sumSizes(c.from.backups[i].Blobs)
+	c.rechecks = !c.from.backups[i].hourly
 	if err := c.copyBackup(ctx, c.from.backups[i], true); err != nil {
 		return err
 	}
@@ -136,6 +138,7 @@ type copier struct {
 	from, to  *place
 	keys      poolKeys
 	poolBytes int64
+	rechecks  bool            // it reads the blobs whose day it is
 	checked   map[string]bool // blobs, by name
 }
 
@@ -175,8 +178,9 @@ func (c *copier) ensureRoom(ctx context.Context, b Stored, mayDisplace bool) err
 		return nil
 	}
 	if mayDisplace {
-		if _, _, err := c.makeRoom(ctx, c.to, uint64(need), b.Blobs); err != nil {
-			return err
+		_, fits, err := c.makeRoom(ctx, c.to, uint64(need), b.Blobs, b.hourly)
+		if err != nil || !fits {
+			return cmp.Or[error](err, ErrNoRoom)
 		}
 	}
 	disk, err := c.MeasureFolder(c.to.folder)
@@ -191,7 +195,7 @@ func (c *copier) ensureRoom(ctx context.Context, b Stored, mayDisplace bool) err
 func (c *copier) copyBlob(ctx context.Context, b blob) error {
 	name, hasKey := b.name(), c.keys[b.Key] != ""
 	if c.to.objects[name] == b.Size {
-		if c.checked[name] || !hasKey || !b.isDueForCheck(c.poolBytes, c.Now()) {
+		if c.checked[name] || !hasKey || !c.rechecks || !b.isDueForCheck(c.poolBytes, c.Now()) {
 			return nil
 		}
 		_, err := c.keys.readBlob(ctx, c.to, b)

@@ -18,6 +18,8 @@ import (
 type CopyStatus struct {
 	Ownership
 	Folder Folder // zero for a bucket
+	// BesideFirst says that it is on the disk of the backups' folder, as when a network folder is not mounted.
+	BesideFirst bool
 	// Warning says in Chinese why it is not up to date; empty when it is.
 	Warning string
 }
@@ -32,7 +34,14 @@ func (s *Service) ReadCopyStatus(ctx context.Context) (st CopyStatus, _ error) {
 	if err != nil {
 		return st, err
 	}
+	folder, _, err := s.readSettings(ctx)
+	if err != nil {
+		return st, err
+	}
 	st, err = s.awaitListing(ctx, self)
+	if first, err := readDisk(folder); err == nil && st.Folder.Path != "" { // the backup reports a missing folder
+		st.BesideFirst = first.Device == st.Folder.Device
+	}
 	isThere := slices.ContainsFunc(st.Own, func(b Stored) bool {
 		return b.Name == filepath.Base(last.Path) && b.Size == last.Size || b.At.After(last.AliveAt)
 	})

@@ -9,8 +9,8 @@ import (
 	"gongdi/internal/vault"
 )
 
-const whereTheKeyIs = "put your copy of the file back (mode 0600), or run gongdi restore into a new database: " +
-	"every backup holds the key"
+const whereTheKeyIs = "put your copy of the file back (mode 0600), or run gongdi restore --replace, which keeps " +
+	"this database: every backup holds the key"
 
 // What can be wrong with the data key of a database in use.
 var (

@@ -51,6 +51,7 @@ type fileJob struct {
 	lock         Lock
 	path         string
 	verify       bool
+	hourly       bool
 	least        uint64              // bytes of uploads to write
 	pool         *poolWriter         // nil for a self-contained backup
 	beforeNaming func(Written) error // optional
@@ -65,6 +66,7 @@ func (j fileJob) writeFile(ctx context.Context, from Source) (Written, error) {
 		return Written{}, folderError(err)
 	}
 	defer os.Remove(draft.Name()) // gone already when all went well
+	durable.KeepOwner(draft)
 	w := Written{Path: j.path, Verified: j.verify}
 	err = from.withRoom(ctx, filepath.Dir(j.path), j.least, func(ctx context.Context) (err error) {
 		w.Summary, err = write(ctx, from, j.lock, j.pool, draft)

@@ -55,14 +55,14 @@ func (s *Service) writeInto(ctx context.Context, folder string, stored map[strin
 	if err != nil {
 		return w, err
 	}
-	pool, err := s.newPoolWriter(ctx, p, stored)
+	pool, err := s.newPoolWriter(ctx, p, stored, layout != hourlyName)
 	if err != nil {
 		return w, err
 	}
 	lock.recipients = append([]age.Recipient{headerNote{Type: writerStanza, Args: []string{p.self.id}}},
 		lock.recipients...)
 	name := s.Now().In(quantity.Shanghai).Format(layout)
-	job := fileJob{lock: lock, path: filepath.Join(folder, name), verify: true, pool: pool,
+	job := fileJob{lock: lock, path: filepath.Join(folder, name), verify: true, pool: pool, hourly: layout == hourlyName,
 		beforeNaming: func(w Written) error { return s.indexBackup(ctx, p, name, w, pool) }}
 	return s.writeMakingRoom(ctx, p, job)
 }
@@ -80,8 +80,11 @@ func (s *Service) writeMakingRoom(ctx context.Context, p *place, job fileJob) (w
 		if job.least, wanted, err = s.measureUploads(ctx, job.pool); err != nil {
 			return w, err
 		}
-		removed, fits, err := s.makeRoom(ctx, p, job.least+working, wanted)
+		removed, fits, err := s.makeRoom(ctx, p, job.least+working, wanted, job.hourly)
 		displaced += removed
+		if job.hourly && !fits {
+			failure = ErrNoRoom
+		}
 		if err != nil || failure != nil && (!fits || working > 8*workingRoom(database)) {
 			return Written{Displaced: displaced}, errors.Join(failure, err)
 		}

@@ -23,6 +23,7 @@ import (
 // another name is ever removed.
 const (
 	nightlyName = "gongdi-2006-01-02-150405.age"
+	hourlyName  = "gongdi-2006-01-02-150405-hourly.age"
 	upgradeName = "gongdi-before-upgrade-2006-01-02-150405.age"
 )
 
@@ -69,6 +70,7 @@ type Stored struct {
 	index
 	header
 	beforeUpgrade bool
+	hourly        bool
 	indexLost     bool // it may need any blob
 	doubtful      bool // it may lack uploads that its index does not name
 }
@@ -81,9 +83,10 @@ func List(ctx context.Context, in files.Objects) ([]Stored, error) {
 
 func findBackups(objects map[string]int64) (found []Stored) {
 	for name, size := range objects {
-		for _, layout := range []string{nightlyName, upgradeName} {
+		for _, layout := range []string{nightlyName, hourlyName, upgradeName} {
 			if at, err := time.ParseInLocation(layout, name, quantity.Shanghai); err == nil {
-				found = append(found, Stored{Name: name, At: at, Size: size, beforeUpgrade: layout == upgradeName})
+				found = append(found, Stored{Name: name, At: at, Size: size, beforeUpgrade: layout == upgradeName,
+					hourly: layout == hourlyName})
 			}
 		}
 	}

@@ -22,16 +22,18 @@ type poolWriter struct {
 	current   string          // the tag of the key of new blobs
 	previous  map[string]blob // of the last backup, by id
 	poolBytes int64
+	rechecks  bool // it reads the blobs whose day it is
 	// Uploads that were unreadable while their blob was whole.
 	repaired, unrepaired []string
 }
 
 // newPoolWriter returns nil where backups are self-contained.
-func (s *Service) newPoolWriter(ctx context.Context, p *place, stored map[string]string) (_ *poolWriter, err error) {
+func (s *Service) newPoolWriter(ctx context.Context, p *place, stored map[string]string,
+	rechecks bool) (_ *poolWriter, err error) {
 	if !isIncremental(stored) {
 		return nil, nil
 	}
-	w := &poolWriter{place: p, previous: map[string]blob{}}
+	w := &poolWriter{place: p, previous: map[string]blob{}, rechecks: rechecks}
 	if len(p.backups) > 0 {
 		w.poolBytes = sumSizes(p.backups[0].Blobs)
 		for _, b := range p.backups[0].Blobs {
@@ -77,7 +79,7 @@ func (w *poolWriter) readStamp(from Source, b blob) (stamp string) {
 func (w *poolWriter) addUpload(ctx context.Context, from Source, keys *vault.Vault, id string) error {
 	b := w.findBlob(id)
 	b.Stamp = w.readStamp(from, b)
-	if b.Stamp == "" || b != w.previous[id] || b.isDueForCheck(w.poolBytes, from.Now()) {
+	if b.Stamp == "" || b != w.previous[id] || w.rechecks && b.isDueForCheck(w.poolBytes, from.Now()) {
 		if err := w.reconcile(ctx, from, keys, &b); err != nil {
 			return err
 		}

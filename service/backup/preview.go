@@ -22,6 +22,8 @@ type Preview struct {
 	Homes   int // that are not retired
 	Votes   int // with drafts
 	Ballots int // each version of one counts
+	// Settings are the server's, with their secrets. Releases up to 0.3.0 saved none.
+	Settings map[string]string
 }
 
 // ReadPreview reads as much of a backup as it takes to say what it holds. It writes nothing.
@@ -30,7 +32,7 @@ func ReadPreview(ctx context.Context, from io.Reader, passphrase string) (Previe
 	if err != nil {
 		return Preview{}, err
 	}
-	p := Preview{At: r.start.At}
+	p := Preview{At: r.start.At, Settings: r.start.Settings}
 	wanted := []string{"areas", "ballots", "motions", "properties"}
 	seen := map[string]bool{}
 	for {

@@ -15,8 +15,11 @@ import (
 	"gongdi/model/quantity"
 )
 
-// upgradeKept is how long what was saved before an upgrade stays.
-const upgradeKept = 30 * 24 * time.Hour
+// How long the backups stay that no period counts.
+const (
+	upgradeKept = 30 * 24 * time.Hour
+	hourlyKept  = 48 * time.Hour
+)
 
 // periods say of how many days, weeks and months the last backup is kept. Periods without a
 // backup do not count, so that a server that was off loses none.
@@ -160,7 +163,7 @@ func (s *Service) prune(ctx context.Context, storage files.Storage) error {
 func (p *place) removeExpired(ctx context.Context, some, all []Stored, now time.Time) error {
 	var times []time.Time
 	for _, b := range all {
-		if !b.beforeUpgrade && !b.At.After(now) {
+		if !b.beforeUpgrade && !b.hourly && !b.At.After(now) {
 			times = append(times, b.At)
 		}
 	}
@@ -168,6 +171,9 @@ func (p *place) removeExpired(ctx context.Context, some, all []Stored, now time.
 	names, _ := p.planRemoval(slices.DeleteFunc(slices.Clone(some), func(b Stored) bool {
 		if b.beforeUpgrade {
 			return now.Sub(b.At) <= upgradeKept
+		}
+		if b.hourly {
+			return now.Sub(b.At) <= hourlyKept
 		}
 		return !slices.Contains(expired, b.At)
 	}), nil)
@@ -201,18 +207,30 @@ func (s *Service) pruneFolder(ctx context.Context, path string) error {
 }
 
 // makeRoom removes the fewest of the oldest backups that leave room for so many bytes, and none if
-// that would not be enough. The wanted blobs stay.
-func (s *Service) makeRoom(ctx context.Context, p *place, need uint64, wanted []blob) (removed int, fits bool,
-	_ error) {
+// that would not be enough. The wanted blobs stay. Hourly backups go first and are not counted.
+// For an hourly one no other kind goes, and as much room again stays for the night's.
+func (s *Service) makeRoom(ctx context.Context, p *place, need uint64, wanted []blob,
+	forHourly bool) (removed int, fits bool, _ error) {
+	if forHourly {
+		need *= 2
+	}
 	disk, err := s.MeasureFolder(p.folder)
 	if need += disk.reserve(); err != nil || disk.Free >= need {
 		return 0, err == nil, err
 	}
-	removable := p.selectRemovable(s.Now())
+	var hourly, others []Stored
+	for _, b := range slices.Backward(p.selectRemovable(s.Now())) {
+		if b.hourly {
+			hourly = append(hourly, b)
+		} else if !forHourly {
+			others = append(others, b)
+		}
+	}
+	removable := slices.Concat(hourly, others)
 	for n := range len(removable) + 1 {
-		if names, size := p.planRemoval(removable[len(removable)-n:], wanted); disk.Free+size >= need {
+		if names, size := p.planRemoval(removable[:n], wanted); disk.Free+size >= need {
 			slog.WarnContext(ctx, "the oldest backups are removed to make room", "folder", p.folder, "backups", names[:n])
-			return n, true, p.removeObjects(ctx, names)
+			return max(n-len(hourly), 0), true, p.removeObjects(ctx, names)
 		}
 	}
 	return 0, false, nil

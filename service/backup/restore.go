@@ -19,6 +19,7 @@ import (
 	"gongdi/internal/files"
 	"gongdi/internal/store"
 	"gongdi/internal/vault"
+	"gongdi/service/settings"
 )
 
 // What can be wrong with a backup.
@@ -82,7 +83,7 @@ type restoreRun struct {
 	zipped  io.Reader
 	tar     *tar.Reader
 	to      Target
-	start   Start
+	start   opening
 	sum     Summary
 	tallies map[string]*rowsDigest
 	keys    []byte
@@ -142,7 +143,20 @@ func (r *restoreRun) restoreAll(ctx context.Context, l *store.Loading) error {
 	if err := l.MarkRestored(ctx, r.start.At); err != nil {
 		return err
 	}
+	if err := r.storeSettings(ctx, l); err != nil {
+		return err
+	}
 	return vault.Place(r.to.KeyFile, r.keys)
+}
+
+// storeSettings commits the backup's settings with its rows, so that no server starts on these without them.
+func (r *restoreRun) storeSettings(ctx context.Context, l *store.Loading) error {
+	keys, err := vault.Parse(r.keys)
+	if err != nil || len(r.start.Settings) == 0 || !l.HasTable("settings") {
+		return err
+	}
+	name, value := settings.EncodeRestored(r.start.Settings)
+	return l.Insert(ctx, "settings", []string{"content", "name"}, [][]any{{keys.Seal(settings.Field, value), name}})
 }
 
 // compareWithSummary compares what was restored with the summary, and reads to the end.

@@ -4,8 +4,10 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"fmt"
 	"log/slog"
 	"path/filepath"
+	"sync/atomic"
 	"time"
 
 	"golang.org/x/sync/singleflight"
@@ -46,8 +48,9 @@ type Service struct {
 	Copy     string
 	CopyKeys files.Keys
 
-	listing singleflight.Group      // of the second place
-	headers map[recordedFile]header // of its backups; only the listing uses them
+	listing  singleflight.Group      // of the second place
+	headers  map[recordedFile]header // of its backups; only the listing uses them
+	lookedAt atomic.Int64            // for new ballots, in Unix minutes
 }
 
 // console is who makes a backup that nobody asked for in the browser.
@@ -85,7 +88,7 @@ func (s *Service) Request(ctx context.Context, caller model.Caller) error {
 	})
 }
 
-// RunDue makes the backup that was requested, or the night's if it is still missing, and then
+// RunDue makes the backup that was requested, or the night's or the hour's if it is due, and then
 // its second copy. Of several replicas one does.
 func (s *Service) RunDue(ctx context.Context) error {
 	folder, stored, err := s.readSettings(ctx)
@@ -103,7 +106,11 @@ func (s *Service) backUpDue(ctx context.Context, folder string, stored map[strin
 	}
 	beating, stop := context.WithCancel(ctx)
 	go repeat(beating, heartbeat, func() { s.renew(beating, row.Number) })
-	written, failure := s.writeInto(ctx, folder, stored, nightlyName)
+	layout := nightlyName
+	if row.Kind == model.BackupHourly {
+		layout = hourlyName
+	}
+	written, failure := s.writeInto(ctx, folder, stored, layout)
 	var pruneErr error
 	if failure == nil { // while the claim keeps other replicas from adding to the pool
 		pruneErr = s.pruneFolder(ctx, filepath.Dir(written.Path))
@@ -125,14 +132,13 @@ func (s *Service) claimDue(ctx context.Context) (claimed *model.Backup, _ error)
 	if err != nil {
 		return nil, err
 	}
-	if last.State != model.BackupRequested {
-		if due, err := s.isNightlyDue(ctx, last); err != nil || !due {
-			return nil, err
-		}
+	kind, err := s.findDue(ctx, last)
+	if err != nil || kind == "" {
+		return nil, err
 	}
 	err = store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 		claimed = nil
-		row, won, err := s.claimAfter(tx, last)
+		row, won, err := s.claimAfter(tx, last, kind)
 		if won {
 			claimed = &row
 		}
@@ -141,29 +147,59 @@ func (s *Service) claimDue(ctx context.Context) (claimed *model.Backup, _ error)
 	return claimed, err
 }
 
-func (s *Service) claimAfter(tx *gorm.DB, last model.Backup) (row model.Backup, won bool, err error) {
+func (s *Service) claimAfter(tx *gorm.DB, last model.Backup,
+	kind model.BackupKind) (row model.Backup, won bool, err error) {
 	if last.State == model.BackupRequested {
 		taken := tx.Exec("UPDATE backups SET state = 'running', alive_at = ? WHERE number = ? AND state = 'requested'",
 			s.now(), last.Number)
 		return last, taken.RowsAffected == 1, taken.Error
 	}
-	row = s.newRow(last, model.BackupNightly, model.BackupRunning)
+	row = s.newRow(last, kind, model.BackupRunning)
 	won, err = store.InsertNew(tx, &row)
 	return row, won, err
 }
 
-func (s *Service) isNightlyDue(ctx context.Context, last model.Backup) (bool, error) {
+// findDue returns the kind of backup that is to be made after the last attempt; empty for none.
+func (s *Service) findDue(ctx context.Context, last model.Backup) (model.BackupKind, error) {
 	pause := retryAfter
 	if last.Problem == interrupted {
 		pause = deadAfter
 	}
-	if s.isUnderWay(last) || last.State == model.BackupFailed && s.Now().Sub(last.AliveAt) < pause {
-		return false, nil
+	isPaused := last.State == model.BackupFailed && s.Now().Sub(last.AliveAt) < pause
+	switch {
+	case last.State == model.BackupRequested:
+		return last.Kind, nil
+	case s.isUnderWay(last), isPaused && last.Kind != model.BackupHourly:
+		return "", nil
 	}
 	good, err := readLast(s.DB.Read(ctx), "state = 'verified' AND kind IN ('nightly', 'manual')")
 	day := s.Now().In(quantity.Shanghai).Add(-nightlyHour * time.Hour)
 	night := time.Date(day.Year(), day.Month(), day.Day(), nightlyHour, 0, 0, 0, quantity.Shanghai)
-	return good.StartedAt.Before(night), err
+	if err != nil || good.StartedAt.Before(night) {
+		return model.BackupNightly, err
+	}
+	if due, err := s.isHourlyDue(ctx); err != nil || !due || isPaused {
+		return "", err
+	}
+	return model.BackupHourly, nil
+}
+
+const hasNewBallot = `SELECT EXISTS (SELECT 1 FROM ballots WHERE cast_at > @since
+AND motion_id IN (SELECT id FROM motions WHERE stage = 'published' OR sealed_at > @since))`
+
+// isHourlyDue reports whether the last automatic backup is an hour old and lacks a ballot.
+// That reads the ballots of all running votes, so it looks once a minute.
+func (s *Service) isHourlyDue(ctx context.Context) (due bool, _ error) {
+	good, err := readLast(s.DB.Read(ctx), lastAutomatic)
+	minute := s.Now().Unix() / 60
+	if err != nil || s.Now().Sub(good.StartedAt) < time.Hour || s.lookedAt.Swap(minute) == minute {
+		return false, err
+	}
+	err = s.DB.Read(ctx).Raw(hasNewBallot, map[string]any{"since": good.StartedAt.UTC()}).Scan(&due).Error
+	if err != nil {
+		return false, fmt.Errorf("look for ballots that no backup holds: %w", err)
+	}
+	return due, nil
 }
 
 func (s *Service) isUnderWay(b model.Backup) bool {

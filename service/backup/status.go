@@ -28,6 +28,10 @@ type Status struct {
 	Warning string
 }
 
+// recentAttempts keeps the hourly ones from crowding out the others.
+const recentAttempts = `SELECT * FROM backups WHERE kind <> 'hourly' OR number > (SELECT MAX(number) FROM backups) - 6
+ORDER BY number DESC LIMIT 30`
+
 // ReadStatus returns where backups stand.
 func (s *Service) ReadStatus(ctx context.Context) (st Status, _ error) {
 	folder, stored, err := s.readSettings(ctx)
@@ -38,7 +42,7 @@ func (s *Service) ReadStatus(ctx context.Context) (st Status, _ error) {
 	if st.Verified, err = readLast(s.DB.Read(ctx), "state = 'verified'"); err != nil {
 		return st, err
 	}
-	err = s.DB.Read(ctx).Raw("SELECT * FROM backups ORDER BY number DESC LIMIT 30").Scan(&st.Recent).Error
+	err = s.DB.Read(ctx).Raw(recentAttempts).Scan(&st.Recent).Error
 	if err != nil {
 		return st, fmt.Errorf("list backups: %w", err)
 	}

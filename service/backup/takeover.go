@@ -97,6 +97,11 @@ func (s *Service) markPlace(ctx context.Context, address string, force bool) (er
 	return self.writeMark(ctx, storage, o)
 }
 
+// RequestFromCommand asks the server for a backup, if it makes any.
+func (s *Service) RequestFromCommand(ctx context.Context) error {
+	return s.requestIfSetUp(ctx, console)
+}
+
 func (s *Service) requestIfSetUp(ctx context.Context, caller model.Caller) error {
 	err := s.Request(ctx, caller)
 	if errors.Is(err, ErrNoPassphrase) || errors.Is(err, ErrSwitchedOff) {
@@ -118,7 +123,7 @@ func (s *Service) ResumeAfterRestore(ctx context.Context) error {
 	if err != nil {
 		return fmt.Errorf("end the restored backup's attempt: %w", err)
 	}
-	return s.requestIfSetUp(ctx, console)
+	return s.RequestFromCommand(ctx)
 }
 
 // RecordReplacement stores that a database whose restore is finished replaces the server that it came from.

@@ -29,6 +29,8 @@ const (
 	CopyForeign        Cause = "backup_copy_foreign"
 	DatabaseCapped     Cause = "database_connections"
 	DataDisk           Cause = "data_disk"
+	DataKey            Cause = "data_key"
+	CopyUnmounted      Cause = "copy_unmounted"
 	CertificateExpiry  Cause = "certificate_expiry"
 	CertificateRefused Cause = "certificate_refused"
 	CertificateRenewal Cause = "certificate_renewal"
@@ -43,7 +45,7 @@ const (
 
 // Causes lists all of them.
 var Causes = []Cause{BackupFailed, BackupOld, BackupDamage, BackupDisk, BackupCopy, CopyDisk, DataDisk,
-	FolderForeign, CopyForeign, DatabaseCapped,
+	FolderForeign, CopyForeign, DatabaseCapped, DataKey, CopyUnmounted,
 	CertificateRenewal, WechatMessages, SMSFailing,
 	CertificateExpiry, CertificateRefused, WechatRefusal, VoteHeld, SMSStopped, HolidaysMissing, CheckFailed}
 

@@ -15,7 +15,7 @@ func (s *Service) checkBackup(ctx context.Context) (Check, error) {
 	if err != nil || st.Folder == "" {
 		return Check{Level: model.CheckUnset, Summary: backup.ErrSwitchedOff.Detail}, err
 	}
-	c := Check{Level: model.CheckOK, Summary: "每日 02:00 自动备份", Detail: "尚无校验通过的备份"}
+	c := Check{Level: model.CheckOK, Summary: "每日 02:00 自动备份，有新选票时每小时一次", Detail: "尚无校验通过的备份"}
 	if st.Verified.Number > 0 {
 		c.Detail = fmt.Sprintf("最近一次校验通过：%s，%s", formatInstant(st.Verified.StartedAt),
 			formatBytes(uint64(st.Verified.Size)))
@@ -164,8 +164,13 @@ func (s *Service) checkCopy(ctx context.Context) (Check, error) {
 	if st.Folder.IsNearlyFull() {
 		c.addAlarm(CopyDisk, "存放备份副本的磁盘将满，剩余 "+formatBytes(st.Folder.Free)+"，空间不足时将提前删除最早的副本")
 	}
-	if st.Folder.Shared {
+	switch {
+	case st.Folder.Shared && st.BesideFirst: // a machine with one disk, as for a trial
 		c.addWarning("副本与数据在同一磁盘，请确认网络磁盘已挂载")
+	case st.Folder.Shared:
+		c.addAlarm(CopyUnmounted, "副本与数据在同一磁盘，会一起丢失，请确认网络磁盘已挂载，再点“立即备份”")
+	case st.BesideFirst:
+		c.addAlarm(CopyUnmounted, "副本与备份目录在同一磁盘，会一起丢失，请确认网络磁盘已挂载，再点“立即备份”")
 	}
 	return c, err
 }

@@ -131,3 +131,13 @@ func (s *Service) checkRobot(ctx context.Context) (Check, error) {
 	}
 	return c, err
 }
+
+// checkDangerAlerts warns where only an open console shows a new danger.
+func (s *Service) checkDangerAlerts(ctx context.Context) (Check, error) {
+	group, err := s.checkRobot(ctx)
+	if group.Level == model.CheckOK {
+		return Check{Level: model.CheckOK, Summary: "险情 30 分钟无人受理，群机器人通知工作群", Detail: "请把值班人员加入该群"}, err
+	}
+	return Check{Level: model.CheckWarning, Summary: "没有可用的群机器人，无人登录工作台时，街道收不到险情提醒",
+		Detail: "工作台无人操作会自动退出。请安装人员配置群机器人，此前请安排值班人员定时查看"}, err
+}

@@ -65,7 +65,8 @@ func (s *Service) runChecks(ctx context.Context, onlyAlarms bool) (checks []Chec
 		{"certificate", s.checkCertificate, true}, {"holds", s.checkHolds, true}, {"alarms", s.checkRobot, false},
 		{"sms", s.checkSMS, true}, {"mini_program", s.checkMiniProgram, false}, {"database", s.checkDatabase, true},
 		{"second_factor", s.checkSecondFactor, false}, {"second_admin", s.checkSecondAdmin, false},
-		{"password_age", s.checkPasswordAge, false},
+		{"password_age", s.checkPasswordAge, false}, {"settings", s.checkSettings, false},
+		{"dangers", s.checkDangerAlerts, false},
 	} {
 		if onlyAlarms && !c.mayAlarm {
 			continue
@@ -130,6 +131,9 @@ func (s *Service) checkDisks(context.Context) (Check, error) {
 			break
 		}
 	}
+	if s.Vault.Refresh() != nil { // the job that reads the keys logs why
+		c.addAlarm(DataKey, "数据密钥文件无法读取，登录和备份可能失败，请安装人员检查文件是否还在、是否属于服务的运行账号")
+	}
 	return c, nil
 }
 
@@ -139,8 +143,8 @@ func (s *Service) checkWechat(ctx context.Context) (Check, error) {
 	var names, ids []string
 	var problem string
 	if s.WechatRefusal != nil {
-		if code := s.WechatRefusal(); code != 0 {
-			problem = describeErrcode(code)
+		if refusal := s.WechatRefusal(); refusal != nil {
+			problem = describeRefusal(refusal)
 		}
 	}
 	for _, account := range []struct {

@@ -17,6 +17,7 @@ import (
 	"gongdi/service/county"
 	"gongdi/service/identity"
 	"gongdi/service/messages"
+	"gongdi/service/settings"
 	"gongdi/service/sms"
 )
 
@@ -30,6 +31,10 @@ type Settings interface {
 	IsFixed(name string) bool
 	MiniProgramReleased() bool
 	IsTrialAddress(address string) bool
+	// ListUnrestored returns where they differ from those of a restored backup.
+	ListUnrestored() []settings.Difference
+	// ListRepeated returns the names that the settings' file sets more than once.
+	ListRepeated() []string
 }
 
 // Host is what the process that serves provides. Its zero value suits a server that is never restarted.
@@ -39,8 +44,8 @@ type Host struct {
 	CheckWechat func(ctx context.Context, appID, secret string) error
 	// CheckRelease asks WeChat whether printed codes would open the mini-program.
 	CheckRelease func(ctx context.Context) error
-	// WechatRefusal returns the errcode with which WeChat has lately refused the account; zero for none.
-	WechatRefusal func() int64
+	// WechatRefusal returns the error with which WeChat has lately refused the account, if any.
+	WechatRefusal func() error
 	// Reload puts the stored settings into effect.
 	Reload func(ctx context.Context)
 	// AccessLog is nil where it is switched off.

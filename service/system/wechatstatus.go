@@ -9,8 +9,13 @@ import (
 	"gongdi/internal/wechat"
 )
 
-func describeErrcode(code int64) string {
-	return fmt.Sprintf("微信拒绝了请求（错误码 %d）：%s", code, wechat.Explain(code))
+func describeRefusal(err error) string {
+	code := wechat.Code(err)
+	text := fmt.Sprintf("微信拒绝了请求（错误码 %d）：%s", code, wechat.Explain(code))
+	if address := wechat.RefusedAddress(err); address != "" {
+		text += " " + address
+	}
+	return text
 }
 
 // explainRefusal names the cause of WeChat's refusal where its errcode is known, and otherwise returns general.
@@ -20,7 +25,7 @@ func explainRefusal(err error, account string, general *fault.Error) *fault.Erro
 		return general
 	}
 	explained := *general
-	explained.Detail = "无法连接" + account + "。" + describeErrcode(code)
+	explained.Detail = "无法连接" + account + "。" + describeRefusal(err)
 	return &explained
 }
 

@@ -41,6 +41,8 @@ func Register(a *api.API, s Services) {
 		h.showBackupWarning)
 	api.Handle(a, staff.WithStatusNoContent(staff.PostRoute("/system/robot-test", tag,
 		"send a test message to the group robot", model.ManageSystem)), h.testRobot)
+	api.Handle(a, staff.WithStatusNoContent(staff.NewRoute(http.MethodDelete, "/system/restored-settings", tag,
+		"accept this server's settings after a restore", model.ManageSystem)), h.acceptSettings)
 	api.Handle(a, put("/system/backup-settings", "set the backups' folder and passphrase"), h.setBackups)
 	api.Handle(a, put("/system/wechat", "set the mini-program's registration"), h.setWechat)
 	api.Handle(a, put("/system/official-account", "set the official account"), h.setOfficialAccount)
@@ -56,6 +58,8 @@ type systemStatusBody struct {
 	Form        system.SiteForm `json:"form"`
 
 	MiniProgram miniProgramState `json:"mini_program"`
+
+	RestoredSettings []settings.Difference `json:"restored_settings" doc:"where this server differs from the restored backup; secrets are hidden"`
 }
 
 func (h *handlers) showStatus(ctx context.Context, _ *struct{}) (*api.Body[systemStatusBody], error) {
@@ -63,7 +67,8 @@ func (h *handlers) showStatus(ctx context.Context, _ *struct{}) (*api.Body[syste
 	return api.Answer(systemStatusBody{
 		CheckedAt: h.System.Now(), Checks: h.System.ReadStatus(ctx), WechatFixed: set.IsFixed(settings.WechatAppID),
 		AppID: set.Value(settings.WechatAppID), PublicURL: set.Value(settings.PublicURL), Form: h.System.ReadSiteForm(),
-		MiniProgram: miniProgramState{Released: set.MiniProgramReleased(), Version: h.System.MiniProgram.Version()},
+		MiniProgram:      miniProgramState{Released: set.MiniProgramReleased(), Version: h.System.MiniProgram.Version()},
+		RestoredSettings: set.ListUnrestored(),
 	}), nil
 }
 
@@ -117,6 +122,10 @@ type backupWarningBody struct {
 func (h *handlers) showBackupWarning(ctx context.Context, _ *struct{}) (*api.Body[backupWarningBody], error) {
 	st, err := h.System.Backups.ReadStatus(ctx)
 	return api.Answer(backupWarningBody{Warning: st.Warning}), err
+}
+
+func (h *handlers) acceptSettings(ctx context.Context, _ *struct{}) (*api.Nothing, error) {
+	return nil, h.System.AcceptSettings(ctx, api.Caller(ctx))
 }
 
 func (h *handlers) testRobot(ctx context.Context, _ *struct{}) (*api.Nothing, error) {

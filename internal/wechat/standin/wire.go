@@ -53,6 +53,7 @@ var texts = map[int]string{
 	40165: "invalid weapp pagepath",
 	40212: "invalid query",
 	40163: "code been used",
+	40164: "invalid ip 203.0.113.7 ipv6 ::ffff:203.0.113.7, not in whitelist",
 	40226: "code blocked",
 	41001: "access_token missing",
 	41008: "missing code",

@@ -1,0 +1,77 @@
+package cmd
+
+import (
+	"bufio"
+	"context"
+	"errors"
+	"io"
+	"os"
+	"strings"
+	"time"
+
+	"golang.org/x/term"
+	"golang.org/x/text/unicode/norm"
+)
+
+func isTerminal(in io.Reader) bool {
+	file, isFile := in.(*os.File)
+	return isFile && term.IsTerminal(int(file.Fd()))
+}
+
+// input is the one buffer that a secret and an answer share.
+func (s *environment) input() *bufio.Reader {
+	if s.lines == nil {
+		s.lines = bufio.NewReader(s.in)
+	}
+	return s.lines
+}
+
+// readSecret reads a line from a pipe. On a terminal it prompts, and does not echo.
+func (s *environment) readSecret(prompt string) (string, error) {
+	if !isTerminal(s.in) {
+		line, err := s.input().ReadString('\n')
+		if errors.Is(err, io.EOF) {
+			err = nil
+		}
+		return strings.TrimRight(line, "\r\n"), err
+	}
+	terminal := int(s.in.(*os.File).Fd())
+	before, err := term.GetState(terminal)
+	if err != nil {
+		return "", err
+	}
+	var secret []byte
+	typed := make(chan error, 1)
+	go func() {
+		s.remark("%s，输入时不显示：", prompt)
+		var err error
+		secret, err = term.ReadPassword(terminal)
+		typed <- err
+	}()
+	select {
+	case err := <-typed:
+		return string(secret), err
+	case <-s.Done(): // Ctrl+C must not leave the terminal without its echo
+		return "", errors.Join(errDeclined, term.Restore(terminal, before))
+	}
+}
+
+func normalizeAnswer(line string) string {
+	return strings.ToLower(strings.TrimSpace(norm.NFKC.String(line)))
+}
+
+// awaitLine returns the next line with its line break, or nothing if none comes. Then in is not to be read again.
+func awaitLine(ctx context.Context, in *bufio.Reader, patience time.Duration) string {
+	lines := make(chan string, 1)
+	go func() {
+		line, _ := in.ReadString('\n') // an input that ends or fails has not answered
+		lines <- line
+	}()
+	select {
+	case line := <-lines:
+		return line
+	case <-time.After(patience):
+	case <-ctx.Done():
+	}
+	return ""
+}

@@ -1,0 +1,103 @@
+package cmd
+
+import (
+	"cmp"
+	"errors"
+	"io/fs"
+	"math"
+	"os"
+	"regexp"
+	"slices"
+	"strings"
+
+	"gongdi/config"
+	"gongdi/internal/store"
+)
+
+// installation is where a package has its settings and runs its service.
+type installation struct{ settingsFile, folder string }
+
+var packaged = installation{settingsFile: "/etc/gongdi/gongdi.env", folder: "/var/lib/gongdi"}
+
+// localDatabase is that of a command without settings.
+const localDatabase = "data/gongdi.db"
+
+var errDeclined = errors.New("nothing was done")
+
+// findInstallation points a command that only reads and has no settings at the package's.
+// Any other command without settings warns that it is not using those, and on a terminal asks.
+func (s *environment) findInstallation() error {
+	if s.config != "" || os.Getenv("GONGDI_DATABASE") != "" || isMissing(s.installed.settingsFile) {
+		return nil
+	}
+	installed, unreadable := config.Parse(s.installed.settingsFile)
+	here, unknown := os.Getwd()
+	if unknown == nil && here == s.installed.folder && installed.Database == "sqlite:"+localDatabase {
+		return nil // the service itself, where its settings name no database
+	}
+	if _, err := os.Stat(localDatabase); err != nil && s.onlyReads {
+		return s.useInstallation(installed, unreadable)
+	}
+	s.remark("注意：这条命令将使用 %s，不是已安装的数据库 (not the installed database)。",
+		store.DescribeAddress("sqlite:"+localDatabase))
+	s.remark("要操作已安装的系统，请执行：\n  %s", s.formatInstalledCommand())
+	if !isTerminal(s.in) {
+		return nil
+	}
+	s.remark("仍要继续吗？输入 y 继续，直接回车放弃 [y/N]")
+	answer := normalizeAnswer(awaitLine(s, s.input(), math.MaxInt64))
+	if !slices.Contains([]string{"y", "yes", "是"}, answer) {
+		return errDeclined
+	}
+	return nil
+}
+
+func (s *environment) useInstallation(installed config.Settings, unreadable error) error {
+	if errors.Is(unreadable, fs.ErrPermission) {
+		s.remark("无权读取已安装系统的配置，请执行：\n  %s", s.formatInstalledCommand())
+	}
+	if unreadable != nil {
+		return unreadable
+	}
+	s.config = s.installed.settingsFile
+	s.found = true
+	s.remark("配置文件 (settings)：%s", s.config)
+	if installed.HasRelativePath() { // the parser has made the arguments absolute
+		return os.Chdir(s.installed.folder)
+	}
+	return nil
+}
+
+// openApp opens the database for a command. An installation that was only found gets no key and no migration.
+func (s *environment) openApp(settings config.Settings) (*app, error) {
+	if s.found {
+		if inUse, err := isDatabaseInUse(s, settings); err != nil || !inUse {
+			return nil, cmp.Or(err, errNeverStarted)
+		}
+	}
+	return openApp(s, settings, !s.found, s.now)
+}
+
+var errNeverStarted = errors.New("the installed database is empty: no server has started on it")
+
+var plainWord = regexp.MustCompile(`^[\pL\pN_./:=,@+-]+$`)
+
+// formatInstalledCommand returns this command as it is typed for the installation.
+func (s *environment) formatInstalledCommand() string {
+	if s.isServer {
+		return "sudo systemctl start gongdi  # 即 gongdi serve --config " + s.installed.settingsFile
+	}
+	words := []string{"sudo -u gongdi gongdi"}
+	for _, word := range s.args {
+		if !plainWord.MatchString(word) {
+			word = "'" + strings.ReplaceAll(word, "'", `'\''`) + "'"
+		}
+		words = append(words, word)
+	}
+	return strings.Join(append(words, "--config", s.installed.settingsFile), " ")
+}
+
+func isMissing(path string) bool {
+	_, err := os.Stat(path)
+	return errors.Is(err, fs.ErrNotExist)
+}

@@ -1,0 +1,46 @@
+package cmd
+
+import (
+	"context"
+	"path/filepath"
+	"strings"
+
+	"gongdi/config"
+	"gongdi/internal/store"
+	"gongdi/service/audit"
+	"gongdi/service/backup"
+)
+
+// announceDatabase reports whether the database is in use. If it is not, it points to one that may have survived.
+func (c restoreCommand) announceDatabase(ctx context.Context, settings config.Settings, out *printer) (bool, error) {
+	inUse, err := isDatabaseInUse(ctx, settings)
+	former := store.DescribeAddress(c.saved["GONGDI_DATABASE"])
+	switch {
+	case inUse:
+		out.printLine("数据库里已有数据。替换时，先核对它是否属于这套系统；是的就保留，只取回密钥、上传文件和配置。")
+	case strings.HasPrefix(former, "mysql:") && former != store.DescribeAddress(settings.Database):
+		out.printLine("注意：原服务器的数据库是 %s。它如果还在，里面有备份之后的选票；要替换原服务器，"+
+			"请把它填入 GONGDI_DATABASE 后重新执行。", former)
+	}
+	return inUse, err
+}
+
+// keepDatabase brings back what was lost with a server whose database has survived.
+func (c restoreCommand) keepDatabase(s *environment, passphrase string, settings config.Settings, out *printer) error {
+	got, err := applyBackup(s, c, passphrase, settings, backup.Recover)
+	if err != nil {
+		return err
+	}
+	out.printLine("数据库已保留，没有回到备份的时点：现有表决 %d 项，投票记录 %d 条。", got.Votes, got.Ballots)
+	out.printLine("数据密钥已核对无误，取回上传文件 %d 个。", got.Uploads)
+	if len(got.Lost) > 0 {
+		out.printLine("以下 %d 个上传文件已丢失或损坏。有更晚的备份或另一处副本的，可用它再执行一次：", len(got.Lost))
+	}
+	for _, f := range got.Lost {
+		out.printLine("  %s  %s 上传，%s %s %s", f.ID, shanghaiMinute(f.CreatedAt), f.MediaType,
+			audit.ObjectWords(f.AboutType), f.AboutID)
+	}
+	return c.finish(s, settings, out, func(backups *backup.Service) error {
+		return backups.RecordRecovery(s, filepath.Base(c.From), got)
+	})
+}

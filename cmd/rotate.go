@@ -1,0 +1,107 @@
+package cmd
+
+import (
+	"context"
+	"errors"
+	"log/slog"
+	"time"
+
+	"gongdi/internal/files"
+	"gongdi/internal/store"
+	"gongdi/internal/vault"
+	"gongdi/service/backup"
+)
+
+type rotateCommand struct {
+	ResealOnly bool `help:"Add no key; go on sealing with the current one, as after a rotation that was cut short."`
+	Retire     bool `help:"Remove the earlier keys from the file when nothing is sealed with them any more; takes some minutes."`
+}
+
+// Help shows an example.
+func (rotateCommand) Help() string {
+	return "Adds a data key, which running servers take up within seconds, and seals everything anew with it while they " +
+		"work. With --retire the earlier keys go; a backup of before needs them no longer, it holds its " +
+		"own.\n\nExample:\n  " +
+		"gongdi rotate-key --retire"
+}
+
+// Run changes the data key.
+func (c rotateCommand) Run(s *environment) (err error) {
+	settings, err := s.readSettings()
+	if err != nil {
+		return err
+	}
+
+	db, folder, err := openStores(s, settings)
+	if err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, folder.Close(), db.Close()) }()
+	keys, err := backup.OpenDataKey(s, db, settings.DataKeyFile, false)
+	if err != nil {
+		return err
+	}
+	r := rotation{db: db, folder: folder, keys: keys, out: &printer{to: s.out}}
+	if err := r.rotateKey(s, c); err != nil {
+		return err
+	}
+	r.out.printLine("此前的备份和密钥抄件里没有新密钥：请在“系统状态”中确认新的备份已完成，并更新抄件。")
+	if err := newBackups(settings, db, folder, keys, s.now).RequestFromCommand(s); err != nil {
+		slog.WarnContext(s, "the key is changed, but no backup was requested", "error", err)
+	}
+	return r.out.err
+}
+
+type rotation struct {
+	db     *store.DB
+	folder files.Storage
+	keys   *vault.Vault
+	out    *printer
+}
+
+// How long it takes until running servers have read a new key, and until what
+// they sealed before has been written down.
+var (
+	takenUp = 12 * time.Second
+	settled = writeTimeout + readTimeout
+)
+
+func (r *rotation) rotateKey(ctx context.Context, c rotateCommand) error {
+	schema, err := store.ReadSchema(ctx, r.db)
+	if err = errors.Join(err, schema.CheckKnown()); err != nil { // it may have encrypted columns that are unknown here
+		return err
+	}
+	if !c.ResealOnly {
+		if err := r.keys.Rotate(); err != nil {
+			return err
+		}
+		r.out.printLine("现用密钥 %s，等待运行中的服务读取", r.keys.Current())
+	}
+	if err := r.resealAll(ctx, takenUp); err != nil || !c.Retire {
+		return err
+	}
+	r.out.printLine("等待进行中的写入完成，再移除更早的密钥")
+	if err := r.resealAll(ctx, settled); err != nil {
+		return err
+	}
+	if err := r.keys.Retire(); err != nil {
+		return err
+	}
+	r.out.printLine("已移除更早的密钥")
+	return nil
+}
+
+// resealAll waits, and then seals anew until nothing is left to.
+func (r *rotation) resealAll(ctx context.Context, after time.Duration) error {
+	if !sleepFor(ctx, after) {
+		return ctx.Err()
+	}
+	for again := 1; again > 0; {
+		var err error
+		if again, err = backup.Reseal(ctx, r.db, r.folder, r.keys); err != nil {
+			return err
+		}
+		r.out.printLine("用密钥 %s 重新封存 %d 处", r.keys.Current(), again)
+	}
+	return nil
+}

@@ -1,0 +1,106 @@
+package config
+
+import (
+	"fmt"
+	"io"
+	"maps"
+	"net/url"
+	"reflect"
+	"slices"
+	"strings"
+)
+
+// Print shows the effective settings with secrets hidden.
+func (s Settings) Print(w io.Writer) error {
+	for _, f := range s.listFields() {
+		if _, err := fmt.Fprintf(w, "%s=%s\n", f.name, f.show(f.value)); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// field is a setting, with its value as a settings file has it.
+type field struct {
+	name, value string
+	secret      bool
+}
+
+// show returns a value of this setting without its secrets.
+func (f field) show(value string) string {
+	switch {
+	case f.secret:
+		return hideSecrets(value)
+	case strings.Contains(value, "://"):
+		return hideInURL(value)
+	}
+	return value
+}
+
+func (s Settings) listFields() []field { return listFieldsOf("", reflect.ValueOf(s)) }
+
+func listFieldsOf(prefix string, group reflect.Value) (fields []field) {
+	for declared, value := range group.Fields() {
+		if nested, ok := declared.Tag.Lookup("envPrefix"); ok {
+			fields = append(fields, listFieldsOf(prefix+nested, value)...)
+		} else if name, ok := declared.Tag.Lookup("env"); ok {
+			fields = append(fields, field{prefix + name, formatValue(value.Interface()), declared.Tag.Get("secret") != ""})
+		}
+	}
+	return fields
+}
+
+func formatValue(value any) string {
+	switch typed := value.(type) {
+	case []string:
+		return strings.Join(typed, ",")
+	case map[string]int:
+		return formatPairs(typed)
+	}
+	return fmt.Sprint(value)
+}
+
+func formatPairs(values map[string]int) string {
+	var pairs []string
+	for _, name := range slices.Sorted(maps.Keys(values)) {
+		pairs = append(pairs, fmt.Sprintf("%s:%d", name, values[name]))
+	}
+	return strings.Join(pairs, ",")
+}
+
+// hideInURL drops what may be a key from an address: who logs in, and all
+// parameters but those of a bucket that are none.
+func hideInURL(value string) string {
+	u, err := url.Parse(value)
+	if err != nil {
+		return "****"
+	}
+	if u.User != nil {
+		u.User = url.User("hidden")
+	}
+	query := u.Query()
+	for name, given := range query {
+		for i := range given {
+			switch {
+			case name == "endpoint" && strings.Contains(given[i], "://"):
+				given[i] = hideInURL(given[i])
+			case name != "endpoint" && name != "region" && name != "style":
+				given[i] = "hidden"
+			}
+		}
+	}
+	u.RawQuery, u.Fragment = query.Encode(), ""
+	return u.String()
+}
+
+// hideSecrets keeps what helps and drops what a password could stand in: of a
+// database the engine and, for a file, its path.
+func hideSecrets(value string) string {
+	if value == "" || strings.HasPrefix(value, "sqlite:") {
+		return value
+	}
+	if engine, _, ok := strings.Cut(value, ":"); ok && (engine == "mysql" || engine == "redis" || engine == "rediss") {
+		return engine + ":****"
+	}
+	return "****"
+}

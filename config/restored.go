@@ -1,0 +1,83 @@
+package config
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"gongdi/service/settings"
+)
+
+// locations say where the data lies. A restore may have put it elsewhere, so they need not agree with its backup.
+var locations = []string{"GONGDI_DATABASE", "GONGDI_DATABASE_CA", "GONGDI_FILES", "GONGDI_DATA_KEY_FILE"}
+
+// Export returns what a backup holds of the settings: the values of the environment and the file, and the defaults.
+// It includes secrets. What was set in the browser is in the database.
+func (s Settings) Export() map[string]string { return s.exported }
+
+func (s Settings) exportValues() map[string]string {
+	values := map[string]string{}
+	for _, f := range s.listFields() {
+		values[f.name] = strings.ReplaceAll(strings.TrimSpace(f.value), "\n", " ") // a file has one line for each
+	}
+	for name := range s.storable() {
+		if s.given[name] == "" { // its default, written into a file, would override the browser
+			values[name] = ""
+		}
+	}
+	return values
+}
+
+// Compare returns where a backup's settings differ from these.
+func (s Settings) Compare(backup map[string]string) (differences []settings.Difference) {
+	for _, f := range s.listFields() {
+		then, isKnown := backup[f.name]
+		isSetInBrowser := then != "" && then == s.Value(f.name)
+		if here := s.exported[f.name]; isKnown && then != here && !isSetInBrowser {
+			differences = append(differences, settings.Difference{Name: f.name, Backup: f.show(then), Here: f.show(here)})
+		}
+	}
+	return differences
+}
+
+// ListUnrestored returns the differences to a restored backup that nobody has accepted. It needs WithStored.
+func (s Settings) ListUnrestored() []settings.Difference {
+	return slices.DeleteFunc(s.Compare(s.restored), func(d settings.Difference) bool {
+		return slices.Contains(locations, d.Name)
+	})
+}
+
+// keepLongerRetention erases nothing that the server of a restored backup would have kept.
+func (s *Settings) keepLongerRetention() {
+	for name, days := range map[string]*int{
+		"GONGDI_RETENTION_DAYS": &s.RetentionDays, "GONGDI_ACCESS_LOG_DAYS": &s.AccessLogDays,
+	} {
+		if then, err := strconv.Atoi(s.restored[name]); err == nil {
+			*days = max(*days, then)
+		}
+	}
+}
+
+// FormatDifferences writes a backup's differing settings as lines to add to a settings file, with their secrets.
+func (s Settings) FormatDifferences(backup map[string]string) string {
+	lines := []string{"", "# 原服务器的配置，取自备份。以 # 开头的是它存放数据的位置，仅供查阅。"}
+	for _, d := range s.Compare(backup) {
+		line := d.Name + "=" + quoteValue(backup[d.Name])
+		if slices.Contains(locations, d.Name) {
+			line = "# " + line
+		}
+		lines = append(lines, line)
+	}
+	return strings.Join(lines, "\n") + "\n"
+}
+
+// quoteValue keeps systemd and compose from reading a value's characters as their syntax.
+func quoteValue(value string) string {
+	switch {
+	case strings.Contains(value, "'"):
+		return `"` + value + `"`
+	case strings.ContainsAny(value, ` "\$#`):
+		return "'" + value + "'"
+	}
+	return value
+}

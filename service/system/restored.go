@@ -1,0 +1,48 @@
+package system
+
+import (
+	"context"
+	"fmt"
+	"strings"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/store"
+	"gongdi/model"
+	"gongdi/service/audit"
+	"gongdi/service/settings"
+)
+
+func (s *Service) checkSettings(context.Context) (Check, error) {
+	c := Check{Level: model.CheckOK, Summary: "随每次备份加密保存"}
+	if n := len(s.Settings.ListUnrestored()); n > 0 {
+		c.addWarning(fmt.Sprintf("从备份恢复后，有 %d 项配置与原服务器不同", n))
+		c.Detail = "改为一致或确认之前，不会按较短的保存期限清除数据"
+	}
+	if names := s.Settings.ListRepeated(); len(names) > 0 {
+		c.addWarning("配置文件重复填写了 " + strings.Join(names, "、") + "，只有最后一行生效")
+	}
+	return c, nil
+}
+
+// AcceptSettings keeps this server's settings where they differ from those of the restored backup.
+func (s *Service) AcceptSettings(ctx context.Context, caller model.Caller) error {
+	var names []string
+	for _, d := range s.Settings.ListUnrestored() {
+		names = append(names, d.Name)
+	}
+	if len(names) == 0 {
+		return nil
+	}
+	err := store.Perform(ctx, s.DB, func(tx *gorm.DB) error {
+		if err := settings.ReplaceRestored(tx, s.Vault, nil); err != nil {
+			return err
+		}
+		return s.Audit.Record(ctx, tx, audit.Entry{Actor: caller, Right: model.ManageSystem, Verb: "accept_settings",
+			Reason: strings.Join(names, "、")})
+	})
+	if err == nil {
+		s.reload(ctx)
+	}
+	return err
+}
