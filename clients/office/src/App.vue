@@ -4,6 +4,7 @@ import { unanswered } from './api/query'
 import { mustSecure, session } from './api/session'
 import UnsavedHints from './drafts/UnsavedHints.vue'
 import { pageTurn, staleDraft } from './drafts/versions'
+import { watchIdleness } from './session/idle'
 import { reopenSession } from './session/reopen'
 import LogIn from './session/LogIn.vue'
 import LogInAgain from './session/LogInAgain.vue'
@@ -18,6 +19,7 @@ const GridPage = defineAsyncComponent(() => import('./grid/GridPage.vue')) // on
 const StaleDialog = defineAsyncComponent(() => import('./drafts/StaleDialog.vue'))
 const GridAccount = defineAsyncComponent(() => import('./session/GridAccount.vue'))
 
+watchIdleness()
 const ready = ref(false)
 reopenSession().finally(() => (ready.value = true))
 if (session.unasked) ready.value = true // the doors are here already

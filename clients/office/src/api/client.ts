@@ -1,6 +1,7 @@
 import createClient from 'openapi-fetch'
 import { ref } from 'vue'
 import { sendVersioned } from '../drafts/versions'
+import { isUnattended } from './attention'
 import type { components, paths } from './schema'
 import { sendForAllPages } from './pages'
 import { Refusal, refusalOf, type Problem } from './refusal'
@@ -26,6 +27,7 @@ const READ_BY_POST = /\/(preview|suggest|notice-checks|search)$/ // these change
 async function send(request: Request): Promise<Response> {
   const write = await nameWrite(request)
   if (write) request.headers.set('Idempotency-Key', keyOf(write))
+  if (isUnattended()) request.headers.set('X-Unattended', 'true')
   const again = request.clone()
   let answer = await fetch(withToken(request))
   if (new URL(request.url).pathname !== LOG_IN && (await needsLogIn(answer))) {

@@ -33,6 +33,13 @@ export function waitForLogIn(): Promise<void> {
   return new Promise((resolve) => enteredAgain.push(resolve))
 }
 
+/** Ends the log-in, and keeps the page and its unsaved forms for the same person. */
+export function dropToken(): void {
+  sessionStorage.removeItem(KEY)
+  session.token = ''
+  session.ended = true
+}
+
 export function enter(token: string, member: StaffMember) {
   const somebodyElse = session.member !== undefined && session.member.id !== member.id
   sessionStorage.setItem(KEY, token)

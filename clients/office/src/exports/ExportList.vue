@@ -1,7 +1,8 @@
 <script setup lang="ts">
-import { computed, onScopeDispose, ref } from 'vue'
+import { computed, ref } from 'vue'
 import { useAction } from '../api/action'
 import { api, want, type Schema } from '../api/client'
+import { usePolling } from '../api/polling'
 import { saveFile } from '../api/files'
 import { useQuery } from '../api/query'
 import ActionNote from '../parts/ActionNote.vue'
@@ -18,8 +19,7 @@ const page = ref(1)
 const exported = useQuery(() => want(api.GET('/api/v1/staff/exports', { params: { query: { page: page.value, page_size: SIZE } } })))
 const runs = computed(() => exported.data.value?.items.some((e) => e.status === 'waiting' || e.status === 'running'))
 const ASK_AGAIN = 2000 // milliseconds
-const timer = window.setInterval(() => runs.value && exported.refresh(), ASK_AGAIN)
-onScopeDispose(() => clearInterval(timer))
+usePolling(() => runs.value && exported.refresh(), ASK_AGAIN)
 
 const save = useAction((e: Export) => saveFile(api.GET('/api/v1/staff/exports/{id}/file', { params: { path: { id: e.id } }, parseAs: 'blob' }), e.file!.name))
 const remove = useAction(async (id: string) => {

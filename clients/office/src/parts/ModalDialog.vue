@@ -5,8 +5,18 @@ const props = defineProps<{ title?: string; stays?: boolean }>() // stays: Esc d
 const emit = defineEmits<{ close: [] }>()
 const dialog = ref<HTMLDialogElement>()
 
-onMounted(() => dialog.value?.showModal())
+onMounted(() => {
+  // A dialog that opened above the log-in would make it unusable, so the log-in is raised again.
+  const logIn = document.querySelector<HTMLDialogElement>('dialog.again[open]')
+  dialog.value?.showModal()
+  logIn?.close()
+})
 onBeforeUnmount(() => dialog.value?.close()) // which gives the focus back to where it was
+
+/** The browser closes any dialog at the second Esc. */
+function reopen(): void {
+  if (props.stays && dialog.value?.isConnected && !dialog.value.open) dialog.value.showModal()
+}
 
 function cancel(event: Event) {
   event.preventDefault()
@@ -15,7 +25,7 @@ function cancel(event: Event) {
 </script>
 
 <template>
-  <dialog ref="dialog" :aria-label="title" @cancel="cancel">
+  <dialog ref="dialog" :aria-label="title" @cancel="cancel" @close="reopen">
     <h2 v-if="title">{{ title }}</h2>
     <slot />
   </dialog>

@@ -3,6 +3,7 @@ import { computed, onScopeDispose, ref, watch } from 'vue'
 import { useRoute } from 'vue-router'
 import { useAction } from '../api/action'
 import { api } from '../api/client'
+import { usePolling } from '../api/polling'
 import { useQuery } from '../api/query'
 import type { StaffMember } from '../api/session'
 import { isWithin, menuOf, type Entry } from '../menu'
@@ -26,9 +27,8 @@ if (may('areas.read')) api.GET('/api/v1/staff/areas').then(({ data }) => (area.v
 // How much waits, beside the entry where it is done.
 const todo = useQuery(async () => (may('todo.read') ? loadTodo() : undefined))
 const refreshCounts = () => route.path !== '/today' && todo.refresh() // that page reads it itself
-const minute = window.setInterval(refreshCounts, 60_000)
+usePolling(refreshCounts, 10 * 60_000)
 watch(() => route.path, () => isTodoStale() && refreshCounts())
-onScopeDispose(() => clearInterval(minute))
 const status = useStatus(may('system.manage'))
 const countOf = (code: string) => lastTodo.value?.items.find((item) => item.code === code)?.count ?? 0
 const counts = computed<Record<string, { count?: number; late?: boolean }>>(() => ({

@@ -1,6 +1,7 @@
 <script setup lang="ts">
-import { computed, onScopeDispose, ref, watch } from 'vue'
+import { computed, ref, watch } from 'vue'
 import { api, want, type Schema } from '../api/client'
+import { usePolling } from '../api/polling'
 import { useQuery } from '../api/query'
 import ActionNote from '../parts/ActionNote.vue'
 import { CODES } from '../words'
@@ -24,7 +25,7 @@ watch(
   (_, before) => before !== undefined && emit('changed'),
 )
 
-// Receipts may take days, and polling that long would keep an idle session alive.
+// Receipts may take days, which is too long to poll.
 const POLL_FOR = 5 * 60_000
 let lastAction = Date.now()
 function reload() {
@@ -34,8 +35,7 @@ function reload() {
 const mayChange = computed(() =>
   runs.value.some(({ state, counts }) => state === 'running' || counts.queued + counts.accepted + counts.unknown > 0),
 )
-const timer = window.setInterval(() => mayChange.value && Date.now() - lastAction < POLL_FOR && refresh(), 3000)
-onScopeDispose(() => clearInterval(timer))
+usePolling(() => mayChange.value && Date.now() - lastAction < POLL_FOR && refresh(), 3000)
 </script>
 
 <template>

@@ -16,7 +16,10 @@ function nameOf(path: string) {
 <template>
   <section class="card">
     <h2>
-      备份记录 <small>保留 7 份日备份、4 份周备份、12 份月备份。目录：{{ backups.folder }}</small>
+      备份记录
+      <small
+        >保留 7 份日备份、4 份周备份、12 份月备份；每小时的保留两天，只列最近几次。目录：{{ backups.folder }}</small
+      >
     </h2>
     <p v-if="backups.incremental" class="soft">
       增量备份：上传文件在备份目录中另存一份，不计入下列大小。拷贝备份时须拷贝整个目录。

@@ -1,6 +1,7 @@
 <script setup lang="ts">
-import { onScopeDispose, ref } from 'vue'
+import { ref } from 'vue'
 import { api, want } from '../api/client'
+import { usePolling } from '../api/polling'
 import { useQuery } from '../api/query'
 import LoadState from '../parts/LoadState.vue'
 import PhoneCheckCode from './PhoneCheckCode.vue'
@@ -15,8 +16,7 @@ const { data, failed, loading, refresh } = useQuery(() => {
 })
 const isOpen = ref(false)
 const isLive = ref(false) // only while a code is valid, so that an unattended session still ends
-const timer = window.setInterval(() => isLive.value && !loading.value && refresh(), 2000)
-onScopeDispose(() => clearInterval(timer))
+usePolling(() => isLive.value && !loading.value && refresh(), 2000)
 </script>
 
 <template>

@@ -14,13 +14,14 @@ const [year, month, day] = dateOf().split('-').map(Number)
     <p class="passphrase">{{ passphrase }}</p>
     <h3>恢复步骤</h3>
     <ol>
-      <li>在新服务器上安装共缔，先不要启动服务。</li>
+      <li>在新服务器上安装共缔，先不要启动服务。原来的 MySQL 数据库还在的，把它填入配置文件，不要另建空库。</li>
       <li>取得整个备份目录或其副本（含子目录），找到最新的备份文件。</li>
       <li>
-        执行以下命令，输入上述口令并回车：
+        执行以下命令，输入上述口令（屏幕不显示）并回车：
         <code>sudo -u gongdi gongdi restore 备份文件 --config /etc/gongdi/gongdi.env</code>
       </li>
       <li>核对屏幕上的街道、日期和房屋数。替换原服务器的输入 1，演练的输入 2。</li>
+      <li>按屏幕提示补回原来的配置，放好 HTTPS 证书。</li>
       <li>启动服务，登录后处理暂缓封存的表决。</li>
     </ol>
     <footer>

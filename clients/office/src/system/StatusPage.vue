@@ -1,7 +1,8 @@
 <script setup lang="ts">
-import { computed, onScopeDispose, ref } from 'vue'
+import { computed, ref } from 'vue'
 import { useAction } from '../api/action'
 import { api, want } from '../api/client'
+import { usePolling } from '../api/polling'
 import { session } from '../api/session'
 import RankingNotice from '../assessments/RankingNotice.vue'
 import ActionNote from '../parts/ActionNote.vue'
@@ -18,6 +19,7 @@ import PackageDialog from './PackageDialog.vue'
 import ReleaseDialog from './ReleaseDialog.vue'
 import PracticeButton from './PracticeButton.vue'
 import PhoneChecks from './PhoneChecks.vue'
+import RestoredSettings from './RestoredSettings.vue'
 import SiteDialog from './SiteDialog.vue'
 import { statusVersion, useBackups, useStatus, useUnread } from './status'
 import WechatDialog from './WechatDialog.vue'
@@ -35,7 +37,7 @@ const checkedAt = computed(
 )
 // The API adds new checks at its end; the copy belongs below the backup, and SMS and the mini-program beside WeChat.
 const rank = ({ item }: { item: string }) =>
-  ['mini_program', 'wechat', 'sms', 'database', 'storage', 'backup_copy', 'backup', 'version'].indexOf(item)
+  ['mini_program', 'wechat', 'sms', 'database', 'storage', 'backup_copy', 'backup', 'settings', 'version'].indexOf(item)
 const checks = computed(() => [...(status.value?.checks ?? [])].sort((a, b) => rank(b) - rank(a)))
 const REVIEW = ['second_factor', 'second_admin', 'password_age', 'access_log', 'networks']
 const groups = computed(() => {
@@ -50,8 +52,7 @@ const groups = computed(() => {
 const mayBackUp = computed(() => may('system.manage') && !!backups.value?.folder)
 const underWay = computed(() => ['requested', 'running'].includes(backups.value?.items[0]?.state ?? ''))
 const awaitsFirst = computed(() => backups.value?.has_passphrase && !backups.value.items.length)
-const timer = window.setInterval(() => (underWay.value || awaitsFirst.value) && refresh(), 2000)
-onScopeDispose(() => clearInterval(timer))
+usePolling(() => (underWay.value || awaitsFirst.value) && refresh(), 2000)
 
 const requesting = useAction(async () => {
   await want(api.POST('/api/v1/staff/system/backups'))
@@ -132,6 +133,11 @@ function closeAndRefresh() {
               <button v-else-if="check.item === 'site' && may('system.manage')" class="link" @click="dialog = 'site'">
                 填写
               </button>
+              <RestoredSettings
+                v-else-if="check.item === 'settings' && may('system.manage')"
+                :differences="status.restored_settings"
+                @accepted="refresh"
+              />
               <RouterLink v-else-if="check.item === 'messages' && may('messages.tend')" to="/messages">查看</RouterLink>
               <RouterLink v-else-if="check.item === 'areas' && may('areas.manage')" to="/areas">查看</RouterLink>
               <button v-else-if="check.item === 'holidays'" class="link" @click="dialog = 'holidays'">导入</button>

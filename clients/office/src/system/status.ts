@@ -1,5 +1,6 @@
-import { onScopeDispose, ref } from 'vue'
+import { ref } from 'vue'
 import { api, want } from '../api/client'
+import { usePolling } from '../api/polling'
 import { useQuery } from '../api/query'
 
 /** Counts what the status page has seen change, so that the warning and the menu follow. */
@@ -13,8 +14,7 @@ function useStatusQuery<T>(load: () => Promise<T>) {
     void statusVersion.value
     return load()
   })
-  const timer = window.setInterval(query.refresh, REFRESH)
-  onScopeDispose(() => clearInterval(timer))
+  usePolling(query.refresh, REFRESH)
   return query
 }
 

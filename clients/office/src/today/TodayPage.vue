@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed, onScopeDispose, ref } from 'vue'
+import { usePolling } from '../api/polling'
 import { useQuery } from '../api/query'
 import { session } from '../api/session'
 import LineIcon from '../parts/LineIcon.vue'
@@ -14,8 +15,7 @@ import KindRows from './KindRows.vue'
 import { loadTodo } from './todo'
 
 const todo = useQuery(loadTodo)
-const minute = window.setInterval(todo.refresh, 60_000)
-onScopeDispose(() => clearInterval(minute))
+usePolling(todo.refresh, 60_000)
 
 const groups = computed(() => (todo.data.value ? groupJobs(todo.data.value) : []))
 const doors = computed(() => todo.data.value?.items?.find((item) => item.code === 'doors'))
