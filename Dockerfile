@@ -14,6 +14,7 @@ COPY --from=build /etc/ssl/certs/ca-certificates.crt /etc/ssl/certs/
 COPY --from=build /gongdi /THIRD-PARTY-NOTICES.txt /
 COPY --from=build --chown=65532:65532 /empty /data
 COPY --from=build --chown=65532:65532 /empty /var/lib/gongdi
+COPY --from=build --chown=65532:65532 /empty /var/log/gongdi
 COPY --from=build --chown=65532:65532 /empty /tmp
 USER 65532:65532
 WORKDIR /

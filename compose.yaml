@@ -27,7 +27,7 @@ services:
       GONGDI_METRICS_UNPUBLISHED: "true"
       GONGDI_TRUSTED_PROXIES: 172.30.0.10
     # Settings may name either path. Mount another disk too, such as /mnt/backup/gongdi:/backup, for the backups.
-    volumes: ["./data:/var/lib/gongdi", "./data:/data"]
+    volumes: ["./data:/var/lib/gongdi", "./data:/data", "log:/var/log/gongdi"]
     tmpfs: ["/tmp:mode=1777"]
     stop_grace_period: 40s # requests under way get 30 s
     deploy: { replicas: 2 }
@@ -65,3 +65,4 @@ networks:
           ip_range: 172.30.0.128/25 # the proxy's own address lies outside it
 volumes:
   db: {}
+  log: {} # for GONGDI_ACCESS_LOG=/var/log/gongdi

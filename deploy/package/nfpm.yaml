@@ -10,7 +10,11 @@ depends: [ca-certificates]
 contents:
   - { src: "${STAGE}/gongdi", dst: /usr/bin/gongdi, expand: true }
   - { src: "${STAGE}/gongdi.service", dst: /usr/lib/systemd/system/gongdi.service, expand: true }
-  - { src: .env.example, dst: /etc/gongdi/gongdi.env, type: config|noreplace, file_info: { mode: 0640, group: gongdi } }
+  # postinstall copies the settings once. As a conffile, dpkg would offer to replace them at an upgrade.
+  - { src: deploy/package/gongdi.env, dst: /usr/share/gongdi/gongdi.env, file_info: { mode: 0644 } }
+  # Without this line, rpm would move the file of a release up to 0.3.0 away.
+  - { dst: /etc/gongdi/gongdi.env, type: ghost, packager: rpm, file_info: { mode: 0640, group: gongdi } }
+  - { src: .env.example, dst: /usr/share/doc/gongdi/settings.env, file_info: { mode: 0644 } }
   - { dst: /etc/gongdi/tls, type: dir, file_info: { mode: 0750, group: gongdi } }
   - { src: "${STAGE}/doc/docs", dst: /usr/share/doc/gongdi/docs, type: tree, expand: true }
   - { src: "${STAGE}/doc/*.{md,txt}", dst: /usr/share/doc/gongdi/, expand: true }
