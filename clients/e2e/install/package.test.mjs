@@ -11,22 +11,12 @@ import { open } from '../browser.mjs'
 import { thisYear } from '../dates.mjs'
 import { choose, goTo } from '../office/menus.mjs'
 import { workbookOf } from '../office/workbook.mjs'
+import { buildPackage } from './machine.mjs'
 
 const PASSWORD = 'Wen-Teng-2027'
 const NOBODY = 65534
 const root = mkdtempSync(join(tmpdir(), 'gongdi-package-'))
 let server, link, browser, page, seen, state, program, env, passphrase
-
-function buildPackage() {
-  const release = new URL('../../../deploy/release', import.meta.url).pathname
-  const dist = join(root, 'dist')
-  const target = `linux/${execFileSync('go', ['env', 'GOARCH'], { encoding: 'utf8' }).trim()}`
-  execFileSync(release, [target], { env: { ...process.env, DIST: dist }, stdio: 'inherit' })
-  return join(
-    dist,
-    readdirSync(dist).find((name) => name.endsWith('.deb')),
-  )
-}
 
 const readPairs = (path) =>
   Object.fromEntries([...readFileSync(path, 'utf8').matchAll(/^(\w+)=(.*)$/gm)].map((line) => line.slice(1)))
@@ -41,7 +31,7 @@ async function startUnit(unpacked) {
   const user = process.getuid() === 0 ? { uid: NOBODY, gid: NOBODY } : {}
   if (user.uid) chownSync(state, NOBODY, NOBODY)
   env = { GONGDI_LISTEN: '127.0.0.1:0', TMPDIR: join(root, 'missing') }
-  for (const [name, value] of Object.entries(readPairs(join(unpacked, unit.EnvironmentFile)))) {
+  for (const [name, value] of Object.entries(readPairs(join(unpacked, 'usr/share/gongdi/gongdi.env')))) {
     assert.ok(!value.includes('/') || value.includes(`${writable}/`), `${name} lies outside ${writable}`)
     env[name] = value.replace(writable, state)
   }
@@ -60,7 +50,7 @@ async function startUnit(unpacked) {
 before(async () => {
   chmodSync(root, 0o755)
   const unpacked = join(root, 'unpacked')
-  execFileSync('dpkg-deb', ['--extract', process.env.GONGDI_DEB ?? buildPackage(), unpacked])
+  execFileSync('dpkg-deb', ['--extract', buildPackage(root), unpacked])
   for (const name of ['THIRD-PARTY-NOTICES.txt', 'docs/operate/operations.md']) {
     assert.ok(existsSync(join(unpacked, 'usr/share/doc/gongdi', name)), `${name} is in the package`)
   }
