@@ -29,6 +29,9 @@ func (s *Server) DataUpgrades() upgrade.List {
 		{Number: 10, Name: "store the caveats of decisions", Run: s.Voting.BackfillCaveats},
 		{Number: 11, Name: "pause collections whose vote does not stand", Run: s.Collections.BackfillPauses},
 		{Number: 12, Name: "reopen denials of struck papers that count", Run: s.Doubts.ReopenCounted},
+		{Number: 13, Name: "find balanced lifts", Run: func(ctx context.Context) error {
+			return s.Funds.BackfillSettlements(ctx, s.Endings)
+		}},
 	}}
 }
 

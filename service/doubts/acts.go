@@ -33,6 +33,7 @@ WHERE p.property_id IN @homes AND @motion IN ('', p.motion_id) AND m.stage <> 'c
 AND (b.confirms = 0 OR b.word = 'settle')
 AND ` + isNotRetracted,
 
+	// The + keeps SQLite from looking up every one of @homes again for each of them.
 	"lift_signatures": `SELECT CASE g.kind WHEN 'agreement' THEN 'signature' ELSE 'consent' END AS kind, g.id,
 l.estate_id, g.property_id, x.label, v.title, g.plan_id, g.signed_on AS day, g.at, g.resident_id, g.entered_by,
 CASE WHEN g.kind = 'agreement' AND g.accept THEN x.fen ELSE 0 END AS amount, g.confirmed_by AS checked_by,
@@ -40,7 +41,7 @@ g.id AS paper_id, g.sheet_id, 1 AS needs_owner, 1 AS counts,
 g.sheet_id <> '' AND EXISTS (SELECT 1 FROM lift_signatures o WHERE o.plan_id = g.plan_id AND o.sheet_id = g.sheet_id
   AND o.property_id <> g.property_id) AS shares_paper
 FROM properties p CROSS JOIN lift_plans l ON l.unit_id = p.unit_id
-CROSS JOIN lift_signatures g ON g.plan_id = l.id AND g.property_id = p.id
+CROSS JOIN lift_signatures g ON g.plan_id = l.id AND g.property_id = +p.id
 JOIN lift_plan_versions v ON v.plan_id = g.plan_id AND v.version = g.version
 JOIN lift_shares x ON x.plan_id = g.plan_id AND x.version = g.version AND x.property_id = g.property_id
 WHERE p.id IN @homes AND g.ending_id = '' AND g.lapsed_by = ''`,

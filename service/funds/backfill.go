@@ -23,7 +23,7 @@ const settledOrSpent = `SELECT plan_id FROM lift_settlements
 UNION SELECT purpose_id FROM vouchers WHERE purpose_type = 'lift' AND kind = 'expense'`
 
 // BackfillSettlements finds, in the history of endings, what the settlements of earlier releases rested on, and
-// stores which lifts need settling. It books nothing and sends no message.
+// stores which lifts need settling or are balanced. It books nothing and sends no message.
 func (s *Service) BackfillSettlements(ctx context.Context, history *endings.Service) error {
 	var planIDs []string
 	if err := s.DB.Read(ctx).Raw(settledOrSpent).Scan(&planIDs).Error; err != nil {

@@ -115,5 +115,10 @@ func (s *Service) LockLedger(tx *gorm.DB, of model.Purpose) error {
 	if err := figurelog.RecordPurpose(tx, of); err != nil {
 		return err
 	}
-	return s.DB.HoldRows(tx, "ledgers", "purpose_type = ? AND purpose_id = ?", of.Type, of.ID)
+	err := s.DB.HoldRows(tx, "ledgers", "purpose_type = ? AND purpose_id = ?", of.Type, of.ID)
+	if err != nil || of.Type != model.ForLift {
+		return err
+	}
+	// Only a review after the change marks a lift as balanced again, so a change without one hides no task.
+	return tx.Exec("UPDATE ledgers SET balanced_version = 0 WHERE purpose_type = 'lift' AND purpose_id = ?", of.ID).Error
 }

@@ -17,7 +17,7 @@ import (
 )
 
 const (
-	accounts    = "SELECT * FROM ledgers WHERE purpose_id IN ?"
+	accounts    = "SELECT * FROM ledgers WHERE purpose_type IN ('estate', 'lift') AND purpose_id IN ?"
 	nameAccount = `UPDATE ledgers SET holder = ?, bank = ?, account_number = ?, due_on = ?
 WHERE purpose_type = ? AND purpose_id = ?`
 	dueFrom = `UPDATE pledges SET due_on = ?, updated_at = ? WHERE purpose_type = ? AND purpose_id = ?

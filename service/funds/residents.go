@@ -46,12 +46,12 @@ OR EXISTS (SELECT 1 FROM lift_settlements t WHERE t.plan_id = p.purpose_id)) ORD
 
 // ListOpenPledges lists a resident's pledges that are to be paid or have an open settled balance, by due date.
 func (s *Service) ListOpenPledges(ctx context.Context, caller model.Caller) ([]Pledged, error) {
-	all, err := s.listOwn(s.DB.Read(ctx), caller.ID, dueOrSettled)
+	all, err := s.listOwn(s.DB.Read(ctx), caller.ID, " AND NOT "+IsBalanced("p.purpose_id")+dueOrSettled)
 	if err != nil {
 		return nil, err
 	}
-	all, err = s.dropDoubted(s.DB.Read(ctx), all)
-	return slices.DeleteFunc(all, func(p Pledged) bool { return !p.IsToPay() && p.Standing.OpenBalance() == 0 }), err
+	open := slices.DeleteFunc(all, func(p Pledged) bool { return !p.IsToPay() && p.Standing.OpenBalance() == 0 })
+	return s.dropDoubted(s.DB.Read(ctx), open)
 }
 
 // IsToPay reports whether the resident who reads a pledge is asked for money now; goods and labour are no payment.

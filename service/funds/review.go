@@ -2,6 +2,7 @@ package funds
 
 import (
 	"fmt"
+	"slices"
 
 	"gorm.io/gorm"
 
@@ -56,11 +57,30 @@ func (s *Service) reviewLedger(tx *gorm.DB, of model.Purpose) error {
 	return s.ReviewSettlement(tx, state, of.ID)
 }
 
-// storeReview stores for 今日待办 whether settling is a task, and reports whether the settlement has become outdated
-// or stands again since the last review.
+// IsBalanced is the SQL condition that the lift plan with an id is in force and settled, and that nothing is left to
+// pay or to refund.
+func IsBalanced(planID string) string {
+	return `EXISTS (SELECT 1 FROM ledgers bl JOIN lift_plans bp ON bp.id = bl.purpose_id
+WHERE bl.purpose_type = 'lift' AND bl.purpose_id = ` + planID + " AND bl.balanced_version = bp.version)"
+}
+
+// findBalancedVersion returns the plan's version if IsBalanced is to hold, and else 0.
+func (a *LiftAccount) findBalancedVersion() int {
+	isFinal := a.Confirmed != nil && !a.Confirmed.Outdated && !a.Confirmed.IsReshared && a.unpaidBills() == 0
+	isOpen := slices.ContainsFunc(a.pledges, func(p Pledged) bool {
+		return p.Standing.RefundDue > 0 || p.Standing.OpenBalance() != 0 || p.PropertyID != "" && p.MoneyToCome() > 0
+	})
+	if !isFinal || isOpen || sumFen(a.spent) == 0 || a.Waiting > 0 || !a.state.InForce() || a.IsSuspended() {
+		return 0
+	}
+	return a.Plan().Version
+}
+
+// storeReview stores for 今日待办 whether settling is a task and whether the lift is balanced. It reports whether the
+// settlement has become outdated or stands again since the last review.
 func (a *LiftAccount) storeReview(tx *gorm.DB) (changed bool, _ error) {
-	err := tx.Exec("UPDATE ledgers SET needs_settlement = ? WHERE purpose_type = 'lift' AND purpose_id = ?",
-		a.needsSettlement(), a.planID()).Error
+	err := tx.Exec(`UPDATE ledgers SET needs_settlement = ?, balanced_version = ?
+WHERE purpose_type = 'lift' AND purpose_id = ?`, a.needsSettlement(), a.findBalancedVersion(), a.planID()).Error
 	if err != nil {
 		return false, fmt.Errorf("review the ledger of lift plan %s: %w", a.planID(), err)
 	}

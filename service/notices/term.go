@@ -76,7 +76,7 @@ func WarnOfShortPublicity(r *endings.Run, record *outside.Record) error {
 	if err != nil {
 		return err
 	}
-	subject := "renovation_scheme"
+	subject := SchemeSubject
 	if record.ScopeType == model.ScopeUnit {
 		subject = "lift_scheme"
 	}

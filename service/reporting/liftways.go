@@ -11,6 +11,7 @@ import (
 	"gongdi/model"
 	"gongdi/model/rule/lift"
 	"gongdi/service/access"
+	"gongdi/service/funds"
 	"gongdi/service/lifts"
 )
 
@@ -23,21 +24,43 @@ type LiftWay struct {
 
 	State lifts.VotedState
 	Facts *lift.Facts
+	// Variants are the open ones of the stairwell, the oldest first. Only ReadLiftWay sets them.
+	Variants []lifts.VotedState
 }
 
 // LiftFilter selects the lifts of an area, or of one estate in it.
-type LiftFilter struct{ Area, EstateID string }
+type LiftFilter struct {
+	Area, EstateID string
+	Unfinished     bool // leaves out stairwells that evidently have no task
+}
+
+// finishedStairwells have a balanced lift that awaits no official step, and no money on another variant.
+// A settled lift is not asked for steps if one before the works is missing; see lift.FindWay.
+var finishedStairwells = `SELECT f.unit_id FROM lift_plans f
+JOIN lift_plan_versions v ON v.plan_id = f.id AND v.version = f.version
+WHERE f.area_code BETWEEN @area AND ` + funds.IsBalanced("f.id") + `
+AND (NOT EXISTS (SELECT 1 ` + doneSteps + ` = 'notification')
+OR (SELECT COUNT(*) ` + doneSteps + ` IN ('construction', 'inspection', 'acceptance', 'registration')) = 4
+AND (v.subsidy = 0 OR EXISTS (SELECT 1 ` + doneSteps + ` = 'subsidy')))
+AND NOT EXISTS (SELECT 1 FROM lift_plans o WHERE o.unit_id = f.unit_id AND o.id <> f.id
+AND (EXISTS (SELECT 1 FROM vouchers x WHERE x.purpose_type = 'lift' AND x.purpose_id = o.id)
+OR EXISTS (SELECT 1 FROM lift_settlements x WHERE x.plan_id = o.id)))`
 
 const (
-	liftPlansOfArea = `SELECT * FROM lift_plans WHERE area_code BETWEEN ? AND (? = '' OR estate_id = ?)
-ORDER BY created_at, id`
+	doneSteps       = "FROM lift_steps t WHERE t.plan_id = f.id AND t.done_on <> '' AND t.step"
+	liftPlansOfArea = "SELECT * FROM lift_plans WHERE @estate IN ('', estate_id) AND area_code BETWEEN @area"
 	liftPlansOfUnit = "SELECT * FROM lift_plans WHERE unit_id = ? ORDER BY created_at, id"
 )
 
 // ListLiftWays returns each stairwell's leading variant, and any other whose money is still open, the oldest first.
 // The number of statements does not grow with the number of lifts.
 func (s *Service) ListLiftWays(ctx context.Context, f LiftFilter) ([]LiftWay, error) {
-	ways, err := s.readLiftWays(s.DB.Read(ctx), liftPlansOfArea, access.Area(f.Area), f.EstateID, f.EstateID)
+	query := liftPlansOfArea
+	if f.Unfinished {
+		query += " AND unit_id NOT IN (" + finishedStairwells + ")"
+	}
+	ways, err := s.readLiftWays(s.DB.Read(ctx), query+" ORDER BY created_at, id",
+		map[string]any{"area": access.Area(f.Area), "estate": f.EstateID})
 	return slices.DeleteFunc(ways, func(w LiftWay) bool { return w.PlanID != w.LeadingID && !w.IsAboutMoney() }), err
 }
 
@@ -50,6 +73,11 @@ func (s *Service) ReadLiftWay(ctx context.Context, p *model.LiftPlan) (*LiftWay,
 	i := slices.IndexFunc(ways, func(w LiftWay) bool { return w.PlanID == p.ID })
 	if i < 0 {
 		return nil, fault.ErrNotFound
+	}
+	for _, w := range ways {
+		if w.State.Plan.Plan.Stage == model.LiftOpen {
+			ways[i].Variants = append(ways[i].Variants, w.State)
+		}
 	}
 	return &ways[i], nil
 }

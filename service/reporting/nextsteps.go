@@ -102,7 +102,7 @@ func (s *Service) addLiftSteps(ctx context.Context, caller model.Caller, t *Toda
 	if !caller.Role.May(model.PlanLifts) {
 		return nil
 	}
-	ways, err := s.ListLiftWays(ctx, LiftFilter{Area: caller.AreaCode})
+	ways, err := s.ListLiftWays(ctx, LiftFilter{Area: caller.AreaCode, Unfinished: true})
 	if err != nil {
 		return err
 	}
