@@ -273,15 +273,15 @@ func (h *handlers) myShare(ctx context.Context, p *model.LiftPlan, in *struct {
 	if err != nil {
 		return nil, err
 	}
-	of, variants, err := h.Lifts.MyShare(ctx, p, tie)
-	if err != nil {
-		return nil, err
-	}
 	way, err := h.Reporting.ReadLiftWay(ctx, p)
 	if err != nil {
 		return nil, err
 	}
 	state := way.State
+	of, variants, err := h.Lifts.MyShare(ctx, state.Plan, way.Variants, tie)
+	if err != nil {
+		return nil, err
+	}
 	body := myShareBody{PropertyID: tie.PropertyID, Label: tie.Label, VariantBody: newVariantBody(*of),
 		Way: newLiftStage(way), Verdict: state.Verdict, PaperOnly: tie.Tenure == model.TenureOrganisation}
 	for _, m := range variants {

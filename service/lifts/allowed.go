@@ -12,15 +12,12 @@ import (
 )
 
 // Allowed names what the caller may do with a variant now, by the names of the calls.
-func (s *Service) Allowed(ctx context.Context, caller model.Caller, p *model.LiftPlan) ([]string, error) {
+func (s *Service) Allowed(ctx context.Context, caller model.Caller, state *State) ([]string, error) {
+	p := &state.Plan.Plan
 	if p.Stage != model.LiftOpen {
 		return []string{}, nil
 	}
 	db := s.DB.Read(ctx)
-	state, err := s.StateIn(db, p.ID, 0)
-	if err != nil {
-		return nil, err
-	}
 	verdict := state.Verdict
 	if state.Record != nil { // the owners can still vote here
 		verdict = voting.VerdictNone

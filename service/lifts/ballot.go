@@ -1,14 +1,11 @@
 package lifts
 
 import (
-	"context"
-	"errors"
 	"fmt"
 	"slices"
 
 	"gorm.io/gorm"
 
-	"gongdi/internal/fault"
 	"gongdi/model"
 	"gongdi/service/voting/motion"
 )
@@ -68,23 +65,4 @@ func findVotedVersions(db *gorm.DB, q *model.Motion) (lifts []motion.VotedLift, 
 		lifts = append(lifts, motion.VotedLift{Version: v})
 	}
 	return lifts, nil
-}
-
-// ListVoteStatuses returns the status of each variant's vote by the variant's id. A deleted draft is left out.
-func (s *Service) ListVoteStatuses(ctx context.Context, plans []Plan) (map[string]string, error) {
-	statuses := map[string]string{}
-	for i := range plans {
-		if plans[i].As.MotionID == "" {
-			continue
-		}
-		m, err := motion.Read(s.DB.Read(ctx), plans[i].As.MotionID)
-		if errors.Is(err, fault.ErrNotFound) {
-			continue
-		}
-		if err != nil {
-			return nil, err
-		}
-		statuses[plans[i].Plan.ID] = string(m.StatusAt(s.Now()))
-	}
-	return statuses, nil
 }

@@ -40,30 +40,18 @@ const mostJoiners = 10
 
 // MyShare is what a home has under one variant, and beside it under all that
 // lie before its stairwell.
-func (s *Service) MyShare(ctx context.Context, p *model.LiftPlan,
+func (s *Service) MyShare(ctx context.Context, p *Plan, open []VotedState,
 	t *registry.BoundHome) (of *OwnShare, variants []OwnShare, err error) {
-	db := s.DB.Read(ctx)
-	homes, err := homesOf(db, p.UnitID)
+	homes, err := homesOf(s.DB.Read(ctx), p.Plan.UnitID)
 	if err != nil {
 		return nil, nil, err
 	}
-	plans, err := s.PlansFor(ctx, p.UnitID)
-	if err != nil {
-		return nil, nil, err
+	for _, variant := range open {
+		variants = append(variants, *ownShare(variant.Plan, homes, t))
 	}
-	if !slices.ContainsFunc(plans, func(o Plan) bool { return o.Plan.ID == p.ID }) { // withdrawn
-		own, err := readVersion(db, p, 0)
-		if err != nil {
-			return nil, nil, err
-		}
-		plans = append(plans, *own)
-	}
-	for i := range plans {
-		m := ownShare(&plans[i], homes, t)
-		variants = append(variants, *m)
-		if plans[i].Plan.ID == p.ID {
-			of = m
-		}
+	of = ownShare(p, homes, t)
+	if p.Plan.Stage != model.LiftOpen {
+		variants = append(variants, *of)
 	}
 	return of, variants, nil
 }

@@ -46,19 +46,26 @@ func (s *Service) Steps(ctx context.Context, p *model.LiftPlan) ([]StepProgress,
 }
 
 func (s *Service) readSteps(tx *gorm.DB, p *model.LiftPlan) ([]StepProgress, error) {
+	state, err := s.StateIn(tx, p.ID, 0)
+	if err != nil {
+		return nil, err
+	}
+	return s.StepsIn(tx, state)
+}
+
+// StepsIn is Steps for a variant whose present state has been read.
+func (s *Service) StepsIn(tx *gorm.DB, state *State) ([]StepProgress, error) {
+	p := &state.Plan.Plan
 	var rows []model.LiftStep
 	if err := tx.Raw("SELECT * FROM lift_steps WHERE plan_id = ?", p.ID).Scan(&rows).Error; err != nil {
 		return nil, fmt.Errorf("read the steps of lift plan %s: %w", p.ID, err)
 	}
-	w := gateFacts{rows: map[model.Step]model.LiftStep{}, files: map[string][]model.File{},
+	w := gateFacts{state: state, rows: map[model.Step]model.LiftStep{}, files: map[string][]model.File{},
 		today: quantity.DateOf(s.Now())}
 	for _, r := range rows {
 		w.rows[r.Step] = r
 	}
 	var err error
-	if w.state, err = s.StateIn(tx, p.ID, 0); err != nil {
-		return nil, err
-	}
 	if w.ends, err = lastDayOfPublicity(tx, w.state.Plan); err != nil {
 		return nil, err
 	}

@@ -43,19 +43,16 @@ type liftPageBody struct {
 }
 
 func (h *handlers) liftPage(ctx context.Context, p *model.LiftPlan, in *LiftPath) (*api.Body[liftPageBody], error) {
-	present, err := h.Lifts.Read(ctx, p, 0)
+	w, err := h.Reporting.ReadLiftWay(ctx, p)
 	if err != nil {
 		return nil, err
 	}
-	plan, err := h.officeLift(ctx, present)
+	own := w.State.State
+	plan, err := h.officeLiftIn(ctx, own.Plan, own)
 	if err != nil {
 		return nil, err
 	}
-	own, err := h.Lifts.StateOf(ctx, p, 0)
-	if err != nil {
-		return nil, err
-	}
-	steps, err := h.showSteps(ctx, p, in)
+	steps, err := liftbody.LiftSteps(h.Lifts.StepsIn(h.Lifts.DB.Read(ctx), own))
 	if err != nil {
 		return nil, err
 	}
@@ -63,43 +60,34 @@ func (h *handlers) liftPage(ctx context.Context, p *model.LiftPlan, in *LiftPath
 	if err != nil {
 		return nil, err
 	}
-	variants, err := h.Lifts.PlansFor(ctx, p.UnitID)
-	if err != nil {
-		return nil, err
-	}
-	way, err := h.showWay(ctx, p, in)
+	way, err := h.answerWay(ctx, w)
 	if err != nil {
 		return nil, err
 	}
 	body := liftPageBody{
 		Way: way.Body, OutsideRecords: outsidebody.List(own.ListRecords()),
 		Plan: plan.Body, Agreement: liftbody.LiftState(own), Steps: steps.Body, Hearings: hearings.Body,
-		Variants: api.List[OfficeLiftBody]{Total: int64(len(variants))}, Changes: map[string][]registry.OutdatedHome{},
+		Variants: api.List[OfficeLiftBody]{Total: int64(len(w.Variants))}, Changes: map[string][]registry.OutdatedHome{},
 	}
-	states := []*lifts.State{own} // it is not among the variants once it is withdrawn
-	for i := range variants {     // a handful
-		state, err := h.Lifts.StateOf(ctx, &variants[i].Plan, 0)
-		if err != nil {
+	for _, v := range w.Variants { // a handful
+		if body.Changes[v.Plan.Plan.ID], err = h.Lifts.CompareWithRegistry(ctx, v.Plan); err != nil {
 			return nil, err
 		}
-		states = append(states, state)
-		if body.Changes[variants[i].Plan.ID], err = h.Lifts.CompareWithRegistry(ctx, &variants[i]); err != nil {
-			return nil, err
+		variant := plan
+		if v.State != own {
+			if variant, err = h.officeLiftIn(ctx, v.Plan, v.State); err != nil {
+				return nil, err
+			}
 		}
-		variant, err := h.officeLift(ctx, &variants[i])
-		if err != nil {
-			return nil, err
-		}
-		body.Variants.Items, body.Signed = append(body.Variants.Items, variant.Body),
-			append(body.Signed, liftbody.LiftState(state))
+		body.Variants.Items = append(body.Variants.Items, variant.Body)
+		body.Signed = append(body.Signed, liftbody.LiftState(v.State))
 	}
-	if err := h.addPapersAndVotes(ctx, &body, states); err != nil {
+	// It is not among the variants once it is withdrawn.
+	if err := h.addPapersAndVotes(ctx, &body, append([]lifts.VotedState{w.State}, w.Variants...)); err != nil {
 		return nil, err
 	}
-	if body.Objections, err = h.listObjections(ctx, p.ID); err != nil {
-		return nil, err
-	}
-	return api.Answer(body), nil
+	body.Objections, err = h.listObjections(ctx, p.ID)
+	return api.Answer(body), err
 }
 
 func (h *handlers) listObjections(ctx context.Context, planID string) (api.List[casebody.CaseBody], error) {
@@ -107,19 +95,22 @@ func (h *handlers) listObjections(ctx context.Context, planID string) (api.List[
 	return api.ListOf(rows, total, casebody.ListedCase(h.Complaints.Now())), err
 }
 
-func (h *handlers) addPapersAndVotes(ctx context.Context, body *liftPageBody, states []*lifts.State) error {
-	plans := make([]lifts.Plan, len(states))
-	for i, state := range states {
-		plans[i] = *state.Plan
+func (h *handlers) addPapersAndVotes(ctx context.Context, body *liftPageBody, variants []lifts.VotedState) error {
+	var plans []lifts.Plan
+	var states []*lifts.State
+	body.Votes = map[string]string{}
+	for _, v := range variants {
+		plans = append(plans, *v.Plan)
+		states = append(states, v.State)
+		if m := v.Vote.Motion; m != nil {
+			body.Votes[v.Plan.Plan.ID] = string(m.StatusAt(h.Lifts.Now()))
+		}
 	}
 	sheets, err := h.Lifts.ListWaitingSheets(ctx, api.Caller(ctx), plans)
 	if err != nil {
 		return err
 	}
 	body.Sheets = api.AllOf(sheets, newLiftSheetBody).Items
-	if body.Scans, err = h.Lifts.ScansOf(ctx, states); err != nil {
-		return err
-	}
-	body.Votes, err = h.Lifts.ListVoteStatuses(ctx, plans)
+	body.Scans, err = h.Lifts.ScansOf(ctx, states)
 	return err
 }

@@ -171,11 +171,20 @@ type OfficeLiftBody struct {
 
 // officeLift shows a variant with what is proposed for it, and what may be done.
 func (h *handlers) officeLift(ctx context.Context, p *lifts.Plan) (*api.Body[OfficeLiftBody], error) {
+	present, err := h.Lifts.StateOf(ctx, &p.Plan, 0)
+	if err != nil {
+		return nil, err
+	}
+	return h.officeLiftIn(ctx, p, present)
+}
+
+func (h *handlers) officeLiftIn(ctx context.Context, p *lifts.Plan,
+	present *lifts.State) (*api.Body[OfficeLiftBody], error) {
 	proposed, touches, err := h.Lifts.RevisionOf(ctx, api.Caller(ctx), &p.Plan)
 	if err != nil {
 		return nil, err
 	}
-	allowed, err := h.Lifts.Allowed(ctx, api.Caller(ctx), &p.Plan)
+	allowed, err := h.Lifts.Allowed(ctx, api.Caller(ctx), present)
 	if err != nil {
 		return nil, err
 	}

@@ -9,6 +9,7 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/lift"
+	"gongdi/service/reporting"
 )
 
 func (h *handlers) registerWay(a *api.API) {
@@ -31,6 +32,10 @@ func (h *handlers) showWay(ctx context.Context, p *model.LiftPlan, _ *LiftPath) 
 	if err != nil {
 		return nil, err
 	}
+	return h.answerWay(ctx, w)
+}
+
+func (h *handlers) answerWay(ctx context.Context, w *reporting.LiftWay) (*api.Body[liftWayBody], error) {
 	next, err := waybody.ReadNextStep(ctx, h.Reporting, w.Next)
 	if err != nil {
 		return nil, err
