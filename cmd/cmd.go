@@ -29,7 +29,7 @@ type commands struct {
 	Version kong.VersionFlag `help:"Print the version and the commit."`
 
 	Serve   serveCommand     `cmd:"" help:"Serve the API."`
-	Demo    demoCommand      `cmd:"" help:"Try it: an embedded database, a stand-in for WeChat and a street with seven estates."`
+	Demo    demoCommand      `cmd:"" help:"Try it: an embedded database, a stand-in for WeChat and a street of small estates."`
 	Key     createKeyCommand `cmd:"" name:"create-key" help:"Make the data key of a new office, once, and say what to keep where."`
 	Migrate migrateCommand   `cmd:"" help:"Bring the database's schema up to date."`
 	Staff   struct {

@@ -10,6 +10,7 @@ import (
 	"net/http"
 	"os"
 	"path/filepath"
+	"strings"
 	"time"
 
 	"gongdi/cmd/demo"
@@ -168,14 +169,15 @@ func printWelcome(w io.Writer, street *demo.Street, wechat *standin.Platform, no
 	out.printLine("  WeChat stand-in  %s/_standin/", platform)
 	out.printLine("  SMS stand-in     %s/_sms/", platform)
 	out.printLine("")
-	out.printLine("A resident, an owner in 临江花园 who has yet to vote on its scheme (the code serves once, for " +
+	out.printLine("A resident, an owner in 临江花园 who has yet to vote and to sign for a lift (the code serves once, for " +
 		"five minutes):")
 	out.printLine("  code             %s", wechat.LoginCode(first))
 	out.printLine("  another code     curl -s %s/_standin/codes -d '{\"openid\":\"%s\"}'", platform, first)
 	out.printLine("")
 	out.printLine("The office:")
 	for _, l := range logins {
-		out.printLine("  %-12s     %s  %s  http://%s/office/?demo=%s", l.Role, l.Username, l.Password, api, l.Role)
+		name := strings.TrimPrefix(l.Username, "demo-")
+		out.printLine("  %-12s     %s  %s  http://%s/office/?demo=%s", name, l.Username, l.Password, api, name)
 	}
 	out.printLine("")
 	out.printLine("Seeded at %s; Ctrl-C ends the demo and deletes its data.",

@@ -60,7 +60,7 @@ func TestEveryRouteWithTwoStreetsOfAnotherCounty(t *testing.T) {
 	apitest.Check(t, explainRefusal(street.FreezeAssessment(env)))
 	logins, resident := street.Logins()
 	tokens := map[model.Role]string{"": c.logIn("/api/v1/auth/wechat", "code", platform.LoginCode(resident))}
-	for _, l := range logins {
+	for _, l := range slices.Backward(logins) { // of two clerks, the first
 		tokens[l.Role] = c.logIn(ofStaff+"session", "username", l.Username, "password", l.Password)
 	}
 	c.exportEstate(tokens[model.RoleStreet])

@@ -27,6 +27,7 @@ const SLOW = {
   'office/forms': 120,
   'phone/screens': 185,
   'install/package': 150, // it compiles nfpm on a new machine
+  'install/manual': 150,
   'phone/cut': 95,
   'install/lift-both-sides': 140,
   'install/estate-both-sides': 140,

@@ -3,6 +3,8 @@ package demo
 import (
 	"sync/atomic"
 	"time"
+
+	"gongdi/model/quantity"
 )
 
 // Clock can be turned back, so that a demo has a past.
@@ -19,3 +21,7 @@ func (c *Clock) Now() time.Time { return c.now().Add(-time.Duration(c.back.Load(
 
 // daysAgo turns the clock to so many days ago; a negative number is ahead.
 func (c *Clock) daysAgo(days float64) { c.back.Store(int64(days * 24 * float64(time.Hour))) }
+
+func (c *Clock) turnTo(t time.Time) { c.back.Store(int64(c.now().Sub(t))) }
+
+func (s *Street) today() quantity.Date { return quantity.DateOf(s.clock.Now()) }

@@ -28,7 +28,7 @@ func (s *Street) estateMoney(ctx context.Context) error {
 		{"临江花园", "演示供水公司", model.PipelineCompany, model.FromPipelines, "",
 			160_000_00, 40_000_00, 6_820_00, "地下管线探测"},
 		{"纺织厂宿舍", "县财政局", model.Treasury, model.Fiscal, model.GroundInfrastructure,
-			4_500_000_00, 2_000_000_00, 1_440_000_00, "给排水管网工程款"},
+			720_000_00, 400_000_00, 240_000_00, "给排水管网工程款"},
 	} {
 		if err := s.bookContribution(ctx, c, i+1); err != nil {
 			return fmt.Errorf("book the money of %s: %w", c.estate, err)

@@ -6,6 +6,7 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/project"
+	"gongdi/model/rule/way"
 	"gongdi/service/projects"
 	"gongdi/service/registry"
 )
@@ -16,7 +17,8 @@ func (s *Street) createProjects(ctx context.Context) error {
 	if err := s.underConstruction(ctx); err != nil {
 		return err
 	}
-	return s.handedOver(ctx)
+	_, err := s.renewOnPaper(ctx, "东门新村", 70)
+	return err
 }
 
 // findEligible enters the findings by which an estate is one of the policy's.
@@ -36,57 +38,70 @@ func (s *Street) findEligible(ctx context.Context, estate string) error {
 	return err
 }
 
-// createProject opens a project with its works and money.
-func (s *Street) createProject(ctx context.Context, estate string, year int) (*model.Project, error) {
+// createProject opens a project with its works and money, and confirms its first step.
+func (s *Street) createProject(ctx context.Context, estate string) (*model.Project, error) {
+	homes, err := s.countHomes(ctx, estate)
+	if err != nil {
+		return nil, err
+	}
+	n := quantity.Fen(homes.Heads)
 	v, err := s.Projects.Create(ctx, s.clerk, projects.Entry{
 		Project: model.Project{
-			EstateID: s.estates[estate], BatchYear: year, Nature: model.NatureReformed, Fund: model.HasNoFund,
-			Total: 4_800_000_00, ResponsibleUnit: "县住房和城乡建设局", ResponsiblePerson: "演示账号",
+			EstateID: s.estates[estate], BatchYear: s.clock.Now().Year(), Nature: model.NatureReformed, Fund: model.HasNoFund,
+			Total: n * 20_000_00, ResponsibleUnit: "县住房和城乡建设局", ResponsiblePerson: "演示账号",
 			Party: "construction_group", Contractor: "演示建筑公司", Supervisor: "演示监理公司", Designer: "演示设计院", ManagedBefore: "无物业",
 			ContractorPhone: "0857-7200001",
 		},
 		Works: []model.ProjectWork{
-			{Class: model.ClassBasic, Item: "给排水管网", Unit: "米", Quantity: 1_860_00}, {Class: model.ClassBasic, Item: "屋面防水",
-				Unit: "平方米", Quantity: 2_400_00},
-			{Class: model.ClassComplete, Item: "停车位", Unit: "个", Quantity: 45_00},
+			{Class: model.ClassBasic, Item: "给排水管网", Unit: "米", Quantity: homes.Heads * 16_00},
+			{Class: model.ClassBasic, Item: "屋面防水", Unit: "平方米", Quantity: homes.Heads * 25_00},
+			{Class: model.ClassComplete, Item: "停车位", Unit: "个", Quantity: homes.Heads / 2 * 100},
 		},
-		Money: map[model.InvestedSource]quantity.Fen{model.OfState: 3_000_000_00, model.OfCounty: 1_500_000_00,
-			model.OfPipelines: 300_000_00},
+		Money: map[model.InvestedSource]quantity.Fen{model.OfState: n * 12_000_00, model.OfCounty: n * 6_000_00,
+			model.OfPipelines: n * 2_000_00},
 	})
 	if err != nil {
 		return nil, err
 	}
 	_, err = s.Projects.SetDepartments(ctx, s.clerk, v.ID, []string{"housing", "construction_group", waterDepartment})
+	if err != nil {
+		return nil, err
+	}
+	_, err = s.Projects.Complete(ctx, s.clerk, &v.Project, project.Survey, "")
 	return &v.Project, err
+}
+
+// completeRegistry enters the year and the one area that an estate's list left out.
+func (s *Street) completeRegistry(ctx context.Context, estate string) error {
+	const reason = "房产档案"
+	_, err := s.Registry.DateEstate(ctx, s.clerk, s.estates[estate], registry.Dates{BuiltYear: new(1992), Reason: reason})
+	if err != nil {
+		return err
+	}
+	var home string
+	err = s.DB.Read(ctx).Raw("SELECT id FROM properties WHERE estate_id = ? AND area IS NULL", s.estates[estate]).
+		Row().Scan(&home)
+	if err != nil {
+		return err
+	}
+	_, err = s.Registry.Correct(ctx, s.clerk, home, registry.Correction{Area: new(quantity.Area(76_20)), Reason: reason})
+	return err
 }
 
 func (s *Street) underConstruction(ctx context.Context) error {
 	const estate = "纺织厂宿舍"
-	s.clock.daysAgo(20)
-	year := 1992
-	_, err := s.Registry.DateEstate(ctx, s.clerk, s.estates[estate], registry.Dates{BuiltYear: &year, Reason: "房产档案"})
+	s.clock.daysAgo(120)
+	if err := s.completeRegistry(ctx, estate); err != nil {
+		return err
+	}
+	p, err := s.askByVote(ctx, estate, 115)
 	if err != nil {
 		return err
 	}
-	if err := s.findEligible(ctx, estate); err != nil {
+	if err := s.passScheme(ctx, estate, 78); err != nil {
 		return err
 	}
-	p, err := s.createProject(ctx, estate, s.clock.Now().Year())
-	if err != nil {
-		return err
-	}
-	if _, err := s.Projects.Complete(ctx, s.clerk, p, project.Survey, ""); err != nil {
-		return err
-	}
-	if _, err := s.Projects.Complete(ctx, s.county, p, project.Design, "方案已经联席会议审定，表决和公示随后补齐，先行开工抢修管网"); err != nil {
-		return err
-	}
-	today := quantity.DateOf(s.clock.Now())
-	planned, begun, end := today.AddDays(-6), today.AddDays(-4), today.AddDays(90)
-	_, err = s.Projects.Date(ctx, s.clerk, p,
-		map[model.Milestone]projects.Milestone{model.Started: {Planned: &planned, Actual: &begun},
-			model.Finished: {Planned: &end}})
-	if err != nil {
+	if err := s.beginWorks(ctx, p, 95); err != nil {
 		return err
 	}
 	for _, day := range []struct {
@@ -106,7 +121,7 @@ func (s *Street) underConstruction(ctx context.Context) error {
 		}
 	}
 	s.clock.daysAgo(0)
-	today = quantity.DateOf(s.clock.Now())
+	today := s.today()
 	_, err = s.Projects.Raise(ctx, s.clerk, p, model.ProjectProblem{Words: "2栋门前管沟未设围挡", Owner: "演示建筑公司",
 		DueOn: today.AddDays(2)})
 	if err != nil {
@@ -128,22 +143,29 @@ func (s *Street) underConstruction(ctx context.Context) error {
 	return nil
 }
 
-func (s *Street) handedOver(ctx context.Context) error {
-	s.clock.daysAgo(3)
-	p, err := s.createProject(ctx, "东门新村", s.clock.Now().Year()-1)
+// renewOnPaper is an estate that was asked on paper, whose works ended so many days ago and were then handed over.
+func (s *Street) renewOnPaper(ctx context.Context, estate string, ago float64) (*model.Project, error) {
+	s.clock.daysAgo(ago + 250)
+	if err := s.findEligible(ctx, estate); err != nil {
+		return nil, err
+	}
+	if err := s.recordOutside(ctx, estate, way.WillingnessRecord, way.PublicityRecord, way.SchemeRecord); err != nil {
+		return nil, err
+	}
+	p, err := s.createProject(ctx, estate)
 	if err != nil {
-		return err
+		return nil, err
 	}
-	for _, step := range []project.Step{project.Survey, project.Design, project.Construction} {
-		if _, err := s.Projects.Complete(ctx, s.county, p, step, "系统启用以前已按纸质材料完成"); err != nil {
-			return err
-		}
+	if err := s.buildProject(ctx, p, ago); err != nil {
+		return nil, err
 	}
-	today := quantity.DateOf(s.clock.Now())
-	if err := s.finishProject(ctx, p, today); err != nil {
-		return err
-	}
-	_, err = s.Projects.Accept(ctx, s.clerk, p, projects.Acceptance{
+	s.clock.daysAgo(ago - 40)
+	return p, s.handOver(ctx, p)
+}
+
+func (s *Street) handOver(ctx context.Context, p *model.Project) error {
+	today := s.today()
+	_, err := s.Projects.Accept(ctx, s.clerk, p, projects.Acceptance{
 		On: today.AddDays(-30), Result: model.Qualified, Opinion: "符合设计文件和合同要求，同意验收", ReportedOn: today.AddDays(-25),
 		HandedOn: today.AddDays(-20), Receiver: "街道城建办",
 		Review: &projects.NewReview{Names: []string{"演示代表甲", "演示代表乙", "演示代表丙"},
@@ -152,37 +174,60 @@ func (s *Street) handedOver(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	for kind, title := range map[model.PaperKind]string{model.AcceptancePaper: "竣工验收报告", model.HandoverPaper: "移交接管记录"} {
-		if _, err := s.Projects.FilePaper(ctx, s.clerk, p, model.ProjectPaper{Kind: kind, Title: title, OnDate: today},
-			nil); err != nil {
-			return err
-		}
+	titles := map[model.PaperKind]string{model.AcceptancePaper: "竣工验收报告", model.HandoverPaper: "移交接管记录"}
+	if err := s.filePapers(ctx, p, titles); err != nil {
+		return err
 	}
 	_, err = s.Projects.Complete(ctx, s.clerk, p, project.Acceptance, "")
 	return err
 }
 
-// finishProject notes that all works of a project are done and three quarters paid.
-func (s *Street) finishProject(ctx context.Context, p *model.Project, today quantity.Date) error {
-	ago := func(days int) *quantity.Date {
-		day := today.AddDays(-days)
-		return &day
+// beginWorks confirms the design. Three weeks later the works are tendered and begin, planned for so many days.
+func (s *Street) beginWorks(ctx context.Context, p *model.Project, days int) error {
+	if _, err := s.Projects.Complete(ctx, s.clerk, p, project.Design, ""); err != nil {
+		return err
 	}
+	s.clock.turnTo(s.clock.Now().AddDate(0, 0, 21))
+	today := s.today()
 	_, err := s.Projects.Date(ctx, s.clerk, p, map[model.Milestone]projects.Milestone{
-		model.SetUp: {Actual: ago(320)}, model.Started: {Planned: ago(230),
-			Actual: ago(225)}, model.Finished: {Planned: ago(50), Actual: ago(45)},
+		model.SetUp: {Actual: new(quantity.DateOf(p.CreatedAt))}, model.Tendered: {Actual: new(today.AddDays(-7))},
+		model.Started: {Planned: new(today.AddDays(-2)), Actual: &today}, model.Finished: {Planned: new(today.AddDays(days))},
 	})
 	if err != nil {
 		return err
 	}
-	done, err := s.Projects.Read(ctx, p.ID)
+	return s.filePapers(ctx, p, map[model.PaperKind]string{model.BudgetReview: "施工图预算评审报告", model.TenderPaper: "中标通知书"})
+}
+
+func (s *Street) filePapers(ctx context.Context, p *model.Project, titles map[model.PaperKind]string) error {
+	for kind, title := range titles {
+		paper := model.ProjectPaper{Kind: kind, Title: title, OnDate: s.today()}
+		if _, err := s.Projects.FilePaper(ctx, s.clerk, p, paper, nil); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// buildProject begins the works, and so many days ago finishes them, with three quarters paid.
+func (s *Street) buildProject(ctx context.Context, p *model.Project, ago float64) error {
+	if err := s.beginWorks(ctx, p, 240); err != nil {
+		return err
+	}
+	s.clock.daysAgo(ago)
+	done, err := s.Projects.Date(ctx, s.clerk, p,
+		map[model.Milestone]projects.Milestone{model.Finished: {Actual: new(s.today())}})
 	if err != nil {
 		return err
 	}
 	for i := range done.Works {
 		done.Works[i].Done = done.Works[i].Quantity
 	}
-	done.WorksDone, done.Paid = project.AllDone, 75_00
-	_, err = s.Projects.Replace(ctx, s.clerk, p, done.Entry)
+	done.WorksDone = project.AllDone
+	done.Paid = 75_00
+	if _, err := s.Projects.Replace(ctx, s.clerk, p, done.Entry); err != nil {
+		return err
+	}
+	_, err = s.Projects.Complete(ctx, s.clerk, p, project.Construction, "")
 	return err
 }

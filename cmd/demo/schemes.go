@@ -30,6 +30,16 @@ func (d demoScheme) toDraft(from quantity.Date, reason string) schemes.Draft {
 	}
 }
 
+// newUsualScheme has the works that createProject puts into the ledger.
+func newUsualScheme(estate string, homes int64) demoScheme {
+	n := quantity.Fen(homes)
+	return demoScheme{estate + "改造方案", "全部楼栋和公共区域", "给排水管网和屋面",
+		[]scheme.Line{plannedLine("water", homes*16_00, n*12_000_00), plannedLine("roof", homes*25_00, n*6_000_00),
+			plannedLine("parking", homes/2*100, n*2_000_00)},
+		[]model.SchemeFund{{Source: model.Fiscal, Ground: model.GroundInfrastructure, Amount: n * 18_000_00},
+			{Source: model.FromPipelines, Content: "water", Amount: n * 2_000_00}}}
+}
+
 var (
 	estateScheme = demoScheme{
 		"临江花园改造方案", "全部楼栋和公共区域", "给排水管网、屋面和消防",
@@ -95,6 +105,9 @@ func (s *Street) buildingPassed(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+	if _, err := s.publiciseScheme(ctx, shown); err != nil {
+		return err
+	}
 	m, err := s.putScheme(ctx, shown)
 	if err != nil {
 		return err
@@ -127,6 +140,15 @@ func (s *Street) showScheme(ctx context.Context, kind model.ScopeType, place str
 		return nil, err
 	}
 	return &shown.Scheme, nil
+}
+
+func (s *Street) publiciseScheme(ctx context.Context, shown *model.Scheme) (*model.Notice, error) {
+	n, err := s.Schemes.Announce(ctx, s.clerk, shown, 10)
+	if err != nil {
+		return nil, err
+	}
+	_, err = s.Notices.Publish(ctx, s.clerk, n.ID, nil)
+	return n, err
 }
 
 // putScheme puts the published version to the owners, with time to read it first.

@@ -8,7 +8,6 @@ import (
 	"gongdi/model/rule/share"
 	"gongdi/service/funds"
 	"gongdi/service/lifts"
-	"gongdi/service/notices"
 	"gongdi/service/voting"
 )
 
@@ -54,46 +53,52 @@ func (s *Street) agreeOnLift(ctx context.Context, estate string) (*lifts.Plan, e
 	if err != nil {
 		return nil, err
 	}
-	sharing := share.Sharing{Mode: share.Coefficient,
-		Coefficients: map[int]int64{1: 0, 2: 50, 3: 100, 4: 110, 5: 120, 6: 130, 7: 140}}
-	p, err := s.Lifts.Create(ctx, s.clerk, lifts.Draft{UnitID: unit, Title: "按楼层分摊", Terms: demoTerms(sharing)})
+	p, m, err := s.putLift(ctx, unit)
 	if err != nil {
 		return nil, err
 	}
-	if err := s.publiciseLift(ctx, &p.Plan); err != nil {
+	if err := s.carryVote(ctx, m, "a"); err != nil {
 		return nil, err
 	}
+	s.clock.daysAgo(17)
+	return p, s.signLift(ctx, p, "")
+}
+
+// putLift makes a stairwell's plan, publicises it and announces its vote.
+func (s *Street) putLift(ctx context.Context, unit string) (*lifts.Plan, *model.Motion, error) {
+	sharing := share.Sharing{Mode: share.Coefficient,
+		Coefficients: map[int]int64{1: 0, 2: 50, 3: 100, 4: 110, 5: 120, 6: 130, 7: 140, 8: 150}}
+	p, err := s.Lifts.Create(ctx, s.clerk, lifts.Draft{UnitID: unit, Title: "按楼层分摊", Terms: demoTerms(sharing)})
+	if err != nil {
+		return nil, nil, err
+	}
+	if err := s.publiciseLift(ctx, &p.Plan); err != nil {
+		return nil, nil, err
+	}
 	now := s.clock.Now()
-	m, err := s.publishMotion(ctx, estate, voting.Draft{
+	m, err := s.publishMotion(ctx, "", voting.Draft{
 		ScopeType: model.ScopeUnit, ScopeID: unit, Kind: model.Special, Subject: "lift", Title: p.Plan.UnitLabel + "加装电梯",
 		Text: "是否同意在本单元加装电梯一部，方案见公示。", OpensAt: now.AddDate(0, 0, 16), ClosesAt: now.AddDate(0, 0, 18),
 	})
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
-	if err := s.Lifts.LinkMotion(ctx, s.clerk, p.Plan.ID, m.ID); err != nil {
-		return nil, err
-	}
-	s.clock.daysAgo(22)
-	if err := s.castBallots(ctx, m, 0, "a"); err != nil { // all on paper
-		return nil, err
-	}
-	s.clock.daysAgo(17)
+	return p, m, s.Lifts.LinkMotion(ctx, s.clerk, p.Plan.ID, m.ID)
+}
+
+// signLift has every home sign that pays, except one if it is named.
+func (s *Street) signLift(ctx context.Context, p *lifts.Plan, except string) error {
 	for _, own := range p.Shares {
-		if own.Fen == 0 {
+		if own.Fen == 0 || own.PropertyID == except {
 			continue
 		}
 		err := s.signHome(ctx, &p.Plan, lifts.Declaration{PropertyID: own.PropertyID, Version: 1, Kind: model.LiftAgreement,
-			Accept: true, SignedOn: quantity.DateOf(s.clock.Now())})
+			Accept: true, SignedOn: s.today()})
 		if err != nil {
-			return nil, err
+			return err
 		}
 	}
-	if err := s.Voting.SealDue(ctx); err != nil {
-		return nil, err
-	}
-	return p, s.postToStairwell(ctx, &p.Plan, notices.Draft{Subject: "result", Title: m.Title + "表决结果公示",
-		AboutType: "motion", AboutID: m.ID, Body: "本单元业主一致同意加装电梯。"})
+	return nil
 }
 
 func (s *Street) payForLift(ctx context.Context, plan *lifts.Plan) error {

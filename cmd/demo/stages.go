@@ -6,74 +6,118 @@ import (
 	"strings"
 
 	"gongdi/model"
-	"gongdi/model/quantity"
 	"gongdi/model/rule/project"
+	"gongdi/model/rule/way"
 	"gongdi/service/endings"
 	"gongdi/service/projects"
-	"gongdi/service/registry/importing"
 )
 
-// smallEstates stand in the stages that none of the large ones is in. Their names come last in every list.
+// smallEstates stand in the stages that none of the roster's is in. A building has one stairwell and two homes a floor.
 var smallEstates = []struct {
-	name      string
-	builtYear int
-	stage     project.Stage
+	name, community              string
+	builtYear, buildings, floors int
+	advance                      func(*Street, context.Context, string) error // nil where the year rules it out
 }{
-	{"邮电局宿舍", 1991, project.StageSurvey}, {"酒厂宿舍", 1988, project.StageScheme},
-	{"铁厂宿舍", 1986, project.StageAcceptance}, {"银行宿舍", 1993, project.StageDone},
-	{"锅炉厂宿舍", 1984, project.StageStopped}, {"锦绣新苑", 2012, project.StageNotEligible},
+	{"食品厂宿舍", "新城社区", 1995, 2, 7, (*Street).findEligible},
+	{"邮电局宿舍", "石岭社区", 1991, 2, 5, (*Street).askBySurvey},
+	{"酒厂宿舍", "石岭社区", 1988, 2, 4, (*Street).askByBuildings},
+	{"铁厂宿舍", "东门社区", 1986, 2, 5, (*Street).renewByVotes},
+	{"银行宿舍", "石岭社区", 1993, 3, 6, (*Street).renewAndEvaluate},
+	{"锅炉厂宿舍", "石岭社区", 1984, 1, 7, (*Street).stopForPlanning},
+	{"锦绣新苑", "新城社区", 2012, 2, 11, nil},
 }
 
-// seedStages imports the small estates, of two homes each, and brings each to its stage.
-func (s *Street) seedStages(ctx context.Context) error {
-	s.clock.daysAgo(61)
-	list := "小区,社区,楼栋,单元,楼层,房号,用途,面积,产权人,建成年份\n"
+// importSmallEstates imports their homes, with invented owners.
+func (s *Street) importSmallEstates(ctx context.Context) error {
+	surnames := []rune("王李张刘陈杨黄赵周吴徐孙胡朱高林何郭罗")
+	names := strings.Fields("秀英 建国 桂兰 志强 玉珍 德明 淑芬 永贵 丽华 国平 春梅")
+	list := []byte("小区,社区,楼栋,单元,房号,用途,面积,产权人,联系电话,建成年份\n")
+	n := 0
 	for _, e := range smallEstates {
-		for i, owner := range []string{"演示甲", "演示乙"} {
-			list += fmt.Sprintf("%s,石岭社区,1栋,1单元,1,10%d,住宅,72,%s,%d\n", e.name, i+1, owner, e.builtYear)
+		for i := range e.buildings * e.floors * 2 {
+			n++
+			list = fmt.Appendf(list, "%s,%s,%d栋,1单元,%d0%d,住宅,%d.4,%c%s,1990857%04d,%d\n", e.name, e.community,
+				i/2/e.floors+1, i/2%e.floors+1, i%2+1, e.builtYear-1930+i%2*12,
+				surnames[n%len(surnames)], names[n%len(names)], n, e.builtYear)
 		}
 	}
-	report, err := s.Imports.ImportRoster(ctx, s.clerk, strings.NewReader(list), int64(len(list)),
-		importing.ImportOptions{AcceptValid: true})
-	if err != nil {
-		return err
-	}
-	for _, e := range report.Estates {
-		s.estates[e.Name] = e.ID
-	}
-	s.clock.daysAgo(9)
+	return s.importList(ctx, list)
+}
+
+// seedStages brings each small estate to its stage, through every gate.
+func (s *Street) seedStages(ctx context.Context) error {
 	for _, e := range smallEstates {
-		if err := s.bringToStage(ctx, e.name, e.stage); err != nil {
-			return fmt.Errorf("bring %s to the stage %s: %w", e.name, e.stage, err)
+		if e.advance == nil {
+			continue
+		}
+		s.clock.daysAgo(9)
+		if err := e.advance(s, ctx, e.name); err != nil {
+			return fmt.Errorf("bring %s to its stage: %w", e.name, err)
 		}
 	}
 	return nil
 }
 
-func (s *Street) bringToStage(ctx context.Context, estate string, stage project.Stage) error {
-	if stage == project.StageNotEligible { // by its year
-		return nil
-	}
-	if err := s.findEligible(ctx, estate); err != nil || stage == project.StageSurvey {
-		return err
-	}
-	v, err := s.Projects.Create(ctx, s.clerk, projects.Entry{Project: model.Project{
-		EstateID: s.estates[estate], BatchYear: s.clock.Now().Year() - 2}})
+// renewByVotes leads an estate through both votes and its works. It waits for the acceptance.
+func (s *Street) renewByVotes(ctx context.Context, estate string) error {
+	p, err := s.askByVote(ctx, estate, 330)
 	if err != nil {
 		return err
 	}
-	passed := map[project.Stage]int{project.StageAcceptance: 3, project.StageDone: len(project.Steps)}[stage]
-	for _, step := range project.Steps[:max(passed, 1)] {
-		if _, err := s.Projects.Complete(ctx, s.county, &v.Project, step, "系统启用以前已按纸质材料完成"); err != nil {
+	if err := s.passScheme(ctx, estate, 290); err != nil {
+		return err
+	}
+	return s.buildProject(ctx, p, 12)
+}
+
+// renewAndEvaluate is an estate whose owners were asked on paper, and that has a manager now.
+func (s *Street) renewAndEvaluate(ctx context.Context, estate string) error {
+	p, err := s.renewOnPaper(ctx, estate, 110)
+	if err != nil {
+		return err
+	}
+	s.clock.daysAgo(10)
+	if err := s.recordOutside(ctx, estate, way.ManagerRecord); err != nil {
+		return err
+	}
+	e, err := s.Projects.EstateOf(ctx, s.clerk, p.EstateID)
+	if err != nil {
+		return err
+	}
+	_, err = s.Projects.SetManagement(ctx, s.clerk, e, model.EstateManagement{Mode: model.CompanyManaged,
+		Company: "禾邻物业服务有限公司", Services: []string{}, FeeArea: 50,
+		BeginsOn: s.today(), EndsOn: s.today().AddDays(3 * 365)}, nil)
+	if err != nil {
+		return err
+	}
+	_, err = s.Projects.Complete(ctx, s.clerk, p, project.Evaluation, "")
+	return err
+}
+
+func (s *Street) stopForPlanning(ctx context.Context, estate string) error {
+	p, err := s.askByVote(ctx, estate, 200)
+	if err != nil {
+		return err
+	}
+	s.clock.daysAgo(70)
+	_, err = s.Endings.Submit(ctx, s.clerk,
+		endings.Request{Kind: projects.Stopped, SubjectID: p.ID, Cause: "planning", Reason: "纳入征收范围"}, false)
+	return err
+}
+
+// prepareVotes gives the estates that are voting their earlier stages.
+func (s *Street) prepareVotes(ctx context.Context) error {
+	s.clock.daysAgo(75)
+	for _, estate := range []string{"临江花园", "供电局家属院"} {
+		if err := s.findEligible(ctx, estate); err != nil {
+			return err
+		}
+		if err := s.recordOutside(ctx, estate, way.WillingnessRecord); err != nil {
+			return err
+		}
+		if _, err := s.createProject(ctx, estate); err != nil {
 			return err
 		}
 	}
-	switch {
-	case passed > 0:
-		return s.finishProject(ctx, &v.Project, quantity.DateOf(s.clock.Now()))
-	case stage == project.StageStopped:
-		_, err = s.Endings.Submit(ctx, s.clerk,
-			endings.Request{Kind: projects.Stopped, SubjectID: v.ID, Cause: "planning", Reason: "纳入征收范围"}, false)
-	}
-	return err
+	return s.findEligible(ctx, "石岭小区")
 }

@@ -9,10 +9,12 @@ import (
 	"time"
 
 	"gongdi/api/server"
+	"gongdi/internal/store"
 	"gongdi/internal/wechat/standin"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/vote"
+	"gongdi/service/assessment"
 	"gongdi/service/county"
 	"gongdi/service/identity"
 	"gongdi/service/notices"
@@ -32,19 +34,19 @@ var demoRoster []byte
 // role, and votes in every state.
 type Street struct {
 	*server.Server
-	platform  *standin.Platform
-	clock     *Clock
-	colleague model.Caller // checks what the clerk has entered
-	clerk     model.Caller
-	county    model.Caller
-	water     model.Caller // of the department for water
-	logins    []server.DemoAccount
-	estates   map[string]string         // by name
-	owners    map[string][]roster.Owner // by estate and label of the home
-	phones    map[string]resident       // by the owner's document number
-	lift      string                    // the variant that a stairwell votes on
-	scheme    *model.Scheme             // the one that an estate votes on
-	first     string                    // openid of the resident whose code is shown
+	platform    *standin.Platform
+	clock       *Clock
+	colleague   model.Caller // checks what the clerk has entered
+	clerk       model.Caller
+	secondClerk model.Caller
+	water       model.Caller // of the department for water
+	logins      []server.DemoAccount
+	estates     map[string]string         // by name
+	owners      map[string][]roster.Owner // by estate and label of the home
+	phones      map[string]resident       // by the owner's document number
+	lift        string                    // the variant that a stairwell votes on
+	scheme      *model.Scheme             // the one that an estate votes on
+	first       string                    // openid of the resident whose code is shown
 }
 
 // New returns a street that is yet to be seeded. The server must run on the given clock.
@@ -63,13 +65,16 @@ type resident struct {
 // Seed seeds the street, from the past to now.
 func (s *Street) Seed(ctx context.Context) error {
 	s.estates, s.owners, s.phones = map[string]string{}, map[string][]roster.Owner{}, map[string]resident{}
-	s.clock.daysAgo(60)
+	s.clock.daysAgo(400)
+	if err := store.Tx(ctx, s.DB, assessment.InstallDefaults); err != nil {
+		return err
+	}
 	for _, step := range []func(context.Context) error{
-		s.importRoster, s.createStaff, s.seedAbsentOwners, s.foundCommittee,
-		s.surveyDone, s.liftVariants, s.liftSettled, s.liftSealed, s.liftIntents, s.signHalf, s.liftSteps,
+		s.importRoster, s.createStaff, s.seedAbsentOwners, s.importSmallEstates, s.prepareVotes, s.foundCommittee,
+		s.liftVariants, s.liftSettled, s.liftSealed, s.liftIntents, s.signHalf, s.liftSteps,
 		s.liftMoney, s.schemeOpen, s.createSchemes, s.liftScheduled, s.seedSurveys, s.publishScheme, s.surveyClosing,
 		s.fileCases, s.createProjects, s.assemblySealed, s.assemblyOpen,
-		s.estateMoney, s.runCollection, s.seedStages,
+		s.estateMoney, s.runCollection, s.seedStages, s.askToBind,
 	} {
 		if err := step(ctx); err != nil {
 			return err
@@ -84,16 +89,11 @@ var StreetCode = "520523001"
 
 func (s *Street) importRoster(ctx context.Context) error {
 	s.clerk = model.Caller{Kind: model.StaffSession, Role: model.RoleStreet, AreaCode: StreetCode}
-	list := bytes.NewReader(demoRoster)
-	report, err := s.Imports.ImportRoster(ctx, s.clerk, list, int64(len(demoRoster)),
-		importing.ImportOptions{AcceptValid: true})
-	if err != nil {
+	if err := s.importList(ctx, demoRoster); err != nil {
 		return err
 	}
-	for _, e := range report.Estates {
-		s.estates[e.Name] = e.ID
-	}
-	_, err = roster.Read(ctx, list, int64(len(demoRoster)), roster.Options{Today: quantity.DateOf(s.clock.Now()),
+	list := bytes.NewReader(demoRoster)
+	_, err := roster.Read(ctx, list, int64(len(demoRoster)), roster.Options{Today: quantity.DateOf(s.clock.Now()),
 		BuiltThrough: 2000}, func(r roster.Row) error {
 		s.owners[r.Estate+r.Label()] = r.Owners
 		return nil
@@ -101,7 +101,19 @@ func (s *Street) importRoster(ctx context.Context) error {
 	return err
 }
 
-// createStaff makes an account of each role.
+func (s *Street) importList(ctx context.Context, list []byte) error {
+	report, err := s.Imports.ImportRoster(ctx, s.clerk, bytes.NewReader(list), int64(len(list)),
+		importing.ImportOptions{AcceptValid: true})
+	if err != nil {
+		return err
+	}
+	for _, e := range report.Estates {
+		s.estates[e.Name] = e.ID
+	}
+	return nil
+}
+
+// createStaff makes an account of each role, and one for a second clerk.
 func (s *Street) createStaff(ctx context.Context) error {
 	community := StreetCode + "001"
 	for _, account := range []struct {
@@ -111,10 +123,18 @@ func (s *Street) createStaff(ctx context.Context) error {
 		{model.RoleStreet, StreetCode}, {model.RoleCommunity, community}, {model.RoleGrid, community}, {model.RoleDepartment,
 			StreetCode},
 		{model.RoleCounty, StreetCode[:6]}, {model.RoleAuditor, StreetCode}, {model.RoleAdmin, StreetCode[:6]},
+		{model.RoleStreet, StreetCode},
 	} {
 		l := server.DemoAccount{Role: account.role, Username: "demo-" + string(account.role), Password: "Gong-Di-2026"}
+		name := "演示账号"
+		clerk := &s.clerk
+		if l.Role == model.RoleStreet && s.clerk.ID != "" {
+			l.Username = "demo-colleague"
+			name = "演示同事"
+			clerk = &s.secondClerk
+		}
 		made, err := s.Identity.CreateStaff(ctx, identity.Console, identity.NewStaff{
-			Username: l.Username, Role: l.Role, AreaCode: account.area, Name: "演示账号", Password: l.Password,
+			Username: l.Username, Role: l.Role, AreaCode: account.area, Name: name, Password: l.Password,
 			Department: map[model.Role]string{model.RoleDepartment: waterDepartment}[l.Role],
 		})
 		if err != nil {
@@ -122,7 +142,7 @@ func (s *Street) createStaff(ctx context.Context) error {
 		}
 		switch l.Role {
 		case model.RoleStreet:
-			s.clerk.ID = made.ID
+			*clerk = model.Caller{Kind: model.StaffSession, ID: made.ID, Role: l.Role, AreaCode: account.area}
 		case model.RoleCommunity:
 			s.colleague = model.Caller{Kind: model.StaffSession, ID: made.ID, Role: l.Role, AreaCode: account.area}
 		case model.RoleDepartment:
@@ -132,9 +152,7 @@ func (s *Street) createStaff(ctx context.Context) error {
 			if err := s.assignGrid(ctx, made.ID); err != nil {
 				return err
 			}
-		case model.RoleCounty:
-			s.county = model.Caller{Kind: model.StaffSession, ID: made.ID, Role: l.Role, AreaCode: account.area}
-		case model.RoleAuditor, model.RoleAdmin:
+		case model.RoleCounty, model.RoleAuditor, model.RoleAdmin:
 		}
 		s.logins = append(s.logins, l)
 	}
@@ -159,29 +177,6 @@ func (s *Street) assignGrid(ctx context.Context, id string) error {
 		ids = append(ids, b.ID)
 	}
 	return s.Voting.Doors.AssignBuildings(ctx, s.clerk, member, ids)
-}
-
-// surveyDone is a survey of wishes that passed.
-func (s *Street) surveyDone(ctx context.Context) error {
-	s.clock.daysAgo(40)
-	now := s.clock.Now()
-	m, err := s.publishMotion(ctx, "纺织厂宿舍", voting.Draft{
-		Kind: model.Willingness, Title: "纺织厂宿舍老旧小区改造", OpensAt: now, ClosesAt: now.AddDate(0, 0, 14),
-		Text: "您是否愿意对本小区进行老旧小区改造？请勾选您希望改造的内容。",
-		Items: []model.Item{
-			{Code: "water", Label: "给排水管网"}, {Code: "road", Label: "小区道路"}, {Code: "roof", Label: "屋面防水"},
-			{Code: "lighting", Label: "楼道照明"}, {Code: "parking", Label: "停车位"}, {Code: "lift", Label: "加装电梯"},
-		},
-	})
-	if err != nil {
-		return err
-	}
-	s.clock.daysAgo(33)
-	if err := s.castBallots(ctx, m, 8, "aaaaaaaaoab..aaa"); err != nil {
-		return err
-	}
-	s.clock.daysAgo(22)
-	return s.Voting.SealDue(ctx)
 }
 
 // liftSealed is an owners' vote that one stairwell carried.
@@ -226,25 +221,7 @@ func (s *Street) schemeOpen(ctx context.Context) error {
 	if err := s.castBallots(ctx, m, 12, "aaoa.a.a.bc....."); err != nil {
 		return err
 	}
-	return s.bindSample(ctx, m)
-}
-
-// bindSample binds the owner whose phone a visitor takes: one who has yet to vote.
-func (s *Street) bindSample(ctx context.Context, m *model.Motion) error {
-	silent, _, err := s.Voting.Doors.List(ctx, doors.Query{MotionID: m.ID, Participation: doors.NotYet, Limit: 1000})
-	if err != nil {
-		return err
-	}
-	for _, door := range silent {
-		if len(door.Properties) > 1 {
-			continue
-		}
-		if r, ok, err := s.bindOwner(ctx, m, door); err != nil || ok {
-			s.first = r.openID
-			return err
-		}
-	}
-	return fmt.Errorf("no owner is left to vote on %s", m.Title)
+	return s.bindVisitor(ctx, m)
 }
 
 // liftScheduled is a vote that has been announced.
@@ -267,11 +244,8 @@ func (s *Street) liftScheduled(ctx context.Context) error {
 // called.
 func (s *Street) publishScheme(ctx context.Context) error {
 	s.clock.daysAgo(3)
-	n, err := s.Schemes.Announce(ctx, s.clerk, s.scheme, 10)
+	n, err := s.publiciseScheme(ctx, s.scheme)
 	if err != nil {
-		return err
-	}
-	if _, err := s.Notices.Publish(ctx, s.clerk, n.ID, nil); err != nil {
 		return err
 	}
 	s.clock.daysAgo(2)
@@ -421,11 +395,11 @@ func (s *Street) enterPaper(ctx context.Context, m *model.Motion, door doors.Doo
 		p.Items = tickedItems(m, door.Position)
 	}
 	standing, err := s.Voting.Ballots.EnterPaper(ctx, s.clerk, p)
-	if err != nil || standing != vote.Unconfirmed || m.Kind == model.Ordinary && m.ScopeType == model.ScopeEstate &&
-		door.Position%5 == 0 {
+	isRunning := m.ClosesAt.After(s.clock.now())
+	if err != nil || standing != vote.Unconfirmed || isRunning && m.Kind == model.Ordinary && door.Position%5 == 0 {
 		return err // some wait for the second look
 	}
-	_, err = s.Voting.Ballots.ConfirmPaper(ctx, s.colleague, m.ID, door.ID)
+	_, err = s.Voting.Ballots.ConfirmPaper(ctx, s.secondClerk, m.ID, door.ID)
 	return err
 }
 

@@ -4,26 +4,20 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"time"
 
 	"gorm.io/gorm"
 
 	"gongdi/internal/store"
 	"gongdi/model"
-	"gongdi/model/quantity"
 	"gongdi/model/rule/opinion"
 	"gongdi/service/figurelog"
 	"gongdi/service/registry"
 	"gongdi/service/surveys"
 )
 
-// seedSurveys leaves a finished satisfaction survey of the whole street, with more
-// than a thousand answers, and a household form that is under way.
+// seedSurveys leaves a finished satisfaction survey of the whole street, and a household form that is under way.
 func (s *Street) seedSurveys(ctx context.Context) error {
 	s.clock.daysAgo(40)
-	if err := s.bigEstate(ctx); err != nil {
-		return err
-	}
 	done, err := s.publishSurvey(ctx, "satisfaction", model.ToStreet, StreetCode, 14)
 	if err != nil {
 		return err
@@ -66,47 +60,6 @@ func (s *Street) publishSurvey(ctx context.Context, code string, audience model.
 		return s.Surveys.Publish(ctx, s.clerk, v.ID)
 	}
 	return nil, fmt.Errorf("there is no questionnaire %q", code)
-}
-
-// bigEstate builds an estate of a thousand homes, which the list of owners does
-// not name: 12 buildings of 3 stairwells, 6 floors, 5 homes on each.
-func (s *Street) bigEstate(ctx context.Context) error {
-	now, year := s.clock.Now(), 1996
-	e := model.Estate{ID: store.NewID(), AreaCode: StreetCode + "001", Name: "文峰苑", BuiltYear: &year, CreatedAt: now}
-	var buildings []model.Building
-	var units []model.Unit
-	var homes []model.Property
-	for b := 1; b <= 12; b++ {
-		building := model.Building{ID: store.NewID(), EstateID: e.ID, Label: fmt.Sprint(b, "栋"),
-			SortKey: fmt.Sprintf("%04d", b)}
-		buildings = append(buildings, building)
-		for u := 1; u <= 3; u++ {
-			unit := model.Unit{ID: store.NewID(), EstateID: e.ID, BuildingID: building.ID, Label: fmt.Sprint(u, "单元"),
-				SortKey: fmt.Sprintf("%04d", u)}
-			units = append(units, unit)
-			for floor := 6; floor >= 1; floor-- {
-				for door := 1; door <= 5; door++ {
-					homes = append(homes, homeIn(unit, building.Label, floor, door, now))
-				}
-			}
-		}
-	}
-	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
-		return errors.Join(tx.Create(&e).Error, tx.Create(buildings).Error, tx.Create(units).Error,
-			tx.CreateInBatches(homes, 200).Error, figurelog.Record(tx, figurelog.Estate, e.ID))
-	})
-}
-
-func homeIn(u model.Unit, building string, floor, door int, now time.Time) model.Property {
-	area, room := quantity.Area(7200+400*int64(door)), fmt.Sprintf("%d%02d", floor, door)
-	return model.Property{
-		ID: store.NewID(), EstateID: u.EstateID, BuildingID: u.BuildingID, UnitID: u.ID, Room: room, Label: building +
-			u.Label + room,
-		LabelPrinted: building + u.Label + room, SortKey: fmt.Sprintf("%04s %04s %02d %04s", building, u.Label, 99-floor,
-			room), Floor: &floor, FloorPrinted: fmt.Sprint(floor),
-		Use: model.UseResidential, Area: &area, AreaSource: model.AreaRegistered, Tenure: model.TenurePrivate, Version: 1,
-		CreatedAt: now, UpdatedAt: now,
-	}
 }
 
 const (
@@ -201,6 +154,9 @@ func householdAnswers(questions []opinion.Question, i int) opinion.Answers {
 			answers[q.Code] = opinion.Value{Kind: opinion.Word, Text: choices[[]int{0, 0, 0, 1, 1, 1, 1, 2, 2, 3, 4}[turn]].Code}
 		case opinion.Single:
 			answers[q.Code] = opinion.Value{Kind: opinion.Word, Text: choices[turn*turn%len(choices)].Code}
+			if q.Consent && i%8 != 7 {
+				answers[q.Code] = opinion.Value{Kind: opinion.Word, Text: "agree"}
+			}
 		case opinion.Multiple, opinion.Ranking:
 			first, second := turn%len(choices), (turn+1+j)%len(choices)
 			answers[q.Code] = opinion.Value{Kind: opinion.List, Codes: []string{choices[first].Code}}

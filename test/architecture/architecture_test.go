@@ -257,8 +257,8 @@ var readByAll = map[string]string{
 // exceptions are tables that a package, or one below it, names although another
 // one owns them.
 var exceptions = []struct{ pkg, tables, reason string }{
-	{"cmd/demo", "buildings estates properties survey_homes survey_responses units",
-		"a thousand homes of the demo, and a county to measure with, are written at once"},
+	{"cmd/demo", "survey_homes survey_responses",
+		"the answers to the demo's street-wide survey are written at once"},
 	{"service/access", "staff_buildings", "lists are narrowed to what a grid worker looks after"},
 	{"service/assessment", `complaint_steps complaints deliveries door_visits motions project_dates projects
 		roll_voters surveys`, "a score is a sum over what others keep"},

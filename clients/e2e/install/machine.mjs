@@ -33,6 +33,7 @@ mkdir /mnt/backup /run/home
 mount --bind "$DISK" /mnt/backup
 cp "$DEB" /run/home/
 cp "$DEB" "/run/home/$(basename "$DEB" | sed 's/_[a-z0-9]*.deb$/_amd64.deb/')"
+mount -t tmpfs tmp /tmp
 cat >/usr/local/sbin/systemctl <<'END'
 #!/bin/sh
 unit() { sed -n "s/^$1=//p" /usr/lib/systemd/system/gongdi.service; }

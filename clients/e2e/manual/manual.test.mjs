@@ -1,11 +1,14 @@
-// The Chinese manual, and its pictures from a fresh demo. GONGDI_MANUAL=1 replaces those in docs/zh/pictures.
+// The Chinese manual, and its pictures from a fresh demo. GONGDI_MANUAL=1 replaces those in docs/.
 import assert from 'node:assert/strict'
 import { execFileSync } from 'node:child_process'
 import { test } from 'node:test'
 import { BASE, open } from '../browser.mjs'
 import { call, logIn } from '../office/staff.mjs'
+import { makePerson, phone } from '../phone/world.mjs'
 
 const folder = process.env.GONGDI_MANUAL ? '../../../docs/zh/pictures/' : '../pictures/manual/'
+
+const forReadme = (name) => new URL((process.env.GONGDI_MANUAL ? '../../../docs/pictures/' : folder) + name, import.meta.url).pathname
 
 async function openConsole(t) {
   const desk = await open({ width: 1366, height: 650 })
@@ -43,6 +46,8 @@ test('each screen that the manual shows opens without an error', async (t) => {
   await shoot('lift', `/lifts/${lift.unit_id}`)
   await shoot('funds', `/funds/lift/${lift.id}`)
   await shoot('board', '/estates')
+  const sheet = Buffer.from(await call(token, 'GET', `/motions/${running.id}/poster.pdf`))
+  execFileSync('pdftoppm', ['-png', '-singlefile', '-scale-to', '900', '-', forReadme('wall')], { input: sheet })
   await shoot('draft', `/motions/${(await call(token, 'POST', `/motions/${running.id}/copy`)).id}/draft`)
   assert.deepEqual(seen.errors, [])
 })
@@ -64,4 +69,20 @@ test('the console leads to the manual, whose pictures load and whose leaflet is 
     path: new URL('../pictures/leaflet.pdf', import.meta.url).pathname,
   })
   assert.match(execFileSync('pdfinfo', ['-'], { input: leaflet, encoding: 'utf8' }), /Pages:\s+1\n/)
+})
+
+test('the demo has what the README says', async (t) => {
+  const colleague = await call('', 'POST', '/session', { username: 'demo-colleague', password: 'Gong-Di-2026' })
+  const list = async (path) => (await call(colleague.token, 'GET', path)).items
+  const sources = new Set((await list('/board')).flatMap((row) => row.agreement?.source ?? []))
+  assert.deepEqual([...sources].sort(), ['buildings', 'outside', 'survey', 'vote'])
+  assert.match((await list('/todo')).map((job) => job.code).join(), /papers.*bindings/)
+
+  const p = await phone(t, makePerson())
+  await p.go('home/index')
+  await p.page.getByText('试一试').click()
+  await p.sees('去投票')
+  await p.settled()
+  await p.page.screenshot({ path: forReadme('phone.png') })
+  assert.match(await p.page.locator('body').innerText(), /签字/)
 })

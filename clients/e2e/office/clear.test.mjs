@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { tooManyCalls } from '../calls.mjs'
 import { deskOf } from './desk.mjs'
-import { call, logIn } from './staff.mjs'
+import { call, logIn, showRanks } from './staff.mjs'
 
 const at = deskOf('street', 'county')
 const motions = async (status) => (await call(await logIn('street'), 'GET', '/motions?status=' + status)).items
@@ -37,6 +37,7 @@ test('a danger stands above what is overdue', async () => {
 })
 
 test('bodies without a rank stand apart, without a score', async () => {
+  await showRanks()
   const { page } = await at('street', '/assessments')
   assert.doesNotMatch(await page.getByRole('table', { name: '不排名' }).innerText(), /\d 分/)
   for (const row of await page.locator('tr:has(.gb)').allInnerTexts()) assert.match(row, /^\d/)

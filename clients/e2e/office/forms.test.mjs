@@ -9,7 +9,7 @@ import { BASE, launch } from '../browser.mjs'
 import { dayAhead, today } from '../dates.mjs'
 import { openDesk, showPage } from './desk.mjs'
 import { openMenu } from './menus.mjs'
-import { call, logIn } from './staff.mjs'
+import { call, logIn, showRanks } from './staff.mjs'
 
 const PICTURE = { name: '照片.png', mimeType: 'image/png', buffer: Buffer.from('iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAQAAAC1HAwCAAAAC0lEQVR42mNk+A8AAQUBAScY42YAAAAASUVORK5CYII=', 'base64') }
 const TICKETS = new URL('../../../service/complaints/testdata/tickets-heads.xlsx', import.meta.url).pathname
@@ -20,6 +20,7 @@ const people = {}
 const ids = {}
 
 before(async () => {
+  await showRanks()
   for (const role of ['street', 'community', 'county', 'admin']) people[role] = await openDesk(role, launched)
   const token = await logIn('street')
   const find = async (path, isWanted) => (await call(token, 'GET', path)).items.find(isWanted).id

@@ -7,7 +7,7 @@ import { lastMonth, thisYear } from '../dates.mjs'
 import { deskOf } from './desk.mjs'
 import { choosePublicity } from './tasks.mjs'
 import { choose } from './menus.mjs'
-import { call, logIn } from './staff.mjs'
+import { call, logIn, showRanks } from './staff.mjs'
 
 const at = deskOf('street')
 const YEAR = thisYear + 1 // of the browser's 26 December, so that the server finds every date ahead
@@ -136,6 +136,7 @@ test('the notice of a result has its result and whole dates', async () => {
 })
 
 test('the ranking shows the rate that orders it, and the overview keeps the treasury apart', async () => {
+  await showRanks()
   const ranking = await at('street', '/assessments')
   await ranking.page.getByLabel('考核期').selectOption(lastMonth()) // a quarter that has just begun has no figures
   await ranking.seen.settled()

@@ -2,11 +2,18 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { deskOf } from './desk.mjs'
+import { showRanks } from './staff.mjs'
 
+await showRanks()
 const at = deskOf('street')
 
 test('the notice leads to the weights, and is dismissed', async () => {
-  const { page, click } = await at('street', '/overview')
+  const { page, click } = await at('street', '/nowhere')
+  // The demo is a new installation, so the server's answer is that of an upgraded one until the dismissal is sent.
+  let isDismissed = false
+  page.on('request', (request) => (isDismissed ||= request.url().endsWith('/assessment-notice/dismiss')))
+  await page.route('**/assessment-notice', (route) => isDismissed ? route.continue() : route.fulfill({ json: { turnout_scored: true } }))
+  await at('street', '/overview')
   const notice = page.getByRole('note', { name: '考核设置提示' })
   await notice.getByRole('link').click()
   await page.getByRole('button', { name: '修改社区权重' }).waitFor()

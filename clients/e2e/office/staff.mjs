@@ -30,3 +30,10 @@ export async function guess(person, property_id, times) {
   const body = { property_id, name: '测试人', id_last6: '00000X', relation: 'owner', privacy_version: version }
   for (let n = 0; n < times; n++) await ask('POST', '/api/v1/me/bindings', body, token)
 }
+
+/** Has the county show the assessment's ranks and points, which the demo hides. */
+export async function showRanks() {
+  const admin = await logIn('admin')
+  const { policy_title, policy_number, built_until } = await call(admin, 'GET', '/county')
+  await call(admin, 'PUT', '/county', { policy_title, policy_number, built_until, hide_ranks: false })
+}

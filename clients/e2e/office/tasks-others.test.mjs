@@ -6,7 +6,7 @@ import { dayAhead, thisYear } from '../dates.mjs'
 import { ask, bind, makePerson, phone } from '../phone/world.mjs'
 import { deskOf } from './desk.mjs'
 import { choose, openMainMenu, openMenu } from './menus.mjs'
-import { call, logIn } from './staff.mjs'
+import { call, logIn, showRanks } from './staff.mjs'
 import { choosePublicity, download, fill, inDays, inspect, makeEstate, openPicture, PICTURE, today } from './tasks.mjs'
 
 const at = deskOf('street', 'county', 'department')
@@ -286,6 +286,7 @@ test('the catalogue grows, versions of a scheme are compared, and its vote is na
 })
 
 test('an assessment item is struck, and weights are set from a later day', async () => {
+  await showRanks()
   const { page, dialog, click, send } = await at('street', '/assessments')
   await click('加分、减分')
   await fill(dialog, { 分数: '-2', 理由: estate.name })

@@ -73,7 +73,7 @@ export async function renewalScreens() {
       ['18b-renewal', 'renewal/index' + estate],
       ['18b-record', record],
       ['18b-objection', record, '跟我知道的不一样'],
-      ['18c-no-scheme', 'renewal/schemes' + estate],
+      ['18c-schemes', 'renewal/schemes' + estate],
       ['18l-no-committee', 'renewal/committee' + estate],
       ['18d-money', 'renewal/funds' + estate],
       ['18d-lift-money', 'lift/funds' + lift],

@@ -14,7 +14,7 @@ async function ask() {
   if (!answer?.ok) return
   accounts.value = (await answer.json()).staff
   const wanted = new URLSearchParams(location.search).get('demo')
-  const account = accounts.value.find((a) => a.role === wanted)
+  const account = accounts.value.find((a) => a.username === `demo-${wanted}`)
   if (!account) return
   history.replaceState(null, '', '/office/' + location.hash) // logging out does not log in again
   await enter.run(account)
@@ -25,7 +25,7 @@ void ask()
 <template>
   <section v-if="accounts.length" class="card">
     <h2>演示：点一下就登录</h2>
-    <p><button v-for="a in accounts" :key="a.username" :disabled="enter.busy.value" @click="enter.run(a)">{{ CODES.role[a.role] }}</button></p>
+    <p><button v-for="a in accounts" :key="a.username" :disabled="enter.busy.value" @click="enter.run(a)">{{ a.username === 'demo-colleague' ? '复核的同事' : CODES.role[a.role] }}</button></p>
     <p v-if="enter.refused.value" class="late" role="alert">{{ enter.refused.value.message }}</p>
   </section>
 </template>

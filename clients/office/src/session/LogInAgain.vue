@@ -21,7 +21,7 @@ onScopeDispose(() => document.documentElement.classList.remove('covered'))
 </template>
 
 <style scoped>
-.again { width: auto; padding: 0; border: 0; }
+.again { width: fit-content; padding: 0; border: 0; }
 .hint, .told { margin: 0; }
 </style>
 

@@ -1,0 +1,156 @@
+package demo
+
+import (
+	"context"
+	"strings"
+	"time"
+
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/model/rule/vote"
+	"gongdi/model/rule/way"
+	"gongdi/service/notices"
+	"gongdi/service/outside"
+	"gongdi/service/registry"
+	"gongdi/service/voting"
+)
+
+// askByVote finds an estate eligible so many days ago, asks all its owners, and opens the project.
+func (s *Street) askByVote(ctx context.Context, estate string, ago float64) (*model.Project, error) {
+	s.clock.daysAgo(ago + 5)
+	if err := s.findEligible(ctx, estate); err != nil {
+		return nil, err
+	}
+	if err := s.askWillingness(ctx, voting.Draft{}, estate, ago); err != nil {
+		return nil, err
+	}
+	return s.createProject(ctx, estate)
+}
+
+// askByBuildings has each building vote by itself, and opens the project.
+func (s *Street) askByBuildings(ctx context.Context, estate string) error {
+	s.clock.daysAgo(60)
+	if err := s.findEligible(ctx, estate); err != nil {
+		return err
+	}
+	buildings, _, err := s.Registry.Buildings(ctx, s.estates[estate], registry.Page{Limit: 10})
+	if err != nil {
+		return err
+	}
+	for _, b := range buildings {
+		scope := voting.Draft{ScopeType: model.ScopeBuilding, ScopeID: b.ID}
+		if err := s.askWillingness(ctx, scope, estate+b.Building, 55); err != nil {
+			return err
+		}
+	}
+	_, err = s.createProject(ctx, estate)
+	return err
+}
+
+// askWillingness holds the vote of an estate, or of the scope that a draft names.
+func (s *Street) askWillingness(ctx context.Context, d voting.Draft, place string, ago float64) error {
+	s.clock.daysAgo(ago)
+	d.Kind = model.Willingness
+	d.Title = place + "老旧小区改造"
+	d.Text = "您是否愿意对本小区进行老旧小区改造？请勾选您希望改造的内容。"
+	d.OpensAt = s.clock.Now()
+	d.ClosesAt = d.OpensAt.AddDate(0, 0, 20)
+	d.Items = []model.Item{
+		{Code: "water", Label: "给排水管网"}, {Code: "road", Label: "小区道路"}, {Code: "roof", Label: "屋面防水"},
+		{Code: "lighting", Label: "楼道照明"}, {Code: "parking", Label: "停车位"}, {Code: "lift", Label: "加装电梯"},
+	}
+	m, err := s.publishMotion(ctx, place, d)
+	if err != nil {
+		return err
+	}
+	return s.carryVote(ctx, m, "aaaaaaa.oaaa.aaa")
+}
+
+// askBySurvey goes from door to door with the questionnaire.
+func (s *Street) askBySurvey(ctx context.Context, estate string) error {
+	s.clock.daysAgo(19)
+	if err := s.findEligible(ctx, estate); err != nil {
+		return err
+	}
+	v, err := s.publishSurvey(ctx, "household_wishes", model.ToEstate, s.estates[estate], 14)
+	if err != nil {
+		return err
+	}
+	s.clock.daysAgo(12)
+	return s.doorToDoor(ctx, v, 9, 10)
+}
+
+// passScheme publicises an estate's scheme so many days ago, and has its owners pass it.
+func (s *Street) passScheme(ctx context.Context, estate string, ago float64) error {
+	s.clock.daysAgo(ago)
+	homes, err := s.countHomes(ctx, estate)
+	if err != nil {
+		return err
+	}
+	shown, err := s.showScheme(ctx, model.ScopeEstate, s.estates[estate], newUsualScheme(estate, homes.Heads))
+	if err != nil {
+		return err
+	}
+	if _, err := s.publiciseScheme(ctx, shown); err != nil {
+		return err
+	}
+	m, err := s.putScheme(ctx, shown)
+	if err != nil {
+		return err
+	}
+	return s.carryVote(ctx, m, "aaa.aaoaaaaa.")
+}
+
+// carryVote enters a vote's papers, seals it and posts its result. The clock is left at the seal.
+func (s *Street) carryVote(ctx context.Context, m *model.Motion, pattern string) error {
+	s.clock.turnTo(m.OpensAt.AddDate(0, 0, 1))
+	if err := s.castBallots(ctx, m, 0, pattern); err != nil {
+		return err
+	}
+	s.clock.turnTo(m.CountUntil.Add(time.Hour))
+	if _, err := s.Voting.EnsureSealed(ctx, m.ID); err != nil {
+		return err
+	}
+	return s.postPublicity(ctx, notices.Draft{Subject: "result", Title: strings.TrimSuffix(m.Title, "表决") + "表决结果公示",
+		AboutType: "motion", AboutID: m.ID, AudienceType: model.AudienceType(m.ScopeType), AudienceID: m.ScopeID,
+		Body: "表决已经通过，现予公示。"})
+}
+
+func (s *Street) countHomes(ctx context.Context, estate string) (all vote.Count, _ error) {
+	err := s.DB.Read(ctx).Raw("SELECT COUNT(*), SUM(area) FROM properties WHERE estate_id = ?", s.estates[estate]).
+		Row().Scan(&all.Heads, &all.Area)
+	return all, err
+}
+
+// recordOutside has both clerks record what an estate did on paper, one thing after another in the last weeks.
+func (s *Street) recordOutside(ctx context.Context, estate string, kinds ...way.RecordKind) error {
+	all, err := s.countHomes(ctx, estate)
+	if err != nil {
+		return err
+	}
+	part := func(percent int64) vote.Count {
+		return vote.Count{Heads: all.Heads * percent / 100, Area: all.Area * quantity.Area(percent) / 100}
+	}
+	for i, kind := range kinds {
+		began := s.today().AddDays(20 * (i - len(kinds)))
+		record := model.OutsideRecord{Kind: kind, ScopeType: model.ScopeEstate, ScopeID: s.estates[estate],
+			BeganOn: began, EndedOn: began.AddDays(15), Organiser: "社区居民委员会"}
+		if kind != way.PublicityRecord {
+			record.Roll = all
+			record.Participating = part(90)
+			record.Agree = part(82)
+		}
+		scan, err := s.uploadSketch(ctx, 0)
+		if err != nil {
+			return err
+		}
+		entered, _, err := s.Outside.Enter(ctx, s.clerk, outside.Entry{OutsideRecord: record, FileIDs: []string{scan}}, false)
+		if err != nil {
+			return err
+		}
+		if _, err := s.Endings.Confirm(ctx, s.secondClerk, entered.ID, "", false); err != nil {
+			return err
+		}
+	}
+	return nil
+}
