@@ -23,7 +23,7 @@ import (
 )
 
 // BenchmarkCounty measures streets of 50,000 homes and 12,000 cases with a year of work: two of
-// them, or with GONGDI_BENCH_ESTATES=7500 a county of a million homes.
+// them, or with GONGDI_BENCH_ESTATES=7500 a county of a million homes. The first has pastWork too.
 func BenchmarkCounty(b *testing.B) {
 	estates := 750
 	if few, err := strconv.Atoi(os.Getenv("GONGDI_BENCH_ESTATES")); err == nil {
@@ -35,6 +35,9 @@ func BenchmarkCounty(b *testing.B) {
 			county.Size{County: "520523", First: 2, Streets: max(estates/375, 1), Estates: estates,
 				Homes: 134, Until: t.Now(), Seed: 1}, func(int) {})
 		apitest.Check(b, err)
+		w := t.beginWork(b, largeStreet)
+		w.addRunning()
+		w.addFinished(w.importStairwells("办结", 40))
 		b.Run("rebuild", func(b *testing.B) { apitest.Check(b, t.Reporting.Rebuild(b.Context())) })
 		b.Run("overview", t.measureOverview)
 		b.Run("lists", t.measureLists)
@@ -95,12 +98,16 @@ func repeatJob(b *testing.B, interval time.Duration, job func() error) (stop fun
 
 // measureBallots casts in this county and in one that has a single estate.
 func (t *town) measureBallots(b *testing.B) {
-	address := dbtest.SQLiteAddress
-	if strings.HasPrefix(t.address, "mysql:") {
-		address = dbtest.ServerAddress
-	}
-	small := found(b, address(b), 6400, 1)
+	small := found(b, newAddressLike(b, t.address), 6400, 1)
 	compare(b, 16,
 		arm{"small", func(_ int, i int64) error { return small.cast(small.motions[0], i) }},
 		arm{"large", func(_ int, i int64) error { return t.cast(t.motions[0], i) }})
+}
+
+// newAddressLike returns another database of the same engine.
+func newAddressLike(b *testing.B, address string) string {
+	if strings.HasPrefix(address, "mysql:") {
+		return dbtest.ServerAddress(b)
+	}
+	return dbtest.SQLiteAddress(b)
 }
