@@ -15,14 +15,6 @@ type Resident struct {
 	CreatedAt  time.Time
 }
 
-// WechatAccount joins an openid, which is only valid for one mini-program, to a resident.
-type WechatAccount struct {
-	AppID      string `gorm:"primaryKey"`
-	OpenID     string `gorm:"primaryKey"`
-	ResidentID string
-	CreatedAt  time.Time
-}
-
 // Binding is a resident's tie to a home (绑定).
 type Binding struct {
 	ID             string `gorm:"primaryKey"`
@@ -128,15 +120,6 @@ type Session struct {
 	CreatedAt time.Time
 	SeenAt    time.Time
 	ExpiresAt time.Time
-}
-
-// PrivacyAcceptance is a resident's acceptance of one version of the privacy
-// notice (PIPL arts 14, 17).
-type PrivacyAcceptance struct {
-	ID         string `gorm:"primaryKey"`
-	ResidentID string
-	Version    string
-	At         time.Time
 }
 
 // InboxMessage is a message in somebody's inbox (消息): a resident's, or where StaffID

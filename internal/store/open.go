@@ -302,15 +302,6 @@ func (d *DB) ReleaseCache(ctx context.Context) error {
 // counts once, and so does a statement that is prepared for many rows.
 func (d *DB) CountStatements() int64 { return d.sent.Load() }
 
-// Ping reports whether the database answers.
-func (d *DB) Ping(ctx context.Context) error {
-	pool, err := d.read.DB()
-	if err != nil {
-		return fmt.Errorf("database pool: %w", err)
-	}
-	return pool.PingContext(ctx)
-}
-
 // Free is how many bytes the disk of an embedded database can still take; a
 // server's own disk is not known here.
 func (d *DB) Free() (uint64, error) {

@@ -22,11 +22,6 @@ const (
 	OtherDocument   DocumentKind = "other"            // 户口簿 and whatever else
 )
 
-// DocumentKinds are all of them, as forms offer them.
-var DocumentKinds = []DocumentKind{
-	IDCard, Passport, OfficerCard, HKMacaoPermit, TaiwanPermit, ResidencePermit, OtherDocument,
-}
-
 // The first word that a text contains decides: 港澳台居民居住证 is no 通行证,
 // 外国人永久居留身份证 no 身份证, and 香港身份证 no identity card of GB 11643.
 var documentWords = []word[DocumentKind]{
