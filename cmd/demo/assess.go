@@ -18,24 +18,16 @@ func (s *Street) FreezeAssessment(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	water := model.Assessed{UnitKind: assess.Department, UnitCode: waterDepartment}
 	community := model.Assessed{UnitKind: assess.Community, UnitCode: StreetCode + "001"}
 	_, err = s.Assessment.NoteVisit(ctx, s.clerk, model.SupervisionVisit{Assessed: community,
 		HeldOn: month.From.AddDays(7), Place: "临江花园", DueOn: month.From.AddDays(17)}, "公示栏未及时更新", nil)
 	if err != nil {
 		return err
 	}
-	for _, item := range []model.AssessmentItem{
-		{Assessed: water, Points: -2_00, Reason: "联席会议缺席一次"}, {Assessed: community, Points: 1_50, Reason: "居民动员会到会率高"},
-	} {
-		if _, err := s.Assessment.AddItem(ctx, s.clerk, month, item); err != nil {
-			return err
-		}
-	}
 	if err := s.Assessment.Freeze(ctx, s.clerk, month, ""); err != nil {
 		return err
 	}
-	if err := s.Assessment.Object(ctx, s.water, month, "当日有抢修任务，会前已请假"); err != nil {
+	if err := s.Assessment.Object(ctx, s.water, month, "有一件诉求因抢修而延误，已事先报告"); err != nil {
 		return err
 	}
 	frozen, err := s.Assessment.Table(ctx, s.clerk, month, 0)
@@ -46,13 +38,9 @@ func (s *Street) FreezeAssessment(ctx context.Context) error {
 		if line.Objection == nil {
 			continue
 		}
-		if err := s.Assessment.Answer(ctx, s.clerk, line.Objection, "请假属实，予以更正", true); err != nil {
+		if err := s.Assessment.Answer(ctx, s.clerk, line.Objection, "情况属实，重新核对", true); err != nil {
 			return err
 		}
-	}
-	if _, err := s.Assessment.AddItem(ctx, s.clerk, month, model.AssessmentItem{Assessed: water, Points: 2_00,
-		Reason: "异议成立，恢复缺席扣分"}); err != nil {
-		return err
 	}
 	return s.Assessment.Freeze(ctx, s.clerk, month, "水务局异议成立")
 }

@@ -101,12 +101,17 @@ func (s *Street) passScheme(ctx context.Context, estate string, ago float64) err
 	return s.carryVote(ctx, m, "aaa.aaoaaaaa.")
 }
 
-// carryVote enters a vote's papers, seals it and posts its result. The clock is left at the seal.
+// carryVote enters a vote's papers, seals it and posts its result.
 func (s *Street) carryVote(ctx context.Context, m *model.Motion, pattern string) error {
 	s.clock.turnTo(m.OpensAt.AddDate(0, 0, 1))
 	if err := s.castBallots(ctx, m, 0, pattern); err != nil {
 		return err
 	}
+	return s.sealAndPost(ctx, m)
+}
+
+// sealAndPost leaves the clock at the seal of a vote that passes.
+func (s *Street) sealAndPost(ctx context.Context, m *model.Motion) error {
 	s.clock.turnTo(m.CountUntil.Add(time.Hour))
 	if _, err := s.Voting.EnsureSealed(ctx, m.ID); err != nil {
 		return err

@@ -155,10 +155,9 @@ func (s *Street) publiciseScheme(ctx context.Context, shown *model.Scheme) (*mod
 func (s *Street) putScheme(ctx context.Context, shown *model.Scheme) (*model.Motion, error) {
 	now := s.clock.Now()
 	m, err := s.Schemes.DraftMotion(ctx, s.clerk, shown, schemes.Vote{Kind: model.Ordinary, OpensAt: now.AddDate(0, 0, 16),
-		ClosesAt: now.AddDate(0, 0, 30), DoorList: true})
+		ClosesAt: s.today().AddDays(30).Start().Add(closesAt), DoorList: true})
 	if err != nil {
 		return nil, err
 	}
-	p, err := s.Voting.Publish(ctx, s.clerk, m.ID)
-	return p.Motion, err
+	return s.announceVote(ctx, m.ID)
 }

@@ -14,6 +14,7 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/vote"
+	"gongdi/model/rule/way"
 	"gongdi/service/assessment"
 	"gongdi/service/county"
 	"gongdi/service/identity"
@@ -22,6 +23,7 @@ import (
 	"gongdi/service/registry/binding"
 	"gongdi/service/registry/importing"
 	"gongdi/service/registry/roster"
+	"gongdi/service/ticks"
 	"gongdi/service/voting"
 	"gongdi/service/voting/ballot"
 	"gongdi/service/voting/doors"
@@ -201,8 +203,7 @@ func (s *Street) liftSealed(ctx context.Context) error {
 	if err := s.castBallots(ctx, m, 4, "aaaaoaaaaa.a"); err != nil {
 		return err
 	}
-	s.clock.daysAgo(4)
-	return s.Voting.SealDue(ctx)
+	return s.sealAndPost(ctx, m)
 }
 
 // schemeOpen is a scheme before the owners: some have voted, many doors are
@@ -273,7 +274,7 @@ func (s *Street) publishScheme(ctx context.Context) error {
 		return err
 	}
 	s.clock.daysAgo(1)
-	from := s.clock.Now().AddDate(0, 0, 4)
+	from := s.today().AddDays(4).Start().Add(15 * time.Hour)
 	m, err := s.Notices.CallMeeting(ctx, s.clerk, notices.Call{
 		Kind: model.Mobilisation, Title: "临江花园改造动员会", Place: "社区党群服务中心二楼", Agenda: "1. 介绍改造方案\n2. 现场答疑",
 		AudienceType: model.ToEstate, AudienceID: s.estates["临江花园"], From: from, Until: from.Add(2 * time.Hour),
@@ -347,8 +348,21 @@ func (s *Street) publishMotion(ctx context.Context, estate string, d voting.Draf
 	if err != nil {
 		return nil, err
 	}
-	p, err := s.Voting.Publish(ctx, s.clerk, m.ID)
-	return p.Motion, err
+	return s.announceVote(ctx, m.ID)
+}
+
+// announceVote publishes a draft, and ticks what the office does at once.
+func (s *Street) announceVote(ctx context.Context, id string) (*model.Motion, error) {
+	p, err := s.Voting.Publish(ctx, s.clerk, id)
+	if err != nil {
+		return nil, err
+	}
+	for _, line := range []way.LineCode{way.PostNotice, way.PrintPapers, way.TellGroup} {
+		if err := s.Voting.Tick(ctx, s.clerk, id, ticks.Change{Code: line, Done: true}); err != nil {
+			return nil, err
+		}
+	}
+	return p.Motion, nil
 }
 
 // castBallots goes from door to door by a pattern: agree, oppose, abstain on paper,

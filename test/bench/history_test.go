@@ -148,9 +148,11 @@ func (w *pastWork) bindOwner(home ownedHome) (token string) {
 	tie := w.Post(token, "/api/v1/me/bindings", object{"property_id": home.ID, "name": "测试人", "relation": "owner",
 		"id_last6": "000000", "privacy_version": w.Get("", "/api/v1/public/privacy").Text("version")})
 	w.Post(w.token, "/api/v1/staff/bindings/"+tie.Text("id")+"/verify", object{}).Want(http.StatusOK)
-	entries := w.Get(token, "/api/v1/me/entries") // her papers are a task until she has seen them
-	for i := range entries.Items("items") {
-		w.Put(token, "/api/v1/me/entries/"+entries.Text("items", i, "entry_id")+"/seen", object{}).Want(http.StatusNoContent)
+	for range 2 { // her paper ballot and her signature are tasks until she has seen them
+		if home := w.Get(token, "/api/v1/me/home"); len(home.Items("next")) > 0 {
+			shown, _ := home.At("next", 0, "amount_fen").(float64)
+			w.Put(token, "/api/v1/me/entries/"+home.Text("next", 0, "target_id")+"/seen", object{"amount_fen": shown}).Want(http.StatusNoContent)
+		}
 	}
 	return token
 }

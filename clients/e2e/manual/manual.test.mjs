@@ -8,7 +8,8 @@ import { makePerson, phone } from '../phone/world.mjs'
 
 const folder = process.env.GONGDI_MANUAL ? '../../../docs/zh/pictures/' : '../pictures/manual/'
 
-const forReadme = (name) => new URL((process.env.GONGDI_MANUAL ? '../../../docs/pictures/' : folder) + name, import.meta.url).pathname
+const forReadme = (name) =>
+  new URL((process.env.GONGDI_MANUAL ? '../../../docs/pictures/' : folder) + name, import.meta.url).pathname
 
 async function openConsole(t) {
   const desk = await open({ width: 1366, height: 650 })
@@ -26,8 +27,6 @@ test('each screen that the manual shows opens without an error', async (t) => {
   const estate = (await list('/estates')).find(({ name }) => name === '临江花园')
   const [lift] = await list('/lift-plans')
   const [notice] = await list('/notices')
-  for (const line of ['post_notice', 'print_papers', 'tell_group'])
-    await call(token, 'PUT', `/checklists/${running.id}/${line}`, { done: true })
   const { page, seen } = await openConsole(t)
   const shoot = async (name, address) => {
     await page.goto(`${BASE}/office/#${address}`)
@@ -84,5 +83,5 @@ test('the demo has what the README says', async (t) => {
   await p.sees('去投票')
   await p.settled()
   await p.page.screenshot({ path: forReadme('phone.png') })
-  assert.match(await p.page.locator('body').innerText(), /签字/)
+  await p.sees('请您家签出资协议')
 })

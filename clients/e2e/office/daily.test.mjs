@@ -155,8 +155,8 @@ test('a supervision note, a street’s telephone and a found condition are kept'
   await settings.page.getByText('0857-7200001').waitFor()
 
   const estates = await at('street', '/estates')
-  await estates.page.getByRole('link', { name: '石岭小区', exact: true }).click()
-  await estates.page.getByRole('heading', { name: '石岭小区', exact: true }).waitFor()
+  await estates.page.getByRole('link', { name: '粮站大院', exact: true }).click()
+  await estates.page.getByRole('heading', { name: '粮站大院', exact: true }).waitFor()
   await choose(estates.page, '更多', '摸底排查')
   await estates.dialog.locator('summary', { hasText: '居住环境条件差' }).click()
   await estates.dialog.locator('details[open]').getByLabel('具体情况').fill('屋面漏水')
@@ -171,7 +171,7 @@ test('a supervision note, a street’s telephone and a found condition are kept'
 
 test('a questionnaire that was filled in on paper is entered, and the next home follows', async () => {
   const { page, click } = await at('street', '/surveys')
-  await page.getByRole('link', { name: '入户意愿调查表' }).click()
+  await page.getByRole('link', { name: '入户意愿调查表' }).first().click()
   await page.getByRole('link', { name: '录入纸质问卷' }).click()
   const home = page.locator('form h2')
   const first = await home.textContent()

@@ -12,7 +12,9 @@ test('the notice leads to the weights, and is dismissed', async () => {
   // The demo is a new installation, so the server's answer is that of an upgraded one until the dismissal is sent.
   let isDismissed = false
   page.on('request', (request) => (isDismissed ||= request.url().endsWith('/assessment-notice/dismiss')))
-  await page.route('**/assessment-notice', (route) => isDismissed ? route.continue() : route.fulfill({ json: { turnout_scored: true } }))
+  await page.route('**/assessment-notice', (route) =>
+    isDismissed ? route.continue() : route.fulfill({ json: { turnout_scored: true } }),
+  )
   await at('street', '/overview')
   const notice = page.getByRole('note', { name: '考核设置提示' })
   await notice.getByRole('link').click()

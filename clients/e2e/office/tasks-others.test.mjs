@@ -193,7 +193,7 @@ test('a named department enters papers and the acceptance, and the street the re
   await street.send('保存')
 
   const department = await at('department', '/today')
-  await department.page.getByRole('link', { name: '去办理：组织验收' }).click()
+  await department.page.getByRole('row', { name: site.name }).getByRole('link', { name: '去办理：组织验收' }).click()
   await fill(department.dialog, { 验收日期: today, 结论: '整改' })
   await department.send('保存')
   await department.click('填写：尚未上传验收报告')

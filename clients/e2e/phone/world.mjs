@@ -61,7 +61,10 @@ const taken = new Set()
 export async function freeVoter(motion) {
   const list = await ask('GET', `/staff/motions/${motion}/voters?status=none&page_size=200`, undefined, await office())
   const { home } = await sampleOwner()
-  const voter = list.items.find((v) => !taken.has(v.voter_id) && v.properties.length === 1 && v.properties[0].id !== home.property_id)
+  const free = list.items.filter((v) => !taken.has(v.voter_id) && v.properties.length === 1 && v.properties[0].id !== home.property_id)
+  // A spoiled or unchecked paper would be the first thing that her phone asks about.
+  const papers = (await ask('GET', `/staff/motions/${motion}/entries`, undefined, await office())).items
+  const voter = free.find((v) => !papers.some((paper) => paper.voter_id === v.voter_id)) ?? free[0]
   taken.add(voter.voter_id)
   return voter
 }
