@@ -36,8 +36,12 @@ func (s *Street) importSmallEstates(ctx context.Context) error {
 	for _, e := range smallEstates {
 		for i := range e.buildings * e.floors * 2 {
 			n++
-			list = fmt.Appendf(list, "%s,%s,%d栋,1单元,%d0%d,住宅,%d.4,%c%s,1990857%04d,%d\n", e.name, e.community,
-				i/2/e.floors+1, i/2%e.floors+1, i%2+1, e.builtYear-1930+i%2*12,
+			area := fmt.Sprint(e.builtYear-1930+i%2*12, ".4")
+			if n == 1 { // as in a real list, for the visitor to complete
+				area = ""
+			}
+			list = fmt.Appendf(list, "%s,%s,%d栋,1单元,%d0%d,住宅,%s,%c%s,1990857%04d,%d\n", e.name, e.community,
+				i/2/e.floors+1, i/2%e.floors+1, i%2+1, area,
 				surnames[n%len(surnames)], names[n%len(names)], n, e.builtYear)
 		}
 	}
