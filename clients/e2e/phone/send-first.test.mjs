@@ -20,6 +20,8 @@ async function hold(p, address) {
 }
 
 async function openAgain(p) {
+  // Closing a page ends its interception, and would let a request through that is about to be cut.
+  if (!p.page.isClosed()) await p.page.goto('about:blank')
   await p.page.close()
   p.page = await p.context.newPage()
   await p.page.goto(BASE + '/phone/')
