@@ -107,6 +107,7 @@ func renderManual(name string, source []byte) ([]byte, error) {
 		language = "zh-CN"
 	}
 	page := bytes.NewBufferString(`<!doctype html><html lang="` + language + `"><meta charset="utf-8">` +
+		`<link rel="icon" href="data:,">` +
 		`<meta name="viewport" content="width=device-width"><title>` + html.EscapeString(title) + `</title>` +
 		`<style>` + manualStyle + `</style><nav><a href="/manual/">`)
 	page.WriteString("手册目录")
