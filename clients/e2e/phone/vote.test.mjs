@@ -57,6 +57,8 @@ test('a visitor votes as the sample owner: the door turns green, and the vote wa
   const desk = await p.context.newPage()
   await desk.setViewportSize({ width: 1366, height: 650 })
   await desk.goto(`${BASE}/office/?demo=street#/motions/${motion.id}`)
+  const building = desk.getByRole('button', { name: label.match(/.*栋/)[0], exact: true })
+  await building.click()
   await desk.getByRole('button', { name: label + '，已送达' }).waitFor()
 
   await p.go('home/index')
@@ -68,6 +70,7 @@ test('a visitor votes as the sample owner: the door turns green, and the vote wa
   await p.tap('允许')
   await p.sees('投好了')
   await desk.reload()
+  await building.click()
   await desk.getByRole('button', { name: label + '，已参与' }).waitFor()
 
   await p.go('home/index')
