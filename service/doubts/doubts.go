@@ -217,11 +217,12 @@ func (s *Service) deriveDoubts(db *gorm.DB, estateIDs []string, f Filter, stored
 		acts[i].EnteredBy = "" // a candidate's death or sale puts no paper in question
 	}
 	for homes := range slices.Chunk(titles.ListUnsettled(), registry.BatchSize) {
-		some, err := listActs(db, homes, f.MotionID)
-		if err != nil {
+		if err := s.Registry.CompleteTitles(db, titles, homes); err != nil {
 			return nil, err
 		}
-		if err := s.Registry.CompleteTitles(db, titles, listHomes(some)); err != nil {
+		homes = slices.DeleteFunc(homes, func(home string) bool { return !titles.Of(home).MayFindFlaw() })
+		some, err := listActs(db, homes, f.MotionID)
+		if err != nil {
 			return nil, err
 		}
 		acts = append(acts, some...)

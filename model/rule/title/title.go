@@ -280,3 +280,9 @@ func (h *History) FindSaleBefore(a Act) string {
 	}
 	return ""
 }
+
+// MayFindFlaw reports whether Check can find anything. A sale alone concerns only the accounts that were bound.
+func (h *History) MayFindFlaw() bool {
+	isReverted := func(s Sale) bool { return s.RevertedOn != "" }
+	return len(h.Deaths)+len(h.Impostors)+len(h.Bindings) > 0 || slices.ContainsFunc(h.Sales, isReverted)
+}
