@@ -97,7 +97,12 @@ func TestTheRecoverySheetAloneBringsEverythingBack(t *testing.T) {
 				t.Fatal(said)
 			}
 			restored := openTestApp(t, func() time.Time { return now })
+			// The restore also notes the old server's settings, to compare them with this one's.
+			apitest.Check(t, store.Tx(t.Context(), restored.db, func(tx *gorm.DB) error {
+				return tx.Exec("DELETE FROM settings WHERE name LIKE 'restored.%'").Error
+			}))
 			after := readHoldings(t, restored, data)
+
 			// The restore puts each unsealed vote on hold, and tells its voters.
 			held := int64(0)
 			for _, m := range before.Motions {

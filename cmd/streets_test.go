@@ -19,6 +19,7 @@ import (
 	"gongdi/internal/store"
 	"gongdi/internal/store/dbtest"
 	"gongdi/model"
+	"gongdi/service/assessment"
 	"gongdi/service/identity"
 )
 
@@ -52,7 +53,9 @@ func TestEveryRouteWithTwoStreetsOfAnotherCounty(t *testing.T) {
 	c := &crawler{T: t, app: h, street: busyStreet, found: map[string][]string{},
 		month: time.Now().AddDate(0, 0, -time.Now().Day()-1).Format("2006-01")}
 	apitest.Check(t, h.db.Read(env).Raw(tablesWith, "id").Scan(&c.tables).Error)
+	apitest.Check(t, store.Tx(env, h.db, assessment.InstallDefaults)) // the county's, which the demo also sets
 	others := c.addOtherStreet()
+
 	alone := c.readLists(others)
 
 	street := demo.New(h.Server, platform, clock)
