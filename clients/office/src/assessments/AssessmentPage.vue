@@ -31,6 +31,12 @@ const open = computed<Schema['StaffAssessedBody'] | undefined>(() => units.value
 const conducts = session.member!.rights.includes('assessments.conduct')
 const freezing = ref(false)
 
+// Points can change the order, and the open unit must stay open.
+async function refreshOpenUnit(): Promise<void> {
+  chosen.value = open.value?.unit.code ?? ''
+  await table.refresh()
+}
+
 async function freeze(reason: string) {
   await want(api.POST('/api/v1/staff/assessments/{period}/freeze', { params: params.value, body: reason ? { reason } : {} }))
   await table.refresh()
@@ -74,7 +80,7 @@ const bulletin = useAction(() => saveFile(api.GET('/api/v1/staff/assessments/{pe
           </table>
         </template>
       </section>
-      <UnitScore v-if="open" :key="period + open.unit.code" :period="period" :line="open" :conducts="conducts" :hide-points="hidden" :is-over="isOver" :frozen="table.data.value!.frozen" @changed="table.refresh" />
+      <UnitScore v-if="open" :key="period + open.unit.code" :period="period" :line="open" :conducts="conducts" :hide-points="hidden" :is-over="isOver" :frozen="table.data.value!.frozen" @changed="refreshOpenUnit" />
     </div>
   </LoadState>
   <DeedDialog v-if="freezing" title="确定这一期的考核？" deed="确定" stay="暂不确定" :reason="table.data.value?.frozen ? '重新确定的原因' : undefined" :run="freeze" @close="freezing = false">
