@@ -253,7 +253,9 @@ async function readPublicity(owner, words) {
 test('the demo’s lifts stand where their money says', async () => {
   const token = await logIn('street')
   const voted = (await call(token, 'GET', '/lift-plans')).items.filter((plan) => plan.motion_id)
-  const [signing, settled] = await Promise.all(voted.map(({ id }) => call(token, 'GET', `/lift-plans/${id}/page`)))
+  const pages = await Promise.all(voted.map(({ id }) => call(token, 'GET', `/lift-plans/${id}/page`)))
+  const settled = pages.find(({ way }) => way.stage === 'settlement')
+  const signing = pages.find(({ way }) => way.stage === 'publicity')
   assert.deepEqual([settled.way.stage, settled.way.next.code, settled.way.lacking], ['settlement', 'pay_refunds', []])
   assert.deepEqual(
     settled.steps.items.filter((step) => step.status !== 'done').map(({ step }) => step),
