@@ -232,6 +232,24 @@ func (c *clerk) check(name string, answer *httptest.ResponseRecorder) int {
 	return 1
 }
 
+// checkNoStageLacks fails for each estate or lift that came to its stage past an unfinished one.
+func (c *clerk) checkNoStageLacks() {
+	for _, list := range []string{"estates", "lift-plans"} {
+		for _, id := range c.list(ofStaff + list + "?page_size=50") {
+			var page struct {
+				Way struct {
+					Stage   string
+					Lacking []struct{ Message string }
+				}
+			}
+			c.read(http.MethodGet, ofStaff+list+"/"+id+"/page", nil, &page)
+			if page.Way.Stage == "" || len(page.Way.Lacking) > 0 {
+				c.Errorf("one of the %s is in the stage %q and lacks %v", list, page.Way.Stage, page.Way.Lacking)
+			}
+		}
+	}
+}
+
 // TestEveryPaperOfTheDemoCanBePosted makes all papers of seven estates: now,
 // when what runs now is over, and by an office that has no mini-program.
 func TestEveryPaperOfTheDemoCanBePosted(t *testing.T) {
@@ -266,7 +284,9 @@ func TestEveryPaperOfTheDemoCanBePosted(t *testing.T) {
 		if err := demo.New(h.Server, platform, clock).Seed(env); err != nil {
 			t.Fatal(explainRefusal(err))
 		}
-		newClerk(t, h).readPapers(made)
+		c := newClerk(t, h)
+		c.checkNoStageLacks()
+		c.readPapers(made)
 	})
 	settings.Wechat = config.Wechat{}
 	clock = demo.NewClock(func() time.Time { return time.Now().AddDate(0, 0, 60) })

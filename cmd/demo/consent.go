@@ -91,7 +91,7 @@ func (s *Street) passScheme(ctx context.Context, estate string, ago float64) err
 	if err != nil {
 		return err
 	}
-	if _, err := s.publiciseScheme(ctx, shown); err != nil {
+	if err := s.publiciseScheme(ctx, shown); err != nil {
 		return err
 	}
 	m, err := s.putScheme(ctx, shown)
@@ -116,9 +116,11 @@ func (s *Street) sealAndPost(ctx context.Context, m *model.Motion) error {
 	if _, err := s.Voting.EnsureSealed(ctx, m.ID); err != nil {
 		return err
 	}
-	return s.postPublicity(ctx, notices.Draft{Subject: "result", Title: strings.TrimSuffix(m.Title, "表决") + "表决结果公示",
+	_, err := s.postPublicity(ctx, notices.Draft{Subject: "result",
+		Title:     strings.TrimSuffix(m.Title, "表决") + "表决结果公示",
 		AboutType: "motion", AboutID: m.ID, AudienceType: model.AudienceType(m.ScopeType), AudienceID: m.ScopeID,
 		Body: "表决已经通过，现予公示。"})
+	return err
 }
 
 func (s *Street) countHomes(ctx context.Context, estate string) (all vote.Count, _ error) {

@@ -12,23 +12,24 @@ import (
 
 // publiciseLift posts the present version of a variant for ten days.
 func (s *Street) publiciseLift(ctx context.Context, p *model.LiftPlan) error {
-	return s.postPublicity(ctx, notices.Draft{
+	_, err := s.postPublicity(ctx, notices.Draft{
 		AudienceType: model.ToUnit, AudienceID: p.UnitID,
 		Subject: "lift_scheme", Title: p.UnitLabel + "加装电梯方案公示",
 		AboutType: "lift_plan", AboutID: p.ID, AboutVersion: p.Version,
 		Body: "## 方案\n\n加装电梯一部，概算 45 万元，补贴 10 万元，各户出资见分摊表。\n\n有异议的，请在公示期内提出。",
 	})
+	return err
 }
 
-func (s *Street) postPublicity(ctx context.Context, d notices.Draft) error {
+func (s *Street) postPublicity(ctx context.Context, d notices.Draft) (*model.Notice, error) {
 	d.Kind = model.Publicity
 	d.PublicityDays = 10
 	n, err := s.Notices.Write(ctx, s.clerk, d)
 	if err != nil {
-		return err
+		return nil, err
 	}
 	_, err = s.Notices.Publish(ctx, s.clerk, n.ID, nil)
-	return err
+	return n, err
 }
 
 // builtDaysAgo is when each official step of the settled lift was done: its homes signed 17 days ago and paid the

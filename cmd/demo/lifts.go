@@ -34,6 +34,9 @@ func (s *Street) liftVariants(ctx context.Context) error {
 		}
 		if s.lift == "" {
 			s.lift = p.Plan.ID
+			if err := s.publiciseLift(ctx, &p.Plan); err != nil {
+				return err
+			}
 		}
 	}
 	return nil
@@ -101,15 +104,11 @@ func (s *Street) signHalf(ctx context.Context) error {
 	return nil
 }
 
-// liftSteps walks the official steps as far as they go: three are done, and two
-// wait for what their gates ask: signatures, and the end of the publicity.
+// liftSteps walks the official steps as far as they go: three are done, and the agreement waits for signatures.
 func (s *Street) liftSteps(ctx context.Context) error {
 	s.clock.daysAgo(2.5)
 	p, err := s.Lifts.PlanOf(ctx, s.clerk, s.lift)
 	if err != nil {
-		return err
-	}
-	if err := s.publiciseLift(ctx, p); err != nil {
 		return err
 	}
 	state, err := s.Lifts.StateOf(ctx, p, 0)
@@ -134,7 +133,6 @@ func (s *Street) liftSteps(ctx context.Context) error {
 			[]string{paper.ID}},
 		{row: model.LiftStep{Step: "vote", BegunOn: today.AddDays(-36), DoneOn: today.AddDays(-1)}},
 		{row: model.LiftStep{Step: "agreement", BegunOn: today.AddDays(-1)}},
-		{row: model.LiftStep{Step: "publicity", BegunOn: today}},
 	} {
 		if _, err := s.Lifts.RecordStep(ctx, s.clerk, p.ID, step.row, step.papers); err != nil {
 			return err

@@ -56,7 +56,7 @@ var (
 		},
 	}
 	buildingScheme = demoScheme{
-		"供电局家属院1栋改造方案", "1栋屋面和楼梯间", "屋面防水",
+		"改造方案", "屋面和楼梯间", "屋面防水",
 		[]scheme.Line{plannedLine("roof", 460_00, 92_000_00), plannedLine("stairs", 180_00, 36_000_00)},
 		[]model.SchemeFund{
 			{Source: model.Fiscal, Ground: model.GroundNoFund, Amount: 90_000_00}, {Source: model.FromOriginalUnit,
@@ -93,19 +93,33 @@ func (s *Street) createSchemes(ctx context.Context) error {
 	return err
 }
 
+// publiciseBuilding publishes the scheme of a building in 供电局家属院, and begins its publicity.
+func (s *Street) publiciseBuilding(ctx context.Context, label string) (*model.Scheme, error) {
+	const estate = "供电局家属院"
+	var building string
+	err := s.DB.Read(ctx).Raw("SELECT id FROM buildings WHERE estate_id = ? AND label = ?", s.estates[estate], label).
+		Row().Scan(&building)
+	if err != nil {
+		return nil, err
+	}
+	d := buildingScheme
+	d.title = estate + label + d.title
+	d.coverage = label + d.coverage
+	shown, err := s.showScheme(ctx, model.ScopeBuilding, building, d)
+	if err != nil {
+		return nil, err
+	}
+	return shown, s.publiciseScheme(ctx, shown)
+}
+
+// buildingPassed has one building pass its scheme. The other has yet to vote.
 func (s *Street) buildingPassed(ctx context.Context) error {
 	s.clock.daysAgo(38)
-	var building string
-	err := s.DB.Read(ctx).Raw("SELECT id FROM buildings WHERE estate_id = ? AND label = '1栋'",
-		s.estates["供电局家属院"]).Row().Scan(&building)
-	if err != nil {
+	if _, err := s.publiciseBuilding(ctx, "2栋"); err != nil {
 		return err
 	}
-	shown, err := s.showScheme(ctx, model.ScopeBuilding, building, buildingScheme)
+	shown, err := s.publiciseBuilding(ctx, "1栋")
 	if err != nil {
-		return err
-	}
-	if _, err := s.publiciseScheme(ctx, shown); err != nil {
 		return err
 	}
 	m, err := s.putScheme(ctx, shown)
@@ -142,13 +156,13 @@ func (s *Street) showScheme(ctx context.Context, kind model.ScopeType, place str
 	return &shown.Scheme, nil
 }
 
-func (s *Street) publiciseScheme(ctx context.Context, shown *model.Scheme) (*model.Notice, error) {
+func (s *Street) publiciseScheme(ctx context.Context, shown *model.Scheme) error {
 	n, err := s.Schemes.Announce(ctx, s.clerk, shown, 10)
 	if err != nil {
-		return nil, err
+		return err
 	}
 	_, err = s.Notices.Publish(ctx, s.clerk, n.ID, nil)
-	return n, err
+	return err
 }
 
 // putScheme puts the published version to the owners, with time to read it first.

@@ -47,7 +47,6 @@ type Street struct {
 	owners      map[string][]roster.Owner // by estate and label of the home
 	phones      map[string]resident       // by the owner's document number
 	lift        string                    // the variant that a stairwell votes on
-	scheme      *model.Scheme             // the one that an estate votes on
 	first       string                    // openid of the resident whose code is shown
 }
 
@@ -74,7 +73,7 @@ func (s *Street) Seed(ctx context.Context) error {
 	for _, step := range []func(context.Context) error{
 		s.importRoster, s.createStaff, s.seedAbsentOwners, s.importSmallEstates, s.prepareVotes, s.foundCommittee,
 		s.liftVariants, s.liftSettled, s.liftSealed, s.liftIntents, s.signHalf, s.liftSteps,
-		s.liftMoney, s.schemeOpen, s.createSchemes, s.liftScheduled, s.seedSurveys, s.publishScheme, s.surveyClosing,
+		s.liftMoney, s.schemeOpen, s.createSchemes, s.liftScheduled, s.seedSurveys, s.publiciseParking, s.surveyClosing,
 		s.fileCases, s.createProjects, s.assemblySealed, s.assemblyOpen,
 		s.estateMoney, s.runCollection, s.seedStages, s.askToBind,
 	} {
@@ -209,12 +208,16 @@ func (s *Street) liftSealed(ctx context.Context) error {
 // schemeOpen is a scheme before the owners: some have voted, many doors are
 // left, one paper differs from the phone.
 func (s *Street) schemeOpen(ctx context.Context) error {
-	s.clock.daysAgo(18)
-	var err error
-	if s.scheme, err = s.showScheme(ctx, model.ScopeEstate, s.estates["临江花园"], estateScheme); err != nil {
+	s.clock.daysAgo(40)
+	shown, err := s.showScheme(ctx, model.ScopeEstate, s.estates["临江花园"], estateScheme)
+	if err != nil {
 		return err
 	}
-	m, err := s.putScheme(ctx, s.scheme)
+	if err := s.publiciseScheme(ctx, shown); err != nil {
+		return err
+	}
+	s.clock.daysAgo(18)
+	m, err := s.putScheme(ctx, shown)
 	if err != nil {
 		return err
 	}
@@ -240,12 +243,14 @@ func (s *Street) liftScheduled(ctx context.Context) error {
 	return err
 }
 
-// publishScheme is a scheme that is shown to an estate: somebody has objected on
+// publiciseParking is a publicity that is running: somebody has objected on
 // the phone, somebody on paper, somebody had an idea that was answered, and a meeting is
 // called.
-func (s *Street) publishScheme(ctx context.Context) error {
+func (s *Street) publiciseParking(ctx context.Context) error {
 	s.clock.daysAgo(3)
-	n, err := s.publiciseScheme(ctx, s.scheme)
+	n, err := s.postPublicity(ctx, notices.Draft{Subject: "other", Title: "关于临江花园临时停车位的公示",
+		AudienceType: model.ToEstate, AudienceID: s.estates["临江花园"],
+		Body: "拟在1栋南侧和东门内划设临时停车位20个，供本小区住户使用。\n\n有异议的，请在公示期内提出。"})
 	if err != nil {
 		return err
 	}

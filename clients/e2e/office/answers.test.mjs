@@ -20,7 +20,7 @@ before(async () => {
 })
 
 test('an objection and a suggestion to a notice are answered', async () => {
-  const { id } = (await call(token, 'GET', '/notices')).items.find((n) => n.title.endsWith('改造方案的公示'))
+  const { id } = (await call(token, 'GET', '/notices')).items.find((n) => n.title.endsWith('停车位的公示'))
   await ask('POST', `/notices/${id}/objections`, { text: '停车位太少' }, owner.token)
   await ask('POST', `/notices/${id}/suggestions`, { text: '多种几棵树' }, owner.token)
   const { page, dialog, click } = await at('street', '/notices/' + id)
