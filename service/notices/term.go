@@ -80,8 +80,8 @@ func WarnOfShortPublicity(r *endings.Run, record *outside.Record) error {
 	if record.ScopeType == model.ScopeUnit {
 		subject = "lift_scheme"
 	}
-	if days := terms[indexOfTerm(subject)].Days; record.EndedOn < record.BeganOn.AddDays(days-1) {
-		r.Describe("公示期不足街道现在要求的 %d 日，请核对日期", days)
+	if days := terms[indexOfTerm(subject)].Days; record.EndedOn < record.BeganOn.AddDays(days) {
+		r.Describe("公示期不足街道现在要求的 %d 日（开始当日不计），请核对日期", days)
 	}
 	r.Describe("在本系统里收到的书面异议，仍须逐件处理")
 	return nil

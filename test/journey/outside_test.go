@@ -160,7 +160,10 @@ func TestOurRulesJudgeTheTotalsOfARecord(t *testing.T) {
 		if warnings := try("scheme", nil).Want(201).Items("warnings"); len(warnings) > 0 {
 			t.Errorf("the register's own totals get %v", warnings)
 		}
-		wantInAnswer(t, try("publicity", fields{"ended_on": "2025-03-03"}).Want(201), "公示期不足")
+		wantInAnswer(t, try("publicity", fields{"ended_on": "2025-03-07"}).Want(201), "公示期不足")
+		if full := try("publicity", fields{"ended_on": "2025-03-08"}).Want(201); strings.Contains(string(full.Raw), "公示期不足") {
+			t.Error("seven days after the first are called too few")
+		}
 		r.wantSource("甲", "")
 	}, "甲")
 }
