@@ -32,7 +32,7 @@ const (
 var defaultCountyWords = regexp.MustCompile(`.{0,30}(金沙|鼓场|金府办).{0,20}`)
 
 // TestEveryRouteWithTwoStreetsOfAnotherCounty holds two things for every route there is: a street
-// learns nothing of another one, and nothing names the default county.
+// learns nothing of another one, and nothing names the default county. It also checks the queries' plans.
 func TestEveryRouteWithTwoStreetsOfAnotherCounty(t *testing.T) {
 	apitest.Check(t, startLog("error"))
 	env := &environment{Context: t.Context(), out: io.Discard, now: time.Now}
@@ -58,6 +58,7 @@ func TestEveryRouteWithTwoStreetsOfAnotherCounty(t *testing.T) {
 
 	alone := c.readLists(others)
 
+	checkPlans := watchQueryPlans(t, h.db)
 	street := demo.New(h.Server, platform, clock)
 	apitest.Check(t, explainRefusal(street.Seed(env)))
 	apitest.Check(t, explainRefusal(street.FreezeAssessment(env)))
@@ -71,6 +72,7 @@ func TestEveryRouteWithTwoStreetsOfAnotherCounty(t *testing.T) {
 	clear(c.found)
 
 	c.checkNoDefaultCounty(tokens)
+	checkPlans()
 	c.fillEmptyTables()
 	c.compareLists(alone, c.readLists(others))
 	for _, r := range h.API.Routes() {

@@ -181,7 +181,8 @@ func (s *Service) IDs(ctx context.Context, about model.About) ([]string, error) 
 }
 
 const (
-	filesOf = "SELECT * FROM files WHERE about_type = ? AND about_id = ? ORDER BY created_at, id"
+	// The + keeps SQLite from reading all files of the type to get them in order.
+	filesOf = "SELECT * FROM files WHERE about_type = ? AND about_id = ? ORDER BY +created_at, id"
 	ownFile = "SELECT * FROM files WHERE id = ? AND owner_kind = ? AND owner_id = ?"
 	fileOf  = "SELECT * FROM files WHERE id = ? AND about_type = ? AND about_id = ?"
 )
@@ -212,7 +213,7 @@ func ListOf(db *gorm.DB, aboutType string, ids []string) ([]model.File, error) {
 	if len(ids) == 0 {
 		return nil, nil
 	}
-	err := db.Raw("SELECT * FROM files WHERE about_type = ? AND about_id IN ? ORDER BY created_at, id", aboutType,
+	err := db.Raw("SELECT * FROM files WHERE about_type = ? AND about_id IN ? ORDER BY +created_at, id", aboutType,
 		ids).Scan(&rows).Error
 	if err != nil {
 		return nil, fmt.Errorf("list the files of each %s: %w", aboutType, err)

@@ -43,8 +43,8 @@ const nearbyCases = `SELECT c.id, c.number, c.category_code, c.building, c.statu
 FROM complaint_joins j WHERE j.complaint_id = c.id) AS joined
 FROM complaints c WHERE c.estate_id = ? AND (? = '' OR c.category_code = ?) AND (? = '' OR c.building = ?)
 AND c.status IN ? AND c.filed_at >= ?
-AND c.kind IN ('complaint', 'help') AND c.category_code <> 'dispute' AND c.lift_plan_id = ''
-AND c.outside_record_id = '' AND c.resident_id <> ?
+AND c.kind IN ('complaint', 'help') AND c.category_code <> 'dispute' AND +c.lift_plan_id = ''
+AND +c.outside_record_id = '' AND c.resident_id <> ?
 AND NOT EXISTS (SELECT 1 FROM complaint_joins m WHERE m.complaint_id = c.id AND m.resident_id = ?)
 ORDER BY c.filed_at DESC, c.id DESC LIMIT 20`
 

@@ -19,7 +19,7 @@ import (
 // reported the same themselves. It takes the present instant.
 const visibleToNeighbour = `c.category_code <> 'dispute' AND (EXISTS (SELECT 1 FROM ` + registry.ActiveBindings +
 	` b WHERE b.resident_id = j.resident_id AND b.estate_id = c.estate_id)
-OR EXISTS (SELECT 1 FROM complaints m WHERE m.resident_id = j.resident_id AND m.status = 'merged'
+OR EXISTS (SELECT 1 FROM complaints m WHERE m.resident_id = j.resident_id AND +m.status = 'merged'
 AND (m.estate_id = c.estate_id OR j.origin = 'merge')))`
 
 const joinsOf = "SELECT j.* FROM complaint_joins j JOIN complaints c ON c.id = j.complaint_id WHERE c.id = ? AND " +

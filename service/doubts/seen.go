@@ -54,7 +54,7 @@ AND g.property_id = x.property_id`,
 	runs:      "EXISTS (SELECT 1 FROM lift_plans l WHERE l.id = g.plan_id AND " + liftRuns + ")",
 }, {
 	from:      "pledges g",
-	where:     "g.property_id = t.property_id AND g.resident_id = '' AND g.created_by <> '' AND " + isOwnAct,
+	where:     "g.property_id = t.property_id AND +g.resident_id = '' AND g.created_by <> '' AND " + isOwnAct,
 	id:        "g.id",
 	amount:    pledgedSum,
 	isCurrent: "g.stage <> 'withdrawn' AND g.lapsed_by = ''",

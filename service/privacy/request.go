@@ -99,7 +99,7 @@ func addPapers(db *gorm.DB, asked []OpenRequest) error {
 	}
 	var papers []model.File
 	err := db.Raw(`SELECT id, about_id FROM files
-WHERE about_type = 'data_request' AND about_id IN ? ORDER BY created_at, id`, ids).Scan(&papers).Error
+WHERE about_type = 'data_request' AND about_id IN ? ORDER BY +created_at, id`, ids).Scan(&papers).Error
 	if err != nil {
 		return fmt.Errorf("list the papers of requests: %w", err)
 	}

@@ -214,7 +214,7 @@ func (s *Service) surveysOf(ctx context.Context, caller model.Caller, at *Estate
 func (s *Service) resultsOf(ctx context.Context, caller model.Caller, at *Estate) ([]paper, error) {
 	var sealed []model.Motion
 	err := s.DB.Read(ctx).Raw(
-		"SELECT id, title, sealed_at FROM motions WHERE estate_id = ? AND stage = 'sealed' ORDER BY sealed_at, id",
+		"SELECT id, title, sealed_at FROM motions WHERE estate_id = ? AND +stage = 'sealed' ORDER BY sealed_at, id",
 		at.ID).Scan(&sealed).Error
 	if err != nil {
 		return nil, fmt.Errorf("list the results of estate %s: %w", at.ID, err)

@@ -56,7 +56,7 @@ func (s *Service) uploadsOf(ctx context.Context, caller model.Caller, at *Estate
 
 func (s *Service) listUploads(ctx context.Context, at *Estate, kind uploadKind) (once []uploadRow, _ error) {
 	query := "SELECT f.*, r.* FROM (" + kind.records + `) r
-CROSS JOIN files f ON f.about_type = @about AND f.about_id = r.owner ORDER BY f.created_at, f.id`
+CROSS JOIN files f ON f.about_type = @about AND f.about_id = r.owner ORDER BY +f.created_at, f.id`
 	var rows []uploadRow
 	err := s.DB.Read(ctx).Raw(query, map[string]any{"estate": at.ID, "about": kind.about}).Scan(&rows).Error
 	if err != nil {

@@ -167,7 +167,7 @@ func partyOf(v *model.Survey, propertyID, residentID string) string {
 const waitingForResident = `SELECT DISTINCT s.id, s.title, s.closes_at FROM surveys s
 JOIN survey_homes h ON h.survey_id = s.id
 JOIN ` + registry.ActiveBindingsNow + ` b ON b.property_id = h.property_id
-WHERE b.resident_id = @resident AND s.stage = 'published' AND s.motion_id = '' AND s.opens_at <= @now
+WHERE b.resident_id = @resident AND s.stage = 'published' AND +s.motion_id = '' AND s.opens_at <= @now
 AND s.closes_at > @now AND s.closed_at IS NULL
 AND NOT EXISTS (SELECT 1 FROM survey_responses r
 WHERE r.survey_id = s.id AND r.party_id = CASE s.unit WHEN 'person' THEN @resident ELSE h.property_id END)

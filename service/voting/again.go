@@ -16,7 +16,7 @@ import (
 // ErrAskOnPlan refuses to ask again apart from the scheme or lift plan, whose version the new vote must be tied to.
 var ErrAskOnPlan = fault.New(fault.Conflict, "ask_on_plan", "这次表决针对改造方案或加装电梯方案，请在方案页面重新发起表决")
 
-const sealedOfScope = `SELECT * FROM motions WHERE estate_id = ? AND scope_id = ? AND stage = 'sealed'
+const sealedOfScope = `SELECT * FROM motions WHERE estate_id = ? AND scope_id = ? AND +stage = 'sealed'
 ORDER BY sealed_at DESC, id DESC`
 
 // countingWish returns the willingness vote that counts for a motion's scope and subject: the latest sealed one that
