@@ -109,7 +109,8 @@ func (t *town) open(d voting.Draft) *model.Motion {
 	caller := model.Caller{Kind: model.StaffSession, Role: model.RoleStreet, AreaCode: apitest.Street}
 	ctx := context.Background()
 	d.ScopeType, d.ScopeID = model.ScopeEstate, t.estate
-	d.OpensAt, d.ClosesAt = time.Now().Add(-time.Minute), time.Now().Add(time.Hour)
+	d.OpensAt = time.Now().Add(-time.Minute)
+	d.ClosesAt = time.Now().AddDate(0, 0, 7) // pastWork moves the clock
 	m, err := t.Voting.CreateDraft(ctx, caller, d)
 	apitest.Check(t.T, err)
 	_, err = t.Voting.Publish(ctx, caller, m.ID)

@@ -153,7 +153,8 @@ func (t *town) fillPath(b *testing.B, who reader, path string) string {
 	if !found {
 		return path
 	}
-	items := t.readList(b, who.token, t.fillPath(b, who, above)).Items
+	listed := strings.Replace(above, "/checklists", "/motions", 1) // a checklist has the id of its vote
+	items := t.readList(b, who.token, t.fillPath(b, who, listed)).Items
 	if len(items) == 0 {
 		b.Skipf("%s is empty", above)
 	}
