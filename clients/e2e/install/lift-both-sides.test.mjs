@@ -255,13 +255,13 @@ test('the demo’s lifts stand where their money says', async () => {
   const voted = (await call(token, 'GET', '/lift-plans')).items.filter((plan) => plan.motion_id)
   const pages = await Promise.all(voted.map(({ id }) => call(token, 'GET', `/lift-plans/${id}/page`)))
   const settled = pages.find(({ way }) => way.stage === 'settlement')
-  const signing = pages.find(({ way }) => way.stage === 'publicity')
+  const signing = pages.find(({ plan }) => plan.title.startsWith('方案一'))
   assert.deepEqual([settled.way.stage, settled.way.next.code, settled.way.lacking], ['settlement', 'pay_refunds', []])
   assert.deepEqual(
     settled.steps.items.filter((step) => step.status !== 'done').map(({ step }) => step),
     ['operation'],
   )
-  assert.equal(signing.way.next.code, 'collect_signatures')
+  assert.deepEqual([signing.way.stage, signing.way.next.code], ['agreement', 'collect_signatures'])
   for (const { plan, agreement } of [signing, settled]) {
     const signed = agreement.homes.filter((home) => home.signed).map((home) => home.property_id)
     const { items } = await call(token, 'GET', '/pledges?purpose_type=lift&purpose_id=' + plan.id)
