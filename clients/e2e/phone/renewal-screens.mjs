@@ -62,6 +62,7 @@ export async function renewalScreens() {
   const checker = await made.scrutineer()
   const [binding] = (await ask('GET', '/me', undefined, checker.token)).bindings
   const scheme = await made.schemeOf(binding.estate_id, checker.token)
+  await made.publiciseScheme(binding.estate_id, checker.token)
   const [meeting] = (await ask('GET', '/meetings', undefined, checker.token)).items
   const reader = await revisedScheme()
   const record = await recordOutside(place.estate.id)

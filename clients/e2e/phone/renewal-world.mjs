@@ -117,3 +117,14 @@ export async function caseWithPictures(token) {
 
 export const schemeOf = async (estateId, token) =>
   (await ask('GET', `/estates/${estateId}/schemes`, undefined, token)).items[0]
+
+/** Returns a running publicity of an estate's scheme, which takes suggestions. The demo's own is over. */
+export async function publiciseScheme(estateId, token) {
+  const { id } = await schemeOf(estateId, token)
+  const { items } = await ask('GET', '/notices?page_size=200', undefined, token)
+  const running = items.find((n) => n.about?.id === id && n.status === 'published')
+  if (running) return running
+  const notice = await asClerk('POST', `/schemes/${id}/notice`, {})
+  await asClerk('POST', `/notices/${notice.id}/publish`, {})
+  return notice
+}

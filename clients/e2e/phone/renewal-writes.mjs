@@ -134,6 +134,7 @@ export const renewalWrites = {
       await p.type('门口多装一盏灯')
       await p.tap('交给社区')
     }
+    await made.publiciseScheme(estate_id, owner.token)
     const page = 'renewal/suggestions?id=' + (await made.schemeOf(estate_id, owner.token)).id
     return { ...owner, page, act, counts: '您的建议，社区收到了', kept: 'suggestions' }
   },

@@ -164,7 +164,7 @@ test('a wish for a lift reaches the neighbour, who answers from the message', as
 test('the ballot leads to the drawings and suggestions of its scheme, and 往期 to past meetings', async (t) => {
   const motion = await openMotion()
   const { token } = await ownerBound(motion.id)
-  const notice = (await ask('GET', '/notices', undefined, token)).items.find((n) => n.about?.type === 'scheme')
+  const notice = await made.publiciseScheme(motion.scope.id, token)
   const suggestions = `/notices/${notice.id}/suggestions`
   const { id } = await ask('POST', suggestions, { text: '车棚加个顶' }, token)
   await made.asClerk('POST', `${suggestions}/${id}/answer`, { status: 'adopted', answer: '下一版加上' })
