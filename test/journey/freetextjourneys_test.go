@@ -12,6 +12,7 @@ import (
 
 // journeysWithPersonalTexts together send every personal field of testdata/freetexts.txt.
 var journeysWithPersonalTexts = []func(*testing.T){
+	TestAnEstateBeginsWhereItsPaperLeftOff,
 	sendTextsOnPapers,
 	sendTextsOfAnAssembly,
 	sendTextsAboutHomes,

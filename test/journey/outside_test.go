@@ -224,7 +224,7 @@ func TestAnEstateBeginsWhereItsPaperLeftOff(t *testing.T) {
 		}
 		vote := r.Post(r.clerk, recordsPath, r.newRecord("甲", "scheme", nil)).Want(201).Text("id")
 		r.wantWay("甲", "scheme check_record")
-		r.Post(r.second, recordsPath+"/"+vote+"/confirm", nil).Want(200)
+		r.Post(r.second, recordsPath+"/"+vote+"/confirm", fields{"reason": "已对照原件"}).Want(200)
 		r.wantWay("甲", "vote post_scheme")
 		r.record("甲", "publicity", nil)
 		r.Post(r.clerk, project+"/steps/design/complete", fields{}).Want(200)
