@@ -7,12 +7,16 @@ import (
 	"io"
 	"log"
 	"net"
+	"net/http"
 	"net/http/httptest"
 	"net/netip"
+	"strings"
 	"sync/atomic"
 	"testing"
+	"time"
 
 	"github.com/letsencrypt/pebble/v2/ca"
+	"github.com/letsencrypt/pebble/v2/core"
 	"github.com/letsencrypt/pebble/v2/db"
 	"github.com/letsencrypt/pebble/v2/va"
 	"github.com/letsencrypt/pebble/v2/wfe"
@@ -34,7 +38,7 @@ type CA struct {
 func Start(t *testing.T, address string) *CA {
 	t.Setenv("PEBBLE_VA_NOSLEEP", "1")
 	t.Setenv("PEBBLE_VA_ALWAYS_VALID", "0")
-	t.Setenv("PEBBLE_AUTHZREUSE", "0")
+	t.Setenv("PEBBLE_AUTHZREUSE", "100") // a fault in expireAuthorizations then shows in every run
 	t.Setenv("PEBBLE_WFE_NONCEREJECT", "0")
 	c := &CA{Browser: &tls.Config{RootCAs: x509.NewCertPool(), ServerName: Domain, MinVersion: tls.VersionTLS12}}
 	logger := log.New(io.Discard, "", 0)
@@ -42,11 +46,28 @@ func Start(t *testing.T, address string) *CA {
 	issuer := ca.New(logger, store, "", "ecdsa", 0, 1, map[string]ca.Profile{"default": {ValidityPeriod: 45 * 86400}})
 	validator := va.New(logger, 0, int(netip.MustParseAddrPort(address).Port()), true, c.startResolver(t), store)
 	front := wfe.New(logger, store, validator, issuer, []string{"pebble.test"}, true, false, 0, 0)
-	c.Server = httptest.NewTLSServer(front.Handler())
+	c.Server = httptest.NewTLSServer(expireAuthorizations(store, front.Handler()))
 	t.Cleanup(c.Close)
 	c.Directory = c.URL + wfe.DirectoryPath
 	c.Browser.RootCAs.AddCert(issuer.GetRootCert(0).Cert)
 	return c
+}
+
+// expireAuthorizations expires the previous authorization before each new order. Pebble cannot turn reuse off:
+// with PEBBLE_AUTHZREUSE=0, one order in a hundred still skips the validation.
+func expireAuthorizations(store *db.MemoryStore, next http.Handler) http.Handler {
+	var latest atomic.Pointer[core.Authorization]
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if id, ok := strings.CutPrefix(r.URL.Path, "/authZ/"); ok {
+			latest.Store(store.GetAuthorizationByID(id))
+		}
+		if previous := latest.Load(); previous != nil && r.URL.Path == "/order-plz" {
+			previous.Lock()
+			previous.ExpiresDate = time.Time{}
+			previous.Unlock()
+		}
+		next.ServeHTTP(w, r)
+	})
 }
 
 func (c *CA) startResolver(t *testing.T) (address string) {
