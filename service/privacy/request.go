@@ -88,26 +88,15 @@ func (s *Service) Requests(ctx context.Context, caller model.Caller, status mode
 }
 
 func addPapers(db *gorm.DB, asked []OpenRequest) error {
-	at := map[string]*OpenRequest{}
-	ids := make([]string, 0, len(asked))
+	ids := make([]string, len(asked))
 	for i := range asked {
-		at[asked[i].ID] = &asked[i]
-		ids = append(ids, asked[i].ID)
+		ids[i] = asked[i].ID
 	}
-	if len(ids) == 0 {
-		return nil
+	papers, err := files.IDsOf(db, requestPapers("").Type, ids)
+	for i := range asked {
+		asked[i].Papers = append(asked[i].Papers, papers[asked[i].ID]...)
 	}
-	var papers []model.File
-	err := db.Raw(`SELECT id, about_id FROM files
-WHERE about_type = 'data_request' AND about_id IN ? ORDER BY +created_at, id`, ids).Scan(&papers).Error
-	if err != nil {
-		return fmt.Errorf("list the papers of requests: %w", err)
-	}
-	for _, f := range papers {
-		a := at[f.AboutID]
-		a.Papers = append(a.Papers, f.ID)
-	}
-	return nil
+	return err
 }
 
 // HasRequest refuses, with not found, a request outside the caller's area.
