@@ -11,6 +11,7 @@ import (
 
 	"gongdi/api/apitest"
 	"gongdi/internal/store"
+	"gongdi/internal/store/dbtest"
 )
 
 var searchByOneID = regexp.MustCompile(`^SEARCH (\w+) .*INDEX \w+ \((\w+_id)=\?\)`)
@@ -41,7 +42,7 @@ func watchQueryPlans(t *testing.T, db *store.DB) (check func()) {
 		defer mu.Unlock()
 		searches := 0
 		for query, args := range queries {
-			for _, step := range explainQuery(t, db, query, args) {
+			for _, step := range dbtest.ExplainQuery(t, db.Read(t.Context()), query, args) {
 				_, search, _ := strings.Cut(*step, "INDEX ")
 				if narrower, isWide := wideSearches[search]; isWide && strings.Contains(query, narrower) {
 					t.Errorf("%s ignores %s in\n%s", *step, narrower, query)
@@ -60,12 +61,4 @@ func watchQueryPlans(t *testing.T, db *store.DB) (check func()) {
 			t.Errorf("only %d searches by an id were checked", searches)
 		}
 	}
-}
-
-func explainQuery(t *testing.T, db *store.DB, query string, args []any) (steps []*string) {
-	apitest.Check(t, store.RunQueries(db.Read(t.Context()), store.Query{
-		SQL: "EXPLAIN QUERY PLAN " + query, Args: args,
-		NextRow: store.AppendTo(&steps, func(step *string) []any { return []any{new(int), new(int), new(int), step} }),
-	}))
-	return steps
 }

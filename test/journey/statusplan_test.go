@@ -23,10 +23,7 @@ func TestTheStatusPageScansNoTableOfMessages(t *testing.T) {
 
 	var steps []*string
 	apitest.Check(t, db.Read(t.Context()).Callback().Row().After("gorm:row").Register("explain", func(q *gorm.DB) {
-		apitest.Check(t, store.RunQueries(q, store.Query{
-			SQL: "EXPLAIN QUERY PLAN " + q.Statement.SQL.String(), Args: q.Statement.Vars,
-			NextRow: store.AppendTo(&steps, func(step *string) []any { return []any{new(int), new(int), new(int), step} }),
-		}))
+		steps = append(steps, dbtest.ExplainQuery(t, q, q.Statement.SQL.String(), q.Statement.Vars)...)
 	}))
 	d.System.ReadStatus(t.Context())
 
