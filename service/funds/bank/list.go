@@ -298,7 +298,7 @@ const (
 	// A settlement can leave a balance on a withdrawn pledge.
 	pledgesIn = `SELECT p.* FROM pledges p WHERE p.area_code BETWEEN ?
 AND (p.stage <> 'withdrawn' OR p.purpose_type = 'lift')
-AND +p.collection_id = '' ORDER BY p.created_at, p.id`
+AND p.collection_id = '' ORDER BY p.created_at, p.id`
 	waitingInAll = `SELECT pledge_id, source, SUM(amount) AS amount FROM vouchers
 WHERE area_code BETWEEN ? AND stage = 'entered' AND kind = 'receipt' GROUP BY pledge_id, source`
 )
