@@ -232,21 +232,30 @@ func (c *clerk) check(name string, answer *httptest.ResponseRecorder) int {
 	return 1
 }
 
-// checkNoStageLacks fails for each estate or lift that came to its stage past an unfinished one.
-func (c *clerk) checkNoStageLacks() {
+// checkStages fails for each estate or lift that came to its stage past an unfinished one, or is rated too early.
+func (c *clerk) checkStages() {
+	var rated []string
 	for _, list := range []string{"estates", "lift-plans"} {
 		for _, id := range c.list(ofStaff + list + "?page_size=50") {
 			var page struct {
 				Way struct {
-					Stage   string
-					Lacking []struct{ Message string }
+					Stage        string
+					Lacking      []struct{ Message string }
+					Satisfaction *struct{}
 				}
 			}
 			c.read(http.MethodGet, ofStaff+list+"/"+id+"/page", nil, &page)
 			if page.Way.Stage == "" || len(page.Way.Lacking) > 0 {
 				c.Errorf("one of the %s is in the stage %q and lacks %v", list, page.Way.Stage, page.Way.Lacking)
 			}
+			if page.Way.Satisfaction != nil {
+				rated = append(rated, page.Way.Stage)
+			}
 		}
+	}
+	slices.Sort(rated)
+	if want := []string{"done", "evaluation"}; !slices.Equal(rated, want) {
+		c.Errorf("the estates with a satisfaction survey are in the stages %v, want %v", rated, want)
 	}
 }
 
@@ -285,7 +294,7 @@ func TestEveryPaperOfTheDemoCanBePosted(t *testing.T) {
 			t.Fatal(explainRefusal(err))
 		}
 		c := newClerk(t, h)
-		c.checkNoStageLacks()
+		c.checkStages()
 		c.readPapers(made)
 	})
 	settings.Wechat = config.Wechat{}

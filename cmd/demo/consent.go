@@ -72,7 +72,7 @@ func (s *Street) askBySurvey(ctx context.Context, estate string) error {
 	if err := s.findEligible(ctx, estate); err != nil {
 		return err
 	}
-	v, err := s.publishSurvey(ctx, "household_wishes", model.ToEstate, s.estates[estate], 14)
+	v, err := s.publishSurvey(ctx, "household_wishes", estate, 14)
 	if err != nil {
 		return err
 	}

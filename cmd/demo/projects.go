@@ -160,7 +160,10 @@ func (s *Street) renewOnPaper(ctx context.Context, estate string, ago float64) (
 		return nil, err
 	}
 	s.clock.daysAgo(ago - 40)
-	return p, s.handOver(ctx, p)
+	if err := s.handOver(ctx, p); err != nil {
+		return nil, err
+	}
+	return p, s.surveySatisfaction(ctx, estate, ago-42)
 }
 
 func (s *Street) handOver(ctx context.Context, p *model.Project) error {

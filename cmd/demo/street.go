@@ -73,7 +73,7 @@ func (s *Street) Seed(ctx context.Context) error {
 	for _, step := range []func(context.Context) error{
 		s.importRoster, s.createStaff, s.seedAbsentOwners, s.importSmallEstates, s.prepareVotes, s.foundCommittee,
 		s.liftVariants, s.liftSettled, s.liftSealed, s.liftIntents, s.signHalf, s.liftSteps,
-		s.liftMoney, s.schemeOpen, s.createSchemes, s.liftScheduled, s.seedSurveys, s.publiciseParking, s.surveyClosing,
+		s.liftMoney, s.schemeOpen, s.createSchemes, s.liftScheduled, s.surveyWishes, s.publiciseParking, s.surveyClosing,
 		s.fileCases, s.createProjects, s.assemblySealed, s.assemblyOpen,
 		s.estateMoney, s.runCollection, s.seedStages, s.askToBind,
 	} {

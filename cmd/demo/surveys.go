@@ -15,23 +15,26 @@ import (
 	"gongdi/service/surveys"
 )
 
-// seedSurveys leaves a finished satisfaction survey of the whole street, and a household form that is under way.
-func (s *Street) seedSurveys(ctx context.Context) error {
-	s.clock.daysAgo(40)
-	done, err := s.publishSurvey(ctx, "satisfaction", model.ToStreet, StreetCode, 14)
+// surveySatisfaction leaves a finished survey of a renewed estate, begun so many days ago, with public results.
+func (s *Street) surveySatisfaction(ctx context.Context, estate string, ago float64) error {
+	s.clock.daysAgo(ago)
+	survey, err := s.publishSurvey(ctx, "satisfaction", estate, 14)
 	if err != nil {
 		return err
 	}
-	s.clock.daysAgo(35)
-	if err := s.answeredByMany(ctx, done); err != nil {
+	s.clock.daysAgo(ago - 5)
+	if err := s.answeredByMany(ctx, survey); err != nil {
 		return err
 	}
-	s.clock.daysAgo(20)
-	if _, err := s.Surveys.OpenResults(ctx, s.clerk, done.ID, true); err != nil {
-		return err
-	}
+	s.clock.daysAgo(ago - 16)
+	_, err = s.Surveys.OpenResults(ctx, s.clerk, survey.ID, true)
+	return err
+}
+
+// surveyWishes leaves a household form that is under way.
+func (s *Street) surveyWishes(ctx context.Context) error {
 	s.clock.daysAgo(2)
-	running, err := s.publishSurvey(ctx, "household_wishes", model.ToEstate, s.estates["临江花园"], 10)
+	running, err := s.publishSurvey(ctx, "household_wishes", "临江花园", 10)
 	if err != nil {
 		return err
 	}
@@ -39,8 +42,7 @@ func (s *Street) seedSurveys(ctx context.Context) error {
 	return s.doorToDoor(ctx, running, 1, 2)
 }
 
-func (s *Street) publishSurvey(ctx context.Context, code string, audience model.AudienceType, id string,
-	days int) (*model.Survey, error) {
+func (s *Street) publishSurvey(ctx context.Context, code, estate string, days int) (*model.Survey, error) {
 	templates, err := surveys.Templates()
 	if err != nil {
 		return nil, err
@@ -51,8 +53,8 @@ func (s *Street) publishSurvey(ctx context.Context, code string, audience model.
 			continue
 		}
 		v, err := s.Surveys.Write(ctx, s.clerk, surveys.Draft{
-			Title: t.Title, Intro: t.Intro, AudienceType: audience, AudienceID: id, Unit: t.Unit, OpensAt: now,
-			ClosesAt: now.AddDate(0, 0, days), Questions: t.Questions,
+			Title: estate + t.Title, Intro: t.Intro, AudienceType: model.ToEstate, AudienceID: s.estates[estate],
+			Unit: t.Unit, OpensAt: now, ClosesAt: now.AddDate(0, 0, days), Questions: t.Questions,
 		})
 		if err != nil {
 			return nil, err
