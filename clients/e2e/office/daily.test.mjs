@@ -169,6 +169,11 @@ test('a supervision note, a street’s telephone and a found condition are kept'
   await estates.dialog.getByText('屋面漏水').waitFor()
 })
 
+test('the overview says whose satisfaction it shows', async () => {
+  const { page } = await at('street', '/overview')
+  assert.equal(await page.getByText('满意率来自').innerText(), '满意率来自《东门新村改造满意度调查》，调查范围：东门新村。')
+})
+
 test('a questionnaire that was filled in on paper is entered, and the next home follows', async () => {
   const { page, click } = await at('street', '/surveys')
   await page.getByRole('link', { name: '入户意愿调查表' }).first().click()

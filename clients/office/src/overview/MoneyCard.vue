@@ -39,6 +39,7 @@ const overall = computed(() => survey.value?.questions?.find((q) => q.satisfacti
         </tr>
       </tbody>
     </table>
-    <p class="hint">{{ renovation.estates }} 个小区，{{ renovation.done_estates }} 个已经完成。到账已扣除退还。满意包括“满意”和“非常满意”。</p>
+    <p class="hint">{{ renovation.estates }} 个小区，{{ renovation.done_estates }} 个已经完成。到账已扣除退还。</p>
+    <p v-if="survey && overall" class="hint">满意率来自《{{ survey.title }}》，调查范围：{{ survey.audience }}。</p>
   </section>
 </template>
