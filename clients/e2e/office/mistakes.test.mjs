@@ -97,5 +97,5 @@ test('a willingness vote takes ratios and a text; another matter returns to the 
   const { rule, text } = await save({ 表决事项: '意愿', 同意比例: '80%', 计算基数: '全体', 全文: '拟改造屋面和管网。' })
   assert.deepEqual([rule.approval, rule.agree_base, text], [[80, 100], 'roll', '拟改造屋面和管网。'])
   await inspect(page, 'willingness')
-  assert.deepEqual((await save({ 表决事项: '管理规约' })).rule.approval, [1, 2])
+  assert.deepEqual((await save({ 征询事项: '管理规约' })).rule.approval, [1, 2])
 })

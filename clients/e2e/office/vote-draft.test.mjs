@@ -37,7 +37,7 @@ test('no matter is preset, and an untouched willingness vote is stored only by p
   }
 
   await at('street', willingness)
-  assert.equal(await valueOf(page, '表决问题'), `您是否愿意对${estate.name}进行老旧小区改造？`)
+  assert.equal(await valueOf(page, '问居民的话'), '您家同意改造本小区吗？')
   await inspect(page, 'vote-draft')
   await publishUntouched(desk)
   const [vote, ...others] = await listVotes(token, estate)

@@ -121,7 +121,7 @@ test('a willingness vote is published and printed for thirty estates in at most 
   for (const name of NAMES) {
     const notice = notices.filter((text) => text.includes(name)).join()
     assert.ok(notice.includes(communityOf(name) + '居民委员会办公室'), notice)
-    assert.equal(ballots.filter((text) => text.includes(`您是否愿意对${name}`)).length, 3, name)
+    assert.equal(ballots.filter((text) => text.includes(name + '改造意愿征询')).length, 3, name)
   }
   const votes = await listOf('/motions')
   assert.deepEqual(
@@ -131,7 +131,7 @@ test('a willingness vote is published and printed for thirty estates in at most 
   const [home] = (await asClerk('GET', '/properties?estate_id=' + votes[0].scope.id)).items
   const owner = await openOwner(t, (await residentOf(home.id)).openid, 'batch')
   await owner.begin('去投票', 'vote')
-  await owner.sees(`您是否愿意对${votes[0].scope.label}`)
+  await owner.sees('您家同意改造本小区吗')
 
   await openBoard()
   await page.getByLabel('全选本页').check()
@@ -196,6 +196,6 @@ test("one estate's vote is the model for another, with a questionnaire", async (
   await fill(dialog, { 内容: NAMES[2], 附入户调查问卷: true })
   for (const name of ['下一步', '发布 1 个小区', '打印表决票']) await click(name)
   const text = (await printPages(page, 1)).join()
-  assert.match(text, /您是否愿意对河东12号院.*出资/)
+  assert.match(text, /河东12号院改造意愿征询.*出资/)
   assert.doesNotMatch(text, /13号院|临江社区/)
 })

@@ -68,7 +68,7 @@ export function newWillingnessBatch(form: WillingnessForm): Batch {
     const warnings = [...doubts, ...found.warnings.map(({ message }) => message)]
     if (!ownDrafts.has(m.id) && m.id !== form.modelId)
       warnings.unshift(`已有草稿“${m.title}”，按那份草稿的内容和日期发布`)
-    const note = `${found.roll.heads} 户，${fullDay(m.closes_at)}截止，票箱在${m.ballot_box}`
+    const note = `${found.roll.heads} 户，${fullDay(m.closes_at)}截止，到${m.ballot_box}交表`
     return { note, warnings, isDoubtful: doubts.length > 0, run: () => publish(m) }
   }
 

@@ -5,7 +5,7 @@ export const LABELS: Record<string, string> = {
   title: '标题',
   body: '正文',
   text: '全文',
-  question: '表决问题',
+  question: '问题',
   summary: '说明',
   intro: '说明',
   kind: '类别',

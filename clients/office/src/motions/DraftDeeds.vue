@@ -9,7 +9,7 @@ import FrozenWording from './FrozenWording.vue'
 // The confirmations before a draft is published or deleted.
 const props = defineProps<{
   id: string
-  draft: Pick<Draft, 'title' | 'opens_at' | 'closes_at'>
+  draft: Pick<Draft, 'title' | 'opens_at' | 'closes_at'> & { kind?: string }
   preflight?: Preflight
 }>()
 const emit = defineEmits<{ discarding: [] }>()
@@ -24,6 +24,7 @@ const REPEATED = [
   'roll_check_running',
   'no_second_checker',
   'glyph_missing',
+  'id_number',
   'committee_size',
   'text_missing',
   'majority_too_low',
@@ -45,7 +46,7 @@ async function discard() {
 <template>
   <DeedDialog
     v-if="asks === 'publish'"
-    title="发布这次表决？"
+    :title="draft.kind === 'willingness' ? '发布这次意愿征询？' : '发布这次表决？'"
     deed="发布"
     stay="返回检查"
     :run="publish"
@@ -53,7 +54,7 @@ async function discard() {
   >
     <p>
       {{ draft.title }}，{{ count(preflight!.roll.heads) }} 户，{{ homeArea(preflight!.roll.area_m2) }}。
-      发布后不能修改表决内容和名册，已绑定的业主可在手机首页看到，其他业主须另行通知。
+      发布后不能修改内容和名册，已绑定的业主可在手机首页看到，其他业主须另行通知。
     </p>
     <p>
       <b>{{ startWords(draft.opens_at) }}</b>，{{ fullDayAndTime(draft.closes_at) }} 截止。

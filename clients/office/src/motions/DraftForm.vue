@@ -7,6 +7,7 @@ import { CODES, fullDayAndTime } from '../words'
 import { daysAhead, movePlace, setMatter, type Draft } from './draft'
 import DoorListField from './DoorListField.vue'
 import LiveTallyWarning from './LiveTallyWarning.vue'
+import RenewalField from './RenewalField.vue'
 import ReplacesField from './ReplacesField.vue'
 import ScopeFields from './ScopeFields.vue'
 import { MATTERS, matterOf } from './subjects'
@@ -20,6 +21,9 @@ const estate = defineModel<string>('estate', { required: true })
 const place = ref('')
 let placedIn = estate.value // an estate
 const matter = computed({ get: () => matterOf(draft.value), set: (name) => setMatter(draft.value, name, place.value) })
+const isPoll = computed(() => draft.value.kind === 'willingness')
+const paper = computed(() => (isPoll.value ? '征询表' : '纸质票'))
+const shown = computed(() => (isPoll.value ? '征询期间公布' : '投票期间公布'))
 const error = (field: string) => props.refused?.fieldError(field)
 
 function moved(name: string) {
@@ -39,30 +43,31 @@ const COUNTING_DAYS = 3
 <template>
   <section class="card">
     <div class="form">
-      <ScopeFields v-model="draft.scope" v-model:estate="estate" @placed="moved" />
-      <label class="w">表决事项
+      <ScopeFields v-model="draft.scope" v-model:estate="estate" :question="isPoll ? '征询范围' : undefined" @placed="moved" />
+      <label class="w">{{ isPoll ? '征询事项' : '表决事项' }}
         <select v-model="matter">
           <option value="" disabled>请选择</option>
           <option v-for="(m, name) in MATTERS" :key="name" :value="name">{{ m.words }}</option>
         </select>
       </label>
       <p v-if="matter" class="hint w rule">{{ MATTERS[matter]!.rule }} <span v-if="matter !== 'willingness'" class="soft">《民法典》第二百七十八条</span></p>
-      <RatioFields v-if="draft.kind === 'willingness'" v-model="draft" />
+      <RatioFields v-if="isPoll" v-model="draft" />
       <label class="w">标题<input v-model="draft.title" maxlength="100" /><span v-if="error('title')" class="late">{{ error('title') }}</span></label>
-      <label class="w">表决问题<textarea v-model="draft.question" rows="2" maxlength="100" /><span v-if="error('question')" class="late">{{ error('question') }}</span></label>
-      <label class="w">摘要（选填：内容、费用、时间）<textarea v-model="draft.summary" rows="2" maxlength="300" /><span v-if="error('summary')" class="late">{{ error('summary') }}</span></label>
-      <label class="w">全文（选填）<textarea v-model="draft.text" rows="3" maxlength="5000" placeholder="不填的，以上面的问题和摘要为全文" /><span v-if="error('text')" class="late">{{ error('text') }}</span></label>
-      <label v-if="draft.kind === 'willingness'" class="w other"><input v-model="draft.other_matter" type="checkbox" /> 另一事项：不取代此前的意愿调查，也不作为改造项目的依据</label>
+      <label class="w">{{ isPoll ? '问居民的话' : '表决问题' }}<textarea v-model="draft.question" rows="2" maxlength="100" /><span v-if="error('question')" class="late">{{ error('question') }}</span></label>
+      <RenewalField v-if="isPoll" v-model="draft.summary" :is-other-matter="draft.other_matter" :error="error('summary')" />
+      <label v-else class="w">摘要（选填：内容、费用、时间）<textarea v-model="draft.summary" rows="2" maxlength="300" /><span v-if="error('summary')" class="late">{{ error('summary') }}</span></label>
+      <label class="w">全文（选填）<textarea v-model="draft.text" rows="3" maxlength="5000" placeholder="不填的，以上面两栏为全文" /><span v-if="error('text')" class="late">{{ error('text') }}</span></label>
+      <label v-if="isPoll" class="w other"><input v-model="draft.other_matter" type="checkbox" /> 另一事项：不取代此前的意愿征询，也不作为改造项目的依据</label>
       <ReplacesField v-else v-model="draft.replaces" :estate="estate" :scope="draft.scope.id" :kind="draft.kind" />
       <DateField v-model="draft.opens_at" time label="开始" :error="error('opens_at')" />
       <DateField v-model="draft.closes_at" time label="截止" :error="error('closes_at')" />
-      <div><span class="label">纸质票</span><br /><ChoiceBar v-model="draft.paper_check!" :choices="CHECKS" label="纸质票" /></div>
-      <div><span class="label">投票期间公布</span><br /><ChoiceBar v-model="draft.live_tally!" :choices="SHOWN" label="投票期间公布" /></div>
+      <div><span class="label">{{ paper }}</span><br /><ChoiceBar v-model="draft.paper_check!" :choices="CHECKS" :label="paper" /></div>
+      <div><span class="label">{{ shown }}</span><br /><ChoiceBar v-model="draft.live_tally!" :choices="SHOWN" :label="shown" /></div>
       <LiveTallyWarning v-if="draft.live_tally === 'full'" />
       <DoorListField v-model="draft.door_list" />
-      <label class="w">票箱地点<input v-model="draft.ballot_box" maxlength="200" placeholder="印在公告和表决票上；默认为召集人办公室" /><span v-if="error('ballot_box')" class="late">{{ error('ballot_box') }}</span></label>
+      <label class="w">{{ isPoll ? '领表、交表地点' : '票箱地点' }}<input v-model="draft.ballot_box" maxlength="200" :placeholder="`印在公告和${isPoll ? '征询表' : '表决票'}上；默认为召集人办公室`" /><span v-if="error('ballot_box')" class="late">{{ error('ballot_box') }}</span></label>
     </div>
-    <p class="hint">截止后留 {{ COUNTING_DAYS }} 天录入纸质票，{{ fullDayAndTime(daysAhead(COUNTING_DAYS, draft.closes_at.slice(11, 16), draft.closes_at)) }} 封存结果。</p>
+    <p class="hint">截止后留 {{ COUNTING_DAYS }} 天录入{{ paper }}，{{ fullDayAndTime(daysAhead(COUNTING_DAYS, draft.closes_at.slice(11, 16), draft.closes_at)) }} 封存结果。</p>
   </section>
 </template>
 

@@ -14,7 +14,11 @@ const wordingOf = (q: (typeof questions)[number]) =>
 
 <template>
   <section class="frozen" aria-label="将要发布的内容" tabindex="0">
-    <p class="soft">范围：{{ motion.scope.label }}；召集人：{{ motion.convener }}；票箱：{{ motion.ballot_box }}</p>
+    <p class="soft">
+      范围：{{ motion.scope.label }}；召集人：{{ motion.convener }}；{{
+        motion.kind === 'willingness' ? '交表地点' : '票箱'
+      }}：{{ motion.ballot_box }}
+    </p>
     <p v-if="motion.kind === 'willingness'" class="soft">
       参与比例 {{ ratioWords(motion.rule.quorum) }}，同意比例 {{ ratioWords(motion.rule.approval) }}
     </p>

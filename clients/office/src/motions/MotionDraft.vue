@@ -20,7 +20,7 @@ import { loadOrigin, type VotedScheme } from './origin'
 import PhonePreview from './PhonePreview.vue'
 import PublishChecks from './PublishChecks.vue'
 import RollCheck from './RollCheck.vue'
-import { matterOf } from './subjects'
+import { matterOf, NO_MONEY } from './subjects'
 
 const props = defineProps<{ id?: string }>()
 const route = useRoute()
@@ -117,6 +117,7 @@ async function ask(what: 'publish' | 'check') {
   if (what === 'check' ? id.value : ready.value) asks.value = what
 }
 
+const isPoll = computed(() => draft.kind === 'willingness')
 const lifts = computed(() => (preflight.value?.lift_plans ?? []).map((l) => `您家出（各户金额）元。${l.title}（第${l.version}版），总价${yuan(l.cost_fen)}元`))
 
 // The server words the sentence about a replaced decision, once the draft is saved.
@@ -128,7 +129,7 @@ const replacing = useQuery(async () => {
 
 <template>
   <LoadState :data="stored.data.value" :failed="stored.failed.value" thing="这份草稿" @again="stored.refresh">
-    <PageHead :title="draft.title || '新建表决'" :estate-id="estate">
+    <PageHead :title="draft.title || (isPoll ? '新建意愿征询' : '新建表决')" :estate-id="estate">
       <template #crumb><RouterLink to="/motions">表决</RouterLink> / 新建 <span v-if="id && !changed" role="status">· 已保存</span></template>
       <button :disabled="!complete || save.busy.value" @click="save.run()">保存草稿</button>
       <button :disabled="(!id || changed) && !isUntouched" @click="ask('check')">请业主核对名册</button>
@@ -139,9 +140,9 @@ const replacing = useQuery(async () => {
     <KeptNote :kept="kept" />
     <div :key="kept.turn" class="cols">
       <DraftForm v-model="draft" v-model:estate="estate" :refused="save.refused.value" @placed="saveSoon(0)" />
-      <PhonePreview :question="draft.question ?? ''" :summary="[...lifts, draft.summary, replacing.data.value].join(' ').trim()" :closes-at="draft.closes_at" :items="draft.items" />
+      <PhonePreview :question="draft.question ?? ''" :summary="[...lifts, draft.summary, isPoll ? NO_MONEY : '', replacing.data.value].join(' ').trim()" :closes-at="draft.closes_at" :items="draft.items" />
       <div class="stack">
-        <PublishChecks :estate="estate" :back="id" :preflight="preflight" :lawful-start="lawfulStart()" :by-owner="draft.kind !== 'willingness'" :recheck="askPreflight" @postpone="postpone(draft)" />
+        <PublishChecks :estate="estate" :back="id" :preflight="preflight" :lawful-start="lawfulStart()" :by-owner="!isPoll" :recheck="askPreflight" @postpone="postpone(draft)" />
         <MotionFiles v-if="id" :id="id" ref="files" v-model="fileIds" />
         <RollCheck v-if="id" :id="id" :asking="asks === 'check'" :asked="askPreflight" @close="asks = ''" />
       </div>

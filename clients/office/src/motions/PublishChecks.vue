@@ -16,7 +16,7 @@ const allHomes = computed(() => `/homes?estate=${props.estate}&back=${props.back
 <template>
   <section class="card">
     <h2>发布前核对</h2>
-    <p v-if="!preflight" class="hint">填好表决范围和内容，点“保存草稿”或“发布”，此处列出待办事项。</p>
+    <p v-if="!preflight" class="hint">填好范围和内容，点“保存草稿”或“发布”，此处列出待办事项。</p>
     <ul v-else class="checks">
       <li v-for="m in preflight.missing" :key="m.message">
         <span class="tag late">必办</span><span>{{ m.message }}</span>
@@ -36,7 +36,7 @@ const allHomes = computed(() => `/homes?estate=${props.estate}&back=${props.back
         <RouterLink :to="allHomes">查看名册</RouterLink>
       </li>
     </ul>
-    <p class="hint">发布后不能修改表决内容和名册，只能延长截止时间或取消。</p>
+    <p class="hint">发布后不能修改内容和名册，只能延长截止时间或取消。</p>
   </section>
   <CommonRooms v-if="checksRooms" :rooms="preflight?.common_rooms ?? []" :recheck="recheck" @close="checksRooms = false" />
   <ReachSummary v-if="preflight?.roll.heads" :id="back" :reach="preflight.reach" />

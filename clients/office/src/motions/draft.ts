@@ -42,7 +42,7 @@ export function setMatter(draft: Draft, name: string, place: string) {
     draft.paper_check = survey ? 'single' : 'double'
   }
   if (matterOf(draft) || !draft.title) draft.title = matter.title(place) // what was typed before any matter stays
-  if (matterOf(draft) || !draft.question) draft.question = matter.question(place)
+  if (matterOf(draft) || !draft.question) draft.question = matter.question(place, draft.scope.type)
   Object.assign(draft, {
     kind: matter.kind, subject: matter.subject,
     ...(survey
@@ -56,7 +56,8 @@ export function movePlace(draft: Draft, before: string, after: string) {
   const matter = MATTERS[matterOf(draft)]
   if (!matter) return
   if (!draft.title || draft.title === matter.title(before)) draft.title = matter.title(after)
-  if (!draft.question || draft.question === matter.question(before)) draft.question = matter.question(after)
+  const usual = (['estate', 'building', 'unit'] as const).map((scope) => matter.question(before, scope))
+  if (!draft.question || usual.includes(draft.question)) draft.question = matter.question(after, draft.scope.type)
 }
 
 /** The whole wording, where nobody wrote another: the question and what is said below it. */

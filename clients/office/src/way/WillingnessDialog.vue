@@ -14,7 +14,7 @@ const router = useRouter()
 const FORMS = {
   vote: ['只问是否同意改造', '每户答一道题，封存后出具结果。'],
   both: ['问是否同意，并附调查问卷', '同一张表上再问想改什么、愿不愿出资，供编制方案时参考。'],
-  survey: ['只做入户问卷', '不出具表决结果；' + CONSENT_RULE],
+  survey: ['只做入户问卷', '不出具征询结果；' + CONSENT_RULE],
 }
 const form = ref<keyof typeof FORMS>()
 let motionId = '' // so that a second try drafts no second vote
