@@ -4,6 +4,7 @@ import arrowLeftRight from 'lucide-static/icons/arrow-left-right.svg?raw'
 import arrowRight from 'lucide-static/icons/arrow-right.svg?raw'
 import arrowUpDown from 'lucide-static/icons/arrow-up-down.svg?raw'
 import building from 'lucide-static/icons/building.svg?raw'
+import calendarPlus from 'lucide-static/icons/calendar-plus.svg?raw'
 import chartColumn from 'lucide-static/icons/chart-column.svg?raw'
 import check from 'lucide-static/icons/check.svg?raw'
 import chevronDown from 'lucide-static/icons/chevron-down.svg?raw'
@@ -19,6 +20,7 @@ import download from 'lucide-static/icons/download.svg?raw'
 import ellipsis from 'lucide-static/icons/ellipsis.svg?raw'
 import eye from 'lucide-static/icons/eye.svg?raw'
 import fileText from 'lucide-static/icons/file-text.svg?raw'
+import flag from 'lucide-static/icons/flag.svg?raw'
 import hardHat from 'lucide-static/icons/hard-hat.svg?raw'
 import heading from 'lucide-static/icons/heading.svg?raw'
 import hourglass from 'lucide-static/icons/hourglass.svg?raw'
@@ -33,6 +35,7 @@ import messageSquareWarning from 'lucide-static/icons/message-square-warning.svg
 import paperclip from 'lucide-static/icons/paperclip.svg?raw'
 import pencilLine from 'lucide-static/icons/pencil-line.svg?raw'
 import phone from 'lucide-static/icons/phone.svg?raw'
+import pin from 'lucide-static/icons/pin.svg?raw'
 import plus from 'lucide-static/icons/plus.svg?raw'
 import printer from 'lucide-static/icons/printer.svg?raw'
 import scrollText from 'lucide-static/icons/scroll-text.svg?raw'
@@ -41,6 +44,7 @@ import settings from 'lucide-static/icons/settings.svg?raw'
 import smile from 'lucide-static/icons/smile.svg?raw'
 import table from 'lucide-static/icons/table.svg?raw'
 import triangleAlert from 'lucide-static/icons/triangle-alert.svg?raw'
+import undo2 from 'lucide-static/icons/undo-2.svg?raw'
 import userCog from 'lucide-static/icons/user-cog.svg?raw'
 import userRoundSearch from 'lucide-static/icons/user-round-search.svg?raw'
 import userRoundX from 'lucide-static/icons/user-round-x.svg?raw'
@@ -55,6 +59,7 @@ export const icons = {
   'arrow-right': arrowRight,
   'arrow-up-down': arrowUpDown,
   building,
+  'calendar-plus': calendarPlus,
   'chart-column': chartColumn,
   check,
   'chevron-down': chevronDown,
@@ -70,6 +75,7 @@ export const icons = {
   ellipsis,
   eye,
   'file-text': fileText,
+  flag,
   'hard-hat': hardHat,
   heading,
   hourglass,
@@ -84,6 +90,7 @@ export const icons = {
   paperclip,
   'pencil-line': pencilLine,
   phone,
+  pin,
   plus,
   printer,
   'scroll-text': scrollText,
@@ -92,6 +99,7 @@ export const icons = {
   smile,
   table,
   'triangle-alert': triangleAlert,
+  'undo-2': undo2,
   'user-cog': userCog,
   'user-round-search': userRoundSearch,
   'user-round-x': userRoundX,
