@@ -256,6 +256,7 @@ func (r *records) listVotes(of *voting.EstateVotes, matter project.Matter, count
 			return votes, err
 		}
 		one := voting.NewWayVote(m, outcome, r.results, r.now)
+		one.Turnout = r.turnouts[m.ID]
 		votes.All = append(votes.All, one)
 		if m.ID == countedID {
 			votes.Counted = one

@@ -11,6 +11,7 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/project"
+	"gongdi/model/rule/way"
 	"gongdi/service/committees"
 	"gongdi/service/funds/dues"
 	"gongdi/service/notices"
@@ -36,6 +37,7 @@ type records struct {
 	posted           notices.SchemeNotices
 	postedByBuilding notices.SchemeNotices
 	results          []notices.ResultNotice
+	turnouts         map[string]way.Turnout // by running poll
 }
 
 // readDependents reads what follows from addConsents and addOfficeRecords together.
@@ -47,12 +49,19 @@ func (r *records) readDependents(tx *gorm.DB, estateIDs []string) (err error) {
 		return err
 	}
 	var voteIDs []string
+	var running []*model.Motion
 	for _, votes := range r.votes {
 		for _, m := range slices.Concat(votes.Motions, votes.OfBuildings) {
 			if m.Stage == model.StageSealed {
 				voteIDs = append(voteIDs, m.ID, m.VoteID())
 			}
+			if m.Stage == model.StagePublished {
+				running = append(running, m)
+			}
 		}
+	}
+	if r.turnouts, err = voting.ReadPollTurnouts(tx, running...); err != nil {
+		return err
 	}
 	r.results, err = notices.ListResultNotices(tx, slices.Compact(voteIDs))
 	return err

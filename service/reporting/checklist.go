@@ -97,5 +97,8 @@ func (s *Service) ListSealWarnings(ctx context.Context, m *model.Motion) (voting
 	}
 	doubted, err := s.Doubts.CheckSeal(ctx, m)
 	check.Matters = slices.Concat(doubted, check.Matters, others, unserved)
+	if !m.OwnersVote() {
+		check = check.ForPoll()
+	}
 	return check, err
 }

@@ -15,7 +15,7 @@ var unservedWork = Job{Code: "unserved", Label: "表决即将截止，表决票�
 const closingSoon = `SELECT m.id AS motion_id, m.title, m.closes_at, e.id AS estate_id, e.name AS estate, 1 AS count
 FROM motions m JOIN estates e ON e.id = m.estate_id
 WHERE m.area_code BETWEEN @area AND +m.stage = 'published' AND m.closes_at > @now AND m.closes_at <= @soon
-ORDER BY m.closes_at, m.id`
+AND m.kind <> 'willingness' ORDER BY m.closes_at, m.id`
 
 // findUnservedJob has one task for each vote that closes soon with unserved voters.
 func (s *Service) findUnservedJob(ctx context.Context, caller model.Caller) (Job, error) {

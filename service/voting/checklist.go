@@ -57,6 +57,11 @@ func (s *Service) ReadWork(ctx context.Context, m *model.Motion) (way.VoteWork, 
 	if err != nil || !work.IsRunning() {
 		return work, err
 	}
+	if work.IsPoll {
+		turnouts, err := ReadPollTurnouts(db, m)
+		work.Turnout = turnouts[m.ID]
+		return work, err
+	}
 	unserved, err := s.Doors.ListUnserved(db, m)
 	for _, v := range unserved {
 		i := slices.IndexFunc(work.Unserved, func(b way.BuildingCount) bool { return b.Building == v.Building })

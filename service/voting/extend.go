@@ -18,6 +18,7 @@ import (
 
 // Extend moves the close, and the end of counting with it, to a later instant
 // (延期). It is possible until the close; on hold also after it, for the street, and it ends the hold.
+// A willingness poll that closed without its quorum can be extended until it is sealed.
 func (s *Service) Extend(ctx context.Context, caller model.Caller, id string, closesAt time.Time,
 	reason string) (*model.Motion, error) {
 	closesAt = store.Millisecond(closesAt)
@@ -28,7 +29,7 @@ func (s *Service) Extend(ctx context.Context, caller model.Caller, id string, cl
 		return nil, err
 	}
 	return s.ChangeMotion(ctx, id, func(tx *gorm.DB, m *model.Motion) error {
-		if err := s.mayExtend(caller, m, closesAt, reason); err != nil {
+		if err := s.mayExtend(tx, caller, m, closesAt, reason); err != nil {
 			return err
 		}
 		before, held := m.ClosesAt, m.HoldReason != ""
@@ -37,23 +38,40 @@ func (s *Service) Extend(ctx context.Context, caller model.Caller, id string, cl
 		if err := errors.Join(motion.Save(tx, m), s.UpdateQuestionnaire(tx, m)); err != nil {
 			return err
 		}
-		if held {
-			if err := s.notifyOfDecision(tx, m, "投票时间延长了", reason); err != nil {
-				return err
-			}
+		if err := s.followExtension(tx, m, held, reason); err != nil {
+			return err
 		}
 		detail := before.Format(time.RFC3339Nano) + " " + closesAt.Format(time.RFC3339Nano)
 		return s.RecordEvent(ctx, tx, caller, m, model.MotionEvent{Kind: model.EventExtended, Reason: reason, Detail: detail})
 	})
 }
 
-func (s *Service) mayExtend(caller model.Caller, m *model.Motion, closesAt time.Time, reason string) error {
+// followExtension counts a poll's papers that are now in time, and tells the residents.
+func (s *Service) followExtension(tx *gorm.DB, m *model.Motion, wasHeld bool, reason string) error {
+	if !m.OwnersVote() {
+		if err := s.Ballots.AdmitUnlogged(tx, m.ID); err != nil {
+			return err
+		}
+	}
+	switch {
+	case wasHeld:
+		return s.notifyOfDecision(tx, m, "投票时间延长了", reason)
+	case !m.OwnersVote() && !s.Now().Before(m.OpensAt):
+		return s.notifyOfExtension(tx, m)
+	}
+	return nil
+}
+
+func (s *Service) mayExtend(tx *gorm.DB, caller model.Caller, m *model.Motion, closesAt time.Time,
+	reason string) error {
 	if m.HoldReason != "" {
 		if err := mayDecideHold(caller, m, reason); err != nil {
 			return err
 		}
 	} else if status := m.StatusAt(s.Now()); status != model.StatusScheduled && status != model.StatusOpen {
-		return motion.WhyNotOpen(m)
+		if err := s.checkReopening(tx, m); err != nil {
+			return err
+		}
 	}
 	switch {
 	case !closesAt.After(m.ClosesAt):

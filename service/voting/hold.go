@@ -88,8 +88,13 @@ func hadHold(tx *gorm.DB, m *model.Motion, hold model.Hold) (bool, error) {
 }
 
 func (s *Service) notifyVoters(tx *gorm.DB, m *model.Motion, n messages.Notification) error {
+	return s.notifyResidents(tx, m, n, false)
+}
+
+// notifyResidents tells those who may vote; onlySilent leaves out the homes that have taken part.
+func (s *Service) notifyResidents(tx *gorm.DB, m *model.Motion, n messages.Notification, onlySilent bool) error {
 	for last := ""; ; {
-		residents, err := s.Authority.ResidentsToNotify(tx, m, model.RemindOpened, false, last, toldAtOnce)
+		residents, err := s.Authority.ResidentsToNotify(tx, m, model.RemindOpened, onlySilent, last, toldAtOnce)
 		if err != nil {
 			return err
 		}

@@ -14,7 +14,7 @@ import (
 // ListSealWarnings returns what to know before sealing, beside the unresolved ballots of CheckSeal.
 func (s *Service) ListSealWarnings(ctx context.Context, m *model.Motion) (warnings []OpenMatter, _ error) {
 	for _, check := range []func(context.Context, *model.Motion) ([]OpenMatter, error){
-		s.checkUnentered, s.CheckReceiptLog, s.checkRestoredHomes, s.checkStaffPapers,
+		s.checkUnentered, s.CheckReceiptLog, s.checkRestoredHomes, s.checkStaffPapers, s.checkLatePapers,
 	} {
 		found, err := check(ctx, m)
 		if err != nil {

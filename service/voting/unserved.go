@@ -21,7 +21,7 @@ import (
 const (
 	unservedKind = "office_unserved"
 	closingSoon  = `SELECT id, area_code, stage, closes_at FROM motions WHERE stage = 'published' AND count_until > ?
-AND closes_at < ?`
+AND closes_at < ? AND kind <> 'willingness'`
 )
 
 // WarnOfUnserved tells the street and the community of unserved voters: three days before the close, again after

@@ -18,7 +18,7 @@ func NewWayVote(m *model.Motion, outcome vote.Outcome, results []notices.ResultN
 	v := way.Vote{
 		ID: m.VoteID(), Title: m.Title, IsAssembly: m.IsAssembly() || m.AssemblyID != "", State: wayState(m, outcome, now),
 		OpensOn: quantity.DateOf(m.OpensAt), ClosesOn: lastDayBefore(m.ClosesAt), CountUntil: lastDayBefore(m.CountUntil),
-		IsChallenged: m.IsChallenged(), Ticks: m.Ticks,
+		IsChallenged: m.IsChallenged(), Ticks: m.Ticks, IsPoll: !m.OwnersVote(),
 	}
 	if m.PublishedAt != nil {
 		v.PublishedOn = quantity.DateOf(*m.PublishedAt)

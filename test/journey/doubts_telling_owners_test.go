@@ -48,7 +48,7 @@ func TestUnboundOwnersGetOneSMSAboutTheirPaper(t *testing.T) {
 	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		n := smsNumber
-		d := openSMSDesk(t, h, n(1), n(1), n(2), n(3), n(4), n(5), n(6), n(7))
+		d := openSchemeVote(t, h, n(1), n(1), n(2), n(3), n(4), n(5), n(6), n(7))
 		d.enable(nil)
 		d.enterPaper(6) // without the template
 		d.saveSettings(object{"entered.text": "{截止时间}"}).Want(422)

@@ -240,7 +240,7 @@ func TestAMotionOffersWhatIsNotRefused(t *testing.T) {
 		holds("community", append(papers, "copy", "extend", "cancel")...)
 		holds("county")
 		h.Wait(21 * time.Minute)
-		holds("street", "visit", "enter_paper", "check_paper", "copy", "cancel", "close")
+		holds("street", "visit", "enter_paper", "check_paper", "copy", "cancel", "close", "extend")
 		s.Post(s.clerk, path+"/close", map[string]any{"reason": "完"}).Want(200)
 		holds("street", "copy", "export_result", "export_evidence")
 		holds("county")

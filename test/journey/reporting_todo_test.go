@@ -106,7 +106,7 @@ func TestWhatWaitsToday(t *testing.T) {
 		motion := s.put("临江花园", map[string]any{"paper_check": "double"})
 		staff := "/api/v1/staff/motions/" + motion
 		voters := s.voters(motion)
-		if got := counted(s.Get(s.clerk, "/api/v1/staff/todo").Want(200)); len(got) != 3 || got["unserved"] != 1 ||
+		if got := counted(s.Get(s.clerk, "/api/v1/staff/todo").Want(200)); len(got) != 2 ||
 			got["next_steps"] != 1 || got["doors"] != float64(len(voters)) {
 			t.Fatalf("%v of %d doors", got, len(voters))
 		}

@@ -82,12 +82,21 @@ func (d *smsDesk) printPapers(voterID string) {
 	d.Post(d.clerk, staffAPI+"sheets/print", object{"motion_ids": []string{d.motion}, "voter_id": voterID}).Want(200)
 }
 
+// openSchemeVote is a desk at an owners' vote on the scheme, which is its estate's next step.
+func openSchemeVote(t *testing.T, h *apitest.App, phones ...string) *smsDesk {
+	t.Helper()
+	d := openSMSDesk(t, h, phones...)
+	d.Post(d.clerk, d.path+"/cancel", object{"reason": "直接表决"}).Want(200)
+	d.publishWith(object{"subject": "scheme", "closes_at": d.hour(48 + 18), "count_until": d.hour(96)})
+	return d
+}
+
 func TestAPublishedVoteIsATaskUntilResidentsWereAsked(t *testing.T) {
 	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
-		d := openSMSDesk(t, h, "", "", "")
+		d := openSchemeVote(t, h, "", "", "")
 		const estate = "临江里"
-		const step = "willingness collect_ballots"
+		const step = "vote collect_ballots"
 		page := "/motions/" + d.motion
 		version := d.Get(d.clerk, d.path).Want(200).Header.Get("ETag")
 		way := d.wantCard(estate, step, "张贴公告", page+"?do=post_notice", false)
@@ -128,18 +137,13 @@ func TestAPublishedVoteIsATaskUntilResidentsWereAsked(t *testing.T) {
 
 func TestFollowingTheChecklistLeavesNoWarningAtTheSeal(t *testing.T) {
 	t.Parallel()
-	for _, kind := range []string{"willingness", "ordinary"} {
-		t.Run(kind, func(t *testing.T) {
-			t.Parallel()
-			apitest.Each(t, func(t *testing.T, h *apitest.App) { followChecklist(t, h, kind) })
-		})
-	}
+	apitest.Each(t, followChecklist)
 }
 
-func followChecklist(t *testing.T, h *apitest.App, kind string) {
+func followChecklist(t *testing.T, h *apitest.App) {
 	t.Helper()
 	d := openSMSDesk(t, h, "", "", "", "")
-	d.publishWith(object{"kind": kind, "paper_check": "double"})
+	d.publishWith(object{"paper_check": "double"})
 	colleague := h.Staff(model.RoleStreet, apitest.Street)
 	const prepared = "post_notice✓ print_papers✓ tell_group✓ "
 	d.printPapers("")
@@ -179,12 +183,12 @@ func followChecklist(t *testing.T, h *apitest.App, kind string) {
 func TestTheClerkSaysAfterTheCloseThatNoPaperCameBack(t *testing.T) {
 	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
-		d := openSMSDesk(t, h, "", "")
+		d := openSchemeVote(t, h, "", "")
 		d.printPapers("")
 		d.serve(0, 1)
 		d.tick("enter_papers", true).Want(422)
 		d.waitUntil(48 + 19)
-		const step = "willingness count_and_seal"
+		const step = "vote count_and_seal"
 		way := d.wantCard("临江里", step, "计票并封存", "/motions/"+d.motion, false)
 		d.wantText(describeLines(way.Items("next", "checklist")),
 			"post_notice print_papers✓ tell_group serve_homes✓ enter_papers!receipt_log_empty")
@@ -245,6 +249,6 @@ func TestAChecklistRefusesWhatItCannotStore(t *testing.T) {
 		stranger := h.Staff(model.RoleCommunity, d.Get(d.clerk, staffAPI+"estates?id="+estate).Text("items", 0, "area"))
 		d.Get(stranger, path).Want(404)
 		d.Put(stranger, path+"/post_notice", object{"done": true}).Want(404)
-		d.wantChecklist(d.motion, "post_notice print_papers tell_group serve_homes!unserved enter_papers")
+		d.wantChecklist(d.motion, "post_notice enter_papers")
 	})
 }

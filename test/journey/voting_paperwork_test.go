@@ -35,7 +35,7 @@ func TestPapersAreWarnedOfBeforePublishingPrintingAndSealing(t *testing.T) {
 		s := open(t, h)
 		s.owned(fmt.Sprint(s.dwellingsIn("临江花园")[0]["property_id"]), map[string]any{"name": "𠮷某某"})
 		path := "/api/v1/staff/motions/" + s.Post(s.clerk, "/api/v1/staff/motions",
-			s.motionFor("临江花园", map[string]any{"paper_check": "double"})).Want(201).Text("id")
+			s.motionFor("临江花园", map[string]any{"kind": "ordinary", "paper_check": "double"})).Want(201).Text("id")
 		h.Staff(model.RoleCommunity, apitest.Street+"002") // of another community
 		alone := s.Get(s.clerk, path+"/preflight").Want(200)
 		if !warnsOf(alone, "no_second_checker") || !warnsOf(alone, "glyph_missing") {

@@ -11,6 +11,7 @@ func TestTheSealWarnsOfMissingPapersAndScans(t *testing.T) {
 	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		d := openSMSDesk(t, h, "", "", "")
+		d.publishWith(nil)
 		preflight := d.path + "/seal-preflight"
 		d.Post(d.clerk, d.path+"/receipts", object{"way": "box", "place": "门厅", "sheets": 3,
 			"collectors": []string{"甲某", "乙某"}, "received_at": d.Now()}).Want(201)

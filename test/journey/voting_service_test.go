@@ -162,7 +162,7 @@ func TestServiceWarningsComeOnceForEachClose(t *testing.T) {
 	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		closes := h.Now().Add(72*time.Hour + 10*time.Minute)
-		v := openServedVote(t, h, object{"closes_at": closes, "count_until": closes.Add(48 * time.Hour)})
+		v := openServedVote(t, h, object{"kind": "ordinary", "closes_at": closes, "count_until": closes.Add(48 * time.Hour)})
 		after := func(d time.Duration, warnings int, tasks float64) {
 			t.Helper()
 			h.Wait(d)

@@ -3,6 +3,7 @@ package voting
 import (
 	"context"
 	"net/http"
+	"slices"
 	"time"
 
 	"gongdi/api"
@@ -171,8 +172,9 @@ func (h *handlers) registerMotions(a *api.API) {
 	api.Handle(a, h.onMotion(staff.PostRoute("/motions/{id}/publish", tag, "freeze the roll and publish",
 		model.ConductMotions)),
 		h.publishMotion)
-	api.Handle(a, h.onMotion(staff.PostRoute("/motions/{id}/extend", tag, "move the close", model.ConductMotions)),
-		h.extendMotion)
+	api.Handle(a, h.onMotion(staff.PostRoute("/motions/{id}/extend", tag,
+		"move the close; of a willingness poll that lacks its quorum also after it, until the seal",
+		model.ConductMotions)), h.extendMotion)
 	api.Handle(a, h.onMotion(staff.PostRoute("/motions/{id}/close", tag, "seal the result", model.ConductMotions)),
 		h.closeMotion)
 	api.Handle(a, h.onMotion(staff.PostRoute("/motions/{id}/cancel", tag, "end without a result", model.ConductMotions)),
@@ -205,6 +207,11 @@ func (h *handlers) showMotion(ctx context.Context, m *model.Motion, _ *MotionPat
 		return nil, err
 	}
 	body := NewMotionBody(ctx, h.Voting, m)
+	reopenable, err := h.Voting.FindReopenable(ctx, api.Caller(ctx), *m)
+	if err != nil {
+		return nil, err
+	}
+	body.allowReopening(reopenable)
 	if v != nil {
 		body.SurveyID = v.ID
 	}
@@ -242,6 +249,13 @@ func (h *handlers) showMotion(ctx context.Context, m *model.Motion, _ *MotionPat
 		body.Registry = (*rollChangesBody)(changes)
 	}
 	return api.Answer(body), nil
+}
+
+// allowReopening offers the extension if the motion is among the closed polls that lack their quorum.
+func (b *MotionBody) allowReopening(reopenable []string) {
+	if slices.Contains(reopenable, b.ID) {
+		b.Allowed = append(b.Allowed, "extend")
+	}
 }
 
 type motionsAsked struct {
@@ -293,7 +307,7 @@ func (h *handlers) showPreflight(ctx context.Context, m *model.Motion,
 }
 
 type sealPreflightBody struct {
-	Warnings []voting.OpenMatter `json:"warnings" doc:"denial_open, doubt_open, candidate_in_doubt, paper_unconfirmed, receipt_missing, paper_conflict, ballot_disputed, paper_spoiled, proxy_agent_barred, proxy_agent_many, papers_above_log, receipt_log_empty, unserved, papers_unentered, homes_restored, papers_without_scan, owners_not_told, numbers_changed, candidates_alike"`
+	Warnings []voting.OpenMatter `json:"warnings" doc:"denial_open, doubt_open, candidate_in_doubt, paper_unconfirmed, receipt_missing, paper_conflict, ballot_disputed, paper_spoiled, proxy_agent_barred, proxy_agent_many, papers_above_log, receipt_log_empty, unserved, papers_unentered, homes_restored, papers_without_scan, owners_not_told, numbers_changed, candidates_alike, paper_no_longer_late"`
 	Decides  bool                `json:"would_decide" doc:"the verdict hangs on them"`
 }
 

@@ -22,9 +22,14 @@ type listedTallyBody struct {
 // NewMotionBodies converts a list of motions, with turnout and outcome for a caller who may read tallies.
 func NewMotionBodies(ctx context.Context, s *voting.Service, reports *reporting.Service,
 	motions []model.Motion) ([]MotionBody, error) {
+	reopenable, err := s.FindReopenable(ctx, api.Caller(ctx), motions...)
+	if err != nil {
+		return nil, err
+	}
 	bodies := make([]MotionBody, len(motions))
 	for i := range motions {
 		bodies[i] = NewMotionBody(ctx, s, &motions[i])
+		bodies[i].allowReopening(reopenable)
 	}
 	if !api.Caller(ctx).May(model.ReadTally) {
 		return bodies, nil

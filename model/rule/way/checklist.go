@@ -65,6 +65,9 @@ type VoteWork struct {
 // Checklist returns the lines of a running vote. Of one that has ended, it returns the preparations that were ticked.
 func (w VoteWork) Checklist() Checklist {
 	page := "/motions/" + w.ID
+	if w.IsPoll {
+		return w.pollChecklist(page)
+	}
 	list := listPreparations(page, votePreparations, w.Ticks, w.Photos, w.State == Open)
 	if printing := list.find(PrintPapers); printing.Done && w.Printed > 0 {
 		printing.Detail = joinDetails(printing.Detail, fmt.Sprintf("%d 张", w.Printed))
@@ -251,7 +254,7 @@ func (c Checklist) markCurrent() {
 func (c Checklist) Lead(step *Step) {
 	i := slices.IndexFunc(c, func(line ChecklistLine) bool { return line.Current })
 	switch {
-	case step.Code == CountAndSeal && i < 0:
+	case step.Code == CountAndSeal && i < 0 && !step.IsPoll:
 		step.Detail = "投票已截止，各项都已办完，可以封存；计票期满，系统自动封存。"
 		step.Button = "封存结果"
 		step.Link += "?do=seal"

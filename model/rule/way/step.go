@@ -25,6 +25,7 @@ type Step struct {
 	Button   string        `json:"button" doc:"the words of its button"`
 	Link     string        `json:"link" doc:"the console's address where it is done; do= names the form to open there"`
 
+	IsPoll      bool       `json:"poll,omitempty" doc:"it is a step of a willingness poll"`
 	Departments []string   `json:"departments,omitempty" doc:"the names of the project's departments, if they can do it too"`
 	Outside     RecordKind `json:"outside,omitempty" enum:"@outside_kind" doc:"the kind of outside record that can stand in for it"`
 }

@@ -25,6 +25,8 @@ type Vote struct {
 	ID         string // of the assembly, for one of its questions
 	Title      string
 	IsAssembly bool
+	IsPoll     bool    // 意愿征询
+	Turnout    Turnout // of a running poll
 	State      VoteState
 	Ticks      Ticks
 
@@ -41,6 +43,14 @@ func (v Vote) IsRunning() bool { return v.State == Open || v.State == Held || v.
 // Next returns the vote's own next step: publish_draft, collect_ballots, end_hold, count_and_seal, post_result or
 // annul_or_uphold. It returns nil when the vote needs nothing more, whatever its outcome.
 func (v Vote) Next() *Step {
+	step := v.findStep()
+	if step != nil && v.IsPoll {
+		v.wordForPoll(step)
+	}
+	return step
+}
+
+func (v Vote) findStep() *Step {
 	step := &Step{Role: Community, TargetID: v.ID, Link: "/motions/" + v.ID}
 	name := "“" + v.Title + "”"
 	switch v.State {
@@ -110,6 +120,10 @@ func (v Vote) postResult() *Step {
 
 // AskAgain returns the step after a vote that failed, was cancelled or has ended; link is where the new one is drafted.
 func (v Vote) AskAgain(link string) *Step {
-	return &Step{Code: "ask_again", Title: "重新表决", Detail: v.DescribeEnd() + "可以先听取意见，再重新发起。",
-		Role: Community, TargetID: v.ID, Button: "重新发起表决", Link: link}
+	what := "表决"
+	if v.IsPoll {
+		what = "征询"
+	}
+	return &Step{Code: "ask_again", Title: "重新" + what, Detail: v.DescribeEnd() + "可以先听取意见，再重新发起。",
+		Role: Community, TargetID: v.ID, Button: "重新发起" + what, Link: link}
 }

@@ -41,13 +41,15 @@ var remedies = map[string]remedy{
 	"doubt_open":          {ResolveDoubts, "去核实", "/doubts", false},
 	"candidate_in_doubt":  {ResolveDoubts, "去核实", "/doubts", false},
 	"homes_restored":      {ResolveDoubts, "更正名册", "", false},
+
+	"paper_no_longer_late": {EnterPapers, "重新录入", "?do=enter_papers", false},
 }
 
 func findRemedy(code string) remedy {
 	if r, isKnown := remedies[code]; isKnown {
 		return r
 	}
-	return remedy{line: ResolveDoubts, button: "查看表决", isNote: true}
+	return remedy{line: ResolveDoubts, button: "去查看", isNote: true}
 }
 
 func (r remedy) linkFrom(page string) string {

@@ -283,7 +283,7 @@ JOIN ` + registry.Ties("b.property_id IN (SELECT property_id FROM roll_propertie
 	` t ON t.property_id = p.property_id
 WHERE p.motion_id = ? AND (` + ownerThen +
 	` OR t.relation <> 'owner' AND ? = 'willingness' OR t.relation = 'owner' AND t.former = 0 AND ? = 'result')
-AND (? = 0 OR v.choice = '' AND v.unconfirmed = 0) AND t.resident_id > ?
+AND (? = 0 OR v.choice = '' AND (v.unconfirmed = 0 OR ` + motion.CameLate + `)) AND t.resident_id > ?
 UNION SELECT g.agent_id FROM motions m CROSS JOIN grants g ON g.estate_id = m.estate_id
 WHERE m.id = ? AND ? = 'result' AND g.agent_id > ? AND ` + helpedIn + " ORDER BY 1 LIMIT ?"
 

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"time"
 
 	"gorm.io/gorm"
 
@@ -37,7 +38,8 @@ type PaperStatus struct {
 	State   PaperState `json:"state" enum:"@paper_state"`
 	PaperWaits
 
-	ScanMissing bool `json:"scan_missing,omitempty" doc:"it stands or waits, and has no photo or scan"`
+	EnteredAt   time.Time `json:"entered_at"`
+	ScanMissing bool      `json:"scan_missing,omitempty" doc:"it stands or waits, and has no photo or scan"`
 }
 
 const (
@@ -99,6 +101,7 @@ func statusOf(row *model.RollVoter, versions []model.Ballot, codes map[string]st
 	status, retracted := PaperStatus{VoterID: row.ID}, retractedVersions(versions)
 	if b := latestPaper(versions); b != nil {
 		status.State, status.PaperWaits = stateOfPaper(b, row, versions), waitsOf(b, replayVersions(versions))
+		status.EnteredAt = b.CastAt
 	}
 	for _, b := range versions {
 		if code := codes[b.SheetID]; code != "" && !retracted[b.Version] && !slices.Contains(status.Codes, code) {

@@ -220,7 +220,7 @@ func (s *Service) OfficeWorkOn(ctx context.Context, m *model.Motion) (w OfficeWo
 	if w, err = CountOfficeWork(db, m.ID); err != nil {
 		return w, err
 	}
-	if m.Stage == model.StagePublished && m.ClosesAt.Sub(s.Now()) <= UnservedNotice {
+	if m.OwnersVote() && m.Stage == model.StagePublished && m.ClosesAt.Sub(s.Now()) <= UnservedNotice {
 		unserved, err := s.ListUnserved(db, m)
 		if err != nil {
 			return w, err

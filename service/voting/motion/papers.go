@@ -14,6 +14,8 @@ AND s.confirms = b.version AND `
 	LacksReceipt = "(" + waitingPaper + unlogged + "))"
 	// AwaitsReceipt is LacksReceipt without the papers that were entered as late: those never get a line.
 	AwaitsReceipt = "(" + waitingPaper + unlogged + " AND b.invalid_reason <> 'late'))"
+	// CameLate holds if it was entered as late, and so without what it says.
+	CameLate = "(" + waitingPaper + "b.invalid_reason = 'late'))"
 	// AwaitsCheck holds if a second person has yet to check it.
 	AwaitsCheck = "(" + waitingPaper + "b.double_check = 1 AND NOT EXISTS (" + decisionOnIt +
 		"s.word = '' AND s.relation <> 'owner')))"
@@ -39,7 +41,7 @@ AND EXISTS (SELECT 1 FROM sheet_ballots p WHERE p.motion_id = v.motion_id AND p.
 AND COALESCE(m.ticks, '') NOT LIKE '%"` + string(way.EnterPapers) + `"%')`
 	// LatestPaper is the version of the last paper that was entered for a voter v and not retracted, or NULL.
 	LatestPaper = "(SELECT MAX(b.version) " + papersEntered + " AND b.voter_id = v.id)"
-	// BoxUnopened holds if papers are expected, and none is logged or entered.
-	BoxUnopened = "(" + PapersExpected + " AND NOT EXISTS (SELECT 1 " + receiptsKept + ") AND NOT EXISTS (SELECT 1 " +
-		papersEntered + "))"
+	// BoxUnopened holds if an owners' vote expects papers, and none is logged or entered.
+	BoxUnopened = "(m.kind <> 'willingness' AND " + PapersExpected + " AND NOT EXISTS (SELECT 1 " + receiptsKept +
+		") AND NOT EXISTS (SELECT 1 " + papersEntered + "))"
 )

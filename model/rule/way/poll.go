@@ -1,0 +1,77 @@
+package way
+
+import (
+	"fmt"
+	"slices"
+)
+
+// Turnout is how far the answers to a running willingness poll (意愿征询) have come.
+type Turnout struct {
+	HasBallots bool  // something was cast or entered, whether it counts or not
+	Lacking    int64 // homes that the quorum lacks
+}
+
+var pollPreparations = []preparation{
+	{PostNotice, "张贴公告", "打印公告，贴到各单元门口", "张贴公告", "补登照片"},
+}
+
+// wordForPoll turns a vote's step into a poll's: post, enter, result. The code stays.
+func (v Vote) wordForPoll(step *Step) {
+	step.IsPoll = true
+	name := "“" + v.Title + "”"
+	page := "/motions/" + v.ID
+	switch v.State {
+	case Draft:
+		step.Title = "发布意愿征询"
+		step.Button = "打开草稿"
+	case Open:
+		step.Title = "录入纸质票"
+		step.Detail = name + v.OpensOn.Words() + "开始。收回的征询表，请按门牌录入。"
+		step.Button = "去录入"
+		step.Link = page
+		step.Waiting = true
+		if !v.Turnout.HasBallots { // answers show that the posting is past
+			step.leadToPreparation(name, pollPreparations, v.Ticks)
+		}
+		if step.Waiting {
+			step.Link = linkToLine(page, EnterPapers)
+		}
+	case Held:
+		step.Title = "处理暂缓的意愿征询"
+		step.Detail = name + "已暂缓出结果，须由街道处理。"
+	case Counting:
+		step.Title = "出结果"
+		step.Detail = name + "已截止。到期未办理的，系统自动出结果。"
+		if v.Turnout.Lacking > 0 {
+			step.Title = "延长或出结果"
+			step.Detail = fmt.Sprintf("%s已截止，还差 %d 户。到期未办理的，系统自动出结果。", name, v.Turnout.Lacking)
+		}
+		step.Button = step.Title
+	default:
+		if !v.IsChallenged {
+			step.Title = "公示征询结果"
+		}
+	}
+}
+
+// pollChecklist returns post_notice, enter_papers and, while there are any, resolve_doubts.
+func (w VoteWork) pollChecklist(page string) Checklist {
+	list := listPreparations(page, pollPreparations, w.Ticks, w.Photos, w.State == Open && !w.Turnout.HasBallots)
+	if !w.IsRunning() {
+		return list.keepDone()
+	}
+	entering := ChecklistLine{Code: EnterPapers, Title: "录入纸质票", Done: w.State == Counting,
+		Detail: fmt.Sprintf("已录入 %d 户", w.Entered), Button: "去录入", Link: linkToLine(page, EnterPapers)}
+	if !w.HasOpened {
+		entering.Detail = w.OpensOn.Words() + "开始后录入"
+		entering.Button = ""
+		entering.Link = ""
+	}
+	list = w.addWarnings(append(list, entering), page)
+	list = slices.DeleteFunc(list, func(line ChecklistLine) bool { return line.Code == TellOwners })
+	if doubts := list.find(ResolveDoubts); doubts != nil {
+		doubts.Detail = "出结果前请核实"
+	}
+	list.markCurrent()
+	return list
+}

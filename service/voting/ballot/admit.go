@@ -1,0 +1,55 @@
+package ballot
+
+import (
+	"fmt"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/store"
+	"gongdi/model"
+	"gongdi/service/voting/motion"
+)
+
+const votersAwaitingReceipt = "SELECT v.* FROM roll_voters v WHERE v.motion_id = ? AND " + motion.AwaitsReceipt
+
+// AdmitUnlogged enters again the papers that wait for a line of the receipt log, once an extension has put them
+// before the close. A paper keeps its clerk, dates, scans and second check. The caller has locked the motion.
+func (s *Service) AdmitUnlogged(tx *gorm.DB, motionID string) error {
+	var voters []model.RollVoter
+	if err := tx.Raw(votersAwaitingReceipt, motionID).Scan(&voters).Error; err != nil {
+		return fmt.Errorf("find the unlogged papers of motion %s: %w", motionID, err)
+	}
+	for i := range voters {
+		if err := s.admitPaper(tx, &voters[i]); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (s *Service) admitPaper(tx *gorm.DB, row *model.RollVoter) error {
+	versions, ledger, err := ledgerOf(tx, row)
+	if err != nil {
+		return err
+	}
+	unlogged := ledger.Unlogged()
+	if unlogged.Version == 0 || ledger.Settled() || ledger.OpenDispute().Version > 0 {
+		return nil
+	}
+	last := &versions[unlogged.Version-1]
+	b := *last
+	b.ID = store.NewID()
+	b.Version = row.Version + 1
+	b.CastAt = s.Now()
+	b.Area = row.Area
+	b.Unlogged = false
+	b.ReceiptID = ""
+	b.Comment = ""
+	if err := continueEntry(tx, &b, last, unlogged); err != nil {
+		return err
+	}
+	if err := s.appendVersion(tx, versions, &b, row); err != nil {
+		return err
+	}
+	return notifyOfCheck(tx, &b)
+}

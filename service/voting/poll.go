@@ -1,0 +1,133 @@
+package voting
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/fault"
+	"gongdi/model"
+	"gongdi/model/rule/vote"
+	"gongdi/model/rule/way"
+	"gongdi/service/messages"
+	"gongdi/service/voting/motion"
+)
+
+// ErrQuorumReached refuses to extend a closed poll that has its quorum.
+var ErrQuorumReached = fault.New(fault.Conflict, "motion_not_open", "意愿征询已截止，参与已达到比例，不能再延长，请出结果")
+
+const turnoutsOfPolls = `SELECT motion_id, SUM(CASE WHEN choice IN ('agree', 'oppose', 'abstain') THEN 1 ELSE 0 END)
+AS heads FROM roll_voters WHERE motion_id IN ? AND version > 0 GROUP BY motion_id`
+
+// ReadPollTurnouts returns the turnout of the running willingness polls among some motions, by their ids.
+func ReadPollTurnouts(db *gorm.DB, motions ...*model.Motion) (map[string]way.Turnout, error) {
+	polls := slices.DeleteFunc(slices.Clone(motions), func(m *model.Motion) bool {
+		return m.OwnersVote() || m.Stage != model.StagePublished
+	})
+	turnouts := make(map[string]way.Turnout, len(polls))
+	if len(polls) == 0 {
+		return turnouts, nil
+	}
+	ids := make([]string, len(polls))
+	for i, m := range polls {
+		ids[i] = m.ID
+	}
+	var rows []struct {
+		MotionID string
+		Heads    int64
+	}
+	if err := db.Raw(turnoutsOfPolls, ids).Scan(&rows).Error; err != nil {
+		return nil, fmt.Errorf("count the turnout of running polls: %w", err)
+	}
+	answered := make(map[string]int64, len(rows))
+	for _, row := range rows {
+		answered[row.MotionID] = row.Heads
+	}
+	for _, m := range polls {
+		heads, hasBallots := answered[m.ID]
+		totals := vote.Totals{Roll: vote.Count{Heads: m.RollHeads}, Abstain: vote.Count{Heads: heads}}
+		turnouts[m.ID] = way.Turnout{HasBallots: hasBallots, Lacking: m.Rule().Attendance(totals).Shortfall.QuorumHeads}
+	}
+	return turnouts, nil
+}
+
+func (s *Service) isClosedPoll(m *model.Motion) bool {
+	return !m.OwnersVote() && m.HoldReason == "" && m.StatusAt(s.Now()) == model.StatusCounting
+}
+
+// FindReopenable returns the ids of the closed polls that the caller may still extend, because they lack their quorum.
+func (s *Service) FindReopenable(ctx context.Context, caller model.Caller, motions ...model.Motion) ([]string, error) {
+	var closed []*model.Motion
+	for i := range motions {
+		if caller.Role.May(model.ConductMotions) && s.isClosedPoll(&motions[i]) {
+			closed = append(closed, &motions[i])
+		}
+	}
+	turnouts, err := ReadPollTurnouts(s.DB.Read(ctx), closed...)
+	var ids []string
+	for id, turnout := range turnouts {
+		if turnout.Lacking > 0 {
+			ids = append(ids, id)
+		}
+	}
+	return ids, err
+}
+
+// checkReopening refuses to extend a motion after its close, unless it is a poll that lacks its quorum.
+func (s *Service) checkReopening(tx *gorm.DB, m *model.Motion) error {
+	if !s.isClosedPoll(m) {
+		return motion.WhyNotOpen(m)
+	}
+	turnouts, err := ReadPollTurnouts(tx, m)
+	if err == nil && turnouts[m.ID].Lacking == 0 {
+		return ErrQuorumReached
+	}
+	return err
+}
+
+// notifyOfExtension tells the new close of a poll to the homes that have not answered.
+func (s *Service) notifyOfExtension(tx *gorm.DB, m *model.Motion) error {
+	n := newReminder(m, model.RemindOpened)
+	n.PushText = "时间延长了，您家还没有回答"
+	n.Text = n.PushText + "：" + m.Title + "\n延长到" + messages.FormatInstant(m.ClosesAt) + "截止。"
+	return s.notifyResidents(tx, m, n, true)
+}
+
+// noLongerLate lists the homes whose paper was entered as late before an extension. What it says was never stored.
+const noLongerLate = labelsOf + `v.choice IN ('', 'invalid') AND EXISTS (SELECT 1 FROM ballots b
+WHERE b.motion_id = v.motion_id AND b.voter_id = v.id AND b.version IN (v.unconfirmed, v.current_version)
+AND b.invalid_reason = 'late' AND b.cast_at < ?)` + byPosition
+
+func (s *Service) checkLatePapers(ctx context.Context, m *model.Motion) ([]OpenMatter, error) {
+	if m.OwnersVote() {
+		return nil, nil
+	}
+	var homes []string
+	if err := s.DB.Read(ctx).Raw(noLongerLate, m.ID, m.ClosesAt).Scan(&homes).Error; err != nil {
+		return nil, fmt.Errorf("list the late papers of motion %s: %w", m.ID, err)
+	}
+	return warnOfHomes("paper_no_longer_late", "%d 户的征询表曾按逾期录入，延长后不再逾期，请按表上所选重新录入", homes), nil
+}
+
+// guardsOfOwnersVotes are the warnings of serving, the receipt log, scans and spot checks.
+var guardsOfOwnersVotes = []string{"unserved", "receipt_log_empty", "papers_above_log", "papers_without_scan",
+	"owners_not_told"}
+
+var pollWords = strings.NewReplacer("封存", "出结果", "处房屋", "户")
+
+// ForPoll returns what a willingness poll is warned of. A poll binds nobody, so it keeps only the guards that cost
+// the clerk nothing.
+func (c SealCheck) ForPoll() SealCheck {
+	kept := SealCheck{Decides: c.Decides}
+	for _, matter := range c.Matters {
+		if slices.Contains(guardsOfOwnersVotes, matter.Code) || matter.Code == "paper_spoiled" && !c.Decides {
+			continue
+		}
+		matter.Message = pollWords.Replace(matter.Message)
+		kept.Matters = append(kept.Matters, matter)
+	}
+	return kept
+}
