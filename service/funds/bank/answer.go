@@ -66,19 +66,26 @@ func (s *Service) AnswerTwins(ctx context.Context, caller model.Caller, in Answe
 // answerForReceipt rejects a receipt that is the same as its twin. It returns the ids that the answer holds for, so
 // that the twin then stands for the receipt's bank row.
 func (s *Service) answerForReceipt(tx *gorm.DB, caller model.Caller, in Answer, v model.Voucher) ([]string, error) {
-	ids := append([]string{v.ID}, in.TwinIDs...)
-	all, err := s.readPayments(tx, caller.AreaCode, []quantity.Date{v.OnDate}, " AND v.id IN ?", ids)
+	all, err := s.readSimilar(tx, caller.AreaCode, []model.Voucher{v})
 	if err != nil {
 		return nil, err
 	}
 	at := slices.IndexFunc(all, func(p *payment) bool { return p.ID == v.ID })
+	if at < 0 {
+		return nil, ErrNoTwin
+	}
+	isUnnamed := func(t Twin) bool { return !slices.Contains(in.TwinIDs, t.ID) }
+	twins := slices.DeleteFunc(all[at].listTwins(all, nil), isUnnamed)
+	areParts := !slices.ContainsFunc(twins, func(t Twin) bool { return t.Amount >= v.Amount })
 	switch {
-	case at < 0, len(all[at].listTwins(all, nil)) < len(in.TwinIDs), in.IsSame && len(in.TwinIDs) > 1:
+	case len(twins) < len(in.TwinIDs), in.IsSame && len(twins) > 1 && !areParts:
 		return nil, ErrNoTwin
 	case !in.IsSame:
 		return []string{v.ID}, nil
 	case all[at].Stage == model.VoucherBooked:
 		return nil, ErrTwinBooked
+	case areParts: // they cannot stand for the other transfers of this receipt, which are open again
+		return []string{v.ID}, s.RejectIn(tx, caller, &v)
 	}
 	return all[at].listRecordIDs(), s.RejectIn(tx, caller, &v)
 }
@@ -129,7 +136,7 @@ func (s *Service) claimMovement(tx *gorm.DB, caller model.Caller, m *model.BankM
 	}
 	row := &rows[0]
 	for _, p := range twins {
-		if !row.admits(p, listings[m.ID]) {
+		if !row.canHold(p, listings[m.ID]) && !row.canBePartOf(p, listings[m.ID]) {
 			return ErrNoTwin
 		}
 		row.Receipts = append(row.Receipts, Receipt{ID: p.ID, Amount: p.Amount})

@@ -13,8 +13,11 @@ import (
 	"gongdi/service/registry"
 )
 
-// twinWithin is by how many days two records of one payment may be dated apart: cash can wait over a holiday.
-const twinWithin = 7
+// By how many days two records of one payment may be dated apart.
+const (
+	twinWithin  = 7  // cash can wait over a holiday
+	typedWithin = 31 // a receipt that is typed after its transfer often has the day of typing
+)
 
 // Twin is a receipt that may be the same payment as a bank's row or as another receipt.
 type Twin struct {
@@ -24,6 +27,7 @@ type Twin struct {
 	Amount    quantity.Fen       `json:"amount_fen"`
 	OnDate    quantity.Date      `json:"received_on" format:"date"`
 	Reference string             `json:"reference"`
+	IsPartial bool               `json:"partial,omitempty" doc:"the sums agree only with other transfers or receipts added"`
 	IsOther   bool               `json:"other,omitempty" doc:"a clerk has said that it is another payment"`
 }
 
@@ -41,24 +45,64 @@ type payment struct {
 }
 
 // listing is a movement in one of the lists that name it.
-type listing struct{ VoucherID, MovementID, Reference, Payer, ListID string }
+type listing struct {
+	VoucherID, MovementID, Reference, Payer, ListID string
+	Amount                                          quantity.Fen
+	OnDate                                          quantity.Date
+}
 
 func (p *payment) toTwin() Twin {
 	return Twin{ID: p.ID, Stage: p.Stage, Label: p.Estate + p.Home, Amount: p.Amount, OnDate: p.OnDate,
 		Reference: p.Reference}
 }
 
-// fits reports whether a receipt can be the payment of a day that some lists name. The bank has settled the question
-// where one list has both, or where each has a reference of its own.
-func (p *payment) fits(day quantity.Date, listings []listing) bool {
-	for _, a := range p.listings {
-		for _, b := range listings {
-			if a.ListID == b.ListID || namesOneMovement(a.Reference) && namesOneMovement(b.Reference) {
-				return false
-			}
+// isDistinctFrom reports whether the bank tells a movement from that of some listings: one list has both, or each has a
+// reference of its own.
+func (l listing) isDistinctFrom(listings []listing) bool {
+	return slices.ContainsFunc(listings, func(other listing) bool {
+		return l.ListID == other.ListID || namesOneMovement(l.Reference) && namesOneMovement(other.Reference)
+	})
+}
+
+// restFor returns how much of a receipt can be the movement of some listings. The rest stands for other movements.
+func (p *payment) restFor(listings []listing) quantity.Fen {
+	rest := p.Amount
+	isCounted := map[string]bool{}
+	for _, l := range p.listings {
+		if !isCounted[l.MovementID] && l.isDistinctFrom(listings) {
+			isCounted[l.MovementID] = true
+			rest -= l.Amount
 		}
 	}
-	return p.OnDate >= day.AddDays(-twinWithin) && p.OnDate <= day.AddDays(twinWithin)
+	return max(rest, 0)
+}
+
+// isTransfer reports whether one movement of the bank is known to hold the whole receipt.
+func (p *payment) isTransfer() bool {
+	return slices.ContainsFunc(p.listings, func(l listing) bool { return l.Amount >= p.Amount })
+}
+
+// isNear reports whether a receipt's date allows it to be the transfer of a day.
+func (p *payment) isNear(day quantity.Date) bool {
+	if !p.isTransfer() {
+		return p.OnDate >= day.AddDays(-twinWithin) && p.OnDate <= day.AddDays(typedWithin)
+	}
+	return slices.ContainsFunc(p.listings, func(l listing) bool { return isWithinAWeek(l.OnDate, day) })
+}
+
+// isNearReceipt is isNear for two receipts, of which either, both or none may be a transfer.
+func (p *payment) isNearReceipt(other *payment) bool {
+	switch {
+	case other.isTransfer():
+		return slices.ContainsFunc(other.listings, func(l listing) bool { return p.isNear(l.OnDate) })
+	case p.isTransfer():
+		return other.isNearReceipt(p)
+	}
+	return isWithinAWeek(p.OnDate, other.OnDate)
+}
+
+func isWithinAWeek(a, b quantity.Date) bool {
+	return a >= b.AddDays(-twinWithin) && a <= b.AddDays(twinWithin)
 }
 
 const (
@@ -66,7 +110,7 @@ const (
 e.name AS estate, p.label AS home, p.name FROM vouchers v CROSS JOIN pledges p ON p.id = v.pledge_id
 CROSS JOIN estates e ON e.id = v.estate_id WHERE v.area_code BETWEEN ? AND v.kind = 'receipt' AND v.source <> 'in_kind'
 AND ` + isStanding + " AND v.on_date BETWEEN ? AND ?"
-	listingColumns      = "SELECT m.id AS movement_id, m.reference, m.payer, r.list_id"
+	listingColumns      = "SELECT m.id AS movement_id, m.reference, m.payer, m.amount, m.on_date, r.list_id"
 	joinRows            = " CROSS JOIN bank_rows r ON r.movement_id = m.id WHERE "
 	listingsOfMovements = listingColumns + " FROM bank_movements m" + joinRows + "m.id IN ?"
 	answersOfSubjects   = "SELECT * FROM twin_answers WHERE subject_id IN ?"
@@ -85,7 +129,8 @@ var listingsOfReceipts = []string{
 // readPayments returns the receipts of an area that are dated near some days; narrow continues the condition.
 func (s *Service) readPayments(db *gorm.DB, area string, days []quantity.Date, narrow string,
 	args ...any) ([]*payment, error) {
-	near := []any{access.Area(area), slices.Min(days).AddDays(-twinWithin), slices.Max(days).AddDays(twinWithin)}
+	const within = twinWithin + typedWithin
+	near := []any{access.Area(area), slices.Min(days).AddDays(-within), slices.Max(days).AddDays(within)}
 	var all []*payment
 	if err := db.Raw(standingPayments+narrow+" ORDER BY v.id", slices.Concat(near, args)...).Scan(&all).Error; err != nil {
 		return nil, fmt.Errorf("list the receipts of area %s: %w", area, err)

@@ -16,26 +16,16 @@ import (
 // TwinCaution is shown with a row or a receipt that has a twin.
 const TwinCaution = "可能与已登记的到账是同一笔"
 
-// ListTwins returns, by voucher id, the receipts that may be the same payment: those of the same sum, within a few
-// days, from the same home or payer.
+// ListTwins returns, by voucher id, the receipts that may be the same payment: those of the same sum and a near date
+// from the same home or payer, and a home's transfers that add up to a receipt.
 func (s *Service) ListTwins(ctx context.Context, caller model.Caller, of []model.Voucher) (map[string][]Twin, error) {
-	var ids, estates []string
-	var days []quantity.Date
-	var amounts []quantity.Fen
-	for i := range of {
-		if v := &of[i]; v.Kind == model.Receipt {
-			ids = append(ids, v.ID)
-			estates = append(estates, v.EstateID)
-			days = append(days, v.OnDate)
-			amounts = append(amounts, v.Amount)
-		}
-	}
+	receipts := slices.DeleteFunc(slices.Clone(of), func(v model.Voucher) bool { return v.Kind != model.Receipt })
 	twins := map[string][]Twin{}
-	if len(ids) == 0 {
+	if len(receipts) == 0 {
 		return twins, nil
 	}
 	db := s.DB.Read(ctx)
-	all, err := s.readPayments(db, caller.AreaCode, days, " AND v.estate_id IN ? AND v.amount IN ?", estates, amounts)
+	all, err := s.readSimilar(db, caller.AreaCode, receipts)
 	if err != nil {
 		return nil, err
 	}
@@ -48,17 +38,35 @@ func (s *Service) ListTwins(ctx context.Context, caller model.Caller, of []model
 		return nil, err
 	}
 	for _, p := range all {
-		if slices.Contains(ids, p.ID) {
+		if slices.ContainsFunc(receipts, func(v model.Voucher) bool { return v.ID == p.ID }) {
 			twins[p.ID] = p.listTwins(all, said)
 		}
 	}
 	return twins, nil
 }
 
+// readSimilar returns those of some receipts that stand, with all that can be their twins.
+func (s *Service) readSimilar(db *gorm.DB, area string, receipts []model.Voucher) ([]*payment, error) {
+	var estates, pledges, homes []string
+	var days []quantity.Date
+	var amounts []quantity.Fen
+	for i := range receipts {
+		v := &receipts[i]
+		estates = append(estates, v.EstateID)
+		pledges = append(pledges, v.PledgeID)
+		homes = append(homes, v.PropertyID)
+		days = append(days, v.OnDate)
+		amounts = append(amounts, v.Amount)
+	}
+	const similar = " AND v.estate_id IN ? AND (v.amount IN ? OR v.pledge_id IN ? OR v.property_id IN ?)"
+	return s.readPayments(db, area, days, similar, estates, amounts, pledges, homes)
+}
+
 func (p *payment) listTwins(all []*payment, said answers) (twins []Twin) {
 	for _, other := range all {
-		if p.isTwinOf(other) {
+		if p.isTwinOf(other) || p.isPartOf(other, all) || other.isPartOf(p, all) {
 			twin := other.toTwin()
+			twin.IsPartial = other.Amount != p.Amount
 			twin.IsOther = said.saysOther(other.ID, p.listRecordIDs()...) || said.saysOther(p.ID, other.listRecordIDs()...)
 			twins = append(twins, twin)
 		}
@@ -70,10 +78,14 @@ func (p *payment) isTwinOf(other *payment) bool {
 	if p.ID == other.ID || p.Amount != other.Amount || p.EstateID != other.EstateID {
 		return false
 	}
-	isSameHome := p.PledgeID == other.PledgeID || p.PropertyID != "" && p.PropertyID == other.PropertyID
 	isSamePayer := slices.ContainsFunc(p.payers, func(name string) bool { return slices.Contains(other.payers, name) })
 	isOneSlip := p.Reference == other.Reference // for two homes of the payer
-	return (isSameHome || isSamePayer && !isOneSlip) && p.fits(other.OnDate, other.listings)
+	return (p.isOfHome(other) || isSamePayer && !isOneSlip) && p.restFor(other.listings) == p.Amount &&
+		p.isNearReceipt(other)
+}
+
+func (p *payment) isOfHome(other *payment) bool {
+	return p.PledgeID == other.PledgeID || p.PropertyID != "" && p.PropertyID == other.PropertyID
 }
 
 // paidPledges finds receipts by what a bank's row may say. Unlike openPledges it has those that are paid in full.
@@ -149,39 +161,71 @@ func (s *Service) addTwins(db *gorm.DB, area string, open *openPledges, rows []R
 		return err
 	}
 	paid := newPaidPledges(open, all)
+	rowsWithin := map[*payment][]*Row{}
 	for i := range rows {
-		if r := &rows[i]; r.Open() {
-			related := paid.listRelated(r, registry.NameIndex(s.Vault, r.Payer))
-			r.setTwins(slices.DeleteFunc(related, func(p *payment) bool { return !r.admits(p, listings[r.Movement.ID]) }), said)
+		r := &rows[i]
+		if !r.Open() {
+			continue
+		}
+		var within []*payment
+		for _, p := range paid.listRelated(r, registry.NameIndex(s.Vault, r.Payer)) {
+			switch {
+			case r.canHold(p, listings[r.Movement.ID]):
+				within = append(within, p)
+			case r.canBePartOf(p, listings[r.Movement.ID]):
+				rowsWithin[p] = append(rowsWithin[p], r)
+			}
+		}
+		r.addTwinsWithin(within, said)
+	}
+	for _, p := range all {
+		for _, r := range p.pickRows(rowsWithin[p], listings, all) {
+			r.addTwin(p, said)
 		}
 	}
 	return nil
 }
 
-// admits reports whether a receipt can be the whole or a part of what is open of a row.
-func (r *Row) admits(p *payment, listings []listing) bool {
+// isNear reports whether a receipt has a date near an open row's, and does not stand for the row already.
+func (r *Row) isNear(p *payment) bool {
 	standsForIt := slices.ContainsFunc(r.Receipts, func(v Receipt) bool { return v.ID == p.ID })
-	return !standsForIt && p.Amount <= r.OpenAmount() && p.fits(r.Movement.OnDate, listings)
+	return r.Open() && !standsForIt && p.isNear(r.Movement.OnDate)
 }
 
-// setTwins takes the receipts of a row's sum, or else all if they add up to it, as one transfer for two homes does.
-func (r *Row) setTwins(related []*payment, said answers) {
-	var sum quantity.Fen
-	for _, p := range related {
+// canHold reports whether a receipt can be the whole or a part of what is open of a row.
+func (r *Row) canHold(p *payment, listings []listing) bool {
+	return r.isNear(p) && p.Amount <= r.OpenAmount() && p.restFor(listings) == p.Amount
+}
+
+// addTwinsWithin takes the receipts of a row's sum. It also takes all, or all of that week, if they add up to the row,
+// as with one transfer for two homes.
+func (r *Row) addTwinsWithin(within []*payment, said answers) {
+	var sum, sumOfWeek quantity.Fen
+	isOfWeek := func(p *payment) bool { return isWithinAWeek(p.OnDate, r.Movement.OnDate) }
+	for _, p := range within {
 		sum += p.Amount
-	}
-	for _, p := range related {
-		if p.Amount == r.OpenAmount() || sum == r.OpenAmount() {
-			twin := p.toTwin()
-			twin.IsOther = said.saysOther(p.ID, r.Movement.ID)
-			r.Twins = append(r.Twins, twin)
+		if isOfWeek(p) {
+			sumOfWeek += p.Amount
 		}
 	}
-	if HasUnanswered(r.Twins) {
-		r.Parts = nil
-		for i := range r.Proposed {
-			r.Proposed[i].doubt()
+	for _, p := range within {
+		if p.Amount == r.OpenAmount() || sum == r.OpenAmount() || isOfWeek(p) && sumOfWeek == r.OpenAmount() {
+			r.addTwin(p, said)
 		}
+	}
+}
+
+func (r *Row) addTwin(p *payment, said answers) {
+	twin := p.toTwin()
+	twin.IsPartial = p.Amount != r.OpenAmount()
+	twin.IsOther = said.saysOther(p.ID, r.Movement.ID)
+	r.Twins = append(r.Twins, twin)
+	if twin.IsOther {
+		return
+	}
+	r.Parts = nil
+	for i := range r.Proposed {
+		r.Proposed[i].doubt()
 	}
 }
 

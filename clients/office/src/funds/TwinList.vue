@@ -17,7 +17,9 @@ const act = useAction((twins: Twin[], same: boolean) => props.answer(twins, same
 
 <template>
   <div class="told twins" role="group" aria-label="可能重复">
-    <b v-if="unanswered.length">可能与已登记的到账是同一笔，请对照单据</b>
+    <b v-if="unanswered.length">
+      {{ unanswered.some((twin) => twin.partial) ? '几笔加起来金额相同，' : '' }}可能与已登记的到账是同一笔，请对照单据
+    </b>
     <p v-for="twin in twins" :key="twin.id">
       <span>
         {{ twin.other ? '已核实是另一笔，不同于：' : '' }}{{ twin.label }}，{{ fullDay(twin.received_on) }}，{{
