@@ -36,7 +36,7 @@ type Collection struct {
 // IsPaused reports whether nobody is asked to pay until the office has decided how the collection goes on.
 func (c *Collection) IsPaused() bool { return c.PausedBy != "" }
 
-// PauseByVote marks the id of an annulled or challenged motion in Collection.PausedBy.
+// PauseByVote marks the id of an annulled or challenged motion in Collection.PausedBy, or an outside record of a vote.
 const PauseByVote = "vote:"
 
 // IsPausedByVote reports whether the collection is paused because the vote on its scheme does not stand.

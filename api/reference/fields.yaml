@@ -46,7 +46,7 @@ fields:
   caveat_text: 上述原因的说明，须显示在结论之前
   vote_caveat: 所依据的表决现在为何不算数
   suspended: 表决结果待定，暂不签字、不催缴
-  paused_by_vote: 因改造方案的表决已撤销或结果待定而暂停；否则是项目已终止
+  paused_by_vote: 因改造方案的表决已撤销、被推翻或结果待定而暂停；否则是项目已终止
   estate: 小区名称
   estate_id: 小区编号
   filed_at: 提交时间

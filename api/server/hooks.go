@@ -13,6 +13,7 @@ func (s *Server) checkHooks() error {
 	for name, isWired := range map[string]bool{
 		"Calendar.Changed":           len(s.Calendar.Changed) > 0,
 		"Codes.Telephone":            s.Codes.Telephone != nil,
+		"Collections.ReadConsent":    s.Collections.ReadConsent != nil,
 		"Endings.AfterCommit":        s.Endings.AfterCommit != nil,
 		"Endings.Events":             len(s.Endings.Events) > 0,
 		"Endings.OtherThan":          s.Endings.OtherThan != nil,

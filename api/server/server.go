@@ -284,10 +284,11 @@ func (s *Server) addRenewal(o Options, key *evidence.Key) {
 		DB: o.DB, Vault: o.Vault, Audit: s.Audit, Surveys: s.Surveys, Clock: o.Now, BuiltUntil: o.Settings.BuiltUntil,
 		StrongCases: o.Settings.StrongCases, Key: key, Corrections: s.Corrections,
 	}
+	s.Collections.ReadConsent = s.Projects.ReadSchemeConsent
 	s.Schemes = &schemes.Service{DB: o.DB, Audit: s.Audit, Voting: s.Voting, Notices: s.Notices, Surveys: s.Surveys,
 		Clock: o.Now}
 	s.Voting.Unlinks = []voting.Unlink{schemes.Unlink, lifts.Unlink}
-	s.Voting.OutcomeHooks = []voting.OutcomeHook{s.Lifts.FollowOutcome}
+	s.Voting.OutcomeHooks = []voting.OutcomeHook{s.Lifts.FollowOutcome, s.Collections.FollowOutcome}
 	s.Voting.CaveatHooks = []voting.CaveatHook{s.Lifts.FollowChallenge, s.Collections.FollowCaveat}
 	s.Voting.Links = map[model.RefType]voting.LinkOption{
 		model.RefScheme: s.Schemes.LinkOption, model.RefLiftPlan: s.Lifts.LinkOption,

@@ -33,6 +33,8 @@ func (s *Server) DataUpgrades() upgrade.List {
 			return s.Funds.BackfillSettlements(ctx, s.Endings)
 		}},
 		{Number: 14, Name: "find open reports without words", Run: s.Complaints.BackfillUnchecked, Background: true},
+		{Number: 15, Name: "pause collections whose outside record no longer counts",
+			Run: s.Collections.BackfillRecordPauses},
 	}}
 }
 

@@ -17,6 +17,7 @@ func (s *Services) outsideEvents() []endings.Event {
 			outside.Follow("publicity_terms", notices.WarnOfShortPublicity),
 			outside.Follow("project_steps estate_managements", s.Projects.FollowRecord),
 			outside.Follow("lift_plan_versions", s.Lifts.FollowRecord),
+			outside.Follow("collections", s.Collections.FollowRecord),
 			outside.Follow("resident_tidings", outside.NotifyOwners),
 		},
 		Columns:    "outside_record_id",

@@ -41,7 +41,7 @@ type CollectionHead struct {
 	EndedAt    *time.Time            `json:"ended_at,omitempty"`
 	EndReason  string                `json:"end_reason,omitempty"`
 	Paused     bool                  `json:"paused,omitempty" doc:"nobody is asked to pay for now"`
-	ByVote     bool                  `json:"paused_by_vote,omitempty" doc:"the scheme's vote is annulled or challenged; else the project was stopped"`
+	ByVote     bool                  `json:"paused_by_vote,omitempty" doc:"the scheme's vote is annulled or challenged, or its outside record no longer counts; else the project was stopped"`
 }
 
 // NewCollectionHead shows a collection without its figures.

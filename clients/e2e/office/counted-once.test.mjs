@@ -134,7 +134,7 @@ test('a challenged scheme pauses its collection until a clerk lets it go on', as
   await owner.reads('投票结果现在不算数', 'collection')
 
   const { page, dialog, click, send } = await at('street', '/funds/collections/' + id)
-  await page.getByText('改造方案的表决已撤销或结果待定').waitFor()
+  await page.getByText('改造方案的表决已撤销、被推翻或结果待定').waitFor()
   await click('继续筹资')
   await fill(dialog, { 原因: '与方案无关' })
   await send('继续筹资')

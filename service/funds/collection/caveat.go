@@ -18,16 +18,22 @@ import (
 // collections within its scope pause until a clerk decides or the decision stands again.
 func (s *Service) FollowCaveat(r *endings.Run, d voting.Decided, before model.Caveat) error {
 	m := d.Motion
+	if !schemes.IsOnScheme(m) {
+		return nil
+	}
+	if err := s.followBacking(r.Tx, r.Describe, m.EstateID, isAgainstScheme(m, d.Decision)); err != nil {
+		return err
+	}
 	stands := m.Caveat() == ""
 	hadEnded := before != "" && before != model.Challenged
-	if !schemes.IsOnScheme(m) || !stands && (hadEnded || !pausesCollections(d)) {
+	if !stands && (hadEnded || !pausesCollections(d)) {
 		return nil
 	}
 	within, err := s.lockWithin(r.Tx, m)
 	if err != nil {
 		return err
 	}
-	return s.setPauses(r, within, model.PauseByVote+m.ID, !stands)
+	return s.setPauses(r.Tx, r.Describe, within, model.PauseByVote+m.ID, !stands)
 }
 
 // pausesCollections is false for a decision that no collection rests on: a rejection, or one that was replaced.
@@ -75,12 +81,20 @@ func saveOpened(tx *gorm.DB, c *model.Collection) error {
 	return tx.Save(c).Error
 }
 
-// BackfillPauses pauses the collections that earlier releases kept running on an annulled or challenged vote.
-func (s *Service) BackfillPauses(ctx context.Context) error {
+func (s *Service) listCollectingEstates(ctx context.Context) ([]string, error) {
 	const query = "SELECT DISTINCT estate_id FROM collections WHERE stage = 'open'"
 	var estateIDs []string
 	if err := s.DB.Read(ctx).Raw(query).Scan(&estateIDs).Error; err != nil {
-		return fmt.Errorf("list the estates with running collections: %w", err)
+		return nil, fmt.Errorf("list the estates with running collections: %w", err)
+	}
+	return estateIDs, nil
+}
+
+// BackfillPauses pauses the collections that earlier releases kept running on an annulled or challenged vote.
+func (s *Service) BackfillPauses(ctx context.Context) error {
+	estateIDs, err := s.listCollectingEstates(ctx)
+	if err != nil {
+		return err
 	}
 	for _, id := range estateIDs {
 		motions, err := voting.ListWithCaveats(s.DB.Read(ctx), id)

@@ -23,6 +23,8 @@ import (
 // Service manages collections.
 type Service struct {
 	*funds.Service
+	ReadConsent SchemeConsentReader
+
 	sums dues.Sums
 }
 

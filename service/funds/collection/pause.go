@@ -28,7 +28,7 @@ func (s *Service) followStop(r *endings.Run) error {
 	if err != nil {
 		return err
 	}
-	return s.setPauses(r, running, r.ID, r.Status != model.EndingReverted)
+	return s.setPauses(r.Tx, r.Describe, running, r.ID, r.Status != model.EndingReverted)
 }
 
 // lockRunning locks an estate's ledger and returns its running collections.
@@ -45,19 +45,26 @@ func listOtherCauses(c *model.Collection, cause string) []string {
 	return slices.DeleteFunc(strings.Fields(c.PausedBy), func(other string) bool { return other == cause })
 }
 
+// describer adds a sentence to the preview of an ending.
+type describer func(format string, args ...any)
+
+// describeNothing is the describer of an event that has no preview.
+func describeNothing(string, ...any) {}
+
 // setPauses adds a cause to the pauses of some collections, or removes it.
-func (s *Service) setPauses(r *endings.Run, all []model.Collection, cause string, pauses bool) error {
+func (s *Service) setPauses(tx *gorm.DB, describe describer, all []model.Collection, cause string,
+	pauses bool) error {
 	for i := range all {
 		c := &all[i]
 		causes := listOtherCauses(c, cause)
 		switch {
 		case pauses:
 			causes = append(causes, cause)
-			r.Describe("筹资“%s”暂停催缴，列入今日待办，待决定结束还是继续", c.Title)
+			describe("筹资“%s”暂停催缴，列入今日待办，待决定结束还是继续", c.Title)
 		case c.IsPaused() && len(causes) == 0:
-			r.Describe("筹资“%s”继续进行", c.Title)
+			describe("筹资“%s”继续进行", c.Title)
 		}
-		if err := s.storePause(r.Tx, c, causes); err != nil {
+		if err := s.storePause(tx, c, causes); err != nil {
 			return err
 		}
 	}

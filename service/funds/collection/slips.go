@@ -9,7 +9,7 @@ import (
 	"gongdi/service/funds"
 )
 
-var errSlipsPaused = fault.New(fault.Conflict, "collection_paused", "改造方案的表决已撤销或结果待定，继续筹资以后才能打印交款通知单")
+var errSlipsPaused = fault.New(fault.Conflict, "collection_paused", "改造方案的表决已撤销、被推翻或结果待定，继续筹资以后才能打印交款通知单")
 
 // ListSlips returns the payment slips of a view's homes, and logs the export. An exempt home gets none.
 func (s *Service) ListSlips(ctx context.Context, caller model.Caller, v *View) (*document.Slips, error) {

@@ -53,4 +53,4 @@ export const loadSlips = (id: string, query: { building?: string; property_id?: 
 export const describeStatus = (c: Collection) => (c.paused ? '已暂停催缴' : CODES.collection_status[c.status])
 
 export const explainPause = (c: Collection): string =>
-  c.paused_by_vote ? '改造方案的表决已撤销或结果待定' : '小区的改造项目已终止'
+  c.paused_by_vote ? '改造方案的表决已撤销、被推翻或结果待定' : '小区的改造项目已终止'

@@ -1,0 +1,145 @@
+package collection
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/store"
+	"gongdi/model"
+	"gongdi/model/rule/project"
+	"gongdi/model/rule/vote"
+	"gongdi/model/rule/way"
+	"gongdi/service/endings"
+	"gongdi/service/outside"
+	"gongdi/service/schemes"
+	"gongdi/service/voting"
+)
+
+// SchemeConsentReader returns an estate's consent to its scheme, and the passed votes of its single buildings.
+type SchemeConsentReader func(tx *gorm.DB, estateID string) (project.Consent, []*model.Motion, error)
+
+// pauseByRecord is the cause of a pause when an outside record of the scheme's vote no longer counts.
+const pauseByRecord = model.PauseByVote + "outside"
+
+// recordBacking sorts the running collections of an estate whose scheme once passed by an outside record.
+type recordBacking struct {
+	backed, unbacked []model.Collection
+	refusedAt        time.Time // zero unless the consent is a no
+}
+
+// lockBacking locks the estate's ledger only if the estate has such a record.
+func (s *Service) lockBacking(tx *gorm.DB, estateID string) (b recordBacking, _ error) {
+	records, err := outside.ListByScope(tx, estateID)
+	saidYes := func(r outside.Record) bool { return r.Kind == way.SchemeRecord && r.IsPassed && r.WasConfirmed() }
+	if err != nil || !slices.ContainsFunc(records[estateID], saidYes) {
+		return b, err
+	}
+	running, err := s.lockRunning(tx, estateID)
+	if err != nil || len(running) == 0 {
+		return b, err
+	}
+	consent, ofBuildings, err := s.ReadConsent(tx, estateID)
+	if err != nil {
+		return b, err
+	}
+	isObjected := consent.Source == project.FromOutside && consent.Outcome == project.Undetermined
+	if consent.Outcome == project.Passed || isObjected {
+		return recordBacking{backed: running}, nil
+	}
+	if consent.Outcome == project.NotPassed && consent.Source != project.FromOutside {
+		b.refusedAt = consent.EndedAt
+	}
+	for i := range running {
+		isCovered, err := isCoveredByAny(tx, ofBuildings, &running[i])
+		if err != nil {
+			return b, err
+		}
+		if isCovered {
+			b.backed = append(b.backed, running[i])
+		} else {
+			b.unbacked = append(b.unbacked, running[i])
+		}
+	}
+	return b, nil
+}
+
+func isCoveredByAny(tx *gorm.DB, votes []*model.Motion, c *model.Collection) (bool, error) {
+	for _, m := range votes {
+		if covers, err := schemes.Covers(tx, m, c.EstateID, c.ScopeType, c.ScopeID); covers || err != nil {
+			return covers, err
+		}
+	}
+	return false, nil
+}
+
+// followBacking ends the pauses of collections whose scheme stands again. Only an event that speaks against the
+// scheme begins a pause, so that other events do not undo a clerk's decision to go on.
+func (s *Service) followBacking(tx *gorm.DB, describe describer, estateID string, isAgainst bool) error {
+	b, err := s.lockBacking(tx, estateID)
+	if err != nil {
+		return err
+	}
+	if err := s.setPauses(tx, describe, b.backed, pauseByRecord, false); err != nil || !isAgainst {
+		return err
+	}
+	return s.setPauses(tx, describe, b.unbacked, pauseByRecord, true)
+}
+
+// FollowRecord pauses an estate's collections when its scheme's outside record is taken back, or a later one says no.
+func (s *Service) FollowRecord(r *endings.Run, record *outside.Record) error {
+	if record.Kind != way.SchemeRecord {
+		return nil
+	}
+	isAgainst := record.IsPassed == record.IsWithdrawn()
+	return s.followBacking(r.Tx, r.Describe, record.EstateID, isAgainst)
+}
+
+// FollowOutcome implements voting.OutcomeHook. A vote held here can overturn an outside record, or take its place.
+func (s *Service) FollowOutcome(tx *gorm.DB, m *model.Motion) error {
+	if m.Stage != model.StageSealed {
+		return nil
+	}
+	for _, q := range m.Motions() {
+		if !schemes.IsOnScheme(q) {
+			continue
+		}
+		d, err := voting.DecisionOf(tx, s.Lifts.Key, q)
+		if err != nil {
+			return err
+		}
+		if err := s.followBacking(tx, describeNothing, q.EstateID, isAgainstScheme(q, d)); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// isAgainstScheme reports whether a sealed vote stands, and did not adopt the estate's or a building's scheme.
+func isAgainstScheme(m *model.Motion, d voting.Decision) bool {
+	return m.Caveat() == "" && m.ScopeType != model.ScopeUnit && !m.OtherMatter && d.OutcomeFor(nil) != vote.Passed
+}
+
+// BackfillRecordPauses pauses the collections that earlier releases kept running on a record that no longer counts.
+func (s *Service) BackfillRecordPauses(ctx context.Context) error {
+	estateIDs, err := s.listCollectingEstates(ctx)
+	if err != nil {
+		return err
+	}
+	for _, id := range estateIDs {
+		err := store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
+			b, err := s.lockBacking(tx, id)
+			if err != nil {
+				return err
+			}
+			isOpenedSince := func(c model.Collection) bool { return !b.refusedAt.IsZero() && c.PublishedAt.After(b.refusedAt) }
+			return s.setPauses(tx, describeNothing, slices.DeleteFunc(b.unbacked, isOpenedSince), pauseByRecord, true)
+		})
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}

@@ -1,0 +1,30 @@
+package projects
+
+import (
+	"gorm.io/gorm"
+
+	"gongdi/model"
+	"gongdi/model/rule/project"
+	"gongdi/model/rule/vote"
+	"gongdi/service/surveys"
+)
+
+// ReadSchemeConsent returns an estate's consent to its scheme, and the passed votes of its single buildings.
+func (s *Service) ReadSchemeConsent(tx *gorm.DB, estateID string) (project.Consent, []*model.Motion, error) {
+	all, err := s.readConsents(tx, []string{estateID}, surveys.WithoutRates)
+	if err != nil {
+		return project.Consent{}, nil, err
+	}
+	var passed []*model.Motion
+	for _, b := range all.buildings[estateID] {
+		latest, err := all.votes[estateID].OfBuilding(b.ID).Latest(isOnScheme)
+		if err != nil {
+			return project.Consent{}, nil, err
+		}
+		if latest.Outcome == vote.Passed {
+			passed = append(passed, latest.Motion)
+		}
+	}
+	consent, err := all.findConsent(estateID, project.OnScheme)
+	return consent, passed, err
+}
