@@ -85,7 +85,8 @@ func (h *handlers) addRunning(ctx context.Context, at *registry.Place, body *cod
 		return err
 	}
 	for _, m := range motions {
-		body.Motions = append(body.Motions, openMotion{ID: m.ID, Title: m.Title, Question: m.Question,
+		shown := m.Masked()
+		body.Motions = append(body.Motions, openMotion{ID: m.ID, Title: shown.Title, Question: shown.Question,
 			ClosesAt: m.ClosesAt, Method: votebody.TermsOf(&m).Method})
 	}
 	running, err := h.Notices.RunningFor(ctx, at.Scopes())

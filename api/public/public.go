@@ -120,6 +120,7 @@ func (h *handlers) showMotion(ctx context.Context, in *struct {
 	if err != nil {
 		return nil, err
 	}
+	m = m.Masked()
 	body := motionBody{
 		ID: m.ID, Title: m.Title, Text: m.Text, Question: m.Question, Version: m.VersionDigest,
 		Summary: motion.WithReplaces(m.Summary, m.Contest),

@@ -32,6 +32,7 @@ func (h *handlers) showDoorList(ctx context.Context, m *model.Motion, in *struct
 	if err != nil {
 		return nil, err
 	}
+	m = m.Masked()
 	body := doorListBody{Title: cmp.Or(m.AssemblyTitle, m.Title), Own: own}
 	for _, door := range all {
 		if !slices.Contains(body.Buildings, door.Building) {

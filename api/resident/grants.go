@@ -125,7 +125,8 @@ func (h *handlers) showInvitation(ctx context.Context, in *TokenPath) (*api.Body
 		body.Properties = append(body.Properties, propertyBody{ID: p.PropertyID, Label: p.Label})
 	}
 	if g.Motion != nil {
-		body.Title, body.Question, body.ClosesAt = g.Motion.Title, g.Motion.Question, &g.Motion.ClosesAt
+		shown := g.Motion.Masked()
+		body.Title, body.Question, body.ClosesAt = shown.Title, shown.Question, &shown.ClosesAt
 	}
 	return api.Answer(body), nil
 }

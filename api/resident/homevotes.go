@@ -68,16 +68,17 @@ func (h *handlers) listCurrentMotions(ctx context.Context, r homeReader, endedAf
 }
 
 func (h *handlers) addVoteCard(ctx context.Context, m *model.Motion, now time.Time, body *homeBody) (err error) {
+	shown := m.Masked()
 	if m.StatusAt(now) == model.StatusScheduled {
-		body.Upcoming = append(body.Upcoming, upcomingVote{m.ID, m.Title, m.Question, m.OpensAt})
+		body.Upcoming = append(body.Upcoming, upcomingVote{m.ID, shown.Title, shown.Question, m.OpensAt})
 		return nil
 	}
 	at := cmp.Or(m.CancelledAt, m.SealedAt) // nil in the moment before the seal
 	if at == nil || len(body.Results) == mostTasks {
 		return nil
 	}
-	card := finishedVote{ID: m.ID, Title: m.Title, At: *at, Cancelled: m.Stage == model.StageCancelled, Ended: m.Ended(),
-		Caveat: m.Caveat()}
+	card := finishedVote{ID: m.ID, Title: shown.Title, At: *at, Cancelled: m.Stage == model.StageCancelled,
+		Ended: m.Ended(), Caveat: m.Caveat()}
 	if !card.Cancelled && card.Ended == "" && m.IsPlain() {
 		card.Outcome, err = h.Voting.CachedOutcome(ctx, m)
 	}

@@ -316,6 +316,7 @@ func (h *handlers) requestEvidence(ctx context.Context, in *struct {
 }
 
 func (h *handlers) newMotionBody(caller model.Caller, m *model.Motion, mine []ballot.OwnVoter) motionBody {
+	m = m.Masked()
 	body := motionBody{
 		ID: m.ID, Title: m.Title, Text: m.Text, Question: m.Question, Version: m.VersionDigest,
 		Summary: motion.WithReplaces(m.Summary, m.Contest),

@@ -16,16 +16,16 @@ const (
 	AnnexOnly ResultPart = "annex"
 )
 
-const resultName, surveyResultName, annexName = "表决结果公告", "意愿调查结果公告", "附件"
+const resultName, annexName = "结果公告", "附件"
 
-// ResultPDF writes the announcement of a sealed result (表决结果公告, 意愿调查结果公告) on A4: the page for
+// ResultPDF writes the announcement of a sealed result (表决结果公告, 意愿征询结果公告) on A4: the page for
 // the wall, then its annex and any list of doors, numbered apart. The same result always gives the same bytes.
 func ResultPDF(w io.Writer, r Result) error {
 	a, err := newWall(&r)
 	if err != nil {
 		return fmt.Errorf("announce result: %w", err)
 	}
-	about, what := r.paperName(resultName+annexName, surveyResultName+annexName)
+	about, what := r.paperName(resultName + annexName)
 	a.newPage()
 	a.beginSection(about + what)
 	a.drawTop(about, what)
@@ -43,7 +43,7 @@ func WriteResult(w io.Writer, r Result, part ResultPart) (err error) {
 			a.drawDoorList()
 		}
 	case AnnexOnly:
-		if a, err = newSheetOf(&r, resultName+annexName, surveyResultName+annexName); err == nil {
+		if a, err = newSheetOf(&r, resultName+annexName); err == nil {
 			a.drawAnnex()
 		}
 	default:
@@ -88,8 +88,8 @@ type announcement struct {
 
 // newSheetOf begins a sheet about a motion, under the name that it has in an
 // owners' vote or in a survey.
-func newSheetOf(r *Result, vote, survey string) (*announcement, error) {
-	about, what := r.paperName(vote, survey)
+func newSheetOf(r *Result, paper string) (*announcement, error) {
+	about, what := r.paperName(paper)
 	s, err := newSheet(about + what)
 	if err != nil {
 		return nil, err
@@ -97,24 +97,6 @@ func newSheetOf(r *Result, vote, survey string) (*announcement, error) {
 	a := &announcement{s, r}
 	a.drawTop(about, what)
 	return a, nil
-}
-
-// paperName returns the two parts of a paper's name: its subject and its kind.
-func (r *Result) paperName(vote, survey string) (about, what string) {
-	what = vote
-	if subject := SubjectOf(r.Title); subject != "" {
-		about = "关于" + subject + "的"
-	}
-	if r.isAssembly() {
-		about = r.Title
-	}
-	if r.isSurvey() {
-		what = survey
-	}
-	if r.Draft {
-		what += "（草稿）"
-	}
-	return about, what
 }
 
 // drawTop sets the paper's name and, where the decision does not stand, says so first.
@@ -138,7 +120,7 @@ func (a *announcement) drawOpening() {
 	r := a.r
 	if r.isSurvey() {
 		a.drawPlain(r.Scope + "全体居民：")
-		a.drawParagraph(fmt.Sprintf("%s在%s范围内按户开展了居民改造意愿调查。调查已经结束，现将结果公告如下。", r.Convener, r.Scope))
+		a.drawParagraph(fmt.Sprintf("%s在%s范围内按户开展了意愿征询，现已结束，结果公告如下。", r.Convener, r.Scope))
 		return
 	}
 	a.drawPlain(r.Scope + "全体业主：")
@@ -185,7 +167,7 @@ func (a *announcement) drawMotion() {
 	r := a.r
 	scope, what := "表决范围", "表决事项"
 	if r.isSurvey() {
-		scope, what = "调查范围", "调查事项"
+		scope, what = "征询范围", "征询事项"
 	}
 	a.drawHeading(what)
 	names := []fact{{"事项名称", r.Title}, {scope, r.Scope}, {"召集人", r.Convener}}
@@ -288,8 +270,8 @@ func (a *announcement) drawParts() {
 
 // Words that the name of a paper puts around its subject, or that ask for an answer.
 var (
-	beforeSubject = []string{"关于", "您是否同意", "您是否愿意", "是否同意", "是否愿意", "是否"}
-	afterSubject  = []string{"的", "公告", "通知", "结果", "表决", "投票", "意愿调查", "意见征询", "？", "?", "。"}
+	beforeSubject = []string{"关于", "您是否同意", "您是否愿意", "是否同意", "是否愿意", "是否", "您家同意", "您同意", "您愿意"}
+	afterSubject  = []string{"的", "公告", "通知", "结果", "业主表决", "表决", "投票", "意愿征询", "意愿调查", "意见征询", "吗", "？", "?", "。"}
 )
 
 // SubjectOf is what a title is about: 关于…的表决 and 是否同意…？ are about …. It

@@ -125,12 +125,8 @@ func (b questionBallot) drawHeader() {
 	const titleSize, nameColumn, mostLines = 19.0, 84.0, 6
 	p, v := b.papers, b.voter
 	b.y = ballotTop
-	name := strings.TrimSuffix(p.Title, "表决")
-	if !strings.Contains(name, p.Estate) {
-		name = p.Estate + name
-	}
 	title := b.newMeasure(titleSize, ballotWidth-24, 0)
-	for _, l := range balanceLines(title, b.printableText(name+"表决票")) {
+	for _, l := range balanceLines(title, b.printableText(p.ballotTitle())) {
 		b.drawLine((pageWidth-title.textLength(l.text))/2, b.y, 28, l.text, textStyle{size: titleSize})
 		b.y += 28
 	}

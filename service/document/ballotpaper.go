@@ -11,7 +11,7 @@ import (
 	"gongdi/model/quantity"
 )
 
-// Papers are ballots to be printed, one for each voter (表决票、征询意见表): the
+// Papers are ballots to be printed, one for each voter (表决票、征询表): the
 // motions that stand on them, and the voters in walking order.
 type Papers struct {
 	Estate, Convener string
@@ -194,9 +194,16 @@ func (p Papers) isSurvey() bool { return len(p.Motions) > 0 && p.Motions[0].Kind
 
 func (p Papers) ballotName() string {
 	if p.isSurvey() {
-		return "征询意见表"
+		return "征询表"
 	}
 	return "表决票"
+}
+
+func (p Papers) procedureName() string {
+	if p.isSurvey() {
+		return "征询"
+	}
+	return "表决"
 }
 
 // beginPage begins a page unless this one is empty.
@@ -247,6 +254,9 @@ func (m PaperMotion) boxedItems() []string {
 func (s *sheet) drawBallot(p Papers, v *PaperVoter) {
 	s.drawPhoneCode(p)
 	s.drawTitle(p.Estate, p.ballotName())
+	if p.isSurvey() { // in the gap under the title, so that MeasureBallot holds for papers that were printed without it
+		s.drawCentred(pageWidth/2, s.y-bodyLead-1, NoMoney, textStyle{size: 14, shade: bold})
+	}
 	s.drawBesideCode(s.newQRSquare(v.Code), v.Code, func(width float64) {
 		s.drawFacts(width,
 			fact{"房屋", v.homesText()}, fact{"产权人", orUnknown(joinLabels(v.Owners))},
@@ -352,7 +362,7 @@ func (s *sheet) drawPlacesToSign(p Papers) {
 	s.drawTable(places)
 	s.drawNote("经办人：＿＿＿＿＿＿　　见证人：＿＿＿＿＿＿　　收到时间：＿＿＿＿＿＿＿＿")
 	endBand()
-	s.drawNote(p.privacyText(p.Privacy))
+	s.drawNote(p.privacyText(strings.Replace(p.Privacy, "本次表决", "本次"+p.procedureName(), 1)))
 }
 
 // The type of a ballot, which somebody of seventy-five fills in: of the choices,

@@ -24,13 +24,17 @@ func (s *sheet) drawTitle(parts ...string) {
 	s.y += bodyLead
 }
 
-// balanceLines narrows the measure as far as the number of lines allows.
+// balanceLines narrows the measure as far as the number of lines allows, and ends no line inside a word.
 func balanceLines(m measure, text string) []line {
-	lines := m.wrapText(text)
+	lines := m.wrapPhrases(text)
+	narrowest := max(m.widestPhrase(text), 40)
+	if narrowest > m.width { // it is torn anyway
+		narrowest = m.width / 2
+	}
 	for {
 		m.width -= 4
-		next := m.wrapText(text)
-		if len(next) > len(lines) || m.width < 40 {
+		next := m.wrapPhrases(text)
+		if len(next) > len(lines) || m.width < narrowest {
 			return lines
 		}
 		lines = next
@@ -48,7 +52,7 @@ func (s *sheet) drawHeading(text string) {
 
 // headingHeight is what a heading takes at most.
 func (s *sheet) headingHeight(text string) float64 {
-	lines := s.newMeasure(15, textWidth, 0).wrapText(s.printableText(chineseNumeral(int64(s.section+1)) + "、" + text))
+	lines := s.newMeasure(15, textWidth, 0).wrapPhrases(s.printableText(chineseNumeral(int64(s.section+1)) + "、" + text))
 	return bodyLead*0.45 + 24*float64(len(lines)) + 3
 }
 
@@ -76,7 +80,7 @@ func (s *sheet) drawHead(text string, size float64) {
 	zoom := min(s.zoom, 1.35) // it stays smaller than the title
 	size *= zoom
 	lead := 24 * zoom
-	for _, l := range s.newMeasure(size, textWidth, 0).wrapText(s.printableText(text)) {
+	for _, l := range s.newMeasure(size, textWidth, 0).wrapPhrases(s.printableText(text)) {
 		s.needHeight(lead)
 		s.placeLine(left, lead, l.text, textStyle{size: size}, true)
 		s.y += lead

@@ -33,7 +33,7 @@ var doorWords = map[Participation]string{"online": "手机", "paper": "纸票", 
 // privacyText returns a ballot's line on personal data. It stays one line, so that the list changes no layout.
 func (p Papers) privacyText(withoutList string) string {
 	if p.DoorList {
-		return "个人信息仅用于本次表决。结果按门牌公布是否交票及方式，不公布选择。"
+		return "个人信息仅用于本次" + p.procedureName() + "。结果按门牌公布是否交票及方式，不公布选择。"
 	}
 	return withoutList
 }
@@ -192,7 +192,7 @@ func (a *announcement) drawDoorListEnd(building []ListedDoor) {
 	r := a.r
 	totals := fmt.Sprintf("本栋列入%d套，已参与%d套。", len(building), countTakingPart(building))
 	if r.isSurvey() {
-		totals += fmt.Sprintf("本次调查共有%d户参与。", r.Participating.Heads)
+		totals += fmt.Sprintf("本次征询共有%d户参与。", r.Participating.Heads)
 	} else {
 		totals += fmt.Sprintf("本次表决共有%d套参与，属于%d位表决人；一人有几套的，人数只算一次。",
 			countTakingPart(r.Doors), r.Participating.Heads)

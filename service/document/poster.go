@@ -3,6 +3,7 @@ package document
 import (
 	"fmt"
 	"io"
+	"strings"
 )
 
 // PosterText is what a poster says (张贴海报).
@@ -26,8 +27,15 @@ func WritePoster(out io.Writer, p PosterText) error {
 	if p.Notice != nil {
 		return newNoticeSheet(p).writePDF(out)
 	}
-	w := wallSheet{title: p.Title, subtitles: []string{p.Where + "　" + p.Sort}, code: p.Code, isPoster: true,
+	w := wallSheet{title: p.Title, code: p.Code, isPoster: true,
 		caption: "打开微信扫一扫", issuer: p.Issuer, telephone: p.Telephone}
+	subtitle := p.Sort
+	if !strings.Contains(p.Title, p.Where) {
+		subtitle = strings.TrimSpace(p.Where + "　" + p.Sort)
+	}
+	if subtitle != "" {
+		w.subtitles = []string{subtitle}
+	}
 	w.add(indented, p.Lines...)
 	return w.writePDF(out)
 }

@@ -164,8 +164,8 @@ func (r *Result) fingerprints() (lines []string) {
 func (a *announcement) drawRights() {
 	a.needHeight(closingHeight)
 	if a.r.isSurvey() {
-		a.drawHeading("本次调查的性质")
-		a.drawParagraph("本次调查用于了解居民的改造意愿，不是《中华人民共和国民法典》第二百七十八条规定的业主共同决定，不替代依法应当由业主共同决定事项的表决。")
+		a.drawHeading("本次征询的性质")
+		a.drawParagraph("本次征询用于了解居民的改造意愿，不是《中华人民共和国民法典》第二百七十八条规定的业主共同决定，不替代依法应当由业主共同决定事项的表决。")
 		return
 	}
 	a.drawHeading("权利告知")

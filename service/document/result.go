@@ -14,7 +14,7 @@ type Kind string
 const (
 	Special     Kind = "special"     // 特别事项, Civil Code art. 278 para. 1 items 6 to 8
 	Ordinary    Kind = "ordinary"    // 一般事项, the other items
-	Willingness Kind = "willingness" // 意愿调查, no decision of the owners
+	Willingness Kind = "willingness" // 意愿征询, no decision of the owners
 )
 
 // Outcome is the verdict that people are shown.
@@ -101,6 +101,7 @@ type Result struct {
 	Subject  string // the item of art. 278, in Chinese; empty in a survey
 	Title    string
 	Question string // in one sentence, as on the ballot
+	Summary  string // a few lines above the text
 	Text     string // the question, whole
 	Estate   string
 	Scope    string // in words: 春晖小区2栋1单元
@@ -166,6 +167,7 @@ type Result struct {
 	Code       []byte // a picture of the code that leads to the motion; none where there is no mini-program
 
 	BallotBox, Telephone string // where papers are put, whom to ask; may be empty
+	Address, Hours       string // of the community's office, where that takes the papers; may be empty
 
 	DoorList  bool         // the result comes with the list of doors
 	Doors     []ListedDoor // in the order of the roll; none before the seal, or if Altered

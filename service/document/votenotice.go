@@ -21,14 +21,13 @@ func VoteNotice(out io.Writer, r Result) error {
 	if !r.Period.Cancelled.IsZero() {
 		return r.newCancelNotice().writePDF(out)
 	}
-	w := r.newWallSheet("表决公告", "意愿调查公告", r.Period.Published)
+	if r.isSurvey() {
+		return writePollSheet(out, &r)
+	}
+	w := r.newWallSheet("公告", r.Period.Published)
 	w.code = r.Code
 	w.caption = "微信扫一扫参加"
-	if r.isSurvey() {
-		w.add(indented, "现就下列事项按户征询改造意愿，请各户在规定的时间内表示意见。")
-	} else {
-		w.add(indented, r.Convener+"召集本次表决，请各位业主在规定的时间内投票。")
-	}
+	w.add(indented, r.Convener+"召集本次表决，请各位业主在规定的时间内投票。")
 	w.add(subhead, "一、时间："+instantText(r.Period.Opens)+"至"+instantText(r.Period.Closes))
 	w.addFacts(r.Period.extensionFacts()...)
 	w.add(subhead, "二、事项")
@@ -42,8 +41,8 @@ func VoteNotice(out io.Writer, r Result) error {
 }
 
 // newWallSheet begins a notice about a motion, under the name that it has in an owners' vote or in a survey.
-func (r *Result) newWallSheet(vote, survey string, issued time.Time) *wallSheet {
-	about, what := r.paperName(vote, survey)
+func (r *Result) newWallSheet(paper string, issued time.Time) *wallSheet {
+	about, what := r.paperName(paper)
 	w := &wallSheet{title: about + what, telephone: r.Telephone, issuer: r.Convener, day: dayText(quantity.DateOf(issued))}
 	if r.Caveat != "" {
 		w.banner = []string{r.Caveat}
@@ -59,10 +58,10 @@ func (r *Result) newWallSheet(vote, survey string, issued time.Time) *wallSheet 
 
 // newCancelNotice tells at the doors that a motion was cancelled, and why (表决取消公告).
 func (r *Result) newCancelNotice() *wallSheet {
-	w := r.newWallSheet("表决取消公告", "意愿调查取消公告", r.Period.Cancelled)
+	w := r.newWallSheet("取消公告", r.Period.Cancelled)
 	what := "表决"
 	if r.isSurvey() {
-		what = "意愿调查"
+		what = "意愿征询"
 	}
 	w.add(indented, fmt.Sprintf("%s在%s范围内组织的%s已于%s取消，没有结果，已经提交的意见不计票。", r.Convener, r.Scope, what, w.day))
 	w.addFacts(fact{"取消原因", r.Period.CancelReason})
@@ -110,10 +109,6 @@ func (r *Result) listWaysToVote() (ways []string) {
 	if len(r.Code) > 0 {
 		ways = append(ways, "手机：用微信扫码，绑定房屋后提交意见。截止以前可以更改，以最后一次为准。")
 	}
-	if r.isSurvey() {
-		return append(ways, "纸质：填写征询意见表，签名并写明日期，于截止以前投入票箱或交给入户人员。",
-			"每户一份；产权人、承租人或者家庭成员均可填写，产权人的意见优先。")
-	}
 	return append(ways, "纸质：由产权人在表决票上签名并写明日期，于截止以前投入票箱或交给入户人员。",
 		"弃权计入参与；未投票的不计入参与，也不视为同意。")
 }
@@ -122,9 +117,6 @@ func (r *Result) listWaysToVote() (ways []string) {
 func (r *Result) describeCounting() (text string) {
 	if !r.Period.CountUntil.IsZero() {
 		text = "计票截止于" + instantText(r.Period.CountUntil) + "，按时收到的纸质票可以在此之前录入。"
-	}
-	if r.isSurvey() {
-		return text
 	}
 	if len(r.Code) > 0 {
 		text += "手机与纸质意见不一致的，以手机为准，直到本人确认。"
@@ -139,9 +131,6 @@ func (r *Result) describeCounting() (text string) {
 // describeRoll says who may vote, and how the list of them is put right.
 func (r *Result) describeRoll() string {
 	text := fmt.Sprintf("名册共%d人，专有部分面积合计%s。", r.Roll.Heads, formatArea(r.Roll.Area))
-	if r.isSurvey() {
-		text = fmt.Sprintf("名册共%d户。", r.Roll.Heads)
-	}
 	text += "对名册、面积或者产权人有异议的，请在截止以前向召集人提出，更正须经两人办理并在结果公告中写明。" +
 		"计票由监票人监督，结果封存后公告，每位参与人可以用回执核对。"
 	if r.DoorList {
@@ -151,9 +140,6 @@ func (r *Result) describeRoll() string {
 		return text
 	}
 	text += fmt.Sprintf("\n名册中信息不完整的房屋：共%d处，均计入名册，请产权人尽快到社区补全。", len(r.Incomplete))
-	if r.isSurvey() && int64(len(r.Incomplete)) == r.Roll.Heads { // all homes of an estate without a list need no naming
-		return text
-	}
 	return text + joinLabels(r.Incomplete) + "。"
 }
 
@@ -166,7 +152,8 @@ func AuthorisationForm(w io.Writer, r Result) error {
 	if err != nil {
 		return fmt.Errorf("prepare a power of attorney: %w", err)
 	}
-	matter := "“" + cmp.Or(SubjectOf(r.Title), r.Title) + "”的表决"
+	about, what := r.paperName("")
+	matter := "“" + about + what + "”"
 	instruction := "☐ 只投：☐同意　☐不同意　☐弃权"
 	if r.isAssembly() || r.Selection != nil {
 		instruction = "☐ 按委托人另附的书面意见投票"
@@ -186,7 +173,7 @@ func AuthorisationForm(w io.Writer, r Result) error {
 	s.skipHeight(bodyLead / 2)
 	s.drawNote("代理人须为完全民事行为能力人，不得转委托；社区、街道的工作人员和本小区物业服务企业的人员不得担任代理人；一名代理人至多代理的委托人数以召集人的规定为准。委托人自己的投票总是优先，委托在使用以前可以撤销。")
 	s.drawLastNotes(3*signatureLead+bodyLead, "请附委托人、代理人身份证件的复印件或者照片。所填信息仅用于本次表决的身份核实、计票与存档。")
-	s.drawSignatures(fact{"委托人（签名或盖章）", ""}, fact{"代理人（签名）", ""}, fact{"见证人（可不填）", ""})
+	s.drawSignatures(fact{"委托人（签名或盖章）", ""}, fact{"代理人（签名）", ""}, fact{"见证人（选填）", ""})
 	s.drawPlain("签署日期：＿＿＿＿年＿＿月＿＿日")
 	return s.writeFile(w)
 }

@@ -20,7 +20,6 @@ func TestTheNoticeOfAVoteSaysWhatWhoAndHow(t *testing.T) {
 	}{
 		"lift": {liftMotion(), []string{"表决公告", "全体业主", "24人", "2026年9月27日", "怎样投票", "授权委托书", "四分之三", "不视为同意",
 			"票箱：3栋2单元门厅", "咨询电话：0857-7230000", "微信扫一扫参加"}},
-		"survey": {survey(), []string{"意愿调查公告", "全体居民", "每户一份"}},
 	} {
 		var file bytes.Buffer
 		if err := VoteNotice(&file, c.result); err != nil {

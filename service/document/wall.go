@@ -46,7 +46,7 @@ func newWall(r *Result) (*announcement, error) {
 	if len(r.Questions) > mostOnOnePage {
 		pages = 2
 	}
-	about, what := r.paperName(resultName, surveyResultName)
+	about, what := r.paperName(resultName)
 	var w wall
 	for _, layout := range wallLayouts {
 		s, err := newSheet(about + what)
@@ -94,7 +94,7 @@ func (w wall) drawAsked(q *Result) {
 	const mostInQuestion = 100
 	label := "表决问题："
 	if w.r.isSurvey() {
-		label = "调查问题："
+		label = "征询问题："
 	}
 	if asked := cmp.Or(q.Question, q.Text); asked != "" {
 		w.writeInSize(w.size, label+shorten(asked, mostInQuestion))
@@ -105,7 +105,9 @@ func (w wall) drawAsked(q *Result) {
 func (w wall) drawQuestionHead(heading string, q *Result) {
 	size := w.size + 2.5
 	y := w.y
-	w.writeInSize(size, heading)
+	for _, l := range w.newMeasure(size, textWidth, 0).wrapPhrases(w.printableText(heading)) {
+		w.writeInSize(size, l.text)
+	}
 	if q.Question == "" || q.Question == q.Title || w.rows == noOptionRows {
 		return
 	}
@@ -141,7 +143,7 @@ func (w wall) shortenOptions(of *Result) *Result {
 }
 
 func (w wall) drawName() {
-	about, what := w.r.paperName(resultName, surveyResultName)
+	about, what := w.r.paperName(resultName)
 	name, size := w.printableText(shorten(about, 2*w.longest)+what), w.size+9
 	if len([]rune(name)) > 40 {
 		size = w.size + 4
@@ -162,7 +164,7 @@ func (w wall) openingText() string {
 	r := w.r
 	who, what, roll := "业主", "表决", fmt.Sprintf("%d人，专有部分面积%s", r.Roll.Heads, formatArea(r.Roll.Area))
 	if r.isSurvey() {
-		who, what, roll = "居民", "调查", fmt.Sprintf("%d户", r.Roll.Heads)
+		who, what, roll = "居民", "征询", fmt.Sprintf("%d户", r.Roll.Heads)
 	}
 	text := fmt.Sprintf("%s全体%s：本次%s于%s开始，结果于%s封存。名册共%s。", shorten(r.Scope, 2*w.longest), who, what,
 		instantText(r.Period.Opens), instantText(r.Period.Sealed), roll)
@@ -312,7 +314,7 @@ func (w wall) footText() string {
 	text := "参与、无效的占比以名册为基数，其余以参与为基数。业主认为决定侵害其合法权益或者违反法定程序的，" +
 		"可以自知道或者应当知道之日起一年内请求人民法院撤销。"
 	if w.r.isSurvey() {
-		text = "本次调查不是业主共同决定，不替代依法应当进行的表决。"
+		text = "本次征询不是业主共同决定，不替代依法应当进行的表决。"
 	}
 	text += w.r.doorListText() + "全文、分项统计、完整指纹和核验方法见附件，可向召集人查阅。"
 	if w.r.Telephone != "" {

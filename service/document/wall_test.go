@@ -39,7 +39,7 @@ func TestTheResultForTheWallKeepsToItsPages(t *testing.T) {
 		wants []string
 	}{
 		"lift":       {lift, 1, []string{"表决问题：您是否同意加装电梯？", "表决结果：通过", "同意1885.71%1,440.9085.71%达到", "不同意29.52%", "曾延期"}},
-		"survey":     {wish, 1, []string{"调查问题：您是否愿意改造？", "调查结果：通过", "同意71190.68%65.83%达到"}},
+		"survey":     {wish, 1, []string{"征询问题：您是否愿意改造？", "征询结果：通过", "同意71190.68%65.83%达到"}},
 		"annulled":   {annulled, 1, []string{"人民法院判决", "已撤销（原为通过）"}},
 		"extreme":    {extreme(), 1, []string{"表决结果：待定", "提前截止", SubjectOf(extreme().Title)}},
 		"crowd":      {crowd, 1, []string{elected, "另有56个候选人"}},

@@ -128,7 +128,8 @@ func (w *wallSheet) draw(s *sheet) {
 }
 
 func (w *wallSheet) titleSize(s *sheet) float64 {
-	return s.sizeForOneLine(min(s.size()*1.6, 34), min(s.size()*4, 90), w.title)
+	unbroken := math.Floor(textWidth / max(s.newMeasure(1, 0, 0).widestPhrase(s.printableText(w.title)), 1))
+	return s.sizeForOneLine(min(s.size()*1.6, 34, max(unbroken, 18)), min(s.size()*4, 90), w.title)
 }
 
 func (w *wallSheet) bannerSize(s *sheet) float64 {
@@ -174,7 +175,7 @@ func (s *sheet) drawWallBlock(b wallBlock) {
 		s.skipHeight(size / 4)
 		s.needHeight(3 * lead)
 		k := textStyle{size: size + 0.5, shade: bold}
-		for _, l := range s.newMeasure(k.size, textWidth-2*size, 0).wrapText(s.printableText(b.text)) {
+		for _, l := range s.newMeasure(k.size, textWidth-2*size, 0).wrapPhrases(s.printableText(b.text)) {
 			s.needHeight(lead)
 			s.placeLine(left+2*size, lead, l.text, k, true)
 			s.y += lead

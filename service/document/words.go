@@ -165,7 +165,7 @@ func (r *Result) explainOutcome() string {
 func (r *Result) verdictText() string {
 	name := "表决结果"
 	if r.isSurvey() {
-		name = "调查结果"
+		name = "征询结果"
 	}
 	return name + "：" + r.outcomeText()
 }
@@ -191,7 +191,7 @@ func (r *Result) procedureText() string {
 	case Ordinary:
 		return "业主共同决定事项表决（一般事项）"
 	default:
-		return "居民改造意愿调查"
+		return "意愿征询"
 	}
 }
 

@@ -48,8 +48,9 @@ type Service struct {
 // for it in the scene where that is not its id.
 type target struct {
 	AreaCode, Label, Scene string
-	ID                     string     // where the scene does not hold it
-	BallotBox              string     // of a motion
+	ID                     string // where the scene does not hold it
+	BallotBox              string // of a motion
+	MotionKind             model.MotionKind
 	PublicityDays          int        // of a notice; only one with a publicity period takes objections
 	PlaceType, PlaceID     string     // what it concerns: a street down to a stairwell
 	Since                  *time.Time // before it nobody outside knows of it
@@ -65,8 +66,8 @@ FROM units u JOIN buildings b ON b.id = u.building_id
 JOIN estates e ON e.id = u.estate_id WHERE u.id = ?`},
 	"meeting": {"s", `SELECT area_code, CONCAT(title, '（签到码 ', code, '）') AS label, code AS scene FROM meetings
 WHERE id = ? AND cancelled_at IS NULL`},
-	"motion": {"m", `SELECT area_code, title AS label, scope_type AS place_type, scope_id AS place_id, ballot_box
-FROM motions WHERE id = ? AND stage <> 'draft'`},
+	"motion": {"m", `SELECT area_code, title AS label, scope_type AS place_type, scope_id AS place_id, ballot_box,
+kind AS motion_kind FROM motions WHERE id = ? AND stage <> 'draft'`},
 	"participation": {"p", `SELECT area_code, title AS label, scope_type AS place_type, scope_id AS place_id
 FROM motions WHERE id = ? AND stage = 'sealed' AND door_list`},
 	"survey": {"q", `SELECT area_code, title AS label, published_at AS since, audience_type AS place_type,
@@ -116,7 +117,7 @@ func (s *Service) Resolve(ctx context.Context, scene string) (Destination, error
 		if t.Since != nil && t.Since.After(s.Now()) {
 			return Destination{}, fault.ErrNotFound
 		}
-		p := Destination{Type: kind, ID: cmp.Or(t.ID, id), Label: roster.MaskNumbersIn(t.Label),
+		p := Destination{Type: kind, ID: cmp.Or(t.ID, id), Label: t.Label,
 			PlaceType: t.PlaceType, PlaceID: t.PlaceID}
 		if err := s.DB.Read(ctx).Raw("SELECT name FROM areas WHERE code = ?",
 			t.AreaCode).Scan(&p.Community).Error; err != nil {
@@ -150,7 +151,15 @@ func (s *Service) lookUpTarget(ctx context.Context, query, id string) (t target,
 	if err != nil {
 		return t, fmt.Errorf("find what a code leads to: %w", store.NotFound(err))
 	}
+	t.Label = roster.MaskNumbersIn(t.Label)
 	return t, nil
+}
+
+func (t target) paperName() string {
+	if t.MotionKind == model.Willingness {
+		return "征询表"
+	}
+	return "表决票"
 }
 
 // CodeFor draws the code of a thing: the mini-program's own, or a plain one while
@@ -208,10 +217,10 @@ func (s *Service) Card(ctx context.Context, caller model.Caller, kind, id string
 	if err != nil {
 		return err
 	}
-	words := []string{"打开微信扫一扫，找到您家。", "可以查看公告公示、参加表决和意愿调查、提出意见。", "不用手机的，请联系社区，纸质表决同样有效。"}
+	words := []string{"打开微信扫一扫，找到您家。", "可以查看公告公示、参加表决和意愿征询、提出意见。", "不用手机的，请联系社区，纸质表决同样有效。"}
 	switch kind {
 	case "motion":
-		words = []string{"打开微信扫一扫，查看全文并投票。", "截止以前可以更改，每次提交都有回执。", "不用手机的，请向社区领取表决票，签名后交回。"}
+		words = []string{"打开微信扫一扫，查看全文并投票。", "截止以前可以更改，每次提交都有回执。", "不用手机的，请向社区领取" + t.paperName() + "，签名后交回。"}
 	case "survey":
 		words = []string{"打开微信扫一扫，找到您家后填写问卷。", "问卷截止以前都可以填写。", "不用手机的，请联系社区，工作人员入户登记。"}
 	case "notice":
@@ -230,7 +239,8 @@ func (s *Service) onPaper(ctx context.Context, kind string, t target) ([]string,
 	lines := []string{"查看公告公示、参加表决、提出意见，请到社区办理。"}
 	switch kind {
 	case "motion":
-		lines = []string{"请向社区领取纸质表决票，填好签名后投入票箱，或者交给上门的工作人员。", "票箱：" + t.BallotBox, "截止以前交回的有效。"}
+		lines = []string{"请向社区领取" + t.paperName() + "，填好签名后投入票箱，或者交给上门的工作人员。", "票箱：" + t.BallotBox,
+			"截止以前交回的有效。"}
 	case "survey":
 		lines = []string{"工作人员入户登记，也可以到社区填写。"}
 	case "notice":

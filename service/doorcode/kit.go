@@ -17,7 +17,7 @@ import (
 // keeps the thing words it, and sees to it that the caller may.
 type DoorText struct {
 	Kind, ID string // what its code leads to
-	Sort     string // 表决, 公示, 问卷
+	Sort     string // 表决, 公示, 问卷; empty where the title says it
 	Title    string
 	Where    string
 	AreaCode string               // whose telephone is printed
@@ -48,7 +48,12 @@ func (s *Service) KitOf(ctx context.Context, w DoorText) (GroupText, error) {
 	if !strings.Contains(head, w.Where) {
 		head = w.Where + "：" + head
 	}
-	lines = append([]string{"【" + w.Sort + "】" + head}, lines...)
+	if w.Sort == "" {
+		head = "【" + head + "】"
+	} else {
+		head = "【" + w.Sort + "】" + head
+	}
+	lines = append([]string{head}, lines...)
 	if s.OnPaper {
 		k.Text = strings.Join(lines, "\n")
 		return k, nil

@@ -77,6 +77,7 @@ func readPaper(db *gorm.DB, a *model.Act) (Recorded, error) {
 	if err != nil {
 		return r, err
 	}
+	m = m.Masked()
 	if !m.IsAssembly() {
 		r.Says = sayMark(m, &b)
 		return r, nil

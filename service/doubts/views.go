@@ -78,7 +78,9 @@ func (d *Doubt) listShownPapers(toOwner bool) []model.About {
 
 func (s *Service) newEntry(db *gorm.DB, d *Doubt, papers []model.About) (EnteredAct, error) {
 	a := d.Latest()
-	e := EnteredAct{ID: d.ID, Act: a.Kind, PropertyID: a.PropertyID, Label: d.Label(), Title: a.Title,
+	e := EnteredAct{ID: d.ID, Act: a.Kind, PropertyID: a.PropertyID, Label: d.Label(),
+		Title: roster.MaskNumbersIn(a.Title),
+
 		MotionID: a.MotionID, VoterID: a.VoterID, PlanID: a.PlanID, Amount: a.Amount, SignedOn: a.Day,
 		SharesPaper: a.SharesPaper, Status: d.Status, RaisedAt: d.RaisedAt, DecidedAt: d.DecidedAt, ByInvolved: d.ByInvolved}
 	var err error

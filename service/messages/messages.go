@@ -13,6 +13,7 @@ import (
 	"gongdi/internal/store"
 	"gongdi/internal/vault"
 	"gongdi/model"
+	"gongdi/model/rule/roster"
 )
 
 const textField vault.Field = "message.text"
@@ -131,8 +132,9 @@ func Decided(tx *gorm.DB, aboutType, aboutID string) error {
 // newMessage is the message without whom it is for.
 func (n Notification) newMessage(at time.Time) model.InboxMessage {
 	message := model.InboxMessage{
-		Kind: n.Kind, AboutType: n.AboutType, AboutID: n.AboutID, Text: store.FitColumn(n.Text, textMost), Asks: n.Asks,
-		At: at, PushAfter: &at, PushFields: n.pushFields(),
+		Kind: n.Kind, AboutType: n.AboutType, AboutID: n.AboutID, Asks: n.Asks,
+		Text: store.FitColumn(roster.MaskNumbersIn(n.Text), textMost),
+		At:   at, PushAfter: &at, PushFields: n.pushFields(),
 	}
 	if !n.Until.IsZero() {
 		until := n.Until.UTC()

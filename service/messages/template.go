@@ -12,6 +12,7 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
+	"gongdi/model/rule/roster"
 )
 
 // Template is how the mini-program's account shows one kind of notification, or, under
@@ -125,7 +126,7 @@ func (t Template) valuesByKey() map[string]string {
 func (n Notification) pushFields() string {
 	short := map[string]string{}
 	for name, text := range n.Fields {
-		short[name] = store.FitColumn(oneLine(text), 40)
+		short[name] = store.FitColumn(oneLine(roster.MaskNumbersIn(text)), 40)
 	}
 	short["text"] = store.FitColumn(oneLine(n.PushText), 40)
 	var out strings.Builder

@@ -221,8 +221,8 @@ func (s *Service) resultsOf(ctx context.Context, caller model.Caller, at *Estate
 	}
 	out := make([]paper, 0, len(sealed))
 	for i, m := range sealed {
-		name := fmt.Sprintf("03-表决结果/%02d-%s.pdf", i+1, fileName(m.Title))
-		out = append(out, paper{name: name, says: "表决结果：" + m.Title, on: quantity.DateOf(*m.SealedAt),
+		name := fmt.Sprintf("03-表决结果/%02d-%s.pdf", i+1, fileName(m.Masked().Title))
+		out = append(out, paper{name: name, says: "结果公告：" + m.Masked().Title, on: quantity.DateOf(*m.SealedAt),
 			write: func(w io.Writer) error { return s.Voting.Announce(ctx, caller, m.ID, w) }})
 	}
 	return out, nil

@@ -139,7 +139,7 @@ func (s *Service) WordMotion(ctx context.Context, row *model.Scheme) (MotionWord
 		return MotionWording{}, err
 	}
 	return MotionWording{
-		Title:   store.FitColumn("关于"+v.As.Title+"的表决", 100),
+		Title:   store.FitColumn("关于"+strings.TrimPrefix(v.As.Title, "关于")+"的表决", 100),
 		Summary: store.FitColumn(v.summaryText(), 300),
 		Text: store.FitColumn(v.fullText(), 4800) + "\n\n请各位业主就是否同意上述方案（第 " + fmt.Sprint(v.As.Version) +
 			" 版）表示同意、不同意或者弃权。",

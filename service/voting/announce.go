@@ -12,6 +12,7 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
+	"gongdi/model/rule/roster"
 	"gongdi/model/rule/vote"
 	"gongdi/service/document"
 	"gongdi/service/evidence"
@@ -174,6 +175,7 @@ func (s *Service) addIntake(ctx context.Context, m *model.Motion, r *document.Re
 
 // publishedResult is what is known of a motion when its roll is frozen.
 func (s *Service) publishedResult(ctx context.Context, db *gorm.DB, m *model.Motion) (document.Result, error) {
+	m = m.Masked()
 	r := document.Result{
 		Scope: m.ScopeLabel, Convener: m.Convener, BallotBox: m.BallotBox,
 		Roll: document.Figure{Heads: m.RollHeads, Area: m.RollArea}, RollDigest: m.RollDigest,
@@ -211,16 +213,20 @@ func addTally(r *document.Result, m *model.Motion, t *count.Tally) {
 	if t.Result.Outcome == vote.Undetermined {
 		r.UndeterminedReason = undeterminedReason(t)
 	}
+	unit := "人"
+	if !m.OwnersVote() {
+		unit = "户"
+	}
 	hidden := t.WithheldProofs()
 	for i, p := range t.Proofs {
 		if hidden[i] {
-			r.Proofs = append(r.Proofs, ProofWords[p.Proof]+"（人数不公布）")
+			r.Proofs = append(r.Proofs, ProofWords[p.Proof]+"（"+unit+"数不公布）")
 			continue
 		}
-		r.Proofs = append(r.Proofs, fmt.Sprintf("%s %d人", ProofWords[p.Proof], p.Count.Heads))
+		r.Proofs = append(r.Proofs, fmt.Sprintf("%s %d%s", ProofWords[p.Proof], p.Count.Heads, unit))
 	}
 	for _, b := range t.Bases {
-		r.Bases = append(r.Bases, fmt.Sprintf("%s %d人", BasisWords[b.Basis], b.Heads))
+		r.Bases = append(r.Bases, fmt.Sprintf("%s %d%s", BasisWords[b.Basis], b.Heads, unit))
 	}
 	r.Silence = silenceWords(t.Silence)
 	buildings, units := t.Withheld()
@@ -239,7 +245,7 @@ func addTally(r *document.Result, m *model.Motion, t *count.Tally) {
 		r.Channels = append(r.Channels, row)
 	}
 	for _, item := range t.Items {
-		r.Items = append(r.Items, document.Item{Label: item.Label, Heads: item.Heads})
+		r.Items = append(r.Items, document.Item{Label: roster.MaskNumbersIn(item.Label), Heads: item.Heads})
 	}
 	for _, reason := range t.Reasons {
 		r.InvalidReasons = append(r.InvalidReasons, document.InvalidReason{Label: InvalidWords[reason.Reason],
@@ -322,8 +328,7 @@ func (s *Service) NoticeOf(ctx context.Context, m *model.Motion, w io.Writer) er
 	if err := db.Raw(incompleteOf, m.ID).Scan(&r.Incomplete).Error; err != nil {
 		return fmt.Errorf("list the incomplete homes of motion %s: %w", m.ID, err)
 	}
-	addQuestions(&r, m)
-	return document.VoteNotice(w, r)
+	return writeNotice(db, m, r, w)
 }
 
 // AuthorisationOf writes a power of attorney for a motion, to be filled in (授权委托书).

@@ -6,8 +6,11 @@ import (
 	"slices"
 	"strings"
 
+	"gorm.io/gorm"
+
 	"gongdi/model"
 	"gongdi/model/rule/vote"
+	"gongdi/service/county"
 	"gongdi/service/document"
 	"gongdi/service/evidence"
 	"gongdi/service/voting/count"
@@ -20,6 +23,7 @@ func addWording(r *document.Result, m *model.Motion) {
 	rule := m.Rule()
 	r.Kind, r.Title, r.Text, r.Citation = document.Kind(m.Kind), m.Title, m.Text, rule.Citation
 	r.Question = m.Question
+	r.Summary = m.Summary
 	r.DoorList = m.DoorList
 	r.Quorum, r.Approval = newRequirement(rule.Quorum, 0, 0), newRequirement(rule.Approval, 0, 0)
 	r.AgreeOfRoll, r.Selection, r.Subject = rule.Base == vote.Roll, doors.SelectionOf(m), ""
@@ -45,7 +49,7 @@ func addQuestions(r *document.Result, m *model.Motion) {
 		return
 	}
 	shared := *r
-	for _, q := range m.Motions() {
+	for _, q := range m.Masked().Motions() {
 		one := shared
 		addWording(&one, q)
 		r.Questions = append(r.Questions, one)
@@ -90,10 +94,10 @@ func addVotes(r *document.Result, t *count.Tally, events []evidence.Event) {
 		printed := &c.Options[i]
 		printed.Votes, printed.Standing, printed.Rank = newFigure(o.Count), document.Standing(o.Standing), o.Rank
 		if o.ByLot {
-			c.Lot.Winners = append(c.Lot.Winners, o.Label)
+			c.Lot.Winners = append(c.Lot.Winners, printed.Label)
 		}
 		if t.Uncorrected != nil && slices.Contains(t.Uncorrected.Elected, o.Code) {
-			c.ElectedUncorrected = append(c.ElectedUncorrected, o.Label)
+			c.ElectedUncorrected = append(c.ElectedUncorrected, printed.Label)
 		}
 		for _, e := range events {
 			if model.MotionEventKind(e.Kind) == model.EventWithdrawn && e.Detail == t.MotionID+" "+o.Code {
@@ -119,6 +123,19 @@ func (s *Service) PreviewNotice(ctx context.Context, m *model.Motion, w io.Write
 		return err
 	}
 	r.Draft = true
+	return writeNotice(s.DB.Read(ctx), m, r, w)
+}
+
+// writeNotice completes a notice with its questions, and with the office's address where that takes the papers.
+func writeNotice(db *gorm.DB, m *model.Motion, r document.Result, w io.Writer) error {
+	area, err := county.ReadArea(db, m.AreaCode)
+	if err != nil {
+		return err
+	}
+	if m.Convener == area.Office() && m.BallotBox == defaultBallotBox(m.Convener) {
+		r.Address = area.Address
+		r.Hours = area.Hours
+	}
 	addQuestions(&r, m)
 	return document.VoteNotice(w, r)
 }

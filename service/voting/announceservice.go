@@ -60,7 +60,7 @@ func (s *Service) WriteServiceList(ctx context.Context, caller model.Caller, m *
 		return err
 	}
 	list := document.ServiceList{ServiceCounts: newServiceCounts(t.ServiceSummary, t.Record),
-		Kind: document.Kind(m.Kind), Title: m.Title, Scope: m.ScopeLabel}
+		Kind: document.Kind(m.Kind), Title: m.Masked().Title, Scope: m.ScopeLabel}
 	for _, v := range t.Voters {
 		list.Rows = append(list.Rows, newServiceRow(v))
 	}

@@ -19,6 +19,10 @@ const usableAccounts = "SELECT role, area_code FROM staff WHERE disabled_at IS N
 // what is printed on them.
 func (s *Service) paperWarnings(tx *gorm.DB, m *model.Motion, homes []model.RollProperty) ([]motion.Remark, error) {
 	out, err := s.Doors.WarnOfPapers(tx, m, homes)
+	if m.HasIDNumber() {
+		out = append(out, motion.Remark{Code: "id_number",
+			Message: "文中有完整的身份证号码，请删去。手机和打印件会遮住号码，但签署的结果和核验材料中仍有全文，发布后不能修改"})
+	}
 	if err != nil || m.PaperCheck != model.PaperDouble {
 		return out, err
 	}

@@ -144,7 +144,8 @@ func (s *Service) planReplacement(tx *gorm.DB, q *model.Motion) (request endings
 	switch request.SubjectID = old.ID; {
 	case passed && at < 0:
 		request.Kind, request.Reason = KindReplaced, "业主表决通过了“"+q.Title+"”"
-		request.Input = model.Replacement{MotionID: old.ID, ByID: q.ID, ByTitle: q.Title, On: quantity.DateOf(d.SealedAt)}
+		request.Input = model.Replacement{MotionID: old.ID, ByID: q.ID, ByTitle: q.Masked().Title,
+			On: quantity.DateOf(d.SealedAt)}
 	case d.Outcome == OutcomeAnnulled && at >= 0:
 		request.Kind, request.Reason, request.Input = KindRestored, "取代它的“"+q.Title+"”已撤销", old.Ends.Replacements[at]
 	}

@@ -9,6 +9,7 @@ import (
 	"gongdi/internal/fault"
 	"gongdi/model"
 	"gongdi/model/quantity"
+	"gongdi/model/rule/roster"
 	"gongdi/model/rule/vote"
 	"gongdi/service/voting/count"
 	"gongdi/service/voting/motion"
@@ -187,8 +188,8 @@ func (out *Tally) addOptions(t *count.Tally) {
 	short := t.Result.Shortfall
 	out.Shortfall = api.Some(Shortfall{QuorumHeads: short.QuorumHeads, QuorumArea: short.QuorumArea})
 	for _, o := range t.Options {
-		out.Options = append(out.Options, OptionTally{Code: o.Code, Label: o.Label, Count: CountOf(o.Count),
-			Standing: o.Standing, Rank: o.Rank, Withdrawn: o.Withdrawn, ByLot: o.ByLot})
+		out.Options = append(out.Options, OptionTally{Code: o.Code, Label: roster.MaskNumbersIn(o.Label),
+			Count: CountOf(o.Count), Standing: o.Standing, Rank: o.Rank, Withdrawn: o.Withdrawn, ByLot: o.ByLot})
 	}
 	if out.NextStep, out.Lot = t.Next, (*DrawnLot)(t.Lot); t.Method == vote.Election {
 		out.OpenSeats = new(t.OpenSeats)

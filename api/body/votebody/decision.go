@@ -61,5 +61,5 @@ func SealedMotionOf(m *model.Motion) *SealedMotion {
 	if m == nil {
 		return nil
 	}
-	return &SealedMotion{ID: m.ID, Title: m.Title, Kind: m.Kind, SealedAt: *m.SealedAt}
+	return &SealedMotion{ID: m.ID, Title: m.Masked().Title, Kind: m.Kind, SealedAt: *m.SealedAt}
 }

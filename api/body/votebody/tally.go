@@ -12,6 +12,7 @@ import (
 	"gongdi/internal/cache"
 	"gongdi/model"
 	"gongdi/model/quantity"
+	"gongdi/model/rule/roster"
 	"gongdi/model/rule/vote"
 	"gongdi/service/voting/count"
 )
@@ -242,7 +243,7 @@ func (out *Tally) addParts(t *count.Tally) {
 		out.ByReason = append(out.ByReason, ReasonTally{Reason: r.Reason, Count: CountOf(r.Count)})
 	}
 	for _, i := range t.Items {
-		out.Items = append(out.Items, ItemTally{Code: i.Code, Label: i.Label, Heads: i.Heads})
+		out.Items = append(out.Items, ItemTally{Code: i.Code, Label: roster.MaskNumbersIn(i.Label), Heads: i.Heads})
 	}
 }
 

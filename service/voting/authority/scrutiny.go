@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"gongdi/model"
+	"gongdi/model/rule/roster"
 	"gongdi/service/voting/motion"
 )
 
@@ -29,6 +30,9 @@ func (s *Service) ScrutiniesOf(ctx context.Context, caller model.Caller) ([]Scru
 	if err := s.DB.Read(ctx).Raw(scrutiniesOfResident, caller.ID, model.StagePublished, s.Now()).
 		Scan(&rows).Error; err != nil {
 		return nil, fmt.Errorf("list the motions of a scrutineer: %w", err)
+	}
+	for i := range rows {
+		rows[i].Title = roster.MaskNumbersIn(rows[i].Title)
 	}
 	return rows, nil
 }

@@ -149,6 +149,7 @@ func (s *Service) draftAnnouncement(db *gorm.DB, m *model.Motion, voters []*Vote
 	if err != nil {
 		return nil, err
 	}
+	m = m.Masked()
 	d := &AnnouncementDraft{Title: "未送达公告：" + m.Title, Body: wordAnnouncement(m, homes, telephone),
 		NeedsReview: slices.Contains(s.Notices.Reviewed, model.Announcement)}
 	for _, v := range voters {
@@ -159,7 +160,9 @@ func (s *Service) draftAnnouncement(db *gorm.DB, m *model.Motion, voters []*Vote
 
 func wordAnnouncement(m *model.Motion, homes []model.RollProperty, telephone string) string {
 	basis, matters := "", cmp.Or(m.Question, m.Title)
+	name, paper := "征询", "征询表"
 	if m.OwnersVote() {
+		name, paper = "表决", "表决票"
 		basis = "根据《业主大会和业主委员会指导规则》（建房〔2009〕274号）第二十二条，"
 	}
 	if m.IsAssembly() {
@@ -172,10 +175,10 @@ func wordAnnouncement(m *model.Motion, homes []model.RollProperty, telephone str
 		telephone = "联系电话：" + telephone + "。"
 	}
 	paragraphs := []string{
-		fmt.Sprintf("%s“%s”的表决票，未能送达下列 %d 处房屋的业主。%s现予公告。", m.ScopeLabel, m.Title, len(homes), basis),
-		"表决事项：" + matters,
+		fmt.Sprintf("%s“%s”的%s，未能送达下列 %d 处房屋的业主。%s现予公告。", m.ScopeLabel, m.Title, paper, len(homes), basis),
+		name + "事项：" + matters,
 		"投票时间：" + quantity.InstantWords(m.OpensAt) + " 至 " + quantity.InstantWords(m.ClosesAt) + "；如有延期，以延期后的时间为准。",
-		"请下列业主在截止前联系社区，查阅表决内容，领取并交回表决票。列入本公告不视为参与表决，也不视为同意。" + telephone,
+		"请下列业主在截止前联系社区，查阅" + name + "内容，领取并交回" + paper + "。列入本公告不视为参与" + name + "，也不视为同意。" + telephone,
 		"未送达的房屋：" + wordDoors(homes),
 	}
 	if m.Convener != "" {

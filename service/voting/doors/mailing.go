@@ -116,7 +116,7 @@ func (s *Service) PrepareLetters(ctx context.Context, caller model.Caller, m *mo
 	}
 	papers.Mailing.ReturnTo = p.ReturnTo
 	if len(m.Questions) > 0 {
-		papers.Mailing.Preamble = m.Text
+		papers.Mailing.Preamble = m.Masked().Text
 	}
 	papers.PhoneCode, err = s.phoneCode(ctx, m)
 	return papers, err

@@ -2,6 +2,8 @@ package doors
 
 import (
 	"context"
+	"regexp"
+	"slices"
 
 	"gongdi/model"
 	"gongdi/service/document"
@@ -12,17 +14,25 @@ import (
 
 var howToVote = []string{"在手机上提交后，截止以前可以更改。", "不用手机的，请向社区领取纸质票，签名后交回。"}
 
+var howToAnswer = []string{howToVote[0], "不用手机的，请向社区领取征询表，签名后交回。"}
+
+var namesItsSort = regexp.MustCompile(`表决|投票|征询|意愿|业主大会`)
+
 // DoorText is what a stairwell is told of a motion: what, by when and how, never
 // how the vote stands. It refuses with ErrNotPublished for a draft, and
 // ErrCalledOff for one that was cancelled.
 func (s *Service) DoorText(m *model.Motion) (doorcode.DoorText, error) {
+	m = m.Masked()
 	w := doorcode.DoorText{Kind: "motion", ID: m.ID, Sort: "业主表决", Title: m.Title, Where: m.ScopeLabel,
 		AreaCode: m.AreaCode, Issuer: m.Convener}
 	if !m.OwnersVote() {
-		w.Sort = "意愿调查"
+		w.Sort = "意愿征询"
 	}
 	if m.IsAssembly() {
 		w.Sort = "业主大会"
+	}
+	if namesItsSort.MatchString(m.Title) {
+		w.Sort = ""
 	}
 	closes := messages.FormatInstant(m.ClosesAt)
 	switch m.StatusAt(s.Now()) {
@@ -38,6 +48,12 @@ func (s *Service) DoorText(m *model.Motion) (doorcode.DoorText, error) {
 		w.Lines = []string{"已于" + closes + "截止，正在计票。"}
 	case model.StatusClosed:
 		w.Lines = []string{"已结束，票已经数完，可以用回执核对。"}
+	}
+	if !m.OwnersVote() && len(w.How) > 0 {
+		asked := slices.DeleteFunc([]string{m.Question, m.Summary, document.NoMoney},
+			func(line string) bool { return line == "" || line == m.Title })
+		w.Lines = append(asked, w.Lines...)
+		w.How = howToAnswer
 	}
 	return w, nil
 }

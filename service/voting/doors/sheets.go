@@ -236,7 +236,7 @@ func (v *sheetVoter) toPrinted(code string, names map[string][]string, notes map
 
 // papersOf returns what all papers of some motions have in common.
 func (s *Service) papersOf(tx *gorm.DB, motions []*model.Motion) (document.Papers, error) {
-	first := motions[0]
+	first := motions[0].Masked()
 	out := document.Papers{Convener: first.Convener, BallotBox: first.BallotBox, ByPhone: s.Code != nil,
 		Privacy: privacyLine}
 	var err error
@@ -250,6 +250,7 @@ func (s *Service) papersOf(tx *gorm.DB, motions []*model.Motion) (document.Paper
 		out.Title, motions = first.Title, first.Motions()
 	}
 	for _, m := range motions {
+		m = m.Masked()
 		out.DoorList = out.DoorList || m.DoorList
 		question := document.PaperMotion{Kind: document.Kind(m.Kind), Title: m.Title, Summary: m.Summary,
 			Text: motion.DraftedText(m), Replaces: m.Contest.ReplacesText,

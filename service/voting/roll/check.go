@@ -133,7 +133,7 @@ func (s *Service) entriesOf(db *gorm.DB, caller model.Caller, m *model.Motion, o
 		if !slices.Contains(own, p.PropertyID) {
 			continue
 		}
-		e := Entry{MotionID: m.ID, Title: m.Title, Until: *m.CheckUntil, Home: p,
+		e := Entry{MotionID: m.ID, Title: m.Masked().Title, Until: *m.CheckUntil, Home: p,
 			OwnersMasked: voters[p.VoterID].OwnersMasked, VoterArea: voters[p.VoterID].Area}
 		for _, other := range byVoter[p.VoterID] {
 			if other.PropertyID != p.PropertyID {

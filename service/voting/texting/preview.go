@@ -137,7 +137,7 @@ func (p *plan) writeText(c *Settings, m *model.Motion, d Draft) {
 		return value
 	}
 	text, params := c.render(d.Kind, fieldValues{place: addField("place", "小区", m.ScopeLabel, d.Place),
-		matter: addField("matter", "事项", m.Title, d.Matter), opens: m.OpensAt, closes: m.ClosesAt})
+		matter: addField("matter", "事项", m.Masked().Title, d.Matter), opens: m.OpensAt, closes: m.ClosesAt})
 	p.Text = text
 	p.run = sms.Run{MotionID: m.ID, Street: model.StreetOf(m.AreaCode), Kind: string(d.Kind), TemplateID: template.ID,
 		Params: params, Text: text, Stamp: stampOf(m), ExpiresAt: m.ClosesAt}

@@ -65,7 +65,7 @@ const COUNTING_DAYS = 3
       <div><span class="label">{{ shown }}</span><br /><ChoiceBar v-model="draft.live_tally!" :choices="SHOWN" :label="shown" /></div>
       <LiveTallyWarning v-if="draft.live_tally === 'full'" />
       <DoorListField v-model="draft.door_list" />
-      <label class="w">{{ isPoll ? '领表、交表地点' : '票箱地点' }}<input v-model="draft.ballot_box" maxlength="200" :placeholder="`印在公告和${isPoll ? '征询表' : '表决票'}上；默认为召集人办公室`" /><span v-if="error('ballot_box')" class="late">{{ error('ballot_box') }}</span></label>
+      <label class="w">{{ isPoll ? '交表地点' : '票箱地点' }}<input v-model="draft.ballot_box" maxlength="200" :placeholder="`印在公告和${isPoll ? '征询表' : '表决票'}上；默认为召集人办公室`" /><span v-if="error('ballot_box')" class="late">{{ error('ballot_box') }}</span></label>
     </div>
     <p class="hint">截止后留 {{ COUNTING_DAYS }} 天录入{{ paper }}，{{ fullDayAndTime(daysAhead(COUNTING_DAYS, draft.closes_at.slice(11, 16), draft.closes_at)) }} 封存结果。</p>
   </section>

@@ -4,6 +4,7 @@ import { hasQuestions, numbered } from '../assemblies/questions'
 import { ranked, standingInWords, verdictOf } from '../assemblies/result'
 import { share } from '../motions/ratios'
 import { loadCounted, withCaveat, talliesOf, type Count, type Tally } from '../motions/tally'
+import { nameAfter } from '../titles'
 import { area, CODES, count, fullDay, fullDayAndTime } from '../words'
 import type { NoticeDraft } from './kinds'
 
@@ -12,7 +13,7 @@ export async function resultNotice(id: string): Promise<Partial<NoticeDraft>> {
   const { motion, tally } = await loadCounted(id)
   return {
     kind: 'publicity', subject: 'result', about: { type: 'motion', id }, audience: { type: motion.scope.type, id: motion.scope.id, label: motion.scope.label },
-    title: [...motion.title].slice(0, 96).join('') + (motion.annulled ? '撤销通告' : '结果公示'),
+    title: nameAfter([...motion.title].slice(0, 95).join(''), motion.annulled ? '撤销公告' : '结果公示'),
     body: [motion.caveat_text || `“${motion.title}”已计票完毕，现将结果公示如下。`, ...(tally.doubts?.notes ?? []), wordsOf(motion, tally)].filter(Boolean).join('\n\n'),
   }
 }
@@ -20,6 +21,7 @@ export async function resultNotice(id: string): Promise<Partial<NoticeDraft>> {
 /** What residents read on the phone. On paper the notice is the result's own sheet. */
 function wordsOf(m: Schema['StaffMotionBody'], t: Tally): string {
   const headsOnly = m.kind === 'willingness'
+  const name = headsOnly ? '征询' : '表决'
   const roll = `名册：${count(t.roll.heads)} 户` + (headsOnly ? '' : `，${area(t.roll.area_m2)} 平方米`)
   function measure(c: Count, base: Count, of: string): string {
     const heads = `${count(c.heads)} 户` + (base.heads ? `，占${of}户数的 ${share(c.heads, base.heads)}` : '')
@@ -37,7 +39,7 @@ function wordsOf(m: Schema['StaffMotionBody'], t: Tally): string {
     return [`参与：${ofRoll(own.participating)}`, ...votes, `弃权：${ofVoters(own.abstain!)}`, `无效：${ofRoll(own.invalid!)}`, ...lot].join('\n')
   }
   const end = m.closed_early ? fullDayAndTime(m.sealed_at!) + '（提前截止）' : fullDayAndTime(m.closes_at)
-  const period = `表决时间：${fullDayAndTime(m.opens_at)}至${end}`
+  const period = `${name}时间：${fullDayAndTime(m.opens_at)}至${end}`
   const digest = `名册指纹：${m.roll?.sm3?.slice(0, 8) ?? ''}…`
   if (hasQuestions(m)) {
     const questions = questionsOf(m).flatMap((q, i, all) => {
@@ -48,6 +50,6 @@ function wordsOf(m: Schema['StaffMotionBody'], t: Tally): string {
   }
   return [
     `# 结果：${withCaveat(t, CODES.verdict[t.outcome!]!)}`, roll + '\n' + listFigures(t),
-    ...(m.question && !m.text.includes(m.question) ? [`表决问题：${m.question}`] : []), `表决事项：${m.text}`, period, digest,
+    ...(m.question && !m.text.includes(m.question) ? [`${name}问题：${m.question}`] : []), `${name}事项：${m.text}`, period, digest,
   ].join('\n\n')
 }

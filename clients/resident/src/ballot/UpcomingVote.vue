@@ -11,12 +11,13 @@ import LiftCost from './LiftCost.vue'
 import LiftObjection from './LiftObjection.vue'
 import { sayLifts } from './lifts'
 import { isAssembly } from './marks'
+import { sayAbout } from './poll'
 
 const props = defineProps<{ vote: Motion | PublicMotion; first?: boolean; unbound?: boolean }>()
 defineEmits<{ bind: [] }>()
 const state = computed(() => stateOf(props.vote))
 const headline = computed(() => (isAssembly(props.vote) ? props.vote.title : props.vote.question))
-const summary = computed(() => props.vote.summary ?? '')
+const summary = computed(() => sayAbout(props.vote))
 const ballot = computed(() => ('my_ballots' in props.vote ? props.vote.my_ballots[0] : undefined))
 </script>
 <template>

@@ -3,6 +3,7 @@ import arrowUpDown from 'lucide-static/icons/arrow-up-down.svg?raw'
 import bell from 'lucide-static/icons/bell.svg?raw'
 import calculator from 'lucide-static/icons/calculator.svg?raw'
 import camera from 'lucide-static/icons/camera.svg?raw'
+import circleHelp from 'lucide-static/icons/circle-question-mark.svg?raw'
 import clipboardList from 'lucide-static/icons/clipboard-list.svg?raw'
 import clock from 'lucide-static/icons/clock.svg?raw'
 import dropletOff from 'lucide-static/icons/droplet-off.svg?raw'
@@ -25,6 +26,7 @@ export const icons = {
   bell,
   calculator,
   camera,
+  circleHelp,
   clipboardList,
   clock,
   dropletOff,

@@ -102,7 +102,10 @@ export function ballotOf(filled: Answers, ticked: string[]) {
 export const formAnswersOf = (b: Ballot): Answers => ({ [choiceCode]: b.choice!, ...(b.answers as Answers | undefined) })
 
 /** sayDoorList tells a voter beforehand that the result lists the doors; it is empty if it does not. */
-export const sayDoorList = (m: Motion): string => (m.door_list ? '结果会公布哪家投了、怎么交的，不写选了什么。' : '')
+export function sayDoorList(m: Motion): string {
+  if (!m.door_list) return ''
+  return m.kind === 'willingness' ? '会公布哪家投了，不写选了什么。' : '结果会公布哪家投了、怎么交的，不写选了什么。'
+}
 
 /** isOwnPaper reports whether an owner's standing ballot is a paper, which she can deny. */
 export const isOwnPaper = (b: Ballot): boolean => b.as === 'owner' && b.cast_by === 'paper'

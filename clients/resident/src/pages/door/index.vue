@@ -6,6 +6,7 @@ import { call, Refused, Unanswered, type Schema } from '../../api/call'
 import AgendaList from '../../ballot/AgendaList.vue'
 import { voteHasMore } from '../../ballot/fulltext'
 import { hasOptions, isAssembly, sayAssembly, sayRule } from '../../ballot/marks'
+import { sayAbout } from '../../ballot/poll'
 import UpcomingVote from '../../ballot/UpcomingVote.vue'
 import HoldNote from '../../parts/HoldNote.vue'
 import Opening from '../../parts/Opening.vue'
@@ -57,6 +58,7 @@ const motion = useQuery(
   () => call('get', '/api/v1/public/motions/{id}', { path: { id: asked.value } }),
 )
 const assembly = computed(() => (motion.data.value && isAssembly(motion.data.value) ? motion.data.value : undefined))
+const asksWillingness = computed(() => motion.data.value?.kind === 'willingness')
 const headline = computed(() => (assembly.value ? sayAssembly(assembly.value) : (vote.value?.question ?? '')))
 const invitation = computed(() => (motion.data.value?.convener ?? title.value) + '，请业主投票')
 const state = computed(() => motion.data.value && stateOf(motion.data.value))
@@ -157,20 +159,20 @@ onShareAppMessage(() => shareCard(headline.value || (place.value?.label ?? ''), 
     :title="title"
     first
     :who="isPlaceCode ? phrases(place.label) : invitation"
-    :aloud="[...outages.slice(0, 1).flatMap((o) => [o.title, sayHappening(o)]), headline, motion.data.value?.summary ?? '', neighbour ? '' : '不用手机也能投', endDayOfWeek(vote.closes_at) + '截止', neighbour ? '' : '去投票']"
+    :aloud="[...outages.slice(0, 1).flatMap((o) => [o.title, sayHappening(o)]), headline, sayAbout(motion.data.value), neighbour ? '' : '不用手机也能投', endDayOfWeek(vote.closes_at) + '截止', neighbour ? '' : '去投票']"
   >
     <OutageRows :outages="outages.slice(0, 1)" />
     <view class="ask">{{ phrases(headline) }}</view>
     <view v-if="isPlaceCode" class="small">{{ invitation }}</view>
     <HoldNote :hold="motion.data.value?.hold" open />
-    <view v-if="motion.data.value?.summary" class="lead plain text">{{ motion.data.value.summary }}</view>
+    <view v-if="sayAbout(motion.data.value)" class="lead plain text">{{ sayAbout(motion.data.value) }}</view>
     <AgendaList v-if="assembly" :vote="assembly" />
     <view v-if="motion.data.value && hasOptions(motion.data.value)" class="lead plain">{{ sayRule(motion.data.value) }}</view>
-    <button v-if="!motion.data.value || voteHasMore(motion.data.value)" class="more" @click="go('text/index', { motion: vote.id })">看{{ assembly ? '通知' : '方案' }}全文 ›</button>
+    <button v-if="!motion.data.value || voteHasMore(motion.data.value)" class="more" @click="go('text/index', { motion: vote.id })">看{{ assembly ? '通知' : asksWillingness ? '' : '方案' }}全文 ›</button>
     <OutageRows :outages="outages.slice(1)" />
     <view v-if="!neighbour" class="paper">
       <view class="strong">不用手机也能投</view>
-      <view class="small">房主到社区领一张纸质票，填好签名交回，一样算数。</view>
+      <view class="small">{{ asksWillingness ? '到社区领一张征询表' : '房主到社区领一张纸质票' }}，填好签名交回，一样算数。</view>
       <view v-if="place.at.telephone" class="small">社区电话 {{ place.at.telephone }}</view>
     </view>
     <button class="more" @click="go('report/say')">有别的事，反映问题 ›</button>

@@ -12,6 +12,8 @@ import { sayLifts } from '../../ballot/lifts'
 import LiftSite from '../../ballot/LiftSite.vue'
 import MarkList from '../../ballot/MarkList.vue'
 import { isAssembly, isYesOrNo, listMarks, sayAssembly, sayMark, type Mark } from '../../ballot/marks'
+import { isPoll, sayAbout } from '../../ballot/poll'
+import PollNotes from '../../ballot/PollNotes.vue'
 import NextButton from '../../next/NextButton.vue'
 import ChoiceButton from '../../parts/Choice.vue'
 import HoldNote from '../../parts/HoldNote.vue'
@@ -152,21 +154,22 @@ function goOn() {
   <Screen
     v-if="motion && ballot && shows === 'question'"
     title="投票"
-    :who="helps || !ballot.area_m2 ? who : who + '　' + area(ballot.area_m2)"
+    :who="helps || !ballot.area_m2 || isPoll(motion) ? who : who + '　' + area(ballot.area_m2)"
     :whose="helps"
-    :aloud="[sayDoubt(ballot), motion.question, sayLifts(ballot.lift_plans), deadline, motion.summary, sayDoorList(motion), ...(slow ? [] : words), button]"
+    :aloud="[sayDoubt(ballot), motion.question, sayLifts(ballot.lift_plans), deadline, sayAbout(motion), sayDoorList(motion), ...(slow ? [] : words), button]"
   >
     <view class="ask">{{ phrases(motion.question) }}</view>
     <view v-if="sayDoubt(ballot)" class="paper warning">{{ sayDoubt(ballot) }}。请您自己投。</view>
     <HoldNote :hold="motion.hold" open />
     <LiftCost v-for="lift in ballot.lift_plans" :key="lift.plan_id" :lift="lift" />
+    <PollNotes v-if="isPoll(motion)" :vote="motion" />
     <view class="lead small">{{ deadline }}</view>
-    <view v-if="motion.summary" class="lead plain text">{{ motion.summary }}</view>
+    <view v-if="motion.summary && !isPoll(motion)" class="lead plain text">{{ motion.summary }}</view>
     <view v-if="motion.door_list" class="small">{{ sayDoorList(motion) }}</view>
     <view v-if="helps" class="lead">先问问家里人的意思，再替他们选。家里人打开就能看到，也可以自己改。</view>
     <LiftObjection :ballot="ballot" />
     <view class="links">
-      <button v-if="voteHasMore(motion)" class="more" @click="go('text/index', { motion: id })">看方案全文 ›</button>
+      <button v-if="voteHasMore(motion)" class="more" @click="go('text/index', { motion: id })">{{ isPoll(motion) ? '看全文' : '看方案全文' }} ›</button>
       <button v-if="motion.scheme" class="more" @click="go('renewal/scheme', { id: motion.scheme.id, version: String(motion.scheme.version) })">看图纸 ›</button>
     </view>
     <button v-if="!helps && !inWechatBrowser" class="more" @click="go('help/ask', { motion: id, voter: ballot.voter_id })">请孩子帮我投 ›</button>
@@ -204,7 +207,7 @@ function goOn() {
     title="意愿征询"
     :who="who"
     :questions="form"
-    :first-hint="[sayDoubt(ballot), sayLifts(ballot.lift_plans), sayDoorList(motion)].filter(Boolean).join(' ')"
+    :first-hint="[sayDoubt(ballot), sayAbout(motion), sayLifts(ballot.lift_plans), sayDoorList(motion)].filter(Boolean).join(' ')"
     :begun="changing && !ballot.doubt ? { answers: formAnswersOf(ballot), ticked: form.map((q) => q.code) } : readBallotDraft(name())"
     :until="endDay(motion.closes_at)"
     :running="running"
@@ -212,6 +215,7 @@ function goOn() {
     @keep="keep"
     @finish="(answers: Answers, ticked: string[]) => handIn(ballotOf(answers, ticked))"
   >
+    <button v-if="voteHasMore(motion)" class="more" @click="go('text/index', { motion: id })">看全文 ›</button>
     <LiftSite v-for="lift in ballot.lift_plans" :key="lift.plan_id" :plan-id="lift.plan_id" :drawings="lift.drawing_ids" />
   </Questions>
   <NotHandedIn

@@ -1,0 +1,297 @@
+package document
+
+import (
+	"cmp"
+	"fmt"
+	"io"
+	"regexp"
+	"strings"
+	"time"
+
+	"gongdi/model/quantity"
+)
+
+// NoMoney is true of every poll, and so stands wherever residents are asked one.
+const NoMoney = "这次只问意愿，不收钱，也不算答应出钱。"
+
+// The page of a poll's wall sheet, in points. Its margins are narrower than a letter's.
+const (
+	pollLeft, pollWidth = 42.0, pageWidth - 84.0
+	pollTop, pollBottom = 36.0, pageHeight - 28.0
+	pollPrintSize       = 9.0
+)
+
+// A pollSheet is the notice of a willingness poll, to be read from a metre away.
+type pollSheet struct {
+	*sheet
+	r       *Result
+	details string  // what stands under the question
+	scale   float64 // of the large type; a longer text takes its room
+	gap     float64 // between the parts
+}
+
+// writePollSheet writes one page. A text that is too long for it, or has a table, follows on pages of its own.
+func writePollSheet(out io.Writer, r *Result) error {
+	about, what := r.paperName("公告")
+	return writeInParts(out, about+what, 1, 1, func(s *sheet, _, _ int) {
+		above, below := PaperMotion{Question: r.Question, Summary: r.Summary, Text: r.Text}.explanation()
+		text := strings.TrimSpace(above + "\n" + below + "\n" + r.describeItems())
+		p := &pollSheet{sheet: s, r: r}
+		hasTable := false
+		for _, b := range ParseText(text) {
+			hasTable = hasTable || b.Rows != nil
+			p.details += b.Text + "\n"
+		}
+		isWhole := !hasTable && p.fit()
+		if !isWhole {
+			p.details = shorten(r.Summary, 80) + "\n详细内容见附页。"
+			p.fit()
+		}
+		p.draw()
+		s.copies = []subdocument{{first: 1, footer: func(int, int) {}}}
+		if isWhole {
+			return
+		}
+		s.newPage()
+		s.beginSection(about + what + "附页")
+		s.drawTitle(about, what+"附页")
+		var full wallSheet
+		full.addText(text)
+		for _, b := range full.blocks {
+			s.drawWallBlock(b)
+		}
+	})
+}
+
+func (r *Result) describeItems() string {
+	var labels []string
+	for _, item := range r.Items {
+		labels = append(labels, item.Label)
+	}
+	if len(labels) == 0 {
+		return ""
+	}
+	return "想改哪些，可以多选：" + joinLabels(labels) + "。"
+}
+
+// fit chooses the largest type that keeps the sheet on its page, and reports whether there is one.
+func (p *pollSheet) fit() bool {
+	const gaps, leastGap = 7, 5.0
+	p.isTrial = true
+	defer func() { p.isTrial = false }()
+	p.gap = leastGap
+	for percent := 100; percent >= 50; percent -= 4 {
+		p.scale = float64(percent) / 100
+		if spare := p.draw(); spare >= 0 {
+			p.gap += spare / gaps
+			return true
+		}
+	}
+	return false
+}
+
+// draw sets the page and returns the height that is left.
+func (p *pollSheet) draw() float64 {
+	r := p.r
+	if r.Draft {
+		p.drawCentred(pageWidth/2, 14, draftMark, textStyle{size: 14, shade: 90})
+	}
+	p.y = pollTop
+	p.drawAcross(39, bold, r.Scope)
+	p.drawAcross(69, bold, r.pollHeadline())
+	p.drawRuleAcross(3.5)
+	if r.Caveat != "" {
+		p.drawAcross(21, bold, shorten(r.CaveatText, 120)+r.describeEffect()+"。")
+	}
+	p.drawAcross(43, bold, r.Question)
+	p.drawDetails()
+	p.drawAcross(21, bold, NoMoney)
+	p.drawRuleAcross(3.5)
+	p.drawAcross(21, 0, r.Period.describeStart())
+	p.drawAcross(36, bold, r.Period.sayMoment(r.Period.Closes)+"截止")
+	p.y += p.gap
+	p.drawWays()
+	p.y += p.gap
+	p.drawSender()
+	p.y += p.gap
+	p.drawSmallPrint()
+	return pollBottom - p.y
+}
+
+// pollHeadline is the poll's name without its place, which has a line to itself.
+func (r *Result) pollHeadline() string {
+	published := *r
+	published.Draft = false
+	about, what := published.paperName("")
+	for _, said := range []string{"关于", r.Estate, strings.TrimPrefix(r.Scope, r.Estate), "的"} {
+		about = strings.TrimPrefix(about, said)
+	}
+	return strings.TrimSuffix(about, "的") + what
+}
+
+func (p *pollSheet) drawAcross(size float64, shade uint8, text string) {
+	p.drawColumn(pollLeft, pollWidth, textStyle{size: size, shade: shade}, text)
+}
+
+// drawColumn centres a text in a column. It shrinks to stay on one line, and wraps only below two thirds of its size.
+func (p *pollSheet) drawColumn(x, width float64, k textStyle, text string) {
+	const lead, mostLines = 1.3, 3
+	if text = p.printableText(strings.Join(strings.Fields(text), " ")); text == "" {
+		return
+	}
+	unit := p.newMeasure(1, 0, 0)
+	size := max(k.size*p.scale, smallestOnWall)
+	k.size = max(min(size, width/unit.textLength(text)), size*2/3)
+	k.size = max(min(k.size, width/unit.widestPhrase(text), mostLines*width/unit.textLength(text)), smallestOnWall)
+	m := p.newMeasure(k.size, width, 0)
+	for _, l := range balanceLines(m, text) {
+		p.drawLine(x+(width-m.textLength(l.text))/2, p.y, k.size*lead, l.text, k)
+		p.y += k.size * lead
+	}
+}
+
+// drawDetails centres a few words, and sets a longer text flush left.
+func (p *pollSheet) drawDetails() {
+	size := max(21*p.scale*p.scale, smallestOnWall)
+	text := strings.TrimSpace(p.printableText(strings.ReplaceAll(p.details, NoMoney+"\n", "")))
+	m := p.newMeasure(size, pollWidth, 0)
+	lines := m.wrapText(text)
+	isShort := len(lines) <= 3
+	if isShort {
+		lines = balanceLines(m, text)
+	}
+	p.y += size / 4
+	for i := 0; text != "" && i < len(lines); i++ {
+		x := pollLeft
+		if isShort {
+			x += (pollWidth - m.textLength(lines[i].text)) / 2
+		}
+		p.drawLine(x, p.y, size*wallLead, lines[i].text, textStyle{size: size})
+		p.y += size * wallLead
+	}
+}
+
+func (p *pollSheet) drawRuleAcross(thickness float64) {
+	p.y += p.gap
+	p.drawStroke(thickness, pollLeft, p.y, pollLeft+pollWidth, p.y)
+	p.y += p.gap
+}
+
+func (p *pollSheet) drawStroke(thickness, fromX, fromY, toX, toY float64) {
+	if !p.isTrial {
+		p.setPen(thickness, 0)
+		p.pdf.Line(fromX, fromY, toX, toY)
+	}
+}
+
+// describeStart names the first close of an extended poll, or a start that is later than the notice.
+func (p Period) describeStart() string {
+	switch {
+	case len(p.Extensions) > 0:
+		return "原定" + p.sayMoment(p.Extensions[0].From) + "截止，现延长到"
+	case p.Opens.After(p.Published):
+		return p.sayMoment(p.Opens) + "开始"
+	}
+	return ""
+}
+
+// sayMoment words an instant as people say it. The day under the notice has the year, unless the poll leaves that year.
+func (p Period) sayMoment(t time.Time) string {
+	text := sayDay(t) + " " + sayClock(t)
+	if t.Equal(quantity.DateOf(t).Start()) && !t.Equal(p.Opens) {
+		text = sayDay(t.Add(-time.Hour)) + " 晚上12点"
+	}
+	year := p.Published.In(quantity.Shanghai).Year()
+	if p.Closes.In(quantity.Shanghai).Year() != year {
+		return text
+	}
+	return strings.TrimPrefix(text, fmt.Sprint(year, "年"))
+}
+
+// drawWays sets the two ways to answer side by side, or the paper alone where there is no code.
+func (p *pollSheet) drawWays() {
+	const padding = 8.0
+	r := p.r
+	frameTop := p.y
+	x, width, heading := pollLeft, pollWidth, "请填征询表"
+	end := frameTop
+	if drawCode := p.newPictureSquare(r.Code); drawCode != nil {
+		width /= 2
+		side := max(150*p.scale, wallCodeSide)
+		p.y += padding
+		p.drawColumn(x, width, textStyle{size: 24, shade: bold}, "用手机答")
+		drawCode(x+(width-side)/2, p.y+2, side)
+		p.y += side + 4
+		p.drawColumn(x, width, textStyle{size: 19}, "微信扫一扫")
+		end = p.y + padding
+		x += width
+		heading = "或者填征询表"
+	}
+	write := func(size float64, shade uint8, text string) {
+		p.drawColumn(x+padding, width-2*padding, textStyle{size: size, shade: shade}, text)
+	}
+	p.y = frameTop + padding
+	write(24, bold, heading)
+	p.y += 26 * p.scale
+	if r.Address == "" {
+		write(19, 0, "向社区领表，填好交到")
+	} else {
+		write(19, 0, "到"+strings.Replace(r.Convener, "居民委员会", "居委会", 1)+"领表、交表")
+	}
+	write(34, bold, cmp.Or(r.Address, r.BallotBox))
+	write(16, 0, r.Hours)
+	p.y = max(p.y+padding, end-padding-max(19*p.scale, smallestOnWall)*1.3)
+	write(19, 0, "也可交给上门的工作人员")
+	p.y += padding
+	if !p.isTrial {
+		p.drawFrame(pollLeft, frameTop, pollWidth, p.y-frameTop, 1.5)
+	}
+	p.drawStroke(1.5, x, frameTop, x, p.y)
+}
+
+var mobileNumber = regexp.MustCompile(`^(1\d\d)(\d{4})(\d{4})$`)
+
+// drawSender sets the telephone on the left, and the convener and the day on the right, where the seal goes.
+func (p *pollSheet) drawSender() {
+	const width = pollWidth/2 - 10
+	from := p.y
+	if number := p.r.Telephone; number != "" {
+		p.drawColumn(pollLeft, width, textStyle{size: 19}, "有疑问，打电话")
+		p.drawColumn(pollLeft, width, textStyle{size: 31, shade: bold}, mobileNumber.ReplaceAllString(number, "$1 $2 $3"))
+	}
+	end := p.y
+	p.y = from + 8*p.scale
+	for _, text := range []string{p.r.Convener, dayText(quantity.DateOf(p.r.Period.Published))} {
+		p.drawColumn(pollLeft+pollWidth-width, width, textStyle{size: 19}, text)
+	}
+	p.y = max(p.y, end)
+}
+
+func (p *pollSheet) drawSmallPrint() {
+	r := p.r
+	agreeing := "其中"
+	if r.AgreeOfRoll {
+		agreeing = "全体户中"
+	}
+	text := fmt.Sprintf("共%d户，每户一份。%s的户参与，且%s%s同意即通过；不代替业主表决。", r.Roll.Heads, r.Quorum.Ratio, agreeing,
+		r.Approval.Ratio)
+	if r.DoorList {
+		text += "结果按门牌公布是否交票及方式，不公布姓名和选择；各户的选择全部相同时，可以由此推知。"
+	}
+	if all := r.Period.Extensions; len(all) > 0 {
+		text += "延期理由：" + shorten(all[len(all)-1].Reason, 60)
+	}
+	lines := append([]string{p.printableText(text)}, r.fingerprints()...)
+	if len(p.missing) > 0 {
+		lines = append(lines, missingNote(p.missing))
+	}
+	if !p.isTrial {
+		p.missing = nil
+	}
+	p.drawStroke(0.6, pollLeft, p.y, pollLeft+pollWidth, p.y)
+	p.y += 3
+	for _, l := range p.newMeasure(pollPrintSize, pollWidth, 0).wrapText(strings.Join(lines, "\n")) {
+		p.drawLine(pollLeft, p.y, smallLead, l.text, textStyle{size: pollPrintSize})
+		p.y += smallLead
+	}
+}
