@@ -116,7 +116,7 @@ const (
 type MotionKind string
 
 // The kinds: the two majorities of Civil Code art. 278 para. 2, and the
-// policy's survey of wishes (意愿调查), which is no owners' vote.
+// policy's survey of wishes (意愿征询), which is no owners' vote.
 const (
 	Special     MotionKind = "special"
 	Ordinary    MotionKind = "ordinary"

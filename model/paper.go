@@ -2,7 +2,7 @@ package model
 
 import "time"
 
-// Sheet is a printed paper for one voter (表决票、征询意见表): its code names the
+// Sheet is a printed paper for one voter (表决票、征询表): its code names the
 // voter and the motions that stand on it.
 type Sheet struct {
 	ID        string `gorm:"primaryKey"`

@@ -276,7 +276,7 @@ schemas:
   ResidentListMotionBody: {}
   ResidentMotionBody:
     status: scheduled 未开始，open 投票中，counting 计票中，closed 已封存，cancelled 已取消
-    kind: special 重大事项，ordinary 一般事项，willingness 意愿调查
+    kind: special 重大事项，ordinary 一般事项，willingness 意愿征询
     my_ballots: 我可以投的票
     door_list: 结果是否附各户参与情况表
     scope: 表决范围
@@ -292,7 +292,7 @@ schemas:
     ids_with_files: 本事项及其各项议题中带有附件的 id，列表中不返回
     scheme: 所表决的方案，列表中不返回
     survey: 随票填写的问卷，列表中不返回
-    superseded_by: 取代本次结果的后一次意愿调查
+    superseded_by: 取代本次结果的后一次意愿征询
     why_not: 业主没有表决权的原因
   Annulment:
     by: court 法院，government 政府
@@ -314,7 +314,7 @@ schemas:
     building: 候选人所在的楼栋
     detail: 简介
   Rule:
-    code: special 重大事项，ordinary 一般事项，willingness 意愿调查
+    code: special 重大事项，ordinary 一般事项，willingness 意愿征询
     quorum: 须参与的比例：分子、分母
     approval: 须同意的比例：分子、分母
     approval_strict: 为 true 时须超过该比例，否则达到即可
@@ -393,7 +393,7 @@ schemas:
   ResidentScopeBody:
     type: 小区、楼栋或单元
   SealedMotion:
-    kind: special 重大事项，ordinary 一般事项，willingness 意愿调查
+    kind: special 重大事项，ordinary 一般事项，willingness 意愿征询
     sealed_at: 封存时间
   Questionnaire: {}
   Question:

@@ -27,6 +27,9 @@ func (s *sheet) drawTitle(parts ...string) {
 // balanceLines narrows the measure as far as the number of lines allows, and ends no line inside a word.
 func balanceLines(m measure, text string) []line {
 	lines := m.wrapPhrases(text)
+	if len(lines) == strings.Count(text, "\n")+1 {
+		return lines
+	}
 	narrowest := max(m.widestPhrase(text), 40)
 	if narrowest > m.width { // it is torn anyway
 		narrowest = m.width / 2

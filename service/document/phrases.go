@@ -12,7 +12,7 @@ const (
 		`老旧小区|本小区|业主委员会|业主大会|业委会|居民委员会|居委会|办事处|办公室|委员|业主|居民|住户|职工|代表|候选人|筹备|会议|议事|议题|` +
 		`改造|改建|重建|维修|修缮|更换|更新|加装|安装|增设|新建|建设|拆除|整治|提升|使用|利用|筹集|分摊|调整|选聘|续聘|解聘|选举|补选|` +
 		`换届|制定|修改|修订|成立|召开|开展|实施|申请|申报|授权|委托|设立|设置|划定|引进|进行|纳入|动用|用于|以及|及其|` +
-		`方案|工程|项目|事项|计划|规则|规约|办法|标准|合同|协议|预算|费用|资金|收费|收益|经营|管理|服务|物业|企业|公司|专项|` +
+		`方案|工程|项目|事项|计划|规则|规约|办法|标准|合同|协议|预算|费用|资金|收费|收益|经营|管理|服务|物业|企业|有限公司|专项|` +
 		`公共|共有|共用|部分|部位|区域|设施|设备|系统|配套|基础|综合|环境|既有|住宅|电梯|屋面|屋顶|外墙|楼道|楼顶|防水|保温|节能|` +
 		`雨污|供水|排水|供电|供暖|燃气|管网|管道|道路|路面|照明|绿化|消防|安防|监控|门禁|单元门|停车|车棚|电动|充电|垃圾|健身|地下|` +
 		`首次|再次|临时|第[一二三四五六七八九十\d]+[次届轮期批版]`
@@ -52,6 +52,10 @@ func (m measure) widestPhrase(text string) (widest float64) {
 // wrapPhrases is wrapText for a title. It tears only a phrase that is longer than a line.
 func (m measure) wrapPhrases(text string) (lines []line) {
 	for paragraph := range strings.SplitSeq(text, "\n") {
+		if m.textLength(paragraph) <= m.width {
+			lines = append(lines, m.wrapText(paragraph)...)
+			continue
+		}
 		last := ""
 		for _, phrase := range splitPhrases(paragraph) {
 			if last != "" && m.textLength(last+strings.TrimRight(phrase, " 　")) > m.width+0.01 {

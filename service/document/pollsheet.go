@@ -197,7 +197,7 @@ func (p Period) describeStart() string {
 
 // sayMoment words an instant as people say it. The day under the notice has the year, unless the poll leaves that year.
 func (p Period) sayMoment(t time.Time) string {
-	text := sayDay(t) + " " + sayClock(t)
+	text := sayDay(t) + " " + strings.Replace(sayClock(t), "晚上6", "下午6", 1) // offices close in the afternoon
 	if t.Equal(quantity.DateOf(t).Start()) && !t.Equal(p.Opens) {
 		text = sayDay(t.Add(-time.Hour)) + " 晚上12点"
 	}

@@ -83,7 +83,7 @@ func (c *BoardConsent) lacksQuorum() bool { return c.LackingHeads > 0 || c.Lacki
 
 func (c *BoardConsent) kindWords() string {
 	if c.Kind == model.Willingness {
-		return "意愿调查"
+		return "意愿征询"
 	}
 	return "表决"
 }

@@ -265,7 +265,7 @@ func (s *Service) Consent(ctx context.Context, caller model.Caller, at *Estate, 
 var (
 	// MotionKindWords are the kinds of motion in the office's words.
 	MotionKindWords = map[model.MotionKind]string{model.Special: "业主表决（四分之三）", model.Ordinary: "业主表决（过半数）",
-		model.Willingness: "意愿调查"}
+		model.Willingness: "意愿征询"}
 	// MotionStatusWords are the statuses of a motion in the office's words.
 	MotionStatusWords = map[model.Status]string{model.StatusDraft: "草稿", model.StatusCancelled: "已取消",
 		model.StatusScheduled: "未开始", model.StatusOpen: "进行中", model.StatusCounting: "计票中", model.StatusClosed: "已结束"}

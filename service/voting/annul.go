@@ -49,7 +49,7 @@ func (s *Service) PrepareAnnulment(r *endings.Run) error {
 // StoreAnnulment signs the record and stores it beside the result.
 func (s *Service) StoreAnnulment() endings.Consequence {
 	return endings.Consequence{Tables: "motions", Apply: s.addAnnulment, Revert: func(r *endings.Run) error {
-		if err := r.AddTask("已经张贴、公示撤销通告的，请撤下并告知业主", "/motions/"+r.PageID); err != nil {
+		if err := r.AddTask("已经张贴、公示撤销公告的，请撤下并告知业主", "/motions/"+r.PageID); err != nil {
 			return err
 		}
 		return s.changeEnds(r, func(e *model.DecisionEnds) {

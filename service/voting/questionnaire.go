@@ -48,7 +48,7 @@ func (s *Service) checkQuestionnaire(ctx context.Context, caller model.Caller, i
 	case m.OwnersVote():
 		return fault.InvalidField(location, "只有意愿征询可以附问卷，业主共同决定事项不能")
 	case d.Unit != model.PerHousehold || d.Anonymous:
-		return fault.InvalidField("body.unit", "附在征询意见表上的问卷应按户作答、不匿名")
+		return fault.InvalidField("body.unit", "附在征询表上的问卷应按户作答、不匿名")
 	case string(d.AudienceType) != string(m.ScopeType) || d.AudienceID != m.ScopeID:
 		return fault.InvalidField("body.audience", "应与征询事项的范围一致")
 	}

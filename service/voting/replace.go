@@ -26,7 +26,7 @@ func (s *Service) findReplaced(db *gorm.DB, m *model.Motion, id string) (old *mo
 	case err != nil:
 		return nil, "", err
 	case !m.OwnersVote() || !old.OwnersVote():
-		return nil, "只有业主表决可以取代业主的决定；意愿调查以最近一次为准", nil
+		return nil, "只有业主表决可以取代业主的决定；意愿征询以最近一次为准", nil
 	case old.IsAssembly():
 		return nil, "请指明取代业主大会的哪一项议题", nil
 	case m.Method == vote.Election || old.Method == vote.Election:
@@ -77,7 +77,7 @@ func (s *Service) checkEarlierVotes(tx *gorm.DB, m *model.Motion, f *Preflight) 
 	earlier, err := countingWish(tx, s.Key, m)
 	if earlier != nil {
 		f.Warnings = append(f.Warnings, motion.NewRemark("supersedes_willingness",
-			"参与达到比例后，以这次调查为准，%s的“%s”不再作为依据。如问的是另一件事，请勾选“另一事项”",
+			"参与达到比例后，以这次征询为准，%s的“%s”不再作为依据。如问的是另一件事，请勾选“另一事项”",
 			quantity.DateOf(*earlier.SealedAt).Words(), earlier.Title))
 	}
 	return err

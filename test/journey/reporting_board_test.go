@@ -73,7 +73,7 @@ func TestTheBoardShowsOneVoteAsItsTallyCountsIt(t *testing.T) {
 		s.Get(s.clerk, boardPath).Want(200).Has(`"consent":null`, `"paid_bp":null`, `"homes":6`)
 		s.carry(estate, nil)
 		wish := s.wantWay(estate, "willingness post_result").Text("next", "target_id")
-		s.wantConsent(boardPath, wish, "passed", "意愿调查通过：同意 100%", "参与 100%")
+		s.wantConsent(boardPath, wish, "passed", "意愿征询通过：同意 100%", "参与 100%")
 
 		motion := s.openSchemeVote(estate)
 		s.enterChoices(motion, "oppose", "agree", "agree")

@@ -88,7 +88,7 @@ func TestAnIDNumberInAVoteIsWarnedOfAndMasked(t *testing.T) {
 				printedWords(t, d.Post(d.clerk, staffAPI+"sheets/print", object{"motion_ids": []string{id}})),
 			}
 			others := fmt.Sprintf("%s%s%s%s%s", d.Get(owner, "/api/v1/me/home").Want(200).Raw,
-				d.Get(owner, "/api/v1/me/messages").Want(200).Raw, d.Get("", "/api/v1/public/codes/m:"+id).Want(200).Raw,
+				d.Get(owner, "/api/v1/inbox").Want(200).Raw, d.Get("", "/api/v1/public/codes/m:"+id).Want(200).Raw,
 				d.Get(d.clerk, path+"/kit").Want(200).Raw, printedWords(t, d.Get(d.clerk, path+"/authorisation.pdf")))
 			d.Post(d.clerk, path+"/close", object{"reason": "无人参与"}).Want(200)
 			shown = append(shown, printedWords(t, d.Get(d.clerk, path+"/result.pdf")))

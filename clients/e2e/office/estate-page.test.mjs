@@ -70,7 +70,7 @@ test('a running vote shows its turnout and no choices, and a sealed one its agre
   await vote(id, owners.slice(3), 'agree')
   await call(token, 'POST', `/motions/${id}/close`, { reason: '全部投完' })
   await at('street', '/estates/' + estate.id)
-  assert.match(await readCard(page, '居民同意情况'), /意愿调查通过[^]*9\/12 户同意[^]*100\.00%[^]*75\.00%/)
+  assert.match(await readCard(page, '居民同意情况'), /意愿征询通过[^]*9\/12 户同意[^]*100\.00%[^]*75\.00%/)
   assert.match(await page.getByRole('list', { name: '阶段' }).innerText(), /意愿\s+同意 9\/12 户/)
 })
 

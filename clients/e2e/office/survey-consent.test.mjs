@@ -19,7 +19,7 @@ test('the editor says what counts, and marks one question', async () => {
   await page.getByText('改造意愿题计入小区的改造意愿').waitFor()
   await picture(page, 'template')
   await fill(page, { 问卷内容: '自己出题', 标题: '改造意愿调查' })
-  await page.getByText('这份问卷不算改造意愿调查').waitFor()
+  await page.getByText('这份问卷不能作为改造意愿的依据').waitFor()
   await click('加上改造意愿题')
   await click('添加题目')
   await dialog.getByLabel('题目', { exact: true }).fill('您家愿意改造吗')

@@ -89,7 +89,7 @@ func TestBuildingsAreCountedAndNamed(t *testing.T) {
 	sources := Sources{Matter: OnWillingness,
 		Buildings: []PlaceVotes{{Label: "1栋", Sealed: endedOn(1, Passed, true)}, {Label: "2栋"}, {Label: "3栋"}}}
 	c := sources.FindConsent()
-	if c.DescribeFigures() != "1/3 栋通过" || c.describeLack() != "改造意愿调查还差2栋、3栋" || c.HasCount() {
+	if c.DescribeFigures() != "1/3 栋通过" || c.describeLack() != "改造意愿征询还差2栋、3栋" || c.HasCount() {
 		t.Errorf("%s; %s", c.DescribeFigures(), c.describeLack())
 	}
 }

@@ -13,7 +13,7 @@ import (
 var OutcomeWords = map[Outcome]string{Pending: "进行中", Passed: "通过", NotPassed: "未通过", Undetermined: "待定",
 	Annulled: "已撤销", Replaced: "已被取代", Hidden: "不显示"}
 
-var matterWords = map[Matter]string{OnWillingness: "意愿调查", OnScheme: "方案表决", OnLift: "电梯表决"}
+var matterWords = map[Matter]string{OnWillingness: "意愿征询", OnScheme: "方案表决", OnLift: "电梯表决"}
 
 // DescribeSource names where the consent comes from.
 func (c Consent) DescribeSource() string {
@@ -79,13 +79,13 @@ var lackWords = map[Outcome]string{Pending: "尚无结果", NotPassed: "没有�
 
 // describeLack says why a consent opens no gate.
 func (c Consent) describeLack() string {
-	name := "改造意愿调查"
+	name := "改造意愿征询"
 	if c.Matter == OnScheme {
 		name = "改造方案的表决"
 	}
 	switch {
 	case c.Outcome == Hidden:
-		return "匿名问卷不显示本小区的结果，不能作为改造意愿的依据；请用实名问卷或意愿表决再征询"
+		return "匿名问卷不显示本小区的结果，不能作为改造意愿的依据；请用实名问卷或意愿征询再问一次"
 	case c.Source == FromOutside && c.Outcome == Undetermined:
 		return "有业主对" + name + "的线下登记提出异议，尚未答复"
 	case c.Source == FromOutside:

@@ -129,9 +129,9 @@ func (f Facts) describeUnwilling() string {
 	case f.Willing.Outcome != NoVote:
 		return f.Willing.describeLack()
 	case f.Asked > 0:
-		return fmt.Sprintf("意愿调查只有 %d 户作答，应达到 %d 户的三分之二", f.Answered, f.Asked)
+		return fmt.Sprintf("意愿征询只有 %d 户作答，应达到 %d 户的三分之二", f.Answered, f.Asked)
 	}
-	return "尚未开展改造意愿调查"
+	return "尚未开展改造意愿征询"
 }
 
 // checkDesign: 「先设计、拉清单、做预算、分责任、抓实施」.

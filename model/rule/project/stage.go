@@ -269,7 +269,7 @@ func (p *Progress) listLacking(stage Stage, next *way.Step) []Lack {
 		return lacking
 	}
 	if post := p.postWishes(); post != nil && p.Willing.Outcome == Passed {
-		lacking = append(lacking, Lack{Code: post.Code, Message: "改造意愿调查的结果尚未公示", Link: post.Link,
+		lacking = append(lacking, Lack{Code: post.Code, Message: "改造意愿征询的结果尚未公示", Link: post.Link,
 			Stage: StageWillingness})
 	}
 	if p.Project.ID == "" {

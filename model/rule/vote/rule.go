@@ -90,7 +90,7 @@ var Ordinary = Rule{
 		citeInclusive + "“过半数”不包括本数；" + citeMeasure,
 }
 
-// DefaultWillingness is the survey of willingness (意愿调查) as it stands when
+// DefaultWillingness is the survey of willingness (意愿征询) as it stands when
 // the motion sets nothing: two thirds of the households answer, two thirds of
 // those agree.
 var DefaultWillingness = Willingness(Fraction{Num: 2, Den: 3}, Fraction{Num: 2, Den: 3}, Participants)

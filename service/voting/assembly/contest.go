@@ -64,7 +64,7 @@ func checkMethod(m *model.Motion, hasItems bool) error {
 	case !m.HasOptions():
 		return nil
 	case !m.OwnersVote() || hasItems:
-		return fault.InvalidField("body.method", "意愿调查和附有勾选内容的事项不能多选一或选举")
+		return fault.InvalidField("body.method", "意愿征询和附有勾选内容的事项不能多选一或选举")
 	case m.Subject == "dismiss_manager":
 		return fault.InvalidField("body.method", "解聘只能表决是否同意")
 	case m.Method == vote.ChooseOne && len(c.Options) > mostToChooseFrom:

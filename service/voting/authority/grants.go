@@ -96,7 +96,7 @@ func (s *Service) CreateGrant(ctx context.Context, caller model.Caller, o GrantR
 		}
 		g := model.Grant{
 			ID: store.NewID(), PrincipalID: caller.ID, AgentPhoneIndex: phone, EstateID: m.EstateID, AreaCode: m.AreaCode,
-			MotionID: o.MotionID, Scope: "在表决、意愿调查中代为提交意见", Source: model.GrantByPhone, Status: model.GrantOffered,
+			MotionID: o.MotionID, Scope: "在表决、意愿征询中代为提交意见", Source: model.GrantByPhone, Status: model.GrantOffered,
 			FromAt: now, UntilAt: store.Millisecond(o.Until), CreatedAt: now,
 		}
 		g.TokenHash = digestOfToken(s.tokenOf(g.ID))

@@ -81,7 +81,7 @@ const typed = { form, estate }
     </label>
     <YuanField v-model="form.amount_fen" :label="AMOUNTS[form.basis] ?? '金额'" required />
     <DateField v-model="form.due_on" label="交款期限" :min="dateOf()" required />
-    <label>目标出资率（%，可不填）<HundredthsInput v-model="form.target_bp" unit="%" /></label>
+    <label>目标出资率（%，选填）<HundredthsInput v-model="form.target_bp" unit="%" /></label>
     <label class="tick"><input v-model="form.include_accessories" type="checkbox" /> 车位、储藏室也出资</label>
     <p v-if="losesExemptions" class="late w">范围改了，免交的住户要重新登记。</p>
     <label v-if="isAsPassed" class="tick">

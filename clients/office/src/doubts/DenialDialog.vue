@@ -45,7 +45,7 @@ async function deny(): Promise<void> {
       </label>
     </div>
     <label class="w">来人姓名<input v-model="form.name" required maxlength="50" autocomplete="off" /></label>
-    <label class="w">来人的说明（可不填）<textarea v-model="form.words" rows="2" maxlength="500" /></label>
+    <label class="w">来人的说明（选填）<textarea v-model="form.words" rows="2" maxlength="500" /></label>
     <p class="w hint">请查验证件：来人须是签字当天的产权人或其继承人。登记后由其他工作人员核实，作废以前仍然有效。</p>
     <p v-if="chosen?.motion_open" class="w told">投票尚未截止，请告诉业主现在仍可自己投票。</p>
   </FormDialog>

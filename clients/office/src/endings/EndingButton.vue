@@ -90,7 +90,7 @@ async function submit(): Promise<void> {
       <slot />
       <DateField v-if="day" v-model="form.on" :label="day" :max="dateOf()" required />
       <label v-if="!withoutReason" class="w">
-        {{ reasonOptional ? '复核意见（可不填）' : (reasonLabel ?? '理由') }}
+        {{ reasonOptional ? '复核意见（选填）' : (reasonLabel ?? '理由') }}
         <input v-model="form.reason" :required="!reasonOptional" maxlength="400" />
       </label>
       <FileField v-if="papers" v-model="form.files" class="w" :label="papers" :required="papersRequired" />

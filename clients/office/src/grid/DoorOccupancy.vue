@@ -20,7 +20,7 @@ const note = () => Promise.resolve(emit('noted', { occupancy: occupancy.value, a
       </label>
     </div>
     <label class="w">
-      业主的通讯地址（可不填）
+      业主的通讯地址（选填）
       <textarea
         v-model.trim="address"
         rows="2"

@@ -33,7 +33,7 @@ function addItem(event: Event) {
   /></label>
   <template v-if="form.subsidy.mode === 'percent'">
     <label>补贴比例（%）<HundredthsInput v-model="form.subsidy.percent_bp" unit="%" required /></label>
-    <label>补贴上限（元，可不填）<HundredthsInput v-model="form.subsidy.cap_fen" unit="元" /></label>
+    <label>补贴上限（元，选填）<HundredthsInput v-model="form.subsidy.cap_fen" unit="元" /></label>
   </template>
   <YuanField v-model="form.other_fen" label="其他资金" />
 </template>

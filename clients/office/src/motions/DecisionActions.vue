@@ -79,7 +79,7 @@ async function askAgain(): Promise<void> {
     </label>
     <p class="w">按原来的内容和新的日期起草，发布前可以修改。</p>
     <p v-if="!isSurvey" class="w hint">原决定仍然有效的，新的表决通过后才被取代；未通过的，原决定不变。</p>
-    <p v-else-if="!motion.other_matter" class="w hint">新的调查参与达到比例后，无论是否通过，均以新的结果为准。</p>
+    <p v-else-if="!motion.other_matter" class="w hint">新的征询参与达到比例后，无论是否通过，均以新的结果为准。</p>
   </FormDialog>
   <ModalDialog v-if="isProposed" title="已提交复核" @close="isProposed = false"
     ><p>撤销尚未生效。请街道另一名工作人员在本页下方的“变更登记”中复核。</p>

@@ -25,10 +25,10 @@ function saveRecord(record: unknown, title: string): void {
     <RouterLink v-else-if="q.replaced_by" :to="'/motions/' + q.replaced_by">查看新的决定</RouterLink>
   </p>
   <p v-if="motion.superseded_by" class="told">
-    <b>以{{ fullDay(motion.superseded_by.sealed_at) }}封存的调查为准：</b>
+    <b>以{{ fullDay(motion.superseded_by.sealed_at) }}封存的征询为准：</b>
     <RouterLink :to="'/motions/' + motion.superseded_by.id">{{ motion.superseded_by.title }}</RouterLink>
   </p>
-  <p v-if="motion.other_matter" class="hint">这次调查属于另一事项，不取代其他调查，也不作为改造项目的依据。</p>
+  <p v-if="motion.other_matter" class="hint">这次征询属于另一事项，不取代其他征询，也不作为改造项目的依据。</p>
   <p v-for="q in replacing" :key="q.id" class="hint">
     {{ nameOf(q) }}表决票载明：通过即取代<RouterLink :to="'/motions/' + q.replaces">原决定</RouterLink>。
   </p>

@@ -49,7 +49,7 @@ const copy = useAction(async () => {
   <RouterLink v-if="state === 'open' && may('enter_paper')" class="button go" :to="here + '/papers'">录入纸质票</RouterLink>
   <button v-if="state === 'counting' && may('close')" class="go" @click="isSealing = true">封存结果</button>
   <template v-if="state === 'closed' && may('export_result')">
-    <RouterLink v-if="!motion.result_notice" class="button go" :to="'/notices/new?motion=' + motion.id">{{ motion.annulled ? '起草撤销通告' : '起草结果公示' }}</RouterLink>
+    <RouterLink v-if="!motion.result_notice" class="button go" :to="'/notices/new?motion=' + motion.id">{{ motion.annulled ? '起草撤销公告' : '起草结果公示' }}</RouterLink>
     <RouterLink v-else-if="motion.result_notice.draft" class="button go" :to="`/notices/${motion.result_notice.id}/draft`">打开公示草稿</RouterLink>
     <RouterLink v-else class="button" :to="'/notices/' + motion.result_notice.id">查看结果公示</RouterLink>
   </template>

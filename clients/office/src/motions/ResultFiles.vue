@@ -68,7 +68,7 @@ const offered = FILES.filter(([name]) => name !== 'doors' || props.motion.door_l
   <section class="card check">
     <h2>结果核验方式</h2>
     <p>
-      <b>{{ who }}本人</b>：在手机上打开这次{{ headsOnly ? '调查' : '表决' }}，凭回执找到自己的一票{{
+      <b>{{ who }}本人</b>：在手机上打开这次{{ headsOnly ? '征询' : '表决' }}，凭回执找到自己的一票{{
         headsOnly ? '' : '和计票面积'
       }}。
     </p>
@@ -76,7 +76,7 @@ const offered = FILES.filter(([name]) => name !== 'doors' || props.motion.door_l
       <b>任何人</b>：对照公告上的名册指纹，开头是 <b>{{ sm3 }}</b>。名册有任何改动，指纹即不同。
     </p>
     <p><b>复核单位</b>：用核验材料重新计票，数字应当完全一致。</p>
-    <p v-if="headsOnly" class="hint">本次调查用于了解居民的改造意愿，不是业主共同决定，不替代依法应当进行的表决。</p>
+    <p v-if="headsOnly" class="hint">本次征询用于了解居民的改造意愿，不是业主共同决定，不替代依法应当进行的表决。</p>
     <p v-else class="hint">业主认为决定侵害自己权益的，可在知道之日起一年内请求法院撤销。</p>
   </section>
 </template>

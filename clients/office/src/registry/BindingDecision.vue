@@ -101,8 +101,8 @@ const deed = computed((): string | undefined => {
         名册将改为：<s class="soft">{{ owner.name }}</s> <LineIcon name="arrow-right" /> <b>{{ form.name }}</b>
       </p>
       <template v-if="verdict.addsOwner">
-        <label>证件号码（可不填）<input v-model.trim="form.document" maxlength="64" autocomplete="off" /></label>
-        <label>本人电话（可不填）<input v-model.trim="form.phone" maxlength="40" autocomplete="off" /></label>
+        <label>证件号码（选填）<input v-model.trim="form.document" maxlength="64" autocomplete="off" /></label>
+        <label>本人电话（选填）<input v-model.trim="form.phone" maxlength="40" autocomplete="off" /></label>
       </template>
       <template v-if="form.code === 'sold'">
         <DateField v-model="form.transferred_on" label="过户日期" :max="dateOf()" required />

@@ -47,7 +47,7 @@ const typed = { form, closes }
       <label>几个工作日办结<input v-model.number="form.resolve_working_days" type="number" min="1" max="60" required /></label>
       <label>复杂事项期限（工作日）<input v-model.number="form.complex_working_days" type="number" min="1" max="90" required /></label>
       <label>最长延期（工作日）<input v-model.number="form.extension_working_days" type="number" min="1" max="30" required /></label>
-      <label class="w">此时间后收到的，从下一个工作日起算（可不填）<input v-model="closes" type="time" /></label>
+      <label class="w">此时间后收到的，从下一个工作日起算（选填）<input v-model="closes" type="time" /></label>
       <details class="w">
         <summary>协办 {{ form.co.length }} 个部门</summary>
         <p class="ticks"><label v-for="d in departments.data.value" :key="d.code"><input v-model="form.co" type="checkbox" :value="d.code" /> {{ d.name }}</label></p>

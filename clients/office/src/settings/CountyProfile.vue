@@ -42,7 +42,7 @@ async function store() {
     <p v-if="mayEdit" class="ends">
       <FormButton words="修改县级设置" :keep="form" :run="store" @open="fill">
         <label class="w">政策文件名称<input v-model="form.policy_title" required maxlength="100" /></label>
-        <label>发文字号（可不填）<input v-model="form.policy_number" maxlength="50" /></label>
+        <label>发文字号（选填）<input v-model="form.policy_number" maxlength="50" /></label>
         <label>
           建成年份计至（含当年）
           <input v-model.number="form.built_until" type="number" min="1949" max="2100" required />
@@ -50,7 +50,7 @@ async function store() {
         <p class="ticks w">
           <label><input v-model="form.hide_ranks" type="checkbox" /> 隐藏考核的名次和分数</label>
         </p>
-        <p class="hint w">政策依据印在此后的验收报告、考核通报和意愿调查上；已公布的表决和已封存的结果不变。</p>
+        <p class="hint w">政策依据印在此后的验收报告、考核通报和意愿征询上；已公布的表决和已封存的结果不变。</p>
       </FormButton>
     </p>
   </section>

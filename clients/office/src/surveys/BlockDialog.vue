@@ -60,7 +60,7 @@ const submit = async () => props.save(blockOf(form, props.questions, before))
         <option v-for="(words, type) in CODES.question_type" :key="type" :value="type">{{ words }}</option>
       </select></label
     >
-    <label>分组（可不填）<input v-model="form.section" maxlength="200" /></label>
+    <label>分组（选填）<input v-model="form.section" maxlength="200" /></label>
     <div class="w ticks">
       <label><input v-model="form.required" type="checkbox" /> 必答</label>
       <label><input v-model="form.sensitive" type="checkbox" /> 涉及年龄、残疾、低保等</label>

@@ -19,7 +19,7 @@ const mayWrite = session.member!.rights.includes('surveys.write')
   <section class="card">
     <LoadState :data="surveys.data.value" :failed="surveys.failed.value" @again="surveys.refresh">
       <div v-if="!surveys.data.value?.total" class="empty">
-        <p>暂无问卷。改造前的意愿调查和完工后的满意度调查，从小区的页面发起。</p>
+        <p>暂无问卷。改造前的入户问卷和完工后的满意度调查，从小区的页面发起。</p>
         <p v-if="mayWrite"><RouterLink class="button" to="/estates">去选小区</RouterLink></p>
       </div>
       <template v-else>

@@ -124,7 +124,7 @@ async function publish() {
         <div class="form">
           <label class="w">问卷内容<select v-model="chosen"><option value="">自己出题</option><option v-for="t in given.data.value!.templates" :key="t.code" :value="t.code">{{ t.title }}</option></select></label>
           <label class="w">标题<input v-model="form.title" maxlength="100" /></label>
-          <label class="w">卷首语<textarea v-model="form.intro" rows="2" maxlength="2000" placeholder="居民答题前看到的话，可以不填" /></label>
+          <label class="w">卷首语<textarea v-model="form.intro" rows="2" maxlength="2000" placeholder="居民答题前看到的话（选填）" /></label>
           <div class="w form"><AudienceFields :model-value="form.audience" :own="given.data.value!.own" label="调查范围" @update:model-value="change({ audience: $event })" /></div>
           <DateField v-model="form.opens_at" time label="开始" />
           <DateField v-model="form.closes_at" time label="截止" />

@@ -21,7 +21,7 @@ export const newConsentQuestion = (others: Question[]): Question => ({
 /** Says whether a household survey counts as an estate's willingness. A satisfaction survey needs no such words. */
 export function sayConsentUse(questions: Question[], audienceType: string, isAnonymous: boolean): string {
   if (!questions.some((q) => q.consent))
-    return questions.some((q) => q.type === 'satisfaction') ? '' : '没有改造意愿题，这份问卷不算改造意愿调查。'
+    return questions.some((q) => q.type === 'satisfaction') ? '' : '没有改造意愿题，这份问卷不能作为改造意愿的依据。'
   if (isPartOfEstate(audienceType)) return PART_ONLY
   const whose = audienceType === 'estate' ? '计入小区的改造意愿' : '按小区分别计入改造意愿'
   const hidden = isAnonymous ? '匿名时，因作答太少而不公布结果的小区不能计入。' : ''

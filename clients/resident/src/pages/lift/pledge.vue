@@ -106,7 +106,7 @@ function handIn() {
         :type="sumInputType()"
         inputmode="decimal"
         placeholder-class="hint"
-        placeholder="可以不填"
+        placeholder="选填"
       />
     </view>
     <ChoiceButton v-if="fundPays && (will === 'yes' || setsConditions)" label="用公积金出" note="不打勾就是自己出" many :on="fund" @choose="fund = !fund" />
