@@ -39,6 +39,8 @@ type Pledge struct {
 	Payer       Payer  // who promised it
 	KeptBy      Payer  // sellers who still owe it and get its refunds
 	Gift        bool
+	Offer       OfferKind
+	Note        string        `gorm:"serializer:encrypted" vault:"pledge.note"`
 	Most        *quantity.Fen // only if the own share is at most so much
 	LeastHomes  *int          // only if at least so many homes pay
 	DueOn       quantity.Date

@@ -506,7 +506,11 @@ schemas:
   Step:
     side: 相邻节点在左还是在右
     sm3: 相邻节点的摘要
-  Post-pledgesRequest: {}
+  Post-pledgesRequest:
+    note: 想说的话，最多 200 字；只有本人和社区、街道能看到
+    offer: labour 出力，goods 出物；来源仍为 in_kind。同一种以后一次为准，不同种互不替换
+  OfferedSourceBody:
+    amount_fen: 金额，分；出力、出物写了 note 的可以为 0，表示不折价
   SourceBody: {}
   PledgeBody:
     owed_fen: 尚待缴纳的金额中，本户已同意、现在应缴的部分，分
@@ -519,6 +523,8 @@ schemas:
     ground: 财政出资的依据
     lapsed_because: 失效的原因
     lapses_when: 哪些情况下会失效
+    note: 自愿出资出力时写的话
+    offer: labour 出力，goods 出物；amount_fen 为 0 表示不折价
     notice: 须向认缴人显示的说明
     own: 我与这笔认缴的关系
     pay_to: 收款账户，街道确认后才有

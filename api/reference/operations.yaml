@@ -121,7 +121,7 @@ tasks:
     description: 只记账，不收款
     operations:
       - id: post-pledges
-        summary: 为小区改造自愿认缴
+        summary: 为小区自愿出钱、出力或出物
         errors: [above_maintenance_balance, fund_motion_needed, housing_fund_lift_only, owners_only,
           source_not_contributors]
       - id: put-lift-plans-id-pledges-property_id

@@ -21,7 +21,7 @@ func (h *handlers) registerFunds(a *api.API) {
 	onLift := api.On(newRoute(http.MethodPut, "/lift-plans/{id}/pledges/{property_id}", tag,
 		"pledge for one's home on this version of a variant"), h.tieToPlanHome)
 	api.HandleOn(a, onLift, h.pledgeLift)
-	made := newRoute(http.MethodPost, "/pledges", tag, "pledge towards one's estate's works")
+	made := newRoute(http.MethodPost, "/pledges", tag, "offer money, labour or goods to one's estate")
 	made.Status = http.StatusCreated
 	api.Handle(a, made, h.pledgeEstate)
 	api.Handle(a, getRoute("/pledges", tag, "one's own pledges, with what came in"), h.myPledges)
@@ -69,9 +69,10 @@ func (h *handlers) pledgeLift(ctx context.Context, home *registry.BoundHome, in 
 
 func (h *handlers) pledgeEstate(ctx context.Context, in *struct {
 	Body struct {
-		EstateID   string                `json:"estate_id" minLength:"1" maxLength:"64"`
-		PropertyID string                `json:"property_id" minLength:"1" maxLength:"64"`
-		Sources    []fundbody.SourceBody `json:"sources" minItems:"1" maxItems:"10"`
+		EstateID   string                       `json:"estate_id" minLength:"1" maxLength:"64"`
+		PropertyID string                       `json:"property_id" minLength:"1" maxLength:"64"`
+		Sources    []fundbody.OfferedSourceBody `json:"sources" minItems:"1" maxItems:"10"`
+		fundbody.OfferBody
 	}
 }) (*api.Body[fundbody.PledgeBody], error) {
 	caller := api.Caller(ctx)
@@ -82,10 +83,12 @@ func (h *handlers) pledgeEstate(ctx context.Context, in *struct {
 	if tie.EstateID != in.Body.EstateID {
 		return nil, fault.InvalidField("body.estate_id", "这套房屋不在这个小区")
 	}
-	return fundbody.PledgeOr(h.Funds.PledgeEstate(ctx, caller, tie, funds.Draft{
+	d := funds.Draft{
 		Purpose: model.Purpose{Type: model.ForEstate, ID: in.Body.EstateID}, Contributor: model.Household,
-		PropertyID: tie.PropertyID, Parts: fundbody.Parts(in.Body.Sources),
-	}))
+		PropertyID: tie.PropertyID,
+	}
+	in.Body.ApplyTo(&d, in.Body.Sources...)
+	return fundbody.PledgeOr(h.Funds.PledgeEstate(ctx, caller, tie, d))
 }
 
 func (h *handlers) myPledges(ctx context.Context,

@@ -270,7 +270,8 @@ func (s *Server) addRenewal(o Options, key *evidence.Key) {
 	s.Outside = &outside.Service{DB: o.DB, Endings: s.Endings, Registry: s.Registry, Clock: o.Now}
 	s.Lifts = &lifts.Service{DB: o.DB, Vault: o.Vault, Audit: s.Audit, Key: key, Clock: o.Now,
 		ObjectionsPass: o.Settings.LiftObjectionsPass, Corrections: s.Corrections}
-	s.Funds = &funds.Service{DB: o.DB, Vault: o.Vault, Audit: s.Audit, Lifts: s.Lifts, Messages: s.Messages, Clock: o.Now}
+	s.Funds = &funds.Service{DB: o.DB, Vault: o.Vault, Audit: s.Audit, Lifts: s.Lifts, Messages: s.Messages,
+		Safety: s.Safety, Clock: o.Now}
 	s.Lifts.Pledges = s.Funds
 	s.Registry.OwnerBound = s.Funds.NotifyNewOwner
 	s.Lifts.TextOwners = s.Texting.QueueForLiftPaper

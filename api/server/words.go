@@ -439,6 +439,7 @@ func moneyWords() map[string]WordList {
 			{funds.BySource, "按来源"}, {funds.ByEstate, "按小区"}, {funds.ByPurpose, "按用途"}, {funds.ByMonth, "按月"},
 			{funds.ByLift, "按电梯"},
 		}),
+		"offer":         sortWords(model.OfferKinds),
 		"pledge_status": sortWords(funds.StatusWords),
 		"purpose":       listOf([]word[model.PurposeType]{{model.ForLift, "加装电梯"}, {model.ForEstate, "小区改造"}}),
 		"source":        sortWords(model.Sources),

@@ -112,6 +112,7 @@ var Columns = append([]Column{
 	{"foundings", []string{"id"}, "preparers", "founding.preparers"},
 	{"foundings", []string{"id"}, "minutes", "founding.minutes"},
 	{"pledges", []string{"id"}, "name", "pledge.name"},
+	{"pledges", []string{"id"}, "note", "pledge.note"},
 	{"vouchers", []string{"id"}, "payee", "voucher.payee"},
 	{"collection_homes", []string{"id"}, "reason", "collection_home.reason"},
 	{"sms_messages", []string{"id"}, "number", "sms_message.number"},

@@ -25,6 +25,7 @@ type PledgeLine struct {
 	Source, Status, Notes string
 	Pledged, Received     quantity.Fen // received less what went back
 	Counts                bool         // the pledge stands, and adds to the sum
+	Unpriced              bool         // labour or goods without a price
 	On                    quantity.Date
 }
 
@@ -82,11 +83,18 @@ func WritePledges(w io.Writer, l PledgeList) error {
 		if i > 0 && l.Lines[i-1].Number == p.Number { // another source of the same pledge
 			number, who, notes = "", "", "同上"
 		}
-		t.rows = append(t.rows, []string{number, who, p.Source, p.Pledged.String(), p.Received.String(), p.Status, notes})
+		row := []string{number, who, p.Source, p.Pledged.String(), p.Received.String(), p.Status, notes}
+		if p.Unpriced {
+			row[3] = unpriced
+			row[4] = ""
+		}
+		t.rows = append(t.rows, row)
 	}
 	s.tableAndEnd(t, closing)
 	return s.writeFile(w)
 }
+
+const unpriced = "不折价"
 
 const pledgeNote = "有效认缴不含已撤回、失效、退还的认缴；净到账为到账减退还。"
 
@@ -98,8 +106,13 @@ func PledgeBook(w io.Writer, l PledgeList) error {
 		field{"状态", 12}, field{"认缴日期", 16}, field{"说明", 30})
 	received := quantity.Fen(0)
 	for _, p := range l.Lines {
-		t.addRow(int64(p.Number), p.Contributor, p.Owners, p.Source, yuan(p.Pledged), yuan(p.Received), yesNo(p.Counts),
-			p.Status, p.On, p.Notes)
+		row := []any{int64(p.Number), p.Contributor, p.Owners, p.Source, yuan(p.Pledged), yuan(p.Received),
+			yesNo(p.Counts && !p.Unpriced), p.Status, p.On, p.Notes}
+		if p.Unpriced {
+			row[4] = unpriced
+			row[5] = ""
+		}
+		t.addRow(row...)
 		received += p.Received
 	}
 	t.addRow("", "有效认缴合计", "", "", yuan(sumSources(l.Sources).Pledged), yuan(received), "", "", "", pledgeNote)

@@ -26,12 +26,28 @@ func readRecorded(db *gorm.DB, a *model.Act) (Recorded, error) {
 	case model.ActCandidacy:
 		return readCandidate(db, a)
 	case model.ActPledge:
-		return Recorded{What: "您家答应出的钱或力", Says: a.Amount.Words()}, nil
+		return readPledge(db, a)
 	case model.ActTopUp:
 		return Recorded{What: "您家答应补交", Says: "一共出" + a.Amount.Words()}, nil
 	default:
 		return readSignature(db, a)
 	}
+}
+
+func readPledge(db *gorm.DB, a *model.Act) (Recorded, error) {
+	r := Recorded{What: "您家答应出的钱或力", Says: a.Amount.Words()}
+	if a.Amount > 0 {
+		return r, nil
+	}
+	var p model.Pledge
+	if err := db.Raw("SELECT offer, note FROM pledges WHERE id = ?", a.ID).Scan(&p).Error; err != nil {
+		return r, fmt.Errorf("read offer %s: %w", a.ID, err)
+	}
+	r.Says = p.Offer.DescribeInKind()
+	if p.Note != "" {
+		r.Details = []string{p.Note}
+	}
+	return r, nil
 }
 
 func readSignature(db *gorm.DB, a *model.Act) (Recorded, error) {

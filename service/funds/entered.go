@@ -32,5 +32,8 @@ func (s *Service) notifyOfPledge(tx *gorm.DB, p *Pledged) error {
 		purpose = "电梯"
 	}
 	n := DescribeEntry(&p.Pledge, fmt.Sprintf("答应为%s出%s元", purpose, sum))
+	if p.IsUnpriced() {
+		n = DescribeEntry(&p.Pledge, "答应为"+purpose+p.describeOffer())
+	}
 	return registry.SendToOwners(tx, p.PropertyID, n, s.Now())
 }

@@ -15,4 +15,6 @@ var RowsOfEstate = []registry.EstateRows{
 	{Table: "collections", Words: "筹资"},
 	{Table: "fund_raises"},
 	{Table: "pay_account_changes"},
+	{Table: "safety_checks", Where: "about_id IN (SELECT id FROM pledges WHERE purpose_type = 'estate' " +
+		"AND purpose_id = @estate)"},
 }

@@ -21,6 +21,7 @@ import (
 	"gongdi/service/lifts"
 	"gongdi/service/messages"
 	"gongdi/service/registry"
+	"gongdi/service/safety"
 )
 
 // Service holds what the ledger depends on.
@@ -30,6 +31,7 @@ type Service struct {
 	Audit    *audit.Log
 	Lifts    *lifts.Service
 	Messages *messages.Service
+	Safety   *safety.Service
 	store.Clock
 	// ListDoubtedActs returns the acts of an estate that are in doubt.
 	ListDoubtedActs func(tx *gorm.DB, estateID string) ([]*model.Act, error)

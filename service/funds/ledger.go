@@ -158,9 +158,10 @@ func totalsOf(db *gorm.DB, f Filter, by GroupBy) ([]Total, error) {
 // Overview is what everybody whom a purpose concerns may know: what is pledged
 // and what came in stand side by side.
 type Overview struct {
-	Pledged quantity.Fen // by pledges that stand
-	Pledges int
-	Sources []Total // came in and went out
+	Pledged    quantity.Fen // by pledges that stand
+	Pledges    int
+	Sources    []Total // came in and went out
+	Households HouseholdSums
 }
 
 // OverviewOf adds up a purpose; how many pledges it has matters little.
@@ -168,6 +169,9 @@ func (s *Service) OverviewOf(ctx context.Context, of model.Purpose) (*Overview, 
 	db := s.DB.Read(ctx)
 	o, err := s.standingSum(db, of)
 	if err != nil {
+		return nil, err
+	}
+	if o.Households, err = SumHouseholds(db, of); err != nil {
 		return nil, err
 	}
 	o.Sources, err = totalsOf(db, Filter{Purpose: of}, BySource)

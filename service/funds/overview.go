@@ -17,11 +17,10 @@ const (
 	standingPledges = `WHERE p.purpose_type = ? AND p.purpose_id = ? AND p.stage <> 'withdrawn'
 AND (p.id NOT IN (` + refundedPledges + `) OR p.gift = 0 AND p.property_id IN ? AND NOT ` + hasSuccessor + `)`
 
-	sumOfPledges = `SELECT COUNT(*) AS pledges, COALESCE(SUM((SELECT SUM(t.amount) FROM pledge_parts t
-WHERE t.pledge_id = p.id)), 0) AS pledged FROM pledges p `
-	bySource = `SELECT t.source, t.amount AS pledged, COALESCE((SELECT SUM(l.debit - l.credit) FROM ledger_lines l
-WHERE l.pledge_id = t.pledge_id AND l.account = 'assets' AND l.source = t.source), 0) AS paid FROM pledges p
-JOIN pledge_parts t ON t.pledge_id = p.id `
+	sumOfPledges = "SELECT COUNT(DISTINCT p.id) AS pledges, COALESCE(SUM(t.amount), 0) AS pledged " + pricedParts
+	bySource     = `SELECT t.source, t.amount AS pledged, COALESCE((SELECT SUM(l.debit - l.credit) FROM ledger_lines l
+WHERE l.pledge_id = t.pledge_id AND l.account = 'assets' AND l.source = t.source), 0) AS paid ` + pricedParts
+	pricedParts = "FROM pledges p CROSS JOIN pledge_parts t ON t.pledge_id = p.id AND t.amount > 0 "
 
 	refundedPledges = `SELECT l.pledge_id FROM ledger_lines l
 WHERE l.account = 'assets' AND l.pledge_id IN (SELECT k.pledge_id FROM ledger_lines k

@@ -47,6 +47,7 @@ func (s *Service) listOwn(db *gorm.DB, residentID, rest string, args ...any) ([]
 	var out []Pledged
 	for _, p := range all {
 		if seen := homes[p.PropertyID].showTo(residentID, &p, moved[p.ID]); seen != nil {
+			seen.hideNoteFrom(residentID)
 			out = append(out, *seen)
 		}
 	}

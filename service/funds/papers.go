@@ -1,6 +1,7 @@
 package funds
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"strings"
@@ -123,7 +124,7 @@ func (s *Service) PledgePaper(ctx context.Context, caller model.Caller, p *Purpo
 		}
 	}
 	list.Sources = sourceTotals(pledged, came)
-	if list.Collections, err = s.describeCollections(ctx, p.ID, (*dues.Summary).DescribeProgress); err != nil {
+	if list.Collections, err = s.describeHouseholds(ctx, p.Purpose, (*dues.Summary).DescribeProgress); err != nil {
 		return list, err
 	}
 	if list.From, err = s.NewProvenance(db, caller); err != nil {
@@ -144,7 +145,7 @@ func linesOf(number int, p *Pledged) []document.PledgeLine {
 			Number: number, Contributor: who, Owners: masked, Source: model.Sources[part.Source],
 			Status: StatusWords[p.Standing.Status], Notes: notesOn(p),
 			Pledged: part.Amount, Received: p.Standing.BySource[part.Source], Counts: !p.Standing.isOver(),
-			On: quantity.DateOf(p.CreatedAt),
+			On: quantity.DateOf(p.CreatedAt), Unpriced: part.Source == model.InKind && part.Amount == 0,
 		})
 	}
 	return lines
@@ -162,6 +163,9 @@ func notesOn(p *Pledged) string {
 	var notes []string
 	if p.CollectionID != "" {
 		notes = append(notes, "筹资："+p.CollectionTitle)
+	}
+	if p.IsOffer() {
+		notes = append(notes, "自愿"+cmp.Or(model.OfferKinds[p.OfferedKind()], "出资"))
 	}
 	if p.Holder != nil && p.Holder.Note != "" {
 		notes = append(notes, p.Holder.Note)
@@ -181,7 +185,7 @@ func notesOn(p *Pledged) string {
 	if p.LeastHomes != nil {
 		notes = append(notes, fmt.Sprintf("至少 %d 户出资", *p.LeastHomes))
 	}
-	if p.DueOn != "" && !p.Standing.isOver() {
+	if p.DueOn != "" && !p.Standing.isOver() && !p.IsUnpriced() {
 		notes = append(notes, p.DueOn.Words()+"前缴")
 	}
 	if p.Ground != "" {
@@ -252,7 +256,7 @@ func (s *Service) LedgerPaper(ctx context.Context, caller model.Caller, f Filter
 		return list, err
 	}
 	list.Sources = sourceTotals(nil, sums)
-	if list.Collections, err = s.describeCollections(ctx, thing.ID, (*dues.Summary).DescribeProgress); err != nil {
+	if list.Collections, err = s.describeHouseholds(ctx, f.Purpose, (*dues.Summary).DescribeProgress); err != nil {
 		return list, err
 	}
 	return list, s.RecordExport(ctx, caller, model.ReadFunds, thing, area)

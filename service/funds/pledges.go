@@ -38,6 +38,8 @@ type Draft struct {
 	DueOn       quantity.Date
 	Ground      model.FiscalGround
 	Giver       model.Payer // of a gift that the office enters; all owners if empty
+	Offer       model.OfferKind
+	Note        string
 }
 
 // Pledged is a pledge with where it stands.
@@ -79,7 +81,7 @@ func (s *Service) PledgeLift(ctx context.Context, caller model.Caller, relation 
 }
 
 // PledgeEstate keeps what a home pledges towards its estate's works, in place of
-// what it pledged before from the same sources.
+// what it pledged before from the same sources and of the same kind.
 func (s *Service) PledgeEstate(ctx context.Context, caller model.Caller, t *registry.BoundHome,
 	d Draft) (*Pledged, error) {
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*Pledged, error) {
@@ -87,7 +89,11 @@ func (s *Service) PledgeEstate(ctx context.Context, caller model.Caller, t *regi
 		if err != nil {
 			return nil, err
 		}
-		return s.insertPledge(tx, p, d, author{resident: caller.ID, relation: t.Relation})
+		out, err := s.insertPledge(tx, p, d, author{resident: caller.ID, relation: t.Relation})
+		if err != nil {
+			return nil, err
+		}
+		return out, s.moderateNote(tx, caller, out)
 	})
 }
 
@@ -96,6 +102,9 @@ func (s *Service) Enter(ctx context.Context, caller model.Caller, p *Purpose, d 
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*Pledged, error) {
 		out, err := s.insertPledge(tx, p, d, author{staff: caller.ID, relation: model.RelationOwner})
 		if err != nil {
+			return nil, err
+		}
+		if err := s.moderateNote(tx, caller, out); err != nil {
 			return nil, err
 		}
 		if err := s.notifyOfPledge(tx, out); err != nil {
@@ -109,6 +118,9 @@ func (s *Service) Enter(ctx context.Context, caller model.Caller, p *Purpose, d 
 func AboutPledge(id string) model.About { return model.About{Type: "pledge", ID: id} }
 
 func (s *Service) insertPledge(tx *gorm.DB, p *Purpose, d Draft, by author) (*Pledged, error) {
+	if err := d.validateOffer(p.Type); err != nil {
+		return nil, err
+	}
 	if err := s.LockLedger(tx, p.Purpose); err != nil {
 		return nil, err
 	}
@@ -158,7 +170,7 @@ func (s *Service) newPledge(p *Purpose, d Draft, by author) model.Pledge {
 	now := s.Now()
 	row := model.Pledge{
 		ID: store.NewID(), PurposeType: p.Type, PurposeID: p.ID, EstateID: p.EstateID, AreaCode: p.AreaCode,
-		PlanVersion: p.Version, Payer: d.Giver,
+		PlanVersion: p.Version, Payer: d.Giver, Offer: d.Offer, Note: d.Note,
 		Contributor: d.Contributor, PropertyID: d.PropertyID, ResidentID: by.resident, Most: d.Most, LeastHomes: d.LeastHomes,
 		DueOn: d.DueOn, Ground: d.Ground, AsOwner: by.resident != "" && by.relation == model.RelationOwner,
 		Stage: model.PledgeMade, CreatedBy: by.staff, CreatedAt: now, UpdatedAt: now,
@@ -313,6 +325,7 @@ func (s *Service) changePledge(ctx context.Context, caller model.Caller, of *mod
 		if err != nil {
 			return nil, err
 		}
+		stage := p.Stage
 		if err := change(p, state); err != nil {
 			return nil, err
 		}
@@ -323,8 +336,15 @@ func (s *Service) changePledge(ctx context.Context, caller model.Caller, of *mod
 		if err := s.reviewLedger(tx, model.Purpose{Type: p.PurposeType, ID: p.PurposeID}); err != nil {
 			return nil, err
 		}
-		if p, _, err = s.readPledgeState(tx, &p.Pledge); err != nil || caller.Kind != model.StaffSession {
-			return p, err
+		if p, _, err = s.readPledgeState(tx, &p.Pledge); err != nil {
+			return nil, err
+		}
+		if caller.Kind != model.StaffSession {
+			p.hideNoteFrom(caller.ID)
+			return p, nil
+		}
+		if err := s.notifyOfAnswer(tx, p, stage); err != nil {
+			return nil, err
 		}
 		return p, s.Audit.RecordOn(ctx, tx, caller, model.KeepFunds, AboutPledge(p.ID).In(p.AreaCode), verb, "")
 	})

@@ -51,7 +51,7 @@ func (s *Service) accountOf(ctx context.Context, p *Purpose) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	collections, err := s.describeCollections(ctx, p.ID, (*dues.Summary).DescribePublicProgress)
+	collections, err := s.describeHouseholds(ctx, p.Purpose, (*dues.Summary).DescribePublicProgress)
 	if err != nil {
 		return "", err
 	}

@@ -87,7 +87,7 @@ func amountFrom(parts []model.PledgePart, source model.Source) (sum quantity.Fen
 }
 
 // replacePledge makes room for a home's new pledge, so that nothing is promised twice:
-// a home has one share in a lift, and a giver one gift from each source. One in whose place
+// a home has one share in a lift, and a giver one gift of each source and kind. One in whose place
 // the new one comes gives it its id, and with that its money. An owner's own word
 // is replaced by owners alone.
 func (s *Service) replacePledge(tx *gorm.DB, row *model.Pledge, parts []model.PledgePart, state *planState,
@@ -100,7 +100,11 @@ func (s *Service) replacePledge(tx *gorm.DB, row *model.Pledge, parts []model.Pl
 		return false, err
 	}
 	lift := row.PurposeType == model.ForLift
-	stays := func(p model.PledgePart) bool { return !lift && amountFrom(parts, p.Source) == 0 }
+	kinds := map[string]model.OfferKind{}
+	for i := range all {
+		kinds[all[i].ID] = all[i].Offer
+	}
+	stays := func(p model.PledgePart) bool { return !lift && !replacesPart(row, parts, p, kinds[p.PledgeID]) }
 	if !lift {
 		all = slices.DeleteFunc(all, func(old earlierPledge) bool {
 			return old.Stage == model.PledgeWithdrawn ||
@@ -136,6 +140,11 @@ func (s *Service) replacePledge(tx *gorm.DB, row *model.Pledge, parts []model.Pl
 		row.DueOn = old.DueOn
 	}
 	return true, nil
+}
+
+// replacesPart reports whether a new pledge to an estate says anew what a part of an earlier one said.
+func replacesPart(row *model.Pledge, parts []model.PledgePart, old model.PledgePart, kind model.OfferKind) bool {
+	return hasSource(parts, old.Source) && (old.Source != model.InKind || kind == row.Offer)
 }
 
 // goingOn is the pledge that a new one goes on with: one with money before

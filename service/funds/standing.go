@@ -209,7 +209,7 @@ func standingOf(p *model.Pledge, parts []model.PledgePart, state *planState, got
 		st.Status, st.RefundDue = StatusWithdrawn, max(left, 0)
 	case because != "":
 		st.Status, st.RefundDue, st.Because = StatusLapsed, max(left, 0), because
-	case left >= st.Pledged:
+	case left > 0 && left >= st.Pledged:
 		st.Status, st.RefundDue = StatusReceived, left-st.Pledged
 	case left > 0:
 		st.Status = StatusPartReceived
@@ -370,5 +370,8 @@ func (s *Service) listPledges(ctx context.Context, from string, args []any, offs
 	return out, total, s.nameHolders(db, out)
 }
 
-// Words are printed on every pledge.
-const Words = "认缴是意向，签署本版协议后生效；表决未通过、方案变更或条件未满足即自动失效。"
+// Words are printed on every pledge, by its purpose.
+var Words = map[model.PurposeType]string{
+	model.ForLift:   "认缴是意向，签署本版协议后生效；表决未通过、方案变更或条件未满足即自动失效。",
+	model.ForEstate: "认缴是意向，到账以前可以撤回。",
+}

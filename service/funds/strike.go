@@ -37,7 +37,11 @@ func (s *Service) StrikePledge(r *endings.Run, pledgeID string) error {
 		r.Describe("本户此后签了电梯协议，分摊款以协议为准，只作标记")
 		return nil
 	}
-	r.Describe("本户 %s 元的认缴撤回，不再催缴", p.Standing.Pledged)
+	if p.IsUnpriced() {
+		r.Describe("本户%s的认缴撤回", p.describeOffer())
+	} else {
+		r.Describe("本户 %s 元的认缴撤回，不再催缴", p.Standing.Pledged)
+	}
 	if err := withdrawPledge(r.Tx, row.ID, r.Now); err != nil {
 		return err
 	}

@@ -9,9 +9,11 @@ import (
 	"gongdi/internal/files"
 	"gongdi/internal/store"
 	"gongdi/service/complaints"
+	"gongdi/service/funds"
 	"gongdi/service/identity"
 	"gongdi/service/messages"
 	"gongdi/service/registry"
+	"gongdi/service/safety"
 	"gongdi/service/surveys"
 	"gongdi/service/voting/authority"
 )
@@ -73,6 +75,8 @@ AND NOT EXISTS (SELECT 1 FROM ballots b WHERE b.grant_id = grants.id)`},
 	{complaints.EraseContact, "resident_id = @id"},
 	{surveys.EraseForm, "id IN (SELECT form_id FROM ballots WHERE resident_id = @id AND form_id <> '')"},
 	{surveys.EraseDraft, "resident_id = @id"},
+	{funds.EraseNote, "resident_id = @id"},
+	{safety.EraseChecks, "about_type = 'pledge' AND about_id IN (SELECT id FROM pledges WHERE resident_id = @id)"},
 	{messages.EraseMessages, "resident_id = @id AND " + messages.ToResident},
 	{messages.EraseRecipient, "resident_id = @id"},
 	{messages.EraseConsents, "resident_id = @id"},

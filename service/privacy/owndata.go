@@ -171,9 +171,10 @@ JOIN properties p ON p.id = c.property_id WHERE c.resident_id = @id ORDER BY c.s
 FROM lift_signatures s
 JOIN lift_plan_versions v ON v.plan_id = s.plan_id AND v.version = s.version
 JOIN properties p ON p.id = s.property_id WHERE s.resident_id = @id ORDER BY s.at`, nil},
-	{"pledges", `SELECT p.label AS home, p.purpose_type, p.plan_version, t.source, t.amount, p.stage, p.created_at
-FROM pledges p
-JOIN pledge_parts t ON t.pledge_id = p.id WHERE p.resident_id = @id ORDER BY p.created_at, t.source`, nil},
+	{"pledges", `SELECT p.label AS home, p.purpose_type, p.plan_version, t.source, NULLIF(t.amount, 0) AS amount,
+p.offer, p.note, p.stage, p.created_at FROM pledges p
+JOIN pledge_parts t ON t.pledge_id = p.id WHERE p.resident_id = @id ORDER BY p.created_at, t.source`,
+		map[string]vault.Field{"note": "pledge.note"}},
 	{"payments", `SELECT g.label AS home, v.kind AS voucher, v.source, v.amount, v.note, v.stage AS booking, v.on_date
 FROM pledges g JOIN vouchers v ON v.pledge_id = g.id
 WHERE g.property_id IN (SELECT property_id FROM bindings WHERE resident_id = @id) AND v.kind IN ('receipt', 'refund')

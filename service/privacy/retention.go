@@ -8,6 +8,7 @@ import (
 	"gongdi/service/access"
 	"gongdi/service/complaints"
 	"gongdi/service/corrections"
+	"gongdi/service/funds"
 	"gongdi/service/identity"
 	"gongdi/service/lifts"
 	"gongdi/service/messages"
@@ -126,6 +127,9 @@ AND NOT EXISTS (SELECT 1 FROM record_corrections c WHERE c.id = files.about_id)`
 	{safety.EraseChecks, `about_type = 'suggestion' AND made_at < @before
 AND NOT EXISTS (SELECT 1 FROM suggestions g WHERE g.id = safety_checks.about_id)`},
 	{safety.EraseCheckedText, "state IN ('pass', 'refused') AND made_at < @before AND (words <> '' OR author_id <> '')"},
+
+	{funds.EraseNote, "note <> '' AND updated_at < @before"},
+	{safety.EraseChecks, "about_type = 'pledge' AND made_at < @before"},
 
 	{projects.EraseRepresentatives, "entered_at < @before AND names <> ''"},
 

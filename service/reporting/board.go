@@ -54,6 +54,8 @@ type BoardRow struct {
 	Asked   quantity.Fen          `json:"asked_fen" doc:"by an estate's open and closed collections, or of a lift's homes once one has signed"`
 	Counted quantity.Fen          `json:"counted_fen" doc:"each home's booked payments, up to its amount"`
 
+	WaitingOffers int64 `json:"waiting_offers,omitempty" doc:"households' offers that no clerk has confirmed"`
+
 	OverdueCases *int64 `json:"overdue_cases" nullable:"true" doc:"null for a lift, because a case belongs to its estate"`
 	DangerCases  int64  `json:"danger_cases,omitempty" doc:"open cases with a danger"`
 	LateProblems int64  `json:"late_problems,omitempty" doc:"the project's problems that are past their day"`

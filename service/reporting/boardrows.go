@@ -39,6 +39,9 @@ func (s *Service) ReadEstateBoard(ctx context.Context, caller model.Caller, f Bo
 		return nil, err
 	}
 	board.selectPage(slices.Clone(rows), f) // the order does not depend on homes and money
+	if err := s.addWaitingOffers(ctx, f.Area.Code, board.Rows); err != nil {
+		return nil, err
+	}
 	return board, capacity.RunBoth(func() error { return s.addSummary(ctx, board, rows) },
 		func() error { return s.addCollected(ctx, board.Rows) })
 }

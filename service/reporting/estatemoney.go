@@ -5,6 +5,7 @@ import (
 
 	"gongdi/model"
 	"gongdi/model/quantity"
+	"gongdi/service/funds"
 	"gongdi/service/funds/dues"
 	"gongdi/service/schemes"
 )
@@ -13,6 +14,7 @@ import (
 type EstateMoney struct {
 	Planned   *PlannedMoney   `json:"planned_money,omitempty" doc:"left out until a published scheme names money"`
 	Collected *CollectedMoney `json:"collected,omitempty" doc:"left out while no collection asks for anything"`
+	Gifts     quantity.Fen    `json:"gifts_fen,omitempty" doc:"paid on households' offers, less refunds; no part of collected"`
 }
 
 // PlannedMoney adds up an estate's published schemes. None of it need have arrived.
@@ -52,7 +54,9 @@ func (s *Service) ReadEstateMoney(ctx context.Context, estateID string) (EstateM
 		money.Collected = &CollectedMoney{Asked: sum.Asked, Counted: sum.Counted,
 			Paid: quantity.ShareOf(sum.Counted, sum.Asked)}
 	}
-	return money, nil
+	paid, err := funds.SumHouseholds(s.DB.Read(ctx), model.Purpose{Type: model.ForEstate, ID: estateID})
+	money.Gifts = paid.Gifts
+	return money, err
 }
 
 func newPlannedMoney(f schemes.Financing) *PlannedMoney {

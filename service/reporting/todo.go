@@ -208,6 +208,7 @@ var workKinds = []workKind{
 	{"collection_refunds", "筹资余款待退还", "/collections", model.KeepFunds, collectionRefunds},
 	{"collections_paused", "筹资已暂停，待结束或继续", "/collections", model.KeepFunds, collectionsPaused},
 	{"collection_areas", "面积已更正，筹资金额待核对", "/collections", model.KeepFunds, collectionAreas},
+	{"offers", "居民自愿出资出力，待确认", "/pledges?offers=true", model.KeepFunds, offersWaiting},
 	{"vouchers", "收支凭证待复核", "/receipts", model.CheckFunds, vouchersEntered},
 	{"pay_accounts", "收款账户待复核", "/ledger/accounts", model.CheckFunds, accountsNamed},
 }

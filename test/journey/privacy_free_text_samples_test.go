@@ -42,6 +42,8 @@ var journeysWithPersonalTexts = []func(*testing.T){
 	TestATieIsEndedByALotOrAnotherVote,
 	TestAnAssemblysPaperIsJudgedByQuestionAndAsAWhole,
 	TestAnEndingIsPreviewedConfirmedAndTakenBackByTwoPeople,
+	TestAnOfferIsATaskUntilAClerkAnswersIt,
+	TestAClerkEntersAnOfferWithoutAPrice,
 	TestAnOwnerReadsTheRegisterAndTheirPaper,
 	TestAnUnfinishedAnswerIsResumed,
 	TestChoiceAndAnswersAreOneForm,

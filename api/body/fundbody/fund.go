@@ -75,6 +75,8 @@ type PledgeBody struct {
 	Words       string             `json:"notice" doc:"what is printed on every pledge"`
 	CreatedAt   time.Time          `json:"created_at"`
 
+	OfferBody
+
 	CollectionID    string `json:"collection_id,omitempty" doc:"of a pledge to a collection"`
 	CollectionTitle string `json:"collection_title,omitempty"`
 
@@ -132,10 +134,15 @@ func Pledge(p *funds.Pledged) PledgeBody {
 		Claim: st.Refund.Claim, Settlement: ownSettlement(st.Settlement, st.Line()),
 		Owed: st.Owed(), NotAsked: st.NotAsked,
 		Because: st.Because, DueOn: p.DueOn, Ground: p.Ground,
-		PayTo: AccountOf(p.PayTo), RemitCode: funds.RemitCode(p.ID), Words: funds.Words, CreatedAt: p.CreatedAt,
+		PayTo: AccountOf(p.PayTo), RemitCode: funds.RemitCode(p.ID), Words: funds.Words[p.PurposeType],
+		CreatedAt: p.CreatedAt, OfferBody: OfferBody{Note: p.Note, Offer: p.OfferedKind()},
 		Gift: p.IsGift(), Payer: p.Holder, Own: p.Own,
 	}
 	b.CollectionID, b.CollectionTitle = p.CollectionID, p.CollectionTitle
+	if p.IsUnpriced() { // there is nothing to pay
+		b.DueOn = ""
+		b.PayTo = nil
+	}
 	for _, part := range p.Parts {
 		b.Sources = append(b.Sources, PartBody{Source: part.Source, Amount: part.Amount,
 			Received: st.BySource[part.Source], RefundDue: st.Refund.BySource[part.Source]})
@@ -173,6 +180,7 @@ type OverviewBody struct {
 	Refunded quantity.Fen            `json:"refunded_fen" doc:"went back to who contributed"`
 	Out      quantity.Fen            `json:"out_fen" doc:"was spent"`
 	Balances map[string]quantity.Fen `json:"balances" doc:"by source"`
+	funds.HouseholdSums
 
 	Sources   []SourceTotalBody `json:"sources" doc:"what came in, went back and was spent, by source"`
 	Uses      []funds.Use       `json:"uses,omitempty" doc:"for residents: what was spent by reason, the 200 largest"`
@@ -195,7 +203,8 @@ type PublishedLedger struct {
 
 // Overview shows a purpose's figures.
 func Overview(o *funds.Overview) OverviewBody {
-	b := OverviewBody{Pledged: o.Pledged, Pledges: o.Pledges, Balances: Balances(o.Sources)}
+	b := OverviewBody{Pledged: o.Pledged, Pledges: o.Pledges, Balances: Balances(o.Sources),
+		HouseholdSums: o.Households}
 	for _, t := range o.Sources {
 		b.In, b.Refunded, b.Out = b.In+t.In, b.Refunded+t.Refunded, b.Out+t.Out
 		b.Sources = append(b.Sources, SourceTotalBody{Source: model.Source(t.Key), In: t.In, Refunded: t.Refunded,

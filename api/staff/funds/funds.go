@@ -60,7 +60,8 @@ func (h *handlers) onPledge(r api.Route) api.RouteOn[*model.Pledge] {
 type pledgeRequest struct {
 	Purpose     fundbody.PurposeBody     `json:"purpose"`
 	Contributor fundbody.ContributorBody `json:"contributor"`
-	fundbody.SourceBody
+	fundbody.OfferedSourceBody
+	fundbody.OfferBody
 	DueOn  quantity.Date      `json:"due_on,omitempty" format:"date"`
 	Ground model.FiscalGround `json:"ground,omitempty" enum:"@fiscal_ground" doc:"why the policy lets the treasury pay"`
 	Giver  string             `json:"giver_id,omitempty" maxLength:"64" doc:"of a gift: one of the home's payers"`
@@ -70,8 +71,9 @@ func (b *pledgeRequest) toDraft() (funds.Draft, error) {
 	d := funds.Draft{
 		Purpose: b.Purpose.Purpose(), Contributor: b.Contributor.Type,
 		PropertyID: b.Contributor.PropertyID, Name: b.Contributor.Name,
-		Parts: fundbody.Parts([]fundbody.SourceBody{b.SourceBody}), DueOn: b.DueOn, Ground: b.Ground,
+		DueOn: b.DueOn, Ground: b.Ground,
 	}
+	b.ApplyTo(&d, b.OfferedSourceBody)
 	switch household := d.Contributor == model.Household; {
 	case household && d.PropertyID == "":
 		return d, fault.InvalidField("body.contributor.property_id", "请写明哪一户")
@@ -111,9 +113,16 @@ func (h *handlers) findPurpose(ctx context.Context, q PurposeQuery) (*funds.Purp
 
 func (h *handlers) listPledges(ctx context.Context, in *struct {
 	api.Page
-	PurposeQuery
+	LedgerQuery
+	Offers bool `query:"offers" doc:"only households' offers to estates that are not withdrawn; needs no purpose"`
 }) (*api.Body[api.List[fundbody.PledgeBody]], error) {
-	p, err := h.findPurpose(ctx, in.PurposeQuery)
+	if in.Offers {
+		return fundbody.Pledges(h.Funds.ListOffers(ctx, api.Caller(ctx), in.ID, in.Offset(), in.PageSize))
+	}
+	if in.Type == "" {
+		return nil, fault.InvalidField("query.purpose_type", "请写明是小区改造还是加装电梯")
+	}
+	p, err := h.findPurpose(ctx, PurposeQuery(in.LedgerQuery))
 	if err != nil {
 		return nil, err
 	}

@@ -1,0 +1,153 @@
+package funds
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/service/access"
+	"gongdi/service/funds/dues"
+	"gongdi/service/messages"
+	"gongdi/service/safety"
+)
+
+// isOffer is model.Pledge.IsOffer for the row p. The + keeps SQLite from reading all pledges to estates.
+const isOffer = "p.collection_id = '' AND +p.purpose_type = 'estate' AND p.property_id <> ''"
+
+// IsWaitingOffer is the condition that pledge p is an offer which no clerk has confirmed, withdrawn or booked.
+const IsWaitingOffer = isOffer + ` AND p.stage = 'pledged' AND NOT EXISTS (SELECT 1 FROM vouchers v
+WHERE v.pledge_id = p.id AND v.kind = 'receipt' AND v.stage = 'booked')`
+
+// EraseNote erases the text of a pledge.
+var EraseNote = store.EmptyColumns("pledges", "note")
+
+// IsUnpriced reports whether a pledge is labour or goods without a price.
+func (p *Pledged) IsUnpriced() bool {
+	return len(p.Parts) == 1 && p.Parts[0].Source == model.InKind && p.Parts[0].Amount == 0
+}
+
+// OfferedKind returns the kind of a pledge's labour or goods; empty if a later offer has replaced that part.
+func (p *Pledged) OfferedKind() model.OfferKind {
+	if !hasSource(p.Parts, model.InKind) {
+		return ""
+	}
+	return p.Offer
+}
+
+// describeOffer says what an offer gives, such as 出力 or 出500元.
+func (p *Pledged) describeOffer() string {
+	if len(p.Parts) == 1 && p.Parts[0].Source == model.InKind {
+		return p.Offer.DescribeInKind()
+	}
+	return "出" + p.Standing.Pledged.Words()
+}
+
+// hideNoteFrom leaves a text only to its author, or to the givers for whom the office entered it.
+func (p *Pledged) hideNoteFrom(residentID string) {
+	if p.ResidentID != residentID && (p.ResidentID != "" || !p.IsGift()) {
+		p.Note = ""
+	}
+}
+
+func hasSource(parts []model.PledgePart, source model.Source) bool {
+	return slices.ContainsFunc(parts, func(p model.PledgePart) bool { return p.Source == source })
+}
+
+// validateOffer accepts a part without a price only for labour or goods that a text describes.
+func (d *Draft) validateOffer(of model.PurposeType) error {
+	if of == model.ForLift && (d.Note != "" || d.Offer != "") {
+		return fault.InvalidField("body.note", "只有小区改造的出资可以写说明、分出力和出物")
+	}
+	if d.Offer != "" && !hasSource(d.Parts, model.InKind) {
+		return fault.InvalidField("body.offer", "出力、出物的来源应为 in_kind")
+	}
+	for _, part := range d.Parts {
+		switch {
+		case part.Amount > 0:
+		case part.Source != model.InKind || of == model.ForLift:
+			return fault.InvalidField("body.amount_fen", "金额须大于 0")
+		case d.Note == "":
+			return fault.InvalidField("body.note", "请写一句能帮什么忙、出什么东西")
+		}
+	}
+	return nil
+}
+
+// moderateNote queues the text of an estate's pledge for moderation, in place of the text that it replaces.
+func (s *Service) moderateNote(tx *gorm.DB, by model.Caller, p *Pledged) error {
+	if p.PurposeType != model.ForEstate {
+		return nil
+	}
+	return s.Safety.Submit(tx, by, safety.Item{About: AboutPledge(p.ID), AreaCode: p.AreaCode, Words: p.Note})
+}
+
+// notifyOfAnswer tells the giver that a clerk has confirmed or withdrawn an offer.
+func (s *Service) notifyOfAnswer(tx *gorm.DB, p *Pledged, before model.PledgeStage) error {
+	if !p.IsOffer() || p.Stage == before {
+		return nil
+	}
+	givers, err := s.ResidentsToTell(tx, []model.Pledge{p.Pledge})
+	if err != nil {
+		return err
+	}
+	n := messages.Notification{Kind: "offer", AboutType: "pledge", AboutID: p.ID, PushText: "您自愿出的一份，社区确认了",
+		Text: fmt.Sprintf("您愿意为小区%s，社区确认了\n%s。谢谢您。", p.describeOffer(), p.Label)}
+	if p.Stage == model.PledgeWithdrawn {
+		n.PushText = "您自愿出的一份，社区撤回了"
+		n.Text = fmt.Sprintf("您愿意为小区%s，社区撤回了\n%s。不用出了，有疑问请问社区。", p.describeOffer(), p.Label)
+	}
+	return messages.Send(tx, givers[p.ID], n, s.Now())
+}
+
+// ListOffers lists the offers in the caller's area that are not withdrawn; with an estate's id, only its own.
+func (s *Service) ListOffers(ctx context.Context, caller model.Caller, estateID string, offset,
+	limit int) ([]Pledged, int64, error) {
+	const from = "FROM pledges p WHERE " + isOffer + ` AND p.area_code BETWEEN ? AND ? IN ('', p.purpose_id)
+AND p.stage <> 'withdrawn'`
+	return s.listPledges(ctx, from, []any{access.Area(caller.AreaCode), estateID}, offset, limit)
+}
+
+// HouseholdSums is what households have paid towards an estate's works, less refunds. A gift is no part of what a
+// collection asks.
+type HouseholdSums struct {
+	Collected quantity.Fen `json:"collected_fen,omitempty" doc:"paid to an estate's collections, less refunds"`
+	Gifts     quantity.Fen `json:"gifts_fen,omitempty" doc:"paid on households' offers to an estate, less refunds"`
+}
+
+const sumsOfHouseholds = `SELECT
+COALESCE(SUM(CASE WHEN p.collection_id <> '' THEN l.debit - l.credit ELSE 0 END), 0) AS collected,
+COALESCE(SUM(CASE WHEN p.collection_id = '' THEN l.debit - l.credit ELSE 0 END), 0) AS gifts
+FROM ledger_lines l CROSS JOIN pledges p ON p.id = l.pledge_id
+WHERE l.account = 'assets' AND l.purpose_type = 'estate' AND l.purpose_id = ? AND p.property_id <> ''`
+
+// SumHouseholds adds up the households' payments to a purpose. A lift has neither sum.
+func SumHouseholds(db *gorm.DB, of model.Purpose) (HouseholdSums, error) {
+	var sums HouseholdSums
+	if of.Type != model.ForEstate {
+		return sums, nil
+	}
+	if err := db.Raw(sumsOfHouseholds, of.ID).Scan(&sums).Error; err != nil {
+		return sums, fmt.Errorf("add up what the households of estate %s paid: %w", of.ID, err)
+	}
+	return sums, nil
+}
+
+// describeHouseholds returns a paper's sentences on each collection of a purpose, and on the gifts beside them.
+func (s *Service) describeHouseholds(ctx context.Context, of model.Purpose,
+	describe func(*dues.Summary) string) ([]string, error) {
+	lines, err := s.describeCollections(ctx, of.ID, describe)
+	if err != nil {
+		return nil, err
+	}
+	sums, err := SumHouseholds(s.DB.Read(ctx), of)
+	if sums.Gifts > 0 {
+		lines = append(lines, fmt.Sprintf("居民自愿出资：已收到%s元，不计入筹资。", sums.Gifts))
+	}
+	return lines, err
+}

@@ -1,0 +1,30 @@
+package reporting
+
+import (
+	"context"
+	"fmt"
+
+	"gongdi/service/access"
+	"gongdi/service/funds"
+)
+
+const offersWaiting = `SELECT e.id AS estate_id, e.name AS estate, COUNT(*) AS count FROM pledges p
+CROSS JOIN estates e ON e.id = p.estate_id WHERE p.area_code BETWEEN @area AND ` + funds.IsWaitingOffer + `
+GROUP BY e.id, e.name ORDER BY e.name, e.id`
+
+// addWaitingOffers counts for the rows of an area's board the offers that wait for a clerk.
+func (s *Service) addWaitingOffers(ctx context.Context, area string, rows []*BoardRow) error {
+	var places []Waiting
+	err := s.DB.Read(ctx).Raw(offersWaiting, map[string]any{"area": access.Area(area)}).Scan(&places).Error
+	if err != nil {
+		return fmt.Errorf("count the offers that wait in area %s: %w", area, err)
+	}
+	counts := map[string]int64{}
+	for _, place := range places {
+		counts[place.EstateID] = place.Count
+	}
+	for _, row := range rows {
+		row.WaitingOffers = counts[row.EstateID]
+	}
+	return nil
+}
