@@ -141,12 +141,15 @@ func (h *handlers) showPledge(ctx context.Context, pledge *model.Pledge,
 
 func (h *handlers) confirmPledge(ctx context.Context, pledge *model.Pledge, in *struct {
 	PledgePath
-	Body struct {
+	Body *struct {
 		DueOn quantity.Date `json:"due_on,omitempty" format:"date" doc:"by when the money is to come in"`
-	} `required:"false"`
+	}
 }) (*api.Body[fundbody.PledgeBody], error) {
-	return fundbody.PledgeOr(h.Funds.Confirm(ctx, api.Caller(ctx), pledge,
-		in.Body.DueOn))
+	var dueOn quantity.Date
+	if in.Body != nil {
+		dueOn = in.Body.DueOn
+	}
+	return fundbody.PledgeOr(h.Funds.Confirm(ctx, api.Caller(ctx), pledge, dueOn))
 }
 
 func (h *handlers) withdrawPledge(ctx context.Context, pledge *model.Pledge,

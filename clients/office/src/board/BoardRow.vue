@@ -55,6 +55,9 @@ const stageWords = computed((): string => {
       <FigureLink v-if="row.late_problems" class="tag late" :to="'/projects/' + row.project_id" right="projects.read">
         {{ row.late_problems }} 个问题整改超期
       </FigureLink>
+      <FigureLink v-if="row.waiting_offers" class="tag wait" :to="owner.home" right="funds.read">
+        {{ row.waiting_offers }} 条出资出力待确认
+      </FigureLink>
       <small>
         <template v-if="place">{{ place }} · </template>{{ count(row.homes) }} 户
         <FigureLink v-if="row.incomplete" :to="`/homes?estate=${row.estate_id}&incomplete=any`" right="registry.read">

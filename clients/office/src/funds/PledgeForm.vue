@@ -15,18 +15,23 @@ import { recordBalance, SOURCES, type Ground, type Purpose, type Source } from '
 const props = defineProps<{ purpose: Purpose; estateId: string }>()
 const emit = defineEmits<{ close: []; stored: [] }>()
 type Contributor = Schema['ContributorBody']['type']
-const form = reactive({ amount_fen: 0, source: 'cash' as Source, due_on: '' })
+type Kind = NonNullable<Schema['PledgeBody']['offer']>
+type Way = Source | Kind
+const form = reactive({ amount_fen: 0, source: 'cash' as Way, due_on: '', note: '' })
 const type = ref<Contributor>('household')
 const name = ref('')
 const home = ref('')
 const door = ref('')
 const ground = ref<Ground>()
 
-const sources = computed<Source[]>(() => {
+const isKind = (way: Way): way is Kind => way in CODES.offer
+const needsNoPrice = computed(() => isKind(form.source))
+const sources = computed<Way[]>(() => {
+  const inKind: Way[] = props.purpose.type === 'estate' ? ['labour', 'goods'] : ['in_kind']
   if (type.value === 'treasury') return ['fiscal']
   if (type.value === 'all_owners') return ['common_income']
-  if (type.value !== 'household') return [type.value, 'donation', 'in_kind']
-  return ['cash', ...(props.purpose.type === 'lift' ? ['hpf' as const] : []), 'maintenance_fund', 'donation', 'in_kind']
+  if (type.value !== 'household') return [type.value, 'donation', ...inKind]
+  return ['cash', ...(props.purpose.type === 'lift' ? ['hpf' as const] : []), 'maintenance_fund', 'donation', ...inKind]
 })
 watchEffect(() => (form.source = sources.value[0]!))
 
@@ -57,7 +62,9 @@ async function store() {
   }
   const who = type.value === 'household' ? { property_id: home.value } : { name: name.value.trim() || undefined }
   const body = {
-    ...form,
+    ...(isKind(form.source) ? { source: 'in_kind' as const, offer: form.source } : { source: form.source }),
+    amount_fen: form.amount_fen,
+    note: form.note.trim() || undefined,
     due_on: form.due_on || undefined,
     ground: type.value === 'treasury' ? ground.value : undefined,
     contributor: { type: type.value, ...who },
@@ -89,12 +96,16 @@ const typed = { form, type, name, door, home, giver, ground, balance }
         </option>
       </select>
     </label>
-    <YuanField v-model="form.amount_fen" label="金额" required />
     <label>
       出资方式
       <select v-model="form.source">
-        <option v-for="source in sources" :key="source" :value="source">{{ SOURCES[source] }}</option>
+        <option v-for="source in sources" :key="source" :value="source">{{ isKind(source) ? CODES.offer[source] : SOURCES[source] }}</option>
       </select>
+    </label>
+    <YuanField v-model="form.amount_fen" :label="needsNoPrice ? '折价，可不填' : '金额'" :required="!needsNoPrice" />
+    <label v-if="purpose.type === 'estate'" class="w">
+      {{ needsNoPrice ? '出什么' : '说明' }}
+      <input v-model="form.note" maxlength="200" :required="needsNoPrice && !form.amount_fen" />
     </label>
     <label v-if="(people.data.value?.length ?? 0) > 1">
       记在谁名下

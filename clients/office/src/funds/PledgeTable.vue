@@ -6,6 +6,7 @@ import { saveFile } from '../api/files'
 import ActionNote from '../parts/ActionNote.vue'
 import DeedDialog from '../parts/DeedDialog.vue'
 import { CODES, yuan } from '../words'
+import { formatPledged, formatReceived, isUnpriced, nameKind } from './offers'
 import { describePayer } from './payers'
 import { whoPledged, type Ground, type Pledge } from './purpose'
 import VoucherForm from './VoucherForm.vue'
@@ -52,7 +53,7 @@ const certificate = useAction((p: Pledge) =>
       <thead><tr><th>出资人</th><th>出资方式</th><th>状态</th><th class="n">认缴（元）</th><th class="n">到账（元）</th><td /></tr></thead>
       <tbody>
         <tr v-for="p in pledges" :key="p.id">
-          <td>{{ whoPledged(p) }}<div v-if="p.payer" class="soft">{{ describePayer(p.payer) }}</div></td><td>{{ p.sources.map((s) => CODES.source[s.source]).join('、') }}<template v-if="p.contributor.type === 'treasury'">，{{ p.ground ? CODES.fiscal_ground[p.ground] : '未填写依据' }}</template></td><td><span class="tag" :class="p.status === 'received' ? 'done' : 'none'">{{ CODES.pledge_status[p.status] }}</span><div class="soft">{{ describeStanding(p) }}</div></td><td class="n">{{ yuan(p.amount_fen) }}</td><td class="n">{{ yuan(p.received_fen - p.refunded_fen) }}</td>
+          <td>{{ whoPledged(p) }}<div v-if="p.payer" class="soft">{{ describePayer(p.payer) }}</div></td><td>{{ p.sources.map((s) => (s.source === 'in_kind' && p.offer ? CODES.offer[p.offer] : CODES.source[s.source])).join('、') }}<template v-if="p.contributor.type === 'treasury'">，{{ p.ground ? CODES.fiscal_ground[p.ground] : '未填写依据' }}</template><div v-if="p.note" class="soft note-words">{{ p.note }}</div></td><td><span class="tag" :class="p.status === 'received' ? 'done' : 'none'">{{ CODES.pledge_status[p.status] }}</span><div class="soft">{{ describeStanding(p) }}</div></td><td class="n">{{ formatPledged(p) }}</td><td class="n">{{ formatReceived(p) }}</td>
           <td class="n row-actions">
             <FormButton v-if="p.contributor.type === 'treasury' && !OVER.includes(p.status)" class="link" words="出资依据" title="财政出资依据" :run="() => storeGround(p.id)" @open="ground = p.ground">
               <label class="w">政策依据<select v-model="ground" required><option v-for="(words, code) in CODES.fiscal_ground" :key="code" :value="code">{{ words }}</option></select></label>
@@ -73,8 +74,12 @@ const certificate = useAction((p: Pledge) =>
     <PledgeVouchers v-if="opened" :pledge="opened" @close="opened = undefined" />
     <ActionNote :refused="confirm.refused.value ?? certificate.refused.value" />
     <DeedDialog v-if="withdrawn" title="撤回这笔认缴？" deed="撤回" stay="不撤回" :run="withdraw" @close="withdrawn = undefined">
-      <p>{{ whoPledged(withdrawn) }}，{{ yuan(withdrawn.amount_fen) }} 元。<template v-if="withdrawn.received_fen">已经到账的 {{ yuan(withdrawn.received_fen) }} 元要退还。</template></p>
+      <p>{{ whoPledged(withdrawn) }}，{{ isUnpriced(withdrawn) ? nameKind(withdrawn) : yuan(withdrawn.amount_fen) + ' 元' }}。<template v-if="withdrawn.received_fen">已经到账的 {{ yuan(withdrawn.received_fen) }} 元要退还。</template></p>
     </DeedDialog>
     <VoucherForm v-if="entering" :pledge="entering.pledge" :kind="entering.kind" @close="entering = undefined" @stored="$emit('changed')" />
   </section>
 </template>
+
+<style scoped>
+.note-words { max-width: 22em; overflow-wrap: anywhere; }
+</style>

@@ -45,13 +45,17 @@ const scheme = computed(() => props.page.schemes.find((s) => s.scope_type === 'e
       </li>
       <li v-if="page.collected">
         <span>
-          居民已交
+          筹资已交
           <small>{{ yuan(page.collected.counted_fen) }} / {{ yuan(page.collected.asked_fen) }} 元</small>
         </span>
         <BigFigure :value="page.collected.paid_bp / 100 + '%'" size="small" />
       </li>
+      <li v-if="page.gifts_fen">
+        <span>居民自愿出资</span>
+        <b>{{ yuan(page.gifts_fen) }} 元</b>
+      </li>
       <li v-if="ledger">
-        <small>到账 {{ yuan(ledger.received_fen) }} 元，结余 {{ yuan(ledger.balance_fen) }} 元</small>
+        <small>各方共到账 {{ yuan(ledger.received_fen) }} 元，结余 {{ yuan(ledger.balance_fen) }} 元</small>
       </li>
     </ul>
   </section>

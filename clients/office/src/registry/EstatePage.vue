@@ -5,6 +5,7 @@ import { api, want, writeCount, type Schema } from '../api/client'
 import { useQuery } from '../api/query'
 import CorrectButton from '../corrections/CorrectButton.vue'
 import EndingList from '../endings/EndingList.vue'
+import OfferList from '../funds/OfferList.vue'
 import OutsideButton from '../outside/OutsideButton.vue'
 import OutsideRecords from '../outside/OutsideRecords.vue'
 import ActionNote from '../parts/ActionNote.vue'
@@ -116,6 +117,7 @@ const NEW_THINGS = {
           <EstateMoney :page="page" />
           <EstateAgreement v-if="agreement" :agreement="agreement" :motions="page.motions" />
           <EstateAffairs :page="page" />
+          <OfferList :estate-id="id" />
           <EstateSatisfaction v-if="page.way.satisfaction" :satisfaction="page.way.satisfaction" />
         </div>
         <OutsideRecords v-if="page.outside_records" :estate-id="id" :records="page.outside_records" />

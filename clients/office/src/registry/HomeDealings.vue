@@ -1,8 +1,9 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import { api, want, type Schema } from '../api/client'
+import { formatPledged, formatReceived } from '../funds/offers'
 import RevealDialog from '../parts/RevealDialog.vue'
-import { CODES, day, yuan } from '../words'
+import { CODES, day } from '../words'
 import HomeBindings from './HomeBindings.vue'
 
 // Who of a home is bound, whether its votes count, its cases and its money.
@@ -45,7 +46,7 @@ async function reveal(reason: string) {
       <table class="t tight">
         <thead><tr><th>用途</th><th class="n">认缴（元）</th><th class="n">到账（元）</th></tr></thead>
         <tbody>
-          <tr v-for="p in page.pledges" :key="p.id"><td><RouterLink :to="`/funds/${p.purpose.type}/${p.purpose.id}`">{{ CODES.purpose[p.purpose.type] }}</RouterLink> <span class="soft">{{ CODES.pledge_status[p.status] }}</span></td><td class="n">{{ yuan(p.amount_fen) }}</td><td class="n">{{ yuan(p.received_fen - p.refunded_fen) }}</td></tr>
+          <tr v-for="p in page.pledges" :key="p.id"><td><RouterLink :to="`/funds/${p.purpose.type}/${p.purpose.id}`">{{ CODES.purpose[p.purpose.type] }}</RouterLink> <span class="soft">{{ CODES.pledge_status[p.status] }}</span></td><td class="n">{{ formatPledged(p) }}</td><td class="n">{{ formatReceived(p) }}</td></tr>
         </tbody>
       </table>
     </section>

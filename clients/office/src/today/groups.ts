@@ -26,7 +26,7 @@ const SUBJECTS: [string, IconName, RegExp][] = [
   ['表决', 'vote', /^(doubts|holds|paper|conflicts|disputes|grants|roll_|evidence_|unserved)/],
   ['小区改造', 'building', /^next_steps/],
   ['加装电梯', 'arrow-up-down', /^lift/],
-  ['资金', 'wallet', /^(collection|vouchers|pay_accounts)/],
+  ['资金', 'wallet', /^(offers|collection|vouchers|pay_accounts)/],
   ['住户和名册', 'house', /^(bindings|wrong_tries|representations|data_requests|ending|content_checks)/],
   ['公告公示', 'megaphone', /^(objections|notices_|revisions)/],
   ['业委会和物业', 'users', /^(foundings|committee_|managers)/],

@@ -30,7 +30,7 @@ function linkToPlace(code: Job['code'], place: Place | undefined): string | unde
   if (place.collection_id) return '/funds/collections/' + place.collection_id
   if (place.lift_plan_id) return '/funds/lift/' + place.lift_plan_id
   if (place.unit_id) return '/lifts/' + place.unit_id
-  return `/estates/${place.estate_id}${code === 'managers' ? '' : '/committee'}`
+  return `/estates/${place.estate_id}${code === 'managers' || code === 'offers' ? '' : '/committee'}`
 }
 
 /** The page on which a row of splitTasks is done. */
