@@ -3,7 +3,7 @@ import * as made from './renewal-world.mjs'
 import { askedToTopUp, passedLift } from './settled-lift.mjs'
 import { ask, colleague } from './world.mjs'
 
-const typed = (words) => (p) => p.page.locator('input:visible').fill(words)
+const typed = (words) => (p) => p.page.locator('input:visible').first().fill(words)
 
 /** revisedScheme is a resident of a stairwell whose scheme has a second published version. */
 async function revisedScheme() {
@@ -88,7 +88,8 @@ export async function renewalScreens() {
       ['18g-pay', 'lift/pay?id=' + pledge.id],
       ['18g-withdraw', 'lift/withdraw?id=' + pledge.id],
       ['18h-pledge-form', 'renewal/pledge' + estate],
-      ['18h-pledge-sum', 'renewal/pledge' + estate, '自己出钱', '下一步', typed('200.505')],
+      ['18h-pledge-sum', 'renewal/pledge' + estate, '出钱', typed('200.505')],
+      ['18h-pledge-labour', 'renewal/pledge' + estate, '出力'],
     ],
     [passed.payers[2].openid]: [
       ['18e-lift-to-sign', 'lift/steps?id=' + passed.plan.id],

@@ -92,15 +92,15 @@ export const renewalWrites = {
   'POST /pledges': async () => {
     const giver = await newcomer(0)
     async function act(p) {
-      await taps('自己出钱', '下一步')(p)
-      await p.page.locator('input:visible').fill('200.5')
-      await p.tap('提交：愿意出200.50元')
+      await p.tap('出钱')
+      await p.page.locator('input:visible').first().fill('200.5')
+      await p.tap('告诉社区：出200.50元')
     }
     return {
       ...giver,
       page: 'renewal/pledge?id=' + giver.estate.id,
       act,
-      counts: '记下了，您家愿意出200.50元',
+      counts: '记下了，谢谢您',
       kept: 'pledges',
     }
   },

@@ -138,13 +138,14 @@ test('an owner of two homes in a stairwell pledges for the second', async (t) =>
 
 test("a pledge to the estate's works is made and withdrawn", async (t) => {
   const giver = await made.residentOf(place.homes[3].id)
-  const p = await atHome(t, giver, '小区改造', '改造的钱', '我家也想出一份', '自己出钱', '下一步')
-  await p.page.locator('input:visible').fill('19.999')
+  const p = await atHome(t, giver, '小区改造', '自愿出一份', /^\s*出钱\s*$/)
+  const sum = p.page.locator('input:visible').first()
+  await sum.fill('19.999')
   await p.sees(/最小到1分/)
-  await p.page.locator('input:visible').fill('１.5万')
-  await p.sees('提交：愿意出15,000元')
-  await p.page.locator('input:visible').fill('19.99')
-  await p.follow('提交：愿意出19.99元', '不想出了，收回', '收回，不出了', '确定')
+  await sum.fill('１.5万')
+  await p.sees('告诉社区：出15,000元')
+  await sum.fill('19.99')
+  await p.follow('告诉社区：出19.99元', '不想出了，收回', '收回，不出了')
   await p.sees('收回了，不用出了')
   const [{ status, amount_fen }] = (await ask('GET', '/pledges', undefined, giver.token)).items
   assert.deepEqual([status, amount_fen], ['withdrawn', 1999])

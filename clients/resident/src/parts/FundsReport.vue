@@ -4,7 +4,7 @@ import { computed } from 'vue'
 import { go, goBack } from '../platform/navigate'
 import { yuanAndFen } from '../words/amounts'
 import { dated } from '../words/dates'
-import { listBalance, listExpenses, listReceipts, type Funds } from '../words/funds'
+import { listBalance, listExpenses, listHouseholdSums, listReceipts, type Funds } from '../words/funds'
 import CallRow from './CallRow.vue'
 import ListRow from './ListRow.vue'
 import Screen from './Screen.vue'
@@ -16,6 +16,9 @@ const head = '钱从哪里来，花到哪里去'
 const parts = computed(() => [
   { name: '现在的账', note: '', sums: listBalance(props.funds) },
   { name: '从哪里来', note: props.funds.in_fen ? '已经到账的数' : '还没有钱到账', sums: listReceipts(props.funds) },
+  ...(props.funds.gifts_fen
+    ? [{ name: '其中居民出的', note: '退回的已经减掉', sums: listHouseholdSums(props.funds) }]
+    : []),
   { name: '花到哪里去', note: props.funds.out_fen ? '已经付出去的数' : '还没有花钱', sums: listExpenses(props.funds) },
 ])
 const aloud = computed(() =>

@@ -9,6 +9,7 @@ import clock from 'lucide-static/icons/clock.svg?raw'
 import dropletOff from 'lucide-static/icons/droplet-off.svg?raw'
 import fileSearch from 'lucide-static/icons/file-search.svg?raw'
 import fileText from 'lucide-static/icons/file-text.svg?raw'
+import hammer from 'lucide-static/icons/hammer.svg?raw'
 import house from 'lucide-static/icons/house.svg?raw'
 import idCard from 'lucide-static/icons/id-card.svg?raw'
 import image from 'lucide-static/icons/image.svg?raw'
@@ -16,6 +17,7 @@ import landmark from 'lucide-static/icons/landmark.svg?raw'
 import mapPin from 'lucide-static/icons/map-pin.svg?raw'
 import megaphone from 'lucide-static/icons/megaphone.svg?raw'
 import messageSquareWarning from 'lucide-static/icons/message-square-warning.svg?raw'
+import packageIcon from 'lucide-static/icons/package.svg?raw'
 import penLine from 'lucide-static/icons/pen-line.svg?raw'
 import phone from 'lucide-static/icons/phone.svg?raw'
 import vote from 'lucide-static/icons/vote.svg?raw'
@@ -32,6 +34,7 @@ export const icons = {
   dropletOff,
   fileSearch,
   fileText,
+  hammer,
   house,
   idCard,
   image,
@@ -39,6 +42,7 @@ export const icons = {
   mapPin,
   megaphone,
   messageSquareWarning,
+  package: packageIcon,
   penLine,
   phone,
   vote,

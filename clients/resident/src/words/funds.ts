@@ -40,6 +40,12 @@ export function listBalance(funds: Funds): Sum[] {
 export const listReceipts = (funds: Funds): Sum[] =>
   withTotal(funds.sources.filter((s) => s.in_fen).map((s) => ({ name: sourceWords[s.source], fen: s.in_fen })))
 
+/** listHouseholdSums names what homes paid to collections and what they gave besides, less refunds. */
+export const listHouseholdSums = (funds: Funds): Sum[] => [
+  { name: '筹资交的', fen: funds.collected_fen ?? 0 },
+  { name: '另外自愿出的', fen: funds.gifts_fen ?? 0 },
+]
+
 /** listExpenses names what the server lists, and the rest of a very long ledger in one line. */
 export function listExpenses(funds: Funds): Sum[] {
   const named = (funds.uses ?? []).map((use) => ({ name: use.note || '没有写用途', fen: use.amount_fen }))

@@ -11,7 +11,7 @@ const lists: Record<string, string> = {
   maintenance_balances: '维修资金余额', maintenance_payments: '交的维修资金',
   former_homes: '以前的房子', sold_homes: '有出资记录的旧房子', ballots: '手机上投的票', paper_ballots: '纸上投的票', disputes: '对票的不同意见', sms_refusals: '不收短信的设置', words_on_ballots: '对票的确认',
   entries_seen: '看过的替我登记的事', denials: '说不是我签的', roll_reports: '说名册不对的', grants_given: '请人帮忙投票', grants_held: '帮家人投票', complaints: '反映的问题', complaints_joined: '一起反映的问题',
-  complaint_messages: '反映问题后补充的话', objections: '提的意见', suggestions: '提的建议', survey_responses: '填的调查', survey_forms: '填的调查表', survey_drafts: '没填完的调查', pledges: '愿意出的钱',
+  complaint_messages: '反映问题后补充的话', objections: '提的意见', suggestions: '提的建议', survey_responses: '填的调查', survey_forms: '填的调查表', survey_drafts: '没填完的调查', pledges: '愿意出的钱和力',
   lift_intents: '对电梯的想法', lift_signatures: '签的字', meetings: '参加的会', visits: '上门走访', data_requests: '请社区改的资料', files: '照片和录音',
   messages: '消息', notices_read: '看过的公告', deliveries: '送达记录', privacy_acceptances: '同意过的告知', message_consents: '微信提醒', sessions: '登录的手机',
   paper_signatures: '纸上签的字', lift_hearings: '社区记下的电梯意见', lift_campaigns: '发起装电梯',
@@ -24,11 +24,12 @@ const fields: Record<string, string> = {
   estate: '小区', home: '房子', name: '姓名', phone: '手机号', document: '证件号', certificate: '房产证', area: '面积', nickname: '称呼', motion: '投票', notice: '公告',
   title: '名称', plan: '方案', voucher: '交还是退', asked: '要出', amount: '金额', booking: '入账', cause: '情况',
   survey: '调查', meeting: '开会', choice: '选的', words: '说的', text: '内容', answer: '答复', reason: '原因', number: '编号', device: '手机',
-  comment: '意见', note: '备注', agent_name: '帮忙的人', principal_name: '帮谁', place: '地点',
+  offer: '出什么', comment: '意见', note: '备注', agent_name: '帮忙的人', principal_name: '帮谁', place: '地点',
   contact_phone: '留的电话', address: '通讯地址', occupancy: '谁在住', wrong_number_since: '号码不对', no_sms_since: '不收短信',
 }
 const codes: Record<string, Record<string, string>> = {
   occupancy: { owner_occupied: '自己住', let: '出租', empty: '空着' },
+  offer: { labour: '出力', goods: '出东西' },
   voucher: { receipt: '交的钱', refund: '退的钱' },
   booking: { entered: '等社区核对', booked: '已入账', rejected: '没有入账', reversed: '已作废' },
   cause: { not_the_person: '账号不是本人的', phone_changed: '手机丢了或换了号', moved_out: '已搬走' },

@@ -35,6 +35,18 @@ export function listLiftWays(homes: Home[]): Way[] {
   })
 }
 
+/** listOfferWays leads to the offers in each estate that has no page of its renewal yet. */
+export function listOfferWays({ homes, renewals = [] }: Overview): Way[] {
+  const verified = homes.filter((h) => h.status === 'verified')
+  const estates = verified.filter((h, i) => verified.findIndex((o) => o.estate_id === h.estate_id) === i)
+  return estates
+    .filter((h) => !renewals.some((r) => r.estate_id === h.estate_id))
+    .map((h) => ({
+      key: h.estate_id, head: '自愿出一份', line: (estates.length > 1 ? h.estate + '，' : '') + '出钱、出力、出东西',
+      page: 'renewal/pledge', params: { id: h.estate_id },
+    }))
+}
+
 function collectionWay(c: Overview['collections'][number]): Way {
   const asked = c.paused ? '小区筹资暂停了，先不用交' : `小区筹资，您家应出${yuan(c.asked_fen)}`
   return {

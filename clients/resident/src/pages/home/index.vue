@@ -29,7 +29,7 @@ import { sayHomes } from '../../words/homes'
 import { sayHappening } from '../../words/notice'
 import { sayRequest } from '../../words/request'
 import { sayStale } from '../../words/stale'
-import { hasUnlistedNotices, listDoubted, listLiftWays, listMoney, listResults, listUpcoming, type Way } from '../../words/todo'
+import { hasUnlistedNotices, listDoubted, listLiftWays, listMoney, listOfferWays, listResults, listUpcoming, type Way } from '../../words/todo'
 import { isOn, listHappenings, sayRenewal, sayWhen } from '../../words/works'
 import OtherHomes from '../bind/OtherHomes.vue'
 import { useUnread } from './unread'
@@ -78,6 +78,7 @@ const workDays = computed(() =>
   }),
 )
 const liftWays = computed(() => listLiftWays(home.value?.homes.filter((h) => h.status === 'verified') ?? []))
+const offerWays = computed(() => (home.value ? listOfferWays(home.value) : []))
 const estateOf = (id: string) => (renewals.value.length > 1 ? home.value?.homes.find((h) => h.estate_id === id)?.estate + '，' : '')
 const verified = computed(() => home.value?.homes.some((h) => h.status === 'verified'))
 const requests = computed(() => listOpenRequests(home.value?.homes ?? []))
@@ -172,7 +173,7 @@ function openList(section: string) {
         <ListRow v-if="hasMoreNotices" :head="`现在的公告，一共${home.notices?.total}条`" @open="go('archive/list', { section: 'current' })" />
       </view>
     </template>
-    <view v-if="renewals.length + liftWays.length + home.asked.total" class="paper list">
+    <view v-if="renewals.length + liftWays.length + offerWays.length + home.asked.total" class="paper list">
       <ListRow v-if="home.asked.total" icon="messageSquareWarning" head="我反映的" :line="home.asked.open ? `${home.asked.open}件正在办` : '办到哪一步'" @open="go('report/list')" />
       <ListRow
         v-for="r in renewals"
@@ -183,6 +184,7 @@ function openList(section: string) {
         @open="go('renewal/index', { id: r.estate_id })"
       />
       <ListRow v-for="w in liftWays" :key="w.key" icon="arrowUpDown" :head="w.head" :line="w.line" @open="open(w)" />
+      <ListRow v-for="w in offerWays" :key="w.key" icon="hammer" :head="w.head" :line="w.line" @open="open(w)" />
     </view>
     <template v-if="results.length">
       <view class="part">刚结束的投票</view>

@@ -4,6 +4,7 @@ import { computed, ref } from 'vue'
 import DeniedList from '../../entries/DeniedList.vue'
 import { useDenied } from '../../entries/denied'
 import NextButton from '../../next/NextButton.vue'
+import { isInKind } from '../../offers/offers'
 import ListRow from '../../parts/ListRow.vue'
 import Opening from '../../parts/Opening.vue'
 import PaymentFacts from '../../parts/PaymentFacts.vue'
@@ -57,6 +58,7 @@ async function open() {
   await show()
   const { collection_id, contributor, own } = named.value ?? {}
   if (collection_id && !own?.away && !own?.payments_only) return replaceBy('renewal/collection', { id: collection_id, home: contributor!.property_id! })
+  if (named.value && isInKind(named.value)) return replaceBy('renewal/pledge', { id: id.value })
   if (!data.value) return
   if (named.value?.own?.away || named.value?.purpose.type === 'estate') return showDenied()
   readParams({ id: named.value?.purpose.id ?? id.value, home: named.value?.contributor.property_id ?? home.value })

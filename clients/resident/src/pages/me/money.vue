@@ -4,6 +4,7 @@ import { onShow } from '@dcloudio/uni-app'
 import { computed } from 'vue'
 import { useDenied } from '../../entries/denied'
 import DeniedList from '../../entries/DeniedList.vue'
+import { isInKind, sayOffer } from '../../offers/offers'
 import ListRow from '../../parts/ListRow.vue'
 import Opening from '../../parts/Opening.vue'
 import Screen from '../../parts/Screen.vue'
@@ -25,9 +26,9 @@ onShow(() => Promise.all([show(), showDenied()]))
       <ListRow
         v-for="p in shown"
         :key="p.id"
-        :head="sayPledgeInDoubt(p, denied) || headOfPledge(p, false)"
+        :head="sayPledgeInDoubt(p, denied) || (isInKind(p) ? sayOffer(p) : headOfPledge(p, false))"
         :line="`${p.contributor.label}，${p.purpose.type === 'lift' ? '装电梯' : '小区改造'}`"
-        @open="go('lift/pay', { id: p.id })"
+        @open="go(isInKind(p) ? 'renewal/pledge' : 'lift/pay', { id: p.id })"
       />
     </view>
     <view v-else class="ask">还没有记在您名下的钱</view>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-// The money of an estate's renewal, and what one's own home gives towards it.
+// The money of an estate's renewal, and what its collections ask of one's home.
 import { computed } from 'vue'
 import { call } from '../../api/call'
 import FundsReport from '../../parts/FundsReport.vue'
@@ -8,11 +8,8 @@ import Opening from '../../parts/Opening.vue'
 import { go } from '../../platform/navigate'
 import { onPageLoad } from '../../platform/params'
 import { useHousehold } from '../../use/household'
-import { usePledges } from '../../use/lift'
 import { useQuery } from '../../use/query'
 import { dated } from '../../words/dates'
-import { sourceWords } from '../../words/funds'
-import { headOfPledge, isEnded } from '../../words/pledge'
 import { sayStale } from '../../words/stale'
 
 const { id, home, overview, readParams, show: showHome } = useHousehold('estate_id')
@@ -20,12 +17,8 @@ const { data, at, failed, show } = useQuery(
   () => 'funds.' + id.value,
   () => call('get', '/api/v1/estates/{id}/funds', { path: { id: id.value } }),
 )
-const pledges = usePledges()
-const mine = computed(() =>
-  pledges.all.value.filter((p) => p.purpose.id === id.value && !p.collection_id && (!isEnded(p) || p.refund_due_fen)),
-)
 const asked = computed(() => overview.value?.collections?.filter((c) => c.estate_id === id.value))
-const open = () => Promise.all([show(), showHome(), pledges.show()])
+const open = () => Promise.all([show(), showHome()])
 
 onPageLoad((params) => {
   readParams(params)
@@ -41,7 +34,7 @@ onPageLoad((params) => {
     :strip="sayStale(failed, at)"
     :telephone="home?.telephone"
   >
-    <view class="paper list">
+    <view v-if="asked?.length" class="paper list">
       <ListRow
         v-for="c in asked"
         :key="c.collection_id + c.property_id"
@@ -49,14 +42,6 @@ onPageLoad((params) => {
         :line="c.label"
         @open="go('renewal/collection', { id: c.collection_id, home: c.property_id })"
       />
-      <ListRow
-        v-for="pledge in mine"
-        :key="pledge.id"
-        :head="headOfPledge(pledge, false)"
-        :line="[pledge.contributor.label, ...pledge.sources.map((s) => sourceWords[s.source])].join('，')"
-        @open="go('lift/pay', { id: pledge.id })"
-      />
-      <ListRow head="我家也想出一份" line="自愿，现在不用交钱" @open="go('renewal/pledge', { id })" />
     </view>
   </FundsReport>
   <Opening v-else title="改造的钱" :failed="failed" @again="open" />

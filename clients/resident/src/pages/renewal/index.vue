@@ -134,6 +134,7 @@ onShow(open)
     <view class="paper list">
       <ListRow head="改造方案" line="改哪些，看图纸" @open="openSchemes" />
       <ListRow head="改造的钱" line="从哪里来，花到哪里去" @open="go('renewal/funds', { id })" />
+      <ListRow head="自愿出一份" line="出钱、出力、出东西" @open="go('renewal/pledge', { id })" />
       <ListRow
         v-for="way in listLiftWays(homes)"
         :key="way.key"
