@@ -71,6 +71,7 @@ type CollectionHome struct {
 	Asked        quantity.Fen
 	Reason       string     // of an exemption or a correction, encrypted
 	ReasonAt     *time.Time // when Reason was written, which says whom it is about; nil in older rows
+	DeclinedBy   string     // the resident who declined for the home (这次不出)
 }
 
 // CollectionOutlay is the part of a voucher that is taken from a collection's money: an expense, or a refund of

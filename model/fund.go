@@ -56,6 +56,16 @@ type Pledge struct {
 	CollectionID string       // the collection that it answers; empty for any other pledge
 	Promised     quantity.Fen // to that collection; 0 where the home has only paid
 	PromisedAt   *time.Time   // the latest promise to it; nil in rows of earlier releases
+
+	SaidPaidOn quantity.Date // on which a resident said 我交了; cleared when a receipt is entered
+}
+
+// SaidPaidDays is for how many days 我交了 rests the asking and is a task of the office.
+const SaidPaidDays = 14
+
+// IsResting reports whether nobody is asked for a payment today, because it was said to be paid on a day.
+func IsResting(saidPaidOn, today quantity.Date) bool {
+	return saidPaidOn > today.AddDays(-SaidPaidDays)
 }
 
 // PledgePart is what a pledge takes from one source.

@@ -25,6 +25,7 @@ fields:
   anonymous: 是否匿名
   by_door: 回答是否可按房号导出；卷首语中已告知
   area_m2: 面积，平方米，最多两位小数
+  arriving_fen: 已登记、待复核的金额，分
   audience: 面向的范围
   balance_fen: 结算差额，分；正数应补，负数应退
   building: 楼栋
@@ -89,6 +90,7 @@ fields:
   replaces_text: 选票上关于取代的说明
   roll: 名册总数
   rule: 计票规则
+  said_paid_on: 本户说“我交了”的日期；登记到账以后不再有
   seats: 最多可选几项，没有选项时为 0
   sensitive_consents: 居民逐题同意回答的敏感题目的代码
   signature: SM2 签名，DER 编码后转为 Base64
@@ -192,7 +194,8 @@ schemas:
     results: 七天内封存或取消的表决
     asked: 我反映的问题
     unread: 未读消息数
-    payments: 待缴的款项
+    payments: 待缴的款项；已核实的家属也能看到本户的
+    other_bills: 没有期限、已说交了或正在复核的款项
     balances: 电梯结算后未了结、又不属于待缴款的差额
     collections: 按户筹资中我家的金额
     disruptions: 今明两天的停水停电和施工
@@ -220,6 +223,7 @@ schemas:
     refund_claim_fen: 应退给本户的金额，分
     paused: 暂不催缴
     answered: 本户是否已认缴或缴款
+    declined: 本户这次不出
     asked_fen: 本户的金额，分
     label: 门牌
     status: 筹资的状态
@@ -236,8 +240,17 @@ schemas:
     leading: 代表本单元的方案，与管理端看板一致
     displaced: 已有其他方案生效
     voted: 当前版本已提交表决
-  ResidentPaymentBody:
+  BillBody: &bill
     label: 门牌
+    state: due 待缴，said_paid 已说交了，not_found 说交了 14 天仍未登记，checking 已登记、待复核
+    to_come_fen: 还要缴的金额，已减去待复核的，分
+    pay_by: 缴款截止日期；结算后的补缴没有
+    pay_to: 收款账户；没有则到社区缴
+    remit_code: 转账附言，用于对账
+    top_up: 是结算后的补缴
+    wants_housing_fund: 认缴时选了公积金
+    read_only: 我是家属，只能查看
+  ResidentPaymentBody: *bill
   PurposeBody:
     id: 电梯方案或小区的编号
     type: lift 加装电梯，estate 小区改造
@@ -534,6 +547,7 @@ schemas:
     refunded_fen: 已退款，分
     refund_claim_fen: 应退总额，含账户暂时无力支付的部分，分
     settlement: 本户的电梯结算
+    bill: 我要缴的款和缴款办法
   ContributorBody:
     type: 出资方的类别，household 为住户
     label: 门牌
@@ -544,6 +558,7 @@ schemas:
     away: 我已不再绑定该房屋
     paid_by_others_fen: 原业主等他人缴纳的金额，分
     payments_only: 认缴已转给他人，数字只含我缴的款
+    pledged_by: 替本户认缴的另一个人的姓名
     seller_pays: 余款和退款都归原业主
   AccountBody:
     bank: 开户银行

@@ -122,8 +122,7 @@ tasks:
     operations:
       - id: post-pledges
         summary: 为小区自愿出钱、出力或出物
-        errors: [above_maintenance_balance, fund_motion_needed, housing_fund_lift_only, owners_only,
-          source_not_contributors]
+        errors: [above_maintenance_balance, fund_motion_needed, owners_only, source_not_contributors]
       - id: put-lift-plans-id-pledges-property_id
         summary: 按电梯方案的当前版本认缴
         errors: [above_maintenance_balance, above_own_share, agreement_signed, home_not_joined, money_came_in,
@@ -132,13 +131,16 @@ tasks:
       - id: get-collections-id
         summary: 查看按户筹资的总额和我家的金额
       - id: put-collections-id-pledges-property_id
-        summary: 认缴按户筹资中我家的金额
-        errors: [collection_amount_changed, collection_not_open]
+        summary: 认缴按户筹资中我家的金额，或者这次不出
+        errors: [collection_amount_changed, collection_not_open, money_came_in]
       - id: get-pledges
         summary: 列出我的认缴和到账情况
       - id: post-pledges-id-withdraw
         summary: 撤回认缴（签署协议之前）
         errors: [agreement_signed, money_came_in, pledge_over]
+      - id: put-pledges-id-said-paid
+        summary: 告诉社区“我交了”，或者收回这句话；不入账
+        errors: [nothing_to_pay]
       - id: post-pledges-id-top-up
         summary: 同意结算后超出签约份额的补缴
         errors: [lift_suspended, settlement_outdated, top_up_changed]

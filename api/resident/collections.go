@@ -6,6 +6,7 @@ import (
 
 	"gongdi/api"
 	"gongdi/api/body/fundbody"
+	"gongdi/internal/fault"
 	"gongdi/model/quantity"
 	"gongdi/service/funds/collection"
 )
@@ -15,7 +16,7 @@ func (h *handlers) registerCollections(a *api.API, tag string) {
 	api.HandleOn(a, api.On(getRoute("/collections/{id}", tag, "what a collection asks of one's homes, and its total"),
 		own), h.showCollection)
 	api.HandleOn(a, api.On(newRoute(http.MethodPut, "/collections/{id}/pledges/{property_id}", tag,
-		"pledge what one's home is asked for"), own), h.promiseAmount)
+		"pledge or decline what one's home is asked for"), own), h.promiseAmount)
 }
 
 // ownCollectionBody lacks the sum asked and the exact share, from which exemptions could be worked out.
@@ -44,10 +45,19 @@ func (h *handlers) promiseAmount(ctx context.Context, own *collection.OwnCollect
 	LiftPath
 	PropertyID string `path:"property_id"`
 	Body       struct {
-		Amount quantity.Fen `json:"amount_fen" minimum:"1" maximum:"1000000000000" doc:"the amount that was read"`
+		Amount  quantity.Fen `json:"amount_fen" minimum:"0" maximum:"1000000000000" doc:"the amount that was read; 0 with decline"`
+		Decline bool         `json:"decline,omitempty" doc:"give nothing this time; possible until money has come in"`
 	}
 }) (*api.Body[ownCollectionBody], error) {
-	err := h.Collections.PromiseAmount(ctx, api.Caller(ctx), own.Collection, in.PropertyID, in.Body.Amount)
+	var err error
+	switch {
+	case in.Body.Decline != (in.Body.Amount == 0):
+		err = fault.InvalidField("body.amount_fen", "愿意出，金额要大于 0；这次不出，金额要填 0")
+	case in.Body.Decline:
+		err = h.Collections.DeclineAmount(ctx, api.Caller(ctx), own.Collection, in.PropertyID)
+	default:
+		err = h.Collections.PromiseAmount(ctx, api.Caller(ctx), own.Collection, in.PropertyID, in.Body.Amount)
+	}
 	if err != nil {
 		return nil, err
 	}

@@ -32,6 +32,8 @@ func (h *handlers) registerFunds(a *api.API) {
 		"accept a settled part above the signed share"), api.ByID(h.Funds.OwnPledge)), h.acceptTopUp)
 	api.HandleOn(a, api.On(newRoute(http.MethodPost, "/pledges/{id}/top-up/decline", tag,
 		"decline a settled part above the signed share"), api.ByID(h.Funds.OwnPledge)), h.declineTopUp)
+	api.HandleOn(a, api.On(newRoute(http.MethodPut, "/pledges/{id}/said-paid", tag,
+		"say that one has paid, or take that back; it books nothing"), api.ByID(h.Funds.OwnPledge)), h.sayPaid)
 	certificate := getRoute("/pledges/{id}/certificate.pdf", tag, "what one has pledged and paid for a purpose, A4")
 	api.HandleOn(a, api.On(certificate, api.ByID(h.Funds.VisiblePledge)), h.ownCertificate)
 	text := getRoute("/pledges/{id}/certificate", tag, "what one has pledged and paid for a purpose, as text")
@@ -99,6 +101,15 @@ func (h *handlers) myPledges(ctx context.Context,
 func (h *handlers) withdrawPledge(ctx context.Context, pledge *model.Pledge,
 	_ *LiftPath) (*api.Body[fundbody.PledgeBody], error) {
 	return fundbody.PledgeOr(h.Funds.Withdraw(ctx, api.Caller(ctx), pledge))
+}
+
+func (h *handlers) sayPaid(ctx context.Context, pledge *model.Pledge, in *struct {
+	LiftPath
+	Body struct {
+		IsPaid bool `json:"said_paid" doc:"true rests the asking for 14 days, in which the office looks for the money"`
+	}
+}) (*api.Body[fundbody.PledgeBody], error) {
+	return fundbody.PledgeOr(h.Funds.SayPaid(ctx, api.Caller(ctx), pledge, in.Body.IsPaid))
 }
 
 func (h *handlers) acceptTopUp(ctx context.Context, pledge *model.Pledge, in *struct {

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"gongdi/api"
+	"gongdi/api/body/fundbody"
 	"gongdi/model"
 	"gongdi/model/rule/complaint"
 	"gongdi/model/rule/vote"
@@ -42,7 +43,8 @@ type homeBody struct {
 	Renewals    []renewalBody          `json:"renewals" doc:"of one's estates that have a project or a published scheme"`
 	Disruptions []disruptionBody       `json:"disruptions" doc:"outages and works of today and tomorrow, until they end"`
 	Balances    []openBalanceBody      `json:"balances,omitempty" doc:"open balances of settled lifts that are no payment due"`
-	Payments    []paymentBody          `json:"payments" doc:"what one has still to pay, the earliest first"`
+	Payments    []paymentBody          `json:"payments" doc:"what one has still to pay, the earliest first; for a confirmed relative, what the home has"`
+	OtherBills  []fundbody.BillBody    `json:"other_bills,omitempty" doc:"those that have no due date, are said to be paid, or wait for their check"`
 	Collections []collection.OwnAmount `json:"collections" doc:"what collections ask of the homes that one owns"`
 	Scrutinies  []authority.Scrutiny   `json:"scrutinies" doc:"motions whose papers one checks as a scrutineer"`
 	Site        system.Site            `json:"site"`

@@ -10,13 +10,10 @@ import (
 	"gongdi/service/funds"
 )
 
-// paymentBody is a pledge that has a due date and is not paid in full.
+// paymentBody is a bill that has a due date and is asked for.
 type paymentBody struct {
-	PledgeID string               `json:"pledge_id"`
-	Purpose  fundbody.PurposeBody `json:"purpose"`
-	Label    string               `json:"label" doc:"of the home"`
-	ToCome   quantity.Fen         `json:"to_come_fen"`
-	DueOn    quantity.Date        `json:"due_on" format:"date"`
+	fundbody.BillBody
+	DueOn quantity.Date `json:"due_on" format:"date"`
 }
 
 type openBalanceBody struct {
@@ -31,29 +28,36 @@ func (h *handlers) addPayments(ctx context.Context, r homeReader, body *homeBody
 	if err != nil {
 		return err
 	}
+	today := quantity.DateOf(h.Funds.Now())
 	for i := range pledges {
 		p := &pledges[i]
-		if p.IsToPay() && p.DueOn != "" {
-			body.Payments = append(body.Payments, newPaymentBody(p))
-		} else if balance := p.Standing.OpenBalance(); balance != 0 {
-			body.Balances = append(body.Balances, openBalanceBody{p.ID, p.Label, balance, p.Standing.Settlement.Outdated})
-		}
-		if step := newPledgeStep(p); step != nil {
+		body.addBill(p)
+		if step := body.newPledgeStep(p, today); step != nil {
 			body.Next = append(body.Next, *step)
 		}
 	}
 	return nil
 }
 
-func newPaymentBody(p *funds.Pledged) paymentBody {
-	return paymentBody{
-		PledgeID: p.ID, Purpose: fundbody.PurposeBody{Type: p.PurposeType, ID: p.PurposeID}, Label: p.Label,
-		ToCome: p.MoneyToCome(), DueOn: p.DueOn,
+func (b *homeBody) addBill(p *funds.Pledged) {
+	bill := fundbody.NewBillBody(p)
+	if bill != nil && bill.State.IsAsked() && p.DueOn != "" {
+		b.Payments = append(b.Payments, paymentBody{BillBody: *bill, DueOn: p.DueOn})
+		return
+	}
+	if bill != nil {
+		b.OtherBills = append(b.OtherBills, *bill)
+		if bill.IsReadOnly || !bill.State.IsAsked() {
+			return
+		}
+	}
+	if balance := p.Standing.OpenBalance(); balance != 0 {
+		b.Balances = append(b.Balances, openBalanceBody{p.ID, p.Label, balance, p.Standing.Settlement.Outdated})
 	}
 }
 
 // newPledgeStep returns what a pledge asks of its reader; nil for nothing.
-func newPledgeStep(p *funds.Pledged) *nextStep {
+func (b *homeBody) newPledgeStep(p *funds.Pledged, today quantity.Date) *nextStep {
 	step := &nextStep{PropertyID: p.PropertyID, TargetID: p.ID, Topic: "小区改造", Button: "看电梯的账"}
 	step.collectionID = p.CollectionID
 	if p.PurposeType == model.ForLift {
@@ -64,14 +68,8 @@ func newPledgeStep(p *funds.Pledged) *nextStep {
 		step.Code = stepAnswerTopUp
 		step.Amount = line.Requested()
 		step.Title = "电梯算完账，您家同意多出" + step.Amount.Words() + "吗？"
-	case p.IsToPay():
-		step.Code = stepPay
-		step.Amount = p.MoneyToCome()
-		step.Title = "您家还要交" + step.Amount.Words()
-		step.Button = "看怎么交钱"
-		if line == nil { // the due date of the shares is not that of a later balance
-			step.EndsAt = findEndOfDay(p.DueOn)
-		}
+	case p.BillState().IsAsked():
+		step.askToPay(fundbody.NewBillBody(p), today, b.findTelephone(p.PropertyID))
 	case line != nil && line.Balance() < 0:
 		step.Code = stepCollectRefund
 		step.Amount = -line.Balance()
@@ -82,17 +80,49 @@ func newPledgeStep(p *funds.Pledged) *nextStep {
 	return step
 }
 
+// findTelephone returns the number of a home's community; "" if it has given none.
+func (b *homeBody) findTelephone(propertyID string) string {
+	for i := range b.Homes {
+		if b.Homes[i].PropertyID == propertyID {
+			return b.Homes[i].Telephone
+		}
+	}
+	return ""
+}
+
+func (s *nextStep) askToPay(bill *fundbody.BillBody, today quantity.Date, telephone string) {
+	s.Code = stepPay
+	s.Amount = bill.ToCome
+	if bill.State == funds.BillNotFound {
+		s.Title = "社区还没有登记到这笔钱"
+		if telephone != "" {
+			s.Detail = "请打" + telephone
+		}
+		s.Button = "看怎么办"
+		return
+	}
+	s.Title = "您家还要交" + s.Amount.Words()
+	if bill.IsReadOnly {
+		s.Title = "房主要交" + s.Amount.Words()
+	}
+	s.Button = "看怎么交钱"
+	s.EndsAt = findEndOfDay(bill.PayBy)
+	s.canWait = bill.PayBy > today.AddDays(funds.DueSoon)
+}
+
 func (h *handlers) addCollections(ctx context.Context, r homeReader, body *homeBody) (err error) {
 	body.Collections, err = h.Collections.ListOwnAmounts(ctx, r.caller)
 	today := quantity.DateOf(h.Funds.Now())
 	for _, c := range body.Collections {
 		// An amount that was only asked for is no debt, so it is no task after its day.
-		if c.Stage != model.CollectionOpen || c.Asked == 0 || c.Answered || c.Paused || c.DueOn < today {
+		if c.Stage != model.CollectionOpen || c.Asked == 0 || c.Answered || c.Declined || c.Paused || c.DueOn < today {
 			continue
 		}
-		body.Next = append(body.Next, nextStep{Code: stepPledge, Title: "您家应出" + c.Asked.Words(), Topic: "小区筹资",
-			Button: "看怎么出钱", TargetID: c.CollectionID, PropertyID: c.PropertyID, Amount: c.Asked,
-			EndsAt: findEndOfDay(c.DueOn)})
+		// The question leads in its first and its last week.
+		isNew := quantity.DateOf(c.PublishedAt) > today.AddDays(-funds.DueSoon)
+		body.Next = append(body.Next, nextStep{Code: stepPledge, Title: "您家愿意出" + c.Asked.Words() + "吗？",
+			Topic: "小区筹资", Button: "去回话", TargetID: c.CollectionID, PropertyID: c.PropertyID, Amount: c.Asked,
+			EndsAt: findEndOfDay(c.DueOn), canWait: !isNew && c.DueOn > today.AddDays(funds.DueSoon)})
 	}
 	return err
 }

@@ -26,6 +26,7 @@ type nextStep struct {
 	Entry *doubts.OwnEntry `json:"entry,omitempty" doc:"of check_entry"`
 
 	isDanger     bool
+	canWait      bool   // money that is not due soon comes after all other steps
 	collectionID string // that a pledge answers
 }
 
@@ -68,6 +69,9 @@ var stepTiers = [][]stepCode{
 }
 
 func (s *nextStep) findTier() int {
+	if s.canWait {
+		return len(stepTiers)
+	}
 	code := s.Code
 	if s.isDanger { // it follows the entries, which are added first
 		code = stepCheckEntry

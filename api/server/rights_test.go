@@ -437,6 +437,7 @@ var who = map[string]string{
 	"POST /api/v1/staff/pledges/{id}/top-up/revoke":                                   "street community",
 	"GET /api/v1/staff/pledges/{id}/top-up/files/{file_id}":                           "street community",
 	"POST /api/v1/staff/pledges/{id}/top-up/decline":                                  "street community",
+	"PUT /api/v1/pledges/{id}/said-paid":                                              "resident",
 	"POST /api/v1/pledges/{id}/top-up/decline":                                        "resident",
 	"POST /api/v1/pledges/{id}/top-up":                                                "resident",
 	"POST /api/v1/staff/ledger/remind":                                                "street community",

@@ -409,6 +409,10 @@ func moneyWords() map[string]WordList {
 			{funds.OutdatedByEnd, "方案已终止"}, {funds.OutdatedByResuming, "方案终止后又恢复办理"},
 			{funds.OutdatedByStrike, "有签字或补缴记录被作废、恢复"}, {funds.OutdatedByLedger, "费用、补贴或者出资有变动"},
 		}),
+		"bill_state": listOf([]word[funds.BillState]{
+			{funds.BillDue, "待缴"}, {funds.BillSaidPaid, "居民说已交款"}, {funds.BillNotFound, "说已交款，未查到"},
+			{funds.BillChecking, "已登记，待复核"},
+		}),
 		"not_asked": listOf([]word[funds.NotAsked]{
 			{funds.NotAskedOtherVariant, "本户已改选其他方案"}, {funds.NotAskedJoining, "后加入尚未签齐"},
 			{funds.NotAskedPaused, "筹资已暂停"}, {funds.NotAskedChallenged, "业主表决结果待定"},

@@ -6,6 +6,7 @@ import (
 	"gongdi/model"
 	"gongdi/service/endings"
 	"gongdi/service/funds"
+	"gongdi/service/funds/collection"
 	"gongdi/service/lifts"
 	"gongdi/service/registry"
 	"gongdi/service/registry/binding"
@@ -66,7 +67,7 @@ func (s *Services) bindingEndEvent() endings.Event {
 			s.Registry.EndBindings(), registry.EndFormerSay, s.Voting.Authority.EndGrants(), lifts.HideIntents,
 			registry.NotifyOwners("社区不再把另一个人算作您家的人，您不受影响\n%s。有疑问请联系社区。",
 				"社区又把另一个人算作您家的人了\n%s。有疑问请联系社区。"),
-			binding.PointOutRemaining, registry.AllowSMSAgain, funds.KeepPledges,
+			binding.PointOutRemaining, registry.AllowSMSAgain, funds.KeepPledges, collection.EndDeclines(),
 			doors.DoubtOpenings, s.Doubts.DescribeRaised(),
 		},
 		Columns: peopleColumns,
@@ -85,7 +86,7 @@ func (s *Services) deathEvent() endings.Event {
 			lifts.HideIntents, s.Registry.FollowLateDeath(),
 			registry.NotifyOwners("社区登记了您家一位产权人去世，您仍然可以替家里投票\n%s。登记有误请联系社区。",
 				"社区撤回了您家产权人的去世登记\n%s。有疑问请联系社区。"),
-			s.Collections.HandOverAmounts(), funds.KeepPledges,
+			s.Collections.HandOverAmounts(), collection.EndDeclines(), funds.KeepPledges,
 			doors.DoubtOpenings, s.Doubts.DescribeRaised(),
 		},
 		Columns: peopleColumns,
@@ -106,6 +107,7 @@ func (s *Services) saleEvent() endings.Event {
 			registry.NotifyOwners("名册上您家的共有人变了，您不用做什么\n%s。有疑问请联系社区。",
 				"名册上您家的共有人改回来了，您不用做什么\n%s。有疑问请联系社区。"),
 			s.Voting.FollowSale(), lifts.KeepSignatures, s.Collections.HandOverAmounts(), s.Funds.PassOnShares(),
+			collection.EndDeclines(),
 			s.Doubts.DescribeRaised(),
 		},
 		Columns: peopleColumns,

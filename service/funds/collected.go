@@ -89,8 +89,9 @@ func (s *Service) SetPromise(tx *gorm.DB, c *model.Collection, pledgeID string, 
 	} else if err := tx.Exec("DELETE FROM pledge_parts WHERE pledge_id = ?", pledgeID).Error; err != nil {
 		return fmt.Errorf("replace the parts of pledge %s: %w", pledgeID, err)
 	}
-	err = tx.Exec("UPDATE pledges SET promised = ?, stage = ?, due_on = ?, updated_at = ? WHERE id = ?",
-		promised, stage, due, s.Now(), pledgeID).Error
+	err = tx.Exec(`UPDATE pledges SET promised = ?, stage = ?, due_on = ?, updated_at = ?,
+said_paid_on = CASE WHEN ? THEN said_paid_on ELSE '' END WHERE id = ?`,
+		promised, stage, due, s.Now(), rest > 0, pledgeID).Error
 	if err != nil {
 		return fmt.Errorf("update pledge %s: %w", pledgeID, err)
 	}

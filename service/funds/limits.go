@@ -19,7 +19,6 @@ import (
 // What the law and the policy forbid.
 var (
 	ErrOwnersOnly     = fault.New(fault.Forbidden, "owners_only", "只有产权人可以用住房公积金、维修资金出资")
-	ErrFundLiftOnly   = fault.New(fault.Conflict, "housing_fund_lift_only", "住房公积金用于对拥有产权的既有住宅加装电梯")
 	ErrAboveShare     = fault.New(fault.Conflict, "above_own_share", "住房公积金出资不能超过本户扣除补贴后的分摊额")
 	ErrAboveSubsidy   = fault.New(fault.Conflict, "above_subsidy", "财政资金不能超过这一版方案列入的补贴和其他资金；追加的补贴以实际费用为限")
 	ErrAboveBalance   = fault.New(fault.Conflict, "above_maintenance_balance", "维修资金出资不能超过本户账面余额")
@@ -35,7 +34,7 @@ var (
 // checkSourceLimits refuses what a source may not be used for.
 //
 // Law: 金府办〔2021〕140号 二(四); 《住宅专项维修资金管理办法》: each home's account
-// is its own; 住房公积金 by owners for lifts, at most the own share.
+// is its own; 住房公积金 by owners, for a lift at most the own share.
 func (s *Service) checkSourceLimits(tx *gorm.DB, p *Pledged, state *planState, relation model.Relation) error {
 	for i, part := range p.Parts {
 		at := fmt.Sprintf("body.sources[%d].source", i)
@@ -47,17 +46,11 @@ func (s *Service) checkSourceLimits(tx *gorm.DB, p *Pledged, state *planState, r
 			return ErrWrongContrib.At(at, "请核对资金来源")
 		case owned && relation != model.RelationOwner:
 			return ErrOwnersOnly
-		case part.Source == model.HousingFund && p.PurposeType != model.ForLift:
-			return ErrFundLiftOnly.At(at, "请选择其他资金来源")
 		}
 		switch part.Source {
 		case model.HousingFund:
-			others, err := pledgedFrom(tx, part.Source, p, "p.purpose_id = ? AND p.plan_version = ?", p.PurposeID, p.PlanVersion)
-			if err != nil {
+			if err := checkWithinShare(tx, p, part, state); err != nil {
 				return err
-			}
-			if share := state.shareOf(p.PropertyID); others+part.Amount > share {
-				return ErrAboveShare.Carrying("at_most_fen", int64(max(share-others, 0)))
 			}
 		case model.MaintenanceFund:
 			if err := s.withinBalance(tx, p, part); err != nil {
@@ -69,6 +62,21 @@ func (s *Service) checkSourceLimits(tx *gorm.DB, p *Pledged, state *planState, r
 			}
 		default:
 		}
+	}
+	return nil
+}
+
+// checkWithinShare refuses more of the housing fund than a home's share in a lift. A renewal has no such share.
+func checkWithinShare(tx *gorm.DB, p *Pledged, part model.PledgePart, state *planState) error {
+	if p.PurposeType != model.ForLift {
+		return nil
+	}
+	others, err := pledgedFrom(tx, part.Source, p, "p.purpose_id = ? AND p.plan_version = ?", p.PurposeID, p.PlanVersion)
+	if err != nil {
+		return err
+	}
+	if share := state.shareOf(p.PropertyID); others+part.Amount > share {
+		return ErrAboveShare.Carrying("at_most_fen", int64(max(share-others, 0)))
 	}
 	return nil
 }

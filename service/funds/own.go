@@ -19,7 +19,11 @@ type OwnView struct {
 	SellerPays   bool         `json:"seller_pays,omitempty" doc:"a former owner owes the rest and gets the refunds"`
 	Away         bool         `json:"away,omitempty" doc:"one is no longer bound to the home"`
 	PaidByOthers quantity.Fen `json:"paid_by_others_fen,omitempty" doc:"of what came in, such as by former owners"`
-	isDebtor     bool
+	PledgedBy    string       `json:"pledged_by,omitempty" doc:"who else made this pledge for one's home"`
+
+	isDebtor   bool
+	isRelative bool // of the owner who owes it
+	today      quantity.Date
 }
 
 func (v *OwnView) mayChange() bool { return !v.PaymentsOnly && !v.SellerPays }
@@ -28,6 +32,12 @@ const pledgesNearResident = "SELECT p.* FROM pledges p WHERE p.property_id IN ("
 
 // listOwn returns pledges as a resident may see them. rest continues the query's condition, and may order it.
 func (s *Service) listOwn(db *gorm.DB, residentID, rest string, args ...any) ([]Pledged, error) {
+	all, err := s.listWithRelatives(db, residentID, rest, args...)
+	return slices.DeleteFunc(all, func(p Pledged) bool { return p.Own.isRelative }), err
+}
+
+// listWithRelatives is listOwn with the debts of the homes where the resident is a confirmed relative.
+func (s *Service) listWithRelatives(db *gorm.DB, residentID, rest string, args ...any) ([]Pledged, error) {
 	var rows []model.Pledge
 	if err := db.Raw(pledgesNearResident+rest, append([]any{residentID}, args...)...).Scan(&rows).Error; err != nil {
 		return nil, fmt.Errorf("find a resident's pledges: %w", err)
@@ -60,6 +70,10 @@ func (h *household) showTo(residentID string, p *Pledged, moved []model.Voucher)
 		return !h.isAccountOf(residentID, h.payerOf(&p.Pledge, &v), &p.Pledge)
 	}))
 	view := &OwnView{Away: !h.AccountOf(residentID).Active, PaidByOthers: p.Standing.Received - own.Standing.Received}
+	view.today = quantity.DateOf(h.now)
+	if h.isOwner(residentID) {
+		view.PledgedBy = h.nameOtherAuthor(residentID, &p.Pledge)
+	}
 	switch st, isOfHome := p.Standing, !p.IsGift() && h.isOwner(residentID); {
 	case h.isHolder(residentID, &p.Pledge):
 		view.isDebtor = h.isAgreed(p)
@@ -71,7 +85,7 @@ func (h *household) showTo(residentID string, p *Pledged, moved []model.Voucher)
 	case own.Standing.Received+own.Standing.Refunded > 0:
 		view.PaymentsOnly, view.PaidByOthers, p = true, 0, own
 	default:
-		return nil
+		return h.showBillToRelative(residentID, p)
 	}
 	if p.ResidentID != residentID && !h.promiserOf(&p.Pledge).Overlaps(h.owners()) {
 		p.Most, p.LeastHomes = nil, nil // a seller's conditions are private
@@ -84,6 +98,7 @@ func (h *household) showTo(residentID string, p *Pledged, moved []model.Voucher)
 func bareCopy(p *Pledged) *Pledged {
 	out := &Pledged{Pledge: p.Pledge, Parts: p.Parts}
 	out.DueOn, out.Most, out.LeastHomes = "", nil, nil
+	out.SaidPaidOn = ""
 	return out
 }
 

@@ -54,6 +54,9 @@ type Pledged struct {
 	signed   bool        // it is a share that the home has signed
 
 	CollectionTitle string
+
+	Arriving      quantity.Fen // receipts that await their check
+	arrivingMoney quantity.Fen // the same without goods and labour
 }
 
 // author is who pledges: a resident, or a member of staff for somebody.
@@ -276,6 +279,7 @@ func (s *Service) Withdraw(ctx context.Context, caller model.Caller, of *model.P
 			return ErrMoneyCameIn
 		}
 		p.Stage = model.PledgeWithdrawn
+		p.SaidPaidOn = ""
 		return nil
 	})
 }

@@ -69,7 +69,8 @@ func (s *Service) notifyWhoOwes(tx *gorm.DB, p *Purpose, all []Pledged, why stri
 	since, homes := s.Now(), map[string]messages.Household{}
 	for _, one := range all {
 		residents, agreed := debtors[one.ID]
-		if one.Standing.Owed() == 0 || !agreed {
+		isResting := model.IsResting(one.SaidPaidOn, quantity.DateOf(since))
+		if one.Standing.Owed() <= one.Arriving || isResting || !agreed {
 			continue
 		}
 		if len(homes[one.PropertyID].Residents) == 0 { // a home with two pledges counts once
@@ -109,7 +110,7 @@ func (s *Service) notifyOfNewDebts(tx *gorm.DB, why, where string, args ...any) 
 	if err != nil {
 		return err
 	}
-	all = slices.DeleteFunc(all, func(p Pledged) bool { return p.MoneyToCome() == 0 || !p.signed && p.DueOn == "" })
+	all = slices.DeleteFunc(all, func(p Pledged) bool { return p.MoneyToAsk() == 0 || !p.signed && p.DueOn == "" })
 	if all, err = s.dropDoubted(tx, all); err != nil {
 		return err
 	}
@@ -121,7 +122,7 @@ func (s *Service) notifyOfNewDebts(tx *gorm.DB, why, where string, args ...any) 
 	for i := range all {
 		p := &all[i]
 		n := messages.Notification{Kind: "lift", AboutType: "pledge", AboutID: p.ID, PushText: "您家的账有变动，请看一看",
-			Text: fmt.Sprintf("%s\n%s还有%s元没交。手机上不收钱，谁在手机上向您要都别给。", why, p.Label, p.MoneyToCome())}
+			Text: fmt.Sprintf("%s\n%s还有%s元没交。手机上不收钱，谁在手机上向您要都别给。", why, p.Label, p.MoneyToAsk())}
 		told = append(told, n.For(debtors[p.ID], s.Now())...)
 	}
 	return messages.SendAll(tx, told)

@@ -214,7 +214,7 @@ func reducePledge(tx *gorm.DB, old *earlierPledge, stays func(model.PledgePart) 
 }
 
 func withdrawPledge(tx *gorm.DB, pledgeID string, at time.Time) error {
-	if err := tx.Exec("UPDATE pledges SET stage = 'withdrawn', updated_at = ? WHERE id = ?", at,
+	if err := tx.Exec("UPDATE pledges SET stage = 'withdrawn', said_paid_on = '', updated_at = ? WHERE id = ?", at,
 		pledgeID).Error; err != nil {
 		return fmt.Errorf("withdraw pledge %s: %w", pledgeID, err)
 	}
@@ -259,6 +259,7 @@ func (s *Service) FollowSignature(tx *gorm.DB, p *lifts.Plan, signed *model.Lift
 	if before >= 0 {
 		old = all[before]
 		out.ID, out.CreatedAt, out.DueOn = old.ID, old.CreatedAt, old.DueOn
+		out.SaidPaidOn = old.SaidPaidOn
 	}
 	out.Parts = old.spreadShare(own.Fen)
 	if err := s.writePledge(tx, out, before >= 0); err != nil {

@@ -40,31 +40,27 @@ func (s *Service) UsesOf(ctx context.Context, of model.Purpose) ([]Use, error) {
 	return uses[:min(len(uses), mostEntries)], nil
 }
 
-const dueOrSettled = ` AND (p.stage <> 'withdrawn' AND (p.due_on <> ''
+const dueOrSettled = ` AND (p.stage <> 'withdrawn' AND (p.due_on <> '' OR p.said_paid_on <> ''
 OR EXISTS (SELECT 1 FROM ledgers l WHERE l.purpose_type = 'lift' AND l.purpose_id = p.purpose_id AND l.due_on <> ''))
 OR EXISTS (SELECT 1 FROM lift_settlements t WHERE t.plan_id = p.purpose_id)) ORDER BY p.due_on, p.id`
 
-// ListOpenPledges lists a resident's pledges that are to be paid or have an open settled balance, by due date.
+// ListOpenPledges lists a resident's pledges that have a bill or an open settled balance, by due date. A confirmed
+// relative gets the home's bills alone.
 func (s *Service) ListOpenPledges(ctx context.Context, caller model.Caller) ([]Pledged, error) {
-	all, err := s.listOwn(s.DB.Read(ctx), caller.ID, " AND NOT "+IsBalanced("p.purpose_id")+dueOrSettled)
+	all, err := s.listWithRelatives(s.DB.Read(ctx), caller.ID, " AND NOT "+IsBalanced("p.purpose_id")+dueOrSettled)
 	if err != nil {
 		return nil, err
 	}
-	open := slices.DeleteFunc(all, func(p Pledged) bool { return !p.IsToPay() && p.Standing.OpenBalance() == 0 })
+	open := slices.DeleteFunc(all, func(p Pledged) bool {
+		return p.BillState() == "" && (p.Own.isRelative || p.Standing.OpenBalance() == 0)
+	})
 	return s.dropDoubted(s.DB.Read(ctx), open)
-}
-
-// IsToPay reports whether the resident who reads a pledge is asked for money now; goods and labour are no payment.
-// A share that was signed after the account's due date has no date of its own.
-func (p *Pledged) IsToPay() bool {
-	isAsked := p.DueOn != "" || p.Standing.Settled != nil || p.signed && p.PayTo.DueOn != ""
-	return isAsked && p.Own.isDebtor && p.MoneyToCome() > 0
 }
 
 // AsksForTopUp reports whether the resident who reads a pledge has yet to accept or decline an extra amount.
 func (p *Pledged) AsksForTopUp() bool {
 	line := p.Standing.Settled
-	return line != nil && line.Requested() > 0 && line.Refusal == nil && !p.Own.Away
+	return line != nil && line.Requested() > 0 && line.Refusal == nil && !p.Own.Away && !p.Own.isRelative
 }
 
 // OpenBalance is the settled balance that waits for the home: not a request that it has declined, and of an outdated

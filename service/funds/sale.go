@@ -63,6 +63,9 @@ func (s *Service) passOnShares(r *endings.Run, d *registry.Departure) error {
 				p.Label, p.MoneyToCome())
 		}
 	}
+	if err := endSellersWords(r, rows); err != nil {
+		return err
+	}
 	if err := s.notifyOfDebts(r.Tx, all, ""); err != nil { // a buyer may have been bound before the sale was recorded
 		return err
 	}
@@ -92,7 +95,7 @@ func (s *Service) notifyOfDebts(tx *gorm.DB, all []Pledged, only string) error {
 	for i := range all {
 		p := &all[i]
 		h := homes[p.PropertyID]
-		if p.PurposeType != model.ForLift || p.MoneyToCome() == 0 || !h.isAgreed(p) {
+		if p.PurposeType != model.ForLift || p.MoneyToAsk() == 0 || !h.isAgreed(p) {
 			continue
 		}
 		buyers := slices.DeleteFunc(h.listHolders(&p.Pledge), func(id string) bool {
@@ -101,7 +104,7 @@ func (s *Service) notifyOfDebts(tx *gorm.DB, all []Pledged, only string) error {
 		err := messages.Send(tx, buyers, messages.Notification{
 			Kind: "payer_changed", AboutType: "pledge", AboutID: p.ID, PushText: "您的房子有一笔电梯的钱，请看一看",
 			Text: fmt.Sprintf("这套房子装电梯的钱还有%s元没交\n%s。按原房主签的协议，没交的钱和以后的退款都跟着房子走。"+
-				"另有约定或者有疑问，请找社区。手机上不收钱。", p.MoneyToCome(), p.Label),
+				"另有约定或者有疑问，请找社区。手机上不收钱。", p.MoneyToAsk(), p.Label),
 		}, s.Now())
 		if err != nil {
 			return err

@@ -186,6 +186,8 @@ type sums struct {
 	net      map[model.Source]quantity.Fen
 	// superseded: refunded in full, and another pledge of the home counts instead.
 	superseded bool
+
+	arriving, arrivingInKind quantity.Fen // receipts that await their check
 }
 
 // standingOf says where a pledge stands. What a home has signed binds it whatever
@@ -221,8 +223,10 @@ func standingOf(p *model.Pledge, parts []model.PledgePart, state *planState, got
 	return st
 }
 
-const sumsOfPledges = "SELECT l.pledge_id, l.source, " + movedOf +
-	" AND l.pledge_id IN ? GROUP BY l.pledge_id, l.source"
+const sumsOfPledges = "SELECT l.pledge_id, l.source, 0 AS arriving, " + movedOf +
+	` AND l.pledge_id IN ? GROUP BY l.pledge_id, l.source
+UNION ALL SELECT pledge_id, source, amount, 0, 0, 0 FROM vouchers
+WHERE pledge_id IN ? AND +stage = 'entered' AND kind = 'receipt'`
 
 func sumsOf(tx *gorm.DB, ids []string) (map[string]sums, error) {
 	var rows []struct {
@@ -230,11 +234,12 @@ func sumsOf(tx *gorm.DB, ids []string) (map[string]sums, error) {
 		Source   model.Source
 		In       quantity.Fen
 		Refunded quantity.Fen
+		Arriving quantity.Fen
 	}
 	out := map[string]sums{}
 	for some := range slices.Chunk(ids, atOnce) {
 		found := rows[:0:0]
-		if err := tx.Raw(sumsOfPledges, some).Scan(&found).Error; err != nil {
+		if err := tx.Raw(sumsOfPledges, some, some).Scan(&found).Error; err != nil {
 			return nil, fmt.Errorf("add up what came in for pledges: %w", err)
 		}
 		rows = append(rows, found...)
@@ -245,7 +250,13 @@ func sumsOf(tx *gorm.DB, ids []string) (map[string]sums, error) {
 			s.net = map[model.Source]quantity.Fen{}
 		}
 		s.in, s.back = s.in+r.In, s.back+r.Refunded
-		s.net[r.Source] += r.In - r.Refunded
+		s.arriving += r.Arriving
+		if r.Source == model.InKind {
+			s.arrivingInKind += r.Arriving
+		}
+		if r.Arriving == 0 {
+			s.net[r.Source] += r.In - r.Refunded
+		}
 		out[r.PledgeID] = s
 	}
 	return out, markSuperseded(tx, out)
@@ -326,6 +337,8 @@ func (s *Service) standEach(tx *gorm.DB, rows []model.Pledge, states map[string]
 		}
 		p := Pledged{Pledge: *r, Parts: parts[r.ID], Standing: standingOf(r, parts[r.ID], states[r.PurposeID], got[r.ID]),
 			PayTo: accounts[r.PurposeID], signed: states[r.PurposeID].binds(r)}
+		p.Arriving = got[r.ID].arriving
+		p.arrivingMoney = p.Arriving - got[r.ID].arrivingInKind
 		if p.Called, err = s.Vault.Reveal(PledgeName, r.Name); err != nil {
 			return nil, fmt.Errorf("read who made pledge %s: %w", r.ID, err)
 		}

@@ -209,6 +209,7 @@ var workKinds = []workKind{
 	{"collections_paused", "筹资已暂停，待结束或继续", "/collections", model.KeepFunds, collectionsPaused},
 	{"collection_areas", "面积已更正，筹资金额待核对", "/collections", model.KeepFunds, collectionAreas},
 	{"offers", "居民自愿出资出力，待确认", "/pledges?offers=true", model.KeepFunds, offersWaiting},
+	{"said_paid", "居民说已交款，待查账、登记", "/pledges", model.KeepFunds, paymentsSaidPaid},
 	{"vouchers", "收支凭证待复核", "/receipts", model.CheckFunds, vouchersEntered},
 	{"pay_accounts", "收款账户待复核", "/ledger/accounts", model.CheckFunds, accountsNamed},
 }

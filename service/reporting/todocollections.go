@@ -23,3 +23,11 @@ CROSS JOIN collection_homes h ON h.collection_id = c.id CROSS JOIN properties p 
 WHERE c.area_code BETWEEN @area AND p.retired_at IS NULL AND ` + dues.HasChangedArea + `
 GROUP BY c.id, c.title, e.id, e.name ORDER BY e.name, c.id`
 )
+
+// paymentsSaidPaid counts 我交了 by the page on which its receipt is entered: a collection's, a lift's or an estate's.
+const paymentsSaidPaid = `SELECT g.collection_id, COALESCE(l.id, '') AS lift_plan_id,
+COALESCE(c.title, l.unit_label, '') AS title, e.id AS estate_id, e.name AS estate, COUNT(*) AS count
+FROM pledges g CROSS JOIN estates e ON e.id = g.estate_id LEFT JOIN collections c ON c.id = g.collection_id
+LEFT JOIN lift_plans l ON l.id = g.purpose_id
+WHERE g.said_paid_on > @said_paid_after AND +g.area_code BETWEEN @area
+GROUP BY g.collection_id, l.id, c.title, l.unit_label, e.id, e.name ORDER BY e.name, e.id, g.collection_id, l.id`

@@ -221,7 +221,6 @@ func TestACollectionRefundsEachSourceTheWayItCame(t *testing.T) {
 		fund := staffHomes + c.flats[2] + "/maintenance-fund"
 		c.Put(c.clerk, fund, object{"balance_fen": 180000, "as_of": c.day}).Want(200)
 		c.pay(2, 180000, "maintenance_fund").Code(409, "fund_motion_needed")
-		c.pay(2, 180000, "hpf").Code(409, "housing_fund_lift_only")
 		c.fundVote("ordinary", "fund_use", "agree")
 		c.check(c.pay(2, 180000, "maintenance_fund")).Want(200)
 		c.check(c.pay(0, 120000, "")).Want(200)

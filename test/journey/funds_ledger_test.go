@@ -272,9 +272,7 @@ func TestSourcesKeepTheirLimits(t *testing.T) {
 		m.Post(m.colleague, "/api/v1/staff/receipts/"+over+"/reject", map[string]any{"reason": "余额不足"}).Want(200)
 
 		estate := m.estates["供电局家属院"]
-		works := map[string]any{"estate_id": estate, "property_id": m.home(4), "sources": []any{source("hpf", 1)}}
-		m.Post(m.owners[4], "/api/v1/pledges", works).Code(409, "housing_fund_lift_only")
-		works["sources"] = []any{source("cash", 1000)}
+		works := map[string]any{"estate_id": estate, "property_id": m.home(4), "sources": []any{source("cash", 1000)}}
 		own := m.Post(m.owners[4], "/api/v1/pledges", works).Want(201).Text("id")
 		m.receive(own, 10, "E")
 		m.Post(m.owners[4], "/api/v1/pledges/"+own+"/withdraw", nil).Code(409, "money_came_in")

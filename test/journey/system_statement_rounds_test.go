@@ -210,6 +210,7 @@ func (p *countedPhone) playCollection(round int) {
 	p.send("PUT /collections/{id}/pledges/{property_id}", object{"amount_fen": 2000}, id, p.home(0))
 	pledge := p.Get(p.clerk, collectionsPath+"/"+id+"/homes").Text("items", 0, "pledge_id")
 	ledger := &money{stairwell: p.stairwell, colleague: p.second, day: p.day(0)}
+	p.send("PUT /pledges/{id}/said-paid", object{"said_paid": true}, pledge)
 	ledger.receive(pledge, 2000, fmt.Sprint(round))
 	p.read("/collections/{id}", id)
 	p.read("/pledges/{id}/certificate /pledges/{id}/certificate.pdf", pledge)

@@ -109,6 +109,9 @@ type AskedHomeBody struct {
 	Claim       quantity.Fen   `json:"refund_claim_fen" doc:"refund_due_fen, and the overpayment that the collection cannot pay yet"`
 	AreaChanged bool           `json:"area_changed,omitempty" doc:"the area was corrected, and the office has yet to check the amount"`
 	CheckedArea *quantity.Area `json:"checked_area_m2,omitempty" doc:"the corrected area that the amount was checked against"`
+
+	Declined   bool          `json:"declined" doc:"the home gives nothing this time; it can still pledge or pay"`
+	SaidPaidOn quantity.Date `json:"said_paid_on,omitempty" format:"date" doc:"as of its pledge"`
 }
 
 // NewAskedHomeBody shows a home of a collection.
@@ -117,7 +120,7 @@ func NewAskedHomeBody(h *dues.AskedHome) AskedHomeBody {
 		PropertyID: h.PropertyID, Label: h.Label, Area: h.Area, Standard: h.Standard, Asked: h.Asked, Exempt: h.IsExempt(),
 		Promised: h.Promised, Received: h.Received, Arriving: h.Arriving, Unpaid: h.Unpaid(), Leaving: h.Leaving,
 		Refunded: h.Refunded, RefundDue: h.RefundDue, PledgeID: h.ID, RemitCode: funds.RemitCode(h.ID),
-		Claim: h.Claim, AreaChanged: h.AreaChanged,
+		Claim: h.Claim, AreaChanged: h.AreaChanged, Declined: h.IsDeclined(), SaidPaidOn: h.SaidPaidOn,
 	}
 	if h.CheckedArea != nil && *h.CheckedArea > 0 {
 		body.CheckedArea = h.CheckedArea

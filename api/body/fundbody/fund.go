@@ -89,6 +89,10 @@ type PledgeBody struct {
 	Gift  bool              `json:"gift,omitempty" doc:"a person's own, which does not go with the home"`
 	Payer *funds.PayerNames `json:"payer,omitempty" doc:"for the office: who of a home owes it and gets its refunds"`
 	Own   *funds.OwnView    `json:"own,omitempty" doc:"in a resident's list"`
+
+	Arriving   quantity.Fen  `json:"arriving_fen,omitempty" doc:"receipts that wait for their check"`
+	SaidPaidOn quantity.Date `json:"said_paid_on,omitempty" format:"date" doc:"when the home said that it had paid; absent once a receipt is entered"`
+	Bill       *BillBody     `json:"bill,omitempty" doc:"for the resident who is to pay it"`
 }
 
 // AccountBody is into which account households pay.
@@ -137,6 +141,7 @@ func Pledge(p *funds.Pledged) PledgeBody {
 		PayTo: AccountOf(p.PayTo), RemitCode: funds.RemitCode(p.ID), Words: funds.Words[p.PurposeType],
 		CreatedAt: p.CreatedAt, OfferBody: OfferBody{Note: p.Note, Offer: p.OfferedKind()},
 		Gift: p.IsGift(), Payer: p.Holder, Own: p.Own,
+		Arriving: p.Arriving, SaidPaidOn: p.SaidPaidOn, Bill: NewBillBody(p),
 	}
 	b.CollectionID, b.CollectionTitle = p.CollectionID, p.CollectionTitle
 	if p.IsUnpriced() { // there is nothing to pay

@@ -64,6 +64,12 @@ func (s *Service) handOverAmounts(r *endings.Run, d *registry.Departure) error {
 		if err := r.Tx.Raw(promiserOwns, s.Now(), h.ID).Scan(&owns).Error; err != nil || owns || h.Promised == 0 {
 			return err
 		}
+		if h.SaidPaidOn != "" {
+			task := fmt.Sprintf("%s的原产权人%s说已交款，尚未登记到账，请查账", h.Label, h.SaidPaidOn.Words())
+			if err := r.AddTask(task, "/funds/collections/"+c.ID); err != nil {
+				return err
+			}
+		}
 		ended[h.ID] = h.Promised
 		return s.SetPromise(r.Tx, c, h.ID, 0)
 	})

@@ -27,6 +27,8 @@ func (s *Service) notifyAsked(tx *gorm.DB, c *model.Collection, homes []dues.Ask
 			return "不用出" + describeOverpayment(h)
 		case h.Unpaid() == 0:
 			return fmt.Sprintf("应出%s元，已经交齐", h.Asked) + describeOverpayment(h)
+		case h.IsDeclined():
+			return fmt.Sprintf("现在算下来是%s元。您家说过这次不出，不用回话", h.Asked)
 		case c.IsPausedByVote():
 			return "先不用交：改造方案的投票结果现在不算数，等社区通知"
 		case c.IsPaused():
@@ -51,7 +53,8 @@ func (s *Service) notifyUnpaid(tx *gorm.DB, c *model.Collection, news string) er
 	if err != nil {
 		return err
 	}
-	return s.notifyAsked(tx, c, slices.DeleteFunc(homes, func(h dues.AskedHome) bool { return h.Unpaid() == 0 }), news)
+	homes = slices.DeleteFunc(homes, func(h dues.AskedHome) bool { return !h.IsToRemind(s.Now()) })
+	return s.notifyAsked(tx, c, homes, news)
 }
 
 // notifySellers tells former owners of the refunds that they have kept for themselves.

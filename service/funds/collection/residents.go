@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"time"
 
 	"gorm.io/gorm"
 
@@ -32,10 +33,13 @@ type OwnAmount struct {
 	Answered     bool                  `json:"answered" doc:"the home has promised or paid something"`
 	Paused       bool                  `json:"paused,omitempty" doc:"nobody is asked to pay for now"`
 	Claim        quantity.Fen          `json:"refund_claim_fen,omitempty" doc:"what is to go back to the home"`
+	Declined     bool                  `json:"declined,omitempty" doc:"the home gives nothing this time"`
+	PublishedAt  time.Time             `json:"-"`
 	MayClaim     bool                  `json:"-"`
 }
 
 const ownAmounts = `SELECT h.collection_id, c.estate_id, h.property_id, c.title, p.label, c.stage, c.due_on, h.asked,
+c.published_at, h.declined_by <> '' AS declined,
 c.paused_by <> '' AS paused, c.ended_at IS NOT NULL OR ` + dues.HasOverpayment + ` AS may_claim,
 EXISTS (SELECT 1 FROM pledges g WHERE g.id = h.id AND g.stage <> 'withdrawn')
 OR EXISTS (SELECT 1 FROM vouchers v WHERE v.pledge_id = h.id AND v.stage = 'booked' AND v.kind = 'refund') AS answered
@@ -53,6 +57,7 @@ func (s *Service) ListOwnAmounts(ctx context.Context, caller model.Caller) ([]Ow
 	}
 	for i := range amounts {
 		own := &amounts[i]
+		own.Declined = own.Declined && !own.Answered
 		if !own.Answered || !own.MayClaim {
 			continue
 		}
@@ -130,19 +135,7 @@ func (s *Service) ViewOwnCollection(ctx context.Context, own *OwnCollection) (*V
 func (s *Service) PromiseAmount(ctx context.Context, caller model.Caller, of *model.Collection, propertyID string,
 	read quantity.Fen) error {
 	return store.Perform(ctx, s.DB, func(tx *gorm.DB) error {
-		if err := s.LockLedger(tx, of.Purpose()); err != nil {
-			return err
-		}
-		own, err := s.findOwnCollection(tx, caller, of.ID)
-		switch {
-		case err != nil:
-			return err
-		case !slices.Contains(own.PropertyIDs, propertyID):
-			return fault.ErrNotFound
-		case own.Stage != model.CollectionOpen:
-			return funds.ErrCollectionNotOpen
-		}
-		h, err := dues.ReadAskedHome(tx, own.ID, propertyID)
+		c, h, err := s.lockOwnHome(tx, caller, of, propertyID)
 		switch {
 		case err != nil:
 			return err
@@ -151,6 +144,30 @@ func (s *Service) PromiseAmount(ctx context.Context, caller model.Caller, of *mo
 		case h.Promised == read:
 			return nil
 		}
-		return s.StorePromise(tx, own.Collection, h, caller.ID)
+		if h.DeclinedBy != "" {
+			if err := storeDecliner(tx, h.ID, ""); err != nil {
+				return err
+			}
+		}
+		return s.StorePromise(tx, c, h, caller.ID)
 	})
+}
+
+// lockOwnHome locks the ledger, and reads a running collection with one of the caller's homes in it.
+func (s *Service) lockOwnHome(tx *gorm.DB, caller model.Caller, of *model.Collection,
+	propertyID string) (*model.Collection, *dues.AskedHome, error) {
+	if err := s.LockLedger(tx, of.Purpose()); err != nil {
+		return nil, nil, err
+	}
+	own, err := s.findOwnCollection(tx, caller, of.ID)
+	switch {
+	case err != nil:
+		return nil, nil, err
+	case !slices.Contains(own.PropertyIDs, propertyID):
+		return nil, nil, fault.ErrNotFound
+	case own.Stage != model.CollectionOpen:
+		return nil, nil, funds.ErrCollectionNotOpen
+	}
+	h, err := dues.ReadAskedHome(tx, own.ID, propertyID)
+	return own.Collection, h, err
 }

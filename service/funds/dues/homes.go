@@ -3,6 +3,7 @@ package dues
 import (
 	"fmt"
 	"slices"
+	"time"
 
 	"gorm.io/gorm"
 
@@ -21,6 +22,7 @@ type AskedHome struct {
 	SellerKeeps                 bool          // a former owner gets the refunds, as the two agreed
 	CurrentArea                 quantity.Area // in the registry today; 0 if unknown
 	AreaChanged                 bool          // the office has yet to check the amount against CurrentArea
+	SaidPaidOn                  quantity.Date // of its pledge
 	HomeMoney                   `gorm:"-"`
 }
 
@@ -29,6 +31,14 @@ func (h *AskedHome) IsExempt() bool { return h.Asked == 0 && h.Reason != "" }
 
 // Unpaid is what is missing of the home's amount. What waits for its check counts as paid.
 func (h *AskedHome) Unpaid() quantity.Fen { return max(h.Asked-h.Received-h.Arriving, 0) }
+
+// IsDeclined reports whether the home has said 这次不出, and has neither pledged nor paid since.
+func (h *AskedHome) IsDeclined() bool { return h.DeclinedBy != "" && h.Received+h.Arriving == 0 }
+
+// IsToRemind reports whether the home is told how and when to pay.
+func (h *AskedHome) IsToRemind(now time.Time) bool {
+	return h.Unpaid() > 0 && !h.IsDeclined() && !model.IsResting(h.SaidPaidOn, quantity.DateOf(now))
+}
 
 // HasChangedArea is the condition that collection c asks home h by another area than its property p has today.
 const HasChangedArea = `(c.stage = 'open' AND c.basis <> 'per_home' AND h.asked > 0
@@ -45,7 +55,7 @@ AND (? OR ` + registry.NotAccessory + `) ORDER BY p.sort_key, p.id`
 	// A home that is retired while the collection runs is asked no more.
 	isStillAsked = "(p.retired_at IS NULL OR p.retired_at > c.ended_at)"
 	askedHomes   = "SELECT h.*, COALESCE(g.promised, 0) AS promised, COALESCE(g.kept_by, '') <> '' AS seller_keeps, " +
-		"COALESCE(p.area, 0) AS current_area, " + HasChangedArea + " AS area_changed, " + homePlace + `
+		"g.said_paid_on, COALESCE(p.area, 0) AS current_area, " + HasChangedArea + " AS area_changed, " + homePlace + `
 FROM collections c JOIN collection_homes h ON h.collection_id = c.id JOIN properties p ON p.id = h.property_id` +
 		joinHomePlace + `LEFT JOIN pledges g ON g.id = h.id AND g.stage <> 'withdrawn'
 WHERE ` + isStillAsked + ` AND c.id = ?`

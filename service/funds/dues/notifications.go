@@ -67,7 +67,7 @@ func AnnounceAccount(tx *gorm.DB, purposeID string, now time.Time) error {
 		if err != nil {
 			return err
 		}
-		homes = slices.DeleteFunc(homes, func(h AskedHome) bool { return h.Unpaid() == 0 })
+		homes = slices.DeleteFunc(homes, func(h AskedHome) bool { return !h.IsToRemind(now) })
 		err = NotifyOwners(tx, &all[i], homes, "社区公布了收款账户", now, func(*AskedHome) string { return "如要转账，以这次公布的为准" })
 		if err != nil {
 			return err

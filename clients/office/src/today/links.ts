@@ -29,6 +29,7 @@ function linkToPlace(code: Job['code'], place: Place | undefined): string | unde
   if (place.notice_id) return '/notices/' + place.notice_id
   if (place.collection_id) return '/funds/collections/' + place.collection_id
   if (place.lift_plan_id) return '/funds/lift/' + place.lift_plan_id
+  if (code === 'said_paid') return '/funds/estate/' + place.estate_id
   if (place.unit_id) return '/lifts/' + place.unit_id
   return `/estates/${place.estate_id}${code === 'managers' || code === 'offers' ? '' : '/committee'}`
 }

@@ -1,0 +1,72 @@
+package funds
+
+import (
+	"gongdi/model"
+	"gongdi/model/quantity"
+)
+
+// BillState says whether a resident is asked to pay a pledge now.
+type BillState string
+
+// The states.
+const (
+	BillDue      BillState = "due"
+	BillSaidPaid BillState = "said_paid" // the home said 我交了, and the office looks for the money
+	BillNotFound BillState = "not_found" // it said so too long ago, and no receipt was entered
+	BillChecking BillState = "checking"  // receipts for all of it await their check
+)
+
+// IsAsked reports whether the resident is asked to act.
+func (b BillState) IsAsked() bool { return b == BillDue || b == BillNotFound }
+
+// BillState returns the state of the bill of the resident who reads a pledge; "" if there is no bill.
+func (p *Pledged) BillState() BillState {
+	switch {
+	case p.Own == nil || !p.Own.isDebtor && !p.Own.isRelative || p.MoneyToCome() == 0:
+		return ""
+	case p.MoneyToAsk() == 0:
+		return BillChecking
+	case model.IsResting(p.SaidPaidOn, p.Own.today):
+		return BillSaidPaid
+	case p.SaidPaidOn != "":
+		return BillNotFound
+	// A share that was signed after the account's due date has no date of its own.
+	case p.DueOn != "" || p.Standing.Settled != nil || p.signed && p.PayTo.DueOn != "":
+		return BillDue
+	}
+	return ""
+}
+
+// MoneyToAsk is MoneyToCome less the receipts that await their check.
+func (p *Pledged) MoneyToAsk() quantity.Fen { return max(p.MoneyToCome()-p.arrivingMoney, 0) }
+
+// IsReadByRelative reports whether the resident who reads a pledge is a relative of the owner who owes it.
+func (p *Pledged) IsReadByRelative() bool { return p.Own != nil && p.Own.isRelative }
+
+// showBillToRelative returns a home's own debt to a confirmed relative; nil for anybody and anything else.
+// Gifts, and what a seller still owes, are no bills of the home.
+func (h *household) showBillToRelative(residentID string, p *Pledged) *Pledged {
+	a := h.AccountOf(residentID)
+	isRelative := a != nil && a.Active && a.Relation == model.RelationFamily
+	if !isRelative || h.isPersonal(&p.Pledge) || p.KeptBy != "" || !h.isAgreed(p) {
+		return nil
+	}
+	p.Own = &OwnView{isRelative: true, today: quantity.DateOf(h.now)}
+	return p
+}
+
+// nameOtherAuthor names who made a pledge on the phone, unless that is the reader or a former owner.
+func (h *household) nameOtherAuthor(residentID string, p *model.Pledge) string {
+	a := h.AccountOf(p.ResidentID)
+	if a == nil || p.ResidentID == residentID || !a.Active && a.Relation == model.RelationOwner {
+		return ""
+	}
+	author := h.Member(a.MemberID())
+	switch {
+	case author == nil || a.MemberID() == h.AccountOf(residentID).MemberID(): // the reader's other phone
+		return ""
+	case a.Active:
+		return author.Name
+	}
+	return author.Masked
+}

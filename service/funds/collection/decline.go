@@ -1,0 +1,56 @@
+package collection
+
+import (
+	"context"
+	"fmt"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/store"
+	"gongdi/model"
+	"gongdi/service/endings"
+	"gongdi/service/funds"
+	"gongdi/service/registry"
+)
+
+// DeclineAmount stores that an owner's home gives nothing to a collection (这次不出), and withdraws its pledge.
+// The amount asked stays, so no share changes.
+func (s *Service) DeclineAmount(ctx context.Context, caller model.Caller, of *model.Collection,
+	propertyID string) error {
+	return store.Perform(ctx, s.DB, func(tx *gorm.DB) error {
+		c, h, err := s.lockOwnHome(tx, caller, of, propertyID)
+		switch {
+		case err != nil:
+			return err
+		case h.Received+h.Arriving > 0:
+			return funds.ErrMoneyCameIn
+		case h.Asked == 0 || h.IsDeclined():
+			return nil
+		}
+		if err := storeDecliner(tx, h.ID, caller.ID); err != nil {
+			return err
+		}
+		return s.SetPromise(tx, c, h.ID, 0)
+	})
+}
+
+func storeDecliner(tx *gorm.DB, homeID, residentID string) error {
+	if err := tx.Exec("UPDATE collection_homes SET declined_by = ? WHERE id = ?", residentID, homeID).Error; err != nil {
+		return fmt.Errorf("store who declined amount %s: %w", homeID, err)
+	}
+	return nil
+}
+
+const endDeclines = `UPDATE collection_homes SET declined_by = '' WHERE property_id IN ? AND declined_by <> ''
+AND collection_id IN (SELECT id FROM collections WHERE estate_id = ? AND stage = 'open')
+AND NOT EXISTS (SELECT 1 FROM ` + registry.ActiveBindings + ` b WHERE b.resident_id = collection_homes.declined_by
+AND b.property_id = collection_homes.property_id AND b.relation = 'owner')`
+
+// EndDeclines lets a collection ask a home again if the person who declined is no longer bound as its owner.
+// It runs after the bindings have changed.
+func EndDeclines() endings.Consequence {
+	end := registry.WithDeparture(func(r *endings.Run, d *registry.Departure) error {
+		return r.Tx.Exec(endDeclines, d.Homes, r.EstateID, r.Now).Error
+	})
+	return endings.Consequence{Tables: "collection_homes", Apply: end, Revert: end}
+}
