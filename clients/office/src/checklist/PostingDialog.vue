@@ -54,9 +54,9 @@ const untick = useAction(async () => {
     <UnreleasedNote in-dialog />
     <label>贴了几处（选填）<input v-model.number="places" type="number" min="1" max="999" /></label>
     <FileField v-model="photos" class="w" label="张贴照片（选填）" accept="image/jpeg,image/png" />
-    <p v-if="stored.length" class="w stored">
+    <p v-if="line.done" class="w stored">
       <FileLinks :paths="stored" words="查看照片" />
-      <button type="button" class="link" @click="untick.run">撤销登记并删除照片</button>
+      <button type="button" class="link" @click="untick.run">撤销登记{{ stored.length ? '并删除照片' : '' }}</button>
     </p>
     <ActionNote class="w" :refused="untick.refused.value" />
   </FormDialog>

@@ -3,12 +3,12 @@ import { ref } from 'vue'
 import { api, want, type Schema } from '../api/client'
 import DateField from '../parts/DateField.vue'
 import FormDialog from '../parts/FormDialog.vue'
-import { daysAhead } from './draft'
+import { EXTENSION_REASON, isPoll, proposeClose } from '../polls/poll'
 
-const props = defineProps<{ motion: Schema['StaffMotionBody'] }>()
+const props = defineProps<{ motion: Schema['StaffMotionBody']; lacksQuorum?: boolean }>()
 const emit = defineEmits<{ close: []; changed: [] }>()
-const until = ref(daysAhead(7, '18:00', props.motion.closes_at))
-const reason = ref('')
+const until = ref(proposeClose(props.motion))
+const reason = ref(isPoll(props.motion) && props.lacksQuorum ? EXTENSION_REASON : '')
 
 async function extend() {
   const body = { closes_at: until.value, reason: reason.value.trim() }
@@ -18,7 +18,7 @@ async function extend() {
 </script>
 
 <template>
-  <FormDialog title="延长投票时间" deed="延长" :run="extend" @close="$emit('close')">
+  <FormDialog :title="isPoll(motion) ? '延长征询时间' : '延长投票时间'" deed="延长" :run="extend" @close="$emit('close')">
     <label class="w">延长原因（向业主公布）<input v-model="reason" required maxlength="200" /></label>
     <DateField v-model="until" time class="w" label="新的截止时间" />
   </FormDialog>

@@ -6,6 +6,7 @@ import KeptNote from '../drafts/KeptNote.vue'
 import { useKept } from '../drafts/useKept'
 import ActionNote from '../parts/ActionNote.vue'
 import DateField from '../parts/DateField.vue'
+import { nounOf } from '../polls/poll'
 import SealDialog from './SealDialog.vue'
 import { daysAhead } from './draft'
 import { fullInstant, hasPassed, type Motion } from './hold'
@@ -14,6 +15,7 @@ import type { Tally } from './tally'
 // The three ways to end a hold. There is no form, so that Enter decides nothing.
 const props = defineProps<{ motion: Motion; tally: Tally; voided: number }>()
 const emit = defineEmits<{ decided: []; refused: [] }>()
+const noun = nounOf(props.motion)
 const params = { path: { id: props.motion.id } }
 
 const until = ref(daysAhead(5, '18:00', hasPassed(props.motion.closes_at) ? new Date() : props.motion.closes_at))
@@ -60,7 +62,7 @@ const resume = useAction(async () => {
       </p>
     </section>
     <section class="card">
-      <h2>延长表决</h2>
+      <h2>延长{{ noun }}</h2>
       <p>现有 {{ tally.participating.heads }} 户的投票继续有效，系统通知全体业主核对并补投。</p>
       <DateField v-model="until" time class="until" label="新的截止时间" />
       <p class="hint">{{ sealsAt }} 自动封存</p>
@@ -70,7 +72,7 @@ const resume = useAction(async () => {
       </label>
       <ActionNote :refused="extend.refused.value" />
       <p class="ends">
-        <button class="go" :disabled="extend.busy.value || !reasons.extend.trim()" @click="extend.run">延长表决</button>
+        <button class="go" :disabled="extend.busy.value || !reasons.extend.trim()" @click="extend.run">延长{{ noun }}</button>
       </p>
     </section>
     <section v-if="motion.allowed.includes('close')" class="card">
@@ -81,7 +83,7 @@ const resume = useAction(async () => {
       <p class="hint">封存后不可撤销，也不能再延长。</p>
       <label class="reason">
         封存理由（必填，向业主公布）
-        <textarea v-model="reasons.seal" rows="2" maxlength="500" placeholder="请说明不延长表决的依据" />
+        <textarea v-model="reasons.seal" rows="2" maxlength="500" :placeholder="`请说明不延长${noun}的依据`" />
       </label>
       <p class="ends">
         <button class="bad" :disabled="!reasons.seal.trim()" @click="sealing = true">按现有票数封存</button>

@@ -4,6 +4,7 @@ import { api, want, type Schema } from '../api/client'
 import { session } from '../api/session'
 import { hasQuestions } from '../assemblies/questions'
 import DeedDialog from '../parts/DeedDialog.vue'
+import { isPoll, nounOf } from '../polls/poll'
 import ExtendDialog from './ExtendDialog.vue'
 import ReceiptFinder from './ReceiptFinder.vue'
 import ScrutineerDialog from './ScrutineerDialog.vue'
@@ -11,10 +12,11 @@ import SealDialog from './SealDialog.vue'
 import SilenceDialog from './SilenceDialog.vue'
 
 // What is seldom needed while a vote runs: entries of 更多.
-const props = defineProps<{ motion: Schema['StaffMotionBody'] }>()
+const props = defineProps<{ motion: Schema['StaffMotionBody']; lacksQuorum?: boolean }>()
 const emit = defineEmits<{ changed: [] }>()
 const asked = ref<'' | 'extend' | 'seal' | 'cancel' | 'scrutineers' | 'silence' | 'receipt'>('')
 const may = (deed: Schema['StaffMotionBody']['allowed'][number]) => props.motion.allowed.includes(deed)
+const noun = nounOf(props.motion)
 const findsReceipts = session.member!.rights.includes('paper.check')
 
 async function cancel(reason: string) {
@@ -24,18 +26,18 @@ async function cancel(reason: string) {
 </script>
 
 <template>
-  <button v-if="may('extend') && !motion.hold" @click="asked = 'extend'">延长投票时间</button>
-  <button v-if="may('cancel')" @click="asked = 'scrutineers'">监票人</button>
+  <button v-if="may('extend') && !motion.hold" @click="asked = 'extend'">延长{{ isPoll(motion) ? '征询' : '投票' }}时间</button>
+  <button v-if="may('cancel') && (!isPoll(motion) || motion.paper_check === 'double')" @click="asked = 'scrutineers'">监票人</button>
   <button v-if="may('cancel') && motion.kind !== 'willingness' && !hasQuestions(motion) && motion.status !== 'counting'" @click="asked = 'silence'">从多数规则</button>
   <button v-if="findsReceipts" @click="asked = 'receipt'">查询回执号</button>
-  <button v-if="may('close') && motion.status === 'open' && !motion.hold" @click="asked = 'seal'">提前封存</button>
-  <button v-if="may('cancel')" @click="asked = 'cancel'">取消表决</button>
+  <button v-if="may('close') && motion.status === 'open' && !motion.hold" @click="asked = 'seal'">提前{{ isPoll(motion) ? '出结果' : '封存' }}</button>
+  <button v-if="may('cancel')" @click="asked = 'cancel'">取消{{ noun }}</button>
   <ReceiptFinder v-if="asked === 'receipt'" :id="motion.id" @close="asked = ''" />
   <ScrutineerDialog v-if="asked === 'scrutineers'" :id="motion.id" @close="asked = ''" />
   <SilenceDialog v-if="asked === 'silence'" :motion="motion" @close="asked = ''" @changed="$emit('changed')" />
-  <ExtendDialog v-if="asked === 'extend'" :motion="motion" @close="asked = ''" @changed="$emit('changed')" />
+  <ExtendDialog v-if="asked === 'extend'" :motion="motion" :lacks-quorum="lacksQuorum" @close="asked = ''" @changed="$emit('changed')" />
   <SealDialog v-if="asked === 'seal'" :motion="motion" @close="asked = ''" @sealed="$emit('changed')" @refused="$emit('changed')" />
-  <DeedDialog v-if="asked === 'cancel'" title="取消这次表决？" deed="取消表决" stay="不取消" reason="取消原因（向业主公布）" :run="cancel" @close="asked = ''">
-    <p>{{ motion.title }}，名册上 {{ motion.roll?.heads }} 户。取消后不能恢复，不产生表决结果，已绑定的业主可在手机首页看到，其他业主须另行通知。</p>
+  <DeedDialog v-if="asked === 'cancel'" :title="`取消这次${noun}？`" :deed="'取消' + noun" stay="不取消" reason="取消原因（向业主公布）" :run="cancel" @close="asked = ''">
+    <p>{{ motion.title }}，名册上 {{ motion.roll?.heads }} 户。取消后不能恢复，不产生{{ noun }}结果，已绑定的业主可在手机首页看到，其他业主须另行通知。</p>
   </DeedDialog>
 </template>

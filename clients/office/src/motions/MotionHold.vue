@@ -5,6 +5,7 @@ import { useQuery } from '../api/query'
 import { session } from '../api/session'
 import ActionNote from '../parts/ActionNote.vue'
 import ConsentMeter from '../parts/ConsentMeter.vue'
+import { nounOf } from '../polls/poll'
 import HoldDecisions from './HoldDecisions.vue'
 import HoldMismatch from './HoldMismatch.vue'
 import { causeOf, duration, fullInstant, timelineOf, type Hold, type Motion } from './hold'
@@ -39,7 +40,7 @@ async function refresh() {
   <p class="told banner" role="status">
     <b>暂缓封存</b>
     <span>
-      {{ causeOf(motion, hold) }}本次表决不会自动封存，{{
+      {{ causeOf(motion, hold) }}本次{{ nounOf(motion) }}不会自动封存，{{
         decides ? '请选择一种处理方式并填写理由。' : '须由街道处理。'
       }}
     </span>

@@ -14,6 +14,8 @@ import FileLinks from '../parts/FileLinks.vue'
 import LoadState from '../parts/LoadState.vue'
 import PageHead from '../parts/PageHead.vue'
 import StepBar from '../parts/StepBar.vue'
+import { isPoll } from '../polls/poll'
+import PollPage from '../polls/PollPage.vue'
 import ReachTab from '../reach/ReachTab.vue'
 import UnreleasedNote from '../system/UnreleasedNote.vue'
 import { daysLeft, fullDay, fullDayAndTime } from '../words'
@@ -63,7 +65,8 @@ const now = computed(() => 1 + STEPS.indexOf(motion.value?.status ?? ''))
 
 <template>
   <LoadState :data="page.data.value" :failed="page.failed.value" thing="这次表决" @again="page.refresh">
-    <template v-if="motion && page.data.value">
+    <PollPage v-if="motion && isPoll(motion)" :motion="motion" :tally="page.data.value!.tally" :refresh="page.refresh" />
+    <template v-else-if="motion && page.data.value">
       <PageHead :title="motion.title" :estate-id="motion.estate_id">
         <template #crumb><RouterLink to="/motions">表决</RouterLink> / {{ motion.scope.label }}</template>
         <MotionActions :motion="motion" @changed="page.refresh" />

@@ -4,6 +4,7 @@ import { api, type Schema } from '../api/client'
 import { session } from '../api/session'
 import PrintDialog from '../papers/PrintDialog.vue'
 import DownloadButton from '../parts/DownloadButton.vue'
+import { isPoll, paperOf } from '../polls/poll'
 import { loadServiceList } from '../service/service'
 
 // The entries of 打印 on a vote's page.
@@ -27,9 +28,9 @@ const loadResult = () =>
 
 <template>
   <template v-if="motion.allowed.includes('print_papers')">
-    <DownloadButton :name="motion.title + '公告.pdf'" :load="loadNotice">打印表决公告</DownloadButton>
-    <button @click="isPrinting = true">打印表决票</button>
-    <DownloadButton :name="motion.title + '委托书.pdf'" :load="loadAuthorisation">打印空白委托书</DownloadButton>
+    <DownloadButton :name="motion.title + '公告.pdf'" :load="loadNotice">{{ isPoll(motion) ? '打印公告' : '打印表决公告' }}</DownloadButton>
+    <button @click="isPrinting = true">打印{{ paperOf(motion) }}</button>
+    <DownloadButton v-if="!isPoll(motion)" :name="motion.title + '委托书.pdf'" :load="loadAuthorisation">打印空白委托书</DownloadButton>
   </template>
   <DownloadButton
     v-if="motion.status === 'closed' && motion.allowed.includes('export_result')"
@@ -39,7 +40,7 @@ const loadResult = () =>
     打印结果公告
   </DownloadButton>
   <DownloadButton
-    v-if="conducts && motion.published_at"
+    v-if="conducts && motion.published_at && !isPoll(motion)"
     :name="motion.title + '送达情况表.pdf'"
     :load="() => loadServiceList(motion.id)"
   >

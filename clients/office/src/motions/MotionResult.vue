@@ -18,7 +18,7 @@ const total = (pick: 'agree' | 'oppose' | 'abstain' | 'invalid') =>
     <div class="stack">
       <section class="card"><ResultVerdict :tally="tally" :heads-only="motion.kind === 'willingness'" /></section>
       <section class="card">
-        <h2>表决票来源</h2>
+        <h2>{{ motion.kind === 'willingness' ? '回答' : '表决票' }}来源</h2>
         <table class="t tight">
           <thead><tr><td /><th class="n">同意</th><th class="n">不同意</th><th class="n">弃权</th><th class="n">无效</th><th class="n">参与面积（㎡）</th></tr></thead>
           <tbody>

@@ -11,8 +11,9 @@ function whenWords(m: Motion): string {
   if (m.hold) return '暂缓封存，待街道处理'
   if (m.status === 'scheduled') return fullDay(m.opens_at) + '开始'
   if (m.status === 'open') return `${fullDay(m.closes_at)}截止，还有 ${daysLeft(m.closes_at)} 天`
-  if (m.status === 'counting') return fullDay(m.count_until) + '封存'
-  return m.sealed_at ? fullDay(m.sealed_at) + '封存' : ''
+  const seal = m.kind === 'willingness' ? '出结果' : '封存'
+  if (m.status === 'counting') return fullDay(m.count_until) + seal
+  return m.sealed_at ? fullDay(m.sealed_at) + seal : ''
 }
 
 function outcomeWords({ tally, caveat, status }: Motion): string {

@@ -4,6 +4,7 @@ import { api, want, type Schema } from '../api/client'
 import { useQuery } from '../api/query'
 import DeedDialog from '../parts/DeedDialog.vue'
 import LoadState from '../parts/LoadState.vue'
+import { isPoll, nounOf } from '../polls/poll'
 import { linkToUnserved } from '../service/service'
 
 // Names what is still open, and whether it could turn the result.
@@ -11,6 +12,9 @@ const props = defineProps<{ motion: Schema['StaffMotionBody']; reason?: string }
 const emit = defineEmits<{ close: []; sealed: []; refused: [] }>()
 const params = { path: { id: props.motion.id } }
 const open = useQuery(() => want(api.GET('/api/v1/staff/motions/{id}/seal-preflight', { params })))
+const words = isPoll(props.motion)
+  ? { title: '现在出结果？', deed: '出结果', verb: '出结果', stay: '返回' }
+  : { title: '封存这次表决的结果？', deed: '封存结果', verb: '封存', stay: '暂不封存' }
 const FEW = 6
 const unfolded = ref('') // the code of the warning that shows all its homes
 const isFolded = (w: Schema['StaffSealPreflightBody']['warnings'][number]): boolean => w.homes.length > FEW && unfolded.value !== w.code
@@ -29,8 +33,8 @@ async function seal(reason: string) {
 </script>
 
 <template>
-  <DeedDialog :title="isDenied ? '现在还不能封存' : '封存这次表决的结果？'" :blocked="isDenied" deed="封存结果" stay="暂不封存" :reason="!reason && motion.status === 'open' ? '提前封存原因（载入结果公告）' : undefined" :run="seal" @close="$emit('close')">
-    <p v-if="!isDenied">{{ motion.title }}。{{ motion.status === 'open' ? '投票立即结束。' : '' }}封存后结果不能更改。</p>
+  <DeedDialog :title="isDenied ? '现在还不能封存' : words.title" :blocked="isDenied" :deed="words.deed" :stay="words.stay" :reason="!reason && motion.status === 'open' ? `提前${words.verb}原因（载入结果公告）` : undefined" :run="seal" @close="$emit('close')">
+    <p v-if="!isDenied">{{ motion.title }}。{{ motion.status === 'open' ? '投票立即结束。' : '' }}{{ isPoll(motion) ? '出结果后' : '封存后结果' }}不能更改。</p>
     <LoadState :data="open.data.value" :failed="open.failed.value" @again="open.refresh">
       <p v-for="w in open.data.value?.warnings" :key="w.message" class="told">{{ w.message }}<br /><small>{{ (unfolded === w.code ? w.homes : w.homes.slice(0, FEW)).join('、') }}{{ isFolded(w) ? `等 ${w.homes.length} 套` : '' }}</small>
         <RouterLink v-if="w.code === 'unserved'" :to="linkToUnserved(motion.id)" @click="$emit('close')">查看名单</RouterLink>
@@ -38,7 +42,7 @@ async function seal(reason: string) {
         <button v-else-if="isFolded(w)" type="button" class="link" @click="unfolded = w.code">显示全部</button>
       </p>
     </LoadState>
-    <p v-if="open.data.value?.would_decide" class="late">这些票可能改变表决结果，请处理后再封存。</p>
+    <p v-if="open.data.value?.would_decide" class="late">这些票可能改变{{ nounOf(motion) }}结果，请处理后再{{ words.verb }}。</p>
   </DeedDialog>
 </template>
 

@@ -32,7 +32,7 @@ function missingWords(m: Schema['StaffFunnelBody']): string {
         <tr v-for="(m, i) in running.slice(0, MOST)" :key="m.motion_id">
           <td><RouterLink :to="'/motions/' + m.motion_id">{{ m.scope }}</RouterLink></td>
           <td class="gb"><BarLine :whole="m.roll.heads" :parts="[{ value: m.participating.heads }]" :line="lineOf(m)" :line-words="i === 0 && m.kind !== 'willingness' ? '三分之二' : undefined" /></td>
-          <td>{{ missingWords(m) }}，{{ day(m.closes_at) }}截止</td>
+          <td>{{ missingWords(m) }}，{{ m.status === 'counting' ? '已' : day(m.closes_at) }}截止</td>
         </tr>
       </tbody>
     </table>

@@ -2,7 +2,7 @@
 import { onMounted, ref } from 'vue'
 
 // A list from which one chooses by its number.
-const props = defineProps<{ choices: [T, string][]; label: string; takesFocus?: boolean }>()
+const props = defineProps<{ choices: [T, string][]; label: string; takesFocus?: boolean; disabled?: boolean }>()
 const chosen = defineModel<T>()
 const list = ref<HTMLElement>()
 
@@ -18,9 +18,9 @@ defineExpose({ focus })
 </script>
 
 <template>
-  <div ref="list" class="keys" role="radiogroup" tabindex="0" :aria-label="label" @keydown="key">
+  <div ref="list" class="keys" role="radiogroup" :tabindex="disabled ? undefined : 0" :aria-label="label" @keydown="key">
     <button
-      v-for="([value, words], i) in choices" :key="value" type="button" role="radio" tabindex="-1" :aria-checked="chosen === value"
+      v-for="([value, words], i) in choices" :key="value" type="button" role="radio" tabindex="-1" :aria-checked="chosen === value" :disabled="disabled"
       :class="{ on: chosen === value }" @click="chosen = value"
     >
       <span class="key-cap">{{ i + 1 }}</span>{{ words }}

@@ -2,6 +2,7 @@
 import { computed, ref } from 'vue'
 import { api, want, type Schema } from '../api/client'
 import { useQuery } from '../api/query'
+import { paperOf } from '../polls/poll'
 import { dayAndTime } from '../words'
 import { describeState } from './choices'
 import PrintDialog from './PrintDialog.vue'
@@ -39,7 +40,7 @@ async function retracted() {
     <RouterLink v-if="may('enter_paper')" class="button" :to="`/motions/${motion.id}/papers?voter=${home.voter_id}`">
       {{ retractable ? '更正本户的票' : '录入本户的票' }}
     </RouterLink>
-    <button v-if="may('print_papers')" @click="asked = 'print'">补打表决票</button>
+    <button v-if="may('print_papers')" @click="asked = 'print'">补打{{ paperOf(motion) }}</button>
     <button v-if="retractable && may('check_paper') && !needsAnother" @click="asked = 'retract'">录错撤回</button>
   </p>
   <p v-if="retractable && needsAnother" class="hint">本人录错户的票，须由另一位同事在此撤回。</p>

@@ -34,8 +34,9 @@ const props = defineProps<{
   picture?: Picture
   receipts?: Receipt[] // lines of the receipt log
   late?: boolean // after the close a paper counts by its line alone
+  plain?: boolean // on a poll's page: door and choice only, and Page Down leaves
 }>()
-const emit = defineEmits<{ entered: [paper: Entered, picture?: Picture]; aside: [] }>()
+const emit = defineEmits<{ entered: [paper: Entered, picture?: Picture]; aside: []; shown: [voterId?: string]; leave: [] }>()
 const pileReceipt = defineModel<string>('receipt', { default: '' }) // stays from paper to paper
 
 const code = ref('')
@@ -55,7 +56,8 @@ const signedOn = ref(dateOf()) // stays from paper to paper
 const codeField = ref<HTMLInputElement>()
 const choiceLists = ref<{ focus: () => void }[]>([])
 const root = ref<HTMLElement>()
-const keys = useTypeAhead(root, codeField)
+const keys = useTypeAhead(root, codeField, props.plain ? ['Enter', 'PageDown'] : undefined)
+const showsSigning = ref(!props.plain)
 const isDoor = computed(() => !!props.motionId && !!code.value.trim() && !isWholeCode(code.value))
 const offered = shallowRef<FoundHomes>() // for a door that names no home for certain
 const offers = ref<InstanceType<typeof DoorChoices>>()
@@ -69,6 +71,9 @@ const otherPaper = computed(() => {
 })
 const again = computed(() => !!sheet.value?.lines.some((l) => l.paper_state && l.paper_state !== 'retracted'))
 const STANDS = { none: '尚未投票', online: '已在手机上投票', paper: '已录入，更正须填写原因', proxy: '代理人已投票' }
+const PLAIN_STANDS = { none: '还未参与', online: '已在手机上回答', paper: '已经录入过', proxy: '已由代理人回答' }
+const describePlainly = (line: Line) => (again.value && line.participation !== 'online' ? PLAIN_STANDS.paper : PLAIN_STANDS[line.participation])
+watch(home, (line) => emit('shown', line?.voter_id))
 const describeHome = (line: Line) =>
   ['unconfirmed', 'conflict', 'invalid'].includes(line.paper_state ?? '')
     ? `已录入，${describeState(line.paper_state!, line)}；更正须填写原因`
@@ -109,7 +114,8 @@ async function findCode() {
 function openDoor(voterId?: string) {
   return keys.holdDuring(async () => {
     await find.run(voterId)
-    if (!sheet.value && isDoor.value) keys.halt()
+    const isTwice = props.plain && again.value // no reason is asked there, so a slip would replace a paper unseen
+    if (isDoor.value && (!sheet.value || isTwice)) keys.halt()
   })
 }
 watch(code, () => {
@@ -129,12 +135,13 @@ const complete = computed(() => !!sheet.value && entries.value.length > 0 && ent
 const save = useAction(async () => {
   const { code: printed, lines } = sheet.value!
   const picture = correcting.value || otherPaper.value ? undefined : props.picture
+  const why = reason.value.trim() || (props.plain && home.value!.paper_state ? '更正录入' : '')
   const body = {
     channel: signer.value === 'proxy' ? ('proxy' as const) : ('paper' as const), signed_on: signedOn.value,
     ...((signer.value === 'tenant' || signer.value === 'family') && { relation: signer.value }),
     ...(signer.value === 'proxy' && { proxy: { agent: agent.value.trim(), matter: home.value!.title, scope: '代为投票', until: grantedUntil.value } }),
     ...(props.receipts && receipt.value && !cameLate.value && { receipt_id: receipt.value }),
-    ...(picture && { scan_file_ids: await storePicture(picture) }), ...(reason.value.trim() && { reason: reason.value.trim() }),
+    ...(picture && { scan_file_ids: await storePicture(picture) }), ...(why && { reason: why }),
   }
   const marks = lines.map((line, i) => entryOf(line, entries.value[i]!))
   const { motion_id: id, voter_id, properties, method } = lines.find((line) => line.motion_id === props.motionId) ?? lines[0]!
@@ -176,6 +183,15 @@ function haltOnStrayKey(event: KeyboardEvent) {
   keys.halt()
 }
 
+/** Page Down goes on, but never from a paper that is begun. Keys that were typed ahead are not for this vote. */
+function leave(event: KeyboardEvent) {
+  if (!props.plain || event.isComposing) return
+  event.preventDefault()
+  if (code.value || sheet.value) return keys.halt()
+  keys.discard()
+  emit('leave')
+}
+
 /** Makes room for the next paper, with the code of its picture. */
 async function clear() {
   await reset()
@@ -187,6 +203,7 @@ async function reset() {
   save.refused.value = undefined
   code.value = reason.value = agent.value = ''
   signer.value = 'paper'
+  showsSigning.value = !props.plain
   entries.value = []
   sheet.value = undefined
   await nextTick() // the next picture is there, and the code's watcher has run
@@ -209,15 +226,22 @@ onMounted(() => {
 </script>
 
 <template>
-  <form ref="root" class="card" @submit.prevent="submit" @input="keys.resume">
+  <form ref="root" :class="plain ? 'plain' : 'card'" @submit.prevent="submit" @input="keys.resume" @keydown.page-down="leave" @keydown.esc="plain && $emit('aside')">
     <div class="whose">
-      <label>{{ motionId ? '门牌或纸上的编号' : '纸上的编号' }}
+      <label>{{ plain ? '门牌' : motionId ? '门牌或纸上的编号' : '纸上的编号' }}
         <input
           ref="codeField" v-model="code" class="code" autocomplete="off" spellcheck="false" maxlength="64"
           @keydown.enter.prevent="$event.isComposing || submit()" @keydown.down.prevent="offers?.moveFocus(1)"
         />
       </label>
-      <p v-if="home" class="home">
+      <p v-if="home && plain" class="home">
+        <b>{{ home.properties.map((p) => p.label).join('、') }}</b><br />
+        <span :class="again ? 'amber' : 'soft'">{{ home.owners_masked }} · {{ describePlainly(home) }}</span>
+        <slot v-if="again" name="correction" :voter-id="home.voter_id" :label="home.properties[0]!.label" />
+        <button v-if="!showsSigning" type="button" class="link" @click="showsSigning = true">签名人和日期</button>
+      </p>
+      <p v-else-if="plain" class="home onward"><span class="soft">如 1-2-301</span><span><slot name="idle" /></span></p>
+      <p v-else-if="home" class="home">
         <b>{{ home.properties?.map((p) => p.label).join('、') }}</b>　{{ home.owners_masked }}<br />
         <span class="soft">{{ homeArea(home.area_m2) }}，{{ describeHome(home) }}</span>
       </p>
@@ -228,12 +252,13 @@ onMounted(() => {
       {{ find.refused.value.status === 404 ? '没有这个编号，请对照纸面重新输入，或者按门牌查找。' : find.refused.value.message }}
     </p>
     <template v-if="sheet && home">
-      <p v-if="motionId && !sheet.lines.some((line) => line.motion_id === motionId)" class="told">这张票属于另一次表决：{{ home.title }}</p>
+      <p v-if="motionId && !sheet.lines.some((line) => line.motion_id === motionId)" class="told">这张票属于另一事项：{{ home.title }}</p>
       <p v-if="correcting && picture" class="told">正在更正此前录入的票，左侧照片不会附上。</p>
       <p v-else-if="otherPaper" class="told">{{ sheet.code ? '编号' : '门牌' }}与照片上的不同，照片不会附上。</p>
       <div class="asked" data-band="question:0" @keydown="haltOnStrayKey">
         <fieldset v-for="(line, i) in sheet.lines" :key="line.motion_id">
           <legend v-if="sheet.lines!.length > 1">{{ line.title }}</legend>
+          <legend v-else-if="plain">征询表上勾的是</legend>
           <QuestionMarks v-if="entries[i]?.ticks.length" ref="choiceLists" v-model="entries[i]" :questions="questionsOn(line)" @enter="submit" />
           <template v-else>
             <ChoiceKeys ref="choiceLists" :model-value="entries[i]?.choice" :choices="CHOICES" :label="line.title" @keydown.enter.prevent="submit" @update:model-value="(c) => choose(i, c!)" />
@@ -242,26 +267,31 @@ onMounted(() => {
           </template>
         </fieldset>
       </div>
-      <div class="form">
+      <div v-if="showsSigning" class="form">
         <DateField v-model="signedOn" label="签名日期" required />
         <label>签名人<select v-model="signer"><option value="paper">本人</option><option value="proxy">代理人</option><template v-if="survey"><option value="tenant">承租人</option><option value="family">家庭成员</option></template></select></label>
         <template v-if="signer === 'proxy'">
           <label>代理人姓名<input v-model="agent" required maxlength="100" /></label>
           <DateField v-model="grantedUntil" label="授权书的期限" required />
         </template>
-        <label v-if="(late || receipts?.length) && !cameLate" :class="{ late: late && !receipt }">对应的收票登记
+        <label v-if="!plain && (late || receipts?.length) && !cameLate" :class="{ late: late && !receipt }">对应的收票登记
           <select v-model="receipt"><option value="">{{ late ? '未登记，暂不计入' : '无法确定' }}</option><option v-for="r in receipts" :key="r.id" :value="r.id">{{ describeReceipt(r) }}</option></select>
         </label>
-        <label v-if="again" class="w">更正的原因<input v-model="reason" required maxlength="200" /></label>
+        <label v-if="again && !plain" class="w">更正的原因<input v-model="reason" required maxlength="200" /></label>
       </div>
     </template>
+    <fieldset v-else-if="plain" class="asked">
+      <legend>征询表上勾的是</legend>
+      <ChoiceKeys :choices="CHOICES" label="先输入门牌" disabled />
+    </fieldset>
     <ActionNote :refused="save.refused.value" />
-    <p class="ends">
+    <button v-if="plain" class="go enter" :disabled="!complete || save.busy.value">录入 <span class="key-cap">回车</span></button>
+    <p v-else class="ends">
       <button class="go" :disabled="!complete || save.busy.value">保存，下一张　回车</button>
       <button type="button" @click="$emit('aside')">跳过</button>
     </p>
     <p v-if="keys.isHalted.value" class="told" role="alert">
-      这张票尚未保存，其后的按键未录入。核对后按方向键继续，或按 Esc 跳过。
+      {{ plain && again ? '这一户已经录入过，其后的按键未录入。要改的' : '这张票尚未保存，其后的按键未录入。核对后' }}按方向键继续，或按 Esc 跳过。
     </p>
   </form>
 </template>
@@ -278,4 +308,21 @@ legend { padding: 10px 0 0; font-weight: 600; }
 .form { grid-template-columns: repeat(auto-fit, minmax(140px, 1fr)); gap: 4px 10px; margin-top: 4px; }
 .ends { margin-top: 8px; }
 .ends .go { flex: 1; }
+
+/* On a poll's page the choices stand in a row, with the button beside them. */
+.plain { display: flex; flex-wrap: wrap; align-items: flex-start; gap: 0 12px; }
+.plain > * { flex: 0 0 100%; }
+.plain > .asked { flex: 1 1 400px; }
+.plain > .enter { flex: none; height: 44px; margin-top: 34px; font-size: 15px; }
+.plain > .form, .plain > .asked ~ .told { order: 1; }
+.plain .code { height: 44px; margin-top: 3px; font-size: 19px; font-weight: 600; }
+.plain .home .link { margin-left: 12px; font-size: 13px; }
+.plain .onward { display: flex; flex-wrap: wrap; justify-content: space-between; padding-bottom: 10px; }
+.plain .onward :deep(.key-cap) { margin-left: 6px; }
+.plain .home :deep(.amber + .link) { margin-left: 12px; font-size: 13px; }
+.plain legend { height: 34px; padding-top: 11px; color: var(--ink-2); font-size: 13px; font-weight: 400; }
+.plain .keys { grid-template-columns: repeat(auto-fit, minmax(100px, 1fr)); gap: 8px; margin-top: 0; }
+.plain .keys + .keys { grid-template-columns: repeat(auto-fit, minmax(220px, 1fr)); margin-top: 10px; }
+.plain .keys :deep(button) { height: 44px; }
+.plain .keys :deep(button:disabled) { border-color: var(--line); background: none; }
 </style>

@@ -6,6 +6,7 @@ import { useQuery } from '../api/query'
 import ActionNote from '../parts/ActionNote.vue'
 import FormDialog from '../parts/FormDialog.vue'
 import ProgressLine from '../parts/ProgressLine.vue'
+import { paperOf } from '../polls/poll'
 import UnreleasedNote from '../system/UnreleasedNote.vue'
 import { count } from '../words'
 import { downloadPapers, type PrintScope } from './printPapers'
@@ -14,6 +15,7 @@ import { downloadPapers, type PrintScope } from './printPapers'
 const props = defineProps<{ motion: Schema['StaffMotionBody']; home?: Schema['DoorsHome'] }>()
 defineEmits<{ close: [] }>()
 const path = { id: props.motion.id }
+const paper = paperOf(props.motion)
 const building = ref('')
 const unit = ref('')
 watch(building, () => (unit.value = ''))
@@ -36,7 +38,7 @@ const total = computed(() => check.data.value?.papers ?? 0)
 const done = ref<number>()
 
 async function print() {
-  const name = `${props.motion.title}${props.home?.label ?? building.value + unit.value}表决票.pdf`
+  const name = `${props.motion.title}${props.home?.label ?? building.value + unit.value}${paper}.pdf`
   done.value = 0
   try {
     saveBlob(await downloadPapers(props.motion.id, scope.value, (papers) => (done.value = papers)), name)
@@ -48,7 +50,7 @@ async function print() {
 
 <template>
   <FormDialog
-    :title="home ? '补打表决票：' + home.label : '打印表决票'"
+    :title="home ? `补打${paper}：${home.label}` : '打印' + paper"
     deed="生成 PDF"
     :run="print"
     @close="$emit('close')"

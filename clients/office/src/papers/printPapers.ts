@@ -9,7 +9,7 @@ export interface PrintScope {
 
 const PROGRESS = /%papers (\d+)\/\d+\n/g // a comment that the server writes after each part of the PDF
 const OVERLAP = 32 // characters, for a comment that is split between two chunks
-const cut = () => new Refusal(0, 'not_reached', '表决票没有下载完整，请重新打印。')
+const cut = () => new Refusal(0, 'not_reached', '文件没有下载完整，请重新打印。')
 
 /** Downloads the ballot papers of a motion, and reports how many are ready meanwhile. */
 export async function downloadPapers(motionId: string, scope: PrintScope, report: (done: number) => void) {

@@ -1,14 +1,18 @@
 import { nextTick, onMounted, onUnmounted, ref, type Ref } from 'vue'
 
 const RESUMES = /^(Arrow.*|Backspace|Delete|Home|End|Tab|Escape)$/
-const isEntry = (key: string) => key.length === 1 || key === 'Enter'
 
 /**
  * Keeps a fast typist's keys with the paper that they are meant for. Keys pressed during a request are held, and
  * replayed after it. Once something has gone wrong, characters and Enter are ignored until the clerk reacts:
  * they would otherwise complete a wrong door, or answer for the previous one.
  */
-export function useTypeAhead(form: Ref<HTMLElement | undefined>, field: Ref<HTMLInputElement | undefined>) {
+export function useTypeAhead(
+  form: Ref<HTMLElement | undefined>,
+  field: Ref<HTMLInputElement | undefined>,
+  commands = ['Enter'], // the named keys that wait their turn like characters
+) {
+  const isEntry = (key: string) => key.length === 1 || commands.includes(key)
   const isHalted = ref(false)
   let held: string[] = []
   let requests = 0

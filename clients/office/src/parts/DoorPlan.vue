@@ -6,7 +6,7 @@ import { arrangeDoors, listDoors } from './doorRows'
 // A building as one sees it from the yard, its top floor first. It shows who
 // took part and what is known of a door, never a choice.
 type Home = Schema['DoorsHome']
-const props = defineProps<{ building: string; units: Schema['DoorsUnit'][] }>()
+const props = defineProps<{ building: string; units: Schema['DoorsUnit'][]; brief?: boolean }>()
 const picked = defineModel<Home>()
 
 const LOOKS: Record<Home['state'], [string, string]> = {
@@ -14,15 +14,22 @@ const LOOKS: Record<Home['state'], [string, string]> = {
   nobody_home: ['away', '没人在家'], delivered: ['given', '已送达'], none: ['', '未接触'],
 }
 
+// A brief legend names only the looks that occur.
+const legend = computed((): [string, string][] => {
+  if (!props.brief) return Object.values(LOOKS)
+  const states = props.units.flatMap((unit) => unit.floors.flatMap((floor) => floor.homes.map((home) => home.state)))
+  const others = [...new Set(states)].filter((state) => state !== 'took_part' && state !== 'none')
+  return [LOOKS.took_part, ...others.map((state) => LOOKS[state]), ['', '未参与']]
+})
 const stairwells = computed(() => arrangeDoors(props.units.map((unit) => listDoors(props.building, unit))))
 </script>
 
 <template>
   <div class="doors">
     <section v-for="(unit, i) in units" :key="unit.unit" class="stair" :aria-label="unit.unit">
-      <header>{{ unit.unit || '不分单元' }}</header>
+      <header>{{ (brief ? building : '') + unit.unit || '不分单元' }}</header>
       <div v-for="(row, n) in stairwells[i]" :key="n" class="floor">
-        <small v-if="i === 0">{{ row.floor }}</small>
+        <small v-if="i === 0 && !brief">{{ row.floor }}</small>
         <button
           v-for="{ home, room } in row.homes" :key="home.property_id" class="door"
           :class="[LOOKS[home.state][0], { pick: picked?.property_id === home.property_id }]"
@@ -35,7 +42,8 @@ const stairwells = computed(() => arrangeDoors(props.units.map((unit) => listDoo
     </section>
   </div>
   <p class="legend">
-    <span v-for="look in LOOKS" :key="look[1]"><i class="door" :class="look[0]" />{{ look[1] }}</span>
+    <span v-for="look in legend" :key="look[1]"><i class="door" :class="look[0]" />{{ look[1] }}</span>
+    <slot />
   </p>
 </template>
 

@@ -14,7 +14,7 @@ const readsEstates = session.member?.rights.includes('registry.read')
         <RouterLink v-if="estateId && readsEstates" class="back" :to="'/estates/' + estateId">回到小区</RouterLink>
         <slot name="crumb">{{ crumb }}</slot>
       </p>
-      <h1>{{ title }}</h1>
+      <h1>{{ title }}<slot name="tag" /></h1>
       <p v-if="lead" class="lead">{{ lead }}</p>
     </div>
     <div class="acts"><slot /></div>

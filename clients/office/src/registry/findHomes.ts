@@ -36,6 +36,6 @@ export async function findVoters(q: string, motionId: string): Promise<FoundHome
       words: `${match!.label}${match!.current_label ? `（现为 ${match!.current_label}）` : ''} ${owners_masked}`,
     })),
     certainId: items.find((voter) => voter.match!.certain)?.voter_id,
-    note: explain(items.length, total > items.length, '本次表决的名册'),
+    note: explain(items.length, total > items.length, '本次的名册'),
   }
 }

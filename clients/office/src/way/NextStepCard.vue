@@ -6,7 +6,8 @@ import LineIcon from '../parts/LineIcon.vue'
 import { CODES, fullDay } from '../words'
 import { beginErrand, type NextStep, type WayOwner } from './errand'
 
-// 下一步 with the page's one green button, and the checklist of a running vote or survey. The slot is for grey buttons.
+// 下一步 with the page's one green button, and the checklist of a running owners' vote or survey.
+// The slot is for grey buttons.
 const props = defineProps<{ step: NextStep; owner: WayOwner }>()
 defineEmits<{ changed: [] }>()
 
@@ -44,7 +45,7 @@ const terms = computed((): string => {
       <span v-else class="tag wait">等待{{ CODES.role[step.role] }}办理</span>
     </header>
     <ChecklistRows
-      v-if="step.checklist"
+      v-if="step.checklist && !step.poll"
       :id="step.target_id!"
       :of="step.code === 'collect_answers' ? 'surveys' : 'motions'"
       :lines="step.checklist"

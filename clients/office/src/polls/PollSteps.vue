@@ -1,0 +1,174 @@
+<script setup lang="ts">
+import { computed, ref } from 'vue'
+import { useRouter } from 'vue-router'
+import { api, want, type Schema } from '../api/client'
+import { useQuery } from '../api/query'
+import { session } from '../api/session'
+import type { Tally } from '../motions/tally'
+import LoadState from '../parts/LoadState.vue'
+import { onAskedForm } from '../way/errand'
+import { count, fullDay, fullDayAndTime } from '../words'
+import type { Motion } from './poll'
+import PollEnding from './PollEnding.vue'
+import PollEntry from './PollEntry.vue'
+import PollPosting from './PollPosting.vue'
+import PollResult from './PollResult.vue'
+import PollStep from './PollStep.vue'
+import PollTurnout from './PollTurnout.vue'
+
+// A willingness poll is post, enter, result. One step is opened; who takes part stands beside them.
+const props = defineProps<{ motion: Motion; tally: Tally; refresh: () => Promise<void> }>()
+const STEPS: Record<string, number> = { post_notice: 1, enter_papers: 2, seal: 3 }
+const SHOWN_ELSEWHERE = ['receipt_missing', 'denial_open', 'doubt_open']
+const MOST_HOMES = 4
+const router = useRouter()
+const conducts = session.member!.rights.includes('motions.conduct')
+const entry = ref<InstanceType<typeof PollEntry>>()
+const chosen = ref(0)
+const isExtended = ref(false)
+const shownVoter = ref<string>()
+onAskedForm(Object.keys(STEPS), (code) => (chosen.value = STEPS[code]!))
+
+async function loadWork({ id, status }: Motion) {
+  if (!conducts) return { lines: [], papers: [], receipts: [] }
+  const params = { path: { id } }
+  const [checklist, entries, log] = await Promise.all([
+    want(api.GET('/api/v1/staff/checklists/{id}', { params })),
+    want(api.GET('/api/v1/staff/motions/{id}/entries', { params })),
+    status === 'counting' ? want(api.GET('/api/v1/staff/motions/{id}/receipts', { params })) : undefined,
+  ])
+  return { lines: checklist.items, papers: entries.items, receipts: log?.items ?? [] }
+}
+let loading: Promise<unknown> | undefined
+const work = useQuery(() => {
+  const request = loadWork(props.motion)
+  loading = request
+  return request
+})
+
+/** Loads the poll again, and then its work, which follows it. */
+async function reload(): Promise<void> {
+  await props.refresh()
+  await Promise.allSettled([loading]) // work.failed shows a refusal
+}
+
+const posting = computed(() => work.data.value?.lines.find((line) => line.code === 'post_notice'))
+const warnings = computed(() => work.data.value?.lines.flatMap((line) => line.warnings ?? []) ?? [])
+const notes = computed(() => warnings.value.filter((warning) => !SHOWN_ELSEWHERE.includes(warning.code)))
+const onPaper = computed(() => work.data.value?.papers.filter((paper) => paper.state === 'counted').length)
+const may = (deed: Motion['allowed'][number]): boolean => props.motion.allowed.includes(deed)
+const mayEnd = computed(() => props.motion.status === 'counting' && !props.motion.hold && may('close'))
+
+const opened = computed((): number => {
+  if (props.motion.status === 'closed') return 3
+  if (chosen.value === 2 && may('enter_paper')) return 2
+  if (mayEnd.value) return 3
+  if (props.motion.hold) return 0
+  if (isExtended.value || posting.value?.current) return 1
+  return may('enter_paper') ? 2 : 0
+})
+
+const ending = computed((): { title: string; detail: string } => {
+  const { status, hold, closes_at: closesAt, count_until: countUntil, sealed_at: sealedAt } = props.motion
+  if (status === 'closed') return { title: '结果', detail: sealedAt ? fullDay(sealedAt) + '已出结果' : '' }
+  if (hold) return { title: '出结果', detail: '街道处理暂缓后办理' }
+  if (status !== 'counting') return { title: '出结果', detail: fullDayAndTime(closesAt) + ' 截止后办理' }
+  const lacking = props.tally.shortfall?.quorum_heads
+  const byClock = `到${fullDayAndTime(countUntil)} 还未办理，将自动出结果。`
+  if (!lacking) return { title: '已截止，可以出结果', detail: byClock }
+  return { title: `已截止，还差 ${count(lacking)} 户`, detail: (mayEnd.value ? '请延长或出结果。' : '') + byClock }
+})
+
+async function showStep(step: number, extended = false): Promise<void> {
+  await reload()
+  chosen.value = step
+  isExtended.value = extended
+}
+
+function openEntry(): void {
+  chosen.value = 2
+  isExtended.value = false
+}
+
+function pickDoor(home: Schema['DoorsHome']): void {
+  if (may('enter_paper')) void entry.value?.openVoter(home.voter_id)
+  else void router.push('/homes/' + home.property_id)
+}
+
+const nameHomes = (homes: string[]): string =>
+  homes.slice(0, MOST_HOMES).join('、') + (homes.length > MOST_HOMES ? `等 ${homes.length} 户` : '')
+</script>
+
+<template>
+  <LoadState :data="work.data.value" :failed="work.failed.value" @again="work.refresh">
+    <div class="cols poll">
+      <div class="three">
+        <template v-if="conducts">
+          <PollPosting
+            :motion="motion"
+            :line="posting"
+            :is-opened="opened === 1"
+            :is-extended="isExtended"
+            @changed="reload"
+            @posted="showStep(0)"
+          />
+          <PollEntry
+            ref="entry"
+            :motion="motion"
+            :papers="work.data.value!.papers"
+            :receipts="work.data.value!.receipts"
+            :is-opened="opened === 2"
+            :reload="reload"
+            @open="openEntry"
+            @shown="shownVoter = $event"
+          />
+        </template>
+        <p v-for="note in notes" :key="note.message" class="told" :data-warning="note.code">
+          {{ note.message }}<small v-if="note.homes.length">（{{ nameHomes(note.homes) }}）</small>
+          <RouterLink class="mend" :to="note.link">{{ note.button }}</RouterLink>
+        </p>
+        <PollStep :number="3" v-bind="ending" :is-opened="opened === 3">
+          <template v-if="mayEnd && opened !== 3" #aside>
+            <button class="link" @click="showStep(3)">{{ may('extend') ? '延长或出结果' : '去出结果' }}</button>
+          </template>
+          <PollResult v-if="motion.status === 'closed'" :motion="motion" :tally="tally" />
+          <PollEnding
+            v-else
+            :motion="motion"
+            :tally="tally"
+            :has-warnings="warnings.length > 0"
+            @extended="showStep(0, true)"
+            @changed="reload"
+          />
+        </PollStep>
+      </div>
+      <PollTurnout
+        :motion="motion"
+        :tally="tally"
+        :on-paper="conducts ? onPaper : undefined"
+        :voter-id="shownVoter"
+        @pick="pickDoor"
+      />
+    </div>
+  </LoadState>
+</template>
+
+<style scoped>
+.poll {
+  flex: 1 0 auto !important;
+  grid-template-columns: minmax(0, 1fr) 410px;
+  align-items: stretch;
+}
+.three {
+  display: flex;
+  flex-direction: column;
+  gap: 12px;
+}
+.three > * {
+  margin: 0 !important;
+}
+.mend {
+  margin-left: 8px;
+  text-decoration: underline;
+}
+</style>

@@ -1,0 +1,44 @@
+import { api, want, type Schema } from '../api/client'
+import { daysAhead } from '../motions/draft'
+
+export type Motion = Schema['StaffMotionBody']
+export type Paper = Schema['PaperStatus']
+
+export const isPoll = (motion: Pick<Motion, 'kind'>): boolean => motion.kind === 'willingness'
+
+/** What a motion is called in a sentence. */
+export const nounOf = (motion: Pick<Motion, 'kind'>): string => (isPoll(motion) ? '征询' : '表决')
+
+/** What its paper is called. */
+export const paperOf = (motion: Pick<Motion, 'kind'>): string => (isPoll(motion) ? '征询表' : '表决票')
+
+export const EXTENSION_REASON = '参与户数不足，延长征询时间'
+
+/** A week after the close, or after today if that is less than three days away. */
+export function proposeClose(motion: Motion): string {
+  const aWeekLater = daysAhead(7, '18:00', motion.closes_at)
+  return Date.parse(aWeekLater) < Date.parse(daysAhead(3, '18:00')) ? daysAhead(7, '18:00') : aWeekLater
+}
+
+const PAGE_SIZE = 200
+
+async function listMotions(status: 'open' | 'counting'): Promise<Motion[]> {
+  const motions: Motion[] = []
+  for (let page = 1; ; page++) {
+    const query = { status, page, page_size: PAGE_SIZE }
+    const { items, total } = await want(api.GET('/api/v1/staff/motions', { params: { query } }))
+    motions.push(...items)
+    if (page * PAGE_SIZE >= total) return motions
+  }
+}
+
+/** Returns the caller's next poll that takes papers, in the order of their places; the first follows the last. */
+export async function findNextPoll(id: string): Promise<Motion | null> {
+  const running = await Promise.all([listMotions('open'), listMotions('counting')])
+  const polls = running
+    .flat()
+    .filter((motion) => isPoll(motion) && motion.allowed.includes('enter_paper'))
+    .sort((a, b) => a.scope.label!.localeCompare(b.scope.label!, 'zh', { numeric: true }) || a.id.localeCompare(b.id))
+  const next = polls[(polls.findIndex((poll) => poll.id === id) + 1) % polls.length]
+  return next && next.id !== id ? next : null
+}
