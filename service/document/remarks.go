@@ -103,7 +103,7 @@ func (a *announcement) drawReceiptLog() {
 	if len(a.r.Intake) == 0 {
 		if p := a.r.Papers; p != nil && p.Counted+p.TypedLate > 0 {
 			a.drawHeading("纸质票收票登记")
-			a.drawPlain(p.countText())
+			a.drawPlain(a.r.paperCountText())
 		}
 		return
 	}
@@ -122,7 +122,7 @@ func (a *announcement) drawReceiptLog() {
 	}
 	a.drawTable(t)
 	if a.r.Papers != nil {
-		a.drawPlain(a.r.Papers.countText())
+		a.drawPlain(a.r.paperCountText())
 		return
 	}
 	a.drawPlain(fmt.Sprintf("合计收到 %d 份。", total))

@@ -79,6 +79,9 @@ func (w wall) drawPage() {
 		w.drawRows(q)
 		w.writeInSize(w.size-1, "要求："+q.requirementText()+"。")
 	}
+	if r.isSurvey() {
+		w.drawPollNotes()
+	}
 	if notes := r.listPeculiarities(); len(notes) > 0 {
 		w.writeInSize(w.size, "特别说明："+strings.Join(notes, "；")+"。详见附件。")
 	}

@@ -148,6 +148,10 @@ func TestAPollThatMissedItsQuorumIsExtended(t *testing.T) {
 		d.Post(d.clerk, d.path+"/close", nil).Want(200)
 		d.wantText(d.Get(d.clerk, d.path+"/tally").Text("outcome"), "passed")
 		d.wantSoundBundle(16)
+		sheet := printedWords(t, d.Get(d.clerk, d.path+"/result.pdf?part=wall"))
+		if strings.Count(sheet, "延长到") != 2 || !strings.Contains(sheet, "15份由工作人员按征询表录入，其中15份没有扫描件") {
+			t.Error(sheet)
+		}
 		d.extendPoll(d.clerk, d.hour(96)).Code(409, "motion_not_open")
 	})
 }
@@ -189,6 +193,9 @@ func TestAnExtensionKeepsThePapersTypedAfterTheClose(t *testing.T) {
 		d.waitUntil(19)
 		d.Post(d.clerk, d.path+"/close", nil).Want(200)
 		d.wantSoundBundle(4)
+		if annex := printedWords(t, d.Get(d.clerk, d.path+"/result.pdf?part=annex")); !strings.Contains(annex, "随延长计入") {
+			t.Error(annex)
+		}
 	})
 }
 

@@ -192,11 +192,36 @@ async function importList() {
   await press('进入试点小区')
 }
 
-/** Publishes the open draft and prepares the vote as its checklist says. Returns what was printed. */
-async function publishVote(stage) {
+async function publishDraft() {
   await press('发布')
   await dialog.getByLabel('将要发布的内容').waitFor()
   await submit('发布')
+}
+
+/** Publishes the open draft of a poll, and posts it. Returns its notice. */
+async function publishPoll() {
+  await publishDraft()
+  let notice
+  await forResidents(async () => {
+    const posting = page.getByRole('region', { name: '张贴公告' })
+    notice = await download('打印公告', posting)
+    await pressAnyColour('已张贴', posting)
+  })
+  await backTo('意愿', 'collect_ballots')
+  return notice
+}
+
+async function typePollPaper() {
+  await doStep('去录入')
+  await page.locator('input.code:focus').waitFor()
+  await page.keyboard.type(`1-1-${ROOMS[1]}\n1\n`)
+  await page.getByText('刚录入的').waitFor()
+  await page.goBack()
+}
+
+/** Publishes the open draft and prepares the vote as its checklist says. Returns what was printed. */
+async function publishVote(stage) {
+  await publishDraft()
   const printed = {}
   await forResidents(async () => {
     await doStep('张贴公告')
@@ -299,18 +324,24 @@ async function readPublicity(owner, words, picture) {
 /** Lets a vote open, has everybody vote, seals it without a warning and posts its result. */
 async function holdVote(stage, ballots, owner, castOwn) {
   const [vote] = (await asClerk('GET', '/motions')).items.filter(({ status }) => status !== 'closed')
+  const isPoll = vote.kind === 'willingness'
   await clock.passDays(Math.ceil(clock.daysUntil(vote.opens_at)) + 1, page, owner.page)
   await logInAgain()
   await castOwn(vote)
   await castOthers(vote)
   await page.reload()
-  await forResidents(() => enterPaper(ballots, vote))
+  await forResidents(() => (isPoll ? typePollPaper() : enterPaper(ballots, vote)))
   await expectStep(stage, 'collect_ballots')
   await clock.passClose(link, vote, () => tokenOf('first'), page, owner.page)
   await logInAgain()
   await expectStep(stage, 'count_and_seal')
   assert.deepEqual((await asClerk('GET', `/motions/${vote.id}/seal-preflight`)).warnings, [])
-  await doStep('封存结果', '封存结果')
+  if (isPoll) {
+    await doStep('出结果')
+    await press('出结果', page.locator('.poll-step'))
+  } else {
+    await doStep('封存结果', '封存结果')
+  }
   await page.getByRole('group', { name: '同意比例' }).getByText('83.33%').first().waitFor()
   await doStep('起草结果公示')
   await press('发布公示')
@@ -330,8 +361,8 @@ async function askWillingness(owner) {
   await dialog.getByLabel('只问是否同意改造').check()
   counted.fields++
   await submit('起草')
-  const { notice, ballots } = await publishVote('意愿')
-  await holdVote('意愿', ballots, owner, async (vote) => {
+  const notice = await publishPoll()
+  await holdVote('意愿', null, owner, async (vote) => {
     await comeInByCode(owner, notice)
     await castBallot(owner, 'willingness')
     await bindOthers(vote.scope.id)

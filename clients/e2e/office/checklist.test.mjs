@@ -1,4 +1,4 @@
-// A clerk follows the checklist of a willingness vote from the estate's page, and the seal then warns of nothing.
+// A clerk follows the checklist of an owners' vote from the estate's page, and the seal then warns of nothing.
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { office } from '../phone/world.mjs'
@@ -15,7 +15,14 @@ let estate, motion
 
 async function publishVote(closes_at) {
   const scope = { type: 'estate', id: estate.id }
-  const draft = { scope, kind: 'willingness', title: '改造意愿调查', text: '是否同意改造？', paper_check: 'single' }
+  const draft = {
+    scope,
+    kind: 'ordinary',
+    subject: 'scheme',
+    title: '改造方案',
+    text: '是否同意？',
+    paper_check: 'single',
+  }
   motion = '/motions/' + (await staff('POST', '/motions', { ...draft, opens_at: inDays(-0.01), closes_at })).id
   await staff('POST', motion + '/publish', {})
 }

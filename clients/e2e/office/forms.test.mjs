@@ -24,8 +24,8 @@ before(async () => {
   for (const role of ['street', 'community', 'county', 'admin']) people[role] = await openDesk(role, launched)
   const token = await logIn('street')
   const find = async (path, isWanted) => (await call(token, 'GET', path)).items.find(isWanted).id
-  ids.vote = await find('/motions?status=open', (m) => m.scope.label === '临江花园')
-  ids.later = await find('/motions?status=scheduled', () => true)
+  ids.vote = await find('/motions?status=open', (m) => m.scope.label === '临江花园' && m.kind !== 'willingness')
+  ids.later = await find('/motions?status=scheduled', (m) => m.kind !== 'willingness')
   ids.garden = await find('/estates', (e) => e.name === '临江花园')
   ids.estate = await find('/estates', (e) => e.name === '石岭小区')
   ids.home = await find(`/properties?estate_id=${ids.estate}`, () => true)

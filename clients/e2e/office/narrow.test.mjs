@@ -64,7 +64,7 @@ test('a running vote shows the turnout of its tally, and a door opens in sight',
 test('the results of a vote and of an assembly fit', async () => {
   const sealed = await list('/motions?status=closed&page_size=200')
   for (const method of ['yes_no', 'assembly']) {
-    const { id, title } = sealed.findLast((m) => m.method === method)
+    const { id, title } = sealed.findLast((m) => m.method === method && m.kind !== 'willingness')
     await show('/motions/' + id, title)
     await page.locator('.chart svg').waitFor()
     await assertFits('result-' + method)

@@ -65,7 +65,7 @@ test('an estate begins from its buildings, and a later list fills in the same ho
     const vote = (await call(token, 'GET', '/motions?page_size=200')).items.find(({ scope }) => scope.id === estate)
     await call(token, 'POST', `/motions/${vote.id}/cancel`, { reason: '演练' })
   })
-  await click('打印表决票')
+  await page.getByRole('region', { name: '张贴公告' }).getByRole('button', { name: '打印征询表' }).click()
   const [file] = await Promise.all([page.waitForEvent('download'), click('生成 PDF')])
   const printed = execFileSync('pdftotext', [await file.path(), '-']).toString()
   assert.match(printed.replace(/\s/g, ''), /2栋1单元3楼西户/)

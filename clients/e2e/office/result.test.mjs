@@ -9,7 +9,7 @@ import { join } from 'node:path'
 import { after, before, test } from 'node:test'
 import { BASE, open } from '../browser.mjs'
 import { ask, login, makePerson } from '../phone/world.mjs'
-import { choose, openMenu } from './menus.mjs'
+import { choose } from './menus.mjs'
 import { call, logIn } from './staff.mjs'
 
 let browser, page, motion, voter, home, code, resident
@@ -37,7 +37,7 @@ before(async () => {
 after(() => browser?.close())
 
 test('a resident whose telephone is not in the list is recognised, and votes', async () => {
-  await page.getByRole('listitem').filter({ hasText: '核对身份' }).getByRole('link', { name: '去核对' }).click()
+  await page.locator('p', { hasText: '核对身份' }).getByRole('link', { name: '去核对' }).click()
   await page.locator('.pick-list button', { hasText: voter.properties[0].label }).last().click()
   await page.getByLabel('当面看过本人和证件').check()
   await page.getByRole('button', { name: '通过', exact: true }).click()
@@ -47,7 +47,7 @@ test('a resident whose telephone is not in the list is recognised, and votes', a
 
 test('the same owner has signed a paper that says otherwise: the owner tells which stands', async () => {
   await page.goto(`${BASE}/office/#/motions/${motion.id}`)
-  await page.getByRole('link', { name: '录入纸质票' }).click()
+  await choose(page, '更多', '连同扫描件录入')
   await page.getByLabel('纸上的编号').fill(code.toLowerCase())
   await page.getByText('已在手机上投票').waitFor()
   await page.keyboard.press('1')
@@ -62,11 +62,10 @@ test('the same owner has signed a paper that says otherwise: the owner tells whi
 })
 
 test('the result is sealed early, printed and posted', async () => {
-  await choose(page, '更多', '提前封存')
-  await page.getByLabel('提前封存原因').fill('演练')
-  await page.getByRole('button', { name: '封存结果' }).click()
+  await choose(page, '更多', '提前出结果')
+  await page.getByLabel('提前出结果原因').fill('演练')
+  await page.getByRole('dialog').getByRole('button', { name: '出结果' }).click()
   await page.getByRole('heading', { name: /^(通过|未通过|暂不能认定)$/ }).waitFor()
-  await openMenu(page, '打印')
   const [printed] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: '打印结果公告' }).click()])
   assert.match(printed.suggestedFilename(), /\.pdf$/)
 

@@ -61,7 +61,7 @@ test('a visit noted in error is taken back, and a ballot left at the door has it
   const [voter] = (await get(`/motions/${id}/voters`)).items
   const contacts = () => get(`/motions/${id}/voters/${voter.voter_id}/contacts`)
   await post(`/motions/${id}/voters/${voter.voter_id}/visits`, { result: 'refused' })
-  const { page, dialog, click, send } = await at('street', '/motions/' + id)
+  const { page, dialog, click, send } = await at('street', `/motions/${id}?tab=details`)
   await page.locator(`button.door[aria-label*="${voter.properties[0].label}"]`).click()
   await click('撤回走访')
   await page.getByRole('button', { name: '撤回走访' }).waitFor({ state: 'detached' })

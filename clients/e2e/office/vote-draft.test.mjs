@@ -42,11 +42,12 @@ test('no matter is preset, and an untouched willingness vote is stored only by p
   await publishUntouched(desk)
   const [vote, ...others] = await listVotes(token, estate)
   assert.deepEqual([vote.kind, vote.status, others], ['willingness', 'scheduled', []])
-  assert.deepEqual(await page.locator('.top .go').allInnerTexts(), ['送达表决票'])
+  await page.locator('.poll-step .go', { hasText: '已张贴' }).waitFor()
   await openMenu(page, '更多')
   await inspect(page, 'vote-more')
 
   const doors = page.getByRole('region', { name: '1单元' }).locator('.floor')
+  await doors.first().waitFor()
   const rows = await doors.allInnerTexts()
   assert.deepEqual(
     rows.map((row) => row.match(/\d+/g).join()),

@@ -72,7 +72,9 @@ const resume = useAction(async () => {
       </label>
       <ActionNote :refused="extend.refused.value" />
       <p class="ends">
-        <button class="go" :disabled="extend.busy.value || !reasons.extend.trim()" @click="extend.run">延长{{ noun }}</button>
+        <button class="go" :disabled="extend.busy.value || !reasons.extend.trim()" @click="extend.run">
+          延长{{ noun }}
+        </button>
       </p>
     </section>
     <section v-if="motion.allowed.includes('close')" class="card">

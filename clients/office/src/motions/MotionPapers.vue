@@ -28,9 +28,13 @@ const loadResult = () =>
 
 <template>
   <template v-if="motion.allowed.includes('print_papers')">
-    <DownloadButton :name="motion.title + '公告.pdf'" :load="loadNotice">{{ isPoll(motion) ? '打印公告' : '打印表决公告' }}</DownloadButton>
+    <DownloadButton :name="motion.title + '公告.pdf'" :load="loadNotice">{{
+      isPoll(motion) ? '打印公告' : '打印表决公告'
+    }}</DownloadButton>
     <button @click="isPrinting = true">打印{{ paperOf(motion) }}</button>
-    <DownloadButton v-if="!isPoll(motion)" :name="motion.title + '委托书.pdf'" :load="loadAuthorisation">打印空白委托书</DownloadButton>
+    <DownloadButton v-if="!isPoll(motion)" :name="motion.title + '委托书.pdf'" :load="loadAuthorisation"
+      >打印空白委托书</DownloadButton
+    >
   </template>
   <DownloadButton
     v-if="motion.status === 'closed' && motion.allowed.includes('export_result')"

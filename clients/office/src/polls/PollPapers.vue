@@ -40,7 +40,9 @@ function describe(paper: Paper): string {
           <td class="soft">{{ dayAndTime(paper.entered_at) }}</td>
           <td :class="paper.state === 'conflict' ? 'amber' : 'soft'">{{ describe(paper) }}</td>
           <td class="n">
-            <button class="link" :aria-label="'改' + paper.homes[0]" @click="$emit('correct', paper.voter_id)">改</button>
+            <button class="link" :aria-label="'改' + paper.homes[0]" @click="$emit('correct', paper.voter_id)">
+              改
+            </button>
           </td>
         </tr>
       </tbody>
