@@ -185,6 +185,8 @@ type Complaint struct {
 
 	LiftPlanID      string // the lift plan to which an owner objects with this case
 	OutsideRecordID string // the outside record to which an owner objects with this case
+	SurveyID        string // the survey in which an owner denies what staff entered
+	ResponseID      string // that entry
 
 	Unchecked Unchecked `gorm:"embedded;embeddedPrefix:unchecked_"`
 }

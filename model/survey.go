@@ -35,6 +35,8 @@ type Survey struct {
 	CreatedAt     time.Time
 	UpdatedAt     time.Time
 
+	AnonymousYesCounts bool // it ended under a release that took an anonymous yes for consent
+
 	Reached string     // the last resident who was told of it
 	Told    int        // how many were
 	ToldAt  *time.Time // when all were
@@ -94,6 +96,9 @@ func (s *Survey) EndsAt() time.Time {
 	}
 	return s.ClosesAt
 }
+
+// CanGiveConsent reports whether the survey's yes opens a gate. Nobody can check or deny anonymous answers.
+func (s *Survey) CanGiveConsent() bool { return !s.Anonymous || s.AnonymousYesCounts }
 
 // SurveyHome is a home of a survey's audience as it was when the survey was
 // published, and what came of visits there.

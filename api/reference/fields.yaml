@@ -606,7 +606,8 @@ schemas:
     no_danger: 已询问本人，答复现在没有人处于危险中；同时传 danger 的，以 danger 为准
     about_community: 这是对社区的意见，社区不能答复
     lift_plan_id: 业主对这个电梯方案有意见；按邻里纠纷办理，并附上姓名和房号
-    property_id: 对电梯方案有意见的是本人的哪一套房屋
+    property_id: 传 lift_plan_id 或 survey_id 时，说的是本人的哪一套房屋
+    survey_id: 业主否认工作人员在这份问卷里代录的改造意愿；同样附上姓名和房号，text 可以不传
     outside_record_id: 业主对这项线下登记有异议；同样附上姓名和房号
   DangerQuestion:
     text: 问题
@@ -619,6 +620,7 @@ schemas:
     about_community: 这是对社区的意见
     lift_plan_id: 业主有意见的电梯方案
     outside_record_id: 业主有异议的线下登记
+    survey_id: 业主否认代录的那份问卷
     own_case_id: 我的哪一件诉求并入了这一件
     danger_question: 显示应急电话之后，再问反映人的问题
     suspected_danger: 疑似险情：文字提到险情，但本人答复没有危险
@@ -667,6 +669,10 @@ schemas:
   ResidentSurveyForResident:
     <<: *survey
     my_responses: 我的各套房屋的作答情况
+    warnings: 对问卷的提醒，只返回给工作人员
+  SurveyWarning:
+    code: 提醒的代码
+    message: 提醒的文字
   SurveysGivenAnswers:
     label: 门牌
     answered: 是否已作答
@@ -674,6 +680,7 @@ schemas:
     answered_at: 作答时间
     answers: 本人的答案，匿名问卷不返回
     entered_consent: 工作人员为本户录入的改造意愿，只返回给业主
+    complaint_id: 本人说“不是我答的”的那件诉求
   Put-surveys-id-responseRequest:
     property_id: 房屋编号，只有一套时可以不传
     answers: 以题目代码为键：单选和满意度填选项代码，多选和排序填代码列表，数字和量表填数字，是否题填布尔值，文字题填字符串

@@ -170,7 +170,7 @@ tasks:
         summary: 列出街道（说不出小区时选择）
       - id: post-complaints
         summary: 提交诉求
-        errors: [owners_only, objected_before, record_withdrawn]
+        errors: [owners_only, objected_before, record_withdrawn, nothing_to_deny]
       - id: get-complaints
         summary: 列出我的诉求
       - id: get-complaints-id

@@ -117,9 +117,10 @@ func (h *handlers) fileComplaint(ctx context.Context, in *struct {
 		AboutCommunity bool `json:"about_community,omitempty" doc:"it is about the community, which then does not answer it"`
 
 		LiftPlanID string `json:"lift_plan_id,omitempty" maxLength:"64" doc:"an owner objects to this plan: the case is a dispute with the owner's name and home, whatever category, place and contact say"`
-		PropertyID string `json:"property_id,omitempty" maxLength:"64" doc:"with lift_plan_id, which of one's homes objects"`
+		PropertyID string `json:"property_id,omitempty" maxLength:"64" doc:"with lift_plan_id or survey_id, which of one's homes objects"`
 
 		OutsideRecordID string `json:"outside_record_id,omitempty" maxLength:"64" doc:"an owner objects to this record, as with lift_plan_id"`
+		SurveyID        string `json:"survey_id,omitempty" maxLength:"64" doc:"an owner denies the consent that staff entered in this survey, as with lift_plan_id; text is then optional"`
 	}
 }) (*api.Body[casebody.FiledBody], error) {
 	b := in.Body
@@ -127,7 +128,7 @@ func (h *handlers) fileComplaint(ctx context.Context, in *struct {
 		Kind: b.Kind, Channel: model.ByMiniProgram, Words: b.Text, Category: b.Category, EstateID: b.EstateID,
 		Place: b.Place, Street: b.Street, Phone: b.Phone, NoDanger: b.NoDanger, AboutCommunity: b.AboutCommunity,
 		Files: b.Files, Voice: b.Voice, Danger: b.Danger, SharePhone: b.Contact == "phone", LiftPlanID: b.LiftPlanID,
-		OutsideRecordID: b.OutsideRecordID,
+		OutsideRecordID: b.OutsideRecordID, SurveyID: b.SurveyID,
 	})
 	if err != nil {
 		return nil, err
@@ -137,6 +138,16 @@ func (h *handlers) fileComplaint(ctx context.Context, in *struct {
 
 func (h *handlers) fileCase(ctx context.Context, propertyID string, f complaints.Filing) (complaints.Filed, error) {
 	caller := api.Caller(ctx)
+	if f.SurveyID != "" {
+		given, err := h.Surveys.FindDeniable(ctx, caller, f.SurveyID, propertyID)
+		if err != nil {
+			return complaints.Filed{}, err
+		}
+		f.LiftPlanID = ""
+		f.OutsideRecordID = ""
+		f.ResponseID = given.EnteredID
+		return h.Complaints.FileAnswerDenial(ctx, caller, given.PropertyID, given.EnteredConsent, f)
+	}
 	if f.OutsideRecordID != "" {
 		f.LiftPlanID = ""
 		return h.Complaints.FileRecordObjection(ctx, caller, f)

@@ -80,6 +80,8 @@ type Filing struct {
 	AboutCommunity  bool
 	LiftPlanID      string // see FileLiftObjection
 	OutsideRecordID string // see FileRecordObjection
+
+	SurveyID, ResponseID string // see FileAnswerDenial
 }
 
 // Filed is a case that was taken, and whom to call at once.
@@ -114,6 +116,7 @@ func (s *Service) fileCase(ctx context.Context, tx *gorm.DB, caller model.Caller
 		Place:    s.Vault.Seal(casePlace, f.Place),
 		Building: buildingIn(f.Place), Status: complaint.Submitted, FiledAt: now, DueFrom: now, UpdatedAt: now,
 		Ticket: f.Ticket, AboutCommunity: f.AboutCommunity, LiftPlanID: f.LiftPlanID, OutsideRecordID: f.OutsideRecordID,
+		SurveyID: f.SurveyID, ResponseID: f.ResponseID,
 	}
 	c.FiledMonth = string(quantity.DateOf(now))[:7]
 	estate, err := s.locateCase(tx, caller, c, f.EstateID, f.Street)
@@ -193,7 +196,7 @@ const (
 func (s *Service) setFiler(tx *gorm.DB, caller model.Caller, c *model.Complaint, f Filing) error {
 	if caller.Kind == model.ResidentSession {
 		c.ResidentID = caller.ID
-		c.Anonymous = !f.SharePhone && f.LiftPlanID == "" && f.OutsideRecordID == ""
+		c.Anonymous = !f.SharePhone && f.LiftPlanID == "" && f.OutsideRecordID == "" && f.SurveyID == ""
 		if f.Phone != "" && !f.SharePhone {
 			return fault.ErrInvalid.At("body.contact", "留了电话的，请选“可以给我打电话”")
 		}

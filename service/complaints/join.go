@@ -44,7 +44,7 @@ FROM complaint_joins j WHERE j.complaint_id = c.id) AS joined
 FROM complaints c WHERE c.estate_id = ? AND (? = '' OR c.category_code = ?) AND (? = '' OR c.building = ?)
 AND c.status IN ? AND c.filed_at >= ?
 AND c.kind IN ('complaint', 'help') AND c.category_code <> 'dispute' AND +c.lift_plan_id = ''
-AND +c.outside_record_id = '' AND c.resident_id <> ?
+AND +c.outside_record_id = '' AND c.survey_id = '' AND c.resident_id <> ?
 AND NOT EXISTS (SELECT 1 FROM complaint_joins m WHERE m.complaint_id = c.id AND m.resident_id = ?)
 ORDER BY c.filed_at DESC, c.id DESC LIMIT 20`
 
@@ -74,7 +74,7 @@ func (s *Service) Nearby(ctx context.Context, caller model.Caller, estateID, cat
 func (s *Service) HasNear(ctx context.Context, id string) error {
 	var n int64
 	const shown = `SELECT COUNT(*) FROM complaints WHERE id = ? AND estate_id <> '' AND kind IN ('complaint', 'help')
-AND category_code <> 'dispute' AND lift_plan_id = '' AND outside_record_id = ''`
+AND category_code <> 'dispute' AND lift_plan_id = '' AND outside_record_id = '' AND survey_id = ''`
 	if err := s.DB.Read(ctx).Raw(shown, id).Scan(&n).Error; err != nil {
 		return fmt.Errorf("find case %s: %w", id, err)
 	}

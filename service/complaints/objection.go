@@ -128,5 +128,5 @@ func findProposedAnswer(history []model.ComplaintStep) *model.ComplaintStep {
 
 // isPrivate reports whether neighbours must not learn of a case. An objection stays private under any category.
 func isPrivate(c *model.Complaint) bool {
-	return c.CategoryCode == model.DisputeCategory || c.LiftPlanID != "" || c.OutsideRecordID != ""
+	return c.CategoryCode == model.DisputeCategory || c.LiftPlanID != "" || c.OutsideRecordID != "" || c.SurveyID != ""
 }

@@ -27,8 +27,9 @@ type Consents struct {
 	Survey                  *surveys.EstateSurvey // the latest closed one with a consent question
 	Satisfaction            *surveys.EstateSurvey // the latest closed one that the estate answered, else the latest closed
 
-	Running []*model.Motion // the votes that Willing and Scheme wait for
-	Rated   *outside.Record // an outside record of satisfaction, unless the estate answered a survey here
+	WillingSurvey *model.Survey   // the one that Willing comes from, if any
+	Running       []*model.Motion // the votes that Willing and Scheme wait for
+	Rated         *outside.Record // an outside record of satisfaction, unless the estate answered a survey here
 }
 
 // Shown returns the consent that stands for the estate: the scheme's, else the willingness.
@@ -143,6 +144,9 @@ func (r *records) findConsents(estateID string) (Consents, error) {
 	}
 	for i := range r.surveys[estateID] {
 		e := &r.surveys[estateID][i]
+		if e.Survey.ID == c.Willing.ID {
+			c.WillingSurvey = e.Survey
+		}
 		if c.Survey == nil && e.Consent != nil {
 			c.Survey = e
 		}
@@ -196,11 +200,29 @@ func newPlaceVotes(votes *voting.EstateVotes, matter project.Matter) (project.Pl
 			break
 		}
 	}
-	sealed, err := votes.Latest(func(m *model.Motion) bool { return m.Stage == model.StageSealed && matches(m) })
-	if err == nil && sealed.Motion != nil {
-		place.Sealed = NewVoteResult(sealed)
+	isSealed := func(m *model.Motion) bool { return m.Stage == model.StageSealed && matches(m) }
+	sealed, err := votes.Latest(isSealed)
+	if err != nil || sealed.Motion == nil {
+		return place, err
 	}
-	return place, err
+	place.Sealed = NewVoteResult(sealed)
+	if matter != project.OnWillingness {
+		return place, nil
+	}
+	for _, subject := range renewalSubjects { // a no about the renewal counts, whatever subject the clerk chose
+		other, err := votes.Latest(func(m *model.Motion) bool { return isSealed(m) && m.Subject == subject })
+		if err != nil {
+			return place, err
+		}
+		if other.Outcome != vote.NotPassed {
+			continue
+		}
+		no := NewVoteResult(other)
+		if !no.IsInconclusive() && (place.Sealed.IsInconclusive() || no.EndedAt.After(place.Sealed.EndedAt)) {
+			place.Sealed = no
+		}
+	}
+	return place, nil
 }
 
 // NewVoteResult returns what a published or sealed vote has come to.
@@ -216,6 +238,8 @@ func NewVoteResult(v voting.VoteState) project.Result {
 		r.RollArea = v.Totals.Roll.Area
 		r.ParticipatingArea = v.Totals.Participating().Area
 		r.AgreeArea = v.Totals.Agree.Area
+	} else {
+		r.IsOpposed = project.IsOverAThird(v.Totals.Oppose.Heads, r.Roll)
 	}
 	if m.SealedAt != nil {
 		r.EndedAt = *m.SealedAt
@@ -238,8 +262,11 @@ func newSurveyResult(e *surveys.EstateSurvey) project.Result {
 	r.Agree = e.Consent.Agree
 	hasQuorum, isAgreed := opinion.DecideConsent(r.Roll, r.Participating, r.Agree)
 	r.HasQuorum = hasQuorum
-	if hasQuorum && isAgreed {
+	switch {
+	case isAgreed && e.Survey.CanGiveConsent():
 		r.Outcome = project.Passed
+	case isAgreed:
+		r.Outcome = project.NotCounted
 	}
 	return r
 }

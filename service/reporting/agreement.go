@@ -2,7 +2,10 @@ package reporting
 
 import (
 	"context"
+	"fmt"
+	"time"
 
+	"gongdi/model/quantity"
 	"gongdi/model/rule/project"
 	"gongdi/model/rule/vote"
 	"gongdi/service/document"
@@ -14,7 +17,7 @@ import (
 type Agreement struct {
 	Matter  project.Matter   `json:"matter" enum:"willingness,scheme,lift"`
 	Source  project.Source   `json:"source" enum:"vote,buildings,survey,outside"`
-	Outcome *project.Outcome `json:"outcome" nullable:"true" doc:"pending, passed, not_passed, undetermined, annulled or replaced; null where anonymity hides it"`
+	Outcome *project.Outcome `json:"outcome" nullable:"true" doc:"pending, passed, not_passed, undetermined, annulled, replaced, or not_counted for an anonymous yes; null where anonymity hides it"`
 
 	Roll          *int64 `json:"roll_heads" nullable:"true" doc:"of a survey, the estate's homes; buildings are never added up"`
 	Participating *int64 `json:"participating_heads" nullable:"true"`
@@ -86,4 +89,58 @@ func newAgreementPart(said *projects.Consents) document.ReportPart {
 	addRow("改造意愿", said.Willing)
 	addRow("改造方案", said.Scheme)
 	return part
+}
+
+const deniedAnswers = "SELECT COUNT(DISTINCT response_id) FROM complaints WHERE estate_id = ? AND survey_id = ?"
+
+// describeSurvey says how far an estate's willingness from a survey can be relied on; it is empty for other sources.
+func (s *Service) describeSurvey(ctx context.Context, estateID string, said *projects.Consents) (string, error) {
+	c := said.Willing
+	switch {
+	case c.Source != project.FromSurvey:
+		return "", nil
+	case c.IsVoid():
+		return c.DescribeLack() + "。", nil
+	case said.WillingSurvey.Anonymous:
+		return "“" + said.WillingSurvey.Title + "”是匿名问卷，各户的回答无法核对。", nil
+	}
+	entered, err := s.Surveys.CountEnteredConsents(ctx, said.WillingSurvey, estateID)
+	if err != nil {
+		return "", err
+	}
+	var denied int64
+	if err := s.DB.Read(ctx).Raw(deniedAnswers, estateID, c.ID).Scan(&denied).Error; err != nil {
+		return "", fmt.Errorf("count the denied answers of survey %s: %w", c.ID, err)
+	}
+	words := fmt.Sprintf("“%s”的 %d 份回答中，由工作人员代为录入 %d 份。", said.WillingSurvey.Title, c.Participating,
+		min(entered, c.Participating))
+	if denied > 0 {
+		words += fmt.Sprintf("有 %d 户业主提出过代录的不是本人所答。", denied)
+	}
+	return words, nil
+}
+
+const cancelledVotes = `SELECT m.title, m.cancelled_at, m.cancel_reason, m.roll_heads,
+(SELECT COUNT(DISTINCT b.voter_id) FROM ballots b WHERE b.motion_id = m.id) AS voters
+FROM motions m WHERE m.estate_id = ? AND +m.stage = 'cancelled' ORDER BY m.cancelled_at, m.id`
+
+// readCancelledPart names the votes that were cancelled with ballots in them, so that none vanishes before its count.
+func (s *Service) readCancelledPart(ctx context.Context, estateID string) (document.ReportPart, error) {
+	part := document.ReportPart{Title: "收到票以后取消的", Note: "取消的表决和意愿征询不计票，不作为依据。",
+		Heads: []document.WorkHead{{Name: "事项", Share: 4}, {Name: "名册", Share: 1}, {Name: "已交票", Share: 1.2},
+			{Name: "取消日期", Share: 2.6}, {Name: "取消原因", Share: 4}}}
+	var votes []struct {
+		Title, CancelReason string
+		CancelledAt         time.Time
+		RollHeads, Voters   int64
+	}
+	if err := s.DB.Read(ctx).Raw(cancelledVotes, estateID).Scan(&votes).Error; err != nil {
+		return part, fmt.Errorf("list the cancelled votes of estate %s: %w", estateID, err)
+	}
+	for _, v := range votes {
+		if v.Voters > 0 {
+			part.Rows = append(part.Rows, []any{v.Title, v.RollHeads, v.Voters, quantity.DateOf(v.CancelledAt), v.CancelReason})
+		}
+	}
+	return part, nil
 }

@@ -91,6 +91,8 @@ func describeCount(c project.Consent) string {
 		parts = append(parts, way.OutsideMark)
 	case c.Outcome == project.Hidden:
 		parts = append(parts, "问卷匿名")
+	case c.Outcome == project.NotCounted:
+		parts = append(parts, "匿名的同意无法核对，须实名再征询")
 	case c.Source == project.FromVote && c.Roll == 0:
 		parts = append(parts, "封存的结果未通过核验")
 	}

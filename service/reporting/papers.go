@@ -314,6 +314,16 @@ func (s *Service) consentReport(ctx context.Context, at *Estate) (document.Repor
 		return report, err
 	}
 	said, err := s.Projects.ConsentsOf(ctx, at.ID)
-	report.Parts = []document.ReportPart{people, areas, newAgreementPart(&said), newOutsidePart(records)}
+	if err != nil {
+		return report, err
+	}
+	cancelled, err := s.readCancelledPart(ctx, at.ID)
+	if err != nil {
+		return report, err
+	}
+	agreement := newAgreementPart(&said)
+	ofSurvey, err := s.describeSurvey(ctx, at.ID, &said)
+	agreement.Note = ofSurvey + agreement.Note
+	report.Parts = []document.ReportPart{people, areas, cancelled, agreement, newOutsidePart(records)}
 	return report, err
 }

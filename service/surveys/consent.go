@@ -26,6 +26,7 @@ type PlaceConsent struct {
 	EstateID, Label string
 	Homes           int64
 	IsFinal         bool // the survey is closed and the place is a whole estate: the count decides
+	CanAgree        bool // see Survey.CanGiveConsent
 }
 
 // ConsentResults are the answers to a survey's consent question.
@@ -79,6 +80,7 @@ func (s *Service) ReadConsent(ctx context.Context, r *Results, by Slicing) (*Con
 	out := &ConsentResults{Question: questions[i].Label}
 	out.Whole = PlaceConsent{Label: v.AudienceLabel, Homes: r.Base, IsFinal: isClosed && v.AudienceType == model.ToEstate}
 	out.Whole.IsHidden = r.Hidden
+	out.Whole.CanAgree = v.CanGiveConsent()
 	if !r.Hidden {
 		out.Whole.Participating, out.Whole.Agree = r.Questions[i].CountConsent()
 	}
@@ -113,7 +115,8 @@ func readEstateConsents(db *gorm.DB, r *Results, question int, isClosed bool) ([
 	}
 	out := make([]PlaceConsent, len(r.Slices))
 	for i, slice := range r.Slices {
-		out[i] = PlaceConsent{EstateID: slice.Key, Label: slice.Label, Homes: slice.Base, IsFinal: isClosed}
+		out[i] = PlaceConsent{EstateID: slice.Key, Label: slice.Label, Homes: slice.Base, IsFinal: isClosed,
+			CanAgree: r.Survey.CanGiveConsent()}
 		switch {
 		case slice.Hidden:
 			out[i].IsHidden = true
@@ -150,7 +153,7 @@ func (s *Service) notifyOfEnteredConsent(tx *gorm.DB, v *model.Survey, questions
 	if err := tx.Raw("SELECT label FROM properties WHERE id = ?", row.PropertyID).Scan(&door).Error; err != nil {
 		return fmt.Errorf("read the door of a home in survey %s: %w", v.ID, err)
 	}
-	text := fmt.Sprintf("工作人员替您家填了改造意愿，请您看一下\n%s，%s。填得不对，%s以前可以自己改。",
+	text := fmt.Sprintf("工作人员替您家填了改造意愿，请您看一下\n%s，%s。%s以前可以自己改；不是您家答的，可以告诉街道。",
 		door, v.Title, messages.FormatInstant(v.ClosesAt))
 	return registry.SendToOwners(tx, row.PropertyID, messages.Notification{
 		Kind: messages.AnswerEntered, AboutType: "survey", AboutID: v.ID, Text: text,

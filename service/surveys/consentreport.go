@@ -10,6 +10,9 @@ import (
 
 const consentRule = "一个小区三分之二以上的住户回答本题，其中三分之二以上同意，为同意改造。答“不清楚”的算作参与，不算同意；没有回答本题的不算参与。"
 
+// AnonymousConsentWarning is said of an anonymous survey with a consent question.
+const AnonymousConsentWarning = "匿名问卷的回答无法核对，所以同意不计入小区的改造意愿，不同意照常计入。要取得改造意愿，请发起意愿征询或实名问卷。"
+
 // Verdict says in the office's words what a final count means for its estate; it is empty for any other count.
 func (p PlaceConsent) Verdict() string {
 	hasQuorum, isAgreed := opinion.DecideConsent(p.Homes, p.Participating, p.Agree)
@@ -18,8 +21,10 @@ func (p PlaceConsent) Verdict() string {
 		return ""
 	case p.IsHidden:
 		return "不公布，不计入改造意愿"
-	case isAgreed:
+	case isAgreed && p.CanAgree:
 		return "同意改造"
+	case isAgreed:
+		return "匿名，同意不计入"
 	case hasQuorum:
 		return "同意不足三分之二"
 	default:
@@ -38,6 +43,9 @@ func newConsentReport(v *model.Survey, c *ConsentResults) *document.SurveyConsen
 	}
 	if !v.Anonymous {
 		out.Notes = append(out.Notes, fmt.Sprintf("本题的 %d 份回答中，由工作人员代为录入 %d 份。", c.Whole.Participating, c.ByStaff))
+	}
+	if !v.CanGiveConsent() {
+		out.Notes = append(out.Notes, AnonymousConsentWarning)
 	}
 	for _, p := range append([]PlaceConsent{c.Whole}, c.Estates...) {
 		out.Places = append(out.Places, document.SurveyConsentPlace{Label: p.Label, Verdict: p.Verdict(), Homes: p.Homes,

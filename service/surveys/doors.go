@@ -16,11 +16,24 @@ type Door struct {
 	Unit       string            `json:"unit"`
 	Visit      model.SurveyVisit `json:"visit,omitempty" enum:"@survey_visit"`
 	Answered   bool              `json:"answered"`
+	Final      bool              `json:"final,omitempty" doc:"staff cannot replace the answer: it is anonymous, or an owner gave it on her phone in a survey with a consent question"`
 	Certain    bool              `json:"certain,omitempty" doc:"q names this home and no other of the list"`
 }
 
 const doorColumns = `h.property_id, p.label, e.name AS estate, b.label AS building, u.label AS unit, h.visit,
 r.party_id IS NOT NULL AS answered`
+
+// finalColumn returns the SQL of Door.Final; see isOwnersOwn.
+func finalColumn(v *model.Survey) (string, error) {
+	questions, err := Questions(v)
+	switch {
+	case v.Anonymous:
+		return ", r.party_id IS NOT NULL AS final", err
+	case markedConsent(questions) >= 0:
+		return ", COALESCE(r.channel = 'mini_program' AND r.relation = 'owner', 0) AS final", err
+	}
+	return "", err
+}
 
 // joinAnswer joins to the homes h of a survey who answered for them, r.
 func joinAnswer(v *model.Survey) string {
@@ -36,12 +49,16 @@ func joinAnswer(v *model.Survey) string {
 // that are still to be asked.
 func (s *Service) Doors(ctx context.Context, caller model.Caller, v *model.Survey,
 	q registry.DoorFilter) ([]Door, int64, error) {
+	final, err := finalColumn(v)
+	if err != nil {
+		return nil, 0, err
+	}
 	l := registry.DoorList{
 		Of: "the doors of survey " + v.ID, Caller: caller,
 		AreaCode: caller.AreaCode, // a questionnaire follows its vote, also out of its own area
 		Tables:   "survey_homes h" + s.DB.ForceIndex("survey_homes_listed"), Alias: "h",
 		JoinHomes: "CROSS JOIN properties p ON p.id = h.property_id", Where: "h.survey_id = ?", Args: []any{v.ID},
-		Columns: doorColumns, JoinArgs: []any{v.ID},
+		Columns: doorColumns + final, JoinArgs: []any{v.ID},
 		Joins: "JOIN survey_homes h ON h.survey_id = ? AND h.property_id = p.id" + joinAnswer(v),
 	}
 	if q.Pending {

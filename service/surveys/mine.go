@@ -88,6 +88,8 @@ type GivenAnswers struct {
 	At         *time.Time      `json:"answered_at,omitempty"`
 
 	EnteredConsent string `json:"entered_consent,omitempty" example:"同意" doc:"for an owner: the answer to the consent question on a form that staff entered, in words"`
+	CaseID         string `json:"complaint_id,omitempty" doc:"the case in which the caller denies that answer; see survey_id in POST /complaints"`
+	EnteredID      string `json:"-"` // of that form
 }
 
 // GivenBy says for each of a resident's homes whether it has answered, and
@@ -152,6 +154,7 @@ func (s *Service) describeResponse(g *GivenAnswers, row *model.SurveyResponse, q
 		g.Answers = answers
 	case i >= 0 && row.Channel == model.SurveyAtDoor && relation == model.RelationOwner:
 		g.EnteredConsent = sayConsent(&questions[i], answers)
+		g.EnteredID = row.ID
 	}
 	return nil
 }

@@ -173,7 +173,7 @@ func (s *Service) takeReply(ctx context.Context, v *model.Survey, r Reply,
 		if err := s.DB.HoldRows(tx, "survey_homes", "survey_id = ? AND property_id = ?", v.ID, row.PropertyID); err != nil {
 			return nil, err
 		}
-		if err := s.insertResponse(tx, row); err != nil {
+		if err := s.insertResponse(tx, row, markedConsent(questions) >= 0); err != nil {
 			return nil, err
 		}
 		if err := s.followResponse(tx, v, questions, row, answers); err != nil {
@@ -210,7 +210,7 @@ func (s *Service) followResponse(tx *gorm.DB, v *model.Survey, questions []opini
 const responseOfParty = "SELECT * FROM survey_responses WHERE survey_id = ? AND party_id = ?"
 
 // insertResponse writes the one answer of a party. The caller holds the home's row.
-func (s *Service) insertResponse(tx *gorm.DB, row *model.SurveyResponse) error {
+func (s *Service) insertResponse(tx *gorm.DB, row *model.SurveyResponse, asksConsent bool) error {
 	var earlier model.SurveyResponse
 	err := tx.Raw(s.DB.Locked(responseOfParty), row.SurveyID, row.PartyID).Take(&earlier).Error
 	switch {
@@ -222,7 +222,7 @@ func (s *Service) insertResponse(tx *gorm.DB, row *model.SurveyResponse) error {
 		return s.recordResponse(tx, row, &earlier)
 	case err != nil:
 		return fmt.Errorf("read an answer of survey %s: %w", row.SurveyID, err)
-	case outranks(&earlier, row.Relation):
+	case outranks(&earlier, row.Relation), asksConsent && row.Channel == model.SurveyAtDoor && isOwnersOwn(&earlier):
 		return ErrOwnerAnswered
 	}
 	row.ID, row.Version = earlier.ID, earlier.Version+1
@@ -278,4 +278,9 @@ func (s *Service) answersOf(row *model.SurveyResponse) (opinion.Answers, error) 
 // outranks reports whether a response is an owner's for the household, which only an owner may replace.
 func outranks(earlier *model.SurveyResponse, next model.Relation) bool {
 	return earlier.Relation == model.RelationOwner && next != model.RelationOwner && earlier.PartyID == earlier.PropertyID
+}
+
+// isOwnersOwn reports whether an owner answered on her phone. Staff never replace such a consent.
+func isOwnersOwn(r *model.SurveyResponse) bool {
+	return r.Channel == model.SurveyByPhone && r.Relation == model.RelationOwner
 }

@@ -10,6 +10,7 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
+	"gongdi/model/rule/project"
 	"gongdi/service/evidence"
 )
 
@@ -20,7 +21,8 @@ const sealedOfScope = `SELECT * FROM motions WHERE estate_id = ? AND scope_id = 
 ORDER BY sealed_at DESC, id DESC`
 
 // countingWish returns the willingness vote that counts for a motion's scope and subject: the latest sealed one that
-// reached its quorum and is not annulled. It returns nil for none, for an owners' vote and for another matter.
+// is not annulled, and reached its quorum or had over a third of the homes say no. It returns nil for none, for an
+// owners' vote and for another matter.
 func countingWish(tx *gorm.DB, key *evidence.Key, of *model.Motion) (*model.Motion, error) {
 	if of.OwnersVote() || of.OtherMatter {
 		return nil, nil
@@ -45,7 +47,9 @@ func pickCountingWish(motions []*model.Motion, decide func(*model.Motion) (Decis
 			return nil, err
 		}
 		broken := d.SealedAt.IsZero() // damaging a later no must not bring back an earlier yes
-		if broken || d.QuorumMet && d.Outcome != OutcomeAnnulled {
+		totals := NewVoteState(m, d, nil).Totals
+		isConclusive := d.QuorumMet || project.IsOverAThird(totals.Oppose.Heads, totals.Roll.Heads)
+		if broken || isConclusive && d.Outcome != OutcomeAnnulled {
 			return m, nil
 		}
 	}

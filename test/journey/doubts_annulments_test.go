@@ -200,7 +200,7 @@ func TestDecisionOfTheLatestWillingnessVoteCounts(t *testing.T) {
 			}
 		}
 		yes := e.decide("agree", 12, nil)
-		e.decide("oppose", 7, nil) // short of its quorum
+		e.decide("oppose", 4, nil) // short of its quorum, and not over a third
 		e.decide("oppose", 12, fields{"other_matter": true})
 		counts(yes, "passed")
 		no := e.decide("oppose", 8, nil)

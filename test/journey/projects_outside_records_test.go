@@ -131,11 +131,9 @@ func TestAnOutsideYesNeverOutweighsANoCountedHere(t *testing.T) {
 			r.wantSource(after, c.want)
 		}
 
-		// Without a quorum, and with no more than a third against, a vote yields to a later record only.
+		// Without a quorum, and with no more than a third against, a vote yields even to an earlier record.
 		r.sealWith(r.put("甲", nil), "oppose", "oppose")
 		r.record("甲", "willingness", nil)
-		r.wantSource("甲", "vote not_passed")
-		r.record("甲", "willingness", fields{"ended_on": r.day(0)})
 		r.wantSource("甲", "outside passed")
 
 		r.sealWith(r.put("乙", nil), "agree", "agree", "agree", "agree")

@@ -131,7 +131,7 @@ func TestAnAnonymousSurveyHidesFromTheGatesWhatItsResultsHide(t *testing.T) {
 		const hidden = "<nil> 不公布，不计入改造意愿"
 		for _, when := range []string{"before the job", "after the job", "erased"} {
 			e.wantByEstate(h.Surveys, when, want...)
-			e.wantVerdicts(id, hidden, "4 同意改造", "0 同意不足三分之二", hidden)
+			e.wantVerdicts(id, hidden, "4 匿名，同意不计入", "0 同意不足三分之二", hidden)
 			if when == "after the job" {
 				apitest.Check(t, h.Surveys.Erase(t.Context(), h.Now().Add(time.Hour)))
 			}

@@ -162,6 +162,13 @@ func (v *vote) hasQuorum() bool {
 	return 3*heads >= 2*allHeads && (v.kind == "willingness" || 3*area >= 2*allArea)
 }
 
+// isOpposed reports whether over a third of the roll said no.
+func (v *vote) isOpposed() bool {
+	no, _ := v.count("oppose")
+	all, _ := v.count("agree", "oppose", "")
+	return 3*no > all
+}
+
 func (v *vote) hasPassed() bool {
 	if v.sealed == 0 || v.undetermined || !v.hasQuorum() {
 		return false
@@ -190,7 +197,7 @@ func (v *vote) stands() bool {
 		if later.annulled || later.otherMatter || later.kind != v.kind || later.sealed <= v.sealed {
 			return false
 		}
-		return v.kind == "willingness" && later.hasQuorum() || later.replaces == v && later.hasPassed()
+		return v.kind == "willingness" && (later.hasQuorum() || later.isOpposed()) || later.replaces == v && later.hasPassed()
 	})
 }
 

@@ -98,6 +98,7 @@ type CaseBody struct {
 	OwnCaseID       string `json:"own_case_id,omitempty" doc:"of a joined case: the reader's own case that is merged into it"`
 	LiftPlanID      string `json:"lift_plan_id,omitempty" doc:"the lift plan to which an owner objects"`
 	OutsideRecordID string `json:"outside_record_id,omitempty" doc:"the outside record to which an owner objects"`
+	SurveyID        string `json:"survey_id,omitempty" doc:"the survey in which an owner denies the consent that staff entered"`
 
 	Unchecked *UncheckedReports `json:"unchecked,omitempty" doc:"of an open case, until a clerk has said whether it is a danger"`
 }
@@ -112,6 +113,7 @@ func Case(c *model.Complaint, estate string, now time.Time) CaseBody {
 		Provisional: c.Provisional, Practice: access.IsPractice(c.AreaCode),
 		Overdue: c.Overdue(now), Reopened: c.Reopened, AnsweredAt: c.AnsweredAt, Stars: c.Stars,
 		AboutCommunity: c.AboutCommunity, LiftPlanID: c.LiftPlanID, OutsideRecordID: c.OutsideRecordID,
+		SurveyID: c.SurveyID,
 	}
 	if c.Danger == model.NoDanger {
 		body.Suspected = c.SuspectedDanger

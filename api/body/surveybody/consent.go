@@ -1,6 +1,9 @@
 package surveybody
 
 import (
+	"slices"
+
+	"gongdi/model"
 	"gongdi/model/rule/opinion"
 	"gongdi/service/surveys"
 )
@@ -12,7 +15,7 @@ type PlaceConsentBody struct {
 	Homes         int64  `json:"homes"`
 	Participating *int64 `json:"participating,omitempty" doc:"answered the question, also with 不清楚; left out where anonymity hides it"`
 	Agree         *int64 `json:"agree,omitempty"`
-	Agreed        bool   `json:"agreed" doc:"the survey is closed, two thirds of this estate's homes took part and two thirds of those agreed"`
+	Agreed        bool   `json:"agreed" doc:"the survey is closed, two thirds of this estate's homes took part and two thirds of those agreed, and that counts: see the survey's warnings"`
 	Verdict       string `json:"verdict,omitempty" example:"同意改造" doc:"of a whole estate, once the survey is closed"`
 }
 
@@ -37,11 +40,25 @@ func NewSurveyConsent(c *surveys.ConsentResults) *SurveyConsentBody {
 
 func newPlaceConsent(p surveys.PlaceConsent) PlaceConsentBody {
 	_, isAgreed := opinion.DecideConsent(p.Homes, p.Participating, p.Agree)
-	body := PlaceConsentBody{EstateID: p.EstateID, Label: p.Label, Homes: p.Homes, Agreed: p.IsFinal && isAgreed,
-		Verdict: p.Verdict()}
+	body := PlaceConsentBody{EstateID: p.EstateID, Label: p.Label, Homes: p.Homes,
+		Agreed: p.IsFinal && isAgreed && p.CanAgree, Verdict: p.Verdict()}
 	if !p.IsHidden {
 		body.Participating = &p.Participating
 		body.Agree = &p.Agree
 	}
 	return body
+}
+
+// SurveyWarning is something that the office should know of a survey; it blocks nothing.
+type SurveyWarning struct {
+	Code    string `json:"code" example:"anonymous_consent"`
+	Message string `json:"message"`
+}
+
+// ListWarnings warns of a consent question whose yes will not count.
+func ListWarnings(v *model.Survey, questions []opinion.Question) []SurveyWarning {
+	if v.CanGiveConsent() || !slices.ContainsFunc(questions, func(q opinion.Question) bool { return q.Consent }) {
+		return nil
+	}
+	return []SurveyWarning{{Code: "anonymous_consent", Message: surveys.AnonymousConsentWarning}}
 }

@@ -60,12 +60,13 @@ func Survey(v *model.Survey, now time.Time) SurveyBody {
 type OpenedSurvey struct {
 	SurveyBody
 	Questions []opinion.Question `json:"questions"`
+	Warnings  []SurveyWarning    `json:"warnings,omitempty" doc:"for the office"`
 }
 
 // WholeSurvey shows a survey with its questions.
 func WholeSurvey(v *model.Survey, now time.Time) (OpenedSurvey, error) {
 	questions, err := surveys.Questions(v)
-	return OpenedSurvey{Survey(v, now), QuestionsOf(questions)}, err
+	return OpenedSurvey{SurveyBody: Survey(v, now), Questions: QuestionsOf(questions)}, err
 }
 
 // Questionnaire is what a motion asks beside its choice (一户一表).

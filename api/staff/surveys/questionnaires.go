@@ -84,6 +84,9 @@ func (h *handlers) importQuestionnaire(ctx context.Context, in *struct {
 		return nil, err
 	}
 	whole, err := surveybody.WholeSurvey(v, h.Surveys.Now())
+	for _, w := range surveybody.ListWarnings(v, whole.Questions) {
+		warnings = append(warnings, surveys.SheetWarning{Location: "改造意愿题", Message: w.Message})
+	}
 	return api.Answer(importedSurvey{whole, warnings}), err
 }
 

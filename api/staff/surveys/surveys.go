@@ -105,6 +105,7 @@ func (h *handlers) answerWithSurvey(v *model.Survey, err error) (*api.Body[surve
 	}
 	whole, err := surveybody.WholeSurvey(v, h.Surveys.Now())
 	whole.GradeConflicts = opinion.GradeConflicts(whole.Questions)
+	whole.Warnings = surveybody.ListWarnings(v, whole.Questions)
 	return api.Answer(whole), err
 }
 

@@ -40,7 +40,8 @@ const (
 	Undetermined Outcome = "undetermined"
 	Annulled     Outcome = "annulled"
 	Replaced     Outcome = "replaced"
-	Hidden       Outcome = "hidden" // by a survey's anonymity
+	Hidden       Outcome = "hidden"      // by a survey's anonymity
+	NotCounted   Outcome = "not_counted" // an anonymous survey's yes, which nobody can check or deny
 )
 
 // Result is what one vote or survey came to.
@@ -49,13 +50,20 @@ type Result struct {
 	Outcome                                Outcome
 	EndedAt                                time.Time
 	HasQuorum, IsChallenged                bool
+	IsOpposed                              bool // over a third of the homes said no in a willingness vote
 	Roll, Participating, Agree             int64
 	RollArea, ParticipatingArea, AgreeArea quantity.Area // of an owners' vote
 }
 
 func (r Result) isRefusal() bool { return r.Outcome == NotPassed && r.HasQuorum }
 
-func (r Result) lacksQuorum() bool { return r.Outcome == NotPassed && !r.HasQuorum && !r.IsChallenged }
+// IsInconclusive reports whether a vote failed only because too few took part.
+func (r Result) IsInconclusive() bool {
+	return r.Outcome == NotPassed && !r.HasQuorum && !r.IsChallenged && !r.IsOpposed
+}
+
+// IsVoid reports whether a survey's anonymity makes its result count for nothing.
+func (r Result) IsVoid() bool { return r.Outcome == Hidden || r.Outcome == NotCounted }
 
 // PlaceVotes are the votes of an estate or a building on one matter. A Result without an ID means none.
 type PlaceVotes struct {
@@ -92,7 +100,7 @@ type Consent struct {
 // unless a yes stands. Gates, the way, the board and reports all read this one function.
 func (s *Sources) FindConsent() Consent {
 	standing := s.findStanding()
-	isOutranked := standing.Source == FromVote && !s.yields(standing)
+	isOutranked := standing.Source == FromVote && !standing.yields()
 	switch {
 	case standing.Outcome == Passed:
 	case s.Estate.Running.ID != "":
@@ -107,15 +115,14 @@ func (s *Sources) FindConsent() Consent {
 func (s *Sources) findStanding() Consent {
 	said := []Consent{s.newConsent(FromVote, s.Estate.Sealed), s.sumBuildings(false), s.findSurvey(), s.findOutside()}
 	said = slices.DeleteFunc(said, func(c Consent) bool { return c.Outcome == NoVote })
-	if len(said) > 0 && said[0].Source == FromVote && s.yields(said[0]) {
-		later := slices.DeleteFunc(slices.Clone(said), func(c Consent) bool { return !c.EndedAt.After(said[0].EndedAt) })
-		if len(later) > 0 {
-			said = later
-		}
-	}
 	var partial *Consent // only some buildings have voted
+	fallback := Consent{Matter: s.Matter}
 	for _, c := range said {
 		switch {
+		case c.yields():
+			if fallback.Source == "" || c.Source != FromOutside && c.EndedAt.After(fallback.EndedAt) {
+				fallback = c
+			}
 		case c.Outcome == Pending:
 			partial = &c
 		case c.Outcome == Passed && s.isRefusedLater(c, said):
@@ -126,11 +133,23 @@ func (s *Sources) findStanding() Consent {
 	if partial != nil {
 		return *partial
 	}
-	return Consent{Matter: s.Matter}
+	return fallback
 }
 
-// yields reports whether a vote gives way to a later source.
-func (s *Sources) yields(vote Consent) bool { return s.Matter == OnWillingness && vote.lacksQuorum() }
+// yields reports whether an ended source gives way to every other, earlier or later. Of several that do, the latest is
+// shown, and a record that was taken back comes last.
+func (c Consent) yields() bool {
+	switch c.Source {
+	case FromVote:
+		return c.Matter == OnWillingness && c.IsInconclusive()
+	case FromBuildings:
+		return c.Matter == OnWillingness && c.Outcome == Pending && c.BuildingsPassed == 0
+	case FromOutside:
+		return c.Outcome == Annulled
+	default:
+		return c.IsVoid()
+	}
+}
 
 // isRefusedLater reports whether a later no has ended a yes. Owners' decisions do not end that way.
 func (s *Sources) isRefusedLater(yes Consent, said []Consent) bool {
@@ -142,20 +161,19 @@ func (s *Sources) newConsent(source Source, r Result) Consent {
 	return Consent{Matter: s.Matter, Source: source, Result: r}
 }
 
-// findSurvey returns the latest survey that two thirds answered. A hidden result counts for nothing, so it is
-// returned only if there is no other.
+// findSurvey returns the latest survey that two thirds answered. A void one is returned only if there is no other.
 func (s *Sources) findSurvey() Consent {
-	var hidden Result
+	var void Result
 	for _, r := range s.Surveys {
 		switch {
 		case !r.HasQuorum:
-		case r.Outcome != Hidden:
+		case !r.IsVoid():
 			return s.newConsent(FromSurvey, r)
-		case hidden.ID == "":
-			hidden = r
+		case void.ID == "":
+			void = r
 		}
 	}
-	return s.newConsent(FromSurvey, hidden)
+	return s.newConsent(FromSurvey, void)
 }
 
 // findOutside returns the outside record, unless it is a yes against what was counted here.
@@ -179,7 +197,7 @@ func (s *Sources) sumBuildings(isRunning bool) Consent {
 	byOutcome := map[Outcome][]PlaceVotes{}
 	for _, b := range s.Buildings {
 		outcome := b.Sealed.Outcome
-		if outcome == NoVote || b.Sealed.lacksQuorum() || isRunning && outcome != Passed {
+		if outcome == NoVote || b.Sealed.IsInconclusive() || isRunning && outcome != Passed {
 			outcome = Pending
 		}
 		byOutcome[outcome] = append(byOutcome[outcome], b)
@@ -189,6 +207,9 @@ func (s *Sources) sumBuildings(isRunning bool) Consent {
 	dated := byOutcome[c.Outcome]
 	if c.Outcome == Pending {
 		dated = s.Buildings
+	}
+	if isRefused := func(b PlaceVotes) bool { return b.Sealed.isRefusal() }; slices.ContainsFunc(dated, isRefused) {
+		dated = slices.DeleteFunc(slices.Clone(dated), func(b PlaceVotes) bool { return !isRefused(b) })
 	}
 	for _, b := range dated {
 		c.HasQuorum = c.HasQuorum || b.Sealed.HasQuorum
@@ -209,7 +230,7 @@ func (s *Sources) sumBuildings(isRunning bool) Consent {
 
 // AdmitsBuildings reports whether votes of buildings could still bring a yes.
 func (c Consent) AdmitsBuildings() bool {
-	return c.Source != FromVote || c.Matter == OnWillingness && c.lacksQuorum()
+	return c.Source != FromVote || c.yields()
 }
 
 // AdmitsSurvey reports whether a new survey could still bring a yes.

@@ -15,6 +15,12 @@ func TestConsentComesFromTheFirstSourceThatExists(t *testing.T) {
 	no := func(day int) Result { return endedOn(day, NotPassed, true) }
 	few := func(day int) Result { return endedOn(day, NotPassed, false) }
 	hidden := func(day int) Result { return endedOn(day, Hidden, true) }
+	anonymous := func(day int) Result { return endedOn(day, NotCounted, true) }
+	opposed := func(day int) Result {
+		r := few(day)
+		r.IsOpposed = true
+		return r
+	}
 	annulled := endedOn(1, Annulled, true)
 	challenged := few(1)
 	challenged.IsChallenged = true
@@ -41,6 +47,9 @@ func TestConsentComesFromTheFirstSourceThatExists(t *testing.T) {
 		{"a hidden result is no yes", none, nil, surveys{hidden(1)}, "survey hidden"},
 		{"and does not wipe out a no", sealed(yes(1)), nil, surveys{hidden(3), no(2)}, "survey not_passed"},
 		{"nor end a yes", sealed(yes(1)), nil, surveys{hidden(2)}, "vote passed"},
+		{"an anonymous yes is no yes", none, nil, surveys{anonymous(1)}, "survey not_counted"},
+		{"and leaves an earlier no", none, nil, surveys{anonymous(2), no(1)}, "survey not_passed"},
+		{"or an earlier yes", none, nil, surveys{anonymous(2), yes(1)}, "survey passed"},
 
 		{"every building has passed", none, buildings{sealed(yes(1)), sealed(yes(2))}, nil, "buildings passed"},
 		{"only some have", none, buildings{sealed(yes(1)), none}, nil, "buildings pending"},
@@ -55,7 +64,13 @@ func TestConsentComesFromTheFirstSourceThatExists(t *testing.T) {
 		{"an annulled vote blocks the lower sources", sealed(annulled), nil, surveys{yes(2)}, "vote annulled"},
 		{"so does a challenged one", sealed(challenged), nil, surveys{yes(2)}, "vote not_passed"},
 		{"a vote without a quorum yields to a later source", sealed(few(1)), nil, surveys{yes(2)}, "survey passed"},
-		{"but not to an earlier one", sealed(few(2)), nil, surveys{yes(1)}, "vote not_passed"},
+		{"and to an earlier one", sealed(few(2)), nil, surveys{yes(1)}, "survey passed"},
+		{"and to some buildings", sealed(few(2)), buildings{sealed(yes(1)), none}, nil, "buildings pending"},
+		{"it counts where nothing else exists", sealed(few(2)), nil, surveys{anonymous(1)}, "vote not_passed"},
+		{"and where over a third said no", sealed(opposed(1)), buildings{sealed(yes(2))}, surveys{yes(3)}, "vote not_passed"},
+		{"a building's yields too", none, buildings{sealed(few(2))}, surveys{no(1)}, "survey not_passed"},
+		{"unless over a third said no", none, buildings{sealed(opposed(1)), none}, surveys{yes(2)}, "buildings not_passed"},
+		{"which ends no yes of the estate", sealed(yes(2)), buildings{sealed(no(1)), sealed(opposed(3))}, nil, "vote passed"},
 		{"a running vote is pending", runs(no(1)), nil, surveys{yes(2)}, "vote pending"},
 		{"unless a yes stands", runs(Result{}), nil, surveys{yes(1)}, "survey passed"},
 
@@ -89,7 +104,7 @@ func TestBuildingsAreCountedAndNamed(t *testing.T) {
 	sources := Sources{Matter: OnWillingness,
 		Buildings: []PlaceVotes{{Label: "1栋", Sealed: endedOn(1, Passed, true)}, {Label: "2栋"}, {Label: "3栋"}}}
 	c := sources.FindConsent()
-	if c.DescribeFigures() != "1/3 栋通过" || c.describeLack() != "改造意愿征询还差2栋、3栋" || c.HasCount() {
-		t.Errorf("%s; %s", c.DescribeFigures(), c.describeLack())
+	if c.DescribeFigures() != "1/3 栋通过" || c.DescribeLack() != "改造意愿征询还差2栋、3栋" || c.HasCount() {
+		t.Errorf("%s; %s", c.DescribeFigures(), c.DescribeLack())
 	}
 }

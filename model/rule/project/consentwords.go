@@ -11,7 +11,7 @@ import (
 //
 //nolint:gosec // Passed is no password
 var OutcomeWords = map[Outcome]string{Pending: "进行中", Passed: "通过", NotPassed: "未通过", Undetermined: "待定",
-	Annulled: "已撤销", Replaced: "已被取代", Hidden: "不显示"}
+	Annulled: "已撤销", Replaced: "已被取代", Hidden: "不显示", NotCounted: "不计入"}
 
 var matterWords = map[Matter]string{OnWillingness: "意愿征询", OnScheme: "方案表决", OnLift: "电梯表决"}
 
@@ -32,6 +32,9 @@ func (c Consent) DescribeSource() string {
 func (c Consent) Headline() string {
 	if c.Outcome == Hidden {
 		return "入户问卷匿名，结果不显示"
+	}
+	if c.Outcome == NotCounted {
+		return "入户问卷匿名，同意不计入"
 	}
 	if c.Source == FromOutside {
 		return c.DescribeSource() + c.DescribeOutcome()
@@ -77,15 +80,17 @@ func (c Consent) DescribeFigures() string {
 var lackWords = map[Outcome]string{Pending: "尚无结果", NotPassed: "没有通过", Undetermined: "结果待定", Annulled: "已撤销",
 	Replaced: "已被新的决定取代"}
 
-// describeLack says why a consent opens no gate.
-func (c Consent) describeLack() string {
+// DescribeLack says why a consent opens no gate.
+func (c Consent) DescribeLack() string {
 	name := "改造意愿征询"
 	if c.Matter == OnScheme {
 		name = "改造方案的表决"
 	}
 	switch {
 	case c.Outcome == Hidden:
-		return "匿名问卷不显示本小区的结果，不能作为改造意愿的依据；请用实名问卷或意愿征询再问一次"
+		return "匿名问卷不显示本小区的结果，不能作为改造意愿的依据；请发起意愿征询或实名问卷"
+	case c.Outcome == NotCounted:
+		return "匿名问卷的回答无法核对，其中的同意不能作为改造意愿的依据；请发起意愿征询或实名问卷"
 	case c.Source == FromOutside && c.Outcome == Undetermined:
 		return "有业主对" + name + "的线下登记提出异议，尚未答复"
 	case c.Source == FromOutside:

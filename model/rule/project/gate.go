@@ -127,9 +127,9 @@ func (f Facts) checkSurvey(g *gaps) {
 func (f Facts) describeUnwilling() string {
 	switch {
 	case f.Willing.Outcome != NoVote:
-		return f.Willing.describeLack()
+		return f.Willing.DescribeLack()
 	case f.Asked > 0:
-		return fmt.Sprintf("意愿征询只有 %d 户作答，应达到 %d 户的三分之二", f.Answered, f.Asked)
+		return fmt.Sprintf("入户问卷只有 %d 户作答，应达到 %d 户的三分之二", f.Answered, f.Asked)
 	}
 	return "尚未开展改造意愿征询"
 }
@@ -139,7 +139,7 @@ func (f Facts) checkDesign(g *gaps) {
 	if f.Scheme.Outcome == NoVote {
 		g.addUnless(false, "scheme", "改造方案尚未交业主表决")
 	} else {
-		g.addUnless(f.Scheme.Outcome == Passed, "scheme", f.Scheme.describeLack())
+		g.addUnless(f.Scheme.Outcome == Passed, "scheme", f.Scheme.DescribeLack())
 	}
 	switch {
 	case f.Shown.Until == "":

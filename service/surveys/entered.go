@@ -1,0 +1,65 @@
+package surveys
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	"gongdi/internal/fault"
+	"gongdi/model"
+)
+
+var errNothingToDeny = fault.New(fault.Conflict, "nothing_to_deny", "工作人员没有替这套房填过改造意愿，或者业主已经自己改过了")
+
+// FindDeniable returns the consent that staff entered for a home of which the caller is an owner, also after the
+// close. The home may be left out if there is one such answer.
+func (s *Service) FindDeniable(ctx context.Context, caller model.Caller, surveyID,
+	propertyID string) (GivenAnswers, error) {
+	v, err := s.FindForResident(ctx, caller, surveyID)
+	if errors.Is(err, fault.ErrNotFound) {
+		err = fault.InvalidField("body.survey_id", "没有问过您家这份问卷")
+	}
+	if err != nil {
+		return GivenAnswers{}, err
+	}
+	given, err := s.GivenBy(ctx, caller, v)
+	given = slices.DeleteFunc(given, func(g GivenAnswers) bool {
+		return g.EnteredConsent == "" || propertyID != "" && g.PropertyID != propertyID
+	})
+	switch {
+	case err != nil:
+		return GivenAnswers{}, err
+	case len(given) == 0:
+		return GivenAnswers{}, errNothingToDeny
+	case len(given) > 1:
+		return GivenAnswers{}, fault.InvalidField("body.property_id", "您有多套房屋，请选择是哪一套")
+	}
+	return given[0], nil
+}
+
+// CountEnteredConsents counts an estate's answers to the consent question that staff entered in a named survey.
+// A form whose answers were erased is taken to have had one.
+func (s *Service) CountEnteredConsents(ctx context.Context, v *model.Survey, estateID string) (int64, error) {
+	questions, err := Questions(v)
+	i := markedConsent(questions)
+	if err != nil || i < 0 {
+		return 0, err
+	}
+	const query = "SELECT id, answers FROM survey_responses WHERE survey_id = ? AND estate_id = ? AND channel = ?"
+	var rows []model.SurveyResponse
+	if err := s.DB.Read(ctx).Raw(query, v.ID, estateID, model.SurveyAtDoor).Scan(&rows).Error; err != nil {
+		return 0, fmt.Errorf("read the entered answers of survey %s: %w", v.ID, err)
+	}
+	var entered int64
+	for j := range rows {
+		answers, err := s.answersOf(&rows[j])
+		if err != nil {
+			return 0, err
+		}
+		if _, isGiven := answers[questions[i].Code]; isGiven || len(answers) == 0 {
+			entered++
+		}
+	}
+	return entered, nil
+}
