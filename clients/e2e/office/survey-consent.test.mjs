@@ -10,7 +10,7 @@ import { download, fill, inspect, makeEstate } from './tasks.mjs'
 
 const at = deskOf('street')
 const picture = (page, name) => savePicture(page, `survey-consent-${name}`, { fullPage: true })
-let token, estate, id
+let token, estate, id, neighbour
 
 test('the editor says what counts, and marks one question', async () => {
   token = await logIn('street')
@@ -18,8 +18,16 @@ test('the editor says what counts, and marks one question', async () => {
   const { page, dialog, click, send } = await at('street', `/surveys/new?estate=${estate.id}&template=willingness`)
   await page.getByText('改造意愿题计入小区的改造意愿').waitFor()
   await picture(page, 'template')
+  await page.getByLabel(/^\s*匿名/).check()
+  await page.getByText('匿名问卷的回答无法核对，这份问卷不计入').waitFor()
+  await click('修改第 1 题')
+  await dialog.waitFor()
+  assert.equal(await page.getByText(/改造意愿题/).count(), 0)
+  await send('确定')
+  await picture(page, 'anonymous')
+  await page.getByLabel(/^\s*匿名/).uncheck()
   await fill(page, { 问卷内容: '自己出题', 标题: '改造意愿调查' })
-  await page.getByText('这份问卷不能作为改造意愿的依据').waitFor()
+  await page.getByText('没有改造意愿题，这份问卷不计入').waitFor()
   await click('加上改造意愿题')
   await click('添加题目')
   await dialog.getByLabel('题目', { exact: true }).fill('您家愿意改造吗')
@@ -45,6 +53,8 @@ test('the editor says what counts, and marks one question', async () => {
 test('an owner reads what staff entered for her home, and changes it', async (t) => {
   const owner = makePerson()
   await bind(owner, estate.homes[0].id, 'owner')
+  neighbour = makePerson()
+  await bind(neighbour, estate.homes[1].id, 'owner')
   const [{ code }] = (await call(token, 'GET', '/surveys/' + id)).questions
   for (const home of estate.homes.slice(0, 9))
     await call(token, 'PUT', `/surveys/${id}/responses/${home.id}`, { visit: 'answered', answers: { [code]: 'agree' } })
@@ -59,6 +69,35 @@ test('an owner reads what staff entered for her home, and changes it', async (t)
   await p.sees('您家已经填好了')
 })
 
+test('the clerk is told of an owner’s own answer, before she types or when it came meanwhile', async (t) => {
+  const { page, click } = await at('street', `/surveys/${id}/doors`)
+  const told = /业主已在手机上作答/
+  await click('显示已作答')
+  await click(estate.homes[0].label)
+  await page.getByText(told).waitFor()
+  assert.equal(await page.getByRole('radio').count(), 0)
+  await picture(page, 'final')
+  await click('下一户')
+
+  const owner = makePerson()
+  await bind(owner, estate.homes[2].id, 'owner')
+  await click(estate.homes[2].label)
+  await page.getByLabel('产权人').check()
+  await page.getByRole('radio', { name: /(?<!不)愿意/ }).check()
+  const p = await phone(t, owner)
+  await p.go('survey/fill?id=' + id)
+  await p.tap(/不对，我自己填/)
+  await p.tap('愿意')
+  await p.tap('交上去')
+  await p.sees('您家已经填好了')
+  await click('保存，下一户')
+  await page.getByText(told).waitFor()
+  await page.keyboard.press('Enter')
+  await page.getByLabel('产权人').waitFor()
+  assert.equal(await page.getByRole('radio', { checked: true }).count(), 0)
+  assert.equal(await page.getByText('以业主的回答为准').count(), 0)
+})
+
 test('the results and the report count agreement, participation and entries', async () => {
   const { page, click, send } = await at('street', '/surveys/' + id)
   await page.getByText('问卷结束后才作数').waitFor()
@@ -70,5 +109,43 @@ test('the results and the report count agreement, participation and entries', as
   assert.match((await page.locator('.figures').innerText()).replace(/\s/g, ''), /参与9\/12户同意8\/9户，88.88%/)
   await inspect(page, 'survey-consent')
   await openMenu(page, '打印')
-  assert.match((await download(page, '打印报告')).replace(/\s/g, ''), /9份回答中，由工作人员代为录入8份/)
+  assert.match((await download(page, '打印报告')).replace(/\s/g, ''), /9份回答中，由工作人员代为录入7份/)
+})
+
+test('an owner denies the entry after the close, and the street gets the case', async (t) => {
+  const p = await phone(t, neighbour)
+  await p.go('inbox/index')
+  await p.tap(/工作人员替您家填了改造意愿/)
+  await p.sees('已经截止了，不能再改。')
+  await picture(p.page, 'closed')
+  await p.tap(/不是我答的/)
+  await p.sees('这个不是您答的？')
+  await picture(p.page, 'deny')
+  await p.tap('提交：不是我答的')
+  await p.sees('交给街道了')
+  await picture(p.page, 'denied')
+
+  const filed = (await call(token, 'GET', '/complaints?estate_id=' + estate.id)).items.find((c) => c.survey_id === id)
+  const { page } = await at('street', '/complaints/' + filed.id)
+  await page.getByRole('link', { name: '查看问卷' }).waitFor()
+  await picture(page, 'case')
+})
+
+test('an anonymous survey with a consent question says that its yes does not count', async () => {
+  const other = await makeEstate(token, '匿名')
+  const { audience, questions, unit, opens_at, closes_at } = await call(token, 'GET', '/surveys/' + id)
+  const body = { title: '匿名问卷', anonymous: true, audience: { ...audience, id: other.id }, questions, unit }
+  const path = '/surveys/' + (await call(token, 'POST', '/surveys', { ...body, opens_at, closes_at })).id
+  await call(token, 'POST', path + '/publish')
+  const form = { visit: 'answered', answers: { [questions[0].code]: 'agree' } }
+  for (const home of other.homes) await call(token, 'PUT', `${path}/responses/${home.id}`, form)
+  await call(token, 'POST', path + '/close')
+  for (const [name, address, words] of [
+    ['warned', path, '同意不计入小区的改造意愿'],
+    ['estate', '/estates/' + other.id, '其中的同意不能作为改造意愿的依据'],
+  ]) {
+    const { page } = await at('street', address)
+    await page.getByText(words).waitFor()
+    await picture(page, name)
+  }
 })

@@ -108,6 +108,10 @@ async function changed() {
           业主对线下登记有异议，答复以前不能据此继续办理。由没有参与登记的街道人员答复；其他人的答复先记为“拟答复”，第二个人也答复后才发给居民，两人中须有一名来自街道。登记有误的，请先撤回登记。
           <RouterLink class="button" :to="`/estates/${c.estate_id}?do=check_record`">查看登记</RouterLink>
         </p>
+        <p v-if="c.survey_id && c.actions.includes('direct-answer')" class="told">
+          业主否认代录的改造意愿，请核对纸质问卷后答复。否认不改变统计，户数印在意愿与表决汇总上；代录不实而影响结论的，请重新征询。
+          <RouterLink class="button" :to="`/surveys/${c.survey_id}`">查看问卷</RouterLink>
+        </p>
         <p v-if="c.street_only && !offer?.next" class="told">{{ c.street_only }}，由街道安排办理。</p>
         <p v-if="c.resolved !== undefined" class="told">居民的评价：{{ c.stars ? c.stars + '星，' : '' }}{{ c.resolved ? '已解决' : '未解决' }}</p>
         <p v-if="c.robot_note" class="told">{{ c.robot_note }}</p>

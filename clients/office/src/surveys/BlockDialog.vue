@@ -19,7 +19,12 @@ import { blocksOf, numbersOf, type Block } from './blocks'
 import { SCALE_WORDS } from './grades'
 
 // Edits the block at an index, or adds one after the last.
-const props = defineProps<{ questions: Question[]; index: number; save: (block: Block) => void }>()
+const props = defineProps<{
+  questions: Question[]
+  index: number
+  isAnonymous?: boolean
+  save: (block: Block) => void
+}>()
 const blocks = blocksOf(props.questions)
 const before = blocks[props.index]
 const form = reactive(formOf(before))
@@ -66,7 +71,7 @@ const submit = async () => props.save(blockOf(form, props.questions, before))
       <label><input v-model="form.sensitive" type="checkbox" /> 涉及年龄、残疾、低保等</label>
       <label v-if="fitsMatrix(form)"><input v-model="form.matrix" type="checkbox" /> 矩阵题：几个项目逐项评价</label>
       <label v-if="takesSeveral(form)"><input v-model="form.wish" type="checkbox" /> 计入改造意愿排名</label>
-      <label v-if="fitsConsent(form)"
+      <label v-if="!isAnonymous && fitsConsent(form)"
         ><input v-model="form.consent" type="checkbox" /> 改造意愿题：问是否同意改造</label
       >
     </div>

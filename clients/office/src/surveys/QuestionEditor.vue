@@ -13,7 +13,10 @@ import { SCALE_WORDS } from './grades'
 
 // The questions of a new survey: listed to be changed, or tried out as a form.
 const questions = defineModel<Question[]>({ required: true })
-const { consentUse = '' } = defineProps<{ consentUse?: string }>() // what the survey counts for
+const { consentUse = '' } = defineProps<{
+  consentUse?: string // what the survey counts for
+  isAnonymous?: boolean
+}>()
 const blocks = computed(() => blocksOf(questions.value))
 const edited = ref<number>()
 const trial = ref<Answers>()
@@ -79,7 +82,10 @@ function describe(block: Block) {
       {{ trial ? '结束试填' : '预览试填' }}
     </button>
     <button @click="((trial = undefined), (edited = blocks.length))">添加题目</button>
-    <button v-if="!questions.some((q) => q.consent)" @click="rearrange.run(0, 0, [newConsentQuestion(questions)])">
+    <button
+      v-if="!isAnonymous && !questions.some((q) => q.consent)"
+      @click="rearrange.run(0, 0, [newConsentQuestion(questions)])"
+    >
       加上改造意愿题
     </button>
   </p>
@@ -87,6 +93,7 @@ function describe(block: Block) {
     v-if="edited !== undefined"
     :questions="questions"
     :index="edited"
+    :is-anonymous="isAnonymous"
     :save="(block) => splice(edited!, 1, block)"
     @close="edited = undefined"
   />

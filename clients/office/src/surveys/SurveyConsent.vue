@@ -20,7 +20,7 @@ const barOf = ({ agree = 0, participating = 0 }: Schema['PlaceConsentBody']) => 
     <h2>
       改造意愿
       <span v-if="consent.verdict" class="tag" :class="consent.agreed ? 'done' : 'late'">{{ consent.verdict }}</span>
-      <small v-if="survey.status !== 'closed'">问卷结束后才作数</small>
+      <small v-if="survey.status !== 'closed' && !survey.warnings">问卷结束后才作数</small>
     </h2>
     <p class="figures">
       <BigFigure label="参与" :value="consent.participating ?? 0" :whole="consent.homes" unit="户" />
@@ -57,7 +57,7 @@ const barOf = ({ agree = 0, participating = 0 }: Schema['PlaceConsentBody']) => 
       </tbody>
     </table>
     <BarLine v-else size="thick" :whole="consent.homes" :parts="barOf(consent)" />
-    <p class="hint">
+    <p v-if="!survey.warnings" class="hint">
       {{ isPartOfEstate(survey.audience.type) ? PART_ONLY : '一个小区' + CONSENT_RULE }}答“不清楚”的算参与，不算同意。
     </p>
     <p v-if="consent.by_staff" class="hint">工作人员代为录入 {{ count(consent.by_staff) }} 户。</p>

@@ -3,6 +3,7 @@ import { computed, nextTick, reactive, ref, watch } from 'vue'
 import { useAction } from '../api/action'
 import { api, want, type Schema } from '../api/client'
 import { useQuery } from '../api/query'
+import { Refusal } from '../api/refusal'
 import KeptNote from '../drafts/KeptNote.vue'
 import { useKept } from '../drafts/useKept'
 import { useEstateOf } from '../notices/audience'
@@ -52,8 +53,12 @@ const whyNoDoor = computed(() => {
   if (!search.value) return showsAll.value ? '本页住户均已作答。' : '全部录入完成。'
   const first = doors.data.value?.items[0]
   if (!first) return '这份问卷的范围内没有这个门牌。'
-  return first.certain ? `${nameOf(first)} 已作答。` : '请在左侧选择是哪一户。'
+  return first.certain ? sayAnswered(first) : '请在左侧选择是哪一户。'
 })
+function sayAnswered(d: Door): string {
+  if (!d.final) return `${nameOf(d)} 已作答。`
+  return `${nameOf(d)} ${survey.data.value!.anonymous ? '已作答，匿名问卷不能更改' : '的业主已在手机上作答，以业主的回答为准'}，不用录入。`
+}
 function lookFor(typed: string) {
   search.value = typed
   page.value = 1
@@ -69,6 +74,8 @@ const kept = useKept('answers ' + props.id, { chosen, answers, consents, relatio
 kept.open()
 const asked = computed(() => askedOf(survey.data.value?.questions ?? [], answers))
 const papersSaved = ref(0)
+const nextButton = ref<HTMLButtonElement>()
+watch(nextButton, (button) => button?.focus())
 const RELATIONS = { owner: '产权人', family: '家里人', tenant: '租户' }
 const VISITS = { nobody_home: CODES.survey_visit.nobody_home!, refused: CODES.survey_visit.refused! }
 
@@ -76,7 +83,21 @@ const store = useAction(async (visit: 'answered' | keyof typeof VISITS) => {
   const given = Object.fromEntries(asked.value.map((q) => [q.code, answers[q.code]]).filter(([, value]) => value !== undefined && value !== ''))
   const sensitive = asked.value.filter((q) => q.sensitive && given[q.code] !== undefined).map((q) => q.code) // ticked on the paper
   const body = { visit, ...(visit === 'answered' && { answers: given, relation: relation.value || undefined, ...(sensitive.length && { sensitive_consents: sensitive }) }) }
-  await want(api.PUT('/api/v1/staff/surveys/{id}/responses/{property_id}', { params: { path: { ...path, property_id: door.value!.property_id } }, body })).catch(byNumber(survey.data.value!.questions))
+  await want(api.PUT('/api/v1/staff/surveys/{id}/responses/{property_id}', { params: { path: { ...path, property_id: door.value!.property_id } }, body })).catch(noteOwnersAnswer).catch(byNumber(survey.data.value!.questions))
+  await turnToNext()
+})
+/** A resident may have answered since the list was read. The form then gives way to the note that says so. */
+async function noteOwnersAnswer(error: unknown): Promise<never> {
+  if (error instanceof Refusal && ['owner_has_answered', 'survey_answered'].includes(error.code)) {
+    const refused = door.value!
+    const query = { q: refused.estate + refused.label }
+    const found = await want(api.GET('/api/v1/staff/surveys/{id}/doors', { params: { path, query } }))
+    chosen.value = found.items.find((d) => d.property_id === refused.property_id) ?? refused
+  }
+  throw error
+}
+watch(() => door.value?.property_id, () => (store.refused.value = undefined))
+async function turnToNext(): Promise<void> {
   for (const code of Object.keys(answers)) delete answers[code]
   consents.value = []
   relation.value = ''
@@ -90,7 +111,7 @@ const store = useAction(async (visit: 'answered' | keyof typeof VISITS) => {
   const field = searchField.value?.$el as HTMLInputElement | undefined
   field?.focus()
   field?.select()
-})
+}
 </script>
 
 <template>
@@ -111,7 +132,7 @@ const store = useAction(async (visit: 'answered' | keyof typeof VISITS) => {
           <div class="inside"><PageTurner v-model="page" :total="doors.data.value!.total" :size="SIZE" :unit="showsAll || search ? '户' : '户未作答'" /></div>
         </LoadState>
       </section>
-      <KeyedForm v-if="door" :paper="`${door.property_id} ${papersSaved}`" :busy="store.busy.value" class="card" @turn="chosen = doorBeside($event) ?? chosen" @submit.prevent="store.run('answered')">
+      <KeyedForm v-if="door && !door.final" :paper="`${door.property_id} ${papersSaved}`" :busy="store.busy.value" class="card" @turn="chosen = doorBeside($event) ?? chosen" @submit.prevent="store.run('answered')">
         <template #head><h2>{{ nameOf(door) }}</h2></template>
         <fieldset class="who-answered" data-keys>
           <legend>填写人</legend>
@@ -121,6 +142,10 @@ const store = useAction(async (visit: 'answered' | keyof typeof VISITS) => {
         <ActionNote :refused="store.refused.value" :done="store.done.value" />
         <p class="ends"><button v-for="(words, visit) in VISITS" :key="visit" type="button" :disabled="store.busy.value" @click="store.run(visit)">{{ words }}</button><button class="go" :disabled="store.busy.value">保存，下一户</button></p>
       </KeyedForm>
+      <section v-else-if="door" class="card">
+        <p role="status">{{ sayAnswered(door) }}</p>
+        <p class="ends"><button ref="nextButton" class="go" @click="turnToNext">下一户</button></p>
+      </section>
       <section v-else class="card"><p>{{ whyNoDoor }}</p></section>
     </div>
   </LoadState>

@@ -21,7 +21,7 @@ import { loadEstateAudience, useEstateOf } from '../notices/audience'
 import AudienceFields from '../notices/AudienceFields.vue'
 import PublishDialog from '../parts/PublishDialog.vue'
 import { blocksOf, byNumber, headingOf } from './blocks'
-import { sayConsentUse } from './consent'
+import { sayConsentUse, withoutConsent } from './consent'
 import QuestionEditor from './QuestionEditor.vue'
 
 // A questionnaire begins from a ready one or from nothing. Its questions are edited here, or as a table.
@@ -70,7 +70,8 @@ const own = ref<Schema['Question'][]>()
 const edited = new Map<string, typeof own.value>() // a look at another questionnaire loses nothing
 watch(own, (list) => edited.set(form.template, list))
 const kept = useKept('surveys', { form, questions: own }, { draftId: () => '', variant })
-const questions = computed(() => own.value ?? template.value?.questions ?? [])
+const written = computed(() => own.value ?? template.value?.questions ?? [])
+const questions = computed(() => (form.anonymous ? withoutConsent(written.value) : written.value))
 const consentUse = computed(() => sayConsentUse(questions.value, form.audience.type, form.anonymous))
 const table = useAction(() => saveFile(api.GET('/api/v1/staff/survey-templates/questionnaire.xlsx', { params: { query: { code: form.template } }, parseAs: 'blob' }), form.title + '题目.xlsx'))
 const unread = ref<{ location: string; message: string }[]>([])
@@ -134,7 +135,7 @@ async function publish() {
         <p class="hint">发布后{{ startWords(form.opens_at) }}，{{ fullDayAndTime(form.closes_at) }} 截止。</p>
       </section>
       <section class="card">
-        <QuestionEditor :key="form.template" :model-value="questions" :consent-use="consentUse" @update:model-value="own = $event" />
+        <QuestionEditor :key="form.template" :model-value="questions" :consent-use="consentUse" :is-anonymous="form.anonymous" @update:model-value="own = $event" />
         <p class="hint">也可以下载内置问卷的题目表格，在 Excel 里改好再选回来，它会替换上面的全部题目。</p>
         <div class="sheet">
           <button :disabled="table.busy.value || !template" @click="table.run">下载题目表格</button>

@@ -16,6 +16,7 @@ import MenuButton from '../parts/MenuButton.vue'
 import PageHead from '../parts/PageHead.vue'
 import RemindDialog from '../parts/RemindDialog.vue'
 import { count, day, fullDayAndTime } from '../words'
+import { sayConsentUse, withoutConsent } from './consent'
 import ExtendSurvey from './ExtendSurvey.vue'
 import { blocksOf, headingOf, lineOf } from './blocks'
 import MatrixFigures from './MatrixFigures.vue'
@@ -64,7 +65,8 @@ const nextClose = daysAhead(14, '18:00')
 async function again() {
   const draft = await want(api.POST('/api/v1/staff/surveys/{id}/copy', { params }))
   if (draft.grade_conflicts) return void (await router.push('/surveys/' + draft.id)) // its page says what to do
-  const { title, intro, audience, unit, anonymous, by_door, fairly_counts, questions } = draft // its period is the last round's
+  const { title, intro, audience, unit, anonymous, by_door, fairly_counts } = draft // its period is the last round's
+  const questions = anonymous ? withoutConsent(draft.questions) : draft.questions
   const body = { title, intro, audience, unit, anonymous, by_door, fairly_counts, questions, opens_at: new Date().toISOString(), closes_at: nextClose }
   await want(api.PUT('/api/v1/staff/surveys/{id}', { params: { path: { id: draft.id } }, body }))
   await want(api.POST('/api/v1/staff/surveys/{id}/publish', { params: { path: { id: draft.id } } }))
@@ -125,8 +127,11 @@ async function end() {
         <p v-if="survey.status === 'draft'" class="hint">请在“更多”里下载题目表格，用它重新发起问卷，系统会按文字定级。</p>
         <p v-else class="hint">下面各选项的户数是对的。以前的报告和考核里，这些题的满意率、得分不可采用，已上报的请按户数更正。再发起一轮时会按文字重新定级。</p>
       </section>
+      <p v-for="warning in survey.warnings" :key="warning.code" class="card note amber" role="alert">{{ warning.message }}</p>
       <PublishDialog v-if="confirming" :title="survey.title" :audience="survey.audience" :run="survey.status === 'draft' ? publish : again" @close="confirming = false">
         <p v-if="survey.status === 'closed'">发布后马上开始，{{ fullDayAndTime(nextClose) }} 截止，以后可以延长。</p>
+        <p v-if="survey.anonymous && survey.status === 'closed'">{{ sayConsentUse(withoutConsent(survey.questions), survey.audience.type, true) }}</p>
+        <p v-for="warning in survey.status === 'draft' ? survey.warnings : []" :key="warning.code" class="amber">{{ warning.message }}</p>
         <ol><li v-for="block in blocksOf(survey.questions)" :key="block[0].code">{{ headingOf(block) }}</li></ol>
       </PublishDialog>
       <ExtendSurvey v-if="extending" :id="id" :closes-at="survey.closes_at" @changed="page.refresh" @close="extending = false" />

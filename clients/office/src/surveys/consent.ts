@@ -18,12 +18,25 @@ export const newConsentQuestion = (others: Question[]): Question => ({
   ],
 })
 
+/** Makes the consent question an ordinary one. The server knows the template's by its code, so that changes too. */
+export function withoutConsent(questions: Question[]): Question[] {
+  const newCode = codesBeside(questions, 'q')()
+  const recode = (code: string): string => (code === AGREE ? newCode : code)
+  return questions.map((q) => ({
+    ...q,
+    code: recode(q.code),
+    consent: undefined,
+    show_if: q.show_if && { ...q.show_if, question: recode(q.show_if.question) },
+  }))
+}
+
 /** Says whether a household survey counts as an estate's willingness. A satisfaction survey needs no such words. */
 export function sayConsentUse(questions: Question[], audienceType: string, isAnonymous: boolean): string {
-  if (!questions.some((q) => q.consent))
-    return questions.some((q) => q.type === 'satisfaction') ? '' : '没有改造意愿题，这份问卷不能作为改造意愿的依据。'
+  if (!questions.some((q) => q.consent)) {
+    if (questions.some((q) => q.type === 'satisfaction')) return ''
+    return (isAnonymous ? '匿名问卷的回答无法核对，' : '没有改造意愿题，') + '这份问卷不计入小区的改造意愿。'
+  }
   if (isPartOfEstate(audienceType)) return PART_ONLY
   const whose = audienceType === 'estate' ? '计入小区的改造意愿' : '按小区分别计入改造意愿'
-  const hidden = isAnonymous ? '匿名时，因作答太少而不公布结果的小区不能计入。' : ''
-  return `改造意愿题${whose}：${CONSENT_RULE}${hidden}`
+  return `改造意愿题${whose}：${CONSENT_RULE}`
 }

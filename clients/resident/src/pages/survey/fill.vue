@@ -5,11 +5,12 @@ import { computed, ref, watch } from 'vue'
 import { call } from '../../api/call'
 import NextButton from '../../next/NextButton.vue'
 import ForwardButton from '../../parts/ForwardButton.vue'
+import ListRow from '../../parts/ListRow.vue'
 import NotHandedIn from '../../parts/NotHandedIn.vue'
 import Opening from '../../parts/Opening.vue'
 import Questions from '../../parts/Questions.vue'
 import Screen from '../../parts/Screen.vue'
-import { address } from '../../platform/navigate'
+import { address, go } from '../../platform/navigate'
 import { askForNews, learnNews } from '../../platform/news'
 import { onPageLoad } from '../../platform/params'
 import { large } from '../../platform/screen'
@@ -19,6 +20,7 @@ import { useQuery } from '../../use/query'
 import { useWrite } from '../../use/write'
 import { day, endDay, near } from '../../words/dates'
 import type { Answers } from '../../words/form'
+import DenyAnswer from './DenyAnswer.vue'
 
 const id = ref('')
 const draft = ref<Draft>()
@@ -35,6 +37,8 @@ const isChecked = ref(false) // the owner has seen what staff entered
 const consentQuestion = computed(() => survey.value?.questions.find((q) => q.consent)?.label ?? '')
 const enteredHead = '工作人员替您家填了问卷'
 const sayEntered = (r: { label: string; entered_consent?: string }) => `${r.label}填的是“${r.entered_consent}”`
+const denied = ref('') // the home whose entered answer is being denied
+const deniedHome = computed(() => entered.value.find((r) => r.property_id === denied.value))
 function change(propertyId: string) {
   changed.value = propertyId
   again.value = true
@@ -91,21 +95,24 @@ function finish(answers: Answers, ticked: string[]) {
 </script>
 <template>
   <NotHandedIn v-if="survey && held" :title="title" :who="survey.title" :words="held.words" :no-network="noNetwork" @again="write.again" />
+  <DenyAnswer v-else-if="survey && deniedHome" :title="title" :survey-id="id" :home="deniedHome" @filed="show" @back="denied = ''" />
   <Screen v-else-if="survey && entered.length && !isChecked && !again" :title="title" :who="survey.title" :aloud="[enteredHead, consentQuestion, ...entered.map(sayEntered)]">
     <view class="ask">{{ enteredHead }}</view>
     <view class="lead plain">{{ consentQuestion }}</view>
     <template v-for="r in entered" :key="r.property_id">
       <view class="paper"><view class="strong">{{ sayEntered(r) }}</view></view>
-      <view v-if="open" class="paper list">
-        <button class="row" @click="change(r.property_id)">
+      <view class="paper list">
+        <button v-if="open" class="row" @click="change(r.property_id)">
           <view>
             <view class="strong">不对，我自己填</view>
             <view class="small">{{ endDay(survey.closes_at) }}以前都可以</view>
           </view>
         </button>
+        <ListRow v-if="r.complaint_id" head="您说过“不是我答的”" line="看办到哪一步" @open="go('report/case', { id: r.complaint_id })" />
+        <ListRow v-else head="不是我答的" line="告诉街道" @open="denied = r.property_id" />
       </view>
     </template>
-    <view v-if="!open" class="lead">调查已经截止了。填得不对的，请跟社区说。</view>
+    <view v-if="!open" class="lead">已经截止了，不能再改。</view>
     <template #foot>
       <button v-if="open && !home?.answered" class="do" @click="isChecked = true">没错，填下一套</button>
       <NextButton v-else />
