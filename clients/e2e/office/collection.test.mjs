@@ -43,10 +43,10 @@ test('an estate collects 20 yuan per m², and gives back what is left', async (t
 
   const resident = await phone(t, openid)
   await resident.go('home/index')
-  await resident.sees('您家应出1,600元')
-  await resident.tap('看怎么出')
+  await resident.sees('您家愿意出1,600元吗')
+  await resident.tap('去回话')
   await resident.tap('愿意出1,600元')
-  await resident.sees('记下了')
+  await resident.sees('请到社区交')
 
   await submit('登记交款', { 金额: '1000', 日期: today, 收据号: '收据1' }, '登记')
   await book()
@@ -54,6 +54,7 @@ test('an estate collects 20 yuan per m², and gives back what is left', async (t
   await inspect(page, 'collection')
   await resident.revisit('home/index')
   await resident.tap('看怎么交钱')
+  await resident.tap('这笔钱怎么算的')
   await resident.sees('不到一成')
 
   await page.getByRole('link', { name: '小区台账', exact: true }).click()

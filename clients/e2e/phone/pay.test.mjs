@@ -1,28 +1,22 @@
-// An owner signs for a lift whose running cost is unknown, and pays without retyping.
+// The paying page: an owner pays without retyping, says so, and her son reads the same bill.
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { dayAhead } from '../dates.mjs'
-import { makeEstate } from '../office/tasks.mjs'
-import { asClerk, receive, residentOf } from './renewal-world.mjs'
-import { ask, office, phone } from './world.mjs'
+import * as made from './renewal-world.mjs'
+import { ask, phone } from './world.mjs'
 
-const account = { holder: '测试小区1栋1单元共管户', bank: '某某银行金沙支行', number: '6200-0000-0000-0000-019' }
+const permissions = ['clipboard-read', 'clipboard-write']
+const readClipboard = (p) => p.page.evaluate(() => navigator.clipboard.readText())
 
-const fitsOneLine = (element) =>
-  element.scrollWidth <= element.clientWidth &&
-  element.clientHeight < 2 * parseFloat(getComputedStyle(element).fontSize)
+async function assertOnFirstScreen(p, words) {
+  const box = await p.page.locator('.phone:visible .page').getByText(words).first().boundingBox()
+  const foot = await p.page.locator('.foot:visible').boundingBox()
+  assert.ok(box.y >= 0 && box.y + box.height <= foot.y, `${words} ends at ${box.y + box.height}, below ${foot.y}`)
+}
 
-test('no yearly 0 is promised, and each part of a transfer copies with one tap', async (t) => {
-  const { units, homes } = await makeEstate(await office(), '转账')
-  const owner = await residentOf(homes[0].id)
-  const terms = { title: '均摊', cost_fen: 30_000_000, sharing: { mode: 'equal' } }
-  const plan = await asClerk('POST', '/lift-plans', { unit_id: units[0].id, ...terms })
-  const ledger = `/ledger/account?purpose_type=lift&purpose_id=${plan.id}`
-  const { waiting } = await asClerk('PUT', ledger, { account, due_on: dayAhead(20) })
-  await ask('POST', `/staff/ledger/accounts/${waiting.id}/confirm`, undefined, await office('community'))
-
-  const permissions = ['clipboard-read', 'clipboard-write']
-  const p = await phone(t, owner.openid, { size: { width: 320, height: 667 }, permissions })
+test('no yearly 0 is promised, signing leads to the bill, and each part of it copies with one tap', async (t) => {
+  const { plan, homes } = await made.liftWithAccount()
+  const owner = await made.residentOf(homes[0].id)
+  const p = await phone(t, owner.openid, { size: { width: 360, height: 568 }, permissions })
   await p.go('lift/share?id=' + plan.id)
   await p.sees('以后每年出多少，还没有估算')
   await p.go('lift/sign?id=' + plan.id)
@@ -33,15 +27,17 @@ test('no yearly 0 is promised, and each part of a transfer copies with one tap',
   await p.tap('提交')
   await p.closePanel()
   await p.sees('签好了')
-
   const [pledge] = (await ask('GET', '/pledges', undefined, owner.token)).items
-  await receive(pledge.id, 100_050)
+  await assertOnFirstScreen(p, '50,000元')
+  await assertOnFirstScreen(p, pledge.remit_code)
+
+  await made.enterReceipt(pledge.id, 100_050)
   const copies = {
-    交给谁: account.holder,
-    哪家银行: account.bank,
+    户名: made.ACCOUNT.holder,
+    某某银行: made.ACCOUNT.bank,
     账号: '6200000000000000019',
-    转多少: '48999.50',
-    转账时写上: pledge.remit_code,
+    '48,999.50元': '48999.50',
+    备注: pledge.remit_code,
   }
   for (const large of [false, true]) {
     await p.page.evaluate((value) => localStorage.setItem('gongdi.large', value), large)
@@ -49,9 +45,65 @@ test('no yearly 0 is promised, and each part of a transfer copies with one tap',
     for (const [name, text] of Object.entries(copies)) {
       await p.tap(name)
       await p.button(name).getByText('已复制').waitFor()
-      assert.equal(await p.page.evaluate(() => navigator.clipboard.readText()), text)
+      assert.equal(await readClipboard(p), text)
     }
     assert.equal(await p.page.locator('.phone.large').count(), large ? 1 : 0)
-    assert.ok(await p.page.getByText('6200 0000 0000 0000 019').evaluate(fitsOneLine))
+  }
+})
+
+test('the bill goes to a child, a relative reads it, and 我交了 rests it until it is entered', async (t) => {
+  const { owner, son, pledge, page } = await made.billedForLift()
+  const [{ telephone }] = (await ask('GET', '/me', undefined, owner.token)).bindings
+  const hers = await phone(t, owner.openid, { permissions })
+  await hers.go(page)
+  await hers.tap('发给孩子')
+  await hers.sees('粘贴')
+  const text = await readClipboard(hers)
+  for (const part of ['50,000元', '6200000000000000019', pledge.remit_code, telephone])
+    assert.ok(text.includes(part), text)
+  await hers.tap('知道了')
+
+  const his = await phone(t, son.openid)
+  await his.go('home/index')
+  await his.tap(/看怎么交钱|房主要交/)
+  await his.sees('这是房主要交的钱')
+  await his.sees(pledge.remit_code)
+  assert.equal(await his.button(/^\s*我交了/).count(), 0)
+
+  await hers.tap('我交了')
+  await hers.tap('按错了')
+  await hers.tap('我交了')
+  await hers.sees('记下了，等社区查账')
+  await his.revisit('home/index')
+  await his.sees('房主说交了，等社区查账')
+
+  await made.enterReceipt(pledge.id, pledge.amount_fen)
+  await hers.revisit('home/index')
+  await hers.tap('正在核对')
+  await hers.sees('不用再交一次')
+})
+
+test('a collection has two answers, and either can be changed', async (t) => {
+  const owner = await made.askedToContribute()
+  const p = await phone(t, owner.openid)
+  await p.go(owner.page)
+  await p.tap('愿意出800.50元')
+  await p.sees('请到社区交')
+  assert.equal(await p.button('公积金').count(), 0)
+  await p.tap('这笔钱怎么算的')
+  await p.tap('这次不出')
+  await p.sees('记下了，您家这次不出')
+  const { next, payments } = await ask('GET', '/me/home', undefined, owner.token)
+  assert.deepEqual([next.filter((step) => step.amount_fen), payments], [[], []])
+  await p.tap('改主意了')
+  await p.sees('请到社区交')
+})
+
+test('the addresses of the pages that the paying page replaced still open', async (t) => {
+  const { owner, pledge } = await made.billedForLift()
+  for (const page of ['lift/topup', 'lift/withdraw']) {
+    const p = await phone(t, owner.openid)
+    await p.go(`${page}?id=${pledge.id}`)
+    await p.sees(pledge.remit_code)
   }
 })

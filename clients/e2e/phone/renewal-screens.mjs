@@ -59,6 +59,9 @@ export async function renewalScreens() {
   const asked = await askedToTopUp()
   const passed = await passedLift()
   const contributor = await made.askedToContribute()
+  const billed = await made.billedForLift()
+  const checked = await made.billedForLift()
+  await made.enterReceipt(checked.pledge.id, checked.pledge.amount_fen)
   const checker = await made.scrutineer()
   const [binding] = (await ask('GET', '/me', undefined, checker.token)).bindings
   const scheme = await made.schemeOf(binding.estate_id, checker.token)
@@ -86,7 +89,7 @@ export async function renewalScreens() {
       ['08b-conditions', 'lift/pledge' + lift, '有条件地愿意', '下一步'],
       ['18g-share', 'lift/share' + lift],
       ['18g-pay', 'lift/pay?id=' + pledge.id],
-      ['18g-withdraw', 'lift/withdraw?id=' + pledge.id],
+      ['18g-withdraw', 'lift/pay?id=' + pledge.id, '不想出了，收回', '先留着'],
       ['18h-pledge-form', 'renewal/pledge' + estate],
       ['18h-pledge-sum', 'renewal/pledge' + estate, '出钱', typed('200.505')],
       ['18h-pledge-labour', 'renewal/pledge' + estate, '出力'],
@@ -97,12 +100,24 @@ export async function renewalScreens() {
       ['18e-refused', `lift/sign?id=${passed.plan.id}&again=1`, '看完了', /^\s*不签/, '提交'],
       ['18e-lift-refused', 'lift/steps?id=' + passed.plan.id],
     ],
-    [contributor.openid]: [['18h-collection', contributor.page]],
+    [contributor.openid]: [
+      ['18m-collection', contributor.page],
+      ['18m-declined', contributor.page, '这次不出'],
+      ['18m-counter', contributor.page, '改主意了'],
+    ],
+    [billed.owner.openid]: [
+      ['18m-bill', billed.page],
+      ['18m-housing-fund', billed.page, '想用公积金'],
+      ['18m-said-paid', billed.page, '我交了'],
+      ['18m-home-said-paid', 'home/index'],
+    ],
+    [billed.son.openid]: [['18m-relative', billed.page, '再看一下账号']],
+    [checked.owner.openid]: [['18m-checking', checked.page]],
     [asked.openid]: [
       ['18k-own-money', 'me/money'],
       ['18g-settled', 'lift/pay?id=' + asked.pledge],
       ['18g-certificate', 'text/paper?pledge=' + asked.pledge],
-      ['18g-top-up', 'lift/topup?id=' + asked.pledge],
+      ['18g-top-up', 'lift/pay?id=' + asked.pledge, /^\s*同意/, '确定同意'],
     ],
     [ground.openid]: [
       ['18e-lift-of-nothing', 'lift/steps' + lift],

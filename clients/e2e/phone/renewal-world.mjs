@@ -62,9 +62,37 @@ export function pledge(plan, { home, token, share }) {
 
 const book = async (voucher) => ask('POST', `/staff/receipts/${voucher.id}/check`, undefined, await office('community'))
 
-export async function receive(pledgeId, fen) {
+export function enterReceipt(pledgeId, fen) {
   const entry = { amount_fen: fen, received_on: dayAhead(0), reference: makePerson() }
-  return book(await asClerk('POST', `/pledges/${pledgeId}/receipts`, entry))
+  return asClerk('POST', `/pledges/${pledgeId}/receipts`, entry)
+}
+
+export const receive = async (pledgeId, fen) => book(await enterReceipt(pledgeId, fen))
+
+export const ACCOUNT = {
+  holder: '测试小区1栋1单元加装电梯共管户',
+  bank: '某某银行金沙支行',
+  number: '6200-0000-0000-0000-019',
+}
+
+/** liftWithAccount is a new estate's lift of six equal shares, to be paid into ACCOUNT in 20 days. */
+export async function liftWithAccount() {
+  const { units, homes } = await makeEstate(await office(), '转账')
+  const terms = { title: '均摊', cost_fen: 30_000_000, sharing: { mode: 'equal' } }
+  const plan = await asClerk('POST', '/lift-plans', { unit_id: units[0].id, ...terms })
+  const ledger = `/ledger/account?purpose_type=lift&purpose_id=${plan.id}`
+  const { waiting } = await asClerk('PUT', ledger, { account: ACCOUNT, due_on: dayAhead(20) })
+  await ask('POST', `/staff/ledger/accounts/${waiting.id}/confirm`, undefined, await office('community'))
+  return { plan, homes }
+}
+
+/** billedForLift is an owner who has signed for such a lift, her confirmed son, and the page of her bill. */
+export async function billedForLift() {
+  const { plan, homes } = await liftWithAccount()
+  const owner = await residentOf(homes[0].id)
+  await sign(plan, owner)
+  const [signed] = (await ask('GET', '/pledges', undefined, owner.token)).items
+  return { owner, son: await residentOf(homes[0].id, 'family'), pledge: signed, page: 'lift/pay?id=' + signed.id }
 }
 
 export async function spend(purpose, note, fen) {

@@ -57,8 +57,8 @@ export const renewalWrites = {
     const payer = await made.payerOf(plan, 1)
     return {
       ...payer,
-      page: 'lift/withdraw?id=' + (await made.pledge(plan, payer)).id,
-      act: taps('收回，不出了', '确定'),
+      page: 'lift/pay?id=' + (await made.pledge(plan, payer)).id,
+      act: taps('不想出了，收回', '收回，不出了'),
       counts: '收回了，不用出了',
       kept: 'pledges',
     }
@@ -67,9 +67,9 @@ export const renewalWrites = {
     const payer = await askedToTopUp()
     return {
       ...payer,
-      page: 'lift/topup?id=' + payer.pledge,
+      page: 'lift/pay?id=' + payer.pledge,
       act: taps(/^\s*同意/, '确定'),
-      counts: '不要转给个人',
+      counts: '电梯补钱，现在可以交',
       kept: 'top_ups',
     }
   },
@@ -77,8 +77,8 @@ export const renewalWrites = {
     const payer = await askedToTopUp()
     return {
       ...payer,
-      page: 'lift/topup?id=' + payer.pledge,
-      act: taps(/^\s*不同意/, '确定'),
+      page: 'lift/pay?id=' + payer.pledge,
+      act: taps(/^\s*不同意/),
       counts: '这部分不会催您交',
       kept: 'top_ups',
     }
@@ -86,9 +86,30 @@ export const renewalWrites = {
   'PUT /collections/{id}/pledges/{property_id}': async () => ({
     ...(await made.askedToContribute()),
     act: taps('愿意出800.50元'),
-    counts: '记下了',
+    counts: '请到社区交',
     kept: 'pledges',
   }),
+  'PUT /collections/{id}/pledges/{property_id} declined': async () => {
+    const owner = await made.askedToContribute()
+    const readAmounts = async () => (await ask('GET', '/me/home', undefined, owner.token)).collections
+    return {
+      ...owner,
+      act: taps('这次不出'),
+      counts: '记下了，您家这次不出',
+      times: async () => (await readAmounts()).filter((amount) => amount.declined).length,
+    }
+  },
+  'PUT /pledges/{id}/said-paid': async () => {
+    const { owner, page } = await made.billedForLift()
+    const readPledges = async () => (await ask('GET', '/pledges', undefined, owner.token)).items
+    return {
+      ...owner,
+      page,
+      act: taps('我交了'),
+      counts: '记下了，等社区查账',
+      times: async () => (await readPledges()).filter((pledge) => pledge.said_paid_on).length,
+    }
+  },
   'POST /pledges': async () => {
     const giver = await newcomer(0)
     async function act(p) {

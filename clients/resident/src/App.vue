@@ -1,5 +1,6 @@
 <script lang="ts">
 import { onLineBack } from './platform/line'
+import { openMovedPage } from './platform/moved'
 import { readWaiting, sendAllAgain } from './api/write'
 import { noteInterruptedFiles } from './report/latefiles'
 
@@ -10,6 +11,7 @@ export default {
     onLineBack(sendAllAgain)
   },
   onShow: sendAllAgain,
+  onPageNotFound: openMovedPage,
 }
 </script>
 <style src="./style.css"></style>

@@ -122,6 +122,9 @@ const deed = computed((): string | undefined => {
     <label v-if="form.code === 'refuse'">
       不通过的原因，申请人会看到<input v-model.trim="form.refusal" required maxlength="200" />
     </label>
+    <p v-if="request.relation === 'family' && form.code !== 'refuse'" class="soft">
+      通过后，家庭成员能看到本户应缴的金额和收款账户，但不能更改。
+    </p>
     <ConsequenceList v-if="preview" :preview="preview" />
     <ActionNote :refused="refused" />
     <footer v-if="verdict">

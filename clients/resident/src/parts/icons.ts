@@ -6,7 +6,10 @@ import camera from 'lucide-static/icons/camera.svg?raw'
 import circleHelp from 'lucide-static/icons/circle-question-mark.svg?raw'
 import clipboardList from 'lucide-static/icons/clipboard-list.svg?raw'
 import clock from 'lucide-static/icons/clock.svg?raw'
+import copy from 'lucide-static/icons/copy.svg?raw'
 import dropletOff from 'lucide-static/icons/droplet-off.svg?raw'
+import eye from 'lucide-static/icons/eye.svg?raw'
+import eyeOff from 'lucide-static/icons/eye-off.svg?raw'
 import fileSearch from 'lucide-static/icons/file-search.svg?raw'
 import fileText from 'lucide-static/icons/file-text.svg?raw'
 import hammer from 'lucide-static/icons/hammer.svg?raw'
@@ -20,6 +23,8 @@ import messageSquareWarning from 'lucide-static/icons/message-square-warning.svg
 import packageIcon from 'lucide-static/icons/package.svg?raw'
 import penLine from 'lucide-static/icons/pen-line.svg?raw'
 import phone from 'lucide-static/icons/phone.svg?raw'
+import shieldAlert from 'lucide-static/icons/shield-alert.svg?raw'
+import users from 'lucide-static/icons/users.svg?raw'
 import vote from 'lucide-static/icons/vote.svg?raw'
 import wallet from 'lucide-static/icons/wallet.svg?raw'
 
@@ -31,7 +36,10 @@ export const icons = {
   circleHelp,
   clipboardList,
   clock,
+  copy,
   dropletOff,
+  eye,
+  eyeOff,
   fileSearch,
   fileText,
   hammer,
@@ -45,6 +53,8 @@ export const icons = {
   package: packageIcon,
   penLine,
   phone,
+  shieldAlert,
+  users,
   vote,
   wallet,
 }

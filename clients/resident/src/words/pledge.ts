@@ -1,7 +1,7 @@
 // What a home has promised to pay, and how it pays.
 import type { Schema } from '../api/call'
+import { sayWaiting } from '../paying/bill'
 import { yuan } from './amounts'
-import { dated } from './dates'
 import { sayExpectedRefund, sayOutdated, sayOwnBalance, sayRefund, type Settlement } from './settlement'
 
 export type Pledge = Schema['PledgeBody']
@@ -48,6 +48,8 @@ export function headOfPledge(p: Pledge, signed: boolean): string {
   if (p.own?.payments_only && p.received_fen) return `您交过${yuan(p.received_fen)}`
   if (p.own?.seller_pays) return '这笔钱由原房主出，您不用交'
   if (p.not_asked_because && p.to_come_fen) return '这笔钱现在不用交'
+  if (p.bill && sayWaiting(p.bill)) return sayWaiting(p.bill)
+  if (p.bill?.arriving_fen) return `社区登记了${yuan(p.bill.arriving_fen)}，还差${yuan(p.bill.to_come_fen)}`
   if (p.settlement && !p.settlement.outdated) return sayOwnBalance(p.settlement)
   if (p.settlement && p.refund_claim_fen) return sayExpectedRefund(p.refund_claim_fen)
   if (p.settlement && !p.owed_fen) return '电梯的账要重算，现在不用交钱'
@@ -57,58 +59,31 @@ export function headOfPledge(p: Pledge, signed: boolean): string {
   if (p.refund_claim_fen) return `您家多交了，应退${yuan(p.refund_claim_fen)}`
   if (paid(p) >= p.amount_fen) return `${yuan(p.amount_fen)}收到了`
   if (paid(p)) return `收到了${yuan(paid(p))}，还差${yuan(p.amount_fen - paid(p))}`
-  return signed && !p.gift ? `签好了，您家出${yuan(p.amount_fen)}` : `记下了，您家愿意出${yuan(p.amount_fen)}`
+  if (signed && !p.gift) return `签好了，您家出${yuan(p.amount_fen)}`
+  return p.own?.pledged_by ? `${p.own.pledged_by}替您家答应出${yuan(p.amount_fen)}` : `记下了，您家愿意出${yuan(p.amount_fen)}`
 }
 
 /** isPassedOn says that somebody else owes the rest of a pledge and gets its refunds. */
 export const isPassedOn = (p: Pledge): boolean => !!(p.own?.payments_only || p.own?.seller_pays)
 
-/** sayWhosePledge explains a pledge that has changed hands; empty for any other. */
+/** sayWhosePledge explains a pledge that has changed hands, or that somebody else made; empty for any other. */
 export function sayWhosePledge({ own }: Pledge): string {
   if (own?.payments_only) return '这里只有您自己交的钱。以后补钱、退钱都归现在的房主；另有约定的，请告诉社区。'
   if (own?.seller_pays) return '社区登记了你们的约定：补钱、退钱都归原房主。'
-  return own?.paid_by_others_fen ? `收到的钱里，有${yuan(own.paid_by_others_fen)}是别人为这套房子交的。` : ''
+  const author = own?.pledged_by ? `这是${own.pledged_by}在手机上答应的。` : ''
+  return author + (own?.paid_by_others_fen ? `收到的钱里，有${yuan(own.paid_by_others_fen)}是别人为这套房子交的。` : '')
 }
 
 /** hasCertificate is false where one has nothing to pay and has paid nothing oneself. */
 export const hasCertificate = (p: Pledge): boolean => p.received_fen > (p.own?.paid_by_others_fen ?? 0) || !!stillToPay(p)
 
-export interface PaymentFact {
-  name: string
-  value: string
-  /** What a tap copies, as a bank's form takes it. */
-  copy?: string
-  isNumber?: boolean
-}
-
-const factOfRemark = (code: string): PaymentFact => ({ name: '转账时写上', value: code, copy: code })
-
-/** factsOfTransfer lists what a bank's form asks for. */
-export function factsOfTransfer(to: Schema['AccountBody'], fen: number, code?: string): PaymentFact[] {
-  const digits = to.number.replace(/\D/g, '')
-  return [
-    { name: '交给谁', value: to.holder, copy: to.holder },
-    { name: '哪家银行', value: to.bank, copy: to.bank },
-    { name: '账号', value: digits.replace(/(\d{4})(?=\d)/g, '$1 '), copy: digits, isNumber: true },
-    ...(fen > 0 ? [{ name: '转多少', value: yuan(fen), copy: yuan(fen).replace(/[,元]/g, '') }] : []),
-    ...(code ? [factOfRemark(code)] : []),
-  ]
-}
-
-/** factsOfPayment are to whom, into which account and by when one pays, and what came. */
-export function factsOfPayment(p: Pledge): PaymentFact[] {
-  if (p.own?.seller_pays) return []
-  if (settlementOf(p)) return stillToPay(p) ? listHowToPay(p) : []
-  if (p.status === 'refunded') return [{ name: '已经退还', value: yuan(p.refunded_fen) }]
-  if (isEnded(p)) return []
-  const came = { name: '已经收到', value: yuan(paid(p)) }
-  if (!stillToPay(p)) return paid(p) ? [came] : []
-  if (p.sources.every((s) => s.source === 'in_kind')) return [{ name: '怎么出', value: '出工、出物，请找社区商量' }, came]
-  return [came, ...listHowToPay(p)]
-}
-
-function listHowToPay(p: Pledge): PaymentFact[] {
-  const due = { name: '什么时候交', value: p.due_on ? dated(p.due_on) + '前' : p.pay_to ? '听社区通知' : '现在不用交，要交时首页能看到' }
-  if (!p.pay_to) return p.due_on ? [due, factOfRemark(p.remit_code)] : [due]
-  return [due, ...factsOfTransfer(p.pay_to, stillToPay(p), p.remit_code)]
+/** adviseOnPledge says what follows for a pledge that has no bill. */
+export function adviseOnPledge(p: Pledge, signed: boolean): string {
+  if (p.refund_claim_fen) return sayClaim(p)
+  if (isEnded(p) || isPassedOn(p)) return p.refund_due_fen ? '请找社区办退钱。' : ''
+  if (!stillToPay(p)) return ''
+  if (p.sources.every((s) => s.source === 'in_kind')) return '出工、出物，请找社区商量。'
+  const when = '现在不用交，要交时首页能看到。'
+  if (signed || p.own?.away) return when + '不要转给个人。'
+  return when + (p.purpose.type === 'lift' ? '没有签字以前，这只是个打算。方案改了，或者投票没有通过，就作废。' : '交钱以前可以收回。')
 }

@@ -40,7 +40,7 @@ export function sayNext(s: Settlement, refundDue: number): string {
   if (s.balance_fen <= 0) return sayRefund(-s.balance_fen, refundDue)
   if (s.declined_on) return `${dated(s.declined_on)}记下了：您家不同意多出${yuan(s.requested_fen)}。这部分不会催您交。`
   if (s.requested_fen) return `有${yuan(s.requested_fen)}超过了您家答应的数，您家同意了才算数。`
-  return '只转到社区公布的账户，不要转给个人。'
+  return ''
 }
 
 export const listBurden = (s: Settlement): Sum[] =>

@@ -1,5 +1,6 @@
 // The rows of the home screen that inform and ask for nothing.
 import type { Schema } from '../api/call'
+import { isAsked, nameMatter, sayWaiting, type Bill } from '../paying/bill'
 import { yuan } from './amounts'
 import { dayOfWeek } from './dates'
 import { sayResult } from './motion'
@@ -48,7 +49,7 @@ export function listOfferWays({ homes, renewals = [] }: Overview): Way[] {
 }
 
 function collectionWay(c: Overview['collections'][number]): Way {
-  const asked = c.paused ? '小区筹资暂停了，先不用交' : `小区筹资，您家应出${yuan(c.asked_fen)}`
+  const asked = c.paused ? '小区筹资暂停了，先不用交' : `小区筹资，您家愿意出${yuan(c.asked_fen)}吗？`
   return {
     key: c.collection_id + c.property_id, head: c.refund_claim_fen ? `小区筹资，该退给您家${yuan(c.refund_claim_fen)}` : asked, line: `${c.label}，${c.title}`,
     page: 'renewal/collection', params: { id: c.collection_id, home: c.property_id },
@@ -60,11 +61,13 @@ function balanceWay(b: NonNullable<Overview['balances']>[number]): Way {
   return { key: b.pledge_id, head, line: b.label, page: 'lift/pay', params: { id: b.pledge_id } }
 }
 
+const billWay = (b: Bill): Way => ({ key: b.pledge_id, head: sayWaiting(b), line: `${b.label}，${nameMatter(b)}`, page: 'lift/pay', params: { id: b.pledge_id } })
+
 /** listMoney leads to the open sums that are no next step. An answer stored by an older program lacks lists. */
-export function listMoney({ balances = [], collections = [], next = [] }: Overview): Way[] {
-  const open = collections.filter((c) => c.refund_claim_fen || (c.status === 'open' && c.asked_fen && (c.paused || !c.answered)))
+export function listMoney({ balances = [], collections = [], other_bills: bills = [], next = [] }: Overview): Way[] {
+  const open = collections.filter((c) => c.refund_claim_fen || (c.status === 'open' && c.asked_fen && !c.declined && (c.paused || !c.answered)))
   const isStep = ({ params }: Way) => next.some((s) => s.target_id === params.id && (!params.home || s.property_id === params.home))
-  return [...balances.map(balanceWay), ...open.map(collectionWay)].filter((way) => !isStep(way))
+  return [...bills.filter((b) => !isAsked(b)).map(billWay), ...balances.map(balanceWay), ...open.map(collectionWay)].filter((way) => !isStep(way))
 }
 
 export const listUpcoming = ({ upcoming = [] }: Overview): Way[] =>

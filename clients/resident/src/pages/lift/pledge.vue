@@ -109,7 +109,7 @@ function handIn() {
         placeholder="选填"
       />
     </view>
-    <ChoiceButton v-if="fundPays && (will === 'yes' || setsConditions)" label="用公积金出" note="不打勾就是自己出" many :on="fund" @choose="fund = !fund" />
+    <ChoiceButton v-if="fundPays && (will === 'yes' || setsConditions)" label="想用公积金" note="先问公积金中心能不能取" many :on="fund" @choose="fund = !fund" />
     <template #foot>
       <view :class="['say', mistake || refused ? 'now' : '']">{{ mistake || refused || (will === 'if' ? '不用交钱。条件没满足，自动作废' : '现在不用交钱') }}</view>
       <button :class="['do', will && !running && !mistake ? '' : 'off']" @click="handIn">{{ button }}</button>

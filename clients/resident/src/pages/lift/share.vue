@@ -30,7 +30,7 @@ const next = computed(() => {
   if ((verdict === 'passed' || note) && maySign(mine.value!) && !refused && !paper_waiting) return { say: '', button: '去看协议、签字', page: 'lift/sign' }
   const doubt = sayPledgeInDoubt(pledge.value, mine.value!.denied)
   if (doubt) return { say: doubt, button: '看您家的账', page: 'lift/pay' }
-  if (pledge.value?.settlement || pledge.value?.not_asked_because || pledge.value?.refund_claim_fen) return { say: headOfPledge(pledge.value, true), button: '看您家的账', page: 'lift/pay' }
+  if (pledge.value?.settlement || pledge.value?.arriving_fen || pledge.value?.said_paid_on || pledge.value?.own?.pledged_by || pledge.value?.not_asked_because || pledge.value?.refund_claim_fen) return { say: headOfPledge(pledge.value, !!mine.value!.agreement?.accept), button: '看您家的账', page: 'lift/pay' }
   if (pledge.value && !isEnded(pledge.value)) return { say: `您家已经答应出${yuan(pledge.value.amount_fen)}`, button: '看怎么交钱', page: 'lift/pay' }
   if (whyNothingToPay(mine.value!) || isVoteOver(mine.value!) || refused) return { say: '', button: '看办到哪一步了', page: 'lift/steps' }
   return { say: '现在只问愿不愿意，不用交钱', button: '下一步', page: 'lift/pledge' }
@@ -75,8 +75,8 @@ const next = computed(() => {
       </button>
       <view v-if="mine.housing_fund_at_most_fen" class="row still">
         <view>
-          <view class="strong">公积金能出多少</view>
-          <view class="small">最多{{ yuan(mine.housing_fund_at_most_fen) }}</view>
+          <view class="strong">想用公积金</view>
+          <view class="small">先问公积金中心能不能取</view>
         </view>
       </view>
       <view class="row still">

@@ -25,7 +25,7 @@ const reconsiders = ref(false)
 const { running, refused, noNetwork, held, submit, again } = useWrite<Schema['LiftSignatureBody']>(
   () => `agreement.${id.value}.${mine.value?.property_id}`,
   ({ accept }) => {
-    if (accept) return replaceBy('lift/pay', params.value)
+    if (accept) return replaceBy('lift/pay', { ...params.value, signed: '1' })
     if (mine.value) mine.value.refused = true
     reconsiders.value = false
     signs.value = undefined

@@ -11,6 +11,7 @@ import Opening from '../../parts/Opening.vue'
 import OwnSum from '../../parts/OwnSum.vue'
 import OutsideRows from '../../parts/OutsideRows.vue'
 import Screen from '../../parts/Screen.vue'
+import { listRelativesBills } from '../../paying/bill'
 import { go, replaceBy } from '../../platform/navigate'
 import { onPageLoad } from '../../platform/params'
 import { usePledges, useShare } from '../../use/lift'
@@ -34,7 +35,8 @@ const pledges = usePledges()
 const failed = computed(() => shareFailed.value ?? homeFailed.value)
 const pledge = computed(() => pledgeFor(pledges.all.value, id.value, mine.value?.property_id))
 const step = computed(() => {
-  const targets = [id.value, mine.value?.way?.motion_id, mine.value?.way?.notice_id, pledge.value?.id]
+  const bill = listRelativesBills(home.value).find((b) => b.purpose.id === id.value)
+  const targets = [id.value, mine.value?.way?.motion_id, mine.value?.way?.notice_id, pledge.value?.id, bill?.pledge_id]
   return home.value?.next?.find(
     (s) => targets.includes(s.target_id) && (!s.property_id || s.property_id === mine.value?.property_id),
   )
@@ -44,6 +46,7 @@ const pays = computed(() => !whyNothingToPay(mine.value!))
 const sum = computed(() => {
   const fen = priceOf(mine.value!)
   if (step.value?.code === 'sign') return { name: '您家出', fen }
+  if (step.value?.code === 'pay') return undefined
   return pays.value && !pledge.value && !mine.value!.refused ? { name: '按方案您家出', fen } : undefined
 })
 const advice = computed(() => {

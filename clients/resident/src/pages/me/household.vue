@@ -28,7 +28,8 @@ const relation = computed(() => relationWords[request.value?.relation ?? 'owner'
 const note = computed(() => {
   const phone = request.value?.phone_masked
   const who = phone ? `对方留的电话是${phone}。` : '对方没有留电话。'
-  return `${who}拿不准，先问问本人。\n确认后，对方能看公告、反映问题，替您家填问卷和意愿征询；不能替您表决、签字。`
+  const bills = request.value?.relation === 'family' ? '看您家要交的钱和账号，' : ''
+  return `${who}拿不准，先问问本人。\n确认后，对方能${bills}看公告、反映问题，替您家填问卷和意愿征询；不能替您表决、签字。`
 })
 const outcome = computed(
   () =>
