@@ -110,7 +110,7 @@ async function changed() {
         </p>
         <p v-if="c.survey_id && c.actions.includes('direct-answer')" class="told">
           业主否认代录的改造意愿，请核对纸质问卷后答复。否认不改变统计，户数印在意愿与表决汇总上；代录不实而影响结论的，请重新征询。
-          <RouterLink class="button" :to="`/surveys/${c.survey_id}`">查看问卷</RouterLink>
+          <RouterLink :to="`/surveys/${c.survey_id}`">查看问卷</RouterLink>
         </p>
         <p v-if="c.street_only && !offer?.next" class="told">{{ c.street_only }}，由街道安排办理。</p>
         <p v-if="c.resolved !== undefined" class="told">居民的评价：{{ c.stars ? c.stars + '星，' : '' }}{{ c.resolved ? '已解决' : '未解决' }}</p>

@@ -74,7 +74,7 @@ export function stepsFor(c: Case, member: StaffMember): { steps: Step[]; next?: 
   const steps = [...allowed, ...actions, ...(over ? [] : ['notes']), ...danger]
     .filter((step): step is Step => step in STEPS && (stepWords(step as Step).roles?.includes(member.role) ?? true))
 
-  const asked: Step[] = c.outside_record_id ? ['direct-answer'] : ['accept', 'assign']
+  const asked: Step[] = c.outside_record_id || c.survey_id ? ['direct-answer'] : ['accept', 'assign']
   if (isLeadOnPaper(c)) asked.push('record-reply')
   if (member.role === 'community' || !isCommunityLead(c)) asked.push('direct-answer')
   asked.push('take', 'decide-extension', 'answer', 'call-back', 'archive')
