@@ -1,11 +1,5 @@
-// The names of papers and files that are made from a clerk's title.
-
-const PAPER_WORDS = /(的|公告|通告|公示|通知|结果|[。？?\s])+$/
-
-/** Appends a paper's name, such as 结果公示, to a title. Nothing that the title ends with is said twice. */
-export function nameAfter(title: string, paper: string): string {
-  const stem = title.replace(PAPER_WORDS, '')
-  for (let shared = paper.length; shared > 1; shared--)
-    if (stem.endsWith(paper.slice(0, shared))) return stem + paper.slice(shared)
-  return stem + (stem.startsWith('关于') && !stem.includes('的') ? '的' : '') + paper
-}
+/** Drops what a name says twice where a paper's name, such as 结果公示, was appended to a clerk's title. */
+export const withoutRepeats = (name: string): string =>
+  name
+    .replace(/(结果)?(公告|公示|通知)(?=(结果|撤销)公[告示]|表决票|征询表)/, '')
+    .replace(/(表决|征询|公告|公示|结果)的?(?=\1)/g, '')

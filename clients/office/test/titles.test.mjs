@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { loadTypeScript } from './load.mjs'
 
-const { nameAfter } = await loadTypeScript('../src/titles.ts')
+const { withoutRepeats } = await loadTypeScript('../src/titles.ts')
 
 test('a name that is made from a title says nothing twice', () => {
   for (const [title, paper, name] of [
@@ -14,5 +14,5 @@ test('a name that is made from a title says nothing twice', () => {
     ['关于召开业主大会的通知', '结果公示', '关于召开业主大会的结果公示'],
     ['车棚', '结果公示', '车棚结果公示'],
   ])
-    assert.equal(nameAfter(title, paper), name)
+    assert.equal(withoutRepeats(title + paper), name)
 })

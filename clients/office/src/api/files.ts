@@ -1,3 +1,4 @@
+import { withoutRepeats } from '../titles'
 import { shrinkBlob } from '../../../resident/src/platform/shrink'
 import { api, want } from './client'
 import { Refusal } from './refusal'
@@ -12,7 +13,7 @@ export async function saveFile(call: Download, name: string) {
 export function saveBlob(blob: Blob, name: string) {
   const link = document.createElement('a')
   link.href = URL.createObjectURL(blob)
-  link.download = name
+  link.download = withoutRepeats(name)
   link.click()
   setTimeout(() => URL.revokeObjectURL(link.href), 60_000)
 }

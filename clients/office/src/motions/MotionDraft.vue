@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed, reactive, ref, shallowRef, watch } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
+import { sayAbout } from '../../../shared/poll'
 import { api, want, type Schema } from '../api/client'
 import { useDraft } from '../api/draft'
 import { useQuery } from '../api/query'
@@ -20,7 +21,7 @@ import { loadOrigin, type VotedScheme } from './origin'
 import PhonePreview from './PhonePreview.vue'
 import PublishChecks from './PublishChecks.vue'
 import RollCheck from './RollCheck.vue'
-import { matterOf, NO_MONEY } from './subjects'
+import { matterOf } from './subjects'
 
 const props = defineProps<{ id?: string }>()
 const route = useRoute()
@@ -140,7 +141,7 @@ const replacing = useQuery(async () => {
     <KeptNote :kept="kept" />
     <div :key="kept.turn" class="cols">
       <DraftForm v-model="draft" v-model:estate="estate" :refused="save.refused.value" @placed="saveSoon(0)" />
-      <PhonePreview :question="draft.question ?? ''" :summary="[...lifts, draft.summary, isPoll ? NO_MONEY : '', replacing.data.value].join(' ').trim()" :closes-at="draft.closes_at" :items="draft.items" />
+      <PhonePreview :question="draft.question ?? ''" :summary="[...lifts, sayAbout(draft), replacing.data.value].join(' ').trim()" :closes-at="draft.closes_at" :items="draft.items" :home="isPoll ? '1栋1单元101' : undefined" />
       <div class="stack">
         <PublishChecks :estate="estate" :back="id" :preflight="preflight" :lawful-start="lawfulStart()" :by-owner="!isPoll" :recheck="askPreflight" @postpone="postpone(draft)" />
         <MotionFiles v-if="id" :id="id" ref="files" v-model="fileIds" />

@@ -21,9 +21,6 @@ const vote = (words: string, kind: Draft['kind'], subject: Draft['subject'], que
   words, kind, subject, rule: kind === 'special' ? SPECIAL : ORDINARY, title: (place) => place + words + '表决', question,
 })
 
-/** Every poll's sheets and ballots say this. */
-export const NO_MONEY = '这次只问意愿，不收钱，也不算答应出钱。'
-
 /** What can be asked, the most usual first. */
 export const MATTERS: Record<string, Matter> = {
   scheme: vote('改造方案', 'ordinary', 'scheme', (place) => `您是否同意${place}的改造方案？`),

@@ -4,7 +4,7 @@ import { hasQuestions, numbered } from '../assemblies/questions'
 import { ranked, standingInWords, verdictOf } from '../assemblies/result'
 import { share } from '../motions/ratios'
 import { loadCounted, withCaveat, talliesOf, type Count, type Tally } from '../motions/tally'
-import { nameAfter } from '../titles'
+import { withoutRepeats } from '../titles'
 import { area, CODES, count, fullDay, fullDayAndTime } from '../words'
 import type { NoticeDraft } from './kinds'
 
@@ -13,7 +13,7 @@ export async function resultNotice(id: string): Promise<Partial<NoticeDraft>> {
   const { motion, tally } = await loadCounted(id)
   return {
     kind: 'publicity', subject: 'result', about: { type: 'motion', id }, audience: { type: motion.scope.type, id: motion.scope.id, label: motion.scope.label },
-    title: nameAfter([...motion.title].slice(0, 95).join(''), motion.annulled ? '撤销公告' : '结果公示'),
+    title: withoutRepeats([...motion.title].slice(0, 96).join('') + (motion.annulled ? '撤销公告' : '结果公示')),
     body: [motion.caveat_text || `“${motion.title}”已计票完毕，现将结果公示如下。`, ...(tally.doubts?.notes ?? []), wordsOf(motion, tally)].filter(Boolean).join('\n\n'),
   }
 }

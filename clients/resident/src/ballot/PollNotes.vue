@@ -3,7 +3,7 @@
 import { computed } from 'vue'
 import LineIcon from '../parts/LineIcon.vue'
 import type { Motion, PublicMotion } from '../words/motion'
-import { COSTS_NOTHING, listPollNotes } from './poll'
+import { COSTS_NOTHING, listPollNotes } from '../../../shared/poll'
 
 const props = defineProps<{ vote: Motion | PublicMotion }>()
 const notes = computed(() => listPollNotes(props.vote))

@@ -11,7 +11,7 @@ import LiftCost from './LiftCost.vue'
 import LiftObjection from './LiftObjection.vue'
 import { sayLifts } from './lifts'
 import { isAssembly } from './marks'
-import { sayAbout } from './poll'
+import { sayAbout } from '../../../shared/poll'
 
 const props = defineProps<{ vote: Motion | PublicMotion; first?: boolean; unbound?: boolean }>()
 defineEmits<{ bind: [] }>()
