@@ -47,12 +47,15 @@ func (s *Street) askByBuildings(ctx context.Context, estate string) error {
 	return err
 }
 
+const pollWorks = "改造内容：屋面防水、雨污分流、楼道照明。"
+
 // askWillingness holds the vote of an estate, or of the scope that a draft names.
 func (s *Street) askWillingness(ctx context.Context, d voting.Draft, place string, ago float64) error {
 	s.clock.daysAgo(ago)
 	d.Kind = model.Willingness
 	d.Title = place + "老旧小区改造"
-	d.Text = "您是否愿意对本小区进行老旧小区改造？请勾选您希望改造的内容。"
+	d.Summary = pollWorks
+	d.Text = pollWorks
 	d.OpensAt = s.clock.Now()
 	d.ClosesAt = d.OpensAt.AddDate(0, 0, 20)
 	d.Items = []model.Item{

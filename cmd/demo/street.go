@@ -303,7 +303,7 @@ func (s *Street) surveyClosing(ctx context.Context) error {
 	now := s.clock.Now()
 	m, err := s.publishMotion(ctx, "石岭小区", voting.Draft{
 		Kind: model.Willingness, Title: "石岭小区老旧小区改造", OpensAt: now, ClosesAt: now.AddDate(0, 0, 13).Add(12 * time.Hour),
-		Text: "您是否愿意对本小区进行老旧小区改造？",
+		Summary: pollWorks, Text: pollWorks,
 	})
 	if err != nil {
 		return err
