@@ -136,6 +136,7 @@ test('a paper that differs from the phone waits for its owner', async () => {
 })
 
 test('Page Down goes on to the next estate, but not from a paper that is begun', async () => {
+  await publishPoll()
   const { page } = await openDesk(poll.path)
   const next = (await page.getByRole('button', { name: '下一个小区' }).innerText()).split('：')[1]
   await page.keyboard.type('1-2-101\n')

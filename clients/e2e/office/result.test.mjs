@@ -58,7 +58,7 @@ test('the same owner has signed a paper that says otherwise: the owner tells whi
   await page.getByLabel(home.label + '见证人').fill('刘一、陈二')
   await page.getByRole('button', { name: '业主确认以纸质票为准' }).click()
   await page.getByRole('button', { name: '业主确认以纸质票为准' }).waitFor({ state: 'detached' })
-  await page.getByRole('link', { name: '回到这次表决' }).click()
+  await page.getByRole('link', { name: '回到这次征询' }).click()
 })
 
 test('the result is sealed early, printed and posted', async () => {

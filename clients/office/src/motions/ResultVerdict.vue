@@ -7,7 +7,7 @@ import { share } from './ratios'
 import { withCaveat, type Tally } from './tally'
 
 // The verdict of one question, and the comparisons that it rests on.
-const props = defineProps<{ tally: Tally; headsOnly?: boolean; verdict?: string }>()
+const props = defineProps<{ tally: Tally; headsOnly?: boolean; verdict?: string; withoutTurnout?: boolean }>()
 const { headsOnly } = props
 const hasOptions = !!props.tally.options?.length
 const who = headsOnly ? '居民' : '业主'
@@ -61,8 +61,9 @@ const why = computed(() => {
       <small>{{ figure.base }}</small>
     </p>
   </div>
-  <h3>全体{{ who }}的参与情况</h3>
+  <h3 v-if="!withoutTurnout">全体{{ who }}的参与情况</h3>
   <ConsentMeter
+    v-if="!withoutTurnout"
     :part="tally.participating"
     :whole="tally.roll"
     :ratio="tally.rule.quorum"
@@ -84,7 +85,7 @@ const why = computed(() => {
     percent
     :heads-only="headsOnly"
   />
-  <p v-if="verdict" class="hint">
+  <p v-if="verdict || withoutTurnout" class="hint">
     {{ hasOptions ? '都不同意' : '不同意' }} {{ count(tally.oppose!.heads) }} 户，弃权
     {{ count(tally.abstain!.heads) }} 户，无效 {{ count(tally.invalid!.heads) }} 户。
   </p>

@@ -103,7 +103,7 @@ function loadScan(file_id: string): Promise<unknown> {
 
 <template>
   <PageHead title="核对纸质票" :estate-id="motion.data.value?.estate_id" lead="请对照票面再次选择；与录入内容一致的，即通过核对。">
-    <template #crumb><RouterLink to="/motions">表决</RouterLink> / <RouterLink :to="'/motions/' + id">回到这次表决</RouterLink></template>
+    <template #crumb><RouterLink to="/motions">表决</RouterLink> / <RouterLink :to="'/motions/' + id">回到这次{{ motion.data.value?.kind === 'willingness' ? '征询' : '表决' }}</RouterLink></template>
     <p v-if="outcome.words" class="told" :class="{ ok: outcome.settled }" role="status">上一张：{{ outcome.words }}</p>
     <RouterLink v-if="unlogged" class="button late" :to="`/motions/${id}/receipts`">{{ unlogged }} 张未计入，补办登记</RouterLink>
   </PageHead>

@@ -13,12 +13,14 @@ const path = { id: props.id }
 const query = { status: 'conflict' as const }
 const conflicts = useQuery(() => want(allPages.GET('/api/v1/staff/motions/{id}/voters', { params: { path, query } })))
 const estateId = ref('')
+const isPoll = ref(false)
 const disputes = useQuery(async () => {
   const [all, motion] = await Promise.all([
     want(api.GET('/api/v1/staff/motions/{id}/disputes', { params: { path } })),
     want(api.GET('/api/v1/staff/motions/{id}', { params: { path } })),
   ])
   estateId.value = motion.estate_id
+  isPoll.value = motion.kind === 'willingness'
   const open = (all.items ?? []).filter((d) => d.status === 'open')
   return open.map((dispute) => ({ dispute, asked: { ...motion, motion_id: props.id } }))
 })
@@ -30,8 +32,8 @@ async function settled() {
 </script>
 
 <template>
-  <PageHead title="待确认的表决票" :estate-id="estateId">
-    <template #crumb><RouterLink to="/motions">表决</RouterLink> / <RouterLink :to="'/motions/' + id">回到这次表决</RouterLink></template>
+  <PageHead :title="isPoll ? '待确认的征询表' : '待确认的表决票'" :estate-id="estateId">
+    <template #crumb><RouterLink to="/motions">表决</RouterLink> / <RouterLink :to="'/motions/' + id">回到这次{{ isPoll ? '征询' : '表决' }}</RouterLink></template>
   </PageHead>
   <section class="card">
     <h2>纸质票与手机票不一致 <small>业主可在手机上确认，或在两名见证人面前确认；确认前以手机票为准</small></h2>

@@ -34,9 +34,10 @@ const props = defineProps<{
   picture?: Picture
   receipts?: Receipt[] // lines of the receipt log
   late?: boolean // after the close a paper counts by its line alone
-  plain?: boolean // on a poll's page: door and choice only, and Page Down leaves
+  plain?: boolean // on a poll's page: door and choice only
+  goOn?: () => Promise<unknown> // to the next estate, by Page Down
 }>()
-const emit = defineEmits<{ entered: [paper: Entered, picture?: Picture]; aside: []; shown: [voterId?: string]; leave: [] }>()
+const emit = defineEmits<{ entered: [paper: Entered, picture?: Picture]; aside: []; shown: [voterId?: string] }>()
 const pileReceipt = defineModel<string>('receipt', { default: '' }) // stays from paper to paper
 
 const code = ref('')
@@ -56,7 +57,7 @@ const signedOn = ref(dateOf()) // stays from paper to paper
 const codeField = ref<HTMLInputElement>()
 const choiceLists = ref<{ focus: () => void }[]>([])
 const root = ref<HTMLElement>()
-const keys = useTypeAhead(root, codeField, props.plain ? ['Enter', 'PageDown'] : undefined)
+const keys = useTypeAhead(root, codeField, props.goOn ? ['Enter', 'PageDown'] : undefined)
 const showsSigning = ref(!props.plain)
 const isDoor = computed(() => !!props.motionId && !!code.value.trim() && !isWholeCode(code.value))
 const offered = shallowRef<FoundHomes>() // for a door that names no home for certain
@@ -185,11 +186,13 @@ function haltOnStrayKey(event: KeyboardEvent) {
 
 /** Page Down goes on, but never from a paper that is begun. Keys that were typed ahead are not for this vote. */
 function leave(event: KeyboardEvent) {
-  if (!props.plain || event.isComposing) return
+  if (!props.goOn || event.isComposing) return
   event.preventDefault()
   if (code.value || sheet.value) return keys.halt()
-  keys.discard()
-  emit('leave')
+  void keys.holdDuring(async () => {
+    await props.goOn!()
+    keys.discard()
+  })
 }
 
 /** Makes room for the next paper, with the code of its picture. */

@@ -55,7 +55,7 @@ async function strike(reason: string) {
 
 <template>
   <PageHead title="收票登记" :estate-id="motion.data.value?.estate_id" lead="请于收票当天登记张数和经手人。截止后录入的票，凭此证明系按时交回。">
-    <template #crumb><RouterLink to="/motions">表决</RouterLink> / <RouterLink :to="'/motions/' + id">回到这次表决</RouterLink></template>
+    <template #crumb><RouterLink to="/motions">表决</RouterLink> / <RouterLink :to="'/motions/' + id">回到这次{{ motion.data.value?.kind === 'willingness' ? '征询' : '表决' }}</RouterLink></template>
     <RouterLink class="button" :to="`/motions/${id}/papers`">录入纸质票</RouterLink>
     <button v-if="closedAt" class="go" @click="asked = 'box'">开箱登记</button>
   </PageHead>

@@ -44,7 +44,7 @@ const seal = useAction(async () => {
     <form v-if="mayExtend" @submit.prevent="extend.run">
       <h3>再等几天</h3>
       <p class="soft">
-        已参与的 {{ count(answered) }} 户仍然有效，其余 {{ count(tally.roll.heads - answered) }} 户可以接着答。
+        已参与的 {{ count(answered) }} 户仍然有效，<br />其余 {{ count(tally.roll.heads - answered) }} 户可以接着答。
       </p>
       <DateField v-model="until" time required label="延长到" />
       <label>原因（向居民公布）<input v-model="reason" required maxlength="200" /></label>

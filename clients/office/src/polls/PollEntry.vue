@@ -102,10 +102,10 @@ defineExpose({ openVoter })
       :motion-id="id"
       :receipt="pileReceipt"
       :receipts="receipts"
+      :go-on="goOn.run"
       @entered="noteEntry"
       @shown="emit('shown', $event)"
       @aside="form?.clear()"
-      @leave="goOn.run"
     >
       <template #correction="{ voterId, label }">
         <button

@@ -47,7 +47,7 @@ function close(): void {
   <PollStep :number="1" title="张贴公告" :detail="detail" :is-done="line?.done" :is-opened="isOpened">
     <template #detail>
       <button v-if="!isOpened && (line?.tickable || line?.file_ids)" class="link" @click="form = 'post_notice'">
-        {{ line.file_ids ? '看照片' : line.done ? '更正' : '登记' }}
+        {{ line.file_ids ? '看照片' : line.done ? '更正' : '补登' }}
       </button>
     </template>
     <template v-if="mayPrint" #aside>

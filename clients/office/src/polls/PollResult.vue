@@ -16,7 +16,7 @@ function loadSheet() {
 </script>
 
 <template>
-  <div><ResultVerdict :tally="tally" heads-only /></div>
+  <div><ResultVerdict :tally="tally" heads-only without-turnout /></div>
   <p v-if="motion.allowed.includes('export_result')" class="acts">
     <RouterLink v-if="!motion.result_notice" class="button go" :to="'/notices/new?motion=' + motion.id">
       {{ motion.annulled ? '起草撤销公告' : '起草结果公示' }}

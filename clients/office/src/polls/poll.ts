@@ -1,4 +1,4 @@
-import { api, want, type Schema } from '../api/client'
+import { allPages, want, type Schema } from '../api/client'
 import { daysAhead } from '../motions/draft'
 
 export type Motion = Schema['StaffMotionBody']
@@ -20,16 +20,8 @@ export function proposeClose(motion: Motion): string {
   return Date.parse(aWeekLater) < Date.parse(daysAhead(3, '18:00')) ? daysAhead(7, '18:00') : aWeekLater
 }
 
-const PAGE_SIZE = 200
-
 async function listMotions(status: 'open' | 'counting'): Promise<Motion[]> {
-  const motions: Motion[] = []
-  for (let page = 1; ; page++) {
-    const query = { status, page, page_size: PAGE_SIZE }
-    const { items, total } = await want(api.GET('/api/v1/staff/motions', { params: { query } }))
-    motions.push(...items)
-    if (page * PAGE_SIZE >= total) return motions
-  }
+  return (await want(allPages.GET('/api/v1/staff/motions', { params: { query: { status } } }))).items
 }
 
 /** Returns the caller's next poll that takes papers, in the order of their places; the first follows the last. */
