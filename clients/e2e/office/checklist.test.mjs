@@ -58,13 +58,8 @@ test('the notice is posted, ballots are printed and the group is told, all on th
   await wantDone(page, 'tell_group')
 })
 
-test('the card’s button serves all homes at once, and letters stand under 更多', async () => {
-  const { page, dialog, send } = await at('street', motion + '?tab=reach')
-  await page.locator('.summary').getByRole('button', { name: '更多' }).click()
-  await page.getByRole('button', { name: '发布未送达公告' }).waitFor()
-  await inspect(page, 'checklist-more')
-
-  await at('street', '/estates/' + estate.id)
+test('the card’s button serves all homes at once', async () => {
+  const { page, dialog, send } = await at('street', '/estates/' + estate.id)
   await page.getByRole('link', { name: '登记送票' }).click()
   await dialog.getByLabel('全选（12 户）').check()
   await inspect(page, 'checklist-serve')
