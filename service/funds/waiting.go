@@ -2,12 +2,15 @@ package funds
 
 import (
 	"context"
+	"errors"
 	"fmt"
 
 	"gongdi/internal/files"
 	"gongdi/internal/store"
 	"gongdi/model"
+	"gongdi/model/quantity"
 	"gongdi/service/access"
+	"gongdi/service/identity"
 )
 
 // WaitingVoucher is a voucher with all that its second reader compares with the paper.
@@ -24,20 +27,40 @@ const (
 	waitingColumns = `v.*, p.contributor, p.label, p.name,
 CASE WHEN l.id IS NULL THEN CONCAT(e.name, '改造') ELSE CONCAT(l.unit_label, '加装电梯') END AS purpose_label`
 	waitingFrom = `FROM vouchers v JOIN estates e ON e.id = v.estate_id LEFT JOIN pledges p ON p.id = v.pledge_id
-LEFT JOIN lift_plans l ON l.id = v.purpose_id WHERE v.area_code BETWEEN ? AND v.stage = 'entered'`
+LEFT JOIN lift_plans l ON l.id = v.purpose_id WHERE v.area_code BETWEEN ?`
+	// What its own clerk has rejected was a slip of the pen, and is left out.
+	waitsOrDecidedSince = ` AND (v.stage = 'entered' OR v.checked_at >= ? AND v.checked_by <> v.entered_by
+AND v.kind IN ('receipt', 'refund'))`
 )
 
-// Waiting lists the vouchers that wait for their check, the oldest first; with
-// a purpose id, only those of that purpose.
-func (s *Service) Waiting(ctx context.Context, caller model.Caller, purposeID string,
+// WaitingFilter narrows the vouchers that wait for their check; empty members take all.
+type WaitingFilter struct {
+	PurposeID    string `query:"purpose_id" maxLength:"64" doc:"only those of one variant or estate"`
+	CollectionID string `query:"collection_id" maxLength:"64" doc:"only those of the homes of one collection"`
+	WithToday    bool   `query:"with_today" doc:"then also the receipts and refunds that were checked today; the newest first"`
+}
+
+// Waiting lists the vouchers that wait for their check, the oldest first.
+func (s *Service) Waiting(ctx context.Context, caller model.Caller, f WaitingFilter,
 	offset, limit int) ([]WaitingVoucher, int64, error) {
 	db := s.DB.Read(ctx)
 	list := store.List{
 		Of: "vouchers", Columns: waitingColumns, From: waitingFrom, Order: "v.entered_at, v.id",
 		Args: []any{access.Area(caller.AreaCode)},
 	}
-	if purposeID != "" {
-		list.From, list.Args = list.From+" AND v.purpose_id = ?", append(list.Args, purposeID)
+	if f.WithToday {
+		list.From += waitsOrDecidedSince
+		list.Args = append(list.Args, quantity.DateOf(s.Now()).Start().UTC())
+		list.Order = "v.stage <> 'entered', v.entered_at DESC, v.id DESC"
+	} else {
+		list.From += " AND v.stage = 'entered'"
+	}
+	if f.PurposeID != "" {
+		list.From, list.Args = list.From+" AND v.purpose_id = ?", append(list.Args, f.PurposeID)
+	}
+	if f.CollectionID != "" {
+		list.From += " AND p.collection_id = ?"
+		list.Args = append(list.Args, f.CollectionID)
 	}
 	rows, total, err := store.Page[WaitingVoucher](db, list, offset, limit)
 	if err != nil || len(rows) == 0 {
@@ -62,6 +85,21 @@ func (s *Service) Waiting(ctx context.Context, caller model.Caller, purposeID st
 		}
 	}
 	return rows, total, nil
+}
+
+// NewMayCheck returns a function that reports whether the caller may be the second person for an account's entries.
+func (s *Service) NewMayCheck(ctx context.Context, caller model.Caller) func(enteredBy string) (bool, error) {
+	known := map[string]bool{}
+	return func(enteredBy string) (bool, error) {
+		if _, isKnown := known[enteredBy]; !isKnown {
+			err := identity.OtherThan(s.DB.Read(ctx), caller, enteredBy, ErrOwnVoucher)
+			if err != nil && !errors.Is(err, ErrOwnVoucher) {
+				return false, err
+			}
+			known[enteredBy] = err == nil
+		}
+		return known[enteredBy], nil
+	}
 }
 
 // WaitingRaise is a payment into a maintenance fund that waits for its check.

@@ -18,9 +18,9 @@ import (
 
 // ExpenseWarning is what both clerks should know before a voucher is booked. It refuses nothing.
 type ExpenseWarning struct {
-	Code    string       `json:"code" enum:"takes_from_refunds,lift_ended,vote_challenged,possible_duplicate"`
+	Code    string       `json:"code" enum:"takes_from_refunds,lift_ended,vote_challenged,possible_duplicate,above_open"`
 	Message string       `json:"message"`
-	Amount  quantity.Fen `json:"amount_fen" doc:"what the expense takes from the refunds"`
+	Amount  quantity.Fen `json:"amount_fen" doc:"what the expense takes from the refunds, or what the receipts exceed the sum asked by"`
 }
 
 var errDryRun = errors.New("roll back the dry run")

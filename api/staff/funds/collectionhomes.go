@@ -11,6 +11,7 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/document"
+	"gongdi/service/funds"
 	"gongdi/service/funds/collection"
 	"gongdi/service/funds/dues"
 )
@@ -38,19 +39,21 @@ type AskedHomesQuery struct {
 	PropertyID string `query:"property_id" maxLength:"64"`
 }
 
+// viewHomes also returns the home that a typed door names for certain.
 func (h *handlers) viewHomes(ctx context.Context, c *model.Collection,
-	q *AskedHomesQuery) (*collection.View, error) {
-	v, err := h.Collections.ViewCollection(ctx, c)
+	q *AskedHomesQuery) (v *collection.View, certain string, err error) {
+	v, err = h.Collections.ViewCollection(ctx, c)
 	if err != nil {
-		return nil, err
+		return nil, "", err
 	}
 	v.Homes = slices.DeleteFunc(v.Homes, func(home dues.AskedHome) bool {
 		return q.Building != "" && home.Building != q.Building || q.PropertyID != "" && home.PropertyID != q.PropertyID
 	})
 	if q.Door() != "" {
-		v.Homes, err = h.Collections.NarrowToDoor(ctx, c.EstateID, v.Homes, q.Door())
+		v.Homes, certain, err = funds.NarrowToDoor(ctx, h.Funds.DB, c.EstateID, q.Door(), v.Homes,
+			func(home *dues.AskedHome) string { return home.PropertyID })
 	}
-	return v, err
+	return v, certain, err
 }
 
 type collectionHomeBody struct {
@@ -62,6 +65,7 @@ type collectionHomeBody struct {
 	Reason   string                `json:"reason,omitempty" doc:"of the exemption or the last correction"`
 	ToSeller bool                  `json:"refund_to_seller,omitempty" doc:"as seller and buyer agreed"`
 	Refunds  []fundbody.SourceBody `json:"refunds_due" doc:"refund_due_fen by source"`
+	Certain  bool                  `json:"certain,omitempty" doc:"q names this home and no other of the list"`
 }
 
 func newCollectionHomeBody(h dues.AskedHome) collectionHomeBody {
@@ -77,16 +81,20 @@ func (h *handlers) listAskedHomes(ctx context.Context, c *model.Collection, in *
 	api.Page
 	AskedHomesQuery
 }) (*api.Body[api.List[collectionHomeBody]], error) {
-	v, err := h.viewHomes(ctx, c, &in.AskedHomesQuery)
+	v, certain, err := h.viewHomes(ctx, c, &in.AskedHomesQuery)
 	if err != nil {
 		return nil, err
 	}
 	rest := v.Homes[min(in.Offset(), len(v.Homes)):]
-	return api.Answer(api.ListOf(rest[:min(in.PageSize, len(rest))], int64(len(v.Homes)), newCollectionHomeBody)), nil
+	list := api.ListOf(rest[:min(in.PageSize, len(rest))], int64(len(v.Homes)), newCollectionHomeBody)
+	for i := range list.Items {
+		list.Items[i].Certain = list.Items[i].PropertyID == certain
+	}
+	return api.Answer(list), nil
 }
 
 func (h *handlers) writeSlips(ctx context.Context, c *model.Collection, in *AskedHomesQuery) (*api.File, error) {
-	v, err := h.viewHomes(ctx, c, in)
+	v, _, err := h.viewHomes(ctx, c, in)
 	if err != nil {
 		return nil, err
 	}

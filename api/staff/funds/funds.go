@@ -114,10 +114,11 @@ func (h *handlers) findPurpose(ctx context.Context, q PurposeQuery) (*funds.Purp
 func (h *handlers) listPledges(ctx context.Context, in *struct {
 	api.Page
 	LedgerQuery
+	staff.DoorQuery
 	Offers bool `query:"offers" doc:"only households' offers to estates that are not withdrawn; needs no purpose"`
-}) (*api.Body[api.List[fundbody.PledgeBody]], error) {
+}) (*api.Body[api.List[listedPledge]], error) {
 	if in.Offers {
-		return fundbody.Pledges(h.Funds.ListOffers(ctx, api.Caller(ctx), in.ID, in.Offset(), in.PageSize))
+		return answerWithPledges(h.Funds.ListOffers(ctx, api.Caller(ctx), in.ID, in.Offset(), in.PageSize))
 	}
 	if in.Type == "" {
 		return nil, fault.InvalidField("query.purpose_type", "请写明是小区改造还是加装电梯")
@@ -126,7 +127,10 @@ func (h *handlers) listPledges(ctx context.Context, in *struct {
 	if err != nil {
 		return nil, err
 	}
-	return fundbody.Pledges(h.Funds.PledgesTo(ctx, p.Purpose, in.Offset(), in.PageSize))
+	if in.Door() != "" {
+		return h.listPledgesAtDoor(ctx, p, in.Door(), in.Page)
+	}
+	return answerWithPledges(h.Funds.PledgesTo(ctx, p.Purpose, in.Offset(), in.PageSize))
 }
 
 // PledgePath names a pledge.

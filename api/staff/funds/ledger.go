@@ -24,10 +24,7 @@ func (h *handlers) registerVouchers(a *api.API) {
 	api.Handle(a, h.onVoucher(staff.GetRoute("/receipts/{id}/files/{file_id}", fundsTag, "a picture of a voucher",
 		model.ReadFunds)), h.voucherFile)
 	api.HandleOn(a, h.onVoucher(staff.PostRoute("/receipts/{id}/check", fundsTag, "book what another entered",
-		model.CheckFunds)),
-		func(ctx context.Context, v *model.Voucher, _ *PledgePath) (*api.Body[voucherBody], error) {
-			return answerWithVoucher(h.Funds.Check(ctx, api.Caller(ctx), v))
-		})
+		model.CheckFunds)), h.checkVoucher)
 	for _, r := range []struct {
 		verb, name string
 		do         func(context.Context, model.Caller, *model.Voucher, string) (*model.Voucher, error)
@@ -75,8 +72,11 @@ type voucherBody struct {
 	Payer     *funds.PayerNames  `json:"payer,omitempty" doc:"in lists: who of a home paid, or was paid back"`
 	Details   *voucherDetails    `json:"details,omitempty" doc:"in the list of those that wait for their check"`
 
-	Warnings []funds.ExpenseWarning `json:"warnings,omitempty" doc:"of an expense that waits for its check, or a receipt with twins"`
+	Warnings []funds.ExpenseWarning `json:"warnings,omitempty" doc:"of an expense that waits for its check, or a receipt with twins or above the sum asked"`
 	Twins    []bank.Twin            `json:"twins,omitempty" doc:"receipts that may be the same payment"`
+	Asked    *quantity.Fen          `json:"asked_fen,omitempty" doc:"of its home by a collection, or else pledged"`
+	MayCheck bool                   `json:"may_check,omitempty" doc:"it waits, and the caller did not enter it"`
+	Version  string                 `json:"version,omitempty" doc:"of its warnings, to be sent with its check"`
 }
 
 func voucherOf(v model.Voucher) voucherBody {
@@ -103,7 +103,8 @@ type entryRequest struct {
 		Source    string        `json:"source,omitempty" maxLength:"24" doc:"of a pledge from several sources"`
 		Amount    quantity.Fen  `json:"amount_fen" minimum:"1" maximum:"1000000000000"`
 		OnDate    quantity.Date `json:"received_on" format:"date" doc:"on which money moved"`
-		Reference string        `json:"reference" minLength:"1" maxLength:"64" doc:"of the bank's slip; the same one is entered once"`
+		Reference string        `json:"reference,omitempty" maxLength:"64" doc:"of the bank's slip; the same one is entered once. Without it the voucher is numbered, and only an Idempotency-Key tells a retry"`
+		Replaces  string        `json:"replaces_id,omitempty" maxLength:"64" doc:"a waiting voucher of the same ledger, which is rejected in the same transaction"`
 		Note      string        `json:"note,omitempty" maxLength:"200"`
 		Files     []string      `json:"file_ids,omitempty" maxItems:"20"`
 	}
@@ -113,7 +114,7 @@ func (in *entryRequest) toEntry() funds.Entry {
 	b := in.Body
 	return funds.Entry{
 		Source: fundbody.SourceOf(b.Source), Amount: b.Amount, OnDate: b.OnDate,
-		Reference: b.Reference, Note: b.Note, Files: b.Files,
+		Reference: b.Reference, Note: b.Note, Files: b.Files, Replaces: b.Replaces,
 	}
 }
 
@@ -176,13 +177,8 @@ func answerWithWarnings(v *model.Voucher, warnings []funds.ExpenseWarning, err e
 
 func (h *handlers) showVoucher(ctx context.Context, voucher *model.Voucher,
 	_ *PledgePath) (*api.Body[voucherBody], error) {
-	warnings, err := h.Funds.ListWarnings(ctx, voucher)
-	if err != nil {
-		return nil, err
-	}
 	bodies := []voucherBody{voucherOf(*voucher)}
-	bodies[0].Warnings = warnings
-	err = h.addTwins(ctx, bodies, []model.Voucher{*voucher})
+	err := h.describeVouchers(ctx, bodies, []model.Voucher{*voucher})
 	return api.Answer(bodies[0]), err
 }
 
@@ -203,7 +199,7 @@ func (h *handlers) listVouchers(ctx context.Context, in *PledgePath) (*api.Body[
 		return nil, err
 	}
 	list := api.AllOf(rows, voucherOf)
-	if err := h.addTwins(ctx, list.Items, rows); err != nil {
+	if err := h.describeVouchers(ctx, list.Items, rows); err != nil {
 		return nil, err
 	}
 	err = h.addPayers(ctx, list.Items, rows)

@@ -43,6 +43,7 @@ type waitingAccountBody struct {
 	DueOn     quantity.Date         `json:"due_on" format:"date"`
 	EnteredAt time.Time             `json:"entered_at"`
 	Enterer   api.StaffName         `json:"entered_staff"`
+	MayCheck  bool                  `json:"may_check,omitempty" doc:"in the list: the caller did not name it"`
 }
 
 func waitingAccountOf(w funds.WaitingAccount) waitingAccountBody {
@@ -81,7 +82,14 @@ func (h *handlers) listWaitingAccounts(ctx context.Context,
 	if err != nil {
 		return nil, err
 	}
-	return api.Answer(api.AllOf(rows, waitingAccountOf)), nil
+	list := api.AllOf(rows, waitingAccountOf)
+	mayCheck := h.Funds.NewMayCheck(ctx, api.Caller(ctx))
+	for i := range rows {
+		if list.Items[i].MayCheck, err = mayCheck(rows[i].EnteredBy); err != nil {
+			return nil, err
+		}
+	}
+	return api.Answer(list), nil
 }
 
 func (h *handlers) namePayAccount(ctx context.Context, in *struct {

@@ -20,8 +20,9 @@ type voucherDetails struct {
 
 type waitingRaiseBody struct {
 	RaiseBody
-	Estate string `json:"estate"`
-	Label  string `json:"label" doc:"of the home"`
+	Estate   string `json:"estate"`
+	Label    string `json:"label" doc:"of the home"`
+	MayCheck bool   `json:"may_check,omitempty" doc:"the caller did not enter it"`
 }
 
 type waitingBody struct {
@@ -31,9 +32,9 @@ type waitingBody struct {
 
 func (h *handlers) waitingVouchers(ctx context.Context, in *struct {
 	api.Page
-	PurposeID string `query:"purpose_id" maxLength:"64" doc:"only those of one variant or estate"`
+	funds.WaitingFilter
 }) (*api.Body[waitingBody], error) {
-	rows, total, err := h.Funds.Waiting(ctx, api.Caller(ctx), in.PurposeID, in.Offset(), in.PageSize)
+	rows, total, err := h.Funds.Waiting(ctx, api.Caller(ctx), in.WaitingFilter, in.Offset(), in.PageSize)
 	if err != nil {
 		return nil, err
 	}
@@ -41,17 +42,14 @@ func (h *handlers) waitingVouchers(ctx context.Context, in *struct {
 	vouchers := make([]model.Voucher, len(rows))
 	for i := range rows {
 		vouchers[i] = rows[i].Voucher
-		if body.Items[i].Warnings, err = h.Funds.ListWarnings(ctx, &vouchers[i]); err != nil {
-			return nil, err
-		}
 	}
 	if err := h.addPayers(ctx, body.Items, vouchers); err != nil {
 		return nil, err
 	}
-	if err := h.addTwins(ctx, body.Items, vouchers); err != nil {
+	if err := h.describeVouchers(ctx, body.Items, vouchers); err != nil {
 		return nil, err
 	}
-	if in.PurposeID != "" {
+	if in.PurposeID != "" || in.CollectionID != "" {
 		return api.Answer(body), nil
 	}
 	raises, total, err := h.Funds.WaitingRaises(ctx, api.Caller(ctx), in.PageSize)
@@ -61,6 +59,12 @@ func (h *handlers) waitingVouchers(ctx context.Context, in *struct {
 	body.Raises = api.ListOf(raises, total, func(r funds.WaitingRaise) waitingRaiseBody {
 		return waitingRaiseBody{RaiseBody: RaiseOf(r.FundRaise), Estate: r.Estate, Label: r.Label}
 	})
+	mayCheck := h.Funds.NewMayCheck(ctx, api.Caller(ctx))
+	for i := range raises {
+		if body.Raises.Items[i].MayCheck, err = mayCheck(raises[i].EnteredBy); err != nil {
+			return nil, err
+		}
+	}
 	return api.Answer(body), nil
 }
 

@@ -1,0 +1,63 @@
+package funds
+
+import (
+	"context"
+	"fmt"
+	"hash/crc32"
+
+	"gongdi/api"
+	"gongdi/model"
+	"gongdi/service/funds"
+)
+
+// describeVouchers adds what the second person needs: the sum asked, twins, warnings, and whether the caller may book.
+func (h *handlers) describeVouchers(ctx context.Context, bodies []voucherBody, vouchers []model.Voucher) error {
+	ids := make([]string, len(vouchers))
+	for i := range vouchers {
+		ids[i] = vouchers[i].PledgeID
+	}
+	receivables, err := h.Funds.ReadReceivables(ctx, ids)
+	if err != nil {
+		return err
+	}
+	mayCheck := h.Funds.NewMayCheck(ctx, api.Caller(ctx))
+	for i := range vouchers {
+		v := &vouchers[i]
+		b := &bodies[i]
+		if b.Warnings, err = h.Funds.ListWarnings(ctx, v); err != nil {
+			return err
+		}
+		if r, found := receivables[v.PledgeID]; found {
+			b.Asked = &r.Asked
+			b.Warnings = append(b.Warnings, r.Warn(v)...)
+		}
+		if v.Stage != model.VoucherEntered {
+			continue
+		}
+		if b.MayCheck, err = mayCheck(v.EnteredBy); err != nil {
+			return err
+		}
+	}
+	err = h.addTwins(ctx, bodies, vouchers)
+	for i := range bodies {
+		bodies[i].Version = fmt.Sprintf("%08x", crc32.ChecksumIEEE(fmt.Append(nil, bodies[i].Warnings)))
+	}
+	return err
+}
+
+// checkVoucher books a voucher. Its own fields never change, but it can get a warning after the caller has read it.
+func (h *handlers) checkVoucher(ctx context.Context, v *model.Voucher, in *struct {
+	PledgePath
+	Version string `query:"version" pattern:"^[0-9a-f]{8}$" doc:"as read; a voucher with other warnings by now is refused"`
+}) (*api.Body[voucherBody], error) {
+	if in.Version != "" && v.Stage == model.VoucherEntered {
+		now, err := h.showVoucher(ctx, v, nil)
+		if err != nil {
+			return nil, err
+		}
+		if len(now.Body.Warnings) > 0 && now.Body.Version != in.Version {
+			return nil, funds.ErrVoucherChanged
+		}
+	}
+	return answerWithVoucher(h.Funds.Check(ctx, api.Caller(ctx), v))
+}

@@ -1,0 +1,60 @@
+package funds
+
+import (
+	"context"
+	"math"
+
+	"gongdi/api"
+	"gongdi/api/body/fundbody"
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/service/funds"
+)
+
+type listedPledge struct {
+	fundbody.PledgeBody
+	Certain bool         `json:"certain,omitempty" doc:"q names this home and no other of the list"`
+	Open    []openSource `json:"open,omitempty" doc:"with q: what can still be entered, by source"`
+}
+
+type openSource struct {
+	Source model.Source `json:"source" enum:"@source"`
+	Amount quantity.Fen `json:"amount_fen" doc:"less receipts that wait for their check"`
+}
+
+func newListedPledge(p funds.Pledged) listedPledge {
+	return listedPledge{PledgeBody: fundbody.Pledge(&p)}
+}
+
+func answerWithPledges(rows []funds.Pledged, total int64, err error) (*api.Body[api.List[listedPledge]], error) {
+	return api.Answer(api.ListOf(rows, total, newListedPledge)), err
+}
+
+// listPledgesAtDoor lists the pledges of the homes that a typed door fits, the best fit first.
+func (h *handlers) listPledgesAtDoor(ctx context.Context, of *funds.Purpose, door string,
+	page api.Page) (*api.Body[api.List[listedPledge]], error) {
+	all, _, err := h.Funds.PledgesTo(ctx, of.Purpose, 0, math.MaxInt32)
+	if err != nil {
+		return nil, err
+	}
+	rows, certain, err := funds.NarrowToDoor(ctx, h.Funds.DB, of.EstateID, door, all,
+		func(p *funds.Pledged) string { return p.PropertyID })
+	if err != nil {
+		return nil, err
+	}
+	rest := rows[min(page.Offset(), len(rows)):]
+	list := api.ListOf(rest[:min(page.PageSize, len(rest))], int64(len(rows)), newListedPledge)
+	ids := make([]string, len(list.Items))
+	for i := range ids {
+		ids[i] = list.Items[i].ID
+	}
+	receivables, err := h.Funds.ReadReceivables(ctx, ids)
+	for i := range list.Items {
+		p := &list.Items[i]
+		p.Certain = p.Contributor.PropertyID == certain
+		for _, part := range receivables[p.ID].BySource {
+			p.Open = append(p.Open, openSource{Source: part.Source, Amount: part.Amount})
+		}
+	}
+	return api.Answer(list), err
+}

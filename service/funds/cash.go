@@ -1,0 +1,112 @@
+package funds
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/fault"
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/service/funds/dues"
+)
+
+// Receivable is how much may still be entered for a pledge.
+type Receivable struct {
+	Asked    quantity.Fen // by its collection, or else pledged
+	Open     quantity.Fen // less booked and entered receipts; below 0 if they exceed what is asked
+	BySource []model.PledgePart
+}
+
+// Warn returns the warning of a receipt that waits for its check while its pledge's receipts exceed what is asked.
+func (r Receivable) Warn(v *model.Voucher) []ExpenseWarning {
+	if r.Open >= 0 || v.Kind != model.Receipt || v.Stage != model.VoucherEntered {
+		return nil
+	}
+	return []ExpenseWarning{{Code: "above_open", Amount: -r.Open, Message: "比应出多 " + (-r.Open).String() + " 元"}}
+}
+
+// ReadReceivables returns the Receivable of each of some pledges, by id.
+func (s *Service) ReadReceivables(ctx context.Context, ids []string) (map[string]Receivable, error) {
+	db := s.DB.Read(ctx)
+	rows, err := findPledges(db, "id IN ?", ids)
+	if err != nil || len(rows) == 0 {
+		return nil, err
+	}
+	pledges, err := s.ReadStandings(db, rows)
+	if err != nil {
+		return nil, err
+	}
+	collected, err := dues.FindAskedPledges(db, ids...)
+	if err != nil {
+		return nil, err
+	}
+	var entered []model.PledgePart
+	if err := db.Raw(receiptsEntered, ids).Scan(&entered).Error; err != nil {
+		return nil, fmt.Errorf("find the receipts entered for pledges: %w", err)
+	}
+	found := make(map[string]Receivable, len(pledges))
+	for i := range pledges {
+		p := &pledges[i]
+		own := slices.DeleteFunc(slices.Clone(entered), func(e model.PledgePart) bool { return e.PledgeID != p.ID })
+		found[p.ID] = newReceivable(p, collected[p.ID], own)
+	}
+	return found, nil
+}
+
+func newReceivable(p *Pledged, collected *dues.AskedPledge, entered []model.PledgePart) Receivable {
+	st := p.Standing
+	r := Receivable{Asked: st.Pledged, Open: max(st.StillToCome(), st.lateBalance())}
+	if collected != nil {
+		r.Asked = collected.Asked
+		r.Open = collected.Asked - st.Received + st.Refunded
+	}
+	for _, e := range entered {
+		r.Open -= e.Amount
+	}
+	for _, part := range p.Parts {
+		part.Amount = max(min(r.Open, p.RoomFor(part.Source)-amountFrom(entered, part.Source)), 0)
+		r.BySource = append(r.BySource, part)
+	}
+	return r
+}
+
+// numberVoucher returns the next number of a locked ledger, such as 收7K3M-012. Its letters tell ledgers apart.
+func numberVoucher(tx *gorm.DB, of *model.Pledge, kind model.VoucherKind) (string, error) {
+	word := "收"
+	if kind == model.Refund {
+		word = "退"
+	}
+	prefix := word + strings.ToUpper(of.PurposeID[len(of.PurposeID)-5:][:4]) + "-"
+	var taken []string
+	err := tx.Raw("SELECT DISTINCT reference FROM vouchers WHERE purpose_type = ? AND purpose_id = ? AND reference LIKE ?",
+		of.PurposeType, of.PurposeID, prefix+"%").Scan(&taken).Error
+	if err != nil {
+		return "", fmt.Errorf("number a voucher of %s %s: %w", of.PurposeType, of.PurposeID, err)
+	}
+	for n := len(taken) + 1; ; n++ {
+		if number := fmt.Sprintf("%s%03d", prefix, n); !slices.Contains(taken, number) {
+			return number, nil
+		}
+	}
+}
+
+// rejectReplaced rejects the waiting voucher that a corrected entry replaces. The pledge's ledger must be locked.
+func (s *Service) rejectReplaced(ctx context.Context, tx *gorm.DB, caller model.Caller, of *model.Pledge,
+	kind model.VoucherKind, id string) error {
+	var rows []*model.Voucher
+	err := tx.Raw(voucherByID+" AND purpose_id = ? AND kind = ?", id, of.PurposeID, kind).Scan(&rows).Error
+	if err != nil {
+		return fmt.Errorf("read voucher %s: %w", id, err)
+	}
+	if len(rows) == 0 {
+		return fault.InvalidField("body.replaces_id", "这本台账里没有要改的那一笔")
+	}
+	if err := s.RejectIn(tx, caller, rows[0]); err != nil {
+		return err
+	}
+	return s.Audit.RecordOn(ctx, tx, caller, model.KeepFunds, FilesOf(id).In(rows[0].AreaCode), "reject", "改正后重新登记")
+}

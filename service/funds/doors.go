@@ -1,0 +1,38 @@
+package funds
+
+import (
+	"context"
+
+	"gorm.io/gorm"
+	"gorm.io/gorm/clause"
+
+	"gongdi/internal/store"
+	"gongdi/service/registry"
+	"gongdi/service/registry/address"
+)
+
+// NarrowToDoor returns the rows whose home in an estate a typed door fits, the best fit first. certain is the home
+// that the door names among those of the rows, or empty if somebody has to choose.
+func NarrowToDoor[T any](ctx context.Context, db *store.DB, estateID, door string, rows []T,
+	homeOf func(*T) string) (fitting []T, certain string, _ error) {
+	found, err := registry.SearchHomes(ctx, db, registry.HomeSearch{
+		Door: door, Estates: gorm.Expr("e.id = ?", estateID),
+		Among: func([]string) clause.Expr { return gorm.Expr("1 = 1") }, // a retired home may still be owed a refund
+	})
+	if err != nil {
+		return nil, "", err
+	}
+	byHome := store.GroupBy(rows, homeOf)
+	var fits []address.Fit
+	for _, home := range found {
+		if own := byHome[home.ID]; own != nil {
+			fitting = append(fitting, own...)
+			fits = append(fits, home.Fit)
+		}
+	}
+	fits = append(fits, address.None, address.None)
+	if address.IsCertain(fits[0], fits[1]) {
+		certain = homeOf(&fitting[0])
+	}
+	return fitting, certain, nil
+}
