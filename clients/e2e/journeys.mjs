@@ -36,6 +36,7 @@ const SLOW = {
   'street/begun-on-paper': 70,
   'office/counting': 75,
   'phone/send-first': 60,
+  'office/money-both-sides': 60,
   'office/assembly': 45,
   'office/tasks-others': 45,
   'phone/renewal': 40,

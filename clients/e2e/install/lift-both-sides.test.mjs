@@ -25,6 +25,7 @@ process.env.BASE = printed.match(/^\s*API\s+(\S+)/m)[1]
 // These read BASE when they are loaded.
 const { BASE, launch } = await import('../browser.mjs')
 const { takeStep } = await import('../county/steps.mjs')
+const { BOOK, findEntry, takeCash } = await import('../office/cash.mjs')
 const { openDesk } = await import('../office/desk.mjs')
 const { call, logIn } = await import('../office/staff.mjs')
 const { fill, inspect, makeEstate, openPicture, PICTURE } = await import('../office/tasks.mjs')
@@ -148,30 +149,38 @@ async function enterSheet({ page, next, click, dialog, send }) {
   assert.equal(await page.getByRole('link', { name: '去复核' }).count(), 0, 'nobody checks their own entry')
 }
 
-/** The colleague books the voucher that the clerk has just entered, and the clerk returns to the lift. */
-async function book(clerk, colleague, reference) {
-  await clerk.goOn('复核 1 张凭证')
+/** The colleague books the vouchers that the clerk has just entered, and the clerk returns to the lift. */
+async function book(clerk, colleague, count = 1) {
+  const step = `复核 ${count} 张凭证`
+  await clerk.goOn(step)
   await colleague.page.reload()
-  await colleague.next('复核 1 张凭证')
-  await colleague.click('核对无误，入账 ' + reference)
-  await colleague.page.getByText('下一步：复核 1 张凭证').waitFor({ state: 'detached' })
+  await colleague.next(step)
+  await colleague.page.getByText(`已选 ${count} 笔`).waitFor()
+  await colleague.click(BOOK)
+  await colleague.page.getByText('下一步：' + step).waitFor({ state: 'detached' })
   await clerk.page.reload()
 }
 
-/** Twins are the rooms whose owners have just paid the same sum for another home. */
-async function bookEachHome(clerk, colleague, title, twins = []) {
+/** The owners of 202 and 302 have just paid the same sum for another home, so the clerk is asked about theirs. */
+async function collectShares(clerk, colleague) {
+  await clerk.next('收取各户出资')
+  await findEntry(clerk.page).getByLabel('门牌').and(clerk.page.locator(':focus')).waitFor()
+  for (const room of ['201', '202', '301', '302']) {
+    await takeCash(clerk.page, room)
+    if (!room.endsWith('2')) continue
+    await clerk.click('是另一笔，都要记')
+    await clerk.page.getByText('请对照单据').first().waitFor({ state: 'detached' })
+  }
+  await book(clerk, colleague, 4)
+}
+
+async function refundEachHome(clerk, colleague) {
   for (const room of [201, 202, 301, 302]) {
-    await clerk.next(title)
+    await clerk.next('退还余款')
     await fill(clerk.dialog, { 出资人: '1单元' + room })
     await clerk.click('下一步')
-    await fill(clerk.dialog, { 银行流水号: title + room })
-    if (twins.includes(room)) {
-      await press(clerk.dialog.getByRole('button', { name: '登记', exact: true }))
-      await clerk.send('是另一笔，都要记')
-    } else {
-      await clerk.send('登记')
-    }
-    await book(clerk, colleague, title + room)
+    await clerk.send('登记')
+    await book(clerk, colleague)
   }
 }
 
@@ -368,13 +377,13 @@ test('green buttons lead the office and two owners from a lift’s plan to its s
   await ground.hasNothingToDo()
   await upstairs.begin('看怎么交钱', 'pay')
   await upstairs.reads(account.户名, 'pay')
-  await bookEachHome(clerk, colleague, '收取各户出资', [202, 302])
+  await collectShares(clerk, colleague)
   await upstairs.hasNothingToDo()
 
   await recordSteps(clerk, (stage) => agreeOnStage(stage, clerk, upstairs))
   await clerk.next('登记工程支出')
   await clerk.send('登记', { 金额: '270000', 收款方: '测试公司', 发票: '发票1', 支出用途: '电梯工程' })
-  await book(clerk, colleague, '发票1')
+  await book(clerk, colleague)
   await clerk.next('办理结算')
   await fill(clerk.page.locator('#settlement'), { 账单都已付清: true })
   await clerk.page.getByText('各户共担 270,000.00 元').waitFor()
@@ -388,7 +397,7 @@ test('green buttons lead the office and two owners from a lift’s plan to its s
   await agreeOnStage('结算', clerk, upstairs)
   await upstairs.begin('看电梯的账', 'refund')
   await upstairs.reads(/退.*10,000/, 'refund')
-  await bookEachHome(clerk, colleague, '退还余款')
+  await refundEachHome(clerk, colleague)
 
   await clerk.page.getByRole('heading', { name: '已完成', exact: true }).waitFor()
   await clerk.page.getByText('账上结余 0.00 元').waitFor()

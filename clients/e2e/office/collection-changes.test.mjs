@@ -4,6 +4,7 @@ import { test } from 'node:test'
 import { bind, makePerson, phone } from '../phone/world.mjs'
 import { savePicture } from '../pictures.mjs'
 import { deskOf } from './desk.mjs'
+import { choose, openMenu } from './menus.mjs'
 import { call, logIn } from './staff.mjs'
 import { download, fill, inspect, makeEstate, today } from './tasks.mjs'
 
@@ -30,7 +31,7 @@ test('a transfer is divided, and a reversed part goes to another home', async ()
   const { token, estate, path, bookAll } = await startCollection('分户')
   const name = (await call(token, 'GET', path)).scope.label
   const { page, dialog, click, send } = await at('street', '/funds' + path)
-  await page.getByRole('link', { name: '对银行流水' }).click()
+  await choose(page, '更多', '对银行流水')
   const rows = [
     '交易日期,收入金额,对方户名,附言,流水号',
     `${today},1600,测试甲,${name}1栋1单元101和102两户,FENHU0001`,
@@ -114,10 +115,11 @@ test('a stop, a corrected area and a claim reach the clerk and the owner', async
   await openTask('筹资金额待核对')
   await inspect(page, 'collection-areas')
   await decide('按新面积重算')
-  await page.getByRole('button', { name: '退还 200.00 元' }).waitFor()
+  await page.getByRole('button', { name: '退还 200 元' }).waitFor()
+  await openMenu(page, '打印')
   assert.match(await download(page, '打印交款通知单'), /60\.00[^]*您家应出\s*600.00/)
 
-  await page.getByRole('link', { name: '小区台账', exact: true }).click()
+  await page.getByRole('link', { name: '看收支', exact: true }).click()
   await page.getByText('待退 200.00 元').waitFor()
   await click('登记支出')
   await fill(dialog, { 金额: '750', 收款方: '测试公司', 发票: '发票1', 支出用途: '勘察' })
@@ -127,7 +129,7 @@ test('a stop, a corrected area and a claim reach the clerk and the owner', async
   await send('登记')
   await bookAll()
   await openTask('筹资余款待退还')
-  await page.getByText('应退 200.00 元，结余不足').waitFor()
+  await page.getByText('应退 200 元，结余不足').waitFor()
   await inspect(page, 'collection-short')
   await resident.revisit('home/index')
   await resident.tap('该退给您家200元')

@@ -5,6 +5,7 @@ import { openOwner } from '../install/owner.mjs'
 import { asClerk, receive, residentOf } from '../phone/renewal-world.mjs'
 import { ask, makePerson, office } from '../phone/world.mjs'
 import { printedCode } from '../weapp/phone.mjs'
+import { bookOnly, takeCash } from './cash.mjs'
 import { deskOf } from './desk.mjs'
 import { call, logIn } from './staff.mjs'
 import { download, fill, inDays, inspect, makeEstate, today } from './tasks.mjs'
@@ -54,7 +55,7 @@ async function signLift(t, prefix, name) {
 
 test('a payment by hand and from the bank counts once, and a second instalment counts too', async (t) => {
   const { estate, owner, ledger } = await signLift(t, '重复', 'twin')
-  const { page, dialog, click, send } = await at('street', '/funds/bank-list')
+  const { page, click } = await at('street', '/funds/bank-list')
   const list = `交易日期,收入金额,对方户名,附言,流水号\n${today},25000,某亲戚,${estate.name}1-1-302,CHONGFU01`
   await page
     .getByLabel(/^银行流水/)
@@ -71,21 +72,20 @@ test('a payment by hand and from the bank counts once, and a second instalment c
   await owner.sees('还差25,000元')
 
   await at('street', ledger)
-  for (const answer of ['是同一笔，不再记', '留给复核人核实']) {
-    await page.getByRole('row', { name: /302/ }).getByRole('button', { name: '登记到账' }).click()
-    await fill(dialog, { 收据号: '收据18' })
-    await click('登记')
-    await dialog.getByText('刚登记的').waitFor()
-    await inspect(page, 'twin-entered')
-    await send(answer)
-  }
+  const question = page.getByRole('group', { name: '可能重复' })
+  await takeCash(page, '302', { reference: '收据18' })
+  await question.waitFor()
+  await inspect(page, 'twin-entered')
+  await click('是同一笔，不再记')
+  await question.waitFor({ state: 'detached' })
+  await takeCash(page, '302', { reference: '收据18' })
   const second = await at('community', ledger)
-  const book = second.page.getByRole('button', { name: '核对无误，入账 收据18' })
-  assert.ok(await book.isDisabled())
+  const tick = second.page.getByRole('checkbox', { name: '收据18' })
+  assert.deepEqual([await tick.isChecked(), await tick.isDisabled()], [false, true])
   await inspect(second.page, 'twin-check')
   await second.click('是另一笔，都要记')
-  await book.click()
-  await book.waitFor({ state: 'detached' })
+  await second.page.getByText('已核实是另一笔').waitFor()
+  await bookOnly(second.page, '收据18')
   await owner.hasNothingToDo()
   assert.equal((await download(second.page, '证明')).match(/25,000\.00/g).length, 2)
 })

@@ -4,6 +4,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { BASE, open } from '../browser.mjs'
 import { dayAhead } from '../dates.mjs'
+import { bookOnly } from './cash.mjs'
 import { deskOf } from './desk.mjs'
 import { choose, openMenu } from './menus.mjs'
 
@@ -28,8 +29,7 @@ test('money that one person enters is booked by another', async () => {
   const street = await at('street', '/funds')
   const row = street.page.getByRole('row', { name: /测试-1000/ })
   await row.getByText('1,000.50').waitFor()
-  await row.getByRole('button', { name: /入账/ }).click()
-  await row.waitFor({ state: 'detached' })
+  await bookOnly(street.page, '测试-1000')
   const wrong = street.page.getByRole('row', { name: /测试-看错了/ })
   await wrong.getByRole('button', { name: '退回' }).click()
   await street.dialog.getByLabel('退回原因').fill('单据上没有这一笔')

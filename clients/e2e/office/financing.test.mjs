@@ -67,7 +67,7 @@ test('owners read their share, vote, and are asked for that share', async (t) =>
   await dialog.getByText('共 12 套房屋').waitFor()
   await inspect(page, 'financing-collection')
   await send('发布筹资')
-  await page.getByRole('button', { name: '打印交款通知单' }).waitFor()
+  await page.getByRole('form', { name: '登记交款' }).waitFor()
   await resident.revisit('home/index')
   await resident.sees('您家愿意出4,000元吗')
   await resident.tap('去回话')

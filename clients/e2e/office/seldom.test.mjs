@@ -5,6 +5,7 @@ import assert from 'node:assert/strict'
 import { before, test } from 'node:test'
 import { today as day } from '../dates.mjs'
 import { ask, bind, makePerson, openMotion, ownerBound } from '../phone/world.mjs'
+import { bookOnly } from './cash.mjs'
 import { deskOf } from './desk.mjs'
 import { call, logIn } from './staff.mjs'
 import { workbookOf } from './workbook.mjs'
@@ -38,8 +39,7 @@ test('a pledge is taken back, and its money goes back', async () => {
   await street.dialog.getByLabel('银行流水号').fill('测试-退还')
   await street.send('登记')
   const community = await at('community', '/funds')
-  await community.click('核对无误，入账 测试-退还')
-  await community.page.getByRole('row', { name: /测试-退还/ }).waitFor({ state: 'detached' })
+  await bookOnly(community.page, '测试-退还')
   await street.page.reload()
   await street.page.getByRole('row', { name: new RegExp(home.label) }).getByText('已退还').waitFor()
 })

@@ -2,10 +2,11 @@
 import assert from 'node:assert/strict'
 import { before, test } from 'node:test'
 import { ask, bind, makePerson } from '../phone/world.mjs'
+import { bookOnly, takeCash } from './cash.mjs'
 import { deskOf } from './desk.mjs'
 import { choose, openMenu } from './menus.mjs'
 import { call, logIn } from './staff.mjs'
-import { download, fill, inspect, makeEstate, openPicture, PICTURE, today } from './tasks.mjs'
+import { download, fill, inspect, makeEstate, openPicture, PICTURE } from './tasks.mjs'
 
 const at = deskOf('street', 'community')
 const door = (room) => '1栋1单元' + room
@@ -151,15 +152,12 @@ test('a pledge names a home of this stairwell, and its waiting slip shows on the
     [0, 1, 2, 4, 5].map((i) => estate.homes[i].id),
   )
   await street.send('登记')
-  await street.click('登记到账')
-  await fill(street.dialog, { 银行流水号: '电梯-1', 日期: today })
-  await street.send('登记')
+  await takeCash(street.page, '301', { reference: '电梯-1' })
 
-  const { page, click } = await at('community', `/lifts/${unit.id}?plan=${plan.id}`)
+  const { page } = await at('community', `/lifts/${unit.id}?plan=${plan.id}`)
   const slip = page.getByRole('row', { name: /电梯-1/ })
   assert.match(await slip.innerText(), /1栋1单元301.*加装电梯.*93,000\.15/s)
-  await click('核对无误，入账 电梯-1')
-  await slip.waitFor({ state: 'detached' })
+  await bookOnly(page, '电梯-1')
   const { overview } = await call(token, 'GET', '/ledger?purpose_type=lift&purpose_id=' + plan.id)
   assert.equal(overview.in_fen, 9_300_015)
 })

@@ -1,6 +1,7 @@
 // Maintenance funds, the treasury's ground, and the papers on pledges.
 import assert from 'node:assert/strict'
 import { before, test } from 'node:test'
+import { bookOnly } from './cash.mjs'
 import { deskOf } from './desk.mjs'
 import { choose, openMenu } from './menus.mjs'
 import { call, logIn } from './staff.mjs'
@@ -20,9 +21,8 @@ const balanceOf = async (i) =>
 const pledges = async () => (await call(token, 'GET', '/pledges?purpose_type=estate&purpose_id=' + estate.id)).items
 
 async function book(reference) {
-  const { page, click } = await at('community', '/funds')
-  await click('核对无误，入账 ' + reference)
-  await page.getByRole('row', { name: reference }).waitFor({ state: 'detached' })
+  const { page } = await at('community', '/funds')
+  await bookOnly(page, reference)
 }
 
 test('a pledge from the maintenance fund goes from an unrecorded balance to booked money', async () => {

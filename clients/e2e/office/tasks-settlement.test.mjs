@@ -5,6 +5,7 @@ import { receive, spend } from '../phone/renewal-world.mjs'
 import { paidLift } from '../phone/settled-lift.mjs'
 import { phone } from '../phone/world.mjs'
 import { savePicture } from '../pictures.mjs'
+import { bookOnly, findEntry } from './cash.mjs'
 import { deskOf } from './desk.mjs'
 import { download, fill, inspect, PICTURE } from './tasks.mjs'
 
@@ -27,11 +28,8 @@ async function settle(address, button, values, expected) {
 }
 
 async function book(address, ...references) {
-  const { page, click } = await at('community', address)
-  for (const reference of references) {
-    await click('核对无误，入账 ' + reference)
-    await page.getByRole('button', { name: '核对无误，入账 ' + reference }).waitFor({ state: 'detached' })
-  }
+  const { page } = await at('community', address)
+  await bookOnly(page, ...references)
   return page
 }
 
@@ -54,9 +52,11 @@ test('a paid lift goes through a late subsidy to an account of zero', async (t) 
   await send('保存')
   await rowOf(page, 102).getByRole('button', { name: '查看材料' }).waitFor()
   await inspect(page, 'settlement-requests')
-  await click('登记补缴')
-  await fill(dialog, { 银行流水号: '补缴' })
-  await send('登记')
+  await rowOf(page, 101).getByRole('link', { name: '登记补缴' }).click()
+  await findEntry(page).getByText('还差 20,000 元').waitFor()
+  await fill(findEntry(page), { 收据号: '补缴' })
+  await page.keyboard.press('Enter')
+  await findEntry(page).getByText('已登记 ').waitFor()
   await receive(payers[1].pledge, 3_000_000)
   await receive(payers[2].pledge, 5_000_000)
   await book(ledger, '补缴')
@@ -132,7 +132,7 @@ test('a top-up is declined and accepted, and nobody is asked once the lift has e
   await second.click('确认撤回')
   await second.send('确认撤回')
   await second.page.getByText('方案已撤回，这份结算已经失效').waitFor()
-  assert.equal(await second.page.getByRole('button', { name: /登记补缴|登记同意/ }).count(), 0)
+  assert.equal(await second.page.getByText(/^\s*(登记补缴|登记同意)\s*$/).count(), 0)
   await p.revisit('home/index')
   for (const words of ['消息', '电梯的账要重新算']) await p.tap(words)
   await p.sees('这个电梯方案停下了')

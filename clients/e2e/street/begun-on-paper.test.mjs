@@ -3,6 +3,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { thisYear } from '../dates.mjs'
 import { openOwner } from '../install/owner.mjs'
+import { BOOK, findEntry, takeCash } from '../office/cash.mjs'
 import { deskOf } from '../office/desk.mjs'
 import { choose, openMenu } from '../office/menus.mjs'
 import { download, fill, inspect, makeEstate, PICTURE } from '../office/tasks.mjs'
@@ -47,11 +48,9 @@ async function record({ page }, address, values, picture) {
 
 async function bookAll(address, count) {
   const { page } = await at('street', address)
-  const buttons = page.getByRole('button', { name: /^核对无误，入账/ })
-  for (let left = count; left > 0; left--) {
-    await buttons.nth(left - 1).click()
-    await buttons.nth(left - 1).waitFor({ state: 'detached' })
-  }
+  await page.getByText(`已选 ${count} 笔`).waitFor()
+  await page.getByRole('button', { name: BOOK }).click()
+  await page.getByRole('button', { name: BOOK }).waitFor({ state: 'detached' })
 }
 
 test('a lift that was signed last year reaches its settlement without a false date', async (t) => {
@@ -92,13 +91,10 @@ test('a lift that was signed last year reaches its settlement without a false da
   await record(clerk, lift, { 开始日期: lastYear('04-01'), 结束日期: lastYear('04-12') }, 'lift-publicity')
 
   await at('community', '/funds/lift/' + plan.id)
+  await click('改日期')
   for (const [i, room] of ['101', '102', '201', '202', '301', '302'].entries()) {
-    await page
-      .getByRole('row', { name: '单元' + room })
-      .getByRole('button', { name: '登记到账' })
-      .click()
-    await fill(dialog, { 收据号: '旧' + room, 日期: lastYear(`0${4 + i}-26`) })
-    await send('登记')
+    await fill(findEntry(page), { 收款日期: lastYear(`0${4 + i}-26`) })
+    await takeCash(page, room, { reference: '旧' + room })
   }
   await bookAll(lift, 6)
 

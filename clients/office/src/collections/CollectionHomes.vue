@@ -1,160 +1,195 @@
 <script setup lang="ts">
-import { computed, ref, watch } from 'vue'
-import { api, want, type Schema } from '../api/client'
+import { computed, nextTick, ref, watch } from 'vue'
+import { allPages, want, type Schema } from '../api/client'
 import { useQuery } from '../api/query'
-import DownloadButton from '../parts/DownloadButton.vue'
+import ActionNote from '../parts/ActionNote.vue'
 import DoorSearch from '../parts/DoorSearch.vue'
-import LoadState from '../parts/LoadState.vue'
-import PageTurner from '../parts/PageTurner.vue'
-import { area, yuan } from '../words'
+import LineIcon from '../parts/LineIcon.vue'
+import { count, yuan } from '../words'
 import AmountForm from './AmountForm.vue'
-import { loadSlips, percent, STATES, stateOf, type Detail, type Home } from './collection'
-import CollectionDoors from './CollectionDoors.vue'
-import PaymentForm from './PaymentForm.vue'
+import { groupByStairwell, percent, type Detail, type Home } from './collection'
+import HomeDialog from './HomeDialog.vue'
+import HomesColumn from './HomesColumn.vue'
+import RefundForm from './RefundForm.vue'
 
-// The homes of one building. A picked door narrows the table to that home.
-const props = defineProps<{ collection: Detail }>()
-defineEmits<{ changed: [] }>()
-const SIZE = 200
-const building = ref(
-  (props.collection.buildings.find((b) => b.refund_claim_fen) ?? props.collection.buildings[0])?.building,
-)
-const page = ref(1)
-const picked = ref<string>()
+// What each home is asked for, has paid and has answered.
+const props = defineProps<{ collection: Detail; homes: Home[]; chosen?: string; reversing: string[] }>()
+const emit = defineEmits<{ changed: []; pay: [home: Home] }>()
+const AT_A_GLANCE = 24
+const FILTERS: Record<string, (home: Home) => boolean> = {
+  未交齐: (home) => home.received_fen < home.asked_fen,
+  说已交: (home) => !!home.said_paid_on,
+  待退: (home) => home.refund_claim_fen > 0,
+}
+const isDraft = computed((): boolean => props.collection.status === 'draft')
+const filter = ref('')
+const building = ref('')
 const door = ref('') // searched in all buildings
 watch(building, () => (door.value = ''))
-watch([building, door], () => (page.value = 1))
-watch([building, door, page], () => (picked.value = undefined))
-const { data, failed, refresh } = useQuery(() => {
-  const filter = door.value ? { q: door.value } : { building: building.value }
-  const query = { ...filter, page: page.value, page_size: SIZE }
-  return want(api.GET('/api/v1/staff/collections/{id}/homes', { params: { path: { id: props.collection.id }, query } }))
+const search = useQuery(async () => {
+  if (!door.value) return undefined
+  const params = { path: { id: props.collection.id }, query: { q: door.value } }
+  const { items } = await want(allPages.GET('/api/v1/staff/collections/{id}/homes', { params }))
+  return new Set(items.map((home) => home.property_id))
 })
-const rows = computed(() => data.value?.items.filter((h) => !picked.value || h.property_id === picked.value))
-const isDraft = computed(() => props.collection.status === 'draft')
-const isOpen = computed(() => props.collection.status === 'open')
-const corrected = ref<Schema['AskedHomeBody']>()
-const entering = ref<{ home: Home; isRefund: boolean }>()
 
-const describeBuilding = (b: Detail['buildings'][number]) =>
+const narrowed = computed((): Home[] => {
+  const found = search.data.value
+  return props.homes.filter((home) =>
+    found ? found.has(home.property_id) : [home.building, ''].includes(building.value),
+  )
+})
+const pills = computed(() =>
+  Object.entries(FILTERS)
+    .map(([words, fits]) => ({ words, homes: narrowed.value.filter(fits).length }))
+    .filter((pill) => pill.homes || pill.words === filter.value),
+)
+const shown = computed((): Home[] => narrowed.value.filter(FILTERS[filter.value] ?? Boolean))
+
+/** Stairwells stand side by side. Other homes that fit on the page are halved. */
+const columns = computed((): Home[][] => {
+  const stairwells = groupByStairwell(shown.value)
+  if (stairwells.length === 2 || (stairwells.length > 2 && shown.value.length > AT_A_GLANCE)) return stairwells
+  const half = Math.ceil(shown.value.length / 2)
+  return [shown.value.slice(0, half), shown.value.slice(half)].filter((column) => column.length)
+})
+
+const scroller = ref<HTMLElement>()
+watch(
+  () => props.chosen,
+  async () => {
+    await nextTick()
+    const row = scroller.value?.querySelector('.chosen')
+    const box = scroller.value?.getBoundingClientRect()
+    if (row && box) scroller.value!.scrollTop += row.getBoundingClientRect().top - box.top - box.height / 2
+  },
+)
+
+const describeBuilding = (b: Detail['buildings'][number]): string =>
   isDraft.value
     ? b.building
     : `${b.building}，出资率 ${percent(b.share_bp)}，交齐 ${b.homes_paid} / ${b.homes_asked} 户` +
       (b.refund_claim_fen ? `，应退 ${yuan(b.refund_claim_fen)} 元` : '')
-const describeHome = (h: Home) =>
-  [
-    (!isDraft.value || h.exempt) && STATES[stateOf(h)],
-    h.reason,
-    h.checked_area_m2 && `面积已更正为 ${area(h.checked_area_m2)} ㎡`,
-    h.refund_claim_fen > h.refund_due_fen && `应退 ${yuan(h.refund_claim_fen)} 元，结余不足`,
-    h.refund_to_seller && '退款归原产权人',
-    h.refunded_fen && `已退 ${yuan(h.refunded_fen)} 元`,
-    h.leaving_fen && `退还 ${yuan(h.leaving_fen)} 元待复核`,
-  ]
-    .filter(Boolean)
-    .join('，')
+
+const opened = ref<Home>()
+const corrected = ref<Schema['AskedHomeBody']>()
+const refunded = ref<Home>()
+
+function open(home: Home): void {
+  if (isDraft.value) corrected.value = home
+  else opened.value = home
+}
+
+async function goOn(to: 'pay' | 'correct'): Promise<void> {
+  const home = opened.value!
+  opened.value = undefined
+  await nextTick()
+  if (to === 'pay') emit('pay', home)
+  else corrected.value = home
+}
 </script>
 
 <template>
-  <section class="card">
-    <p class="building-choice">
-      <select v-model="building" class="in" aria-label="楼栋">
+  <section class="card flat collection-homes" aria-label="各户">
+    <h2>
+      <LineIcon name="house" />各户
+      <small>{{ count(homes.length) }} 户 · 单位：元{{ isDraft ? ' · 点房号可设为免交' : '' }}</small>
+      <span v-if="!isDraft" class="pills">
+        <button :class="{ on: !filter }" :aria-pressed="!filter" @click="filter = ''">全部</button>
+        <button
+          v-for="{ words, homes: n } in pills"
+          :key="words"
+          :class="{ on: filter === words }"
+          :aria-pressed="filter === words"
+          @click="filter = words"
+        >
+          {{ words }} {{ n }}
+        </button>
+      </span>
+    </h2>
+    <p v-if="homes.length > AT_A_GLANCE" class="narrowing">
+      <select v-if="collection.buildings.length > 1" v-model="building" class="in" aria-label="楼栋">
+        <option value="">全部楼栋</option>
         <option v-for="b in collection.buildings" :key="b.building" :value="b.building">
           {{ describeBuilding(b) }}
         </option>
       </select>
-      <DownloadButton
-        v-if="isOpen && !collection.paused"
-        :name="building + '交款通知单.pdf'"
-        :load="() => loadSlips(collection.id, { building })"
-        >打印本栋通知单</DownloadButton
-      >
       <DoorSearch v-model="door" />
-      <button v-if="picked" @click="picked = undefined">显示全部住户</button>
     </p>
-    <LoadState :data="data" :failed="failed" @again="refresh">
-      <p v-if="door && !data!.total" class="told" role="status">这项筹资中没有这个门牌。</p>
-      <CollectionDoors v-if="!isDraft && !door" v-model="picked" :homes="data!.items" />
-      <table class="t tight">
-        <thead>
-          <tr>
-            <th>房屋</th>
-            <th class="n">面积（㎡）</th>
-            <th class="n">应出（元）</th>
-            <template v-if="!isDraft"
-              ><th class="n">到账（元）</th>
-              <th>汇款码</th></template
-            >
-            <th>情况</th>
-            <td />
-          </tr>
-        </thead>
-        <tbody>
-          <tr v-for="home in rows" :key="home.property_id">
-            <td>{{ home.label }}</td>
-            <td class="n">{{ home.area_m2 ? area(home.area_m2) : '不明' }}</td>
-            <td class="n">{{ yuan(home.asked_fen) }}</td>
-            <template v-if="!isDraft"
-              ><td class="n">{{ yuan(home.received_fen) }}</td>
-              <td>{{ home.remit_code }}</td></template
-            >
-            <td>{{ describeHome(home) }}</td>
-            <td class="n row-actions">
-              <button v-if="home.refund_due_fen" class="link late" @click="entering = { home, isRefund: true }">
-                退还 {{ yuan(home.refund_due_fen) }} 元
-              </button>
-              <button v-if="isDraft" class="link" @click="corrected = home">
-                {{ home.exempt ? '取消免交' : '免交' }}
-              </button>
-              <template v-if="isOpen">
-                <DownloadButton
-                  v-if="home.asked_fen && !collection.paused"
-                  class="link"
-                  :name="home.label + '交款通知单.pdf'"
-                  :load="() => loadSlips(collection.id, { property_id: home.property_id })"
-                  >通知单</DownloadButton
-                >
-                <button class="link" @click="corrected = home">更正、免交</button>
-                <button class="link" @click="entering = { home, isRefund: false }">登记交款</button>
-              </template>
-            </td>
-          </tr>
-        </tbody>
-      </table>
-      <PageTurner v-if="data!.total > SIZE" v-model="page" :total="data!.total" :size="SIZE" unit="户" />
-    </LoadState>
-    <p v-for="home in collection.unasked" :key="home.property_id">
-      {{ home.label }} 在发布以后才列入名册，尚未参加。<button class="link" @click="corrected = home">补入</button>
-    </p>
+    <ActionNote :refused="search.failed.value" />
+    <div ref="scroller" class="scroller">
+      <p v-for="home in collection.unasked" :key="home.property_id">
+        {{ home.label }} 在发布以后才列入名册，尚未参加。<button class="link" @click="corrected = home">补入</button>
+      </p>
+      <p v-if="homes.length && !shown.length" class="soft" role="status">
+        {{ narrowed.length ? '没有这样的住户。' : '这项筹资中没有这个门牌。' }}
+      </p>
+      <div class="columns">
+        <div v-for="(column, i) in columns" :key="i">
+          <HomesColumn
+            :homes="column"
+            :is-draft="isDraft"
+            :chosen="chosen"
+            :reversing="reversing"
+            @open="open"
+            @refund="refunded = $event"
+          />
+        </div>
+      </div>
+    </div>
+    <HomeDialog
+      v-if="opened"
+      :collection="collection"
+      :home="opened"
+      @close="opened = undefined"
+      @correct="goOn('correct')"
+      @pay="goOn('pay')"
+    />
     <AmountForm
       v-if="corrected"
       :collection="collection"
       :home="corrected"
       @close="corrected = undefined"
-      @stored="$emit('changed')"
+      @stored="emit('changed')"
     />
-    <PaymentForm
-      v-if="entering"
-      :id="collection.id"
-      v-bind="entering"
-      @close="entering = undefined"
-      @stored="$emit('changed')"
-    />
+    <RefundForm v-if="refunded" :home="refunded" @close="refunded = undefined" @stored="emit('changed')" />
   </section>
 </template>
 
 <style scoped>
-.building-choice {
+.collection-homes {
   display: flex;
-  align-items: center;
-  gap: 12px;
-  margin-bottom: 12px;
+  flex-direction: column;
 }
-.building-choice select {
+.narrowing {
+  display: flex;
+  flex-wrap: wrap;
+  gap: 8px 12px;
+  padding: 0 20px 10px;
+}
+.narrowing select {
   width: auto;
+  max-width: 100%;
   margin: 0;
 }
-table {
-  margin-top: 12px;
+.scroller {
+  flex: 1 1 auto;
+  min-height: 0;
+  overflow: auto;
+}
+.scroller > p {
+  padding: 0 20px 10px;
+}
+.columns {
+  display: grid;
+  grid-template-columns: 1fr 1fr;
+}
+.columns > :nth-child(even) {
+  border-left: 1px solid var(--line);
+}
+@media (max-width: 700px) {
+  .columns {
+    grid-template-columns: 1fr;
+  }
 }
 </style>

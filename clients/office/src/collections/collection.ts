@@ -1,6 +1,6 @@
 import { api, want, type Schema } from '../api/client'
 import type { Scheme } from '../schemes/scheme'
-import { CODES, dateOf } from '../words'
+import { area, CODES, dateOf, yuan } from '../words'
 
 export type Collection = Schema['CollectionBody']
 export type Detail = Schema['StaffCollectionDetail']
@@ -9,20 +9,34 @@ export type Draft = Schema['StaffCollectionRequest']
 
 export const percent = (hundredths: number) => `${hundredths / 100}%`
 
-export const STATES = {
-  paid: '已交齐',
-  waiting: '待复核',
-  partly: '交了部分',
-  promised: '已认缴',
-  none: '未交',
-  exempt: '免交',
+/** What a home has answered on the phone, while that still matters. */
+export function findReply(home: Home): { words: string; look: string } | undefined {
+  if (home.said_paid_on) return { words: '说已交', look: 'wait' }
+  if (home.declined) return { words: '这次不出', look: 'none' }
+  return home.promised_fen > home.received_fen ? { words: '愿意出', look: 'note' } : undefined
 }
 
-export function stateOf(home: Home): keyof typeof STATES {
-  if (home.exempt) return 'exempt'
-  if (home.arriving_fen) return 'waiting'
-  if (home.received_fen) return home.unpaid_fen ? 'partly' : 'paid'
-  return home.promised_fen ? 'promised' : 'none'
+export const describeHome = (home: Home): string =>
+  [
+    home.exempt && '免交',
+    home.reason,
+    home.arriving_fen && `${yuan(home.arriving_fen)} 元待复核`,
+    home.checked_area_m2 && `面积已更正为 ${area(home.checked_area_m2)} ㎡`,
+    home.refund_claim_fen && `应退 ${yuan(home.refund_claim_fen)} 元`,
+    home.refund_to_seller && '退款归原产权人',
+    home.refunded_fen && `已退 ${yuan(home.refunded_fen)} 元`,
+    home.leaving_fen && `退还 ${yuan(home.leaving_fen)} 元待复核`,
+  ]
+    .filter(Boolean)
+    .join('，')
+
+export function groupByStairwell(homes: Home[]): Home[][] {
+  const groups = new Map<string, Home[]>()
+  for (const home of homes) {
+    const key = JSON.stringify([home.building, home.unit])
+    groups.set(key, [...(groups.get(key) ?? []), home])
+  }
+  return [...groups.values()]
 }
 
 export function toDraft(c: Detail): Draft {

@@ -30,7 +30,7 @@ const confirm = useAction(async (id: string) => {
       <tbody>
         <tr v-for="a in rows" :key="a.id">
           <td><RouterLink :to="`/funds/${a.purpose.type}/${a.purpose.id}`">{{ a.label }}</RouterLink></td><td>{{ a.account.holder }}</td><td>{{ a.account.bank }}</td><td>{{ a.account.number }}</td><td>{{ day(a.due_on) }}</td><td>{{ a.entered_staff.name }}</td>
-          <td class="n"><button class="go" :disabled="confirm.busy.value" :aria-label="'账户无误，通知住户 ' + a.label" @click="confirm.run(a.id)">无误，通知住户</button></td>
+          <td class="n"><span v-if="!a.may_check" class="amber">等同事复核</span><button v-else class="go" :disabled="confirm.busy.value" :aria-label="'账户无误，通知住户 ' + a.label" @click="confirm.run(a.id)">无误，通知住户</button></td>
         </tr>
       </tbody>
     </table>

@@ -18,6 +18,7 @@ const emit = defineEmits<{ changed: [] }>()
 const entering = ref<{ pledge: Pledge; kind: 'receipts' | 'refunds' }>()
 const withdrawn = ref<Pledge>()
 const OVER = ['refunded', 'withdrawn', 'lapsed']
+const isPaidByDoor = (p: Pledge): boolean => !!p.collection_id || (p.purpose.type === 'lift' && !!p.contributor.property_id)
 
 function describeStanding(p: Pledge): string {
   if (p.not_asked_because && p.to_come_fen) return CODES.not_asked[p.not_asked_because] + '，暂不催缴'
@@ -61,7 +62,7 @@ const certificate = useAction((p: Pledge) =>
             </FormButton>
             <RouterLink v-if="p.collection_id" :to="'/funds/collections/' + p.collection_id">{{ p.collection_title }}</RouterLink>
             <button v-else-if="p.status === 'pledged'" class="link" :disabled="confirm.busy.value" @click="confirm.run(p.id)">本人已确认</button>
-            <button v-if="p.to_come_fen && !p.collection_id" class="link" @click="entering = { pledge: p, kind: 'receipts' }">登记到账</button>
+            <button v-if="p.to_come_fen && !isPaidByDoor(p)" class="link" @click="entering = { pledge: p, kind: 'receipts' }">登记到账</button>
             <button v-if="p.refund_due_fen" class="link late" @click="entering = { pledge: p, kind: 'refunds' }">退还 {{ yuan(p.refund_due_fen) }} 元</button>
             <button v-if="!OVER.includes(p.status)" class="link" :aria-label="'撤回认缴：' + whoPledged(p)" @click="withdrawn = p">撤回</button>
             <button class="link" :aria-label="'查看凭证：' + whoPledged(p)" @click="opened = p">凭证</button>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, reactive, ref, watchEffect } from 'vue'
+import { computed, reactive, ref, watch, watchEffect } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
 import { useAction } from '../api/action'
 import { api, want, type Schema } from '../api/client'
@@ -19,15 +19,17 @@ import { onAskedForm } from '../way/errand'
 import { fullDay, yuan } from '../words'
 import AccountChecks from './AccountChecks.vue'
 import AccountForm from './AccountForm.vue'
+import CashEntry from './CashEntry.vue'
 import ExpenseForm from './ExpenseForm.vue'
 import LedgerTable from './LedgerTable.vue'
-import PledgeChoice from './PledgeChoice.vue'
 import PledgeForm from './PledgeForm.vue'
 import PledgeTable from './PledgeTable.vue'
 import type { Purpose } from './purpose'
 import PageTurner from '../parts/PageTurner.vue'
 import PublishDialog from '../parts/PublishDialog.vue'
 import PledgePapers from './PledgePapers.vue'
+import RefundChoice from './RefundChoice.vue'
+import type { Till } from './till'
 import VoucherChecks from './VoucherChecks.vue'
 
 // Income and expenditure of one lift or one estate, each with its voucher.
@@ -51,6 +53,13 @@ const pledges = useQuery(() => want(api.GET('/api/v1/staff/pledges', { params: {
 const place = computed(() => ledger.data.value?.purpose)
 const name = computed(() => place.value?.label ?? '台账')
 const checks = ref<InstanceType<typeof VoucherChecks>>()
+const till: Till | undefined = props.type === 'lift' ? { of: 'lift', id: props.id } : undefined
+const entry = ref<InstanceType<typeof CashEntry>>()
+watch([asked, entry], () => {
+  if (asked.value !== 'receipts' || !entry.value) return
+  asked.value = ''
+  void entry.value.begin(String(route.query.door ?? ''))
+})
 const accountChecks = ref<InstanceType<typeof AccountChecks>>()
 const settlement = ref<InstanceType<typeof LiftSettlement>>()
 const account = useQuery(() => want(api.GET('/api/v1/staff/ledger/account', { params: { query: query.value } })))
@@ -115,7 +124,8 @@ const remindAll = async () => (reminded.value = await remind.run())
         <button class="link" @click="asked = 'account'">收款账户</button>
       </p>
     </section>
-    <VoucherChecks ref="checks" :purpose-id="id" @checked="changed" />
+    <CashEntry v-if="till" ref="entry" :till="till" @changed="changed" />
+    <VoucherChecks ref="checks" :purpose-id="id" :till="till" @checked="changed" @correct="entry?.correct($event)" />
     <LiftSettlement v-if="type === 'lift'" ref="settlement" :key="id" :plan-id="id" :name="name" @changed="changed" />
     <PledgeTable :pledges="pledges.data.value?.items ?? []" :total="pledges.data.value?.total ?? 0" @changed="changed">
       <PageTurner v-if="(pledges.data.value?.total ?? 0) > SIZE" v-model="pages.pledges" :total="pledges.data.value!.total" :size="SIZE" unit="笔" />
@@ -131,7 +141,7 @@ const remindAll = async () => (reminded.value = await remind.run())
   <PublishDialog v-if="asked === 'publish' && place" :title="name + '收支公布'" :audience="place.unit_id ? { type: 'unit', id: place.unit_id } : { type: 'estate', id: place.estate_id }" :run="publish" @close="asked = ''">
     <p>以公告公布本台账的收支，不写住户的门牌。</p>
   </PublishDialog>
-  <PledgeChoice v-if="(asked === 'receipts' || asked === 'refunds') && pledges.data.value" :pledges="pledges.data.value.items" :kind="asked" @close="asked = ''" @stored="changed" />
+  <RefundChoice v-if="asked === 'refunds' && pledges.data.value" :pledges="pledges.data.value.items" @close="asked = ''" @stored="changed" />
   <ExpenseForm v-if="asked === 'expense' && ledger.data.value" :purpose="purpose" :balances="ledger.data.value.balances" :collections="published" @close="asked = ''" @stored="changed" />
 </template>
 

@@ -53,11 +53,13 @@ const act = useAction((twins: Twin[], same: boolean) => props.answer(twins, same
 }
 .twins > p {
   display: flex;
+  flex-wrap: wrap;
   align-items: center;
   justify-content: space-between;
-  gap: 12px;
+  gap: 4px 12px;
 }
 button {
   flex: none;
+  margin-left: auto;
 }
 </style>

@@ -1,110 +1,163 @@
 <script setup lang="ts">
-import { computed } from 'vue'
+import { computed, reactive, ref } from 'vue'
 import { useAction } from '../api/action'
-import { api, want } from '../api/client'
+import { allPages, api, want } from '../api/client'
 import { useQuery } from '../api/query'
+import { asRefusal } from '../api/refusal'
 import ActionNote from '../parts/ActionNote.vue'
-import DeedButton from '../parts/DeedButton.vue'
-import FileLinks from '../parts/FileLinks.vue'
-import { CODES, day, yuan } from '../words'
-import { filesOf, nameOf } from './purpose'
-import TwinList from './TwinList.vue'
-import { answerTwins, listUnanswered, type Twin } from './twins'
+import LineIcon from '../parts/LineIcon.vue'
+import { toRaiseRow, toVoucherRow, type CheckRow } from './checks'
+import { shortYuan, type Till } from './till'
+import type { Voucher } from './twins'
+import VoucherRow from './VoucherRow.vue'
 
-// What one person entered and another books: everything, or what belongs to one purpose.
-const props = defineProps<{ purposeId?: string }>()
-const emit = defineEmits<{ checked: [] }>()
-const waiting = useQuery(() =>
-  want(api.GET('/api/v1/staff/receipts', { params: { query: { page_size: 200, purpose_id: props.purposeId } } })),
-)
-defineExpose({ refresh: waiting.refresh })
+// What one person entered and another books: everything, or what belongs to one purpose. Beside a till's CashEntry
+// it also lists what was checked today, and lets the clerk correct her own receipts.
+const props = defineProps<{ purposeId?: string; till?: Till }>()
+const emit = defineEmits<{ checked: []; correct: [voucher: Voucher] }>()
+const isNarrow = props.till?.of === 'collection'
+const list = useQuery(() => {
+  const collectionId = isNarrow ? props.till?.id : undefined
+  const query = { page_size: 200, purpose_id: props.purposeId, collection_id: collectionId, with_today: !!props.till }
+  return want((props.till ? allPages : api).GET('/api/v1/staff/receipts', { params: { query } }))
+})
 
-const rows = computed(() => [
-  ...(waiting.data.value?.items ?? []).map((v) => ({
-    ...v,
-    of: 'receipts' as const,
-    what: `${CODES.voucher[v.kind]}，${CODES.source[v.source]}`,
-    who: v.details!.contributor ? `${nameOf(v.details!.contributor)} ${v.payer?.names ?? ''}`.trim() : v.details!.payee,
-    purpose: v.details!.purpose_label,
-    link: `/funds/${v.details!.purpose.type}/${v.details!.purpose.id}`,
-    files: filesOf(v, v.details!.file_ids),
-    warnings: v.warnings?.filter((w) => w.code !== 'possible_duplicate'), // TwinList says that
-  })),
-  ...(waiting.data.value?.fund_raises.items ?? []).map((r) => ({
-    ...r,
-    of: 'fund-raises' as const,
-    what: r.reverses ? '冲销续筹' : '续筹',
-    who: r.label,
-    purpose: r.estate + '维修资金',
-    link: '/homes/' + r.property_id,
-    files: [],
-    warnings: [],
-    twins: [],
-  })),
+const rows = computed((): CheckRow[] => [
+  ...(list.data.value?.items ?? []).map(toVoucherRow),
+  ...(list.data.value?.fund_raises.items ?? []).map(toRaiseRow),
 ])
-type Row = (typeof rows.value)[number]
-const total = computed(() => (waiting.data.value?.total ?? 0) + (waiting.data.value?.fund_raises.total ?? 0))
+const total = computed((): number => (list.data.value?.total ?? 0) + (list.data.value?.fund_raises.total ?? 0))
+const waiting = computed(() => rows.value.filter((row) => row.paper.status === 'entered'))
+const reversals = computed((): Voucher[] => waiting.value.flatMap(({ voucher }) => (voucher?.reverses ? [voucher] : [])))
+const hasTicks = computed((): boolean => rows.value.some((row) => row.paper.may_check))
+const showsPapers = ref(false)
+defineExpose({ refresh: list.refresh, hasTicks, reversals })
 
-async function changed() {
-  await waiting.refresh()
+const ticks = reactive<Record<string, boolean>>({})
+const isTicked = (row: CheckRow): boolean => row.isTickable && (ticks[row.key] ?? !row.isDoubted)
+const ticked = computed(() => rows.value.filter(isTicked))
+const hasPlainRows = computed((): boolean => rows.value.some((row) => row.isTickable && !row.isDoubted))
+
+/** A row with a warning is only ever ticked by itself. */
+function tickAll(event: Event): void {
+  const { checked } = event.target as HTMLInputElement
+  for (const row of rows.value) ticks[row.key] = checked && !row.isDoubted
+}
+
+/** Money that comes in and money that goes out have no common sum. */
+function describeSum(some: CheckRow[]): string {
+  const kinds = new Set(some.map((row) => row.voucher?.kind ?? row.what))
+  return kinds.size === 1 ? `，共 ${shortYuan(some.reduce((fen, row) => fen + row.paper.amount_fen, 0))} 元` : ''
+}
+
+const isCorrectable = ({ voucher }: CheckRow): boolean =>
+  !!props.till &&
+  voucher?.kind === 'receipt' &&
+  voucher.status === 'entered' &&
+  !voucher.may_check &&
+  !!voucher.details?.contributor?.property_id
+
+async function changed(): Promise<void> {
+  await list.refresh()
   emit('checked')
 }
-const check = useAction(async ({ of, id }: Row) => {
-  await want(api.POST(`/api/v1/staff/${of}/{id}/check`, { params: { path: { id } } }))
-  await changed()
+
+function book({ paper, voucher }: CheckRow): Promise<unknown> {
+  const path = { id: paper.id }
+  if (!voucher) return want(api.POST('/api/v1/staff/fund-raises/{id}/check', { params: { path } }))
+  return want(api.POST('/api/v1/staff/receipts/{id}/check', { params: { path, query: { version: voucher.version } } }))
+}
+
+const refusals = ref<string[]>([])
+const check = useAction(async (): Promise<void> => {
+  refusals.value = []
+  const oldestFirst = [...ticked.value].sort((a, b) => Date.parse(a.paper.entered_at) - Date.parse(b.paper.entered_at))
+  try {
+    for (const row of oldestFirst) {
+      await book(row).catch((error: unknown) => {
+        const refusal = asRefusal(error)
+        if (refusal.status !== 409) throw refusal
+        refusals.value.push(`${row.who} ${shortYuan(row.paper.amount_fen)} 元：${refusal.message}`)
+      })
+    }
+  } finally {
+    await changed()
+  }
 })
-async function reject({ of, id }: Row, reason: string) {
-  await want(api.POST(`/api/v1/staff/${of}/{id}/reject`, { params: { path: { id } }, body: { reason } }))
-  await changed()
-}
-async function answer({ id }: Row, twins: Twin[], same: boolean): Promise<void> {
-  await answerTwins({ receipt_id: id }, twins, same)
-  await changed()
-}
 </script>
 
 <template>
-  <section v-if="total" class="card">
-    <h2>凭证待复核 <small>{{ total }} 笔尚未入账，请登记人以外的同事对照单据核对</small></h2>
-    <table class="t tight">
-      <thead>
-        <tr>
-          <th>交款人或收款方</th>
-          <th>用途</th>
-          <th>凭证号</th>
-          <th>日期和登记人</th>
-          <th class="n">金额（元）</th>
-          <td />
-        </tr>
-      </thead>
-      <tbody>
-        <tr v-for="row in rows" :key="row.id">
-          <td>{{ row.who }}<br /><small class="soft">{{ row.what }}</small></td>
-          <td>
-            <RouterLink :to="row.link">{{ row.purpose }}</RouterLink><br /><small class="soft">{{ row.note }}</small>
-            <p v-for="w in row.warnings" :key="w.code" class="told">{{ w.message }}</p>
-            <TwinList v-if="row.twins?.length" :twins="row.twins" :answer="(twins, same) => answer(row, twins, same)" />
-          </td>
-          <td>{{ row.reference }}<br /><FileLinks :paths="row.files" words="查看单据" /></td>
-          <td>{{ day(row.received_on) }}<br /><small class="soft">{{ row.entered_staff.name }}</small></td>
-          <td class="n">{{ yuan(row.amount_fen) }}</td>
-          <td class="n row-actions">
-            <DeedButton words="退回" title="退回这一笔？" reason="退回原因" :run="(reason) => reject(row, reason)">
-              {{ row.reference }}，{{ yuan(row.amount_fen) }} 元。退回后由登记人重新登记。
-            </DeedButton>
-            <button
-              class="go"
-              :disabled="check.busy.value || listUnanswered(row.twins).length > 0"
-              :aria-label="'核对无误，入账 ' + row.reference"
-              @click="check.run(row)"
-            >
-              无误，入账
-            </button>
-          </td>
-        </tr>
-      </tbody>
-    </table>
-    <p v-if="total > rows.length" class="hint">显示最早的 {{ rows.length }} 笔，复核后显示其余。</p>
-    <ActionNote :refused="check.refused.value" />
+  <section v-if="total || isNarrow || refusals.length" class="card flat voucher-checks">
+    <h2>
+      <LineIcon name="list-checks" />{{ till ? '今天的和待复核的' : '凭证待复核' }} <small>{{ total }} 笔</small>
+      <span v-if="isNarrow" class="links">
+        <button v-if="total" class="link" :aria-pressed="showsPapers" @click="showsPapers = !showsPapers">
+          看收据号
+        </button>
+        <RouterLink :to="'/funds/estate/' + purposeId">以前的</RouterLink>
+      </span>
+    </h2>
+    <div class="rows">
+      <table v-if="total">
+        <thead>
+          <tr>
+            <td v-if="hasTicks">
+              <input type="checkbox" aria-label="全选" :checked="ticked.length > 0" :disabled="!ticked.length && !hasPlainRows" @change="tickAll" />
+            </td>
+            <th v-if="isNarrow">门牌</th>
+            <th v-for="head in isNarrow ? [] : ['交款人或收款方', '用途', '凭证号', '日期和登记人']" :key="head">
+              {{ head }}
+            </th>
+            <th class="n">应出</th>
+            <th class="n">{{ isNarrow ? '金额' : '金额（元）' }}</th>
+            <td colspan="2" />
+          </tr>
+        </thead>
+        <VoucherRow
+          v-for="row in rows"
+          :key="row.paper.id"
+          :model-value="isTicked(row)"
+          :row="row"
+          :has-ticks="hasTicks"
+          :is-narrow="isNarrow"
+          :shows-paper="showsPapers"
+          :is-correctable="isCorrectable(row)"
+          :is-being-reversed="reversals.some((reversal) => reversal.reverses === row.paper.id)"
+          @update:model-value="ticks[row.key] = $event"
+          @correct="emit('correct', row.voucher!)"
+          @changed="changed"
+        />
+      </table>
+      <p v-else-if="list.data.value" class="soft">今天还没有登记，也没有待复核的。</p>
+      <p v-if="total > rows.length" class="hint">显示最早的 {{ rows.length }} 笔，复核后显示其余。</p>
+    </div>
+    <p v-if="refusals.length" class="told" role="alert">
+      <span v-for="refusal in refusals" :key="refusal">{{ refusal }}。</span>
+    </p>
+    <ActionNote :refused="check.refused.value ?? list.failed.value" />
+    <footer v-if="hasTicks">
+      <span role="status">已选 {{ ticked.length }} 笔{{ describeSum(ticked) }}</span>
+      <button class="go" :disabled="check.busy.value || !ticked.length" @click="check.run()">
+        <LineIcon name="check-check" /> 复核无误，入账
+      </button>
+    </footer>
+    <footer v-else-if="waiting.length">
+      <span>{{ waiting.length }} 笔待复核{{ describeSum(waiting) }}</span>
+      <span class="amber"><LineIcon name="hourglass" /> 等同事复核</span>
+    </footer>
   </section>
 </template>
+
+<style scoped>
+.voucher-checks { display: flex; flex-direction: column; }
+.links { display: flex; gap: 16px; margin-left: auto; font-size: 13px; font-weight: 400; }
+.rows { flex: 1 1 auto; min-height: 0; overflow: auto; }
+.rows > p { padding: 0 20px 12px; }
+table { width: 100%; border-collapse: collapse; }
+thead th, thead td { position: sticky; top: 0; height: 30px; padding: 0 0 0 10px; background: var(--ground); color: var(--ink-2); font-size: 13px; font-weight: 400; white-space: nowrap; }
+thead th:not(.n) { text-align: left; }
+thead tr > :first-child { padding-left: 20px; }
+input { display: block; width: 16px; height: 16px; margin: 0; accent-color: var(--brand); }
+.told { flex: none; max-height: 96px; overflow: auto; border-radius: 0; }
+footer { display: flex; flex: none; align-items: center; justify-content: space-between; gap: 12px; height: 54px; padding: 0 20px; border-top: 1px solid var(--line); }
+</style>

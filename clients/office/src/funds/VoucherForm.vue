@@ -45,7 +45,7 @@ function finish(): void {
     <p v-if="refunds.some((part) => part.source !== 'cash')" class="hint w">原路退回，每个来源登记一笔：{{ refunds.map((part) => `${SOURCES[part.source]} ${yuan(part.refund_due_fen!)} 元`).join('，') }}。</p>
     <YuanField v-model="form.amount_fen" label="金额" required />
     <DateField v-model="form.received_on" label="日期" required />
-    <label>银行流水号或者收据号<input v-model="form.reference" required maxlength="64" /></label>
+    <label>银行流水号或者收据号（选填）<input v-model="form.reference" maxlength="64" /></label>
     <label>来源<select v-model="form.source"><option v-for="part in pledge.sources" :key="part.source" :value="part.source">{{ SOURCES[part.source] }}</option></select></label>
     <label class="w">说明<input v-model="form.note" maxlength="200" /></label>
     <FileField v-model="files" class="w" label="单据（照片或者 PDF）" />

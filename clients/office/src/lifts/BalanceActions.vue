@@ -13,7 +13,7 @@ import FormButton from '../parts/FormButton.vue'
 import { dateOf, fullDay, yuan } from '../words'
 
 // What the office does about one settled balance: book it, or record the home's answer.
-const props = defineProps<{ settlementId: string; party: Schema['StaffSettledPartyBody'] }>()
+const props = defineProps<{ planId: string; settlementId: string; party: Schema['StaffSettledPartyBody'] }>()
 const emit = defineEmits<{ changed: [] }>()
 const params = { path: { id: props.party.pledge_id } }
 const pledge = ref<Schema['PledgeBody']>()
@@ -90,7 +90,13 @@ async function revoke(reason: string): Promise<void> {
     <DateField v-model="signedOn" label="答复日期" required />
     <FileField v-model="scans" class="w" label="书面答复（照片或者 PDF，可不传）" />
   </FormButton>
-  <button v-if="isToPay || party.refund_due_fen" class="link" :disabled="open.busy.value" @click="open.run">
+  <RouterLink
+    v-if="isToPay && party.property_id"
+    :to="{ path: '/funds/lift/' + planId, query: { do: 'collect_balances', door: party.label } }"
+  >
+    登记补缴
+  </RouterLink>
+  <button v-else-if="isToPay || party.refund_due_fen" class="link" :disabled="open.busy.value" @click="open.run">
     {{ isToPay ? '登记补缴' : '登记退还' }}
   </button>
   <ActionNote :refused="open.refused.value" />

@@ -23,4 +23,5 @@ const readsEstates = session.member?.rights.includes('registry.read')
 
 <style scoped>
 .crumb .back { margin-right: 14px; color: var(--brand); }
+h1 :slotted(.tag) { margin-left: 10px; font-size: 13px; vertical-align: 4px; }
 </style>

@@ -3,10 +3,12 @@ import activity from 'lucide-static/icons/activity.svg?raw'
 import arrowLeftRight from 'lucide-static/icons/arrow-left-right.svg?raw'
 import arrowRight from 'lucide-static/icons/arrow-right.svg?raw'
 import arrowUpDown from 'lucide-static/icons/arrow-up-down.svg?raw'
+import banknote from 'lucide-static/icons/banknote.svg?raw'
 import building from 'lucide-static/icons/building.svg?raw'
 import calendarPlus from 'lucide-static/icons/calendar-plus.svg?raw'
 import chartColumn from 'lucide-static/icons/chart-column.svg?raw'
 import check from 'lucide-static/icons/check.svg?raw'
+import checkCheck from 'lucide-static/icons/check-check.svg?raw'
 import chevronDown from 'lucide-static/icons/chevron-down.svg?raw'
 import circle from 'lucide-static/icons/circle.svg?raw'
 import circleArrowRight from 'lucide-static/icons/circle-arrow-right.svg?raw'
@@ -27,6 +29,7 @@ import heading from 'lucide-static/icons/heading.svg?raw'
 import hourglass from 'lucide-static/icons/hourglass.svg?raw'
 import house from 'lucide-static/icons/house.svg?raw'
 import layers from 'lucide-static/icons/layers.svg?raw'
+import listChecks from 'lucide-static/icons/list-checks.svg?raw'
 import listOrdered from 'lucide-static/icons/list-ordered.svg?raw'
 import listTodo from 'lucide-static/icons/list-todo.svg?raw'
 import lock from 'lucide-static/icons/lock.svg?raw'
@@ -59,10 +62,12 @@ export const icons = {
   'arrow-left-right': arrowLeftRight,
   'arrow-right': arrowRight,
   'arrow-up-down': arrowUpDown,
+  banknote,
   building,
   'calendar-plus': calendarPlus,
   'chart-column': chartColumn,
   check,
+  'check-check': checkCheck,
   'chevron-down': chevronDown,
   circle,
   'circle-arrow-right': circleArrowRight,
@@ -83,6 +88,7 @@ export const icons = {
   hourglass,
   house,
   layers,
+  'list-checks': listChecks,
   'list-ordered': listOrdered,
   'list-todo': listTodo,
   lock,

@@ -1,0 +1,31 @@
+// Cash by door and Enter, and the colleague's check.
+
+export const BOOK = '复核无误，入账'
+
+/** Returns the form 登记交款 of a collection or a lift. */
+export const findEntry = (page) => page.getByRole('form', { name: '登记交款' })
+
+/** Types a door and Enter, and waits until its sum is filled in and has the focus. */
+export async function typeDoor(page, door) {
+  await findEntry(page).getByLabel('门牌').fill(door)
+  await page.keyboard.press('Enter')
+  await findEntry(page).getByLabel('金额').and(page.locator(':focus')).waitFor()
+}
+
+/** Enters a home's payment with the keyboard: what is still open, unless an amount is given. */
+export async function takeCash(page, door, { amount, reference } = {}) {
+  await typeDoor(page, door)
+  if (amount) await page.keyboard.type(amount)
+  if (reference) await findEntry(page).getByLabel('收据号').fill(reference)
+  await page.keyboard.press('Enter')
+  await findEntry(page).getByText('已登记 ').waitFor()
+}
+
+/** Books the waiting vouchers with these references, and no others. */
+export async function bookOnly(page, ...references) {
+  const boxes = references.map((reference) => page.getByRole('checkbox', { name: new RegExp(`^入账 .*${reference}$`) }))
+  await page.getByRole('checkbox', { name: '全选' }).uncheck()
+  for (const box of boxes) await box.check()
+  await page.getByRole('button', { name: BOOK }).click()
+  for (const box of boxes) await box.waitFor({ state: 'detached' })
+}

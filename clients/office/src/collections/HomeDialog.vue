@@ -1,0 +1,39 @@
+<script setup lang="ts">
+import DownloadButton from '../parts/DownloadButton.vue'
+import ModalDialog from '../parts/ModalDialog.vue'
+import { fullDay, homeArea, yuan } from '../words'
+import { describeHome, loadSlips, type Detail, type Home } from './collection'
+
+// All about one home of a published collection, and what is seldom done for it.
+defineProps<{ collection: Detail; home: Home }>()
+defineEmits<{ close: []; correct: []; pay: [] }>()
+</script>
+
+<template>
+  <ModalDialog :title="home.label" @close="$emit('close')">
+    <p>
+      {{ homeArea(home.area_m2 ?? null) }}，应出 {{ yuan(home.asked_fen) }} 元，已交 {{ yuan(home.received_fen) }} 元。
+    </p>
+    <p v-if="describeHome(home)">{{ describeHome(home) }}。</p>
+    <p v-if="home.said_paid_on">本户{{ fullDay(home.said_paid_on) }}说已交，还没有登记到这笔钱。</p>
+    <p class="soft">
+      汇款码 {{ home.remit_code
+      }}<template v-if="collection.pay_to"
+        >，交到 {{ collection.pay_to.holder }}，{{ collection.pay_to.bank }}，{{ collection.pay_to.number }}</template
+      >
+    </p>
+    <p class="ends">
+      <button @click="$emit('close')">关闭</button>
+      <template v-if="collection.status === 'open'">
+        <DownloadButton
+          v-if="home.asked_fen && !collection.paused"
+          :name="home.label + '交款通知单.pdf'"
+          :load="() => loadSlips(collection.id, { property_id: home.property_id })"
+          >打印通知单</DownloadButton
+        >
+        <button @click="$emit('correct')">更正、免交</button>
+        <button class="go" @click="$emit('pay')">登记交款</button>
+      </template>
+    </p>
+  </ModalDialog>
+</template>
