@@ -1,6 +1,6 @@
 // A collection from both sides: owners answer on their phones, a clerk types the cash, and a colleague books it.
 import assert from 'node:assert/strict'
-import { before, test } from 'node:test'
+import { beforeEach, test } from 'node:test'
 import { BASE } from '../browser.mjs'
 import { openOwner } from '../install/owner.mjs'
 import { asClerk, dayAhead, residentOf } from '../phone/renewal-world.mjs'
@@ -13,8 +13,7 @@ const MOST_CLICKS = 8
 const ACCOUNT = { holder: '测试社区居民委员会', bank: '测试银行', number: '6200000000000001' }
 const ROOMS = [1, 2, 3, 4, 5, 6].flatMap((floor) => [floor + '01', floor + '02'])
 const at = deskOf('street', 'community')
-const name = `收款${Date.now() % 1_000_000}小区`
-let homes, path, address
+let name, homes, path, address
 
 /** Imports 24 homes, each with an owner of its own. */
 async function importEstate() {
@@ -31,7 +30,8 @@ async function importEstate() {
   return (await answer.json()).estates[0].id
 }
 
-before(async () => {
+beforeEach(async () => {
+  name = `收款${Date.now() % 1_000_000}小区`
   const id = await importEstate()
   homes = (await asClerk('GET', '/properties?page_size=200&estate_id=' + id)).items
   const account = { account: ACCOUNT, due_on: dayAhead(5) }
