@@ -78,7 +78,8 @@ func (s *Service) ReadAgreements(ctx context.Context, c *projects.Consents) (wil
 // newAgreementPart prints an estate's consent on both matters.
 func newAgreementPart(said *projects.Consents) document.ReportPart {
 	part := document.ReportPart{Title: "全小区的结论", Heads: workHeads("事项", "依据和结果", "同意情况"),
-		Note: "依次取全小区的表决、各栋的表决、入户问卷、线下登记中最先有的一种；各栋的表决不相加。入户问卷只用于改造意愿。"}
+		Note: "依次取全小区的表决、各栋的表决、入户问卷、线下登记中最先有的一种；各栋的表决不相加。入户问卷只用于改造意愿。" +
+			"参与不足的意愿征询，只在没有其他依据，或者超过三分之一的住户不同意时才算数。"}
 	addRow := func(name string, c project.Consent) {
 		row := []any{name, "尚未开展", "—"}
 		if c.Source != "" {
@@ -128,7 +129,7 @@ FROM motions m WHERE m.estate_id = ? AND +m.stage = 'cancelled' ORDER BY m.cance
 func (s *Service) readCancelledPart(ctx context.Context, estateID string) (document.ReportPart, error) {
 	part := document.ReportPart{Title: "收到票以后取消的", Note: "取消的表决和意愿征询不计票，不作为依据。",
 		Heads: []document.WorkHead{{Name: "事项", Share: 4}, {Name: "名册", Share: 1}, {Name: "已交票", Share: 1.2},
-			{Name: "取消日期", Share: 2.6}, {Name: "取消原因", Share: 4}}}
+			{Name: "取消日期", Share: 3.2}, {Name: "取消原因", Share: 4}}}
 	var votes []struct {
 		Title, CancelReason string
 		CancelledAt         time.Time
