@@ -38,6 +38,7 @@ func TestCashTypedTenTimesTooHighIsWarnedOfAndNotRefunded(t *testing.T) {
 		c.listToday(c.clerk).Has("比应出多 4,500.00 元").Lacks("may_check")
 		c.listToday(c.colleague).Has("above_open", `"may_check":true`)
 		c.Post(c.clerk, staffAPI+"receipts/"+wrong.Text("id")+"/check", nil).Code(403, "own_voucher")
+		c.Get(c.owners[0], "/api/v1/me/home").Has(`"state":"checking"`)
 		c.wantHomes("refund_claim_fen", 0, 0, 0, 0)
 		c.payBack(0, 4500_00, "cash").Code(409, "above_received")
 
