@@ -171,7 +171,7 @@ func (w wall) openingText() string {
 	}
 	text := fmt.Sprintf("%s全体%s：本次%s于%s开始，结果于%s封存。名册共%s。", shorten(r.Scope, 2*w.longest), who, what,
 		instantText(r.Period.Opens), instantText(r.Period.Sealed), roll)
-	if r.Service != nil {
+	if r.Service != nil && !r.isSurvey() { // a poll need not be served
 		text += r.Service.summaryText(r.Kind)
 	}
 	return text

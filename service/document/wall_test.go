@@ -63,7 +63,12 @@ func TestTheResultForTheWallKeepsToItsPages(t *testing.T) {
 		if strings.Contains(body(pages), c.of.RollDigest) {
 			t.Errorf("%s gives room to a whole fingerprint", name)
 		}
-		for _, want := range append(c.wants, "（盖章处）", "2026年10月1日", c.of.RollDigest[:20], "已送达17", "已公告3", "未送达1") {
+		for _, served := range []string{"已送达17", "已公告3", "未送达1"} {
+			if strings.Contains(body(pages), served) == c.of.isSurvey() {
+				t.Errorf("%s: %q belongs on the result of an owners' vote only", name, served)
+			}
+		}
+		for _, want := range append(c.wants, "（盖章处）", "2026年10月1日", c.of.RollDigest[:20]) {
 			if !strings.Contains(body(pages), want) {
 				t.Errorf("%s lacks %q", name, want)
 			}
