@@ -45,6 +45,7 @@ func (w *world) promiseAmount() bool {
 	w.expect("collection_amount_changed", w.try(a.token, request, object{"amount_fen": s.amount + 1}))
 	w.must(a.token, request, object{"amount_fen": s.amount})
 	if s.promisedBy("pledge") != s.amount { // a second tap changes nothing
+		s.declinedBy = nil
 		endActs(s.listActs("pledge"))
 		w.addAct(&act{kind: "pledge", home: s.home, stake: s, by: a, fen: s.amount})
 	}
@@ -61,7 +62,7 @@ func (w *world) lapsePromises(h *home) (undo func()) {
 	return func() {
 		w.lapsePromises(h)
 		for _, a := range lapsed {
-			a.isGone = a.stake.pot.ended || len(a.stake.listActs("pledge")) > 0
+			a.isGone = a.stake.pot.ended || len(a.stake.listActs("pledge")) > 0 || a.stake.isDeclined()
 			a.stake.lowerPromise(a.stake.amount)
 		}
 	}

@@ -8,25 +8,29 @@ import (
 
 // moneyActions are dealt from a deck of their own, one after each other action.
 var moneyActions = map[string]action{
-	"give":                {2, (*world).give},
-	"pay":                 {7, (*world).pay},
-	"pay and reverse":     {1, (*world).payInError},
-	"spend":               {3, (*world).spend},
-	"refund":              {4, (*world).refund},
-	"remind":              {2, (*world).remind},
-	"pay too much":        {2, (*world).payTooMuch},
-	"reject a slip":       {1, (*world).rejectSlip},
-	"bank list":           {2, (*world).importBankList},
-	"enter twice":         {2, (*world).enterTwice},
-	"divide a transfer":   {1, (*world).divideTransfer},
-	"start collecting":    {1, (*world).startCollection},
-	"promise an amount":   {3, (*world).promiseAmount},
-	"exempt a home":       {1, (*world).exemptHome},
-	"correct an amount":   {1, (*world).correctAmount},
-	"review an area":      {1, (*world).reviewArea},
-	"go on collecting":    {1, (*world).continueCollection},
-	"end a collection":    {1, (*world).endCollection},
-	"reopen a collection": {1, (*world).reopenCollection},
+	"give":                  {2, (*world).give},
+	"offer labour or goods": {2, (*world).offerInKind},
+	"decline an amount":     {2, (*world).declineAmount},
+	"say it is paid":        {3, (*world).sayPaid},
+	"await a check":         {2, (*world).awaitCheck},
+	"pay":                   {7, (*world).pay},
+	"pay and reverse":       {1, (*world).payInError},
+	"spend":                 {3, (*world).spend},
+	"refund":                {4, (*world).refund},
+	"remind":                {2, (*world).remind},
+	"pay too much":          {2, (*world).payTooMuch},
+	"reject a slip":         {1, (*world).rejectSlip},
+	"bank list":             {2, (*world).importBankList},
+	"enter twice":           {2, (*world).enterTwice},
+	"divide a transfer":     {1, (*world).divideTransfer},
+	"start collecting":      {1, (*world).startCollection},
+	"promise an amount":     {3, (*world).promiseAmount},
+	"exempt a home":         {1, (*world).exemptHome},
+	"correct an amount":     {1, (*world).correctAmount},
+	"review an area":        {1, (*world).reviewArea},
+	"go on collecting":      {1, (*world).continueCollection},
+	"end a collection":      {1, (*world).endCollection},
+	"reopen a collection":   {1, (*world).reopenCollection},
 }
 
 func (w *world) newPot(kind, id string, e *estate) *pot {
@@ -83,7 +87,7 @@ func (w *world) makeDue(s *stake) {
 func (w *world) give() bool {
 	a := pick(w, w.accounts, func(a *account) bool {
 		return a.isBound() && a.role != "heir" &&
-			!slices.ContainsFunc(w.stakes, func(s *stake) bool { return s.pot.kind == "estate" && a.holds(s) })
+			!slices.ContainsFunc(w.stakes, func(s *stake) bool { return s.pot.kind == "estate" && s.offer == "" && a.holds(s) })
 	})
 	if a == nil {
 		return false
@@ -106,8 +110,12 @@ func (w *world) enter(s *stake, fen int) answer {
 	} else if s.pot.kind == "collection" {
 		path = "/collections/" + s.pot.id + "/homes/" + s.home.id + "/receipts"
 	}
-	return w.try(w.clerk(s.pot.estate), "POST /staff"+path,
+	entered := w.try(w.clerk(s.pot.estate), "POST /staff"+path,
 		object{"source": s.source, "amount_fen": max(fen, -fen), "received_on": w.today(), "reference": w.newReference()})
+	if fen > 0 && entered.isOK() {
+		s.word = nil
+	}
+	return entered
 }
 
 func (w *world) newReference() string { w.slips++; return fmt.Sprintf("SLIP%05d", w.slips) }
@@ -123,6 +131,9 @@ func (w *world) notePayment(s *stake, fen int, voucher answer) {
 	by := s.payersNow()
 	if s.giver == nil && s.keptBy == nil {
 		by = filter(by, func(p *person) bool { return !p.dead || p.diedOn == w.today() })
+	}
+	if fen > 0 {
+		s.word = nil
 	}
 	s.pot.transferTo(s.source, -fen)
 	s.payments = append(s.payments, payment{fen, voucher.text("reference"), by, s.pledge})

@@ -25,6 +25,10 @@ func (w *world) checkStakes(p *pot, due map[*stake]int) {
 	pledges := w.get(w.street, "/staff/pledges"+p.query()).by("items", "id")
 	for _, s := range p.stakes {
 		w.expectFigures(pledges[s.pledge], s.listFigures(due[s]), p.stakes)
+		if got := pledges[s.pledge]; s.offer != "" && s.stands() {
+			w.require(got.text("status") == "confirmed" && got.text("offer") == s.offer && got.number("amount_fen") == 0,
+				"want %s without a price: %v", s.offer, got)
+		}
 	}
 }
 
@@ -109,6 +113,7 @@ func (w *world) checkCollection(p *pot) {
 	for _, s := range filter(p.stakes, (*stake).isLiving) {
 		w.expectFigures(rows[s.home.id], map[string]int{"asked_fen": s.amount, "promised_fen": s.promisedBy("pledge"),
 			"refund_claim_fen": s.claim()}, s)
+		w.require(rows[s.home.id]["declined"] == s.isDeclined(), "want declined %t: %v", s.isDeclined(), rows[s.home.id])
 		proposed := 0
 		if s.isAskedByArea() && s.area != s.home.area {
 			proposed = p.askFor(s.home.area)
@@ -125,11 +130,11 @@ func (w *world) checkOverviewMoney(e *estate, money object) {
 
 // checkOwnMoney compares what an account sees and is asked for with the model.
 func (w *world) checkOwnMoney(a *account) {
-	seen, asked := w.get(a.token, "/pledges?page_size=200").by("items", "id"), w.get(a.token, "/me/home").by("payments", "pledge_id")
+	seen, screen := w.get(a.token, "/pledges?page_size=200").by("items", "id"), w.get(a.token, "/me/home")
 	for _, s := range w.stakes {
-		got, ask, want := seen[s.pledge], asked[s.pledge].number("to_come_fen"), 0
+		got := seen[s.pledge]
 		if s.home != a.home {
-			w.require(got == nil && ask == 0, "%+v reads another home's %v", a, got)
+			w.require(got == nil && screen.by("payments", "pledge_id")[s.pledge] == nil, "%+v reads another home's %v", a, got)
 			continue
 		}
 		isCollected := s.pot.kind == "collection" // its pledge may not exist yet
@@ -141,10 +146,7 @@ func (w *world) checkOwnMoney(a *account) {
 		if a.holds(s) {
 			w.expectFigures(got, s.listFigures(s.pot.computeRefunds()[s]), s)
 		}
-		if a.mayBeAsked(s) {
-			want = s.owed()
-		}
-		w.require(ask == want, "%+v is asked for %d of %+v, want %d", a, ask, s, want)
+		w.checkCard(a, s, screen)
 	}
 }
 

@@ -34,6 +34,11 @@ type stake struct {
 	signedOnlyJoining               bool // after its signature on the earlier version was struck
 	area                            int  // of a collection: the one that was last checked
 	paidAtEnd                       int  // of a collection
+
+	offer      string // labour or goods, without a price
+	arriving   int    // a receipt that awaits its check
+	word       *saidPaid
+	declinedBy *account // of a collection
 }
 
 func (s *stake) String() string {
@@ -153,8 +158,9 @@ func (a *account) holds(s *stake) bool {
 }
 
 // mayBeAsked: nobody is reminded of money that they did not agree to or take over with a home, or have paid.
+// Nor is anybody reminded who has declined or said 我交了.
 func (a *account) mayBeAsked(s *stake) bool {
-	return a.holds(s) && s.owed() > 0 && !s.isDoubted() && (s.giver == nil || a.role != "heir")
+	return a.holds(s) && s.toAsk() > 0 && !s.isDeclined() && !s.isDoubted() && (s.giver == nil || a.role != "heir")
 }
 
 // sight is what an account reads of a stake: all of it, or only its own payments.

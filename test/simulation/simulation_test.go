@@ -166,6 +166,7 @@ func simulate(t *testing.T, seed string, newDatabase func(testing.TB) string) {
 			steps++
 			w.advanceClock()
 			w.followCaveats()
+			w.followWords()
 			for _, d := range decks {
 				turns := []string{d.deal(w)}
 				if w.elapsed > twoYears/2 {
@@ -176,6 +177,7 @@ func simulate(t *testing.T, seed string, newDatabase func(testing.TB) string) {
 					w.app.Wait(time.Second)
 					hasHappened := d.actions[name].run(w)
 					w.followCaveats()
+					w.followWords()
 					if hasHappened {
 						met.happened[name]++
 						seen[name] = true
