@@ -70,7 +70,7 @@ func (s *Service) notifyWhoOwes(tx *gorm.DB, p *Purpose, all []Pledged, why stri
 	for _, one := range all {
 		residents, agreed := debtors[one.ID]
 		isResting := model.IsResting(one.SaidPaidOn, quantity.DateOf(since))
-		if one.Standing.Owed() <= one.Arriving || isResting || !agreed {
+		if one.MoneyToAsk() == 0 || isResting || !agreed {
 			continue
 		}
 		if len(homes[one.PropertyID].Residents) == 0 { // a home with two pledges counts once

@@ -108,6 +108,9 @@ func TestOnlyDescribedLabourAndGoodsNeedNoPrice(t *testing.T) {
 			t.Errorf("the list of pledges: %s", paper)
 		}
 		c.Get(c.clerk, c.inLedger("pledges.xlsx")).Want(200)
+		priced := c.offer(1, "labour", 300_00, nil).Want(201).Text("id")
+		c.Post(c.clerk, pledges+"/"+priced+"/confirm", object{"due_on": c.day}).Want(200)
+		c.wantReminded(0)
 		gift := c.offer(0, "cash", 100_00, nil).Want(201).Text("id")
 		c.Get(c.owners[0], ownPledges+"/"+gift+"/certificate").Want(200).Lacks(model.Sources[model.InKind])
 	})

@@ -10,7 +10,7 @@ import (
 var moneyActions = map[string]action{
 	"give":                  {2, (*world).give},
 	"offer labour or goods": {2, (*world).offerInKind},
-	"decline an amount":     {2, (*world).declineAmount},
+	"decline an amount":     {3, (*world).declineAmount},
 	"say it is paid":        {3, (*world).sayPaid},
 	"await a check":         {2, (*world).awaitCheck},
 	"pay":                   {7, (*world).pay},

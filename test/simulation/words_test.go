@@ -49,7 +49,7 @@ func (w *world) declineAmount() bool {
 	if w.draw(2) == 0 {
 		w.promiseAmount()
 	}
-	isPromised := func(s *stake) bool { return s.pot.isCollecting() && s.owed() > 0 }
+	isPromised := func(s *stake) bool { return s.pot.isCollecting() && s.owed() > 0 && s.paid() == 0 }
 	s, a := w.pickHolder(isPromised)
 	if s == nil || w.draw(3) == 0 {
 		s, a = w.pickHolder(func(s *stake) bool { return s.pot.isCollecting() && s.amount > 0 && s.isLiving() })

@@ -42,12 +42,12 @@ func storeDecliner(tx *gorm.DB, homeID, residentID string) error {
 }
 
 const endDeclines = `UPDATE collection_homes SET declined_by = '' WHERE property_id IN ? AND declined_by <> ''
-AND collection_id IN (SELECT id FROM collections WHERE estate_id = ? AND stage = 'open')
+AND collection_id IN (SELECT id FROM collections WHERE estate_id = ?)
 AND NOT EXISTS (SELECT 1 FROM ` + registry.ActiveBindings + ` b WHERE b.resident_id = collection_homes.declined_by
 AND b.property_id = collection_homes.property_id AND b.relation = 'owner')`
 
 // EndDeclines lets a collection ask a home again if the person who declined is no longer bound as its owner.
-// It runs after the bindings have changed.
+// It runs after the bindings have changed and before HandOverAmounts. An ended collection may be reopened.
 func EndDeclines() endings.Consequence {
 	end := registry.WithDeparture(func(r *endings.Run, d *registry.Departure) error {
 		return r.Tx.Exec(endDeclines, d.Homes, r.EstateID, r.Now).Error

@@ -82,7 +82,7 @@ func (s *Service) handOverAmounts(r *endings.Run, d *registry.Departure) error {
 	return r.Save(endedPromisesKey, ended)
 }
 
-// restorePromises also ends what a buyer has promised since.
+// restorePromises also ends what a buyer has promised since. It restores none for a home that has declined since.
 func (s *Service) restorePromises(r *endings.Run, d *registry.Departure) error {
 	var ended map[string]quantity.Fen
 	if err := r.Load(endedPromisesKey, &ended); err != nil {
@@ -93,7 +93,7 @@ func (s *Service) restorePromises(r *endings.Run, d *registry.Departure) error {
 		if err := r.Tx.Raw(promiserOwns, s.Now(), h.ID).Scan(&owns).Error; err != nil {
 			return err
 		}
-		if ended[h.ID] == 0 && (owns || h.Promised == 0) {
+		if h.IsDeclined() || ended[h.ID] == 0 && (owns || h.Promised == 0) {
 			return nil
 		}
 		return s.SetPromise(r.Tx, c, h.ID, min(ended[h.ID], h.Asked))
