@@ -279,8 +279,8 @@ func checkAct(h *title.History, a *model.Act) *Doubt {
 	if found == nil || !a.Counts {
 		return nil
 	}
-	d := &Doubt{raisedBy: found.ID, Doubt: model.Doubt{Cause: model.DoubtNotEntitled, Status: model.DoubtOpen,
-		Why: flawWords[found.Flaw], RaisedAt: found.At}}
+	d := &Doubt{raisedBy: found.ID, group: found.ID, Doubt: model.Doubt{Cause: model.DoubtNotEntitled,
+		Status: model.DoubtOpen, Why: flawWords[found.Flaw], RaisedAt: found.At}}
 	switch {
 	case found.Flaw == title.Impostor:
 		d.Cause = model.DoubtImpostor

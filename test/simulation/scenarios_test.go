@@ -86,3 +86,21 @@ func TestTheTopUpOfAJoinerStruckAfterTheLiftEndedIsNotCarriedOver(t *testing.T) 
 		})
 	}
 }
+
+func TestTheSignaturesOfTwoDeadOwnersAreTwoDoubts(t *testing.T) {
+	playOnLift(t, func(w *world, _ *pot) {
+		h := pick(w, w.homes, func(h *home) bool { return h.onPlan && len(h.owners) == 2 })
+		w.focus = h
+		diedOn := w.today()
+		w.app.Wait(day)
+		for _, p := range h.owners {
+			w.signFor(w.bindOwner(h, p))
+			w.record(w.clerk(h.estate), "POST /staff/properties/"+h.id+"/deaths",
+				object{"owner_id": w.ownerID(h, p), "on": diedOn}, nil)
+			p.dead = true
+			p.diedOn = diedOn
+		}
+		open := w.readOpenDoubts(h)
+		w.require(len(open) == 2, "each death is a ground of its own: %v", open)
+	})
+}
