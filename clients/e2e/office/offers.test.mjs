@@ -35,8 +35,8 @@ test('labour and money are offered before a project, and the giver hears the ans
 
   const { page, dialog, click, send } = await at('community', '/funds/estate/' + estate.id)
   await click('登记认缴')
-  await fill(dialog, { 门牌: '1-2-101', 出资方式: '出物' })
-  await fill(dialog, { 出什么: '家里有二十袋水泥，可以拉来' })
+  await dialog.getByRole('textbox', { name: '门牌' }).fill('1-2-101')
+  await fill(dialog, { 出资方式: '出物', 出什么: '家里有二十袋水泥，可以拉来' })
   await dialog.getByRole('option', { name: /2单元101/, selected: true }).waitFor({ state: 'attached' })
   await inspect(page, 'offer-form')
   await send('登记')
