@@ -51,7 +51,7 @@ async function withdraw(id: string): Promise<void> {
       <li v-for="offer in rows" :key="offer.id">
         <span class="tag" :class="isWaiting(offer) ? 'wait' : 'done'">{{ nameKind(offer) }}</span>
         <span class="words">
-          <span class="soft">{{ whoPledged(offer) }}</span>
+          <span class="soft door-label">{{ whoPledged(offer) }}</span>
           {{ describeOffer(offer) }}
         </span>
         <template v-if="may('funds.keep') && mayWithdraw(offer)">
@@ -101,6 +101,9 @@ li {
 li > * {
   flex: none;
   margin: 0;
+}
+.door-label {
+  margin-right: 6px;
 }
 .words {
   flex: 1;
