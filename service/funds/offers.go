@@ -65,7 +65,7 @@ func (d *Draft) validateOffer(of model.PurposeType) error {
 		return fault.InvalidField("body.note", "只有小区改造的出资可以写说明、分出力和出物")
 	}
 	if d.Offer != "" && !hasSource(d.Parts, model.InKind) {
-		return fault.InvalidField("body.offer", "出力、出物的来源应为 in_kind")
+		return fault.InvalidField("body.offer", "出钱不能登记为出力或出物")
 	}
 	for _, part := range d.Parts {
 		switch {
@@ -108,8 +108,8 @@ func (s *Service) notifyOfAnswer(tx *gorm.DB, p *Pledged, before model.PledgeSta
 // ListOffers lists the offers in the caller's area that are not withdrawn; with an estate's id, only its own.
 func (s *Service) ListOffers(ctx context.Context, caller model.Caller, estateID string, offset,
 	limit int) ([]Pledged, int64, error) {
-	const from = "FROM pledges p WHERE " + isOffer + ` AND p.area_code BETWEEN ? AND ? IN ('', p.purpose_id)
-AND p.stage <> 'withdrawn'`
+	const from = "FROM pledges p WHERE " + isOffer + ` AND p.area_code BETWEEN ? AND p.stage <> 'withdrawn'
+AND ? IN ('', p.purpose_id)`
 	return s.listPledges(ctx, from, []any{access.Area(caller.AreaCode), estateID}, offset, limit)
 }
 

@@ -79,7 +79,6 @@ async function withdraw(id: string): Promise<void> {
       @close="withdrawing = undefined"
     >
       <p class="words">{{ describeOffer(withdrawing) }}</p>
-      <p class="hint">本人用手机的，会收到撤回的消息。</p>
     </DeedDialog>
   </section>
 </template>
