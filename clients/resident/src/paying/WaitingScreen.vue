@@ -38,7 +38,7 @@ const stages = computed((): Stage[] => {
   return [
     { head: namePayer(props.bill) + '说交了', line: dated(props.bill.said_paid_on ?? ''), state: 'done' },
     { head: '等社区查这笔钱', line: KEEP_PAPERS, state: 'current' },
-    { head: props.bill.read_only ? '对上了，就不再催了' : '对上了，会写“收到了”', state: 'later' },
+    { head: '对上了，就算交了', state: 'later' },
   ]
 })
 const aloud = computed(() => [head.value, line.value, ...stages.value.flatMap((s) => [s.head, s.line ?? ''])])

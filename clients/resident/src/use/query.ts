@@ -20,6 +20,19 @@ export function keepSeen(name: string, data: unknown): void {
 /** readSeen is what a page showed last, for when there is no line. */
 export const readSeen = <T>(name: string): T | undefined => readStored<Kept<T>>('seen.' + name)?.data
 
+const underWay = new Map<string, { since: number; answer: Promise<unknown> }>()
+
+/** loadOnce joins a request of the same name that began after the last write, such as a page's and its button's. */
+function loadOnce<T>(name: string, load: () => Promise<T>): Promise<T> {
+  const running = underWay.get(name)
+  if (running && running.since > Math.max(answered.value, Date.now() - fresh)) return running.answer as Promise<T>
+  const answer = load()
+  const forget = () => underWay.get(name)?.answer === answer && underWay.delete(name)
+  underWay.set(name, { since: Date.now(), answer })
+  answer.then(forget, forget)
+  return answer
+}
+
 /**
  * useQuery keeps the old answer until the new one is there. `show` is for a page
  * that opens, `refresh` asks in any case, as it does by itself after each write.
@@ -29,10 +42,11 @@ export function useQuery<T>(name: () => string, load: () => Promise<T>) {
   const at = ref(0)
   const failed = ref<Refused | Unanswered>()
   let asked = false
-  async function refresh() {
+  const refresh = () => takeAnswer(load)
+  async function takeAnswer(request: () => Promise<T>) {
     asked = true
     try {
-      data.value = await load()
+      data.value = await request()
       at.value = Date.now()
       failed.value = undefined
       keepSeen(name(), data.value)
@@ -46,7 +60,7 @@ export function useQuery<T>(name: () => string, load: () => Promise<T>) {
     const last = readStored<Kept<T>>('seen.' + name())
     if (last) [data.value, at.value] = [last.data, last.at]
     asked = true
-    if (!last || last.at < Math.max(answered.value, Date.now() - fresh)) await refresh()
+    if (!last || last.at < Math.max(answered.value, Date.now() - fresh)) await takeAnswer(() => loadOnce(name(), load))
     else noteCurrentPage()
   }
   onUnmounted(watch(answered, () => asked && refresh()))

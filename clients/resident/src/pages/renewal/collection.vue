@@ -102,7 +102,7 @@ onPageLoad((params) => {
     :strip="sayStale(failed, at)"
     :step="home.property_id + view.head"
   >
-    <view class="ask">{{ view.head }}</view>
+    <view class="ask text">{{ view.head }}</view>
     <view v-if="view.why" class="lead">{{ view.why }}</view>
     <DeniedList :denied="denied" />
     <view class="paper collection-facts">
