@@ -116,7 +116,7 @@ func TestWheneverALiftWaitsForResidentsTheirPhonesSaySo(t *testing.T) {
 			{office: "collect_payments", owner: []string{"pay 60000"}, reach: func() {
 				l.endPublicity(notice)
 				l.confirmPayAccount()
-				l.wantPhoneSteps(helper)
+				l.wantPhoneSteps(helper, "pay 60000")
 			}},
 			{office: "collect_balances", owner: []string{"answer_top_up 4000"}, reach: func() {
 				l.pay(threeShares...)

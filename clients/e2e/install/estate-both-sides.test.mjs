@@ -419,7 +419,7 @@ async function collectShare(owner) {
     await dialog.getByText('共 6 套房屋').waitFor()
     await submit('发布筹资')
   })
-  await owner.begin('看怎么出', 'pay')
+  await owner.begin('去回话', 'pay')
   await owner.reads(/8,000/, 'pay')
   await bookPayment()
   await owner.hasNothingToDo()
