@@ -15,6 +15,7 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/project"
+	"gongdi/model/rule/way"
 	"gongdi/service/surveys"
 )
 
@@ -24,6 +25,15 @@ type EstateWay struct {
 	Project  *View    // nil for none; without the estate's size and money
 	Consents Consents // without the rate of satisfaction
 	Verdict  project.Verdict
+
+	Poll             *RunningPoll // nil for none
+	IsResultUnposted bool
+}
+
+// RunningPoll is a willingness poll of a whole estate that is published and not sealed.
+type RunningPoll struct {
+	*model.Motion
+	Turnout way.Turnout
 }
 
 // FindWays returns the stage and the next step of each estate. The number of statements does not depend on that of
@@ -50,9 +60,18 @@ func (s *Service) FindWays(ctx context.Context, estateIDs []string) (map[string]
 			return nil, err
 		}
 		ways[id] = EstateWay{Way: project.FindWay(progress), Project: followed[id], Consents: consents,
-			Verdict: progress.Verdict}
+			Verdict: progress.Verdict, Poll: records.findPoll(id), IsResultUnposted: progress.HasUnpostedResult()}
 	}
 	return ways, nil
+}
+
+func (r *records) findPoll(estateID string) *RunningPoll {
+	for _, m := range r.votes[estateID].Motions {
+		if m.Stage == model.StagePublished && isOnWillingness(m) {
+			return &RunningPoll{Motion: m, Turnout: r.turnouts[m.ID]}
+		}
+	}
+	return nil
 }
 
 // readRecords reads the votes beside the rest, because for a street each takes half of the time.

@@ -20,6 +20,7 @@ import (
 type BoardFilter struct {
 	Area          model.Area
 	Stage, Zone   string
+	EstateIDs     []string // empty for all
 	Offset, Limit int
 }
 
@@ -64,6 +65,9 @@ type BoardRow struct {
 
 	Bar          *ConsentBar   `json:"bar,omitempty" doc:"left out where nobody was asked"`
 	BuildingBars []*ConsentBar `json:"building_bars,omitempty" doc:"where the source is buildings"`
+
+	Poll             *BoardPoll `json:"poll,omitempty" doc:"the estate's willingness poll, until it is sealed"`
+	IsResultUnposted bool       `json:"result_unposted,omitempty" doc:"the latest result on willingness or a scheme has no notice"`
 
 	Next      *BoardStep    `json:"-"`
 	Consent   *BoardConsent `json:"-"`

@@ -112,7 +112,7 @@ func (s *Service) setTurnout(bar *ConsentBar, m *model.Motion, turnout vote.Coun
 	bar.Quorum = quantity.ShareOf(quorum.Num, quorum.Den)
 	bar.State = c.stateWords()
 	if m.HoldReason != "" {
-		bar.State = "暂缓封存"
+		bar.State = c.holdWords()
 	}
 	if c.Status == model.StatusScheduled {
 		bar.Detail = quantity.DateOf(m.OpensAt).Words() + "开始"

@@ -88,11 +88,20 @@ func (c *BoardConsent) kindWords() string {
 	return "表决"
 }
 
+func (c *BoardConsent) holdWords() string {
+	if c.Kind == model.Willingness {
+		return "暂缓出结果"
+	}
+	return "暂缓封存"
+}
+
 // stateWords says how far the vote is, or how it ended.
 func (c *BoardConsent) stateWords() string {
 	switch {
 	case c.Outcome != nil:
 		return cmp.Or(OutcomeWords[string(*c.Outcome)], model.Ended(*c.Outcome).Words())
+	case c.Kind == model.Willingness && (c.Status == model.StatusCounting || c.Status == model.StatusClosed):
+		return "已截止"
 	case c.Status == model.StatusClosed:
 		return "待封存"
 	}
@@ -115,7 +124,7 @@ func (s *Service) newRunningConsent(m *model.Motion, turnout vote.Count) *BoardC
 	}
 	state := c.kindWords() + c.stateWords()
 	if m.HoldReason != "" {
-		state = c.kindWords() + "暂缓封存"
+		state = c.kindWords() + c.holdWords()
 	}
 	if c.ParticipatingArea != nil {
 		state += "，面积参与 " + c.ParticipatingArea.String()

@@ -27,6 +27,9 @@ func (s *Service) ReadEstateBoard(ctx context.Context, caller model.Caller, f Bo
 	if err != nil {
 		return nil, err
 	}
+	if len(f.EstateIDs) > 0 {
+		rows = slices.DeleteFunc(rows, func(row *BoardRow) bool { return !slices.Contains(f.EstateIDs, row.EstateID) })
+	}
 	for some := range slices.Chunk(rows, waysAtOnce) {
 		if err := s.addEstateWays(ctx, caller, some); err != nil {
 			return nil, err
@@ -66,6 +69,8 @@ func (s *Service) addEstateWays(ctx context.Context, caller model.Caller, rows [
 		row.vote = cmp.Or(w.Consents.SchemeVote, w.Consents.WillingVote)
 		row.shown = w.Consents.Shown()
 		row.running = w.Consents.Running
+		row.Poll = s.newBoardPoll(caller, w.Poll)
+		row.IsResultUnposted = w.IsResultUnposted
 		if w.Project == nil || w.Stage == project.StageStopped {
 			continue
 		}

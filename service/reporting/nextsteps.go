@@ -8,6 +8,7 @@ import (
 	"gongdi/model/quantity"
 	"gongdi/model/rule/way"
 	"gongdi/service/access"
+	"gongdi/service/projects"
 )
 
 // NextStep is a step in the work of the day.
@@ -58,10 +59,19 @@ func (s *Service) addNextSteps(ctx context.Context, caller model.Caller, t *Toda
 		if w.Next.Code == way.CollectAnswers {
 			listedSurveys[w.Next.TargetID] = true
 		}
-		s.addStep(&job, w.Next, Waiting{EstateID: e.ID, Estate: e.Name, List: api + "/estates/" + e.ID + "/way"})
+		s.addStep(&job, w.Next, Waiting{EstateID: e.ID, Estate: e.Name, List: api + "/estates/" + e.ID + "/way",
+			OnBoard: isOnBoardStep(&w)})
 	}
 	t.addJob(job)
 	return nil
+}
+
+// isOnBoardStep reports whether the board can do an estate's next step for several estates at once.
+func isOnBoardStep(w *projects.EstateWay) bool {
+	if w.Poll != nil && w.Poll.ID == w.Next.TargetID {
+		return !isHeldGravely(w.Poll)
+	}
+	return w.Next.Code == "post_result" && w.IsResultUnposted
 }
 
 const estatesOfDepartment = `SELECT DISTINCT p.estate_id FROM project_departments d

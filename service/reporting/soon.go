@@ -20,6 +20,8 @@ type Deadline struct {
 	Title  string    `json:"title"`
 	Estate string    `json:"estate" doc:"or what else it concerns"`
 	At     time.Time `json:"at" doc:"of a day its end"`
+
+	PollEstateID string `json:"poll_estate_id,omitempty" doc:"the estate, where the motion is its willingness poll"`
 }
 
 // soonDays is how far ahead the first screen looks.
@@ -34,7 +36,8 @@ type deadlineQuery struct {
 }
 
 const (
-	motionsSoon = `SELECT m.id, m.title, m.scope_label AS estate, m.%[1]s AS at FROM motions m
+	motionsSoon = `SELECT m.id, m.title, m.scope_label AS estate, m.%[1]s AS at,
+CASE WHEN ` + isPoll + ` THEN m.estate_id ELSE '' END AS poll_estate_id FROM motions m
 WHERE m.area_code BETWEEN @area AND +m.stage = 'published' AND m.%[1]s > @now AND m.%[1]s <= @until
 AND @grid`
 	noticesSoon = `SELECT n.id, n.title, n.audience_label AS estate, n.ends_on AS day FROM notices n
@@ -84,6 +87,7 @@ func (s *Service) upcomingDeadlines(ctx context.Context, caller model.Caller) ([
 		}
 		var rows []struct {
 			ID, Title, Estate string
+			PollEstateID      string
 			At                *time.Time
 			Day               quantity.Date
 		}
@@ -95,7 +99,8 @@ func (s *Service) upcomingDeadlines(ctx context.Context, caller model.Caller) ([
 			if r.At != nil {
 				at = *r.At
 			}
-			out = append(out, Deadline{Type: d.kind, ID: r.ID, Event: d.event, Title: r.Title, Estate: r.Estate, At: at})
+			out = append(out, Deadline{Type: d.kind, ID: r.ID, Event: d.event, Title: r.Title, Estate: r.Estate, At: at,
+				PollEstateID: r.PollEstateID})
 		}
 	}
 	slices.SortStableFunc(out, func(a, b Deadline) int { return a.At.Compare(b.At) })

@@ -46,6 +46,7 @@ type Waiting struct {
 	Step         *NextStep     `json:"step,omitempty" gorm:"-" doc:"the next step of the estate or the lift"`
 	NoticeID     string        `json:"notice_id,omitempty"`
 	UnitID       string        `json:"unit_id,omitempty" doc:"the stairwell of a lift"`
+	OnBoard      bool          `json:"on_board,omitempty" doc:"the board can do it for several estates at once"`
 }
 
 const api = "/api/v1/staff"
@@ -106,7 +107,8 @@ FROM evidence_requests x JOIN motions m ON m.id = x.motion_id JOIN estates e ON 
 WHERE m.area_code BETWEEN @area AND x.status = 'open' GROUP BY m.id, m.title, e.id, e.name
 ORDER BY e.name, m.id`
 	votesOnHold = `SELECT m.id AS motion_id, m.title, e.id AS estate_id, e.name AS estate, '' AS building,
-1 AS count, CASE WHEN m.closes_at <= @now THEN 1 ELSE 0 END AS overdue
+1 AS count, CASE WHEN m.closes_at <= @now THEN 1 ELSE 0 END AS overdue,
+(m.hold_reason = 'outage' AND ` + isPoll + `) AS on_board
 FROM motions m JOIN estates e ON e.id = m.estate_id
 WHERE @role = 'street' AND m.id IN ` + motion.Held + ` AND m.area_code BETWEEN @area ORDER BY m.closes_at, m.id`
 	papersUnlogged = `SELECT m.id AS motion_id, m.title, e.id AS estate_id, e.name AS estate, COUNT(*) AS count

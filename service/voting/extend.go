@@ -86,27 +86,32 @@ func (s *Service) mayExtend(tx *gorm.DB, caller model.Caller, m *model.Motion, c
 // told, as of its opening.
 func (s *Service) Cancel(ctx context.Context, caller model.Caller, id, reason string) (*model.Motion, error) {
 	return s.ForceChange(ctx, id, func(tx *gorm.DB, m *model.Motion) error {
-		switch m.StatusAt(s.Now()) {
-		case model.StatusDraft:
-			return motion.ErrNotPublished
-		case model.StatusClosed, model.StatusCancelled:
-			return motion.WhyClosed(m)
-		case model.StatusScheduled, model.StatusOpen, model.StatusCounting:
-		}
-		now := s.Now()
-		m.Stage, m.CancelledAt, m.CancelReason, m.UpdatedAt = model.StageCancelled, &now, reason, now
-		m.SetHold(nil)
-		if err := s.saveOutcome(tx, m); err != nil {
-			return err
-		}
-		if err := s.Notices.EndOfUnserved(tx, m); err != nil {
-			return err
-		}
-		if err := errors.Join(s.UpdateQuestionnaire(tx, m), registry.ForgetFormerNames(tx, m.ID)); err != nil {
-			return err
-		}
-		return s.RecordEvent(ctx, tx, caller, m, model.MotionEvent{Kind: model.EventCancelled, Reason: reason})
+		return s.cancelMotion(ctx, tx, caller, m, reason)
 	})
+}
+
+func (s *Service) cancelMotion(ctx context.Context, tx *gorm.DB, caller model.Caller, m *model.Motion,
+	reason string) error {
+	switch m.StatusAt(s.Now()) {
+	case model.StatusDraft:
+		return motion.ErrNotPublished
+	case model.StatusClosed, model.StatusCancelled:
+		return motion.WhyClosed(m)
+	case model.StatusScheduled, model.StatusOpen, model.StatusCounting:
+	}
+	now := s.Now()
+	m.Stage, m.CancelledAt, m.CancelReason, m.UpdatedAt = model.StageCancelled, &now, reason, now
+	m.SetHold(nil)
+	if err := s.saveOutcome(tx, m); err != nil {
+		return err
+	}
+	if err := s.Notices.EndOfUnserved(tx, m); err != nil {
+		return err
+	}
+	if err := errors.Join(s.UpdateQuestionnaire(tx, m), registry.ForgetFormerNames(tx, m.ID)); err != nil {
+		return err
+	}
+	return s.RecordEvent(ctx, tx, caller, m, model.MotionEvent{Kind: model.EventCancelled, Reason: reason})
 }
 
 // readExtension reads from which close to which an extension went.

@@ -62,9 +62,11 @@ type boardItem struct {
 func (h *handlers) listEstateBoard(ctx context.Context, in *struct {
 	ZoneQuery
 	api.Page
-	Stage string `query:"stage" enum:"@estate_stage"`
+	Stage     string   `query:"stage" enum:"@estate_stage"`
+	EstateIDs []string `query:"estate_ids,explode" maxItems:"100" doc:"only these estates"`
 }) (*api.Body[boardBody], error) {
-	return h.answerBoard(ctx, h.Reporting.ReadEstateBoard, in.ZoneQuery, in.Stage, in.Page)
+	filter := reporting.BoardFilter{Zone: in.Zone, Stage: in.Stage, EstateIDs: in.EstateIDs}
+	return h.answerBoard(ctx, h.Reporting.ReadEstateBoard, in.AreaQuery, filter, in.Page)
 }
 
 func (h *handlers) listLiftBoard(ctx context.Context, in *struct {
@@ -72,19 +74,20 @@ func (h *handlers) listLiftBoard(ctx context.Context, in *struct {
 	api.Page
 	Stage string `query:"stage" enum:"@lift_stage"`
 }) (*api.Body[boardBody], error) {
-	return h.answerBoard(ctx, h.Reporting.ReadLiftBoard, ZoneQuery{AreaQuery: in.AreaQuery}, in.Stage, in.Page)
+	return h.answerBoard(ctx, h.Reporting.ReadLiftBoard, in.AreaQuery, reporting.BoardFilter{Stage: in.Stage}, in.Page)
 }
 
 type boardReader func(context.Context, model.Caller, reporting.BoardFilter) (*reporting.Board, error)
 
-func (h *handlers) answerBoard(ctx context.Context, read boardReader, where ZoneQuery, stage string,
+func (h *handlers) answerBoard(ctx context.Context, read boardReader, where AreaQuery, filter reporting.BoardFilter,
 	page api.Page) (*api.Body[boardBody], error) {
 	area, err := h.Reporting.Area(ctx, api.Caller(ctx), where.Area)
 	if err != nil {
 		return nil, err
 	}
-	filter := reporting.BoardFilter{Area: area, Zone: where.Zone, Stage: stage, Offset: page.Offset(),
-		Limit: page.PageSize}
+	filter.Area = area
+	filter.Offset = page.Offset()
+	filter.Limit = page.PageSize
 	board, err := read(ctx, api.Caller(ctx), filter)
 	if err != nil {
 		return nil, err

@@ -363,9 +363,13 @@ func (h *handlers) closeMotion(ctx context.Context, in *struct {
 func (h *handlers) cancelMotion(ctx context.Context, in *struct {
 	MotionPath
 	Body struct {
-		Reason string `json:"reason" minLength:"1" maxLength:"500"`
+		Reason         string `json:"reason" minLength:"1" maxLength:"500"`
+		WithoutBallots bool   `json:"only_without_ballots,omitempty" doc:"refuse with motion_has_ballots once somebody has taken part"`
 	}
 }) (*api.Body[MotionBody], error) {
+	if in.Body.WithoutBallots {
+		return h.answerWithMotion(ctx)(h.Voting.Withdraw(ctx, api.Caller(ctx), in.ID, in.Body.Reason))
+	}
 	return h.answerWithMotion(ctx)(h.Voting.Cancel(ctx, api.Caller(ctx), in.ID, in.Body.Reason))
 }
 

@@ -1,0 +1,64 @@
+package reporting
+
+import (
+	"slices"
+	"time"
+
+	"gongdi/model"
+	"gongdi/model/rule/way"
+	"gongdi/service/projects"
+)
+
+// BoardPoll is an estate's willingness poll, with what the board can do for it.
+type BoardPoll struct {
+	MotionID     string       `json:"motion_id"`
+	Status       model.Status `json:"status" enum:"@motion_status"`
+	ClosesAt     time.Time    `json:"closes_at"`
+	CountUntil   time.Time    `json:"count_until"`
+	LackingHeads int64        `json:"lacking_heads" doc:"for the quorum"`
+	Actions      []string     `json:"actions" enum:"post_notice,extend,close,withdraw,resume" doc:"what the reader may do for several estates at once"`
+}
+
+// isPoll is an SQL condition on a motion m: it is a poll that the board acts on.
+const isPoll = "(m.kind = 'willingness' AND m.scope_type = 'estate' AND m.other_matter = 0)"
+
+func (s *Service) newBoardPoll(caller model.Caller, p *projects.RunningPoll) *BoardPoll {
+	if p == nil {
+		return nil
+	}
+	return &BoardPoll{MotionID: p.ID, Status: p.StatusAt(s.Now()), ClosesAt: p.ClosesAt, CountUntil: p.CountUntil,
+		LackingHeads: p.Turnout.Lacking, Actions: s.listPollActions(caller, p)}
+}
+
+// listPollActions is narrower than what the poll's own page allows. An early close, a cancellation with ballots and
+// any hold but an outage's need a look at the one poll.
+func (s *Service) listPollActions(caller model.Caller, p *projects.RunningPoll) []string {
+	actions := []string{}
+	if !caller.Role.May(model.ConductMotions) || isHeldGravely(p) {
+		return actions
+	}
+	allowed := s.Voting.Allowed(caller, p.Motion)
+	isOver := !s.Now().Before(p.ClosesAt)
+	awaitsResult := isOver && p.HoldReason == "" && slices.Contains(allowed, "close")
+	if !isOver && !p.Ticks.Has(way.PostNotice) {
+		actions = append(actions, string(way.PostNotice))
+	}
+	if slices.Contains(allowed, "extend") || awaitsResult && p.Turnout.Lacking > 0 {
+		actions = append(actions, "extend")
+	}
+	if awaitsResult {
+		actions = append(actions, "close")
+	}
+	if slices.Contains(allowed, "cancel") && !p.Turnout.HasBallots {
+		actions = append(actions, "withdraw")
+	}
+	if slices.Contains(allowed, "resume") {
+		actions = append(actions, "resume")
+	}
+	return actions
+}
+
+// isHeldGravely reports whether a poll is on hold for another reason than an outage.
+func isHeldGravely(p *projects.RunningPoll) bool {
+	return p.HoldReason != "" && p.HoldReason != model.HoldOutage
+}
