@@ -49,6 +49,11 @@ function withToken(request: Request): Request {
   return request
 }
 
+/** Deletes something while the page is closing. Nobody is left to read the answer. */
+export function deleteOnLeaving(path: string): void {
+  void fetch(withToken(new Request(path, { method: 'DELETE', keepalive: true })))
+}
+
 // A write that got no answer may have been done all the same. Sent once more it
 // carries the same key, so that the server does it only once.
 const unanswered = new Map<string, string>()

@@ -1,23 +1,69 @@
 <script setup lang="ts">
-import { computed, ref } from 'vue'
+import { computed, shallowRef } from 'vue'
+import type { BoardItem } from '../board/board'
+import type { IconName } from '../parts/icons'
 import LineIcon from '../parts/LineIcon.vue'
 import MenuButton from '../parts/MenuButton.vue'
 import { count } from '../words'
-import type { Estate } from './batch'
 import BatchDialog from './BatchDialog.vue'
 import NoticeBatch from './NoticeBatch.vue'
 import { newResultsBatch } from './notices'
+import PollBatch from './PollBatch.vue'
+import { POLL_ACTIONS, type PollAction } from './polls'
 import PrintBatch from './PrintBatch.vue'
-import { PAPERS } from './printing'
 import WillingnessBatch from './WillingnessBatch.vue'
 
 // What can be done for the ticked estates at once. It stays in sight while the board scrolls.
-const props = defineProps<{ estates: (Estate & { homes: number })[] }>()
+const props = defineProps<{ estates: BoardItem[] }>()
 const emit = defineEmits<{ clear: []; changed: [] }>()
 
-const homes = computed((): number => props.estates.reduce((sum, estate) => sum + estate.homes, 0))
-const asked = ref<'willingness' | 'notice' | 'results'>()
+type Action = PollAction | 'ask' | 'post_results' | 'notice'
+
+function appliesTo(action: Action, row: BoardItem): boolean {
+  if (action === 'notice') return true
+  if (action === 'ask') return !row.poll && row.bar?.outcome !== 'passed' && row.stage !== 'vote'
+  if (action === 'post_results') return !!row.result_unposted
+  return !!row.poll?.actions.includes(action)
+}
+const select = (action: Action): BoardItem[] => props.estates.filter((row) => appliesTo(action, row))
+
+const BUTTONS: { action: Action; words: string; icon: IconName }[] = [
+  { action: 'ask', words: '发起意愿征询', icon: 'vote' },
+  { action: 'post_notice', words: POLL_ACTIONS.post_notice.words, icon: 'pin' },
+  { action: 'resume', words: POLL_ACTIONS.resume.words, icon: 'circle-arrow-right' },
+  { action: 'extend', words: POLL_ACTIONS.extend.words, icon: 'calendar-plus' },
+  { action: 'close', words: POLL_ACTIONS.close.words, icon: 'flag' },
+  { action: 'post_results', words: '公示结果', icon: 'scroll-text' },
+]
+const buttons = computed(() => BUTTONS.filter(({ action }) => select(action).length))
+
+const isClosed = ({ poll }: BoardItem): boolean => poll?.status === 'counting' || poll?.status === 'closed'
+
+/** The green button is that of the act which can wait least. */
+const mostUrgent = computed((): Action | undefined => {
+  if (select('extend').some((row) => isClosed(row) && row.poll!.lacking_heads)) return 'extend'
+  return (['resume', 'close', 'post_results', 'post_notice', 'ask'] as const).find((action) => select(action).length)
+})
+
+const polls = computed((): BoardItem[] => props.estates.filter((row) => row.poll))
+const summary = computed((): string => {
+  const states = {
+    已截止: polls.value.filter(isClosed).length,
+    进行中: polls.value.filter(({ poll }) => poll!.status === 'open').length,
+    未开始: polls.value.filter(({ poll }) => poll!.status === 'scheduled').length,
+  }
+  const parts = Object.entries(states).flatMap(([words, n]) => (n ? `${n} 个${words}` : []))
+  return parts.join('，') || `共 ${count(props.estates.reduce((sum, row) => sum + row.homes, 0))} 户`
+})
+const hasForms = computed((): boolean => props.estates.some((row) => row.building_bars || (row.poll && !isClosed(row))))
+
+// A dialog keeps the estates with which it was opened.
+const asked = shallowRef<{ action: Action; estates: BoardItem[] }>()
 const results = newResultsBatch()
+
+function open(action: Action): void {
+  asked.value = { action, estates: select(action) }
+}
 
 function close(): void {
   asked.value = undefined
@@ -28,27 +74,45 @@ function close(): void {
 <template>
   <section class="card batch-bar" aria-label="批量办理">
     <b>已选 {{ estates.length }} 个小区</b>
-    <span class="soft">共 {{ count(homes) }} 户，各小区分别计票</span>
+    <span class="soft">{{ summary }}</span>
     <button class="link" @click="$emit('clear')">取消选择</button>
-    <button class="go" @click="asked = 'willingness'"><LineIcon name="vote" /> 发起意愿征询</button>
-    <button @click="asked = 'notice'"><LineIcon name="megaphone" /> 发通知</button>
-    <button @click="asked = 'results'">公示结果</button>
+    <button
+      v-for="{ action, words, icon } in buttons"
+      :key="action"
+      :class="{ go: action === mostUrgent }"
+      @click="open(action)"
+    >
+      <LineIcon :name="icon" /> {{ words }} <span class="number">{{ select(action).length }}</span>
+    </button>
     <MenuButton words="打印">
-      <PrintBatch v-for="(_, paper) in PAPERS" :key="paper" :paper="paper" :estates="estates" @closed="close" />
+      <PrintBatch paper="notices" :estates="estates" />
+      <PrintBatch v-if="hasForms" paper="forms" :estates="estates" />
+      <PrintBatch v-if="polls.length < estates.length" paper="ballots" :estates="estates" @closed="close" />
+      <PrintBatch v-if="polls.length < estates.length" paper="results" :estates="estates" />
+      <PrintBatch paper="posters" :estates="estates" />
+    </MenuButton>
+    <MenuButton words="更多">
+      <button @click="open('notice')"><LineIcon name="megaphone" /> 发通知</button>
+      <button v-if="select('withdraw').length" class="bad" @click="open('withdraw')">
+        <LineIcon name="undo-2" /> 撤回 <span class="number">{{ select('withdraw').length }}</span>
+      </button>
     </MenuButton>
   </section>
-  <WillingnessBatch v-if="asked === 'willingness'" :estates="estates" @close="close" />
-  <NoticeBatch v-if="asked === 'notice'" :estates="estates" @close="close" />
-  <BatchDialog
-    v-if="asked === 'results'"
-    title="公示表决结果"
-    deed="公示"
-    :estates="estates"
-    :batch="results"
-    @close="close"
-  >
-    <template #after="{ done }"><PrintBatch paper="posters" :estates="done" /></template>
-  </BatchDialog>
+  <template v-if="asked">
+    <WillingnessBatch v-if="asked.action === 'ask'" :estates="asked.estates" @close="close" />
+    <NoticeBatch v-else-if="asked.action === 'notice'" :estates="asked.estates" @close="close" />
+    <BatchDialog
+      v-else-if="asked.action === 'post_results'"
+      title="公示结果"
+      deed="公示"
+      :estates="asked.estates"
+      :batch="results"
+      @close="close"
+    >
+      <template #after="{ done }"><PrintBatch paper="posters" words="结果公示" :estates="done" /></template>
+    </BatchDialog>
+    <PollBatch v-else :action="asked.action" :estates="asked.estates" @close="close" />
+  </template>
 </template>
 
 <style scoped>
@@ -68,8 +132,19 @@ function close(): void {
 b {
   font-size: 16px;
 }
-.go {
-  margin-left: auto;
+.link {
+  margin-right: auto;
+}
+.number {
+  margin-left: 2px;
+  padding: 0 6px;
+  border-radius: 9px;
+  background: #e7ebec;
+  font-size: 12px;
+  font-weight: 400;
+}
+.go .number {
+  background: var(--brand-deep);
 }
 .batch-bar :deep(.entries) {
   top: auto;

@@ -1,11 +1,12 @@
 <script setup lang="ts">
-import { computed, onMounted, onUnmounted, ref, useSlots } from 'vue'
+import { computed, onMounted, onUnmounted, ref, shallowRef, useSlots } from 'vue'
 import { useAction } from '../api/action'
 import ActionNote from '../parts/ActionNote.vue'
 import FormDialog from '../parts/FormDialog.vue'
 import ModalDialog from '../parts/ModalDialog.vue'
+import PdfView from '../parts/PdfView.vue'
 import ProgressLine from '../parts/ProgressLine.vue'
-import { planLine, runLine, type Batch, type Estate, type Line } from './batch'
+import { planLine, runLine, type Batch, type Estate, type Line, type Sample } from './batch'
 
 // One act for several estates: the form in the slot, if there is one, and then one list. The list has each estate's
 // warnings before the act, and its outcome after it.
@@ -16,6 +17,8 @@ const props = defineProps<{
   batch: Batch
   keep?: object
   hint?: string
+  doneHint?: string // in its place, once something is done
+  atOnce?: boolean // the list waits for the clerk only if it has a warning or a failure
 }>()
 const emit = defineEmits<{ close: [] }>()
 const hasForm = !!useSlots().default
@@ -31,7 +34,6 @@ const LOOKS = { waiting: 'none', ready: 'note', skipped: 'none', done: 'done', f
 
 const progress = ref({ label: '', done: 0, total: 0 })
 const isStopped = ref(false)
-onUnmounted(() => (isStopped.value = true))
 
 async function goThrough(some: Line[], verb: string, work: (line: Line) => Promise<void>): Promise<void> {
   isStopped.value = false
@@ -42,7 +44,18 @@ async function goThrough(some: Line[], verb: string, work: (line: Line) => Promi
   }
 }
 
-const { run: act, busy, refused } = useAction((work: () => Promise<void>) => work())
+let working = Promise.resolve()
+const { run: act, busy, refused } = useAction((work: () => Promise<void>) => (working = work()))
+
+// What a check has stored must not outlast the dialog, however the clerk leaves it.
+const abandon = (): void => props.batch.abandon?.()
+addEventListener('pagehide', abandon)
+onUnmounted(async () => {
+  isStopped.value = true
+  await Promise.allSettled([working])
+  await props.batch.cleanUp?.()
+  removeEventListener('pagehide', abandon)
+})
 
 const hasWarning = (line: Line): boolean => line.state === 'ready' && !!line.plan?.warnings?.length
 const warned = computed((): number => lines.value.filter(hasWarning).length)
@@ -53,17 +66,27 @@ const shown = computed((): Line[] =>
   busy.value ? lines.value : [...lines.value].sort((a, b) => rankOf(a) - rankOf(b)),
 )
 
+const sample = shallowRef<Sample>()
 const DOUBLE_CLICK_MS = 400
 
 async function check(): Promise<void> {
   const pause = new Promise((resolve) => setTimeout(resolve, DOUBLE_CLICK_MS)) // a double click must publish nothing
   await goThrough(left.value, '检查', (line) => planLine(line, props.batch))
+  sample.value ??= await props.batch.loadSample?.()
   await pause
+}
+
+async function checkAndGoOn(): Promise<void> {
+  await check()
+  if (!props.atOnce || isStopped.value || warned.value || left.value.length) return
+  await carryOut()
+  if (!hasForm && done.value.length === lines.value.length) emit('close')
 }
 
 async function begin(): Promise<void> {
   lines.value = props.estates.map(({ estate_id, name }) => ({ estate_id, name, state: 'waiting', isTicked: false }))
-  void act(check)
+  sample.value = undefined
+  void act(checkAndGoOn)
 }
 
 async function carryOut(): Promise<void> {
@@ -82,7 +105,17 @@ onMounted(() => hasForm || begin())
 </script>
 
 <template>
-  <ModalDialog v-if="lines.length" class="batch" :title="title" :stays="busy" @close="act(leave)">
+  <ModalDialog
+    v-if="lines.length"
+    class="batch"
+    :class="{ sampled: batch.loadSample }"
+    :title="title"
+    :stays="busy"
+    @close="act(leave)"
+  >
+    <div v-if="batch.loadSample" class="sample" role="region" aria-label="公告预览" tabindex="0">
+      <PdfView v-if="sample" v-bind="sample" />
+    </div>
     <div class="list" role="region" aria-label="各小区" tabindex="0">
       <table class="t tight">
         <tbody>
@@ -111,14 +144,14 @@ onMounted(() => hasForm || begin())
       共 {{ lines.length }} 个小区<template v-for="(words, state) in WORDS" :key="state">{{
         inState(state).length ? `，${words} ${inState(state).length} 个` : ''
       }}</template
-      >。{{ warned ? `${warned} 个有提醒。` : '' }}{{ hint }}
+      >。{{ warned ? `${warned} 个有提醒。` : '' }}{{ done.length && doneHint !== undefined ? doneHint : hint }}
     </p>
     <ActionNote :refused="refused" />
     <div v-if="busy" class="ends">
       <button :disabled="isStopped" @click="isStopped = true">停止</button><button class="go" disabled>请稍候</button>
     </div>
     <div v-else class="ends">
-      <button @click="act(leave)">{{ done.length ? '关闭' : '返回' }}</button>
+      <button @click="act(leave)">{{ done.length ? '关闭' : hasForm ? '返回修改' : '返回' }}</button>
       <button v-if="left.length" @click="act(check)">重试 {{ left.length }} 个</button>
       <button v-if="done.length && batch.finish" @click="act(batch.finish)">再下载一次</button>
       <slot v-if="done.length" name="after" :done="done" />
@@ -128,7 +161,7 @@ onMounted(() => hasForm || begin())
   <FormDialog
     v-else-if="hasForm"
     :title="`${title}：${estates.length} 个小区`"
-    deed="下一步"
+    :deed="atOnce ? `${deed} ${estates.length} 个小区` : '下一步'"
     stays
     :keep="keep"
     :run="begin"
@@ -141,6 +174,23 @@ onMounted(() => hasForm || begin())
 <style scoped>
 dialog.batch {
   width: min(860px, calc(100vw - 40px));
+}
+/* The sheet stands at the left, as high as the window allows. */
+@media (min-width: 901px) {
+  dialog.sampled {
+    --sheet: min(620px, 100vh - 130px);
+    width: min(1120px, calc(100vw - 40px));
+    min-height: calc(var(--sheet) + 42px);
+    padding-left: calc(var(--sheet) / 1.414 + 48px);
+  }
+  .sample {
+    position: absolute;
+    top: 20px;
+    left: 24px;
+    width: calc(var(--sheet) / 1.414);
+    height: calc(var(--sheet) + 2px);
+    overflow-y: auto;
+  }
 }
 .list {
   max-height: 56vh;

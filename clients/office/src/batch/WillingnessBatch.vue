@@ -29,7 +29,8 @@ const { data: models, failed } = useQuery(async () => {
   <BatchDialog
     title="发起意愿征询"
     deed="发布"
-    hint="各小区分别计票。发布后名册固定，居民马上看得到。"
+    hint="请核对公告：发布后居民马上看得到，文字不能再改。"
+    done-hint="请打印公告，贴到各单元门口。"
     :estates="estates"
     :batch="batch"
     :keep="form"
@@ -62,7 +63,7 @@ const { data: models, failed } = useQuery(async () => {
     </div>
     <template #after="{ done }">
       <PrintBatch paper="notices" :estates="done" />
-      <PrintBatch paper="ballots" :estates="done" />
+      <PrintBatch paper="forms" :estates="done" />
     </template>
   </BatchDialog>
 </template>

@@ -15,11 +15,19 @@ export interface Plan {
   run?: () => Promise<unknown>
 }
 
+/** One estate's paper, to be read over before the act. */
+export interface Sample {
+  label: string
+  file: Blob
+}
+
 export interface Batch {
   /** Decides from what is stored now, so that a second try doubles nothing. */
-  plan: (page: EstatePage) => Promise<Plan>
+  plan: (estate: Estate) => Promise<Plan>
+  loadSample?: () => Promise<Sample | undefined>
   finish?: () => Promise<void>
   cleanUp?: () => Promise<void>
+  abandon?: () => void // in place of cleanUp, when the page is closing
 }
 
 export interface Line extends Estate {
@@ -57,9 +65,14 @@ function fail(line: Line, error: unknown): void {
   line.error = causes?.map((cause) => cause.message).join('；') || message
 }
 
+/** Makes a batch's plan of one that decides from the estate's page. */
+export function planByPage(plan: (page: EstatePage) => Promise<Plan>): Batch['plan'] {
+  return async ({ estate_id }) => plan(await send(() => api.GET('/api/v1/staff/estates/{id}/page', byId(estate_id))))
+}
+
 export async function planLine(line: Line, batch: Batch): Promise<void> {
   try {
-    line.plan = await batch.plan(await send(() => api.GET('/api/v1/staff/estates/{id}/page', byId(line.estate_id))))
+    line.plan = await batch.plan(line)
     line.state = line.plan.run ? 'ready' : 'skipped'
     line.isTicked = !line.plan.isDoubtful
   } catch (error) {
@@ -81,11 +94,12 @@ export type Motion = EstatePage['motions'][number]
 /** A stairwell's votes are handled with its lift. */
 export const listVotes = (page: EstatePage): Motion[] => page.motions.filter(({ scope }) => scope.type !== 'unit')
 
-/** Returns the latest sealed vote of the estate, and of each of its buildings. */
+/** Returns the latest sealed vote of the estate and of each of its buildings, and any that is next to be posted. */
 export function listLatestResults(page: EstatePage): Motion[] {
   const sealed = listVotes(page).filter((m) => m.sealed_at && m.status !== 'cancelled')
   sealed.sort((a, b) => Date.parse(b.sealed_at!) - Date.parse(a.sealed_at!))
-  return sealed.filter((m) => m === sealed.find((other) => other.scope.id === m.scope.id))
+  const nextId = page.way.next?.code === 'post_result' && page.way.next.target_id
+  return sealed.filter((m) => m.id === nextId || m === sealed.find((other) => other.scope.id === m.scope.id))
 }
 
 export const joinTitles = (all: { title: string }[]): string => all.map(({ title }) => `“${title}”`).join('、')

@@ -7,6 +7,7 @@ import {
   fillName,
   joinTitles,
   listLatestResults,
+  planByPage,
   retry,
   send,
   type Batch,
@@ -53,7 +54,7 @@ export function newNoticeBatch(readForm: () => Omit<NoticeDraft, 'audience'>): B
     const run = () => publish(isRepeated ? undefined : twin?.id, async () => draft)
     return { note: `“${text.title}”，${bound} 户能在手机上看到`, warnings, isDoubtful: isRepeated, run }
   }
-  return { plan }
+  return { plan: planByPage(plan) }
 }
 
 /** Posts each estate's latest result, in the words that its own page proposes. */
@@ -63,7 +64,7 @@ export function newResultsBatch(): Batch {
   async function plan(page: EstatePage): Promise<Plan> {
     const sealed = listLatestResults(page)
     const unposted = sealed.filter((m) => !page.notices.some((n) => n.result_of === m.id && isPosted(n)))
-    if (!unposted.length) return { note: sealed.length ? '结果已经公示' : '没有已封存的表决' }
+    if (!unposted.length) return { note: sealed.length ? '结果已经公示' : '还没有结果' }
     terms ??= (await send(() => api.GET('/api/v1/staff/publicity-terms'))).items
     const publicity_days = proposeDays(terms, 'result')
     const draftOf = (id: string) => page.notices.find((n) => n.result_of === id && n.status === 'draft')
@@ -79,11 +80,11 @@ export function newResultsBatch(): Batch {
     }
     const sealedOn = fullDay(unposted[0]!.sealed_at!)
     return {
-      note: `${joinTitles(unposted)}，${sealedOn}封存，公示 ${publicity_days} 天`,
+      note: `${joinTitles(unposted)}，${sealedOn}出结果，公示 ${publicity_days} 天`,
       warnings,
       isDoubtful: caveats.length > 0,
       run,
     }
   }
-  return { plan }
+  return { plan: planByPage(plan) }
 }

@@ -7,6 +7,7 @@ import {
   joinTitles,
   listLatestResults,
   listVotes,
+  planByPage,
   retry,
   send,
   type Batch,
@@ -26,23 +27,35 @@ interface Paper {
 const listRunning = (page: EstatePage) =>
   listVotes(page).filter(({ status }) => status === 'scheduled' || status === 'open')
 
-export const PAPERS: Record<'notices' | 'ballots' | 'results' | 'posters', Paper> = {
+const BALLOTS: Pick<Paper, 'load' | 'check'> = {
+  load: (id) => retry(() => downloadPapers(id, {}, () => undefined)),
+  check: (id) => send(() => api.GET('/api/v1/staff/motions/{id}/print-check', byId(id))),
+}
+
+export type PaperName = 'notices' | 'forms' | 'ballots' | 'results' | 'posters'
+
+export const PAPERS: Record<PaperName, Paper> = {
   notices: {
-    words: '表决公告',
-    none: '没有已发布、未截止的表决',
+    words: '公告',
+    none: '没有进行中的意愿征询或表决',
     find: listRunning,
     load: (id) => send(() => api.GET('/api/v1/staff/motions/{id}/notice.pdf', { ...byId(id), parseAs: 'blob' })),
   },
+  forms: {
+    words: '征询表',
+    none: '没有进行中的意愿征询',
+    find: (page) => listRunning(page).filter(({ kind }) => kind === 'willingness'),
+    ...BALLOTS,
+  },
   ballots: {
     words: '表决票',
-    none: '没有已发布、未截止的表决',
-    find: listRunning,
-    load: (id) => retry(() => downloadPapers(id, {}, () => undefined)),
-    check: (id) => send(() => api.GET('/api/v1/staff/motions/{id}/print-check', byId(id))),
+    none: '没有进行中的表决',
+    find: (page) => listRunning(page).filter(({ kind }) => kind !== 'willingness'),
+    ...BALLOTS,
   },
   results: {
-    words: '表决结果',
-    none: '没有已封存的表决',
+    words: '结果',
+    none: '还没有结果',
     find: listLatestResults,
     load: (id) =>
       send(() =>
@@ -89,8 +102,8 @@ export function newPrintBatch(paper: Paper): Batch {
     const { joinPdfs } = await import('./joinPdfs')
     const ready = [...files.values()].filter((own) => own.length)
     const name = `${ready.length}个小区的${paper.words}${dateOf()}`
-    saveBlob(await joinPdfs(ready.flat(), name), name + '.pdf')
+    saveBlob(await joinPdfs(ready.flat(), name), name + '（请单面打印）.pdf')
   }
 
-  return { plan, finish }
+  return { plan: planByPage(plan), finish }
 }

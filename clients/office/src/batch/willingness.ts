@@ -1,9 +1,20 @@
-import { api } from '../api/client'
+import { api, deleteOnLeaving } from '../api/client'
 import { asRefusal, Refusal } from '../api/refusal'
 import { wordingOf, type Draft } from '../motions/draft'
 import { attachWishes } from '../surveys/wishes'
 import { fullDay } from '../words'
-import { byId, fillName, retry, send, type Batch, type EstatePage, type Motion, type Plan } from './batch'
+import {
+  byId,
+  fillName,
+  planByPage,
+  retry,
+  send,
+  type Batch,
+  type EstatePage,
+  type Motion,
+  type Plan,
+  type Sample,
+} from './batch'
 
 export interface WillingnessForm {
   draft: Draft
@@ -28,6 +39,7 @@ function listDoubts({ way }: EstatePage): string[] {
 export function newWillingnessBatch(form: WillingnessForm): Batch {
   const ownDrafts = new Set<string>()
   const withQuestionnaire = new Set<string>()
+  const unpublished = new Map<string, Motion>() // that passed the check
 
   async function createDraft(page: EstatePage): Promise<Motion> {
     if (form.modelId) {
@@ -54,6 +66,7 @@ export function newWillingnessBatch(form: WillingnessForm): Batch {
     }
     await send(() => api.POST('/api/v1/staff/motions/{id}/publish', byId(m.id)))
     ownDrafts.delete(m.id)
+    unpublished.delete(m.id)
   }
 
   async function plan(page: EstatePage): Promise<Plan> {
@@ -64,6 +77,7 @@ export function newWillingnessBatch(form: WillingnessForm): Batch {
     const found = await send(() => api.GET('/api/v1/staff/motions/{id}/preflight', byId(m.id)))
     if (found.missing.length) throw new Refusal(409, '', found.missing.map(({ message }) => message).join('；'))
 
+    unpublished.set(m.id, m)
     const doubts = listDoubts(page)
     const warnings = [...doubts, ...found.warnings.map(({ message }) => message)]
     if (!ownDrafts.has(m.id) && m.id !== form.modelId)
@@ -72,7 +86,22 @@ export function newWillingnessBatch(form: WillingnessForm): Batch {
     return { note, warnings, isDoubtful: doubts.length > 0, run: () => publish(m) }
   }
 
+  /** An earlier draft has its own words, so it is shown only where no estate gets the batch's. */
+  async function loadSample(): Promise<Sample | undefined> {
+    const drafts = [...unpublished.values()]
+    const m = drafts.find(({ id }) => ownDrafts.has(id)) ?? drafts[0]
+    if (!m) return undefined
+    const params = { path: { id: m.id }, query: { notice: true } }
+    const file = await send(() => api.GET('/api/v1/staff/motions/{id}/specimen.pdf', { params, parseAs: 'blob' }))
+    return { label: m.scope.label + '的公告', file }
+  }
+
+  function abandon(): void {
+    for (const id of ownDrafts) deleteOnLeaving('/api/v1/staff/motions/' + id)
+  }
+
   async function cleanUp(): Promise<void> {
+    unpublished.clear()
     for (const id of ownDrafts) {
       try {
         await send(() => api.DELETE('/api/v1/staff/motions/{id}', byId(id)))
@@ -83,5 +112,5 @@ export function newWillingnessBatch(form: WillingnessForm): Batch {
     }
   }
 
-  return { plan, cleanUp }
+  return { plan: planByPage(plan), loadSample, cleanUp, abandon }
 }

@@ -20,6 +20,8 @@ const place = computed((): string =>
   [props.namesStreet && props.row.street, props.row.community, props.row.zone].filter(Boolean).join(' · '),
 )
 
+const dueWords = computed((): string => (props.row.next?.code === 'count_and_seal' ? '前办理' : '截止'))
+
 const stageWords = computed((): string => {
   const { stage, since, works_done_bp: built } = props.row
   const name = props.stages.words[stage] + (built === undefined ? '' : ' ' + percentOf(built))
@@ -95,7 +97,7 @@ const stageWords = computed((): string => {
         <span v-else>{{ row.next.title }}</span>
         <small>
           {{ row.next.departments?.join('、') ?? CODES.role[row.next.role] }}
-          <template v-if="row.next.due_on">· {{ day(row.next.due_on) }}截止</template>
+          <template v-if="row.next.due_on">· {{ day(row.next.due_on) }}{{ dueWords }}</template>
           <span v-if="row.next.overdue" class="late">，已超期</span>
         </small>
       </template>

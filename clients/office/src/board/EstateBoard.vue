@@ -4,6 +4,7 @@ import { useRoute } from 'vue-router'
 import { api, want } from '../api/client'
 import { useQuery } from '../api/query'
 import BatchBar from '../batch/BatchBar.vue'
+import ActionNote from '../parts/ActionNote.vue'
 import DownloadButton from '../parts/DownloadButton.vue'
 import LoadState from '../parts/LoadState.vue'
 import MenuButton from '../parts/MenuButton.vue'
@@ -11,18 +12,19 @@ import NoEstate from '../registry/NoEstate.vue'
 import PracticeEstate from '../registry/PracticeEstate.vue'
 import RetiredEstates from '../registry/RetiredEstates.vue'
 import { count } from '../words'
-import { may, useBoard, type BoardItem } from './board'
+import { may, useBoard } from './board'
 import BoardHead from './BoardHead.vue'
 import BoardMoney from './BoardMoney.vue'
 import BoardTable from './BoardTable.vue'
 import BoardTiles from './BoardTiles.vue'
+import { useTicked } from './ticked'
 
 // An import leads here with its number of homes, its first estate, and the votes that keep their earlier owners.
 const route = useRoute()
 const { stored, estate: storedEstate, name: storedName, votes } = route.query
 const keepsRegistry = may('registry.read')
 const { data: board, failed, refresh } = useBoard('/api/v1/staff/board')
-const ticked = ref<BoardItem[] | undefined>(may('motions.conduct') ? [] : undefined)
+const { ticked, refused: tickedRefused } = useTicked(board)
 const showsMoney = ref(false)
 const loadMonthly = () => api.GET('/api/v1/staff/reports/monthly.xlsx', { parseAs: 'blob' })
 const isEmpty = computed((): boolean => board.value?.estates === 0)
@@ -67,6 +69,7 @@ const { data: firstDay } = useQuery(async () =>
       <p v-if="votes" class="told stored" role="status">
         正在进行的表决（{{ votes }}）照旧，由名册公布时的产权人参加。
       </p>
+      <ActionNote class="stored" :refused="tickedRefused" />
       <BoardTiles v-if="!isEmpty" :summary="board.summary!" />
       <BoardTable v-model:ticked="ticked" :board="board" of="estates">
         <p>暂无小区。</p>

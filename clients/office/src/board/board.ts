@@ -14,6 +14,21 @@ export const may = (right: string): boolean => session.member!.rights.includes(r
 /** 62.50%, or 70% for a whole number, as the print has it. */
 export const percentOf = (basisPoints: number): string => (basisPoints / 100).toFixed(basisPoints % 100 ? 2 : 0) + '%'
 
+/** The board with some estates ticked. */
+export const linkToTicked = (estateIds: string[]): string => '/estates?ticked=' + estateIds.join()
+
+const MOST_IDS = 100 // in one request
+
+/** Loads the rows of some estates, on whichever page they are. */
+export async function loadRows(estateIds: string[]): Promise<BoardItem[]> {
+  const rows: BoardItem[] = []
+  for (let from = 0; from < estateIds.length; from += MOST_IDS) {
+    const query = { estate_ids: estateIds.slice(from, from + MOST_IDS), page_size: MOST_IDS }
+    rows.push(...(await want(api.GET('/api/v1/staff/board', { params: { query } }))).items)
+  }
+  return rows
+}
+
 /** Loads the part of the board that the address names, so that going back and a sent link keep the filter. */
 export function useBoard(
   path: '/api/v1/staff/board' | '/api/v1/staff/board/lifts',

@@ -1,16 +1,37 @@
 <script setup lang="ts">
+import { computed } from 'vue'
 import type { Schema } from '../api/client'
+import { linkToTicked, may } from '../board/board'
 import LineIcon from '../parts/LineIcon.vue'
 import { CODES, daysLeft, fullDay, timeOf, weekday } from '../words'
 
 type Deadline = Schema['ReportingDeadline']
-defineProps<{ deadlines: Deadline[] }>()
+const props = defineProps<{ deadlines: Deadline[] }>()
 
 const PAGES: Record<Deadline['type'], (id: string) => string> = {
   motion: (id) => '/motions/' + id, notice: (id) => '/notices/' + id, survey: (id) => '/surveys/' + id, project: (id) => '/projects/' + id, meeting: () => '/meetings',
   committee: (id) => `/estates/${id}/committee`,
 }
 const soon = (d: Deadline) => daysLeft(d.at) <= 1
+
+const POLL_EVENTS: Record<string, string> = { opens: '开始', closes: '截止', count_ends: '未办理的自动出结果' }
+const eventWords = (d: Deadline): string | undefined => (d.poll_estate_id ? POLL_EVENTS : CODES.deadline)[d.event]
+
+/** The polls that share a date are one row. */
+const rows = computed((): (Deadline & { link: string })[] => {
+  const groups = new Map<string, Deadline[]>()
+  for (const d of props.deadlines) {
+    const key = [d.event, d.at, d.poll_estate_id ? '' : d.id + d.title].join(' ')
+    groups.set(key, [...(groups.get(key) ?? []), d])
+  }
+  return [...groups.values()].map((group) => {
+    const first = group[0]!
+    const estateIds = [...new Set(group.flatMap((d) => d.poll_estate_id ?? []))]
+    if (estateIds.length < 2) return { ...first, link: PAGES[first.type](first.id) }
+    const link = may('overview.read') ? linkToTicked(estateIds) : '/motions'
+    return { ...first, title: `${first.estate}等 ${estateIds.length} 个小区的意愿征询`, link }
+  })
+})
 </script>
 
 <template>
@@ -18,11 +39,11 @@ const soon = (d: Deadline) => daysLeft(d.at) <= 1
     <h2><LineIcon name="clock" />近期期限 <small>七天内</small></h2>
     <p v-if="!deadlines.length" class="soft">七天内没有到期事项。</p>
     <ul class="story">
-      <li v-for="d in deadlines" :key="d.id + d.event">
+      <li v-for="(d, i) in rows" :key="i">
         <time :class="{ soon: soon(d) }">{{ fullDay(d.at) }}<br />{{ ['今天', '明天'][daysLeft(d.at)] }} {{ weekday(d.at) }}</time>
         <span>
-          <RouterLink :to="PAGES[d.type](d.id)">{{ d.title }}</RouterLink>
-          <small>{{ d.event === 'closes' ? timeOf(d.at) + ' ' : '' }}{{ CODES.deadline[d.event] }}</small>
+          <RouterLink :to="d.link">{{ d.title }}</RouterLink>
+          <small>{{ d.event === 'closes' ? timeOf(d.at) + ' ' : '' }}{{ eventWords(d) }}</small>
         </span>
       </li>
     </ul>

@@ -7,39 +7,76 @@ import ActionNote from '../parts/ActionNote.vue'
 import LineIcon from '../parts/LineIcon.vue'
 import { count } from '../words'
 
-// Doors still to be visited, building by building.
+// Doors still to be visited: a row for each estate, with the buildings of each of its votes.
+type Place = Schema['ReportingWaiting']
 const props = defineProps<{ item: Schema['ReportingJob'] }>()
-const motions = computed(() => {
-  const byMotion = new Map<string, Schema['ReportingWaiting'][]>()
-  for (const place of props.item.places ?? []) {
-    const id = place.motion_id ?? ''
-    byMotion.set(id, [...(byMotion.get(id) ?? []), place])
-  }
-  return [...byMotion]
-})
-const print = useAction((place: Schema['ReportingWaiting']) => {
-  const query = { estate_id: place.estate_id!, ...(place.building && { building: place.building }) }
-  return saveFile(api.GET('/api/v1/staff/todo.pdf', { params: { query }, parseAs: 'blob' }), `${place.estate}${place.building}入户清单.pdf`)
+
+function groupBy(places: Place[], field: 'estate_id' | 'motion_id'): Place[][] {
+  const groups = new Map<string | undefined, Place[]>()
+  for (const place of places) groups.set(place[field], [...(groups.get(place[field]) ?? []), place])
+  return [...groups.values()]
+}
+
+const estates = computed(() =>
+  groupBy(props.item.places ?? [], 'estate_id').map((places) => ({
+    id: places[0]!.estate_id!,
+    name: places[0]!.estate!,
+    votes: groupBy(places, 'motion_id'),
+  })),
+)
+const sumOf = (places: Place[]): number => places.reduce((sum, place) => sum + place.count, 0)
+
+const print = useAction((id: string, name: string) => {
+  const call = api.GET('/api/v1/staff/todo.pdf', { params: { query: { estate_id: id } }, parseAs: 'blob' })
+  return saveFile(call, name + '入户清单.pdf')
 })
 </script>
 
 <template>
-  <section class="card">
-    <h2><LineIcon name="door-open" />待入户 <small>{{ count(item.count) }} 户尚未参与，选择楼栋可查看门牌</small></h2>
-    <div class="cols">
-      <div v-for="[id, places] in motions" :key="id">
-        <p><b>{{ places[0]!.estate }}</b> <span class="soft">{{ places[0]!.title }}</span></p>
-        <table class="t tight">
-          <tbody>
-            <tr v-for="p in places" :key="p.building"><td><RouterLink :to="{ path: '/motions/' + id, query: { building: p.building } }">{{ p.building || '全部' }}</RouterLink></td><td class="n">还有 {{ count(p.count) }} 户</td><td class="n"><button class="link" :disabled="print.busy.value" :aria-label="'打印清单：' + p.estate + p.building" @click="print.run(p)">打印清单</button></td></tr>
-          </tbody>
-        </table>
-      </div>
-    </div>
+  <section class="card" aria-label="待入户">
+    <h2><LineIcon name="door-open" />待入户 <small>{{ count(item.count) }} 户尚未参与</small></h2>
+    <table class="t tight">
+      <tbody>
+        <tr v-for="{ id, name, votes } in estates" :key="id">
+          <td class="estate">{{ name }}</td>
+          <td>
+            <p v-for="places in votes" :key="places[0]!.motion_id" class="vote">
+              <RouterLink :to="'/motions/' + places[0]!.motion_id">
+                {{ votes.length > 1 ? places[0]!.title + '：' : '' }}还有 {{ count(sumOf(places)) }} 户
+              </RouterLink>
+              <RouterLink
+                v-for="p in places.length > 1 ? places : []"
+                :key="p.building"
+                class="soft"
+                :to="{ path: '/motions/' + p.motion_id, query: { building: p.building } }"
+              >
+                {{ p.building }} {{ count(p.count) }} 户
+              </RouterLink>
+            </p>
+          </td>
+          <td class="n print">
+            <button class="link" :disabled="print.busy.value" :aria-label="'打印清单：' + name" @click="print.run(id, name)">
+              打印清单
+            </button>
+          </td>
+        </tr>
+      </tbody>
+    </table>
     <ActionNote :refused="print.refused.value" />
   </section>
 </template>
 
 <style scoped>
-.cols { grid-template-columns: 1fr 1fr; gap: 32px; }
+.estate {
+  width: 26%;
+}
+.vote {
+  display: flex;
+  flex-wrap: wrap;
+  gap: 2px 14px;
+}
+.print {
+  width: 1%;
+  white-space: nowrap;
+}
 </style>

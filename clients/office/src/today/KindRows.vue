@@ -4,7 +4,7 @@ import type { Schema } from '../api/client'
 import { beginErrand, newEstateOwner, newLiftOwner } from '../way/errand'
 import { fullDay } from '../words'
 import { sumOf, type Kind } from './groups'
-import { linkOf } from './links'
+import { isBatch, linkOf } from './links'
 
 // The rows of one kind of work. Many tasks fold into one row, which opens to all of them.
 type Job = Schema['ReportingJob']
@@ -23,8 +23,9 @@ function placeWords({ places }: Job): string {
 }
 
 /** After the next step of an estate or a lift, the clerk is led on to the one that follows. */
-function leadOn({ places: [place] }: Job): void {
-  if (!place?.step) return
+function leadOn(task: Job): void {
+  const [place] = task.places
+  if (!place?.step || isBatch(task)) return
   const { lift_plan_id: plan, unit_id: unit, estate_id: estate, estate: name = '' } = place
   beginErrand(plan ? newLiftOwner(plan, unit!, name) : newEstateOwner(estate!, name), place.step)
 }

@@ -1,4 +1,5 @@
 import type { Schema } from '../api/client'
+import { linkToTicked } from '../board/board'
 import { linkToUnserved } from '../service/service'
 import { fullDay } from '../words'
 
@@ -35,7 +36,11 @@ function linkToPlace(code: Job['code'], place: Place | undefined): string | unde
 }
 
 /** The page on which a row of splitTasks is done. */
-export const linkOf = (item: Job): string | undefined => linkToPlace(item.code, item.places[0])
+export const linkOf = (item: Job): string | undefined =>
+  isBatch(item) ? linkToTicked(item.places.map((place) => place.estate_id!)) : linkToPlace(item.code, item.places[0])
+
+/** Whether a row of splitTasks is done for several estates at once, on the board. */
+export const isBatch = ({ places }: Job): boolean => places.length > 1 && !!places[0]!.on_board
 
 function nameTask(place: Place): string {
   const due = place.due_on ? '，期限 ' + fullDay(place.due_on) : ''
@@ -48,9 +53,10 @@ export function splitTasks(item: Job): Job[] {
   const rows = new Map<string | number | undefined, Job>()
   item.places.forEach((place, i) => {
     const isTask = TASKS.includes(item.code) || !!place.step
-    const key = isTask ? i : linkToPlace(item.code, place)
+    const key = place.on_board ? [place.step?.code, place.due_on].join(' ') : isTask ? i : linkToPlace(item.code, place)
     const row = rows.get(key) ?? { ...item, label: place.step?.title ?? item.label, count: 0, overdue: 0, places: [] }
-    const name = isTask ? nameTask(place) : place.lift_plan_id ? place.title : [place.estate, place.title].filter(Boolean).join('：')
+    const name = place.on_board ? place.estate : isTask ? nameTask(place) : place.lift_plan_id ? place.title : [place.estate, place.title].filter(Boolean).join('：')
+    if (place.step?.title.includes(row.label)) row.label = place.step.title // 延长或出结果 covers 出结果
     row.count += place.count
     row.overdue += place.overdue
     row.places.push({ ...place, estate: name, building: place.unit_id ? undefined : place.building })
