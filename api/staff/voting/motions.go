@@ -368,7 +368,7 @@ func (h *handlers) cancelMotion(ctx context.Context, in *struct {
 	}
 }) (*api.Body[MotionBody], error) {
 	if in.Body.WithoutBallots {
-		return h.answerWithMotion(ctx)(h.Voting.Withdraw(ctx, api.Caller(ctx), in.ID, in.Body.Reason))
+		return h.answerWithMotion(ctx)(h.Voting.CancelUnanswered(ctx, api.Caller(ctx), in.ID, in.Body.Reason))
 	}
 	return h.answerWithMotion(ctx)(h.Voting.Cancel(ctx, api.Caller(ctx), in.ID, in.Body.Reason))
 }

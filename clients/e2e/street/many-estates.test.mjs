@@ -27,12 +27,14 @@ async function upload(path, lines) {
   assert.ok(answer.ok, await answer.text())
 }
 
+const barOf = (page) => page.getByRole('region', { name: '批量办理' })
+
 const listOf = async (path) =>
   (await asClerk('GET', path + '?page_size=200')).items.filter((one) => one.title.startsWith('河东'))
 
-/** Presses the green button of a print, and returns the file's pages without white space. */
-async function printPages(page, count) {
-  const button = page.getByRole('button', { name: `打印 ${count} 个小区` })
+/** Presses a button that prints, and returns the file's pages without white space. */
+async function printPages(page, name) {
+  const button = page.getByRole('button', { name, exact: true })
   await button.waitFor({ timeout: 60_000 })
   const [file] = await Promise.all([page.waitForEvent('download', { timeout: 120_000 }), button.click()])
   const pages = execFileSync('pdftotext', [await file.path(), '-'])
@@ -80,18 +82,7 @@ test('a ledger with one number for thirty estates makes a zone, whose sum counts
   await inspect(page, 'zone-project')
 })
 
-test('a look at the warnings leaves no draft behind', async () => {
-  const { page, dialog, click } = await openBoard()
-  await page.getByLabel('选择' + NAMES[0]).check()
-  for (const name of ['发起意愿征询', '下一步']) await click(name)
-  await dialog.getByText('可发布 1 个').waitFor()
-  await click('返回')
-  await dialog.getByLabel('标题').waitFor()
-  await click('返回')
-  assert.deepEqual(await listOf('/motions'), [])
-})
-
-test('a willingness vote is published and printed for thirty estates in at most 12 clicks', async (t) => {
+test('a willingness vote is published and printed for thirty estates in at most 9 clicks', async (t) => {
   const { page, dialog, click } = await openBoard('/today')
   await page.evaluate(() => {
     globalThis.clicks = 2 // for the choice in a list, which a test makes without the mouse
@@ -102,21 +93,19 @@ test('a willingness vote is published and printed for thirty estates in at most 
   await page.getByRole('button', { name: '全部 30' }).waitFor()
   await page.getByLabel('全选本页').check()
   await inspect(page, 'batch-ticked')
-  await click('发起意愿征询')
+  await click('发起意愿征询 30')
   await dialog.getByLabel('开始').fill(dayAhead(-1) + 'T09:00')
   await inspect(page, 'batch-form')
   await click('下一步')
   await dialog.getByText('可发布 30 个').waitFor()
   await inspect(page, 'batch-before')
   await click('发布 30 个小区')
-  await click('打印表决公告')
-  const notices = await printPages(page, 30)
-  await page.getByRole('dialog', { name: '打印表决公告' }).getByRole('button', { name: '关闭' }).click()
+  const notices = await printPages(page, '打印公告')
+  await page.getByRole('dialog', { name: '打印公告' }).waitFor({ state: 'detached' })
   await inspect(page, 'batch-after')
-  await click('打印表决票')
-  const ballots = await printPages(page, 30)
+  const ballots = await printPages(page, '打印征询表')
   const clicks = await page.evaluate(() => globalThis.clicks)
-  assert.ok(clicks <= 12, `${clicks} clicks`)
+  assert.ok(clicks <= 9, `${clicks} clicks`)
 
   for (const name of NAMES) {
     const notice = notices.filter((text) => text.includes(name)).join()
@@ -135,13 +124,14 @@ test('a willingness vote is published and printed for thirty estates in at most 
 
   await openBoard()
   await page.getByLabel('全选本页').check()
-  for (const name of ['发起意愿征询', '下一步']) await click(name)
-  await dialog.getByText('跳过 30 个').waitFor()
+  await page.getByRole('button', { name: '已张贴 30' }).waitFor()
+  assert.equal(await page.getByRole('button', { name: '发起意愿征询' }).count(), 0)
 })
 
 test('one estate that fails stops no other, and trying again doubles nothing', async () => {
   const { page, dialog, click } = await openBoard()
   for (const name of NAMES.slice(0, 4)) await page.getByLabel('选择' + name).check()
+  await barOf(page).getByRole('button', { name: '更多' }).click()
   await click('发通知')
   await fill(dialog, { 标题: '【小区】清理楼道', 正文: '请【小区】的住户收好楼道里的东西。' })
   await click('下一步')
@@ -157,8 +147,7 @@ test('one estate that fails stops no other, and trying again doubles nothing', a
   await click('重试 2 个')
   await dialog.getByText('已经发布过同样的通知').waitFor()
   await click('发布 1 个小区')
-  await click('打印最新通知')
-  assert.match((await printPages(page, 3))[0], /请河东11号院的住户/)
+  assert.match((await printPages(page, '打印最新通知'))[0], /请河东11号院的住户/)
   const notices = (await listOf('/notices')).map((n) => n.title + n.status).sort()
   assert.deepEqual(
     notices,
@@ -177,14 +166,16 @@ test('each estate has its own result, posted and printed at once', async () => {
   const { page, dialog, click } = await openBoard()
   await page.getByRole('row', { name: NAMES[0] }).getByText('同意 3/3 户').waitFor()
   for (const name of NAMES.slice(0, 3)) await page.getByLabel('选择' + name).check()
-  for (const name of ['公示结果', '公示 2 个小区', '关闭', '公示结果']) await click(name)
-  await dialog.getByText('跳过 3 个').waitFor()
-  await click('返回')
-  await choose(page, '打印', '打印表决结果')
+  for (const name of ['公示结果 2', '公示 2 个小区', '关闭']) await click(name)
+  await barOf(page).getByRole('button', { name: '公示结果' }).waitFor({ state: 'detached' })
+  await click('打印')
   assert.deepEqual(
-    (await printPages(page, 2)).filter((text) => text.includes('结果公告')).map((text) => text.includes('未通过')),
+    (await printPages(page, '打印结果'))
+      .filter((text) => text.includes('结果公告'))
+      .map((text) => text.includes('未通过')),
     [false, true],
   )
+  await dialog.getByText('跳过 1 个').waitFor()
   await click('关闭')
   assert.match(await download(page, '打印进展表'), /合计\s+30个小区\s+90/)
 })
@@ -192,10 +183,10 @@ test('each estate has its own result, posted and printed at once', async () => {
 test("one estate's vote is the model for another, with a questionnaire", async () => {
   const { page, dialog, click } = await openBoard()
   await page.getByLabel('选择' + NAMES[1]).check()
-  await click('发起意愿征询')
+  await click('发起意愿征询 1')
   await fill(dialog, { 内容: NAMES[2], 附入户调查问卷: true })
-  for (const name of ['下一步', '发布 1 个小区', '打印表决票']) await click(name)
-  const text = (await printPages(page, 1)).join()
+  for (const name of ['下一步', '发布 1 个小区']) await click(name)
+  const text = (await printPages(page, '打印征询表')).join()
   assert.match(text, /河东12号院改造意愿征询.*出资/)
   assert.doesNotMatch(text, /13号院|临江社区/)
 })

@@ -13,8 +13,8 @@ import (
 // ErrHasBallots refuses to withdraw a vote in which somebody has taken part.
 var ErrHasBallots = fault.New(fault.Conflict, "motion_has_ballots", "已经有人参与，不能撤回。确需取消的，请到它的页面办理")
 
-// Withdraw is Cancel for a vote without ballots (撤回). It refuses with ErrHasBallots.
-func (s *Service) Withdraw(ctx context.Context, caller model.Caller, id, reason string) (*model.Motion, error) {
+// CancelUnanswered is Cancel for a vote without ballots (撤回). It refuses with ErrHasBallots.
+func (s *Service) CancelUnanswered(ctx context.Context, caller model.Caller, id, reason string) (*model.Motion, error) {
 	return s.ForceChange(ctx, id, func(tx *gorm.DB, m *model.Motion) error {
 		// A ballot that another node stores meanwhile conflicts on its voter's row.
 		if err := s.DB.HoldRows(tx, "roll_voters", "motion_id = ?", m.ID); err != nil {
