@@ -16,7 +16,7 @@ type BoardPoll struct {
 	ClosesAt     time.Time    `json:"closes_at"`
 	CountUntil   time.Time    `json:"count_until"`
 	LackingHeads int64        `json:"lacking_heads" doc:"for the quorum"`
-	Actions      []string     `json:"actions" enum:"post_notice,extend,close,withdraw,resume" doc:"what the reader may do for several estates at once"`
+	Actions      []string     `json:"actions" enum:"post,extend,close,withdraw,resume" doc:"what the reader may do for several estates at once"`
 }
 
 // isPoll is an SQL condition on a motion m: it is a poll that the board acts on.
@@ -41,7 +41,7 @@ func (s *Service) listPollActions(caller model.Caller, p *projects.RunningPoll) 
 	isOver := !s.Now().Before(p.ClosesAt)
 	awaitsResult := isOver && p.HoldReason == "" && slices.Contains(allowed, "close")
 	if !isOver && !p.Ticks.Has(way.PostNotice) {
-		actions = append(actions, string(way.PostNotice))
+		actions = append(actions, "post")
 	}
 	if slices.Contains(allowed, "extend") || awaitsResult && p.Turnout.Lacking > 0 {
 		actions = append(actions, "extend")

@@ -1,6 +1,7 @@
 package journey
 
 import (
+	"bytes"
 	"fmt"
 	"slices"
 	"strings"
@@ -52,7 +53,7 @@ func TestTheBoardOffersEachPollWhatAppliesToIt(t *testing.T) {
 		short := s.put("乙园", fields{"paper_check": "single"})
 		s.openSchemeVote("丙园")
 		s.readBoardRow(s.clerk, "丙园").Lacks(`"poll"`)
-		s.wantPollActions(s.clerk, "甲园", "post_notice extend withdraw")
+		s.wantPollActions(s.clerk, "甲园", "post extend withdraw")
 		s.wantPollActions(s.Staff(model.RoleCounty, "520523"), "甲园", "")
 		wantText(t, "next steps on the board", s.listOnBoard("next_steps"), "乙园 甲园")
 		s.Get(s.clerk, staffAPI+"todo").Has(`"poll_estate_id":"` + s.estates["甲园"]).Lacks(`"poll_estate_id":"` + s.estates["丙园"])
@@ -76,6 +77,25 @@ func TestTheBoardOffersEachPollWhatAppliesToIt(t *testing.T) {
 			"audience": fields{"type": "estate", "id": s.estates["甲园"]}}).Want(201).Text("id")
 		s.Post(s.clerk, staffAPI+"notices/"+notice+"/publish", fields{}).Want(200)
 		s.readBoardRow(s.clerk, "甲园").Lacks("result_unposted")
+	})
+}
+
+func TestThePreviewOfAPollIsItsPrint(t *testing.T) {
+	t.Parallel()
+	apitest.Each(t, func(t *testing.T, h *apitest.App) {
+		s := openBoard(h, "甲园")
+		for _, opens := range []time.Duration{-time.Hour, 24 * time.Hour} {
+			draft := fields{"scope": fields{"type": "estate", "id": s.estates["甲园"]}, "kind": "willingness",
+				"title": "甲园改造意愿征询", "text": "改造内容：屋面防水。", "opens_at": s.Now().Add(opens),
+				"closes_at": s.Now().AddDate(0, 0, 9)}
+			path := decisionPath + s.Post(s.clerk, staffAPI+"motions", draft).Want(201).Text("id")
+			preview := s.Get(s.clerk, path+"/specimen.pdf?notice=true").Want(200)
+			s.Post(s.clerk, path+"/publish", nil).Want(200)
+			printed := s.Get(s.clerk, path+"/notice.pdf").Want(200)
+			if !bytes.Equal(preview.Raw, printed.Raw) {
+				t.Errorf("the preview reads %s\nand the print %s", printedWords(t, preview), printedWords(t, printed))
+			}
+		}
 	})
 }
 
@@ -111,8 +131,8 @@ func TestOnlyTheStreetEndsAHoldFromTheBoardAndOnlyAnOutages(t *testing.T) {
 		s.clerk = s.Staff(model.RoleStreet, apitest.Street)
 		area := s.Get(s.clerk, staffAPI+"estates/"+s.estates["甲园"]+"/page").Want(200).Text("estate", "area")
 
-		s.wantPollActions(s.clerk, "甲园", "post_notice extend withdraw resume")
-		s.wantPollActions(s.Staff(model.RoleCommunity, area), "甲园", "post_notice withdraw")
+		s.wantPollActions(s.clerk, "甲园", "post extend withdraw resume")
+		s.wantPollActions(s.Staff(model.RoleCommunity, area), "甲园", "post withdraw")
 		wantText(t, "holds on the board", s.listOnBoard("holds"), "乙园 甲园")
 		s.Post(s.clerk, decisionPath+first+"/resume", fields{"reason": "夜间停机"}).Want(200)
 		wantText(t, "holds that are left", s.listOnBoard("holds"), "乙园")

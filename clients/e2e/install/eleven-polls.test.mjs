@@ -150,7 +150,18 @@ async function publishAndPrint() {
 /** Types every estate's papers, and goes from one estate to the next, without the mouse. */
 async function typePapers() {
   await page.getByRole('row', { name: NAMES[0] }).getByRole('link', { name: '录入纸质票' }).click()
-  TYPING
+  for (const name of NAMES) {
+    await page.getByRole('heading', { level: 1, name }).waitFor()
+    for (const room of ROOMS.slice(0, name === SHORT ? 1 : 2)) {
+      await page.getByLabel('门牌').and(page.locator(':focus')).waitFor()
+      await page.keyboard.type(room)
+      await page.keyboard.press('Enter')
+      await page.keyboard.press('1')
+      await page.keyboard.press('Enter')
+      await page.getByRole('button', { name: '改1栋1单元' + room }).waitFor()
+    }
+    if (name !== NAMES.at(-1)) await page.keyboard.press('PageDown')
+  }
 }
 
 async function giveResults(count) {

@@ -29,7 +29,7 @@ const select = (action: Action): BoardItem[] => props.estates.filter((row) => ap
 
 const BUTTONS: { action: Action; words: string; icon: IconName }[] = [
   { action: 'ask', words: '发起意愿征询', icon: 'vote' },
-  { action: 'post_notice', words: POLL_ACTIONS.post_notice.words, icon: 'pin' },
+  { action: 'post', words: POLL_ACTIONS.post.words, icon: 'pin' },
   { action: 'resume', words: POLL_ACTIONS.resume.words, icon: 'circle-arrow-right' },
   { action: 'extend', words: POLL_ACTIONS.extend.words, icon: 'calendar-plus' },
   { action: 'close', words: POLL_ACTIONS.close.words, icon: 'flag' },
@@ -42,7 +42,7 @@ const isClosed = ({ poll }: BoardItem): boolean => poll?.status === 'counting' |
 /** The green button is that of the act which can wait least. */
 const mostUrgent = computed((): Action | undefined => {
   if (select('extend').some((row) => isClosed(row) && row.poll!.lacking_heads)) return 'extend'
-  return (['resume', 'close', 'post_results', 'post_notice', 'ask'] as const).find((action) => select(action).length)
+  return (['resume', 'close', 'post_results', 'post', 'ask'] as const).find((action) => select(action).length)
 })
 
 const polls = computed((): BoardItem[] => props.estates.filter((row) => row.poll))

@@ -73,7 +73,7 @@ interface Action {
 }
 
 export const POLL_ACTIONS: Record<PollAction, Action> = {
-  post_notice: { words: '已张贴', skipped: '已经登记过，或者已经截止', plan: planPosting },
+  post: { words: '已张贴', skipped: '已经登记过，或者已经截止', plan: planPosting },
   extend: { words: '延长', skipped: '现在不能延长', plan: planExtension },
   close: { words: '出结果', skipped: '已经出结果、延长或暂缓', plan: planResult },
   withdraw: { words: '撤回', skipped: '已经有人参与，或者已经撤回', plan: planWithdrawal },
