@@ -118,6 +118,7 @@ func (s *Service) PreviewNotice(ctx context.Context, m *model.Motion, w io.Write
 	}
 	published := *m
 	published.PublishedAt, published.RollHeads, published.RollArea = new(s.Now()), found.Heads, found.Area
+	published.RollDigest = "发布时生成" // it keeps its line, so that the draft is laid out as the print
 	r, err := s.publishedResult(ctx, s.DB.Read(ctx), &published)
 	if err != nil {
 		return err

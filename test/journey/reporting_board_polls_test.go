@@ -1,7 +1,6 @@
 package journey
 
 import (
-	"bytes"
 	"fmt"
 	"slices"
 	"strings"
@@ -80,7 +79,7 @@ func TestTheBoardOffersEachPollWhatAppliesToIt(t *testing.T) {
 	})
 }
 
-func TestThePreviewOfAPollIsItsPrint(t *testing.T) {
+func TestThePreviewOfAPollReadsAsItsPrint(t *testing.T) {
 	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := openBoard(h, "甲园")
@@ -89,12 +88,10 @@ func TestThePreviewOfAPollIsItsPrint(t *testing.T) {
 				"title": "甲园改造意愿征询", "text": "改造内容：屋面防水。", "opens_at": s.Now().Add(opens),
 				"closes_at": s.Now().AddDate(0, 0, 9)}
 			path := decisionPath + s.Post(s.clerk, staffAPI+"motions", draft).Want(201).Text("id")
-			preview := s.Get(s.clerk, path+"/specimen.pdf?notice=true").Want(200)
-			s.Post(s.clerk, path+"/publish", nil).Want(200)
-			printed := s.Get(s.clerk, path+"/notice.pdf").Want(200)
-			if !bytes.Equal(preview.Raw, printed.Raw) {
-				t.Errorf("the preview reads %s\nand the print %s", printedWords(t, preview), printedWords(t, printed))
-			}
+			preview := printedWords(t, s.Get(s.clerk, path+"/specimen.pdf?notice=true"))
+			digest := s.Post(s.clerk, path+"/publish", nil).Want(200).Text("roll", "sm3")
+			published := strings.NewReplacer("草稿，尚未发布，请勿张贴或转发", "", "发布时生成", digest)
+			wantText(t, "the print", printedWords(t, s.Get(s.clerk, path+"/notice.pdf")), published.Replace(preview))
 		}
 	})
 }

@@ -153,11 +153,8 @@ async function typePapers() {
   for (const name of NAMES) {
     await page.getByRole('heading', { level: 1, name }).waitFor()
     for (const room of ROOMS.slice(0, name === SHORT ? 1 : 2)) {
-      await page.getByLabel('门牌').and(page.locator(':focus')).waitFor()
-      await page.keyboard.type(room)
-      await page.keyboard.press('Enter')
-      await page.keyboard.press('1')
-      await page.keyboard.press('Enter')
+      await page.getByLabel('门牌', { exact: true }).and(page.locator(':focus')).waitFor()
+      await page.keyboard.type(room + '\n1\n')
       await page.getByRole('button', { name: '改1栋1单元' + room }).waitFor()
     }
     if (name !== NAMES.at(-1)) await page.keyboard.press('PageDown')
