@@ -3,6 +3,7 @@ import assert from 'node:assert/strict'
 import { execFileSync, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { after, test } from 'node:test'
+import { isDeepStrictEqual } from 'node:util'
 import { makeClock } from '../clock.mjs'
 import { serve } from './serve.mjs'
 
@@ -27,7 +28,7 @@ const { inspect } = await import('../office/tasks.mjs')
 const { ask, login } = await import('../phone/world.mjs')
 const { openOwner } = await import('./owner.mjs')
 
-const { browser, page, seen } = await open({ width: 1366, height: 768 })
+const { browser, page } = await open({ width: 1366, height: 768 })
 page.setDefaultTimeout(30_000)
 const dialog = page.getByRole('dialog')
 const bar = page.getByRole('region', { name: '批量办理' })
@@ -56,7 +57,8 @@ await page.addInitScript(() => {
 
 const credentials = { username: clerk.username, password: clerk.password }
 const newToken = async () => (await ask('POST', '/staff/session', credentials)).token
-const asClerk = async (method, path, body) => ask(method, '/staff' + path, body, await newToken())
+let token // of the day
+const asClerk = (method, path, body) => ask(method, '/staff' + path, body, token)
 const listPolls = async (street) =>
   (await asClerk('GET', '/motions?page_size=200')).items.filter((m) => m.title.startsWith(street))
 const findPoll = async (name) => (await listPolls(name)).find((m) => m.status !== 'cancelled')
@@ -74,20 +76,20 @@ async function importEstates(names) {
   return (await answer.json()).estates
 }
 
-/** Binds a home's owner by her number, and returns her token. */
+/** Binds a home's owner by her number. */
 async function bindOwner(openid, estate, room) {
-  const token = await login(openid)
+  const owner = await login(openid)
   const { version } = await ask('GET', '/public/privacy')
-  const { items } = await ask('GET', `/estates/${estate.id}/properties`, undefined, token)
+  const { items } = await ask('GET', `/estates/${estate.id}/properties`, undefined, owner)
   const { code } = await ask('POST', '/_standin/phone-codes', { openid, phone: phoneOf(estate.name, room) })
   const home = items.find((one) => one.room === room)
   const request = { property_id: home.id, relation: 'owner', phone_code: code, privacy_version: version }
-  await ask('POST', '/me/bindings', request, token)
-  return token
+  await ask('POST', '/me/bindings', request, owner)
 }
 
 /** Logs in by keyboard, as on each morning, and waits for 今日待办. */
 async function comeToWork() {
+  token = await newToken()
   await page.goto('about:blank')
   await page.goto(base + '/office/#/today')
   await page.getByLabel('用户名').fill(clerk.username)
@@ -99,11 +101,13 @@ async function comeToWork() {
 const press = (name, within = dialog) => within.getByRole('button', { name, exact: true }).click()
 const readButtons = async () => (await bar.getByRole('button').allInnerTexts()).map((words) => words.trim())
 
-async function expectButtons(...names) {
-  await bar.waitFor()
-  await seen.settled()
-  assert.deepEqual(await readButtons(), ['取消选择', ...names, '打印', '更多'])
+/** Reads something again until it is as expected, for ten seconds. */
+async function expectSoon(read, expected) {
+  for (let tries = 0; tries < 100 && !isDeepStrictEqual(await read(), expected); tries++) await page.waitForTimeout(100)
+  assert.deepEqual(await read(), expected)
 }
+
+const expectButtons = (...names) => expectSoon(readButtons, ['取消选择', ...names, '打印', '更多'])
 
 /** Presses a button that prints, and returns the file's pages without white space. */
 async function print(name) {
@@ -245,10 +249,7 @@ async function tickOthers(stage) {
   await page.getByLabel('全选本页').check()
 }
 
-async function expectNoDrafts() {
-  for (let tries = 0; tries < 100 && (await listPolls('西街')).length; tries++) await page.waitForTimeout(100)
-  assert.deepEqual(await listPolls('西街'), [])
-}
+const expectNoDrafts = () => expectSoon(() => listPolls('西街'), [])
 
 test('a typo is seen on the first sheet, and a preview that is left stores nothing', async () => {
   await importEstates(OTHERS)
@@ -293,12 +294,11 @@ test('a typo that was published is withdrawn at once, except where somebody has 
 })
 
 test('after a night without the server, the street ends eleven holds with one reason', async () => {
-  const polls = (await listPolls('西街')).filter((m) => m.status !== 'cancelled')
-  await clock.passDays(clock.daysUntil(polls[0].closes_at) - 0.4, page)
-  await asClerk('POST', `/motions/${polls[0].id}/extend`, { closes_at: polls[0].opens_at, reason: '测试' }).then(
-    () => assert.fail('an extension went backwards'),
-    (refusal) => assert.match(refusal.message, /422/), // it has made the server notice its outage
-  )
+  const withdrawn = (await listPolls('西街')).find((m) => m.status === 'cancelled')
+  await clock.passDays(clock.daysUntil(withdrawn.closes_at) - 0.4, page)
+  // The server notices the gap in its next job, or at once in a request like this.
+  const resumption = ask('POST', `/staff/motions/${withdrawn.id}/resume`, { reason: '测试' }, await newToken())
+  await assert.rejects(resumption, /motion_not_held/)
   await comeToWork()
   await inspect(page, 'polls-today-held')
   await page.getByRole('region', { name: '表决' }).getByRole('link').click()
