@@ -21,7 +21,7 @@ type Deadline struct {
 	Estate string    `json:"estate" doc:"or what else it concerns"`
 	At     time.Time `json:"at" doc:"of a day its end"`
 
-	PollEstateID string `json:"poll_estate_id,omitempty" doc:"the estate, where the motion is its willingness poll"`
+	BoardEstateID string `json:"board_estate_id,omitempty" doc:"the estate, where this is its willingness poll or the notice of a result"`
 }
 
 // soonDays is how far ahead the first screen looks.
@@ -37,10 +37,12 @@ type deadlineQuery struct {
 
 const (
 	motionsSoon = `SELECT m.id, m.title, m.scope_label AS estate, m.%[1]s AS at,
-CASE WHEN ` + isPoll + ` THEN m.estate_id ELSE '' END AS poll_estate_id FROM motions m
+CASE WHEN ` + isPoll + ` THEN m.estate_id ELSE '' END AS board_estate_id FROM motions m
 WHERE m.area_code BETWEEN @area AND +m.stage = 'published' AND m.%[1]s > @now AND m.%[1]s <= @until
 AND @grid`
-	noticesSoon = `SELECT n.id, n.title, n.audience_label AS estate, n.ends_on AS day FROM notices n
+	noticesSoon = `SELECT n.id, n.title, n.audience_label AS estate, n.ends_on AS day,
+CASE WHEN n.subject = 'result' AND n.audience_type = 'estate' THEN n.audience_id ELSE '' END AS board_estate_id
+FROM notices n
 WHERE n.area_code BETWEEN @area AND n.stage = 'published' AND n.kind = 'publicity' AND n.ends_on >= @today
 AND n.ends_on <= @last`
 	objectionsSoon = `SELECT DISTINCT n.id, n.title, n.audience_label AS estate, o.due_on AS day FROM objections o
@@ -87,7 +89,7 @@ func (s *Service) upcomingDeadlines(ctx context.Context, caller model.Caller) ([
 		}
 		var rows []struct {
 			ID, Title, Estate string
-			PollEstateID      string
+			BoardEstateID     string
 			At                *time.Time
 			Day               quantity.Date
 		}
@@ -100,7 +102,7 @@ func (s *Service) upcomingDeadlines(ctx context.Context, caller model.Caller) ([
 				at = *r.At
 			}
 			out = append(out, Deadline{Type: d.kind, ID: r.ID, Event: d.event, Title: r.Title, Estate: r.Estate, At: at,
-				PollEstateID: r.PollEstateID})
+				BoardEstateID: r.BoardEstateID})
 		}
 	}
 	slices.SortStableFunc(out, func(a, b Deadline) int { return a.At.Compare(b.At) })

@@ -55,7 +55,7 @@ func TestTheBoardOffersEachPollWhatAppliesToIt(t *testing.T) {
 		s.wantPollActions(s.clerk, "甲园", "post extend withdraw")
 		s.wantPollActions(s.Staff(model.RoleCounty, "520523"), "甲园", "")
 		wantText(t, "next steps on the board", s.listOnBoard("next_steps"), "乙园 甲园")
-		s.Get(s.clerk, staffAPI+"todo").Has(`"poll_estate_id":"` + s.estates["甲园"]).Lacks(`"poll_estate_id":"` + s.estates["丙园"])
+		s.Get(s.clerk, staffAPI+"todo").Has(`"board_estate_id":"` + s.estates["甲园"]).Lacks(`"board_estate_id":"` + s.estates["丙园"])
 
 		s.Put(s.clerk, staffAPI+"checklists/"+full+"/post_notice", fields{"done": true}).Want(204)
 		s.enterChoices(full, "agree", "agree", "agree", "agree")

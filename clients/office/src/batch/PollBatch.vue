@@ -3,6 +3,7 @@ import { reactive } from 'vue'
 import type { BoardItem } from '../board/board'
 import { daysAhead } from '../motions/draft'
 import DateField from '../parts/DateField.vue'
+import { EXTENSION_REASON } from '../polls/poll'
 import BatchDialog from './BatchDialog.vue'
 import { newPollBatch, POLL_ACTIONS, type PollAction } from './polls'
 import PrintBatch from './PrintBatch.vue'
@@ -16,7 +17,7 @@ function proposeReason(): string {
   if (props.action === 'withdraw') return '公告内容有误，更正后重新征询'
   if (props.action === 'resume') return '服务曾经中断，现已恢复，按原定时间继续'
   if (polls.every((poll) => poll.actions.includes('resume'))) return '服务曾经中断，延长征询时间'
-  return polls.every((poll) => poll.lacking_heads) ? '参与户数不足，延长征询时间' : '方便更多住户参与，延长征询时间'
+  return polls.every((poll) => poll.lacking_heads) ? EXTENSION_REASON : '方便更多住户参与，延长征询时间'
 }
 
 const EXTENSION_DAYS = 7

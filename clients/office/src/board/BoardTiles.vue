@@ -27,7 +27,7 @@ const tiles = computed((): Tile[] => {
     { icon: 'house', name: '总户数', value: s.homes, unit: '户', notes: ['已绑定手机', `${count(s.bound_homes)} 户`] },
     {
       icon: 'vote',
-      name: '正在投票',
+      name: '正在进行',
       value: s.open_willingness_votes + s.open_owners_votes,
       unit: '项',
       to: '/motions?status=open',

@@ -47,6 +47,9 @@ function nameTask(place: Place): string {
   return place.step ? place.estate! : `${place.estate}：${place.title}${due}`
 }
 
+const labelOf = (item: Job, place: Place): string =>
+  place.step?.title ?? (item.code === 'holds' && place.on_board ? '意愿征询因服务中断暂缓' : item.label)
+
 /** A row for each page on which a part of the job is done, so that its link opens all that the row counts. */
 export function splitTasks(item: Job): Job[] {
   if (LISTS[item.code]) return [item]
@@ -54,7 +57,7 @@ export function splitTasks(item: Job): Job[] {
   item.places.forEach((place, i) => {
     const isTask = TASKS.includes(item.code) || !!place.step
     const key = place.on_board ? [place.step?.code, place.due_on].join(' ') : isTask ? i : linkToPlace(item.code, place)
-    const row = rows.get(key) ?? { ...item, label: place.step?.title ?? item.label, count: 0, overdue: 0, places: [] }
+    const row = rows.get(key) ?? { ...item, label: labelOf(item, place), count: 0, overdue: 0, places: [] }
     const name = place.on_board ? place.estate : isTask ? nameTask(place) : place.lift_plan_id ? place.title : [place.estate, place.title].filter(Boolean).join('：')
     if (place.step?.title.includes(row.label)) row.label = place.step.title // 延长或出结果 covers 出结果
     row.count += place.count
