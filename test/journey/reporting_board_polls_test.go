@@ -76,6 +76,8 @@ func TestTheBoardOffersEachPollWhatAppliesToIt(t *testing.T) {
 			"audience": fields{"type": "estate", "id": s.estates["甲园"]}}).Want(201).Text("id")
 		s.Post(s.clerk, staffAPI+"notices/"+notice+"/publish", fields{}).Want(200)
 		s.readBoardRow(s.clerk, "甲园").Lacks("result_unposted")
+		s.passBoardDays(3)
+		s.Get(s.clerk, staffAPI+"todo").Has(`"event":"publicity_ends"`, `"board_estate_id":"`+s.estates["甲园"])
 	})
 }
 

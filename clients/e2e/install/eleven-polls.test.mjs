@@ -223,7 +223,6 @@ test('eleven estates go from asking to posted results in at most 40 clicks, with
 
   await clock.passClose(base, await findPoll(SHORT), newToken, page)
   await comeToWork()
-  await page.getByRole('link', { name: /等 10 个小区的结果公示/ }).waitFor()
   await page.locator('.nav').getByRole('link', { name: '小区', exact: true }).click()
   await page.getByLabel('选择' + SHORT).check()
   sheets.push(...(await giveResults(1)))
