@@ -184,7 +184,7 @@ test("one estate's vote is the model for another, with a questionnaire", async (
   const { page, dialog, click } = await openBoard()
   await page.getByLabel('选择' + NAMES[1]).check()
   await click('发起意愿征询 1')
-  await fill(dialog, { 内容: NAMES[2], 附入户调查问卷: true })
+  await fill(dialog, { 文字和日期: NAMES[2], 附入户调查问卷: true })
   for (const name of ['下一步', '发布 1 个小区']) await click(name)
   const text = (await printPages(page, '打印征询表')).join()
   assert.match(text, /河东12号院改造意愿征询.*出资/)

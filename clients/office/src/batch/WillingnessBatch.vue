@@ -36,7 +36,7 @@ const { data: models, failed } = useQuery(async () => {
     :keep="form"
   >
     <label v-if="models?.length" class="w">
-      内容
+      文字和日期
       <select v-model="form.modelId">
         <option value="">在这里填写</option>
         <option v-for="m in models" :key="m.id" :value="m.id">照“{{ m.title }}”</option>
