@@ -175,6 +175,13 @@ JOIN properties p ON p.id = s.property_id WHERE s.resident_id = @id ORDER BY s.a
 p.offer, p.note, p.stage, p.created_at FROM pledges p
 JOIN pledge_parts t ON t.pledge_id = p.id WHERE p.resident_id = @id ORDER BY p.created_at, t.source`,
 		map[string]vault.Field{"note": "pledge.note"}},
+	{"collections_declined", `SELECT c.title, p.label AS home FROM collection_homes h
+JOIN collections c ON c.id = h.collection_id JOIN properties p ON p.id = h.property_id
+WHERE h.property_id IN (SELECT property_id FROM bindings WHERE resident_id = @id) AND h.declined_by = @id
+ORDER BY h.id`, nil},
+	{"said_paid", `SELECT g.label AS home, g.said_paid_on AS on_date FROM pledges g WHERE g.said_paid_on <> ''
+AND (g.resident_id = @id OR g.gift = 0 AND g.kept_by = '' AND g.property_id IN (SELECT b.property_id FROM ` +
+		registry.ActiveBindingsNow + ` b WHERE b.resident_id = @id AND b.relation = 'owner')) ORDER BY g.id`, nil},
 	{"payments", `SELECT g.label AS home, v.kind AS voucher, v.source, v.amount, v.note, v.stage AS booking, v.on_date
 FROM pledges g JOIN vouchers v ON v.pledge_id = g.id
 WHERE g.property_id IN (SELECT property_id FROM bindings WHERE resident_id = @id) AND v.kind IN ('receipt', 'refund')

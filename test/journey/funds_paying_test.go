@@ -61,6 +61,8 @@ func TestDecliningEndsCardAndRemindersAndChangesNoSum(t *testing.T) {
 
 		c.decline(c.owners[0], 0).Want(200).Has(`"declined":true`, `"promised_fen":0`)
 		c.decline(spouse, 0).Want(200).Has(`"declined":true`)
+		c.Get(c.owners[0], "/api/v1/me/data").Has(`"collections_declined":[{`)
+		c.Get(c.owners[1], "/api/v1/me/data").Lacks(`"collections_declined":[{`)
 		c.wantDeclined(0, true)
 		c.wantPhoneSteps(spouse)
 		c.wantReminded(0)
@@ -147,6 +149,8 @@ func TestSayingPaidRestsTheAskingForFourteenDays(t *testing.T) {
 		c.homeScreenOf(owner).Has(`"payments":[]`, `"next":[]`, `"state":"said_paid"`)
 		c.Get(c.clerk, c.path("/homes")).Has(said)
 		c.onPhone(1).Lacks("said_paid")
+		c.Get(owner, "/api/v1/me/data").Has(`"said_paid":[{`)
+		c.Get(c.owners[1], "/api/v1/me/data").Lacks(`"said_paid":[{`)
 		c.wantReminded(0)
 		c.wantSaidPaidTask(1, "collection_id", c.id)
 

@@ -8,6 +8,7 @@ const lists: Record<string, string> = {
   register: '名册上的资料', bindings: '我的房子',
   ended_bindings: '社区停用的房子', owner_changes: '房主资料的变更', exemptions: '免交和改过的金额',
   amounts_asked: '筹资要出的钱', payments: '交的钱、退的钱', top_ups: '电梯补交的钱',
+  collections_declined: '说这次不出的', said_paid: '说交了、还没登记的钱',
   maintenance_balances: '维修资金余额', maintenance_payments: '交的维修资金',
   former_homes: '以前的房子', sold_homes: '有出资记录的旧房子', ballots: '手机上投的票', paper_ballots: '纸上投的票', disputes: '对票的不同意见', sms_refusals: '不收短信的设置', words_on_ballots: '对票的确认',
   entries_seen: '看过的替我登记的事', denials: '说不是我签的', roll_reports: '说名册不对的', grants_given: '请人帮忙投票', grants_held: '帮家人投票', complaints: '反映的问题', complaints_joined: '一起反映的问题',
