@@ -35,7 +35,11 @@ func (s *street) checkWaits(way, owner, tenant string, waits []officeWait) {
 		apitest.Check(s.T, s.Surveys.Deliver(s.T.Context()))
 		if wait.office == "collect_ballots" || wait.office == "collect_answers" {
 			asked := s.Get(s.clerk, way).Want(200)
-			if asked.At("next", "waiting") != false || len(asked.Items("next", "checklist")) < 4 {
+			lines := 4
+			if asked.At("next", "poll") == true {
+				lines = 2
+			}
+			if asked.At("next", "waiting") != false || len(asked.Items("next", "checklist")) < lines {
 				s.T.Fatalf("the office waits before its checklist is ticked: %s", asked.Raw)
 			}
 			s.prepare(asked.Text("next", "target_id"))
