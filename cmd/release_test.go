@@ -423,6 +423,9 @@ var intendedDifferences = map[string]string{
 	`^c0571d2 .*/complaints/.* \.actions has (4 items, and had 3|2 items, and had 1)$`: "direct answers, and messages in merged cases",
 
 	`^c0571d2 .*/projects/.* \.steps\.links\.satisfaction is <nil>`: "the street's survey counts for each estate",
+
+	`/staff/motions/.* \.waiting\.unserved is 0, and was 48$`: "a willingness poll waits for no serving",
+	`\.headline is .*意愿征询.*, and was .*意愿调查`:                  "a poll has one name",
 }
 
 func isIntended(difference string) bool {

@@ -1,2 +1,0 @@
-const __vite__mapDeps=(i,m=__vite__mapDeps,d=(m.f||(m.f=["assets/TextEditor-B6NV-LxS.js","assets/index-DGa7WKhI.js","assets/index-BQ5baFt6.css","assets/templates-BYlblEu2.js","assets/markdown-D2i5OfWi.js","assets/TextEditor-DxGkcv18.css"])))=>i.map(i=>d[i]);
-import{ag as o,ah as t}from"./index-DGa7WKhI.js";const r=o(()=>t(()=>import("./TextEditor-B6NV-LxS.js"),__vite__mapDeps([0,1,2,3,4,5])));export{r as T};

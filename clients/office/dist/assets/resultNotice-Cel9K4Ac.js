@@ -1,9 +1,0 @@
-import{q as O}from"./draft-DatKYBxv.js";import{h as q,n as x}from"./questions-DhYYi-Oq.js";import{l as C,t as k,v as D,w as N,r as V,s as A}from"./result-BtdAEPvW.js";import{s as m}from"./ratios-DZ5DNLa4.js";import{p as y,N as b,V as u,C as B,j as E}from"./index-DGa7WKhI.js";async function T(t){var r;const{motion:s,tally:l}=await C(t);return{kind:"publicity",subject:"result",about:{type:"motion",id:t},audience:{type:s.scope.type,id:s.scope.id,label:s.scope.label},title:[...s.title].slice(0,96).join("")+(s.annulled?"撤销通告":"结果公示"),body:[s.caveat_text||`“${s.title}”已计票完毕，现将结果公示如下。`,...((r=l.doubts)==null?void 0:r.notes)??[],F(s,l)].filter(Boolean).join(`
-
-`)}}function F(t,s){var h,_;const l=t.kind==="willingness",r=`名册：${y(s.roll.heads)} 户`+(l?"":`，${b(s.roll.area_m2)} 平方米`);function d(e,a,o){const i=`${y(e.heads)} 户`+(a.heads?`，占${o}户数的 ${m(e.heads,a.heads)}`:"");return l?i:`${i}；${b(e.area_m2)} 平方米`+(a.area_m2?`，占${o}面积的 ${m(e.area_m2,a.area_m2)}`:"")}function $(e){var g;const a=n=>d(n,e.roll,"全体"),o=n=>d(n,e.participating,"参与"),i=e.rule.agree_base==="roll"?a:o,c=(g=e.options)!=null&&g.length?[...V(e).map(n=>`${n.label}：${o(n)}，${A(n,e)}`),`都不同意：${o(e.oppose)}`]:[`同意：${i(e.agree)}`,`不同意：${o(e.oppose)}`],v=e.lot?[`${E(e.lot.drawn_on)}抽签，见证人：${e.lot.witnesses.join("、")}`]:[];return[`参与：${a(e.participating)}`,...c,`弃权：${o(e.abstain)}`,`无效：${a(e.invalid)}`,...v].join(`
-`)}const j=t.closed_early?u(t.sealed_at)+"（提前截止）":u(t.closes_at),p=`表决时间：${u(t.opens_at)}至${j}`,f=`名册指纹：${((_=(h=t.roll)==null?void 0:h.sm3)==null?void 0:_.slice(0,8))??""}…`;if(q(t)){const e=O(t).flatMap((a,o,i)=>{const c=k(s)[o];return[`# ${x(a.title,o,i.length)}：${D(a,c)}`,$(c)]});return[p,r,...e,f].join(`
-
-`)}return[`# 结果：${N(s,B.verdict[s.outcome])}`,r+`
-`+$(s),...t.question&&!t.text.includes(t.question)?[`表决问题：${t.question}`]:[],`表决事项：${t.text}`,p,f].join(`
-
-`)}export{T as r};
