@@ -8,6 +8,7 @@ import (
 
 	"gongdi/internal/store"
 	"gongdi/internal/store/dbtest"
+	"gongdi/service/funds"
 )
 
 // residentColumns are the names under which a table holds a resident's id.
@@ -48,14 +49,15 @@ func holdsResident(column string) bool {
 	return residentColumns.MatchString(column) && column != "from_residents" // an amount
 }
 
+// Of a pledge, only the line of text that came with an offer is erased.
 func TestRecordsAreNeverErased(t *testing.T) {
 	for _, e := range expired {
-		if slices.Contains(records, e.Table()) {
+		if slices.Contains(records, e.Table()) && e.eraser != funds.EraseNote {
 			t.Errorf("%s expires", e.Table())
 		}
 	}
 	for _, e := range ofLeaver {
-		if slices.Contains(records, e.Table()) {
+		if slices.Contains(records, e.Table()) && e.Erasure != funds.EraseNote {
 			t.Errorf("%s goes with who leaves", e.Table())
 		}
 	}
