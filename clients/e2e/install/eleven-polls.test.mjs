@@ -39,11 +39,13 @@ after(async () => {
   clock.remove()
 })
 
-// The page itself reports every click and every warning that it shows, except that this server makes no backups.
+// The page itself reports every click and every warning that it shows. Two belong to this test: its server makes no
+// backups, and the session ends under the open page when days pass.
+const isOfTheTest = (words) => words.includes('备份') || words.startsWith('重新登录之前')
 let clicks = 0
 const warnings = new Set()
 await page.exposeFunction('reportClick', () => clicks++)
-await page.exposeFunction('reportWarning', (words) => words.includes('备份') || warnings.add(words))
+await page.exposeFunction('reportWarning', (words) => isOfTheTest(words) || warnings.add(words))
 await page.addInitScript(() => {
   const { document, MutationObserver, reportClick, reportWarning } = globalThis
   globalThis.requestIdleCallback = () => 0 // the console preloads no other pages
