@@ -66,6 +66,6 @@ test('an Excel list becomes a published vote in 粮食局家属院', async () =>
 
 test('a building that waits for visits opens with its own doors', async () => {
   await page.goto(BASE + '/office/#/today')
-  await page.getByRole('row', { name: /2栋 还有/ }).first().getByRole('link', { name: '2栋' }).click()
+  await page.getByRole('region', { name: '待入户' }).getByRole('link', { name: /^2栋 \d+ 户/ }).first().click()
   await page.locator('.pills').getByRole('button', { name: '2栋', pressed: true }).waitFor()
 })
