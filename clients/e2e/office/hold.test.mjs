@@ -76,9 +76,9 @@ test('today’s work names the votes on hold', async () => {
   await desk.page.getByText('表决暂缓封存，待街道处理').first().waitFor()
 })
 
-test('the street extends a restored vote, with a reason', async () => {
+test('the street extends a restored poll, with a reason', async () => {
   const banner = await openHeld(held[0])
-  const extend = desk.page.getByRole('button', { name: '延长表决' })
+  const extend = desk.page.getByRole('button', { name: '延长征询' })
   assert.ok(await extend.isDisabled())
   await desk.page.getByLabel('延长理由').fill('服务器故障，请业主核对并补投')
   await inspect(desk.page, 'hold')

@@ -252,7 +252,7 @@ const others = [
 test('every write of the phone is known here', () => {
   const source = new URL('../../resident/src/', import.meta.url).pathname
   const found = readdirSync(source, { recursive: true }).filter((f) => /\.(vue|ts)$/.test(f) && !f.endsWith('.d.ts')).flatMap((f) =>
-    [...readFileSync(source + f, 'utf8').matchAll(/'(post|put|delete)',([^]*?), \{/g)].flatMap(([, verb, paths]) =>
+    [...readFileSync(source + f, 'utf8').matchAll(/'(post|put|delete)',([^]*?), (?:\{|ask\))/g)].flatMap(([, verb, paths]) =>
       [...paths.matchAll(/'\/api\/v1([^']+)'/g)].map(([, path]) => verb.toUpperCase() + ' ' + path),
     ),
   )

@@ -6,7 +6,7 @@ import KeptNote from '../drafts/KeptNote.vue'
 import { useKept } from '../drafts/useKept'
 import ActionNote from '../parts/ActionNote.vue'
 import DateField from '../parts/DateField.vue'
-import { nounOf } from '../polls/poll'
+import { nounOf, sealOf } from '../polls/poll'
 import SealDialog from './SealDialog.vue'
 import { daysAhead } from './draft'
 import { fullInstant, hasPassed, type Motion } from './hold'
@@ -16,6 +16,7 @@ import type { Tally } from './tally'
 const props = defineProps<{ motion: Motion; tally: Tally; voided: number }>()
 const emit = defineEmits<{ decided: []; refused: [] }>()
 const noun = nounOf(props.motion)
+const sealVerb = sealOf(props.motion)
 const params = { path: { id: props.motion.id } }
 
 const until = ref(daysAhead(5, '18:00', hasPassed(props.motion.closes_at) ? new Date() : props.motion.closes_at))
@@ -51,7 +52,7 @@ const resume = useAction(async () => {
   <div class="cols decisions">
     <section v-if="!hasPassed(motion.count_until)" class="card">
       <h2>按原定时间继续</h2>
-      <p>截止时间不变，{{ fullInstant(motion.count_until) }} 自动封存。系统通知全体业主。</p>
+      <p>截止时间不变，{{ fullInstant(motion.count_until) }} 自动{{ sealVerb }}。系统通知全体业主。</p>
       <label class="reason">
         继续理由（必填，向业主公布）
         <textarea v-model="reasons.resume" rows="2" maxlength="500" placeholder="请说明不需要延长的依据" />
@@ -65,7 +66,7 @@ const resume = useAction(async () => {
       <h2>延长{{ noun }}</h2>
       <p>现有 {{ tally.participating.heads }} 户的投票继续有效，系统通知全体业主核对并补投。</p>
       <DateField v-model="until" time class="until" label="新的截止时间" />
-      <p class="hint">{{ sealsAt }} 自动封存</p>
+      <p class="hint">{{ sealsAt }} 自动{{ sealVerb }}</p>
       <label class="reason">
         延长理由（必填，向业主公布）
         <textarea v-model="reasons.extend" rows="2" maxlength="500" placeholder="请说明延长的原因" />
@@ -78,17 +79,17 @@ const resume = useAction(async () => {
       </p>
     </section>
     <section v-if="motion.allowed.includes('close')" class="card">
-      <h2>按现有票数封存</h2>
+      <h2>按现有票数{{ sealVerb }}</h2>
       <p>仅按现有 {{ tally.participating.heads }} 户的投票计票，缺失的投票不再补录。</p>
       <p v-if="shortOf" class="late consequence">{{ shortOf }}</p>
       <p v-if="voided" class="late consequence">作废的票足以改变结论的，结果为待定。</p>
-      <p class="hint">封存后不可撤销，也不能再延长。</p>
+      <p class="hint">{{ sealVerb }}后不可撤销，也不能再延长。</p>
       <label class="reason">
-        封存理由（必填，向业主公布）
+        {{ sealVerb }}理由（必填，向业主公布）
         <textarea v-model="reasons.seal" rows="2" maxlength="500" :placeholder="`请说明不延长${noun}的依据`" />
       </label>
       <p class="ends">
-        <button class="bad" :disabled="!reasons.seal.trim()" @click="sealing = true">按现有票数封存</button>
+        <button class="bad" :disabled="!reasons.seal.trim()" @click="sealing = true">按现有票数{{ sealVerb }}</button>
       </p>
     </section>
   </div>

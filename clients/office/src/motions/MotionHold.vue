@@ -5,7 +5,7 @@ import { useQuery } from '../api/query'
 import { session } from '../api/session'
 import ActionNote from '../parts/ActionNote.vue'
 import ConsentMeter from '../parts/ConsentMeter.vue'
-import { nounOf } from '../polls/poll'
+import { nounOf, sealOf } from '../polls/poll'
 import HoldDecisions from './HoldDecisions.vue'
 import HoldMismatch from './HoldMismatch.vue'
 import { causeOf, duration, fullInstant, timelineOf, type Hold, type Motion } from './hold'
@@ -38,9 +38,9 @@ async function refresh() {
 
 <template>
   <p class="told banner" role="status">
-    <b>暂缓封存</b>
+    <b>暂缓{{ sealOf(motion) }}</b>
     <span>
-      {{ causeOf(motion, hold) }}本次{{ nounOf(motion) }}不会自动封存，{{
+      {{ causeOf(motion, hold) }}本次{{ nounOf(motion) }}不会自动{{ sealOf(motion) }}，{{
         decides ? '请选择一种处理方式并填写理由。' : '须由街道处理。'
       }}
     </span>
@@ -81,7 +81,9 @@ async function refresh() {
         :heads-only="headsOnly"
       />
       <p class="hint">
-        {{ tally.agree ? '' : '封存前不显示同意和不同意的票数。' }}所选处理方式、理由和经办人将载入结果公告。
+        {{
+          tally.agree ? '' : sealOf(motion) + '前不显示同意和不同意的票数。'
+        }}所选处理方式、理由和经办人将载入结果公告。
       </p>
     </section>
   </div>

@@ -1,5 +1,5 @@
 import type { Schema } from '../api/client'
-import { nounOf } from '../polls/poll'
+import { nounOf, sealOf } from '../polls/poll'
 import { toInput } from '../words'
 
 export type Motion = Schema['StaffMotionBody']
@@ -43,7 +43,7 @@ export function timelineOf(motion: Motion, holds: Hold[]): { at: string; text: s
   const lines = [{ at: motion.closes_at, text: '原定截止时间' }]
   for (const hold of holds) {
     const { from, until } = LINES[hold.reason]
-    lines.push({ at: hold.until, text: until.replace('表决', nounOf(motion)) })
+    lines.push({ at: hold.until, text: until.replace('表决', nounOf(motion)).replace('封存', sealOf(motion)) })
     if (from) lines.push({ at: hold.from, text: from })
   }
   return lines.sort((a, b) => Date.parse(b.at) - Date.parse(a.at))
