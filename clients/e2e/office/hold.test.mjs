@@ -84,7 +84,7 @@ test('the street extends a restored poll, with a reason', async () => {
   await inspect(desk.page, 'hold')
   await extend.click()
   await banner.waitFor({ state: 'detached' })
-  await desk.page.getByText('投票中').waitFor()
+  await desk.page.getByText('进行中', { exact: true }).waitFor()
 })
 
 test('the street seals a restored vote, after a confirmation', async () => {
