@@ -33,6 +33,13 @@ test('the routes without a page are exactly those that the manual explains', () 
   )
 })
 
+test('one file requests the home screen', () => {
+  assert.deepEqual(
+    files.filter((file) => read(source + file).includes('/api/v1/me/home')),
+    ['use/home.ts'],
+  )
+})
+
 test('every page has a way to it, and every way leads to a page', () => {
   const { pages, subPackages } = JSON.parse(read(source + 'pages.json'))
   const declared = [

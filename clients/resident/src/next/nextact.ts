@@ -1,9 +1,8 @@
 // What follows an act: the next one, or the way home if none waits.
 import { computed, type ComputedRef } from 'vue'
-import { call } from '../api/call'
 import { answered } from '../api/write'
 import { goHome, replaceBy } from '../platform/navigate'
-import { useQuery } from '../use/query'
+import { useHome } from '../use/home'
 import { findPlace, listParams, listSteps, type Step } from './steps'
 
 interface NextAct {
@@ -15,10 +14,7 @@ interface NextAct {
 
 /** useNextAct offers the first step. If the target `after` is still a step (a sum to pay), it offers the following. */
 export function useNextAct(after: () => string | undefined): NextAct {
-  const home = useQuery(
-    () => 'home',
-    () => call('get', '/api/v1/me/home', {}),
-  )
+  const home = useHome()
   const step = computed<Step | undefined>(() => {
     if (home.at.value < answered.value) return undefined // it may still list what was just done
     const steps = listSteps(home.data.value)

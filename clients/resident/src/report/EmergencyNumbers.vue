@@ -3,7 +3,7 @@
 import { computed } from 'vue'
 import type { Schema } from '../api/call'
 import { dial } from '../platform/media'
-import { readSeen } from '../use/query'
+import { readSeenHome } from '../use/home'
 import { adviceFor, type Danger } from '../words/danger'
 
 const props = defineProps<{
@@ -25,7 +25,7 @@ const shown = computed(() => {
   return props.kind === 'injury' ? [ambulance, rescue, police] : [rescue, ambulance, police]
 })
 const advice = computed(() => adviceFor(props.kind))
-const homes = readSeen<Schema['ResidentHomeBody']>('home')?.homes ?? []
+const homes = readSeenHome()?.homes ?? []
 const community = computed(
   () => homes.find((home) => home.telephone && (!props.estate || home.estate_id === props.estate))?.telephone,
 )

@@ -1,6 +1,7 @@
 // A request for a home that had to wait: what was typed, and the way back to what she came for.
-import { call, type Schema } from '../api/call'
+import type { Schema } from '../api/call'
 import { readStored, writeStored } from '../platform/store'
+import { loadHome } from './home'
 import { forgetPlace, type AfterBinding } from './scanned'
 
 export type Binding = Schema['ResidentTieBody']
@@ -54,6 +55,6 @@ export function listResumable(home: Schema['ResidentHomeBody']): Binding[] {
 /** dropFinishedTarget returns a passed request without its `came_for` if that is over. */
 export async function dropFinishedTarget(binding?: Binding): Promise<Binding | undefined> {
   if (binding?.status !== 'verified' || !binding.came_for) return binding
-  const { homes } = await call('get', '/api/v1/me/home', {})
+  const { homes } = await loadHome()
   return homes.some((b) => b.id === binding.id && b.came_for_runs) ? binding : { ...binding, came_for: undefined }
 }

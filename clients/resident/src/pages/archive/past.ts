@@ -1,8 +1,8 @@
 // Past notices, meetings, votes and surveys as rows of one kind. Notices that still apply are a section apart.
 import { call, type Schema } from '../../api/call'
 import { isYesOrNo } from '../../ballot/marks'
+import { loadHome, readSeenHome } from '../../use/home'
 import { loadPosted, type Posted } from '../../use/posted'
-import { readSeen } from '../../use/query'
 import { dated, day, endDay, until } from '../../words/dates'
 import { sayDoubt } from '../../words/motion'
 import { sayHappening } from '../../words/notice'
@@ -92,7 +92,7 @@ export const idOf = ({ params }: PastRow): string => params.id ?? params.notice 
 export async function loadList(section: Section, page: number, size: number): Promise<PastPage> {
   const own = await loadPast(section, page, size)
   if (page > 1 || (section !== 'current' && section !== 'motions')) return own
-  const home = readSeen<Schema['ResidentHomeBody']>('home') ?? (await call('get', '/api/v1/me/home', {}))
+  const home = readSeenHome() ?? (await loadHome())
   const posted = postedRows(section, await loadPosted(home.homes))
   const others = posted.filter((row) => !own.rows.some((listed) => idOf(listed) === idOf(row)))
   const isPartial = home.homes.length > 0 && !home.homes.some((h) => h.status === 'verified')

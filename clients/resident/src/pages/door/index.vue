@@ -2,7 +2,7 @@
 // Where a scanned code leads: what is asked there, and until when.
 import { onShareAppMessage } from '@dcloudio/uni-app'
 import { computed, ref } from 'vue'
-import { call, Refused, Unanswered, type Schema } from '../../api/call'
+import { call, Refused, Unanswered } from '../../api/call'
 import AgendaList from '../../ballot/AgendaList.vue'
 import { voteHasMore } from '../../ballot/fulltext'
 import { hasOptions, isAssembly, sayAssembly, sayRule } from '../../ballot/marks'
@@ -16,6 +16,7 @@ import { address, go, goHome, replaceBy } from '../../platform/navigate'
 import { sayHowTold } from '../../platform/news'
 import { onPageLoad } from '../../platform/params'
 import { shareCard } from '../../platform/share'
+import { readSeenHome, useHome } from '../../use/home'
 import { useAddHomes, useOtherHomes, type OtherHome } from '../../use/otherhomes'
 import { keepSeen, readSeen, useQuery } from '../../use/query'
 import { findHome, rememberPlace } from '../../use/scanned'
@@ -32,7 +33,7 @@ const scene = ref('')
 const known = ref(false) // whether one may vote already is known
 const neighbour = ref(false) // one lives there, and others vote
 const stranger = ref(false) // to the code's place
-const waits = readSeen<Schema['ResidentHomeBody']>('home')?.homes.some((h) => h.status === 'pending')
+const waits = readSeenHome()?.homes.some((h) => h.status === 'pending')
 const { data: place, at: loadedAt, failed, show } = useQuery(
   () => 'code.' + scene.value,
   () => call('get', '/api/v1/public/codes/{scene}', { path: { scene: scene.value } }),
@@ -41,7 +42,7 @@ const isGone = computed(() => failed.value instanceof Refused && failed.value.co
 const title = computed(() => place.value?.community || '共缔')
 const isPlaceCode = computed(() => ['estate', 'building', 'unit'].includes(place.value?.type ?? ''))
 const outages = computed(() => (isPlaceCode.value ? (place.value?.outages ?? []) : []))
-const own = useQuery(() => 'home', () => call('get', '/api/v1/me/home', {}))
+const own = useHome()
 const hasHomeHere = (status: string) => !!own.data.value?.homes.some((h) => h.status === status && h.estate_id === place.value?.at.estate_id)
 const { data: posted, show: showPosted } = useQuery(
   () => 'posted.' + place.value!.id,

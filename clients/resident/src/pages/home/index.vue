@@ -2,7 +2,6 @@
 // What waits for me: the most urgent on top, with the only filled button, then the tiles, then the rest.
 import { onShow } from '@dcloudio/uni-app'
 import { computed, ref } from 'vue'
-import { call } from '../../api/call'
 import { sendAllAgain, waiting } from '../../api/write'
 import { findPlace, listParams, listSteps, sayDue, type Step } from '../../next/steps'
 import TopCard from '../../next/TopCard.vue'
@@ -20,8 +19,8 @@ import TryOut from '../../platform/TryOut.vue'
 import { lateFilesNote } from '../../report/latefiles'
 import { isReport } from '../../report/sending'
 import UnsentCards from '../../report/UnsentCards.vue'
+import { useHome } from '../../use/home'
 import { usePostedOutages } from '../../use/posted'
-import { useQuery } from '../../use/query'
 import { listOpenRequests, listResumable, resume, type Binding } from '../../use/request'
 import { findHome } from '../../use/scanned'
 import { dated } from '../../words/dates'
@@ -34,7 +33,7 @@ import { isOn, listHappenings, sayRenewal, sayWhen } from '../../words/works'
 import OtherHomes from '../bind/OtherHomes.vue'
 import { useUnread } from './unread'
 
-const { data: home, at, failed, show } = useQuery(() => 'home', () => call('get', '/api/v1/me/home', {}))
+const { data: home, at, failed, show } = useHome()
 const loggedOut = ref(false) // nothing is asked until somebody wants in again
 onShow(() => {
   loggedOut.value = !!readStored('loggedOut')

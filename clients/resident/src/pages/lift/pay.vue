@@ -1,7 +1,7 @@
 <script setup lang="ts">
 // The one paying page: for a lift's share, a collection's amount, a gift and a top-up.
 import { computed, ref } from 'vue'
-import { call, Refused } from '../../api/call'
+import { Refused } from '../../api/call'
 import DeniedList from '../../entries/DeniedList.vue'
 import { useDenied } from '../../entries/denied'
 import { isInKind } from '../../offers/offers'
@@ -18,8 +18,8 @@ import WaitingScreen from '../../paying/WaitingScreen.vue'
 import { usePledgeWrites } from '../../paying/writes'
 import { replaceBy } from '../../platform/navigate'
 import { onPageLoad } from '../../platform/params'
+import { useHome } from '../../use/home'
 import { usePledges, useShare } from '../../use/lift'
-import { useQuery } from '../../use/query'
 import { yuan } from '../../words/amounts'
 import { restsOn, sayPledgeInDoubt } from '../../words/entries'
 import { hasCertificate, isPassedOn, paid, pledgeFor, sayWhosePledge, settlementOf, type Pledge } from '../../words/pledge'
@@ -31,7 +31,7 @@ const hasJustSigned = ref(false)
 const asked = ref<'' | 'bill' | 'settlement' | 'housing_fund'>('') // what she tapped for; else the pledge's state decides
 const rereads = ref(false) // the account, after she has said 我交了
 const { all, data, at, failed, show } = usePledges()
-const overview = useQuery(() => 'home', () => call('get', '/api/v1/me/home', {}))
+const overview = useHome()
 const { mine, failed: shareFailed, show: showShare, readParams } = useShare()
 const named = computed(() => all.value.find((p) => p.id === id.value))
 const pledge = computed(() => named.value ?? pledgeFor(all.value, id.value, mine.value?.property_id))

@@ -1,7 +1,6 @@
 <script setup lang="ts">
 // One's lift: the office's stage, and the home's next step in it.
 import { computed } from 'vue'
-import { call } from '../../api/call'
 import DeniedList from '../../entries/DeniedList.vue'
 import { findPlace, listParams } from '../../next/steps'
 import CallRow from '../../parts/CallRow.vue'
@@ -14,8 +13,8 @@ import Screen from '../../parts/Screen.vue'
 import { listRelativesBills } from '../../paying/bill'
 import { go, replaceBy } from '../../platform/navigate'
 import { onPageLoad } from '../../platform/params'
+import { useHome } from '../../use/home'
 import { usePledges, useShare } from '../../use/lift'
-import { useQuery } from '../../use/query'
 import { yuan } from '../../words/amounts'
 import { sayPledgeInDoubt } from '../../words/entries'
 import { isVoteOver, maySign, priceOf, sayIdle, sayStanding, whyNothingToPay } from '../../words/liftsteps'
@@ -23,14 +22,7 @@ import { headOfPledge, pledgeFor } from '../../words/pledge'
 import { sayStale } from '../../words/stale'
 
 const { id, params, mine, at, failed: shareFailed, show: showShare, readParams } = useShare()
-const {
-  data: home,
-  failed: homeFailed,
-  show: showHome,
-} = useQuery(
-  () => 'home',
-  () => call('get', '/api/v1/me/home', {}),
-)
+const { data: home, failed: homeFailed, show: showHome } = useHome()
 const pledges = usePledges()
 const failed = computed(() => shareFailed.value ?? homeFailed.value)
 const pledge = computed(() => pledgeFor(pledges.all.value, id.value, mine.value?.property_id))

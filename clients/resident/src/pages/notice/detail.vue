@@ -2,7 +2,7 @@
 // A notice: know it, or say what is wrong with it; afterwards, how one's objection stands.
 import { onShareAppMessage } from '@dcloudio/uni-app'
 import { computed, ref } from 'vue'
-import { call, type Schema } from '../../api/call'
+import { call } from '../../api/call'
 import NextButton from '../../next/NextButton.vue'
 import ForwardButton from '../../parts/ForwardButton.vue'
 import LineIcon from '../../parts/LineIcon.vue'
@@ -15,7 +15,8 @@ import { onPageLoad } from '../../platform/params'
 import { shareCard } from '../../platform/share'
 import { shieldFromSecondTap } from '../../platform/taps'
 import { openPaper } from '../../use/files'
-import { readSeen, useQuery } from '../../use/query'
+import { readSeenHome } from '../../use/home'
+import { useQuery } from '../../use/query'
 import { useWrite } from '../../use/write'
 import { day, left, near, sayCorrected } from '../../words/dates'
 import { paragraphsOf } from '../../words/markdown'
@@ -38,7 +39,6 @@ const who = computed(() => (notice.value?.status === 'withdrawn' ? '这份通知
 const read = useWrite(() => 'read.' + id.value, () => undefined)
 const knows = ref(false)
 const hasSpoken = computed(() => mine.value.length + advised.value.length > 0)
-const seenHome = () => readSeen<Schema['ResidentHomeBody']>('home')
 
 const isPublic = computed(() => !!notice.value && notice.value.status !== 'withdrawn')
 const link = computed(() => address('door/index', { scene: 'n:' + id.value }))
@@ -49,7 +49,7 @@ onPageLoad(async (q) => {
   learnNews()
   await show()
   // Whoever has objected or suggested has read the notice, and is not asked for 知道了.
-  if (hasSpoken.value && seenHome()?.waiting.some((task) => task.id === id.value))
+  if (hasSpoken.value && readSeenHome()?.waiting.some((task) => task.id === id.value))
     read.submit('知道了', 'notice/detail', 'post', '/api/v1/notices/{id}/read', { path: { id: id.value } })
 })
 /** know tells the office that the household knows, and leaves the notice; what fails goes up by itself later. */

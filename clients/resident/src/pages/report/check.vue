@@ -22,7 +22,8 @@ import SendScreen from '../../report/SendScreen.vue'
 import SpotScreen from '../../report/SpotScreen.vue'
 import { readTelephone } from '../../report/telephone'
 import { sayUpload, sendUp } from '../../use/files'
-import { readSeen, useQuery } from '../../use/query'
+import { readSeenHome } from '../../use/home'
+import { useQuery } from '../../use/query'
 import { finishRecording, mostPictures, photos, recording, releaseMicrophoneOnLeave, removeVoice, report, speak, voice, voiceTrouble } from '../../use/report'
 import { sayLacking, withoutTerms, type Filed } from '../../words/complaint'
 import { hasWords, type Wordless } from '../../words/danger'
@@ -34,7 +35,7 @@ const longestText = 2000
 const { pictures, ids, take, send, remove } = photos
 releaseMicrophoneOnLeave()
 const me = useQuery(() => 'me', () => call('get', '/api/v1/me', {}))
-const home = readSeen<Schema['ResidentHomeBody']>('home') // serves until the account has loaded, and without a line
+const home = readSeenHome() // serves until the account has loaded, and without a line
 const bindings = computed(() => me.data.value?.bindings ?? home?.homes ?? [])
 const isStranger = computed(() => !bindings.value.length) // everybody else agreed to the terms when binding
 const knownPhone = computed(() => (me.data.value ?? home)?.phone_masked)

@@ -1,19 +1,18 @@
 <script setup lang="ts">
 // Something is wrong: say it, photograph it, or type it.
 import { computed } from 'vue'
-import type { Schema } from '../../api/call'
 import { findWaiting } from '../../api/write'
 import Screen from '../../parts/Screen.vue'
 import { shrinking } from '../../platform/media'
 import { go } from '../../platform/navigate'
 import TermsPrompt from '../../platform/TermsPrompt.vue'
 import UnsentCards from '../../report/UnsentCards.vue'
-import { readSeen } from '../../use/query'
+import { readSeenHome } from '../../use/home'
 import { photos, recording, releaseMicrophoneOnLeave, speak, voice, voiceTrouble } from '../../use/report'
 import { withoutTerms } from '../../words/complaint'
 
 releaseMicrophoneOnLeave()
-const isStranger = !readSeen<Schema['ResidentHomeBody']>('home')?.homes.length
+const isStranger = !readSeenHome()?.homes.length
 const words = computed(() => (recording.value ? '正在听，说完按一下' : voice.value ? '录好了，下一步' : '按一下，说话'))
 async function say() {
   if (voice.value || (await speak())) go('report/check')
