@@ -76,6 +76,13 @@ func (e *Error) Because(cause error) *Error {
 	return &c
 }
 
+// Saying returns a copy with a more precise sentence.
+func (e *Error) Saying(detail string) *Error {
+	c := *e
+	c.Detail = detail
+	return &c
+}
+
 // After returns a copy that says when to try again.
 func (e *Error) After(wait time.Duration) *Error {
 	c := *e

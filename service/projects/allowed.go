@@ -36,9 +36,9 @@ func (s *Service) Allowed(ctx context.Context, caller model.Caller, v *View, sta
 		if stage.Step != v.CurrentStep() || v.StoppedOn != "" {
 			continue
 		}
-		steps = append(steps, identity.Step{Name: "complete", Right: model.CompleteSteps,
-			Refuse: func() error { return refuseLacking(stage.Missing) }})
-		if len(stage.Missing) > 0 {
+		if len(stage.Missing) == 0 {
+			steps = append(steps, identity.Step{Name: "complete", Right: model.CompleteSteps, Refuse: running})
+		} else {
 			steps = append(steps, identity.Step{Name: "pass", Right: model.CompleteSteps,
 				Refuse: func() error { return refusePass(caller) }})
 		}

@@ -43,17 +43,10 @@ func (c *Candidate) Missing() []Evidence {
 // ListObstacles returns the answers that make the estate not eligible or excluded.
 func (c *Candidate) ListObstacles() []project.Gap {
 	var obstacles []project.Gap
-	for _, p := range c.Missing() {
-		message := "“" + p.Name + "”排查为“不是”"
-		switch {
-		case p.Answer == project.Unknown:
-			continue
-		case p.Aspect == project.BuiltBefore:
-			message = p.Why
-		case p.Excludes:
-			message = "“" + p.Name + "”排查为“是”，属于政策排除的情形"
+	for _, p := range c.Points {
+		if message := p.DescribeObstacle(); message != "" {
+			obstacles = append(obstacles, project.Gap{Code: string(p.Aspect), Message: message})
 		}
-		obstacles = append(obstacles, project.Gap{Code: string(p.Aspect), Message: message})
 	}
 	return obstacles
 }

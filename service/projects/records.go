@@ -129,6 +129,7 @@ func (r *records) newProgress(estateID string, v *View) (project.Progress, Conse
 func (r *records) addFindings(p *project.Progress) {
 	for _, c := range r.candidates[p.EstateID] {
 		p.Verdict = c.Verdict
+		p.Obstacles = c.ListObstacles()
 		for _, point := range c.Points {
 			if point.Found == nil {
 				continue

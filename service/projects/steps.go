@@ -1,6 +1,7 @@
 package projects
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -88,9 +89,9 @@ func (s *Service) Complete(ctx context.Context, caller model.Caller, p *model.Pr
 		}
 		row := model.ProjectStep{ProjectID: p.ID, Step: step, StaffID: caller.ID, DoneAt: s.Now(),
 			Lacked: append([]project.Gap{}, facts.Missing(step)...)}
-		if err := refuseLacking(row.Lacked); err != nil {
+		if len(row.Lacked) > 0 {
 			if passReason == "" {
-				return nil, err
+				return nil, ErrGate.Saying(cmp.Or(facts.ExplainRuledOut(), ErrGate.Detail)).Carrying("missing", row.Lacked)
 			}
 			row.PassReason = passReason
 		}
@@ -126,14 +127,6 @@ func refusePass(caller model.Caller) error {
 		return ErrPassByCounty
 	}
 	return nil
-}
-
-// refuseLacking refuses a step that lacks something, by name.
-func refuseLacking(missing []project.Gap) error {
-	if len(missing) == 0 {
-		return nil
-	}
-	return ErrGate.Carrying("missing", missing)
 }
 
 // acceptEstate gives the estate its project's day of acceptance, from which

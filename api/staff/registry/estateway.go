@@ -24,6 +24,7 @@ type estateWay struct {
 
 	Delays           []project.Gap                  `json:"delays" doc:"the project's planned days that have passed, and its overdue problems"`
 	Verdict          project.Verdict                `json:"verdict,omitempty" doc:"of the findings: eligible, incomplete, not_eligible or excluded"`
+	RuledOut         string                         `json:"ruled_out,omitempty" doc:"why it is not eligible or excluded, and what the county can do; left out once the county has admitted it"`
 	Agreement        api.Maybe[reporting.Agreement] `json:"agreement" doc:"the consent to the scheme, else the willingness, as on the board"`
 	WillingAgreement api.Maybe[reporting.Agreement] `json:"willingness_agreement"`
 	Satisfaction     api.Maybe[estateSatisfaction]  `json:"satisfaction" doc:"the latest closed survey that the estate answered, else the latest closed"`
@@ -72,7 +73,7 @@ func (h *handlers) readEstateWay(ctx context.Context, estateID string) (estateWa
 	body := estateWay{
 		Stage: w.Stage, Lacking: w.Lacking,
 		Willing: newEstateConsent(w.Consents.Willing),
-		Scheme:  newEstateConsent(w.Consents.Scheme), Verdict: w.Verdict,
+		Scheme:  newEstateConsent(w.Consents.Scheme), Verdict: w.Verdict, RuledOut: w.RuledOut,
 	}
 	if body.Next, err = waybody.ReadNextStep(ctx, h.Reporting, w.Next); err != nil {
 		return estateWay{}, err

@@ -149,3 +149,16 @@ func (e Estate) judgeYear() (Answer, string) {
 		return No, fmt.Sprintf("%d 年建成，晚于本街道计至的 %d 年", *e.BuiltYear, e.BuiltUntil)
 	}
 }
+
+// DescribeObstacle says why the point makes its estate not eligible or excluded; it is empty if it does not.
+func (p Point) DescribeObstacle() string {
+	switch {
+	case p.Met() || p.Answer == Unknown:
+		return ""
+	case p.Aspect == BuiltBefore:
+		return p.Why
+	case p.Excludes:
+		return "“" + p.Name + "”排查为“是”，属于政策排除的情形"
+	}
+	return "“" + p.Name + "”排查为“不是”"
+}

@@ -48,6 +48,7 @@ type Facts struct {
 	Done  map[Step]bool
 
 	Verdict         Verdict
+	Obstacles       []Gap // what makes it not eligible or excluded; the codes are aspects
 	Willing, Scheme Consent
 	// Answered of Asked homes answered the consent question of the latest survey, if that was too few.
 	Answered, Asked int64
@@ -120,8 +121,19 @@ var verdictWords = map[Verdict]string{
 
 // checkSurvey: 「组织开展居民改造意愿调查工作，在群众改造意愿的基础上…提出改造建议」.
 func (f Facts) checkSurvey(g *gaps) {
-	g.addUnless(f.Verdict == Eligible, GapEligibility, verdictWords[f.Verdict])
+	g.addUnless(f.Verdict == Eligible, GapEligibility, f.describeVerdict())
 	g.addUnless(f.Willing.Outcome == Passed, "willingness", f.describeUnwilling())
+}
+
+func (f Facts) describeVerdict() string {
+	if len(f.Obstacles) == 0 {
+		return verdictWords[f.Verdict]
+	}
+	reasons := make([]string, len(f.Obstacles))
+	for i, o := range f.Obstacles {
+		reasons[i] = o.Message
+	}
+	return verdictWords[f.Verdict] + "（" + strings.Join(reasons, "；") + "）"
 }
 
 func (f Facts) describeUnwilling() string {

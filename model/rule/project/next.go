@@ -45,6 +45,10 @@ func (p *Progress) nextOfGaps(step Step) *way.Step {
 }
 
 func (p *Progress) nextOfGate(step Step) *way.Step {
+	if step == Survey && p.isRuledOut() { // the county has no list of tasks, so the street must ask it
+		return &way.Step{Code: "ask_county", Title: "报请县级决定是否改造", Detail: p.ExplainRuledOut() + "。排查有误的，请更正摸底表。",
+			Role: way.Street, TargetID: p.Project.ID, Button: "查看项目", Link: p.projectLink("")}
+	}
 	return cmp.Or(p.nextOfGaps(step), &way.Step{
 		Code: codeComplete, Title: ConfirmWords[step], Detail: "需要的条件已经齐备。", Role: way.Street,
 		TargetID: p.Project.ID, Button: ConfirmWords[step], Link: p.projectLink(codeComplete),
@@ -111,11 +115,7 @@ func (p *Progress) newEstateStep(code, title, detail, button string) *way.Step {
 }
 
 func (p *Progress) fillFindings() *way.Step {
-	detail := "对照政策逐项排查，并填写建成年份。"
-	if p.isRuledOut() {
-		detail = verdictWords[p.Verdict] + "。排查有误的请更正；确需改造的，报县级先行通过。"
-	}
-	return p.newEstateStep("fill_findings", "摸底排查", detail, "填写摸底表")
+	return p.newEstateStep("fill_findings", "摸底排查", "对照政策逐项排查，并填写建成年份。", "填写摸底表")
 }
 
 func (p *Progress) openProject() *way.Step {

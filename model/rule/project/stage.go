@@ -110,6 +110,8 @@ type Way struct {
 	Next    *way.Step     // nil when nothing is to be done
 	Lacking []Lack
 	IsTask  bool // the next step belongs in the day's work of whoever can do it
+
+	RuledOut string // see ExplainRuledOut
 }
 
 // FindWay returns an estate's stage and its next step. It decides nothing that the gates decide.
@@ -119,6 +121,7 @@ type Way struct {
 func FindWay(p Progress) Way {
 	var w Way
 	w.Stage, w.Since = p.findStage()
+	w.RuledOut = p.ExplainRuledOut()
 	w.Next = p.offerRecord(p.findNext(w.Stage))
 	w.Lacking = append(p.listLacking(w.Stage, w.Next), p.listUncollected(w.Stage)...)
 	w.IsTask = w.Next != nil && !w.Next.Waiting && w.Stage != StageNotStarted && !p.isDormant(w.Stage) &&
@@ -166,6 +169,22 @@ func (p *Progress) isDormant(stage Stage) bool {
 }
 
 func (p *Progress) isRuledOut() bool { return p.Verdict == NotEligible || p.Verdict == Excluded }
+
+// ExplainRuledOut says why an estate is not eligible or excluded, and what the county can do about it. It is empty for
+// any other estate, and once the survey step is complete.
+func (p *Progress) ExplainRuledOut() string {
+	if !p.isRuledOut() || p.Done[Survey] {
+		return ""
+	}
+	remedy := "确需改造的，县级可以写明理由先行通过"
+	if p.Project.ID == "" {
+		remedy = "确需改造的，立项后县级可以写明理由先行通过"
+	}
+	if slices.ContainsFunc(p.Obstacles, func(o Gap) bool { return o.Code == string(BuiltBefore) }) {
+		remedy += "，也可以放宽建成年份（管理员在“设置”中修改）"
+	}
+	return p.describeVerdict() + "。" + remedy
+}
 
 // findFirstDays returns when willingness was first asked, a scheme first published, and its vote.
 func (p *Progress) findFirstDays() (askedOn, plannedOn, votedOn quantity.Date) {
@@ -236,6 +255,9 @@ func (p *Progress) newLack(gate Step, g Gap) Lack {
 	step := p.offerRecord(p.stepFor(g))
 	if step.Code == way.CollectAnswers { // the gate does not know of a survey until it has ended
 		g.Message = "问卷调查到" + step.DueOn.Words() + "为止，尚未结束"
+	}
+	if g.Code == GapEligibility {
+		g.Message = cmp.Or(p.ExplainRuledOut(), g.Message)
 	}
 	stage := cmp.Or(stageOfGap[g.Code], lastStageOf[gate])
 	if g.Code == codeComplete && gate == Survey { // it needs the project, and nothing more of the residents

@@ -31,7 +31,7 @@ const readDraft = (id: string): Promise<Motion> => send(() => api.GET('/api/v1/s
 function listDoubts({ way }: EstatePage): string[] {
   const said = way.willingness_agreement
   if (said?.outcome === 'passed') return [`${said.headline}，一般不用再征询`]
-  if (way.stage === 'not_eligible') return ['这个小区不符合改造条件']
+  if (way.ruled_out) return [way.ruled_out]
   return ['works', 'acceptance', 'evaluation', 'done'].includes(way.stage) ? ['这个小区的改造已经开工或完成'] : []
 }
 

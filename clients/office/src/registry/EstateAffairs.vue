@@ -3,7 +3,6 @@ import { beginErrand, newEstateOwner } from '../way/errand'
 import OutsideButton from '../outside/OutsideButton.vue'
 import AffairCard from './AffairCard.vue'
 import { listRunning, type Page } from './affairs'
-import EstateObstacles from './EstateObstacles.vue'
 
 // What runs beside an estate's next step, and what its earlier stages lack.
 const props = defineProps<{ page: Page }>()
@@ -27,7 +26,6 @@ function leadBack(): void {
   <AffairCard v-slot="{ row }" title="还缺" icon="triangle-alert" :rows="page.way.lacking">
     <div>
       {{ row.message }}
-      <EstateObstacles v-if="row.code === 'eligibility' && page.way.verdict !== 'incomplete'" :id="page.estate.id" />
       <div v-if="row.outside">
         <OutsideButton class="link" :owner="newEstateOwner(page.estate.id, page.estate.name)" :kind="row.outside" />
       </div>

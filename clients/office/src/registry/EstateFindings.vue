@@ -82,7 +82,7 @@ const typed = { rows, year, basis }
   <StepDialog :title="'摸底排查：' + CODES.eligibility[estate.verdict]" deed="保存" :keep="typed" :run="store" :completion="completion.data.value" :supplies="isAllMet ? ['eligibility'] : []" @close="$emit('close')">
     <label>建成年份<input v-model.number="year" type="number" min="1800" max="2100" required /></label>
     <label>排查依据<input v-model="basis" :required="needsBasis" maxlength="200" placeholder="例如：房屋档案，入户排查" /></label>
-    <p v-if="isTooNew" class="told late w" role="status">{{ year }} 年建成的不符合条件：须在 {{ estate.built_until }} 年底以前建成。</p>
+    <p v-if="isTooNew" class="told late w" role="status">{{ year }} 年建成的不符合条件：须在 {{ estate.built_until }} 年底以前建成。县级可以先行通过，或者放宽年份。</p>
     <p v-if="unanswered.length" class="w">
       <button type="button" @click="answerRest">{{ unanswered.length < rows.length ? '其余各项' : '各项' }}都符合改造条件</button>
       <small class="soft"> 条件选“是”，排除情形选“不是”，可再逐项改。</small>

@@ -2,7 +2,6 @@
 import { computed } from 'vue'
 import type { Schema } from '../api/client'
 import LineIcon from '../parts/LineIcon.vue'
-import EstateObstacles from '../registry/EstateObstacles.vue'
 import { CODES, fullDay } from '../words'
 import { newEstateOwner } from './errand'
 import NextStepCard from './NextStepCard.vue'
@@ -42,7 +41,6 @@ const notes = computed((): Record<number, string> => {
 const END_WORDS: Record<string, string> = {
   done: '改造、验收、移交和评估都已办完。',
   stopped: '项目已有的记录保留。需要继续改造的，请重新立项。',
-  not_eligible: '按摸底情况，这个小区不属于改造对象。排查有误的，请更正。',
 }
 </script>
 
@@ -72,12 +70,15 @@ const END_WORDS: Record<string, string> = {
           {{ CODES.estate_stage[way.stage] }} <small v-if="way.since">{{ fullDay(way.since) }}</small>
         </h2>
         <p v-if="way.stage === 'done' && way.lacking.length" class="soft">各阶段都已办完，还缺的记录列在下面。</p>
+        <p v-else-if="way.stage === 'not_eligible'">{{ way.ruled_out }}。排查有误的，请更正摸底表。</p>
         <p v-else class="soft">{{ END_WORDS[way.stage] }}</p>
-        <EstateObstacles v-if="way.stage === 'not_eligible'" :id="id" />
       </div>
       <RouterLink v-if="way.project_id" class="button" :to="'/projects/' + way.project_id">查看项目</RouterLink>
       <RouterLink v-if="way.stage === 'stopped'" class="button go" to="?do=open_project">重新立项</RouterLink>
-      <RouterLink v-if="way.stage === 'not_eligible'" class="button" to="?do=fill_findings">查看摸底表</RouterLink>
+      <template v-if="way.stage === 'not_eligible'">
+        <RouterLink class="button" to="?do=fill_findings">查看摸底表</RouterLink>
+        <RouterLink class="button" to="?do=open_project">立项</RouterLink>
+      </template>
     </section>
     <slot />
   </div>
