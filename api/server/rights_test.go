@@ -100,6 +100,7 @@ var who = map[string]string{
 	"POST /api/v1/staff/buildings/{id}/reveal":                                        "street community",
 	"POST /api/v1/staff/buildings/{id}/renumber":                                      "street community",
 	"POST /api/v1/staff/units/{id}/renumber":                                          "street community",
+	"GET /api/v1/staff/outside-records/roll":                                          "street community",
 	"POST /api/v1/staff/outside-records":                                              "street community",
 	"POST /api/v1/staff/outside-records/{id}/confirm":                                 "street community",
 	"POST /api/v1/staff/motions/{id}/copies":                                          "street community",

@@ -1,16 +1,11 @@
 package outside
 
 import (
-	"fmt"
-
-	"gorm.io/gorm"
-
 	"gongdi/internal/fault"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/vote"
 	"gongdi/model/rule/way"
-	"gongdi/service/registry"
 )
 
 // Entry is what a clerk types from the papers.
@@ -108,31 +103,4 @@ func (e *Entry) decide() {
 	e.RuleCode = rule.Code
 	e.HasQuorum = result.QuorumMet
 	e.IsPassed = result.Passed && !e.StatedFailed
-}
-
-const sizeOfPlace = `SELECT COUNT(*) AS homes, COALESCE(SUM(p.area), 0) AS area,
-COALESCE(SUM(CASE WHEN ` + registry.Dwelling + ` THEN 1 ELSE 0 END), 0) AS dwellings
-FROM properties p WHERE p.estate_id = ? AND ? IN (p.estate_id, p.unit_id) AND ` + registry.Living
-
-// compareWithRegistry says how a record's roll differs from the register; it is empty if they agree.
-func compareWithRegistry(db *gorm.DB, r *model.OutsideRecord) (string, error) {
-	var size struct {
-		Homes, Dwellings int64
-		Area             quantity.Area
-	}
-	if err := db.Raw(sizeOfPlace, r.EstateID, r.ScopeID).Scan(&size).Error; err != nil {
-		return "", fmt.Errorf("count the homes of an outside record: %w", err)
-	}
-	hasSameHeads := r.Roll.Heads == size.Homes || r.Roll.Heads == size.Dwellings
-	hasSameArea := !r.Kind.IsOwnersVote() || r.Roll.Area == size.Area
-	if r.Kind == way.PublicityRecord || hasSameHeads && hasSameArea {
-		return "", nil
-	}
-	stated := fmt.Sprintf("%d 户", r.Roll.Heads)
-	listed := fmt.Sprintf("%d 套房屋（住宅 %d 套）", size.Homes, size.Dwellings)
-	if r.Kind.IsOwnersVote() {
-		stated += "、" + r.Roll.Area.Grouped() + " ㎡"
-		listed += "、" + size.Area.Grouped() + " ㎡"
-	}
-	return "登记的总数与名册不一致：登记 " + stated + "，名册现有 " + listed + "。请对照原件核对", nil
 }

@@ -38,8 +38,8 @@ type Service struct {
 // Enter validates a record, and stores it for its second person. It also returns how the roll differs from the
 // register, if it does.
 func (s *Service) Enter(ctx context.Context, caller model.Caller, e Entry, dryRun bool) (*endings.View, string, error) {
-	place, err := s.Registry.PlaceOf(ctx, string(e.ScopeType), e.ScopeID)
-	if errors.Is(err, fault.ErrNotFound) || err == nil && !caller.Covers(place.AreaCode) {
+	place, err := s.findPlace(ctx, caller, e.ScopeType, e.ScopeID)
+	if errors.Is(err, fault.ErrNotFound) {
 		return nil, "", fault.InvalidField("body.scope.id", "没有找到，或者不在您的辖区之内")
 	}
 	if err != nil {
@@ -60,6 +60,15 @@ func (s *Service) Enter(ctx context.Context, caller model.Caller, e Entry, dryRu
 	view, err := s.Endings.Submit(ctx, caller, endings.Request{Kind: KindRecorded, On: e.EndedOn, FileIDs: e.FileIDs,
 		Reason: strings.Join(record.ListFacts(), "；") + "（" + way.OutsideMark + "）", Input: record}, dryRun)
 	return view, warning, err
+}
+
+func (s *Service) findPlace(ctx context.Context, caller model.Caller, scope model.ScopeType,
+	id string) (*registry.Place, error) {
+	place, err := s.Registry.PlaceOf(ctx, string(scope), id)
+	if err == nil && !caller.Covers(place.AreaCode) {
+		return nil, fault.ErrNotFound
+	}
+	return place, err
 }
 
 // PlanFinder sets the lift plan that a stairwell's new record is about.

@@ -226,3 +226,26 @@ func TestAnObjectionHoldsARecordUntilOthersAnswerIt(t *testing.T) {
 		r.wantGaps(project, 0)
 	}, "甲")
 }
+
+func TestTheRegisterProposesARollThatIsNotWarnedOf(t *testing.T) {
+	t.Parallel()
+	apitest.Each(t, func(t *testing.T, h *apitest.App) {
+		s := &street{App: h, clerk: h.Staff(model.RoleStreet, apitest.Street)}
+		list := "小区名称,楼栋,单元,房号,专有部分面积,用途,产权人|名册里,1栋,1单元,101,60.25,住宅,测试甲|" +
+			"名册里,1栋,1单元,102,40,商铺,测试乙|名册里,1栋,2单元,101,,住宅,测试丙"
+		estate := h.Upload(s.clerk, importsPath+"?accept_valid=true", "list.csv", textTable(list)).Want(201).Text("estates", 0, "id")
+		unit := h.Get(s.clerk, staffAPI+"estates/"+estate+"/units").Text("items", 0, "id")
+
+		h.Get(s.clerk, recordsPath+"/roll?type=unit&id="+unit).Want(200).Has(`"dwellings":1`, `"homes":2`, `"area_m2":100.25`)
+		h.Get(s.clerk, recordsPath+"/roll?type=estate&id="+estate).Want(200).Has(`"dwellings":2`, `"homes":3`).Lacks("area_m2")
+		h.Get(s.clerk, recordsPath+"/roll?type=estate&id="+unit).Want(404)
+		elsewhere := apitest.Street + "099"
+		h.Post(h.Staff(model.RoleAdmin, apitest.Street), staffAPI+"areas", fields{"code": elsewhere, "name": "别处社区"}).Want(201)
+		h.Get(h.Staff(model.RoleCommunity, elsewhere), recordsPath+"/roll?type=estate&id="+estate).Want(404)
+
+		s.estates = map[string]string{"名册里": estate}
+		two := fields{"heads": 2}
+		record := recorder{street: s}.newRecord("名册里", "willingness", fields{"roll": two, "participating": two, "agree": two})
+		h.Post(s.clerk, recordsPath+"?dry_run=true", record).Has(`"warnings":[]`)
+	})
+}

@@ -17,6 +17,8 @@ func (h *handlers) registerOutsideRecords(a *api.API) {
 	api.Handle(a, staff.WithStatusCreated(staff.PostRoute("/outside-records", projectTag,
 		"record what was done without Gongdi; the record is an ending, and is taken back as one", model.KeepProjects)),
 		h.enterRecord)
+	api.Handle(a, staff.GetRoute("/outside-records/roll", projectTag,
+		"the register's totals of an estate or stairwell, to propose as a record's roll", model.KeepProjects), h.showRoll)
 	confirm := staff.PostRoute("/outside-records/{id}/confirm", projectTag,
 		"confirm it as the second person; one of the two is from the street", model.KeepProjects)
 	confirm.Check = func(ctx context.Context, caller model.Caller, param api.Params) error {
@@ -70,6 +72,27 @@ func (b *recordRequest) toEntry() (outside.Entry, error) {
 	e.Participating = vote.Count(*b.Participating)
 	e.Agree = vote.Count(*b.Agree)
 	return e, nil
+}
+
+type proposedRoll struct {
+	Dwellings int64          `json:"dwellings" doc:"the heads of a poll or survey" example:"24"`
+	Homes     int64          `json:"homes" doc:"the heads of an owners' vote, shops included" example:"26"`
+	Area      *quantity.Area `json:"area_m2,omitempty" doc:"left out while a home's area is unknown"`
+}
+
+func (h *handlers) showRoll(ctx context.Context, in *struct {
+	Type model.ScopeType `query:"type" enum:"estate,unit" required:"true"`
+	ID   string          `query:"id" maxLength:"64" required:"true"`
+}) (*api.Body[proposedRoll], error) {
+	size, err := h.Outside.ReadSize(ctx, api.Caller(ctx), in.Type, in.ID)
+	if err != nil {
+		return nil, err
+	}
+	roll := proposedRoll{Dwellings: size.Dwellings, Homes: size.Homes}
+	if size.WithoutArea == 0 {
+		roll.Area = &size.Area
+	}
+	return api.Answer(roll), nil
 }
 
 type enteredRecord struct {

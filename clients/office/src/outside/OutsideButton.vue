@@ -1,8 +1,10 @@
 <script setup lang="ts">
-import { computed, reactive } from 'vue'
+import { computed, reactive, shallowRef, watch } from 'vue'
+import { useAction } from '../api/action'
 import { api, want, type Schema } from '../api/client'
 import EndingButton from '../endings/EndingButton.vue'
 import type { Ending, EndingFields } from '../endings/endings'
+import ActionNote from '../parts/ActionNote.vue'
 import DateField from '../parts/DateField.vue'
 import HundredthsInput from '../parts/HundredthsInput.vue'
 import type { WayOwner } from '../way/errand'
@@ -45,6 +47,30 @@ const totals = computed(() => ({
   agree: form.kind === 'satisfaction' ? '满意' : '同意',
 }))
 
+const scope = computed(() => ({ type: owner.unitId ? 'unit' : 'estate', id: owner.unitId ?? owner.id }) as const)
+
+const register = shallowRef<Schema['StaffProposedRoll']>()
+const loadRegister = useAction(async () => {
+  register.value = await want(api.GET('/api/v1/staff/outside-records/roll', { params: { query: scope.value } }))
+})
+const proposed = computed((): Total => {
+  if (!register.value) return {}
+  const { homes, dwellings, area_m2: area } = register.value
+  return { heads: isOwnersVote.value ? homes : dwellings, area: area && Math.round(area * 100) }
+})
+// What the clerk has typed stays.
+watch(proposed, (now, before) => {
+  for (const total of ['heads', 'area'] as const) {
+    if (!form.roll[total] || form.roll[total] === before[total]) form.roll[total] = now[total]
+  }
+})
+
+function open(): void {
+  Object.assign(form, newForm())
+  register.value = undefined
+  void loadRegister.run()
+}
+
 function toCount({ heads, area }: Total): Schema['StaffRecordedCount'] | undefined {
   return hasTotals.value ? { heads: heads!, area_m2: isOwnersVote.value ? area! / 100 : undefined } : undefined
 }
@@ -53,7 +79,7 @@ function send({ file_ids }: EndingFields, dry_run: boolean): Promise<Ending> {
   const body: Schema['StaffRecordRequest'] = {
     ...form,
     kind: form.kind!,
-    scope: owner.unitId ? { type: 'unit', id: owner.unitId } : { type: 'estate', id: owner.id },
+    scope: scope.value,
     lift_plan_id: owner.unitId && owner.id,
     company: form.kind === 'manager' ? form.company : undefined,
     stated_failed: isOldVote.value && form.stated_failed,
@@ -77,7 +103,7 @@ function send({ file_ids }: EndingFields, dry_run: boolean): Promise<Ending> {
     :keep="form"
     :keep-for="kind"
     :send="send"
-    @open="Object.assign(form, newForm())"
+    @open="open"
   >
     <p class="w soft">照原件填写真实的日期和数字。须另一名工作人员复核，两人中有一名来自街道。</p>
     <label>
@@ -117,6 +143,12 @@ function send({ file_ids }: EndingFields, dry_run: boolean): Promise<Ending> {
           {{ name }}面积（㎡）<HundredthsInput v-model="form[total].area" unit="㎡" required />
         </label>
       </template>
+      <p v-if="register" class="w hint">
+        总数按现在的名册填入，与原件不同的请按原件改。{{
+          isOwnersVote && !proposed.area ? '名册的面积不全，请照原件填。' : ''
+        }}
+      </p>
+      <ActionNote class="w" :refused="loadRegister.refused.value" />
     </div>
   </EndingButton>
 </template>

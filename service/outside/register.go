@@ -1,0 +1,61 @@
+package outside
+
+import (
+	"context"
+	"fmt"
+
+	"gorm.io/gorm"
+
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/model/rule/way"
+	"gongdi/service/registry"
+)
+
+const sizeOfPlace = `SELECT COUNT(*) AS homes, COALESCE(SUM(p.area), 0) AS area,
+COUNT(*) - COUNT(p.area) AS without_area,
+COALESCE(SUM(CASE WHEN ` + registry.Dwelling + ` THEN 1 ELSE 0 END), 0) AS dwellings
+FROM properties p WHERE p.estate_id = ? AND ? IN (p.estate_id, p.unit_id) AND ` + registry.Living
+
+// Size is what the register holds of an estate or a stairwell today.
+type Size struct {
+	Homes, Dwellings, WithoutArea int64
+	Area                          quantity.Area // of the homes whose area is known
+}
+
+func readSize(db *gorm.DB, estateID, scopeID string) (Size, error) {
+	var size Size
+	if err := db.Raw(sizeOfPlace, estateID, scopeID).Scan(&size).Error; err != nil {
+		return size, fmt.Errorf("count the homes of %s: %w", scopeID, err)
+	}
+	return size, nil
+}
+
+// ReadSize returns the register's totals of a place in the caller's area, which a form proposes as a record's roll.
+func (s *Service) ReadSize(ctx context.Context, caller model.Caller, scope model.ScopeType, id string) (Size, error) {
+	place, err := s.findPlace(ctx, caller, scope, id)
+	if err != nil {
+		return Size{}, err
+	}
+	return readSize(s.DB.Read(ctx), place.EstateID, id)
+}
+
+// compareWithRegistry says how a record's roll differs from the register; it is empty if they agree.
+func compareWithRegistry(db *gorm.DB, r *model.OutsideRecord) (string, error) {
+	size, err := readSize(db, r.EstateID, r.ScopeID)
+	if err != nil {
+		return "", err
+	}
+	hasSameHeads := r.Roll.Heads == size.Homes || r.Roll.Heads == size.Dwellings
+	hasSameArea := !r.Kind.IsOwnersVote() || r.Roll.Area == size.Area
+	if r.Kind == way.PublicityRecord || hasSameHeads && hasSameArea {
+		return "", nil
+	}
+	stated := fmt.Sprintf("%d 户", r.Roll.Heads)
+	listed := fmt.Sprintf("%d 套房屋（住宅 %d 套）", size.Homes, size.Dwellings)
+	if r.Kind.IsOwnersVote() {
+		stated += "、" + r.Roll.Area.Grouped() + " ㎡"
+		listed += "、" + size.Area.Grouped() + " ㎡"
+	}
+	return "登记的总数与名册不一致：登记 " + stated + "，名册现有 " + listed + "。请对照原件核对", nil
+}
