@@ -68,3 +68,11 @@ func StreetOf(code string) string {
 	}
 	return code[:9]
 }
+
+// AddressWithHours returns where the office is and, if known, when it is open.
+func (a *Area) AddressWithHours() string {
+	if a.Address == "" || a.Hours == "" {
+		return a.Address
+	}
+	return a.Address + "（" + a.Hours + "）"
+}

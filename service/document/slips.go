@@ -12,6 +12,7 @@ type Slips struct {
 	Title, Scope, Basis   string
 	DueOn                 quantity.Date
 	Holder, Bank, Account string // empty until the office has named an account
+	Address, Telephone    string // of the office that takes cash; may be empty
 	Homes                 []Slip
 	From                  model.Provenance
 }
@@ -61,6 +62,7 @@ func (s *sheet) drawSlip(all *Slips, home Slip) {
 		fact{"建筑面积", area}, fact{"交款期限", dayText(all.DueOn)}, fact{"已交", paid})
 	s.drawVerdict("您家应出 " + home.Asked.String() + " 元　汇款码 " + home.Code)
 	s.drawPlain("到社区交款：请带上本单，并索要收据。")
+	s.drawFacts(textWidth, fact{"地址", all.Address}, fact{"电话", all.Telephone})
 	if all.Account != "" {
 		s.drawPlain("银行转账：请在附言里写上汇款码。")
 		s.drawFacts(textWidth, fact{"户名", all.Holder}, fact{"开户行", all.Bank}, fact{"账号", all.Account})

@@ -39,6 +39,10 @@ func (s *Service) Names(ctx context.Context, ids []string) (map[string]string, e
 
 // SetContact says whom the residents of a street or community call, and where and when they can come.
 func (s *Service) SetContact(ctx context.Context, caller model.Caller, code string, c county.Contact) error {
+	right := model.EditRegistry
+	if caller.Role == model.RoleAdmin {
+		right = model.ManageAreas
+	}
 	if c.Telephone != "" {
 		if _, sound := roster.CleanPhone(c.Telephone); !sound {
 			return fault.InvalidField("body.telephone", "电话号码不正确")
@@ -55,7 +59,7 @@ func (s *Service) SetContact(ctx context.Context, caller model.Caller, code stri
 			return fmt.Errorf("set the telephone of area %s: %w", code, err)
 		}
 		return s.Audit.Record(ctx, tx, audit.Entry{
-			Actor: caller, Right: model.EditRegistry, Verb: "telephone", ObjectType: "area", ObjectID: code, AreaCode: code,
+			Actor: caller, Right: right, Verb: "telephone", ObjectType: "area", ObjectID: code, AreaCode: code,
 		})
 	})
 }
@@ -84,4 +88,20 @@ func Telephone(db *gorm.DB, areaCode string) (string, error) {
 		return "", fmt.Errorf("find the telephone of area %s: %w", areaCode, err)
 	}
 	return number, nil
+}
+
+// FindOffice returns the office that the residents of an area go to: their own, or their street's if only that has
+// an address. Its telephone is that of Telephone.
+func FindOffice(db *gorm.DB, areaCode string) (*model.Area, error) {
+	const query = "SELECT * FROM areas WHERE code = ? OR code = ? AND address <> '' ORDER BY address = '', code DESC"
+	var offices []model.Area
+	if err := db.Raw(query, areaCode, model.StreetOf(areaCode)).Scan(&offices).Error; err != nil {
+		return nil, fmt.Errorf("find the office of area %s: %w", areaCode, err)
+	}
+	if len(offices) == 0 {
+		return nil, fault.ErrNotFound
+	}
+	telephone, err := Telephone(db, areaCode)
+	offices[0].Telephone = telephone
+	return &offices[0], err
 }

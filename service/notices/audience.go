@@ -5,6 +5,7 @@ import (
 	"fmt"
 
 	"gongdi/model"
+	"gongdi/service/identity"
 	"gongdi/service/registry"
 )
 
@@ -35,12 +36,12 @@ func (s *Service) DescribeAudience(ctx context.Context, caller model.Caller, kin
 	if err := narrowToBuildings(db, n, buildings); err != nil {
 		return a, err
 	}
-	office, err := findContact(db, n.AreaCode)
+	office, err := identity.FindOffice(db, n.AreaCode)
 	if err != nil {
 		return a, err
 	}
 	a = Audience{Label: n.AudienceLabel, EstateID: place.EstateID, Telephone: office.Telephone,
-		Address: formatAddress(office)}
+		Address: office.AddressWithHours()}
 	if a.Issuer, err = s.findIssuer(db, n); err != nil {
 		return a, err
 	}

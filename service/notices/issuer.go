@@ -6,7 +6,6 @@ import (
 
 	"gorm.io/gorm"
 
-	"gongdi/internal/fault"
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/service/identity"
@@ -47,27 +46,4 @@ func (s *Service) BackfillIssuers(ctx context.Context) error {
 		}
 	}
 	return nil
-}
-
-// findContact returns the office that the residents of an area go to: their own, or their street's if only that has
-// an address.
-func findContact(db *gorm.DB, areaCode string) (*model.Area, error) {
-	const query = "SELECT * FROM areas WHERE code = ? OR code = ? AND address <> '' ORDER BY address = '', code DESC"
-	var offices []model.Area
-	if err := db.Raw(query, areaCode, model.StreetOf(areaCode)).Scan(&offices).Error; err != nil {
-		return nil, fmt.Errorf("find the office of area %s: %w", areaCode, err)
-	}
-	if len(offices) == 0 {
-		return nil, fault.ErrNotFound
-	}
-	telephone, err := identity.Telephone(db, areaCode)
-	offices[0].Telephone = telephone
-	return &offices[0], err
-}
-
-func formatAddress(office *model.Area) string {
-	if office.Address == "" || office.Hours == "" {
-		return office.Address
-	}
-	return office.Address + "（" + office.Hours + "）"
 }

@@ -8,6 +8,7 @@ import (
 	"gongdi/model/rule/roster"
 	"gongdi/service/document"
 	"gongdi/service/doorcode"
+	"gongdi/service/identity"
 	"gongdi/service/messages"
 	"gongdi/service/registry"
 )
@@ -66,12 +67,12 @@ func (s *Service) describePeriod(ctx context.Context, n *model.Notice, to *docum
 	if n.EndsProvisional {
 		to.Period[0] += "国务院办公厅公布该年节假日安排后，如有调整另行告知。"
 	}
-	office, err := findContact(s.DB.Read(ctx), n.AreaCode)
+	office, err := identity.FindOffice(s.DB.Read(ctx), n.AreaCode)
 	if err != nil {
 		return err
 	}
 	to.Objections = []string{"对内容有异议的，请在公示期内书面提出，交到" + office.Office() + "。"}
-	if address := formatAddress(office); address != "" {
+	if address := office.AddressWithHours(); address != "" {
 		to.Objections = append(to.Objections, "地址："+address+"。")
 	}
 	return nil

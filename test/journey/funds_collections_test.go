@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"gongdi/api/apitest"
+	"gongdi/model"
 	"gongdi/service/document/papertest"
 )
 
@@ -233,5 +234,18 @@ func TestACollectionRefundsEachSourceTheWayItCame(t *testing.T) {
 		c.check(c.payBack(2, 120000, "")).Want(200)
 		c.Get(c.clerk, c.inLedger("ledger")).Has(`{"cash":0,"maintenance_fund":0}`)
 		c.Get(c.clerk, fund).Has(`"balance_fen":120000`)
+	})
+}
+
+func TestASlipPrintsTheTelephoneAndAddressFromTheSetup(t *testing.T) {
+	t.Parallel()
+	eachCollecting(t, func(t *testing.T, c *collecting) {
+		c.start(nil)
+		admin := c.Staff(model.RoleAdmin, apitest.Street)
+		area := staffAPI + "areas/" + c.Get(c.clerk, staffAPI+"estates?id="+c.estateID).Text("items", 0, "area")
+		c.Do("PATCH", admin, area, object{"name": "新城社区", "telephone": "不详"}).Want(422).Has("电话号码不正确")
+		c.Do("PATCH", admin, area, object{"name": "新城社区", "telephone": "0857-7200001"}).Want(200)
+		c.Do("PATCH", admin, area, object{"name": "新城社区", "address": "临江路18号"}).Want(200).Has("0857-7200001")
+		wantPrinted(t, c.Get(c.clerk, c.path("/slips.pdf")).Want(200), "临江路18号", "0857-7200001")
 	})
 }

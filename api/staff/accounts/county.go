@@ -1,6 +1,7 @@
 package accounts
 
 import (
+	"cmp"
 	"context"
 	"net/http"
 
@@ -15,7 +16,8 @@ func (h *handlers) registerCounty(a *api.API) {
 	const tag = "辖区"
 	api.Handle(a, staff.WithStatusCreated(staff.PostRoute("/areas", tag, "add a street or a community",
 		model.ManageAreas)), h.addArea)
-	rename := staff.NewRoute(http.MethodPatch, "/areas/{code}", tag, "rename an area", model.ManageAreas)
+	rename := staff.NewRoute(http.MethodPatch, "/areas/{code}", tag, "rename an area, or set its telephone and address",
+		model.ManageAreas)
 	api.Handle(a, api.On(rename, func(ctx context.Context, caller model.Caller, param api.Params) (*model.Area, error) {
 		return h.Identity.HasArea(ctx, caller, param("code"))
 	}), h.renameArea)
@@ -38,10 +40,24 @@ func (h *handlers) addArea(ctx context.Context, in *struct {
 func (h *handlers) renameArea(ctx context.Context, in *struct {
 	Code string `path:"code"`
 	Body struct {
-		Name string `json:"name" maxLength:"100"`
+		Name      string `json:"name" maxLength:"100"`
+		Telephone string `json:"telephone,omitempty" maxLength:"40" doc:"whom residents call; left out, it stays"`
+		Address   string `json:"address,omitempty" maxLength:"100" doc:"of the office; left out, it stays"`
 	}
 }) (*api.Body[areaBody], error) {
-	return answerWithArea(h.Identity.RenameArea(ctx, api.Caller(ctx), in.Code, in.Body.Name))
+	caller := api.Caller(ctx)
+	if in.Body.Telephone != "" || in.Body.Address != "" {
+		area, err := h.Identity.HasArea(ctx, caller, in.Code)
+		if err != nil {
+			return nil, err
+		}
+		contact := county.Contact{Telephone: cmp.Or(in.Body.Telephone, area.Telephone),
+			Address: new(cmp.Or(in.Body.Address, area.Address))}
+		if err := h.Identity.SetContact(ctx, caller, in.Code, contact); err != nil {
+			return nil, err
+		}
+	}
+	return answerWithArea(h.Identity.RenameArea(ctx, caller, in.Code, in.Body.Name))
 }
 
 func answerWithArea(area model.Area, err error) (*api.Body[areaBody], error) {

@@ -7,6 +7,7 @@ import (
 	"gongdi/model"
 	"gongdi/service/document"
 	"gongdi/service/funds"
+	"gongdi/service/identity"
 )
 
 var errSlipsPaused = fault.New(fault.Conflict, "collection_paused", "改造方案的表决已撤销、被推翻或结果待定，继续筹资以后才能打印交款通知单")
@@ -23,8 +24,13 @@ func (s *Service) ListSlips(ctx context.Context, caller model.Caller, v *View) (
 	if err != nil {
 		return nil, err
 	}
+	office, err := identity.FindOffice(s.DB.Read(ctx), v.AreaCode)
+	if err != nil {
+		return nil, err
+	}
 	slips := &document.Slips{Title: v.Title, Scope: v.ScopeLabel, Basis: v.DescribeBasis(), DueOn: v.DueOn,
-		Holder: v.PayTo.Holder, Bank: v.PayTo.Bank, Account: v.PayTo.AccountNumber, From: from}
+		Holder: v.PayTo.Holder, Bank: v.PayTo.Bank, Account: v.PayTo.AccountNumber, From: from,
+		Address: office.AddressWithHours(), Telephone: office.Telephone}
 	for i := range v.Homes {
 		if h := &v.Homes[i]; h.Asked > 0 {
 			area := h.Area

@@ -13,12 +13,26 @@ import PasswordSheet, { type NewAccount } from './PasswordSheet.vue'
 const props = defineProps<{ street: string; asAdministrator?: (work: () => Promise<void>) => Promise<void> }>()
 const emit = defineEmits<{ added: [] }>()
 
-const blankRow = () => ({ community: '', name: '', username: '', password: newPassword(), error: '' })
+const blankRow = () => ({
+  community: '',
+  telephone: '',
+  address: '',
+  name: '',
+  username: '',
+  password: newPassword(),
+  error: '',
+})
 type Row = ReturnType<typeof blankRow>
 const rows = ref<Row[]>([blankRow()])
 const communities = reactive(new Set<string>())
 const accounts = reactive<NewAccount[]>([])
-const isBlank = (row: Row): boolean => !row.community && !row.name && !row.username
+const isBlank = (row: Row): boolean => !row.community && !row.telephone && !row.address && !row.name && !row.username
+/** A community's telephone and address are asked once, in its first row. */
+const asksContact = (row: Row): boolean =>
+  !row.community ||
+  !!row.telephone ||
+  !!row.address ||
+  rows.value.find((other) => other.community === row.community) === row
 const isFinished = computed(() => communities.size > 0 && rows.value.every(isBlank))
 
 async function findOrAddCommunity(name: string): Promise<string> {
@@ -29,8 +43,12 @@ async function findOrAddCommunity(name: string): Promise<string> {
   return (await want(api.POST('/api/v1/staff/areas', { body: { code, name } }))).code
 }
 
-async function addRow({ community, name, username, password }: Row): Promise<void> {
+async function addRow({ community, telephone, address, name, username, password }: Row): Promise<void> {
   const area = await findOrAddCommunity(community)
+  if (telephone || address) {
+    const params = { path: { code: area } }
+    await want(api.PATCH('/api/v1/staff/areas/{code}', { params, body: { name: community, telephone, address } }))
+  }
   communities.add(community)
   if (!username) return
   const body = { name, username, password, area, role: 'community' as const }
@@ -68,9 +86,15 @@ const adding = useAction(() => (props.asAdministrator ? props.asAdministrator(ad
       <label
         >用户名<input v-model.trim="row.username" :required="!!row.name" maxlength="64" autocomplete="off"
       /></label>
+      <template v-if="asksContact(row)">
+        <label>社区电话（选填）<input v-model.trim="row.telephone" inputmode="tel" maxlength="40" /></label>
+        <label class="address">办公地址（选填）<input v-model.trim="row.address" maxlength="100" /></label>
+      </template>
       <p v-if="row.error" class="late" role="alert">{{ row.error }}</p>
     </fieldset>
-    <p v-if="rows.length" class="hint">每人一行，同一社区可以填几行。只填社区名称的，不建账号。初始密码由系统生成。</p>
+    <p v-if="rows.length" class="hint">
+      每人一行，同一社区可以填几行。不填工作人员的，不建账号。初始密码由系统生成。电话和地址会显示在居民的手机上，印在公告和交款通知单上。
+    </p>
     <ActionNote :refused="adding.refused.value" />
     <p class="ends">
       <button type="button" :disabled="adding.busy.value" @click="rows.push(blankRow())">再加一行</button>
@@ -89,6 +113,9 @@ fieldset {
   margin: 12px 0 0;
   padding: 0;
   border: 0;
+}
+.address {
+  grid-column: span 2;
 }
 fieldset > p {
   grid-column: 1 / -1;
