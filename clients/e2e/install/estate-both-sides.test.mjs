@@ -162,7 +162,13 @@ async function setUp() {
   await enter(page, { '最后 4 位': passphrase.slice(-4) })
   await press('下一步')
   await press(/下一步$/)
-  await enter(page, { 社区名称: '城东社区', 工作人员姓名: '测试', 用户名: 'east' })
+  await enter(page, {
+    社区名称: '城东社区',
+    社区电话: '0857-7200001',
+    办公地址: '城东路1号',
+    工作人员姓名: '测试',
+    用户名: 'east',
+  })
   await press('建立社区和账号')
   await press('前往登录')
   for (const username of ['second', 'first']) {

@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { deskOf } from './desk.mjs'
+import { choose } from './menus.mjs'
 import { call, logIn } from './staff.mjs'
 import { download, fill, inDays, inspect, makeEstate, today } from './tasks.mjs'
 
@@ -81,7 +82,7 @@ test('a committee is founded and filed, and what follows reaches the day’s wor
     await row.getByRole('link').click()
   }
 
-  await page.getByRole('link', { name: '业委会筹建和名单' }).click()
+  await choose(page, '更多', '业委会筹建和名单')
   await click('登记成立申请')
   await send('保存')
   await click('登记：成立筹备组')
@@ -125,7 +126,7 @@ test('a committee is founded and filed, and what follows reaches the day’s wor
   await inspect(page, 'committee-estate')
 
   await electUnnamedBody(token, estate)
-  await page.getByRole('link', { name: '业委会筹建和名单' }).click()
+  await choose(page, '更多', '业委会筹建和名单')
   await page.getByRole('heading', { name: '当选但没有缺额可补' }).waitFor()
   await inspect(page, 'committee-unseated')
   await click('离任：测试丁')

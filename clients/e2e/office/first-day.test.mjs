@@ -4,24 +4,27 @@ import { readFileSync } from 'node:fs'
 import { test } from 'node:test'
 import { BASE } from '../browser.mjs'
 import { deskOf } from './desk.mjs'
-import { goTo } from './menus.mjs'
+import { choose, goTo, openMenu } from './menus.mjs'
 import { call, logIn } from './staff.mjs'
 import { inspect } from './tasks.mjs'
 
 const ROLES = ['street', 'admin', 'auditor']
 const at = deskOf(...ROLES)
 
-test('a practice estate is made with one click and thrown away with another', async () => {
-  const { page, click } = await at('street', '/today')
+test('a practice estate is made with one click, and thrown away under 更多', async () => {
+  const { page, click, send } = await at('street', '/today')
   // The demo has estates: the page of the day alone is told that there are none.
   await page.route('**/staff/first-day', (route) => route.fulfill({ json: { estate_id: '', done: false } }))
   await page.reload()
   await page.getByText('从名册到第一次表决').waitFor()
   await click('先用练习小区试一试')
-  const row = page.getByRole('region', { name: '练习小区' })
-  await row.getByRole('link', { name: '进入练习小区' }).waitFor()
-  await row.getByRole('button', { name: '删除' }).click()
-  await row.waitFor({ state: 'detached' })
+  await page.getByRole('heading', { name: /个小区$/ }).waitFor()
+  const menu = await openMenu(page, '更多')
+  await menu.getByRole('link', { name: '进入练习小区' }).waitFor()
+  await choose(page, '更多', '删除练习小区')
+  await send('删除练习小区')
+  await page.getByText('进入练习小区').waitFor({ state: 'detached' })
+  assert.equal(await page.locator('main').getByRole('link', { name: '导入名册' }).count(), 0, 'it is under 更多')
 })
 
 test('the search finds what a role may do by everyday words, and the manual', async () => {

@@ -52,7 +52,8 @@ for (const [path, button, personal] of [
 ]) {
   test(`${button} outlasts F5`, async () => {
     const { page, dialog, click } = await at('street', path)
-    const openForm = () => (button === '修改台账' ? choose(page, '更多', button) : click(button))
+    const openForm = () =>
+      ['修改台账', '登记管理方式'].includes(button) ? choose(page, '更多', button) : click(button)
     await openForm()
     await dialog.waitFor()
     await changeFields(dialog)

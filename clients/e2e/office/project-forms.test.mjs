@@ -53,7 +53,9 @@ test('the findings name the answer that stands against an estate', async () => {
   await fill(dialog, { 排查依据: '入户排查' })
   await inspect(page, 'step-findings')
   await send('保存')
-  await page.getByText('“住宅老旧或破损严重”排查为“不是”').waitFor()
+  await page.getByText(/“住宅老旧或破损严重”排查为“不是”.*县级可以写明理由先行通过/).waitFor()
+  await inspect(page, 'step-not-eligible')
+  assert.equal(await page.getByRole('region', { name: '管理主体' }).count(), 0, 'its links are under 更多')
 
   await at('street', `/estates/${estate.id}?do=fill_findings`)
   await worn.getByLabel('是', { exact: true }).check()

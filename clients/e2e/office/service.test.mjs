@@ -55,7 +55,7 @@ test('the list is imported, the vote published, and the clerk warned of the unse
   ])
   const heading = ['小区', '社区', '楼栋', '单元', '房号', '用途', '面积', '产权人', '居住情况', '通讯地址', '电话']
   const { page, click, send } = await at('street', '/estates')
-  await page.getByRole('link', { name: '导入名册' }).click()
+  await choose(page, '更多', '导入名册')
   await page.setInputFiles('input[type=file]', workbookOf('名册.xlsx', [heading, ...rows]))
   await click(/^存入 20 套/)
   await page.getByRole('row', { name: ESTATE }).getByRole('link', { name: '摸底排查' }).waitFor()

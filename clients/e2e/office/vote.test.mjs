@@ -24,7 +24,8 @@ test('an Excel list becomes a published vote in 粮食局家属院', async () =>
   await click('button', /^登录$/)
 
   await click('link', '小区')
-  await click('link', '导入名册')
+  steps++
+  await choose(page, '更多', '导入名册')
   steps++
   await page.setInputFiles('input[type=file]', ROSTER)
   await page.getByText('51 处要改').waitFor()

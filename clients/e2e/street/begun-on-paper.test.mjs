@@ -67,6 +67,11 @@ test('a lift that was signed last year reaches its settlement without a false da
   const { page, dialog, click, send } = clerk
 
   await click('已在线下办过')
+  await dialog.getByText('总数按现在的名册填入').waitFor()
+  assert.deepEqual(
+    [await dialog.getByLabel('总户数').inputValue(), await dialog.getByLabel('总面积').inputValue()],
+    ['6', '480'],
+  )
   await record(clerk, lift, { 开始日期: lastYear('03-01'), 结束日期: lastYear('03-15'), ...totalsOf(6) }, 'lift-vote')
   await owner.hasNothingToDo()
   await owner.looksAtLift('签字')
@@ -181,7 +186,7 @@ test("an owner's objection holds last year's vote until two people have answered
 test('a manager who was hired years ago is entered from the form that asks for the vote', async () => {
   const address = '/estates/' + (await makeEstate(await office(), '旧物业')).id
   const clerk = await at('community', address)
-  await clerk.click('登记管理方式')
+  await choose(clerk.page, '更多', '登记管理方式')
   await fill(clerk.dialog, { 方式: '物业', 起始日期: '2018-06-01', 物业公司: '安居物业', 物业费: '0.5' })
   await clerk.dialog.getByRole('button', { name: '已在线下办过' }).click()
   const vote = { 开始日期: '2018-05-01', 结束日期: '2018-05-20', 选聘的物业公司: '安居物业', 原件上的结论: '通过' }

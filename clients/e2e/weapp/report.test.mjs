@@ -65,7 +65,7 @@ test('a spoken report shows the numbers, and still waits for a clerk after 没�
   const p = weapp(t, owner.openid)
   p.go('report/say')
   await p.tap('按一下，说话')
-  await new Promise((resolve) => setTimeout(resolve, 1200)) // she speaks
+  await new Promise((resolve) => setTimeout(resolve, 1200)) // a quicker second tap counts as one
   await p.tap('正在听，说完按一下')
   await p.sees('录音已经传上去了')
   await p.tap('交上去')

@@ -48,17 +48,11 @@ const { data: firstDay } = useQuery(async () =>
           <RouterLink class="button" to="/grid-members">网格员和楼栋</RouterLink>
           <RouterLink class="button" to="/representations">谁替业主投票</RouterLink>
           <RouterLink class="button" to="/data-requests">居民申请更正</RouterLink>
-          <RouterLink v-if="storedEstate" class="button" to="/estates/import">导入名册</RouterLink>
+          <RouterLink v-if="!isEmpty" class="button" to="/estates/import">导入名册</RouterLink>
           <RouterLink class="button" to="/estates/outline">按楼栋建立小区</RouterLink>
           <DownloadButton name="本月报表.xlsx" :load="loadMonthly">下载本月报表</DownloadButton>
+          <PracticeEstate v-if="!isEmpty" />
         </MenuButton>
-        <RouterLink
-          v-if="keepsRegistry && !isEmpty && !storedEstate"
-          class="button desk-only"
-          :class="{ go: !ticked?.length }"
-          to="/estates/import"
-          >导入名册</RouterLink
-        >
       </BoardHead>
       <p v-if="Number(stored)" class="told ok stored next" role="status">
         已保存 {{ count(Number(stored)) }} 套。有待补的，点“待补”的数字补上；下一步在小区页面办理。
@@ -86,7 +80,7 @@ const { data: firstDay } = useQuery(async () =>
           <BoardMoney v-if="showsMoney" />
         </details>
         <RetiredEstates />
-        <PracticeEstate :is-offered="!isEmpty" />
+        <div v-if="isEmpty" class="acts"><PracticeEstate /></div>
       </template>
       <BatchBar v-if="ticked?.length" :estates="ticked" @clear="ticked = []" @changed="refresh" />
     </template>

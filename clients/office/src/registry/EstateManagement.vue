@@ -17,8 +17,9 @@ import { CODES, dateOf, fullDay } from '../words'
 import FormButton from '../parts/FormButton.vue'
 import { newEstateOwner, onAskedForm } from '../way/errand'
 
-// Who keeps an estate after its renovation, and the bodies of its residents.
-const props = defineProps<{ id: string; name: string }>()
+// Who keeps an estate after its renovation, and the bodies of its residents. Before the estate's acceptance an empty
+// card is not drawn, and 更多 opens its forms.
+const props = defineProps<{ id: string; name: string; isAccepted: boolean }>()
 const params = { path: { id: props.id } }
 const kept = useQuery(() => want(api.GET('/api/v1/staff/estates/{id}/management', { params })))
 const management = computed(() => kept.data.value?.management)
@@ -42,6 +43,7 @@ function ask(form: 'management' | 'body') {
   names.value = {}
   asked.value = form
 }
+defineExpose({ ask })
 onAskedForm(['management'], async () => {
   await kept.refresh() // the form begins from what the owners have chosen
   ask('management')
@@ -51,6 +53,7 @@ onAskedForm(['management'], async () => {
 const hasBody = computed(() => kept.data.value?.bodies.some((b) => (!b.ended_on || b.ended_on > dateOf()) && !(b.term_ends_on && b.term_ends_on < dateOf())))
 const needsBody = computed(() => terms.mode === 'self' && !hasBody.value)
 const isEmpty = computed(() => !!kept.data.value && !management.value && !chosen.value && !kept.data.value.task && !kept.data.value.bodies.length)
+const isShown = computed(() => props.isAccepted || !!kept.failed.value || (!!kept.data.value && !isEmpty.value))
 const completion = useQuery(async () => (asked.value ? loadCompletion(props.id) : undefined))
 async function settle() {
   if (needsBody.value) await addBody()
@@ -72,7 +75,7 @@ const typed = { terms, own, hired, body, names }
 </script>
 
 <template>
-  <section :class="{ card: !isEmpty }" aria-label="管理主体">
+  <section v-if="isShown" :class="{ card: !isEmpty }" aria-label="管理主体">
     <p v-if="isEmpty" class="line">
       <span><b>管理主体</b> <span class="soft">尚未确定</span></span>
       <button class="link" @click="ask('management')">登记管理方式</button>
@@ -93,45 +96,45 @@ const typed = { terms, own, hired, body, names }
       </div>
     </LoadState>
     <p v-if="!isEmpty" class="ends"><button @click="ask('body')">登记业委会、自治小组</button><button @click="ask('management')">登记管理方式</button></p>
-    <StepDialog v-if="asked" :title="asked === 'body' ? '登记业委会、自治小组' : '登记管理方式'" deed="登记" :keep="typed" :run="asked === 'body' ? addBody : settle" :completion="completion.data.value" :supplies="asked === 'management' ? ['management'] : []" @close="asked = ''">
-      <template v-if="asked === 'management'">
-        <label>方式<select v-model="terms.mode" required><option value="" disabled>请选择</option><option v-for="(words, mode) in MODES" :key="mode" :value="mode">{{ words }}</option></select></label>
-        <DateField v-model="terms.begins_on" label="起始日期" required />
-        <template v-if="terms.mode === 'self'">
-          <YuanField v-model="own.from_residents_fen" label="居民一年共交" :required="!own.from_common_fen" />
-          <YuanField v-model="own.from_common_fen" label="公共收益一年" />
-        </template>
-        <template v-else-if="terms.mode">
-          <label>物业公司<input v-model="hired.company" :readonly="!!chosen?.company" required maxlength="100" /></label>
-          <YuanField v-model="hired.fee_area_fen" label="物业费，每平方米每月" required />
-          <div v-if="!chosen" class="w soft">选聘物业须先经业主表决。以前表决过的，先登记那次表决：<OutsideButton class="link" :owner="newEstateOwner(id, name)" kind="manager" /></div>
-        </template>
-        <details class="w">
-          <summary>到期日、说明、合同和决议</summary>
-          <div class="form">
-            <DateField v-model="terms.ends_on" label="到期日" />
-            <FileField v-model="files" label="合同、决议（照片或者 PDF）" />
-            <label class="w">说明<textarea v-model="terms.text" rows="2" maxlength="2000" placeholder="例如：保洁、门卫、楼道灯" /></label>
-          </div>
-        </details>
-        <p v-if="needsBody" class="w">居民自治须有业主委员会或居民自治小组，请一并登记。</p>
-      </template>
-      <template v-if="asked === 'body' || needsBody">
-        <label>种类<select v-model="body.kind" required><option value="" disabled>请选择</option><option v-for="(words, kind) in BODIES" :key="kind" :value="kind">{{ words }}</option></select></label>
-        <label>人数<input v-model.number="body.members" type="number" min="1" required /></label>
-        <label>名称<input v-model="body.name" required maxlength="100" /></label>
-        <DateField v-model="body.set_up_on" label="成立日期" required />
-        <FileField v-model="bodyFiles" class="w" label="选举记录、备案材料" required />
-        <details class="w" :open="asked === 'body' || body.kind === 'committee'">
-          <summary>任期和成员（本小区居民能看到姓名和职务）</summary>
-          <div class="form">
-            <DateField v-model="body.term_ends_on" label="任期届满日" :required="body.kind === 'committee'" />
-            <NameFields v-model="names" :roles="CODES.member_office" :required="body.kind === 'committee' ? ['director', 'member'] : []" />
-          </div>
-        </details>
-      </template>
-    </StepDialog>
   </section>
+  <StepDialog v-if="asked" :title="asked === 'body' ? '登记业委会、自治小组' : '登记管理方式'" deed="登记" :keep="typed" :run="asked === 'body' ? addBody : settle" :completion="completion.data.value" :supplies="asked === 'management' ? ['management'] : []" @close="asked = ''">
+    <template v-if="asked === 'management'">
+      <label>方式<select v-model="terms.mode" required><option value="" disabled>请选择</option><option v-for="(words, mode) in MODES" :key="mode" :value="mode">{{ words }}</option></select></label>
+      <DateField v-model="terms.begins_on" label="起始日期" required />
+      <template v-if="terms.mode === 'self'">
+        <YuanField v-model="own.from_residents_fen" label="居民一年共交" :required="!own.from_common_fen" />
+        <YuanField v-model="own.from_common_fen" label="公共收益一年" />
+      </template>
+      <template v-else-if="terms.mode">
+        <label>物业公司<input v-model="hired.company" :readonly="!!chosen?.company" required maxlength="100" /></label>
+        <YuanField v-model="hired.fee_area_fen" label="物业费，每平方米每月" required />
+        <div v-if="!chosen" class="w soft">选聘物业须先经业主表决。以前表决过的，先登记那次表决：<OutsideButton class="link" :owner="newEstateOwner(id, name)" kind="manager" /></div>
+      </template>
+      <details class="w">
+        <summary>到期日、说明、合同和决议</summary>
+        <div class="form">
+          <DateField v-model="terms.ends_on" label="到期日" />
+          <FileField v-model="files" label="合同、决议（照片或者 PDF）" />
+          <label class="w">说明<textarea v-model="terms.text" rows="2" maxlength="2000" placeholder="例如：保洁、门卫、楼道灯" /></label>
+        </div>
+      </details>
+      <p v-if="needsBody" class="w">居民自治须有业主委员会或居民自治小组，请一并登记。</p>
+    </template>
+    <template v-if="asked === 'body' || needsBody">
+      <label>种类<select v-model="body.kind" required><option value="" disabled>请选择</option><option v-for="(words, kind) in BODIES" :key="kind" :value="kind">{{ words }}</option></select></label>
+      <label>人数<input v-model.number="body.members" type="number" min="1" required /></label>
+      <label>名称<input v-model="body.name" required maxlength="100" /></label>
+      <DateField v-model="body.set_up_on" label="成立日期" required />
+      <FileField v-model="bodyFiles" class="w" label="选举记录、备案材料" required />
+      <details class="w" :open="asked === 'body' || body.kind === 'committee'">
+        <summary>任期和成员（本小区居民能看到姓名和职务）</summary>
+        <div class="form">
+          <DateField v-model="body.term_ends_on" label="任期届满日" :required="body.kind === 'committee'" />
+          <NameFields v-model="names" :roles="CODES.member_office" :required="body.kind === 'committee' ? ['director', 'member'] : []" />
+        </div>
+      </details>
+    </template>
+  </StepDialog>
 </template>
 
 <style scoped>

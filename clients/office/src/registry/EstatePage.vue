@@ -48,6 +48,7 @@ const agreement = computed(() => {
   const said = page.value.way.agreement
   return said && (said.outcome !== 'pending' || said.buildings_passed) ? said : undefined
 })
+const isAccepted = computed(() => !!e.value?.accepted_on || ['evaluation', 'done'].includes(page.value.way.stage))
 const loadConsent = (type: 'pdf' | 'xlsx') => api.GET(`/api/v1/staff/estates/{id}/consent.${type}`, { params, parseAs: 'blob' })
 
 const asked = ref('')
@@ -58,6 +59,7 @@ const openFindings = useAction(async () => {
 onAskedForm(['fill_findings'], () => openFindings.run())
 onAskedForm(['ask_willingness', 'open_project'], (form) => (asked.value = form))
 
+const management = ref<InstanceType<typeof EstateManagement>>()
 const corrections = ref(0) // the card with papers loads again after each
 const form = reactive({ built_year: '' as number | '', accepted_on: '', reason: '' })
 const fillDates = () => Object.assign(form, { built_year: e.value!.built_year ?? '', accepted_on: e.value!.accepted_on })
@@ -96,6 +98,11 @@ const NEW_THINGS = {
           <button @click="asked = 'ask_willingness'">征询意愿</button>
           <button @click="asked = 'open_project'">立项</button>
           <OutsideButton :owner="newEstateOwner(id, e.name)" words="线下登记" />
+          <template v-if="!isAccepted">
+            <button @click="management?.ask('management')">登记管理方式</button>
+            <button @click="management?.ask('body')">登记业委会、自治小组</button>
+            <RouterLink class="button" :to="`/estates/${id}/committee`">业委会筹建和名单</RouterLink>
+          </template>
           <FormButton words="修改年份" :title="e.name" :run="storeDates" @open="fillDates">
             <label>建成年份<input v-model.number="form.built_year" type="number" min="1800" max="2100" :required="!!e.built_year" /></label>
             <DateField v-model="form.accepted_on" label="改造验收日期" />
@@ -122,7 +129,7 @@ const NEW_THINGS = {
         </div>
         <OutsideRecords v-if="page.outside_records" :estate-id="id" :records="page.outside_records" />
         <EstateHistory :page="page" />
-        <EstateManagement v-if="!e.retired_at" :id="id" :key="corrections" :name="e.name" />
+        <EstateManagement v-if="!e.retired_at" :id="id" ref="management" :key="corrections" :name="e.name" :is-accepted="isAccepted" />
         <EndingList :of="id" />
       </div>
       <EstateFindings v-if="findings" :estate="findings" @close="findings = undefined" />

@@ -4,11 +4,9 @@ import { useAction } from '../api/action'
 import ActionNote from '../parts/ActionNote.vue'
 import { makePractice } from './practice'
 
-const emit = defineEmits<{ made: [] }>()
 const router = useRouter()
 const practise = useAction(async () => {
   await makePractice()
-  emit('made')
   await router.push('/estates')
 })
 </script>
