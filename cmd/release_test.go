@@ -23,6 +23,7 @@ import (
 	"gongdi/internal/store/dbtest"
 	"gongdi/model/quantity"
 	"gongdi/service/backup"
+	"gongdi/service/document/papertest"
 )
 
 // eachRelease runs a test on the fixtures of each released commit; testdata/releases/record.mjs makes them.
@@ -236,6 +237,7 @@ func checkReleasedBackup(t *testing.T, folder, name, passphrase string) {
 				}
 			}
 			checkReleasedWays(t, client, recorded, filepath.Base(folder))
+			checkReleasedAgreement(t, client, recorded)
 			checkReleasedRequests(t, client, recorded)
 			if isEarlyRelease(folder) {
 				checkStreetIsAdded(t, client)
@@ -280,6 +282,19 @@ func checkReleasedWays(t *testing.T, h *apitest.App, recorded recording, release
 		if (release == "7d6a9f1" || release == "c0571d2") && got[name] != want {
 			t.Errorf("%s is at %q, want %q", name, got[name], want)
 		}
+	}
+}
+
+// checkReleasedAgreement prints a restored lift's agreement, which has the clauses of its release and no later one.
+func checkReleasedAgreement(t *testing.T, h *apitest.App, recorded recording) {
+	t.Helper()
+	pdf := h.Get(recorded.Tokens["street"], "/api/v1/staff/lift-plans/"+recorded.Plan+"/agreement.pdf")
+	var printed strings.Builder
+	for _, piece := range slices.Concat(papertest.Pages(t, pdf.Want(http.StatusOK).Raw)...) {
+		printed.WriteString(piece.Text)
+	}
+	if text := printed.String(); !strings.Contains(text, "向人民法院起诉") || strings.Contains(text, "超出概算") {
+		t.Errorf("not the first edition: %s", text)
 	}
 }
 

@@ -103,7 +103,8 @@ type LiftPlanVersion struct {
 	Terms     LiftTerms `gorm:"serializer:json"`
 	Subsidy   quantity.Fen
 	ToShare   quantity.Fen
-	Digest    string // of terms and shares; what is signed
+	Edition   ClauseEdition
+	Digest    string // of terms, shares and edition; what is signed
 	MotionID  string // step A: the special motion on this version
 	Reason    string // why it replaced the one before
 	CreatedBy string
@@ -119,6 +120,17 @@ type LiftPlanVersion struct {
 	VotedVersion  int         // the earlier version that the motion was on; 0 for this one
 	Joining       LiftJoining `gorm:"serializer:json"`
 }
+
+// ClauseEdition is a wording of the standard clauses in a lift's agreement. A new one needs a migration that stops
+// older servers, which cannot print it.
+type ClauseEdition int
+
+// The editions.
+const (
+	FirstEdition   ClauseEdition = 1
+	OverrunEdition ClauseEdition = 2 // adds a clause on overruns and a missing subsidy
+	NewestEdition                = OverrunEdition
+)
 
 // LiftJoining is what a version that only lets homes join (后加入) takes over. It is zero for any other version.
 type LiftJoining struct {

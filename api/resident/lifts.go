@@ -249,6 +249,8 @@ type myShareBody struct {
 	PaperWaiting bool           `json:"paper_waiting,omitempty" doc:"its paper on the agreement waits for the second check"`
 	PaperOnly    bool           `json:"paper_only,omitempty" doc:"an organisation owns the home, and signs on paper"`
 
+	Summary *lifts.AgreementSummary `json:"summary,omitempty" doc:"this version's agreement in everyday words; absent if the home signed its own paper, or the version does not know it"`
+
 	Denied []doubts.OwnEntry `json:"denied,omitempty" doc:"the home's denied entries on this plan, as GET /me/entries"`
 
 	OutsideRecords []outsidebody.OutsideRecordBody `json:"outside_records,omitempty"`
@@ -291,6 +293,7 @@ func (h *handlers) myShare(ctx context.Context, p *model.LiftPlan, in *struct {
 		return nil, err
 	}
 	body.Relation = tie.Relation
+	body.Summary = state.Summarize(tie.PropertyID, way.Facts.Money.HasAccount)
 	body.OutsideRecords = outsidebody.ListConfirmed(state.ListRecords())
 	body.Formed = state.IsFinalFor(tie.PropertyID)
 	body.Ended = state.HasEnded()

@@ -16,8 +16,9 @@ type LiftPaper struct {
 	Unit, Title                        string
 	SignedTitle                        string        // the title in what is signed; empty unless it was corrected
 	CorrectedOn                        quantity.Date // the title
-	Works                              [4]string     // place, size, drawings, supplier; empty for what is not said
+	Works                              model.LiftWorks
 	Version                            int
+	Edition                            model.ClauseEdition
 	Digest                             string
 	WrittenAt                          time.Time
 	VoteEnded                          string
@@ -116,9 +117,10 @@ func (p LiftPaper) variantFacts() []fact {
 	if p.SignedTitle != "" {
 		out = append(out, fact{"名称更正", fmt.Sprintf("签署文本中为“%s”，%s更正", p.SignedTitle, dayText(p.CorrectedOn))})
 	}
-	for i, name := range []string{"安装位置", "规格尺寸", "图纸", "电梯供应单位"} {
-		if p.Works[i] != "" {
-			out = append(out, fact{name, p.Works[i]})
+	w := p.Works
+	for _, f := range []fact{{"安装位置", w.Place}, {"规格尺寸", w.Size}, {"图纸", w.Drawings}, {"电梯供应单位", w.Supplier}} {
+		if f.value != "" {
+			out = append(out, f)
 		}
 	}
 	return out
@@ -203,28 +205,6 @@ func floorText(floor *int) string {
 		return "—"
 	}
 	return fmt.Sprint(*floor)
-}
-
-// agreementClauses are what such an agreement must settle beside the money.
-func (p LiftPaper) agreementClauses() []string {
-	var occupied []string
-	for _, h := range p.Homes {
-		if h.Occupied {
-			occupied = append(occupied, h.Label)
-		}
-	}
-	out := []string{
-		"电梯由出资各户按出资比例共有；房屋转让的，份额随房屋一并转让，受让人承继本协议。",
-		"出资各户委托实施主体办理设计、报建、施工、安装告知、监督检验、验收和使用登记，款项存入共管账户，收支向各户公开。",
-		"运行、维护、电费、保险、年检和大修费用按本协议所列比例分担；使用管理人由出资各户另行委托，未委托的由各户共同承担使用单位责任。",
-		"未参加的住户以后要求使用的，按自始参加计算出资，所缴款项退还先前出资各户，并分担此后的运行费用。",
-		"低层住户的补偿见补偿清单，从所筹款项中支付。",
-		"因本协议发生争议的，先协商，或者由居民委员会、街道调解；不成的，向人民法院起诉。",
-	}
-	if len(occupied) > 0 {
-		out = append(out, "下列房屋的专有部分被占用，须经其产权人单独书面同意："+joinLabels(occupied)+"。")
-	}
-	return out
 }
 
 // LiftShares writes what each home pays under a version (分摊表): A4.
@@ -330,6 +310,9 @@ func LiftSignatures(w io.Writer, p LiftPaper) error {
 		read += fmt.Sprintf("（含补充条款 %d 条）", len(p.Clauses))
 	}
 	s.drawParagraph(read + "，同意按下列金额出资。" + lapseWords)
+	if p.hasOverrunClause() {
+		s.drawParagraph("协议约定：" + overrunClause)
+	}
 	t := table{columns: []column{{"房屋", 4, flushLeft}, {"出资（元）", 2.4, flushRight}, {"产权人签名（单位盖章）", 4.4, centred},
 		{"日期", 2.6, centred}}}
 	for _, h := range p.Homes {

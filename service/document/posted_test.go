@@ -17,7 +17,7 @@ import (
 func liftPaper(homes int) LiftPaper {
 	floor, size := 3, quantity.Area(1_234_567)
 	p := LiftPaper{Unit: "春晖小区3栋2单元", Title: "方案一", Version: 2, Digest: strings.Repeat("66c7f0f462eeedd9", 4),
-		WrittenAt: at(1, 9), Sharing: "按楼层系数",
+		WrittenAt: at(1, 9), Sharing: "按楼层系数", Edition: model.NewestEdition,
 		Items: []LiftItem{{"电梯设备", 45_000_000}}, Cost: 45_000_000, Subsidy: 10_000_000, ToShare: 35_000_000}
 	for i := range homes {
 		h := LiftHome{Label: fmt.Sprintf("3栋2单元%d01", i+1), Floor: &floor, Area: &size, Joins: i > 0, Weight: "1.00",

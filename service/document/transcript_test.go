@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"gongdi/model"
 	"gongdi/model/quantity"
 )
 
@@ -31,7 +32,7 @@ func wantSameWords(t *testing.T, blocks []TextBlock, write func(io.Writer) error
 func TestTheAgreementAsTextIsItsPDF(t *testing.T) {
 	p := LiftPaper{
 		Unit: "测试小区1栋1单元", Title: "各户均摊", SignedTitle: "各户均滩", CorrectedOn: "2026-03-02", Version: 3, Digest: "9f3c",
-		Works: [4]string{"单元门外"}, Items: []LiftItem{{"设备", 4_460_784}}, Cost: 4_460_784, ToShare: 4_460_784,
+		Works: model.LiftWorks{Place: "单元门外"}, Edition: model.NewestEdition, Items: []LiftItem{{"设备", 4_460_784}}, Cost: 4_460_784, ToShare: 4_460_784,
 		Sharing: "按楼层系数", Joining: "原有签字继续有效。", Clauses: []string{"<b>一楼</b>免交电费。\n**二楼**减半。"},
 	}
 	for floor := range 40 {

@@ -25,6 +25,7 @@ func asJoining(base, next *Plan, homes []home, judgment string) *Plan {
 	if len(newcomers) == 0 && (!follows || base.As.Version == base.Plan.Version) {
 		return nil // without newcomers, only the return to an earlier version continues it
 	}
+	out.As.Edition = base.As.Edition // the newcomers sign the text that the others signed
 	out.As.Joining = model.LiftJoining{
 		Keeps: base.lineage(), SignedFrom: cmp.Or(base.As.Joining.SignedFrom, base.As.Version),
 		Joiners: slices.Concat(base.As.Joining.Joiners, newcomers), Judgment: judgment,

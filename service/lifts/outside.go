@@ -145,7 +145,7 @@ func (s *State) describeOutside() string {
 	if s.Record != nil {
 		text = "本方案的表决为" + s.Record.Cite() + "。"
 	}
-	if slices.ContainsFunc(s.Homes, func(h HomeState) bool { return h.Signed() && h.Agreement.IsOutside }) {
+	if slices.ContainsFunc(s.Homes, hasSignedOutside) {
 		text += "签署日期早于本方案编制日期的住户，签的是另行订立的纸质协议，其内容以原件为准，不是本系统的协议文本。"
 	}
 	return text

@@ -70,6 +70,7 @@ func newLiftPaper(state *State) document.LiftPaper {
 		ToShare:       as.ToShare,
 		YearlyUnknown: !t.Running.IsKnown() && !as.SignedBlankAsZero,
 		Sharing:       ModeWords[t.Sharing.Mode], FloorParts: describeFloorParts(state.Plan), Clauses: t.Clauses,
+		Works: t.Works, Edition: as.Edition,
 	}
 	if state.Verdict.HasEnded() || state.IsSuspended() {
 		p.VoteEnded = state.Verdict.CaveatText()
@@ -81,7 +82,6 @@ func newLiftPaper(state *State) document.LiftPaper {
 	if as.SignedTitle != "" && as.SignedTitle != as.Title {
 		p.SignedTitle, p.CorrectedOn = as.SignedTitle, quantity.DateOf(*as.CorrectedAt)
 	}
-	p.Works = [4]string{t.Works.Place, t.Works.Size, t.Works.Drawings, t.Works.Supplier}
 	for _, item := range as.Items() {
 		p.Items = append(p.Items, document.LiftItem{Name: item.Name, Fen: item.Fen})
 	}

@@ -1,0 +1,55 @@
+package lifts
+
+import (
+	"fmt"
+	"slices"
+
+	"gongdi/service/document"
+)
+
+// AgreementSummary is the present version's agreement in everyday words, for one home.
+type AgreementSummary struct {
+	Lines      []document.PlainLine `json:"lines" doc:"what the standard text means for the home, beside its share"`
+	Clauses    []string             `json:"clauses,omitempty" doc:"that the office added, word for word" example:"[\"一楼住户不承担电费。\"]"`
+	Condition  string               `json:"condition" doc:"what the agreement waits for" example:"10户都签了才生效，现在不用交钱"`
+	Withdrawal string               `json:"withdrawal" doc:"whether a signature made now can be taken back" example:"10户签齐以前，还可以收回"`
+}
+
+// Summarize returns what a home reads before it signs. It is nil for a home that the version does not know, and for
+// one that signed the owners' own paper instead of this text. isCollecting says that homes were told where to pay,
+// so that a bill follows the signature.
+func (s *State) Summarize(propertyID string, isCollecting bool) *AgreementSummary {
+	at := slices.IndexFunc(s.Homes, func(h HomeState) bool { return h.Share.PropertyID == propertyID })
+	if at < 0 || hasSignedOutside(s.Homes[at]) {
+		return nil
+	}
+	paper := newLiftPaper(s)
+	paying := 0
+	for _, h := range paper.Homes {
+		if h.Fen > 0 {
+			paying++
+		}
+	}
+	summary := &AgreementSummary{
+		Lines:      document.SummarizeAgreement(paper, paper.Homes[at]),
+		Clauses:    paper.Clauses,
+		Condition:  fmt.Sprintf("%d户都签了才生效", paying),
+		Withdrawal: fmt.Sprintf("%d户签齐以前，还可以收回", paying),
+	}
+	if slices.ContainsFunc(s.Homes, hasSignedOutside) {
+		summary.Lines = append(summary.Lines, document.PlainLine{Topic: "邻居", Text: "有人签的是另一份纸质协议，\n内容以那份纸为准"})
+	}
+	switch {
+	case s.SignsLast(propertyID):
+		summary.Condition = "只差您家了，签了就不能收回"
+		summary.Withdrawal = summary.Condition
+	case s.IsFinalFor(propertyID):
+		summary.Withdrawal = "协议已经签齐，不能自己收回"
+	case !isCollecting:
+		summary.Condition += "，现在不用交钱"
+	}
+	return summary
+}
+
+// hasSignedOutside reports whether the home's signature is on the owners' own paper agreement.
+func hasSignedOutside(h HomeState) bool { return h.Signed() && h.Agreement.IsOutside }
