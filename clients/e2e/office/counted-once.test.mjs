@@ -45,7 +45,7 @@ async function signLift(t, prefix, name) {
   const paper = await passNarrowly(vote)
   const owner = await openOwner(t, (await residentOf(estate.homes[5].id)).openid, name)
   await owner.begin('去签字', 'sign')
-  for (const words of ['看完了', '我签字', '提交：我签字']) await owner.tap(words)
+  for (const words of ['我签字', '确定签字']) await owner.tap(words)
   await owner.sees('签好了')
   const [pledge] = (await asClerk('GET', '/pledges?purpose_type=lift&purpose_id=' + plan.id)).items
   await asClerk('POST', `/pledges/${pledge.id}/confirm`, { due_on: today })

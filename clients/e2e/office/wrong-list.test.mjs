@@ -158,7 +158,7 @@ test('the list names the seller: two clerks record the sale, and the certificate
   await second.page.getByText('没有待复核的申请').waitFor()
 
   await buyer.begin('去签字 45,294元', 'sign')
-  for (const words of ['看完了', '我签字', '提交：我签字']) await buyer.tap(words)
+  for (const words of ['我签字', '确定签字']) await buyer.tap(words)
   await buyer.sees('签好了')
   const [pledge] = (await asClerk('GET', '/pledges?purpose_type=lift&purpose_id=' + plan.id)).items
   await receive(pledge.id, 45_294_00)

@@ -153,7 +153,7 @@ const writes = {
   }),
   'PUT /lift-plans/{id}/agreement/{property_id}': async (r) => ({
     ...r.neighbour, page: 'lift/sign?id=' + r.neighbour.plan.id, kept: 'lift_signatures',
-    act: async (p) => (await p.tap('看完了'), await p.tap('我签字'), p.tap('提交：我签字')), counts: /签好了/,
+    act: async (p) => (await p.tap('我签字'), p.tap('确定签字')), counts: /签好了/,
   }),
   'PUT /units/{unit_id}/lift-intents/{property_id}': async () => ({
     ...(await askedIfWilling(5)), kept: 'lift_intents',

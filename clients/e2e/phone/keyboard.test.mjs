@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { savePicture } from '../pictures.mjs'
+import { passLiftVote } from './lift-vote.mjs'
 import { asClerk, caseWithPictures, liftPlan } from './renewal-world.mjs'
 import { byKeyboard, findBarriers } from './unsighted.mjs'
 import { api, ask, login, makePerson, office, openMotion, ownerBound, phone } from './world.mjs'
@@ -83,12 +84,14 @@ test('a newcomer without sight', async (t) => {
     await keys.press('下一步')
     await keys.check('radio', /^愿意/)
     await keys.press('提交')
-    await keys.press('签个字')
-    await keys.isOn('heading', '请先看协议')
-    await keys.press('看完了')
-    await keys.isOn('heading', '您签字吗')
-    await keys.check('radio', /我签字，出[\d,.]+元/)
-    await keys.press('提交：我签字')
+    await p.settled()
+    await passLiftVote(asClerk, plan)
+    await p.revisit('home/index')
+    await keys.press('去签字')
+    await keys.isOn('heading', '签电梯协议')
+    await keys.press('我签字')
+    await keys.isOn('alertdialog', '签了字，就是答应出')
+    await keys.press('确定签字')
     await keys.press(/^好了/)
     const { homes } = await asClerk('GET', `/lift-plans/${plan.id}/agreement`)
     assert.ok(homes.find((home) => home.property_id === place.homes[2].id).signed)

@@ -64,7 +64,7 @@ export const hiddenButtons = async ({ choosing }) => {
     answer?.click()
     for (let turn = 0; turn < 3; turn++) await new Promise((done) => setTimeout(done)) // drawn, measured, drawn again
     scrollTo(0, 0)
-    for (const button of shown('.foot .do:not(.off):not(.crowded .do ~ .do)'))
+    for (const button of shown('.foot:not(.last) .do:not(.off):not(.crowded .do ~ .do)'))
       if (button.getBoundingClientRect().bottom > innerHeight + 1) faults.add('below the edge: ' + button.textContent.trim())
     for (const fixed of shown('.foot, .foot *').filter((e) => getComputedStyle(e).position === 'sticky'))
       if (fixed.scrollHeight > innerHeight / 3) faults.add(`the foot takes ${fixed.scrollHeight} px`)

@@ -1,6 +1,7 @@
 // The paying page: an owner pays without retyping, says so, and her son reads the same bill.
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { passLiftVote } from './lift-vote.mjs'
 import * as made from './renewal-world.mjs'
 import { ask, phone } from './world.mjs'
 
@@ -15,16 +16,16 @@ async function assertOnFirstScreen(p, words) {
 
 test('no yearly 0 is promised, signing leads to the bill, and each part of it copies with one tap', async (t) => {
   const { plan, homes } = await made.liftWithAccount()
-  const owner = await made.residentOf(homes[0].id)
+  await passLiftVote(made.asClerk, plan)
+  const owner = await made.residentOf(homes[5].id)
   const p = await phone(t, owner.openid, { size: { width: 360, height: 568 }, permissions })
   await p.go('lift/share?id=' + plan.id)
   await p.sees('以后每年出多少，还没有估算')
   await p.go('lift/sign?id=' + plan.id)
-  await p.sees('每年的运行费用尚未估算')
-  await p.tap('看完了')
   await p.sees('多少还没有估算')
+  await p.sees(/^\s*6户都签了才生效\s*$/) // the bill follows at once
   await p.tap('我签字')
-  await p.tap('提交')
+  await p.tap('确定签字')
   await p.closePanel()
   await p.sees('签好了')
   const [pledge] = (await ask('GET', '/pledges', undefined, owner.token)).items

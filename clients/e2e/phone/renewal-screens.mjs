@@ -88,6 +88,7 @@ export async function renewalScreens() {
       ['08b-pledge', 'lift/pledge' + lift],
       ['08b-conditions', 'lift/pledge' + lift, '有条件地愿意', '下一步'],
       ['18g-share', 'lift/share' + lift],
+      ['18g-vote-first', 'lift/sign' + lift],
       ['18g-pay', 'lift/pay?id=' + pledge.id],
       ['18g-withdraw', 'lift/pay?id=' + pledge.id, '不想出了，收回', '先留着'],
       ['18h-pledge-form', 'renewal/pledge' + estate],
@@ -97,7 +98,7 @@ export async function renewalScreens() {
     [passed.payers[2].openid]: [
       ['18e-lift-to-sign', 'lift/steps?id=' + passed.plan.id],
       ['18e-agreement', 'lift/sign?id=' + passed.plan.id],
-      ['18e-refused', `lift/sign?id=${passed.plan.id}&again=1`, '看完了', /^\s*不签/, '提交'],
+      ['18e-refused', `lift/sign?id=${passed.plan.id}&again=1`, /^\s*不签/, '确定不签'],
       ['18e-lift-refused', 'lift/steps?id=' + passed.plan.id],
     ],
     [contributor.openid]: [
@@ -123,11 +124,12 @@ export async function renewalScreens() {
       ['18e-lift-of-nothing', 'lift/steps' + lift],
       ['18g-object', 'lift/object' + lift],
       ['18g-share-of-nothing', 'lift/share' + lift],
-      ['18g-consent', 'lift/consent' + lift, '看完了'],
-      ['18g-consented', 'lift/consent' + lift, '看完了', /^\s*同意占用/, '提交'],
+      ['18g-consent', 'lift/consent' + lift],
+      ['18g-consented', 'lift/consent' + lift, '同意占用', '确定同意'],
     ],
     [signer.openid]: [
-      ['18g-unsign', 'lift/unsign' + lift],
+      ['18g-signed', 'lift/sign' + lift],
+      ['18g-unsign', 'lift/sign' + lift, '收回签字'],
       ['18i-case-pictures', 'report/case?id=' + report],
     ],
     [checker.openid]: [

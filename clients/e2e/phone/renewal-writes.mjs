@@ -34,7 +34,7 @@ export const renewalWrites = {
     return {
       ...(await made.residentOf(homes[0].id)),
       page: 'lift/consent?id=' + plan.id,
-      act: taps('看完了', /^\s*同意占用/, '提交：同意占用'),
+      act: taps('同意占用', '确定同意'),
       counts: '记下了，您家同意占用',
       kept: 'lift_signatures',
     }
@@ -45,7 +45,7 @@ export const renewalWrites = {
     await made.sign(plan, payer)
     return {
       ...payer,
-      page: 'lift/unsign?id=' + plan.id,
+      page: 'lift/sign?id=' + plan.id,
       act: taps('收回签字', '确定'),
       counts: '签字收回了',
       kept: 'lift_signatures',

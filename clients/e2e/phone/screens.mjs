@@ -187,7 +187,7 @@ export async function allScreens() {
     ],
     [payer.openid]: [
       ['06a-passed', 'motion/result?id=' + passed.id], ['08a-share', 'lift/share?id=' + plan.id],
-      ['08c-agreement', 'lift/sign?id=' + plan.id], ['08c-sign', 'lift/sign?id=' + plan.id, '看完了'], ['08c-signing', 'lift/sign?id=' + plan.id, '看完了', '我签字'], ['08d-nothing-pledged', 'lift/pay?id=' + plan.id],
+      ['08c-agreement', 'lift/sign?id=' + plan.id, '看协议全文'], ['08c-sign', 'lift/sign?id=' + plan.id], ['08c-signing', 'lift/sign?id=' + plan.id, '我签字'], ['08d-nothing-pledged', 'lift/pay?id=' + plan.id],
     ],
     [signer.openid]: [['08d-pay', 'lift/pay?id=' + plan.id]],
     [cut.openid]: [

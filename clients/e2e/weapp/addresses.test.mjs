@@ -4,6 +4,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { ownerWithPaper } from '../phone/papers.mjs'
+import { billedForLift } from '../phone/renewal-world.mjs'
 import {
   answeredCase,
   ask,
@@ -37,6 +38,7 @@ const ADDRESSES = [
   ['c8b6ff9', 'message', 'survey/fill?id={survey}', 'owner', '楼道的灯够亮吗'],
   ['c0571d2', 'message', 'doubts/entered', 'paperVoter', '不是我签的'],
   ['0.5.0', 'message', 'inbox/index?about={report}&kind=complaint', 'owner', '灯换好了'],
+  ['325ca88', 'bookmark', 'lift/unsign?id={signedPlan}', 'signer', '收回签字'],
 
   ['c8b6ff9', 'card', 'door/index?scene=m:{motion}', 'stranger', '去投票'],
   ['c8b6ff9', 'card', 'help/child?token={grant}', 'stranger', '请您帮忙投票'],
@@ -64,7 +66,9 @@ async function prepare(t) {
   const meeting = await meetingNow(owner.token)
   const grant = { voter_id: owner.voter.voter_id, motion_id: motion.id, until: motion.closes_at }
   const check = await ask('POST', '/staff/system/phone-check-codes', { client: 'release' }, await office('admin'))
+  const billed = await billedForLift()
   const things = {
+    signedPlan: billed.pledge.purpose.id,
     estate: home.estate_id,
     estateName: home.estate,
     building: unit.building_id,
@@ -80,7 +84,13 @@ async function prepare(t) {
     grant: (await ask('POST', '/me/grants', grant, owner.token)).token,
     checkCode: check.code,
   }
-  return { things, people: { owner: owner.openid, paperVoter: paperVoter.openid, stranger: makePerson() } }
+  const people = {
+    owner: owner.openid,
+    paperVoter: paperVoter.openid,
+    signer: billed.owner.openid,
+    stranger: makePerson(),
+  }
+  return { things, people }
 }
 
 test('the addresses of all releases open a fitting page', async (t) => {

@@ -72,7 +72,7 @@ test('an error page is not opened as a document', async (t) => {
   const instead = (name) =>
     broken && name === 'downloadFile' ? { statusCode: 502, tempFilePath: 'wxfile://x' } : undefined
   const p = weapp(t, openid, { instead })
-  p.go('lift/sign?id=' + plan.id)
+  p.go('text/paper?plan=' + plan.id)
   await p.tap('打开打印用的文件')
   assert.match(await p.dialog(), /文件没有下载下来/)
   assert.ok(!p.calls.some((c) => c.name === 'openDocument'))
@@ -85,7 +85,7 @@ test('Word and Excel files are opened as such', async (t) => {
   const { openid, plan } = await neighbour()
   for (const [type, file] of Object.entries({ docx: 'PK word/document.xml', xlsx: 'PK xl/workbook.xml' })) {
     const p = weapp(t, openid, { file })
-    p.go('lift/sign?id=' + plan.id)
+    p.go('text/paper?plan=' + plan.id)
     await p.tap('打开打印用的文件')
     await called(p, 'openDocument')
     assert.equal(p.calls.find((c) => c.name === 'openDocument').fileType, type)

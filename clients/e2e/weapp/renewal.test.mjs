@@ -36,7 +36,7 @@ test('a tenant sees the work of the day, enlarges a picture and dials the builde
 
 test('an owner consents to the occupied part', async (t) => {
   const owner = await made.residentOf(place.homes[0].id)
-  const p = await follow(t, owner, '我们单元的电梯', '去回话', '看完了', '同意占用', '提交：同意占用')
+  const p = await follow(t, owner, '我们单元的电梯', '去回话', '同意占用', '确定同意')
   await p.sees('记下了，您家同意占用')
   assert.equal((await ask('GET', `/lift-plans/${plan.id}/my-share`, undefined, owner.token)).consent.accept, true)
 })

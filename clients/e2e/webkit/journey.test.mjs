@@ -7,6 +7,7 @@ import { test } from 'node:test'
 import { scan } from '../install/camera.mjs'
 import { measure } from '../phone/measure.mjs'
 import { startCounty } from './county.mjs'
+import { passLiftVote } from '../phone/lift-vote.mjs'
 import { openWebKit } from './driver.mjs'
 
 const pictures = new URL('../pictures/', import.meta.url).pathname
@@ -115,10 +116,14 @@ test('an owner binds, votes, checks the receipt and signs the agreement in WebKi
   await rescan('gongdi.seen.')
   for (const label of ['我们单元的电梯', '看方案']) await phone.tap(label)
   await look('8-share', '算式')
-  for (const label of ['下一步', '愿意', '提交：愿意', '费用怎么分']) await phone.tap(label)
-  await look('9-agreement', '本版指纹')
+  for (const label of ['下一步', '愿意', '提交：愿意']) await phone.tap(label)
+  await phone.sees('记下了')
+  await passLiftVote(asClerk, plan)
+  await rescan('gongdi.seen.')
+  for (const label of ['我们单元的电梯', '去签字']) await phone.tap(label)
+  await look('9-agreement', '份额和协议都跟着房子走')
   assert.match(await phone.run(() => document.querySelector('.who').innerText), /^1栋1单元301/)
-  for (const label of ['看完了', '我签字', '提交：我签字']) await phone.tap(label)
+  for (const label of ['我签字', '确定签字']) await phone.tap(label)
   await phone.sees('收回签字')
   const { homes } = await asClerk('GET', `/lift-plans/${plan.id}/agreement`)
   assert.deepEqual(

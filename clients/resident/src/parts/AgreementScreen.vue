@@ -1,61 +1,78 @@
 <script setup lang="ts">
-// The whole agreement, which comes before every signature: the home's own sums, the terms, and then the tables.
-import { computed } from 'vue'
-import type { Schema } from '../api/call'
+// A lift's agreement in plain lines, with the full text one tap away. The answers follow the last line.
+import { computed, type UnwrapNestedRefs } from 'vue'
 import DeniedList from '../entries/DeniedList.vue'
-import { openPaper } from '../use/files'
+import NextButton from '../next/NextButton.vue'
+import { go } from '../platform/navigate'
+import type { useWrite } from '../use/write'
 import { yuan } from '../words/amounts'
-import { priceOf, sayStanding, type Share } from '../words/liftsteps'
-import { sayPaper } from '../words/paper'
+import { priceOf, sayOwnPaper, sayStanding, type Share } from '../words/liftsteps'
+import NotHandedIn from './NotHandedIn.vue'
 import OwnSum from './OwnSum.vue'
-import PaperText from './PaperText.vue'
 import Screen from './Screen.vue'
 
 const props = defineProps<{
-  plan: Schema['LiftPlanBody']
+  title: string
   mine: Share
-  text: Schema['ResidentAgreementTextBody']
-  changed: boolean // an earlier version was read on this page
+  write: UnwrapNestedRefs<ReturnType<typeof useWrite>>
+  isRevised: boolean // an earlier version was shown on this page
+  head: string // the question, or where the home stands
+  line?: string
+  answers?: { yes: string; no: string; hint: string } // absent where there is nothing to answer
 }>()
-const emit = defineEmits<{ read: [number] }>()
+const emit = defineEmits<{ answer: [boolean] }>()
 defineOptions({ options: { virtualHost: true } })
-const head = computed(() => (props.changed ? '协议改过了，请重新看' : '请先看协议'))
-const terms = computed(() => props.text.blocks.filter((block) => block.is_term))
-const tables = computed(() => props.text.blocks.filter((block) => !block.is_term))
-const ownLines = computed(() => {
-  const { mine, plan } = props
-  const yearly = plan.running
-    ? `以后每年${yuan(mine.yearly_fen)}，是电费和维护。`
-    : '以后的电费和维护另外出，多少还没有估算。'
-  return [
-    mine.share_fen ? '' : '装电梯，您家不用出钱。',
-    mine.share_fen || mine.yearly_fen ? yearly : '',
-    mine.occupied ? '电梯要占用您家的地方。' : '',
-    mine.compensation_fen ? `给您家补偿${yuan(mine.compensation_fen)}。` : '',
-    sayStanding(mine),
-  ].filter(Boolean)
-})
-const aloud = computed(() => [
-  head.value,
-  props.mine.share_fen ? `您家出${yuan(priceOf(props.mine))}` : '',
-  ...ownLines.value,
-  ...sayPaper([...terms.value, ...tables.value]),
+
+const REVISED = '协议改过了，请重新看'
+const summary = computed(() => (props.mine.ended ? undefined : props.mine.summary))
+const notes = computed(() => [props.line ?? '', sayOwnPaper(props.mine), sayStanding(props.mine)].filter(Boolean))
+const lines = computed(() => [
+  ...(summary.value?.lines ?? []).map((line) => ({ ...line, isAdded: false })),
+  ...(summary.value?.clauses ?? []).map((text) => ({ topic: '另加', text, isAdded: true })),
 ])
-const openPdf = () => openPaper(`/api/v1/lift-plans/${props.plan.id}/agreement.pdf`)
+const aloud = computed(() => [
+  props.isRevised ? REVISED : '',
+  props.head,
+  ...notes.value,
+  summary.value && props.mine.share_fen ? `您家出${yuan(priceOf(props.mine))}` : '',
+  ...lines.value.map(({ topic, text }) => `${topic}，${text}`),
+  props.answers?.hint ?? '',
+])
+const progress = computed(() => (props.write.slow ? '网慢，还在交。不用再按' : props.write.running ? '正在交' : ''))
+const openText = () => go('text/paper', { plan: props.mine.plan_id, version: String(props.mine.version) })
 </script>
 <template>
-  <Screen title="协议" :who="mine.label" :aloud="aloud" :step="text.version">
-    <view :class="['ask', changed ? 'now' : '']">{{ head }}</view>
+  <NotHandedIn
+    v-if="write.held"
+    :title="title"
+    :who="mine.label"
+    :words="write.held.words"
+    :no-network="write.noNetwork"
+    @again="write.again()"
+  />
+  <Screen v-else :title="title" :who="mine.label" :aloud="aloud" :step="mine.version + head" :last="!!answers">
     <DeniedList :denied="mine.denied" />
-    <view class="paper">
-      <OwnSum v-if="mine.share_fen" name="您家出" :fen="priceOf(mine)" />
-      <view v-for="line in ownLines" :key="line">{{ line }}</view>
+    <view v-if="isRevised" class="sub now agreement-note">{{ REVISED }}</view>
+    <view v-if="head" class="ask agreement-note">{{ head }}</view>
+    <view v-for="note in notes" :key="note" class="text agreement-note">{{ note }}</view>
+    <slot />
+    <view v-if="summary" class="agreement">
+      <view v-if="mine.share_fen" class="agreement-sum"><OwnSum name="您家出" :fen="priceOf(mine)" /></view>
+      <view v-for="(each, i) in lines" :key="i" :class="['agreement-line', each.isAdded ? 'added' : '']">
+        <view class="agreement-topic">{{ each.topic }}</view>
+        <view class="text agreement-words">{{ each.text }}</view>
+      </view>
     </view>
-    <view class="lead small">先看条款。方案和各家的钱数在后面。</view>
-    <PaperText :blocks="terms" />
-    <view class="part">方案和各家的钱数</view>
-    <PaperText :blocks="tables" :home="mine.label" />
-    <button class="more" @click="openPdf">打开打印用的文件 ›</button>
-    <template #foot><button class="do" @click="emit('read', text.version)">看完了，下一步</button></template>
+    <button v-if="!sayOwnPaper(mine)" class="more" @click="openText">看协议全文 ›</button>
+    <template #foot>
+      <view v-if="progress || write.refused || answers" :class="['say', write.refused ? 'now' : '']">
+        {{ progress || write.refused || answers?.hint }}
+      </view>
+      <view v-if="answers" class="pair">
+        <button :class="['do', write.running ? 'off' : 'calm']" @click="emit('answer', false)">{{ answers.no }}</button>
+        <button :class="['do', write.running ? 'off' : '']" @click="emit('answer', true)">{{ answers.yes }}</button>
+      </view>
+      <NextButton v-else />
+    </template>
   </Screen>
 </template>

@@ -3,7 +3,7 @@
 import type { Schema } from '../api/call'
 import { listRows } from '../words/paper'
 
-defineProps<{ blocks: Schema['TextBlock'][]; home?: string }>()
+defineProps<{ blocks: Schema['TextBlock'][] }>()
 const classes: Record<string, string> = {
   title: 'sub',
   warning: 'paper warning strong',
@@ -16,7 +16,7 @@ const classes: Record<string, string> = {
     <view v-for="(block, i) in blocks" :key="i">
       <view v-if="block.rows" class="paper">
         <view v-for="(row, j) in listRows(block)" :key="j" :class="j ? 'paper-row' : ''">
-          <view :class="['text', row.head === home ? 'good' : 'strong']">{{ row.head }}</view>
+          <view class="text strong">{{ row.head }}</view>
           <view class="paper-cells">
             <view v-for="cell in row.cells" :key="cell" class="paper-cell">{{ cell }}</view>
           </view>

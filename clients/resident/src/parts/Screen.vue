@@ -22,6 +22,7 @@ const props = defineProps<{
   aloud?: string[] // in the order of sight
   strip?: string
   after?: boolean // nothing is chosen yet: on a small phone the foot comes after the answers, not over them
+  last?: boolean // the foot answers the whole page, so it never covers a part of it
   step?: string | number // another value is another screen, such as the next question
   inner?: boolean // 返回 leads to the page's previous step
 }>()
@@ -79,7 +80,7 @@ const back = () => (props.inner ? emit('back') : goBack())
     </view>
     <view
       v-if="$slots.foot"
-      :class="['foot', after ? 'after' : '']"
+      :class="['foot', after ? 'after' : '', last ? 'last' : '']"
       role="region"
       aria-label="操作"
       aria-live="polite"

@@ -71,7 +71,7 @@ const openCollection = ({ collection_id: id, contributor }: Pledge): void =>
         v-if="isSigned && isOwner && !share.agreement_formed"
         head="收回签字"
         line="大家签齐以前可以收回"
-        @open="go('lift/unsign', params)"
+        @open="go('lift/sign', params)"
       />
       <ListRow
         v-if="isOwner && share.agreement?.channel === 'paper'"

@@ -4,9 +4,12 @@ import { shieldFromSecondTap } from './taps'
 
 export interface Dialog {
   title: string
+  sum?: string // in large figures, below the title
   content: string
   confirm: string
   cancel?: string
+  /** A sheet rises from the bottom. Its last button cancels, since it lies over the one that was just tapped. */
+  isSheet?: boolean
   /** Runs inside the tap, so it may call what WeChat allows only there. */
   answered?: (confirmed: boolean) => void
 }

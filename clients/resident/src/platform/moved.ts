@@ -1,8 +1,13 @@
-// Pages of earlier releases that the paying page has taken over. Their addresses still open.
+// Pages of earlier releases that other pages have taken over. Their addresses still open.
 import { address } from './navigate'
 
-const MOVED_TO_PAYING = /pages\/lift\/(topup|withdraw)$/
+const MOVED: Record<string, string> = {
+  'lift/topup': 'lift/pay',
+  'lift/withdraw': 'lift/pay',
+  'lift/unsign': 'lift/sign',
+}
 
 export function openMovedPage({ path, query }: { path: string; query: Record<string, string> }): void {
-  if (MOVED_TO_PAYING.test(path)) uni.reLaunch({ url: address('lift/pay', query) })
+  const page = MOVED[path.replace(/^.*pages\//, '')]
+  if (page) uni.reLaunch({ url: address(page, query) })
 }

@@ -14,11 +14,12 @@ import { sayStale } from '../../words/stale'
 
 const id = ref('')
 const isAgreement = ref(false)
+const version = ref('') // that the page before has shown; a stored text of another one is not used
 const title = computed(() => (isAgreement.value ? '协议' : '出资证明'))
 const pdf = computed(() =>
   isAgreement.value ? `/api/v1/lift-plans/${id.value}/agreement.pdf` : `/api/v1/pledges/${id.value}/certificate.pdf`,
 )
-const { data, at, failed, show } = useQuery(() => 'paper.' + id.value, loadBlocks)
+const { data, at, failed, show } = useQuery(() => `paper.${id.value}.${version.value}`, loadBlocks)
 
 async function loadBlocks() {
   const path = { id: id.value }
@@ -28,6 +29,7 @@ async function loadBlocks() {
 onPageLoad((page) => {
   id.value = page.plan ?? page.pledge ?? ''
   isAgreement.value = !!page.plan
+  version.value = page.version ?? ''
   void show()
 })
 </script>
