@@ -188,6 +188,9 @@ type Complaint struct {
 	SurveyID        string // the survey in which an owner denies what staff entered
 	ResponseID      string // that entry
 
+	HasConcernTerm bool       // it is due as a concern about a lift, whatever its category; not so up to 0.4.0
+	VoteClosesAt   *time.Time // of the vote on that lift which ran at the filing
+
 	Unchecked Unchecked `gorm:"embedded;embeddedPrefix:unchecked_"`
 }
 

@@ -159,6 +159,9 @@ func (h *handlers) fileCase(ctx context.Context, propertyID string, f complaints
 	if err != nil {
 		return complaints.Filed{}, err
 	}
+	if f.VoteClosesAt, err = h.Lifts.FindVoteClose(ctx, f.LiftPlanID); err != nil {
+		return complaints.Filed{}, err
+	}
 	return h.Complaints.FileLiftObjection(ctx, caller, home, f)
 }
 

@@ -23,7 +23,7 @@ type planTitle struct {
 
 // addLiftPlans adds the variants before each home's stairwell, and the signatures that they ask of its owner.
 func (h *handlers) addLiftPlans(ctx context.Context, r homeReader, body *homeBody) error {
-	all, err := h.Reporting.ListLiftVariants(ctx, r.Units)
+	all, err := h.Reporting.ListOpenLifts(ctx, r.Units)
 	if err != nil {
 		return err
 	}

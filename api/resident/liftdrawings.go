@@ -3,6 +3,7 @@ package resident
 import (
 	"context"
 	"errors"
+	"slices"
 
 	"gongdi/api"
 	"gongdi/internal/fault"
@@ -16,7 +17,8 @@ func (h *handlers) registerLiftDrawings(a *api.API, tag string) {
 	api.Handle(a, show, h.showLiftDrawing)
 }
 
-// maySeeLiftDrawing admits the stairwell's residents, and whoever sees a vote on a version with the drawing.
+// maySeeLiftDrawing admits the stairwell's residents, and whoever sees a vote or a publicity on a version with
+// the drawing.
 func (h *handlers) maySeeLiftDrawing(ctx context.Context, caller model.Caller, param api.Params) error {
 	versions, err := h.Lifts.ListVersionsWithDrawing(ctx, param("id"), param("file_id"))
 	if err != nil {
@@ -28,7 +30,24 @@ func (h *handlers) maySeeLiftDrawing(ctx context.Context, caller model.Caller, p
 			err = h.Voting.Authority.MaySee(ctx, caller, versions[i].MotionID)
 		}
 	}
+	if errors.Is(err, fault.ErrNotFound) {
+		return h.checkDrawingIsPublicised(ctx, caller, param("id"), param("file_id"))
+	}
 	return err
+}
+
+func (h *handlers) checkDrawingIsPublicised(ctx context.Context, caller model.Caller, planID, fileID string) error {
+	publicities, err := h.Notices.ListLiftPublicities(ctx, caller.ID, planID)
+	if err != nil {
+		return err
+	}
+	for _, p := range publicities {
+		version, err := h.Lifts.FindPublicisedVersion(ctx, p.Notice)
+		if err != nil || version != nil && slices.Contains(version.Terms.DrawingIDs, fileID) {
+			return err
+		}
+	}
+	return fault.ErrNotFound
 }
 
 func (h *handlers) showLiftDrawing(ctx context.Context, in *struct {

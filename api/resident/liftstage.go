@@ -19,6 +19,8 @@ type liftStageBody struct {
 	Then     string     `json:"then,omitempty" example:"签齐后公示"`
 	MotionID string     `json:"motion_id,omitempty" doc:"the published vote on this version, or its assembly"`
 	NoticeID string     `json:"notice_id,omitempty" doc:"its publicity"`
+
+	PaidWithoutWorks bool `json:"paid_without_works" doc:"half of the cost is spent, and no works are recorded" example:"false"`
 }
 
 var afterLiftStages = map[lift.Stage]string{
@@ -28,7 +30,8 @@ var afterLiftStages = map[lift.Stage]string{
 
 func newLiftStage(w *reporting.LiftWay) liftStageBody {
 	body := liftStageBody{Stage: w.Stage, Name: lift.StageNames[w.Stage], Number: slices.Index(lift.Stages, w.Stage) + 1,
-		Stages: slices.Index(lift.Stages, lift.Done), NoticeID: w.Facts.Publicity.NoticeID}
+		Stages: slices.Index(lift.Stages, lift.Done), NoticeID: w.Facts.Publicity.NoticeID,
+		PaidWithoutWorks: w.PaidWithoutWorks}
 	if w.Facts.Vote.PublishedOn != "" {
 		body.MotionID = w.Facts.Vote.ID
 	}

@@ -43,7 +43,12 @@ func (h *handlers) listNotices(ctx context.Context, in *struct {
 	api.Page
 	Kind   model.NoticeKind `query:"kind" enum:"@notice_kind"`
 	Period notices.Period   `query:"period" enum:"@notice_period" doc:"current until its end; without dates, while pinned or for seven days"`
+
+	LiftPlanID string `query:"lift_plan_id" maxLength:"64" doc:"only the running publicities of this plan to which one may object; the other parameters are then ignored"`
 }) (*api.Body[api.List[noticebody.NoticeBody]], error) {
+	if in.LiftPlanID != "" {
+		return api.AnswerAll(h.listObjectable(ctx, in.LiftPlanID))
+	}
 	rows, total, err := h.Notices.ForResident(ctx, api.Caller(ctx),
 		notices.Listing{Kind: in.Kind, Period: in.Period, Offset: in.Offset(), Limit: in.PageSize})
 	if err != nil {
@@ -62,6 +67,8 @@ type shownNotice struct {
 	Households  int64                       `json:"households_read" doc:"how many have read it"`
 	Objections  []noticebody.ObjectionBody  `json:"my_objections"`
 	Suggestions []noticebody.SuggestionBody `json:"suggestions" doc:"those answered, and one's own"`
+
+	Lift *publicisedLift `json:"lift,omitempty" doc:"of the publicity of a lift plan's version"`
 }
 
 func (h *handlers) showNotice(ctx context.Context, n *model.Notice, in *struct {
@@ -78,6 +85,9 @@ func (h *handlers) showNotice(ctx context.Context, n *model.Notice, in *struct {
 		return nil, err
 	}
 	if body.Households, err = h.Notices.ReadersCount(ctx, n); err != nil {
+		return nil, err
+	}
+	if body.Lift, err = h.readPublicisedLift(ctx, n); err != nil {
 		return nil, err
 	}
 	objections, err := h.Notices.ObjectionsTo(ctx, in.ID, caller.ID)

@@ -47,7 +47,7 @@ func (s *Server) registerRoutes() {
 	})
 	notices.Register(s.API, notices.Services{
 		Bindings: s.Bindings, Calendar: s.Calendar, Codes: s.Codes, Files: s.Files, Messages: s.Messages,
-		Notices: s.Notices, Safety: s.Safety, Voting: s.Voting,
+		Lifts: s.Lifts, Notices: s.Notices, Safety: s.Safety, Voting: s.Voting,
 	})
 	complaints.Register(s.API, complaints.Services{
 		Complaints: s.Complaints, Files: s.Files, Identity: s.Identity,
@@ -57,7 +57,7 @@ func (s *Server) registerRoutes() {
 	})
 	spread.Register(s.API, spread.Services{
 		Codes: s.Codes, Identity: s.Identity, Messages: s.Messages, Notices: s.Notices, Privacy: s.Privacy,
-		Surveys: s.Surveys, Voting: s.Voting,
+		Files: s.Files, Lifts: s.Lifts, Surveys: s.Surveys, Voting: s.Voting,
 	})
 	lifts.Register(s.API, lifts.Services{
 		Complaints: s.Complaints, Doubts: s.Doubts, Files: s.Files, Lifts: s.Lifts, Reporting: s.Reporting,

@@ -245,7 +245,7 @@ func (s *Server) addNotices(o Options) error {
 	s.Desk = &wechat.PushReceiver{AppID: o.Settings.Wechat.AppID, Token: o.Settings.Wechat.Token,
 		AESKey: o.Settings.Wechat.AESKey, Now: o.Now}
 	s.Notices = &notices.Service{DB: o.DB, Vault: o.Vault, Audit: s.Audit, Safety: s.Safety, Clock: o.Now,
-		AnswerDays: o.Settings.ObjectionDays}
+		AnswerDays: o.Settings.ObjectionDays, ListConcerns: lifts.ListConcernsOf}
 	s.Voting.Notices = s.Notices
 	for _, kind := range o.Settings.NoticeReview {
 		known, there := model.NoticeKinds[kind]

@@ -82,6 +82,8 @@ type Filing struct {
 	OutsideRecordID string // see FileRecordObjection
 
 	SurveyID, ResponseID string // see FileAnswerDenial
+
+	VoteClosesAt *time.Time // of the running vote on the lift; nil for none
 }
 
 // Filed is a case that was taken, and whom to call at once.
@@ -116,7 +118,7 @@ func (s *Service) fileCase(ctx context.Context, tx *gorm.DB, caller model.Caller
 		Place:    s.Vault.Seal(casePlace, f.Place),
 		Building: buildingIn(f.Place), Status: complaint.Submitted, FiledAt: now, DueFrom: now, UpdatedAt: now,
 		Ticket: f.Ticket, AboutCommunity: f.AboutCommunity, LiftPlanID: f.LiftPlanID, OutsideRecordID: f.OutsideRecordID,
-		SurveyID: f.SurveyID, ResponseID: f.ResponseID,
+		SurveyID: f.SurveyID, ResponseID: f.ResponseID, HasConcernTerm: f.LiftPlanID != "", VoteClosesAt: f.VoteClosesAt,
 	}
 	c.FiledMonth = string(quantity.DateOf(now))[:7]
 	estate, err := s.locateCase(tx, caller, c, f.EstateID, f.Street)
@@ -243,6 +245,9 @@ func buildingIn(place string) string {
 func setDeadlines(c *model.Complaint, cal term.Calendar) {
 	accept := cal.Deadline(c.DueFrom, 1, term.Receipt{Closes: c.Closes})
 	due := cal.Deadline(c.DueFrom, c.ResolveDays+c.ExtensionDays, term.Receipt{Closes: c.Closes})
+	if c.HasConcernTerm {
+		due = findConcernDeadline(c, cal)
+	}
 	c.AcceptDueAt, c.DueAt, c.Provisional = accept.At.UTC(), due.At.UTC(), due.Provisional
 	switch {
 	case c.Danger != model.NoDanger:

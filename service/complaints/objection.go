@@ -17,12 +17,6 @@ import (
 	"gongdi/service/registry"
 )
 
-// FileLiftObjection files an owner's objection to the lift plan of a filing (有意见).
-func (s *Service) FileLiftObjection(ctx context.Context, caller model.Caller, home *registry.BoundHome,
-	f Filing) (Filed, error) {
-	return store.Do(ctx, s.DB, func(tx *gorm.DB) (Filed, error) { return s.fileObjection(ctx, tx, caller, home, f) })
-}
-
 var errObjectedBefore = fault.New(fault.Conflict, "objected_before", "您已经提过意见，可以在“我反映的”里看答复、补充")
 
 // FileRecordObjection files an owner's objection to the outside record of a filing. An owner objects once, and can

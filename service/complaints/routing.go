@@ -260,7 +260,7 @@ func describeTerm(c *model.Complaint) string {
 	if isUrgent(c) {
 		return "险情，2小时内处置"
 	}
-	if c.Danger != model.NoDanger || c.MergedDueAt != nil && c.MergedDueAt.Equal(c.DueAt) {
+	if c.Danger != model.NoDanger || c.HasConcernTerm || c.MergedDueAt != nil && c.MergedDueAt.Equal(c.DueAt) {
 		return "最迟" + lastDay(c.DueAt, c.Provisional) + "办结并答复"
 	}
 	if c.CentreDueAt != nil && c.ExtensionDays == 0 {

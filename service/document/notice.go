@@ -15,6 +15,8 @@ type NoticeText struct {
 	Body        string // see ParseText
 	Reference   string // 文号
 	Attachments int
+	Drawings    int      // of a lift
+	Pictures    [][]byte // those of them that are JPEG or PNG; the PDF gives each a page
 	IssuedOn    quantity.Date
 	From, Until *time.Time // of works, an outage or a meeting
 	Period      []string   // how long a publicity period runs
@@ -29,7 +31,7 @@ var salutation = regexp.MustCompile(`^[^，。]{0,60}(居民|业主|住户|商�
 func newNoticeSheet(p PosterText) *wallSheet {
 	n := p.Notice
 	w := &wallSheet{title: p.Title, isDraft: n.Draft, code: p.Code, codeToCome: p.CodeToCome, caption: "微信扫一扫查看",
-		telephone: p.Telephone, issuer: p.Issuer, day: dayText(n.IssuedOn)}
+		telephone: p.Telephone, issuer: p.Issuer, day: dayText(n.IssuedOn), drawings: n.Pictures}
 	if n.Reference != "" {
 		w.subtitles = append(w.subtitles, n.Reference)
 	}
@@ -52,6 +54,9 @@ func newNoticeSheet(p PosterText) *wallSheet {
 		w.add(subhead, "意见反馈")
 		w.add(indented, n.Objections...)
 		w.caption = "微信扫一扫提意见"
+	}
+	if n.Drawings > 0 {
+		w.add(indented, fmt.Sprintf("图纸 %d 份，可向发布单位查阅。", n.Drawings))
 	}
 	if n.Attachments > 0 {
 		w.add(indented, fmt.Sprintf("附件 %d 份，可向发布单位查阅。", n.Attachments))

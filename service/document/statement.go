@@ -21,6 +21,7 @@ type PublicityStatement struct {
 	Postings                         []PublicPosting
 	Homes, Read, Confirmed, InPerson int64
 	Objections                       []PublicObjection
+	Concerns                         ConcernCount
 	Suggestions                      []PublicSuggestion
 	From                             model.Provenance
 }
@@ -45,6 +46,9 @@ type PublicObjection struct {
 	At                    time.Time
 	Text, Status, Outcome string
 }
+
+// ConcernCount counts the cases in which owners objected to a lift other than formally, by how they stand.
+type ConcernCount struct{ Answered, Unanswered, Refused int }
 
 // PublicSuggestion is a suggestion and its answer.
 type PublicSuggestion struct {
@@ -86,6 +90,7 @@ func WriteStatement(w io.Writer, p PublicityStatement) error {
 		}
 		s.drawTable(t)
 	}
+	s.drawConcerns(p.Concerns)
 	closing := ending{words: []string{provenanceText(p.From)}, offices: []string{"经办人", "负责人"}, from: p.From, sealed: true}
 	s.needHeight(s.endingHeight(closing) + 4*bodyLead)
 	s.drawHeading("意见建议及采纳情况")
@@ -101,6 +106,19 @@ func WriteStatement(w io.Writer, p PublicityStatement) error {
 	}
 	s.end(closing)
 	return s.writeFile(w)
+}
+
+func (s *sheet) drawConcerns(c ConcernCount) {
+	total := c.Answered + c.Unanswered + c.Refused
+	if total == 0 {
+		return
+	}
+	text := fmt.Sprintf("书面异议以外，业主对本单元加装电梯另提出意见 %d 件。截至本说明出具时，已答复 %d 件，尚未答复 %d 件",
+		total, c.Answered, c.Unanswered)
+	if c.Refused > 0 {
+		text += fmt.Sprintf("，不予受理 %d 件", c.Refused)
+	}
+	s.drawPlain(text + "。")
 }
 
 func (s *sheet) drawPostings(of []PublicPosting) {

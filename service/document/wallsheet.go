@@ -13,6 +13,7 @@ type wallSheet struct {
 	subtitles []string
 	banner    []string // place and time, between two rules
 	blocks    []wallBlock
+	drawings  [][]byte // JPEG or PNG, on pages of their own
 	isDraft   bool
 
 	code        []byte // a picture; none where there is no mini-program
@@ -94,6 +95,7 @@ func (w *wallSheet) writePDF(out io.Writer) error {
 	return writeInParts(out, w.title, 1, 1, func(s *sheet, _, _ int) {
 		s.zoom = w.findSize(s) / bodySize
 		w.draw(s)
+		s.drawDrawings(w.title, w.drawings)
 		if s.pages == 1 {
 			s.copies = []subdocument{{first: 1, footer: func(int, int) {}}}
 		}

@@ -42,15 +42,9 @@ WHERE s.plan_id IN ? AND s.stage = 'confirmed' AND t.revoked_at IS NULL`
 	changesOfLifts = "SELECT * FROM pay_account_changes WHERE purpose_type = 'lift' AND purpose_id IN ?"
 )
 
-// LiftMoney is the summary of a lift's account that its next step depends on.
-type LiftMoney struct {
-	lift.Money
-	WasInForce bool // an agreement on the plan, at any time
-}
-
 // SumLiftAccounts summarises what ReadLiftAccount returns for many plans, by their ids. The number of statements
 // grows only with revised plans that are not in force, and with those that an older program wrote.
-func (s *Service) SumLiftAccounts(tx *gorm.DB, states []lifts.VotedState) (map[string]LiftMoney, error) {
+func (s *Service) SumLiftAccounts(tx *gorm.DB, states []lifts.VotedState) (map[string]lift.Money, error) {
 	byPlan := make(map[string]*planState, len(states))
 	ids := make([]string, 0, len(states))
 	for _, state := range states {
@@ -73,7 +67,7 @@ func (s *Service) SumLiftAccounts(tx *gorm.DB, states []lifts.VotedState) (map[s
 	vouchers := store.GroupBy(r.vouchers, func(v *model.Voucher) string { return v.PurposeID })
 	totals := store.GroupBy(r.totals, func(t *liftTotal) string { return t.PurposeID })
 	settlements := store.GroupBy(r.settlements, func(row *model.LiftSettlement) string { return row.PlanID })
-	sums := make(map[string]LiftMoney, len(ids))
+	sums := make(map[string]lift.Money, len(ids))
 	for _, id := range ids {
 		a, err := s.newLiftAccount(tx, byPlan[id])
 		if err != nil {
@@ -89,7 +83,7 @@ func (s *Service) SumLiftAccounts(tx *gorm.DB, states []lifts.VotedState) (map[s
 			return nil, err
 		}
 		r.addPayAccount(&money, id)
-		sums[id] = LiftMoney{Money: money, WasInForce: a.agreed != nil}
+		sums[id] = money
 	}
 	return sums, nil
 }
@@ -165,8 +159,6 @@ func (a *LiftAccount) addVoucherDates(m *lift.Money, vouchers []model.Voucher) {
 		case v.Stage == model.VoucherEntered:
 			m.Vouchers = append(m.Vouchers, v.EnteredBy)
 		case v.Stage != model.VoucherBooked:
-		case v.Kind == model.Expense:
-			m.FirstSpentOn = min(cmp.Or(m.FirstSpentOn, v.OnDate), v.OnDate)
 		case v.Kind == model.Receipt:
 			m.FirstPaidOn = min(cmp.Or(m.FirstPaidOn, v.OnDate), v.OnDate)
 			m.LastPaidOn = max(m.LastPaidOn, v.OnDate)

@@ -11,6 +11,7 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
+	"gongdi/model/rule/lift"
 	"gongdi/service/funds/dues"
 	"gongdi/service/lifts"
 	"gongdi/service/schemes"
@@ -18,7 +19,7 @@ import (
 
 // ExpenseWarning is what both clerks should know before a voucher is booked. It refuses nothing.
 type ExpenseWarning struct {
-	Code    string       `json:"code" enum:"takes_from_refunds,lift_ended,vote_challenged,possible_duplicate,above_open"`
+	Code    string       `json:"code" enum:"takes_from_refunds,lift_ended,vote_challenged,possible_duplicate,above_open,paid_without_works"`
 	Message string       `json:"message"`
 	Amount  quantity.Fen `json:"amount_fen" doc:"what the expense takes from the refunds, or what the receipts exceed the sum asked by"`
 }
@@ -64,19 +65,46 @@ func (s *Service) listWarnings(tx *gorm.DB, v *model.Voucher) ([]ExpenseWarning,
 	if err := tx.Raw(otherExpensesEntered, v.PurposeID, v.ID).Scan(&others).Error; err != nil {
 		return nil, fmt.Errorf("add up the expenses entered for lift plan %s: %w", v.PurposeID, err)
 	}
-	others = max(min(others, a.SumHeld()-v.Amount), 0) // no more can be booked beside it
-	taken := a.sumRefundableAfter(others) - a.sumRefundableAfter(others+v.Amount)
+	ofWorks, err := a.warnOfWorks(tx, others+v.Amount)
+	return append(a.warnOfDecision(v.Amount, others), ofWorks...), err
+}
+
+// warnOfDecision warns of an expense that takes from refunds, or that the owners' decision no longer covers. The
+// other expenses wait for their check too.
+func (a *LiftAccount) warnOfDecision(amount, others quantity.Fen) []ExpenseWarning {
+	others = max(min(others, a.SumHeld()-amount), 0) // no more can be booked beside it
+	taken := a.sumRefundableAfter(others) - a.sumRefundableAfter(others+amount)
 	if a.IsSuspended() {
-		return append(warnOfRefunds("", taken), warnOfChallenge("加装电梯的")), nil
+		return append(warnOfRefunds("", taken), warnOfChallenge("加装电梯的"))
 	}
 	if !a.state.HasEnded() {
-		return warnOfRefunds("", taken), nil
+		return warnOfRefunds("", taken)
 	}
 	ended := model.LiftEndWords[a.End()] + "。"
-	if taken == 0 && (a.Current() == nil || others+v.Amount > a.unpaidBills()) {
-		return []ExpenseWarning{{Code: "lift_ended", Message: ended + "请核实这笔支出确应支付，并办理结算。"}}, nil
+	if taken == 0 && (a.Current() == nil || others+amount > a.unpaidBills()) {
+		return []ExpenseWarning{{Code: "lift_ended", Message: ended + "请核实这笔支出确应支付，并办理结算。"}}
 	}
-	return warnOfRefunds(ended, taken), nil
+	return warnOfRefunds(ended, taken)
+}
+
+// warnOfWorks warns if the expenses that wait for their check bring spending to half of the cost or more, while
+// nothing shows any works. A lift that has ended has its own warning.
+func (a *LiftAccount) warnOfWorks(tx *gorm.DB, waiting quantity.Fen) ([]ExpenseWarning, error) {
+	money := lift.Money{Spent: sumFen(a.spent), UnpaidBills: a.unpaidBills()}
+	if a.Confirmed != nil {
+		money.SettledOn = quantity.DateOf(a.Confirmed.ComputedAt)
+	}
+	total := money.Spent + waiting
+	cost := a.state.Plan.As.Terms.Bill.Cost
+	if a.state.HasEnded() || money.ProvesWorks() || !lift.IsHalfSpent(total, cost) {
+		return nil, nil
+	}
+	if isRecorded, err := lifts.AreWorksRecorded(tx, a.planID()); err != nil || isRecorded {
+		return nil, err
+	}
+	message := fmt.Sprintf("尚未登记开工。连同这笔和其他待复核的支出，共支出 %s 元，达到总价 %s 元的一半以上。"+
+		"入账后，居民会看到“%s”。请核实合同的付款进度；已经开工的，请登记“施工”的开始日期。", total, cost, lift.PaidWithoutWorksText)
+	return []ExpenseWarning{{Code: "paid_without_works", Message: message}}, nil
 }
 
 func listEstateWarnings(tx *gorm.DB, v *model.Voucher) ([]ExpenseWarning, error) {

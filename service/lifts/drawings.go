@@ -2,6 +2,7 @@ package lifts
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -11,6 +12,7 @@ import (
 	"gongdi/internal/fault"
 	"gongdi/internal/files"
 	"gongdi/model"
+	"gongdi/service/document"
 )
 
 // DrawingsOf returns what the drawings of all of a plan's versions are attached to.
@@ -71,4 +73,38 @@ func listAllVersions(db *gorm.DB, planID string) (versions []model.LiftPlanVersi
 		return nil, fmt.Errorf("list the versions of lift plan %s: %w", planID, err)
 	}
 	return versions, nil
+}
+
+// FindPublicisedVersion returns the version of a plan that a notice publicises; nil for none.
+func (s *Service) FindPublicisedVersion(ctx context.Context, n *model.Notice) (*model.LiftPlanVersion, error) {
+	db := s.DB.Read(ctx)
+	p, err := findPublicised(db, n)
+	if p == nil {
+		return nil, err
+	}
+	v, err := readVersionRow(db, p.ID, n.AboutVersion)
+	if errors.Is(err, fault.ErrNotFound) {
+		return nil, nil
+	}
+	return v, err
+}
+
+// AddDrawings adds to a printed notice the drawings of the version that it publicises.
+func (s *Service) AddDrawings(ctx context.Context, from *files.Service, n *model.Notice,
+	text *document.NoticeText) error {
+	v, err := s.FindPublicisedVersion(ctx, n)
+	if v == nil {
+		return err
+	}
+	text.Drawings = len(v.Terms.DrawingIDs)
+	for _, id := range v.Terms.DrawingIDs {
+		f, content, err := from.Content(ctx, DrawingsOf(v.PlanID), id)
+		if err != nil {
+			return err
+		}
+		if strings.HasPrefix(f.MediaType, "image/") {
+			text.Pictures = append(text.Pictures, content)
+		}
+	}
+	return nil
 }

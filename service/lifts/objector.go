@@ -3,10 +3,15 @@ package lifts
 import (
 	"context"
 	"errors"
+	"fmt"
 	"slices"
+	"time"
+
+	"gorm.io/gorm"
 
 	"gongdi/internal/fault"
 	"gongdi/model"
+	"gongdi/service/complaints"
 	"gongdi/service/registry"
 )
 
@@ -40,4 +45,66 @@ func (s *Service) FindObjectingHome(ctx context.Context, caller model.Caller, pl
 	}
 	inStairwell := slices.IndexFunc(homes, func(h registry.BoundHome) bool { return h.UnitID == p.UnitID })
 	return &homes[max(inStairwell, 0)], nil
+}
+
+const variantsBeside = "SELECT o.* FROM lift_plans p JOIN lift_plans o ON o.unit_id = p.unit_id WHERE p.id = ?"
+
+func listVariantsBeside(db *gorm.DB, planID string) (plans []model.LiftPlan, _ error) {
+	if err := db.Raw(variantsBeside, planID).Scan(&plans).Error; err != nil {
+		return nil, fmt.Errorf("list the variants beside lift plan %s: %w", planID, err)
+	}
+	return plans, nil
+}
+
+// FindVoteClose returns when the running vote on any variant of a plan's stairwell closes; nil if none runs.
+func (s *Service) FindVoteClose(ctx context.Context, planID string) (closesAt *time.Time, _ error) {
+	db := s.DB.Read(ctx)
+	plans, err := listVariantsBeside(db, planID)
+	if err != nil {
+		return nil, err
+	}
+	states, err := s.ReadStates(db, plans)
+	for _, state := range states {
+		m := state.Vote.Motion
+		isRunning := m != nil && m.Stage == model.StagePublished && m.ClosesAt.After(s.Now())
+		if isRunning && (closesAt == nil || m.ClosesAt.Before(*closesAt)) {
+			closesAt = &m.ClosesAt
+		}
+	}
+	return closesAt, err
+}
+
+// ListConcernsOf returns the concerns about any variant of the lift that a notice publicises.
+func ListConcernsOf(db *gorm.DB, n *model.Notice) ([]model.LiftConcern, error) {
+	p, err := findPublicised(db, n)
+	if p == nil {
+		return nil, err
+	}
+	plans, err := listVariantsBeside(db, p.ID)
+	if err != nil {
+		return nil, err
+	}
+	ids := make([]string, len(plans))
+	for i := range plans {
+		ids[i] = plans[i].ID
+	}
+	return complaints.ListConcerns(db, ids)
+}
+
+// findPublicised returns the plan that a notice publicises; nil for none. A notice may name any id, so only a plan of
+// its own area counts.
+func findPublicised(db *gorm.DB, n *model.Notice) (*model.LiftPlan, error) {
+	if n.Kind != model.Publicity || n.AboutType != "lift_plan" {
+		return nil, nil
+	}
+	p, err := readPlan(db, n.AboutID)
+	switch {
+	case errors.Is(err, fault.ErrNotFound):
+		return nil, nil
+	case err != nil:
+		return nil, err
+	case !model.Within(p.AreaCode, n.AreaCode):
+		return nil, nil
+	}
+	return p, nil
 }

@@ -241,3 +241,17 @@ func HasStep(step model.Step) error {
 	}
 	return nil
 }
+
+// WorksRecorded is the SQL condition that the works of plan p, or a step after them, have a date.
+const WorksRecorded = `EXISTS (SELECT 1 FROM lift_steps w WHERE w.plan_id = p.id
+AND w.step IN ('construction', 'inspection', 'acceptance', 'registration', 'subsidy', 'operation')
+AND (w.begun_on <> '' OR w.done_on <> ''))`
+
+// AreWorksRecorded reports whether WorksRecorded holds for a plan.
+func AreWorksRecorded(tx *gorm.DB, planID string) (isRecorded bool, _ error) {
+	err := tx.Raw("SELECT "+WorksRecorded+" FROM lift_plans p WHERE p.id = ?", planID).Scan(&isRecorded).Error
+	if err != nil {
+		return false, fmt.Errorf("find the works of lift plan %s: %w", planID, err)
+	}
+	return isRecorded, nil
+}

@@ -31,6 +31,8 @@ type Service struct {
 	// AnswerDays is within how many working days an objection is answered, 5
 	// unless set.
 	AnswerDays int
+	// ListConcerns returns the concerns about the lift that a notice publicises.
+	ListConcerns func(db *gorm.DB, n *model.Notice) ([]model.LiftConcern, error)
 }
 
 // What is refused of notices.

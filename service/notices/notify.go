@@ -97,7 +97,7 @@ func (s *Service) deliverSome(ctx context.Context, id string) (more bool, err er
 			return fmt.Errorf("find whom to tell of notice %s: %w", n.ID, err)
 		}
 		now := s.Now()
-		if err := messages.Send(tx, residents, newNotification(n, b.Text), now); err != nil {
+		if err := s.sendBatch(tx, n, b.Text, residents, len(residents) < 500); err != nil {
 			return err
 		}
 		if more = len(residents) == 500; more || len(residents) > 0 {

@@ -60,6 +60,9 @@ func (s *Service) Statement(ctx context.Context, caller model.Caller, n *model.N
 	if p.From, err = identity.Maker(s.DB.Read(ctx), s.Vault, caller.ID, s.Now()); err != nil {
 		return err
 	}
+	if p.Concerns, err = s.countConcerns(s.DB.Read(ctx), n); err != nil {
+		return err
+	}
 	for _, v := range versions {
 		p.Versions = append(p.Versions, document.PublicVersion{Number: v.Version, BeginsOn: v.BeginsOn, Reason: v.Reason})
 	}

@@ -55,6 +55,8 @@ type BoardRow struct {
 	Asked   quantity.Fen          `json:"asked_fen" doc:"by an estate's open and closed collections, or of a lift's homes once one has signed"`
 	Counted quantity.Fen          `json:"counted_fen" doc:"each home's booked payments, up to its amount"`
 
+	PaidWithoutWorks bool `json:"paid_without_works,omitempty" doc:"of a lift: half of its cost is spent, and no works are recorded" example:"true"`
+
 	WaitingOffers int64 `json:"waiting_offers,omitempty" doc:"households' offers that no clerk has confirmed"`
 
 	OverdueCases *int64 `json:"overdue_cases" nullable:"true" doc:"null for a lift, because a case belongs to its estate"`
@@ -140,7 +142,7 @@ func (r *BoardRow) rankAttention() int {
 		return 0
 	case r.isAtRisk():
 		return 1
-	case r.hasOverdue():
+	case r.hasOverdue(), r.PaidWithoutWorks:
 		return 2
 	case slices.Contains(endedStages, r.Stage):
 		return 5

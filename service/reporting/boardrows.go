@@ -153,7 +153,7 @@ func (s *Service) ReadLiftBoard(ctx context.Context, caller model.Caller, f Boar
 func (s *Service) newLiftRow(caller model.Caller, estate *BoardRow, w *LiftWay) *BoardRow {
 	row := &BoardRow{EstateID: w.EstateID, UnitID: w.UnitID, LiftPlanID: w.PlanID, Name: w.Unit, Street: estate.Street,
 		Community: estate.Community, Homes: int64(len(w.State.Homes)), Next: s.newBoardStep(w.Next, caller),
-		vote: w.State.VoteState()}
+		PaidWithoutWorks: w.PaidWithoutWorks, vote: w.State.VoteState()}
 	row.setStage(string(w.Stage), lift.StageNames[w.Stage], w.Since)
 	row.setLiftConsent(w.State)
 	if w.Check.IsOnlyBy(caller.ID) {

@@ -12,6 +12,7 @@ import (
 	"gongdi/model/quantity"
 	"gongdi/model/rule/lift"
 	"gongdi/model/rule/way"
+	"gongdi/service/complaints"
 	"gongdi/service/lifts"
 	"gongdi/service/notices"
 	"gongdi/service/voting"
@@ -36,39 +37,79 @@ ORDER BY about_version, ends_on, created_at, id`
 JOIN lift_plans p ON p.id = w.plan_id AND p.version = w.version WHERE w.plan_id IN ?`
 )
 
-// readLiftFacts returns the facts of some plans, in their order.
-func (s *Service) readLiftFacts(db *gorm.DB, states []lifts.VotedState) ([]*lift.Facts, error) {
-	money, err := s.Funds.SumLiftAccounts(db, states)
-	if err != nil {
-		return nil, err
+// beginLiftFacts returns what a variant's vote and signatures say.
+func (s *Service) beginLiftFacts(db *gorm.DB, state lifts.VotedState, hasGoneAhead bool) (*lift.Facts, error) {
+	f := newLiftFacts(state.State)
+	f.Today = quantity.DateOf(s.Now())
+	f.HasGoneAhead = hasGoneAhead
+	s.setLiftVote(f, state, nil)
+	if !hasGoneAhead || f.IsVoteOutside {
+		return f, nil
 	}
+	agreed, err := s.Funds.Lifts.AgreedShares(db, state.State)
+	f.IsEnteredLate = agreed == nil
+	return f, err
+}
+
+func (s *Service) setLiftVote(f *lift.Facts, state lifts.VotedState, results []notices.ResultNotice) {
+	if m := state.Vote.Motion; m != nil && !f.IsVoteOutside {
+		f.Vote = voting.NewWayVote(m, state.Outcome(), results, s.Now())
+	}
+}
+
+// completeLiftFacts adds money, notices, steps and concerns to the facts of some variants.
+func (s *Service) completeLiftFacts(db *gorm.DB, ways []LiftWay) error {
 	var motionIDs []string
+	states := make([]lifts.VotedState, len(ways))
+	ids := make([]string, len(ways))
+	byID := make(map[string]*LiftWay, len(ways))
 	variants := map[string]int{}
-	for _, state := range states {
-		if m := state.Vote.Motion; m != nil {
+	for i, w := range ways {
+		states[i] = w.State
+		ids[i] = w.PlanID
+		byID[w.PlanID] = &ways[i]
+		if m := w.State.Vote.Motion; m != nil {
 			motionIDs = append(motionIDs, m.ID, m.VoteID())
 		}
-		if p := &state.Plan.Plan; p.Stage == model.LiftOpen {
-			variants[p.UnitID]++
+		if w.Facts.WithdrawnOn == "" {
+			variants[w.UnitID]++
 		}
+	}
+	money, err := s.Funds.SumLiftAccounts(db, states)
+	if err != nil {
+		return err
 	}
 	results, err := notices.ListResultNotices(db, motionIDs)
 	if err != nil {
-		return nil, err
+		return err
 	}
-	facts := make([]*lift.Facts, len(states))
-	for i, state := range states {
-		f := newLiftFacts(state.State)
-		f.Today = quantity.DateOf(s.Now())
-		f.Variants = variants[f.UnitID]
-		f.Money = money[f.PlanID].Money
-		f.Agreement.WasInForce = money[f.PlanID].WasInForce
-		if m := state.Vote.Motion; m != nil && !f.IsVoteOutside {
-			f.Vote = voting.NewWayVote(m, state.Outcome(), results, s.Now())
+	for _, w := range ways {
+		w.Facts.Variants = variants[w.UnitID]
+		w.Facts.Money = money[w.PlanID]
+		s.setLiftVote(w.Facts, w.State, results)
+	}
+	if err := addConcerns(db, ids, byID); err != nil {
+		return err
+	}
+	return s.addLiftRecords(db, ids, byID)
+}
+
+// addConcerns gives each unanswered concern to its variant, and to the one that leads: an owner objects to the lift,
+// whichever variant is built.
+func addConcerns(db *gorm.DB, ids []string, ways map[string]*LiftWay) error {
+	concerns, err := complaints.ListConcerns(db, ids)
+	for _, c := range concerns {
+		if !c.IsUnanswered {
+			continue
 		}
-		facts[i] = f
+		for _, id := range slices.Compact([]string{c.PlanID, ways[c.PlanID].LeadingID}) {
+			w := ways[id]
+			w.Concerns = append(w.Concerns, c)
+			w.Facts.Concerns = append(w.Facts.Concerns,
+				lift.Concern{CaseID: c.HandledAs, DueOn: quantity.DateOf(c.DueAt), IsForStreet: c.IsForStreet})
+		}
 	}
-	return facts, s.addLiftRecords(db, states, facts)
+	return err
 }
 
 func newLiftFacts(state *lifts.State) *lift.Facts {
@@ -129,13 +170,7 @@ var beforeRoom = regexp.MustCompile(`^.*(单元|栋)`)
 // roomOf shortens a home's label for a sentence about its stairwell.
 func roomOf(label string) string { return cmp.Or(beforeRoom.ReplaceAllString(label, ""), label) }
 
-func (s *Service) addLiftRecords(db *gorm.DB, states []lifts.VotedState, facts []*lift.Facts) error {
-	ids := make([]string, len(facts))
-	at := make(map[string]int, len(facts))
-	for i, f := range facts {
-		ids[i] = f.PlanID
-		at[f.PlanID] = i
-	}
+func (s *Service) addLiftRecords(db *gorm.DB, ids []string, ways map[string]*LiftWay) error {
 	var r liftRecords
 	for query, into := range map[string]any{stepsOfLifts: &r.steps, publicitiesOfLifts: &r.publicities,
 		revisionsOfLifts: &r.revisions, withdrawalsOfLifts: &r.withdrawals} {
@@ -144,24 +179,24 @@ func (s *Service) addLiftRecords(db *gorm.DB, states []lifts.VotedState, facts [
 		}
 	}
 	for _, row := range r.steps {
-		facts[at[row.PlanID]].Record(string(row.Step), row.BegunOn, row.DoneOn)
+		ways[row.PlanID].Facts.Record(string(row.Step), row.BegunOn, row.DoneOn)
 	}
 	for i := range r.publicities {
 		n := &r.publicities[i]
-		addPublicity(&facts[at[n.AboutID]].Publicity, states[at[n.AboutID]].Plan, n)
+		addPublicity(&ways[n.AboutID].Facts.Publicity, ways[n.AboutID].State.Plan, n)
 	}
 	for _, row := range r.revisions {
-		facts[at[row.PlanID]].Revision = lift.Check{row.StaffID}
+		ways[row.PlanID].Facts.Revision = lift.Check{row.StaffID}
 	}
 	for _, row := range r.withdrawals {
-		facts[at[row.PlanID]].Withdrawal = lift.Check{row.StaffID}
+		ways[row.PlanID].Facts.Withdrawal = lift.Check{row.StaffID}
 	}
 	if s.Funds.Lifts.ObjectionsPass {
 		return nil
 	}
 	objections, err := notices.ListOpenObjections(db, "lift_plan", ids)
 	for _, o := range objections {
-		p := &facts[at[o.AboutID]].Publicity
+		p := &ways[o.AboutID].Facts.Publicity
 		p.Objections = o.Count
 		p.ObjectedNoticeID = o.NoticeID
 	}

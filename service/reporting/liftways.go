@@ -15,6 +15,15 @@ import (
 	"gongdi/service/lifts"
 )
 
+// LiftVariant is a variant with what the votes and signatures of its stairwell say of it. Its way builds on that.
+type LiftVariant struct {
+	lifts.VotedState
+	IsLeading        bool // it stands for its stairwell
+	AwaitsSignatures bool // on the phone
+
+	facts *lift.Facts
+}
+
 // LiftWay is a variant of a stairwell's lift with its stage and next step.
 type LiftWay struct {
 	PlanID, UnitID, EstateID string
@@ -24,6 +33,8 @@ type LiftWay struct {
 
 	State lifts.VotedState
 	Facts *lift.Facts
+	// Concerns are the unanswered ones: the variant's own, and for the leading one those of the whole stairwell.
+	Concerns []model.LiftConcern
 	// Variants are the open ones of the stairwell, the oldest first. Only ReadLiftWay sets them.
 	Variants []lifts.VotedState
 }
@@ -34,7 +45,8 @@ type LiftFilter struct {
 	Unfinished     bool // leaves out stairwells that evidently have no task
 }
 
-// finishedStairwells have a balanced lift that awaits no official step, and no money on another variant.
+// finishedStairwells have a balanced lift that awaits no official step, no money on another variant, and no concern
+// that may lack its answer.
 // A settled lift is not asked for steps if one before the works is missing; see lift.FindWay.
 var finishedStairwells = `SELECT f.unit_id FROM lift_plans f
 JOIN lift_plan_versions v ON v.plan_id = f.id AND v.version = f.version
@@ -44,29 +56,31 @@ OR (SELECT COUNT(*) ` + doneSteps + ` IN ('construction', 'inspection', 'accepta
 AND (v.subsidy = 0 OR EXISTS (SELECT 1 ` + doneSteps + ` = 'subsidy')))
 AND NOT EXISTS (SELECT 1 FROM lift_plans o WHERE o.unit_id = f.unit_id AND o.id <> f.id
 AND (EXISTS (SELECT 1 FROM vouchers x WHERE x.purpose_type = 'lift' AND x.purpose_id = o.id)
-OR EXISTS (SELECT 1 FROM lift_settlements x WHERE x.plan_id = o.id)))`
+OR EXISTS (SELECT 1 FROM lift_settlements x WHERE x.plan_id = o.id)))
+AND NOT EXISTS (SELECT 1 FROM lift_plans o JOIN complaints x ON x.lift_plan_id = o.id
+WHERE o.unit_id = f.unit_id AND x.answered_at IS NULL AND x.status <> 'refused')`
 
 const (
-	doneSteps       = "FROM lift_steps t WHERE t.plan_id = f.id AND t.done_on <> '' AND t.step"
-	liftPlansOfArea = "SELECT * FROM lift_plans WHERE @estate IN ('', estate_id) AND area_code BETWEEN @area"
-	liftPlansOfUnit = "SELECT * FROM lift_plans WHERE unit_id = ? ORDER BY created_at, id"
+	doneSteps      = "FROM lift_steps t WHERE t.plan_id = f.id AND t.done_on <> '' AND t.step"
+	liftPlansWhere = "SELECT p.*, (" + lifts.WorksRecorded + ` OR EXISTS (SELECT 1 FROM lift_settlements s
+WHERE s.plan_id = p.id AND s.stage = 'confirmed')) AS has_gone_ahead FROM lift_plans p WHERE `
 )
 
 // ListLiftWays returns each stairwell's leading variant, and any other whose money is still open, the oldest first.
 // The number of statements does not grow with the number of lifts.
 func (s *Service) ListLiftWays(ctx context.Context, f LiftFilter) ([]LiftWay, error) {
-	query := liftPlansOfArea
+	where := "@estate IN ('', estate_id) AND area_code BETWEEN @area"
 	if f.Unfinished {
-		query += " AND unit_id NOT IN (" + finishedStairwells + ")"
+		where += " AND unit_id NOT IN (" + finishedStairwells + ")"
 	}
-	ways, err := s.readLiftWays(s.DB.Read(ctx), query+" ORDER BY created_at, id",
+	ways, err := s.readLiftWays(s.DB.Read(ctx), where,
 		map[string]any{"area": access.Area(f.Area), "estate": f.EstateID})
 	return slices.DeleteFunc(ways, func(w LiftWay) bool { return w.PlanID != w.LeadingID && !w.IsAboutMoney() }), err
 }
 
 // ReadLiftWay returns the way of one variant.
 func (s *Service) ReadLiftWay(ctx context.Context, p *model.LiftPlan) (*LiftWay, error) {
-	ways, err := s.readLiftWays(s.DB.Read(ctx), liftPlansOfUnit, p.UnitID)
+	ways, err := s.readLiftWays(s.DB.Read(ctx), "unit_id = ?", p.UnitID)
 	if err != nil {
 		return nil, err
 	}
@@ -82,32 +96,68 @@ func (s *Service) ReadLiftWay(ctx context.Context, p *model.LiftPlan) (*LiftWay,
 	return &ways[i], nil
 }
 
-func (s *Service) readLiftStates(db *gorm.DB, query string, args ...any) ([]lifts.VotedState, error) {
-	var plans []model.LiftPlan
-	if err := db.Raw(query, args...).Scan(&plans).Error; err != nil {
-		return nil, fmt.Errorf("list lift plans: %w", err)
-	}
-	if len(plans) == 0 {
-		return nil, nil
-	}
-	return s.Funds.Lifts.ReadStates(db, plans)
+// ListOpenLifts returns the open variants of some stairwells, the oldest first.
+func (s *Service) ListOpenLifts(ctx context.Context, unitIDs []string) ([]LiftVariant, error) {
+	return s.readLifts(s.DB.Read(ctx), "unit_id IN ? AND stage = 'open'", unitIDs)
 }
 
-func (s *Service) readLiftWays(db *gorm.DB, query string, args ...any) ([]LiftWay, error) {
-	states, err := s.readLiftStates(db, query, args...)
-	if err != nil || len(states) == 0 {
-		return nil, err
+// readLifts returns the variants that meet a condition, the oldest first. It must select whole stairwells.
+func (s *Service) readLifts(db *gorm.DB, where string, arg any) ([]LiftVariant, error) {
+	var rows []struct {
+		model.LiftPlan
+		HasGoneAhead bool
 	}
-	facts, err := s.readLiftFacts(db, states)
+	if err := db.Raw(liftPlansWhere+where+" ORDER BY created_at, id", arg).Scan(&rows).Error; err != nil {
+		return nil, fmt.Errorf("list lift plans: %w", err)
+	}
+	if len(rows) == 0 {
+		return nil, nil
+	}
+	plans := make([]model.LiftPlan, len(rows))
+	for i := range rows {
+		plans[i] = rows[i].LiftPlan
+	}
+	states, err := s.Funds.Lifts.ReadStates(db, plans)
 	if err != nil {
 		return nil, err
 	}
-	leading := findLeadingVariants(facts)
-	ways := make([]LiftWay, len(states))
+	facts := make([]*lift.Facts, len(states))
 	for i, state := range states {
-		p := &state.Plan.Plan
+		if facts[i], err = s.beginLiftFacts(db, state, rows[i].HasGoneAhead); err != nil {
+			return nil, err
+		}
+	}
+	leading := findLeadingVariants(facts)
+	variants := make([]LiftVariant, len(states))
+	for i, f := range facts {
+		variants[i] = LiftVariant{VotedState: states[i], IsLeading: leading[f.UnitID] == f,
+			AwaitsSignatures: f.AwaitsSignatures() && !f.AwaitsOldSheets, facts: f}
+	}
+	return variants, nil
+}
+
+func (s *Service) readLiftWays(db *gorm.DB, where string, arg any) ([]LiftWay, error) {
+	variants, err := s.readLifts(db, where, arg)
+	if err != nil || len(variants) == 0 {
+		return nil, err
+	}
+	leadingIDs := map[string]string{}
+	for _, v := range variants {
+		if v.IsLeading {
+			leadingIDs[v.facts.UnitID] = v.facts.PlanID
+		}
+	}
+	ways := make([]LiftWay, len(variants))
+	for i, v := range variants {
+		p := &v.Plan.Plan
 		ways[i] = LiftWay{PlanID: p.ID, UnitID: p.UnitID, EstateID: p.EstateID, Unit: p.UnitLabel,
-			LeadingID: leading[p.UnitID].PlanID, Way: lift.FindWay(facts[i]), State: state, Facts: facts[i]}
+			LeadingID: leadingIDs[p.UnitID], State: v.VotedState, Facts: v.facts}
+	}
+	if err := s.completeLiftFacts(db, ways); err != nil {
+		return nil, err
+	}
+	for i := range ways {
+		ways[i].Way = lift.FindWay(ways[i].Facts)
 	}
 	return ways, nil
 }

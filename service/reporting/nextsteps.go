@@ -6,6 +6,7 @@ import (
 
 	"gongdi/model"
 	"gongdi/model/quantity"
+	"gongdi/model/rule/lift"
 	"gongdi/model/rule/way"
 	"gongdi/service/access"
 	"gongdi/service/projects"
@@ -118,10 +119,14 @@ func (s *Service) addLiftSteps(ctx context.Context, caller model.Caller, t *Toda
 	}
 	job := liftStepWork
 	for _, w := range ways {
-		if w.IsTask() && w.Next.IsFor(way.Role(caller.Role)) {
-			s.addStep(&job, w.Next, Waiting{EstateID: w.EstateID, Estate: w.Unit + "电梯", UnitID: w.UnitID,
-				LiftPlanID: w.PlanID, List: api + "/lift-plans/" + w.PlanID + "/way"})
+		if !w.IsTask() || !w.Next.IsFor(way.Role(caller.Role)) {
+			continue
 		}
+		if w.PaidWithoutWorks {
+			w.Next.Title += "（" + lift.PaidWithoutWorksText + "）"
+		}
+		s.addStep(&job, w.Next, Waiting{EstateID: w.EstateID, Estate: w.Unit + "电梯", UnitID: w.UnitID,
+			LiftPlanID: w.PlanID, List: api + "/lift-plans/" + w.PlanID + "/way"})
 	}
 	t.addJob(job)
 	return nil

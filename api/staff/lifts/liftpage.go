@@ -39,6 +39,8 @@ type liftPageBody struct {
 
 	Objections api.List[casebody.CaseBody] `json:"objections" doc:"the latest 50 cases in which owners object to this variant"`
 
+	Concerns []concernBody `json:"concerns" doc:"those that lack their first answer, the first due first; the leading variant has its stairwell's"`
+
 	OutsideRecords []outsidebody.OutsideRecordBody `json:"outside_records,omitempty"`
 }
 
@@ -84,6 +86,9 @@ func (h *handlers) liftPage(ctx context.Context, p *model.LiftPlan, in *LiftPath
 	}
 	// It is not among the variants once it is withdrawn.
 	if err := h.addPapersAndVotes(ctx, &body, append([]lifts.VotedState{w.State}, w.Variants...)); err != nil {
+		return nil, err
+	}
+	if body.Concerns, err = h.listUnansweredConcerns(w); err != nil {
 		return nil, err
 	}
 	body.Objections, err = h.listObjections(ctx, p.ID)

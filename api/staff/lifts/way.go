@@ -25,6 +25,8 @@ type liftWayBody struct {
 	LeadingID string                          `json:"leading_plan_id" doc:"the variant that stands for the stairwell"`
 	BegunOn   quantity.Date                   `json:"step_begun_on,omitempty" format:"date" doc:"of the official step to record, where other records give it"`
 	DoneOn    quantity.Date                   `json:"step_done_on,omitempty" format:"date" doc:"the same"`
+
+	PaidWithoutWorks bool `json:"paid_without_works" doc:"half of the cost is spent, and no works are recorded" example:"false"`
 }
 
 func (h *handlers) showWay(ctx context.Context, p *model.LiftPlan, _ *LiftPath) (*api.Body[liftWayBody], error) {
@@ -41,7 +43,7 @@ func (h *handlers) answerWay(ctx context.Context, w *reporting.LiftWay) (*api.Bo
 		return nil, err
 	}
 	body := liftWayBody{Stage: w.Stage, Next: next, Lacking: w.Lacking,
-		LeadingID: w.LeadingID, BegunOn: w.BegunOn, DoneOn: w.DoneOn}
+		LeadingID: w.LeadingID, BegunOn: w.BegunOn, DoneOn: w.DoneOn, PaidWithoutWorks: w.PaidWithoutWorks}
 	if w.Since != "" {
 		body.Since = &w.Since
 	}

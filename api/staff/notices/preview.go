@@ -11,6 +11,7 @@ import (
 	"gongdi/internal/fault"
 	"gongdi/model"
 	"gongdi/service/document"
+	"gongdi/service/doorcode"
 	"gongdi/service/notices"
 )
 
@@ -28,11 +29,18 @@ func (h *handlers) previewNotice(ctx context.Context, n *model.Notice, in *Notic
 	if err != nil {
 		return nil, err
 	}
-	if err := h.Voting.AttachResult(ctx, n, &text); err != nil {
+	if err := h.completeForPrint(ctx, n, &text); err != nil {
 		return nil, err
 	}
 	return api.Save("application/pdf", "preview-"+in.ID+".pdf",
 		func(w io.Writer) error { return h.Codes.Poster(ctx, text, w) })
+}
+
+func (h *handlers) completeForPrint(ctx context.Context, n *model.Notice, text *doorcode.DoorText) error {
+	if err := h.Lifts.AddDrawings(ctx, h.Files, n, text.Notice); err != nil {
+		return err
+	}
+	return h.Voting.AttachResult(ctx, n, text)
 }
 
 var errResultIsPDF = fault.New(fault.Conflict, "result_not_editable", "表决结果按封存的数字生成，只提供 PDF")
@@ -49,7 +57,7 @@ func (h *handlers) writeDocx(ctx context.Context, n *model.Notice, in *NoticePat
 	if text.Title, err = h.Voting.MarkNoticeTitle(ctx, n); err != nil {
 		return nil, err
 	}
-	if err := h.Voting.AttachResult(ctx, n, &text); err != nil {
+	if err := h.completeForPrint(ctx, n, &text); err != nil {
 		return nil, err
 	}
 	if text.Notice.Result != nil {

@@ -4,6 +4,7 @@ import (
 	"gongdi/internal/files"
 	"gongdi/service/calendar"
 	"gongdi/service/doorcode"
+	"gongdi/service/lifts"
 	"gongdi/service/messages"
 	"gongdi/service/notices"
 	"gongdi/service/registry/binding"
@@ -17,6 +18,7 @@ type Services struct {
 	Calendar *calendar.Service
 	Codes    *doorcode.Service
 	Files    *files.Service
+	Lifts    *lifts.Service
 	Messages *messages.Service
 	Notices  *notices.Service
 	Safety   *safety.Service

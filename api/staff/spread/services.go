@@ -1,8 +1,10 @@
 package spread
 
 import (
+	"gongdi/internal/files"
 	"gongdi/service/doorcode"
 	"gongdi/service/identity"
+	"gongdi/service/lifts"
 	"gongdi/service/messages"
 	"gongdi/service/notices"
 	"gongdi/service/privacy"
@@ -13,7 +15,9 @@ import (
 // Services are those that the routes of this package use.
 type Services struct {
 	Codes    *doorcode.Service
+	Files    *files.Service
 	Identity *identity.Service
+	Lifts    *lifts.Service
 	Messages *messages.Service
 	Notices  *notices.Service
 	Privacy  *privacy.Service

@@ -45,7 +45,13 @@ func Register(a *api.API, s Services) {
 	})
 	registerSpread(h, a, spread[*model.Notice]{
 		path: "/notices/{id}", tag: staff.NoticesTag, right: model.ReadNotices, load: api.ByID(h.Notices.FindReadable),
-		messages: splitOneMessage(h, h.Notices.ReadMailing), onPaper: h.Voting.AttachResult,
+		messages: splitOneMessage(h, h.Notices.ReadMailing),
+		onPaper: func(ctx context.Context, n *model.Notice, text *doorcode.DoorText) error {
+			if err := h.Lifts.AddDrawings(ctx, h.Files, n, text.Notice); err != nil {
+				return err
+			}
+			return h.Voting.AttachResult(ctx, n, text)
+		},
 		doorText: func(ctx context.Context, n *model.Notice) (doorcode.DoorText, error) {
 			text, err := h.Notices.DoorText(ctx, n)
 			if err == nil {

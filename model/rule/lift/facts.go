@@ -23,6 +23,10 @@ type Facts struct {
 	Publicity Publicity
 	Steps     []OfficialStep // all, in their order
 	Money     Money
+	Concerns  []Concern // those without an answer, the first due first
+
+	HasGoneAhead  bool // its works are recorded, or a settlement is confirmed
+	IsEnteredLate bool // it has gone ahead, although neither an agreement nor an outside vote was ever entered
 
 	Withdrawal, Revision, Signatures Check
 
@@ -36,7 +40,6 @@ type Agreement struct {
 	Missing                     []string // the rooms whose signature or consent is missing
 	Refused                     []string // those of them that have said no to this version
 	InForce                     bool
-	WasInForce                  bool // this version or an earlier one, at any time
 	FirstSignedOn, LastSignedOn quantity.Date
 }
 
@@ -46,6 +49,13 @@ type Publicity struct {
 	BeginsOn, EndsOn  quantity.Date
 	Objections        int    // those that hold the lift up
 	ObjectedNoticeID  string // a notice with such an objection
+}
+
+// Concern is a case in which an owner objects outside the publicity period (有意见).
+type Concern struct {
+	CaseID      string
+	DueOn       quantity.Date
+	IsForStreet bool // the community cannot answer it
 }
 
 // OfficialStep is one of the steps that the office records (办理步骤).
@@ -68,7 +78,7 @@ type Money struct {
 	Refundable  quantity.Fen // now
 	UnpaidBills quantity.Fen // by the settlement in effect
 
-	FirstPaidOn, LastPaidOn, FirstSpentOn quantity.Date
+	FirstPaidOn, LastPaidOn quantity.Date
 
 	SettledOn       quantity.Date // of the settlement in effect
 	IsOutdated      bool          // it must be computed again
@@ -127,9 +137,24 @@ func (f *Facts) isSettled() bool {
 	return f.Money.SettledOn != "" && f.Money.Spent > 0 && f.Money.UnpaidBills == 0
 }
 
-// isBuilding reports whether the works have evidently begun, whatever was recorded before them.
+// ProvesWorks reports whether a settlement shows that the lift is built.
+//
+// Choice: bills of up to a quarter may be open, such as a retention or an overrun. A settlement that leaves more
+// only asks the homes for money.
+func (m *Money) ProvesWorks() bool {
+	return m.SettledOn != "" && m.Spent > 0 && m.Spent >= 3*m.UnpaidBills
+}
+
+// isBuilding reports whether the works have evidently begun, whatever was recorded before them. Spending never
+// shows that.
+func (f *Facts) isBuilding() bool {
+	return f.startedOn("construction") != "" || f.Money.ProvesWorks()
+}
+
+// PaidWithoutWorksText is what both sides read of a lift that is paid for and not begun.
+const PaidWithoutWorksText = "已付款，未登记开工"
+
+// IsHalfSpent reports whether spending has reached half of the cost (一半以上).
 //
 // Choice: half of the cost is more than a design fee or a deposit.
-func (f *Facts) isBuilding() bool {
-	return f.startedOn("construction") != "" || f.isSettled() || f.Money.Spent > 0 && 2*f.Money.Spent >= f.Cost
-}
+func IsHalfSpent(spent, cost quantity.Fen) bool { return spent > 0 && 2*spent >= cost }

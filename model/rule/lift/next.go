@@ -16,17 +16,19 @@ const mostRooms = 12
 var hasOwnJob = []string{"check_withdrawal", "check_revision", "check_signatures", "check_account", "check_vouchers",
 	"check_settlement", "settle_again", "end_hold", way.CheckRecord, way.AnswerRecord}
 
-// IsTask reports whether the next step needs a line in 今日待办.
+// IsTask reports whether the next step needs a line in 今日待办. Money paid without works never just waits.
 func (w *Way) IsTask() bool {
-	return w.Next != nil && !w.Next.Waiting && !slices.Contains(hasOwnJob, w.Next.Code)
+	return w.Next != nil && (!w.Next.Waiting || w.PaidWithoutWorks) && !slices.Contains(hasOwnJob, w.Next.Code)
 }
 
 // moneySteps are the steps that remain when a stairwell has dropped a variant.
 var moneySteps = []string{"check_vouchers", "check_settlement", "settle_again", "pay_refunds", "collect_balances",
 	"record_expenses"}
 
-// IsAboutMoney reports whether the next step deals with money that has moved.
-func (w *Way) IsAboutMoney() bool { return w.Next != nil && slices.Contains(moneySteps, w.Next.Code) }
+// IsAboutMoney reports whether money that has moved needs the office.
+func (w *Way) IsAboutMoney() bool {
+	return w.PaidWithoutWorks || w.Next != nil && slices.Contains(moneySteps, w.Next.Code)
+}
 
 // onPage returns a step that is done on the lift's page.
 func (f *Facts) onPage(code, title, detail, button string) *way.Step {
@@ -89,15 +91,30 @@ func (f *Facts) findNext() *way.Step {
 		f.nextOfPublicity(), f.nextOfPayment(), f.nextOfficialStep(), f.settle(), f.collectBalances(), f.payBills())
 }
 
-// wasEnteredLate reports whether the lift is being built although its vote and signatures were never entered.
-func (f *Facts) wasEnteredLate() bool {
-	return f.isBuilding() && !f.Agreement.WasInForce && !f.IsVoteOutside
+// putConcernsFirst returns the step that takes the place of next while an owner waits for a first answer. Only
+// second checks and refunds come before that. The title names no home, because the board copies it.
+func (f *Facts) putConcernsFirst(next *way.Step) *way.Step {
+	switch {
+	case len(f.Concerns) == 0, next != nil && next.Code == way.CheckRecord:
+		return next
+	case f.Money.Refundable > 0:
+		return cmp.Or(f.settleAgain(), f.payRefunds())
+	}
+	first := f.Concerns[0]
+	step := f.at("/complaints/"+first.CaseID, "answer_concerns", "答复业主对电梯的意见",
+		fmt.Sprintf("还有 %d 件没有答复，其他手续照常办理。", len(f.Concerns)), "去处理意见")
+	step.TargetID = first.CaseID
+	step.DueOn = first.DueOn
+	if first.IsForStreet {
+		step.Role = way.Street
+	}
+	return step
 }
 
 func (f *Facts) nextOfVote() *way.Step {
 	v := f.Vote
 	switch {
-	case (v.State == way.NoVote || v.State == way.Draft) && f.wasEnteredLate():
+	case (v.State == way.NoVote || v.State == way.Draft) && f.IsEnteredLate:
 		return nil
 	case v.State == way.NoVote:
 		detail := "表决票写明方案、总价和本户出资。"
@@ -120,9 +137,10 @@ func (f *Facts) nextOfVote() *way.Step {
 }
 
 // AwaitsSignatures reports whether the vote has passed, and the lift needs signatures or consents to go on.
+// It does not read Publicity, Steps or Money.
 func (f *Facts) AwaitsSignatures() bool {
 	return f.WithdrawnOn == "" && f.RivalID == "" && f.Vote.State == way.Passed && len(f.Agreement.Missing) > 0 &&
-		!f.wasEnteredLate()
+		!f.IsEnteredLate
 }
 
 func (f *Facts) nextOfAgreement() *way.Step {

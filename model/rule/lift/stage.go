@@ -41,6 +41,8 @@ type Way struct {
 	Next    *way.Step     // nil when nothing is to be done
 	Lacking []Omission
 
+	PaidWithoutWorks bool // half of the cost is spent, and neither a step nor a settlement shows any works
+
 	Check           Check         // who entered what Next checks
 	BegunOn, DoneOn quantity.Date // of the official step that Next records, where other records give them
 }
@@ -59,31 +61,48 @@ func FindWay(f *Facts) Way {
 	if w.Next == nil {
 		w.Next = f.findNext()
 	}
-	if f.WithdrawnOn != "" {
+	w.Stage, w.Since = f.findStage()
+	switch {
+	case f.WithdrawnOn != "":
 		w.Stage = GivenUp
 		w.Since = f.WithdrawnOn
-		return w
-	}
-	w.Stage, w.Since = f.findStage()
-	if w.Stage == Settling && w.Next == nil {
+	case w.Stage == Settling && w.Next == nil: // a concern does not undo this
 		w.Stage = Done
 		w.Since = max(w.Since, f.Money.SettledOn, f.doneOn("subsidy"))
+	}
+	if len(w.Check) == 0 {
+		w.Next = f.putConcernsFirst(w.Next)
 	}
 	if w.Next != nil && w.Next.Code == "record_step" {
 		w.BegunOn, w.DoneOn = f.knownDates(w.Next.TargetID)
 	}
 	w.Lacking = slices.DeleteFunc(f.listOmissions(), func(o Omission) bool { return rank(o.Stage) >= rank(w.Stage) })
+	if n := len(f.Concerns); n > 0 {
+		w.Lacking = append(w.Lacking, Omission{Code: "concerns", Message: fmt.Sprintf("%d 件业主意见没有答复", n), Stage: w.Stage})
+	}
+	w.PaidWithoutWorks = w.Stage != GivenUp && !f.isBuilding() && IsHalfSpent(f.Money.Spent, f.Cost)
 	return w
 }
 
 func rank(stage Stage) int { return slices.Index(Stages, stage) }
 
 // Leads reports whether a variant stands for its stairwell before another: the one in force, else the one whose
-// vote has passed or runs, else the one that has come further.
+// vote has passed or runs, else the one that has gone ahead, else the one that was voted on. It does not read
+// Publicity, Steps or Money.
 func Leads(a, b *Facts) bool {
-	stageOfA, _ := a.findStage()
-	stageOfB, _ := b.findStage()
-	return cmp.Or(cmp.Compare(a.standing(), b.standing()), cmp.Compare(rank(stageOfA), rank(stageOfB))) > 0
+	return cmp.Or(cmp.Compare(a.standing(), b.standing()), cmp.Compare(a.progress(), b.progress())) > 0
+}
+
+func (f *Facts) progress() int {
+	switch {
+	case f.HasGoneAhead:
+		return 3
+	case f.Agreement.InForce:
+		return 2
+	case f.Vote.State != way.NoVote:
+		return 1
+	}
+	return 0
 }
 
 func (f *Facts) standing() int {
@@ -114,7 +133,7 @@ func (f *Facts) findStage() (Stage, quantity.Date) {
 	case f.doneOn("construction") != "" || f.startedOn("inspection") != "":
 		return Acceptance, cmp.Or(f.doneOn("construction"), f.startedOn("inspection"))
 	case f.isBuilding() || f.doneOn("notification") != "":
-		return Works, cmp.Or(f.startedOn("construction"), f.doneOn("notification"), f.Money.FirstSpentOn)
+		return Works, cmp.Or(f.startedOn("construction"), f.doneOn("notification"), f.Money.SettledOn)
 	case isCleared && f.Money.Owed == 0:
 		return Approval, earliest(max(clearedOn, f.Money.LastPaidOn), f.startedOn("assessment"))
 	case f.startedOn("assessment") != "":

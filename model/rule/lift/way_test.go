@@ -75,17 +75,24 @@ func withdrawn(f *lift.Facts)  { f.WithdrawnOn = "2026-08-01" }
 func outvoted(f *lift.Facts)   { f.RivalID = "other" }
 func subsidised(f *lift.Facts) { f.Subsidy = 50 }
 
+func concerned(f *lift.Facts) { f.Concerns = []lift.Concern{{CaseID: "case", DueOn: "2026-10-14"}} }
+
+func enteredLate(f *lift.Facts) {
+	f.HasGoneAhead = true
+	f.IsEnteredLate = true
+}
+
 func allPaid(f *lift.Facts) {
 	f.Money = lift.Money{IsBooked: true, Paid: 300, FirstPaidOn: "2026-05-01", LastPaidOn: "2026-05-09"}
 }
 
 func allSigned(f *lift.Facts) {
-	f.Agreement = lift.Agreement{InForce: true, WasInForce: true, FirstSignedOn: "2026-03-05", LastSignedOn: "2026-03-09"}
+	f.Agreement = lift.Agreement{InForce: true, FirstSignedOn: "2026-03-05", LastSignedOn: "2026-03-09"}
 	f.Money.Owed = 300
 }
 
 // lapsed is what a revision, an annulment or a struck signature leaves of an agreement.
-func lapsed(f *lift.Facts) { f.Agreement = lift.Agreement{Missing: []string{"201"}, WasInForce: true} }
+func lapsed(f *lift.Facts) { f.Agreement = lift.Agreement{Missing: []string{"201"}} }
 
 var (
 	passed  = all(vote(way.Passed), posted)
@@ -169,16 +176,26 @@ func TestStageAndNextStep(t *testing.T) {
 		{"homes that have all signed are not told the result", all(vote(way.Passed), allSigned), "publicity post_publicity"},
 		{"a paid lift still needs its publicity for the permit", all(agreed, allPaid), "payment post_publicity"},
 		{"a design fee does not end that need", all(agreed, allPaid, spent(149)), "payment post_publicity"},
-		{"half of the cost does", all(agreed, allPaid, spent(150)), "works settle …"},
+		{"nor does half of the cost", all(agreed, allPaid, spent(150)), "payment post_publicity"},
+		{"the whole cost does not move a lift past its approval", all(paid, spent(300)), "approval record_step scheme"},
+		{"nor does a settlement that only asks for money", all(paid, spent(59), settled, billsOpen), "approval record_step scheme"},
+		{"one that leaves a quarter of the bills does", all(agreed, allPaid, spent(60), settled, billsOpen), "works record_expenses"},
 		{"a paid and settled lift is not told to begin its publicity", all(agreed, allPaid, spent(280), settled), "done"},
 		{"nor to record its scheme", all(paid, spent(280), settled), "done"},
 		{"an early settlement leaves the registration to be done", all(paid, doneUpTo("acceptance"), spent(280), settled), "settlement record_step registration"},
 		{"a top-up during the works does not end them", all(paid, doneUpTo("notification"), spent(200), settled, billsOpen, owed(20)), "works record_step construction"},
 		{"an unpaid share does not hold up approvals that have begun", all(cleared, doneUpTo("assessment")), "approval record_step permit"},
 		{"works that began early catch up on their records", all(paid, begun("construction")), "works record_step scheme"},
-		{"a lift entered after it was built is not put to the vote", all(allPaid, spent(280)), "works settle …"},
+		{"a lift entered after it was built is not put to the vote", all(allPaid, spent(280), begun("construction"), enteredLate), "works settle …"},
+		{"one that was only paid for is", all(allPaid, spent(280)), "plan ask_owners"},
 		{"a revision during the works is", all(paid, doneUpTo("notification"), spent(200), lapsed, vote(way.NoVote)), "works ask_owners"},
 		{"and so is a lift whose vote was annulled", all(built, settled, lapsed, vote(way.Annulled)), "settlement ask_again"},
+
+		{"a concern comes before the ballots", all(vote(way.Open), concerned), "vote answer_concerns"},
+		{"and before the payments", all(cleared, concerned), "payment answer_concerns"},
+		{"a second check comes before it", all(passed, concerned, func(f *lift.Facts) { f.Signatures = lift.Check{"a"} }), "agreement check_signatures"},
+		{"so does a refund", all(vote(way.Annulled), refundable, concerned), "vote pay_refunds"},
+		{"a finished lift stays finished while it is answered", all(built, settled, concerned), "done answer_concerns"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			if got := describe(lift.FindWay(newFacts(c.facts))); got != c.want {
@@ -202,6 +219,38 @@ func TestWhatWasSkippedIsLacking(t *testing.T) {
 	}
 }
 
+func TestAConcernIsLackingAtEveryStage(t *testing.T) {
+	for _, facts := range []change{all(), vote(way.Open), paid, all(built, settled), withdrawn} {
+		w := lift.FindWay(newFacts(facts, concerned))
+		if len(w.Lacking) != 1 || w.Lacking[0].Code != "concerns" || w.Next.TargetID != "case" || w.Next.DueOn != "2026-10-14" {
+			t.Errorf("%+v, %+v", w, w.Next)
+		}
+	}
+}
+
+func TestMoneyPaidIsNotWorkDone(t *testing.T) {
+	for _, c := range []struct {
+		name  string
+		facts change
+		want  bool
+	}{
+		{"less than half is a deposit", all(paid, spent(149)), false},
+		{"half is an advance", all(paid, spent(150)), true},
+		{"also while a department has the papers", all(paid, spent(150), doneUpTo("assessment"), begun("permit")), true},
+		{"also after the notification", all(paid, spent(150), doneUpTo("notification")), true},
+		{"works that have begun are paid for", all(paid, spent(150), begun("construction")), false},
+		{"so is a settled lift", all(paid, spent(280), settled), false},
+		{"a withdrawn lift is settled instead", all(paid, spent(150), withdrawn), false},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			w := lift.FindWay(newFacts(c.facts))
+			if w.PaidWithoutWorks != c.want || c.want && !w.IsTask() {
+				t.Errorf("%+v, a task: %t", w, w.IsTask())
+			}
+		})
+	}
+}
+
 func TestAStepIsProposedTheDatesOfItsRecords(t *testing.T) {
 	w := lift.FindWay(newFacts(paid, doneUpTo("vote")))
 	if w.BegunOn != "2026-03-05" || w.DoneOn != "2026-03-09" {
@@ -210,7 +259,7 @@ func TestAStepIsProposedTheDatesOfItsRecords(t *testing.T) {
 }
 
 func TestOneVariantLeadsItsStairwell(t *testing.T) {
-	ordered := []change{all(paid, withdrawn), all(passed, outvoted), all(), vote(way.Failed), vote(way.Draft), vote(way.Open), passed, paid}
+	ordered := []change{all(paid, withdrawn), all(passed, outvoted), all(), vote(way.Failed), enteredLate, vote(way.Draft), vote(way.Open), passed, paid}
 	for i := range ordered[1:] {
 		if behind, ahead := newFacts(ordered[i]), newFacts(ordered[i+1]); !lift.Leads(ahead, behind) || lift.Leads(behind, ahead) {
 			t.Errorf("variant %d does not lead variant %d", i+1, i)

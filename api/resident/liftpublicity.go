@@ -1,0 +1,51 @@
+package resident
+
+import (
+	"context"
+
+	"gongdi/api"
+	"gongdi/api/body/noticebody"
+	"gongdi/model"
+	"gongdi/service/notices"
+)
+
+// publicisedLift is what the publicity of a lift plan shows beside its text.
+type publicisedLift struct {
+	PlanID     string   `json:"plan_id" doc:"the plan, whose route serves the drawings"`
+	DrawingIDs []string `json:"drawing_ids" doc:"of the publicised version"`
+	MayObject  bool     `json:"may_object" doc:"the period runs, and the reader owns a home that it reaches" example:"true"`
+	Reminder   string   `json:"reminder,omitempty" doc:"for an owner who has raised a concern, and may now object formally" example:"您对装电梯提过意见，那还不算正式异议。"`
+}
+
+// readPublicisedLift returns nil for a notice that publicises no lift.
+func (h *handlers) readPublicisedLift(ctx context.Context, n *model.Notice) (*publicisedLift, error) {
+	version, err := h.Lifts.FindPublicisedVersion(ctx, n)
+	if version == nil {
+		return nil, err
+	}
+	residentID := api.Caller(ctx).ID
+	seen, err := h.Notices.ReadLiftPublicity(h.Notices.DB.Read(ctx), residentID, n.ID)
+	if err != nil {
+		return nil, err
+	}
+	body := &publicisedLift{PlanID: version.PlanID, DrawingIDs: version.Terms.DrawingIDs, MayObject: seen.MayObject}
+	if !seen.MayObject {
+		return body, nil
+	}
+	hasConcern, err := h.Notices.HasConcern(ctx, residentID, n)
+	if hasConcern {
+		body.Reminder = notices.DescribeRightToObject(n)
+	}
+	return body, err
+}
+
+// listObjectable returns the publicities during which the caller's 有意见 on a plan is a formal objection.
+func (h *handlers) listObjectable(ctx context.Context, planID string) (bodies []noticebody.NoticeBody, _ error) {
+	all, err := h.Notices.ListLiftPublicities(ctx, api.Caller(ctx).ID, planID)
+	for _, p := range all {
+		if p.MayObject {
+			bodies = append(bodies, noticebody.Notice(p.Notice, h.Notices.Now()))
+		}
+	}
+	return bodies, err
+}

@@ -1,0 +1,29 @@
+package lifts
+
+import (
+	"time"
+
+	"gongdi/model/quantity"
+	"gongdi/service/reporting"
+)
+
+// concernBody is an owner's 有意见 that waits for its first answer.
+type concernBody struct {
+	CaseID  string        `json:"case_id" doc:"the case to answer; after a merge, the remaining one"`
+	Home    string        `json:"home" doc:"the label of the owner's home" example:"1栋1单元102"`
+	Text    string        `json:"text" doc:"what the owner wrote, with numbers masked" example:"对装电梯有意见：挡光"`
+	FiledAt time.Time     `json:"filed_at" doc:"when the owner sent it"`
+	DueOn   quantity.Date `json:"due_on" format:"date" doc:"the last day for the answer" example:"2026-10-15"`
+}
+
+func (h *handlers) listUnansweredConcerns(w *reporting.LiftWay) (bodies []concernBody, _ error) {
+	for _, c := range w.Concerns {
+		text, home, err := h.Complaints.RevealConcern(c)
+		if err != nil {
+			return nil, err
+		}
+		bodies = append(bodies, concernBody{CaseID: c.HandledAs, Home: home, Text: text, FiledAt: c.FiledAt,
+			DueOn: quantity.DateOf(c.DueAt)})
+	}
+	return bodies, nil
+}

@@ -1,0 +1,76 @@
+package complaints
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/store"
+	"gongdi/model"
+	"gongdi/model/rule/complaint"
+	"gongdi/model/rule/term"
+	"gongdi/service/registry"
+)
+
+// FileLiftObjection files an owner's concern about the lift plan of a filing (有意见).
+func (s *Service) FileLiftObjection(ctx context.Context, caller model.Caller, home *registry.BoundHome,
+	f Filing) (Filed, error) {
+	return store.Do(ctx, s.DB, func(tx *gorm.DB) (Filed, error) { return s.fileObjection(ctx, tx, caller, home, f) })
+}
+
+func findConcernDeadline(c *model.Complaint, cal term.Calendar) term.Deadline {
+	due := cal.ConcernDeadline(c.DueFrom, c.VoteClosesAt, term.Receipt{Closes: c.Closes})
+	if c.ExtensionDays == 0 {
+		return due
+	}
+	return cal.Deadline(due.At, c.ExtensionDays, term.Receipt{})
+}
+
+// ListConcerns returns the concerns about some lift plans, the first due first. A merged one stands as the case does
+// that is handled for it, and takes one more statement.
+func ListConcerns(db *gorm.DB, planIDs []string) ([]model.LiftConcern, error) {
+	var rows []model.Complaint
+	err := db.Raw("SELECT * FROM complaints WHERE lift_plan_id IN ? ORDER BY filed_at, id", planIDs).Scan(&rows).Error
+	if err != nil {
+		return nil, fmt.Errorf("list the concerns about some lifts: %w", err)
+	}
+	concerns := make([]model.LiftConcern, len(rows))
+	for i := range rows {
+		handled := &rows[i]
+		for handled.Status == complaint.Merged {
+			id := handled.MergedInto
+			if handled, err = store.One[model.Complaint](db, "case "+id, caseByID, id); err != nil {
+				return nil, err
+			}
+		}
+		concerns[i] = newConcern(&rows[i], handled)
+	}
+	slices.SortStableFunc(concerns, func(a, b model.LiftConcern) int { return a.DueAt.Compare(b.DueAt) })
+	return concerns, nil
+}
+
+func newConcern(c, handled *model.Complaint) model.LiftConcern {
+	hasAnswer := handled.AnsweredAt != nil && !handled.AnsweredAt.Before(c.FiledAt)
+	isWithDepartment := handled.Status.IsAssigned() && !model.IsCommunityHandler(handled.DepartmentCode)
+	hasDanger := handled.Danger != model.NoDanger || handled.SuspectedDanger != model.NoDanger
+	return model.LiftConcern{
+		CaseID: c.ID, PlanID: c.LiftPlanID, ResidentID: c.ResidentID, HandledAs: handled.ID, DueAt: handled.DueAt,
+		Words: c.Words, Place: c.Place, FiledAt: c.FiledAt,
+		IsUnanswered: handled.Status.Open() && !hasAnswer,
+		IsRefused:    handled.Status == complaint.Refused,
+		IsForStreet:  isWithDepartment || hasDanger || handled.AboutCommunity,
+	}
+}
+
+// RevealConcern returns a concern's text, with its numbers masked, and the label of the owner's home.
+func (s *Service) RevealConcern(c model.LiftConcern) (text, home string, err error) {
+	if text, err = s.Vault.Reveal(caseWords, c.Words); err != nil {
+		return "", "", fmt.Errorf("read case %s: %w", c.CaseID, err)
+	}
+	if home, err = s.Vault.Reveal(casePlace, c.Place); err != nil {
+		return "", "", fmt.Errorf("read the place of case %s: %w", c.CaseID, err)
+	}
+	return maskNumbers(text), home, nil
+}

@@ -1,0 +1,126 @@
+package notices
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/fault"
+	"gongdi/model"
+	"gongdi/service/document"
+	"gongdi/service/messages"
+	"gongdi/service/registry"
+)
+
+// LiftPublicity is the publicity of a lift plan as one resident sees it.
+type LiftPublicity struct {
+	*model.Notice
+	MayObject bool // it runs, and she owns a home that it reaches
+}
+
+const publicitiesOfLift = `SELECT id FROM notices WHERE about_type = 'lift_plan' AND about_id = ? AND kind = 'publicity'
+ORDER BY ends_on DESC, id DESC`
+
+// ListLiftPublicities returns the publicities of a plan that a resident may read, the last to end first.
+func (s *Service) ListLiftPublicities(ctx context.Context, residentID, planID string) ([]LiftPublicity, error) {
+	db := s.DB.Read(ctx)
+	var ids []string
+	if err := db.Raw(publicitiesOfLift, planID).Scan(&ids).Error; err != nil {
+		return nil, fmt.Errorf("list the publicities of lift plan %s: %w", planID, err)
+	}
+	var all []LiftPublicity
+	for _, id := range ids { // one for each version at most, as a rule
+		p, err := s.ReadLiftPublicity(db, residentID, id)
+		if err != nil {
+			return nil, err
+		}
+		if p.Notice != nil {
+			all = append(all, p)
+		}
+	}
+	return all, nil
+}
+
+// ReadLiftPublicity returns a publicity as a resident sees it; the zero value if she may not read it.
+func (s *Service) ReadLiftPublicity(db *gorm.DB, residentID, noticeID string) (LiftPublicity, error) {
+	n, homes, err := s.noticeForResident(db, model.Caller{Kind: model.ResidentSession, ID: residentID}, noticeID)
+	if errors.Is(err, fault.ErrNotFound) {
+		return LiftPublicity{}, nil
+	}
+	if err != nil {
+		return LiftPublicity{}, err
+	}
+	isOwner := slices.ContainsFunc(homes, func(h registry.BoundHome) bool { return h.Relation == model.RelationOwner })
+	return LiftPublicity{Notice: n, MayObject: isOwner && checkObjectable(n, s.Now()) == nil}, nil
+}
+
+func (s *Service) listConcerns(db *gorm.DB, n *model.Notice) ([]model.LiftConcern, error) {
+	if n.AboutType != "lift_plan" {
+		return nil, nil
+	}
+	return s.ListConcerns(db, n)
+}
+
+// HasConcern reports whether a resident has raised a concern about the lift that a notice publicises.
+func (s *Service) HasConcern(ctx context.Context, residentID string, n *model.Notice) (bool, error) {
+	concerns, err := s.listConcerns(s.DB.Read(ctx), n)
+	return slices.ContainsFunc(concerns, func(c model.LiftConcern) bool { return c.ResidentID == residentID }), err
+}
+
+// listConcernedOwners returns who has raised a concern about a notice's lift, and can now object to it formally.
+func (s *Service) listConcernedOwners(tx *gorm.DB, n *model.Notice) (residents []string, _ error) {
+	concerns, err := s.listConcerns(tx, n)
+	if err != nil {
+		return nil, err
+	}
+	for _, c := range concerns {
+		p, err := s.ReadLiftPublicity(tx, c.ResidentID, n.ID)
+		if err != nil {
+			return nil, err
+		}
+		if p.MayObject && !slices.Contains(residents, c.ResidentID) {
+			residents = append(residents, c.ResidentID)
+		}
+	}
+	return residents, nil
+}
+
+// DescribeRightToObject reminds an owner with a concern that it is no formal objection.
+func DescribeRightToObject(n *model.Notice) string {
+	return "您对装电梯提过意见，那还不算正式异议。还是不同意的，现在可以正式提，" + n.EndsOn.Until(n.EndsProvisional) + "截止。"
+}
+
+// sendBatch tells some residents of a notice. Owners with a concern get a reminder instead, with the last batch; that
+// also reaches those who are only heard.
+func (s *Service) sendBatch(tx *gorm.DB, n *model.Notice, text string, residents []string, isLast bool) error {
+	concerned, err := s.listConcernedOwners(tx, n)
+	if err != nil {
+		return err
+	}
+	others := slices.DeleteFunc(slices.Clone(residents), func(id string) bool { return slices.Contains(concerned, id) })
+	if err := messages.Send(tx, others, newNotification(n, text), s.Now()); err != nil || !isLast {
+		return err
+	}
+	if len(concerned) == 0 {
+		return nil
+	}
+	return messages.Send(tx, concerned, newNotification(n, "电梯方案正在公示。"+DescribeRightToObject(n)), s.Now())
+}
+
+func (s *Service) countConcerns(db *gorm.DB, n *model.Notice) (count document.ConcernCount, _ error) {
+	concerns, err := s.listConcerns(db, n)
+	for _, c := range concerns {
+		switch {
+		case c.IsUnanswered:
+			count.Unanswered++
+		case c.IsRefused:
+			count.Refused++
+		default:
+			count.Answered++
+		}
+	}
+	return count, err
+}
