@@ -22,6 +22,8 @@ type LiftIntent struct {
 	Concerns   []Concern     `gorm:"serializer:json"`
 	EndingID   string        // by which its author lost the home; it no longer counts
 	At         time.Time
+
+	Declined map[string]int `gorm:"serializer:json"` // by plan, the version whose share the owner would not pay
 }
 
 // Stance is whether a household wants a lift.

@@ -236,6 +236,7 @@ schemas:
     type: 街道、社区、小区、楼栋或单元
   ResidentPlanTitle:
     asks_consent: 占用本户专有部分，业主尚未答复
+    paid_without_works: 支出已达总价一半以上，尚未登记开工
     nothing_to_sign: 本户不用再签字；只标在代表本单元的方案上
     leading: 代表本单元的方案，与管理端看板一致
     displaced: 已有其他方案生效

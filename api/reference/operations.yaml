@@ -213,7 +213,7 @@ tasks:
         errors: [owners_only]
       - id: put-units-unit_id-lift-intents-property_id
         summary: 登记我家的意向（不具约束力）
-        errors: [not_your_home, owner_has_answered]
+        errors: [not_your_home, owner_has_answered, owners_only, plan_outdated, agreement_signed, money_came_in]
       - id: get-units-unit_id-lift-intents
         summary: 查看邻居意向的汇总（满五户后）
       - id: get-units-unit_id-lift-plans

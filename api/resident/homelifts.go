@@ -19,9 +19,11 @@ type planTitle struct {
 	AsksConsent bool   `json:"asks_consent,omitempty" doc:"it occupies the home's own part, and no owner has answered"`
 
 	NothingToSign bool `json:"nothing_to_sign,omitempty" doc:"of the leading variant: the home or all who pay have signed, it has ended, or one is no owner"`
+
+	PaidWithoutWorks bool `json:"paid_without_works,omitempty" doc:"half of the cost is spent, and no works are recorded" example:"true"`
 }
 
-// addLiftPlans adds the variants before each home's stairwell, and the signatures that they ask of its owner.
+// addLiftPlans adds the variants before each home's stairwell, and what they ask of its owner.
 func (h *handlers) addLiftPlans(ctx context.Context, r homeReader, body *homeBody) error {
 	all, err := h.Reporting.ListOpenLifts(ctx, r.Units)
 	if err != nil {
@@ -32,6 +34,11 @@ func (h *handlers) addLiftPlans(ctx context.Context, r homeReader, body *homeBod
 		variants := slices.DeleteFunc(slices.Clone(all), func(v reporting.LiftVariant) bool {
 			return v.Plan.Plan.UnitID != home.UnitID || home.Status != model.BindingVerified
 		})
+		question, err := h.listShareQuestion(ctx, variants, home)
+		if err != nil {
+			return err
+		}
+		body.Next = append(body.Next, question...)
 		for _, v := range variants {
 			home.LiftPlans = append(home.LiftPlans, newPlanTitle(v, home))
 			steps, err := h.listLiftSteps(ctx, v, home)
@@ -49,9 +56,10 @@ func newPlanTitle(v reporting.LiftVariant, home *placedHome) planTitle {
 	maySign := home.Relation == model.RelationOwner && own != nil && !v.HasEnded() && !v.IsSuspended()
 	isVoted := v.Plan.As.MotionID != "" || v.Record != nil
 	return planTitle{ID: v.Plan.Plan.ID, Title: v.Plan.As.Title, Leading: v.IsLeading, Voted: isVoted,
-		Displaced:     isVoted && v.Rival != nil,
-		AsksConsent:   maySign && own.OwesAnswer(model.LiftConsent),
-		NothingToSign: v.IsLeading && (!maySign || own.Signed() || v.Formed() || v.AwaitsOldSheets())}
+		PaidWithoutWorks: v.PaidWithoutWorks,
+		Displaced:        isVoted && v.Rival != nil,
+		AsksConsent:      maySign && own.OwesAnswer(model.LiftConsent),
+		NothingToSign:    v.IsLeading && (!maySign || own.Signed() || v.Formed() || v.AwaitsOldSheets())}
 }
 
 // listLiftSteps returns what a variant asks of a home's owner. The leading one asks for consent before its vote

@@ -39,6 +39,7 @@ const (
 	stepSettleConflict stepCode = "settle_conflict" // motion
 	stepVote           stepCode = "vote"            // motion
 	stepHelpVote       stepCode = "help_vote"       // motion
+	stepAnswerShare    stepCode = "answer_share"    // lift plan
 	stepConsent        stepCode = "consent"         // lift plan
 	stepSign           stepCode = "sign"            // lift plan
 	stepAnswerTopUp    stepCode = "answer_top_up"   // pledge
@@ -60,7 +61,7 @@ var stepTiers = [][]stepCode{
 	{stepReadUrgent},
 	{stepCheckEntry},
 	{stepVote, stepHelpVote, stepSettleConflict, stepCheckPapers},
-	{stepConsent},
+	{stepConsent, stepAnswerShare},
 	{stepSign, stepAnswerTopUp},
 	{stepPledge, stepPay, stepSettleDispute},
 	{stepAnswerCase, stepAnswerBinding},

@@ -25,7 +25,7 @@ type unreadMessage struct {
 // invite reading, or their messages record the answer themselves.
 var dutySteps = []stepCode{
 	stepVote, stepHelpVote, stepSettleConflict, stepSettleDispute, stepConsent, stepSign, stepAnswerTopUp, stepPledge,
-	stepPay, stepAnswerBinding,
+	stepPay, stepAnswerBinding, stepAnswerShare,
 }
 
 // requestKinds say nothing but that a duty waits, so they count as read once it is done or over.

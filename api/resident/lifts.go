@@ -11,6 +11,7 @@ import (
 	"gongdi/api/body/liftbody"
 	"gongdi/api/body/outsidebody"
 	"gongdi/api/body/votebody"
+	"gongdi/internal/fault"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/document"
@@ -103,9 +104,10 @@ func (h *handlers) unitIntents(ctx context.Context, unitID string,
 	if in.Shown() {
 		body.Answers, body.Counts = &in.Answers, api.Some(liftbody.LiftCounts(in))
 	}
-	for _, said := range in.Said {
+	for _, said := range slices.Concat(in.Said, in.Others) {
 		for _, t := range ties {
-			if t.PropertyID == said.PropertyID && said.AuthorBound {
+			isOfHome := said.Relation == model.RelationOwner || t.Relation != model.RelationOwner
+			if t.PropertyID == said.PropertyID && said.AuthorBound && isOfHome {
 				body.Mine = append(body.Mine, liftbody.LiftIntent(said))
 			}
 		}
@@ -142,6 +144,9 @@ func (h *handlers) sayIntent(ctx context.Context, tie *registry.BoundHome, in *s
 		WillPay  model.WillPay `json:"will_pay" enum:"@will_pay"`
 		MaxFen   *quantity.Fen `json:"max_fen,omitempty" minimum:"0" maximum:"1000000000000" doc:"at most so much"`
 		Concerns []string      `json:"concerns,omitempty" maxItems:"5" enum:"@lift_concern"`
+
+		PlanID  string `json:"plan_id,omitempty" maxLength:"64" example:"01k7g3m9q2v8x4c6b5n0r1t7wz" doc:"with will_pay no, the variant whose share an owner declines: the home's pledge on it is withdrawn, and an earlier stance and concerns stay"`
+		Version int    `json:"plan_version,omitempty" minimum:"1" maximum:"100000" example:"1" doc:"with plan_id, the version that was read"`
 	}
 }) (*api.Body[unitIntentsBody], error) {
 	said := model.LiftIntent{Stance: in.Body.Stance, WillPay: in.Body.WillPay,
@@ -149,7 +154,16 @@ func (h *handlers) sayIntent(ctx context.Context, tie *registry.BoundHome, in *s
 	for _, c := range in.Body.Concerns {
 		said.Concerns = append(said.Concerns, model.Concern(c))
 	}
-	if err := h.Lifts.RecordIntent(ctx, api.Caller(ctx), tie, said); err != nil {
+	var err error
+	switch {
+	case in.Body.PlanID == "":
+		err = h.Lifts.RecordIntent(ctx, api.Caller(ctx), tie, said)
+	case said.WillPay != model.WouldNotPay:
+		err = fault.InvalidField("body.will_pay", "写明方案时只能回答不愿意；愿意的，请答应出钱")
+	default:
+		err = h.Funds.DeclineLift(ctx, api.Caller(ctx), tie, in.Body.PlanID, in.Body.Version, said)
+	}
+	if err != nil {
 		return nil, err
 	}
 	return h.unitIntents(ctx, in.UnitID, []registry.BoundHome{*tie})
@@ -251,6 +265,9 @@ type myShareBody struct {
 
 	Summary *lifts.AgreementSummary `json:"summary,omitempty" doc:"this version's agreement in everyday words; absent if the home signed its own paper, or the version does not know it"`
 
+	MayAnswer bool                     `json:"may_answer,omitempty" example:"true" doc:"the caller may say, or change, whether the home would pay its share"`
+	Answer    *liftbody.LiftAnswerBody `json:"answer,omitempty" doc:"for an owner before the vote: what the home has said of its share"`
+
 	Denied []doubts.OwnEntry `json:"denied,omitempty" doc:"the home's denied entries on this plan, as GET /me/entries"`
 
 	OutsideRecords []outsidebody.OutsideRecordBody `json:"outside_records,omitempty"`
@@ -310,6 +327,14 @@ func (h *handlers) myShare(ctx context.Context, p *model.LiftPlan, in *struct {
 		body.Agreement, body.Consent = signatureOrNil(own.Agreement), signatureOrNil(own.Consent)
 		body.Refused = own.Refuses(model.LiftAgreement)
 		body.PaperWaiting = own.AwaitsCheck(model.LiftAgreement)
+	}
+	if way.Facts.IsBeforeVote() {
+		answer, mayAnswer, err := h.readShareQuestion(ctx, state.State, tie.PropertyID, tie.Relation)
+		if err != nil {
+			return nil, err
+		}
+		body.Answer = liftbody.NewLiftAnswer(answer)
+		body.MayAnswer = mayAnswer
 	}
 	if body.Denied, err = h.Doubts.ListDenied(ctx, api.Caller(ctx).ID); err != nil {
 		return nil, err

@@ -55,16 +55,19 @@ func (h *household) showBillToRelative(residentID string, p *Pledged) *Pledged {
 	return p
 }
 
-// nameOtherAuthor names who made a pledge on the phone, unless that is the reader or a former owner.
+// nameOtherAuthor names to an owner who made a pledge on the phone, unless that is the reader or a former owner.
 func (h *household) nameOtherAuthor(residentID string, p *model.Pledge) string {
 	a := h.AccountOf(p.ResidentID)
-	if a == nil || p.ResidentID == residentID || !a.Active && a.Relation == model.RelationOwner {
+	isFormerOwner := a != nil && !a.Active && a.Relation == model.RelationOwner
+	if a == nil || isFormerOwner || p.ResidentID == residentID || !h.isOwner(residentID) {
 		return ""
 	}
 	author := h.Member(a.MemberID())
 	switch {
 	case author == nil || a.MemberID() == h.AccountOf(residentID).MemberID(): // the reader's other phone
 		return ""
+	case author.Name == "" && a.Relation != model.RelationOwner:
+		return "别人"
 	case a.Active:
 		return author.Name
 	}

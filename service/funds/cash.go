@@ -67,8 +67,17 @@ func newReceivable(p *Pledged, collected *dues.AskedPledge, entered []model.Pled
 	for _, e := range entered {
 		r.Open -= e.Amount
 	}
-	for _, part := range p.Parts {
-		part.Amount = max(min(r.Open, p.RoomFor(part.Source)-amountFrom(entered, part.Source)), 0)
+	parts := p.Parts
+	advance := max(p.MayAdvance()-amountFrom(entered, model.HousingFund), 0)
+	if advance > 0 && !hasSource(parts, model.Cash) {
+		parts = append([]model.PledgePart{{Source: model.Cash}}, parts...)
+	}
+	for _, part := range parts {
+		room := p.RoomFor(part.Source) - amountFrom(entered, part.Source)
+		if part.Source == model.Cash {
+			room += advance
+		}
+		part.Amount = max(min(r.Open, room), 0)
 		r.BySource = append(r.BySource, part)
 	}
 	return r

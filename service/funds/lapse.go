@@ -142,16 +142,20 @@ func (old *earlierPledge) setShare(tx *gorm.DB, share quantity.Fen) (changed boo
 	if pledged == share {
 		return false, nil
 	}
-	if err := tx.Exec("DELETE FROM pledge_parts WHERE pledge_id = ?", old.ID).Error; err != nil {
-		return false, fmt.Errorf("change pledge %s: %w", old.ID, err)
+	return true, storeParts(tx, old.ID, old.spreadShare(share))
+}
+
+func storeParts(tx *gorm.DB, pledgeID string, parts []model.PledgePart) error {
+	if err := tx.Exec("DELETE FROM pledge_parts WHERE pledge_id = ?", pledgeID).Error; err != nil {
+		return fmt.Errorf("change pledge %s: %w", pledgeID, err)
 	}
-	for _, part := range old.spreadShare(share) {
-		part.PledgeID = old.ID
+	for _, part := range parts {
+		part.PledgeID = pledgeID
 		if err := tx.Create(&part).Error; err != nil {
-			return false, fmt.Errorf("change pledge %s: %w", old.ID, err)
+			return fmt.Errorf("change pledge %s: %w", pledgeID, err)
 		}
 	}
-	return true, nil
+	return nil
 }
 
 // EverReceivedFor implements lifts.Pledges.

@@ -71,9 +71,7 @@ func (h *household) showTo(residentID string, p *Pledged, moved []model.Voucher)
 	}))
 	view := &OwnView{Away: !h.AccountOf(residentID).Active, PaidByOthers: p.Standing.Received - own.Standing.Received}
 	view.today = quantity.DateOf(h.now)
-	if h.isOwner(residentID) {
-		view.PledgedBy = h.nameOtherAuthor(residentID, &p.Pledge)
-	}
+	view.PledgedBy = h.nameOtherAuthor(residentID, &p.Pledge)
 	switch st, isOfHome := p.Standing, !p.IsGift() && h.isOwner(residentID); {
 	case h.isHolder(residentID, &p.Pledge):
 		view.isDebtor = h.isAgreed(p)

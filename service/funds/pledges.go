@@ -71,16 +71,25 @@ func (s *Service) PledgeLift(ctx context.Context, caller model.Caller, relation 
 	d Draft) (*Pledged, error) {
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*Pledged, error) {
 		p, err := purposeOf(tx, d.Purpose)
-		switch {
-		case err != nil:
+		if err != nil {
 			return nil, err
-		case d.Version > p.Version:
-			return nil, fault.InvalidField("body.plan_version", "没有这个版本")
-		case d.Version < p.Version:
-			return nil, ErrVersionPast.Carrying("version", p.Version)
+		}
+		if err := p.checkVersion(d.Version); err != nil {
+			return nil, err
 		}
 		return s.insertPledge(tx, p, d, author{resident: caller.ID, relation: relation})
 	})
+}
+
+// checkVersion refuses an answer to any but a variant's present version.
+func (p *Purpose) checkVersion(version int) error {
+	switch {
+	case version < 1 || version > p.Version:
+		return fault.InvalidField("body.plan_version", "没有这个版本")
+	case version < p.Version:
+		return ErrVersionPast.Carrying("version", p.Version)
+	}
+	return nil
 }
 
 // PledgeEstate keeps what a home pledges towards its estate's works, in place of

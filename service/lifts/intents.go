@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 
 	"gorm.io/gorm"
@@ -29,24 +30,52 @@ const LeastAnswers = 5
 // nobody.
 func (s *Service) RecordIntent(ctx context.Context, caller model.Caller, t *registry.BoundHome,
 	in model.LiftIntent) error {
+	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error { return s.StoreIntent(tx, caller, t, in) })
+}
+
+// StoreIntent is RecordIntent in the caller's transaction. An intent that declines a share keeps the owners' earlier
+// stance and concerns.
+func (s *Service) StoreIntent(tx *gorm.DB, caller model.Caller, t *registry.BoundHome, in model.LiftIntent) error {
 	in.UnitID, in.PropertyID, in.ResidentID, in.Relation, in.At = t.UnitID, t.PropertyID, caller.ID, t.Relation, s.Now()
-	in.Concerns = distinctConcerns(in.Concerns)
-	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
-		var before model.LiftIntent
-		err := tx.Raw(s.DB.Locked("SELECT * FROM lift_intents WHERE unit_id = ? AND property_id = ?"), t.UnitID,
-			t.PropertyID).Take(&before).Error
-		switch {
-		case err != nil && !errors.Is(err, gorm.ErrRecordNotFound):
-			return fmt.Errorf("read the intent of home %s: %w", t.PropertyID, err)
-		case err == nil && before.Relation == model.RelationOwner && t.Relation != model.RelationOwner &&
-			before.EndingID == "" && before.ResidentID != caller.ID:
+	var before model.LiftIntent
+	err := tx.Raw(s.DB.Locked("SELECT * FROM lift_intents WHERE unit_id = ? AND property_id = ?"), t.UnitID,
+		t.PropertyID).Take(&before).Error
+	if err != nil && !errors.Is(err, gorm.ErrRecordNotFound) {
+		return fmt.Errorf("read the intent of home %s: %w", t.PropertyID, err)
+	}
+	declined := map[string]int{}
+	if before.Relation == model.RelationOwner && before.EndingID == "" {
+		if t.Relation != model.RelationOwner && before.ResidentID != caller.ID {
 			return ErrOwnerHasSpoken
 		}
-		if err := tx.Clauses(clause.OnConflict{UpdateAll: true}).Create(&in).Error; err != nil {
-			return fmt.Errorf("keep the intent of home %s: %w", t.PropertyID, err)
+		maps.Copy(declined, before.Declined)
+		if len(in.Declined) > 0 {
+			in.Stance = before.Stance
+			in.Concerns = before.Concerns
 		}
-		return messages.Answered(tx, caller.ID, "unit", t.UnitID)
-	})
+	}
+	maps.Copy(declined, in.Declined)
+	in.Declined = declined
+	in.Concerns = distinctConcerns(in.Concerns)
+	if err := tx.Clauses(clause.OnConflict{UpdateAll: true}).Create(&in).Error; err != nil {
+		return fmt.Errorf("keep the intent of home %s: %w", t.PropertyID, err)
+	}
+	return messages.Answered(tx, caller.ID, "unit", t.UnitID)
+}
+
+// ListDecliners returns the homes whose owner has said no to her share in a version. A later pledge outranks that.
+func ListDecliners(db *gorm.DB, p *Plan) (homes []string, _ error) {
+	var rows []model.LiftIntent
+	err := db.Raw("SELECT * FROM lift_intents i WHERE i.unit_id = ? AND "+isOwnersIntent, p.Plan.UnitID).Scan(&rows).Error
+	if err != nil {
+		return nil, fmt.Errorf("find who declined lift plan %s: %w", p.Plan.ID, err)
+	}
+	for _, row := range rows {
+		if row.Declined[p.Plan.ID] == p.As.Version {
+			homes = append(homes, row.PropertyID)
+		}
+	}
+	return homes, nil
 }
 
 // distinctConcerns drops what is said twice, and never is nil: a nil list would be kept
@@ -70,7 +99,8 @@ type Intents struct {
 	Concerns map[model.Concern]int
 	// Campaign is when the stairwell began to ask; nil when it has not.
 	Campaign *model.LiftCampaign
-	Said     []Said // of every home that answered
+	Said     []Said // of every home whose owner answered
+	Others   []Said // by tenants and relatives, which are not counted
 }
 
 // Said is what one home said.
@@ -87,22 +117,29 @@ AND ` + registry.NotAccessory + " AND " + registry.Living
 	// livingIntents leaves out homes that were retired or have left the stairwell.
 	livingIntents = "lift_intents i JOIN properties p ON p.id = i.property_id AND p.unit_id = i.unit_id AND " +
 		registry.Living
-	intentsOfUnit = `SELECT i.*, p.label, COALESCE(p.floor_physical, p.floor) AS floor,
+	isOwnersIntent = "i.ending_id = '' AND i.relation = 'owner'"
+	intentsOfUnit  = `SELECT i.*, p.label, COALESCE(p.floor_physical, p.floor) AS floor,
 EXISTS (SELECT 1 FROM ` + registry.ActiveBindings + ` b WHERE b.property_id = i.property_id
 AND b.resident_id = i.resident_id) AS author_bound FROM ` + livingIntents + `
 WHERE i.unit_id = ? AND i.ending_id = '' ORDER BY p.sort_key, p.id`
 )
 
-// IntentsOf counts what the homes of a stairwell have said.
+// IntentsOf counts what the owners of a stairwell have said.
 func (s *Service) IntentsOf(ctx context.Context, unitID string) (*Intents, error) {
 	db := s.DB.Read(ctx)
 	in := &Intents{Stances: map[model.Stance]int{}, WillPay: map[model.WillPay]int{}, Concerns: map[model.Concern]int{}}
+	var all []Said
 	err := errors.Join(db.Raw(dwellingsOfUnit, unitID).Scan(&in.Homes).Error,
-		db.Raw(intentsOfUnit, s.Now(), unitID).Scan(&in.Said).Error)
+		db.Raw(intentsOfUnit, s.Now(), unitID).Scan(&all).Error)
 	if err != nil {
 		return nil, fmt.Errorf("read the intents of unit %s: %w", unitID, err)
 	}
-	for _, said := range in.Said {
+	for _, said := range all {
+		if said.Relation != model.RelationOwner {
+			in.Others = append(in.Others, said)
+			continue
+		}
+		in.Said = append(in.Said, said)
 		in.Answers++
 		in.Stances[said.Stance]++
 		in.WillPay[said.WillPay]++
@@ -130,7 +167,7 @@ func readCampaign(tx *gorm.DB, unitID string) (*model.LiftCampaign, error) {
 	return &rows[0], nil
 }
 
-// Start begins to ask a stairwell for a lift (发起): the neighbours are told, and
+// Start begins to ask a stairwell for a lift (发起): its owners are asked, and
 // the committee finds it in its list. One that has begun goes on.
 func (s *Service) Start(ctx context.Context, caller model.Caller, unitID string) (*model.LiftCampaign, error) {
 	ties, err := s.TiesTo(ctx, caller, unitID)
@@ -159,7 +196,7 @@ func (s *Service) Start(ctx context.Context, caller model.Caller, unitID string)
 		notification := messages.Notification{Kind: "lift", AboutType: "unit", AboutID: u.ID, Text: "邻居想装电梯，请说说您愿不愿意\n" +
 			u.Label +
 			"。只是先问一问，以后还可以改。", Asks: true, PushText: "邻居想装电梯，请说说您愿不愿意"}
-		return &c, notifyNeighbours(tx, u.ID, notification, s)
+		return &c, s.notifyNeighbours(tx, ownersOfUnit, u.ID, notification)
 	})
 }
 
@@ -174,8 +211,8 @@ type Campaign struct {
 const campaignColumns = `c.*, CONCAT(e.name, b.label, u.label) AS unit_label,
 (SELECT COUNT(*) FROM properties p WHERE p.unit_id = c.unit_id AND ` + registry.NotAccessory + `
 AND ` + registry.Living + `) AS homes,
-(SELECT COUNT(*) FROM ` + livingIntents + ` WHERE i.unit_id = c.unit_id AND i.ending_id = '') AS answers,
-(SELECT COUNT(*) FROM ` + livingIntents + ` WHERE i.unit_id = c.unit_id AND i.ending_id = ''
+(SELECT COUNT(*) FROM ` + livingIntents + ` WHERE i.unit_id = c.unit_id AND ` + isOwnersIntent + `) AS answers,
+(SELECT COUNT(*) FROM ` + livingIntents + ` WHERE i.unit_id = c.unit_id AND ` + isOwnersIntent + `
 AND i.stance = 'want') AS want,
 (SELECT COUNT(*) FROM lift_plans l WHERE l.unit_id = c.unit_id AND l.stage = 'open') AS plans`
 

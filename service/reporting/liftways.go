@@ -9,6 +9,7 @@ import (
 
 	"gongdi/internal/fault"
 	"gongdi/model"
+	"gongdi/model/quantity"
 	"gongdi/model/rule/lift"
 	"gongdi/service/access"
 	"gongdi/service/funds"
@@ -20,8 +21,11 @@ type LiftVariant struct {
 	lifts.VotedState
 	IsLeading        bool // it stands for its stairwell
 	AwaitsSignatures bool // on the phone
+	IsBeforeVote     bool
+	PaidWithoutWorks bool // only ListOpenLifts sets it
 
-	facts *lift.Facts
+	facts      *lift.Facts
+	earlySpent quantity.Fen
 }
 
 // LiftWay is a variant of a stairwell's lift with its stage and next step.
@@ -60,11 +64,14 @@ OR EXISTS (SELECT 1 FROM lift_settlements x WHERE x.plan_id = o.id)))
 AND NOT EXISTS (SELECT 1 FROM lift_plans o JOIN complaints x ON x.lift_plan_id = o.id
 WHERE o.unit_id = f.unit_id AND x.answered_at IS NULL AND x.status <> 'refused')`
 
-const (
-	doneSteps      = "FROM lift_steps t WHERE t.plan_id = f.id AND t.done_on <> '' AND t.step"
-	liftPlansWhere = "SELECT p.*, (" + lifts.WorksRecorded + ` OR EXISTS (SELECT 1 FROM lift_settlements s
-WHERE s.plan_id = p.id AND s.stage = 'confirmed')) AS has_gone_ahead FROM lift_plans p WHERE `
-)
+const doneSteps = "FROM lift_steps t WHERE t.plan_id = f.id AND t.done_on <> '' AND t.step"
+
+// liftPlansWhere adds to a plan whether it has gone ahead, and what it has spent if it may not be built.
+var liftPlansWhere = "SELECT p.*, (" + lifts.WorksRecorded + ` OR EXISTS (SELECT 1 FROM lift_settlements s
+WHERE s.plan_id = p.id AND s.stage = 'confirmed')) AS has_gone_ahead,
+CASE WHEN ` + lifts.WorksRecorded + " OR " + funds.IsBalanced("p.id") + ` THEN 0 ELSE (SELECT COALESCE(SUM(x.amount), 0)
+FROM vouchers x WHERE x.purpose_type = 'lift' AND x.purpose_id = p.id AND x.kind = 'expense' AND x.stage = 'booked')
+END AS early_spent FROM lift_plans p WHERE `
 
 // ListLiftWays returns each stairwell's leading variant, and any other whose money is still open, the oldest first.
 // The number of statements does not grow with the number of lifts.
@@ -98,7 +105,18 @@ func (s *Service) ReadLiftWay(ctx context.Context, p *model.LiftPlan) (*LiftWay,
 
 // ListOpenLifts returns the open variants of some stairwells, the oldest first.
 func (s *Service) ListOpenLifts(ctx context.Context, unitIDs []string) ([]LiftVariant, error) {
-	return s.readLifts(s.DB.Read(ctx), "unit_id IN ? AND stage = 'open'", unitIDs)
+	variants, err := s.readLifts(s.DB.Read(ctx), "unit_id IN ? AND stage = 'open'", unitIDs)
+	for i, v := range variants {
+		if !lift.IsHalfSpent(v.earlySpent, v.facts.Cost) { // only then is the whole way worth reading
+			continue
+		}
+		w, err := s.ReadLiftWay(ctx, &v.Plan.Plan)
+		if err != nil {
+			return nil, err
+		}
+		variants[i].PaidWithoutWorks = w.PaidWithoutWorks
+	}
+	return variants, err
 }
 
 // readLifts returns the variants that meet a condition, the oldest first. It must select whole stairwells.
@@ -106,6 +124,7 @@ func (s *Service) readLifts(db *gorm.DB, where string, arg any) ([]LiftVariant, 
 	var rows []struct {
 		model.LiftPlan
 		HasGoneAhead bool
+		EarlySpent   quantity.Fen
 	}
 	if err := db.Raw(liftPlansWhere+where+" ORDER BY created_at, id", arg).Scan(&rows).Error; err != nil {
 		return nil, fmt.Errorf("list lift plans: %w", err)
@@ -131,7 +150,8 @@ func (s *Service) readLifts(db *gorm.DB, where string, arg any) ([]LiftVariant, 
 	variants := make([]LiftVariant, len(states))
 	for i, f := range facts {
 		variants[i] = LiftVariant{VotedState: states[i], IsLeading: leading[f.UnitID] == f,
-			AwaitsSignatures: f.AwaitsSignatures() && !f.AwaitsOldSheets, facts: f}
+			AwaitsSignatures: f.AwaitsSignatures() && !f.AwaitsOldSheets, IsBeforeVote: f.IsBeforeVote(),
+			facts: f, earlySpent: rows[i].EarlySpent}
 	}
 	return variants, nil
 }

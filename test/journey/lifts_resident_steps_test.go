@@ -85,7 +85,7 @@ func TestWheneverALiftWaitsForResidentsTheirPhonesSaySo(t *testing.T) {
 		owner := l.owners[0]
 		tenant := l.bind("tenant", l.home(0), "tenant")
 		helper := l.bind("helper", l.home(0), "family")
-		l.wantPhoneSteps(owner)
+		l.wantPhoneSteps(owner, "answer_share 60000")
 		var notice, settlement string
 		findVoter := func(token string) string {
 			return l.Get(token, "/api/v1/motions/"+l.vote).Want(200).Text("my_ballots", 0, "voter_id")

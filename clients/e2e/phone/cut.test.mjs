@@ -149,7 +149,7 @@ const writes = {
   }),
   'PUT /lift-plans/{id}/pledges/{property_id}': async () => ({
     ...(await askedIfWilling(4)), kept: 'pledges',
-    act: async (p) => (await p.tap(/^\s*愿意/), p.tap('提交：愿意')), counts: /您家(愿意)?出/,
+    act: (p) => p.tap(/^\s*愿意/), counts: '记下了，您家愿意出',
   }),
   'PUT /lift-plans/{id}/agreement/{property_id}': async (r) => ({
     ...r.neighbour, page: 'lift/sign?id=' + r.neighbour.plan.id, kept: 'lift_signatures',
@@ -157,7 +157,7 @@ const writes = {
   }),
   'PUT /units/{unit_id}/lift-intents/{property_id}': async () => ({
     ...(await askedIfWilling(5)), kept: 'lift_intents',
-    act: async (p) => (await p.tap('不愿意'), p.tap('提交：不愿意')), counts: '记下了，您家不愿意出',
+    act: (p) => p.tap('不愿意'), counts: '记下了，您家不愿意出',
   }),
   'POST /motions/{id}/ballots/{voter_id}/dispute': async (r) => {
     const one = await agreed(r)

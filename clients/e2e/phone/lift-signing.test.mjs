@@ -65,9 +65,9 @@ test('the message leads to signing; a refusal ends the asking, and can be change
 test('after the vote the share leads to signing, and nobody is asked whether they are willing', async (t) => {
   const p = await phone(t, payers[2].openid)
   await p.go('home/index')
-  for (const words of ['我们单元的电梯', '这笔钱怎么算的', '去看协议、签字']) await p.tap(words)
+  for (const words of ['我们单元的电梯', '方案、投票和协议', '去看协议、签字']) await p.tap(words)
   await p.sees('只差您家了，签了就不能收回')
-  await p.go('lift/pledge?id=' + plan.id)
+  await p.go('lift/wish?id=' + plan.id)
   await p.sees('投票已经结束了')
   await p.tap('下一件：去签字')
   await p.sees('只差您家了，签了就不能收回')

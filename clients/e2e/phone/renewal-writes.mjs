@@ -19,7 +19,7 @@ async function ownLift() {
 /** askedIfWilling is the nth payer of a lift that has had no vote, with the page that asks her. */
 export async function askedIfWilling(nth) {
   const { plan } = await ownLift()
-  return { ...(await made.payerOf(plan, nth)), page: 'lift/pledge?id=' + plan.id }
+  return { ...(await made.payerOf(plan, nth)), page: 'lift/wish?id=' + plan.id }
 }
 
 async function newcomer(nth) {
@@ -130,7 +130,7 @@ export const renewalWrites = {
     return {
       ...wisher,
       page: 'lift/wish?id=' + wisher.unit.id,
-      act: taps(/^\s*想装/, '下一步', '还没想好', '提交'),
+      act: taps(/^\s*想装/),
       counts: '记下了，您家想装',
       kept: 'lift_intents',
     }
@@ -142,7 +142,7 @@ export const renewalWrites = {
     return {
       ...starter,
       page: 'lift/wish?id=' + starter.unit.id,
-      act: taps('请邻居也说说', '问问邻居', '确定'),
+      act: taps('请邻居也说说', /^\s*问问邻居/),
       counts: '已经在问邻居了',
       kept: 'lift_campaigns',
     }

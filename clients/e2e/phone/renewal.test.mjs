@@ -69,9 +69,9 @@ test('a share is pledged, due, paid and certified to the fen, and the ledger sho
   const payer = await made.payerOf(plan, 0)
   const fen = payer.share % 100
   assert.ok(fen, 'the share must have fen')
-  const p = await atHome(t, payer, '我们单元的电梯', '这笔钱怎么算的', '下一步')
+  const p = await atHome(t, payer, '我们单元的电梯', '去说愿不愿意')
   await p.sees(yuan(payer.share))
-  await p.follow('有条件地愿意', '下一步', '提交')
+  await p.follow(/^\s*愿意/)
   await p.sees('记下了，您家愿意出' + yuan(payer.share))
 
   const [pledge] = (await ask('GET', '/pledges', undefined, payer.token)).items
@@ -104,7 +104,7 @@ test('a home that pays nothing is not asked to pay, and is asked about its occup
   await p.sees('给您家补偿2,000.50元')
   await p.follow('不同意', '确定不同意', '想改一改', '同意占用', '确定同意')
   await p.sees('记下了，您家同意占用')
-  await p.go('lift/pledge?id=' + plan.id)
+  await p.go('lift/wish?id=' + plan.id)
   await p.sees('您家不用出钱')
 })
 
@@ -129,7 +129,7 @@ test('an owner of two homes in a stairwell pledges for the second', async (t) =>
   const p = await atHome(t, one, '我们单元的电梯')
   await p.sees(/^换成/)
   if (await p.button('换成' + other.label).count()) await p.follow('换成' + other.label)
-  await p.follow('这笔钱怎么算的', '下一步', /^\s*愿意/, '提交')
+  await p.follow('去说愿不愿意', /^\s*愿意/)
   await p.sees('记下了')
   const items = await liftPledgesOf(one)
   assert.deepEqual(
@@ -155,14 +155,13 @@ test("a pledge to the estate's works is made and withdrawn", async (t) => {
 
 test('a wish for a lift reaches the neighbour, who answers from the message', async (t) => {
   const { homes, unit } = await made.stairwell('东门新村', 1)
-  const [owner, tenant] = [await made.residentOf(homes[0].id), await made.residentOf(homes[1].id, 'tenant')]
-  const hers = await atHome(t, owner, '想装电梯吗', /^\s*想装\s*$/, '下一步', /^\s*愿意出/, '提交', '请邻居也说说')
-  await hers.follow('问问邻居', '确定')
+  const [owner, neighbour] = [await made.residentOf(homes[0].id), await made.residentOf(homes[1].id)]
+  const hers = await atHome(t, owner, '想装电梯吗', /^\s*想装\s*$/, '请邻居也说说', /^\s*问问邻居/)
   await hers.sees('已经在问邻居了')
-  const his = await atHome(t, tenant, '消息', '邻居想装电梯', '不想装', '下一步', '不愿意出', '太吵', '提交')
+  const his = await atHome(t, neighbour, '消息', '邻居想装电梯', '不想装')
   await his.sees('记下了，您家不想装')
-  const { mine } = await ask('GET', `/units/${unit.id}/lift-intents`, undefined, tenant.token)
-  assert.deepEqual([mine[0].stance, mine[0].will_pay, mine[0].concerns], ['against', 'no', ['noise']])
+  const { mine } = await ask('GET', `/units/${unit.id}/lift-intents`, undefined, neighbour.token)
+  assert.equal(mine[0].stance, 'against')
 })
 
 test('the ballot leads to the drawings and suggestions of its scheme, and 往期 to past meetings', async (t) => {

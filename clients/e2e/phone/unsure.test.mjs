@@ -57,7 +57,7 @@ test('a page that is opened without a line says so, and opens by itself when the
     'home/index', 'door/index?scene=m:' + motion.id, 'motion/detail?id=' + motion.id, 'motion/result?id=' + motion.id, 'motion/conflict?id=' + motion.id,
     'motion/dispute?id=' + motion.id, 'notice/detail?id=' + items[0].id, 'survey/fill?id=' + survey.id, 'text/index?motion=' + motion.id, 'text/privacy',
     'bind/stair', `bind/door?estate=${estate}&building=${encodeURIComponent(building)}&unit=${encodeURIComponent(unit)}`, 'help/ask', 'help/child?token=x',
-    'report/list', 'inbox/index', 'me/index', 'me/data', 'me/phones', 'doubts/entered', 'me/roll?id=' + motion.id, 'lift/share?id=x', 'lift/pledge?id=x', 'lift/sign?id=x', 'lift/pay?id=x',
+    'report/list', 'inbox/index', 'me/index', 'me/data', 'me/phones', 'doubts/entered', 'me/roll?id=' + motion.id, 'lift/share?id=x', 'lift/wish?id=x', 'lift/sign?id=x', 'lift/pay?id=x',
   ]
   const p = await phone(t, makePerson())
   await p.go('home/index')

@@ -88,7 +88,7 @@ test('a lift that was signed last year reaches its settlement without a false da
   await street.click('核对无误')
   await street.page.getByText('下一步：公示方案').waitFor()
   await owner.looksAtLift('公示')
-  await owner.tap('看方案')
+  await owner.tap('方案、投票和协议')
   await owner.reads(`${YEAR}年3月20日签过纸质协议`, 'signed')
 
   await at('community', lift)

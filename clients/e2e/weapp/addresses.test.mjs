@@ -39,6 +39,8 @@ const ADDRESSES = [
   ['c0571d2', 'message', 'doubts/entered', 'paperVoter', '不是我签的'],
   ['0.5.0', 'message', 'inbox/index?about={report}&kind=complaint', 'owner', '灯换好了'],
   ['325ca88', 'bookmark', 'lift/unsign?id={signedPlan}', 'signer', '收回签字'],
+  ['325ca88', 'bookmark', 'lift/pledge?id={signedPlan}', 'signer', '您家已经签了字'],
+  ['325ca88', 'bookmark', 'lift/official?id={signedPlan}', 'signer', '方案、投票和协议'],
 
   ['c8b6ff9', 'card', 'door/index?scene=m:{motion}', 'stranger', '去投票'],
   ['c8b6ff9', 'card', 'help/child?token={grant}', 'stranger', '请您帮忙投票'],

@@ -41,6 +41,15 @@ test('an owner consents to the occupied part', async (t) => {
   assert.equal((await ask('GET', `/lift-plans/${plan.id}/my-share`, undefined, owner.token)).consent.accept, true)
 })
 
+test('an owner answers the one question about her share with one tap', async (t) => {
+  const payer = await made.payerOf(plan, 0)
+  const p = await follow(t, payer, '我们单元的电梯', '去说愿不愿意')
+  await p.sees('您家愿意出吗？')
+  await p.tap('愿意')
+  await p.sees('记下了，您家愿意出')
+  assert.equal((await ask('GET', '/pledges', undefined, payer.token)).items[0].amount_fen, payer.share)
+})
+
 test('a scrutineer confirms a paper, and looks at the past', async (t) => {
   const checker = await made.scrutineer()
   const before = (await checker.papers()).length

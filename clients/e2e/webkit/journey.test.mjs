@@ -114,9 +114,9 @@ test('an owner binds, votes, checks the receipt and signs the agreement in WebKi
   const terms = { unit_id: unit.id, title: '各户均摊', cost_fen: 8_921_568, sharing: { mode: 'equal' } }
   const plan = await asClerk('POST', '/lift-plans', terms)
   await rescan('gongdi.seen.')
-  for (const label of ['我们单元的电梯', '看方案']) await phone.tap(label)
+  for (const label of ['我们单元的电梯', '方案、投票和协议']) await phone.tap(label)
   await look('8-share', '算式')
-  for (const label of ['下一步', '愿意', '提交：愿意']) await phone.tap(label)
+  for (const label of ['去说愿不愿意', '愿意']) await phone.tap(label)
   await phone.sees('记下了')
   await passLiftVote(asClerk, plan)
   await rescan('gongdi.seen.')

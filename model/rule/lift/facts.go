@@ -128,6 +128,11 @@ func earliest(days ...quantity.Date) quantity.Date {
 	return first
 }
 
+// IsBeforeVote reports whether no vote on the variant is published, and the lift has not gone ahead without one.
+func (f *Facts) IsBeforeVote() bool {
+	return (f.Vote.State == way.NoVote || f.Vote.State == way.Draft) && !f.HasGoneAhead
+}
+
 func (f *Facts) isPublicityOver() bool {
 	return f.Publicity.EndsOn != "" && f.Publicity.EndsOn < f.Today
 }

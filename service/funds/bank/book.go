@@ -299,7 +299,7 @@ func (s *Service) enterPart(ctx context.Context, tx *gorm.DB, caller model.Calle
 	pledge *model.Pledge) (string, error) {
 	m := &row.Movement
 	part.Amount = cmp.Or(part.Amount, row.OpenAmount())
-	source, err := s.sourceFor(tx, part, pledge)
+	source, err := s.sourceFor(tx, part, m, pledge)
 	if err != nil {
 		return "", err
 	}
@@ -337,7 +337,8 @@ func (r *Row) newReference(pledgeID string) string {
 }
 
 // sourceFor is the source of a pledge that a payment fills when the clerk names none.
-func (s *Service) sourceFor(tx *gorm.DB, paid Part, pledge *model.Pledge) (model.Source, error) {
+func (s *Service) sourceFor(tx *gorm.DB, paid Part, m *model.BankMovement,
+	pledge *model.Pledge) (model.Source, error) {
 	if paid.Source != "" || pledge.CollectionID != "" {
 		return paid.Source, nil
 	}
@@ -350,5 +351,6 @@ func (s *Service) sourceFor(tx *gorm.DB, paid Part, pledge *model.Pledge) (model
 	for _, part := range p.Parts {
 		open.left[part.Source] = p.RoomFor(part.Source)
 	}
-	return open.sourceFor(paid.Amount), nil
+	payer, err := s.Vault.Reveal(bankPayer, m.Payer)
+	return open.sourceFor(paid.Amount, payer), err
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 
 	"gongdi/model"
 	"gongdi/model/quantity"
@@ -145,7 +146,7 @@ func (o *openPledges) proposePledges(m *model.BankMovement, payer, words string,
 	}
 	out := make([]Candidate, 0, len(found))
 	for p, why := range found {
-		c := p.newCandidate(m.Amount, n, why)
+		c := p.newCandidate(m.Amount, payer, n, why)
 		c.Estate = o.estateNames[p.EstateID]
 		if c.Caution = n.findCaution(p, why, isClear[p]); c.Caution != "" {
 			c.points -= 10
@@ -196,7 +197,7 @@ func (c *Candidate) doubt() {
 	}
 }
 
-func (p *openPledge) newCandidate(amount quantity.Fen, n *note, why []Reason) Candidate {
+func (p *openPledge) newCandidate(amount quantity.Fen, payer string, n *note, why []Reason) Candidate {
 	if slices.Contains(n.estates, p.estate) {
 		why = append(why, WhyEstate)
 	}
@@ -204,7 +205,7 @@ func (p *openPledge) newCandidate(amount quantity.Fen, n *note, why []Reason) Ca
 	if exact && !slices.Contains(why, WhyAmount) {
 		why = append(why, WhyAmount)
 	}
-	c := Candidate{Pledge: p.Pledged, Source: p.sourceFor(amount), Left: p.whole, Reasons: why, Sure: SureLow}
+	c := Candidate{Pledge: p.Pledged, Source: p.sourceFor(amount, payer), Left: p.whole, Reasons: why, Sure: SureLow}
 	for _, r := range why {
 		c.points += reasonPoints[r]
 	}
@@ -221,8 +222,11 @@ func (p *openPledge) newCandidate(amount quantity.Fen, n *note, why []Reason) Ca
 }
 
 // sourceFor is the part that an amount would fill: the one that it fills exactly,
-// or what is paid directly.
-func (p *openPledge) sourceFor(amount quantity.Fen) model.Source {
+// or what is paid directly. Only the housing fund itself pays from the housing fund.
+func (p *openPledge) sourceFor(amount quantity.Fen, payer string) model.Source {
+	if p.MayAdvance() > 0 && amount <= p.left[model.Cash]+p.left[model.HousingFund] && !strings.Contains(payer, "公积金") {
+		return model.Cash
+	}
 	if len(p.Parts) == 1 {
 		return p.Parts[0].Source
 	}

@@ -17,9 +17,13 @@ const props = defineProps<{ pledge: Pledge; kind: 'receipts' | 'refunds' }>()
 const emit = defineEmits<{ close: []; stored: [] }>()
 const isRefund = props.kind === 'refunds'
 const refunds = isRefund ? props.pledge.sources.filter((part) => part.refund_due_fen) : []
+const pledged = props.pledge.sources.map((part) => part.source)
+// An owner usually advances what she pledged from the housing fund.
+const isAdvanced = !isRefund && props.pledge.purpose.type === 'lift' && pledged.includes('hpf')
+const sources = isAdvanced ? [...new Set(['cash' as const, ...pledged])] : pledged
 const form = reactive({
   amount_fen: isRefund ? (refunds[0]?.refund_due_fen ?? props.pledge.refund_due_fen) : props.pledge.to_come_fen,
-  received_on: dateOf(), reference: '', note: '', source: refunds[0]?.source ?? (props.pledge.settlement ? undefined : props.pledge.sources[0]?.source) ?? 'cash',
+  received_on: dateOf(), reference: '', note: '', source: refunds[0]?.source ?? (props.pledge.settlement ? undefined : sources[0]) ?? 'cash',
 })
 const files = ref<File[]>([])
 const doubted = ref<Voucher>() // entered, and perhaps a duplicate
@@ -46,7 +50,7 @@ function finish(): void {
     <YuanField v-model="form.amount_fen" label="金额" required />
     <DateField v-model="form.received_on" label="日期" required />
     <label>银行流水号或者收据号（选填）<input v-model="form.reference" maxlength="64" /></label>
-    <label>来源<select v-model="form.source"><option v-for="part in pledge.sources" :key="part.source" :value="part.source">{{ SOURCES[part.source] }}</option></select></label>
+    <label>来源<select v-model="form.source"><option v-for="source in sources" :key="source" :value="source">{{ SOURCES[source] }}</option></select></label>
     <label class="w">说明<input v-model="form.note" maxlength="200" /></label>
     <FileField v-model="files" class="w" label="单据（照片或者 PDF）" />
     <p class="hint w">另一位同事核对后入账。</p>

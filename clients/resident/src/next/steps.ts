@@ -12,6 +12,7 @@ const places: Record<string, { page: string; icon: IconName }> = {
   settle_conflict: { page: 'motion/conflict', icon: 'vote' },
   vote: { page: 'motion/detail', icon: 'vote' },
   help_vote: { page: 'motion/detail', icon: 'vote' },
+  answer_share: { page: 'lift/wish', icon: 'arrowUpDown' },
   consent: { page: 'lift/consent', icon: 'arrowUpDown' },
   sign: { page: 'lift/sign', icon: 'arrowUpDown' },
   pay: { page: 'lift/pay', icon: 'wallet' },

@@ -14,9 +14,6 @@ defineOptions({ options: { virtualHost: true } })
     <view class="way" aria-hidden="true">
       <view v-for="n in way.stages" :key="n" :class="['mark', { on: n < way.number, here: n === way.number }]" />
     </view>
-    <view class="stage-line small">
-      <view v-if="way.detail">{{ way.detail }}</view>
-      <view v-if="way.then">{{ way.then }}</view>
-    </view>
+    <view v-if="way.detail" class="small">{{ way.detail }}</view>
   </view>
 </template>

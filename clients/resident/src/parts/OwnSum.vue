@@ -2,12 +2,12 @@
 // A home's sum in large figures.
 import { yuan } from '../words/amounts'
 
-defineProps<{ name: string; fen: number }>()
+defineProps<{ name?: string; fen: number }>()
 defineOptions({ options: { virtualHost: true } })
 </script>
 <template>
   <view class="own-sum">
-    <view class="own-sum-name">{{ name }}</view>
+    <view v-if="name" class="own-sum-name">{{ name }}</view>
     <view class="own-sum-figure">{{ yuan(fen) }}</view>
   </view>
 </template>

@@ -1,7 +1,6 @@
 // The Lucide icons that the phone uses, as SVG.
 import arrowUpDown from 'lucide-static/icons/arrow-up-down.svg?raw'
 import bell from 'lucide-static/icons/bell.svg?raw'
-import calculator from 'lucide-static/icons/calculator.svg?raw'
 import camera from 'lucide-static/icons/camera.svg?raw'
 import circleHelp from 'lucide-static/icons/circle-question-mark.svg?raw'
 import clipboardList from 'lucide-static/icons/clipboard-list.svg?raw'
@@ -16,6 +15,7 @@ import hammer from 'lucide-static/icons/hammer.svg?raw'
 import house from 'lucide-static/icons/house.svg?raw'
 import idCard from 'lucide-static/icons/id-card.svg?raw'
 import image from 'lucide-static/icons/image.svg?raw'
+import info from 'lucide-static/icons/info.svg?raw'
 import landmark from 'lucide-static/icons/landmark.svg?raw'
 import mapPin from 'lucide-static/icons/map-pin.svg?raw'
 import megaphone from 'lucide-static/icons/megaphone.svg?raw'
@@ -31,7 +31,6 @@ import wallet from 'lucide-static/icons/wallet.svg?raw'
 export const icons = {
   arrowUpDown,
   bell,
-  calculator,
   camera,
   circleHelp,
   clipboardList,
@@ -46,6 +45,7 @@ export const icons = {
   house,
   idCard,
   image,
+  info,
   landmark,
   mapPin,
   megaphone,

@@ -5,7 +5,7 @@ import ListRow from '../parts/ListRow.vue'
 import { showDialog } from '../platform/dialog'
 import { go, replaceBy } from '../platform/navigate'
 import { yuan } from '../words/amounts'
-import { isVoteOver, sayOwnPaper, whyNothingToPay, type Share } from '../words/liftsteps'
+import { maySign, sayOwnPaper, type Share } from '../words/liftsteps'
 import { hasCertificate, isEnded, isPassedOn, paid, settlementOf, type Pledge } from '../words/pledge'
 
 const props = defineProps<{ pledge?: Pledge; share?: Share }>()
@@ -42,15 +42,13 @@ const openCollection = ({ collection_id: id, contributor }: Pledge): void =>
 <template>
   <view v-if="share || isCollected || isCertified || mayWithdraw" class="paper list">
     <ListRow v-if="settlementOf(pledge)" head="这笔钱怎么算的" line="电梯的结算" @open="emit('settlement')" />
-    <template v-if="share && !isSigned && !whyNothingToPay(share)">
-      <ListRow
-        v-if="!stands && !isVoteOver(share)"
-        :head="`看看您家出多少：${yuan(share.share_fen)}`"
-        line="再说愿不愿意"
-        @open="go('lift/share', params)"
-      />
-      <ListRow v-else-if="isOwner" head="费用怎么分，签个字" line="大家都签了才生效" @open="go('lift/sign', params)" />
-    </template>
+    <ListRow v-if="share?.may_answer" head="您家愿不愿意出" line="投票以前可以改" @open="go('lift/wish', params)" />
+    <ListRow
+      v-else-if="share && maySign(share)"
+      head="费用怎么分，签个字"
+      line="大家都签了才生效"
+      @open="go('lift/sign', params)"
+    />
     <ListRow
       v-if="pledge && isCollected"
       head="这笔钱怎么算的"

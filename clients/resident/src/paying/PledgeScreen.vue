@@ -5,7 +5,7 @@ import DeniedList from '../entries/DeniedList.vue'
 import NextButton from '../next/NextButton.vue'
 import Screen from '../parts/Screen.vue'
 import { sayPledgeInDoubt, type Entry } from '../words/entries'
-import { isVoteOver, whyNothingToPay, type Share } from '../words/liftsteps'
+import { whyNothingToPay, type Share } from '../words/liftsteps'
 import { adviseOnPledge, headOfPledge, sayWhosePledge, sayWhyNotAsked, type Pledge } from '../words/pledge'
 
 const props = defineProps<{ pledge?: Pledge; share?: Share; denied: Entry[]; strip: string; trouble: string }>()
@@ -16,7 +16,7 @@ const doubt = computed(() => sayPledgeInDoubt(props.pledge, props.denied))
 const head = computed(() => {
   const { pledge, share } = props
   if (pledge) return doubt.value || headOfPledge(pledge, isSigned.value)
-  return whyNothingToPay(share!) || (isVoteOver(share!) ? '您家现在不用交钱' : '您家还没有说愿不愿意')
+  return whyNothingToPay(share!) || '您家现在不用交钱'
 })
 const lines = computed(() => {
   const { pledge } = props

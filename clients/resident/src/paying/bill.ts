@@ -37,6 +37,13 @@ export function sayDue(bill: Bill): string {
   return `${nameMatter(bill)}，${dated(bill.pay_by)}${daysAhead(bill.pay_by) < 0 ? '已经到期' : '前交'}`
 }
 
+/** askToPay is the line above a bill's sum, on a page that has named the matter. */
+export function askToPay(bill: Bill): string {
+  if (!bill.pay_by) return `请${namePayer(bill)}交`
+  const day = dated(bill.pay_by)
+  return daysAhead(bill.pay_by) < 0 ? `${day}已经到期，请${namePayer(bill)}交` : `请${namePayer(bill)}${day}前交`
+}
+
 /** sayWaiting says in one line where a bill stands that is not simply due; else it is empty. */
 export function sayWaiting(bill: Bill): string {
   if (bill.state === 'checking') return `社区登记了${yuan(bill.arriving_fen ?? 0)}，正在核对`

@@ -4,6 +4,8 @@ import { address } from './navigate'
 const MOVED: Record<string, string> = {
   'lift/topup': 'lift/pay',
   'lift/withdraw': 'lift/pay',
+  'lift/pledge': 'lift/wish',
+  'lift/official': 'lift/steps',
   'lift/unsign': 'lift/sign',
 }
 

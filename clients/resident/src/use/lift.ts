@@ -9,27 +9,36 @@ import { useQuery } from './query'
 export function useShare() {
   const id = ref('')
   const home = ref<string>()
-  const { data, at, failed, show } = useQuery(() => `share.${id.value}.${home.value ?? ''}`, () =>
+  const { data, at, failed, show, refresh } = useQuery(() => `share.${id.value}.${home.value ?? ''}`, () =>
     call('get', '/api/v1/lift-plans/{id}/my-share', { path: { id: id.value }, query: { property_id: home.value } }),
   )
   function readParams(q: PageParams) {
     id.value = q.id ?? ''
     home.value = q.home
   }
-  return { id, params: computed(() => ({ id: id.value, home: home.value })), mine: data, at, failed, show, readParams }
+  return { id, params: computed(() => ({ id: id.value, home: home.value })), mine: data, at, failed, show, refresh, readParams }
 }
 
-export function useLift() {
+/** usePlanAndShare loads a variant and one's share in it, once `open` has named them. */
+export function usePlanAndShare() {
   const share = useShare()
   const { id, params, mine } = share
   const plan = useQuery(() => 'lift.' + id.value, () => call('get', '/api/v1/lift-plans/{id}', { path: { id: id.value } }))
-  onPageLoad((q) => {
+  function open(q: PageParams) {
     share.readParams(q)
     show()
-  })
+  }
   const show = () => Promise.all([plan.show(), share.show()])
+  const refresh = () => Promise.all([plan.refresh(), share.refresh()])
   const failed = computed(() => plan.failed.value ?? share.failed.value)
-  return { id, params, plan: plan.data, mine, failed, show }
+  return { id, params, plan: plan.data, mine, failed, open, show, refresh }
+}
+
+/** useLift is usePlanAndShare for the variant that the page names. */
+export function useLift() {
+  const lift = usePlanAndShare()
+  onPageLoad(lift.open)
+  return lift
 }
 
 export function usePledges() {

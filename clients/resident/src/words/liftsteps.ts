@@ -3,13 +3,10 @@ import type { Schema } from '../api/call'
 import { yuan } from './amounts'
 import { dated } from './dates'
 
-export type Step = Schema['LiftStepBody']
 export type Share = Schema['ResidentMyShareBody']
 
-export function sayStep(step: Step): string {
-  if (step.done_on) return `${dated(step.done_on)}办完，${step.department}`
-  return step.begun_on ? `${dated(step.begun_on)}开始，${step.department}在办` : `还没有登记，${step.department}`
-}
+export const OWNERS_ONLY = '装电梯的事，只问房主'
+export const PAID_WITHOUT_WORKS = '已付款，未登记开工'
 
 export function sayEnded(mine: Share): string {
   if (mine.status === 'withdrawn') return '这个方案撤回了'
@@ -52,15 +49,45 @@ export function sayOwnPaper({ agreement }: Share): string {
   return `社区登记：您家${dated(agreement.signed_on)}签过纸质协议。内容以那份纸为准，手机上没有。`
 }
 
-export const maySign = (mine: Share): boolean => !whyNoSignature(mine)
+export const maySign = (mine: Share): boolean => mine.verdict === 'passed' && !whyNoSignature(mine)
 
-/** isVoteOver is true once the vote has a result. From then on nobody is asked whether they are willing. */
+/** isVoteOver is true once the vote has a result. */
 export const isVoteOver = (mine: Share): boolean => mine.verdict === 'passed' || mine.verdict === 'undetermined'
+
+/** whyNoQuestion says why the reader is not asked whether the home would pay its share. */
+export function whyNoQuestion(mine: Share): string {
+  if (whyNothingToPay(mine)) return whyNothingToPay(mine)
+  if (mine.relation !== 'owner') return OWNERS_ONLY
+  if (mine.agreement?.accept) return '您家已经签了字'
+  if (mine.way.stage === 'plan') return '您家出不出钱，请直接跟社区说'
+  if (isVoteOver(mine)) return '投票已经结束了'
+  return mine.way.stage === 'vote' ? '已经发起投票了，以投票为准' : '现在不用再说愿不愿意'
+}
+
+export function sayAnswer({ answer, share_fen: share }: Share): string {
+  if (!answer) return ''
+  if (answer.will_pay === 'no') return '记下了，您家不愿意出'
+  return answer.min_homes || answer.max_fen !== undefined
+    ? '记下了，您家有条件地愿意'
+    : `记下了，您家愿意出${yuan(share)}`
+}
+
+/** explainAnswer names the conditions of the home's answer, a co-owner who gave it, and what follows. */
+export function explainAnswer({ answer }: Share): string {
+  const { min_homes: homes, max_fen: most, answered_by: by } = answer!
+  return [
+    homes ? `至少${homes}户一起出。` : '',
+    most === undefined ? '' : `您家最多出${yuan(most)}。`,
+    by ? `这是${by}在手机上说的。` : '',
+    '社区看得到。发起投票以前，还可以改。',
+  ].join('')
+}
 
 /** sayIdle says where a home stands while the reader has no next step. */
 export function sayIdle(mine: Share): string {
   if (mine.ended) return sayEnded(mine)
   if (mine.suspended) return liftSuspended
+  if (mine.way.paid_without_works) return PAID_WITHOUT_WORKS
   if (mine.paper_waiting) return '您家纸上的签字，社区正在核对'
   if (mine.refused) return '您家说了不签'
   const isUnsigned = mine.way.stage === 'agreement' && mine.share_fen > 0 && !mine.agreement?.accept

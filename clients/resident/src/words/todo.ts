@@ -3,6 +3,7 @@ import type { Schema } from '../api/call'
 import { isAsked, nameMatter, sayWaiting, type Bill } from '../paying/bill'
 import { yuan } from './amounts'
 import { dayOfWeek } from './dates'
+import { PAID_WITHOUT_WORKS } from './liftsteps'
 import { sayResult } from './motion'
 import { shortTitle } from './plain'
 import { sayBalance, sayExpectedRefund } from './settlement'
@@ -23,16 +24,20 @@ export interface Way {
 export const listDoubted = ({ running }: Overview): Way[] =>
   running.flatMap((t) => (t.note ? { key: t.id, head: t.question || t.title, line: t.note, page: 'motion/detail', params: { id: t.id } } : []))
 
-/** listLiftWays leads, for each stairwell, to its lift's progress or, without a plan, to saying that one wants one. */
-export function listLiftWays(homes: Home[]): Way[] {
+export const findLeadingPlan = ({ lift_plans: plans }: Home): Home['lift_plans'][number] | undefined =>
+  plans.find((p) => p.leading) ?? plans[0]
+
+/** listLiftWays leads, for each stairwell, to its lift's page or, without a plan, an owner to the question. */
+export function listLiftWays(all: Home[]): Way[] {
+  const homes = all.filter((h) => h.lift_plans.length || h.relation === 'owner')
   const stairwells = homes.filter((h, i) => h.unit_id && homes.findIndex((o) => o.unit_id === h.unit_id) === i)
   return stairwells.map((h) => {
-    const plan = h.lift_plans.find((p) => p.leading) ?? h.lift_plans.slice(0, 1)[0]
+    const plan = findLeadingPlan(h)
     const where = stairwells.length > 1 ? `${h.building}${h.unit}，` : ''
-    const way = { key: h.unit_id, params: { id: plan?.id ?? h.unit_id } }
-    return plan
-      ? { ...way, head: '我们单元的电梯', line: where + '办到哪一步了', page: 'lift/steps' }
-      : { ...way, head: '想装电梯吗？', line: where + '说说您家的想法', page: 'lift/wish' }
+    const way = { key: h.unit_id, params: { id: plan?.id ?? h.unit_id, home: h.property_id } }
+    if (!plan) return { ...way, head: '想装电梯吗？', line: where + '说说您家的想法', page: 'lift/wish' }
+    const line = plan.paid_without_works ? PAID_WITHOUT_WORKS : '办到哪一步了'
+    return { ...way, head: '我们单元的电梯', line: where + line, page: 'lift/steps' }
   })
 }
 

@@ -1,11 +1,12 @@
 <script setup lang="ts">
-// What one's home pays for a lift, and why.
+// A lift's plan, what one's home pays and why, and the ways to its vote and its agreement.
 import { computed, ref } from 'vue'
 import { listSiteFacts } from '../../ballot/lifts'
 import LiftSite from '../../ballot/LiftSite.vue'
 import DeniedList from '../../entries/DeniedList.vue'
 import ListRow from '../../parts/ListRow.vue'
 import Opening from '../../parts/Opening.vue'
+import OutsideRows from '../../parts/OutsideRows.vue'
 import Screen from '../../parts/Screen.vue'
 import { go, replaceBy } from '../../platform/navigate'
 import { onPageLoad } from '../../platform/params'
@@ -13,9 +14,9 @@ import { useLift, usePledges } from '../../use/lift'
 import { yuan } from '../../words/amounts'
 import { sayPledgeInDoubt } from '../../words/entries'
 import { linesOf } from '../../words/lift'
-import { isVoteOver, maySign, priceOf, sayOwnPaper, sayStanding, whyNothingToPay } from '../../words/liftsteps'
+import { isVoteOver, maySign, priceOf, sayAnswer, sayOwnPaper, sayStanding, whyNothingToPay } from '../../words/liftsteps'
 import { phrases } from '../../words/plain'
-import { headOfPledge, isEnded, pledgeFor } from '../../words/pledge'
+import { headOfPledge, pledgeFor } from '../../words/pledge'
 
 const { id, params, plan, mine, failed, show } = useLift()
 const exact = ref(false)
@@ -26,15 +27,12 @@ const lines = computed(() => (plan.value && mine.value ? linesOf(plan.value, min
 const others = computed(() => mine.value?.variants.filter((v) => v.plan_id !== id.value && v.status === 'open') ?? [])
 const head = computed(() => whyNothingToPay(mine.value!) || `${plan.value!.unit}装电梯，您家出${yuan(priceOf(mine.value!))}`)
 const next = computed(() => {
-  const { verdict, note, refused, paper_waiting } = mine.value!
-  if ((verdict === 'passed' || note) && maySign(mine.value!) && !refused && !paper_waiting) return { say: '', button: '去看协议、签字', page: 'lift/sign' }
-  const doubt = sayPledgeInDoubt(pledge.value, mine.value!.denied)
-  if (doubt) return { say: doubt, button: '看您家的账', page: 'lift/pay' }
-  if (pledge.value?.settlement || pledge.value?.arriving_fen || pledge.value?.said_paid_on || pledge.value?.own?.pledged_by || pledge.value?.not_asked_because || pledge.value?.refund_claim_fen) return { say: headOfPledge(pledge.value, !!mine.value!.agreement?.accept), button: '看您家的账', page: 'lift/pay' }
-  if (pledge.value && !isEnded(pledge.value)) return { say: `您家已经答应出${yuan(pledge.value.amount_fen)}`, button: '看怎么交钱', page: 'lift/pay' }
-  if (whyNothingToPay(mine.value!) || isVoteOver(mine.value!) || refused) return { say: '', button: '看办到哪一步了', page: 'lift/steps' }
-  return { say: '现在只问愿不愿意，不用交钱', button: '下一步', page: 'lift/pledge' }
+  const own = mine.value!
+  if (maySign(own) && !own.refused && !own.paper_waiting) return { say: '', button: '去看协议、签字', page: 'lift/sign' }
+  if (own.may_answer) return { say: sayAnswer(own), button: own.answer ? '看您家的回话' : '去说愿不愿意', page: 'lift/wish' }
+  return { say: '', button: '看办到哪一步了', page: 'lift/steps' }
 })
+const openAgreement = () => (mine.value!.agreement?.accept ? go('lift/sign', params.value) : go('text/paper', { plan: id.value }))
 </script>
 <template>
   <Screen v-if="plan && mine" title="加装电梯" :who="mine.label" :aloud="[head, sayStanding(mine), ...listSiteFacts(plan.works), ...lines.map((l) => l.name + yuan(l.fen)), next.say]">
@@ -43,6 +41,13 @@ const next = computed(() => {
     <view v-if="sayOwnPaper(mine)" class="lead plain">{{ sayOwnPaper(mine) }}</view>
     <DeniedList :denied="mine.denied" />
     <button v-if="mine.agreement?.channel === 'paper' && mine.relation === 'owner'" class="more" @click="go('doubts/entered')">纸上的字不是我签的 ›</button>
+    <view v-if="pledge || mine.way.motion_id || mine.way.notice_id || !mine.agreement?.outside" class="paper list">
+      <ListRow v-if="pledge" :head="sayPledgeInDoubt(pledge, mine.denied) || headOfPledge(pledge, !!mine.agreement?.accept)" line="您家的账" @open="go('lift/pay', params)" />
+      <ListRow v-if="mine.way.motion_id" :head="isVoteOver(mine) ? '看投票结果' : '看投票'" @open="go(isVoteOver(mine) ? 'motion/result' : 'motion/detail', { id: mine.way.motion_id })" />
+      <ListRow v-if="!mine.agreement?.outside" head="看协议" @open="openAgreement" />
+      <ListRow v-if="mine.way.notice_id" head="看公示" @open="go('notice/detail', { id: mine.way.notice_id })" />
+    </view>
+    <OutsideRows v-if="mine.outside_records" :records="mine.outside_records" />
     <LiftSite :plan-id="id" :site="plan.works" :drawings="plan.drawing_ids" />
     <view class="paper">
       <view class="sub">怎么算的</view>
@@ -73,12 +78,6 @@ const next = computed(() => {
           <view class="small">您家{{ yuan(v.share_fen) }}</view>
         </view>
       </button>
-      <view v-if="mine.housing_fund_at_most_fen" class="row still">
-        <view>
-          <view class="strong">想用公积金</view>
-          <view class="small">先问公积金中心能不能取</view>
-        </view>
-      </view>
       <view class="row still">
         <view>
           <view class="strong">以后每年{{ plan.running ? yuan(mine.yearly_fen) : '出多少，还没有估算' }}</view>

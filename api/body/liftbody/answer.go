@@ -1,0 +1,23 @@
+package liftbody
+
+import (
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/service/funds"
+)
+
+// LiftAnswerBody is whether a home's owners would pay its share in a variant's present version.
+type LiftAnswerBody struct {
+	WillPay    model.WillPay `json:"will_pay" enum:"yes,no" example:"yes" doc:"a yes is the home's pledge"`
+	Most       *quantity.Fen `json:"max_fen,omitempty" example:"3000000" doc:"only if the share is at most so much"`
+	LeastHomes *int          `json:"min_homes,omitempty" example:"8" doc:"only if at least so many homes pay"`
+	By         string        `json:"answered_by,omitempty" example:"王测试" doc:"for an owner: the co-owner who pledged"`
+}
+
+// NewLiftAnswer returns nil for a home that has not answered.
+func NewLiftAnswer(a funds.LiftAnswer) *LiftAnswerBody {
+	if a.WillPay == "" {
+		return nil
+	}
+	return &LiftAnswerBody{WillPay: a.WillPay, Most: a.Most, LeastHomes: a.LeastHomes, By: a.By}
+}

@@ -1,0 +1,52 @@
+package resident
+
+import (
+	"context"
+
+	"gongdi/api"
+	"gongdi/model"
+	"gongdi/service/funds"
+	"gongdi/service/lifts"
+	"gongdi/service/reporting"
+)
+
+// readShareQuestion returns what a home has said of its share in a variant that has not been put to the vote, and
+// whether the caller may answer. Only the owners of a paying home are asked.
+func (h *handlers) readShareQuestion(ctx context.Context, state *lifts.State, propertyID string,
+	relation model.Relation) (answer funds.LiftAnswer, mayAnswer bool, _ error) {
+	own := state.Plan.Share(propertyID)
+	if relation != model.RelationOwner || own == nil || own.Fen == 0 || state.HasEnded() {
+		return answer, false, nil
+	}
+	answers, err := h.Funds.ReadLiftAnswers(ctx, api.Caller(ctx), state, propertyID)
+	answer = answers[propertyID]
+	if err != nil || answer.IsFinal {
+		return answer, false, err
+	}
+	mayAnswer, err = lifts.SignsByPhone(h.Lifts.DB.Read(ctx), propertyID)
+	return answer, mayAnswer, err
+}
+
+// listShareQuestion asks a home about one variant at a time, until it says yes to one or the stairwell votes.
+func (h *handlers) listShareQuestion(ctx context.Context, variants []reporting.LiftVariant,
+	home *placedHome) (steps []nextStep, _ error) {
+	for _, v := range variants {
+		if !v.IsBeforeVote && !v.HasEnded() {
+			return nil, nil
+		}
+	}
+	for _, v := range variants {
+		answer, mayAnswer, err := h.readShareQuestion(ctx, v.State, home.PropertyID, home.Relation)
+		if err != nil || answer.WillPay == model.WouldPay {
+			return nil, err
+		}
+		if !mayAnswer || answer.WillPay != "" || len(steps) > 0 {
+			continue
+		}
+		share := v.Plan.Share(home.PropertyID).Fen
+		steps = append(steps, nextStep{Code: stepAnswerShare, Title: "装电梯，您家愿意出" + share.Words() + "吗？",
+			Topic: "加装电梯", Detail: v.Plan.As.Title, Button: "去说愿不愿意", TargetID: v.Plan.Plan.ID,
+			PropertyID: home.PropertyID, Amount: share})
+	}
+	return steps, nil
+}

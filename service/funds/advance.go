@@ -1,0 +1,42 @@
+package funds
+
+import (
+	"fmt"
+	"slices"
+
+	"gorm.io/gorm"
+
+	"gongdi/model"
+	"gongdi/model/quantity"
+)
+
+// MayAdvance returns how much of a lift's pledge from the housing fund the home can still pay with its own money.
+// The fund usually repays an owner afterwards.
+func (p *Pledged) MayAdvance() quantity.Fen {
+	if p.PurposeType != model.ForLift || p.Standing.Ended || p.Standing.Settled != nil {
+		return 0
+	}
+	return max(p.RoomFor(model.HousingFund), 0)
+}
+
+// advanceHousingFund moves from a pledge's housing fund to its cash what a cash receipt needs.
+func advanceHousingFund(tx *gorm.DB, p *Pledged, v *model.Voucher) error {
+	if v.Kind != model.Receipt || v.Source != model.Cash || p.MayAdvance() == 0 {
+		return nil
+	}
+	var entered []model.PledgePart
+	if err := tx.Raw(receiptsEntered, []string{p.ID}).Scan(&entered).Error; err != nil {
+		return fmt.Errorf("find the receipts entered for pledge %s: %w", p.ID, err)
+	}
+	lacking := v.Amount + amountFrom(entered, model.Cash) - p.RoomFor(model.Cash)
+	moved := min(lacking, p.MayAdvance()-amountFrom(entered, model.HousingFund))
+	if moved <= 0 {
+		return nil
+	}
+	parts := joinParts(append(p.Parts, model.PledgePart{Source: model.Cash, Amount: moved},
+		model.PledgePart{Source: model.HousingFund, Amount: -moved}))
+	p.Parts = slices.DeleteFunc(parts, func(part model.PledgePart) bool {
+		return part.Source == model.HousingFund && part.Amount == 0
+	})
+	return storeParts(tx, p.ID, p.Parts)
+}

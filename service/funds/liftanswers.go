@@ -1,0 +1,118 @@
+package funds
+
+import (
+	"context"
+	"errors"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/service/lifts"
+	"gongdi/service/registry"
+)
+
+// LiftAnswer is whether a home's owners would pay its share in a variant's present version. A yes is their pledge.
+type LiftAnswer struct {
+	WillPay    model.WillPay // empty until they have answered
+	Most       *quantity.Fen // may be below the share
+	LeastHomes *int
+	By         string // the co-owner who pledged, if that is not the reader
+	IsFinal    bool   // the home has signed or paid
+}
+
+// ReadLiftAnswers returns the answers of some homes, by their ids. What a tenant, a relative or a seller pledged is
+// not the home's answer.
+func (s *Service) ReadLiftAnswers(ctx context.Context, reader model.Caller, state *lifts.State,
+	homes ...string) (map[string]LiftAnswer, error) {
+	db := s.DB.Read(ctx)
+	decliners, err := lifts.ListDecliners(db, state.Plan)
+	if err != nil {
+		return nil, err
+	}
+	answers := map[string]LiftAnswer{}
+	for _, home := range decliners {
+		answers[home] = LiftAnswer{WillPay: model.WouldNotPay}
+	}
+	rows, err := findPledges(db, "gift = 0 AND property_id IN ? AND "+pledgesOfPlan, homes, state.Plan.Plan.ID)
+	if err != nil || len(rows) == 0 {
+		return answers, err
+	}
+	households, err := s.readHouseholds(db, rows)
+	if err != nil {
+		return nil, err
+	}
+	pledges, err := s.standEach(db, rows, map[string]*planState{state.Plan.Plan.ID: {state}})
+	for i := range pledges {
+		p := &pledges[i]
+		h := households[p.PropertyID]
+		answer := answers[p.PropertyID]
+		isPresent := p.Lapse == "" && p.PlanVersion == state.Plan.As.Version && p.Standing.Status != StatusRefunded
+		if isPresent && !h.isPersonal(&p.Pledge) && h.isAgreed(p) {
+			answer.WillPay = model.WouldPay
+			answer.Most = p.Most
+			answer.LeastHomes = p.LeastHomes
+			answer.By = h.nameOtherAuthor(reader.ID, &p.Pledge)
+		}
+		answer.IsFinal = answer.IsFinal || p.signed || p.Standing.Received+p.Arriving > p.Standing.Refunded
+		answers[p.PropertyID] = answer
+	}
+	return answers, err
+}
+
+// DeclineLift stores an owner's no to her share in a variant's present version, and withdraws the home's pledge.
+// It is refused once the home has signed or paid.
+func (s *Service) DeclineLift(ctx context.Context, caller model.Caller, home *registry.BoundHome, planID string,
+	version int, intent model.LiftIntent) error {
+	if home.Relation != model.RelationOwner {
+		return lifts.ErrOwnersOnly
+	}
+	intent.Declined = map[string]int{planID: version}
+	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
+		p, err := purposeOf(tx, liftOf(planID))
+		if errors.Is(err, fault.ErrNotFound) || err == nil && p.UnitID != home.UnitID {
+			return fault.InvalidField("body.plan_id", "这个单元没有这个方案")
+		}
+		if err != nil {
+			return err
+		}
+		if err := p.checkVersion(version); err != nil {
+			return err
+		}
+		if err := s.withdrawShare(tx, p.Purpose, home.PropertyID); err != nil {
+			return err
+		}
+		return s.Lifts.StoreIntent(tx, caller, home, intent)
+	})
+}
+
+func (s *Service) withdrawShare(tx *gorm.DB, of model.Purpose, propertyID string) error {
+	if err := s.LockLedger(tx, of); err != nil {
+		return err
+	}
+	state, err := s.Lifts.StateIn(tx, of.ID, 0)
+	if err != nil {
+		return err
+	}
+	if state.Owes(propertyID) {
+		return ErrSigned
+	}
+	all, err := s.earlierOf(tx, of, propertyID)
+	if err != nil {
+		return err
+	}
+	for i := range all {
+		switch old := &all[i]; {
+		case old.IsGift() || old.Lapse != "" || old.Stage == model.PledgeWithdrawn:
+			continue
+		case old.sumPaid() > 0:
+			return ErrMoneyCameIn
+		}
+		if err := withdrawPledge(tx, all[i].ID, s.Now()); err != nil {
+			return err
+		}
+	}
+	return s.ReviewSettlement(tx, state, of.ID)
+}
