@@ -88,7 +88,8 @@ func TestLiftExpenseThatTakesFromRefundsIsWarnedOf(t *testing.T) {
 		wantTaken := func(spent, taken int) {
 			t.Helper()
 			got := l.enterExpense("?dry_run=true", spent)
-			if taken == 0 && got.At("warnings") != nil || taken > 0 && got.Number("warnings", 0, "amount_fen") != float64(taken*100) {
+			isWarned := strings.Contains(string(got.Raw), "takes_from_refunds")
+			if isWarned != (taken > 0) || isWarned && got.Number("warnings", 0, "amount_fen") != float64(taken*100) {
 				t.Fatalf("want a warning of %d: %s", taken, got.Raw)
 			}
 		}

@@ -11,9 +11,9 @@ func TestALiftsNextStepFollowsItsMoney(t *testing.T) {
 		l.wantNext("publicity", "post_publicity", true)
 		l.pay(threeShares...)
 		l.spend("cash", 270_000)
-		l.wantNext("works", "settle", false)
+		l.wantNext("payment", "post_publicity", true)
 		l.propose(0).Want(201)
-		l.wantNext("works", "check_settlement", false)
+		l.wantNext("payment", "check_settlement", false)
 		if l.Get(l.clerk, l.at("/way")).At("next", "allowed") != false ||
 			l.Get(l.colleague, l.at("/way")).At("next", "allowed") != true {
 			t.Error("a settlement is checked by another person than its author")

@@ -44,6 +44,16 @@ func (p *pot) isInForce() bool {
 // isSuspended reports whether a lift waits for the street to annul or uphold its vote.
 func (p *pot) isSuspended() bool { return p.vote != nil && !p.hasEnded() && p.vote.isChallenged() }
 
+// isAdvance reports whether an expense brings spending to half of the price before a settlement shows the works.
+// The simulation records no official steps.
+func (p *pot) isAdvance(fen int) bool {
+	if !p.isLift() || p.hasEnded() {
+		return false
+	}
+	isBuilt := p.settlement != nil && p.spentInAll() > 0 && p.spentInAll() >= 3*p.unpaid()
+	return !isBuilt && 2*(p.spentInAll()+fen) >= p.price
+}
+
 // unpaid are the bills that the last settlement reserves, outdated or not.
 func (p *pot) unpaid() int {
 	if p.settlement == nil {

@@ -218,6 +218,7 @@ func (w *world) payBill(p *pot, fen int) {
 		}
 		taken := p.coverClaims(0) - p.coverClaims(part)
 		isUnforeseen := p.isLift() && p.hasEnded() && (!p.isSettled() || part > p.unpaid())
+		isAdvance := p.isAdvance(part)
 		entered := w.enterExpense(p, s.source, part)
 		w.book(entered)
 		p.spent[s.source] += part
@@ -226,7 +227,8 @@ func (w *world) payBill(p *pot, fen int) {
 		w.require(warnings["takes_from_refunds"].number("amount_fen") == taken, "it takes %d from refunds: %s", taken, entered)
 		isChallenged := p.isSuspended() || !p.isLift() && len(p.estate.listChallengedSchemes()) > 0
 		w.require((warnings["vote_challenged"] != nil) == isChallenged, "want challenged %t: %s", isChallenged, entered)
-		w.require((len(warnings) > 0) == (taken > 0 || isUnforeseen || isChallenged), "the warnings of %s", entered)
+		w.require((warnings["paid_without_works"] != nil) == isAdvance, "want an advance %t: %s", isAdvance, entered)
+		w.require((len(warnings) > 0) == (taken > 0 || isUnforeseen || isChallenged || isAdvance), "the warnings of %s", entered)
 	}
 	w.require(fen == 0, "the sources lack %d", fen)
 }

@@ -57,6 +57,9 @@ const stageWords = computed((): string => {
       <FigureLink v-if="row.late_problems" class="tag late" :to="'/projects/' + row.project_id" right="projects.read">
         {{ row.late_problems }} 个问题整改超期
       </FigureLink>
+      <FigureLink v-if="row.paid_without_works" class="tag wait" :to="owner.home" right="lifts.read">
+        已付款，未登记开工
+      </FigureLink>
       <FigureLink v-if="row.waiting_offers" class="tag wait" :to="owner.home" right="funds.read">
         {{ row.waiting_offers }} 条出资出力待确认
       </FigureLink>

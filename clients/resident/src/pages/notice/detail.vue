@@ -3,6 +3,7 @@
 import { onShareAppMessage } from '@dcloudio/uni-app'
 import { computed, ref } from 'vue'
 import { call } from '../../api/call'
+import LiftSite from '../../ballot/LiftSite.vue'
 import NextButton from '../../next/NextButton.vue'
 import ForwardButton from '../../parts/ForwardButton.vue'
 import LineIcon from '../../parts/LineIcon.vue'
@@ -38,6 +39,9 @@ const head = computed(() => notice.value!.title + (publicity.value ? '，您有�
 const who = computed(() => (notice.value?.status === 'withdrawn' ? '这份通知已经撤回' : publicity.value && notice.value?.ends_on ? `公示到${day(notice.value.ends_on)}${notice.value.ends_provisional ? '（暂定）' : ''}，${left(notice.value.ends_on + 'T23:59:00+08:00')}` : `${near(notice.value?.published_at ?? 0)}发的`))
 const read = useWrite(() => 'read.' + id.value, () => undefined)
 const knows = ref(false)
+const lift = computed(() => notice.value?.lift)
+const reminder = computed(() => lift.value?.reminder ?? '')
+const object = () => (lift.value?.may_object ? go('lift/object', { id: lift.value.plan_id }) : go('notice/object', { id: id.value }))
 const hasSpoken = computed(() => mine.value.length + advised.value.length > 0)
 
 const isPublic = computed(() => !!notice.value && notice.value.status !== 'withdrawn')
@@ -74,15 +78,17 @@ async function know() {
       <view class="small">{{ notice.issuer }}</view>
       <button class="more" @click="go('text/index', { notice: id })">看公示全文 ›</button>
     </view>
-    <button v-if="publicity" class="more" @click="go('notice/object', { id })">再提一条意见 ›</button>
+    <LiftSite v-if="lift" :plan-id="lift.plan_id" :drawings="lift.drawing_ids" />
+    <button v-if="publicity" class="more" @click="object">再提一条意见 ›</button>
     <ForwardButton v-if="isPublic" :link="link" />
     <template #foot><NextButton :after="id" /></template>
   </Screen>
-  <Screen v-else-if="notice" :title="publicity ? '公示' : '公告'" :who="who" :aloud="[head, notice.issuer ?? '', happening, ...advised.flatMap((s) => ['您的建议，' + suggestionWord(s.status), s.text, s.answer ?? '']), ...paragraphsOf(notice.body).map((p) => p.words)]">
+  <Screen v-else-if="notice" :title="publicity ? '公示' : '公告'" :who="who" :aloud="[head, notice.issuer ?? '', happening, reminder, ...advised.flatMap((s) => ['您的建议，' + suggestionWord(s.status), s.text, s.answer ?? '']), ...paragraphsOf(notice.body).map((p) => p.words)]">
     <view class="ask">{{ head }}</view>
     <view v-if="notice.issuer" class="lead small"><LineIcon name="landmark" />{{ notice.issuer }}</view>
     <view v-if="notice.reference" class="small">{{ notice.reference }}</view>
     <view v-if="happening" class="paper strong text">{{ happening }}</view>
+    <view v-if="reminder" class="paper strong text">{{ reminder }}</view>
     <view v-for="s in advised" :key="s.id" class="paper">
       <view class="strong">您的建议，{{ suggestionWord(s.status) }}</view>
       <view class="quote">{{ s.text }}</view>
@@ -92,14 +98,15 @@ async function know() {
       </template>
     </view>
     <MarkdownText :text="notice.body" />
+    <LiftSite v-if="lift" :plan-id="lift.plan_id" :drawings="lift.drawing_ids" />
     <button v-for="(file, i) in notice.file_ids" :key="file" class="more" @click="openPaper(`/api/v1/notices/${id}/files/${file}`)">看附件{{ i + 1 }} ›</button>
-    <button v-if="publicity && hasSpoken" class="more" @click="go('notice/object', { id })">我有意见 ›</button>
+    <button v-if="publicity && hasSpoken" class="more" @click="object">我有意见 ›</button>
     <ForwardButton v-if="isPublic" :link="link" />
     <template #foot>
       <NextButton v-if="hasSpoken" :after="id" />
       <view v-else-if="publicity" class="pair">
         <button class="do calm" data-eventsync="true" @click="know">知道了</button>
-        <button class="do calm" @click="go('notice/object', { id })">我有意见</button>
+        <button class="do calm" @click="object">我有意见</button>
       </view>
       <button v-else class="do" data-eventsync="true" @click="know">知道了</button>
     </template>
