@@ -63,7 +63,7 @@ func TestAConcernDuringTheVoteIsAnsweredBeforeItEnds(t *testing.T) {
 
 		l.answerConcern(id)
 		l.wantConcern("")
-		l.Post(l.clerk, cases+id+"/withdraw-answer", fields{"reason": "答错了"}).Want(200)
+		l.Post(l.clerk, cases+id+"/withdraw-answer", word()).Want(200)
 		l.wantConcern(id)
 		l.answerConcern(id)
 		l.Post(ground, ownCasesPath+"/"+id+"/reopen", fields{"reason": "还是挡"}).Want(200)

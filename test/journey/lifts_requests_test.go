@@ -132,6 +132,8 @@ func TestLiftRequestsSpareALiftThatIsBeingBuilt(t *testing.T) {
 		f.pay(60_000_00, 0, 1, 2)
 		f.wantRequested(3, "sign", 1)
 		(&liftAccount{money: &f.money}).spend("cash", 150_000)
+		f.wantRequested(3, "sign", 1) // money paid is not work done
+		f.Put(f.clerk, f.path("/steps/construction"), fields{"begun_on": f.day}).Want(200)
 		f.wantRequested(3, "", 1)
 	})
 }

@@ -2,11 +2,11 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { savePicture } from '../pictures.mjs'
-import { asClerk } from './renewal-world.mjs'
+import { asClerk, uploadPicture } from './renewal-world.mjs'
 import { passedLift } from './settled-lift.mjs'
 import { phone } from './world.mjs'
 
-const { plan, payers } = await passedLift()
+const { plan, payers } = await passedLift({ drawing_ids: [await uploadPicture()] })
 const readConcerns = async () => (await asClerk('GET', `/lift-plans/${plan.id}/page`)).objections
 let notice
 
@@ -35,6 +35,7 @@ test('the publicity reminds her, and the same form takes her formal objection', 
   const p = await phone(t, payers[0].openid)
   await p.go('notice/detail?id=' + notice.id)
   await p.sees('现在可以正式提')
+  await p.sees('电梯的图纸')
   await savePicture(p.page, 'lift-objection-reminder')
   await p.tap('我有意见')
   await p.sees('现在提的是正式异议')

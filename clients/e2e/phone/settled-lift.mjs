@@ -4,7 +4,7 @@ import * as made from './renewal-world.mjs'
 import { ask, office } from './world.mjs'
 
 /** passedLift costs 400,000 yuan, of which three homes bear 300,000. Its vote has passed, and nobody has signed. */
-export async function passedLift() {
+export async function passedLift(terms = {}) {
   const { units, homes } = await makeEstate(await office(), '结算')
   const shares = [6_000_000, 9_000_000, 15_000_000, 0, 0, 0]
   const plan = await made.asClerk('POST', '/lift-plans', {
@@ -14,6 +14,7 @@ export async function passedLift() {
     subsidy: { mode: 'fixed', amount_fen: 10_000_000 },
     sharing: { mode: 'fixed' },
     households: shares.map((fen, i) => ({ property_id: homes[i].id, joins: fen > 0, fixed_fen: fen })),
+    ...terms,
   })
   const { id } = await made.asClerk('POST', '/motions', {
     scope: { type: 'unit', id: units[0].id },

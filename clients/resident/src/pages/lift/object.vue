@@ -67,13 +67,13 @@ const { reading, read } = useReading(
 )
 
 const meaning = computed(() => {
-  if (!publicity.value) return '社区最迟5个工作日答复您。这不改您的票，也不算正式异议；正式异议在方案公示时提。'
+  if (!publicity.value) return '社区最迟5个工作日答复您。这不改您的票。正式异议，只能在公示期间提。'
   const until = day(publicity.value.ends_on!) + (publicity.value.ends_provisional ? '（暂定）' : '')
   return `方案正在公示，${until}截止。现在提的是正式异议，社区要答复；内容会写进公示情况说明，不写名字。`
 })
 const afterFiling = computed(() => {
   if (isTooLate.value) return '公示已经结束，这条不算正式异议。'
-  return publicity.value ? '方案正在公示，这条还不算正式异议。' : '这不改您的票。方案公示时，还可以正式提异议。'
+  return publicity.value ? '方案正在公示，这条还不算正式异议。' : '这不改您的票，也不算正式异议。'
 })
 const objectionDue = computed(() => {
   const { due_on: dueOn, due_provisional: isProvisional } = objected.value ?? {}
