@@ -309,10 +309,10 @@ func LiftSignatures(w io.Writer, p LiftPaper) error {
 	if len(p.Clauses) > 0 {
 		read += fmt.Sprintf("（含补充条款 %d 条）", len(p.Clauses))
 	}
-	s.drawParagraph(read + "，同意按下列金额出资。" + lapseWords)
 	if p.hasOverrunClause() {
-		s.drawParagraph("协议约定：" + overrunClause)
+		read += "，知悉其中关于超支和补贴不足的约定"
 	}
+	s.drawParagraph(read + "，同意按下列金额出资。" + lapseWords)
 	t := table{columns: []column{{"房屋", 4, flushLeft}, {"出资（元）", 2.4, flushRight}, {"产权人签名（单位盖章）", 4.4, centred},
 		{"日期", 2.6, centred}}}
 	for _, h := range p.Homes {

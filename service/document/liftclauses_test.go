@@ -1,6 +1,7 @@
 package document
 
 import (
+	"io"
 	"slices"
 	"strings"
 	"testing"
@@ -85,5 +86,13 @@ func TestThePlainLinesSayOnlyWhatTheTextSays(t *testing.T) {
 		if !slices.Equal(got, c.want) {
 			t.Errorf("%s: %q", c.name, got)
 		}
+	}
+}
+
+func TestTheSignatureSheetOfTwelveHomesStaysOnOnePage(t *testing.T) {
+	p := liftPaper(12)
+	p.Clauses = []string{"一楼住户不承担电费。"}
+	if pages := pagesOf(t, func(w io.Writer) error { return LiftSignatures(w, p) }); len(pages) != 1 {
+		t.Errorf("%d pages", len(pages))
 	}
 }

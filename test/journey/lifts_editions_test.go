@@ -4,6 +4,7 @@ import (
 	"crypto/sha256"
 	"encoding/json"
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -12,7 +13,8 @@ import (
 	"gongdi/model"
 )
 
-const overrunWords = "超过本户签署金额的部分，须经本户另行同意"
+// overrunWords are in the second edition's agreement, or on its signature sheet.
+var overrunWords = regexp.MustCompile("超过本户签署金额的部分，须经本户另行同意|关于超支和补贴不足的约定")
 
 // digestAsReleased computes the present version's digest as 0.4.0 did.
 func (f *fiveHomes) digestAsReleased() string {
@@ -54,7 +56,7 @@ func (f *fiveHomes) wantOverrunClause(t *testing.T, version float64, want bool) 
 		"the phone's print":   printedWords(t, f.Get(f.owners[0], own+"/agreement.pdf")),
 		"the phone's text":    string(f.Get(f.owners[0], own+"/agreement").Want(200).Raw),
 	} {
-		if strings.Contains(text, overrunWords) != want || !strings.Contains(text, plan.Text("digest")) {
+		if overrunWords.MatchString(text) != want || !strings.Contains(text, plan.Text("digest")) {
 			t.Errorf("%s of version %v, want the clause: %v: %s", where, version, want, text)
 		}
 	}
