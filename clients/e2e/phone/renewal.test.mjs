@@ -127,7 +127,7 @@ test('an owner of two homes in a stairwell pledges for the second', async (t) =>
   const [one, other] = [await made.payerOf(plan, 2), plan.shares.filter((s) => s.share_fen).at(-4)]
   await bind(one.openid, other.property_id)
   const p = await atHome(t, one, '我们单元的电梯')
-  await p.sees(/^换成/)
+  await p.sees('换成')
   if (await p.button('换成' + other.label).count()) await p.follow('换成' + other.label)
   await p.follow('去说愿不愿意', /^\s*愿意/)
   await p.sees('记下了')

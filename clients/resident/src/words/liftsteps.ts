@@ -59,7 +59,7 @@ export function whyNoQuestion(mine: Share): string {
   if (whyNothingToPay(mine)) return whyNothingToPay(mine)
   if (mine.relation !== 'owner') return OWNERS_ONLY
   if (mine.agreement?.accept) return '您家已经签了字'
-  if (mine.way.stage === 'plan') return '您家出不出钱，请直接跟社区说'
+  if (mine.way.stage === 'plan') return mine.answer ? '您家回过话了，要改请找社区' : '您家出不出钱，请直接跟社区说'
   if (isVoteOver(mine)) return '投票已经结束了'
   return mine.way.stage === 'vote' ? '已经发起投票了，以投票为准' : '现在不用再说愿不愿意'
 }
