@@ -73,6 +73,7 @@ type ZoneBudget struct {
 	Zone       string `gorm:"primaryKey"`
 	Total      quantity.Fen
 	Money      map[InvestedSource]quantity.Fen `gorm:"serializer:json"`
+	Paid       *int                            // 支付进度, in hundredths of a percent; nil until it is given
 }
 
 // ProjectOrigin is how a project came into the ledger.

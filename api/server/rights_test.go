@@ -812,6 +812,7 @@ var who = map[string]string{
 	"PUT /api/v1/staff/projects/{id}/acceptance":                                      "street community department",
 	"PUT /api/v1/staff/projects/{id}/departments":                                     "street",
 	"POST /api/v1/staff/projects/{id}/fill-ledger":                                    "street community",
+	"PUT /api/v1/staff/projects/{id}/zone-payment":                                    "street community",
 	"POST /api/v1/staff/projects/{id}/withdraw":                                       "street community",
 	"POST /api/v1/staff/projects/{id}/steps/{step}/complete":                          "street county",
 	"GET /api/v1/staff/projects/{id}/acceptance-report.pdf":                           "street community department county",

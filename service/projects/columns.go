@@ -2,6 +2,7 @@ package projects
 
 import (
 	"cmp"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -27,20 +28,27 @@ type column struct {
 // rowImport is a row under way: the entry that it changes and what the register
 // and the ledger had.
 type rowImport struct {
-	entry     *Entry
-	register  Register
-	stands    Register
-	cell      workbook.Cell // at hand
-	unit      workbook.Unit // of its column
-	monthOnly bool          // it holds a month where a day is asked for
-	parties   map[string]string
+	entry    *Entry
+	register Register
+	stands   Register
+	cell     workbook.Cell    // at hand
+	unit     workbook.Unit    // of its column
+	doubt    workbook.Finding // the code and message of a warning about the cell
+	parties  map[string]string
+}
+
+func (r *rowImport) warn(code, message string) {
+	r.doubt = workbook.Finding{Code: code, Message: message}
 }
 
 const (
-	numberHead = "项目编号"
-	estateHead = "小区"
-	zoneHead   = "片区"
-	totalHead  = "总投资(元)"
+	yearHead     = "批次年份"
+	builtHead    = "建成年份"
+	zonePaidHead = "片区支付进度(%)"
+	numberHead   = "项目编号"
+	estateHead   = "小区"
+	zoneHead     = "片区"
+	totalHead    = "总投资(元)"
 )
 
 // section is a group of columns under one name.
@@ -55,18 +63,15 @@ type section struct {
 var sections = slices.Concat([]section{{"基本情况", []column{
 	{numberHead, []string{"编号", "项目编码", "项目代码"}, 14, func(v *View) any { return v.Number },
 		func(*rowImport, string) string { return "" }},
-	{"批次年份", []string{"批次", "年度", "年度批次", "改造年度", "年份"}, 10, func(v *View) any { return int64(v.BatchYear) },
-		func(r *rowImport, _ string) string {
-			return r.readYear("年份", func(n int) { r.entry.BatchYear = n })
-		}},
+	{yearHead, []string{"批次", "年度", "年度批次", "改造年度", "年份"}, 10,
+		func(v *View) any { return int64(v.BatchYear) }, readBatch},
 	{estateHead, []string{"小区名称", "老旧小区名称"}, 18, func(v *View) any { return v.Estate },
 		func(*rowImport, string) string { return "" }},
 	{"社区", []string{"所属社区", "社区名称"}, 14, func(v *View) any { return v.Community },
 		func(*rowImport, string) string { return "" }},
 	textColumn("项目名称", 30, 100, func(e *Entry) *string { return &e.Name }),
 	textColumn("地址", 24, 200, func(e *Entry) *string { return &e.Address }, "小区地址", "坐落"),
-	{"建成年份", []string{"建成年代", "建造年份", "建成时间"}, 10,
-		func(v *View) any { return valueOrNil(v.EffectiveRegister().BuiltYear) }, readBuilt},
+	{builtHead, nil, 10, func(v *View) any { return valueOrNil(v.EffectiveRegister().BuiltYear) }, readBuilt},
 	countColumn("楼栋数", func(g *Register) *int { return &g.Buildings }, func(e *Entry) **int { return &e.Buildings }, "栋数",
 		"楼栋"),
 	countColumn("单元数", func(g *Register) *int { return &g.Units }, func(e *Entry) **int { return &e.Units }, "单元"),
@@ -142,7 +147,8 @@ func (c column) measure() workbook.Measure {
 
 // isNothing reports whether a cell of the column says nothing. 无 is an answer to 有无维修资金.
 func (c column) isNothing(cell workbook.Cell) bool {
-	return cell.IsNothing() && (c.head != "有无维修资金" || cell.Text != "无")
+	return cell.IsNothing() && (c.head != "有无维修资金" || cell.Text != "无") ||
+		c.head == zonePaidHead && cell.Text == NotGiven
 }
 
 var (
@@ -263,14 +269,6 @@ func (r *rowImport) readWhole(what string, set func(int)) string {
 	return ""
 }
 
-// readYear reads a year, also that of a month or a day.
-func (r *rowImport) readYear(what string, set func(int)) string {
-	if day, _, sound := r.cell.Day(); sound && len(r.cell.Text) > len("2026") && !strings.HasSuffix(r.cell.Text, "年") {
-		r.cell = workbook.Cell{Kind: workbook.Text, Text: day[:4]}
-	}
-	return r.readWhole(what, set)
-}
-
 // countColumn is a number that the register has, too: what agrees with it, or with
 // what stands, stays.
 func countColumn(head string, of func(*Register) *int, override func(*Entry) **int, also ...string) column {
@@ -289,18 +287,6 @@ func setOverride[T comparable](said, register, stands T, override **T) {
 	default:
 		*override = &said
 	}
-}
-
-func readBuilt(r *rowImport, _ string) string {
-	return r.readYear("建成年份", func(n int) {
-		known := func(year *int) int {
-			if year == nil {
-				return 0
-			}
-			return *year
-		}
-		setOverride(n, known(r.register.BuiltYear), known(r.stands.BuiltYear), &r.entry.BuiltYear)
-	})
 }
 
 func readArea(r *rowImport, _ string) string {
@@ -393,7 +379,15 @@ func zoneColumns() []column {
 		out = append(out, column{zoneHead + s.Name + "资金(元)", nil, 14,
 			func(v *View) any { return shared(v).Money[s.Source] }, read})
 	}
-	return out
+	return append(out, column{zonePaidHead, nil, 14, func(v *View) any { return showPaid(shared(v).Paid, "") },
+		func(r *rowImport, _ string) string { return readProgress(r, new(int)) }})
+}
+
+func showPaid(paid *int, unknown string) any {
+	if paid == nil {
+		return unknown
+	}
+	return quantity.Fen(*paid)
 }
 
 // isShared reports whether a column holds money of the zone.
@@ -407,18 +401,21 @@ func receivedColumns() (out []column) {
 	return append(out, column{"到位资金共用项目", nil, 16, func(v *View) any { return strings.Join(v.SharedWith, "、") }, nil})
 }
 
+// notYet is what stands in place of a day that has not come.
+var notYet = regexp.MustCompile(`^(尚?未|暂未|待|在建|正在)|中$`)
+
 func dateSections() (out []section) {
 	for _, m := range model.Milestones {
 		one := func(head string, also []string, of func(*model.ProjectDate) *quantity.Date) column {
 			return column{head, also, 16, func(v *View) any { d := v.Dates[m.Milestone]; return *of(&d) },
-				func(r *rowImport, _ string) string {
+				func(r *rowImport, text string) string {
 					day, monthOnly, sound := r.cell.Day()
 					if !sound {
-						return "日期应为 2021-03-05 这样的格式"
+						return r.refuseDay(strings.HasSuffix(head, "计划") || notYet.MatchString(text))
 					}
 					d := r.entry.Dates[m.Milestone]
 					if !monthOnly || !strings.HasPrefix(string(*of(&d)), day[:len("2026-03")]) { // a stored day says more
-						*of(&d), r.monthOnly = quantity.Date(day), monthOnly
+						r.setDay(of(&d), day, monthOnly)
 					}
 					r.entry.Dates[m.Milestone] = d
 					return ""
@@ -433,4 +430,20 @@ func dateSections() (out []section) {
 		}})
 	}
 	return out
+}
+
+// refuseDay returns what is wrong with a cell that is no day. One that may be vague, such as 2027年底, only warns.
+func (r *rowImport) refuseDay(mayBeVague bool) string {
+	if !mayBeVague {
+		return "日期应为 2021-03-05 这样的格式"
+	}
+	r.warn("day_vague", "不是 2021-03-05 或 2021年3月 这样确定的日期，这一格未录入")
+	return ""
+}
+
+func (r *rowImport) setDay(into *quantity.Date, day string, monthOnly bool) {
+	*into = quantity.Date(day)
+	if monthOnly {
+		r.warn("day_assumed", "只写了月份，按当月 1 日录入")
+	}
 }

@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	"gongdi/internal/workbook"
-	"gongdi/model/quantity"
 	"gongdi/model/rule/roster"
 )
 
@@ -15,6 +14,14 @@ type columnHeading struct {
 	at    int
 	label string
 	unit  workbook.Unit
+
+	column  int  // its place in columns; -1 for none
+	isVague bool // a plainer heading of the same column goes before it
+}
+
+// mayCountRows reports whether the heading of the numbers says no more than 编号.
+func (h columnHeading) mayCountRows() bool {
+	return strings.Contains(h.label, "编号") && !strings.Contains(h.label, "项目")
 }
 
 // normalizeHead is how a head is compared; a unit alone is no name.
@@ -31,18 +38,26 @@ func unitOf(m workbook.Measure, name, group string, above []string) workbook.Uni
 	return workbook.UnitOf(name, m).Or(workbook.UnitOf(group, m)).Or(workbook.UnitAbove(above, m))
 }
 
-var numberColumn, estateColumn = columnNamed(numberHead), columnNamed(estateHead)
+var (
+	numberColumn = columnNamed(numberHead)
+	estateColumn = columnNamed(estateHead)
+	yearColumn   = columnNamed(yearHead)
+	totalColumn  = columnNamed(totalHead)
+	paidColumn   = columnNamed("支付进度(%)")
+)
+
+// amountColumns hold a project's own money, area and counts.
+var amountColumns = func() (places []int) {
+	for i, c := range columns {
+		if m := c.measure(); c.read != nil && !c.isShared() && m != 0 && m != workbook.Percent {
+			places = append(places, i)
+		}
+	}
+	return places
+}()
 
 func columnNamed(head string) int {
 	return slices.IndexFunc(columns, func(c column) bool { return c.head == head })
-}
-
-// columnByName is the column that goes by a name; -1 for none.
-func columnByName(name string) int {
-	if i, known := columnsByName[name]; known {
-		return i
-	}
-	return -1
 }
 
 var columnsByName = func() map[string]int {
@@ -77,8 +92,8 @@ func columnOf(group, name string) int {
 	}
 	for _, one := range names {
 		if i := columnByName(one); i >= 0 {
-			if columns[i].isMoney() && columns[i].read != nil && slices.ContainsFunc(actualAmountWords,
-				func(word string) bool { return strings.Contains(group, word) }) {
+			isSpent := spentWords.MatchString(group) && !plannedHead.MatchString(name)
+			if columns[i].isMoney() && columns[i].read != nil && isSpent {
 				return -1
 			}
 			return i
@@ -86,10 +101,6 @@ func columnOf(group, name string) int {
 	}
 	return -1
 }
-
-// actualAmountWords are words of groups whose amounts came in or went out: they are not
-// what was planned.
-var actualAmountWords = []string{"到位", "支付", "完成", "下达"}
 
 // ledgerReader goes through a workbook: above the names of each sheet, between
 // two rows of names, and through the projects or works below.
@@ -105,6 +116,7 @@ type ledgerReader struct {
 	row    int             // its number
 	before int             // of out.odd, where this sheet's begin
 	heads  map[int]columnHeading
+	year   int  // of the title or the section above the next row; 0 for none
 	second bool // whether the names have a second row
 	works  map[string]int
 }
@@ -118,10 +130,15 @@ func (r *ledgerReader) takeRow(sheet string, row workbook.Row, wide []workbook.C
 		r.readWork(row, wide)
 	case r.heads == nil:
 		r.fields = row.Fields
+		r.year = findSheetYear(sheet, r.said)
 		r.considerHeader(row.Number, cellWords(row.Cells), cellWords(wide))
 	case row.Number == r.row+1 && !r.second && r.isSecond(cellWords(row.Cells)):
 		r.second, r.fields = true, max(r.fields, row.Fields)
 		r.readHeader(row.Number, r.above, cellWords(row.Cells), cellWords(wide))
+	case columnByName(normalizeHead(textAt(cellWords(row.Cells), r.heads[estateColumn].at))) == estateColumn:
+		r.second = false // the names again, as on each printed page
+		r.before = len(r.out.odd)
+		r.considerHeader(row.Number, cellWords(row.Cells), cellWords(wide))
 	default:
 		return r.readProject(row, wide)
 	}
@@ -157,7 +174,9 @@ func (r *ledgerReader) considerHeader(row int, cells, spread []string) {
 // no project, and at least one column.
 func (r *ledgerReader) isSecond(cells []string) bool {
 	for _, i := range []int{numberColumn, estateColumn} {
-		if at := r.heads[i].at; at < len(cells) && strings.TrimSpace(cells[at]) != "" {
+		h, there := r.heads[i]
+		name := normalizeHead(textAt(cells, h.at))
+		if there && name != "" && columnOf(normalizeHead(textAt(r.above, h.at)), name) != i {
 			return false
 		}
 	}
@@ -176,62 +195,68 @@ func textAt(cells []string, at int) string {
 	return ""
 }
 
-// readHeader finds the columns of a row of names under their groups; one without the
-// number and the estate is none.
+// readHeader finds the columns of a row of names under their groups, and reports whether they are a ledger's.
 func (r *ledgerReader) readHeader(row int, groups, cells, spread []string) bool {
-	found, odd := map[int]columnHeading{}, []workbook.Finding(nil)
-	if !slices.ContainsFunc(slices.Concat(groups, spread), func(text string) bool { return strings.Contains(text, "区") }) {
+	all := strings.Join(slices.Concat(groups, spread), " ")
+	if !strings.ContainsAny(all, "区院") {
 		return false // no column for the estate
 	}
+	var headings []columnHeading
+	found := map[int]columnHeading{}
 	for at := range max(len(groups), len(spread)) {
 		over, text := textAt(groups, at), textAt(spread, at)
 		if at > 0 && textAt(cells, at) == "" && text == textAt(spread, at-1) && over == textAt(groups, at-1) {
 			continue // the same merged range
 		}
-		label := strings.Trim(strings.Join(slices.Compact([]string{over, text}), "／"), "／")
-		i := columnOf(normalizeHead(over), normalizeHead(text))
-		if _, again := found[i]; i < 0 || again {
-			if label != "" && label != "序号" {
-				odd = append(odd, headFinding(r.sheet, row, at, label, "column_unknown", "没有这一列，未录入"))
-			}
-			continue
+		h := newHeading(at, over, text, all)
+		if h.column >= 0 && columns[h.column].measure() != 0 {
+			h.unit = unitOf(columns[h.column].measure(), text, over, r.said)
 		}
-		h := columnHeading{at: at, label: label}
-		if m := columns[i].measure(); m != 0 {
-			h.unit = unitOf(m, text, over, r.said)
+		if earlier, again := found[h.column]; h.column >= 0 && (!again || earlier.isVague && !h.isVague) {
+			found[h.column] = h
 		}
-		if columns[i].isMoney() && columns[i].read != nil && !h.unit.Written {
-			odd = append(odd, headFinding(r.sheet, row, at, label, "unit_assumed", "没有写明单位，按元读取"))
-		}
-		found[i] = h
+		headings = append(headings, h)
 	}
-	_, numbered := found[numberColumn]
-	if _, named := found[estateColumn]; !numbered || !named {
+	if !r.isLedger(found, all) {
 		return false
 	}
 	r.heads, r.found = found, true
-	r.out.odd = append(r.out.odd[:r.before], odd...)
+	r.out.odd = r.out.odd[:r.before]
+	for _, h := range headings {
+		if code, message := findHeadingDoubt(h, found); code != "" {
+			r.out.odd = append(r.out.odd, headFinding(r.sheet, row, h.at, h.label, code, message))
+		}
+	}
 	return true
 }
 
-// isSum reports whether a cell names a row of sums.
-func isSum(text string) bool {
-	return slices.Contains([]string{"合计", "总计", "小计", "total"}, strings.TrimSuffix(roster.Fold(text), ":"))
+// isLedger reports whether some columns name estates, and projects by their number, year or total.
+func (r *ledgerReader) isLedger(found map[int]columnHeading, labels string) bool {
+	has := func(i int) bool { _, there := found[i]; return there }
+	hasProjects := has(yearColumn) || has(totalColumn) || r.year != 0 && len(found) > 1
+	return has(estateColumn) && (has(numberColumn) || hasProjects && !ownersHead.MatchString(labels))
+}
+
+func findHeadingDoubt(h columnHeading, found map[int]columnHeading) (code, message string) {
+	switch taken, isKnown := found[h.column]; {
+	case h.label == "" || normalizeHead(h.label) == "序号":
+	case !isKnown && spentWords.MatchString(h.label) && strings.ContainsAny(h.label, "资金元"):
+		return "column_unknown", "已到位、已支出的钱不是计划投资，未录入"
+	case !isKnown:
+		return "column_unknown", "没有这一列，未录入"
+	case taken.at != h.at:
+		return "column_unknown", "与“" + taken.label + "”是同一项，只录入那一列"
+	case columns[h.column].isMoney() && columns[h.column].read != nil && !h.unit.Written:
+		return "unit_assumed", "没有写明单位，按元读取"
+	}
+	return "", ""
 }
 
 // cellShows reports whether a cell says what the ledger shows there.
 func cellShows(c workbook.Cell, value any) bool {
-	hundredths := func(n int64) bool {
-		read, err := c.Hundredths(workbook.Count, workbook.Unit{})
-		return err == nil && read == n
+	if text, isText := value.(string); isText {
+		return cellText(c.Words()) == text
 	}
-	switch v := value.(type) {
-	case quantity.Fen:
-		return hundredths(int64(v))
-	case int64:
-		return hundredths(v * 100)
-	case string:
-		return cellText(c.Words()) == v
-	}
-	return false
+	read, err := c.Hundredths(workbook.Count, workbook.Unit{})
+	return err == nil && read == toHundredths(value)
 }

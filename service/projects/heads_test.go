@@ -27,6 +27,29 @@ func TestANameIsReadUnderItsGroup(t *testing.T) {
 	}
 }
 
+func TestAnOfficesHeadingIsRead(t *testing.T) {
+	for want, names := range map[string][]string{
+		"总投资(元)":  {"预计投资额", "预计总投资（万元）", "概算投资", "项目预算金额", "工程总造价", "投资估算", "拟投资金额", "总投资（计划）"},
+		"中央资金(元)": {"中央补助资金", "其中：中央财政补助", "申请中央预算内投资"},
+		"县级资金(元)": {"县级配套资金", "区财政资金"}, "居民资金(元)": {"居民自筹", "业主出资金额"},
+		"批次年份": {"计划年度", "计划改造年份", "实施年度"}, "建成年份": {"建成年月", "建设年代", "建筑年代"},
+		"完工计划": {"计划竣工时间", "预计完工日期", "竣工时间（计划）", "计划完成时间"}, "完工实际": {"实际竣工日期"},
+		"开工计划": {"拟开工时间", "开工时间（预计）"}, "小区": {"改造小区名称", "小区（院落）名称"},
+		"": {"已完成投资", "累计完成投资额", "实际投资", "总投资（已支付）", "中央资金（到位）", "已拨付中央补助资金", "结算金额",
+			"2027年计划投资", "竣工时间", "县", "产权人", "序号"},
+	} {
+		for _, name := range names {
+			got := ""
+			if i := newHeading(0, "", name, name).column; i >= 0 {
+				got = columns[i].head
+			}
+			if got != want {
+				t.Errorf("%s is %q, want %q", name, got, want)
+			}
+		}
+	}
+}
+
 // TestEveryColumnIsFoundByItsOwnName reads what an export writes.
 func TestEveryColumnIsFoundByItsOwnName(t *testing.T) {
 	for _, part := range sections {

@@ -24,8 +24,8 @@ type ImportedValue struct {
 }
 
 // describeChanges lists the values of a row that differ from the stored project, if there is one.
-func describeChanges(r ledgerRow, e *Entry, old *View) ImportedProject {
-	item := ImportedProject{Sheet: r.sheet, Row: r.row, Number: e.Number, Estate: r.cellText(estateHead),
+func describeChanges(r *ledgerRow, e *Entry, old *View) ImportedProject {
+	item := ImportedProject{Sheet: r.sheet, Row: r.row, Number: e.Number, Estate: r.place.Name,
 		Created: old == nil}
 	var before View
 	if old != nil {
@@ -36,7 +36,9 @@ func describeChanges(r ledgerRow, e *Entry, old *View) ImportedProject {
 		after.PartyName = r.cellText("代建单位")
 	}
 	for i, c := range columns {
-		if _, said := r.cells[i]; !said && !c.isMoney() && c.head != zoneHead || c.read == nil ||
+		_, said := r.cells[i]
+		isImplied := c.isMoney() || slices.Contains([]string{zoneHead, zonePaidHead, yearHead}, c.head)
+		if !said && !isImplied || c.read == nil ||
 			slices.Contains([]string{numberHead, estateHead, "社区"}, c.head) {
 			continue
 		}

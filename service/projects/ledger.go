@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 
 	"gorm.io/gorm"
@@ -111,16 +112,17 @@ func (s *Service) sealPerson(person string) string {
 }
 
 func nextNumber(tx *gorm.DB, year int) (string, error) {
-	var last []string
-	err := tx.Raw("SELECT number FROM projects WHERE number LIKE ? ORDER BY number DESC LIMIT 1",
-		fmt.Sprintf("%d-____", year)).Scan(&last).Error
+	prefix := fmt.Sprint(year, "-")
+	var numbers []string // an office's own, such as 2027-1-01, may come before the last
+	err := tx.Raw("SELECT number FROM projects WHERE number LIKE ? AND number <= ? ORDER BY number DESC LIMIT 500",
+		prefix+"____", prefix+"9999").Scan(&numbers).Error
 	if err != nil {
 		return "", fmt.Errorf("find the last project of %d: %w", year, err)
 	}
 	n := 0
-	if len(last) > 0 {
-		if _, err := fmt.Sscanf(last[0], fmt.Sprintf("%d-%%04d", year), &n); err != nil {
-			n = 0
+	for _, number := range numbers {
+		if taken, err := strconv.Atoi(strings.TrimPrefix(number, prefix)); err == nil {
+			n = max(n, taken)
 		}
 	}
 	return fmt.Sprintf("%d-%04d", year, n+1), nil

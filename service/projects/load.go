@@ -9,7 +9,6 @@ import (
 	"maps"
 	"reflect"
 	"slices"
-	"strings"
 
 	"gorm.io/gorm"
 
@@ -18,15 +17,15 @@ import (
 	"gongdi/internal/workbook"
 	"gongdi/model"
 	"gongdi/model/quantity"
-	"gongdi/model/rule/roster"
 	"gongdi/service/access"
 	"gongdi/service/county"
 	"gongdi/service/registry"
+	"gongdi/service/registry/address"
 )
 
 // What is refused of a ledger in Excel as a whole.
 var (
-	ErrNoLedger   = fault.New(fault.Invalid, "ledger_no_header", "没有找到表头：应有“项目编号”和“小区”两列")
+	ErrNoLedger   = fault.New(fault.Invalid, "ledger_no_header", "没有找到表头：应有“小区”一列，以及“年度”或“项目编号”")
 	ErrLedgerLong = fault.New(fault.TooLarge, "ledger_too_long", "台账太长：一次最多 2000 个项目，请按批次分开")
 )
 
@@ -48,7 +47,7 @@ type ImportResult struct {
 }
 
 // ImportLedger reads an existing ledger from a table: columns in any order under a head
-// that is found, one project to a row, named by its number. Only the cells
+// that is found, one project to a row, named by its number, or else by its estate and year. Only the cells
 // that say something change it; a row that is as the ledger has it changes
 // nothing. Faulty rows are named and left out, the others kept.
 func (s *Service) ImportLedger(ctx context.Context, caller model.Caller, src io.ReaderAt, size int64,
@@ -90,27 +89,30 @@ var errDry = errors.New("a dry run")
 // loader takes the rows of one file.
 type loader struct {
 	*Service
-	tx      *gorm.DB
-	caller  model.Caller
-	sheet   *ledgerSheet
-	rows    []ledgerRow         // a copy of the sheet's, because the transaction may run again
-	known   map[string][]*View  // by number
-	budgets map[string]*Budget  // of the stored zones, by name
-	estates map[string][]string // that the file names, by number
-	places  map[string][]site   // estates by name
-	parties map[string]string
-	seen    map[string]bool
-	out     *ImportResult
+	tx       *gorm.DB
+	caller   model.Caller
+	sheet    *ledgerSheet
+	rows     []*ledgerRow        // a copy of the sheet's, because the transaction may run again
+	known    map[string][]*View  // by number
+	ofEstate map[string][]*View  // by the estate's id
+	zones    map[string]zone     // the stored ones, by name
+	estates  map[string][]string // that the file names, by number
+	sites    []site
+	places   map[string][]site // the same by name
+	parties  map[string]string
+	out      *ImportResult
 }
 
 type site struct {
 	ID, Name, Community string
 	Register
+
+	parsed address.Name
 }
 
 const sites = `SELECT e.id, e.name, e.built_year, COALESCE(a.name, '') AS community
 FROM ` + registry.EstatesByName + ` e
-LEFT JOIN areas a ON a.code = e.area_code AND a.type = 'community' WHERE e.area_code BETWEEN ?`
+LEFT JOIN areas a ON a.code = e.area_code AND a.type = 'community' WHERE e.area_code BETWEEN ? ORDER BY e.name`
 
 // saidIn reads what residents of a file's projects said, if it has such columns.
 func (s *Service) saidIn(ctx context.Context, caller model.Caller, sheet *ledgerSheet) (map[string]*Consents, error) {
@@ -138,7 +140,7 @@ func (s *Service) newLoader(tx *gorm.DB, caller model.Caller, sheet *ledgerSheet
 	said map[string]*Consents) (*loader, error) {
 	l := &loader{
 		Service: s, tx: tx, caller: caller, sheet: sheet, known: map[string][]*View{}, places: map[string][]site{},
-		parties: map[string]string{}, seen: map[string]bool{}, budgets: map[string]*Budget{},
+		ofEstate: map[string][]*View{}, zones: map[string]zone{},
 		estates: map[string][]string{},
 		out:     &ImportResult{Rows: len(sheet.rows), Errors: slices.Clone(sheet.faults), Warnings: slices.Clone(sheet.odd)},
 	}
@@ -149,7 +151,8 @@ func (s *Service) newLoader(tx *gorm.DB, caller model.Caller, sheet *ledgerSheet
 	for i := range views {
 		views[i].Consents = said[views[i].EstateID]
 		l.known[views[i].Number] = append(l.known[views[i].Number], &views[i])
-		l.budgets[views[i].Zone] = views[i].Shared
+		l.ofEstate[views[i].EstateID] = append(l.ofEstate[views[i].EstateID], &views[i])
+		l.zones[views[i].Zone] = views[i].zone
 	}
 	var places []site
 	directory, err := county.ReadDirectory(tx)
@@ -168,6 +171,8 @@ func (s *Service) newLoader(tx *gorm.DB, caller model.Caller, sheet *ledgerSheet
 		}
 		for _, p := range some {
 			p.EstateSize = sizes[p.ID]
+			p.parsed = address.ParseName(p.Name)
+			l.sites = append(l.sites, p)
 			l.places[p.Name] = append(l.places[p.Name], p)
 		}
 	}
@@ -175,120 +180,73 @@ func (s *Service) newLoader(tx *gorm.DB, caller model.Caller, sheet *ledgerSheet
 	for _, r := range sheet.rows {
 		r.cells = maps.Clone(r.cells)
 		r.wrong = maps.Clone(r.wrong)
-		l.rows = append(l.rows, r)
+		l.rows = append(l.rows, &r)
 	}
+	l.identifyRows()
 	l.groupZones()
 	return l, nil
 }
 
 // listInOrder returns the rows, first those that put a stored project into a zone: others can then share its number.
-func (l *loader) listInOrder() []ledgerRow {
-	var first, rest []ledgerRow
+// Rows without a number come last, so that they are given none that the file has.
+func (l *loader) listInOrder() []*ledgerRow {
+	var first, rest, last []*ledgerRow
 	for _, r := range l.rows {
-		joins := func(v *View) bool { return v.Estate == r.cellText(estateHead) && v.Zone != r.zone.name }
-		if r.zone != nil && slices.ContainsFunc(l.known[l.numberOf(&r)], joins) {
+		switch {
+		case r.zone != nil && r.old != nil && r.getMember() == nil:
 			first = append(first, r)
-		} else {
+		case r.number == "":
+			last = append(last, r)
+		default:
 			rest = append(rest, r)
 		}
 	}
-	return append(first, rest...)
-}
-
-// numberOf returns a row's number as the ledger has it, also if the row writes it in full-width digits.
-func (l *loader) numberOf(r *ledgerRow) string {
-	number := r.cellText(numberHead)
-	if l.known[number] == nil && l.known[roster.Compact(number)] != nil {
-		return roster.Compact(number)
-	}
-	return number
+	return slices.Concat(first, rest, last)
 }
 
 func (l *loader) addWarning(r *ledgerRow, column, code, message string) {
 	l.out.Warnings = append(l.out.Warnings, r.newFinding(column, code, message))
 }
 
-func (l *loader) addFault(r ledgerRow, column, code, message string) {
+// warnOnce adds a warning unless the row's sheet has it for that column.
+func (l *loader) warnOnce(r *ledgerRow, column, code, message string) {
+	isSame := func(f workbook.Finding) bool { return f.Sheet == r.sheet && f.Column == column && f.Message == message }
+	if !slices.ContainsFunc(l.out.Warnings, isSame) {
+		l.addWarning(r, column, code, message)
+	}
+}
+
+func (l *loader) addFault(r *ledgerRow, column, code, message string) {
 	l.out.Errors = append(l.out.Errors, r.newFinding(column, code, message))
 }
 
-// findEstate finds the estate that a row is about.
-func (l *loader) findEstate(r ledgerRow) (site, bool) {
-	found := l.places[r.cellText(estateHead)]
-	if len(found) == 0 {
-		found = l.places[roster.PlaceName(r.cellText(estateHead))]
-	}
-	if community := r.cellText("社区"); community != "" && len(found) > 1 {
-		found = slices.DeleteFunc(slices.Clone(found), func(p site) bool { return p.Community != community })
-	}
-	switch {
-	case len(found) == 0 && strings.ContainsAny(r.cellText(estateHead), "、，,；;"):
-		l.addFault(r, estateHead, "estate_unknown", "没有这个小区；一个项目有几个小区的，请每个小区写一行，项目编号相同")
-	case len(found) == 0:
-		l.addFault(r, estateHead, "estate_unknown", "没有这个小区")
-	case len(found) > 1:
-		l.addFault(r, estateHead, "estate_ambiguous", "有几个同名的小区，请写明社区")
-	default:
-		return found[0], true
-	}
-	return site{}, false
-}
-
-func (l *loader) loadRow(ctx context.Context, r ledgerRow) error {
-	number := l.numberOf(&r)
-	switch {
-	case r.overflows:
-		l.addFault(r, numberHead, "row_overflows", workbook.OverflowMessage)
-		return nil
-	case r.cells[numberColumn].Cut():
-		l.addFault(r, numberHead, "number_cut", r.wrong[numberColumn])
-		return nil
-	case r.wrong[numberColumn] != "":
-		l.addFault(r, numberHead, "unreadable", r.wrong[numberColumn])
-		return nil
-	case number == "":
-		l.addFault(r, numberHead, "missing", "没有填写项目编号")
-		return nil
-	case len([]rune(number)) > 32:
-		l.addFault(r, numberHead, "too_long", "最多 32 个字")
-		return nil
-	}
-	place, found := l.findEstate(r)
-	if !found {
-		return nil
-	}
-	if l.seen[place.ID+number] {
-		l.addFault(r, numberHead, "repeated", "同一文件中已有这个小区的这个项目编号")
-		return nil
-	}
-	l.seen[place.ID+number] = true
-	var old *View
-	known := l.known[number]
-	if i := slices.IndexFunc(known, func(v *View) bool { return v.EstateID == place.ID }); i >= 0 {
-		old = known[i]
-	} else if len(known) > 0 && r.zone == nil {
+func (l *loader) loadRow(ctx context.Context, r *ledgerRow) error {
+	switch known := l.known[r.number]; {
+	case r.fault != nil:
+		l.out.Errors = append(l.out.Errors, *r.fault)
+	case r.old == nil && len(known) > 0 && r.zone == nil:
 		l.addFault(r, estateHead, "estate_differs", "这个项目编号是"+known[0].Estate+"的；同属一个片区的，请把这些小区都写在表里")
-		return nil
+	default:
+		if entry, sound := l.readEntry(r); sound {
+			return l.saveEntry(ctx, r, entry, r.old)
+		}
 	}
-	entry, sound := l.readEntry(r, number, place, old)
-	if !sound {
-		return nil
-	}
-	return l.saveEntry(ctx, r, entry, old)
+	return nil
 }
 
 // readEntry reads a row over what the ledger has.
-func (l *loader) readEntry(r ledgerRow, number string, place site, old *View) (*Entry, bool) {
-	e := &Entry{Project: model.Project{EstateID: place.ID}, Money: map[model.InvestedSource]quantity.Fen{},
+func (l *loader) readEntry(r *ledgerRow) (*Entry, bool) {
+	old := r.old
+	e := &Entry{Project: model.Project{EstateID: r.place.ID}, Money: map[model.InvestedSource]quantity.Fen{},
 		Dates: map[model.Milestone]model.ProjectDate{}}
-	register := place.Register
+	register := r.place.Register
 	stands := register
 	if old != nil {
 		*e = copyEntry(&old.Entry)
 		stands = old.EffectiveRegister()
 	}
-	e.Number = number
-	l.applyZone(r, e)
+	e.Number = cmp.Or(r.number, e.Number)
+	r.applyZone(e)
 	sound := true
 	reads := &rowImport{entry: e, register: register, stands: stands, parties: l.parties}
 	for i, c := range columns {
@@ -297,18 +255,25 @@ func (l *loader) readEntry(r ledgerRow, number string, place site, old *View) (*
 			continue
 		}
 		if c.read == nil {
-			l.warnComputedColumn(r, i, old)
+			if old == nil || !cellShows(cell, c.show(old)) {
+				l.warnOnce(r, c.head, "column_reckoned", "这一列由系统计算，表中的内容未录入")
+			}
 			continue
 		}
-		reads.cell, reads.unit, reads.monthOnly = cell, r.heads[i].unit, false
+		reads.cell = cell
+		reads.unit = r.heads[i].unit
+		reads.doubt = workbook.Finding{}
 		if wrong := cmp.Or(r.wrong[i], c.read(reads, cellText(cell.Words()))); wrong != "" {
 			l.addFault(r, c.head, "unreadable", wrong)
 			sound = false
-		} else if reads.monthOnly {
-			l.addWarning(&r, c.head, "day_assumed", "只写了月份，按当月 1 日录入")
+		} else if reads.doubt.Code != "" {
+			l.addWarning(r, c.head, reads.doubt.Code, reads.doubt.Message)
 		}
 	}
-	if works := l.findWorks(r, number); len(works) > 0 {
+	if e.BatchYear == 0 && sound {
+		e.BatchYear = l.assumeYear(r)
+	}
+	if works := l.findWorks(r); len(works) > 0 {
 		e.Works = works
 	}
 	overridden := e.BuiltYear != nil || e.Buildings != nil || e.Units != nil || e.Households != nil || e.Area != nil
@@ -318,27 +283,14 @@ func (l *loader) readEntry(r ledgerRow, number string, place site, old *View) (*
 	return e, sound
 }
 
-// warnComputedColumn notes, once for a sheet, a column whose cells say other than what
-// the program computes: they are not read.
-func (l *loader) warnComputedColumn(r ledgerRow, i int, old *View) {
-	c := columns[i]
-	noted := slices.ContainsFunc(l.out.Warnings, func(f workbook.Finding) bool {
-		return f.Sheet == r.sheet && f.Column == c.head &&
-			f.Code == "column_reckoned"
-	})
-	if noted || old != nil && cellShows(r.cells[i], c.show(old)) {
-		return
-	}
-	l.addWarning(&r, c.head, "column_reckoned", "这一列由系统计算，表中的内容未录入")
-}
-
-func (l *loader) saveEntry(ctx context.Context, r ledgerRow, e *Entry, old *View) error {
+func (l *loader) saveEntry(ctx context.Context, r *ledgerRow, e *Entry, old *View) error {
 	var err error
 	item := describeChanges(r, e, old)
 	switch {
 	case old == nil:
 		e.Origin = model.ProjectImported
 		if err = l.createProject(ctx, l.tx, l.caller, e); err == nil {
+			item.Number = e.Number
 			l.out.Created++
 			l.out.Items = append(l.out.Items, item)
 		}

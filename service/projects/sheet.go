@@ -1,8 +1,10 @@
 package projects
 
 import (
+	"cmp"
 	"context"
 	"io"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -12,6 +14,7 @@ import (
 	"gongdi/internal/workbook"
 	"gongdi/model"
 	"gongdi/model/quantity"
+	"gongdi/model/rule/roster"
 	"gongdi/service/audit"
 	"gongdi/service/document"
 	"gongdi/service/identity"
@@ -40,12 +43,22 @@ type ledgerRow struct {
 	overflows bool  // a line of text with more fields than the header
 	merged    []int // the amounts whose cell is merged with that of the project above
 
+	isPaidMerged bool // likewise its 支付进度
+	titleYear    int  // 0 for none
+
+	// These are set by identifyRows.
+	number string // empty if the file has none
+	place  site
+	old    *View             // nil for a new project
+	fault  *workbook.Finding // why the row is left out
+
 	// These are set by groupZones.
-	zone   *zoneImport // nil if the file puts the project in none
-	shared []int       // the columns whose money is the zone's and not the project's
+	isGrouped bool        // the file itself puts it into its zone
+	zone      *zoneImport // nil if the file puts the project in none
+	shared    []int       // the columns whose money is the zone's and not the project's
 }
 
-func (r ledgerRow) cellText(head string) string { return cellText(r.cells[columnNamed(head)].Words()) }
+func (r *ledgerRow) cellText(head string) string { return cellText(r.cells[columnNamed(head)].Words()) }
 
 func readLedger(ctx context.Context, src io.ReaderAt, size int64) (*ledgerSheet, error) {
 	r := ledgerReader{out: &ledgerSheet{works: map[string][]workLine{}}}
@@ -75,8 +88,8 @@ func (r *ledgerReader) resolveCells(row workbook.Row, wide []workbook.Cell, amou
 	return cells
 }
 
-// amountColumns are where money, areas and counts stand in the sheet.
-func (r *ledgerReader) amountColumns() (amounts []int) {
+// listAmountPlaces returns where money, areas and counts stand in the sheet.
+func (r *ledgerReader) listAmountPlaces() (amounts []int) {
 	for i, h := range r.heads {
 		if m := columns[i].measure(); m != 0 && m != workbook.Percent {
 			amounts = append(amounts, h.at)
@@ -85,31 +98,33 @@ func (r *ledgerReader) amountColumns() (amounts []int) {
 	return amounts
 }
 
+var (
+	sumLabel     = regexp.MustCompile(`^([合总小共累]计|汇总|total)($|[:(0-9])|[合总小]计(\(.*\))?:?$`)
+	footnote     = regexp.MustCompile(`^(注|备注|说明|填表|填报|制表|审核|联系|.{0,4}负责人).{0,6}:`)
+	sectionTitle = regexp.MustCompile(`20[1-9]\d年`)
+)
+
 // readProject keeps a row in which a project is written. A row without number and
 // estate, as of sums and signatures, is none.
 func (r *ledgerReader) readProject(row workbook.Row, wide []workbook.Cell) error {
-	amounts := r.amountColumns()
+	amounts := r.listAmountPlaces()
 	cells := r.resolveCells(row, wide, amounts)
 	p := ledgerRow{sheet: r.sheet, row: row.Number, cells: map[int]workbook.Cell{}, wrong: map[int]string{},
-		heads: r.heads}
+		heads: r.heads, titleYear: r.year}
 	for i, h := range r.heads {
 		if h.at < len(cells) && !columns[i].isNothing(cells[h.at]) {
 			p.cells[i], p.wrong[i] = cells[h.at], whatIsWrong(i, cells[h.at])
 		}
 	}
-	switch number, estate := p.cellText(numberHead), p.cellText(estateHead); {
-	case row.MergedFromAbove(r.heads[numberColumn].at) && (estate == "" || estate == r.lastEstate()):
-		r.out.odd = append(r.out.odd, p.newFinding(numberHead, "row_continued", "合并单元格的续行未录入，改造内容请写在“改造内容”表中"))
+	if r.skipRow(row, &p) {
 		return nil
-	case number+estate == "" || isSum(number) || isSum(estate):
-		return nil
-	case row.Overflows(r.fields, amounts...):
-		p.overflows = true
 	}
-	for i, c := range columns {
-		if h, there := r.heads[i]; there && c.read != nil && slices.Contains(amounts, h.at) && row.MergedFromAbove(h.at) {
+	p.overflows = row.Overflows(r.fields, amounts...)
+	for i, h := range r.heads {
+		if columns[i].read != nil && slices.Contains(amounts, h.at) && row.MergedFromAbove(h.at) {
 			p.merged = append(p.merged, i)
 		}
+		p.isPaidMerged = p.isPaidMerged || i == paidColumn && row.MergedFromAbove(h.at)
 	}
 	if r.out.rows = append(r.out.rows, p); len(r.out.rows) > mostRows {
 		return ErrLedgerLong
@@ -117,11 +132,43 @@ func (r *ledgerReader) readProject(row workbook.Row, wide []workbook.Cell) error
 	return nil
 }
 
-func (r *ledgerReader) lastEstate() string {
-	if len(r.out.rows) == 0 {
-		return ""
+// skipRow reports whether a row is no project: a sum, a footnote, the rest of a merged row, or a section's title,
+// whose year it notes.
+func (r *ledgerReader) skipRow(row workbook.Row, p *ledgerRow) bool {
+	number := roster.Fold(p.cellText(numberHead))
+	estate := roster.Fold(p.cellText(estateHead))
+	words := cellWords(row.Cells)
+	first := roster.Fold(cmp.Or(words...))
+	switch {
+	case slices.ContainsFunc([]string{first, number, estate}, sumLabel.MatchString),
+		footnote.MatchString(cmp.Or(estate, number, first)):
+	case r.isContinued(row, p):
+		r.out.odd = append(r.out.odd, p.newFinding(estateHead, "row_continued", "合并单元格的续行未录入，改造内容请写在“改造内容”表中"))
+	case number+estate == "", (number == "" || estate == "") && sectionTitle.MatchString(foldYears(number+estate)):
+		title := strings.Join(words[:min(len(words), r.heads[estateColumn].at+1)], ";")
+		if years := findTitleYears(first, title); len(years) > 0 {
+			r.year = soleYear(years)
+		}
+		if len(p.cells) > 1 || len(listAmounts([]*ledgerRow{p}, totalColumn)) > 0 {
+			r.out.odd = append(r.out.odd, p.newFinding(estateHead, "row_skipped", "没有写小区名称，这一行未录入"))
+		}
+	default:
+		return false
 	}
-	return r.out.rows[len(r.out.rows)-1].cellText(estateHead)
+	return true
+}
+
+// isContinued reports whether a row goes on with the project above it, in merged cells.
+func (r *ledgerReader) isContinued(row workbook.Row, p *ledgerRow) bool {
+	if len(r.out.rows) == 0 {
+		return false
+	}
+	last := &r.out.rows[len(r.out.rows)-1]
+	if p.cellText(numberHead) == "" {
+		return row.MergedFromAbove(r.heads[estateColumn].at) && p.cellText(yearHead) == last.cellText(yearHead)
+	}
+	estate := p.cellText(estateHead)
+	return row.MergedFromAbove(r.heads[numberColumn].at) && (estate == "" || estate == last.cellText(estateHead))
 }
 
 // whatIsWrong says why a cell cannot be read in any way; empty if it may be.
@@ -140,9 +187,9 @@ func whatIsWrong(column int, c workbook.Cell) string {
 }
 
 // newFinding names the cell of a column of the ledger, and quotes it unless it is a person's name.
-func (r ledgerRow) newFinding(head, code, message string) workbook.Finding {
+func (r *ledgerRow) newFinding(head, code, message string) workbook.Finding {
 	f := workbook.Finding{Sheet: r.sheet, Row: r.row, Column: head, Heading: head, Code: code, Message: message,
-		Label: store.FitColumn(r.cellText(numberHead), 32)}
+		Label: store.FitColumn(cmp.Or(r.number, r.cellText(estateHead)), 32)}
 	if h, there := r.heads[columnNamed(head)]; there {
 		f.Cell, f.Heading = workbook.CellName(h.at, r.row), h.label
 	}
@@ -150,6 +197,10 @@ func (r ledgerRow) newFinding(head, code, message string) workbook.Finding {
 		f.Value = store.FitColumn(r.cellText(head), 60)
 	}
 	return f
+}
+
+func (r *ledgerRow) newFault(head, code, message string) *workbook.Finding {
+	return new(r.newFinding(head, code, message))
 }
 
 // headFinding names a cell by the heading that the sheet gives its column.
@@ -283,9 +334,12 @@ func listCells(v *View, isFirstOfZone bool) []any {
 	for i, c := range columns {
 		row[i] = c.show(v)
 		isUnknown := c.read != nil && (v.Total == 0 || c.isShared()) && row[i] == any(quantity.Fen(0))
-		if isUnknown || c.isShared() && !isFirstOfZone {
+		if isUnknown || (c.isShared() || c.head == zonePaidHead) && !isFirstOfZone {
 			row[i] = ""
 		}
+	}
+	if isFirstOfZone && v.Shared.Total > 0 {
+		row[columnNamed(zonePaidHead)] = showPaid(v.FindZonePaid(), NotGiven)
 	}
 	return row
 }

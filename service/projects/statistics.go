@@ -8,6 +8,7 @@ import (
 
 	"gongdi/model"
 	"gongdi/model/quantity"
+	"gongdi/model/rule/project"
 	"gongdi/service/access"
 )
 
@@ -37,6 +38,8 @@ type Statistics struct {
 	Stopped, StoppedInMonth int64
 	Invested                quantity.Fen // 完成投资: what is paid of the projects' totals, as the ledger stands
 	Done                    []int64      // by heading, in hundredths of its unit, as the ledger stands
+	LeftOut                 []SharedZone // not in Invested: their share paid is unknown, or they reach beyond the area
+	Unbudgeted              int          // projects that have paid a share of an unknown total
 }
 
 const (
@@ -46,7 +49,8 @@ FROM projects p JOIN project_dates d ON d.project_id = p.id
 WHERE p.area_code BETWEEN @area AND d.milestone = @milestone AND d.actual <> '' AND d.actual <= @last`
 	stopsIn = `SELECT COUNT(*), COALESCE(SUM(CASE WHEN stopped_on >= @first THEN 1 ELSE 0 END), 0) FROM projects
 WHERE area_code BETWEEN @area AND stopped_on <> '' AND stopped_on <= @last`
-	paidIn  = "SELECT p.total, p.paid FROM projects p WHERE p.area_code BETWEEN @area AND p.total > 0 AND p.paid > 0"
+	paidIn = `SELECT p.total, p.paid FROM projects p WHERE p.area_code BETWEEN @area AND p.paid > 0 AND (p.total > 0
+OR NOT EXISTS (SELECT 1 FROM zone_budgets z WHERE z.zone = p.zone AND z.street_code = p.street_code AND z.total > 0))`
 	worksIn = `SELECT w.item, w.unit, SUM(w.done) AS done FROM project_works w JOIN projects p ON p.id = w.project_id
 WHERE p.area_code BETWEEN @area AND w.done > 0 GROUP BY w.item, w.unit`
 )
@@ -73,7 +77,10 @@ func (s *Service) StatisticsOf(ctx context.Context, areaCode string, first, last
 		return out, fmt.Errorf("add up what is paid for the projects of area %s: %w", areaCode, err)
 	}
 	for _, p := range paid {
-		out.Invested += p.Total * quantity.Fen(p.Paid) / 10_000
+		out.Invested += p.Total * quantity.Fen(p.Paid) / project.AllDone
+		if p.Total == 0 {
+			out.Unbudgeted++
+		}
 	}
 	var works []model.ProjectWork
 	if err := db.Raw(worksIn, values).Scan(&works).Error; err != nil {
@@ -93,9 +100,19 @@ func (s *Service) StatisticsOf(ctx context.Context, areaCode string, first, last
 	for i, done := range short {
 		out.Done[i] += done / 1000
 	}
-	shared, err := sumPaidOfZones(db, areaCode)
-	out.Invested += shared
+	zones, err := s.ListSharedZones(ctx, areaCode)
+	out.addZones(zones)
 	return out, err
+}
+
+func (s *Statistics) addZones(zones []SharedZone) {
+	for _, z := range zones {
+		if z.IsWithin && z.Paid != nil {
+			s.Invested += z.Total * quantity.Fen(*z.Paid) / project.AllDone
+		} else {
+			s.LeftOut = append(s.LeftOut, z)
+		}
+	}
 }
 
 // headingOf is the first heading that a line of works belongs under; -1 for none.

@@ -1,6 +1,7 @@
 package projects
 
 import (
+	"cmp"
 	"fmt"
 	"reflect"
 	"slices"
@@ -11,8 +12,6 @@ import (
 	"gongdi/internal/fault"
 	"gongdi/model"
 	"gongdi/model/quantity"
-	"gongdi/model/rule/project"
-	"gongdi/service/access"
 )
 
 var errZoneOfOthers = fault.New(fault.Forbidden, "zone_of_others", "这个片区还有其他社区的小区，共用的投资请由街道修改")
@@ -21,6 +20,20 @@ var errZoneOfOthers = fault.New(fault.Forbidden, "zone_of_others", "这个片区
 type Budget struct {
 	Total quantity.Fen
 	Money map[model.InvestedSource]quantity.Fen
+	Paid  *int // the share paid that was given, in hundredths of a percent; saving nil leaves it as it is
+}
+
+// getSum returns the sum for the head of a project's own column.
+func (b Budget) getSum(head string) quantity.Fen {
+	if head == totalHead {
+		return b.Total
+	}
+	for _, s := range model.InvestedSources {
+		if head == s.Name+"资金(元)" {
+			return b.Money[s.Source]
+		}
+	}
+	return 0
 }
 
 // clone returns a copy without sources of 0.
@@ -31,7 +44,7 @@ func (b Budget) clone() Budget {
 			money[source] = fen
 		}
 	}
-	return Budget{Total: b.Total, Money: money}
+	return Budget{Total: b.Total, Money: money, Paid: b.Paid}
 }
 
 func (b Budget) sumSources() (sum quantity.Fen) {
@@ -53,13 +66,15 @@ type zone struct {
 
 type zoneMember struct {
 	StreetCode, Zone, AreaCode string
+	ID, Estate, StoppedOn      string
 	Total, BySource            quantity.Fen // its own
 	Paid                       int
 }
 
-const membersOfZones = `SELECT p.street_code, p.zone, p.area_code, p.total, p.paid,
+const membersOfZones = `SELECT p.id, e.name AS estate, p.stopped_on, p.street_code, p.zone, p.area_code,
+p.total, p.paid,
 (SELECT COALESCE(SUM(m.planned), 0) FROM project_money m WHERE m.project_id = p.id) AS by_source
-FROM projects p WHERE p.zone IN ?`
+FROM projects p JOIN estates e ON e.id = p.estate_id WHERE p.zone IN ? ORDER BY p.stopped_on, p.id`
 
 // readZones reads the zones of some names, in every street.
 func readZones(tx *gorm.DB, names []string) (map[zoneKey]zone, error) {
@@ -73,7 +88,7 @@ func readZones(tx *gorm.DB, names []string) (map[zoneKey]zone, error) {
 		return nil, fmt.Errorf("read the budgets of zones: %w", err)
 	}
 	for _, b := range budgets {
-		zones[zoneKey{b.StreetCode, b.Zone}] = zone{shared: Budget{Total: b.Total, Money: b.Money}}
+		zones[zoneKey{b.StreetCode, b.Zone}] = zone{shared: Budget{Total: b.Total, Money: b.Money, Paid: b.Paid}}
 	}
 	var members []zoneMember
 	if err := tx.Raw(membersOfZones, names).Scan(&members).Error; err != nil {
@@ -162,13 +177,18 @@ func saveShared(tx *gorm.DB, caller model.Caller, row *model.Project, given *Bud
 	}
 	z := zones[zoneKey{row.StreetCode, row.Zone}]
 	shared := given.clone()
+	shared.Paid = cmp.Or(shared.Paid, z.shared.Paid)
+	if shared.Total == 0 {
+		shared.Paid = nil
+	}
 	switch {
 	case reflect.DeepEqual(shared, z.shared.clone()):
 		return nil
 	case !z.liesWithin(caller.AreaCode):
 		return errZoneOfOthers
 	}
-	budget := model.ZoneBudget{StreetCode: row.StreetCode, Zone: row.Zone, Total: shared.Total, Money: shared.Money}
+	budget := model.ZoneBudget{StreetCode: row.StreetCode, Zone: row.Zone, Total: shared.Total, Money: shared.Money,
+		Paid: shared.Paid}
 	if err := tx.Clauses(clause.OnConflict{UpdateAll: true}).Create(&budget).Error; err != nil {
 		return fmt.Errorf("store the budget of a zone: %w", err)
 	}
@@ -183,23 +203,4 @@ AND NOT EXISTS (SELECT 1 FROM projects WHERE zone = @zone AND street_code = @str
 		return fmt.Errorf("delete the budget of an empty zone: %w", err)
 	}
 	return nil
-}
-
-// sumPaidOfZones returns what is paid of the budgets of the zones that lie wholly in an area.
-//
-// Choice: a zone has come as far as its slowest project. Anything more would guess at each estate's part.
-func sumPaidOfZones(db *gorm.DB, areaCode string) (sum quantity.Fen, _ error) {
-	var names []string
-	err := db.Raw("SELECT DISTINCT zone FROM projects WHERE area_code BETWEEN ?", access.Area(areaCode)).Scan(&names).Error
-	if err != nil {
-		return 0, fmt.Errorf("list the zones of area %s: %w", areaCode, err)
-	}
-	zones, err := readZones(db, names)
-	for _, z := range zones {
-		if len(z.members) > 0 && z.liesWithin(areaCode) {
-			slowest := slices.MinFunc(z.members, func(a, b zoneMember) int { return a.Paid - b.Paid })
-			sum += z.shared.Total * quantity.Fen(slowest.Paid) / project.AllDone
-		}
-	}
-	return sum, err
 }

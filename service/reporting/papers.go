@@ -197,12 +197,20 @@ func (s *Service) monthlyIndex(ctx context.Context, area model.Area, month Month
 		return "—"
 	}
 	index.Rows = append(index.Rows, []any{"开工项目", "个", ledger.StartedInMonth, ledger.Started},
-		[]any{"完成投资", "元", "—", ifRecent(ledger.Invested)})
+		[]any{"完成投资", "元", "—", ifRecent(showInvested(&ledger))})
+	leftOut, leftOutNote := describeLeftOut(&ledger)
+	if recent {
+		index.Rows = append(index.Rows, leftOut...)
+	}
 	for i, h := range projects.Headings {
 		index.Rows = append(index.Rows, []any{h.Label, h.Unit, "—",
 			ifRecent(quantity.Amount{Hundredths: ledger.Done[i], Unit: h.Unit})})
 	}
-	index.Note = "开工、投资和工程量取自项目台账。完成投资为各项目总投资乘以支付进度，不含未填总投资的项目；投资和工程量为截至数据日的累计数，台账不按月登记，本月数和早于上月的累计数以“—”表示。"
+	index.Note = "开工、投资和工程量取自项目台账。完成投资为各项目总投资乘以支付进度，片区共用的投资只计一次，不含未填总投资的项目；" +
+		"投资和工程量为截至数据日的累计数，台账不按月登记，本月数和早于上月的累计数以“—”表示。"
+	if recent {
+		index.Note += leftOutNote
+	}
 	if ledger.Stopped > 0 {
 		index.Rows = append(index.Rows, []any{"终止项目", "个", ledger.StoppedInMonth, ledger.Stopped})
 		index.Note += "终止项目在终止前的开工、投资和工程量仍然计入。"

@@ -46,6 +46,7 @@ type Waiting struct {
 	Step         *NextStep     `json:"step,omitempty" gorm:"-" doc:"the next step of the estate or the lift"`
 	NoticeID     string        `json:"notice_id,omitempty"`
 	UnitID       string        `json:"unit_id,omitempty" doc:"the stairwell of a lift"`
+	ProjectID    string        `json:"project_id,omitempty" doc:"a project of the zone that title names"`
 	OnBoard      bool          `json:"on_board,omitempty" doc:"the board can do it for several estates at once"`
 }
 
@@ -227,7 +228,7 @@ var (
 func JobWords() map[string]string {
 	words := map[string]string{}
 	for _, j := range []Job{doorWork, paperWork, conflictWork, contentWork, unservedWork, nextStepWork, liftStepWork,
-		doubtWork} {
+		doubtWork, zoneWork} {
 		words[j.Code] = j.Label
 	}
 	for _, j := range committeeWork {
@@ -282,6 +283,9 @@ func (s *Service) Todo(ctx context.Context, caller model.Caller) (*Today, error)
 		return nil, err
 	}
 	if err := s.addDepartmentSteps(ctx, caller, t); err != nil {
+		return nil, err
+	}
+	if err := s.addZonePayments(ctx, caller, t); err != nil {
 		return nil, err
 	}
 	if err := s.addLiftSteps(ctx, caller, t); err != nil {

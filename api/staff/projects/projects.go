@@ -37,6 +37,8 @@ func (h *handlers) registerProjects(a *api.API) {
 	api.HandleOn(a, h.onProject(staff.PostRoute("/projects/{id}/fill-ledger", projectTag,
 		"copy works, money and dates from the approved schemes into a project that has none", model.KeepProjects)),
 		h.fillLedger)
+	api.Handle(a, h.onProject(staff.NewRoute(http.MethodPut, "/projects/{id}/zone-payment", projectTag,
+		"give the share paid of the budget that its zone shares", model.KeepProjects)), h.setZonePayment)
 	withdraw := h.onProject(staff.PostRoute("/projects/{id}/withdraw", projectTag,
 		"take out a project that was made by mistake and has no history", model.KeepProjects))
 	withdraw.Status = http.StatusNoContent
@@ -259,9 +261,10 @@ type projectBody struct {
 	Allowed       []string                             `json:"allowed,omitempty" enum:"edit,withdraw,set_dates,report,add_paper,accept,print_acceptance,print_handover,complete,pass" doc:"what the caller may do with it now; complete and pass are of the step that it is at. Of one project only"`
 	MayStop       bool                                 `json:"may_stop,omitempty" doc:"the caller may stop it. Of one project only"`
 
-	Zone         string      `json:"zone,omitempty" doc:"片区"`
-	ZoneProjects int         `json:"zone_projects,omitempty" doc:"how many share that name"`
-	ZoneBudget   *zoneBudget `json:"zone_budget,omitempty" doc:"what they share; it counts once, and is in no total_fen"`
+	Zone         string       `json:"zone,omitempty" doc:"片区"`
+	ZoneProjects int          `json:"zone_projects,omitempty" doc:"how many share that name"`
+	ZoneBudget   *zoneBudget  `json:"zone_budget,omitempty" doc:"what they share; it counts once, and is in no total_fen"`
+	ZonePayment  *zonePayment `json:"zone_payment,omitempty" doc:"how much of a shared total is paid"`
 
 	Stage      project.Stage        `json:"stage,omitempty" enum:"@estate_stage" doc:"when one project is read, or with with_stage"`
 	Delays     []project.Gap        `json:"delays,omitempty" doc:"what is late in its works; given with the stage"`
@@ -312,6 +315,9 @@ func projectOf(v projects.View) projectBody {
 		for source, fen := range v.Shared.Money {
 			b.ZoneBudget.Money[string(source)] = fen
 		}
+	}
+	if v.Zone != "" && v.Shared.Total > 0 {
+		b.ZonePayment = &zonePayment{Paid: v.FindZonePaid(), Given: v.Shared.Paid != nil}
 	}
 	if v.Fund != model.FundUnknown {
 		there := v.Fund == model.HasFund
@@ -367,6 +373,9 @@ func (h *handlers) answerWithProject(ctx context.Context, v *projects.View, err 
 		b.Steps = append(b.Steps, stepOf(stage, b.Step))
 	}
 	b.Consents, b.MayStop = consentsOf(c), v.MayStop(api.Caller(ctx))
+	if b.ZonePayment != nil {
+		b.ZonePayment.MaySet = v.MaySetZonePaid(api.Caller(ctx))
+	}
 	if b.Review, err = h.Projects.ReadReview(ctx, api.Caller(ctx), v); err != nil {
 		return nil, err
 	}

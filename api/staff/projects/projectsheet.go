@@ -16,7 +16,8 @@ const largestLedger = 8 << 20
 
 func (h *handlers) projectSheets(a *api.API) {
 	load := staff.PostRoute("/project-imports", projectTag,
-		"read an existing ledger from Excel, each project by its number; 200 for a dry run", model.ImportProjects)
+		"read an existing ledger from Excel, each project by its number, or by estate and year; 200 for a dry run",
+		model.ImportProjects)
 	load.Status, load.MaxBody = http.StatusCreated, largestLedger
 	api.Handle(a, load, h.loadProjects)
 	api.Handle(a, staff.GetRoute("/projects.xlsx", projectTag,

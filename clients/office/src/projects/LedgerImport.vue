@@ -14,7 +14,7 @@ const send = (file: File, dry_run: boolean) =>
     v-slot="{ report }"
     title="导入项目台账"
     label="原来的台账"
-    row-name="项目编号"
+    row-name="项目"
     :send="send"
     :deed="() => '存入'"
     @close="$emit('close')"
@@ -29,7 +29,7 @@ const send = (file: File, dry_run: boolean) =>
         <tr><th>项目</th><th>存入的内容</th></tr>
       </thead>
       <tbody>
-        <tr v-for="project in report.items" :key="project.number">
+        <tr v-for="project in report.items" :key="`${project.sheet} ${project.row}`">
           <td>{{ project.number }} {{ project.estate }}<span v-if="project.created" class="tag done">新增</span></td>
           <td>
             <span v-for="change in project.changes" :key="change.heading" class="change">

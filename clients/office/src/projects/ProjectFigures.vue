@@ -4,6 +4,7 @@ import type { Schema } from '../api/client'
 import BarLine from '../parts/BarLine.vue'
 import { CODES, yuan } from '../words'
 import ReportHistory from './ReportHistory.vue'
+import ZonePayment from './ZonePayment.vue'
 
 // How far works and payments have come, and whose money it is.
 const props = defineProps<{ project: Schema['StaffProjectBody'] }>()
@@ -31,6 +32,7 @@ const tenThousands = (fen: number) => (fen / 1_000_000).toFixed(2) // 万元
     <template v-if="project.zone_budget?.total_fen">
       <p>共用总投资 {{ yuan(project.zone_budget.total_fen) }} 元，没有分到各小区。</p>
       <p v-for="(fen, source) in project.zone_budget.money_fen" :key="source" class="soft">{{ CODES.invested_source[source] }} {{ yuan(fen) }} 元</p>
+      <ZonePayment v-if="project.zone_payment" :project="project" :payment="project.zone_payment" @changed="$emit('changed')" />
     </template>
     <p v-else class="soft">没有共用的总投资。</p>
   </section>

@@ -24,7 +24,7 @@ const CASES = /^cases/
 const SUBJECTS: [string, IconName, RegExp][] = [
   ['投诉', 'message-square-warning', CASES],
   ['表决', 'vote', /^(doubts|holds|paper|conflicts|disputes|grants|roll_|evidence_|unserved)/],
-  ['小区改造', 'building', /^next_steps/],
+  ['小区改造', 'building', /^(next_steps|zone_payments)/],
   ['加装电梯', 'arrow-up-down', /^lift/],
   ['资金', 'wallet', /^(offers|collection|vouchers|pay_accounts)/],
   ['住户和名册', 'house', /^(bindings|wrong_tries|representations|data_requests|ending|content_checks)/],

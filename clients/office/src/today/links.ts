@@ -27,6 +27,7 @@ function linkToPlace(code: Job['code'], place: Place | undefined): string | unde
   if (LISTS[code] || !place) return LISTS[code]
   if (place.step) return place.step.link
   if (place.motion_id) return code === 'unserved' ? linkToUnserved(place.motion_id) : `/motions/${place.motion_id}${VOTE_PAGES[code] ?? ''}`
+  if (code === 'zone_payments') return `/projects/${place.project_id}?do=zone_paid`
   if (place.notice_id) return '/notices/' + place.notice_id
   if (place.collection_id) return '/funds/collections/' + place.collection_id
   if (place.lift_plan_id) return '/funds/lift/' + place.lift_plan_id

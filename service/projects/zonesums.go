@@ -1,0 +1,231 @@
+package projects
+
+import (
+	"fmt"
+	"slices"
+
+	"gongdi/internal/workbook"
+	"gongdi/model/quantity"
+	"gongdi/model/rule/project"
+)
+
+// shareAmounts takes out of a zone's rows the amounts that are not one estate's. Only a file with the whole zone
+// changes what the zone shares already; any other is read against the stored sums.
+func (l *loader) shareAmounts(z *zoneImport) {
+	isExported := z.hasColumn(zoneHead + totalHead)
+	if !z.isWhole && !isExported {
+		l.keepStoredSums(z)
+	}
+	for _, block := range z.listBlocks() {
+		if !isExported {
+			l.shareRepeated(block)
+		}
+	}
+	l.shareMerged(z.rows)
+	if isExported {
+		return
+	}
+	if _, isSaid := z.sums[totalHead]; z.isWhole && !isSaid {
+		l.splitOrKeep(z)
+	}
+	for _, r := range z.rows {
+		l.warnOfEqualTotal(r)
+	}
+}
+
+// listBlocks returns the sets of rows that may have a sum in common: all, or else those with one number.
+func (z *zoneImport) listBlocks() [][]*ledgerRow {
+	blocks := slices.DeleteFunc(slices.Clone(z.groups), func(group []*ledgerRow) bool {
+		isStored := slices.ContainsFunc(group, func(r *ledgerRow) bool { return r.getMember() != nil })
+		return len(group) == 1 || isStored && !z.isWhole
+	})
+	canShare := len(z.rows) > 1 || z.rows[0].hasOnlyZoneMoney()
+	if z.isWhole && canShare && len(blocks) <= 1 && hasOneAmount(z.rows, totalColumn) {
+		return [][]*ledgerRow{z.rows}
+	}
+	return blocks
+}
+
+// hasOneAmount reports whether the rows write at most one amount in a column, and merge no cells there.
+func hasOneAmount(rows []*ledgerRow, i int) bool {
+	isMerged := slices.ContainsFunc(rows, func(r *ledgerRow) bool { return slices.Contains(r.merged, i) })
+	return !isMerged && len(listAmounts(rows, i)) <= 1
+}
+
+// listAmounts returns the different amounts above 0 in a column.
+func listAmounts(rows []*ledgerRow, i int) (amounts []int64) {
+	for _, r := range rows {
+		if n, _ := r.readAmount(i); n > 0 && !slices.Contains(amounts, n) {
+			amounts = append(amounts, n)
+		}
+	}
+	return amounts
+}
+
+// shareRepeated shares each amount that is written once or alike in all rows, if the total is written that way too.
+func (l *loader) shareRepeated(rows []*ledgerRow) {
+	hasTotal := len(listAmounts(rows, totalColumn)) > 0
+	if !hasOneAmount(rows, totalColumn) || !hasTotal && slices.ContainsFunc(rows, (*ledgerRow).hasStoredTotal) {
+		return
+	}
+	for _, i := range amountColumns {
+		if hasOneAmount(rows, i) && (hasTotal || columns[i].isMoney()) {
+			l.shareAmount(rows, i)
+		}
+	}
+}
+
+func (l *loader) shareMerged(rows []*ledgerRow) {
+	for _, i := range amountColumns {
+		for from := 0; from < len(rows); {
+			to := from + 1
+			for to < len(rows) && slices.Contains(rows[to].merged, i) {
+				to++
+			}
+			if to-from > 1 {
+				l.shareAmount(rows[from:to], i)
+			}
+			from = to
+		}
+	}
+}
+
+// shareAmount gives the one sum of some rows to the zone. A count or an area is left out, since the register has each
+// estate's own.
+func (l *loader) shareAmount(rows []*ledgerRow, i int) {
+	at := slices.IndexFunc(rows, func(r *ledgerRow) bool { n, _ := r.readAmount(i); return n > 0 })
+	if at < 0 {
+		return
+	}
+	c := columns[i]
+	z := rows[at].zone
+	message := fmt.Sprintf("按 %d 个小区的合计处理，未录入；各小区按名册", len(rows))
+	if n, _ := rows[at].readAmount(i); c.isMoney() {
+		if _, isSaid := z.sums[c.head]; !isSaid && !z.isWhole {
+			z.sums[c.head] = z.stored.shared.getSum(c.head)
+		}
+		z.sums[c.head] += quantity.Fen(n)
+		message = fmt.Sprintf("%s 元按 %d 个小区共用录入，只计一次，不分到各小区。如果是各小区自己的投资，请各用一个项目编号、不写片区",
+			quantity.Fen(n), len(rows))
+	}
+	l.addWarning(rows[at], c.head, "amount_merged", message)
+	for _, r := range rows {
+		r.giveToZone(i)
+	}
+}
+
+// giveToZone takes a cell out of a row, unless readEntry has to name what is wrong with it.
+func (r *ledgerRow) giveToZone(i int) {
+	if _, isSound := r.readAmount(i); isSound {
+		delete(r.cells, i)
+	}
+	r.shared = append(r.shared, i)
+}
+
+// splitOrKeep ends a zone's shared budget if the file gives each project that relied on it a total of its own.
+func (l *loader) splitOrKeep(z *zoneImport) {
+	relying := slices.DeleteFunc(slices.Clone(z.rows), func(r *ledgerRow) bool { return !r.hasOnlyZoneMoney() })
+	z.isSplit = len(relying) > 0 && !slices.ContainsFunc(relying, func(r *ledgerRow) bool {
+		n, _ := r.readAmount(totalColumn)
+		return n == 0 || quantity.Fen(n) == z.stored.shared.Total
+	})
+	if !z.isSplit {
+		l.keepStoredSums(z)
+		return
+	}
+	l.addWarning(relying[0], totalHead, "zone_split",
+		fmt.Sprintf("各小区的投资不同，分别录入；“%s”原来共用的 %s 元不再计入", z.name, z.stored.shared.Total))
+}
+
+// keepStoredSums takes out the cells that repeat a stored sum of the zone, or that may be a new value of it.
+func (l *loader) keepStoredSums(z *zoneImport) {
+	for _, r := range z.rows {
+		for _, i := range amountColumns {
+			c := columns[i]
+			n, _ := r.readAmount(i)
+			switch member := r.getMember(); {
+			case n == 0, member != nil && toHundredths(c.show(member)) == n:
+			case quantity.Fen(n) == z.stored.shared.getSum(c.head):
+				l.addWarning(r, c.head, "amount_merged", fmt.Sprintf("这是“%s”共用的 %s 元，只计一次", z.name, quantity.Fen(n)))
+				r.giveToZone(i)
+			case r.hasOnlyZoneMoney() && z.hasColumn(totalHead) && (!z.isWhole || i == totalColumn):
+				l.addWarning(r, c.head, "amount_unclear",
+					"看不出是片区合计还是本小区的数，这一格未录入。请在项目页面修改，或导入写明片区全部小区的台账")
+				delete(r.cells, i)
+			}
+		}
+	}
+}
+
+// warnOfEqualTotal names a total that stays an estate's own although its zone has the same sum elsewhere.
+func (l *loader) warnOfEqualTotal(r *ledgerRow) {
+	n, _ := r.readAmount(totalColumn)
+	inFile := func(other *ledgerRow) bool { m, _ := other.readAmount(totalColumn); return other != r && m == n }
+	stored := func(m zoneMember) bool { return int64(m.Total) == n && (r.old == nil || m.ID != r.old.ID) }
+	isEqual := slices.ContainsFunc(r.zone.rows, inFile) || slices.ContainsFunc(r.zone.stored.members, stored) ||
+		r.old != nil && int64(r.old.Shared.Total) == n
+	if n > 0 && isEqual {
+		l.addWarning(r, totalHead, "amount_repeated",
+			"片区里还有一笔相同的投资，这一笔按本小区自己的另计。如果是共用的，请把片区的全部小区写在一张表里导入，并合并这一格")
+	}
+}
+
+// readZonePaid takes the zone's share paid from a file that has all its rows and writes the share once.
+func (l *loader) readZonePaid(z *zoneImport) {
+	i := paidColumn
+	if z.hasColumn(zonePaidHead) || z.hasColumn("当前步骤") { // an export, which leaves a project's 0 empty
+		i = columnNamed(zonePaidHead)
+	}
+	written := slices.DeleteFunc(slices.Clone(z.rows), func(r *ledgerRow) bool {
+		_, isSaid := r.cells[i]
+		return !isSaid || i == paidColumn && r.isPaidMerged
+	})
+	if len(written) == 0 || z.toBudget().Total == 0 {
+		return
+	}
+	r := written[0]
+	n, isSound := r.readAmount(i)
+	own, _ := r.readAmount(totalColumn)
+	isOnce := len(written) == 1 && len(z.rows) > 1 && own == 0
+	if i != paidColumn {
+		isOnce = !slices.ContainsFunc(written, func(other *ledgerRow) bool { m, _ := other.readAmount(i); return m != n })
+	}
+	present := z.stored.findPaid()
+	isPresent := present != nil && int64(*present) == n
+	switch {
+	case !isSound, isPresent && i != paidColumn:
+	case isOnce && z.isComplete:
+		z.paid = new(int(n))
+		l.addWarning(r, columns[i].head, "zone_paid",
+			fmt.Sprintf("%s 按整个“%s”的支付进度录入。如果只是一个小区的，请每行都填写", quantity.BasisPoints(n), z.name))
+	case !isPresent && (i != paidColumn || z.stored.shared.Paid != nil):
+		l.addWarning(r, columns[i].head, "zone_paid_kept", "片区的支付进度不变；要修改，请在项目页面填写，或导入片区的全部小区、只写一次")
+	}
+}
+
+// readAmount reads a cell in hundredths of its measure; isSound is false if there is none, or it cannot be read.
+func (r *ledgerRow) readAmount(i int) (n int64, isSound bool) {
+	cell, isSaid := r.cells[i]
+	if !isSaid || r.wrong[i] != "" || r.overflows {
+		return 0, false
+	}
+	m := columns[i].measure()
+	n, err := cell.Hundredths(m, r.heads[i].unit)
+	if err != nil || n < 0 || quantity.Fen(n) > quantity.MaxFen || m == workbook.Percent && n > project.AllDone {
+		return 0, false
+	}
+	return n, true
+}
+
+// toHundredths converts an amount that a column shows.
+func toHundredths(shown any) int64 {
+	switch v := shown.(type) {
+	case quantity.Fen:
+		return int64(v)
+	case quantity.Area:
+		return int64(v)
+	case int64:
+		return v * 100
+	}
+	return 0
+}
