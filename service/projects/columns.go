@@ -2,7 +2,6 @@ package projects
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -401,17 +400,14 @@ func receivedColumns() (out []column) {
 	return append(out, column{"到位资金共用项目", nil, 16, func(v *View) any { return strings.Join(v.SharedWith, "、") }, nil})
 }
 
-// notYet is what stands in place of a day that has not come.
-var notYet = regexp.MustCompile(`^(尚?未|暂未|待|在建|正在)|中$`)
-
 func dateSections() (out []section) {
 	for _, m := range model.Milestones {
 		one := func(head string, also []string, of func(*model.ProjectDate) *quantity.Date) column {
 			return column{head, also, 16, func(v *View) any { d := v.Dates[m.Milestone]; return *of(&d) },
-				func(r *rowImport, text string) string {
+				func(r *rowImport, _ string) string {
 					day, monthOnly, sound := r.cell.Day()
 					if !sound {
-						return r.refuseDay(strings.HasSuffix(head, "计划") || notYet.MatchString(text))
+						return r.refuseDay(strings.HasSuffix(head, "计划"))
 					}
 					d := r.entry.Dates[m.Milestone]
 					if !monthOnly || !strings.HasPrefix(string(*of(&d)), day[:len("2026-03")]) { // a stored day says more

@@ -68,8 +68,11 @@ func newHeading(at int, group, name, all string) columnHeading {
 	c := columns[h.column]
 	own, aside := workbook.Heading(name)
 	_, groupAside := workbook.Heading(group)
-	_, isListed := columnsByName[own]
-	h.isVague = !isListed || own == "编号" || own == "批次"
+	if own == "编号" || own == "批次" {
+		h.rank = -1
+	} else if _, isListed := columnsByName[own]; isListed {
+		h.rank = 1
+	}
 	milestone, isActual := strings.CutSuffix(c.head, "实际")
 	switch {
 	case c.isMoney() && c.read != nil && spentWords.MatchString(aside+groupAside):

@@ -15,8 +15,8 @@ type columnHeading struct {
 	label string
 	unit  workbook.Unit
 
-	column  int  // its place in columns; -1 for none
-	isVague bool // a plainer heading of the same column goes before it
+	column int // its place in columns; -1 for none
+	rank   int // of two headings of one column, the plainer has the higher rank
 }
 
 // mayCountRows reports whether the heading of the numbers says no more than 编号.
@@ -212,7 +212,7 @@ func (r *ledgerReader) readHeader(row int, groups, cells, spread []string) bool 
 		if h.column >= 0 && columns[h.column].measure() != 0 {
 			h.unit = unitOf(columns[h.column].measure(), text, over, r.said)
 		}
-		if earlier, again := found[h.column]; h.column >= 0 && (!again || earlier.isVague && !h.isVague) {
+		if earlier, again := found[h.column]; h.column >= 0 && (!again || earlier.rank < h.rank) {
 			found[h.column] = h
 		}
 		headings = append(headings, h)

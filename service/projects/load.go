@@ -8,6 +8,7 @@ import (
 	"io"
 	"maps"
 	"reflect"
+	"regexp"
 	"slices"
 
 	"gorm.io/gorm"
@@ -260,15 +261,7 @@ func (l *loader) readEntry(r *ledgerRow) (*Entry, bool) {
 			}
 			continue
 		}
-		reads.cell = cell
-		reads.unit = r.heads[i].unit
-		reads.doubt = workbook.Finding{}
-		if wrong := cmp.Or(r.wrong[i], c.read(reads, cellText(cell.Words()))); wrong != "" {
-			l.addFault(r, c.head, "unreadable", wrong)
-			sound = false
-		} else if reads.doubt.Code != "" {
-			l.addWarning(r, c.head, reads.doubt.Code, reads.doubt.Message)
-		}
+		sound = l.readCell(r, i, reads) && sound
 	}
 	if e.BatchYear == 0 && sound {
 		e.BatchYear = l.assumeYear(r)
@@ -281,6 +274,28 @@ func (l *loader) readEntry(r *ledgerRow) (*Entry, bool) {
 		e.OverrideReason = "按原项目台账"
 	}
 	return e, sound
+}
+
+// notYet is what stands in place of a day or a figure that is not known yet: 待定, 未开工, 施工中.
+var notYet = regexp.MustCompile(`^(尚?未|暂未|待|在建|正在)|中$`)
+
+// readCell reads a cell into the entry, and reports whether the row can be kept.
+func (l *loader) readCell(r *ledgerRow, i int, reads *rowImport) bool {
+	c := columns[i]
+	text := cellText(r.cells[i].Words())
+	reads.cell = r.cells[i]
+	reads.unit = r.heads[i].unit
+	reads.doubt = workbook.Finding{}
+	switch wrong := cmp.Or(r.wrong[i], c.read(reads, text)); {
+	case wrong != "" && r.wrong[i] == "" && notYet.MatchString(text):
+		l.addWarning(r, c.head, "cell_vague", "还没有确定的内容，这一格未录入")
+	case wrong != "":
+		l.addFault(r, c.head, "unreadable", wrong)
+		return false
+	case reads.doubt.Code != "":
+		l.addWarning(r, c.head, reads.doubt.Code, reads.doubt.Message)
+	}
+	return true
 }
 
 func (l *loader) saveEntry(ctx context.Context, r *ledgerRow, e *Entry, old *View) error {
