@@ -22,13 +22,13 @@ const readMonthly = async () =>
 
 test('a zone whose projects differ is asked for its share paid', async () => {
   const body = new FormData()
-  const homes = ['粮站小区', '盐仓小区', '茶厂小区'].map((name) => `${name},临江社区,1栋,1单元,101,80,测试甲`)
+  const homes = ['靛坊小区', '盐仓小区', '茶厂小区'].map((name) => `${name},临江社区,1栋,1单元,101,80,测试甲`)
   body.append('file', new Blob([['小区,社区,楼栋,单元,房号,面积,产权人', ...homes].join('\n')]), '表.csv')
   await request('/roster-imports', { method: 'POST', body })
   const ledger = [
     `${thisYear}年老旧小区改造计划表`,
     '序号,小区名称,片区,建成时间,预计投资额（万元）,已完成投资（万元）,支付进度（%）',
-    '1,粮站家属院,老街片区,90年代,900,300,100',
+    '1,靛坊家属院,老街片区,90年代,900,300,100',
     '2,盐仓小区,老街片区,1996,900,300,100',
     '3,茶厂小区,老街片区,1995-1998,900,0,0',
     '合计,,,,900,600,',
@@ -38,7 +38,7 @@ test('a zone whose projects differ is asked for its share paid', async () => {
   const file = { name: '台账.csv', mimeType: 'text/csv', buffer: Buffer.from(ledger.join('\n')) }
   await dialog.locator('[type=file]').setInputFiles(file)
   await click('先核对')
-  await dialog.getByText('按名册中的“粮站小区”录入').waitFor()
+  await dialog.getByText('按名册中的“靛坊小区”录入').waitFor()
   await dialog.getByText(/3 个新项目/).waitFor()
   await inspect(page, 'ledger-preview')
   await send('存入')
