@@ -2,6 +2,7 @@ package projects
 
 import (
 	"cmp"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -407,7 +408,7 @@ func dateSections() (out []section) {
 				func(r *rowImport, _ string) string {
 					day, monthOnly, sound := r.cell.Day()
 					if !sound {
-						return r.refuseDay(strings.HasSuffix(head, "计划"))
+						return r.refuseDay(strings.HasSuffix(head, "计划") && vagueDay.MatchString(r.cell.Text))
 					}
 					d := r.entry.Dates[m.Milestone]
 					if !monthOnly || !strings.HasPrefix(string(*of(&d)), day[:len("2026-03")]) { // a stored day says more
@@ -427,6 +428,9 @@ func dateSections() (out []section) {
 	}
 	return out
 }
+
+// vagueDay is a plan without its day: 2027, 2027年底, 三季度.
+var vagueDay = regexp.MustCompile(`^\d{4}$|^[^日号]*\p{Han}[^日号]*$`)
 
 // refuseDay returns what is wrong with a cell that is no day. One that may be vague, such as 2027年底, only warns.
 func (r *rowImport) refuseDay(mayBeVague bool) string {
