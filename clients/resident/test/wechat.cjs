@@ -204,9 +204,9 @@ exports.start = (root, { answer, chosen = {} }) => {
     go(url) {
       const [path, query] = ('pages/' + url).split('?')
       if (readApp(root).pages.includes(path)) return router.reLaunch({ url: '/pages/' + url })
-      const before = stack.at(-1)
+      const before = calls.length
       app.onPageNotFound({ path, query: Object.fromEntries(new URLSearchParams(query)) })
-      if (stack.at(-1) === before) throw new Error('no page ' + url)
+      if (!calls.slice(before).some(({ name }) => name === 'reLaunch')) throw new Error('no page ' + url)
     },
     /** scan opens a mini-program code; WeChat hands its scene over encoded. */
     scan: ({ page, scene }) => router.reLaunch({ url: `${page}?scene=${encodeURIComponent(scene)}` }),
