@@ -60,7 +60,7 @@ func (s *Server) registerRoutes() {
 		Files: s.Files, Lifts: s.Lifts, Surveys: s.Surveys, Voting: s.Voting,
 	})
 	lifts.Register(s.API, lifts.Services{
-		Complaints: s.Complaints, Doubts: s.Doubts, Files: s.Files, Lifts: s.Lifts, Reporting: s.Reporting,
+		Complaints: s.Complaints, Doubts: s.Doubts, Files: s.Files, Funds: s.Funds, Lifts: s.Lifts, Reporting: s.Reporting,
 	})
 	funds.Register(s.API, funds.Services{
 		Bank: s.Bank, Collections: s.Collections, Endings: s.Endings, Files: s.Files, Funds: s.Funds, Lifts: s.Lifts,

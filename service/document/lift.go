@@ -202,7 +202,7 @@ func (p LiftPaper) yearlyCell(f quantity.Fen) any {
 
 func floorText(floor *int) string {
 	if floor == nil {
-		return "—"
+		return "未填"
 	}
 	return fmt.Sprint(*floor)
 }

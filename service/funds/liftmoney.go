@@ -131,25 +131,31 @@ func (a *LiftAccount) summarise(vouchers []model.Voucher, settlements []model.Li
 }
 
 func (a *LiftAccount) addPledgeSums(m *lift.Money) {
+	m.Held = a.SumHeld()
+	m.Homes = map[string]lift.HomeMoney{}
 	for i := range a.pledges {
 		p := &a.pledges[i]
 		m.Refundable += p.Standing.RefundDue
 		if p.PropertyID == "" || p.IsGift() {
 			continue
 		}
+		home := m.Homes[p.PropertyID]
+		home.Paid += p.Standing.Received - p.Standing.Refunded
+		home.Claim += p.Standing.Refund.Claim
 		m.Paid += p.Standing.Received - p.Standing.Refunded
 		if line := p.Standing.Settled; line != nil {
 			m.Asked += line.Part
+			home.Part = &line.Part
 		} else if p.signed && !p.Standing.Ended {
 			m.Asked += p.Standing.Pledged
 		}
-		if p.Standing.NotAsked == NotAskedOtherVariant {
-			continue
-		}
-		if open := p.Standing.StillToCome(); open > 0 && (p.signed || p.Standing.Settled != nil) {
+		isOwing := p.Standing.NotAsked != NotAskedOtherVariant && (p.signed || p.Standing.Settled != nil)
+		if open := p.Standing.StillToCome(); open > 0 && isOwing {
 			m.Owed += open
 			m.OwingHomes++
+			home.Owed += open
 		}
+		m.Homes[p.PropertyID] = home
 	}
 }
 

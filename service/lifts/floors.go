@@ -13,10 +13,35 @@ type MissingFloor struct {
 	Proposed   *int   `json:"proposed_floor" nullable:"true" doc:"from the room number; null where that does not say"`
 }
 
+// Door is a home's place in its stairwell.
+type Door struct {
+	PropertyID  string `json:"property_id"`
+	Label       string `json:"label"`
+	Room        string `json:"room" doc:"the label without building and stairwell" example:"602"`
+	Floor       *int   `json:"floor" nullable:"true" doc:"above the entrance; null if the registry has none" example:"6"`
+	Proposed    *int   `json:"proposed_floor,omitempty" doc:"from the room number, if there is no floor; no share rests on it" example:"6"`
+	IsAccessory bool   `json:"accessory,omitempty" doc:"a parking space or a storeroom" example:"false"`
+}
+
 // ListMissingFloors proposes floors for a stairwell's homes, for a clerk to confirm. It stores nothing.
 func (s *Service) ListMissingFloors(ctx context.Context, unitID string) ([]MissingFloor, error) {
 	homes, err := homesOf(s.DB.Read(ctx), unitID)
 	return proposeFloors(homes), err
+}
+
+// ListDoors returns the homes of a stairwell with their floors in today's registry, or else the proposed ones.
+func (s *Service) ListDoors(ctx context.Context, unitID string) ([]Door, error) {
+	homes, err := homesOf(s.DB.Read(ctx), unitID)
+	proposed := map[string]*int{}
+	for _, missing := range proposeFloors(homes) {
+		proposed[missing.PropertyID] = missing.Proposed
+	}
+	var doors []Door
+	for _, h := range homes {
+		doors = append(doors, Door{PropertyID: h.ID, Label: h.Label, Room: h.Room, Floor: h.Floor,
+			Proposed: proposed[h.ID], IsAccessory: h.Use.Accessory()})
+	}
+	return doors, err
 }
 
 func proposeFloors(homes []home) (missing []MissingFloor) {

@@ -1,9 +1,13 @@
 package lifts
 
 import (
+	"errors"
 	"slices"
 	"strings"
 	"testing"
+
+	"gongdi/internal/fault"
+	"gongdi/model"
 )
 
 func TestFloorsAreProposedOnlyWhereRoomNumbersSayThem(t *testing.T) {
@@ -25,5 +29,15 @@ func TestFloorsAreProposedOnlyWhereRoomNumbersSayThem(t *testing.T) {
 		if !slices.Equal(got, want) {
 			t.Errorf("%s: floors %v, want %v", rooms, got, want)
 		}
+	}
+}
+
+func TestASubsidyAsksForMissingFloorsInsteadOfCountingThemAsZero(t *testing.T) {
+	var terms model.LiftTerms
+	terms.Bill.Subsidy.LeastFloors = 4
+	var refusal *fault.Error
+	err := checkFloors(&terms, []home{{Room: "101"}, {Room: "601"}})
+	if !errors.As(err, &refusal) || refusal.Fields[0].Message != "本单元有 2 套房屋楼层未填，请先补全" {
+		t.Errorf("refused with %#v", err)
 	}
 }

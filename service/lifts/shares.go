@@ -192,10 +192,14 @@ func checkFloors(t *model.LiftTerms, homes []home) error {
 			highest = max(highest, *h.Floor)
 		}
 	}
-	if highest < t.Bill.Subsidy.LeastFloors {
-		return ErrTooFewFloors.At("body.subsidy.least_floors", fmt.Sprintf("本单元最高 %d 层", highest))
+	if highest >= t.Bill.Subsidy.LeastFloors {
+		return nil
 	}
-	return nil
+	why := fmt.Sprintf("本单元最高 %d 层", highest)
+	if missing := proposeFloors(homes); len(missing) > 0 {
+		why = fmt.Sprintf("本单元有 %d 套房屋楼层未填，请先补全", len(missing))
+	}
+	return ErrTooFewFloors.At("body.subsidy.least_floors", why)
 }
 
 func firstFault(err error) error {

@@ -1,6 +1,7 @@
 package lifts
 
 import (
+	"cmp"
 	"context"
 
 	"gongdi/api"
@@ -9,6 +10,7 @@ import (
 	"gongdi/api/body/outsidebody"
 	"gongdi/api/staff"
 	"gongdi/model"
+	"gongdi/model/quantity"
 	"gongdi/service/complaints"
 	"gongdi/service/lifts"
 	"gongdi/service/registry"
@@ -37,11 +39,24 @@ type liftPageBody struct {
 
 	Way liftWayBody `json:"way"`
 
+	Homes []liftHomeBody `json:"homes" doc:"the stairwell's homes in today's registry, with their answers and payments"`
+	Money liftMoneyBody  `json:"money" doc:"the sums of this variant's account"`
+
+	NoticeID string        `json:"publicity_notice_id,omitempty" doc:"a publicity with open objections, or else the latest" example:"01jb2x5k8m3n7p9q4r6s0t1v2w"`
+	EndsOn   quantity.Date `json:"publicity_ends_on,omitempty" format:"date" doc:"the last day of the latest publicity" example:"2027-01-05"`
+
 	Objections api.List[casebody.CaseBody] `json:"objections" doc:"the latest 50 cases in which owners object to this variant"`
 
 	Concerns []concernBody `json:"concerns" doc:"those that lack their first answer, the first due first; the leading variant has its stairwell's"`
 
 	OutsideRecords []outsidebody.OutsideRecordBody `json:"outside_records,omitempty"`
+}
+
+type liftMoneyBody struct {
+	IsBooked bool          `json:"booked" doc:"the ledger has an entry" example:"true"`
+	Spent    quantity.Fen  `json:"spent_fen" doc:"booked expenses" example:"25000000"`
+	Held     quantity.Fen  `json:"held_fen" doc:"money in the account" example:"9000000"`
+	DueOn    quantity.Date `json:"due_on,omitempty" format:"date" doc:"by when the homes are to pay" example:"2027-01-20"`
 }
 
 func (h *handlers) liftPage(ctx context.Context, p *model.LiftPlan, in *LiftPath) (*api.Body[liftPageBody], error) {
@@ -89,6 +104,13 @@ func (h *handlers) liftPage(ctx context.Context, p *model.LiftPlan, in *LiftPath
 		return nil, err
 	}
 	if body.Concerns, err = h.listUnansweredConcerns(w); err != nil {
+		return nil, err
+	}
+	m := &w.Facts.Money
+	body.Money = liftMoneyBody{IsBooked: m.IsBooked, Spent: m.Spent, Held: m.Held, DueOn: m.DueOn}
+	body.NoticeID = cmp.Or(w.Facts.Publicity.ObjectedNoticeID, w.Facts.Publicity.NoticeID)
+	body.EndsOn = w.Facts.Publicity.EndsOn
+	if body.Homes, err = h.listHomesOfPlan(ctx, w); err != nil {
 		return nil, err
 	}
 	body.Objections, err = h.listObjections(ctx, p.ID)

@@ -322,6 +322,7 @@ type officeIntentsBody struct {
 	Counts   liftbody.LiftCountsBody   `json:"counts"`
 	Items    []liftbody.LiftIntentBody `json:"items"`
 	Campaign *time.Time                `json:"campaign_started_at,omitempty"`
+	Doors    []liftHomeBody            `json:"doors" doc:"every home with its floor and whether it wants a lift; without a plan's sums"`
 }
 
 func (h *handlers) listIntents(ctx context.Context, u *lifts.Unit, _ *struct {
@@ -339,5 +340,6 @@ func (h *handlers) listIntents(ctx context.Context, u *lifts.Unit, _ *struct {
 	if in.Campaign != nil {
 		body.Campaign = &in.Campaign.StartedAt
 	}
-	return api.Answer(body), nil
+	body.Doors, err = h.listHomes(ctx, u.ID, in)
+	return api.Answer(body), err
 }

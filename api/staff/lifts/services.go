@@ -4,6 +4,7 @@ import (
 	"gongdi/internal/files"
 	"gongdi/service/complaints"
 	"gongdi/service/doubts"
+	"gongdi/service/funds"
 	"gongdi/service/lifts"
 	"gongdi/service/reporting"
 )
@@ -13,6 +14,7 @@ type Services struct {
 	Complaints *complaints.Service
 	Doubts     *doubts.Service
 	Files      *files.Service
+	Funds      *funds.Service
 	Lifts      *lifts.Service
 	Reporting  *reporting.Service
 }

@@ -89,12 +89,12 @@ test('a lift plan for which homes have paid changes only when a second person ag
     await street.page.getByLabel('总价').fill('460000') // a title alone is corrected at once
     await street.page.getByLabel('修改原因').fill('业主要求')
     await street.click('保存')
-    await street.page.getByText('方案修改待复核').waitFor()
+    await street.page.getByText('下一步：复核方案修改').waitFor()
     const community = await at('community', '/lifts/' + plan.unit_id)
     await community.page.getByRole('cell', { name: title }).waitFor()
     await community.click(deed)
     await community.page.getByText('方案修改待复核').waitFor({ state: 'detached' })
-    assert.equal(await community.page.locator('.variants').getByRole('heading', { name: title }).count(), deed === '放弃修改' ? 0 : 1)
+    assert.equal(await community.page.locator('.crumb', { hasText: title }).count(), deed === '放弃修改' ? 0 : 1)
   }
 })
 

@@ -22,7 +22,7 @@ const sharesOf = ({ shares }, field = 'share_fen') => shares.map((share) => shar
 /** Saves the draft and returns the variant that the stairwell's page then shows. */
 async function save({ page, click }) {
   await click('保存')
-  await page.getByRole('heading', { name: '各户签署情况' }).waitFor()
+  await page.getByRole('region', { name: '各户', exact: true }).waitFor()
   return stored(new URLSearchParams(page.url().split('?').at(-1)).get('plan'))
 }
 
@@ -31,7 +31,7 @@ test('the intents of a stairwell are read before it has a variant', async () => 
   const intent = { stance: 'want', will_pay: 'yes', max_fen: 5_000_050, concerns: ['noise'] }
   await ask('PUT', `/units/${unit.id}/lift-intents/${home.id}`, intent, await bind(makePerson(), home.id))
   const { page } = await at('street', '/lifts/' + unit.id)
-  assert.match(await page.getByRole('row', { name: home.label }).innerText(), /噪声.*50,000\.50/s)
+  assert.match(await page.getByRole('row', { name: '301' }).innerText(), /愿意.*50,000\.50.*噪声/s)
 })
 
 test('own coefficients, a home that stays out, compensation, running costs and drawings are stored', async () => {
@@ -92,7 +92,7 @@ test('agreed sums are stored once they come to the whole', async () => {
 test('consent to an occupied part is entered, and confirmed from its scan', async () => {
   const address = `/lifts/${unit.id}?plan=${plan.id}`
   const street = await at('street', address)
-  await street.click('登记签字')
+  await choose(street.page, '更多', '登记签字')
   await fill(street.dialog, { 材料种类: '占用专有部分', [door(101)]: true, 已签字的材料: PICTURE })
   await inspect(street.page, 'lift-consent')
   await street.send('登记')
@@ -106,12 +106,13 @@ test('consent to an occupied part is entered, and confirmed from its scan', asyn
 })
 
 test('the papers are printed, the drawings opened, and a later joining is computed', async () => {
-  const { page, dialog, send } = await at('street', `/lifts/${unit.id}?plan=${plan.id}`)
+  const { page, dialog, click, send } = await at('street', `/lifts/${unit.id}?plan=${plan.id}`)
   const print = (name) => openMenu(page, '打印').then(() => download(page, name))
   assert.match(await print('打印补偿协议'), /补偿协议.*1栋1单元101.*10,000\.50/s)
   assert.match(await print('打印签字表'), /签字表.*1栋1单元302.*155,000\.25/s)
   assert.match(await print('下载分摊表'), /155000\.25/)
 
+  await click('全部 15 步手续')
   await page
     .getByRole('button', { name: /^登记：/ })
     .first()

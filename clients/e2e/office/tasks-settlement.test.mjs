@@ -7,6 +7,7 @@ import { phone } from '../phone/world.mjs'
 import { savePicture } from '../pictures.mjs'
 import { bookOnly, findEntry } from './cash.mjs'
 import { deskOf } from './desk.mjs'
+import { choose } from './menus.mjs'
 import { download, fill, inspect, PICTURE } from './tasks.mjs'
 
 const at = deskOf('street', 'community')
@@ -14,6 +15,7 @@ const rowOf = (page, room) => page.locator('#settlement').getByRole('row', { nam
 
 async function settle(address, button, values, expected) {
   const { page, click } = await at('street', address)
+  if (address.startsWith('/lifts')) await click('结算')
   await click(button)
   await fill(page.locator('#settlement'), values)
   await rowOf(page, 101).getByText(expected, { exact: true }).waitFor()
@@ -76,6 +78,7 @@ test('a paid lift goes through a late subsidy to an account of zero', async (t) 
   await p.sees('320,000.00元')
 
   await at('street', lift)
+  await click('结算')
   assert.match(await download(page, '打印第 2 次结算表'), /201\s+150,000.00\s+160,000.00\s+200,000.00\s+40,000.00/)
   for (const room of [101, 102, 201]) {
     await rowOf(page, room).getByRole('button', { name: '登记退还' }).click()
@@ -93,13 +96,15 @@ test('a paid lift goes through a late subsidy to an account of zero', async (t) 
 test('a paid lift is withdrawn by two people', async () => {
   const lift = '/lifts/' + (await paidLift()).plan.unit_id
   const first = await at('street', lift)
-  await first.click('撤回')
+  await choose(first.page, '更多', '撤回')
   await fill(first.dialog, { 撤回的原因: '管线迁不了' })
   await first.send('撤回')
   await first.page.getByRole('heading', { name: '方案撤回待复核' }).waitFor()
   const { page, click, send } = await at('community', lift)
   await click('确认撤回')
   await send('确认撤回')
+  await page.getByText('下一步：结算已终止的方案').waitFor()
+  await click('结算')
   await page.getByText('请先结算，再退款').waitFor()
   await inspect(page, 'settlement-withdrawn')
 })
@@ -125,7 +130,7 @@ test('a top-up is declined and accepted, and nobody is asked once the lift has e
 
   await receive(payers[2].pledge, 5_000_000)
   await at('street', '/lifts/' + plan.unit_id)
-  await click('撤回')
+  await choose(page, '更多', '撤回')
   await fill(dialog, { 撤回的原因: '管线迁不了' })
   await send('撤回')
   const second = await at('community', ledger)

@@ -22,11 +22,15 @@ export const PICTURE = {
 export { today } from '../dates.mjs'
 export const inDays = (n) => new Date(Date.now() + n * 86_400_000).toISOString()
 
-/** Imports an estate of two stairwells with three floors of two homes each. */
-export async function makeEstate(token, prefix, { floors = true, phones } = {}) {
+/** Imports an estate of two stairwells with three floors of two homes each, unless other rooms are given. */
+export async function makeEstate(
+  token,
+  prefix,
+  { floors = true, phones, rooms = [101, 102, 201, 202, 301, 302] } = {},
+) {
   const name = `${prefix}${Date.now() % 1_000_000}小区`
   const rows = ['1单元', '2单元'].flatMap((unit) =>
-    [101, 102, 201, 202, 301, 302].map((room) =>
+    rooms.map((room) =>
       [
         name,
         '临江社区',

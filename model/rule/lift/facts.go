@@ -85,6 +85,17 @@ type Money struct {
 	NeedsSettlement bool          // it is outdated, or the lift has ended with money spent and unsettled
 
 	Account, Vouchers, Settlement Check
+
+	Held  quantity.Fen
+	Homes map[string]HomeMoney // by property id
+}
+
+// HomeMoney is one home's part in a lift's account.
+type HomeMoney struct {
+	Part  *quantity.Fen `json:"part_fen,omitempty" doc:"what it bears by the settlement in effect" example:"5100000"`
+	Paid  quantity.Fen  `json:"paid_fen" doc:"booked, less refunds" example:"2000000"`
+	Owed  quantity.Fen  `json:"owed_fen" doc:"of its signed share or its part" example:"3100000"`
+	Claim quantity.Fen  `json:"refund_claim_fen" doc:"due back, with what the account cannot pay yet" example:"0"`
 }
 
 // Check is what waits for a second person, as the ids of the staff who entered it.

@@ -12,16 +12,10 @@ async function cancel() {
 </script>
 
 <template>
-  <div v-if="state.note || state.joining" class="told agreement-note">
+  <div v-if="state.note || state.joining" class="told">
     {{ state.note }}
     <DeedButton v-if="state.joining && !plan.revision" words="取消后加入" title="取消后加入？" :run="cancel">
       方案恢复为后加入以前的分摊，原来的表决和签字继续有效。为这次后加入签的字失效，后加入住户已交的钱应当退还。
     </DeedButton>
   </div>
 </template>
-
-<style scoped>
-.agreement-note {
-  margin-bottom: 12px;
-}
-</style>

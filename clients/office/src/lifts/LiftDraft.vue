@@ -82,7 +82,6 @@ const preview = useQuery(async () =>
   unit.value && mode.value && terms.value.cost_fen ? compute({ ...terms.value, cost_items: [] }) : undefined,
 )
 const result = computed(() => (preview.failed.value ? undefined : preview.data.value))
-const most = computed(() => Math.max(0, ...(result.value?.shares ?? []).map((home) => home.share_fen)))
 // Agreed sums must come to what is shared, which the preview refuses to say until they do.
 const toShare = useQuery(async () => {
   if (mode.value !== 'fixed' || !unit.value) return undefined
@@ -91,7 +90,20 @@ const toShare = useQuery(async () => {
 })
 const agreed = computed(() => sumOf(form.value.households.map((h) => (h.joins ? h.fixed_fen : 0))))
 
-const lacksFloors = computed(() => stairwell.data.value?.shares.some((home) => !home.floor))
+const missing = useQuery(async () => {
+  if (!stairwell.data.value?.shares.some((home) => !home.floor)) return []
+  const params = { path: { unit_id: stairwell.data.value.unit_id } }
+  return (await want(api.GET('/api/v1/staff/units/{unit_id}/missing-floors', { params }))).items
+})
+/** A share's floor is 0 where the registry has none. */
+const placed = computed(() =>
+  (result.value?.shares ?? []).map((share) => ({
+    ...missing.data.value?.find((home) => home.property_id === share.property_id),
+    ...share,
+    floor: share.floor || null,
+  })),
+)
+const floorsStored = () => Promise.all([stairwell.refresh(), preview.refresh()])
 function clearTerm({ code, property_id }: Schema['LiftPlanBody']['warnings'][number]) {
   const own = form.value.households.find((h) => h.property_id === property_id)
   if (own) own[code === 'fixed_ignored' ? 'fixed_fen' : 'coefficient'] = undefined
@@ -121,9 +133,11 @@ const store = useAction(async () => {
         </template>
         <button class="go" :disabled="store.busy.value || drawings?.busy || !result">保存</button>
       </PageHead>
-      <ActionNote class="note" :refused="store.refused.value ?? stairwell.failed.value" />
+      <ActionNote class="note" :refused="store.refused.value ?? stairwell.failed.value ?? missing.failed.value" />
       <KeptNote :kept="kept" />
-      <MissingFloors v-if="lacksFloors" :unit="unit" @stored="stairwell.refresh" />
+      <p v-if="missing.data.value?.length" class="told note">
+        补全楼层后才能按楼层分摊。<MissingFloors :homes="missing.data.value" @stored="floorsStored" />
+      </p>
       <p v-for="w in result?.warnings" :key="w.message" class="told note">
         {{ w.message }}。<button type="button" class="link" @click="clearTerm(w)">清除这项约定</button>
       </p>
@@ -162,7 +176,7 @@ const store = useAction(async () => {
             <h2>
               各户出资 <small v-if="result">各户共出 {{ yuan(result.to_share_fen) }} 元</small>
             </h2>
-            <StairwellShares v-if="result" :homes="result.shares" :most="most" plain />
+            <StairwellShares v-if="result" :homes="placed" />
             <ActionNote v-else-if="preview.failed.value" :refused="preview.failed.value" />
             <p v-else class="soft">选择单元和分摊方式、填写总价后自动测算。</p>
           </section>

@@ -1,68 +1,234 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { Schema } from '../api/client'
+import { shortYuan } from '../funds/till'
+import BarLine from '../parts/BarLine.vue'
 import FileLinks from '../parts/FileLinks.vue'
-import { CODES, fullDay, yuan } from '../words'
-import { describeWorks } from './publicity'
-import { scanPaths, type HomeState, type Scans, type Signature } from './signatures'
-import type { Plan } from './terms'
+import { groupByFloor } from '../parts/floors'
+import LineIcon from '../parts/LineIcon.vue'
+import { fullDay, yuan } from '../words'
+import { ANSWERS, describeAnswer, describePaper, hasReached, isAboutPayments, listRows } from './homes'
+import type { Home, Row } from './homes'
+import MissingFloors from './MissingFloors.vue'
+import { scanPaths, type Scans, type Signature } from './signatures'
+import { isStanding, sumOf, type Page } from './terms'
 
-// Where each home stands on one variant.
-const props = defineProps<{ id: string; plan: Plan; state: Schema['LiftStateBody']; scans: Scans }>()
-defineEmits<{ sign: [] }>()
-const isOpen = computed(() => props.plan.status === 'open')
-const hasFailed = computed(() => props.state.verdict === 'not_passed' || !!CODES.decision_ended[props.state.verdict])
+// A stairwell's homes by floor. The columns follow the stage: answers, then signatures, then payments.
+// A full table has the plan's other sums instead of the payments. The slot is for controls in the head.
+const props = defineProps<{ homes: Home[]; page?: Page; objections?: Schema['ObjectionBody'][]; isFull?: boolean }>()
+defineEmits<{ changed: [] }>()
+const rows = computed(() => listRows(props.homes, props.page))
+const showsPayments = computed(() => !!props.page && !props.isFull && isAboutPayments(props.page))
+const isSigning = computed(() => !!props.page && hasReached(props.page, 'agreement'))
+const showsAnswers = computed(() => props.isFull || (!isSigning.value && !showsPayments.value))
+const isSettled = computed(() => rows.value.some((row) => row.part_fen !== undefined))
+const papers = computed(() => {
+  const states = props.page?.agreement.homes ?? []
+  const heads: Partial<Record<Signature['kind'], string>> = {}
+  if (isSigning.value || states.some((s) => s.agreement || s.consent || s.paper || s.lapsed)) heads.agreement = '签字'
+  if (heads.agreement && states.some((s) => s.occupied)) heads.consent = '同意占用'
+  return heads
+})
 
-function standing(home: HomeState, kind: Signature['kind']) {
-  if (home.paper?.kind === kind) return '待复核'
-  const signature = home[kind]
-  if (signature?.accept) return fullDay(signature.signed_on) + (signature.outside ? '已签纸质协议' : '已签')
-  const refusal = kind === 'consent' ? signature : home.refused && (signature ?? home.lapsed)
-  if (refusal) return fullDay(refusal.signed_on) + '表示不签'
-  if (kind === 'consent') return home.occupied ? '未签' : ''
-  if (!home.joins) return '不参加'
-  if (home.lapsed?.accept) return fullDay(home.lapsed.signed_on) + '所签已失效'
-  return home.share_fen ? '未签' : '不出资'
+/** The columns of sums beside the share. One that is empty for every home is left out. */
+const sums = computed(() => {
+  const columns: { head: string; fenOf: (row: Row) => number | undefined; isAmber?: boolean }[] = []
+  if (showsPayments.value) {
+    columns.push({ head: isSettled.value ? '应补' : '还差', fenOf: (row) => row.owed_fen, isAmber: true })
+    columns.push({ head: '应退', fenOf: (row) => row.refund_claim_fen, isAmber: true })
+  } else if (props.isFull || isSigning.value) {
+    columns.push({ head: '年运行费', fenOf: (row) => row.state?.yearly_fen })
+    columns.push({ head: '获得补偿', fenOf: (row) => row.state?.compensation_fen })
+  }
+  const others = props.page?.variants.items.filter((variant) => variant.id !== props.page?.plan.id) ?? []
+  for (const { title, shares } of props.isFull || props.page?.way.stage === 'plan' ? others : []) {
+    columns.push({ head: title, fenOf: (row) => shares.find((s) => s.property_id === row.property_id)?.share_fen })
+  }
+  return columns.filter((column) => rows.value.some(column.fenOf))
+})
+const dueOf = (row: Row): number => (showsPayments.value ? row.due : (row.state?.share_fen ?? 0))
+const write = computed(() => (rows.value.some((row) => dueOf(row) % 100 || row.paid_fen % 100) ? yuan : shortYuan))
+const total = (fenOf: (row: Row) => number | undefined): string => write.value(sumOf(rows.value.map(fenOf)))
+const most = computed(() => Math.max(1, ...rows.value.map((row) => row.due)))
+const counts = computed(() =>
+  Object.entries(ANSWERS)
+    .map(([code, words]) => ({ code, words, n: rows.value.filter((row) => row.answer === code).length }))
+    .filter(({ code, n }) => n || code !== 'neutral')
+    .map(({ words, n }) => `${words} ${n}`)
+    .join(' · '),
+)
+function tagOf({ label }: Row): string {
+  if (props.objections?.some((o) => isStanding(o) && o.label === label)) return '有异议'
+  return props.page?.concerns.some((c) => c.home === label) ? '有意见' : ''
 }
-const amount = (fen: number) => (fen ? yuan(fen) : '')
+const scansOf = ({ state }: Row, kind: Signature['kind']): string[] =>
+  scanPaths(
+    props.page!.plan.id!,
+    props.page!.scans as Scans,
+    state?.[kind] ?? (kind === 'agreement' ? state?.lapsed : undefined),
+  )
 </script>
 
 <template>
-  <section class="card">
-    <h2>各户签署情况</h2>
-    <p class="soft">{{ [`${plan.title}，第 ${plan.version} 版`, ...describeWorks(plan)].join('；') }}</p>
-    <p v-for="(clause, i) in plan.clauses" :key="i">补充条款 {{ i + 1 }}：{{ clause }}</p>
-    <table class="t tight">
+  <section class="card flat" aria-label="各户">
+    <h2>
+      <LineIcon name="house" />各户
+      <small v-if="page">
+        单位：元{{ showsPayments && !isSettled && page.money.due_on ? ` · ${fullDay(page.money.due_on)}前交` : '' }}
+      </small>
+      <span class="controls">
+        <MissingFloors :homes="homes.filter((h) => h.floor === null && !h.accessory)" @stored="$emit('changed')" />
+        <slot />
+        <RouterLink
+          v-if="showsPayments && rows.some((row) => row.owed_fen)"
+          class="button"
+          :to="`/funds/lift/${page!.plan.id}?do=collect_payments`"
+        >
+          <LineIcon name="banknote" /> 登记交款
+        </RouterLink>
+      </span>
+    </h2>
+    <table>
       <thead>
         <tr>
-          <th>房屋</th>
-          <th>费用分摊协议</th>
-          <th>占用专有部分同意书</th>
-          <th class="n">出资（元）</th>
-          <th class="n">年运行费（元）</th>
-          <th class="n">获得补偿（元）</th>
+          <th>楼层</th>
+          <th>门牌</th>
+          <th v-if="page" class="n">{{ showsPayments && isSettled ? '应承担' : '应出' }}</th>
+          <th v-if="showsAnswers">{{ page ? '愿不愿意出' : '想不想装' }}（不是表决）</th>
+          <th v-for="head in papers" :key="head">{{ head }}</th>
+          <template v-if="showsPayments">
+            <th class="n">已交</th>
+            <td />
+          </template>
+          <th v-for="({ head }, i) in sums" :key="i" class="n cut" :title="head">{{ head }}</th>
         </tr>
       </thead>
-      <tbody>
-        <tr v-for="home in state.homes" :key="home.property_id">
+      <tbody v-for="floor in groupByFloor(rows)" :key="floor.name">
+        <tr v-for="(row, n) in floor.homes" :key="row.property_id">
+          <th v-if="!n" :rowspan="floor.homes.length" :class="{ amber: row.floor === null }">{{ floor.name }}</th>
           <td>
-            <RouterLink :to="'/homes/' + home.property_id">{{ home.label }}</RouterLink>
+            <RouterLink :to="'/homes/' + row.property_id">{{ row.room }}</RouterLink>
+            <span v-if="tagOf(row)" class="tag wait">{{ tagOf(row) }}</span>
           </td>
-          <td v-for="kind in ['agreement', 'consent'] as const" :key="kind">
-            {{ standing(home, kind) }}
-            <FileLinks
-              :paths="scanPaths(id, scans, home[kind] ?? (kind === 'agreement' ? home.lapsed : undefined))"
-              words="扫描件"
-            />
+          <td v-if="page && dueOf(row)" class="n">{{ write(dueOf(row)) }}</td>
+          <td v-else-if="page" class="n soft">{{ row.state?.joins ? '不出资' : '不参加' }}</td>
+          <td v-if="showsAnswers" class="answer">
+            <span :class="{ 'met-w': row.answer === 'willing', soft: row.answer === 'none' }">
+              {{ ANSWERS[row.answer] }}
+            </span>
+            <small class="soft">{{ describeAnswer(row) }}</small>
           </td>
-          <td class="n">{{ amount(home.share_fen) }}</td>
-          <td class="n">{{ amount(home.yearly_fen) }}</td>
-          <td class="n">{{ amount(home.compensation_fen) }}</td>
+          <td v-for="(_, kind) in papers" :key="kind">
+            <template v-for="{ words, day } in row.state ? [describePaper(row.state, kind)] : []" :key="words">
+              <LineIcon v-if="words.startsWith('已签')" class="met-w" name="check" />
+              <span :class="{ soft: words === '不用签', amber: words === '表示不签' }">{{ words }}</span>
+              <small v-if="day && (isFull || (!showsPayments && !showsAnswers))" class="soft">{{ fullDay(day) }}</small>
+              <FileLinks v-if="!showsPayments" :paths="scansOf(row, kind)" words="扫描件" />
+            </template>
+          </td>
+          <template v-if="showsPayments">
+            <td class="n">{{ row.paid_fen ? write(row.paid_fen) : row.due ? '—' : '' }}</td>
+            <td class="bar">
+              <BarLine
+                v-if="row.due"
+                :whole="row.due"
+                :parts="[{ value: row.paid_fen }]"
+                :style="{ width: (100 * row.due) / most + '%' }"
+              />
+            </td>
+          </template>
+          <td v-for="({ fenOf, isAmber }, i) in sums" :key="i" class="n" :class="{ amber: isAmber }">
+            {{ fenOf(row) ? write(fenOf(row)!) : '' }}
+          </td>
         </tr>
       </tbody>
+      <tfoot>
+        <tr>
+          <th>合计</th>
+          <td>{{ rows.length }} 户</td>
+          <td v-if="page" class="n">{{ total(dueOf) }}</td>
+          <td v-if="showsAnswers" class="answer">{{ counts }}</td>
+          <td v-for="(_, kind) in papers" :key="kind">
+            {{ kind === 'agreement' ? `${page!.agreement.signed}/${page!.agreement.paying} 户` : '' }}
+          </td>
+          <template v-if="showsPayments">
+            <td class="n">{{ total((row) => row.paid_fen) }}</td>
+            <td />
+          </template>
+          <td v-for="({ fenOf }, i) in sums" :key="i" class="n">{{ total(fenOf) }}</td>
+        </tr>
+      </tfoot>
     </table>
-    <p v-if="isOpen && !state.other_in_force && !hasFailed && !state.suspended" class="ends">
-      <button @click="$emit('sign')">登记签字</button>
-    </p>
   </section>
 </template>
+
+<style scoped>
+.card.flat {
+  overflow-x: auto;
+}
+.card.flat > h2 {
+  align-items: center;
+  min-height: 44px;
+  padding: 4px 20px;
+}
+.controls {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: center;
+  gap: 8px;
+  margin-left: auto;
+  font-size: 14px;
+  font-weight: 400;
+}
+.controls > :deep(button),
+.controls > .button {
+  padding: 3px 12px;
+  font-size: 14px;
+}
+.card h2 + table {
+  width: 100%;
+  margin-top: 0;
+  border-collapse: collapse;
+  white-space: nowrap;
+}
+tr > * {
+  height: 28px;
+  padding: 0 0 0 20px;
+}
+tr > :last-child {
+  padding-right: 20px;
+}
+th:not(.n) {
+  text-align: left;
+}
+thead tr > * {
+  background: var(--ground);
+  color: var(--ink-2);
+  font-size: 13px;
+  font-weight: 400;
+}
+tbody + tbody {
+  border-top: 1px solid var(--line);
+}
+tfoot {
+  border-top: 1px solid var(--ink-3);
+  font-weight: 600;
+}
+td > * + *,
+td > .tag {
+  margin-left: 6px;
+}
+.cut {
+  max-width: 150px;
+}
+.answer {
+  white-space: normal;
+}
+.bar {
+  width: 20%;
+}
+.bar :deep(.g) {
+  min-width: 0;
+  height: 8px;
+}
+</style>

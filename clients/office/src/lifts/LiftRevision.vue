@@ -10,7 +10,7 @@ import { listDrawingPaths } from './terms'
 
 // A change that somebody proposed to a variant already signed, voted on or paid
 // for: another person makes it the next version, or drops it.
-const props = defineProps<{ plan: Schema['LiftPlanBody'] }>()
+const props = defineProps<{ plan: Schema['StaffOfficeLiftBody'] }>()
 const emit = defineEmits<{ decided: [] }>()
 const params = { path: { id: props.plan.id! } }
 const decide = useAction(async (accept: boolean) => {
@@ -30,7 +30,7 @@ function effect(r: Schema['LiftRevisionBody']) {
 
 <template>
   <section v-if="plan.revision" class="card">
-    <h2>方案修改待复核 <small>{{ dayAndTime(plan.revision.proposed_at) }}</small></h2>
+    <h2>方案修改待复核 <small>{{ plan.title }}，{{ dayAndTime(plan.revision.proposed_at) }}</small></h2>
     <table class="t tight">
       <thead><tr><td /><th>现在</th><th>改成</th></tr></thead>
       <tbody>
@@ -48,6 +48,6 @@ function effect(r: Schema['LiftRevisionBody']) {
     <p v-if="effect(plan.revision)" class="told">{{ effect(plan.revision) }}。</p>
     <p v-if="plan.revision.touches_received_fen && plan.revision.touches_signatures" class="hint">只是实际造价或补贴有出入的，请放弃修改，改用“办理结算”多退少补，表决和签字继续有效。</p>
     <ActionNote :refused="decide.refused.value" />
-    <p class="ends"><button :disabled="decide.busy.value" @click="decide.run(false)">放弃修改</button><button v-if="!plan.revision.outdated" class="go" :disabled="decide.busy.value" @click="decide.run(true)">复核通过</button></p>
+    <p class="ends"><button :disabled="decide.busy.value" @click="decide.run(false)">放弃修改</button><button v-if="!plan.revision.outdated && plan.allowed.includes('confirm_revision')" class="go" :disabled="decide.busy.value" @click="decide.run(true)">复核通过</button></p>
   </section>
 </template>

@@ -69,7 +69,7 @@ const withdraw = () =>
 
 <template>
   <ActionNote :refused="failed" />
-  <section v-if="account?.withdrawal" class="card" data-check="check_withdrawal">
+  <section v-if="account?.withdrawal" class="card">
     <h2>方案撤回待复核</h2>
     <p class="told">
       {{ account.withdrawal.requested_staff.name }}于{{
@@ -91,12 +91,7 @@ const withdraw = () =>
       </DeedButton>
     </p>
   </section>
-  <section
-    v-if="account && (account.bookings || account.total)"
-    id="settlement"
-    class="card"
-    data-check="check_settlement"
-  >
+  <section v-if="account && (account.bookings || account.total)" id="settlement" class="card">
     <h2>
       结算 <small>账上结余 {{ yuan(account.held_fen) }} 元</small>
     </h2>

@@ -9,19 +9,16 @@ const props = defineProps<{ id: string; steps: Step[] }>()
 defineEmits<{ changed: [] }>()
 const TAGS = { done: ['done', '办结'], under_way: ['wait', '在办'], waiting: ['none', '待办'] } as const
 const done = computed(() => props.steps.filter((s) => s.status === 'done').length)
-const all = ref(false)
-const firstOpen = computed(() => props.steps.find((s) => s.status !== 'done' && s.step !== 'intents'))
 const describeUnmet = (step: Step) => step.unmet.map((gate) => gate.why).join('；')
-const shown = computed(() => props.steps.filter((s) => all.value || s.status === 'under_way' || s === firstOpen.value))
 
 const chosen = ref<Step>()
 </script>
 
 <template>
   <section class="card">
-    <h2>办理进度 <small>{{ steps.length }} 步，已完成 {{ done }} 步</small><CorrectButton :id="id" of="lift-plans" name="各步骤的材料" words="更正材料、查看记录" @corrected="$emit('changed')" /><button class="link every" @click="all = !all">{{ all ? '收起' : '全部步骤' }}</button></h2>
+    <h2>办理进度 <small>{{ steps.length }} 步，已完成 {{ done }} 步</small><CorrectButton :id="id" of="lift-plans" name="各步骤的材料" words="更正材料、查看记录" @corrected="$emit('changed')" /></h2>
     <ul class="checks">
-      <li v-for="s in shown" :key="s.step">
+      <li v-for="s in steps" :key="s.step">
         <span class="tag" :class="TAGS[s.status][0]">{{ TAGS[s.status][1] }}</span><span>{{ s.name }} <FileLinks :paths="s.file_ids.map((file) => `/api/v1/staff/lift-plans/${id}/steps/${s.step}/files/${file}`)" words="查看材料" /><small>{{ describeUnmet(s) }}</small></span>
         <span class="soft">{{ s.department }} <button class="link" :aria-label="'登记：' + s.name" @click="chosen = s">登记</button></span>
       </li>
@@ -31,5 +28,6 @@ const chosen = ref<Step>()
 </template>
 
 <style scoped>
-.every { margin-left: auto; font-size: 13px; font-weight: 400; }
+.checks { columns: 2 420px; column-gap: 40px; }
+.checks li { padding: 6px 0; break-inside: avoid; }
 </style>

@@ -1,13 +1,14 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import { useRouter } from 'vue-router'
-import { allPages, api, want, type Schema } from '../api/client'
+import { allPages, api, want } from '../api/client'
 import { useQuery } from '../api/query'
 import FormDialog from '../parts/FormDialog.vue'
+import type { Plan } from './terms'
 import { draftVote } from './vote'
 
 // Names the owners' vote that decides on a variant.
-const props = defineProps<{ plan: Schema['StaffLiftListBody'] }>()
+const props = defineProps<{ plan: Plan }>()
 const emit = defineEmits<{ close: []; drafted: []; named: [] }>()
 const router = useRouter()
 const NEW = 'new'
@@ -22,11 +23,11 @@ const motions = useQuery(async () => {
 })
 async function store() {
   if (motion.value === NEW) {
-    const address = await draftVote(props.plan.id)
+    const address = await draftVote(props.plan.id!)
     emit('drafted')
     return router.push(address)
   }
-  await want(api.PUT('/api/v1/staff/lift-plans/{id}/motion', { params: { path: { id: props.plan.id } }, body: { motion_id: motion.value } }))
+  await want(api.PUT('/api/v1/staff/lift-plans/{id}/motion', { params: { path: { id: props.plan.id! } }, body: { motion_id: motion.value } }))
   emit('named')
 }
 </script>

@@ -1,42 +1,34 @@
 <script setup lang="ts">
-import { computed, ref } from 'vue'
+import { ref } from 'vue'
 import { api, want } from '../api/client'
-import { useQuery } from '../api/query'
-import ActionNote from '../parts/ActionNote.vue'
 import FormDialog from '../parts/FormDialog.vue'
 
 // Floors proposed from room numbers. They enter the registry only when the clerk confirms them.
-const props = defineProps<{ unit: string }>()
+const props = defineProps<{ homes: { property_id: string; label: string; proposed_floor?: number | null }[] }>()
 const emit = defineEmits<{ stored: [] }>()
-const missing = useQuery(() =>
-  want(api.GET('/api/v1/staff/units/{unit_id}/missing-floors', { params: { path: { unit_id: props.unit } } })),
-)
-const homes = computed(() => missing.data.value?.items ?? [])
 const floors = ref<Record<string, string>>()
 
 function propose() {
-  floors.value = Object.fromEntries(homes.value.map((h) => [h.property_id, String(h.proposed_floor ?? '')]))
+  floors.value = Object.fromEntries(props.homes.map((h) => [h.property_id, String(h.proposed_floor ?? '')]))
 }
 async function store() {
   const typed = floors.value!
   try {
-    for (const { property_id: id } of homes.value.filter((h) => typed[h.property_id])) {
+    for (const { property_id: id } of props.homes.filter((h) => typed[h.property_id])) {
       const body = { floor: Number(typed[id]), reason: '编制加装电梯方案时核对楼层' }
       await want(api.PATCH('/api/v1/staff/properties/{id}', { params: { path: { id } }, body }))
     }
   } finally {
-    await missing.refresh()
     emit('stored')
   }
 }
 </script>
 
 <template>
-  <ActionNote :refused="missing.failed.value" />
-  <p v-if="homes.length" class="told">
-    本单元有 {{ homes.length }} 套房屋没有登记楼层，补全后才能按楼层分摊。
-    <button type="button" @click="propose">按房号补全楼层</button>
-  </p>
+  <span v-if="homes.length" class="amber">
+    {{ homes.length }} 户楼层待核对
+    <button type="button" class="link" @click="propose">按房号补全楼层</button>
+  </span>
   <Teleport to="body">
     <FormDialog v-if="floors" title="核对楼层" deed="确认并写入名册" :run="store" @close="floors = undefined">
       <p class="w">以下楼层按房号推测，请逐户核对：单元入口所在的一层为 1 层。留空的不写入。</p>
@@ -56,9 +48,6 @@ async function store() {
 </template>
 
 <style scoped>
-.told {
-  margin-bottom: 14px;
-}
 .rooms {
   display: grid;
   grid-template-columns: repeat(4, 1fr);

@@ -1,5 +1,6 @@
 import type { Schema } from '../api/client'
 
+export type Page = Schema['StaffLiftPageBody']
 export type Plan = Schema['LiftPlanBody']
 export type Step = Schema['LiftStepBody']
 export type Share = Schema['LiftShareBody']
@@ -30,6 +31,7 @@ export const WORKS = {
 export const usesCoefficients = ({ mode }: Sharing) => mode === 'coefficient' || mode === 'coefficient_area'
 export const weighsFloors = (sharing: Sharing) => usesCoefficients(sharing) || sharing.mode === 'floor_then_area'
 export const usesFloors = (sharing: Sharing) => weighsFloors(sharing) || sharing.mode === 'percent_by_floor'
+export const isStanding = ({ status }: Schema['ObjectionBody']) => !['settled', 'withdrawn'].includes(status)
 export const copyOf = <T>(value: T): T => JSON.parse(JSON.stringify(value)) as T
 export const sumOf = (amounts: (number | undefined)[]) => amounts.reduce<number>((sum, fen) => sum + (fen ?? 0), 0)
 export const listDrawingPaths = (plan: Plan, ids: Plan['drawing_ids']): string[] =>

@@ -4,12 +4,13 @@ import { daysLeft } from '../words'
 
 // The stages of an estate or a lift. now: the index of the present one, -1 before the first, their number after the
 // last. since: the day on which it began. notes: a few words under a stage, by its index.
-// lacking: the indexes of the stages that still lack something.
+// lacking: the indexes of the stages that still lack something. held: the index of one that cannot begin yet.
 const props = defineProps<{
   stages: string[]
   now: number
   lacking: number[]
   since?: string | null
+  held?: number
   notes?: Record<number, string>
 }>()
 
@@ -27,10 +28,11 @@ function describe(index: number): string {
     <li
       v-for="(words, i) in stages"
       :key="words"
-      :class="{ done: i < now, now: i === now, lacking: isLacking(i) }"
+      :class="{ done: i < now, now: i === now, lacking: isLacking(i) || i === held }"
       :aria-current="i === now ? 'step' : undefined"
     >
       <span v-if="i < now && !isLacking(i)" class="rung" role="img" aria-label="已办完"><LineIcon name="check" /></span>
+      <span v-else-if="i === held" class="rung"><LineIcon name="lock" /></span>
       <span v-else class="rung" :data-number="i + 1" aria-hidden="true" />
       <span>
         {{ words }} <small v-if="describe(i)">{{ describe(i) }}</small>

@@ -9,7 +9,7 @@ export interface Line {
   mine: boolean
 }
 
-/** linesOf are the floors, the top one first; where homes of one floor pay differently, its doors. */
+/** linesOf are the floors, the top one first; where homes of one floor pay differently or have no floor, its doors. */
 export function linesOf(plan: Plan, mine: string): Line[] {
   const joined = plan.shares.filter((s) => s.joins)
   const most = Math.max(...joined.map((s) => s.share_fen), 1)
@@ -18,7 +18,7 @@ export function linesOf(plan: Plan, mine: string): Line[] {
     const homes = joined.filter((s) => s.floor === floor)
     const alike = homes.every((s) => s.share_fen === homes[0].share_fen)
     const line = (name: string, fen: number, own: boolean) => ({ name, fen, width: (100 * fen) / most, mine: own })
-    if (alike) return line(`${floor}楼`, homes[0].share_fen, homes.some((s) => s.property_id === mine))
+    if (alike && floor) return line(`${floor}楼`, homes[0].share_fen, homes.some((s) => s.property_id === mine))
     return homes.map((s) => line(s.label.replace(/^.*(单元|栋)/, ''), s.share_fen, s.property_id === mine))
   })
 }

@@ -1,0 +1,82 @@
+package lifts
+
+import (
+	"context"
+	"slices"
+
+	"gongdi/api"
+	"gongdi/api/body/liftbody"
+	"gongdi/model"
+	"gongdi/model/rule/lift"
+	"gongdi/service/lifts"
+	"gongdi/service/reporting"
+)
+
+// liftHomeBody is a row of the console's table of homes.
+type liftHomeBody struct {
+	lifts.Door
+	lift.HomeMoney
+	Answer string                   `json:"answer" enum:"willing,conditional,unwilling,neutral,none" doc:"whether its owners would pay their share or, without one, want a lift" example:"willing"`
+	Share  *liftbody.LiftAnswerBody `json:"share_answer,omitempty" doc:"what they have said of their share, with any condition"`
+	Intent *liftbody.LiftIntentBody `json:"intent,omitempty" doc:"what they have said of a lift, whatever the plan"`
+}
+
+var answersOfStances = map[model.Stance]string{
+	model.StanceWant: "willing", model.StanceAgainst: "unwilling", model.StanceNeutral: "neutral"}
+
+// listHomes returns a stairwell's homes, each with whether it wants a lift.
+func (h *handlers) listHomes(ctx context.Context, unitID string, intents *lifts.Intents) ([]liftHomeBody, error) {
+	doors, err := h.Lifts.ListDoors(ctx, unitID)
+	homes := make([]liftHomeBody, len(doors))
+	for i, door := range doors {
+		homes[i] = liftHomeBody{Door: door, Answer: "none"}
+		for _, said := range intents.Said {
+			if said.PropertyID == door.PropertyID {
+				intent := liftbody.LiftIntent(said)
+				homes[i].Intent = &intent
+				homes[i].Answer = answersOfStances[said.Stance]
+			}
+		}
+	}
+	return homes, err
+}
+
+// listHomesOfPlan adds each home's money. A home that has a share answers whether it would pay that.
+func (h *handlers) listHomesOfPlan(ctx context.Context, w *reporting.LiftWay) ([]liftHomeBody, error) {
+	intents, err := h.Lifts.IntentsOf(ctx, w.UnitID)
+	if err != nil {
+		return nil, err
+	}
+	var payers []string
+	for _, share := range w.State.Plan.Shares {
+		if share.Fen > 0 {
+			payers = append(payers, share.PropertyID)
+		}
+	}
+	answers, err := h.Funds.ReadLiftAnswers(ctx, api.Caller(ctx), w.State.State, payers...)
+	if err != nil {
+		return nil, err
+	}
+	homes, err := h.listHomes(ctx, w.UnitID, intents)
+	for i := range homes {
+		home := &homes[i]
+		home.HomeMoney = w.Facts.Money.Homes[home.PropertyID]
+		if slices.Contains(payers, home.PropertyID) {
+			home.Share = liftbody.NewLiftAnswer(answers[home.PropertyID])
+			home.Answer = classifyAnswer(home.Share)
+		}
+	}
+	return homes, err
+}
+
+func classifyAnswer(a *liftbody.LiftAnswerBody) string {
+	switch {
+	case a == nil:
+		return "none"
+	case a.WillPay == model.WouldNotPay:
+		return "unwilling"
+	case a.Most != nil || a.LeastHomes != nil:
+		return "conditional"
+	}
+	return "willing"
+}

@@ -1,0 +1,66 @@
+// The rows of a lift's table of homes, and the words in them.
+import type { Schema } from '../api/client'
+import { shortYuan } from '../funds/till'
+import { indexOfStage, LIFT_STAGES } from '../way/stages'
+import { CODES } from '../words'
+import type { HomeState, Signature } from './signatures'
+import type { Page } from './terms'
+
+export type Home = Schema['StaffLiftHomeBody']
+/** due: the home's share or, after a settlement, its part. state is missing where the plan lacks the home. */
+export type Row = Home & { state?: HomeState; due: number }
+
+export const ANSWERS: Record<Home['answer'], string> = {
+  willing: '愿意',
+  conditional: '有条件',
+  unwilling: '不愿意',
+  neutral: '都可以',
+  none: '没回答',
+}
+
+export const hasReached = (page: Page, stage: string): boolean =>
+  indexOfStage(LIFT_STAGES, page.way.stage) >= indexOfStage(LIFT_STAGES, stage)
+export const isAboutPayments = (page: Page): boolean =>
+  hasReached(page, 'payment') || page.homes.some((home) => home.paid_fen)
+
+/** Lists the stairwell's homes, and those of the plan that have left the registry since. */
+export function listRows(homes: Home[], page?: Page): Row[] {
+  const states = page?.agreement.homes ?? []
+  const gone = states
+    .filter((state) => !homes.some((home) => home.property_id === state.property_id))
+    .map(({ property_id, label, floor }): Home => {
+      const money = { paid_fen: 0, owed_fen: 0, refund_claim_fen: 0 }
+      return { property_id, label, room: label, floor: floor || null, answer: 'none', ...money }
+    })
+  return [...homes, ...gone]
+    .map((home) => {
+      const state = states.find((each) => each.property_id === home.property_id)
+      return { ...home, state, due: home.part_fen ?? state?.share_fen ?? 0 }
+    })
+    .filter(({ accessory, state }) => !accessory || state?.joins || state?.occupied || state?.compensation_fen)
+}
+
+/** The conditions of a home's answer, and what else it has said. */
+export function describeAnswer({ answer, intent, share_answer: share, state }: Row): string {
+  const most = share ? share.max_fen : intent?.max_fen
+  const parts = [
+    answer === 'none' && intent && `曾说${CODES.stance[intent.stance]}`,
+    !state && answer !== 'unwilling' && intent?.will_pay === 'no' && '不愿意出钱',
+    share?.min_homes && `至少 ${share.min_homes} 户出资`,
+    typeof most === 'number' && `最多出 ${shortYuan(most)} 元`,
+    intent?.concerns.length && '担心' + intent.concerns.map((concern) => CODES.lift_concern[concern]).join('、'),
+  ]
+  return parts.filter(Boolean).join('，')
+}
+
+/** Where a home stands on a paper, and since which day. */
+export function describePaper(home: HomeState, kind: Signature['kind']): { words: string; day?: string } {
+  if (home.paper?.kind === kind) return { words: '待复核' }
+  const signature = home[kind]
+  if (signature?.accept) return { words: signature.outside ? '已签纸质协议' : '已签', day: signature.signed_on }
+  const refusal = kind === 'consent' ? signature : home.refused && (signature ?? home.lapsed)
+  if (refusal) return { words: '表示不签', day: refusal.signed_on }
+  if (kind === 'consent') return { words: home.occupied ? '未签' : '' }
+  if (home.joins && home.lapsed?.accept) return { words: '所签已失效', day: home.lapsed.signed_on }
+  return { words: home.share_fen ? '未签' : '不用签' }
+}
