@@ -190,6 +190,7 @@ func votingWords() map[string]WordList {
 			{way.PostNotice, "张贴公告"}, {way.PrintPapers, "打印表决票"}, {way.TellGroup, "发到群里"}, {way.ServeHomes, "上门送票"},
 			{way.EnterPapers, "录入纸质票"}, {way.TellOwners, "抽查纸质票"}, {way.ResolveDoubts, "核实疑问"},
 		}),
+		"consent_state":   sortWords(project.ConsentStateWords, project.ConsentStates...),
 		"consent_outcome": sortWords(project.OutcomeWords),
 		"consent_source": listOf([]word[project.Source]{
 			{project.FromVote, "全小区的表决"}, {project.FromBuildings, "各栋的表决"}, {project.FromSurvey, "入户问卷"},

@@ -122,34 +122,43 @@ func (b *book) newSheet(name string, fields ...field) *bookSheet {
 // newGroupedSheet begins a sheet whose columns have, where groups names one for each, a
 // row of groups above their heads.
 func (b *book) newGroupedSheet(name string, groups []string, fields ...field) *bookSheet {
-	if b.err != nil {
-		return &bookSheet{book: b}
-	}
-	b.keepError(b.addSheet(name))
 	rows := 1
 	if len(groups) > 0 {
 		rows = 2
 	}
-	t := &bookSheet{book: b}
-	for _, f := range fields {
-		t.widths = append(t.widths, f.width)
+	widths := make([]float64, len(fields))
+	heads := make([]any, len(fields))
+	for i, f := range fields {
+		widths[i] = f.width
+		heads[i] = excelize.Cell{StyleID: b.styles.head, Value: f.head}
 	}
-	b.keepError(b.setLayout(name, rows, t.widths))
+	t := b.beginSheet(name, rows, widths)
+	if b.err == nil {
+		t.writeGroups(groups)
+		t.writeRow(heads)
+	}
+	return t
+}
+
+// beginSheet begins an empty sheet whose first rows are frozen and repeated on each printed page.
+func (b *book) beginSheet(name string, headRows int, widths []float64) *bookSheet {
+	t := &bookSheet{book: b, widths: widths}
+	if b.err != nil {
+		return t
+	}
+	b.keepError(b.addSheet(name))
+	b.keepError(b.setLayout(name, headRows, widths))
 	stream, err := b.file.NewStreamWriter(name)
 	b.keepError(err)
 	t.stream = stream
 	if b.err != nil {
 		return t
 	}
-	heads := make([]any, len(fields))
-	for i, f := range fields {
-		b.keepError(stream.SetColWidth(i+1, i+1, f.width))
-		heads[i] = excelize.Cell{StyleID: b.styles.head, Value: f.head}
+	for i, width := range widths {
+		b.keepError(stream.SetColWidth(i+1, i+1, width))
 	}
-	b.keepError(stream.SetPanes(&excelize.Panes{Freeze: true, YSplit: rows, TopLeftCell: fmt.Sprintf("A%d", rows+1),
-		ActivePane: "bottomLeft"}))
-	t.writeGroups(groups)
-	t.writeRow(heads)
+	b.keepError(stream.SetPanes(&excelize.Panes{Freeze: true, YSplit: headRows,
+		TopLeftCell: fmt.Sprintf("A%d", headRows+1), ActivePane: "bottomLeft"}))
 	return t
 }
 

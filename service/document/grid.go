@@ -26,22 +26,23 @@ type GridHead struct {
 func WriteGrids(w io.Writer, from model.Provenance, grids ...Grid) error {
 	b := newBook(from)
 	for _, g := range grids {
-		fields, groups := make([]field, 0, len(g.Heads)), []string(nil)
-		for _, h := range g.Heads {
-			fields = append(fields, field{h.Name, h.Width})
-			if h.Group != "" {
-				groups = append(groups, h.Group)
-			}
-		}
-		t := b.newGroupedSheet(g.Name, groups, fields...)
-		for _, row := range g.Rows {
-			cells := make([]any, 0, len(row))
-			for _, value := range row {
-				cells = append(cells, inBook(value))
-			}
-			t.addRow(cells...)
-		}
-		t.finishSheet()
+		b.addGrid(g)
 	}
 	return b.writeFile(w)
+}
+
+func (b *book) addGrid(g Grid) {
+	var fields []field
+	var groups []string
+	for _, h := range g.Heads {
+		fields = append(fields, field{h.Name, h.Width})
+		if h.Group != "" {
+			groups = append(groups, h.Group)
+		}
+	}
+	t := b.newGroupedSheet(g.Name, groups, fields...)
+	for _, row := range g.Rows {
+		t.addFigures(row)
+	}
+	t.finishSheet()
 }

@@ -27,17 +27,19 @@ type Consents struct {
 	Survey                  *surveys.EstateSurvey // the latest closed one with a consent question
 	Satisfaction            *surveys.EstateSurvey // the latest closed one that the estate answered, else the latest closed
 
-	WillingSurvey *model.Survey   // the one that Willing comes from, if any
-	Running       []*model.Motion // the votes that Willing and Scheme wait for
-	Rated         *outside.Record // an outside record of satisfaction, unless the estate answered a survey here
+	WillingSurvey *model.Survey    // the one that Willing comes from, if any
+	Running       []*model.Motion  // the votes that Willing and Scheme wait for
+	Asking        *project.Consent // a running survey on willingness, where nothing else stands; no gate reads it
+	Rated         *outside.Record  // an outside record of satisfaction, unless the estate answered a survey here
 }
 
-// Shown returns the consent that stands for the estate: the scheme's, else the willingness.
+// Shown returns the consent that stands for the estate: the scheme's, else the willingness. A record that was taken
+// back hides nothing.
 func (c *Consents) Shown() project.Consent {
-	if c.Scheme.Source != "" {
-		return c.Scheme
+	if c.Scheme.Source == "" || c.Scheme.IsTakenBack() && c.Willing.Source != "" {
+		return c.Willing
 	}
-	return c.Willing
+	return c.Scheme
 }
 
 // ConsentsOf reads what residents said of an estate.
@@ -154,12 +156,28 @@ func (r *records) findConsents(estateID string) (Consents, error) {
 			c.Satisfaction = e
 		}
 	}
+	c.Asking = r.findAsking(estateID, c.Shown())
 	rated := r.outside[estateID].Find(way.SatisfactionRecord)
 	if e := c.Satisfaction; rated.SaysYes() && (e == nil || e.Answered == 0) {
 		c.Rated = rated
 		c.Satisfaction = nil
 	}
 	return c, nil
+}
+
+// findAsking returns the running survey that may bring an estate its first result; nil for none.
+func (r *records) findAsking(estateID string, shown project.Consent) *project.Consent {
+	if shown.Source != "" && !shown.IsVoid() && !shown.IsTakenBack() {
+		return nil
+	}
+	for i := range r.surveys[estateID] {
+		e := &r.surveys[estateID][i]
+		if e.AsksConsent && e.Survey.Stage == model.SurveyPublished && !r.isOver(e) {
+			return &project.Consent{Matter: project.OnWillingness, Source: project.FromSurvey,
+				Result: project.Result{ID: e.Survey.ID, Outcome: project.Pending, Roll: e.Homes, Participating: e.Answered}}
+		}
+	}
+	return nil
 }
 
 func (r *records) isOver(e *surveys.EstateSurvey) bool {
@@ -233,7 +251,7 @@ func NewVoteResult(v voting.VoteState) project.Result {
 	}
 	r := project.Result{ID: m.ID, Outcome: sealedOutcomes[v.Outcome], HasQuorum: v.QuorumMet,
 		IsChallenged: m.IsChallenged(), Roll: v.Totals.Roll.Heads, Participating: v.Totals.Participating().Heads,
-		Agree: v.Totals.Agree.Heads}
+		Agree: v.Totals.Agree.Heads, Approval: m.Rule().Approval}
 	if m.OwnersVote() {
 		r.RollArea = v.Totals.Roll.Area
 		r.ParticipatingArea = v.Totals.Participating().Area
@@ -252,7 +270,8 @@ var sealedOutcomes = map[vote.Outcome]project.Outcome{vote.Passed: project.Passe
 	voting.OutcomeReplaced: project.Replaced}
 
 func newSurveyResult(e *surveys.EstateSurvey) project.Result {
-	r := project.Result{ID: e.Survey.ID, Outcome: project.NotPassed, EndedAt: e.EndedAt, Roll: e.Homes}
+	r := project.Result{ID: e.Survey.ID, Outcome: project.NotPassed, EndedAt: e.EndedAt, Roll: e.Homes,
+		Approval: vote.DefaultWillingness.Approval}
 	if e.Consent.IsHidden {
 		r.Outcome = project.Hidden
 		r.HasQuorum, _ = opinion.DecideConsent(e.Homes, e.Answered, 0)

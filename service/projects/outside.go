@@ -48,11 +48,14 @@ func (r *records) addRecord(s *project.Sources, estateID string) error {
 	return nil
 }
 
+var recordApprovals = map[string]vote.Fraction{vote.DefaultWillingness.Code: vote.DefaultWillingness.Approval,
+	vote.Ordinary.Code: vote.Ordinary.Approval, vote.Special.Code: vote.Special.Approval}
+
 // NewRecordResult returns what a confirmed outside record of a vote came to.
 func NewRecordResult(record *outside.Record) project.Result {
 	result := project.Result{ID: record.ID, Outcome: project.NotPassed, EndedAt: record.EndedAt(),
 		HasQuorum: record.HasQuorum, Roll: record.Roll.Heads, Participating: record.Participating.Heads,
-		Agree: record.Agree.Heads}
+		Agree: record.Agree.Heads, Approval: recordApprovals[record.RuleCode]}
 	if record.Kind.IsOwnersVote() {
 		result.RollArea = record.Roll.Area
 		result.ParticipatingArea = record.Participating.Area

@@ -1,6 +1,7 @@
 package reporting
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"time"
@@ -75,21 +76,28 @@ func (s *Service) ReadAgreements(ctx context.Context, c *projects.Consents) (wil
 	return NewAgreement(c.Willing, turnouts), NewAgreement(c.Shown(), turnouts), err
 }
 
-// newAgreementPart prints an estate's consent on both matters.
-func newAgreementPart(said *projects.Consents) document.ReportPart {
-	part := document.ReportPart{Title: "全小区的结论", Heads: workHeads("事项", "依据和结果", "同意情况"),
+// readAgreementPart prints an estate's consent on both matters, with the rates of the weekly table.
+func (s *Service) readAgreementPart(ctx context.Context, said *projects.Consents) (document.ReportPart, error) {
+	part := document.ReportPart{Title: "全小区的结论",
+		Heads: []document.WorkHead{{Name: "事项", Share: 5}, {Name: "依据和结果", Share: 8}, {Name: "同意情况", Share: 8},
+			{Name: "参与率", Share: 5}, {Name: "同意率", Share: 5}, {Name: "面积参与率", Share: 6}, {Name: "面积同意率", Share: 6}},
 		Note: "依次取全小区的表决、各栋的表决、入户问卷、线下登记中最先有的一种；各栋的表决不相加。入户问卷只用于改造意愿。" +
-			"参与不足的意愿征询，只在没有其他依据，或者超过三分之一的住户不同意时才算数。"}
+			"参与不足的意愿征询，只在没有其他依据，或者超过三分之一的住户不同意时才算数。参与率以全体为基数，同意率以参与者为基数。"}
+	turnouts, err := count.ReadTurnouts(s.DB.Read(ctx), said.Running)
+	if err != nil {
+		return part, err
+	}
 	addRow := func(name string, c project.Consent) {
 		row := []any{name, "尚未开展", "—"}
 		if c.Source != "" {
 			row = []any{name, c.Headline(), c.DescribeFigures()}
 		}
-		part.Rows = append(part.Rows, row)
+		r := findRates(addTurnout(c, said.Running, turnouts))
+		part.Rows = append(part.Rows, append(row, r.participating, r.agree, r.participatingArea, r.agreeArea))
 	}
-	addRow("改造意愿", said.Willing)
+	addRow("改造意愿", *cmp.Or(said.Asking, &said.Willing))
 	addRow("改造方案", said.Scheme)
-	return part
+	return part, nil
 }
 
 const deniedAnswers = "SELECT COUNT(DISTINCT response_id) FROM complaints WHERE estate_id = ? AND survey_id = ?"

@@ -20,7 +20,8 @@ import (
 type BoardFilter struct {
 	Area          model.Area
 	Stage, Zone   string
-	EstateIDs     []string // empty for all
+	ConsentState  project.ConsentState // empty for all
+	EstateIDs     []string             // empty for all
 	Offset, Limit int
 }
 
@@ -28,7 +29,7 @@ type BoardFilter struct {
 type Board struct {
 	AsOf           time.Time
 	Rows           []*BoardRow
-	Total          int            // in the filter's stage
+	Total          int            // in the filter's stage and state of consent
 	Stages         map[string]int // of all rows, whatever the filter's stage
 	Estates, Lifts int
 	Parts          []model.Area  // the streets or communities directly below the reader's own area
@@ -65,6 +66,9 @@ type BoardRow struct {
 	ProjectID    string `json:"project_id,omitempty"`
 	Zone         string `json:"zone,omitempty" doc:"片区 of that project"`
 
+	ConsentState project.ConsentState `json:"consent_state" enum:"@consent_state" example:"passed" doc:"how the row is counted: a disputed result is running, an annulled or hidden one not_asked"`
+	Refusal      string               `json:"refusal,omitempty" example:"同意不足2/3" doc:"why it has not passed, while that needs attention"`
+
 	Bar          *ConsentBar   `json:"bar,omitempty" doc:"left out where nobody was asked"`
 	BuildingBars []*ConsentBar `json:"building_bars,omitempty" doc:"where the source is buildings"`
 
@@ -77,8 +81,10 @@ type BoardRow struct {
 
 	stageWords string
 	vote       voting.VoteState
-	shown      project.Consent
-	running    []*model.Motion // the votes that its consents wait for
+	shown      project.Consent  // as the gates read it
+	asking     *project.Consent // see projects.Consents
+	reported   project.Consent  // asking or else shown, with its turnout
+	running    []*model.Motion  // the votes that its consents wait for
 }
 
 // BoardStep is a next step without its explanation, which may name homes.
@@ -128,9 +134,18 @@ func (r *BoardRow) hasOverdue() bool {
 	return r.OverdueCases != nil && *r.OverdueCases > 0 || r.LateProblems > 0 || r.Next != nil && r.Next.Overdue
 }
 
-func (r *BoardRow) isAtRisk() bool {
-	return r.Consent != nil && r.Consent.AtRisk || r.Bar != nil && r.Bar.Lacks != ""
+// findShortVote returns the row's running vote that lacks its quorum; nil for none.
+func (r *BoardRow) findShortVote() *BoardConsent {
+	if r.Bar != nil && r.Bar.running != nil && r.Bar.running.AtRisk {
+		return r.Bar.running
+	}
+	if r.Consent != nil && r.Consent.AtRisk {
+		return r.Consent
+	}
+	return nil
 }
+
+func (r *BoardRow) isAtRisk() bool { return r.findShortVote() != nil }
 
 var endedStages = []string{string(project.StageDone), string(project.StageStopped), string(project.StageNotEligible),
 	string(lift.GivenUp)}
@@ -144,12 +159,14 @@ func (r *BoardRow) rankAttention() int {
 		return 1
 	case r.hasOverdue(), r.PaidWithoutWorks:
 		return 2
+	case r.Refusal != "":
+		return 3
 	case slices.Contains(endedStages, r.Stage):
-		return 5
+		return 6
 	case r.Since == nil:
-		return 4
+		return 5
 	}
-	return 3
+	return 4
 }
 
 // compareAttention orders rows by their rank, and then the longest in its stage first.
@@ -164,7 +181,9 @@ func (b *Board) selectPage(rows []*BoardRow, f BoardFilter) {
 	for _, row := range rows {
 		b.Stages[row.Stage]++
 	}
-	rows = slices.DeleteFunc(rows, func(row *BoardRow) bool { return f.Stage != "" && row.Stage != f.Stage })
+	rows = slices.DeleteFunc(rows, func(row *BoardRow) bool {
+		return f.Stage != "" && row.Stage != f.Stage || f.ConsentState != "" && row.ConsentState != f.ConsentState
+	})
 	slices.SortFunc(rows, compareAttention)
 	b.Total = len(rows)
 	b.Rows = rows[min(f.Offset, len(rows)):]

@@ -3,6 +3,7 @@ package reporting
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 
 	"gongdi/model"
@@ -27,7 +28,7 @@ type ConsentBar struct {
 	Agree         *int64               `json:"agree,omitempty"`
 	Quorum        quantity.BasisPoints `json:"quorum_bp,omitempty" doc:"of a running vote"`
 
-	matter project.Matter
+	running *BoardConsent // nil unless it is a running vote
 }
 
 var sourceLabels = map[project.Source]string{project.FromVote: "业主表决", project.FromBuildings: "各栋",
@@ -45,16 +46,23 @@ func newBar(label string, r project.Result) *ConsentBar {
 
 // setBar describes the consent that stands for a row.
 func (s *Service) setBar(row *BoardRow, turnouts map[string]vote.Count) {
-	c := row.shown
+	c := addTurnout(*cmp.Or(row.asking, &row.shown), row.running, turnouts)
+	row.reported = c
+	row.ConsentState = c.State()
 	if c.Source == "" {
 		return
 	}
+	if !slices.Contains(endedStages, row.Stage) {
+		row.Refusal = c.DescribeRefusal()
+	}
 	bar := newBar(sourceLabels[c.Source], c.Result)
 	bar.Source = c.Source
-	bar.matter = c.Matter
 	bar.Detail = describeCount(c)
 	if c.Source == project.FromVote && c.Matter == project.OnWillingness {
 		bar.Label = "意愿征询"
+	}
+	if row.asking != nil {
+		bar.Participating = &row.asking.Participating
 	}
 	for _, m := range row.running {
 		if m.ID == c.ID {
@@ -108,6 +116,7 @@ func (s *Service) setTurnout(bar *ConsentBar, m *model.Motion, turnout vote.Coun
 	c := s.newRunningConsent(m, turnout)
 	quorum := m.Rule().Quorum
 
+	bar.running = c
 	bar.Participating = &turnout.Heads
 	bar.Quorum = quantity.ShareOf(quorum.Num, quorum.Den)
 	bar.State = c.stateWords()

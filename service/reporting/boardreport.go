@@ -27,30 +27,34 @@ func (s *Service) WriteBoard(ctx context.Context, caller model.Caller, f BoardFi
 	}
 	listed := listEstateIDs(estates.Rows)
 	lifts.Rows = slices.DeleteFunc(lifts.Rows, func(row *BoardRow) bool { return !slices.Contains(listed, row.EstateID) })
-	changes, err := s.readWeek(ctx, f.Area.Code)
-	if err != nil {
-		return err
-	}
 	from, err := s.recordReport(ctx, caller, "board", f.Area.Code, f.Area.Code, form)
 	if err != nil {
 		return err
 	}
 	report := document.Report{Title: "老旧小区改造进展表", Scope: f.Area.Name + f.Zone, From: from}
-	weekly := document.Weekly{From: from, Telephone: f.Area.Telephone}
-	weekly.Tables = append(weekly.Tables, s.newWeeklyTable(report.Scope+report.Title, estates, changes))
-	if len(lifts.Rows) > 0 {
-		weekly.Tables = append(weekly.Tables, s.newWeeklyTable(report.Scope+"加装电梯进展表", lifts, changes))
+	liftTitle := report.Scope + "加装电梯进展表"
+	table := newWeeklyTable(report.Scope+report.Title, estates, f.Area, from)
+	switch {
+	case form == AsPDF && len(lifts.Rows) == 0:
+		return document.WeeklyPDF(w, table)
+	case form == AsPDF:
+		return document.WeeklyPDF(w, table, newWeeklyTable(liftTitle, lifts, f.Area, from))
 	}
-	if form == AsPDF {
-		return document.WeeklyPDF(w, weekly)
+	var grids []document.Grid
+	if len(lifts.Rows) > 0 {
+		grids = append(grids, newLiftGrid(liftTitle, lifts.Rows, from.At))
+	}
+	changes, err := s.readWeek(ctx, f.Area.Code)
+	if err != nil {
+		return err
 	}
 	ofEstates := newBoardSheet("小区", estates.Rows, changes)
-	ofEstates.Note = "有险情、参与不足、有超期事项的依次排在前面。居民意见取方案表决，没有的取意愿征询，各栋的表决不相加；同意率以参与者为基数，封存以前不列。" +
+	ofEstates.Note = "有险情、参与不足、有超期事项、未通过的依次排在前面。居民意见取方案表决，没有的取意愿征询，各栋的表决不相加；同意率以参与者为基数，封存以前不列。" +
 		"出资率按金额计，每户以应出为限。比例向下保留两位小数。近七天自" + quantity.InstantWords(changes.from) + "起，款项为同期入账的各来源合计。"
 	ofLifts := newBoardSheet("加装电梯", lifts.Rows, changes)
 	ofLifts.Note = "每个单元一行。出资率以各户分摊款之和为基数，结算后按结算金额计。"
 	report.Parts = []document.ReportPart{ofEstates, ofLifts}
-	return document.WeeklyBook(w, weekly, report)
+	return document.WeeklyBook(w, table, grids, report)
 }
 
 var stepRoleWords = map[way.Role]string{way.Community: "社区", way.Street: "街道"}
@@ -79,6 +83,9 @@ func (r *BoardRow) listWarnings() []string {
 	}
 	if r.OverdueCases != nil && *r.OverdueCases > 0 {
 		warnings = append(warnings, fmt.Sprintf("%d 件投诉超期", *r.OverdueCases))
+	}
+	if r.Refusal != "" {
+		warnings = append(warnings, r.Refusal)
 	}
 	return append(warnings, r.listDelays()...)
 }
@@ -112,17 +119,20 @@ func newBoardSheet(title string, rows []*BoardRow, changes *week) document.Repor
 	return part
 }
 
-func listAgreementCells(a *Agreement) []any {
-	if a.Agree == nil {
-		return []any{a.Headline + "，" + a.Words, "", "", "", "", "", ""}
+func listAgreementCells(row *BoardRow) []any {
+	c := row.reported
+	words := c.Headline()
+	if !c.HasCount() && row.asking == nil {
+		words += "，" + c.DescribeFigures()
 	}
-	return []any{a.Headline, shareCell(new(quantity.ShareOf(*a.Participating, *a.Roll))), "",
-		shareCell(new(quantity.ShareOf(*a.Agree, *a.Participating))), "", "", ""}
+	r := findRates(c)
+	return []any{words, rateCell(r.participating), rateCell(r.participatingArea), rateCell(r.agree),
+		rateCell(r.agreeArea), "", ""}
 }
 
 func listConsentCells(row *BoardRow) []any {
-	if !row.isShownByVote() {
-		return listAgreementCells(row.Agreement)
+	if row.asking != nil || !row.isShownByVote() {
+		return listAgreementCells(row)
 	}
 	c := row.Consent
 	if c == nil {
@@ -136,8 +146,16 @@ func listConsentCells(row *BoardRow) []any {
 	if c.ParticipatingArea != nil {
 		lackingArea = c.LackingArea
 	}
-	return []any{state, shareCell(c.Participating), shareCell(c.ParticipatingArea), shareCell(c.Agree),
-		shareCell(c.AgreeArea), c.LackingHeads, lackingArea}
+	r := findRates(row.reported)
+	return []any{state, shareCell(c.Participating), shareCell(c.ParticipatingArea), rateCell(r.agree),
+		rateCell(r.agreeArea), c.LackingHeads, lackingArea}
+}
+
+func rateCell(rate document.Share) any {
+	if rate.Base == 0 {
+		return ""
+	}
+	return rate
 }
 
 func cellOf[T any](value *T) any {

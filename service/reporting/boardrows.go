@@ -68,6 +68,7 @@ func (s *Service) addEstateWays(ctx context.Context, caller model.Caller, rows [
 		row.Next = s.newBoardStep(w.Next, caller)
 		row.vote = cmp.Or(w.Consents.SchemeVote, w.Consents.WillingVote)
 		row.shown = w.Consents.Shown()
+		row.asking = w.Consents.Asking
 		row.running = w.Consents.Running
 		row.Poll = s.newBoardPoll(caller, w.Poll)
 		row.IsResultUnposted = w.IsResultUnposted

@@ -5,10 +5,11 @@ import (
 	"fmt"
 	"slices"
 
+	"gongdi/model/rule/project"
 	"gongdi/service/registry"
 )
 
-// BoardSummary is the figures above the board of estates. They follow its area and zone, but not its stage.
+// BoardSummary is the figures above the board of estates. They follow its area and zone, but not its other filters.
 type BoardSummary struct {
 	Estates         int   `json:"estates"`
 	Communities     int   `json:"communities"`
@@ -17,10 +18,13 @@ type BoardSummary struct {
 	OpenWishes      int64 `json:"open_willingness_votes"`
 	OpenOwnersVotes int64 `json:"open_owners_votes"`
 
-	Attention int `json:"attention" doc:"estates with at least one of the next three"`
+	Consents map[project.ConsentState]int `json:"consent_states" example:"{\"passed\":4,\"not_passed\":1,\"running\":3,\"not_asked\":2}" doc:"how many estates have each consent_state; the four add up to estates"`
+
+	Attention int `json:"attention" doc:"estates with at least one of the next four"`
 	InDanger  int `json:"in_danger"`
 	AtRisk    int `json:"at_risk" doc:"a running vote lacks its quorum"`
 	Overdue   int `json:"overdue"`
+	Refused   int `json:"refused" example:"1" doc:"the residents' answer was no, and the estate's way has not ended"`
 }
 
 // selectZone lists the zones of some rows, and returns the rows of one; for an empty name, all.
@@ -41,7 +45,10 @@ FROM motions WHERE estate_id IN @ids AND +stage = 'published' AND opens_at <= @n
 
 // addSummary counts the homes of all rows, and adds the rows up.
 func (s *Service) addSummary(ctx context.Context, board *Board, rows []*BoardRow) error {
-	sum := &BoardSummary{Estates: len(rows)}
+	sum := &BoardSummary{Estates: len(rows), Consents: map[project.ConsentState]int{}}
+	for _, state := range project.ConsentStates {
+		sum.Consents[state] = 0
+	}
 	for some := range slices.Chunk(rows, waysAtOnce) {
 		if err := s.addHomes(ctx, some); err != nil {
 			return err
@@ -69,6 +76,7 @@ func (s *Service) addSummary(ctx context.Context, board *Board, rows []*BoardRow
 
 func (sum *BoardSummary) addRow(row *BoardRow) {
 	sum.Homes += row.Homes
+	sum.Consents[row.ConsentState]++
 	if row.DangerCases > 0 {
 		sum.InDanger++
 	}
@@ -78,7 +86,10 @@ func (sum *BoardSummary) addRow(row *BoardRow) {
 	if row.hasOverdue() {
 		sum.Overdue++
 	}
-	if row.DangerCases > 0 || row.isAtRisk() || row.hasOverdue() {
+	if row.Refusal != "" {
+		sum.Refused++
+	}
+	if row.DangerCases > 0 || row.isAtRisk() || row.hasOverdue() || row.Refusal != "" {
 		sum.Attention++
 	}
 }

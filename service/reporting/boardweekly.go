@@ -3,199 +3,201 @@ package reporting
 import (
 	"cmp"
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
-	"time"
 
-	"gongdi/model/rule/lift"
+	"gongdi/model"
+	"gongdi/model/quantity"
 	"gongdi/model/rule/project"
 	"gongdi/model/rule/way"
 	"gongdi/service/document"
 )
 
-// weeklyColumn is a column of the weekly table, with one fact in each cell. An empty text is a fact that is not known.
-type weeklyColumn struct {
-	document.WeeklyHead
-	cell     func(*BoardRow) any
-	isSummed bool
-}
+const (
+	notKnown    = "—"
+	rateColumns = 4
+)
 
-func newWeeklyColumn(group, name string, width float64, cell func(*BoardRow) any) weeklyColumn {
-	return weeklyColumn{WeeklyHead: document.WeeklyHead{Group: group, Name: name, Width: width}, cell: cell}
-}
+// countHeads end the workbook's rows. The print has these counts in small type below the rates.
+var countHeads = []document.WeeklyHead{{Name: "应参与户数"}, {Name: "参与户数"}, {Name: "同意户数"}}
 
-func newSummedColumn(name string, width float64, cell func(*BoardRow) int64) weeklyColumn {
-	c := newWeeklyColumn("", name, width, func(r *BoardRow) any { return cell(r) })
-	c.isSummed = true
-	return c
-}
-
-func newBarColumn(name string, width float64, cell func(*ConsentBar) any) weeklyColumn {
-	return newWeeklyColumn("居民意见", name, width, func(r *BoardRow) any {
-		return cell(cmp.Or(r.Bar, &ConsentBar{State: "尚未征询"}))
-	})
-}
-
-func newStepColumn(name string, width float64, cell func(*BoardStep) any) weeklyColumn {
-	return newWeeklyColumn("下一步", name, width, func(r *BoardRow) any { return cell(cmp.Or(r.Next, &BoardStep{})) })
-}
-
-var matterWords = map[project.Matter]string{project.OnWillingness: "意愿", project.OnScheme: "方案", project.OnLift: "电梯"}
-
-var consentColumns = []weeklyColumn{
-	newBarColumn("事项", 2, func(b *ConsentBar) any { return matterWords[b.matter] }),
-	newBarColumn("来源", 4, func(b *ConsentBar) any { return b.Label }),
-	newBarColumn("应参与户数", 3, func(b *ConsentBar) any {
-		if b.Roll == 0 {
-			return ""
-		}
-		return b.Roll
-	}),
-	newBarColumn("参与户数", 2.5, func(b *ConsentBar) any { return cellOf(b.Participating) }),
-	newBarColumn("同意户数", 3, func(b *ConsentBar) any {
-		if b.Agree == nil && b.Participating != nil {
-			return "未计票"
-		}
-		return cellOf(b.Agree)
-	}),
-	newBarColumn("结果", 4, func(b *ConsentBar) any { return b.State }),
-	newWeeklyColumn("", "出资率", 3.8, func(r *BoardRow) any { return shareCell(r.Paid) }),
-}
-
-var caseColumns = []weeklyColumn{
-	newSummedColumn("险情件数", 2, func(r *BoardRow) int64 { return r.DangerCases }),
-	newSummedColumn("超期投诉", 2, func(r *BoardRow) int64 { return *r.OverdueCases }),
-}
-
-var stepColumns = []weeklyColumn{
-	newStepColumn("待办事项", 8, func(s *BoardStep) any { return s.Title }),
-	newStepColumn("办理单位", 8, func(s *BoardStep) any { return s.nameOffice() }),
-	newStepColumn("截止日期", 7.8, func(s *BoardStep) any {
-		if s.DueOn == "" {
-			return ""
-		}
-		return s.DueOn
-	}),
-}
-
-// listPlaceColumns returns the columns that say which row it is, and how far it has come.
-func (s *Service) listPlaceColumns(rows []*BoardRow, name string) []weeklyColumn {
-	place := newWeeklyColumn("", "社区", 4, func(r *BoardRow) any { return r.Community })
-	if slices.ContainsFunc(rows, func(row *BoardRow) bool { return row.Street != rows[0].Street }) {
-		place = newWeeklyColumn("", "街道", 4, func(r *BoardRow) any { return r.Street })
-	}
-	return []weeklyColumn{
-		newWeeklyColumn("", "序号", 2.3, func(r *BoardRow) any { return int64(slices.Index(rows, r) + 1) }),
-		place,
-		newWeeklyColumn("", name, 8, func(r *BoardRow) any { return r.Name }),
-		newSummedColumn("户数", 3.4, func(r *BoardRow) int64 { return r.Homes }),
-		newWeeklyColumn("", "阶段", 3, func(r *BoardRow) any { return r.stageWords }),
-		newWeeklyColumn("", "本阶段天数", 3, func(r *BoardRow) any {
-			if r.Since == nil || slices.Contains(endedStages, r.Stage) {
-				return ""
-			}
-			return int64(max(s.Now().Sub(r.Since.Start()), 0) / (24 * time.Hour))
-		}),
+func listWeeklyHeads(place, unit string) []document.WeeklyHead {
+	const byHeads, byArea = "按户数", "按面积（业主表决）"
+	return []document.WeeklyHead{
+		{Name: "序号"}, {Name: place}, {Name: unit, IsText: true}, {Name: "户数"}, {Name: "阶段"}, {Name: "事项"},
+		{Group: byHeads, Name: "参与率", Base: "占全部户数"}, {Group: byHeads, Name: "同意率", Base: "占参与户数"},
+		{Group: byArea, Name: "参与率", Base: "占全部面积"}, {Group: byArea, Name: "同意率", Base: "占参与面积"},
+		{Name: "结果"}, {Name: "出资率", Base: "占应出金额"}, {Name: "需要关注"}, {Name: "下一步", IsText: true},
 	}
 }
 
-// newWeeklyTable lists a board's rows by community and name, so that their order is no ranking.
-func (s *Service) newWeeklyTable(title string, board *Board, changes *week) document.WeeklyTable {
-	rows := slices.SortedStableFunc(slices.Values(board.Rows), func(a, b *BoardRow) int {
+// sortByPlace returns rows by community and name, so that their order is no ranking.
+func sortByPlace(rows []*BoardRow) []*BoardRow {
+	return slices.SortedStableFunc(slices.Values(rows), func(a, b *BoardRow) int {
 		return cmp.Or(cmp.Compare(a.Street, b.Street), cmp.Compare(a.Community, b.Community), cmp.Compare(a.Name, b.Name))
 	})
-	table := document.WeeklyTable{Title: title, Sheet: "进展表"}
-	unit := "小区"
-	cases := caseColumns
-	if board.Summary == nil {
-		table.Sheet = "电梯进展表"
-		unit = "单元"
-		cases = nil
-	}
-	columns := slices.Concat(s.listPlaceColumns(rows, unit), consentColumns, cases, stepColumns)
-	table.Rows = make([][]any, len(rows))
-	for _, c := range columns {
-		table.Heads = append(table.Heads, c.WeeklyHead)
-		var sum int64
-		for i, row := range rows {
-			cell := c.cell(row)
-			table.Rows[i] = append(table.Rows[i], cell)
-			if n, isCount := cell.(int64); isCount {
-				sum += n
-			}
+}
+
+// newWeeklyTable returns the weekly table of a board of estates or of lifts.
+func newWeeklyTable(title string, board *Board, area model.Area, from model.Provenance) *document.Weekly {
+	table := &document.Weekly{Title: title, From: from, Telephone: area.Telephone,
+		Footnote: "※ " + way.OutsideMark + "：该行的数字按纸质材料登记。"}
+	unit := "单元"
+	if sum := board.Summary; sum != nil {
+		unit = "小区"
+		table.Counts = []document.WeeklyCount{{Label: "共", N: sum.Estates, Unit: "个小区"}}
+		for _, state := range project.ConsentStates {
+			table.Counts = append(table.Counts,
+				document.WeeklyCount{Label: project.ConsentStateWords[state], N: sum.Consents[state], Unit: "个"})
 		}
-		var total any = ""
-		if c.isSummed {
-			total = sum
-		}
-		table.Totals = append(table.Totals, total)
 	}
-	table.Totals[0] = "合计"
-	table.Totals[2] = fmt.Sprintf("%d个%s", len(rows), unit)
-	if slices.ContainsFunc(rows, func(r *BoardRow) bool { return r.shown.Source == project.FromOutside }) {
-		table.Mark = "注：" + way.OutsideMark
+	place := "社区"
+	if area.Type == model.County {
+		place = "街道"
 	}
-	table.Notes = listWeeklyNotes(rows, unit, changes)
+	table.Heads = listWeeklyHeads(place, unit)
+	table.Printed = len(table.Heads)
+	table.Heads = append(table.Heads, countHeads...)
+	var homes int64
+	for i, row := range sortByPlace(board.Rows) {
+		homes += row.Homes
+		table.Rows = append(table.Rows, slices.Concat(
+			[]document.WeeklyCell{{Value: int64(i + 1)}, row.newPlaceCell(area), {Value: row.Name},
+				{Value: row.Homes}, {Value: row.stageWords}, row.newMatterCell()},
+			row.listRateCells(),
+			[]document.WeeklyCell{row.newResultCell(), {Value: document.Share{Part: int64(row.Counted), Base: int64(row.Asked)}},
+				{Value: strings.Join(row.listAttention(), "\n")}, row.newNextCell(quantity.DateOf(from.At))},
+			row.listCountCells()))
+	}
+	table.Totals = make([]document.WeeklyCell, len(table.Heads))
+	copy(table.Totals, []document.WeeklyCell{
+		{Value: "合计", Covers: 1, Look: document.Strong}, {},
+		{Value: fmt.Sprintf("%d个%s", len(table.Rows), unit), Look: document.Strong},
+		{Value: homes, Look: document.Strong}, {Covers: 1}, {},
+		{Value: "各" + unit + "分别计票，不合计", Covers: rateColumns - 1}, {}, {}, {}, {Covers: 3},
+	})
 	return table
 }
 
-func listWeeklyNotes(rows []*BoardRow, unit string, changes *week) []document.WeeklyNote {
-	notes := []document.WeeklyNote{{Name: "各阶段" + unit + "数", Text: countStages(rows)}}
-	add := func(name string, describe func(*BoardRow) []string) {
-		var all []string
-		for _, row := range rows {
-			if parts := describe(row); len(parts) > 0 {
-				all = append(all, row.Name+"："+strings.Join(parts, "，")+"。")
-			}
-		}
-		if len(all) > 0 {
-			notes = append(notes, document.WeeklyNote{Name: name, Text: strings.Join(all, "")})
-		}
+func (r *BoardRow) newPlaceCell(area model.Area) document.WeeklyCell {
+	if area.Type == model.County {
+		return document.WeeklyCell{Value: r.Street, Below: r.Community}
 	}
-	add("各栋表决", describeBuildings)
-	add("面积和参与差额", describeAreas)
-	add("其他超期", (*BoardRow).listDelays)
-	add("近七天变化", changes.listChanges)
-	text := "序号不是名次。居民意见各取一次表决或问卷，分别计票，不合计；应参与户数是那一次的名册，可能与户数不同。投票中只列参与户数。"
-	return append(notes, document.WeeklyNote{Name: "说明", Text: text})
+	return document.WeeklyCell{Value: cmp.Or(strings.TrimSuffix(r.Community, "社区"), r.Community, notKnown)}
 }
 
-func countStages(rows []*BoardRow) string {
-	rank := func(r *BoardRow) int {
-		if r.LiftPlanID != "" {
-			return slices.Index(lift.Stages, lift.Stage(r.Stage))
-		}
-		return slices.Index(project.Stages, project.Stage(r.Stage))
+func (r *BoardRow) newMatterCell() document.WeeklyCell {
+	cell := document.WeeklyCell{Value: "业主表决"}
+	switch c := r.reported; {
+	case c.Source == "":
+		cell.Value = notKnown
+	case c.Source == project.FromSurvey:
+		cell.Value = "问卷"
+	case c.Matter == project.OnWillingness:
+		cell.Value = "意愿征询"
 	}
-	byRank := map[int][]*BoardRow{}
-	for _, row := range rows {
-		byRank[rank(row)] = append(byRank[rank(row)], row)
+	if r.reported.Source == project.FromOutside {
+		cell.Below = "※线下登记"
+		cell.Look = document.Marked
 	}
-	var parts []string
-	for _, n := range slices.Sorted(maps.Keys(byRank)) {
-		parts = append(parts, fmt.Sprintf("%s%d个", byRank[n][0].stageWords, len(byRank[n])))
-	}
-	return cmp.Or(strings.Join(parts, "，"), "无") + "。"
+	return cell
 }
 
-func describeBuildings(row *BoardRow) (parts []string) {
-	for _, b := range row.BuildingBars {
-		text := b.Label + b.State
-		if b.Agree != nil {
-			text += fmt.Sprintf("（同意%d/%d户）", *b.Agree, b.Roll)
-		}
-		parts = append(parts, text)
+func (r *BoardRow) listRateCells() []document.WeeklyCell {
+	c := r.reported
+	if c.Source == project.FromBuildings {
+		cells := make([]document.WeeklyCell, rateColumns)
+		cells[0].Value = fmt.Sprintf("各栋分别表决，已通过%d/%d栋", c.BuildingsPassed, c.Buildings)
+		cells[0].Covers = rateColumns - 1
+		return cells
 	}
-	return parts
+	rates := findRates(c)
+	return slices.Concat(newRateCells(c, rates.participating, rates.agree, true),
+		newRateCells(c, rates.participatingArea, rates.agreeArea, false))
 }
 
-func describeAreas(row *BoardRow) []string {
-	switch c := row.shown; {
-	case c.HasCount() && c.RollArea > 0:
-		return []string{describeAreaShares(c)}
-	case row.Bar != nil && row.Bar.Lacks != "":
-		return []string{row.Bar.Lacks}
+// newRateCells returns the cells of participation and agreement by one measure.
+func newRateCells(c project.Consent, participating, agree document.Share, isByHeads bool) []document.WeeklyCell {
+	cells := []document.WeeklyCell{{Value: notKnown}, {Value: notKnown}}
+	for i, rate := range []document.Share{participating, agree} {
+		if rate.Base == 0 {
+			continue
+		}
+		cells[i] = document.WeeklyCell{Value: rate, Look: document.Strong}
+		if isByHeads {
+			cells[i].Below = fmt.Sprintf("%d/%d户", rate.Part, rate.Base)
+		}
 	}
-	return nil
+	if c.Outcome == project.Pending && participating.Base > 0 {
+		cells[1].Value = "未计票"
+	}
+	return cells
+}
+
+func (r *BoardRow) listCountCells() []document.WeeklyCell {
+	cells := []document.WeeklyCell{{Value: notKnown}, {Value: notKnown}, {Value: notKnown}}
+	if rate := findRates(r.reported).participating; rate.Base > 0 {
+		cells[0].Value = rate.Base
+		cells[1].Value = rate.Part
+	}
+	if r.reported.HasCount() {
+		cells[2].Value = r.reported.Agree
+	}
+	return cells
+}
+
+var resultLooks = map[project.ConsentState]document.WeeklyLook{project.StatePassed: document.Strong,
+	project.StateNotPassed: document.Inverted}
+
+// newResultCell says how a row is counted, and below that why, unless it is plain.
+func (r *BoardRow) newResultCell() document.WeeklyCell {
+	words := project.ConsentStateWords[r.ConsentState]
+	cell := document.WeeklyCell{Value: words, Look: resultLooks[r.ConsentState]}
+	switch c := r.reported; {
+	case c.Source == project.FromBuildings && c.Outcome == project.Pending:
+	case c.IsVoid():
+		cell.Below = "匿名，" + r.Bar.State
+	case r.Bar != nil && r.Bar.State != words:
+		cell.Below = r.Bar.State
+	}
+	return cell
+}
+
+// listAttention names everything for which the board counts a row under 需要关注.
+func (r *BoardRow) listAttention() []string {
+	var causes []string
+	if r.DangerCases > 0 {
+		causes = append(causes, fmt.Sprintf("险情%d件", r.DangerCases))
+	}
+	switch short := r.findShortVote(); {
+	case short == nil:
+	case short.LackingHeads > 0:
+		causes = append(causes, fmt.Sprintf("参与还差%d户", short.LackingHeads))
+	default:
+		causes = append(causes, "参与面积不足")
+	}
+	if r.Refusal != "" {
+		causes = append(causes, r.Refusal)
+	}
+	if r.OverdueCases != nil && *r.OverdueCases > 0 {
+		causes = append(causes, fmt.Sprintf("投诉超期%d件", *r.OverdueCases))
+	}
+	return append(causes, r.listDelays()...)
+}
+
+// newNextCell leaves the year out of a date where it is that of the table.
+func (r *BoardRow) newNextCell(today quantity.Date) document.WeeklyCell {
+	if r.Next == nil {
+		return document.WeeklyCell{Value: notKnown}
+	}
+	cell := document.WeeklyCell{Value: r.Next.Title, Below: r.Next.nameOffice()}
+	if r.Next.DueOn == "" {
+		return cell
+	}
+	due := "截止"
+	if r.Next.Code == "count_and_seal" {
+		due = "前办理"
+	}
+	cell.Below += "，" + strings.TrimPrefix(r.Next.DueOn.Words(), today.Start().Format("2006年")) + due
+	return cell
 }

@@ -308,6 +308,11 @@ func (s *Service) consentReport(ctx context.Context, at *Estate) (document.Repor
 		if result == "" {
 			result = "—"
 		}
+		if f.Outcome != "" && f.Agree == nil { // its signed result fails its check, so nothing is known of its count
+			people.Rows = append(people.Rows, []any{f.Title, MotionKindWords[f.Kind], MotionStatusWords[f.Status],
+				f.Roll.Heads, f.Reached.Heads, "—", "—", "—", "—", result})
+			continue
+		}
 		people.Rows = append(people.Rows, []any{f.Title, MotionKindWords[f.Kind], MotionStatusWords[f.Status], f.Roll.Heads,
 			f.Reached.Heads, f.Part.Heads, document.Share{Part: f.Part.Heads, Base: f.Roll.Heads}, agreed, agreedRate, result})
 		areas.Rows = append(areas.Rows, []any{f.Title, document.AreaCell(f.Roll.Heads, f.Roll.Area),
@@ -329,7 +334,10 @@ func (s *Service) consentReport(ctx context.Context, at *Estate) (document.Repor
 	if err != nil {
 		return report, err
 	}
-	agreement := newAgreementPart(&said)
+	agreement, err := s.readAgreementPart(ctx, &said)
+	if err != nil {
+		return report, err
+	}
 	ofSurvey, err := s.describeSurvey(ctx, at.ID, &said)
 	agreement.Note = ofSurvey + agreement.Note
 	report.Parts = []document.ReportPart{people, areas, cancelled, agreement, newOutsidePart(records)}

@@ -42,14 +42,17 @@ func (s *street) wantConsent(path, motion string, outcome any, lines ...string) 
 		}
 	}
 	printed := strings.Join(strings.Fields(printedWords(s.T.(*testing.T), s.Get(s.clerk, boardPath+".pdf"))), "")
-	counts := fmt.Sprintf("%v%v", tally.At("roll", "heads"), tally.At("participating", "heads"))
-	cells := counts + "未计票进行中"
+	turnout := tally.At("participating", "heads")
+	cells := []string{fmt.Sprintf("%v/%v户未计票", turnout, tally.At("roll", "heads")), "进行中—"}
 	if outcome != nil {
-		counts += fmt.Sprint(tally.At("agree", "heads"))
-		cells = map[any]string{"passed": counts + "通过", "undetermined": counts + "待定", "annulled": "已撤销"}[outcome]
+		agreement := fmt.Sprintf("%v/%v户", tally.At("agree", "heads"), turnout)
+		cells = map[any][]string{"passed": {agreement, "通过"}, "undetermined": {agreement, "进行中待定"},
+			"annulled": {"————尚未征询已撤销"}}[outcome]
 	}
-	if !strings.Contains(printed, cells) {
-		s.T.Errorf("the print lacks %q: %s", cells, printed)
+	for _, cell := range cells {
+		if !strings.Contains(printed, cell) {
+			s.T.Errorf("the print lacks %q: %s", cell, printed)
+		}
 	}
 }
 

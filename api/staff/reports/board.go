@@ -8,6 +8,7 @@ import (
 	"gongdi/api"
 	"gongdi/api/staff"
 	"gongdi/model"
+	"gongdi/model/rule/project"
 	"gongdi/service/reporting"
 )
 
@@ -19,7 +20,7 @@ func (h *handlers) registerBoard(a *api.API) {
 		h.listLiftBoard)
 	for _, form := range []reporting.Form{reporting.AsPDF, reporting.AsBook} {
 		name := "board." + string(form)
-		route := staff.GetRoute("/"+name, tag, "all estates and lifts, with the last seven days", model.ExportReports)
+		route := staff.GetRoute("/"+name, tag, "the weekly table of all estates and lifts", model.ExportReports)
 		api.Handle(a, route, func(ctx context.Context, in *ZoneQuery) (*api.File, error) {
 			area, err := h.Reporting.Area(ctx, api.Caller(ctx), in.Area)
 			if err != nil {
@@ -64,8 +65,10 @@ func (h *handlers) listEstateBoard(ctx context.Context, in *struct {
 	api.Page
 	Stage     string   `query:"stage" enum:"@estate_stage"`
 	EstateIDs []string `query:"estate_ids,explode" maxItems:"100" doc:"only these estates"`
+
+	ConsentState project.ConsentState `query:"consent_state" enum:"@consent_state" example:"not_passed" doc:"only the estates that are counted so"`
 }) (*api.Body[boardBody], error) {
-	filter := reporting.BoardFilter{Zone: in.Zone, Stage: in.Stage, EstateIDs: in.EstateIDs}
+	filter := reporting.BoardFilter{Zone: in.Zone, Stage: in.Stage, EstateIDs: in.EstateIDs, ConsentState: in.ConsentState}
 	return h.answerBoard(ctx, h.Reporting.ReadEstateBoard, in.AreaQuery, filter, in.Page)
 }
 

@@ -39,6 +39,27 @@ test('a stage filters the board, and a figure leads to its vote, ledger or cases
   await download(page, '下载 Excel')
 })
 
+test('each count above the board filters it, and the print has the same counts', async () => {
+  const rows = await readRows()
+  const { page } = await at('street', '/estates?stage=works')
+  const counts = page.getByRole('group', { name: '按居民意见筛选' })
+  const printed = (await download(page, '打印进展表')).replace(/\s/g, '')
+  const states = { passed: '通过', not_passed: '未通过', running: '进行中', not_asked: '尚未征询' }
+  for (const [state, words] of Object.entries(states)) {
+    const counted = rows.filter((row) => row.consent_state === state)
+    await counts.getByRole('button', { name: `${words} ${counted.length} 个`, exact: true }).click()
+    await counts.getByRole('button', { name: new RegExp('^' + words), pressed: true }).waitFor()
+    for (const row of rows) await rowOf(page, row).waitFor({ state: counted.includes(row) ? 'visible' : 'detached' })
+    assert.ok(printed.includes(`${words}${counted.length}个`), printed)
+  }
+  await counts.getByRole('button', { name: `共 ${rows.length} 个小区` }).click()
+  await page
+    .locator('tbody tr')
+    .nth(rows.length - 1)
+    .waitFor()
+  await inspect(page, 'board-counts')
+})
+
 test('the county reads both tables, and is led only to votes and projects', async () => {
   for (const address of ['/estates', '/lifts']) {
     const { page } = await at('county', address)

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"gongdi/model/quantity"
+	"gongdi/model/rule/vote"
 )
 
 // Matter is what an estate's residents consent to.
@@ -53,6 +54,7 @@ type Result struct {
 	IsOpposed                              bool // over a third of the homes said no in a willingness vote
 	Roll, Participating, Agree             int64
 	RollArea, ParticipatingArea, AgreeArea quantity.Area // of an owners' vote
+	Approval                               vote.Fraction // that its rule asks for
 }
 
 func (r Result) isRefusal() bool { return r.Outcome == NotPassed && r.HasQuorum }
@@ -145,7 +147,7 @@ func (c Consent) yields() bool {
 	case FromBuildings:
 		return c.Matter == OnWillingness && c.Outcome == Pending && c.BuildingsPassed == 0
 	case FromOutside:
-		return c.Outcome == Annulled
+		return c.IsTakenBack()
 	default:
 		return c.IsVoid()
 	}

@@ -150,6 +150,9 @@ func (f Fraction) reachedBy(part, whole int64) bool {
 	return partHi > wholeHi || partHi == wholeHi && partLo > wholeLo
 }
 
+// IsMissedBy reports whether a part of a whole falls short of a valid fraction.
+func (f Fraction) IsMissedBy(part, whole int64) bool { return f.Valid() && !f.reachedBy(part, whole) }
+
 // missingFor is the least to be added to part so that it reaches the fraction of
 // a whole that stays as it is.
 func (f Fraction) missingFor(part, whole int64) int64 {

@@ -60,6 +60,7 @@ const stageWords = computed((): string => {
       <FigureLink v-if="row.paid_without_works" class="tag wait" :to="owner.home" right="lifts.read">
         已付款，未登记开工
       </FigureLink>
+      <span v-if="row.refusal" class="tag late">{{ row.refusal }}</span>
       <FigureLink v-if="row.waiting_offers" class="tag wait" :to="owner.home" right="funds.read">
         {{ row.waiting_offers }} 条出资出力待确认
       </FigureLink>

@@ -29,9 +29,11 @@ function tick(rows: BoardItem[], isOn: boolean): void {
 
 const readChoice = (event: Event): string | undefined => (event.target as HTMLSelectElement).value || undefined
 
+/** A stage takes the place of a state of consent, so that the list is as long as the chosen count says. */
 function filterBy(change: { area?: string; zone?: string; stage?: string; page?: number }): void {
   const { area, zone, stage } = route.query
-  void router.replace({ query: { area, zone, stage, ...change } })
+  const consent = 'stage' in change ? undefined : route.query.consent
+  void router.replace({ query: { area, zone, stage, consent, ...change } })
 }
 </script>
 
@@ -39,7 +41,7 @@ function filterBy(change: { area?: string; zone?: string; stage?: string; page?:
   <section class="card board">
     <div class="caption">
       <div v-if="board[of]" class="stages" role="group" aria-label="按阶段筛选">
-        <button :aria-pressed="!route.query.stage" @click="filterBy({ stage: undefined })">
+        <button :aria-pressed="!route.query.stage && !route.query.consent" @click="filterBy({ stage: undefined })">
           全部 <b>{{ board.summary?.estates ?? board[of] }}</b>
         </button>
         <button
@@ -97,7 +99,7 @@ function filterBy(change: { area?: string; zone?: string; stage?: string; page?:
     <div v-if="!board[of]" class="empty"><slot /></div>
     <div v-else-if="!board.items.length" class="empty">
       <p>这里没有{{ TABS[of] }}。</p>
-      <p><button @click="filterBy({ stage: undefined })">看全部阶段</button></p>
+      <p><button @click="filterBy({ stage: undefined })">看全部</button></p>
     </div>
     <table v-else class="t">
       <thead>

@@ -5,8 +5,9 @@ import BigFigure from '../parts/BigFigure.vue'
 import type { IconName } from '../parts/icons'
 import LineIcon from '../parts/LineIcon.vue'
 import { count } from '../words'
+import BoardCounts from './BoardCounts.vue'
 
-// The four figures above the board.
+// The figures above the board.
 const props = defineProps<{ summary: Schema['ReportingBoardSummary'] }>()
 
 type Tile = {
@@ -15,24 +16,14 @@ type Tile = {
   value: number
   unit: string
   notes: string[]
-  to?: string
   isAlarm?: boolean
 }
 
 const tiles = computed((): Tile[] => {
   const s = props.summary
-  const causes = Object.entries({ 有险情: s.in_danger, 参与不足: s.at_risk, 有超期: s.overdue })
+  const causes = Object.entries({ 有险情: s.in_danger, 参与不足: s.at_risk, 有超期: s.overdue, 未通过: s.refused })
   return [
-    { icon: 'building', name: '小区', value: s.estates, unit: '个', notes: [`${s.communities} 个社区`] },
     { icon: 'house', name: '总户数', value: s.homes, unit: '户', notes: ['已绑定手机', `${count(s.bound_homes)} 户`] },
-    {
-      icon: 'vote',
-      name: '正在进行',
-      value: s.open_willingness_votes + s.open_owners_votes,
-      unit: '项',
-      to: '/motions?status=open',
-      notes: [`意愿征询 ${s.open_willingness_votes}`, `业主表决 ${s.open_owners_votes}`],
-    },
     {
       icon: 'triangle-alert',
       name: '需要关注',
@@ -46,12 +37,12 @@ const tiles = computed((): Tile[] => {
 </script>
 
 <template>
-  <div class="summary desk-only" role="group" aria-label="概况">
-    <div v-for="tile in tiles" :key="tile.name" class="card" :class="{ alarm: tile.isAlarm }">
+  <div class="summary" role="group" aria-label="概况">
+    <BoardCounts :summary="summary" />
+    <div v-for="tile in tiles" :key="tile.name" class="card tile desk-only" :class="{ alarm: tile.isAlarm }">
       <span class="badge"><LineIcon :name="tile.icon" /></span>
       <p>
-        <RouterLink v-if="tile.to && tile.value" :to="tile.to">{{ tile.name }}</RouterLink>
-        <span v-else>{{ tile.name }}</span>
+        {{ tile.name }}
         <br /><BigFigure :value="tile.value" :unit="tile.unit" />
       </p>
       <small>{{ tile.notes.join('\n') }}</small>
@@ -61,13 +52,14 @@ const tiles = computed((): Tile[] => {
 
 <style scoped>
 .summary {
-  display: grid;
-  grid-template-columns: repeat(auto-fit, minmax(245px, 1fr));
+  display: flex;
+  flex-wrap: wrap;
   gap: 14px;
   margin-bottom: 14px;
 }
-.summary > .card {
+.summary > .tile {
   display: flex;
+  flex: 1 1 270px;
   align-items: center;
   gap: 12px;
   margin: 0;

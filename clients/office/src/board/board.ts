@@ -41,11 +41,12 @@ export function useBoard(
     (query) => route.path === ownPath && (asked.value = query),
   )
   return useQuery(() => {
-    const { area, zone, stage, page } = asked.value
+    const { area, zone, stage, consent, page } = asked.value
     const query = {
       area: area as string,
       zone: zone as string,
       stage: stage as never,
+      consent_state: consent as never,
       page: Number(page ?? 1),
       page_size: PAGE_SIZE,
     }

@@ -1,0 +1,133 @@
+package document
+
+import (
+	"errors"
+	"io"
+	"slices"
+	"strings"
+
+	"github.com/xuri/excelize/v2"
+)
+
+// weeklyHeadRows are the title, the unit with the date, the counts and the two rows of the head.
+const weeklyHeadRows = 5
+
+// weeklySheet writes a weekly table into a workbook.
+type weeklySheet struct {
+	*bookSheet
+	table *Weekly
+}
+
+// WeeklyBook writes a weekly table as the first sheet of an .xlsx. The grids follow it, and then a report's sheets.
+func WeeklyBook(w io.Writer, table *Weekly, grids []Grid, details Report) error {
+	b := newBook(table.From)
+	widths := table.measureColumns(inColumn(0), 1)
+	for i := range widths {
+		widths[i] = min(max(widths[i]+2, 7), 26)
+	}
+	s := weeklySheet{bookSheet: b.beginSheet("进展表", weeklyHeadRows, widths), table: table}
+	if b.err == nil {
+		s.write()
+	}
+	for _, g := range grids {
+		b.addGrid(g)
+	}
+	b.addReport(details)
+	return b.writeFile(w)
+}
+
+func (s weeklySheet) write() {
+	s.writeCaption()
+	s.writeHeads()
+	hasMark := false
+	for _, row := range s.table.Rows {
+		s.writeCells(row)
+		hasMark = hasMark || slices.ContainsFunc(row, isMarked)
+	}
+	s.writeCells(s.table.Totals)
+	if hasMark {
+		s.setRow([]any{s.table.Footnote}, 1)
+	}
+	s.finishSheet()
+}
+
+// merge joins the cells of some columns, counted from 0, in the last rows that were written.
+func (s weeklySheet) merge(column, columns, rows int) {
+	from, errFrom := excelize.CoordinatesToCellName(column+1, s.row-rows+1)
+	to, errTo := excelize.CoordinatesToCellName(column+columns, s.row)
+	s.book.keepError(errors.Join(errFrom, errTo, s.stream.MergeCell(from, to)))
+}
+
+func (s weeklySheet) writeCaption() {
+	title := s.book.newStyle(excelize.Style{Font: &excelize.Font{Bold: true, Size: 18},
+		Alignment: &excelize.Alignment{Horizontal: "center", Vertical: "center"}})
+	s.setRow([]any{excelize.Cell{StyleID: title, Value: SafeText(s.table.Title)}}, 2)
+	s.merge(0, s.table.Printed, 1)
+
+	line := make([]any, s.table.Printed)
+	line[0] = s.table.describeUnit()
+	line[len(line)-2] = s.table.describeDate()
+	s.setRow(line, 1)
+
+	var counts []any
+	for i, c := range s.table.Counts {
+		counts = append(counts, s.newHead(c.Label), s.book.newCell(int64(c.N)))
+		if i == 0 {
+			counts = append(counts, s.book.newCell(c.Unit))
+		}
+	}
+	s.setRow(counts, 2)
+}
+
+func (s weeklySheet) newHead(text string) excelize.Cell {
+	return excelize.Cell{StyleID: s.book.styles.head, Value: strings.TrimSpace(text)}
+}
+
+// writeHeads names every column in the lower row, also where it is merged with the upper one.
+func (s weeklySheet) writeHeads() {
+	var upper, lower []any
+	for _, h := range s.table.Heads {
+		name := s.newHead(h.Name + "\n" + h.Base)
+		lower = append(lower, name)
+		if h.Group != "" {
+			name = s.newHead(h.Group)
+		}
+		upper = append(upper, name)
+	}
+	s.setRow(upper, 1)
+	for i := range s.table.Heads {
+		if n := s.table.countGroup(i); n > 1 {
+			s.merge(i, n, 1)
+		}
+	}
+	s.setRow(lower, 2)
+	for i, h := range s.table.Heads {
+		if h.Group == "" {
+			s.merge(i, 1, 2)
+		}
+	}
+}
+
+func (s weeklySheet) writeCells(row []WeeklyCell) {
+	cells := make([]any, len(row))
+	lines := 1
+	for i, c := range row {
+		if _, isText := c.Value.(string); !isText && c.Value != nil {
+			cells[i] = s.book.newCell(inBook(c.Value))
+			continue
+		}
+		text := strings.TrimSpace(c.text() + "\n" + c.Below)
+		cell := s.book.newCell(text)
+		if !s.table.Heads[i].IsText {
+			cell.StyleID = s.book.styles.count // centred
+		}
+		cells[i] = cell
+		lines = max(lines, linesIn(text, sumWidths(s.widths[i:i+1+c.Covers])))
+	}
+	s.setRow(cells, min(lines, linesOfRow))
+	for i, c := range row {
+		if c.Covers > 0 {
+			s.merge(i, 1+c.Covers, 1)
+		}
+	}
+}

@@ -1,0 +1,283 @@
+package document
+
+import (
+	"bytes"
+	"cmp"
+	"fmt"
+	"io"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/signintech/gopdf"
+)
+
+// The landscape page, in points.
+const (
+	wideMargin              = 30.0
+	wideWidth               = pageHeight - 2*wideMargin
+	wideBottom              = pageWidth - 58
+	weeklySize, weeklySmall = 9.5, 8.0
+	weeklyLeading           = 1.22 // of the type size
+	weeklyPad               = 3.0
+	weeklyRow               = 27.0 // twelve fit on the first page
+	weeklyShade             = 236
+)
+
+// weeklyPage draws one table.
+type weeklyPage struct {
+	*sheet
+	table   *Weekly
+	widths  []float64 // of the printed columns
+	hasMark bool      // on the present page
+}
+
+// WeeklyPDF prints tables on A4 in landscape, each from a new page. Every page repeats the title, the date and the
+// head, and has the footnote if one of its rows is marked.
+func WeeklyPDF(w io.Writer, tables ...*Weekly) error {
+	first := tables[0]
+	s, err := newSheetOfSize(first.Title, gopdf.Rect{W: pageHeight, H: pageWidth})
+	if err != nil {
+		return err
+	}
+	s.pdf.SetNoCompression() // joinedPDF compresses the pages, and draws their bold type
+	const blank = "＿＿＿＿＿＿＿"
+	by := "填表人：" + s.printableText(cmp.Or(first.From.By, blank))
+	telephone := "联系电话：" + s.printableText(cmp.Or(first.Telephone, blank))
+	s.copies = []subdocument{{first: 1, footer: func(page, pages int) {
+		s.drawSpread(wideBottom+22, by, "审核人："+blank, telephone, fmt.Sprintf("第%d页，共%d页", page, pages))
+	}}}
+	for i, table := range tables {
+		if i > 0 {
+			s.newPage()
+		}
+		p := &weeklyPage{sheet: s, table: table}
+		p.fitWidths()
+		p.draw()
+	}
+	var plain bytes.Buffer
+	if err := s.writeFile(&plain); err != nil {
+		return err
+	}
+	file := newJoinedPDF(w)
+	if err := file.addPart(plain.Bytes(), s.pages, "weekly"); err != nil {
+		return fmt.Errorf("write the weekly table: %w", err)
+	}
+	return file.finish()
+}
+
+// fitWidths narrows the widest columns until all fit the page, and shares out the room that is left.
+func (p *weeklyPage) fitWidths() {
+	p.widths = p.table.measureColumns(p.newMeasure(weeklySize, 0, 0), weeklySmall/weeklySize)[:p.table.Printed]
+	columns := float64(len(p.widths))
+	for most := wideWidth; sumWidths(p.widths) > wideWidth-2*weeklyPad*columns; most-- {
+		for i, width := range p.widths {
+			p.widths[i] = min(width, most)
+		}
+	}
+	spare := (wideWidth - sumWidths(p.widths)) / columns
+	for i := range p.widths {
+		p.widths[i] += spare
+	}
+}
+
+func sumWidths(widths []float64) (sum float64) {
+	for _, width := range widths {
+		sum += width
+	}
+	return sum
+}
+
+// drawSpread sets texts across the landscape page, with equal gaps between them.
+func (s *sheet) drawSpread(y float64, texts ...string) {
+	m := s.newMeasure(smallSize, 0, 0)
+	gap := (wideWidth - m.textLength(strings.Join(texts, ""))) / float64(len(texts)-1)
+	x := wideMargin
+	for _, text := range texts {
+		s.drawLine(x, y, smallLead, text, textStyle{size: smallSize})
+		x += m.textLength(text) + gap
+	}
+}
+
+func (p *weeklyPage) draw() {
+	p.drawCaption()
+	p.drawCounts()
+	p.drawHeads()
+	for i, row := range p.table.Rows {
+		height := max(p.measureRow(row), weeklyRow)
+		needed := height
+		if i == len(p.table.Rows)-1 { // the totals never stand alone
+			needed += p.measureRow(p.table.Totals)
+		}
+		if p.y+needed > wideBottom {
+			p.drawFootnote()
+			p.newPage()
+			p.drawCaption()
+			p.drawHeads()
+		}
+		p.drawCells(row, cellBox{height: height})
+		p.hasMark = p.hasMark || slices.ContainsFunc(row, isMarked)
+	}
+	p.drawCells(p.table.Totals, cellBox{height: p.measureRow(p.table.Totals), isShaded: true})
+	p.drawFootnote()
+	p.drawMissing()
+}
+
+func (p *weeklyPage) drawCaption() {
+	title := p.printableText(p.table.Title)
+	length := p.newMeasure(1, 0, 0).textLength(title)
+	size := min(20, wideWidth/length)
+	p.drawLine((pageHeight-length*size)/2, wideMargin, 28, title, textStyle{size: size, shade: bold})
+	p.drawSpread(wideMargin+32, p.printableText(p.table.describeUnit()), p.table.describeDate())
+	p.y = wideMargin + 50
+}
+
+func (p *weeklyPage) drawCounts() {
+	if len(p.table.Counts) == 0 {
+		return
+	}
+	const height, gap = 40.0, 5.0
+	words := textStyle{size: 13}
+	figure := textStyle{size: 25, shade: bold}
+	width := wideWidth / float64(len(p.table.Counts))
+	p.drawShade(wideMargin, p.y, width, height, weeklyShade)
+	for i, c := range p.table.Counts {
+		x := wideMargin + float64(i)*width
+		p.drawFrame(x, p.y, width, height, 0.5)
+		n := strconv.Itoa(c.N)
+		label := p.measureText(c.Label, words) + gap
+		number := p.measureText(n, figure) + gap
+		x += (width - label - number - p.measureText(c.Unit, words)) / 2
+		p.drawLine(x, p.y+4, height, c.Label, words)
+		p.drawLine(x+label, p.y, height, n, figure)
+		p.drawLine(x+label+number, p.y+4, height, c.Unit, words)
+	}
+	p.drawFrame(wideMargin, p.y, wideWidth, height, 1.2)
+	p.y += height + 7
+}
+
+func (p *weeklyPage) drawHeads() {
+	const upper = 17.0
+	x := wideMargin
+	for i, width := range p.widths {
+		h := p.table.Heads[i]
+		if n := p.table.countGroup(i); n > 0 {
+			group := cellBox{x: x, y: p.y, width: sumWidths(p.widths[i : i+n]), height: upper, isShaded: true}
+			p.drawCell(group, WeeklyCell{Value: h.Group, Look: Strong})
+		}
+		box := cellBox{x: x, y: p.y, width: width, height: upper + weeklyRow, isShaded: true}
+		if h.Group != "" {
+			box.y += upper
+			box.height = weeklyRow
+		}
+		p.drawCell(box, h.asCell())
+		x += width
+	}
+	p.y += upper + weeklyRow
+}
+
+// cellLine is a line of a cell in its type.
+type cellLine struct {
+	text  string
+	style textStyle
+}
+
+func (p *weeklyPage) measureText(text string, style textStyle) float64 {
+	return p.newMeasure(style.size, 0, 0).textLength(text)
+}
+
+// wrapCell returns the lines of a cell in a column's width, and their height.
+func (p *weeklyPage) wrapCell(c WeeklyCell, width float64) (lines []cellLine, height float64) {
+	value := cellLine{c.text(), textStyle{size: weeklySize}}
+	below := cellLine{c.Below, textStyle{size: weeklySmall}}
+	switch c.Look {
+	case Strong:
+		value.style.shade = bold
+	case Inverted:
+		value.style.shade = 255
+		below.style.shade = 255
+	case Marked:
+		below.style.shade = bold
+	}
+	for _, part := range []cellLine{value, below} {
+		if part.text == "" {
+			continue
+		}
+		for _, l := range p.newMeasure(part.style.size, width-2*weeklyPad, 0).wrapText(p.printableText(part.text)) {
+			lines = append(lines, cellLine{l.text, part.style})
+			height += part.style.size * weeklyLeading
+		}
+	}
+	return lines, height
+}
+
+func (p *weeklyPage) measureRow(row []WeeklyCell) (most float64) {
+	for i := 0; i < len(p.widths); i += 1 + row[i].Covers {
+		_, height := p.wrapCell(row[i], sumWidths(p.widths[i:i+1+row[i].Covers]))
+		most = max(most, height)
+	}
+	return most + 2*weeklyPad
+}
+
+type cellBox struct {
+	x, y, width, height float64
+	isShaded, isLeft    bool
+}
+
+// drawCells draws a row with the height and the shade of a box.
+func (p *weeklyPage) drawCells(row []WeeklyCell, box cellBox) {
+	box.x = wideMargin
+	box.y = p.y
+	for i := 0; i < len(p.widths); i += 1 + row[i].Covers {
+		box.width = sumWidths(p.widths[i : i+1+row[i].Covers])
+		box.isLeft = p.table.Heads[i].IsText
+		p.drawCell(box, row[i])
+		box.x += box.width
+	}
+	p.y += box.height
+}
+
+func (p *weeklyPage) drawCell(box cellBox, c WeeklyCell) {
+	if box.isShaded {
+		p.drawShade(box.x, box.y, box.width, box.height, weeklyShade)
+	}
+	p.drawFrame(box.x, box.y, box.width, box.height, 0.5)
+	lines, height := p.wrapCell(c, box.width)
+	y := box.y + (box.height-height)/2
+	if c.Look == Inverted {
+		p.drawShade(box.x+weeklyPad, y-2, box.width-2*weeklyPad, height+4, 0)
+	}
+	for _, l := range lines {
+		x := box.x + weeklyPad
+		if !box.isLeft {
+			x = box.x + (box.width-p.measureText(l.text, l.style))/2
+		}
+		p.drawLine(x, y, l.style.size*weeklyLeading, l.text, l.style)
+		y += l.style.size * weeklyLeading
+	}
+}
+
+// drawFootnote ends a page that has a mark. The line fits between the table's room and the foot.
+func (p *weeklyPage) drawFootnote() {
+	if p.hasMark {
+		p.drawLine(wideMargin, p.y+4, smallLead, p.table.Footnote, textStyle{size: weeklySize})
+		p.y += 4 + smallLead
+	}
+	p.hasMark = false
+}
+
+// drawMissing names the characters that the font lacks.
+func (p *weeklyPage) drawMissing() {
+	if len(p.missing) == 0 {
+		return
+	}
+	for _, l := range p.newMeasure(weeklySize, wideWidth, 0).wrapText(missingNote(p.missing)) {
+		if p.y > wideBottom {
+			p.newPage()
+			p.drawCaption()
+		}
+		p.drawLine(wideMargin, p.y+4, smallLead, l.text, textStyle{size: weeklySize})
+		p.y += smallLead
+	}
+	p.missing = nil
+}
