@@ -47,8 +47,8 @@ func freeAddress(b *testing.B) string {
 	return listener.Addr().String()
 }
 
-// startProgram serves an empty database and logs a clerk in.
-func startProgram(b *testing.B, path, database string) *program {
+// startProgram serves a database, with further settings as NAME=VALUE, and logs a new clerk in.
+func startProgram(b *testing.B, path, database string, settings ...string) *program {
 	listen, folder := freeAddress(b), b.TempDir()
 	p := &program{b: b, url: "http://" + listen + "/api/v1", metrics: freeAddress(b),
 		wechat: standin.New(standin.Config{AppID: "wx-test", Secret: "secret", Now: time.Now}),
@@ -62,6 +62,7 @@ func startProgram(b *testing.B, path, database string) *program {
 		c.Env = []string{"GONGDI_DATABASE=" + database, "GONGDI_LISTEN=" + listen, "GONGDI_METRICS_LISTEN=" + p.metrics,
 			"GONGDI_RATE_LIMIT=0", "GONGDI_WECHAT_APPID=wx-test", "GONGDI_WECHAT_SECRET=secret",
 			"GONGDI_WECHAT_BASE_URL=" + wechat.URL}
+		c.Env = append(c.Env, settings...)
 		return c
 	}
 	out, err := command("staff", "create", "--username", "clerk", "--role", "street", "--area", apitest.Street).CombinedOutput()
