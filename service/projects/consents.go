@@ -251,7 +251,7 @@ func NewVoteResult(v voting.VoteState) project.Result {
 	}
 	r := project.Result{ID: m.ID, Outcome: sealedOutcomes[v.Outcome], HasQuorum: v.QuorumMet,
 		IsChallenged: m.IsChallenged(), Roll: v.Totals.Roll.Heads, Participating: v.Totals.Participating().Heads,
-		Agree: v.Totals.Agree.Heads, Approval: m.Rule().Approval}
+		Agree: v.Totals.Agree.Heads, Approval: project.Approval(m.Rule().Approval)}
 	if m.OwnersVote() {
 		r.RollArea = v.Totals.Roll.Area
 		r.ParticipatingArea = v.Totals.Participating().Area
@@ -271,7 +271,7 @@ var sealedOutcomes = map[vote.Outcome]project.Outcome{vote.Passed: project.Passe
 
 func newSurveyResult(e *surveys.EstateSurvey) project.Result {
 	r := project.Result{ID: e.Survey.ID, Outcome: project.NotPassed, EndedAt: e.EndedAt, Roll: e.Homes,
-		Approval: vote.DefaultWillingness.Approval}
+		Approval: project.Approval(vote.DefaultWillingness.Approval)}
 	if e.Consent.IsHidden {
 		r.Outcome = project.Hidden
 		r.HasQuorum, _ = opinion.DecideConsent(e.Homes, e.Answered, 0)

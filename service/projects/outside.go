@@ -55,7 +55,7 @@ var recordApprovals = map[string]vote.Fraction{vote.DefaultWillingness.Code: vot
 func NewRecordResult(record *outside.Record) project.Result {
 	result := project.Result{ID: record.ID, Outcome: project.NotPassed, EndedAt: record.EndedAt(),
 		HasQuorum: record.HasQuorum, Roll: record.Roll.Heads, Participating: record.Participating.Heads,
-		Agree: record.Agree.Heads, Approval: recordApprovals[record.RuleCode]}
+		Agree: record.Agree.Heads, Approval: project.Approval(recordApprovals[record.RuleCode])}
 	if record.Kind.IsOwnersVote() {
 		result.RollArea = record.Roll.Area
 		result.ParticipatingArea = record.Participating.Area

@@ -53,7 +53,7 @@ func (s *Service) setBar(row *BoardRow, turnouts map[string]vote.Count) {
 		return
 	}
 	if !slices.Contains(endedStages, row.Stage) {
-		row.Refusal = c.DescribeRefusal()
+		row.Refusal = describeRefusal(c)
 	}
 	bar := newBar(sourceLabels[c.Source], c.Result)
 	bar.Source = c.Source
@@ -80,6 +80,36 @@ func (s *Service) setBar(row *BoardRow, turnouts map[string]vote.Count) {
 		bar.State = "部分通过"
 	}
 	row.Bar = bar
+}
+
+// describeRefusal says in a few words why a consent has not passed. It is empty for any other outcome.
+func describeRefusal(c project.Consent) string {
+	approval := vote.Fraction(c.Approval)
+	switch {
+	case c.Outcome != project.NotPassed:
+		return ""
+	case c.Source == project.FromBuildings && len(c.Named) > 1:
+		return c.Named[0] + "等未通过"
+	case c.Source == project.FromBuildings:
+		return c.Named[0] + "未通过"
+	case !c.HasQuorum:
+		return "参与不足"
+	case approval.IsMissedBy(c.Agree, c.Participating):
+		return "同意" + describeMiss(approval)
+	case c.RollArea > 0 && approval.IsMissedBy(int64(c.AgreeArea), int64(c.ParticipatingArea)):
+		return "同意面积" + describeMiss(approval)
+	}
+	return "未获通过" // by a share of the whole roll, or as a record's papers say
+}
+
+func describeMiss(f vote.Fraction) string {
+	switch {
+	case !f.Strict:
+		return fmt.Sprintf("不足%d/%d", f.Num, f.Den)
+	case 2*f.Num == f.Den:
+		return "未过半"
+	}
+	return fmt.Sprintf("未超过%d/%d", f.Num, f.Den)
 }
 
 // describeCount returns what a bar by heads does not show, each share with its base.

@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"gongdi/model/quantity"
-	"gongdi/model/rule/vote"
 )
 
 // Matter is what an estate's residents consent to.
@@ -45,6 +44,12 @@ const (
 	NotCounted   Outcome = "not_counted" // an anonymous survey's yes, which nobody can check or deny
 )
 
+// Approval is the share that must agree. It converts to and from vote.Fraction.
+type Approval struct {
+	Num, Den int64
+	Strict   bool
+}
+
 // Result is what one vote or survey came to.
 type Result struct {
 	ID                                     string
@@ -54,7 +59,7 @@ type Result struct {
 	IsOpposed                              bool // over a third of the homes said no in a willingness vote
 	Roll, Participating, Agree             int64
 	RollArea, ParticipatingArea, AgreeArea quantity.Area // of an owners' vote
-	Approval                               vote.Fraction // that its rule asks for
+	Approval                               Approval      // zero where it is not known
 }
 
 func (r Result) isRefusal() bool { return r.Outcome == NotPassed && r.HasQuorum }

@@ -1,11 +1,5 @@
 package project
 
-import (
-	"fmt"
-
-	"gongdi/model/rule/vote"
-)
-
 // ConsentState is how the board and its weekly table count an estate. Every consent has exactly one.
 type ConsentState string
 
@@ -45,30 +39,3 @@ func (c Consent) State() ConsentState {
 
 // IsTakenBack reports whether a consent is an outside record that was taken back.
 func (c Consent) IsTakenBack() bool { return c.Source == FromOutside && c.Outcome == Annulled }
-
-// DescribeRefusal says in a few words why a consent has not passed. It is empty for any other outcome.
-func (c Consent) DescribeRefusal() string {
-	switch {
-	case c.Outcome != NotPassed:
-		return ""
-	case c.Source == FromBuildings:
-		return joinLabels(c.Named) + "未通过"
-	case !c.HasQuorum:
-		return "参与不足"
-	case c.Approval.IsMissedBy(c.Agree, c.Participating):
-		return "同意" + describeMiss(c.Approval)
-	case c.RollArea > 0 && c.Approval.IsMissedBy(int64(c.AgreeArea), int64(c.ParticipatingArea)):
-		return "同意面积" + describeMiss(c.Approval)
-	}
-	return "未获通过" // by a share of the whole roll, or as a record's papers say
-}
-
-func describeMiss(f vote.Fraction) string {
-	switch {
-	case !f.Strict:
-		return fmt.Sprintf("不足%d/%d", f.Num, f.Den)
-	case 2*f.Num == f.Den:
-		return "未过半"
-	}
-	return fmt.Sprintf("未超过%d/%d", f.Num, f.Den)
-}
