@@ -123,7 +123,8 @@ func TestChangingTheAnswerChangesThePledge(t *testing.T) {
 		l.wantPhoneSteps(l.owners[1])
 		l.sayUnwilling(l.owners[2], l.plan, 2, 1).Want(200)
 		page := l.wantOfficeAnswers(l.plan, "conditional", "conditional", "unwilling")
-		if page.Number("homes", 0, "min_homes") != 3 || page.Number("homes", 1, "max_fen") != 50_000_00 {
+		if page.Number("homes", 0, "share_answer", "min_homes") != 3 ||
+			page.Number("homes", 1, "share_answer", "max_fen") != 50_000_00 {
 			t.Errorf("the conditions are lost: %v", page.At("homes"))
 		}
 

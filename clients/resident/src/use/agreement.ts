@@ -14,10 +14,8 @@ export interface Declaration extends Pick<Dialog, 'title' | 'sum' | 'content' | 
   words: string
 }
 
-const PAGES = { agreement: 'lift/sign', consent: 'lift/consent' }
-
 /** useAgreement reads the page's `id` as a variant and its `home` as a home. `done` gets each stored declaration. */
-export function useAgreement(kind: keyof typeof PAGES, done: (signature: Signature) => void) {
+export function useAgreement(kind: 'agreement' | 'consent', done: (signature: Signature) => void) {
   const id = ref('')
   const home = ref<string>()
   const { data: mine, failed, refresh } = useQuery(() => `share.${id.value}.${home.value ?? ''}`, loadShare)
@@ -35,11 +33,12 @@ export function useAgreement(kind: keyof typeof PAGES, done: (signature: Signatu
   /** ask opens the sheet. Its answer names the version that was on the screen, whatever has arrived since. */
   function ask({ accept, words, ...question }: Declaration): void {
     if (!mine.value || write.running) return
-    const request = {
-      path: { id: id.value, property_id: mine.value.property_id },
-      body: { accept, agreement_version: mine.value.version },
-    }
-    const send = () => write.submit(words, PAGES[kind], 'put', `/api/v1/lift-plans/{id}/${kind}/{property_id}`, request)
+    const path = { id: id.value, property_id: mine.value.property_id }
+    const body = { accept, agreement_version: mine.value.version }
+    const send = () =>
+      kind === 'consent'
+        ? write.submit(words, 'lift/consent', 'put', '/api/v1/lift-plans/{id}/consent/{property_id}', { path, body })
+        : write.submit(words, 'lift/sign', 'put', '/api/v1/lift-plans/{id}/agreement/{property_id}', { path, body })
     sheet = { ...question, cancel: '再想想', isSheet: true, answered: (isSure) => isSure && send() }
     showDialog(sheet)
   }
