@@ -9,6 +9,7 @@ import { makeClock } from '../clock.mjs'
 const CLAUSE = '一楼住户不承担电费和维护费。'
 const SITE = { 电梯位置: '单元门北侧，离101的窗户3米', 规格和停靠站: '井道2米见方，停3站' }
 const ANSWER = '井道用透明玻璃，不挡您家的光。'
+const ADVANCE = '已付款，未登记开工'
 const clock = makeClock()
 const [program, ...args] = process.env.GONGDI ? [process.env.GONGDI] : ['go', 'run', '.']
 const demo = spawn(program, [...args, 'demo', '--listen', '127.0.0.1:0'], {
@@ -25,7 +26,7 @@ process.env.BASE = printed.match(/^\s*API\s+(\S+)/m)[1]
 // These read BASE when they are loaded.
 const { BASE, launch } = await import('../browser.mjs')
 const { takeStep } = await import('../county/steps.mjs')
-const { BOOK, findEntry, takeCash } = await import('../office/cash.mjs')
+const { BOOK, bookOnly, findEntry, takeCash } = await import('../office/cash.mjs')
 const { openDesk } = await import('../office/desk.mjs')
 const { call, logIn } = await import('../office/staff.mjs')
 const { fill, inspect, makeEstate, openPicture, PICTURE } = await import('../office/tasks.mjs')
@@ -80,6 +81,8 @@ async function sitDown(role, roleName) {
     },
   }
 }
+
+const returnToLift = ({ page }) => page.goBack()
 
 async function drawSite() {
   const page = await (await launched).newPage({ viewport: { width: 600, height: 360 } })
@@ -174,6 +177,32 @@ async function collectShares(clerk, colleague) {
   await book(clerk, colleague, 4)
 }
 
+async function typeExpense({ page, dialog, click }, yuan, purpose) {
+  await press(page.getByRole('link', { name: '看收支' }))
+  await click('登记支出')
+  await fill(dialog, { 金额: yuan, 收款方: '测试公司', 发票: purpose + '发票', 支出用途: purpose })
+}
+
+/** Half of the cost goes to the firm before any permit. */
+async function payAdvance(clerk, colleague, owner) {
+  const { page, dialog } = clerk
+  await typeExpense(clerk, '150000', '预付款')
+  await press(dialog.getByRole('button', { name: '登记', exact: true }))
+  await dialog.getByText('尚未登记开工').waitFor()
+  await clerk.send('登记', { 已核实: true })
+  await returnToLift(clerk)
+  await colleague.page.reload()
+  await colleague.next('复核 1 张凭证')
+  await colleague.page.getByRole('row', { name: '尚未登记开工' }).waitFor()
+  await bookOnly(colleague.page, '预付款发票')
+  await returnToLift(colleague)
+  await page.reload()
+  await page.getByText(/付给测试公司\s*150,000 元/).waitFor()
+  await inspect(page, 'way-advance')
+  await owner.looksAtLift('报批')
+  await owner.reads(ADVANCE, 'advance')
+}
+
 async function refundEachHome(clerk, colleague) {
   for (const room of [201, 202, 301, 302]) {
     await clerk.next('退还余款')
@@ -196,7 +225,7 @@ async function recordSteps({ page, dialog, next, send }, checkStage) {
     await send('保存')
     if (stageAfter[name]) await checkStage(stageAfter[name])
   }
-  await page.getByText('下一步：登记工程支出').waitFor()
+  await page.getByText('下一步：办理结算').waitFor()
 }
 
 async function seeSite(owner, picture) {
@@ -204,6 +233,17 @@ async function seeSite(owner, picture) {
   const drawing = await owner.page.locator('.lift-site:visible img').elementHandle()
   await owner.page.waitForFunction((image) => image.naturalWidth > 1, drawing)
   await owner.reads('有多大：' + SITE.规格和停靠站, picture)
+}
+
+async function answerQuestion({ page }, owner) {
+  await owner.begin('去说愿不愿意', 'question')
+  await owner.reads('您家愿意出吗？', 'question')
+  await owner.tap(/^\s*愿意/)
+  await owner.reads('记下了，您家愿意出100,000元', 'willing')
+  await owner.hasNothingToDo()
+  await page.reload()
+  await page.getByRole('row', { name: /302/ }).getByText('愿意', { exact: true }).waitFor()
+  await inspect(page, 'way-answers')
 }
 
 async function castBallot(owner, share, choice) {
@@ -227,13 +267,15 @@ async function object(owner) {
   await owner.reads('意见交给社区了', 'objected')
 }
 
-async function answerObjection({ page }, owner) {
-  await press(page.locator('.nav').getByRole('link', { name: '今日待办' }))
-  await press(page.getByRole('link', { name: '去办理：投诉待办理' }))
-  await press(page.locator('.pick-list').getByText('对装电梯有意见：挡光'))
+async function answerObjection({ page, next }, owner) {
+  await page.reload()
+  await page.getByText('1 件业主意见没有答复').waitFor()
+  await inspect(page, 'way-objected')
+  await next('答复业主对电梯的意见')
   await page.getByText(/1单元101.*对电梯方案的意见/).waitFor()
   await inspect(page, 'way-objection')
   await takeStep(page, '直接答复', { '答复，': ANSWER })
+  await press(page.getByLabel('继续办理').getByRole('link', { name: /^回到/ }))
   await owner.begin('去说一声', 'answer')
   await owner.reads(ANSWER, 'answer')
   await owner.tap('办好了，满意')
@@ -244,12 +286,11 @@ async function answerObjection({ page }, owner) {
 async function sign(owner) {
   await owner.begin('去签字 100,000元', 'sign')
   await owner.reads(CLAUSE, 'agreement')
-  await owner.tap('看完了')
-  await owner.reads(/^\s*不签/, 'sign')
   await owner.tap('我签字')
-  await owner.tap('提交：我签字')
+  await owner.reads('签了字，就是答应出', 'sign')
+  await owner.tap('确定签字')
   await owner.reads('签好了', 'signed')
-  assert.ok(owner.taps <= 5, `${owner.taps} taps`)
+  assert.ok(owner.taps <= 4, `${owner.taps} taps`)
 }
 
 async function readPublicity(owner, words) {
@@ -301,8 +342,9 @@ test('green buttons lead the office and two owners from a lift’s plan to its s
 
   await draftPlan(clerk, token, estate)
   await agreeOnStage('方案', clerk, ground)
-  await ground.tap('看方案')
+  await ground.tap('方案、投票和协议')
   await seeSite(ground, 'plan')
+  await answerQuestion(clerk, upstairs)
   await draftVote(clerk, token)
   const [plan] = (await call(token, 'GET', '/lift-plans?unit_id=' + unit)).items
   const vote = '/motions/' + plan.motion_id
@@ -314,6 +356,7 @@ test('green buttons lead the office and two owners from a lift’s plan to its s
   await clerk.send('已张贴')
   await press(clerk.page.getByLabel('继续办理').getByRole('link', { name: /^回到/ }))
   await agreeOnStage('表决', clerk, ground)
+  await ground.tap('方案、投票和协议')
   await ground.tap('看投票')
   await seeSite(ground, 'upcoming')
 
@@ -321,7 +364,7 @@ test('green buttons lead the office and two owners from a lift’s plan to its s
   await castBallot(upstairs, '您家出100,000元', '同意')
   await castBallot(ground, '您家不用出钱', '不同意')
   await object(ground)
-  await answerObjection(colleague, ground)
+  await answerObjection(clerk, ground)
   for (const person of people.slice(1, 5)) {
     const owner = await login(person)
     const [{ voter_id }] = (await ask('GET', vote, undefined, owner)).my_ballots
@@ -334,7 +377,7 @@ test('green buttons lead the office and two owners from a lift’s plan to its s
   await clerk.goOn('公示表决结果')
   await clerk.click('发布公示')
   await clerk.goOn('还差 4 户签字')
-  await clerk.page.getByRole('heading', { name: '业主在手机上提的意见 1 件' }).waitFor()
+  await clerk.page.getByRole('region', { name: '异议和意见' }).getByText('全部 1 件').waitFor()
   await agreeOnStage('签字', clerk, upstairs)
   await sign(upstairs)
   await upstairs.sees('下一件：去看看公示')
@@ -380,9 +423,12 @@ test('green buttons lead the office and two owners from a lift’s plan to its s
   await collectShares(clerk, colleague)
   await upstairs.hasNothingToDo()
 
+  await payAdvance(clerk, colleague, upstairs)
   await recordSteps(clerk, (stage) => agreeOnStage(stage, clerk, upstairs))
-  await clerk.next('登记工程支出')
-  await clerk.send('登记', { 金额: '270000', 收款方: '测试公司', 发票: '发票1', 支出用途: '电梯工程' })
+  assert.equal(await clerk.page.getByText(ADVANCE).count(), 0)
+  await typeExpense(clerk, '120000', '尾款')
+  await clerk.send('登记')
+  await returnToLift(clerk)
   await book(clerk, colleague)
   await clerk.next('办理结算')
   await fill(clerk.page.locator('#settlement'), { 账单都已付清: true })
@@ -400,7 +446,10 @@ test('green buttons lead the office and two owners from a lift’s plan to its s
   await refundEachHome(clerk, colleague)
 
   await clerk.page.getByRole('heading', { name: '已完成', exact: true }).waitFor()
-  await clerk.page.getByText('账上结余 0.00 元').waitFor()
+  await clerk.page
+    .getByRole('region', { name: '资金' })
+    .getByText(/账上结余\s*0 元/)
+    .waitFor()
   await inspect(clerk.page, 'way-done')
   const { stage, next, lacking } = await call(token, 'GET', `/lift-plans/${plan.id}/way`)
   assert.deepEqual([stage, next, lacking], ['done', null, []])
