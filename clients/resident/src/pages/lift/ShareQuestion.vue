@@ -79,7 +79,7 @@ open({ id: props.planId, home: props.homeId })
     @again="write.again()"
   />
   <MessageScreen
-    v-else-if="!mine.may_answer || (mine.answer && !step)"
+    v-else-if="!mine?.may_answer || (mine?.answer && !step)"
     :title="title"
     :who="mine.label"
     :head="mine.may_answer ? sayAnswer(mine) : whyNoQuestion(mine)"
