@@ -20,6 +20,7 @@ func (s *Server) checkHooks() error {
 		"Funds.ListDoubtedActs":      s.Funds.ListDoubtedActs != nil,
 		"Lifts.Pledges":              s.Lifts.Pledges != nil,
 		"Lifts.TextOwners":           s.Lifts.TextOwners != nil,
+		"Notices.ListConcerns":       s.Notices.ListConcerns != nil,
 		"Registry.OwnerBound":        s.Registry.OwnerBound != nil,
 		"Registry.Voted":             s.Registry.Voted != nil,
 		"SMS.Check":                  s.SMS.Check != nil,

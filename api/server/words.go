@@ -419,7 +419,10 @@ func moneyWords() map[string]WordList {
 			{funds.NotAskedPaused, "筹资已暂停"}, {funds.NotAskedChallenged, "业主表决结果待定"},
 		}),
 		"expense_warning": listOf([]word[string]{{"takes_from_refunds", "占用应退款"}, {"lift_ended", "方案已终止"},
-			{"vote_challenged", "表决结果待定"}, {"possible_duplicate", "可能重复"}, {"above_open", "比应出多"}}),
+			{"vote_challenged", "表决结果待定"}, {"possible_duplicate", "可能重复"}, {"above_open", "比应出多"},
+			{"paid_without_works", "已付款，未登记开工"}}),
+		"lift_answer": listOf([]word[string]{{"willing", "愿意"}, {"conditional", "有条件"}, {"unwilling", "不愿意"},
+			{"neutral", "都可以"}, {"none", "没回答"}}),
 		"area_review":    listOf([]word[string]{{"recompute", "按新面积重算"}, {"keep", "维持原金额"}}),
 		"bank_direction": listOf([]word[model.Direction]{{model.MoneyIn, "收入"}, {model.MoneyOut, "支出"}}),
 		"bank_reason": listOf([]word[bank.Reason]{

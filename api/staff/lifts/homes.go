@@ -16,7 +16,7 @@ import (
 type liftHomeBody struct {
 	lifts.Door
 	lift.HomeMoney
-	Answer string                   `json:"answer" enum:"willing,conditional,unwilling,neutral,none" doc:"whether its owners would pay their share or, without one, want a lift" example:"willing"`
+	Answer string                   `json:"answer" enum:"@lift_answer" doc:"whether its owners would pay their share or, without one, want a lift" example:"willing"`
 	Share  *liftbody.LiftAnswerBody `json:"share_answer,omitempty" doc:"what they have said of their share, with any condition"`
 	Intent *liftbody.LiftIntentBody `json:"intent,omitempty" doc:"what they have said of a lift, whatever the plan"`
 }

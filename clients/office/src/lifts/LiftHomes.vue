@@ -6,8 +6,8 @@ import BarLine from '../parts/BarLine.vue'
 import FileLinks from '../parts/FileLinks.vue'
 import { groupByFloor } from '../parts/floors'
 import LineIcon from '../parts/LineIcon.vue'
-import { fullDay, yuan } from '../words'
-import { ANSWERS, describeAnswer, describePaper, hasReached, isAboutPayments, listRows } from './homes'
+import { CODES, fullDay, yuan } from '../words'
+import { describeAnswer, describePaper, hasReached, isAboutPayments, listRows } from './homes'
 import type { Home, Row } from './homes'
 import MissingFloors from './MissingFloors.vue'
 import { scanPaths, type Scans, type Signature } from './signatures'
@@ -50,9 +50,15 @@ const dueOf = (row: Row): number => (showsPayments.value ? row.due : (row.state?
 const write = computed(() => (rows.value.some((row) => dueOf(row) % 100 || row.paid_fen % 100) ? yuan : shortYuan))
 const total = (fenOf: (row: Row) => number | undefined): string => write.value(sumOf(rows.value.map(fenOf)))
 const most = computed(() => Math.max(1, ...rows.value.map((row) => row.due)))
+/** A plan asks only the homes that pay. */
+const isUnasked = (row: Row): boolean => !!props.page && row.answer === 'none' && !row.state?.share_fen
 const counts = computed(() =>
-  Object.entries(ANSWERS)
-    .map(([code, words]) => ({ code, words, n: rows.value.filter((row) => row.answer === code).length }))
+  Object.entries(CODES.lift_answer)
+    .map(([code, words]) => ({
+      code,
+      words,
+      n: rows.value.filter((row) => row.answer === code && !isUnasked(row)).length,
+    }))
     .filter(({ code, n }) => n || code !== 'neutral')
     .map(({ words, n }) => `${words} ${n}`)
     .join(' · '),
@@ -114,7 +120,7 @@ const scansOf = ({ state }: Row, kind: Signature['kind']): string[] =>
           <td v-else-if="page" class="n soft">{{ row.state?.joins ? '不出资' : '不参加' }}</td>
           <td v-if="showsAnswers" class="answer">
             <span :class="{ 'met-w': row.answer === 'willing', soft: row.answer === 'none' }">
-              {{ ANSWERS[row.answer] }}
+              {{ isUnasked(row) ? '不用回答' : CODES.lift_answer[row.answer] }}
             </span>
             <small class="soft">{{ describeAnswer(row) }}</small>
           </td>

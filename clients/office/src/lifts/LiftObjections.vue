@@ -78,6 +78,9 @@ h2 > .link {
   font-size: 13px;
   font-weight: 400;
 }
+a {
+  text-decoration: underline;
+}
 .said {
   margin: 6px 0 2px;
   padding-left: 12px;

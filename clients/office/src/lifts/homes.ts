@@ -10,14 +10,6 @@ export type Home = Schema['StaffLiftHomeBody']
 /** due: the home's share or, after a settlement, its part. state is missing where the plan lacks the home. */
 export type Row = Home & { state?: HomeState; due: number }
 
-export const ANSWERS: Record<Home['answer'], string> = {
-  willing: '愿意',
-  conditional: '有条件',
-  unwilling: '不愿意',
-  neutral: '都可以',
-  none: '没回答',
-}
-
 export const hasReached = (page: Page, stage: string): boolean =>
   indexOfStage(LIFT_STAGES, page.way.stage) >= indexOfStage(LIFT_STAGES, stage)
 export const isAboutPayments = (page: Page): boolean =>
