@@ -10,6 +10,7 @@ import (
 )
 
 const (
+	codeAskCounty  = "ask_county"
 	codeComplete   = "complete_step"
 	codeStepBefore = "step_before"
 )
@@ -46,7 +47,7 @@ func (p *Progress) nextOfGaps(step Step) *way.Step {
 
 func (p *Progress) nextOfGate(step Step) *way.Step {
 	if step == Survey && p.isRuledOut() { // the county has no list of tasks, so the street must ask it
-		return &way.Step{Code: "ask_county", Title: "报请县级决定是否改造", Detail: p.ExplainRuledOut() + "。排查有误的，请更正摸底表。",
+		return &way.Step{Code: codeAskCounty, Title: "报请县级决定是否改造", Detail: p.ExplainRuledOut() + "。排查有误的，请更正摸底表。",
 			Role: way.Street, TargetID: p.Project.ID, Button: "查看项目", Link: p.projectLink("")}
 	}
 	return cmp.Or(p.nextOfGaps(step), &way.Step{

@@ -251,12 +251,12 @@ var lastStageOf = map[Step]Stage{Survey: StageWillingness, Design: StageVote, Co
 
 var stageOfGap = map[string]Stage{GapEligibility: StageSurvey, "publicity": StageScheme, "objections": StageScheme}
 
-func (p *Progress) newLack(gate Step, g Gap) Lack {
+func (p *Progress) newLack(gate Step, g Gap, next *way.Step) Lack {
 	step := p.offerRecord(p.stepFor(g))
 	if step.Code == way.CollectAnswers { // the gate does not know of a survey until it has ended
 		g.Message = "问卷调查到" + step.DueOn.Words() + "为止，尚未结束"
 	}
-	if g.Code == GapEligibility {
+	if g.Code == GapEligibility && (next == nil || next.Code != codeAskCounty) { // that step says it all
 		g.Message = cmp.Or(p.ExplainRuledOut(), g.Message)
 	}
 	stage := cmp.Or(stageOfGap[g.Code], lastStageOf[gate])
@@ -276,14 +276,14 @@ func (p *Progress) listLacking(stage Stage, next *way.Step) []Lack {
 	for _, step := range earlier {
 		for _, g := range p.listStanding(step) {
 			if g.Code != codeComplete || next == nil || next.Code != codeComplete {
-				lacking = append(lacking, p.newLack(step, g))
+				lacking = append(lacking, p.newLack(step, g, next))
 			}
 		}
 	}
 	for _, step := range []Step{Survey, Design} { // each of these gates spans two stages
 		for _, g := range p.ownGaps(step) {
 			if stage == lastStageOf[step] && stageOfGap[g.Code] != "" {
-				lacking = append(lacking, p.newLack(step, g))
+				lacking = append(lacking, p.newLack(step, g, next))
 			}
 		}
 	}

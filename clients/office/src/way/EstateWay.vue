@@ -16,6 +16,10 @@ const STAGES = ESTATE_STAGES.along
 
 const now = computed((): number => indexOfStage(ESTATE_STAGES, props.way.stage))
 
+const leadsToProject = computed(
+  (): boolean => !!props.way.next?.allowed && props.way.next.link === '/projects/' + props.way.project_id,
+)
+
 const VERDICTS: Record<string, string> = { eligible: '符合条件', not_eligible: '不符合条件', excluded: '不在范围内' }
 
 const notes = computed((): Record<number, string> => {
@@ -60,7 +64,11 @@ const END_WORDS: Record<string, string> = {
   <div class="step" :class="{ paired: $slots.default }">
     <NextStepCard v-if="way.next" :step="way.next" :owner="newEstateOwner(id, name)">
       <PassOverButton v-if="way.next.code === 'open_collection' && way.next.allowed" :scheme-id="way.next.target_id!" />
-      <RouterLink v-if="way.project_id && !$slots.default" class="button" :to="'/projects/' + way.project_id">
+      <RouterLink
+        v-if="way.project_id && !$slots.default && !leadsToProject"
+        class="button"
+        :to="'/projects/' + way.project_id"
+      >
         查看项目
       </RouterLink>
     </NextStepCard>
