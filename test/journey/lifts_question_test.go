@@ -128,7 +128,9 @@ func TestChangingTheAnswerChangesThePledge(t *testing.T) {
 			t.Errorf("the conditions are lost: %v", page.At("homes"))
 		}
 
-		l.saveVariant(l.plan, l.fixedTerms(50_000, 50_000, 100_000))
+		terms := withFields(l.fixedTerms(50_000, 50_000, 100_000), fields{"reason": "修改"})
+		delete(terms, "unit_id")
+		l.Put(l.clerk, l.at(""), terms).Want(200)
 		l.wantPhoneSteps(owner, "answer_share 50000")
 		l.wantPhoneSteps(l.owners[2], "answer_share 100000")
 		l.wantOfficeAnswers(l.plan, "none", "none", "none")

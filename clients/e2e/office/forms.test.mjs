@@ -40,8 +40,9 @@ before(async () => {
     const { notice_id } = await call(token, 'POST', '/meetings', { kind: 'council', title: '测试议事会', place: '门卫室', audience, from, until })
     await call(token, 'POST', `/notices/${notice_id}/publish`)
   }
-  const [lift] = (await call(token, 'GET', '/lift-plans')).items
-  Object.assign(ids, { lift: lift.id, stairwell: lift.unit_id })
+  const [lift, ...others] = (await call(token, 'GET', '/lift-plans')).items
+  const unvoted = others.find((plan) => plan.unit_id === lift.unit_id && !plan.motion_id)
+  Object.assign(ids, { lift: lift.id, stairwell: lift.unit_id, unvoted: unvoted.id })
 })
 after(async () => (await launched).close())
 
@@ -123,7 +124,7 @@ const FORMS = [
   ['street', '/lifts/:stairwell', '登记签字', { 单元: true }, '登记', '下一步：复核签字'],
   ['street', '/lifts/:stairwell', '登记意见', { 意见及答复: '测试意见' }, '登记', '测试意见'],
   ['street', '/lifts/:stairwell?do=steps', /^登记：/, { 说明: '测试说明' }, '保存'],
-  ['street', '/lifts/:stairwell', '关联表决', {}, '确定', '查看表决'],
+  ['street', '/lifts/:stairwell?plan=:unvoted', '关联表决', {}, '确定', '查看表决'],
   ['street', '/lifts/:stairwell', '撤回', {}, '撤回'],
   ['street', '/notices/:notice', '登记张贴', {}, '登记'],
   ['street', '/notices/:notice', '修改正文', { 标题: '动员会改期' }, '保存并重新发布', '动员会改期'],
@@ -151,7 +152,7 @@ const FORMS = [
 for (const [role, path, opener, values, deed, shown] of FORMS) {
   test(`${role}: ${opener}${opener === deed ? '' : ' → ' + deed}`, async () => {
     const { page, seen } = people[role]
-    const address = path.replace(/:(\w+)/, (_, name) => ids[name])
+    const address = path.replace(/:(\w+)/g, (_, name) => ids[name])
     await seen.settled() // else showPage would reload the console
     await showPage(people[role], address)
     await page.locator('main h1').waitFor()
@@ -215,7 +216,7 @@ const PAGES = [
 for (const [role, path, opener, values, deed] of PAGES) {
   test(`${role}: ${path} refused, nothing typed is lost`, async () => {
     const { page, seen } = people[role]
-    await page.goto(`${BASE}/office/#${path.replace(/:(\w+)/, (_, name) => ids[name])}`)
+    await page.goto(`${BASE}/office/#${path.replace(/:(\w+)/g, (_, name) => ids[name])}`)
     await page.reload()
     await page.locator('main h1').waitFor()
     await seen.settled()

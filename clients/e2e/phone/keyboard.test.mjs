@@ -73,14 +73,11 @@ test('a newcomer without sight', async (t) => {
     await keys.press('允许')
     await keys.isOn('heading', '投好了')
     assert.equal((await read('/motions/' + vote.id)).my_ballots[0].choice, 'agree')
-    await keys.press(/^好了/)
   })
 
   await t.test('signs', async () => {
-    await keys.isOn('heading')
-    await keys.press('我们单元的电梯')
     await keys.press('去说愿不愿意')
-    await keys.isOn('heading', '您家要出')
+    await keys.isOn('heading', '加装电梯')
     await keys.press(/^愿意$/)
     await p.settled()
     await passLiftVote(asClerk, plan)

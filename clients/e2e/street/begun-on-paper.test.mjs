@@ -75,6 +75,7 @@ test('a lift that was signed last year reaches its settlement without a false da
   await record(clerk, lift, { 开始日期: lastYear('03-01'), 结束日期: lastYear('03-15'), ...totalsOf(6) }, 'lift-vote')
   await owner.hasNothingToDo()
   await owner.looksAtLift('签字')
+  await owner.tap('方案、投票和协议')
   await owner.tap('加装电梯表决：通过')
   await owner.reads('共6户，参与6户，同意5户', 'record')
 
