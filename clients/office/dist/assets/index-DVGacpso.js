@@ -1,2 +1,0 @@
-const __vite__mapDeps=(i,m=__vite__mapDeps,d=(m.f||(m.f=["assets/TextEditor-BiWY-gZx.js","assets/index-CI1fDyx6.js","assets/index-APjAu7nZ.css","assets/templates-BOktsMEc.js","assets/markdown-D2i5OfWi.js","assets/TextEditor-DxGkcv18.css"])))=>i.map(i=>d[i]);
-import{a5 as o,a6 as t}from"./index-CI1fDyx6.js";const r=o(()=>t(()=>import("./TextEditor-BiWY-gZx.js"),__vite__mapDeps([0,1,2,3,4,5])));export{r as T};

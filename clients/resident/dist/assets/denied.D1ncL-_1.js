@@ -1,1 +1,0 @@
-import{B as e,x as n,F as i}from"./index-CARoQRst.js";function r(r){const{data:t,show:d}=e(()=>"denied",()=>i("get","/api/v1/me/entries",{query:{denied:!0}}));return{denied:n(()=>{var e,n;return null!=(n=null==(e=t.value)?void 0:e.items.filter(r))?n:[]}),showDenied:d}}export{r as u};
