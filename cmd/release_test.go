@@ -30,7 +30,7 @@ import (
 func eachRelease(t *testing.T, test func(t *testing.T, folder string)) {
 	t.Helper()
 	backups, err := filepath.Glob("testdata/releases/*/backup.age")
-	if err != nil || len(backups) < 6 {
+	if err != nil || len(backups) < 7 {
 		t.Fatalf("fixtures of %d releases: %v", len(backups), err)
 	}
 	for _, path := range backups {
@@ -237,7 +237,7 @@ func checkReleasedBackup(t *testing.T, folder, name, passphrase string) {
 				}
 			}
 			checkReleasedWays(t, client, recorded, filepath.Base(folder))
-			checkReleasedAgreement(t, client, recorded)
+			checkReleasedAgreement(t, client, recorded, filepath.Base(folder))
 			checkReleasedRequests(t, client, recorded)
 			if isEarlyRelease(folder) {
 				checkStreetIsAdded(t, client)
@@ -286,15 +286,17 @@ func checkReleasedWays(t *testing.T, h *apitest.App, recorded recording, release
 }
 
 // checkReleasedAgreement prints a restored lift's agreement, which has the clauses of its release and no later one.
-func checkReleasedAgreement(t *testing.T, h *apitest.App, recorded recording) {
+func checkReleasedAgreement(t *testing.T, h *apitest.App, recorded recording, release string) {
 	t.Helper()
 	pdf := h.Get(recorded.Tokens["street"], "/api/v1/staff/lift-plans/"+recorded.Plan+"/agreement.pdf")
 	var printed strings.Builder
 	for _, piece := range slices.Concat(papertest.Pages(t, pdf.Want(http.StatusOK).Raw)...) {
 		printed.WriteString(piece.Text)
 	}
-	if text := printed.String(); !strings.Contains(text, "向人民法院起诉") || strings.Contains(text, "超出概算") {
-		t.Errorf("not the first edition: %s", text)
+	text := printed.String()
+	hasOverruns := !slices.Contains([]string{"00c3fcf", "c8b6ff9", "64ffd6d", "7d6a9f1", "c0571d2", "325ca88"}, release)
+	if !strings.Contains(text, "向人民法院起诉") || strings.Contains(text, "超出概算") != hasOverruns {
+		t.Errorf("not the release's edition: %s", text)
 	}
 }
 
@@ -417,10 +419,10 @@ func checkReleasedPayer(t *testing.T, h *apitest.App, recorded recording, pledge
 
 // intendedDifferences are patterns for "RELEASE PATH MEMBER …" where an answer may differ, with the reason.
 var intendedDifferences = map[string]string{
-	`/motions.*\.hold is .*reason:restored.*was <nil>`:                      "a restore puts open votes on hold",
-	`^(c8b6ff9|64ffd6d|7d6a9f1|c0571d2|325ca88) .*/motions.*\.allowed has `: "the street may decide on a restored vote's hold",
-	`^(7d6a9f1|c0571d2) .*/pledges\?.*\.payer\.(ids |names is 某)`:           "its signer was passed without being on the list",
-	`\.notice is 认缴是意向，到账以前可以撤回。`:                                           "an estate's pledge carried a lift's notice",
+	`/motions.*\.hold is .*reason:restored.*was <nil>`:                              "a restore puts open votes on hold",
+	`^(c8b6ff9|64ffd6d|7d6a9f1|c0571d2|325ca88|719b96f) .*/motions.*\.allowed has `: "the street may decide on a restored vote's hold",
+	`^(7d6a9f1|c0571d2) .*/pledges\?.*\.payer\.(ids |names is 某)`:                   "its signer was passed without being on the list",
+	`\.notice is 认缴是意向，到账以前可以撤回。`:                                                   "an estate's pledge carried a lift's notice",
 	`\.as_of `:                           "the time of the request",
 	`\.receipt\.signature `:              "SM2 signatures are randomised",
 	`\.steps\.missing`:                   "what a project's step needs is advice, not data",

@@ -70,7 +70,7 @@ import (
 )
 
 // Version is what this program calls itself.
-const Version = "0.5.0"
+const Version = "0.6.0"
 
 // Options are what a server stands on.
 type Options struct {

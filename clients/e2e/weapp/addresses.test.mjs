@@ -37,7 +37,7 @@ const ADDRESSES = [
   ['c8b6ff9', 'message', 'report/case?id={report}', 'owner', '灯换好了'],
   ['c8b6ff9', 'message', 'survey/fill?id={survey}', 'owner', '楼道的灯够亮吗'],
   ['c0571d2', 'message', 'doubts/entered', 'paperVoter', '不是我签的'],
-  ['0.5.0', 'message', 'inbox/index?about={report}&kind=complaint', 'owner', '灯换好了'],
+  ['719b96f', 'message', 'inbox/index?about={report}&kind=complaint', 'owner', '灯换好了'],
   ['325ca88', 'bookmark', 'lift/unsign?id={signedPlan}', 'signer', '收回签字'],
   ['325ca88', 'bookmark', 'lift/pledge?id={signedPlan}', 'signer', '您家已经签了字'],
   ['325ca88', 'bookmark', 'lift/official?id={signedPlan}', 'signer', '方案、投票和协议'],
