@@ -100,6 +100,7 @@ type Act struct {
 	EnteredBy, CheckedBy string // of a paper
 	OwnerID              string // a candidate
 	PaperID, SheetID     string // what its scans are attached to
+	IsAccepted           bool   `json:",omitempty"` // a waiting answer, so there is no paper
 	SharesPaper          bool   // other homes stand on the same paper
 
 	NeedsOwner  bool       // unlike a gift, or a tenant's answer

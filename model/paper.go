@@ -34,6 +34,7 @@ type PaperReceipt struct {
 	ReceivedAt time.Time
 	StaffID    string
 	At         time.Time
+	OfAnswers  bool // it carries accepted answers, and no paper; Way then says nothing
 	// A slip stays in the log; struck, it no longer counts.
 	StruckAt     *time.Time
 	StruckBy     string

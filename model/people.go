@@ -13,6 +13,7 @@ type Resident struct {
 	Phone      string // sealed
 	PhoneIndex string
 	CreatedAt  time.Time
+	IsNew      bool `gorm:"-"` // this log-in has created it
 }
 
 // Binding is a resident's tie to a home (绑定).
@@ -40,6 +41,7 @@ type Binding struct {
 
 	ContactPhone   string // encrypted; typed by the applicant for the clerk to call, so it proves nothing
 	CameFor        string // what the applicant was about to do when she was asked to bind
+	ToAnswer       bool   // she came to answer a poll or survey, and has not asked to be verified
 	DigitsCompared bool   // the last six characters of a document were compared with the list; they are not stored
 	DigitsOwnerID  string // the owner whose document ends with them, whatever the name
 
@@ -93,6 +95,7 @@ const (
 	ProofDocument    Proof = "document"     // name and the document's last six
 	ProofInPerson    Proof = "in_person"    // shown to the community
 	ProofPaper       Proof = "paper"        // a signed paper
+	ProofAccepted    Proof = "accepted"     // a waiting answer that a clerk accepted
 	ProofByOwner     Proof = "by_owner"     // a tenant or relative whom an owner confirmed
 )
 

@@ -183,8 +183,9 @@ type SurveyChannel string
 
 // The channels.
 const (
-	SurveyByPhone SurveyChannel = "mini_program"
-	SurveyAtDoor  SurveyChannel = "door"
+	SurveyByPhone  SurveyChannel = "mini_program"
+	SurveyAtDoor   SurveyChannel = "door"
+	SurveyAccepted SurveyChannel = "accepted" // a waiting answer
 )
 
 // SurveyParticipant notes that a party has answered an anonymous survey, and

@@ -26,6 +26,8 @@ type codeBody struct {
 	Outages   []outage       `json:"outages" doc:"announced for that place and not over; the earliest first"`
 	LiftPlans []openLiftPlan `json:"lift_plans" doc:"before that stairwell"`
 	Site      system.Site    `json:"site"`
+
+	TakesWaitingAnswers bool `json:"takes_waiting_answers,omitempty" doc:"of an open survey: a resident can answer before she is verified"`
 }
 
 type openMotion struct {
@@ -68,6 +70,11 @@ func (h *handlers) lookUpCode(ctx context.Context, in *struct {
 	body := codeBody{
 		Type: p.Type, ID: p.ID, Label: p.Label, Community: p.Community, HowToBind: h.howToBind(), At: *at,
 		Site: h.System.ReadSite(),
+	}
+	if p.Type == "survey" {
+		if body.TakesWaitingAnswers, err = h.Surveys.IsOpenToApplicants(ctx, p.ID); err != nil {
+			return nil, err
+		}
 	}
 	if err := h.addRunning(ctx, at, &body); err != nil {
 		return nil, err

@@ -69,6 +69,8 @@ type motionBody struct {
 	Outcome    vote.Outcome             `json:"outcome,omitempty" enum:"@outcome" doc:"once it is sealed"`
 	At         registry.Place           `json:"at"`
 	votebody.Agenda
+
+	TakesWaitingAnswers bool `json:"takes_waiting_answers,omitempty" doc:"a resident can answer before she is verified"`
 }
 
 type keyBody struct {
@@ -124,7 +126,7 @@ func (h *handlers) showMotion(ctx context.Context, in *struct {
 	body := motionBody{
 		ID: m.ID, Title: m.Title, Text: m.Text, Question: m.Question, Version: m.VersionDigest,
 		Summary: motion.WithReplaces(m.Summary, m.Contest),
-		At:      *at, Kind: m.Kind, Subject: m.Subject,
+		At:      *at, Kind: m.Kind, Subject: m.Subject, TakesWaitingAnswers: m.TakesWaitingAnswers(),
 		Scope: scopeBody{Type: m.ScopeType, Label: m.ScopeLabel}, Convener: m.Convener,
 		Status: m.StatusAt(h.Voting.Now()), OpensAt: m.OpensAt, ClosesAt: m.ClosesAt,
 		EndedEarly: m.EndedEarlyAt(), CountUntil: m.CountUntil,

@@ -51,6 +51,7 @@ fields:
   estate: 小区名称
   estate_id: 小区编号
   filed_at: 提交时间
+  phone_answers: 手机作答经社区核对的情况
   follows_id: 上一轮的编号
   format: 格式及其版本
   gist: 诉求开头的几个字
@@ -133,6 +134,7 @@ schemas:
     token: 令牌，放在请求头 Authorization 的 Bearer 之后
     expires_at: 过期时间，使用中自动顺延
     resident: 当前账号
+    first_login: 账号由这次登录创建
   ResidentPersonBody: {}
   PublicPrivacyBody:
     agreement: 用户服务协议，Markdown 格式；也附在 text 末尾，共用一个版本
@@ -159,7 +161,27 @@ schemas:
     contact_phone: 供社区联系的电话，不用于核对；仅在申请待核实时保存
     file_ids: 房产证等证明的全部照片；不传则沿用上一份待核实申请的
     came_for: 通过后返回哪里：motion:表决编号，或 scene:二维码参数
+    to_answer: 未能自动核实时，这份申请只用来回答意愿征询和问卷，不请社区核实身份
+  WaitingOwnAnswer:
+    motion_id: 意愿征询的编号
+    survey_id: 问卷的编号
+    question: 意愿征询的问题
+    can_answer: 现在可以回答或者修改
+    state: waiting 等社区核对，accepted 已计入，not_counted 没有计入；回答以前没有
+    answered_at: 回答时间
+    decided_at: 核对时间
+  AnswercountPhoneAnswers:
+    counted: 核对通过且现在计入的份数；在意愿征询中属于 paper 渠道
+    accepted: 核对通过的份数
+    unmatched: 其中姓名与名册对不上的份数
+    overridden: 其中被工作人员撤回或改录的份数
+    refused: 不予计入的份数，含申请被拒绝或撤回的
+    undecided: 未核对的份数
   ResidentTieBody: &binding
+    to_answer: 只为作答而申请，没有请社区核实身份
+    verify_for: 现在为何需要核实身份：vote 业主表决，lift 加装电梯，collection 筹资
+    unanswered: 待核实的申请可以回答而尚未回答的意愿征询和问卷
+    answers: 核实以前交的回答，最新的在前；核对后保留 30 天
     in_review: 工作人员已经核对，等另一人复核
     needs_name: 待核实的申请还没有姓名
     contact_phone_masked: 待核实时社区拨打的电话，隐去部分数字
@@ -338,6 +360,7 @@ schemas:
     agree_base: 同意比例的基数：participants 参与者，roll 全体
     citation: 法律或政策依据
   ResidentBallotBody:
+    accepted: 现有的票是经社区核对计入的手机作答
     as: 我以何种身份投票，agent 为受托人
     properties: 这一票包含的房屋
     cast_by: 现有的票由谁投出，self 为本人，paper 为纸质票
@@ -473,7 +496,7 @@ schemas:
   ChannelTally:
     channel: online 手机，paper 纸质，proxy 委托
   ProofTally:
-    proof: by_owner 产权人确认，document 证件，in_person 当面，paper 纸质票，roster_phone 名册中的手机号
+    proof: accepted 手机作答经社区核对，by_owner 产权人确认，document 证件，in_person 当面，paper 纸质票，roster_phone 名册中的手机号
   ReasonTally: {}
   ItemTally: {}
   DrawnLot:

@@ -39,6 +39,13 @@ tasks:
       - id: post-me-bindings-id-details
         summary: 给待核实的申请补充电话、照片或姓名
         errors: [binding_decided]
+      - id: get-me-bindings-id-answer
+        summary: 核实以前查看意愿征询或问卷，以及自己的回答
+        errors: [binding_decided, verification_needed]
+      - id: put-me-bindings-id-answer
+        summary: 核实以前回答意愿征询或问卷，等社区核对
+        errors: [answer_decided, binding_decided, motion_not_open, name_needed, survey_not_open, too_many_homes,
+          verification_needed]
       - id: get-me-household-requests-id
         summary: 查看别人对我的房屋的绑定申请
       - id: post-me-household-requests-id-answer

@@ -10,12 +10,14 @@ import (
 	"gongdi/model"
 	"gongdi/model/rule/roster"
 	"gongdi/service/registry/binding"
+	"gongdi/service/waiting"
 )
 
 type enteredBody struct {
-	Token     string     `json:"token"`
-	ExpiresAt time.Time  `json:"expires_at" doc:"moves on while the token is used"`
-	Resident  personBody `json:"resident"`
+	Token      string     `json:"token"`
+	ExpiresAt  time.Time  `json:"expires_at" doc:"moves on while the token is used"`
+	Resident   personBody `json:"resident"`
+	FirstLogin bool       `json:"first_login,omitempty" doc:"this log-in created the account"`
 }
 
 type personBody struct {
@@ -59,6 +61,9 @@ type TieBody struct {
 	CameFor       string   `json:"came_for,omitempty" doc:"of a request that had to wait"`
 	OfficeAddress string   `json:"office_address,omitempty" doc:"where to come in person"`
 	OfficeHours   string   `json:"office_hours,omitempty"`
+
+	ToAnswer bool `json:"to_answer,omitempty" doc:"she came to answer, and has not asked to be verified"`
+	waiting.Participation
 }
 
 func (h *handlers) registerSessions(a *api.API) {
@@ -92,7 +97,7 @@ func (h *handlers) logIn(ctx context.Context, in *struct {
 	}
 	api.NoteAccount(ctx, resident.ID)
 	return api.Answer(enteredBody{Token: pass.Token, ExpiresAt: pass.Session.ExpiresAt,
-		Resident: newPersonBody(resident)}), nil
+		Resident: newPersonBody(resident), FirstLogin: resident.IsNew}), nil
 }
 
 func (h *handlers) showMe(ctx context.Context, _ *struct{}) (*api.Body[meBody], error) {
@@ -109,10 +114,9 @@ func (h *handlers) showMe(ctx context.Context, _ *struct{}) (*api.Body[meBody], 
 	if err != nil {
 		return nil, err
 	}
-	body := meBody{ID: resident.ID, Nickname: resident.Nickname, PhoneMasked: phone,
-		Bindings: make([]TieBody, 0, len(ties)), Sessions: len(sessions)}
-	for _, t := range ties {
-		body.Bindings = append(body.Bindings, newBindingBody(t))
+	body := meBody{ID: resident.ID, Nickname: resident.Nickname, PhoneMasked: phone, Sessions: len(sessions)}
+	if body.Bindings, err = h.describeBindings(ctx, ties...); err != nil {
+		return nil, err
 	}
 	ended, err := h.Bindings.EndedBindingsOf(ctx, id)
 	for _, t := range ended {
@@ -127,7 +131,7 @@ func newBindingBody(b binding.Bound) TieBody {
 	return TieBody{
 		ID: b.ID, PropertyID: b.PropertyID, Label: b.Label, EstateID: b.EstateID, Estate: b.Estate,
 		BuildingID: b.BuildingID, Building: b.Building, UnitID: b.UnitID, Unit: b.Unit, Community: b.Community,
-		Telephone: b.Telephone, Pending: b.Pending, InReview: b.InReview,
+		Telephone: b.Telephone, Pending: b.Pending, InReview: b.InReview, ToAnswer: b.ToAnswer,
 		Relation: b.Relation, Status: b.Status, Reason: b.Reason,
 		CreatedAt: b.CreatedAt, DecidedAt: b.DecidedAt,
 		NeedsName: b.Status == model.BindingPending && !b.HasName, ContactPhone: roster.MaskPhone(b.Callback),

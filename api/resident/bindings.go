@@ -26,6 +26,27 @@ func (h *handlers) registerBindings(a *api.API) {
 	add := newRoute(http.MethodPost, "/me/other-homes", tag, "bind one's other homes with the first one's proof")
 	add.Status = http.StatusCreated
 	api.Handle(a, add, h.bindOtherHomes)
+	h.registerWaitingAnswers(a, tag)
+}
+
+// describeBindings returns the caller's bindings with their waiting answers.
+func (h *handlers) describeBindings(ctx context.Context, bindings ...binding.Bound) (_ []TieBody, err error) {
+	bodies := make([]TieBody, len(bindings))
+	for i, b := range bindings {
+		bodies[i] = newBindingBody(b)
+		if bodies[i].Participation, err = h.Waiting.ReadParticipation(ctx, api.Caller(ctx).ID, b); err != nil {
+			return nil, err
+		}
+	}
+	return bodies, nil
+}
+
+func (h *handlers) answerWithBinding(ctx context.Context, b binding.Bound) (*api.Body[TieBody], error) {
+	bodies, err := h.describeBindings(ctx, b)
+	if err != nil {
+		return nil, err
+	}
+	return api.Answer(bodies[0]), nil
 }
 
 func (h *handlers) listOtherHomes(ctx context.Context, _ *struct{}) (*api.Body[api.List[binding.OtherHome]], error) {
@@ -55,14 +76,15 @@ func (h *handlers) addDetails(ctx context.Context, in *struct {
 		Name         string   `json:"name,omitempty" maxLength:"100" doc:"a request's name never changes once it has one"`
 		ContactPhone string   `json:"contact_phone,omitempty" maxLength:"40" doc:"for the office to call; it proves nothing"`
 		FileIDs      []string `json:"file_ids,omitempty" maxItems:"6" doc:"all photos of the title; left out, the earlier ones stay"`
+		ToAnswer     *bool    `json:"to_answer,omitempty" doc:"false asks to be verified"`
 	}
 }) (*api.Body[TieBody], error) {
-	details := binding.Details{ContactPhone: in.Body.ContactPhone, FileIDs: in.Body.FileIDs}
+	details := binding.Details{ContactPhone: in.Body.ContactPhone, FileIDs: in.Body.FileIDs, ToAnswer: in.Body.ToAnswer}
 	bound, err := h.Bindings.AddDetails(ctx, api.Caller(ctx), in.ID, in.Body.Name, details)
 	if err != nil {
 		return nil, err
 	}
-	return api.Answer(newBindingBody(bound)), nil
+	return h.answerWithBinding(ctx, bound)
 }
 
 func (h *handlers) requestBinding(ctx context.Context, in *struct {
@@ -77,12 +99,14 @@ func (h *handlers) requestBinding(ctx context.Context, in *struct {
 		ContactPhone string   `json:"contact_phone,omitempty" maxLength:"40" doc:"for the office to call; it proves nothing"`
 		FileIDs      []string `json:"file_ids,omitempty" maxItems:"6" doc:"all photos of the title; left out, the earlier ones stay"`
 		CameFor      string   `json:"came_for,omitempty" maxLength:"200" pattern:"^(motion|scene):[!-~]+$" doc:"the vote or scanned code to return to"`
+		ToAnswer     bool     `json:"to_answer,omitempty" doc:"if it stays pending, it is only there to answer polls and surveys, and is no task of the office"`
 	}
 }) (*api.Body[TieBody], error) {
 	request := binding.BindRequest{
 		PropertyID: in.Body.PropertyID, Name: in.Body.Name, IDLast6: in.Body.IDLast6, PhoneCode: in.Body.PhoneCode,
 		Relation: in.Body.Relation, PrivacyVersion: in.Body.PrivacyVersion,
-		Details: binding.Details{ContactPhone: in.Body.ContactPhone, FileIDs: in.Body.FileIDs, CameFor: in.Body.CameFor},
+		Details: binding.Details{ContactPhone: in.Body.ContactPhone, FileIDs: in.Body.FileIDs, CameFor: in.Body.CameFor,
+			ToAnswer: &in.Body.ToAnswer},
 	}
 	if err := h.Practice.Admit(ctx, api.Caller(ctx), &request); err != nil {
 		return nil, err
@@ -91,7 +115,7 @@ func (h *handlers) requestBinding(ctx context.Context, in *struct {
 	if err != nil {
 		return nil, err
 	}
-	return api.Answer(newBindingBody(bound)), nil
+	return h.answerWithBinding(ctx, bound)
 }
 
 func (h *handlers) listBindings(ctx context.Context, _ *struct{}) (*api.Body[api.List[TieBody]], error) {
@@ -99,7 +123,7 @@ func (h *handlers) listBindings(ctx context.Context, _ *struct{}) (*api.Body[api
 	if err != nil {
 		return nil, err
 	}
-	return api.Answer(api.AllOf(ties, newBindingBody)), nil
+	return api.AnswerAll(h.describeBindings(ctx, ties...))
 }
 
 func (h *handlers) moveOut(ctx context.Context, in *struct {

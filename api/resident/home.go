@@ -123,8 +123,12 @@ func (h *handlers) readHome(ctx context.Context) (*homeBody, error) {
 		return nil, err
 	}
 	body := homeBody{Nickname: person.Nickname, PhoneMasked: phone, Site: h.System.ReadSite()}
-	for _, tie := range ties {
-		body.Homes = append(body.Homes, placedHome{TieBody: newBindingBody(tie)})
+	homes, err := h.describeBindings(ctx, ties...)
+	if err != nil {
+		return nil, err
+	}
+	for _, home := range homes {
+		body.Homes = append(body.Homes, placedHome{TieBody: home})
 	}
 	parts := []struct {
 		isNeeded bool

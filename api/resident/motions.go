@@ -31,6 +31,7 @@ type motionBody struct {
 	Kind        model.MotionKind         `json:"kind" enum:"@motion_kind"`
 	Subject     model.Subject            `json:"subject" enum:"@motion_subject"`
 	Scope       scopeBody                `json:"scope"`
+	EstateID    string                   `json:"estate_id"`
 	Convener    string                   `json:"convener"`
 	Status      model.Status             `json:"status" enum:"scheduled,open,counting,closed,cancelled"`
 	Rule        votebody.Rule            `json:"rule"`
@@ -83,6 +84,7 @@ type ballotBody struct {
 	CastAt     *time.Time        `json:"cast_at,omitempty"`
 	Receipt    *evidence.Receipt `json:"receipt,omitempty"`
 	CastBy     string            `json:"cast_by,omitempty" enum:"@caster" doc:"oneself, another of the home, who holds a grant, or a paper"`
+	Accepted   bool              `json:"accepted,omitempty" doc:"that paper is a waiting answer which staff accepted"`
 	AgentPhone string            `json:"agent_phone_masked,omitempty" doc:"of who cast under a grant; to owners, of a motion by itself"`
 	Answers    opinion.Answers   `json:"answers,omitempty" doc:"to the questionnaire, if they are one's own"`
 	// Conflict says that a paper differs from the ballot on the phone, which
@@ -320,7 +322,7 @@ func (h *handlers) newMotionBody(caller model.Caller, m *model.Motion, mine []ba
 	body := motionBody{
 		ID: m.ID, Title: m.Title, Text: m.Text, Question: m.Question, Version: m.VersionDigest,
 		Summary: motion.WithReplaces(m.Summary, m.Contest),
-		Kind:    m.Kind, Subject: m.Subject, DoorList: m.DoorList,
+		Kind:    m.Kind, Subject: m.Subject, DoorList: m.DoorList, EstateID: m.EstateID,
 		Scope: scopeBody{Type: m.ScopeType, ID: m.ScopeID, Label: m.ScopeLabel}, Convener: m.Convener,
 		Status: m.StatusAt(h.Voting.Now()), Rule: votebody.RuleOf(m.Rule()),
 		PublishedAt: m.PublishedAt, OpensAt: m.OpensAt, ClosesAt: m.ClosesAt,
@@ -353,6 +355,7 @@ func newBallotBody(caller model.Caller, v ballot.OwnVoter) ballotBody {
 	if v.Standing != nil {
 		at := v.Standing.CastAt
 		shown := v.Standing.Receipt
+		body.Accepted = v.Standing.IsAccepted
 		body.Choice, body.CastAt, body.Receipt = v.Standing.Choice, &at, &shown
 		body.CastBy, body.Marked = castBy(caller, v.Standing), votebody.MarkedOf(v.Voter.MotionID, v.Standing.Marks)
 	}

@@ -22,6 +22,7 @@ import (
 	"gongdi/service/surveys"
 	"gongdi/service/system"
 	"gongdi/service/voting"
+	"gongdi/service/waiting"
 )
 
 // Services are those that the routes of this package use.
@@ -47,4 +48,5 @@ type Services struct {
 	Surveys     *surveys.Service
 	System      *system.Service
 	Voting      *voting.Service
+	Waiting     *waiting.Service
 }

@@ -22,6 +22,7 @@ func (s *Server) checkHooks() error {
 		"Lifts.TextOwners":           s.Lifts.TextOwners != nil,
 		"Notices.ListConcerns":       s.Notices.ListConcerns != nil,
 		"Registry.OwnerBound":        s.Registry.OwnerBound != nil,
+		"Registry.RequestChanged":    s.Registry.RequestChanged != nil,
 		"Registry.Voted":             s.Registry.Voted != nil,
 		"SMS.Check":                  s.SMS.Check != nil,
 		"SMS.ReadConfig":             s.SMS.ReadConfig != nil,

@@ -34,12 +34,12 @@ func (s *Server) registerRoutes() {
 		Files: s.Files, Funds: s.Funds, Identity: s.Identity, Lifts: s.Lifts, Messages: s.Messages, Notices: s.Notices,
 		Practice: s.Practice, Privacy: s.Privacy, Projects: s.Projects, Registry: s.Registry, Schemes: s.Schemes,
 		Settlements: s.Settlements, Surveys: s.Surveys, System: s.System, Voting: s.Voting, Doubts: s.Doubts,
-		Reporting: s.Reporting,
+		Reporting: s.Reporting, Waiting: s.Waiting,
 	})
 	registry.Register(s.API, registry.Services{
 		Bindings: s.Bindings, Collections: s.Collections, Complaints: s.Complaints, Endings: s.Endings, Files: s.Files,
 		Funds: s.Funds, Imports: s.Imports, Projects: s.Projects, Registry: s.Registry, Reporting: s.Reporting,
-		Representations: s.Representations, Voting: s.Voting,
+		Representations: s.Representations, Voting: s.Voting, Waiting: s.Waiting,
 	})
 	voting.Register(s.API, voting.Services{
 		Endings: s.Endings, Files: s.Files, Registry: s.Registry, Reporting: s.Reporting, Texting: s.Texting,

@@ -67,6 +67,7 @@ import (
 	"gongdi/service/voting/motion"
 	"gongdi/service/voting/roll"
 	"gongdi/service/voting/texting"
+	"gongdi/service/waiting"
 )
 
 // Version is what this program calls itself.
@@ -219,6 +220,9 @@ func (s *Server) addVoting(o Options, key *evidence.Key) {
 			model.RefScheme: schemes.FindForOption, model.RefLiftPlan: lifts.FindForOption,
 		},
 	})
+	s.Waiting = &waiting.Service{DB: o.DB, Vault: o.Vault, Audit: s.Audit, Clock: o.Now,
+		Bindings: s.Bindings, Ballots: s.Voting.Ballots, Surveys: s.Surveys}
+	s.Registry.RequestChanged = s.Waiting.FollowRequest
 	s.Endings.AfterCommit = s.Voting.Tallies.Clear
 	s.Practice = &practice.Service{DB: o.DB, Vault: o.Vault, Audit: s.Audit, Clock: o.Now,
 		Imports: s.Imports, Bindings: s.Bindings, Voting: s.Voting}
@@ -313,7 +317,7 @@ func (s *Server) addReporting(o Options) {
 	s.Reporting.Offer(s.Jobs)
 	s.AuditTrail = &reporting.AuditTrail{DB: o.DB, Log: s.Audit, Identity: s.Identity, Verbs: auditVerbs()}
 	s.Privacy = &privacy.Service{DB: o.DB, Vault: o.Vault, Audit: s.Audit, Endings: s.Endings, Clock: o.Now,
-		Retention: time.Duration(o.Settings.RetentionDays) * 24 * time.Hour}
+		Waiting: s.Waiting, Retention: time.Duration(o.Settings.RetentionDays) * 24 * time.Hour}
 }
 
 func (s *Server) addDoubts(o Options) {
@@ -454,6 +458,7 @@ func (s *Server) RunClockJobs(ctx context.Context) {
 		"tell of surveys": s.Surveys.Deliver,
 		"tend sessions":   s.Identity.MaintainSessions,
 		"forget answers":  s.forgetAnswers,
+		"end waiting":     s.Waiting.EndOverdue,
 		"forget tries":    s.Bindings.ForgetTries,
 		"erase":           s.Privacy.Erase,
 		"SMS receipts":    s.SMS.PullReceipts,

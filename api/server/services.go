@@ -39,6 +39,7 @@ import (
 	"gongdi/service/system"
 	"gongdi/service/voting"
 	"gongdi/service/voting/texting"
+	"gongdi/service/waiting"
 )
 
 // Services are all that calls are answered from, each made once by New.
@@ -82,4 +83,5 @@ type Services struct {
 	System          *system.Service
 	Texting         *texting.Service
 	Voting          *voting.Service
+	Waiting         *waiting.Service
 }

@@ -326,7 +326,7 @@ func noticeWords() map[string]WordList {
 		}),
 		"suggestion_status": sortWords(notices.SuggestionWords),
 		"survey_channel": listOf([]word[model.SurveyChannel]{
-			{model.SurveyByPhone, "微信"}, {model.SurveyAtDoor, "入户"},
+			{model.SurveyByPhone, "微信"}, {model.SurveyAtDoor, "入户"}, {model.SurveyAccepted, model.AcceptedWords},
 		}),
 		"survey_slice": listOf([]word[surveys.Slicing]{
 			{surveys.ByEstate, "小区"}, {surveys.ByBuilding, "楼栋"}, {surveys.ByUnit, "单元"},

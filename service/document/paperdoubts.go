@@ -11,7 +11,8 @@ type PaperDoubts struct {
 	Counted, Unscanned int // papers at the seal
 	Denied, Struck     int // by the seal
 	StruckLater        int
-	ByInvolved         int // let stand by two people, for want of an impartial one
+	ByInvolved         int    // let stand by two people, for want of an impartial one
+	PhoneAnswers       string // what became of waiting answers; empty without any
 	Challenges         []string
 	LastStruckOn       quantity.Date // of those struck later
 }
@@ -21,6 +22,9 @@ func (p PaperDoubts) listFacts() []fact {
 	if p.Counted+p.Denied > 0 {
 		facts = append(facts, fact{"纸质票核实", fmt.Sprintf("截至封存，计入的%d张纸质票中有%d张录入时没有扫描件；业主否认%d张，其中查实作废%d张。",
 			p.Counted, p.Unscanned, p.Denied, p.Struck)})
+	}
+	if p.PhoneAnswers != "" {
+		facts = append(facts, fact{"手机作答", p.PhoneAnswers})
 	}
 	if p.ByInvolved > 0 {
 		facts = append(facts, fact{"核实人员", fmt.Sprintf("有%d张存疑的票，因街道没有未参与录入、核对的人员，由两名工作人员共同认定有效。", p.ByInvolved)})

@@ -16,6 +16,7 @@ type SurveyReport struct {
 	Base, Responses                     int64
 	Rate                                string
 	Few                                 bool           // fewer than five took part in an anonymous survey
+	PhoneAnswers                        string         // what became of waiting answers; empty without any
 	Consent                             *SurveyConsent // nil without a consent question
 	Questions                           []SurveyQuestion
 	Earlier                             *SurveyRound // nil for none
@@ -122,7 +123,7 @@ func SurveyBook(w io.Writer, r SurveyReport, c CodedAnswers) error {
 	t.addRow("", "", "", "（空）", "应答而未作答", "")
 	t.addRow("", "", "", "NA", "按前面的回答未显示", "")
 	t.finishSheet()
-	writeAboutSheet(b, r.Title, r.From, r.Rule)
+	writeAboutSheet(b, r.Title, r.From, r.PhoneAnswers+r.Rule)
 	return b.writeFile(w)
 }
 
@@ -173,7 +174,8 @@ func SurveyPDF(w io.Writer, r SurveyReport) error {
 	}
 	s.drawTitle(subject, "结果报告")
 	s.drawFacts(textWidth, fact{"调查范围", r.Audience}, fact{"调查时间", r.Period}, fact{"作答单位", r.Unit},
-		fact{"应答与收回", fmt.Sprintf("应答 %d 户，收回 %d 份，应答率 %s", r.Base, r.Responses, r.Rate)}, fact{"计算口径", r.Rule})
+		fact{"应答与收回", fmt.Sprintf("应答 %d 户，收回 %d 份，应答率 %s", r.Base, r.Responses, r.Rate)},
+		fact{"手机作答", r.PhoneAnswers}, fact{"计算口径", r.Rule})
 	if r.Few {
 		s.drawPlain("匿名问卷收回不足五份，不公布结果。")
 	} else if r.Consent != nil {

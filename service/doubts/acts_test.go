@@ -14,9 +14,10 @@ var holdsNoAct = map[string]string{
 		seller_accounts privacy_acceptances wechat_accounts`,
 	"it binds nobody": `complaints complaint_joins data_requests evidence_requests lift_campaigns lift_intents
 		meeting_attendees objections roll_reports suggestions survey_responses begun_responses`,
-	"it is about messages":              "consent_entries resident_tidings sms_refusals template_consents",
-	"it is a word on an act":            "disputes doubts paper_readings seen_entries",
-	"it records money, and not consent": "vouchers pay_account_changes fund_raises",
+	"it becomes an act as the ballot that a clerk accepts": "waiting_answers",
+	"it is about messages":                                 "consent_entries resident_tidings sms_refusals template_consents",
+	"it is a word on an act":                               "disputes doubts paper_readings seen_entries",
+	"it records money, and not consent":                    "vouchers pay_account_changes fund_raises",
 }
 
 func TestEveryTableOfActsHasAnEntry(t *testing.T) {

@@ -146,9 +146,12 @@ func (s *Service) needsSecondToStrike(r *endings.Run, d *Doubt, m *model.Motion)
 	if d.Cause != model.DoubtDenied || d.Latest().Kind != model.ActBallot || m.Stage == model.StageSealed {
 		return true, nil
 	}
-	isOwn := slices.ContainsFunc(d.Acts, func(a model.Act) bool { return a.EnteredBy == r.Caller.ID })
+	needsOther := slices.ContainsFunc(d.Acts, func(a model.Act) bool {
+		isGuarded := a.IsAccepted || m.PaperCheck == model.PaperDouble
+		return isGuarded && a.EnteredBy == r.Caller.ID
+	})
 	plan, err := s.Voting.Ballots.PlanStrike(r.Tx, m.ID, d.Latest().VoterID, d.ListActIDs())
-	return plan.MustVoid || len(plan.Retract) > 0 && isOwn && m.PaperCheck == model.PaperDouble, err
+	return plan.MustVoid || len(plan.Retract) > 0 && needsOther, err
 }
 
 // prepareStanding leaves the decision to a street account that had no part in the act. Where there is none, two

@@ -85,6 +85,9 @@ func readPaper(db *gorm.DB, a *model.Act) (Recorded, error) {
 	if b.Channel == vote.Proxy {
 		r.What = "别人替您家交的票"
 	}
+	if a.IsAccepted {
+		r.What = "您家用手机交的回答"
+	}
 	r.Says = choiceWords[b.Choice]
 	if len(b.Marks) == 0 || b.Choice == vote.Invalid {
 		return r, nil

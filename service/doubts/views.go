@@ -34,6 +34,7 @@ type EnteredAct struct {
 	SignedOn   quantity.Date `json:"signed_on" format:"date"`
 
 	Scans       []string `json:"scan_file_ids"`
+	Accepted    bool     `json:"accepted,omitempty" doc:"a waiting answer that a clerk accepted; there is no paper"`
 	SharesPaper bool     `json:"shares_paper" doc:"the paper has other homes on it, so only staff see its scan"`
 
 	Status     model.DoubtStatus `json:"status,omitempty" enum:"@doubt_status" doc:"left out while it is not in doubt"`
@@ -79,7 +80,7 @@ func (d *Doubt) listShownPapers(toOwner bool) []model.About {
 func (s *Service) newEntry(db *gorm.DB, d *Doubt, papers []model.About) (EnteredAct, error) {
 	a := d.Latest()
 	e := EnteredAct{ID: d.ID, Act: a.Kind, PropertyID: a.PropertyID, Label: d.Label(),
-		Title: roster.MaskNumbersIn(a.Title),
+		Title: roster.MaskNumbersIn(a.Title), Accepted: a.IsAccepted,
 
 		MotionID: a.MotionID, VoterID: a.VoterID, PlanID: a.PlanID, Amount: a.Amount, SignedOn: a.Day,
 		SharesPaper: a.SharesPaper, Status: d.Status, RaisedAt: d.RaisedAt, DecidedAt: d.DecidedAt, ByInvolved: d.ByInvolved}

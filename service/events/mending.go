@@ -18,6 +18,10 @@ func (s *Services) mendingEvent() endings.Event {
 			{Tables: "roll_properties", Apply: chooseCorrections},
 			{Tables: "bindings owners property_changes", Apply: s.Bindings.ApplyMending},
 			{Tables: "roll_properties", Apply: s.followCoOwner},
+			// Only the corrected roll lets a co-owner's waiting answer become her own.
+			{Tables: "waiting_answers", Apply: func(r *endings.Run) error {
+				return s.Registry.RequestChanged(r.Tx, r.SubjectID)
+			}},
 		},
 		Columns: "binding_id",
 	}

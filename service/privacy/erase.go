@@ -16,6 +16,7 @@ import (
 	"gongdi/service/safety"
 	"gongdi/service/surveys"
 	"gongdi/service/voting/authority"
+	"gongdi/service/waiting"
 )
 
 // erasure is which rows of a table are erased; how, the table's owner says.
@@ -40,6 +41,9 @@ func (s *Service) Erase(ctx context.Context) error {
 		kept = 3 * 365 * 24 * time.Hour
 	}
 	if err := s.eraseBefore(ctx, expiredTitlePhotos, now.AddDate(0, 0, -titlePhotoDays)); err != nil {
+		return err
+	}
+	if err := s.eraseBefore(ctx, lapsedAnswers, now.AddDate(0, 0, -lapsedAnswerDays)); err != nil {
 		return err
 	}
 	for _, e := range expired {
@@ -75,6 +79,8 @@ AND NOT EXISTS (SELECT 1 FROM ballots b WHERE b.grant_id = grants.id)`},
 	{complaints.EraseContact, "resident_id = @id"},
 	{surveys.EraseForm, "id IN (SELECT form_id FROM ballots WHERE resident_id = @id AND form_id <> '')"},
 	{surveys.EraseDraft, "resident_id = @id"},
+	{waiting.EraseContent, "resident_id = @id"},
+	{waiting.EraseAuthor, "resident_id = @id AND state <> 'accepted'"},
 	{funds.EraseNote, "resident_id = @id"},
 	{safety.EraseChecks, "about_type = 'pledge' AND about_id IN (SELECT id FROM pledges WHERE resident_id = @id)"},
 	{messages.EraseMessages, "resident_id = @id AND " + messages.ToResident},
@@ -101,6 +107,9 @@ func (s *Service) Leave(ctx context.Context, residentID string) error {
 			if err := end(tx, residentID, now); err != nil {
 				return err
 			}
+		}
+		if err := s.Waiting.WithdrawAll(tx, residentID); err != nil {
+			return err
 		}
 		for _, e := range ofLeaver {
 			if _, err := e.Erase(tx, e.where, map[string]any{"id": residentID}); err != nil {

@@ -18,6 +18,8 @@ import (
 	"gongdi/service/messages"
 	"gongdi/service/registry"
 	"gongdi/service/sms"
+	"gongdi/service/waiting"
+	"gongdi/service/waiting/answercount"
 )
 
 // Service answers residents who ask what is kept about them, and erases what
@@ -27,6 +29,7 @@ type Service struct {
 	Vault   *vault.Vault
 	Audit   *audit.Log
 	Endings *endings.Service
+	Waiting *waiting.Service
 	store.Clock
 	// Retention is how long what is no longer needed is kept; zero is three years.
 	Retention time.Duration
@@ -205,6 +208,9 @@ WHERE b.resident_id = @id ORDER BY b.cast_at`, map[string]vault.Field{"words": "
 	{"survey_drafts", `SELECT s.title, d.content, d.updated_at FROM begun_responses d
 JOIN surveys s ON s.id = d.survey_id WHERE d.resident_id = @id ORDER BY d.updated_at`,
 		map[string]vault.Field{"content": "survey_draft.content"}},
+	{"waiting_answers", `SELECT COALESCE(m.title, q.title) AS title, p.label AS home, w.state, w.content, w.relation,
+w.name, w.phone, w.answered_at, w.decided_at FROM ` + answercount.Tables + " WHERE w.resident_id = @id ORDER BY w.id",
+		map[string]vault.Field{"content": "waiting_answer.content", "name": "binding.name", "phone": "binding.phone"}},
 	{"anonymous_surveys", `SELECT s.title FROM survey_participants p JOIN surveys s ON s.id = p.survey_id
 WHERE p.party_id = @id ORDER BY s.title`, nil},
 	{"data_requests", `SELECT words, status, answer, at, answered_at FROM data_requests WHERE resident_id = @id

@@ -20,6 +20,7 @@ import (
 	"gongdi/service/voting/authority"
 	"gongdi/service/voting/doors"
 	"gongdi/service/voting/reach"
+	"gongdi/service/waiting"
 )
 
 // Every table that holds a resident's id is in one of records, shortLived and expired.
@@ -89,6 +90,13 @@ var expiredTitlePhotos = expiry{files.EraseFile, `about_type = 'binding' AND NOT
 WHERE b.id = files.about_id AND (b.status = 'pending' OR b.decided_at > @before)
 AND (b.answered_at IS NULL OR b.answered_at > @before OR b.answered_at < files.created_at))`}
 
+// lapsedAnswerDays is how long a waiting answer that nobody decided keeps its content after the result.
+const lapsedAnswerDays = 30
+
+var lapsedAnswers = expiry{waiting.EraseContent, `state = 'lapsed' AND content <> '' AND (decided_at <= @before
+OR motion_id IN (SELECT id FROM motions WHERE COALESCE(sealed_at, cancelled_at) <= @before)
+OR ` + oldSurveys + ")"}
+
 // expired is erased about once an hour, in this order; @before is the end of what must be kept.
 // Names and phones of ties that are over go, unless a record rests on them. The files of erased
 // rows are unlinked, and later deleted as unused.
@@ -115,6 +123,8 @@ OR contact_name <> '' OR contact_phone <> '')`},
 	{surveys.EraseRespondent, "resident_id <> '' AND " + oldSurveys},
 	{surveys.UnlinkRespondents, "party_id" + isAResident + " AND " + oldSurveys},
 	{surveys.UnlinkParticipants, "party_id" + isAResident + " AND " + oldSurveys},
+
+	{waiting.EraseAuthor, "resident_id <> '' AND decided_at < @before"},
 
 	{notices.EraseAttendee, "at < @before AND (name <> '' OR resident_id <> '')"},
 	{corrections.EraseHistory, "record_id IN (SELECT a.id FROM meeting_attendees a WHERE a.at < @before)"},

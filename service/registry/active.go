@@ -106,9 +106,12 @@ func OwnersOf(db *gorm.DB, propertyIDs []string, now time.Time) ([]BoundOwner, e
 	return owners, nil
 }
 
+// AwaitsOffice is the condition on a binding x that its resident waits to be verified.
+const AwaitsOffice = "x.status = 'pending' AND x.to_answer = 0"
+
 // CountPending counts the requests for homes of an estate that wait for the office.
 func CountPending(db *gorm.DB, estateID string) (n int64, err error) {
-	err = db.Raw("SELECT COUNT(*) FROM bindings WHERE estate_id = ? AND status = 'pending'", estateID).Scan(&n).Error
+	err = db.Raw("SELECT COUNT(*) FROM bindings x WHERE x.estate_id = ? AND "+AwaitsOffice, estateID).Scan(&n).Error
 	if err != nil {
 		return 0, fmt.Errorf("count the requests for homes of estate %s: %w", estateID, err)
 	}

@@ -28,6 +28,7 @@ import (
 	"gongdi/service/registry/binding"
 	"gongdi/service/registry/importing"
 	"gongdi/service/voting/roll"
+	"gongdi/service/waiting"
 )
 
 // start is ten in the morning in Shanghai.
@@ -107,6 +108,7 @@ func newOffice(t testing.TB, db *store.DB) *office {
 	}}}
 	o.Endings.AfterCommit = func() {} // this office caches no tallies
 	o.OwnerBound = (&funds.Service{DB: db, Vault: v, Clock: now}).NotifyNewOwner
+	o.RequestChanged = (&waiting.Service{DB: db, Vault: v, Clock: now}).FollowRequest
 	o.imports, o.bindings = &imports{Service: o.Service}, &bindings{Service: o.Service}
 	o.must(store.Tx(o.ctx, db, createIn(&[]model.Area{
 		{Code: countyCode, Name: "测试县", Type: model.County, CreatedAt: start},

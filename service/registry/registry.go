@@ -37,6 +37,8 @@ type Service struct {
 	Voted func(tx *gorm.DB, properties []string, since time.Time) (bool, error)
 	// OwnerBound runs in the transaction that verifies an owner's binding.
 	OwnerBound func(tx *gorm.DB, b *model.Binding) error
+	// RequestChanged runs in the transaction that replaces, decides or ends a request for a home.
+	RequestChanged func(tx *gorm.DB, bindingID string) error
 	// BuiltUntil is the last year of completion within the scope of the
 	// renovation; zero is what the importer takes by itself.
 	BuiltUntil int

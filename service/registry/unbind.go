@@ -68,7 +68,7 @@ var whyRepresentationEnded = map[string]string{KindBindingEnd: "绑定已解除"
 // EndBindings ends the bindings and representations of a departure, or has them verified again, and tells the accounts.
 func (s *Service) EndBindings() endings.Consequence {
 	return endings.Consequence{
-		Tables: "bindings representations",
+		Tables: "bindings representations waiting_answers",
 		Apply:  WithDeparture(s.endBindings),
 		Revert: WithDeparture(func(r *endings.Run, d *Departure) error {
 			n, err := s.restoreBindings(r.Tx, d, r.ID)
@@ -113,6 +113,9 @@ func (s *Service) closeBindings(r *endings.Run, ids []string) error {
 			return fmt.Errorf("end binding %s: %w", b.ID, err)
 		}
 		if err := messages.Decided(r.Tx, "binding", b.ID); err != nil {
+			return err
+		}
+		if err := s.RequestChanged(r.Tx, b.ID); err != nil {
 			return err
 		}
 		if told[b.ResidentID+b.PropertyID] {

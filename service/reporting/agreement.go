@@ -12,6 +12,7 @@ import (
 	"gongdi/service/document"
 	"gongdi/service/projects"
 	"gongdi/service/voting/count"
+	"gongdi/service/waiting/answercount"
 )
 
 // Agreement is an estate's consent as its gates read it. What is hidden or does not apply is null.
@@ -126,7 +127,17 @@ func (s *Service) describeSurvey(ctx context.Context, estateID string, said *pro
 	if denied > 0 {
 		words += fmt.Sprintf("有 %d 户业主提出过代录的不是本人所答。", denied)
 	}
-	return words, nil
+	phoned, err := s.describePhoneAnswers(ctx, said.WillingSurvey.Title, answercount.Filter{SurveyID: c.ID, EstateID: estateID})
+	return words + phoned, err
+}
+
+// describePhoneAnswers says what became of the waiting answers of a poll or survey; it is empty without any.
+func (s *Service) describePhoneAnswers(ctx context.Context, title string, f answercount.Filter) (string, error) {
+	counts, err := answercount.Count(s.DB.Read(ctx), f, s.Now())
+	if err != nil || counts.Describe() == "" {
+		return "", err
+	}
+	return "“" + title + "”中，" + counts.Describe(), nil
 }
 
 const cancelledVotes = `SELECT m.title, m.cancelled_at, m.cancel_reason, m.roll_heads,

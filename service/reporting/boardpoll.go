@@ -16,6 +16,7 @@ type BoardPoll struct {
 	ClosesAt     time.Time    `json:"closes_at"`
 	CountUntil   time.Time    `json:"count_until"`
 	LackingHeads int64        `json:"lacking_heads" doc:"for the quorum"`
+	Waiting      int64        `json:"waiting_answers,omitempty" doc:"to accept or refuse before the result"`
 	Actions      []string     `json:"actions" enum:"post,extend,close,withdraw,resume" doc:"what the reader may do for several estates at once"`
 }
 
@@ -27,7 +28,7 @@ func (s *Service) newBoardPoll(caller model.Caller, p *projects.RunningPoll) *Bo
 		return nil
 	}
 	return &BoardPoll{MotionID: p.ID, Status: p.StatusAt(s.Now()), ClosesAt: p.ClosesAt, CountUntil: p.CountUntil,
-		LackingHeads: p.Turnout.Lacking, Actions: s.listPollActions(caller, p)}
+		LackingHeads: p.Turnout.Lacking, Waiting: p.Turnout.Waiting, Actions: s.listPollActions(caller, p)}
 }
 
 // listPollActions is narrower than what the poll's own page allows. An early close, a cancellation with ballots and
@@ -46,7 +47,7 @@ func (s *Service) listPollActions(caller model.Caller, p *projects.RunningPoll) 
 	if slices.Contains(allowed, "extend") || awaitsResult && p.Turnout.Lacking > 0 {
 		actions = append(actions, "extend")
 	}
-	if awaitsResult {
+	if awaitsResult && p.Turnout.Waiting == 0 {
 		actions = append(actions, "close")
 	}
 	if slices.Contains(allowed, "cancel") && !p.Turnout.HasBallots {

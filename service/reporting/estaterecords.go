@@ -77,7 +77,7 @@ JOIN project_steps t ON t.project_id = p.id WHERE p.estate_id = @estate ORDER BY
 	residentsOnPage = `SELECT (SELECT COUNT(DISTINCT x.property_id) FROM ` + registry.ActiveBindingsNow + ` x
   WHERE x.estate_id = @estate) AS bound,
 (SELECT COUNT(*) FROM properties p JOIN bindings x ON x.property_id = p.id
-  WHERE p.estate_id = @estate AND x.status = 'pending') AS pending,
+  WHERE p.estate_id = @estate AND ` + registry.AwaitsOffice + `) AS pending,
 (SELECT COUNT(*) FROM properties p WHERE p.estate_id = @estate AND p.retired_at IS NULL
   AND p.occupancy IN ('let', 'empty')) AS absent,
 (SELECT COUNT(DISTINCT p.id) FROM wrong_numbers w CROSS JOIN owners o ON o.id = w.owner_id

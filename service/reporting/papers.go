@@ -19,6 +19,7 @@ import (
 	"gongdi/service/complaints"
 	"gongdi/service/document"
 	"gongdi/service/projects"
+	"gongdi/service/waiting/answercount"
 )
 
 // Form is what a report is written as.
@@ -298,6 +299,11 @@ func (s *Service) consentReport(ctx context.Context, at *Estate) (document.Repor
 	areas := document.ReportPart{Title: "参与与同意（面积，㎡）", Heads: workHeads("事项", "名册", "送达", "参与", "参与率", "同意", "同意率")}
 	for i := range rows {
 		f := rows[i].Motion.funnelAt(s.Now())
+		phoned, err := s.describePhoneAnswers(ctx, f.Title, answercount.Filter{MotionID: rows[i].Motion.MotionID})
+		if err != nil {
+			return report, err
+		}
+		people.Note += phoned
 		agreed, agreedRate, agreedArea, areaRate := any("—"), any("—"), any("—"), any("—")
 		if f.Agree != nil {
 			agreed, agreedRate = f.Agree.Heads, document.Share{Part: f.Agree.Heads, Base: f.Part.Heads}
@@ -321,7 +327,7 @@ func (s *Service) consentReport(ctx context.Context, at *Estate) (document.Repor
 		people.Bars = append(people.Bars, document.ReportBar{Label: f.Title,
 			Share: document.Share{Part: f.Part.Heads, Base: f.Roll.Heads}})
 	}
-	people.Note = "同意率以参与者为基数；结果封存以前不列同意数。选择和选举以作出选择的为同意，业主大会按同意人数最少的议题计。图为参与人数占名册的比例。"
+	people.Note += "同意率以参与者为基数；结果封存以前不列同意数。选择和选举以作出选择的为同意，业主大会按同意人数最少的议题计。图为参与人数占名册的比例。"
 	records, err := s.ListOutsideRecords(ctx, at.ID)
 	if err != nil {
 		return report, err

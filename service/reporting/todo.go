@@ -15,6 +15,8 @@ import (
 	"gongdi/service/safety"
 	"gongdi/service/voting/doors"
 	"gongdi/service/voting/motion"
+	"gongdi/service/waiting"
+	"gongdi/service/waiting/answercount"
 )
 
 // Job is one kind of work that waits for a clerk (今日待办).
@@ -120,6 +122,12 @@ GROUP BY m.id, m.title, m.count_until, e.id, e.name ORDER BY m.count_until, m.id
 FROM motions m JOIN estates e ON e.id = m.estate_id
 WHERE m.area_code BETWEEN @area AND +m.stage = 'published' AND m.closes_at <= @now
 AND (` + motion.BoxUnopened + ` OR ` + motion.SheetsUnentered + ` > 0) ORDER BY m.count_until, m.id`
+	answersWaiting = "SELECT e.id AS estate_id, e.name AS estate, COUNT(*) AS count FROM " + answercount.Tables +
+		" WHERE e.area_code BETWEEN @area AND " + answercount.IsWaiting + " GROUP BY e.id, e.name ORDER BY e.name, e.id"
+	verificationNeeded = `SELECT e.id AS estate_id, e.name AS estate, 1 AS count
+FROM bindings x CROSS JOIN estates e ON e.id = x.estate_id CROSS JOIN properties p ON p.id = x.property_id
+WHERE e.area_code BETWEEN @area AND x.status = 'pending' AND x.to_answer = 1 AND ` + waiting.VerifyFor + ` <> ''
+GROUP BY e.id, e.name ORDER BY e.name, e.id`
 	grantsPending = `SELECT e.id AS estate_id, e.name AS estate, '' AS building, COUNT(*) AS count, 0 AS overdue
 FROM grants x JOIN estates e ON e.id = x.estate_id
 WHERE x.area_code BETWEEN @area AND x.source = 'paper' AND x.status = 'pending' AND x.entered_by NOT IN @own
@@ -177,10 +185,13 @@ var workKinds = []workKind{
 	{"holds", "表决暂缓封存，待街道处理", "/motions/{id}/hold", model.ConductMotions, votesOnHold},
 	{"papers_unlogged", "纸质票缺少收票登记，尚未计入", "/motions/{id}/entries", model.CheckPaper, papersUnlogged},
 	{"papers_unentered", "投票已截止，纸质票待开箱、录入", "/motions/{id}/receipts", model.CheckPaper, papersUnentered},
+	{"waiting_answers", "手机作答待核对", "/waiting-answers", model.DecideBindings, answersWaiting},
 	{"endings", "变更登记待复核", "/endings?open=true", model.HandleEndings, endingsWaiting},
 	{"ending_tasks", "变更后续事项待处理", "/endings?open=true", model.ReviewEndings, endingTasks},
 	{"bindings", "住户身份待核实", "/bindings?status=pending", model.DecideBindings, homes +
-		fmt.Sprintf(atHome, "bindings", "x.status = 'pending' AND NOT "+binding.AwaitsSecond("x"))},
+		fmt.Sprintf(atHome, "bindings", registry.AwaitsOffice+" AND NOT "+binding.AwaitsSecond("x"))},
+	{"bindings_needed", "表决、加装电梯或筹资前，请核实用手机作答的住户", "/bindings?queue=to_answer", model.DecideBindings,
+		verificationNeeded},
 	{"bindings_unlisted", "已通过的产权人不在名册上，待更正名册", "/bindings?queue=unlisted", model.DecideBindings, homes +
 		fmt.Sprintf(atHome, "bindings",
 			registry.IsUnlisted("x")+" AND "+registry.Living+" AND NOT "+binding.AwaitsSecond("x"))},

@@ -3,6 +3,7 @@ package reporting
 import (
 	"context"
 	"fmt"
+	"maps"
 	"slices"
 
 	"gongdi/model"
@@ -11,6 +12,7 @@ import (
 	"gongdi/service/doubts"
 	"gongdi/service/outside"
 	"gongdi/service/voting/motion"
+	"gongdi/service/waiting/answercount"
 )
 
 // SQL conditions that keep from a reader the checks which the services would refuse her. Their parameters are those
@@ -63,12 +65,14 @@ func (s *Service) newParameters(r *reader) map[string]any {
 			kinds = append(kinds, event.Kind)
 		}
 	}
-	return map[string]any{
+	values := map[string]any{
 		"area": access.Area(r.AreaCode), "grid": access.GridBuilding(r.Caller, "b.id"),
-		"today": quantity.DateOf(s.Now()), "now": s.Now(),
+		"today": quantity.DateOf(s.Now()),
 		"staff": r.ID, "role": string(r.Role), "own": r.own, "kinds": kinds, "barred": r.barred,
 		"reviewed": s.Notices.Reviewed, "said_paid_after": quantity.DateOf(s.Now()).AddDays(-model.SaidPaidDays),
 	}
+	maps.Copy(values, answercount.Parameters(s.Now()))
+	return values
 }
 
 // sortDoubts tells the open doubts that the reader may decide from those that are barred to her.

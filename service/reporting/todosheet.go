@@ -15,6 +15,7 @@ import (
 	"gongdi/model/rule/roster"
 	"gongdi/service/complaints"
 	"gongdi/service/document"
+	"gongdi/service/registry"
 	"gongdi/service/voting/doors"
 )
 
@@ -200,7 +201,7 @@ var homeWork = []struct {
 	{"住户身份待核实", "申请于", model.DecideBindings,
 		`SELECT p.label, b.label AS building, x.created_at AS at, '' AS day FROM bindings x
 JOIN properties p ON p.id = x.property_id
-JOIN buildings b ON b.id = p.building_id WHERE p.estate_id = ? AND x.status = 'pending'
+JOIN buildings b ON b.id = p.building_id WHERE p.estate_id = ? AND ` + registry.AwaitsOffice + `
 ORDER BY b.sort_key, p.sort_key, x.id`},
 	{"公示异议今日到期或逾期", "期限", model.WriteNotices,
 		`SELECT p.label, b.label AS building, x.at, x.due_on AS day FROM objections x

@@ -143,7 +143,7 @@ func sayConsent(q *opinion.Question, answers opinion.Answers) string {
 func (s *Service) notifyOfEnteredConsent(tx *gorm.DB, v *model.Survey, questions []opinion.Question,
 	row *model.SurveyResponse, answers opinion.Answers) error {
 	i := markedConsent(questions)
-	if i < 0 || row.Channel != model.SurveyAtDoor {
+	if i < 0 || row.Channel == model.SurveyByPhone {
 		return nil
 	}
 	if _, isGiven := answers[questions[i].Code]; !isGiven && row.Version == 1 {
@@ -153,11 +153,18 @@ func (s *Service) notifyOfEnteredConsent(tx *gorm.DB, v *model.Survey, questions
 	if err := tx.Raw("SELECT label FROM properties WHERE id = ?", row.PropertyID).Scan(&door).Error; err != nil {
 		return fmt.Errorf("read the door of a home in survey %s: %w", v.ID, err)
 	}
-	text := fmt.Sprintf("工作人员替您家填了改造意愿，请您看一下\n%s，%s。%s以前可以自己改；不是您家答的，可以告诉街道。",
-		door, v.Title, messages.FormatInstant(v.ClosesAt))
+	who := "工作人员"
+	if row.Channel == model.SurveyAccepted {
+		who = "有人用手机"
+	}
+	change := ""
+	if v.StatusAt(s.Now()) == model.SurveyOpen {
+		change = messages.FormatInstant(v.ClosesAt) + "以前可以自己改；"
+	}
+	text := fmt.Sprintf("%s替您家填了改造意愿，请您看一下\n%s，%s。%s不是您家答的，可以告诉街道。", who, door, v.Title, change)
 	return registry.SendToOwners(tx, row.PropertyID, messages.Notification{
 		Kind: messages.AnswerEntered, AboutType: "survey", AboutID: v.ID, Text: text,
-		PushText: "工作人员替您家填了问卷，请核对",
+		PushText: who + "替您家填了问卷，请核对",
 		Fields: map[string]string{
 			"title": v.Title, "estate": v.AudienceLabel, "closes": messages.FormatInstant(v.ClosesAt),
 		},

@@ -16,23 +16,28 @@ type Door struct {
 	Unit       string            `json:"unit"`
 	Visit      model.SurveyVisit `json:"visit,omitempty" enum:"@survey_visit"`
 	Answered   bool              `json:"answered"`
-	Final      bool              `json:"final,omitempty" doc:"staff cannot replace the answer: it is anonymous, or an owner gave it on her phone in a survey with a consent question"`
+	Final      bool              `json:"final,omitempty" doc:"staff cannot replace the answer: it is anonymous or accepted, or an owner gave it on her phone in a survey with a consent question"`
 	Certain    bool              `json:"certain,omitempty" doc:"q names this home and no other of the list"`
+
+	Channel       model.SurveyChannel `json:"channel,omitempty" enum:"@survey_channel" doc:"of its answer in a named survey"`
+	OwnAcceptance bool                `json:"own_acceptance,omitempty" doc:"the caller accepted the answer, and so cannot take it back"`
+	EnteredBy     string              `json:"-"`
 }
 
 const doorColumns = `h.property_id, p.label, e.name AS estate, b.label AS building, u.label AS unit, h.visit,
 r.party_id IS NOT NULL AS answered`
 
-// finalColumn returns the SQL of Door.Final; see isOwnersOwn.
-func finalColumn(v *model.Survey) (string, error) {
+// answerColumns returns the SQL of what a Door says about its answer; see insertResponse.
+func answerColumns(v *model.Survey) (string, error) {
+	const origin = ", COALESCE(r.channel, '') AS channel, COALESCE(r.entered_by, '') AS entered_by, "
 	questions, err := Questions(v)
 	switch {
 	case v.Anonymous:
 		return ", r.party_id IS NOT NULL AS final", err
 	case markedConsent(questions) >= 0:
-		return ", COALESCE(r.channel = 'mini_program' AND r.relation = 'owner', 0) AS final", err
+		return origin + "COALESCE(r.channel = 'accepted' OR r.channel = 'mini_program' AND r.relation = 'owner', 0) AS final", err
 	}
-	return "", err
+	return origin + "COALESCE(r.channel = 'accepted', 0) AS final", err
 }
 
 // joinAnswer joins to the homes h of a survey who answered for them, r.
@@ -49,7 +54,16 @@ func joinAnswer(v *model.Survey) string {
 // that are still to be asked.
 func (s *Service) Doors(ctx context.Context, caller model.Caller, v *model.Survey,
 	q registry.DoorFilter) ([]Door, int64, error) {
-	final, err := finalColumn(v)
+	doors, total, err := s.readDoors(ctx, caller, v, q)
+	for i, d := range doors {
+		doors[i].OwnAcceptance = d.Channel == model.SurveyAccepted && d.EnteredBy == caller.ID
+	}
+	return doors, total, err
+}
+
+func (s *Service) readDoors(ctx context.Context, caller model.Caller, v *model.Survey,
+	q registry.DoorFilter) ([]Door, int64, error) {
+	ofAnswer, err := answerColumns(v)
 	if err != nil {
 		return nil, 0, err
 	}
@@ -58,7 +72,7 @@ func (s *Service) Doors(ctx context.Context, caller model.Caller, v *model.Surve
 		AreaCode: caller.AreaCode, // a questionnaire follows its vote, also out of its own area
 		Tables:   "survey_homes h" + s.DB.ForceIndex("survey_homes_listed"), Alias: "h",
 		JoinHomes: "CROSS JOIN properties p ON p.id = h.property_id", Where: "h.survey_id = ?", Args: []any{v.ID},
-		Columns: doorColumns + final, JoinArgs: []any{v.ID},
+		Columns: doorColumns + ofAnswer, JoinArgs: []any{v.ID},
 		Joins: "JOIN survey_homes h ON h.survey_id = ? AND h.property_id = p.id" + joinAnswer(v),
 	}
 	if q.Pending {

@@ -20,6 +20,7 @@ import (
 	"gongdi/model/rule/opinion"
 	"gongdi/service/document"
 	"gongdi/service/identity"
+	"gongdi/service/waiting/answercount"
 )
 
 //go:embed templates.json
@@ -112,6 +113,11 @@ func (s *Service) Printed(ctx context.Context, caller model.Caller, r *Results,
 		return out, err
 	}
 	out.Consent = newConsentReport(r.Survey, consent)
+	phoned, err := answercount.Count(s.DB.Read(ctx), answercount.Filter{MotionID: r.Survey.MotionID, SurveyID: r.Survey.ID}, s.Now())
+	if err != nil {
+		return out, err
+	}
+	out.PhoneAnswers = phoned.Describe()
 	out.From, err = identity.Maker(s.DB.Read(ctx), s.Vault, caller.ID, s.Now())
 	return out, err
 }

@@ -97,17 +97,23 @@ type FilledForm struct {
 // HasAnswers reports whether anything was filled in or ticked.
 func (f FilledForm) HasAnswers() bool { return len(f.Answers)+len(f.Ticked) > 0 }
 
+// Validate returns a survey's questions and the form's answers without the empty ones, or names the wrong answers.
+func (f FilledForm) Validate(v *model.Survey) ([]opinion.Question, opinion.Answers, error) {
+	questions, err := Questions(v)
+	if err != nil {
+		return nil, nil, err
+	}
+	answers, findings := opinion.CheckAnswers(questions, f.Answers, f.Ticked)
+	return questions, answers, refuseFindings(findings)
+}
+
 const formsOfHome = "SELECT * FROM survey_forms WHERE survey_id = ? AND property_id = ? ORDER BY laid_at DESC, id DESC"
 
 // SaveAnswers keeps what a household filled in, whole or not at all, and names it. The
 // same again is the same form. The caller holds the household's ballot.
 func (s *Service) SaveAnswers(tx *gorm.DB, v *model.Survey, f FilledForm) (string, error) {
-	questions, err := Questions(v)
+	questions, answers, err := f.Validate(v)
 	if err != nil {
-		return "", err
-	}
-	answers, findings := opinion.CheckAnswers(questions, f.Answers, f.Ticked)
-	if err := refuseFindings(findings); err != nil {
 		return "", err
 	}
 	said, err := opinion.Encode(answers)

@@ -89,6 +89,7 @@ type GivenAnswers struct {
 
 	EnteredConsent string `json:"entered_consent,omitempty" example:"同意" doc:"for an owner: the answer to the consent question on a form that staff entered, in words"`
 	CaseID         string `json:"complaint_id,omitempty" doc:"the case in which the caller denies that answer; see survey_id in POST /complaints"`
+	Accepted       bool   `json:"accepted,omitempty" doc:"that form is a waiting answer which staff accepted"`
 	EnteredID      string `json:"-"` // of that form
 }
 
@@ -152,9 +153,10 @@ func (s *Service) describeResponse(g *GivenAnswers, row *model.SurveyResponse, q
 	case row.ResidentID == residentID:
 		g.At = &row.AnsweredAt
 		g.Answers = answers
-	case i >= 0 && row.Channel == model.SurveyAtDoor && relation == model.RelationOwner:
+	case i >= 0 && row.Channel != model.SurveyByPhone && relation == model.RelationOwner:
 		g.EnteredConsent = sayConsent(&questions[i], answers)
 		g.EnteredID = row.ID
+		g.Accepted = row.Channel == model.SurveyAccepted
 	}
 	return nil
 }

@@ -1,6 +1,7 @@
 package surveys
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -25,6 +26,7 @@ type Reply struct {
 	Relation   model.Relation // at the door: of whoever answered
 	Visit      model.SurveyVisit
 	Scans      []string // of the paper that it was entered from
+	TakeBack   bool     // with a visit that has no answer: remove what staff entered
 
 	attach func(tx *gorm.DB, responseID string) error
 }
@@ -46,17 +48,28 @@ type Receipt struct {
 // they took part is kept beside who they are.
 func (s *Service) Respond(ctx context.Context, caller model.Caller, v *model.Survey, r Reply) (*Receipt, error) {
 	return s.takeReply(ctx, v, r, func(tx *gorm.DB) (*model.SurveyResponse, error) {
-		h, err := s.homeOf(tx, v, caller, r.PropertyID)
-		if err != nil {
-			return nil, err
-		}
-		return &model.SurveyResponse{
-			SurveyID: v.ID, PropertyID: h.PropertyID, PartyID: partyOf(v, h.PropertyID, caller.ID), ResidentID: caller.ID,
-			Relation: h.Relation,
-			EstateID: h.EstateID, BuildingID: h.BuildingID, UnitID: h.UnitID, FloorGroup: h.FloorGroup,
-			Channel: model.SurveyByPhone,
-		}, nil
+		return s.newOwnResponse(tx, v, caller, r.PropertyID)
 	})
+}
+
+func newResponse(h *model.SurveyHome, relation model.Relation, channel model.SurveyChannel) *model.SurveyResponse {
+	return &model.SurveyResponse{
+		ID: store.NewID(), SurveyID: h.SurveyID, PropertyID: h.PropertyID, PartyID: h.PropertyID,
+		EstateID: h.EstateID, BuildingID: h.BuildingID, UnitID: h.UnitID, FloorGroup: h.FloorGroup,
+		Relation: relation, Channel: channel,
+	}
+}
+
+func (s *Service) newOwnResponse(tx *gorm.DB, v *model.Survey, caller model.Caller,
+	propertyID string) (*model.SurveyResponse, error) {
+	h, err := s.homeOf(tx, v, caller, propertyID)
+	if err != nil {
+		return nil, err
+	}
+	row := newResponse(&h.SurveyHome, h.Relation, model.SurveyByPhone)
+	row.PartyID = partyOf(v, h.PropertyID, caller.ID)
+	row.ResidentID = caller.ID
+	return row, nil
 }
 
 func (s *Service) homeOf(tx *gorm.DB, v *model.Survey, caller model.Caller, propertyID string) (*Home, error) {
@@ -102,6 +115,10 @@ func (s *Service) EnterPaper(ctx context.Context, caller model.Caller, v *model.
 	if len(r.Scans) > 0 && (r.Visit != model.VisitAnswered || v.Anonymous) {
 		return nil, fault.InvalidField("body.scan_file_ids", "没有作答的入户没有扫描件；匿名问卷不留存扫描件")
 	}
+	canTakeBack := r.Visit != model.VisitAnswered && !v.Anonymous && v.MotionID == ""
+	if r.TakeBack && !canTakeBack {
+		return nil, fault.InvalidField("body.take_back", "只有实名问卷能撤回录入，且不能同时录入答案；随征询表的问卷请在意愿征询中撤回")
+	}
 	r.attach = func(tx *gorm.DB, responseID string) error {
 		return files.Attach(tx, caller, FilesOf(responseID), r.Scans, "body.scan_file_ids")
 	}
@@ -116,15 +133,18 @@ func (s *Service) EnterPaper(ctx context.Context, caller model.Caller, v *model.
 			if err := s.holdOpen(tx, v); err != nil {
 				return nil, err
 			}
+			if r.TakeBack {
+				if err := s.takeBack(ctx, tx, caller, v, h.PropertyID); err != nil {
+					return nil, err
+				}
+			}
 			return &Receipt{PropertyID: h.PropertyID, Anonymous: v.Anonymous, Visit: r.Visit}, note(tx)
 		})
 	}
 	return s.takeReply(ctx, v, r, func(tx *gorm.DB) (*model.SurveyResponse, error) {
-		return &model.SurveyResponse{
-			SurveyID: v.ID, PropertyID: h.PropertyID, PartyID: h.PropertyID, Relation: r.Relation,
-			EstateID: h.EstateID, BuildingID: h.BuildingID, UnitID: h.UnitID, FloorGroup: h.FloorGroup,
-			Channel: model.SurveyAtDoor, EnteredBy: caller.ID,
-		}, note(tx)
+		row := newResponse(h, r.Relation, model.SurveyAtDoor)
+		row.EnteredBy = caller.ID
+		return row, note(tx)
 	})
 }
 
@@ -147,12 +167,12 @@ func (s *Service) takeReply(ctx context.Context, v *model.Survey, r Reply,
 	if v.MotionID != "" {
 		return nil, ErrWithMotion.Carrying("motion_id", v.MotionID)
 	}
-	questions, err := Questions(v)
-	if err != nil {
-		return nil, err
-	}
-	answers, findings := opinion.CheckAnswers(questions, r.Answers, r.Ticked)
 	if v.Anonymous {
+		questions, err := Questions(v)
+		if err != nil {
+			return nil, err
+		}
+		answers, findings := opinion.CheckAnswers(questions, r.Answers, r.Ticked)
 		return s.takeAnonymous(ctx, v, anonymousAnswer{answers, findings, r.Visit}, from)
 	}
 	save := func(tx *gorm.DB) (*Receipt, error) {
@@ -163,20 +183,7 @@ func (s *Service) takeReply(ctx context.Context, v *model.Survey, r Reply,
 		if err != nil {
 			return nil, err
 		}
-		if err := refuseFindings(findings); err != nil {
-			return nil, err
-		}
-		if err := s.fillAnswers(row, questions, answers); err != nil {
-			return nil, err
-		}
-		// Two phones of a household come one after the other, and a close on another node meets this answer.
-		if err := s.DB.HoldRows(tx, "survey_homes", "survey_id = ? AND property_id = ?", v.ID, row.PropertyID); err != nil {
-			return nil, err
-		}
-		if err := s.insertResponse(tx, row, markedConsent(questions) >= 0); err != nil {
-			return nil, err
-		}
-		if err := s.followResponse(tx, v, questions, row, answers); err != nil {
+		if err := s.saveResponse(tx, v, row, FilledForm{Answers: r.Answers, Ticked: r.Ticked}); err != nil {
 			return nil, err
 		}
 		if r.attach != nil {
@@ -192,6 +199,25 @@ func (s *Service) takeReply(ctx context.Context, v *model.Survey, r Reply,
 		receipt, err = store.Do(ctx, s.DB, save)
 	}
 	return receipt, err
+}
+
+// saveResponse validates a form and stores it as a party's response to a named survey.
+func (s *Service) saveResponse(tx *gorm.DB, v *model.Survey, row *model.SurveyResponse, f FilledForm) error {
+	questions, answers, err := f.Validate(v)
+	if err != nil {
+		return err
+	}
+	if err := s.fillAnswers(row, questions, answers); err != nil {
+		return err
+	}
+	// Two phones of a household come one after the other, and a close on another node meets this answer.
+	if err := s.DB.HoldRows(tx, "survey_homes", "survey_id = ? AND property_id = ?", v.ID, row.PropertyID); err != nil {
+		return err
+	}
+	if err := s.insertResponse(tx, row, markedConsent(questions) >= 0); err != nil {
+		return err
+	}
+	return s.followResponse(tx, v, questions, row, answers)
 }
 
 // followResponse deletes the respondent's draft, notes that she has answered, and tells the owners of what staff
@@ -215,13 +241,15 @@ func (s *Service) insertResponse(tx *gorm.DB, row *model.SurveyResponse, asksCon
 	err := tx.Raw(s.DB.Locked(responseOfParty), row.SurveyID, row.PartyID).Take(&earlier).Error
 	switch {
 	case errors.Is(err, gorm.ErrRecordNotFound):
-		row.ID, row.Version = store.NewID(), 1
+		row.Version = 1
 		if err := tx.Create(row).Error; err != nil {
 			return fmt.Errorf("keep an answer of survey %s: %w", row.SurveyID, err)
 		}
 		return s.recordResponse(tx, row, &earlier)
 	case err != nil:
 		return fmt.Errorf("read an answer of survey %s: %w", row.SurveyID, err)
+	case earlier.Channel == model.SurveyAccepted && row.Channel != model.SurveyByPhone:
+		return ErrOwnerAnswered.Saying("这户已在手机上作答并经社区核对，不能再录入")
 	case outranks(&earlier, row.Relation), asksConsent && row.Channel == model.SurveyAtDoor && isOwnersOwn(&earlier):
 		return ErrOwnerAnswered
 	}
@@ -236,7 +264,8 @@ func (s *Service) insertResponse(tx *gorm.DB, row *model.SurveyResponse, asksCon
 // sensitive ones under seal.
 func (s *Service) fillAnswers(row *model.SurveyResponse, questions []opinion.Question,
 	answers opinion.Answers) (err error) {
-	row.AnsweredAt, row.UpdatedAt = s.Now(), s.Now()
+	row.UpdatedAt = s.Now()
+	row.AnsweredAt = cmp.Or(row.AnsweredAt, row.UpdatedAt)
 	coded, apart := opinion.Answers{}, opinion.Answers{}
 	for i, q := range questions {
 		v, given := answers[q.Code]

@@ -275,6 +275,7 @@ WHERE survey_id = ? GROUP BY floor_group ORDER BY floor_group`,
 var sliceWords = map[string]string{
 	"owner": "业主", "tenant": "租户", "family": "家属", "agent": "受托人", "unknown": "未注明",
 	"mini_program": "微信", "door": "入户", "1": "1层及以下", "2-3": "2—3层", "4-5": "4—5层", "6+": "6层及以上",
+	"accepted": model.AcceptedWords,
 }
 
 func (s *Service) readSlices(db *gorm.DB, k *storedFigures, by Slicing, counted int64) ([]Slice, error) {

@@ -165,8 +165,12 @@ func (s *Service) addIntake(ctx context.Context, m *model.Motion, r *document.Re
 		return err
 	}
 	for _, p := range papers {
+		way := WayWords[p.Way]
+		if p.OfAnswers {
+			way = "手机"
+		}
 		r.Intake = append(r.Intake, document.PaperReceipt{
-			At: p.ReceivedAt, Way: WayWords[p.Way], Place: p.Place, Sheets: p.Sheets, Collectors: p.Names,
+			At: p.ReceivedAt, Way: way, Place: p.Place, Sheets: p.Sheets, Collectors: p.Names,
 			Struck: p.StruckReason,
 		})
 	}

@@ -65,6 +65,7 @@ var ProofWords = map[model.Proof]string{
 	model.ProofDocument:    "姓名与证件号码相符",
 	model.ProofInPerson:    "当面核实证件",
 	model.ProofPaper:       "纸质签名",
+	model.ProofAccepted:    model.AcceptedWords,
 	model.ProofByOwner:     "产权人确认",
 }
 

@@ -8,6 +8,7 @@ import (
 
 	"gongdi/internal/fault"
 	"gongdi/model"
+	"gongdi/service/waiting/answercount"
 )
 
 // ErrHasBallots refuses to withdraw a vote in which somebody has taken part.
@@ -20,11 +21,15 @@ func (s *Service) CancelUnanswered(ctx context.Context, caller model.Caller, id,
 		if err := s.DB.HoldRows(tx, "roll_voters", "motion_id = ?", m.ID); err != nil {
 			return err
 		}
-		var ballots int
+		var ballots int64
 		if err := tx.Raw("SELECT COUNT(*) FROM ballots WHERE motion_id = ?", m.ID).Scan(&ballots).Error; err != nil {
 			return fmt.Errorf("count the ballots of motion %s: %w", m.ID, err)
 		}
-		if ballots > 0 && m.Stage == model.StagePublished {
+		phoned, err := answercount.CountInPoll(tx, m, s.Now())
+		if err != nil {
+			return err
+		}
+		if ballots+phoned.Waiting > 0 && m.Stage == model.StagePublished {
 			return ErrHasBallots
 		}
 		return s.cancelMotion(ctx, tx, caller, m, reason)

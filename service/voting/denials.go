@@ -11,6 +11,7 @@ import (
 	"gongdi/service/endings"
 	"gongdi/service/messages"
 	"gongdi/service/voting/motion"
+	"gongdi/service/waiting/answercount"
 )
 
 // hasOpenDenial reports whether an undecided denial keeps a locked vote from its seal. It keeps no willingness vote.
@@ -64,7 +65,7 @@ const (
   WHERE f.about_type = 'ballot' AND f.about_id = b.id) AND NOT EXISTS (SELECT 1 FROM files f
   WHERE f.about_type = 'sheet' AND f.about_id = b.sheet_id)), 0) AS unscanned
 FROM roll_voters v JOIN ballots b ON b.motion_id = v.motion_id AND b.voter_id = v.id AND b.version = v.current_version
-WHERE v.motion_id = ? AND b.staff_id <> '' AND b.word = '' AND b.choice <> 'invalid'`
+WHERE v.motion_id = ? AND b.staff_id <> '' AND b.word = '' AND b.choice <> 'invalid' AND b.proof <> 'accepted'`
 	doubtsOfVote = "SELECT cause, status, acts, raised_at, decided_at, by_involved FROM doubts WHERE motion_id = ?"
 )
 
@@ -74,6 +75,11 @@ func readPaperDoubts(db *gorm.DB, m *model.Motion) (document.PaperDoubts, error)
 	if err := db.Raw(papersWithoutScan, m.ID).Row().Scan(&p.Counted, &p.Unscanned); err != nil {
 		return p, fmt.Errorf("count the papers of motion %s: %w", m.ID, err)
 	}
+	phoned, err := answercount.CountInPoll(db, m, *m.SealedAt)
+	if err != nil {
+		return p, err
+	}
+	p.PhoneAnswers = phoned.Describe()
 	var doubts []model.Doubt
 	if err := db.Raw(doubtsOfVote, m.ID).Scan(&doubts).Error; err != nil {
 		return p, fmt.Errorf("read the doubts of motion %s: %w", m.ID, err)

@@ -19,8 +19,10 @@ import (
 // ErrQuorumReached refuses to extend a closed poll that has its quorum.
 var ErrQuorumReached = fault.New(fault.Conflict, "motion_not_open", "意愿征询已截止，参与已达到比例，不能再延长，请出结果")
 
-const turnoutsOfPolls = `SELECT motion_id, SUM(CASE WHEN choice IN ('agree', 'oppose', 'abstain') THEN 1 ELSE 0 END)
-AS heads FROM roll_voters WHERE motion_id IN ? AND version > 0 GROUP BY motion_id`
+const turnoutsOfPolls = `SELECT m.id AS motion_id, COUNT(v.id) AS voters,
+COUNT(CASE WHEN v.choice IN ('agree', 'oppose', 'abstain') THEN 1 END) AS heads,
+(SELECT COUNT(*) FROM waiting_answers w WHERE w.motion_id = m.id AND w.state = 'waiting') AS waiting
+FROM motions m LEFT JOIN roll_voters v ON v.motion_id = m.id AND v.version > 0 WHERE m.id IN ? GROUP BY m.id`
 
 // ReadPollTurnouts returns the turnout of the running willingness polls among some motions, by their ids.
 func ReadPollTurnouts(db *gorm.DB, motions ...*model.Motion) (map[string]way.Turnout, error) {
@@ -36,20 +38,17 @@ func ReadPollTurnouts(db *gorm.DB, motions ...*model.Motion) (map[string]way.Tur
 		ids[i] = m.ID
 	}
 	var rows []struct {
-		MotionID string
-		Heads    int64
+		MotionID               string
+		Voters, Heads, Waiting int64
 	}
 	if err := db.Raw(turnoutsOfPolls, ids).Scan(&rows).Error; err != nil {
 		return nil, fmt.Errorf("count the turnout of running polls: %w", err)
 	}
-	answered := make(map[string]int64, len(rows))
 	for _, row := range rows {
-		answered[row.MotionID] = row.Heads
-	}
-	for _, m := range polls {
-		heads, hasBallots := answered[m.ID]
-		totals := vote.Totals{Roll: vote.Count{Heads: m.RollHeads}, Abstain: vote.Count{Heads: heads}}
-		turnouts[m.ID] = way.Turnout{HasBallots: hasBallots, Lacking: m.Rule().Attendance(totals).Shortfall.QuorumHeads}
+		m := polls[slices.Index(ids, row.MotionID)]
+		totals := vote.Totals{Roll: vote.Count{Heads: m.RollHeads}, Abstain: vote.Count{Heads: row.Heads}}
+		turnouts[m.ID] = way.Turnout{HasBallots: row.Voters+row.Waiting > 0, Waiting: row.Waiting,
+			Lacking: m.Rule().Attendance(totals).Shortfall.QuorumHeads}
 	}
 	return turnouts, nil
 }

@@ -13,6 +13,7 @@ import (
 	"gongdi/model"
 	"gongdi/service/evidence"
 	"gongdi/service/voting/count"
+	"gongdi/service/waiting/answercount"
 )
 
 // ErrResultBroken refuses to show a result whose stored text is not the one that was signed.
@@ -93,6 +94,9 @@ func (s *Service) checkResult(db *gorm.DB, m *model.Motion, signed *signedResult
 		return nil, err
 	}
 	r := &checkedResult{signedResult: signed, tally: signed.signedTally()}
+	if r.tally.PhoneAnswers, err = answercount.CountInPoll(db, m, s.Now()); err != nil {
+		return nil, err
+	}
 	if err := s.nameWitnesses(signed, r.tally); err != nil {
 		return nil, err
 	}

@@ -9,11 +9,13 @@ import (
 	"gongdi/service/voting/assembly"
 	"gongdi/service/voting/ballot"
 	"gongdi/service/voting/roll"
+	"gongdi/service/waiting/answercount"
 )
 
 // ListSealWarnings returns what to know before sealing, beside the unresolved ballots of CheckSeal.
 func (s *Service) ListSealWarnings(ctx context.Context, m *model.Motion) (warnings []OpenMatter, _ error) {
 	for _, check := range []func(context.Context, *model.Motion) ([]OpenMatter, error){
+		s.checkWaitingAnswers,
 		s.checkUnentered, s.CheckReceiptLog, s.checkRestoredHomes, s.checkStaffPapers, s.checkLatePapers,
 	} {
 		found, err := check(ctx, m)
@@ -34,6 +36,14 @@ func warnOfHomes(code, words string, homes []string) []OpenMatter {
 		return nil
 	}
 	return []OpenMatter{{Code: code, Message: fmt.Sprintf(words, len(homes)), Homes: homes}}
+}
+
+func (s *Service) checkWaitingAnswers(ctx context.Context, m *model.Motion) ([]OpenMatter, error) {
+	phoned, err := answercount.CountInPoll(s.DB.Read(ctx), m, s.Now())
+	if err != nil || phoned.Waiting == 0 {
+		return nil, err
+	}
+	return []OpenMatter{{Code: "answers_waiting", Message: fmt.Sprintf("%d 份手机作答还没有核对，出结果后不能再计入", phoned.Waiting)}}, nil
 }
 
 func (s *Service) checkUnentered(ctx context.Context, m *model.Motion) ([]OpenMatter, error) {

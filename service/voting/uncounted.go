@@ -13,6 +13,7 @@ import (
 	"gongdi/model"
 	"gongdi/service/messages"
 	"gongdi/service/voting/doors"
+	"gongdi/service/waiting/answercount"
 )
 
 const (
@@ -45,7 +46,7 @@ func (s *Service) WarnOfUncounted(ctx context.Context) error {
 
 // dueWarning describes the uncounted papers, unless the office was warned within a day.
 func (s *Service) dueWarning(db *gorm.DB, m *model.Motion) (string, error) {
-	uncounted, err := describeUncounted(db, m)
+	uncounted, err := s.describeUncounted(db, m)
 	if err != nil || uncounted == "" {
 		return "", err
 	}
@@ -71,7 +72,7 @@ func (s *Service) warnBeforeSeal(tx *gorm.DB, id string) error {
 
 // reportUncounted tells the office of the papers that the clock's seal has left out.
 func (s *Service) reportUncounted(tx *gorm.DB, m *model.Motion) error {
-	uncounted, err := describeUncounted(tx, m)
+	uncounted, err := s.describeUncounted(tx, m)
 	if err != nil || uncounted == "" {
 		return err
 	}
@@ -88,13 +89,18 @@ func (s *Service) notifyCounters(tx *gorm.DB, m *model.Motion, n messages.Notifi
 }
 
 // describeUncounted says which papers a seal would leave out; empty for none.
-func describeUncounted(db *gorm.DB, m *model.Motion) (string, error) {
+func (s *Service) describeUncounted(db *gorm.DB, m *model.Motion) (string, error) {
 	work, err := doors.CountOfficeWork(db, m.ID)
+	if err != nil {
+		return "", err
+	}
+	phoned, err := answercount.CountInPoll(db, m, s.Now())
 	var parts []string
 	for _, part := range []struct {
 		count int64
 		words string
-	}{{work.Unlogged, "%d 张缺少收票登记"}, {work.Papers, "%d 张未经第二人核对"}, {work.Unentered, "%d 张已登记收票但未录入"}} {
+	}{{work.Unlogged, "%d 张缺少收票登记"}, {work.Papers, "%d 张未经第二人核对"}, {work.Unentered, "%d 张已登记收票但未录入"},
+		{phoned.Undecided, "%d 份手机作答未核对"}} {
 		if part.count > 0 {
 			parts = append(parts, fmt.Sprintf(part.words, part.count))
 		}

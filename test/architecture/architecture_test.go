@@ -36,7 +36,7 @@ var layers = [][]string{
 	{"internal/vault", "service/registry/address"},
 	{"internal/store", "internal/wechat", "service/document", "service/registry/roster", "service/access"},
 	{"service/audit", "service/settings", "service/figurelog", "service/evidence", "internal/files", "internal/upgrade"},
-	{"service/corrections", "service/ticks", "service/county", "service/endings"},
+	{"service/corrections", "service/ticks", "service/county", "service/endings", "service/waiting/answercount"},
 	{"service/identity", "service/messages", "service/calendar", "service/doorcode"},
 	{"service/registry", "service/safety", "service/sms", "service/phonecheck"},
 	{"service/registry/importing", "service/registry/places", "service/registry/binding"},
@@ -51,7 +51,7 @@ var layers = [][]string{
 	{"service/voting/doors"},
 	{"service/voting"},
 	{"service/lifts", "service/schemes", "service/committees", "service/practice"},
-	{"service/funds/dues"},
+	{"service/funds/dues", "service/waiting"},
 	{"service/funds"},
 	{"service/funds/bank", "service/funds/collection", "service/funds/settlement"},
 	{"service/jobs", "service/projects", "service/drafts", "service/doubts"},
@@ -206,6 +206,7 @@ var owners = map[string]string{
 		lift_settlements top_ups pay_account_changes pledge_parts pledges seller_accounts twin_answers vouchers`,
 	"service/identity": `failures privacy_acceptances residents sessions staff staff_recovery staff_wechat
 		used_login_states wechat_accounts`,
+	"service/waiting":  "waiting_answers",
 	"service/jobs":     "jobs",
 	"service/outside":  "outside_records",
 	"internal/upgrade": "data_upgrades",
@@ -266,12 +267,15 @@ var exceptions = []struct{ pkg, tables, reason string }{
 		"a pledge stands by the share of its lift plan; lists name who pays and who has booked; transfers cite old doors"},
 	{"service/messages", "bindings complaints lift_plans motions notices staff staff_wechat surveys wechat_accounts",
 		"a message finds the accounts of a desk and their phones, and belongs to the street of what it is about"},
-	{"service/registry", "endings motions residents roll_properties",
-		"an import is taken back only while no vote builds on it, and undoes no death; a closed account speaks for no owner"},
+	{"service/registry", "endings motions residents roll_properties waiting_answers",
+		"an import is taken back only while no vote builds on it, and undoes no death; a closed account speaks for no owner; " +
+			"a binding says whether it has waiting answers"},
 	{"service/voting/texting", "sms_messages sms_runs", "receipts say which voters an SMS reached"},
-	{"service/voting", "doubts files owners property_changes representations roster_import_homes staff surveys",
+	{"service/voting", "doubts files owners property_changes representations roster_import_homes staff surveys waiting_answers",
 		"a roll is drawn from the owners and their history in one statement; lists name staff and questionnaires; " +
-			"a denial holds the seal up, a struck paper stays out, and the result counts missing scans"},
+			"a denial holds the seal up, a struck paper stays out, the result counts missing scans, and a turnout what waits"},
+	{"service/waiting", `ballots bindings collection_homes collections lift_plans lift_steps motions roll_properties roll_voters
+		survey_homes survey_responses surveys`, "an answer waits between a request and a poll or survey, and follows both"},
 }
 
 // exceptedWriters may also write the tables of their exception; the others only read them.

@@ -151,7 +151,7 @@ func TestTheCopyKnowsEveryTableThatNamesAResident(t *testing.T) {
 		"top_ups": "top_ups", "lift_intents": "lift_intents", "lift_campaigns": "lift_campaigns", "lift_signatures": "lift_signatures",
 		"pledges": "pledges", "seller_accounts": "sold_homes",
 		"former_owners": "former_homes", "binding_tries": "wrong_tries", "survey_responses": "survey_responses",
-		"begun_responses": "survey_drafts", "evidence_requests": "evidence_requests",
+		"begun_responses": "survey_drafts", "waiting_answers": "waiting_answers", "evidence_requests": "evidence_requests",
 		"doubts": "denials", "seen_entries": "entries_seen", "sms_refusals": "sms_refusals",
 	}
 	err := store.TakeSnapshot(t.Context(), h.DB, h.Now, func(snap *store.Snapshot) error {

@@ -9,6 +9,7 @@ import (
 	"gongdi/model"
 	"gongdi/model/rule/opinion"
 	"gongdi/service/surveys"
+	"gongdi/service/waiting/answercount"
 )
 
 // QuestionsOf shows a questionnaire, with the options that every question of
@@ -62,6 +63,15 @@ type OpenedSurvey struct {
 	Questions []opinion.Question `json:"questions"`
 	Warnings  []SurveyWarning    `json:"warnings,omitempty" doc:"for the office"`
 }
+
+// WaitingCounts is what the office's page of one poll or survey shows of waiting answers.
+type WaitingCounts struct {
+	WaitingAnswers int64                    `json:"waiting_answers,omitempty" doc:"for the office to accept or refuse; not in lists"`
+	PhoneAnswers   answercount.PhoneAnswers `json:"phone_answers,omitzero" doc:"for the office; not in lists"`
+}
+
+// NewWaitingCounts shapes the counts.
+func NewWaitingCounts(a answercount.PhoneAnswers) WaitingCounts { return WaitingCounts{a.Waiting, a} }
 
 // WholeSurvey shows a survey with its questions.
 func WholeSurvey(v *model.Survey, now time.Time) (OpenedSurvey, error) {

@@ -15,6 +15,7 @@ import (
 	"gongdi/model/rule/roster"
 	"gongdi/model/rule/vote"
 	"gongdi/service/voting/count"
+	"gongdi/service/waiting/answercount"
 )
 
 // Tally is a count as residents and the office are shown it alike. What the
@@ -53,6 +54,8 @@ type Tally struct {
 	Lot       *DrawnLot      `json:"lot,omitempty" doc:"standings, open seats and outcome include it"`
 
 	Doubts *count.ResultDoubts `json:"doubts,omitempty" doc:"of a sealed vote that has any; in an assembly, on the whole only"`
+
+	PhoneAnswers answercount.PhoneAnswers `json:"phone_answers,omitzero" doc:"of a sealed poll that had waiting answers"`
 
 	DecisionEnd
 }
@@ -200,7 +203,7 @@ func RuleOf(r vote.Rule) Rule {
 // TallyOf shapes a tally, without what may not be shown yet.
 func TallyOf(motionID string, t *count.Tally) Tally {
 	out := Tally{
-		Doubts:   t.Doubts,
+		Doubts: t.Doubts, PhoneAnswers: t.PhoneAnswers,
 		MotionID: motionID, Status: t.Status, AsOf: api.Time(t.AsOf), Rule: RuleOf(t.Rule),
 		Roll: CountOf(t.Totals.Roll), Participating: CountOf(t.Totals.Participating()), QuorumMet: t.Result.QuorumMet,
 		Cancelled: CancelledAt(t.CancelledAt, t.CancelReason), Altered: t.Altered, DecisionEnd: endOf(t.Ended),

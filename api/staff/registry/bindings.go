@@ -36,6 +36,7 @@ type caseBody struct {
 	EndedBefore bool               `json:"ended_before" doc:"the office has ended a binding of this account to this home"`
 	Unlisted    bool               `json:"unlisted" doc:"passed as an owner, and not yet on the list"`
 	NeedsSecond bool               `json:"needs_second" doc:"one clerk has passed it with a change of the list"`
+	ToAnswer    bool               `json:"to_answer,omitempty" doc:"she came to answer, and has not asked to be verified"`
 }
 
 func (h *handlers) registerBindings(a *api.API) {
@@ -64,6 +65,7 @@ func (h *handlers) registerBindings(a *api.API) {
 		"refuse, with the reason that the resident is told",
 		model.DecideBindings)), h.rejectBinding)
 	h.registerDepartures(a)
+	h.registerWaitingAnswers(a, tag)
 }
 
 // onCase puts a route under a binding to a home of the caller's area.
@@ -79,7 +81,7 @@ func (h *handlers) listBindings(ctx context.Context, in *struct {
 	Status     model.BindingStatus `query:"status" enum:"@binding_status"`
 	EstateID   string              `query:"estate_id" maxLength:"64"`
 	PropertyID string              `query:"property_id" maxLength:"64"`
-	Queue      string              `query:"queue" enum:"unlisted,review,decided" doc:"owners who were passed and are not on the list; what waits for a second person; or what a person decided, the latest first"`
+	Queue      string              `query:"queue" enum:"unlisted,review,decided,to_answer" doc:"owners who were passed and are not on the list; what waits for a second person; what a person decided, the latest first; or the to_answer requests, which status=pending lists only with property_id"`
 	Masked     bool                `query:"masked" doc:"mask the names; else reading them is logged"`
 }) (*api.Body[api.List[caseBody]], error) {
 	cases, total, err := h.Bindings.CasesOf(ctx, api.Caller(ctx), binding.Cases{
@@ -135,5 +137,5 @@ func newBindingBody(b binding.Bound) TieBody {
 
 func caseOf(c binding.Case) caseBody {
 	return caseBody{TieBody: newBindingBody(c.Bound), Name: c.Name, PhoneMasked: c.PhoneMasked, Owners: c.Owners,
-		EndedBefore: c.EndedBefore, Unlisted: c.Unlisted, NeedsSecond: c.AwaitsSecond}
+		EndedBefore: c.EndedBefore, Unlisted: c.Unlisted, NeedsSecond: c.AwaitsSecond, ToAnswer: c.ToAnswer}
 }

@@ -13,6 +13,7 @@ import (
 	"gongdi/service/registry/representation"
 	"gongdi/service/reporting"
 	"gongdi/service/voting"
+	"gongdi/service/waiting"
 )
 
 // Services are those that the routes of this package use.
@@ -29,4 +30,5 @@ type Services struct {
 	Reporting       *reporting.Service
 	Representations *representation.Service
 	Voting          *voting.Service
+	Waiting         *waiting.Service
 }

@@ -13,6 +13,7 @@ import (
 	"gongdi/model/rule/opinion"
 	"gongdi/service/registry"
 	"gongdi/service/surveys"
+	"gongdi/service/waiting/answercount"
 )
 
 func (h *handlers) registerSurveys(a *api.API) {
@@ -138,9 +139,20 @@ type SurveyPath struct {
 	ID string `path:"id"`
 }
 
+type surveyPageBody struct {
+	surveybody.OpenedSurvey
+	surveybody.WaitingCounts
+}
+
 func (h *handlers) showSurvey(ctx context.Context, survey *model.Survey,
-	_ *SurveyPath) (*api.Body[surveybody.OpenedSurvey], error) {
-	return h.answerWithSurvey(survey, nil)
+	_ *SurveyPath) (*api.Body[surveyPageBody], error) {
+	filter := answercount.Filter{SurveyID: survey.ID, AreaCode: api.Caller(ctx).AreaCode}
+	phoned, err := answercount.Count(h.Surveys.DB.Read(ctx), filter, h.Surveys.Now())
+	answer, err := h.answerWithSurvey(survey, err)
+	if err != nil {
+		return nil, err
+	}
+	return api.Answer(surveyPageBody{answer.Body, surveybody.NewWaitingCounts(phoned)}), nil
 }
 
 func (h *handlers) rewriteSurvey(ctx context.Context, in *struct {
@@ -197,11 +209,12 @@ func (h *handlers) enterResponse(ctx context.Context, door surveyDoor, in *struc
 		Relation model.Relation    `json:"relation,omitempty" enum:"owner,tenant,family" doc:"who answered"`
 		Ticked   []string          `json:"sensitive_consents,omitempty" maxItems:"100"`
 		Scans    []string          `json:"scan_file_ids,omitempty" maxItems:"20" doc:"of the paper; not in an anonymous survey"`
+		TakeBack bool              `json:"take_back,omitempty" doc:"with a visit that has no answer: remove what staff typed or accepted for the home"`
 	}
 }) (*api.Body[surveybody.ResponseReceipt], error) {
 	receipt, err := h.Surveys.EnterPaper(ctx, api.Caller(ctx), door.survey, door.home, surveys.Reply{
 		Answers: in.Body.Answers, Ticked: in.Body.Ticked, Relation: in.Body.Relation,
-		Visit: in.Body.Visit, Scans: in.Body.Scans,
+		Visit: in.Body.Visit, Scans: in.Body.Scans, TakeBack: in.Body.TakeBack,
 	})
 	if err != nil {
 		return nil, err

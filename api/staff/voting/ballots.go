@@ -184,6 +184,7 @@ type enteredPaper struct {
 	InvalidReason model.InvalidReason `json:"invalid_reason,omitempty" enum:"@invalid_reason"`
 	Scans         []string            `json:"scan_file_ids" doc:"for who entered it, and who checks papers"`
 	ballot.PaperWaits
+	ballot.AcceptedMark
 	votebody.Marked
 }
 
@@ -197,6 +198,7 @@ func (h *handlers) showPaper(ctx context.Context, in *VoterPath) (*api.Body[ente
 		ReceivedAt: p.ReceivedAt, Relation: p.SignedBy(), PaperWaits: p.Waits,
 		EnteredAt: p.CastAt, Staff: api.StaffName{ID: p.StaffID}, Own: p.Own, Choice: p.Choice, Items: p.Items,
 		InvalidReason: p.InvalidReason, Scans: p.Scans, Marked: votebody.MarkedOf(in.ID, p.Marks),
+		AcceptedMark: ballot.MarkAccepted(&p.Ballot, api.Caller(ctx)),
 	}), nil
 }
 

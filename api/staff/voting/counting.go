@@ -25,7 +25,7 @@ func (h *handlers) registerCounting(a *api.API) {
 }
 
 func (h *handlers) listEntries(ctx context.Context, in *MotionPath) (*api.Body[api.List[ballot.PaperStatus]], error) {
-	return api.AnswerAll(h.Voting.Ballots.ListEntries(ctx, in.ID))
+	return api.AnswerAll(h.Voting.Ballots.ListEntries(ctx, api.Caller(ctx), in.ID))
 }
 
 func (h *handlers) attachPapers(ctx context.Context, in *struct {

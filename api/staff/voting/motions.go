@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"gongdi/api"
+	"gongdi/api/body/surveybody"
 	"gongdi/api/body/votebody"
 	"gongdi/api/staff"
 	"gongdi/model"
@@ -16,6 +17,7 @@ import (
 	"gongdi/service/voting/motion"
 	"gongdi/service/voting/reach"
 	"gongdi/service/voting/roll"
+	"gongdi/service/waiting/answercount"
 )
 
 // MotionBody is a motion as the office sees it. It is exported, as are the
@@ -63,6 +65,7 @@ type MotionBody struct {
 
 	Tally *listedTallyBody `json:"tally,omitempty" doc:"in lists, for who may read tallies"`
 
+	surveybody.WaitingCounts
 	ContestBody
 	Motions    []questionBody `json:"motions,omitempty" doc:"of an assembly, in printed order"`
 	AssemblyID string         `json:"assembly_id,omitempty" doc:"of a question that is read alone"`
@@ -241,6 +244,11 @@ func (h *handlers) showMotion(ctx context.Context, m *model.Motion, _ *MotionPat
 		return nil, err
 	}
 	body.Waiting = (*officeWorkBody)(&work)
+	phoned, err := answercount.CountInPoll(h.Voting.DB.Read(ctx), m, h.Voting.Now())
+	if err != nil {
+		return nil, err
+	}
+	body.WaitingCounts = surveybody.NewWaitingCounts(phoned)
 	if api.Caller(ctx).May(model.ReadRegistry) {
 		changes, err := h.Voting.Roll.CompareWithRegistry(ctx, m)
 		if err != nil {

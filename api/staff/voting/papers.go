@@ -145,12 +145,14 @@ type receiptBody struct {
 	// Struck says why the line is a slip that does not count.
 	Struck string `json:"struck,omitempty"`
 	Room   int    `json:"room,omitempty" doc:"in the list: how many more papers entered after the close it can carry"`
+
+	Accepted bool `json:"accepted,omitempty" doc:"it carries accepted answers and no paper; way then says nothing"`
 }
 
 func receiptOf(r ballot.LoggedReceipt) receiptBody {
 	return receiptBody{
 		ID: r.ID, Way: r.Way, Place: r.Place, Sheets: r.Sheets, Collectors: r.Names,
-		ReceivedAt: r.ReceivedAt, NotedAt: r.At, Struck: r.StruckReason,
+		ReceivedAt: r.ReceivedAt, NotedAt: r.At, Struck: r.StruckReason, Accepted: r.OfAnswers,
 	}
 }
 

@@ -121,6 +121,7 @@ type printedLineBody struct {
 	ReceiptID  string                    `json:"receipt_id,omitempty" doc:"the line of the receipt log under the latest paper"`
 	ClosesAt   time.Time                 `json:"closes_at"`
 	ballot.PaperWaits
+	ballot.AcceptedMark
 	doors.PaperDeaths
 	votebody.Agenda
 }
@@ -155,7 +156,10 @@ func (h *handlers) newPrintedLine(ctx context.Context, l doors.SheetLine) (line 
 	switch entered, err := h.Voting.Ballots.PaperOf(ctx, api.Caller(ctx), l.Motion.ID, l.Voter.ID); {
 	case err == nil:
 		line.PaperState, line.PaperWaits = entered.State, entered.Waits
-		line.ReceiptID = cmp.Or(entered.ReceiptID, entered.EarlyReceiptID)
+		line.AcceptedMark = ballot.MarkAccepted(&entered.Ballot, api.Caller(ctx))
+		if !line.Accepted {
+			line.ReceiptID = cmp.Or(entered.ReceiptID, entered.EarlyReceiptID)
+		}
 	case !errors.Is(err, fault.ErrNotFound):
 		return line, err
 	}

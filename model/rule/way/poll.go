@@ -9,7 +9,11 @@ import (
 type Turnout struct {
 	HasBallots bool  // something was cast or entered, whether it counts or not
 	Lacking    int64 // homes that the quorum lacks
+	Waiting    int64 // answers that a clerk has yet to accept or refuse
 }
+
+// waitingAnswersOf, with a poll's id after it, is the console's list of its waiting answers.
+const waitingAnswersOf = "/waiting-answers?motion="
 
 var pollPreparations = []preparation{
 	{PostNotice, "张贴公告", "打印公告，贴到各单元门口", "张贴公告", "补登照片"},
@@ -45,6 +49,11 @@ func (v Vote) wordForPoll(step *Step) {
 		if v.Turnout.Lacking > 0 {
 			step.Title = "延长或出结果"
 			step.Detail = fmt.Sprintf("%s已截止，还差 %d 户。到期未办理的，系统自动出结果。", name, v.Turnout.Lacking)
+		}
+		if v.Turnout.Waiting > 0 {
+			step.Title = "核对手机作答"
+			step.Detail = fmt.Sprintf("%s已截止，核对完 %d 份手机作答再出结果。到期未核对的不计入。", name, v.Turnout.Waiting)
+			step.Link = waitingAnswersOf + v.ID
 		}
 		step.Button = step.Title
 	default:

@@ -1,6 +1,7 @@
 package way
 
 import (
+	"path"
 	"slices"
 	"strings"
 )
@@ -40,6 +41,7 @@ var remedies = map[string]remedy{
 	"denial_open":         {ResolveDoubts, "去核实", "/doubts", false},
 	"doubt_open":          {ResolveDoubts, "去核实", "/doubts", false},
 	"candidate_in_doubt":  {ResolveDoubts, "去核实", "/doubts", false},
+	"answers_waiting":     {ResolveDoubts, "去核对", waitingAnswersOf, false},
 	"homes_restored":      {ResolveDoubts, "更正名册", "", false},
 
 	"paper_no_longer_late": {EnterPapers, "重新录入", "?do=enter_papers", false},
@@ -54,6 +56,8 @@ func findRemedy(code string) remedy {
 
 func (r remedy) linkFrom(page string) string {
 	switch {
+	case r.link == waitingAnswersOf:
+		return r.link + path.Base(page)
 	case strings.HasPrefix(r.link, "/"):
 		return r.link
 	case r.link == "" || strings.HasPrefix(r.link, "?"):

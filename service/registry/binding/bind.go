@@ -140,7 +140,7 @@ func (s *Service) bindHome(ctx context.Context, tx *gorm.DB, c claim) (Bound, er
 	}
 	for _, b := range c.home.standing {
 		if b.ActiveAt(s.Now()) && b.Relation == c.Relation {
-			return s.readBinding(tx, b.ID)
+			return s.ReadBinding(tx, b.ID)
 		}
 	}
 	b, because, err := s.makeBinding(tx, c)
@@ -159,7 +159,7 @@ func (s *Service) bindHome(ctx context.Context, tx *gorm.DB, c claim) (Bound, er
 			return Bound{}, err
 		}
 	}
-	out, err := s.readBinding(tx, b.ID)
+	out, err := s.ReadBinding(tx, b.ID)
 	out.Pending = because
 	return out, err
 }
@@ -205,6 +205,11 @@ func (s *Service) ReplaceBinding(tx *gorm.DB, b *model.Binding, standing []model
 	}
 	if err := tx.Create(b).Error; err != nil {
 		return fmt.Errorf("store a binding: %w", err)
+	}
+	if len(ended) > 0 {
+		if err := s.RequestChanged(tx, b.ID); err != nil {
+			return err
+		}
 	}
 	return s.followBinding(tx, b)
 }

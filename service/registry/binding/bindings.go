@@ -30,6 +30,8 @@ type Bound struct {
 
 	InReview      bool // a clerk has seen her, and a second one has yet to confirm
 	HasName       bool
+	ToAnswer      bool
+	HasAnswers    bool     // the account has left a waiting answer for the home
 	Callback      string   `gorm:"serializer:encrypted" vault:"binding.phone"` // the number to call while it is pending
 	FileIDs       []string `gorm:"-"`                                          // the photos, while it is pending
 	CameFor       string
@@ -51,7 +53,8 @@ var boundFrom = store.SelectInOrder + `b.id, b.property_id, b.relation, b.status
 CONCAT(p.label, CASE WHEN p.retired_at IS NULL THEN '' ELSE '（已注销）' END) AS label,
 p.retired_at IS NOT NULL AS retired, b.decided_at, ` + registry.EstateColumns + `,
 COALESCE(g.id, '') AS building_id, COALESCE(g.label, '') AS building, COALESCE(u.id, '') AS unit_id,
-COALESCE(u.label, '') AS unit, b.name <> '' AS has_name, b.came_for,
+COALESCE(u.label, '') AS unit, b.name <> '' AS has_name, b.came_for, b.to_answer,
+EXISTS (SELECT 1 FROM waiting_answers w WHERE w.resident_id = b.resident_id AND w.property_id = p.id) AS has_answers,
 b.status = 'pending' AND ` + AwaitsSecond("b") + ` AS in_review,
 CASE WHEN b.status <> 'pending' THEN '' WHEN b.contact_phone <> '' THEN b.contact_phone ELSE b.phone END AS callback,
 CASE WHEN a.address <> '' OR a.hours <> '' THEN a.address ELSE COALESCE(s.address, '') END AS office_address,
@@ -60,7 +63,8 @@ FROM bindings b JOIN properties p ON p.id = b.property_id JOIN estates e ON e.id
 	registry.AreasOfEstate + `
 LEFT JOIN buildings g ON g.id = p.building_id LEFT JOIN units u ON u.id = p.unit_id AND p.retired_at IS NULL WHERE `
 
-func (s *Service) readBinding(tx *gorm.DB, id string) (Bound, error) {
+// ReadBinding returns a binding as its resident sees it. The caller has authorized it.
+func (s *Service) ReadBinding(tx *gorm.DB, id string) (Bound, error) {
 	var b Bound
 	if err := tx.Raw(boundFrom+"b.id = ?", id).Take(&b).Error; err != nil {
 		return Bound{}, fmt.Errorf("read binding %s: %w", id, err)
@@ -109,6 +113,6 @@ func (s *Service) MoveOut(ctx context.Context, caller model.Caller, id string) e
 		if err := tx.Exec(endBinding, s.Now(), id, caller.ID).Error; err != nil {
 			return fmt.Errorf("end binding %s: %w", id, err)
 		}
-		return nil
+		return s.RequestChanged(tx, id)
 	})
 }

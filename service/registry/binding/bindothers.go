@@ -75,7 +75,7 @@ func (s *Service) bindOwnedHome(tx *gorm.DB, home *ownedHome) (Bound, error) {
 		return Bound{}, err
 	}
 	if i := slices.IndexFunc(bound.standing, s.isAlreadyAdded); i >= 0 {
-		return s.readBinding(tx, bound.standing[i].ID)
+		return s.ReadBinding(tx, bound.standing[i].ID)
 	}
 	because, err := s.checkOwnedHome(tx, home, bound)
 	if err != nil {
@@ -98,7 +98,7 @@ func (s *Service) bindOwnedHome(tx *gorm.DB, home *ownedHome) (Bound, error) {
 	if err := s.notifyOtherOwners(tx, b, home.Label, bound.owners); err != nil {
 		return Bound{}, err
 	}
-	out, err := s.readBinding(tx, b.ID)
+	out, err := s.ReadBinding(tx, b.ID)
 	out.Pending = because
 	return out, err
 }

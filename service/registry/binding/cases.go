@@ -52,7 +52,8 @@ type caseRow struct {
 
 var (
 	caseColumns = `b.id, b.property_id, p.label, b.estate_id, e.name AS estate, b.relation, b.status, b.proof, b.reason,
-b.created_at, b.decided_at, b.name, b.phone, b.owner_id, ` + isEndable + " AS endable, " + hasFormerSay + ` AS former,
+b.created_at, b.decided_at, b.name, b.phone, b.owner_id, b.to_answer,
+` + isEndable + " AS endable, " + hasFormerSay + ` AS former,
 EXISTS (SELECT 1 FROM bindings x WHERE x.resident_id = b.resident_id AND x.property_id = b.property_id
 AND x.ending_id <> '') AS ended_before,
 COALESCE((SELECT o.phone_index FROM bindings f JOIN owners o ON o.id = f.owner_id WHERE f.id = b.source_id), '')
@@ -72,7 +73,7 @@ type Cases struct {
 	Status     model.BindingStatus
 	EstateID   string
 	PropertyID string
-	Queue      string // "unlisted", "review", or "decided" for what a person has decided, the latest first
+	Queue      string // "unlisted", "review", "to_answer", or "decided" for what a person has decided, the latest first
 	registry.Page
 }
 
@@ -91,6 +92,12 @@ func (s *Service) CasesOf(ctx context.Context, caller model.Caller, c Cases) ([]
 	list := store.List{Of: "bindings", Columns: caseColumns, From: from, Order: "b.created_at, b.id",
 		Reversed: "b.created_at DESC, b.id DESC", ByID: casesByID, Args: args}
 	switch c.Queue {
+	case "":
+		if c.Status == model.BindingPending && c.PropertyID == "" {
+			list.From += " AND b.to_answer = 0"
+		}
+	case "to_answer":
+		list.From += " AND b.status = 'pending' AND b.to_answer = 1"
 	case "unlisted":
 		list.From += " AND " + registry.IsUnlisted("b") +
 			" AND EXISTS (SELECT 1 FROM properties p WHERE p.id = b.property_id AND " + registry.Living + ")"

@@ -73,7 +73,7 @@ func (s *Service) decideBinding(ctx context.Context, caller model.Caller, id, gr
 		if err := s.storeDecision(ctx, tx, caller, b, told, grounds); err != nil {
 			return Bound{}, err
 		}
-		return s.readBinding(tx, id)
+		return s.ReadBinding(tx, id)
 	})
 }
 
@@ -81,6 +81,7 @@ func (s *Service) decideBinding(ctx context.Context, caller model.Caller, id, gr
 func (s *Service) storeDecision(ctx context.Context, tx *gorm.DB, caller model.Caller, b *model.Binding,
 	told messages.Notification, grounds string) error {
 	if b.Status == model.BindingVerified {
+		b.ToAnswer = false
 		if err := tx.Exec(endOthers, b.DecidedAt, b.ResidentID, b.PropertyID, b.ID).Error; err != nil {
 			return fmt.Errorf("end earlier bindings: %w", err)
 		}
@@ -92,6 +93,9 @@ func (s *Service) storeDecision(ctx context.Context, tx *gorm.DB, caller model.C
 		return err
 	}
 	if err := messages.Send(tx, []string{b.ResidentID}, told, s.Now()); err != nil {
+		return err
+	}
+	if err := s.RequestChanged(tx, b.ID); err != nil {
 		return err
 	}
 	if err := s.followBinding(tx, b); err != nil {

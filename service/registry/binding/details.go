@@ -21,6 +21,7 @@ type Details struct {
 	ContactPhone string
 	FileIDs      []string // all photos of the title; an empty list that is not nil removes them
 	CameFor      string   // where the phone leads the applicant once she is verified
+	ToAnswer     *bool    // she only wants to answer a poll or survey; a new request does not inherit it
 }
 
 func (d *Details) normalizePhone() error {
@@ -44,6 +45,9 @@ func (s *Service) setDetails(tx *gorm.DB, b *model.Binding, d Details, earlier m
 		b.ContactPhone = earlier.Phone
 	}
 	b.CameFor = cmp.Or(d.CameFor, earlier.CameFor)
+	if d.ToAnswer != nil {
+		b.ToAnswer = *d.ToAnswer
+	}
 	return attachPhotos(tx, b.ResidentID, TitlePhotos(b.ID), d.FileIDs)
 }
 
@@ -76,11 +80,12 @@ func (s *Service) storeDetails(tx *gorm.DB, id, name string, d Details) (Bound, 
 	if err := s.setDetails(tx, b, d, *b); err != nil {
 		return Bound{}, err
 	}
-	err = tx.Exec("UPDATE bindings SET name = ?, contact_phone = ? WHERE id = ?", b.Name, b.ContactPhone, id).Error
+	err = tx.Exec("UPDATE bindings SET name = ?, contact_phone = ?, to_answer = ? WHERE id = ?",
+		b.Name, b.ContactPhone, b.ToAnswer, id).Error
 	if err != nil {
 		return Bound{}, fmt.Errorf("complete binding %s: %w", id, err)
 	}
-	return s.readBinding(tx, id)
+	return s.ReadBinding(tx, id)
 }
 
 // setMissingName names a request that came with a phone alone. A stored name never changes, because a clerk may be

@@ -29,7 +29,7 @@ func (s *Service) readHomeBindings(tx *gorm.DB, residentID, propertyID string) (
 		return home, fmt.Errorf("find bindings to home %s: %w", propertyID, err)
 	}
 	for _, b := range rows {
-		if b.ResidentID == residentID && (b.Status == model.BindingPending || b.Status == model.BindingVerified) {
+		if b.ResidentID == residentID && isStanding(&b) {
 			home.standing = append(home.standing, b)
 		}
 		if b.ResidentID == residentID && (b.Status == model.BindingPending || b.Status == model.BindingRejected) {

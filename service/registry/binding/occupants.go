@@ -14,9 +14,10 @@ type Occupant struct {
 	NameMasked string              `json:"name_masked" doc:"empty where a telephone alone was shown"`
 	Relation   model.Relation      `json:"relation" enum:"owner,tenant,family"`
 	Status     model.BindingStatus `json:"status" enum:"pending,verified"`
+	ToAnswer   bool                `json:"to_answer,omitempty" doc:"has not asked to be verified"`
 }
 
-const occupantsOfHomes = `SELECT b.id, b.property_id, b.name, b.relation, b.status FROM bindings b
+const occupantsOfHomes = `SELECT b.id, b.property_id, b.name, b.relation, b.status, b.to_answer FROM bindings b
 WHERE b.property_id IN ? AND (b.status = 'pending' OR ` + registry.ActiveBinding + `) ORDER BY b.created_at, b.id`
 
 // ListOccupants returns the occupants of some homes by the home's id. The caller has authorized the homes.
@@ -31,7 +32,8 @@ func (s *Service) ListOccupants(ctx context.Context, propertyIDs []string) (map[
 		if err != nil {
 			return nil, fmt.Errorf("read binding %s: %w", b.ID, err)
 		}
-		byHome[b.PropertyID] = append(byHome[b.PropertyID], Occupant{rule.MaskName(rule.Person, name), b.Relation, b.Status})
+		byHome[b.PropertyID] = append(byHome[b.PropertyID],
+			Occupant{rule.MaskName(rule.Person, name), b.Relation, b.Status, b.ToAnswer})
 	}
 	return byHome, nil
 }

@@ -79,7 +79,7 @@ func (s *Service) VerifyAndMend(ctx context.Context, caller model.Caller, id str
 	if err != nil {
 		return Bound{}, nil, err
 	}
-	bound, err := s.readBinding(s.DB.Read(ctx), id)
+	bound, err := s.ReadBinding(s.DB.Read(ctx), id)
 	return bound, view, err
 }
 

@@ -18,20 +18,29 @@ import (
 // questionnaire has no answers, and a paper that is not valid takes part in neither.
 func (s *Service) saveAnswers(tx *gorm.DB, row *model.RollVoter, choice vote.Choice,
 	f surveys.FilledForm) (string, error) {
-	v, err := s.QuestionnaireOf(tx, row.MotionID)
-	if err != nil {
+	v, err := s.findQuestionnaireFor(tx, row.MotionID, choice, f)
+	if v == nil || err != nil {
 		return "", err
-	}
-	if v == nil || choice == vote.Invalid {
-		if f.HasAnswers() {
-			return "", fault.InvalidField("body.answers", "这张表决票上没有问卷，或者无效票不录入问卷")
-		}
-		return "", nil
 	}
 	if f.PropertyID, err = firstHomeOf(tx, row); err != nil {
 		return "", err
 	}
 	return s.Surveys.SaveAnswers(tx, v, f)
+}
+
+// findQuestionnaireFor returns the questionnaire that a ballot answers, or nil. It refuses answers without one.
+func (s *Service) findQuestionnaireFor(tx *gorm.DB, motionID string, choice vote.Choice,
+	f surveys.FilledForm) (*model.Survey, error) {
+	v, err := s.QuestionnaireOf(tx, motionID)
+	switch {
+	case err != nil:
+		return nil, err
+	case v != nil && choice != vote.Invalid:
+		return v, nil
+	case f.HasAnswers():
+		return nil, fault.InvalidField("body.answers", "这张表决票上没有问卷，或者无效票不录入问卷")
+	}
+	return nil, nil
 }
 
 // updateAnswers makes a household's answers those of the ballot that now counts for it.
@@ -54,6 +63,8 @@ func (s *Service) updateAnswers(tx *gorm.DB, row *model.RollVoter) error {
 	channel := model.SurveyAtDoor
 	if b.Channel == vote.Online || b.GrantID != "" {
 		channel = model.SurveyByPhone
+	} else if b.Proof == model.ProofAccepted {
+		channel = model.SurveyAccepted
 	}
 	return s.Surveys.SetCurrentAnswers(tx, v, surveys.CountedBallot{
 		PropertyID: home, FormID: b.FormID, BallotID: b.ID, ResidentID: b.ResidentID, EnteredBy: b.StaffID,

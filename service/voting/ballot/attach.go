@@ -111,7 +111,7 @@ func (s *Service) attachPaper(ctx context.Context, tx *gorm.DB, caller model.Cal
 // RoomOn returns how many more papers entered after the close a line of the receipt log can carry.
 func (s *Service) RoomOn(ctx context.Context, m *model.Motion, r *model.PaperReceipt) (int, error) {
 	line, err := s.receiptLine(r)
-	if err != nil || !line.Rule().Carries(m.ClosesAt, 0) {
+	if err != nil || r.OfAnswers || !line.Rule().Carries(m.ClosesAt, 0) {
 		return 0, err
 	}
 	var voters []string

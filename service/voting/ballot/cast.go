@@ -64,6 +64,7 @@ type Cast struct {
 
 	ResidentID string         // who cast it on a phone; empty for a paper
 	Relation   model.Relation // of that person to the home
+	IsAccepted bool           // it is a waiting answer that a clerk accepted
 }
 
 // Cast records a new version of a ballot; earlier versions stay and the latest

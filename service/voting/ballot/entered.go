@@ -51,7 +51,8 @@ func (s *Service) PaperOf(ctx context.Context, caller model.Caller, motionID, vo
 		if !isPaperEntry(&b) {
 			continue
 		}
-		p := &EnteredPaper{Ballot: b, Own: b.StaffID == caller.ID, State: stateOfPaper(&b, row, versions),
+		isOwn := b.StaffID == caller.ID && b.Proof != model.ProofAccepted
+		p := &EnteredPaper{Ballot: b, Own: isOwn, State: stateOfPaper(&b, row, versions),
 			Waits: waitsOf(&b, replayVersions(versions))}
 		if p.Own || caller.Role.May(model.CheckPaper) && file.showsScans(caller, &b) {
 			if p.Scans, err = scanIDs(db, &b); err != nil {

@@ -40,6 +40,19 @@ type PaperStatus struct {
 
 	EnteredAt   time.Time `json:"entered_at"`
 	ScanMissing bool      `json:"scan_missing,omitempty" doc:"it stands or waits, and has no photo or scan"`
+	AcceptedMark
+}
+
+// AcceptedMark tells an accepted answer from a typed paper.
+type AcceptedMark struct {
+	Accepted      bool `json:"accepted,omitempty" doc:"a waiting answer that a clerk accepted"`
+	OwnAcceptance bool `json:"own_acceptance,omitempty" doc:"the caller did, and so cannot take it back"`
+}
+
+// MarkAccepted returns the mark of an entry for a reader.
+func MarkAccepted(b *model.Ballot, caller model.Caller) AcceptedMark {
+	isAccepted := b.Proof == model.ProofAccepted
+	return AcceptedMark{Accepted: isAccepted, OwnAcceptance: isAccepted && b.StaffID == caller.ID}
 }
 
 const (
@@ -50,7 +63,7 @@ const (
 )
 
 // ListEntries returns the status of every voter's latest paper, in walking order.
-func (s *Service) ListEntries(ctx context.Context, motionID string) ([]PaperStatus, error) {
+func (s *Service) ListEntries(ctx context.Context, caller model.Caller, motionID string) ([]PaperStatus, error) {
 	var voters []model.RollVoter
 	var ballots []model.Ballot
 	var homes []model.RollProperty
@@ -90,7 +103,8 @@ func (s *Service) ListEntries(ctx context.Context, motionID string) ([]PaperStat
 	for _, v := range voters {
 		if status := statusOf(&v, versions[v.ID], codes); status.State != "" {
 			status.Homes = labels[v.ID]
-			status.ScanMissing = lacksScan[v.ID]
+			status.AcceptedMark = MarkAccepted(latestPaper(versions[v.ID]), caller)
+			status.ScanMissing = lacksScan[v.ID] && !status.Accepted
 			out = append(out, status)
 		}
 	}

@@ -25,6 +25,9 @@ func describePaper(b *model.Ballot) messages.Notification {
 		n.Asks = true
 		return n
 	}
+	if b.Proof == model.ProofAccepted {
+		return newNotification(b, messages.BallotEntered, "有人用手机替您家答了，请看对不对\n社区核对后已计入。不是您家答的，请点开告诉社区。")
+	}
 	text := "您家的纸质票收到了，请看对不对\n"
 	if b.Channel == vote.Proxy {
 		text = "有人替您家交了纸质票，请看对不对\n"

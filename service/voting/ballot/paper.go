@@ -249,6 +249,9 @@ func lastPaper(versions []model.Ballot) *model.Ballot {
 // one. No text is sealed alike twice, so that proxies are compared revealed.
 // When it came in, after the close only the receipt log says.
 func (s *Service) samePaper(a, b *model.Ballot) (bool, error) {
+	if a.Proof == model.ProofAccepted || b.Proof == model.ProofAccepted {
+		return false, nil // or typing a paper would tell the clerk what the answer says
+	}
 	was, err := s.Vault.Reveal(ballotProxy, a.Proxy)
 	if err != nil {
 		return false, fmt.Errorf("read the proxy of ballot %s: %w", a.ID, err)

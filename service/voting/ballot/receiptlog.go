@@ -94,6 +94,8 @@ func (s *Service) StrikeReceipt(ctx context.Context, caller model.Caller, motion
 			return fault.ErrNotFound
 		case rows[0].StruckAt != nil:
 			return ErrReceiptStruck
+		case rows[0].OfAnswers:
+			return ErrReceiptOfAnswers
 		}
 		now := s.Now()
 		line.PaperReceipt = rows[0]
@@ -203,7 +205,7 @@ func (s *Service) attachToReceipt(tx *gorm.DB, m *lockedMotion, b *model.Ballot,
 	if err := tx.Raw(receiptOfMotion, m.ID, receiptID).Scan(&lines).Error; err != nil {
 		return fmt.Errorf("find a line of the receipt log of motion %s: %w", m.ID, err)
 	}
-	if len(lines) == 0 {
+	if len(lines) == 0 || lines[0].OfAnswers {
 		return nil
 	}
 	line, err := s.receiptLine(&lines[0])

@@ -10,6 +10,7 @@ import (
 	"gongdi/model"
 	"gongdi/model/rule/vote"
 	"gongdi/service/identity"
+	"gongdi/service/surveys"
 	"gongdi/service/voting/motion"
 )
 
@@ -39,10 +40,8 @@ func (s *Service) RetractPaper(ctx context.Context, caller model.Caller, motionI
 			return nil, err
 		}
 		paper := &versions[version-1]
-		if w.PaperCheck == model.PaperDouble {
-			if err := identity.OtherThan(tx, caller, paper.StaffID, ErrOwnEntry); err != nil {
-				return nil, err
-			}
+		if err := w.authorizeRetraction(tx, caller, paper); err != nil {
+			return nil, err
 		}
 		if err := s.retractEntries(tx, caller, w, row, versions, paper, reason); err != nil {
 			return nil, err
@@ -54,6 +53,16 @@ func (s *Service) RetractPaper(ctx context.Context, caller model.Caller, motionI
 		}
 		return row, s.Audit.RecordOn(ctx, tx, caller, model.CheckPaper, &w.Motion, "retract", reason)
 	})
+}
+
+func (m *lockedMotion) authorizeRetraction(tx *gorm.DB, caller model.Caller, paper *model.Ballot) error {
+	switch {
+	case paper.Proof == model.ProofAccepted:
+		return identity.OtherThan(tx, caller, paper.StaffID, surveys.ErrOwnAcceptance)
+	case m.PaperCheck == model.PaperDouble:
+		return identity.OtherThan(tx, caller, paper.StaffID, ErrOwnEntry)
+	}
+	return nil
 }
 
 // retractEntries takes back a paper, with the entries that it had before it got its line of the receipt log.

@@ -194,5 +194,5 @@ func (s *Service) castOf(b *model.Ballot, ref string) (Cast, error) {
 		return Cast{}, err
 	}
 	return Cast{VoterID: b.VoterID, Choice: b.Choice, Marks: b.Marks, CastAt: b.CastAt, Receipt: receipt,
-		ResidentID: b.ResidentID, Relation: b.Relation}, nil
+		ResidentID: b.ResidentID, Relation: b.Relation, IsAccepted: b.Proof == model.ProofAccepted}, nil
 }

@@ -15,6 +15,7 @@ import (
 	"gongdi/model/rule/roster"
 	"gongdi/model/rule/vote"
 	"gongdi/service/evidence"
+	"gongdi/service/waiting/answercount"
 )
 
 // Tally is a count at an instant (计票).
@@ -53,6 +54,8 @@ type Tally struct {
 	Ended *model.Motion `json:"-"`
 	// Doubts is set for a sealed vote with open or struck acts; never for one of its questions.
 	Doubts *ResultDoubts `json:"-"`
+	// PhoneAnswers is set for a sealed poll.
+	PhoneAnswers answercount.PhoneAnswers `json:"-"`
 	// Why and when the motion was cancelled.
 	CancelledAt  *time.Time `json:",omitempty"`
 	CancelReason string     `json:",omitempty"`

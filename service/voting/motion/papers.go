@@ -21,11 +21,11 @@ AND s.confirms = b.version AND `
 		"s.word = '' AND s.relation <> 'owner')))"
 )
 
-// SQL expressions on the papers of a motion m.
+// SQL expressions on the papers of a motion m. Accepted answers are no papers here.
 const (
-	receiptsKept  = "FROM paper_receipts r WHERE r.motion_id = m.id AND r.struck_at IS NULL"
+	receiptsKept  = "FROM paper_receipts r WHERE r.motion_id = m.id AND r.struck_at IS NULL AND r.of_answers = 0"
 	papersEntered = `FROM ballots b WHERE b.motion_id = m.id AND b.staff_id <> '' AND b.confirms = 0 AND b.word = ''
-AND b.invalid_reason <> 'late' AND NOT EXISTS (` + decisionOnIt + "s.word = 'retract')"
+AND b.invalid_reason <> 'late' AND b.proof <> 'accepted' AND NOT EXISTS (` + decisionOnIt + "s.word = 'retract')"
 
 	// VotersPrinted is the voters on the roll who have a printed paper.
 	VotersPrinted = `(SELECT COUNT(*) FROM roll_voters v WHERE v.motion_id = m.id

@@ -1,0 +1,103 @@
+package surveys
+
+import (
+	"context"
+	"errors"
+	"time"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/fault"
+	"gongdi/internal/files"
+	"gongdi/internal/store"
+	"gongdi/model"
+	"gongdi/service/identity"
+)
+
+// ErrOwnAcceptance refuses to let a clerk take back an answer that she has accepted.
+var ErrOwnAcceptance = fault.New(fault.Forbidden, "own_entry", "这份手机作答是您核对计入的，须由另一位工作人员撤回")
+
+// Acceptance says who accepted a waiting answer, and as whose.
+type Acceptance struct {
+	EntryID    string // for the new response or ballot
+	StaffID    string
+	Relation   model.Relation
+	AnsweredAt time.Time
+}
+
+// Lock reads a survey that nobody else changes or answers until the transaction ends.
+func (s *Service) Lock(tx *gorm.DB, id string) (*model.Survey, error) {
+	return store.HoldOne[model.Survey](s.DB, tx, "survey", "surveys", id)
+}
+
+// IsOpenToApplicants reports whether a survey takes waiting answers now.
+func (s *Service) IsOpenToApplicants(ctx context.Context, id string) (bool, error) {
+	v, err := readSurvey(s.DB.Read(ctx), surveyByID, id)
+	return err == nil && v.TakesWaitingAnswers() && v.StatusAt(s.Now()) == model.SurveyOpen, err
+}
+
+// ValidateReply returns the error with which Respond would refuse a form for its time or its content.
+func (s *Service) ValidateReply(tx *gorm.DB, v *model.Survey, f FilledForm) error {
+	if err := s.holdOpen(tx, v); err != nil {
+		return err
+	}
+	_, _, err := f.Validate(v)
+	return err
+}
+
+// RespondIn is Respond for a named survey, within a transaction. A refusal leaves the home's answer as it was.
+func (s *Service) RespondIn(tx *gorm.DB, residentID, surveyID string, f FilledForm) error {
+	v, err := readSurvey(tx, surveyByID, surveyID)
+	if err != nil {
+		return err
+	}
+	if err := s.holdOpen(tx, v); err != nil {
+		return err
+	}
+	row, err := s.newOwnResponse(tx, v, model.Caller{ID: residentID}, f.PropertyID)
+	if err != nil {
+		return err
+	}
+	return s.saveResponse(tx, v, row, f)
+}
+
+// EnterAccepted stores a waiting answer as its home's response. The caller has locked the survey, and has checked that
+// it is not too late and that the home has no response.
+func (s *Service) EnterAccepted(tx *gorm.DB, v *model.Survey, f FilledForm, a Acceptance) error {
+	h, err := store.One[model.SurveyHome](tx, "a home of survey "+v.ID,
+		"SELECT * FROM survey_homes WHERE survey_id = ? AND property_id = ?", v.ID, f.PropertyID)
+	if err != nil {
+		return err
+	}
+	row := newResponse(h, a.Relation, model.SurveyAccepted)
+	row.ID = a.EntryID
+	row.EnteredBy = a.StaffID
+	row.AnsweredAt = a.AnsweredAt
+	return s.saveResponse(tx, v, row, f)
+}
+
+// takeBack removes what staff have typed or accepted for a home. A verified resident's answer stays.
+func (s *Service) takeBack(ctx context.Context, tx *gorm.DB, caller model.Caller, v *model.Survey, home string) error {
+	row, err := store.One[model.SurveyResponse](tx, "a response", s.DB.Locked(responseOfParty), v.ID, home)
+	if errors.Is(err, fault.ErrNotFound) {
+		return nil
+	}
+	if err != nil || row.Channel == model.SurveyByPhone {
+		return err
+	}
+	if row.Channel == model.SurveyAccepted {
+		if !caller.May(model.DecideBindings) {
+			return fault.ErrForbidden.Saying("这户的手机作答已经社区核对，须由社区或街道撤回")
+		}
+		if err := identity.OtherThan(tx, caller, row.EnteredBy, ErrOwnAcceptance); err != nil {
+			return err
+		}
+	}
+	if err := files.DetachBut(tx, FilesOf(row.ID), nil); err != nil {
+		return err
+	}
+	if err := s.WithdrawHousehold(tx, v, home); err != nil {
+		return err
+	}
+	return s.Audit.RecordOn(ctx, tx, caller, model.EnterSurveys, v, "retract", "")
+}

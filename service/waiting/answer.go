@@ -1,0 +1,123 @@
+package waiting
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"time"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
+	"gongdi/model"
+	"gongdi/service/registry/binding"
+)
+
+// Why a waiting answer is refused.
+var (
+	ErrNameNeeded   = fault.New(fault.Conflict, "name_needed", "请先留个姓名，再回答")
+	ErrDecided      = fault.New(fault.Conflict, "answer_decided", "社区已经核对过您的回答，不能再改了。要改请联系社区")
+	ErrTooManyHomes = fault.New(fault.Conflict, "too_many_homes", "一个微信最多替三户回答，别的房子请联系社区")
+)
+
+// mostHomes is for how many homes an account may answer one poll or survey. Withdrawn and refused answers count too.
+const mostHomes = 3
+
+// Answer stores or changes the answer of the caller's pending request. Nothing that it returns depends on the
+// owners' list or on what the home has answered.
+func (s *Service) Answer(ctx context.Context, caller model.Caller, bindingID string, subject Subject,
+	c Content) (OwnAnswer, error) {
+	return store.Do(ctx, s.DB, func(tx *gorm.DB) (none OwnAnswer, _ error) {
+		b, err := s.Bindings.LockRequest(tx, caller.ID, bindingID)
+		if err != nil {
+			return none, err
+		}
+		if b.Status != model.BindingPending {
+			return none, binding.ErrBindingDecided
+		}
+		if b.Name == "" {
+			return none, ErrNameNeeded
+		}
+		q, err := findQuestion(tx, subject, b.PropertyID, "body")
+		if errors.Is(err, fault.ErrNotFound) {
+			return none, fault.InvalidField("body", "没有这项征询或问卷，或者它不问这一户")
+		}
+		if err != nil {
+			return none, err
+		}
+		now := s.Now() // before the check, so that no answer is dated after the close
+		if err := s.validate(tx, q, c); err != nil {
+			return none, err
+		}
+		if err := s.storeAnswer(tx, b, subject, c, now); err != nil {
+			return none, err
+		}
+		own := q.describe(now)
+		own.State = stateWaiting
+		own.AnsweredAt = &now
+		return own, nil
+	})
+}
+
+// validate checks that the poll or survey is open and would take the content. A close waits for the transaction.
+func (s *Service) validate(tx *gorm.DB, q Question, c Content) error {
+	hasChoice := c.Choice != "" || len(c.Items)+len(c.Options) > 0
+	switch {
+	case q.Survey != nil && hasChoice:
+		return fault.InvalidField("body.choice", "问卷只填各题的回答")
+	case q.Survey != nil:
+		return s.Surveys.ValidateReply(tx, q.Survey, c.toForm(""))
+	case c.Choice == "":
+		return fault.InvalidField("body.choice", "请选同意、不同意或弃权")
+	}
+	return s.Ballots.ValidateVote(tx, c.toVote(q.Motion.ID, q.voterID))
+}
+
+const answersOfAccount = "SELECT * FROM waiting_answers WHERE resident_id = ? AND +motion_id = ? AND +survey_id = ?"
+
+func (s *Service) storeAnswer(tx *gorm.DB, b *model.Binding, subject Subject, c Content, now time.Time) error {
+	var earlier []model.WaitingAnswer
+	err := tx.Raw(s.DB.Locked(answersOfAccount), b.ResidentID, subject.MotionID, subject.SurveyID).Scan(&earlier).Error
+	if err != nil {
+		return fmt.Errorf("read an account's waiting answers: %w", err)
+	}
+	text, err := json.Marshal(c)
+	if err != nil {
+		return fmt.Errorf("encode a waiting answer: %w", err)
+	}
+	row := &model.WaitingAnswer{MotionID: subject.MotionID, SurveyID: subject.SurveyID, ResidentID: b.ResidentID,
+		PropertyID: b.PropertyID, BindingID: b.ID, State: model.AnswerWaiting, AnsweredAt: now,
+		Content: s.Vault.Seal(contentField, string(text))}
+	otherHomes := map[string]bool{}
+	for _, a := range earlier {
+		switch {
+		case a.State == model.AnswerOwn:
+		case a.PropertyID != b.PropertyID:
+			otherHomes[a.PropertyID] = true
+		case isFinal(&a, b.ID):
+			return ErrDecided
+		case a.State == model.AnswerWaiting:
+			row.ID = a.ID
+		}
+	}
+	if row.ID != "" {
+		return saveAnswer(tx, row)
+	}
+	if len(otherHomes) >= mostHomes {
+		return ErrTooManyHomes
+	}
+	row.ID = store.NewID()
+	if err := tx.Create(row).Error; err != nil {
+		return fmt.Errorf("store a waiting answer: %w", err)
+	}
+	return nil
+}
+
+// isFinal reports whether an answer keeps a request from answering again. After a refusal a new request may: she can
+// have mistyped her name.
+func isFinal(a *model.WaitingAnswer, bindingID string) bool {
+	wasRefused := a.State != model.AnswerWaiting && a.BindingID == bindingID
+	return a.State == model.AnswerAccepted || wasRefused
+}

@@ -1,0 +1,104 @@
+// Package answercount counts waiting answers for the pages and papers of polls and surveys.
+package answercount
+
+import (
+	"cmp"
+	"fmt"
+	"time"
+
+	"gorm.io/gorm"
+
+	"gongdi/model"
+	"gongdi/service/access"
+)
+
+// SQL on a waiting answer w.
+const (
+	// Tables joins its home p, estate e, and poll m or survey q.
+	Tables = `waiting_answers w CROSS JOIN properties p ON p.id = w.property_id CROSS JOIN estates e ON e.id = p.estate_id
+LEFT JOIN motions m ON m.id = w.motion_id LEFT JOIN surveys q ON q.id = w.survey_id`
+
+	// IsInTime holds while its poll or survey takes accepted answers. It needs Tables and Parameters.
+	IsInTime = `(CASE WHEN w.motion_id <> '' THEN m.stage = 'published' AND (m.count_until > @now OR m.hold_reason <> '')
+ELSE q.results_open = 0 AND q.closes_at > @late AND (q.closed_at IS NULL OR q.closed_at > @late) END)`
+	// IsWaiting holds if a clerk can still decide it. It needs the same.
+	IsWaiting = "(w.state = 'waiting' AND " + IsInTime + ")"
+
+	// IsOverridden holds if it was accepted, and staff have since taken it back or typed over it.
+	IsOverridden = `(w.state = 'accepted' AND NOT EXISTS (` + itsResponse + `) AND NOT EXISTS (` + itsBallot + `
+AND NOT EXISTS (` + laterVersions + `c.confirms = b.version AND c.word = 'retract' AND c.standing = 'counted')
+AND NOT EXISTS (` + laterVersions + `c.version = v.current_version AND c.staff_id <> '' AND c.word = '')))`
+
+	isCounted = "(EXISTS (" + itsResponse + " AND r.channel = 'accepted') OR EXISTS (" + itsBallot +
+		" AND b.version = v.current_version))"
+	itsResponse = "SELECT 1 FROM survey_responses r WHERE r.id = w.entry_id"
+	itsBallot   = `SELECT 1 FROM roll_properties h CROSS JOIN roll_voters v ON v.motion_id = h.motion_id
+AND v.id = h.voter_id CROSS JOIN ballots b ON b.motion_id = v.motion_id AND b.voter_id = v.id
+WHERE h.motion_id = w.motion_id AND h.property_id = w.property_id AND b.id = w.entry_id`
+	laterVersions = `SELECT 1 FROM ballots c WHERE c.motion_id = b.motion_id AND c.voter_id = b.voter_id
+AND c.version > b.version AND `
+)
+
+// Parameters returns the named parameters of IsInTime.
+func Parameters(now time.Time) map[string]any {
+	return map[string]any{"now": now, "late": now.AddDate(0, 0, -model.LateAnswerDays)}
+}
+
+// PhoneAnswers says what became of the waiting answers of a poll or survey. None of it is signed.
+type PhoneAnswers struct {
+	Counted    int64 `json:"counted" doc:"accepted, and standing now; in a poll they are part of the channel paper"`
+	Accepted   int64 `json:"accepted"`
+	Unmatched  int64 `json:"unmatched" doc:"accepted, although no living listed owner had the name"`
+	Refused    int64 `json:"refused" doc:"also with a refused or withdrawn request"`
+	Undecided  int64 `json:"undecided"`
+	Overridden int64 `json:"overridden" doc:"accepted, and then taken back or typed over by staff"`
+	Waiting    int64 `json:"-"` // undecided, and not too late
+}
+
+// Filter names a poll, or else a survey. An area or an estate narrows it.
+type Filter struct{ MotionID, SurveyID, AreaCode, EstateID string }
+
+const countAnswers = `SELECT COUNT(CASE WHEN ` + isCounted + ` THEN 1 END) AS counted,
+COUNT(CASE WHEN w.state = 'accepted' THEN 1 END) AS accepted,
+COUNT(CASE WHEN w.state = 'accepted' AND NOT w.name_matched THEN 1 END) AS unmatched,
+COUNT(CASE WHEN w.state IN ('refused', 'withdrawn') THEN 1 END) AS refused,
+COUNT(CASE WHEN w.state IN ('waiting', 'lapsed') THEN 1 END) AS undecided,
+COUNT(CASE WHEN ` + IsOverridden + ` THEN 1 END) AS overridden, COUNT(CASE WHEN ` + IsWaiting + ` THEN 1 END) AS waiting
+FROM ` + Tables + " WHERE e.area_code BETWEEN @area AND @estate IN ('', e.id) AND "
+
+// Count counts the answers of a poll or survey.
+func Count(db *gorm.DB, f Filter, now time.Time) (counts PhoneAnswers, _ error) {
+	subject := "w.motion_id = @id"
+	if f.MotionID == "" {
+		subject = "w.survey_id = @id"
+	}
+	values := Parameters(now)
+	values["id"] = cmp.Or(f.MotionID, f.SurveyID)
+	values["area"] = access.Area(f.AreaCode)
+	values["estate"] = f.EstateID
+	if err := db.Raw(countAnswers+subject, values).Scan(&counts).Error; err != nil {
+		return counts, fmt.Errorf("count the waiting answers of %s: %w", values["id"], err)
+	}
+	return counts, nil
+}
+
+// CountInPoll is Count for a motion. It sends no query where there can be no such answers.
+func CountInPoll(db *gorm.DB, m *model.Motion, now time.Time) (PhoneAnswers, error) {
+	if !m.TakesWaitingAnswers() {
+		return PhoneAnswers{}, nil
+	}
+	return Count(db, Filter{MotionID: m.ID}, now)
+}
+
+// Describe words the counts for a paper. It is empty without any answers.
+func (a PhoneAnswers) Describe() string {
+	if a == (PhoneAnswers{}) {
+		return ""
+	}
+	text := model.AcceptedWords + fmt.Sprintf("后计入%d份。核对通过的%d份中，姓名与名册对不上的%d份，后被工作人员撤回或改录的%d份",
+		a.Counted, a.Accepted, a.Unmatched, a.Overridden)
+	if replaced := a.Accepted - a.Counted - a.Overridden; replaced > 0 {
+		text += fmt.Sprintf("，后由已核实的住户更改的%d份", replaced)
+	}
+	return text + fmt.Sprintf("；另有不予计入的%d份，未核对的%d份。", a.Refused, a.Undecided)
+}

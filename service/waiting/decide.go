@@ -1,0 +1,195 @@
+package waiting
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
+	"gongdi/model"
+	"gongdi/service/audit"
+	"gongdi/service/registry"
+	"gongdi/service/registry/binding"
+	"gongdi/service/surveys"
+	"gongdi/service/voting/ballot"
+)
+
+// Decisions are the answers that a clerk accepts and refuses.
+type Decisions struct {
+	Accept []string `json:"accept,omitempty" maxItems:"500"`
+	Refuse []string `json:"refuse,omitempty" maxItems:"500"`
+}
+
+const mostDecisions = 500
+
+// Decided is how an answer stands after a decision, whoever made it.
+type Decided struct {
+	ID      string  `json:"id"`
+	Outcome outcome `json:"outcome" enum:"accepted,refused,home_has_answered,too_late,gone"`
+	Message string  `json:"message"`
+}
+
+type outcome string
+
+const homeHasAnswered outcome = "home_has_answered"
+
+var outcomes = map[model.AnswerState]Decided{
+	model.AnswerWaiting:   {Outcome: homeHasAnswered, Message: "这户已有回答，这一份没有计入，请打电话核实"},
+	model.AnswerAccepted:  {Outcome: "accepted", Message: "已计入"},
+	model.AnswerRefused:   {Outcome: "refused", Message: "已定为不计入"},
+	model.AnswerLapsed:    {Outcome: "too_late", Message: "已出结果、已取消或过了核对期限，或者这户已不在名册内"},
+	model.AnswerWithdrawn: {Outcome: "gone", Message: "居民已撤回申请"},
+	model.AnswerOwn:       {Outcome: "gone", Message: "居民已核实身份，回答已按本人作答计入"},
+}
+
+// Decide accepts and refuses answers, in one transaction for each poll or survey. An answer that is already decided
+// stays as it is. Of two for one home, the one that is named first is accepted.
+func (s *Service) Decide(ctx context.Context, caller model.Caller, d Decisions) ([]Decided, error) {
+	ids := slices.Concat(d.Accept, d.Refuse)
+	bySubject, err := s.groupDecisions(ctx, caller, d)
+	if err != nil {
+		return nil, err
+	}
+	decided := make([]Decided, len(ids))
+	for subject, some := range bySubject {
+		var answers []*answer
+		err := store.Tx(ctx, s.DB, func(tx *gorm.DB) (err error) {
+			answers, err = s.decideSubject(ctx, tx, caller, subject, some, d.Refuse)
+			return err
+		})
+		if err != nil {
+			return nil, err
+		}
+		s.Ballots.Tallies.Drop(subject.MotionID)
+		for _, a := range answers {
+			i := slices.Index(ids, a.ID)
+			decided[i] = outcomes[a.State]
+			decided[i].ID = a.ID
+		}
+	}
+	return slices.DeleteFunc(decided, func(d Decided) bool { return d.ID == "" }), nil // an id was named twice
+}
+
+// groupDecisions authorizes the answers, and returns their ids by poll or survey.
+func (s *Service) groupDecisions(ctx context.Context, caller model.Caller, d Decisions) (map[Subject][]string, error) {
+	ids := slices.Concat(d.Accept, d.Refuse)
+	if len(ids) > mostDecisions {
+		return nil, fault.InvalidField("body", fmt.Sprintf("一次最多核对 %d 份", mostDecisions))
+	}
+	answers, err := s.readAnswers(s.DB.Read(ctx), "w.id IN @key", ids)
+	if err != nil {
+		return nil, err
+	}
+	bySubject := map[Subject][]string{}
+	for i, id := range ids {
+		location := fmt.Sprintf("body.accept[%d]", i)
+		if i >= len(d.Accept) {
+			location = fmt.Sprintf("body.refuse[%d]", i-len(d.Accept))
+		}
+		at := slices.IndexFunc(answers, func(a *answer) bool { return a.ID == id })
+		if at < 0 || !caller.Covers(answers[at].AreaCode) {
+			return nil, fault.InvalidField(location, "没有这份手机作答，或者不在您的辖区")
+		}
+		if slices.Contains(d.Accept, id) && slices.Contains(d.Refuse, id) {
+			return nil, fault.InvalidField(location, "同一份回答不能既计入又不计入")
+		}
+		subject := answers[at].subject()
+		bySubject[subject] = append(bySubject[subject], id)
+	}
+	return bySubject, nil
+}
+
+// decideSubject locks the poll or survey first, so that no ballot, response or seal comes between.
+func (s *Service) decideSubject(ctx context.Context, tx *gorm.DB, caller model.Caller, subject Subject,
+	ids, refused []string) ([]*answer, error) {
+	q, err := s.lockSubject(tx, subject)
+	if err != nil {
+		return nil, err
+	}
+	answers, err := s.lockAnswers(tx, ids)
+	if err != nil {
+		return nil, err
+	}
+	slices.SortFunc(answers, func(a, b *answer) int { return slices.Index(ids, a.ID) - slices.Index(ids, b.ID) })
+	claimants, err := s.readClaimants(tx, answers)
+	if err != nil {
+		return nil, err
+	}
+	var accepted []*answer
+	for _, a := range answers {
+		c := claimants[a.claim()]
+		isTaken := slices.ContainsFunc(accepted, func(other *answer) bool { return other.PropertyID == a.PropertyID })
+		switch end := findEnd(a, c); {
+		case a.State != model.AnswerWaiting:
+		case end != "":
+			err = s.settle(tx, a, end)
+		case slices.Contains(refused, a.ID):
+			err = s.recordDecision(ctx, tx, caller, a, model.AnswerRefused)
+		case !a.IsAnswered && !isTaken:
+			s.noteAuthor(a, c)
+			accepted = append(accepted, a)
+		}
+		if err != nil {
+			return nil, err
+		}
+	}
+	return answers, s.accept(ctx, tx, caller, q, accepted)
+}
+
+func (s *Service) lockSubject(tx *gorm.DB, subject Subject) (q Question, err error) {
+	if subject.SurveyID != "" {
+		q.Survey, err = s.Surveys.Lock(tx, subject.SurveyID)
+		return q, err
+	}
+	q.Motion, err = s.Ballots.LockMotion(tx, subject.MotionID)
+	return q, err
+}
+
+// noteAuthor keeps with an answer who gave it, as the clerk saw her.
+func (s *Service) noteAuthor(a *answer, c *binding.Claimant) {
+	a.EntryID = store.NewID()
+	a.Relation = c.Request.Relation
+	a.Name = s.Vault.Seal(registry.BoundNameField, c.Name)
+	a.Phone = s.Vault.Seal(registry.BoundPhoneField, c.Phone)
+	a.NameMatched = c.NameMatches
+}
+
+func (s *Service) accept(ctx context.Context, tx *gorm.DB, caller model.Caller, q Question, answers []*answer) error {
+	var ballots []ballot.AcceptedAnswer
+	for _, a := range answers {
+		c, err := s.decryptContent(a)
+		if err != nil {
+			return err
+		}
+		origin := surveys.Acceptance{EntryID: a.EntryID, StaffID: caller.ID, Relation: a.Relation, AnsweredAt: a.AnsweredAt}
+		if q.Motion != nil {
+			ballots = append(ballots, ballot.AcceptedAnswer{Vote: c.toVote(a.MotionID, a.VoterID), Acceptance: origin})
+		} else if err := s.Surveys.EnterAccepted(tx, q.Survey, c.toForm(a.PropertyID), origin); err != nil {
+			return err
+		}
+		if err := s.recordDecision(ctx, tx, caller, a, model.AnswerAccepted); err != nil {
+			return err
+		}
+	}
+	if len(ballots) == 0 {
+		return nil
+	}
+	return s.Ballots.EnterAccepted(tx, q.Motion, ballots)
+}
+
+func (s *Service) recordDecision(ctx context.Context, tx *gorm.DB, caller model.Caller, a *answer,
+	state model.AnswerState) error {
+	a.DecidedBy = caller.ID
+	if err := s.settle(tx, a, state); err != nil {
+		return err
+	}
+	verb := "accept_answer"
+	if state == model.AnswerRefused {
+		verb = "refuse_answer"
+	}
+	return s.Audit.Record(ctx, tx, audit.Entry{Actor: caller, Right: model.DecideBindings, Verb: verb,
+		ObjectType: "binding", ObjectID: a.BindingID, AreaCode: a.AreaCode, Reason: a.Label + "，" + a.Title})
+}

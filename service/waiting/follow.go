@@ -1,0 +1,147 @@
+package waiting
+
+import (
+	"context"
+	"errors"
+	"fmt"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
+	"gongdi/model"
+	"gongdi/service/registry/binding"
+	"gongdi/service/waiting/answercount"
+)
+
+// FollowRequest brings the answers that wait under a request in line with it, in the transaction that replaces,
+// decides or ends that request.
+func (s *Service) FollowRequest(tx *gorm.DB, bindingID string) error {
+	const query = `SELECT w.id FROM bindings b CROSS JOIN waiting_answers w ON w.resident_id = b.resident_id
+AND w.property_id = b.property_id WHERE b.id = ? AND w.state = 'waiting'`
+	var ids []string
+	if err := tx.Raw(query, bindingID).Scan(&ids).Error; err != nil {
+		return fmt.Errorf("find the waiting answers of binding %s: %w", bindingID, err)
+	}
+	return s.followAll(tx, ids)
+}
+
+func (s *Service) followAll(tx *gorm.DB, ids []string) error {
+	if len(ids) == 0 {
+		return nil
+	}
+	answers, err := s.lockAnswers(tx, ids)
+	if err != nil {
+		return err
+	}
+	claimants, err := s.readClaimants(tx, answers)
+	if err != nil {
+		return err
+	}
+	for _, a := range answers {
+		if err := s.follow(tx, a, claimants[a.claim()]); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (s *Service) follow(tx *gorm.DB, a *answer, c *binding.Claimant) error {
+	if a.State != model.AnswerWaiting {
+		return nil
+	}
+	if end := findEnd(a, c); end != "" {
+		return s.settle(tx, a, end)
+	}
+	a.BindingID = c.Request.ID
+	if c.Request.Status == model.BindingVerified {
+		err := s.submitAsOwn(tx, a)
+		if err == nil {
+			return s.settle(tx, a, model.AnswerOwn)
+		}
+		if !isRefusal(err) {
+			return err
+		}
+	}
+	return saveAnswer(tx, &a.WaitingAnswer)
+}
+
+// isRefusal reports whether a poll or survey would not take a verified resident's answer: it has closed, the owner has
+// answered, or she bought the home too late. The answer then stays in the clerk's list.
+func isRefusal(err error) bool {
+	var refusal *fault.Error
+	if !errors.As(err, &refusal) {
+		return false
+	}
+	return refusal.Kind == fault.Conflict || refusal.Kind == fault.Forbidden || refusal.Kind == fault.TooMany
+}
+
+// findEnd returns the state in which an answer ends without a clerk's decision; empty if it still waits.
+func findEnd(a *answer, c *binding.Claimant) model.AnswerState {
+	hasLeftRoll := a.MotionID != "" && a.VoterID == ""
+	switch {
+	case !a.IsInTime, hasLeftRoll:
+		return model.AnswerLapsed
+	case c.Request.Status == model.BindingRejected, c.Request.EndingID != "":
+		return model.AnswerRefused
+	case c.Request.Status == model.BindingEnded:
+		return model.AnswerWithdrawn
+	}
+	return ""
+}
+
+func (s *Service) submitAsOwn(tx *gorm.DB, a *answer) error {
+	c, err := s.decryptContent(a)
+	if err != nil {
+		return err
+	}
+	if a.MotionID != "" {
+		return s.Ballots.CastIn(tx, a.ResidentID, c.toVote(a.MotionID, a.VoterID))
+	}
+	return s.Surveys.RespondIn(tx, a.ResidentID, a.SurveyID, c.toForm(a.PropertyID))
+}
+
+// WithdrawAll ends the waiting answers of an account whose requests have just ended with it.
+func (s *Service) WithdrawAll(tx *gorm.DB, residentID string) error {
+	var ids []string
+	if err := tx.Raw("SELECT id FROM waiting_answers WHERE resident_id = ?", residentID).Scan(&ids).Error; err != nil {
+		return fmt.Errorf("find an account's waiting answers: %w", err)
+	}
+	return s.followAll(tx, ids)
+}
+
+// How the personal data of waiting answers is erased. The rows stay, because results count them.
+var (
+	EraseContent = store.EmptyColumns("waiting_answers", "content")
+	EraseAuthor  = store.EmptyColumns("waiting_answers", "resident_id", "binding_id", "name", "phone")
+)
+
+const (
+	overdueAnswers = "SELECT w.id FROM " + answercount.Tables + " WHERE w.state = 'waiting' AND (NOT " + answercount.IsInTime + `
+OR NOT EXISTS (SELECT 1 FROM bindings b WHERE b.id = w.binding_id AND b.status IN ('pending', 'verified'))) LIMIT 500`
+	idleRequests = `SELECT b.id FROM bindings b WHERE b.status = 'pending' AND b.to_answer = 1 AND b.created_at <= @since
+AND NOT EXISTS (SELECT 1 FROM waiting_answers w WHERE w.resident_id = b.resident_id AND w.property_id = b.property_id
+AND (w.answered_at > @since OR w.state = 'waiting')) LIMIT 500`
+)
+
+// EndOverdue ends the answers that can no longer be accepted, and the to_answer requests whose last answer is a year
+// old.
+func (s *Service) EndOverdue(ctx context.Context) error {
+	var answers, requests []string
+	db := s.DB.Read(ctx)
+	if err := db.Raw(overdueAnswers, answercount.Parameters(s.Now())).Scan(&answers).Error; err != nil {
+		return fmt.Errorf("find overdue waiting answers: %w", err)
+	}
+	if err := db.Raw(idleRequests, map[string]any{"since": s.Now().AddDate(-1, 0, 0)}).Scan(&requests).Error; err != nil {
+		return fmt.Errorf("find idle requests: %w", err)
+	}
+	if len(answers)+len(requests) == 0 {
+		return nil
+	}
+	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
+		if err := s.followAll(tx, answers); err != nil {
+			return err
+		}
+		return s.Bindings.EndIdleRequests(tx, requests)
+	})
+}

@@ -1,0 +1,136 @@
+package waiting
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	"gongdi/internal/store"
+	"gongdi/model"
+	"gongdi/service/access"
+	"gongdi/service/registry"
+	"gongdi/service/registry/binding"
+	"gongdi/service/waiting/answercount"
+)
+
+// Row is an answer as the clerk checks it. It has no choice.
+type Row struct {
+	ID string `json:"id"`
+	Subject
+	Title       string         `json:"title"`
+	EstateID    string         `json:"estate_id"`
+	Estate      string         `json:"estate"`
+	PropertyID  string         `json:"property_id"`
+	Label       string         `json:"label"`
+	BindingID   string         `json:"binding_id"`
+	Name        string         `json:"name" doc:"as the applicant wrote it"`
+	Relation    model.Relation `json:"relation" enum:"owner,tenant,family"`
+	Phone       string         `json:"phone" doc:"to call her; may be empty"`
+	ListedNames []string       `json:"listed_names"`
+	AnsweredAt  time.Time      `json:"answered_at"`
+	DecidedAt   *time.Time     `json:"decided_at,omitempty"`
+
+	Proposed  bool     `json:"proposed" doc:"ticked for the clerk"`
+	Group     string   `json:"group" enum:"ticked,unconfirmed,look" doc:"unconfirmed lacks only a listed name or a confirmed number"`
+	CanAccept bool     `json:"can_accept"`
+	Reasons   []Reason `json:"reasons" doc:"why it is not ticked"`
+}
+
+// Reason is why a row needs a look.
+type Reason struct {
+	Code    string `json:"code" example:"name_differs"`
+	Message string `json:"message"`
+	isLack  bool   // nothing speaks against her
+}
+
+// Filter narrows the clerk's list.
+type Filter struct {
+	Subject
+	EstateID   string `query:"estate_id" maxLength:"64"`
+	PropertyID string `query:"property_id" maxLength:"64"`
+	State      string `query:"state" enum:"waiting,accepted" doc:"accepted lists who gave those answers"`
+}
+
+const inFilter = ` AND e.area_code BETWEEN @area AND @estate IN ('', e.id) AND @home IN ('', p.id)
+AND @motion IN ('', w.motion_id) AND @survey IN ('', w.survey_id)`
+
+// List returns a page of the answers in the caller's area, by estate and door, and logs that it was read.
+func (s *Service) List(ctx context.Context, caller model.Caller, f Filter, page registry.Page) ([]Row, int64, error) {
+	db := s.DB.Read(ctx)
+	state := answercount.IsWaiting
+	if f.State == stateAccepted {
+		state = "w.state = 'accepted'"
+	}
+	values := answercount.Parameters(s.Now())
+	values["area"] = access.Area(caller.AreaCode)
+	values["estate"] = f.EstateID
+	values["home"] = f.PropertyID
+	values["motion"] = f.MotionID
+	values["survey"] = f.SurveyID
+	answers, total, err := store.Page[*answer](db, store.List{Of: "waiting answers", Columns: answerColumns,
+		From: answersFrom + state + inFilter, Order: "e.name, e.id, p.sort_key, p.id, w.id", Args: []any{values},
+	}, page.Offset, page.Limit)
+	if err != nil || len(answers) == 0 {
+		return nil, total, err
+	}
+	claimants, err := s.readClaimants(db, answers)
+	if err != nil {
+		return nil, 0, err
+	}
+	rows := make([]Row, len(answers))
+	for i, a := range answers {
+		if rows[i], err = s.newRow(a, claimants[a.claim()]); err != nil {
+			return nil, 0, err
+		}
+	}
+	return rows, total, s.Bindings.LogReading(ctx, caller, "", fmt.Sprintf("%d 份手机作答的姓名、电话和名册上的姓名", len(rows)))
+}
+
+func (s *Service) newRow(a *answer, c *binding.Claimant) (row Row, err error) {
+	row = Row{ID: a.ID, Subject: a.subject(), Title: a.Title, EstateID: a.EstateID, Estate: a.Estate,
+		PropertyID: a.PropertyID, Label: a.Label, BindingID: a.BindingID, Name: c.Name, Relation: c.Request.Relation,
+		Phone: c.Phone, ListedNames: c.ListedNames, AnsweredAt: a.AnsweredAt, DecidedAt: a.DecidedAt, Group: "ticked"}
+	if a.State == model.AnswerAccepted {
+		row.Relation = a.Relation
+		if row.Name, err = s.Vault.Reveal(registry.BoundNameField, a.Name); err != nil {
+			return row, fmt.Errorf("decrypt waiting answer %s: %w", a.ID, err)
+		}
+		row.Phone, err = s.Vault.Reveal(registry.BoundPhoneField, a.Phone)
+		return row, err
+	}
+	row.Reasons = listReasons(a, c)
+	row.Proposed = len(row.Reasons) == 0
+	row.CanAccept = !a.IsAnswered
+	if slices.ContainsFunc(row.Reasons, func(r Reason) bool { return !r.isLack }) {
+		row.Group = "look"
+	} else if !row.Proposed {
+		row.Group = "unconfirmed"
+	}
+	return row, nil
+}
+
+// listReasons returns why an answer is not ticked, the gravest first.
+func listReasons(a *answer, c *binding.Claimant) (reasons []Reason) {
+	add := func(applies bool, r Reason) {
+		if applies {
+			reasons = append(reasons, r)
+		}
+	}
+	add(a.IsAnswered, Reason{Code: string(homeHasAnswered), Message: "这户已有回答"})
+	if c.Request.Status == model.BindingVerified {
+		return reasons
+	}
+	isOwner := c.Request.Relation == model.RelationOwner
+	isListed := len(c.ListedNames) > 0
+	add(a.HasRival, Reason{Code: "several_answers", Message: "这户还有别人作答"})
+	add(c.HasBoundOwner, Reason{Code: "owner_bound", Message: "这户已有房主核实过身份"})
+	add(c.WasRefused || a.WasRefused, Reason{Code: "refused_before", Message: "这个账号以前被拒绝或解除过"})
+	add(c.UsedOtherName, Reason{Code: "other_name", Message: "这个账号还填过别的姓名"})
+	add(!isOwner, Reason{Code: "not_owner", Message: "不是房主本人"})
+	add(c.NamesDeceased, Reason{Code: "owner_deceased", Message: "这位房主已登记去世"})
+	add(isOwner && isListed && !c.NameMatches && !c.NamesDeceased, Reason{Code: "name_differs", Message: "姓名和名册不一样"})
+	add(!isListed, Reason{Code: "no_listed_name", Message: "名册上没有姓名", isLack: true})
+	add(!c.IsPhoneConfirmed, Reason{Code: "phone_unconfirmed", Message: "没有微信确认的手机号", isLack: true})
+	return reasons
+}

@@ -1,0 +1,175 @@
+package waiting
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/fault"
+	"gongdi/model"
+	"gongdi/service/lifts"
+	"gongdi/service/registry/binding"
+)
+
+// OwnAnswer is a poll or survey as an applicant sees it, with what became of her answer.
+type OwnAnswer struct {
+	Subject
+	Title      string     `json:"title"`
+	Question   string     `json:"question,omitempty" doc:"of a poll"`
+	ClosesAt   time.Time  `json:"closes_at"`
+	CanAnswer  bool       `json:"can_answer" doc:"or change the answer"`
+	State      string     `json:"state,omitempty" enum:"waiting,accepted,not_counted" doc:"left out until she answers"`
+	AnsweredAt *time.Time `json:"answered_at,omitempty"`
+	DecidedAt  *time.Time `json:"decided_at,omitempty"`
+}
+
+const (
+	stateWaiting    = "waiting"
+	stateAccepted   = "accepted"
+	stateNotCounted = "not_counted"
+
+	// shownDays is how long a binding lists a decided answer.
+	shownDays = 30
+)
+
+// Participation is what a binding shows of waiting answers.
+type Participation struct {
+	VerifyFor  string      `json:"verify_for,omitempty" enum:"vote,lift,collection" doc:"what needs a to_answer request to be verified now"`
+	Unanswered []OwnAnswer `json:"unanswered,omitempty" doc:"the open polls and surveys that a pending request can answer"`
+	Answers    []OwnAnswer `json:"answers,omitempty" doc:"the newest first; a decided one for 30 days"`
+}
+
+// VerifyFor is the SQL of Participation.VerifyFor for a binding x and its home p. It takes @now.
+const VerifyFor = `(CASE WHEN x.relation = 'tenant' THEN ''
+WHEN EXISTS (SELECT 1 FROM roll_properties h CROSS JOIN motions m ON m.id = h.motion_id WHERE h.property_id = p.id
+AND m.kind <> 'willingness' AND m.stage = 'published' AND m.closes_at > @now) THEN 'vote'
+WHEN EXISTS (SELECT 1 FROM lift_plans l WHERE l.unit_id = p.unit_id AND ` + lifts.IsRunning + `) THEN 'lift'
+WHEN EXISTS (SELECT 1 FROM collections c CROSS JOIN collection_homes h ON h.collection_id = c.id AND h.property_id = p.id
+WHERE c.estate_id = p.estate_id AND c.stage = 'open' AND h.asked > 0) THEN 'collection' ELSE '' END)`
+
+// ReadParticipation returns what one of a resident's bindings has answered and can answer. It sends no query for a
+// verified binding without waiting answers.
+func (s *Service) ReadParticipation(ctx context.Context, residentID string, b binding.Bound) (Participation, error) {
+	db := s.DB.Read(ctx)
+	answers, err := s.readLatest(db, residentID, b)
+	if err != nil {
+		return Participation{}, err
+	}
+	var p Participation
+	if p.Answers, err = s.describeRecent(db, answers, b); err != nil || b.Status != model.BindingPending {
+		return p, err
+	}
+	questions, err := listQuestions(db, b.PropertyID, s.Now())
+	if err != nil {
+		return p, err
+	}
+	for _, q := range questions {
+		if own := q.describe(s.Now()); own.CanAnswer && findAnswer(answers, own.Subject) == nil {
+			p.Unanswered = append(p.Unanswered, own)
+		}
+	}
+	if !b.ToAnswer {
+		return p, nil
+	}
+	const query = "SELECT " + VerifyFor + " FROM bindings x JOIN properties p ON p.id = x.property_id WHERE x.id = @id"
+	if err := db.Raw(query, map[string]any{"id": b.ID, "now": s.Now()}).Scan(&p.VerifyFor).Error; err != nil {
+		return p, fmt.Errorf("find what binding %s must be verified for: %w", b.ID, err)
+	}
+	return p, nil
+}
+
+// readLatest returns the answers that a binding shows: its own, and those that were accepted under an earlier request.
+func (s *Service) readLatest(db *gorm.DB, residentID string, b binding.Bound) ([]*answer, error) {
+	if !b.HasAnswers {
+		return nil, nil
+	}
+	answers, err := s.readAnswers(db, "w.resident_id = @key AND w.state <> 'own'", residentID)
+	return slices.DeleteFunc(answers, func(a *answer) bool {
+		isShown := a.BindingID == b.ID || a.State == model.AnswerAccepted
+		return a.PropertyID != b.PropertyID || !isShown
+	}), err
+}
+
+func findAnswer(answers []*answer, subject Subject) *answer {
+	if i := slices.IndexFunc(answers, func(a *answer) bool { return a.subject() == subject }); i >= 0 {
+		return answers[i]
+	}
+	return nil
+}
+
+func (s *Service) describeRecent(db *gorm.DB, answers []*answer, b binding.Bound) (recent []OwnAnswer, _ error) {
+	for _, a := range answers {
+		if a.DecidedAt != nil && a.DecidedAt.AddDate(0, 0, shownDays).Before(s.Now()) {
+			continue
+		}
+		q, err := findQuestion(db, a.subject(), a.PropertyID, "")
+		if errors.Is(err, fault.ErrNotFound) {
+			continue // the home has left the roll
+		}
+		if err != nil {
+			return nil, err
+		}
+		recent = append(recent, s.describeOwn(q, a, b))
+	}
+	return recent, nil
+}
+
+// describeOwn takes nil for a question that she has not answered.
+func (s *Service) describeOwn(q Question, a *answer, b binding.Bound) OwnAnswer {
+	own := q.describe(s.Now())
+	own.CanAnswer = own.CanAnswer && b.Status == model.BindingPending
+	if a == nil {
+		return own
+	}
+	own.CanAnswer = own.CanAnswer && !isFinal(&a.WaitingAnswer, b.ID)
+	own.AnsweredAt = &a.AnsweredAt
+	own.DecidedAt = a.DecidedAt
+	switch {
+	case a.State == model.AnswerWaiting && a.IsInTime:
+		own.State = stateWaiting
+	case a.State == model.AnswerAccepted && !a.IsOverridden:
+		own.State = stateAccepted
+	default:
+		own.State = stateNotCounted
+	}
+	return own
+}
+
+// Form is a question with an applicant's answer. Given is nil unless that answer waits.
+type Form struct {
+	Question
+	Own   OwnAnswer
+	Given *Content
+}
+
+// ReadForm returns a poll or survey to a resident whose request is pending or has answered it.
+func (s *Service) ReadForm(ctx context.Context, residentID, bindingID string, subject Subject) (*Form, error) {
+	db := s.DB.Read(ctx)
+	b, err := s.Bindings.ReadBinding(db, bindingID)
+	if err != nil {
+		return nil, err
+	}
+	q, err := findQuestion(db, subject, b.PropertyID, "query")
+	if err != nil {
+		return nil, err
+	}
+	answers, err := s.readLatest(db, residentID, b)
+	if err != nil {
+		return nil, err
+	}
+	a := findAnswer(answers, subject)
+	if a == nil && b.Status != model.BindingPending {
+		return nil, binding.ErrBindingDecided
+	}
+	form := &Form{Question: q, Own: s.describeOwn(q, a, b)}
+	if form.Own.State != stateWaiting {
+		return form, nil
+	}
+	given, err := s.decryptContent(a)
+	form.Given = &given
+	return form, err
+}

@@ -1,0 +1,89 @@
+package waiting
+
+import (
+	"fmt"
+	"time"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
+	"gongdi/model"
+)
+
+// ErrVerificationNeeded refuses an applicant where only verified homes take part.
+var ErrVerificationNeeded = fault.New(fault.Conflict, "verification_needed", "这一项要社区先核实您的身份，才能在手机上参加")
+
+// Question is a poll or a survey that asks one home.
+type Question struct {
+	Motion  *model.Motion
+	Survey  *model.Survey
+	voterID string
+}
+
+type pollOfHome struct {
+	model.Motion
+	VoterID string
+}
+
+const (
+	pollsOfHome = `SELECT m.*, h.voter_id FROM roll_properties h CROSS JOIN motions m ON m.id = h.motion_id
+WHERE h.property_id = ? AND m.stage <> 'draft' AND `
+	surveysOfHome = "SELECT q.* FROM survey_homes h CROSS JOIN surveys q ON q.id = h.survey_id WHERE h.property_id = ? AND "
+)
+
+// findQuestion returns not found unless the subject asks the home. Location is where the request names the subject.
+func findQuestion(db *gorm.DB, subject Subject, propertyID, location string) (Question, error) {
+	if (subject.MotionID == "") == (subject.SurveyID == "") {
+		return Question{}, fault.InvalidField(location+".motion_id", "motion_id 和 survey_id 应填且只填一个")
+	}
+	if subject.SurveyID != "" {
+		v, err := store.One[model.Survey](db, "a home's survey", surveysOfHome+"q.id = ?", propertyID, subject.SurveyID)
+		if err == nil && !v.TakesWaitingAnswers() {
+			err = ErrVerificationNeeded
+		}
+		return Question{Survey: v}, err
+	}
+	poll, err := store.One[pollOfHome](db, "a home's poll", pollsOfHome+"m.id = ?", propertyID, subject.MotionID)
+	if err != nil {
+		return Question{}, err
+	}
+	if !poll.TakesWaitingAnswers() {
+		return Question{}, ErrVerificationNeeded
+	}
+	return Question{Motion: &poll.Motion, voterID: poll.VoterID}, nil
+}
+
+// listQuestions returns what takes waiting answers from a home and has not reached its closing time.
+func listQuestions(db *gorm.DB, propertyID string, now time.Time) (questions []Question, _ error) {
+	var polls []pollOfHome
+	if err := db.Raw(pollsOfHome+"m.closes_at > ? ORDER BY m.closes_at, m.id", propertyID, now).Scan(&polls).Error; err != nil {
+		return nil, fmt.Errorf("list the polls of home %s: %w", propertyID, err)
+	}
+	var asked []model.Survey
+	if err := db.Raw(surveysOfHome+"q.closes_at > ? ORDER BY q.closes_at, q.id", propertyID, now).Scan(&asked).Error; err != nil {
+		return nil, fmt.Errorf("list the surveys of home %s: %w", propertyID, err)
+	}
+	for _, poll := range polls {
+		if poll.TakesWaitingAnswers() {
+			questions = append(questions, Question{Motion: &poll.Motion})
+		}
+	}
+	for _, v := range asked {
+		if v.TakesWaitingAnswers() {
+			questions = append(questions, Question{Survey: &v})
+		}
+	}
+	return questions, nil
+}
+
+// describe returns the question as an applicant sees it before she answers.
+func (q Question) describe(now time.Time) OwnAnswer {
+	if v := q.Survey; v != nil {
+		return OwnAnswer{Subject: Subject{SurveyID: v.ID}, Title: v.Title, ClosesAt: v.EndsAt(),
+			CanAnswer: v.StatusAt(now) == model.SurveyOpen}
+	}
+	m := q.Motion.Masked()
+	return OwnAnswer{Subject: Subject{MotionID: m.ID}, Title: m.Title, Question: m.Question, ClosesAt: m.ClosesAt,
+		CanAnswer: m.StatusAt(now) == model.StatusOpen}
+}

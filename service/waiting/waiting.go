@@ -1,0 +1,157 @@
+// Package waiting holds the answers of residents whom the owners' list cannot verify, until a clerk accepts them into
+// their poll or survey. Begin with Answer and Decide; docs/use/waiting-answers.md has the rules.
+package waiting
+
+import (
+	"encoding/json"
+	"fmt"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/store"
+	"gongdi/internal/vault"
+	"gongdi/model"
+	"gongdi/model/rule/opinion"
+	"gongdi/model/rule/roster"
+	"gongdi/model/rule/vote"
+	"gongdi/service/audit"
+	"gongdi/service/messages"
+	"gongdi/service/registry"
+	"gongdi/service/registry/binding"
+	"gongdi/service/surveys"
+	"gongdi/service/voting/ballot"
+	"gongdi/service/waiting/answercount"
+)
+
+// Service stores and decides waiting answers.
+type Service struct {
+	DB       *store.DB
+	Vault    *vault.Vault
+	Audit    *audit.Log
+	Bindings *binding.Service
+	Ballots  *ballot.Service
+	Surveys  *surveys.Service
+	store.Clock
+}
+
+// Subject names one poll or survey.
+type Subject struct {
+	MotionID string `json:"motion_id,omitempty" query:"motion_id" maxLength:"64"`
+	SurveyID string `json:"survey_id,omitempty" query:"survey_id" maxLength:"64"`
+}
+
+// Content is what a resident has answered.
+type Content struct {
+	Choice  vote.Choice     `json:"choice,omitempty" enum:"agree,oppose,abstain" doc:"in a poll"`
+	Items   []string        `json:"items,omitempty" maxItems:"50"`
+	Options []string        `json:"options,omitempty" maxItems:"60"`
+	Answers opinion.Answers `json:"answers,omitempty" doc:"to the survey, or to the poll's questionnaire"`
+	Ticked  []string        `json:"sensitive_consents,omitempty" maxItems:"100"`
+}
+
+const contentField vault.Field = "waiting_answer.content"
+
+func (c Content) toForm(propertyID string) surveys.FilledForm {
+	return surveys.FilledForm{PropertyID: propertyID, Answers: c.Answers, Ticked: c.Ticked}
+}
+
+func (c Content) toVote(motionID, voterID string) ballot.Vote {
+	return ballot.Vote{MotionID: motionID, VoterID: voterID, Choice: c.Choice, Items: c.Items, Options: c.Options,
+		Form: c.toForm("")}
+}
+
+// answer is a stored answer with its home, and with its poll or survey as they are now.
+type answer struct {
+	model.WaitingAnswer
+	registry.Place
+	Label, Title string
+	VoterID      string // in a poll; empty if the home has left the roll
+	IsInTime     bool
+	IsOverridden bool
+	IsAnswered   bool // the home has an answer that counts or waits to
+	HasRival     bool // another account's answer waits for the home
+	WasRefused   bool // an earlier answer of the account was
+}
+
+const (
+	answerColumns = "w.*, " + registry.EstateColumns + `, p.label, COALESCE(m.title, q.title) AS title,
+COALESCE(rv.id, '') AS voter_id, ` + answercount.IsInTime + " AS is_in_time, " + answercount.IsOverridden + ` AS is_overridden,
+(COALESCE(rv.choice NOT IN ('', 'invalid') OR rv.invalid_reason = 'disputed' OR rv.unconfirmed > 0, 0)
+OR EXISTS (SELECT 1 FROM survey_responses r WHERE r.survey_id = w.survey_id AND r.party_id = p.id)) AS is_answered,
+EXISTS (SELECT 1 FROM waiting_answers o WHERE o.state = 'waiting' AND o.property_id = p.id AND o.id <> w.id
+AND +o.motion_id = w.motion_id AND +o.survey_id = w.survey_id) AS has_rival,
+EXISTS (SELECT 1 FROM waiting_answers o WHERE o.resident_id = w.resident_id AND +o.state = 'refused') AS was_refused `
+	answersFrom = "FROM " + answercount.Tables + registry.AreasOfEstate + `
+LEFT JOIN roll_properties rp ON rp.motion_id = w.motion_id AND rp.property_id = p.id
+LEFT JOIN roll_voters rv ON rv.motion_id = rp.motion_id AND rv.id = rp.voter_id WHERE `
+)
+
+// readAnswers returns the answers that meet a condition with the parameter @key, the newest first.
+func (s *Service) readAnswers(db *gorm.DB, where string, key any) (rows []*answer, _ error) {
+	values := answercount.Parameters(s.Now())
+	values["key"] = key
+	if err := db.Raw("SELECT "+answerColumns+answersFrom+where+" ORDER BY w.id DESC", values).Scan(&rows).Error; err != nil {
+		return nil, fmt.Errorf("read waiting answers: %w", err)
+	}
+	return rows, nil
+}
+
+// lockAnswers reads answers that nobody else changes until the transaction ends.
+func (s *Service) lockAnswers(tx *gorm.DB, ids []string) ([]*answer, error) {
+	if err := s.DB.HoldRows(tx, "waiting_answers", "id IN ?", ids); err != nil {
+		return nil, err
+	}
+	return s.readAnswers(tx, "w.id IN @key", ids)
+}
+
+func (a *answer) subject() Subject { return Subject{MotionID: a.MotionID, SurveyID: a.SurveyID} }
+
+func (a *answer) claim() binding.Claim {
+	return binding.Claim{ResidentID: a.ResidentID, PropertyID: a.PropertyID}
+}
+
+func (s *Service) readClaimants(db *gorm.DB, answers []*answer) (map[binding.Claim]*binding.Claimant, error) {
+	claims := make([]binding.Claim, len(answers))
+	for i, a := range answers {
+		claims[i] = a.claim()
+	}
+	return s.Bindings.ReadClaimants(db, claims)
+}
+
+func (s *Service) decryptContent(a *answer) (c Content, _ error) {
+	text, err := s.Vault.Reveal(contentField, a.Content)
+	if err != nil {
+		return c, fmt.Errorf("decrypt waiting answer %s: %w", a.ID, err)
+	}
+	if err := json.Unmarshal([]byte(text), &c); err != nil {
+		return c, fmt.Errorf("decode waiting answer %s: %w", a.ID, err)
+	}
+	return c, nil
+}
+
+func saveAnswer(tx *gorm.DB, row *model.WaitingAnswer) error {
+	if err := tx.Select("*").Where("id = ?", row.ID).UpdateColumns(row).Error; err != nil {
+		return fmt.Errorf("store waiting answer %s: %w", row.ID, err)
+	}
+	return nil
+}
+
+// settle ends the wait of a locked answer, and tells the resident unless she withdrew it. She is never told a cause.
+func (s *Service) settle(tx *gorm.DB, a *answer, state model.AnswerState) error {
+	a.State = state
+	a.DecidedAt = new(s.Now())
+	if state != model.AnswerLapsed {
+		a.Content = ""
+	}
+	if err := saveAnswer(tx, &a.WaitingAnswer); err != nil || state == model.AnswerWithdrawn {
+		return err
+	}
+	n := messages.Notification{Kind: "answer_decided", AboutType: "waiting_answer", AboutID: a.ID, PushText: "您的回答已计入"}
+	advice := ""
+	if state == model.AnswerRefused || state == model.AnswerLapsed {
+		n.PushText = "您的回答没有计入"
+		advice = "有疑问请联系社区" + a.Telephone + "。"
+	}
+	n.Text = fmt.Sprintf("%s\n%s%s，%s。%s", n.PushText, a.Estate, a.Label, roster.MaskNumbersIn(a.Title), advice)
+	return messages.Send(tx, []string{a.ResidentID}, n, s.Now())
+}
