@@ -50,7 +50,7 @@ func newOpenAPIConfig(version string) huma.Config {
 	return config
 }
 
-var bodyPackages = regexp.MustCompile(`\b(resident|staff|public|identity|registry|doors|notices|surveys|` +
+var bodyPackages = regexp.MustCompile(`\b(resident|staff|public|identity|registry|waiting|doors|notices|surveys|` +
 	`reporting|complaints|projects|lifts|messages|privacy|reach|texting|workbook|bank)\.`)
 
 // registryPart matches a subpackage of service/registry whose views are published.

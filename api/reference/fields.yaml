@@ -170,7 +170,7 @@ schemas:
     state: waiting 等社区核对，accepted 已计入，not_counted 没有计入；回答以前没有
     answered_at: 回答时间
     decided_at: 核对时间
-  AnswercountPhoneAnswers:
+  PhoneAnswers:
     counted: 核对通过且现在计入的份数；在意愿征询中属于 paper 渠道
     accepted: 核对通过的份数
     unmatched: 其中姓名与名册对不上的份数

@@ -306,7 +306,8 @@ CREATE TABLE bindings (
   came_for VARCHAR(200) NOT NULL DEFAULT '',
   digits_compared INT NOT NULL DEFAULT 0,
   digits_owner_id VARCHAR(26) NOT NULL DEFAULT '',
-  answered_at DATETIME(3) NULL
+  answered_at DATETIME(3) NULL,
+  to_answer BOOLEAN NOT NULL DEFAULT FALSE
 );
 CREATE INDEX bindings_decided ON bindings (status, decided_at);
 CREATE INDEX bindings_listed ON bindings (estate_id, status, until_at, created_at, id);
@@ -1679,7 +1680,8 @@ CREATE TABLE paper_receipts (
   struck_at DATETIME(3) NULL,
   struck_by VARCHAR(26) NOT NULL DEFAULT '',
   struck_reason VARCHAR(500) NOT NULL DEFAULT '',
-  lock_version INT NOT NULL DEFAULT 0
+  lock_version INT NOT NULL DEFAULT 0,
+  of_answers BOOLEAN NOT NULL DEFAULT FALSE
 );
 CREATE INDEX paper_receipts_motion ON paper_receipts (motion_id, received_at);
 
@@ -2813,6 +2815,30 @@ CREATE INDEX vouchers_pledge ON vouchers (pledge_id, stage);
 CREATE INDEX vouchers_purpose ON vouchers (purpose_type, purpose_id, entered_at);
 CREATE INDEX vouchers_reference ON vouchers (reference, amount);
 CREATE UNIQUE INDEX vouchers_slot ON vouchers (slot);
+
+CREATE TABLE waiting_answers (
+  id CHAR(26) NOT NULL PRIMARY KEY,
+  motion_id VARCHAR(26) NOT NULL,
+  survey_id VARCHAR(26) NOT NULL,
+  resident_id VARCHAR(26) NOT NULL,
+  property_id CHAR(26) NOT NULL,
+  binding_id VARCHAR(26) NOT NULL,
+  state VARCHAR(12) NOT NULL,
+  content MEDIUMTEXT NOT NULL,
+  answered_at DATETIME(3) NOT NULL,
+  decided_at DATETIME(3) NULL,
+  decided_by VARCHAR(26) NOT NULL,
+  entry_id VARCHAR(26) NOT NULL,
+  relation VARCHAR(12) NOT NULL,
+  name VARCHAR(800) NOT NULL,
+  phone VARCHAR(400) NOT NULL,
+  name_matched BOOLEAN NOT NULL,
+  lock_version BIGINT NOT NULL DEFAULT 0
+);
+CREATE INDEX waiting_answers_motion ON waiting_answers (motion_id, state);
+CREATE INDEX waiting_answers_resident ON waiting_answers (resident_id, property_id);
+CREATE INDEX waiting_answers_state ON waiting_answers (state, property_id);
+CREATE INDEX waiting_answers_survey ON waiting_answers (survey_id, state);
 
 CREATE TABLE wechat_accounts (
   app_id VARCHAR(64) NOT NULL,

@@ -52,8 +52,8 @@ type Filter struct {
 	State      string `query:"state" enum:"waiting,accepted" doc:"accepted lists who gave those answers"`
 }
 
-const inFilter = ` AND e.area_code BETWEEN @area AND @estate IN ('', e.id) AND @home IN ('', p.id)
-AND @motion IN ('', w.motion_id) AND @survey IN ('', w.survey_id)`
+const inFilter = ` AND @estate IN ('', e.id) AND @home IN ('', p.id)
+AND @motion IN ('', w.motion_id) AND @survey IN ('', w.survey_id) AND e.area_code BETWEEN @area`
 
 // List returns a page of the answers in the caller's area, by estate and door, and logs that it was read.
 func (s *Service) List(ctx context.Context, caller model.Caller, f Filter, page registry.Page) ([]Row, int64, error) {

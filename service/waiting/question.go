@@ -35,7 +35,7 @@ WHERE h.property_id = ? AND m.stage <> 'draft' AND `
 // findQuestion returns not found unless the subject asks the home. Location is where the request names the subject.
 func findQuestion(db *gorm.DB, subject Subject, propertyID, location string) (Question, error) {
 	if (subject.MotionID == "") == (subject.SurveyID == "") {
-		return Question{}, fault.InvalidField(location+".motion_id", "motion_id 和 survey_id 应填且只填一个")
+		return Question{}, fault.InvalidField(location+".motion_id", "请指明一项意愿征询或者一份问卷")
 	}
 	if subject.SurveyID != "" {
 		v, err := store.One[model.Survey](db, "a home's survey", surveysOfHome+"q.id = ?", propertyID, subject.SurveyID)

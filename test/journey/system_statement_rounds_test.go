@@ -35,6 +35,12 @@ func (p *countedPhone) playTenant() {
 	tenant := p.as(p.Resident("tenant"))
 	id := p.applyAs(tenant.token, "tenant")
 	tenant.send("POST /me/bindings/{id}/details", object{"file_ids": []string{p.uploadTitle(tenant.token)}}, id)
+	survey := p.survey("变迁里", nil)
+	tenant.send("PUT /me/bindings/{id}/answer", object{"survey_id": survey, "answers": object{"s": "satisfied"}}, id)
+	tenant.measure("GET /me/bindings/{id}/answer", func() apitest.Answer {
+		return p.Get(tenant.token, ownBindings+"/"+id+"/answer?survey_id="+survey)
+	})
+	p.Post(p.clerk, staffAPI+"surveys/"+survey+"/close", nil).Want(200)
 	p.read("/me/household-requests/{id}", id)
 	p.send("POST /me/household-requests/{id}/answer", object{"confirm": false}, id)
 }

@@ -64,7 +64,7 @@ COUNT(CASE WHEN w.state = 'accepted' AND NOT w.name_matched THEN 1 END) AS unmat
 COUNT(CASE WHEN w.state IN ('refused', 'withdrawn') THEN 1 END) AS refused,
 COUNT(CASE WHEN w.state IN ('waiting', 'lapsed') THEN 1 END) AS undecided,
 COUNT(CASE WHEN ` + IsOverridden + ` THEN 1 END) AS overridden, COUNT(CASE WHEN ` + IsWaiting + ` THEN 1 END) AS waiting
-FROM ` + Tables + " WHERE e.area_code BETWEEN @area AND @estate IN ('', e.id) AND "
+FROM ` + Tables + " WHERE @estate IN ('', e.id) AND e.area_code BETWEEN @area AND "
 
 // Count counts the answers of a poll or survey.
 func Count(db *gorm.DB, f Filter, now time.Time) (counts PhoneAnswers, _ error) {
