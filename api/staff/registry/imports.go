@@ -31,6 +31,7 @@ type reportBody struct {
 	Sheets     []roster.SheetEstate      `json:"sheets,omitempty"`
 	Changes    importing.Changes         `json:"changes"`
 	Duplicates []importing.Duplicate     `json:"duplicates,omitempty" doc:"each is among the warnings too"`
+	NonOwners  []importing.NonOwner      `json:"non_owners,omitempty" doc:"stored owners whom the list calls tenants or relatives; each is among the warnings too"`
 	Applied    bool                      `json:"applied"`
 	RevertedAt *time.Time                `json:"reverted_at,omitempty"`
 	ExpiresAt  *time.Time                `json:"expires_at,omitempty" doc:"until when a dry run can be applied by its id"`
@@ -264,6 +265,6 @@ func reportOf(r importing.Report) reportBody {
 	return reportBody{
 		ID: r.ID, Rows: r.Rows, Valid: r.Valid, Incomplete: r.Incomplete, Errors: r.Errors, Warnings: r.Warnings,
 		Estates: r.Estates, Changes: r.Changes, Applied: r.Applied, ExpiresAt: r.ExpiresAt, Duplicates: r.Duplicates,
-		Sheets: r.Sheets,
+		Sheets: r.Sheets, NonOwners: r.NonOwners,
 	}
 }

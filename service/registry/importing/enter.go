@@ -43,6 +43,9 @@ func (e *entry) enterSite(site *listedEstate) error {
 	if err != nil {
 		return err
 	}
+	if err := s.reportNonOwners(known); err != nil {
+		return err
+	}
 	site.added = fresh
 	differing := s.countUnchanged(known)
 	replaced, err := s.findReplaced(fresh)

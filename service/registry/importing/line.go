@@ -32,8 +32,9 @@ type line struct {
 	builtYear         int
 	commonRoom        string // the words by which it seems to be one
 	home              registry.HomeState
-	digestedNote      string // the remark with the spare numbers, as stored digests cover them
-	digest            string // keyed, of all that the list says
+	nonOwners         []registry.Person // tenants and relatives, who are not stored
+	digestedNote      string            // the remark with the spare numbers, as stored digests cover them
+	digest            string            // keyed, of all that the list says
 }
 
 // paper is a list that was read.
@@ -150,7 +151,18 @@ func lineOf(row *roster.Row) *line {
 		l.home.Incomplete = string(row.Finding.Code)
 	}
 	l.takeOwners(row)
+	for _, o := range row.NonOwners {
+		l.nonOwners = append(l.nonOwners, personOf(o))
+	}
 	return l
+}
+
+func personOf(o roster.Owner) registry.Person {
+	return registry.Person{
+		Kind: model.OwnerKind(o.Kind), Name: o.Name, Document: o.Document, DocumentKind: o.DocumentKind,
+		Sound: o.DocumentSound, Address: o.Address, FromOldNumber: o.FromOldNumber,
+		Phone: o.Phone, ShareNum: o.ShareNum, ShareDen: o.ShareDen,
+	}
 }
 
 // takeOwners takes the owners over. What cannot be told to whom it belongs is kept
@@ -160,11 +172,7 @@ func (l *line) takeOwners(row *roster.Row) {
 	numbered := false
 	for _, o := range row.Owners {
 		numbered = numbered || o.Document != ""
-		l.home.Owners = append(l.home.Owners, registry.Person{
-			Kind: model.OwnerKind(o.Kind), Name: o.Name, Document: o.Document, DocumentKind: o.DocumentKind,
-			Sound: o.DocumentSound, Address: o.Address, FromOldNumber: o.FromOldNumber,
-			Phone: o.Phone, ShareNum: o.ShareNum, ShareDen: o.ShareDen,
-		})
+		l.home.Owners = append(l.home.Owners, personOf(o))
 	}
 	phones := slices.Clone(row.SparePhones)
 	if mobile := slices.IndexFunc(phones, rule.IsMobile); len(l.home.Owners) == 1 && mobile >= 0 &&

@@ -37,6 +37,7 @@ type Report struct {
 	Sheets     []roster.SheetEstate `json:"sheets,omitempty"`
 	Changes    Changes              `json:"changes"`
 	Duplicates []Duplicate          `json:"duplicates,omitempty"`
+	NonOwners  []NonOwner           `json:"non_owners,omitempty"`
 	Applied    bool                 `json:"applied"`
 	ExpiresAt  *time.Time           `json:"expires_at,omitempty"`  // of a dry run: until when it can be applied
 	Dated      []string             `json:"dated,omitempty"`       // stored estates whose year of completion the list was first to say

@@ -8,12 +8,17 @@ import (
 	"gongdi/service/registry"
 )
 
-// updateHomes changes homes that are stored otherwise than the list has them.
-func (s *siteEntry) updateHomes(lines []match) error {
+func storedIDs(lines []match) []string {
 	ids := make([]string, 0, len(lines))
 	for _, l := range lines {
 		ids = append(ids, l.stored.ID)
 	}
+	return ids
+}
+
+// updateHomes changes homes that are stored otherwise than the list has them.
+func (s *siteEntry) updateHomes(lines []match) error {
+	ids := storedIDs(lines)
 	homes, owners, err := s.lockHomes(ids)
 	if err != nil {
 		return err

@@ -128,7 +128,7 @@ func (t *tableReader) readContacts(r *record) {
 	if r.former {
 		return
 	}
-	if namesOwner(r.text[role]) {
+	if !r.ownsNothing {
 		r.occupancy = t.readOccupancy(r)
 	}
 	if len(t.postal) == 0 || len(r.owners) == 0 {

@@ -112,6 +112,7 @@ func (t *tableReader) dropFormer(r *record) {
 	}
 	if r.former {
 		r.owners, r.shares, r.text[certificate] = nil, nil, ""
+		r.nonOwners = nil
 	}
 }
 

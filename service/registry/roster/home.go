@@ -30,7 +30,8 @@ type tableReader struct {
 
 	fields    int // of the header's line in a text file
 	states    []stateColumn
-	allFormer bool // the sheet is called 历史
+	standings map[string]standing // by the text of a cell
+	allFormer bool                // the sheet is called 历史
 	shares    []column
 	units     map[int]workbook.Unit // of the columns of areas
 	use       rule.Use              // of rows that give none
@@ -171,7 +172,8 @@ func (t *tableReader) joinsHomeAbove(r *record) bool {
 		h.addOwners(*r)
 		return true
 	}
-	if r.empty && len(r.owners) == 0 && r.text[role] != "" && r.text[area] == "" { // the family, who own nothing
+	if r.empty && len(r.owners) == 0 && r.hasRole && r.text[area] == "" { // the family, who own nothing
+		h.nonOwners = append(h.nonOwners, r.nonOwners...)
 		h.last = r.number
 		return true
 	}
@@ -213,6 +215,9 @@ func (h *listedHome) addOwners(r record) {
 		}
 	}
 	h.owners, h.shares = append(h.owners, r.owners...), append(h.shares, r.shares...)
+	h.nonOwners = append(h.nonOwners, r.nonOwners...)
+	h.rentingHead = cmp.Or(h.rentingHead, r.rentingHead)
+	h.dropRentingHead()
 	h.addOccupancy(&r)
 	h.text[certificate] = joinWords(h.text[certificate], r.text[certificate])
 	h.last = r.number
@@ -230,7 +235,9 @@ func (h *listedHome) addOwners(r record) {
 // 份额 is given, and the people are others; or whether 身份 tells who of its
 // people owns it.
 func (h *listedHome) namesCoOwner(second *listedHome) bool {
-	if second.text[role] != "" && h.text[role] != "" {
+	bothHaveRoles := second.hasRole && h.hasRole
+	lacksOwner := h.ownsNothing && len(h.owners) == 0
+	if bothHaveRoles || lacksOwner || second.ownsNothing {
 		return true
 	}
 	if !isShared(second.text[share]) && !isShared(h.text[share]) || len(second.owners) == 0 {

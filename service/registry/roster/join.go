@@ -14,8 +14,9 @@ import (
 
 // A listedOwner is one of a sheet that lists owners by numbers.
 type listedOwner struct {
-	cells []ownerCells
-	fault Code
+	cells     []ownerCells
+	nonOwners []ownerCells
+	fault     Code
 }
 
 // listOwners keeps the people of a table without homes for those that name
@@ -29,12 +30,15 @@ func (t *tableReader) listOwners() {
 	for row := t.first; row < t.last; row++ {
 		r := t.readRecord(row)
 		key := numberKey(cellText(t.grid.ownCell(row, number)))
-		if key == "" || len(r.owners) == 0 {
+		if key == "" || len(r.owners)+len(r.nonOwners) == 0 {
 			continue
 		}
 		listed := t.people[key]
 		listed.cells = append(listed.cells, r.owners...)
-		listed.fault = cmp.Or(listed.fault, r.fault)
+		listed.nonOwners = append(listed.nonOwners, r.nonOwners...)
+		if !r.ownsNothing {
+			listed.fault = cmp.Or(listed.fault, r.fault)
+		}
 		t.people[key] = listed
 	}
 }
@@ -45,6 +49,7 @@ func (t *tableReader) ownersByNumber(r *record) {
 		func(c rune) bool { return strings.ContainsRune("、,，;；/ ", c) }) {
 		listed := t.people[numberKey(number)]
 		r.owners = append(r.owners, listed.cells...)
+		r.nonOwners = append(r.nonOwners, listed.nonOwners...)
 		if listed.fault != "" {
 			r.addComplaint(listed.fault, ownerNumber)
 		}
@@ -164,6 +169,7 @@ func placeIn(homes []*listedHome, name estateName) {
 // takeOver adds what another sheet says of the home.
 func (h *listedHome) takeOver(p *listedHome) {
 	h.owners, h.shares, h.people, p.joined = p.owners, p.shares, p, true
+	h.nonOwners = p.nonOwners
 	h.table.isJoined = true
 	p.table.isJoined = true
 	h.addOccupancy(&p.record)

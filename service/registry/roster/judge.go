@@ -28,6 +28,7 @@ func (t *tableReader) judgeHome(h *listedHome) error {
 	t.describeHome(h)
 	owners := readOwners(h.owners, t.options.Today)
 	row.Owners, row.MoreOwners, row.SparePhones = owners.list, owners.More, owners.spare
+	row.NonOwners = readOwners(h.nonOwners, t.options.Today).list
 	if owners.unsound || owners.mismatched {
 		row.RawDocument = rule.Clean(owners.documents, documentLimit)
 	}
@@ -39,6 +40,9 @@ func (t *tableReader) judgeHome(h *listedHome) error {
 		finding := t.cellFinding(code, h, f)
 		if code == DuplicateProperty {
 			finding.Message = t.repeatedRow(h)
+		}
+		if code == OwnerMissing && len(row.NonOwners) > 0 {
+			finding.Message = "只写了租户、家属等，产权人没有填写"
 		}
 		row.Finding = cmp.Or(h.doubt, &finding)
 	}

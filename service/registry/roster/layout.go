@@ -19,6 +19,7 @@ type layout struct {
 	shared      int             // the column of shared parts that is added to the inner area, or -1
 	withUnit    bool            // a cell for the building holds the stairwell too
 	source      rule.AreaSource // what the area's heading says of its origin
+	roles       []roleColumn
 	occupancies []column
 	postal      []postalColumn
 	leftOut     []column // whose headings are not known, or about something else
@@ -37,7 +38,12 @@ func layoutOf(t *table) layout {
 	var persons []column
 	var strange []int // columns that may be a person under a word that is not known
 	related := t.hasColumn(func(c column) bool { return relation.MatchString(c.word) })
-	for _, c := range t.columns {
+	hasNames := t.hasColumn(func(c column) bool { return c.field == owner && c.who == anyone })
+	for i, c := range t.columns {
+		if hasNames && c.rank >= 0 && roleChoice.MatchString(c.word) { // 业主/租户 beside 姓名 holds no names
+			c.meaning = meaning{field: role}
+			t.columns[i] = c
+		}
 		if related && c.field == owner && c.who == anyone {
 			c.who = household // a list of who lives there
 		}
@@ -49,6 +55,7 @@ func layoutOf(t *table) layout {
 			}
 		case occupancy:
 			l.occupancies, strange = append(l.occupancies, c), append(strange, c.index)
+		case role: // see chooseRoles
 		case postal:
 			strange = append(strange, c.index)
 		case owner, document, documentKind, phone:
@@ -61,10 +68,6 @@ func layoutOf(t *table) layout {
 			l.placeColumn(c)
 		}
 	}
-	if l.at[role] >= 0 && t.hasColumn(func(c column) bool { return c.field == owner && c.who == somebody }) {
-		l.leaveOut(l.placedColumn(role)) // it is about them
-		l.at[role] = -1
-	}
 	if l.at[room] >= 0 && l.at[address] >= 0 && l.placedColumn(address).who != anyone {
 		l.leaveOut(l.placedColumn(address)) // where the owner lives
 		l.at[address] = -1
@@ -75,6 +78,7 @@ func layoutOf(t *table) layout {
 			func(word string) bool { return nameOf(word).field == unit })
 	}
 	l.chooseOwners(persons, strange)
+	l.chooseRoles()
 	l.choosePostal()
 	if c := l.placedColumn(area); c != nil {
 		l.areaKind = c.kind
@@ -161,7 +165,7 @@ func (l *layout) chooseOwners(persons []column, strange []int) {
 			persons[i].who = somebody
 		}
 	}
-	positional := assignToNeighbour(persons, strange)
+	positional := l.assignToNeighbour(persons, strange)
 	best := somebody
 	for _, c := range persons {
 		if c.field == owner && ownerPrecedence(c.who) < ownerPrecedence(best) {
@@ -210,10 +214,10 @@ func (o *ownerColumns) addColumn(c column) {
 
 // assignToNeighbour gives a document or telephone under a plain heading to the person
 // beside whom it stands. It reports whether there were any.
-func assignToNeighbour(persons []column, strange []int) bool {
+func (l *layout) assignToNeighbour(persons []column, strange []int) bool {
 	beside := map[int]int{}
 	for i, c := range persons {
-		if name := nameBeside(persons, i); c.field != owner && c.who == anyone && name >= 0 {
+		if name := l.nameBeside(persons, i); c.field != owner && c.who == anyone && name >= 0 {
 			beside[i] = name
 		}
 	}
@@ -235,13 +239,13 @@ func assignToNeighbour(persons []column, strange []int) bool {
 // unbroken run of such columns, or the one behind it where the run begins with
 // something else and ends with a name; else the last one before it, or the
 // first of all.
-func nameBeside(persons []column, i int) int {
+func (l *layout) nameBeside(persons []column, i int) int {
 	isName := func(n int) bool { return persons[n].field == owner }
 	start, end := i, i
-	for start > 0 && persons[start-1].index == persons[start].index-1 {
+	for start > 0 && l.areAdjacent(persons[start-1], persons[start]) {
 		start--
 	}
-	for end+1 < len(persons) && persons[end+1].index == persons[end].index+1 {
+	for end+1 < len(persons) && l.areAdjacent(persons[end], persons[end+1]) {
 		end++
 	}
 	before, behind := i, i
@@ -267,6 +271,16 @@ func nameBeside(persons []column, i int) int {
 		return slices.IndexFunc(persons, func(c column) bool { return c.field == owner })
 	}
 	return before
+}
+
+// areAdjacent reports whether nothing stands between two columns but the role of a name: 姓名, 身份, 身份证号.
+func (l *layout) areAdjacent(left, right column) bool {
+	if left.field != owner || right.field == owner {
+		return right.index == left.index+1
+	}
+	return !l.hasColumn(func(c column) bool {
+		return c.index > left.index && c.index < right.index && c.field != role && !c.hasRoleHeading()
+	})
 }
 
 // behindStrange reports whether a column that is not known stands before this

@@ -242,6 +242,7 @@ func (t *tableReader) readMeanings(above []string) {
 	}
 	t.findUnits(above)
 	t.findStates()
+	t.confirmRoles()
 	t.findShares()
 	if t.listsHomes() {
 		t.findUse(above)

@@ -27,6 +27,11 @@ type record struct {
 	carried   bool // its building or stairwell is that of the row above
 	innerOnly bool // its area lacks the shared parts, which other homes have
 
+	hasRole     bool         // a role column says who its person is
+	ownsNothing bool         // and that is no owner
+	nonOwners   []ownerCells // tenants and relatives
+	rentingHead string       // the name of a 户主 who is a tenant
+
 	shares          []*big.Rat // of its owners
 	former          bool       // names nobody who owns the home today
 	byState, stated bool       // a state says so; a state is given at all
@@ -78,6 +83,7 @@ func (t *tableReader) readRecord(row int) record {
 		return r
 	}
 	t.readOwners(&r)
+	t.applyRoles(&r)
 	r.former = r.former || r.struck && len(r.owners) == 0
 	if len(r.owners) > 0 {
 		r.shares = t.readShares(row)
@@ -119,12 +125,8 @@ func (t *tableReader) readOwners(r *record) {
 			c, _, _ := t.cellAt(r.row, column)
 			return c.Cut()
 		})
-		switch {
-		case cells.isBlank():
-		case namesOwner(r.text[role]):
+		if !cells.isBlank() {
 			r.owners = append(r.owners, cells)
-		default:
-			t.warnOnce(OthersLeftOut, t.at[role])
 		}
 	}
 }

@@ -46,6 +46,7 @@ type Row struct {
 
 	Certificate string
 	Owners      []Owner
+	NonOwners   []Owner  // whom the list calls tenants or relatives
 	MoreOwners  bool     // there are others, whom the list does not name: 李四等3人
 	RawDocument string   // the cell, when a number is unsound or none can be told to whom it belongs
 	SparePhones []string // beyond one for each owner

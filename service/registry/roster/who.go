@@ -4,8 +4,6 @@ import (
 	"regexp"
 	"slices"
 	"strings"
-
-	rule "gongdi/model/rule/roster"
 )
 
 // personRole is whose name, document or telephone a column holds.
@@ -203,22 +201,4 @@ func whoOfSeveral(words []string) personRole {
 		return household
 	}
 	return slices.Max(all)
-}
-
-// What a column says of the person in its row, who owns the home or does not.
-var (
-	ownsNothing = regexp.MustCompile(`非|租|借|使用|居住|同住|暂住|家属|家人|成员|亲|子|女|儿|妻|夫|配偶|爱人|父|母|孙|兄|弟|姐|妹|` +
-		`朋友|保姆|代|员工|经营|其他|前|原|之|的`)
-	ownsHome = regexp.MustCompile(`(?:业主|产权人?|房主|屋主|房东|权利人|共有权?人?|所有权?人|户主|本人|买受人|购房人|(?i:owner))` +
-		`(?:自住|[(（].*[)）]|[0-9一二三四]*)$`)
-	// What kind of person an owner is, which says nothing against owning.
-	kindOfOwner = regexp.MustCompile(`^(?:个人|私人|自然人|单位|企业|公司|法人|机构|组织|集体|机关|事业|政府|开发商|建设|个体|住宅|商业|` +
-		`普通|一般|正式|重要|(?i:vip)|中共|党员|团员|群众|干部|职工|工人|农民|在职|[离退]+休|低保户?|自住|自有|客户|[-—/无])*$`)
-)
-
-// namesOwner reads what a column such as 身份 or 与业主关系 says. Only a word for an owner, or one
-// that is about something else, as 个人, leaves the person an owner.
-func namesOwner(said string) bool {
-	said = rule.Compact(said)
-	return said == "" || kindOfOwner.MatchString(said) || ownsHome.MatchString(said) && !ownsNothing.MatchString(said)
 }

@@ -10,6 +10,7 @@ import ModalDialog from '../parts/ModalDialog.vue'
 import PageTurner from '../parts/PageTurner.vue'
 import { count, fullDay, fullDayAndTime } from '../words'
 import ImportHomes from './ImportHomes.vue'
+import ImportNonOwners from './ImportNonOwners.vue'
 
 // The owners' lists that were imported, each with what it changed and the button that takes it back.
 const PAGE_SIZE = 10
@@ -91,6 +92,7 @@ async function revert(id: string, reason: string): Promise<void> {
       :style="{ width: 'min(860px, calc(100vw - 40px))' }"
       @close="opened = undefined"
     >
+      <ImportNonOwners v-if="opened.non_owners?.length" class="people" :people="opened.non_owners" />
       <ImportHomes :report="opened" />
       <p class="ends"><button @click="opened = undefined">返回</button></p>
     </ModalDialog>
@@ -98,6 +100,9 @@ async function revert(id: string, reason: string): Promise<void> {
 </template>
 
 <style scoped>
+.people {
+  margin-bottom: 12px;
+}
 .details {
   margin: 0 14px;
 }

@@ -14,6 +14,7 @@ import ImportFindings from './ImportFindings.vue'
 import ImportFigures from './ImportFigures.vue'
 import ImportHistory from './ImportHistory.vue'
 import ImportHomes from './ImportHomes.vue'
+import ImportNonOwners from './ImportNonOwners.vue'
 import ImportQuestions, { type Answers } from './ImportQuestions.vue'
 import StoreCard from './StoreCard.vue'
 import { readWorkbook, type Workbook } from './workbook'
@@ -104,6 +105,7 @@ const checkWords = computed(() => (report.value?.errors?.length && !lacksEstate.
   <ImportHistory v-if="!report" class="history" />
   <div v-else class="cols">
     <div class="stack">
+      <ImportNonOwners v-if="report.non_owners?.length" :key="`people${report.id}`" :people="report.non_owners" />
       <ImportQuestions v-model="answers" :report="report" :busy="check.busy.value" :open="!!openQuestion" @answered="check.run" />
       <ActionNote :refused="check.refused.value" />
       <ImportDuplicates v-if="report.duplicates?.length" :duplicates="report.duplicates" @renamed="check.run" />

@@ -1,0 +1,117 @@
+package roster
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+)
+
+// A roleColumn says who a person is to the home: 身份, 住户类型, 与户主关系.
+type roleColumn struct {
+	column
+	other  *column // the names that it is about, unless they are the first owner's
+	strict bool    // a word that is not known makes no owner
+}
+
+var (
+	// roleHeading matches further headings under which a list may call somebody a tenant or relative.
+	roleHeading = regexp.MustCompile(`^(?:人员|人口|住户|居民|居住人?|入住人?|客户|用户|业主|成员|家庭|身份|人[房户]|租住)*` +
+		`(?:身份|角色|关系|类型|类别|种类|分类|性质|属性|标签)[1-3]?$|^[与和同跟]?(?:户主|业主|房[主东屋]|屋主|(?:产权|权利|所有权?)人)的?关系$|` +
+		`^(?:role|relation(?:ship)?|residenttype)$`)
+	roleChoice   = regexp.MustCompile(`^(?:业主|产权人|房[主东])(?:(?:[/、或]|还是)(?:租[户客]|承租人|家属))+$`)
+	roleQuestion = regexp.MustCompile(`^是否[为是]?(业主|产权人|房主|租户|租客|承租人|租住|家属)(?:本人)?$`)
+	relatedTo    = regexp.MustCompile(`^[与和同跟](.+?)的?关系$`)
+	ofResident   = regexp.MustCompile(`住|居民|人员|人口`)
+	staffHeading = regexp.MustCompile(`网格|[楼栋组片元门道]长|管家|民警|社工|干部|包[保户片]|(?:录入|采集|调查|登记|信息|管理|工作人|物业人)员|` +
+		`(?:填[表报]|录入|采集|调查|审核|核查|走访|责任)人`)
+)
+
+// chooseRoles finds the columns that can call the person of a row a tenant or relative.
+func (l *layout) chooseRoles() {
+	var names, found []column
+	for _, c := range l.columns {
+		isLeftOut := slices.ContainsFunc(l.leftOut, func(left column) bool { return left.index == c.index })
+		isWorded := isLeftOut && c.hasRoleHeading()
+		mayNameTenant := c.field == occupancy && !l.taken.mayBeSeveral() // beside 产权人, 租户 says that the home is let
+		if c.field == role || isWorded || mayNameTenant {
+			found = append(found, c)
+		} else if c.field == owner {
+			names = append(names, c)
+		}
+	}
+	for _, c := range found {
+		rc := roleColumn{column: c, other: l.findSubject(c, names)}
+		followsStaff := slices.ContainsFunc(names, func(n column) bool { return n.index == c.index-1 && n.who == somebody })
+		rc.strict = c.field == role && rc.other == nil && !followsStaff
+		l.roles = append(l.roles, rc)
+		switch {
+		case c.field != role:
+		case rc.isOfStranger():
+			l.leaveOut(&c)
+		default:
+			l.at[role] = c.index
+		}
+	}
+}
+
+func (c *column) hasRoleHeading() bool {
+	return roleHeading.MatchString(c.word) || roleQuestion.MatchString(c.word)
+}
+
+func (c *roleColumn) isOfStranger() bool { return c.other != nil && c.other.who == somebody }
+
+// findSubject returns the names that a role column follows or shares an upper heading with; nil for the first owner's.
+func (l *layout) findSubject(c column, names []column) *column {
+	group := c.upperHeading()
+	var subject *column
+	for i, name := range names {
+		follows := name.index < c.index && l.canDescribe(c, name)
+		entersGroup := group != "" && name.upperHeading() == group && (subject == nil || subject.upperHeading() != group)
+		if follows || entersGroup {
+			subject = &names[i]
+		}
+	}
+	if subject == nil || slices.Index(l.nameColumns(), subject.index) == 0 {
+		return nil
+	}
+	return subject
+}
+
+func (c *column) upperHeading() string {
+	return c.heading[:max(0, strings.LastIndexByte(c.heading, ' '))]
+}
+
+// canDescribe reports whether a role column can be about the names before it. No list calls its 网格员 a tenant,
+// gives the 住户类型 of a contact, or relates the 户主 to himself.
+func (l *layout) canDescribe(c, name column) bool {
+	door := max(l.at[room], l.at[address])
+	switch to := relatedTo.FindStringSubmatch(c.word); {
+	case to != nil && strings.HasPrefix(name.word, to[1]) && name.who != somebody:
+		return false
+	case staffHeading.MatchString(name.heading):
+		return false
+	case l.taken.mayBeSeveral():
+		return true
+	case strings.Contains(name.heading, "联系人") && ofResident.MatchString(c.word):
+		return false
+	}
+	isApart := name.index < door && door < c.index
+	return !isApart && !strings.HasPrefix(name.word, "户主")
+}
+
+// confirmRoles takes a column under a doubtful heading for a role column if it names a tenant or relative.
+func (t *tableReader) confirmRoles() {
+	t.standings = map[string]standing{}
+	for _, c := range t.roles {
+		if c.field == role || c.isOfStranger() {
+			continue
+		}
+		for row := t.first; row < t.last; row++ {
+			if t.readStanding(c, plainText(t.grid.ownCell(row, c.index))).excludes() {
+				t.at[role] = c.index
+				t.leftOut = slices.DeleteFunc(t.leftOut, func(left column) bool { return left.index == c.index })
+				break
+			}
+		}
+	}
+}

@@ -1,0 +1,104 @@
+package roster
+
+import (
+	"strings"
+	"testing"
+)
+
+// wantPeople reads the lines of one home, and compares its owners and, after a slash, its other people.
+func wantPeople(t *testing.T, list, want string) {
+	t.Helper()
+	rows, _ := read(t, page("金园小区", "房号,面积,"+strings.ReplaceAll(list, "|", "|101,80,")))
+	got := ""
+	for _, row := range rows {
+		for _, o := range row.Owners {
+			got += o.Name
+		}
+		got += "/"
+		for _, o := range row.NonOwners {
+			got += o.Name
+		}
+	}
+	if got != want {
+		t.Errorf("%s: got %s, want %s", list, got, want)
+	}
+}
+
+func TestARoleIsAnotherPersonsOnlyAfterThatName(t *testing.T) {
+	for other := range strings.FieldsSeq("网格员 紧急联系人 楼栋长 监护人 配偶姓名") {
+		wantPeople(t, "姓名,身份,身份证号,"+other+"|吴乙,租户,"+person(1)+",李丁", "/吴乙")
+		wantPeople(t, other+",姓名,身份|李丁,吴乙,租户", "/吴乙")
+		wantPeople(t, "身份,姓名,"+other+"|租户,吴乙,李丁", "/吴乙")
+		wantPeople(t, "姓名,身份,"+other+"|赵甲,业主,李丁", "赵甲/")
+	}
+	for list, want := range map[string]string{
+		"产权人,联系人,关系|赵甲,赵乙,儿子":                     "赵甲/",
+		"产权人,联系人,电话,性别,与产权人关系|赵甲,赵乙,,男,儿子":        "赵甲/",
+		"产权人,住户,住户类型|赵甲,吴乙,租户":                    "赵甲/",
+		"姓名,身份,房东|吴乙,租户,赵甲":                       "赵甲/",
+		"姓名,房东,与房东关系|吴乙,赵甲,租户":                    "赵甲/",
+		"产权人,共有人,关系|赵甲,钱乙,夫妻":                     "赵甲钱乙/",
+		"姓名,共有人,身份|吴乙,,家属":                        "/吴乙",
+		"姓名,身份,紧急联系人,关系|赵甲,业主,赵乙,儿子":              "赵甲/",
+		"姓名,紧急联系人,关系,住户类型|吴乙,李丁,朋友,租户":            "/吴乙",
+		"姓名,网格员,身份|吴乙,李丁,租户":                      "/吴乙",
+		"姓名,网格员,身份|赵甲,李丁,志愿者":                     "赵甲/",
+		"姓名,户主姓名,与户主关系|赵甲,赵甲,本人|赵乙,赵甲,子":          "赵甲/赵乙",
+		"户主,姓名,与户主关系|赵甲,赵甲,本人|赵甲,赵乙,子":            "赵甲/",
+		"户主,姓名,与户主关系,住户类型|吴乙,吴乙,本人,租户|吴乙,吴丙,子,租户": "/吴乙",
+	} {
+		wantPeople(t, list, want)
+	}
+}
+
+func TestARoleDoesNotPartAnOwnerFromHisNumber(t *testing.T) {
+	for _, other := range []string{"网格员", "紧急联系人"} {
+		rows, _ := read(t, page("金园小区", "房号,姓名,身份,身份证号,"+other+"|101,赵甲,业主,"+person(1)+",李丁"))
+		if got := rows[0].Owners[0].Document; got != person(1) {
+			t.Errorf("beside %s his number is %q", other, got)
+		}
+	}
+}
+
+func TestARoleUnderAnotherPersonsHeadingIsTheirs(t *testing.T) {
+	rows, _ := read(t, workbookOf(t, tab{name: "金园小区", merged: []string{"A1:A2", "B1:B2", "C1:C2", "D1:E1"},
+		rows: [][]any{{"房号", "面积", "产权人", "家庭成员"}, {"", "", "", "关系", "姓名"}, {"101", "80", "赵甲", "子", "赵乙"}}}))
+	if got := homes(rows); got != "金园小区 101 80.00 赵甲" {
+		t.Error(got)
+	}
+}
+
+func TestATenantOrRelativeInAnyColumnOwnsNothing(t *testing.T) {
+	for heading := range strings.FieldsSeq("住户类型 身份 人员类别 居民类型 住户性质 身份类别 人口类型 角色 类型 与房东关系 与业主的关系 业主/租户") {
+		for word := range strings.FieldsSeq("租户 承租人 房客 借住 家属 儿媳 婆婆 非业主 租住人口 流动人口（租客）") {
+			wantPeople(t, "姓名,与户主关系,"+heading+"|周租,户主,"+word, "/周租")
+			wantPeople(t, "姓名,"+heading+",与户主关系|周租,"+word+",户主|赵甲,业主,户主", "赵甲/周租")
+		}
+	}
+	wantPeople(t, "姓名,是否业主|赵甲,是|周租,否", "赵甲/周租")
+	wantPeople(t, "姓名,是否租户|周租,是|赵甲,否", "赵甲/周租")
+	wantPeople(t, "姓名,与户主关系,居住类型|周租,户主,租住", "/周租")
+	wantPeople(t, "姓名,身份|周租,租户|赵甲,", "赵甲/周租")
+	wantPeople(t, "姓名,身份|周租,2", "/周租")
+}
+
+func TestAClassOfPopulationSaysNothing(t *testing.T) {
+	for class := range strings.FieldsSeq("常住人口 流动人口 户籍人口 非户籍人口 暂住人口 常住 常住居民 常住户 外来务工人员 人户分离 空巢老人 育龄妇女") {
+		wantPeople(t, "姓名,人员类型,与户主关系|钱甲,"+class+",户主|钱乙,"+class+",子", "钱甲/钱乙")
+		wantPeople(t, "姓名,人员类型|钱甲,"+class, "钱甲/")
+	}
+	_, report := read(t, page("金园小区", "房号,面积,姓名,人员类型|101,80,钱甲,常住人口|101,80,周租,流动人口"))
+	if got := short(report.Errors); got != "A3 duplicate_property" {
+		t.Errorf("a class makes no co-owner: %s", got)
+	}
+}
+
+func TestTheOwnerOfALetHomeStays(t *testing.T) {
+	for word := range strings.FieldsSeq("出租 已出租 业主（出租） 业主-出租 出租人 房东 空置 业主（非自住）") {
+		wantPeople(t, "姓名,住户类型|赵甲,"+word, "赵甲/")
+		wantPeople(t, "姓名,与户主关系,住户类型,网格员|赵甲,户主,"+word+",李丁", "赵甲/")
+	}
+	wantPeople(t, "姓名,居住情况|赵甲,出租", "赵甲/")
+	wantPeople(t, "产权人,居住情况|赵甲,租户", "赵甲/")
+	wantPeople(t, "姓名,身份,居住情况|赵甲,业主,租户", "赵甲/")
+}
