@@ -18,6 +18,8 @@ parameters:
 
 fields:
   abstain: 弃权
+  accepted: 是经社区核对计入的手机作答
+  overall: 这道满意度题代表对改造的总体评价
   agree: 同意
   alternates: 候补名额
   amount_fen: 金额，分
@@ -360,7 +362,6 @@ schemas:
     agree_base: 同意比例的基数：participants 参与者，roll 全体
     citation: 法律或政策依据
   ResidentBallotBody:
-    accepted: 现有的票是经社区核对计入的手机作答
     as: 我以何种身份投票，agent 为受托人
     properties: 这一票包含的房屋
     cast_by: 现有的票由谁投出，self 为本人，paper 为纸质票

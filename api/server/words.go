@@ -113,7 +113,7 @@ func wordsOfRows[Row any](rows []Row, wordOf func(Row) (code, text string)) Word
 func Words() map[string]WordList {
 	all := map[string]WordList{}
 	for _, part := range []func() map[string]WordList{homeWords, votingWords, contestWords, noticeWords,
-		caseWords, moneyWords, smsWords, phoneCheckWords,
+		caseWords, moneyWords, smsWords, phoneCheckWords, waitingWords,
 		worksWords, systemWords, officeWords, endingWords} {
 		maps.Copy(all, part())
 	}

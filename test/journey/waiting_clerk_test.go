@@ -89,7 +89,7 @@ func TestAnAcceptedAnswerWeighsAsAPaperAndIsNotShownToItsClerk(t *testing.T) {
 		w.typePaper(0, "oppose", nil).Code(422, "reason_required")
 		w.typePaper(0, "oppose", object{"reason": "又交了征询表"}).Want(200)
 
-		w.Get(bound, "/api/v1/me/inbox").Has("有人用手机替您家答了")
+		w.Get(bound, "/api/v1/inbox").Has("有人用手机替您家答了")
 		w.Get(bound, "/api/v1/me/entries").Has(`"accepted":true`, `"says":"同意"`)
 		doubt := w.Post(bound, "/api/v1/"+w.ballotOf(w.poll, 1)+"/denial", object{}).Want(201).Text("id")
 		strike := object{"outcome": "struck", "reason": "邻居答的"}
@@ -265,7 +265,7 @@ func TestASurveysAnswersAreAcceptedForThirtyDaysUntilItsResultsArePublic(t *test
 		w.decide("accept", "accepted accepted accepted accepted accepted", all[:5]...)
 		w.Get(w.clerk, estate+"/way").Has(`"outcome":"passed"`, `"agree_heads":5`)
 		owner := w.Resident("owner")
-		w.Get(owner, "/api/v1/me/inbox").Has("有人用手机替您家填了改造意愿").Lacks("可以自己改")
+		w.Get(owner, "/api/v1/inbox").Has("有人用手机替您家填了改造意愿").Lacks("可以自己改")
 		w.Get(owner, "/api/v1/surveys/"+id).Has(`"entered_consent"`, `"accepted":true`)
 
 		w.Wait(24 * time.Hour)
