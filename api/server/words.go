@@ -125,7 +125,8 @@ func homeWords() map[string]WordList {
 	return map[string]WordList{
 		"binding_list":  sortWords(binding.ListWords),
 		"binding_seen":  sortWords(binding.SeenWords),
-		"binding_queue": sortWords(map[string]string{"unlisted": "待改名册", "review": "待复核", "decided": "已办理"}),
+		"binding_queue": sortWords(map[string]string{"unlisted": "待改名册", "review": "待复核", "decided": "已办理",
+			"to_answer": "只为作答"}),
 		"area_source": listOf([]word[model.AreaSource]{
 			{model.AreaRegistered, "登记"}, {model.AreaSurveyed, "实测"}, {model.AreaContracted, "合同"},
 			{model.AreaDeclared, "申报"},
