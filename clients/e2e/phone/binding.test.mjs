@@ -42,7 +42,7 @@ test('every mismatch gets the same words and reaches the community, and a slip c
     await someone.settled()
     for (const words of [room, '拒绝', '是，并同意条款', '拒绝']) await someone.tap(words)
     await claim(someone, owner, digits)
-    await someone.sees('交给社区核实了')
+    await someone.sees('请留个电话')
     await someone.tap('先不填')
     await someone.sees('请到社区核实一下')
     const shown = await someone.page.locator('.phone:visible').textContent()
@@ -58,7 +58,7 @@ test('every mismatch gets the same words and reaches the community, and a slip c
   for (const words of ['好了', '看去哪里']) await p.tap(words)
   await p.sees('填错了')
   await p.page.reload() // the phone forgets what was typed
-  await p.tap('填错了')
+  await p.tap('填身份证后6位')
   await claim(p, '赵测试', '31002X')
   await p.sees('往期')
   const { items } = await asClerk('GET', `/bindings?status=pending&estate_id=${estate.id}`)

@@ -4,6 +4,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { test } from 'node:test'
 import { assemblyWrites } from './assembly-writes.mjs'
 import { landlordWrites } from './landlord.mjs'
+import { applyToAnswer } from './names-only.mjs'
 import { ownerWithPaper } from './papers.mjs'
 import { newVote, seal } from './receipts.mjs'
 import { askedIfWilling, renewalWrites } from './renewal-writes.mjs'
@@ -71,7 +72,7 @@ const writes = {
         await p.page.locator('input:visible').nth(1).fill('000000')
         await p.tap('同意条款，核对')
       },
-      counts: '交给社区核实了',
+      counts: '请留个电话',
     }
   },
   'POST /me/bindings/{id}/details': async (r) => {
@@ -85,6 +86,10 @@ const writes = {
       counts: '199****0788',
     }
   },
+  'PUT /me/bindings/{id}/answer': async () => ({
+    ...(await applyToAnswer()), kept: 'waiting_answers',
+    act: async (p) => (await p.tap(/^\s*同意/), p.tap('提交：同意')), counts: '收到了，社区核对后计入',
+  }),
   'POST /me/household-requests/{id}/answer': async (r) => {
     const { openid, voter } = await ownerBound(r.motion.id)
     const { id, token } = await applyFor(voter.properties[0].id)

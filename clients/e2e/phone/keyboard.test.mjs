@@ -70,7 +70,6 @@ test('a newcomer without sight', async (t) => {
     await p.page.keyboard.press('ArrowLeft')
     await savePicture(p.page, 'keyboard-ballot')
     await keys.press('提交：同意')
-    await keys.press('允许')
     await keys.isOn('heading', '投好了')
     assert.equal((await read('/motions/' + vote.id)).my_ballots[0].choice, 'agree')
   })

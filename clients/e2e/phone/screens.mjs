@@ -4,6 +4,7 @@ import { speak } from './reporter.mjs'
 import { dayAhead } from '../dates.mjs'
 import { newAssembly } from './assemblies.mjs'
 import { makeEstate } from './landlord.mjs'
+import { applyToAnswer } from './names-only.mjs'
 import { ownerWithPaper } from './papers.mjs'
 import { announceOutage } from './renewal-world.mjs'
 import { applyFor, refuseRequest } from './requests.mjs'
@@ -112,7 +113,12 @@ export async function allScreens() {
   const refused = await applyFor(landlord.voter.properties[0].id)
   await refuseRequest(refused.id, '租房合同已经到期，请带新的合同来')
 
+  const unverified = await applyToAnswer()
   return {
+    [unverified.openid]: [
+      ['02h-ballot', unverified.page], ['02h-received', unverified.page, agree, '提交：同意', '允许'], ['02h-home', 'home/index'],
+      ['02h-verify', 'home/index', '想核实身份'],
+    ],
     [tenant.openid]: [['02e-waiting', 'bind/request?id=' + tenant.id]],
     [refused.openid]: [['02f-refused', 'bind/request?id=' + refused.id], ['02f-home', 'home/index']],
     [landlord.openid]: [
@@ -126,10 +132,10 @@ export async function allScreens() {
       ['01-door', door], ['01-not-open-yet', 'door/index?scene=m:' + soon.id], ['02a-stair', door, '去投票'], ['02b-door', door, '去投票', '1单元'],
       ['02c-phone', door, '去投票', '1单元', '201', '拒绝'], ['02c-name', door, '去投票', '1单元', '201', '拒绝', '是，并同意条款', '拒绝'],
       ['02c-keypad', door, '去投票', '1单元', '201', '拒绝', '是，并同意条款', '拒绝', (p) => p.page.locator('.digits:visible').tap()],
-      ['02c-relation', door, '去投票', '1单元', '201', '拒绝', '不是'],
+      ['02c-relation', door, '去投票', '1单元', '201', '拒绝', '不是'], ['terms-list', door, '去投票', '1单元', '201', '拒绝', '先看条款'],
       ['02d-not-matched', door, '去投票', '1单元', '201', '拒绝', '是，并同意条款', '拒绝', typed('张某某', '123456'), '同意条款，核对'],
       ['03-home-waiting', 'home/index'], ['12b-child-sees', 'help/child?token=' + grant.token], ['privacy', 'text/privacy'],
-      ['privacy-agreement', 'text/privacy?part=agreement'], ['terms-list', door, '去投票', '1单元', '201', '拒绝', '先看条款'],
+      ['privacy-agreement', 'text/privacy?part=agreement'],
     ],
     [makePerson()]: [['03-home-new', 'home/index'], ['terms-say', 'report/say'], ['terms-report', 'report/check'], ['terms-refused', 'report/check', '不同意条款'],
       ['02a-estate', 'bind/stair'], ['10-no-cases', 'report/list'], ['entered-none', 'doubts/entered'], ['13-no-messages', 'inbox/index']],

@@ -16,7 +16,7 @@ async function openForm(t, options) {
   const openid = makePerson()
   const p = await phone(t, openid, options)
   await p.page.clock.install()
-  await p.go(`bind/name?home=${home.id}&label=${encodeURIComponent(home.label)}&motion=${motion.id}&asked=1`)
+  await p.go(`bind/name?home=${home.id}&label=${encodeURIComponent(home.label)}&motion=${motion.id}`)
   return { p, openid }
 }
 
@@ -84,7 +84,7 @@ test('who came with her phone alone is asked for her name', async (t) => {
   for (const words of ['是，并同意条款', '允许']) await p.tap(words)
   await p.sees('请留个姓名')
   await fill(p, 0, '郑测试')
-  await p.tap('留给社区')
+  await p.tap(/^\s*核对/)
   await p.sees('请到社区核实一下')
   const { kept } = await ask('GET', '/me/data', undefined, await login(openid))
   assert.deepEqual(

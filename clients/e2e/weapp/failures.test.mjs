@@ -27,7 +27,7 @@ for (const [why, phone, words] of [
     p.type('000000', 1)
     await learned(p)
     await p.tap('同意条款，核对')
-    await p.sees('交给社区核实了')
+    await p.sees('请留个电话')
     await called(p, 'requestSubscribeMessage')
   })
 

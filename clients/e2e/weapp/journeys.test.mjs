@@ -59,6 +59,8 @@ for (const type of ['motion', 'unit'])
     await p.tap('是，并同意条款')
     await p.sees('弃权')
     await vote(p, '同意')
+    assert.equal(p.calls.filter((c) => c.name === 'requestSubscribeMessage').length, 1)
+    assert.ok(templatesAsked(p).includes('standin-motion-result'), 'the one panel also asks for the result')
     t.diagnostic(`${p.taps} taps`)
     assert.ok(p.taps <= 7, `${p.taps} taps`)
     assert.equal((await ballotOf(motion, await login(person))).choice, 'agree')
@@ -162,13 +164,13 @@ test('the codes of a notice and a survey open them, and lead a newcomer to the h
   cards.push(await p.tap('转发到微信群'))
   assert.deepEqual(
     cards.map((card) => [card.title, decodeURIComponent(card.path)]),
-    ['停水通知', '楼道照明'].map((title, i) => [title, '/pages/door/index?scene=' + codes[i].scene]),
+    ['停水通知', '临江花园：楼道照明'].map((title, i) => [title, '/pages/door/index?scene=' + codes[i].scene]),
   )
 
   const newcomer = weapp(t, makePerson())
   for (const card of cards) {
     newcomer.open(card)
-    await newcomer.sees(card.title)
+    for (const words of card.title.split('：')) await newcomer.sees(words)
   }
   for (const code of codes) {
     newcomer.scan(code)

@@ -49,7 +49,7 @@ test('the last step of finding her home asks one question, with 是 and 不是',
   assert.doesNotMatch(p.words(), /我是房主/)
   await p.tap('‹ 返回')
   await p.tap('是，并同意条款') // and she does not give her number
-  await p.sees('请填您的姓名和号码')
+  await p.sees('请留个姓名')
 })
 
 test('a guide that does not open says so', async (t) => {
@@ -66,7 +66,7 @@ test('after a typed binding WeChat does not ask again before a photo', async (t)
   p.type('123456', 1)
   assert.equal(p.hasAgreed(), false)
   await p.tap('同意条款，核对')
-  await p.sees('交给社区核实了')
+  await p.sees('请留个电话')
   for (const words of ['先不填', '好了', '反映问题', '拍张照片']) await p.tap(words)
   await p.sees('1张照片')
   assert.equal(count(p, 'privacyPanel'), 0)

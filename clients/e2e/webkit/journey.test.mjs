@@ -85,7 +85,7 @@ test('an owner binds, votes, checks the receipt and signs the agreement in WebKi
   for (const key of '310029') await phone.tap(key)
   await look('2-keypad', '删除')
   await phone.tap('同意条款，核对')
-  await look('3-mismatch', '交给社区核实了')
+  await look('3-mismatch', '请留个电话')
   await phone.tap('填错了，改一改 ›')
   await phone.press('.digits')
   for (const key of ['删除', 'X', '同意条款，核对']) await phone.tap(key)

@@ -121,7 +121,8 @@ async function logIn(): Promise<string> {
   const answer = await reach(() =>
     request({ method: 'POST', url: '/api/v1/auth/wechat', body: { code }, header: {} }),
   )
-  const { token } = judge(answer) as { token: string }
+  const { token, first_login } = judge(answer) as Good<Op<'/api/v1/auth/wechat', 'post'>>
+  if (first_login) writeStored('newAccountAt', Date.now())
   writeStored('token', token)
   return token
 }

@@ -3,6 +3,7 @@
 import { computed } from 'vue'
 import Screen from '../parts/Screen.vue'
 import { go, goHome } from '../platform/navigate'
+import { withPlace } from '../words/homes'
 import { stateOf, type Motion, type PublicMotion } from '../words/motion'
 import { phrases } from '../words/plain'
 import AgendaList from './AgendaList.vue'
@@ -16,7 +17,7 @@ import { sayAbout } from '../../../shared/poll'
 const props = defineProps<{ vote: Motion | PublicMotion; first?: boolean; unbound?: boolean }>()
 defineEmits<{ bind: [] }>()
 const state = computed(() => stateOf(props.vote))
-const headline = computed(() => (isAssembly(props.vote) ? props.vote.title : props.vote.question))
+const headline = computed(() => withPlace(props.vote.scope.label, isAssembly(props.vote) ? props.vote.title : props.vote.question))
 const summary = computed(() => sayAbout(props.vote))
 const ballot = computed(() => ('my_ballots' in props.vote ? props.vote.my_ballots[0] : undefined))
 </script>

@@ -4,7 +4,7 @@ import { computed, ref, watch } from 'vue'
 import { answered } from '../api/write'
 import { noteTap, shieldFromSecondTap } from '../platform/taps'
 import { useWrite } from '../use/write'
-import { sayYes, type Entry } from '../words/entries'
+import { sayNo, sayYes, type Entry } from '../words/entries'
 
 const props = defineProps<{ entry: Entry }>()
 const emit = defineEmits<{ deny: []; seen: [] }>()
@@ -45,7 +45,7 @@ async function putAway(): Promise<void> {
   <view>
     <view class="entry-answers">
       <button class="do calm" @click="putAway">{{ running ? '正在交' : isPutAway ? '记下了' : sayYes(entry) }}</button>
-      <button class="do calm" @click="emit('deny')">不是我签的</button>
+      <button class="do calm" @click="emit('deny')">{{ sayNo(entry) }}</button>
     </view>
     <view v-if="trouble" class="small now" role="alert">{{ trouble }}</view>
     <view v-else class="small">以后发现不对，到“我家”里说</view>

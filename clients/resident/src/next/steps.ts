@@ -1,10 +1,11 @@
-// Where each of the server's next steps is done. Their order and their words are the server's.
+// Where each of the server's next steps is done. What a pending request can answer follows them.
+import { idOf, listMatters, type OwnMatter } from '../answers/matters'
 import type { Schema } from '../api/call'
 import type { IconName } from '../parts/icons'
 import { readStored } from '../platform/store'
 import { dated, daysAhead, until } from '../words/dates'
 
-export type Step = Schema['ResidentNextStep']
+export type Step = Schema['ResidentNextStep'] & { request?: string } // the pending request through which she answers
 
 const places: Record<string, { page: string; icon: IconName }> = {
   read_urgent: { page: 'notice/detail', icon: 'megaphone' },
@@ -36,11 +37,26 @@ export const findPlace = (step: Step): { page: string; icon: IconName } =>
 export const listParams = (step: Step): Record<string, string | undefined> => ({
   id: step.target_id,
   home: step.property_id,
+  request: step.request,
+})
+
+const toStep = ({ request, matter }: OwnMatter): Step => ({
+  ...(matter.motion_id
+    ? { code: 'vote', topic: '意愿征询', button: '去投票' }
+    : { code: 'answer_survey', topic: '问卷', button: '去填问卷' }),
+  title: matter.question || matter.title,
+  ends_at: matter.closes_at,
+  target_id: idOf(matter),
+  property_id: request.property_id,
+  request: request.id,
 })
 
 /** listSteps leaves out a roll that she found right, which only this phone knows. An old stored answer has no steps. */
-export const listSteps = (home?: Schema['ResidentHomeBody']): Step[] =>
-  home?.next?.filter((step) => step.code !== 'check_roll' || !readStored('checked.' + step.target_id)) ?? []
+export function listSteps(home?: Schema['ResidentHomeBody']): Step[] {
+  const own = home?.next?.filter((step) => step.code !== 'check_roll' || !readStored('checked.' + step.target_id)) ?? []
+  const named = home?.homes.filter((request) => !request.needs_name) ?? []
+  return [...own, ...listMatters(named, 'unanswered').map(toStep)]
+}
 
 export function sayDue({ ends_at: end }: Step): string {
   if (!end) return ''

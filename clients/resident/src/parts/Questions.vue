@@ -14,6 +14,8 @@ import Screen from './Screen.vue'
 const props = defineProps<{
   title: string
   who: string
+  place?: string // the estate, named above the first question
+  waits?: boolean // the community checks the answers afterwards
   questions: Question[]
   begun?: { answers: Answers; ticked: string[] }
   until?: string
@@ -161,11 +163,11 @@ function edit(i: number) {
     <template #foot>
       <view v-if="refused" class="say now">{{ refused }}</view>
       <view v-else-if="final" class="say">交上去以后不能再改</view>
-      <view v-else class="say">{{ amend ? amend.hint : `${until}截止，截止前可以改` }}</view>
+      <view v-else class="say">{{ amend ? amend.hint : `${until}截止，${waits ? '社区核对' : '截止'}前可以改` }}</view>
       <button :class="['do', running ? 'off' : '']" data-eventsync="true" @click="running || emit('finish', ...given())">{{ running ? '正在交' : '交上去' }}</button>
     </template>
   </Screen>
-  <Screen v-else :title="title" :who="`第${at + 1}题，共${asked.length}题`" :aloud="[titleOf(q), opening, hint, ...(hasKeys ? [] : seen.map((o) => o.label)), unknown, closing]" :step="at" :after="advances || (!!missing && !q.sensitive)" :inner="!!amend || at > 0" @back="stepBack">
+  <Screen v-else :title="title" :who="`${place && !at ? place + ' ' : ''}第${at + 1}题，共${asked.length}题`" :aloud="[titleOf(q), opening, hint, ...(hasKeys ? [] : seen.map((o) => o.label)), unknown, closing]" :step="at" :after="advances || (!!missing && !q.sensitive)" :inner="!!amend || at > 0" @back="stepBack">
     <view class="way short"><view v-for="(x, i) in asked" :key="x.code" :class="['mark', i <= at ? 'on' : '']" /></view>
     <view v-if="q.matrix" class="lead plain">{{ q.matrix }}</view>
     <view class="ask">{{ phrases(q.label) }}</view>

@@ -30,7 +30,7 @@ async function openKeypad() {
 </script>
 <template>
   <view class="field six-digits">
-    <view class="name">身份证最后6位</view>
+    <view class="name">身份证最后6位 <text class="small">选填</text></view>
     <!-- #ifdef MP-WEIXIN -->
     <input
       :value="props.digits"

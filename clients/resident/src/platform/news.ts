@@ -20,6 +20,12 @@ const timesAsked = new Map<string, number>() // by template, since the start
 let learned = false
 let failureShown = false
 
+// The panel that a newcomer answers at her door also serves what she came for.
+const opensVisit: Occasion[] = ['binding', 'answer']
+const oncePerVisit: Occasion[] = [...opensVisit, 'ballot', 'survey', 'notice']
+const visitLasts = 60 * 60_000 // milliseconds
+let visitAskedAt = 0
+
 const knownTemplates = () => readStored<Template[]>('templates') ?? []
 
 /** templateOf picks as the server does: a kind's own template, else that of *. */
@@ -71,8 +77,11 @@ export async function learnNews(): Promise<void> {
  * the handler of an element with data-eventsync: other taps are handled a moment too late for WeChat.
  */
 export function askForNews(occasion: Occasion): Promise<boolean> {
+  if (oncePerVisit.includes(occasion) && Date.now() - visitAskedAt < visitLasts) return Promise.resolve(false)
   const all = knownTemplates()
-  return askFor(occasions[occasion].flatMap((kind) => templateOf(all, kind) ?? []), false)
+  const wanted = occasions[occasion].flatMap((kind) => templateOf(all, kind) ?? [])
+  if (wanted.length && opensVisit.includes(occasion)) visitAskedAt = Date.now()
+  return askFor(wanted, false)
 }
 
 /** askForMoreNews asks for the next three of all templates, and resolves when the server knows the answer. */

@@ -37,7 +37,7 @@ function loadOnce<T>(name: string, load: () => Promise<T>): Promise<T> {
  * useQuery keeps the old answer until the new one is there. `show` is for a page
  * that opens, `refresh` asks in any case, as it does by itself after each write.
  */
-export function useQuery<T>(name: () => string, load: () => Promise<T>) {
+export function useQuery<T>(name: () => string, load: () => Promise<T>, { followsWrites = true } = {}) {
   const data = ref<T>() as Ref<T | undefined>
   const at = ref(0)
   const failed = ref<Refused | Unanswered>()
@@ -63,7 +63,7 @@ export function useQuery<T>(name: () => string, load: () => Promise<T>) {
     if (!last || last.at < Math.max(answered.value, Date.now() - fresh)) await takeAnswer(() => loadOnce(name(), load))
     else noteCurrentPage()
   }
-  onUnmounted(watch(answered, () => asked && refresh()))
+  onUnmounted(watch(answered, () => asked && followsWrites && refresh()))
   // Without anything to show yet, the page itself begins again.
   onUnmounted(onLineBack(() => failed.value && data.value && refresh()))
   return { data, at, failed, refresh, show }

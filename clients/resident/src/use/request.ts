@@ -1,16 +1,32 @@
 // A request for a home that had to wait: what was typed, and the way back to what she came for.
-import type { Schema } from '../api/call'
+import { call, type Schema } from '../api/call'
 import { readStored, writeStored } from '../platform/store'
 import { loadHome } from './home'
+import { useQuery } from './query'
 import { forgetPlace, type AfterBinding } from './scanned'
 
 export type Binding = Schema['ResidentTieBody']
 type Typed = { name: string; digits: string; paused: boolean }
 
 const OFFERED_FOR = 30 * 86_400_000 // milliseconds after the decision
+const NEW_FOR = 3_600_000 // milliseconds; later she may have applied on another phone
 
 /** typedRequests has what was sent, by binding id. It stays in memory, because the digits are never stored. */
 export const typedRequests = new Map<string, Typed>()
+
+export const useRequests = (options?: { followsWrites: boolean }) =>
+  useQuery(
+    () => 'bindings',
+    async () => (await call('get', '/api/v1/me/bindings', {})).items,
+    options,
+  )
+
+/** isNewAccount reports whether this phone has just created the account and sent no request, so none needs loading. */
+export const isNewAccount = (): boolean => Date.now() - (readStored<number>('newAccountAt') ?? 0) < NEW_FOR
+
+/** isOnlyToAnswer reports whether nobody waits for anybody: she only answers polls and surveys. */
+export const isOnlyToAnswer = (b: Binding): boolean =>
+  b.status === 'pending' && !!b.to_answer && !b.verify_for && !b.needs_name && !b.in_review
 
 export function formatCameFor({ motion, scene }: AfterBinding): string | undefined {
   if (motion) return 'motion:' + motion

@@ -5,8 +5,13 @@ import { readStored, removeStored, writeStored } from '../platform/store'
 
 type Place = Schema['RegistryPlace']
 
-/** AfterBinding is where a successful binding leads: to a vote, back to a code, or else to the home screen. */
-export type AfterBinding = { motion?: string; scene?: string }
+/**
+ * AfterBinding is where a successful binding leads: to a vote, back to a code, or else to the home screen.
+ * `answer` is 'now' or 'later' if she came for a poll or survey that she can answer without being verified.
+ */
+export type AfterBinding = { motion?: string; scene?: string; answer?: string }
+
+export const readAfter = ({ motion, scene, answer }: AfterBinding): AfterBinding => ({ motion, scene, answer })
 
 const LIFE = 86_400_000 // milliseconds
 

@@ -6,14 +6,20 @@ export type Entry = Schema['OwnEntry']
 
 export const sayAct = (entry: Entry): string => [entry.what, entry.says].filter(Boolean).join('：')
 
+/** verbOf is what she would have done: an accepted answer came from a phone, and nobody signed it. */
+export const verbOf = (entry?: Pick<Entry, 'accepted'>): string => (entry?.accepted ? '答' : '签')
+
+export const sayNo = (entry?: Pick<Entry, 'accepted'>): string => `不是我${verbOf(entry)}的`
+
 export function sayYes(entry: Entry): string {
+  if (entry.accepted) return '是我答的'
   if (entry.act === 'ballot') return '是我交的'
   return entry.act === 'pledge' || entry.act === 'candidacy' ? '是我答应的' : '是我签的'
 }
 
 /** sayDenied names a denied or struck entry on the page of its matter. */
 export const sayDenied = (entry: Entry): { head: string; line: string } => ({
-  head: entry.status === 'struck' ? '核实过了，这一项不算数' : '您家说没有签过，等街道核实',
+  head: entry.status === 'struck' ? '核实过了，这一项不算数' : `您家说没有${verbOf(entry)}过，等街道核实`,
   line: `${dated(entry.entered_at)}登记的“${sayAct(entry)}”`,
 })
 

@@ -37,3 +37,15 @@ export function sayHomes(homes: { label: string }[], most = 3): string {
   const named = homes.slice(0, most).map((h) => h.label).join('、')
   return homes.length > most ? `${named}等${homes.length}套` : named
 }
+
+/** sayAddress names a home with its estate. The label of a building or stairwell ends as the home's begins. */
+export function sayAddress(place: { type: string; label?: string }, home: string): string {
+  const label = place.label ?? ''
+  let shared = place.type === 'building' || place.type === 'unit' ? home.length : 0
+  while (!label.endsWith(home.slice(0, shared))) shared--
+  return `${label.slice(0, label.length - shared)} ${home}`.trim()
+}
+
+/** withPlace puts the estate before a headline that does not name it. */
+export const withPlace = (place = '', headline = ''): string =>
+  headline.includes(place) ? headline : `${place}：${headline}`

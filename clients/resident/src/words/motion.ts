@@ -21,6 +21,7 @@ export const choiceWord = (choice: string | undefined): string => choices.find((
 
 /** casterOf says whose hand a ballot is, to somebody of that home. */
 export function casterOf(b: Ballot): string {
+  if (b.accepted) return '手机作答，社区核对'
   const number = b.agent_phone_masked ? `，手机尾号${b.agent_phone_masked.slice(-4)}` : ''
   const casters = { self: b.as === 'agent' ? '您替家里人投的' : '您自己', owner: '您家另一位房主', family: '您家里人', tenant: '您家租客', agent: '您请的人' + number, paper: '纸质票' }
   return b.cast_by ? casters[b.cast_by] : ''
@@ -99,7 +100,11 @@ export function ballotOf(filled: Answers, ticked: string[]) {
 }
 
 /** formAnswersOf is a ballot that stands, as the form that one changes. */
-export const formAnswersOf = (b: Ballot): Answers => ({ [choiceCode]: b.choice!, ...(b.answers as Answers | undefined) })
+export const formAnswersOf = (b: Ballot, items?: string[] | null): Answers => ({
+  ...(b.choice ? { [choiceCode]: b.choice } : {}),
+  ...(items?.length ? { [itemsCode]: items } : {}),
+  ...(b.answers as Answers | undefined),
+})
 
 /** sayDoorList tells a voter beforehand that the result lists the doors; it is empty if it does not. */
 export function sayDoorList(m: Motion): string {

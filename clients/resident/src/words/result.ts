@@ -13,6 +13,7 @@ export interface OptionCount extends Measure {
   withdrawn?: boolean
   by_lot?: boolean
 }
+type PhoneAnswers = Record<'counted' | 'accepted' | 'unmatched' | 'refused' | 'undecided' | 'overridden', number>
 /** Tally is what the page needs of GET /motions/{id}/tally; before the seal most of it is null. */
 export interface Tally {
   status: string
@@ -30,6 +31,7 @@ export interface Tally {
   options?: OptionCount[] | null
   open_seats?: number | null
   motions?: Tally[] | null // of an assembly's questions, in their order
+  phone_answers?: PhoneAnswers
   quorum_met: boolean
   approved: boolean | null
   shortfall: Record<'quorum_heads' | 'quorum_area_m2' | 'approval_heads' | 'approval_area_m2', number> | null
@@ -132,3 +134,10 @@ export function restOf(t: Tally): string {
   const parts = [t.oppose?.heads && `${t.oppose.heads}${who}不同意`, t.abstain?.heads && `${t.abstain.heads}${who}弃权`].filter(Boolean)
   return parts.length ? '另有' + parts.join('，') : ''
 }
+
+/** sayPhoneAnswers says what the community did with the answers of unverified phones. */
+export const sayPhoneAnswers = (n: PhoneAnswers): string[] => [
+  `社区认可${n.accepted}份，其中${n.unmatched}份姓名和名册对不上`,
+  `没有认可${n.refused}份，没有核对${n.undecided}份`,
+  `认可后又撤回或改按纸质票${n.overridden}份`,
+]

@@ -1,8 +1,10 @@
 // Past notices, meetings, votes and surveys as rows of one kind. Notices that still apply are a section apart.
+import { findMatter, sayState } from '../../answers/matters'
 import { call, type Schema } from '../../api/call'
 import { isYesOrNo } from '../../ballot/marks'
 import { loadHome, readSeenHome } from '../../use/home'
 import { loadPosted, type Posted } from '../../use/posted'
+import type { Binding } from '../../use/request'
 import { dated, day, endDay, until } from '../../words/dates'
 import { sayDoubt } from '../../words/motion'
 import { sayHappening } from '../../words/notice'
@@ -71,16 +73,18 @@ function surveyRow(s: Schema['SurveyBody']): PastRow {
   return { head: s.title, line: `${dated(s.opens_at)}开始，${state}`, page, params: { id: s.id } }
 }
 
-function postedRows(section: Section, { outages, notices, motions }: Posted): PastRow[] {
+function postedMotionRow(m: Posted['motions'][number], homes: Binding[]): PastRow {
+  const head = shortTitle(m.title)
+  const end = `${endDay(m.closes_at)}截止`
+  const own = findMatter(homes, [m.id])
+  if (!own) return { head, line: end + '，房主核实了就能投', page: 'text/index', params: { motion: m.id } }
+  const line = own.matter.state ? sayState(own.matter).head : end + '，现在就能投'
+  return { head, line, page: 'motion/detail', params: { id: m.id, request: own.request.id } }
+}
+
+function postedRows(section: Section, { outages, notices, motions }: Posted, homes: Binding[]): PastRow[] {
+  if (section === 'motions') return motions.map((m) => postedMotionRow(m, homes))
   const page = 'text/index'
-  if (section === 'motions') {
-    return motions.map((m) => ({
-      head: shortTitle(m.title),
-      line: `${endDay(m.closes_at)}截止，房主核实了就能投`,
-      page,
-      params: { motion: m.id },
-    }))
-  }
   return [
     ...outages.map((o) => ({ head: o.title, line: sayHappening(o), page, params: { notice: o.id } })),
     ...notices.map((n) => ({ head: n.title, line: `公示到${day(n.ends_on)}`, page, params: { notice: n.id } })),
@@ -94,7 +98,7 @@ export async function loadList(section: Section, page: number, size: number): Pr
   const own = await loadPast(section, page, size)
   if (page > 1 || (section !== 'current' && section !== 'motions')) return own
   const home = readSeenHome() ?? (await loadHome())
-  const posted = postedRows(section, await loadPosted(home.homes))
+  const posted = postedRows(section, await loadPosted(home.homes), home.homes)
   const others = posted.filter((row) => !own.rows.some((listed) => idOf(listed) === idOf(row)))
   const isPartial = home.homes.length > 0 && !home.homes.some((h) => h.status === 'verified')
   return { rows: [...others, ...own.rows], total: own.total, isPartial }

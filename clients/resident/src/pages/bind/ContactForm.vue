@@ -1,5 +1,5 @@
 <script setup lang="ts">
-// What a waiting request still lacks: a number to call, or the name of somebody who came with her phone alone.
+// What a waiting request still lacks: a number to call.
 import { computed, reactive, ref } from 'vue'
 import FormScreen from '../../parts/FormScreen.vue'
 import type { Binding } from '../../use/request'
@@ -9,11 +9,9 @@ import { sayReceived } from '../../words/request'
 const props = defineProps<{ binding: Binding }>()
 const emit = defineEmits<{ saved: [Binding]; skip: []; edit: [] }>()
 defineOptions({ options: { virtualHost: true } })
-const name = ref('')
 const phone = ref('')
-const asksPhone = computed(() => !props.binding.needs_name || !props.binding.contact_phone_masked)
-const head = computed(() => '交给社区核实了，' + (props.binding.needs_name ? '请留个姓名' : '请留个电话'))
-const isReady = computed(() => !!(props.binding.needs_name ? name : phone).value.trim())
+const head = '请留个电话'
+const line = computed(() => (props.binding.to_answer ? '' : sayReceived(props.binding)))
 const write = reactive(
   useWrite<Binding>(
     () => 'contact.' + props.binding.id,
@@ -22,7 +20,7 @@ const write = reactive(
 )
 
 function send() {
-  const body = { name: name.value.trim(), contact_phone: phone.value.trim() }
+  const body = { contact_phone: phone.value.trim() }
   const path = { id: props.binding.id }
   write.submit('您填的', 'bind/request', 'post', '/api/v1/me/bindings/{id}/details', { path, body })
 }
@@ -31,26 +29,20 @@ function send() {
   <FormScreen
     title="找到您家"
     :who="binding.label"
-    :aloud="[head, sayReceived(binding)]"
+    :aloud="[head, line]"
     :write="write"
     button="留给社区"
-    :ready="isReady"
+    :ready="!!phone.trim()"
     @send="send"
   >
     <view class="ask">{{ head }}</view>
-    <view class="lead plain">{{ sayReceived(binding) }}</view>
-    <view v-if="binding.needs_name" class="field">
-      <view class="name">您的姓名</view>
-      <input v-model="name" class="input" aria-label="您的姓名" :maxlength="50" />
-    </view>
-    <view v-if="asksPhone" class="field">
+    <view v-if="line" class="lead plain">{{ line }}</view>
+    <view class="field">
       <view class="name">您的电话</view>
       <input v-model="phone" class="input" type="number" aria-label="您的电话" :maxlength="20" />
     </view>
     <view class="lead">社区好联系您，会加密保存。</view>
-    <button class="more" @click="emit('edit')">
-      {{ binding.needs_name ? '填姓名和号码，再核对 ›' : '填错了，改一改 ›' }}
-    </button>
-    <button class="more" @click="emit('skip')">先不填，看去哪里核实 ›</button>
+    <button class="more" @click="emit('edit')">填错了，改一改 ›</button>
+    <button class="more" @click="emit('skip')">先不填{{ binding.to_answer ? '' : '，看去哪里核实' }} ›</button>
   </FormScreen>
 </template>

@@ -1,9 +1,11 @@
 <script setup lang="ts">
 // Where and when to come, what to bring, and photos that can go ahead.
 import { computed, watch } from 'vue'
+import { idOf, openMatter } from '../../answers/matters'
 import FileGallery from '../../parts/FileGallery.vue'
 import type { IconName } from '../../parts/icons'
 import LineIcon from '../../parts/LineIcon.vue'
+import ListRow from '../../parts/ListRow.vue'
 import NotHandedIn from '../../parts/NotHandedIn.vue'
 import Pictures from '../../parts/Pictures.vue'
 import Screen from '../../parts/Screen.vue'
@@ -23,6 +25,7 @@ defineOptions({ options: { virtualHost: true } })
 const MOST_PHOTOS = 6
 const head = '请到社区核实一下'
 const typed = computed(() => typedRequests.get(props.binding.id))
+const mayTryDigits = computed(() => props.binding.relation === 'owner' && !typed.value?.digits)
 const facts = computed((): { icon: IconName; name: string; value: string }[] => {
   const { office_address, office_hours, community, telephone, relation } = props.binding
   const advice = telephone ? '请先打电话问' : '请先问问社区'
@@ -35,8 +38,7 @@ const facts = computed((): { icon: IconName; name: string; value: string }[] => 
 })
 const aloud = computed(() => [head, sayReceived(props.binding), ...facts.value.flatMap((f) => [f.name, f.value])])
 const contactWords = computed(() => {
-  const { needs_name, contact_phone_masked } = props.binding
-  if (needs_name) return '社区还不知道您是谁，留个姓名'
+  const { contact_phone_masked } = props.binding
   return contact_phone_masked ? `您留的电话 ${contact_phone_masked}，换一个` : '留个电话，社区好联系您'
 })
 
@@ -54,7 +56,7 @@ const gallery = computed(() =>
 )
 const photoNote = computed(() => {
   if (isBusy.value) return '正在传照片，请先别离开'
-  return stored.value.length ? `交了${stored.value.length}张照片，还要当面或视频核实` : '不方便来，可以先传照片'
+  return stored.value.length ? `交了${stored.value.length}张照片，还要当面或视频核实` : ''
 })
 
 function savePhotos(file_ids: string[]) {
@@ -83,6 +85,15 @@ watch(ids, (uploaded) => {
   <Screen v-else title="找到您家" :who="binding.label" :aloud="aloud" :strip="strip" inner @back="goHome">
     <view class="ask">{{ head }}</view>
     <view class="lead plain">{{ sayReceived(binding) }}</view>
+    <view v-if="binding.unanswered?.length" class="paper list">
+      <ListRow
+        v-for="matter in binding.unanswered"
+        :key="idOf(matter)"
+        :head="matter.title"
+        line="这个不用等核实，现在就能答"
+        @open="openMatter({ request: binding, matter }, go)"
+      />
+    </view>
     <view class="paper list">
       <view v-for="fact in facts" :key="fact.name" class="row still">
         <LineIcon :name="fact.icon" />
@@ -102,26 +113,24 @@ watch(ids, (uploaded) => {
     </view>
     <view v-if="typed?.digits" class="lead">您填的：{{ typed.name }}，{{ typed.digits }}</view>
     <view v-if="typed?.paused" class="lead">这套房子今天核对的次数太多，明天可以再填。</view>
-    <button class="more" @click="emit('edit')">填错了，改一改 ›</button>
+    <button class="more" @click="emit('edit')">{{ mayTryDigits ? '填身份证后6位，在手机上试试' : '填错了，改一改' }} ›</button>
     <button v-if="!isBusy" class="more" @click="emit('leaveNumber')">{{ contactWords }} ›</button>
     <FileGallery :files="gallery" />
     <button v-if="stored.length && !isBusy" class="more" @click="removeLast">不要第{{ stored.length }}张</button>
     <Pictures :pictures="pictures" :most="1" @send="send" @remove="remove" />
+    <button v-if="failed" class="do calm" @click="send(0)">再传一次</button>
+    <button v-else :class="['do', canTake ? 'calm' : 'off']" @click="canTake && take()">
+      <view v-if="stored.length >= MOST_PHOTOS">最多{{ MOST_PHOTOS }}张</view>
+      <view v-else><LineIcon name="camera" />{{ stored.length ? '再拍一张' : '拍' + paperWords[binding.relation] }}</view>
+    </button>
     <view class="lead">传了照片，社区也要当面或视频见到您。照片加密保存，有结果后30天删除。</view>
     <view class="lead">社区核实了{{ sayHowTold('binding_verified') }}。</view>
     <view v-if="binding.relation === 'owner'" class="lead">着急投票，可以到社区领纸质票。</view>
     <button class="more" @click="go('me/move', { id: binding.id })">不是这套房子，去掉 ›</button>
-    <button class="more" @click="goHome">好了，回首页 ›</button>
     <template #foot>
       <view v-if="failed || refused" class="say now">{{ failed ? '照片没传上' : refused }}</view>
-      <view v-else class="say">{{ photoNote }}</view>
-      <button v-if="failed" class="do" @click="send(0)">再传一次</button>
-      <button v-else :class="['do', canTake ? '' : 'off']" @click="canTake && take()">
-        <view v-if="stored.length >= MOST_PHOTOS">最多{{ MOST_PHOTOS }}张</view>
-        <view v-else>
-          <LineIcon name="camera" />{{ stored.length ? '再拍一张' : '拍' + paperWords[binding.relation] }}
-        </view>
-      </button>
+      <view v-else-if="photoNote" class="say">{{ photoNote }}</view>
+      <button :class="['do', isBusy ? 'off' : '']" @click="isBusy || goHome()">好了，回首页</button>
     </template>
   </Screen>
 </template>

@@ -9,7 +9,7 @@ import { go, replaceBy } from '../../platform/navigate'
 import { askForNews, learnNews } from '../../platform/news'
 import { onPageLoad } from '../../platform/params'
 import { useQuery } from '../../use/query'
-import type { AfterBinding } from '../../use/scanned'
+import { readAfter, type AfterBinding } from '../../use/scanned'
 import { floorsOf, type Door } from '../../words/homes'
 
 const place = ref({ estate: '', building: '', unit: '' })
@@ -27,7 +27,7 @@ const floors = computed(() => floorsOf(data.value?.items ?? []))
 
 onPageLoad((q) => {
   place.value = { estate: q.estate ?? '', building: q.building ?? '', unit: q.unit ?? '' }
-  after.value = { motion: q.motion, scene: q.scene }
+  after.value = readAfter(q)
   name.value = q.name ?? ''
   typed = q.typed
   show()
@@ -38,9 +38,9 @@ let asking = false
 async function choose(d: Door) {
   if (asking) return
   asking = true
-  const panel = await askForNews('binding')
+  await (after.value.answer ? askForNews('answer') : askForNews('binding'))
   asking = false
-  go('bind/name', { home: d.id, label: d.building + d.unit + d.room, ...after.value, typed, asked: panel ? '1' : '' })
+  go('bind/name', { home: d.id, label: d.building + d.unit + d.room, estate: name.value, ...after.value, typed })
 }
 const chooseOther = () => replaceBy('bind/stair', { estate: place.value.estate, name: name.value, ...after.value })
 </script>

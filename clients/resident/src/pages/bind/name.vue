@@ -1,6 +1,7 @@
 <script setup lang="ts">
 // Finding one's home, third step: whose it is. By WeChat's phone number one types nothing.
 import { computed, ref, watch } from 'vue'
+import { findMatter, openMatter } from '../../answers/matters'
 import { call, type Schema } from '../../api/call'
 import NotHandedIn from '../../parts/NotHandedIn.vue'
 import Opening from '../../parts/Opening.vue'
@@ -10,12 +11,13 @@ import ChoiceButton from '../../parts/Choice.vue'
 import PhoneButton from '../../platform/PhoneButton.vue'
 import SixDigits from '../../platform/SixDigits.vue'
 import TermsPrompt from '../../platform/TermsPrompt.vue'
-import { goHome, replaceBy } from '../../platform/navigate'
+import { go, goHome, replaceBy } from '../../platform/navigate'
 import { askForNews, learnNews, sayHowTold } from '../../platform/news'
 import { onPageLoad } from '../../platform/params'
+import { removeStored } from '../../platform/store'
 import { keepSeen, useQuery } from '../../use/query'
 import { formatCameFor, typedRequests } from '../../use/request'
-import { forgetPlace, type AfterBinding } from '../../use/scanned'
+import { forgetPlace, readAfter, type AfterBinding } from '../../use/scanned'
 import { useWrite } from '../../use/write'
 import { phrases } from '../../words/plain'
 
@@ -25,7 +27,7 @@ const relations: { relation: Relation; label: string; note: string }[] = [
   { relation: 'family', label: '我是家里人', note: '房主请您帮忙时，可以替他投' },
   { relation: 'tenant', label: '我是租客', note: '看公告、反映问题' },
 ]
-const home = ref({ id: '', label: '' })
+const home = ref({ id: '', label: '', estate: '' })
 const after = ref<AfterBinding>({})
 const relation = ref<Relation>('owner')
 const asks = ref<'phone' | 'words' | 'relation'>(inWechatBrowser ? 'words' : 'phone')
@@ -34,30 +36,39 @@ const name = ref('')
 const last6 = ref('')
 const sentDigits = ref('')
 const noPhone = ref('')
-let asked = false // for messages
+const nameless = ref('') // her request, after the list did not know her number
+let completable = false // it lacks only the name: a second request would alert the home's owners again
 const privacy = useQuery(() => 'privacy.' + home.value.id, () => call('get', '/api/v1/public/privacy', { query: { property_id: home.value.id } }))
 const { running, refused, noNetwork, held, submit, again } = useWrite<Schema['ResidentTieBody']>(() => 'binding.' + home.value.id, matched)
 const claim = computed(() => `${home.value.label}的${{ owner: '房主', tenant: '租客', family: '家里人' }[relation.value]}`)
 const question = computed(() => {
   if (asks.value === 'phone') return `您是${claim.value}吗？`
-  return relation.value === 'owner' ? '请填您的姓名和号码' : '请填您的姓名'
+  return '请留个姓名'
 })
+const deed = computed(() => (after.value.motion ? '投票' : '填问卷'))
+const answersNow = computed(() => after.value.answer === 'now')
+const missed = computed(() => nameless.value && `手机号没对上${answersNow.value ? '，也能' + deed.value : ''}。`)
+const button = computed(() => (nameless.value ? '' : '同意条款，') + (answersNow.value ? '去' + deed.value : '核对'))
 // Whoever has just said 不是 is not offered 我是房主 again.
 const offered = computed(() => relations.filter((r) => r.relation !== relation.value))
 const keptWords = computed(() => {
+  if (relation.value !== 'owner' && after.value.answer) return '姓名会加密保存，社区和房主能看到。'
   if (relation.value !== 'owner') return `姓名会加密保存，房主能看到。核实以后${sayHowTold('binding_verified')}。`
   if (asks.value === 'phone') return '用微信里的手机号核对，加密保存。微信可能要您填验证码。'
-  return `用来核对您是房主。这6位数不保存，${inWechatBrowser ? '姓名' : '姓名、手机号'}会加密保存。`
+  const spared = after.value.answer ? '等社区核对' : '去社区核实'
+  return `对上了，就不用${spared}。这6位数不保存，${inWechatBrowser ? '姓名' : '姓名、手机号'}会加密保存。`
 })
-const filled = computed(() => name.value.trim() && (relation.value !== 'owner' || /^[0-9]{5}[0-9Xx]$/.test(last6.value)))
+const digits = computed(() => (relation.value === 'owner' ? last6.value : ''))
+const lacksDigits = computed(() => !/^([0-9]{5}[0-9Xx])?$/.test(digits.value))
+const filled = computed(() => name.value.trim() && !lacksDigits.value)
 
 onPageLoad((q) => {
-  home.value = { id: q.home ?? '', label: q.label ?? '' }
-  after.value = { motion: q.motion, scene: q.scene }
-  asked = !!q.asked || typedRequests.has(q.earlier ?? '')
+  home.value = { id: q.home ?? '', label: q.label ?? '', estate: q.estate ?? '' }
+  after.value = readAfter(q)
   if (q.relation === 'tenant' || q.relation === 'family') become(q.relation)
   if (q.typed) asks.value = 'words'
   if (q.earlier) fillFrom(q.earlier)
+  if (q.nameless) nameless.value = q.earlier ?? ''
   privacy.show()
   learnNews()
 })
@@ -70,17 +81,24 @@ function fillFrom(id: string) {
 }
 function matchTyped() {
   if (!filled.value || running.value) return
-  if (!asked) askForNews('binding')
-  asked = true
+  if (after.value.answer) askForNews('answer')
+  else askForNews('binding')
   noPhone.value = ''
-  match(relation.value === 'owner' ? { id_last6: last6.value } : {})
+  if (digits.value) return match({ id_last6: digits.value })
+  if (!completable) return match({})
+  const body = { name: name.value.trim() }
+  submit('您填的', 'bind/name', 'post', '/api/v1/me/bindings/{id}/details', { path: { id: nameless.value }, body })
 }
 /** typeInstead asks for name and six digits when WeChat gives no phone number. */
 function typeInstead(why: string) {
   noPhone.value = why
   asks.value = 'words'
 }
-watch(refused, (why) => why && (asks.value = 'words'))
+watch(refused, (why) => {
+  if (!why) return
+  asks.value = 'words'
+  completable = false
+})
 
 function match(how: { phone_code?: string; id_last6?: string }) {
   sentDigits.value = how.id_last6 ?? ''
@@ -89,24 +107,33 @@ function match(how: { phone_code?: string; id_last6?: string }) {
     property_id: home.value.id,
     relation: relation.value,
     came_for: formatCameFor(after.value),
+    to_answer: after.value.answer ? true : undefined,
     privacy_version: privacy.data.value!.version,
     ...(name.value.trim() ? { name: name.value.trim() } : {}),
   }
+  removeStored('newAccountAt')
   submit('您填的', 'bind/name', 'post', '/api/v1/me/bindings', { body })
 }
 function matched(tie: Schema['ResidentTieBody']) {
-  if (tie.status !== 'verified') return showWaiting(tie)
+  if (tie.status !== 'verified') return tie.needs_name ? askName(tie) : goOnUnverified(tie)
   forgetPlace()
   const { motion, scene } = after.value
   if (motion) replaceBy('motion/detail', { id: motion, introduced: '1' })
   else if (scene) replaceBy('door/index', { scene })
   else goHome()
 }
-function showWaiting(binding: Schema['ResidentTieBody']) {
-  const { id, needs_name, contact_phone_masked, pending_because } = binding
+function askName(binding: Schema['ResidentTieBody']) {
+  nameless.value = binding.id
+  completable = true
+  asks.value = 'words'
+}
+function goOnUnverified(binding: Schema['ResidentTieBody']) {
+  const { id, to_answer, contact_phone_masked, pending_because } = binding
   typedRequests.set(id, { name: name.value.trim(), digits: sentDigits.value, paused: pending_because === 'paused' })
+  const matter = findMatter([binding], [after.value.motion, after.value.scene?.split(':')[1]])
+  if (matter) return openMatter(matter, replaceBy)
   keepSeen('request.' + id, { binding })
-  replaceBy('bind/request', { id, contact: needs_name || !contact_phone_masked ? '1' : '' })
+  replaceBy('bind/request', { id, contact: to_answer || contact_phone_masked ? '' : '1' })
 }
 function askRelation() {
   askedBefore.value = asks.value
@@ -115,7 +142,8 @@ function askRelation() {
 }
 function become(r: Relation) {
   relation.value = r
-  asks.value = r === 'owner' && !inWechatBrowser ? 'phone' : 'words'
+  completable = false
+  asks.value = r === 'owner' && !inWechatBrowser && !nameless.value ? 'phone' : 'words'
 }
 </script>
 <template>
@@ -127,13 +155,14 @@ function become(r: Relation) {
       v-for="r in offered"
       :key="r.relation"
       :label="r.label"
-      :note="r.note"
+      :note="after.answer ? '' : r.note"
       leads
       @choose="become(r.relation)"
     />
   </Screen>
-  <Screen v-else title="找到您家" :who="asks === 'phone' ? '第3步，共3步' : claim" :whose="asks === 'words'" :step="asks" :aloud="[question, keptWords]">
+  <Screen v-else title="找到您家" :who="`${home.estate} ${asks === 'phone' ? '第3步，共3步' : claim}`" :step="asks + nameless" :aloud="[question, missed, keptWords]">
     <view class="ask">{{ phrases(question) }}</view>
+    <view v-if="missed" class="lead plain">{{ missed }}</view>
     <template v-if="asks === 'words'">
       <view class="field">
         <view class="name">您的姓名</view>
@@ -142,8 +171,9 @@ function become(r: Relation) {
       <SixDigits v-if="relation === 'owner'" :digits="last6" @typed="last6 = $event" />
     </template>
     <view class="lead">{{ keptWords }}</view>
-    <TermsPrompt :home="home.id" instead="有事可以到社区办。房主可以领纸质票，一样算数。" />
+    <TermsPrompt v-if="!nameless" :home="home.id" instead="有事可以到社区办。房主可以领纸质票，一样算数。" />
     <button v-if="asks === 'words'" class="more" @click="askRelation">{{ relation === 'owner' ? '我是家人或租客 ›' : '身份选错了 ›' }}</button>
+    <button v-if="nameless" class="more" @click="go('me/move', { id: nameless })">不是这套房子，去掉 ›</button>
     <template #foot>
       <view v-if="noPhone || refused" class="say now">{{ noPhone || refused }}</view>
       <button
@@ -153,10 +183,10 @@ function become(r: Relation) {
         data-eventsync="true"
         @click="matchTyped"
       >
-        {{ running ? '正在核对' : '同意条款，核对' }}
+        {{ running ? '正在核对' : lacksDigits ? '填满6位，或者不填' : button }}
       </button>
       <PhoneButton
-        v-if="relation === 'owner'"
+        v-if="relation === 'owner' && !nameless"
         :calm="asks === 'words'"
         :off="running"
         :label="asks === 'phone' ? '是，并同意条款' : '同意条款，用微信手机号'"

@@ -7,18 +7,21 @@ import CallRow from '../../parts/CallRow.vue'
 import MessageScreen from '../../parts/MessageScreen.vue'
 import Opening from '../../parts/Opening.vue'
 import Screen from '../../parts/Screen.vue'
-import { go, replaceBy } from '../../platform/navigate'
+import { go, goBack, replaceBy } from '../../platform/navigate'
 import { onPageLoad } from '../../platform/params'
 import { useQuery } from '../../use/query'
-import { dropFinishedTarget, findLatest, parseCameFor, resume, type Binding } from '../../use/request'
+import { dropFinishedTarget, findLatest, formatCameFor, isOnlyToAnswer, parseCameFor, resume, type Binding } from '../../use/request'
+import { readAfter, type AfterBinding } from '../../use/scanned'
 import { sayStale } from '../../words/stale'
 import ContactForm from './ContactForm.vue'
+import VerifyOffer from './VerifyOffer.vue'
 import WaitingScreen from './WaitingScreen.vue'
 
 const title = '找到您家'
 const POLL_EVERY = 15_000 // milliseconds; she may be standing at the clerk's desk
 const id = ref('')
 const asksContact = ref(false)
+const scanned = ref<AfterBinding>() // what she has come for this time
 const { data, at, failed, show, refresh } = useQuery(
   () => 'request.' + id.value,
   async () => {
@@ -28,12 +31,16 @@ const { data, at, failed, show, refresh } = useQuery(
   },
 )
 const binding = computed(() => data.value?.binding)
+const cameFor = computed(() => (scanned.value ? formatCameFor(scanned.value) : binding.value?.came_for))
+const lacksName = computed(() => binding.value?.status === 'pending' && binding.value.needs_name && !binding.value.in_review)
 
 onPageLoad(async (params) => {
   id.value = params.id ?? ''
   asksContact.value = !!params.contact
+  if (params.motion || params.scene) scanned.value = readAfter(params)
   await show()
-  if (binding.value?.status === 'verified' && binding.value.came_for) proceed()
+  if (binding.value?.status === 'verified' && cameFor.value) proceed()
+  else if (lacksName.value) applyAgain()
 })
 
 let timer: ReturnType<typeof setTimeout> | undefined
@@ -51,17 +58,23 @@ onUnmounted(stopPolling)
 
 function showSaved(saved: Binding) {
   data.value = { binding: saved }
-  asksContact.value = false
+  if (asksContact.value) closeContact()
+}
+function closeContact() {
+  if (isOnlyToAnswer(binding.value!)) goBack() // to her answer
+  else asksContact.value = false
 }
 function applyAgain() {
-  const { id: earlier, property_id: home, label, relation, came_for } = binding.value!
-  replaceBy('bind/name', { home, label, relation, earlier, ...parseCameFor(came_for) })
+  const { id: earlier, property_id: home, estate, label, relation, came_for, to_answer } = binding.value!
+  const after = scanned.value ?? { ...parseCameFor(came_for), answer: to_answer ? 'later' : '' }
+  replaceBy('bind/name', { home, estate, label, relation, earlier, nameless: lacksName.value ? '1' : '', ...after })
 }
-const proceed = () => resume(binding.value!, replaceBy)
+const proceed = () => resume({ ...binding.value!, came_for: cameFor.value }, replaceBy)
 const withdraw = () => go('me/move', { id: binding.value!.id })
 </script>
 <template>
-  <view v-if="binding">
+  <Opening v-if="lacksName" :title="title" />
+  <view v-else-if="binding">
     <MessageScreen
       v-if="binding.in_review"
       :title="title"
@@ -73,7 +86,14 @@ const withdraw = () => go('me/move', { id: binding.value!.id })
       v-else-if="binding.status === 'pending' && asksContact"
       :binding="binding"
       @saved="showSaved"
-      @skip="asksContact = false"
+      @skip="closeContact"
+      @edit="applyAgain"
+    />
+    <VerifyOffer
+      v-else-if="isOnlyToAnswer(binding)"
+      :binding="binding"
+      :needed="!!scanned && !scanned.answer"
+      @saved="showSaved"
       @edit="applyAgain"
     />
     <WaitingScreen
@@ -99,7 +119,7 @@ const withdraw = () => go('me/move', { id: binding.value!.id })
       <button class="more" @click="withdraw">不是这套房子，去掉 ›</button>
       <template #foot><button class="do" @click="applyAgain">改一改，再申请</button></template>
     </Screen>
-    <Screen v-else-if="binding.came_for" :title="title" :who="binding.label" :aloud="['核实好了']">
+    <Screen v-else-if="cameFor" :title="title" :who="binding.label" :aloud="['核实好了']">
       <view class="ask">核实好了</view>
       <template #foot><button class="do" @click="proceed">接着办之前的事</button></template>
     </Screen>

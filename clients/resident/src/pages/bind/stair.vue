@@ -8,7 +8,7 @@ import Screen from '../../parts/Screen.vue'
 import { go } from '../../platform/navigate'
 import { onPageLoad } from '../../platform/params'
 import { useQuery } from '../../use/query'
-import type { AfterBinding } from '../../use/scanned'
+import { readAfter, type AfterBinding } from '../../use/scanned'
 import { stairsOf } from '../../words/homes'
 import EstateSearch from './EstateSearch.vue'
 
@@ -28,7 +28,7 @@ const list = computed(() => (estate.value ? units : estates))
 const name = ref('')
 
 onPageLoad((q) => {
-  after.value = { motion: q.motion, scene: q.scene }
+  after.value = readAfter(q)
   building.value = q.building ?? ''
   if (q.estate) choose(q.estate, q.name ?? '')
   else estates.show()

@@ -6,12 +6,14 @@ import ListRow from '../../parts/ListRow.vue'
 import Screen from '../../parts/Screen.vue'
 import SponsorLine from '../../parts/SponsorLine.vue'
 import { go, goHome } from '../../platform/navigate'
+import type { Binding } from '../../use/request'
 import { findHome } from '../../use/scanned'
 import { day } from '../../words/dates'
 import { sayHappening } from '../../words/notice'
+import { sayRequest } from '../../words/request'
 import OutageRows from './OutageRows.vue'
 
-const props = defineProps<{ place: Schema['PublicCodeBody']; pending: boolean; strip?: string }>()
+const props = defineProps<{ place: Schema['PublicCodeBody']; pending?: Binding; strip?: string }>()
 defineOptions({ options: { virtualHost: true } })
 const outages = computed(() => props.place.outages ?? []) // a cached answer may lack them
 const outagesHead = computed(() => (outages.value.length ? '停水停电' : '现在没有停水停电的通知'))
@@ -48,7 +50,7 @@ const aloud = computed(() => [
     <button v-if="!pending" class="more" @click="goHome">去首页 ›</button>
     <SponsorLine :site="place.site" />
     <template #foot>
-      <view class="say">{{ pending ? '社区正在核实您家' : '找到了就能看全部公告' }}</view>
+      <view class="say">{{ pending ? sayRequest(pending).head : '找到了就能看全部公告' }}</view>
       <button v-if="pending" class="do" @click="goHome">去首页</button>
       <button v-else class="do" @click="findHome()">找到您家</button>
     </template>

@@ -1,8 +1,9 @@
 <script setup lang="ts">
 // Where a scanned code leads: what is asked there, and until when.
-import { onShareAppMessage } from '@dcloudio/uni-app'
+import { onShareAppMessage, onShow } from '@dcloudio/uni-app'
 import { computed, ref } from 'vue'
-import { call, Refused, Unanswered } from '../../api/call'
+import { findMatter, openMatter } from '../../answers/matters'
+import { call, Refused, Unanswered, type Schema } from '../../api/call'
 import AgendaList from '../../ballot/AgendaList.vue'
 import { voteHasMore } from '../../ballot/fulltext'
 import { hasOptions, isAssembly, sayAssembly, sayRule } from '../../ballot/marks'
@@ -14,38 +15,40 @@ import Opening from '../../parts/Opening.vue'
 import Screen from '../../parts/Screen.vue'
 import SponsorLine from '../../parts/SponsorLine.vue'
 import { address, go, goHome, replaceBy } from '../../platform/navigate'
-import { sayHowTold } from '../../platform/news'
 import { onPageLoad } from '../../platform/params'
 import { shareCard } from '../../platform/share'
-import { readSeenHome, useHome } from '../../use/home'
+import { useHome } from '../../use/home'
 import { useAddHomes, useOtherHomes, type OtherHome } from '../../use/otherhomes'
 import { keepSeen, readSeen, useQuery } from '../../use/query'
+import { isNewAccount, isOnlyToAnswer, listOpenRequests, useRequests } from '../../use/request'
 import { findHome, rememberPlace } from '../../use/scanned'
 import { day, endDayOfWeek, left } from '../../words/dates'
-import { sayHomes } from '../../words/homes'
+import { sayHomes, withPlace } from '../../words/homes'
 import { isToCast, stateOf, type Motion } from '../../words/motion'
 import { sayHappening } from '../../words/notice'
 import { sayPage } from '../../words/noticeHtml'
 import { phrases, shortTitle } from '../../words/plain'
+import { sayRequest } from '../../words/request'
 import { sayStale } from '../../words/stale'
 import EstateScreen from './EstateScreen.vue'
 import OutageRows from './OutageRows.vue'
 
+const beneath = { followsWrites: false } // this page stays open under those that bind and vote
 const scene = ref('')
 const known = ref(false) // whether one may vote already is known
 const neighbour = ref(false) // one lives there, and others vote
 const stranger = ref(false) // to the code's place
-const waits = readSeenHome()?.homes.some((h) => h.status === 'pending')
 const { data: place, at: loadedAt, failed, show } = useQuery(
   () => 'code.' + scene.value,
   () => call('get', '/api/v1/public/codes/{scene}', { path: { scene: scene.value } }),
+  beneath,
 )
 const isGone = computed(() => failed.value instanceof Refused && failed.value.code === 'not_found')
 const title = computed(() => place.value?.community || '共缔')
 const isPlaceCode = computed(() => ['estate', 'building', 'unit'].includes(place.value?.type ?? ''))
 const outages = computed(() => (isPlaceCode.value ? (place.value?.outages ?? []) : []))
 const own = useHome()
-const hasHomeHere = (status: string) => !!own.data.value?.homes.some((h) => h.status === status && h.estate_id === place.value?.at.estate_id)
+const findHomeHere = (status: string) => own.data.value?.homes.find((h) => h.status === status && h.estate_id === place.value?.at.estate_id)
 const { data: posted, show: showPosted } = useQuery(
   () => 'posted.' + place.value!.id,
   () => call('get', '/api/v1/public/notices/{id}', { path: { id: place.value!.id } }),
@@ -59,12 +62,32 @@ const asked = computed(() => vote.value?.id ?? (place.value?.type === 'motion' ?
 const motion = useQuery(
   () => 'public.' + asked.value,
   () => call('get', '/api/v1/public/motions/{id}', { path: { id: asked.value } }),
+  beneath,
 )
 const assembly = computed(() => (motion.data.value && isAssembly(motion.data.value) ? motion.data.value : undefined))
 const asksWillingness = computed(() => motion.data.value?.kind === 'willingness')
 const headline = computed(() => (assembly.value ? sayAssembly(assembly.value) : (vote.value?.question ?? '')))
 const invitation = computed(() => (motion.data.value?.convener ?? title.value) + '，请业主投票')
 const state = computed(() => motion.data.value && stateOf(motion.data.value))
+const takesAnswers = computed(() => (motion.data.value ?? place.value)?.takes_waiting_answers)
+const requests = useRequests(beneath)
+// Her request for a home that is asked here.
+const request = computed(() => {
+  const at = (motion.data.value ?? place.value)?.at
+  return at && listOpenRequests(requests.data.value ?? []).find((home) => !at.estate_id || liesAt(home, at))
+})
+const requestNote = computed(() => {
+  if (trouble.value) return trouble.value.message
+  if (!request.value || takesAnswers.value) return ''
+  return isOnlyToAnswer(request.value) ? '这件事，要先核实身份' : sayRequest(request.value).head
+})
+const requestButton = computed(() => {
+  if (trouble.value) return '再试一次'
+  if (!request.value || takesAnswers.value) return ''
+  return isOnlyToAnswer(request.value) ? '看怎么核实' : sayRequest(request.value).button
+})
+// Without these answers, she might be sent to the office or to step 1 for nothing.
+const trouble = computed(() => [motion, requests].find((query) => query.failed.value instanceof Unanswered && !query.data.value)?.failed.value)
 const others = useOtherHomes()
 const offered = ref<OtherHome[]>([]) // one's own homes at the code's place, not yet bound
 const adding = useAddHomes(open)
@@ -75,6 +98,7 @@ onPageLoad((q) => {
   scene.value = q.scene ?? ''
   open()
 })
+onShow(() => (known.value || stranger.value) && loadRequests()) // she comes back from making or withdrawing a request
 
 async function open() {
   await show()
@@ -88,23 +112,37 @@ async function open() {
   if (type === 'meeting') return replaceBy('meeting/sign', { scene: scene.value })
   if (!asked.value) return openEstate()
   if (await openOwn(asked.value)) return
-  if (neighbour.value) await findOffered()
-  known.value = true
-  await motion.show()
+  await Promise.all([neighbour.value && findOffered(), motion.show(), loadRequests()])
+  known.value = !continueAnswer(isPlaceCode.value ? place.value.motions.map((m) => m.id) : [id])
+}
+
+const loadRequests = () => isNewAccount() || requests.show()
+
+/** continueAnswer leads somebody whose request waits to one of these polls or surveys, if she can answer it or has. */
+function continueAnswer(ids: string[]): boolean {
+  const found = findMatter(requests.data.value ?? [], ids)
+  if (!found) return false
+  if (found.matter.state && ids.length > 1) goHome() // it shows what the other votes need
+  else openMatter(found, replaceBy)
+  return true
+}
+
+function liesAt(home: Pick<OtherHome, 'estate_id' | 'building_id' | 'unit_id'>, at: Schema['RegistryPlace']): boolean {
+  const level = at.unit_id ? 'unit_id' : at.building_id ? 'building_id' : 'estate_id'
+  return home[level] === at[level]
 }
 
 /** openEstate leads those who live there to their home screen, and shows everybody else what is public. */
 async function openEstate() {
   await own.show()
-  if (hasHomeHere('verified')) goHome()
+  const pending = findHomeHere('pending')
+  if (findHomeHere('verified') || pending?.unanswered?.length || pending?.answers?.length) goHome()
   else stranger.value = true
 }
 
 async function findOffered() {
-  const { at } = place.value!
-  const level = at.unit_id ? 'unit_id' : at.building_id ? 'building_id' : 'estate_id'
   await others.show()
-  offered.value = others.homes.value.filter((home) => home[level] === at[level])
+  offered.value = others.homes.value.filter((home) => liesAt(home, place.value!.at))
 }
 
 /** openIfInvited opens a notice, survey or list of doors, unless it is only for those who have found their home there. */
@@ -114,8 +152,8 @@ async function openIfInvited(page: string, kind: string, load: Promise<unknown>)
     keepSeen(`${kind}.${id}`, await load)
   } catch (e) {
     if (e instanceof Refused) {
-      await Promise.all([findOffered(), kind === 'notice' && showPosted()])
-      stranger.value = true
+      await Promise.all([findOffered(), kind === 'notice' && showPosted(), loadRequests()])
+      stranger.value = kind !== 'survey' || !continueAnswer([id])
       return
     }
     if (!(e instanceof Unanswered)) throw e
@@ -143,8 +181,16 @@ async function openOwn(id: string): Promise<boolean> {
   return true
 }
 
-const find = () => findHome(stranger.value ? { scene: scene.value } : { motion: asked.value })
-onShareAppMessage(() => shareCard(headline.value || (place.value?.label ?? ''), address('door/index', { scene: scene.value })))
+function find() {
+  if (trouble.value) return open()
+  const target = stranger.value ? { scene: scene.value } : { motion: asked.value }
+  const when = motion.data.value?.status === 'scheduled' ? 'later' : 'now'
+  const after = { ...target, answer: takesAnswers.value ? when : '' }
+  if (takesAnswers.value && continueAnswer([asked.value || place.value!.id])) return
+  if (request.value) go('bind/request', { id: request.value.id, ...after })
+  else findHome(after)
+}
+onShareAppMessage(() => shareCard(withPlace(place.value?.at.estate, headline.value || place.value?.label), address('door/index', { scene: scene.value })))
 </script>
 <template>
   <Screen v-if="place && offered.length" :title="title" first :who="offered[0].estate" :aloud="[offerHead, headline || place.label, offerButton]">
@@ -162,9 +208,10 @@ onShareAppMessage(() => shareCard(headline.value || (place.value?.label ?? ''), 
     :title="title"
     first
     :who="isPlaceCode ? phrases(place.label) : invitation"
-    :aloud="[...outages.slice(0, 1).flatMap((o) => [o.title, sayHappening(o)]), headline, sayAbout(motion.data.value), neighbour ? '' : '不用手机也能投', endDayOfWeek(vote.closes_at) + '截止', neighbour ? '' : '去投票']"
+    :aloud="[...outages.slice(0, 1).flatMap((o) => [o.title, sayHappening(o)]), withPlace(place.at.estate, headline), sayAbout(motion.data.value), neighbour ? '' : '不用手机也能投', endDayOfWeek(vote.closes_at) + '截止', neighbour ? '' : '去投票']"
   >
     <OutageRows :outages="outages.slice(0, 1)" />
+    <view v-if="!isPlaceCode && !headline.includes(place.at.estate)" class="headline good">{{ place.at.estate }}</view>
     <view class="ask">{{ phrases(headline) }}</view>
     <view v-if="isPlaceCode" class="small">{{ invitation }}</view>
     <HoldNote :hold="motion.data.value?.hold" open />
@@ -182,16 +229,16 @@ onShareAppMessage(() => shareCard(headline.value || (place.value?.label ?? ''), 
     <SponsorLine :site="place.site" />
     <template #foot>
       <view class="say"><text class="strong">{{ endDayOfWeek(vote.closes_at) }}截止</text>，{{ left(vote.closes_at) }}</view>
-      <view v-if="waits && !neighbour" class="say">社区正在核实您家，核实了{{ sayHowTold('binding_verified') }}</view>
-      <view v-if="neighbour && known" class="say">这次由房主投票，这里的房主可以扫同一个码</view>
-      <button :class="['do', neighbour ? 'calm' : '', known ? '' : 'off']" @click="known && find()">{{ neighbour ? '我也是房主' : '去投票' }}</button>
+      <view v-if="requestNote" class="say">{{ requestNote }}</view>
+      <view v-else-if="neighbour && known" class="say">这次由房主投票，这里的房主可以扫同一个码</view>
+      <button :class="['do', neighbour ? 'calm' : '', known ? '' : 'off']" @click="known && find()">{{ requestButton || (neighbour ? '我也是房主' : '去投票') }}</button>
     </template>
   </Screen>
-  <EstateScreen v-else-if="place && stranger && isPlaceCode" :place="place" :pending="hasHomeHere('pending')" :strip="sayStale(failed, loadedAt)" />
+  <EstateScreen v-else-if="place && stranger && isPlaceCode" :place="place" :pending="findHomeHere('pending')" :strip="sayStale(failed, loadedAt)" />
   <Screen v-else-if="place && stranger" :title="title" first :who="posted?.issuer || place.at.estate || ' '" :aloud="[posted?.title ?? place.label, ...postedAloud, '找到您家']">
     <view class="ask">{{ phrases(posted?.title ?? place.label) }}</view>
     <view v-if="place.type === 'participation'" class="lead plain">先找到您家，就能核对您家的票。只有这次投票时的房主能看。</view>
-    <view v-else-if="place.type === 'survey'" class="lead plain">这份问卷问的是这里的住户，请先找到您家。</view>
+    <view v-else-if="place.type === 'survey'" class="lead plain">这份问卷问的是这里的住户{{ request ? '' : '，请先找到您家' }}。</view>
     <view v-else-if="posted">
       <view v-if="posted.from" class="paper strong text">{{ sayHappening(posted) }}</view>
       <NoticeHtml :html="posted.html" />
@@ -201,11 +248,11 @@ onShareAppMessage(() => shareCard(headline.value || (place.value?.label ?? ''), 
     <button class="more" @click="go('report/say')">有别的事，反映问题 ›</button>
     <button class="more" @click="goHome">去首页 ›</button>
     <template #foot>
-      <view v-if="waits" class="say">社区正在核实您家，核实了{{ sayHowTold('binding_verified') }}</view>
-      <button class="do" @click="find">找到您家</button>
+      <view v-if="requestNote" class="say">{{ requestNote }}</view>
+      <button class="do" @click="find">{{ requestButton || (request ? '去填问卷' : '找到您家') }}</button>
     </template>
   </Screen>
-  <UpcomingVote v-else-if="motion.data.value?.status === 'scheduled'" :vote="motion.data.value" first :unbound="!neighbour && !waits" @bind="find" />
+  <UpcomingVote v-else-if="motion.data.value?.status === 'scheduled'" :vote="motion.data.value" first :unbound="!neighbour && !request" @bind="find" />
   <Screen v-else-if="motion.data.value && state" :title="title" first :who="shortTitle(motion.data.value.title)" :aloud="[state.head, state.line]">
     <view class="ask">{{ state.head }}</view>
     <view class="lead plain">{{ state.line }}</view>

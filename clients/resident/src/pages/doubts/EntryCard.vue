@@ -3,7 +3,7 @@
 import { computed } from 'vue'
 import FileGallery from '../../parts/FileGallery.vue'
 import { go } from '../../platform/navigate'
-import { sayAnswer, sayPlace, type Entry } from '../../words/entries'
+import { sayAnswer, sayNo, sayPlace, type Entry } from '../../words/entries'
 import EntryAnswers from '../../entries/EntryAnswers.vue'
 import EntrySays from '../../entries/EntrySays.vue'
 
@@ -26,6 +26,7 @@ const scans = computed(() =>
     <view class="small">{{ sayPlace(entry) }}</view>
     <view v-for="(line, i) in answer" :key="i" :class="i ? 'lead plain text' : 'sub entry-state'">{{ line }}</view>
     <FileGallery v-if="scans.length" :files="scans" />
+    <view v-else-if="entry.accepted" class="small">是在手机上答的，社区核对后计入。</view>
     <view v-else-if="entry.shares_paper" class="small">那张纸上还有别家的签字，这里不显示照片。</view>
     <view v-else-if="!entry.status" class="small">没有留照片。</view>
     <EntryAnswers
@@ -35,7 +36,7 @@ const scans = computed(() =>
       @seen="$emit('seen')"
     />
     <button v-else-if="!entry.status" class="do calm entry-state" @click="$emit('deny')">
-      {{ unsent ? '还没有交上去，再试试' : '不是我签的' }}
+      {{ unsent ? '还没有交上去，再试试' : sayNo(entry) }}
     </button>
     <button
       v-if="entry.motion_open && entry.act === 'ballot'"

@@ -12,13 +12,11 @@ import Screen from '../../parts/Screen.vue'
 import { onPageLoad } from '../../platform/params'
 import { useQuery } from '../../use/query'
 import { useWrite } from '../../use/write'
-import { sayAct, sayAnswer, sayPlace, type Entry } from '../../words/entries'
+import { sayAct, sayAnswer, sayNo, sayPlace, verbOf, type Entry } from '../../words/entries'
 import { sayStale } from '../../words/stale'
 import EntryCard from './EntryCard.vue'
 
 const title = '替您登记的'
-const question = '这个不是您签的？'
-const advice = '也问问家里别的房主签过没有。交上去以后，街道查实了才作废。'
 const { data, at, failed, show } = useQuery(
   () => 'ownEntries',
   () => call('get', '/api/v1/me/entries', {}),
@@ -32,8 +30,11 @@ const entries = computed(() => data.value?.items ?? [])
 const chosen = computed(() => entries.value.find((entry) => entry.id === chosenId.value))
 const shown = computed(() => (chosen.value ? [chosen.value] : entries.value))
 const isAsking = computed(() => shown.value.some((entry) => !entry.status))
+const verb = computed(() => [...new Set(shown.value.map(verbOf))].join('或'))
+const question = computed(() => `这个不是您${verb.value}的？`)
+const advice = computed(() => `也问问家里别的房主${verb.value}过没有。交上去以后，街道查实了才作废。`)
 const head = computed(() =>
-  isAsking.value ? `${shown.value.length > 1 ? '这些' : '这'}是您家签的吗？` : '您家说没有签过的',
+  isAsking.value ? `${shown.value.length > 1 ? '这些' : '这'}是您家${verb.value}的吗？` : `您家说没有${verb.value}过的`,
 )
 const aloud = computed(() => [
   head.value,
@@ -68,7 +69,7 @@ function choose(id: string, next: typeof view.value = 'read'): void {
 }
 
 function deny(): void {
-  write.submit('您说的“不是我签的”', 'doubts/entered', 'post', '/api/v1/me/entries/{entry_id}/denial', {
+  write.submit(`您说的“${sayNo(chosen.value)}”`, 'doubts/entered', 'post', '/api/v1/me/entries/{entry_id}/denial', {
     path: { entry_id: chosenId.value },
     body: { words: words.value },
   })
@@ -96,7 +97,7 @@ function deny(): void {
     :who="chosen.label"
     :aloud="[question, chosen.title, sayAct(chosen), advice]"
     :write="write"
-    button="提交：不是我签的"
+    :button="'提交：' + sayNo(chosen)"
     ready
     @send="deny"
   >

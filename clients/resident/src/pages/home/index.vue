@@ -2,6 +2,8 @@
 // What waits for me: the most urgent on top, with the only filled button, then the tiles, then the rest.
 import { onShow } from '@dcloudio/uni-app'
 import { computed, ref } from 'vue'
+import AnswerCard from '../../answers/AnswerCard.vue'
+import { idOf, listMatters, openMatter, sayState, type OwnMatter } from '../../answers/matters'
 import { sendAllAgain, waiting } from '../../api/write'
 import { findPlace, listParams, listSteps, sayDue, type Step } from '../../next/steps'
 import TopCard from '../../next/TopCard.vue'
@@ -12,7 +14,6 @@ import Screen from '../../parts/Screen.vue'
 import SelfCheckLink from '../../parts/SelfCheckLink.vue'
 import SponsorLine from '../../parts/SponsorLine.vue'
 import { go } from '../../platform/navigate'
-import { sayHowTold } from '../../platform/news'
 import { readStored, removeStored, writeStored } from '../../platform/store'
 import { shieldFromSecondTap } from '../../platform/taps'
 import TryOut from '../../platform/TryOut.vue'
@@ -21,7 +22,7 @@ import { isReport } from '../../report/sending'
 import UnsentCards from '../../report/UnsentCards.vue'
 import { useHome } from '../../use/home'
 import { usePostedOutages } from '../../use/posted'
-import { listOpenRequests, listResumable, resume, type Binding } from '../../use/request'
+import { isOnlyToAnswer, listOpenRequests, listResumable, resume, type Binding } from '../../use/request'
 import { findHome } from '../../use/scanned'
 import { dated } from '../../words/dates'
 import { sayHomes } from '../../words/homes'
@@ -80,9 +81,17 @@ const liftWays = computed(() => listLiftWays(home.value?.homes.filter((h) => h.s
 const offerWays = computed(() => (home.value ? listOfferWays(home.value) : []))
 const estateOf = (id: string) => (renewals.value.length > 1 ? home.value?.homes.find((h) => h.estate_id === id)?.estate + '，' : '')
 const verified = computed(() => home.value?.homes.some((h) => h.status === 'verified'))
-const requests = computed(() => listOpenRequests(home.value?.homes ?? []))
+const requests = computed(() => listOpenRequests(home.value?.homes ?? []).filter((r) => !isOnlyToAnswer(r)))
+const onlyToAnswer = computed(() => home.value?.homes.find(isOnlyToAnswer))
 const topRequest = computed(() => (verified.value || steps.value.length ? undefined : requests.value[0]))
 const otherRequests = computed(() => requests.value.filter((r) => r !== topRequest.value))
+const answers = computed(() => listMatters(home.value?.homes ?? [], 'answers'))
+const topAnswer = computed(() => (verified.value || steps.value.length || topRequest.value ? undefined : answers.value[0]))
+const otherAnswers = computed(() => answers.value.filter((a) => a !== topAnswer.value))
+function sayAnswered({ request, matter }: OwnMatter): string {
+  const number = matter.state === 'not_counted' && request.telephone ? `。社区电话 ${request.telephone}` : ''
+  return `${request.label}，${matter.title}${number}`
+}
 const resumable = computed(() => (home.value ? listResumable(home.value) : []))
 // The top card says it where nothing else is there, and a row that leads on says it too.
 const saysPassed = computed(() => passed.value.length > 0 && !steps.value.length && !offered.value.length)
@@ -118,15 +127,14 @@ function openList(section: string) {
     <UnsentCards />
     <TopCard v-if="steps.length" :step="steps[0]" :door="findDoor(steps[0])" />
     <OtherHomes v-else-if="offered.length" :homes="offered" first dismissible @dismiss="dismissOffer" />
-    <view v-else-if="verified" class="paper first top-card">
+    <AnswerCard v-else-if="topAnswer" :own="topAnswer" />
+    <view v-else-if="!topRequest && ownHomes?.length" class="paper first top-card">
       <view class="sub">{{ saysPassed ? '您家核实好了' : '今天没有要办的事' }}</view>
       <view v-if="saysPassed && !resumable.length" class="lead">今天没有要办的事</view>
     </view>
     <view v-else-if="topRequest" class="paper first top-card">
       <view class="sub">{{ sayRequest(topRequest).head }}</view>
-      <view v-if="topRequest.status === 'pending'" class="lead">
-        核实了{{ sayHowTold('binding_verified') }}。{{ topRequest.relation === 'owner' ? '着急投票，可以到社区领纸质票。' : '' }}
-      </view>
+      <view v-if="sayRequest(topRequest).line" class="lead">{{ sayRequest(topRequest).line }}</view>
       <button class="do" @click="openRequest(topRequest)">{{ sayRequest(topRequest).button }}</button>
     </view>
     <view v-else class="paper first top-card">
@@ -143,7 +151,17 @@ function openList(section: string) {
     <view v-if="passedRows.length + resumable.length + otherRequests.length" class="paper list">
       <ListRow v-for="r in passedRows" :key="r.id" head="核实好了" :line="r.label" still />
       <ListRow v-for="r in resumable" :key="r.id" head="接着办之前的事" :line="r.label + '，核实好了'" @open="resume(r, go)" />
-      <ListRow v-for="r in otherRequests" :key="r.id" :head="sayRequest(r).head" :line="r.label" @open="openRequest(r)" />
+      <ListRow v-for="r in otherRequests" :key="r.id" :head="sayRequest(r).head" :line="[r.label, sayRequest(r).line].filter(Boolean).join('，')" @open="openRequest(r)" />
+    </view>
+    <view v-if="otherAnswers.length" class="paper list">
+      <ListRow
+        v-for="a in otherAnswers"
+        :key="a.request.id + idOf(a.matter)"
+        :head="sayState(a.matter).head"
+        :line="sayAnswered(a)"
+        :still="a.request.status !== 'pending'"
+        @open="openMatter(a, go)"
+      />
     </view>
     <view v-if="outages.length + postedOutages.length" class="paper list">
       <ListRow v-for="d in outages" :key="d.notice_id" icon="dropletOff" :head="d.title" :line="sayWhen(d)" @open="go('notice/detail', { id: d.notice_id })" />
@@ -192,6 +210,7 @@ function openList(section: string) {
       </view>
     </template>
     <button v-if="verified" class="more" @click="go('archive/index')">往期：公告、会议、投票 ›</button>
+    <button v-if="onlyToAnswer" class="more" @click="openRequest(onlyToAnswer)">想核实身份 ›</button>
     <TryOut />
     <SelfCheckLink />
     <SponsorLine :site="home.site" />

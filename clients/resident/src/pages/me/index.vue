@@ -21,7 +21,7 @@ const reminders = computed(() => sayConsentsLeft(news.data.value?.items ?? []))
 const offer = useOtherHomes()
 onShow(() => Promise.all([show(), offer.show(), news.show()]))
 const addReminders = () => askForMoreNews().then(news.refresh)
-const states = { verified: '已核对', pending: '等社区核实', rejected: '没有通过', ended: '已经搬走' }
+const states = { verified: '已核对', pending: '还没有核实', rejected: '没有通过', ended: '已经搬走' }
 const isOwner = computed(() => me.value?.bindings.some((b) => b.relation === 'owner' && b.status === 'verified'))
 const rows = [
   { page: 'me/money', head: '我出的钱', line: '' },

@@ -24,11 +24,13 @@ const write = reactive(
     () => (done.value = true),
   ),
 )
-const note = computed(
-  () =>
+const note = computed(() => {
+  if (binding.value?.status === 'pending') return '这份申请就撤回了。社区还没核对的回答，也不再计入。'
+  return (
     '以后收不到这套房子的消息，也不能在手机上为它投票。投过的票、签过的字仍然算数。' +
-    (binding.value?.relation === 'owner' ? '房子还是您的，就请留着；卖了，请告诉社区改名册。' : ''),
-)
+    (binding.value?.relation === 'owner' ? '房子还是您的，就请留着；卖了，请告诉社区改名册。' : '')
+  )
+})
 
 function answer(value: string) {
   if (value !== 'move') return goBack()

@@ -2,6 +2,8 @@
 // One's ballot: the question, and after it the receipt.
 import { onShareAppMessage, onShow } from '@dcloudio/uni-app'
 import { computed, ref, watch } from 'vue'
+import AnswerScreen from '../../answers/AnswerScreen.vue'
+import { useWaitingAnswer } from '../../answers/waiting'
 import { call, Refused } from '../../api/call'
 import BallotSteps from '../../ballot/BallotSteps.vue'
 import DenialLink from '../../ballot/DenialLink.vue'
@@ -34,6 +36,7 @@ import { useWrite } from '../../use/write'
 import { area, receiptNumber } from '../../words/amounts'
 import { endDay, endMoment, moment } from '../../words/dates'
 import type { Answers } from '../../words/form'
+import { sayAddress, withPlace } from '../../words/homes'
 import {
   ballotOf, ballotToAsk, casterOf, choices, choiceWord, countedOf, formAnswersOf, formOf, homesOf, isOwnPaper, isToCast, sayDoorList, sayDoubt, type Choice,
 } from '../../words/motion'
@@ -47,21 +50,28 @@ const changing = ref(false)
 const shared = ref(false)
 const introduced = ref(false) // a newcomer has read the questions at the door
 
-const { data: motion, failed, refresh, show } = useQuery(
+const { data: ownMotion, failed, refresh, show } = useQuery(
   () => 'motion.' + id.value,
   () => call('get', '/api/v1/motions/{id}', { path: { id: id.value } }),
 )
+const waiting = useWaitingAnswer('motion', id)
+const { requestId, request, matter } = waiting
+const motion = computed(() => (requestId.value ? waiting.motion.value : ownMotion.value))
 const ballot = computed(() => motion.value && ballotToAsk(motion.value, voter.value))
 const helps = computed(() => ballot.value?.as === 'agent') // one votes for somebody of one's family
 const others = computed(() => ballot.value?.cast_by !== 'self') // it stands by another hand
-const who = computed(() => (helps.value ? `您在替 ${homesOf(ballot.value!)} 投票` : homesOf(ballot.value!)))
+const home = computed(() => sayAddress(motion.value!.scope, homesOf(ballot.value!)))
+const who = computed(() => (helps.value ? `您在替 ${homesOf(ballot.value!)} 投票` : home.value))
 const next = computed(() => motion.value?.my_ballots.find((b) => isToCast(b) && b !== ballot.value))
-const name = () => `ballot.${id.value}.${ballot.value?.voter_id}`
+const name = () => (requestId.value ? waiting.name() : `ballot.${id.value}.${ballot.value?.voter_id}`)
 const { running, slow, refused, noNetwork, held, submit, again } = useWrite(name, counted)
+waiting.follow(refused)
 const form = computed(() => (motion.value ? formOf(motion.value) : []))
 const shows = computed(() => {
   if (!motion.value || !ballot.value) return 'nothing'
   if (held.value) return 'held'
+  if (matter.value && !matter.value.can_answer) return 'waiting'
+  if (matter.value?.state && !changing.value) return 'waiting'
   if (ballot.value.disputed) return 'dispute'
   if (ballot.value.owner_has_answered) return 'answered'
   if (ballot.value.choice && !changing.value) return 'done'
@@ -71,7 +81,7 @@ const shows = computed(() => {
 const offer = useOtherHomes()
 watch(shows, (screen) => screen === 'done' && !helps.value && offer.show()) // nothing stands before the ballot
 const words = computed(() => choices.flatMap((c) => [c.label, c.note ?? '']).filter(Boolean))
-const deadline = computed(() => `${endDay(motion.value!.closes_at)}截止，之前可以改`)
+const deadline = computed(() => `${endDay(motion.value!.closes_at)}截止，${requestId.value ? '社区核对前' : '之前'}可以改`)
 const button = computed(() =>
   running.value ? `正在交：${choiceWord(chosen.value)}` : chosen.value ? `${helps.value ? '替家里人提交' : '提交'}：${choiceWord(chosen.value)}` : '先选一个',
 )
@@ -79,10 +89,12 @@ const button = computed(() =>
 onPageLoad((q) => {
   id.value = q.id ?? ''
   voter.value = q.home
+  requestId.value = q.request ?? ''
   introduced.value = !!q.introduced
 })
 onShow(open)
 async function open() {
+  if (requestId.value) return waiting.show()
   await show()
   if (failed.value instanceof Refused) return replaceBy('door/index', { scene: 'm:' + id.value }) // who has sold
   if (!motion.value) return
@@ -99,24 +111,26 @@ function choose(choice: Choice) {
   learnNews()
 }
 
-function handIn(body: ReturnType<typeof ballotOf>) {
+function handIn(body: ReturnType<typeof ballotOf> & { options?: string[] }, said = choiceWord(body.choice)) {
   if (running.value) return
+  const words = `您选的“${said}”`
+  if (requestId.value) {
+    askForNews('answer')
+    const path = { id: requestId.value }
+    return submit(words, 'motion/detail', 'put', '/api/v1/me/bindings/{id}/answer', { path, body: { ...body, motion_id: id.value } })
+  }
   askForNews('ballot')
-  submit(`您选的“${choiceWord(body.choice)}”`, 'motion/detail', 'put', '/api/v1/motions/{id}/ballots/{voter_id}', {
-    path: { id: id.value, voter_id: ballot.value!.voter_id },
-    body,
-  })
+  const path = { id: id.value, voter_id: ballot.value!.voter_id }
+  return submit(words, 'motion/detail', 'put', '/api/v1/motions/{id}/ballots/{voter_id}', { path, body })
 }
 
 function handInMarks(marks: Mark[]) {
   const vote = motion.value!
-  const path = { id: id.value, voter_id: ballot.value!.voter_id }
   const answers = marks.map((m) => ({ motion_id: m.motion_id, choice: m.choice as Choice, options: m.options ?? undefined }))
+  if (!isAssembly(vote)) return handIn({ choice: answers[0].choice, options: answers[0].options }, sayMark(vote, marks[0]))
   askForNews('ballot')
-  if (isAssembly(vote))
-    return submit(`您选好的${marks.length}题`, 'motion/detail', 'put', '/api/v1/assemblies/{id}/ballots/{voter_id}', { path, body: { answers } })
-  const body = { choice: answers[0].choice, options: answers[0].options }
-  return submit(`您选的“${sayMark(vote, marks[0])}”`, 'motion/detail', 'put', '/api/v1/motions/{id}/ballots/{voter_id}', { path, body })
+  const path = { id: id.value, voter_id: ballot.value!.voter_id }
+  return submit(`您选好的${marks.length}题`, 'motion/detail', 'put', '/api/v1/assemblies/{id}/ballots/{voter_id}', { path, body: { answers } })
 }
 
 function keepBegun(marks: Mark[]) {
@@ -126,16 +140,17 @@ function keepBegun(marks: Mark[]) {
 
 const headline = computed(() => motion.value && (isAssembly(motion.value) ? sayAssembly(motion.value) : motion.value.question))
 const link = computed(() => address('door/index', { scene: 'm:' + id.value }))
-onShareAppMessage(() => shareCard(headline.value ?? '', link.value))
+onShareAppMessage(() => shareCard(withPlace(motion.value?.scope.label, headline.value), link.value))
 
 function keep(answers: Answers, ticked: string[]) {
   keepBallotDraft(name(), { answers, ticked })
   learnNews()
 }
 
-async function counted() {
+async function counted(sent: unknown) {
   forgetBallotDraft(name())
-  await refresh()
+  if (requestId.value) waiting.noteSent(sent)
+  else await refresh()
   changing.value = false
 }
 
@@ -172,7 +187,8 @@ function goOn() {
       <button v-if="voteHasMore(motion)" class="more" @click="go('text/index', { motion: id })">{{ isPoll(motion) ? '看全文' : '看方案全文' }} ›</button>
       <button v-if="motion.scheme" class="more" @click="go('renewal/scheme', { id: motion.scheme.id, version: String(motion.scheme.version) })">看图纸 ›</button>
     </view>
-    <button v-if="!helps && !inWechatBrowser" class="more" @click="go('help/ask', { motion: id, voter: ballot.voter_id })">请孩子帮我投 ›</button>
+    <button v-if="request" class="more" @click="go('me/move', { id: requestId })">不是这套房子，去掉 ›</button>
+    <button v-else-if="!helps && !inWechatBrowser" class="more" @click="go('help/ask', { motion: id, voter: ballot.voter_id })">请孩子帮我投 ›</button>
     <template #foot>
       <view v-if="slow" class="say strong">网慢，还在交。不用再按</view>
       <view v-else-if="refused" class="say now">{{ refused }}</view>
@@ -189,6 +205,15 @@ function goOn() {
       <button :class="['do', chosen && !running ? '' : 'off']" data-eventsync="true" @click="chosen && handIn({ choice: chosen })">{{ button }}</button>
     </template>
   </Screen>
+  <AnswerScreen
+    v-else-if="motion && ballot && request && matter && shows === 'waiting'"
+    title="投票"
+    :request="request"
+    :matter="matter"
+    :chosen="ballot.choice && sayMark(motion, listMarks(motion, ballot)[0])"
+    :link="link"
+    @change="change"
+  />
   <BallotSteps
     v-else-if="motion && ballot && shows === 'steps'"
     :motion="motion"
@@ -206,10 +231,12 @@ function goOn() {
     v-else-if="motion && ballot && shows === 'form'"
     title="意愿征询"
     :who="who"
+    :place="motion.scope.label"
+    :waits="!!request"
     :questions="form"
     :first-note="sayLater(motion)"
     :first-hint="[sayDoubt(ballot), sayGist(motion), sayLifts(ballot.lift_plans), sayDoorList(motion)].filter(Boolean).join(' ')"
-    :begun="changing && !ballot.doubt ? { answers: formAnswersOf(ballot), ticked: form.map((q) => q.code) } : readBallotDraft(name())"
+    :begun="changing && !ballot.doubt ? { answers: formAnswersOf(ballot, matter?.given?.items), ticked: form.map((q) => q.code) } : readBallotDraft(name())"
     :until="endDay(motion.closes_at)"
     :running="running"
     :refused="refused"
@@ -226,6 +253,7 @@ function goOn() {
     :words="held.words"
     :no-network="noNetwork"
     :paper="endMoment(motion.closes_at) + '截止'"
+    :waits="!!request"
     @again="again"
   />
   <Screen
@@ -256,7 +284,7 @@ function goOn() {
           <view class="name">{{ helps ? '您选的' : ballot.doubt ? '票上写的' : '您家选的' }}</view><view class="value">{{ choiceWord(ballot.choice) }}</view>
         </template>
         <view class="name">谁投的</view><view class="value">{{ casterOf(ballot) }}</view>
-        <view class="name">房子</view><view class="value">{{ homesOf(ballot) }}</view>
+        <view class="name">房子</view><view class="value">{{ home }}</view>
         <view class="name">时间</view><view class="value">{{ moment(ballot.cast_at!) }}</view>
         <view class="name">回执号</view><view class="value">{{ receiptNumber(ballot.receipt?.digest ?? '') }}</view>
       </view>
@@ -272,7 +300,7 @@ function goOn() {
     </view>
     <DenialLink :ballot="ballot" />
     <ShareButton :label="shared ? '链接复制好了' : '请邻居也来投'" :link="link" calm @sent="shared = true" />
-    <button v-if="others && ballot.as === 'owner'" class="more" @click="go('motion/dispute', { id, voter: ballot.voter_id })">{{ isOwnPaper(ballot) ? '家里别人签的' : '不是我投的' }}，我不同意 ›</button>
+    <button v-if="others && ballot.as === 'owner'" class="more" @click="go('motion/dispute', { id, voter: ballot.voter_id })">{{ isOwnPaper(ballot) && !ballot.accepted ? '家里别人签的' : '不是我投的' }}，我不同意 ›</button>
     <button class="more" @click="goHome">回首页 ›</button>
     <template #foot>
       <view class="say">{{ next ? `您还有一套：${homesOf(next)}` : '结果出来，这里能看到' }}</view>
@@ -284,7 +312,7 @@ function goOn() {
     <view class="lead plain">投票名册上还是原来的房主。以后的投票，由您投。发起这次投票以前就过户了的，请找社区改名册。</view>
     <template #foot><button class="do" @click="goHome">知道了</button></template>
   </Screen>
-  <Opening v-else title="投票" :failed="failed" @again="open" />
+  <Opening v-else title="投票" :failed="failed ?? waiting.failed.value" @again="open" />
 </template>
 <style>
 .links { display: flex; flex-wrap: wrap; justify-content: space-between; }

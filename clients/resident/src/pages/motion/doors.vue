@@ -10,6 +10,7 @@ import Screen from '../../parts/Screen.vue'
 import { go, goBack, goHome } from '../../platform/navigate'
 import { onPageLoad } from '../../platform/params'
 import { useQuery } from '../../use/query'
+import { sayNo } from '../../words/entries'
 import { sayDoubt } from '../../words/motion'
 import { shortTitle } from '../../words/plain'
 
@@ -34,7 +35,8 @@ const motion = useQuery(
 const own = computed(() =>
   (data.value?.own ?? []).map((door) => {
     const ballot = motion.data.value?.my_ballots.find((b) => b.properties.some((p) => p.id === door.property_id))
-    return { ...door, words: sayDoubt(ballot) || OWN_WAYS[door.took_part], doubted: ballot?.doubt && ballot }
+    const way = ballot?.accepted ? '手机作答，社区核对' : OWN_WAYS[door.took_part]
+    return { ...door, denial: sayNo(ballot), words: sayDoubt(ballot) || way, doubted: ballot?.doubt && ballot }
   }),
 )
 const aloud = computed(() => ['您家的票，对不对？', ...own.value.flatMap((door) => [door.label, door.words])])
@@ -74,7 +76,7 @@ onPageLoad((q) => {
       <view class="small">{{ door.label }}</view>
       <view class="strong">{{ door.words }}</view>
       <DenialLink v-if="door.doubted" :ballot="door.doubted" />
-      <button v-else-if="door.on_paper" class="do calm deny" @click="go('doubts/entered')">不是我签的</button>
+      <button v-else-if="door.on_paper" class="do calm deny" @click="go('doubts/entered')">{{ door.denial }}</button>
       <view v-else class="small">不对的话，请告诉街道办事处。</view>
     </view>
     <view class="part">看各栋，不写选了什么</view>

@@ -17,6 +17,7 @@ import { COPY_NOTE, sayCheck, type Check } from '../../receipts/words'
 import { useQuery } from '../../use/query'
 import { receiptNumber } from '../../words/amounts'
 import { moment } from '../../words/dates'
+import { sayAddress } from '../../words/homes'
 import { casterOf, choiceWord, countedOf, homesOf, sayDoubt } from '../../words/motion'
 import { phrases, shortTitle } from '../../words/plain'
 
@@ -126,7 +127,7 @@ function save() {
         <view v-if="saysChoice" class="name">{{ isCopy ? '票上选的' : '您选的' }}</view>
         <view v-if="saysChoice" class="value">{{ choiceWord(stored.choice) }}</view>
         <view v-if="ballot" class="name">房子</view>
-        <view v-if="ballot" class="value">{{ homesOf(ballot) }}</view>
+        <view v-if="ballot" class="value">{{ sayAddress(motion.data.value!.scope, homesOf(ballot)) }}</view>
         <view v-if="isCopy && ballot" class="name">谁投的</view>
         <view v-if="isCopy && ballot" class="value">{{ casterOf(ballot) }}</view>
         <view class="name">时间</view>

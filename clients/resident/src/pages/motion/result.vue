@@ -16,7 +16,7 @@ import ResultChecks from '../../receipts/ResultChecks.vue'
 import { useQuery } from '../../use/query'
 import { moment } from '../../words/dates'
 import { casterOf, countedOf, endOfVote, homesOf, isOwnPaper, stateOf, type Ballot } from '../../words/motion'
-import { restOf, stagesOf, type Tally } from '../../words/result'
+import { restOf, sayPhoneAnswers, stagesOf, type Tally } from '../../words/result'
 import { phrases, shortTitle } from '../../words/plain'
 
 const id = ref('')
@@ -60,7 +60,7 @@ const aloud = computed(() => {
 function sayOwn(b: Ballot): string {
   if (!b.choice || !m.value) return '您家这次没有投'
   const q = shown.value?.question
-  if (isOwnPaper(b)) return q ? `纸质票登记的是“${sayMark(q, findMark(listMarks(m.value, b), q))}”` : '您家名下有一张纸质票'
+  if (isOwnPaper(b) && !b.accepted) return q ? `纸质票登记的是“${sayMark(q, findMark(listMarks(m.value, b), q))}”` : '您家名下有一张纸质票'
   return q ? `您家投的是“${sayMark(q, findMark(listMarks(m.value, b), q))}”` : '您家投了票'
 }
 const later = computed(() => m.value?.superseded_by?.id ?? shown.value?.tally.replaced_by)
@@ -128,6 +128,10 @@ async function open() {
       </view>
       <view v-if="i === 1 && shown?.rest" class="small rest">{{ shown?.rest }}</view>
       <view v-if="shown?.majority" class="small rest">{{ shown?.majority }}</view>
+    </view>
+    <view v-if="shown?.tally.phone_answers" class="paper">
+      <view class="strong">手机作答，社区核对：{{ shown.tally.phone_answers.counted }}户</view>
+      <view v-for="line in sayPhoneAnswers(shown.tally.phone_answers)" :key="line" class="small">{{ line }}</view>
     </view>
     <view v-if="!m.door_list" class="small rest">这次不公布哪些家交了票。</view>
     <template #foot><button class="do" @click="questionId ? goBack() : goHome()">知道了</button></template>

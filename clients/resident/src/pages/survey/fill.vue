@@ -2,7 +2,9 @@
 // A survey, filled in for one's home or for oneself.
 import { onShareAppMessage } from '@dcloudio/uni-app'
 import { computed, ref, watch } from 'vue'
-import { call } from '../../api/call'
+import AnswerScreen from '../../answers/AnswerScreen.vue'
+import { useWaitingAnswer } from '../../answers/waiting'
+import { call, Refused } from '../../api/call'
 import NextButton from '../../next/NextButton.vue'
 import ForwardButton from '../../parts/ForwardButton.vue'
 import ListRow from '../../parts/ListRow.vue'
@@ -10,28 +12,36 @@ import NotHandedIn from '../../parts/NotHandedIn.vue'
 import Opening from '../../parts/Opening.vue'
 import Questions from '../../parts/Questions.vue'
 import Screen from '../../parts/Screen.vue'
-import { address, go } from '../../platform/navigate'
+import { address, go, replaceBy } from '../../platform/navigate'
 import { askForNews, learnNews } from '../../platform/news'
 import { onPageLoad } from '../../platform/params'
 import { large } from '../../platform/screen'
 import { shareCard } from '../../platform/share'
-import { forgetBallotDraft, keepDraft, readDraft, type Draft } from '../../use/draft'
+import { forgetBallotDraft, keepBallotDraft, keepDraft, readBallotDraft, readDraft, type Draft } from '../../use/draft'
 import { useQuery } from '../../use/query'
 import { useWrite } from '../../use/write'
 import { day, endDay, near } from '../../words/dates'
 import type { Answers } from '../../words/form'
+import { sayAddress, withPlace } from '../../words/homes'
 import DenyAnswer from './DenyAnswer.vue'
 
 const id = ref('')
 const draft = ref<Draft>()
 const ready = ref(false)
 const again = ref(false)
-const { data: survey, failed, show } = useQuery(() => 'survey.' + id.value, () =>
+const { data: ownSurvey, failed, show } = useQuery(() => 'survey.' + id.value, () =>
   call('get', '/api/v1/surveys/{id}', { path: { id: id.value } }),
 )
-const homes = computed(() => survey.value?.my_responses ?? [])
+const waiting = useWaitingAnswer('survey', id)
+const { requestId, request, matter } = waiting
+const survey = computed(() => (requestId.value ? matter.value?.survey : ownSurvey.value))
+const showsState = computed(() => (matter.value?.can_answer ? !!matter.value.state && !again.value : true))
+const homes = computed(() => ownSurvey.value?.my_responses ?? [])
 const changed = ref('') // the home whose entered answer is being changed
 const home = computed(() => homes.value.find((r) => r.property_id === changed.value) ?? homes.value.find((r) => !r.answered) ?? homes.value[0])
+const given = computed(() => (matter.value?.given ?? home.value)?.answers as Answers | undefined)
+const who = computed(() => (request.value ? `${request.value.estate} ${request.value.label}` : sayAddress(survey.value!.audience, home.value?.label ?? '')))
+const fullTitle = computed(() => withPlace(survey.value?.audience.label, survey.value?.title))
 const entered = computed(() => homes.value.filter((r) => r.entered_consent))
 const isChecked = ref(false) // the owner has seen what staff entered
 const consentQuestion = computed(() => survey.value?.questions.find((q) => q.consent)?.label ?? '')
@@ -43,13 +53,15 @@ function change(propertyId: string) {
   changed.value = propertyId
   again.value = true
 }
-const write = useWrite(() => 'survey.' + id.value, () => {
+const write = useWrite(() => (requestId.value ? waiting.name() : 'survey.' + id.value), (sent) => {
+  waiting.noteSent(sent)
   again.value = false
   changed.value = ''
   draft.value = undefined
   forgetBallotDraft(id.value) // the next person at this phone must not find the answers
 })
 const { running, refused, noNetwork, held } = write
+waiting.follow(refused)
 const open = computed(() => survey.value?.status === 'open')
 
 const longestTitle = 8 // characters that fit the bar
@@ -71,23 +83,33 @@ const needsPreface = computed(() => {
   return !!whichHome.value || !!survey.value?.anonymous || !isBrief
 })
 const link = computed(() => address('door/index', { scene: 'q:' + id.value }))
-onShareAppMessage(() => shareCard(survey.value?.title ?? '', link.value))
+onShareAppMessage(() => shareCard(fullTitle.value, link.value))
 const started = ref(false)
 watch(() => home.value?.property_id, () => (started.value = false))
 
 onPageLoad((q) => {
   id.value = q.id ?? ''
+  requestId.value = q.request ?? ''
   start()
 })
 async function start() {
-  await show()
-  if (survey.value) draft.value = await readDraft(id.value, survey.value.anonymous)
+  await (requestId.value ? waiting.show() : show())
+  if (failed.value instanceof Refused) return replaceBy('door/index', { scene: 'q:' + id.value })
+  if (requestId.value) draft.value = readBallotDraft(id.value)
+  else if (survey.value) draft.value = await readDraft(id.value, survey.value.anonymous)
   ready.value = true
   learnNews()
 }
-const keep = (answers: Answers, ticked: string[]) =>
-  keepDraft(id.value, survey.value!.anonymous, { answers, ticked }, home.value?.property_id)
+function keep(answers: Answers, ticked: string[]) {
+  if (requestId.value) keepBallotDraft(id.value, { answers, ticked }) // the server stores no draft of hers
+  else keepDraft(id.value, survey.value!.anonymous, { answers, ticked }, home.value?.property_id)
+}
 function finish(answers: Answers, ticked: string[]) {
+  if (requestId.value) {
+    askForNews('answer')
+    const body = { survey_id: id.value, answers, sensitive_consents: ticked }
+    return write.submit('您填的', 'survey/fill', 'put', '/api/v1/me/bindings/{id}/answer', { path: { id: requestId.value }, body })
+  }
   askForNews('survey')
   const body = { answers, property_id: home.value?.property_id, sensitive_consents: ticked }
   write.submit('您填的', 'survey/fill', 'put', '/api/v1/surveys/{id}/response', { path: { id: id.value }, body })
@@ -95,6 +117,7 @@ function finish(answers: Answers, ticked: string[]) {
 </script>
 <template>
   <NotHandedIn v-if="survey && held" :title="title" :who="survey.title" :words="held.words" :no-network="noNetwork" @again="write.again" />
+  <AnswerScreen v-else-if="request && matter && showsState" :title="title" :request="request" :matter="matter" :link="link" @change="again = true" />
   <DenyAnswer v-else-if="survey && deniedHome" :title="title" :survey-id="id" :home="deniedHome" @filed="show" @back="denied = ''" />
   <Screen v-else-if="survey && entered.length && !isChecked && !again" :title="title" :who="survey.title" :aloud="[enteredHead, consentQuestion, ...entered.map(sayEntered)]">
     <view class="ask">{{ enteredHead }}</view>
@@ -118,7 +141,7 @@ function finish(answers: Answers, ticked: string[]) {
       <NextButton v-else />
     </template>
   </Screen>
-  <Screen v-else-if="survey && home?.answered && !again" :title="title" :who="survey.title" :aloud="[thanks]">
+  <Screen v-else-if="survey && home?.answered && !again" :title="title" :who="fullTitle" :aloud="[thanks]">
     <view class="ask huge good">{{ thanks }}</view>
     <view class="lead plain">谢谢您。{{ home.answered_at ? near(home.answered_at) + '交的。' : '' }}</view>
     <view v-if="home.final" class="lead">{{ survey.anonymous ? '这份问卷是匿名的，交了就不能再改。' : '业主已经填过，以业主填的为准。' }}</view>
@@ -152,14 +175,16 @@ function finish(answers: Answers, ticked: string[]) {
   <Questions
     v-else-if="survey && ready && open"
     :title="title"
-    :who="survey.anonymous ? '匿名填写' : home?.label || survey.title"
+    :who="survey.anonymous ? '匿名填写' : who"
+    :place="request?.estate ?? survey.audience.label"
+    :waits="!!request"
     :final="survey.anonymous"
     :questions="survey.questions"
     offers-unknown
     :first-hint="needsPreface || large ? '' : survey.intro"
     :link="needsPreface ? '' : link"
-    :review="again && !!home?.answers"
-    :begun="home?.answers ? { answers: home.answers as Answers, ticked: Object.keys(home.answers) } : draft"
+    :review="again && !!given"
+    :begun="given ? { answers: given, ticked: Object.keys(given) } : draft"
     :until="endDay(survey.closes_at)"
     :running="running"
     :refused="refused"
@@ -170,5 +195,5 @@ function finish(answers: Answers, ticked: string[]) {
     <view class="ask">{{ survey.status === 'scheduled' ? `调查还没有开始，${day(survey.opens_at)}开始` : '调查已经截止了' }}</view>
     <template #foot><NextButton /></template>
   </Screen>
-  <Opening v-else :title="title" :failed="failed" @again="start" />
+  <Opening v-else :title="title" :failed="failed ?? waiting.failed.value" @again="start" />
 </template>

@@ -1,0 +1,50 @@
+<script setup lang="ts">
+// A request that was made only to answer: nobody waits for her, and she can ask to be verified.
+import { computed, reactive } from 'vue'
+import FormScreen from '../../parts/FormScreen.vue'
+import { go, goHome } from '../../platform/navigate'
+import type { Binding } from '../../use/request'
+import { useWrite } from '../../use/write'
+import { paperWords } from '../../words/request'
+
+// `needed`: she has scanned something that takes a verified home.
+const props = defineProps<{ binding: Binding; needed: boolean }>()
+const emit = defineEmits<{ saved: [Binding]; edit: [] }>()
+defineOptions({ options: { virtualHost: true } })
+
+const head = computed(() => (props.needed ? '这件事，要先核实身份' : '现在不用去社区'))
+const why = '业主投票、签字、出钱和匿名问卷，要先核实身份。'
+const how = computed(() => `要核实，请带身份证、${paperWords[props.binding.relation]}到社区。`)
+const write = reactive(
+  useWrite<Binding>(
+    () => 'verify.' + props.binding.id,
+    (saved) => emit('saved', saved),
+  ),
+)
+
+function send() {
+  const path = { id: props.binding.id }
+  const body = { to_answer: false }
+  write.submit('您的申请', 'bind/request', 'post', '/api/v1/me/bindings/{id}/details', { path, body })
+}
+</script>
+<template>
+  <FormScreen
+    title="找到您家"
+    :who="`${binding.estate} ${binding.label}`"
+    :aloud="[head, why, how]"
+    :write="write"
+    button="我要核实身份"
+    ready
+    @send="send"
+  >
+    <view class="ask">{{ head }}</view>
+    <view class="lead plain">{{ why }}</view>
+    <view class="paper">{{ how }}</view>
+    <button class="more" @click="emit('edit')">
+      {{ binding.relation === 'owner' ? '填身份证后6位，在手机上试试 ›' : '填错了，改一改 ›' }}
+    </button>
+    <button class="more" @click="go('me/move', { id: binding.id })">不是这套房子，去掉 ›</button>
+    <button class="more" @click="goHome">先不核实，回首页 ›</button>
+  </FormScreen>
+</template>
