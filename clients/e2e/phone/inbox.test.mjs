@@ -131,7 +131,7 @@ test('who waits for the clerk sees what a stranger sees, and reads once that she
 
   const p = await phone(t, applicant.openid, { size })
   await p.go('home/index')
-  for (const words of ['等房主确认', '换水管，停水']) await p.sees(words)
+  for (const words of ['社区等您来核实', '换水管，停水']) await p.sees(words)
   await inspect(p, 'waiting-home')
   await p.tap(/^公告$/)
   await p.sees('才能看全部')
