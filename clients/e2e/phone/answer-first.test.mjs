@@ -3,6 +3,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { savePicture } from '../pictures.mjs'
 import { decideAll, makeThinList, publishPoll, RECEIVED } from './names-only.mjs'
+import { seal } from './receipts.mjs'
 import { asClerk, residentOf } from './renewal-world.mjs'
 import { publishSurvey } from './surveys.mjs'
 import { findBarriers } from './unsighted.mjs'
@@ -86,6 +87,14 @@ test('only her name is listed: every scan continues, and her answer is changed, 
   await owner.follow('不是我答的')
   await owner.reads('entry', '这是您家答的吗')
   assert.doesNotMatch(await owner.page.locator('.phone:visible').innerText(), /签|纸/)
+  await owner.follow('您可以自己投', '您自己投', AGREE, '提交：同意')
+  await owner.revisit(door)
+  await owner.sees(/^您自己$/)
+
+  await seal(poll.id)
+  await owner.revisit(door)
+  await owner.page.getByText('手机作答，社区核对：0户').scrollIntoViewIfNeeded()
+  await owner.reads('result', '社区认可1份')
 })
 
 test('a survey without her number is refused; later things are offered, and she asks to be verified', async (t) => {
