@@ -277,6 +277,22 @@ test('a replayed and a foreign state are refused', async () => {
   assert.equal(await tokenOf(other.page), null)
 })
 
+test('without a number button, her name alone leads to a poll, and the code leads back to her answer', async () => {
+  const { title, text, opens_at, closes_at, scope } = motion
+  const draft = { title, text, opens_at, closes_at, kind: 'willingness', scope: { type: 'estate', id: scope.id } }
+  const poll = await ask('POST', '/staff/motions', { ...draft, door_list: true }, clerk)
+  await ask('POST', `/staff/motions/${poll.id}/publish`, undefined, clerk)
+  const { page } = await openWechat('zhou')
+  await page.goto(`${SITE}/d/m:${poll.id}`, { waitUntil: 'commit' })
+  for (const words of ['去投票', '1单元', '102']) await button(page, words).tap()
+  await page.locator('input:visible').first().fill('周测试')
+  for (const words of ['同意条款，去投票', /^\s*同意(?!条款)/, '提交：同意']) await button(page, words).tap()
+  await sees(page, '核对完，在首页的“消息”里看')
+  await page.goto(`${SITE}/d/m:${poll.id}`, { waitUntil: 'commit' })
+  await sees(page, '您选了：同意')
+  await ask('POST', `/staff/motions/${poll.id}/cancel`, { reason: '测试' }, clerk)
+})
+
 test('with a mini-program the printed code still works, and the unionid joins the identities', async () => {
   await click(office, '配置')
   await click(office, '小程序', 'radio')
@@ -356,19 +372,4 @@ test('a grid worker enrols a second factor in the office, and only then works ou
   await outside.getByLabel('动态口令').fill(totpOf(secret, Date.now() + 30_000))
   await click(outside, '登录')
   await sees(outside, '尚未分配楼栋')
-})
-
-test('without a number button, her name alone leads to a poll, and the code leads back to her answer', async () => {
-  const { title, text, opens_at, closes_at, scope } = motion
-  const draft = { title, text, opens_at, closes_at, kind: 'willingness', scope: { type: 'estate', id: scope.id } }
-  const poll = await ask('POST', '/staff/motions', draft, clerk)
-  await ask('POST', `/staff/motions/${poll.id}/publish`, undefined, clerk)
-  const { page } = await openWechat('zhou')
-  await page.goto(`${SITE}/d/m:${poll.id}`, { waitUntil: 'commit' })
-  for (const words of ['去投票', '1单元', '102']) await button(page, words).tap()
-  await page.locator('input:visible').first().fill('周测试')
-  for (const words of ['同意条款，去投票', /^\s*同意(?!条款)/, '提交：同意']) await button(page, words).tap()
-  await sees(page, '核对完，在首页的“消息”里看')
-  await page.goto(`${SITE}/d/m:${poll.id}`, { waitUntil: 'commit' })
-  await sees(page, '您选了：同意')
 })

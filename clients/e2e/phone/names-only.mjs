@@ -23,8 +23,9 @@ export async function makeThinList() {
 export async function publishPoll(estate, terms = {}, questions) {
   const time = { opens_at: new Date(Date.now() - 60_000), closes_at: new Date(Date.now() + 5 * 86_400_000) }
   const scope = { type: 'estate', id: estate.id }
+  const light = { kind: 'willingness', door_list: true }
   const words = { title: '改造意愿征询', question: '您家同意改造本小区吗？', text: '屋面防水、楼道照明。' }
-  const { id } = await asClerk('POST', '/motions', { kind: 'willingness', scope, ...words, ...time, ...terms })
+  const { id } = await asClerk('POST', '/motions', { ...light, scope, ...words, ...time, ...terms })
   const form = { title: '改造意愿', audience: scope, unit: 'household', anonymous: false, motion_id: id, questions }
   if (questions) await asClerk('POST', '/surveys', { ...form, ...time })
   return asClerk('POST', `/motions/${id}/publish`)

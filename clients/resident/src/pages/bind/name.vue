@@ -179,7 +179,7 @@ function become(r: Relation) {
       <button
         v-if="asks === 'words'"
         :class="['do', filled && !running ? '' : 'off']"
-        :open-type="filled && !running ? 'agreePrivacyAuthorization' : ''"
+        :open-type="filled && !running && !nameless ? 'agreePrivacyAuthorization' : ''"
         data-eventsync="true"
         @click="matchTyped"
       >
