@@ -333,7 +333,7 @@ func (s *Server) addEvents() {
 	s.Endings.Events = (&events.Services{
 		Bindings: s.Bindings, Collections: s.Collections, Endings: s.Endings, Funds: s.Funds, Identity: s.Identity,
 		Lifts: s.Lifts, Projects: s.Projects, Registry: s.Registry, Voting: s.Voting, Doubts: s.Doubts,
-		Outside: s.Outside,
+		Outside: s.Outside, Waiting: s.Waiting,
 	}).List()
 }
 

@@ -110,6 +110,7 @@ func (s *Service) NewStrikeEvent() endings.Event {
 		PrepareRevert: func(r *endings.Run) error { return s.Registry.HoldHome(r.Tx, r.PageID) },
 		Consequences:  []endings.Consequence{s.newConsequence(s.strikeAll)},
 		Columns:       "binding_id",
+		Unaffected:    map[string]string{"ending the request left a task for each accepted one": "waiting_answers"},
 	}
 }
 

@@ -16,6 +16,7 @@ import (
 	"gongdi/service/registry"
 	"gongdi/service/registry/binding"
 	"gongdi/service/voting"
+	"gongdi/service/waiting"
 )
 
 // Services own the tables that events change.
@@ -31,6 +32,7 @@ type Services struct {
 	Projects    *projects.Service
 	Registry    *registry.Service
 	Voting      *voting.Service
+	Waiting     *waiting.Service
 }
 
 // List returns every event.

@@ -68,7 +68,7 @@ func (s *Services) bindingEndEvent() endings.Event {
 			registry.NotifyOwners("社区不再把另一个人算作您家的人，您不受影响\n%s。有疑问请联系社区。",
 				"社区又把另一个人算作您家的人了\n%s。有疑问请联系社区。"),
 			binding.PointOutRemaining, registry.AllowSMSAgain, funds.KeepPledges, collection.EndDeclines(),
-			doors.DoubtOpenings, s.Doubts.DescribeRaised(),
+			doors.DoubtOpenings, s.Doubts.DescribeRaised(), {Apply: registry.WithDeparture(s.Waiting.ReviewImpostor)},
 		},
 		Columns: peopleColumns,
 		Unaffected: unaffectedByPeople(map[string]string{

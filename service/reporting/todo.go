@@ -125,7 +125,7 @@ AND (` + motion.BoxUnopened + ` OR ` + motion.SheetsUnentered + ` > 0) ORDER BY 
 	answersWaiting = "SELECT e.id AS estate_id, e.name AS estate, COUNT(*) AS count FROM " + answercount.Tables +
 		" WHERE e.area_code BETWEEN @area AND " + answercount.IsWaiting + " GROUP BY e.id, e.name ORDER BY e.name, e.id"
 	verificationNeeded = `SELECT e.id AS estate_id, e.name AS estate, 1 AS count
-FROM bindings x CROSS JOIN estates e ON e.id = x.estate_id CROSS JOIN properties p ON p.id = x.property_id
+FROM estates e CROSS JOIN bindings x ON x.estate_id = e.id CROSS JOIN properties p ON p.id = x.property_id
 WHERE e.area_code BETWEEN @area AND x.status = 'pending' AND x.to_answer = 1 AND ` + waiting.VerifyFor + ` <> ''
 GROUP BY e.id, e.name ORDER BY e.name, e.id`
 	grantsPending = `SELECT e.id AS estate_id, e.name AS estate, '' AS building, COUNT(*) AS count, 0 AS overdue

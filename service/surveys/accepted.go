@@ -25,9 +25,13 @@ type Acceptance struct {
 	AnsweredAt time.Time
 }
 
-// Lock reads a survey that nobody else changes or answers until the transaction ends.
-func (s *Service) Lock(tx *gorm.DB, id string) (*model.Survey, error) {
-	return store.HoldOne[model.Survey](s.DB, tx, "survey", "surveys", id)
+// LockHomes locks a survey and then some of its homes.
+func (s *Service) LockHomes(tx *gorm.DB, id string, homes []string) (*model.Survey, error) {
+	v, err := store.HoldOne[model.Survey](s.DB, tx, "survey", "surveys", id)
+	if err != nil {
+		return nil, err
+	}
+	return v, s.DB.HoldRows(tx, "survey_homes", "survey_id = ? AND property_id IN ?", id, homes)
 }
 
 // IsOpenToApplicants reports whether a survey takes waiting answers now.

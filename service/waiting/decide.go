@@ -105,7 +105,7 @@ func (s *Service) groupDecisions(ctx context.Context, caller model.Caller, d Dec
 // decideSubject locks the poll or survey first, so that no ballot, response or seal comes between.
 func (s *Service) decideSubject(ctx context.Context, tx *gorm.DB, caller model.Caller, subject Subject,
 	ids, refused []string) ([]*answer, error) {
-	q, err := s.lockSubject(tx, subject)
+	q, err := s.lockSubject(tx, subject, ids)
 	if err != nil {
 		return nil, err
 	}
@@ -139,12 +139,22 @@ func (s *Service) decideSubject(ctx context.Context, tx *gorm.DB, caller model.C
 	return answers, s.accept(ctx, tx, caller, q, accepted)
 }
 
-func (s *Service) lockSubject(tx *gorm.DB, subject Subject) (q Question, err error) {
-	if subject.SurveyID != "" {
-		q.Survey, err = s.Surveys.Lock(tx, subject.SurveyID)
+// lockSubject also locks the homes of the answers: on Galera, only that keeps out what another node stores for them.
+func (s *Service) lockSubject(tx *gorm.DB, subject Subject, ids []string) (q Question, err error) {
+	answers, err := s.readAnswers(tx, "w.id IN @key", ids)
+	if err != nil {
 		return q, err
 	}
-	q.Motion, err = s.Ballots.LockMotion(tx, subject.MotionID)
+	var homes, voters []string
+	for _, a := range answers {
+		homes = append(homes, a.PropertyID)
+		voters = append(voters, a.VoterID)
+	}
+	if subject.SurveyID != "" {
+		q.Survey, err = s.Surveys.LockHomes(tx, subject.SurveyID, homes)
+		return q, err
+	}
+	q.Motion, err = s.Ballots.LockVoters(tx, subject.MotionID, voters)
 	return q, err
 }
 

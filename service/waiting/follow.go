@@ -4,12 +4,15 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 
 	"gorm.io/gorm"
 
 	"gongdi/internal/fault"
 	"gongdi/internal/store"
 	"gongdi/model"
+	"gongdi/service/endings"
+	"gongdi/service/registry"
 	"gongdi/service/registry/binding"
 	"gongdi/service/waiting/answercount"
 )
@@ -70,10 +73,7 @@ func (s *Service) follow(tx *gorm.DB, a *answer, c *binding.Claimant) error {
 // answered, or she bought the home too late. The answer then stays in the clerk's list.
 func isRefusal(err error) bool {
 	var refusal *fault.Error
-	if !errors.As(err, &refusal) {
-		return false
-	}
-	return refusal.Kind == fault.Conflict || refusal.Kind == fault.Forbidden || refusal.Kind == fault.TooMany
+	return errors.As(err, &refusal) && refusal.Kind != fault.Unavailable
 }
 
 // findEnd returns the state in which an answer ends without a clerk's decision; empty if it still waits.
@@ -108,6 +108,30 @@ func (s *Service) WithdrawAll(tx *gorm.DB, residentID string) error {
 		return fmt.Errorf("find an account's waiting answers: %w", err)
 	}
 	return s.followAll(tx, ids)
+}
+
+// ReviewImpostor gives the street a task for each accepted answer of an account that turns out not to be the person's.
+func (s *Service) ReviewImpostor(r *endings.Run, d *registry.Departure) error {
+	if r.Cause != binding.CauseNotThePerson {
+		return nil
+	}
+	answers, err := s.readAnswers(r.Tx, "w.resident_id IN @key AND +w.state = 'accepted'", d.Accounts)
+	if err != nil {
+		return err
+	}
+	for _, a := range answers {
+		if a.IsOverridden || !slices.Contains(d.Homes, a.PropertyID) {
+			continue
+		}
+		link := "/motions/" + a.MotionID
+		if a.SurveyID != "" {
+			link = "/surveys/" + a.SurveyID
+		}
+		if err := r.AddTask("该账号替"+a.Label+"回答过“"+a.Title+"”并已计入，请向业主核实；尚未结束的可以撤回", link); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // How the personal data of waiting answers is erased. The rows stay, because results count them.

@@ -48,8 +48,9 @@ const VerifyFor = `(CASE WHEN x.relation = 'tenant' THEN ''
 WHEN EXISTS (SELECT 1 FROM roll_properties h CROSS JOIN motions m ON m.id = h.motion_id WHERE h.property_id = p.id
 AND m.kind <> 'willingness' AND m.stage = 'published' AND m.closes_at > @now) THEN 'vote'
 WHEN EXISTS (SELECT 1 FROM lift_plans l WHERE l.unit_id = p.unit_id AND ` + lifts.IsRunning + `) THEN 'lift'
-WHEN EXISTS (SELECT 1 FROM collections c CROSS JOIN collection_homes h ON h.collection_id = c.id AND h.property_id = p.id
-WHERE c.estate_id = p.estate_id AND c.stage = 'open' AND h.asked > 0) THEN 'collection' ELSE '' END)`
+WHEN EXISTS (SELECT 1 FROM collections c CROSS JOIN collection_homes h ON h.collection_id = c.id
+WHERE h.property_id = p.id AND c.estate_id = p.estate_id AND c.stage = 'open' AND h.asked > 0)
+THEN 'collection' ELSE '' END)`
 
 // ReadParticipation returns what one of a resident's bindings has answered and can answer. It sends no query for a
 // verified binding without waiting answers.

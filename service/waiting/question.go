@@ -29,7 +29,9 @@ type pollOfHome struct {
 const (
 	pollsOfHome = `SELECT m.*, h.voter_id FROM roll_properties h CROSS JOIN motions m ON m.id = h.motion_id
 WHERE h.property_id = ? AND m.stage <> 'draft' AND `
-	surveysOfHome = "SELECT q.* FROM survey_homes h CROSS JOIN surveys q ON q.id = h.survey_id WHERE h.property_id = ? AND "
+	surveysOfHome = `SELECT q.* FROM survey_homes h CROSS JOIN surveys q ON q.id = h.survey_id
+WHERE h.property_id = ? AND `
+	isNotOver = "closes_at > ? ORDER BY closes_at, id"
 )
 
 // findQuestion returns not found unless the subject asks the home. Location is where the request names the subject.
@@ -57,11 +59,11 @@ func findQuestion(db *gorm.DB, subject Subject, propertyID, location string) (Qu
 // listQuestions returns what takes waiting answers from a home and has not reached its closing time.
 func listQuestions(db *gorm.DB, propertyID string, now time.Time) (questions []Question, _ error) {
 	var polls []pollOfHome
-	if err := db.Raw(pollsOfHome+"m.closes_at > ? ORDER BY m.closes_at, m.id", propertyID, now).Scan(&polls).Error; err != nil {
+	if err := db.Raw(pollsOfHome+isNotOver, propertyID, now).Scan(&polls).Error; err != nil {
 		return nil, fmt.Errorf("list the polls of home %s: %w", propertyID, err)
 	}
 	var asked []model.Survey
-	if err := db.Raw(surveysOfHome+"q.closes_at > ? ORDER BY q.closes_at, q.id", propertyID, now).Scan(&asked).Error; err != nil {
+	if err := db.Raw(surveysOfHome+isNotOver, propertyID, now).Scan(&asked).Error; err != nil {
 		return nil, fmt.Errorf("list the surveys of home %s: %w", propertyID, err)
 	}
 	for _, poll := range polls {

@@ -90,7 +90,8 @@ LEFT JOIN roll_voters rv ON rv.motion_id = rp.motion_id AND rv.id = rp.voter_id 
 func (s *Service) readAnswers(db *gorm.DB, where string, key any) (rows []*answer, _ error) {
 	values := answercount.Parameters(s.Now())
 	values["key"] = key
-	if err := db.Raw("SELECT "+answerColumns+answersFrom+where+" ORDER BY w.id DESC", values).Scan(&rows).Error; err != nil {
+	query := "SELECT " + answerColumns + answersFrom + where + " ORDER BY w.id DESC"
+	if err := db.Raw(query, values).Scan(&rows).Error; err != nil {
 		return nil, fmt.Errorf("read waiting answers: %w", err)
 	}
 	return rows, nil

@@ -148,6 +148,10 @@ func TestAWaitingAnswerEndsWithItsRequest(t *testing.T) {
 			a.ask(home, nil).choose("agree")
 		}
 		w.wantList("201 look refused_before", "301 ticked", "401 look refused_before")
+
+		w.decide("accept", "accepted", withdrawn)
+		withdrawn.beDecided("end", object{"reason": "冒用", "cause": "not_the_person"})
+		w.endings(1).Has("回答过“改造意愿”并已计入")
 	})
 }
 
@@ -164,6 +168,9 @@ func TestARequestToAnswerIsNoTaskUntilSomethingNeedsHerVerified(t *testing.T) {
 			"title": "改造出资", "basis": "per_home", "amount_fen": 10000, "due_on": w.day(30)}).Want(201).Text("id")
 		w.Post(w.clerk, staffAPI+"collections/"+collection+"/publish", nil).Want(200)
 		a.read("/me/home").Has(`"verify_for":"collection"`)
+		w.Post(w.clerk, lifts, w.variant(object{"sharing": object{"mode": "coefficient",
+			"coefficients": object{"2": 1, "3": 1, "4": 1, "5": 1, "6": 1, "7": 1, "8": 1}}})).Want(201)
+		a.read("/me/home").Has(`"verify_for":"lift"`)
 		w.openVote()
 		a.read("/me/home").Has(`"verify_for":"vote"`)
 		w.wantTasks("answers 1, requests 0, estates 1")

@@ -37,7 +37,8 @@ func (s *Service) ReadClaimants(db *gorm.DB, claims []Claim) (map[Claim]*Claiman
 		homes = append(homes, c.PropertyID)
 	}
 	var requests []model.Binding
-	if err := db.Raw("SELECT * FROM bindings WHERE resident_id IN ? ORDER BY id", accounts).Scan(&requests).Error; err != nil {
+	err := db.Raw("SELECT * FROM bindings WHERE resident_id IN ? ORDER BY id", accounts).Scan(&requests).Error
+	if err != nil {
 		return nil, fmt.Errorf("read the requests of %d accounts: %w", len(accounts), err)
 	}
 	phones, err := s.Identity.ReadPhones(db, accounts)
@@ -101,7 +102,9 @@ func (s *Service) compareClaimants(db *gorm.DB, claimants map[Claim]*Claimant, h
 		return err
 	}
 	for claim, c := range claimants {
-		c.HasBoundOwner = slices.ContainsFunc(bound, func(o registry.BoundOwner) bool { return o.PropertyID == claim.PropertyID })
+		c.HasBoundOwner = slices.ContainsFunc(bound, func(o registry.BoundOwner) bool {
+			return o.PropertyID == claim.PropertyID
+		})
 		home, err := s.OpenHome(model.Property{ID: claim.PropertyID}, owners[claim.PropertyID])
 		if err != nil {
 			return err

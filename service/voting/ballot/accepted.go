@@ -46,6 +46,15 @@ func (s *Service) CastIn(tx *gorm.DB, residentID string, v Vote) error {
 	return err
 }
 
+// LockVoters locks a motion and then some of its voters.
+func (s *Service) LockVoters(tx *gorm.DB, motionID string, voterIDs []string) (*model.Motion, error) {
+	m, err := s.LockMotion(tx, motionID)
+	if err != nil {
+		return nil, err
+	}
+	return m, s.DB.HoldRows(tx, "roll_voters", "motion_id = ? AND id IN ?", motionID, voterIDs)
+}
+
 // AcceptedAnswer is a waiting answer that a clerk has accepted.
 type AcceptedAnswer struct {
 	Vote
