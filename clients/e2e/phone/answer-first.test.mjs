@@ -9,6 +9,7 @@ import { publishSurvey } from './surveys.mjs'
 import { findBarriers } from './unsighted.mjs'
 import { ask, login, makePerson, newNumber, phone } from './world.mjs'
 
+const MOST_REQUESTS = 27 // of a verified newcomer's visit
 const AGREE = /^\s*同意(?!条款)/
 const questions = [{ code: 'light', type: 'yesno', label: '楼道的灯够亮吗？', required: true }]
 
@@ -79,6 +80,13 @@ test('only her name is listed: every scan continues, and her answer is changed, 
   await p.revisit('inbox/index')
   await p.follow('已计入')
   await p.reads('home-accepted', '已计入', '想核实身份')
+  await p.follow('想核实身份', '填身份证后6位')
+  await p.fill(0, '赵测试')
+  await p.fill(1, '000000')
+  await p.follow('同意条款，核对')
+  await p.sees('手机上没能对上')
+  await p.follow('先不核实')
+  assert.equal(await countRequests(estate), 0)
   await p.follow('我家', '看看存了我哪些资料', '交给社区核对的回答')
   await p.reads('data', '已计入')
 
@@ -147,6 +155,16 @@ test('a tenant answers a poll with items and a questionnaire, and a change keeps
   assert.deepEqual([choice, items, answers], ['oppose', ['roof'], { light: false }])
 })
 
+test('a poll with options shows their details and takes her choice', async (t) => {
+  const { estate } = await makeThinList()
+  const options = ['灰色', '米色'].map((label, i) => ({ code: 'c' + i, label, detail: `${label}涂料\n保修五年` }))
+  const p = await openBallot(t, await publishPoll(estate, { method: 'choose_one', options }))
+  await p.follow('详情')
+  await p.sees('保修五年')
+  await p.follow('返回', '米色', '下一步', '提交')
+  await p.sees('您选了：米色')
+})
+
 test('an owners’ vote tells her what to bring, and once she is verified her answer is her own', async (t) => {
   const { estate } = await makeThinList()
   const poll = await publishPoll(estate)
@@ -163,6 +181,19 @@ test('an owners’ vote tells her what to bring, and once she is verified her an
   await asClerk('POST', `/bindings/${id}/verify`, {})
   await p.revisit(`motion/detail?id=${poll.id}&request=${id}`)
   await p.sees('您自己')
+})
+
+test('she answers for a second home, and takes the answer for a wrong door back', async (t) => {
+  const { estate } = await makeThinList()
+  const p = await openBallot(t, await publishPoll(estate))
+  await p.follow(AGREE, '提交：同意', '我还有一套房子', '1单元', '201', '是，并同意条款', '允许')
+  await p.fill(0, '赵测试')
+  await p.follow('去投票', AGREE, '提交：同意', '不是这套房子')
+  await p.sees('也不再计入')
+  await p.follow('去掉', '确定', '好了')
+  await p.sees(RECEIVED)
+  const rows = await decideAll(estate, 'accept')
+  assert.deepEqual(rows.map((row) => row.label), ['1栋1单元101'])
 })
 
 test('the list has her ID and another number: six digits on the same form pass her', async (t) => {
@@ -186,7 +217,7 @@ test('the list has her number: the estate is named, one panel comes, and no requ
   await p.follow(AGREE, '提交：同意')
   await p.reads('receipt', '投好了', `${estate.name} 1栋1单元401`)
   assert.equal(await p.button('允许').count(), 0)
-  t.diagnostic(`${p.seen.calls.length} requests`)
+  assert.ok(p.seen.calls.length <= MOST_REQUESTS, p.seen.calls.join('\n'))
   assert.deepEqual(p.seen.calls.filter((call) => /^GET.*bindings/.test(call)), [])
 })
 

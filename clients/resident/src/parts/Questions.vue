@@ -61,6 +61,7 @@ const following = computed(() => asked.value.findIndex((x, i) => i > at.value &&
 const last = computed(() => !!props.amend || following.value < 0)
 const advances = computed(() => options.value.length > 0 && !takesSeveral(q.value) && !q.value.sensitive && !line.value)
 const hasKeys = computed(() => q.value.type === 'scale' && !isTyped(q.value))
+const progress = computed(() => `${props.place && !at.value ? props.place + '\n' : ''}第${at.value + 1}题，共${asked.value.length}题`)
 const opening = computed(() => (at.value ? '' : (props.firstHint ?? '')))
 const closing = computed(() => (at.value ? '' : (props.firstNote ?? '')))
 const hint = computed(() => {
@@ -167,7 +168,7 @@ function edit(i: number) {
       <button :class="['do', running ? 'off' : '']" data-eventsync="true" @click="running || emit('finish', ...given())">{{ running ? '正在交' : '交上去' }}</button>
     </template>
   </Screen>
-  <Screen v-else :title="title" :who="`${place && !at ? place + ' ' : ''}第${at + 1}题，共${asked.length}题`" :aloud="[titleOf(q), opening, hint, ...(hasKeys ? [] : seen.map((o) => o.label)), unknown, closing]" :step="at" :after="advances || (!!missing && !q.sensitive)" :inner="!!amend || at > 0" @back="stepBack">
+  <Screen v-else :title="title" :who="progress" :aloud="[titleOf(q), opening, hint, ...(hasKeys ? [] : seen.map((o) => o.label)), unknown, closing]" :step="at" :after="advances || (!!missing && !q.sensitive)" :inner="!!amend || at > 0" @back="stepBack">
     <view class="way short"><view v-for="(x, i) in asked" :key="x.code" :class="['mark', i <= at ? 'on' : '']" /></view>
     <view v-if="q.matrix" class="lead plain">{{ q.matrix }}</view>
     <view class="ask">{{ phrases(q.label) }}</view>

@@ -6,7 +6,7 @@ import { choiceWord } from './motion'
 
 const lists: Record<string, string> = {
   register: '名册上的资料', bindings: '我的房子',
-  ended_bindings: '社区停用的房子', owner_changes: '房主资料的变更', exemptions: '免交和改过的金额',
+  ended_bindings: '旧的申请、社区停用的房子', owner_changes: '房主资料的变更', exemptions: '免交和改过的金额',
   amounts_asked: '筹资要出的钱', payments: '交的钱、退的钱', top_ups: '电梯补交的钱',
   collections_declined: '说这次不出的', said_paid: '说交了、还没登记的钱',
   maintenance_balances: '维修资金余额', maintenance_payments: '交的维修资金',

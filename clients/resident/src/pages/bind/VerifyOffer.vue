@@ -3,7 +3,7 @@
 import { computed, reactive } from 'vue'
 import FormScreen from '../../parts/FormScreen.vue'
 import { go, goHome } from '../../platform/navigate'
-import type { Binding } from '../../use/request'
+import { typedRequests, type Binding } from '../../use/request'
 import { useWrite } from '../../use/write'
 import { paperWords } from '../../words/request'
 
@@ -13,6 +13,7 @@ const emit = defineEmits<{ saved: [Binding]; edit: [] }>()
 defineOptions({ options: { virtualHost: true } })
 
 const head = computed(() => (props.needed ? '这件事，要先核实身份' : '现在不用去社区'))
+const missed = computed(() => (typedRequests.get(props.binding.id)?.digits ? '您填的，手机上没能对上。' : ''))
 const why = '业主投票、签字、出钱和匿名问卷，要先核实身份。'
 const how = computed(() => `要核实，请带身份证、${paperWords[props.binding.relation]}到社区。`)
 const write = reactive(
@@ -32,13 +33,14 @@ function send() {
   <FormScreen
     title="找到您家"
     :who="`${binding.estate} ${binding.label}`"
-    :aloud="[head, why, how]"
+    :aloud="[head, missed, why, how]"
     :write="write"
     button="我要核实身份"
     ready
     @send="send"
   >
     <view class="ask">{{ head }}</view>
+    <view v-if="missed" class="paper warning">{{ missed }}</view>
     <view class="lead plain">{{ why }}</view>
     <view class="paper">{{ how }}</view>
     <button class="more" @click="emit('edit')">

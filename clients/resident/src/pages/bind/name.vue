@@ -130,8 +130,9 @@ function askName(binding: Schema['ResidentTieBody']) {
 function goOnUnverified(binding: Schema['ResidentTieBody']) {
   const { id, to_answer, contact_phone_masked, pending_because } = binding
   typedRequests.set(id, { name: name.value.trim(), digits: sentDigits.value, paused: pending_because === 'paused' })
-  const matter = findMatter([binding], [after.value.motion, after.value.scene?.split(':')[1]])
-  if (matter) return openMatter(matter, replaceBy)
+  const own = findMatter([binding], [after.value.motion, after.value.scene?.split(':')[1]])
+  const isForAnswer = answersNow.value || !own?.matter.state // else she has answered, and came back to try her digits
+  if (own && isForAnswer) return openMatter(own, replaceBy)
   keepSeen('request.' + id, { binding })
   replaceBy('bind/request', { id, contact: to_answer || contact_phone_masked ? '' : '1' })
 }

@@ -79,6 +79,7 @@ const request = computed(() => {
 const requestNote = computed(() => {
   if (trouble.value) return trouble.value.message
   if (!request.value || takesAnswers.value) return ''
+  if (vote.value && request.value.relation !== 'owner') return '这次由房主投票'
   return isOnlyToAnswer(request.value) ? '这件事，要先核实身份' : sayRequest(request.value).head
 })
 const requestButton = computed(() => {

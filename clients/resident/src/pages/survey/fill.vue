@@ -45,8 +45,8 @@ const fullTitle = computed(() => withPlace(survey.value?.audience.label, survey.
 const entered = computed(() => homes.value.filter((r) => r.entered_consent))
 const isChecked = ref(false) // the owner has seen what staff entered
 const consentQuestion = computed(() => survey.value?.questions.find((q) => q.consent)?.label ?? '')
-const enteredHead = '工作人员替您家填了问卷'
-const sayEntered = (r: { label: string; entered_consent?: string }) => `${r.label}填的是“${r.entered_consent}”`
+const enteredHead = computed(() => (entered.value.some((r) => r.accepted) ? '社区计入了您家的问卷' : '工作人员替您家填了问卷'))
+const sayEntered = (r: { label: string; entered_consent?: string; accepted?: boolean }) => `${r.label}${r.accepted ? '用手机' : ''}填的是“${r.entered_consent}”`
 const denied = ref('') // the home whose entered answer is being denied
 const deniedHome = computed(() => entered.value.find((r) => r.property_id === denied.value))
 function change(propertyId: string) {
