@@ -155,16 +155,6 @@ test('a tenant answers a poll with items and a questionnaire, and a change keeps
   assert.deepEqual([choice, items, answers], ['oppose', ['roof'], { light: false }])
 })
 
-test('a poll with options shows their details and takes her choice', async (t) => {
-  const { estate } = await makeThinList()
-  const options = ['灰色', '米色'].map((label, i) => ({ code: 'c' + i, label, detail: `${label}涂料\n保修五年` }))
-  const p = await openBallot(t, await publishPoll(estate, { method: 'choose_one', options }))
-  await p.follow('详情')
-  await p.sees('保修五年')
-  await p.follow('返回', '米色', '下一步', '提交')
-  await p.sees('您选了：米色')
-})
-
 test('an owners’ vote tells her what to bring, and once she is verified her answer is her own', async (t) => {
   const { estate } = await makeThinList()
   const poll = await publishPoll(estate)

@@ -123,7 +123,6 @@ const askChild = () => go('help/ask', { motion: props.motion.id, voter: props.ba
     :has-more-text="questionHasMore(question, motion.ids_with_files)"
     :mark="findMark(marks, question)"
     :lifts="ballot.lift_plans ?? []"
-    :unverified="!ballot.voter_id"
     :index="step"
     :count="review"
     :hold="firstStep === AGENDA ? null : motion.hold"
@@ -136,7 +135,7 @@ const askChild = () => go('help/ask', { motion: props.motion.id, voter: props.ba
     <view v-if="firstStep !== AGENDA">
       <view v-if="sayDoubt(ballot)" class="paper warning">{{ sayDoubt(ballot) }}。请您自己投。</view>
       <view class="lead">{{ endDay(motion.closes_at) }}截止。{{ helps ? ASK_FAMILY : '' }}</view>
-      <button v-if="ballot.voter_id && ballot.as === 'owner' && !ballot.choice" class="more" @click="askChild">请孩子帮我投 ›</button>
+      <button v-if="ballot.as === 'owner' && !ballot.choice" class="more" @click="askChild">请孩子帮我投 ›</button>
     </view>
   </QuestionScreen>
   <Screen
@@ -163,7 +162,7 @@ const askChild = () => go('help/ask', { motion: props.motion.id, voter: props.ba
     <template #foot>
       <view v-if="slow" class="say strong">网慢，还在交。不用再按</view>
       <view v-else-if="refused" class="say now">{{ refused }}</view>
-      <view v-else class="say">{{ endDay(motion.closes_at) }}截止，{{ ballot.voter_id ? '之前' : '社区核对前' }}可以改</view>
+      <view v-else class="say">{{ endDay(motion.closes_at) }}截止，之前可以改</view>
       <button :class="['do', paused || running ? 'off' : '']" data-eventsync="true" @click="finish">
         {{ running ? '正在交' : button }}
       </button>

@@ -26,7 +26,6 @@ const props = defineProps<{
   count: number
   next: string // 下一题 or 下一步
   inner: boolean
-  unverified: boolean
   hold?: Motion['hold']
 }>()
 const emit = defineEmits<{ answer: [Mark | undefined]; next: []; back: [] }>()
@@ -84,7 +83,7 @@ function tick({ code }: Option) {
   emit('answer', codes.length ? { motion_id: props.question.id, choice: 'agree', options: codes } : undefined)
 }
 
-const showDetails = ({ code }: Option) => go('motion/option', { id: props.voteId, question: props.question.id, code, public: props.unverified ? '1' : '' })
+const showDetails = ({ code }: Option) => go('motion/option', { id: props.voteId, question: props.question.id, code })
 const showText = () => go('text/index', { motion: props.voteId, question: props.question.id })
 </script>
 <template>

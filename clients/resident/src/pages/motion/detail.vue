@@ -210,7 +210,7 @@ function goOn() {
     title="投票"
     :request="request"
     :matter="matter"
-    :chosen="ballot.choice && sayMark(motion, listMarks(motion, ballot)[0])"
+    :chosen="choiceWord(ballot.choice)"
     :link="link"
     @change="change"
   />

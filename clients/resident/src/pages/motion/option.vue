@@ -2,7 +2,7 @@
 // What the ballot says about one candidate or option. Reading it selects nothing.
 import { computed, ref } from 'vue'
 import { call } from '../../api/call'
-import { isElection, listQuestions, nameOption, type Vote } from '../../ballot/marks'
+import { isElection, listQuestions, nameOption } from '../../ballot/marks'
 import MessageScreen from '../../parts/MessageScreen.vue'
 import Opening from '../../parts/Opening.vue'
 import Screen from '../../parts/Screen.vue'
@@ -11,14 +11,9 @@ import { onPageLoad, type PageParams } from '../../platform/params'
 import { useQuery } from '../../use/query'
 
 const params = ref<PageParams>({})
-// Somebody whose request waits reads the public text.
-const { data, failed, show } = useQuery<Vote>(
-  () => (params.value.public ? 'public.' : 'motion.') + params.value.id,
-  () => {
-    const path = { id: params.value.id ?? '' }
-    if (params.value.public) return call('get', '/api/v1/public/motions/{id}', { path })
-    return call('get', '/api/v1/motions/{id}', { path })
-  },
+const { data, failed, show } = useQuery(
+  () => 'motion.' + params.value.id,
+  () => call('get', '/api/v1/motions/{id}', { path: { id: params.value.id ?? '' } }),
 )
 const shown = computed(() => {
   const question = data.value && listQuestions(data.value).find((q) => q.id === params.value.question)
