@@ -75,8 +75,3 @@ func DecideConsent(homes, participating, agree int64) (hasQuorum, isAgreed bool)
 	hasQuorum = homes > 0 && 3*participating >= 2*homes
 	return hasQuorum, hasQuorum && 3*agree >= 2*participating
 }
-
-// FindSatisfaction returns the index of the first satisfaction question, or -1.
-func FindSatisfaction(questions []Question) int {
-	return slices.IndexFunc(questions, func(q Question) bool { return q.Type == Satisfaction })
-}

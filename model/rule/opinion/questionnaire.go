@@ -71,7 +71,7 @@ type Question struct {
 	Sensitive bool       `json:"sensitive,omitempty" doc:"age, disability, 低保: optional, and answered only with a tick of its own"`
 	Wish      bool       `json:"wish,omitempty" doc:"its options are contents of a renovation"`
 	Consent   bool       `json:"consent,omitempty" doc:"asks whether the home agrees to the renovation, and counts as its estate's willingness: at most one question of a household survey, a yesno or a single with the option agree"`
-	Overall   bool       `json:"overall,omitempty" doc:"the one satisfaction question that stands for the renewal as a whole"`
+	Overall   *bool      `json:"overall,omitempty" doc:"the one satisfaction question that stands for the renewal as a whole"`
 	Grades    int        `json:"grades,omitempty" doc:"of satisfaction: 2 to 5, and 5 unless given; options names which, and may be left out for the best four"`
 	Matrix    string     `json:"matrix,omitempty" doc:"consecutive questions with this same stem are the rows of a matrix"`
 	Inline    bool       `json:"inline,omitempty" doc:"a text that is the line after an option (其他) of the question before; show_if names it"`
@@ -178,6 +178,9 @@ func (c *checker) checkQuestion(all []Question, i int) {
 	}
 	if q.Consent {
 		c.checkConsent(all, i)
+	}
+	if q.IsOverall() {
+		c.checkOverall(all, i)
 	}
 }
 

@@ -1,0 +1,94 @@
+package opinion
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+)
+
+// IsOverall reports whether a question is marked as standing for the renewal as a whole.
+func (q *Question) IsOverall() bool { return q.Overall != nil && *q.Overall }
+
+// FindOverall returns the index of the question that is marked as overall, or -1.
+func FindOverall(questions []Question) int {
+	return slices.IndexFunc(questions, func(q Question) bool { return q.IsOverall() })
+}
+
+// FindSatisfaction returns the index of the overall question, else of the first satisfaction question, else -1.
+func FindSatisfaction(questions []Question) int {
+	if i := FindOverall(questions); i >= 0 {
+		return i
+	}
+	return slices.IndexFunc(questions, func(q Question) bool { return q.Type == Satisfaction })
+}
+
+// AsksConsent reports whether a questionnaire asks for consent to the renewal, even where the answers do not count:
+// an anonymous copy of our template has the question's words without its mark.
+func AsksConsent(questions []Question) bool {
+	return slices.ContainsFunc(questions, func(q Question) bool { return q.Consent || q.Label == templateConsentLabel })
+}
+
+func (c *checker) checkOverall(all []Question, i int) {
+	place := fmt.Sprintf("[%d].overall", i)
+	if all[i].Type != Satisfaction {
+		c.addFinding(place, "总体评价题应为满意度题")
+	} else if first := FindOverall(all); first != i {
+		c.addFinding(place, "一份问卷只能有一道总体评价题，第 "+Numbers(all)[first]+" 题已经是了")
+	}
+}
+
+var (
+	asAWhole      = regexp.MustCompile(`[总整]体`)
+	beforeRenewal = regexp.MustCompile(`改造[之以]?前|目前|现状`)
+	renewalItself = regexp.MustCompile(`改造(?:工作|工程|项目|效果)?的?(?:[总整]体(?:上|效果|情况)?)?(?:是否|满意|评价|感|$)`)
+)
+
+// MarkOverall marks the question that asks about the renewal as a whole, unless one is marked already, and reports
+// whether it did. It passes over a question whose author said no.
+func MarkOverall(title string, questions []Question) bool {
+	if FindOverall(questions) >= 0 {
+		return false
+	}
+	var best *Question
+	bestFit := 0
+	for i := range questions {
+		if fit := questions[i].rateAsOverall(title); fit > bestFit {
+			best = &questions[i]
+			bestFit = fit
+		}
+	}
+	if best != nil {
+		best.Overall = new(true)
+	}
+	return best != nil
+}
+
+// rateAsOverall is 0 for a question that is not about the renewal as a whole, and higher the more plainly it is.
+// A matrix's stem is shared by its rows, so 总体 must stand in the row.
+func (q *Question) rateAsOverall(title string) int {
+	switch {
+	case q.Type != Satisfaction, q.Overall != nil, !asAWhole.MatchString(q.Label), beforeRenewal.MatchString(q.Title()):
+		return 0
+	case renewalItself.MatchString(q.Label):
+		return 3
+	case strings.Contains(q.Title(), "改造"):
+		return 2
+	case strings.Contains(title, "改造") && !beforeRenewal.MatchString(title):
+		return 1
+	}
+	return 0
+}
+
+// GradeCount counts the answers to a satisfaction question, without 不清楚 in Valid.
+type GradeCount struct {
+	Valid, Unknown int64
+	Satisfied      int64 // the two best grades
+	Fairly         int64 // 基本满意
+}
+
+// CountGrades groups the answers to a satisfaction question.
+func (f *Figure) CountGrades() GradeCount {
+	satisfied := f.Satisfied(false)
+	return GradeCount{Valid: f.Valid, Unknown: f.Unknown, Satisfied: satisfied, Fairly: f.Satisfied(true) - satisfied}
+}
