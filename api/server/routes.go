@@ -47,7 +47,7 @@ func (s *Server) registerRoutes() {
 	})
 	notices.Register(s.API, notices.Services{
 		Bindings: s.Bindings, Calendar: s.Calendar, Codes: s.Codes, Files: s.Files, Messages: s.Messages,
-		Lifts: s.Lifts, Notices: s.Notices, Safety: s.Safety, Voting: s.Voting,
+		Lifts: s.Lifts, Notices: s.Notices, Safety: s.Safety, Surveys: s.Surveys, Voting: s.Voting,
 	})
 	complaints.Register(s.API, complaints.Services{
 		Complaints: s.Complaints, Files: s.Files, Identity: s.Identity,

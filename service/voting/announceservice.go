@@ -84,7 +84,7 @@ func newServiceRow(v *doors.VoterService) document.ServiceRow {
 		words   string
 	}{
 		{v.TrackingNumber != "", v.TrackingNumber}, {v.Returned, "曾有信件退回"}, {v.RecordedLate, "截止后补登"},
-		{v.Late, "截止后才送到"},
+		{v.Late, "截止后才送到"}, {v.HomeToVerify != "", "上门时请核实身份"},
 	} {
 		if note.applies {
 			row.Notes = append(row.Notes, note.words)

@@ -31,6 +31,8 @@ type Preflight struct {
 
 	CommonRooms []roll.CommonRoom
 	Unsourced   []string // in an owners' vote, the homes whose area has no source
+
+	Unverifiable int64 // homes; only CheckDraft counts them
 }
 
 // CheckDraft tells what publishing would meet, and changes nothing.
@@ -39,7 +41,12 @@ func (s *Service) CheckDraft(ctx context.Context, m *model.Motion) (Preflight, e
 	if err != nil {
 		return Preflight{}, err
 	}
-	return s.checkBeforePublish(s.DB.Read(ctx), m, r, s.Now())
+	found, err := s.checkBeforePublish(s.DB.Read(ctx), m, r, s.Now())
+	if err != nil {
+		return Preflight{}, err
+	}
+	found.Unverifiable, err = s.countUnverifiable(s.DB.Read(ctx), m, r.Properties)
+	return found, err
 }
 
 // Publication is a published motion with what may be objected to later.

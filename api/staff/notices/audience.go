@@ -14,16 +14,24 @@ func (h *handlers) registerAudience(a *api.API) {
 		model.ReadOwnAccount), h.showAudience)
 }
 
-type audienceSize notices.Audience
+type audienceSize struct {
+	notices.Audience
+	Unverifiable int64 `json:"unverifiable_homes,omitempty" doc:"with survey_unit: the homes that such a survey asks and only a clerk can verify"`
+}
 
 func (h *handlers) showAudience(ctx context.Context, in *struct {
 	Type      model.AudienceType `query:"type" required:"true" enum:"@audience"`
 	ID        string             `query:"id" required:"true" maxLength:"64"`
 	Buildings []string           `query:"building_ids,explode" maxItems:"100" doc:"of that estate"`
+	Unit      model.SurveyUnit   `query:"survey_unit" enum:"@survey_unit" doc:"of an anonymous survey of the whole place"`
 }) (*api.Body[audienceSize], error) {
 	found, err := h.Notices.DescribeAudience(ctx, api.Caller(ctx), in.Type, in.ID, in.Buildings)
 	if err != nil {
 		return nil, err
 	}
-	return api.Answer(audienceSize(found)), nil
+	size := audienceSize{Audience: found}
+	if in.Unit != "" {
+		size.Unverifiable, err = h.Surveys.CountUnverifiable(ctx, api.Caller(ctx), in.Type, in.ID, in.Unit)
+	}
+	return api.Answer(size), err
 }

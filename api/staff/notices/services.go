@@ -9,6 +9,7 @@ import (
 	"gongdi/service/notices"
 	"gongdi/service/registry/binding"
 	"gongdi/service/safety"
+	"gongdi/service/surveys"
 	"gongdi/service/voting"
 )
 
@@ -22,5 +23,6 @@ type Services struct {
 	Messages *messages.Service
 	Notices  *notices.Service
 	Safety   *safety.Service
+	Surveys  *surveys.Service
 	Voting   *voting.Service
 }

@@ -294,6 +294,8 @@ type preflightBody struct {
 
 	CommonRooms []roll.CommonRoom `json:"common_rooms,omitempty" doc:"homes that may have no vote; the use common takes one off the roll"`
 	Unsourced   []string          `json:"without_area_source,omitempty" doc:"ids of homes, in an owners' vote"`
+
+	Unverifiable int64 `json:"unverifiable_homes,omitempty" doc:"that only a clerk can verify; not of a poll that takes waiting answers"`
 }
 
 func (h *handlers) showPreflight(ctx context.Context, m *model.Motion,
@@ -311,7 +313,7 @@ func (h *handlers) showPreflight(ctx context.Context, m *model.Motion,
 		Reach:   reachable,
 		Roll:    rollBody{Heads: found.Heads, Area: found.Area, Incomplete: found.Incomplete},
 		Missing: orEmptyRemarks(found.Missing), Warnings: orEmptyRemarks(found.Warnings), Lifts: found.Lifts,
-		CommonRooms: found.CommonRooms, Unsourced: found.Unsourced,
+		CommonRooms: found.CommonRooms, Unsourced: found.Unsourced, Unverifiable: found.Unverifiable,
 	}), nil
 }
 

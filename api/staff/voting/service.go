@@ -107,6 +107,7 @@ type voterServiceBody struct {
 	OwnersMasked   string            `json:"owners_masked"`
 	Homes          []string          `json:"homes"`
 	TrackingNumber string            `json:"tracking_number,omitempty"`
+	HomeToVerify   string            `json:"home_to_verify,omitempty" doc:"id of a home with a pending to_answer request; until the close of a vote that needs verified homes"`
 }
 
 // ServiceFilter narrows a list of voters.

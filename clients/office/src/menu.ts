@@ -13,7 +13,7 @@ export interface Entry {
 
 // The daily pages come first. An entry stands here when its pages work.
 const ENTRIES: Entry[] = [
-  { path: '/today', words: '今日待办', icon: 'list-todo', right: 'todo.read' },
+  { path: '/today', words: '今日待办', icon: 'list-todo', right: 'todo.read', within: ['/waiting-answers'] },
   { path: '/estates', words: '小区', icon: 'building', right: 'overview.read', within: ['/homes', '/bindings', '/representations', '/data-requests', '/grid-members', '/endings'] },
   { path: '/motions', words: '表决', icon: 'vote', right: 'motions.read', within: ['/assemblies', '/doubts'] },
   { path: '/lifts', words: '加装电梯', icon: 'arrow-up-down', right: 'lifts.read' },

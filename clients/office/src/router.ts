@@ -75,6 +75,7 @@ export const router = createRouter({
     { path: '/settings', component: () => import('./settings/SettingsPage.vue') },
     { path: '/overview', component: () => import('./overview/OverviewPage.vue') },
     { path: '/bindings', component: () => import('./registry/BindingQueue.vue') },
+    { path: '/waiting-answers', component: () => import('./waiting/WaitingPage.vue') },
     { path: '/areas', component: () => import('./accounts/AreaList.vue') },
     { path: '/accounts', component: () => import('./accounts/AccountList.vue') },
     { path: '/grid-members', component: () => import('./accounts/GridMembers.vue') },

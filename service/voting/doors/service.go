@@ -46,6 +46,7 @@ type VoterService struct {
 	OwnersMasked   string   `json:"-"`
 	Homes          []string `json:"-"`
 	TrackingNumber string   `json:"-"`
+	HomeToVerify   string   `json:"-"` // the first home with a pending request that was made only to answer
 }
 
 // ServiceSummary counts voters by their service. The three states add up to all of them.
@@ -143,6 +144,9 @@ func (s *Service) ServiceTable(ctx context.Context, caller model.Caller, m *mode
 		if v := voters[h.voterID]; v != nil {
 			v.Homes, v.OwnersMasked = append(v.Homes, h.label), h.ownersMasked
 		}
+	}
+	if err := s.markHomesToVerify(db, m, voters); err != nil {
+		return nil, err
 	}
 	var letters []struct{ VoterID, ID, TrackingNumber string }
 	if err := db.Raw(lettersOfMotion, m.ID).Scan(&letters).Error; err != nil {

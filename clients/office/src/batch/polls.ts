@@ -1,4 +1,5 @@
 import { api, type Schema } from '../api/client'
+import { Refusal } from '../api/refusal'
 import { loadRows } from '../board/board'
 import { tick } from '../checklist/checklist'
 import { hasPassed } from '../motions/hold'
@@ -12,6 +13,8 @@ export interface PollForm {
   reason: string
   until: string // of an extension
 }
+
+const ANSWERS_WAIT = '还有手机作答没有核对，核对完才能出结果'
 
 const describeTurnout = (poll: Poll): string =>
   poll.lacking_heads ? `还差 ${poll.lacking_heads} 户` : '已达到参与比例'
@@ -33,6 +36,7 @@ function planExtension(poll: Poll, form: PollForm): Plan {
 /** A result is final. So one that would fail for its turnout, or hangs on open ballots, needs a tick of its own. */
 async function checkResult(poll: Poll): Promise<Pick<Plan, 'warnings' | 'isDoubtful'>> {
   const found = await send(() => api.GET('/api/v1/staff/motions/{id}/seal-preflight', byId(poll.motion_id)))
+  if (found.warnings.some(({ code }) => code === 'answers_waiting')) throw new Refusal(409, '', ANSWERS_WAIT)
   const warnings = found.warnings.map(({ message }) => message)
   if (found.would_decide) warnings.push('这些票可能改变结果，请先到它的页面处理')
   if (poll.lacking_heads) warnings.unshift('参与不足，结果将是未通过。出结果后不能再延长')
@@ -84,6 +88,7 @@ export const POLL_ACTIONS: Record<PollAction, Action> = {
 export function newPollBatch(action: PollAction, form: PollForm): Batch {
   async function plan({ estate_id }: Estate): Promise<Plan> {
     const [row] = await retry(() => loadRows([estate_id]))
+    if (action === 'close' && row?.poll?.waiting_answers) return { note: ANSWERS_WAIT }
     if (!row?.poll?.actions.includes(action)) return { note: POLL_ACTIONS[action].skipped }
     return POLL_ACTIONS[action].plan(row.poll, form)
   }

@@ -1,6 +1,7 @@
 import { api, deleteOnLeaving } from '../api/client'
 import { asRefusal, Refusal } from '../api/refusal'
 import { wordingOf, type Draft } from '../motions/draft'
+import { describeUnverifiable } from '../registry/unverifiable'
 import { attachWishes } from '../surveys/wishes'
 import { fullDay } from '../words'
 import {
@@ -80,6 +81,7 @@ export function newWillingnessBatch(form: WillingnessForm): Batch {
     unpublished.set(m.id, m)
     const doubts = listDoubts(page)
     const warnings = [...doubts, ...found.warnings.map(({ message }) => message)]
+    if (found.unverifiable_homes) warnings.push(describeUnverifiable(found.unverifiable_homes))
     if (!ownDrafts.has(m.id) && m.id !== form.modelId)
       warnings.unshift(`已有草稿“${m.title}”，按那份草稿的内容和日期发布`)
     const note = `${found.roll.heads} 户，${fullDay(m.closes_at)}截止，到${m.ballot_box}交表`

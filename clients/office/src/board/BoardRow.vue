@@ -64,6 +64,14 @@ const stageWords = computed((): string => {
       <FigureLink v-if="row.waiting_offers" class="tag wait" :to="owner.home" right="funds.read">
         {{ row.waiting_offers }} 条出资出力待确认
       </FigureLink>
+      <FigureLink
+        v-if="row.poll?.waiting_answers"
+        class="tag wait"
+        :to="'/waiting-answers?motion=' + row.poll.motion_id"
+        right="bindings.decide"
+      >
+        {{ row.poll.waiting_answers }} 户手机作答待核对{{ row.poll.status === 'counting' ? '，核对完才能出结果' : '' }}
+      </FigureLink>
       <small>
         <template v-if="place">{{ place }} · </template>{{ count(row.homes) }} 户
         <FigureLink v-if="row.incomplete" :to="`/homes?estate=${row.estate_id}&incomplete=any`" right="registry.read">

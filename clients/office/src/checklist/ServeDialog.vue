@@ -42,8 +42,12 @@ function record(): Promise<unknown> {
         <div class="homes">
           <label v-for="voter in voters" :key="voter.voter_id" class="choice">
             <input v-model="chosen" type="checkbox" :value="voter.voter_id" />{{ voter.homes.join('、') }}
+            <small v-if="voter.home_to_verify" class="amber">请核实身份</small>
           </label>
         </div>
+        <p v-if="voters.some((voter) => voter.home_to_verify)" class="hint">
+          “请核实身份”的住户在手机上留过姓名。看过证件后从逐户名单点进去通过，就能用手机投票。
+        </p>
         <p v-if="data!.total > MOST" class="hint">
           共 {{ count(data!.total) }} 户未送，这里是前 {{ MOST }} 户，其余的在逐户名单里。
         </p>
@@ -67,6 +71,7 @@ function record(): Promise<unknown> {
 }
 .form .choice {
   display: flex;
+  flex-wrap: wrap;
   align-items: center;
   gap: 6px;
   color: var(--ink);

@@ -2,6 +2,7 @@
 import { onMounted, ref } from 'vue'
 import { api, want } from '../api/client'
 import ScanView from '../papers/ScanView.vue'
+import { mayDecideAnswers } from '../waiting/answers'
 import { fullDayAndTime } from '../words'
 import DoubtDecision from './DoubtDecision.vue'
 import type { Doubt } from './doubts'
@@ -27,6 +28,10 @@ function loadScan(file_id: string): Promise<unknown> {
         查看扫描件会记入操作记录。{{ doubt.shares_paper ? '上面还有其他住户，业主在手机上看不到。' : '' }}
       </p>
     </div>
+    <p v-else-if="doubt.accepted" class="told related">
+      这是社区核对后计入的手机作答，没有纸质材料。
+      <RouterLink v-if="mayDecideAnswers()" :to="{ path: '/waiting-answers', query: { state: 'accepted', home: doubt.property_id, motion: doubt.motion_id } }">谁答的</RouterLink>
+    </p>
     <p v-else-if="!doubt.decided_at" class="told">
       {{ doubt.on_paper ? '录入时没有扫描件，请调取原件核对。' : '没有纸质材料，请向本户核实。' }}
     </p>

@@ -2,6 +2,7 @@
 import { useRouter } from 'vue-router'
 import { api, want } from '../api/client'
 import DeedDialog from '../parts/DeedDialog.vue'
+import { describeUnverifiable } from '../registry/unverifiable'
 import { homeArea, count, fullDayAndTime, startWords } from '../words'
 import type { Draft, Preflight } from './draft'
 import FrozenWording from './FrozenWording.vue'
@@ -63,6 +64,7 @@ async function discard() {
     <p v-for="w in preflight!.warnings.filter((w) => REPEATED.includes(w.code))" :key="w.message" class="told">
       {{ w.message }}
     </p>
+    <p v-if="preflight!.unverifiable_homes" class="told">{{ describeUnverifiable(preflight!.unverifiable_homes) }}</p>
   </DeedDialog>
   <DeedDialog
     v-if="asks === 'discard'"

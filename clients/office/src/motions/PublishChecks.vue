@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import ReachSummary from '../reach/ReachSummary.vue'
+import { describeUnverifiable } from '../registry/unverifiable'
 import { homeArea, count, fullDay } from '../words'
 import AreaSource from './AreaSource.vue'
 import CommonRooms from './CommonRooms.vue'
@@ -32,6 +33,10 @@ const allHomes = computed(() => `/homes?estate=${props.estate}&back=${props.back
         <button v-else-if="w.code === 'area_source_missing' && preflight.without_area_source" class="link below" @click="asksSource = true">注明面积来源</button>
         <RouterLink v-else-if="w.code.startsWith('remark_')" :to="allHomes + '&only=note_hints'">去核实</RouterLink>
         <RouterLink v-else-if="w.code === 'roll_incomplete'" :to="missingHomes">查看</RouterLink>
+      </li>
+      <li v-if="preflight.unverifiable_homes">
+        <span class="tag wait">提醒</span><span>{{ describeUnverifiable(preflight.unverifiable_homes) }}</span>
+        <RouterLink :to="allHomes">补名册</RouterLink>
       </li>
       <li>
         <span class="tag done">正常</span>

@@ -2,6 +2,7 @@
 import { computed } from 'vue'
 import BigFigure from '../parts/BigFigure.vue'
 import ConsentMeter from '../parts/ConsentMeter.vue'
+import { ACCEPTED } from '../waiting/answers'
 import { CODES, count } from '../words'
 import { share } from './ratios'
 import { withCaveat, type Tally } from './tally'
@@ -30,6 +31,14 @@ const shares = computed(() => {
   if (!headsOnly) return [byHeads, byArea]
   if (base === roll) return [byHeads]
   return [byHeads, { value: share(agree.heads, roll.heads), base: '同意户数占全体户数' }]
+})
+
+const phoneAnswers = computed((): string => {
+  if (!props.tally.phone_answers) return ''
+  const { counted, unmatched, refused, undecided, overridden } = props.tally.phone_answers
+  const others = { 计入时姓名未对上名册: unmatched, 不计入: refused, 未核对: undecided, 计入后撤回或改录: overridden }
+  const parts = Object.entries(others).flatMap(([words, n]) => (n ? `${words} ${count(n)} 份` : []))
+  return [`${ACCEPTED} ${count(counted)} 户`, ...parts].join('；') + '。'
 })
 
 const why = computed(() => {
@@ -89,6 +98,7 @@ const why = computed(() => {
     {{ hasOptions ? '都不同意' : '不同意' }} {{ count(tally.oppose!.heads) }} 户，弃权
     {{ count(tally.abstain!.heads) }} 户，无效 {{ count(tally.invalid!.heads) }} 户。
   </p>
+  <p v-if="phoneAnswers" class="hint">{{ phoneAnswers }}</p>
   <details class="hint">
     <summary>
       未参与的 {{ count(tally.roll.heads - tally.participating.heads) }} 户不计为同意，也不计为不同意。<span class="law"

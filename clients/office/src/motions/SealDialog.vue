@@ -2,6 +2,7 @@
 import { computed, ref } from 'vue'
 import { api, want, type Schema } from '../api/client'
 import { useQuery } from '../api/query'
+import { Refusal } from '../api/refusal'
 import DeedDialog from '../parts/DeedDialog.vue'
 import LoadState from '../parts/LoadState.vue'
 import { isPoll, nounOf } from '../polls/poll'
@@ -20,8 +21,15 @@ const unfolded = ref('') // the code of the warning that shows all its homes
 const isFolded = (w: Schema['StaffSealPreflightBody']['warnings'][number]): boolean => w.homes.length > FEW && unfolded.value !== w.code
 const DOUBTS = ['denial_open', 'doubt_open', 'candidate_in_doubt']
 const isDenied = computed(() => props.motion.kind !== 'willingness' && open.data.value?.warnings.some((w) => w.code === 'denial_open'))
+const hasWaitingAnswers = computed(() => open.data.value?.warnings.some((w) => w.code === 'answers_waiting'))
+const isBlocked = computed(() => isDenied.value || hasWaitingAnswers.value)
 
 async function seal(reason: string) {
+  if (isPoll(props.motion)) {
+    await open.refresh() // an open poll may have got an answer meanwhile
+    if (open.failed.value) throw open.failed.value
+    if (hasWaitingAnswers.value) throw new Refusal(409, '', '没有出结果：请先核对手机作答。')
+  }
   try {
     await want(api.POST('/api/v1/staff/motions/{id}/close', { params, body: { reason: props.reason ?? reason } }))
   } catch (error) {
@@ -33,11 +41,12 @@ async function seal(reason: string) {
 </script>
 
 <template>
-  <DeedDialog :title="isDenied ? '现在还不能封存' : words.title" :blocked="isDenied" :deed="words.deed" :stay="words.stay" :reason="!reason && motion.status === 'open' ? `提前${words.verb}原因（载入结果公告）` : undefined" :run="seal" @close="$emit('close')">
-    <p v-if="!isDenied">{{ motion.title }}。{{ motion.status === 'open' ? '投票立即结束。' : '' }}{{ isPoll(motion) ? '出结果后' : '封存后结果' }}不能更改。</p>
+  <DeedDialog :title="isBlocked ? '现在还不能' + words.verb : words.title" :blocked="isBlocked" :deed="words.deed" :stay="words.stay" :reason="!reason && motion.status === 'open' ? `提前${words.verb}原因（载入结果公告）` : undefined" :run="seal" @close="$emit('close')">
+    <p v-if="!isBlocked">{{ motion.title }}。{{ motion.status === 'open' ? '投票立即结束。' : '' }}{{ isPoll(motion) ? '出结果后' : '封存后结果' }}不能更改。</p>
     <LoadState :data="open.data.value" :failed="open.failed.value" @again="open.refresh">
       <p v-for="w in open.data.value?.warnings" :key="w.message" class="told">{{ w.message }}<br /><small>{{ (unfolded === w.code ? w.homes : w.homes.slice(0, FEW)).join('、') }}{{ isFolded(w) ? `等 ${w.homes.length} 套` : '' }}</small>
         <RouterLink v-if="w.code === 'unserved'" :to="linkToUnserved(motion.id)" @click="$emit('close')">查看名单</RouterLink>
+        <RouterLink v-else-if="w.code === 'answers_waiting'" :to="'/waiting-answers?motion=' + motion.id">去核对</RouterLink>
         <RouterLink v-else-if="DOUBTS.includes(w.code)" to="/doubts" @click="$emit('close')">去核实</RouterLink>
         <button v-else-if="isFolded(w)" type="button" class="link" @click="unfolded = w.code">显示全部</button>
       </p>

@@ -10,6 +10,7 @@ export interface Preflight {
   reach: Schema['ReachSummary']
   common_rooms?: Schema['StaffPreflightBody']['common_rooms']
   without_area_source?: string[]
+  unverifiable_homes?: number
   missing: { code: string; message: string }[]
   warnings: { code: string; message: string }[]
 }

@@ -3,6 +3,7 @@ import { computed, ref } from 'vue'
 import { api, want, type Schema } from '../api/client'
 import { useQuery } from '../api/query'
 import { paperOf } from '../polls/poll'
+import { ACCEPTED } from '../waiting/answers'
 import { dayAndTime } from '../words'
 import { describeState } from './choices'
 import PrintDialog from './PrintDialog.vue'
@@ -21,7 +22,10 @@ const paper = useQuery(async () => {
   return line.paper_state ? want(api.GET('/api/v1/staff/motions/{id}/ballots/{voter_id}', { params })) : null
 })
 const retractable = computed(() => !['retracted', 'replaced', undefined].includes(paper.data.value?.state))
-const needsAnother = computed(() => paper.data.value?.own && props.motion.paper_check === 'double')
+const isAccepted = computed(() => paper.data.value?.accepted)
+const needsAnother = computed(() =>
+  isAccepted.value ? paper.data.value?.own_acceptance : paper.data.value?.own && props.motion.paper_check === 'double',
+)
 
 async function retracted() {
   await paper.refresh()
@@ -32,8 +36,8 @@ async function retracted() {
 <template>
   <p v-if="paper.failed.value" class="late" role="alert">{{ paper.failed.value.message }}</p>
   <p v-if="paper.data.value" class="state" :class="{ told: paper.data.value.state === 'unconfirmed' }">
-    纸质票{{ describeState(paper.data.value.state, paper.data.value) }} <br /><small
-      >{{ paper.data.value.staff.name }} {{ dayAndTime(paper.data.value.entered_at) }} 录入</small
+    {{ isAccepted ? ACCEPTED + '：' : '纸质票' }}{{ describeState(paper.data.value.state, paper.data.value) }} <br /><small
+      >{{ paper.data.value.staff.name }} {{ dayAndTime(paper.data.value.entered_at) }} {{ isAccepted ? '核对' : '录入' }}</small
     >
   </p>
   <p class="actions">
@@ -43,13 +47,14 @@ async function retracted() {
     <button v-if="may('print_papers')" @click="asked = 'print'">补打{{ paperOf(motion) }}</button>
     <button v-if="retractable && may('check_paper') && !needsAnother" @click="asked = 'retract'">录错撤回</button>
   </p>
-  <p v-if="retractable && needsAnother" class="hint">本人录错户的票，须由另一位同事在此撤回。</p>
+  <p v-if="retractable && needsAnother" class="hint">本人{{ isAccepted ? '计入的手机作答' : '录错户的票' }}，须由另一位同事在此撤回。</p>
   <PrintDialog v-if="asked === 'print'" :motion="motion" :home="home" @close="asked = ''" />
   <RetractDialog
     v-if="asked === 'retract'"
     :motion-id="motion.id"
     :voter-id="home.voter_id"
     :label="home.label"
+    :is-accepted="isAccepted"
     @close="asked = ''"
     @retracted="retracted"
   />

@@ -16,6 +16,7 @@ import { api, want } from '../api/client'
 import ActionNote from '../parts/ActionNote.vue'
 import DateField from '../parts/DateField.vue'
 import { findVoters, type FoundHomes } from '../registry/findHomes'
+import { ACCEPTED } from '../waiting/answers'
 import { homeArea, dateOf } from '../words'
 import ChoiceKeys from './ChoiceKeys.vue'
 import { bareCode, CHOICES, describeState, INVALID, isWholeCode, type Entry, type Waits } from './choices'
@@ -73,6 +74,8 @@ const otherPaper = computed(() => {
 const again = computed(() => !!sheet.value?.lines.some((l) => l.paper_state && l.paper_state !== 'retracted'))
 const STANDS = { none: '尚未投票', online: '已在手机上投票', paper: '已录入，更正须填写原因', proxy: '代理人已投票' }
 const PLAIN_STANDS = { none: '还未参与', online: '已在手机上回答', paper: '已经录入过', proxy: '已由代理人回答' }
+const isAccepted = computed(() => !!home.value?.accepted && home.value.paper_state === 'counted')
+const REPLACES_ACCEPTED = ACCEPTED + '；再录入就按纸质的算'
 const describePlainly = (line: Line) => (again.value && line.participation !== 'online' ? PLAIN_STANDS.paper : PLAIN_STANDS[line.participation])
 watch(home, (line) => emit('shown', line?.voter_id))
 const describeHome = (line: Line) =>
@@ -239,14 +242,14 @@ onMounted(() => {
       </label>
       <p v-if="home && plain" class="home">
         <b>{{ home.properties.map((p) => p.label).join('、') }}</b><br />
-        <span :class="again ? 'amber' : 'soft'">{{ home.owners_masked }} · {{ describePlainly(home) }}</span>
+        <span :class="again ? 'amber' : 'soft'">{{ home.owners_masked }} · {{ isAccepted ? REPLACES_ACCEPTED : describePlainly(home) }}</span>
         <slot v-if="again" name="correction" :voter-id="home.voter_id" :label="home.properties[0]!.label" />
         <button v-if="!showsSigning" type="button" class="link" @click="showsSigning = true">签名人和日期</button>
       </p>
       <p v-else-if="plain" class="home onward"><span class="soft">如 1-2-301</span><span><slot name="idle" /></span></p>
       <p v-else-if="home" class="home">
         <b>{{ home.properties?.map((p) => p.label).join('、') }}</b>　{{ home.owners_masked }}<br />
-        <span class="soft">{{ homeArea(home.area_m2) }}，{{ describeHome(home) }}</span>
+        <span class="soft">{{ homeArea(home.area_m2) }}，{{ isAccepted ? REPLACES_ACCEPTED : describeHome(home) }}</span>
       </p>
       <p v-else-if="motionId" class="home hint">如 1-1-102，回车；按数字选择，再回车保存。</p>
     </div>
@@ -295,7 +298,7 @@ onMounted(() => {
       <button type="button" @click="$emit('aside')">跳过</button>
     </p>
     <p v-if="keys.isHalted.value" class="told" role="alert">
-      {{ plain && again ? '这一户已经录入过，其后的按键未录入。要改的' : '这张票尚未保存，其后的按键未录入。核对后' }}按方向键继续，或按 Esc 跳过。
+      {{ plain && again ? `这一户${isAccepted ? '已有手机作答' : '已经录入过'}，其后的按键未录入。要改的` : '这张票尚未保存，其后的按键未录入。核对后' }}按方向键继续，或按 Esc 跳过。
     </p>
   </form>
 </template>

@@ -24,6 +24,7 @@ const form = reactive({ way: '' as Receipt['way'] | '', sheets: '' as number | '
 const struck = ref<Receipt>()
 const motion = useQuery(() => want(api.GET('/api/v1/staff/motions/{id}', { params })))
 const entries = useQuery(() => want(api.GET('/api/v1/staff/motions/{id}/entries', { params })))
+const typed = computed(() => entries.data.value?.items.filter((paper) => !paper.accepted) ?? [])
 const closedAt = computed(() => (motion.data.value?.status === 'counting' ? motion.data.value.closes_at : ''))
 watch(closedAt, (instant) => instant && (form.received_at = instant))
 const unlogged = computed(() => (motion.data.value?.allowed.includes('check_paper') && entries.data.value?.items.filter(awaitsReceipt).length) || 0)
@@ -92,7 +93,7 @@ async function strike(reason: string) {
       <p class="ends"><button class="go" :disabled="note.busy.value">登记</button></p>
     </form>
   </div>
-  <EntryList v-if="entries.data.value?.total" :papers="entries.data.value.items" />
+  <EntryList v-if="typed.length" :papers="typed" />
   <BoxDialog v-if="asked === 'box'" :motion="motion.data.value!" :papers-wait="unlogged > 0" @close="refresh" />
   <AttachDialog v-if="asked === 'attach'" :motion="motion.data.value!" @close="refresh" />
   <DeedDialog v-if="struck" title="作废这条登记？" deed="作废" stay="不作废" reason="作废的原因" :run="strike" @close="struck = undefined">

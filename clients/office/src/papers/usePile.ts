@@ -37,8 +37,9 @@ export function usePile(motionId: string) {
   /** Returns whose entered paper a picture is: by its code, or else by the file and page that it came from. */
   async function loadEntered(stored: StoredPaper[]) {
     const { items } = await want(api.GET('/api/v1/staff/motions/{id}/entries', { params: { path: { id: motionId } } }))
-    const standing = new Set(items.filter((item) => item.state !== 'retracted').map((item) => item.voter_id))
-    const voters = new Map(items.flatMap((item) => item.codes.map((code) => [bareCode(code), item.voter_id] as const)))
+    const typed = items.filter((item) => !item.accepted)
+    const standing = new Set(typed.filter((item) => item.state !== 'retracted').map((item) => item.voter_id))
+    const voters = new Map(typed.flatMap((item) => item.codes.map((code) => [bareCode(code), item.voter_id] as const)))
     for (const { voterId, sources } of stored)
       if (voterId && standing.has(voterId)) sources.forEach((source) => voters.set(source, voterId))
     return (picture: Picture) => voters.get(bareCode(picture.code)) ?? voters.get(picture.pages[0]!.source)

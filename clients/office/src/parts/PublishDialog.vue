@@ -8,6 +8,7 @@ defineProps<{
   title: string
   audience: Schema['AudienceBody']
   buildingIds?: string[] | null
+  surveyUnit?: 'household' | 'person'
   run: () => Promise<unknown>
 }>()
 defineEmits<{ close: [] }>()
@@ -15,7 +16,7 @@ defineEmits<{ close: [] }>()
 
 <template>
   <DeedDialog :title="`发布《${title}》？`" deed="确认发布" stay="返回检查" :run="run" @close="$emit('close')">
-    <AudienceSize :audience="audience" :building-ids="buildingIds" />
+    <AudienceSize :audience="audience" :building-ids="buildingIds" :survey-unit="surveyUnit" />
     <slot name="above" />
     <div class="content" tabindex="0" role="group" aria-label="发布内容"><slot /></div>
   </DeedDialog>

@@ -49,7 +49,7 @@ const seal = useAction(async () => {
       <DateField v-model="until" time required label="延长到" />
       <label>原因（向居民公布）<input v-model="reason" required maxlength="200" /></label>
       <ActionNote :refused="extend.refused.value" />
-      <button class="go deed" :disabled="extend.busy.value"><LineIcon name="calendar-plus" /> 延长</button>
+      <button class="deed" :class="{ go: !motion.waiting_answers }" :disabled="extend.busy.value"><LineIcon name="calendar-plus" /> 延长</button>
     </form>
     <div>
       <template v-if="mayExtend">
@@ -59,9 +59,13 @@ const seal = useAction(async () => {
           <small>结果将是</small><b>未通过</b> 参与不足 {{ tally.rule.quorum.join('/') }}
         </p>
       </template>
-      <p v-else class="soft">征询表都录完了，就可以出结果。出结果后不能再录入。</p>
+      <p v-else-if="!motion.waiting_answers" class="soft">征询表都录完了，就可以出结果。出结果后不能再录入。</p>
       <ActionNote :refused="seal.refused.value" />
-      <button class="deed" :class="{ go: !mayExtend }" :disabled="seal.busy.value" @click="seal.run">
+      <template v-if="motion.waiting_answers">
+        <p>还有 {{ count(motion.waiting_answers) }} 户手机作答没有计入，核对完才能出结果。</p>
+        <RouterLink class="button go deed" :to="'/waiting-answers?motion=' + motion.id">核对手机作答</RouterLink>
+      </template>
+      <button v-else class="deed" :class="{ go: !mayExtend }" :disabled="seal.busy.value" @click="seal.run">
         <LineIcon name="flag" /> 出结果
       </button>
     </div>
@@ -115,5 +119,6 @@ h3 {
   margin-top: auto;
   padding: 9px 14px;
   font-size: 15px;
+  text-align: center;
 }
 </style>

@@ -36,7 +36,8 @@ onScopeDispose(() => clearTimeout(timer))
 
 const mayEnter = computed(() => props.motion.allowed.includes('enter_paper'))
 const isClosed = computed(() => props.motion.status === 'counting')
-const entered = computed(() => props.papers.filter((paper) => paper.state !== 'retracted'))
+const entered = computed(() => props.papers.filter((paper) => paper.state !== 'retracted' && !paper.accepted))
+const findPaper = (voterId: string): Paper | undefined => props.papers.find((paper) => paper.voter_id === voterId)
 const unlogged = computed(() => (isClosed.value && mayEnter.value ? entered.value.filter(awaitsReceipt) : []))
 const pileReceipt = computed(() => findPileReceipt(props.receipts, props.motion.closes_at)?.id ?? '')
 const detail = computed((): string => {
@@ -108,13 +109,14 @@ defineExpose({ openVoter })
       @aside="form?.clear()"
     >
       <template #correction="{ voterId, label }">
+        <small v-if="findPaper(voterId)?.own_acceptance" class="soft">（您计入的，要撤回须由同事办理）</small>
         <button
-          v-if="motion.paper_check === 'single'"
+          v-else-if="motion.paper_check === 'single'"
           type="button"
           class="link"
           @click="retracting = { voterId, label }"
         >
-          录错户了，撤回
+          {{ findPaper(voterId)?.accepted ? '计错了' : '录错户了' }}，撤回
         </button>
       </template>
       <template v-if="next.data.value" #idle>
@@ -133,6 +135,7 @@ defineExpose({ openVoter })
         v-if="retracting"
         :motion-id="id"
         v-bind="retracting"
+        :is-accepted="findPaper(retracting.voterId)?.accepted"
         @close="retracting = undefined"
         @retracted="resume"
       />

@@ -19,7 +19,7 @@ import PollTurnout from './PollTurnout.vue'
 // A willingness poll is post, enter, result. One step is opened; who takes part stands beside them.
 const props = defineProps<{ motion: Motion; tally: Tally; refresh: () => Promise<void> }>()
 const STEPS: Record<string, number> = { post_notice: 1, enter_papers: 2, seal: 3 }
-const SHOWN_ELSEWHERE = ['receipt_missing', 'denial_open', 'doubt_open']
+const SHOWN_ELSEWHERE = ['receipt_missing', 'denial_open', 'doubt_open', 'answers_waiting']
 const MOST_HOMES = 4
 const router = useRouter()
 const conducts = session.member!.rights.includes('motions.conduct')
@@ -55,7 +55,7 @@ async function reload(): Promise<void> {
 const posting = computed(() => work.data.value?.lines.find((line) => line.code === 'post_notice'))
 const warnings = computed(() => work.data.value?.lines.flatMap((line) => line.warnings ?? []) ?? [])
 const notes = computed(() => warnings.value.filter((warning) => !SHOWN_ELSEWHERE.includes(warning.code)))
-const onPaper = computed(() => work.data.value?.papers.filter((paper) => paper.state === 'counted').length)
+const onPaper = computed(() => work.data.value?.papers.filter((p) => p.state === 'counted' && !p.accepted).length)
 const may = (deed: Motion['allowed'][number]): boolean => props.motion.allowed.includes(deed)
 const mayEnd = computed(() => props.motion.status === 'counting' && !props.motion.hold && may('close'))
 
@@ -75,6 +75,7 @@ const ending = computed((): { title: string; detail: string } => {
   if (status !== 'counting') return { title: '出结果', detail: fullDayAndTime(closesAt) + ' 截止后办理' }
   const lacking = props.tally.shortfall?.quorum_heads
   const byClock = `到${fullDayAndTime(countUntil)} 还未办理，将自动出结果。`
+  if (props.motion.waiting_answers) return { title: '已截止，先核对手机作答', detail: byClock }
   if (!lacking) return { title: '已截止，可以出结果', detail: byClock }
   return { title: `已截止，还差 ${count(lacking)} 户`, detail: (mayEnd.value ? '请延长或出结果。' : '') + byClock }
 })

@@ -10,6 +10,8 @@ import BarLine from '../parts/BarLine.vue'
 import BigFigure from '../parts/BigFigure.vue'
 import DoorPlan from '../parts/DoorPlan.vue'
 import LineIcon from '../parts/LineIcon.vue'
+import AcceptedCount from '../waiting/AcceptedCount.vue'
+import WaitingNote from '../waiting/WaitingNote.vue'
 import { count, daysLeft, fullDayAndTime } from '../words'
 import type { Motion } from './poll'
 
@@ -34,6 +36,7 @@ const hasRoom = computed((): boolean => {
 })
 
 const answered = computed(() => props.tally.participating.heads)
+const accepted = computed(() => props.tally.phone_answers?.counted ?? 0)
 const left = computed(() => props.tally.roll.heads - answered.value)
 const lacking = computed(() => props.tally.shortfall?.quorum_heads ?? 0)
 const quorum = computed(() => props.tally.rule.quorum)
@@ -73,14 +76,16 @@ const time = computed((): [string, string] => {
     />
     <p class="across">
       <span class="soft">
-        {{ onPaper === undefined ? '' : `手机 ${count(answered - onPaper)} 户，纸质 ${count(onPaper)} 户` }}
+        {{ onPaper === undefined ? '' : `手机 ${count(answered - onPaper - accepted)} 户，纸质 ${count(onPaper)} 户` }}
       </span>
       <span v-if="lacking" class="amber">还差 {{ count(lacking) }} 户</span>
       <span v-else class="met-w">已达到</span>
     </p>
+    <AcceptedCount :id="motion.id" of="motion" :accepted="accepted" />
+    <WaitingNote :id="motion.id" of="motion" :waiting="motion.waiting_answers" />
     <p v-if="readsVoters && motion.waiting?.bindings && motion.status === 'open'" class="hint">
-      {{ motion.waiting.bindings }} 位居民待核对身份，核对后才能回答。
-      <RouterLink class="check" :to="'/bindings?estate=' + motion.estate_id">去核对</RouterLink>
+      {{ motion.waiting.bindings }} 位居民申请核对身份。
+      <RouterLink class="check" :to="'/bindings?estate=' + motion.estate_id">核对身份</RouterLink>
     </p>
     <ActionNote :refused="plan.failed.value" />
     <template v-if="plan.data.value">

@@ -3,6 +3,7 @@ import { computed, ref, watch } from 'vue'
 import { useRoute } from 'vue-router'
 import { api, want } from '../api/client'
 import { useQuery } from '../api/query'
+import FigureLink from '../board/FigureLink.vue'
 import DateField from '../parts/DateField.vue'
 import FormButton from '../parts/FormButton.vue'
 import DoorSearch from '../parts/DoorSearch.vue'
@@ -135,6 +136,14 @@ const opened = ref<Household>()
               <OwnerPhones v-if="isToRing(row)" :home-id="row.property_id">{{ row.service.owners_masked }}</OwnerPhones>
               <template v-else>{{ row.service.owners_masked }}</template>
               <span v-if="row.sold" class="tag none">此后已过户</span>
+              <FigureLink
+                v-if="row.service.home_to_verify"
+                class="tag wait"
+                :to="'/bindings?home=' + row.service.home_to_verify"
+                right="bindings.decide"
+              >
+                上门时请核实身份
+              </FigureLink>
             </td>
             <td>
               <span class="tag" :class="TAGS[row.service.state]">{{ CODES.service_state[row.service.state] }}</span>

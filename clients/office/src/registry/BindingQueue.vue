@@ -15,6 +15,7 @@ import WrongTries from './WrongTries.vue'
 const SIZE = 20
 const TABS = {
   pending: { words: '待核对', empty: '没有待核对的居民。', query: { status: 'pending' } },
+  to_answer: { words: '手机作答的', empty: '没有需要核实的手机作答居民。', query: { queue: 'to_answer' } },
   unlisted: { words: '待改名册', empty: '已通过的产权人都在名册上。', query: { queue: 'unlisted' } },
   review: { words: '待复核', empty: '没有待复核的申请。', query: { queue: 'review' } },
   decided: { words: '已办理', empty: '还没有办理过的申请。', query: { queue: 'decided' } },
@@ -59,6 +60,9 @@ async function settle(words: string): Promise<void> {
     <small class="soft"><LineIcon name="eye" /> 查看姓名、电话和照片会留下记录</small>
   </PageHead>
   <WrongTries />
+  <p v-if="tab === 'to_answer'" class="told">
+    这些居民只为在手机上作答留了姓名。参加业主表决、加装电梯或出资，须先核实身份：送票或上门时看过证件，就可以在这里通过。
+  </p>
   <p v-if="outcome" class="told ok" role="status">{{ outcome }}</p>
   <div class="cols">
     <section class="card flat">
@@ -103,6 +107,7 @@ async function settle(words: string): Promise<void> {
   grid-template-columns: 250px 1fr;
 }
 .tabs {
+  flex-wrap: wrap;
   gap: 0;
   padding: 10px 8px;
 }

@@ -96,7 +96,7 @@ const lacksArea = (incomplete: string) => incomplete.startsWith('area')
                 </td>
                 <td>
                   <div v-for="(b, i) in home.bindings" :key="i">
-                    {{ b.name_masked }} <span class="soft">{{ CODES.relation[b.relation] }}</span><span v-if="b.status === 'pending'" class="tag wait">待核实</span>
+                    {{ b.name_masked }} <span class="soft">{{ CODES.relation[b.relation] }}</span><span v-if="b.status === 'pending'" class="tag" :class="b.to_answer ? 'none' : 'wait'">{{ b.to_answer ? '仅手机作答' : '待核实' }}</span>
                   </div>
                   <span v-if="!home.bindings.length" class="soft">未绑定</span>
                 </td>

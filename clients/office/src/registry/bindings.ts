@@ -54,6 +54,7 @@ export function summarize(request: Request): Finding {
   if (request.needs_second) return { words: '待复核', tone: 'wait' }
   if (request.unlisted) return { words: '名册待更正', tone: 'wait' }
   if (request.status === 'verified') return { words: '已通过', tone: 'done' }
+  if (request.to_answer) return { words: '手机作答', tone: 'none' }
   if (request.relation !== 'owner') return { words: '不在名册', tone: 'none' }
   if (!request.owners.length) return { words: '名册无姓名', tone: 'wait' }
   const namesake = request.owners.find((owner) => owner.name_matches)

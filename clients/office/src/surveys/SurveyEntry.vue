@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed, nextTick, reactive, ref, watch } from 'vue'
+import { useRoute } from 'vue-router'
 import { useAction } from '../api/action'
 import { api, want, type Schema } from '../api/client'
 import { useQuery } from '../api/query'
@@ -8,6 +9,7 @@ import KeptNote from '../drafts/KeptNote.vue'
 import { useKept } from '../drafts/useKept'
 import { useEstateOf } from '../notices/audience'
 import ActionNote from '../parts/ActionNote.vue'
+import DeedDialog from '../parts/DeedDialog.vue'
 import DoorSearch from '../parts/DoorSearch.vue'
 import LoadState from '../parts/LoadState.vue'
 import PageHead from '../parts/PageHead.vue'
@@ -31,7 +33,7 @@ const showsAll = ref(false)
 const viewed = ref<Door>()
 const survey = useQuery(() => want(api.GET('/api/v1/staff/surveys/{id}', { params: { path } })))
 const estateId = useEstateOf(() => survey.data.value?.audience)
-const search = ref('')
+const search = ref(String(useRoute().query.q ?? ''))
 const searchField = ref<InstanceType<typeof DoorSearch>>()
 const doors = useQuery(async () => {
   const q = search.value || undefined
@@ -55,9 +57,10 @@ const whyNoDoor = computed(() => {
   if (!search.value) return showsAll.value ? '本页住户均已作答。' : '全部录入完成。'
   const first = doors.data.value?.items[0]
   if (!first) return '这份问卷的范围内没有这个门牌。'
-  return first.certain ? sayAnswered(first) : '请在左侧选择是哪一户。'
+  return first.certain ? sayAnswered(first) + (mayTakeBack(first) ? '要撤回的，请点左侧的门牌。' : '') : '请在左侧选择是哪一户。'
 })
 function sayAnswered(d: Door): string {
+  if (d.channel === 'accepted') return `${nameOf(d)} 已在手机上作答，经社区核对计入，不用录入。`
   if (!d.final) return `${nameOf(d)} 已作答。`
   return `${nameOf(d)} ${survey.data.value!.anonymous ? '已作答，匿名问卷不能更改' : '的业主已在手机上作答，以业主的回答为准'}，不用录入。`
 }
@@ -88,6 +91,20 @@ const store = useAction(async (visit: 'answered' | keyof typeof VISITS) => {
   await want(api.PUT('/api/v1/staff/surveys/{id}/responses/{property_id}', { params: { path: { ...path, property_id: door.value!.property_id } }, body })).catch(noteOwnersAnswer).catch(byNumber(survey.data.value!.questions))
   await turnToNext()
 })
+
+const mayTakeBack = (d: Door): boolean => !!d.channel && d.channel !== 'mini_program' && !d.own_acceptance
+const takingBack = ref<{ door: Door; visit: keyof typeof VISITS }>()
+function noteVisit(visit: keyof typeof VISITS): void {
+  if (mayTakeBack(door.value!)) takingBack.value = { door: door.value!, visit }
+  else void store.run(visit)
+}
+async function takeBack(): Promise<void> {
+  const params = { path: { ...path, property_id: takingBack.value!.door.property_id } }
+  const body = { visit: takingBack.value!.visit, take_back: true }
+  await want(api.PUT('/api/v1/staff/surveys/{id}/responses/{property_id}', { params, body }))
+  await turnToNext()
+}
+
 /** A resident may have answered since the list was read. The form then gives way to the note that says so. */
 async function noteOwnersAnswer(error: unknown): Promise<never> {
   if (error instanceof Refusal && ['owner_has_answered', 'survey_answered'].includes(error.code)) {
@@ -124,6 +141,9 @@ async function turnToNext(): Promise<void> {
       <button :aria-pressed="showsAll" @click="(showsAll = !showsAll), (page = 1)">{{ showsAll ? '只显示未作答' : '显示已作答' }}</button>
     </PageHead>
     <ResponseDialog v-if="viewed" :id="id" :door="{ ...viewed, label: nameOf(viewed) }" :questions="survey.data.value!.questions" @close="viewed = undefined" />
+    <DeedDialog v-if="takingBack" title="撤回这户的回答？" deed="撤回" stay="不撤回" :run="takeBack" @close="takingBack = undefined">
+      <p>{{ nameOf(takingBack.door) }} 已有回答。改记为“{{ VISITS[takingBack.visit] }}”后，这份回答不再计入，也不能恢复。</p>
+    </DeedDialog>
     <KeptNote :kept="kept" />
     <div :key="kept.turn" class="beside">
       <section class="card flat">
@@ -143,11 +163,16 @@ async function turnToNext(): Promise<void> {
         </fieldset>
         <AnswerFields :key="door.property_id" v-model:consents="consents" :model-value="answers" :questions="survey.data.value!.questions" />
         <ActionNote :refused="store.refused.value" :done="store.done.value" />
-        <p class="ends"><button v-for="(words, visit) in VISITS" :key="visit" type="button" :disabled="store.busy.value" @click="store.run(visit)">{{ words }}</button><button class="go" :disabled="store.busy.value">保存，下一户</button></p>
+        <p class="ends"><button v-for="(words, visit) in VISITS" :key="visit" type="button" :disabled="store.busy.value" @click="noteVisit(visit)">{{ words }}</button><button class="go" :disabled="store.busy.value">保存，下一户</button></p>
       </KeyedForm>
       <section v-else-if="door" class="card">
         <p role="status">{{ sayAnswered(door) }}</p>
-        <p class="ends"><button ref="nextButton" class="go" @click="turnToNext">下一户</button></p>
+        <p v-if="door.own_acceptance" class="hint">这是您计入的，要撤回须由同事办理。</p>
+        <p v-else-if="mayTakeBack(door)" class="hint">不是这户答的，请按实际情况改记，回答随之撤回。</p>
+        <p class="ends">
+          <template v-if="mayTakeBack(door)"><button v-for="(words, visit) in VISITS" :key="visit" @click="noteVisit(visit)">{{ words }}</button></template>
+          <button ref="nextButton" class="go" @click="turnToNext">下一户</button>
+        </p>
       </section>
       <section v-else class="card"><p>{{ whyNoDoor }}</p></section>
     </div>

@@ -72,6 +72,7 @@ watch(own, (list) => edited.set(form.template, list))
 const kept = useKept('surveys', { form, questions: own }, { draftId: () => '', variant })
 const written = computed(() => own.value ?? template.value?.questions ?? [])
 const questions = computed(() => (form.anonymous ? withoutConsent(written.value) : written.value))
+const unit = computed(() => (template.value?.unit ?? 'household') as 'household' | 'person')
 const consentUse = computed(() => sayConsentUse(questions.value, form.audience.type, form.anonymous))
 const table = useAction(() => saveFile(api.GET('/api/v1/staff/survey-templates/questionnaire.xlsx', { params: { query: { code: form.template } }, parseAs: 'blob' }), form.title + '题目.xlsx'))
 const unread = ref<{ location: string; message: string }[]>([])
@@ -99,8 +100,7 @@ const check = useAction(async () => {
 })
 let draftId = '' // of a draft whose publication was refused: the next try publishes that one
 async function publish() {
-  const unit = template.value?.unit ?? 'household'
-  const body = { title: form.title, intro: form.intro, anonymous: form.anonymous, by_door: form.by_door && !form.anonymous, questions: questions.value, unit, fairly_counts: form.fairly_counts, audience: form.audience, opens_at: form.opens_at, closes_at: form.closes_at }
+  const body = { title: form.title, intro: form.intro, anonymous: form.anonymous, by_door: form.by_door && !form.anonymous, questions: questions.value, unit: unit.value, fairly_counts: form.fairly_counts, audience: form.audience, opens_at: form.opens_at, closes_at: form.closes_at }
   const saving = draftId
     ? api.PUT('/api/v1/staff/surveys/{id}', { params: { path: { id: draftId } }, body: body as never })
     : api.POST('/api/v1/staff/surveys', { body: body as never })
@@ -147,7 +147,7 @@ async function publish() {
         </ul>
       </section>
     </div>
-    <PublishDialog v-if="confirming" :title="form.title" :audience="form.audience" :run="publish" @close="confirming = false">
+    <PublishDialog v-if="confirming" :title="form.title" :audience="form.audience" :survey-unit="form.anonymous || unit === 'person' ? unit : undefined" :run="publish" @close="confirming = false">
       <p>{{ startWords(form.opens_at) }}，{{ fullDayAndTime(form.closes_at) }} 截止。</p>
       <p v-if="consentUse">{{ consentUse }}</p>
       <ol><li v-for="block in blocksOf(questions)" :key="block[0].code">{{ headingOf(block) }}</li></ol>

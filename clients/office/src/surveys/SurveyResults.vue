@@ -15,6 +15,8 @@ import LoadState from '../parts/LoadState.vue'
 import MenuButton from '../parts/MenuButton.vue'
 import PageHead from '../parts/PageHead.vue'
 import RemindDialog from '../parts/RemindDialog.vue'
+import AcceptedCount from '../waiting/AcceptedCount.vue'
+import WaitingNote from '../waiting/WaitingNote.vue'
 import { count, day, fullDayAndTime } from '../words'
 import { sayConsentUse, withoutConsent } from './consent'
 import ExtendSurvey from './ExtendSurvey.vue'
@@ -56,6 +58,7 @@ const others = computed(() =>
 )
 const rule = computed(() => `满意率只算“满意”和“非常满意”，“基本满意”${survey.value?.fairly_counts ? '也算' : '不算'}，“不清楚”不进分母。得分按 100、80、60、40、20 分平均${survey.value?.questions.some((q) => (q.grades ?? 5) < 5) ? '，不足五级的题各级的分值不变' : ''}。`)
 
+const awaitsAnswers = computed(() => survey.value?.status === 'closed' && !survey.value.results_open && !!survey.value.waiting_answers)
 const show = useAction(async () => {
   await want(api.POST('/api/v1/staff/surveys/{id}/results-page', { params, body: { open: !survey.value!.results_open } }))
   await page.refresh()
@@ -98,11 +101,12 @@ async function end() {
         <RouterLink v-if="survey.status === 'open'" class="button go" :to="`/surveys/${id}/doors`">录入纸质问卷</RouterLink>
       </PageHead>
       <p class="card">这份问卷涉及不止一个社区，由街道管理。答卷和统计请向街道了解。</p>
+      <WaitingNote :id="id" of="survey" :waiting="survey.waiting_answers" />
     </template>
     <template v-if="survey && results">
       <PageHead :title="survey.title" :estate-id="estateId">
         <template #crumb><RouterLink to="/surveys">问卷</RouterLink> / {{ day(survey.closes_at) }}截止</template>
-        <button v-if="survey.status === 'closed' || survey.results_open" :disabled="show.busy.value" @click="show.run">{{ survey.results_open ? '停止公开' : '公开结果' }}</button>
+        <button v-if="survey.status === 'closed' || survey.results_open" :disabled="show.busy.value || awaitsAnswers" @click="show.run">{{ survey.results_open ? '停止公开' : '公开结果' }}</button>
         <button v-if="survey.status === 'open'" @click="reminding = true">提醒未填写住户</button>
         <MenuButton words="打印">
           <DownloadButton v-if="survey.status !== 'closed' && !survey.motion_id" :name="survey.title + '空白问卷.pdf'" :load="() => api.GET('/api/v1/staff/surveys/{id}/questionnaire.pdf', { params, parseAs: 'blob' })">打印空白问卷</DownloadButton>
@@ -120,6 +124,7 @@ async function end() {
         <button v-if="survey.status === 'draft'" class="go" @click="confirming = true">发布</button>
         <button v-if="survey.status === 'closed'" class="go" @click="confirming = true">再发起一轮</button>
       </PageHead>
+      <WaitingNote :id="id" class="note" of="survey" :waiting="survey.waiting_answers" :blocks="awaitsAnswers ? '公开结果' : undefined" />
       <ActionNote class="note" :refused="show.refused.value" />
       <section v-if="survey.grade_conflicts" class="card note" role="alert">
         <h2 class="late">选项文字与计分等级不符</h2>
@@ -128,7 +133,7 @@ async function end() {
         <p v-else class="hint">下面各选项的户数是对的。以前的报告和考核里，这些题的满意率、得分不可采用，已上报的请按户数更正。再发起一轮时会按文字重新定级。</p>
       </section>
       <p v-for="warning in survey.warnings" :key="warning.code" class="card note amber" role="alert">{{ warning.message }}</p>
-      <PublishDialog v-if="confirming" :title="survey.title" :audience="survey.audience" :run="survey.status === 'draft' ? publish : again" @close="confirming = false">
+      <PublishDialog v-if="confirming" :title="survey.title" :audience="survey.audience" :survey-unit="survey.anonymous || survey.unit === 'person' ? survey.unit : undefined" :run="survey.status === 'draft' ? publish : again" @close="confirming = false">
         <p v-if="survey.status === 'closed'">发布后马上开始，{{ fullDayAndTime(nextClose) }} 截止，以后可以延长。</p>
         <p v-if="survey.anonymous && survey.status === 'closed'">{{ sayConsentUse(withoutConsent(survey.questions), survey.audience.type, true) }}</p>
         <p v-for="warning in survey.status === 'draft' ? survey.warnings : []" :key="warning.code" class="amber">{{ warning.message }}</p>
@@ -166,6 +171,7 @@ async function end() {
             <h2>作答户数</h2>
             <p class="rate"><BigFigure :value="results.response_rate.toFixed(2) + '%'" /> {{ count(results.responses) }} / {{ count(results.base) }} 户</p>
             <BarLine :whole="results.base" :parts="[{ value: results.responses }]" />
+            <AcceptedCount :id="id" class="hint" of="survey" :accepted="results.channels?.accepted" />
             <p v-if="mayExport && survey.by_door && results.responses" class="hint">
               <DownloadButton :name="survey.title + '逐户答卷.xlsx'" :load="() => api.GET('/api/v1/staff/surveys/{id}/results.xlsx', { params: { ...params, query: { by_door: true } }, parseAs: 'blob' })">下载逐户答卷</DownloadButton>
               含房号，不含敏感题，会留下记录。

@@ -27,7 +27,7 @@ const SUBJECTS: [string, IconName, RegExp][] = [
   ['小区改造', 'building', /^(next_steps|zone_payments)/],
   ['加装电梯', 'arrow-up-down', /^lift/],
   ['资金', 'wallet', /^(offers|collection|vouchers|pay_accounts)/],
-  ['住户和名册', 'house', /^(bindings|wrong_tries|representations|data_requests|ending|content_checks)/],
+  ['住户和名册', 'house', /^(waiting_answers|bindings|wrong_tries|representations|data_requests|ending|content_checks)/],
   ['公告公示', 'megaphone', /^(objections|notices_|revisions)/],
   ['业委会和物业', 'users', /^(foundings|committee_|managers)/],
   ['其他', 'list-todo', /./],

@@ -12,6 +12,7 @@ const LISTS: Partial<Record<Job['code'], string>> = {
   endings: '/endings', ending_tasks: '/endings', data_requests: '/data-requests', content_checks: '/content-checks',
   vouchers: '/funds', pay_accounts: '/funds', doubts: '/doubts', bindings_unlisted: '/bindings?tab=unlisted',
   cases: '/complaints', cases_due: '/complaints?list=due_today', cases_overdue: '/complaints?list=overdue',
+  waiting_answers: '/waiting-answers',
 }
 
 /** What follows a vote's address for the work that is done on another of its pages. */
@@ -26,6 +27,7 @@ const TASKS = ['collection_refunds', 'collections_paused', 'collection_areas', '
 function linkToPlace(code: Job['code'], place: Place | undefined): string | undefined {
   if (LISTS[code] || !place) return LISTS[code]
   if (place.step) return place.step.link
+  if (code === 'bindings_needed') return '/bindings?tab=to_answer&estate=' + place.estate_id
   if (place.motion_id) return code === 'unserved' ? linkToUnserved(place.motion_id) : `/motions/${place.motion_id}${VOTE_PAGES[code] ?? ''}`
   if (code === 'zone_payments') return `/projects/${place.project_id}?do=zone_paid`
   if (place.notice_id) return '/notices/' + place.notice_id

@@ -1,0 +1,46 @@
+package registry
+
+import (
+	"fmt"
+	"time"
+
+	"gorm.io/gorm"
+	"gorm.io/gorm/clause"
+
+	"gongdi/internal/vault"
+	rule "gongdi/model/rule/roster"
+)
+
+// phonesOfUnproven selects the homes without a binding or a document number, once for each phone that may be right.
+const phonesOfUnproven = "SELECT p.id, COALESCE(o.phone, '') AS phone " + HomesJoined + `
+LEFT JOIN owners o ON o.property_id = p.id AND ` + isAlive + " AND NOT " + HasWrongNumber + ` WHERE ?
+AND NOT EXISTS (SELECT 1 FROM owners o WHERE o.property_id = p.id AND o.document_tail_index <> '' AND ` + isAlive + `)
+AND NOT EXISTS (SELECT 1 FROM bindings b WHERE b.property_id = p.id AND ` + ActiveBinding + `
+AND (b.relation = 'owner' OR NOT ?))`
+
+// CountUnverifiable counts the homes that only a clerk can verify: no living owner has a mobile or document
+// number on the list, and nobody is bound yet. With ownersOnly, a tenant's or relative's binding does not help.
+// The condition is on homes p of estates e.
+func CountUnverifiable(db *gorm.DB, v *vault.Vault, homes clause.Expr, ownersOnly bool, now time.Time) (int64, error) {
+	var rows []struct{ ID, Phone string }
+	if err := db.Raw(phonesOfUnproven, homes, now, ownersOnly).Scan(&rows).Error; err != nil {
+		return 0, fmt.Errorf("find the homes that the list cannot verify: %w", err)
+	}
+	all := map[string]bool{}
+	withMobile := map[string]bool{}
+	for _, row := range rows {
+		phone, err := v.Reveal(OwnerPhoneField, row.Phone)
+		if err != nil {
+			return 0, fmt.Errorf("read a phone of home %s: %w", row.ID, err)
+		}
+		all[row.ID] = true
+		if rule.IsMobile(phone) {
+			withMobile[row.ID] = true
+		}
+	}
+	return int64(len(all) - len(withMobile)), nil
+}
+
+// HomesToVerify is a subquery of the homes of an estate with a pending request that was made only to answer.
+// It takes the estate's id.
+const HomesToVerify = "(SELECT property_id FROM bindings WHERE estate_id = ? AND status = 'pending' AND to_answer)"

@@ -1,0 +1,29 @@
+package voting
+
+import (
+	"slices"
+
+	"gorm.io/gorm"
+
+	"gongdi/model"
+	"gongdi/service/registry"
+)
+
+// countUnverifiable counts the homes of a draft's roll that cannot take part by phone until a clerk verifies them.
+func (s *Service) countUnverifiable(db *gorm.DB, m *model.Motion, homes []model.RollProperty) (total int64, _ error) {
+	if m.TakesWaitingAnswers() {
+		return 0, nil
+	}
+	ids := make([]string, len(homes))
+	for i, home := range homes {
+		ids[i] = home.PropertyID
+	}
+	for some := range slices.Chunk(ids, registry.BatchSize) {
+		n, err := registry.CountUnverifiable(db, s.Vault, gorm.Expr("p.id IN ?", some), m.OwnersVote(), s.Now())
+		if err != nil {
+			return 0, err
+		}
+		total += n
+	}
+	return total, nil
+}
