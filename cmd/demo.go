@@ -82,7 +82,8 @@ func (c demoCommand) Run(s *environment) (err error) {
 	cost := h.Identity.Cost
 	h.adjust = func() {
 		h.Identity.Cost, h.Safety.Public = cost, office
-		h.ShowLogins(street.Logins())
+		staff, resident := street.Logins()
+		h.ShowLogins(staff, resident, street.Trial)
 	}
 	h.adjust()
 	if err := printWelcome(s.out, street, platform, clock.Now(), listener.Addr().String(), platformAddress); err != nil {
@@ -168,6 +169,8 @@ func printWelcome(w io.Writer, street *demo.Street, wechat *standin.Platform, no
 	out.printLine("  description      http://%s/docs", api)
 	out.printLine("  WeChat stand-in  %s/_standin/", platform)
 	out.printLine("  SMS stand-in     %s/_sms/", platform)
+	out.printLine("")
+	out.printLine("Press 试一试 in the console and on the phone. Answer, and return to the console: door 301 is green.")
 	out.printLine("")
 	out.printLine("A resident, an owner in 临江花园 who has yet to vote and to sign for a lift (the code serves once, for " +
 		"five minutes):")

@@ -135,10 +135,16 @@ type DemoAccount struct {
 	Password string     `json:"password"`
 }
 
+// DemoTrial is where 试一试 leads: a poll, and an owner who has yet to answer it.
+type DemoTrial struct {
+	OpenID   string `json:"openid"`
+	MotionID string `json:"motion_id"`
+}
+
 // ShowLogins tells both clients whom one can be at a click: staff, and the
 // openid of a resident. Only the demo calls it; elsewhere the address is unknown.
-func (s *Server) ShowLogins(staff []DemoAccount, resident string) {
+func (s *Server) ShowLogins(staff []DemoAccount, resident string, trial DemoTrial) {
 	s.API.Engine().GET("/_demo/logins", func(c *gin.Context) {
-		c.JSON(http.StatusOK, gin.H{"staff": staff, "resident": gin.H{"openid": resident}})
+		c.JSON(http.StatusOK, gin.H{"staff": staff, "resident": gin.H{"openid": resident}, "trial": trial})
 	})
 }

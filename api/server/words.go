@@ -123,8 +123,8 @@ func Words() map[string]WordList {
 // homeWords are of homes, their owners and who is bound to them.
 func homeWords() map[string]WordList {
 	return map[string]WordList{
-		"binding_list":  sortWords(binding.ListWords),
-		"binding_seen":  sortWords(binding.SeenWords),
+		"binding_list": sortWords(binding.ListWords),
+		"binding_seen": sortWords(binding.SeenWords),
 		"binding_queue": sortWords(map[string]string{"unlisted": "待改名册", "review": "待复核", "decided": "已办理",
 			"to_answer": "只为作答"}),
 		"area_source": listOf([]word[model.AreaSource]{

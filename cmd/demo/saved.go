@@ -16,6 +16,7 @@ const savedFile = "street.json"
 type savedStreet struct {
 	Logins  []server.DemoAccount
 	First   string
+	Trial   server.DemoTrial
 	OpenIDs []string
 }
 
@@ -27,7 +28,7 @@ func (s *Street) Save(ctx context.Context, folder string) error {
 	if err := s.FreezeAssessment(ctx); err != nil {
 		return err
 	}
-	saved := savedStreet{Logins: s.logins, First: s.first}
+	saved := savedStreet{Logins: s.logins, First: s.first, Trial: s.Trial, OpenIDs: s.answerers}
 	for _, r := range s.phones {
 		saved.OpenIDs = append(saved.OpenIDs, r.openID)
 	}
@@ -53,6 +54,7 @@ func (s *Street) LoadOrSeed(ctx context.Context, folder string) (loaded bool, _ 
 	}
 	s.logins = saved.Logins
 	s.first = saved.First
+	s.Trial = saved.Trial
 	for _, openID := range saved.OpenIDs {
 		s.platform.LoginCode(openID) // makes the resident known to the new stand-in
 	}

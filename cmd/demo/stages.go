@@ -16,7 +16,7 @@ import (
 var smallEstates = []struct {
 	name, community              string
 	builtYear, buildings, floors int
-	advance                      func(*Street, context.Context, string) error // nil where the year rules it out
+	advance                      func(*Street, context.Context, string) error // nil where the year rules it out, or a poll runs
 }{
 	{"食品厂宿舍", "新城社区", 1995, 2, 7, (*Street).findEligible},
 	{"邮电局宿舍", "石岭社区", 1991, 2, 5, (*Street).askBySurvey},
@@ -25,13 +25,19 @@ var smallEstates = []struct {
 	{"银行宿舍", "石岭社区", 1993, 3, 6, (*Street).renewAndEvaluate},
 	{"锅炉厂宿舍", "石岭社区", 1984, 1, 7, (*Street).stopForPlanning},
 	{"锦绣新苑", "新城社区", 2012, 2, 11, nil},
+	{trialEstate, "石岭社区", 1992, 1, 6, nil},
+	{namesOnlyEstate, "石岭社区", 1987, 1, 6, nil},
 }
+
+// smallOwner owns a home in a small estate. The list may lack her number.
+type smallOwner struct{ name, phone string }
 
 // importSmallEstates imports their homes, with invented owners.
 func (s *Street) importSmallEstates(ctx context.Context) error {
 	surnames := []rune("王李张刘陈杨黄赵周吴徐孙胡朱高林何郭罗")
 	names := strings.Fields("秀英 建国 桂兰 志强 玉珍 德明 淑芬 永贵 丽华 国平 春梅")
 	list := []byte("小区,社区,楼栋,单元,房号,用途,面积,产权人,联系电话,建成年份\n")
+	s.listed = map[string]smallOwner{}
 	n := 0
 	for _, e := range smallEstates {
 		for i := range e.buildings * e.floors * 2 {
@@ -40,9 +46,15 @@ func (s *Street) importSmallEstates(ctx context.Context) error {
 			if n == 1 { // as in a real list, for the visitor to complete
 				area = ""
 			}
-			list = fmt.Appendf(list, "%s,%s,%d栋,1单元,%d0%d,住宅,%s,%c%s,1990857%04d,%d\n", e.name, e.community,
-				i/2/e.floors+1, i/2%e.floors+1, i%2+1, area,
-				surnames[n%len(surnames)], names[n%len(names)], n, e.builtYear)
+			building := i/2/e.floors + 1
+			room := (i/2%e.floors+1)*100 + i%2 + 1
+			owner := smallOwner{string(surnames[n%len(surnames)]) + names[n%len(names)], fmt.Sprintf("1990857%04d", n)}
+			s.listed[fmt.Sprintf("%s%d栋1单元%d", e.name, building, room)] = owner
+			if e.name == namesOnlyEstate {
+				owner.phone = ""
+			}
+			list = fmt.Appendf(list, "%s,%s,%d栋,1单元,%d,住宅,%s,%s,%s,%d\n", e.name, e.community, building, room, area,
+				owner.name, owner.phone, e.builtYear)
 		}
 	}
 	return s.importList(ctx, list)

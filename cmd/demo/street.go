@@ -48,6 +48,9 @@ type Street struct {
 	phones      map[string]resident       // by the owner's document number
 	lift        string                    // the variant that a stairwell votes on
 	first       string                    // openid of the resident whose code is shown
+	listed      map[string]smallOwner     // by estate and label of the home
+	answerers   []string                  // openids of the residents of small estates
+	Trial       server.DemoTrial
 }
 
 // New returns a street that is yet to be seeded. The server must run on the given clock.
@@ -71,7 +74,8 @@ func (s *Street) Seed(ctx context.Context) error {
 		return err
 	}
 	for _, step := range []func(context.Context) error{
-		s.importRoster, s.createStaff, s.seedAbsentOwners, s.importSmallEstates, s.prepareVotes, s.foundCommittee,
+		s.importRoster, s.createStaff, s.seedAbsentOwners, s.importSmallEstates, s.seedWaitingAnswers, s.seedTrial,
+		s.prepareVotes, s.foundCommittee,
 		s.liftVariants, s.liftSettled, s.liftSealed, s.liftIntents, s.signHalf, s.liftSteps,
 		s.liftMoney, s.schemeOpen, s.createSchemes, s.liftScheduled, s.surveyWishes, s.publiciseParking, s.surveyClosing,
 		s.fileCases, s.createProjects, s.assemblySealed, s.assemblyOpen,

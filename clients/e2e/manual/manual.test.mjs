@@ -83,5 +83,6 @@ test('the demo has what the README says', async (t) => {
   await p.sees('去投票')
   await p.settled()
   await p.page.screenshot({ path: forReadme('phone.png') })
+  await p.tap('换一位示例业主')
   await p.sees('请您家签出资协议')
 })

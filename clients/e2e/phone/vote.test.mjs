@@ -62,7 +62,7 @@ test('a visitor votes as the sample owner: the door turns green, and the vote wa
   await desk.getByRole('button', { name: label + '，已送达' }).waitFor()
 
   await p.go('home/index')
-  await p.tap('试一试')
+  await p.tap('换一位示例业主')
   await p.sees('临江花园 ' + label)
   await p.tap('去投票')
   await p.choose(/^\s*同意/)

@@ -47,7 +47,7 @@ export async function openMotion(kind = 'ordinary') {
 }
 
 let sample
-/** sampleOwner is the demo's own resident, whose vote is left to the journey that begins at 试一试. */
+/** sampleOwner is the demo's own resident, whose vote is left to the journey that takes her phone. */
 export async function sampleOwner() {
   if (sample) return sample
   const { openid } = (await ask('GET', '/_demo/logins')).resident

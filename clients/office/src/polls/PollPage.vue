@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed } from 'vue'
+import { computed, onScopeDispose } from 'vue'
 import { useRoute } from 'vue-router'
 import { session } from '../api/session'
 import DoubtList from '../doubts/DoubtList.vue'
@@ -50,6 +50,13 @@ const showsRoll = computed(() => {
 const attachments = computed(() =>
   (props.motion.file_ids ?? []).map((file) => `/api/v1/staff/motions/${props.motion.id}/files/${file}`),
 )
+
+// Residents answer while the clerk is in another window.
+function catchUp(): void {
+  if (props.motion.status === 'open' && !session.ended) void props.refresh()
+}
+addEventListener('focus', catchUp)
+onScopeDispose(() => removeEventListener('focus', catchUp))
 </script>
 
 <template>

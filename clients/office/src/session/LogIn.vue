@@ -1,9 +1,12 @@
 <script setup lang="ts">
+import { ref } from 'vue'
 import SetupHint from '../system/SetupHint.vue'
 import { site } from '../system/site'
 import SponsorLine from '../system/SponsorLine.vue'
 import DemoLogIns from './DemoLogIns.vue'
 import LogInForm from './LogInForm.vue'
+
+const isDemo = ref(false)
 </script>
 
 <template>
@@ -11,10 +14,10 @@ import LogInForm from './LogInForm.vue'
     <header><b>共缔</b><span>老旧小区改造</span></header>
     <main>
       <SetupHint />
-      <LogInForm>
+      <DemoLogIns @found="isDemo = true" />
+      <LogInForm :is-secondary="isDemo">
         <p class="hint">忘记密码，请找系统管理员重设。<br />连续输错 10 次，要等 15 分钟。</p>
       </LogInForm>
-      <DemoLogIns />
     </main>
     <footer>
       <p v-if="site?.mini_program || site?.official_account">业主和居民请用微信扫描单元门或公告上的码。</p>

@@ -3,7 +3,10 @@ import { computed, nextTick, ref } from 'vue'
 import { useAction } from '../api/action'
 import { logIn } from './reopen'
 
-const props = defineProps<{ username?: string }>() // given where the same person logs in again
+const props = defineProps<{
+  username?: string // given where the same person logs in again
+  isSecondary?: boolean // the page has another green button
+}>()
 
 const username = ref(props.username ?? '')
 const password = ref('')
@@ -33,7 +36,7 @@ async function submit() {
     <label>密码<input v-model="password" type="password" autocomplete="current-password" required :autofocus="!!props.username" /></label>
     <label v-if="asksTotp">动态口令<input ref="totpField" v-model="totp" inputmode="numeric" autocomplete="one-time-code" /></label>
     <p v-if="refused" class="late" role="alert">{{ refused }}</p>
-    <button class="go" :disabled="entry.busy.value">登录</button>
+    <button :class="{ go: !isSecondary }" :disabled="entry.busy.value">登录</button>
     <slot />
   </form>
 </template>
@@ -41,5 +44,6 @@ async function submit() {
 <style scoped>
 form { width: min(380px, 100vw - 52px); padding: 26px 32px 24px; display: grid; gap: 14px; }
 input { padding: 9px 12px; font-size: 16px; }
-.go { border: 0; padding: 10px; font-size: 16px; }
+.go { border: 0; }
+button { padding: 10px; font-size: 16px; }
 </style>

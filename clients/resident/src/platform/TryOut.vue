@@ -1,20 +1,25 @@
 <script setup lang="ts">
-// In a browser one may take the phone of the demo's resident. The mini-program has nothing here.
+// In a demo one may take a sample owner's phone. `first` is the green button. The mini-program has nothing here.
 // #ifdef H5
-import { ref } from 'vue'
-import { becomePerson, demoResident } from './login'
+import { demoOwners, loadDemoOwners } from './demo'
+import { becomePerson, standInPerson } from './login'
 
-const resident = ref<string>()
-demoResident().then((openid) => (resident.value = openid))
+function switchOwner() {
+  const { trial, resident } = demoOwners.value!
+  becomePerson(standInPerson() === resident.openid ? trial.openid : resident.openid)
+}
+loadDemoOwners()
 // #endif
+defineProps<{ first?: boolean }>()
 defineOptions({ options: { virtualHost: true } })
 </script>
 <template>
   <!-- #ifdef H5 -->
-  <view v-if="resident" class="paper list">
-    <button class="row" @click="becomePerson(resident)">
+  <button v-if="demoOwners && first" class="do" @click="becomePerson(demoOwners.trial.openid)">试一试：当一回业主</button>
+  <view v-else-if="demoOwners" class="paper list">
+    <button class="row" @click="switchOwner">
       <view>
-        <view class="strong">试一试：用示例业主的手机</view>
+        <view class="strong">换一位示例业主</view>
         <view class="small">只在演示里有</view>
       </view>
     </button>

@@ -65,21 +65,6 @@ function askStandIn(what: string, data: object): Promise<string> {
 }
 
 // #ifdef H5
-/** demoResident is the WeChat user whom a demo has ready; nobody elsewhere, and nobody for that user itself. */
-export function demoResident(): Promise<string | undefined> {
-  if (inWechatBrowser) return Promise.resolve(undefined)
-  return new Promise((done) =>
-    uni.request({
-      url: '/_demo/logins',
-      success: (r) => {
-        const openid = (r.data as { resident?: { openid: string } }).resident?.openid
-        done(openid === standInPerson() ? undefined : openid)
-      },
-      fail: () => done(undefined),
-    }),
-  )
-}
-
 /** becomePerson takes somebody else's phone. */
 export function becomePerson(openid: string): void {
   wipeStored()

@@ -13,6 +13,7 @@ import Opening from '../../parts/Opening.vue'
 import Screen from '../../parts/Screen.vue'
 import SelfCheckLink from '../../parts/SelfCheckLink.vue'
 import SponsorLine from '../../parts/SponsorLine.vue'
+import { demoOwners } from '../../platform/demo'
 import { go } from '../../platform/navigate'
 import { readStored, removeStored, writeStored } from '../../platform/store'
 import { shieldFromSecondTap } from '../../platform/taps'
@@ -140,7 +141,8 @@ function openList(section: string) {
     <view v-else class="paper first top-card">
       <view class="sub">先找到您家</view>
       <view class="lead">找到了就能投票、看公告</view>
-      <button class="do" @click="findHome()">找到您家</button>
+      <button :class="['do', demoOwners ? 'calm' : '']" @click="findHome()">找到您家</button>
+      <TryOut v-if="demoOwners" first />
     </view>
     <view class="tiles places">
       <button class="tile place" @click="openList('motions')"><view class="badge"><LineIcon name="vote" /></view>投票</button>

@@ -1,0 +1,121 @@
+package demo
+
+import (
+	"context"
+	"fmt"
+	"time"
+
+	"gongdi/api/server"
+	"gongdi/model"
+	"gongdi/model/rule/vote"
+	"gongdi/service/registry/binding"
+	"gongdi/service/voting"
+	"gongdi/service/voting/ballot"
+	"gongdi/service/voting/doors"
+	"gongdi/service/waiting"
+)
+
+// The estates of the ordinary case, a willingness poll.
+const (
+	trialEstate     = "运输公司宿舍"
+	namesOnlyEstate = "茶厂宿舍"
+)
+
+// seedTrial runs the poll to which 试一试 leads. It has its quorum, and the visitor has yet to answer.
+func (s *Street) seedTrial(ctx context.Context) error {
+	m, homes, err := s.openPoll(ctx, trialEstate)
+	if err != nil {
+		return err
+	}
+	if err := s.castBallots(ctx, m, 0, "a.o......a.."); err != nil {
+		return err
+	}
+	for _, i := range []int{1, 3, 5, 6, 8, 11} {
+		r, _, err := s.applyFor(ctx, trialEstate, homes[i], binding.BindRequest{Relation: model.RelationOwner})
+		if err != nil {
+			return err
+		}
+		answer := ballot.Vote{MotionID: m.ID, VoterID: homes[i].ID, Choice: vote.Agree}
+		if _, err := s.Voting.Ballots.Cast(ctx, r.caller, answer); err != nil {
+			return err
+		}
+	}
+	visitor, _, err := s.applyFor(ctx, trialEstate, homes[4], binding.BindRequest{Relation: model.RelationOwner})
+	s.Trial = server.DemoTrial{OpenID: visitor.openID, MotionID: m.ID}
+	return err
+}
+
+// seedWaitingAnswers runs a poll where the list has only names. Of ten waiting answers, three need a look.
+func (s *Street) seedWaitingAnswers(ctx context.Context) error {
+	m, homes, err := s.openPoll(ctx, namesOnlyEstate)
+	if err != nil {
+		return err
+	}
+	if err := s.enterPaper(ctx, m, homes[0], vote.Agree); err != nil { // this home answers twice
+		return err
+	}
+	unlisted := map[int]binding.BindRequest{
+		3: {Name: "田小梅", Relation: model.RelationOwner},
+		6: {Name: "宋家宝", Relation: model.RelationTenant},
+	}
+	for i, door := range homes[:10] {
+		s.clock.daysAgo(2 - float64(i)/100)
+		request, isUnlisted := unlisted[i]
+		if !isUnlisted {
+			request.Name = s.listed[namesOnlyEstate+door.Properties[0].Label].name
+			request.Relation = model.RelationOwner
+		}
+		request.ToAnswer = new(true)
+		r, id, err := s.applyFor(ctx, namesOnlyEstate, door, request)
+		if err != nil {
+			return err
+		}
+		_, err = s.Waiting.Answer(ctx, r.caller, id, waiting.Subject{MotionID: m.ID}, waiting.Content{Choice: vote.Agree})
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// openPoll publishes a poll as the console's form fills it in, and returns its doors.
+func (s *Street) openPoll(ctx context.Context, estate string) (*model.Motion, []doors.Door, error) {
+	s.clock.daysAgo(13) // before the poll of 石岭小区, which browser journeys find as the latest
+	if err := s.findEligible(ctx, estate); err != nil {
+		return nil, nil, err
+	}
+	m, err := s.publishMotion(ctx, estate, voting.Draft{
+		Kind: model.Willingness, Title: estate + "改造意愿征询", Summary: pollWorks, Text: pollWorks,
+		OpensAt: s.today().AddDays(1).Start().Add(9 * time.Hour), ClosesAt: s.today().AddDays(22).Start().Add(18 * time.Hour),
+	})
+	if err != nil {
+		return nil, nil, err
+	}
+	s.clock.daysAgo(3)
+	homes, _, err := s.Voting.Doors.List(ctx, doors.Query{MotionID: m.ID, Limit: 100})
+	return m, homes, err
+}
+
+// applyFor has a new account ask for a home of a small estate, with a number that WeChat confirms.
+// It returns the account and the id of its binding.
+func (s *Street) applyFor(ctx context.Context, estate string, door doors.Door,
+	request binding.BindRequest) (r resident, _ string, _ error) {
+	home := door.Properties[0]
+	r.openID = fmt.Sprintf("demo-answerer-%02d", len(s.answerers)+1)
+	s.answerers = append(s.answerers, r.openID)
+	_, person, err := s.Identity.EnterWechat(ctx, s.platform.LoginCode(r.openID), "演示手机")
+	if err != nil {
+		return r, "", err
+	}
+	r.caller = model.Caller{Kind: model.ResidentSession, ID: person.ID}
+	request.PropertyID = home.PropertyID
+	request.PhoneCode = s.platform.PhoneCode(r.openID, s.listed[estate+home.Label].phone)
+	if request.PrivacyVersion, _, err = s.Identity.ShowPrivacy(ctx, "", ""); err != nil {
+		return r, "", err
+	}
+	b, err := s.Bindings.Bind(ctx, r.caller, request)
+	if err != nil {
+		return r, "", err
+	}
+	return r, b.ID, nil
+}
