@@ -234,6 +234,7 @@ func (s *Server) addVoting(o Options, key *evidence.Key) {
 	if o.Settings.Wechat.BaseURL != "" {
 		s.Codes.Account += "@standin" // its codes open nothing in WeChat
 	}
+	s.Surveys.Codes = s.Codes
 	if !s.Codes.OnPaper {
 		s.Voting.Code = s.Codes.OfMotion
 		s.Voting.DoorListCode = s.Codes.OfDoorList

@@ -60,11 +60,8 @@ func (s *sheet) plainHeight(text string) float64 {
 
 func (s *sheet) drawMatrix(label string, rows []opinion.Question, numbers []string) {
 	t := table{columns: []column{{"项目", 2.8, flushLeft}}}
-	for _, o := range rows[0].Choices() {
-		t.columns = append(t.columns, column{o.Label, 1, centred})
-	}
-	if rows[0].UnknownOption == "" {
-		t.columns = append(t.columns, column{"不清楚", 1, centred})
+	for _, head := range listMatrixHeads(&rows[0]) {
+		t.columns = append(t.columns, column{head, 1, centred})
 	}
 	boxes := slices.Repeat([]string{"☐"}, len(t.columns)-1)
 	for i, q := range rows {
@@ -76,6 +73,16 @@ func (s *sheet) drawMatrix(label string, rows []opinion.Question, numbers []stri
 	}
 	s.drawPlain(label)
 	s.drawTable(t)
+}
+
+func listMatrixHeads(q *opinion.Question) (heads []string) {
+	for _, o := range q.Choices() {
+		heads = append(heads, o.Label)
+	}
+	if q.UnknownOption == "" {
+		heads = append(heads, "不清楚")
+	}
+	return heads
 }
 
 // tableStart is room for the head and the first rows of a matrix.

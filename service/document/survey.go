@@ -4,6 +4,7 @@ import (
 	"encoding/csv"
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 
 	"gongdi/model"
@@ -17,6 +18,8 @@ type SurveyReport struct {
 	Rate                                string
 	Few                                 bool           // fewer than five took part in an anonymous survey
 	PhoneAnswers                        string         // what became of waiting answers; empty without any
+	Estates                             string         // of a community or street
+	Entered                             string         // says how many answers staff entered
 	Consent                             *SurveyConsent // nil without a consent question
 	Questions                           []SurveyQuestion
 	Earlier                             *SurveyRound // nil for none
@@ -50,6 +53,7 @@ type SurveyQuestion struct {
 	Marks                   []SurveyMark // 满意率, mean and the like
 	Condition               string       // when it was shown; empty for always
 
+	IsGraded         bool // a satisfaction question; its marks are rate and score
 	HasUnknownOption bool // 不清楚 is among its options
 }
 
@@ -123,7 +127,7 @@ func SurveyBook(w io.Writer, r SurveyReport, c CodedAnswers) error {
 	t.addRow("", "", "", "（空）", "应答而未作答", "")
 	t.addRow("", "", "", "NA", "按前面的回答未显示", "")
 	t.finishSheet()
-	writeAboutSheet(b, r.Title, r.From, r.PhoneAnswers+r.Rule)
+	writeAboutSheet(b, r.Title, r.From, r.Entered+r.PhoneAnswers+r.Rule)
 	return b.writeFile(w)
 }
 
@@ -165,7 +169,7 @@ func digitsOnly(text string) bool {
 	return true
 }
 
-// SurveyPDF writes the figures as a report with bars: A4.
+// SurveyPDF writes the figures as a report, satisfaction in a table and the rest with bars: A4.
 func SurveyPDF(w io.Writer, r SurveyReport) error {
 	subject := strings.TrimSuffix(strings.TrimSuffix(r.Title, "表"), "问卷")
 	s, err := newSheet(subject + "结果报告")
@@ -173,16 +177,24 @@ func SurveyPDF(w io.Writer, r SurveyReport) error {
 		return fmt.Errorf("write a survey's report: %w", err)
 	}
 	s.drawTitle(subject, "结果报告")
-	s.drawFacts(textWidth, fact{"调查范围", r.Audience}, fact{"调查时间", r.Period}, fact{"作答单位", r.Unit},
+	s.drawFacts(textWidth, fact{"调查范围", r.Audience}, fact{"调查小区", r.Estates},
+		fact{"调查时间", r.Period}, fact{"作答单位", r.Unit},
 		fact{"应答与收回", fmt.Sprintf("应答 %d 户，收回 %d 份，应答率 %s", r.Base, r.Responses, r.Rate)},
-		fact{"手机作答", r.PhoneAnswers}, fact{"计算口径", r.Rule})
+		fact{"录入情况", r.Entered}, fact{"手机作答", r.PhoneAnswers}, fact{"计算口径", r.Rule})
 	if r.Few {
 		s.drawPlain("匿名问卷收回不足五份，不公布结果。")
 	} else if r.Consent != nil {
 		s.drawSurveyConsent(r.Consent)
 	}
 	words := "各项占比以有效回答为基数，四舍五入保留两位小数；多选题和排序题各项占比之和可以超过 100%。" + provenanceText(r.From)
-	for rest := r.Questions; len(rest) > 0; {
+	graded := slices.DeleteFunc(slices.Clone(r.Questions), func(q SurveyQuestion) bool { return !q.IsGraded })
+	rest := slices.DeleteFunc(slices.Clone(r.Questions), func(q SurveyQuestion) bool { return q.IsGraded })
+	belowGrades := 0.0
+	if len(rest) == 0 && r.Earlier == nil {
+		belowGrades = smallLead/2 + s.sealedHeight(words)
+	}
+	s.drawGrades(graded, belowGrades)
+	for len(rest) > 0 {
 		q, n, below := rest[0], 1, 0.0
 		for q.Matrix != "" && n < len(rest) && rest[n].Matrix == q.Matrix {
 			n++

@@ -175,16 +175,24 @@ func (s *Service) CodeFor(ctx context.Context, caller model.Caller, kind, id str
 // OfMotion returns the code of a motion as a picture, or none when WeChat fails:
 // a result or ballot is printed without a code rather than late or with a dead one.
 func (s *Service) OfMotion(ctx context.Context, m *model.Motion) ([]byte, error) {
-	return s.drawForPaper(ctx, "motion", m)
+	return s.drawForPaper(ctx, "motion", m.ID, m.Title)
 }
 
 // OfDoorList is OfMotion for a sealed vote's list of doors.
 func (s *Service) OfDoorList(ctx context.Context, m *model.Motion) ([]byte, error) {
-	return s.drawForPaper(ctx, "participation", m)
+	return s.drawForPaper(ctx, "participation", m.ID, m.Title)
 }
 
-func (s *Service) drawForPaper(ctx context.Context, kind string, m *model.Motion) ([]byte, error) {
-	c, err := s.drawCode(ctx, m.Title, kinds[kind].letter+":"+m.ID)
+// OfSurvey is OfMotion for a survey. A draft has no code, nor has a survey that is answered on paper alone.
+func (s *Service) OfSurvey(ctx context.Context, v *model.Survey) ([]byte, error) {
+	if s.OnPaper || v.Stage == model.SurveyDraft {
+		return nil, nil
+	}
+	return s.drawForPaper(ctx, "survey", v.ID, v.Title)
+}
+
+func (s *Service) drawForPaper(ctx context.Context, kind, id, title string) ([]byte, error) {
+	c, err := s.drawCode(ctx, title, kinds[kind].letter+":"+id)
 	if errors.Is(err, ErrNotDrawn) {
 		return nil, nil
 	}

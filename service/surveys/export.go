@@ -36,7 +36,8 @@ type Template struct {
 }
 
 // Templates are the questionnaires that come with the program: wishes at the
-// door (入户意愿调查表), satisfaction (改造满意度调查), management (长效管理模式意愿).
+// door (入户意愿调查表), satisfaction (改造满意度调查), management (长效管理模式意愿), and
+// satisfaction on one page (改造满意度问卷).
 func Templates() ([]Template, error) {
 	var out []Template
 	if err := json.Unmarshal(templateData, &out); err != nil {
@@ -53,10 +54,7 @@ func newSurveyReport(r *Results, earlier *Comparison) document.SurveyReport {
 		Few:    r.Hidden,
 		Period: periodOf(v),
 		Unit:   map[model.SurveyUnit]string{model.PerHousehold: "一户一表", model.PerPerson: "按人"}[v.Unit],
-		Rule:   "满意率＝（非常满意＋满意）÷有效回答；满意度得分按 100、80、60、40、20 加权平均",
-	}
-	if v.FairlyCounts {
-		out.Rule = "满意率＝（非常满意＋满意＋基本满意）÷有效回答；满意度得分按 100、80、60、40、20 加权平均"
+		Rule:   sayRateRule(r.Questions), Entered: sayEntered(r),
 	}
 	if v.Anonymous {
 		out.Unit += "，匿名"
@@ -66,14 +64,11 @@ func newSurveyReport(r *Results, earlier *Comparison) document.SurveyReport {
 	for i, f := range r.Questions {
 		questions[i] = *f.Question
 	}
-	if slices.ContainsFunc(questions, func(q opinion.Question) bool { return q.HasFewerGrades() }) {
-		out.Rule += "，不足五级的题各级的分值不变"
-	}
 	for i, f := range r.Questions {
 		q := document.SurveyQuestion{Code: f.Question.Code, Type: typeWord(f.Question), Label: f.Question.Title(),
 			Matrix: f.Question.Matrix, Row: f.Question.Label, Inline: f.Question.Inline,
-			HasUnknownOption: f.Question.UnknownOption != "",
-			Valid:            f.Valid, Unknown: f.Unknown, Missing: f.Missing, Condition: opinion.SayCondition(questions, i)}
+			HasUnknownOption: f.Question.UnknownOption != "", IsGraded: f.Question.Type == opinion.Satisfaction,
+			Valid: f.Valid, Unknown: f.Unknown, Missing: f.Missing, Condition: opinion.SayCondition(questions, i)}
 		for _, c := range f.Counts {
 			if c.N == 0 && f.Question.IsWideScale() {
 				continue
@@ -89,8 +84,8 @@ func newSurveyReport(r *Results, earlier *Comparison) document.SurveyReport {
 				q.Marks = append(q.Marks, document.SurveyMark{Name: m.name, Value: decimalText(*m.value) + m.unit})
 			}
 		}
-		if conflict := f.Question.GradeConflict(); conflict != "" {
-			q.Marks = []document.SurveyMark{{Name: "满意率", Value: "分级有误，不予计算（" + conflict + "）"}}
+		if f.Question.GradeConflict() != "" {
+			q.Marks = []document.SurveyMark{{Name: "满意率", Value: "分级有误"}}
 		}
 		for i, p := range f.Places {
 			if p.Named > 0 {
@@ -118,6 +113,9 @@ func (s *Service) Printed(ctx context.Context, caller model.Caller, r *Results,
 		return out, err
 	}
 	out.PhoneAnswers = phoned.Describe()
+	if out.Estates, err = s.nameEstates(ctx, r.Survey); err != nil {
+		return out, err
+	}
 	out.From, err = identity.Maker(s.DB.Read(ctx), s.Vault, caller.ID, s.Now())
 	return out, err
 }
@@ -141,26 +139,6 @@ func (s *Service) Report(ctx context.Context, caller model.Caller, v *model.Surv
 	return document.SurveyPDF(w, report)
 }
 
-// PrintBlank writes the questionnaire to hand out. It refuses one that is printed on a motion's
-// ballot papers, and one that is over: their papers could not be entered.
-func (s *Service) PrintBlank(ctx context.Context, caller model.Caller, v *model.Survey, w io.Writer) error {
-	switch {
-	case v.MotionID != "":
-		return ErrWithMotion.Carrying("motion_id", v.MotionID)
-	case v.StatusAt(s.Now()) == model.SurveyClosed:
-		return ErrNotOpen
-	}
-	questions, err := Questions(v)
-	if err != nil {
-		return err
-	}
-	from, err := identity.Maker(s.DB.Read(ctx), s.Vault, caller.ID, s.Now())
-	if err != nil {
-		return err
-	}
-	return document.BlankSurvey(w, v, questions, from)
-}
-
 func earlierRound(c *Comparison) *document.SurveyRound {
 	if c == nil {
 		return nil
@@ -171,7 +149,7 @@ func earlierRound(c *Comparison) *document.SurveyRound {
 		Rate: decimalText(c.Earlier.Rate) + "%", Few: c.Hidden,
 	}
 	if !c.SameRule {
-		out.Rule = "两轮对“基本满意”是否计入满意的口径不同，不比较满意率。"
+		out.Rule = "两轮对中间一级是否计入满意的口径不同，不比较满意率。"
 	}
 	for _, change := range c.Changes {
 		for _, m := range []struct {

@@ -45,6 +45,9 @@ func (s *Service) Publish(ctx context.Context, caller model.Caller, id string) (
 		case !now.Before(v.ClosesAt):
 			return ErrOver
 		}
+		if err := checkOneYes(v); err != nil { // a copy, or the draft of an earlier release
+			return err
+		}
 		// With the area named, neither engine reads the homes of the whole county.
 		inArea, codes := access.WhereArea("e.area_code", v.AreaCode)
 		taken := tx.Exec(takeHomes+homesAsked[v.Unit]+registry.InAudience[v.AudienceType]+" AND "+inArea,

@@ -101,6 +101,7 @@ func (r *sheetReader) tidyLabels() {
 		if q.Type == opinion.Single {
 			r.warnOfUngraded(q, &r.places[i])
 		}
+		r.readInstructions(i)
 	}
 	opinion.MarkUnknownOptions(r.questions)
 }

@@ -35,7 +35,7 @@ func ReadQuestionnaire(ctx context.Context, src io.ReaderAt, size int64) ([]opin
 	r.completeQuestions()
 	r.tidyLabels()
 
-	for _, f := range opinion.Check(r.questions, "") {
+	for _, f := range append(opinion.Check(r.questions, ""), opinion.CheckOneYes(r.questions, "")...) {
 		r.placeFinding(f)
 	}
 	if len(r.refusal.Fields) > 0 {

@@ -16,6 +16,7 @@ import (
 	"gongdi/model/rule/opinion"
 	"gongdi/service/access"
 	"gongdi/service/audit"
+	"gongdi/service/doorcode"
 	"gongdi/service/registry"
 )
 
@@ -24,6 +25,7 @@ type Service struct {
 	DB    *store.DB
 	Vault *vault.Vault
 	Audit *audit.Log
+	Codes *doorcode.Service
 	store.Clock
 	// pending holds, of anonymous answers, which estate and building they are
 	// from, until there are enough of them.

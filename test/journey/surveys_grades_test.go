@@ -30,7 +30,7 @@ func TestContradictingGradesArePointedOutAndTheNextRoundIsRight(t *testing.T) {
 		s.Put(s.clerk, path+"/responses/"+home,
 			object{"visit": "answered", "answers": object{"s": "very_satisfied"}}).Want(200)
 		report := printedWords(t, s.Get(s.clerk, path+"/report.pdf").Want(200))
-		if !strings.Contains(report, "分级有误") || strings.Contains(report, "满意率：100") {
+		if !strings.Contains(report, "分级有误") || strings.Contains(report, "100.00") {
 			t.Errorf("the report prints a wrong rate: %s", report)
 		}
 		next := s.Post(s.clerk, path+"/copy", nil).Want(201)

@@ -28,6 +28,7 @@ type FigureBody struct {
 	Median   *opinion.Hundredths           `json:"median,omitempty"`
 	Ranking  []opinion.RankedOption        `json:"ranking,omitempty"`
 
+	RateFormula   string `json:"rate_formula,omitempty" example:"（满意＋比较满意）÷有效回答" doc:"of satisfaction_rate, in the question's own grades"`
 	GradeConflict string `json:"grade_conflict,omitempty" doc:"labels that contradict their grades; rate and score are then wrong"`
 }
 
@@ -40,7 +41,7 @@ func Figures(figures []opinion.Figure) []FigureBody {
 			Valid: f.Valid, Unknown: f.Unknown, Missing: f.Missing, NotShown: f.NotShown,
 			Counts: map[string]int64{}, Shares: map[string]opinion.Hundredths{}, Labels: map[string]string{},
 			Rate: f.Rate, Score: f.Score, Mean: f.Mean, Median: f.Median, Ranking: f.Places,
-			GradeConflict: f.Question.GradeConflict(),
+			GradeConflict: f.Question.GradeConflict(), RateFormula: f.RateFormula(),
 		}
 		if f.Question.Matrix != "" {
 			b.Matrix, b.Row = f.Question.Matrix, f.Question.Label

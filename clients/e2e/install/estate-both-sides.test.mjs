@@ -446,13 +446,11 @@ async function buildAndHandOver() {
 async function answerSurvey(owner) {
   await owner.begin('去填', 'survey')
   await owner.tap('开始填')
-  for (let n = 1; n <= 10; n++) {
+  for (let n = 1; n <= 5; n++) {
     await owner.sees(`第${n}题`)
     await owner.tap(/^\s*满意/)
   }
-  await owner.sees('第11题')
-  await owner.tap(/^9$/)
-  await owner.sees('第12题')
+  await owner.sees('第6题')
   await owner.tap('这题不答')
   await owner.tap('交上去')
   await owner.reads('填好了', 'answered')

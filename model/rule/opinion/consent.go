@@ -2,6 +2,7 @@ package opinion
 
 import (
 	"fmt"
+	"regexp"
 	"slices"
 )
 
@@ -50,6 +51,36 @@ func (c *checker) checkConsent(all []Question, i int) {
 	} else if why := all[i].whyUnfitForConsent(); why != "" {
 		c.addFinding(place, why)
 	}
+}
+
+var (
+	assent = regexp.MustCompile(`同意|赞成|赞同|支持|愿意|认可|认同`)
+	denial = regexp.MustCompile(`[不没未否难]|无法|无所谓|反对|拒绝`)
+	// emphasis has the characters of a denial and denies nothing.
+	emphasis = regexp.MustCompile(`没有?(?:意见|问题|异议)|毫不犹豫`)
+)
+
+// saysYes reports whether an option has a word of assent that nothing before it denies.
+func saysYes(label string) bool {
+	parts := assent.Split(emphasis.ReplaceAllString(label, ""), 2)
+	return len(parts) == 2 && !denial.MatchString(parts[0])
+}
+
+// CheckOneYes finds the options of the consent question that say yes and would not count as one, such as 非常同意
+// beside 同意. It is for unpublished questionnaires: a published one is counted as it was.
+func CheckOneYes(questions []Question, prefix string) []InvalidField {
+	i := FindConsent(questions)
+	if i < 0 || !hasOption(questions[i].Options, AgreeOption) {
+		return nil
+	}
+	c := checker{prefix: prefix}
+	for j, o := range questions[i].Options {
+		if o.Code != AgreeOption && saysYes(o.Label) {
+			c.addFinding(fmt.Sprintf("[%d].options[%d].label", i, j),
+				"改造意愿题只有一个选项算同意，选“"+o.Label+"”的不会算作同意：请把表示同意的选项合成一个")
+		}
+	}
+	return c.findings
 }
 
 // CountConsent counts the answers to a consent question. 不清楚 takes part and does not agree; who skipped the

@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"slices"
 	"strconv"
+	"strings"
 )
 
 // Hundredths are a figure of two decimals, rounded half up: 6667 is 66.67.
@@ -57,6 +58,8 @@ type Figure struct {
 	Mean     *Hundredths
 	Median   *Hundredths
 	Places   []RankedOption // the most wanted first
+
+	fairly bool // the middle grade counts in Rate
 }
 
 // Tally counts answers.
@@ -181,7 +184,8 @@ func (t *Tally) Figures() []Figure {
 // Figure computes what was counted of question i.
 func (t *Tally) Figure(i int) Figure {
 	q, s := &t.questions[i], &t.sums[i]
-	f := Figure{Question: q, Valid: s.valid, Unknown: s.unknown, Missing: s.missing, NotShown: s.notShown}
+	f := Figure{Question: q, Valid: s.valid, Unknown: s.unknown, Missing: s.missing, NotShown: s.notShown,
+		fairly: t.fairly}
 	for j, o := range q.Choices() {
 		f.Counts = append(f.Counts, Count{o, s.counts[j], Percent(s.counts[j], s.valid)})
 	}
@@ -214,11 +218,36 @@ func gradeIndex(code string) int {
 // Satisfied counts the satisfied answers to a satisfaction question; fairly includes 基本满意.
 func (f *Figure) Satisfied(fairly bool) (n int64) {
 	for _, c := range f.Counts {
-		if grade := gradeIndex(c.Code); grade < 2 || grade == 2 && fairly {
+		if isSatisfied(c.Code, fairly) {
 			n += c.N
 		}
 	}
 	return n
+}
+
+func isSatisfied(code string, fairly bool) bool {
+	if fairly {
+		return gradeIndex(code) <= middleGrade
+	}
+	return gradeIndex(code) <= goodGrade
+}
+
+// RateFormula words Rate with the question's own grades: （满意＋比较满意）÷有效回答. It is empty for other types.
+func (f *Figure) RateFormula() string {
+	if f.Question.Type != Satisfaction {
+		return ""
+	}
+	var labels []string
+	for _, c := range f.Counts {
+		if isSatisfied(c.Code, f.fairly) {
+			labels = append(labels, c.Label)
+		}
+	}
+	satisfied := cmp.Or(strings.Join(labels, "＋"), "0")
+	if len(labels) > 1 {
+		satisfied = "（" + satisfied + "）"
+	}
+	return satisfied + "÷有效回答"
 }
 
 func (f *Figure) satisfactionFigures(fairly bool) (rate, score *Hundredths) {

@@ -342,7 +342,8 @@ func (p *Progress) stepOutsideLedger(g Gap) *way.Step {
 		return p.answerObjections()
 	case "satisfaction":
 		return cmp.Or(nextOfPolls(p.RateSurveys), &way.Step{Code: g.Code, Title: "开展满意度调查", Detail: g.Message + "。",
-			Role: way.Community, Button: "发起满意度调查", Link: "/surveys/new?estate=" + p.EstateID + "&template=satisfaction"})
+			Role: way.Community, Button: "发起满意度调查",
+			Link: "/surveys/new?estate=" + p.EstateID + "&template=satisfaction_short"})
 	case "management":
 		return p.newEstateStep(g.Code, "确定长效管理方式", g.Message+"。", "登记管理方式")
 	}

@@ -1,0 +1,177 @@
+package document
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"gongdi/model"
+	"gongdi/model/rule/opinion"
+)
+
+// The type size of a short form's questions, in points.
+const smallestOnForm, largestOnForm = 16.0, 20.0
+
+// A shortForm is a questionnaire on one page, in large type, with the margins of a poll's sheet.
+type shortForm struct {
+	pollSheet
+	BlankForm
+}
+
+// needsLongForm reports whether a question is more than a remark or the row of a narrow matrix, asked of everybody.
+func needsLongForm(q opinion.Question) bool {
+	isRow := q.Matrix != "" && q.Type != opinion.Scale && len(q.Choices()) <= len(opinion.Grades)
+	isPlain := isRow || q.Type == opinion.Text
+	return !isPlain || q.ShowIf != nil || q.Sensitive || q.Section != ""
+}
+
+// drawShortForm reports whether the questionnaire is a short form. It draws nothing if it is not.
+func (s *sheet) drawShortForm(blank BlankForm) bool {
+	if slices.ContainsFunc(blank.Questions, needsLongForm) {
+		return false
+	}
+	draw := func(on *sheet) {
+		f := shortForm{pollSheet{sheet: on, scale: on.size() / largestOnForm}, blank}
+		f.drawPage()
+		if on.y > pollBottom {
+			on.newPage()
+		}
+	}
+	zoom := s.findZoom(smallestOnForm, largestOnForm, 1, draw)
+	if zoom == 0 {
+		return false
+	}
+	s.zoom = zoom
+	s.copies = append(s.copies, subdocument{first: s.pages, footer: func(int, int) {}})
+	draw(s)
+	return true
+}
+
+func (f *shortForm) drawPage() {
+	v := f.Survey
+	if v.Stage == model.SurveyDraft {
+		f.drawCentred(pageWidth/2, 14, draftFormMark, textStyle{size: 14})
+	}
+	f.y = pollTop
+	if !strings.Contains(v.Title, v.AudienceLabel) {
+		f.drawAcross(20, bold, v.AudienceLabel)
+	}
+	f.drawAcross(32, bold, v.Title)
+	f.y += f.size() / 2
+	f.write(pollWidth, 17, 0, strings.TrimSuffix(v.Intro, f.DoorNotice))
+	if !v.Anonymous {
+		door := "＿＿＿栋＿＿＿单元＿＿＿＿室"
+		if f.AsksEstate {
+			door = "＿＿＿＿＿＿小区" + door
+		}
+		f.write(pollWidth, 20, 0, "门牌 "+door)
+		f.write(pollWidth, 20, 0, whoFilledIn)
+	}
+	for i := 0; i < len(f.Questions); {
+		block := opinion.BlockAt(f.Questions, i)
+		f.y += f.size() / 2
+		f.drawBlock(block)
+		i += len(block)
+	}
+	f.y += f.size()
+	if !v.Anonymous {
+		f.write(pollWidth, 20, 0, "签名 ＿＿＿＿＿＿＿＿＿＿＿　日期 ＿＿＿月＿＿＿日")
+	}
+	f.y += f.size() / 2
+	f.drawReturn()
+}
+
+// write sets a text flush left.
+func (f *shortForm) write(width, size float64, shade uint8, text string) {
+	if text = strings.TrimSpace(text); text == "" {
+		return
+	}
+	size *= f.scale
+	for _, l := range f.newMeasure(size, width, 0).wrapText(f.printableText(text)) {
+		f.drawLine(pollLeft, f.y, size*leadOfSize, l.text, textStyle{size: size, shade: shade})
+		f.y += size * leadOfSize
+	}
+}
+
+// drawBlock sets a remark's lines, or a matrix whose columns bear the digits that the clerk types.
+func (f *shortForm) drawBlock(block []opinion.Question) {
+	q := &block[0]
+	if q.Type == opinion.Text {
+		f.write(pollWidth, 20, bold, q.Label+map[bool]string{true: "（必答）", false: "（选填）"}[q.Required])
+		for range 2 {
+			f.y += 32 * f.scale
+			f.drawStroke(0.8, pollLeft, f.y, pollLeft+pollWidth, f.y)
+		}
+		return
+	}
+	f.write(pollWidth, 20, bold, q.Matrix+"（每行选一个，打勾）")
+	var heads []string
+	for i, label := range listMatrixHeads(q) {
+		heads = append(heads, fmt.Sprintf("%s\n%d", breakGrade(label), i+1))
+	}
+	f.drawCells("", heads, 16)
+	for _, row := range block {
+		f.drawCells(row.Label, slices.Repeat([]string{"☐"}, len(heads)), 28)
+	}
+}
+
+// drawCells sets one row of a matrix; size is that of the cells after its label.
+func (f *shortForm) drawCells(label string, texts []string, size float64) {
+	const labelWidth, padding, lead = 156.0, 5.0, 1.25
+	width := (pollWidth - labelWidth) / float64(len(texts))
+	size *= f.scale
+	m := f.newMeasure(size, width-2*padding, 0)
+	labelLines := f.newMeasure(f.size(), labelWidth-2*padding, 0).wrapText(f.printableText(label))
+	labelHeight := float64(len(labelLines)) * f.size() * lead
+	cells := make([][]line, len(texts))
+	for i, text := range texts {
+		cells[i] = m.wrapText(f.printableText(text))
+	}
+	cellHeight := float64(mostLines(cells)) * size * lead
+	height := max(labelHeight, cellHeight) + 2*padding
+
+	f.drawFrame(pollLeft, f.y, labelWidth, height, 0.8)
+	for i, l := range labelLines {
+		y := f.y + (height-labelHeight)/2 + float64(i)*f.size()*lead
+		f.drawLine(pollLeft+padding, y, f.size()*lead, l.text, textStyle{size: f.size(), shade: bold})
+	}
+	for i, lines := range cells {
+		x := pollLeft + labelWidth + float64(i)*width
+		f.drawFrame(x, f.y, width, height, 0.8)
+		for j, l := range lines { // the last lines stand level
+			y := f.y + (height+cellHeight)/2 - float64(len(lines)-j)*size*lead
+			f.drawLine(x+(width-m.textLength(l.text))/2, y, size*lead, l.text, textStyle{size: size, shade: bold})
+		}
+	}
+	f.y += height
+}
+
+// drawReturn says when and where to hand the form in and who reads it, beside the code.
+func (f *shortForm) drawReturn() {
+	const side = 92.0
+	v := f.Survey
+	width := pollWidth
+	end := f.y
+	ways := ""
+	if drawCode := f.newPictureSquare(f.Code); drawCode != nil {
+		drawCode(pollLeft+pollWidth-side, f.y, side)
+		width -= side + 12
+		end += side
+		ways = "也可以扫右边的码，用微信答。"
+	}
+	if f.Telephone != "" {
+		ways += "电话 " + mobileNumber.ReplaceAllString(f.Telephone, "$1 $2 $3")
+	}
+	closes := Period{Published: v.OpensAt, Opens: v.OpensAt, Closes: v.ClosesAt}.sayMoment(v.ClosesAt)
+	f.write(width, 16, bold, closes+"前交到"+strings.Replace(f.Office, "居民委员会", "居委会", 1)+"。")
+	f.write(width, 16, 0, ways)
+	f.write(width, 16, bold, f.DoorNotice)
+	if v.Anonymous {
+		f.write(width, 16, bold, anonymousFormNote)
+	}
+	if len(f.missing) > 0 {
+		f.write(width, smallestOnWall, 0, missingNote(f.missing))
+		f.missing = nil
+	}
+	f.y = max(f.y, end)
+}

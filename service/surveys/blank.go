@@ -1,0 +1,43 @@
+package surveys
+
+import (
+	"context"
+	"io"
+
+	"gongdi/model"
+	"gongdi/service/county"
+	"gongdi/service/document"
+	"gongdi/service/identity"
+)
+
+// PrintBlank writes the questionnaire to hand out. It refuses one that is printed on a motion's
+// ballot papers, and one that is over.
+func (s *Service) PrintBlank(ctx context.Context, caller model.Caller, v *model.Survey, w io.Writer) error {
+	switch {
+	case v.MotionID != "":
+		return ErrWithMotion.Carrying("motion_id", v.MotionID)
+	case v.StatusAt(s.Now()) == model.SurveyClosed:
+		return ErrNotOpen
+	}
+	area, err := county.ReadArea(s.DB.Read(ctx), v.AreaCode)
+	if err != nil {
+		return err
+	}
+	form := document.BlankForm{Survey: v, Office: area.Office(), AsksEstate: isWide(v)}
+	if v.ByDoor {
+		form.DoorNotice = byDoorNotice
+	}
+	if form.Questions, err = Questions(v); err != nil {
+		return err
+	}
+	if form.From, err = identity.Maker(s.DB.Read(ctx), s.Vault, caller.ID, s.Now()); err != nil {
+		return err
+	}
+	if form.Telephone, err = s.Codes.Telephone(ctx, v.AreaCode); err != nil {
+		return err
+	}
+	if form.Code, err = s.Codes.OfSurvey(ctx, v); err != nil {
+		return err
+	}
+	return document.BlankSurvey(w, form)
+}
