@@ -171,7 +171,7 @@ function goOn() {
     title="投票"
     :who="helps || !ballot.area_m2 || isPoll(motion) ? who : who + '　' + area(ballot.area_m2)"
     :whose="helps"
-    :aloud="[sayDoubt(ballot), motion.question, sayLifts(ballot.lift_plans), deadline, sayAbout(motion), sayDoorList(motion), ...(slow ? [] : words), button]"
+    :aloud="[sayDoubt(ballot), motion.question, sayLifts(ballot.lift_plans), ...(isPoll(motion) ? [sayAbout(motion), deadline] : [deadline, sayAbout(motion)]), sayDoorList(motion), ...(slow ? [] : words), button]"
   >
     <view class="ask">{{ phrases(motion.question) }}</view>
     <view v-if="sayDoubt(ballot)" class="paper warning">{{ sayDoubt(ballot) }}。请您自己投。</view>
