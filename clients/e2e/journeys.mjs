@@ -36,6 +36,7 @@ const SLOW = {
   'install/names-only': 70,
   'street/many-estates': 70,
   'street/begun-on-paper': 70,
+  'office/waiting-answers': 90,
   'office/counting': 75,
   'phone/send-first': 60,
   'office/money-both-sides': 60,

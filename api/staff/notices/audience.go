@@ -23,7 +23,7 @@ func (h *handlers) showAudience(ctx context.Context, in *struct {
 	Type      model.AudienceType `query:"type" required:"true" enum:"@audience"`
 	ID        string             `query:"id" required:"true" maxLength:"64"`
 	Buildings []string           `query:"building_ids,explode" maxItems:"100" doc:"of that estate"`
-	Unit      model.SurveyUnit   `query:"survey_unit" enum:"@survey_unit" doc:"of an anonymous survey of the whole place"`
+	Unit      model.SurveyUnit   `query:"survey_unit" enum:"@survey_unit" doc:"of a survey of the whole place that needs verified homes"`
 }) (*api.Body[audienceSize], error) {
 	found, err := h.Notices.DescribeAudience(ctx, api.Caller(ctx), in.Type, in.ID, in.Buildings)
 	if err != nil {

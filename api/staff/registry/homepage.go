@@ -46,6 +46,7 @@ type boundBody struct {
 	Endable     bool                `json:"endable"`
 	Former      bool                `json:"former_owner" doc:"keeps a seller's say in votes from before the sale"`
 	OnOldPhone  bool                `json:"on_old_phone" doc:"verified by a number that the list no longer has"`
+	ToAnswer    bool                `json:"to_answer,omitempty" doc:"asked only to answer a poll or survey"`
 }
 
 type pastBinding struct {
@@ -157,6 +158,6 @@ func boundOf(c binding.Case) boundBody {
 	return boundBody{
 		ID: c.ID, Relation: c.Relation, Status: c.Status, Proof: c.Proof,
 		NameMasked: roster.MaskName(roster.Person, c.Name), PhoneMasked: c.PhoneMasked, CreatedAt: c.CreatedAt,
-		Endable: c.Endable, Former: c.Former, OnOldPhone: c.OnOldPhone,
+		Endable: c.Endable, Former: c.Former, OnOldPhone: c.OnOldPhone, ToAnswer: c.ToAnswer,
 	}
 }

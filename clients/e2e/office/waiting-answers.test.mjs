@@ -123,7 +123,7 @@ test('a denial leads to who gave the answer', async () => {
   const [entry] = (await staff('GET', path)).items
   await staff('POST', `${path}/${entry.id}/denial`, { name: '测试甲' })
   const { page } = await at('street', '/doubts')
-  await rowOf(page, estate.name).getByRole('button').first().click()
+  await page.locator('article', { hasText: estate.name }).getByRole('button').first().click()
   await link(page, '谁答的').click()
   await page.getByRole('heading', { name: '已计入的手机作答' }).waitFor()
   assert.match(await page.locator('tbody tr').innerText(), /1栋2单元101\s+测试乙.*199 0555/s)
@@ -160,13 +160,18 @@ test('a closed poll and its row on the board lead to the list instead of the res
   await rowOf(page, place.name).waitFor()
   await at('community', '/estates')
   await rowOf(page, place.name).waitFor()
+  await rowOf(page, place.name).getByRole('checkbox').check()
+  await page.getByText('1 个核对完手机作答才能出结果').waitFor()
+  assert.equal(await page.getByRole('button', { name: /出结果/ }).count(), 0)
   await inspect(page, 'waiting-board')
-  await link(rowOf(page, place.name), '1 户手机作答待核对，核对完才能出结果').click()
+  await link(rowOf(page, place.name), '1 户手机作答待核对').click()
   await click('计入这 1 户')
   await link(page, '回到征询').click()
   await click('出结果')
   await page.getByText('手机作答，社区核对 1 户。').waitFor()
   await inspect(page, 'waiting-result')
+  await at('community', short.path + '/receipts')
+  await page.getByText('暂无登记。').waitFor() // the line that accepting wrote is no paper's
 })
 
 test('a survey’s false answer is taken back, and its results wait for the list', async () => {

@@ -36,7 +36,7 @@ const allHomes = computed(() => `/homes?estate=${props.estate}&back=${props.back
       </li>
       <li v-if="preflight.unverifiable_homes">
         <span class="tag wait">提醒</span><span>{{ describeUnverifiable(preflight.unverifiable_homes) }}</span>
-        <RouterLink :to="allHomes">补名册</RouterLink>
+        <RouterLink class="below" :to="allHomes">补名册</RouterLink>
       </li>
       <li>
         <span class="tag done">正常</span>

@@ -134,6 +134,9 @@ h3 {
   font-size: 14px;
   margin-top: 16px;
 }
+.hint + .hint {
+  margin-top: 4px;
+}
 summary {
   list-style: none;
   cursor: pointer;

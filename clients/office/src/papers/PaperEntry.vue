@@ -17,7 +17,7 @@ import PaperForm, { type Entered } from './PaperForm.vue'
 import PaperView from './PaperView.vue'
 import { describeState } from './choices'
 import { storePicture, type Picture } from './pictures'
-import { findPileReceipt } from './receipts'
+import { findPileReceipt, loadReceipts } from './receipts'
 import { usePile } from './usePile'
 
 const props = defineProps<{ id: string }>()
@@ -26,8 +26,8 @@ const motion = useQuery(() => want(api.GET('/api/v1/staff/motions/{id}', { param
 const readsReceipts = session.member!.rights.includes('paper.check')
 const receipts = useQuery(async () => {
   if (!readsReceipts) return undefined
-  const log = await want(api.GET('/api/v1/staff/motions/{id}/receipts', { params: { path: { id: props.id } } }))
-  return log.items.filter((r) => !r.struck)
+  const log = await loadReceipts(props.id)
+  return log.filter((r) => !r.struck)
 })
 const late = computed(() => motion.data.value?.status === 'counting')
 const route = useRoute()

@@ -14,12 +14,12 @@ import { CODES, dayAndTime } from '../words'
 import AttachDialog from './AttachDialog.vue'
 import BoxDialog from './BoxDialog.vue'
 import EntryList from './EntryList.vue'
-import { awaitsReceipt, receivedBy, type Receipt } from './receipts'
+import { awaitsReceipt, loadReceipts, receivedBy, type Receipt } from './receipts'
 
 const props = defineProps<{ id: string }>()
 const params = { path: { id: props.id } }
 
-const log = useQuery(() => want(api.GET('/api/v1/staff/motions/{id}/receipts', { params })))
+const log = useQuery(() => loadReceipts(props.id))
 const form = reactive({ way: '' as Receipt['way'] | '', sheets: '' as number | '', place: '', received_at: new Date().toISOString(), collectors: '' })
 const struck = ref<Receipt>()
 const motion = useQuery(() => want(api.GET('/api/v1/staff/motions/{id}', { params })))
@@ -28,7 +28,7 @@ const typed = computed(() => entries.data.value?.items.filter((paper) => !paper.
 const closedAt = computed(() => (motion.data.value?.status === 'counting' ? motion.data.value.closes_at : ''))
 watch(closedAt, (instant) => instant && (form.received_at = instant))
 const unlogged = computed(() => (motion.data.value?.allowed.includes('check_paper') && entries.data.value?.items.filter(awaitsReceipt).length) || 0)
-const hasRoom = computed(() => log.data.value?.items.some((r) => r.room))
+const hasRoom = computed(() => log.data.value?.some((r) => r.room))
 const asked = ref<'' | 'box' | 'attach'>('')
 const collectorsProblem = computed(() =>
   closedAt.value && readNames(form.collectors).names.length === 1 ? '截止后补记的，须有两名经手人' : undefined,
@@ -68,11 +68,11 @@ async function strike(reason: string) {
   <div class="cols">
     <section class="card">
       <LoadState :data="log.data.value" :failed="log.failed.value" @again="log.refresh">
-        <div v-if="!log.data.value?.total" class="empty"><p>暂无登记。</p></div>
+        <div v-if="!log.data.value?.length" class="empty"><p>暂无登记。</p></div>
         <table v-else class="t">
           <thead><tr><th>收到</th><th>方式</th><th>地点</th><th>经手人</th><th class="n">张数</th><td /></tr></thead>
           <tbody>
-            <tr v-for="r in log.data.value.items" :key="r.id" :class="{ struck: r.struck }">
+            <tr v-for="r in log.data.value" :key="r.id" :class="{ struck: r.struck }">
               <td>{{ dayAndTime(r.received_at) }}</td><td>{{ CODES.receipt_way[r.way] }}</td><td>{{ r.place }}</td><td>{{ r.collectors?.join('、') }}</td><td class="n">{{ r.sheets }}</td>
               <td class="n"><span v-if="r.struck">作废：{{ r.struck }}</span><button v-else class="link" @click="struck = r">作废</button></td>
             </tr>

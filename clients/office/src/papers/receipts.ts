@@ -1,7 +1,13 @@
-import type { Schema } from '../api/client'
+import { api, want, type Schema } from '../api/client'
 import { dayAndTime, toInput } from '../words'
 
 export type Receipt = Schema['StaffReceiptBody']
+
+/** Loads the receipt log without the lines that accepting phone answers wrote, which carry no paper. */
+export async function loadReceipts(id: string): Promise<Receipt[]> {
+  const { items } = await want(api.GET('/api/v1/staff/motions/{id}/receipts', { params: { path: { id } } }))
+  return items.filter((line) => !line.accepted)
+}
 
 export const describeReceipt = (r: Receipt) =>
   `${dayAndTime(r.received_at)} ${r.place}，${r.collectors.join('、')}，${r.sheets} 张`

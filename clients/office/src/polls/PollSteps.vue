@@ -5,6 +5,7 @@ import { api, want, type Schema } from '../api/client'
 import { useQuery } from '../api/query'
 import { session } from '../api/session'
 import type { Tally } from '../motions/tally'
+import { loadReceipts } from '../papers/receipts'
 import LoadState from '../parts/LoadState.vue'
 import { onAskedForm } from '../way/errand'
 import { count, fullDay, fullDayAndTime } from '../words'
@@ -32,12 +33,12 @@ onAskedForm(Object.keys(STEPS), (code) => (chosen.value = STEPS[code]!))
 async function loadWork({ id, status }: Motion) {
   if (!conducts) return { lines: [], papers: [], receipts: [] }
   const params = { path: { id } }
-  const [checklist, entries, log] = await Promise.all([
+  const [checklist, entries, receipts] = await Promise.all([
     want(api.GET('/api/v1/staff/checklists/{id}', { params })),
     want(api.GET('/api/v1/staff/motions/{id}/entries', { params })),
-    status === 'counting' ? want(api.GET('/api/v1/staff/motions/{id}/receipts', { params })) : undefined,
+    status === 'counting' ? loadReceipts(id) : [],
   ])
-  return { lines: checklist.items, papers: entries.items, receipts: log?.items ?? [] }
+  return { lines: checklist.items, papers: entries.items, receipts }
 }
 let loading: Promise<unknown> | undefined
 const work = useQuery(() => {

@@ -36,7 +36,7 @@ const hasRoom = computed((): boolean => {
 })
 
 const answered = computed(() => props.tally.participating.heads)
-const accepted = computed(() => props.tally.phone_answers?.counted ?? 0)
+const accepted = computed(() => props.motion.phone_answers?.counted ?? 0)
 const left = computed(() => props.tally.roll.heads - answered.value)
 const lacking = computed(() => props.tally.shortfall?.quorum_heads ?? 0)
 const quorum = computed(() => props.tally.rule.quorum)

@@ -18,6 +18,7 @@ const FORMER = '仍可参加过户前发布的表决'
             {{ b.name_masked }} {{ b.phone_masked }}
             <small v-if="b.on_old_phone" class="late">凭原电话号码绑定，请核实是否本人</small>
             <small v-if="b.proof === 'by_owner'" class="soft">由产权人在手机上确认</small>
+            <small v-if="b.to_answer && b.status === 'pending'" class="soft">仅手机作答，没有申请核实</small>
             <small v-if="b.former_owner" class="soft">{{ FORMER }}</small>
           </td>
           <td>{{ CODES.relation[b.relation] }}</td>

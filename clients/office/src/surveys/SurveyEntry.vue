@@ -92,7 +92,7 @@ const store = useAction(async (visit: 'answered' | keyof typeof VISITS) => {
   await turnToNext()
 })
 
-const mayTakeBack = (d: Door): boolean => !!d.channel && d.channel !== 'mini_program' && !d.own_acceptance
+const mayTakeBack = (d: Door): boolean => !!d.channel && d.channel !== 'mini_program' && !d.own_acceptance && !survey.data.value!.motion_id
 const takingBack = ref<{ door: Door; visit: keyof typeof VISITS }>()
 function noteVisit(visit: keyof typeof VISITS): void {
   if (mayTakeBack(door.value!)) takingBack.value = { door: door.value!, visit }

@@ -101,6 +101,7 @@ async function end() {
         <RouterLink v-if="survey.status === 'open'" class="button go" :to="`/surveys/${id}/doors`">录入纸质问卷</RouterLink>
       </PageHead>
       <p class="card">这份问卷涉及不止一个社区，由街道管理。答卷和统计请向街道了解。</p>
+      <AcceptedCount :id="id" class="hint" of="survey" :accepted="survey.phone_answers?.counted" />
       <WaitingNote :id="id" of="survey" :waiting="survey.waiting_answers" />
     </template>
     <template v-if="survey && results">
@@ -171,7 +172,7 @@ async function end() {
             <h2>作答户数</h2>
             <p class="rate"><BigFigure :value="results.response_rate.toFixed(2) + '%'" /> {{ count(results.responses) }} / {{ count(results.base) }} 户</p>
             <BarLine :whole="results.base" :parts="[{ value: results.responses }]" />
-            <AcceptedCount :id="id" class="hint" of="survey" :accepted="results.channels?.accepted" />
+            <AcceptedCount :id="id" class="hint" of="survey" :accepted="survey.phone_answers?.counted" />
             <p v-if="mayExport && survey.by_door && results.responses" class="hint">
               <DownloadButton :name="survey.title + '逐户答卷.xlsx'" :load="() => api.GET('/api/v1/staff/surveys/{id}/results.xlsx', { params: { ...params, query: { by_door: true } }, parseAs: 'blob' })">下载逐户答卷</DownloadButton>
               含房号，不含敏感题，会留下记录。
