@@ -61,6 +61,17 @@ type AssessmentMark struct {
 	Num, Den     int64
 	Score        assess.Hundredths
 	Routes       string // calls that show what was counted, one a line
+	Note         string // this unit's formula, and what was left out
+	RoundsHalfUp bool   // a satisfaction rate, except in tables frozen by 0.5.0 or earlier
+}
+
+// Percent returns Num of Den in 0.01 per cent; 0 without data.
+func (m *AssessmentMark) Percent() assess.Hundredths {
+	share := assess.Share{Num: m.Num, Den: m.Den}
+	if m.RoundsHalfUp {
+		return share.Score(100)
+	}
+	return share.Percent()
 }
 
 // AssessmentItem is what was given or taken by hand, with its reason. A struck

@@ -305,7 +305,7 @@ func (s *Server) addRenewal(o Options, key *evidence.Key) {
 // kept about a person.
 func (s *Server) addReporting(o Options) {
 	s.Assessment = &assessment.Service{DB: o.DB, Vault: o.Vault, Audit: s.Audit, Complaints: s.Complaints,
-		Surveys: s.Surveys, Clock: o.Now}
+		Projects: s.Projects, Clock: o.Now}
 	s.Reporting = &reporting.Service{
 		DB: o.DB, Vault: o.Vault, Audit: s.Audit, Voting: s.Voting, Complaints: s.Complaints, Surveys: s.Surveys,
 		Funds: s.Funds, Committees: s.Committees, Doubts: s.Doubts, Notices: s.Notices,

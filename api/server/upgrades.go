@@ -35,6 +35,7 @@ func (s *Server) DataUpgrades() upgrade.List {
 		{Number: 14, Name: "find open reports without words", Run: s.Complaints.BackfillUnchecked, Background: true},
 		{Number: 15, Name: "pause collections whose outside record no longer counts",
 			Run: s.Collections.BackfillRecordPauses},
+		{Number: 16, Name: "mark the overall questions of surveys", Run: s.Surveys.BackfillOverall},
 	}}
 }
 

@@ -23,7 +23,7 @@ import (
 	"gongdi/service/audit"
 	"gongdi/service/complaints"
 	"gongdi/service/county"
-	"gongdi/service/surveys"
+	"gongdi/service/projects"
 )
 
 // Service keeps assessments, and reads the figures of others.
@@ -32,7 +32,7 @@ type Service struct {
 	Vault      *vault.Vault
 	Audit      *audit.Log
 	Complaints *complaints.Service
-	Surveys    *surveys.Service
+	Projects   *projects.Service
 	store.Clock
 }
 
@@ -181,6 +181,7 @@ func scoreUnit(u namedUnit, weights map[string]int64, facts facts, items []model
 		m := model.AssessmentMark{
 			Position: i + 1, Indicator: indicator.Code, Label: indicator.Label, NumLabel: indicator.Num, DenLabel: indicator.Den,
 			Weight: weight, Num: f.Num, Den: f.Den, Score: f.Score(weight), Routes: f.routeText(),
+			Note: f.note, RoundsHalfUp: indicator.Code == assess.SurveyContent,
 		}
 		if f.Known() {
 			l.Measured += weight

@@ -71,10 +71,9 @@ func (t *Table) toDocument(issuer, author string) document.Assessment {
 				unit.Items = append(unit.Items, document.AssessedItem{Points: int64(m.Score), Reason: m.Label})
 				continue
 			}
-			share := assess.Share{Num: m.Num, Den: m.Den}
 			unit.Marks = append(unit.Marks, document.AssessedMark{
 				Label: m.Label, NumLabel: m.NumLabel, DenLabel: m.DenLabel, Weight: m.Weight, Num: m.Num, Den: m.Den,
-				Percent: int64(share.Percent()), Score: int64(m.Score),
+				Percent: int64(m.Percent()), Score: int64(m.Score), Note: m.Note,
 			})
 		}
 		d.Units = append(d.Units, unit)

@@ -12,10 +12,8 @@ import (
 
 	"gongdi/model"
 	"gongdi/model/rule/assess"
-	"gongdi/model/rule/opinion"
 	"gongdi/service/access"
 	"gongdi/service/complaints"
-	"gongdi/service/surveys"
 	"gongdi/service/voting/count"
 )
 
@@ -23,6 +21,7 @@ import (
 type fact struct {
 	assess.Share
 	shown []string
+	note  string
 }
 
 func (f fact) routeText() string { return strings.Join(f.shown, "\n") }
@@ -129,37 +128,6 @@ func (s *Service) countVotes(db *gorm.DB, f facts, p assess.Period, area string)
 	for _, r := range rows {
 		f.addFact(assess.Participation, r.Unit, r.Num, r.Den, staffRoutePrefix+"motions/"+r.ID+"/tally")
 		f.addFact(assess.DoorsReached, r.Unit, r.Reached, r.Den, staffRoutePrefix+"motions/"+r.ID+"/voters")
-	}
-	return nil
-}
-
-// surveysOver are those of a community's homes whose answers ended in the
-// period.
-const surveysOver = `SELECT * FROM surveys WHERE stage = 'published' AND area_code BETWEEN @area
-AND COALESCE(closed_at, closes_at) >= @from
-AND COALESCE(closed_at, closes_at) < @until AND COALESCE(closed_at, closes_at) <= @now ORDER BY id`
-
-// countSatisfaction adds up the satisfaction questions of surveys as their own figures
-// have them: who is satisfied, of the valid answers. Too few answers of an
-// anonymous survey are no data, nor is a question whose labels contradict their grades.
-func (s *Service) countSatisfaction(ctx context.Context, db *gorm.DB, f facts, p assess.Period, area string) error {
-	var rows []model.Survey
-	if err := db.Raw(surveysOver, s.periodBounds(p, area)).Scan(&rows).Error; err != nil {
-		return fmt.Errorf("find the surveys of a period: %w", err)
-	}
-	for i := range rows {
-		v := &rows[i]
-		results, err := s.Surveys.Results(ctx, v, surveys.Unsliced)
-		if err != nil {
-			return err
-		}
-		for _, q := range results.Questions {
-			if q.Question.Type == opinion.Satisfaction && q.Question.GradeConflict() == "" {
-				f.addFact(assess.SurveyContent, v.AreaCode, q.Satisfied(v.FairlyCounts), q.Valid,
-					staffRoutePrefix+"surveys/"+v.ID+
-						"/results")
-			}
-		}
 	}
 	return nil
 }

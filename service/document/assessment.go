@@ -41,7 +41,7 @@ func (u AssessedUnit) hasData() bool {
 
 // AssessedMark is what one indicator gives, and what it was counted from.
 type AssessedMark struct {
-	Label, NumLabel, DenLabel                  string
+	Label, NumLabel, DenLabel, Note            string
 	Weight, Num, Den /* 0: no data */, Percent int64
 	Score                                      int64
 }
@@ -157,6 +157,13 @@ func marksTable(a Assessment, community bool) (t table, labels []string) {
 			row = append(row, m.cellText(a.Hidden))
 		}
 		t.rows = append(t.rows, row)
+	}
+	for _, u := range a.Units {
+		for _, m := range u.Marks {
+			if u.Community == community && m.Note != "" {
+				labels = append(labels, u.Name+"的"+m.Label+"："+m.Note)
+			}
+		}
 	}
 	return t, labels
 }

@@ -7,9 +7,11 @@ import (
 	"gongdi/model/quantity"
 )
 
-// Weekly is a table for the weekly meeting (进展表). The print and the workbook show the same cells.
+// Weekly is a table for the weekly meeting (进展表) or for the county. The print and the workbook show the same cells.
 type Weekly struct {
 	Title     string
+	Sheet     string // its name in a workbook
+	IsSealed  bool   // printed in portrait and larger, with room for the seal below
 	From      model.Provenance
 	Telephone string        // may be empty
 	Counts    []WeeklyCount // the first is the whole; may be empty
@@ -17,13 +19,14 @@ type Weekly struct {
 	Printed   int            // how many of the columns are printed; only the workbook has the others
 	Rows      [][]WeeklyCell // one cell for each head
 	Totals    []WeeklyCell
-	Footnote  string // explains the Marked cells
+	Footnote  string   // explains the Marked cells
+	Notes     []string // below the table
 }
 
 // WeeklyCount is a figure above the table, such as 通过 4 个.
 type WeeklyCount struct {
 	Label string
-	N     int
+	Value any // an int64 or a Share
 	Unit  string
 }
 

@@ -25,7 +25,7 @@ func WeeklyBook(w io.Writer, table *Weekly, grids []Grid, details Report) error 
 	for i := range widths {
 		widths[i] = min(max(widths[i]+2, 7), 26)
 	}
-	s := weeklySheet{bookSheet: b.beginSheet("进展表", weeklyHeadRows, widths), table: table}
+	s := weeklySheet{bookSheet: b.beginSheet(table.Sheet, weeklyHeadRows, widths), table: table}
 	if b.err == nil {
 		s.write()
 	}
@@ -47,6 +47,9 @@ func (s weeklySheet) write() {
 	s.writeCells(s.table.Totals)
 	if hasMark {
 		s.setRow([]any{s.table.Footnote}, 1)
+	}
+	for _, note := range s.table.Notes {
+		s.writeAcrossColumns("说明", note)
 	}
 	s.finishSheet()
 }
@@ -71,8 +74,8 @@ func (s weeklySheet) writeCaption() {
 
 	var counts []any
 	for i, c := range s.table.Counts {
-		counts = append(counts, s.newHead(c.Label), s.book.newCell(int64(c.N)))
-		if i == 0 {
+		counts = append(counts, s.newHead(c.Label), s.book.newCell(inBook(c.Value)))
+		if _, isRate := c.Value.(Share); i == 0 || isRate {
 			counts = append(counts, s.book.newCell(c.Unit))
 		}
 	}

@@ -6,17 +6,16 @@ import (
 	"fmt"
 	"io"
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/signintech/gopdf"
+
+	"gongdi/model/quantity"
 )
 
-// The landscape page, in points.
+// The page, in points.
 const (
 	wideMargin              = 30.0
-	wideWidth               = pageHeight - 2*wideMargin
-	wideBottom              = pageWidth - 58
 	weeklySize, weeklySmall = 9.5, 8.0
 	weeklyLeading           = 1.22 // of the type size
 	weeklyPad               = 3.0
@@ -27,31 +26,40 @@ const (
 // weeklyPage draws one table.
 type weeklyPage struct {
 	*sheet
-	table   *Weekly
-	widths  []float64 // of the printed columns
-	hasMark bool      // on the present page
+	table         *Weekly
+	width, bottom float64   // of the room for the table
+	widths        []float64 // of the printed columns
+	hasMark       bool      // on the present page
 }
 
-// WeeklyPDF prints tables on A4 in landscape, each from a new page. Every page repeats the title, the date and the
+// WeeklyPDF prints tables on A4, each from a new page. Every page repeats the title, the date and the
 // head, and has the footnote if one of its rows is marked.
 func WeeklyPDF(w io.Writer, tables ...*Weekly) error {
 	first := tables[0]
-	s, err := newSheetOfSize(first.Title, gopdf.Rect{W: pageHeight, H: pageWidth})
+	size := gopdf.Rect{W: pageHeight, H: pageWidth}
+	zoom := 1.0
+	if first.IsSealed {
+		size = gopdf.Rect{W: pageWidth, H: pageHeight}
+		zoom = 1.15
+	}
+	s, err := newSheetOfSize(first.Title, size)
 	if err != nil {
 		return err
 	}
+	s.zoom = zoom
+	p := &weeklyPage{sheet: s, width: size.W - 2*wideMargin, bottom: size.H - 58}
 	s.pdf.SetNoCompression() // joinedPDF compresses the pages, and draws their bold type
 	const blank = "＿＿＿＿＿＿＿"
 	by := "填表人：" + s.printableText(cmp.Or(first.From.By, blank))
 	telephone := "联系电话：" + s.printableText(cmp.Or(first.Telephone, blank))
 	s.copies = []subdocument{{first: 1, footer: func(page, pages int) {
-		s.drawSpread(wideBottom+22, by, "审核人："+blank, telephone, fmt.Sprintf("第%d页，共%d页", page, pages))
+		p.drawSpread(p.bottom+22, by, "审核人："+blank, telephone, fmt.Sprintf("第%d页，共%d页", page, pages))
 	}}}
 	for i, table := range tables {
 		if i > 0 {
 			s.newPage()
 		}
-		p := &weeklyPage{sheet: s, table: table}
+		p.table = table
 		p.fitWidths()
 		p.draw()
 	}
@@ -68,14 +76,15 @@ func WeeklyPDF(w io.Writer, tables ...*Weekly) error {
 
 // fitWidths narrows the widest columns until all fit the page, and shares out the room that is left.
 func (p *weeklyPage) fitWidths() {
-	p.widths = p.table.measureColumns(p.newMeasure(weeklySize, 0, 0), weeklySmall/weeklySize)[:p.table.Printed]
+	m := p.newMeasure(weeklySize*p.zoom, 0, 0)
+	p.widths = p.table.measureColumns(m, weeklySmall/weeklySize)[:p.table.Printed]
 	columns := float64(len(p.widths))
-	for most := wideWidth; sumWidths(p.widths) > wideWidth-2*weeklyPad*columns; most-- {
+	for most := p.width; sumWidths(p.widths) > p.width-2*weeklyPad*columns; most-- {
 		for i, width := range p.widths {
 			p.widths[i] = min(width, most)
 		}
 	}
-	spare := (wideWidth - sumWidths(p.widths)) / columns
+	spare := (p.width - sumWidths(p.widths)) / columns
 	for i := range p.widths {
 		p.widths[i] += spare
 	}
@@ -88,13 +97,13 @@ func sumWidths(widths []float64) (sum float64) {
 	return sum
 }
 
-// drawSpread sets texts across the landscape page, with equal gaps between them.
-func (s *sheet) drawSpread(y float64, texts ...string) {
-	m := s.newMeasure(smallSize, 0, 0)
-	gap := (wideWidth - m.textLength(strings.Join(texts, ""))) / float64(len(texts)-1)
+// drawSpread sets texts across the page, with equal gaps between them.
+func (p *weeklyPage) drawSpread(y float64, texts ...string) {
+	m := p.newMeasure(smallSize, 0, 0)
+	gap := (p.width - m.textLength(strings.Join(texts, ""))) / float64(len(texts)-1)
 	x := wideMargin
 	for _, text := range texts {
-		s.drawLine(x, y, smallLead, text, textStyle{size: smallSize})
+		p.drawLine(x, y, smallLead, text, textStyle{size: smallSize})
 		x += m.textLength(text) + gap
 	}
 }
@@ -107,9 +116,9 @@ func (p *weeklyPage) draw() {
 		height := max(p.measureRow(row), weeklyRow)
 		needed := height
 		if i == len(p.table.Rows)-1 { // the totals never stand alone
-			needed += p.measureRow(p.table.Totals)
+			needed += p.measureEnding()
 		}
-		if p.y+needed > wideBottom {
+		if p.y+needed > p.bottom {
 			p.drawFootnote()
 			p.newPage()
 			p.drawCaption()
@@ -120,14 +129,14 @@ func (p *weeklyPage) draw() {
 	}
 	p.drawCells(p.table.Totals, cellBox{height: p.measureRow(p.table.Totals), isShaded: true})
 	p.drawFootnote()
-	p.drawMissing()
+	p.drawEnding()
 }
 
 func (p *weeklyPage) drawCaption() {
 	title := p.printableText(p.table.Title)
 	length := p.newMeasure(1, 0, 0).textLength(title)
-	size := min(20, wideWidth/length)
-	p.drawLine((pageHeight-length*size)/2, wideMargin, 28, title, textStyle{size: size, shade: bold})
+	size := min(20, p.width/length)
+	p.drawLine(wideMargin+(p.width-length*size)/2, wideMargin, 28, title, textStyle{size: size, shade: bold})
 	p.drawSpread(wideMargin+32, p.printableText(p.table.describeUnit()), p.table.describeDate())
 	p.y = wideMargin + 50
 }
@@ -139,12 +148,12 @@ func (p *weeklyPage) drawCounts() {
 	const height, gap = 40.0, 5.0
 	words := textStyle{size: 13}
 	figure := textStyle{size: 25, shade: bold}
-	width := wideWidth / float64(len(p.table.Counts))
+	width := p.width / float64(len(p.table.Counts))
 	p.drawShade(wideMargin, p.y, width, height, weeklyShade)
 	for i, c := range p.table.Counts {
 		x := wideMargin + float64(i)*width
 		p.drawFrame(x, p.y, width, height, 0.5)
-		n := strconv.Itoa(c.N)
+		n := printedValue(c.Value)
 		label := p.measureText(c.Label, words) + gap
 		number := p.measureText(n, figure) + gap
 		x += (width - label - number - p.measureText(c.Unit, words)) / 2
@@ -152,7 +161,7 @@ func (p *weeklyPage) drawCounts() {
 		p.drawLine(x+label, p.y, height, n, figure)
 		p.drawLine(x+label+number, p.y+4, height, c.Unit, words)
 	}
-	p.drawFrame(wideMargin, p.y, wideWidth, height, 1.2)
+	p.drawFrame(wideMargin, p.y, p.width, height, 1.2)
 	p.y += height + 7
 }
 
@@ -188,8 +197,8 @@ func (p *weeklyPage) measureText(text string, style textStyle) float64 {
 
 // wrapCell returns the lines of a cell in a column's width, and their height.
 func (p *weeklyPage) wrapCell(c WeeklyCell, width float64) (lines []cellLine, height float64) {
-	value := cellLine{c.text(), textStyle{size: weeklySize}}
-	below := cellLine{c.Below, textStyle{size: weeklySmall}}
+	value := cellLine{c.text(), textStyle{size: weeklySize * p.zoom}}
+	below := cellLine{c.Below, textStyle{size: weeklySmall * p.zoom}}
 	switch c.Look {
 	case Strong:
 		value.style.shade = bold
@@ -266,18 +275,39 @@ func (p *weeklyPage) drawFootnote() {
 	p.hasMark = false
 }
 
-// drawMissing names the characters that the font lacks.
-func (p *weeklyPage) drawMissing() {
-	if len(p.missing) == 0 {
-		return
+// drawEnding sets the notes, the characters that the font lacks, and the place for the seal.
+func (p *weeklyPage) drawEnding() {
+	text := p.printableText(strings.Join(p.table.Notes, "\n"))
+	if len(p.missing) > 0 {
+		text = strings.TrimSpace(text + "\n" + missingNote(p.missing))
 	}
-	for _, l := range p.newMeasure(weeklySize, wideWidth, 0).wrapText(missingNote(p.missing)) {
-		if p.y > wideBottom {
+	for _, l := range p.wrapNotes(text) {
+		if p.y > p.bottom {
 			p.newPage()
 			p.drawCaption()
 		}
 		p.drawLine(wideMargin, p.y+4, smallLead, l.text, textStyle{size: weeklySize})
 		p.y += smallLead
 	}
+	if p.table.IsSealed {
+		p.drawSealPlace(p.table.From.Unit, dayText(quantity.DateOf(p.table.From.At)))
+	}
 	p.missing = nil
+}
+
+func (p *weeklyPage) wrapNotes(text string) []line {
+	if text == "" {
+		return nil
+	}
+	return p.newMeasure(weeklySize, p.width, 0).wrapText(text)
+}
+
+// measureEnding returns the room that the last row needs below it, so that no seal stands on a page without figures.
+func (p *weeklyPage) measureEnding() float64 {
+	height := p.measureRow(p.table.Totals)
+	if p.table.IsSealed {
+		lines := len(p.wrapNotes(strings.Join(p.table.Notes, "\n"))) + 2 // the footnote and the gaps
+		height += float64(lines)*smallLead + sealHeight
+	}
+	return height
 }

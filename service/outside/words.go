@@ -12,7 +12,7 @@ import (
 const ObjectedText = "有业主对线下登记提出异议，尚未答复"
 
 // OutrankedText says why a confirmed record counts for nothing.
-const OutrankedText = "这项登记只存档，不作为办理的依据：本系统里已有表决或问卷，或者已有日期更晚的登记"
+const OutrankedText = "这项登记只存档，不作为办理的依据：本系统里已有表决或问卷，或者已有日期更晚或参与更多的登记"
 
 // Title names what was done.
 func (r *Record) Title() string {

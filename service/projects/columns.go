@@ -168,27 +168,36 @@ var consentColumns = slices.Concat(
 	agreementColumns("意愿调查", "户数", func(c *Consents) project.Consent { return c.Willing }),
 	agreementColumns("方案表决", "人数", func(c *Consents) project.Consent { return c.Scheme }),
 	[]column{
-		{"满意度调查户数", nil, 10,
-			func(v *View) any { return v.residentsSaid(func(c *Consents) any { return askedCount(c.Satisfaction) }) }, nil},
-		{"满意度调查答复", nil, 10, func(v *View) any {
-			return v.residentsSaid(func(c *Consents) any { return answeredCount(c.Satisfaction) })
-		}, nil},
-		{"满意率(%)", nil, 10, func(v *View) any {
-			return v.residentsSaid(func(c *Consents) any {
-				if r := c.Rated; r != nil {
-					return quantity.ShareOf(r.Agree.Heads, r.Participating.Heads).String() + "（" + way.OutsideMark + "）"
-				}
-				if c.Satisfaction != nil && c.Satisfaction.GradeConflict != "" {
-					return "分级有误"
-				}
-				if c.Satisfaction == nil || c.Satisfaction.Rate == nil {
-					return ""
-				}
-				return quantity.Fen(*c.Satisfaction.Rate)
-			})
-		}, nil},
+		rateColumn("满意度调查户数", 10, func(r *Rate) any { return r.Homes }),
+		rateColumn("满意度调查答复", 10, func(r *Rate) any { return r.Answered }),
+		rateColumn("满意率(%)", 10, rateCell),
+		rateColumn("满意率口径", 30, func(r *Rate) any {
+			return cmp.Or(r.DescribeLack(), strings.TrimSuffix(SumRates(r).Describe()+"，"+r.DescribeSource(), "，"))
+		}),
 	},
 )
+
+func rateColumn(head string, width float64, show func(*Rate) any) column {
+	return column{head, nil, width, func(v *View) any {
+		if v.Consents == nil || v.Consents.Satisfaction == nil {
+			return ""
+		}
+		return show(v.Consents.Satisfaction)
+	}, nil}
+}
+
+func rateCell(r *Rate) any {
+	percent := SumRates(r).Percent()
+	switch {
+	case r.GradeConflict != "":
+		return r.DescribeLack()
+	case percent == nil:
+		return ""
+	case r.Record != nil:
+		return quantity.BasisPoints(*percent).String() + "（" + way.OutsideMark + "）"
+	}
+	return quantity.Fen(*percent)
+}
 
 // residentsSaid shows something of what residents said, where that was asked for.
 func (v *View) residentsSaid(show func(*Consents) any) any {

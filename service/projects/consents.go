@@ -25,12 +25,11 @@ type Consents struct {
 	Willing, Scheme         project.Consent
 	WillingVote, SchemeVote voting.VoteState      // of the whole estate, whether or not the consent rests on them
 	Survey                  *surveys.EstateSurvey // the latest closed one with a consent question
-	Satisfaction            *surveys.EstateSurvey // the latest closed one that the estate answered, else the latest closed
+	Satisfaction            *Rate                 // nil for none
 
 	WillingSurvey *model.Survey    // the one that Willing comes from, if any
 	Running       []*model.Motion  // the votes that Willing and Scheme wait for
 	Asking        *project.Consent // a running survey on willingness, where nothing else stands; no gate reads it
-	Rated         *outside.Record  // an outside record of satisfaction, unless the estate answered a survey here
 }
 
 // Shown returns the consent that stands for the estate: the scheme's, else the willingness. A record that was taken
@@ -53,9 +52,13 @@ func (s *Service) ConsentsOf(ctx context.Context, estateID string) (Consents, er
 
 // consentsOf reads what residents said of several estates.
 func (s *Service) consentsOf(ctx context.Context, estateIDs []string) (map[string]*Consents, error) {
+	rates, err := s.ReadRates(ctx, estateIDs, s.Now())
+	if err != nil {
+		return nil, err
+	}
 	out := map[string]*Consents{}
 	for some := range slices.Chunk(estateIDs, mostRows) {
-		records, err := s.readConsents(s.DB.Read(ctx), some, surveys.WithRates)
+		records, err := s.readConsents(s.DB.Read(ctx), some)
 		if err != nil {
 			return nil, err
 		}
@@ -64,24 +67,25 @@ func (s *Service) consentsOf(ctx context.Context, estateIDs []string) (map[strin
 			if err != nil {
 				return nil, err
 			}
+			c.Satisfaction = rates[id]
 			out[id] = &c
 		}
 	}
-	return out, nil
+	return out, s.AddEntered(ctx, rates)
 }
 
 // readConsents reads only the votes and the surveys.
-func (s *Service) readConsents(tx *gorm.DB, estateIDs []string, rates surveys.Rates) (*records, error) {
+func (s *Service) readConsents(tx *gorm.DB, estateIDs []string) (*records, error) {
 	r := &records{now: s.Now()}
-	return r, s.addConsents(tx, r, estateIDs, rates)
+	return r, s.addConsents(tx, r, estateIDs)
 }
 
-func (s *Service) addConsents(tx *gorm.DB, r *records, estateIDs []string, rates surveys.Rates) (err error) {
+func (s *Service) addConsents(tx *gorm.DB, r *records, estateIDs []string) (err error) {
 	subjects := append([]model.Subject{schemeSubject}, ManagementSubjects...)
 	if r.votes, err = voting.ReadEstateVotes(tx, s.Key, &s.opened, estateIDs, subjects); err != nil {
 		return err
 	}
-	if r.surveys, err = s.Surveys.ListByEstate(tx, estateIDs, rates); err != nil {
+	if r.surveys, err = s.Surveys.ListByEstate(tx, estateIDs); err != nil {
 		return err
 	}
 	if r.outside, err = outside.ListByScope(tx, estateIDs...); err != nil {
@@ -152,16 +156,8 @@ func (r *records) findConsents(estateID string) (Consents, error) {
 		if c.Survey == nil && e.Consent != nil {
 			c.Survey = e
 		}
-		if e.Satisfaction && r.isOver(e) && (c.Satisfaction == nil || c.Satisfaction.Answered == 0 && e.Answered > 0) {
-			c.Satisfaction = e
-		}
 	}
 	c.Asking = r.findAsking(estateID, c.Shown())
-	rated := r.outside[estateID].Find(way.SatisfactionRecord)
-	if e := c.Satisfaction; rated.SaysYes() && (e == nil || e.Answered == 0) {
-		c.Rated = rated
-		c.Satisfaction = nil
-	}
 	return c, nil
 }
 
@@ -328,9 +324,7 @@ func (r *records) addSurveys(p *project.Progress, c *Consents) {
 			p.Answered = e.Answered
 		}
 	}
-	if e := c.Satisfaction; e != nil && e.Answered > 0 {
-		p.Satisfaction = p.AcceptedOn != "" && !e.EndedAt.Before(p.AcceptedOn.Start())
-	}
+	p.Satisfaction = p.AcceptedOn != "" && r.isEvaluated(p.EstateID, p.AcceptedOn)
 	for i := range r.surveys[p.EstateID] {
 		e := &r.surveys[p.EstateID][i]
 		v := e.Survey
@@ -341,7 +335,7 @@ func (r *records) addSurveys(p *project.Progress, c *Consents) {
 		if v.MotionID != "" || poll.IsDraft && poll.IsShared { // its steps are those of its vote, or of its author
 			continue
 		}
-		if e.Satisfaction {
+		if e.Rated != nil {
 			p.RateSurveys = append(p.RateSurveys, poll)
 		}
 		if e.AsksConsent {

@@ -14,7 +14,6 @@ import (
 	"gongdi/model/rule/way"
 	"gongdi/service/endings"
 	"gongdi/service/outside"
-	"gongdi/service/surveys"
 	"gongdi/service/voting"
 )
 
@@ -91,9 +90,6 @@ func (r *records) addOutside(p *project.Progress) {
 			b.Shown.Until = cmp.Or(b.Shown.Until, shown.EndedOn)
 			b.Plan.ShownUntil = cmp.Or(b.Plan.ShownUntil, shown.EndedOn)
 		}
-	}
-	if rated := all.Find(way.SatisfactionRecord); rated.OpensGates() && p.AcceptedOn != "" {
-		p.Satisfaction = p.Satisfaction || rated.EndedOn >= p.AcceptedOn
 	}
 }
 
@@ -173,12 +169,17 @@ func (s *Service) IsOutranked(tx *gorm.DB, record *outside.Record) (bool, error)
 		k, err := s.readManagement(tx, record.EstateID)
 		return err == nil && (k.hire == nil || k.hire.ID != record.ID), err
 	case way.WillingnessRecord, way.SchemeRecord:
-		all, err := s.readConsents(tx, []string{record.EstateID}, surveys.WithoutRates)
+		all, err := s.readConsents(tx, []string{record.EstateID})
 		if err != nil {
 			return false, err
 		}
 		c, err := all.findConsents(record.EstateID)
 		return c.Willing.ID != record.ID && c.Scheme.ID != record.ID, err
+	case way.SatisfactionRecord:
+		rates, err := s.readRates(tx, []string{record.EstateID}, s.Now())
+		rate := rates[record.EstateID]
+		isCounted := rate != nil && rate.Record != nil && rate.Record.ID == record.ID
+		return err == nil && !isCounted, err
 	default:
 		return false, nil
 	}

@@ -16,7 +16,6 @@ import (
 	"gongdi/model/quantity"
 	"gongdi/model/rule/project"
 	"gongdi/model/rule/way"
-	"gongdi/service/surveys"
 )
 
 // EstateWay is where an estate stands, with the project that this follows and its votes as the gates read them.
@@ -78,7 +77,7 @@ func (r *records) findPoll(estateID string) *RunningPoll {
 func (s *Service) readRecords(ctx context.Context, estateIDs []string) (*records, []View, error) {
 	r := &records{now: s.Now()}
 	var views []View
-	readVotes := func() error { return s.addConsents(s.DB.Read(ctx), r, estateIDs, surveys.WithoutRates) }
+	readVotes := func() error { return s.addConsents(s.DB.Read(ctx), r, estateIDs) }
 	err := capacity.RunBoth(readVotes, func() (err error) {
 		if views, err = s.readProjects(s.DB.Read(ctx), "p.estate_id IN ?", estateIDs); err != nil {
 			return err
@@ -105,7 +104,7 @@ func compareToFollow(a, b *View) int {
 // readProgress gathers what the gates of a project are judged by.
 func (s *Service) readProgress(tx *gorm.DB, v *View) (project.Progress, error) {
 	estateIDs := []string{v.EstateID}
-	records, err := s.readConsents(tx, estateIDs, surveys.WithoutRates)
+	records, err := s.readConsents(tx, estateIDs)
 	if err != nil {
 		return project.Progress{}, err
 	}

@@ -6,12 +6,11 @@ import (
 	"gongdi/model"
 	"gongdi/model/rule/project"
 	"gongdi/model/rule/vote"
-	"gongdi/service/surveys"
 )
 
 // ReadSchemeConsent returns an estate's consent to its scheme, and the passed votes of its single buildings.
 func (s *Service) ReadSchemeConsent(tx *gorm.DB, estateID string) (project.Consent, []*model.Motion, error) {
-	all, err := s.readConsents(tx, []string{estateID}, surveys.WithoutRates)
+	all, err := s.readConsents(tx, []string{estateID})
 	if err != nil {
 		return project.Consent{}, nil, err
 	}

@@ -13,6 +13,7 @@ import (
 	"gongdi/model/rule/project"
 	"gongdi/model/rule/way"
 	"gongdi/service/access"
+	"gongdi/service/projects"
 	"gongdi/service/voting"
 )
 
@@ -75,9 +76,10 @@ type BoardRow struct {
 	Poll             *BoardPoll `json:"poll,omitempty" doc:"the estate's willingness poll, until it is sealed"`
 	IsResultUnposted bool       `json:"result_unposted,omitempty" doc:"the latest result on willingness or a scheme has no notice"`
 
-	Next      *BoardStep    `json:"-"`
-	Consent   *BoardConsent `json:"-"`
-	Agreement *Agreement    `json:"-"`
+	Next      *BoardStep     `json:"-"`
+	Consent   *BoardConsent  `json:"-"`
+	Agreement *Agreement     `json:"-"`
+	Rate      *projects.Rate `json:"-"`
 
 	stageWords string
 	vote       voting.VoteState
@@ -193,7 +195,7 @@ func (b *Board) selectPage(rows []*BoardRow, f BoardFilter) {
 }
 
 const (
-	isOnBoard      = "e.area_code BETWEEN ? AND e.retired_at IS NULL AND e.name <> '" + trialEstate + "'"
+	isOnBoard      = "e.area_code BETWEEN ? AND e.retired_at IS NULL AND e.name <> '" + TrialEstate + "'"
 	estatesOnBoard = "SELECT e.id, e.name, e.area_code FROM estates e WHERE " + isOnBoard
 	liftsOnBoard   = "SELECT COUNT(DISTINCT l.unit_id) FROM lift_plans l JOIN estates e ON e.id = l.estate_id WHERE " +
 		isOnBoard

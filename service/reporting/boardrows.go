@@ -42,7 +42,9 @@ func (s *Service) ReadEstateBoard(ctx context.Context, caller model.Caller, f Bo
 		return nil, err
 	}
 	board.selectPage(slices.Clone(rows), f) // the order does not depend on homes and money
-	if err := s.addWaitingOffers(ctx, f.Area.Code, board.Rows); err != nil {
+	err = capacity.RunBoth(func() error { return s.addWaitingOffers(ctx, f.Area.Code, board.Rows) },
+		func() error { return s.addRates(ctx, board.Rows) })
+	if err != nil {
 		return nil, err
 	}
 	return board, capacity.RunBoth(func() error { return s.addSummary(ctx, board, rows) },
@@ -112,6 +114,18 @@ func (s *Service) addHomes(ctx context.Context, rows []*BoardRow) error {
 	for _, row := range rows {
 		row.Homes = homes[row.EstateID].Homes
 		row.Incomplete = homes[row.EstateID].Incomplete
+	}
+	return err
+}
+
+// addRates adds the satisfaction rates of the estates that have reached their evaluation.
+func (s *Service) addRates(ctx context.Context, rows []*BoardRow) error {
+	rows = slices.DeleteFunc(slices.Clone(rows), func(row *BoardRow) bool {
+		return row.Stage != string(project.StageEvaluation) && row.Stage != string(project.StageDone)
+	})
+	rates, err := s.Projects.ReadRates(ctx, listEstateIDs(rows), s.Now())
+	for _, row := range rows {
+		row.Rate = rates[row.EstateID]
 	}
 	return err
 }

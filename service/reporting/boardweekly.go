@@ -40,15 +40,15 @@ func sortByPlace(rows []*BoardRow) []*BoardRow {
 
 // newWeeklyTable returns the weekly table of a board of estates or of lifts.
 func newWeeklyTable(title string, board *Board, area model.Area, from model.Provenance) *document.Weekly {
-	table := &document.Weekly{Title: title, From: from, Telephone: area.Telephone,
+	table := &document.Weekly{Title: title, Sheet: "进展表", From: from, Telephone: area.Telephone,
 		Footnote: "※ " + way.OutsideMark + "：该行的数字按纸质材料登记。"}
 	unit := "单元"
 	if sum := board.Summary; sum != nil {
 		unit = "小区"
-		table.Counts = []document.WeeklyCount{{Label: "共", N: sum.Estates, Unit: "个小区"}}
+		table.Counts = []document.WeeklyCount{{Label: "共", Value: int64(sum.Estates), Unit: "个小区"}}
 		for _, state := range project.ConsentStates {
 			table.Counts = append(table.Counts,
-				document.WeeklyCount{Label: project.ConsentStateWords[state], N: sum.Consents[state], Unit: "个"})
+				document.WeeklyCount{Label: project.ConsentStateWords[state], Value: int64(sum.Consents[state]), Unit: "个"})
 		}
 	}
 	place := "社区"

@@ -27,8 +27,8 @@ type firstDayEstate struct {
 	Surveyed bool
 }
 
-// trialEstate is the name under which the console imports its made-up list (clients/office/src/registry/practice.ts).
-const trialEstate = "练习小区"
+// TrialEstate is the name under which the console imports its made-up list (clients/office/src/registry/practice.ts).
+const TrialEstate = "练习小区"
 
 const (
 	firstDayEstates = `SELECT e.id, e.name, e.area_code,
@@ -51,7 +51,7 @@ func (s *Service) ReadFirstDay(ctx context.Context, caller model.Caller) (FirstD
 		street = caller.AreaCode
 	}
 	var estates []firstDayEstate
-	if err := s.DB.Read(ctx).Raw(firstDayEstates, access.Area(street), trialEstate).Scan(&estates).Error; err != nil {
+	if err := s.DB.Read(ctx).Raw(firstDayEstates, access.Area(street), TrialEstate).Scan(&estates).Error; err != nil {
 		return day, fmt.Errorf("read the estates of %s: %w", street, err)
 	}
 	for _, e := range estates {
@@ -68,7 +68,7 @@ func (s *Service) ReadFirstDay(ctx context.Context, caller model.Caller) (FirstD
 	day.EstateID = estates[first].ID
 	day.Estate = estates[first].Name
 	day.Surveyed = estates[first].Surveyed
-	values := map[string]any{"area": access.Area(caller.AreaCode), "trial": trialEstate}
+	values := map[string]any{"area": access.Area(caller.AreaCode), "trial": TrialEstate}
 	if err := s.DB.Read(ctx).Raw(firstDayDone, values).Scan(&day.Done).Error; err != nil {
 		return day, fmt.Errorf("look for a vote, survey or project in %s: %w", caller.AreaCode, err)
 	}

@@ -18,6 +18,7 @@ type Satisfaction struct {
 	Round                     int // 1 for the first; one more than the survey that it follows
 	Results                   *surveys.Results
 	Questions                 []opinion.Figure // those of satisfaction alone
+	Rated                     string           // the code of the question that surveys.FindRated finds; empty for none
 }
 
 // roundsShown is how many rounds a page shows, the latest first.
@@ -44,10 +45,15 @@ func (s *Service) listSatisfaction(ctx context.Context, area string) ([]Satisfac
 	for i, results := range all {
 		v := results.Survey
 		one := Satisfaction{SurveyID: v.ID, Title: v.Title, Audience: v.AudienceLabel, Round: rounds[i], Results: results}
+		var questions []opinion.Question
 		for _, q := range results.Questions {
+			questions = append(questions, *q.Question)
 			if q.Question.Type == opinion.Satisfaction {
 				one.Questions = append(one.Questions, q)
 			}
+		}
+		if rated := surveys.FindRated(v, questions); rated >= 0 {
+			one.Rated = questions[rated].Code
 		}
 		out = append(out, one)
 	}

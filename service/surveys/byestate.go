@@ -16,22 +16,24 @@ import (
 
 // EstateSurvey is a survey that asks a whole estate for its consent or its satisfaction, with that estate's figures.
 type EstateSurvey struct {
-	Survey       *model.Survey
-	Satisfaction bool // asks how satisfied residents are
-	AsksConsent  bool
-	EndedAt      time.Time // when it has ended, or will
-	Homes        int64     // the estate's, at publication; 0 in a draft
-	Answered     int64
+	Survey      *model.Survey
+	Rated       *opinion.Question // see FindRated; nil for none
+	AsksConsent bool
+	EndedAt     time.Time // when it has ended, or will
+	Homes       int64     // the estate's, at publication; 0 in a draft
+	Answered    int64
 
 	// The rest is set once the survey is closed.
 	Consent       *ConsentCount
-	Rate          *opinion.Hundredths // of the first satisfaction question; nil if hidden, unanswered or in conflict
+	Grades        opinion.GradeCount // of Rated; zero if hidden or in conflict
+	IsHidden      bool               // anonymity hides answers that the estate gave, or may have given
 	GradeConflict string
 }
 
 // questionnaire is what ListByEstate derives from a survey's questions.
 type questionnaire struct {
 	consent, satisfaction int // indexes of questions, or -1
+	rated                 *opinion.Question
 	gradeConflict         string
 	blank                 *opinion.Tally
 }
@@ -73,15 +75,6 @@ func isWide(v *model.Survey) bool {
 	return v.AudienceType == model.ToCommunity || v.AudienceType == model.ToStreet
 }
 
-// Rates says whether ListByEstate computes the rates of satisfaction, which no gate reads.
-type Rates bool
-
-// The two choices.
-const (
-	WithRates    Rates = true
-	WithoutRates Rates = false
-)
-
 // needsTallies reports whether a gate reads more of a closed survey than its rows say. Only the tallies know the
 // estates of persons who answered anonymously.
 func (a *askedSurvey) needsTallies() bool {
@@ -90,18 +83,38 @@ func (a *askedSurvey) needsTallies() bool {
 
 // ListByEstate lists for each estate the surveys of it, its community or its street that have a consent question or ask
 // for satisfaction, drafts included, the latest ending first. It sends a fixed number of statements and writes nothing.
-func (s *Service) ListByEstate(tx *gorm.DB, estateIDs []string, rates Rates) (map[string][]EstateSurvey, error) {
+// It leaves out the grades, which no gate reads.
+func (s *Service) ListByEstate(tx *gorm.DB, estateIDs []string) (map[string][]EstateSurvey, error) {
 	asked, err := readAskedSurveys(tx, estateIDs)
 	if err != nil {
 		return nil, err
 	}
-	if err := addEstatesOfWide(tx, asked, estateIDs); err != nil {
+	now := s.Now()
+	closed := slices.DeleteFunc(slices.Clone(asked), func(a *askedSurvey) bool {
+		return a.StatusAt(now) != model.SurveyClosed || !a.needsTallies()
+	})
+	return s.groupByEstate(tx, estateIDs, asked, closed)
+}
+
+// ListRated is ListByEstate for the closed surveys that can give a satisfaction rate, with their grades.
+func (s *Service) ListRated(tx *gorm.DB, estateIDs []string) (map[string][]EstateSurvey, error) {
+	asked, err := readAskedSurveys(tx, estateIDs)
+	if err != nil {
 		return nil, err
 	}
 	now := s.Now()
-	closed := slices.DeleteFunc(slices.Clone(asked), func(a *askedSurvey) bool {
-		return a.StatusAt(now) != model.SurveyClosed || rates == WithoutRates && !a.needsTallies()
+	asked = slices.DeleteFunc(asked, func(a *askedSurvey) bool {
+		return a.StatusAt(now) != model.SurveyClosed || a.rated == nil
 	})
+	return s.groupByEstate(tx, estateIDs, asked, asked)
+}
+
+// groupByEstate describes the asked surveys for each estate, and those in closed with their figures.
+func (s *Service) groupByEstate(tx *gorm.DB, estateIDs []string,
+	asked, closed []*askedSurvey) (map[string][]EstateSurvey, error) {
+	if err := addEstatesOfWide(tx, asked, estateIDs); err != nil {
+		return nil, err
+	}
 	if err := s.addFinalTallies(tx, closed); err != nil {
 		return nil, err
 	}
@@ -173,11 +186,12 @@ func (c questionnaireCache) parse(v *model.Survey) (questionnaire, error) {
 	}
 	q := questionnaire{
 		consent:      markedConsent(questions),
-		satisfaction: opinion.FindSatisfaction(questions),
+		satisfaction: FindRated(v, questions),
 		blank:        opinion.NewTally(questions, v.FairlyCounts),
 	}
 	if q.satisfaction >= 0 {
-		q.gradeConflict = questions[q.satisfaction].GradeConflict()
+		q.rated = &questions[q.satisfaction]
+		q.gradeConflict = q.rated.GradeConflict()
 	}
 	c[key] = q
 	return q, nil
@@ -219,7 +233,7 @@ func surveyIDs(asked []*askedSurvey, matches func(*askedSurvey) bool) (ids []str
 func (a *askedSurvey) describeEstates() []EstateSurvey {
 	out := make([]EstateSurvey, len(a.estates))
 	for i, e := range a.estates {
-		out[i] = EstateSurvey{Survey: a.Survey, Satisfaction: a.satisfaction >= 0, AsksConsent: a.consent >= 0,
+		out[i] = EstateSurvey{Survey: a.Survey, Rated: a.rated, AsksConsent: a.consent >= 0,
 			EndedAt: a.EndsAt(), Homes: e.Homes, Answered: e.Answered}
 	}
 	if a.tallies == nil {
@@ -234,8 +248,11 @@ func (a *askedSurvey) describeEstates() []EstateSurvey {
 			e.Consent = a.countConsent(t, a.estates[i])
 		}
 		e.GradeConflict = a.gradeConflict
-		if e.Satisfaction && t != nil && a.gradeConflict == "" {
-			e.Rate = t.Figure(a.satisfaction).Rate
+		mayHaveAnswered := e.Answered > 0 || a.Unit == model.PerPerson
+		e.IsHidden = t == nil && mayHaveAnswered
+		if e.Rated != nil && t != nil && a.gradeConflict == "" {
+			figure := t.Figure(a.satisfaction)
+			e.Grades = figure.CountGrades()
 		}
 	}
 	return out

@@ -63,3 +63,21 @@ func (s *Service) CountEnteredConsents(ctx context.Context, v *model.Survey, est
 	}
 	return entered, nil
 }
+
+// EnteredCount counts an estate's responses to a named survey that staff typed or accepted.
+type EnteredCount struct {
+	SurveyID, EstateID string
+	Entered, Accepted  int64 // Accepted is part of Entered
+}
+
+const enteredByEstate = `SELECT survey_id, estate_id, COUNT(*) AS entered,
+SUM(CASE WHEN channel = 'accepted' THEN 1 ELSE 0 END) AS accepted FROM survey_responses
+WHERE survey_id IN ? AND channel <> 'mini_program' GROUP BY survey_id, estate_id`
+
+// CountEntered returns the counts of some surveys that are not zero.
+func (s *Service) CountEntered(ctx context.Context, surveyIDs []string) (counts []EnteredCount, _ error) {
+	if err := s.DB.Read(ctx).Raw(enteredByEstate, surveyIDs).Scan(&counts).Error; err != nil {
+		return nil, fmt.Errorf("count the responses that staff entered: %w", err)
+	}
+	return counts, nil
+}

@@ -87,7 +87,7 @@ func (s *Service) eraseAnswers(ctx context.Context, v *model.Survey) error {
 // eraseParts removes the figures of parts that are as good as single answers. An estate keeps its consent and its
 // satisfaction, as it would keep the totals of a survey of its own.
 func (s *Service) eraseParts(ctx context.Context, k *storedFigures) error {
-	outcomes := []int{markedConsent(k.questions), opinion.FindSatisfaction(k.questions)}
+	outcomes := []int{markedConsent(k.questions), FindRated(k.survey, k.questions)}
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 		var rows []model.SurveyTally
 		if err := tx.Raw(partsKept, k.survey.ID, k.tallyID(whole)).Scan(&rows).Error; err != nil {

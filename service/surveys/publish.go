@@ -56,7 +56,7 @@ func (s *Service) Publish(ctx context.Context, caller model.Caller, id string) (
 			return fmt.Errorf("take the homes of survey %s: %w", v.ID, taken.Error)
 		}
 		v.Base, v.Stage, v.PublishedAt = taken.RowsAffected, model.SurveyPublished, &now
-		return nil
+		return markOverall(v)
 	})
 }
 

@@ -151,6 +151,9 @@ func (r *sheetReader) readQuestion(row *workbook.Record[column]) {
 		Least:   r.readCount(&p, leastColumn), Most: r.readCount(&p, mostColumn),
 		Min: parseBound(p.cells[minColumn]), Max: parseBound(p.cells[maxColumn]),
 	}
+	if p.cells[overallColumn] != "" {
+		q.Overall = new(r.readFlag(row, overallColumn))
+	}
 	readType(&q, p.cells[typeColumn])
 	if last := len(r.questions) - 1; last >= 0 && q.Type == "" && q.Matrix != "" && q.Matrix == r.questions[last].Matrix {
 		q.Type = r.questions[last].Type
@@ -290,7 +293,7 @@ var columnOf = map[string]column{
 	"least":    leastColumn, "most": mostColumn, "min": minColumn, "max": maxColumn, "wish": wishColumn,
 	"show_if.question": ifColumn, "show_if.equals": equalsColumn,
 	"matrix": matrixColumn, "inline": typeColumn, "grades": typeColumn, "exclusive": exclusiveColumn,
-	"consent": consentColumn,
+	"consent": consentColumn, "overall": overallColumn,
 }
 
 // placeFinding says in which cell something is wrong.

@@ -34,6 +34,7 @@ var otherHeadings = [columns]*regexp.Regexp{
 	matrixColumn:     wholeCell(`矩阵(?:题目|标题)`),
 	exclusiveColumn:  wholeCell(`(?:是否为?)?(?:排他|互斥)(?:选?项)?`),
 	consentColumn:    wholeCell(`是否(?:为|属于)?改造意愿题`),
+	overallColumn:    wholeCell(`是否(?:为|属于)?总体评价题`),
 }
 
 func guessColumn(heading string) (column, bool) {
@@ -89,6 +90,7 @@ var (
 	flagWords = map[column]*regexp.Regexp{
 		requiredColumn: wholeCell(`必[答填选须][题项]?|\*`), sensitiveColumn: wholeCell(`敏感(?:信息)?|涉及`),
 		wishColumn: wholeCell(`改造内容`), exclusiveColumn: wholeCell(`排他|互斥`), consentColumn: wholeCell(`改造意愿题?`),
+		overallColumn: wholeCell(`总体(?:评价题?)?`),
 	}
 	optionalWords = wholeCell(`选[答填][题项]?|可选|可不[答填]`)
 )

@@ -48,6 +48,7 @@ const (
 	matrixColumn
 	exclusiveColumn
 	consentColumn
+	overallColumn
 	columns
 )
 
@@ -61,7 +62,7 @@ var heads = [columns]document.QuestionnaireColumn{
 	unitColumn: {Head: "单位", Width: 8}, ifColumn: {Head: "显示条件：题号", Width: 15}, equalsColumn: {Head: "显示条件：答案", Width: 15},
 	sensitiveColumn: {Head: "敏感信息", Width: 9}, wishColumn: {Head: "改造内容", Width: 9},
 	matrixColumn: {Head: "矩阵题干", Width: 30}, exclusiveColumn: {Head: "排他选项", Width: 9},
-	consentColumn: {Head: "改造意愿题", Width: 11},
+	consentColumn: {Head: "改造意愿题", Width: 11}, overallColumn: {Head: "总体评价题", Width: 11},
 }
 
 var typeWords = []struct {
@@ -88,7 +89,8 @@ var notes = []string{
 	"九、“都不需要”这类不能与别的同选的选项，在它那一行的排他选项填“是”。",
 	"十、“其他”后面要留横线的，紧接着加一道题，题型填“其他填空”，题目如“请写明”；横线跟在别的选项后的，用显示条件指明。",
 	"十一、问住户是否同意改造的那道题，在改造意愿题填“是”，结果才计入小区的改造意愿。它应为是否题，或者有“同意”选项的单选题（不能另有“非常同意”等）；一份问卷只能有一道。",
-	"十二、请不要改动列名；列的先后可以调整。导入只替换草稿的题目，有一处错误就不导入。",
+	"十二、问对改造总体是否满意的那道满意度题，在总体评价题填“是”，小区的满意率就按它计算；一份问卷只能有一道。都不填的，发布时按题目的文字认定；填“否”的不认定。",
+	"十三、请不要改动列名；列的先后可以调整。导入只替换草稿的题目，有一处错误就不导入。",
 }
 
 // WriteQuestionnaire writes questions as a workbook that ReadQuestionnaire
@@ -116,6 +118,9 @@ func questionRow(q *opinion.Question) []string {
 	row[sectionColumn], row[codeColumn], row[typeColumn], row[labelColumn], row[unitColumn] = q.Section, q.Code,
 		typeWord(q), q.Label, q.Unit
 	row[matrixColumn] = q.Matrix
+	if q.Overall != nil {
+		row[overallColumn] = valueText(opinion.Value{Kind: opinion.Flag, Yes: *q.Overall})
+	}
 	for at, yes := range map[column]bool{
 		requiredColumn: q.Required, sensitiveColumn: q.Sensitive, wishColumn: q.Wish, consentColumn: q.Consent,
 	} {

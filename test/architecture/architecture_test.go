@@ -259,7 +259,7 @@ var exceptions = []struct{ pkg, tables, reason string }{
 		"the answers to the demo's street-wide survey are written at once"},
 	{"service/access", "staff_buildings", "lists are narrowed to what a grid worker looks after"},
 	{"service/assessment", `complaint_steps complaints deliveries door_visits motions project_dates projects
-		roll_voters surveys`, "a score is a sum over what others keep"},
+		roll_voters`, "a score is a sum over what others keep"},
 	{"service/outside", "complaints endings staff", "a record stands by its ending, its makers and its objections"},
 	{"service/county", "bindings", "a resident's street is that of their homes"},
 	{"service/doorcode", "meetings motions notices surveys", "a code says what the thing is called that it leads to"},

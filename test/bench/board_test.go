@@ -25,7 +25,8 @@ const boardRounds = 41
 // BenchmarkBoard measures the board's first page in a street of 300 estates and 50,000 homes, after a year of work.
 // Every fifth estate has a collection, and one community has answered a survey on willingness. It compares the page
 // with the list of those estates, with the same street before that survey, and with GONGDI_BENCH_BASELINE. Each
-// program serves its own copy of the same rows.
+// program serves its own copy of the same rows. The figures named rated are of a page on which every row has a
+// satisfaction rate.
 func BenchmarkBoard(b *testing.B) {
 	programs := listPrograms(b)
 	engines(b, func(b *testing.B, address string) {
@@ -41,15 +42,16 @@ func BenchmarkBoard(b *testing.B) {
 			arms = append(arms, func() {
 				before := p.readMetric("process_cpu_seconds_total")
 				began := time.Now()
-				apitest.Check(b, p.call("GET /staff/"+list+"?page_size=50", p.clerk, nil, nil))
+				apitest.Check(b, p.call("GET /staff/"+list+"page_size=50", p.clerk, nil, nil))
 				figures[name+"ms"] = append(figures[name+"ms"], time.Since(began).Seconds()*1000)
 				used := p.readMetric("process_cpu_seconds_total") - before
 				figures[name+"cpu-ms"] = append(figures[name+"cpu-ms"], used*1000)
 			})
 		}
-		addArm("list-", served[""], "estates")
+		addArm("list-", served[""], "estates?")
 		for prefix, p := range served {
-			addArm(prefix, p, "board")
+			addArm(prefix, p, "board?")
+			addArm(prefix+"rated-", p, "board?stage=evaluation&")
 		}
 		for range boardRounds {
 			for _, i := range rand.Perm(len(arms)) {
@@ -67,6 +69,7 @@ func fillStreet(b *testing.B, address string) *town {
 	size := county.Size{County: "520523", First: 1, Streets: 1, Estates: 300, Homes: 167, Until: t.Now(), Seed: 1}
 	_, err := county.Fill(b.Context(), t.DB, t.Voting.Base, size, func(int) {})
 	apitest.Check(b, err)
+	t.Get(t.clerk, "/api/v1/staff/board?stage=evaluation").Want(200).Has(`"satisfied_percent":`)
 	estates := t.Get(t.clerk, "/api/v1/staff/estates?page_size=60").Want(200)
 	for i := range estates.Items("items") {
 		id := t.Post(t.clerk, "/api/v1/staff/collections", object{"title": "屋面", "basis": "per_home", "amount_fen": 80_000,

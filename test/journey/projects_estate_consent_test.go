@@ -112,8 +112,7 @@ func TestACommunitysSurveyCountsForEachOfItsEstates(t *testing.T) {
 				t.Errorf("estate %d: %s", i, way.Raw)
 			}
 		}
-		e.wantAgreement(e.ids[0], wants[0]).Has(`"answers":3`, `"satisfied_percent":66.67`)
-		e.wantAgreement(e.ids[3], "").Has(`"answers":0`, `"satisfied_percent":null`)
+		e.wantAgreement(e.ids[0], wants[0]).Has(`"satisfaction":null`)
 		e.Get(e.clerk, staffAPI+"todo").Want(200).Has("小区29")
 	})
 }

@@ -22,12 +22,12 @@ func (e *smallEstates) askEstate(estate int, questions any, isAnonymous bool) st
 func (e *smallEstates) wantByEstate(service *surveys.Service, when string, want ...string) {
 	e.T.Helper()
 	apitest.Check(e.T, store.Tx(e.T.Context(), e.DB, func(tx *gorm.DB) error {
-		all, err := service.ListByEstate(tx, e.ids, surveys.WithRates)
+		all, err := service.ListByEstate(tx, e.ids)
 		if err != nil {
 			return err
 		}
 		for i, words := range want {
-			alone, err := service.ListByEstate(tx, e.ids[i:i+1], surveys.WithRates)
+			alone, err := service.ListByEstate(tx, e.ids[i:i+1])
 			if err != nil {
 				return err
 			}
@@ -49,9 +49,6 @@ func sayEstateSurveys(list []surveys.EstateSurvey) string {
 			words += fmt.Sprintf(", hidden %d", c.Agree+c.Participating)
 		} else if c != nil {
 			words += fmt.Sprintf(", agree %d/%d", c.Agree, c.Participating)
-		}
-		if v.Rate != nil {
-			words += fmt.Sprintf(", rate %d", *v.Rate)
 		}
 		said = append(said, words)
 	}
@@ -82,8 +79,8 @@ func TestACommunitysSurveyIsCountedForEachEstate(t *testing.T) {
 		e.wantByEstate(h.Surveys, "open", "6 of 6", "6 of 6", "6 of 6", "3 of 3", "0 of 6")
 		e.closeSurvey(id)
 		e.addEstates(6)
-		want := []string{"6 of 6, agree 4/6, rate 8000", "6 of 6, agree 0/6, rate 0", "6 of 6, agree 3/3, rate 10000",
-			"3 of 3, agree 2/3, rate 6667", "0 of 6, agree 0/0", ""}
+		want := []string{"6 of 6, agree 4/6", "6 of 6, agree 0/6", "6 of 6, agree 3/3",
+			"3 of 3, agree 2/3", "0 of 6, agree 0/0", ""}
 		e.wantByEstate(h.Surveys, "before the job", want...)
 		apitest.Check(t, h.Surveys.CatchUp(t.Context()))
 		e.wantByEstate(h.Surveys, "after the job", want...)
@@ -127,7 +124,7 @@ func TestAnAnonymousSurveyHidesFromTheGatesWhatItsResultsHide(t *testing.T) {
 		}
 		e.closeSurvey(id)
 		// The estate of three is hidden, and with it the first of the next size.
-		want := []string{"6 of 6, hidden 0", "6 of 6, agree 4/6, rate 6667", "6 of 6, agree 0/6, rate 0", "3 of 3, hidden 0"}
+		want := []string{"6 of 6, hidden 0", "6 of 6, agree 4/6", "6 of 6, agree 0/6", "3 of 3, hidden 0"}
 		const hidden = "<nil> 不公布，不计入改造意愿"
 		for _, when := range []string{"before the job", "after the job", "erased"} {
 			e.wantByEstate(h.Surveys, when, want...)
@@ -153,9 +150,9 @@ func TestAnswersThatARestartLeftWithoutAPlaceDecideNothing(t *testing.T) {
 			e.enterForms(id, estate, "nnn")
 		}
 		e.closeSurvey(id)
-		e.wantByEstate(h.Surveys, "running on", "9 of 9, agree 4/9, rate 4444", "9 of 9, agree 6/9, rate 6667")
+		e.wantByEstate(h.Surveys, "running on", "9 of 9, agree 4/9", "9 of 9, agree 6/9")
 		restarted := &surveys.Service{DB: h.DB, Vault: h.Surveys.Vault, Clock: h.Surveys.Clock}
-		e.wantByEstate(restarted, "restarted", "9 of 9, hidden 0, rate 6667", "9 of 9, agree 6/6, rate 10000")
+		e.wantByEstate(restarted, "restarted", "9 of 9, hidden 0", "9 of 9, agree 6/6")
 	})
 }
 
@@ -165,7 +162,7 @@ func TestSurveysOfEstatesCostAFixedNumberOfStatements(t *testing.T) {
 		e := openSmallEstates(t, h, 5, 5, 5, 5, 5, 5, 5, 5)
 		statements := func(estates int) int64 {
 			before := h.DB.CountStatements()
-			_, err := h.Surveys.ListByEstate(h.DB.Read(t.Context()), e.ids[:estates], surveys.WithRates)
+			_, err := h.Surveys.ListByEstate(h.DB.Read(t.Context()), e.ids[:estates])
 			apitest.Check(t, err)
 			return h.DB.CountStatements() - before
 		}
@@ -178,8 +175,8 @@ func TestSurveysOfEstatesCostAFixedNumberOfStatements(t *testing.T) {
 			e.closeSurvey(id)
 		}
 		for _, when := range []string{"before the job", "after the job"} {
-			e.wantByEstate(h.Surveys, when, "5 of 5, agree 4/5, rate 8000", "5 of 5, agree 4/5, rate 8000",
-				"4 of 5, agree 4/4, rate 10000", "4 of 5, hidden 0")
+			e.wantByEstate(h.Surveys, when, "5 of 5, agree 4/5", "5 of 5, agree 4/5",
+				"4 of 5, agree 4/4", "4 of 5, hidden 0")
 			if few, many := statements(2), statements(8); few != many {
 				t.Errorf("%s: %d statements for two estates, %d for eight", when, few, many)
 			}

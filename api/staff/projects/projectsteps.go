@@ -52,7 +52,7 @@ type consentsBody struct {
 	Willing      *consentBody `json:"willingness,omitempty"`
 	Scheme       *consentBody `json:"scheme,omitempty"`
 	Survey       *askedBody   `json:"survey,omitempty" doc:"the latest closed survey with a consent question"`
-	Satisfaction *askedBody   `json:"satisfaction,omitempty" doc:"the latest closed survey that the estate answered, else the latest closed"`
+	Satisfaction *askedBody   `json:"satisfaction,omitempty" doc:"the survey or outside record that gives the estate its rate"`
 
 	WillingAgreement *reporting.Agreement `json:"willingness_agreement,omitempty" doc:"as the gate reads it, from whichever source counts"`
 	SchemeAgreement  *reporting.Agreement `json:"scheme_agreement,omitempty"`
@@ -67,12 +67,14 @@ type consentBody struct {
 }
 
 type askedBody struct {
-	SurveyID string          `json:"survey_id"`
+	SurveyID string          `json:"survey_id" doc:"empty for an outside record"`
 	Title    string          `json:"title"`
 	Base     int64           `json:"base" doc:"homes that were asked"`
 	Answered int64           `json:"answered"`
 	EndedAt  time.Time       `json:"ended_at"`
 	Rate     *api.Hundredths `json:"satisfied_percent,omitempty" doc:"满意率; absent if too few answered or grades conflict"`
+	Valid    int64           `json:"valid,omitempty" doc:"the base of satisfied_percent"`
+	Source   string          `json:"source_note,omitempty" doc:"as in the estate's way"`
 }
 
 func consentOf(v voting.VoteState) *consentBody {
@@ -89,11 +91,23 @@ func consentOf(v voting.VoteState) *consentBody {
 }
 
 func consentsOf(c projects.Consents) *consentsBody {
-	b := &consentsBody{Willing: consentOf(c.WillingVote), Scheme: consentOf(c.SchemeVote), Survey: askedOf(c.Survey),
-		Satisfaction: askedOf(c.Satisfaction), WillingAgreement: reporting.NewAgreement(c.Willing, nil),
+	return &consentsBody{Willing: consentOf(c.WillingVote), Scheme: consentOf(c.SchemeVote), Survey: askedOf(c.Survey),
+		Satisfaction: newRateBody(c.Satisfaction), WillingAgreement: reporting.NewAgreement(c.Willing, nil),
 		SchemeAgreement: reporting.NewAgreement(c.Scheme, nil)}
-	if c.Satisfaction != nil {
-		b.Satisfaction.Rate = (*api.Hundredths)(c.Satisfaction.Rate)
+}
+
+func newRateBody(r *projects.Rate) *askedBody {
+	if r == nil {
+		return nil
+	}
+	sum := projects.SumRates(r)
+	b := &askedBody{Base: r.Homes, Answered: r.Answered, EndedAt: r.EndedAt, Rate: (*api.Hundredths)(sum.Percent()),
+		Valid: sum.Valid, Source: r.DescribeSource()}
+	if r.Record != nil {
+		b.Title = r.Record.Cite()
+	} else {
+		b.SurveyID = r.Survey.ID
+		b.Title = r.Survey.Title
 	}
 	return b
 }

@@ -8,7 +8,6 @@ import (
 	"gongdi/model/quantity"
 	"gongdi/model/rule/project"
 	"gongdi/service/reporting"
-	"gongdi/service/surveys"
 )
 
 // estateWay is where an estate stands, and what comes next.
@@ -22,27 +21,12 @@ type estateWay struct {
 	Willing   *estateConsent                  `json:"willingness,omitempty" doc:"the willingness vote that has passed"`
 	Scheme    *estateConsent                  `json:"scheme_vote,omitempty" doc:"the vote on the scheme that has passed"`
 
-	Delays           []project.Gap                  `json:"delays" doc:"the project's planned days that have passed, and its overdue problems"`
-	Verdict          project.Verdict                `json:"verdict,omitempty" doc:"of the findings: eligible, incomplete, not_eligible or excluded"`
-	RuledOut         string                         `json:"ruled_out,omitempty" doc:"why it is not eligible or excluded, and what the county can do; left out once the county has admitted it"`
-	Agreement        api.Maybe[reporting.Agreement] `json:"agreement" doc:"the consent to the scheme, else the willingness, as on the board"`
-	WillingAgreement api.Maybe[reporting.Agreement] `json:"willingness_agreement"`
-	Satisfaction     api.Maybe[estateSatisfaction]  `json:"satisfaction" doc:"the latest closed survey that the estate answered, else the latest closed"`
-}
-
-type estateSatisfaction struct {
-	SurveyID string          `json:"survey_id"`
-	Answers  int64           `json:"answers" doc:"from this estate"`
-	Homes    int64           `json:"homes" doc:"of this estate, when it was published"`
-	Rate     *api.Hundredths `json:"satisfied_percent" nullable:"true" doc:"满意率; null if anonymity hides it or its grades conflict"`
-}
-
-func newEstateSatisfaction(e *surveys.EstateSurvey) *estateSatisfaction {
-	if e == nil {
-		return nil
-	}
-	return &estateSatisfaction{SurveyID: e.Survey.ID, Answers: e.Answered, Homes: e.Homes,
-		Rate: (*api.Hundredths)(e.Rate)}
+	Delays           []project.Gap                         `json:"delays" doc:"the project's planned days that have passed, and its overdue problems"`
+	Verdict          project.Verdict                       `json:"verdict,omitempty" doc:"of the findings: eligible, incomplete, not_eligible or excluded"`
+	RuledOut         string                                `json:"ruled_out,omitempty" doc:"why it is not eligible or excluded, and what the county can do; left out once the county has admitted it"`
+	Agreement        api.Maybe[reporting.Agreement]        `json:"agreement" doc:"the consent to the scheme, else the willingness, as on the board"`
+	WillingAgreement api.Maybe[reporting.Agreement]        `json:"willingness_agreement"`
+	Satisfaction     api.Maybe[waybody.EstateSatisfaction] `json:"satisfaction" doc:"the survey or outside record that gives the estate its rate"`
 }
 
 type estateConsent struct {
@@ -78,13 +62,11 @@ func (h *handlers) readEstateWay(ctx context.Context, estateID string) (estateWa
 	if body.Next, err = waybody.ReadNextStep(ctx, h.Reporting, w.Next); err != nil {
 		return estateWay{}, err
 	}
-	if w.Consents.Satisfaction != nil {
-		rated, err := h.Projects.ConsentsOf(ctx, estateID)
-		if err != nil {
-			return estateWay{}, err
-		}
-		body.Satisfaction.Value = newEstateSatisfaction(rated.Satisfaction)
+	rates, err := h.Projects.ReadRates(ctx, []string{estateID}, h.Projects.Now())
+	if err != nil {
+		return estateWay{}, err
 	}
+	body.Satisfaction.Value = waybody.NewEstateSatisfaction(rates[estateID])
 	body.WillingAgreement.Value, body.Agreement.Value, err = h.Reporting.ReadAgreements(ctx, &w.Consents)
 	if err != nil {
 		return estateWay{}, err

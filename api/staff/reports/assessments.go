@@ -105,13 +105,14 @@ type evidenceBody struct {
 	NoData   bool     `json:"no_data" doc:"nothing was there to be judged; it scores nothing"`
 	ShownBy  []string `json:"shown_by" doc:"calls that show what was counted"`
 	Rounding string   `json:"rounding"`
+	Note     string   `json:"note,omitempty" doc:"of the satisfaction rate: its formula, and the estates that are left out"`
 }
 
 type indicatorBody struct {
 	Code     string          `json:"code" enum:"@indicator"`
 	Label    string          `json:"label"`
 	Weight   int64           `json:"weight" doc:"points"`
-	Value    *api.Hundredths `json:"value" nullable:"true" doc:"per cent, rounded down; null without data"`
+	Value    *api.Hundredths `json:"value" nullable:"true" doc:"per cent, rounded as its evidence says; null without data"`
 	Score    api.Hundredths  `json:"score" doc:"points, rounded half up"`
 	Evidence evidenceBody    `json:"evidence"`
 }
@@ -155,7 +156,10 @@ type assessmentBody struct {
 	Units   []assessedBody `json:"units"`
 }
 
-const roundingRule = "得分＝权重×分子÷分母，四舍五入到0.01分；百分率向下取到0.01%"
+const (
+	roundingRule   = "得分＝权重×分子÷分母，四舍五入到0.01分；百分率向下取到0.01%"
+	roundingHalfUp = "得分＝权重×分子÷分母，四舍五入到0.01分；百分率四舍五入到0.01%"
+)
 
 func newAssessedBody(l assessment.Line) assessedBody {
 	b := assessedBody{Unit: unitOf(l.Assessed, l.UnitName), Score: api.Hundredths(l.Score), Measured: l.Measured}
@@ -175,13 +179,16 @@ func newAssessedBody(l assessment.Line) assessedBody {
 		one := indicatorBody{Code: m.Indicator, Label: m.Label, Weight: m.Weight, Score: api.Hundredths(m.Score),
 			Evidence: evidenceBody{
 				Num: m.Num, NumIs: m.NumLabel, Den: m.Den, DenIs: m.DenLabel, NoData: !share.Known(),
-				Rounding: roundingRule,
+				Rounding: roundingRule, Note: m.Note,
 			}}
+		if m.RoundsHalfUp {
+			one.Evidence.Rounding = roundingHalfUp
+		}
 		if m.Routes != "" {
 			one.Evidence.ShownBy = strings.Split(m.Routes, "\n")
 		}
 		if share.Known() {
-			value := api.Hundredths(share.Percent())
+			value := api.Hundredths(m.Percent())
 			one.Value = &value
 		}
 		b.Indicators = append(b.Indicators, one)

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"gongdi/api"
+	"gongdi/api/body/waybody"
 	"gongdi/api/staff"
 	"gongdi/model"
 	"gongdi/model/rule/project"
@@ -58,6 +59,8 @@ type boardItem struct {
 	Next      api.Maybe[reporting.BoardStep]    `json:"next" doc:"null when nothing is to be done"`
 	Consent   api.Maybe[reporting.BoardConsent] `json:"consent" doc:"only for percentages and areas: one vote, on the scheme or the lift, else on willingness. It may not be what counts; read consent_state and bar for that"`
 	Agreement api.Maybe[reporting.Agreement]    `json:"agreement" doc:"only for its matter and its words; read consent_state and bar instead. An estate's consent to its scheme, else its willingness; it omits a running survey and a lift's vote"`
+
+	Satisfaction *waybody.EstateSatisfaction `json:"satisfaction,omitempty" doc:"as in the estate's way, from the stage evaluation on"`
 }
 
 func (h *handlers) listEstateBoard(ctx context.Context, in *struct {
@@ -107,5 +110,6 @@ func newBoardItem(row *reporting.BoardRow) boardItem {
 	item.Next.Value = row.Next
 	item.Consent.Value = row.Consent
 	item.Agreement.Value = row.Agreement
+	item.Satisfaction = waybody.NewEstateSatisfaction(row.Rate)
 	return item
 }

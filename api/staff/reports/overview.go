@@ -154,6 +154,7 @@ type satisfactionBody struct {
 	Responses int64                   `json:"responses"`
 	Hidden    bool                    `json:"hidden" doc:"too few answered"`
 	Questions []surveybody.FigureBody `json:"questions"`
+	Rated     string                  `json:"rated_question,omitempty" doc:"the code of the overall question, else of the first; none if the survey asks consent"`
 }
 
 func maybeCount(c *vote.Count) api.Maybe[votebody.Count] {
@@ -192,7 +193,7 @@ func (h *handlers) showOverview(ctx context.Context, in *AreaQuery) (*api.Body[o
 			SurveyID: s.SurveyID, Title: s.Title, Audience: s.Audience, Round: s.Round,
 			ClosesAt: s.Results.Survey.ClosesAt,
 			Base:     s.Results.Base, Responses: s.Results.Responses, Hidden: s.Results.Hidden,
-			Questions: surveybody.Figures(s.Questions),
+			Questions: surveybody.Figures(s.Questions), Rated: s.Rated,
 		})
 	}
 	return api.Answer(body), nil

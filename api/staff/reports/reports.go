@@ -3,6 +3,7 @@ package reports
 import (
 	"context"
 	"io"
+	"strings"
 
 	"gongdi/api"
 	"gongdi/api/staff"
@@ -25,6 +26,8 @@ func (h *handlers) registerReports(a *api.API) {
 			api.Handle(a, staff.GetRoute("/reports/"+r.path+ending, tag, r.name, model.ExportReports),
 				h.areaReport(r.path+ending, form, r.write))
 		}
+		api.Handle(a, staff.GetRoute("/reports/satisfaction"+ending, tag, "the estates' satisfaction rates and their total",
+			model.ExportReports), h.satisfactionReport(form))
 		consent := staff.OnEstate(h.Registry, staff.GetRoute("/estates/{id}/consent"+ending, tag,
 			"where consent stands in an estate",
 			model.ExportReports))
@@ -69,6 +72,25 @@ func (h *handlers) areaReport(name string, form reporting.Form,
 		}
 		return api.Save(mediaTypes[form], name, func(w io.Writer) error {
 			return write(ctx, api.Caller(ctx), area, month, form, w)
+		})
+	}
+}
+
+type satisfactionRequest struct {
+	AreaQuery
+	EstateIDs []string `query:"estate_ids,explode" maxItems:"200" doc:"repeated, or with commas; without it, all of the area's estates that have a rate"`
+}
+
+func (h *handlers) satisfactionReport(
+	form reporting.Form) func(context.Context, *satisfactionRequest) (*api.File, error) {
+	return func(ctx context.Context, in *satisfactionRequest) (*api.File, error) {
+		area, err := h.Reporting.Area(ctx, api.Caller(ctx), in.Area)
+		if err != nil {
+			return nil, err
+		}
+		ids := strings.FieldsFunc(strings.Join(in.EstateIDs, ","), func(r rune) bool { return r == ',' })
+		return api.Save(mediaTypes[form], "satisfaction."+string(form), func(w io.Writer) error {
+			return h.Reporting.WriteRates(ctx, api.Caller(ctx), area, ids, form, w)
 		})
 	}
 }

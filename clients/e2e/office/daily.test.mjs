@@ -171,7 +171,7 @@ test('a supervision note, a street’s telephone and a found condition are kept'
 
 test('the overview says whose satisfaction it shows', async () => {
   const { page } = await at('street', '/overview')
-  assert.equal(await page.getByText('满意率来自').innerText(), '满意率来自《东门新村改造满意度调查》，调查范围：东门新村。')
+  assert.equal(await page.getByText('满意率来自').innerText(), '满意率来自《东门新村改造满意度调查》的“您对本次改造总体是否满意”，调查范围：东门新村。')
 })
 
 test('a questionnaire that was filled in on paper is entered, and the next home follows', async () => {

@@ -33,6 +33,16 @@ test('a clerk builds it, tries it out and prints it', async () => {
   const reasons = { 题型: '多选', 选项: '工期长\n噪声大\n其他\n说不上来', 留横线: '其他', 显示条件: '第 1 题' }
   await add('哪里做得不好', reasons, '说不上来', '不满意', '非常不满意')
   await add('各项是否满意', { 题型: '满意度', 矩阵题: true, 评价项目: '道路\n绿化', 分级: '四级' })
+  await page.getByText('没有勾选总体评价题').waitFor()
+  await click('修改第 3 题')
+  await fill(dialog, { 总体评价题: true, 哪一行是总体评价: '绿化' })
+  await inspect(page, 'question-overall')
+  await send('确定')
+  await page.getByText(/满意率按“.*绿化”计算/).waitFor()
+  await click('修改第 1 题')
+  await fill(dialog, { 总体评价题: true }) // which takes the mark from the other
+  await send('确定')
+  await page.getByText('满意率按“总体是否满意”计算').waitFor()
   await add('给施工队打分', { 题型: '打分', 最低分: '1', 最高分: '5' })
   await add('给物业打分', { 题型: '打分', 最高分: '100' })
   await click('删除第 1 题')

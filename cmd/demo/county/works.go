@@ -64,7 +64,7 @@ func (b *builder) addRenewal(r *rows) {
 // needsRenewal says whether an estate's homes should be renewed.
 func (r *rows) needsRenewal() bool { return !r.excluded && *r.estate.BuiltYear <= scope }
 
-const satisfaction = `[{"code":"whole","type":"satisfaction","label":"对改造的总体评价","required":true}]`
+const satisfaction = `[{"code":"whole","type":"satisfaction","label":"对改造的总体评价","required":true,"overall":true}]`
 
 // possibleAnswers are the answers that there can be, the best first.
 func possibleAnswers() []string {

@@ -43,7 +43,7 @@ var all = map[string]Indicator{
 	CasesCalled:    {CasesCalled, "回访率", "已回访", "已答复且不在重办中"},
 	Participation:  {Participation, "表决参与率", "参与表决的户（人）数", "期内截止的表决的名册户（人）数"},
 	DoorsReached:   {DoorsReached, "入户送达率", "已参与、已送达或已走访", "期内截止的表决的名册户（人）数"},
-	SurveyContent:  {SurveyContent, "群众满意率", "满意答复", "期内截止的满意度问题的有效答复（“不了解”除外）"},
+	SurveyContent:  {SurveyContent, "群众满意率", "满意答复", "各小区期内截止的满意度调查的有效答复（“不清楚”除外）"},
 	Progress:       {Progress, "项目进度按计划完成率", "不晚于计划日期完成的节点", "期内计划完成、已经到期或已经完成的项目节点（立项至移交）"},
 	DecisionsDone:  {DecisionsDone, "联席会议议定事项按期完成率", "按期完成", "期内到期"},
 	FaultsMended:   {FaultsMended, "督查问题按期整改率", "按期整改", "期内到期"},

@@ -48,7 +48,7 @@ const typed = { words, upheld }
     <table class="t tight">
       <tbody>
         <tr v-for="i in line.indicators" :key="i.code">
-          <td>{{ i.label }}<br /><small class="soft">{{ i.evidence.no_data ? (hidePoints ? '这一期没有' : '这一期没有，不算分') : `${i.evidence.numerator_is} ${i.evidence.numerator} / ${i.evidence.denominator_is} ${i.evidence.denominator}` }}</small></td>
+          <td>{{ i.label }}<br /><small class="soft">{{ i.evidence.no_data ? (hidePoints ? '这一期没有' : '这一期没有，不算分') : `${i.evidence.numerator_is} ${i.evidence.numerator} / ${i.evidence.denominator_is} ${i.evidence.denominator}` }}<template v-if="i.evidence.note"><br />{{ i.evidence.note }}</template></small></td>
           <td class="n">{{ describeIndicator(i, hidePoints) }}</td>
         </tr>
         <tr v-for="item in conducts && !frozen ? [] : line.items" :key="item.reason + item.points"><td>{{ item.reason }}</td><td class="n">{{ item.points > 0 ? '加' : '减' }} {{ Math.abs(item.points) }} 分</td></tr>

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
+import { sayRate } from '../surveys/estateRate'
 import { beginErrand, newEstateOwner, newLiftOwner, type WayOwner } from '../way/errand'
 import { indexOfStage, type Stages } from '../way/stages'
 import { CODES, count, day, daysLeft, fullDay, yuan } from '../words'
@@ -88,7 +89,12 @@ const stageWords = computed((): string => {
     </td>
     <td class="consent">
       <BoardConsent v-if="row.bar" :bar="row.bar" :buildings="row.building_bars" :home="owner.home" />
-      <span v-else class="soft">尚未征询</span>
+      <span v-else-if="!row.satisfaction" class="soft">尚未征询</span>
+      <div v-if="row.satisfaction?.valid">
+        <b>{{ sayRate(row.satisfaction) }}</b>
+        <small>{{ [row.satisfaction.formula, row.satisfaction.source_note].filter(Boolean).join(' · ') }}</small>
+      </div>
+      <small v-else-if="row.satisfaction">满意率：{{ row.satisfaction.lack }}</small>
     </td>
     <td class="n paid">
       <template v-if="row.paid_bp !== null">

@@ -15,8 +15,8 @@ const funding = computed(() =>
     })
     .filter((row, i) => i === 0 || row.pledged || row.received),
 )
-const survey = computed(() => props.overview.satisfaction?.find((s) => !s.hidden))
-const overall = computed(() => survey.value?.questions?.find((q) => q.satisfaction_rate !== undefined))
+const survey = computed(() => props.overview.satisfaction?.find((s) => s.rated_question))
+const overall = computed(() => survey.value?.questions?.find((q) => q.code === survey.value?.rated_question && q.valid))
 </script>
 
 <template>
@@ -35,11 +35,11 @@ const overall = computed(() => survey.value?.questions?.find((q) => q.satisfacti
         <tr v-if="overall">
           <td>居民满意</td><td class="gb"><BarLine v-if="!overall.grade_conflict" :whole="100" :parts="[{ value: overall.satisfaction_rate! }]" /></td>
           <td v-if="overall.grade_conflict" class="n late">问卷分级有误，满意率不可采用</td>
-          <td v-else class="n">{{ overall.satisfaction_rate }}%，{{ count(survey!.responses) }} 户作答</td>
+          <td v-else class="n">{{ overall.satisfaction_rate }}%，{{ count(overall.valid) }} 份有效回答</td>
         </tr>
       </tbody>
     </table>
     <p class="hint">{{ renovation.estates }} 个小区，{{ renovation.done_estates }} 个已经完成。到账已扣除退还。</p>
-    <p v-if="survey && overall" class="hint">满意率来自《{{ survey.title }}》，调查范围：{{ survey.audience }}。</p>
+    <p v-if="survey && overall" class="hint">满意率来自《{{ survey.title }}》的“{{ overall.label }}”，调查范围：{{ survey.audience }}。</p>
   </section>
 </template>

@@ -74,11 +74,19 @@ const submit = async () => props.save(blockOf(form, props.questions, before))
       <label v-if="!isAnonymous && fitsConsent(form)"
         ><input v-model="form.consent" type="checkbox" /> 改造意愿题：问是否同意改造</label
       >
+      <label v-if="form.type === 'satisfaction'"
+        ><input v-model="form.overall" type="checkbox" /> 总体评价题：小区的满意率按它计算</label
+      >
     </div>
     <p v-if="isConsent(form) && form.type === 'yesno'" class="w soft">答“是”算作同意改造。</p>
     <label v-if="isMatrix(form)" class="w"
       >评价项目（每行一个）<textarea v-model="form.rows" rows="4" required />
     </label>
+    <label v-if="form.type === 'satisfaction' && form.overall && isMatrix(form)" class="w"
+      >哪一行是总体评价<select v-model="form.overallRow" required>
+        <option v-for="label in linesOf(form.rows)" :key="label" :value="label">{{ label }}</option>
+      </select></label
+    >
     <label v-if="form.type === 'satisfaction'" class="w"
       >分级<select v-model="form.omittedGrade">
         <option v-for="code in omissions" :key="code" :value="code">{{ sayGrades(code) }}</option>

@@ -29,7 +29,8 @@ function splice(index: number, count: number, ...added: Block[]) {
     throw new Refusal(422, 'invalid', `这样改以后，“${headingOf(lost)}”的显示条件就对不上了。请先修改它的显示条件。`)
   if (blocksOf(all).length < next.length) throw new Refusal(422, 'invalid', '相邻两道矩阵题的题目不能相同。')
   if (all.filter((q) => q.consent).length > 1) throw new Refusal(422, 'invalid', '一份问卷只能有一道改造意愿题。')
-  questions.value = all
+  const ticked = added.flat().find((q) => q.overall) // takes the mark from any other
+  questions.value = all.map((q) => (ticked && q.overall && q !== ticked ? { ...q, overall: false } : q))
 }
 const rearrange = useAction(async (index: number, count: number, ...added: Block[]) => splice(index, count, ...added))
 
@@ -74,6 +75,7 @@ function describe(block: Block) {
       </span>
       {{ headingOf(block) }}
       <span v-if="block[0].consent" class="tag done">改造意愿题</span>
+      <span v-if="block.some((q) => q.overall)" class="tag done">总体评价题</span>
       <small class="soft">{{ describe(block) }}</small>
     </li>
   </ol>

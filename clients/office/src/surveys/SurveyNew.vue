@@ -21,7 +21,8 @@ import { loadEstateAudience, useEstateOf } from '../notices/audience'
 import AudienceFields from '../notices/AudienceFields.vue'
 import PublishDialog from '../parts/PublishDialog.vue'
 import { blocksOf, byNumber, headingOf } from './blocks'
-import { sayConsentUse, withoutConsent } from './consent'
+import { isPartOfEstate, sayConsentUse, withoutConsent } from './consent'
+import { sayRateUse } from './estateRate'
 import QuestionEditor from './QuestionEditor.vue'
 
 // A questionnaire begins from a ready one or from nothing. Its questions are edited here, or as a table.
@@ -73,7 +74,11 @@ const kept = useKept('surveys', { form, questions: own }, { draftId: () => '', v
 const written = computed(() => own.value ?? template.value?.questions ?? [])
 const questions = computed(() => (form.anonymous ? withoutConsent(written.value) : written.value))
 const unit = computed(() => (template.value?.unit ?? 'household') as 'household' | 'person')
-const consentUse = computed(() => sayConsentUse(questions.value, form.audience.type, form.anonymous))
+const consentUse = computed(
+  () =>
+    sayConsentUse(questions.value, form.audience.type, form.anonymous) +
+    sayRateUse(questions.value, isPartOfEstate(form.audience.type)),
+)
 const table = useAction(() => saveFile(api.GET('/api/v1/staff/survey-templates/questionnaire.xlsx', { params: { query: { code: form.template } }, parseAs: 'blob' }), form.title + '题目.xlsx'))
 const unread = ref<{ location: string; message: string }[]>([])
 const read = useAction(async ([file]: File[]) => {

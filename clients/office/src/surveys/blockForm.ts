@@ -42,6 +42,8 @@ export function formOf(block: Block = [{ code: '', type: 'single', label: '' }])
     sensitive: !!q.sensitive,
     wish: !!q.wish,
     consent: !!q.consent,
+    overall: block.some((row) => row.overall) || q.overall, // undefined leaves it to the publication
+    overallRow: block.find((row) => row.overall)?.label ?? '',
     agreeLabel: options.find((o) => o.code === AGREE)?.label ?? '同意',
     matrix: !!q.matrix,
     rows: q.matrix ? labelsOf(block).join('\n') : '',
@@ -99,6 +101,7 @@ function findMistake(form: BlockForm, q: Question): string | undefined {
   if (q.sensitive && (q.required || isMatrix(form))) return '涉及敏感个人信息的题不能设为必答，也不能做成矩阵题。'
   if (q.consent && hasOptions(form) && !options.includes(form.agreeLabel)) return '请选择哪一项算作同意改造。'
   if (q.consent && (q.sensitive || form.after)) return '改造意愿题每户都要问，不能有显示条件，也不能设为敏感信息。'
+  if (q.overall && isMatrix(form) && !rows.includes(form.overallRow)) return '请选择哪一行是总体评价。'
   if (form.after && !form.equals.length) return '请勾选答了什么才问本题。'
 }
 
@@ -116,6 +119,7 @@ export function blockOf(form: BlockForm, all: Question[], before?: Block): Block
     sensitive: form.sensitive,
     options: optionsOf(form, before?.[0].options ?? []),
     ...(isConsent(form) && { consent: true }),
+    ...(form.type === 'satisfaction' && { overall: form.overall }),
     ...(form.type === 'satisfaction' && form.omittedGrade && { grades: gradesWithout(form.omittedGrade).length }),
     ...(takesSeveral(form) && { least: fromField(form.least), most: fromField(form.most), wish: form.wish }),
     ...(hasRange(form) && { min: fromField(form.min), max: fromField(form.max) }),
@@ -134,6 +138,7 @@ export function blockOf(form: BlockForm, all: Question[], before?: Block): Block
       ...q,
       ...row,
       matrix: q.label,
+      overall: q.overall && row.label === form.overallRow,
     })) as Block
   q.code ||= newCode()
   const option = hasOptions(form) && q.options!.find((o) => o.label === form.lineAfter)

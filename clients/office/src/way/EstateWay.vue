@@ -2,6 +2,7 @@
 import { computed } from 'vue'
 import type { Schema } from '../api/client'
 import LineIcon from '../parts/LineIcon.vue'
+import { sayRate } from '../surveys/estateRate'
 import { CODES, fullDay } from '../words'
 import { newEstateOwner } from './errand'
 import NextStepCard from './NextStepCard.vue'
@@ -31,13 +32,12 @@ const notes = computed((): Record<number, string> => {
     satisfaction,
     works_done_bp: built,
   } = props.way
-  const rate = satisfaction?.satisfied_percent
   const byStage: Record<string, string | undefined> = {
     survey: VERDICTS[verdict ?? ''],
     willingness: willingness?.words,
     vote: agreement?.matter === 'scheme' ? agreement.words : '',
     works: stage === 'works' && built ? `已完成 ${built / 100}%` : '',
-    evaluation: typeof rate === 'number' && now.value >= STAGES.indexOf('evaluation') ? `满意率 ${rate}%` : '',
+    evaluation: now.value >= STAGES.indexOf('evaluation') ? sayRate(satisfaction) : '',
   }
   return STAGES.map((code) => byStage[code] ?? '')
 })

@@ -1,0 +1,191 @@
+package projects
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	"gorm.io/gorm"
+
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/model/rule/opinion"
+	"gongdi/model/rule/way"
+	"gongdi/service/outside"
+	"gongdi/service/surveys"
+)
+
+// Rate is an estate's satisfaction rate (满意率), from a survey or else from an outside record.
+type Rate struct {
+	surveys.EstateSurvey // Survey and Rated are nil for a record
+	Record               *outside.Record
+	EndedOn              quantity.Date
+	ByStaff              surveys.EnteredCount // set by AddEntered
+}
+
+func (r *Rate) followsAcceptance(acceptedOn quantity.Date) bool {
+	return acceptedOn != "" && r.EndedOn >= acceptedOn
+}
+
+// rank is higher for the source that comes first.
+func (r *Rate) rank(acceptedOn quantity.Date) int {
+	const unanswered, other, record, overall = 0, 1, 2, 3
+	rank := other
+	switch {
+	case r.Answered == 0:
+		return unanswered
+	case r.Record != nil:
+		rank = record
+	case r.Rated.IsOverall():
+		rank = overall
+	}
+	if r.followsAcceptance(acceptedOn) {
+		rank += overall
+	}
+	return rank
+}
+
+// findRate chooses an estate's rate among what had ended by a day; nil for none. Of equal rank the later counts,
+// unless it has fewer than half the answers of the one that counted before.
+func (r *records) findRate(estateID string, acceptedOn, by quantity.Date) *Rate {
+	var counted *Rate
+	for _, next := range slices.Backward(r.listRates(estateID)) {
+		switch {
+		case next.EndedOn > by:
+		case counted == nil, next.rank(acceptedOn) > counted.rank(acceptedOn):
+			counted = next
+		case next.rank(acceptedOn) == counted.rank(acceptedOn) && 2*next.Answered >= counted.Answered:
+			counted = next
+		}
+	}
+	return counted
+}
+
+// listRates returns an estate's closed surveys and then its confirmed records, each the latest first.
+func (r *records) listRates(estateID string) (rates []*Rate) {
+	for _, e := range r.surveys[estateID] {
+		if e.Rated != nil && r.isOver(&e) {
+			rates = append(rates, &Rate{EstateSurvey: e, EndedOn: quantity.DateOf(e.EndedAt)})
+		}
+	}
+	for i := range r.outside[estateID] {
+		if record := &r.outside[estateID][i]; record.Kind == way.SatisfactionRecord && record.SaysYes() {
+			e := surveys.EstateSurvey{EndedAt: record.EndedAt(), Homes: record.Roll.Heads, Answered: record.Participating.Heads}
+			e.Grades = opinion.GradeCount{Valid: e.Answered, Satisfied: record.Agree.Heads}
+			rates = append(rates, &Rate{EstateSurvey: e, Record: record, EndedOn: record.EndedOn})
+		}
+	}
+	return rates
+}
+
+// isEvaluated reports whether an estate's rate opens the gate of a project that was accepted on a day.
+func (r *records) isEvaluated(estateID string, acceptedOn quantity.Date) bool {
+	rate := r.findRate(estateID, acceptedOn, quantity.DateOf(r.now))
+	return rate != nil && rate.Answered > 0 && rate.followsAcceptance(acceptedOn) && !rate.Record.IsObjected()
+}
+
+const acceptances = `SELECT e.id, e.accepted_on, d.actual FROM estates e LEFT JOIN projects p ON p.estate_id = e.id
+LEFT JOIN project_dates d ON d.project_id = p.id AND d.milestone = ? WHERE e.id IN ? ORDER BY d.actual`
+
+// readAcceptances returns for each estate the latest acceptance of its projects, or else the day in the registry.
+func readAcceptances(db *gorm.DB, estateIDs []string) (map[string]quantity.Date, error) {
+	var rows []struct {
+		ID                 string
+		AcceptedOn, Actual quantity.Date
+	}
+	if err := db.Raw(acceptances, model.Accepted, estateIDs).Scan(&rows).Error; err != nil {
+		return nil, fmt.Errorf("read when estates were accepted: %w", err)
+	}
+	days := make(map[string]quantity.Date, len(rows))
+	for _, row := range rows {
+		days[row.ID] = cmp.Or(row.Actual, row.AcceptedOn)
+	}
+	return days, nil
+}
+
+// ReadRates returns the rates of estates as they stood at the end of an instant's day, without the estates that
+// have no source. Up to mostRows estates, it sends a fixed number of statements.
+func (s *Service) ReadRates(ctx context.Context, estateIDs []string, at time.Time) (map[string]*Rate, error) {
+	return s.readRates(s.DB.Read(ctx), estateIDs, at)
+}
+
+func (s *Service) readRates(db *gorm.DB, estateIDs []string, at time.Time) (map[string]*Rate, error) {
+	rates := map[string]*Rate{}
+	for some := range slices.Chunk(estateIDs, mostRows) {
+		acceptedOn, err := readAcceptances(db, some)
+		if err != nil {
+			return nil, err
+		}
+		r := &records{now: s.Now()}
+		if r.surveys, err = s.Surveys.ListRated(db, some); err != nil {
+			return nil, err
+		}
+		if r.outside, err = outside.ListByScope(db, some...); err != nil {
+			return nil, err
+		}
+		for _, id := range some {
+			if rate := r.findRate(id, acceptedOn[id], quantity.DateOf(at)); rate != nil {
+				rates[id] = rate
+			}
+		}
+	}
+	return rates, nil
+}
+
+// AddEntered adds to the rates of estates how many answers staff entered, which every paper says.
+func (s *Service) AddEntered(ctx context.Context, rates map[string]*Rate) error {
+	var ids []string
+	for _, r := range rates {
+		if r.IsNamed() {
+			ids = append(ids, r.Survey.ID)
+		}
+	}
+	counts, err := s.Surveys.CountEntered(ctx, ids)
+	for _, c := range counts {
+		if r := rates[c.EstateID]; r != nil && r.IsNamed() && r.Survey.ID == c.SurveyID {
+			r.ByStaff = c
+		}
+	}
+	return err
+}
+
+// IsNamed reports whether the rate is from a named survey, the only source that knows who entered its answers.
+func (r *Rate) IsNamed() bool { return r.Survey != nil && !r.Survey.Anonymous }
+
+// HasAnswers reports whether a rate, which may be nil, rests on any answer, shown or not.
+func (r *Rate) HasAnswers() bool {
+	if r == nil {
+		return false
+	}
+	return r.Answered > 0 || r.IsHidden
+}
+
+// DescribeLack says why a rate, which may be nil, has no figure; it is empty if it has one.
+func (r *Rate) DescribeLack() string {
+	switch {
+	case r == nil:
+		return "没有已截止的满意度调查"
+	case r.GradeConflict != "":
+		return "分级有误"
+	case r.IsHidden:
+		return "为保护匿名不公布"
+	case r.Grades.Valid == 0:
+		return "没有有效回答"
+	}
+	return ""
+}
+
+// DescribeSource says what a reader must know of the source; it is empty for an overall question.
+func (r *Rate) DescribeSource() string {
+	switch {
+	case r.Record.IsObjected():
+		return way.OutsideMark + "，有异议待答复"
+	case r.Record != nil:
+		return way.OutsideMark
+	case r.Rated.IsOverall():
+		return ""
+	}
+	return "按“" + r.Rated.Title() + "”一题统计"
+}

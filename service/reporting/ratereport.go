@@ -1,0 +1,166 @@
+package reporting
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"maps"
+	"slices"
+	"strings"
+
+	"gongdi/internal/fault"
+	"gongdi/model"
+	"gongdi/model/rule/opinion"
+	"gongdi/model/rule/way"
+	"gongdi/service/access"
+	"gongdi/service/document"
+	"gongdi/service/projects"
+)
+
+// WriteRates writes the satisfaction rates of some estates of an area, with their total, as a page for the county.
+// Without estateIDs it takes all whose residents have answered.
+func (s *Service) WriteRates(ctx context.Context, caller model.Caller, area model.Area, estateIDs []string, form Form,
+	w io.Writer) error {
+	var estates []Estate
+	const inOrder = estatesOnBoard + " ORDER BY e.area_code, e.name, e.id"
+	err := s.DB.Read(ctx).Raw(inOrder, access.Area(area.Code)).Scan(&estates).Error
+	if err != nil {
+		return fmt.Errorf("list the estates of area %s: %w", area.Code, err)
+	}
+	isAll := len(estateIDs) == 0
+	var ids []string
+	for _, e := range estates {
+		if isAll || slices.Contains(estateIDs, e.ID) {
+			ids = append(ids, e.ID)
+		}
+	}
+	if slices.ContainsFunc(estateIDs, func(id string) bool { return !slices.Contains(ids, id) }) {
+		return fault.ErrNotFound
+	}
+	rates, err := s.Projects.ReadRates(ctx, ids, s.Now())
+	if err != nil {
+		return err
+	}
+	if err := s.Projects.AddEntered(ctx, rates); err != nil {
+		return err
+	}
+	table := newRateTable(slices.DeleteFunc(estates, func(e Estate) bool {
+		return !rates[e.ID].HasAnswers() && !slices.Contains(estateIDs, e.ID)
+	}), rates)
+	table.Title = area.Name + "老旧小区改造满意度汇总表"
+	table.Telephone = area.Telephone
+	if table.From, err = s.recordReport(ctx, caller, "satisfaction", area.Code, area.Code, form); err != nil {
+		return err
+	}
+	if form == AsBook {
+		return document.WeeklyBook(w, table, nil, document.Report{Title: table.Title, From: table.From})
+	}
+	return document.WeeklyPDF(w, table)
+}
+
+// The page prints each base below its rate; the workbook has the last three columns instead.
+var rateHeads = []document.WeeklyHead{{Name: "小区", IsText: true}, {Name: "总户数"}, {Name: "作答\n户数"},
+	{Name: "其中工作\n人员录入"}, {Name: "满意率", Base: "不含基本满意"}, {Name: "满意率", Base: "含基本满意"},
+	{Name: "不满意\n户数"}, {Name: "有效回答"}, {Name: "满意"}, {Name: "基本满意"}}
+
+func newRateTable(estates []Estate, rates map[string]*projects.Rate) *document.Weekly {
+	table := &document.Weekly{Sheet: "满意度汇总表", IsSealed: true, Heads: rateHeads, Printed: len(rateHeads) - 3,
+		Footnote: "※ " + way.OutsideMark + "。"}
+	var listed []*projects.Rate
+	namesByNote := map[string][]string{}
+	for _, e := range estates {
+		r := rates[e.ID]
+		for _, note := range listEstateNotes(r) {
+			namesByNote[note] = append(namesByNote[note], e.Name)
+		}
+		if r.DescribeLack() != "" {
+			continue
+		}
+		name := document.WeeklyCell{Value: e.Name}
+		if r.Record != nil {
+			name.Below = "※线下登记"
+			name.Look = document.Marked
+		}
+		table.Rows = append(table.Rows, newRateRow(name, r))
+		listed = append(listed, r)
+	}
+	table.Totals = newRateRow(document.WeeklyCell{Value: "合计"}, listed...)
+	for i := range table.Totals {
+		table.Totals[i].Look = document.Strong
+	}
+	sum := projects.SumRates(listed...)
+	table.Counts = []document.WeeklyCount{{Label: "共", Value: int64(sum.Estates), Unit: "个小区"}}
+	if sum.Estates > 0 {
+		total := newRateCell(sum, sum.Numerator())
+		table.Counts = append(table.Counts, document.WeeklyCount{Label: "满意率", Value: total.Value, Unit: total.Below})
+		table.Notes = listSumNotes(sum)
+	}
+	for _, note := range slices.Sorted(maps.Keys(namesByNote)) {
+		names := strings.Join(namesByNote[note], "、")
+		if len(namesByNote[note]) == len(estates) && sum.Estates > 1 {
+			names = "各小区"
+		}
+		table.Notes = append(table.Notes, note+"："+names+"。")
+	}
+	return table
+}
+
+// newRateRow adds up some rates. A cell covers the sources that know its figure, and is empty if none does.
+func newRateRow(name document.WeeklyCell, rates ...*projects.Rate) []document.WeeklyCell {
+	all := projects.SumRates(rates...)
+	isRecord := func(r *projects.Rate) bool { return r.Record != nil }
+	graded := projects.SumRates(slices.DeleteFunc(slices.Clone(rates), isRecord)...)
+	var entered, fairly, dissatisfied document.WeeklyCell
+	if all.Named > 0 {
+		entered.Value = all.Entered
+	}
+	if graded.Estates > 0 {
+		fairly.Value = graded.Fairly
+		dissatisfied.Value = graded.Valid - graded.Satisfied - graded.Fairly
+	}
+	return []document.WeeklyCell{name, {Value: all.Homes}, {Value: all.Answered}, entered,
+		newRateCell(all, all.Satisfied), newRateCell(graded, graded.Satisfied+graded.Fairly), dissatisfied,
+		{Value: all.Valid}, {Value: all.Satisfied}, fairly}
+}
+
+func newRateCell(sum projects.RateSum, part int64) document.WeeklyCell {
+	if sum.Valid == 0 {
+		return document.WeeklyCell{}
+	}
+	rounded := document.Share{Part: int64(opinion.Percent(part, sum.Valid)), Base: 10_000}
+	return document.WeeklyCell{Value: rounded, Below: sum.DescribeBase(part), Look: document.Strong}
+}
+
+func listEstateNotes(r *projects.Rate) []string {
+	switch {
+	case r.DescribeLack() != "":
+		return []string{"未列入（" + r.DescribeLack() + "）"}
+	case r.Record.IsObjected():
+		return []string{r.DescribeSource()}
+	case r.Record != nil:
+		return nil
+	}
+	notes := []string{"按“" + r.Rated.Title() + "”一题统计"}
+	if r.Survey.Anonymous {
+		notes = append(notes, "匿名问卷不记录由谁录入")
+	}
+	if r.Survey.Unit == model.PerPerson {
+		notes = append(notes, "按人作答，作答、录入和不满意为份数")
+	}
+	return notes
+}
+
+func listSumNotes(sum projects.RateSum) []string {
+	notes := []string{"表头的满意率" + sum.DescribeFormula() + "；各率四舍五入。不满意户数含“非常不满意”。"}
+	if uncounted := sum.Answered - sum.Valid; uncounted > 0 {
+		notes = append(notes, fmt.Sprintf("有%d%s不进分母，其中选“不清楚”的%d%[2]s。", uncounted, sum.Unit(), sum.Unknown))
+	}
+	if sum.Accepted > 0 {
+		notes = append(notes, fmt.Sprintf("工作人员录入的%d%s中，%d户是“%s”。", sum.Entered, sum.Unit(), sum.Accepted,
+			model.AcceptedWords))
+	}
+	if sum.Named < sum.Estates {
+		notes = append(notes, "没有的数字留空，每列只合计有数字的小区。")
+	}
+	return notes
+}

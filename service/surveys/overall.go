@@ -1,0 +1,76 @@
+package surveys
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"slices"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/store"
+	"gongdi/model"
+	"gongdi/model/rule/opinion"
+)
+
+// FindRated returns the index of the question that can give an estate its satisfaction rate, or -1. A survey that
+// asks consent has none, nor has one whose vote asks it.
+func FindRated(v *model.Survey, questions []opinion.Question) int {
+	if v.MotionID != "" || opinion.AsksConsent(questions) {
+		return -1
+	}
+	return opinion.FindSatisfaction(questions)
+}
+
+// markOverall marks a survey's overall question by its wording, where its author has marked none.
+func markOverall(v *model.Survey) error {
+	questions, err := Questions(v)
+	if err != nil || !opinion.MarkOverall(v.Title, questions) {
+		return err
+	}
+	text, err := json.Marshal(questions)
+	if err != nil {
+		return fmt.Errorf("encode the questions of survey %s: %w", v.ID, err)
+	}
+	v.Questions = string(text)
+	return nil
+}
+
+// A survey is not erased if it holds answers, or never had any.
+const surveysToMark = `SELECT s.id FROM surveys s WHERE s.stage = 'published' AND s.motion_id = ''
+AND s.questions LIKE '%"satisfaction"%' AND (
+EXISTS (SELECT 1 FROM survey_responses r WHERE r.survey_id = s.id AND (r.answers <> '{}' OR r.sealed <> ''))
+OR EXISTS (SELECT 1 FROM survey_answers a WHERE a.survey_id = s.id)
+OR NOT EXISTS (SELECT 1 FROM survey_responses r WHERE r.survey_id = s.id)
+AND NOT EXISTS (SELECT 1 FROM survey_participants p WHERE p.survey_id = s.id)) ORDER BY s.id`
+
+// BackfillOverall marks the surveys that earlier releases published. An erased one stays as it is, because its small
+// estates have kept only the figures of its first satisfaction question.
+func (s *Service) BackfillOverall(ctx context.Context) error {
+	var ids []string
+	if err := s.DB.Read(ctx).Raw(surveysToMark).Scan(&ids).Error; err != nil {
+		return fmt.Errorf("list the surveys to mark: %w", err)
+	}
+	for some := range slices.Chunk(ids, 100) {
+		if err := store.Tx(ctx, s.DB, func(tx *gorm.DB) error { return markStored(tx, some) }); err != nil {
+			return fmt.Errorf("mark overall questions: %w", err)
+		}
+	}
+	return nil
+}
+
+func markStored(tx *gorm.DB, ids []string) error {
+	for _, id := range ids {
+		v, err := readSurvey(tx, surveyByID, id)
+		if err != nil {
+			return err
+		}
+		if err := markOverall(v); err != nil {
+			return err
+		}
+		if err := tx.Exec("UPDATE surveys SET questions = ? WHERE id = ?", v.Questions, id).Error; err != nil {
+			return err
+		}
+	}
+	return nil
+}
