@@ -71,6 +71,8 @@ CREATE TABLE assessment_marks (
   den BIGINT NOT NULL,
   score INT NOT NULL,
   routes MEDIUMTEXT NOT NULL,
+  note MEDIUMTEXT,
+  rounds_half_up BOOLEAN NOT NULL DEFAULT FALSE,
   PRIMARY KEY (assessment_id, unit_position, position)
 );
 
