@@ -107,6 +107,27 @@ func TestAnAcceptedAnswerWeighsAsAPaperAndIsNotShownToItsClerk(t *testing.T) {
 	})
 }
 
+func TestAnAnswerThatWasTypedOverStaysSoWhenAPhoneReplacesThePaper(t *testing.T) {
+	t.Parallel()
+	eachNamesOnly(t, func(t *testing.T, w *namesOnly) {
+		typedOver := w.arrive(0, nil).choose("agree")
+		phoneFirst := w.arrive(1, nil).choose("agree")
+		restored := w.arrive(2, nil).choose("agree")
+		w.decide("accept", "accepted accepted accepted", typedOver, phoneFirst, restored)
+		w.cast(w.bind("first", w.home(1), "owner"), w.poll, 1, "oppose").Want(200)
+		for home := range 3 {
+			w.typePaper(home, "oppose", object{"reason": "又交了征询表"}).Want(200)
+		}
+		w.cast(w.bind("later", w.home(0), "owner"), w.poll, 0, "oppose").Want(200)
+		w.retract(w.second, 2).Want(200)
+
+		typedOver.wantState("not_counted")
+		phoneFirst.wantState("accepted")
+		restored.wantState("accepted")
+		w.wantResult(1, 2, "后被工作人员撤回或改录的1份，后由已核实的住户更改的1份")
+	})
+}
+
 func TestAnswersAcceptedAfterTheCloseRestOnTheirOwnReceiptLine(t *testing.T) {
 	t.Parallel()
 	eachNamesOnly(t, func(t *testing.T, w *namesOnly) {

@@ -27,7 +27,13 @@ ELSE q.results_open = 0 AND q.closes_at > @late AND (q.closed_at IS NULL OR q.cl
 	// IsOverridden holds if it was accepted, and staff have since taken it back or typed over it.
 	IsOverridden = `(w.state = 'accepted' AND NOT EXISTS (` + itsResponse + `) AND NOT EXISTS (` + itsBallot + `
 AND NOT EXISTS (` + laterVersions + `c.confirms = b.version AND c.word = 'retract' AND c.standing = 'counted')
-AND NOT EXISTS (` + laterVersions + `c.version = v.current_version AND c.staff_id <> '' AND c.word = '')))`
+AND NOT EXISTS (` + laterVersions + `c.staff_id <> '' AND c.word = ''
+AND (c.version = v.current_version OR ` + tookItsPlace + `))))`
+	// tookItsPlace holds if the paper c replaced the ballot b before any phone did, and was not taken back.
+	tookItsPlace = `(c.standing <> 'unconfirmed' AND NOT EXISTS (SELECT 1 FROM ballots d
+WHERE d.motion_id = c.motion_id AND d.voter_id = c.voter_id AND d.version > b.version
+AND ((d.version < c.version AND d.staff_id = '' AND d.word = '')
+OR (d.confirms = c.version AND d.word IN ('retract', 'strike')))))`
 
 	isCounted = "(EXISTS (" + itsResponse + " AND r.channel = 'accepted') OR EXISTS (" + itsBallot +
 		" AND b.version = v.current_version))"
