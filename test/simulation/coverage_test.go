@@ -15,11 +15,12 @@ type coverage struct {
 	happened   map[string]int  // by action
 	doubted    map[string]int  // by kind of doubt and decision
 	refused    map[string]int  // by predicted code
+	answered   map[string]int  // by phase of a poll and what happened to a waiting answer
 	operations map[string]bool // each writing operation, as "POST /pledges/*/top-up", and whether it succeeded
 }
 
 func newCoverage() *coverage {
-	return &coverage{map[string]int{}, map[string]int{}, map[string]int{}, map[string]bool{}}
+	return &coverage{map[string]int{}, map[string]int{}, map[string]int{}, map[string]int{}, map[string]bool{}}
 }
 
 // listOperations takes the writing operations from the server's routes.

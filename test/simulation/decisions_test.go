@@ -1,6 +1,7 @@
 package simulation
 
 import (
+	"maps"
 	"slices"
 	"time"
 )
@@ -43,14 +44,26 @@ func (w *world) replaceDecision() bool {
 	return old != nil
 }
 
-// publish opens a vote, checks its roll, and enters the papers of most homes.
+// publish opens a vote, and enters the papers of most homes.
 func (w *world) publish(v *vote) {
+	v.closesAt = w.app.Now().Add(8*longPause - 2*time.Hour)
+	w.openVote(v, nil)
+	choice := w.drawChoice()
+	for _, h := range w.livingHomes(v.estate) {
+		if w.draw(5) > 0 {
+			w.enterPaper(v, h, choice, w.today())
+		}
+	}
+}
+
+// openVote publishes a vote with further terms, and checks its roll.
+func (w *world) openVote(v *vote, terms object) {
 	e, now := v.estate, w.app.Now()
 	v.publishedOn = w.today()
-	v.closesAt = now.Add(8*longPause - 2*time.Hour)
 	body := object{"scope": object{"type": "estate", "id": e.id}, "kind": v.kind, "title": "改造", "text": "是否同意？",
 		"opens_at": now, "closes_at": v.closesAt, "count_until": v.closesAt.Add(time.Hour), "paper_check": "single",
 		"other_matter": v.otherMatter}
+	maps.Copy(body, terms)
 	if v.kind == "ordinary" {
 		body["subject"] = "scheme"
 	}
@@ -65,18 +78,15 @@ func (w *world) publish(v *vote) {
 	w.must(w.clerk(e), "POST "+path+"/publish", nil)
 	w.votes, e.votes, e.work = append(w.votes, v), append(e.votes, v), append(e.work, path)
 	w.checkNewRoll(v)
-	choice := []string{"agree", "agree", "oppose"}[w.draw(3)]
-	for _, h := range w.livingHomes(e) {
-		if w.draw(5) > 0 {
-			w.enterPaper(v, h, choice, w.today())
-		}
-	}
 }
 
 func (w *world) enterPaper(v *vote, h *home, choice, signedOn string) {
 	body := v.newBallot(choice)
 	body["channel"] = "paper"
 	body["signed_on"] = signedOn
+	if v.roll[h].standing() != nil {
+		body["reason"] = "又交了一张"
+	}
 	entered := w.must(w.clerk(v.estate), "PUT /staff/motions/"+v.id+"/ballots/"+v.roll[h].voter, body)
 	paper := w.addAct(&act{kind: "ballot", home: h, vote: v, day: signedOn})
 	v.roll[h].addBallot(paper, choice)
@@ -107,8 +117,7 @@ func (w *world) tryCasting(a *account, v *vote, choice string) answer {
 
 func (w *world) castFor(a *account, v *vote) bool {
 	line, choice := v.roll[a.home], []string{"agree", "oppose"}[w.draw(2)]
-	isOutranked := line.standing() != nil && line.standing().by.rank() > a.rank()
-	if !w.expect(refuseIf(isOutranked, "owner_has_answered"), w.tryCasting(a, v, choice)) {
+	if !w.expect(refuseIf(line.outranks(a), "owner_has_answered"), w.tryCasting(a, v, choice)) {
 		return false
 	}
 	if line.choice != choice || line.standing().by != a { // the same ballot again is no new one

@@ -26,11 +26,17 @@
 // on each day, the model derives the doubtful acts, and GET /staff/doubts must list exactly those. The model also
 // predicts who may deny an act, which seal must wait, and which strike closes a gate.
 //
+// Some polls take waiting answers. Owners, tenants and strangers answer, change their answers and claim the same home.
+// Before and after the close, clerks accept, refuse and take back, and requests are verified, refused and withdrawn.
+// Papers and verified phones replace accepted answers. After each move the turnout, the clerk's list, phone_answers
+// and each applicant's state must agree with the model. A run fails unless all of answerCases occurred.
+//
 // # What it leaves out
 //
 // It plays no concurrent requests, assemblies, rival variants, lost or replaced lift votes, housing or maintenance
 // funds, or labour with a price. It revises a lift plan only to let a home join. It never strikes a gift,
-// confirms no roll correction, and enters each home's sales in their order.
+// confirms no roll correction, and enters each home's sales in their order. No answer waits in a survey, or during a
+// sale or death, and an applicant asks for one home under one name.
 //
 // # Running it
 //

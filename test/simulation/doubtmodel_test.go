@@ -17,6 +17,7 @@ type act struct {
 	stake *stake // the money that rests on it
 	fen   int    // what a top-up or a pledge to a collection agrees to
 
+	isOfTenant bool // an accepted answer that a tenant gave
 	isReplaced bool // by a later ballot
 	isGone     bool // lapsed or voided
 	isStruck   bool

@@ -116,6 +116,12 @@ func (l *rollLine) standing() *act {
 	return l.ballots[len(l.ballots)-1]
 }
 
+// outranks reports whether the ballot that counts keeps an account from casting.
+func (l *rollLine) outranks(a *account) bool {
+	b := l.standing()
+	return b != nil && !b.isOfTenant && b.by.rank() > a.rank()
+}
+
 func (l *rollLine) addBallot(b *act, choice string) {
 	for _, earlier := range l.ballots {
 		earlier.isReplaced = true

@@ -73,6 +73,7 @@ var actions = map[string]action{
 	"retire an estate":   {1, (*world).retireEstate},
 	"import an old list": {2, (*world).importOldList},
 	"publish a vote":     {3, (*world).publishVote},
+	"play a poll":        {2, (*world).playPoll},
 	"replace":            {1, (*world).replaceDecision},
 	"cast":               {3, (*world).cast},
 	"seal":               {2, (*world).sealEarly},
@@ -191,12 +192,20 @@ func simulate(t *testing.T, seed string, newDatabase func(testing.TB) string) {
 		for w.elapsed < twoYears || len(seen) < len(names) && w.elapsed < 2*twoYears {
 			run.Repeat(map[string]func(*rapid.T){"step": step})
 		}
+		for i := 0; i < 20 && len(met.listUnmetCases()) > 0; i++ {
+			w.addHome() // one without a bound owner
+			w.playPoll()
+		}
 		w.checkEverything()
 	})
 	t.Logf("%d steps: %v", steps, met.happened)
 	t.Logf("doubts: %v", met.doubted)
+	t.Logf("waiting answers: %v", met.answered)
 	t.Logf("predicted refusals: %v", met.refused)
 	t.Logf("%d of %d writing operations succeeded", met.countCalled(), len(met.operations))
+	for _, name := range met.listUnmetCases() {
+		t.Errorf("no waiting answer met the case %q", name)
+	}
 	for _, name := range names {
 		if met.happened[name] == 0 {
 			t.Errorf("%q never succeeded", name)

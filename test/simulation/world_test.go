@@ -127,9 +127,7 @@ func (w *world) drawPastDay(earliest string) string {
 }
 
 func (w *world) advanceClock() {
-	d := []time.Duration{0, day, longPause}[w.draw(3)] + time.Minute
-	w.app.Wait(d)
-	w.elapsed += d
+	w.wait([]time.Duration{0, day, longPause}[w.draw(3)] + time.Minute)
 	for _, v := range w.votes {
 		if v.sealed == 0 && w.app.Now().After(v.closesAt) {
 			w.clearDenials(v)

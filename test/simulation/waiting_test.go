@@ -1,0 +1,241 @@
+package simulation
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"time"
+)
+
+// pollPhase is how long a poll is open, and how long it then waits for its seal.
+const pollPhase = 5 * time.Minute
+
+// answerCases must all occur in every run. Each begins with the poll's phase.
+var answerCases = []string{
+	"open: answered", "open: changed", "open: rival", "open: new request", "open: accepted", "open: refused",
+	"open: home_has_answered", "open: typed over", "open: taken back", "open: replaced by a phone", "open: verified, own",
+	"open: rejected", "open: withdrawn", "open: ticked", "open: unconfirmed", "open: look",
+	"closed: accepted", "closed: refused", "closed: verified, waiting", "sealed: too_late",
+}
+
+func (c *coverage) listUnmetCases() []string {
+	return slices.DeleteFunc(slices.Clone(answerCases), func(name string) bool { return c.answered[name] > 0 })
+}
+
+func (w *world) meet(p *poll, event string) { w.answered[p.phase+": "+event]++ }
+func (w *world) drawChoice() string         { return []string{"agree", "agree", "oppose"}[w.draw(3)] }
+
+func (w *world) wait(d time.Duration) {
+	w.app.Wait(d)
+	w.elapsed += d
+}
+
+// playPoll leads a poll from its publication to its seal. Its papers and verified accounts stay in the world.
+func (w *world) playPoll() bool {
+	p := &poll{vote: &vote{estate: w.pickHome().estate, kind: "willingness"}, phase: "open"}
+	p.closesAt = w.app.Now().Add(pollPhase)
+	w.openVote(p.vote, object{"door_list": true, "count_until": p.closesAt.Add(pollPhase)})
+	w.playMoves(p, 3, w.arrive)
+	w.playMoves(p, 24, w.arrive, w.arrive, w.arrive, w.changeAnswer, w.decideAnswer, w.decideAnswer, w.verifyApplicant,
+		w.endRequest, w.typeOver, w.retractAccepted, w.castOverAccepted)
+	w.wait(pollPhase)
+	p.phase = "closed"
+	w.playMoves(p, 6, w.changeAnswer, w.decideAnswer, w.decideAnswer, w.decideAnswer, w.verifyApplicant, w.endRequest,
+		w.retractAccepted)
+	if w.draw(2) == 0 {
+		w.seal(p.vote)
+	} else {
+		w.wait(pollPhase)
+		w.noteSeal(p.vote)
+	}
+	p.phase = "sealed"
+	w.checkPoll(p)
+	w.playMoves(p, 2, w.decideAnswer)
+	return true
+}
+
+func (w *world) playMoves(p *poll, n int, moves ...func(*poll)) {
+	for range n {
+		w.wait(time.Second)
+		moves[w.draw(len(moves))](p)
+		w.checkPoll(p)
+	}
+}
+
+// arrive has a tenant, a stranger or a listed owner ask for a home without any proof, and answer.
+func (w *world) arrive(p *poll) {
+	h := pick(w, w.livingHomes(p.estate), (*home).isLiving)
+	stranger := w.newPerson()
+	openID := fmt.Sprint("applicant-", w.next())
+	a := &applicant{account: &account{token: w.app.Resident(openID), home: h, role: "owner"}, name: stranger.name,
+		hasNumber: w.draw(2) == 0, request: "pending", state: "waiting"}
+	if kind := w.draw(6); kind == 0 {
+		a.role = "tenant"
+	} else if kind > 1 {
+		a.person = h.owners[w.draw(len(h.owners))]
+		a.name = a.person.name
+	}
+	body := object{"relation": a.role, "name": a.name, "to_answer": true}
+	if a.hasNumber {
+		body["phone_code"] = w.app.Wechat.PhoneCode(openID, stranger.phone)
+	}
+	a.binding = w.requestBinding(a.account, body).text("id")
+	p.applicants = append(p.applicants, a)
+	w.sendAnswer(p, a, w.drawChoice(), "answered")
+	if p.hasRival(a) {
+		w.meet(p, "rival")
+	}
+}
+
+func (w *world) sendAnswer(p *poll, a *applicant, choice, event string) {
+	refusal := cmp.Or(refuseIf(p.phase != "open", "motion_not_open"), refuseIf(!a.isWaiting(), "answer_decided"))
+	if w.expect(refusal, w.try(a.token, "PUT /me/bindings/"+a.binding+"/answer", object{"motion_id": p.id, "choice": choice})) {
+		a.choice = choice
+		a.day = w.today()
+		w.meet(p, event)
+	}
+}
+
+// changeAnswer gives the other choice, sometimes after a new request, which the answer survives.
+func (w *world) changeAnswer(p *poll) {
+	a := pick(w, p.applicants, (*applicant).isPending)
+	if a == nil {
+		return
+	}
+	if a.isWaiting() && w.draw(2) == 0 {
+		a.binding = w.requestBinding(a.account, object{"relation": a.role, "name": a.name, "to_answer": true}).text("id")
+		w.meet(p, "new request")
+		w.checkPoll(p)
+	}
+	w.sendAnswer(p, a, map[string]string{"agree": "oppose", "oppose": "agree"}[a.choice], "changed")
+}
+
+// decideAnswer accepts or refuses a row, and clicks twice.
+func (w *world) decideAnswer(p *poll) {
+	a := pick(w, p.applicants, (*applicant).isWaiting)
+	if a == nil {
+		return
+	}
+	verb := []string{"accept", "accept", "accept", "refuse"}[w.draw(4)]
+	obstacle := ""
+	switch {
+	case p.phase == "sealed":
+		obstacle = "too_late"
+	case verb == "refuse":
+		a.state = "refused"
+	case p.hasAnswer(a.home):
+		obstacle = "home_has_answered"
+	default:
+		a.state = "accepted"
+		a.paper = w.addAct(&act{kind: "ballot", home: a.home, vote: p.vote, day: a.day, isOfTenant: a.role == "tenant"})
+		p.roll[a.home].addBallot(a.paper, a.choice)
+	}
+	outcome := cmp.Or(obstacle, a.state)
+	for range 2 {
+		got := w.must(w.clerk(p.estate), "POST /staff/waiting-answers/decide", object{verb: []string{a.row}})
+		w.require(got.list("items")[0].text("outcome") == outcome, "want %s: %s", outcome, got)
+	}
+	w.meet(p, outcome)
+}
+
+// verifyApplicant has a clerk pass a tenant, or an owner give her six digits.
+func (w *world) verifyApplicant(p *poll) {
+	a := pick(w, p.applicants, func(a *applicant) bool {
+		canPass := a.role == "tenant" || a.nameMatches()
+		return a.isPending() && canPass
+	})
+	if a == nil {
+		return
+	}
+	if a.role == "tenant" {
+		w.must(w.clerk(p.estate), "POST /staff/bindings/"+a.binding+"/verify", nil)
+	} else {
+		a.binding = w.claim(a.account).text("id")
+		a.beganAnew = a.state == "refused"
+	}
+	a.request = "verified"
+	w.accounts = append(w.accounts, a.account)
+	if line := p.roll[a.home]; a.isWaiting() && p.phase == "open" && !line.outranks(a.account) {
+		a.state = "own"
+		line.addBallot(w.addAct(&act{kind: "ballot", home: a.home, vote: p.vote, by: a.account}), a.choice)
+	}
+	w.meet(p, "verified, "+a.state)
+}
+
+// endRequest refuses or withdraws a request. An answer that was accepted stays.
+func (w *world) endRequest(p *poll) {
+	a := pick(w, p.applicants, (*applicant).isPending)
+	if a == nil {
+		return
+	}
+	a.request = []string{"rejected", "withdrawn"}[w.draw(2)]
+	if a.request == "rejected" {
+		w.must(w.clerk(p.estate), "POST /staff/bindings/"+a.binding+"/reject", object{"reason": "不是本人"})
+	} else {
+		w.must(a.token, "DELETE /me/bindings/"+a.binding, nil)
+	}
+	if a.isWaiting() {
+		a.state = "refused"
+		w.meet(p, a.request)
+	}
+}
+
+func (w *world) typeOver(p *poll) {
+	if a := pick(w, p.applicants, p.isCounted); a != nil {
+		w.enterPaper(p.vote, a.home, w.drawChoice(), w.today())
+		a.paper.isGone = true
+		a.isOverridden = true
+		w.meet(p, "typed over")
+	}
+}
+
+// retractAccepted: only another account than the accepting one takes an answer back.
+func (w *world) retractAccepted(p *poll) {
+	if a := pick(w, p.applicants, p.isCounted); a != nil {
+		request := "POST /staff/motions/" + p.id + "/ballots/" + p.roll[a.home].voter + "/retraction"
+		body := object{"reason": "不是这户答的"}
+		w.expect("own_entry", w.try(w.clerk(p.estate), request, body))
+		w.must(w.second, request, body)
+		a.paper.strike()
+		a.isOverridden = true
+		w.meet(p, "taken back")
+	}
+}
+
+func (w *world) castOverAccepted(p *poll) {
+	a := pick(w, p.applicants, func(a *applicant) bool { return p.isCounted(a) && isAlive(a.home.owners[0]) })
+	if a != nil && w.castFor(w.bindOwner(a.home, a.home.owners[0]), p.vote) {
+		w.meet(p, "replaced by a phone")
+	}
+}
+
+// checkPoll compares the turnout, the counts of answers, the clerk's list and every applicant's phone.
+func (w *world) checkPoll(p *poll) {
+	shown := w.get(w.street, "/staff/motions/"+p.id)
+	tally := w.get(w.street, "/staff/motions/"+p.id+"/tally")
+	heads, _ := p.count("agree", "oppose")
+	w.expectFigures(tally.child("participating"), map[string]int{"heads": heads}, p.id)
+	w.expectFigures(shown.child("phone_answers"), p.countAnswers(), p.id)
+	waiting := filter(p.applicants, (*applicant).isWaiting)
+	if p.phase == "sealed" {
+		waiting = nil
+		w.expectFigures(tally.child("phone_answers"), p.countAnswers(), p.id)
+	}
+	list := w.get(w.clerk(p.estate), "/staff/waiting-answers?page_size=200&motion_id="+p.id)
+	w.expectFigures(list.object, map[string]int{"total": len(waiting)}, p.id)
+	w.expectFigures(shown.object, map[string]int{"waiting_answers": len(waiting)}, p.id)
+	for _, a := range waiting {
+		row := list.by("items", "binding_id")[a.binding]
+		a.row = row.text("id")
+		group := p.groupOf(a, w.accounts)
+		got := fmt.Sprintln(row["property_id"], row["name"], row["relation"], row["group"], row["can_accept"])
+		want := fmt.Sprintln(a.home.id, a.name, a.role, group, !p.hasAnswer(a.home))
+		w.require(got == want, "want the row %s: %v", want, row)
+		w.meet(p, group)
+	}
+	for _, a := range p.applicants {
+		own := w.get(a.token, "/me/bindings").by("items", "id")[a.binding]
+		w.require(a.request == "withdrawn" || own.text("status") == a.request, "the request of %+v: %v", a, own)
+		w.require(own.by("answers", "motion_id")[p.id].text("state") == p.stateOnPhone(a), "the answer of %+v: %v", a, own)
+	}
+}
