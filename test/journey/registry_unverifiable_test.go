@@ -24,7 +24,7 @@ func TestDraftsCountTheHomesThatTheListCannotVerify(t *testing.T) {
 		w.correct(1, "", object{"name": "测试戊"}, object{"name": "测试己", "phone": "19900000771"})
 		w.correct(2, "", object{"name": "测试庚", "document": inventedPerson("丙").document()})
 		want("a co-owner's mobile, or a document alone", "<nil> <nil>")
-		w.correct(3, "", object{"name": "测试辛", "phone": "0851-1990000"})
+		w.correct(3, "", object{"name": "测试辛", "phone": "0851-5550100"})
 		want("a landline", "1 1")
 		w.exec(`INSERT INTO wrong_numbers (owner_id, phone_index, at)
 SELECT id, phone_index, ? FROM owners WHERE property_id = ? AND phone_index <> ''`, w.Now(), w.home(1))

@@ -37,7 +37,7 @@ before(async () => {
 after(() => browser?.close())
 
 test('a resident whose telephone is not in the list is recognised, and votes', async () => {
-  await page.locator('p', { hasText: '核对身份' }).getByRole('link', { name: '去核对' }).click()
+  await page.getByRole('link', { name: '核对身份', exact: true }).click()
   await page.locator('.pick-list button', { hasText: voter.properties[0].label }).last().click()
   await page.getByLabel('当面看过本人和证件').check()
   await page.getByRole('button', { name: '通过', exact: true }).click()
