@@ -1,5 +1,6 @@
 // An estate whose list knows little more than names, and the answers that wait there.
 import assert from 'node:assert/strict'
+import { after } from 'node:test'
 import { asClerk, stairwell } from './renewal-world.mjs'
 import { applyFor } from './requests.mjs'
 import { api, newNumber, office } from './world.mjs'
@@ -20,6 +21,15 @@ export async function makeThinList() {
   return { ...(await stairwell(name, 0)), number }
 }
 
+// Later journeys on the same demo would take one of these for the demo's own vote.
+const published = []
+after(async () => {
+  for (const id of published) {
+    const { status } = await asClerk('GET', '/motions/' + id)
+    if (status === 'open') await asClerk('POST', `/motions/${id}/cancel`, { reason: '测试结束' })
+  }
+})
+
 export async function publishPoll(estate, terms = {}, questions) {
   const time = { opens_at: new Date(Date.now() - 60_000), closes_at: new Date(Date.now() + 5 * 86_400_000) }
   const scope = { type: 'estate', id: estate.id }
@@ -28,6 +38,7 @@ export async function publishPoll(estate, terms = {}, questions) {
   const { id } = await asClerk('POST', '/motions', { ...light, scope, ...words, ...time, ...terms })
   const form = { title: '改造意愿', audience: scope, unit: 'household', anonymous: false, motion_id: id, questions }
   if (questions) await asClerk('POST', '/surveys', { ...form, ...time })
+  published.push(id)
   return asClerk('POST', `/motions/${id}/publish`)
 }
 
