@@ -147,6 +147,6 @@ test("a community's clerk types its address, and the phone invents no hours", as
   await desk.getByRole('cell', { name: '临江路6号' }).waitFor()
 
   await p.go('home/index')
-  await p.tap('看去哪里、带什么')
+  await p.tap('等房主确认') // the demo's poll, which she can answer, has the top card
   for (const words of ['临江路6号', '请先打电话问', '身份证、租房合同']) await p.sees(words)
 })
