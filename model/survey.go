@@ -142,6 +142,7 @@ type SurveyResponse struct {
 	Answers    string // coded answers; of words, only that there are some
 	Sealed     string // words and sensitive answers; sealed
 	Version    int    // from 1, one more with each answer that took its place
+	Late       bool   // typed or accepted after the close
 	EnteredBy  string
 	AnsweredAt time.Time
 	UpdatedAt  time.Time

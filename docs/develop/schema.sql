@@ -2642,8 +2642,10 @@ CREATE TABLE survey_homes (
   visited_by VARCHAR(26) NOT NULL,
   visited_at DATETIME(3) NULL,
   lock_version INT NOT NULL DEFAULT 0,
+  danger_at DATETIME(3) NULL,
   PRIMARY KEY (survey_id, property_id)
 );
+CREATE INDEX survey_homes_danger ON survey_homes (danger_at);
 CREATE INDEX survey_homes_listed ON survey_homes (survey_id, estate_id, building_id, unit_id, property_id, visit);
 CREATE INDEX survey_homes_property ON survey_homes (property_id);
 
@@ -2670,7 +2672,8 @@ CREATE TABLE survey_responses (
   version INT NOT NULL,
   entered_by VARCHAR(26) NOT NULL,
   answered_at DATETIME(3) NOT NULL,
-  updated_at DATETIME(3) NOT NULL
+  updated_at DATETIME(3) NOT NULL,
+  late BOOLEAN NOT NULL DEFAULT FALSE
 );
 CREATE INDEX survey_responses_estate ON survey_responses (survey_id, estate_id);
 CREATE INDEX survey_responses_latest ON survey_responses (survey_id, updated_at);

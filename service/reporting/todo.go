@@ -46,6 +46,7 @@ type Waiting struct {
 	LiftPlanID   string        `json:"lift_plan_id,omitempty"`
 	DueOn        quantity.Date `json:"due_on,omitempty" format:"date" doc:"of the one task that title names"`
 	Step         *NextStep     `json:"step,omitempty" gorm:"-" doc:"the next step of the estate or the lift"`
+	SurveyID     string        `json:"survey_id,omitempty"`
 	NoticeID     string        `json:"notice_id,omitempty"`
 	UnitID       string        `json:"unit_id,omitempty" doc:"the stairwell of a lift"`
 	ProjectID    string        `json:"project_id,omitempty" doc:"a project of the zone that title names"`
@@ -124,6 +125,12 @@ WHERE m.area_code BETWEEN @area AND +m.stage = 'published' AND m.closes_at <= @n
 AND (` + motion.BoxUnopened + ` OR ` + motion.SheetsUnentered + ` > 0) ORDER BY m.count_until, m.id`
 	answersWaiting = "SELECT e.id AS estate_id, e.name AS estate, COUNT(*) AS count FROM " + answercount.Tables +
 		" WHERE e.area_code BETWEEN @area AND " + answercount.IsWaiting + " GROUP BY e.id, e.name ORDER BY e.name, e.id"
+	// Every danger_at is at most now; the range lets its index find the few homes.
+	surveyDangers = `SELECT v.id AS survey_id, v.title, e.id AS estate_id, e.name AS estate, COUNT(*) AS count,
+SUM(CASE WHEN h.danger_at < @midnight THEN 1 ELSE 0 END) AS overdue,
+CONCAT('` + api + `/surveys/', v.id, '/remarks') AS list
+FROM survey_homes h CROSS JOIN surveys v ON v.id = h.survey_id CROSS JOIN estates e ON e.id = h.estate_id
+WHERE h.danger_at <= @now AND v.area_code BETWEEN @area GROUP BY v.id, v.title, e.id, e.name ORDER BY e.name, v.id`
 	verificationNeeded = `SELECT e.id AS estate_id, e.name AS estate, 1 AS count
 FROM estates e CROSS JOIN bindings x ON x.estate_id = e.id CROSS JOIN properties p ON p.id = x.property_id
 WHERE e.area_code BETWEEN @area AND x.status = 'pending' AND x.to_answer = 1 AND ` + waiting.VerifyFor + ` <> ''
@@ -182,6 +189,7 @@ WHERE x.area_code BETWEEN @area AND t.done_at IS NULL AND x.kind IN @kinds GROUP
 )
 
 var workKinds = []workKind{
+	{"survey_dangers", "问卷留言可能有险情，须当天查看", "/surveys", model.ExportSurveys, surveyDangers},
 	{"holds", "表决暂缓封存，待街道处理", "/motions/{id}/hold", model.ConductMotions, votesOnHold},
 	{"papers_unlogged", "纸质票缺少收票登记，尚未计入", "/motions/{id}/entries", model.CheckPaper, papersUnlogged},
 	{"papers_unentered", "投票已截止，纸质票待开箱、录入", "/motions/{id}/receipts", model.CheckPaper, papersUnentered},

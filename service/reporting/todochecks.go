@@ -67,7 +67,7 @@ func (s *Service) newParameters(r *reader) map[string]any {
 	}
 	values := map[string]any{
 		"area": access.Area(r.AreaCode), "grid": access.GridBuilding(r.Caller, "b.id"),
-		"today": quantity.DateOf(s.Now()),
+		"today": quantity.DateOf(s.Now()), "midnight": quantity.DateOf(s.Now()).Start().UTC(),
 		"staff": r.ID, "role": string(r.Role), "own": r.own, "kinds": kinds, "barred": r.barred,
 		"reviewed": s.Notices.Reviewed, "said_paid_after": quantity.DateOf(s.Now()).AddDays(-model.SaidPaidDays),
 	}

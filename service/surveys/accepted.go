@@ -40,13 +40,16 @@ func (s *Service) IsOpenToApplicants(ctx context.Context, id string) (bool, erro
 	return err == nil && v.TakesWaitingAnswers() && v.StatusAt(s.Now()) == model.SurveyOpen, err
 }
 
-// ValidateReply returns the error with which Respond would refuse a form for its time or its content.
-func (s *Service) ValidateReply(tx *gorm.DB, v *model.Survey, f FilledForm) error {
+// AdmitWaiting refuses a waiting answer as Respond would for its time or its content, and notes a danger in it.
+func (s *Service) AdmitWaiting(tx *gorm.DB, v *model.Survey, f FilledForm) error {
 	if err := s.holdOpen(tx, v); err != nil {
 		return err
 	}
-	_, _, err := f.Validate(v)
-	return err
+	questions, answers, err := f.Validate(v)
+	if err != nil {
+		return err
+	}
+	return s.noteDanger(tx, v, f.PropertyID, questions, answers)
 }
 
 // RespondIn is Respond for a named survey, within a transaction. A refusal leaves the home's answer as it was.
@@ -77,17 +80,23 @@ func (s *Service) EnterAccepted(tx *gorm.DB, v *model.Survey, f FilledForm, a Ac
 	row.ID = a.EntryID
 	row.EnteredBy = a.StaffID
 	row.AnsweredAt = a.AnsweredAt
+	row.Late = v.StatusAt(s.Now()) == model.SurveyClosed
 	return s.saveResponse(tx, v, row, f)
 }
 
-// takeBack removes what staff have typed or accepted for a home. A verified resident's answer stays.
-func (s *Service) takeBack(ctx context.Context, tx *gorm.DB, caller model.Caller, v *model.Survey, home string) error {
+// takeBack removes what staff have typed or accepted for a home. A verified resident's answer stays, and after the
+// close so does what came in time.
+func (s *Service) takeBack(ctx context.Context, tx *gorm.DB, caller model.Caller, v *model.Survey, home string,
+	isLate bool) error {
 	row, err := store.One[model.SurveyResponse](tx, "a response", s.DB.Locked(responseOfParty), v.ID, home)
 	if errors.Is(err, fault.ErrNotFound) {
 		return nil
 	}
 	if err != nil || row.Channel == model.SurveyByPhone {
 		return err
+	}
+	if isLate && !row.Late {
+		return ErrNotOpen.Saying("截止后只能撤回补录的问卷")
 	}
 	if row.Channel == model.SurveyAccepted {
 		if !caller.May(model.DecideBindings) {

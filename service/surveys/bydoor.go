@@ -4,7 +4,9 @@ import (
 	"context"
 	"fmt"
 	"io"
+	"slices"
 	"strings"
+	"time"
 
 	"gorm.io/gorm"
 
@@ -31,7 +33,8 @@ func (d Draft) completeIntro() string {
 }
 
 const answersByDoor = `SELECT e.name AS estate, p.label AS door, r.id, r.relation, r.channel, r.answers, r.sealed,
-r.answered_at FROM survey_homes h JOIN properties p ON p.id = h.property_id JOIN estates e ON e.id = p.estate_id
+r.answered_at, h.property_id, p.estate_id, h.danger_at
+FROM survey_homes h JOIN properties p ON p.id = h.property_id JOIN estates e ON e.id = p.estate_id
 JOIN buildings b ON b.id = p.building_id JOIN units u ON u.id = p.unit_id
 LEFT JOIN survey_responses r ON r.survey_id = h.survey_id AND r.property_id = h.property_id
 WHERE h.survey_id = ? ORDER BY e.name, e.id, b.sort_key, u.sort_key, p.sort_key, p.id, r.id`
@@ -39,12 +42,30 @@ WHERE h.survey_id = ? ORDER BY e.name, e.id, b.sort_key, u.sort_key, p.sort_key,
 type doorAnswer struct {
 	model.SurveyResponse
 	Estate, Door string
+	DangerAt     *time.Time
 }
 
-// ExportByDoor writes what each door answered, in words and in walking order, and logs that. It leaves out sensitive
-// questions, and those that are asked only after one.
+// isReadByDoor reports whether the form has told residents that their answers are read by door.
+func isReadByDoor(v *model.Survey) bool {
+	return v.ByDoor && !v.Anonymous && strings.Contains(v.Intro, byDoorNotice)
+}
+
+// listReadByDoor leaves out sensitive questions, and those that are asked only after one.
+func listReadByDoor(all []opinion.Question) (questions []opinion.Question) {
+	isLeftOut := map[string]bool{}
+	for _, q := range all {
+		followsLeftOut := q.ShowIf != nil && isLeftOut[q.ShowIf.Question]
+		isLeftOut[q.Code] = q.Sensitive || followsLeftOut
+		if !isLeftOut[q.Code] {
+			questions = append(questions, q)
+		}
+	}
+	return questions
+}
+
+// ExportByDoor writes what each door answered, in words and in walking order, and logs that.
 func (s *Service) ExportByDoor(ctx context.Context, caller model.Caller, v *model.Survey, w io.Writer) error {
-	if !v.ByDoor || v.Anonymous || !strings.Contains(v.Intro, byDoorNotice) {
+	if !isReadByDoor(v) {
 		return errNotByDoor
 	}
 	all, err := Questions(v)
@@ -53,13 +74,10 @@ func (s *Service) ExportByDoor(ctx context.Context, caller model.Caller, v *mode
 	}
 	heads := []document.Head{{Name: "小区", Width: 18}, {Name: "房屋", Width: 18}, {Name: "填写人", Width: 10},
 		{Name: "填写方式", Width: 12}, {Name: "填写日期", Width: 16}}
-	var questions []opinion.Question
-	isLeftOut := map[string]bool{}
+	questions := listReadByDoor(all)
 	for i, number := range opinion.Numbers(all) {
 		q := all[i]
-		isLeftOut[q.Code] = q.Sensitive || q.ShowIf != nil && isLeftOut[q.ShowIf.Question]
-		if !isLeftOut[q.Code] {
-			questions = append(questions, q)
+		if slices.ContainsFunc(questions, func(read opinion.Question) bool { return read.Code == q.Code }) {
 			heads = append(heads, document.Head{Name: number + " " + q.Title(), Width: 28})
 		}
 	}

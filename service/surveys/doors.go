@@ -2,6 +2,7 @@ package surveys
 
 import (
 	"context"
+	"time"
 
 	"gongdi/model"
 	"gongdi/service/registry"
@@ -14,30 +15,31 @@ type Door struct {
 	Estate     string            `json:"estate"`
 	Building   string            `json:"building"`
 	Unit       string            `json:"unit"`
+	Floor      *int              `json:"floor,omitempty"`
 	Visit      model.SurveyVisit `json:"visit,omitempty" enum:"@survey_visit"`
 	Answered   bool              `json:"answered"`
-	Final      bool              `json:"final,omitempty" doc:"staff cannot replace the answer: it is anonymous or accepted, or an owner gave it on her phone in a survey with a consent question"`
+	Final      bool              `json:"final,omitempty" doc:"staff cannot replace the answer: it is anonymous or accepted, or an owner gave it on her phone"`
 	Certain    bool              `json:"certain,omitempty" doc:"q names this home and no other of the list"`
 
 	Channel       model.SurveyChannel `json:"channel,omitempty" enum:"@survey_channel" doc:"of its answer in a named survey"`
+	Relation      model.Relation      `json:"relation,omitempty" enum:"@relation" doc:"of whoever answered, if staff typed it"`
+	AnsweredAt    *time.Time          `json:"answered_at,omitempty" doc:"in a named survey"`
+	Late          bool                `json:"late,omitempty" doc:"typed or accepted after the close"`
 	OwnAcceptance bool                `json:"own_acceptance,omitempty" doc:"the caller accepted the answer, and so cannot take it back"`
 	EnteredBy     string              `json:"-"`
 }
 
 const doorColumns = `h.property_id, p.label, e.name AS estate, b.label AS building, u.label AS unit, h.visit,
-r.party_id IS NOT NULL AS answered`
+p.floor, r.party_id IS NOT NULL AS answered`
 
-// answerColumns returns the SQL of what a Door says about its answer; see insertResponse.
-func answerColumns(v *model.Survey) (string, error) {
-	const origin = ", COALESCE(r.channel, '') AS channel, COALESCE(r.entered_by, '') AS entered_by, "
-	questions, err := Questions(v)
-	switch {
-	case v.Anonymous:
-		return ", r.party_id IS NOT NULL AS final", err
-	case markedConsent(questions) >= 0:
-		return origin + "COALESCE(r.channel = 'accepted' OR r.channel = 'mini_program' AND r.relation = 'owner', 0) AS final", err
+// answerColumns returns the SQL of what a Door says about its answer; see isFinal.
+func answerColumns(v *model.Survey) string {
+	if v.Anonymous {
+		return ", r.party_id IS NOT NULL AS final"
 	}
-	return origin + "COALESCE(r.channel = 'accepted', 0) AS final", err
+	return `, COALESCE(r.channel, '') AS channel, COALESCE(r.entered_by, '') AS entered_by, r.answered_at,
+COALESCE(r.late, 0) AS late, CASE WHEN r.channel = 'door' THEN r.relation ELSE '' END AS relation,
+COALESCE(r.channel = 'accepted' OR r.channel = 'mini_program' AND r.relation = 'owner', 0) AS final`
 }
 
 // joinAnswer joins to the homes h of a survey who answered for them, r.
@@ -63,16 +65,12 @@ func (s *Service) Doors(ctx context.Context, caller model.Caller, v *model.Surve
 
 func (s *Service) readDoors(ctx context.Context, caller model.Caller, v *model.Survey,
 	q registry.DoorFilter) ([]Door, int64, error) {
-	ofAnswer, err := answerColumns(v)
-	if err != nil {
-		return nil, 0, err
-	}
 	l := registry.DoorList{
 		Of: "the doors of survey " + v.ID, Caller: caller,
 		AreaCode: caller.AreaCode, // a questionnaire follows its vote, also out of its own area
 		Tables:   "survey_homes h" + s.DB.ForceIndex("survey_homes_listed"), Alias: "h",
 		JoinHomes: "CROSS JOIN properties p ON p.id = h.property_id", Where: "h.survey_id = ?", Args: []any{v.ID},
-		Columns: doorColumns + ofAnswer, JoinArgs: []any{v.ID},
+		Columns: doorColumns + answerColumns(v), JoinArgs: []any{v.ID},
 		Joins: "JOIN survey_homes h ON h.survey_id = ? AND h.property_id = p.id" + joinAnswer(v),
 	}
 	if q.Pending {

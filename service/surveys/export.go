@@ -113,6 +113,11 @@ func (s *Service) Printed(ctx context.Context, caller model.Caller, r *Results,
 		return out, err
 	}
 	out.PhoneAnswers = phoned.Describe()
+	late, err := describeLate(s.DB.Read(ctx), r.Survey.ID)
+	if err != nil {
+		return out, err
+	}
+	out.Entered += late
 	if out.Estates, err = s.nameEstates(ctx, r.Survey); err != nil {
 		return out, err
 	}

@@ -27,6 +27,7 @@ type Reply struct {
 	Visit      model.SurveyVisit
 	Scans      []string // of the paper that it was entered from
 	TakeBack   bool     // with a visit that has no answer: remove what staff entered
+	Late       bool     // may come after the close
 
 	attach func(tx *gorm.DB, responseID string) error
 }
@@ -109,6 +110,9 @@ WHERE survey_id = ? AND property_id = ?`
 // EnterPaper takes what came of a visit at the door, and the answer if there is one.
 func (s *Service) EnterPaper(ctx context.Context, caller model.Caller, v *model.Survey, h *model.SurveyHome,
 	r Reply) (*Receipt, error) {
+	if r.Visit == model.NotVisited && !r.TakeBack {
+		return nil, fault.InvalidField("body.visit", "请选择入户结果")
+	}
 	if r.Visit != model.VisitAnswered && len(r.Answers) > 0 {
 		return nil, fault.InvalidField("body.answers", "没有作答的入户不应有答案")
 	}
@@ -126,15 +130,16 @@ func (s *Service) EnterPaper(ctx context.Context, caller model.Caller, v *model.
 		if err := tx.Exec(noteVisit, r.Visit, caller.ID, s.Now(), v.ID, h.PropertyID).Error; err != nil {
 			return fmt.Errorf("note a visit of survey %s: %w", v.ID, err)
 		}
-		return s.Audit.RecordOn(ctx, tx, caller, model.EnterSurveys, v, string(r.Visit), "")
+		return s.Audit.RecordOn(ctx, tx, caller, model.EnterSurveys, v, cmp.Or(string(r.Visit), "correct"), "")
 	}
 	if r.Visit != model.VisitAnswered {
 		return store.Do(ctx, s.DB, func(tx *gorm.DB) (*Receipt, error) {
-			if err := s.holdOpen(tx, v); err != nil {
+			isLate, err := s.holdForReply(tx, v, r)
+			if err != nil {
 				return nil, err
 			}
 			if r.TakeBack {
-				if err := s.takeBack(ctx, tx, caller, v, h.PropertyID); err != nil {
+				if err := s.takeBack(ctx, tx, caller, v, h.PropertyID, isLate); err != nil {
 					return nil, err
 				}
 			}
@@ -176,13 +181,15 @@ func (s *Service) takeReply(ctx context.Context, v *model.Survey, r Reply,
 		return s.takeAnonymous(ctx, v, anonymousAnswer{answers, findings, r.Visit}, from)
 	}
 	save := func(tx *gorm.DB) (*Receipt, error) {
-		if err := s.holdOpen(tx, v); err != nil {
+		isLate, err := s.holdForReply(tx, v, r)
+		if err != nil {
 			return nil, err
 		}
 		row, err := from(tx)
 		if err != nil {
 			return nil, err
 		}
+		row.Late = isLate
 		if err := s.saveResponse(tx, v, row, FilledForm{Answers: r.Answers, Ticked: r.Ticked}); err != nil {
 			return nil, err
 		}
@@ -214,14 +221,19 @@ func (s *Service) saveResponse(tx *gorm.DB, v *model.Survey, row *model.SurveyRe
 	if err := s.DB.HoldRows(tx, "survey_homes", "survey_id = ? AND property_id = ?", v.ID, row.PropertyID); err != nil {
 		return err
 	}
-	if err := s.insertResponse(tx, row, markedConsent(questions) >= 0); err != nil {
+	if row.Late && row.Channel == model.SurveyAtDoor {
+		if err := s.checkLatePaper(tx, v, row); err != nil {
+			return err
+		}
+	}
+	if err := s.insertResponse(tx, row); err != nil {
 		return err
 	}
 	return s.followResponse(tx, v, questions, row, answers)
 }
 
-// followResponse deletes the respondent's draft, notes that she has answered, and tells the owners of what staff
-// entered.
+// followResponse deletes the respondent's draft, notes that she has answered, tells the office of a danger,
+// and tells the owners of what staff entered.
 func (s *Service) followResponse(tx *gorm.DB, v *model.Survey, questions []opinion.Question,
 	row *model.SurveyResponse, answers opinion.Answers) error {
 	if err := deleteDraft(tx, v.ID, row.ResidentID); err != nil {
@@ -230,13 +242,18 @@ func (s *Service) followResponse(tx *gorm.DB, v *model.Survey, questions []opini
 	if err := s.noteAnswered(tx, v.ID, row.ResidentID); err != nil {
 		return err
 	}
+	if row.Channel != model.SurveyAccepted { // its danger was noted when it began to wait
+		if err := s.noteDanger(tx, v, row.PropertyID, questions, answers); err != nil {
+			return err
+		}
+	}
 	return s.notifyOfEnteredConsent(tx, v, questions, row, answers)
 }
 
 const responseOfParty = "SELECT * FROM survey_responses WHERE survey_id = ? AND party_id = ?"
 
 // insertResponse writes the one answer of a party. The caller holds the home's row.
-func (s *Service) insertResponse(tx *gorm.DB, row *model.SurveyResponse, asksConsent bool) error {
+func (s *Service) insertResponse(tx *gorm.DB, row *model.SurveyResponse) error {
 	var earlier model.SurveyResponse
 	err := tx.Raw(s.DB.Locked(responseOfParty), row.SurveyID, row.PartyID).Take(&earlier).Error
 	switch {
@@ -250,7 +267,7 @@ func (s *Service) insertResponse(tx *gorm.DB, row *model.SurveyResponse, asksCon
 		return fmt.Errorf("read an answer of survey %s: %w", row.SurveyID, err)
 	case earlier.Channel == model.SurveyAccepted && row.Channel != model.SurveyByPhone:
 		return ErrOwnerAnswered.Saying("这户已在手机上作答并经社区核对，不能再录入")
-	case outranks(&earlier, row.Relation), asksConsent && row.Channel == model.SurveyAtDoor && isOwnersOwn(&earlier):
+	case outranks(&earlier, row.Relation), row.Channel == model.SurveyAtDoor && isFinal(&earlier):
 		return ErrOwnerAnswered
 	}
 	row.ID, row.Version = earlier.ID, earlier.Version+1
@@ -309,7 +326,8 @@ func outranks(earlier *model.SurveyResponse, next model.Relation) bool {
 	return earlier.Relation == model.RelationOwner && next != model.RelationOwner && earlier.PartyID == earlier.PropertyID
 }
 
-// isOwnersOwn reports whether an owner answered on her phone. Staff never replace such a consent.
-func isOwnersOwn(r *model.SurveyResponse) bool {
-	return r.Channel == model.SurveyByPhone && r.Relation == model.RelationOwner
+// isFinal reports whether staff may not type over a response: an owner gave it on her phone, or it was accepted.
+func isFinal(r *model.SurveyResponse) bool {
+	isOwnersOwn := r.Channel == model.SurveyByPhone && r.Relation == model.RelationOwner
+	return isOwnersOwn || r.Channel == model.SurveyAccepted
 }

@@ -48,7 +48,7 @@ func (s *Service) Answer(ctx context.Context, caller model.Caller, bindingID str
 			return none, err
 		}
 		now := s.Now() // before the check, so that no answer is dated after the close
-		if err := s.validate(tx, q, c); err != nil {
+		if err := s.admit(tx, q, b.PropertyID, c); err != nil {
 			return none, err
 		}
 		if err := s.storeAnswer(tx, b, subject, c, now); err != nil {
@@ -61,14 +61,14 @@ func (s *Service) Answer(ctx context.Context, caller model.Caller, bindingID str
 	})
 }
 
-// validate checks that the poll or survey is open and would take the content. A close waits for the transaction.
-func (s *Service) validate(tx *gorm.DB, q Question, c Content) error {
+// admit checks that the poll or survey is open and would take the content. A close waits for the transaction.
+func (s *Service) admit(tx *gorm.DB, q Question, home string, c Content) error {
 	hasChoice := c.Choice != "" || len(c.Items)+len(c.Options) > 0
 	switch {
 	case q.Survey != nil && hasChoice:
 		return fault.InvalidField("body.choice", "问卷只填各题的回答")
 	case q.Survey != nil:
-		return s.Surveys.ValidateReply(tx, q.Survey, c.toForm(""))
+		return s.Surveys.AdmitWaiting(tx, q.Survey, c.toForm(home))
 	case c.Choice == "":
 		return fault.InvalidField("body.choice", "请选同意、不同意或弃权")
 	}

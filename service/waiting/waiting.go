@@ -130,6 +130,23 @@ func (s *Service) decryptContent(a *answer) (c Content, _ error) {
 	return c, nil
 }
 
+// ReadForms returns the content of a survey's undecided answers by home, so that a danger in them can be shown.
+func (s *Service) ReadForms(db *gorm.DB, surveyID string) (map[string][]surveys.WaitingForm, error) {
+	rows, err := s.readAnswers(db, "w.survey_id = @key AND w.content <> ''", surveyID)
+	if err != nil {
+		return nil, err
+	}
+	forms := map[string][]surveys.WaitingForm{}
+	for _, a := range rows {
+		c, err := s.decryptContent(a)
+		if err != nil {
+			return nil, err
+		}
+		forms[a.PropertyID] = append(forms[a.PropertyID], surveys.WaitingForm{Answers: c.Answers, AnsweredAt: a.AnsweredAt})
+	}
+	return forms, nil
+}
+
 func saveAnswer(tx *gorm.DB, row *model.WaitingAnswer) error {
 	if err := tx.Select("*").Where("id = ?", row.ID).UpdateColumns(row).Error; err != nil {
 		return fmt.Errorf("store waiting answer %s: %w", row.ID, err)

@@ -36,12 +36,12 @@ func TestStaffNeverReplaceTheConsentThatAnOwnerGaveOnHerPhone(t *testing.T) {
 	})
 }
 
-func TestStaffStillReplaceWhatIsNotAnOwnersOwnConsent(t *testing.T) {
+func TestStaffStillReplaceWhatIsNotAnOwnersOwnAnswer(t *testing.T) {
 	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		e := openSmallEstates(t, h, 2)
 		home := e.homes[0][0]
-		for relation, questions := range map[string][]object{"tenant": consentAndRate, "owner": consentAndRate[1:]} {
+		for relation, questions := range map[string][]object{"tenant": consentAndRate, "family": consentAndRate[1:]} {
 			id := e.askEstate(0, questions, false)
 			path := staffAPI + "surveys/" + id
 			answers := object{"pay": true}

@@ -246,7 +246,7 @@ func TestStaffNeverTypeOverASurveysAcceptedAnswerAndOnlyAnotherTakesItBack(t *te
 		paper := object{"visit": "answered", "relation": "owner", "answers": object{"s": "satisfied"}}
 		w.Put(w.second, survey+"/responses/"+w.home(0), paper).Code(409, "owner_has_answered")
 		w.Put(w.clerk, survey+"/responses/"+w.home(1), paper).Want(200)
-		w.Get(w.clerk, survey+"/doors").Has(`"final":true,"channel":"accepted","own_acceptance":true`)
+		w.Get(w.clerk, survey+"/doors").Has(`"final":true,"channel":"accepted"`, `"own_acceptance":true`)
 		owner, _ := w.claim("owner", 5, "己", "document", "verified")
 		w.Put(owner, "/api/v1/surveys/"+id+"/response", answersOf(w.home(5), object{"s": "very_satisfied"})).Want(200)
 		w.Get(w.clerk, survey+"/results").Has(`"channels":{"accepted":1,"door":1,"mini_program":1}`)

@@ -15,6 +15,7 @@ type PlaceConsentBody struct {
 	Homes         int64  `json:"homes"`
 	Participating *int64 `json:"participating,omitempty" doc:"answered the question, also with 不清楚; left out where anonymity hides it"`
 	Agree         *int64 `json:"agree,omitempty"`
+	HasQuorum     bool   `json:"has_quorum,omitempty" doc:"two thirds of the homes answered the question"`
 	Agreed        bool   `json:"agreed" doc:"the survey is closed, two thirds of this estate's homes took part and two thirds of those agreed, and that counts: see the survey's warnings"`
 	Verdict       string `json:"verdict,omitempty" example:"同意改造" doc:"of a whole estate, once the survey is closed"`
 }
@@ -39,12 +40,13 @@ func NewSurveyConsent(c *surveys.ConsentResults) *SurveyConsentBody {
 }
 
 func newPlaceConsent(p surveys.PlaceConsent) PlaceConsentBody {
-	_, isAgreed := opinion.DecideConsent(p.Homes, p.Participating, p.Agree)
+	hasQuorum, isAgreed := opinion.DecideConsent(p.Homes, p.Participating, p.Agree)
 	body := PlaceConsentBody{EstateID: p.EstateID, Label: p.Label, Homes: p.Homes,
 		Agreed: p.IsFinal && isAgreed && p.CanAgree, Verdict: p.Verdict()}
 	if !p.IsHidden {
 		body.Participating = &p.Participating
 		body.Agree = &p.Agree
+		body.HasQuorum = hasQuorum
 	}
 	return body
 }

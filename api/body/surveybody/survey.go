@@ -36,23 +36,29 @@ type SurveyBody struct {
 	FairlyCounts bool                    `json:"fairly_counts"`
 	OpensAt      time.Time               `json:"opens_at"`
 	ClosesAt     time.Time               `json:"closes_at"`
+	ClosedAt     *time.Time              `json:"closed_at,omitempty" doc:"when the office ended it before closes_at"`
 	Status       model.SurveyStatus      `json:"status" enum:"@survey_status"`
 	Version      int                     `json:"version"`
 	FollowsID    string                  `json:"follows_id,omitempty" doc:"the survey that it is the new version or the next round of"`
 	MotionID     string                  `json:"motion_id,omitempty"`
 	ResultsOpen  bool                    `json:"results_open" doc:"whether everybody may read the figures"`
 
-	GradeConflicts []string `json:"grade_conflicts,omitempty" doc:"for the office: labels that contradict the grades that they are counted as"`
+	LateUntil      *time.Time `json:"late_until,omitempty" doc:"for the office, while the closed survey takes late papers"`
+	GradeConflicts []string   `json:"grade_conflicts,omitempty" doc:"for the office: labels that contradict the grades that they are counted as"`
 }
 
 // Survey shows a survey at an instant.
 func Survey(v *model.Survey, now time.Time) SurveyBody {
+	var closedAt *time.Time
+	if v.EndsAt().Before(v.ClosesAt) {
+		closedAt = v.ClosedAt
+	}
 	return SurveyBody{
 		ID: v.ID, Title: v.Title, Intro: v.Intro, Unit: v.Unit,
 		Audience:  noticebody.AudienceBody{Type: v.AudienceType, ID: v.AudienceID, Label: v.AudienceLabel},
 		ByDoor:    v.ByDoor,
 		Anonymous: v.Anonymous, FairlyCounts: v.FairlyCounts, OpensAt: v.OpensAt, ClosesAt: v.ClosesAt,
-		Status:  v.StatusAt(now),
+		Status: v.StatusAt(now), ClosedAt: closedAt,
 		Version: v.Version, FollowsID: v.FollowsID, MotionID: v.MotionID, ResultsOpen: v.Open,
 	}
 }

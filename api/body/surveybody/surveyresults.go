@@ -30,6 +30,19 @@ type FigureBody struct {
 
 	RateFormula   string `json:"rate_formula,omitempty" example:"（满意＋比较满意）÷有效回答" doc:"of satisfaction_rate, in the question's own grades"`
 	GradeConflict string `json:"grade_conflict,omitempty" doc:"labels that contradict their grades; rate and score are then wrong"`
+
+	WithoutFairly *SatisfiedBody `json:"without_fairly,omitempty" doc:"the two best grades"`
+	WithFairly    *SatisfiedBody `json:"with_fairly,omitempty" doc:"these and the middle grade"`
+}
+
+// SatisfiedBody counts the satisfied answers to a question by one formula.
+type SatisfiedBody struct {
+	Count int64              `json:"count"`
+	Rate  opinion.Hundredths `json:"rate" doc:"in per cent of the valid"`
+}
+
+func newSatisfiedBody(count, valid int64) *SatisfiedBody {
+	return &SatisfiedBody{Count: count, Rate: opinion.Percent(count, valid)}
 }
 
 // Figures shows what was computed.
@@ -45,6 +58,10 @@ func Figures(figures []opinion.Figure) []FigureBody {
 		}
 		if f.Question.Matrix != "" {
 			b.Matrix, b.Row = f.Question.Matrix, f.Question.Label
+		}
+		if f.Rate != nil {
+			b.WithoutFairly = newSatisfiedBody(f.Satisfied(false), f.Valid)
+			b.WithFairly = newSatisfiedBody(f.Satisfied(true), f.Valid)
 		}
 		for _, c := range f.Counts {
 			b.Counts[c.Code], b.Shares[c.Code], b.Labels[c.Code] = c.N, c.Share, c.Label

@@ -5,6 +5,7 @@ import (
 	"gongdi/service/identity"
 	"gongdi/service/surveys"
 	"gongdi/service/voting"
+	"gongdi/service/waiting"
 )
 
 // Services are those that the routes of this package use.
@@ -13,4 +14,5 @@ type Services struct {
 	Identity *identity.Service
 	Surveys  *surveys.Service
 	Voting   *voting.Service
+	Waiting  *waiting.Service
 }

@@ -28,6 +28,9 @@ func (h *handlers) surveyOut(a *api.API) {
 		model.ExportSurveys)), h.surveyCSV)
 	api.HandleOn(a, h.onSurvey(staff.GetRoute("/surveys/{id}/texts", staff.SurveysTag, "answers in words that hold a text",
 		model.ExportSurveys)), h.surveyTexts)
+	api.HandleOn(a, h.onSurvey(staff.GetRoute("/surveys/{id}/remarks", staff.SurveysTag,
+		"of a survey with by_door, the homes that are dissatisfied or wrote something; logged, and ends their dangers' task",
+		model.ExportSurveys)), h.listRemarks)
 }
 
 func (h *handlers) surveyTemplates(context.Context, *struct{}) (*api.Body[api.List[surveys.Template]], error) {
@@ -98,6 +101,15 @@ func (h *handlers) surveyCSV(ctx context.Context, survey *model.Survey, _ *Surve
 	}
 	return api.Save("text/csv; charset=utf-8", "answers.csv",
 		func(w io.Writer) error { return document.CodedCSV(w, coded) })
+}
+
+func (h *handlers) listRemarks(ctx context.Context, survey *model.Survey, in *struct {
+	SurveyPath
+	api.Page
+}) (*api.Body[surveys.Remarks], error) {
+	list, err := h.Surveys.ListRemarks(ctx, api.Caller(ctx), survey, h.Waiting.ReadForms,
+		registry.Page{Offset: in.Offset(), Limit: in.PageSize})
+	return api.Answer(list), err
 }
 
 func (h *handlers) surveyTexts(ctx context.Context, survey *model.Survey, in *struct {

@@ -106,6 +106,7 @@ func (h *handlers) answerWithSurvey(v *model.Survey, err error) (*api.Body[surve
 	}
 	whole, err := surveybody.WholeSurvey(v, h.Surveys.Now())
 	whole.GradeConflicts = opinion.GradeConflicts(whole.Questions)
+	whole.LateUntil = surveys.FindLateDeadline(v, h.Surveys.Now())
 	whole.Warnings = surveybody.ListWarnings(v, whole.Questions)
 	return api.Answer(whole), err
 }
@@ -129,6 +130,7 @@ func (h *handlers) listSurveys(ctx context.Context,
 			return nil, err
 		}
 		bodies[i] = surveybody.Survey(&rows[i], now)
+		bodies[i].LateUntil = surveys.FindLateDeadline(&rows[i], now)
 		bodies[i].GradeConflicts = opinion.GradeConflicts(questions)
 	}
 	return api.AnswerPage(bodies, total, nil)
@@ -205,16 +207,17 @@ func (h *handlers) enterResponse(ctx context.Context, door surveyDoor, in *struc
 	PropertyID string `path:"property_id"`
 	Body       struct {
 		Answers  opinion.Answers   `json:"answers,omitempty" doc:"when the visit was answered"`
-		Visit    model.SurveyVisit `json:"visit" enum:"@survey_visit"`
+		Visit    model.SurveyVisit `json:"visit,omitempty" enum:"@survey_visit" doc:"required, except with take_back"`
 		Relation model.Relation    `json:"relation,omitempty" enum:"owner,tenant,family" doc:"who answered"`
 		Ticked   []string          `json:"sensitive_consents,omitempty" maxItems:"100"`
 		Scans    []string          `json:"scan_file_ids,omitempty" maxItems:"20" doc:"of the paper; not in an anonymous survey"`
 		TakeBack bool              `json:"take_back,omitempty" doc:"with a visit that has no answer: remove what staff typed or accepted for the home"`
+		Late     bool              `json:"late,omitempty" doc:"also after the close, until late_until: for a home without an answer, or to take back a late one"`
 	}
 }) (*api.Body[surveybody.ResponseReceipt], error) {
 	receipt, err := h.Surveys.EnterPaper(ctx, api.Caller(ctx), door.survey, door.home, surveys.Reply{
 		Answers: in.Body.Answers, Ticked: in.Body.Ticked, Relation: in.Body.Relation,
-		Visit: in.Body.Visit, Scans: in.Body.Scans, TakeBack: in.Body.TakeBack,
+		Visit: in.Body.Visit, Scans: in.Body.Scans, TakeBack: in.Body.TakeBack, Late: in.Body.Late,
 	})
 	if err != nil {
 		return nil, err

@@ -177,7 +177,7 @@ test('the overview says whose satisfaction it shows', async () => {
 test('a questionnaire that was filled in on paper is entered, and the next home follows', async () => {
   const { page, click } = await at('street', '/surveys')
   await page.getByRole('link', { name: '入户意愿调查表' }).first().click()
-  await page.getByRole('link', { name: '录入纸质问卷' }).click()
+  await page.getByRole('link', { name: /^未作答的/ }).click()
   const home = page.locator('form h2')
   const first = await home.textContent()
   await page.getByRole('radio', { name: '同意', exact: true }).check()

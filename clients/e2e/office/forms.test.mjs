@@ -142,7 +142,7 @@ const FORMS = [
   ['street', '/settings', '增加部门', { 名称: '测试新部门' }, '保存', '测试新部门'],
   ['street', '/settings', '修改长效管理', { 几个工作日办结: '7' }, '保存'],
   ['street', '/grid-members', '分配楼栋', { '1栋': true }, '保存', '1栋'],
-  ['street', '/surveys/:survey', '提前结束', {}, '结束', '再发起一轮'],
+  ['street', '/surveys/:survey', '提前结束', {}, '结束', '已截止'],
   ['admin', '/accounts', '新建账号', { 用户名: 'test-other', 第一次登录的密码: 'Gong-Di-2027' }, '新建', 'test-other'],
   ['admin', '/accounts', '重设密码：test-other', { 新密码: 'Gong-Di-2028' }, '重设'],
   ['street', '/motions/:later', '取消表决', {}, '取消表决', '这次表决已经取消，没有结果。'],

@@ -4,7 +4,7 @@ import { test } from 'node:test'
 import { bind, makePerson, phone } from '../phone/world.mjs'
 import { savePicture } from '../pictures.mjs'
 import { deskOf } from './desk.mjs'
-import { openMenu } from './menus.mjs'
+import { choose, openMenu } from './menus.mjs'
 import { call, logIn } from './staff.mjs'
 import { download, fill, inspect, makeEstate } from './tasks.mjs'
 
@@ -144,18 +144,19 @@ test('papers are entered under their printed numbers', async () => {
 test('the console, the report, the export and the phone show the same figures', async (t) => {
   await call(token, 'POST', `/surveys/${id}/close`)
   const { page, click } = await at('street', '/surveys/' + id)
+  await choose(page, '更多', '得分')
   await click('查看文字答案')
   for (const words of ['<b>路灯</b>不亮', '车棚没修', '有 2 户写了具体内容', '平均 3.4，中位数 4', '平均 72.5'])
-    await page.getByText(words).waitFor()
+    await page.getByText(words).last().waitFor()
   const rows = (await page.getByRole('row').allInnerTexts()).map((row) => row.trim().replace(/\s+/g, ' '))
   for (const row of [
-    '总体是否满意 40.00% 56.00',
+    '总体是否满意 0 2 0 3 0 0 40.00% 2/5 户 56.00',
     '其他 2 户 66.67%',
     '噪声大 1 户 33.33%',
     '说不上来 1 户 33.33%',
     '工期长 0 户 0.00%',
-    '道路 2 2 0 1 5 80.00% 80.00',
-    '绿化 0 1 1 1 3 33.33% 60.00',
+    '道路 2 2 0 1 0 80.00% 4/5 户 80.00',
+    '绿化 0 1 1 1 1 33.33% 1/3 户 60.00',
   ])
     assert.ok(rows.includes(row), row + ' in ' + rows)
   await inspect(page, 'question-results')
@@ -166,10 +167,11 @@ test('the console, the report, the export and the phone show the same figures', 
   await openMenu(page, '更多')
   assert.match(await download(page, '下载编码数据'), /dissatisfied,o2\|o3,车棚没修,dissatisfied,unknown,1,60/)
 
-  assert.match(await download(page, '下载逐户答卷'), /1栋1单元101[^]*车棚没修/)
+  await openMenu(page, '更多')
+  assert.match(await download(page, '下载逐户答卷（留记录）'), /1栋1单元101[^]*车棚没修/)
 
-  await click('公开结果')
-  await page.getByRole('button', { name: '停止公开' }).waitFor()
+  await choose(page, '更多', '公开结果')
+  await page.getByText('结果已公开').waitFor()
   const p = await phone(t, owner)
   await p.go('archive/survey?id=' + id)
   await p.sees('平均3.4分')
@@ -182,9 +184,9 @@ test('the console, the report, the export and the phone show the same figures', 
 
 test('the next round has its own period, and is compared row by row', async () => {
   const { page, click } = await at('street', '/surveys/' + id)
-  await click('再发起一轮')
+  await choose(page, '更多', '再发起一轮')
   await click('确认发布')
-  await page.getByRole('link', { name: '录入纸质问卷' }).waitFor()
+  await page.getByRole('button', { name: '去录入' }).waitFor()
   const path = '/surveys/' + page.url().split('/').pop()
   const answers = { q1: 'satisfied', q5: 'satisfied' }
   await call(token, 'PUT', `${path}/responses/${estate.homes[0].id}`, { visit: 'answered', answers })
@@ -249,6 +251,7 @@ test('labels that contradict their grades are pointed out', async () => {
     .getByRole('link')
     .click()
   await page.getByText('第 1 题“非常不满意”被算作“非常满意”').waitFor()
+  await page.getByRole('button', { name: '看目前的结果' }).click()
   await page.getByRole('row', { name: /^非常不满意.*1 户 100.00%/ }).waitFor()
   assert.equal(await page.getByText('100.00%').count(), 1, 'that share, and no satisfaction rate')
   await inspect(page, 'question-conflict')

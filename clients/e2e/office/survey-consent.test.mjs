@@ -100,6 +100,7 @@ test('the clerk is told of an owner’s own answer, before she types or when it 
 
 test('the results and the report count agreement, participation and entries', async () => {
   const { page, click, send } = await at('street', '/surveys/' + id)
+  await click('看目前的结果')
   await page.getByText('问卷结束后才作数').waitFor()
   await picture(page, 'running')
   await openMenu(page, '更多')

@@ -127,12 +127,13 @@ test('a survey shows its texts, and its scales in their own order', async () => 
   const { page, dialog, click } = await at('street', '/surveys/' + id)
   await click('发布')
   await click('确认发布')
-  await page.getByRole('link', { name: '录入纸质问卷' }).waitFor()
+  await page.getByRole('button', { name: '去录入' }).waitFor()
   for (const [i, home] of estate.homes.slice(0, 6).entries()) {
     const answers = { easy: i ? 'x' : 'z', score: i ? 10 : 2, more: i ? '多装路灯' : '<b>坡道</b>太陡' }
     await call(token, 'PUT', `/surveys/${id}/responses/${home.id}`, { visit: 'answered', relation: 'owner', answers })
   }
   await page.reload()
+  await click('看目前的结果')
   await click('查看文字答案')
   const rowsOf = (label) => page.locator('section', { hasText: label }).locator('td:first-child').allInnerTexts()
   assert.deepEqual(await rowsOf('出行方便吗'), ['很方便', '一般', '不方便'])
@@ -166,7 +167,7 @@ test('a survey ranks the wishes of each building, and a draft is deleted', async
     const answers = { want: ['c', 'a', 'd', 'b'].slice(0, 1 + (i % 4)) }
     await call(token, 'PUT', `/surveys/${id}/responses/${home.id}`, { visit: 'answered', relation: 'owner', answers })
   }
-  const { page, send } = await at('street', '/surveys/' + id)
+  const { page, send } = await at('street', `/surveys/${id}?do=read_results`)
   await page.getByRole('row', { name: /1栋 路灯、屋面防水、车棚$/ }).waitFor()
   await at('street', '/surveys/' + spare.id)
   await choose(page, '更多', '删除草稿')

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import { ask, login, makePerson, office } from '../phone/world.mjs'
 import { deskOf } from './desk.mjs'
-import { choose } from './menus.mjs'
+import { choose, openMenu } from './menus.mjs'
 import { call } from './staff.mjs'
 import { fill, inDays, inspect, makeEstate } from './tasks.mjs'
 
@@ -209,13 +209,13 @@ test('a survey’s false answer is taken back, and its results wait for the list
   await staff('POST', path + '/close')
   await at('community', path)
   await page.getByText('核对完才能公开结果').waitFor()
-  assert.ok(await page.getByRole('button', { name: '公开结果' }).isDisabled())
+  assert.ok(await (await openMenu(page, '更多')).getByRole('button', { name: '公开结果' }).isDisabled())
   await inspect(page, 'waiting-survey')
   await link(page, '去核对').click()
   await click('计入这 1 户')
   await link(page, '回到问卷').click()
-  await click('公开结果')
-  await page.getByRole('button', { name: '停止公开' }).waitFor()
+  await choose(page, '更多', '公开结果')
+  await page.getByText('结果已公开').waitFor()
 })
 
 test('a vote and an anonymous survey count the unverifiable homes, and the clerk passes one at its door', async () => {

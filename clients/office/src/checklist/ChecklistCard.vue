@@ -3,11 +3,10 @@ import { api, want } from '../api/client'
 import { useQuery } from '../api/query'
 import { session } from '../api/session'
 import ActionNote from '../parts/ActionNote.vue'
-import type { Owner } from './checklist'
 import ChecklistRows from './ChecklistRows.vue'
 
-// The checklist on the page of its vote or survey. It is loaded again whenever `version` changes.
-const props = defineProps<{ id: string; of: Owner; version?: unknown; note?: string }>()
+// The checklist on the page of its vote. It is loaded again whenever `version` changes.
+const props = defineProps<{ id: string; version?: unknown; note?: string }>()
 const emit = defineEmits<{ changed: [] }>()
 const { data, failed, refresh } = useQuery(async () => {
   void props.version
@@ -27,7 +26,7 @@ function reload(): void {
     <h2>
       办理清单 <small>{{ note }}</small>
     </h2>
-    <ChecklistRows :id="id" :of="of" :lines="data.items" @changed="reload" />
+    <ChecklistRows :id="id" of="motions" :lines="data.items" @changed="reload" />
   </section>
 </template>
 

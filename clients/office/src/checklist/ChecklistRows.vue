@@ -2,12 +2,11 @@
 import { computed, ref, shallowRef } from 'vue'
 import { useAction } from '../api/action'
 import { api, want, type Schema } from '../api/client'
-import { saveFile } from '../api/files'
 import PrintDialog from '../papers/PrintDialog.vue'
 import ActionNote from '../parts/ActionNote.vue'
 import FormDialog from '../parts/FormDialog.vue'
 import { onAskedForm } from '../way/errand'
-import { tick, type Line, type Owner } from './checklist'
+import { printQuestionnaire, tick, type Line, type Owner } from './checklist'
 import ChecklistRow from './ChecklistRow.vue'
 import GroupDialog from './GroupDialog.vue'
 import PostingDialog from './PostingDialog.vue'
@@ -26,17 +25,10 @@ const lineOf = (code: Line['code']): Line | undefined => props.lines.find((line)
 const posting = computed(() => lineOf('post_notice'))
 const untold = computed(() => lineOf('tell_owners')?.warnings?.flatMap((warning) => warning.homes) ?? [])
 
-async function printQuestionnaire(): Promise<void> {
-  const params = { path: { id: props.id } }
-  await saveFile(api.GET('/api/v1/staff/surveys/{id}/questionnaire.pdf', { params, parseAs: 'blob' }), '纸质问卷.pdf')
-  await tick(props.id, 'print_papers')
-  emit('changed')
-}
-
 const open = useAction(async (code: string) => {
   isCopied.value = false
   if (code === 'print_papers') {
-    if (props.of === 'surveys') return printQuestionnaire()
+    if (props.of === 'surveys') return printQuestionnaire(props.id).then(() => emit('changed'))
     motion.value = await want(api.GET('/api/v1/staff/motions/{id}', { params: { path: { id: props.id } } }))
   }
   form.value = code

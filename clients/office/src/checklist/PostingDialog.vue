@@ -1,7 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { useAction } from '../api/action'
-import { api } from '../api/client'
 import { uploadFiles } from '../api/files'
 import ActionNote from '../parts/ActionNote.vue'
 import DownloadButton from '../parts/DownloadButton.vue'
@@ -10,7 +9,7 @@ import FileLinks from '../parts/FileLinks.vue'
 import FormDialog from '../parts/FormDialog.vue'
 import ModalDialog from '../parts/ModalDialog.vue'
 import UnreleasedNote from '../system/UnreleasedNote.vue'
-import { tick, type Line, type Owner } from './checklist'
+import { loadNotice, tick, type Line, type Owner } from './checklist'
 
 // Prints the notice, and records that it hangs. After the end it only shows the photos.
 const props = defineProps<{ id: string; of: Owner; line: Line }>()
@@ -21,12 +20,6 @@ const photos = ref<File[]>([])
 const stored = computed(
   () => props.line.file_ids?.map((id) => `/api/v1/staff/checklists/${props.id}/files/${id}`) ?? [],
 )
-
-function loadSheet() {
-  const params = { path: { id: props.id } }
-  if (props.of === 'surveys') return api.GET('/api/v1/staff/surveys/{id}/poster.pdf', { params, parseAs: 'blob' })
-  return api.GET('/api/v1/staff/motions/{id}/notice.pdf', { params, parseAs: 'blob' })
-}
 
 async function record(): Promise<void> {
   const body = { done: true, places: places.value || undefined, file_ids: await uploadFiles(photos.value) }
@@ -49,7 +42,7 @@ const untick = useAction(async () => {
   >
     <p class="w">{{ sheet }}上写明了怎样参加。请打印后贴到每个单元门口，并拍照留存。</p>
     <p class="w">
-      <DownloadButton :name="sheet + '.pdf'" :load="loadSheet">打印{{ sheet }}</DownloadButton>
+      <DownloadButton :name="sheet + '.pdf'" :load="() => loadNotice(of, id)">打印{{ sheet }}</DownloadButton>
     </p>
     <UnreleasedNote in-dialog />
     <label>贴了几处（选填）<input v-model.number="places" type="number" min="1" max="999" /></label>

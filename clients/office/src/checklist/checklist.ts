@@ -1,4 +1,5 @@
 import { api, want, type Schema } from '../api/client'
+import { saveFile } from '../api/files'
 
 export type Line = Schema['ChecklistLineBody']
 
@@ -14,6 +15,19 @@ export async function tick(
 ): Promise<void> {
   const params = { path: { id, code: code as Tickable } }
   await want(api.PUT('/api/v1/staff/checklists/{id}/{code}', { params, body }))
+}
+
+/** Requests the sheet that is posted at the stairwells. */
+export function loadNotice(of: Owner, id: string) {
+  const params = { path: { id } }
+  if (of === 'surveys') return api.GET('/api/v1/staff/surveys/{id}/poster.pdf', { params, parseAs: 'blob' })
+  return api.GET('/api/v1/staff/motions/{id}/notice.pdf', { params, parseAs: 'blob' })
+}
+
+export async function printQuestionnaire(id: string): Promise<void> {
+  const params = { path: { id } }
+  await saveFile(api.GET('/api/v1/staff/surveys/{id}/questionnaire.pdf', { params, parseAs: 'blob' }), '纸质问卷.pdf')
+  await tick(id, 'print_papers')
 }
 
 /** Returns the form that a link opens (?do=), or undefined if it leads to a page. */

@@ -10,13 +10,15 @@ import ActionNote from '../parts/ActionNote.vue'
 import PageHead from '../parts/PageHead.vue'
 import { CODES } from '../words'
 import DangerChoice from './DangerChoice.vue'
+import { takePrefill } from './prefill'
 
 // For somebody who calls or walks in. Which department it is for is found from
 // the words.
 const router = useRouter()
 const NO_ESTATE = 'no-estate'
-const form = reactive({ kind: 'complaint' as const, channel: '' as 'call' | 'walk_in', estate_id: '', place: '', name: '', phone: '', text: '', danger: '' })
-const kept = useKept('complaints', form)
+const prefill = takePrefill()
+const form = reactive({ kind: 'complaint' as const, channel: '' as 'call' | 'walk_in', estate_id: '', place: '', name: '', phone: '', text: '', danger: '', ...prefill })
+const kept = useKept('complaints', form, { variant: prefill && prefill.estate_id + prefill.place })
 kept.open()
 const estates = useQuery(() => want(allPages.GET('/api/v1/staff/estates')))
 
@@ -44,6 +46,6 @@ const file = useAction(async () => {
       <DangerChoice v-model="form.danger" none="由系统按文字判断" />
     </div>
     <ActionNote :refused="file.refused.value" />
-    <p class="ends"><RouterLink class="button" to="/complaints">返回</RouterLink><button class="go" :disabled="file.busy.value">登记</button></p>
+    <p class="ends"><button v-if="prefill" type="button" @click="router.back()">返回</button><RouterLink v-else class="button" to="/complaints">返回</RouterLink><button class="go" :disabled="file.busy.value">登记</button></p>
   </form>
 </template>

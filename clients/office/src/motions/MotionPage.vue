@@ -87,7 +87,7 @@ const now = computed(() => 1 + STEPS.indexOf(motion.value?.status ?? ''))
         </RouterLink>
       </nav>
       <!-- Once the vote has ended, the checklist is a record of how the owners were told. -->
-      <ChecklistCard v-if="isRunning !== onReach" :id="motion.id" of="motions" :version="motion" :note="sealNote" @changed="page.refresh" />
+      <ChecklistCard v-if="isRunning !== onReach" :id="motion.id" :version="motion" :note="sealNote" @changed="page.refresh" />
       <ReachTab v-if="onReach" :motion="motion" @changed="page.refresh" />
       <AssemblyResult v-else-if="motion.status === 'closed' && hasQuestions(motion)" :motion="motion" :tally="page.data.value.tally" @changed="page.refresh" />
       <MotionResult v-else-if="motion.status === 'closed'" :motion="motion" :tally="page.data.value.tally" />

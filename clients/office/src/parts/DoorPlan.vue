@@ -1,16 +1,15 @@
-<script setup lang="ts">
+<script setup lang="ts" generic="Home extends PlanHome">
 import { computed } from 'vue'
-import type { Schema } from '../api/client'
-import { arrangeDoors, listDoors } from './doorRows'
+import { arrangeDoors, listDoors, type PlanHome, type PlanUnit } from './doorRows'
 
 // A building as one sees it from the yard, its top floor first. It shows who
 // took part and what is known of a door, never a choice.
-type Home = Schema['DoorsHome']
-const props = defineProps<{ building: string; units: Schema['DoorsUnit'][]; brief?: boolean }>()
+const props = defineProps<{ building: string; units: PlanUnit<Home>[]; brief?: boolean; verb?: string }>()
+const deed = props.verb ?? '参与'
 const picked = defineModel<Home>()
 
-const LOOKS: Record<Home['state'], [string, string]> = {
-  took_part: ['part', '已参与'], unconfirmed: ['check', '已录入，未计入'], visited: ['met', '去过'],
+const LOOKS: Record<PlanHome['state'], [string, string]> = {
+  took_part: ['part', '已' + deed], unconfirmed: ['check', '已录入，未计入'], visited: ['met', '去过'],
   nobody_home: ['away', '没人在家'], delivered: ['given', '已送达'], none: ['', '未接触'],
 }
 
@@ -19,7 +18,7 @@ const legend = computed((): [string, string][] => {
   if (!props.brief) return Object.values(LOOKS)
   const states = props.units.flatMap((unit) => unit.floors.flatMap((floor) => floor.homes.map((home) => home.state)))
   const others = [...new Set(states)].filter((state) => state !== 'took_part' && state !== 'none')
-  return [LOOKS.took_part, ...others.map((state) => LOOKS[state]), ['', '未参与']]
+  return [LOOKS.took_part, ...others.map((state) => LOOKS[state]), ['', '未' + deed]]
 })
 const stairwells = computed(() => arrangeDoors(props.units.map((unit) => listDoors(props.building, unit))))
 </script>

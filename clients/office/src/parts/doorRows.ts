@@ -1,3 +1,13 @@
+import type { Schema } from '../api/client'
+
+/** What a door plan needs of a home. */
+export type PlanHome = Pick<Schema['DoorsHome'], 'property_id' | 'label' | 'state'>
+
+export interface PlanUnit<Home> {
+  unit: string
+  floors: DoorRow<Home>[]
+}
+
 /** A row of doors in a stairwell. */
 export interface DoorRow<Home> {
   /** Null for homes whose floor the registry does not know. */
@@ -46,7 +56,7 @@ export function arrangeDoors<Home extends Door>(stairwells: Home[][]): DoorRow<H
 /** Lists the doors of a vote's stairwell, each with its floor and its room: 502 of 1栋1单元502. */
 export function listDoors<Home extends { label: string }>(
   building: string,
-  unit: { unit: string; floors: { floor: number | null; homes: Home[] }[] },
+  unit: PlanUnit<Home>,
 ): (Door & { home: Home })[] {
   const roomOf = (label: string): string => label.replace(building, '').replace(unit.unit, '') || label
   return unit.floors.flatMap(({ floor, homes }) => homes.map((home) => ({ floor, room: roomOf(home.label), home })))

@@ -16,6 +16,7 @@ import PollPosting from './PollPosting.vue'
 import PollResult from './PollResult.vue'
 import PollStep from './PollStep.vue'
 import PollTurnout from './PollTurnout.vue'
+import StepColumns from './StepColumns.vue'
 
 // A willingness poll is post, enter, result. One step is opened; who takes part stands beside them.
 const props = defineProps<{ motion: Motion; tally: Tally; refresh: () => Promise<void> }>()
@@ -103,72 +104,59 @@ const nameHomes = (homes: string[]): string =>
 
 <template>
   <LoadState :data="work.data.value" :failed="work.failed.value" @again="work.refresh">
-    <div class="cols poll">
-      <div class="three">
-        <template v-if="conducts">
-          <PollPosting
-            :motion="motion"
-            :line="posting"
-            :is-opened="opened === 1"
-            :is-extended="isExtended"
-            @changed="reload"
-            @posted="showStep(0)"
-          />
-          <PollEntry
-            ref="entry"
-            :motion="motion"
-            :papers="work.data.value!.papers"
-            :receipts="work.data.value!.receipts"
-            :is-opened="opened === 2"
-            :reload="reload"
-            @open="openEntry"
-            @shown="shownVoter = $event"
-          />
+    <StepColumns>
+      <template v-if="conducts">
+        <PollPosting
+          :subject="motion"
+          :line="posting"
+          :is-opened="opened === 1"
+          :is-extended="isExtended"
+          @changed="reload"
+          @posted="showStep(0)"
+        />
+        <PollEntry
+          ref="entry"
+          :motion="motion"
+          :papers="work.data.value!.papers"
+          :receipts="work.data.value!.receipts"
+          :is-opened="opened === 2"
+          :reload="reload"
+          @open="openEntry"
+          @shown="shownVoter = $event"
+        />
+      </template>
+      <p v-for="note in notes" :key="note.message" class="told" :data-warning="note.code">
+        {{ note.message }}<small v-if="note.homes.length">（{{ nameHomes(note.homes) }}）</small>
+        <RouterLink class="mend" :to="note.link">{{ note.button }}</RouterLink>
+      </p>
+      <PollStep :number="3" v-bind="ending" :is-opened="opened === 3">
+        <template v-if="mayEnd && opened !== 3" #aside>
+          <button class="link" @click="showStep(3)">{{ may('extend') ? '延长或出结果' : '去出结果' }}</button>
         </template>
-        <p v-for="note in notes" :key="note.message" class="told" :data-warning="note.code">
-          {{ note.message }}<small v-if="note.homes.length">（{{ nameHomes(note.homes) }}）</small>
-          <RouterLink class="mend" :to="note.link">{{ note.button }}</RouterLink>
-        </p>
-        <PollStep :number="3" v-bind="ending" :is-opened="opened === 3">
-          <template v-if="mayEnd && opened !== 3" #aside>
-            <button class="link" @click="showStep(3)">{{ may('extend') ? '延长或出结果' : '去出结果' }}</button>
-          </template>
-          <PollResult v-if="motion.status === 'closed'" :motion="motion" :tally="tally" />
-          <PollEnding
-            v-else
-            :motion="motion"
-            :tally="tally"
-            :has-warnings="warnings.length > 0"
-            @extended="showStep(0, true)"
-            @changed="reload"
-          />
-        </PollStep>
-      </div>
-      <PollTurnout
-        :motion="motion"
-        :tally="tally"
-        :on-paper="conducts ? onPaper : undefined"
-        :voter-id="shownVoter"
-        @pick="pickDoor"
-      />
-    </div>
+        <PollResult v-if="motion.status === 'closed'" :motion="motion" :tally="tally" />
+        <PollEnding
+          v-else
+          :motion="motion"
+          :tally="tally"
+          :has-warnings="warnings.length > 0"
+          @extended="showStep(0, true)"
+          @changed="reload"
+        />
+      </PollStep>
+      <template #turnout>
+        <PollTurnout
+          :motion="motion"
+          :tally="tally"
+          :on-paper="conducts ? onPaper : undefined"
+          :voter-id="shownVoter"
+          @pick="pickDoor"
+        />
+      </template>
+    </StepColumns>
   </LoadState>
 </template>
 
 <style scoped>
-.poll {
-  flex: 1 0 auto !important;
-  grid-template-columns: minmax(0, 1fr) 410px;
-  align-items: stretch;
-}
-.three {
-  display: flex;
-  flex-direction: column;
-  gap: 12px;
-}
-.three > * {
-  margin: 0 !important;
-}
 .mend {
   margin-left: 8px;
   text-decoration: underline;

@@ -27,13 +27,18 @@ async function listMotions(status: 'open' | 'counting'): Promise<Motion[]> {
   return (await want(allPages.GET('/api/v1/staff/motions', { params: { query: { status } } }))).items
 }
 
-/** Returns the caller's next poll that takes papers, in the order of their places; the first follows the last. */
+/** Returns the poll or survey after one, in the order of their places; the first follows the last. */
+export function pickNext<T extends { id: string }>(all: T[], id: string, placeOf: (one: T) => string): T | null {
+  const sorted = [...all].sort(
+    (a, b) => placeOf(a).localeCompare(placeOf(b), 'zh', { numeric: true }) || a.id.localeCompare(b.id),
+  )
+  const next = sorted[(sorted.findIndex((one) => one.id === id) + 1) % sorted.length]
+  return next && next.id !== id ? next : null
+}
+
+/** Returns the caller's next poll that takes papers. */
 export async function findNextPoll(id: string): Promise<Motion | null> {
   const running = await Promise.all([listMotions('open'), listMotions('counting')])
-  const polls = running
-    .flat()
-    .filter((motion) => isPoll(motion) && motion.allowed.includes('enter_paper'))
-    .sort((a, b) => a.scope.label!.localeCompare(b.scope.label!, 'zh', { numeric: true }) || a.id.localeCompare(b.id))
-  const next = polls[(polls.findIndex((poll) => poll.id === id) + 1) % polls.length]
-  return next && next.id !== id ? next : null
+  const polls = running.flat().filter((motion) => isPoll(motion) && motion.allowed.includes('enter_paper'))
+  return pickNext(polls, id, (poll) => poll.scope.label!)
 }

@@ -2,9 +2,10 @@
 import { nextTick, onMounted, ref, watch } from 'vue'
 
 // A form that is filled in by digits and Enter. Each element with data-keys is one question, whose boxes are
-// numbered in their printed order. `paper` changes when the next paper begins.
-const props = defineProps<{ paper: string; busy: boolean }>()
-const emit = defineEmits<{ turn: [by: number] }>()
+// numbered in their printed order. `paper` changes when the next paper begins, and is empty while there is none.
+// A `brief` form explains its keys elsewhere, and Enter in its last line of words saves it.
+const props = defineProps<{ paper: string; busy: boolean; brief?: boolean }>()
+const emit = defineEmits<{ turn: [by: number]; slip: [] }>()
 const form = ref<HTMLFormElement>()
 const slip = ref('')
 let digits = '' // the first of two
@@ -31,6 +32,7 @@ function showKeys(event: FocusEvent) {
 
 /** Focuses a question; after the last comes the button that saves. */
 function goTo(index: number) {
+  if (!props.paper) return void (slip.value = '')
   const question = questions()[Math.max(index, 0)]
   const control =
     question?.querySelector<HTMLElement>('input, textarea') ?? form.value?.querySelector<HTMLElement>('.go')
@@ -45,8 +47,9 @@ async function typeDigit(question: HTMLElement, digit: string) {
   const box = boxesOf(question)[keys.indexOf(typed)]
   digits = !box && keys.some((key) => key.startsWith(typed)) ? typed : ''
   if (!box) {
-    if (!digits) slip.value = `本题没有 ${typed}，请按 ${keys[0]} 至 ${keys[keys.length - 1]}。`
-    return
+    if (digits) return
+    slip.value = `本题没有 ${typed}，请按 ${keys[0]} 至 ${keys[keys.length - 1]}。`
+    return emit('slip')
   }
   box.click()
   await nextTick() // the answer may bring further questions
@@ -64,7 +67,10 @@ function actionOf(event: KeyboardEvent): (() => unknown) | undefined {
   const target = event.target as HTMLElement
   const question = target.closest<HTMLElement>('[data-keys]')
   const index = question ? questions().indexOf(question) : questions().length
-  if (event.key === 'Enter' && event.ctrlKey) return () => form.value!.requestSubmit()
+  const endsBrief =
+    props.brief && index === questions().length - 1 && !target.matches(BOX + ', button') && !event.shiftKey
+  const saves = event.ctrlKey || endsBrief || target.matches('.go')
+  if (event.key === 'Enter' && saves) return () => form.value!.requestSubmit()
   if (event.ctrlKey || event.shiftKey) return undefined
   if (event.key === 'PageDown') return () => emit('turn', 1)
   if (event.key === 'PageUp') return () => emit('turn', -1)
@@ -105,7 +111,7 @@ watch(
 
 <template>
   <form ref="form" @keydown="press" @focusin="showKeys">
-    <header>
+    <header v-if="slip || !brief">
       <slot name="head" />
       <p v-if="slip" class="hint late" role="alert">{{ slip }}</p>
       <p v-else class="hint">
@@ -132,7 +138,7 @@ header {
 form :deep([data-keys]) {
   scroll-margin: 160px 0 80px;
 }
-form :deep([data-keys]:focus-within) {
+form :deep([data-keys]:not(.paper-row):focus-within) {
   background: var(--brand-soft);
 }
 /* The room for a key is always there, so that no box moves under the mouse. */

@@ -5,11 +5,10 @@ import { count } from '../words'
 import { choicesOf } from './answers'
 import type { Block } from './blocks'
 
-// The figures of a matrix as a table. Each row has its own base.
+// The figures of a matrix that has no satisfaction rates. Each row has its own base.
 const props = defineProps<{ block: Block; figures: Schema['FigureBody'][] }>()
 const first = computed(() => props.block[0])
 const choices = computed(() => choicesOf(first.value).map(({ value, words }) => ({ code: String(value), words })))
-const percent = (share?: number) => (share === undefined ? '' : share.toFixed(2) + '%')
 </script>
 
 <template>
@@ -22,10 +21,6 @@ const percent = (share?: number) => (share === undefined ? '' : share.toFixed(2)
             <th>项目</th>
             <th v-for="c in choices" :key="c.code" class="n">{{ c.words }}</th>
             <th class="n">有效</th>
-            <template v-if="first.type === 'satisfaction'"
-              ><th class="n">满意率</th>
-              <th class="n">得分</th></template
-            >
             <th v-if="first.type === 'scale'" class="n">平均</th>
           </tr>
         </thead>
@@ -34,16 +29,11 @@ const percent = (share?: number) => (share === undefined ? '' : share.toFixed(2)
             <td>{{ f.row }}</td>
             <td v-for="c in choices" :key="c.code" class="n">{{ count(f.counts[c.code] ?? 0) }}</td>
             <td class="n soft">{{ count(f.valid) }}</td>
-            <template v-if="first.type === 'satisfaction'"
-              ><td class="n">{{ f.grade_conflict ? '分级有误' : percent(f.satisfaction_rate) }}</td>
-              <td class="n soft">{{ f.grade_conflict ? '' : f.satisfaction_score?.toFixed(2) }}</td></template
-            >
             <td v-if="first.type === 'scale'" class="n">{{ f.mean?.toFixed(2) }}</td>
           </tr>
         </tbody>
       </table>
     </div>
-    <p v-if="first.type === 'satisfaction'" class="hint"><slot /></p>
   </section>
 </template>
 

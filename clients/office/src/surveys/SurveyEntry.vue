@@ -1,30 +1,26 @@
 <script setup lang="ts">
-import { computed, nextTick, reactive, ref, watch } from 'vue'
+import { computed, nextTick, ref, watch } from 'vue'
 import { useRoute } from 'vue-router'
 import { useAction } from '../api/action'
-import { api, want, type Schema } from '../api/client'
+import { api, want } from '../api/client'
 import { useQuery } from '../api/query'
-import { Refusal } from '../api/refusal'
 import KeptNote from '../drafts/KeptNote.vue'
-import { useKept } from '../drafts/useKept'
 import { useEstateOf } from '../notices/audience'
 import ActionNote from '../parts/ActionNote.vue'
-import DeedDialog from '../parts/DeedDialog.vue'
 import DoorSearch from '../parts/DoorSearch.vue'
 import LoadState from '../parts/LoadState.vue'
 import PageHead from '../parts/PageHead.vue'
 import PageTurner from '../parts/PageTurner.vue'
 import OwnerPhones from '../registry/OwnerPhones.vue'
 import RevealPurpose from '../registry/RevealPurpose.vue'
-import { CODES } from '../words'
-import { askedOf, type Answers } from './answers'
 import AnswerFields from './AnswerFields.vue'
-import { byNumber } from './blocks'
 import KeyedForm from './KeyedForm.vue'
 import ResponseDialog from './ResponseDialog.vue'
+import { describeAnswered, mayEnterAt, mayTakeBackAt, nameDoor, RELATIONS, VISITS, type Door } from './survey'
+import TakeBackDialog from './TakeBackDialog.vue'
+import { usePaper } from './usePaper'
 
-// Questionnaires that were filled in on paper, entered door by door.
-type Door = Schema['SurveysDoor']
+// A survey's doors in walking order, for whoever rings or visits them and notes what came of it.
 const props = defineProps<{ id: string }>()
 const path = { id: props.id }
 const SIZE = 50
@@ -40,9 +36,9 @@ const doors = useQuery(async () => {
   const query = { q, open: !showsAll.value && !q, page: page.value, page_size: SIZE }
   return { ...(await want(api.GET('/api/v1/staff/surveys/{id}/doors', { params: { path, query } }))), q }
 })
-// Every estate has a 1栋1单元101.
-const nameOf = (d: Door) => (['street', 'community'].includes(survey.data.value!.audience.type) ? d.estate : '') + d.label
-const chosen = ref<Door>()
+const nameOf = (d: Door) => nameDoor(survey.data.value!, d)
+const sayAnswered = (d: Door) => `${nameOf(d)} ${describeAnswered(survey.data.value!, d)}。`
+const { chosen, answers, consents, relation, kept, save, clear } = usePaper(props.id, () => survey.data.value!)
 const unanswered = computed(() => doors.data.value?.items.filter((d) => !d.answered) ?? [])
 const nextId = ref<string>() // the door after the last paper's, so that doors without a paper stay behind
 const door = computed(() => {
@@ -59,11 +55,6 @@ const whyNoDoor = computed(() => {
   if (!first) return '这份问卷的范围内没有这个门牌。'
   return first.certain ? sayAnswered(first) + (mayTakeBack(first) ? '要撤回的，请点左侧的门牌。' : '') : '请在左侧选择是哪一户。'
 })
-function sayAnswered(d: Door): string {
-  if (d.channel === 'accepted') return `${nameOf(d)} 已在手机上作答，经社区核对计入，不用录入。`
-  if (!d.final) return `${nameOf(d)} 已作答。`
-  return `${nameOf(d)} ${survey.data.value!.anonymous ? '已作答，匿名问卷不能更改' : '的业主已在手机上作答，以业主的回答为准'}，不用录入。`
-}
 function lookFor(typed: string) {
   search.value = typed
   page.value = 1
@@ -71,58 +62,27 @@ function lookFor(typed: string) {
 }
 const doorBeside = (by: number) => unanswered.value[unanswered.value.findIndex((d) => d.property_id === door.value?.property_id) + by]
 
-const answers = reactive<Answers>({})
-const consents = ref<string[]>([])
-const relation = ref<'' | 'owner' | 'tenant' | 'family'>('')
 watch(answers, () => Object.values(answers).some((a) => a !== undefined) && (chosen.value = door.value)) // they stay with their door
-const kept = useKept('answers ' + props.id, { chosen, answers, consents, relation })
-kept.open()
-const asked = computed(() => askedOf(survey.data.value?.questions ?? [], answers))
 const papersSaved = ref(0)
 const nextButton = ref<HTMLButtonElement>()
 watch(nextButton, (button) => button?.focus())
-const RELATIONS = { owner: '产权人', family: '家里人', tenant: '租户' }
-const VISITS = { nobody_home: CODES.survey_visit.nobody_home!, refused: CODES.survey_visit.refused! }
 
 const store = useAction(async (visit: 'answered' | keyof typeof VISITS) => {
-  const given = Object.fromEntries(asked.value.map((q) => [q.code, answers[q.code]]).filter(([, value]) => value !== undefined && value !== ''))
-  const sensitive = asked.value.filter((q) => q.sensitive && given[q.code] !== undefined).map((q) => q.code) // ticked on the paper
-  const body = { visit, ...(visit === 'answered' && { answers: given, relation: relation.value || undefined, ...(sensitive.length && { sensitive_consents: sensitive }) }) }
-  await want(api.PUT('/api/v1/staff/surveys/{id}/responses/{property_id}', { params: { path: { ...path, property_id: door.value!.property_id } }, body })).catch(noteOwnersAnswer).catch(byNumber(survey.data.value!.questions))
+  await save(door.value!, visit)
   await turnToNext()
 })
 
-const mayTakeBack = (d: Door): boolean => !!d.channel && d.channel !== 'mini_program' && !d.own_acceptance && !survey.data.value!.motion_id
+const mayTakeBack = (d: Door): boolean => mayTakeBackAt(survey.data.value!, d)
 const takingBack = ref<{ door: Door; visit: keyof typeof VISITS }>()
 function noteVisit(visit: keyof typeof VISITS): void {
   if (mayTakeBack(door.value!)) takingBack.value = { door: door.value!, visit }
   else void store.run(visit)
 }
-async function takeBack(): Promise<void> {
-  const params = { path: { ...path, property_id: takingBack.value!.door.property_id } }
-  const body = { visit: takingBack.value!.visit, take_back: true }
-  await want(api.PUT('/api/v1/staff/surveys/{id}/responses/{property_id}', { params, body }))
-  await turnToNext()
-}
 
-/** A resident may have answered since the list was read. The form then gives way to the note that says so. */
-async function noteOwnersAnswer(error: unknown): Promise<never> {
-  if (error instanceof Refusal && ['owner_has_answered', 'survey_answered'].includes(error.code)) {
-    const refused = door.value!
-    const query = { q: refused.estate + refused.label }
-    const found = await want(api.GET('/api/v1/staff/surveys/{id}/doors', { params: { path, query } }))
-    chosen.value = found.items.find((d) => d.property_id === refused.property_id) ?? refused
-  }
-  throw error
-}
 watch(() => door.value?.property_id, () => (store.refused.value = undefined))
 async function turnToNext(): Promise<void> {
-  for (const code of Object.keys(answers)) delete answers[code]
-  consents.value = []
-  relation.value = ''
   nextId.value = doorBeside(1)?.property_id
-  chosen.value = undefined
-  kept.saved()
+  clear()
   await doors.refresh()
   papersSaved.value++
   if (!search.value) return
@@ -135,15 +95,13 @@ async function turnToNext(): Promise<void> {
 
 <template>
   <LoadState :data="survey.data.value" :failed="survey.failed.value" thing="这份问卷" @again="survey.refresh">
-    <PageHead title="录入纸质问卷" :estate-id="estateId">
+    <PageHead title="逐户走访" :estate-id="estateId">
       <template #crumb><RouterLink to="/surveys">问卷</RouterLink> / <RouterLink :to="'/surveys/' + id">{{ survey.data.value!.title }}</RouterLink></template>
       <DoorSearch ref="searchField" :model-value="search" @update:model-value="lookFor" />
       <button :aria-pressed="showsAll" @click="(showsAll = !showsAll), (page = 1)">{{ showsAll ? '只显示未作答' : '显示已作答' }}</button>
     </PageHead>
     <ResponseDialog v-if="viewed" :id="id" :door="{ ...viewed, label: nameOf(viewed) }" :questions="survey.data.value!.questions" @close="viewed = undefined" />
-    <DeedDialog v-if="takingBack" title="撤回这户的回答？" deed="撤回" stay="不撤回" :run="takeBack" @close="takingBack = undefined">
-      <p>{{ nameOf(takingBack.door) }} 已有回答。改记为“{{ VISITS[takingBack.visit] }}”后，这份回答不再计入，也不能恢复。</p>
-    </DeedDialog>
+    <TakeBackDialog v-if="takingBack" :survey="survey.data.value!" v-bind="takingBack" @taken="turnToNext" @close="takingBack = undefined" />
     <KeptNote :kept="kept" />
     <div :key="kept.turn" class="beside">
       <section class="card flat">
@@ -155,7 +113,7 @@ async function turnToNext(): Promise<void> {
           <div class="inside"><PageTurner v-model="page" :total="doors.data.value!.total" :size="SIZE" :unit="showsAll || search ? '户' : '户未作答'" /></div>
         </LoadState>
       </section>
-      <KeyedForm v-if="door && !door.final" :paper="`${door.property_id} ${papersSaved}`" :busy="store.busy.value" class="card" @turn="chosen = doorBeside($event) ?? chosen" @submit.prevent="store.run('answered')">
+      <KeyedForm v-if="door && mayEnterAt(survey.data.value!, door)" :paper="`${door.property_id} ${papersSaved}`" :busy="store.busy.value" class="card" @turn="chosen = doorBeside($event) ?? chosen" @submit.prevent="store.run('answered')">
         <template #head><h2>{{ nameOf(door) }}</h2></template>
         <fieldset class="who-answered" data-keys>
           <legend>填写人</legend>

@@ -22,12 +22,17 @@ const CASES = /^cases/
 
 /** The subjects in their order, each with the codes of its jobs or their beginnings. The last takes the rest. */
 const SUBJECTS: [string, IconName, RegExp][] = [
+  ['可能有险情', 'triangle-alert', /^survey_dangers/],
   ['投诉', 'message-square-warning', CASES],
   ['表决', 'vote', /^(doubts|holds|paper|conflicts|disputes|grants|roll_|evidence_|unserved)/],
   ['小区改造', 'building', /^(next_steps|zone_payments)/],
   ['加装电梯', 'arrow-up-down', /^lift/],
   ['资金', 'wallet', /^(offers|collection|vouchers|pay_accounts)/],
-  ['住户和名册', 'house', /^(waiting_answers|bindings|wrong_tries|representations|data_requests|ending|content_checks)/],
+  [
+    '住户和名册',
+    'house',
+    /^(waiting_answers|bindings|wrong_tries|representations|data_requests|ending|content_checks)/,
+  ],
   ['公告公示', 'megaphone', /^(objections|notices_|revisions)/],
   ['业委会和物业', 'users', /^(foundings|committee_|managers)/],
   ['其他', 'list-todo', /./],
@@ -53,7 +58,7 @@ function splitKinds(job: Job): Kind[] {
   return [...kinds.values()]
 }
 
-/** Sorts the day's work by subject, and what is overdue first. The doors and 待听 have places of their own. */
+/** Sorts the day's work by subject, dangers and what is overdue first. The doors and 待听 have places of their own. */
 export function groupJobs({ items, total }: Schema['StaffTodoBody']): Group[] {
   const jobs = items.filter((job) => job.code !== 'doors' && job.code !== 'cases_unchecked')
   const others = items.filter((job) => !CASES.test(job.code))
@@ -66,5 +71,6 @@ export function groupJobs({ items, total }: Schema['StaffTodoBody']): Group[] {
     return { name, icon, kinds, count: codes === CASES ? cases : sumOf(listTasks(kinds), 'count') }
   })
   const shown = groups.filter((group) => group.kinds.length > 0)
-  return shown.sort((a, b) => overdueFirst(listTasks(a.kinds), listTasks(b.kinds)))
+  const rankDanger = (group: Group): number => Number(group.name === SUBJECTS[0]![0])
+  return shown.sort((a, b) => rankDanger(b) - rankDanger(a) || overdueFirst(listTasks(a.kinds), listTasks(b.kinds)))
 }

@@ -1,0 +1,113 @@
+<script setup lang="ts">
+import { computed, ref } from 'vue'
+import type { Line } from '../checklist/checklist'
+import PollPosting from '../polls/PollPosting.vue'
+import PollStep from '../polls/PollStep.vue'
+import StepColumns from '../polls/StepColumns.vue'
+import WaitingNote from '../waiting/WaitingNote.vue'
+import { dayAndTime, fullDayAndTime } from '../words'
+import { awaitsAnswers, takesPapers, type Door, type Results, type Survey } from './survey'
+import SurveyFigures from './SurveyFigures.vue'
+import SurveyRemarks from './SurveyRemarks.vue'
+import SurveyTurnout from './SurveyTurnout.vue'
+import SurveyTyping from './SurveyTyping.vue'
+
+// A survey is post, enter, read. One step is opened, and the third takes the whole width.
+const props = defineProps<{
+  survey: Survey
+  results?: Results
+  doors?: Door[]
+  posting?: Line
+  showsScores: boolean
+  refresh: () => Promise<void>
+}>()
+const chosen = defineModel<number>({ required: true })
+const typing = ref<InstanceType<typeof SurveyTyping>>()
+const shownHome = ref<string>()
+
+const opened = computed((): number => {
+  const { survey, results, posting } = props
+  const entry = takesPapers(survey) ? 2 : 0
+  if (!results) return entry
+  if (chosen.value === 2 && entry) return entry
+  if (chosen.value === 3 || survey.status === 'closed') return 3
+  const isPostingNext = chosen.value === 1 || !results.visits?.answered
+  return isPostingNext && !posting?.done ? 1 : entry
+})
+
+const ending = computed((): string => {
+  const { survey, results } = props
+  const close = fullDayAndTime(survey.closed_at ?? survey.closes_at) + ' 截止'
+  if (opened.value === 2 && survey.late_until)
+    return `${close}。公开结果前，可以补录到${dayAndTime(survey.late_until)}。`
+  if (!results) return `${close}。答卷和统计请向街道了解。`
+  return opened.value === 3 && !survey.anonymous ? close + '。问卷上没有写明按门牌查看，所以不列出各户。' : close
+})
+</script>
+
+<template>
+  <StepColumns>
+    <div class="first-two" :class="{ behind: opened === 3 }">
+      <PollPosting
+        v-if="results"
+        :subject="survey"
+        :line="posting"
+        :is-opened="opened === 1"
+        @changed="refresh"
+        @posted="refresh"
+      />
+      <SurveyTyping
+        ref="typing"
+        :survey="survey"
+        :results="results"
+        :doors="doors"
+        :is-opened="opened === 2"
+        :refresh="refresh"
+        @open="chosen = 2"
+        @shown="shownHome = $event"
+      />
+    </div>
+    <WaitingNote
+      v-if="opened === 3"
+      :id="survey.id"
+      of="survey"
+      :waiting="survey.waiting_answers"
+      :blocks="awaitsAnswers(survey) ? '公开结果' : undefined"
+    />
+    <SurveyRemarks v-if="opened === 3 && survey.by_door" :survey="survey" />
+    <PollStep v-else :number="3" title="看结果" :detail="ending">
+      <template v-if="results && opened !== 3" #aside>
+        <button class="link" @click="((chosen = 3), refresh())">
+          {{ survey.status === 'closed' ? '去看结果' : '看目前的结果' }}
+        </button>
+      </template>
+    </PollStep>
+    <SurveyFigures v-if="opened === 3" :survey="survey" :results="results!" :shows-scores="showsScores" />
+    <template v-if="opened !== 3" #turnout>
+      <SurveyTurnout
+        :survey="survey"
+        :results="results"
+        :doors="doors"
+        :home-id="shownHome"
+        @pick="typing!.pick($event)"
+      />
+    </template>
+  </StepColumns>
+</template>
+
+<style scoped>
+.first-two {
+  display: contents;
+}
+.first-two > .card {
+  margin: 0;
+}
+.behind {
+  display: flex;
+  flex-wrap: wrap;
+  gap: 12px;
+}
+.behind > .card {
+  flex: 1 1 320px;
+}
+</style>

@@ -1,0 +1,64 @@
+import { allPages, api, want, type Schema } from '../api/client'
+import { pickNext } from '../polls/poll'
+import { CODES, count } from '../words'
+
+type Listed = Schema['SurveyBody']
+export type Survey = Schema['StaffSurveyPageBody']
+export type Results = Schema['ResultsBody']
+export type Figure = Schema['FigureBody']
+export type Door = Schema['SurveysDoor']
+
+export const RELATIONS = { owner: '产权人', family: '家里人', tenant: '租户' }
+export const VISITS = { nobody_home: CODES.survey_visit.nobody_home!, refused: CODES.survey_visit.refused! }
+
+export const isWide = (survey: Listed): boolean => ['street', 'community'].includes(survey.audience.type)
+
+/** What one answer is counted as. */
+export const unitOf = (survey: Listed): string => (survey.unit === 'person' ? '人' : '户')
+
+export const takesPapers = (survey: Listed): boolean =>
+  survey.status === 'open' ? !survey.motion_id : !!survey.late_until
+
+/** Whether waiting answers keep the results from being made public. */
+export const awaitsAnswers = (survey: Survey): boolean => !!survey.late_until && !!survey.waiting_answers
+
+/** Every estate has a 1栋1单元101. */
+export const nameDoor = (survey: Listed, door: Pick<Door, 'estate' | 'label'>): string =>
+  (isWide(survey) ? door.estate : '') + door.label
+
+export function mayEnterAt(survey: Listed, door: Door): boolean {
+  return takesPapers(survey) && !(survey.late_until ? door.answered : door.final)
+}
+
+export function mayTakeBackAt(survey: Listed, door: Door): boolean {
+  const isInTime = survey.status === 'open' || !!door.late
+  if (!takesPapers(survey) || !isInTime) return false
+  return door.channel === 'accepted' ? !door.own_acceptance : door.channel === 'door'
+}
+
+export function describeAnswered(survey: Listed, door: Door): string {
+  if (!door.answered) return '还未作答'
+  if (survey.anonymous) return '已作答，匿名问卷不能更改'
+  if (door.channel === 'accepted') return '已在手机上作答，经社区核对计入，不用录入'
+  if (door.final) return '业主已在手机上作答，不用录入'
+  return door.channel === 'door' ? '已作答' : '家里人或租户已在手机上作答'
+}
+
+export function describeChannels(survey: Listed, { channels }: Results): string {
+  const say = (channel: string): string => `${count(channels?.[channel] ?? 0)} ${unitOf(survey)}`
+  return survey.anonymous ? '' : `手机 ${say('mini_program')}，纸质 ${say('door')}`
+}
+
+/** Returns the rate of a satisfaction question by its survey's formula, with its numerator. */
+export const rateOf = (survey: Listed, figure?: Figure): Figure['with_fairly'] =>
+  survey.fairly_counts ? figure?.with_fairly : figure?.without_fairly
+
+export const searchDoors = (id: string, q: string): Promise<{ items: Door[]; total: number }> =>
+  want(api.GET('/api/v1/staff/surveys/{id}/doors', { params: { path: { id }, query: { q, page_size: 8 } } }))
+
+/** Returns the next estate's survey that takes papers as this one does: in time, or late. */
+export async function findNextSurvey({ id, status }: Listed): Promise<Listed | null> {
+  const { items } = await want(allPages.GET('/api/v1/staff/surveys'))
+  const alike = items.filter((survey) => survey.status === status && takesPapers(survey) && !isWide(survey))
+  return pickNext(alike, id, (survey) => survey.audience.label!)
+}

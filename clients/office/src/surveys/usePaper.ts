@@ -1,0 +1,67 @@
+import { reactive, ref } from 'vue'
+import { api, want } from '../api/client'
+import { Refusal } from '../api/refusal'
+import { useKept } from '../drafts/useKept'
+import { askedOf, type Answers } from './answers'
+import { byNumber } from './blocks'
+import { searchDoors, type Door, type RELATIONS, type Survey, type VISITS } from './survey'
+
+/** The paper questionnaire that is being typed, with its door. */
+export function usePaper(id: string, readSurvey: () => Survey) {
+  const chosen = ref<Door>()
+  const answers = reactive<Answers>({})
+  const consents = ref<string[]>([])
+  const relation = ref<'' | keyof typeof RELATIONS>('')
+  const kept = useKept('answers ' + id, { chosen, answers, consents, relation })
+  kept.open()
+
+  const listGiven = () => askedOf(readSurvey().questions, answers).filter((q) => (answers[q.code] ?? '') !== '')
+  const paramsOf = (door: Door) => ({ path: { id, property_id: door.property_id } })
+
+  /** Stores what came of a visit, and returns the door as it is then. */
+  async function save(door: Door, visit: 'answered' | keyof typeof VISITS): Promise<Door> {
+    const given = listGiven()
+    const form = {
+      answers: Object.fromEntries(given.map((q) => [q.code, answers[q.code]!])),
+      relation: relation.value || undefined,
+      sensitive_consents: given.filter((q) => q.sensitive).map((q) => q.code), // ticked on the paper
+    }
+    const late = !!readSurvey().late_until
+    const answered = visit === 'answered'
+    const request = { params: paramsOf(door), body: { visit, late, ...(answered && form) } }
+    const { channel, answered_at, anonymous } = await want(
+      api.PUT('/api/v1/staff/surveys/{id}/responses/{property_id}', request),
+    )
+      .catch((error: unknown) => noteOwnersAnswer(door, error))
+      .catch(byNumber(readSurvey().questions))
+    return { ...door, answered, late, channel, answered_at, final: anonymous, relation: form.relation }
+  }
+
+  /** A resident may have answered since the door was read. The form then gives way to the note that says so. */
+  async function noteOwnersAnswer(door: Door, error: unknown): Promise<never> {
+    if (error instanceof Refusal && ['owner_has_answered', 'survey_answered'].includes(error.code)) {
+      const { items } = await searchDoors(id, door.estate + door.label)
+      chosen.value = items.find((found) => found.property_id === door.property_id) ?? door
+    }
+    throw error
+  }
+
+  /** Fills in what was typed for a door before. The server logs the look. */
+  async function loadEarlier(door: Door): Promise<void> {
+    const earlier = await want(
+      api.GET('/api/v1/staff/surveys/{id}/responses/{property_id}', { params: paramsOf(door) }),
+    )
+    Object.assign(answers, earlier.answers)
+    consents.value = Object.keys(answers)
+  }
+
+  function clear(): void {
+    for (const code of Object.keys(answers)) delete answers[code]
+    consents.value = []
+    relation.value = ''
+    chosen.value = undefined
+    kept.saved()
+  }
+
+  return { chosen, answers, consents, relation, kept, listGiven, save, loadEarlier, clear }
+}

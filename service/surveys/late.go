@@ -1,0 +1,91 @@
+package surveys
+
+import (
+	"fmt"
+	"time"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/store"
+	"gongdi/model"
+	"gongdi/model/rule/opinion"
+)
+
+// FindLateDeadline returns until when a closed survey takes papers, or nil if it takes no late paper now.
+func FindLateDeadline(v *model.Survey, now time.Time) *time.Time {
+	deadline := v.EndsAt().AddDate(0, 0, model.LateAnswerDays)
+	if v.StatusAt(now) != model.SurveyClosed || v.Anonymous || v.MotionID != "" || v.Open || !now.Before(deadline) {
+		return nil
+	}
+	return &deadline
+}
+
+// holdForReply locks a survey that takes a reply now, and reports whether the reply comes after the close.
+func (s *Service) holdForReply(tx *gorm.DB, v *model.Survey, r Reply) (isLate bool, _ error) {
+	if !r.Late {
+		return false, s.holdOpen(tx, v)
+	}
+	held, err := store.HoldOne[model.Survey](s.DB, tx, "survey", "surveys", v.ID)
+	if err != nil || held.StatusAt(s.Now()) == model.SurveyOpen {
+		return false, err
+	}
+	if FindLateDeadline(held, s.Now()) == nil {
+		return false, ErrNotOpen.Saying(fmt.Sprintf("只有实名问卷能补录，且须在截止后 %d 天内、公开结果前", model.LateAnswerDays))
+	}
+	return true, nil
+}
+
+// checkLatePaper refuses a paper for a home that has an answer, or for an estate whose consent is decided.
+func (s *Service) checkLatePaper(tx *gorm.DB, v *model.Survey, paper *model.SurveyResponse) error {
+	questions, err := Questions(v)
+	if err != nil {
+		return err
+	}
+	const ofEstate = " WHERE survey_id = ? AND estate_id = ?"
+	var rows []model.SurveyResponse
+	query := "SELECT id, property_id, relation, channel, answers FROM survey_responses" + ofEstate
+	if err := tx.Raw(query, v.ID, paper.EstateID).Scan(&rows).Error; err != nil {
+		return fmt.Errorf("read an estate's answers to survey %s: %w", v.ID, err)
+	}
+	tally := opinion.NewTally(questions, v.FairlyCounts)
+	for _, row := range rows {
+		if row.PropertyID == paper.PropertyID {
+			if isFinal(&row) {
+				return ErrOwnerAnswered
+			}
+			return ErrNotOpen.Saying("这户已有回答，截止后只能补录没有作答的户")
+		}
+		answers, err := s.answersOf(&row)
+		if err != nil {
+			return err
+		}
+		tally.Add(answers)
+	}
+	consent := markedConsent(questions)
+	if consent < 0 {
+		return nil
+	}
+	var homes int64
+	if err := tx.Raw("SELECT COUNT(*) FROM survey_homes"+ofEstate, v.ID, paper.EstateID).Scan(&homes).Error; err != nil {
+		return fmt.Errorf("count an estate's homes in survey %s: %w", v.ID, err)
+	}
+	figure := tally.Figure(consent)
+	participating, agree := figure.CountConsent()
+	if hasQuorum, _ := opinion.DecideConsent(homes, participating, agree); hasQuorum {
+		return ErrNotOpen.Saying("这个小区已有三分之二的户回答了改造意愿，结论已定，不能再补录")
+	}
+	return nil
+}
+
+// describeLate says how many answers were typed or accepted after the close; it is empty for none.
+func describeLate(db *gorm.DB, surveyID string) (string, error) {
+	const query = "SELECT COUNT(*) FROM survey_responses WHERE survey_id = ? AND late = 1"
+	var late int64
+	if err := db.Raw(query, surveyID).Scan(&late).Error; err != nil {
+		return "", fmt.Errorf("count the late answers of survey %s: %w", surveyID, err)
+	}
+	if late == 0 {
+		return "", nil
+	}
+	return fmt.Sprintf("截止后补录或核对计入的有 %d 份。", late), nil
+}
