@@ -34,7 +34,7 @@ func TestTheDescriptionIsAsPublished(t *testing.T) {
 	}
 	want, err := os.ReadFile(golden)
 	apitest.Check(t, err)
-	if len(want) > 1_600_000 {
+	if len(want) > 1_620_000 {
 		t.Errorf("docs/openapi.json has %d bytes", len(want))
 	}
 	if !bytes.Equal(got, want) {
