@@ -445,7 +445,6 @@ async function buildAndHandOver() {
 
 async function answerSurvey(owner) {
   await owner.begin('去填', 'survey')
-  await owner.tap('开始填')
   for (let n = 1; n <= 5; n++) {
     await owner.sees(`第${n}题`)
     await owner.tap(/^\s*满意/)

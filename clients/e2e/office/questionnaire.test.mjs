@@ -161,7 +161,7 @@ test('the console, the report, the export and the phone show the same figures', 
     assert.ok(rows.includes(row), row + ' in ' + rows)
   await inspect(page, 'question-results')
   await openMenu(page, '打印')
-  assert.match(squeeze(await download(page, '打印报告')), /绿化311满意率33.33%，满意度得分60.00/)
+  assert.match(squeeze(await download(page, '打印报告')), /（绿化）01113233.33%60.00/)
   await openMenu(page, '更多')
   assert.match(await download(page, '下载表格'), /各项是否满意（绿化）/)
   await openMenu(page, '更多')

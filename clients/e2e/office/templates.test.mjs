@@ -81,7 +81,10 @@ test('forms that open filled in store nothing, and are published as they are', a
     ],
     [`notices/new?estate=${estate.id}&template=result`]: ['车棚结果公示', { publicity_days: 15 }],
     [`surveys/new?estate=${estate.id}&template=willingness`]: [estate.name + '入户意愿调查表', { status: 'open' }],
-    [`surveys/new?estate=${estate.id}&template=satisfaction`]: [estate.name + '改造满意度调查', { status: 'open' }],
+    [`surveys/new?estate=${estate.id}&template=satisfaction_short`]: [
+      estate.name + '改造满意度问卷',
+      { status: 'open' },
+    ],
   }
   for (const [address, [title, fields]] of Object.entries(forms)) {
     const count = await countStored()

@@ -16,7 +16,12 @@ const questions = [{ code: 'light', type: 'yesno', label: '楼道的灯够亮吗
 async function scan(t, scene, { openid = makePerson(), number = newNumber() } = {}) {
   const p = await phone(t, openid, { number, size: { width: 375, height: 667 } })
   await p.go('door/index?scene=' + scene)
-  t.after(() => assert.deepEqual(p.seen.errors.filter((error) => !error.includes('Failed to load resource')), []))
+  t.after(() =>
+    assert.deepEqual(
+      p.seen.errors.filter((error) => !error.includes('Failed to load resource')),
+      [],
+    ),
+  )
   return Object.assign(p, {
     openid,
     fill: (i, text) => p.page.locator('input:visible').nth(i).fill(text),
@@ -74,7 +79,10 @@ test('only her name is listed: every scan continues, and her answer is changed, 
   const wiped = await scan(t, 'm:' + poll.id, { openid: p.openid })
   await wiped.follow('想改一改', AGREE)
   const rows = await decideAll(estate, 'accept')
-  assert.deepEqual(rows.map((row) => row.proposed), [true])
+  assert.deepEqual(
+    rows.map((row) => row.proposed),
+    [true],
+  )
   await wiped.follow('提交：同意')
   await wiped.sees('已计入')
   await p.revisit('inbox/index')
@@ -141,6 +149,21 @@ test('a survey without her number is refused; later things are offered, and she 
   assert.equal(await countRequests(estate), 1)
 })
 
+test('a danger in a waiting answer shows whom to call, and can be reported', async (t) => {
+  const { estate } = await makeThinList()
+  const remark = { code: 'remarks', type: 'text', label: '还想说什么？' }
+  const survey = await publishSurvey(estate, { intro: '', questions: [remark] })
+  const p = await scan(t, 'q:' + survey.id)
+  await p.follow('找到您家', '1单元', '201', '拒绝', '是，并同意条款', '拒绝')
+  await p.fill(0, '钱测试')
+  await p.follow('同意条款，去填问卷')
+  await p.page.locator('textarea:visible').fill('燃气管漏气')
+  await p.follow('下一步：核对', '交上去')
+  await p.reads('danger', '问卷交好了', '先到楼外', '打 119')
+  await p.follow('把这件事反映给社区', '交上去')
+  await p.sees('已经报给社区和街道')
+})
+
 test('a tenant answers a poll with items and a questionnaire, and a change keeps them', async (t) => {
   const { estate } = await makeThinList()
   const poll = await publishPoll(estate, { items: [{ code: 'roof', label: '屋面修缮' }] }, questions)
@@ -160,7 +183,12 @@ test('an owners’ vote tells her what to bring, and once she is verified her an
   const poll = await publishPoll(estate)
   const p = await openBallot(t, poll)
   await p.follow(AGREE, '提交：同意')
-  const vote = await publishPoll(estate, { kind: 'ordinary', subject: 'other', title: '换单元门', question: '同意换门吗？' })
+  const vote = await publishPoll(estate, {
+    kind: 'ordinary',
+    subject: 'other',
+    title: '换单元门',
+    question: '同意换门吗？',
+  })
   await p.revisit('home/index')
   await p.reads('home-vote', '社区等您来核实', '业主投票', '身份证、房产证', RECEIVED)
   await p.go('door/index?scene=m:' + vote.id)
@@ -183,7 +211,10 @@ test('she answers for a second home, and takes the answer for a wrong door back'
   await p.follow('去掉', '确定', '好了')
   await p.sees(RECEIVED)
   const rows = await decideAll(estate, 'accept')
-  assert.deepEqual(rows.map((row) => row.label), ['1栋1单元101'])
+  assert.deepEqual(
+    rows.map((row) => row.label),
+    ['1栋1单元101'],
+  )
 })
 
 test('the list has her ID and another number: six digits on the same form pass her', async (t) => {
@@ -208,7 +239,10 @@ test('the list has her number: the estate is named, one panel comes, and no requ
   await p.reads('receipt', '投好了', `${estate.name} 1栋1单元401`)
   assert.equal(await p.button('允许').count(), 0)
   assert.ok(p.seen.calls.length <= MOST_REQUESTS, p.seen.calls.join('\n'))
-  assert.deepEqual(p.seen.calls.filter((call) => /^GET.*bindings/.test(call)), [])
+  assert.deepEqual(
+    p.seen.calls.filter((call) => /^GET.*bindings/.test(call)),
+    [],
+  )
 })
 
 test('a connection that fails at the code asks again, and does not send her to the office', async (t) => {

@@ -19,10 +19,78 @@ async function begin(t, terms) {
   await p.tap('去填')
   await p.sees('第1题')
   const readAnswers = async () => (await ask('GET', '/surveys/' + id, undefined, token)).my_responses[0].answers
-  return { p, id, readAnswers }
+  return { p, id, readAnswers, token }
 }
 
-test('the standard survey takes 15 taps from the home screen and back, and its scale fits one screen', async (t) => {
+const short = { code: 'satisfaction_short', by_door: true }
+
+async function gradeAll(p) {
+  for (let n = 1; n <= 5; n++) {
+    await p.sees(`第${n}题，共6题`)
+    await p.tap(satisfied)
+  }
+  await p.sees('第6题')
+}
+
+async function writeRemark(p, words) {
+  await p.page.locator('textarea:visible').fill(words)
+  await p.tap('下一步：核对')
+  await p.sees(words)
+}
+
+test('the short survey takes 9 taps from the home screen and back, and says who reads it', async (t) => {
+  const { p, readAnswers } = await begin(t, short)
+  await savePicture(p.page, 'survey-short-first')
+  await gradeAll(p)
+  await p.tap('这题不答')
+  await p.sees('按房号查看')
+  await savePicture(p.page, 'survey-short-last')
+  await p.tap('交上去')
+  await p.sees('您家已经填好了')
+  await p.tap(/^好了$/)
+  await p.sees('反映问题')
+  assert.equal(p.taps, 9)
+  assert.deepEqual(Object.values(await readAnswers()), Array(5).fill('satisfied'))
+})
+
+test('a remark that names a danger shows whom to call and becomes a report; another does not', async (t) => {
+  const { p, readAnswers, token } = await begin(t, short)
+  await gradeAll(p)
+  await writeRemark(p, '希望多种点树')
+  await p.tap('交上去')
+  await p.tap('想改一改')
+  await p.tap('希望多种点树')
+  await writeRemark(p, '燃气管漏气')
+  await p.sees('打 119')
+  await savePicture(p.page, 'survey-danger-before')
+  await p.tap('交上去')
+  for (const words of ['问卷交好了', '先到楼外', '打 119']) await p.sees(words)
+  await savePicture(p.page, 'survey-danger-after')
+  assert.ok(!(await p.page.getByText('申请给您发送通知').isVisible()), 'nothing covers the numbers')
+  assert.equal((await readAnswers()).remarks, '燃气管漏气')
+  await p.tap('把这件事反映给社区')
+  await p.settled()
+  await savePicture(p.page, 'survey-danger-report')
+  await p.tap('交上去')
+  await p.sees('已经报给社区和街道')
+  const { items } = await ask('GET', '/complaints', undefined, token)
+  assert.equal(items.map((filed) => filed.danger).join(), 'gas')
+})
+
+test('without a connection a remark shows the general numbers, and its danger once it is sent', async (t) => {
+  const { p } = await begin(t, short)
+  await gradeAll(p)
+  await p.page.route('**/api/v1/**', (route) => route.abort())
+  await writeRemark(p, '燃气管漏气')
+  await p.tap('交上去')
+  for (const words of ['还没有交上去', '打 119']) await p.sees(words)
+  await savePicture(p.page, 'survey-danger-offline')
+  await p.page.unroute('**/api/v1/**')
+  await p.tap('再试一次')
+  await p.sees('把这件事反映给社区')
+})
+
+test('the long survey takes 15 taps from the home screen and back, and its scale fits one screen', async (t) => {
   const { p, readAnswers } = await begin(t)
   for (let n = 1; n <= 10; n++) {
     await p.sees(`第${n}题，共12题`)

@@ -20,6 +20,7 @@ import { fullDayAndTime, startWords } from '../words'
 import { loadEstateAudience, useEstateOf } from '../notices/audience'
 import AudienceFields from '../notices/AudienceFields.vue'
 import PublishDialog from '../parts/PublishDialog.vue'
+import { choicesOf } from './answers'
 import { blocksOf, byNumber, headingOf } from './blocks'
 import { isPartOfEstate, sayConsentUse, withoutConsent } from './consent'
 import { sayRateUse } from './estateRate'
@@ -79,6 +80,14 @@ const consentUse = computed(
     sayConsentUse(questions.value, form.audience.type, form.anonymous) +
     sayRateUse(questions.value, isPartOfEstate(form.audience.type)),
 )
+/** The words of the middle grade, of each question that offers one. */
+const middleGrades = computed(() => {
+  const labels = questions.value
+    .filter((q) => q.type === 'satisfaction')
+    .flatMap((q) => choicesOf(q).filter((o) => o.value === 'fairly'))
+    .map((o) => `“${o.words}”`)
+  return [...new Set(labels)].join('')
+})
 const table = useAction(() => saveFile(api.GET('/api/v1/staff/survey-templates/questionnaire.xlsx', { params: { query: { code: form.template } }, parseAs: 'blob' }), form.title + '题目.xlsx'))
 const unread = ref<{ location: string; message: string }[]>([])
 const read = useAction(async ([file]: File[]) => {
@@ -128,14 +137,14 @@ async function publish() {
     <div :key="kept.turn" class="cols">
       <section class="card">
         <div class="form">
-          <label class="w">问卷内容<select v-model="chosen"><option value="">自己出题</option><option v-for="t in given.data.value!.templates" :key="t.code" :value="t.code">{{ t.title }}</option></select></label>
+          <label class="w">问卷内容<select v-model="chosen"><option value="">自己出题</option><option v-for="t in given.data.value!.templates" :key="t.code" :value="t.code">{{ t.title }}{{ t.code === 'satisfaction_short' ? '（一页，推荐）' : '' }}</option></select></label>
           <label class="w">标题<input v-model="form.title" maxlength="100" /></label>
           <label class="w">卷首语<textarea v-model="form.intro" rows="2" maxlength="2000" placeholder="居民答题前看到的话（选填）" /></label>
           <div class="w form"><AudienceFields :model-value="form.audience" :own="given.data.value!.own" label="调查范围" @update:model-value="change({ audience: $event })" /></div>
           <DateField v-model="form.opens_at" time label="开始" />
           <DateField v-model="form.closes_at" time label="截止" />
           <div class="w ticks"><label><input v-model="form.anonymous" type="checkbox" /> 匿名（查不到各户的答案）</label><label v-if="!form.anonymous"><input v-model="form.by_door" type="checkbox" /> 可按房号导出（卷首告知居民）</label></div>
-          <div v-if="questions.some((q) => q.type === 'satisfaction')" class="w ticks"><label><input v-model="form.fairly_counts" type="checkbox" /> “基本满意”计入满意率</label></div>
+          <div v-if="middleGrades" class="w ticks"><label><input v-model="form.fairly_counts" type="checkbox" /> {{ middleGrades }}计入满意率</label></div>
         </div>
         <p class="hint">发布后{{ startWords(form.opens_at) }}，{{ fullDayAndTime(form.closes_at) }} 截止。</p>
       </section>

@@ -20,6 +20,7 @@ const safe = computed(() =>
       <view class="strong">{{ noNetwork ? arrived : '一直不行，就投纸质票' }}</view>
       <view class="small">{{ noNetwork ? '' : '到社区领，填好签名交回，一样算数。' }}{{ paper }}</view>
     </view>
+    <slot />
     <template #foot><button class="do" @click="$emit('again')">再试一次</button></template>
   </Screen>
 </template>

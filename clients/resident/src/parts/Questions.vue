@@ -23,6 +23,7 @@ const props = defineProps<{
   offersUnknown?: boolean // 不清楚, as on a survey's paper
   firstHint?: string // below the first question
   firstNote?: string // below its answers
+  lastNote?: string // above the answers on the last screen
   link?: string // offered for forwarding, below the first answers
   review?: boolean // begins at the last screen
   amend?: { head: string; hint: string } // begins with all answers, of which some are to be changed
@@ -150,8 +151,10 @@ function edit(i: number) {
 }
 </script>
 <template>
-  <Screen v-if="checks" :title="title" :who="who" :aloud="[head, ...asked.flatMap((x) => [titleOf(x), sayWithLine(x)])]" :inner="!review" @back="amend ? emit('back') : edit(asked.length - 1)">
+  <Screen v-if="checks" :title="title" :who="who" :aloud="[head, lastNote ?? '', ...asked.flatMap((x) => [titleOf(x), sayWithLine(x)])]" :inner="!review" @back="amend ? emit('back') : edit(asked.length - 1)">
+    <slot name="warning" />
     <view class="ask">{{ head }}</view>
+    <view v-if="lastNote" class="lead">{{ lastNote }}</view>
     <view class="paper list">
       <button v-for="(x, i) in asked" :key="x.code" class="row" @click="edit(i)">
         <view>

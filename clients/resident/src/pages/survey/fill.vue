@@ -17,6 +17,7 @@ import { askForNews, learnNews } from '../../platform/news'
 import { onPageLoad } from '../../platform/params'
 import { large } from '../../platform/screen'
 import { shareCard } from '../../platform/share'
+import EmergencyNumbers from '../../report/EmergencyNumbers.vue'
 import { forgetBallotDraft, keepBallotDraft, keepDraft, readBallotDraft, readDraft, type Draft } from '../../use/draft'
 import { useQuery } from '../../use/query'
 import { useWrite } from '../../use/write'
@@ -24,6 +25,8 @@ import { day, endDay, near } from '../../words/dates'
 import type { Answers } from '../../words/form'
 import { sayAddress, withPlace } from '../../words/homes'
 import DenyAnswer from './DenyAnswer.vue'
+import { useRemark } from './remark'
+import RemarkDanger from './RemarkDanger.vue'
 
 const id = ref('')
 const draft = ref<Draft>()
@@ -53,8 +56,12 @@ function change(propertyId: string) {
   changed.value = propertyId
   again.value = true
 }
+const remark = useRemark()
+const { danger } = remark
+const isFinished = ref(false) // she has tapped 交上去
 const write = useWrite(() => (requestId.value ? waiting.name() : 'survey.' + id.value), (sent) => {
   waiting.noteSent(sent)
+  remark.read() // once more, if the connection was down
   again.value = false
   changed.value = ''
   draft.value = undefined
@@ -65,7 +72,8 @@ waiting.follow(refused)
 const open = computed(() => survey.value?.status === 'open')
 
 const longestTitle = 8 // characters that fit the bar
-const title = computed(() => (survey.value && survey.value.title.length <= longestTitle ? survey.value.title : '问卷调查'))
+const subject = computed(() => survey.value?.title.replace(survey.value.audience.label ?? '', '') ?? '')
+const title = computed(() => (subject.value && subject.value.length <= longestTitle ? subject.value : '问卷调查'))
 const thanks = computed(() => (survey.value?.unit === 'person' ? '您已经填好了' : '您家已经填好了'))
 const anonymity = ['这份问卷是匿名的', '工作人员只知道您填过，查不到哪份是您填的。所以交上去以后不能再改。']
 const whichHome = computed(() => {
@@ -77,9 +85,12 @@ const preface = computed(() =>
 )
 // Characters of an introduction that fit between the first question and its answers.
 const longestHint = large.value ? 0 : 40
+// The introduction's last line says that answers are read by door. It needs no screen of its own.
+const doorNotice = computed(() => (survey.value?.by_door && survey.value.intro?.split('\n').pop()) || '')
+const ownIntro = computed(() => (survey.value?.intro ?? '').replace(doorNotice.value, '').trim())
 const needsPreface = computed(() => {
-  const intro = survey.value?.intro ?? ''
-  const isBrief = !intro || (intro.length <= longestHint && title.value === survey.value?.title)
+  const intro = ownIntro.value
+  const isBrief = !intro || (intro.length <= longestHint && title.value === subject.value)
   return !!whichHome.value || !!survey.value?.anonymous || !isBrief
 })
 const link = computed(() => address('door/index', { scene: 'q:' + id.value }))
@@ -100,23 +111,40 @@ async function start() {
   ready.value = true
   learnNews()
 }
+const noteRemark = (answers: Answers) =>
+  remark.note(survey.value!.questions, answers, (request.value ?? home.value)?.property_id)
 function keep(answers: Answers, ticked: string[]) {
+  isFinished.value = false
+  noteRemark(answers)
   if (requestId.value) keepBallotDraft(id.value, { answers, ticked }) // the server stores no draft of hers
   else keepDraft(id.value, survey.value!.anonymous, { answers, ticked }, home.value?.property_id)
 }
 function finish(answers: Answers, ticked: string[]) {
+  isFinished.value = true
+  noteRemark(answers)
+  // WeChat's panel would cover the emergency numbers.
+  if (!danger.value && !remark.isUnread.value) askForNews(requestId.value ? 'answer' : 'survey')
   if (requestId.value) {
-    askForNews('answer')
     const body = { survey_id: id.value, answers, sensitive_consents: ticked }
     return write.submit('您填的', 'survey/fill', 'put', '/api/v1/me/bindings/{id}/answer', { path: { id: requestId.value }, body })
   }
-  askForNews('survey')
   const body = { answers, property_id: home.value?.property_id, sensitive_consents: ticked }
   write.submit('您填的', 'survey/fill', 'put', '/api/v1/surveys/{id}/response', { path: { id: id.value }, body })
 }
 </script>
 <template>
-  <NotHandedIn v-if="survey && held" :title="title" :who="survey.title" :words="held.words" :no-network="noNetwork" @again="write.again" />
+  <RemarkDanger
+    v-if="survey && danger && isFinished && !running && !refused"
+    :title="title"
+    :danger="danger"
+    :status="held ? '问卷还没有交上去' : '问卷交好了'"
+    :anonymous="survey.anonymous"
+    @report="remark.openReport"
+    @dismiss="remark.forget"
+  />
+  <NotHandedIn v-else-if="survey && held" :title="title" :who="survey.title" :words="held.words" :no-network="noNetwork" @again="write.again">
+    <EmergencyNumbers v-if="remark.isUnread.value" />
+  </NotHandedIn>
   <AnswerScreen v-else-if="request && matter && showsState" :title="title" :request="request" :matter="matter" :link="link" @change="again = true" />
   <DenyAnswer v-else-if="survey && deniedHome" :title="title" :survey-id="id" :home="deniedHome" @filed="show" @back="denied = ''" />
   <Screen v-else-if="survey && entered.length && !isChecked && !again" :title="title" :who="survey.title" :aloud="[enteredHead, consentQuestion, ...entered.map(sayEntered)]">
@@ -181,7 +209,9 @@ function finish(answers: Answers, ticked: string[]) {
     :final="survey.anonymous"
     :questions="survey.questions"
     offers-unknown
-    :first-hint="needsPreface || large ? '' : survey.intro"
+    :first-hint="needsPreface || large ? '' : ownIntro"
+    :first-note="needsPreface ? '' : doorNotice"
+    :last-note="doorNotice"
     :link="needsPreface ? '' : link"
     :review="again && !!given"
     :begun="given ? { answers: given, ticked: Object.keys(given) } : draft"
@@ -190,7 +220,11 @@ function finish(answers: Answers, ticked: string[]) {
     :refused="refused"
     @keep="keep"
     @finish="finish"
-  />
+  >
+    <template #warning>
+      <EmergencyNumbers v-if="danger" :kind="danger.kind" :numbers="danger.numbers" :estate="danger.estate" />
+    </template>
+  </Questions>
   <Screen v-else-if="survey && ready" :title="title" :who="survey.title">
     <view class="ask">{{ survey.status === 'scheduled' ? `调查还没有开始，${day(survey.opens_at)}开始` : '调查已经截止了' }}</view>
     <template #foot><NextButton /></template>
