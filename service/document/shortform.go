@@ -146,10 +146,14 @@ func (f *shortForm) drawCells(label string, texts []string, size float64) {
 	f.y += height
 }
 
-// drawReturn says when and where to hand the form in and who reads it, beside the code.
+// drawReturn says who reads the form and, beside the code, when and where to hand it in.
 func (f *shortForm) drawReturn() {
 	const side = 92.0
 	v := f.Survey
+	f.write(pollWidth, 16, bold, f.DoorNotice)
+	if v.Anonymous {
+		f.write(pollWidth, 16, bold, anonymousFormNote)
+	}
 	width := pollWidth
 	end := f.y
 	ways := ""
@@ -165,10 +169,6 @@ func (f *shortForm) drawReturn() {
 	closes := Period{Published: v.OpensAt, Opens: v.OpensAt, Closes: v.ClosesAt}.sayMoment(v.ClosesAt)
 	f.write(width, 16, bold, closes+"前交到"+strings.Replace(f.Office, "居民委员会", "居委会", 1)+"。")
 	f.write(width, 16, 0, ways)
-	f.write(width, 16, bold, f.DoorNotice)
-	if v.Anonymous {
-		f.write(width, 16, bold, anonymousFormNote)
-	}
 	if len(f.missing) > 0 {
 		f.write(width, smallestOnWall, 0, missingNote(f.missing))
 		f.missing = nil

@@ -28,7 +28,6 @@ func TestAQuestionnaireComesBackFromItsWorkbook(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, template := range all {
-		template.Questions[0].Overall = nil // the workbook has no column for it
 		var file bytes.Buffer
 		if err := WriteQuestionnaire(&file, template.Questions, model.Provenance{}); err != nil {
 			t.Fatal(err)
