@@ -55,7 +55,7 @@ test('a community is told that its survey passed to the street with a moved esta
   const { page } = await at('community', '/surveys')
   await page.getByRole('link', { name: title }).click()
   await page.getByText('答卷和统计请向街道了解').waitFor()
-  assert.equal(await page.getByLabel('门牌').count(), 1)
+  assert.equal(await page.getByLabel('门牌', { exact: true }).count(), 1)
   await savePicture(page, 'survey-of-the-street')
   await post(`/surveys/${survey.id}/close`)
 })

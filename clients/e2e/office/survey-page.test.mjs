@@ -156,7 +156,7 @@ test('a community types for its doors in a survey of the street, whose legend ha
   })
   const [door] = (await call(await logIn('community'), 'GET', wide + '/doors')).items
   const { page } = await at('community', wide)
-  await page.getByLabel('门牌').fill(door.estate + door.label)
+  await page.getByLabel('门牌', { exact: true }).fill(door.estate + door.label)
   await page.keyboard.type('\n2\n')
   await page.getByRole('button', { name: '撤回' + door.label }).waitFor()
   await inspect(page, 'survey-page-community')

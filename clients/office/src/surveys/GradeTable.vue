@@ -52,6 +52,9 @@ const scoring = computed(() =>
   min-width: 110px;
   white-space: normal;
 }
+.t td :deep(b) {
+  font-size: 14px;
+}
 .drawn {
   width: 100px;
 }

@@ -7,7 +7,7 @@ import { useEstateOf } from '../notices/audience'
 import LoadState from '../parts/LoadState.vue'
 import PageHead from '../parts/PageHead.vue'
 import { onAskedForm } from '../way/errand'
-import { CODES, count } from '../words'
+import { CODES, count, day } from '../words'
 import { isWide, takesPapers } from './survey'
 import SurveyActions from './SurveyActions.vue'
 import SurveyFigures from './SurveyFigures.vue'
@@ -57,7 +57,9 @@ const estateId = useEstateOf(() => survey.value?.audience)
         </template>
         <template #tag>
           <span class="tag" :class="survey.status === 'open' ? 'note' : 'none'">{{
-            CODES.survey_status[survey.status]
+            survey.status === 'closed'
+              ? day(survey.closed_at ?? survey.closes_at) + '已截止'
+              : CODES.survey_status[survey.status]
           }}</span>
           <span v-if="survey.results_open" class="tag done">结果已公开</span>
         </template>

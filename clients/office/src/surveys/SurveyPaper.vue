@@ -49,9 +49,9 @@ const run = (deed: () => Promise<void>): Promise<void> =>
     if (action.refused.value || lacksDoor) keys.halt()
   })
 
-/** Lets go of the door. Typed answers stay for the right one, unless they were read from this one. */
+/** Lets go of the door. Typed answers stay for the right one, unless this one has an answer. */
 function leaveDoor(): void {
-  if (isCorrecting.value) paper.clear()
+  if (chosen.value?.answered) paper.clear()
   chosen.value = undefined
   found.value = undefined
   isCorrecting.value = false
@@ -171,6 +171,7 @@ defineExpose({ pick, clear, chosen, correct: (door: Door) => run(() => correct(d
           <button class="go">录入</button>
         </ShortFields>
         <template v-else>
+          <p class="soft keys">多选题选完按回车；↑ 上一题，退格键清除，Ctrl+回车 直接录入。</p>
           <AnswerFields v-model:consents="consents" :model-value="answers" :questions="survey.questions" />
           <p class="ends"><button class="go">录入</button></p>
         </template>
@@ -223,6 +224,9 @@ fieldset {
   margin: 0;
   padding: 0;
   border: 0;
+}
+.keys {
+  margin-bottom: 10px;
 }
 .go {
   padding: 8px 32px;

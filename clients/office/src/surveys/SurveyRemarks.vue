@@ -88,6 +88,9 @@ async function openCase({ estate_id, label, words, grade }: Schema['SurveysRemar
 .told {
   margin: 8px 0;
 }
+.t td b {
+  font-size: 15px;
+}
 .said {
   width: 60%;
 }
