@@ -38,7 +38,7 @@ test('a clerk builds it, tries it out and prints it', async () => {
   await fill(dialog, { 总体评价题: true, 哪一行是总体评价: '绿化' })
   await inspect(page, 'question-overall')
   await send('确定')
-  await page.getByText(/满意率按“.*绿化”计算/).waitFor()
+  await page.getByText('满意率按“各项是否满意（绿化）”计算').waitFor()
   await click('修改第 1 题')
   await fill(dialog, { 总体评价题: true }) // which takes the mark from the other
   await send('确定')

@@ -210,6 +210,7 @@ test('a survey’s false answer is taken back, and its results wait for the list
   await at('community', path)
   await page.getByText('核对完才能公开结果').waitFor()
   assert.ok(await (await openMenu(page, '更多')).getByRole('button', { name: '公开结果' }).isDisabled())
+  await page.keyboard.press('Escape')
   await inspect(page, 'waiting-survey')
   await link(page, '去核对').click()
   await click('计入这 1 户')
