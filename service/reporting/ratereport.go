@@ -68,10 +68,12 @@ func newRateTable(estates []Estate, rates map[string]*projects.Rate) *document.W
 		Footnote: "※ " + way.OutsideMark + "。"}
 	var listed []*projects.Rate
 	namesByNote := map[string][]string{}
+	isOfSurveys := map[string]bool{} // by note
 	for _, e := range estates {
 		r := rates[e.ID]
 		for _, note := range listEstateNotes(r) {
 			namesByNote[note] = append(namesByNote[note], e.Name)
+			isOfSurveys[note] = r.DescribeLack() == "" && r.Survey != nil
 		}
 		if r.DescribeLack() != "" {
 			continue
@@ -96,11 +98,12 @@ func newRateTable(estates []Estate, rates map[string]*projects.Rate) *document.W
 		table.Notes = listSumNotes(sum)
 	}
 	for _, note := range slices.Sorted(maps.Keys(namesByNote)) {
-		names := strings.Join(namesByNote[note], "、")
-		if len(namesByNote[note]) == len(estates) && sum.Estates > 1 {
-			names = "各小区"
+		names := namesByNote[note]
+		isOfEverySurvey := isOfSurveys[note] && len(names) == sum.Estates-sum.Records
+		if !isOfEverySurvey {
+			note += "：" + strings.Join(names, "、")
 		}
-		table.Notes = append(table.Notes, note+"："+names+"。")
+		table.Notes = append(table.Notes, note+"。")
 	}
 	return table
 }

@@ -301,3 +301,16 @@ func TestRatesCostAFixedNumberOfStatements(t *testing.T) {
 		}
 	}, 1, 1, 1)
 }
+
+func TestTheSealOfTheRatesSharesAPageWithTheirTotal(t *testing.T) {
+	eachRater(t, func(t *testing.T, r *rater) {
+		r.ask(object{"audience": wholeStreet}, slices.Repeat([]string{"1"}, len(r.ids))...)
+		for n := 12; n <= len(r.ids); n++ {
+			text := printedWords(t, r.Get(r.clerk, ratesReport+".pdf?estate_ids="+strings.Join(r.ids[:n], ",")))
+			_, ending, _ := strings.Cut(text, "合计")
+			if !strings.Contains(ending, "盖章处") || strings.Count(ending, "审核人") != 1 {
+				t.Errorf("%d estates end with %s", n, ending)
+			}
+		}
+	}, slices.Repeat([]int{1}, 22)...)
+}
