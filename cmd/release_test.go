@@ -441,6 +441,8 @@ var intendedDifferences = map[string]string{
 
 	`^c0571d2 .*/projects/.* \.steps\.links\.satisfaction is <nil>`: "the street's survey counts for each estate",
 
+	`\.links\.satisfaction is .*template=satisfaction_short,`: "the short questionnaire is proposed",
+
 	`/staff/motions/.* \.waiting\.unserved is 0, and was 48$`: "a willingness poll waits for no serving",
 	`\.headline is .*意愿征询.*, and was .*意愿调查`:                  "a poll has one name",
 }
