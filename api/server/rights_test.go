@@ -779,6 +779,7 @@ var who = map[string]string{
 	"GET /api/v1/staff/surveys/{id}":                                                  "street community grid",
 	"PUT /api/v1/staff/surveys/{id}":                                                  "street community",
 	"DELETE /api/v1/staff/surveys/{id}":                                               "street community",
+	"POST /api/v1/staff/estates/{id}/satisfaction-surveys":                            "street community",
 	"POST /api/v1/staff/surveys/{id}/copy":                                            "street community",
 	"POST /api/v1/staff/surveys/{id}/publish":                                         "street community",
 	"POST /api/v1/staff/surveys/{id}/extend":                                          "street community",

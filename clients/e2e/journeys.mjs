@@ -33,6 +33,7 @@ const SLOW = {
   'install/estate-both-sides': 140,
   'county/cases': 90,
   'install/eleven-polls': 70,
+  'install/six-surveys': 70,
   'install/names-only': 70,
   'street/many-estates': 70,
   'street/begun-on-paper': 70,

@@ -331,7 +331,7 @@ func (r *records) addSurveys(p *project.Progress, c *Consents) {
 		poll := project.Poll{IsDraft: v.Stage == model.SurveyDraft, IsOver: r.isOver(e),
 			IsShared: v.AudienceType != model.ToEstate, PublishedOn: dayOf(v.PublishedAt)}
 		poll.Survey = way.Survey{ID: v.ID, Title: v.Title, ClosesOn: quantity.DateOf(v.ClosesAt.Add(-time.Millisecond)),
-			Ticks: v.Ticks, ByStreet: v.AudienceType == model.ToStreet}
+			Ticks: v.Ticks, ByStreet: v.AudienceType == model.ToStreet, HasAnswers: e.Answered > 0}
 		if v.MotionID != "" || poll.IsDraft && poll.IsShared { // its steps are those of its vote, or of its author
 			continue
 		}

@@ -16,6 +16,7 @@ import (
 	"gongdi/model/quantity"
 	"gongdi/model/rule/project"
 	"gongdi/model/rule/way"
+	"gongdi/service/surveys"
 )
 
 // EstateWay is where an estate stands, with the project that this follows and its votes as the gates read them.
@@ -27,6 +28,8 @@ type EstateWay struct {
 
 	Poll             *RunningPoll // nil for none
 	IsResultUnposted bool
+
+	Survey *surveys.EstateSurvey // see surveys.FindLatestRound
 }
 
 // RunningPoll is a willingness poll of a whole estate that is published and not sealed.
@@ -59,7 +62,8 @@ func (s *Service) FindWays(ctx context.Context, estateIDs []string) (map[string]
 			return nil, err
 		}
 		ways[id] = EstateWay{Way: project.FindWay(progress), Project: followed[id], Consents: consents,
-			Verdict: progress.Verdict, Poll: records.findPoll(id), IsResultUnposted: progress.HasUnpostedResult()}
+			Verdict: progress.Verdict, Poll: records.findPoll(id), IsResultUnposted: progress.HasUnpostedResult(),
+			Survey: surveys.FindLatestRound(records.surveys[id])}
 	}
 	return ways, nil
 }

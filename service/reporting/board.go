@@ -73,8 +73,9 @@ type BoardRow struct {
 	Bar          *ConsentBar   `json:"bar,omitempty" doc:"read this for the source and the figures behind consent_state; left out where nobody was asked"`
 	BuildingBars []*ConsentBar `json:"building_bars,omitempty" doc:"where the source is buildings"`
 
-	Poll             *BoardPoll `json:"poll,omitempty" doc:"the estate's willingness poll, until it is sealed"`
-	IsResultUnposted bool       `json:"result_unposted,omitempty" doc:"the latest result on willingness or a scheme has no notice"`
+	Poll             *BoardPoll   `json:"poll,omitempty" doc:"the estate's willingness poll, until it is sealed"`
+	Survey           *BoardSurvey `json:"survey,omitempty" doc:"the latest published survey with an overall question"`
+	IsResultUnposted bool         `json:"result_unposted,omitempty" doc:"the latest result on willingness or a scheme has no notice"`
 
 	Next      *BoardStep     `json:"-"`
 	Consent   *BoardConsent  `json:"-"`

@@ -73,6 +73,7 @@ func (s *Service) addEstateWays(ctx context.Context, caller model.Caller, rows [
 		row.asking = w.Consents.Asking
 		row.running = w.Consents.Running
 		row.Poll = s.newBoardPoll(caller, w.Poll)
+		row.Survey = s.newBoardSurvey(caller, w.Survey)
 		row.IsResultUnposted = w.IsResultUnposted
 		if w.Project == nil || w.Stage == project.StageStopped {
 			continue

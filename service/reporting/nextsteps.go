@@ -72,6 +72,9 @@ func isOnBoardStep(w *projects.EstateWay) bool {
 	if w.Poll != nil && w.Poll.ID == w.Next.TargetID {
 		return !isHeldGravely(w.Poll)
 	}
+	if w.Survey != nil && w.Survey.Survey.ID == w.Next.TargetID {
+		return awaitsPosting(w.Survey.Survey)
+	}
 	return w.Next.Code == "post_result" && w.IsResultUnposted
 }
 

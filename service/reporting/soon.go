@@ -21,7 +21,7 @@ type Deadline struct {
 	Estate string    `json:"estate" doc:"or what else it concerns"`
 	At     time.Time `json:"at" doc:"of a day its end"`
 
-	BoardEstateID string `json:"board_estate_id,omitempty" doc:"the estate, where this is its willingness poll or the notice of a result"`
+	BoardEstateID string `json:"board_estate_id,omitempty" doc:"the estate, where this is its willingness poll, its satisfaction survey or the notice of a result"`
 }
 
 // soonDays is how far ahead the first screen looks.
@@ -53,7 +53,8 @@ AND o.due_on <= @last`
 	meetingsSoon = `SELECT m.id, m.title, m.audience_label AS estate, m.starts_at AS at FROM meetings m
 WHERE m.area_code BETWEEN @area AND m.cancelled_at IS NULL AND m.starts_at > @now
 AND m.starts_at <= @until`
-	surveysSoon = `SELECT s.id, s.title, s.audience_label AS estate, s.closes_at AS at FROM surveys s
+	surveysSoon = `SELECT s.id, s.title, s.audience_label AS estate, s.closes_at AS at,
+CASE WHEN ` + isBoardSurvey + ` THEN s.audience_id ELSE '' END AS board_estate_id FROM surveys s
 WHERE s.area_code BETWEEN @area AND s.stage = 'published' AND s.closed_at IS NULL AND s.closes_at > @now
 AND s.closes_at <= @until`
 	problemsSoon = `SELECT p.id, x.words AS title, p.name AS estate, x.due_on AS day FROM project_problems x

@@ -35,29 +35,32 @@ var homesAsked = map[model.SurveyUnit]string{
 // Publish freezes a survey with the homes that it goes to, and has the
 // audience told once it opens.
 func (s *Service) Publish(ctx context.Context, caller model.Caller, id string) (*model.Survey, error) {
-	return s.changeSurvey(ctx, caller, id, "publish", func(tx *gorm.DB, v *model.Survey) error {
-		now := s.Now()
-		switch {
-		case v.Stage != model.SurveyDraft:
-			return ErrNotDraft
-		case v.MotionID != "":
-			return ErrWithMotion.Carrying("motion_id", v.MotionID)
-		case !now.Before(v.ClosesAt):
-			return ErrOver
-		}
-		if err := checkOneYes(v); err != nil { // a copy, or the draft of an earlier release
-			return err
-		}
-		// With the area named, neither engine reads the homes of the whole county.
-		inArea, codes := access.WhereArea("e.area_code", v.AreaCode)
-		taken := tx.Exec(takeHomes+homesAsked[v.Unit]+registry.InAudience[v.AudienceType]+" AND "+inArea,
-			append([]any{v.ID, v.AudienceID}, codes...)...)
-		if taken.Error != nil {
-			return fmt.Errorf("take the homes of survey %s: %w", v.ID, taken.Error)
-		}
-		v.Base, v.Stage, v.PublishedAt = taken.RowsAffected, model.SurveyPublished, &now
-		return markOverall(v)
-	})
+	return s.changeSurvey(ctx, caller, id, "publish", s.publishDraft)
+}
+
+// publishDraft stores the homes; the caller stores the survey.
+func (s *Service) publishDraft(tx *gorm.DB, v *model.Survey) error {
+	now := s.Now()
+	switch {
+	case v.Stage != model.SurveyDraft:
+		return ErrNotDraft
+	case v.MotionID != "":
+		return ErrWithMotion.Carrying("motion_id", v.MotionID)
+	case !now.Before(v.ClosesAt):
+		return ErrOver
+	}
+	if err := checkOneYes(v); err != nil { // a copy, or the draft of an earlier release
+		return err
+	}
+	// With the area named, neither engine reads the homes of the whole county.
+	inArea, codes := access.WhereArea("e.area_code", v.AreaCode)
+	taken := tx.Exec(takeHomes+homesAsked[v.Unit]+registry.InAudience[v.AudienceType]+" AND "+inArea,
+		append([]any{v.ID, v.AudienceID}, codes...)...)
+	if taken.Error != nil {
+		return fmt.Errorf("take the homes of survey %s: %w", v.ID, taken.Error)
+	}
+	v.Base, v.Stage, v.PublishedAt = taken.RowsAffected, model.SurveyPublished, &now
+	return markOverall(v)
 }
 
 // Close ends a survey before its time.

@@ -220,7 +220,7 @@ func TestARunningSurveyHasAChecklist(t *testing.T) {
 		d.Post(d.clerk, survey+"/publish", nil).Want(200)
 
 		const step = "willingness collect_answers"
-		way := d.wantCard("临江里", step, "张贴海报", "/surveys/"+id+"?do=post_notice", false)
+		way := d.wantCard("临江里", step, "张贴公告", "/surveys/"+id+"?do=post_notice", false)
 		d.wantText(describeLines(way.Items("next", "checklist")), "post_notice print_papers tell_group enter_papers")
 		d.prepare(id)
 		d.Put(d.clerk, survey+"/responses/"+d.homeID(0), object{"visit": "refused"}).Want(200)

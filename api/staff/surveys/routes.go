@@ -15,6 +15,7 @@ func Register(a *api.API, s Services) {
 	h := &handlers{Services: s}
 	h.registerSurveys(a)
 	h.registerExtension(a)
+	h.registerStart(a)
 }
 
 // onSurvey puts a route under a survey of the caller's area; to read it and to

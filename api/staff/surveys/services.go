@@ -3,6 +3,7 @@ package surveys
 import (
 	"gongdi/internal/files"
 	"gongdi/service/identity"
+	"gongdi/service/registry"
 	"gongdi/service/surveys"
 	"gongdi/service/voting"
 	"gongdi/service/waiting"
@@ -12,6 +13,7 @@ import (
 type Services struct {
 	Files    *files.Service
 	Identity *identity.Service
+	Registry *registry.Service
 	Surveys  *surveys.Service
 	Voting   *voting.Service
 	Waiting  *waiting.Service

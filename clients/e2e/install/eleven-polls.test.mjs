@@ -1,11 +1,29 @@
 // A new clerk asks eleven small estates for their willingness, from the board. The clock moves.
 import assert from 'node:assert/strict'
-import { execFileSync, spawn } from 'node:child_process'
-import { once } from 'node:events'
-import { after, test } from 'node:test'
-import { isDeepStrictEqual } from 'node:util'
-import { makeClock } from '../clock.mjs'
-import { serve } from './serve.mjs'
+import { test } from 'node:test'
+import {
+  asClerk,
+  ask,
+  bar,
+  base,
+  bindOwner,
+  clicks,
+  clock,
+  comeToWork,
+  dialog,
+  expectButtons,
+  expectSoon,
+  importEstates,
+  inspect,
+  newToken,
+  openBoard,
+  openOwner,
+  openTask,
+  page,
+  press,
+  print,
+  warnings,
+} from './clerk.mjs'
 
 const MOST_CLICKS = 40
 const MOST_CLICKS_TO_PRINT = 8
@@ -13,118 +31,10 @@ const ROOMS = ['101', '201', '301'] // two of them make the quorum
 const nameEstates = (street) => Array.from({ length: 11 }, (_, i) => `${street}${i + 11}号院`)
 const NAMES = nameEstates('东街')
 const SHORT = NAMES[4] // only one paper comes back
-const clerk = { username: 'clerk', role: 'street', area: '520523001', password: 'Wen-Teng-2027-1' }
 
-const clock = makeClock()
-const wechat = { GONGDI_WECHAT_APPID: 'wx-test', GONGDI_WECHAT_SECRET: 'secret', ...clock.env }
-const standin = spawn(process.env.GONGDI, ['wechat-standin', '--listen', '127.0.0.1:0'], { env: wechat })
-const [standinAddress] = String(await once(standin.stdout, 'data')).match(/http\S+/)
-const base = await serve({ after }, { ...wechat, GONGDI_WECHAT_BASE_URL: standinAddress }, [clerk])
-process.env.BASE = base
-
-// These read BASE when they are loaded.
-const { open } = await import('../browser.mjs')
-const { inspect } = await import('../office/tasks.mjs')
-const { ask, login } = await import('../phone/world.mjs')
-const { openOwner } = await import('./owner.mjs')
-
-const { browser, page } = await open({ width: 1366, height: 768 })
-page.setDefaultTimeout(30_000)
-const dialog = page.getByRole('dialog')
-const bar = page.getByRole('region', { name: '批量办理' })
-
-after(async () => {
-  await browser.close()
-  if (standin.kill()) await once(standin, 'exit')
-  clock.remove()
-})
-
-// The page itself reports every click and every warning that it shows. Two belong to this test: its server makes no
-// backups, and the session ends under the open page when days pass.
-const isOfTheTest = (words) => words.includes('备份') || words.startsWith('重新登录之前')
-let clicks = 0
-const warnings = new Set()
-await page.exposeFunction('reportClick', () => clicks++)
-await page.exposeFunction('reportWarning', (words) => isOfTheTest(words) || warnings.add(words))
-await page.addInitScript(() => {
-  const { document, MutationObserver, reportClick, reportWarning } = globalThis
-  globalThis.requestIdleCallback = () => 0 // the console preloads no other pages
-  globalThis.addEventListener('pointerdown', () => reportClick(), true)
-  const report = () =>
-    document
-      .querySelectorAll('[role=alert], .told:not(.ok), dialog .amber, dialog .late')
-      .forEach((warning) => reportWarning(warning.textContent.trim()))
-  new MutationObserver(() => setTimeout(report)).observe(document, { childList: true, subtree: true })
-})
-
-const credentials = { username: clerk.username, password: clerk.password }
-const newToken = async () => (await ask('POST', '/staff/session', credentials)).token
-let token // of the day
-const asClerk = (method, path, body) => ask(method, '/staff' + path, body, token)
 const listPolls = async (street) =>
   (await asClerk('GET', '/motions?page_size=200')).items.filter((m) => m.title.startsWith(street))
 const findPoll = async (name) => (await listPolls(name)).find((m) => m.status !== 'cancelled')
-const phoneOf = (name, room) => `1990${name.startsWith('东') ? 1 : 2}0${name.slice(2, 4)}${room}`
-
-async function importEstates(names) {
-  const homes = names.flatMap((name) =>
-    ROOMS.map((room, i) => `${name},城东社区,1栋,1单元,${room},80,${'赵钱孙'[i]}测试,${phoneOf(name, room)}`),
-  )
-  const body = new FormData()
-  body.append('file', new Blob([['小区,社区,楼栋,单元,房号,面积,产权人,电话', ...homes].join('\n')]), '名册.csv')
-  const headers = { Authorization: 'Bearer ' + (await newToken()) }
-  const answer = await fetch(base + '/api/v1/staff/roster-imports', { method: 'POST', headers, body })
-  assert.equal(answer.status, 201, await answer.clone().text())
-  return (await answer.json()).estates
-}
-
-/** Binds a home's owner by her number. */
-async function bindOwner(openid, estate, room) {
-  const owner = await login(openid)
-  const { version } = await ask('GET', '/public/privacy')
-  const { items } = await ask('GET', `/estates/${estate.id}/properties`, undefined, owner)
-  const { code } = await ask('POST', '/_standin/phone-codes', { openid, phone: phoneOf(estate.name, room) })
-  const home = items.find((one) => one.room === room)
-  const request = { property_id: home.id, relation: 'owner', phone_code: code, privacy_version: version }
-  await ask('POST', '/me/bindings', request, owner)
-}
-
-/** Logs in by keyboard, as on each morning, and waits for 今日待办. */
-async function comeToWork() {
-  token = await newToken()
-  await page.goto('about:blank')
-  await page.goto(base + '/office/#/today')
-  await page.getByLabel('用户名').fill(clerk.username)
-  await page.getByLabel('密码', { exact: true }).fill(clerk.password)
-  await page.keyboard.press('Enter')
-  await page.getByText('近期期限').waitFor()
-}
-
-const press = (name, within = dialog) => within.getByRole('button', { name, exact: true }).click()
-const readButtons = async () => (await bar.getByRole('button').allInnerTexts()).map((words) => words.trim())
-
-/** Reads something again until it is as expected, for ten seconds. */
-async function expectSoon(read, expected) {
-  for (let tries = 0; tries < 100 && !isDeepStrictEqual(await read(), expected); tries++) await page.waitForTimeout(100)
-  assert.deepEqual(await read(), expected)
-}
-
-const expectButtons = (...names) => expectSoon(readButtons, ['取消选择', ...names, '打印', '更多'])
-
-/** Presses a button that prints, and returns the file's pages without white space. */
-async function print(name) {
-  const [file] = await Promise.all([page.waitForEvent('download'), press(name)])
-  const text = execFileSync('pdftotext', [await file.path(), '-']).toString()
-  await page.getByRole('dialog', { name }).waitFor({ state: 'detached' })
-  return text
-    .split('\f')
-    .map((words) => words.replace(/\s/g, ''))
-    .filter(Boolean)
-}
-
-async function openTask(label) {
-  await page.getByRole('link', { name: '去办理：' + label, exact: true }).click()
-}
 
 async function askAll(works) {
   await press('发起意愿征询 11', bar)
@@ -135,7 +45,7 @@ async function askAll(works) {
 }
 
 async function publishAndPrint() {
-  await page.locator('.nav').getByRole('link', { name: '小区', exact: true }).click()
+  await openBoard()
   await page.getByLabel('全选本页').check()
   await expectButtons('发起意愿征询 11')
   await askAll('屋面防水、楼道照明')
@@ -181,7 +91,7 @@ async function giveResults(count) {
 }
 
 test('eleven estates go from asking to posted results in at most 40 clicks, without a warning', async (t) => {
-  const estates = await importEstates(NAMES)
+  const estates = await importEstates(NAMES, ROOMS)
   await bindOwner(
     'owner',
     estates.find(({ name }) => name === SHORT),
@@ -225,7 +135,7 @@ test('eleven estates go from asking to posted results in at most 40 clicks, with
 
   await clock.passClose(base, await findPoll(SHORT), newToken, page)
   await comeToWork()
-  await page.locator('.nav').getByRole('link', { name: '小区', exact: true }).click()
+  await openBoard()
   await page.getByLabel('选择' + SHORT).check()
   sheets.push(...(await giveResults(1)))
 
@@ -255,7 +165,7 @@ async function tickOthers() {
 const expectNoDrafts = () => expectSoon(() => listPolls('西街'), [])
 
 test('a typo is seen on the first sheet, and a preview that is left stores nothing', async () => {
-  await importEstates(OTHERS)
+  await importEstates(OTHERS, ROOMS)
   await tickOthers()
   await askAll('屋面放水')
   await press('返回修改')

@@ -460,9 +460,7 @@ async function evaluate(owner) {
   await press('发布')
   await submit('确认发布')
   await forResidents(async () => {
-    await doStep('张贴海报', '已张贴')
-    await Promise.all([page.waitForEvent('download'), doStep('打印纸质问卷')])
-    await doStep('复制通知', '复制')
+    await press('已张贴')
   })
   await backTo('评估', 'collect_answers')
   await answerSurvey(owner)

@@ -12,14 +12,24 @@ var prepared = way.Ticks{way.PostNotice: {}, way.PrintPapers: {}, way.TellGroup:
 func TestAStepWaitsOnlyWhenTheFirstThreeLinesAreTicked(t *testing.T) {
 	for _, code := range []way.LineCode{way.PostNotice, way.PrintPapers, way.TellGroup} {
 		ticks := prepared.With(code, nil)
-		for _, step := range []*way.Step{way.Vote{State: way.Open, Ticks: ticks}.Next(), way.Survey{Ticks: ticks}.Next()} {
-			if step.Waiting || !strings.HasSuffix(step.Link, "?do="+string(code)) {
-				t.Errorf("without %s: %+v", code, step)
-			}
+		step := way.Vote{State: way.Open, Ticks: ticks}.Next()
+		if step.Waiting || !strings.HasSuffix(step.Link, "?do="+string(code)) {
+			t.Errorf("without %s: %+v", code, step)
 		}
 	}
-	if !(way.Vote{State: way.Open, Ticks: prepared}).Next().Waiting || !(way.Survey{Ticks: prepared}).Next().Waiting {
-		t.Error("a prepared vote or survey does not wait")
+	if !(way.Vote{State: way.Open, Ticks: prepared}).Next().Waiting {
+		t.Error("a prepared vote does not wait")
+	}
+}
+
+func TestASurveyWaitsOnceItIsPostedOrAnswered(t *testing.T) {
+	if step := (way.Survey{}).Next(); step.Waiting || !strings.HasSuffix(step.Link, "?do=post_notice") {
+		t.Errorf("before posting: %+v", step)
+	}
+	for _, survey := range []way.Survey{{Ticks: way.Ticks{way.PostNotice: {}}}, {HasAnswers: true}} {
+		if step := survey.Next(); !step.Waiting || !strings.HasSuffix(step.Link, "?do=enter_papers") {
+			t.Errorf("%+v: %+v", survey, step)
+		}
 	}
 }
 

@@ -63,7 +63,7 @@ var votePreparations = []preparation{
 }
 
 var surveyPreparations = []preparation{
-	{PostNotice, "张贴海报", "打印海报贴到各单元门口，并拍照留存", "张贴海报", "补登照片"},
+	pollPreparations[0],
 	{PrintPapers, "打印纸质问卷", "供不用手机的住户填写", "打印纸质问卷", "补打"},
 	{TellGroup, "发到群里", "复制写好的通知，发到居民群", "复制通知", "再发一次"},
 }
@@ -91,15 +91,21 @@ type Survey struct {
 	ClosesOn quantity.Date
 	Ticks    Ticks
 	ByStreet bool // it reaches several communities, so only the street can tick its lines
+
+	HasAnswers bool // they show that the posting is past
 }
 
-// Next returns collect_answers. It is waiting once the poster hangs, papers are printed and the group is told.
+// Next returns collect_answers. As in a poll, it is waiting once the notice hangs.
 func (v Survey) Next() *Step {
 	name := "“" + v.Title + "”"
-	step := &Step{Code: CollectAnswers, Title: "收集问卷", Detail: name + "已发布。不用手机的住户，请入户填写。",
-		Role: Community, Waiting: true, DueOn: v.ClosesOn, TargetID: v.ID, Button: "查看问卷进度", Link: "/surveys/" + v.ID}
-	step.leadToPreparation(name, surveyPreparations, v.Ticks)
-	if v.ByStreet && !step.Waiting {
+	step := &Step{Code: CollectAnswers, Title: "录入问卷", Detail: name + "已发布。收回的问卷，请按门牌录入。",
+		Role: Community, Waiting: true, DueOn: v.ClosesOn, TargetID: v.ID, Button: "去录入", Link: "/surveys/" + v.ID}
+	if !v.HasAnswers {
+		step.leadToPreparation(name, pollPreparations, v.Ticks)
+	}
+	if step.Waiting {
+		step.Link = linkToLine(step.Link, EnterPapers)
+	} else if v.ByStreet {
 		step.Role = Street
 	}
 	return step

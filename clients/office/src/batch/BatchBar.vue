@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed, shallowRef } from 'vue'
 import type { BoardItem } from '../board/board'
+import SatisfactionPapers from '../board/SatisfactionPapers.vue'
 import type { IconName } from '../parts/icons'
 import LineIcon from '../parts/LineIcon.vue'
 import MenuButton from '../parts/MenuButton.vue'
@@ -9,17 +10,22 @@ import BatchDialog from './BatchDialog.vue'
 import { newResultsBatch } from './notices'
 import PollBatch from './PollBatch.vue'
 import { POLL_ACTIONS, type PollAction } from './polls'
+import { listUnposted, postingBatch } from './posting'
 import PrintBatch from './PrintBatch.vue'
+import SurveyBatch from './SurveyBatch.vue'
+import { awaitsSurvey, findRunningSurvey, isFinished } from './surveys'
 import WillingnessBatch from './WillingnessBatch.vue'
 
 // What can be done for the ticked estates at once. It stays in sight while the board scrolls.
 const props = defineProps<{ estates: BoardItem[] }>()
 const emit = defineEmits<{ clear: []; changed: [] }>()
 
-type Action = PollAction | 'ask' | 'post_results'
+type Action = PollAction | 'ask' | 'survey' | 'post' | 'post_results'
 
 function appliesTo(action: Action, row: BoardItem): boolean {
   if (action === 'ask') return !row.poll && row.bar?.outcome !== 'passed' && row.stage !== 'vote'
+  if (action === 'survey') return awaitsSurvey(row)
+  if (action === 'post') return listUnposted(row).length > 0
   if (action === 'post_results') return !!row.result_unposted
   return !!row.poll?.actions.includes(action)
 }
@@ -27,20 +33,22 @@ const select = (action: Action): BoardItem[] => props.estates.filter((row) => ap
 
 const BUTTONS: { action: Action; words: string; icon: IconName }[] = [
   { action: 'ask', words: '发起意愿征询', icon: 'vote' },
-  { action: 'post', words: POLL_ACTIONS.post.words, icon: 'pin' },
+  { action: 'survey', words: '发起满意度调查', icon: 'smile' },
+  { action: 'post', words: '已张贴', icon: 'pin' },
   { action: 'resume', words: POLL_ACTIONS.resume.words, icon: 'circle-arrow-right' },
   { action: 'extend', words: POLL_ACTIONS.extend.words, icon: 'calendar-plus' },
   { action: 'close', words: POLL_ACTIONS.close.words, icon: 'flag' },
   { action: 'post_results', words: '公示结果', icon: 'scroll-text' },
 ]
-const buttons = computed(() => BUTTONS.filter(({ action }) => select(action).length))
+const isOffered = (action: Action): boolean => select(action).some((row) => action !== 'ask' || !isFinished(row))
+const buttons = computed(() => BUTTONS.filter(({ action }) => isOffered(action)))
 
 const isClosed = ({ poll }: BoardItem): boolean => poll?.status === 'counting' || poll?.status === 'closed'
 
 /** The green button is that of the act which can wait least. */
 const mostUrgent = computed((): Action | undefined => {
   if (select('extend').some((row) => isClosed(row) && row.poll!.lacking_heads)) return 'extend'
-  return (['resume', 'close', 'post_results', 'post', 'ask'] as const).find((action) => select(action).length)
+  return (['resume', 'close', 'post_results', 'post', 'survey', 'ask'] as const).find(isOffered)
 })
 
 const polls = computed((): BoardItem[] => props.estates.filter((row) => row.poll))
@@ -60,8 +68,9 @@ const hasForms = computed((): boolean => props.estates.some((row) => row.buildin
 const asked = shallowRef<{ action: Action; estates: BoardItem[] }>()
 const results = newResultsBatch()
 
+/** A survey's list has every ticked estate, and says why one is left out. */
 function open(action: Action): void {
-  asked.value = { action, estates: select(action) }
+  asked.value = { action, estates: action === 'survey' ? props.estates : select(action) }
 }
 
 function close(): void {
@@ -86,14 +95,20 @@ function close(): void {
     <MenuButton words="打印">
       <PrintBatch paper="notices" :estates="estates" />
       <PrintBatch v-if="hasForms" paper="forms" :estates="estates" />
+      <PrintBatch v-if="estates.some(findRunningSurvey)" paper="questionnaires" :estates="estates" />
       <PrintBatch v-if="polls.length < estates.length" paper="ballots" :estates="estates" @closed="close" />
       <PrintBatch v-if="polls.length < estates.length" paper="results" :estates="estates" />
       <PrintBatch paper="posters" :estates="estates" />
+      <SatisfactionPapers
+        v-if="estates.some((row) => row.satisfaction || row.survey?.status === 'closed')"
+        :estates="estates"
+      />
     </MenuButton>
     <MenuButton words="更多">
       <button @click="$router.push('/notices/batch?estates=' + estates.map((row) => row.estate_id))">
         <LineIcon name="megaphone" /> 发通知
       </button>
+      <button v-if="!isOffered('survey')" @click="open('survey')"><LineIcon name="smile" /> 发起满意度调查</button>
       <button v-if="select('withdraw').length" class="bad" @click="open('withdraw')">
         <LineIcon name="undo-2" /> 撤回 <span class="number">{{ select('withdraw').length }}</span>
       </button>
@@ -101,6 +116,16 @@ function close(): void {
   </section>
   <template v-if="asked">
     <WillingnessBatch v-if="asked.action === 'ask'" :estates="asked.estates" @close="close" />
+    <SurveyBatch v-else-if="asked.action === 'survey'" :estates="asked.estates" @close="close" />
+    <BatchDialog
+      v-else-if="asked.action === 'post'"
+      title="已张贴"
+      deed="登记"
+      at-once
+      :estates="asked.estates"
+      :batch="postingBatch"
+      @close="close"
+    />
     <BatchDialog
       v-else-if="asked.action === 'post_results'"
       title="公示结果"

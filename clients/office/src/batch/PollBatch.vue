@@ -41,7 +41,7 @@ const DONE_HINTS: Partial<Record<PollAction, string>> = {
 <template>
   <BatchDialog
     :title="words"
-    :deed="action === 'post' ? '登记' : words"
+    :deed="words"
     :at-once="action !== 'close'"
     :hint="action === 'close' ? '请先录完纸质票：出结果后不能更改。' : ''"
     :done-hint="DONE_HINTS[action]"

@@ -1,5 +1,6 @@
 import { api, want, type Schema } from '../api/client'
-import { asRefusal } from '../api/refusal'
+import { asRefusal, Refusal } from '../api/refusal'
+import { loadRows, type BoardItem } from '../board/board'
 
 // A batch makes the requests of one estate after those of another. So each estate has its own transaction and its own
 // outcome, and a resident's ballot never waits for more than one.
@@ -68,6 +69,13 @@ function fail(line: Line, error: unknown): void {
 /** Makes a batch's plan of one that decides from the estate's page. */
 export function planByPage(plan: (page: EstatePage) => Promise<Plan>): Batch['plan'] {
   return async ({ estate_id }) => plan(await send(() => api.GET('/api/v1/staff/estates/{id}/page', byId(estate_id))))
+}
+
+/** Loads an estate's row of the board as it is now. */
+export async function loadRow(estateId: string): Promise<BoardItem> {
+  const [row] = await retry(() => loadRows([estateId]))
+  if (!row) throw new Refusal(404, 'not_found', '这个小区已不在您的进展表上')
+  return row
 }
 
 export async function planLine(line: Line, batch: Batch): Promise<void> {

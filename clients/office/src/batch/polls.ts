@@ -1,13 +1,11 @@
 import { api, type Schema } from '../api/client'
 import { Refusal } from '../api/refusal'
-import { loadRows } from '../board/board'
-import { tick } from '../checklist/checklist'
 import { hasPassed } from '../motions/hold'
 import { fullDayAndTime } from '../words'
-import { byId, retry, send, type Batch, type Estate, type Plan } from './batch'
+import { byId, loadRow, send, type Batch, type Estate, type Plan } from './batch'
 
 export type Poll = Schema['ReportingBoardPoll']
-export type PollAction = Poll['actions'][number]
+export type PollAction = Exclude<Poll['actions'][number], 'post'>
 
 export interface PollForm {
   reason: string
@@ -18,10 +16,6 @@ const ANSWERS_WAIT = '还有手机作答没有核对，核对完才能出结果'
 
 const describeTurnout = (poll: Poll): string =>
   poll.lacking_heads ? `还差 ${poll.lacking_heads} 户` : '已达到参与比例'
-
-function planPosting(poll: Poll): Plan {
-  return { note: '公告已张贴', run: () => retry(() => tick(poll.motion_id, 'post_notice')) }
-}
 
 function planExtension(poll: Poll, form: PollForm): Plan {
   if (Date.parse(poll.closes_at) >= Date.parse(form.until))
@@ -77,7 +71,6 @@ interface Action {
 }
 
 export const POLL_ACTIONS: Record<PollAction, Action> = {
-  post: { words: '已张贴', skipped: '已经登记过，或者已经截止', plan: planPosting },
   extend: { words: '延长', skipped: '现在不能延长', plan: planExtension },
   close: { words: '出结果', skipped: '已经出结果、延长或暂缓', plan: planResult },
   withdraw: { words: '撤回', skipped: '已经有人参与，或者已经撤回', plan: planWithdrawal },
@@ -87,9 +80,9 @@ export const POLL_ACTIONS: Record<PollAction, Action> = {
 /** Does one thing with each estate's poll, where its row on the board still offers that. */
 export function newPollBatch(action: PollAction, form: PollForm): Batch {
   async function plan({ estate_id }: Estate): Promise<Plan> {
-    const [row] = await retry(() => loadRows([estate_id]))
-    if (action === 'close' && row?.poll?.waiting_answers) return { note: ANSWERS_WAIT }
-    if (!row?.poll?.actions.includes(action)) return { note: POLL_ACTIONS[action].skipped }
+    const row = await loadRow(estate_id)
+    if (action === 'close' && row.poll?.waiting_answers) return { note: ANSWERS_WAIT }
+    if (!row.poll?.actions.includes(action)) return { note: POLL_ACTIONS[action].skipped }
     return POLL_ACTIONS[action].plan(row.poll, form)
   }
   return { plan }

@@ -7,6 +7,7 @@ import {
   joinTitles,
   listLatestResults,
   listVotes,
+  loadRow,
   planByPage,
   retry,
   send,
@@ -14,14 +15,28 @@ import {
   type EstatePage,
   type Plan,
 } from './batch'
+import type { Part } from './joinPdfs'
 import { isPosted } from './notices'
+import { findRunningSurvey } from './surveys'
 
-interface Paper {
-  words: string
-  none: string
-  find: (page: EstatePage) => { id: string; title: string; caveat_text?: string }[]
+interface Sheet {
+  id: string
+  title: string
+  caveat_text?: string
+  copies?: number
+}
+
+/** One kind of thing whose papers are printed. */
+interface Source {
+  find: (page: EstatePage) => Sheet[] | Promise<Sheet[]>
   load: (id: string) => Promise<Blob>
   check?: (id: string) => Promise<{ papers: number; warnings: { message: string }[] }>
+}
+
+interface Paper extends Source {
+  words: string
+  none: string
+  also?: Source
 }
 
 const listRunning = (page: EstatePage) =>
@@ -32,14 +47,29 @@ const BALLOTS: Pick<Paper, 'load' | 'check'> = {
   check: (id) => send(() => api.GET('/api/v1/staff/motions/{id}/print-check', byId(id))),
 }
 
-export type PaperName = 'notices' | 'forms' | 'ballots' | 'results' | 'posters'
+async function listSurveys(page: EstatePage): Promise<(Sheet & { homes: number })[]> {
+  const survey = findRunningSurvey(await loadRow(page.estate.id))
+  return survey ? [{ id: survey.survey_id, title: survey.title, homes: survey.homes }] : []
+}
+
+export type PaperName = 'notices' | 'forms' | 'questionnaires' | 'ballots' | 'results' | 'posters'
 
 export const PAPERS: Record<PaperName, Paper> = {
   notices: {
     words: '公告',
-    none: '没有进行中的意愿征询或表决',
+    none: '没有进行中的意愿征询、表决或满意度调查',
     find: listRunning,
     load: (id) => send(() => api.GET('/api/v1/staff/motions/{id}/notice.pdf', { ...byId(id), parseAs: 'blob' })),
+    also: {
+      find: listSurveys,
+      load: (id) => send(() => api.GET('/api/v1/staff/surveys/{id}/poster.pdf', { ...byId(id), parseAs: 'blob' })),
+    },
+  },
+  questionnaires: {
+    words: '问卷',
+    none: '没有进行中的满意度调查',
+    find: async (page) => (await listSurveys(page)).map((survey) => ({ ...survey, copies: survey.homes })),
+    load: (id) => send(() => api.GET('/api/v1/staff/surveys/{id}/questionnaire.pdf', { ...byId(id), parseAs: 'blob' })),
   },
   forms: {
     words: '征询表',
@@ -77,21 +107,25 @@ export const PAPERS: Record<PaperName, Paper> = {
   },
 }
 
+async function findSheets(source: Source | undefined, page: EstatePage): Promise<(Sheet & { source: Source })[]> {
+  return source ? (await source.find(page)).map((sheet) => ({ ...sheet, source })) : []
+}
+
 /** Downloads each estate's own paper, and saves them as one file in the order of the list. */
 export function newPrintBatch(paper: Paper): Batch {
-  const files = new Map<string, Blob[]>()
+  const files = new Map<string, Part[]>()
 
   async function plan(page: EstatePage): Promise<Plan> {
-    const found = paper.find(page)
+    const found = [...(await findSheets(paper, page)), ...(await findSheets(paper.also, page))]
     if (!found.length) return { note: paper.none }
     files.set(page.estate.id, [])
-    const checks = paper.check ? await Promise.all(found.map(({ id }) => paper.check!(id))) : []
+    const checks = await Promise.all(found.flatMap(({ id, source }) => source.check?.(id) ?? []))
     const papers = checks.reduce((sum, check) => sum + check.papers, 0)
     const warnings = checks.flatMap((check) => check.warnings.map(({ message }) => message))
 
     async function run(): Promise<void> {
-      const own: Blob[] = []
-      for (const { id } of found) own.push(await paper.load(id))
+      const own: Part[] = []
+      for (const { id, source, copies = 1 } of found) own.push({ file: await source.load(id), copies })
       files.set(page.estate.id, own)
     }
     const note = joinTitles(found) + (papers ? `，${papers} 张` : '')

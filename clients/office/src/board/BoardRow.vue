@@ -21,6 +21,8 @@ const place = computed((): string =>
   [props.namesStreet && props.row.street, props.row.community, props.row.zone].filter(Boolean).join(' · '),
 )
 
+const SURVEY_STATES: Record<string, string> = { scheduled: '未开始', open: '进行中', closed: '已截止' }
+
 const dueWords = computed((): string => (props.row.next?.code === 'count_and_seal' ? '前办理' : '截止'))
 
 const stageWords = computed((): string => {
@@ -89,12 +91,17 @@ const stageWords = computed((): string => {
     </td>
     <td class="consent">
       <BoardConsent v-if="row.bar" :bar="row.bar" :buildings="row.building_bars" :home="owner.home" />
-      <span v-else-if="!row.satisfaction" class="soft">尚未征询</span>
+      <span v-else-if="!row.satisfaction && !row.survey" class="soft">尚未征询</span>
       <div v-if="row.satisfaction?.valid">
         <b>{{ sayRate(row.satisfaction) }}</b>
         <small>{{ [row.satisfaction.formula, row.satisfaction.source_note].filter(Boolean).join(' · ') }}</small>
       </div>
       <small v-else-if="row.satisfaction">满意率：{{ row.satisfaction.lack }}</small>
+      <small v-if="row.survey">
+        <FigureLink :to="'/surveys/' + row.survey.survey_id" right="surveys.read">
+          满意度调查{{ SURVEY_STATES[row.survey.status] }}
+        </FigureLink>
+      </small>
     </td>
     <td class="n paid">
       <template v-if="row.paid_bp !== null">

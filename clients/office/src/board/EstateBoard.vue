@@ -17,6 +17,7 @@ import BoardHead from './BoardHead.vue'
 import BoardMoney from './BoardMoney.vue'
 import BoardTable from './BoardTable.vue'
 import BoardTiles from './BoardTiles.vue'
+import SatisfactionPapers from './SatisfactionPapers.vue'
 import { useTicked } from './ticked'
 
 // An import leads here with its number of homes, its first estate, and the votes that keep their earlier owners.
@@ -42,17 +43,19 @@ const { data: firstDay } = useQuery(async () =>
   <LoadState :data="board" :failed="failed" @again="refresh">
     <template v-if="board">
       <BoardHead :board="board" :title="isEmpty ? '小区' : `${board.area.name}的 ${count(board.estates)} 个小区`">
-        <MenuButton v-if="keepsRegistry" words="更多">
-          <RouterLink class="button" to="/bindings">核对身份 {{ bindings?.total || '' }}</RouterLink>
-          <RouterLink class="button" to="/endings">变更登记</RouterLink>
-          <RouterLink class="button" to="/grid-members">网格员和楼栋</RouterLink>
-          <RouterLink class="button" to="/representations">谁替业主投票</RouterLink>
-          <RouterLink class="button" to="/data-requests">居民申请更正</RouterLink>
-          <RouterLink v-if="!isEmpty" class="button" to="/estates/import">导入名册</RouterLink>
-          <RouterLink class="button" to="/estates/outline">按楼栋建立小区</RouterLink>
-          <DownloadButton name="本月报表.xlsx" :load="loadMonthly">下载本月报表</DownloadButton>
-          <PracticeEstate v-if="!isEmpty" />
-        </MenuButton>
+        <MenuButton words="更多">
+          <SatisfactionPapers v-if="!isEmpty && may('reports.export')" />
+          <template v-if="keepsRegistry">
+            <RouterLink class="button" to="/bindings">核对身份 {{ bindings?.total || '' }}</RouterLink>
+            <RouterLink class="button" to="/endings">变更登记</RouterLink>
+            <RouterLink class="button" to="/grid-members">网格员和楼栋</RouterLink>
+            <RouterLink class="button" to="/representations">谁替业主投票</RouterLink>
+            <RouterLink class="button" to="/data-requests">居民申请更正</RouterLink>
+            <RouterLink v-if="!isEmpty" class="button" to="/estates/import">导入名册</RouterLink>
+            <RouterLink class="button" to="/estates/outline">按楼栋建立小区</RouterLink>
+            <DownloadButton name="本月报表.xlsx" :load="loadMonthly">下载本月报表</DownloadButton>
+            <PracticeEstate v-if="!isEmpty" /> </template
+        ></MenuButton>
       </BoardHead>
       <p v-if="Number(stored)" class="told ok stored next" role="status">
         已保存 {{ count(Number(stored)) }} 套。有待补的，点“待补”的数字补上；下一步在小区页面办理。

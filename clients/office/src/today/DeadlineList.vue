@@ -17,19 +17,21 @@ const soon = (d: Deadline) => daysLeft(d.at) <= 1
 const POLL_EVENTS: Record<string, string> = { opens: '开始', closes: '截止', count_ends: '未办理的自动出结果' }
 const eventWords = (d: Deadline): string | undefined => (d.board_estate_id && POLL_EVENTS[d.event]) || CODES.deadline[d.event]
 
-/** The estates whose polls or posted results share a date are one row. */
+const GROUPS: Record<string, string> = { motion: '意愿征询', survey: '满意度调查', notice: '结果公示' }
+
+/** The estates whose polls, surveys or posted results share a date are one row. */
 const rows = computed((): (Deadline & { link: string })[] => {
   const groups = new Map<string, Deadline[]>()
   for (const d of props.deadlines) {
-    const key = [d.event, d.at, d.board_estate_id ? '' : d.id + d.title].join(' ')
+    const key = [d.type, d.event, d.at, d.board_estate_id ? '' : d.id + d.title].join(' ')
     groups.set(key, [...(groups.get(key) ?? []), d])
   }
   return [...groups.values()].map((group) => {
     const first = group[0]!
     const estateIds = [...new Set(group.flatMap((d) => d.board_estate_id ?? []))]
     if (estateIds.length < 2) return { ...first, link: PAGES[first.type](first.id) }
-    const link = may('overview.read') ? linkToTicked(estateIds) : '/motions'
-    return { ...first, title: `${first.estate}等 ${estateIds.length} 个小区的${first.type === 'motion' ? '意愿征询' : '结果公示'}`, link }
+    const link = may('overview.read') ? linkToTicked(estateIds) : `/${first.type}s`
+    return { ...first, title: `${first.estate}等 ${estateIds.length} 个小区的${GROUPS[first.type]}`, link }
   })
 })
 </script>

@@ -1,0 +1,33 @@
+package surveys
+
+import (
+	"context"
+	"net/http"
+	"time"
+
+	"gongdi/api"
+	"gongdi/api/body/surveybody"
+	"gongdi/api/staff"
+	"gongdi/model"
+)
+
+func (h *handlers) registerStart(a *api.API) {
+	route := staff.PostRoute("/estates/{id}/satisfaction-surveys", staff.SurveysTag,
+		"publish the template satisfaction_short for an estate, named and by door, unless such a survey runs there",
+		model.WriteSurveys)
+	route.Status = http.StatusCreated
+	api.Handle(a, staff.OnEstate(h.Registry, route), h.startSatisfaction)
+}
+
+type surveyStart struct {
+	ClosesAt     time.Time `json:"closes_at" doc:"it opens at once"`
+	FairlyCounts bool      `json:"fairly_counts,omitempty" doc:"基本满意 counts as satisfied"`
+}
+
+func (h *handlers) startSatisfaction(ctx context.Context, in *struct {
+	ID   string `path:"id"`
+	Body surveyStart
+}) (*api.Body[surveybody.OpenedSurvey], error) {
+	v, err := h.Surveys.StartSatisfaction(ctx, api.Caller(ctx), in.ID, in.Body.ClosesAt, in.Body.FairlyCounts)
+	return h.answerWithSurvey(v, err)
+}

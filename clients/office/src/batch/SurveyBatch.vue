@@ -1,0 +1,49 @@
+<script setup lang="ts">
+import { reactive } from 'vue'
+import { api, want } from '../api/client'
+import { useQuery } from '../api/query'
+import { daysAhead } from '../motions/draft'
+import ActionNote from '../parts/ActionNote.vue'
+import DateField from '../parts/DateField.vue'
+import type { Estate } from './batch'
+import BatchDialog from './BatchDialog.vue'
+import PrintBatch from './PrintBatch.vue'
+import { newSurveyBatch } from './surveys'
+
+defineProps<{ estates: Estate[] }>()
+
+const SURVEY_DAYS = 14
+const form = reactive({ closes_at: daysAhead(SURVEY_DAYS, '18:00'), fairly_counts: false })
+const batch = newSurveyBatch(form)
+const now = new Date().toISOString()
+
+const { data: template, failed } = useQuery(async () => {
+  const { items } = await want(api.GET('/api/v1/staff/survey-templates'))
+  return items.find(({ code }) => code === 'satisfaction_short')
+})
+</script>
+
+<template>
+  <BatchDialog
+    title="发起满意度调查"
+    deed="发布"
+    hint="只发布勾选的小区，发布后居民马上可以填。"
+    done-hint="请打印公告，贴到各单元门口。"
+    :estates="estates"
+    :batch="batch"
+  >
+    <ol class="w" aria-label="题目">
+      <li v-for="question in template?.questions" :key="question.code">{{ question.label }}</li>
+    </ol>
+    <ActionNote class="w" :refused="failed" />
+    <DateField v-model="form.closes_at" class="w" label="截止" time required :min="now" />
+    <div class="w ticks">
+      <label><input v-model="form.fairly_counts" type="checkbox" /> “基本满意”计入满意率</label>
+    </div>
+    <p class="w soft">一户一份，不匿名，问卷上写明会按门牌查看。要匿名或改题目，请到“问卷”里发起。</p>
+    <template #after="{ done }">
+      <PrintBatch paper="notices" :estates="done" />
+      <PrintBatch paper="questionnaires" :estates="done" />
+    </template>
+  </BatchDialog>
+</template>

@@ -1,0 +1,37 @@
+package reporting
+
+import (
+	"time"
+
+	"gongdi/model"
+	"gongdi/model/rule/way"
+	"gongdi/service/surveys"
+)
+
+// BoardSurvey is the latest published survey on an estate's renewal.
+type BoardSurvey struct {
+	SurveyID string             `json:"survey_id"`
+	Title    string             `json:"title"`
+	Status   model.SurveyStatus `json:"status" enum:"@survey_status"`
+	EndsAt   time.Time          `json:"ends_at"`
+	Homes    int64              `json:"homes" doc:"that it asks in this estate"`
+	CanPost  bool               `json:"can_post" doc:"it runs in this estate alone, and the reader may yet tick post_notice"`
+}
+
+// isBoardSurvey is an SQL condition on a survey s: the board acts on it.
+const isBoardSurvey = `(s.audience_type = 'estate' AND s.motion_id = '' AND s.questions LIKE '%"overall":true%')`
+
+func (s *Service) newBoardSurvey(caller model.Caller, e *surveys.EstateSurvey) *BoardSurvey {
+	if e == nil {
+		return nil
+	}
+	v := e.Survey
+	status := v.StatusAt(s.Now())
+	return &BoardSurvey{SurveyID: v.ID, Title: v.Title, Status: status, EndsAt: e.EndedAt, Homes: e.Homes,
+		CanPost: status != model.SurveyClosed && awaitsPosting(v) && caller.Role.May(model.WriteSurveys)}
+}
+
+// awaitsPosting leaves out a survey of several estates, because its one tick stands for all of them.
+func awaitsPosting(v *model.Survey) bool {
+	return v.AudienceType == model.ToEstate && !v.Ticks.Has(way.PostNotice)
+}
