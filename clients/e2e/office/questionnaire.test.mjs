@@ -150,7 +150,7 @@ test('the console, the report, the export and the phone show the same figures', 
     await page.getByText(words).last().waitFor()
   const rows = (await page.getByRole('row').allInnerTexts()).map((row) => row.trim().replace(/\s+/g, ' '))
   for (const row of [
-    '总体是否满意 0 2 0 3 0 0 40.00% 2/5 户 56.00',
+    '总体是否满意 1 1 2 1 0 40.00% 2/5 户 56.00',
     '其他 2 户 66.67%',
     '噪声大 1 户 33.33%',
     '说不上来 1 户 33.33%',
