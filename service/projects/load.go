@@ -120,7 +120,8 @@ func (s *Service) saidIn(ctx context.Context, caller model.Caller, sheet *ledger
 	var numbers []string
 	for _, r := range sheet.rows {
 		for i := range r.heads {
-			if slices.ContainsFunc(consentColumns, func(c column) bool { return c.head == columns[i].head }) {
+			isThis := func(c column) bool { return c.head == columns[i].head }
+			if isThis(rateBaseColumn) || slices.ContainsFunc(consentColumns, isThis) {
 				numbers = append(numbers, r.cellText(numberHead))
 				break
 			}
