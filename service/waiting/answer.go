@@ -63,7 +63,7 @@ func (s *Service) Answer(ctx context.Context, caller model.Caller, bindingID str
 
 // admit checks that the poll or survey is open and would take the content. A close waits for the transaction.
 func (s *Service) admit(tx *gorm.DB, q Question, home string, c Content) error {
-	hasChoice := c.Choice != "" || len(c.Items)+len(c.Options) > 0
+	hasChoice := c.Choice != "" || len(c.Items) > 0
 	switch {
 	case q.Survey != nil && hasChoice:
 		return fault.InvalidField("body.choice", "问卷只填各题的回答")

@@ -44,7 +44,6 @@ type Subject struct {
 type Content struct {
 	Choice  vote.Choice     `json:"choice,omitempty" enum:"agree,oppose,abstain" doc:"in a poll"`
 	Items   []string        `json:"items,omitempty" maxItems:"50"`
-	Options []string        `json:"options,omitempty" maxItems:"60"`
 	Answers opinion.Answers `json:"answers,omitempty" doc:"to the survey, or to the poll's questionnaire"`
 	Ticked  []string        `json:"sensitive_consents,omitempty" maxItems:"100"`
 }
@@ -56,8 +55,7 @@ func (c Content) toForm(propertyID string) surveys.FilledForm {
 }
 
 func (c Content) toVote(motionID, voterID string) ballot.Vote {
-	return ballot.Vote{MotionID: motionID, VoterID: voterID, Choice: c.Choice, Items: c.Items, Options: c.Options,
-		Form: c.toForm("")}
+	return ballot.Vote{MotionID: motionID, VoterID: voterID, Choice: c.Choice, Items: c.Items, Form: c.toForm("")}
 }
 
 // answer is a stored answer with its home, and with its poll or survey as they are now.

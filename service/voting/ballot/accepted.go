@@ -18,14 +18,11 @@ import (
 // ErrReceiptOfAnswers refuses to strike a line of the receipt log that accepting has written.
 var ErrReceiptOfAnswers = fault.New(fault.Conflict, "receipt_of_answers", "这条登记属于手机作答，不能作废；计入有误的，请撤回那一户")
 
-// ValidateVote returns the error with which Cast would refuse a vote for its time or its content. It does not look at
-// who casts it or at what the voter has cast.
+// ValidateVote returns the error with which Cast would refuse a poll's vote for its time or its content. It does not
+// look at who casts it or at what the voter has cast.
 func (s *Service) ValidateVote(tx *gorm.DB, v Vote) error {
 	m, _, err := s.lockVoterIfOpen(tx, v.MotionID, v.VoterID)
 	if err != nil {
-		return err
-	}
-	if err := m.checkVote(&v); err != nil {
 		return err
 	}
 	if err := m.checkItems(v.Items); err != nil {
@@ -68,9 +65,6 @@ func (s *Service) EnterAccepted(tx *gorm.DB, poll *model.Motion, answers []Accep
 	if err := takesPaper(poll, m.now); err != nil {
 		return err
 	}
-	if err := s.loadForm(tx, m); err != nil {
-		return err
-	}
 	line, err := s.logAnswers(tx, m, answers)
 	if err != nil {
 		return err
@@ -106,12 +100,9 @@ func (s *Service) enterAnswer(tx *gorm.DB, m *lockedMotion, a AcceptedAnswer, li
 	if err != nil {
 		return err
 	}
-	if err := m.checkVote(&a.Vote); err != nil {
-		return err
-	}
 	b := &model.Ballot{
 		MotionID: m.ID, VoterID: row.ID, Version: row.Version + 1, ID: a.EntryID, Area: row.Area,
-		Channel: vote.Paper, Proof: model.ProofAccepted, Choice: a.Choice, Items: a.Items, Marks: a.Marks,
+		Channel: vote.Paper, Proof: model.ProofAccepted, Choice: a.Choice, Items: a.Items,
 		SignedOn: quantity.DateOf(a.AnsweredAt), CastAt: m.now, StaffID: a.StaffID, Relation: a.Relation,
 	}
 	if line != nil {
