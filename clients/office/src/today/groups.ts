@@ -51,7 +51,7 @@ function splitKinds(job: Job): Kind[] {
     const step = task.places[0]?.step
     const key = [job.code, step?.code, step?.button].join(' ')
     const kind = kinds.get(key) ?? { key, label: task.label, tasks: [] }
-    if (kind.label !== task.label) kind.label = step!.button // a step's title can name a figure or a stage
+    if (kind.label !== task.label) kind.label = step?.button ?? job.label // a step's title can name a figure or a stage
     kind.tasks.push(task)
     kinds.set(key, kind)
   }
