@@ -71,7 +71,7 @@ func (a *announcement) drawDoorList() {
 		a.writeInSize(doorSize+2, "请找到您家，看看对不对。")
 		a.writeInSize(doorTextSize, "本表不写选了什么。“—”是没有交票，或者票没有计入。")
 		if a.r.Doubts.PhoneAnswers != "" {
-			a.writeInSize(doorTextSize, "用手机答、经社区核对的，也写作“纸票”。")
+			a.writeInSize(doorTextSize, "用手机答、经社区核对的，也写作“手机”。")
 		}
 		a.continued = func() { a.writeInSize(doorSize, name+"（续）") }
 		a.drawStairwells(building)

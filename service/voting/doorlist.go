@@ -21,6 +21,7 @@ type ListedDoor struct {
 	Label      string `json:"label"`
 	Building   string `json:"building"`
 	TookPart   string `json:"took_part" enum:"online,paper,proxy,none" doc:"none also for a ballot that did not count"`
+	Accepted   bool   `json:"accepted,omitempty" doc:"the paper is a phone's answer that a clerk accepted"`
 }
 
 // OwnDoor is an entry as its owner sees it.
@@ -60,6 +61,7 @@ func (r *records) readDoors(db *gorm.DB, m *model.Motion) (list []sealedDoor, _ 
 		if v := counted[door.VoterID]; v != nil {
 			door.TookPart = string(v.Channel)
 			door.OnPaper = v.Channel != vote.Online && !r.byVoter[v.ID][v.CurrentVersion-1].Entry().Phone
+			door.Accepted = door.OnPaper && r.byVoter[v.ID][v.CurrentVersion-1].Proof == model.ProofAccepted
 		}
 	}
 	return list, nil
@@ -123,6 +125,9 @@ func (s *Service) WriteDoorList(ctx context.Context, caller model.Caller, m *mod
 func (s *Service) addDoors(ctx context.Context, m *model.Motion, list []sealedDoor, r *document.Result) (err error) {
 	for _, door := range list {
 		room := strings.TrimPrefix(strings.TrimPrefix(door.Label, door.Building), door.Unit)
+		if door.Accepted { // an owner who handed in a paper must see that a phone's answer counted instead
+			door.TookPart = string(vote.Online)
+		}
 		r.Doors = append(r.Doors, document.ListedDoor{Building: door.Building, Unit: door.Unit, Floor: door.Floor,
 			Room: cmp.Or(room, door.Label), TookPart: document.Participation(door.TookPart)})
 	}

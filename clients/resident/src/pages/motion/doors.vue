@@ -65,7 +65,7 @@ onPageLoad((q) => {
     <view class="paper list">
       <view v-for="door in data.items" :key="door.property_id" class="row still">
         <view class="strong">{{ door.label }}</view>
-        <view class="row-word">{{ WAYS[door.took_part] }}</view>
+        <view class="row-word">{{ WAYS[door.accepted ? 'online' : door.took_part] }}</view>
       </view>
     </view>
     <template #foot><button class="do" @click="goBack">看完了</button></template>
