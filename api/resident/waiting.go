@@ -42,6 +42,9 @@ func (h *handlers) showWaitingAnswer(ctx context.Context, in *struct {
 	}
 	body.Motion = new(h.newMotionBody(api.Caller(ctx), form.Motion, nil))
 	body.Motion.Roll = rollBody{}
+	if err := h.addOutcome(ctx, body.Motion); err != nil {
+		return nil, err
+	}
 	if err := h.addQuestionnaire(ctx, form.Motion.ID, body.Motion); err != nil {
 		return nil, err
 	}

@@ -100,8 +100,10 @@ func TestAnAcceptedAnswerWeighsAsAPaperAndIsNotShownToItsClerk(t *testing.T) {
 		w.cast(later, w.poll, 5, "oppose").Want(200)
 
 		const words = "手机作答，社区核对后计入2份。核对通过的5份中，姓名与名册对不上的1份，后被工作人员撤回或改录的2份，" +
-			"后由已核实的住户更改的1份；另有不予计入的1份，未核对的1份。"
+			"后由已核实的住户更改的1份；另有不予计入或本人撤回的1份，未核对的1份。"
 		w.wantResult(2, 2, words, "1份由工作人员按征询表录入，其中1份没有扫描件")
+		w.Get(bound, "/api/v1/motions/"+w.poll+"/participation").Has(`"took_part":"paper","accepted":true`)
+		all[2].read("/me/bindings/" + all[2].request + "/answer?motion_id=" + w.poll).Has(`"outcome":"not_passed"`)
 		w.tally().Has(`"phone_answers":{"counted":2,"accepted":5,"unmatched":1,"refused":1,"undecided":1,"overridden":2}`)
 		wantPrinted(t, w.Get(w.clerk, staffAPI+"estates/"+w.estates["变迁里"]+"/consent.pdf"), words)
 	})

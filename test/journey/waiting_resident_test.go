@@ -216,6 +216,6 @@ func TestWaitingAnswersAndTheirRequestsExpire(t *testing.T) {
 		wantStored(30*day, "contents 0, accounts 4, names 1, requests 1")
 		wantStored(3*365*day, "contents 0, accounts 0, names 0, requests 1")
 		w.logStaffIn()
-		w.verifyResult(w.poll, "核对后计入1份", "不予计入的2份，未核对的1份")
+		w.verifyResult(w.poll, "核对后计入1份", "不予计入或本人撤回的2份，未核对的1份")
 	})
 }

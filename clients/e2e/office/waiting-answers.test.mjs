@@ -59,7 +59,7 @@ test('the list sorts a poll’s answers, and says what came of each', async () =
 
   const { page, dialog, click, send } = await at('community', poll.path)
   await page.setViewportSize({ width: 1366, height: 768 })
-  await page.getByText(/另有 \d 户手机作答，等您核对/).waitFor()
+  await page.getByText(/另有 \d 份手机作答，等您核对/).waitFor()
   await link(page, '去核对').click()
   await page.getByText('4 户已经勾好').waitFor()
   await rowOf(page, '测试租').locator(`[href="tel:${phone}"]`).waitFor()
@@ -164,7 +164,7 @@ test('a closed poll and its row on the board lead to the list instead of the res
   await page.getByText('1 个核对完手机作答才能出结果').waitFor()
   assert.equal(await page.getByRole('button', { name: /出结果/ }).count(), 0)
   await inspect(page, 'waiting-board')
-  await link(rowOf(page, place.name), '1 户手机作答待核对').click()
+  await link(rowOf(page, place.name), '1 份手机作答待核对').click()
   await click('计入这 1 户')
   await link(page, '回到征询').click()
   await click('出结果')

@@ -258,3 +258,18 @@ test('a connection that fails at the code asks again, and does not send her to t
   await giveNumber(p, '101')
   await p.sees('也能投票')
 })
+
+test('after a wrong door she finds her own, and is asked again', async (t) => {
+  const { estate } = await makeThinList()
+  const p = await openBallot(t, await publishPoll(estate))
+  await p.follow(AGREE, '提交：同意', '不是这套房子', '去掉', '确定', '重新找我家')
+  await p.follow('1单元', '201', '是，并同意条款', '允许')
+  await p.fill(0, '赵测试')
+  await p.follow('去投票', AGREE, '提交：同意')
+  await p.sees(RECEIVED)
+  const rows = await decideAll(estate, 'accept')
+  assert.deepEqual(
+    rows.map((row) => row.label),
+    ['1栋1单元201'],
+  )
+})

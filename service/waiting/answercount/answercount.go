@@ -106,5 +106,5 @@ func (a PhoneAnswers) Describe() string {
 	if replaced := a.Accepted - a.Counted - a.Overridden; replaced > 0 {
 		text += fmt.Sprintf("，后由已核实的住户更改的%d份", replaced)
 	}
-	return text + fmt.Sprintf("；另有不予计入的%d份，未核对的%d份。", a.Refused, a.Undecided)
+	return text + fmt.Sprintf("；另有不予计入或本人撤回的%d份，未核对的%d份。", a.Refused, a.Undecided)
 }

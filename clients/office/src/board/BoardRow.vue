@@ -73,7 +73,7 @@ const stageWords = computed((): string => {
         :to="'/waiting-answers?motion=' + row.poll.motion_id"
         right="bindings.decide"
       >
-        {{ row.poll.waiting_answers }} 户手机作答待核对
+        {{ row.poll.waiting_answers }} 份手机作答待核对
       </FigureLink>
       <small>
         <template v-if="place">{{ place }} · </template>{{ count(row.homes) }} 户

@@ -62,7 +62,7 @@ const seal = useAction(async () => {
       <p v-else-if="!motion.waiting_answers" class="soft">征询表都录完了，就可以出结果。出结果后不能再录入。</p>
       <ActionNote :refused="seal.refused.value" />
       <template v-if="motion.waiting_answers">
-        <p>还有 {{ count(motion.waiting_answers) }} 户手机作答没有计入，核对完才能出结果。</p>
+        <p>还有 {{ count(motion.waiting_answers) }} 份手机作答没有计入，核对完才能出结果。</p>
         <RouterLink class="button go deed" :to="'/waiting-answers?motion=' + motion.id">核对手机作答</RouterLink>
       </template>
       <button v-else class="deed" :class="{ go: !mayExtend }" :disabled="seal.busy.value" @click="seal.run">

@@ -9,7 +9,7 @@ defineProps<{ of: 'motion' | 'survey'; id: string; waiting?: number; blocks?: st
 <template>
   <p v-if="waiting" class="told waiting-note">
     <span>
-      另有 {{ count(waiting) }} 户手机作答，等{{ mayDecideAnswers() ? '您' : '社区' }}核对{{
+      另有 {{ count(waiting) }} 份手机作答，等{{ mayDecideAnswers() ? '您' : '社区' }}核对{{
         blocks ? `。核对完才能${blocks}，否则这些回答就算不上了。` : ''
       }}
     </span>

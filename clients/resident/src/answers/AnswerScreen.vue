@@ -12,7 +12,7 @@ import type { Binding } from '../use/request'
 import { moment } from '../words/dates'
 import { sayState, type Matter } from './matters'
 
-const props = defineProps<{ title: string; request: Binding; matter: Matter; chosen?: string; link: string }>()
+const props = defineProps<{ title: string; request: Binding; matter: Matter; chosen?: string; link: string; result?: string }>()
 const emit = defineEmits<{ change: [] }>()
 defineOptions({ options: { virtualHost: true } })
 
@@ -20,18 +20,19 @@ const words = computed(() => sayState(props.matter))
 const waits = computed(() => props.matter.state === 'waiting')
 const given = computed(() => (props.chosen ? `您选了：${props.chosen}` : '您答好了'))
 
-function findOtherHome() {
+// What the pages that find a home need to lead back to this question.
+const wayBack = computed(() => {
   const { motion_id: motion, survey_id: survey } = props.matter
-  const after = { motion, scene: survey && 'q:' + survey, answer: 'now' }
-  go('bind/stair', { estate: props.request.estate_id, name: props.request.estate, ...after })
-}
+  const { estate_id: estate, estate: name } = props.request
+  return { estate, name, motion, scene: survey && 'q:' + survey, answer: 'now' }
+})
 </script>
 <template>
   <Screen
     :title="title"
     first
     :who="`${request.estate} ${request.label}`"
-    :aloud="[words.head, words.line, waits ? given : matter.title]"
+    :aloud="[words.head, words.line, waits ? given : matter.title, result ?? '']"
   >
     <view :class="['ask', matter.state === 'accepted' ? 'huge good' : '']">{{ words.head }}</view>
     <view class="lead plain">{{ words.line }}</view>
@@ -47,7 +48,8 @@ function findOtherHome() {
       <view class="event">核对完{{ sayHowTold('answer_decided') }}</view>
     </view>
     <view v-else class="paper text">{{ matter.title }}</view>
-    <view v-if="matter.state === 'not_counted' && request.telephone" class="paper list">
+    <view v-if="result" class="paper strong">{{ result }}</view>
+    <view v-if="!waits && request.telephone" class="paper list">
       <CallRow name="社区电话" :number="request.telephone" />
     </view>
     <view v-if="waits" class="paper list">
@@ -62,9 +64,9 @@ function findOtherHome() {
     </view>
     <view v-if="Date.parse(matter.closes_at) > Date.now()">
       <ForwardButton :link="link" />
-      <button class="more" @click="findOtherHome">我还有一套房子 ›</button>
+      <button class="more" @click="go('bind/stair', wayBack)">我还有一套房子 ›</button>
     </view>
-    <button v-if="waits" class="more" @click="go('me/move', { id: request.id })">不是这套房子，去掉 ›</button>
+    <button v-if="waits" class="more" @click="go('me/move', { id: request.id, ...wayBack })">不是这套房子，去掉 ›</button>
     <template #foot><NextButton /></template>
   </Screen>
 </template>

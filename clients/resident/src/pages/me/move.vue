@@ -5,12 +5,13 @@ import { call } from '../../api/call'
 import ChoiceScreen from '../../parts/ChoiceScreen.vue'
 import MessageScreen from '../../parts/MessageScreen.vue'
 import Opening from '../../parts/Opening.vue'
-import { goBack } from '../../platform/navigate'
+import { goBack, replaceBy } from '../../platform/navigate'
 import { onPageLoad } from '../../platform/params'
 import { useQuery } from '../../use/query'
 import { useWrite } from '../../use/write'
 
-const title = '搬走'
+const wayBack = ref<Record<string, string | undefined>>({}) // to a question that she answered at the wrong door
+const title = computed(() => (wayBack.value.answer ? '选错了房子' : '搬走'))
 const id = ref('')
 const done = ref(false)
 const { data, failed, show } = useQuery(
@@ -37,8 +38,9 @@ function answer(value: string) {
   write.submit('搬走的事', 'me/move', 'delete', '/api/v1/me/bindings/{id}', { path: { id: id.value } })
 }
 
-onPageLoad((params) => {
-  id.value = params.id ?? ''
+onPageLoad(({ id: request, ...rest }) => {
+  id.value = request ?? ''
+  wayBack.value = rest
   show()
 })
 </script>
@@ -50,7 +52,9 @@ onPageLoad((params) => {
     who=" "
     head="这套房子去掉了"
     line="弄错了，可以在“我家”里再加上。"
-  />
+  >
+    <button v-if="wayBack.answer" class="do calm" @click="replaceBy('bind/stair', wayBack)">重新找我家，再答一次</button>
+  </MessageScreen>
   <ChoiceScreen
     v-else
     :title="title"

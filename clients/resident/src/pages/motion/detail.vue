@@ -38,7 +38,7 @@ import { endDay, endMoment, moment } from '../../words/dates'
 import type { Answers } from '../../words/form'
 import { sayAddress, withPlace } from '../../words/homes'
 import {
-  ballotOf, ballotToAsk, casterOf, choices, choiceWord, countedOf, formAnswersOf, formOf, homesOf, isOwnPaper, isToCast, sayDoorList, sayDoubt, type Choice,
+  ballotOf, ballotToAsk, casterOf, choices, choiceWord, countedOf, formAnswersOf, formOf, homesOf, isOwnPaper, isToCast, sayDoorList, sayDoubt, stateOf, type Choice,
 } from '../../words/motion'
 import { phrases, shortTitle } from '../../words/plain'
 import OtherHomes from '../bind/OtherHomes.vue'
@@ -211,6 +211,7 @@ function goOn() {
     :request="request"
     :matter="matter"
     :chosen="choiceWord(ballot.choice)"
+    :result="motion.status === 'open' ? '' : stateOf(motion).head"
     :link="link"
     @change="change"
   />
