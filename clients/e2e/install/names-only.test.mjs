@@ -116,7 +116,10 @@ async function answer(t, code, { name, room, choice }) {
 async function acceptFive(t) {
   await logIn('/today')
   clicks = 0
-  await page.getByRole('link', { name: /^去办理：.*手机作答/ }).first().click()
+  await page
+    .getByRole('link', { name: /^去办理：.*手机作答/ })
+    .first()
+    .click()
   await press('计入这 5 户')
   await page.getByText('已计入 5 户').waitFor()
   assert.ok(clicks <= MOST_CLICKS, `${clicks} clicks`)

@@ -30,7 +30,14 @@ function loadScan(file_id: string): Promise<unknown> {
     </div>
     <p v-else-if="doubt.accepted" class="told related">
       这是社区核对后计入的手机作答，没有纸质材料。
-      <RouterLink v-if="mayDecideAnswers()" :to="{ path: '/waiting-answers', query: { state: 'accepted', home: doubt.property_id, motion: doubt.motion_id } }">谁答的</RouterLink>
+      <RouterLink
+        v-if="mayDecideAnswers()"
+        :to="{
+          path: '/waiting-answers',
+          query: { state: 'accepted', home: doubt.property_id, motion: doubt.motion_id },
+        }"
+        >谁答的</RouterLink
+      >
     </p>
     <p v-else-if="!doubt.decided_at" class="told">
       {{ doubt.on_paper ? '录入时没有扫描件，请调取原件核对。' : '没有纸质材料，请向本户核实。' }}

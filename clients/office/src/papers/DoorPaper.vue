@@ -36,8 +36,10 @@ async function retracted() {
 <template>
   <p v-if="paper.failed.value" class="late" role="alert">{{ paper.failed.value.message }}</p>
   <p v-if="paper.data.value" class="state" :class="{ told: paper.data.value.state === 'unconfirmed' }">
-    {{ isAccepted ? ACCEPTED + '：' : '纸质票' }}{{ describeState(paper.data.value.state, paper.data.value) }} <br /><small
-      >{{ paper.data.value.staff.name }} {{ dayAndTime(paper.data.value.entered_at) }} {{ isAccepted ? '核对' : '录入' }}</small
+    {{ isAccepted ? ACCEPTED + '：' : '纸质票' }}{{ describeState(paper.data.value.state, paper.data.value) }}
+    <br /><small
+      >{{ paper.data.value.staff.name }} {{ dayAndTime(paper.data.value.entered_at) }}
+      {{ isAccepted ? '核对' : '录入' }}</small
     >
   </p>
   <p class="actions">
@@ -47,7 +49,9 @@ async function retracted() {
     <button v-if="may('print_papers')" @click="asked = 'print'">补打{{ paperOf(motion) }}</button>
     <button v-if="retractable && may('check_paper') && !needsAnother" @click="asked = 'retract'">录错撤回</button>
   </p>
-  <p v-if="retractable && needsAnother" class="hint">本人{{ isAccepted ? '计入的手机作答' : '录错户的票' }}，须由另一位同事在此撤回。</p>
+  <p v-if="retractable && needsAnother" class="hint">
+    本人{{ isAccepted ? '计入的手机作答' : '录错户的票' }}，须由另一位同事在此撤回。
+  </p>
   <PrintDialog v-if="asked === 'print'" :motion="motion" :home="home" @close="asked = ''" />
   <RetractDialog
     v-if="asked === 'retract'"

@@ -49,7 +49,9 @@ const seal = useAction(async () => {
       <DateField v-model="until" time required label="延长到" />
       <label>原因（向居民公布）<input v-model="reason" required maxlength="200" /></label>
       <ActionNote :refused="extend.refused.value" />
-      <button class="deed" :class="{ go: !motion.waiting_answers }" :disabled="extend.busy.value"><LineIcon name="calendar-plus" /> 延长</button>
+      <button class="deed" :class="{ go: !motion.waiting_answers }" :disabled="extend.busy.value">
+        <LineIcon name="calendar-plus" /> 延长
+      </button>
     </form>
     <div>
       <template v-if="mayExtend">

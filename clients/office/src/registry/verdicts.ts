@@ -51,7 +51,12 @@ export const VERDICTS = {
     list: 'sold',
     addsOwner: true,
   },
-  refuse: { title: '不通过', icon: 'user-round-x', effect: '写明原因，申请人能看到。名册不变，待核对的手机作答不计入。', deed: '不通过' },
+  refuse: {
+    title: '不通过',
+    icon: 'user-round-x',
+    effect: '写明原因，申请人能看到。名册不变，待核对的手机作答不计入。',
+    deed: '不通过',
+  },
 } satisfies Record<string, Verdict>
 
 export type VerdictCode = keyof typeof VERDICTS

@@ -34,7 +34,8 @@ async function decide(deed: keyof typeof OUTCOMES, answers: Answer[]): Promise<v
     }
   } finally {
     await props.reload() // also after an error, before which some batches may have been decided
-    if (decided) done.value = deed === 'accept' ? `已计入 ${count(decided)} 户。` : `${nameAnswer(answers[0]!)}：没有计入。`
+    if (decided)
+      done.value = deed === 'accept' ? `已计入 ${count(decided)} 户。` : `${nameAnswer(answers[0]!)}：没有计入。`
     if (deed === 'accept' || surprises.value.length) scrollTo(0, 0)
   }
 }

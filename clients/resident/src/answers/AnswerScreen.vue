@@ -12,7 +12,14 @@ import type { Binding } from '../use/request'
 import { moment } from '../words/dates'
 import { sayState, type Matter } from './matters'
 
-const props = defineProps<{ title: string; request: Binding; matter: Matter; chosen?: string; link: string; result?: string }>()
+const props = defineProps<{
+  title: string
+  request: Binding
+  matter: Matter
+  chosen?: string
+  link: string
+  result?: string
+}>()
 const emit = defineEmits<{ change: [] }>()
 defineOptions({ options: { virtualHost: true } })
 
@@ -66,7 +73,9 @@ const wayBack = computed(() => {
       <ForwardButton :link="link" />
       <button class="more" @click="go('bind/stair', wayBack)">我还有一套房子 ›</button>
     </view>
-    <button v-if="waits" class="more" @click="go('me/move', { id: request.id, ...wayBack })">不是这套房子，去掉 ›</button>
+    <button v-if="waits" class="more" @click="go('me/move', { id: request.id, ...wayBack })">
+      不是这套房子，去掉 ›
+    </button>
     <template #foot><NextButton /></template>
   </Screen>
 </template>

@@ -17,7 +17,9 @@ import { sayAbout } from '../../../shared/poll'
 const props = defineProps<{ vote: Motion | PublicMotion; first?: boolean; unbound?: boolean }>()
 defineEmits<{ bind: [] }>()
 const state = computed(() => stateOf(props.vote))
-const headline = computed(() => withPlace(props.vote.scope.label, isAssembly(props.vote) ? props.vote.title : props.vote.question))
+const headline = computed(() =>
+  withPlace(props.vote.scope.label, isAssembly(props.vote) ? props.vote.title : props.vote.question),
+)
 const summary = computed(() => sayAbout(props.vote))
 const ballot = computed(() => ('my_ballots' in props.vote ? props.vote.my_ballots[0] : undefined))
 </script>

@@ -113,7 +113,9 @@ watch(ids, (uploaded) => {
     </view>
     <view v-if="typed?.digits" class="lead">您填的：{{ typed.name }}，{{ typed.digits }}</view>
     <view v-if="typed?.paused" class="lead">这套房子今天核对的次数太多，明天可以再填。</view>
-    <button class="more" @click="emit('edit')">{{ mayTryDigits ? '填身份证后6位，在手机上试试' : '填错了，改一改' }} ›</button>
+    <button class="more" @click="emit('edit')">
+      {{ mayTryDigits ? '填身份证后6位，在手机上试试' : '填错了，改一改' }} ›
+    </button>
     <button v-if="!isBusy" class="more" @click="emit('leaveNumber')">{{ contactWords }} ›</button>
     <FileGallery :files="gallery" />
     <button v-if="stored.length && !isBusy" class="more" @click="removeLast">不要第{{ stored.length }}张</button>
@@ -121,7 +123,9 @@ watch(ids, (uploaded) => {
     <button v-if="failed" class="do calm" @click="send(0)">再传一次</button>
     <button v-else :class="['do', canTake ? 'calm' : 'off']" @click="canTake && take()">
       <view v-if="stored.length >= MOST_PHOTOS">最多{{ MOST_PHOTOS }}张</view>
-      <view v-else><LineIcon name="camera" />{{ stored.length ? '再拍一张' : '拍' + paperWords[binding.relation] }}</view>
+      <view v-else
+        ><LineIcon name="camera" />{{ stored.length ? '再拍一张' : '拍' + paperWords[binding.relation] }}</view
+      >
     </button>
     <view class="lead">传了照片，社区也要当面或视频见到您。照片加密保存，有结果后30天删除。</view>
     <view class="lead">社区核实了{{ sayHowTold('binding_verified') }}。</view>

@@ -10,7 +10,15 @@ import Screen from '../../parts/Screen.vue'
 import { go, goBack, replaceBy } from '../../platform/navigate'
 import { onPageLoad } from '../../platform/params'
 import { useQuery } from '../../use/query'
-import { dropFinishedTarget, findLatest, formatCameFor, isOnlyToAnswer, parseCameFor, resume, type Binding } from '../../use/request'
+import {
+  dropFinishedTarget,
+  findLatest,
+  formatCameFor,
+  isOnlyToAnswer,
+  parseCameFor,
+  resume,
+  type Binding,
+} from '../../use/request'
 import { readAfter, type AfterBinding } from '../../use/scanned'
 import { sayStale } from '../../words/stale'
 import ContactForm from './ContactForm.vue'
@@ -32,7 +40,9 @@ const { data, at, failed, show, refresh } = useQuery(
 )
 const binding = computed(() => data.value?.binding)
 const cameFor = computed(() => (scanned.value ? formatCameFor(scanned.value) : binding.value?.came_for))
-const lacksName = computed(() => binding.value?.status === 'pending' && binding.value.needs_name && !binding.value.in_review)
+const lacksName = computed(
+  () => binding.value?.status === 'pending' && binding.value.needs_name && !binding.value.in_review,
+)
 
 onPageLoad(async (params) => {
   id.value = params.id ?? ''
@@ -61,7 +71,8 @@ function showSaved(saved: Binding) {
   if (asksContact.value) closeContact()
 }
 function closeContact() {
-  if (isOnlyToAnswer(binding.value!)) goBack() // to her answer
+  if (isOnlyToAnswer(binding.value!))
+    goBack() // to her answer
   else asksContact.value = false
 }
 function applyAgain() {

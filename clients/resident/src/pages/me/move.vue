@@ -53,7 +53,9 @@ onPageLoad(({ id: request, ...rest }) => {
     head="这套房子去掉了"
     line="弄错了，可以在“我家”里再加上。"
   >
-    <button v-if="wayBack.answer" class="do calm" @click="replaceBy('bind/stair', wayBack)">重新找我家，再答一次</button>
+    <button v-if="wayBack.answer" class="do calm" @click="replaceBy('bind/stair', wayBack)">
+      重新找我家，再答一次
+    </button>
   </MessageScreen>
   <ChoiceScreen
     v-else
