@@ -1,1 +1,0 @@
-import{C as r}from"./index-BeQXGQXB.js";const s=["full","half","third","grey","dark"],t=Object.entries(r.grade).map(([a,o],e)=>({code:a,words:o,look:s[e]})),c=a=>t.map(o=>({value:Number(a[o.code]??0),look:o.look})),O={2:"两级",3:"三级",4:"四级",5:"五级"};export{t as G,O as S,c as g};

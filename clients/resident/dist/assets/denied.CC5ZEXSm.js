@@ -1,1 +1,0 @@
-import{Z as e,x as n,a4 as i}from"./index-rAx1FM1S.js";function r(r){const{data:t,show:a}=e(()=>"denied",()=>i("get","/api/v1/me/entries",{query:{denied:!0}}));return{denied:n(()=>{var e,n;return null!=(n=null==(e=t.value)?void 0:e.items.filter(r))?n:[]}),showDenied:a}}export{r as u};

@@ -1,1 +1,0 @@
-const n={owner:"房主",tenant:"租客",family:"家里人"},a={owner:"房产证",tenant:"租房合同",family:"户口本"},t=n=>"owner"===n.relation?"申请收到了，手机上没能对上。":"申请收到了。房主在手机上确认了，就不用来。",e=n=>"pending"===n.status?{head:"社区正在核实您家",button:n.in_review?"看进度":"看去哪里、带什么"}:{head:"您的申请没有通过",button:"看原因，再申请"};export{t as a,a as p,n as r,e as s};
