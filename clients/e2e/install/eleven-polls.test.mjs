@@ -205,6 +205,18 @@ test('a typo that was published is withdrawn at once, except where somebody has 
   for (const name of ['发起意愿征询 10', '下一步', '发布 10 个小区', '关闭']) await press(name, page)
 })
 
+/** An owners' vote that is on hold stands in the same job as the polls, under other words. */
+async function showHeldVoteToo() {
+  const todo = await ask('GET', '/staff/todo', undefined, await newToken())
+  const { places } = todo.items.find((job) => job.code === 'holds')
+  places.push({ ...places[0], on_board: false, title: '另一项表决' })
+  await page.route('**/staff/todo*', (route) => route.fulfill({ json: todo }))
+  await page.reload()
+  await page.getByText('另一项表决').waitFor()
+  await page.unroute('**/staff/todo*')
+  await page.reload()
+}
+
 test('after a night without the server, the street ends eleven holds with one reason', async () => {
   const withdrawn = (await listPolls('西街')).find((m) => m.status === 'cancelled')
   await clock.passDays(clock.daysUntil(withdrawn.closes_at) - 0.4, page)
@@ -213,6 +225,7 @@ test('after a night without the server, the street ends eleven holds with one re
   await assert.rejects(resumption, /motion_not_held/)
   await comeToWork()
   await inspect(page, 'polls-today-held')
+  await showHeldVoteToo()
   await openTask('意愿征询因服务中断暂缓')
   await expectButtons('已张贴 11', '结束暂缓 11', '延长 11')
   await inspect(page, 'polls-held')
