@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"gorm.io/gorm"
@@ -23,6 +24,7 @@ type Rate struct {
 	Record               *outside.Record
 	EndedOn              quantity.Date
 	ByStaff              surveys.EnteredCount // set by AddEntered
+	hasSmallerRound      bool                 // a later source of its rank had too few answers to replace it
 }
 
 func (r *Rate) followsAcceptance(acceptedOn quantity.Date) bool {
@@ -58,6 +60,8 @@ func (r *records) findRate(estateID string, acceptedOn, by quantity.Date) *Rate 
 			counted = next
 		case next.rank(acceptedOn) == counted.rank(acceptedOn) && 2*next.Answered >= counted.Answered:
 			counted = next
+		case next.rank(acceptedOn) == counted.rank(acceptedOn):
+			counted.hasSmallerRound = true
 		}
 	}
 	return counted
@@ -177,8 +181,20 @@ func (r *Rate) DescribeLack() string {
 	return ""
 }
 
-// DescribeSource says what a reader must know of the source; it is empty for an overall question.
+// DescribeRound says why the latest round does not count; it is empty if it does.
+func (r *Rate) DescribeRound() string {
+	if !r.hasSmallerRound {
+		return ""
+	}
+	return "最近一轮作答不到" + r.EndedOn.Words() + "那一轮的一半，未予采用"
+}
+
+// DescribeSource says what a reader must know of the source; it is empty for the latest overall question.
 func (r *Rate) DescribeSource() string {
+	return strings.Trim(r.describeKind()+"；"+r.DescribeRound(), "；")
+}
+
+func (r *Rate) describeKind() string {
 	switch {
 	case r.Record.IsObjected():
 		return way.OutsideMark + "，有异议待答复"

@@ -95,7 +95,7 @@ func newRateTable(estates []Estate, rates map[string]*projects.Rate) *document.W
 	if sum.Estates > 0 {
 		total := newRateCell(sum, sum.Numerator())
 		table.Counts = append(table.Counts, document.WeeklyCount{Label: "满意率", Value: total.Value, Unit: total.Below})
-		table.Notes = listSumNotes(sum)
+		table.Notes = append(listSumNotes(sum), describeEnds(listed))
 	}
 	for _, note := range slices.Sorted(maps.Keys(namesByNote)) {
 		names := namesByNote[note]
@@ -138,12 +138,15 @@ func listEstateNotes(r *projects.Rate) []string {
 	switch {
 	case r.DescribeLack() != "":
 		return []string{"未列入（" + r.DescribeLack() + "）"}
-	case r.Record.IsObjected():
+	case r.Record.IsObjected(), r.Record != nil && r.DescribeRound() != "":
 		return []string{r.DescribeSource()}
 	case r.Record != nil:
 		return nil
 	}
 	notes := []string{"按“" + r.Rated.Title() + "”一题统计"}
+	if round := r.DescribeRound(); round != "" {
+		notes = append(notes, round)
+	}
 	if r.Survey.Anonymous {
 		notes = append(notes, "匿名问卷不记录由谁录入")
 	}
@@ -166,4 +169,16 @@ func listSumNotes(sum projects.RateSum) []string {
 		notes = append(notes, "没有的数字留空，每列只合计有数字的小区。")
 	}
 	return notes
+}
+
+// describeEnds says when the sources of one or more rates ended.
+func describeEnds(rates []*projects.Rate) string {
+	first := rates[0].EndedOn
+	last := first
+	for _, r := range rates {
+		first = min(first, r.EndedOn)
+		last = max(last, r.EndedOn)
+	}
+	days := slices.Compact([]string{first.Words(), last.Words()})
+	return "所列调查于" + strings.Join(days, "至") + "截止；还在进行的调查未列入。"
 }
