@@ -26,6 +26,7 @@ type Door struct {
 	AnsweredAt    *time.Time          `json:"answered_at,omitempty" doc:"in a named survey"`
 	Late          bool                `json:"late,omitempty" doc:"typed or accepted after the close"`
 	OwnAcceptance bool                `json:"own_acceptance,omitempty" doc:"the caller accepted the answer, and so cannot take it back"`
+	Waiting       bool                `json:"waiting,omitempty" doc:"an answer from a phone awaits a clerk's decision"`
 	EnteredBy     string              `json:"-"`
 }
 
@@ -39,6 +40,8 @@ func answerColumns(v *model.Survey) string {
 	}
 	return `, COALESCE(r.channel, '') AS channel, COALESCE(r.entered_by, '') AS entered_by, r.answered_at,
 COALESCE(r.late, 0) AS late, CASE WHEN r.channel = 'door' THEN r.relation ELSE '' END AS relation,
+EXISTS (SELECT 1 FROM waiting_answers w WHERE w.property_id = h.property_id AND w.survey_id = h.survey_id
+AND w.state = 'waiting') AS waiting,
 COALESCE(r.channel = 'accepted' OR r.channel = 'mini_program' AND r.relation = 'owner', 0) AS final`
 }
 

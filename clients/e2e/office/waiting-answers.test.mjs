@@ -206,6 +206,15 @@ test('a survey’s false answer is taken back, and its results wait for the list
   }
   assert.equal((await staff('GET', path + '/results')).responses, 0)
 
+  await at('community', path + '?do=enter_papers')
+  await page.getByLabel('门牌', { exact: true }).fill('1-2-201')
+  await page.keyboard.press('Enter')
+  await page.getByText('这户有手机作答，请先核对').waitFor()
+  await inspect(page, 'waiting-at-paper')
+  await click('仍要录入')
+  await page.getByLabel('填写人').waitFor()
+  await click('清空')
+
   await staff('POST', path + '/close')
   await at('community', path)
   await page.getByText('核对完才能公开结果').waitFor()

@@ -3,6 +3,8 @@ import { computed, ref } from 'vue'
 import { useRouter } from 'vue-router'
 import { useAction } from '../api/action'
 import { api, want } from '../api/client'
+import { may } from '../board/board'
+import SatisfactionPapers from '../board/SatisfactionPapers.vue'
 import { daysAhead } from '../motions/draft'
 import ActionNote from '../parts/ActionNote.vue'
 import DeedButton from '../parts/DeedButton.vue'
@@ -91,6 +93,7 @@ async function end(): Promise<void> {
       :load="() => api.GET('/api/v1/staff/surveys/{id}/report.pdf', asFile)"
       >打印报告</DownloadButton
     >
+    <SatisfactionPapers v-if="survey.status === 'closed' && hasScores && may('reports.export')" />
   </MenuButton>
   <MenuButton words="更多">
     <button v-if="survey.status === 'open'" @click="reminding = true">提醒未填写住户</button>

@@ -32,10 +32,11 @@ const fitsShortForm = (q: Question, i: number, all: Question[]): boolean => {
 }
 const isShort = props.survey.questions[0]!.type === 'satisfaction' && props.survey.questions.every(fitsShortForm)
 
-/** The door that the keys are for. One that has an answer waits for 改. */
+/** The door that the keys are for. One that has an answer, also a waiting one, waits for 改. */
 const openDoor = computed((): Door | undefined => {
   if (!chosen.value || !mayEnterAt(props.survey, chosen.value)) return undefined
-  return !chosen.value.answered || isCorrecting.value ? chosen.value : undefined
+  const isFree = !chosen.value.answered && !chosen.value.waiting
+  return isFree || isCorrecting.value ? chosen.value : undefined
 })
 watch(chosen, (door) => emit('shown', door?.property_id))
 
@@ -134,11 +135,11 @@ defineExpose({ pick, clear, chosen, correct: (door: Door) => run(() => correct(d
       </label>
       <p v-if="chosen" role="status">
         <b>{{ nameDoor(survey, chosen) }}</b><br />
-        <span :class="chosen.answered ? 'amber' : 'soft'">{{
-          isCorrecting && openDoor ? '将替换原来的回答' : describeAnswered(survey, chosen)
+        <span :class="chosen.answered || chosen.waiting ? 'amber' : 'soft'">{{
+          isCorrecting && openDoor?.answered ? '将替换原来的回答' : describeAnswered(survey, chosen)
         }}</span>
         <template v-if="!openDoor">
-          <button v-if="mayEnterAt(survey, chosen)" class="link" @click="run(() => correct(chosen!))">改</button>
+          <button v-if="mayEnterAt(survey, chosen)" class="link" @click="run(() => correct(chosen!))">{{ chosen.answered ? '改' : '仍要录入' }}</button>
           <button v-if="mayTakeBackAt(survey, chosen)" class="link" @click="emit('takeBack', chosen)">撤回</button>
           <small v-if="chosen.own_acceptance" class="soft">（您计入的，要撤回须由同事办理）</small>
         </template>

@@ -49,6 +49,9 @@ async function openCase({ estate_id, label, words, grade }: Schema['SurveysRemar
         {{ nameDoor(survey, home) }}
         留过可能有险情的话，原话已随回答更改、撤回或不予计入而删除。请今天联系这户问明，本提示只显示一次。
       </p>
+      <p v-if="data!.items.some((remark) => remark.danger)" class="told">
+        可能有险情的，请现在就联系这户或转为反映：看过以后，今日待办不再提醒。
+      </p>
       <table v-if="data!.total" class="t tight">
         <thead>
           <tr>

@@ -76,7 +76,7 @@ function linkToEarlier(answer: Answer): string {
             <p v-for="reason in answer.reasons" :key="reason.code" class="amber">{{ reason.message }}</p>
             <span v-if="!answer.reasons.length" class="soft">对得上</span>
             <small v-if="isAnswered(answer)" class="soft">
-              请向这户问清。原来的没错，就点“不计入”；社区录错或计错了，{{ answer.survey_id ? '截止前可' : '先'
+              请向这户问清。原来的才是业主的意思，就点“不计入”；否则{{ answer.survey_id ? '截止前可' : '先'
               }}<RouterLink :to="linkToEarlier(answer)">撤回原来的</RouterLink
               >（您自己计入的，要请同事撤回），再来勾上。
             </small>
