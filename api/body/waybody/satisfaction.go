@@ -5,8 +5,8 @@ import (
 	"gongdi/service/projects"
 )
 
-// EstateSatisfaction is an estate's satisfaction rate with its base and its source.
-type EstateSatisfaction struct {
+// StaffEstateSatisfaction is an estate's satisfaction rate with its base and its source. Its name is published.
+type StaffEstateSatisfaction struct {
 	SurveyID  string          `json:"survey_id" doc:"empty for an outside record"`
 	RecordID  string          `json:"outside_record_id,omitempty"`
 	Answers   int64           `json:"answers" doc:"from this estate"`
@@ -21,12 +21,12 @@ type EstateSatisfaction struct {
 }
 
 // NewEstateSatisfaction shows a rate; nil for none.
-func NewEstateSatisfaction(r *projects.Rate) *EstateSatisfaction {
+func NewEstateSatisfaction(r *projects.Rate) *StaffEstateSatisfaction {
 	if r == nil {
 		return nil
 	}
 	sum := projects.SumRates(r)
-	body := &EstateSatisfaction{Answers: r.Answered, Homes: r.Homes, Rate: (*api.Hundredths)(sum.Percent()),
+	body := &StaffEstateSatisfaction{Answers: r.Answered, Homes: r.Homes, Rate: (*api.Hundredths)(sum.Percent()),
 		Satisfied: sum.Numerator(), Valid: sum.Valid, Unit: sum.Unit(), Source: r.DescribeSource(), Lack: r.DescribeLack()}
 	if body.Rate != nil {
 		body.Formula = sum.DescribeFormula()

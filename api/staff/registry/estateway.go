@@ -21,12 +21,12 @@ type estateWay struct {
 	Willing   *estateConsent                  `json:"willingness,omitempty" doc:"the willingness vote that has passed"`
 	Scheme    *estateConsent                  `json:"scheme_vote,omitempty" doc:"the vote on the scheme that has passed"`
 
-	Delays           []project.Gap                         `json:"delays" doc:"the project's planned days that have passed, and its overdue problems"`
-	Verdict          project.Verdict                       `json:"verdict,omitempty" doc:"of the findings: eligible, incomplete, not_eligible or excluded"`
-	RuledOut         string                                `json:"ruled_out,omitempty" doc:"why it is not eligible or excluded, and what the county can do; left out once the county has admitted it"`
-	Agreement        api.Maybe[reporting.Agreement]        `json:"agreement" doc:"the consent to the scheme, else the willingness, as on the board"`
-	WillingAgreement api.Maybe[reporting.Agreement]        `json:"willingness_agreement"`
-	Satisfaction     api.Maybe[waybody.EstateSatisfaction] `json:"satisfaction" doc:"the survey or outside record that gives the estate its rate"`
+	Delays           []project.Gap                              `json:"delays" doc:"the project's planned days that have passed, and its overdue problems"`
+	Verdict          project.Verdict                            `json:"verdict,omitempty" doc:"of the findings: eligible, incomplete, not_eligible or excluded"`
+	RuledOut         string                                     `json:"ruled_out,omitempty" doc:"why it is not eligible or excluded, and what the county can do; left out once the county has admitted it"`
+	Agreement        api.Maybe[reporting.Agreement]             `json:"agreement" doc:"the consent to the scheme, else the willingness, as on the board"`
+	WillingAgreement api.Maybe[reporting.Agreement]             `json:"willingness_agreement"`
+	Satisfaction     api.Maybe[waybody.StaffEstateSatisfaction] `json:"satisfaction" doc:"the survey or outside record that gives the estate its rate"`
 }
 
 type estateConsent struct {

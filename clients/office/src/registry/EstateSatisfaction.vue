@@ -7,7 +7,7 @@ import { sayBase } from '../surveys/estateRate'
 import { count } from '../words'
 
 // An estate's satisfaction rate, with its base and its source.
-defineProps<{ satisfaction: Schema['EstateSatisfaction'] }>()
+defineProps<{ satisfaction: Schema['StaffEstateSatisfaction'] }>()
 </script>
 
 <template>
