@@ -16,7 +16,7 @@ import (
 var smallEstates = []struct {
 	name, community              string
 	builtYear, buildings, floors int
-	advance                      func(*Street, context.Context, string) error // nil where the year rules it out, or a poll runs
+	advance                      func(*Street, context.Context, string) error // nil if too new, or while a poll runs
 }{
 	{"食品厂宿舍", "新城社区", 1995, 2, 7, (*Street).findEligible},
 	{"邮电局宿舍", "石岭社区", 1991, 2, 5, (*Street).askBySurvey},

@@ -127,7 +127,8 @@ func (s *Service) describeSurvey(ctx context.Context, estateID string, said *pro
 	if denied > 0 {
 		words += fmt.Sprintf("有 %d 户业主提出过代录的不是本人所答。", denied)
 	}
-	phoned, err := s.describePhoneAnswers(ctx, said.WillingSurvey.Title, answercount.Filter{SurveyID: c.ID, EstateID: estateID})
+	phoned, err := s.describePhoneAnswers(ctx, said.WillingSurvey.Title,
+		answercount.Filter{SurveyID: c.ID, EstateID: estateID})
 	return words + phoned, err
 }
 

@@ -108,7 +108,8 @@ func (s *Service) Printed(ctx context.Context, caller model.Caller, r *Results,
 		return out, err
 	}
 	out.Consent = newConsentReport(r.Survey, consent)
-	phoned, err := answercount.Count(s.DB.Read(ctx), answercount.Filter{MotionID: r.Survey.MotionID, SurveyID: r.Survey.ID}, s.Now())
+	phoned, err := answercount.Count(s.DB.Read(ctx),
+		answercount.Filter{MotionID: r.Survey.MotionID, SurveyID: r.Survey.ID}, s.Now())
 	if err != nil {
 		return out, err
 	}

@@ -59,7 +59,8 @@ func (s *Service) nameEstates(ctx context.Context, v *model.Survey) (string, err
 	if !isWide(v) {
 		return "", nil
 	}
-	const query = "SELECT name FROM estates WHERE id IN (SELECT estate_id FROM survey_homes WHERE survey_id = ?) ORDER BY name"
+	const query = `SELECT name FROM estates
+WHERE id IN (SELECT estate_id FROM survey_homes WHERE survey_id = ?) ORDER BY name`
 	var names []string
 	if err := s.DB.Read(ctx).Raw(query, v.ID).Scan(&names).Error; err != nil {
 		return "", fmt.Errorf("name the estates of survey %s: %w", v.ID, err)

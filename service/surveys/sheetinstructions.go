@@ -23,20 +23,20 @@ var (
 
 // readInstructions warns of the jumps and blanks in question i that no condition or text question carries out.
 func (r *sheetReader) readInstructions(i int) {
-	const jumpWarning = "里的跳题说明不起作用：请给要跳过的每道题填写“显示条件”，否则人人都会被问到"
+	const advice = "里的跳题说明不起作用：请给要跳过的每道题填写“显示条件”，否则人人都会被问到"
 	q := &r.questions[i]
 	p := &r.places[i]
 	isBranched := q.ShowIf != nil || slices.ContainsFunc(r.questions, func(later opinion.Question) bool {
 		return dependsOn(later, q) && !later.Inline
 	})
 	if typedJump.MatchString(q.Label) && strings.Contains(q.Label, "题") && !isBranched {
-		r.warn(cellLocation(p.sheet, p.at[labelColumn][0], p.row), quoteCell(q.Label)+jumpWarning)
+		r.warn(cellLocation(p.sheet, p.at[labelColumn][0], p.row), quoteCell(q.Label)+advice)
 	}
 	for j := range min(len(q.Options), len(p.options)) {
 		o := &q.Options[j]
 		if jump := typedJump.FindStringSubmatch(o.Label); jump != nil {
 			if r.findNextNumber(i, o) != rule.Digits(rule.Fold(jump[1]+jump[2])) {
-				r.warn(p.optionLocation(j), quoteCell(o.Label)+jumpWarning)
+				r.warn(p.optionLocation(j), quoteCell(o.Label)+advice)
 			}
 			continue
 		}

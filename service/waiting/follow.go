@@ -141,7 +141,8 @@ var (
 )
 
 const (
-	overdueAnswers = "SELECT w.id FROM " + answercount.Tables + " WHERE w.state = 'waiting' AND (NOT " + answercount.IsInTime + `
+	overdueAnswers = "SELECT w.id FROM " + answercount.Tables + " WHERE w.state = 'waiting' AND (NOT " +
+		answercount.IsInTime + `
 OR NOT EXISTS (SELECT 1 FROM bindings b WHERE b.id = w.binding_id AND b.status IN ('pending', 'verified'))) LIMIT 500`
 	idleRequests = `SELECT b.id FROM bindings b WHERE b.status = 'pending' AND b.to_answer = 1 AND b.created_at <= @since
 AND NOT EXISTS (SELECT 1 FROM waiting_answers w WHERE w.resident_id = b.resident_id AND w.property_id = b.property_id

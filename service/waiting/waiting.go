@@ -73,7 +73,8 @@ type answer struct {
 
 const (
 	answerColumns = "w.*, " + registry.EstateColumns + `, p.label, COALESCE(m.title, q.title) AS title,
-COALESCE(rv.id, '') AS voter_id, ` + answercount.IsInTime + " AS is_in_time, " + answercount.IsOverridden + ` AS is_overridden,
+COALESCE(rv.id, '') AS voter_id, ` + answercount.IsInTime + ` AS is_in_time,
+` + answercount.IsOverridden + ` AS is_overridden,
 (COALESCE(rv.choice NOT IN ('', 'invalid') OR rv.invalid_reason = 'disputed' OR rv.unconfirmed > 0, 0)
 OR EXISTS (SELECT 1 FROM survey_responses r WHERE r.survey_id = w.survey_id AND r.party_id = p.id)) AS is_answered,
 EXISTS (SELECT 1 FROM waiting_answers o WHERE o.state = 'waiting' AND o.property_id = p.id AND o.id <> w.id

@@ -29,6 +29,16 @@ type layout struct {
 // same people.
 type ownerColumns struct{ names, documents, kinds, phones []int }
 
+// markRoleChoices reads a column such as 业主/租户 as roles, if another holds the names.
+func (t *table) markRoleChoices() {
+	hasNames := t.hasColumn(func(c column) bool { return c.field == owner && c.who == anyone })
+	for i, c := range t.columns {
+		if hasNames && c.rank >= 0 && roleChoice.MatchString(c.word) {
+			t.columns[i].meaning = meaning{field: role}
+		}
+	}
+}
+
 // layoutOf chooses among the columns of a table.
 func layoutOf(t *table) layout {
 	l := layout{table: t, shared: -1}
@@ -38,12 +48,8 @@ func layoutOf(t *table) layout {
 	var persons []column
 	var strange []int // columns that may be a person under a word that is not known
 	related := t.hasColumn(func(c column) bool { return relation.MatchString(c.word) })
-	hasNames := t.hasColumn(func(c column) bool { return c.field == owner && c.who == anyone })
-	for i, c := range t.columns {
-		if hasNames && c.rank >= 0 && roleChoice.MatchString(c.word) { // 业主/租户 beside 姓名 holds no names
-			c.meaning = meaning{field: role}
-			t.columns[i] = c
-		}
+	t.markRoleChoices()
+	for _, c := range t.columns {
 		if related && c.field == owner && c.who == anyone {
 			c.who = household // a list of who lives there
 		}

@@ -139,7 +139,9 @@ defineExpose({ pick, clear, chosen, correct: (door: Door) => run(() => correct(d
           isCorrecting && openDoor?.answered ? '将替换原来的回答' : describeAnswered(survey, chosen)
         }}</span>
         <template v-if="!openDoor">
-          <button v-if="mayEnterAt(survey, chosen)" class="link" @click="run(() => correct(chosen!))">{{ chosen.answered ? '改' : '仍要录入' }}</button>
+          <button v-if="mayEnterAt(survey, chosen)" class="link" @click="run(() => correct(chosen!))">
+            {{ chosen.answered ? '改' : '仍要录入' }}
+          </button>
           <button v-if="mayTakeBackAt(survey, chosen)" class="link" @click="emit('takeBack', chosen)">撤回</button>
           <small v-if="chosen.own_acceptance" class="soft">（您计入的，要撤回须由同事办理）</small>
         </template>
