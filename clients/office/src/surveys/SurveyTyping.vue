@@ -53,7 +53,7 @@ const detail = computed((): string => {
   const { status, opens_at: opensAt } = props.survey
   if (status === 'scheduled') return dayAndTime(opensAt) + ' 开始后录入'
   if (props.survey.results_open && entered.value !== undefined && status === 'closed')
-    return `已录入 ${count(entered.value)} 户。结果已公开，不能补录`
+    return `已录入 ${count(entered.value)} 户。公开期间不能补录`
   if (!props.isOpened) return entered.value === undefined ? '' : `已录入 ${count(entered.value)} 户`
   if (isDecided.value) return '已有三分之二的户回答了改造意愿，不能再补录。'
   return '照着问卷：输门牌，回车；每题按一个数字，空着的按回车；最后回车。'
