@@ -26,12 +26,13 @@ async function draftMotion(place, terms) {
   return { ...motion, path: '/motions/' + motion.id }
 }
 
+const { version } = await ask('GET', '/public/privacy')
+
 /** Leaves a waiting answer from a new phone, and returns the number that WeChat confirmed. */
 async function answer(home, content, { name = '测试甲', relation = 'owner', isConfirmed = true } = {}) {
   const openid = makePerson()
   const token = await login(openid)
   const phone = String(19_905_550_000 + ++numbers)
-  const { version } = await ask('GET', '/public/privacy')
   const body = { property_id: home.id, name, relation, to_answer: true, privacy_version: version }
   if (isConfirmed) body.phone_code = (await ask('POST', '/_standin/phone-codes', { openid, phone })).code
   const { id } = await ask('POST', '/me/bindings', body, token)
