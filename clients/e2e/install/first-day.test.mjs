@@ -63,7 +63,7 @@ before(async () => {
   const [, setting, file] = manual.match(/echo "(.+)" > (\S+)/)
   // Windows PowerShell writes the file in UTF-16.
   writeFileSync(join(root, file), `\ufeff${setting.replace(HOST, '127.0.0.1:0')}\r\n`, 'utf16le')
-  const link = await start(manual.match(/\.\/gongdi (.+)/)[1].split(' '), {
+  const link = await start(manual.match(/^ *\.\/gongdi (.+)/m)[1].split(' '), {
     HTTPS_PROXY: internet.proxy,
     SSL_CERT_FILE: internet.certificate,
   })
