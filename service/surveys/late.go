@@ -36,11 +36,8 @@ func (s *Service) holdForReply(tx *gorm.DB, v *model.Survey, r Reply) (isLate bo
 }
 
 // checkLatePaper refuses a paper for a home that has an answer, or for an estate whose consent is decided.
-func (s *Service) checkLatePaper(tx *gorm.DB, v *model.Survey, paper *model.SurveyResponse) error {
-	questions, err := Questions(v)
-	if err != nil {
-		return err
-	}
+func (s *Service) checkLatePaper(tx *gorm.DB, v *model.Survey, questions []opinion.Question,
+	paper *model.SurveyResponse) error {
 	const ofEstate = " WHERE survey_id = ? AND estate_id = ?"
 	var rows []model.SurveyResponse
 	query := "SELECT id, property_id, relation, channel, answers FROM survey_responses" + ofEstate

@@ -59,7 +59,9 @@ func (s *Service) publishDraft(tx *gorm.DB, v *model.Survey) error {
 	if taken.Error != nil {
 		return fmt.Errorf("take the homes of survey %s: %w", v.ID, taken.Error)
 	}
-	v.Base, v.Stage, v.PublishedAt = taken.RowsAffected, model.SurveyPublished, &now
+	v.Base = taken.RowsAffected
+	v.Stage = model.SurveyPublished
+	v.PublishedAt = &now
 	return markOverall(v)
 }
 

@@ -71,7 +71,7 @@ func (s *Service) checkNoneRuns(tx *gorm.DB, estateID string) error {
 func FindLatestRound(all []EstateSurvey) *EstateSurvey {
 	for i := range all {
 		e := &all[i]
-		if e.Rated != nil && e.Rated.IsOverall() && e.Survey.MotionID == "" && e.Survey.Stage != model.SurveyDraft {
+		if e.Rated != nil && e.Rated.IsOverall() && e.Survey.Stage != model.SurveyDraft {
 			return e
 		}
 	}

@@ -150,7 +150,10 @@ func (h *handlers) showSurvey(ctx context.Context, survey *model.Survey,
 	_ *SurveyPath) (*api.Body[surveyPageBody], error) {
 	filter := answercount.Filter{SurveyID: survey.ID, AreaCode: api.Caller(ctx).AreaCode}
 	phoned, err := answercount.Count(h.Surveys.DB.Read(ctx), filter, h.Surveys.Now())
-	answer, err := h.answerWithSurvey(survey, err)
+	if err != nil {
+		return nil, err
+	}
+	answer, err := h.answerWithSurvey(survey, nil)
 	if err != nil {
 		return nil, err
 	}
