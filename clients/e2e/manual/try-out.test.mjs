@@ -34,7 +34,8 @@ test('试一试 is the green button of both clients, and the door turns green in
   await p.sees('投好了')
   await savePicture(p.page, 'try-receipt')
 
-  await desk.evaluate(() => dispatchEvent(new Event('focus'))) // a headless page never loses it
+  await desk.evaluate(() => dispatchEvent(new Event('blur'))) // a headless page never loses the focus
+  await desk.evaluate(() => dispatchEvent(new Event('focus')))
   const door = await desk.getByRole('button', { name: '1栋1单元301，已参与' }).boundingBox()
   assert.ok(door.y + door.height <= 650, `the door is at ${door.y}`)
   await desk.getByText(/手机 7 户/).waitFor()

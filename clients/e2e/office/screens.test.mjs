@@ -20,14 +20,13 @@ const behind = { street: [], community: [], county: [], department: [], admin: [
 before(async () => {
   const token = await logIn('street')
   const first = async (path) => (await call(token, 'GET', path)).items[0].id
-  const [closed, estate, home, scheme, notice, survey, project] = await Promise.all(
-    ['/motions?status=closed', '/estates', '/properties', '/schemes', '/notices', '/surveys', '/projects'].map(first),
+  const [open, closed, estate, home, scheme, notice, survey, project] = await Promise.all(
+    ['/motions?status=open', '/motions?status=closed', '/estates', '/properties', '/schemes', '/notices', '/surveys', '/projects'].map(first),
   )
   const lift = (await call(token, 'GET', '/lift-plans')).items[0]
   // A whole estate's vote: the draft of a building's or a stairwell's also asks for the list of those.
   const { items: running } = await call(token, 'GET', '/motions?status=open&page_size=200')
   const original = running.find((m) => m.scope.label === '临江花园' && m.kind === 'ordinary' && m.method === 'yes_no')
-  const open = original.id
   const draft = await call(token, 'POST', `/motions/${original.id}/copy`)
   const assemblies = await Promise.all(['open', 'closed'].map(async (status) => (await call(token, 'GET', '/assemblies?status=' + status)).items.at(-1).id)) // the demo's own
   const agenda = await call(token, 'POST', `/motions/${assemblies[1]}/copy`)

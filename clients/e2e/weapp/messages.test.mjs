@@ -34,8 +34,7 @@ test('every kind that the server sends to residents has a tap that asks for it',
     [],
     'kinds missing from occasions.json',
   )
-  const asks = found(sources('clients/resident/src', /\.(vue|ts)$/), /askForNews\(([^)]*)\)/g)
-  const tapped = asks.flatMap((argument) => argument.match(/(?<=')\w+(?=')/g) ?? [])
+  const tapped = found(sources('clients/resident/src', /\.(vue|ts)$/), /askForNews\('(\w+)'\)/g)
   assert.deepEqual(
     Object.keys(occasions).filter((name) => !tapped.includes(name)),
     [],

@@ -55,8 +55,12 @@ const attachments = computed(() =>
 function catchUp(): void {
   if (props.motion.status === 'open' && !session.ended) void props.refresh()
 }
-addEventListener('focus', catchUp)
-onScopeDispose(() => removeEventListener('focus', catchUp))
+const awaitReturn = (): void => addEventListener('focus', catchUp, { once: true })
+addEventListener('blur', awaitReturn) // a page that takes the focus as it opens has just been loaded
+onScopeDispose(() => {
+  removeEventListener('blur', awaitReturn)
+  removeEventListener('focus', catchUp)
+})
 </script>
 
 <template>

@@ -123,7 +123,10 @@ function finish(answers: Answers, ticked: string[]) {
   isFinished.value = true
   noteRemark(answers)
   // WeChat's panel would cover the emergency numbers.
-  if (!danger.value && !remark.isUnread.value) askForNews(requestId.value ? 'answer' : 'survey')
+  if (!danger.value && !remark.isUnread.value) {
+    if (requestId.value) askForNews('answer')
+    else askForNews('survey')
+  }
   if (requestId.value) {
     const body = { survey_id: id.value, answers, sensitive_consents: ticked }
     return write.submit('您填的', 'survey/fill', 'put', '/api/v1/me/bindings/{id}/answer', { path: { id: requestId.value }, body })
