@@ -207,6 +207,9 @@ test('a survey’s false answer is taken back, and its results wait for the list
   }
   assert.equal((await staff('GET', path + '/results')).responses, 0)
 
+  await at('community', path + '/doors?q=1栋2单元201')
+  await page.getByText('这户有手机作答，请先核对').waitFor()
+  await inspect(page, 'waiting-at-visit')
   await at('community', path + '?do=enter_papers')
   await page.getByLabel('门牌', { exact: true }).fill('1-2-201')
   await page.keyboard.press('Enter')

@@ -114,7 +114,7 @@ async function turnToNext(): Promise<void> {
         </LoadState>
       </section>
       <KeyedForm v-if="door && mayEnterAt(survey.data.value!, door)" :paper="`${door.property_id} ${papersSaved}`" :busy="store.busy.value" class="card" @turn="chosen = doorBeside($event) ?? chosen" @submit.prevent="store.run('answered')">
-        <template #head><h2>{{ nameOf(door) }}</h2></template>
+        <template #head><h2>{{ nameOf(door) }}</h2><p v-if="door.waiting && !door.answered" class="amber" role="status">{{ sayAnswered(door) }}</p></template>
         <fieldset class="who-answered" data-keys>
           <legend>填写人</legend>
           <label v-for="(words, value) in RELATIONS" :key="value"><input v-model="relation" type="radio" name="filled by" :value="value" required />{{ words }}</label>
