@@ -41,9 +41,6 @@ func (t *tableReader) judgeHome(h *listedHome) error {
 		if code == DuplicateProperty {
 			finding.Message = t.repeatedRow(h)
 		}
-		if code == OwnerMissing && len(row.NonOwners) > 0 {
-			finding.Message = "只写了租户、家属等，产权人没有填写"
-		}
 		row.Finding = cmp.Or(h.doubt, &finding)
 	}
 	if !giveShares(row.Owners, h.shares) {
@@ -176,6 +173,9 @@ func (t *tableReader) cellFinding(code Code, h *listedHome, f field) Finding {
 	found := at.newFinding(code, number, at.columnOf(f), maskCell(f, h))
 	found.Estate = h.row.Estate
 	found.Label = cmp.Or(h.row.Label(), h.row.Printed.Building+h.row.Printed.Unit+h.row.Printed.Room)
+	if code == OwnerMissing && len(h.row.NonOwners) > 0 {
+		found.Message = "只写了租户、家属等，产权人没有填写"
+	}
 	return found
 }
 

@@ -24,6 +24,19 @@ func wantPeople(t *testing.T, list, want string) {
 	}
 }
 
+func TestAHomeOfTenantsSaysWhyItHasNoOwner(t *testing.T) {
+	for _, list := range [][][]any{
+		{{"房号", "面积", "姓名", "身份"}, {"101", 80, "吴乙", "租户"}},
+		{{"房号", "姓名", "身份"}, {"101", "吴乙", "租户"}},
+	} {
+		_, report := readWith(t, Options{Estate: "金园小区", Brief: true}, tab{name: "Sheet1", rows: list})
+		last := report.Errors[len(report.Errors)-1]
+		if last.Message != "只写了租户、家属等，产权人没有填写" {
+			t.Errorf("%v: %s", list, last.Message)
+		}
+	}
+}
+
 func TestARoleIsAnotherPersonsOnlyAfterThatName(t *testing.T) {
 	for other := range strings.FieldsSeq("网格员 紧急联系人 楼栋长 监护人 配偶姓名") {
 		wantPeople(t, "姓名,身份,身份证号,"+other+"|吴乙,租户,"+person(1)+",李丁", "/吴乙")
