@@ -15,6 +15,7 @@ import (
 	"gongdi/service/access"
 	"gongdi/service/document"
 	"gongdi/service/projects"
+	"gongdi/service/waiting/answercount"
 )
 
 // WriteRates writes the satisfaction rates of some estates of an area, with their total, as a page for the county.
@@ -44,9 +45,14 @@ func (s *Service) WriteRates(ctx context.Context, caller model.Caller, area mode
 	if err := s.Projects.AddEntered(ctx, rates); err != nil {
 		return err
 	}
+	unchecked, err := s.describeUnchecked(ctx, estates, rates)
+	if err != nil {
+		return err
+	}
 	table := newRateTable(slices.DeleteFunc(estates, func(e Estate) bool {
 		return !rates[e.ID].HasAnswers() && !slices.Contains(estateIDs, e.ID)
 	}), rates)
+	table.Notes = append(unchecked, table.Notes...)
 	table.Title = area.Name + "老旧小区改造满意度汇总表"
 	table.Telephone = area.Telephone
 	if table.From, err = s.recordReport(ctx, caller, "satisfaction", area.Code, area.Code, form); err != nil {
@@ -56,6 +62,37 @@ func (s *Service) WriteRates(ctx context.Context, caller model.Caller, area mode
 		return document.WeeklyBook(w, table, nil, document.Report{Title: table.Title, From: table.From})
 	}
 	return document.WeeklyPDF(w, table)
+}
+
+// describeUnchecked returns a note on the waiting answers that can still change some rates; nil for none.
+func (s *Service) describeUnchecked(ctx context.Context, estates []Estate,
+	rates map[string]*projects.Rate) ([]string, error) {
+	surveyOf := map[string]string{} // by estate
+	for id, r := range rates {
+		if r.IsNamed() {
+			surveyOf[id] = r.Survey.ID
+		}
+	}
+	counts, err := answercount.CountByEstate(s.DB.Read(ctx), slices.Collect(maps.Values(surveyOf)), s.Now())
+	if err != nil {
+		return nil, err
+	}
+	waiting := map[string]int64{}
+	for _, c := range counts {
+		if surveyOf[c.EstateID] == c.SurveyID {
+			waiting[c.EstateID] = c.Waiting
+		}
+	}
+	var parts []string
+	for _, e := range estates {
+		if n := waiting[e.ID]; n > 0 {
+			parts = append(parts, fmt.Sprintf("%s%d份", e.Name, n))
+		}
+	}
+	if len(parts) == 0 {
+		return nil, nil
+	}
+	return []string{"尚有手机作答未核对，没有计入，核对后数字会变：" + strings.Join(parts, "、") + "。"}, nil
 }
 
 // The page prints each base below its rate; the workbook has the last three columns instead.

@@ -317,3 +317,22 @@ func TestTheSealOfTheRatesSharesAPageWithTheirTotal(t *testing.T) {
 		}
 	}, slices.Repeat([]int{1}, 22)...)
 }
+
+func TestTheCountysPageNamesAnswersThatStillWait(t *testing.T) {
+	t.Parallel()
+	eachNamesOnly(t, func(t *testing.T, w *namesOnly) {
+		id := w.survey("变迁里", object{"questions": remarkQuestions})
+		first := w.arrive(0, nil).fill(id, object{"s": "satisfied"})
+		second := w.arrive(1, nil).fill(id, object{"s": "dissatisfied"})
+		w.Post(w.clerk, staffAPI+"surveys/"+id+"/close", nil).Want(200)
+		wantPrinted(t, w.Get(w.clerk, ratesReport+".pdf"), "共0个小区", "未核对，没有计入，核对后数字会变：变迁里2份")
+		w.decide("accept", "accepted", first)
+		wantPrinted(t, w.Get(w.clerk, ratesReport+".pdf"), "100.00%1/1户", "变迁里1份")
+		w.decide("accept", "accepted", second)
+		page := w.Get(w.clerk, ratesReport+".pdf")
+		wantPrinted(t, page, "50.00%1/2户")
+		if strings.Contains(printedWords(t, page), "未核对") {
+			t.Error("the page still names waiting answers")
+		}
+	})
+}

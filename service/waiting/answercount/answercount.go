@@ -96,6 +96,25 @@ func CountInPoll(db *gorm.DB, m *model.Motion, now time.Time) (PhoneAnswers, err
 	return Count(db, Filter{MotionID: m.ID}, now)
 }
 
+// EstateCount is how many answers of an estate to a survey a clerk can still decide.
+type EstateCount struct {
+	SurveyID, EstateID string
+	Waiting            int64
+}
+
+const waitingByEstate = "SELECT w.survey_id, e.id AS estate_id, COUNT(*) AS waiting FROM " + Tables +
+	" WHERE w.survey_id IN @ids AND " + IsWaiting + " GROUP BY w.survey_id, e.id"
+
+// CountByEstate returns the counts of some surveys that are not zero.
+func CountByEstate(db *gorm.DB, surveyIDs []string, now time.Time) (counts []EstateCount, _ error) {
+	values := Parameters(now)
+	values["ids"] = surveyIDs
+	if err := db.Raw(waitingByEstate, values).Scan(&counts).Error; err != nil {
+		return nil, fmt.Errorf("count the waiting answers of %d surveys: %w", len(surveyIDs), err)
+	}
+	return counts, nil
+}
+
 // Describe words the counts for a paper. It is empty without any answers.
 func (a PhoneAnswers) Describe() string {
 	if a == (PhoneAnswers{}) {
