@@ -201,7 +201,11 @@ func (a *announcement) drawDoorListEnd(building []ListedDoor) {
 			countTakingPart(r.Doors), r.Participating.Heads)
 	}
 	advice := "请带身份证件到街道办事处反映。"
-	if len(r.DoorsCode) > 0 {
+	switch {
+	case len(r.DoorsCode) == 0:
+	case r.Doubts.PhoneAnswers != "": // most homes of such an estate are not verified
+		advice = "核实过身份的，请用微信扫右边的码；\n其他住户请带身份证件到街道办事处反映。"
+	default:
 		advice = "请用微信扫右边的码告诉我们，\n或者带身份证件到街道办事处反映。"
 	}
 	if r.Telephone != "" {

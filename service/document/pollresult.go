@@ -30,7 +30,7 @@ func (r *Result) paperCountText() string {
 		text += "其余在延长之前录入的，随延长计入；未计入的另行列明。"
 	}
 	if r.Doubts.PhoneAnswers != "" {
-		text += "以上份数含社区核对后计入的手机作答。"
+		text += "以上份数含社区核对后计入的手机作答，截止后才核对的算作截止后录入。"
 	}
 	return text
 }

@@ -217,4 +217,5 @@ type VoterRow struct {
 	OwnersMasked   string
 	Area           quantity.Area
 	Participation  Participation
+	IsAccepted     bool // the paper is an answer from a phone that a clerk accepted
 }

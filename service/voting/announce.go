@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"slices"
 
 	"gorm.io/gorm"
 
@@ -42,11 +43,18 @@ func (s *Service) AnnouncePart(ctx context.Context, caller model.Caller, id stri
 	return document.WriteResult(w, r, part)
 }
 
+const votersWithAcceptedAnswer = `SELECT v.id FROM roll_voters v JOIN ballots b ON b.motion_id = v.motion_id
+AND b.voter_id = v.id AND b.version = v.current_version WHERE v.motion_id = ? AND b.proof = 'accepted'`
+
 // Workbook writes the result as a workbook, with the roll and who took part.
 func (s *Service) Workbook(ctx context.Context, caller model.Caller, id string, w io.Writer) error {
 	r, err := s.sealedResult(ctx, id)
 	if err != nil {
 		return err
+	}
+	var accepted []string
+	if err := s.DB.Read(ctx).Raw(votersWithAcceptedAnswer, id).Scan(&accepted).Error; err != nil {
+		return fmt.Errorf("list the accepted answers of motion %s: %w", id, err)
 	}
 	var rows []document.VoterRow
 	const page = 500
@@ -56,7 +64,9 @@ func (s *Service) Workbook(ctx context.Context, caller model.Caller, id string, 
 			return err
 		}
 		for _, d := range doors {
-			rows = append(rows, voterRow(d))
+			row := voterRow(d)
+			row.IsAccepted = slices.Contains(accepted, d.ID)
+			rows = append(rows, row)
 		}
 		if len(doors) < page {
 			break
@@ -246,6 +256,9 @@ func addTally(r *document.Result, m *model.Motion, t *count.Tally) {
 	for i, c := range t.Channels {
 		row := newPart(document.Participation(c.Channel).Words(), c.Totals)
 		row.Roll, row.Withheld = document.Figure{}, channels[i]
+		if c.Channel == vote.Paper && t.PhoneAnswers.Counted > 0 {
+			row.Label += fmt.Sprintf("（含“%s”%d户）", model.AcceptedWords, t.PhoneAnswers.Counted)
+		}
 		r.Channels = append(r.Channels, row)
 	}
 	for _, item := range t.Items {

@@ -30,6 +30,7 @@ type Row struct {
 	ListedNames []string       `json:"listed_names"`
 	AnsweredAt  time.Time      `json:"answered_at"`
 	DecidedAt   *time.Time     `json:"decided_at,omitempty"`
+	Overridden  bool           `json:"overridden,omitempty" doc:"accepted, and then taken back or typed over by staff"`
 
 	Proposed  bool     `json:"proposed" doc:"ticked for the clerk"`
 	Group     string   `json:"group" enum:"ticked,unconfirmed,look" doc:"unconfirmed lacks only a listed name or a confirmed number"`
@@ -92,6 +93,7 @@ func (s *Service) newRow(a *answer, c *binding.Claimant) (row Row, err error) {
 		PropertyID: a.PropertyID, Label: a.Label, BindingID: a.BindingID, Name: c.Name, Relation: c.Request.Relation,
 		Phone: c.Phone, ListedNames: c.ListedNames, AnsweredAt: a.AnsweredAt, DecidedAt: a.DecidedAt, Group: "ticked"}
 	if a.State == model.AnswerAccepted {
+		row.Overridden = a.IsOverridden
 		row.Relation = a.Relation
 		if row.Name, err = s.Vault.Reveal(registry.BoundNameField, a.Name); err != nil {
 			return row, fmt.Errorf("decrypt waiting answer %s: %w", a.ID, err)

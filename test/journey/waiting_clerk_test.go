@@ -106,6 +106,20 @@ func TestAnAcceptedAnswerWeighsAsAPaperAndIsNotShownToItsClerk(t *testing.T) {
 		all[2].read("/me/bindings/" + all[2].request + "/answer?motion_id=" + w.poll).Has(`"outcome":"not_passed"`)
 		w.tally().Has(`"phone_answers":{"counted":2,"accepted":5,"unmatched":1,"refused":1,"undecided":1,"overridden":2}`)
 		wantPrinted(t, w.Get(w.clerk, staffAPI+"estates/"+w.estates["变迁里"]+"/consent.pdf"), words)
+		book := w.Get(w.clerk, staffMotion(w.poll)+"/result.xlsx").Want(200).Raw
+		var ways []string
+		for _, row := range table(t, book, "名册")[1:] {
+			ways = append(ways, row[5])
+		}
+		wantText(t, "the roll", fmt.Sprint(ways), "[纸质 未参与 手机作答，社区核对 手机作答，社区核对 未参与 线上 未参与]")
+		if channels := fmt.Sprint(table(t, book, "渠道")); !strings.Contains(channels, "纸质（含“手机作答，社区核对”2户）") {
+			t.Error(channels)
+		}
+		wantPrinted(t, w.Get(w.clerk, staffMotion(w.poll)+"/participation.pdf"), "其他住户请带身份证件")
+		accepted := w.Get(w.clerk, waitingAnswers+"?state=accepted").Want(200)
+		if n := strings.Count(string(accepted.Raw), `"overridden":true`); n != 2 {
+			t.Errorf("%d of 2 overridden answers are marked", n)
+		}
 	})
 }
 

@@ -55,7 +55,7 @@ const accept = useAction(() => decide('accept', ticked.value))
     <WaitingTable ref="table" :answers="answers" :is-busy="accept.busy.value" @refuse="refusing = $event" />
     <section class="card across accepting" aria-label="计入">
       <b>已选 {{ count(ticked.length) }} 户</b>
-      <span class="soft">只计入这次的回答，不算核实了身份</span>
+      <span class="soft">只计入这次的回答，不算核实了身份；计错了，须由同事撤回</span>
       <ActionNote :refused="accept.refused.value" />
       <button class="go" :disabled="!ticked.length || accept.busy.value" @click="accept.run">
         <LineIcon name="check" /> 计入这 {{ count(ticked.length) }} 户
@@ -73,7 +73,7 @@ const accept = useAction(() => decide('accept', ticked.value))
     <p>
       <b>{{ nameAnswer(refusing) }}</b>，{{ refusing.title }}
     </p>
-    <p>回答随即删除，不能恢复。居民的手机上会显示“没有计入”，不显示原因。</p>
+    <p>回答随即删除，不能恢复。居民的手机上会显示“没有计入”，不显示原因。截止前，这户还可以交纸质的。</p>
   </DeedDialog>
 </template>
 

@@ -65,7 +65,10 @@ const extent = computed((): string => {
           <tr v-for="answer in answers" :key="answer.id">
             <AnswerCells :answer="answer" />
             <td class="soft" data-label="作答">{{ dayAndTime(answer.answered_at) }}</td>
-            <td class="soft" data-label="计入">{{ dayAndTime(answer.decided_at!) }}</td>
+            <td class="soft" data-label="计入">
+              {{ dayAndTime(answer.decided_at!) }}
+              <span v-if="answer.overridden" class="tag wait">后来撤回或改录</span>
+            </td>
           </tr>
         </tbody>
       </table>
