@@ -53,8 +53,8 @@ func (s *Server) registerRoutes() {
 		Complaints: s.Complaints, Files: s.Files, Identity: s.Identity,
 	})
 	surveys.Register(s.API, surveys.Services{
-		Files: s.Files, Identity: s.Identity, Registry: s.Registry, Surveys: s.Surveys, Voting: s.Voting,
-		Waiting: s.Waiting,
+		Complaints: s.Complaints, Files: s.Files, Identity: s.Identity, Registry: s.Registry, Surveys: s.Surveys,
+		Voting: s.Voting, Waiting: s.Waiting,
 	})
 	spread.Register(s.API, spread.Services{
 		Codes: s.Codes, Identity: s.Identity, Messages: s.Messages, Notices: s.Notices, Privacy: s.Privacy,

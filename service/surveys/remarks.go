@@ -26,8 +26,11 @@ type Remark struct {
 	Words        []string `json:"words" doc:"the written answers, in the order of their questions"`
 	Danger       bool     `json:"danger,omitempty" doc:"the words may name a danger"`
 	Waiting      bool     `json:"waiting,omitempty" doc:"a waiting answer, which is listed only for a danger and has no grade"`
+	CaseID       string   `json:"complaint_id,omitempty" doc:"a case that was filed since at this door, or with these words in its stairwell"`
+	CaseNumber   string   `json:"complaint_number,omitempty"`
 
-	dangerAt *time.Time
+	AnsweredAt time.Time `json:"-"`
+	dangerAt   *time.Time
 }
 
 // Remarks is a page of remarks: dangers, the dissatisfied, then the others, each in walking order.
@@ -131,7 +134,7 @@ func findGraded(questions []opinion.Question) opinion.Question {
 
 func (d *doorAnswer) newRemark(questions []opinion.Question, answers opinion.Answers, written time.Time) Remark {
 	r := Remark{PropertyID: d.PropertyID, EstateID: d.EstateID, Estate: d.Estate, Label: d.Door,
-		Danger: namesDanger(questions, answers, written), dangerAt: d.DangerAt}
+		Danger: namesDanger(questions, answers, written), AnsweredAt: written, dangerAt: d.DangerAt}
 	for _, q := range questions {
 		if text := strings.TrimSpace(answers[q.Code].Text); q.Type == opinion.Text && text != "" {
 			r.Words = append(r.Words, text)

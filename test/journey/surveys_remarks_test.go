@@ -91,3 +91,30 @@ func TestADangerInAWaitingAnswerIsShownWithoutItsGrades(t *testing.T) {
 		wantPrinted(t, w.Get(w.clerk, staffAPI+"surveys/"+id+"/report.pdf"), "截止后补录或核对计入的有1份")
 	})
 }
+
+func TestARemarkNamesTheCaseThatWasMadeOfIt(t *testing.T) {
+	t.Parallel()
+	eachNamesOnly(t, func(t *testing.T, w *namesOnly) {
+		id := w.survey("变迁里", object{"by_door": true, "questions": remarkQuestions})
+		path := staffAPI + "surveys/" + id
+		file := func(place, text string) string {
+			return w.Post(w.clerk, staffAPI+"complaints", object{"kind": "complaint", "channel": "walk_in",
+				"estate_id": w.estates["变迁里"], "place": place, "text": text}).Want(201).Text("id")
+		}
+		file("1栋1单元201", "问卷以前说的事")
+		w.Wait(time.Minute)
+		for home, words := range []string{"屋顶渗水", "路灯不亮", "垃圾没人清", "门口有坑", ""} {
+			w.Put(w.clerk, path+"/responses/"+w.home(home),
+				object{"visit": "answered", "answers": object{"s": "dissatisfied", "t": words}}).Want(200)
+		}
+		atHerDoor := file("1栋1单元301", "居民说楼下的灯坏了")
+		inHerWords := file("1栋1单元", "垃圾没人清\n好几天了")
+		file("2栋1单元", "门口有坑")
+		list := w.Get(w.clerk, path+"/remarks").Want(200)
+		for row, want := range []any{nil, atHerDoor, inHerWords, nil, nil} {
+			if got := list.At("items", row).(map[string]any)["complaint_id"]; got != want {
+				t.Errorf("row %d names the case %v, want %v", row, got, want)
+			}
+		}
+	})
+}

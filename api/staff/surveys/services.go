@@ -2,6 +2,7 @@ package surveys
 
 import (
 	"gongdi/internal/files"
+	"gongdi/service/complaints"
 	"gongdi/service/identity"
 	"gongdi/service/registry"
 	"gongdi/service/surveys"
@@ -11,10 +12,11 @@ import (
 
 // Services are those that the routes of this package use.
 type Services struct {
-	Files    *files.Service
-	Identity *identity.Service
-	Registry *registry.Service
-	Surveys  *surveys.Service
-	Voting   *voting.Service
-	Waiting  *waiting.Service
+	Complaints *complaints.Service
+	Files      *files.Service
+	Identity   *identity.Service
+	Registry   *registry.Service
+	Surveys    *surveys.Service
+	Voting     *voting.Service
+	Waiting    *waiting.Service
 }

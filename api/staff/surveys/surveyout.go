@@ -103,15 +103,6 @@ func (h *handlers) surveyCSV(ctx context.Context, survey *model.Survey, _ *Surve
 		func(w io.Writer) error { return document.CodedCSV(w, coded) })
 }
 
-func (h *handlers) listRemarks(ctx context.Context, survey *model.Survey, in *struct {
-	SurveyPath
-	api.Page
-}) (*api.Body[surveys.Remarks], error) {
-	list, err := h.Surveys.ListRemarks(ctx, api.Caller(ctx), survey, h.Waiting.ReadForms,
-		registry.Page{Offset: in.Offset(), Limit: in.PageSize})
-	return api.Answer(list), err
-}
-
 func (h *handlers) surveyTexts(ctx context.Context, survey *model.Survey, in *struct {
 	SurveyPath
 	api.Page

@@ -105,6 +105,13 @@ test('a danger leads from the day’s tasks to its door and words, and becomes a
   await page.waitForURL(/complaints\/\w{26}$/)
   const filed = await call(token, 'GET', '/complaints/' + page.url().split('/').pop())
   assert.deepEqual([filed.danger, filed.place], ['gas', '1栋1单元301'])
+
+  await at('community', path + '?do=read_results')
+  await page.getByRole('link', { name: '已有反映 ' + filed.number }).waitFor()
+  assert.equal(await page.getByText('请现在就联系这户').count(), 0)
+  await inspect(page, 'survey-page-known')
+  await page.getByRole('link', { name: '1栋1单元301' }).click()
+  await page.waitForURL(new RegExp('/homes/' + estate.homes[4].id))
 })
 
 test('a paper is typed after the close, and the dissatisfied stand before the figures', async () => {

@@ -32,6 +32,8 @@ const title = computed((): string => {
   return say(dissatisfied) + '不满意' + (total > dissatisfied ? `，另有 ${say(total - dissatisfied)}留了话` : '')
 })
 
+const isUrgent = (remark: Schema['SurveysRemark']): boolean => !!remark.danger && !remark.complaint_id
+
 async function openCase({ estate_id, label, words, grade }: Schema['SurveysRemark']): Promise<void> {
   const text = words.join('\n') || `在“${props.survey.title}”中选了“${grade}”，没有写原因。`
   prefillCase({ channel: 'walk_in', estate_id, place: label, text })
@@ -49,8 +51,8 @@ async function openCase({ estate_id, label, words, grade }: Schema['SurveysRemar
         {{ nameDoor(survey, home) }}
         留过可能有险情的话，原话已随回答更改、撤回或不予计入而删除。请今天联系这户问明，本提示只显示一次。
       </p>
-      <p v-if="data!.items.some((remark) => remark.danger)" class="told">
-        可能有险情的，请现在就联系这户或转为反映：看过以后，今日待办不再提醒。
+      <p v-if="data!.items.some(isUrgent)" class="told">
+        可能有险情的，请现在就联系这户（点门牌查电话）或转为反映：看过以后，今日待办不再提醒。
       </p>
       <table v-if="data!.total" class="t tight">
         <thead>
@@ -64,7 +66,9 @@ async function openCase({ estate_id, label, words, grade }: Schema['SurveysRemar
         <tbody>
           <tr v-for="(remark, i) in data!.items" :key="i">
             <td>
-              <b>{{ nameDoor(survey, remark) }}</b>
+              <RouterLink :to="'/homes/' + remark.property_id">
+                <b>{{ nameDoor(survey, remark) }}</b>
+              </RouterLink>
             </td>
             <td v-if="graded" :class="{ amber: remark.dissatisfied }">{{ remark.grade }}</td>
             <td class="said">
@@ -72,7 +76,12 @@ async function openCase({ estate_id, label, words, grade }: Schema['SurveysRemar
               <span v-if="remark.waiting" class="tag wait">手机作答，未核对</span>
               <span class="text">{{ remark.words.join('\n') }}</span>
             </td>
-            <td class="n"><button :class="{ go: remark.danger }" @click="openCase(remark)">转为反映</button></td>
+            <td class="n">
+              <RouterLink v-if="remark.complaint_id" class="known" :to="'/complaints/' + remark.complaint_id">
+                已有反映 {{ remark.complaint_number }}
+              </RouterLink>
+              <button :class="{ go: isUrgent(remark) }" @click="openCase(remark)">转为反映</button>
+            </td>
           </tr>
         </tbody>
       </table>
@@ -102,7 +111,8 @@ async function openCase({ estate_id, label, words, grade }: Schema['SurveysRemar
   white-space: pre-wrap;
   overflow-wrap: anywhere;
 }
-.tag {
+.tag,
+.known {
   margin-right: 8px;
 }
 td button {

@@ -17,5 +17,5 @@ export function sayRateUse(questions: Question[], isOfPart: boolean): string {
   if (isOfPart) return '只调查部分楼栋或单元，不计入小区的满意率。'
   const overall = questions.find((q) => q.overall)
   if (overall) return `满意率按“${titleOf(overall)}”计算。`
-  return '没有勾选总体评价题。发布时按文字认定问改造总体的一题，取消过勾选的除外；没有的，满意率按第一道满意度题计算。'
+  return '没有勾选总体评价题。要指定满意率按哪一题算，请点那一题的“修改”勾选。不指定的，按问改造总体的一题算；没有这样的题，就按第一道满意度题算。'
 }
