@@ -53,6 +53,24 @@ test('the short survey takes 9 taps from the home screen and back, and says who 
   assert.deepEqual(Object.values(await readAnswers()), Array(5).fill('satisfied'))
 })
 
+test('the worst grade is in sight with the best, in both sizes of type', async (t) => {
+  const { p } = await begin(t, short)
+  for (const button of ['大字', '小字']) {
+    await p.button(button).tap()
+    for (const [width, height] of [
+      [360, 720],
+      [390, 844],
+    ]) {
+      await p.page.setViewportSize({ width, height })
+      await p.settled()
+      await savePicture(p.page, `survey-grades-${button}-${height}`)
+      const worst = await p.button('非常不满意').boundingBox()
+      const foot = await p.page.locator('.foot:visible').boundingBox()
+      assert.ok(worst.y + worst.height <= Math.min(foot.y, height), `${button} at ${height}`)
+    }
+  }
+})
+
 test('a remark that names a danger shows whom to call and becomes a report; another does not', async (t) => {
   const { p, readAnswers, token } = await begin(t, short)
   await gradeAll(p)
