@@ -10,7 +10,7 @@ import { go } from '../platform/navigate'
 import { sayHowTold } from '../platform/news'
 import type { Binding } from '../use/request'
 import { moment } from '../words/dates'
-import { sayState, type Matter } from './matters'
+import { isBeforeClose, sayState, type Matter } from './matters'
 
 const props = defineProps<{
   title: string
@@ -25,6 +25,7 @@ defineOptions({ options: { virtualHost: true } })
 
 const words = computed(() => sayState(props.matter))
 const waits = computed(() => props.matter.state === 'waiting')
+const isOpen = computed(() => isBeforeClose(props.matter))
 const given = computed(() => (props.chosen ? `您选了：${props.chosen}` : '您答好了'))
 
 // What the pages that find a home need to lead back to this question.
@@ -69,8 +70,8 @@ const wayBack = computed(() => {
         @open="go('bind/request', { id: request.id, contact: '1' })"
       />
     </view>
-    <view v-if="Date.parse(matter.closes_at) > Date.now()">
-      <ForwardButton :link="link" />
+    <view v-if="isOpen">
+      <ForwardButton v-if="matter.state !== 'not_counted'" :link="link" />
       <button class="more" @click="go('bind/stair', wayBack)">我还有一套房子 ›</button>
     </view>
     <button v-if="waits" class="more" @click="go('me/move', { id: request.id, ...wayBack })">

@@ -25,15 +25,19 @@ export function openMatter(own: OwnMatter, open: (page: string, params: Record<s
   open(own.matter.motion_id ? 'motion/detail' : 'survey/fill', { id: idOf(own.matter), request: own.request.id })
 }
 
+export const isBeforeClose = (matter: Matter): boolean => Date.parse(matter.closes_at) > Date.now()
+
 /** sayState never gives a cause: that would tell her what the list or another answer says. */
-export function sayState({ state, decided_at }: Matter): { head: string; line: string } {
+export function sayState(matter: Matter): { head: string; line: string } {
+  const { state, decided_at } = matter
+  const otherWay = isBeforeClose(matter) ? '没交过纸质的，截止前还可以到社区填一张。' : ''
   switch (state) {
     case 'waiting':
       return { head: '收到了，社区核对后计入', line: '这次不用去社区。' }
     case 'accepted':
       return { head: '已计入', line: `您的回答，社区${decided_at ? dated(decided_at) : ''}核对了。谢谢您。` }
     case 'not_counted':
-      return { head: '没有计入', line: '有疑问，请问问社区。' }
+      return { head: '没有计入', line: '有疑问，请问问社区。' + otherWay }
     default:
       return { head: '现在不能答了', line: '您这次没有在手机上回答。' }
   }

@@ -26,7 +26,8 @@ const write = reactive(
   ),
 )
 const note = computed(() => {
-  if (binding.value?.status === 'pending') return '这份申请就撤回了。社区还没核对的回答，也不再计入。'
+  if (binding.value?.status === 'pending')
+    return '这份申请就撤回了。社区还没核对的回答，也不再计入。已经计入的还算数，答错了门，请告诉社区。'
   return (
     '以后收不到这套房子的消息，也不能在手机上为它投票。投过的票、签过的字仍然算数。' +
     (binding.value?.relation === 'owner' ? '房子还是您的，就请留着；卖了，请告诉社区改名册。' : '')
