@@ -1,10 +1,16 @@
 import { reactive, ref } from 'vue'
 import { api, want } from '../api/client'
 import { Refusal } from '../api/refusal'
+import type { Fields } from '../drafts/edits'
 import { useKept } from '../drafts/useKept'
 import { askedOf, type Answers } from './answers'
 import { byNumber } from './blocks'
 import { searchDoors, type Door, type RELATIONS, type Survey, type VISITS } from './survey'
+
+/** A door is stored only with its answers: otherwise the page would later show how that door once stood. */
+function dropUntypedDoor(state: Fields): void {
+  if (!Object.keys(state.answers as Answers).length) delete state.chosen
+}
 
 /** The paper questionnaire that is being typed, with its door. */
 export function usePaper(id: string, readSurvey: () => Survey) {
@@ -12,7 +18,7 @@ export function usePaper(id: string, readSurvey: () => Survey) {
   const answers = reactive<Answers>({})
   const consents = ref<string[]>([])
   const relation = ref<'' | keyof typeof RELATIONS>('')
-  const kept = useKept('answers ' + id, { chosen, answers, consents, relation })
+  const kept = useKept('answers ' + id, { chosen, answers, consents, relation }, { normalize: dropUntypedDoor })
   kept.open()
 
   const listGiven = () => askedOf(readSurvey().questions, answers).filter((q) => (answers[q.code] ?? '') !== '')
