@@ -8,7 +8,7 @@ import { BASE, makePerson, phone } from './world.mjs'
 
 test('every mismatch gets the same words and reaches the community, and a slip can be corrected', async (t) => {
   const name = `无号${Date.now() % 1_000_000}小区`
-  const homes = ['101,赵测试,11010519491231002X', '102,钱测试,'].map((home) => `临江社区,${name},1栋,1单元,80,${home}`)
+  const homes = ['101,赵测试,11010519491231002X', '102,钱测试,'].map((home) => `临江社区,${name},1栋,1单元,86,${home}`)
   const buffer = Buffer.from(['社区,小区,楼栋,单元,建筑面积,房号,产权人,身份证号', ...homes].join('\n'))
   const p = await phone(t, makePerson(), { size: { width: 360, height: 568 } })
   const desk = await p.context.newPage()
