@@ -33,10 +33,11 @@ type Participation string
 
 // The ways of taking part, by the codes of the API.
 const (
-	Absent  Participation = "none"
-	Online  Participation = "online"
-	OnPaper Participation = "paper"
-	ByProxy Participation = "proxy"
+	Absent   Participation = "none"
+	Online   Participation = "online"
+	OnPaper  Participation = "paper"
+	ByProxy  Participation = "proxy"
+	Accepted Participation = "accepted" // an answer from a phone that a clerk accepted
 )
 
 // A Figure is a number of owners (in a willingness survey: of households) and
@@ -217,5 +218,4 @@ type VoterRow struct {
 	OwnersMasked   string
 	Area           quantity.Area
 	Participation  Participation
-	IsAccepted     bool // the paper is an answer from a phone that a clerk accepted
 }

@@ -172,11 +172,7 @@ func (b *book) writeVoters(voters []VoterRow) {
 	t := b.newSheet("名册", field{"楼栋", 14}, field{"单元", 14}, field{"房屋", 40}, field{"业主", 24}, field{"面积（㎡）", 16},
 		field{"参与情况", 20})
 	for _, v := range voters {
-		way := v.Participation.Words()
-		if v.IsAccepted {
-			way = model.AcceptedWords
-		}
-		t.addRow(v.Building, v.Unit, joinLabels(v.Labels), v.OwnersMasked, areaInBook(1, v.Area), way)
+		t.addRow(v.Building, v.Unit, joinLabels(v.Labels), v.OwnersMasked, areaInBook(1, v.Area), v.Participation.Words())
 	}
 	t.finishSheet()
 }

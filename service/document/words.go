@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"gongdi/model"
 	"gongdi/model/quantity"
 )
 
@@ -128,6 +129,8 @@ func (p Participation) Words() string {
 		return "纸质"
 	case ByProxy:
 		return "委托"
+	case Accepted:
+		return model.AcceptedWords
 	default:
 		return "未参与"
 	}

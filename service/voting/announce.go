@@ -65,7 +65,9 @@ func (s *Service) Workbook(ctx context.Context, caller model.Caller, id string, 
 		}
 		for _, d := range doors {
 			row := voterRow(d)
-			row.IsAccepted = slices.Contains(accepted, d.ID)
+			if slices.Contains(accepted, d.ID) {
+				row.Participation = document.Accepted
+			}
 			rows = append(rows, row)
 		}
 		if len(doors) < page {
