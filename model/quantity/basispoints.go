@@ -14,6 +14,14 @@ func ShareOf[N ~int64](part, whole N) BasisPoints {
 	return BasisPoints(part/whole*10_000 + part%whole*10_000/whole)
 }
 
+// FindShare is ShareOf, and nil where the whole is empty: a share of nothing is not 0.
+func FindShare[N ~int64](part, whole N) *BasisPoints {
+	if whole <= 0 {
+		return nil
+	}
+	return new(ShareOf(part, whole))
+}
+
 // String returns 62.50%, or 70% for a whole number.
 func (b BasisPoints) String() string {
 	if b%100 == 0 {

@@ -14,6 +14,7 @@ import (
 	"gongdi/model/rule/assess"
 	"gongdi/service/access"
 	"gongdi/service/complaints"
+	"gongdi/service/reporting"
 	"gongdi/service/voting/count"
 )
 
@@ -63,9 +64,9 @@ func (s *Service) countCases(ctx context.Context, f facts, p assess.Period, area
 		}
 		route := fmt.Sprintf("%scomplaint-statistics?by=%s&from=%s&until=%s", staffRoutePrefix, by, p.From, p.Until)
 		for _, r := range rows[:len(rows)-1] {
-			f.addFact(assess.CasesInTime, r.Part, r.InTime, r.InTime+r.Late, route)
+			f.addFact(assess.CasesInTime, r.Part, r.InTime, r.CountDue(), route)
 			f.addFact(assess.CasesSatisfied, r.Part, r.Satisfied, r.Rated, route)
-			f.addFact(assess.CasesFirstTime, r.Part, r.Answered-r.Reopened, r.Answered, route)
+			f.addFact(assess.CasesFirstTime, r.Part, r.FirstAnswers-r.Reopened, r.FirstAnswers, route)
 			f.addFact(assess.CasesCalled, r.Part, r.CalledBack, r.Settled, route)
 		}
 	}
@@ -117,7 +118,8 @@ OR EXISTS (SELECT 1 FROM door_visits w WHERE w.motion_id = v.motion_id AND w.vot
 ELSE 0 END) AS reached
 FROM motions m JOIN roll_voters v ON v.motion_id = m.id
 WHERE m.stage IN ('published', 'sealed') AND m.closes_at >= @from AND m.closes_at < @until AND m.closes_at <= @now
-AND m.area_code BETWEEN @area
+AND m.area_code BETWEEN @area AND NOT EXISTS (SELECT 1 FROM estates e WHERE e.id = m.estate_id AND e.name = '` +
+	reporting.TrialEstate + `')
 GROUP BY m.area_code, m.id ORDER BY m.id`
 
 func (s *Service) countVotes(db *gorm.DB, f facts, p assess.Period, area string) error {

@@ -13,6 +13,8 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/model/rule/complaint"
 	"gongdi/service/county"
 	"gongdi/service/document"
 	"gongdi/service/identity"
@@ -27,9 +29,10 @@ type Figures struct {
 	InTime        int64  `json:"in_time" doc:"answered within the term; with late, open and unanswered it makes received"`
 	Late          int64  `json:"late" doc:"answered after the term, or still owed an answer then"`
 	Open          int64  `json:"open" doc:"owed an answer, within the term"`
-	Unanswered    int64  `json:"unanswered" doc:"refused, or merged into another"`
-	Returned      int64  `json:"returned"`
-	Reopened      int64  `json:"reopened"`
+	Unanswered    int64  `json:"unanswered" doc:"refused"`
+	Merged        int64  `json:"merged" doc:"of those received; each is in time, late or open as the case that it joined"`
+	Returned      int64  `json:"returned" doc:"by department, those that it returned"`
+	Reopened      int64  `json:"reopened" doc:"by department, after its answer"`
 	Satisfied     int64  `json:"satisfied" doc:"four stars or more"`
 	Rated         int64  `json:"satisfaction_base" doc:"silence is in neither"`
 	Answered      int64  `json:"answered"`
@@ -37,6 +40,24 @@ type Figures struct {
 	Settled       int64  `json:"to_call_back" doc:"answered, and not taken up again: called back or to be"`
 	MedianDays    int64  `json:"median_days"`
 	NinetiethDays int64  `json:"p90_days"`
+
+	InTimeRate *quantity.BasisPoints `json:"in_time_bp" nullable:"true" doc:"按期办结率: in_time of in_time and late; null without either"`
+
+	FirstAnswers int64     `json:"-"` // the base of Reopened
+	HostDueAt    time.Time `json:"-"` // of the whole: the next deadline of a case that merged ones follow
+}
+
+// CountDue returns the base of 按期办结率. A case that is refused, or open and not yet due, is in no rate.
+func (f *Figures) CountDue() int64 { return f.InTime + f.Late }
+
+// ToDocument returns the figures as every paper prints them.
+func (f *Figures) ToDocument() document.CaseFigures {
+	return document.CaseFigures{
+		Label: f.Label, Received: f.Received, InTime: f.InTime, Late: f.Late, Open: f.Open, Unanswered: f.Unanswered,
+		Merged: f.Merged, Due: f.CountDue(), Returned: f.Returned, Reopened: f.Reopened,
+		CalledBack: f.CalledBack, Settled: f.Settled, Satisfied: f.Satisfied, Rated: f.Rated, Median: f.MedianDays,
+		Ninetieth: f.NinetiethDays, Answered: f.Answered,
+	}
 }
 
 // GroupBy is what statistics are parted by.
@@ -57,7 +78,7 @@ const estateLabels = "SELECT id, name AS text FROM estates WHERE id IN ?"
 var groupings = map[GroupBy]struct{ column, labels, word string }{
 	ByCategory: {"c.category_code",
 		"SELECT code AS id, label AS text FROM complaint_categories WHERE code IN ? ORDER BY valid_from", "分类"},
-	ByDepartment: {"c.department_code", "", "主办部门"},
+	ByDepartment: {answerable, "", "主办部门"},
 	ByEstate:     {"c.estate_id", estateLabels, "小区"},
 	ByCommunity:  {"c.area_code", "SELECT code AS id, name AS text FROM areas WHERE code IN ?", "社区"},
 	ByMonth:      {"c.filed_month", "", "月份"},
@@ -66,48 +87,93 @@ var groupings = map[GroupBy]struct{ column, labels, word string }{
 // caseGroup counts the cases that are alike in everything the statistics ask.
 type caseGroup struct {
 	Part, RatedPart                                  string
-	IsOpen, IsAnswered, IsLate                       bool
+	HostID                                           string // of merged cases
+	Standing                                         standing
+	IsAnswered                                       bool
 	DaysTaken                                        int64
 	Cases                                            int64
 	Returned, Reopened, CalledBack, Rated, Satisfied int64
 }
 
-// caseGroups takes the open states twice, then the present instant.
-const caseGroups = `SELECT %s AS part, %s AS rated_part,
-c.status IN ? AS is_open, c.answered_at IS NOT NULL AS is_answered,
-CASE WHEN c.status IN ? THEN c.due_at < ? ELSE COALESCE(c.answered_at > c.due_at, 0) END AS is_late, c.days_taken,
+// standing is how a case stands towards its deadline.
+type standing string
+
+const (
+	inTime       standing = "in_time"
+	answeredLate standing = "late"
+	notYetDue    standing = "open"
+	overdue      standing = "overdue"
+)
+
+// standingOf is the standing of a case c, and empty for a refused or merged one. It takes standingArguments.
+const standingOf = `CASE WHEN c.status IN ? THEN CASE WHEN c.due_at < ? THEN 'overdue' ELSE 'open' END
+WHEN c.answered_at > c.due_at THEN 'late' WHEN c.answered_at IS NOT NULL THEN 'in_time' ELSE '' END`
+
+func (s *Service) standingArguments(more ...any) []any {
+	return append([]any{openStates(), s.Now()}, more...)
+}
+
+const caseGroups = `SELECT %s AS part, %s AS rated_part, %s AS host_id, ` + standingOf + ` AS standing,
+c.answered_at IS NOT NULL AS is_answered, c.days_taken,
 COUNT(*) AS cases, SUM(c.returns > 0) AS returned, SUM(c.reopened > 0) AS reopened,
 SUM(c.call_back <> '') AS called_back, SUM(c.stars > 0) AS rated, SUM(c.stars > 3) AS satisfied
 %s GROUP BY 1, 2, 3, 4, 5, 6`
 
-// Figures adds up the cases of a list part by part; the last is the whole.
-func (s *Service) Figures(ctx context.Context, caller model.Caller, f Filter, by GroupBy) ([]Figures, error) {
-	db, grouping, q := s.DB.Read(ctx), groupings[by], s.newQuery(caller, f, statisticsIndex)
-	if err := s.matchWords(db, caller, q, f.Query); err != nil {
-		return nil, err
-	}
+// readGroups reads the merged cases apart, because the covering index lacks their hosts.
+func (s *Service) readGroups(db *gorm.DB, q *caseQuery, by GroupBy) (groups []caseGroup, _ error) {
 	ratedPart := "''"
 	if by == ByDepartment { // a rating stays with whoever gave the answer, also when the case moves on
 		ratedPart = "c.rated_department"
 	}
-	var groups []caseGroup
-	err := db.Raw(fmt.Sprintf(caseGroups, grouping.column, ratedPart, s.fromCases(q)),
-		append([]any{openStates(), openStates(), s.Now()}, q.args...)...).Scan(&groups).Error
-	if err != nil {
-		return nil, fmt.Errorf("add up cases: %w", err)
-	}
-	parts, whole := map[string]*caseCounts{}, &caseCounts{Figures: Figures{Label: "合计"}}
-	for _, g := range groups {
-		rated := cmp.Or(g.RatedPart, g.Part)
-		for _, code := range []string{g.Part, rated} {
-			if parts[code] == nil {
-				parts[code] = &caseCounts{Figures: Figures{Part: code}}
-			}
+	for host, of := range map[string]*caseQuery{
+		"''": q.narrow("c.status <> ?", complaint.Merged), "c.merged_into": q.narrow("c.status = ?", complaint.Merged),
+	} {
+		var some []caseGroup
+		query := fmt.Sprintf(caseGroups, groupings[by].column, ratedPart, host, s.fromCases(of))
+		if err := db.Raw(query, s.standingArguments(of.args...)...).Scan(&some).Error; err != nil {
+			return nil, fmt.Errorf("add up cases: %w", err)
 		}
-		parts[g.Part].addGroup(g)
-		parts[rated].addRatings(g)
+		groups = append(groups, some...)
+	}
+	return groups, nil
+}
+
+// caseParts are figures by the code of their part, while they are added up.
+type caseParts map[string]*caseCounts
+
+func (parts caseParts) get(code string) *caseCounts {
+	if parts[code] == nil {
+		parts[code] = &caseCounts{Figures: Figures{Part: code}}
+	}
+	return parts[code]
+}
+
+// Figures adds up the cases of a list part by part; the last is the whole.
+func (s *Service) Figures(ctx context.Context, caller model.Caller, f Filter, by GroupBy) ([]Figures, error) {
+	db := s.DB.Read(ctx)
+	q := s.newQuery(caller, f, statisticsIndex)
+	if err := s.matchWords(db, caller, q, f.Query); err != nil {
+		return nil, err
+	}
+	groups, err := s.readGroups(db, q, by)
+	if err != nil {
+		return nil, err
+	}
+	whole := &caseCounts{Figures: Figures{Label: "合计"}}
+	if whole.HostDueAt, err = s.followHosts(db, groups, by); err != nil {
+		return nil, err
+	}
+	parts := caseParts{}
+	for _, g := range groups {
+		parts.get(g.Part).addGroup(g)
+		parts.get(cmp.Or(g.RatedPart, g.Part)).addRatings(g)
 		whole.addGroup(g)
 		whole.addRatings(g)
+	}
+	if by == ByDepartment && whole.Returned+whole.Reopened > 0 {
+		if err := s.moveToAuthors(db, q, parts); err != nil {
+			return nil, err
+		}
 	}
 	labels, err := readLabels(db, caller.AreaCode, by, slices.Collect(maps.Keys(parts)))
 	if err != nil {
@@ -116,12 +182,12 @@ func (s *Service) Figures(ctx context.Context, caller model.Caller, f Filter, by
 	var rows []Figures
 	for code, part := range parts {
 		part.Label = cmp.Or(labels[code], code, "未填写")
-		rows = append(rows, part.withPercentiles())
+		rows = append(rows, part.finish())
 	}
 	slices.SortFunc(rows, func(a, b Figures) int {
 		return cmp.Or(cmp.Compare(b.Received, a.Received), cmp.Compare(a.Part, b.Part))
 	})
-	return append(rows, whole.withPercentiles()), nil
+	return append(rows, whole.finish()), nil
 }
 
 // readLabels returns what an area calls some parts of its cases.
@@ -174,22 +240,29 @@ type caseCounts struct {
 
 func (f *caseCounts) addGroup(g caseGroup) {
 	f.Received += g.Cases
-	switch {
-	case g.IsLate:
+	switch g.Standing {
+	case answeredLate, overdue:
 		f.Late += g.Cases
-	case g.IsOpen:
+	case notYetDue:
 		f.Open += g.Cases
-	case g.IsAnswered:
+	case inTime:
 		f.InTime += g.Cases
 	default:
 		f.Unanswered += g.Cases
 	}
-	f.Returned, f.Reopened = f.Returned+g.Returned, f.Reopened+g.Reopened
-	if g.IsAnswered {
-		f.days = append(f.days, slices.Repeat([]int64{g.DaysTaken}, int(g.Cases))...)
+	if g.HostID != "" {
+		f.Merged += g.Cases
 	}
-	if g.IsAnswered && !g.IsOpen {
-		f.Settled, f.CalledBack = f.Settled+g.Cases, f.CalledBack+g.CalledBack
+	f.Returned += g.Returned
+	f.Reopened += g.Reopened
+	if !g.IsAnswered {
+		return
+	}
+	f.FirstAnswers += g.Cases
+	f.days = append(f.days, slices.Repeat([]int64{g.DaysTaken}, int(g.Cases))...)
+	if g.Standing != notYetDue && g.Standing != overdue {
+		f.Settled += g.Cases
+		f.CalledBack += g.CalledBack
 	}
 }
 
@@ -198,9 +271,10 @@ func (f *caseCounts) addRatings(g caseGroup) {
 	f.Satisfied += g.Satisfied
 }
 
-// withPercentiles adds the median and the ninetieth percentile: the first day by
+// finish adds the rate, the median and the ninetieth percentile: the first day by
 // which at least that share was answered.
-func (f *caseCounts) withPercentiles() Figures {
+func (f *caseCounts) finish() Figures {
+	f.InTimeRate = quantity.FindShare(f.InTime, f.CountDue())
 	if n := len(f.days); n > 0 {
 		slices.Sort(f.days)
 		dayOf := func(percent int) int64 { return f.days[(n*percent+99)/100-1] }
@@ -217,12 +291,7 @@ func (s *Service) FiguresSheet(ctx context.Context, caller model.Caller, f Filte
 	}
 	lines := make([]document.CaseFigures, 0, len(rows))
 	for _, r := range rows {
-		lines = append(lines, document.CaseFigures{
-			Label: r.Label, Received: r.Received, InTime: r.InTime, Late: r.Late, Open: r.Open, Unanswered: r.Unanswered,
-			Returned: r.Returned, Reopened: r.Reopened,
-			CalledBack: r.CalledBack, Settled: r.Settled, Satisfied: r.Satisfied, Rated: r.Rated, Median: r.MedianDays,
-			Ninetieth: r.NinetiethDays, Answered: r.Answered,
-		})
+		lines = append(lines, r.ToDocument())
 	}
 	from, err := identity.Maker(s.DB.Read(ctx), s.Vault, caller.ID, s.Now())
 	if err != nil {

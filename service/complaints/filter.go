@@ -61,6 +61,13 @@ func (q *caseQuery) where(condition string, args ...any) {
 	q.conditions, q.args = append(q.conditions, condition), append(q.args, args...)
 }
 
+// narrow returns a copy of the query with a further condition.
+func (q *caseQuery) narrow(condition string, args ...any) *caseQuery {
+	narrowed := &caseQuery{index: q.index, conditions: slices.Clone(q.conditions), args: slices.Clone(q.args)}
+	narrowed.where(condition, args...)
+	return narrowed
+}
+
 // fromCases returns the query's FROM and WHERE clauses.
 func (s *Service) fromCases(q *caseQuery) string {
 	from := "FROM complaints c"

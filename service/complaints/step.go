@@ -379,6 +379,9 @@ func (s *Service) updateCase(tx *gorm.DB, c *model.Complaint) error {
 	if err := tx.Select("*").Where("id = ?", c.ID).UpdateColumns(c).Error; err != nil {
 		return fmt.Errorf("save case %s: %w", c.ID, err)
 	}
+	if err := recordMergedChange(tx, c); err != nil {
+		return err
+	}
 	return recordChange(tx, c)
 }
 

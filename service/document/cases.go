@@ -12,11 +12,17 @@ import (
 type CaseFigures struct {
 	Label                                              string
 	Received, InTime, Late, Open, Unanswered           int64 // the last four make the first
+	Merged, Due                                        int64 // of those received; Due is the base of InTime's rate
 	Returned, Reopened                                 int64
 	CalledBack, Settled                                int64
 	Satisfied, Rated /* the base */, Median, Ninetieth int64
 	Answered                                           int64 // the base of Median and Ninetieth
 }
+
+// CaseFiguresNote says how the figures of cases are counted, on every paper that has them.
+const CaseFiguresNote = "受理为按期办结、逾期（含逾期未办结）、在办未到期、不予受理之和。按期办结率以按期办结与逾期之和为基数。" +
+	"并案的随所并入的一件计，重办的按重办后的期限计。尚未派单、已退回和不予受理的计在街道；退回和重办计在退回和原答复的部门，合计中一件只计一次。" +
+	"满意为四星以上，基数为评价数。比例向下保留两位小数。"
 
 // daysCell returns a number of days until the answer, or a dash where no case was answered.
 func (f CaseFigures) daysCell(days int64) any {
@@ -55,16 +61,17 @@ func CaseStatistics(w io.Writer, part string, rows []CaseFigures, proposals Case
 	from model.Provenance) error {
 	b := newBook(from)
 	t := b.newSheet("诉求件统计", field{part, 26}, field{"受理", 10}, field{"按期办结", 10}, field{"逾期", 10}, field{"在办未到期", 12},
-		field{"不予受理或并案", 16}, field{"退回", 10}, field{"重办", 10},
+		field{"不予受理", 10}, field{"退回", 10}, field{"重办", 10},
 		field{"满意", 10}, field{"评价数", 10}, field{"满意率", 12}, field{"答复天数中位数", 18}, field{"答复天数九成分位", 18}, field{"已回访", 10},
-		field{"应回访", 10})
+		field{"应回访", 10}, field{"按期办结率", 12}, field{"其中并案", 10})
 	for _, r := range rows {
 		t.addRow(r.Label, r.Received, r.InTime, r.Late, r.Open, r.Unanswered, r.Returned, r.Reopened, r.Satisfied, r.Rated,
-			proportion{r.Satisfied, r.Rated}, r.daysCell(r.Median), r.daysCell(r.Ninetieth), r.CalledBack, r.Settled)
+			proportion{r.Satisfied, r.Rated}, r.daysCell(r.Median), r.daysCell(r.Ninetieth), r.CalledBack, r.Settled,
+			proportion{r.InTime, r.Due}, r.Merged)
 	}
 	t.finishSheet()
 	writeProposals(b, proposals)
-	writeAboutSheet(b, "诉求件统计（按"+part+"）", from, "受理件数为按期办结、逾期（含逾期未办结）、在办未到期、不予受理或并案之和。满意为四星以上，基数为评价数；满意率向下保留两位小数。")
+	writeAboutSheet(b, "诉求件统计（按"+part+"）", from, CaseFiguresNote)
 	return b.writeFile(w)
 }
 

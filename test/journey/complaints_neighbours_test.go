@@ -149,7 +149,7 @@ func TestFiguresOfCasesArePartsOfOneWhole(t *testing.T) {
 		s.clerk, resident = h.Staff(model.RoleStreet, apitest.Street), h.Resident("somebody")
 		s.steps(s.clerk, late, "accept", "assign", "take", "answer")
 		file()
-		want := map[string]float64{"received": 6, "in_time": 1, "late": 2, "open": 1}
+		want := map[string]float64{"received": 6, "in_time": 1, "late": 3, "open": 1} // the merged one is late with its host
 		statistics, overview := h.Get(s.clerk, "/api/v1/staff/complaint-statistics").Want(200),
 			h.Get(s.clerk, "/api/v1/staff/overview").Want(200)
 		for name, n := range want {
@@ -157,7 +157,7 @@ func TestFiguresOfCasesArePartsOfOneWhole(t *testing.T) {
 				t.Errorf("%s: %v and %v, want %v", name, statistics.At("whole", name), overview.At("cases", 0, name), n)
 			}
 		}
-		if statistics.Number("whole", "unanswered") != 2 {
+		if statistics.Number("whole", "unanswered") != 1 {
 			t.Errorf("%s", statistics.Raw)
 		}
 	})

@@ -26,6 +26,7 @@ type yearOf struct {
 	*street
 	random      *rand.Rand
 	from, until time.Time
+	lastCase    string
 }
 
 func (y *yearOf) instant() time.Time {
@@ -102,8 +103,17 @@ func (y *yearOf) file(tx *gorm.DB, i int) error {
 	if c.Reopened > 0 || r.IntN(3) > 0 {
 		answered := at.Add(time.Duration(r.IntN(200)) * time.Hour)
 		c.AnsweredAt, c.Stars = &answered, r.IntN(6)
+		c.RatedDepartment = c.DepartmentCode
 		c.CallBack = []model.CallBackResult{model.NotCalledBack, model.CalledSettled, model.CalledNobody}[r.IntN(3)]
 	}
+	switch {
+	case c.Status != complaint.Merged:
+	case y.lastCase == "":
+		c.Status = complaint.Refused
+	default:
+		c.MergedInto = y.lastCase
+	}
+	y.lastCase = c.ID
 	if err := tx.Create(&c).Error; err != nil {
 		return err
 	}
@@ -193,16 +203,25 @@ func (y *yearOf) recount() map[string]map[string]*pair {
 		if !within(c.FiledAt) {
 			continue
 		}
-		for _, unit := range []string{c.AreaCode, c.DepartmentCode} {
-			open := c.Status.Open()
+		host := c
+		for host.MergedInto != "" {
+			host = cases[slices.IndexFunc(cases, func(other model.Complaint) bool { return other.ID == host.MergedInto })]
+		}
+		department := host.DepartmentCode
+		if !host.Status.IsAssigned() && !host.Status.HasAnswer() {
+			department = model.StreetDepartment
+		}
+		if c.Stars > 0 {
+			at("cases_satisfied", c.AreaCode).count(c.Stars >= 4)
+			at("cases_satisfied", c.RatedDepartment).count(c.Stars >= 4)
+		}
+		for _, unit := range []string{c.AreaCode, department} {
+			open := host.Status.Open()
 			switch {
-			case open && y.Now().After(c.DueAt):
+			case open && y.Now().After(host.DueAt):
 				at("cases_in_time", unit).count(false)
-			case !open && c.AnsweredAt != nil:
-				at("cases_in_time", unit).count(!c.AnsweredAt.After(c.DueAt))
-			}
-			if c.Stars > 0 {
-				at("cases_satisfied", unit).count(c.Stars >= 4)
+			case !open && host.AnsweredAt != nil:
+				at("cases_in_time", unit).count(!host.AnsweredAt.After(host.DueAt))
 			}
 			if c.AnsweredAt != nil {
 				at("cases_first_time", unit).count(c.Reopened == 0)

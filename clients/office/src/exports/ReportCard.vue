@@ -5,17 +5,12 @@ import { api } from '../api/client'
 import { useQuery } from '../api/query'
 import { session } from '../api/session'
 import DownloadButton from '../parts/DownloadButton.vue'
-import { dateOf } from '../words'
+import { listMonths } from './months'
 
 // The reports that go upward. They hold figures and no people, so the county has them too.
-const REPORTS = { monthly: '统计月报', departments: '部门办理情况月报' } as const
+const REPORTS = { monthly: '统计月报', departments: '诉求办理情况通报' } as const
 const FORMATS = { xlsx: '下载表格', pdf: '打印' } as const
-const MONTHS_BACK = 36
-const [year, thisMonth] = dateOf().split('-').map(Number) as [number, number]
-const months = Array.from({ length: MONTHS_BACK }, (_, back) => {
-  const first = new Date(Date.UTC(year, thisMonth - 1 - back))
-  return { code: first.toISOString().slice(0, 7), words: `${first.getUTCFullYear()}年${first.getUTCMonth() + 1}月` }
-})
+const months = listMonths()
 const month = ref(months[0]!)
 const code = ref('')
 const areas = useQuery(async () => {

@@ -1,0 +1,194 @@
+package complaints
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/store"
+	"gongdi/model"
+	"gongdi/model/rule/complaint"
+	"gongdi/service/access"
+	"gongdi/service/figurelog"
+)
+
+// answerable is the department that answers for a case c in the statistics. Its category only proposes a lead, so
+// a case is the street's until it is assigned, and again after it was returned.
+const answerable = "CASE WHEN c.status IN ('submitted', 'accepted', 'refused', 'returned') THEN '" +
+	model.StreetDepartment + "' ELSE c.department_code END"
+
+// host is a case into which another is merged.
+type host struct {
+	ID, MergedInto, Department string
+	Standing                   standing
+	DueAt                      time.Time
+	AnsweredAt                 *time.Time
+}
+
+const hostsByID = "SELECT c.id, c.merged_into, " + answerable + " AS department, " + standingOf +
+	" AS standing, c.due_at, c.answered_at FROM complaints c WHERE c.id IN ?"
+
+// readHosts returns for each of some cases the one on which the office works: itself, or the last of its merges.
+func (s *Service) readHosts(db *gorm.DB, ids []string) (map[string]host, error) {
+	hosts := map[string]host{}
+	var further []string
+	for some := range slices.Chunk(slices.Compact(slices.Sorted(slices.Values(ids))), 2000) {
+		var rows []host
+		if err := db.Raw(hostsByID, s.standingArguments(some)...).Scan(&rows).Error; err != nil {
+			return nil, fmt.Errorf("read the cases that others are merged into: %w", err)
+		}
+		for _, h := range rows {
+			hosts[h.ID] = h
+			if h.MergedInto != "" {
+				further = append(further, h.MergedInto)
+			}
+		}
+	}
+	if len(further) == 0 {
+		return hosts, nil
+	}
+	last, err := s.readHosts(db, further)
+	for id, h := range hosts {
+		if h.MergedInto != "" {
+			hosts[id] = last[h.MergedInto]
+		}
+	}
+	return hosts, err
+}
+
+// followHosts gives merged cases the standing and the department of the cases that they joined. It returns the next
+// deadline of those, or zero.
+func (s *Service) followHosts(db *gorm.DB, groups []caseGroup, by GroupBy) (nextDue time.Time, _ error) {
+	var ids []string
+	for _, g := range groups {
+		if g.HostID != "" {
+			ids = append(ids, g.HostID)
+		}
+	}
+	hosts, err := s.readHosts(db, ids)
+	for i := range groups {
+		h, isMerged := hosts[groups[i].HostID]
+		if !isMerged {
+			continue
+		}
+		groups[i].Standing = h.Standing
+		if by == ByDepartment {
+			groups[i].Part = h.Department
+		}
+		isSooner := nextDue.IsZero() || h.DueAt.Before(nextDue)
+		if h.Standing == notYetDue && isSooner {
+			nextDue = h.DueAt
+		}
+	}
+	return nextDue, err
+}
+
+// recordMergedChange marks the figures of the other communities whose merged cases follow one that has changed.
+func recordMergedChange(tx *gorm.DB, c *model.Complaint) error {
+	merged, err := listAllMerged(tx, c.ID)
+	if err != nil {
+		return err
+	}
+	var areas []string
+	for i := range merged {
+		if merged[i].AreaCode != c.AreaCode {
+			areas = append(areas, merged[i].AreaCode)
+		}
+	}
+	return figurelog.Record(tx, figurelog.Cases, areas...)
+}
+
+const answeredOrMerged = `SELECT estate_id, merged_into FROM complaints WHERE area_code BETWEEN ?
+AND (status = 'merged' OR answered_at >= ?)`
+
+// CountAnswered counts by estate the cases of an area that were answered since an instant, the merged ones too.
+func (s *Service) CountAnswered(db *gorm.DB, area string, since time.Time) (map[string]int64, error) {
+	var cases []struct{ EstateID, MergedInto string }
+	if err := db.Raw(answeredOrMerged, access.Area(area), since).Scan(&cases).Error; err != nil {
+		return nil, fmt.Errorf("find the answered cases of area %s: %w", area, err)
+	}
+	ids := make([]string, len(cases))
+	for i, c := range cases {
+		ids[i] = c.MergedInto
+	}
+	hosts, err := s.readHosts(db, ids)
+	counts := map[string]int64{}
+	for _, c := range cases {
+		at := hosts[c.MergedInto].AnsweredAt
+		isHostAnswered := at != nil && !at.Before(since)
+		if c.MergedInto == "" || isHostAnswered {
+			counts[c.EstateID]++
+		}
+	}
+	return counts, err
+}
+
+// handlingStep is a return, an answer or a reopening, with the part in which its case is counted.
+type handlingStep struct {
+	CaseID, HostID, Part, Department string
+	Step                             complaint.Step
+}
+
+const handlingSteps = `SELECT x.id AS case_id, x.merged_into AS host_id, x.part, t.department_code AS department, t.step
+FROM (SELECT c.id, c.merged_into, ` + answerable + ` AS part %s) x CROSS JOIN complaint_steps t ON t.complaint_id = x.id
+WHERE t.step IN ('return', 'answer', 'reopen') ORDER BY x.id, t.number`
+
+// moveToAuthors moves each return to the department that made it, and each reopening to the one whose answer was
+// not accepted. The case may have gone to another since.
+func (s *Service) moveToAuthors(db *gorm.DB, q *caseQuery, parts caseParts) error {
+	q = q.narrow("c.returns + c.reopened > 0")
+	var steps []handlingStep
+	if err := db.Raw(fmt.Sprintf(handlingSteps, s.fromCases(q)), q.args...).Scan(&steps).Error; err != nil {
+		return fmt.Errorf("read who returned or answered cases: %w", err)
+	}
+	var ids []string
+	for _, t := range steps {
+		if t.HostID != "" {
+			ids = append(ids, t.HostID)
+		}
+	}
+	hosts, err := s.readHosts(db, ids)
+	if err != nil {
+		return err
+	}
+	for _, history := range store.GroupBy(steps, func(t *handlingStep) string { return t.CaseID }) {
+		code := history[0].Part
+		if h, isMerged := hosts[history[0].HostID]; isMerged {
+			code = h.Department
+		}
+		parts.moveReturns(parts.get(code), history)
+		parts.moveReopening(parts.get(code), history)
+	}
+	return nil
+}
+
+func (parts caseParts) moveReturns(from *caseCounts, history []handlingStep) {
+	var authors []string
+	for _, t := range history {
+		if t.Step == complaint.Return && !slices.Contains(authors, t.Department) {
+			authors = append(authors, t.Department)
+			parts.get(t.Department).Returned++
+		}
+	}
+	if len(authors) > 0 {
+		from.Returned--
+	}
+}
+
+func (parts caseParts) moveReopening(from *caseCounts, history []handlingStep) {
+	var author string
+	for _, t := range history {
+		if t.Step == complaint.Answer {
+			author = t.Department
+		}
+		if t.Step == complaint.Reopen && author != "" {
+			from.Reopened--
+			from.FirstAnswers--
+			parts.get(author).Reopened++
+			parts.get(author).FirstAnswers++
+			return
+		}
+	}
+}
