@@ -487,6 +487,22 @@ schemas:
     records_altered: 库中的票与签名结果不符，不提供明细
     voided: 票被作废后没有重投的部分
     doubts: 封存后待核实和已作废的票，没有则不返回
+    rates: 各项占比，与打印件一致
+    quorum_threshold: 参与须达到的数
+    approval_threshold: 按现有参与者计算，同意须达到的数
+  Rates:
+    participating: 参与占名册的比例
+    invalid: 无效票占名册的比例
+    agree_of_roll: 同意占名册的比例
+    agree: 同意占参与的比例
+    oppose: 不同意占参与的比例
+    abstain: 弃权占参与的比例
+  Rate:
+    heads_bp: 按人数，万分比，向下取整
+    area_bp: 按面积，万分比，向下取整
+  Threshold:
+    least: 至少须达到的数
+    lacking: 还差的数
   ResultDoubts:
     open: 待核实的票数
     struck: 封存后查实作废的票数，仍在签署的计票结果中
@@ -508,6 +524,7 @@ schemas:
     rank: 名次，得票相同则并列
     standing: elected 当选，alternate 候补，tied 平票，not_elected 未当选
     by_lot: 经抽签当选
+    rate: 得票占参与的比例
   Papers:
     logged: 收票登记的张数
     counted: 计入的张数，含无效票

@@ -11,6 +11,7 @@ import (
 // Turnout is who takes part in a vote or an assembly, by building and by day. It holds no choices.
 type Turnout struct {
 	Quorum    vote.Count // the least that must take part; without area under a rule of heads only
+	Roll      vote.Count
 	Buildings []BuildingTurnout
 	Days      []count.Day
 }
@@ -30,7 +31,7 @@ func (s *Service) ReadTurnout(ctx context.Context, caller model.Caller, m *model
 		return nil, err
 	}
 	needed := t.Rule.Attendance(vote.Totals{Roll: t.Totals.Roll}).Shortfall
-	turnout := &Turnout{Quorum: vote.Count{Heads: needed.QuorumHeads, Area: needed.QuorumArea}}
+	turnout := &Turnout{Quorum: vote.Count{Heads: needed.QuorumHeads, Area: needed.QuorumArea}, Roll: t.Totals.Roll}
 	if t.Altered {
 		return turnout, nil
 	}

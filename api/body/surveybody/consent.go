@@ -4,20 +4,22 @@ import (
 	"slices"
 
 	"gongdi/model"
+	"gongdi/model/quantity"
 	"gongdi/model/rule/opinion"
 	"gongdi/service/surveys"
 )
 
 // PlaceConsentBody counts the homes of a place by their answer to the consent question.
 type PlaceConsentBody struct {
-	EstateID      string `json:"estate_id,omitempty" doc:"in the list of estates"`
-	Label         string `json:"label"`
-	Homes         int64  `json:"homes"`
-	Participating *int64 `json:"participating,omitempty" doc:"answered the question, also with 不清楚; left out where anonymity hides it"`
-	Agree         *int64 `json:"agree,omitempty"`
-	HasQuorum     bool   `json:"has_quorum,omitempty" doc:"two thirds of the homes answered the question"`
-	Agreed        bool   `json:"agreed" doc:"the survey is closed, two thirds of this estate's homes took part and two thirds of those agreed, and that counts: see the survey's warnings"`
-	Verdict       string `json:"verdict,omitempty" example:"同意改造" doc:"of a whole estate, once the survey is closed"`
+	EstateID      string                `json:"estate_id,omitempty" doc:"in the list of estates"`
+	Label         string                `json:"label"`
+	Homes         int64                 `json:"homes"`
+	Participating *int64                `json:"participating,omitempty" doc:"answered the question, also with 不清楚; left out where anonymity hides it"`
+	Agree         *int64                `json:"agree,omitempty"`
+	AgreeRate     *quantity.BasisPoints `json:"agree_bp,omitempty" doc:"of those who answered"`
+	HasQuorum     bool                  `json:"has_quorum,omitempty" doc:"two thirds of the homes answered the question"`
+	Agreed        bool                  `json:"agreed" doc:"the survey is closed, two thirds of this estate's homes took part and two thirds of those agreed, and that counts: see the survey's warnings"`
+	Verdict       string                `json:"verdict,omitempty" example:"同意改造" doc:"of a whole estate, once the survey is closed"`
 }
 
 // SurveyConsentBody is the result of a survey's consent question.
@@ -46,6 +48,7 @@ func newPlaceConsent(p surveys.PlaceConsent) PlaceConsentBody {
 	if !p.IsHidden {
 		body.Participating = &p.Participating
 		body.Agree = &p.Agree
+		body.AgreeRate = quantity.FindShare(p.Agree, p.Participating)
 		body.HasQuorum = hasQuorum
 	}
 	return body

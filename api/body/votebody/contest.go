@@ -171,6 +171,7 @@ type OptionTally struct {
 	Rank      int                 `json:"rank" doc:"from 1; options with equal votes share it"`
 	Withdrawn bool                `json:"withdrawn"`
 	ByLot     bool                `json:"by_lot" doc:"elected by the lot"`
+	Rate      Rate                `json:"rate" doc:"of those taking part"`
 }
 
 // DrawnLot is a lot that ended a tie.
@@ -189,7 +190,8 @@ func (out *Tally) addOptions(t *count.Tally) {
 	out.Shortfall = api.Some(Shortfall{QuorumHeads: short.QuorumHeads, QuorumArea: short.QuorumArea})
 	for _, o := range t.Options {
 		out.Options = append(out.Options, OptionTally{Code: o.Code, Label: roster.MaskNumbersIn(o.Label),
-			Count: CountOf(o.Count), Standing: o.Standing, Rank: o.Rank, Withdrawn: o.Withdrawn, ByLot: o.ByLot})
+			Count: CountOf(o.Count), Standing: o.Standing, Rank: o.Rank, Withdrawn: o.Withdrawn, ByLot: o.ByLot,
+			Rate: RateOf(o.Count, t.Totals.Participating())})
 	}
 	if out.NextStep, out.Lot = t.Next, (*DrawnLot)(t.Lot); t.Method == vote.Election {
 		out.OpenSeats = new(t.OpenSeats)

@@ -53,6 +53,10 @@ type Tally struct {
 	NextStep  count.NextStep `json:"next_step,omitempty" enum:"@next_step" doc:"what a sealed motion with open seats offers"`
 	Lot       *DrawnLot      `json:"lot,omitempty" doc:"standings, open seats and outcome include it"`
 
+	Rates    Rates      `json:"rates"`
+	Quorum   *Threshold `json:"quorum_threshold,omitempty"`
+	Approval *Threshold `json:"approval_threshold,omitempty" doc:"of a yes or no whose choices are shown. Unlike shortfall, it takes the participants as they are"`
+
 	Doubts *count.ResultDoubts `json:"doubts,omitempty" doc:"of a sealed vote that has any; in an assembly, on the whole only"`
 
 	PhoneAnswers answercount.PhoneAnswers `json:"phone_answers,omitzero" doc:"of a sealed poll that had waiting answers"`
@@ -208,6 +212,7 @@ func TallyOf(motionID string, t *count.Tally) Tally {
 		Roll: CountOf(t.Totals.Roll), Participating: CountOf(t.Totals.Participating()), QuorumMet: t.Result.QuorumMet,
 		Cancelled: CancelledAt(t.CancelledAt, t.CancelReason), Altered: t.Altered, DecisionEnd: endOf(t.Ended),
 	}
+	out.addRates(t)
 	short := t.Result.Shortfall
 	if !t.Open {
 		out.Shortfall = api.Some(Shortfall{QuorumHeads: short.QuorumHeads, QuorumArea: short.QuorumArea})

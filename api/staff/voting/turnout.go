@@ -17,6 +17,10 @@ type listedTallyBody struct {
 	Missing       votebody.Count  `json:"missing_for_quorum"`
 	Agree         *votebody.Count `json:"agree,omitempty" doc:"after the seal; of an assembly, on its least agreed question"`
 	Outcome       string          `json:"outcome,omitempty" enum:"@outcome" doc:"after the seal, as signed"`
+
+	Rate      votebody.Rate       `json:"rate" doc:"of participation"`
+	AgreeRate votebody.Rate       `json:"agree_rate,omitzero" doc:"of those taking part"`
+	Quorum    *votebody.Threshold `json:"quorum_threshold,omitempty"`
 }
 
 // NewMotionBodies converts a list of motions, with turnout and outcome for a caller who may read tallies.
@@ -44,9 +48,11 @@ func NewMotionBodies(ctx context.Context, s *voting.Service, reports *reporting.
 			continue
 		}
 		t := &listedTallyBody{Participating: votebody.CountOf(f.Part), Missing: votebody.CountOf(f.Quorum),
-			Outcome: f.Outcome}
+			Outcome: f.Outcome, Rate: votebody.RateOf(f.Part, f.Roll),
+			Quorum: votebody.QuorumOf(motions[i].Rule(), f.Part, f.Roll)}
 		if f.Agree != nil {
 			t.Agree = new(votebody.CountOf(*f.Agree))
+			t.AgreeRate = votebody.RateOf(*f.Agree, f.Part)
 		}
 		bodies[i].Tally = t
 	}
@@ -63,11 +69,13 @@ type buildingTurnoutBody struct {
 	Building      string          `json:"building"`
 	Roll          votebody.Count  `json:"roll"`
 	Participating *votebody.Count `json:"participating,omitempty" doc:"of a small group, withheld from the county"`
+	Rate          votebody.Rate   `json:"rate,omitzero"`
 }
 
 type dayTurnoutBody struct {
 	Day           quantity.Date  `json:"day" format:"date"`
 	Participating votebody.Count `json:"participating" doc:"cumulative, by each voter's first ballot"`
+	Rate          votebody.Rate  `json:"rate"`
 }
 
 func (h *handlers) showTurnout(ctx context.Context, m *model.Motion,
@@ -81,11 +89,13 @@ func (h *handlers) showTurnout(ctx context.Context, m *model.Motion,
 		building := buildingTurnoutBody{Building: b.Building, Roll: votebody.CountOf(b.Roll)}
 		if b.Participating != nil {
 			building.Participating = new(votebody.CountOf(*b.Participating))
+			building.Rate = votebody.RateOf(*b.Participating, b.Roll)
 		}
 		body.Buildings = append(body.Buildings, building)
 	}
 	for _, d := range turnout.Days {
-		body.Days = append(body.Days, dayTurnoutBody{Day: d.Date, Participating: votebody.CountOf(d.Participating)})
+		body.Days = append(body.Days, dayTurnoutBody{Day: d.Date, Participating: votebody.CountOf(d.Participating),
+			Rate: votebody.RateOf(d.Participating, turnout.Roll)})
 	}
 	return api.Answer(body), nil
 }

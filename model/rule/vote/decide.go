@@ -153,6 +153,23 @@ func (f Fraction) reachedBy(part, whole int64) bool {
 // IsMissedBy reports whether a part of a whole falls short of a valid fraction.
 func (f Fraction) IsMissedBy(part, whole int64) bool { return f.Valid() && !f.reachedBy(part, whole) }
 
+// A Threshold is the least that reaches a fraction of a base as it stands, and what a count lacks of that.
+// Unlike a Shortfall's approval, it does not suppose that more voters come. Areas are 0 where only heads count.
+type Threshold struct{ Least, Lacking Count }
+
+// FindThreshold compares a part of a base with one of the rule's fractions.
+func (r Rule) FindThreshold(f Fraction, part, base Count) Threshold {
+	t := Threshold{Least: Count{Heads: f.Least(base.Heads)}, Lacking: Count{Heads: f.missingFor(part.Heads, base.Heads)}}
+	if !r.HeadsOnly {
+		t.Least.Area = quantity.Area(f.Least(int64(base.Area)))
+		t.Lacking.Area = quantity.Area(f.missingFor(int64(part.Area), int64(base.Area)))
+	}
+	return t
+}
+
+// Least returns the least part of a whole that reaches a valid fraction.
+func (f Fraction) Least(whole int64) int64 { return f.missingFor(0, whole) }
+
 // missingFor is the least to be added to part so that it reaches the fraction of
 // a whole that stays as it is.
 func (f Fraction) missingFor(part, whole int64) int64 {

@@ -4,7 +4,7 @@ import { useRouter } from 'vue-router'
 import { useAction } from '../api/action'
 import { api, want } from '../api/client'
 import { session } from '../api/session'
-import { share } from '../motions/ratios'
+import { rateWords } from '../motions/ratios'
 import type { Tally } from '../motions/tally'
 import ActionNote from '../parts/ActionNote.vue'
 import BarLine from '../parts/BarLine.vue'
@@ -95,12 +95,12 @@ const bar = (o: Counted, value: number) => [{ value, look: isElected(o) ? ('full
             <BarLine :whole="tally.participating.heads" :parts="bar(o, o.heads)" :line="(100 * num) / den" />
           </td>
           <td class="n">{{ count(o.heads) }}<span class="phone-only"> 户</span></td>
-          <td class="n soft">{{ share(o.heads, tally.participating.heads) }}</td>
+          <td class="n soft">{{ rateWords(o.rate.heads_bp) }}</td>
           <td class="bar">
             <BarLine :whole="tally.participating.area_m2" :parts="bar(o, o.area_m2)" :line="(100 * num) / den" />
           </td>
           <td class="n">{{ area(o.area_m2) }}<span class="phone-only"> ㎡</span></td>
-          <td class="n soft">{{ share(o.area_m2, tally.participating.area_m2) }}</td>
+          <td class="n soft">{{ rateWords(o.rate.area_bp) }}</td>
           <td class="n">
             <span class="tag" :class="isElected(o) ? 'done' : o.standing === 'tied' ? 'wait' : 'none'">{{
               standingInWords(o, tally)

@@ -23,10 +23,6 @@ const report = useQuery(async () => {
 const decides = computed(() => props.motion.allowed.includes('resume'))
 const headsOnly = props.motion.kind === 'willingness'
 const timeline = computed(() => timelineOf(props.motion, report.data.value?.holds ?? [props.hold]))
-const missing = computed(() => {
-  const short = props.tally.shortfall
-  return short ? { heads: short.quorum_heads, area_m2: short.quorum_area_m2 } : undefined
-})
 const closedFirst = computed(() => Date.parse(props.motion.closes_at) < Date.parse(props.hold.until))
 const backedUpAfterClose = computed(() => Date.parse(props.motion.closes_at) <= Date.parse(props.hold.from))
 
@@ -77,7 +73,7 @@ async function refresh() {
         :part="tally.participating"
         :whole="tally.roll"
         :ratio="tally.rule.quorum"
-        :missing="missing"
+        :threshold="tally.quorum_threshold"
         :heads-only="headsOnly"
       />
       <p class="hint">

@@ -15,11 +15,6 @@ const headsOnly = props.motion.kind === 'willingness'
 const hasChecklist = session.member!.rights.includes('motions.conduct')
 const readsVoters = session.member!.rights.includes('voters.read')
 
-const missing = computed(() => {
-  const short = props.tally.shortfall
-  return short ? { heads: short.quorum_heads, area_m2: short.quorum_area_m2 } : undefined
-})
-
 const waiting = computed(() => {
   const of = props.motion.waiting
   const here = '/motions/' + props.motion.id
@@ -42,7 +37,7 @@ const showsWaiting = computed(() => readsVoters && (!hasChecklist || waiting.val
   <section v-if="!motion.hold || waiting.length" class="two" :class="{ held: motion.hold, single: !showsWaiting }">
     <div v-if="!motion.hold" class="card">
       <h2>参与情况 <small>{{ headsOnly ? '须达到' + ratioWords(tally.rule.quorum) : '人数和面积均须达到三分之二' }}</small></h2>
-      <ConsentMeter :part="tally.participating" :whole="tally.roll" :ratio="tally.rule.quorum" :missing="missing" :heads-only="headsOnly" />
+      <ConsentMeter :part="tally.participating" :whole="tally.roll" :ratio="tally.rule.quorum" :threshold="tally.quorum_threshold" :heads-only="headsOnly" />
       <p class="hint">{{ motion.live_tally === 'full' ? '投票期间公布全部票数。' : '封存前仅显示参与情况，不显示各项票数。' }}</p>
     </div>
     <div v-if="showsWaiting" class="card">

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import type { Schema } from '../api/client'
 import { area, CODES, count, daysLeft, fullDay } from '../words'
-import { share } from './ratios'
+import { rateWords } from './ratios'
 
 // Votes with their turnout and outcome.
 type Motion = Schema['StaffMotionBody']
@@ -28,7 +28,7 @@ function agreementWords({ tally, method }: Motion): string {
   if (!tally?.agree || !tally.participating.heads) return ''
   if (method === 'assembly') return `各议题至少 ${count(tally.agree.heads)} 户同意`
   const words = method === 'yes_no' ? '同意' : '作出选择'
-  return `${words} ${share(tally.agree.heads, tally.participating.heads)}`
+  return `${words} ${rateWords(tally.agree_rate?.heads_bp)}`
 }
 
 const linkOf = (m: Motion) => (m.status === 'draft' ? `/motions/${m.id}/draft` : `/motions/${m.id}`)
@@ -60,10 +60,10 @@ const lookOf = (m: Motion) => (m.caveat || m.status === 'counting' ? 'wait' : m.
         <td v-if="m.roll && m.tally && m.status !== 'scheduled'" class="n">
           <span class="phone-only">参与</span>
           {{ count(m.tally.participating.heads) }} / {{ count(m.roll.heads) }} 户 ·
-          <b>{{ share(m.tally.participating.heads, m.roll.heads) }}</b>
+          <b>{{ rateWords(m.tally.rate.heads_bp) }}</b>
           <small v-if="m.kind !== 'willingness'">
             {{ area(m.tally.participating.area_m2) }} / {{ area(m.roll.area_m2) }} ㎡ ·
-            {{ share(m.tally.participating.area_m2, m.roll.area_m2) }}
+            {{ rateWords(m.tally.rate.area_bp) }}
           </small>
         </td>
         <td v-else class="n">

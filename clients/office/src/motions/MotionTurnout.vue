@@ -5,7 +5,7 @@ import { useQuery } from '../api/query'
 import BarLine from '../parts/BarLine.vue'
 import LoadState from '../parts/LoadState.vue'
 import { count } from '../words'
-import { share } from './ratios'
+import { rateWords } from './ratios'
 import type { Tally } from './tally'
 
 // A vote's turnout by day and by building. It is loaded again with each new tally.
@@ -38,15 +38,15 @@ const countsArea = computed(() => !!turnout.value?.quorum.area_m2)
             </tr>
           </thead>
           <tbody>
-            <tr v-for="{ building, roll, participating } in turnout.buildings" :key="building">
+            <tr v-for="{ building, roll, participating, rate } in turnout.buildings" :key="building">
               <td>{{ building || '不分楼栋' }}</td>
               <td class="gb desk-only">
                 <BarLine v-if="participating" :whole="roll.heads" :parts="[{ value: participating.heads }]" />
               </td>
               <template v-if="participating">
                 <td class="n">{{ count(participating.heads) }} / {{ count(roll.heads) }}</td>
-                <td class="n">{{ share(participating.heads, roll.heads) }}</td>
-                <td v-if="countsArea" class="n">{{ share(participating.area_m2, roll.area_m2) }}</td>
+                <td class="n">{{ rateWords(rate?.heads_bp) }}</td>
+                <td v-if="countsArea" class="n">{{ rateWords(rate?.area_bp) }}</td>
               </template>
               <td v-else class="n soft" :colspan="countsArea ? 3 : 2">不单列</td>
             </tr>

@@ -4,8 +4,8 @@ import BigFigure from '../parts/BigFigure.vue'
 import ConsentMeter from '../parts/ConsentMeter.vue'
 import { ACCEPTED } from '../waiting/answers'
 import { CODES, count } from '../words'
-import { share } from './ratios'
-import { withCaveat, type Tally } from './tally'
+import { rateWords } from './ratios'
+import { findAgreeRate, withCaveat, type Tally } from './tally'
 
 // The verdict of one question, and the comparisons that it rests on.
 const props = defineProps<{ tally: Tally; headsOnly?: boolean; verdict?: string; withoutTurnout?: boolean }>()
@@ -13,24 +13,19 @@ const { headsOnly } = props
 const hasOptions = !!props.tally.options?.length
 const who = headsOnly ? '居民' : '业主'
 
-const short = computed(() => props.tally.shortfall!)
-const quorumMissing = computed(() => ({ heads: short.value.quorum_heads, area_m2: short.value.quorum_area_m2 }))
-const approvalMissing = computed(() => ({
-  heads: short.value.approval_heads ?? 0,
-  area_m2: short.value.approval_area_m2 ?? 0,
-}))
+const agreeRate = computed(() => findAgreeRate(props.tally))
 
 /** The agreement in per cent of the base that the rule names; nothing where that base is empty. */
 const shares = computed(() => {
-  const { agree, roll, participating, rule } = props.tally
+  const { agree, roll, participating, rule, rates } = props.tally
   const base = rule.agree_base === 'roll' ? roll : participating
   const of = rule.agree_base === 'roll' ? '全体' : '参与'
   if (hasOptions || !agree || !base.heads) return []
-  const byHeads = { value: share(agree.heads, base.heads), base: `同意户数占${of}户数` }
-  const byArea = { value: share(agree.area_m2, base.area_m2), base: `同意面积占${of}面积` }
+  const byHeads = { value: rateWords(agreeRate.value?.heads_bp), base: `同意户数占${of}户数` }
+  const byArea = { value: rateWords(agreeRate.value?.area_bp), base: `同意面积占${of}面积` }
   if (!headsOnly) return [byHeads, byArea]
   if (base === roll) return [byHeads]
-  return [byHeads, { value: share(agree.heads, roll.heads), base: '同意户数占全体户数' }]
+  return [byHeads, { value: rateWords(rates.agree_of_roll?.heads_bp), base: '同意户数占全体户数' }]
 })
 
 const phoneAnswers = computed((): string => {
@@ -76,8 +71,8 @@ const why = computed(() => {
     :part="tally.participating"
     :whole="tally.roll"
     :ratio="tally.rule.quorum"
-    :missing="quorumMissing"
-    percent
+    :threshold="tally.quorum_threshold"
+    :rate="tally.rates.participating"
     :heads-only="headsOnly"
   />
   <h3 v-if="!hasOptions">
@@ -89,9 +84,10 @@ const why = computed(() => {
     :part="tally.agree!"
     :whole="tally.rule.agree_base === 'roll' ? tally.roll : tally.participating"
     :ratio="tally.rule.approval"
-    :missing="approvalMissing"
+    :threshold="tally.approval_threshold"
+    :rate="agreeRate"
+    :strict="tally.rule.approval_strict"
     agreed
-    percent
     :heads-only="headsOnly"
   />
   <p v-if="verdict || withoutTurnout" class="hint">

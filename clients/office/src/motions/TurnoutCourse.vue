@@ -3,7 +3,7 @@ import { computed, ref, watchPostEffect } from 'vue'
 import type { Schema } from '../api/client'
 import { area, count, dateOf, fullDay } from '../words'
 import { drawCourse } from './chart'
-import { ratioWords, share } from './ratios'
+import { rateWords, ratioWords } from './ratios'
 import type { Count, Tally } from './tally'
 
 // A vote's cumulative turnout by day, against its quorum.
@@ -68,11 +68,11 @@ watchPostEffect((onCleanup) => {
           </tr>
         </thead>
         <tbody>
-          <tr v-for="{ day, participating } in turnout.days" :key="day">
+          <tr v-for="{ day, participating, rate } in turnout.days" :key="day">
             <td>{{ fullDay(day) }}</td>
             <td class="n">{{ count(participating.heads) }}</td>
-            <td class="n">{{ share(participating.heads, tally.roll.heads) }}</td>
-            <td v-if="quorum.area_m2" class="n">{{ share(participating.area_m2, tally.roll.area_m2) }}</td>
+            <td class="n">{{ rateWords(rate.heads_bp) }}</td>
+            <td v-if="quorum.area_m2" class="n">{{ rateWords(rate.area_bp) }}</td>
           </tr>
         </tbody>
       </table>

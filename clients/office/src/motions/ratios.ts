@@ -14,8 +14,6 @@ export const RATIOS: Record<string, string> = {
 
 export const ratioWords = (ratio: readonly number[]): string => RATIOS[ratio.join('/')] ?? ratio.join('/')
 
-/** Rounded down, so that what falls short of a ratio never looks as if it reached it. */
-export function share(part: number, whole: number): string {
-  if (!whole) return '—'
-  return (Math.floor((Math.round(part * 100) * 10_000) / Math.round(whole * 100)) / 100).toFixed(2) + '%'
-}
+/** A rate as the server worked it out, in the form of its papers. It leaves out one without a base. */
+export const rateWords = (basisPoints?: number | null): string =>
+  typeof basisPoints === 'number' ? (basisPoints / 100).toFixed(2) + '%' : '—'

@@ -16,6 +16,10 @@ export async function loadCounted(id: string) {
   return { motion, tally }
 }
 
+/** The agreement as a share of the base that the rule names. */
+export const findAgreeRate = ({ rule, rates }: Tally): Schema['Rate'] | undefined =>
+  rule.agree_base === 'roll' ? rates.agree_of_roll : rates.agree
+
 /** A verdict after its caveat: 已撤销（原为通过）. */
 export const withCaveat = (tally: Tally, verdict: string): string =>
   tally.caveat ? `${CODES.caveat[tally.caveat]}（原为${verdict}）` : verdict

@@ -2,8 +2,8 @@ import type { Schema } from '../api/client'
 import { questionsOf } from '../assemblies/draft'
 import { hasQuestions, numbered } from '../assemblies/questions'
 import { ranked, standingInWords, verdictOf } from '../assemblies/result'
-import { share } from '../motions/ratios'
-import { loadCounted, withCaveat, talliesOf, type Count, type Tally } from '../motions/tally'
+import { rateWords } from '../motions/ratios'
+import { findAgreeRate, loadCounted, withCaveat, talliesOf, type Count, type Tally } from '../motions/tally'
 import { withoutRepeats } from '../titles'
 import { area, CODES, count, fullDay, fullDayAndTime } from '../words'
 import type { NoticeDraft } from './kinds'
@@ -23,20 +23,19 @@ function wordsOf(m: Schema['StaffMotionBody'], t: Tally): string {
   const headsOnly = m.kind === 'willingness'
   const name = headsOnly ? '征询' : '表决'
   const roll = `名册：${count(t.roll.heads)} 户` + (headsOnly ? '' : `，${area(t.roll.area_m2)} 平方米`)
-  function measure(c: Count, base: Count, of: string): string {
-    const heads = `${count(c.heads)} 户` + (base.heads ? `，占${of}户数的 ${share(c.heads, base.heads)}` : '')
-    if (headsOnly) return heads
-    return `${heads}；${area(c.area_m2)} 平方米` + (base.area_m2 ? `，占${of}面积的 ${share(c.area_m2, base.area_m2)}` : '')
+  function measure(c: Count, rate: Schema['Rate'] | undefined, of: string): string {
+    const describe = (unit: string, share?: number) => (share === undefined ? '' : `，占${of}${unit}的 ${rateWords(share)}`)
+    const heads = `${count(c.heads)} 户` + describe('户数', rate?.heads_bp)
+    return headsOnly ? heads : `${heads}；${area(c.area_m2)} 平方米` + describe('面积', rate?.area_bp)
   }
   function listFigures(own: Tally): string {
-    const ofRoll = (c: Count) => measure(c, own.roll, '全体')
-    const ofVoters = (c: Count) => measure(c, own.participating, '参与')
-    const agree = own.rule.agree_base === 'roll' ? ofRoll : ofVoters
+    const ofRoll = (name: 'participating' | 'invalid') => measure(own[name]!, own.rates[name], '全体')
+    const ofVoters = (name: 'oppose' | 'abstain') => measure(own[name]!, own.rates[name], '参与')
     const votes = own.options?.length
-      ? [...ranked(own).map((o) => `${o.label}：${ofVoters(o)}，${standingInWords(o, own)}`), `都不同意：${ofVoters(own.oppose!)}`]
-      : [`同意：${agree(own.agree!)}`, `不同意：${ofVoters(own.oppose!)}`]
+      ? [...ranked(own).map((o) => `${o.label}：${measure(o, o.rate, '参与')}，${standingInWords(o, own)}`), `都不同意：${ofVoters('oppose')}`]
+      : [`同意：${measure(own.agree!, findAgreeRate(own), own.rule.agree_base === 'roll' ? '全体' : '参与')}`, `不同意：${ofVoters('oppose')}`]
     const lot = own.lot ? [`${fullDay(own.lot.drawn_on)}抽签，见证人：${own.lot.witnesses.join('、')}`] : []
-    return [`参与：${ofRoll(own.participating)}`, ...votes, `弃权：${ofVoters(own.abstain!)}`, `无效：${ofRoll(own.invalid!)}`, ...lot].join('\n')
+    return [`参与：${ofRoll('participating')}`, ...votes, `弃权：${ofVoters('abstain')}`, `无效：${ofRoll('invalid')}`, ...lot].join('\n')
   }
   const end = m.closed_early ? fullDayAndTime(m.sealed_at!) + '（提前截止）' : fullDayAndTime(m.closes_at)
   const period = `${name}时间：${fullDayAndTime(m.opens_at)}至${end}`

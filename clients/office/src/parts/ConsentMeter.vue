@@ -1,28 +1,25 @@
 <script setup lang="ts">
-// Homes and area, each against the line that the law draws. The server says whether a line is reached; rounded
-// numbers are never compared.
+// Homes and area, each against the line that the law draws. The server works out the line and the rates.
 import { computed } from 'vue'
-import { ratioWords, share } from '../motions/ratios'
+import type { Schema } from '../api/client'
+import { rateWords, ratioWords } from '../motions/ratios'
 import { area, count } from '../words'
 import BarLine from './BarLine.vue'
 
-interface Measure {
-  heads: number
-  area_m2: number
-}
 const props = defineProps<{
-  part: Measure
-  whole: Measure
+  part: Schema['Count']
+  whole: Schema['Count']
   ratio: number[] // [2, 3]
-  missing?: Measure // 0 where the line is reached
+  threshold?: Schema['Threshold']
+  rate?: Schema['Rate']
   headsOnly?: boolean
   agreed?: boolean // the part agreed, and is drawn dark; otherwise it took part, and is pale
-  percent?: boolean // shows each share in per cent too
+  strict?: boolean // the line must be passed
 }>()
 
 const MEASURES = [
-  { key: 'heads', name: '户数', unit: '户', format: count },
-  { key: 'area_m2', name: '面积', unit: '㎡', format: area },
+  { key: 'heads', rateKey: 'heads_bp', name: '户数', unit: '户', format: count },
+  { key: 'area_m2', rateKey: 'area_bp', name: '面积', unit: '㎡', format: area },
 ] as const
 
 const rows = computed(() =>
@@ -30,13 +27,13 @@ const rows = computed(() =>
     ...measure,
     part: props.part[measure.key],
     whole: props.whole[measure.key],
-    missing: props.missing?.[measure.key],
+    missing: props.threshold?.lacking[measure.key],
   })),
 )
 const line = computed(() => (100 * props.ratio[0]!) / props.ratio[1]!)
 const lineWords = computed(() => {
-  const lacking = props.missing?.heads
-  return ratioWords(props.ratio) + (lacking ? `，即 ${count(props.part.heads + lacking)} 户` : '')
+  const words = (props.strict ? '超过' : '') + ratioWords(props.ratio)
+  return props.threshold?.lacking.heads ? `${words}，即 ${count(props.threshold.least.heads)} 户` : words
 })
 </script>
 
@@ -53,11 +50,11 @@ const lineWords = computed(() => {
       />
       <p>
         <span>
-          <b v-if="percent">{{ share(row.part, row.whole) }}</b>
+          <b v-if="rate">{{ rateWords(rate[row.rateKey]) }}</b>
           {{ row.format(row.part) }} / {{ row.format(row.whole) }} {{ row.unit }}
         </span>
         <span v-if="row.missing" class="amber">还差 {{ row.format(row.missing) }} {{ row.unit }}</span>
-        <span v-else-if="missing" class="met-w">已达到</span>
+        <span v-else-if="threshold" class="met-w">已达到</span>
       </p>
     </template>
   </div>

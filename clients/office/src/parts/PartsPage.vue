@@ -61,7 +61,7 @@ const failed = new Refusal(0, 'not_reached', '')
       <p class="samples"><BigFigure :value="30" :whole="81" unit="户已参与" size="large" /><BigFigure label="计划投资" :value="66" unit="万元" /></p>
       <p class="samples"><small v-for="(_, name) in icons" :key="name"><LineIcon :name="name" /> {{ name }}</small></p>
     </section>
-    <section class="card"><h2>参与情况</h2><ConsentMeter :part="{ heads: 101, area_m2: 10931.4 }" :whole="{ heads: 174, area_m2: 15842.55 }" :ratio="[2, 3]" :missing="{ heads: 15, area_m2: 0 }" /></section>
+    <section class="card"><h2>参与情况</h2><ConsentMeter :part="{ heads: 101, area_m2: 10931.4 }" :whole="{ heads: 174, area_m2: 15842.55 }" :ratio="[2, 3]" :threshold="{ least: { heads: 116, area_m2: 10561.7 }, lacking: { heads: 15, area_m2: 0 } }" /></section>
     <section class="card"><h2>门牌</h2><DoorPlan v-model="door" building="" :units="units" /></section>
     <section class="card"><h2>名册</h2><RosterSheet v-model="focused" :rows="rows" :errors="[finding]" :warnings="[]" /></section>
     <section class="card"><h2>各户出资</h2><StairwellShares :homes="shares" /></section>

@@ -31,7 +31,9 @@ const left = computed(() => props.tally.roll.heads - answered.value)
 const lacking = computed(() => props.tally.shortfall?.quorum_heads ?? 0)
 const quorum = computed(() => props.tally.rule.quorum)
 const lineWords = computed(
-  () => `须达 ${quorum.value.join('/')}` + (lacking.value ? `，即 ${count(answered.value + lacking.value)} 户` : ''),
+  () =>
+    `须达 ${quorum.value.join('/')}` +
+    (lacking.value ? `，即 ${count(props.tally.quorum_threshold!.least.heads)} 户` : ''),
 )
 const closesAt = computed(() => (props.motion.closed_early ? props.motion.sealed_at! : props.motion.closes_at))
 </script>

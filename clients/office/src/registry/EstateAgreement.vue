@@ -1,14 +1,14 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { share } from '../motions/ratios'
+import { rateWords } from '../motions/ratios'
 import BarLine from '../parts/BarLine.vue'
 import BigFigure from '../parts/BigFigure.vue'
 import LineIcon from '../parts/LineIcon.vue'
-import { area, count } from '../words'
-import type { Agreement, Page } from './affairs'
+import { count } from '../words'
+import type { Agreement } from './affairs'
 
 // What the estate's residents said, as the gates read it. Each share names its base.
-const props = defineProps<{ agreement: Agreement; motions: Page['motions'] }>()
+const props = defineProps<{ agreement: Agreement }>()
 
 const link = computed((): string => {
   const { motion_id: motionId, survey_id: surveyId } = props.agreement
@@ -18,13 +18,6 @@ const link = computed((): string => {
 const heads = computed(() => {
   const { roll_heads: roll, participating_heads: part, agree_heads: agree } = props.agreement
   return roll && typeof part === 'number' && typeof agree === 'number' ? { roll, part, agree } : undefined
-})
-
-/** An assembly's listed tally is that of another question, so only a single vote gives its areas. */
-const areas = computed(() => {
-  const { kind, method, roll, tally } = props.motions.find(({ id }) => id === props.agreement.motion_id) ?? {}
-  if (kind === 'willingness' || method !== 'yes_no' || !roll || !tally?.agree) return undefined
-  return { roll: roll.area_m2, part: tally.participating.area_m2, agree: tally.agree.area_m2 }
 })
 </script>
 
@@ -51,16 +44,16 @@ const areas = computed(() => {
       <ul class="lines">
         <li>
           <span>{{ count(heads.roll) }} 户中 {{ count(heads.part) }} 户参与</span>
-          <b>{{ share(heads.part, heads.roll) }}</b>
+          <b>{{ rateWords(agreement.participating_bp) }}</b>
         </li>
         <li>
           <span>参与的 {{ count(heads.part) }} 户中同意</span>
-          <b>{{ share(heads.agree, heads.part) }}</b>
+          <b>{{ rateWords(agreement.agree_bp) }}</b>
         </li>
-        <li v-if="areas">
+        <li v-if="agreement.participating_area_bp !== undefined">
           <small>
-            按面积：{{ area(areas.roll) }} ㎡中 {{ share(areas.part, areas.roll) }} 参与，其中
-            {{ share(areas.agree, areas.part) }} 同意
+            按面积：全部面积中 {{ rateWords(agreement.participating_area_bp) }} 参与，其中
+            {{ rateWords(agreement.agree_area_bp) }} 同意
           </small>
         </li>
       </ul>

@@ -122,7 +122,7 @@ const NEW_THINGS = {
         <div class="tiles">
           <EstateResidents v-if="!e.retired_at" :estate="e" :residents="page.residents" />
           <EstateMoney :page="page" />
-          <EstateAgreement v-if="agreement" :agreement="agreement" :motions="page.motions" />
+          <EstateAgreement v-if="agreement" :agreement="agreement" />
           <EstateAffairs :page="page" />
           <OfferList :estate-id="id" />
           <EstateSatisfaction v-if="page.way.satisfaction" :satisfaction="page.way.satisfaction" />

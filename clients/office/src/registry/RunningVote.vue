@@ -54,7 +54,7 @@ const term = computed((): [string, string] => {
       :part="motion.tally.participating"
       :whole="motion.roll"
       :ratio="motion.rule.quorum"
-      :missing="motion.tally.missing_for_quorum"
+      :threshold="motion.tally.quorum_threshold"
       :heads-only="motion.kind === 'willingness'"
     />
     <ul v-if="buildings.length > 1" class="buildings" aria-label="各楼栋参与">

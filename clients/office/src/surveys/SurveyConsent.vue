@@ -1,7 +1,7 @@
 <script setup lang="ts">
 // The answers to a survey's consent question: of its estate, or of each estate in a community or street.
 import type { Schema } from '../api/client'
-import { share } from '../motions/ratios'
+import { rateWords } from '../motions/ratios'
 import BarLine from '../parts/BarLine.vue'
 import BigFigure from '../parts/BigFigure.vue'
 import { count } from '../words'
@@ -28,7 +28,7 @@ const barOf = ({ agree = 0, participating = 0 }: Schema['PlaceConsentBody']) => 
         label="同意"
         :value="consent.agree ?? 0"
         :whole="consent.participating"
-        :unit="`户，${share(consent.agree ?? 0, consent.participating ?? 0)}`"
+        :unit="`户，${rateWords(consent.agree_bp)}`"
       />
     </p>
     <table v-if="consent.estates.length" class="t tight">

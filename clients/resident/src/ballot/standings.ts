@@ -10,7 +10,7 @@ export interface StandingGroup {
 const having = (t: Tally, standing: string) =>
   (t.options ?? []).filter((option) => option.standing === standing).sort((a, b) => a.rank - b.rank)
 const sayTie = (q: Question) => (q.tie === 'lot' ? '要抽签' : '要再投一次')
-const percent = (part: number, whole: number) => `占${whole ? ((100 * part) / whole).toFixed(2) : 0}%`
+const percent = (basisPoints?: number) => (basisPoints === undefined ? '' : `，占${(basisPoints / 100).toFixed(2)}%`)
 const isDecided = (t: Tally) => !t.caveat && t.outcome !== 'undetermined' && t.quorum_met
 
 export function sayStamp(q: Question, t: Tally): string {
@@ -66,8 +66,8 @@ export function listStandings(q: Question, t: Tally): StandingGroup[] {
       name: nameOption(q, option),
       standing: t.caveat ? 'not_elected' : standing,
       word: t.caveat && standing !== 'not_elected' ? caveatWords[t.caveat] : sayStanding(q, option),
-      heads: `${option.heads}位业主选，${percent(option.heads, t.participating.heads)}`,
-      area: `${option.area_m2}平方米，${percent(option.area_m2, t.participating.area_m2)}`,
+      heads: `${option.heads}位业主选${percent(option.rate?.heads_bp)}`,
+      area: `${option.area_m2}平方米${percent(option.rate?.area_bp)}`,
     })),
   }))
   return groups.filter((group) => group.rows.length)

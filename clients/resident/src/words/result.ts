@@ -10,6 +10,7 @@ export interface OptionCount extends Measure {
   label: string
   standing: 'elected' | 'alternate' | 'tied' | 'not_elected'
   rank: number
+  rate?: { heads_bp?: number; area_bp?: number } // a tally that an older release left on the phone has none
   withdrawn?: boolean
   by_lot?: boolean
 }
@@ -34,7 +35,8 @@ export interface Tally {
   phone_answers?: PhoneAnswers
   quorum_met: boolean
   approved: boolean | null
-  shortfall: Record<'quorum_heads' | 'quorum_area_m2' | 'approval_heads' | 'approval_area_m2', number> | null
+  quorum_threshold?: { lacking: Measure }
+  approval_threshold?: { lacking: Measure }
 }
 
 export interface Bar {
@@ -67,8 +69,10 @@ export const stampOf = (t: Tally): string =>
 
 /** stagesOf are the two questions of the law: did enough take part, did enough of those agree. */
 export function stagesOf(t: Tally): Stage[] {
-  if (!t.shortfall) return []
+  if (!t.quorum_threshold) return []
   const agree = t.agree ?? { heads: 0, area_m2: 0 }
+  const toQuorum = t.quorum_threshold.lacking
+  const toApproval = t.approval_threshold?.lacking ?? { heads: 0, area_m2: 0 }
   const households = t.rule.code === 'willingness'
   const who = households ? '户' : '位'
   const measures = households ? '户数要' : '人数、面积都要'
@@ -80,8 +84,8 @@ export function stagesOf(t: Tally): Stage[] {
       title: t.quorum_met ? '来投票的人够了' : '来投票的人不够',
       rule: t.rule.quorum,
       bars: [
-        bar(t.participating.heads, t.roll.heads, t.shortfall.quorum_heads, who, '投了'),
-        bar(t.participating.area_m2, t.roll.area_m2, t.shortfall.quorum_area_m2, '平方米', '投了'),
+        bar(t.participating.heads, t.roll.heads, toQuorum.heads, who, '投了'),
+        bar(t.participating.area_m2, t.roll.area_m2, toQuorum.area_m2, '平方米', '投了'),
       ],
       good: '够了',
     },
@@ -90,8 +94,8 @@ export function stagesOf(t: Tally): Stage[] {
       title: (t.rule.agree_base === 'roll' ? '所有住户里' : '投票的人里') + '，同意的' + (t.approved ? (t.rule.approval_strict ? '过半了' : '够了') : '不够'),
       rule: t.rule.approval,
       bars: [
-        bar(agree.heads, base.heads, t.shortfall.approval_heads, who, '同意'),
-        bar(agree.area_m2, base.area_m2, t.shortfall.approval_area_m2, '平方米', '同意'),
+        bar(agree.heads, base.heads, toApproval.heads, who, '同意'),
+        bar(agree.area_m2, base.area_m2, toApproval.area_m2, '平方米', '同意'),
       ],
       good,
     },
@@ -121,11 +125,10 @@ function bar(has: number, of: number, missing: number, unit: string, did: string
 /** reasonOf says in one sentence why a motion did not pass. */
 export function reasonOf(t: Tally): string {
   if (t.outcome === 'undetermined') return '有几张票怎么算还有争议，社区弄清楚后会公布。'
-  if (t.outcome !== 'not_passed' || !t.shortfall) return ''
+  const lacking = (t.quorum_met ? t.approval_threshold : t.quorum_threshold)?.lacking
+  if (t.outcome !== 'not_passed' || !lacking) return ''
   const who = t.rule.code === 'willingness' ? '户' : '位业主'
-  const s = t.shortfall
-  if (!t.quorum_met) return `来投票的人不够，还差${s.quorum_heads ? s.quorum_heads + who : area(s.quorum_area_m2)}。`
-  return `同意的人不够，还差${s.approval_heads ? s.approval_heads + who : area(s.approval_area_m2)}。`
+  return `${t.quorum_met ? '同意' : '来投票'}的人不够，还差${lacking.heads ? lacking.heads + who : area(lacking.area_m2)}。`
 }
 
 /** restOf counts who did not agree. */

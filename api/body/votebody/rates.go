@@ -1,0 +1,71 @@
+package votebody
+
+import (
+	"gongdi/model/quantity"
+	"gongdi/model/rule/vote"
+	"gongdi/service/voting/count"
+)
+
+// Rate is a count's share of its base, as the papers print it. A measure whose base is empty is left out.
+type Rate struct {
+	Heads *quantity.BasisPoints `json:"heads_bp,omitempty"`
+	Area  *quantity.BasisPoints `json:"area_bp,omitempty"`
+}
+
+// RateOf returns a count's share of a base.
+func RateOf(part, base vote.Count) Rate {
+	return Rate{Heads: quantity.FindShare(part.Heads, base.Heads), Area: quantity.FindShare(part.Area, base.Area)}
+}
+
+// Rates are those of a tally. What the tally keeps back is left out.
+type Rates struct {
+	Participating Rate `json:"participating" doc:"of the roll"`
+	Invalid       Rate `json:"invalid,omitzero" doc:"of the roll"`
+	AgreeOfRoll   Rate `json:"agree_of_roll,omitzero"`
+	Agree         Rate `json:"agree,omitzero" doc:"of those taking part, like the next two"`
+	Oppose        Rate `json:"oppose,omitzero"`
+	Abstain       Rate `json:"abstain,omitzero"`
+}
+
+// Threshold is the line that a rule draws through a base as it stands. Areas are 0 where only heads count.
+type Threshold struct {
+	Least   Count `json:"least" doc:"that reaches it"`
+	Lacking Count `json:"lacking"`
+}
+
+// QuorumOf returns the threshold of participation.
+func QuorumOf(r vote.Rule, participating, roll vote.Count) *Threshold {
+	return newThreshold(r, r.Quorum, participating, roll)
+}
+
+// newThreshold is nil for an empty base.
+func newThreshold(r vote.Rule, f vote.Fraction, part, base vote.Count) *Threshold {
+	if !f.Valid() || base.Heads == 0 {
+		return nil
+	}
+	t := r.FindThreshold(f, part, base)
+	return &Threshold{Least: CountOf(t.Least), Lacking: CountOf(t.Lacking)}
+}
+
+// addRates adds the rates and thresholds of the counts that a tally shows.
+func (out *Tally) addRates(t *count.Tally) {
+	totals := t.Totals
+	participating := totals.Participating()
+	out.Rates.Participating = RateOf(participating, totals.Roll)
+	out.Quorum = QuorumOf(t.Rule, participating, totals.Roll)
+	if !t.Open || t.Method == vote.Assembly {
+		return
+	}
+	out.Rates.Invalid = RateOf(totals.Invalid, totals.Roll)
+	out.Rates.AgreeOfRoll = RateOf(totals.Agree, totals.Roll)
+	out.Rates.Agree = RateOf(totals.Agree, participating)
+	out.Rates.Oppose = RateOf(totals.Oppose, participating)
+	out.Rates.Abstain = RateOf(totals.Abstain, participating)
+	switch {
+	case t.Method.HasOptions():
+	case t.Rule.Base == vote.Roll:
+		out.Approval = newThreshold(t.Rule, t.Rule.Approval, totals.Agree, totals.Roll)
+	default:
+		out.Approval = newThreshold(t.Rule, t.Rule.Approval, totals.Agree, participating)
+	}
+}
