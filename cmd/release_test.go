@@ -261,7 +261,7 @@ func dropStepBehindHold(released any, got map[string]any) {
 // releasedWays are the stages and next steps of the demo's estates in the backups of 7d6a9f1 and c0571d2.
 // A restore puts the running votes on hold. 东门新村 answered the street's survey, and one building of 供电局家属院 voted.
 var releasedWays = map[string]string{
-	"临江花园": "vote end_hold", "纺织厂宿舍": "works budget_review", "东门新村": "evaluation management",
+	"临江花园": "vote end_hold", "纺织厂宿舍": "works contractor", "东门新村": "evaluation management",
 	"石岭小区": "willingness end_hold", "供电局家属院": "vote post_result",
 }
 

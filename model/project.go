@@ -54,7 +54,8 @@ type Project struct {
 	Supervisor        string
 	Designer          string
 	WorksDone         int // 形象进度, in hundredths of a percent
-	Paid              int // 支付进度, in hundredths of a percent
+	Paid              int // 支付进度, in hundredths of a percent; see FindPaid
+	PaidGiven         bool
 	Result            AcceptanceResult
 	Opinion           string        // of the acceptance
 	ReportedOn        quantity.Date // to 县政府办公室
@@ -67,6 +68,14 @@ type Project struct {
 	UpdatedAt         time.Time
 }
 
+// FindPaid returns the share paid, or nil if nobody has entered one. A 0 counts only with PaidGiven.
+func (p *Project) FindPaid() *int {
+	if p.Paid == 0 && !p.PaidGiven {
+		return nil
+	}
+	return &p.Paid
+}
+
 // ZoneBudget is the money that is planned for the projects of a zone together. It counts once, and is never split.
 type ZoneBudget struct {
 	StreetCode string `gorm:"primaryKey"`
@@ -74,6 +83,9 @@ type ZoneBudget struct {
 	Total      quantity.Fen
 	Money      map[InvestedSource]quantity.Fen `gorm:"serializer:json"`
 	Paid       *int                            // 支付进度, in hundredths of a percent; nil until it is given
+
+	PaidOn       quantity.Date // of that share; empty if 0.5.0 stored it
+	PaidOutdated bool          // a project's share has changed since
 }
 
 // ProjectOrigin is how a project came into the ledger.
@@ -297,6 +309,7 @@ type ProjectReport struct {
 	OnDate     quantity.Date
 	WorksDone  int
 	Paid       int
+	PaidGiven  bool // as in a Project
 	Words      string
 	StaffID    string
 	Department string // whose account it was; empty for the office's own
@@ -413,14 +426,20 @@ type EstateManagement struct {
 	OutsideRecordID string // the outside record of the vote that hired the company; empty for none
 }
 
-// ManagementMode is one of the policy's two modes.
+// ManagementMode says who looks after an estate. The policy names the first two; owners can choose only those.
 type ManagementMode string
 
 // The modes.
 const (
 	SelfManaged    ManagementMode = "self"    // 居民自治管理
 	CompanyManaged ManagementMode = "company" // 物业公司管理
+
+	CommunityManaged ManagementMode = "community" // 社区托管
+	EmployerManaged  ManagementMode = "employer"  // 原产权单位管理; Company names it
 )
+
+// ManagementModes lists the modes in their order.
+var ManagementModes = []ManagementMode{SelfManaged, CompanyManaged, CommunityManaged, EmployerManaged}
 
 // ResidentBody is a 业主委员会 or 居民自治小组 on record, with how many members it
 // has; its papers are attached to it.

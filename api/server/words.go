@@ -501,11 +501,8 @@ func worksWords() map[string]WordList {
 		"lift_grant": listOf([]word[share.Grant]{
 			{share.NoGrant, "没有补贴"}, {share.FixedGrant, "固定金额"}, {share.PercentGrant, "按造价的比例"},
 		}),
-		"lift_step": wordsOfRows(model.Steps, func(s model.StepRule) (string, string) { return string(s.Code), s.Name }),
-		"management": listOf([]word[model.ManagementMode]{
-			{model.SelfManaged, projects.ManagementWords[model.SelfManaged]},
-			{model.CompanyManaged, projects.ManagementWords[model.CompanyManaged]},
-		}),
+		"lift_step":     wordsOfRows(model.Steps, func(s model.StepRule) (string, string) { return string(s.Code), s.Name }),
+		"management":    sortWords(projects.ManagementWords, model.ManagementModes...),
 		"member_office": sortWords(committees.OfficeWords, committees.Offices...),
 		"preparer_role": sortWords(committees.PreparerWords, "leader", "community", "developer", "owner"),
 		"founding_step": sortWords(committee.StepNames, committee.Steps...),

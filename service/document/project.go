@@ -20,9 +20,11 @@ type ProjectPaper struct {
 	Issuer                                   string // who reports the acceptance
 	Buildings, Units, Households             int
 	Area                                     quantity.Area
+	WithoutArea                              int64 // homes that Area lacks
 	Works                                    []ProjectWork
 	Money                                    []ProjectMoney
 	Total                                    quantity.Fen
+	Paid                                     *quantity.BasisPoints // of Total; nil if nobody entered it
 	Party, Contractor, Supervisor, Designer  string
 	Started, Finished, Accepted, HandedOver  quantity.Date
 	Qualified                                bool
@@ -55,6 +57,44 @@ type ProjectWork struct {
 type ProjectMoney struct {
 	Name              string
 	Planned, Received quantity.Fen
+	IsBooked          bool // the ledger of money has an entry of it
+}
+
+// NotGiven stands on papers for a figure that nobody has entered.
+const NotGiven = "未填"
+
+func quantityText(a quantity.Amount) string {
+	if a.Hundredths == 0 {
+		return NotGiven
+	}
+	return a.String()
+}
+
+// moneyColumn adds up the sums of a column, of which some may not be known.
+type moneyColumn struct {
+	sum            quantity.Fen
+	known, lacking int
+}
+
+// add counts a sum, and returns its cell.
+func (c *moneyColumn) add(fen quantity.Fen, isKnown bool) string {
+	if !isKnown {
+		c.lacking++
+		return NotGiven
+	}
+	c.known++
+	c.sum += fen
+	return fen.String()
+}
+
+func (c *moneyColumn) totalText() string {
+	switch {
+	case c.known == 0:
+		return NotGiven
+	case c.lacking > 0:
+		return fmt.Sprintf("%s（%d项未填）", c.sum, c.lacking)
+	}
+	return c.sum.String()
 }
 
 // AcceptanceReport writes the report on an acceptance to 县政府办公室: A4.
@@ -177,11 +217,14 @@ func orElse(text, otherwise string) string {
 }
 
 func (p ProjectPaper) drawOverview(s *sheet) {
+	area := formatHomeArea(p.Area)
+	if p.Area > 0 && p.WithoutArea > 0 {
+		area += fmt.Sprintf("（%d 户面积%s）", p.WithoutArea, NotGiven)
+	}
 	s.drawHeading("项目概况")
 	s.drawFacts(textWidth,
 		fact{"项目编号", p.Number}, fact{"小区", p.Estate}, fact{"社区", p.Community}, fact{"地址", p.Address},
-		fact{"规模", fmt.Sprintf("%d 栋、%d 个单元、%d 户，建筑面积 %s", p.Buildings, p.Units, p.Households,
-			formatHomeArea(p.Area))},
+		fact{"规模", fmt.Sprintf("%d 栋、%d 个单元、%d 户，建筑面积 %s", p.Buildings, p.Units, p.Households, area)},
 		fact{"代建单位", p.Party}, fact{"施工单位", p.Contractor}, fact{"监理单位", p.Supervisor}, fact{"设计单位", p.Designer},
 		fact{"工期", dateRange(p.Started, p.Finished)})
 }
@@ -206,27 +249,31 @@ func (p ProjectPaper) drawFinishedWorks(s *sheet) {
 	t := table{columns: []column{{"类别", 2, centred}, {"内容", 5, flushLeft}, {"单位", 1.6, centred}, {"计划", 2.4, centred},
 		{"完成", 2.4, centred}}}
 	for _, work := range p.Works {
-		t.rows = append(t.rows, []string{work.Class, work.Item, work.Planned.Unit, work.Planned.String(), work.Done.String()})
+		t.rows = append(t.rows, []string{work.Class, work.Item, work.Planned.Unit, quantityText(work.Planned),
+			quantityText(work.Done)})
 	}
 	s.drawTable(t)
 }
 
 func (p ProjectPaper) drawMoney(s *sheet) {
 	t := table{columns: []column{{"来源", 3, flushLeft}, {"计划（元）", 4, centred}, {"到位（元）", 4, centred}}}
-	planned, received := quantity.Fen(0), quantity.Fen(0)
+	var planned, received moneyColumn
 	for _, m := range p.Money {
-		t.rows = append(t.rows, []string{m.Name, m.Planned.String(), m.Received.String()})
-		planned, received = planned+m.Planned, received+m.Received
+		t.rows = append(t.rows, []string{m.Name, planned.add(m.Planned, m.Planned > 0), received.add(m.Received, m.IsBooked)})
+	}
+	paid := NotGiven
+	if p.Paid != nil {
+		paid = " " + p.Paid.String()
 	}
 	if p.Total == 0 {
-		s.drawPlain(cmp.Or(p.ZoneMoney, "总投资未填写。"))
+		s.drawPlain(cmp.Or(p.ZoneMoney, "总投资"+NotGiven+"。"))
 	} else {
-		s.drawPlain("总投资 " + p.Total.String() + " 元。" + p.ZoneMoney)
+		s.drawPlain("总投资 " + p.Total.String() + " 元，支付进度" + paid + "。" + p.ZoneMoney)
 	}
 	if len(t.rows) > 0 {
-		t.rows = append(t.rows, []string{"合计", planned.String(), received.String()})
+		t.rows = append(t.rows, []string{"合计", planned.totalText(), received.totalText()})
 		s.drawTable(t)
-		s.drawNote("到位金额取自资金台账，截至" + dayText(p.WrittenOn) + "。")
+		s.drawNote("到位金额取自资金台账，截至" + dayText(p.WrittenOn) + "；台账中没有记录的为“未填”。")
 		if len(p.SharedWith) > 0 {
 			s.drawNote("本小区还有项目 " + strings.Join(p.SharedWith, "、") + "，到位金额为全小区合计，没有按项目区分。")
 		}

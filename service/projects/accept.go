@@ -126,7 +126,7 @@ func refuseUnfinished(v *View, result model.AcceptanceResult) error {
 	if result != model.Qualified {
 		return nil
 	}
-	untouched := v.untouchedWorks()
+	untouched, _ := v.listUndoneWorks()
 	if v.WorksDone > 0 && len(untouched) == 0 || slices.ContainsFunc(v.Steps,
 		func(d model.ProjectStep) bool { return d.PassReason != "" && d.Step == project.Construction }) {
 		return nil
@@ -138,15 +138,18 @@ func refuseUnfinished(v *View, result model.AcceptanceResult) error {
 	return refused
 }
 
-// untouchedWorks are the lines of work of which nothing is done.
-func (v *View) untouchedWorks() []string {
-	var items []string
+// listUndoneWorks returns the lines of work of which nothing is done: those with a planned quantity, and the others.
+func (v *View) listUndoneWorks() (planned, unplanned []string) {
 	for _, w := range v.Works {
-		if w.Done == 0 {
-			items = append(items, w.Item)
+		switch {
+		case w.Done > 0:
+		case w.Quantity > 0:
+			planned = append(planned, w.Item)
+		default:
+			unplanned = append(unplanned, w.Item)
 		}
 	}
-	return items
+	return planned, unplanned
 }
 
 // PrintAcceptance writes the report on the acceptance to 县政府办公室, A4.
@@ -204,7 +207,11 @@ func (s *Service) newProjectPaper(ctx context.Context, caller model.Caller, v *V
 		Accepted: accepted, Qualified: v.Result == model.Qualified, Opinion: v.Opinion,
 		HandedOver: v.Dates[model.HandedOver].Actual, Receiver: v.Receiver,
 		Waterproofing: warranty.Waterproofing, Equipment: warranty.Equipment, OpenProblems: v.OpenProblems,
-		SharedWith: v.SharedWith, ZoneMoney: v.DescribeShared(), WrittenOn: quantity.DateOf(s.Now()), From: from,
+		WithoutArea: stands.WithoutArea,
+		SharedWith:  v.SharedWith, ZoneMoney: v.DescribeShared(), WrittenOn: quantity.DateOf(s.Now()), From: from,
+	}
+	if paid := v.FindPaid(); paid != nil {
+		p.Paid = new(quantity.BasisPoints(*paid))
 	}
 	review, err := s.ReadReview(ctx, caller, v)
 	if err != nil {
@@ -218,8 +225,10 @@ func (s *Service) newProjectPaper(ctx context.Context, caller model.Caller, v *V
 			Planned: work.Planned(), Done: work.Finished()})
 	}
 	for _, g := range model.MoneyGroups {
-		if planned, received := v.Planned(g.Group), v.Received[g.Group]; planned != 0 || received != 0 {
-			p.Money = append(p.Money, document.ProjectMoney{Name: g.Name, Planned: planned, Received: received})
+		received, isBooked := v.Received[g.Group]
+		if planned := v.Planned(g.Group); planned != 0 || received != 0 {
+			p.Money = append(p.Money, document.ProjectMoney{Name: g.Name, Planned: planned, Received: received,
+				IsBooked: isBooked})
 		}
 	}
 	for _, one := range papers {

@@ -12,6 +12,7 @@ import (
 	"gongdi/model/rule/project"
 	"gongdi/model/rule/roster"
 	"gongdi/model/rule/way"
+	"gongdi/service/document"
 	"gongdi/service/surveys"
 )
 
@@ -44,6 +45,7 @@ func (r *rowImport) warn(code, message string) {
 const (
 	yearHead     = "批次年份"
 	builtHead    = "建成年份"
+	paidHead     = "支付进度(%)"
 	zonePaidHead = "片区支付进度(%)"
 	numberHead   = "项目编号"
 	estateHead   = "小区"
@@ -104,10 +106,7 @@ var sections = slices.Concat([]section{{"基本情况", []column{
 		func(r *rowImport, _ string) string {
 			return readProgress(r, &r.entry.WorksDone)
 		}},
-	{"支付进度(%)", []string{"支付进度", "资金支付进度"}, 10, func(v *View) any { return quantity.Fen(v.Paid) },
-		func(r *rowImport, _ string) string {
-			return readProgress(r, &r.entry.Paid)
-		}},
+	{paidHead, []string{"支付进度", "资金支付进度"}, 10, func(v *View) any { return showPaid(v.FindPaid(), "") }, readPaid},
 }}, {"参建单位", []column{
 	{"代建单位", []string{"实施单位"}, 18, func(v *View) any { return v.PartyName }, readParty},
 	textColumn("施工单位", 20, 100, func(e *Entry) *string { return &e.Contractor }),
@@ -148,7 +147,7 @@ func (c column) measure() workbook.Measure {
 // isNothing reports whether a cell of the column says nothing. 无 is an answer to 有无维修资金.
 func (c column) isNothing(cell workbook.Cell) bool {
 	return cell.IsNothing() && (c.head != "有无维修资金" || cell.Text != "无") ||
-		c.head == zonePaidHead && cell.Text == NotGiven
+		c.measure() != 0 && cell.Text == document.NotGiven
 }
 
 var (
@@ -353,6 +352,14 @@ func readProgress(r *rowImport, into *int) string {
 	return ""
 }
 
+func readPaid(r *rowImport, _ string) string {
+	wrong := readProgress(r, &r.entry.Paid)
+	if wrong == "" && r.entry.Paid == 0 {
+		r.entry.PaidGiven = true
+	}
+	return wrong
+}
+
 func readParty(r *rowImport, text string) string {
 	code, known := r.parties[text]
 	if !known {
@@ -407,9 +414,20 @@ func (c column) isShared() bool { return c.isMoney() && strings.HasPrefix(c.head
 // receivedColumns are the ledger of money's own, and with whom they are shared.
 func receivedColumns() (out []column) {
 	for _, g := range model.MoneyGroups {
-		out = append(out, column{g.Name + "到位(元)", nil, 14, func(v *View) any { return v.Received[g.Group] }, nil})
+		out = append(out, column{g.Name + "到位(元)", nil, 14, func(v *View) any { return v.showReceived(g.Group) }, nil})
 	}
 	return append(out, column{"到位资金共用项目", nil, 16, func(v *View) any { return strings.Join(v.SharedWith, "、") }, nil})
+}
+
+// showReceived is no figure where the ledger of money has no entry of a group.
+func (v *View) showReceived(group model.MoneyGroup) any {
+	if received, isBooked := v.Received[group]; isBooked {
+		return received
+	}
+	if v.Planned(group) > 0 {
+		return document.NotGiven
+	}
+	return ""
 }
 
 func dateSections() (out []section) {

@@ -1,6 +1,7 @@
 package projects
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"time"
@@ -27,9 +28,20 @@ type Consents struct {
 	Survey                  *surveys.EstateSurvey // the latest closed one with a consent question
 	Satisfaction            *Rate                 // nil for none
 
-	WillingSurvey *model.Survey    // the one that Willing comes from, if any
-	Running       []*model.Motion  // the votes that Willing and Scheme wait for
-	Asking        *project.Consent // a running survey on willingness, where nothing else stands; no gate reads it
+	WillingSurvey *model.Survey   // the one that Willing comes from, if any
+	Running       []*model.Motion // the votes that Willing and Scheme wait for
+	Sealed        []*model.Motion // the votes, or questions, on which they rest
+
+	// Asking is a survey on willingness that runs or had too few answers, where nothing else stands. No gate reads it.
+	Asking *project.Consent
+}
+
+// ShownAsking returns Asking, unless the scheme's consent stands for the estate.
+func (c *Consents) ShownAsking() *project.Consent {
+	if c.Scheme.Source != "" && !c.Scheme.IsTakenBack() {
+		return nil
+	}
+	return c.Asking
 }
 
 // Shown returns the consent that stands for the estate: the scheme's, else the willingness. A record that was taken
@@ -148,6 +160,11 @@ func (r *records) findConsents(estateID string) (Consents, error) {
 			c.Running = append(c.Running, m)
 		}
 	}
+	for _, m := range slices.Concat(votes.Motions, votes.OfBuildings) {
+		if c.Willing.RestsOn(m.ID) || c.Scheme.RestsOn(m.ID) {
+			c.Sealed = append(c.Sealed, m)
+		}
+	}
 	for i := range r.surveys[estateID] {
 		e := &r.surveys[estateID][i]
 		if e.Survey.ID == c.Willing.ID {
@@ -157,13 +174,25 @@ func (r *records) findConsents(estateID string) (Consents, error) {
 			c.Survey = e
 		}
 	}
-	c.Asking = r.findAsking(estateID, c.Shown())
+	c.Asking = cmp.Or(r.findAsking(estateID, c.Willing), c.findTooFew())
 	return c, nil
 }
 
+// findTooFew returns the latest closed survey if nothing stands on willingness: then too few have answered it.
+func (c *Consents) findTooFew() *project.Consent {
+	if c.Willing.Source != "" || c.Survey == nil {
+		return nil
+	}
+	result := newSurveyResult(c.Survey)
+	if result.Outcome != project.Hidden {
+		result.Outcome = project.TooFew
+	}
+	return &project.Consent{Matter: project.OnWillingness, Source: project.FromSurvey, Result: result}
+}
+
 // findAsking returns the running survey that may bring an estate its first result; nil for none.
-func (r *records) findAsking(estateID string, shown project.Consent) *project.Consent {
-	if shown.Source != "" && !shown.IsVoid() && !shown.IsTakenBack() {
+func (r *records) findAsking(estateID string, willing project.Consent) *project.Consent {
+	if willing.Source != "" && !willing.IsVoid() && !willing.IsTakenBack() {
 		return nil
 	}
 	for i := range r.surveys[estateID] {

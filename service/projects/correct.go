@@ -1,6 +1,8 @@
 package projects
 
 import (
+	"fmt"
+
 	"gorm.io/gorm"
 
 	"gongdi/internal/store"
@@ -116,10 +118,18 @@ func (s *Service) updateProgress(tx *gorm.DB, former model.ProjectReport) error 
 	if err != nil {
 		return err
 	}
-	const update = `UPDATE projects SET works_done = ?, paid = ?, updated_at = ?
+	before, err := projectOf(tx, projectByID, former.ProjectID)
+	if err != nil {
+		return err
+	}
+	const update = `UPDATE projects SET works_done = ?, paid = ?, paid_given = ?, updated_at = ?
 WHERE id = ? AND works_done = ? AND paid = ?`
-	err = tx.Exec(update, latest.WorksDone, latest.Paid, s.Now(), former.ProjectID, former.WorksDone, former.Paid).Error
-	return wrapError(err, "update the progress of project "+former.ProjectID)
+	err = tx.Exec(update, latest.WorksDone, latest.Paid, latest.PaidGiven, s.Now(), former.ProjectID, former.WorksDone,
+		former.Paid).Error
+	if err != nil {
+		return fmt.Errorf("update the progress of project %s: %w", former.ProjectID, err)
+	}
+	return s.followPaid(tx, before)
 }
 
 // placeUnderProject authorizes a record by its project, and lets it be withdrawn.

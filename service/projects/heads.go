@@ -43,7 +43,7 @@ var (
 	estateColumn = columnNamed(estateHead)
 	yearColumn   = columnNamed(yearHead)
 	totalColumn  = columnNamed(totalHead)
-	paidColumn   = columnNamed("支付进度(%)")
+	paidColumn   = columnNamed(paidHead)
 )
 
 // amountColumns hold a project's own money, area and counts.

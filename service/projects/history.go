@@ -13,7 +13,8 @@ import (
 )
 
 // ManagementWords name the modes of management.
-var ManagementWords = map[model.ManagementMode]string{model.SelfManaged: "居民自治管理", model.CompanyManaged: "业主选聘物业公司"}
+var ManagementWords = map[model.ManagementMode]string{model.SelfManaged: "居民自治管理", model.CompanyManaged: "业主选聘物业公司",
+	model.CommunityManaged: "社区托管", model.EmployerManaged: "原产权单位管理"}
 
 // lockView locks a project and reads it as it is before a save.
 func (s *Service) lockView(tx *gorm.DB, id string) (*View, error) {
@@ -38,6 +39,8 @@ func snapshotProject(v, other *View) (values corrections.Snapshot) {
 	for _, c := range columns {
 		switch {
 		case c.read == nil:
+		case c.head == paidHead && v.FindPaid() != nil:
+			values.AddKnown(c.head, c.head, c.show(v))
 		case c.isMoney() && !c.isShared() && v.Total != 0: // beside a total, a source of 0 is a statement
 			values.AddKnown(c.head, c.head, c.show(v))
 		default:
@@ -87,7 +90,7 @@ func snapshotManagement(m *model.EstateManagement) (values corrections.Snapshot)
 		return nil
 	}
 	values.Add("mode", "管理方式", ManagementWords[m.Mode])
-	values.Add("company", "物业公司", m.Company)
+	values.Add("company", "物业公司或单位", m.Company)
 	values.Add("begins_on", "起始日期", m.BeginsOn)
 	values.Add("ends_on", "到期日", m.EndsOn)
 	values.AddKnown("from_residents", "居民一年共交(元)", m.FromResidents)

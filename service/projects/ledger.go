@@ -96,7 +96,10 @@ func (s *Service) createProject(ctx context.Context, tx *gorm.DB, caller model.C
 	if err := saveParts(tx, e); err != nil {
 		return err
 	}
-	if err := saveShared(tx, caller, &row, e.Shared); err != nil {
+	if err := s.saveShared(tx, caller, &row, e.Shared); err != nil {
+		return err
+	}
+	if err := s.updateEstate(tx, &row); err != nil {
 		return err
 	}
 	return s.Audit.RecordOn(ctx, tx, caller, model.KeepProjects, &e.Project, "create", "")
@@ -132,6 +135,9 @@ func nextNumber(tx *gorm.DB, year int) (string, error) {
 func (s *Service) Replace(ctx context.Context, caller model.Caller, p *model.Project, e Entry) (*View, error) {
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*View, error) {
 		if err := s.replaceProject(ctx, tx, caller, p, &e, "change"); err != nil {
+			return nil, err
+		}
+		if err := s.adoptAgreedPaid(tx, p.Zone); err != nil {
 			return nil, err
 		}
 		return s.readView(tx, p.ID)
@@ -177,7 +183,12 @@ func (s *Service) replaceProject(ctx context.Context, tx *gorm.DB, caller model.
 	if err := saveParts(tx, e); err != nil {
 		return err
 	}
-	if err := saveShared(tx, caller, &row, e.Shared); err != nil {
+	if row.Zone == held.Zone && row.Paid != held.Paid {
+		if err := outdateZonePaid(tx, &row); err != nil {
+			return err
+		}
+	}
+	if err := s.saveShared(tx, caller, &row, e.Shared); err != nil {
 		return err
 	}
 	if err := dropEmptyZone(tx, &held.Project); err != nil {
@@ -227,6 +238,9 @@ func (s *Service) Withdraw(ctx context.Context, caller model.Caller, p *model.Pr
 			return fmt.Errorf("withdraw project %s: %w", p.ID, err)
 		}
 		if err := dropEmptyZone(tx, held); err != nil {
+			return err
+		}
+		if err := s.updateEstate(tx, held); err != nil {
 			return err
 		}
 		return s.Audit.RecordOn(ctx, tx, caller, model.KeepProjects, held, "withdraw", held.Number+"："+reason)
@@ -437,9 +451,12 @@ func (s *Service) Date(ctx context.Context, caller model.Caller, p *model.Projec
 	})
 }
 
-// updateEstate keeps the estate's day of acceptance that of its project, once the
-// acceptance was completed.
+// updateEstate marks the estate's figures as out of date. Once the acceptance was completed, it keeps the estate's day
+// of acceptance that of its project.
 func (s *Service) updateEstate(tx *gorm.DB, p *model.Project) error {
+	if err := figurelog.Record(tx, figurelog.Estate, p.EstateID); err != nil {
+		return err
+	}
 	done, err := stepsOf(tx, p.ID)
 	if err != nil {
 		return err
@@ -447,5 +464,5 @@ func (s *Service) updateEstate(tx *gorm.DB, p *model.Project) error {
 	if !slices.ContainsFunc(done, func(d model.ProjectStep) bool { return d.Step == project.Acceptance }) {
 		return nil
 	}
-	return errors.Join(acceptEstate(tx, p), figurelog.Record(tx, figurelog.Estate, p.EstateID))
+	return acceptEstate(tx, p)
 }

@@ -72,6 +72,9 @@ func (s *Service) ImportLedger(ctx context.Context, caller model.Caller, src io.
 				return err
 			}
 		}
+		if err := l.finishZones(); err != nil {
+			return err
+		}
 		out = l.out
 		if dry {
 			return errDry

@@ -95,7 +95,7 @@ func (s *Service) readManagement(tx *gorm.DB, estateID string) (*Management, err
 }
 
 // SetManagement says how an estate is kept from now on. Residents who keep it
-// themselves have a body on record; a company needs the owners' vote. Where the
+// themselves have a body on record; a company needs the owners' vote. No mode needs a fee. Where the
 // owners chose among options, the mode and the company are those that won.
 //
 // Law: 金府办〔2021〕140号 二(五); Civil Code art. 278 (4).
@@ -144,7 +144,7 @@ func (k *Management) citeChoice(m *model.EstateManagement, today quantity.Date) 
 		return ErrNotChosen.At("body.mode", "业主表决选定的是另一种管理方式；如需改变，须重新表决")
 	case m.Mode == model.SelfManaged && !k.hasStandingBody(today):
 		return ErrBodyMissing
-	case m.Mode == model.SelfManaged && (c == nil || c.Mode != m.Mode):
+	case m.Mode != model.CompanyManaged && (c == nil || c.Mode != m.Mode):
 		return nil
 	case m.Mode == model.CompanyManaged && (c == nil || !c.Hired):
 		return k.citeRecord(m)
@@ -159,12 +159,10 @@ func (k *Management) citeChoice(m *model.EstateManagement, today quantity.Date) 
 
 func soundManagement(m *model.EstateManagement) error {
 	switch {
-	case m.Mode == model.SelfManaged && m.FromResidents+m.FromCommon == 0:
-		return fault.InvalidField("body.from_residents_fen", "自治管理须有经费：居民缴费或者公共收益")
 	case m.Mode == model.CompanyManaged && m.Company == "":
 		return fault.InvalidField("body.company", "请写明物业公司")
-	case m.Mode == model.CompanyManaged && m.FeeMonthly+m.FeeArea == 0:
-		return fault.InvalidField("body.fee_area_fen", "请写明物业服务费")
+	case m.Mode == model.EmployerManaged && m.Company == "":
+		return fault.InvalidField("body.company", "请写明管理的单位")
 	case m.EndsOn != "" && m.EndsOn < m.BeginsOn:
 		return fault.InvalidField("body.ends_on", "不能早于开始")
 	}

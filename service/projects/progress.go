@@ -153,7 +153,7 @@ func newLedgerProgress(v *View, marks []entryMark) project.Progress {
 	hasPaper := func(kind model.PaperKind) bool { return slices.Contains(marks, entryMark{v.ID, kind}) }
 	p := project.Progress{
 		Facts: project.Facts{
-			Done: map[project.Step]bool{}, Works: len(v.Works), Untouched: v.untouchedWorks(),
+			Done: map[project.Step]bool{}, Works: len(v.Works),
 			Named: v.ResponsibleUnit != "" && v.ResponsiblePerson != "", Contractor: v.Contractor,
 			OpenProblems: v.OpenProblems, WorksDone: v.WorksDone, Qualified: v.Result == model.Qualified,
 			TenderOn: v.Dates[model.Tendered].Actual, StartOn: v.Dates[model.Started].Actual,
@@ -174,6 +174,7 @@ func newLedgerProgress(v *View, marks []entryMark) project.Progress {
 		p.Project.DoneOn[d.Step] = quantity.DateOf(d.DoneAt)
 		p.Project.LetPass[d.Step] = d.PassReason != ""
 	}
+	p.Untouched, p.Unplanned = v.listUndoneWorks()
 	p.Total, p.BySource = v.sumBudget()
 	return p
 }

@@ -1,6 +1,7 @@
 package projects
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -14,38 +15,37 @@ import (
 	"gongdi/service/county"
 )
 
-const completedOf = `SELECT t.step, t.done_at, t.lacked, d.actual AS accepted_on FROM project_steps t
-JOIN projects p ON p.id = t.project_id
-LEFT JOIN project_dates d ON d.project_id = p.id AND d.milestone = @accepted
-WHERE p.estate_id = @estate AND t.step IN (@survey, @acceptance)`
+const renewalsOf = `SELECT p.result, s.lacked, s.done_at IS NOT NULL AS is_surveyed, t.done_at AS confirmed_at,
+a.actual AS accepted_on, h.actual AS handed_over_on FROM projects p
+LEFT JOIN project_steps s ON s.project_id = p.id AND s.step = 'survey'
+LEFT JOIN project_steps t ON t.project_id = p.id AND t.step = 'acceptance'
+LEFT JOIN project_dates a ON a.project_id = p.id AND a.milestone = 'accepted'
+LEFT JOIN project_dates h ON h.project_id = p.id AND h.milestone = 'handed_over' WHERE p.estate_id = ?`
 
 // RenewalOf is what an estate comes to in 应改造户数累计完成率, by what was found of
-// it and by the steps that its projects have completed. An acceptance that the
+// it and by what its projects have reached. An acceptance that the
 // county let pass without a day has that of its step.
 func (s *Service) RenewalOf(ctx context.Context, estateID string, found project.Verdict) (project.Renewal, error) {
-	db, r := s.DB.Read(ctx), project.Renewal{Verdict: found}
-	var completed []struct {
-		Step       project.Step
-		DoneAt     time.Time
-		Lacked     []project.Gap  `gorm:"serializer:json"`
-		AcceptedOn *quantity.Date // nil, or empty, for none
+	r := project.Renewal{Verdict: found}
+	var rows []struct {
+		Result                   model.AcceptanceResult
+		Lacked                   []project.Gap `gorm:"serializer:json"` // at the survey step
+		IsSurveyed               bool
+		ConfirmedAt              *time.Time
+		AcceptedOn, HandedOverOn quantity.Date
 	}
-	values := map[string]any{"estate": estateID, "accepted": model.Accepted, "survey": project.Survey,
-		"acceptance": project.Acceptance}
-	if err := db.Raw(completedOf, values).Scan(&completed).Error; err != nil {
-		return r, fmt.Errorf("read the steps of estate %s: %w", estateID, err)
+	if err := s.DB.Read(ctx).Raw(renewalsOf, estateID).Scan(&rows).Error; err != nil {
+		return r, fmt.Errorf("read the projects of estate %s: %w", estateID, err)
 	}
-	for _, c := range completed {
-		if c.Step == project.Survey {
-			r.Entered = r.Entered || !slices.ContainsFunc(c.Lacked,
-				func(g project.Gap) bool { return g.Code == project.GapEligibility })
+	for _, p := range rows {
+		wasIneligible := slices.ContainsFunc(p.Lacked, func(g project.Gap) bool { return g.Code == project.GapEligibility })
+		if p.IsSurveyed && !wasIneligible {
+			r.Entered = true
+		}
+		if p.ConfirmedAt == nil && !project.IsHandedOver(p.AcceptedOn, p.HandedOverOn, p.Result == model.ToRectify) {
 			continue
 		}
-		day := quantity.DateOf(c.DoneAt)
-		if c.AcceptedOn != nil && *c.AcceptedOn != "" {
-			day = *c.AcceptedOn
-		}
-		if r.Accepted == "" || day < r.Accepted {
+		if day := cmp.Or(p.AcceptedOn, dayOf(p.ConfirmedAt)); r.Accepted == "" || day < r.Accepted {
 			r.Accepted = day
 		}
 	}

@@ -27,25 +27,33 @@ func ReportPictures(id string) model.About { return model.About{Type: "project_r
 func PaperPages(id string) model.About { return model.About{Type: "project_paper", ID: id} }
 
 // Report notes how far works have come on a day, with pictures; the latest
-// day's stands in the ledger.
+// day's stands in the ledger. A share paid of 0 without PaidGiven leaves the ledger's as it is.
 func (s *Service) Report(ctx context.Context, caller model.Caller, p *model.Project, r model.ProjectReport,
 	pictures []string) (*model.ProjectReport, error) {
 	if r.OnDate > quantity.DateOf(s.Now()) {
 		return nil, fault.InvalidField("body.on", "日期不能在将来")
 	}
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*model.ProjectReport, error) {
-		if _, err := s.lockProject(tx, p.ID); err != nil {
+		held, err := s.lockProject(tx, p.ID)
+		if err != nil {
 			return nil, err
+		}
+		if !r.PaidGiven && r.Paid == 0 {
+			r.Paid = held.Paid
+			r.PaidGiven = held.PaidGiven
 		}
 		r.ID, r.ProjectID, r.StaffID, r.Department, r.MadeAt = store.NewID(), p.ID, caller.ID, caller.Department, s.Now()
 		if err := tx.Create(&r).Error; err != nil {
 			return nil, fmt.Errorf("write a report on project %s: %w", p.ID, err)
 		}
-		err := tx.Exec(`UPDATE projects SET works_done = ?, paid = ?, updated_at = ? WHERE id = ?
+		err = tx.Exec(`UPDATE projects SET works_done = ?, paid = ?, paid_given = ?, updated_at = ? WHERE id = ?
 AND NOT EXISTS (SELECT 1 FROM project_reports r WHERE r.project_id = projects.id AND r.on_date > ?)`, r.WorksDone,
-			r.Paid, r.MadeAt, p.ID, r.OnDate).Error
+			r.Paid, r.PaidGiven, r.MadeAt, p.ID, r.OnDate).Error
 		if err != nil {
 			return nil, fmt.Errorf("bring project %s forward: %w", p.ID, err)
+		}
+		if err := s.followPaid(tx, held); err != nil {
+			return nil, err
 		}
 		if err := files.Attach(tx, caller, ReportPictures(r.ID), pictures, "body.file_ids"); err != nil {
 			return nil, err

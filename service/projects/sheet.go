@@ -318,7 +318,7 @@ func (s *Service) Export(ctx context.Context, caller model.Caller, f Filter, w i
 		listed[key] = true
 		for _, work := range views[i].Works {
 			works.Rows = append(works.Rows, []any{views[i].Number, model.WorkClasses[work.Class], work.Item, work.Unit,
-				work.Planned(), work.Finished(), views[i].Estate})
+				showQuantity(work.Planned()), showQuantity(work.Finished()), views[i].Estate})
 		}
 	}
 	from, err := identity.Maker(s.DB.Read(ctx), s.Vault, caller.ID, s.Now())
@@ -326,6 +326,13 @@ func (s *Service) Export(ctx context.Context, caller model.Caller, f Filter, w i
 		return err
 	}
 	return document.WriteGrids(w, from, ledger, works)
+}
+
+func showQuantity(a quantity.Amount) any {
+	if a.Hundredths == 0 {
+		return ""
+	}
+	return a
 }
 
 // listCells returns a project's row. A zone's money stands in its first row only, so that a column's sum has it once.
@@ -339,7 +346,13 @@ func listCells(v *View, isFirstOfZone bool) []any {
 		}
 	}
 	if isFirstOfZone && v.Shared.Total > 0 {
-		row[columnNamed(zonePaidHead)] = showPaid(v.FindZonePaid(), NotGiven)
+		row[columnNamed(zonePaidHead)] = showPaid(v.zone.findPaid(), document.NotGiven)
+	}
+	if v.Shared.Total == 0 && v.Total == 0 {
+		row[totalColumn] = document.NotGiven
+	}
+	if v.lacksPaid() {
+		row[paidColumn] = document.NotGiven
 	}
 	return row
 }

@@ -1,10 +1,13 @@
 package projects
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
 	"strings"
+
+	"gorm.io/gorm"
 
 	"gongdi/model"
 	"gongdi/model/quantity"
@@ -22,7 +25,7 @@ type Heading struct {
 // Headings are the figures of works in the order of the releases. Pipes may be
 // entered in metres; they are counted in kilometres.
 var Headings = []Heading{
-	{"改造管线", "公里", []string{"管线", "管网", "管道"}, []string{"公里", "千米", "km", metres}},
+	{"改造管线", "公里", []string{"管线", "管网", "管道", "线路", "架空线"}, []string{"公里", "千米", "km", metres}},
 	{"加装电梯", "部", []string{"电梯"}, []string{"部", "台"}},
 	{"新增停车位", "个", []string{"停车", "车位"}, []string{"个"}},
 	{"新增充电桩", "个", []string{"充电"}, []string{"个", "台"}},
@@ -38,8 +41,23 @@ type Statistics struct {
 	Stopped, StoppedInMonth int64
 	Invested                quantity.Fen // 完成投资: what is paid of the projects' totals, as the ledger stands
 	Done                    []int64      // by heading, in hundredths of its unit, as the ledger stands
-	LeftOut                 []SharedZone // not in Invested: their share paid is unknown, or they reach beyond the area
-	Unbudgeted              int          // projects that have paid a share of an unknown total
+	Unmeasured              []int        // by heading, the lines of finished works that have no quantity done
+	Zones                   []SharedZone // Invested lacks those whose share is unknown, or that reach beyond the area
+	Unbudgeted, Unpaid      int          // begun projects that Invested lacks, for want of a total or of a share paid
+}
+
+// hasBegun and lacksPaid are conditions on a project p. View.lacksPaid says the same.
+const (
+	hasBegun = `(p.paid > 0 OR p.works_done > 0 OR EXISTS (SELECT 1 FROM project_dates b WHERE b.project_id = p.id
+AND b.actual <> '' AND b.milestone IN ('started', 'finished', 'accepted')))`
+	lacksPaid = "(p.paid = 0 AND NOT p.paid_given AND " + hasBegun + ")"
+)
+
+// lacksPaid reports whether a project has begun, and nobody has entered its share paid.
+func (v *View) lacksPaid() bool {
+	day := cmp.Or(v.Dates[model.Started].Actual, v.Dates[model.Finished].Actual, v.Dates[model.Accepted].Actual)
+	isBegun := v.WorksDone > 0 || day != ""
+	return isBegun && v.FindPaid() == nil
 }
 
 const (
@@ -49,16 +67,19 @@ FROM projects p JOIN project_dates d ON d.project_id = p.id
 WHERE p.area_code BETWEEN @area AND d.milestone = @milestone AND d.actual <> '' AND d.actual <= @last`
 	stopsIn = `SELECT COUNT(*), COALESCE(SUM(CASE WHEN stopped_on >= @first THEN 1 ELSE 0 END), 0) FROM projects
 WHERE area_code BETWEEN @area AND stopped_on <> '' AND stopped_on <= @last`
-	paidIn = `SELECT p.total, p.paid FROM projects p WHERE p.area_code BETWEEN @area AND p.paid > 0 AND (p.total > 0
+	paidIn = `SELECT p.total, p.paid, ` + lacksPaid + ` AS lacks_paid FROM projects p
+WHERE p.area_code BETWEEN @area AND ` + hasBegun + ` AND (p.total > 0
 OR NOT EXISTS (SELECT 1 FROM zone_budgets z WHERE z.zone = p.zone AND z.street_code = p.street_code AND z.total > 0))`
-	worksIn = `SELECT w.item, w.unit, SUM(w.done) AS done FROM project_works w JOIN projects p ON p.id = w.project_id
-WHERE p.area_code BETWEEN @area AND w.done > 0 GROUP BY w.item, w.unit`
+	worksIn = `SELECT w.item, w.unit, SUM(w.done) AS done,
+SUM(w.done = 0 AND EXISTS (SELECT 1 FROM project_dates d WHERE d.project_id = p.id AND d.actual <> ''
+AND d.milestone IN ('finished', 'accepted'))) AS unmeasured
+FROM project_works w JOIN projects p ON p.id = w.project_id WHERE p.area_code BETWEEN @area GROUP BY w.item, w.unit`
 )
 
 // StatisticsOf counts the starts of an area until a day, those since the first
 // of its month apart, and adds up the works done under each heading.
 func (s *Service) StatisticsOf(ctx context.Context, areaCode string, first, last quantity.Date) (Statistics, error) {
-	out := Statistics{Done: make([]int64, len(Headings))}
+	out := Statistics{Done: make([]int64, len(Headings)), Unmeasured: make([]int, len(Headings))}
 	db, values := s.DB.Read(ctx), map[string]any{"area": access.Area(areaCode), "first": first, "last": last,
 		"milestone": model.Started}
 	var starts struct{ Started, StartedInMonth int64 }
@@ -69,54 +90,76 @@ func (s *Service) StatisticsOf(ctx context.Context, areaCode string, first, last
 	if err := db.Raw(stopsIn, values).Row().Scan(&out.Stopped, &out.StoppedInMonth); err != nil {
 		return out, fmt.Errorf("count the stopped projects of area %s: %w", areaCode, err)
 	}
-	var paid []struct {
-		Total quantity.Fen
-		Paid  int64 // hundredths of a percent
-	}
-	if err := db.Raw(paidIn, values).Scan(&paid).Error; err != nil {
+	if err := out.addInvested(db, values); err != nil {
 		return out, fmt.Errorf("add up what is paid for the projects of area %s: %w", areaCode, err)
 	}
-	for _, p := range paid {
-		out.Invested += p.Total * quantity.Fen(p.Paid) / project.AllDone
-		if p.Total == 0 {
-			out.Unbudgeted++
+	if err := out.addWorks(db, values); err != nil {
+		return out, fmt.Errorf("add up the works of area %s: %w", areaCode, err)
+	}
+	var err error
+	out.Zones, err = s.ListSharedZones(ctx, areaCode)
+	for _, z := range out.Zones {
+		if z.IsWithin && z.Paid.Share != nil {
+			out.Invested += z.Total * quantity.Fen(*z.Paid.Share) / project.AllDone
 		}
 	}
-	var works []model.ProjectWork
+	return out, err
+}
+
+func (s *Statistics) addInvested(db *gorm.DB, values map[string]any) error {
+	var paid []struct {
+		Total     quantity.Fen
+		Paid      int64 // hundredths of a percent
+		LacksPaid bool
+	}
+	if err := db.Raw(paidIn, values).Scan(&paid).Error; err != nil {
+		return err
+	}
+	for _, p := range paid {
+		s.Invested += p.Total * quantity.Fen(p.Paid) / project.AllDone
+		switch {
+		case p.LacksPaid:
+			s.Unpaid++
+		case p.Total == 0 && p.Paid > 0:
+			s.Unbudgeted++
+		}
+	}
+	return nil
+}
+
+func (s *Statistics) addWorks(db *gorm.DB, values map[string]any) error {
+	var works []struct {
+		Item, Unit string
+		Done       int64
+		Unmeasured int
+	}
 	if err := db.Raw(worksIn, values).Scan(&works).Error; err != nil {
-		return out, fmt.Errorf("add up the works of area %s: %w", areaCode, err)
+		return err
 	}
 	short := make([]int64, len(Headings)) // metres, put together before they are rounded down
 	for _, w := range works {
 		i := headingOf(w.Item, w.Unit)
-		switch {
-		case i < 0:
-		case w.Unit == metres:
+		if i < 0 {
+			continue
+		}
+		s.Unmeasured[i] += w.Unmeasured
+		if w.Unit == metres {
 			short[i] += w.Done
-		default:
-			out.Done[i] += w.Done
+		} else {
+			s.Done[i] += w.Done
 		}
 	}
 	for i, done := range short {
-		out.Done[i] += done / 1000
+		s.Done[i] += done / 1000
 	}
-	zones, err := s.ListSharedZones(ctx, areaCode)
-	out.addZones(zones)
-	return out, err
-}
-
-func (s *Statistics) addZones(zones []SharedZone) {
-	for _, z := range zones {
-		if z.IsWithin && z.Paid != nil {
-			s.Invested += z.Total * quantity.Fen(*z.Paid) / project.AllDone
-		} else {
-			s.LeftOut = append(s.LeftOut, z)
-		}
-	}
+	return nil
 }
 
 // headingOf is the first heading that a line of works belongs under; -1 for none.
 func headingOf(item, unit string) int {
+	if strings.Contains(item, "座椅电梯") { // a stairlift is no lift in the statistics
+		return -1
+	}
 	for i, h := range Headings {
 		if slices.ContainsFunc(h.words, func(word string) bool { return strings.Contains(item, word) }) &&
 			slices.ContainsFunc(h.units, func(u string) bool { return strings.EqualFold(u, unit) }) {

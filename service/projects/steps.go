@@ -26,10 +26,11 @@ var (
 
 // Stage is a step of a project: how it was completed, and what it needs.
 type Stage struct {
-	Step    project.Step
-	Row     *model.ProjectStep // nil until it is completed
-	Missing []project.Gap      // now, also of a step that was completed
-	Links   map[string]string  // where each gap is closed, by its code
+	Step     project.Step
+	Row      *model.ProjectStep // nil until it is completed
+	Missing  []project.Gap      // now, also of a step that was completed
+	Optional []project.Gap      // what it lacks besides, and can be completed without
+	Links    map[string]string  // where each gap is closed, by its code
 }
 
 // Stages are the five steps in their order.
@@ -40,8 +41,9 @@ func (s *Service) Stages(ctx context.Context, v *View) ([]Stage, error) {
 	}
 	out := make([]Stage, 0, len(project.Steps))
 	for _, step := range project.Steps {
-		stage := Stage{Step: step, Missing: facts.Missing(step), Links: map[string]string{}}
-		for _, gap := range stage.Missing {
+		stage := Stage{Step: step, Missing: facts.Missing(step), Optional: facts.ListOptional(step),
+			Links: map[string]string{}}
+		for _, gap := range slices.Concat(stage.Missing, stage.Optional) {
 			stage.Links[gap.Code] = facts.LinkOf(gap)
 		}
 		if i := slices.IndexFunc(v.Steps, func(d model.ProjectStep) bool { return d.Step == step }); i >= 0 {

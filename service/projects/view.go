@@ -57,6 +57,7 @@ func (v *View) EffectiveRegister() Register {
 	}
 	if v.Area != nil {
 		r.Area = *v.Area
+		r.WithoutArea = 0
 	}
 	return r
 }

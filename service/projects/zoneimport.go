@@ -3,6 +3,7 @@ package projects
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
@@ -182,6 +183,30 @@ func (z *zoneImport) toBudget() *Budget {
 		}
 	}
 	return &b
+}
+
+// finishZones settles the zones' shares paid after the last row, so that the order of the rows makes no difference.
+// A share that the file gives is not outdated by the same file's rows.
+func (l *loader) finishZones() error {
+	var given []string
+	for _, r := range l.rows {
+		if r.zone != nil && r.zone.paid != nil {
+			given = append(given, r.zone.name)
+		}
+	}
+	zones, err := readZones(l.tx, given)
+	if err != nil {
+		return err
+	}
+	for key, z := range zones {
+		if !z.isOutdated || !z.liesWithin(l.caller.AreaCode) {
+			continue
+		}
+		if err := l.storeZonePaid(l.tx, key, z.shared.Paid); err != nil {
+			return err
+		}
+	}
+	return l.adoptAgreedPaid(l.tx, slices.Collect(maps.Keys(l.zones))...)
 }
 
 // applyZone puts an entry into its row's zone, with the money that the file says the zone shares.

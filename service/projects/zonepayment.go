@@ -1,6 +1,7 @@
 package projects
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -14,27 +15,102 @@ import (
 	"gongdi/service/access"
 )
 
-// NotGiven stands in reports for a figure that nobody has given.
-const NotGiven = "未填"
-
-// findPaid returns the share paid of a zone's budget: the one that was given, or else the one on which its projects
-// agree. Stopped projects count only if all are stopped. It is nil if they differ.
-func (z zone) findPaid() *int {
-	if z.shared.Paid != nil || len(z.members) == 0 {
-		return z.shared.Paid
-	}
+// findAgreed returns the share paid on which a zone's projects agree. Stopped projects count only if all are stopped.
+// It is nil if they differ, or if one that has begun has no share.
+func (z zone) findAgreed() *int {
 	counted := slices.DeleteFunc(slices.Clone(z.members), func(m zoneMember) bool { return m.StoppedOn != "" })
 	if len(counted) == 0 {
 		counted = z.members
 	}
-	if slices.ContainsFunc(counted, func(m zoneMember) bool { return m.Paid != counted[0].Paid }) {
+	differs := func(m zoneMember) bool { return m.Paid != counted[0].Paid || m.LacksPaid }
+	if len(counted) == 0 || slices.ContainsFunc(counted, differs) {
 		return nil
 	}
 	return &counted[0].Paid
 }
 
-// FindZonePaid returns the share paid of the budget of the project's zone, in hundredths of a percent; nil if unknown.
-func (v *View) FindZonePaid() *int { return v.zone.findPaid() }
+// findPaid returns the share paid of a zone's budget: the one that was given, unless it is outdated and the projects
+// agree on another. It is nil if none is known.
+func (z zone) findPaid() *int {
+	if z.isOutdated {
+		return cmp.Or(z.findAgreed(), z.shared.Paid)
+	}
+	return cmp.Or(z.shared.Paid, z.findAgreed())
+}
+
+// isStale reports whether findPaid is a share that was given before the projects' shares changed.
+func (z zone) isStale() bool { return z.isOutdated && z.findAgreed() == nil }
+
+// storeZonePaid stores a zone's share paid as today's; nil takes it back.
+func (s *Service) storeZonePaid(tx *gorm.DB, key zoneKey, paid *int) error {
+	const update = `UPDATE zone_budgets SET paid = ?, paid_on = ?, paid_outdated = FALSE
+WHERE zone = ? AND street_code = ?`
+	err := tx.Exec(update, paid, quantity.DateOf(s.Now()), key.Zone, key.StreetCode).Error
+	return wrapError(err, "store the share paid of a zone")
+}
+
+// outdateZonePaid notes that the share of a project has changed since its zone's was given. adoptAgreedPaid must follow.
+func outdateZonePaid(tx *gorm.DB, p *model.Project) error {
+	const update = "UPDATE zone_budgets SET paid_outdated = TRUE WHERE zone = ? AND street_code = ? AND paid IS NOT NULL"
+	return wrapError(tx.Exec(update, p.Zone, p.StreetCode).Error, "outdate the share paid of a zone")
+}
+
+// adoptAgreedPaid replaces the outdated shares of some zones by those on which their projects agree, so that the
+// next difference does not bring the old ones back.
+func (s *Service) adoptAgreedPaid(tx *gorm.DB, names ...string) error {
+	zones, err := readZones(tx, names)
+	if err != nil {
+		return err
+	}
+	for key, z := range zones {
+		if !z.isOutdated || z.isStale() {
+			continue
+		}
+		if err := s.storeZonePaid(tx, key, z.findAgreed()); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// followPaid lets a zone's share follow a progress report. It takes the project as it was before.
+func (s *Service) followPaid(tx *gorm.DB, before *model.Project) error {
+	after, err := projectOf(tx, projectByID, before.ID)
+	if err != nil || after.Zone == "" {
+		return err
+	}
+	if after.Paid != before.Paid {
+		if err := outdateZonePaid(tx, after); err != nil {
+			return err
+		}
+	}
+	return s.adoptAgreedPaid(tx, after.Zone)
+}
+
+// ZonePaid is the share paid (支付进度) of a zone's shared budget.
+type ZonePaid struct {
+	Share   *int // in hundredths of a percent; nil if unknown
+	IsGiven bool
+	IsStale bool          // a project's share has changed since
+	On      quantity.Date // when it was given; may be empty
+}
+
+func (z zone) describePaid() ZonePaid {
+	paid := ZonePaid{Share: z.findPaid(), IsStale: z.isStale()}
+	if z.shared.Paid != nil && paid.Share == z.shared.Paid {
+		paid.IsGiven = true
+		paid.On = z.paidOn
+	}
+	return paid
+}
+
+// DescribeStale says of what day a stale share is.
+func (p ZonePaid) DescribeStale() string {
+	return fmt.Sprintf("支付进度 %s 是%s的数，此后各小区的付款进度有变动", quantity.BasisPoints(*p.Share), cmp.Or(p.On.Words(), "以前"))
+}
+
+// FindZonePaid returns the share paid of the budget of the project's zone.
+func (v *View) FindZonePaid() ZonePaid { return v.zone.describePaid() }
 
 // MaySetZonePaid reports whether a caller may give that share.
 func (v *View) MaySetZonePaid(caller model.Caller) bool {
@@ -57,9 +133,8 @@ func (s *Service) SetZonePaid(ctx context.Context, caller model.Caller, id strin
 		case !held.MaySetZonePaid(caller):
 			return nil, errZoneOfOthers
 		}
-		const update = "UPDATE zone_budgets SET paid = ? WHERE zone = ? AND street_code = ?"
-		if err := tx.Exec(update, paid, held.Zone, held.StreetCode).Error; err != nil {
-			return nil, fmt.Errorf("store the share paid of a zone: %w", err)
+		if err := s.storeZonePaid(tx, zoneKey{held.StreetCode, held.Zone}, paid); err != nil {
+			return nil, err
 		}
 		if err := s.Audit.RecordOn(ctx, tx, caller, model.KeepProjects, &held.Project, "change", ""); err != nil {
 			return nil, err
@@ -74,7 +149,7 @@ type SharedZone struct {
 	ProjectID string // of one of its projects
 	Estate    string // of that project
 	Total     quantity.Fen
-	Paid      *int // in hundredths of a percent; nil if unknown
+	Paid      ZonePaid
 	IsWithin  bool // all its projects lie in the area
 }
 
@@ -96,7 +171,7 @@ GROUP BY street_code, zone ORDER BY street_code, zone`
 	for _, key := range keys {
 		if z := zones[key]; z.shared.Total > 0 && len(z.members) > 0 {
 			listed = append(listed, SharedZone{Name: key.Zone, ProjectID: z.members[0].ID, Estate: z.members[0].Estate,
-				Total: z.shared.Total, Paid: z.findPaid(), IsWithin: z.liesWithin(areaCode)})
+				Total: z.shared.Total, Paid: z.describePaid(), IsWithin: z.liesWithin(areaCode)})
 		}
 	}
 	return listed, err

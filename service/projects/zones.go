@@ -62,6 +62,9 @@ type zoneKey struct{ StreetCode, Zone string }
 type zone struct {
 	shared  Budget
 	members []zoneMember
+
+	paidOn     quantity.Date // of shared.Paid
+	isOutdated bool
 }
 
 type zoneMember struct {
@@ -69,10 +72,11 @@ type zoneMember struct {
 	ID, Estate, StoppedOn      string
 	Total, BySource            quantity.Fen // its own
 	Paid                       int
+	LacksPaid                  bool
 }
 
 const membersOfZones = `SELECT p.id, e.name AS estate, p.stopped_on, p.street_code, p.zone, p.area_code,
-p.total, p.paid,
+p.total, p.paid, ` + lacksPaid + ` AS lacks_paid,
 (SELECT COALESCE(SUM(m.planned), 0) FROM project_money m WHERE m.project_id = p.id) AS by_source
 FROM projects p JOIN estates e ON e.id = p.estate_id WHERE p.zone IN ? ORDER BY p.stopped_on, p.id`
 
@@ -88,7 +92,8 @@ func readZones(tx *gorm.DB, names []string) (map[zoneKey]zone, error) {
 		return nil, fmt.Errorf("read the budgets of zones: %w", err)
 	}
 	for _, b := range budgets {
-		zones[zoneKey{b.StreetCode, b.Zone}] = zone{shared: Budget{Total: b.Total, Money: b.Money, Paid: b.Paid}}
+		zones[zoneKey{b.StreetCode, b.Zone}] = zone{shared: Budget{Total: b.Total, Money: b.Money, Paid: b.Paid},
+			paidOn: b.PaidOn, isOutdated: b.PaidOutdated}
 	}
 	var members []zoneMember
 	if err := tx.Raw(membersOfZones, names).Scan(&members).Error; err != nil {
@@ -167,7 +172,7 @@ func claimNumber(tx *gorm.DB, row *model.Project) error {
 }
 
 // saveShared stores the budget of a project's zone, if one is given and differs.
-func saveShared(tx *gorm.DB, caller model.Caller, row *model.Project, given *Budget) error {
+func (s *Service) saveShared(tx *gorm.DB, caller model.Caller, row *model.Project, given *Budget) error {
 	if given == nil || row.Zone == "" {
 		return nil
 	}
@@ -188,7 +193,11 @@ func saveShared(tx *gorm.DB, caller model.Caller, row *model.Project, given *Bud
 		return errZoneOfOthers
 	}
 	budget := model.ZoneBudget{StreetCode: row.StreetCode, Zone: row.Zone, Total: shared.Total, Money: shared.Money,
-		Paid: shared.Paid}
+		Paid: shared.Paid, PaidOn: z.paidOn, PaidOutdated: z.isOutdated && shared.Paid != nil}
+	if !reflect.DeepEqual(shared.Paid, z.shared.Paid) {
+		budget.PaidOn = quantity.DateOf(s.Now())
+		budget.PaidOutdated = false
+	}
 	if err := tx.Clauses(clause.OnConflict{UpdateAll: true}).Create(&budget).Error; err != nil {
 		return fmt.Errorf("store the budget of a zone: %w", err)
 	}

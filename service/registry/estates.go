@@ -137,11 +137,12 @@ func (s *Service) Units(ctx context.Context, estateID string, p Page) ([]Unit, i
 type HomeSums struct {
 	EstateID                     string
 	Homes, Dwellings, Incomplete int64
+	WithoutArea                  int64
 	Area                         quantity.Area // of those whose area is known
 }
 
 const sumsOfHomes = `SELECT p.estate_id, COUNT(*) AS homes, COALESCE(SUM(p.area), 0) AS area,
-SUM(CASE WHEN ` + Dwelling + ` THEN 1 ELSE 0 END) AS dwellings,
+COUNT(*) - COUNT(p.area) AS without_area, SUM(CASE WHEN ` + Dwelling + ` THEN 1 ELSE 0 END) AS dwellings,
 SUM(CASE WHEN p.incomplete <> '' THEN 1 ELSE 0 END) AS incomplete
 FROM properties p WHERE p.estate_id IN ? AND ` + Living + ` GROUP BY p.estate_id`
 
@@ -163,6 +164,7 @@ type EstateSize struct {
 	Buildings, Units int
 	Households       int           // its dwellings
 	Area             quantity.Area // of the homes whose area is known
+	WithoutArea      int64         // the other homes
 }
 
 const placesOfEstates = `SELECT e.id,
@@ -185,7 +187,8 @@ func ReadSizes(db *gorm.DB, estateIDs []string) (map[string]EstateSize, error) {
 	}
 	sizes := make(map[string]EstateSize, len(rows))
 	for _, r := range rows {
-		sizes[r.ID] = EstateSize{r.Buildings, r.Units, int(homes[r.ID].Dwellings), homes[r.ID].Area}
+		sizes[r.ID] = EstateSize{r.Buildings, r.Units, int(homes[r.ID].Dwellings), homes[r.ID].Area,
+			homes[r.ID].WithoutArea}
 	}
 	return sizes, nil
 }

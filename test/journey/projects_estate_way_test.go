@@ -100,7 +100,7 @@ func TestOnlyAnImportedProjectStaysOutOfTheDaysWork(t *testing.T) {
 		started := s.renewal(fields{"dates": fields{"started": fields{"actual": "2021-06-01"}}})
 		id := s.Post(s.clerk, projects, s.renewal(fields{"estate_id": s.estates["纺织厂宿舍"]})).Want(201).Text("id")
 		s.Put(s.clerk, projects+"/"+id, started).Want(200)
-		s.wantNextSteps(s.clerk, "budget_review")
+		s.wantNextSteps(s.clerk, "contractor")
 
 		// Without an origin, as earlier releases stored them, numbers and dates decide.
 		apitest.Check(t, store.Tx(t.Context(), s.DB, func(tx *gorm.DB) error {

@@ -62,7 +62,7 @@ func TestEachProjectOfAnEstateHasItsOwnStageAndDelays(t *testing.T) {
 			t.Errorf("the list: %s", list.Raw)
 		}
 		p := s.Get(s.clerk, projects+"/"+older).Want(200)
-		if p.Text("way", "next", "code") != "budget_review" || p.Text("way", "step") != "construction" {
+		if p.Text("way", "next", "code") != "contractor" || p.Text("way", "step") != "construction" {
 			t.Errorf("the project that the way does not follow: %s", p.Raw)
 		}
 		p.Has("完工，已超期 3 天")

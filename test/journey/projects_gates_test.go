@@ -69,7 +69,7 @@ func TestAProjectGoesThroughFiveGates(t *testing.T) {
 		s.clerk, owner = h.Staff(model.RoleStreet, apitest.Street), s.Resident("objector")
 		done("design")
 
-		gate("construction", "budget_review", "tender", "contractor", "started", "finished", "works_done")
+		gate("construction", "contractor", "started", "finished", "works_done")
 		s.file(path, "budget_review", "施工图预算评审报告")
 		s.file(path, "tender", "中标通知书")
 		s.Put(s.clerk, path, s.renewal(map[string]any{"contractor": "某建筑公司"})).Want(200)
@@ -151,9 +151,12 @@ func TestAProjectGoesThroughFiveGates(t *testing.T) {
 		s.Put(s.clerk, own+"/management", self).Code(409, "body_missing")
 		s.Put(s.clerk, own+"/management", map[string]any{"mode": "company", "company": "某物业", "fee_area_fen": 60,
 			"begins_on": s.day(0)}).Code(409, "manager_not_hired")
-		s.Put(s.clerk, own+"/management", map[string]any{"mode": "self", "begins_on": s.day(0)}).Code(422, "invalid_request")
+		s.Put(s.clerk, own+"/management", map[string]any{"mode": "employer", "begins_on": s.day(0)}).Code(422, "invalid_request")
 		group := s.Post(s.clerk, own+"/bodies", map[string]any{"kind": "group", "name": "东门新村居民自治小组", "members": 5,
 			"set_up_on": s.day(-1), "file_ids": []string{s.paperPicture(t)}}).Want(201)
+		s.Put(s.clerk, own+"/management", fields{"mode": "employer", "company": "县纺织厂", "begins_on": s.day(0)}).Want(200)
+		s.Get(owner, "/api/v1/estates/"+s.estates[estate]+"/management").Has(`"mode":"employer","company":"县纺织厂"`)
+		s.Put(s.clerk, own+"/management", fields{"mode": "self", "begins_on": s.day(0)}).Want(200) // without a fee
 		s.Put(s.clerk, own+"/management", self).Want(200)
 		s.fillSurvey(s.survey(estate, nil), estate, 0, nil)
 		gate("evaluation", "satisfaction")

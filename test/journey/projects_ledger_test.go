@@ -86,6 +86,62 @@ func TestAZoneHasOneSharePaid(t *testing.T) {
 	}, "甲", "乙", "丙")
 }
 
+func TestAZonesShareFollowsItsProjects(t *testing.T) {
+	eachRecorder(t, func(t *testing.T, r recorder) {
+		const head = "项目编号,片区,小区,年度,总投资(万元),支付进度(%),实际开工|"
+		want := func(invested string, isAsked bool) {
+			t.Helper()
+			r.wantInvested(invested)
+			r.wantMention(r.clerk, staffAPI+"todo", "zone_payments", isAsked)
+		}
+		report := func(estate string, paid int) {
+			r.Post(r.clerk, r.findProject(estate)+"/reports", fields{"on": r.day(0), "works_done_bp": 5000, "paid_bp": paid}).Want(201)
+		}
+		r.importLedger(head + "K,东片,甲,2026,900,,2026-03-01|K,东片,乙,2026,900,,2026-03-01")
+		want("未填", true)
+		r.Put(r.clerk, r.findProject("甲")+"/zone-payment", fields{"paid_bp": 3000}).Want(200)
+		want("2700000", false)
+
+		r.passBoardDays(3)
+		report("甲", 5000)
+		want("2700000", true)
+		wantPrinted(t, r.Get(r.clerk, staffAPI+"reports/monthly.pdf"), "支付进度30%是2026年10月12日的数")
+		report("乙", 5000)
+		want("4500000", false)
+		report("甲", 7000) // the 30 % do not come back
+		want("4500000", true)
+		wantPrinted(t, r.Get(r.clerk, staffAPI+"reports/monthly.pdf"), "支付进度50%是2026年10月15日的数")
+
+		// Between this file's two rows both stand at 70 %.
+		r.importLedger(head + "K,东片,乙,2026,900,70|K,东片,甲,2026,900,90")
+		want("4500000", true)
+		r.Put(r.clerk, r.findProject("甲")+"/zone-payment", fields{"paid_bp": 8000}).Want(200)
+		want("7200000", false)
+		r.importLedger(head + "K,东片,甲,2026,900,100|K,东片,乙,2026,900,100")
+		want("9000000", false)
+	}, "甲", "乙")
+}
+
+func TestAShareThatNobodyEnteredIsNotZero(t *testing.T) {
+	eachRecorder(t, func(t *testing.T, r recorder) {
+		project := r.openProject("甲")
+		report := func(more fields) {
+			r.Post(r.clerk, project+"/reports", withFields(fields{"on": r.day(0), "works_done_bp": 5000}, more)).Want(201)
+		}
+		r.wantInvested("0") // it has not begun
+		report(nil)
+		r.Put(r.clerk, project, r.renewal(fields{"paid_bp": 0})).Has(`"paid_bp":0,"paid_given":false`) // sent back as it was read
+		r.wantInvested("未填")
+		r.Upload(r.clerk, ledgerImports, "a.xlsx", r.Get(r.clerk, projects+".xlsx").Want(200).Raw).
+			Has(`"changed":0`, `"errors":[]`, `"warnings":[]`)
+		report(fields{"paid_bp": 0})
+		r.wantInvested("0")
+		report(fields{"paid_bp": 4000})
+		report(nil)
+		r.wantInvested("200000")
+	}, "甲")
+}
+
 func TestAnImportGivesAZonesShareOnlyWithAllItsRows(t *testing.T) {
 	eachRecorder(t, func(t *testing.T, r recorder) {
 		const head = "项目编号,小区,年度,总投资(万元),支付进度(%)|"
@@ -258,7 +314,7 @@ func TestImportingAnyPartOfALedgerAgainChangesNoTotal(t *testing.T) {
 func (s *street) listLedgerTotals() string {
 	figures, err := s.Projects.StatisticsOf(s.T.Context(), apitest.Street, "2026-01-01", "2026-12-31")
 	apitest.Check(s.T, err)
-	totals := fmt.Sprint(figures.Invested, len(figures.LeftOut))
+	totals := fmt.Sprint(figures.Invested, len(figures.Zones))
 	for _, item := range s.Get(s.clerk, projects).Want(200).Items("items") {
 		for _, field := range []string{"estate", "total_fen", "money_fen", "households", "zone_budget", "zone_payment"} {
 			totals += fmt.Sprint(" ", item.(object)[field])

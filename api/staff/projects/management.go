@@ -19,7 +19,7 @@ func (h *handlers) registerManagements(a *api.API) {
 	api.Handle(a, h.onCandidate(staff.GetRoute("/estates/{id}/management", tag,
 		"how an estate is kept, and the bodies of its residents", model.ReadManagements)), h.showManagement)
 	api.HandleOn(a, h.onCandidate(staff.NewRoute(http.MethodPut, "/estates/{id}/management", tag,
-		"settle how an estate is kept: by its residents, or by a company that the owners hired", model.SettleKeeping)),
+		"settle how an estate is kept: by its residents, a company that the owners hired, its community or its former employer", model.SettleKeeping)),
 		h.settleManagement)
 	api.Handle(a, h.onCandidate(staff.GetRoute("/estates/{id}/management/files/{file_id}", tag, "a paper of it",
 		model.ReadManagements)), h.managementFile)
@@ -50,7 +50,7 @@ type ManagementTerms struct {
 	FeeMonthly    quantity.Fen         `json:"fee_monthly_fen,omitempty" minimum:"0" maximum:"100000000" doc:"of a home, a month"`
 	FeeArea       quantity.Fen         `json:"fee_area_fen,omitempty" minimum:"0" maximum:"1000000" doc:"of a square metre, a month"`
 	Services      []string             `json:"services,omitempty" maxItems:"40" doc:"菜单式购买的服务; each at most 50 characters"`
-	Company       string               `json:"company,omitempty" maxLength:"100"`
+	Company       string               `json:"company,omitempty" maxLength:"100" doc:"or the former employer"`
 	BeginsOn      quantity.Date        `json:"begins_on" format:"date"`
 	EndsOn        quantity.Date        `json:"ends_on,omitempty" format:"date"`
 	Text          string               `json:"text,omitempty" maxLength:"2000"`

@@ -74,15 +74,18 @@ func (h *handlers) reportProject(ctx context.Context, p *model.Project, in *stru
 	Body struct {
 		On        quantity.Date `json:"on" format:"date"`
 		WorksDone int           `json:"works_done_bp" minimum:"0" maximum:"10000"`
-		Paid      int           `json:"paid_bp" minimum:"0" maximum:"10000"`
+		Paid      *int          `json:"paid_bp,omitempty" minimum:"0" maximum:"10000" doc:"as it is unless given"`
 		Text      string        `json:"text,omitempty" maxLength:"2000"`
 		Files     []string      `json:"file_ids,omitempty" maxItems:"20"`
 	}
 }) (*api.Body[projectbody.ReportBody], error) {
 	b := in.Body
-	r, err := h.Projects.Report(ctx, api.Caller(ctx), p, model.ProjectReport{
-		OnDate: b.On, WorksDone: b.WorksDone, Paid: b.Paid, Words: b.Text,
-	}, b.Files)
+	report := model.ProjectReport{OnDate: b.On, WorksDone: b.WorksDone, Words: b.Text}
+	if b.Paid != nil {
+		report.Paid = *b.Paid
+		report.PaidGiven = true
+	}
+	r, err := h.Projects.Report(ctx, api.Caller(ctx), p, report, b.Files)
 	if err != nil {
 		return nil, err
 	}

@@ -144,7 +144,7 @@ func (b *ProjectTerms) toEntry(p model.Project) (projects.Entry, error) {
 		ManagedBefore: b.ManagedBefore, ManagedAfter: b.ManagedAfter,
 		Total: b.Total, ResponsibleUnit: b.ResponsibleUnit, ResponsiblePerson: b.ResponsiblePerson,
 		Party: b.Party, Contractor: b.Contractor, Supervisor: b.Supervisor,
-		Designer: b.Designer, WorksDone: p.WorksDone, Paid: p.Paid,
+		Designer: b.Designer, WorksDone: p.WorksDone, Paid: p.Paid, PaidGiven: p.PaidGiven,
 	}, Money: map[model.InvestedSource]quantity.Fen{}}
 	e.ContractorPhone = *cmp.Or(b.ContractorPhone, &p.ContractorPhone)
 	if b.HasFund != nil {
@@ -255,6 +255,7 @@ type projectBody struct {
 	Designer      string                               `json:"designer,omitempty"`
 	WorksDone     int                                  `json:"works_done_bp"`
 	Paid          int                                  `json:"paid_bp"`
+	PaidGiven     bool                                 `json:"paid_given" doc:"false while paid_bp is 0 because nobody has entered it"`
 	Result        model.AcceptanceResult               `json:"result,omitempty" enum:"@acceptance_result"`
 	Opinion       string                               `json:"opinion,omitempty"`
 	ReportedOn    quantity.Date                        `json:"reported_on,omitempty" format:"date"`
@@ -288,6 +289,7 @@ type moneyGroupBody struct {
 	Name     string           `json:"name"`
 	Planned  quantity.Fen     `json:"planned_fen"`
 	Received quantity.Fen     `json:"received_fen"`
+	Booked   bool             `json:"booked" doc:"the ledger of money has an entry of it"`
 }
 
 type passedBody struct {
@@ -314,7 +316,7 @@ func projectOf(v projects.View) projectBody {
 		Person: v.ResponsiblePerson,
 		Party:  v.Party, PartyName: v.PartyName, Contractor: v.Contractor, SitePhone: v.ContractorPhone,
 		Supervisor: v.Supervisor, Designer: v.Designer, WorksDone: v.WorksDone, Paid: v.Paid, Result: v.Result,
-		Opinion: v.Opinion, ReportedOn: v.ReportedOn,
+		PaidGiven: v.FindPaid() != nil, Opinion: v.Opinion, ReportedOn: v.ReportedOn,
 		Receiver: v.Receiver, Warranty: projectbody.Warranty(&v), OpenProblems: v.OpenProblems, LateProblems: v.LateProblems,
 		Step: string(v.CurrentStep()), SharedWith: v.SharedWith,
 		UpdatedAt: v.UpdatedAt, StoppedOn: v.StoppedOn, Departments: v.Departments,
@@ -328,7 +330,8 @@ func projectOf(v projects.View) projectBody {
 		}
 	}
 	if v.Zone != "" && v.Shared.Total > 0 {
-		b.ZonePayment = &zonePayment{Paid: v.FindZonePaid(), Given: v.Shared.Paid != nil}
+		paid := v.FindZonePaid()
+		b.ZonePayment = &zonePayment{Paid: paid.Share, Given: paid.IsGiven, On: paid.On, Stale: paid.IsStale}
 	}
 	if v.Fund != model.FundUnknown {
 		there := v.Fund == model.HasFund
@@ -338,8 +341,8 @@ func projectOf(v projects.View) projectBody {
 		b.Money[string(source)] = fen
 	}
 	for _, g := range model.MoneyGroups {
-		b.Groups = append(b.Groups, moneyGroupBody{g.Group, g.Name, v.Planned(g.Group),
-			v.Received[g.Group]})
+		received, isBooked := v.Received[g.Group]
+		b.Groups = append(b.Groups, moneyGroupBody{g.Group, g.Name, v.Planned(g.Group), received, isBooked})
 	}
 	for _, d := range v.Steps {
 		if d.PassReason != "" {

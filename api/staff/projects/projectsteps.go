@@ -28,12 +28,13 @@ type stepBody struct {
 	PassReason string            `json:"pass_reason,omitempty" doc:"why the county let it pass"`
 	Lacked     []project.Gap     `json:"lacked,omitempty" doc:"what it lacked then"`
 	Missing    []project.Gap     `json:"missing" doc:"what it lacks now"`
+	Optional   []project.Gap     `json:"optional,omitempty" doc:"what it lacks besides, and can be completed without"`
 	Links      map[string]string `json:"links" doc:"the console's address where each gap is closed, by its code"`
 }
 
 func stepOf(stage projects.Stage, at string) stepBody {
 	b := stepBody{Step: stage.Step, Name: project.StepNames[stage.Step], Status: "waiting",
-		Missing: stage.Missing, Links: stage.Links}
+		Missing: stage.Missing, Optional: stage.Optional, Links: stage.Links}
 	switch {
 	case stage.Row != nil:
 		b.Status, b.DoneAt, b.DoneBy, b.PassReason = "done", &stage.Row.DoneAt, stage.Row.StaffID,

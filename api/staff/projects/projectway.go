@@ -42,7 +42,9 @@ func (h *handlers) addStanding(ctx context.Context, b *projectBody, v *projects.
 	b.Way = &projectWay{Stage: standing.Stage, Since: standing.Since, Step: standing.Step,
 		StepNames: projects.StepStageNames, Next: next}
 	for _, lack := range standing.Lacking {
-		b.Way.Lacking = append(b.Way.Lacking, lack.Stage)
+		if !lack.Optional {
+			b.Way.Lacking = append(b.Way.Lacking, lack.Stage)
+		}
 	}
 	return nil
 }

@@ -42,6 +42,7 @@ const (
 	Replaced     Outcome = "replaced"
 	Hidden       Outcome = "hidden"      // by a survey's anonymity
 	NotCounted   Outcome = "not_counted" // an anonymous survey's yes, which nobody can check or deny
+	TooFew       Outcome = "too_few"     // answered a survey; reports show that, and it is no source
 )
 
 // Approval is the share that must agree. It converts to and from vote.Fraction.
@@ -233,6 +234,14 @@ func (s *Sources) sumBuildings(isRunning bool) Consent {
 		c.Outcome = Pending
 	}
 	return c
+}
+
+// RestsOn reports whether a consent's yes or no is that of a sealed vote, alone or among those of the buildings.
+func (c Consent) RestsOn(motionID string) bool {
+	isThis := func(r Result) bool {
+		return r.ID == motionID && slices.Contains([]Outcome{Passed, NotPassed}, r.Outcome)
+	}
+	return isThis(c.Result) || slices.ContainsFunc(c.ByBuilding, func(b PlaceVotes) bool { return isThis(b.Sealed) })
 }
 
 // AdmitsBuildings reports whether votes of buildings could still bring a yes.

@@ -18,12 +18,12 @@ var ConsentStates = []ConsentState{StatePassed, StateNotPassed, StateRunning, St
 //
 //nolint:gosec // Passed is no password
 var ConsentStateWords = map[ConsentState]string{StatePassed: "通过", StateNotPassed: "未通过", StateRunning: "进行中",
-	StateNotAsked: "尚未征询"}
+	StateNotAsked: "尚无结论"}
 
 // State returns how a consent is counted.
 //
 // Choice: a result in dispute is still running. One that was annulled, replaced, taken back or voided by anonymity is
-// neither a yes nor a no, so its estate is still to be asked.
+// neither a yes nor a no, nor is a survey that too few answered: its estate has no verdict.
 func (c Consent) State() ConsentState {
 	switch c.Outcome {
 	case Passed:

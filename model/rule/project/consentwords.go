@@ -2,6 +2,7 @@ package project
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"gongdi/model/rule/way"
@@ -11,7 +12,7 @@ import (
 //
 //nolint:gosec // Passed is no password
 var OutcomeWords = map[Outcome]string{Pending: "进行中", Passed: "通过", NotPassed: "未通过", Undetermined: "待定",
-	Annulled: "已撤销", Replaced: "已被取代", Hidden: "不显示", NotCounted: "不计入"}
+	Annulled: "已撤销", Replaced: "已被取代", Hidden: "不显示", NotCounted: "不计入", TooFew: "作答不足"}
 
 var matterWords = map[Matter]string{OnWillingness: "意愿征询", OnScheme: "方案表决", OnLift: "电梯表决"}
 
@@ -36,6 +37,9 @@ func (c Consent) Headline() string {
 	if c.Outcome == NotCounted {
 		return "入户问卷匿名，同意不计入"
 	}
+	if c.Outcome == TooFew {
+		return "入户问卷作答不足三分之二，尚无结论"
+	}
 	if c.Source == FromOutside {
 		return c.DescribeSource() + c.DescribeOutcome()
 	}
@@ -58,7 +62,7 @@ func (c Consent) DescribeOutcome() string {
 
 // HasCount reports whether Agree is known and still stands.
 func (c Consent) HasCount() bool {
-	return c.Roll > 0 && (c.Outcome == Passed || c.Outcome == NotPassed || c.Outcome == Undetermined)
+	return c.Roll > 0 && slices.Contains([]Outcome{Passed, NotPassed, Undetermined, TooFew}, c.Outcome)
 }
 
 // DescribeFigures returns the agreement with its base in a few words, or the outcome where there is no count.
@@ -66,6 +70,8 @@ func (c Consent) DescribeFigures() string {
 	switch {
 	case c.Source == FromBuildings:
 		return fmt.Sprintf("%d/%d 栋通过", c.BuildingsPassed, c.Buildings)
+	case c.Outcome == TooFew:
+		return fmt.Sprintf("作答 %d/%d 户，同意 %d 户", c.Participating, c.Roll, c.Agree)
 	case c.HasCount() && c.Source == FromOutside:
 		return fmt.Sprintf("同意 %d/%d 户（%s）", c.Agree, c.Roll, way.OutsideMark)
 	case c.HasCount():

@@ -55,7 +55,8 @@ type Facts struct {
 
 	Shown     Publicity    // of the scheme
 	Works     int          // lines of work
-	Untouched []string     // those of which nothing is done
+	Untouched []string     // those with a planned quantity of which nothing is done
+	Unplanned []string     // those with no quantity at all
 	Total     quantity.Fen // the budget
 	BySource  quantity.Fen // what the sources come to
 	Named     bool         // who is responsible: unit and person
@@ -172,8 +173,6 @@ func (f Facts) checkDesign(g *gaps) {
 
 // checkConstruction: 「建立项目台账，完成设计施工图预算评审，组织工程招标，确定施工单位」.
 func (f Facts) checkConstruction(g *gaps) {
-	g.addUnless(f.Reviewed, "budget_review", "尚无施工图预算评审的材料")
-	g.addUnless(f.TenderOn != "" && f.Tendered, "tender", "尚无招标日期和中标（比选）材料")
 	g.addUnless(f.Contractor != "", "contractor", "尚未确定施工单位")
 	g.addUnless(f.StartOn != "", "started", "尚无开工日期")
 	g.addUnless(f.DoneOn != "", "finished", "尚无完工日期")
@@ -181,6 +180,21 @@ func (f Facts) checkConstruction(g *gaps) {
 		f.WorksDone%100))
 	g.addUnless(len(f.Untouched) == 0, "works_at_zero", "台账中完成量为0的改造内容："+strings.Join(f.Untouched, "、"))
 	g.addUnless(f.OpenProblems == 0, "problems", fmt.Sprintf("还有 %d 个问题没有销号", f.OpenProblems))
+}
+
+// ListOptional returns what a step lacks without being held up by it.
+//
+// Choice: the budget review and the tender are the county's (金府办〔2021〕140号 三(三)), so a street may never see
+// their files.
+func (f Facts) ListOptional(step Step) []Gap {
+	if step != Construction {
+		return nil
+	}
+	var g gaps
+	g.addUnless(f.Reviewed, "budget_review", "尚无施工图预算评审的材料")
+	g.addUnless(f.TenderOn != "" && f.Tendered, "tender", "尚无招标日期和中标（比选）材料")
+	g.addUnless(len(f.Unplanned) == 0, "quantities", "工程量未填："+strings.Join(f.Unplanned, "、"))
+	return g
 }
 
 // checkAcceptance: 「验收合格后，向县人民政府办公室上报验收情况；验收完成的小区应及时交付鼓场街道办事处接管」.

@@ -55,7 +55,7 @@ func TestAGateSaysWhatIsMissing(t *testing.T) {
 			f.Works, f.Total, f.BySource, f.Named = 0, 0, 0,
 				false
 		}, []string{"works", "budget", "responsible"}},
-		{"a tender without its paper", Construction, func(f *Facts) { f.Tendered = false }, []string{"tender"}},
+		{"a tender without its paper", Construction, func(f *Facts) { f.Tendered = false }, nil},
 		{"a line of work at 0", Construction, func(f *Facts) { f.Untouched = []string{"停车位"} }, []string{"works_at_zero"}},
 		{"99.99 per cent", Construction, func(f *Facts) { f.WorksDone = AllDone - 1 }, []string{"works_done"}},
 		{"a problem is open", Construction, func(f *Facts) { f.OpenProblems = 1 }, []string{"problems"}},

@@ -77,11 +77,15 @@ func (p *Progress) hasApprovedPlan() bool {
 }
 
 // nextOfWorks leads through construction, acceptance and evaluation. A project whose design was completed here
-// goes gate by gate. Any other has left its earlier steps behind: they come last, and never as work to do anew.
+// goes gate by gate, unless its handover has overtaken its construction. Any other has left its earlier steps behind:
+// they come last, and never as work to do anew.
 func (p *Progress) nextOfWorks(gate Step) *way.Step {
 	open := gate
 	for before, has := open.Before(); has && !p.Done[before]; before, has = open.Before() {
 		open = before
+	}
+	if open == Construction && IsHandedOver(p.AcceptedOn, p.HandedOverOn, p.Project.IsRejected) {
+		return cmp.Or(p.nextOfGaps(gate), p.nextOfGate(open))
 	}
 	if open != Survey && open != Design {
 		return p.nextOfGate(open)
@@ -294,6 +298,7 @@ var ledgerSteps = map[string]struct{ title, button, form string }{
 	"finished":          {"施工，完工后登记", "登记完工", "finished"},
 	"works_done":        {"上报工程进度", "上传进度", "works_done"},
 	"works_at_zero":     {"登记各项完成量", "登记完成量", "works_at_zero"},
+	"quantities":        {"登记各项完成量", "登记完成量", "quantities"},
 	"problems":          {"整改问题并销号", "查看问题", ""},
 	"accepted":          {"组织验收", "登记验收", "accepted"},
 	"qualified":         {"登记验收结论", "登记验收", "accepted"},
@@ -321,6 +326,10 @@ func (p *Progress) stepFor(g Gap) *way.Step {
 		Role: way.Community, TargetID: p.Project.ID, Button: entry.button, Link: p.projectLink(entry.form)}
 	if slices.Contains(departmentGaps, g.Code) {
 		step.Departments = p.Project.Departments
+	}
+	if g.Code == "finished" && p.StartOn != "" && p.WorksDone < AllDone && p.AcceptedOn == "" {
+		step.Waiting = true
+		step.Detail = "工程于" + p.StartOn.Words() + "开工，完工后再登记。"
 	}
 	return cmp.Or(p.stepOutsideLedger(g), step)
 }

@@ -9,9 +9,15 @@ type Renewal struct {
 	// Entered says that a project's survey step was completed with the estate
 	// found eligible.
 	Entered bool
-	// Accepted is the day of the first acceptance whose step, acceptance and
-	// handover, was completed; empty for none.
+	// Accepted is the day of the first acceptance after which the estate was
+	// handed over, or whose step was completed; empty for none.
 	Accepted quantity.Date
+}
+
+// IsHandedOver reports whether works have passed their acceptance and are handed over, whatever papers and
+// confirmations they lack. An imported ledger has the two days and no verdict.
+func IsHandedOver(acceptedOn, handedOverOn quantity.Date, isRejected bool) bool {
+	return acceptedOn != "" && handedOverOn != "" && !isRejected
 }
 
 // Counts says whether the homes of an estate are among those that should be

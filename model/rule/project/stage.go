@@ -100,6 +100,8 @@ type Lack struct {
 	Stage   Stage  `json:"stage" enum:"@estate_stage" doc:"the stage to which it belongs"`
 	Waiting bool   `json:"waiting" doc:"only time or residents can supply it"`
 
+	Optional bool `json:"optional,omitempty" doc:"no step waits for it"`
+
 	Outside way.RecordKind `json:"outside,omitempty" enum:"@outside_kind" doc:"as in a step"`
 }
 
@@ -123,7 +125,7 @@ func FindWay(p Progress) Way {
 	w.Stage, w.Since = p.findStage()
 	w.RuledOut = p.ExplainRuledOut()
 	w.Next = p.offerRecord(p.findNext(w.Stage))
-	w.Lacking = append(p.listLacking(w.Stage, w.Next), p.listUncollected(w.Stage)...)
+	w.Lacking = slices.Concat(p.listLacking(w.Stage, w.Next), p.listUncollected(w.Stage), p.listOptional(w.Stage))
 	w.IsTask = w.Next != nil && !w.Next.Waiting && w.Stage != StageNotStarted && !p.isDormant(w.Stage) &&
 		w.Next.Code != way.CheckRecord && w.Next.Code != way.AnswerRecord
 	return w
@@ -297,6 +299,18 @@ func (p *Progress) listLacking(stage Stage, next *way.Step) []Lack {
 	if p.Project.ID == "" {
 		open := p.openProject()
 		lacking = append(lacking, Lack{Code: open.Code, Message: "尚未立项", Link: open.Link, Stage: StageScheme})
+	}
+	return lacking
+}
+
+func (p *Progress) listOptional(stage Stage) []Lack {
+	if !slices.Contains([]Stage{StageWorks, StageAcceptance, StageEvaluation, StageDone}, stage) {
+		return nil
+	}
+	var lacking []Lack
+	for _, g := range p.ListOptional(Construction) {
+		lacking = append(lacking, Lack{Code: g.Code, Message: g.Message, Link: p.LinkOf(g), Stage: StageWorks,
+			Optional: true})
 	}
 	return lacking
 }

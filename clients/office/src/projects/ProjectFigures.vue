@@ -11,7 +11,6 @@ const props = defineProps<{ project: Schema['StaffProjectBody'] }>()
 defineEmits<{ changed: [] }>()
 const showsHistory = ref(false)
 const money = computed(() => props.project.money_groups.filter((g) => g.planned_fen || g.received_fen))
-const tenThousands = (fen: number) => (fen / 1_000_000).toFixed(2) // 万元
 </script>
 
 <template>
@@ -20,7 +19,7 @@ const tenThousands = (fen: number) => (fen / 1_000_000).toFixed(2) // 万元
     <table class="t tight">
       <tbody>
         <tr v-for="[words, value] in [['工程', project.works_done_bp], ['付款', project.paid_bp]] as const" :key="words">
-          <td>{{ words }}</td><td class="gb"><BarLine :whole="10000" :parts="[{ value }]" /></td><td class="n">{{ value / 100 }}%</td>
+          <td>{{ words }}</td><td class="gb"><BarLine :whole="10000" :parts="[{ value }]" /></td><td class="n">{{ words === '付款' && !project.paid_given ? '未填' : value / 100 + '%' }}</td>
         </tr>
       </tbody>
     </table>
@@ -37,10 +36,10 @@ const tenThousands = (fen: number) => (fen / 1_000_000).toFixed(2) // 万元
     <p v-else class="soft">没有共用的总投资。</p>
   </section>
   <section v-if="project.total_fen || money.length" class="card">
-    <h2>资金 <small>{{ project.total_fen ? `${tenThousands(project.total_fen)} 万元` : '总投资未填写' }}</small></h2>
+    <h2>资金 <small>{{ project.total_fen ? `${yuan(project.total_fen)} 元` : '总投资未填' }}</small></h2>
     <table class="t tight">
-      <thead><tr><th>来源</th><th class="n">计划（万元）</th><th class="n">到账（万元）</th></tr></thead>
-      <tbody><tr v-for="g in money" :key="g.group"><td>{{ g.name }}</td><td class="n">{{ tenThousands(g.planned_fen) }}</td><td class="n">{{ tenThousands(g.received_fen) }}</td></tr></tbody>
+      <thead><tr><th>来源</th><th class="n">计划（元）</th><th class="n">到账（元）</th></tr></thead>
+      <tbody><tr v-for="g in money" :key="g.group"><td>{{ g.name }}</td><td class="n">{{ g.planned_fen ? yuan(g.planned_fen) : '未填' }}</td><td class="n">{{ g.booked ? yuan(g.received_fen) : '未填' }}</td></tr></tbody>
     </table>
   </section>
 </template>

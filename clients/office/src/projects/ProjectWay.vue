@@ -39,7 +39,9 @@ const steps = computed(() => {
   const all = props.project.steps ?? []
   const reached = all.findIndex((step) => step.step === way.value.step)
   const worthShowing = (some: typeof all) =>
-    some.filter((step) => step.pass_reason || step.missing.some((gap) => gap.code !== 'step_before'))
+    some.filter(
+      (step) => step.pass_reason || step.optional?.length || step.missing.some((gap) => gap.code !== 'step_before'),
+    )
   if (reached < 0) return { begun: worthShowing(all.filter((step) => step.status === 'done')), later: [] }
   return { begun: worthShowing(all.slice(0, reached + 1)), later: worthShowing(all.slice(reached + 1)) }
 })

@@ -9,13 +9,13 @@ const props = defineProps<{ step: Schema['StaffStepBody']; name: string; allowed
 defineEmits<{ ask: [code: string] }>()
 
 const gaps = computed(() =>
-  props.step.missing
+  [...props.step.missing, ...(props.step.optional ?? [])]
     .filter((gap) => gap.code !== 'step_before')
     .map((gap) => {
       const link = props.step.links[gap.code]!
       const asked = findAsked(link)
       const mayFollow = gap.code !== 'problems' && props.allowed.includes(NEEDS[FORMS[asked] ?? 'terms'])
-      return { ...gap, link, asked, mayFollow }
+      return { ...gap, link, asked, mayFollow, isOptional: !!props.step.optional?.includes(gap) }
     }),
 )
 const hasLostConsent = computed((): boolean => {
@@ -31,10 +31,11 @@ const hasLostConsent = computed((): boolean => {
     <div>
       <p v-if="step.pass_reason">{{ fullDay(step.done_at!) }}县里同意先行：“{{ step.pass_reason }}”</p>
       <p v-if="hasLostConsent" class="late">确认时依据的结果已不再有效，请核查</p>
-      <p v-else-if="step.status === 'done' && gaps.length" class="soft">已经确认，至今还欠：</p>
+      <p v-else-if="step.status === 'done' && gaps.some((gap) => !gap.isOptional)" class="soft">已经确认，至今还欠：</p>
       <ul>
         <li v-for="gap in gaps" :key="gap.code">
           <span>{{ gap.message }}</span>
+          <span v-if="gap.isOptional" class="soft">（选填）</span>
           <template v-if="gap.mayFollow">
             <button v-if="gap.asked" class="link" :aria-label="'填写：' + gap.message" @click="$emit('ask', gap.asked)">
               填写

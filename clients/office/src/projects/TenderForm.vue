@@ -7,8 +7,8 @@ import { dateOf } from '../words'
 import StepDialog from './StepDialog.vue'
 import { addPaper, changeTerms, setActualDay, type Project } from './writes'
 
-// The tender's day, its paper and the contractor. asked: `tendered` if the paper is there, `contractor` if the day
-// is there too.
+// The tender's day, its paper and the contractor. asked: `tendered` if the paper is there, `contractor` for the
+// contractor alone.
 const props = defineProps<{ project: Project; asked?: string }>()
 const asksDay = props.asked !== 'contractor'
 const asksPaper = props.asked === 'tender'

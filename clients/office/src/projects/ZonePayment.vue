@@ -2,7 +2,7 @@
 import { ref } from 'vue'
 import { api, want, type Schema } from '../api/client'
 import FormButton from '../parts/FormButton.vue'
-import { yuan } from '../words'
+import { fullDay, yuan } from '../words'
 
 // The one share paid (支付进度) of the budget that a zone shares, and its form.
 const props = defineProps<{ project: Schema['StaffProjectBody']; payment: Schema['StaffZonePayment'] }>()
@@ -23,10 +23,13 @@ async function store(): Promise<void> {
 
 <template>
   <p v-if="payment.paid_bp === null">
-    支付进度<b class="late">未填</b>：各小区的付款进度不同，月报还没有计入这笔投资。
+    支付进度<b class="late">未填</b>：各小区的付款进度不同或者未填，月报还没有计入这笔投资。
   </p>
   <p v-else>
     支付进度 {{ payment.paid_bp / 100 }}%<span v-if="!payment.given" class="soft">（按各小区的付款进度）</span>
+  </p>
+  <p v-if="payment.stale" class="late">
+    这是{{ payment.given_on ? fullDay(payment.given_on) : '以前' }}的数，此后各小区的付款进度有变动，请重新填写。
   </p>
   <p v-if="payment.may_set" class="ends">
     <FormButton
@@ -46,5 +49,5 @@ async function store(): Promise<void> {
       </p>
     </FormButton>
   </p>
-  <p v-else-if="payment.paid_bp === null" class="soft">由街道填写。</p>
+  <p v-else-if="payment.paid_bp === null || payment.stale" class="soft">由街道填写。</p>
 </template>

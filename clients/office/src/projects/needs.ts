@@ -14,7 +14,7 @@ export const FORMS: Record<string, Form> = {
   tender: 'tender', tendered: 'tender', contractor: 'contractor', started: 'start', finished: 'finish',
   budget_review: 'paper', acceptance_report: 'paper', handover_record: 'paper',
   accepted: 'acceptance', reported: 'acceptance', handover: 'acceptance',
-  works_done: 'report', works_at_zero: 'done', complete_step: 'complete',
+  works_done: 'report', works_at_zero: 'done', quantities: 'done', complete_step: 'complete',
 }
 
 /** The do= of a link to a form on a project's page; empty for any other link. */

@@ -11,7 +11,7 @@ export type PaperKind = Paper['kind']
 const toParams = (project: Project) => ({ path: { id: project.id } })
 
 export const hasGap = (project: Project, code: string): boolean =>
-  !!project.steps?.some((step) => step.missing.some((gap) => gap.code === code))
+  !!project.steps?.some((step) => [...step.missing, ...(step.optional ?? [])].some((gap) => gap.code === code))
 
 /** Changes some terms, and leaves the others as the server has them now. */
 export async function changeTerms(project: Project, changes: Partial<Terms>): Promise<void> {
@@ -19,6 +19,14 @@ export async function changeTerms(project: Project, changes: Partial<Terms>): Pr
   const present = await want(api.GET('/api/v1/staff/projects/{id}', { params }))
   await want(api.PUT('/api/v1/staff/projects/{id}', { params, body: { ...termsOf(present), ...changes } }))
 }
+
+/** What is planned of a line of works. Its quantity done is needed only if one was planned. */
+export const describePlan = (work: Project['works'][number]): string =>
+  work.quantity_hundredths ? `计划 ${work.quantity_hundredths / 100} ${work.unit}` : `${work.unit || '数量'}，选填`
+
+/** A typed percentage in hundredths; undefined for an empty field. */
+export const toBasisPoints = (percent: number | ''): number | undefined =>
+  percent === '' ? undefined : Math.round(percent * 100)
 
 export async function setActualDay(project: Project, milestone: string, day: string): Promise<void> {
   const body = { dates: { [milestone]: { actual: day } } }

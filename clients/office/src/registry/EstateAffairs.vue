@@ -25,7 +25,7 @@ function leadBack(): void {
   </AffairCard>
   <AffairCard v-slot="{ row }" title="还缺" icon="triangle-alert" :rows="page.way.lacking">
     <div>
-      {{ row.message }}
+      {{ row.message }}<span v-if="row.optional" class="soft">（选填）</span>
       <div v-if="row.outside">
         <OutsideButton class="link" :owner="newEstateOwner(page.estate.id, page.estate.name)" :kind="row.outside" />
       </div>

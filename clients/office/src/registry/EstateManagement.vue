@@ -24,7 +24,7 @@ const params = { path: { id: props.id } }
 const kept = useQuery(() => want(api.GET('/api/v1/staff/estates/{id}/management', { params })))
 const management = computed(() => kept.data.value?.management)
 const chosen = computed(() => kept.data.value?.chosen)
-const MODES = CODES.management as Record<'self' | 'company', string>
+const MODES = CODES.management as Record<Schema['StaffManagementBody']['mode'], string>
 const BODIES = CODES.body_kind as Record<'committee' | 'group', string>
 const asked = ref<'' | 'management' | 'body'>('')
 const files = ref<File[]>([])
@@ -57,7 +57,7 @@ const isShown = computed(() => props.isAccepted || !!kept.failed.value || (!!kep
 const completion = useQuery(async () => (asked.value ? loadCompletion(props.id) : undefined))
 async function settle() {
   if (needsBody.value) await addBody()
-  const money = terms.mode === 'self' ? own : hired
+  const money = terms.mode === 'company' ? hired : { ...own, company: terms.mode === 'employer' ? hired.company : undefined }
   await want(api.PUT('/api/v1/staff/estates/{id}/management', { params, body: { ...terms, ends_on: terms.ends_on || undefined, ...money, file_ids: await uploadFiles(files.value) } }))
   await kept.refresh()
 }
@@ -101,13 +101,14 @@ const typed = { terms, own, hired, body, names }
     <template v-if="asked === 'management'">
       <label>方式<select v-model="terms.mode" required><option value="" disabled>请选择</option><option v-for="(words, mode) in MODES" :key="mode" :value="mode">{{ words }}</option></select></label>
       <DateField v-model="terms.begins_on" label="起始日期" required />
-      <template v-if="terms.mode === 'self'">
-        <YuanField v-model="own.from_residents_fen" label="居民一年共交" :required="!own.from_common_fen" />
-        <YuanField v-model="own.from_common_fen" label="公共收益一年" />
+      <template v-if="terms.mode && terms.mode !== 'company'">
+        <label v-if="terms.mode === 'employer'" class="w">单位名称<input v-model="hired.company" required maxlength="100" /></label>
+        <YuanField v-model="own.from_residents_fen" label="居民一年共交（选填）" />
+        <YuanField v-model="own.from_common_fen" label="公共收益一年（选填）" />
       </template>
       <template v-else-if="terms.mode">
         <label>物业公司<input v-model="hired.company" :readonly="!!chosen?.company" required maxlength="100" /></label>
-        <YuanField v-model="hired.fee_area_fen" label="物业费，每平方米每月" required />
+        <YuanField v-model="hired.fee_area_fen" label="物业费，每平方米每月（选填）" />
         <div v-if="!chosen" class="w soft">选聘物业须先经业主表决。以前表决过的，先登记那次表决：<OutsideButton class="link" :owner="newEstateOwner(id, name)" kind="manager" /></div>
       </template>
       <details class="w">

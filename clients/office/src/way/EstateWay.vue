@@ -52,7 +52,7 @@ const END_WORDS: Record<string, string> = {
   <StageBar
     :stages="STAGES.map((stage) => CODES.estate_stage[stage]!)"
     :now="now"
-    :lacking="way.lacking.map(({ stage }) => STAGES.indexOf(stage))"
+    :lacking="way.lacking.filter((lack) => !lack.optional).map(({ stage }) => STAGES.indexOf(stage))"
     :since="way.since"
     :notes="notes"
   />

@@ -27,7 +27,7 @@ const { data, at, failed, show } = useQuery(
 const manager = computed(() => {
   const m = data.value?.manager
   if (!m) return { head: '还没有登记物业', lines: [] }
-  const name = m.mode === 'company' ? m.company! : '居民自己管'
+  const name = { self: '居民自己管', community: '社区代管', employer: `${m.company}代管`, company: m.company! }[m.mode]
   if (m.dismissed_on) return { head: '原来的物业已经解聘', lines: [`${dated(m.dismissed_on)}，业主投票解聘了${name}`] }
   if (m.vote_ended)
     return {
