@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"slices"
 	"time"
 
 	"gongdi/model/quantity"
@@ -11,6 +12,7 @@ import (
 	"gongdi/model/rule/vote"
 	"gongdi/service/document"
 	"gongdi/service/projects"
+	"gongdi/service/voting"
 	"gongdi/service/voting/count"
 	"gongdi/service/waiting/answercount"
 )
@@ -24,6 +26,11 @@ type Agreement struct {
 	Roll          *int64 `json:"roll_heads" nullable:"true" doc:"of a survey, the estate's homes; buildings are never added up"`
 	Participating *int64 `json:"participating_heads" nullable:"true"`
 	Agree         *int64 `json:"agree_heads" nullable:"true" doc:"null until the seal"`
+
+	ParticipatingRate *quantity.BasisPoints `json:"participating_bp,omitempty" doc:"of the roll; these four once it is counted"`
+	AgreeRate         *quantity.BasisPoints `json:"agree_bp,omitempty" doc:"of those taking part"`
+	ParticipatingArea *quantity.BasisPoints `json:"participating_area_bp,omitempty" doc:"of an owners' vote"`
+	AgreeArea         *quantity.BasisPoints `json:"agree_area_bp,omitempty"`
 
 	Buildings       *int `json:"buildings" nullable:"true" doc:"those with dwellings, if the source is buildings"`
 	BuildingsPassed *int `json:"buildings_passed" nullable:"true"`
@@ -61,6 +68,11 @@ func NewAgreement(c project.Consent, turnouts map[string]vote.Count) *Agreement 
 	if c.HasCount() {
 		a.Participating = &c.Participating
 		a.Agree = &c.Agree
+		rates := findRates(c)
+		a.ParticipatingRate = toBasisPoints(rates.participating)
+		a.AgreeRate = toBasisPoints(rates.agree)
+		a.ParticipatingArea = toBasisPoints(rates.participatingArea)
+		a.AgreeArea = toBasisPoints(rates.agreeArea)
 	}
 	if turnout, isRunning := turnouts[a.MotionID]; isRunning {
 		a.Participating = &turnout.Heads
@@ -139,6 +151,30 @@ func (s *Service) describePhoneAnswers(ctx context.Context, title string, f answ
 		return "", err
 	}
 	return "“" + title + "”中，" + counts.Describe(), nil
+}
+
+// readEntriesPart says how far each of an estate's votes and polls rests on what staff entered.
+func (s *Service) readEntriesPart(ctx context.Context, votes []*figures,
+	said *projects.Consents) (document.ReportPart, error) {
+	var warning string
+	part := document.ReportPart{Title: "工作人员录入的情况", Heads: workHeads("事项", "工作人员录入", "其中取代业主手机作答", "业主否认"),
+		Note: "单位为份。录入为计入的纸面回答，不含社区核对的手机作答；否认含已经核实的。"}
+	db := s.DB.Read(ctx)
+	for _, f := range votes {
+		e, err := voting.CountStaffEntries(db, f.Motion.MotionID)
+		if err != nil {
+			return part, err
+		}
+		part.Rows = append(part.Rows, []any{f.Motion.Title, int64(e.Papers), int64(e.Replaced), int64(e.Denied)})
+	}
+	turned, err := s.Voting.ListTurnedByStaff(db, said.Sealed)
+	for _, m := range said.Sealed {
+		if slices.Contains(turned, m.ID) {
+			warning += "“" + m.Title + "”" + doubtedWords + "，须核查。"
+		}
+	}
+	part.Note = warning + part.Note
+	return part, err
 }
 
 const cancelledVotes = `SELECT m.title, m.cancelled_at, m.cancel_reason, m.roll_heads,

@@ -67,8 +67,9 @@ type BoardRow struct {
 	ProjectID    string `json:"project_id,omitempty"`
 	Zone         string `json:"zone,omitempty" doc:"片区 of that project"`
 
-	ConsentState project.ConsentState `json:"consent_state" enum:"@consent_state" example:"passed" doc:"read this for whether residents have consented, whatever the source. A disputed result is running, an annulled or hidden one not_asked"`
+	ConsentState project.ConsentState `json:"consent_state" enum:"@consent_state" example:"passed" doc:"read this for whether residents have consented, whatever the source. A disputed result is running; not_asked is any estate without a verdict, and bar says why"`
 	Refusal      string               `json:"refusal,omitempty" example:"同意不足2/3" doc:"why it has not passed, while that needs attention"`
+	DoubtedID    string               `json:"doubted_motion_id,omitempty" doc:"a vote whose verdict hangs on denied papers, or on answers from phones that staff replaced"`
 
 	Bar          *ConsentBar   `json:"bar,omitempty" doc:"read this for the source and the figures behind consent_state; left out where nobody was asked"`
 	BuildingBars []*ConsentBar `json:"building_bars,omitempty" doc:"where the source is buildings"`
@@ -88,7 +89,11 @@ type BoardRow struct {
 	asking     *project.Consent // see projects.Consents
 	reported   project.Consent  // asking or else shown, with its turnout
 	running    []*model.Motion  // the votes that its consents wait for
+	sealed     []*model.Motion  // those on which they rest
 }
+
+// doubtedWords name the attention that DoubtedID needs.
+const doubtedWords = "改录或被否认的票足以改变结论"
 
 // BoardStep is a next step without its explanation, which may name homes.
 type BoardStep struct {
@@ -162,7 +167,7 @@ func (r *BoardRow) rankAttention() int {
 		return 1
 	case r.hasOverdue(), r.PaidWithoutWorks:
 		return 2
-	case r.Refusal != "":
+	case r.Refusal != "", r.DoubtedID != "":
 		return 3
 	case slices.Contains(endedStages, r.Stage):
 		return 6

@@ -61,7 +61,7 @@ func (s *Service) setBar(row *BoardRow, turnouts map[string]vote.Count) {
 	if c.Source == project.FromVote && c.Matter == project.OnWillingness {
 		bar.Label = "意愿征询"
 	}
-	if row.asking != nil {
+	if row.asking != nil && c.Outcome == project.Pending {
 		bar.Participating = &row.asking.Participating
 	}
 	for _, m := range row.running {
@@ -118,7 +118,10 @@ func describeCount(c project.Consent) string {
 	if c.HasCount() {
 		parts = append(parts, fmt.Sprintf("参与 %d 户", c.Participating))
 	}
-	if c.HasCount() && !c.HasQuorum {
+	switch {
+	case c.Outcome == project.TooFew:
+		parts = append(parts, "不到三分之二，尚无结论")
+	case c.HasCount() && !c.HasQuorum:
 		parts = append(parts, "参与不足")
 	}
 	if c.HasCount() && c.RollArea > 0 {

@@ -87,6 +87,9 @@ func (r *BoardRow) listWarnings() []string {
 	if r.Refusal != "" {
 		warnings = append(warnings, r.Refusal)
 	}
+	if r.DoubtedID != "" {
+		warnings = append(warnings, doubtedWords)
+	}
 	return append(warnings, r.listDelays()...)
 }
 

@@ -34,6 +34,9 @@ func (s *Service) ReadEstateBoard(ctx context.Context, caller model.Caller, f Bo
 		if err := s.addEstateWays(ctx, caller, some); err != nil {
 			return nil, err
 		}
+		if err := s.addDoubted(ctx, some); err != nil {
+			return nil, err
+		}
 	}
 	rows = board.selectZone(rows, f.Zone)
 	err = capacity.RunBoth(func() error { return s.addConsents(ctx, rows) },
@@ -70,7 +73,8 @@ func (s *Service) addEstateWays(ctx context.Context, caller model.Caller, rows [
 		row.Next = s.newBoardStep(w.Next, caller)
 		row.vote = cmp.Or(w.Consents.SchemeVote, w.Consents.WillingVote)
 		row.shown = w.Consents.Shown()
-		row.asking = w.Consents.Asking
+		row.asking = w.Consents.ShownAsking()
+		row.sealed = w.Consents.Sealed
 		row.running = w.Consents.Running
 		row.Poll = s.newBoardPoll(caller, w.Poll)
 		row.Survey = s.newBoardSurvey(caller, w.Survey)
@@ -86,6 +90,25 @@ func (s *Service) addEstateWays(ctx context.Context, caller model.Caller, rows [
 		}
 	}
 	return nil
+}
+
+// addDoubted marks the estates whose verdict hangs on replaced ballots or denied papers, until their way has ended.
+func (s *Service) addDoubted(ctx context.Context, rows []*BoardRow) error {
+	var sealed []*model.Motion
+	for _, row := range rows {
+		if !slices.Contains(endedStages, row.Stage) {
+			sealed = append(sealed, row.sealed...)
+		}
+	}
+	turned, err := s.Voting.ListTurnedByStaff(s.DB.Read(ctx), sealed)
+	for _, row := range rows {
+		for _, m := range row.sealed {
+			if slices.Contains(turned, m.ID) {
+				row.DoubtedID = m.VoteID()
+			}
+		}
+	}
+	return err
 }
 
 func (s *Service) addOpenCases(ctx context.Context, caller model.Caller, rows []*BoardRow) error {

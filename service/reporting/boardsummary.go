@@ -20,11 +20,12 @@ type BoardSummary struct {
 
 	Consents map[project.ConsentState]int `json:"consent_states" example:"{\"passed\":4,\"not_passed\":1,\"running\":3,\"not_asked\":2}" doc:"how many estates have each consent_state; the four add up to estates"`
 
-	Attention int `json:"attention" doc:"estates with at least one of the next four"`
+	Attention int `json:"attention" doc:"estates with at least one of the next five"`
 	InDanger  int `json:"in_danger"`
 	AtRisk    int `json:"at_risk" doc:"a running vote lacks its quorum"`
 	Overdue   int `json:"overdue"`
 	Refused   int `json:"refused" example:"1" doc:"the residents' answer was no, and the estate's way has not ended"`
+	Doubted   int `json:"doubted" doc:"has a doubted_motion_id"`
 }
 
 // selectZone lists the zones of some rows, and returns the rows of one; for an empty name, all.
@@ -89,7 +90,10 @@ func (sum *BoardSummary) addRow(row *BoardRow) {
 	if row.Refusal != "" {
 		sum.Refused++
 	}
-	if row.DangerCases > 0 || row.isAtRisk() || row.hasOverdue() || row.Refusal != "" {
+	if row.DoubtedID != "" {
+		sum.Doubted++
+	}
+	if len(row.listAttention()) > 0 {
 		sum.Attention++
 	}
 }

@@ -33,8 +33,6 @@ GROUP BY m.id`,
 AND stage IN ('booked', 'reversed') AND checked_at >= @from GROUP BY purpose_id, kind`,
 	`SELECT estate_id AS id, 'filed' AS kind, COUNT(*) AS amount FROM complaints WHERE area_code BETWEEN @area
 AND filed_at >= @from GROUP BY estate_id`,
-	`SELECT estate_id AS id, 'answered' AS kind, COUNT(*) AS amount FROM complaints WHERE area_code BETWEEN @area
-AND answered_at >= @from GROUP BY estate_id`,
 	`SELECT p.id, 'works' AS kind, p.works_done AS amount FROM projects p WHERE p.area_code BETWEEN @area
 AND EXISTS (SELECT 1 FROM project_reports r WHERE r.project_id = p.id AND r.on_date >= @day)`,
 }
@@ -49,6 +47,13 @@ func (s *Service) readWeek(ctx context.Context, area string) (*week, error) {
 			return nil, fmt.Errorf("read the last seven days of area %s: %w", area, err)
 		}
 		all = append(all, sums...)
+	}
+	answered, err := s.Complaints.CountAnswered(s.DB.Read(ctx), area, from)
+	if err != nil {
+		return nil, err
+	}
+	for estateID, n := range answered {
+		all = append(all, weekSum{ID: estateID, Kind: "answered", Amount: n})
 	}
 	return &week{from: from, sums: store.GroupBy(all, func(sum *weekSum) string { return sum.ID })}, nil
 }

@@ -154,6 +154,8 @@ func (r *BoardRow) newResultCell() document.WeeklyCell {
 	words := project.ConsentStateWords[r.ConsentState]
 	cell := document.WeeklyCell{Value: words, Look: resultLooks[r.ConsentState]}
 	switch c := r.reported; {
+	case c.Source == "":
+		cell.Below = "尚未征询"
 	case c.Source == project.FromBuildings && c.Outcome == project.Pending:
 	case c.IsVoid():
 		cell.Below = "匿名，" + r.Bar.State
@@ -178,6 +180,9 @@ func (r *BoardRow) listAttention() []string {
 	}
 	if r.Refusal != "" {
 		causes = append(causes, r.Refusal)
+	}
+	if r.DoubtedID != "" {
+		causes = append(causes, doubtedWords)
 	}
 	if r.OverdueCases != nil && *r.OverdueCases > 0 {
 		causes = append(causes, fmt.Sprintf("投诉超期%d件", *r.OverdueCases))

@@ -234,6 +234,11 @@ func (s *Service) computeCases(ctx context.Context, area string) (*figures, erro
 	if err != nil {
 		return nil, err
 	}
+	due := rows[len(rows)-1].HostDueAt // the host may lie in another area
+	isSooner := !due.IsZero() && due.Before(f.Expires)
+	if f.Expires.IsZero() || isSooner {
+		f.Expires = due
+	}
 	for _, r := range rows[:len(rows)-1] { // the last is the whole
 		f.Cases = append(f.Cases, Cases{
 			Department: r.Part, Label: r.Label, Received: r.Received, InTime: r.InTime, Late: r.Late, Pending: r.Open,
@@ -309,7 +314,9 @@ func (s *Service) computeEstate(ctx context.Context, id string) (*figures, error
 		return nil, err
 	}
 	renewal, err := s.Projects.RenewalOf(ctx, id, e.Verdict)
-	e.Due, e.RenewedOn = renewal.Counts()
+	if row.Name != TrialEstate {
+		e.Due, e.RenewedOn = renewal.Counts()
+	}
 	e.Name, e.Criteria = row.Name, criteria
 	return f, err
 }

@@ -18,7 +18,6 @@ import (
 	"gongdi/service/access"
 	"gongdi/service/complaints"
 	"gongdi/service/document"
-	"gongdi/service/projects"
 	"gongdi/service/waiting/answercount"
 )
 
@@ -104,6 +103,7 @@ type stockRow struct {
 	Estates, Buildings, Households                       int64
 	Area                                                 quantity.Area
 	DoneEstates, DoneHouseholds, MonthEstates, MonthDone int64
+	WithoutArea                                          int64 // homes
 }
 
 // countStock adds up the estates that should be renewed, by community.
@@ -116,6 +116,7 @@ func (s *Service) countStock(ctx context.Context, area string, all []*figures, m
 		}
 		r.Estates, r.Buildings = r.Estates+1, r.Buildings+int64(e.Buildings)
 		r.Households, r.Area = r.Households+int64(e.Households), r.Area+e.Area
+		r.WithoutArea += e.WithoutArea
 		if e.RenewedOn != "" && e.RenewedOn <= last {
 			r.DoneEstates, r.DoneHouseholds = r.DoneEstates+1, r.DoneHouseholds+int64(e.Households)
 		}
@@ -158,6 +159,7 @@ func (s *Service) Monthly(ctx context.Context, caller model.Caller, area model.A
 			all.Households+r.Households, all.Area+r.Area
 		all.DoneEstates, all.DoneHouseholds = all.DoneEstates+r.DoneEstates, all.DoneHouseholds+r.DoneHouseholds
 		all.MonthEstates, all.MonthDone = all.MonthEstates+r.MonthEstates, all.MonthDone+r.MonthDone
+		all.WithoutArea += r.WithoutArea
 		stock.Bars = append(stock.Bars, document.ReportBar{Label: r.Name,
 			Share: document.Share{Part: r.DoneHouseholds, Base: r.Households}})
 	}
@@ -166,8 +168,11 @@ func (s *Service) Monthly(ctx context.Context, caller model.Caller, area model.A
 			document.AreaCell(r.Households, r.Area), r.DoneEstates,
 			r.DoneHouseholds, document.Share{Part: r.DoneHouseholds, Base: r.Households}})
 	}
-	stock.Note = "完成率为应改造户数累计完成率：已完成工程验收和移交的应改造小区户数除以应改造户数，向下保留两位小数。应改造小区为按摸底排查不属于政策排除、也没有不符合条件的小区；" +
+	stock.Note = "完成率为应改造户数累计完成率：验收合格并已移交的应改造小区户数除以应改造户数，向下保留两位小数。应改造小区为按摸底排查不属于政策排除、也没有不符合条件的小区；" +
 		"尚未排查的按房屋档案的建成年份，年份未登记的计入。图为各社区完工户数及完成率。"
+	if all.WithoutArea > 0 {
+		stock.Note += fmt.Sprintf("有 %d 户的面积未填，没有计入建筑面积。", all.WithoutArea)
+	}
 	index, err := s.monthlyIndex(ctx, area, month, all, present)
 	if err != nil {
 		return err
@@ -189,29 +194,15 @@ func (s *Service) monthlyIndex(ctx context.Context, area model.Area, month Month
 	if err != nil {
 		return index, err
 	}
+	index.Rows = append(index.Rows, []any{"开工项目", "个", ledger.StartedInMonth, ledger.Started})
 	// The ledger tells of today. A report is made in its month or the next; a later one leaves it out.
-	recent := s.Now().Before(month.firstDay().Start().AddDate(0, 2, 0))
-	ifRecent := func(figure any) any {
-		if recent {
-			return figure
-		}
-		return "—"
+	cumulative := newLedgerRows(&ledger)
+	if !s.Now().Before(month.firstDay().Start().AddDate(0, 2, 0)) {
+		cumulative = newUnknownRows()
 	}
-	index.Rows = append(index.Rows, []any{"开工项目", "个", ledger.StartedInMonth, ledger.Started},
-		[]any{"完成投资", "元", "—", ifRecent(showInvested(&ledger))})
-	leftOut, leftOutNote := describeLeftOut(&ledger)
-	if recent {
-		index.Rows = append(index.Rows, leftOut...)
-	}
-	for i, h := range projects.Headings {
-		index.Rows = append(index.Rows, []any{h.Label, h.Unit, "—",
-			ifRecent(quantity.Amount{Hundredths: ledger.Done[i], Unit: h.Unit})})
-	}
+	index.Rows = append(index.Rows, cumulative.rows...)
 	index.Note = "开工、投资和工程量取自项目台账。完成投资为各项目总投资乘以支付进度，片区共用的投资只计一次，不含未填总投资的项目；" +
-		"投资和工程量为截至数据日的累计数，台账不按月登记，本月数和早于上月的累计数以“—”表示。"
-	if recent {
-		index.Note += leftOutNote
-	}
+		"投资和工程量为截至数据日的累计数，台账不按月登记，本月数和早于上月的累计数以“—”表示。" + cumulative.note
 	if ledger.Stopped > 0 {
 		index.Rows = append(index.Rows, []any{"终止项目", "个", ledger.StoppedInMonth, ledger.Stopped})
 		index.Note += "终止项目在终止前的开工、投资和工程量仍然计入。"
@@ -248,15 +239,19 @@ func (s *Service) Bulletin(ctx context.Context, caller model.Caller, area model.
 	if err != nil {
 		return err
 	}
-	part := document.ReportPart{Title: "诉求办理", Heads: workHeads("主办部门", "受理", "按期办结", "逾期", "在办未到期", "不予受理或并案", "退单",
-		"重办", "满意", "评价数", "满意率")}
-	for _, r := range rows {
+	part := document.ReportPart{Title: "诉求办理", Heads: workHeads("主办部门", "受理", "按期办结", "逾期", "在办未到期", "不予受理", "退单",
+		"重办", "满意", "评价数", "满意率", "按期办结率")}
+	for i := range rows {
+		r := rows[i].ToDocument()
+		inTime := document.Share{Part: r.InTime, Base: r.Due}
 		part.Rows = append(part.Rows, []any{r.Label, r.Received, r.InTime, r.Late, r.Open, r.Unanswered, r.Returned,
-			r.Reopened, r.Satisfied, r.Rated, document.Share{Part: r.Satisfied, Base: r.Rated}})
-		part.Bars = append(part.Bars, document.ReportBar{Label: r.Label + "按期办结",
-			Share: document.Share{Part: r.InTime, Base: r.Received}})
+			r.Reopened, r.Satisfied, r.Rated, document.Share{Part: r.Satisfied, Base: r.Rated}, inTime})
+		part.Bars = append(part.Bars, document.ReportBar{Label: r.Label + "按期办结", Share: inTime})
 	}
-	part.Note = "按受理日期在当月的诉求统计，与“诉求统计”口径一致；逾期含逾期未办结的；满意为四星以上，基数为评价数；图为按期办结件数占受理件数的比例。"
+	part.Note = "按受理日期在当月的诉求统计。" + document.CaseFiguresNote + "图为按期办结件数和按期办结率。"
+	if merged := rows[len(rows)-1].Merged; merged > 0 {
+		part.Note = fmt.Sprintf("受理的诉求中有%d件并案办理。", merged) + part.Note
+	}
 	return s.writeReport(ctx, caller, "departments", area.Code, area.Code,
 		document.Report{Title: month.monthText() + "诉求办理情况通报", Scope: area.Name, Parts: []document.ReportPart{part}}, form, w)
 }
@@ -346,6 +341,10 @@ func (s *Service) consentReport(ctx context.Context, at *Estate) (document.Repor
 	}
 	ofSurvey, err := s.describeSurvey(ctx, at.ID, &said)
 	agreement.Note = ofSurvey + agreement.Note
-	report.Parts = []document.ReportPart{people, areas, cancelled, agreement, newOutsidePart(records)}
+	if err != nil {
+		return report, err
+	}
+	entries, err := s.readEntriesPart(ctx, rows, &said)
+	report.Parts = []document.ReportPart{people, areas, entries, cancelled, agreement, newOutsidePart(records)}
 	return report, err
 }

@@ -2,6 +2,7 @@ package reporting
 
 import (
 	"gongdi/model"
+	"gongdi/model/quantity"
 	"gongdi/model/rule/project"
 	"gongdi/model/rule/vote"
 	"gongdi/service/document"
@@ -25,6 +26,10 @@ func findRates(c project.Consent) consentRates {
 		r.agreeArea = document.Share{Part: int64(c.AgreeArea), Base: int64(c.ParticipatingArea)}
 	}
 	return r
+}
+
+func toBasisPoints(rate document.Share) *quantity.BasisPoints {
+	return quantity.FindShare(rate.Part, rate.Base)
 }
 
 // addTurnout returns a consent with its turnout so far, if it is one of the running votes.

@@ -15,14 +15,15 @@ import (
 	"gongdi/service/waiting/answercount"
 )
 
-// SQL conditions that keep from a reader the checks which the services would refuse her. Their parameters are those
+// SQL conditions that keep from a reader the checks which are not hers to do. Their parameters are those
 // of newParameters.
 const (
 	// On a voter v of roll_voters.
 	ownPaper = `EXISTS (SELECT 1 FROM ballots o WHERE o.motion_id = v.motion_id AND o.voter_id = v.id
 AND o.version = v.unconfirmed AND o.staff_id IN @own)`
 	paperToCheck     = "(" + motion.AwaitsCheck + " AND NOT " + ownPaper + ")"
-	conflictToSettle = "(v.open_conflict > 0 AND NOT (v.unconfirmed = v.open_conflict AND " + ownPaper + "))"
+	conflictToSettle = `(v.open_conflict > 0 AND NOT EXISTS (SELECT 1 FROM ballots o WHERE o.motion_id = v.motion_id
+AND o.voter_id = v.id AND o.version = v.open_conflict AND o.staff_id IN @own))`
 
 	// On a row x of endings.
 	endingToConfirm = `x.requested_by NOT IN @own AND x.kind IN @kinds AND x.subject_id NOT IN @barred

@@ -24,7 +24,7 @@ func (s *Service) WeighStruck(r *endings.Run, motionID string, ballotIDs []strin
 	if err != nil {
 		return err
 	}
-	turned, err := count.ListTurned(r.Tx, m, ballotIDs)
+	turned, err := count.ListTurned(r.Tx, m, ballotIDs, nil)
 	if err != nil || len(turned)+len(m.Ends.Challenges) == 0 {
 		return err
 	}

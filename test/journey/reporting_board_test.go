@@ -47,7 +47,7 @@ func (s *street) wantConsent(path, motion string, outcome any, lines ...string) 
 	if outcome != nil {
 		agreement := fmt.Sprintf("%v/%v户", tally.At("agree", "heads"), turnout)
 		cells = map[any][]string{"passed": {agreement, "通过"}, "undetermined": {agreement, "进行中待定"},
-			"annulled": {"————尚未征询已撤销"}}[outcome]
+			"annulled": {"————尚无结论已撤销"}}[outcome]
 	}
 	for _, cell := range cells {
 		if !strings.Contains(printed, cell) {

@@ -27,7 +27,8 @@ func TestConsentAtAGlance(t *testing.T) {
 		get := func(path string) apitest.Answer { return v.Get(v.clerk, "/api/v1/staff"+path).Want(200) }
 		v.holdDividedAssembly()
 		apitest.Check(t, h.Reporting.CatchUp(t.Context()))
-		wantAt(t, get("/motions"), "map[missing_for_quorum:map[area_m2:0 heads:0] participating:map[area_m2:690 heads:9]]",
+		wantAt(t, get("/motions"), "map[missing_for_quorum:map[area_m2:0 heads:0] participating:map[area_m2:690 heads:9] "+
+			"quorum_threshold:map[lacking:map[area_m2:0 heads:0] least:map[area_m2:600 heads:8]] rate:map[area_bp:7666 heads_bp:7500]]",
 			"items", 0, "tally")
 		v.seal()
 		for range 2 { // computed, then stored

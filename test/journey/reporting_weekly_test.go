@@ -65,7 +65,7 @@ func (r recorder) listConsentCases() []consentCase {
 			vote("agree agree agree  oppose oppose")},
 		{"在投里", "running", "业主表决", "6 3", "50.00% 未计票 40.00% 未计票", "进行中", "参与还差1户",
 			func(e string) { r.enterChoices(r.openSchemeVote(e), "agree", "agree", "oppose") }},
-		{"作废里", "not_asked", "业主表决", "", none, "尚未征询\n已撤销", "", func(e string) {
+		{"作废里", "not_asked", "业主表决", "", none, "尚无结论\n已撤销", "", func(e string) {
 			id := r.openSchemeVote(e)
 			r.sealWith(id, slices.Repeat([]string{"agree"}, 6)...)
 			r.annulDecision(id)
@@ -74,10 +74,10 @@ func (r recorder) listConsentCases() []consentCase {
 		{"栋否里", "not_passed", "意愿征询", "", "各栋分别表决，已通过0/1栋", "未通过", "1栋未通过", byBuilding("oppose")},
 		{"卷成里", "passed", "问卷", "6 4 4", "66.66% 100.00% — —", "通过", "", survey(4, "agree")},
 		{"卷否里", "not_passed", "问卷", "6 6 0", "100.00% 0.00% — —", "未通过", "同意不足2/3", survey(6, "oppose")},
-		{"卷少里", "not_asked", "—", "", none, "尚未征询", "", survey(3, "agree")},
+		{"卷少里", "not_asked", "问卷", "6 3 3", "50.00% 100.00% — —", "尚无结论\n作答不足", "", survey(3, "agree")},
 		{"在填里", "running", "问卷", "6 0", "0.00% 未计票 — —", "进行中", "", func(e string) { r.askByTemplate(e) }},
-		{"无名里", "not_asked", "问卷", "", none, "尚未征询\n匿名，不计入", "", func(e string) { r.askAnonymously(e, true) }},
-		{"隐去里", "not_asked", "问卷", "", none, "尚未征询\n匿名，不显示", "", func(e string) {
+		{"无名里", "not_asked", "问卷", "", none, "尚无结论\n匿名，不计入", "", func(e string) { r.askAnonymously(e, true) }},
+		{"隐去里", "not_asked", "问卷", "", none, "尚无结论\n匿名，不显示", "", func(e string) {
 			r.fillSurvey(r.survey(e, fields{"questions": consentAndRate, "anonymous": true}), e, 4, fields{"c": true})
 		}},
 		{"纸愿里", "passed", "意愿征询\n※线下登记", "6 5 5", "83.33% 100.00% — —", "通过", "",
@@ -86,14 +86,14 @@ func (r recorder) listConsentCases() []consentCase {
 			func(e string) { r.record(e, "scheme", fields{"agree": newCount(4, 300)}) }},
 		{"纸否里", "not_passed", "业主表决\n※线下登记", "6 5 3", "83.33% 60.00% 88.88% 75.00%", "未通过", "同意不足3/4",
 			func(e string) { r.record(e, "scheme", fields{"agree": newCount(3, 300), "special": true}) }},
-		{"收回里", "not_asked", "意愿征询\n※线下登记", "", none, "尚未征询\n已撤销", "",
+		{"收回里", "not_asked", "意愿征询\n※线下登记", "", none, "尚无结论\n已撤销", "",
 			func(e string) { r.takeBack(r.record(e, "willingness", nil).Text("id")) }},
 		{"停办里", "not_passed", "意愿征询", "6 4 0", "66.66% 0.00% — —", "未通过", "", func(e string) {
 			poll("oppose oppose oppose oppose")(e)
 			r.openProject(e)
 			r.exec("UPDATE projects SET stopped_on = ? WHERE estate_id = ?", r.day(0), r.estates[e])
 		}},
-		{"太新里", "not_asked", "—", "", none, "尚未征询", "", func(e string) {
+		{"太新里", "not_asked", "—", "", none, "尚无结论\n尚未征询", "", func(e string) {
 			r.Do("PATCH", r.clerk, staffAPI+"estates/"+r.estates[e], fields{"built_year": 2005, "reason": "档案"}).Want(200)
 		}},
 	}
@@ -221,11 +221,11 @@ func TestBoardWeeklyTableWorkbookAndSummaryHaveTheSameFigures(t *testing.T) {
 			}
 		}
 
-		const counts = "共 24 个小区 通过 6 未通过 8 进行中 4 尚未征询 6"
+		const counts = "共 24 个小区 通过 6 未通过 8 进行中 4 尚无结论 6"
 		if got := joinCells(table(t, book, "进展表")[2]); got != counts {
 			t.Errorf("the workbook counts %s", got)
 		}
-		wantPrinted(t, pdf, "共24个小区通过6个未通过8个进行中4个尚未征询6个", "合计24个小区144各小区分别计票，不合计")
+		wantPrinted(t, pdf, "共24个小区通过6个未通过8个进行中4个尚无结论6个", "合计24个小区144各小区分别计票，不合计")
 		for state, names := range byState {
 			slices.Sort(names)
 			var listed []string

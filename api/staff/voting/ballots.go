@@ -46,6 +46,7 @@ type voterBody struct {
 	Unconfirmed   bool                `json:"unconfirmed"`
 	Conflict      bool                `json:"conflict"`
 	Match         *doors.DoorMatch    `json:"match,omitempty" doc:"with q"`
+	OwnConflict   bool                `json:"own_conflict,omitempty" doc:"with status=conflict: the caller entered the paper"`
 }
 
 type propertyBody struct {
@@ -75,7 +76,7 @@ func newVoterBody(d doors.Door) voterBody {
 	body := voterBody{
 		VoterID: d.ID, OwnersMasked: d.OwnersMasked, Building: d.Building, Unit: d.Unit,
 		Area: d.Area, Heads: 1, Incomplete: d.Incomplete, Participation: d.Participation,
-		Unconfirmed: d.Unconfirmed > 0, Conflict: d.OpenConflict > 0, Match: d.Match,
+		Unconfirmed: d.Unconfirmed > 0, Conflict: d.OpenConflict > 0, Match: d.Match, OwnConflict: d.IsOwnConflict,
 	}
 	for _, p := range d.Properties {
 		body.Properties = append(body.Properties, propertyBody{ID: p.PropertyID, Label: p.Label})

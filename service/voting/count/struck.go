@@ -10,8 +10,8 @@ import (
 )
 
 // ListTurned returns the motion, or those of its questions, whose verdict or winners would differ had some ballot
-// versions never been cast.
-func ListTurned(db *gorm.DB, m *model.Motion, ballotIDs []string) ([]string, error) {
+// versions never been cast, and had others stayed in the place of those by whose ids they are listed.
+func ListTurned(db *gorm.DB, m *model.Motion, ballotIDs []string, restored map[string]model.Ballot) ([]string, error) {
 	voters, err := readMarkedVoters(db, m.ID, true)
 	if err != nil {
 		return nil, err
@@ -25,6 +25,9 @@ func ListTurned(db *gorm.DB, m *model.Motion, ballotIDs []string) ([]string, err
 	for i, v := range voters {
 		if slices.Contains(ballotIDs, v.ballotID) {
 			voters[i] = Voter{RollVoter: &model.RollVoter{Area: v.Area}}
+		}
+		if b, isRestored := restored[v.ballotID]; isRestored {
+			voters[i] = Voter{RollVoter: &model.RollVoter{Area: v.Area, Choice: b.Choice, Channel: vote.Online}, Marks: b.Marks}
 		}
 	}
 	var turned []string

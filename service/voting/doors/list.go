@@ -5,15 +5,18 @@ package doors
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/fault"
 	"gongdi/model"
 	rule "gongdi/model/rule/roster"
 	"gongdi/model/rule/vote"
+	"gongdi/service/identity"
 	"gongdi/service/registry"
 	"gongdi/service/voting/motion"
 	"gongdi/service/voting/roll"
@@ -42,6 +45,7 @@ type Door struct {
 	Participation Participation
 	Properties    []model.RollProperty
 	Match         *DoorMatch // in a search
+	IsOwnConflict bool       // in the list of conflicts: the reader entered the paper
 }
 
 // Query asks for a page of a roll; empty fields do not narrow it.
@@ -109,7 +113,29 @@ func (s *Service) ListFor(ctx context.Context, caller model.Caller, m *model.Mot
 	if d.Door != "" {
 		return s.search(ctx, m, d)
 	}
-	return s.List(ctx, d)
+	doors, total, err := s.List(ctx, d)
+	if err != nil || d.Participation != Disputed {
+		return doors, total, err
+	}
+	return doors, total, markOwnConflicts(s.DB.Read(ctx), caller, doors)
+}
+
+// markOwnConflicts marks the conflicts whose paper the caller entered, under any of her accounts.
+func markOwnConflicts(db *gorm.DB, caller model.Caller, doors []Door) error {
+	const query = "SELECT staff_id FROM ballots WHERE motion_id = ? AND voter_id = ? AND version = ?"
+	for i := range doors {
+		d := &doors[i]
+		var enteredBy string
+		if err := db.Raw(query, d.MotionID, d.ID, d.OpenConflict).Scan(&enteredBy).Error; err != nil {
+			return fmt.Errorf("find who entered a paper of motion %s: %w", d.MotionID, err)
+		}
+		err := identity.OtherThan(db, caller, enteredBy, fault.ErrForbidden)
+		d.IsOwnConflict = errors.Is(err, fault.ErrForbidden)
+		if err != nil && !d.IsOwnConflict {
+			return err
+		}
+	}
+	return nil
 }
 
 // List lists voters in walking order: building, unit, floor, room.

@@ -64,6 +64,14 @@ const stageWords = computed((): string => {
         已付款，未登记开工
       </FigureLink>
       <span v-if="row.refusal" class="tag late">{{ row.refusal }}</span>
+      <FigureLink
+        v-if="row.doubted_motion_id"
+        class="tag late"
+        :to="'/motions/' + row.doubted_motion_id"
+        right="tally.read"
+      >
+        改录或被否认的票足以改变结论
+      </FigureLink>
       <FigureLink v-if="row.waiting_offers" class="tag wait" :to="owner.home" right="funds.read">
         {{ row.waiting_offers }} 条出资出力待确认
       </FigureLink>

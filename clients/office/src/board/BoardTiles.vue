@@ -21,7 +21,13 @@ type Tile = {
 
 const tiles = computed((): Tile[] => {
   const s = props.summary
-  const causes = Object.entries({ 有险情: s.in_danger, 参与不足: s.at_risk, 有超期: s.overdue, 未通过: s.refused })
+  const causes = Object.entries({
+    有险情: s.in_danger,
+    参与不足: s.at_risk,
+    有超期: s.overdue,
+    未通过: s.refused,
+    结论存疑: s.doubted,
+  })
   return [
     { icon: 'house', name: '总户数', value: s.homes, unit: '户', notes: ['已绑定手机', `${count(s.bound_homes)} 户`] },
     {

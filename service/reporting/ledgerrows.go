@@ -1,0 +1,96 @@
+package reporting
+
+import (
+	"fmt"
+
+	"gongdi/model/quantity"
+	"gongdi/service/document"
+	"gongdi/service/projects"
+)
+
+// ledgerRows are the monthly report's cumulative figures from the project ledger, with a note on what they lack.
+// A figure is never 0 while a part of it is unknown.
+type ledgerRows struct {
+	rows [][]any
+	note string
+}
+
+func (l *ledgerRows) add(label, unit string, figure any) {
+	l.rows = append(l.rows, []any{label, unit, "—", figure})
+}
+
+func newLedgerRows(ledger *projects.Statistics) *ledgerRows {
+	l := &ledgerRows{}
+	l.addInvested(ledger)
+	for i, h := range projects.Headings {
+		var done any = quantity.Amount{Hundredths: ledger.Done[i], Unit: h.Unit}
+		if n := ledger.Unmeasured[i]; n > 0 {
+			l.note += fmt.Sprintf("%s有 %d 项已完工的内容完成量未填。", h.Label, n)
+			if ledger.Done[i] == 0 {
+				done = document.NotGiven
+			}
+		}
+		l.add(h.Label, h.Unit, done)
+	}
+	return l
+}
+
+// newUnknownRows returns the rows of a month that is too long ago for today's figures.
+func newUnknownRows() *ledgerRows {
+	l := &ledgerRows{}
+	l.add("完成投资", "元", "—")
+	for _, h := range projects.Headings {
+		l.add(h.Label, h.Unit, "—")
+	}
+	return l
+}
+
+func (l *ledgerRows) addInvested(ledger *projects.Statistics) {
+	var unknown []string
+	var hasWiderZone bool
+	for _, z := range ledger.Zones {
+		if z.Paid.Share == nil {
+			unknown = append(unknown, z.Name)
+		}
+		hasWiderZone = hasWiderZone || !z.IsWithin
+		l.note += describeZone(z)
+	}
+	lacking := ledger.Unpaid + ledger.Unbudgeted
+	var invested any = ledger.Invested
+	switch {
+	case ledger.Invested > 0:
+	case lacking+len(unknown) > 0:
+		invested = document.NotGiven
+	case hasWiderZone:
+		invested = "—"
+	}
+	l.add("完成投资", "元", invested)
+	for _, name := range unknown {
+		l.add(name+"完成投资", "元", document.NotGiven)
+	}
+	if lacking > 0 {
+		l.add("完成投资未填的项目", "个", int64(lacking))
+	}
+	if ledger.Unpaid > 0 {
+		l.note += fmt.Sprintf("%d 个已开工的项目支付进度未填，没有计入完成投资。", ledger.Unpaid)
+	}
+	if ledger.Unbudgeted > 0 {
+		l.note += fmt.Sprintf("%d 个项目有支付进度，总投资未填。", ledger.Unbudgeted)
+	}
+}
+
+// describeZone says why 完成投资 lacks a zone, or that its share is stale. It is empty otherwise.
+func describeZone(z projects.SharedZone) string {
+	var why string
+	switch {
+	case !z.IsWithin:
+		why = "跨社区，只计入街道"
+	case z.Paid.Share == nil:
+		why = "支付进度未填，没有计入完成投资"
+	case z.Paid.IsStale:
+		why = z.Paid.DescribeStale()
+	default:
+		return ""
+	}
+	return fmt.Sprintf("“%s”（%s等）共用投资 %s 元，%s。", z.Name, z.Estate, z.Total, why)
+}

@@ -1,0 +1,150 @@
+package voting
+
+import (
+	"fmt"
+	"slices"
+	"sync"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/store"
+	"gongdi/model"
+	"gongdi/service/voting/count"
+	"gongdi/service/voting/motion"
+)
+
+// StaffEntries says how far a vote or poll rests on what staff entered.
+type StaffEntries struct {
+	Papers   int // that count, without accepted answers
+	Replaced int // answers from owners' phones in whose place staff let a paper count
+	Denied   int // so far, whatever came of it
+}
+
+// replacement is a counting paper for which staff set aside the owner's ballot from her phone.
+type replacement struct {
+	PaperID string
+	Phone   model.Ballot `gorm:"embedded"` // only its motion, choice and marks
+}
+
+// replacements finds the conflicts that staff settled for the paper. The owner may have voted again since, or
+// confirmed a paper herself.
+const replacements = `SELECT DISTINCT c.id AS paper_id, o.motion_id, o.choice, o.marks FROM ballots s
+CROSS JOIN roll_voters v ON v.motion_id = s.motion_id AND v.id = s.voter_id
+CROSS JOIN ballots c ON c.motion_id = v.motion_id AND c.voter_id = v.id AND c.version = v.current_version
+CROSS JOIN ballots o ON o.motion_id = v.motion_id AND o.voter_id = v.id AND o.version = (SELECT MAX(x.version)
+  FROM ballots x WHERE x.motion_id = v.motion_id AND x.voter_id = v.id AND x.resident_id <> '' AND x.word = '')
+WHERE s.motion_id IN ? AND s.witnesses <> '' AND s.word = '' AND c.staff_id <> '' AND c.word = ''
+AND o.confirms = 0 AND o.version < s.version`
+
+func readReplacements(db *gorm.DB, motionIDs ...string) (map[string][]replacement, error) {
+	var rows []replacement
+	if err := db.Raw(replacements, motionIDs).Scan(&rows).Error; err != nil {
+		return nil, fmt.Errorf("find the papers that replaced ballots from phones: %w", err)
+	}
+	return store.GroupBy(rows, func(r *replacement) string { return r.Phone.MotionID }), nil
+}
+
+// readDenials returns the denials of ballots, by vote.
+func readDenials(db *gorm.DB, motionIDs ...string) (map[string][]model.Doubt, error) {
+	const query = "SELECT motion_id, status, acts FROM doubts WHERE motion_id IN ? AND cause = 'denied'"
+	var doubts []model.Doubt
+	if err := db.Raw(query, motionIDs).Scan(&doubts).Error; err != nil {
+		return nil, fmt.Errorf("read the denials of ballots: %w", err)
+	}
+	doubts = slices.DeleteFunc(doubts, func(d model.Doubt) bool { return d.Latest().Kind != model.ActBallot })
+	return store.GroupBy(doubts, func(d *model.Doubt) string { return d.MotionID }), nil
+}
+
+// CountStaffEntries counts what staff entered in a published or sealed vote.
+func CountStaffEntries(db *gorm.DB, motionID string) (StaffEntries, error) {
+	var e StaffEntries
+	if err := db.Raw(papersWithoutScan, motionID).Row().Scan(&e.Papers, new(int)); err != nil {
+		return e, fmt.Errorf("count the papers of motion %s: %w", motionID, err)
+	}
+	replaced, err := readReplacements(db, motionID)
+	if err != nil {
+		return e, err
+	}
+	e.Replaced = len(replaced[motionID])
+	denials, err := readDenials(db, motionID)
+	e.Denied = len(denials[motionID])
+	return e, err
+}
+
+// sealedReplacements caches the replacements of sealed votes, which never change: finding them reads every ballot.
+type sealedReplacements struct{ byVote sync.Map }
+
+func (c *sealedReplacements) load(db *gorm.DB, voteIDs []string) (map[string][]replacement, error) {
+	all := map[string][]replacement{}
+	var unread []string
+	for _, id := range voteIDs {
+		if known, isKnown := c.byVote.Load(id); isKnown {
+			all[id] = known.([]replacement)
+		} else {
+			unread = append(unread, id)
+		}
+	}
+	if len(unread) == 0 {
+		return all, nil
+	}
+	read, err := readReplacements(db, unread...)
+	if err != nil {
+		return nil, err
+	}
+	for _, id := range unread {
+		all[id] = read[id]
+		c.byVote.Store(id, read[id])
+	}
+	return all, nil
+}
+
+// ListTurnedByStaff returns those of some sealed motions or questions whose verdict would differ if the owners'
+// replaced ballots counted, and the papers that they deny did not. A denial that was found untrue changes nothing.
+func (s *Service) ListTurnedByStaff(db *gorm.DB, motions []*model.Motion) (turned []string, _ error) {
+	var voteIDs []string
+	for _, m := range motions {
+		voteIDs = append(voteIDs, m.VoteID())
+	}
+	if len(voteIDs) == 0 {
+		return nil, nil
+	}
+	replaced, err := s.replacements.load(db, voteIDs)
+	if err != nil {
+		return nil, err
+	}
+	denials, err := readDenials(db, voteIDs...)
+	if err != nil {
+		return nil, err
+	}
+	for _, id := range slices.Compact(slices.Sorted(slices.Values(voteIDs))) {
+		some, err := listTurnedIn(db, id, replaced[id], denials[id])
+		if err != nil {
+			return nil, err
+		}
+		turned = append(turned, some...)
+	}
+	return turned, nil
+}
+
+// listTurnedIn leaves a vote with only struck papers to WeighStruck.
+func listTurnedIn(db *gorm.DB, voteID string, replaced []replacement, denials []model.Doubt) ([]string, error) {
+	isOpen := func(d model.Doubt) bool { return d.Status == model.DoubtOpen }
+	if len(replaced) == 0 && !slices.ContainsFunc(denials, isOpen) {
+		return nil, nil
+	}
+	var denied []string
+	for _, d := range denials {
+		if d.Status != model.DoubtStands {
+			denied = append(denied, d.ListActIDs()...)
+		}
+	}
+	restored := map[string]model.Ballot{}
+	for _, r := range replaced {
+		restored[r.PaperID] = r.Phone
+	}
+	m, err := motion.Read(db, voteID)
+	if err != nil {
+		return nil, err
+	}
+	return count.ListTurned(db, m, denied, restored)
+}
