@@ -434,8 +434,7 @@ async function collectShare(owner) {
 
 async function buildAndHandOver() {
   const today = clock.day()
-  await doStep('上传评审材料', '上传', { 文件: PICTURE })
-  await doStep('登记招标', '保存', { 招标日期: today, 中标: PICTURE, 施工单位: '测试建筑公司' })
+  await doStep('登记施工单位', '保存', { 施工单位: '测试建筑公司' })
   await doStep('登记开工日期', '保存', { 开工日期: today })
   await doStep('登记完工', '保存', { 完工日期: today, 已经核对: true })
   await doStep('登记验收', '保存', { 验收日期: today, 结论: '合格', 居民参与: '没有居民代表', 验收报告: PICTURE })

@@ -193,10 +193,10 @@ test('the second check finds a slip, which is corrected, and the owner settles t
   await check(1, '1 0 2 ' + PAPERS[1])
   await second.page.getByText('没有待您核对的纸质票').waitFor()
 
-  await at('street', `/motions/${id}/conflicts`)
-  await page.getByLabel(label(6) + '见证人').fill('刘一、陈二')
-  await click('业主确认以手机票为准')
-  await page.getByLabel(label(6) + '见证人').waitFor({ state: 'detached' })
+  await at('community', `/motions/${id}/conflicts`)
+  await second.page.getByLabel(label(6) + '见证人').fill('刘一、陈二')
+  await second.click('业主确认以手机票为准')
+  await second.page.getByLabel(label(6) + '见证人').waitFor({ state: 'detached' })
 })
 
 test('a withdrawal and a lot decide the committee, whose filing papers are printed', async () => {

@@ -44,7 +44,7 @@ test('each count above the board filters it, and the print has the same counts',
   const { page } = await at('street', '/estates?stage=works')
   const counts = page.getByRole('group', { name: '按居民意见筛选' })
   const printed = (await download(page, '打印进展表')).replace(/\s/g, '')
-  const states = { passed: '通过', not_passed: '未通过', running: '进行中', not_asked: '尚未征询' }
+  const states = { passed: '通过', not_passed: '未通过', running: '进行中', not_asked: '尚无结论' }
   for (const [state, words] of Object.entries(states)) {
     const counted = rows.filter((row) => row.consent_state === state)
     await counts.getByRole('button', { name: `${words} ${counted.length} 个`, exact: true }).click()

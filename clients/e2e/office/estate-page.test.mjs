@@ -107,7 +107,7 @@ test('a residents’ part that is passed over stands under 还缺', async () => 
   await call(token, 'POST', '/projects', project)
 
   const { page, click } = await at('street', '/estates/' + estate.id)
-  assert.match(await readCard(page, '居民同意情况'), /方案表决通过[^]*按面积：960\.00 ㎡中 100\.00% 参与/)
+  assert.match(await readCard(page, '居民同意情况'), /方案表决通过[^]*按面积：全部面积中 100\.00% 参与/)
   await page.locator('[data-step=post_result] .go').click()
   await click('发布公示')
   await page.getByRole('link', { name: '回到' + estate.name }).click()

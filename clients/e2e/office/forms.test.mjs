@@ -114,7 +114,7 @@ const FORMS = [
   ['street', '/estates/:estate', '登记管理方式', { 方式: 'self', 居民一年共交: '24,000' }, '登记', '居民自治管理，'],
   ['street', '/projects/:project', '修改台账', { 监理单位: '测试监理公司' }, '保存'],
   ['street', '/projects/:project', '上传材料', { 名称: '测试材料' }, '上传', '测试材料'],
-  ['street', '/projects/:project', '上传进度', { '工程做到（%）': '42', '付款付到（%）': '30' }, '上传', '42.00%'],
+  ['street', '/projects/:project', '上传进度', { '工程做到（%）': '42', 工程款已付: '30' }, '上传', '42.00%'],
   ['street', '/projects/:project', '写一天的安排', { '做什么，居民要注意什么': '测试停水' }, '告诉居民', '测试停水'],
   ['county', '/projects/:project', '先行通过', {}, '先行通过', WORDS],
   ['street', '/projects/:project', '登记验收和移交', { 验收日期: today, 结论: 'qualified', 接收人: '测试接收人' }, '保存'],

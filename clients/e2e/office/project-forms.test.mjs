@@ -109,20 +109,20 @@ test('the county reads what is lacking, and lets it pass', async () => {
   await click('先行通过')
   await fill(dialog, { 先行的理由: '汛期在即' })
   await send('先行通过')
-  await page.locator('[data-step=budget_review]').waitFor()
+  await page.locator('[data-step=contractor]').waitFor()
   await inspect(page, 'step-county')
 })
 
-test('the works take four short forms, and a completion that fails loses nothing', async () => {
+test('the works take three short forms without the county’s files, and a completion that fails loses nothing', async () => {
   const desk = await at('street', path)
   const { page, dialog, click, send } = desk
-  await doStep(desk, 'budget_review', { 文件: PICTURE }, '上传')
-  await doStep(desk, 'tender', { 招标日期: today, 中标: PICTURE, 施工单位: '测试建筑公司' }, '保存')
+  await page.getByRole('region', { name: '还缺' }).getByText('尚无施工图预算评审的材料').waitFor()
+  await doStep(desk, 'contractor', { 施工单位: '测试建筑公司' }, '保存')
   await doStep(desk, 'started', { 开工日期: today }, '保存')
 
   await pressNext(page, 'finished')
   assert.equal(await dialog.getByLabel('计划 120').inputValue(), '120')
-  await fill(dialog, { 完工日期: today, '计划 120': '118' })
+  await fill(dialog, { 完工日期: today, 工程款已付: '85', '计划 120': '118' })
   assert.equal(await dialog.locator('input:invalid').count(), 1, 'the quantities are not confirmed yet')
   await fill(dialog, { 已经核对: true })
   await inspect(page, 'step-finished')
@@ -132,8 +132,8 @@ test('the works take four short forms, and a completion that fails loses nothing
   await dialog.getByText('填写的内容已保存').waitFor()
   await send('再次确认')
   await page.locator('[data-step=accepted]').waitFor()
-  const { step, works, works_done_bp: progress } = await call(token, 'GET', path)
-  assert.deepEqual([step, works[0].done_hundredths, progress], ['acceptance', 11_800, 10_000])
+  const { step, works, works_done_bp: progress, paid_bp: paid } = await call(token, 'GET', path)
+  assert.deepEqual([step, works[0].done_hundredths, progress, paid], ['acceptance', 11_800, 10_000, 8500])
   assert.equal((await call(token, 'GET', path + '/reports')).total, 1)
 })
 
@@ -155,6 +155,14 @@ test('the acceptance presets nothing, and a step that was left open is confirmed
   await send('确认')
   await page.waitForURL(/estates/)
   await page.locator('[data-step=satisfaction]').waitFor()
+})
+
+test('a former employer looks after an estate without a fee', async () => {
+  const { page, dialog, send } = await at('street', `/estates/${estate.id}?do=management`)
+  await fill(dialog, { 方式: '原产权单位', 单位名称: '县纺织厂' })
+  await inspect(page, 'step-employer')
+  await send('登记')
+  await page.getByText('原产权单位管理：县纺织厂').waitFor()
 })
 
 test('self-management and its body are one form', async () => {
