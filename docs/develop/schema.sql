@@ -787,7 +787,6 @@ CREATE TABLE estate_findings (
 CREATE TABLE estate_managements (
   estate_id CHAR(26) NOT NULL PRIMARY KEY,
   area_code VARCHAR(12) NOT NULL,
-  mode VARCHAR(12) NOT NULL CHECK (mode IN ('self', 'company')),
   from_residents BIGINT NOT NULL CHECK (from_residents >= 0),
   from_common BIGINT NOT NULL CHECK (from_common >= 0),
   fee_monthly BIGINT NOT NULL CHECK (fee_monthly >= 0),
@@ -801,7 +800,8 @@ CREATE TABLE estate_managements (
   staff_id CHAR(26) NOT NULL,
   updated_at DATETIME(3) NOT NULL,
   source VARCHAR(12) NOT NULL DEFAULT 'papers',
-  outside_record_id VARCHAR(26) NOT NULL DEFAULT ''
+  outside_record_id VARCHAR(26) NOT NULL DEFAULT '',
+  mode VARCHAR(12) NOT NULL DEFAULT ''
 );
 
 CREATE TABLE estates (
@@ -1867,7 +1867,8 @@ CREATE TABLE project_reports (
   staff_id CHAR(26) NOT NULL,
   department VARCHAR(32) NOT NULL,
   made_at DATETIME(3) NOT NULL,
-  corrected_at DATETIME(3) NULL
+  corrected_at DATETIME(3) NULL,
+  paid_given BOOLEAN NOT NULL DEFAULT FALSE
 );
 CREATE INDEX project_reports_project ON project_reports (project_id, on_date, made_at);
 
@@ -1937,7 +1938,8 @@ CREATE TABLE projects (
   stop_id VARCHAR(26) NOT NULL DEFAULT '',
   origin VARCHAR(16) NOT NULL DEFAULT '',
   zone VARCHAR(100) NOT NULL DEFAULT '',
-  number_slot VARCHAR(26) NOT NULL DEFAULT ''
+  number_slot VARCHAR(26) NOT NULL DEFAULT '',
+  paid_given BOOLEAN NOT NULL DEFAULT FALSE
 );
 CREATE INDEX projects_area ON projects (area_code, batch_year, number);
 CREATE UNIQUE INDEX projects_in_batch ON projects (estate_id, batch_year, stop_id);
@@ -2869,5 +2871,7 @@ CREATE TABLE zone_budgets (
   total BIGINT NOT NULL,
   money VARCHAR(1000) NOT NULL,
   paid INT,
+  paid_on VARCHAR(10) NOT NULL DEFAULT '',
+  paid_outdated BOOLEAN NOT NULL DEFAULT FALSE,
   PRIMARY KEY (zone, street_code)
 );
