@@ -46,10 +46,9 @@ func ReportPDF(w io.Writer, r Report) error {
 	s.drawTitle(r.Scope, r.Title)
 	parts := r.filled()
 	for i, p := range parts {
-		s.drawHeading(p.Title)
 		t := table{}
 		if i == len(parts)-1 {
-			t.below = s.barsHeight(p.chart()) + s.noteHeight(p.Note) + s.sealedHeight(provenanceText(r.From))
+			t.below = s.barsHeight(p.chart()) + smallLead/3 + s.noteHeight(p.Note) + s.sealedHeight(provenanceText(r.From))
 		}
 		for i, h := range p.Heads {
 			stand := centred
@@ -65,6 +64,8 @@ func ReportPDF(w io.Writer, r Report) error {
 			}
 			t.rows = append(t.rows, cells)
 		}
+		s.keepTogether(s.headingHeight(p.Title) + s.measureShortTable(t))
+		s.drawHeading(p.Title)
 		s.drawTable(t)
 		s.drawBars(p.chart())
 		if p.Note != "" {

@@ -54,13 +54,7 @@ func (s *sheet) drawTable(t table) {
 	widths := t.columnWidths()
 	head := s.wrapCells(widths, t.listHeads())
 	s.needHeight(s.rowHeight(head) + 3*s.cellLead())
-	if len(t.rows) <= 2 { // which are its last, and no head stands alone
-		whole := s.rowHeight(head) + underTable + t.below
-		for _, row := range t.rows {
-			whole += s.rowHeight(s.wrapCells(widths, row))
-		}
-		s.keepTogether(whole)
-	}
+	s.keepTogether(s.measureShortTable(t))
 	s.drawGridRow(t, widths, head, true)
 	for i, row := range t.rows {
 		cells := s.wrapCells(widths, row)
@@ -77,6 +71,20 @@ func (s *sheet) drawTable(t table) {
 		s.drawRow(t, widths, head, cells)
 	}
 	s.y += underTable
+}
+
+// measureShortTable returns the room of a table of up to two rows with what is below it. They are its last rows, which
+// never leave their head alone. It is 0 for a longer table.
+func (s *sheet) measureShortTable(t table) float64 {
+	if len(t.rows) > 2 {
+		return 0
+	}
+	widths := t.columnWidths()
+	whole := s.rowHeight(s.wrapCells(widths, t.listHeads())) + underTable + t.below
+	for _, row := range t.rows {
+		whole += s.rowHeight(s.wrapCells(widths, row))
+	}
+	return whole
 }
 
 // underTable is the white space under a table.

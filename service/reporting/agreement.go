@@ -100,10 +100,17 @@ func (s *Service) readAgreementPart(ctx context.Context, said *projects.Consents
 	if err != nil {
 		return part, err
 	}
+	turned, err := s.Voting.ListTurnedByStaff(s.DB.Read(ctx), said.Sealed)
+	if err != nil {
+		return part, err
+	}
 	addRow := func(name string, c project.Consent) {
 		row := []any{name, "尚未开展", "—"}
 		if c.Source != "" {
 			row = []any{name, c.Headline(), c.DescribeFigures()}
+		}
+		if slices.ContainsFunc(turned, c.RestsOn) {
+			row[1] = c.Headline() + "。须核查：" + doubtedWords
 		}
 		r := findRates(addTurnout(c, said.Running, turnouts))
 		part.Rows = append(part.Rows, append(row, r.participating, r.agree, r.participatingArea, r.agreeArea))
@@ -154,27 +161,17 @@ func (s *Service) describePhoneAnswers(ctx context.Context, title string, f answ
 }
 
 // readEntriesPart says how far each of an estate's votes and polls rests on what staff entered.
-func (s *Service) readEntriesPart(ctx context.Context, votes []*figures,
-	said *projects.Consents) (document.ReportPart, error) {
-	var warning string
+func (s *Service) readEntriesPart(ctx context.Context, votes []*figures) (document.ReportPart, error) {
 	part := document.ReportPart{Title: "工作人员录入的情况", Heads: workHeads("事项", "工作人员录入", "其中取代业主手机作答", "业主否认"),
 		Note: "单位为份。录入为计入的纸面回答，不含社区核对的手机作答；否认含已经核实的。"}
-	db := s.DB.Read(ctx)
 	for _, f := range votes {
-		e, err := voting.CountStaffEntries(db, f.Motion.MotionID)
+		e, err := voting.CountStaffEntries(s.DB.Read(ctx), f.Motion.MotionID)
 		if err != nil {
 			return part, err
 		}
 		part.Rows = append(part.Rows, []any{f.Motion.Title, int64(e.Papers), int64(e.Replaced), int64(e.Denied)})
 	}
-	turned, err := s.Voting.ListTurnedByStaff(db, said.Sealed)
-	for _, m := range said.Sealed {
-		if slices.Contains(turned, m.ID) {
-			warning += "“" + m.Title + "”" + doubtedWords + "，须核查。"
-		}
-	}
-	part.Note = warning + part.Note
-	return part, err
+	return part, nil
 }
 
 const cancelledVotes = `SELECT m.title, m.cancelled_at, m.cancel_reason, m.roll_heads,

@@ -109,8 +109,12 @@ func (w *week) listVoteChanges(m *model.Motion, kind string) []string {
 	if n := w.sumOf(m.VoteID(), "voters"); n > 0 {
 		changes = append(changes, fmt.Sprintf("新增参与 %d 户", n))
 	}
-	if w.includes(m.SealedAt) {
+	switch {
+	case !w.includes(m.SealedAt):
+	case m.OwnersVote():
 		changes = append(changes, kind+"已封存")
+	default:
+		changes = append(changes, kind+"已出结果")
 	}
 	if a := m.Annulment(); a != nil && w.includes(&a.RecordedAt) {
 		changes = append(changes, kind+model.Annulled.Words())

@@ -18,6 +18,7 @@ import (
 	"gongdi/service/access"
 	"gongdi/service/complaints"
 	"gongdi/service/document"
+	"gongdi/service/funds/dues"
 	"gongdi/service/waiting/answercount"
 )
 
@@ -178,6 +179,9 @@ func (s *Service) Monthly(ctx context.Context, caller model.Caller, area model.A
 		return err
 	}
 	money := monthlyMoney(sumFigures(present, s.Now()).Money)
+	if err := s.addCollections(ctx, &money, present); err != nil {
+		return err
+	}
 	return s.writeReport(ctx, caller, "monthly", area.Code, area.Code,
 		document.Report{Title: month.monthText() + "老旧小区改造统计月报", Scope: area.Name,
 			Parts: []document.ReportPart{stock, index, money}}, form, w)
@@ -228,6 +232,34 @@ func monthlyMoney(bySource []Money) document.ReportPart {
 	return part
 }
 
+// addCollections adds the share paid of the estates' collections, as the board has it. A home that pays without a
+// pledge has pledged just that much, so the sources' rates do not show what is still owed.
+func (s *Service) addCollections(ctx context.Context, part *document.ReportPart, all []*figures) error {
+	var ids []string
+	for _, f := range all {
+		if f.Estate != nil && f.Estate.Name != TrialEstate {
+			ids = append(ids, f.subject.ID)
+		}
+	}
+	var asked, counted quantity.Fen
+	for some := range slices.Chunk(ids, waysAtOnce) {
+		sums, err := dues.SumEstates(s.DB.Read(ctx), some)
+		if err != nil {
+			return err
+		}
+		for _, sum := range sums {
+			asked += sum.Asked
+			counted += sum.Counted
+		}
+	}
+	if asked > 0 {
+		part.Bars = append(part.Bars, document.ReportBar{Label: "小区筹资出资率", Money: true,
+			Share: document.Share{Part: int64(counted), Base: int64(asked)}})
+		part.Note += fmt.Sprintf("小区筹资应出 %s 元，已交 %s 元，出资率以应出为基数。", asked, counted)
+	}
+	return nil
+}
+
 // Bulletin writes how each department handled the cases filed in a month, by
 // the complaints' own statistics (部门通报).
 func (s *Service) Bulletin(ctx context.Context, caller model.Caller, area model.Area, month Month, form Form,
@@ -241,6 +273,9 @@ func (s *Service) Bulletin(ctx context.Context, caller model.Caller, area model.
 	}
 	part := document.ReportPart{Title: "诉求办理", Heads: workHeads("主办部门", "受理", "按期办结", "逾期", "在办未到期", "不予受理", "退单",
 		"重办", "满意", "评价数", "满意率", "按期办结率")}
+	for i := 1; i < len(part.Heads)-2; i++ { // the counts leave room for 100.00%
+		part.Heads[i].Share = 6.5
+	}
 	for i := range rows {
 		r := rows[i].ToDocument()
 		inTime := document.Share{Part: r.InTime, Base: r.Due}
@@ -340,11 +375,11 @@ func (s *Service) consentReport(ctx context.Context, at *Estate) (document.Repor
 		return report, err
 	}
 	ofSurvey, err := s.describeSurvey(ctx, at.ID, &said)
-	agreement.Note = ofSurvey + agreement.Note
 	if err != nil {
 		return report, err
 	}
-	entries, err := s.readEntriesPart(ctx, rows, &said)
+	agreement.Note = ofSurvey + agreement.Note
+	entries, err := s.readEntriesPart(ctx, rows)
 	report.Parts = []document.ReportPart{people, areas, entries, cancelled, agreement, newOutsidePart(records)}
 	return report, err
 }

@@ -135,7 +135,8 @@ func (y *ordinaryYear) wantMonthlyReport() {
 		"本年计划改造小区|个|—|0", "本年计划改造户数|户|—|0", "本年新开工小区|个|0|0", "本年新开工户数|户|0|0")
 	// A payment into a collection pledges what it pays: 1,000 + 1,000 + 400.
 	y.wantTable(path, "资金（分来源，截至数据日）", "直接出资|2,400.00|2,400.00|0.00|0.00", "合计|2,400.00|2,400.00|0.00|0.00")
-	y.wantPaper("reports/monthly.pdf", "46.87%", "有1户的面积未填", "1个已开工的项目支付进度未填", "新增充电桩有1项已完工的内容完成量未填")
+	y.wantPaper("reports/monthly.pdf", "46.87%", "小区筹资出资率40.00%", "应出6,000.00元，已交2,400.00元",
+		"有1户的面积未填", "1个已开工的项目支付进度未填", "新增充电桩有1项已完工的内容完成量未填")
 	overview := y.Get(y.clerk, staffAPI+"overview").Want(200)
 	wantAt(y.t, overview, 46.87, "renovation", "done_percent")
 }
@@ -240,7 +241,7 @@ func (y *ordinaryYear) wantConsentSummaries() {
 	y.wantTable(of("8号院"), entries, "改造意愿|6|6|0")
 	y.wantTable(of("9号院"), entries, "改造意愿|6|0|6")
 	for _, estate := range []string{"8号院", "9号院"} {
-		y.wantPaper("estates/"+y.estates[estate]+"/consent.pdf", "“改造意愿”改录或被否认的票足以改变结论")
+		y.wantPaper("estates/"+y.estates[estate]+"/consent.pdf", "意愿征询通过。须核查：改录或被否认的票足以改变结论")
 	}
 }
 
