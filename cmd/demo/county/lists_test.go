@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"net/url"
+	"reflect"
 	"slices"
 	"strings"
 	"testing"
@@ -415,8 +416,9 @@ func TestStatisticsOfCasesAreWhatTheRowsAddUpTo(t *testing.T) {
 		multiplyCases(t, h)
 		reader := model.Caller{Kind: model.StaffSession, Role: model.RoleStreet, AreaCode: street}
 		for by, column := range map[complaints.GroupBy]string{
-			complaints.ByCategory: "category_code", complaints.ByDepartment: "department_code", complaints.ByEstate: "estate_id",
-			complaints.ByMonth: "filed_month", complaints.ByCommunity: "area_code",
+			complaints.ByCategory: "category_code", complaints.ByEstate: "estate_id",
+			complaints.ByDepartment: "CASE WHEN status IN ('submitted', 'accepted', 'returned') THEN 'street' ELSE department_code END",
+			complaints.ByMonth:      "filed_month", complaints.ByCommunity: "area_code",
 		} {
 			parts, err := h.Complaints.Figures(t.Context(), reader, complaints.Filter{}, by)
 			apitest.Check(t, err)
@@ -437,7 +439,9 @@ func TestStatisticsOfCasesAreWhatTheRowsAddUpTo(t *testing.T) {
 						}
 					}
 				}
-				if want.Part, want.Label = got.Part, got.Label; got != want {
+				want.FirstAnswers = want.Answered
+				want.InTimeRate = new(quantity.BasisPoints(want.InTime * 10_000 / (want.InTime + want.Late)))
+				if want.Part, want.Label = got.Part, got.Label; !reflect.DeepEqual(got, want) {
 					t.Errorf("by %s:\n got %+v\nwant %+v", by, got, want)
 				}
 				received += got.Received
