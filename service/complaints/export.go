@@ -113,5 +113,8 @@ func (s *Service) newCaseLine(c *ListedCase, answer string) (document.CaseLine, 
 	if c.Overdue(s.Now()) {
 		line.Overdue = "是"
 	}
+	if c.Status.HasAnswer() && c.AnsweredAt != nil && c.AnsweredAt.After(c.DueAt) {
+		line.Overdue = "逾期答复"
+	}
 	return line, errors.Join(errWords, errPlace, errSaid)
 }

@@ -21,7 +21,7 @@ type CaseFigures struct {
 
 // CaseFiguresNote says how the figures of cases are counted, on every paper that has them.
 const CaseFiguresNote = "受理为按期办结、逾期（含逾期未办结）、在办未到期、不予受理之和。按期办结率以按期办结与逾期之和为基数。" +
-	"并案的随所并入的一件计，重办的按重办后的期限计。尚未派单、已退回和不予受理的计在街道；退回和重办计在退回和原答复的部门，合计中一件只计一次。" +
+	"并案的各计一件，是否按期和主办部门随所并入的一件；重办的按重办后的期限计。尚未派单、已退回和不予受理的计在街道；退回和重办计在退回和原答复的部门，合计中一件只计一次。" +
 	"满意为四星以上，基数为评价数。比例向下保留两位小数。"
 
 // daysCell returns a number of days until the answer, or a dash where no case was answered.

@@ -1,9 +1,12 @@
 package reporting
 
 import (
+	"context"
 	"fmt"
+	"slices"
 
 	"gongdi/model/quantity"
+	"gongdi/model/rule/lift"
 	"gongdi/service/document"
 	"gongdi/service/projects"
 )
@@ -77,6 +80,19 @@ func (l *ledgerRows) addInvested(ledger *projects.Statistics) {
 	if ledger.Unbudgeted > 0 {
 		l.note += fmt.Sprintf("%d 个项目有支付进度，总投资未填。", ledger.Unbudgeted)
 	}
+}
+
+var builtStages = []lift.Stage{lift.Acceptance, lift.Settling, lift.Done}
+
+// countBuiltLifts counts the stairwells whose own lift is built. The project ledger does not know them.
+func (s *Service) countBuiltLifts(ctx context.Context, area string) (built int, _ error) {
+	ways, err := s.ListLiftWays(ctx, LiftFilter{Area: area})
+	for i := range ways {
+		if w := &ways[i]; w.PlanID == w.LeadingID && slices.Contains(builtStages, w.Stage) {
+			built++
+		}
+	}
+	return built, err
 }
 
 // describeZone says why 完成投资 lacks a zone, or that its share is stale. It is empty otherwise.

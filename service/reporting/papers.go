@@ -170,7 +170,7 @@ func (s *Service) Monthly(ctx context.Context, caller model.Caller, area model.A
 			r.DoneHouseholds, document.Share{Part: r.DoneHouseholds, Base: r.Households}})
 	}
 	stock.Note = "完成率为应改造户数累计完成率：验收合格并已移交的应改造小区户数除以应改造户数，向下保留两位小数。应改造小区为按摸底排查不属于政策排除、也没有不符合条件的小区；" +
-		"尚未排查的按房屋档案的建成年份，年份未登记的计入。图为各社区完工户数及完成率。"
+		"尚未排查的按房屋档案的建成年份，年份未登记的计入。户数只计住宅，进展表的户数另含商铺、车位等。图为各社区完工户数及完成率。"
 	if all.WithoutArea > 0 {
 		stock.Note += fmt.Sprintf("有 %d 户的面积未填，没有计入建筑面积。", all.WithoutArea)
 	}
@@ -207,6 +207,13 @@ func (s *Service) monthlyIndex(ctx context.Context, area model.Area, month Month
 	index.Rows = append(index.Rows, cumulative.rows...)
 	index.Note = "开工、投资和工程量取自项目台账。完成投资为各项目总投资乘以支付进度，片区共用的投资只计一次，不含未填总投资的项目；" +
 		"投资和工程量为截至数据日的累计数，台账不按月登记，本月数和早于上月的累计数以“—”表示。" + cumulative.note
+	built, err := s.countBuiltLifts(ctx, area.Code)
+	if err != nil {
+		return index, err
+	}
+	if built > 0 {
+		index.Note += fmt.Sprintf("加装电梯只计列入项目台账的；截至数据日，按单元办理的加装电梯已完工 %d 部。", built)
+	}
 	if ledger.Stopped > 0 {
 		index.Rows = append(index.Rows, []any{"终止项目", "个", ledger.StoppedInMonth, ledger.Stopped})
 		index.Note += "终止项目在终止前的开工、投资和工程量仍然计入。"
@@ -228,7 +235,7 @@ func monthlyMoney(bySource []Money) document.ReportPart {
 		}
 		part.Rows = append(part.Rows, []any{name, m.Pledged, m.Received - m.Refunded, m.Refunded, m.Spent})
 	}
-	part.Note = "认缴为仍然有效的认缴，不是到账；到账已扣除退还；已冲销的凭证不计入。图为到账（元）占有效认缴的比例。"
+	part.Note = "含加装电梯的款项。支出只含经本系统记账的，不等于完成投资。认缴为仍然有效的认缴，不是到账；到账已扣除退还；已冲销的凭证不计入。图为到账（元）占有效认缴的比例。"
 	return part
 }
 
@@ -286,6 +293,14 @@ func (s *Service) Bulletin(ctx context.Context, caller model.Caller, area model.
 	part.Note = "按受理日期在当月的诉求统计。" + document.CaseFiguresNote + "图为按期办结件数和按期办结率。"
 	if merged := rows[len(rows)-1].Merged; merged > 0 {
 		part.Note = fmt.Sprintf("受理的诉求中有%d件并案办理。", merged) + part.Note
+	}
+	earlier := complaints.Filter{Until: month.firstDay().AddDays(-1), Work: complaints.WorkOverdue}
+	backlog, err := s.Complaints.Figures(ctx, everywhere, earlier, complaints.ByMonth)
+	if err != nil {
+		return err
+	}
+	if n := backlog[len(backlog)-1].Received; n > 0 {
+		part.Note = fmt.Sprintf("另有此前各月受理、至今逾期未办结的%d件，不在表中。", n) + part.Note
 	}
 	return s.writeReport(ctx, caller, "departments", area.Code, area.Code,
 		document.Report{Title: month.monthText() + "诉求办理情况通报", Scope: area.Name, Parts: []document.ReportPart{part}}, form, w)

@@ -71,6 +71,7 @@ func TestAMergedCaseFollowsItsHostInAnotherCommunity(t *testing.T) {
 		want("open")
 		r.passBoardDays(30)
 		want("late")
+		wantPrinted(t, r.Get(r.clerk, staffAPI+"reports/departments.pdf"), "此前各月受理、至今逾期未办结的1件")
 		r.steps(r.clerk, host, "accept")
 		r.Post(r.clerk, cases+host+"/assign", word("department", "housing")).Want(200)
 		wantAt(t, r.Get(r.clerk, staffAPI+"overview?area="+area).Want(200), "housing", "cases", 0, "department")

@@ -417,7 +417,7 @@ func TestStatisticsOfCasesAreWhatTheRowsAddUpTo(t *testing.T) {
 		reader := model.Caller{Kind: model.StaffSession, Role: model.RoleStreet, AreaCode: street}
 		for by, column := range map[complaints.GroupBy]string{
 			complaints.ByCategory: "category_code", complaints.ByEstate: "estate_id",
-			complaints.ByDepartment: "CASE WHEN status IN ('submitted', 'accepted', 'returned') THEN 'street' ELSE department_code END",
+			complaints.ByDepartment: "CASE WHEN status IN ('submitted', 'accepted', 'refused', 'returned') THEN 'street' ELSE department_code END",
 			complaints.ByMonth:      "filed_month", complaints.ByCommunity: "area_code",
 		} {
 			parts, err := h.Complaints.Figures(t.Context(), reader, complaints.Filter{}, by)

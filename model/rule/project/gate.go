@@ -207,7 +207,11 @@ func (f Facts) checkAcceptance(g *gaps) {
 	}
 	g.addUnless(f.AcceptanceReport, "acceptance_report", "尚未上传验收报告")
 	g.addUnless(f.ReportedOn != "", "reported", "尚未向县政府办公室上报")
-	g.addUnless(f.HandedOverOn != "" && f.HandoverRecord, "handover", "尚无移交街道的日期和移交记录")
+	if f.HandedOverOn == "" {
+		g.addUnless(false, "handover", "尚未登记移交街道")
+	} else {
+		g.addUnless(f.HandoverRecord, "handover", "尚未上传移交记录")
+	}
 }
 
 // checkEvaluation: 「评估完善」, and the long-term management of 二(五).

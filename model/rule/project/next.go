@@ -298,6 +298,7 @@ var ledgerSteps = map[string]struct{ title, button, form string }{
 	"finished":          {"施工，完工后登记", "登记完工", "finished"},
 	"works_done":        {"上报工程进度", "上传进度", "works_done"},
 	"works_at_zero":     {"登记各项完成量", "登记完成量", "works_at_zero"},
+	codeComplete:        {"", "", codeComplete}, // for its link under 还缺
 	"quantities":        {"登记各项完成量", "登记完成量", "quantities"},
 	"problems":          {"整改问题并销号", "查看问题", ""},
 	"accepted":          {"组织验收", "登记验收", "accepted"},

@@ -45,7 +45,7 @@ const table = useAction(() => saveFile(api.GET('/api/v1/staff/complaint-statisti
           </tr>
         </tbody>
       </table>
-      <p class="hint">按期办结率不含在办未到期和不予受理的。并案的（{{ count(figures.data.value!.whole.merged) }} 件）随所并入的一件计；尚未派单的计在街道。</p>
+      <p class="hint">按期办结率不含在办未到期和不予受理的。并案的（{{ count(figures.data.value!.whole.merged) }} 件）各计一件，是否按期随所并入的一件；超期含逾期答复的；尚未派单的计在街道。</p>
     </LoadState>
   </section>
   <LoadState :data="overview.data.value" :failed="overview.failed.value" @again="overview.refresh">

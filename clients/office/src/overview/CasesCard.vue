@@ -13,7 +13,7 @@ const seesCases = ['street', 'community'].includes(session.member?.role ?? '')
 
 <template>
   <section class="card">
-    <h2>部门办理投诉 <small>累计</small> <RouterLink v-if="seesCases" to="/complaints?list=overdue">查看超期件</RouterLink></h2>
+    <h2>部门办理投诉 <small>累计，超期含逾期答复的</small> <RouterLink v-if="seesCases" to="/complaints?list=overdue">查看超期件</RouterLink></h2>
     <p v-if="!cases.length" class="soft">暂无投诉。</p>
     <table v-else class="t tight">
       <thead><tr><th>部门</th><td /><th class="n">收到</th><th class="n">按期</th><th class="n">超期</th></tr></thead>

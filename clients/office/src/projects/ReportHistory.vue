@@ -32,7 +32,7 @@ async function corrected() {
         <li v-for="r in reports.data.value!.items" :key="r.id">
           <time>{{ fullDay(r.on) }}</time>
           <span>
-            工程 {{ r.works_done_bp / 100 }}%
+            工程 {{ r.works_done_bp / 100 }}%{{ r.paid_bp ? `，付款 ${r.paid_bp / 100}%` : '' }}
             <FileLinks
               :paths="r.file_ids.map((file) => `/api/v1/staff/projects/${id}/reports/${r.id}/files/${file}`)"
               words="查看照片"

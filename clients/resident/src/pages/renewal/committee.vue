@@ -41,8 +41,10 @@ const manager = computed(() => {
     m.fee_area_fen ? `每平方米每月${yuan(m.fee_area_fen)}` : '',
     m.fee_monthly_fen ? `每户每月${yuan(m.fee_monthly_fen)}` : '',
     m.services.length ? `管这些事：${m.services.join('、')}` : '',
-    m.outside_record_id ? '选聘的表决是线下登记，未经本系统计票' : m.source === 'vote' ? '业主投票选的' : fromPapers,
   ]
+  if (m.outside_record_id) lines.push('选聘的表决是线下登记，未经本系统计票')
+  else if (m.source === 'vote') lines.push('业主投票选的')
+  else if (['self', 'company'].includes(m.mode)) lines.push(fromPapers)
   return { head: name, lines: lines.filter(Boolean) }
 })
 const bodies = computed(() =>
