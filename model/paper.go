@@ -13,6 +13,7 @@ type Sheet struct {
 	PrintedAt time.Time
 
 	IsEnlarged bool // to fill its page; scans are read by the layout that was printed
+	IsShort    bool // a poll's form of half a page, or a scheme's ballot of one
 }
 
 // SheetBallot is one motion on a sheet.

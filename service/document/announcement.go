@@ -20,39 +20,41 @@ const resultName, annexName = "结果公告", "附件"
 
 // ResultPDF writes the announcement of a sealed result (表决结果公告, 意愿征询结果公告) on A4: the page for
 // the wall, then its annex and any list of doors, numbered apart. The same result always gives the same bytes.
-func ResultPDF(w io.Writer, r Result) error {
-	a, err := newWall(&r)
-	if err != nil {
-		return fmt.Errorf("announce result: %w", err)
-	}
-	about, what := r.paperName(resultName + annexName)
-	a.newPage()
-	a.beginSection(about + what)
-	a.drawTop(about, what)
-	a.drawAnnex()
-	a.drawDoorList()
-	return a.writeFile(w)
-}
+func ResultPDF(w io.Writer, r Result) error { return WriteResult(w, r, "") }
 
 // WriteResult writes a part of what ResultPDF writes.
-func WriteResult(w io.Writer, r Result, part ResultPart) (err error) {
+func WriteResult(w io.Writer, r Result, part ResultPart) error {
+	if r.isSurvey() && part != AnnexOnly {
+		about, what := r.paperName(resultName)
+		return writeInParts(w, about+what, 1, 1, func(s *sheet, _, _ int) {
+			s.drawPollResult(&r)
+			(&announcement{s, &r}).drawAfterWall(part)
+		})
+	}
 	var a *announcement
-	switch part {
-	case WallOnly:
-		if a, err = newWall(&r); err == nil {
-			a.drawDoorList()
-		}
-	case AnnexOnly:
+	var err error
+	if part == AnnexOnly {
 		if a, err = newSheetOf(&r, resultName+annexName); err == nil {
 			a.drawAnnex()
 		}
-	default:
-		return ResultPDF(w, r)
+	} else if a, err = newWall(&r); err == nil {
+		a.drawAfterWall(part)
 	}
 	if err != nil {
 		return fmt.Errorf("announce result: %w", err)
 	}
 	return a.writeFile(w)
+}
+
+func (a *announcement) drawAfterWall(part ResultPart) {
+	if part != WallOnly {
+		about, what := a.r.paperName(resultName + annexName)
+		a.newPage()
+		a.beginSection(about + what)
+		a.drawTop(about, what)
+		a.drawAnnex()
+	}
+	a.drawDoorList()
 }
 
 // drawAnnex sets the whole record of a result, which can be read and filed without the wall's page.
@@ -135,7 +137,7 @@ func (a *announcement) drawOutcome() {
 	a.drawVerdict(r.verdictText())
 	a.drawParagraph(r.explainOutcome())
 	if r.Altered {
-		a.drawParagraph(alteredText)
+		a.drawParagraph(r.nameOwnPaper(alteredText))
 	}
 	a.drawHeading("计票结果")
 	if r.isSurvey() {

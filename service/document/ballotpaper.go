@@ -5,6 +5,7 @@ import (
 	"io"
 	"math"
 	"regexp"
+	"slices"
 	"strings"
 	"time"
 
@@ -18,7 +19,9 @@ type Papers struct {
 	Title            string // of an assembly or a motion with options, whose papers have a layout of their own
 	Specimen         bool   // a sample, without a list to sign
 	IsCompact        bool   // not enlarged to fill the page, as those printed before 0.4.0
+	IsFullLength     bool   // as printed before 0.6.0: a poll on a whole page, a scheme with all of its summary
 	BallotBox        string // where papers are put; may be empty
+	Address          string // of the ballot box; may be empty
 	Telephone        string // whom to ask; may be empty
 	ByPhone          bool   // whether one can vote on the phone too
 	PhoneCode        []byte // the picture that opens the first motion there; may be empty
@@ -40,6 +43,8 @@ type PaperMotion struct {
 	Closes      time.Time
 	Form        *PaperForm // nil for none
 	Selection   *Selection // nil for yes or no
+
+	isRestated bool // the summary is what withoutRestated left of it
 }
 
 // PaperVoter is whom a paper is for.
@@ -100,24 +105,32 @@ func (v *PaperVoter) totalArea() string {
 // papersInPart is how many papers are held in memory before they are written.
 const papersInPart = 50
 
-// BallotPapers writes the papers, a list to sign before each stairwell's. It is
+// BallotPapers writes the papers, in an owners' vote after a list to sign for each stairwell. It is
 // A4, to be printed on one side. The file is written in parts, each followed by the
 // PDF comment "%papers DONE/TOTAL", from which a client shows the progress.
 func BallotPapers(w io.Writer, p Papers) error {
 	return writeInParts(w, p.Estate+p.ballotName(), len(p.Voters), papersInPart, func(s *sheet, from, to int) {
-		for i := from; i < to; i++ {
-			if p.Mailing != nil {
-				s.drawLetter(p, i)
-			} else {
-				s.drawVoter(p, i)
-			}
-		}
+		s.drawPapers(p, from, to)
 	})
+}
+
+func (s *sheet) drawPapers(p Papers, from, to int) {
+	for i := from; i < to; i++ {
+		if p.Mailing != nil {
+			s.drawLetter(p, i)
+		} else {
+			s.drawVoter(p, i)
+		}
+	}
 }
 
 // drawVoter sets one voter's paper, after the list to sign where a stairwell begins.
 func (s *sheet) drawVoter(p Papers, i int) {
 	v := &p.Voters[i]
+	if p.hasPollForms() {
+		s.drawPollForm(p, v)
+		return
+	}
 	if !p.Specimen && (i == 0 || v.Building != p.Voters[i-1].Building || v.Unit != p.Voters[i-1].Unit) {
 		s.beginPage()
 		s.beginSection(p.Estate + v.Building + v.Unit + p.ballotName() + "签名表")
@@ -129,6 +142,10 @@ func (s *sheet) drawVoter(p Papers, i int) {
 
 func (s *sheet) drawPaper(p Papers, v *PaperVoter) {
 	s.beginPage()
+	if p.hasPollForms() {
+		s.drawPollForm(p, v)
+		return
+	}
 	if p.Title != "" {
 		s.drawQuestionBallot(p, v)
 		return
@@ -172,7 +189,7 @@ func (m PaperMotion) explanation() (above, atBoxes string) {
 		}
 	}
 	summary = blankLines.ReplaceAllString(summary, "\n")
-	if summary == question || strings.Contains(text, summary) {
+	if summary == question || strings.Contains(text, summary) && !m.isRestated {
 		return strings.TrimSpace(text), ""
 	}
 	var own, shared []string
@@ -191,6 +208,10 @@ func (m PaperMotion) explanation() (above, atBoxes string) {
 }
 
 func (p Papers) isSurvey() bool { return len(p.Motions) > 0 && p.Motions[0].Kind == Willingness }
+
+func (p Papers) hasQuestionnaire() bool {
+	return slices.ContainsFunc(p.Motions, func(m PaperMotion) bool { return m.Form != nil })
+}
 
 func (p Papers) ballotName() string {
 	if p.isSurvey() {
@@ -273,6 +294,10 @@ func (s *sheet) drawBallot(p Papers, v *PaperVoter) {
 func (s *sheet) drawMotions(p Papers, v *PaperVoter) {
 	advice := adviceSize * min(s.zoom, 1.2)
 	instructions := strings.Join(p.fillingInstructions(), "\n")
+	if s.isTight {
+		advice = smallSize
+		instructions = strings.ReplaceAll(instructions, "\n", "")
+	}
 	signing := s.sizedHeight(advice, instructions) + 4 + signingHeight + smallLead*math.Ceil(s.zoom-1)
 	if len(s.missing) > 0 {
 		signing += bodyLead/2 + s.noteHeight(missingNote(s.missing))
@@ -281,8 +306,13 @@ func (s *sheet) drawMotions(p Papers, v *PaperVoter) {
 	for i, m := range p.Motions {
 		s.drawHeading(m.heading())
 		page := s.pages
+		if !p.IsFullLength {
+			m = m.withoutRestated()
+		}
 		text, atBoxes := m.explanation()
-		if text != "" {
+		if s.isTight {
+			s.drawPlain(text)
+		} else if text != "" {
 			s.drawParagraph(text)
 		}
 		ticking := s.lead() * 5
@@ -327,7 +357,7 @@ func (s *sheet) drawMotions(p Papers, v *PaperVoter) {
 	s.writeInSize(advice, instructions)
 	s.skipHeight(4)
 	s.drawPlacesToSign(p)
-	if s.isTrial && s.pages > boxesPage { // no size may part the signature from the boxes
+	if s.isFitting && s.pages > boxesPage { // no size may part the signature from the boxes
 		s.newPage()
 	}
 }
@@ -335,7 +365,7 @@ func (s *sheet) drawMotions(p Papers, v *PaperVoter) {
 // drawYesOrNo sets the three boxes. Enlarged, they have their line to themselves.
 func (s *sheet) drawYesOrNo() {
 	const choices, hint = "☐ 同意　　☐ 不同意　　☐ 弃权", "（只选一项，打√）"
-	if s.zoom == 1 {
+	if s.zoom == 1 || s.isTight {
 		s.writeInSize(largeSize, choices+"　"+hint)
 		return
 	}

@@ -28,7 +28,19 @@ const (
 	doorShade     = 226  // darker than the head of a table
 )
 
-var doorWords = map[Participation]string{"online": "手机", "paper": "纸票", "proxy": "代理"}
+// doorListWords are what the list of a poll says otherwise than that of an owners' vote.
+type doorListWords struct{ sealed, absent, paper, doubt string }
+
+func (r *Result) doorListWords() doorListWords {
+	if r.isSurvey() {
+		return doorListWords{"出结果", "“—”是没有回答，或者回答没有计入。", "填表", "您家没有回答，这里却写着答了？"}
+	}
+	return doorListWords{"封存", "“—”是没有交票，或者票没有计入。", "纸票", "您家没有交票，这里却写着交了？"}
+}
+
+func (r *Result) describeDoor(door ListedDoor) string {
+	return map[Participation]string{Online: "手机", OnPaper: r.doorListWords().paper, ByProxy: "代理"}[door.TookPart]
+}
 
 // privacyText returns a ballot's line on personal data. It stays one line, so that the list changes no layout.
 func (p Papers) privacyText(withoutList string) string {
@@ -57,6 +69,7 @@ func WriteDoorList(w io.Writer, r Result) error {
 }
 
 func (a *announcement) drawDoorList() {
+	words := a.r.doorListWords()
 	for _, building := range groupDoors(a.r.Doors, func(d ListedDoor) string { return d.Building }) {
 		name := a.r.Estate + " " + building[0].Building + " " + doorListName
 		a.noteMissing()
@@ -64,12 +77,12 @@ func (a *announcement) drawDoorList() {
 		a.beginSection(name)
 		a.drawTitle(name)
 		a.y -= bodyLead
-		a.writeInSize(bodySize, a.r.Title+"（"+dayText(quantity.DateOf(a.r.Period.Sealed))+"封存）")
+		a.writeInSize(bodySize, a.r.Title+"（"+dayText(quantity.DateOf(a.r.Period.Sealed))+words.sealed+"）")
 		if a.r.Caveat != "" {
 			a.writeInSize(bodySize, a.r.CaveatText)
 		}
 		a.writeInSize(doorSize+2, "请找到您家，看看对不对。")
-		a.writeInSize(doorTextSize, "本表不写选了什么。“—”是没有交票，或者票没有计入。")
+		a.writeInSize(doorTextSize, "本表不写选了什么。"+words.absent)
 		if a.r.Doubts.PhoneAnswers != "" {
 			a.writeInSize(doorTextSize, "用手机答、经社区核对的，也写作“手机”。")
 		}
@@ -105,19 +118,19 @@ func arrangeDoors(stairwell []ListedDoor, columns int) (rows [][]ListedDoor) {
 }
 
 // drawStairwells sets a table for each stairwell, two abreast where no floor has more than two doors.
-func (s *sheet) drawStairwells(building []ListedDoor) {
+func (a *announcement) drawStairwells(building []ListedDoor) {
 	stairwells := groupDoors(building, func(d ListedDoor) string { return d.Unit })
 	columns := 2
 	for _, floor := range groupDoors(building, func(d ListedDoor) string { return fmt.Sprint(d.Unit, "/", d.Floor) }) {
 		columns = max(columns, min(len(floor), 4))
 	}
 	for abreast := range slices.Chunk(stairwells, min(4/columns, len(stairwells))) {
-		s.drawAbreast(abreast, columns)
+		a.drawAbreast(abreast, columns)
 	}
 }
 
 // drawAbreast sets stairwells side by side, and repeats their names on each page.
-func (s *sheet) drawAbreast(stairwells [][]ListedDoor, columns int) {
+func (a *announcement) drawAbreast(stairwells [][]ListedDoor, columns int) {
 	step := (textWidth + doorGap) / float64(len(stairwells))
 	cell := (step - doorGap) / float64(columns)
 	tables := make([][][]ListedDoor, len(stairwells))
@@ -133,21 +146,21 @@ func (s *sheet) drawAbreast(stairwells [][]ListedDoor, columns int) {
 				line[i] = table[row]
 			}
 		}
-		height := s.measureDoors(slices.Concat(line...), cell)
-		if row == 0 || s.heightLeft() < height {
-			s.needHeight(height + 2*doorRowHeight)
+		height := a.measureDoors(slices.Concat(line...), cell)
+		if row == 0 || a.heightLeft() < height {
+			a.needHeight(height + 2*doorRowHeight)
 			for i, stairwell := range stairwells {
 				centre := left + float64(i)*step + (step-doorGap)/2
-				s.drawCentred(centre, s.y+5, s.printableText(stairwell[0].Unit), textStyle{size: doorSize})
+				a.drawCentred(centre, a.y+5, a.printableText(stairwell[0].Unit), textStyle{size: doorSize})
 			}
-			s.y += doorRowHeight
+			a.y += doorRowHeight
 		}
 		for i, floor := range line {
 			for j, door := range floor {
-				s.drawDoor(door, left+float64(i)*step+float64(j)*cell, cell, height)
+				a.drawDoor(door, left+float64(i)*step+float64(j)*cell, cell, height)
 			}
 		}
-		s.y += height
+		a.y += height
 	}
 }
 
@@ -167,22 +180,22 @@ func (s *sheet) measureDoors(row []ListedDoor, width float64) float64 {
 	return doorRowHeight + float64(lines-1)*bodyLead
 }
 
-func (s *sheet) drawDoor(door ListedDoor, x, width, height float64) {
+func (a *announcement) drawDoor(door ListedDoor, x, width, height float64) {
 	room := width * roomShare
 	style := textStyle{size: doorSize}
-	s.drawShade(x, s.y, room, height, doorShade)
-	s.drawFrame(x, s.y, width, height, 0.8)
-	lines := s.wrapRoom(door, width)
-	y := s.y + (height-float64(len(lines))*bodyLead)/2
+	a.drawShade(x, a.y, room, height, doorShade)
+	a.drawFrame(x, a.y, width, height, 0.8)
+	lines := a.wrapRoom(door, width)
+	y := a.y + (height-float64(len(lines))*bodyLead)/2
 	for i, l := range lines {
-		s.drawCentred(x+room/2, y+float64(i)*bodyLead, l.text, style)
+		a.drawCentred(x+room/2, y+float64(i)*bodyLead, l.text, style)
 	}
-	s.drawCentred(x+(room+width)/2, s.y+(height-bodyLead)/2, cmp.Or(doorWords[door.TookPart], "—"), style)
+	a.drawCentred(x+(room+width)/2, a.y+(height-bodyLead)/2, cmp.Or(a.r.describeDoor(door), "—"), style)
 }
 
-func countTakingPart(list []ListedDoor) (homes int) {
+func (r *Result) countTakingPart(list []ListedDoor) (homes int) {
 	for _, door := range list {
-		if doorWords[door.TookPart] != "" {
+		if r.describeDoor(door) != "" {
 			homes++
 		}
 	}
@@ -193,12 +206,12 @@ func countTakingPart(list []ListedDoor) (homes int) {
 func (a *announcement) drawDoorListEnd(building []ListedDoor) {
 	const besideCode = 124.0 // the height of the code with its caption
 	r := a.r
-	totals := fmt.Sprintf("本栋列入%d套，已参与%d套。", len(building), countTakingPart(building))
+	totals := fmt.Sprintf("本栋列入%[1]d%[3]s，已参与%[2]d%[3]s。", len(building), r.countTakingPart(building), r.homeUnit())
 	if r.isSurvey() {
 		totals += fmt.Sprintf("本次征询共有%d户参与。", r.Participating.Heads)
 	} else {
 		totals += fmt.Sprintf("本次表决共有%d套参与，属于%d位表决人；一人有几套的，人数只算一次。",
-			countTakingPart(r.Doors), r.Participating.Heads)
+			r.countTakingPart(r.Doors), r.Participating.Heads)
 	}
 	advice := "请带身份证件到街道办事处反映。"
 	switch {
@@ -216,7 +229,7 @@ func (a *announcement) drawDoorListEnd(building []ListedDoor) {
 	a.writeInSize(doorTextSize, totals)
 	a.drawBesideCode(a.newPictureSquare(r.DoorsCode), "微信扫一扫", func(width float64) {
 		a.y += 10
-		a.drawLines(left, a.newMeasure(doorSize+2, width, 0), "您家没有交票，这里却写着交了？", doorRowHeight)
+		a.drawLines(left, a.newMeasure(doorSize+2, width, 0), r.doorListWords().doubt, doorRowHeight)
 		a.drawLines(left, a.newMeasure(doorTextSize, width, 0), advice, doorTextSize*leadOfSize)
 	})
 	a.drawSealPlace(r.Convener, dayText(r.Signed))

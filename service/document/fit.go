@@ -1,6 +1,7 @@
 package document
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"sort"
@@ -8,7 +9,12 @@ import (
 
 // size and lead are those of running text at the sheet's zoom.
 func (s *sheet) size() float64 { return bodySize * s.zoom }
-func (s *sheet) lead() float64 { return bodyLead * s.zoom }
+func (s *sheet) lead() float64 {
+	if s.isTight {
+		return s.size() * formLead
+	}
+	return bodyLead * s.zoom
+}
 
 // findZoom returns the largest zoom, in half points of running text from least to most, at which draw takes no more
 // than so many pages, from here on. It returns 0 if none does, and draws nothing.
@@ -21,6 +27,8 @@ func (s *sheet) findZoom(least, most float64, pages int, draw func(trial *sheet)
 			return true
 		}
 		trial.isTrial = true
+		trial.isFitting = true
+		trial.isTight = s.isTight
 		trial.y = s.y
 		trial.missing = slices.Clone(s.missing)
 		trial.zoom = zoomOf(step)
@@ -33,17 +41,38 @@ func (s *sheet) findZoom(least, most float64, pages int, draw func(trial *sheet)
 	return zoomOf(sort.Search(int(2*(most-least)), func(step int) bool { return overflows(step + 1) }))
 }
 
+// A ballotFit is how a ballot is set to fill its pages.
+type ballotFit struct {
+	zoom    float64 // 0 if none fits
+	isTight bool
+}
+
 // fillBallot draws the rest of a ballot, as large as its one or two pages allow. A questionnaire keeps its size.
 func (s *sheet) fillBallot(p Papers, v *PaperVoter, draw func(*sheet)) {
-	const largest = 20.0
 	key := fmt.Sprint(s.y, v.Notes, len(s.missing))
-	hasForm := slices.ContainsFunc(p.Motions, func(m PaperMotion) bool { return m.Form != nil })
-	if _, isKnown := s.fitted[key]; !isKnown && !p.IsCompact && !hasForm {
-		for pages := 1; pages <= 2 && s.fitted[key] == 0; pages++ {
-			s.fitted[key] = s.findZoom(bodySize, largest, pages, draw)
-		}
+	if _, isKnown := s.fitted[key]; !isKnown && !p.IsCompact && !p.hasQuestionnaire() {
+		s.fitted[key] = s.fitBallot(p, draw)
 	}
-	s.zoom = max(s.fitted[key], 1)
+	s.zoom = cmp.Or(s.fitted[key].zoom, 1)
+	s.isTight = s.fitted[key].isTight
 	draw(s)
 	s.zoom = 1
+	s.isTight = false
+}
+
+// fitBallot sets a scheme tightly, and a little smaller, before it takes a second page.
+func (s *sheet) fitBallot(p Papers, draw func(*sheet)) ballotFit {
+	const smallest, largest = 10.5, 20.0
+	zoom := s.findZoom(bodySize, largest, 1, draw)
+	if zoom == 0 && !p.IsFullLength && p.Motions[0].isScheme() {
+		s.isTight = true
+		if zoom = s.findZoom(smallest, largest, 1, draw); zoom > 0 {
+			return ballotFit{zoom: zoom, isTight: true}
+		}
+		s.isTight = false
+	}
+	if zoom == 0 {
+		zoom = s.findZoom(bodySize, largest, 2, draw)
+	}
+	return ballotFit{zoom: zoom}
 }

@@ -51,7 +51,7 @@ func (h Hold) causeText() string {
 // incidentFacts say what disturbed the vote and what was decided, one to a row.
 func (r *Result) incidentFacts() (facts []fact) {
 	for _, h := range r.Holds {
-		facts = append(facts, fact{"暂缓封存", h.causeText()})
+		facts = append(facts, fact{"暂缓封存", r.nameOwnPaper(h.causeText())})
 		for _, d := range h.Decisions {
 			facts = append(facts, d.toFact())
 		}
@@ -66,7 +66,7 @@ func (r *Result) incidentFacts() (facts []fact) {
 		facts = append(facts, fact{"系统升级",
 			fmt.Sprintf("有%d条投票记录提交于系统升级之前，升级时才加上校验码；此前如有改动，只能凭回执发现。", n)})
 	}
-	return append(facts, r.Doubts.listFacts()...)
+	return append(facts, r.listDoubts()...)
 }
 
 func (a *announcement) drawIncidents() {

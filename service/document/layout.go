@@ -42,7 +42,7 @@ func (l *BallotLayout) pageAt(number int) *BallotPage {
 func (s *sheet) measureBand(name string) (end func()) {
 	first, from := s.pages, s.y
 	return func() {
-		for number := first; s.layout != nil && number <= s.pages; number++ {
+		for number := first; s.layout != nil && !s.isTrial && number <= s.pages; number++ {
 			band, page := BallotBand{Name: name, Top: from, Bottom: bottom}, s.layout.pageAt(number)
 			if number > first {
 				band.Top = page.CodeY + page.CodeSpan
@@ -61,4 +61,32 @@ func (s *sheet) measureCode(x, y, side, module float64) {
 		page := s.layout.pageAt(s.pages)
 		page.CodeX, page.CodeY, page.CodeSpan = x+side/2, y+side/2, side-finderModules*module
 	}
+}
+
+// PageCount is the length of the file that BallotPapers writes.
+type PageCount struct {
+	Pages      int  `json:"pages" doc:"of the PDF, with its lists; the sheets of a one-sided print"`
+	IsHalfPage bool `json:"half_page" doc:"each paper is half a page, two to a sheet"`
+}
+
+// CountPages lays out papers as BallotPapers does, and writes no file.
+func CountPages(p Papers) (PageCount, error) {
+	var pages, halves int
+	fitted := map[string]ballotFit{}
+	for from := 0; from < len(p.Voters); from += papersInPart {
+		s, err := newSheet(p.Estate + p.ballotName())
+		if err != nil {
+			return PageCount{}, err
+		}
+		s.isTrial = true
+		s.fitted = fitted
+		s.drawPapers(p, from, min(from+papersInPart, len(p.Voters)))
+		s.noteMissing()
+		if s.err != nil {
+			return PageCount{}, s.err
+		}
+		pages += s.pages
+		halves += s.halves
+	}
+	return PageCount{Pages: pages, IsHalfPage: halves == len(p.Voters) && p.Mailing == nil}, nil
 }

@@ -68,19 +68,33 @@ func newNoticeSheet(p PosterText) *wallSheet {
 	return w
 }
 
-// labelledLine is a line such as 停水时间：…, which the console's templates write for the phone.
-var labelledLine = regexp.MustCompile(`^(?:停水|停电|施工|会议|咨询)?(?:时间|范围|电话)：(.+)$`)
+// labelledLine is a line such as 停气时间：….
+var labelledLine = regexp.MustCompile(`^\s*([^：:，。]{1,12})[：:]\s*(.+?)[。；\s]*$`)
+
+// SplitLabel returns a line's short label and what follows it. Both are empty for any other line, and for one such as
+// 原定时间：…, which tells what no longer holds.
+func SplitLabel(line string) (label, value string) {
+	found := labelledLine.FindStringSubmatch(line)
+	if found == nil || strings.HasPrefix(found[1], "原") {
+		return "", ""
+	}
+	return found[1], found[2]
+}
 
 // isPrintedAnyway reports whether a line says exactly what the banner or the foot says.
 func (p PosterText) isPrintedAnyway(b wallBlock) bool {
+	n := p.Notice
 	values := []string{p.Telephone}
-	if n := p.Notice; n.From != nil && n.Until != nil {
+	if n.From != nil {
+		values = append(values, p.Where)
+	}
+	if n.From != nil && n.Until != nil {
 		from := instantText(*n.From)
 		asInCall := from + " 至 " + n.Until.In(quantity.Shanghai).Format("1月2日 15:04")
-		values = append(values, p.Where, from+"至"+instantText(*n.Until), asInCall)
+		values = append(values, from+"至"+instantText(*n.Until), asInCall)
 	}
-	found := labelledLine.FindStringSubmatch(b.text)
-	return found != nil && slices.Contains(values, found[1])
+	_, value := SplitLabel(b.text)
+	return value != "" && slices.Contains(values, value)
 }
 
 // addText appends a typed text with its headings and tables.

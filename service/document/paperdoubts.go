@@ -10,18 +10,37 @@ import (
 type PaperDoubts struct {
 	Counted, Unscanned int // papers at the seal
 	Denied, Struck     int // by the seal
+	DeniedLater        int
 	StruckLater        int
+	Replaced           int    // answers from phones in whose place staff put a paper, or nothing
+	Accepted           int64  // answers from phones that count because a clerk accepted them
 	ByInvolved         int    // let stand by two people, for want of an impartial one
 	PhoneAnswers       string // what became of waiting answers; empty without any
 	Challenges         []string
 	LastStruckOn       quantity.Date // of those struck later
 }
 
-func (p PaperDoubts) listFacts() []fact {
+// describeStaffPapers says how much of a result rests on what staff entered.
+func (r *Result) describeStaffPapers() string {
+	p := r.Doubts
+	entered := "计入的票中，%d份由工作人员按表决票录入"
+	if r.isSurvey() {
+		entered = "计入的回答中，%d份由工作人员按征询表录入"
+	}
+	return fmt.Sprintf(entered+"，其中%d份没有扫描件；手机作答被工作人员改录或撤回的%d份，录入后被业主否认的%d份。",
+		p.Counted, p.Unscanned, p.Replaced, p.Denied+p.DeniedLater)
+}
+
+func (r *Result) listDoubts() []fact {
+	p := r.Doubts
 	var facts []fact
 	if p.Counted+p.Denied > 0 {
-		facts = append(facts, fact{"纸质票核实", fmt.Sprintf("截至封存，计入的%d张纸质票中有%d张录入时没有扫描件；业主否认%d张，其中查实作废%d张。",
-			p.Counted, p.Unscanned, p.Denied, p.Struck)})
+		facts = append(facts, fact{r.nameOwnPaper("纸质票核实"), r.nameOwnPaper(fmt.Sprintf(
+			"截至封存，计入的%d张纸质票中有%d张录入时没有扫描件；业主否认%d张，其中查实作废%d张。",
+			p.Counted, p.Unscanned, p.Denied, p.Struck))})
+	}
+	if p.Replaced > 0 {
+		facts = append(facts, fact{"改录", fmt.Sprintf("手机作答被工作人员改录或撤回的%d份。", p.Replaced)})
 	}
 	if p.PhoneAnswers != "" {
 		facts = append(facts, fact{"手机作答", p.PhoneAnswers})

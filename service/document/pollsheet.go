@@ -42,10 +42,10 @@ func writePollSheet(out io.Writer, r *Result) error {
 			hasTable = hasTable || b.Rows != nil
 			p.details += b.Text + "\n"
 		}
-		isWhole := !hasTable && p.fit()
+		isWhole := !hasTable && p.fit(p.draw)
 		if !isWhole {
 			p.details = shorten(r.Summary, 80) + "\n详细内容见附页。"
-			p.fit()
+			p.fit(p.draw)
 		}
 		p.draw()
 		s.copies = []subdocument{{first: 1, footer: func(int, int) {}}}
@@ -75,14 +75,14 @@ func (r *Result) describeItems() string {
 }
 
 // fit chooses the largest type that keeps the sheet on its page, and reports whether there is one.
-func (p *pollSheet) fit() bool {
+func (p *pollSheet) fit(draw func() float64) bool {
 	const gaps, leastGap = 7, 5.0
 	p.isTrial = true
 	defer func() { p.isTrial = false }()
 	p.gap = leastGap
 	for percent := 100; percent >= 50; percent -= 4 {
 		p.scale = float64(percent) / 100
-		if spare := p.draw(); spare >= 0 {
+		if spare := draw(); spare >= 0 {
 			p.gap += spare / gaps
 			return true
 		}
@@ -93,16 +93,7 @@ func (p *pollSheet) fit() bool {
 // draw sets the page and returns the height that is left.
 func (p *pollSheet) draw() float64 {
 	r := p.r
-	if r.Draft {
-		p.drawCentred(pageWidth/2, 14, draftMark, textStyle{size: 14, shade: 90})
-	}
-	p.y = pollTop
-	p.drawAcross(39, bold, r.Scope)
-	p.drawAcross(69, bold, r.pollHeadline())
-	p.drawRuleAcross(3.5)
-	if r.Caveat != "" {
-		p.drawAcross(21, bold, shorten(r.CaveatText, 120)+r.describeEffect()+"。")
-	}
+	p.drawName(39, 69, "")
 	p.drawAcross(43, bold, r.Question)
 	p.drawDetails()
 	p.drawAcross(21, bold, NoMoney)
@@ -118,11 +109,26 @@ func (p *pollSheet) draw() float64 {
 	return pollBottom - p.y
 }
 
+// drawName begins the page with the place and the paper's name, and says first where the poll does not stand.
+func (p *pollSheet) drawName(placeSize, nameSize float64, paper string) {
+	r := p.r
+	if r.Draft {
+		p.drawCentred(pageWidth/2, 14, draftMark, textStyle{size: 14, shade: 90})
+	}
+	p.y = pollTop
+	p.drawAcross(placeSize, bold, r.Scope)
+	p.drawAcross(nameSize, bold, r.pollHeadline(paper))
+	p.drawRuleAcross(3.5)
+	if r.Caveat != "" {
+		p.drawAcross(21, bold, shorten(r.CaveatText, 120)+r.describeEffect()+"。")
+	}
+}
+
 // pollHeadline is the poll's name without its place, which has a line to itself.
-func (r *Result) pollHeadline() string {
+func (r *Result) pollHeadline(paper string) string {
 	published := *r
 	published.Draft = false
-	about, what := published.paperName("")
+	about, what := published.paperName(paper)
 	for _, said := range []string{"关于", r.Estate, strings.TrimPrefix(r.Scope, r.Estate), "的"} {
 		about = strings.TrimPrefix(about, said)
 	}
@@ -177,10 +183,10 @@ func (p *pollSheet) drawRuleAcross(thickness float64) {
 	p.y += p.gap
 }
 
-func (p *pollSheet) drawStroke(thickness, fromX, fromY, toX, toY float64) {
-	if !p.isTrial {
-		p.setPen(thickness, 0)
-		p.pdf.Line(fromX, fromY, toX, toY)
+func (s *sheet) drawStroke(thickness, fromX, fromY, toX, toY float64) {
+	if !s.isTrial {
+		s.setPen(thickness, 0)
+		s.pdf.Line(fromX, fromY, toX, toY)
 	}
 }
 
@@ -276,22 +282,31 @@ func (p *pollSheet) drawSmallPrint() {
 	text := fmt.Sprintf("共%d户，每户一份。%s的户参与，且%s%s同意即通过；不代替业主表决。", r.Roll.Heads, r.Quorum.Ratio, agreeing,
 		r.Approval.Ratio)
 	if r.DoorList {
-		text += "结果按门牌公布是否交票及方式，不公布姓名和选择；各户的选择全部相同时，可以由此推知。"
+		text += "结果按门牌公布是否参与及方式，不公布姓名和选择；各户的选择全部相同时，可以由此推知。"
 	}
 	if all := r.Period.Extensions; len(all) > 0 {
 		text += "延期理由：" + shorten(all[len(all)-1].Reason, 60)
 	}
-	lines := append([]string{p.printableText(text)}, r.fingerprints()...)
+	p.drawFoot(text)
+}
+
+// drawFoot sets small print and the fingerprints under a hairline.
+func (p *pollSheet) drawFoot(text string) {
+	lines := append([]string{p.printableText(text)}, p.r.fingerprints()...)
 	if len(p.missing) > 0 {
 		lines = append(lines, missingNote(p.missing))
 	}
+	p.drawStroke(0.6, pollLeft, p.y, pollLeft+pollWidth, p.y)
+	p.y += 3
+	p.drawSmall(pollPrintSize, strings.Join(lines, "\n"))
 	if !p.isTrial {
 		p.missing = nil
 	}
-	p.drawStroke(0.6, pollLeft, p.y, pollLeft+pollWidth, p.y)
-	p.y += 3
-	for _, l := range p.newMeasure(pollPrintSize, pollWidth, 0).wrapText(strings.Join(lines, "\n")) {
-		p.drawLine(pollLeft, p.y, smallLead, l.text, textStyle{size: pollPrintSize})
-		p.y += smallLead
+}
+
+func (p *pollSheet) drawSmall(size float64, text string) {
+	for _, l := range p.newMeasure(size, pollWidth, 0).wrapText(p.printableText(text)) {
+		p.drawLine(pollLeft, p.y, size*leadOfSize, l.text, textStyle{size: size})
+		p.y += size * leadOfSize
 	}
 }

@@ -6,7 +6,7 @@ import (
 	"strings"
 )
 
-// PosterText is what a poster says (张贴海报).
+// PosterText is what a poster says (公告).
 type PosterText struct {
 	Sort, Title, Where string
 	Issuer, Telephone  string

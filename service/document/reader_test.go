@@ -6,6 +6,7 @@ import (
 	"image/draw"
 	"math"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -80,12 +81,18 @@ func keepsMargins(t *testing.T, pages [][]placed) {
 		t.Fatal(err)
 	}
 	for i, page := range pages {
+		side, lowest, highest := left, pageHeight-bottom-40, pageHeight-top
+		if slices.ContainsFunc(page, func(p placed) bool { return p.Text == "同意率" }) { // a poll's result
+			side = pollLeft
+			lowest = pageHeight - pollBottom
+			highest = pageHeight - pollTop
+		}
 		for _, p := range page {
 			end := p.X
 			for _, r := range p.Text {
 				end += float64(face.glyphWidth(r))*p.Size/1000 + p.Spacing
 			}
-			if p.X < left-1 || end-p.Spacing > right+1 || p.Y < pageHeight-bottom-40 || p.Y > pageHeight-top {
+			if p.X < side-1 || end-p.Spacing > pageWidth-side+1 || p.Y < lowest || p.Y > highest {
 				t.Errorf("page %d: %q stands from %.1f to %.1f at height %.1f", i+1, p.Text, p.X, end, p.Y)
 			}
 		}

@@ -21,7 +21,7 @@ func (r *Result) toExplain() []annotatedHomes {
 		{"纸质意见截止时未经复核的", "，该份意见不计票", r.Unconfirmed},
 		{"纸质意见在截止后录入、没有截止前的收票登记的", "，该份意见不计票", r.Unlogged},
 		{"共有人提出异议、截止时未解决的", "，按无效计", r.Contested},
-		{"纸质票因误录或查实作废而撤回的", "，撤回的不计票", r.Retracted},
+		{r.nameOwnPaper("纸质票因误录或查实作废而撤回的"), "，撤回的不计票", r.Retracted},
 	}
 	var out []annotatedHomes
 	for _, e := range all {
@@ -59,8 +59,16 @@ func (a *announcement) drawRemarks() {
 	}
 }
 
+// homeUnit is 套 in an owners' vote, which must tell homes from heads.
+func (r *Result) homeUnit() string {
+	if r.isSurvey() {
+		return "户"
+	}
+	return "套"
+}
+
 func (a *announcement) writeAnnotatedHomes(e annotatedHomes) {
-	a.drawPlain(fmt.Sprintf("%s：共%d处%s。", e.what, len(e.homes), e.effect))
+	a.drawPlain(fmt.Sprintf("%s：共%d%s%s。", e.what, len(e.homes), a.r.homeUnit(), e.effect))
 	if !a.r.isSurvey() || int64(len(e.homes)) != a.r.Roll.Heads { // all homes of an estate without a list need no naming
 		a.drawListing(e.homes)
 	}
@@ -102,12 +110,12 @@ func (r *Result) correctionEffect() string {
 func (a *announcement) drawReceiptLog() {
 	if len(a.r.Intake) == 0 {
 		if p := a.r.Papers; p != nil && p.Counted+p.TypedLate > 0 {
-			a.drawHeading("纸质票收票登记")
+			a.drawHeading(a.r.nameOwnPaper("纸质票收票登记"))
 			a.drawPlain(a.r.paperCountText())
 		}
 		return
 	}
-	a.drawHeading("纸质票收票登记")
+	a.drawHeading(a.r.nameOwnPaper("纸质票收票登记"))
 	t := table{columns: []column{{"收到时间", 3, centred}, {"方式", 2, centred}, {"地点", 4, flushLeft}, {"份数", 1, centred},
 		{"经手人", 4, flushLeft}}}
 	total := 0

@@ -84,7 +84,7 @@ func (r *Result) motionFacts() []fact {
 		facts = append(facts, fact{"特别说明", alteredText})
 	}
 	if r.Papers != nil {
-		facts = append(facts, fact{"纸质票", r.paperCountText()})
+		facts = append(facts, fact{r.nameOwnPaper("纸质票"), r.paperCountText()})
 	}
 	return append(facts, fact{"计票人", joinLabels(r.Tellers)}, fact{"监票人", joinLabels(r.Supervisors)},
 		fact{"名册指纹", r.RollDigest}, fact{"证据链末值", r.ChainHead}, fact{"签章公钥指纹", r.KeyDigest},

@@ -40,9 +40,12 @@ type sheet struct {
 	layout    *BallotLayout // nil unless a ballot is being measured
 	lastLines []flowLine    // of this page, placed and not yet drawn
 
-	zoom    float64            // by which running text and tables are enlarged
-	isTrial bool               // it only finds out whether something fits, and draws no text
-	fitted  map[string]float64 // the zoom of ballots that are laid out alike
+	zoom      float64              // by which running text and tables are enlarged
+	isTight   bool                 // the lines of a ballot stand closer, to keep it on one page
+	isFitting bool                 // the trial of findZoom
+	halves    int                  // forms that took half a page
+	isTrial   bool                 // it only finds out whether something fits, and draws no text
+	fitted    map[string]ballotFit // of ballots that are laid out alike
 }
 
 // subdocument is a document of its own among several in one file, such as one
@@ -70,7 +73,7 @@ func newSheetOfSize(name string, size gopdf.Rect) (*sheet, error) {
 	if err != nil {
 		return nil, err
 	}
-	s := &sheet{pdf: &gopdf.GoPdf{}, face: face, zoom: 1, fitted: map[string]float64{}}
+	s := &sheet{pdf: &gopdf.GoPdf{}, face: face, zoom: 1, fitted: map[string]ballotFit{}}
 	s.pdf.Start(gopdf.Config{PageSize: size})
 	if err := s.pdf.AddTTFFontFromFontContainer(family, &face.container); err != nil {
 		return nil, fmt.Errorf("start sheet: %w", err)

@@ -139,7 +139,7 @@ func (r *Result) describeRoll() string {
 	if len(r.Incomplete) == 0 {
 		return text
 	}
-	text += fmt.Sprintf("\n名册中信息不完整的房屋：共%d处，均计入名册，请产权人尽快到社区补全。", len(r.Incomplete))
+	text += fmt.Sprintf("\n名册中信息不完整的房屋：共%d套，均计入名册，请产权人尽快到社区补全。", len(r.Incomplete))
 	return text + joinLabels(r.Incomplete) + "。"
 }
 

@@ -34,7 +34,7 @@ var wallLayouts = []wallLayout{
 // mostOnOnePage is how many questions of an assembly must fit on one page; more may take two.
 const mostOnOnePage = 4
 
-// A wall is the page of a result that is posted: verdict, figures and seal.
+// A wall is the page of an owners' vote's result that is posted: verdict, figures and seal.
 type wall struct {
 	*announcement
 	wallLayout
@@ -79,9 +79,6 @@ func (w wall) drawPage() {
 		w.drawRows(q)
 		w.writeInSize(w.size-1, "要求："+q.requirementText()+"。")
 	}
-	if r.isSurvey() {
-		w.drawPollNotes()
-	}
 	if notes := r.listPeculiarities(); len(notes) > 0 {
 		w.writeInSize(w.size, "特别说明："+strings.Join(notes, "；")+"。详见附件。")
 	}
@@ -95,12 +92,8 @@ func (w wall) drawPage() {
 // drawAsked sets a single motion's question as the ballot put it, which is never longer than it is printed here.
 func (w wall) drawAsked(q *Result) {
 	const mostInQuestion = 100
-	label := "表决问题："
-	if w.r.isSurvey() {
-		label = "征询问题："
-	}
 	if asked := cmp.Or(q.Question, q.Text); asked != "" {
-		w.writeInSize(w.size, label+shorten(asked, mostInQuestion))
+		w.writeInSize(w.size, "表决问题："+shorten(asked, mostInQuestion))
 	}
 }
 
@@ -165,13 +158,9 @@ func (w wall) drawName() {
 
 func (w wall) openingText() string {
 	r := w.r
-	who, what, roll := "业主", "表决", fmt.Sprintf("%d人，专有部分面积%s", r.Roll.Heads, formatArea(r.Roll.Area))
-	if r.isSurvey() {
-		who, what, roll = "居民", "征询", fmt.Sprintf("%d户", r.Roll.Heads)
-	}
-	text := fmt.Sprintf("%s全体%s：本次%s于%s开始，结果于%s封存。名册共%s。", shorten(r.Scope, 2*w.longest), who, what,
-		instantText(r.Period.Opens), instantText(r.Period.Sealed), roll)
-	if r.Service != nil && !r.isSurvey() { // a poll need not be served
+	text := fmt.Sprintf("%s全体业主：本次表决于%s开始，结果于%s封存。名册共%d人，专有部分面积%s。", shorten(r.Scope, 2*w.longest),
+		instantText(r.Period.Opens), instantText(r.Period.Sealed), r.Roll.Heads, formatArea(r.Roll.Area))
+	if r.Service != nil {
 		text += r.Service.summaryText(r.Kind)
 	}
 	return text
@@ -179,9 +168,6 @@ func (w wall) openingText() string {
 
 // requirementText states the rule's two ratios.
 func (r *Result) requirementText() string {
-	if r.isSurvey() {
-		return strings.TrimSuffix(r.ruleText(), "。")
-	}
 	agreeing := "同意"
 	if r.Selection != nil {
 		agreeing = "得票"
@@ -210,10 +196,6 @@ func (w wall) drawQuestions() {
 func (w wall) drawColumnHeads() {
 	w.y += 4
 	w.drawShade(left, w.y, textWidth, w.size*leadOfSize, 236)
-	if w.r.isSurvey() {
-		w.drawFigureRow("项目", "户数", "占参与户", "占全体户", "", "结论")
-		return
-	}
 	w.drawFigureRow("项目", "人数", "占比", "面积（㎡）", "占比", "结论")
 }
 
@@ -244,7 +226,7 @@ func (r *Result) requirementVerdict(q Requirement) string {
 	if r.Outcome == Undetermined || r.IsSuspended {
 		return ""
 	}
-	return metText(q.HeadsMet && (q.AreaMet || r.isSurvey()))
+	return metText(q.HeadsMet && q.AreaMet)
 }
 
 func (w wall) drawOptionRows(q *Result) {
@@ -262,16 +244,8 @@ func (w wall) drawOptionRows(q *Result) {
 }
 
 func (w wall) drawCounted(l countedLine, verdict string) {
-	heads, share := numberText(l.figure.Heads), percentText(l.figure.Heads, l.base.Heads)
-	if !w.r.isSurvey() {
-		w.drawFigureRow(l.name, heads, share, l.figure.Area.Grouped(),
-			percentText(int64(l.figure.Area), int64(l.base.Area)), verdict)
-		return
-	}
-	if l.of != ofParticipants {
-		share = "—"
-	}
-	w.drawFigureRow(l.name, heads, share, percentText(l.figure.Heads, w.r.Roll.Heads), "", verdict)
+	w.drawFigureRow(l.name, numberText(l.figure.Heads), percentText(l.figure.Heads, l.base.Heads), l.figure.Area.Grouped(),
+		percentText(int64(l.figure.Area), int64(l.base.Area)), verdict)
 }
 
 // drawFigureRow sets a name, and beside its first line five cells flush right.
@@ -314,11 +288,8 @@ func (r *Result) listPeculiarities() (notes []string) {
 }
 
 func (w wall) footText() string {
-	text := "参与、无效的占比以名册为基数，其余以参与为基数。业主认为决定侵害其合法权益或者违反法定程序的，" +
+	text := w.r.describeStaffPapers() + "参与、无效的占比以名册为基数，其余以参与为基数。业主认为决定侵害其合法权益或者违反法定程序的，" +
 		"可以自知道或者应当知道之日起一年内请求人民法院撤销。"
-	if w.r.isSurvey() {
-		text = "本次征询不是业主共同决定，不替代依法应当进行的表决。"
-	}
 	text += w.r.doorListText() + "全文、分项统计、完整指纹和核验方法见附件，可向召集人查阅。"
 	if w.r.Telephone != "" {
 		text += "咨询电话：" + w.r.Telephone + "。"

@@ -26,9 +26,8 @@ func TestTheResultForTheWallKeepsToItsPages(t *testing.T) {
 	twelve.Questions = slices.Repeat(twelve.Questions, 4)
 	crowd.Selection.Options = append(crowd.Selection.Options, slices.Repeat(crowd.Selection.Options[6:], 53)...)
 	annulled.Caveat, annulled.CaveatText = "已撤销", "已撤销：人民法院判决。"
-	lift, wish := liftMotion(), survey()
+	lift := liftMotion()
 	lift.Question = "您是否同意加装电梯？"
-	wish.Question = "您是否愿意改造？"
 	for i := range four.Questions {
 		four.Questions[i].Question = "您是否同意" + four.Questions[i].Title + "？"
 	}
@@ -39,7 +38,6 @@ func TestTheResultForTheWallKeepsToItsPages(t *testing.T) {
 		wants []string
 	}{
 		"lift":       {lift, 1, []string{"表决问题：您是否同意加装电梯？", "表决结果：通过", "同意1885.71%1,440.9085.71%达到", "不同意29.52%", "曾延期"}},
-		"survey":     {wish, 1, []string{"征询问题：您是否愿意改造？", "征询结果：通过", "同意71190.68%65.83%达到"}},
 		"annulled":   {annulled, 1, []string{"人民法院判决", "已撤销（原为通过）"}},
 		"extreme":    {extreme(), 1, []string{"表决结果：待定", "提前截止", SubjectOf(extreme().Title)}},
 		"crowd":      {crowd, 1, []string{elected, "另有56个候选人"}},
@@ -64,8 +62,8 @@ func TestTheResultForTheWallKeepsToItsPages(t *testing.T) {
 			t.Errorf("%s gives room to a whole fingerprint", name)
 		}
 		for _, served := range []string{"已送达17", "已公告3", "未送达1"} {
-			if strings.Contains(body(pages), served) == c.of.isSurvey() {
-				t.Errorf("%s: %q belongs on the result of an owners' vote only", name, served)
+			if !strings.Contains(body(pages), served) {
+				t.Errorf("%s lacks %q", name, served)
 			}
 		}
 		for _, want := range append(c.wants, "（盖章处）", "2026年10月1日", c.of.RollDigest[:20]) {

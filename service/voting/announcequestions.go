@@ -10,7 +10,6 @@ import (
 
 	"gongdi/model"
 	"gongdi/model/rule/vote"
-	"gongdi/service/county"
 	"gongdi/service/document"
 	"gongdi/service/evidence"
 	"gongdi/service/voting/count"
@@ -129,13 +128,9 @@ func (s *Service) PreviewNotice(ctx context.Context, m *model.Motion, w io.Write
 
 // writeNotice completes a notice with its questions, and with the office's address where that takes the papers.
 func writeNotice(db *gorm.DB, m *model.Motion, r document.Result, w io.Writer) error {
-	area, err := county.ReadArea(db, m.AreaCode)
-	if err != nil {
+	var err error
+	if r.Address, r.Hours, err = doors.FindHandIn(db, m); err != nil {
 		return err
-	}
-	if m.Convener == area.Office() && m.BallotBox == defaultBallotBox(m.Convener) {
-		r.Address = area.Address
-		r.Hours = area.Hours
 	}
 	addQuestions(&r, m)
 	return document.VoteNotice(w, r)

@@ -13,6 +13,7 @@ import (
 	"gongdi/internal/fault"
 	"gongdi/internal/store"
 	"gongdi/model"
+	"gongdi/service/voting/motion"
 )
 
 var errNotCopyable = fault.New(fault.Conflict, "motion_not_copyable", "只有全小区的、不针对某个方案的单项表决，才能复制到其他小区")
@@ -100,7 +101,7 @@ func moveDraft(of *model.Motion, from, to place) Draft {
 	d := DraftOf(of)
 	d.ScopeID = to.EstateID
 	d.Convener = to.Convener
-	d.BallotBox = defaultBallotBox(to.Convener)
+	d.BallotBox = motion.DefaultBallotBox(to.Convener)
 	d.Replaces = ""
 	pairs := [][]string{{of.BallotBox, d.BallotBox}, {of.Convener, d.Convener}, {of.ScopeLabel, to.Label},
 		{from.AreaName, to.AreaName}}

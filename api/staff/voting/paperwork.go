@@ -39,9 +39,10 @@ func (h *handlers) checkPrinting(ctx context.Context, m *model.Motion, in *struc
 	Building string `query:"building" maxLength:"64"`
 	Unit     string `query:"unit" maxLength:"64"`
 	VoterID  string `query:"voter_id" maxLength:"64"`
+	ByPost   bool   `query:"by_post" doc:"the letters of mailing.pdf instead; building and unit do not narrow them"`
 }) (*api.Body[doors.PrintCheck], error) {
 	check, err := h.Voting.Doors.CheckPrinting(ctx, m,
-		doors.Printing{Building: in.Building, Unit: in.Unit, VoterID: in.VoterID})
+		doors.Printing{Building: in.Building, Unit: in.Unit, VoterID: in.VoterID, ByPost: in.ByPost})
 	if err != nil {
 		return nil, err
 	}

@@ -26,7 +26,7 @@ import (
 func (h *handlers) registerSheets(a *api.API) {
 	const tag = "入户与纸质票"
 	api.Handle(a, staff.PostRoute("/sheets/print", tag,
-		"papers to be signed, one a voter, with a list for each stairwell, A4",
+		"papers to be signed, one a voter, A4: a poll's two to a page, a vote's with a list for each stairwell",
 		model.PrintPapers), h.printSheets)
 	api.HandleOn(a, h.onMotion(staff.GetRoute("/motions/{id}/notice.pdf", tag, "the notice of the vote, A4",
 		model.PrintPapers)),

@@ -29,6 +29,12 @@ func (s *Service) MeasureSheet(ctx context.Context, sheet *model.Sheet,
 		return layout, err
 	}
 	papers.IsCompact = !sheet.IsEnlarged
+	papers.IsFullLength = !sheet.IsShort
+	if sheet.IsShort && !line.Motion.OwnersVote() { // the code narrows the text of a form
+		if papers.PhoneCode, err = s.phoneCode(ctx, line.Motion); err != nil {
+			return layout, err
+		}
+	}
 	voter := sheetVoter{row: line.Voter, homes: line.Homes}
 	papers.Voters = append(papers.Voters, voter.toPrinted(sheet.Code, names, notes.forHomes(line.Homes)))
 	if layout, err = document.MeasureBallot(papers); err != nil {

@@ -115,9 +115,6 @@ func (s *Service) PrepareLetters(ctx context.Context, caller model.Caller, m *mo
 		return papers, errPrintRepeated
 	}
 	papers.Mailing.ReturnTo = p.ReturnTo
-	if len(m.Questions) > 0 {
-		papers.Mailing.Preamble = m.Masked().Text
-	}
 	papers.PhoneCode, err = s.phoneCode(ctx, m)
 	return papers, err
 }
@@ -128,19 +125,37 @@ func (s *Service) drawLetters(tx *gorm.DB, caller model.Caller, motionID string,
 	if err != nil {
 		return document.Papers{}, err
 	}
-	voters, err := s.sheetVoters(tx, motions, Printing{})
+	addressed, mailing, err := s.addressLetters(tx, motions[0], recipients)
 	if err != nil {
 		return document.Papers{}, err
+	}
+	if len(addressed) == 0 {
+		return document.Papers{}, ErrNothingToPrint.At("body", "没有留有通讯地址的待寄业主，请先在房屋页面补录地址")
+	}
+	papers, err := s.drawSheets(tx, caller, motions, addressed)
+	papers.Mailing = mailing
+	return papers, err
+}
+
+// addressLetters returns the voter of each letter, and the addresses.
+func (s *Service) addressLetters(tx *gorm.DB, m *model.Motion,
+	recipients []Recipient) ([]*sheetVoter, *document.Mailing, error) {
+	voters, err := s.sheetVoters(tx, []*model.Motion{m}, Printing{})
+	if err != nil {
+		return nil, nil, err
 	}
 	byID := make(map[string]*sheetVoter, len(voters))
 	for _, v := range voters {
 		byID[v.row.ID] = v
 	}
 	var mailing document.Mailing
+	if len(m.Questions) > 0 {
+		mailing.Preamble = m.Masked().Text
+	}
 	var addressed []*sheetVoter
 	for _, r := range recipients {
 		if byID[r.VoterID] == nil {
-			return document.Papers{}, ErrNothingToPrint.At("body", "名册刚刚更正，请重新打印")
+			return nil, nil, ErrNothingToPrint.At("body", "名册刚刚更正，请重新打印")
 		}
 		if r.Letters == 0 {
 			mailing.Unaddressed = append(mailing.Unaddressed, r.Label)
@@ -150,12 +165,7 @@ func (s *Service) drawLetters(tx *gorm.DB, caller model.Caller, motionID string,
 			mailing.To = append(mailing.To, document.Addressee{Number: r.Number, Name: c.Name, Address: c.Address})
 		}
 	}
-	if len(addressed) == 0 {
-		return document.Papers{}, ErrNothingToPrint.At("body", "没有留有通讯地址的待寄业主，请先在房屋页面补录地址")
-	}
-	papers, err := s.drawSheets(tx, caller, motions, addressed)
-	papers.Mailing = &mailing
-	return papers, err
+	return addressed, &mailing, nil
 }
 
 func (s *Service) auditLetters(ctx context.Context, tx *gorm.DB, caller model.Caller, m *model.Motion,

@@ -15,11 +15,12 @@ import (
 
 // PrintCheck is what printing papers would give.
 type PrintCheck struct {
-	Papers   int             `json:"papers"`
+	Papers int `json:"papers"`
+	document.PageCount
 	Warnings []motion.Remark `json:"warnings" doc:"glyph_missing, phone_code_missing, remark_death, remark_sale"`
 }
 
-// CheckPrinting counts the papers of one motion that a printing would make and warns as WarnOfPapers
+// CheckPrinting counts the papers and pages that printing one motion would make and warns as WarnOfPapers
 // does, and of a missing phone code. It refuses with ErrNothingToPrint and stores no sheet.
 func (s *Service) CheckPrinting(ctx context.Context, m *model.Motion, p Printing) (PrintCheck, error) {
 	db := s.DB.Read(ctx)
@@ -27,12 +28,37 @@ func (s *Service) CheckPrinting(ctx context.Context, m *model.Motion, p Printing
 	if err != nil {
 		return PrintCheck{}, err
 	}
+	var mailing *document.Mailing
+	if p.ByPost {
+		recipients, err := s.ListRecipients(ctx, m, p.VoterID)
+		if err != nil {
+			return PrintCheck{}, err
+		}
+		if voters, mailing, err = s.addressLetters(db, m, recipients); err != nil {
+			return PrintCheck{}, err
+		}
+	}
+	papers, err := s.papersFor(db, []*model.Motion{m}, voters)
+	if err != nil {
+		return PrintCheck{}, err
+	}
+	papers.Mailing = mailing
+	if papers.PhoneCode, err = s.phoneCode(ctx, m); err != nil {
+		return PrintCheck{}, err
+	}
+	pages, err := document.CountPages(papers)
+	if err != nil {
+		return PrintCheck{}, fmt.Errorf("count the pages of motion %s: %w", m.ID, err)
+	}
 	warnings, err := s.WarnOfPapers(db, m, homesOfVoters(voters))
 	if err != nil {
 		return PrintCheck{}, err
 	}
-	ofCode, err := s.warnOfPhoneCode(ctx, m)
-	return PrintCheck{Papers: len(voters), Warnings: append(warnings, ofCode...)}, err
+	if s.Code != nil && len(papers.PhoneCode) == 0 {
+		warnings = append(warnings, motion.Remark{Code: "phone_code_missing",
+			Message: "微信暂时未能生成小程序码。现在打印的仍然有效，但不能扫码参加；可以稍后再打印"})
+	}
+	return PrintCheck{Papers: len(voters), PageCount: pages, Warnings: warnings}, nil
 }
 
 // GlyphWarnings warns of characters that cannot be printed on a motion's papers: in its text, and
@@ -41,6 +67,9 @@ func (s *Service) GlyphWarnings(tx *gorm.DB, m *model.Motion, homes []model.Roll
 	names, err := s.ownerNames(tx, homes, s.Now())
 	if err != nil {
 		return nil, err
+	}
+	if !m.OwnersVote() { // its forms name nobody
+		names = nil
 	}
 	texts := []string{m.Title, m.Question, m.Summary, m.Text, m.Convener, m.BallotBox, m.ScopeLabel}
 	for _, item := range m.Items {
@@ -66,7 +95,7 @@ func (s *Service) GlyphWarnings(tx *gorm.DB, m *model.Motion, homes []model.Roll
 	const mostNamed = 10
 	whose := strings.Join(labels[:min(len(labels), mostNamed)], "、")
 	if len(labels) > mostNamed {
-		whose += fmt.Sprintf("等 %d 套房屋", len(labels))
+		whose += fmt.Sprintf("等 %d 户", len(labels))
 	}
 	var out []motion.Remark
 	for _, part := range [][2]string{

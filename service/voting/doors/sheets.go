@@ -17,6 +17,7 @@ import (
 	"gongdi/model"
 	"gongdi/model/rule/paper"
 	"gongdi/model/rule/way"
+	"gongdi/service/county"
 	"gongdi/service/document"
 	"gongdi/service/identity"
 	"gongdi/service/registry"
@@ -29,7 +30,7 @@ import (
 
 // What is refused of printed papers.
 var (
-	ErrNothingToPrint = fault.New(fault.Conflict, "nothing_to_print", "该范围内没有可以打印的表决票")
+	ErrNothingToPrint = fault.New(fault.Conflict, "nothing_to_print", "该范围内没有需要打印的住户")
 	ErrSheetOutdated  = fault.New(fault.Conflict, "sheet_outdated", "这张纸印制以后名册作了更正，它所对应的表决人已不在名册上；请按更正后的名册重新打印")
 	ErrSameScope      = fault.New(fault.Invalid, "scope_differs", "一张纸上的几个事项须属于同一小区、同一类别（业主表决或意愿征询）")
 	errPrintRepeated  = ErrNothingToPrint.At("body", "这次打印已经提交过，请重新打印")
@@ -43,6 +44,7 @@ type Printing struct {
 	MotionIDs      []string
 	Building, Unit string // narrow it; empty for all
 	VoterID        string // for one paper alone
+	ByPost         bool   // CheckPrinting only: the letters of PrepareLetters
 }
 
 // PreparePapers stores a sheet for each voter, with a code that names the voter and the
@@ -191,11 +193,30 @@ func homesKey(homes []model.RollProperty) string {
 	return strings.Join(ids, ",")
 }
 
-// drawSheets keeps the sheets and gives what is printed on them. Motions that
-// not every voter has are printed apart, so that nobody finds a question that
-// is not theirs.
+// drawSheets keeps the sheets and gives what is printed on them.
 func (s *Service) drawSheets(tx *gorm.DB, caller model.Caller, motions []*model.Motion,
 	voters []*sheetVoter) (document.Papers, error) {
+	out, err := s.papersFor(tx, motions, voters)
+	if err != nil {
+		return out, err
+	}
+	for i, v := range voters {
+		code, err := s.insertSheet(tx, caller, motions[0], v)
+		if err != nil {
+			return out, err
+		}
+		out.Voters[i].Code = string(code)
+	}
+	return out, nil
+}
+
+// standInCode is as long as the code that a paper gets when it is printed.
+const standInCode = "0000-0000-0000"
+
+// papersFor returns the papers of some voters, and stores nothing. Motions that
+// not every voter has are printed apart, so that nobody finds a question that
+// is not theirs.
+func (s *Service) papersFor(tx *gorm.DB, motions []*model.Motion, voters []*sheetVoter) (document.Papers, error) {
 	out, err := s.papersOf(tx, motions)
 	if err != nil {
 		return out, err
@@ -212,11 +233,7 @@ func (s *Service) drawSheets(tx *gorm.DB, caller model.Caller, motions []*model.
 		if len(v.on) != len(motions) {
 			return out, ErrSameScope.At("body.motion_ids", "这几个事项的名册不同，请分别打印")
 		}
-		code, err := s.insertSheet(tx, caller, motions[0], v)
-		if err != nil {
-			return out, err
-		}
-		out.Voters = append(out.Voters, v.toPrinted(string(code), names, notes.forHomes(v.homes)))
+		out.Voters = append(out.Voters, v.toPrinted(standInCode, names, notes.forHomes(v.homes)))
 	}
 	return out, nil
 }
@@ -246,6 +263,9 @@ func (s *Service) papersOf(tx *gorm.DB, motions []*model.Motion) (document.Paper
 	if out.Telephone, err = identity.Telephone(tx, first.AreaCode); err != nil {
 		return out, err
 	}
+	if out.Address, _, err = FindHandIn(tx, first); err != nil {
+		return out, err
+	}
 	if !first.IsPlain() {
 		out.Title, motions = first.Title, first.Motions()
 	}
@@ -266,6 +286,15 @@ func (s *Service) papersOf(tx *gorm.DB, motions []*model.Motion) (document.Paper
 	return out, nil
 }
 
+// FindHandIn returns the address and the hours of the office, if that is where a motion's papers are handed in.
+func FindHandIn(db *gorm.DB, m *model.Motion) (address, hours string, _ error) {
+	area, err := county.ReadArea(db, m.AreaCode)
+	if err != nil || m.Convener != area.Office() || m.BallotBox != motion.DefaultBallotBox(m.Convener) {
+		return "", "", err
+	}
+	return area.Address, area.Hours, nil
+}
+
 func (s *Service) insertSheet(tx *gorm.DB, caller model.Caller, m *model.Motion, v *sheetVoter) (paper.Code, error) {
 	code, err := paper.New(rand.Reader)
 	if err != nil {
@@ -273,7 +302,7 @@ func (s *Service) insertSheet(tx *gorm.DB, caller model.Caller, m *model.Motion,
 	}
 	sheet := model.Sheet{
 		ID: store.NewID(), Code: string(code), EstateID: m.EstateID, AreaCode: m.AreaCode, PrintedBy: caller.ID,
-		PrintedAt: s.Now(), IsEnlarged: true,
+		PrintedAt: s.Now(), IsEnlarged: true, IsShort: true,
 	}
 	if err := tx.Create(&sheet).Error; err != nil {
 		return "", fmt.Errorf("keep a sheet: %w", err)

@@ -1,6 +1,9 @@
 package motion
 
-import "gongdi/model/rule/way"
+import (
+	"gongdi/internal/store"
+	"gongdi/model/rule/way"
+)
 
 // SQL conditions on the paper that waits for a voter v of roll_voters.
 const (
@@ -45,3 +48,6 @@ AND COALESCE(m.ticks, '') NOT LIKE '%"` + string(way.EnterPapers) + `"%')`
 	BoxUnopened = "(m.kind <> 'willingness' AND " + PapersExpected + " AND NOT EXISTS (SELECT 1 " + receiptsKept +
 		") AND NOT EXISTS (SELECT 1 " + papersEntered + "))"
 )
+
+// DefaultBallotBox is where papers are handed in unless a draft names another place.
+func DefaultBallotBox(convener string) string { return store.FitColumn(convener+"办公室", 200) }

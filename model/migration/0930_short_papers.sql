@@ -1,0 +1,2 @@
+-- compatible
+ALTER TABLE sheets ADD COLUMN is_short BOOLEAN NOT NULL DEFAULT FALSE;

@@ -1,0 +1,235 @@
+package document
+
+import (
+	"fmt"
+	"strings"
+)
+
+// The form of a poll, in points.
+const (
+	halfPage      = pageHeight / 2
+	formMargin    = 24.0  // above and below a half page
+	formCodeSide  = 104.0 // of the code that a resident scans
+	clerkCodeSide = 46.0
+	formLead      = 1.4
+)
+
+// A pollForm is one home's paper in a willingness poll (征询表).
+type pollForm struct {
+	*sheet
+	p        Papers
+	v        *PaperVoter
+	x, width float64
+	textSize float64
+	isHalf   bool // it takes half a page, and so begins no other
+}
+
+func (p Papers) hasPollForms() bool { return p.isSurvey() && !p.IsFullLength }
+
+// drawPollForm sets a form on the next half page, or on pages of its own if it needs more.
+func (s *sheet) drawPollForm(p Papers, v *PaperVoter) {
+	f := &pollForm{sheet: s, p: p, v: v, x: pollLeft, width: pollWidth, isHalf: true}
+	if !f.fitHalf() {
+		f.drawOnPages()
+		return
+	}
+	if s.y != halfPage {
+		s.beginPage()
+		s.copies = append(s.copies, subdocument{first: s.pages, footer: func(int, int) {}})
+		s.setPen(0.5, 120)
+		s.pdf.SetLineType("dashed")
+		s.pdf.Line(0, halfPage, pageWidth, halfPage)
+		s.y = 0
+	}
+	end := s.y + halfPage
+	s.y += formMargin
+	f.drawHead()
+	f.drawQuestions()
+	s.y = end - formMargin - f.measure(f.drawFoot)
+	f.drawFoot()
+	s.y = end
+	s.halves++
+	s.missing = nil
+}
+
+// fitHalf chooses the largest text that keeps the form on half a page, and reports whether there is one.
+func (f *pollForm) fitHalf() bool {
+	if f.p.hasQuestionnaire() {
+		return false
+	}
+	for f.textSize = 15; f.textSize >= bodySize; f.textSize-- {
+		if f.measure(f.drawHead)+f.measure(f.drawQuestions)+f.measure(f.drawFoot) <= halfPage-2*formMargin {
+			return true
+		}
+	}
+	return false
+}
+
+// measure returns the height of a part, and draws nothing.
+func (f *pollForm) measure(draw func()) float64 {
+	before := *f
+	from, wasTrial := f.y, f.isTrial
+	f.isTrial = true
+	f.isHalf = true
+	draw()
+	height := f.y - from
+	*f = before
+	f.y = from
+	f.isTrial = wasTrial
+	return height
+}
+
+func (f *pollForm) drawOnPages() {
+	f.x = left
+	f.width = textWidth
+	f.textSize = 14
+	f.isHalf = false
+	f.beginPage()
+	f.beginSection(f.p.Estate + f.p.ballotName() + "　" + f.v.Code)
+	f.continued = f.drawHead
+	f.drawHead()
+	f.drawQuestions()
+	f.y += bodyLead / 2
+	f.needHeight(f.measure(f.drawFoot))
+	f.drawFoot()
+	f.continued = nil
+	f.missing = nil
+	f.y = pageHeight
+}
+
+// write sets a text from the left margin, in a column of the given width.
+func (f *pollForm) write(width float64, k textStyle, text string) {
+	if text == "" {
+		return
+	}
+	for _, l := range f.newMeasure(k.size, width, 0).wrapText(f.printableText(text)) {
+		if !f.isHalf {
+			f.needHeight(k.size * formLead)
+		}
+		f.drawLine(f.x, f.y, k.size*formLead, l.text, k)
+		f.y += k.size * formLead
+	}
+}
+
+// drawHead names the poll and the home, beside the small code by which a clerk finds them.
+func (f *pollForm) drawHead() {
+	const numberSize, numberWidth = 9.0, 96.0
+	from := f.y
+	codeLeft := f.x + f.width - clerkCodeSide
+	f.drawCode(f.v.Code, codeLeft, from, clerkCodeSide)
+	for i, text := range []string{"社区录入用", f.v.Code} {
+		x := codeLeft - 10 - f.newMeasure(numberSize, 0, 0).textLength(text)
+		f.drawLine(x, from+9+smallLead*float64(i), smallLead, text, textStyle{size: numberSize})
+	}
+	width := f.width - clerkCodeSide - numberWidth
+	f.write(width, textStyle{size: 15, shade: bold}, f.p.formTitle())
+	f.write(width, textStyle{size: 22, shade: bold}, shorten(joinLabels(f.v.homeLabels()), 80))
+	f.y = max(f.y, from+clerkCodeSide) + 6
+	f.drawStroke(1.6, f.x, f.y, f.x+f.width, f.y)
+	f.y += 8
+}
+
+// formTitle is the poll's name with its estate, as in 邮电局宿舍改造意愿征询表.
+func (p Papers) formTitle() string {
+	if len(p.Motions) > 1 {
+		return p.Estate + "意愿征询表"
+	}
+	stem, remark := splitTitle(p.Motions[0].Title)
+	subject := SubjectOf(poll.ending.ReplaceAllString(stem, ""))
+	if !strings.Contains(subject, p.Estate) {
+		subject = p.Estate + subject
+	}
+	return subject + "意愿征询表" + remark
+}
+
+// drawQuestions sets what is asked, beside the code that opens the poll on a phone.
+func (f *pollForm) drawQuestions() {
+	width, page, codeEnd := f.width, f.pages, f.y
+	if draw := f.newPictureSquare(f.p.PhoneCode); draw != nil {
+		width -= formCodeSide + 12
+		centre := f.x + f.width - formCodeSide/2
+		f.drawCentred(centre, f.y, "也可以用手机答", textStyle{size: 13, shade: bold})
+		draw(centre-formCodeSide/2, f.y+bodyLead, formCodeSide)
+		f.drawCentred(centre, f.y+bodyLead+formCodeSide, "微信扫一扫", textStyle{size: bodySize})
+		codeEnd += formCodeSide + 2*bodyLead
+	}
+	passCode := func() {
+		if f.pages == page {
+			f.y = max(f.y, codeEnd)
+		}
+	}
+	for i, m := range f.p.Motions {
+		f.drawQuestion(i, width)
+		passCode()
+		if m.Form != nil {
+			f.drawForm(*m.Form)
+		}
+	}
+}
+
+func (f *pollForm) drawQuestion(index int, width float64) {
+	m := f.p.Motions[index]
+	question := orElse(m.Question, m.Title)
+	questionStyle := textStyle{size: f.textSize + 9, shade: bold}
+	if len([]rune(question)) > 28 {
+		questionStyle.size = f.textSize + 3
+	}
+	above, below := m.explanation()
+	text := strings.Join([]string{above, below, f.v.Notes[index], m.Replaces}, "\n")
+	text = strings.TrimSpace(blankLines.ReplaceAllString(strings.ReplaceAll(text, NoMoney, ""), "\n"))
+	page := f.pages
+	endBand := f.measureBand(fmt.Sprintf("question:%d", index))
+	f.write(width, questionStyle, question)
+	f.write(width, textStyle{size: f.textSize}, text)
+	if !f.isHalf { // nobody ticks a box without its question, or signs without the boxes
+		f.keepTogether(f.measure(func() { f.drawBoxes(m, width) }) + f.measure(f.drawFoot) + bodyLead)
+	}
+	if f.pages > page {
+		endBand = f.measureBand(fmt.Sprintf("question:%d", index))
+		f.write(width, questionStyle, question)
+	}
+	f.drawBoxes(m, width)
+	endBand()
+}
+
+func (f *pollForm) drawBoxes(m PaperMotion, width float64) {
+	f.write(width, textStyle{size: f.textSize, shade: bold}, NoMoney)
+	f.y += f.textSize - 8
+	f.write(width, textStyle{size: 23, shade: bold}, "☐ 同意　☐ 不同意　☐ 弃权")
+	f.write(width, textStyle{size: bodySize}, "只选一个，打√")
+	if len(m.Items) > 0 {
+		f.write(width, textStyle{size: f.textSize}, "想改哪些，可以多选：\n"+strings.Join(m.boxedItems(), "　"))
+	}
+}
+
+// drawFoot sets the one signature, and where and when the form is handed in.
+func (f *pollForm) drawFoot() {
+	endBand := f.measureBand("signature")
+	f.y += 12
+	f.write(f.width, textStyle{size: 16}, "签名＿＿＿＿＿＿＿＿＿＿＿＿　　日期＿＿＿月＿＿＿日")
+	f.write(f.width, textStyle{size: 11}, "不是产权人的，请打√：☐ 家庭成员　☐ 承租人")
+	endBand()
+	f.y += 4
+	closes := f.p.earliestClose()
+	handIn := Period{Closes: closes}.sayMoment(closes) + "前交到" + orElse(f.p.BallotBox, f.p.Convener)
+	if f.p.Address != "" {
+		handIn += "（" + f.p.Address + "）"
+	}
+	f.write(f.width, textStyle{size: bodySize, shade: bold}, handIn)
+	help := "也可交给上门的工作人员。"
+	if f.p.Telephone != "" {
+		help += "有疑问，打电话 " + mobileNumber.ReplaceAllString(f.p.Telephone, "$1 $2 $3")
+	}
+	f.write(f.width, textStyle{size: bodySize}, help)
+	f.y += 3
+	f.drawStroke(0.5, f.x, f.y, f.x+f.width, f.y)
+	f.y += 3
+	note := "每户一份，产权人的意见优先。个人信息只用于这次征询。"
+	if f.p.DoorList {
+		note += "结果按门牌公布是否参与及方式，不公布选择。"
+	}
+	if len(f.missing) > 0 {
+		note += missingNote(f.missing)
+	}
+	f.write(f.width, textStyle{size: smallSize}, note)
+}
