@@ -18,7 +18,11 @@ import (
 // Warning says that something of a notice will not reach its reader as it was meant.
 type Warning struct{ Code, Message string }
 
-var relativeDate = regexp.MustCompile(`[今明后昨]天|[本下]周`)
+var (
+	relativeDate = regexp.MustCompile(`[今明后昨]天|[本下]周|今明两[天日]|[今明昨](?:[日早晨晚夜]|[上中下]午)`)
+	// noDate are words in which 明 or 今 only seems to begin one: 注明日期, 楼道照明晚上关闭.
+	noDate = regexp.MustCompile(`[注写标载列证声照文透清]明|说明[日早晨晚夜上中下]|明日期|今日头条`)
+)
 
 // templateBlank is a place that the console's templates leave to the writer, such as 【请填写：停水原因】.
 var templateBlank = regexp.MustCompile(`【请(填写|选择)：[^【】\n]*】`)
@@ -47,7 +51,7 @@ func CheckText(title, body string) ([]Warning, error) {
 	if missing != "" {
 		out = append(out, Warning{"glyph_missing", missing})
 	}
-	if word := relativeDate.FindString(title + "\n" + body); word != "" {
+	if word := relativeDate.FindString(noDate.ReplaceAllString(title+"\n"+body, " ")); word != "" {
 		out = append(out, Warning{"relative_date", "文中有“" + word + "”，居民在其他日期阅读时会误解，请写明年月日"})
 	}
 	if slices.ContainsFunc(document.ParseText(body), func(b document.Block) bool { return b.WideTable }) {
@@ -57,7 +61,8 @@ func CheckText(title, body string) ([]Warning, error) {
 	return out, nil
 }
 
-// CheckTime warns of works, an outage or a meeting that are over when their notice is published.
+// CheckTime warns of works, an outage or a meeting that are over when their notice is published,
+// or whose text names another time.
 func CheckTime(n *model.Notice, now time.Time) []Warning {
 	if n.HappensFrom == nil {
 		return nil
@@ -67,10 +72,12 @@ func CheckTime(n *model.Notice, now time.Time) []Warning {
 	if end := n.HappeningEnd(); end != nil {
 		isOver = !end.After(published)
 	}
+	out := warnOfOtherTimes(n, quantity.DateOf(published))
 	if !isOver {
-		return nil
+		return out
 	}
-	return []Warning{{"time_past", "所填时间（" + quantity.InstantWords(*n.HappensFrom) + "起）已经过去，居民的首页不会提醒。请核对年份和日期"}}
+	return append(out,
+		Warning{"time_past", "所填时间（" + quantity.InstantWords(*n.HappensFrom) + "起）已经过去，居民的首页不会提醒。请核对年份和日期"})
 }
 
 // longestBody is in characters.

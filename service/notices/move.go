@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"regexp"
 	"strings"
 	"time"
 
@@ -13,6 +12,7 @@ import (
 	"gongdi/internal/fault"
 	"gongdi/model"
 	"gongdi/model/quantity"
+	"gongdi/service/document"
 )
 
 // proposeTimes gives a revision its times; one that is nil stays as the notice has it.
@@ -40,20 +40,18 @@ func isMoved(n *model.Notice, r *model.NoticeRevision) bool {
 	return r.HappensFrom != nil && (!isSame(n.HappensFrom, r.HappensFrom) || !isSame(n.HappensUntil, r.HappensUntil))
 }
 
-// timeLine is a line such as 停水时间：…, as a template or a meeting's call writes it.
-var timeLine = regexp.MustCompile(`^((?:更正后的|停水|停电|施工|会议)?时间：)(.+)$`)
-
-// replaceTimeLines puts the new times into the lines that say exactly the old ones. The writer's own words stay.
+// replaceTimeLines puts the new times into the labelled lines that say exactly the old ones.
+// The writer's own words stay.
 func replaceTimeLines(body string, n *model.Notice, r *model.NoticeRevision) string {
 	if n.HappensUntil == nil {
 		return body
 	}
 	lines := strings.Split(body, "\n")
 	for i, line := range lines {
-		found := timeLine.FindStringSubmatch(line)
+		_, said := document.SplitLabel(line)
 		for _, format := range []func(from, until time.Time) string{formatTimes, formatCallTimes} {
-			if found != nil && found[2] == format(*n.HappensFrom, *n.HappensUntil) {
-				lines[i] = found[1] + format(*r.HappensFrom, *r.HappensUntil)
+			if said == format(*n.HappensFrom, *n.HappensUntil) {
+				lines[i] = strings.Replace(line, said, format(*r.HappensFrom, *r.HappensUntil), 1)
 			}
 		}
 	}

@@ -45,7 +45,7 @@ type NoticeBody struct {
 
 // NoticeWarning says that something of a notice will not reach its reader as it was meant.
 type NoticeWarning struct {
-	Code    string `json:"code" doc:"glyph_missing, relative_date, table_too_wide, id_number, time_past"`
+	Code    string `json:"code" doc:"glyph_missing, relative_date, table_too_wide, id_number, time_past, time_differs, repeats_title, repeats_issuer, repeats_date"`
 	Message string `json:"message"`
 }
 
@@ -53,6 +53,7 @@ type NoticeWarning struct {
 func NoticeWarnings(n *model.Notice, now time.Time) ([]NoticeWarning, error) {
 	found, err := notices.CheckText(n.Title+"\n"+n.Reference, n.Body)
 	found = append(found, notices.CheckTime(n, now)...)
+	found = append(found, notices.CheckRepeats(n)...)
 	out := make([]NoticeWarning, 0, len(found))
 	for _, w := range found {
 		out = append(out, NoticeWarning(w))

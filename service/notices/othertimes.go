@@ -1,0 +1,105 @@
+package notices
+
+import (
+	"fmt"
+	"regexp"
+	"strconv"
+	"strings"
+	"time"
+
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/service/document"
+)
+
+const number = `(\d{1,2}|[一二三]?十[一二三四五六七八九]?|[一二两三四五六七八九])`
+
+var (
+	saidDay   = regexp.MustCompile(`(?:(\d{4}) ?年 ?)?` + number + ` ?月 ?` + number + ` ?[日号]|(\d{4})[-./](\d\d?)[-./](\d\d?)`)
+	saidClock = regexp.MustCompile(`(\d{1,2})(?:[:：](\d\d)|[点时](?:(\d{1,2})分?|(半))?)`)
+	timeLabel = regexp.MustCompile(`(时间|时段|日期)$`)
+)
+
+// warnOfOtherTimes warns where the text names a day or an hour that the notice's own times do not have.
+// Those are what the paper prints large, and what the phone reminds of.
+func warnOfOtherTimes(n *model.Notice, today quantity.Date) []Warning {
+	for line := range strings.Lines(n.Title + "\n" + n.Body) {
+		if words := findOtherTime(strings.TrimSpace(line), n, today); words != "" {
+			return []Warning{{"time_differs", fmt.Sprintf("文中写着“%s”，所填的却是“%s”。公告上的大字和居民的提醒以所填的为准，改期请修改开始时间和结束时间",
+				words, strings.TrimPrefix(formatHappening(n), "时间："))}}
+		}
+	}
+	return nil
+}
+
+// findOtherTime passes over a day that is past, such as that of a burst pipe, unless its line is labelled as the time.
+func findOtherTime(line string, n *model.Notice, today quantity.Date) string {
+	from, until := *n.HappensFrom, *n.HappensFrom
+	if end := n.HappeningEnd(); end != nil {
+		until = *end
+	}
+	label, _ := document.SplitLabel(line)
+	isTimeLine := timeLabel.MatchString(label)
+	if strings.HasPrefix(line, "原") || closingDate.FindString(line) == line {
+		return ""
+	}
+	days := saidDay.FindAllStringSubmatch(line, -1)
+	namesOwnDay := false
+	for _, found := range days {
+		day := readDay(found, from)
+		isOwn := day >= quantity.DateOf(from) && day <= quantity.DateOf(until)
+		if !isOwn && (isTimeLine || day >= today) {
+			return found[0]
+		}
+		namesOwnDay = namesOwnDay || isOwn
+	}
+	// Long works have their daily hours, and a notice without an end may say when it expects one.
+	if !isTimeLine && !namesOwnDay || n.HappensUntil == nil || until.Sub(from) > 48*time.Hour {
+		return ""
+	}
+	for _, found := range saidClock.FindAllStringSubmatch(line, -1) {
+		if !isClockOf(found, from) && !isClockOf(found, until) {
+			return found[0]
+		}
+	}
+	return ""
+}
+
+// readDay gives a day without a year the one that is nearest to an instant.
+func readDay(found []string, near time.Time) quantity.Date {
+	const halfYear = 183 * 24 * time.Hour
+	month, day := time.Month(readNumber(found[2]+found[5])), readNumber(found[3]+found[6])
+	year := readNumber(found[1] + found[4])
+	if year == 0 {
+		year = near.Add(-halfYear).Year()
+		if near.Sub(time.Date(year, month, day, 0, 0, 0, 0, quantity.Shanghai)) > halfYear {
+			year++
+		}
+	}
+	return quantity.DateOf(time.Date(year, month, day, 0, 0, 0, 0, quantity.Shanghai))
+}
+
+// isClockOf compares on a dial of twelve, because 下午 may stand elsewhere in the sentence.
+func isClockOf(found []string, t time.Time) bool {
+	hour, minute, _ := t.In(quantity.Shanghai).Clock()
+	said := readNumber(found[2] + found[3])
+	if found[4] != "" {
+		said = 30
+	}
+	return readNumber(found[1])%12 == hour%12 && said == minute
+}
+
+// readNumber reads figures, or Chinese numerals below a hundred. No words are 0.
+func readNumber(words string) (n int) {
+	if figures, err := strconv.Atoi(words); err == nil {
+		return figures
+	}
+	for _, r := range strings.ReplaceAll(words, "两", "二") {
+		if r == '十' {
+			n = max(n, 1) * 10
+		} else {
+			n += strings.IndexRune("零一二三四五六七八九", r) / len("零")
+		}
+	}
+	return n
+}
