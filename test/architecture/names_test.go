@@ -12,7 +12,7 @@ import (
 var oneName = map[string]*regexp.Regexp{
 	"意愿征询": regexp.MustCompile(`意愿(调查|表决|投票|征集)|[这本]次调查`),
 	"征询表":  regexp.MustCompile(`征询意见表|意见征询表|征求意见表`),
-	"公告":   regexp.MustCompile(`撤销通告`),
+	"公告":   regexp.MustCompile(`撤销通告|海报|张贴稿`),
 	"选填":   regexp.MustCompile(`可不填）|（可选）|非必填`),
 }
 

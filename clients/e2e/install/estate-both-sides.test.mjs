@@ -352,7 +352,7 @@ async function holdVote(stage, ballots, owner, castOwn) {
   await doStep('起草结果公示')
   await press('发布公示')
   await forResidents(async () => {
-    const sheet = await download('打印张贴')
+    const sheet = await download('打印公告')
     for (const words of ['83.33%', '参与情况表']) assertPrinted(sheet, words)
   })
   await readPublicity(owner, /83\.33%/, stage + '-result')

@@ -67,7 +67,7 @@ test('a notice goes to a colleague for review, and back for publishing', async (
   await click(author, '发布')
   await savePicture(author, 'second-person-publish')
   await click(author, '确认发布')
-  await author.getByRole('button', { name: '打印张贴' }).waitFor()
+  await author.getByRole('button', { name: '打印公告' }).waitFor()
 
   await author.getByRole('link', { name: '更正', exact: true }).click()
   await author.getByLabel('更正原因').fill('周六有雨')

@@ -31,7 +31,7 @@ test('owners read their share, vote, and are asked for that share', async (t) =>
   await dialog.getByText('24:00').waitFor()
   await inspect(page, 'financing-publish')
   await send('确认发布')
-  assert.ok(squeeze(await download(page, '打印张贴公示')).includes(squeeze(OWN_PART)))
+  assert.ok(squeeze(await download(page, '打印公示')).includes(squeeze(OWN_PART)))
   await inspect(page, 'financing-scheme')
 
   const scheme = page.url().split('/').pop()
@@ -60,7 +60,7 @@ test('owners read their share, vote, and are asked for that share', async (t) =>
   await page.getByRole('img', { name: '打印预览，第 2 页' }).waitFor()
   await inspect(page, 'financing-result-notice')
   await click('发布公示')
-  assert.match(squeeze(await download(page, '打印张贴')), /同意990\.00%.*不同意110\.00%.*公示期到.*参与情况表/)
+  assert.match(squeeze(await download(page, '打印公告')), /同意990\.00%.*不同意110\.00%.*公示期到.*参与情况表/)
   await page.getByText('同意：9 户，占参与户数的 90.00%').waitFor()
 
   await at('street', `/funds/estate/${estate.id}?do=new_collection&scheme=${scheme}`)

@@ -27,7 +27,7 @@ test('a notice needs an audience, and the whole street is seen before it is sent
   await click('发布公示')
   await dialog.getByText(/石岭小区，共 \d+ 套/).waitFor()
   await send('确认发布')
-  const [file] = await Promise.all([page.waitForEvent('download'), click('打印张贴')])
+  const [file] = await Promise.all([page.waitForEvent('download'), click('打印公告')])
   const printed = execFileSync('pdftotext', ['-raw', await file.path(), '-']).toString()
   assert.match(printed.replace(/\s/g, ''), /鼓街办发〔2026〕12号石岭小区.*附件1份/)
 })

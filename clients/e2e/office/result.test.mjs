@@ -73,7 +73,7 @@ test('the result is sealed early, printed and posted', async () => {
   await page.getByRole('link', { name: '起草结果公示' }).click()
   await page.getByRole('img', { name: '打印预览，第 1 页' }).waitFor()
   await page.getByRole('button', { name: '发布公示' }).click()
-  await page.getByRole('button', { name: '打印张贴' }).waitFor()
+  await page.getByRole('button', { name: '打印公告' }).waitFor()
   await page.goto(result)
   await page.getByRole('link', { name: '查看结果公示' }).waitFor()
   assert.equal(await page.locator('main .acts .go').count(), 0)

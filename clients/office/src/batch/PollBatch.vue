@@ -58,7 +58,6 @@ const DONE_HINTS: Partial<Record<PollAction, string>> = {
     </template>
     <template #after="{ done }">
       <PrintBatch v-if="action === 'extend'" paper="notices" :estates="done" />
-      <PrintBatch v-if="action === 'close'" paper="results" :estates="done" />
     </template>
   </BatchDialog>
 </template>

@@ -1,4 +1,4 @@
-import { api } from '../api/client'
+import { api, type Schema } from '../api/client'
 import { saveBlob } from '../api/files'
 import { downloadPapers } from '../papers/printPapers'
 import { dateOf } from '../words'
@@ -19,6 +19,8 @@ import type { Part } from './joinPdfs'
 import { isPosted } from './notices'
 import { findRunningSurvey } from './surveys'
 
+type Check = Schema['DoorsPrintCheck']
+
 interface Sheet {
   id: string
   title: string
@@ -30,7 +32,7 @@ interface Sheet {
 interface Source {
   find: (page: EstatePage) => Sheet[] | Promise<Sheet[]>
   load: (id: string) => Promise<Blob>
-  check?: (id: string) => Promise<{ papers: number; warnings: { message: string }[] }>
+  check?: (id: string) => Promise<Check>
 }
 
 interface Paper extends Source {
@@ -111,24 +113,31 @@ async function findSheets(source: Source | undefined, page: EstatePage): Promise
   return source ? (await source.find(page)).map((sheet) => ({ ...sheet, source })) : []
 }
 
-/** Downloads each estate's own paper, and saves them as one file in the order of the list. */
-export function newPrintBatch(paper: Paper): Batch {
+/** Forms of half a page share a sheet with the next estate's. */
+function describeSheets({ papers, pages, half_page }: Check): string {
+  return `，${papers} 份，${half_page ? papers / 2 : pages} 张`
+}
+
+/** Downloads each estate's own paper, saves them as one file in the order of the list, and reports its sheets. */
+export function newPrintBatch(paper: Paper, report: (sheets: number) => void): Batch {
   const files = new Map<string, Part[]>()
 
   async function plan(page: EstatePage): Promise<Plan> {
     const found = [...(await findSheets(paper, page)), ...(await findSheets(paper.also, page))]
     if (!found.length) return { note: paper.none }
     files.set(page.estate.id, [])
-    const checks = await Promise.all(found.flatMap(({ id, source }) => source.check?.(id) ?? []))
-    const papers = checks.reduce((sum, check) => sum + check.papers, 0)
-    const warnings = checks.flatMap((check) => check.warnings.map(({ message }) => message))
+    const checks = await Promise.all(found.map(async ({ id, source }) => source.check?.(id)))
+    const warnings = checks.flatMap((check) => check?.warnings.map(({ message }) => message) ?? [])
 
     async function run(): Promise<void> {
       const own: Part[] = []
-      for (const { id, source, copies = 1 } of found) own.push({ file: await source.load(id), copies })
+      for (const [i, { id, source, copies = 1 }] of found.entries()) {
+        const halves = checks[i]?.half_page ? checks[i].papers : undefined
+        own.push({ file: await source.load(id), copies, halves })
+      }
       files.set(page.estate.id, own)
     }
-    const note = joinTitles(found) + (papers ? `，${papers} 张` : '')
+    const note = joinTitles(found) + checks.map((check) => (check ? describeSheets(check) : '')).join('')
     return { note, warnings: [...warnings, ...found.flatMap((one) => one.caveat_text || [])], run }
   }
 
@@ -136,7 +145,9 @@ export function newPrintBatch(paper: Paper): Batch {
     const { joinPdfs } = await import('./joinPdfs')
     const ready = [...files.values()].filter((own) => own.length)
     const name = `${ready.length}个小区的${paper.words}${dateOf()}`
-    saveBlob(await joinPdfs(ready.flat(), name), name + '（请单面打印）.pdf')
+    const { file, pages } = await joinPdfs(ready.flat(), name)
+    saveBlob(file, `${name}（共${pages}张，请单面打印）.pdf`)
+    report(pages)
   }
 
   return { plan: planByPage(plan), finish }

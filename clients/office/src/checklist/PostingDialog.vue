@@ -14,7 +14,6 @@ import { loadNotice, tick, type Line, type Owner } from './checklist'
 // Prints the notice, and records that it hangs. After the end it only shows the photos.
 const props = defineProps<{ id: string; of: Owner; line: Line }>()
 const emit = defineEmits<{ close: [] }>()
-const sheet = props.of === 'motions' ? '公告' : '海报'
 const places = ref<number | ''>('')
 const photos = ref<File[]>([])
 const stored = computed(
@@ -40,9 +39,9 @@ const untick = useAction(async () => {
     :run="record"
     @close="emit('close')"
   >
-    <p class="w">{{ sheet }}上写明了怎样参加。请打印后贴到每个单元门口，并拍照留存。</p>
+    <p class="w">公告上写明了怎样参加。请打印后贴到每个单元门口，并拍照留存。</p>
     <p class="w">
-      <DownloadButton :name="sheet + '.pdf'" :load="() => loadNotice(of, id)">打印{{ sheet }}</DownloadButton>
+      <DownloadButton name="公告.pdf" :load="() => loadNotice(of, id)">打印公告</DownloadButton>
     </p>
     <UnreleasedNote in-dialog />
     <label>贴了几处（选填）<input v-model.number="places" type="number" min="1" max="999" /></label>

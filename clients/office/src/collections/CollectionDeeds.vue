@@ -3,6 +3,8 @@ import { ref } from 'vue'
 import { useRouter } from 'vue-router'
 import { api, want } from '../api/client'
 import { saveFile } from '../api/files'
+import { useQuery } from '../api/query'
+import ActionNote from '../parts/ActionNote.vue'
 import DateField from '../parts/DateField.vue'
 import DeedButton from '../parts/DeedButton.vue'
 import DownloadButton from '../parts/DownloadButton.vue'
@@ -38,6 +40,11 @@ async function changeStage(verb: keyof typeof ENDS | 'reopen' | 'continue', reas
   emit('changed')
 }
 const building = ref('')
+const sheets = useQuery(async () => {
+  if (!building.value) return null
+  const file = await want(loadSlips(c.id, { building: building.value }))
+  return (await import('../batch/joinPdfs')).countPages(file as unknown as Blob)
+})
 const printBuilding = (): Promise<void> =>
   saveFile(loadSlips(c.id, { building: building.value }), building.value + '交款通知单.pdf')
 </script>
@@ -73,6 +80,10 @@ const printBuilding = (): Promise<void> =>
             <option v-for="b in c.buildings" :key="b.building">{{ b.building }}</option>
           </select>
         </label>
+        <ActionNote class="w" :refused="sheets.failed.value" />
+        <p v-if="sheets.data.value && !sheets.loading.value" class="w">
+          共 {{ sheets.data.value }} 张 A4 纸，单面打印。
+        </p>
       </FormButton>
     </MenuButton>
     <MenuButton :words="c.paused ? '结束或取消' : '更多'">

@@ -37,7 +37,7 @@ const loadResult = () =>
     >
   </template>
   <DownloadButton
-    v-if="motion.status === 'closed' && motion.allowed.includes('export_result')"
+    v-if="motion.status === 'closed' && !isPoll(motion) && motion.allowed.includes('export_result')"
     :name="motion.title + '结果公告.pdf'"
     :load="loadResult"
   >

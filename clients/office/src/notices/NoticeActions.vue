@@ -48,7 +48,7 @@ async function withdraw(reason: string) {
   <RouterLink v-if="may('edit')" class="button" :class="{ go: !mayReview && !mayPublish }" :to="`/notices/${notice.id}/draft`">修改草稿</RouterLink>
   <RouterLink v-if="may('revise') && notice.kind !== 'publicity'" class="button" :to="correction">更正</RouterLink>
   <MenuButton words="打印">
-    <button v-if="isPublic && mayReview" :disabled="print.busy.value" @click="print.run">打印张贴</button>
+    <button v-if="isPublic && mayReview" :disabled="print.busy.value" @click="print.run">打印公告</button>
     <button v-if="notice.kind === 'publicity' && isPublic" :disabled="statement.busy.value" @click="statement.run">打印公示情况</button>
   </MenuButton>
   <MenuButton words="更多">
@@ -57,7 +57,7 @@ async function withdraw(reason: string) {
   </MenuButton>
   <button v-if="mayReview" class="go" :disabled="review.busy.value" @click="review.run">审核通过，可以发布</button>
   <button v-else-if="mayPublish" class="go" @click="asked = 'publish'">发布</button>
-  <button v-else-if="isPublic" class="go" :disabled="print.busy.value" @click="print.run">打印张贴</button>
+  <button v-else-if="isPublic" class="go" :disabled="print.busy.value" @click="print.run">打印公告</button>
   <PublishDialog v-if="asked === 'publish'" :title="notice.title" :audience="notice.audience" :building-ids="notice.building_ids" :run="publish" @close="asked = ''">
     <NoticeText :html="notice.html" />
   </PublishDialog>

@@ -13,10 +13,16 @@ const printsToo = defineModel<boolean>({ required: true })
   <PublishDialog :title="draft.title" :audience="draft.audience" :building-ids="draft.building_ids" :run="run">
     <template #above>
       <p v-if="warning" class="told">{{ warning }}</p>
-      <TextWarnings :title="draft.title" :body="draft.body" :from="draft.from" :until="draft.until" />
+      <TextWarnings
+        :title="draft.title"
+        :body="draft.body"
+        :from="draft.from"
+        :until="draft.until"
+        :is-time-told="!!warning"
+      />
       <slot />
       <div class="ticks">
-        <label><input v-model="printsToo" type="checkbox" /> 同时下载张贴稿</label>
+        <label><input v-model="printsToo" type="checkbox" /> 同时下载公告</label>
       </div>
     </template>
     <p class="soft">

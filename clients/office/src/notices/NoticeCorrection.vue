@@ -14,6 +14,7 @@ import { formatTimes, toPrint } from './kinds'
 import NoticeConfirmation from './NoticeConfirmation.vue'
 import NoticeEditor from './NoticeEditor.vue'
 import NoticeFiles from './NoticeFiles.vue'
+import { withoutTimeLines } from './templates'
 import TextWarnings from './TextWarnings.vue'
 import { useEditor } from './useEditor'
 
@@ -33,6 +34,7 @@ const stored = useQuery(async () => {
   const { from, until } = revision?.from ? revision : notice
   const fixed = { kind, subject, publicity_days, audience, building_ids }
   Object.assign(draft, fixed, { title, reference, body, file_ids: [...file_ids], from, until })
+  draft.body = withoutTimeLines(draft)
   reason.value = revision?.reason ?? ''
   earlierTimes.value = [...notice.versions, { from, until }]
   kept.open()
@@ -41,7 +43,7 @@ const stored = useQuery(async () => {
 const notice = computed(() => stored.data.value!)
 
 const isMoved = computed(() => formatTimes(draft) !== formatTimes(notice.value))
-const readText = (of: typeof draft) => JSON.stringify([of.title, of.reference || '', of.body, of.file_ids])
+const readText = (of: typeof draft) => JSON.stringify([of.title, of.reference || '', withoutTimeLines(of), of.file_ids])
 const lacking = computed((): string => {
   if (!stored.data.value) return ''
   if (!isMoved.value && readText(draft) === readText(notice.value) && !notice.value.revision) return '还没有改动。'
@@ -89,6 +91,7 @@ async function send(): Promise<void> {
         :body="draft.body"
         :from="draft.from"
         :until="draft.until"
+        :is-time-told="!!oldTimesWarning"
         @tidied="draft.body = $event"
       />
     </template>

@@ -21,7 +21,7 @@ import NoticeEditor from './NoticeEditor.vue'
 import NoticePoster from './NoticePoster.vue'
 import { loadOrigin } from './origin'
 import TemplatePicker from './TemplatePicker.vue'
-import { fillTemplate, isKindSaid, PURPOSES, type Purpose } from './templates'
+import { fillTemplate, isKindSaid, PURPOSES, withoutTimeLines, type Purpose } from './templates'
 import TextWarnings from './TextWarnings.vue'
 import NoticeFiles from './NoticeFiles.vue'
 import { useEditor } from './useEditor'
@@ -67,6 +67,7 @@ const stored = useQuery(async () => {
     const { kind, subject, about, audience, title, reference, body, from, until, file_ids, picture_id, pinned, urgent, neighbours, building_ids } = notice
     const publicity_days = notice.publicity_days ?? proposeDays(terms.value, subject)
     Object.assign(draft, { kind, subject, about, audience, title, reference, body, publicity_days, from, until, file_ids, picture_id, pinned, urgent, neighbours, building_ids })
+    draft.body = withoutTimeLines(draft)
     isSaid.value = isKindSaid(draft)
     earlierTimes.value = [{ from, until }]
   } else await begin({ type: own.type as Audience['type'], id: own.code })
@@ -139,7 +140,7 @@ const refused = computed(() => check.refused.value ?? save.refused.value ?? disc
     </PageHead>
     <ActionNote class="note" :refused="refused" />
     <p v-if="oldTimesWarning && !confirming" class="told note" role="status">{{ oldTimesWarning }}</p>
-    <TextWarnings v-if="!confirming" :title="draft.title" :body="draft.body" :from="body.from" :until="body.until" @tidied="draft.body = $event" />
+    <TextWarnings v-if="!confirming" :title="draft.title" :body="draft.body" :from="body.from" :until="body.until" :is-time-told="!!oldTimesWarning" @tidied="draft.body = $event" />
     <KeptNote :kept="kept" />
     <NoticeEditor :key="kept.turn" :model-value="draft" :own="stored.data.value" :terms="terms" :reach="reach" :refused="refused" :asks-kind="!isSaid && purpose === 'blank'" @typed="isTemplateText = false">
       <template v-if="offersTemplates" #first>

@@ -1,10 +1,10 @@
 <script setup lang="ts">
-import { onScopeDispose, ref, watch } from 'vue'
+import { computed, onScopeDispose, ref, watch } from 'vue'
 import { api, want } from '../api/client'
 import { useQuery } from '../api/query'
 
 // What of a notice will not reach its reader as it was meant, checked while it is typed.
-const props = defineProps<{ title: string; body: string; from?: string; until?: string }>()
+const props = defineProps<{ title: string; body: string; from?: string; until?: string; isTimeTold?: boolean }>()
 // tidied: the text as it will be stored, where pasted rows have become a table.
 const emit = defineEmits<{ tidied: [body: string] }>()
 const PAUSE = 300 // milliseconds after the last key
@@ -18,17 +18,25 @@ watch(props, () => {
 onScopeDispose(() => clearTimeout(timer))
 
 const found = useQuery(async () => {
-  const body = text.value
+  const { title, body: words, from, until } = text.value
+  const body = { title, body: words, from, until }
   if (!body.title && !body.body) return []
   const checked = await want(api.POST('/api/v1/staff/notice-checks', { body }))
   if (checked.body !== body.body && body.body === props.body) emit('tidied', checked.body)
   return checked.warnings
 })
+
+// The editor itself shows what a text repeats, with a button that removes it.
+const warnings = computed(() =>
+  (found.data.value ?? []).filter(
+    ({ code }) => !code.startsWith('repeats_') && !(code === 'time_differs' && props.isTimeTold),
+  ),
+)
 </script>
 
 <template>
-  <div v-if="found.data.value?.length" class="warnings" role="status">
-    <p v-for="warning in found.data.value" :key="warning.code" class="told">{{ warning.message }}</p>
+  <div v-if="warnings.length" class="warnings" role="status">
+    <p v-for="warning in warnings" :key="warning.code" class="told">{{ warning.message }}</p>
   </div>
 </template>
 

@@ -25,6 +25,8 @@ type Template = Pick<NoticeDraft, 'kind' | 'subject'> & { title: string; paragra
 
 export const factsOf = ({ audience, from, until }: NoticeDraft): Facts => ({ place: audience.label, from, until })
 
+const LABELLED = /^\s*(?!原)[^：:，。]{1,12}[：:]\s*(.+?)[。；\s]*$/
+
 const blank = (what: string): string => `【请填写：${what}】`
 export const listBlanks = (text: string): string[] => [...new Set(text.match(/【请(填写|选择)：[^【】\n]*】/g))]
 
@@ -72,7 +74,7 @@ function listTemplates(facts: Facts): Record<Exclude<Purpose, 'blank'>, Template
       paragraphs: [
         greeting,
         `因${blank('停水原因')}，需暂停供水，现将有关事项通知如下。`,
-        `停水时间：${period}\n停水范围：${place}`,
+        `停水范围：${place}`,
         '请提前储水，停水期间关好水龙头和热水器。恢复供水初期，水可能短时浑浊，请放清后再用。',
         apology,
         contact,
@@ -84,7 +86,7 @@ function listTemplates(facts: Facts): Record<Exclude<Purpose, 'blank'>, Template
       paragraphs: [
         greeting,
         `因${blank('停电原因')}，需暂停供电，现将有关事项通知如下。`,
-        `停电时间：${period}\n停电范围：${place}`,
+        `停电范围：${place}`,
         '请提前关闭电器，临近停电时不要乘坐电梯。家中使用制氧机等医疗设备的，请提前与社区联系。',
         apology,
         contact,
@@ -136,6 +138,15 @@ const listLines = (facts: Facts): string[] =>
   Object.values(listTemplates(facts)).flatMap((template) =>
     [template.title, ...template.paragraphs].join('\n').split('\n'),
   )
+
+/** Removes the labelled lines of an outage's text that say its period, which is edited in its fields alone. */
+export function withoutTimeLines({ kind, body, from, until }: NoticeDraft): string {
+  if (kind !== 'outage') return body
+  const periods = [formatPeriod({ from, until }), formatCall({ from, until })]
+  const saysPeriod = (line: string): boolean => periods.includes(LABELLED.exec(line)?.[1] ?? '')
+  const lines = body.split('\n').filter((line) => !saysPeriod(line))
+  return lines.join('\n').replace(/\n{3,}/g, '\n\n') || body
+}
 
 /** Puts another period into a text wherever the old one stands, and another place into a template's unedited lines. */
 export function updateText(text: string, before: Facts, after: Facts): string {

@@ -6,7 +6,7 @@ import { useQuery } from '../api/query'
 import ActionNote from '../parts/ActionNote.vue'
 import FormDialog from '../parts/FormDialog.vue'
 import ProgressLine from '../parts/ProgressLine.vue'
-import { paperOf } from '../polls/poll'
+import { isPoll, paperOf } from '../polls/poll'
 import UnreleasedNote from '../system/UnreleasedNote.vue'
 import { count } from '../words'
 import { downloadPapers, type PrintScope } from './printPapers'
@@ -35,6 +35,11 @@ const check = useQuery(() =>
   want(api.GET('/api/v1/staff/motions/{id}/print-check', { params: { path, query: scope.value } })),
 )
 const total = computed(() => check.data.value?.papers ?? 0)
+const contents = computed((): string => {
+  const papers = `${paper} ${count(total.value)} 份`
+  if (check.data.value?.half_page) return `${papers}，每份半页，请沿虚线裁开。`
+  return isPoll(props.motion) ? `${papers}。` : `内有${papers}和各单元的签名表。`
+})
 const done = ref<number>()
 
 async function print() {
@@ -72,13 +77,17 @@ async function print() {
       </label>
     </template>
     <ActionNote class="w" :refused="check.failed.value ?? plan.failed.value" />
-    <p v-if="total" class="w">共 {{ count(total) }} 张，A4 单面打印。补打的票编号不同，原票仍可录入，每户只计一票。</p>
+    <p v-if="total && !check.loading.value" class="w">
+      共 {{ count(check.data.value!.pages) }} 张 A4 纸，单面打印。{{ contents }}补打的{{
+        paper
+      }}编号不同，原来的仍可录入，每户只计一份。
+    </p>
     <UnreleasedNote in-dialog />
     <p v-for="warning in check.data.value?.warnings" :key="warning.message" class="told w">{{ warning.message }}</p>
     <ProgressLine
       v-if="done !== undefined"
       class="w"
-      :label="`已生成 ${done} / ${total} 张`"
+      :label="`已生成 ${done} / ${total} 份`"
       :done="done"
       :total="total"
     />

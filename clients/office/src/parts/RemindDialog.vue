@@ -30,7 +30,7 @@ function copy() {
   copied.value = document.execCommand('copy') // navigator.clipboard exists only over HTTPS
 }
 const list = useAction(() => saveFile(api.GET(`/api/v1/staff/${props.of}/{id}/reminders.xlsx`, { params, parseAs: 'blob' }), '未参加名单.xlsx'))
-const poster = useAction(() => saveFile(api.GET(`/api/v1/staff/${props.of}/{id}/poster.pdf`, { params, parseAs: 'blob' }), '海报.pdf'))
+const poster = useAction(() => saveFile(api.GET(`/api/v1/staff/${props.of}/{id}/poster.pdf`, { params, parseAs: 'blob' }), '公告.pdf'))
 </script>
 
 <template>
@@ -45,7 +45,7 @@ const poster = useAction(() => saveFile(api.GET(`/api/v1/staff/${props.of}/{id}/
     </LoadState>
     <p class="ends">
       <button @click="$emit('close')">关闭</button>
-      <button :disabled="poster.busy.value" @click="poster.run">打印海报</button>
+      <button :disabled="poster.busy.value" @click="poster.run">打印公告</button>
       <button :disabled="list.busy.value" @click="list.run">下载名单</button>
       <button class="go" :disabled="!kit.data.value" @click="copy">复制</button>
     </p>

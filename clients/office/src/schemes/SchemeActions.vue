@@ -56,7 +56,7 @@ const publicityStep = computed(() => {
     <button v-if="!scheme.published_at" class="go" :disabled="!scheme.contents.length" @click="confirming = true">公布并公示</button>
     <RouterLink v-else-if="!isPosted" class="button go" :to="publicityStep.link">{{ publicityStep.words }}</RouterLink>
     <RouterLink v-else-if="needsVote" class="button" :class="{ go: !isBeingShown }" :to="voteLink">发起方案表决</RouterLink>
-    <DownloadButton v-if="isBeingShown" class="go" :name="scheme.title + '公示.pdf'" :load="loadPoster">打印张贴公示</DownloadButton>
+    <DownloadButton v-if="isBeingShown" class="go" :name="scheme.title + '公示.pdf'" :load="loadPoster">打印公示</DownloadButton>
   </template>
   <SchemePublish v-if="confirming" :scheme="scheme" @close="confirming = false" @published="$emit('changed')" />
   <SchemeVote v-if="naming" :id="scheme.id" @close="naming = false" @named="$emit('changed')" />

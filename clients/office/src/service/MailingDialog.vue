@@ -1,11 +1,13 @@
 <script setup lang="ts">
 import { computed, reactive, ref } from 'vue'
+import { api, want } from '../api/client'
 import { saveBlob } from '../api/files'
 import { useQuery } from '../api/query'
 import { downloadLetters } from '../papers/printPapers'
 import ActionNote from '../parts/ActionNote.vue'
 import FormDialog from '../parts/FormDialog.vue'
 import ProgressLine from '../parts/ProgressLine.vue'
+import { paperOf } from '../polls/poll'
 import UnreleasedNote from '../system/UnreleasedNote.vue'
 import { loadRecipients, type Motion } from './service'
 
@@ -15,6 +17,11 @@ defineEmits<{ close: [] }>()
 const recipients = useQuery(() => loadRecipients(props.motion.id, props.voterId))
 const all = computed(() => recipients.data.value ?? [])
 const total = computed(() => all.value.reduce((sum, r) => sum + r.letters, 0))
+const check = useQuery(() => {
+  const params = { path: { id: props.motion.id }, query: { voter_id: props.voterId, by_post: true } }
+  return want(api.GET('/api/v1/staff/motions/{id}/print-check', { params }))
+})
+const pages = computed(() => check.data.value?.pages)
 const warnings = computed(() =>
   [
     { words: '没有通讯地址，须补录地址、另行送达或者公告', voters: all.value.filter((r) => !r.letters) },
@@ -39,11 +46,11 @@ async function print() {
 <template>
   <FormDialog title="打印邮寄材料" deed="生成 PDF" :run="print" @close="$emit('close')">
     <UnreleasedNote in-dialog />
-    <ActionNote class="w" :refused="recipients.failed.value" />
+    <ActionNote class="w" :refused="recipients.failed.value ?? check.failed.value" />
     <p v-if="total" class="w">
-      共 {{ total }} 封{{
-        voterId ? '' : '，寄给不住在本小区、尚未送达的业主'
-      }}。每封有地址页和表决票，单面、双面打印均可。
+      共 {{ total }} 封{{ voterId ? '' : '，寄给不住在本小区、尚未送达的业主' }}。每封有地址页和{{
+        paperOf(motion)
+      }}。<template v-if="pages">单面打印共 {{ pages }} 张，双面打印共 {{ pages / 2 }} 张。</template>
     </p>
     <p v-else-if="recipients.data.value" class="w">没有可以寄出的信。居住情况和通讯地址可在房屋页面补录。</p>
     <p v-for="{ words, voters } in warnings" :key="words" class="told w" role="region" :aria-label="words" tabindex="0">

@@ -21,6 +21,6 @@ async function extend() {
   <FormDialog title="延长填写时间" deed="延长" :run="extend" @close="$emit('close')">
     <label class="w">延长原因（向住户公布）<input v-model="reason" required maxlength="200" /></label>
     <DateField v-model="until" time class="w" label="新的截止时间" />
-    <p class="w soft">尚未填写的住户可在手机端的“消息”中查看。已张贴的海报请重新打印。</p>
+    <p class="w soft">尚未填写的住户可在手机端的“消息”中查看。已张贴的公告请重新打印。</p>
   </FormDialog>
 </template>
