@@ -2450,7 +2450,8 @@ CREATE TABLE sheets (
   area_code VARCHAR(12) NOT NULL,
   printed_by CHAR(26) NOT NULL,
   printed_at DATETIME(3) NOT NULL,
-  is_enlarged BOOLEAN NOT NULL DEFAULT FALSE
+  is_enlarged BOOLEAN NOT NULL DEFAULT FALSE,
+  is_short BOOLEAN NOT NULL DEFAULT FALSE
 );
 CREATE UNIQUE INDEX sheets_code ON sheets (code);
 
