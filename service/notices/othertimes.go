@@ -15,9 +15,10 @@ import (
 const number = `(\d{1,2}|[一二三]?十[一二三四五六七八九]?|[一二两三四五六七八九])`
 
 var (
-	saidDay   = regexp.MustCompile(`(?:(\d{4}) ?年 ?)?` + number + ` ?月 ?` + number + ` ?[日号]|(\d{4})[-./](\d\d?)[-./](\d\d?)`)
-	saidClock = regexp.MustCompile(`(\d{1,2})(?:[:：](\d\d)|[点时](?:(\d{1,2})分?|(半))?)`)
-	timeLabel = regexp.MustCompile(`(时间|时段|日期)$`)
+	saidDay    = regexp.MustCompile(`(?:(\d{4}) ?年 ?)?` + number + ` ?月 ?` + number + ` ?[日号]|(\d{4})[-./](\d\d?)[-./](\d\d?)`)
+	saidClock  = regexp.MustCompile(`(\d{1,2})(?:[:：](\d\d)|[点时](?:(\d{1,2})分?|(半))?)`)
+	formerPlan = regexp.MustCompile(`原(定|计划|时间)[^，。；改延推现]*`)
+	timeLabel  = regexp.MustCompile(`(时间|时段|日期)$`)
 )
 
 // warnOfOtherTimes warns where the text names a day or an hour that the notice's own times do not have.
@@ -38,9 +39,10 @@ func findOtherTime(line string, n *model.Notice, today quantity.Date) string {
 	if end := n.HappeningEnd(); end != nil {
 		until = *end
 	}
+	line = formerPlan.ReplaceAllString(line, "")
 	label, _ := document.SplitLabel(line)
 	isTimeLine := timeLabel.MatchString(label)
-	if strings.HasPrefix(line, "原") || closingDate.FindString(line) == line {
+	if closingDate.FindString(line) == line {
 		return ""
 	}
 	days := saidDay.FindAllStringSubmatch(line, -1)

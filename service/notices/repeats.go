@@ -12,6 +12,7 @@ var (
 		`(社区|居民委员会|居委会|街道办?|办事处|人民政府|办公室)([（(].{1,2}[）)]|宣)?$`)
 	closingDate = regexp.MustCompile(`((发布)?日期[：:])?([\d〇○零一二三四五六七八九]{4}年[\d一二三四五六七八九十元]{1,2}月` +
 		`([\d一二三四五六七八九十]{1,3}[日号])?|\d{4}[-./]\d\d?[-./]\d\d?|\d\d?月\d\d?日)$`)
+	request     = regexp.MustCompile(`请|联系|咨询|交到|感谢`)
 	sentenceEnd = regexp.MustCompile(`[。！!\d]$|^特此`)
 )
 
@@ -61,7 +62,7 @@ func findSignature(lines []string, knownIssuer string) (issuer, date string) {
 			issuer = before
 			before = lines[i-2]
 		}
-		isOffice := issuer != "" && (issuer == knownIssuer || officeLine.MatchString(issuer))
+		isOffice := issuer != "" && (issuer == knownIssuer || officeLine.MatchString(issuer) && !request.MatchString(issuer))
 		if isOffice && (isLast || date != "") && !strings.HasSuffix(before, "：") {
 			return issuer, date
 		}

@@ -23,7 +23,7 @@ func TestAPollSaysWhatItIsAboutAndThatItCostsNothing(t *testing.T) {
 		sheet := d.Get(d.clerk, d.path+"/notice.pdf")
 		wantPrinted(t, sheet, "临江里改造意愿征询"+question+works+document.NoMoney, "临江路18号", "19900000100")
 		ballots := d.Post(d.clerk, staffAPI+"sheets/print", object{"motion_ids": []string{d.motion}})
-		wantPrinted(t, ballots, "临江里征询表"+document.NoMoney, works, question)
+		wantPrinted(t, ballots, "临江里改造意愿征询表", question+works+document.NoMoney, "临江路18号")
 		group := d.Get(d.clerk, d.path+"/kit").Want(200).Text("text")
 		if !strings.HasPrefix(group, strings.Join([]string{"【临江里改造意愿征询】", question, works, document.NoMoney}, "\n")) {
 			t.Errorf("the group is told: %s", group)

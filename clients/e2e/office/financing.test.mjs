@@ -3,6 +3,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { bind, makePerson, phone } from '../phone/world.mjs'
 import { deskOf } from './desk.mjs'
+import { choose } from './menus.mjs'
 import { call, logIn } from './staff.mjs'
 import { download, fill, inspect, makeEstate, today } from './tasks.mjs'
 
@@ -38,6 +39,13 @@ test('owners read their share, vote, and are asked for that share', async (t) =>
   const time = { opens_at: new Date(Date.now() - 60_000), closes_at: new Date(Date.now() + 86_400_000) }
   const vote = await call(token, 'POST', `/schemes/${scheme}/motion`, { kind: 'ordinary', door_list: true, ...time })
   await call(token, 'POST', `/motions/${vote.id}/publish`)
+  await at('street', '/motions/' + vote.id)
+  await choose(page, '打印', '打印表决票')
+  await dialog.getByText('共 14 张 A4 纸').waitFor() // twelve homes in two stairwells
+  await inspect(page, 'financing-print')
+  const ballots = await download(page, '生成 PDF')
+  assert.equal(ballots.match(/第1页\/共1页/g).length, 14)
+  assert.equal(squeeze(ballots).match(/660,000|66万/g).length, 12)
   const resident = await phone(t, openid)
   await resident.go('home/index')
   await resident.tap('去投票')

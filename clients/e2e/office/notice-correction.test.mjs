@@ -103,3 +103,19 @@ test("a correction in a stale tab does not undo a colleague's", async () => {
   const { body, from, version } = await call(token, 'GET', path)
   assert.deepEqual([body, from, version], ['请不要乘电梯。', on(2).from, 3])
 })
+
+test("an outage's time is not in its text, and another one typed there is warned of", async () => {
+  const times = { from: dayAhead(1) + 'T09:00:00+08:00', until: dayAhead(1) + 'T17:00:00+08:00' }
+  const day = `${dayAhead(1).slice(0, 4)}年${OLD}`
+  const body = `因检修停气。\n停气时间：${day} 09:00至${day} 17:00`
+  const draft = { kind: 'outage', audience: { type: 'estate', id: estate.id }, title: '停气通知', body, ...times }
+  const path = '/notices/' + (await call(token, 'POST', '/notices', draft)).id
+  await call(token, 'POST', path + '/publish')
+  const { page, dialog, click } = await at('street', path + '/correct')
+  assert.equal((await page.getByLabel('正文').innerText()).trim(), '因检修停气。')
+  await fill(page, { 更正原因: '改期', 正文: `因检修，${NEW}停气。` })
+  await page.getByText(`文中写着“${NEW}”`).waitFor()
+  await inspect(page, 'notice-other-time')
+  await click('发布更正')
+  await dialog.getByText(`文中写着“${NEW}”`).waitFor()
+})

@@ -137,7 +137,7 @@ test('one building is printed, and its scanned pile is split and grouped by code
   const desk = await at('street', path)
   await choose(desk.page, '打印', '打印表决票')
   await desk.dialog.getByLabel('楼栋').selectOption('1栋')
-  await desk.dialog.getByText(`共 ${voters.length} 张`).waitFor()
+  await desk.dialog.getByText(`表决票 ${voters.length} 份`).waitFor()
   await desk.page.route('**/sheets/print', (r) =>
     desk.dialog
       .getByRole('progressbar')

@@ -46,7 +46,7 @@ test('a clerk follows up a remark, and the ballot does not name the dead owner',
   const openPrinting = async () => {
     await at('street', '/motions/' + vote.id)
     await choose(page, '打印', '打印表决票')
-    await see('共 3 张')
+    await see('表决票 3 份')
   }
   await openPrinting()
   await see('备注提到去世')

@@ -97,8 +97,10 @@ test('absent owners get a letter each, and the numbers are scanned', async () =>
   await click('打印邮寄材料')
   await dialog.getByRole('region', { name: '没有通讯地址' }).getByText(door(EMPTY)).waitFor()
   await fill(dialog, { 寄回地址: '临江路1号临江社区居民委员会' })
+  await dialog.getByText('单面打印共 12 张').waitFor()
   await inspect(page, 'service-mailing')
   const pages = (await download(page, '生成 PDF')).split('\f').map(squeeze)
+  assert.equal(pages.filter(Boolean).length, 12)
   assert.match(pages[0], new RegExp('共5封.*没有通讯地址.*' + door(EMPTY)))
   for (const [i, room] of LET.entries()) {
     assert.match(pages[2 + 2 * i], new RegExp(`^${addressOf(room)}.*寄回地址：临江路1号`))

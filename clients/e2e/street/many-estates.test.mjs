@@ -110,8 +110,9 @@ test('a willingness vote is published and printed for thirty estates in at most 
   for (const name of NAMES) {
     const notice = notices.filter((text) => text.includes(name)).join()
     assert.ok(notice.includes(communityOf(name) + '居民委员会办公室'), notice)
-    assert.equal(ballots.filter((text) => text.includes(name + '改造意愿征询')).length, 3, name)
+    assert.equal(ballots.join().split(name + '改造意愿征询表').length - 1, 3, name)
   }
+  assert.equal(ballots.length, (3 * NAMES.length) / 2)
   const votes = await listOf('/motions')
   assert.deepEqual(
     votes.map((m) => [m.status, m.roll.heads]),
@@ -173,7 +174,7 @@ test('each estate has its own result, posted and printed at once', async () => {
   await click('打印')
   assert.deepEqual(
     (await printPages(page, '打印结果'))
-      .filter((text) => text.includes('结果公告'))
+      .filter((text) => text.includes('征询结果'))
       .map((text) => text.includes('未通过')),
     [false, true],
   )

@@ -29,9 +29,9 @@ export function findStrips(layout: Schema['BallotPage'][], pages: Page[], name: 
       width: width * scale,
       height: height * scale,
     }
-    // Home and owner are the first two lines beside the code.
+    // Home and owner are the first two lines beside the code; a poll's form has its home there in larger type.
     const codeTop = printed.code_y - printed.code_span * 0.75
-    return [{ name: 'owner', top: codeTop - 5, bottom: codeTop + 40 }, ...printed.bands]
+    return [{ name: 'owner', top: codeTop - 5, bottom: codeTop + 52 }, ...printed.bands]
       .filter((band) => band.name === name)
       .map(({ top, bottom }) => {
         const margin = Math.abs(bottom - printed.code_y) * (scanned ? 0.02 : 0.09)
