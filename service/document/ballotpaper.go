@@ -306,15 +306,7 @@ func (s *sheet) drawMotions(p Papers, v *PaperVoter) {
 	for i, m := range p.Motions {
 		s.drawHeading(m.heading())
 		page := s.pages
-		if !p.IsFullLength {
-			m = m.withoutRestated()
-		}
-		text, atBoxes := m.explanation()
-		if s.isTight {
-			s.drawPlain(text)
-		} else if text != "" {
-			s.drawParagraph(text)
-		}
+		atBoxes := s.drawExplanation(p, m)
 		ticking := s.lead() * 5
 		if atBoxes != "" { // three lines of the reserve are for the question
 			ticking += max(s.sizedHeight(s.size(), atBoxes+"\n"+m.Question)-3*s.lead(), 0)
@@ -360,6 +352,20 @@ func (s *sheet) drawMotions(p Papers, v *PaperVoter) {
 	if s.isFitting && s.pages > boxesPage { // no size may part the signature from the boxes
 		s.newPage()
 	}
+}
+
+// drawExplanation sets a motion's text, and returns the lines that stand at the boxes instead.
+func (s *sheet) drawExplanation(p Papers, m PaperMotion) string {
+	if !p.IsFullLength {
+		m = m.withoutRestated()
+	}
+	text, atBoxes := m.explanation()
+	if s.isTight {
+		s.drawPlain(text)
+	} else if text != "" {
+		s.drawParagraph(text)
+	}
+	return atBoxes
 }
 
 // drawYesOrNo sets the three boxes. Enlarged, they have their line to themselves.

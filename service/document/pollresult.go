@@ -5,7 +5,7 @@ import (
 	"strings"
 )
 
-// A pollResult is the one sheet on which a poll's result is posted: the verdict in large type, and its proof in the foot.
+// A pollResult is the posted sheet of a poll's result: the verdict in large type, and its proof in the foot.
 type pollResult struct{ *pollSheet }
 
 func (s *sheet) drawPollResult(r *Result) {

@@ -15,7 +15,8 @@ import (
 const number = `(\d{1,2}|[一二三]?十[一二三四五六七八九]?|[一二两三四五六七八九])`
 
 var (
-	saidDay    = regexp.MustCompile(`(?:(\d{4}) ?年 ?)?` + number + ` ?月 ?` + number + ` ?[日号]|(\d{4})[-./](\d\d?)[-./](\d\d?)`)
+	saidDay = regexp.MustCompile(`(?:(\d{4}) ?年 ?)?` + number + ` ?月 ?` + number + ` ?[日号]|` +
+		`(\d{4})[-./](\d\d?)[-./](\d\d?)`)
 	saidClock  = regexp.MustCompile(`(\d{1,2})(?:[:：](\d\d)|[点时](?:(\d{1,2})分?|(半))?)`)
 	formerPlan = regexp.MustCompile(`原(定|计划|时间)[^，。；改延推现]*`)
 	timeLabel  = regexp.MustCompile(`(时间|时段|日期)$`)
