@@ -26,10 +26,12 @@ before(async () => {
   await call(token, 'POST', `/motions/${motion.id}/publish`)
   const pdf = await call(token, 'POST', '/sheets/print', { motion_ids: [motion.id] })
   writeFileSync(join(folder, 'papers.pdf'), Buffer.from(pdf))
-  // One page a paper: that with its code, not the one with the rest of the words.
-  const pages = execFileSync('pdftotext', [join(folder, 'papers.pdf'), '-']).toString().split('\f')
-  const first = pages.flatMap((text, i) => (text.includes('交回截止') ? [String(i + 1)] : [])).slice(0, PAPERS)
-  for (const n of first) execFileSync('pdftoppm', ['-jpeg', '-r', '110', '-f', n, '-l', n, join(folder, 'papers.pdf'), join(folder, 'paper')])
+  // Two forms share a page, and are cut apart.
+  for (let i = 0; i < PAPERS; i++) {
+    const number = String(1 + Math.floor(i / 2))
+    const half = ['-r', '110', '-f', number, '-l', number, '-y', String((i % 2) * 643), '-H', '643']
+    execFileSync('pdftoppm', ['-jpeg', ...half, join(folder, 'papers.pdf'), join(folder, 'paper' + (100 + i))])
+  }
 })
 after(async () => {
   await browser?.close()
