@@ -6,18 +6,23 @@ import (
 	"gongdi/model/quantity"
 )
 
+// StaffEntries says how far a vote or poll rests on what staff entered.
+type StaffEntries struct {
+	Counted, Unscanned int // papers that count, without accepted answers
+	Replaced           int // answers from phones in whose place staff put a paper, or nothing
+	AllDenied          int // so far, whatever came of it
+}
+
 // PaperDoubts says how far a vote's papers can be checked, and what came of doubts about them.
 type PaperDoubts struct {
-	Counted, Unscanned int // papers at the seal
-	Denied, Struck     int // by the seal
-	DeniedLater        int
-	StruckLater        int
-	Replaced           int    // answers from phones in whose place staff put a paper, or nothing
-	Accepted           int64  // answers from phones that count because a clerk accepted them
-	ByInvolved         int    // let stand by two people, for want of an impartial one
-	PhoneAnswers       string // what became of waiting answers; empty without any
-	Challenges         []string
-	LastStruckOn       quantity.Date // of those struck later
+	StaffEntries
+	Denied, Struck int // by the seal
+	StruckLater    int
+	Accepted       int64  // answers from phones that count because a clerk accepted them
+	ByInvolved     int    // let stand by two people, for want of an impartial one
+	PhoneAnswers   string // what became of waiting answers; empty without any
+	Challenges     []string
+	LastStruckOn   quantity.Date // of those struck later
 }
 
 // describeStaffPapers says how much of a result rests on what staff entered.
@@ -28,7 +33,7 @@ func (r *Result) describeStaffPapers() string {
 		entered = "计入的回答中，%d份由工作人员按征询表录入"
 	}
 	return fmt.Sprintf(entered+"，其中%d份没有扫描件；手机作答被工作人员改录或撤回的%d份，录入后被业主否认的%d份。",
-		p.Counted, p.Unscanned, p.Replaced, p.Denied+p.DeniedLater)
+		p.Counted, p.Unscanned, p.Replaced, p.AllDenied)
 }
 
 func (r *Result) listDoubts() []fact {

@@ -183,7 +183,7 @@ func sealedPoll() Result {
 	r.Agree = figure(17)
 	r.Oppose = figure(2)
 	r.Abstain = figure(1)
-	r.Doubts = PaperDoubts{Counted: 8, Unscanned: 8, Accepted: 7, Replaced: 1, Denied: 1, DeniedLater: 1}
+	r.Doubts = PaperDoubts{StaffEntries: StaffEntries{Counted: 8, Unscanned: 8, Replaced: 1, AllDenied: 2}, Accepted: 7, Denied: 1}
 	r.Period.Sealed = r.Period.Closes.AddDate(0, 0, 13)
 	r.Signed = "2027-01-28"
 	r.ChainHead = strings.Repeat("9b04e6d1", 8)

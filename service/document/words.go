@@ -8,6 +8,7 @@ import (
 
 	"gongdi/model"
 	"gongdi/model/quantity"
+	"gongdi/model/rule/vote"
 )
 
 // A Ratio is the share that a rule asks for. Strict means more than it
@@ -42,10 +43,7 @@ func (r Ratio) leastNumber(base int64) int64 {
 	if r.Den < 1 {
 		return 0
 	}
-	if r.Strict {
-		return base*r.Num/r.Den + 1
-	}
-	return (base*r.Num + r.Den - 1) / r.Den
+	return vote.Fraction{Num: r.Num, Den: r.Den, Strict: r.Strict}.Least(base)
 }
 
 var digits = []string{"", "一", "二", "三", "四", "五", "六", "七", "八", "九"}

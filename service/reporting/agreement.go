@@ -162,14 +162,14 @@ func (s *Service) describePhoneAnswers(ctx context.Context, title string, f answ
 
 // readEntriesPart says how far each of an estate's votes and polls rests on what staff entered.
 func (s *Service) readEntriesPart(ctx context.Context, votes []*figures) (document.ReportPart, error) {
-	part := document.ReportPart{Title: "工作人员录入的情况", Heads: workHeads("事项", "工作人员录入", "其中取代业主手机作答", "业主否认"),
+	part := document.ReportPart{Title: "工作人员录入的情况", Heads: workHeads("事项", "工作人员录入", "改录或撤回手机作答", "业主否认"),
 		Note: "单位为份。录入为计入的纸面回答，不含社区核对的手机作答；否认含已经核实的。"}
 	for _, f := range votes {
-		e, err := voting.CountStaffEntries(s.DB.Read(ctx), f.Motion.MotionID)
+		e, err := voting.CountStaffEntries(s.DB.Read(ctx), f.Motion.MotionID, s.Now())
 		if err != nil {
 			return part, err
 		}
-		part.Rows = append(part.Rows, []any{f.Motion.Title, int64(e.Papers), int64(e.Replaced), int64(e.Denied)})
+		part.Rows = append(part.Rows, []any{f.Motion.Title, int64(e.Counted), int64(e.Replaced), int64(e.AllDenied)})
 	}
 	return part, nil
 }

@@ -67,31 +67,23 @@ const (
 FROM roll_voters v JOIN ballots b ON b.motion_id = v.motion_id AND b.voter_id = v.id AND b.version = v.current_version
 WHERE v.motion_id = ? AND b.staff_id <> '' AND b.word IN ('', 'settle') AND b.choice <> 'invalid'
 AND b.proof <> 'accepted'`
-	// The paper counts in place of a ballot from a phone, and nobody said on a phone that it should.
-	papersOverPhones = `SELECT COUNT(*) FROM roll_voters v
-JOIN ballots b ON b.motion_id = v.motion_id AND b.voter_id = v.id AND b.version = v.current_version
-WHERE v.motion_id = ? AND b.staff_id <> '' AND b.word IN ('', 'settle') AND b.proof <> 'accepted'
-AND (SELECT p.confirms FROM ballots p WHERE p.motion_id = v.motion_id AND p.voter_id = v.id AND p.staff_id = ''
-  AND p.word = '' ORDER BY p.version DESC LIMIT 1) = 0`
 	doubtsOfVote = "SELECT cause, status, acts, raised_at, decided_at, by_involved FROM doubts WHERE motion_id = ?"
 )
 
 // readPaperDoubts returns what a result says about papers and denials. None of it is signed.
 func readPaperDoubts(db *gorm.DB, m *model.Motion) (document.PaperDoubts, error) {
 	p := document.PaperDoubts{Challenges: m.DescribeChallenges()}
-	if err := db.Raw(papersWithoutScan, m.ID).Row().Scan(&p.Counted, &p.Unscanned); err != nil {
-		return p, fmt.Errorf("count the papers of motion %s: %w", m.ID, err)
+	entries, err := CountStaffEntries(db, m.ID, *m.SealedAt)
+	if err != nil {
+		return p, err
 	}
-	if err := db.Raw(papersOverPhones, m.ID).Scan(&p.Replaced).Error; err != nil {
-		return p, fmt.Errorf("count the replaced ballots of motion %s: %w", m.ID, err)
-	}
+	p.StaffEntries = entries
 	phoned, err := answercount.CountInPoll(db, m, *m.SealedAt)
 	if err != nil {
 		return p, err
 	}
 	p.PhoneAnswers = phoned.Describe()
 	p.Accepted = phoned.Counted
-	p.Replaced += int(phoned.Overridden)
 	var doubts []model.Doubt
 	if err := db.Raw(doubtsOfVote, m.ID).Scan(&doubts).Error; err != nil {
 		return p, fmt.Errorf("read the doubts of motion %s: %w", m.ID, err)
@@ -103,8 +95,6 @@ func readPaperDoubts(db *gorm.DB, m *model.Motion) (document.PaperDoubts, error)
 		isDenied := d.Cause == model.DoubtDenied && !d.RaisedAt.After(*m.SealedAt)
 		if isDenied {
 			p.Denied++
-		} else if d.Cause == model.DoubtDenied {
-			p.DeniedLater++
 		}
 		switch {
 		case d.ByInvolved:

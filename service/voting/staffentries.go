@@ -4,21 +4,17 @@ import (
 	"fmt"
 	"slices"
 	"sync"
+	"time"
 
 	"gorm.io/gorm"
 
 	"gongdi/internal/store"
 	"gongdi/model"
+	"gongdi/service/document"
 	"gongdi/service/voting/count"
 	"gongdi/service/voting/motion"
+	"gongdi/service/waiting/answercount"
 )
-
-// StaffEntries says how far a vote or poll rests on what staff entered.
-type StaffEntries struct {
-	Papers   int // that count, without accepted answers
-	Replaced int // answers from owners' phones in whose place staff let a paper count
-	Denied   int // so far, whatever came of it
-}
 
 // replacement is a counting paper for which staff set aside the owner's ballot from her phone.
 type replacement struct {
@@ -26,15 +22,14 @@ type replacement struct {
 	Phone   model.Ballot `gorm:"embedded"` // only its motion, choice and marks
 }
 
-// replacements finds the conflicts that staff settled for the paper. The owner may have voted again since, or
-// confirmed a paper herself.
-const replacements = `SELECT DISTINCT c.id AS paper_id, o.motion_id, o.choice, o.marks FROM ballots s
-CROSS JOIN roll_voters v ON v.motion_id = s.motion_id AND v.id = s.voter_id
+// replacements finds the papers that count in place of a ballot from a phone, although nobody said on a phone that
+// they should.
+const replacements = `SELECT c.id AS paper_id, o.motion_id, o.choice, o.marks FROM roll_voters v
 CROSS JOIN ballots c ON c.motion_id = v.motion_id AND c.voter_id = v.id AND c.version = v.current_version
 CROSS JOIN ballots o ON o.motion_id = v.motion_id AND o.voter_id = v.id AND o.version = (SELECT MAX(x.version)
-  FROM ballots x WHERE x.motion_id = v.motion_id AND x.voter_id = v.id AND x.resident_id <> '' AND x.word = '')
-WHERE s.motion_id IN ? AND s.witnesses <> '' AND s.word = '' AND c.staff_id <> '' AND c.word = ''
-AND o.confirms = 0 AND o.version < s.version`
+  FROM ballots x WHERE x.motion_id = v.motion_id AND x.voter_id = v.id AND x.staff_id = '' AND x.word = '')
+WHERE v.motion_id IN ? AND v.current_version > 1 AND c.staff_id <> '' AND c.word IN ('', 'settle')
+AND c.proof <> 'accepted' AND o.confirms = 0`
 
 func readReplacements(db *gorm.DB, motionIDs ...string) (map[string][]replacement, error) {
 	var rows []replacement
@@ -55,23 +50,27 @@ func readDenials(db *gorm.DB, motionIDs ...string) (map[string][]model.Doubt, er
 	return store.GroupBy(doubts, func(d *model.Doubt) string { return d.MotionID }), nil
 }
 
-// CountStaffEntries counts what staff entered in a published or sealed vote.
-func CountStaffEntries(db *gorm.DB, motionID string) (StaffEntries, error) {
-	var e StaffEntries
-	if err := db.Raw(papersWithoutScan, motionID).Row().Scan(&e.Papers, new(int)); err != nil {
+// CountStaffEntries counts what staff entered in a published or sealed vote, for its result and the estate's summary.
+func CountStaffEntries(db *gorm.DB, motionID string, now time.Time) (document.StaffEntries, error) {
+	var e document.StaffEntries
+	if err := db.Raw(papersWithoutScan, motionID).Row().Scan(&e.Counted, &e.Unscanned); err != nil {
 		return e, fmt.Errorf("count the papers of motion %s: %w", motionID, err)
 	}
 	replaced, err := readReplacements(db, motionID)
 	if err != nil {
 		return e, err
 	}
-	e.Replaced = len(replaced[motionID])
+	accepted, err := answercount.Count(db, answercount.Filter{MotionID: motionID}, now)
+	if err != nil {
+		return e, err
+	}
+	e.Replaced = len(replaced[motionID]) + int(accepted.Overridden)
 	denials, err := readDenials(db, motionID)
-	e.Denied = len(denials[motionID])
+	e.AllDenied = len(denials[motionID])
 	return e, err
 }
 
-// sealedReplacements caches the replacements of sealed votes, which never change: finding them reads every ballot.
+// sealedReplacements caches the replacements of sealed votes, which never change: finding them reads the whole roll.
 type sealedReplacements struct{ byVote sync.Map }
 
 func (c *sealedReplacements) load(db *gorm.DB, voteIDs []string) (map[string][]replacement, error) {
