@@ -1,6 +1,7 @@
 package model
 
 import (
+	"strings"
 	"time"
 
 	"gongdi/model/quantity"
@@ -241,6 +242,18 @@ func (m *Motion) Rule() vote.Rule {
 
 // OwnersVote reports whether only owners may cast (Civil Code art. 278).
 func (m *Motion) OwnersVote() bool { return m.Kind != Willingness }
+
+// PollWords turns a sentence about an owners' vote into one about a willingness poll.
+var PollWords = strings.NewReplacer("纸质表决票", "征询表", "表决票", "征询表", "纸质票", "征询表", "封存", "出结果",
+	"处房屋", "户", "套房屋", "户")
+
+// Reword returns one of our own sentences in the words of this kind of motion. It is not for text that people typed.
+func (m *Motion) Reword(sentence string) string {
+	if m.OwnersVote() {
+		return sentence
+	}
+	return PollWords.Replace(sentence)
+}
 
 // Takes reports whether a property of this use is on the roll.
 func (m *Motion) Takes(use Use) bool {

@@ -131,7 +131,7 @@ func (h *handlers) showMotion(ctx context.Context, in *struct {
 		Status: m.StatusAt(h.Voting.Now()), OpensAt: m.OpensAt, ClosesAt: m.ClosesAt,
 		EndedEarly: m.EndedEarlyAt(), CountUntil: m.CountUntil,
 		Cancelled:  votebody.CancelledAt(m.CancelledAt, m.CancelReason),
-		RollDigest: m.RollDigest, HowToBind: h.howToBind(), Hold: votebody.HoldOf(m), Agenda: votebody.AgendaOf(m),
+		RollDigest: m.RollDigest, HowToBind: m.Reword(h.howToBind()), Hold: votebody.HoldOf(m), Agenda: votebody.AgendaOf(m),
 	}
 	if body.Status == model.StatusClosed {
 		t, err := h.Voting.Tally(ctx, m.ID)

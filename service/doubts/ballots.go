@@ -14,12 +14,12 @@ import (
 // BallotDoubt tells an owner that the home's ballot is denied or struck.
 type BallotDoubt struct {
 	Status  model.DoubtStatus `json:"status" enum:"@doubt_status"`
-	Note    string            `json:"note" example:"纸质票核实过了，不算数"`
+	Note    string            `json:"note" example:"这张票核实过了，不算数"`
 	EntryID string            `json:"entry_id,omitempty" doc:"of a denial"`
 }
 
 var denialNotes = map[model.DoubtStatus]string{model.DoubtOpen: "您家说没签这张票，等街道核实",
-	model.DoubtStruck: "纸质票核实过了，不算数", model.DoubtStands: "纸质票核实过了，仍然算数", model.DoubtUnneeded: unneededNote}
+	model.DoubtStruck: "这张票核实过了，不算数", model.DoubtStands: "这张票核实过了，仍然算数", model.DoubtUnneeded: unneededNote}
 
 // FindOnBallots returns, by voter, the latest denial or strike that no other ballot has overtaken. Only owners get it.
 func (s *Service) FindOnBallots(ctx context.Context,

@@ -89,12 +89,13 @@ func readPaper(db *gorm.DB, a *model.Act) (Recorded, error) {
 		r.What = "您家用手机交的回答"
 	}
 	r.Says = choiceWords[b.Choice]
-	if len(b.Marks) == 0 || b.Choice == vote.Invalid {
-		return r, nil
-	}
 	m, err := motion.Read(db, a.MotionID)
 	if err != nil {
 		return r, err
+	}
+	r.What = m.Reword(r.What)
+	if len(b.Marks) == 0 || b.Choice == vote.Invalid {
+		return r, nil
 	}
 	m = m.Masked()
 	if !m.IsAssembly() {

@@ -3,7 +3,10 @@ package registry
 import (
 	"fmt"
 
+	"gorm.io/gorm"
+
 	"gongdi/internal/fault"
+	"gongdi/internal/vault"
 	"gongdi/model"
 	rule "gongdi/model/rule/roster"
 )
@@ -15,6 +18,24 @@ func (s *Service) MaskedRemark(p *model.Property) (string, error) {
 		return "", fmt.Errorf("read the remark of home %s: %w", p.ID, err)
 	}
 	return rule.MaskRemark(remark), nil
+}
+
+// ReadMaskedRemarks returns MaskedRemark for those of some homes that have one, by their ids.
+func ReadMaskedRemarks(db *gorm.DB, v *vault.Vault, ids []string) (map[string]string, error) {
+	var homes []model.Property
+	if err := db.Raw("SELECT id, note FROM properties WHERE id IN ? AND note <> ''", ids).Scan(&homes).Error; err != nil {
+		return nil, fmt.Errorf("read remarks: %w", err)
+	}
+	s := Service{Vault: v}
+	remarks := make(map[string]string, len(homes))
+	for i := range homes {
+		remark, err := s.MaskedRemark(&homes[i])
+		if err != nil {
+			return nil, err
+		}
+		remarks[homes[i].ID] = remark
+	}
+	return remarks, nil
 }
 
 // remarkLimit is the most characters of an edited remark; an import writes fewer.

@@ -51,6 +51,7 @@ type Waiting struct {
 	UnitID       string        `json:"unit_id,omitempty" doc:"the stairwell of a lift"`
 	ProjectID    string        `json:"project_id,omitempty" doc:"a project of the zone that title names"`
 	OnBoard      bool          `json:"on_board,omitempty" doc:"the board can do it for several estates at once"`
+	IsPoll       bool          `json:"is_poll,omitempty" doc:"the motion is a willingness poll; set for doors and papers"`
 }
 
 const api = "/api/v1/staff"
@@ -115,11 +116,13 @@ ORDER BY e.name, m.id`
 (m.hold_reason = 'outage' AND ` + isPoll + `) AS on_board
 FROM motions m JOIN estates e ON e.id = m.estate_id
 WHERE @role = 'street' AND m.id IN ` + motion.Held + ` AND m.area_code BETWEEN @area ORDER BY m.closes_at, m.id`
-	papersUnlogged = `SELECT m.id AS motion_id, m.title, e.id AS estate_id, e.name AS estate, COUNT(*) AS count
+	papersUnlogged = `SELECT m.id AS motion_id, m.title, e.id AS estate_id, e.name AS estate, COUNT(*) AS count,
+m.kind = 'willingness' AS is_poll
 FROM motions m JOIN estates e ON e.id = m.estate_id CROSS JOIN roll_voters v ON v.motion_id = m.id
 WHERE m.area_code BETWEEN @area AND +m.stage = 'published' AND ` + motion.AwaitsReceipt + `
-GROUP BY m.id, m.title, m.count_until, e.id, e.name ORDER BY m.count_until, m.id`
-	papersUnentered = `SELECT m.id AS motion_id, m.title, e.id AS estate_id, e.name AS estate, 1 AS count
+GROUP BY m.id, m.title, m.kind, m.count_until, e.id, e.name ORDER BY m.count_until, m.id`
+	papersUnentered = `SELECT m.id AS motion_id, m.title, e.id AS estate_id, e.name AS estate, 1 AS count,
+m.kind = 'willingness' AS is_poll
 FROM motions m JOIN estates e ON e.id = m.estate_id
 WHERE m.area_code BETWEEN @area AND +m.stage = 'published' AND m.closes_at <= @now
 AND (` + motion.BoxUnopened + ` OR ` + motion.SheetsUnentered + ` > 0) ORDER BY m.count_until, m.id`
@@ -191,8 +194,8 @@ WHERE x.area_code BETWEEN @area AND t.done_at IS NULL AND x.kind IN @kinds GROUP
 var workKinds = []workKind{
 	{"survey_dangers", "问卷留言可能有险情，须当天查看", "/surveys", model.ExportSurveys, surveyDangers},
 	{"holds", "表决暂缓封存，待街道处理", "/motions/{id}/hold", model.ConductMotions, votesOnHold},
-	{"papers_unlogged", "纸质票缺少收票登记，尚未计入", "/motions/{id}/entries", model.CheckPaper, papersUnlogged},
-	{"papers_unentered", "投票已截止，纸质票待开箱、录入", "/motions/{id}/receipts", model.CheckPaper, papersUnentered},
+	{"papers_unlogged", "截止后录入的缺少收票登记，尚未计入", "/motions/{id}/entries", model.CheckPaper, papersUnlogged},
+	{"papers_unentered", "已截止，收回的尚未录完", "/motions/{id}/receipts", model.CheckPaper, papersUnentered},
 	{"waiting_answers", "手机作答待核对", "/waiting-answers", model.DecideBindings, answersWaiting},
 	{"endings", "变更登记待复核", "/endings?open=true", model.HandleEndings, endingsWaiting},
 	{"ending_tasks", "变更后续事项待处理", "/endings?open=true", model.ReviewEndings, endingTasks},
@@ -396,7 +399,8 @@ func (j Job) sumPlaces() Job {
 // its own buildings. Voters are grouped before titles and names are joined: a short key sorts faster.
 // The outer joins keep MariaDB from beginning with all estates of the county.
 const doorsWaiting = `SELECT m.id AS motion_id, m.title, m.estate_id, e.name AS estate, d.building,
-CASE WHEN m.closes_at > @now THEN d.doors ELSE 0 END AS doors, d.papers, d.conflicts
+CASE WHEN m.closes_at > @now THEN d.doors ELSE 0 END AS doors, d.papers, d.conflicts,
+m.kind = 'willingness' AS is_poll
 FROM (SELECT v.motion_id, v.building, MIN(v.position) AS position, SUM(` + doors.ToVisit + `) AS doors,
 SUM(` + paperToCheck + `) AS papers, SUM(` + conflictToSettle + `) AS conflicts FROM roll_voters v
 WHERE v.motion_id IN (SELECT id FROM motions

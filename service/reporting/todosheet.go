@@ -105,7 +105,7 @@ func (s *Service) doorsTo(ctx context.Context, caller model.Caller, at *Estate, 
 		m := &motions[i]
 		for _, kind := range []doorKind{
 			{doors.NotYet, "待入户：" + m.Title, doors.ToVisit, m.ClosesAt.After(now)},
-			{doors.Waiting, "纸质票待复核：" + m.Title, paperToCheck, caller.Role.May(model.CheckPaper)},
+			{doors.Waiting, m.Reword("纸质票待复核：") + m.Title, paperToCheck, caller.Role.May(model.CheckPaper)},
 			{doors.Disputed, "纸质与手机不一致：" + m.Title, conflictToSettle, caller.Role.May(model.CheckPaper)},
 		} {
 			if !kind.asked {

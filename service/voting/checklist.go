@@ -27,7 +27,7 @@ func (s *Service) Tick(ctx context.Context, caller model.Caller, id string, c ti
 		case !s.Doors.MayRecordService(m):
 			return motion.WhyClosed(m)
 		case c.Code == way.EnterPapers && c.Done && s.Now().Before(m.ClosesAt):
-			return fault.InvalidField("body.done", "投票截止后才能确认没有收回纸质票")
+			return fault.InvalidField("body.done", m.Reword("截止后才能确认没有收回纸质票"))
 		}
 		if err := s.StoreTick(tx, caller, m, c); err != nil {
 			return err

@@ -52,6 +52,9 @@ func (s *Service) Seal(ctx context.Context, caller model.Caller, id, reason stri
 		if _, err := s.settleReplaced(ctx, tx, m); err != nil {
 			return err
 		}
+		if err := s.reportFormsLeftOut(tx, m); err != nil {
+			return err
+		}
 		return s.UpdateQuestionnaire(tx, m)
 	})
 	return m, s.holdIfBroken(ctx, id, err)
@@ -123,7 +126,8 @@ func (s *Service) SealDue(ctx context.Context) error {
 	return errors.Join(failures...)
 }
 
-// sealIfDue seals a motion that is over if the job has not come to it, or puts it on hold, and returns it.
+// sealIfDue seals a motion that is over if the job has not come to it, and returns it. It may instead put it on
+// hold, or postpone a poll's result.
 func (s *Service) sealIfDue(ctx context.Context, id string) (*model.Motion, error) {
 	if err := s.DetectOutage(ctx); err != nil {
 		return nil, err
@@ -138,6 +142,13 @@ func (s *Service) sealIfDue(ctx context.Context, id string) (*model.Motion, erro
 		}
 		if isDenied {
 			return s.holdForDenials(tx, m)
+		}
+		waiting, err := countWaitingForms(tx, m)
+		if err != nil {
+			return err
+		}
+		if waiting > 0 {
+			return s.postponeResult(ctx, tx, m, waiting)
 		}
 		proof, err := s.checkForSeal(tx, m)
 		if err != nil {

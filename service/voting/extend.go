@@ -19,8 +19,9 @@ import (
 // Extend moves the close, and the end of counting with it, to a later instant
 // (延期). It is possible until the close; on hold also after it, for the street, and it ends the hold.
 // A willingness poll that closed without its quorum can be extended until it is sealed.
+// With inWorkingDays, counting ends as ProposeCountUntil says of the new close.
 func (s *Service) Extend(ctx context.Context, caller model.Caller, id string, closesAt time.Time,
-	reason string) (*model.Motion, error) {
+	reason string, inWorkingDays bool) (*model.Motion, error) {
 	closesAt = store.Millisecond(closesAt)
 	if !closesAt.Before(latest) {
 		return nil, fault.InvalidField("body.closes_at", "年份不对")
@@ -35,6 +36,11 @@ func (s *Service) Extend(ctx context.Context, caller model.Caller, id string, cl
 		before, held := m.ClosesAt, m.HoldReason != ""
 		m.ClosesAt, m.CountUntil, m.UpdatedAt = closesAt, closesAt.Add(m.CountUntil.Sub(before)), s.Now()
 		m.SetHold(nil)
+		if inWorkingDays {
+			if err := s.allowWorkingDays(tx, m); err != nil {
+				return err
+			}
+		}
 		if err := errors.Join(motion.Save(tx, m), s.UpdateQuestionnaire(tx, m)); err != nil {
 			return err
 		}
@@ -49,7 +55,7 @@ func (s *Service) Extend(ctx context.Context, caller model.Caller, id string, cl
 // followExtension counts a poll's papers that are now in time, and tells the residents.
 func (s *Service) followExtension(tx *gorm.DB, m *model.Motion, wasHeld bool, reason string) error {
 	if !m.OwnersVote() {
-		if err := s.Ballots.AdmitUnlogged(tx, m.ID); err != nil {
+		if err := s.Ballots.AdmitUnlogged(tx, m); err != nil {
 			return err
 		}
 	}

@@ -73,13 +73,15 @@ func (s *Service) StartHeartbeat(ctx context.Context) error {
 	return s.storeHeartbeat(ctx, now)
 }
 
+// A closed poll loses nothing by an outage before its last day of counting.
 const touchedByOutage = "SELECT id FROM motions WHERE " + holdable + ` AND count_until > @from
-AND opens_at < @until AND closes_at < @soon ORDER BY id`
+AND opens_at < @until AND closes_at < @soon
+AND (kind <> 'willingness' OR closes_at > @from OR count_until < @soon) ORDER BY id`
 
 // DetectOutage notes that a server takes ballots. If none did for more than longestGap, or the clock
 // jumped forward by that much, it first puts on hold the votes whose last hours or
-// counting period the gap touches. Whatever ends a vote calls it first. It does nothing
-// on a database on which no server has started.
+// counting period the gap touches; of a poll's counting, only the last day. Whatever ends a vote calls it first.
+// It does nothing on a database on which no server has started.
 func (s *Service) DetectOutage(request context.Context) error {
 	ctx, cancel := apartFrom(request)
 	defer cancel()

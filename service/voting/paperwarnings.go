@@ -37,8 +37,9 @@ func (s *Service) paperWarnings(tx *gorm.DB, m *model.Motion, homes []model.Roll
 		}
 	}
 	if checkers < 2 {
-		out = append(out, motion.Remark{Code: "no_second_checker", Message: "纸质票须两人核对，但本辖区没有第二个可以核对的账号，" +
-			"未经核对的纸质票不计入。请管理员增加街道或社区账号，或者发布后指定监票人"})
+		out = append(out, motion.Remark{Code: "no_second_checker",
+			Message: m.Reword("纸质票须两人核对，但本辖区没有第二个可以核对的账号，未经核对的纸质票不计入。") +
+				"请管理员增加街道或社区账号，或者发布后指定监票人"})
 	}
 	return out, nil
 }

@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"slices"
-	"strings"
 
 	"gorm.io/gorm"
 
@@ -115,8 +114,6 @@ func (s *Service) checkLatePapers(ctx context.Context, m *model.Motion) ([]OpenM
 var guardsOfOwnersVotes = []string{"unserved", "receipt_log_empty", "papers_above_log", "papers_without_scan",
 	"owners_not_told"}
 
-var pollWords = strings.NewReplacer("封存", "出结果", "处房屋", "户")
-
 // ForPoll returns what a willingness poll is warned of. A poll binds nobody, so it keeps only the guards that cost
 // the clerk nothing.
 func (c SealCheck) ForPoll() SealCheck {
@@ -125,7 +122,7 @@ func (c SealCheck) ForPoll() SealCheck {
 		if slices.Contains(guardsOfOwnersVotes, matter.Code) || matter.Code == "paper_spoiled" && !c.Decides {
 			continue
 		}
-		matter.Message = pollWords.Replace(matter.Message)
+		matter.Message = model.PollWords.Replace(matter.Message)
 		kept.Matters = append(kept.Matters, matter)
 	}
 	return kept

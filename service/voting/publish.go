@@ -58,6 +58,12 @@ type Publication struct {
 // Publish freezes the roll and announces the motion (发布): from now on it is
 // scheduled, or open when its opening is past.
 func (s *Service) Publish(ctx context.Context, caller model.Caller, id string) (Publication, error) {
+	return s.PublishCounting(ctx, caller, id, false)
+}
+
+// PublishCounting is Publish that may first move the end of counting to that of ProposeCountUntil.
+func (s *Service) PublishCounting(ctx context.Context, caller model.Caller, id string,
+	inWorkingDays bool) (Publication, error) {
 	return motion.ChangeVotes(ctx, s.Base, id, func(tx *gorm.DB) (Publication, error) {
 		m, err := s.LockMotion(tx, id)
 		if err != nil {
@@ -65,6 +71,11 @@ func (s *Service) Publish(ctx context.Context, caller model.Caller, id string) (
 		}
 		if m.Stage != model.StageDraft {
 			return Publication{}, motion.ErrNotDraft
+		}
+		if inWorkingDays {
+			if err := s.allowWorkingDays(tx, m); err != nil {
+				return Publication{}, err
+			}
 		}
 		r, err := roll.Draw(tx, s.Vault, m)
 		if err != nil {

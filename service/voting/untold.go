@@ -56,7 +56,7 @@ func (s *Service) checkTelling(db *gorm.DB, m *model.Motion, homes []model.RollP
 	return slices.Concat(
 		warnOfHomes("owners_not_told", "%d 处房屋录入了纸质票，但手机消息和短信都未能告知业主，请电话或上门抽查",
 			selectLabels(homes, func(h model.RollProperty) bool { return !told[h.VoterID] })),
-		warnOfHomes("numbers_changed", "%d 处录入纸质票的房屋在发布后改过电话，或被标记号码有误、不收短信，请核实",
+		warnOfHomes("numbers_changed", "%d 处房屋录入了纸质票，但在发布后改过电话，或被标记号码有误、不收短信，请核实",
 			selectLabels(homes, func(h model.RollProperty) bool { return slices.Contains(changed, h.PropertyID) })),
 	), nil
 }

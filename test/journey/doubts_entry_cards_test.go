@@ -15,7 +15,7 @@ const (
 	paperCard  = "您家的纸质票："
 	pledgeCard = "您家答应出的钱或力："
 	deniedNote = `"note":"您家说没签这张票，等街道核实"`
-	struckNote = "纸质票核实过了，不算数"
+	struckNote = "这张票核实过了，不算数"
 )
 
 // wantCards checks the beginnings of the entries that lead a home screen, and returns that screen.

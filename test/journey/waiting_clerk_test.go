@@ -163,6 +163,7 @@ func TestAnswersAcceptedAfterTheCloseRestOnTheirOwnReceiptLine(t *testing.T) {
 
 		w.decide("accept", "accepted accepted", last, first)
 		w.Get(w.clerk, staffAPI+w.ballotOf(w.poll, 0)).Has(`"signed_on":"` + answeredOn)
+		w.Get(w.clerk, staffMotion(w.poll)+"/seal-preflight").Has(`"own_papers":{"agree":0,`)
 		w.retract(w.second, 1).Want(200)
 		receipts := staffMotion(w.poll) + "/receipts"
 		line := w.Get(w.clerk, receipts).Has(`"total":1`, `"sheets":2`, `"collectors":[]`, `"received_at":"`+lastAt,

@@ -6,6 +6,8 @@ import (
 
 	"gongdi/api"
 	"gongdi/model"
+	"gongdi/model/rule/vote"
+	"gongdi/service/registry"
 	"gongdi/service/voting/doors"
 )
 
@@ -13,6 +15,7 @@ type householdBody struct {
 	Service    voterServiceBody `json:"service"`
 	PropertyID string           `json:"property_id" doc:"the first home"`
 	Sold       bool             `json:"sold,omitempty" doc:"its present owners are not the voter"`
+	Remark     string           `json:"note_masked,omitempty" doc:"that home's remark, its numbers masked"`
 	Last       *doors.Contact   `json:"last_contact,omitempty"`
 	Next       doors.Action     `json:"next" enum:"@household_action"`
 }
@@ -33,6 +36,7 @@ func (h *handlers) listHouseholds(ctx context.Context, m *model.Motion, in *stru
 	api.Page
 	ServiceFilter
 	Next doors.Action `query:"next" enum:"@household_action"`
+	Open bool         `query:"open" doc:"only those who have not taken part"`
 }) (*api.Body[householdsBody], error) {
 	found, err := h.Voting.Doors.ListHouseholds(ctx, api.Caller(ctx), m)
 	if err != nil {
@@ -43,6 +47,7 @@ func (h *handlers) listHouseholds(ctx context.Context, m *model.Motion, in *stru
 	if err != nil {
 		return nil, err
 	}
+	found = slices.DeleteFunc(found, func(one *doors.Household) bool { return in.Open && one.Way == vote.ByTakingPart })
 	heads := map[doors.Action]int{}
 	for _, one := range found {
 		heads[one.Next]++
@@ -53,9 +58,19 @@ func (h *handlers) listHouseholds(ctx context.Context, m *model.Motion, in *stru
 	for _, action := range doors.Actions {
 		body.Actions = append(body.Actions, actionCountBody{Next: action, Heads: heads[action]})
 	}
-	for _, one := range found[min(in.Offset(), len(found)):min(in.Offset()+in.PageSize, len(found))] {
+	page := found[min(in.Offset(), len(found)):min(in.Offset()+in.PageSize, len(found))]
+	homeIDs := make([]string, len(page))
+	for i, one := range page {
+		homeIDs[i] = one.PropertyID
+	}
+	remarks, err := registry.ReadMaskedRemarks(h.Voting.DB.Read(ctx), h.Voting.Vault, homeIDs)
+	if err != nil {
+		return nil, err
+	}
+	for _, one := range page {
 		row := householdBody{Service: voterServiceBody(*one.VoterService), PropertyID: one.PropertyID, Next: one.Next}
 		row.Sold = one.Sold
+		row.Remark = remarks[one.PropertyID]
 		if !one.Last.At.IsZero() {
 			row.Last = &one.Last
 		}

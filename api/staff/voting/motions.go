@@ -14,6 +14,7 @@ import (
 	"gongdi/model/quantity"
 	"gongdi/model/rule/vote"
 	"gongdi/service/voting"
+	"gongdi/service/voting/ballot"
 	"gongdi/service/voting/motion"
 	"gongdi/service/voting/reach"
 	"gongdi/service/voting/roll"
@@ -178,7 +179,8 @@ func (h *handlers) registerMotions(a *api.API) {
 	api.Handle(a, h.onMotion(staff.PostRoute("/motions/{id}/extend", tag,
 		"move the close; of a willingness poll that lacks its quorum also after it, until the seal",
 		model.ConductMotions)), h.extendMotion)
-	api.Handle(a, h.onMotion(staff.PostRoute("/motions/{id}/close", tag, "seal the result", model.ConductMotions)),
+	api.Handle(a, h.onMotion(staff.PostRoute("/motions/{id}/close", tag,
+		"seal the result; typed papers that wait are left out, so read seal-preflight first", model.ConductMotions)),
 		h.closeMotion)
 	api.Handle(a, h.onMotion(staff.PostRoute("/motions/{id}/cancel", tag, "end without a result", model.ConductMotions)),
 		h.cancelMotion)
@@ -296,6 +298,8 @@ type preflightBody struct {
 	Unsourced   []string          `json:"without_area_source,omitempty" doc:"ids of homes, in an owners' vote"`
 
 	Unverifiable int64 `json:"unverifiable_homes,omitempty" doc:"that only a clerk can verify; not of a poll that takes waiting answers"`
+
+	CountUntil time.Time `json:"proposed_count_until" doc:"what publishing with count_working_days would set"`
 }
 
 func (h *handlers) showPreflight(ctx context.Context, m *model.Motion,
@@ -308,18 +312,25 @@ func (h *handlers) showPreflight(ctx context.Context, m *model.Motion,
 	if err != nil {
 		return nil, err
 	}
+	countUntil, err := h.Voting.ProposeCountUntil(ctx, m)
+	if err != nil {
+		return nil, err
+	}
 	found.Warnings = append(found.Warnings, reachable.ListWarnings()...)
 	return api.Answer(preflightBody{
 		Reach:   reachable,
 		Roll:    rollBody{Heads: found.Heads, Area: found.Area, Incomplete: found.Incomplete},
 		Missing: orEmptyRemarks(found.Missing), Warnings: orEmptyRemarks(found.Warnings), Lifts: found.Lifts,
 		CommonRooms: found.CommonRooms, Unsourced: found.Unsourced, Unverifiable: found.Unverifiable,
+		CountUntil: countUntil,
 	}), nil
 }
 
 type sealPreflightBody struct {
 	Warnings []voting.OpenMatter `json:"warnings" doc:"denial_open, doubt_open, candidate_in_doubt, paper_unconfirmed, receipt_missing, paper_conflict, ballot_disputed, paper_spoiled, proxy_agent_barred, proxy_agent_many, papers_above_log, receipt_log_empty, unserved, papers_unentered, homes_restored, papers_without_scan, owners_not_told, numbers_changed, candidates_alike, paper_no_longer_late"`
 	Decides  bool                `json:"would_decide" doc:"the verdict hangs on them"`
+
+	Own *ballot.OwnTotals `json:"own_papers,omitempty" doc:"of a closed poll: what the caller typed, without accepted answers"`
 }
 
 func (h *handlers) sealPreflight(ctx context.Context, m *model.Motion,
@@ -331,7 +342,8 @@ func (h *handlers) sealPreflight(ctx context.Context, m *model.Motion,
 	if err != nil {
 		return nil, err
 	}
-	return api.Answer(sealPreflightBody{Warnings: found.Matters, Decides: found.Decides}), nil
+	own, err := h.Voting.Ballots.SumOwnPapers(ctx, api.Caller(ctx), m)
+	return api.Answer(sealPreflightBody{Warnings: found.Matters, Decides: found.Decides, Own: own}), err
 }
 
 type publishedBody struct {
@@ -339,8 +351,16 @@ type publishedBody struct {
 	Warnings []motion.Remark `json:"warnings"`
 }
 
-func (h *handlers) publishMotion(ctx context.Context, in *MotionPath) (*api.Body[publishedBody], error) {
-	p, err := h.Voting.Publish(ctx, api.Caller(ctx), in.ID)
+// CountingQuery asks for the end of counting that the console proposes.
+type CountingQuery struct {
+	InWorkingDays bool `query:"count_working_days" doc:"count for at least ten working days after a poll's close, three after an owners' vote's, and the setting's days"`
+}
+
+func (h *handlers) publishMotion(ctx context.Context, in *struct {
+	MotionPath
+	CountingQuery
+}) (*api.Body[publishedBody], error) {
+	p, err := h.Voting.PublishCounting(ctx, api.Caller(ctx), in.ID, in.InWorkingDays)
 	if err != nil {
 		return nil, err
 	}
@@ -350,12 +370,14 @@ func (h *handlers) publishMotion(ctx context.Context, in *MotionPath) (*api.Body
 
 func (h *handlers) extendMotion(ctx context.Context, in *struct {
 	MotionPath
+	CountingQuery
 	Body struct {
 		ClosesAt time.Time `json:"closes_at"`
 		Reason   string    `json:"reason" minLength:"1" maxLength:"500"`
 	}
 }) (*api.Body[MotionBody], error) {
-	return h.answerWithMotion(ctx)(h.Voting.Extend(ctx, api.Caller(ctx), in.ID, in.Body.ClosesAt, in.Body.Reason))
+	return h.answerWithMotion(ctx)(
+		h.Voting.Extend(ctx, api.Caller(ctx), in.ID, in.Body.ClosesAt, in.Body.Reason, in.InWorkingDays))
 }
 
 func (h *handlers) closeMotion(ctx context.Context, in *struct {

@@ -77,8 +77,14 @@ func (h *handlers) voteNotice(ctx context.Context, m *model.Motion, in *MotionPa
 
 func (h *handlers) writeSpecimen(ctx context.Context, m *model.Motion, in *struct {
 	MotionPath
+	CountingQuery
 	Notice bool `query:"notice" doc:"the notice in place of the ballot"`
-}) (*api.File, error) {
+}) (_ *api.File, err error) {
+	if in.InWorkingDays && m.Stage == model.StageDraft {
+		if m.CountUntil, err = h.Voting.ProposeCountUntil(ctx, m); err != nil {
+			return nil, err
+		}
+	}
 	return api.Save("application/pdf", "specimen-"+in.ID+".pdf", func(w io.Writer) error {
 		if in.Notice {
 			return h.Voting.PreviewNotice(ctx, m, w)

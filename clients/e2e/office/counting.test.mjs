@@ -211,7 +211,7 @@ test('papers that were entered and checked without a receipt say so, and are att
   await page.getByText('2 处房屋的纸质票在截止后录入，没有对应的收票登记').waitFor()
   await inspect(page, 'counting-vote')
   await at('street', '/today')
-  await page.getByRole('link', { name: '去办理：纸质票缺少收票登记' }).click()
+  await page.getByRole('link', { name: '去办理：截止后录入的缺少收票登记' }).click()
   await clerk.click('补办开箱登记')
   await logBox(clerk, 2)
   await clerk.dialog.getByLabel(room(1)).waitFor()

@@ -89,7 +89,7 @@ test('three forged papers are struck: of a bound owner, an unbound one, and one 
   assert.equal((await asClerk('GET', address + '/tally')).participating.heads, 4)
 
   const result = 'motion/result?id=' + vote.id
-  const late = await denyOnPhone(t, await residentOf(homes[2].id), result, '纸质票不是我签的')
+  const late = await denyOnPhone(t, await residentOf(homes[2].id), result, '纸上不是我签的')
   await at('community', address)
   await counter.page.getByText('有1张票正在核实').waitFor()
   await counter.click('核实')
@@ -125,7 +125,7 @@ test('a forged paper is the top card; she denies it, the street strikes it, and 
   await street.click('核实')
   await decide(street, '作废', { 理由: '笔迹不符' })
   await p.revisit('home/index')
-  await p.page.locator('.top-card', { hasText: '纸质票核实过了，不算数' }).waitFor()
+  await p.page.locator('.top-card', { hasText: '这张票核实过了，不算数' }).waitFor()
   await savePicture(p.page, 'entry-struck-home')
   await p.tap('去投票')
   await p.sees('不算数。请您自己投')

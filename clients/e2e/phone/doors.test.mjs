@@ -67,7 +67,7 @@ test('the printed list leads a newcomer to the paper that was entered for her', 
   await p.choose('1单元')
   await p.settled()
   for (const words of ['101', '允许', '是，并同意条款', '允许']) await p.tap(words)
-  await p.sees('您家交了纸质票')
+  await p.sees('您家在纸上投了票')
   await savePicture(p.page, 'doors-own')
   await p.tap('1栋')
   await p.sees('1栋2单元602')

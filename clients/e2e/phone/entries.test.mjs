@@ -41,8 +41,8 @@ test('a paper that she put away can still be denied, and no page calls it counte
     await p.revisit(page)
     if (way) await p.tap(way)
     await p.settled()
-    await p.sees('纸质票核实过了，不算数')
-    assert.doesNotMatch(await p.page.locator('body').innerText(), /已计入|找到了|您家交了纸质票/)
+    await p.sees('这张票核实过了，不算数')
+    assert.doesNotMatch(await p.page.locator('body').innerText(), /已计入|找到了|您家在纸上投了票/)
     await savePicture(p.page, 'entry-struck-' + name)
   }
 })

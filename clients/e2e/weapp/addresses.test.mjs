@@ -27,7 +27,7 @@ const ADDRESSES = [
   ['00c3fcf', 'code', 'door/index?scene=n:{notice}', 'owner', '更换总阀门'],
   ['00c3fcf', 'code', 'door/index?scene=q:{survey}', 'owner', '楼道的灯够亮吗'],
   ['00c3fcf', 'code', 'door/index?scene=s:{meetingCode}', 'owner', '签到了'],
-  ['c0571d2', 'code', 'door/index?scene=p:{sealed}', 'paperVoter', '您家交了纸质票'],
+  ['c0571d2', 'code', 'door/index?scene=p:{sealed}', 'paperVoter', '您家在纸上投了票'],
   ['7d6a9f1', 'code', 'check/index?scene={checkCode}', 'stranger', '登录：通过'],
 
   ['00c3fcf', 'message', 'inbox/index', 'owner', '您反映的事'],

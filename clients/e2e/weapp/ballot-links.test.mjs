@@ -29,7 +29,7 @@ test('a result has one row for its ways of checking', async (t) => {
   const owner = await ownerWithPaper({ door_list: true })
   const p = weapp(t, owner.openid)
   p.go('motion/result?id=' + owner.motion)
-  await p.sees('纸质票不是我签的')
+  await p.sees('纸上不是我签的')
   const ways = ['回执号', '核对我的票', '哪些家交了票', '想重新数一遍票']
   const shown = () => ways.filter((words) => p.words().includes(words))
   assert.deepEqual(shown(), [])

@@ -18,7 +18,7 @@ test('a newcomer reads all three texts and refuses, and nothing is agreed or sen
   await p.sees('加密保存')
   await p.tap('先看条款')
   await p.sees('条款有三份')
-  await p.sees('房主可以领纸质票')
+  await p.sees('房主可以在纸上填')
   await p.tap('用户服务协议')
   await p.sees('不等于答应出钱')
   assert.doesNotMatch(p.words(), /谁在处理您的个人信息/)

@@ -29,7 +29,7 @@ func (v Vote) wordForPoll(step *Step) {
 		step.Title = "发布意愿征询"
 		step.Button = "打开草稿"
 	case Open:
-		step.Title = "录入纸质票"
+		step.Title = "录入征询表"
 		step.Detail = name + v.OpensOn.Words() + "开始。收回的征询表，请按门牌录入。"
 		step.Button = "去录入"
 		step.Link = page
@@ -69,7 +69,7 @@ func (w VoteWork) pollChecklist(page string) Checklist {
 	if !w.IsRunning() {
 		return list.keepDone()
 	}
-	entering := ChecklistLine{Code: EnterPapers, Title: "录入纸质票", Done: w.State == Counting,
+	entering := ChecklistLine{Code: EnterPapers, Title: "录入征询表", Done: w.State == Counting,
 		Detail: fmt.Sprintf("已录入 %d 户", w.Entered), Button: "去录入", Link: linkToLine(page, EnterPapers)}
 	if !w.HasOpened {
 		entering.Detail = w.OpensOn.Words() + "开始后录入"

@@ -38,7 +38,7 @@ type Service struct {
 func New(base *motion.Base) *Service { return &Service{Base: base} }
 
 // ErrNotYourBallot refuses whoever may not cast for a voter.
-var ErrNotYourBallot = fault.New(fault.Forbidden, "not_your_ballot", "这不是您的表决票")
+var ErrNotYourBallot = fault.New(fault.Forbidden, "not_your_ballot", "这不是您的票")
 
 // ErrBoughtLater tells an owner why somebody else votes for their home.
 var ErrBoughtLater = fault.New(fault.Forbidden, "not_your_ballot", boughtLater)

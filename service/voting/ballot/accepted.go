@@ -119,5 +119,5 @@ func (s *Service) enterAnswer(tx *gorm.DB, m *lockedMotion, a AcceptedAnswer, li
 	if err := s.appendVersion(tx, versions, b, row); err != nil {
 		return err
 	}
-	return s.notifyOfEntry(tx, versions, b)
+	return s.notifyOfEntry(tx, &m.Motion, versions, b)
 }

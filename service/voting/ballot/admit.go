@@ -14,20 +14,20 @@ const votersAwaitingReceipt = "SELECT v.* FROM roll_voters v WHERE v.motion_id =
 
 // AdmitUnlogged enters again the papers that wait for a line of the receipt log, once an extension has put them
 // before the close. A paper keeps its clerk, dates, scans and second check. The caller has locked the motion.
-func (s *Service) AdmitUnlogged(tx *gorm.DB, motionID string) error {
+func (s *Service) AdmitUnlogged(tx *gorm.DB, m *model.Motion) error {
 	var voters []model.RollVoter
-	if err := tx.Raw(votersAwaitingReceipt, motionID).Scan(&voters).Error; err != nil {
-		return fmt.Errorf("find the unlogged papers of motion %s: %w", motionID, err)
+	if err := tx.Raw(votersAwaitingReceipt, m.ID).Scan(&voters).Error; err != nil {
+		return fmt.Errorf("find the unlogged papers of motion %s: %w", m.ID, err)
 	}
 	for i := range voters {
-		if err := s.admitPaper(tx, &voters[i]); err != nil {
+		if err := s.admitPaper(tx, m, &voters[i]); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-func (s *Service) admitPaper(tx *gorm.DB, row *model.RollVoter) error {
+func (s *Service) admitPaper(tx *gorm.DB, m *model.Motion, row *model.RollVoter) error {
 	versions, ledger, err := ledgerOf(tx, row)
 	if err != nil {
 		return err
@@ -51,5 +51,5 @@ func (s *Service) admitPaper(tx *gorm.DB, row *model.RollVoter) error {
 	if err := s.appendVersion(tx, versions, &b, row); err != nil {
 		return err
 	}
-	return notifyOfCheck(tx, &b)
+	return notifyOfCheck(tx, m, &b)
 }

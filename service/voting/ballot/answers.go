@@ -38,7 +38,7 @@ func (s *Service) findQuestionnaireFor(tx *gorm.DB, motionID string, choice vote
 	case v != nil && choice != vote.Invalid:
 		return v, nil
 	case f.HasAnswers():
-		return nil, fault.InvalidField("body.answers", "这张表决票上没有问卷，或者无效票不录入问卷")
+		return nil, fault.InvalidField("body.answers", "这张票上没有问卷，或者无效票不录入问卷")
 	}
 	return nil, nil
 }

@@ -16,7 +16,7 @@ import (
 
 // What is refused when papers are attached to a line of the receipt log.
 var (
-	ErrNothingToAttach    = fault.New(fault.Conflict, "nothing_to_attach", "该户没有等待对应收票登记的纸质票")
+	ErrNothingToAttach    = fault.New(fault.Conflict, "nothing_to_attach", "该户没有等待对应收票登记的录入")
 	ErrReceiptFull        = fault.New(fault.Conflict, "receipt_full", "这条收票登记的张数已经用完，请重新清点")
 	ErrReceiptUnwitnessed = fault.New(fault.Conflict, "receipt_unwitnessed", "截止后补记的收票登记须有两名经手人，请作废后重新登记")
 )
@@ -102,7 +102,7 @@ func (s *Service) attachPaper(ctx context.Context, tx *gorm.DB, caller model.Cal
 	if err := s.appendVersion(tx, versions, &b, row); err != nil {
 		return "", err
 	}
-	if err := notifyOfCheck(tx, &b); err != nil {
+	if err := notifyOfCheck(tx, &m.Motion, &b); err != nil {
 		return "", err
 	}
 	return b.Standing, s.Audit.RecordOn(ctx, tx, caller, model.CheckPaper, &m.Motion, "attach_receipt", "")

@@ -21,8 +21,8 @@ import (
 
 // What is refused of a check.
 var (
-	ErrNothingWaiting = fault.New(fault.Conflict, "nothing_to_confirm", "没有等待确认的表决票")
-	ErrOwnEntry       = fault.New(fault.Forbidden, "own_entry", "不能复核自己录入的表决票")
+	ErrNothingWaiting = fault.New(fault.Conflict, "nothing_to_confirm", "没有等待确认的录入")
+	ErrOwnEntry       = fault.New(fault.Forbidden, "own_entry", "不能复核自己录入的票")
 )
 
 // ConfirmPaper is the second person's word on an entry that waits for it (复核): of
@@ -107,7 +107,7 @@ func (s *Service) confirmPaper(ctx context.Context, tx *gorm.DB, caller model.Ca
 		return "", err
 	}
 	if !told {
-		if err := notifyOfCheck(tx, &b); err != nil {
+		if err := notifyOfCheck(tx, &w.Motion, &b); err != nil {
 			return "", err
 		}
 	}

@@ -16,7 +16,7 @@ import (
 
 // What is refused of a conflict's end.
 var (
-	ErrNoConflict   = fault.New(fault.Conflict, "no_conflict", "没有与手机表决不一致的纸质票")
+	ErrNoConflict   = fault.New(fault.Conflict, "no_conflict", "没有与手机上不一致的录入")
 	ErrTwoWitnesses = fault.New(fault.Invalid, "two_witnesses", "当面确认须有两名见证人在场")
 )
 
@@ -84,7 +84,7 @@ func (s *Service) endConflict(ctx context.Context, word ownersWord) (vote.Standi
 		if err := s.appendVersion(tx, versions, &b, row); err != nil {
 			return "", err
 		}
-		err = notifyOwners(tx, &b, describePaper(&b))
+		err = notifyOwners(tx, &b, describePaper(&w.Motion, &b))
 		if err != nil || word.caller.Kind != model.StaffSession {
 			return b.Standing, err
 		}

@@ -25,13 +25,13 @@ import (
 
 // What is refused while co-owners differ.
 var (
-	ErrBallotDisputed   = fault.New(fault.Conflict, "ballot_disputed", "共有人对这张表决票有异议，解决之前不能更改")
-	ErrBallotSettled    = fault.New(fault.Conflict, "ballot_settled", "共有人已就这张表决票达成一致，不能再由一人更改或提出异议")
-	ErrNothingToDispute = fault.New(fault.Conflict, "nothing_to_dispute", "目前没有可以提出异议的表决票")
+	ErrBallotDisputed   = fault.New(fault.Conflict, "ballot_disputed", "共有人对这张票有异议，解决之前不能更改")
+	ErrBallotSettled    = fault.New(fault.Conflict, "ballot_settled", "共有人已就这张票达成一致，不能再由一人更改或提出异议")
+	ErrNothingToDispute = fault.New(fault.Conflict, "nothing_to_dispute", "目前没有可以提出异议的票")
 	ErrOwnBallot        = fault.New(fault.Conflict, "own_ballot", "这是您自己提交的，可以直接重新提交")
 	ErrDisputeEnded     = fault.New(fault.Conflict, "dispute_ended", "这项异议已经撤回或解决")
 	ErrSharesTooFew     = fault.New(fault.Invalid, "shares_too_few", "同意的共有人所占份额不足三分之二")
-	ErrProofTooWeak     = fault.New(fault.Conflict, "proof_too_weak", "本次表决要求更高的身份核实，请持证件到社区当面核实后再提交，或使用纸质表决票")
+	ErrProofTooWeak     = fault.New(fault.Conflict, "proof_too_weak", "本次表决要求更高的身份核实，请持证件到社区当面核实后再提交，或在纸上填写")
 )
 
 const (

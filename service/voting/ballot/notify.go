@@ -18,7 +18,7 @@ func newNotification(b *model.Ballot, kind, text string) messages.Notification {
 
 // describePaper says that a paper was entered, or that it differs from the phone's ballot and waits for the owners.
 // It stays in the inbox after the close, so it does not invite a vote.
-func describePaper(b *model.Ballot) messages.Notification {
+func describePaper(m *model.Motion, b *model.Ballot) messages.Notification {
 	if b.Standing == vote.Conflict {
 		n := newNotification(b, "ballot_conflict", "您家投了两次，选的不一样，请您定一个\n"+
 			"纸上和手机上不一样。现在按手机上的算，计票结束以前可以改。"+messages.DenialAdvice)
@@ -32,14 +32,14 @@ func describePaper(b *model.Ballot) messages.Notification {
 	if b.Channel == vote.Proxy {
 		text = "有人替您家交了纸质票，请看对不对\n"
 	}
-	return newNotification(b, messages.BallotEntered, text+messages.DenialAdvice)
+	return newNotification(b, messages.BallotEntered, m.Reword(text)+messages.DenialAdvice)
 }
 
 // notifyOfEntry tells the owners of a new paper, without waiting for its second check.
-func (s *Service) notifyOfEntry(tx *gorm.DB, versions []model.Ballot, b *model.Ballot) error {
-	n := describePaper(b)
+func (s *Service) notifyOfEntry(tx *gorm.DB, m *model.Motion, versions []model.Ballot, b *model.Ballot) error {
+	n := describePaper(m, b)
 	if b.Standing != vote.Conflict && hasPhoneBallot(versions) {
-		n.Text = "您家在手机上投过，社区又录了一张纸质票\n工作人员会知道两张票选的是不是一样。" + messages.DenialAdvice
+		n.Text = m.Reword("您家在手机上投过，社区又录了一张纸质票\n工作人员会知道两张票选的是不是一样。") + messages.DenialAdvice
 	}
 	if err := notifyOwners(tx, b, n); err != nil {
 		return err
@@ -49,9 +49,9 @@ func (s *Service) notifyOfEntry(tx *gorm.DB, versions []model.Ballot, b *model.B
 
 // notifyOfCheck follows a paper's second check or its line of the receipt log. It tells the owners of a conflict,
 // and otherwise only those who have bound since the entry.
-func notifyOfCheck(tx *gorm.DB, b *model.Ballot) error {
+func notifyOfCheck(tx *gorm.DB, m *model.Motion, b *model.Ballot) error {
 	if b.Standing == vote.Conflict {
-		return notifyOwners(tx, b, describePaper(b))
+		return notifyOwners(tx, b, describePaper(m, b))
 	}
 	owners, err := authority.OwnersBound(tx, b.MotionID, b.VoterID, b.CastAt)
 	if err != nil {
@@ -62,7 +62,7 @@ func notifyOfCheck(tx *gorm.DB, b *model.Ballot) error {
 		return err
 	}
 	owners = slices.DeleteFunc(owners, func(id string) bool { return slices.Contains(told, id) })
-	return messages.Send(tx, owners, describePaper(b), b.CastAt)
+	return messages.Send(tx, owners, describePaper(m, b), b.CastAt)
 }
 
 // notifyOwners tells a voter's bound owners of a version, except the one who made it.

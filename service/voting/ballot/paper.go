@@ -58,8 +58,8 @@ const ballotProxy vault.Field = "ballot.proxy"
 
 // What is refused of paper.
 var (
-	ErrPaperLate     = fault.New(fault.Invalid, "paper_late", "收到时间不在表决期间内，逾期的表决票不能计入")
-	ErrReasonMissing = fault.New(fault.Invalid, "reason_required", "更改已录入的表决票须说明理由")
+	ErrPaperLate     = fault.New(fault.Invalid, "paper_late", "收到时间不在发布至截止之间，逾期的不能计入")
+	ErrReasonMissing = fault.New(fault.Invalid, "reason_required", "更改已录入的内容须说明理由")
 )
 
 // EnterPaper records a paper and says how it stands. It is possible from the opening
@@ -144,7 +144,7 @@ func (s *Service) savePaper(ctx context.Context, tx *gorm.DB, caller model.Calle
 	if err := files.Attach(tx, caller, scansOf(b.ID), p.Scans, "body.scan_file_ids"); err != nil {
 		return err
 	}
-	if err := s.notifyOfEntry(tx, versions, b); err != nil {
+	if err := s.notifyOfEntry(tx, &m.Motion, versions, b); err != nil {
 		return err
 	}
 	return s.Audit.RecordOn(ctx, tx, caller, model.EnterPaper, &m.Motion, "enter", p.Reason)

@@ -15,7 +15,7 @@ import (
 )
 
 // ErrNothingToRetract answers where no paper of a voter can be taken back.
-var ErrNothingToRetract = fault.New(fault.Conflict, "nothing_to_retract", "没有可以撤回的纸质票录入")
+var ErrNothingToRetract = fault.New(fault.Conflict, "nothing_to_retract", "没有可以撤回的录入")
 
 // RetractPaper takes back a paper that was entered for the wrong voter, for a reason
 // (录错撤回): what it displaced stands again, unless that was struck. Of several, the one that waits for
@@ -94,7 +94,7 @@ func (s *Service) retractEntries(tx *gorm.DB, caller model.Caller, m *lockedMoti
 	if hasPhoneBallot(versions) {
 		text = "社区给您家录过一张纸质票，又撤回了，请看您家的票\n工作人员可能由此知道它和您手机上选的是不是一样。有疑问请告诉街道。"
 	}
-	return notifyOwners(tx, &b, newNotification(&b, "ballot_retracted", text))
+	return notifyOwners(tx, &b, newNotification(&b, "ballot_retracted", m.Reword(text)))
 }
 
 func newRetraction(paper *model.Ballot, row *model.RollVoter, staffID, reason string, now time.Time) model.Ballot {

@@ -67,7 +67,7 @@ func (s *Service) AddScans(ctx context.Context, caller model.Caller, motionID, v
 		}
 		paper := latestPaper(versions)
 		if paper == nil || paper.Proof == model.ProofAccepted || retractedVersions(versions)[paper.Version] {
-			return fault.InvalidField("path.voter_id", "这一户还没有录入纸质票，请连同照片一起录入")
+			return fault.InvalidField("path.voter_id", "这一户还没有录入，请连同照片一起录入")
 		}
 		if err := files.Attach(tx, caller, scansOf(paper.ID), scans, "body.file_ids"); err != nil {
 			return err

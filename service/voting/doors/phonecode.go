@@ -23,5 +23,5 @@ func (s *Service) warnOfPhoneCode(ctx context.Context, m *model.Motion) ([]motio
 		return nil, err
 	}
 	return []motion.Remark{{Code: "phone_code_missing",
-		Message: "微信暂时未能生成小程序码。现在打印的表决票仍然有效，但不能扫码投票；可以稍后再打印"}}, nil
+		Message: "微信暂时未能生成小程序码。现在打印的仍然有效，但不能扫码投票；可以稍后再打印"}}, nil
 }

@@ -29,7 +29,7 @@ import (
 
 // What is refused of printed papers.
 var (
-	ErrNothingToPrint = fault.New(fault.Conflict, "nothing_to_print", "该范围内没有可以打印的表决票")
+	ErrNothingToPrint = fault.New(fault.Conflict, "nothing_to_print", "该范围内没有可以打印的住户")
 	ErrSheetOutdated  = fault.New(fault.Conflict, "sheet_outdated", "这张纸印制以后名册作了更正，它所对应的表决人已不在名册上；请按更正后的名册重新打印")
 	ErrSameScope      = fault.New(fault.Invalid, "scope_differs", "一张纸上的几个事项须属于同一小区、同一类别（业主表决或意愿征询）")
 	errPrintRepeated  = ErrNothingToPrint.At("body", "这次打印已经提交过，请重新打印")

@@ -15,6 +15,7 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/audit"
+	"gongdi/service/registry"
 )
 
 const calledPhone vault.Field = "phone_call.phone"
@@ -41,6 +42,7 @@ type OpenCall struct {
 	HoldSeconds int               `json:"hold_seconds" doc:"after which a colleague may be given the number"`
 	LastOutcome model.CallOutcome `json:"last_outcome,omitempty" enum:"@call_outcome"`
 	LastAt      time.Time         `json:"last_at,omitzero"`
+	Remarks     map[string]string `json:"remarks_masked,omitempty" doc:"by property_id, with their numbers masked"`
 }
 
 // ReadCallList counts who is left to call. It shows no number.
@@ -137,6 +139,13 @@ func (s *Service) insertCall(tx *gorm.DB, m *model.Motion, session *model.CallSe
 	shown := &OpenCall{
 		ID: call.ID, Name: e.Name, Phone: e.Phone, Homes: details.listHomes(), Area: person.Area, NoSMS: noSMS,
 		Bound: len(details.Residents) > 0, HoldSeconds: int(holdLength / time.Second), SaidDead: e.SaidDead,
+	}
+	homeIDs := make([]string, len(shown.Homes))
+	for i, h := range shown.Homes {
+		homeIDs[i] = h.PropertyID
+	}
+	if shown.Remarks, err = registry.ReadMaskedRemarks(tx, s.Vault, homeIDs); err != nil {
+		return nil, err
 	}
 	if e.last != nil {
 		shown.LastOutcome, shown.LastAt = e.last.Outcome, e.last.At

@@ -22,6 +22,7 @@ func (s *Service) notifyOfPaper(tx *gorm.DB, m *model.Motion, call *model.PhoneC
 	if !wanted {
 		news = "“要纸质票”的登记已撤回"
 	}
+	news = m.Reword(news)
 	about := func(doors string) messages.Notification {
 		return messages.Notification{Kind: "office_paper_wanted", AboutType: "motion", AboutID: m.ID, PushText: news,
 			Text: store.FitColumn(doors, 200) + "：" + news + "。\n来自“" + m.Title + "”的电话提醒。"}

@@ -124,6 +124,7 @@ const preflight = computed(() => {
   return {
     roll: checked.value.roll,
     reach: checked.value.reach,
+    proposed_count_until: checked.value.proposed_count_until,
     unverifiable_homes: checked.value.unverifiable_homes,
     common_rooms: checked.value.common_rooms,
     without_area_source: checked.value.without_area_source,

@@ -6,6 +6,7 @@ import FormDialog from '../parts/FormDialog.vue'
 import ModalDialog from '../parts/ModalDialog.vue'
 import PdfView from '../parts/PdfView.vue'
 import ProgressLine from '../parts/ProgressLine.vue'
+import { comparePlaces } from '../polls/poll'
 import { planLine, runLine, type Batch, type Estate, type Line, type Sample } from './batch'
 
 // One act for several estates: the form in the slot, if there is one, and then one list. The list has each estate's
@@ -84,7 +85,8 @@ async function checkAndGoOn(): Promise<void> {
 }
 
 async function begin(): Promise<void> {
-  lines.value = props.estates.map(({ estate_id, name }) => ({ estate_id, name, state: 'waiting', isTicked: false }))
+  const estates = [...props.estates].sort((a, b) => comparePlaces(a.name, b.name))
+  lines.value = estates.map(({ estate_id, name }) => ({ estate_id, name, state: 'waiting', isTicked: false }))
   sample.value = undefined
   void act(checkAndGoOn)
 }

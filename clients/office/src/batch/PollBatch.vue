@@ -43,7 +43,7 @@ const DONE_HINTS: Partial<Record<PollAction, string>> = {
     :title="words"
     :deed="words"
     :at-once="action !== 'close'"
-    :hint="action === 'close' ? '请先录完纸质票：出结果后不能更改。' : ''"
+    :hint="action === 'close' ? '请先录完征询表：出结果后不能更改。' : ''"
     :done-hint="DONE_HINTS[action]"
     :estates="estates"
     :batch="batch"

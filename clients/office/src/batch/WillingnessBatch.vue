@@ -44,7 +44,7 @@ const { data: models, failed } = useQuery(async () => {
     </label>
     <ActionNote class="w" :refused="failed" />
     <p v-if="form.modelId" class="w soft">
-      沿用它的文字、日期、比例和附件，不含所附问卷。小区名称、召集人和交表地点换成各小区自己的。
+      沿用它的文字、日期、比例和附件，不含所附问卷。小区名称、落款和交表地点换成各小区自己的。
     </p>
     <template v-else>
       <label class="w">标题<input v-model="form.draft.title" required maxlength="100" /></label>
@@ -55,7 +55,7 @@ const { data: models, failed } = useQuery(async () => {
       <p class="w soft">
         {{
           ESTATE_NAME
-        }}会换成各小区的名称，由所在社区召集。三分之二以上的户参与、其中三分之二以上同意为通过。要用别的比例或加附件，先在一个小区起草，再到这里照它发起。
+        }}会换成各小区的名称，由所在社区发起。三分之二以上的户参与、其中三分之二以上同意为通过。要用别的比例或加附件，先在一个小区起草，再到这里照它发起。
       </p>
     </template>
     <div class="w ticks">

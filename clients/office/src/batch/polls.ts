@@ -1,6 +1,7 @@
 import { api, type Schema } from '../api/client'
 import { Refusal } from '../api/refusal'
 import { hasPassed } from '../motions/hold'
+import { describeOwnPapers, IN_WORKING_DAYS } from '../polls/poll'
 import { fullDayAndTime } from '../words'
 import { byId, loadRow, send, type Batch, type Estate, type Plan } from './batch'
 
@@ -20,26 +21,37 @@ const describeTurnout = (poll: Poll): string =>
 function planExtension(poll: Poll, form: PollForm): Plan {
   if (Date.parse(poll.closes_at) >= Date.parse(form.until))
     return { note: `已经是${fullDayAndTime(poll.closes_at)}截止` }
+  const params = { path: { id: poll.motion_id }, query: IN_WORKING_DAYS }
   const body = { closes_at: form.until, reason: form.reason.trim() }
   return {
     note: `${describeTurnout(poll)}，延长到${fullDayAndTime(form.until)}`,
-    run: () => send(() => api.POST('/api/v1/staff/motions/{id}/extend', { ...byId(poll.motion_id), body })),
+    run: () => send(() => api.POST('/api/v1/staff/motions/{id}/extend', { params, body })),
   }
 }
 
-/** A result is final. So one that would fail for its turnout, or hangs on open ballots, needs a tick of its own. */
-async function checkResult(poll: Poll): Promise<Pick<Plan, 'warnings' | 'isDoubtful'>> {
+const UNCOUNTED = ['receipt_missing', 'paper_unconfirmed']
+
+/**
+ * A result is final. So one that would fail for its turnout, hangs on open ballots or leaves out typed forms needs a
+ * tick of its own.
+ */
+async function checkResult(poll: Poll): Promise<Omit<Plan, 'run'>> {
   const found = await send(() => api.GET('/api/v1/staff/motions/{id}/seal-preflight', byId(poll.motion_id)))
   if (found.warnings.some(({ code }) => code === 'answers_waiting')) throw new Refusal(409, '', ANSWERS_WAIT)
   const warnings = found.warnings.map(({ message }) => message)
   if (found.would_decide) warnings.push('这些票可能改变结果，请先到它的页面处理')
   if (poll.lacking_heads) warnings.unshift('参与不足，结果将是未通过。出结果后不能再延长')
-  return { warnings, isDoubtful: found.would_decide || poll.lacking_heads > 0 }
+  const leavesOut = found.warnings.some(({ code }) => UNCOUNTED.includes(code))
+  const own = found.own_papers ? '。' + describeOwnPapers(found.own_papers) : ''
+  return {
+    note: `${fullDayAndTime(poll.closes_at)}截止，${describeTurnout(poll)}${own}`,
+    warnings,
+    isDoubtful: found.would_decide || leavesOut || poll.lacking_heads > 0,
+  }
 }
 
 async function planResult(poll: Poll): Promise<Plan> {
   return {
-    note: `${fullDayAndTime(poll.closes_at)}截止，${describeTurnout(poll)}`,
     ...(await checkResult(poll)),
     run: () => send(() => api.POST('/api/v1/staff/motions/{id}/close', { ...byId(poll.motion_id), body: {} })),
   }

@@ -1,6 +1,7 @@
 import { api, deleteOnLeaving } from '../api/client'
 import { asRefusal, Refusal } from '../api/refusal'
 import { wordingOf, type Draft } from '../motions/draft'
+import { IN_WORKING_DAYS } from '../polls/poll'
 import { describeUnverifiable } from '../registry/unverifiable'
 import { attachWishes } from '../surveys/wishes'
 import { fullDay } from '../words'
@@ -65,7 +66,8 @@ export function newWillingnessBatch(form: WillingnessForm): Batch {
       withQuestionnaire.add(m.id)
       await readDraft(m.id)
     }
-    await send(() => api.POST('/api/v1/staff/motions/{id}/publish', byId(m.id)))
+    const params = { path: { id: m.id }, query: IN_WORKING_DAYS }
+    await send(() => api.POST('/api/v1/staff/motions/{id}/publish', { params }))
     ownDrafts.delete(m.id)
     unpublished.delete(m.id)
   }
@@ -93,7 +95,7 @@ export function newWillingnessBatch(form: WillingnessForm): Batch {
     const drafts = [...unpublished.values()]
     const m = drafts.find(({ id }) => ownDrafts.has(id)) ?? drafts[0]
     if (!m) return undefined
-    const params = { path: { id: m.id }, query: { notice: true } }
+    const params = { path: { id: m.id }, query: { ...IN_WORKING_DAYS, notice: true } }
     const file = await send(() => api.GET('/api/v1/staff/motions/{id}/specimen.pdf', { params, parseAs: 'blob' }))
     return { label: m.scope.label + '的公告', file }
   }

@@ -28,7 +28,7 @@ async function save(): Promise<void> {
 </script>
 
 <template>
-  <FormDialog title="补传纸质票照片" deed="保存" :run="save" @close="$emit('close')">
+  <FormDialog title="补传照片" deed="保存" :run="save" @close="$emit('close')">
     <div class="w papers">
       <LoadState :data="data" :failed="failed" @again="refresh">
         <FileField

@@ -2,6 +2,7 @@
 import { useRouter } from 'vue-router'
 import { api, want } from '../api/client'
 import DeedDialog from '../parts/DeedDialog.vue'
+import { IN_WORKING_DAYS } from '../polls/poll'
 import { describeUnverifiable } from '../registry/unverifiable'
 import { homeArea, count, fullDayAndTime, startWords } from '../words'
 import type { Draft, Preflight } from './draft'
@@ -33,7 +34,7 @@ const REPEATED = [
 ]
 
 async function publish() {
-  await want(api.POST('/api/v1/staff/motions/{id}/publish', { params: { path: { id: props.id } } }))
+  await want(api.POST('/api/v1/staff/motions/{id}/publish', { params: { path: { id: props.id }, query: IN_WORKING_DAYS } }))
   await router.push('/motions/' + props.id)
 }
 
@@ -58,7 +59,8 @@ async function discard() {
       发布后不能修改内容和名册，已绑定的业主可在手机首页看到，其他业主须另行通知。
     </p>
     <p>
-      <b>{{ startWords(draft.opens_at) }}</b>，{{ fullDayAndTime(draft.closes_at) }} 截止。
+      <b>{{ startWords(draft.opens_at) }}</b>，{{ fullDayAndTime(draft.closes_at) }} 截止。截止前收到的，可以录入到
+      {{ fullDayAndTime(preflight!.proposed_count_until) }}。
     </p>
     <FrozenWording :id="id" />
     <p v-for="w in preflight!.warnings.filter((w) => REPEATED.includes(w.code))" :key="w.message" class="told">

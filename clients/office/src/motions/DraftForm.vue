@@ -4,7 +4,7 @@ import type { Refusal } from '../api/refusal'
 import ChoiceBar from '../parts/ChoiceBar.vue'
 import DateField from '../parts/DateField.vue'
 import { CODES, fullDayAndTime } from '../words'
-import { daysAhead, movePlace, setMatter, type Draft } from './draft'
+import { movePlace, setMatter, type Draft } from './draft'
 import DoorListField from './DoorListField.vue'
 import LiveTallyWarning from './LiveTallyWarning.vue'
 import RenewalField from './RenewalField.vue'
@@ -13,7 +13,7 @@ import ScopeFields from './ScopeFields.vue'
 import { MATTERS, matterOf } from './subjects'
 import RatioFields from './RatioFields.vue'
 
-const props = defineProps<{ refused?: Refusal }>()
+const props = defineProps<{ refused?: Refusal; countUntil?: string }>()
 const emit = defineEmits<{ placed: [] }>()
 const draft = defineModel<Draft>({ required: true })
 const estate = defineModel<string>('estate', { required: true })
@@ -37,7 +37,6 @@ function moved(name: string) {
 
 const CHECKS = CODES.paper_check as Record<'double' | 'single', string>
 const SHOWN = CODES.live_tally as Record<'participation' | 'full', string>
-const COUNTING_DAYS = 3
 </script>
 
 <template>
@@ -65,9 +64,9 @@ const COUNTING_DAYS = 3
       <div><span class="label">{{ shown }}</span><br /><ChoiceBar v-model="draft.live_tally!" :choices="SHOWN" :label="shown" /></div>
       <LiveTallyWarning v-if="draft.live_tally === 'full'" />
       <DoorListField v-model="draft.door_list" />
-      <label class="w">{{ isPoll ? '交表地点' : '票箱地点' }}<input v-model="draft.ballot_box" maxlength="200" :placeholder="`印在公告和${isPoll ? '征询表' : '表决票'}上；默认为召集人办公室`" /><span v-if="error('ballot_box')" class="late">{{ error('ballot_box') }}</span></label>
+      <label class="w">{{ isPoll ? '交表地点' : '票箱地点' }}<input v-model="draft.ballot_box" maxlength="200" :placeholder="isPoll ? '印在公告和征询表上；默认为社区办公室' : '印在公告和表决票上；默认为召集人办公室'" /><span v-if="error('ballot_box')" class="late">{{ error('ballot_box') }}</span></label>
     </div>
-    <p class="hint">截止后留 {{ COUNTING_DAYS }} 天录入{{ paper }}，{{ fullDayAndTime(daysAhead(COUNTING_DAYS, draft.closes_at.slice(11, 16), draft.closes_at)) }} 封存结果。</p>
+    <p class="hint">截止后至少留 {{ isPoll ? 10 : 3 }} 个工作日录入{{ paper }}<template v-if="countUntil">，{{ fullDayAndTime(countUntil) }} {{ isPoll ? '自动出结果' : '封存结果' }}</template>。</p>
   </section>
 </template>
 

@@ -6,7 +6,7 @@ import KeptNote from '../drafts/KeptNote.vue'
 import { useKept } from '../drafts/useKept'
 import ActionNote from '../parts/ActionNote.vue'
 import DateField from '../parts/DateField.vue'
-import { nounOf, sealOf } from '../polls/poll'
+import { IN_WORKING_DAYS, nounOf, sealOf } from '../polls/poll'
 import SealDialog from './SealDialog.vue'
 import { daysAhead } from './draft'
 import { fullInstant, hasPassed, type Motion } from './hold'
@@ -25,10 +25,6 @@ const kept = useKept(`hold ${props.motion.id} ${props.motion.hold?.from}`, { unt
 kept.open()
 const sealing = ref(false)
 
-const sealsAt = computed(() => {
-  const counting = Date.parse(props.motion.count_until) - Date.parse(props.motion.closes_at)
-  return fullInstant(new Date(Date.parse(until.value) + counting))
-})
 // Invalid and voided ballots can make it undetermined, so the verdict is not foretold.
 const shortOf = computed(() => {
   const short = props.tally.shortfall
@@ -38,7 +34,7 @@ const shortOf = computed(() => {
 
 const extend = useAction(async () => {
   const body = { closes_at: until.value, reason: reasons.value.extend.trim() }
-  await want(api.POST('/api/v1/staff/motions/{id}/extend', { params, body }))
+  await want(api.POST('/api/v1/staff/motions/{id}/extend', { params: { ...params, query: IN_WORKING_DAYS }, body }))
   emit('decided')
 })
 const resume = useAction(async () => {
@@ -66,7 +62,7 @@ const resume = useAction(async () => {
       <h2>延长{{ noun }}</h2>
       <p>现有 {{ tally.participating.heads }} 户的投票继续有效，系统通知全体业主核对并补投。</p>
       <DateField v-model="until" time class="until" label="新的截止时间" />
-      <p class="hint">{{ sealsAt }} 自动{{ sealVerb }}</p>
+      <p class="hint">自动{{ sealVerb }}的时间按工作日顺延</p>
       <label class="reason">
         延长理由（必填，向业主公布）
         <textarea v-model="reasons.extend" rows="2" maxlength="500" placeholder="请说明延长的原因" />

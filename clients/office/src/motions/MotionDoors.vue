@@ -5,6 +5,7 @@ import { api, want, type Schema } from '../api/client'
 import { useQuery } from '../api/query'
 import DoorPlan from '../parts/DoorPlan.vue'
 import LoadState from '../parts/LoadState.vue'
+import { paperOf } from '../polls/poll'
 import RevealPurpose from '../registry/RevealPurpose.vue'
 import DoorPanel from './DoorPanel.vue'
 
@@ -27,7 +28,7 @@ const plan = useQuery(() => {
 <template>
   <section class="card">
     <h2>
-      门牌 <small>选择门牌，可登记走访、送达，补打或撤回纸质票</small>
+      门牌 <small>选择门牌，可登记走访、送达，补打或撤回{{ paperOf(motion) }}</small>
       <RevealPurpose :home-ids="picked ? [picked.property_id] : []" />
       <span class="pills">
         <button

@@ -140,7 +140,7 @@ const replacing = useQuery(async () => {
     <ActionNote class="note" :refused="save.refused.value" />
     <KeptNote :kept="kept" />
     <div :key="kept.turn" class="cols">
-      <DraftForm v-model="draft" v-model:estate="estate" :refused="save.refused.value" @placed="saveSoon(0)" />
+      <DraftForm v-model="draft" v-model:estate="estate" :refused="save.refused.value" :count-until="changed ? undefined : preflight?.proposed_count_until" @placed="saveSoon(0)" />
       <PhonePreview :question="draft.question ?? ''" :summary="[...lifts, sayAbout(draft), replacing.data.value].join(' ').trim()" :closes-at="draft.closes_at" :items="draft.items" :home="isPoll ? '1栋1单元101' : undefined" />
       <div class="stack">
         <PublishChecks :estate="estate" :back="id" :preflight="preflight" :lawful-start="lawfulStart()" :by-owner="!isPoll" :recheck="askPreflight" @postpone="postpone(draft)" />

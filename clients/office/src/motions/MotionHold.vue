@@ -5,7 +5,7 @@ import { useQuery } from '../api/query'
 import { session } from '../api/session'
 import ActionNote from '../parts/ActionNote.vue'
 import ConsentMeter from '../parts/ConsentMeter.vue'
-import { nounOf, sealOf } from '../polls/poll'
+import { nounOf, reword, sealOf } from '../polls/poll'
 import HoldDecisions from './HoldDecisions.vue'
 import HoldMismatch from './HoldMismatch.vue'
 import { causeOf, duration, fullInstant, timelineOf, type Hold, type Motion } from './hold'
@@ -56,16 +56,16 @@ async function refresh() {
         </li>
       </ul>
       <p v-if="hold.reason === 'restored' && backedUpAfterClose" class="hint">
-        备份时投票已经截止。备份之后录入的纸质票不在备份中，须重新录入。
+        备份时投票已经截止。备份之后录入的{{ reword(motion, '纸质票') }}不在备份中，须重新录入。
       </p>
       <p v-else-if="hold.reason === 'restored'" class="hint">
         备份至{{ closedFirst ? '截止' : '恢复' }}相隔
         <b>{{
           duration(hold.from, closedFirst ? motion.closes_at : hold.until)
-        }}</b>。其间提交的手机投票和录入的纸质票不在备份中，须重新提交或录入；业主可凭回执核对。
+        }}</b>。其间提交的手机投票和录入的{{ reword(motion, '纸质票') }}不在备份中，须重新提交或录入；业主可凭回执核对。
       </p>
       <p v-else-if="hold.reason === 'outage'" class="hint">
-        服务中断 <b>{{ duration(hold.from, hold.until) }}</b>。已提交的投票不受影响；截止前收到的纸质票仍可登记、录入。
+        服务中断 <b>{{ duration(hold.from, hold.until) }}</b>。已提交的投票不受影响；截止前收到的{{ reword(motion, '纸质票') }}仍可登记、录入。
       </p>
       <p v-if="report.data.value?.voided" class="hint">
         已作废 <b>{{ report.data.value.voided }} 户</b>的票。未重新投票且足以改变结论的，结果为待定。

@@ -3,6 +3,7 @@ import { computed } from 'vue'
 import type { Schema } from '../api/client'
 import { session } from '../api/session'
 import ConsentMeter from '../parts/ConsentMeter.vue'
+import { reword } from '../polls/poll'
 import { linkToUnserved } from '../service/service'
 import MotionDoors from './MotionDoors.vue'
 import MotionTurnout from './MotionTurnout.vue'
@@ -49,7 +50,7 @@ const showsWaiting = computed(() => readsVoters && (!hasChecklist || waiting.val
       <h2>待处理</h2>
       <ul v-if="waiting.length" class="queue">
         <li v-for="row in waiting" :key="row.words">
-          <b>{{ row.count }}</b> <span>{{ row.words }}</span> <RouterLink :to="row.link">{{ row.act }}</RouterLink>
+          <b>{{ row.count }}</b> <span>{{ reword(motion, row.words) }}</span> <RouterLink :to="row.link">{{ row.act }}</RouterLink>
         </li>
       </ul>
       <p v-else class="hint">本次表决没有其他待处理事项。</p>

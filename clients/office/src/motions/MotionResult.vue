@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import type { Schema } from '../api/client'
+import { reword } from '../polls/poll'
 import { ACCEPTED } from '../waiting/answers'
 import { count, votersArea } from '../words'
 import ResultFiles from './ResultFiles.vue'
@@ -8,7 +9,7 @@ import type { Count, Tally } from './tally'
 
 const props = defineProps<{ motion: Schema['StaffMotionBody']; tally: Tally }>()
 
-const CHANNELS = { online: '手机', paper: props.motion.paper_check === 'double' ? '纸质票，两人核对' : '纸质票', proxy: '代理人' }
+const CHANNELS = { online: '手机', paper: reword(props.motion, props.motion.paper_check === 'double' ? '纸质票，两人核对' : '纸质票'), proxy: '代理人' }
 if (props.tally.phone_answers?.counted) CHANNELS.paper += `和“${ACCEPTED}”`
 const heads = (c: Count | null) => (c ? count(c.heads) : '')
 const total = (pick: 'agree' | 'oppose' | 'abstain' | 'invalid') =>

@@ -5,6 +5,7 @@ import { useQuery } from '../api/query'
 import { Refusal } from '../api/refusal'
 import DeedDialog from '../parts/DeedDialog.vue'
 import LoadState from '../parts/LoadState.vue'
+import OwnTotals from '../polls/OwnTotals.vue'
 import { isPoll, nounOf } from '../polls/poll'
 import { linkToUnserved } from '../service/service'
 
@@ -44,7 +45,8 @@ async function seal(reason: string) {
   <DeedDialog :title="isBlocked ? '现在还不能' + words.verb : words.title" :blocked="isBlocked" :deed="words.deed" :stay="words.stay" :reason="!reason && motion.status === 'open' ? `提前${words.verb}原因（载入结果公告）` : undefined" :run="seal" @close="$emit('close')">
     <p v-if="!isBlocked">{{ motion.title }}。{{ motion.status === 'open' ? '投票立即结束。' : '' }}{{ isPoll(motion) ? '出结果后' : '封存后结果' }}不能更改。</p>
     <LoadState :data="open.data.value" :failed="open.failed.value" @again="open.refresh">
-      <p v-for="w in open.data.value?.warnings" :key="w.message" class="told">{{ w.message }}<br /><small>{{ (unfolded === w.code ? w.homes : w.homes.slice(0, FEW)).join('、') }}{{ isFolded(w) ? `等 ${w.homes.length} 套` : '' }}</small>
+      <OwnTotals class="totals" :totals="open.data.value?.own_papers" />
+      <p v-for="w in open.data.value?.warnings" :key="w.message" class="told">{{ w.message }}<br /><small>{{ (unfolded === w.code ? w.homes : w.homes.slice(0, FEW)).join('、') }}{{ isFolded(w) ? `等 ${w.homes.length} ${isPoll(motion) ? '户' : '套'}` : '' }}</small>
         <RouterLink v-if="w.code === 'unserved'" :to="linkToUnserved(motion.id)" @click="$emit('close')">查看名单</RouterLink>
         <RouterLink v-else-if="w.code === 'answers_waiting'" :to="'/waiting-answers?motion=' + motion.id">去核对</RouterLink>
         <RouterLink v-else-if="DOUBTS.includes(w.code)" to="/doubts" @click="$emit('close')">去核实</RouterLink>
@@ -56,6 +58,6 @@ async function seal(reason: string) {
 </template>
 
 <style scoped>
-.told { margin-top: 8px; }
+.told, .totals { margin-top: 8px; }
 .told a, .told .link { margin-left: 8px; text-decoration: underline; }
 </style>

@@ -76,7 +76,7 @@ watchPostEffect((onCleanup) => {
           </tr>
         </tbody>
       </table>
-      <p>每户计在首次投票那天，纸质票计在录入那天。撤回的、无效的和待核对的不计。</p>
+      <p>每户计在首次投票那天，纸质的计在录入那天。撤回的、无效的和待核对的不计。</p>
     </details>
   </section>
 </template>

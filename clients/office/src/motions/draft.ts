@@ -11,6 +11,7 @@ export interface Preflight {
   common_rooms?: Schema['StaffPreflightBody']['common_rooms']
   without_area_source?: string[]
   unverifiable_homes?: number
+  proposed_count_until: string
   missing: { code: string; message: string }[]
   warnings: { code: string; message: string }[]
 }

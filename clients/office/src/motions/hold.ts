@@ -1,5 +1,5 @@
 import type { Schema } from '../api/client'
-import { nounOf, sealOf } from '../polls/poll'
+import { nounOf, reword, sealOf } from '../polls/poll'
 import { toInput } from '../words'
 
 export type Motion = Schema['StaffMotionBody']
@@ -28,7 +28,7 @@ export function causeOf(motion: Motion, hold: Hold): string {
   const closes = Date.parse(motion.closes_at)
   if (Date.parse(hold.until) < closes) return '临近截止时服务曾经中断，部分业主可能未能投票。'
   if (Date.parse(hold.from) < closes) return '服务中断期间已到截止时间，部分业主可能未能投票。'
-  return '计票期间服务曾经中断，纸质票可能未能录入。'
+  return reword(motion, '计票期间服务曾经中断，纸质票可能未能录入。')
 }
 
 const LINES: Record<Hold['reason'], { from?: string; until: string }> = {

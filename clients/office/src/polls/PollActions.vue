@@ -62,7 +62,7 @@ const copy = useAction(async () => {
   <ScansDialog v-if="form === 'add_scans'" :id="motion.id" @close="form = ''" />
   <FormDialog
     v-if="form === 'tell_owners'"
-    title="抽查纸质票"
+    title="抽查征询表"
     deed="已抽查"
     :run="() => tick(motion.id, 'tell_owners')"
     @close="form = ''"

@@ -1,19 +1,20 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { useAction } from '../api/action'
-import { api, want } from '../api/client'
+import { api, want, type Schema } from '../api/client'
 import SealDialog from '../motions/SealDialog.vue'
 import type { Tally } from '../motions/tally'
 import ActionNote from '../parts/ActionNote.vue'
 import DateField from '../parts/DateField.vue'
 import LineIcon from '../parts/LineIcon.vue'
 import { count } from '../words'
-import { EXTENSION_REASON, proposeClose, type Motion } from './poll'
+import OwnTotals from './OwnTotals.vue'
+import { EXTENSION_REASON, IN_WORKING_DAYS, proposeClose, type Motion } from './poll'
 
 // A closed poll is extended while it lacks its quorum, or gets its result.
-const props = defineProps<{ motion: Motion; tally: Tally; hasWarnings: boolean }>()
+const props = defineProps<{ motion: Motion; tally: Tally; totals?: Schema['BallotOwnTotals']; hasWarnings: boolean }>()
 const emit = defineEmits<{ extended: []; changed: [] }>()
-const params = { path: { id: props.motion.id } }
+const params = { path: { id: props.motion.id }, query: IN_WORKING_DAYS }
 const until = ref(proposeClose(props.motion))
 const reason = ref(EXTENSION_REASON)
 const isAsking = ref(false)
@@ -25,21 +26,10 @@ const extend = useAction(async () => {
   await want(api.POST('/api/v1/staff/motions/{id}/extend', { params, body }))
   emit('extended')
 })
-
-/** Asks first only where there is something to warn of, or where papers have come since the page was loaded. */
-const seal = useAction(async () => {
-  const { warnings } = await want(api.GET('/api/v1/staff/motions/{id}/seal-preflight', { params }))
-  isAsking.value = warnings.length > 0
-  if (isAsking.value) return
-  try {
-    await want(api.POST('/api/v1/staff/motions/{id}/close', { params, body: {} }))
-  } finally {
-    emit('changed') // a refusal may have put it on hold
-  }
-})
 </script>
 
 <template>
+  <OwnTotals :totals="totals" />
   <div class="either" :class="{ both: mayExtend }">
     <form v-if="mayExtend" @submit.prevent="extend.run">
       <h3>再等几天</h3>
@@ -62,12 +52,11 @@ const seal = useAction(async () => {
         </p>
       </template>
       <p v-else-if="!motion.waiting_answers" class="soft">征询表都录完了，就可以出结果。出结果后不能再录入。</p>
-      <ActionNote :refused="seal.refused.value" />
       <template v-if="motion.waiting_answers">
         <p>还有 {{ count(motion.waiting_answers) }} 份手机作答没有计入，核对完才能出结果。</p>
         <RouterLink class="button go deed" :to="'/waiting-answers?motion=' + motion.id">核对手机作答</RouterLink>
       </template>
-      <button v-else class="deed" :class="{ go: !mayExtend }" :disabled="seal.busy.value" @click="seal.run">
+      <button v-else class="deed" :class="{ go: !mayExtend }" @click="isAsking = true">
         <LineIcon name="flag" /> 出结果
       </button>
     </div>

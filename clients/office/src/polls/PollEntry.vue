@@ -1,8 +1,10 @@
 <script setup lang="ts">
-import { computed, nextTick, onScopeDispose, ref, watch } from 'vue'
+import { computed, nextTick, onScopeDispose, ref, shallowRef, watch } from 'vue'
 import { useRouter } from 'vue-router'
 import { useAction } from '../api/action'
+import { api, want, type Schema } from '../api/client'
 import { useQuery } from '../api/query'
+import { asRefusal, type Refusal } from '../api/refusal'
 import PaperForm, { type Entered } from '../papers/PaperForm.vue'
 import { awaitsReceipt, findPileReceipt, type Receipt } from '../papers/receipts'
 import RetractDialog from '../papers/RetractDialog.vue'
@@ -10,6 +12,8 @@ import ActionNote from '../parts/ActionNote.vue'
 import BigFigure from '../parts/BigFigure.vue'
 import { errand } from '../way/errand'
 import { dayAndTime } from '../words'
+import OwnTotals from './OwnTotals.vue'
+import { attachForms, logPile, type Pile } from './pile'
 import { findNextPoll, type Motion, type Paper } from './poll'
 import PollPapers from './PollPapers.vue'
 import PollReceipt from './PollReceipt.vue'
@@ -20,6 +24,7 @@ const props = defineProps<{
   motion: Motion
   papers: Paper[]
   receipts: Receipt[]
+  totals?: Schema['BallotOwnTotals']
   isOpened: boolean
   reload: () => Promise<void>
 }>()
@@ -31,6 +36,9 @@ const form = ref<InstanceType<typeof PaperForm>>()
 const receiptForm = ref<InstanceType<typeof PollReceipt>>()
 const latest = ref<Entered>()
 const retracting = ref<{ voterId: string; label: string }>()
+const isCorrecting = ref(false)
+const pile = ref<Pile>() // once it is confirmed on this page
+const surplus = new Set<string>() // voters whose form was not among those that she counted in it
 let timer = 0
 onScopeDispose(() => clearTimeout(timer))
 
@@ -40,10 +48,14 @@ const entered = computed(() => props.papers.filter((paper) => paper.state !== 'r
 const findPaper = (voterId: string): Paper | undefined => props.papers.find((paper) => paper.voter_id === voterId)
 const unlogged = computed(() => (isClosed.value && mayEnter.value ? entered.value.filter(awaitsReceipt) : []))
 const pileReceipt = computed(() => findPileReceipt(props.receipts, props.motion.closes_at)?.id ?? '')
+const lacksLine = computed(() => isClosed.value && !pileReceipt.value && !pile.value)
+const asksFirst = computed(() => props.isOpened && lacksLine.value && !isCorrecting.value)
 const detail = computed((): string => {
+  if (asksFirst.value) return '补录截止前收到的征询表。'
   if (props.isOpened) return '照着征询表：输门牌，回车；按数字，回车。'
   if (props.motion.status === 'scheduled') return dayAndTime(props.motion.opens_at) + ' 开始后录入'
-  return `已录入 ${entered.value.length} 户`
+  const waiting = entered.value.filter((paper) => paper.state === 'unconfirmed').length
+  return `已录入 ${entered.value.length} 户` + (waiting ? `，其中 ${waiting} 户没有计入` : '')
 })
 
 const isTyping = computed(() => props.isOpened)
@@ -51,17 +63,37 @@ const next = useQuery(async () => (isTyping.value ? findNextPoll(id) : null))
 
 function noteEntry(paper: Entered): void {
   latest.value = paper
+  isCorrecting.value = false
+  if (pile.value && paper.waits.receipt_missing && !paper.waits.late) surplus.add(paper.voterId)
   emit('open') // it stays open when the poll closes meanwhile
   clearTimeout(timer)
-  timer = window.setTimeout(props.reload, PAUSE)
+  timer = window.setTimeout(catchUp, PAUSE)
+}
+
+/** A pile that was larger than she said gets a further line of the same two people. */
+async function logSurplus(): Promise<void> {
+  const voterIds = [...surplus]
+  surplus.clear()
+  if (!voterIds.length) return
+  await attachForms(props.motion, await logPile(props.motion, pile.value!, voterIds.length), voterIds)
+}
+
+const surplusRefused = shallowRef<Refusal>()
+async function catchUp(): Promise<void> {
+  try {
+    await logSurplus()
+  } catch (error) {
+    surplusRefused.value = asRefusal(error) // the forms then wait in sight, and are asked for again
+  }
+  await props.reload()
 }
 
 /** Goes to the next estate, unless papers here still need their line of the receipt log. */
 const goOn = useAction(async () => {
   clearTimeout(timer)
-  if (isClosed.value || latest.value?.waits.receipt_missing) await props.reload()
+  if (isClosed.value || latest.value?.waits.receipt_missing) await catchUp()
   await nextTick()
-  if (receiptForm.value) return receiptForm.value.focus()
+  if (unlogged.value.length) return receiptForm.value?.focus()
   if (next.loading.value) await next.refresh()
   if (!next.data.value) return props.reload()
   errand.value = null
@@ -70,10 +102,33 @@ const goOn = useAction(async () => {
 
 async function resume(): Promise<void> {
   await props.reload()
+  isCorrecting.value = false
+  await nextTick()
   await form.value?.clear()
 }
 
+async function beginPile(confirmed: Pile): Promise<void> {
+  await props.reload()
+  pile.value = confirmed
+  surplusRefused.value = undefined
+  await nextTick()
+  await form.value?.clear()
+}
+
+const retract = useAction(async (voterId: string) => {
+  const params = { path: { id, voter_id: voterId } }
+  const body = { reason: '录错户了' }
+  await want(api.POST('/api/v1/staff/motions/{id}/ballots/{voter_id}/retraction', { params, body }))
+  await resume()
+})
+
+function takeBack(voterId: string, label: string): void {
+  if (findPaper(voterId)?.accepted) retracting.value = { voterId, label } // that cannot be entered again
+  else void retract.run(voterId)
+}
+
 async function openVoter(voterId: string): Promise<void> {
+  isCorrecting.value = entered.value.some((paper) => paper.voter_id === voterId) || !!findPaper(voterId)?.accepted
   emit('open')
   await nextTick()
   await form.value?.openVoter(voterId)
@@ -85,7 +140,7 @@ defineExpose({ openVoter })
 <template>
   <PollStep
     :number="2"
-    title="录入纸质票"
+    title="录入征询表"
     :detail="detail"
     :is-done="motion.status === 'closed' || (isClosed && !unlogged.length)"
     :is-opened="isOpened"
@@ -96,7 +151,23 @@ defineExpose({ openVoter })
         {{ isClosed ? '补录截止前收到的' : '去录入' }}
       </button>
     </template>
+    <template v-if="asksFirst">
+      <PollReceipt
+        ref="receiptForm"
+        class="first"
+        :motion="motion"
+        :papers="unlogged"
+        :takes-focus="!latest"
+        @logged="beginPile"
+        @keydown.page-down.prevent="goOn.run"
+      />
+      <p v-if="next.data.value" class="n">
+        <button class="link" @click="goOn.run">下一个小区：{{ next.data.value.scope.label }}</button>
+        <span class="key-cap">PgDn</span>
+      </p>
+    </template>
     <PaperForm
+      v-else
       ref="form"
       plain
       survey
@@ -106,7 +177,7 @@ defineExpose({ openVoter })
       :go-on="goOn.run"
       @entered="noteEntry"
       @shown="emit('shown', $event)"
-      @aside="form?.clear()"
+      @aside="((isCorrecting = false), form?.clear())"
     >
       <template #correction="{ voterId, label }">
         <small v-if="findPaper(voterId)?.own_acceptance" class="soft">（您计入的，要撤回须由同事办理）</small>
@@ -114,7 +185,7 @@ defineExpose({ openVoter })
           v-else-if="motion.paper_check === 'single'"
           type="button"
           class="link"
-          @click="retracting = { voterId, label }"
+          @click="takeBack(voterId, label)"
         >
           {{ findPaper(voterId)?.accepted ? '计错了' : '录错户了' }}，撤回
         </button>
@@ -127,18 +198,29 @@ defineExpose({ openVoter })
     <p v-for="warning in latest?.warnings" :key="warning" class="told" role="alert">
       {{ latest!.label }}：{{ warning }}
     </p>
-    <ActionNote :refused="goOn.refused.value ?? next.failed.value" />
+    <ActionNote :refused="retract.refused.value" :done="retract.done.value">已撤回，请按正确的门牌重新录入。</ActionNote>
+    <ActionNote :refused="surplusRefused ?? goOn.refused.value ?? next.failed.value" />
+    <OwnTotals v-if="entered.length" :totals="totals" />
     <PollPapers :papers="entered" :few="unlogged.length ? 2 : 4" @correct="openVoter" />
     <template #foot>
-      <PollReceipt v-if="unlogged.length" ref="receiptForm" :motion="motion" :papers="unlogged" @logged="resume" />
+      <PollReceipt v-if="unlogged.length && !asksFirst" ref="receiptForm" :motion="motion" :papers="unlogged" :takes-focus="false" @logged="beginPile" />
       <RetractDialog
         v-if="retracting"
         :motion-id="id"
         v-bind="retracting"
-        :is-accepted="findPaper(retracting.voterId)?.accepted"
+        is-accepted
         @close="retracting = undefined"
         @retracted="resume"
       />
     </template>
   </PollStep>
 </template>
+
+<style scoped>
+.first {
+  border-radius: 8px;
+}
+.n .key-cap {
+  margin-left: 6px;
+}
+</style>

@@ -19,9 +19,11 @@ import ReachTab from '../reach/ReachTab.vue'
 import { count } from '../words'
 import type { Motion } from './poll'
 import PollActions from './PollActions.vue'
+import PollDoors from './PollDoors.vue'
 import PollSteps from './PollSteps.vue'
 
 // The page of a published willingness poll. The views of an owners' vote open from 更多, as ?tab=details and reach.
+// The homes that have not answered are ?tab=doors.
 const props = defineProps<{ motion: Motion; tally: Tally; refresh: () => Promise<void> }>()
 const STATES: Record<string, [string, string]> = {
   scheduled: ['未开始', 'none'],
@@ -40,6 +42,7 @@ const isSealed = computed(() => props.motion.status === 'closed')
 const isCancelled = computed(() => props.motion.status === 'cancelled')
 const tab = computed((): string => {
   if (route.query.tab === 'reach' && conducts) return 'reach'
+  if (route.query.tab === 'doors' && conducts) return 'doors'
   return route.query.tab === 'details' && !isCancelled.value ? 'details' : ''
 })
 const corrections = computed(() => props.motion.waiting?.roll_corrections ?? 0)
@@ -87,6 +90,7 @@ onScopeDispose(() => {
   <ResultDoubts v-if="tally.doubts" :motion="motion" :doubts="tally.doubts" />
   <DoubtList :motion-id="motion.id" @changed="refresh" />
   <ReachTab v-if="tab === 'reach'" :motion="motion" @changed="refresh" />
+  <PollDoors v-else-if="tab === 'doors'" :motion="motion" />
   <template v-else-if="tab && isSealed">
     <MotionResult :motion="motion" :tally="tally" />
     <MotionTurnout :tally="tally" :closes-at="motion.closes_at" />

@@ -32,14 +32,15 @@ const shownVoter = ref<string>()
 onAskedForm(Object.keys(STEPS), (code) => (chosen.value = STEPS[code]!))
 
 async function loadWork({ id, status }: Motion) {
-  if (!conducts) return { lines: [], papers: [], receipts: [] }
+  if (!conducts) return { lines: [], papers: [], receipts: [], totals: undefined }
   const params = { path: { id } }
-  const [checklist, entries, receipts] = await Promise.all([
+  const [checklist, entries, receipts, preflight] = await Promise.all([
     want(api.GET('/api/v1/staff/checklists/{id}', { params })),
     want(api.GET('/api/v1/staff/motions/{id}/entries', { params })),
     status === 'counting' ? loadReceipts(id) : [],
+    status === 'counting' ? want(api.GET('/api/v1/staff/motions/{id}/seal-preflight', { params })) : undefined,
   ])
-  return { lines: checklist.items, papers: entries.items, receipts }
+  return { lines: checklist.items, papers: entries.items, receipts, totals: preflight?.own_papers }
 }
 let loading: Promise<unknown> | undefined
 const work = useQuery(() => {
@@ -58,6 +59,7 @@ const posting = computed(() => work.data.value?.lines.find((line) => line.code =
 const warnings = computed(() => work.data.value?.lines.flatMap((line) => line.warnings ?? []) ?? [])
 const notes = computed(() => warnings.value.filter((warning) => !SHOWN_ELSEWHERE.includes(warning.code)))
 const onPaper = computed(() => work.data.value?.papers.filter((p) => p.state === 'counted' && !p.accepted).length)
+const uncounted = computed(() => work.data.value?.papers.filter((p) => p.state === 'unconfirmed' && !p.late).length)
 const may = (deed: Motion['allowed'][number]): boolean => props.motion.allowed.includes(deed)
 const mayEnd = computed(() => props.motion.status === 'counting' && !props.motion.hold && may('close'))
 
@@ -77,6 +79,7 @@ const ending = computed((): { title: string; detail: string } => {
   if (status !== 'counting') return { title: '出结果', detail: fullDayAndTime(closesAt) + ' 截止后办理' }
   const lacking = props.tally.shortfall?.quorum_heads
   const byClock = `到${fullDayAndTime(countUntil)} 还未办理，将自动出结果。`
+  if (uncounted.value) return { title: `已截止，${count(uncounted.value)} 张征询表还没有计入`, detail: '办完以前，不会自动出结果。' }
   if (props.motion.waiting_answers) return { title: '已截止，先核对手机作答', detail: byClock }
   if (!lacking) return { title: '已截止，可以出结果', detail: byClock }
   return { title: `已截止，还差 ${count(lacking)} 户`, detail: (mayEnd.value ? '请延长或出结果。' : '') + byClock }
@@ -119,6 +122,7 @@ const nameHomes = (homes: string[]): string =>
           :motion="motion"
           :papers="work.data.value!.papers"
           :receipts="work.data.value!.receipts"
+          :totals="work.data.value!.totals"
           :is-opened="opened === 2"
           :reload="reload"
           @open="openEntry"
@@ -138,6 +142,7 @@ const nameHomes = (homes: string[]): string =>
           v-else
           :motion="motion"
           :tally="tally"
+          :totals="work.data.value!.totals"
           :has-warnings="warnings.length > 0"
           @extended="showStep(0, true)"
           @changed="reload"

@@ -18,6 +18,7 @@ import TurnoutCard from './TurnoutCard.vue'
 const props = defineProps<{ motion: Motion; tally: Tally; onPaper?: number; voterId?: string }>()
 defineEmits<{ pick: [home: Schema['DoorsHome']] }>()
 const readsVoters = session.member!.rights.includes('voters.read')
+const conducts = session.member!.rights.includes('motions.conduct')
 const building = ref((useRoute().query.building as string) ?? '')
 
 const plan = useQuery(async () => {
@@ -48,7 +49,7 @@ const closesAt = computed(() => (props.motion.closed_early ? props.motion.sealed
     @building="building = $event"
   >
     <template #link>
-      <RouterLink v-if="readsVoters && left && motion.status !== 'closed'" :to="{ query: { tab: 'reach' } }">
+      <RouterLink v-if="conducts && left && motion.status !== 'closed'" :to="{ query: { tab: 'doors' } }">
         未参与的 {{ count(left) }} 户
       </RouterLink>
     </template>

@@ -5,17 +5,20 @@ import { useQuery } from '../api/query'
 import ActionNote from '../parts/ActionNote.vue'
 import LoadState from '../parts/LoadState.vue'
 import PageHead from '../parts/PageHead.vue'
+import { isPoll, nounOf, reword } from '../polls/poll'
 import { count, fullDayAndTime } from '../words'
 import CallLog from './CallLog.vue'
 import { describeAmount, onDigit, useCallList } from './calls'
 import OpenCall from './OpenCall.vue'
 
 const props = defineProps<{ id: string }>()
-const { data: motion } = useQuery(() =>
+const { data: motion, failed: motionFailed } = useQuery(() =>
   want(api.GET('/api/v1/staff/motions/{id}', { params: { path: { id: props.id } } })),
 )
 const { list, loaded, busy, refused, start, stop, next, record, undo } = useCallList(() => props.id)
-const PURPOSE = '电话提醒业主参加本次表决'
+const asksWillingness = computed(() => !!motion.value && isPoll(motion.value))
+const purpose = computed(() => '电话提醒业主参加本次' + (motion.value ? nounOf(motion.value) : '表决'))
+const say = (sentence: string): string => (motion.value ? reword(motion.value, sentence) : sentence)
 const vFocus = { mounted: (button: HTMLElement) => button.focus() }
 
 const progress = computed(() => {
@@ -48,23 +51,24 @@ onDigit((digit) => digit === 0 && undoLast())
     <PageHead title="电话提醒" :estate-id="motion?.estate_id">
       <template #crumb>
         <RouterLink to="/motions">表决</RouterLink> /
-        <RouterLink v-if="motion" :to="`/motions/${id}?tab=reach`">{{ motion.title }}</RouterLink>
+        <RouterLink v-if="motion" :to="`/motions/${id}?tab=${asksWillingness ? 'doors' : 'reach'}`">{{ motion.title }}</RouterLink>
       </template>
       <template v-if="list?.purpose">
         <button :disabled="busy || !mayUndo" @click="undoLast"><kbd>0</kbd> 撤回上一个</button>
         <button :disabled="busy" @click="stop">结束拨打</button>
       </template>
     </PageHead>
-    <div v-if="list" class="cols">
+    <ActionNote :refused="motionFailed" />
+    <div v-if="list && motion" class="cols">
       <div class="stack">
         <section class="card" aria-label="当前通话" aria-live="polite">
           <p v-if="!list.callable">现在不能投票，不再显示号码。</p>
           <template v-else-if="!list.purpose">
             <p>逐个显示未参与业主的号码，按一个键登记结果。</p>
-            <p class="hint">每显示一个号码，都以“{{ PURPOSE }}”为用途记入操作记录。4 小时后须重新开始。</p>
-            <p class="ends"><button v-focus class="go" @click="start(PURPOSE)">开始拨打</button></p>
+            <p class="hint">每显示一个号码，都以“{{ purpose }}”为用途记入操作记录。4 小时后须重新开始。</p>
+            <p class="ends"><button v-focus class="go" @click="start(purpose)">开始拨打</button></p>
           </template>
-          <OpenCall v-else-if="list.call" :key="list.call.id" :call="list.call" :busy="busy" @record="record" />
+          <OpenCall v-else-if="list.call" :key="list.call.id" :call="list.call" :say="say" :busy="busy" @record="record" />
           <template v-else>
             <p>{{ list.counts.due ? '号码已收起。' : '现在没有待拨打的号码。' }}</p>
             <p class="ends">
@@ -87,14 +91,14 @@ onDigit((digit) => digit === 0 && undoLast())
           </p>
           <p v-for="line in progress" :key="line">{{ line }}</p>
           <p class="hint">
-            只提醒参加，不询问、不引导如何表决。电话不算送达。要纸质票的，会给街道、社区和网格员留消息。
+            只提醒参加，不询问、不引导如何选择。{{ asksWillingness ? '' : '电话不算送达。' }}{{ say('要纸质票的，会给街道、社区和网格员留消息。') }}
           </p>
           <p class="hint">
-            无人接听、稍后再打的，2 小时后再次列出；已提醒、要纸质票的，投票期内过 3 天仍未参与再次列出。
+            无人接听、稍后再打的，2 小时后再次列出；已提醒、{{ say('要纸质票') }}的，截止前过 3 天仍未参与再次列出。
           </p>
         </section>
       </div>
-      <CallLog :id="id" :may-undo="!!list.purpose" :busy="busy" @undo="undo" />
+      <CallLog :id="id" :say="say" :may-undo="!!list.purpose" :busy="busy" @undo="undo" />
     </div>
   </LoadState>
 </template>

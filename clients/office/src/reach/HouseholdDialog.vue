@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { ref } from 'vue'
+import { reword } from '../polls/poll'
 import DeliveryDialog from '../service/DeliveryDialog.vue'
 import MailingDialog from '../service/MailingDialog.vue'
 import type { Motion } from '../service/service'
@@ -23,7 +24,7 @@ const isChanged = ref(false) // the advice is then out of date
     @changed="((isChanged = true), $emit('changed'))"
   >
     <template #before>
-      <p v-if="isWork(household.next) && !isChanged" class="told advice">{{ ADVICE[household.next] }}</p>
+      <p v-if="isWork(household.next) && !isChanged" class="told advice">{{ reword(motion, ADVICE[household.next]) }}</p>
     </template>
     <button v-if="motion.allowed.includes('print_papers')" @click="isMailing = true">打印邮寄材料</button>
     <MailingDialog

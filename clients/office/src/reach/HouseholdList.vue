@@ -9,6 +9,7 @@ import FormButton from '../parts/FormButton.vue'
 import DoorSearch from '../parts/DoorSearch.vue'
 import LoadState from '../parts/LoadState.vue'
 import PageTurner from '../parts/PageTurner.vue'
+import { reword } from '../polls/poll'
 import OwnerPhones from '../registry/OwnerPhones.vue'
 import RevealPurpose from '../registry/RevealPurpose.vue'
 import { recordDeliveries, STATES, type Motion, type Service } from '../service/service'
@@ -105,10 +106,10 @@ const opened = ref<Household>()
           :class="{ on: step.next === next }"
           :aria-current="step.next === next"
         >
-          {{ CODES.household_action[step.next] }} {{ count(step.heads) }}
+          {{ reword(motion, CODES.household_action[step.next]) }} {{ count(step.heads) }}
         </RouterLink>
       </nav>
-      <p v-if="current" class="hint">{{ CODES.household_action[current] }}：{{ ADVICE[current] }}</p>
+      <p v-if="current" class="hint">{{ reword(motion, `${CODES.household_action[current]}：${ADVICE[current]}`) }}</p>
       <table v-if="rows.length" class="t tight cards">
         <thead>
           <tr>
@@ -152,10 +153,10 @@ const opened = ref<Household>()
               <span v-if="row.service.recorded_late" class="tag none">截止后补登</span>
               <span v-if="row.service.late" class="tag late">截止后才送到</span>
             </td>
-            <td data-label="最近联系">{{ describeContact(row) || '—' }}</td>
+            <td data-label="最近联系">{{ reword(motion, describeContact(row)) || '—' }}</td>
             <td>
               <button class="link" :class="{ idle: !isWork(row.next) }" @click="opened = row">
-                {{ CODES.household_action[row.next] }}
+                {{ reword(motion, CODES.household_action[row.next]) }}
               </button>
             </td>
           </tr>

@@ -3,6 +3,7 @@ import { useAction } from '../api/action'
 import { api, want, type Schema } from '../api/client'
 import { session } from '../api/session'
 import ActionNote from '../parts/ActionNote.vue'
+import { reword } from '../polls/poll'
 import { CODES, dayAndTime } from '../words'
 
 // One voter's visits, and while `noting` a button for each result.
@@ -13,7 +14,7 @@ const path = { id: props.motion.id, voter_id: props.voterId }
 const mayTakeBack = (visit: Visit): boolean =>
   visit.staff.id === session.member!.id && props.motion.allowed.includes('visit')
 const describe = (visit: Visit): string =>
-  CODES.visit[visit.result] + (visit.staff.name ? `（${visit.staff.name}）` : '') + (visit.note && '，' + visit.note)
+  reword(props.motion, CODES.visit[visit.result]) + (visit.staff.name ? `（${visit.staff.name}）` : '') + (visit.note && '，' + visit.note)
 
 const note = useAction(async (result: Visit['result']) => {
   await want(api.POST('/api/v1/staff/motions/{id}/voters/{voter_id}/visits', { params: { path }, body: { result } }))
@@ -41,7 +42,7 @@ const takeBack = useAction(async (visit_id: string) => {
       :disabled="note.busy.value"
       @click="note.run(result as Visit['result'])"
     >
-      {{ words }}
+      {{ reword(motion, words) }}
     </button>
   </div>
   <ActionNote :refused="note.refused.value ?? takeBack.refused.value" :done="note.done.value">已记录。</ActionNote>

@@ -10,9 +10,9 @@ import HomeBindings from './HomeBindings.vue'
 const props = defineProps<{ page: Schema['StaffHomePage'] }>()
 
 function voteWords(m: Schema['StaffHomeMotion']): string {
-  if (m.conflict) return '纸质票和手机票不同，待业主确认'
-  if (m.unconfirmed) return '纸质票已录入，尚未计入'
-  return { none: '尚未投票', online: '手机投票，已计入', paper: '纸质票，已计入', proxy: '代理人投票，已计入' }[m.participation]
+  if (m.conflict) return '纸上和手机上的不同，待业主确认'
+  if (m.unconfirmed) return '已录入，尚未计入'
+  return { none: '尚未投票', online: '手机投票，已计入', paper: '纸质，已计入', proxy: '代理人投票，已计入' }[m.participation]
 }
 
 // Who reported something without leaving a contact is not to be found by their door.

@@ -30,7 +30,7 @@ async function save(): Promise<void> {
       <button v-if="!home.retired_at" class="link" @click="edit">修改备注</button>
     </p>
     <div v-if="page.note_hints?.includes('death')" class="told pending">
-      备注提到去世，尚未登记或尚未复核，表决票仍印其姓名。
+      备注提到去世，尚未登记或尚未复核，打印时仍印其姓名。
       <div v-for="owner in living" :key="owner.id">
         {{ owner.name_masked }} <OwnerDeath :home-id="home.id" :owner="owner" />
       </div>

@@ -5,6 +5,7 @@ import { api, type Schema } from '../api/client'
 import ActionNote from '../parts/ActionNote.vue'
 import DownloadButton from '../parts/DownloadButton.vue'
 import MenuButton from '../parts/MenuButton.vue'
+import { paperOf, reword } from '../polls/poll'
 import { CODES, count, fullDay } from '../words'
 import AnnounceDialog from './AnnounceDialog.vue'
 import MailingDialog from './MailingDialog.vue'
@@ -21,7 +22,7 @@ const recipients = shallowRef<Schema['DoorsRecipient'][]>()
 const track = useAction(async () => (recipients.value = await loadRecipients(props.motion.id)))
 
 const standing = computed(() => {
-  if (props.service.signed) return '已随结果封存并签署'
+  if (props.service.signed) return isWillingness ? '已随结果签署' : '已随结果封存并签署'
   if (!props.service.may_record) return '未经签署，按现存的登记整理，仅供参考'
   return props.service.may_announce ? '电话和短信提醒不算送达' : '投票已截止，封存前可补登截止前的送达'
 })
@@ -35,7 +36,7 @@ const loadPoster = (id: string) =>
 <template>
   <section class="card">
     <h2>
-      表决票送达 <small>{{ standing }}</small>
+      {{ paperOf(motion) }}送达 <small>{{ reword(motion, standing) }}</small>
     </h2>
     <div class="summary">
       <ServiceCounts :motion="motion" :service="service" />

@@ -1,5 +1,6 @@
 import type { Schema } from '../api/client'
 import { linkToTicked } from '../board/board'
+import { inPollWords } from '../polls/poll'
 import { linkToUnserved } from '../service/service'
 import { fullDay } from '../words'
 
@@ -21,6 +22,8 @@ const VOTE_PAGES: Partial<Record<Job['code'], string>> = {
   conflicts: '/conflicts', disputes: '/conflicts', roll_reports: '/draft',
 }
 
+const ON_POLL_PAGE = ['papers_unlogged', 'papers_unentered']
+
 /** Each place of these is a task of its own, which its title names. */
 const TASKS = ['collection_refunds', 'collections_paused', 'collection_areas', 'foundings', 'committee_members', 'committee_terms', 'managers', 'unserved']
 
@@ -28,6 +31,7 @@ function linkToPlace(code: Job['code'], place: Place | undefined): string | unde
   if (LISTS[code] || !place) return LISTS[code]
   if (place.step) return place.step.link
   if (code === 'bindings_needed') return '/bindings?tab=to_answer&estate=' + place.estate_id
+  if (place.is_poll && ON_POLL_PAGE.includes(code)) return `/motions/${place.motion_id}?do=enter_papers`
   if (place.motion_id) return code === 'unserved' ? linkToUnserved(place.motion_id) : `/motions/${place.motion_id}${VOTE_PAGES[code] ?? ''}`
   if (code === 'zone_payments') return `/projects/${place.project_id}?do=zone_paid`
   if (code === 'survey_dangers') return `/surveys/${place.survey_id}?do=read_results`
@@ -52,7 +56,7 @@ function nameTask(place: Place): string {
 }
 
 const labelOf = (item: Job, place: Place): string =>
-  place.step?.title ?? (item.code === 'holds' && place.on_board ? '意愿征询因服务中断暂缓' : item.label)
+  place.step?.title ?? (item.code === 'holds' && place.on_board ? '意愿征询因服务中断暂缓' : place.is_poll ? inPollWords(item.label) : item.label)
 
 /** A row for each page on which a part of the job is done, so that its link opens all that the row counts. */
 export function splitTasks(item: Job): Job[] {

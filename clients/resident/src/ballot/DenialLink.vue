@@ -12,6 +12,6 @@ defineOptions({ options: { virtualHost: true } })
     class="more"
     @click="go('doubts/entered', { id: ballot.doubt?.entry_id })"
   >
-    {{ ballot.doubt ? '看核实的情况' : ballot.accepted ? '不是我答的' : '纸质票不是我签的' }} ›
+    {{ ballot.doubt ? '看核实的情况' : ballot.accepted ? '不是我答的' : '纸上不是我签的' }} ›
   </button>
 </template>

@@ -17,7 +17,7 @@ const safe = computed(() =>
     <view class="ask">还没有交上去，<text class="block">{{ why }}</text></view>
     <view class="lead plain">{{ safe }}</view>
     <view v-if="paper" class="paper">
-      <view class="strong">{{ noNetwork ? arrived : '一直不行，就投纸质票' }}</view>
+      <view class="strong">{{ noNetwork ? arrived : '一直不行，就在纸上填' }}</view>
       <view class="small">{{ noNetwork ? '' : '到社区领，填好签名交回，一样算数。' }}{{ paper }}</view>
     </view>
     <slot />

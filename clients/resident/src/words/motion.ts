@@ -23,7 +23,7 @@ export const choiceWord = (choice: string | undefined): string => choices.find((
 export function casterOf(b: Ballot): string {
   if (b.accepted) return '手机作答，社区核对'
   const number = b.agent_phone_masked ? `，手机尾号${b.agent_phone_masked.slice(-4)}` : ''
-  const casters = { self: b.as === 'agent' ? '您替家里人投的' : '您自己', owner: '您家另一位房主', family: '您家里人', tenant: '您家租客', agent: '您请的人' + number, paper: '纸质票' }
+  const casters = { self: b.as === 'agent' ? '您替家里人投的' : '您自己', owner: '您家另一位房主', family: '您家里人', tenant: '您家租客', agent: '您请的人' + number, paper: '在纸上填的' }
   return b.cast_by ? casters[b.cast_by] : ''
 }
 

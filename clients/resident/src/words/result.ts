@@ -139,6 +139,6 @@ export function restOf(t: Tally): string {
 export const sayPhoneAnswers = (n: PhoneAnswers): string[] => [
   `社区认可${n.accepted}份，其中${n.unmatched}份姓名和名册对不上`,
   `没有认可${n.refused}份，没有核对${n.undecided}份`,
-  `认可后又撤回或改按纸质票${n.overridden}份`,
+  `认可后又撤回或改按征询表${n.overridden}份`,
   '核实过的房主自己投了，以他投的为准',
 ]

@@ -129,7 +129,7 @@ watch(ids, (uploaded) => {
     </button>
     <view class="lead">传了照片，社区也要当面或视频见到您。照片加密保存，有结果后30天删除。</view>
     <view class="lead">社区核实了{{ sayHowTold('binding_verified') }}。</view>
-    <view v-if="binding.relation === 'owner'" class="lead">着急投票，可以到社区领纸质票。</view>
+    <view v-if="binding.relation === 'owner'" class="lead">着急投票，可以到社区在纸上填。</view>
     <button class="more" @click="go('me/move', { id: binding.id })">不是这套房子，去掉 ›</button>
     <template #foot>
       <view v-if="failed || refused" class="say now">{{ failed ? '照片没传上' : refused }}</view>

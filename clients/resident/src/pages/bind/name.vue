@@ -172,7 +172,7 @@ function become(r: Relation) {
       <SixDigits v-if="relation === 'owner'" :digits="last6" @typed="last6 = $event" />
     </template>
     <view class="lead">{{ keptWords }}</view>
-    <TermsPrompt v-if="!nameless" :home="home.id" instead="有事可以到社区办。房主可以领纸质票，一样算数。" />
+    <TermsPrompt v-if="!nameless" :home="home.id" instead="有事可以到社区办。房主可以在纸上填，一样算数。" />
     <button v-if="asks === 'words'" class="more" @click="askRelation">{{ relation === 'owner' ? '我是家人或租客 ›' : '身份选错了 ›' }}</button>
     <button v-if="nameless" class="more" @click="go('me/move', { id: nameless })">不是这套房子，去掉 ›</button>
     <template #foot>

@@ -19,7 +19,7 @@ const TITLE = '哪些家交了票'
 const WAYS = { online: '手机', paper: '纸票', proxy: '代理', none: '—' }
 const OWN_WAYS = {
   online: '您家在手机上投了票',
-  paper: '您家交了纸质票',
+  paper: '您家在纸上投了票',
   proxy: '有人替您家投了票',
   none: '您家没有交票，或者票没有算上',
 }

@@ -60,7 +60,7 @@ const aloud = computed(() => {
 function sayOwn(b: Ballot): string {
   if (!b.choice || !m.value) return '您家这次没有投'
   const q = shown.value?.question
-  if (isOwnPaper(b) && !b.accepted) return q ? `纸质票登记的是“${sayMark(q, findMark(listMarks(m.value, b), q))}”` : '您家名下有一张纸质票'
+  if (isOwnPaper(b) && !b.accepted) return q ? `纸质票登记的是“${sayMark(q, findMark(listMarks(m.value, b), q))}”` : '您家名下有一张在纸上填的票'
   return q ? `您家投的是“${sayMark(q, findMark(listMarks(m.value, b), q))}”` : '您家投了票'
 }
 const later = computed(() => m.value?.superseded_by?.id ?? shown.value?.tally.replaced_by)

@@ -1,0 +1,36 @@
+package ballot
+
+import (
+	"context"
+	"fmt"
+
+	"gongdi/model"
+	"gongdi/service/voting/motion"
+)
+
+// OwnTotals are the papers that one clerk typed, by what they say, whether they count yet or not.
+type OwnTotals struct {
+	Agree   int `json:"agree"`
+	Oppose  int `json:"oppose"`
+	Abstain int `json:"abstain"`
+	Invalid int `json:"invalid"`
+}
+
+const ownTotals = `SELECT COUNT(CASE WHEN p.choice = 'agree' THEN 1 END) AS agree,
+COUNT(CASE WHEN p.choice = 'oppose' THEN 1 END) AS oppose, COUNT(CASE WHEN p.choice = 'abstain' THEN 1 END) AS abstain,
+COUNT(CASE WHEN p.choice = 'invalid' THEN 1 END) AS invalid
+FROM motions m JOIN roll_voters v ON v.motion_id = m.id JOIN ballots p ON p.motion_id = m.id AND p.voter_id = v.id
+WHERE m.id = ? AND p.staff_id = ? AND p.version = ` + motion.LatestPaper
+
+// SumOwnPapers adds up the latest paper of each voter, where the caller typed it. Accepted answers are left out,
+// because she has never seen them. It returns nil except for a yes-or-no poll that has closed.
+func (s *Service) SumOwnPapers(ctx context.Context, caller model.Caller, m *model.Motion) (*OwnTotals, error) {
+	if m.OwnersVote() || !m.IsPlain() || s.Now().Before(m.ClosesAt) {
+		return nil, nil
+	}
+	var totals OwnTotals
+	if err := s.DB.Read(ctx).Raw(ownTotals, m.ID, caller.ID).Scan(&totals).Error; err != nil {
+		return nil, fmt.Errorf("add up a clerk's papers of motion %s: %w", m.ID, err)
+	}
+	return &totals, nil
+}
