@@ -83,7 +83,7 @@ func (h *handlers) pledgeEstate(ctx context.Context, in *struct {
 		return nil, err
 	}
 	if tie.EstateID != in.Body.EstateID {
-		return nil, fault.InvalidField("body.estate_id", "这套房屋不在这个小区")
+		return nil, fault.InvalidField("body.estate_id", "这一户不在这个小区")
 	}
 	d := funds.Draft{
 		Purpose: model.Purpose{Type: model.ForEstate, ID: in.Body.EstateID}, Contributor: model.Household,

@@ -34,6 +34,7 @@ const SLOW = {
   'county/cases': 90,
   'install/eleven-polls': 70,
   'install/six-surveys': 70,
+  'install/late-clerk': 45,
   'install/names-only': 70,
   'street/many-estates': 70,
   'street/begun-on-paper': 70,

@@ -101,7 +101,7 @@ func (s *Service) linkHome(tx *gorm.DB, b *model.ResidentBody, m *member, proper
 	}
 	home, found := homes[propertyID]
 	if !found || home.Retired {
-		return fault.InvalidField(at, "本小区没有这套房屋")
+		return fault.InvalidField(at, "本小区没有这一户")
 	}
 	m.PropertyID, m.OwnerID = propertyID, ""
 	if b.Kind != model.Committee {

@@ -287,7 +287,7 @@ func checkAct(h *title.History, a *model.Act) *Doubt {
 	case a.Kind == model.ActCandidacy && found.Flaw == title.Dead:
 		d.Why = "候选人已经去世"
 	case a.Kind == model.ActCandidacy:
-		d.Why = "候选人已不是这套房屋的产权人"
+		d.Why = "候选人已不是这一户的产权人"
 	}
 	if a.At.After(d.RaisedAt) {
 		d.RaisedAt = a.At

@@ -76,11 +76,18 @@ func readCandidate(db *gorm.DB, a *model.Act) (Recorded, error) {
 }
 
 func readPaper(db *gorm.DB, a *model.Act) (Recorded, error) {
-	const query = "SELECT channel, choice, marks FROM ballots WHERE motion_id = ? AND voter_id = ? AND id = ?"
+	const query = `SELECT b.channel, b.choice, b.marks, m.kind = 'willingness' AS in_poll
+FROM ballots b JOIN motions m ON m.id = b.motion_id WHERE b.motion_id = ? AND b.voter_id = ? AND b.id = ?`
 	r := Recorded{What: "您家的纸质票"}
-	var b model.Ballot
+	var b struct {
+		model.Ballot
+		InPoll bool
+	}
 	if err := db.Raw(query, a.MotionID, a.VoterID, a.ID).Scan(&b).Error; err != nil {
 		return r, fmt.Errorf("read ballot %s: %w", a.ID, err)
+	}
+	if b.InPoll {
+		r.What = "您家的征询表"
 	}
 	if b.Channel == vote.Proxy {
 		r.What = "别人替您家交的票"
@@ -89,22 +96,21 @@ func readPaper(db *gorm.DB, a *model.Act) (Recorded, error) {
 		r.What = "您家用手机交的回答"
 	}
 	r.Says = choiceWords[b.Choice]
+	if len(b.Marks) == 0 || b.Choice == vote.Invalid {
+		return r, nil
+	}
 	m, err := motion.Read(db, a.MotionID)
 	if err != nil {
 		return r, err
 	}
-	r.What = m.Reword(r.What)
-	if len(b.Marks) == 0 || b.Choice == vote.Invalid {
-		return r, nil
-	}
 	m = m.Masked()
 	if !m.IsAssembly() {
-		r.Says = sayMark(m, &b)
+		r.Says = sayMark(m, &b.Ballot)
 		return r, nil
 	}
 	r.Says = fmt.Sprintf("共%d题", len(m.Questions))
 	for _, q := range m.Motions() {
-		r.Details = append(r.Details, q.Title+"："+sayMark(q, &b))
+		r.Details = append(r.Details, q.Title+"："+sayMark(q, &b.Ballot))
 	}
 	return r, nil
 }

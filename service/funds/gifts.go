@@ -46,7 +46,7 @@ func (h *household) nameGiver(p *model.Pledge) error {
 		p.Payer = h.newPromiser(p)
 		return nil
 	case !p.IsGift():
-		return fault.InvalidField("body.giver_id", "分摊款和维修资金属于整套房屋，不能记在一个人名下")
+		return fault.InvalidField("body.giver_id", "分摊款和维修资金属于整户，不能记在一个人名下")
 	}
 	return h.checkPeople([]string{string(p.Payer)}, "body.giver_id")
 }

@@ -255,7 +255,7 @@ WHERE s.property_id = ? AND s.plan_id = ? AND s.version = ?`,
 		return "", fmt.Errorf("find home %s: %w", propertyID, err)
 	}
 	if len(labels) == 0 {
-		return "", fault.InvalidField("body.property_id", "这套房屋不属于这个项目")
+		return "", fault.InvalidField("body.property_id", "这一户不属于这个项目")
 	}
 	return labels[0], nil
 }

@@ -103,7 +103,7 @@ func (s *Service) notifyOfDebts(tx *gorm.DB, all []Pledged, only string) error {
 		})
 		err := messages.Send(tx, buyers, messages.Notification{
 			Kind: "payer_changed", AboutType: "pledge", AboutID: p.ID, PushText: "您的房子有一笔电梯的钱，请看一看",
-			Text: fmt.Sprintf("这套房子装电梯的钱还有%s元没交\n%s。按原房主签的协议，没交的钱和以后的退款都跟着房子走。"+
+			Text: fmt.Sprintf("这一户装电梯的钱还有%s元没交\n%s。按原房主签的协议，没交的钱和以后的退款都跟着房子走。"+
 				"另有约定或者有疑问，请找社区。手机上不收钱。", p.MoneyToAsk(), p.Label),
 		}, s.Now())
 		if err != nil {

@@ -17,9 +17,9 @@ import (
 
 // What is refused of joining later.
 var (
-	ErrJoinsAlready = fault.New(fault.Conflict, "joins_already", "这套房屋已经参加，不需要再加入")
+	ErrJoinsAlready = fault.New(fault.Conflict, "joins_already", "这一户已经参加，不需要再加入")
 	ErrPriceUnknown = fault.New(fault.Invalid, "price_unknown",
-		"方案按约定金额分摊，没有约定这套房屋后加入的价格；请填写各户商定或者法院判定的金额")
+		"方案按约定金额分摊，没有约定这一户后加入的价格；请填写各户商定或者法院判定的金额")
 	ErrNotJoining = fault.New(fault.Conflict, "not_joining",
 		"现在不能按后加入办理或取消：协议已经签齐、表决已经失效，或者其他住户的出资会增加。请刷新后核对，必要时修改方案")
 	errPriceTooHigh = fault.InvalidField("body.price_fen", "后加入的金额应低于各户分摊的总额")
@@ -68,7 +68,7 @@ func (s *Service) admit(tx *gorm.DB, present *Plan, n Newcomers, at string) (*Pl
 	ids := slices.Compact(slices.Sorted(slices.Values(n.PropertyIDs)))
 	for _, id := range ids {
 		if own := present.Share(id); own == nil {
-			return nil, 0, fault.InvalidField(at+".property_ids", "这套房屋不在方案之内")
+			return nil, 0, fault.InvalidField(at+".property_ids", "这一户不在方案之内")
 		} else if own.Joins {
 			return nil, 0, ErrJoinsAlready
 		}

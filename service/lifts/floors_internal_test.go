@@ -37,7 +37,7 @@ func TestASubsidyAsksForMissingFloorsInsteadOfCountingThemAsZero(t *testing.T) {
 	terms.Bill.Subsidy.LeastFloors = 4
 	var refusal *fault.Error
 	err := checkFloors(&terms, []home{{Room: "101"}, {Room: "601"}})
-	if !errors.As(err, &refusal) || refusal.Fields[0].Message != "本单元有 2 套房屋楼层未填，请先补全" {
+	if !errors.As(err, &refusal) || refusal.Fields[0].Message != "本单元有 2 户楼层未填，请先补全" {
 		t.Errorf("refused with %#v", err)
 	}
 }

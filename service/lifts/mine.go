@@ -77,7 +77,7 @@ func explainShare(p *Plan, m *OwnShare) string {
 	t, own := p.As.Terms, p.As.Terms.Of(m.Share.PropertyID)
 	switch {
 	case m.Share.Position == 0:
-		return "编制方案时还没有这套房屋"
+		return "编制方案时还没有这一户"
 	case !m.Share.Joins:
 		return "本户不参加，不出资"
 	case own.Coefficient != nil && *own.Coefficient == 0:

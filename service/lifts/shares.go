@@ -169,7 +169,7 @@ func checkHouseholds(t *model.LiftTerms, homes []home) error {
 		at := fmt.Sprintf("body.households[%d].property_id", i)
 		switch {
 		case byID(homes, own.PropertyID) == nil:
-			return fault.InvalidField(at, "这套房屋不在本单元")
+			return fault.InvalidField(at, "这一户不在本单元")
 		case seen[own.PropertyID]:
 			return fault.InvalidField(at, "房屋重复")
 		}
@@ -197,7 +197,7 @@ func checkFloors(t *model.LiftTerms, homes []home) error {
 	}
 	why := fmt.Sprintf("本单元最高 %d 层", highest)
 	if missing := proposeFloors(homes); len(missing) > 0 {
-		why = fmt.Sprintf("本单元有 %d 套房屋楼层未填，请先补全", len(missing))
+		why = fmt.Sprintf("本单元有 %d 户楼层未填，请先补全", len(missing))
 	}
 	return ErrTooFewFloors.At("body.subsidy.least_floors", why)
 }

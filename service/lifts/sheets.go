@@ -135,7 +135,7 @@ func locateOnSheet(err error, index int) error {
 	refusal, refused := errors.AsType[*fault.Error](err)
 	switch {
 	case errors.Is(err, fault.ErrNotFound):
-		return fault.InvalidField(at+".property_id", "这套房屋不在方案之内")
+		return fault.InvalidField(at+".property_id", "这一户不在方案之内")
 	case errors.Is(err, ErrNotJoined), errors.Is(err, ErrNotOccupied):
 		return refusal.At(at+".property_id", fmt.Sprintf("所列第 %d 户", index+1))
 	case refused && len(refusal.Fields) == 1 && refusal.Fields[0].Location == "body.signed_on":

@@ -107,7 +107,7 @@ func (s *Service) NoteAttendance(ctx context.Context, caller model.Caller, m *mo
 		rows := make([]model.Attendee, 0, len(signed))
 		for i, line := range signed {
 			if line.PropertyID != "" && !slices.Contains(known, line.PropertyID) {
-				return fault.InvalidField(fmt.Sprintf("body.attendees[%d].property_id", i), "这套房屋不在会议的范围内")
+				return fault.InvalidField(fmt.Sprintf("body.attendees[%d].property_id", i), "这一户不在会议的范围内")
 			}
 			name, err := registry.ReadListedName(line.Name, fmt.Sprintf("body.attendees[%d].name", i))
 			if err != nil {

@@ -29,7 +29,7 @@ func (s *Service) RecordToldInPerson(ctx context.Context, caller model.Caller, n
 		}
 		for i, id := range propertyIDs {
 			if !slices.Contains(there, id) {
-				return fault.InvalidField(fmt.Sprintf("body.property_ids[%d]", i), "这套房屋不在公告的范围内，或不由您负责")
+				return fault.InvalidField(fmt.Sprintf("body.property_ids[%d]", i), "这一户不在公告的范围内，或不由您负责")
 			}
 		}
 		if err := s.markHomes(tx, n, there, toldAtDoor, s.Now(), caller.ID); err != nil {

@@ -52,7 +52,7 @@ func compareWithRegistry(db *gorm.DB, r *model.OutsideRecord) (string, error) {
 		return "", nil
 	}
 	stated := fmt.Sprintf("%d 户", r.Roll.Heads)
-	listed := fmt.Sprintf("%d 套房屋（住宅 %d 套）", size.Homes, size.Dwellings)
+	listed := fmt.Sprintf("%d 户（住宅 %d 户）", size.Homes, size.Dwellings)
 	if r.Kind.IsOwnersVote() {
 		stated += "、" + r.Roll.Area.Grouped() + " ㎡"
 		listed += "、" + size.Area.Grouped() + " ㎡"

@@ -18,7 +18,7 @@ import (
 )
 
 // ErrPropertyChanged says that somebody else changed the home after it was read.
-var ErrPropertyChanged = fault.New(fault.Conflict, "property_changed", "这套房屋的信息刚刚被其他人修改过，请刷新后再改")
+var ErrPropertyChanged = fault.New(fault.Conflict, "property_changed", "这一户的信息刚刚被其他人修改过，请刷新后再改")
 
 // Correction is what the office changes of a home; nil stays as it is.
 type Correction struct {

@@ -11,7 +11,7 @@ import (
 
 // What is refused of a retired place.
 var (
-	ErrPropertyRetired = fault.New(fault.Conflict, "property_retired", "这套房屋已经注销；注销有误的，须由社区先撤回注销")
+	ErrPropertyRetired = fault.New(fault.Conflict, "property_retired", "这一户已经注销；注销有误的，须由社区先撤回注销")
 	ErrEstateRetired   = fault.New(fault.Conflict, "estate_retired", "这个小区已经注销；注销有误的，须先撤回注销")
 )
 

@@ -93,7 +93,7 @@ func (s *Service) PrepareSale(r *endings.Run) error {
 	}
 	if len(sales) > 1 {
 		r.Locate(model.Object{Type: "estate", ID: r.EstateID, AreaCode: r.AreaCode}, r.EstateID,
-			fmt.Sprintf("%s等 %d 套", r.Label, len(sales)))
+			fmt.Sprintf("%s等 %d 户", r.Label, len(sales)))
 	}
 	d, err := s.findTiesOfSellers(r.Tx, sales)
 	if err != nil {
@@ -217,7 +217,7 @@ func (sale *homeSale) listTestators(cause string, dead map[string]quantity.Date)
 
 func describeSales(r *endings.Run, sales []homeSale) error {
 	if len(sales) > 1 {
-		r.Describe("%d 套房屋的产权人变更", len(sales))
+		r.Describe("%d 户的产权人变更", len(sales))
 		return nil
 	}
 	sale := sales[0]

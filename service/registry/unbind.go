@@ -59,7 +59,7 @@ WHERE id IN ? AND status = 'ended'`
 WHERE resident_id = ? AND property_id = ? AND status = 'pending' AND id > ?`
 
 	textReopened = "名册上您房子的产权人变了，请等社区重新核实\n%s。"
-	textUnbound  = "社区不再把您算作这家的人，有疑问请联系社区\n%s。这个微信不能再替这套房子投票、签字。"
+	textUnbound  = "社区不再把您算作这家的人，有疑问请联系社区\n%s。这个微信不能再替这一户投票、签字。"
 	textRebound  = "社区改回来了，您的房子不用重新核实\n%s。"
 )
 

@@ -102,9 +102,9 @@ func TestTheReportSaysInWordsWhatChangesMost(t *testing.T) {
 		r, err := o.take(street, importing.ImportOptions{DryRun: true}, later...)
 		o.must(err)
 		want := []string{
-			"2 套房屋换成了其他产权人，如1栋1单元101：赵* 变为 钱*",
-			"2 套房屋的面积有变化，最大的是1栋1单元106：80.50 ㎡ 变为 120.00 ㎡",
-			"已有的 1 套房屋不在名册中，仍然保留，如1栋1单元109",
+			"2 户换成了其他产权人，如1栋1单元101：赵* 变为 钱*",
+			"2 户的面积有变化，最大的是1栋1单元106：80.50 ㎡ 变为 120.00 ㎡",
+			"已有的 1 户不在名册中，仍然保留，如1栋1单元109",
 		}
 		if got := r.Estates[0].Largest; strings.Join(got, "\n") != strings.Join(want, "\n") {
 			t.Errorf("%q", got)

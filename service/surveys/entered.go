@@ -10,7 +10,7 @@ import (
 	"gongdi/model"
 )
 
-var errNothingToDeny = fault.New(fault.Conflict, "nothing_to_deny", "工作人员没有替这套房填过改造意愿，或者业主已经自己改过了")
+var errNothingToDeny = fault.New(fault.Conflict, "nothing_to_deny", "工作人员没有替这一户填过改造意愿，或者业主已经自己改过了")
 
 // FindDeniable returns the consent that staff entered for a home of which the caller is an owner, also after the
 // close. The home may be left out if there is one such answer.
@@ -33,7 +33,7 @@ func (s *Service) FindDeniable(ctx context.Context, caller model.Caller, surveyI
 	case len(given) == 0:
 		return GivenAnswers{}, errNothingToDeny
 	case len(given) > 1:
-		return GivenAnswers{}, fault.InvalidField("body.property_id", "您有多套房屋，请选择是哪一套")
+		return GivenAnswers{}, fault.InvalidField("body.property_id", "您绑定了不止一户，请选择是哪一户")
 	}
 	return given[0], nil
 }

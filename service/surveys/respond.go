@@ -86,7 +86,7 @@ func (s *Service) homeOf(tx *gorm.DB, v *model.Survey, caller model.Caller, prop
 	case i >= 0:
 		return &own[i], nil
 	case propertyID == "":
-		return nil, fault.InvalidField("body.property_id", "您有多套房屋，请选择为哪一套作答")
+		return nil, fault.InvalidField("body.property_id", "您绑定了不止一户，请选择为哪一户作答")
 	default:
 		return nil, fault.InvalidField("body.property_id", "这不是您家的房子，或者问卷不问这一户")
 	}

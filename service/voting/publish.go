@@ -171,7 +171,7 @@ func (s *Service) publishWarnings(m *model.Motion, r *roll.Roll, now time.Time) 
 		out = append(out, motion.NewRemark("notice_short", "发布至开始不足 %d 日（《物业管理条例》第十四条），结果可能被质疑", s.Terms.NoticeDays))
 	}
 	if len(r.Incomplete) > 0 {
-		out = append(out, motion.NewRemark("roll_incomplete", "名册中有 %d 套房屋信息不全，仍计入总数", len(r.Incomplete)))
+		out = append(out, motion.NewRemark("roll_incomplete", "名册中有 %d 户信息不全，仍计入总数", len(r.Incomplete)))
 	}
 	if !m.OwnersVote() {
 		return out

@@ -59,7 +59,7 @@ func (s *Service) checkUnentered(ctx context.Context, m *model.Motion) ([]OpenMa
 func (s *Service) checkRestoredHomes(ctx context.Context, m *model.Motion) ([]OpenMatter, error) {
 	homes, err := roll.ListRestoredHomes(s.DB.Read(ctx), m)
 	return warnOfHomes("homes_restored",
-		"%d 套房屋在发布后撤回注销或改变用途，不在本次名册内，未计入总数。应当列入的，请先更正名册", homes), err
+		"%d 户在发布后撤回注销或改变用途，不在本次名册内，未计入总数。应当列入的，请先更正名册", homes), err
 }
 
 func (s *Service) checkStaffPapers(ctx context.Context, m *model.Motion) ([]OpenMatter, error) {

@@ -13,7 +13,8 @@ var oneName = map[string]*regexp.Regexp{
 	"意愿征询": regexp.MustCompile(`意愿(调查|表决|投票|征集)|[这本]次调查`),
 	"征询表":  regexp.MustCompile(`征询意见表|意见征询表|征求意见表`),
 	"公告":   regexp.MustCompile(`撤销通告`),
-	"选填":   regexp.MustCompile(`可不填）|（可选）|非必填`),
+	"选填":   regexp.MustCompile(`可不[填传选]）|（可选）|非必填`),
+	"户":    regexp.MustCompile(`这套房|unit="套"|（套）`),
 }
 
 // otherThings may stand: a questionnaire's title, a quotation, the ledger's columns that imports read, and words

@@ -72,7 +72,7 @@ func TestAFaultyOutlineIsRefusedWithItsCause(t *testing.T) {
 	h := apitest.SQLite(t)
 	clerk := open(t, h).clerk
 	for cause, outline := range map[string]fields{
-		"最多建立 5000 套": outlineOf(outlineBuilding("1", 20, 40, "1 2 3 4 5 6 7")),
+		"最多建立 5000 户": outlineOf(outlineBuilding("1", 20, 40, "1 2 3 4 5 6 7")),
 		"1栋填了两次":      outlineOf(outlineBuilding("1", 1, 2, "1"), outlineBuilding("一号楼", 1, 2, "1")),
 		"“东”填了两次":     outlineOf(outlineBuilding("1", 1, 2, "东户、东")),
 		"“101”无法识别":   outlineOf(outlineBuilding("1", 1, 2, "101、102")),
@@ -128,7 +128,7 @@ func TestAListReplacesTheOutlinedHomesThatItLacks(t *testing.T) {
 		wantText(t, "restored", homes(), before)
 
 		list := countedDoors(6, "1单元", "2单元")
-		preview := d.send(d.clerk, "dry_run=true", clerksList, list).Want(200).Has("将删除对不上的 8 套")
+		preview := d.send(d.clerk, "dry_run=true", clerksList, list).Want(200).Has("将删除对不上的 8 户")
 		d.wantReport(preview, "created=8 updated=4 missing=2 door_respelt")
 		wantText(t, "named", preview.Text("estates", 0, "homes", 0, "kind")+preview.Text("estates", 0, "homes", 0, "label"),
 			"removed1栋1单元201")

@@ -26,7 +26,7 @@ func TestNobodyIsToldToCheckHerOwnPaper(t *testing.T) {
 		}
 		for token, isListed := range map[string]bool{s.clerk: false, colleague: true} {
 			sheet := printedWords(t, s.Get(token, "/api/v1/staff/todo.pdf?estate_id="+s.estates["临江花园"]))
-			if strings.Contains(sheet, "纸质票待复核") != isListed {
+			if strings.Contains(sheet, "征询表待复核") != isListed {
 				t.Errorf("the sheet lists the check: want %t", isListed)
 			}
 		}

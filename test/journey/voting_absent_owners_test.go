@@ -129,7 +129,7 @@ func TestAWishForPaperReachesOfficeAndGrid(t *testing.T) {
 		const text = "1栋101：%s。\n来自“改造意愿”的电话提醒。"
 		for _, token := range []string{d.clerk, community, grid} {
 			d.wantRows(d.Get(token, staffAPI+"inbox").Items("items"), "text",
-				fmt.Sprintf(text, "“要纸质票”的登记已撤回"), fmt.Sprintf(text, "业主要纸质票，请安排送票"))
+				fmt.Sprintf(text, "“要征询表”的登记已撤回"), fmt.Sprintf(text, "业主要征询表，请安排送票"))
 		}
 		d.wantText(d.Get(otherGrid, staffAPI+"inbox").At("total"), "0")
 	})

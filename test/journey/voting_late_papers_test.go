@@ -66,8 +66,7 @@ func TestALatePaperNeedsItsLineOfTheReceiptLog(t *testing.T) {
 			t.Errorf("listed: %s", waiting.Raw)
 		}
 
-		s.Wait(time.Hour)
-		s.clerk = h.Staff(model.RoleStreet, apitest.Street)
+		s.Post(s.clerk, staff+"/close", nil).Want(200) // the clock waits for a poll's typed papers
 		tally := s.Get(s.clerk, staff+"/tally").Want(200)
 		if tally.Number("agree", "heads") != 3 || tally.Number("papers", "typed_after_close") != 4 ||
 			tally.Number("papers", "counted_of_after_close") != 2 ||

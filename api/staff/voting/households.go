@@ -36,7 +36,7 @@ func (h *handlers) listHouseholds(ctx context.Context, m *model.Motion, in *stru
 	api.Page
 	ServiceFilter
 	Next doors.Action `query:"next" enum:"@household_action"`
-	Open bool         `query:"open" doc:"only those who have not taken part"`
+	Open bool         `query:"open" doc:"only those who have not taken part, in walking order"`
 }) (*api.Body[householdsBody], error) {
 	found, err := h.Voting.Doors.ListHouseholds(ctx, api.Caller(ctx), m)
 	if err != nil {
@@ -47,7 +47,13 @@ func (h *handlers) listHouseholds(ctx context.Context, m *model.Motion, in *stru
 	if err != nil {
 		return nil, err
 	}
-	found = slices.DeleteFunc(found, func(one *doors.Household) bool { return in.Open && one.Way == vote.ByTakingPart })
+	if in.Open {
+		found = slices.DeleteFunc(found, func(one *doors.Household) bool { return one.Way == vote.ByTakingPart })
+	} else {
+		slices.SortStableFunc(found, func(a, b *doors.Household) int {
+			return slices.Index(doors.Actions, a.Next) - slices.Index(doors.Actions, b.Next)
+		})
+	}
 	heads := map[doors.Action]int{}
 	for _, one := range found {
 		heads[one.Next]++

@@ -42,14 +42,25 @@ export let clicks = 0
 export const warnings = new Set()
 await page.exposeFunction('reportClick', () => clicks++)
 await page.exposeFunction('reportWarning', (words) => isOfTheTest(words) || warnings.add(words))
+/** The lines that a screen has shown, outside 更多, with a word of an owners' vote. */
+export const linesOfAVote = new Set()
+export const WORDS_OF_A_VOTE = /表决票|纸质票|送达|封存|召集人|见证人|监票人|专有部分/
+await page.exposeFunction('reportScreen', (words) => {
+  for (const line of words.split('\n')) if (WORDS_OF_A_VOTE.test(line)) linesOfAVote.add(line)
+})
 await page.addInitScript(() => {
-  const { document, MutationObserver, reportClick, reportWarning } = globalThis
+  const { document, MutationObserver, reportClick, reportScreen, reportWarning } = globalThis
   globalThis.requestIdleCallback = () => 0 // the console preloads no other pages
   globalThis.addEventListener('pointerdown', () => reportClick(), true)
-  const report = () =>
+  function report() {
     document
       .querySelectorAll('[role=alert], .told:not(.ok), dialog .amber, dialog .late')
       .forEach((warning) => reportWarning(warning.textContent.trim()))
+    const showsMore = [...document.querySelectorAll('[aria-expanded=true]')].some((menu) =>
+      /更多/.test(menu.textContent),
+    )
+    if (document.body && !showsMore) reportScreen(document.body.innerText)
+  }
   new MutationObserver(() => setTimeout(report)).observe(document, { childList: true, subtree: true })
 })
 

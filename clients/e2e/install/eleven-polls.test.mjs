@@ -15,6 +15,7 @@ import {
   expectSoon,
   importEstates,
   inspect,
+  linesOfAVote,
   newToken,
   openBoard,
   openOwner,
@@ -23,6 +24,7 @@ import {
   press,
   print,
   warnings,
+  WORDS_OF_A_VOTE,
 } from './clerk.mjs'
 
 const MOST_CLICKS = 40
@@ -65,7 +67,7 @@ async function publishAndPrint() {
 
 /** Types every estate's papers, and goes from one estate to the next, without the mouse. */
 async function typePapers() {
-  await page.getByRole('row', { name: NAMES[0] }).getByRole('link', { name: '录入纸质票' }).click()
+  await page.getByRole('row', { name: NAMES[0] }).getByRole('link', { name: '录入征询表' }).click()
   for (const name of NAMES) {
     await page.getByRole('heading', { level: 1, name }).waitFor()
     for (const room of ROOMS.slice(0, name === SHORT ? 1 : 2)) {
@@ -80,6 +82,7 @@ async function typePapers() {
 async function giveResults(count) {
   await press(`出结果 ${count}`, bar)
   await dialog.getByText(`可出结果 ${count} 个`).waitFor()
+  assert.equal(await dialog.getByText('您录入的').count(), count)
   await inspect(page, 'polls-result')
   await press(`出结果 ${count} 个小区`)
   await press('关闭')
@@ -129,9 +132,11 @@ test('eleven estates go from asking to posted results in at most 40 clicks, with
   const owner = await openOwner(t, 'owner', 'polls')
   await clock.passDays(0, owner.page)
   await owner.begin('去投票', 'extended')
+  assert.doesNotMatch(await owner.page.locator('body').innerText(), WORDS_OF_A_VOTE)
   await owner.tap(/^\s*同意/)
   await owner.tap('提交：同意')
   await owner.reads('投好了', 'answered')
+  assert.doesNotMatch(await owner.page.locator('body').innerText(), WORDS_OF_A_VOTE)
 
   await clock.passClose(base, await findPoll(SHORT), newToken, page)
   await comeToWork()
@@ -142,6 +147,7 @@ test('eleven estates go from asking to posted results in at most 40 clicks, with
   t.diagnostic(`${clicks} clicks`)
   assert.ok(clicks <= MOST_CLICKS, `${clicks} clicks`)
   assert.deepEqual([...warnings], [])
+  assert.deepEqual([...linesOfAVote], [])
   for (const name of NAMES)
     assert.ok(
       sheets.some((text) => text.includes(name) && text.includes('公示')),

@@ -194,7 +194,7 @@ async function importList() {
   await page.setInputFiles('input[type=file]', workbookOf('名册.xlsx', [head, ...homes]))
   await enter(page, { 试点小区属于哪个社区: '城东社区' })
   await press('照这样再核对')
-  await press(/^存入 6 套/)
+  await press(/^存入 6 户/)
   await press('进入试点小区')
 }
 
@@ -345,6 +345,7 @@ async function holdVote(stage, ballots, owner, castOwn) {
   if (isPoll) {
     await doStep('出结果')
     await press('出结果', page.locator('.poll-step'))
+    await press('出结果', page.getByRole('dialog'))
   } else {
     await doStep('封存结果', '封存结果')
   }
@@ -422,7 +423,7 @@ async function bookPayment() {
 async function collectShare(owner) {
   await forResidents(async () => {
     await doStep('发起筹资')
-    await dialog.getByText('共 6 套房屋').waitFor()
+    await dialog.getByText('共 6 户').waitFor()
     await submit('发布筹资')
   })
   await owner.begin('去回话', 'pay')

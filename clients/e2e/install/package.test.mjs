@@ -184,7 +184,7 @@ test('a street’s clerk imports a list, and the community publishes a vote', as
   await page.setInputFiles('input[type=file]', workbookOf('名册.xlsx', [head, ...homes]))
   await page.getByLabel('试点小区属于哪个社区').selectOption('城东社区')
   await click('照这样再核对')
-  await click(/^存入 3 套/)
+  await click(/^存入 3 户/)
   await click('进入试点小区', 'link')
   await page.getByRole('heading', { name: '试点小区' }).waitFor()
   await click('退出')

@@ -27,7 +27,7 @@ test('homes that were not told go back on the list', async () => {
   await fill(dialog, { 更正原因: '只见到一户' })
   await inspect(page, 'correct-told')
   await send('保存更正')
-  await page.getByText('6 套中 5 套未告知').waitFor()
+  await page.getByText('6 户中 5 户未告知').waitFor()
 })
 
 test('a paper objection gets its right text and scan, and a wrong step is taken back', async () => {

@@ -64,7 +64,7 @@ test('owners read their share, vote, and are asked for that share', async (t) =>
   await page.getByText('同意：9 户，占参与户数的 90.00%').waitFor()
 
   await at('street', `/funds/estate/${estate.id}?do=new_collection&scheme=${scheme}`)
-  await dialog.getByText('共 12 套房屋').waitFor()
+  await dialog.getByText('共 12 户').waitFor()
   await inspect(page, 'financing-collection')
   await send('发布筹资')
   await page.getByRole('form', { name: '登记交款' }).waitFor()

@@ -113,12 +113,12 @@ test('an owners’ list asks which area counts, and names former owners and othe
     csv('小区,房号,建筑面积,专有建筑面积,权利人,权属状态', '测试苑,101,90,75,赵甲,历史', '测试苑,101,90,75,钱乙,现势'),
   )
   await finding(page, 'F1', '历史或已注销')
-  const store = page.getByRole('button', { name: '存入 1 套' })
+  const store = page.getByRole('button', { name: '存入 1 户' })
   assert.ok(await store.isDisabled())
   await page.getByLabel('按哪一列计算表决面积').selectOption('C')
   await page.getByLabel('测试苑属于哪个社区').selectOption('临江社区')
   await click('照这样再核对')
-  await page.getByText('新增 1 套，变更 0 套').waitFor()
+  await page.getByText('新增 1 户，变更 0 户').waitFor()
   assert.ok(await store.isEnabled())
 })
 
@@ -130,9 +130,9 @@ test('common rooms are left off the roll at import, or before publishing', async
     )
     await choose(page.locator('input[type=file]'), csv('社区,小区,楼栋,房号,房屋用途,登记面积,产权人', ...rows))
     await finding(page, 'E5', '像是公共用房')
-    await page.getByLabel('1 套公共用房不计入表决').setChecked(omits)
+    await page.getByLabel('1 户公共用房不计入表决').setChecked(omits)
     await inspect(page, 'common-import')
-    const [stored] = await Promise.all([page.waitForResponse(/\/apply$/), click('存入 4 套')])
+    const [stored] = await Promise.all([page.waitForResponse(/\/apply$/), click('存入 4 户')])
     await page.waitForURL(/estates(\?|$)/)
     return (await stored.json()).estates[0].id
   }
@@ -143,6 +143,6 @@ test('common rooms are left off the roll at import, or before publishing', async
   await page.getByText('业主名册 4 户').waitFor()
   await click('核实公共用房')
   await inspect(page, 'common-rooms')
-  await send('1 套不计入表决')
+  await send('1 户不计入表决')
   await page.getByText('业主名册 3 户').waitFor()
 })

@@ -47,8 +47,8 @@ test('an estate begins from its buildings, and a later list fills in the same ho
   await see('无册苑2栋1单元3楼西户')
   assert.equal(await page.getByText('没有填写').count(), 0)
   await look('preview')
-  await click('存入 10 套，待补的以后补')
-  await see('10 套 面积不明')
+  await click('存入 10 户，待补的以后补')
+  await see('10 户 面积不明')
   const estate = page.url().split('/').pop()
   await look('estate')
 
@@ -74,13 +74,13 @@ test('an estate begins from its buildings, and a later list fills in the same ho
 
   await upload('1,1,1,左,80,赵试', '2,1,,西户,85,钱试')
   await see('与按楼栋建立的房屋对不上')
-  await see('等 3 套中的一套')
+  await see('等 3 户中的一户')
   await look('unmatched')
   await upload('1,1,1,1号,80,赵试', '2,1,3,西,85,钱试')
-  await see('新增 0 套，变更 2 套')
+  await see('新增 0 户，变更 2 户')
   await look('filled')
-  await click('存入 2 套')
-  await see('已保存 2 套')
+  await click('存入 2 户')
+  await see('已保存 2 户')
   const { items } = await call(await logIn('street'), 'GET', `/properties?estate_id=${estate}`)
   assert.deepEqual(
     items.map((home) => home.area_m2),
@@ -103,7 +103,7 @@ test('a list with other doors replaces the outlined homes, and its preview names
   const { page, click } = await at('street', '/estates/import')
   const buffer = Buffer.from(['小区,楼栋,单元,房号,面积,产权人', ...rows].join('\n'))
   await page.locator('input[type=file]').setInputFiles({ name: '名册.csv', mimeType: 'text/csv', buffer })
-  await page.getByText('新增 8 套，变更 4 套，删除 8 套').waitFor()
+  await page.getByText('新增 8 户，变更 4 户，删除 8 户').waitFor()
   await page.getByRole('cell', { name: '换号苑1栋2单元302' }).waitFor()
   await page.getByLabel('确实要换，写明原因').fill('门牌以名册为准')
   if (process.env.GONGDI_PICTURES) {
@@ -112,7 +112,7 @@ test('a list with other doors replaces the outlined homes, and its preview names
       fullPage: true,
     })
   }
-  await click('存入 12 套')
-  await page.getByText('已保存 12 套').waitFor()
+  await click('存入 12 户')
+  await page.getByText('已保存 12 户').waitFor()
   assert.equal((await call(token, 'GET', `/properties?estate_id=${estates[0].id}`)).total, 12)
 })

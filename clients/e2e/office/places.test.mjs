@@ -69,7 +69,7 @@ test('a running vote and a lift plan point out what has changed', async () => {
   await choose(page, '更多', '已注销的房屋')
   await page.getByText('已注销', { exact: true }).waitFor()
   await page.getByRole('link', { name: '5栋1单元102' }).click()
-  await page.getByText('这套房屋已于').waitFor()
+  await page.getByText('这一户已于').waitFor()
   await inspect(page, 'places-retired')
 
   await at('street', '/motions/' + motion.id)

@@ -7,7 +7,7 @@ import { savePicture } from '../pictures.mjs'
 import { deskOf } from './desk.mjs'
 import { choose, openMenu } from './menus.mjs'
 import { call, logIn } from './staff.mjs'
-import { download, fill, inDays, inspect } from './tasks.mjs'
+import { download, inDays, inspect } from './tasks.mjs'
 
 const running = new Set()
 const staff = async (...request) => call(await office(), ...request)
@@ -68,6 +68,11 @@ const choiceOf = async (poll, door) => {
   const [{ voter_id }] = (await staff('GET', `${poll.path}/voters?q=${door}`)).items
   return call(await logIn('community'), 'GET', `${poll.path}/ballots/${voter_id}`)
 }
+async function enterWithoutALine({ path }, papers) {
+  const paper = { channel: 'paper', choice: 'agree', signed_on: (await staff('GET', path)).published_at.slice(0, 10) }
+  for (const { voter_id } of (await staff('GET', path + '/voters')).items.slice(0, papers))
+    await staff('PUT', `${path}/ballots/${voter_id}`, paper)
+}
 let poll
 
 test('the estate’s next step leads to the posting, and the papers are typed without a warning', async () => {
@@ -94,7 +99,7 @@ test('the estate’s next step leads to the posting, and the papers are typed wi
 })
 
 test('an unknown door and a door typed twice stop the keys, and 改 changes or retracts a paper', async () => {
-  const { page, dialog, click, send } = await openDesk(poll.path)
+  const { page, click } = await openDesk(poll.path)
   await waitForDoorField(page)
   await typePapers(page, ['1-3-101', '1-2-101'])
   await page.getByText('没有这个门牌').waitFor()
@@ -112,8 +117,7 @@ test('an unknown door and a door typed twice stop the keys, and 改 changes or r
   assert.equal((await choiceOf(poll, '1-1-302')).choice, 'oppose')
   await click('改1栋1单元301')
   await click('录错户了，撤回')
-  await fill(dialog, { 撤回原因: '看错门牌' })
-  await send('撤回')
+  await page.getByText('已撤回').waitFor()
   await seeTurnout(page, 5)
 })
 
@@ -133,6 +137,20 @@ test('a paper that differs from the phone waits for its owner', async () => {
   await page.locator('[data-warning=paper_conflict]').getByRole('link', { name: '去处理' }).waitFor()
   await page.getByText('手机 1 户，纸质 5 户').waitFor()
   await inspect(page, 'poll-conflict')
+})
+
+test('the open doors lead to the list for calling, with remarks and without serving', async () => {
+  const [voter] = (await staff('GET', `${poll.path}/voters?q=1-2-601`)).items
+  await staff('PATCH', '/properties/' + voter.properties[0].id, { note: '白天上班，晚上再打', reason: '修改备注' })
+  const { page } = await openDesk(poll.path)
+  await page.getByRole('link', { name: '未参与的 18 户' }).click()
+  await page.getByRole('row', { name: '1栋2单元601' }).getByText('白天上班，晚上再打').waitFor()
+  assert.equal(await page.locator('tbody tr').count(), 18)
+  assert.doesNotMatch(await page.locator('main').innerText(), /送达|表决票|纸质票/)
+  await inspect(page, 'poll-doors')
+  await page.getByRole('link', { name: '打电话' }).click()
+  await page.getByRole('button', { name: '开始拨打' }).waitFor()
+  assert.doesNotMatch(await page.locator('main').innerText(), /送达|表决票|纸质票/)
 })
 
 test('Page Down goes on to the next estate, but not from a paper that is begun', async () => {
@@ -155,11 +173,9 @@ test('a poll that missed its quorum is extended, and its papers count', async ()
   const { page, click } = await openDesk(short.path)
   await page.getByText('已截止，还差 16 户').waitFor()
   await look(page, 'closed')
-  await click('补录截止前收到的')
-  await waitForDoorField(page)
-  await typePapers(page, DOORS.slice(0, 10))
+  await enterWithoutALine(short, 10)
+  await page.reload()
   await page.getByText('截止后录入的 10 张还没有计入').waitFor()
-  await click('延长或出结果')
   await click('延长')
   await page.getByText('请张贴新的公告').waitFor()
   await seeTurnout(page, 10)
@@ -167,23 +183,28 @@ test('a poll that missed its quorum is extended, and its papers count', async ()
   await waitForDoorField(page)
 })
 
-test('after the close one line of the receipt log is asked for, and the result follows', async () => {
+test('after the close one line of the receipt log is asked for first, and the result follows', async () => {
   const late = await publishClosedPoll()
-  const { page, click } = await openDesk(late.path + '?do=enter_papers')
-  await waitForDoorField(page)
-  await typePapers(page, DOORS.slice(0, 18))
-  await page.keyboard.press('PageDown')
+  const { page, dialog, click } = await openDesk(late.path + '?do=enter_papers')
   await page.getByLabel('经手人一').and(page.locator(':focus')).waitFor()
-  await page.getByText('截止后录入的 18 张').waitFor()
   await look(page, 'receipt')
-  await page.keyboard.type('甲某')
-  await page.keyboard.press('Tab')
-  await page.keyboard.type('乙某\n')
+  for (const name of ['甲某', '乙某']) {
+    await page.keyboard.type(name)
+    await page.keyboard.press('Tab')
+  }
+  await page.keyboard.type('16\n')
+  await waitForDoorField(page)
+  await typePapers(page, DOORS.slice(0, 18)) // two more than she counted
   await seeTurnout(page, 18)
+  await look(page, 'totals')
   await click('去出结果')
   await page.getByText('就可以出结果').waitFor()
   await look(page, 'ready')
   await click('出结果')
+  await dialog.getByText('您录入的 18 张：同意 18，不同意 0，弃权 0，无效 0').waitFor()
+  assert.equal(await dialog.locator('.told').count(), 0)
+  await look(page, 'asked')
+  await dialog.getByRole('button', { name: '出结果' }).click()
   await page.getByRole('heading', { name: '通过', exact: true }).waitFor()
   running.delete(late.path)
   await look(page, 'result')

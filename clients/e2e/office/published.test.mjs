@@ -95,7 +95,7 @@ test('a street’s notice is recorded as told in one staircase, not in its names
   await told.waitFor()
   assert.ok((await page.getByRole('button', { name: /1栋1单元登记当面告知$/ }).count()) > 1)
   const staircase = await told.getAttribute('aria-label')
-  const missing = (await told.locator('xpath=ancestor::tr').innerText()).match(/(\d+) 套未告知/)[1]
+  const missing = (await told.locator('xpath=ancestor::tr').innerText()).match(/(\d+) 户未告知/)[1]
   await told.click()
   await page.getByRole('button', { name: staircase, exact: true }).waitFor({ state: 'detached' })
   const notice = await call(token, 'GET', '/notices/' + page.url().split('/').pop())

@@ -28,8 +28,8 @@ test('a later list keeps a sale, renumbers instead of adding, and is taken back'
   }
   await page.getByLabel('重导苑属于哪个社区').selectOption({ label: '暂不划入（社区账号看不到）' })
   await click('照这样再核对')
-  await click('存入 6 套')
-  await see('已保存 6 套')
+  await click('存入 6 户')
+  await see('已保存 6 户')
   const token = await logIn('street')
   const estate = (await call(token, 'GET', '/estates')).items.find((e) => e.name === '重导苑')
   const homes = async () => (await call(token, 'GET', `/properties?estate_id=${estate.id}`)).items
@@ -48,9 +48,9 @@ test('a later list keeps a sale, renumbers instead of adding, and is taken back'
   await tab.close()
   await click('保留手工登记 1')
   await page.getByLabel('以表格为准').check()
-  await see('新增 0 套，变更 2 套')
-  await click('存入 5 套')
-  await see('已保存 5 套')
+  await see('新增 0 户，变更 2 户')
+  await click('存入 5 户')
+  await see('已保存 5 户')
   assert.equal((await homes()).length, 6)
 
   await at('street', '/estates/import')
@@ -69,8 +69,8 @@ test('the preview leads from a stored owner who is a tenant to the correction', 
   const { page, click } = await preview('租住苑', '1,101,60,郑试', '1,102,61,吴租')
   await page.getByLabel('租住苑属于哪个社区').selectOption({ label: '暂不划入（社区账号看不到）' })
   await click('照这样再核对')
-  await click('存入 2 套')
-  await page.getByText('已保存 2 套').waitFor()
+  await click('存入 2 户')
+  await page.getByText('已保存 2 户').waitFor()
 
   await at('street', '/estates/import')
   const buffer = Buffer.from('小区,楼栋,房号,登记面积,姓名,身份,网格员\n租住苑,1,102,61,吴租,租户,李试')

@@ -21,8 +21,8 @@ test('a clerk follows up a remark, and the ballot does not name the dead owner',
   await see('产权人可能已故')
   await see('已故，女儿住 199****7103')
   await inspect(page, 'remarks-import')
-  await click('存入 3 套')
-  await see('已保存 3 套')
+  await click('存入 3 户')
+  await see('已保存 3 户')
 
   const token = await logIn('street')
   const home = (await call(token, 'GET', '/properties?note_hints=true')).items.find((h) => h.estate === '附言苑')
@@ -30,7 +30,7 @@ test('a clerk follows up a remark, and the ballot does not name the dead owner',
   const draft = { scope: { type: 'estate', id: home.estate_id }, kind: 'ordinary', subject: 'scheme', ...time }
   const vote = await call(token, 'POST', '/motions', { ...draft, title: '附言苑方案', text: '是否同意？' })
   await at('street', `/motions/${vote.id}/draft`)
-  await see('1 套房屋的备注提到去世')
+  await see('1 户的备注提到去世')
   await inspect(page, 'remarks-draft')
   await page.getByRole('link', { name: '去核实' }).first().click()
   await see('过户待核实')

@@ -57,7 +57,7 @@ test('the list is imported, the vote published, and the clerk warned of the unse
   const { page, click, send } = await at('street', '/estates')
   await choose(page, '更多', '导入名册')
   await page.setInputFiles('input[type=file]', workbookOf('名册.xlsx', [heading, ...rows]))
-  await click(/^存入 20 套/)
+  await click(/^存入 20 户/)
   await page.getByRole('row', { name: ESTATE }).getByRole('link', { name: '摸底排查' }).waitFor()
 
   estate = (await staff('GET', '/estates?page_size=200')).items.find((e) => e.name === ESTATE).id

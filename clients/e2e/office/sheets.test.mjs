@@ -28,8 +28,8 @@ async function storeBuildings() {
   await page.getByLabel('粮试小区属于哪个社区').selectOption('临江社区')
   await click('照这样再核对')
   await page.getByText('没有发现错误').waitFor()
-  await click('存入 6 套')
-  await page.getByText('已保存 6 套').waitFor()
+  await click('存入 6 户')
+  await page.getByText('已保存 6 户').waitFor()
 }
 
 async function storeEstates() {
@@ -52,14 +52,14 @@ async function storeEstates() {
   await page.getByLabel('锦试花园属于哪个社区').waitFor()
   for (const select of await page.getByLabel(/属于哪个社区/).all()) await select.selectOption('临江社区')
   await click('照这样再核对')
-  await page.getByText('新增 9 套').waitFor()
+  await page.getByText('新增 9 户').waitFor()
   const findings = page.getByRole('region', { name: '错误和提醒' }).locator('tbody tr')
   assert.equal(await findings.count(), 1)
   assert.match(await findings.innerText(), /粮试[^]*没有面积一列/)
   assert.equal(await page.getByText('面积来源').count(), 0)
   await look(page, 'checked')
-  await click('存入 9 套，待补的以后补')
-  await page.getByText('已保存 9 套').waitFor()
+  await click('存入 9 户，待补的以后补')
+  await page.getByText('已保存 9 户').waitFor()
 }
 
 async function nameSource() {

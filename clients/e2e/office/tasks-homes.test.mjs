@@ -23,7 +23,7 @@ test('a home is added, not twice, and deleted when it was a slip', async () => {
   await fill(dialog, { 楼栋: '1号楼', 单元: '一单元', 房号: '101', '面积（㎡）': '66.60', 楼层: '4' })
   await fill(dialog, { 姓名: '测试丙', 新增依据: '不动产权证' })
   await dialog.getByRole('button', { name: '保存' }).click()
-  await dialog.getByText('已有这套房屋').waitFor()
+  await dialog.getByText('已有这一户').waitFor()
   await inspect(page, 'home-new')
   await fill(dialog, { 房号: '401' })
   await send('保存')

@@ -29,7 +29,7 @@ test('an Excel list becomes a published vote in 粮食局家属院', async () =>
   steps++
   await page.setInputFiles('input[type=file]', ROSTER)
   await page.getByText('51 处要改').waitFor()
-  await click('button', /^存入 1,?157 套/)
+  await click('button', /^存入 1,?157 户/)
 
   await page.getByRole('status').getByText('已保存').waitFor()
   await click('link', '粮食局家属院')

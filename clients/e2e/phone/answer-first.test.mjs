@@ -204,9 +204,9 @@ test('an owners’ vote tells her what to bring, and once she is verified her an
 test('she answers for a second home, and takes the answer for a wrong door back', async (t) => {
   const { estate } = await makeThinList()
   const p = await openBallot(t, await publishPoll(estate))
-  await p.follow(AGREE, '提交：同意', '我还有一套房子', '1单元', '201', '是，并同意条款', '允许')
+  await p.follow(AGREE, '提交：同意', '我还有别的房子', '1单元', '201', '是，并同意条款', '允许')
   await p.fill(0, '赵测试')
-  await p.follow('去投票', AGREE, '提交：同意', '不是这套房子')
+  await p.follow('去投票', AGREE, '提交：同意', '不是这一户')
   await p.sees('也不再计入')
   await p.follow('去掉', '确定', '好了')
   await p.sees(RECEIVED)
@@ -262,7 +262,7 @@ test('a connection that fails at the code asks again, and does not send her to t
 test('after a wrong door she finds her own, and is asked again', async (t) => {
   const { estate } = await makeThinList()
   const p = await openBallot(t, await publishPoll(estate))
-  await p.follow(AGREE, '提交：同意', '不是这套房子', '去掉', '确定', '重新找我家')
+  await p.follow(AGREE, '提交：同意', '不是这一户', '去掉', '确定', '重新找我家')
   await p.follow('1单元', '201', '是，并同意条款', '允许')
   await p.fill(0, '赵测试')
   await p.follow('去投票', AGREE, '提交：同意')

@@ -17,8 +17,8 @@ test('every mismatch gets the same words and reaches the community, and a slip c
   await desk.locator('input[type=file]').setInputFiles({ name: '名册.csv', mimeType: 'text/csv', buffer })
   await desk.getByText('1 位产权人无证件号码').waitFor()
   await savePicture(desk, 'office-import-no-number')
-  await desk.getByRole('button', { name: '存入 2 套' }).click()
-  await desk.getByText('已保存 2 套').waitFor()
+  await desk.getByRole('button', { name: '存入 2 户' }).click()
+  await desk.getByText('已保存 2 户').waitFor()
   const estate = (await asClerk('GET', '/estates?page_size=200')).items.find((e) => e.name === name)
   const [unit] = (await asClerk('GET', `/estates/${estate.id}/units`)).items
   const { scene } = await printedCode('unit', unit.id)

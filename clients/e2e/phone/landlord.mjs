@@ -31,7 +31,7 @@ export const landlordWrites = {
   'POST /me/other-homes': async () => {
     const { near } = await makeEstate()
     const owner = await residentOf(near.homes[2].id)
-    const act = (p) => p.tap('加上这套')
+    const act = (p) => p.tap('加上这一户')
     const times = async () => (await ask('GET', '/me/bindings', undefined, owner.token)).total - 1
     return { ...owner, page: 'me/index', act, held: '还没有加上', again: act, counts: '301，加上了', times }
   },

@@ -177,7 +177,7 @@ export const renewalWrites = {
       ...mover,
       page: 'me/move?id=' + binding.id,
       act: taps('去掉', '确定'),
-      counts: '这套房子去掉了',
+      counts: '这一户去掉了',
       kept: 'bindings',
       is: (b) => b.status === 'ended',
     }

@@ -210,6 +210,6 @@ test("a report shows one's own picture and the office's, and moving out ends the
   await picturesLoad(p, 2)
   await p.go('home/index')
   await p.follow(/^\s*我家/, '搬走了', '去掉', '确定')
-  await p.sees('这套房子去掉了')
+  await p.sees('这一户去掉了')
   assert.deepEqual((await ask('GET', '/me', undefined, tenant.token)).bindings, [])
 })

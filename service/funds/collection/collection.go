@@ -136,7 +136,7 @@ func (s *Service) prepareDraft(tx *gorm.DB, caller model.Caller, c *model.Collec
 		case at < 0:
 			return fault.InvalidField(field+"property_id", "免交的房屋不在筹资范围内")
 		case homes[at].Reason != "":
-			return fault.InvalidField(field+"property_id", "同一套房屋只能列一次")
+			return fault.InvalidField(field+"property_id", "同一户只能列一次")
 		case strings.TrimSpace(e.Reason) == "":
 			return fault.InvalidField(field+"reason", "请写明免交的原因")
 		}

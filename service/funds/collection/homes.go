@@ -37,7 +37,7 @@ func (s *Service) previewHomes(tx *gorm.DB, c *model.Collection) (homes []dues.A
 	amounts, err := collect.Ask(c.Basis, c.Amount, areas)
 	switch {
 	case errors.Is(err, collect.ErrAreaUnknown):
-		return homes, fmt.Sprintf("有 %d 套房屋面积不明（如%s），请先在名册中补全", len(unknown),
+		return homes, fmt.Sprintf("有 %d 户面积不明（如%s），请先在名册中补全", len(unknown),
 			strings.Join(unknown[:min(len(unknown), 3)], "、")), nil
 	case errors.Is(err, collect.ErrTooLarge):
 		return homes, "应出合计过大，请核对金额", nil

@@ -84,7 +84,7 @@ func (c claim) isTry() bool {
 	return c.Name == "" || c.Relation == model.RelationOwner && (c.IDLast6 != "" || c.phone != "")
 }
 
-var errUnknownHome = fault.InvalidField("body.property_id", "没有找到这套房屋")
+var errUnknownHome = fault.InvalidField("body.property_id", "没有找到这一户")
 
 const homeThere = "SELECT id FROM properties WHERE id = ?"
 

@@ -62,7 +62,7 @@ func (s *Service) pickOwnedHomes(tx *gorm.DB, residentID string, ids []string) (
 	for i, id := range ids {
 		if !slices.ContainsFunc(owned, func(h ownedHome) bool { return h.PropertyID == id }) {
 			return nil, nil, fault.InvalidField(fmt.Sprintf("body.property_ids[%d]", i),
-				"名册上没有查到这套房子在您名下，请到“我家”里点“再加一套房子”")
+				"名册上没有查到这一户在您名下，请到“我家”里点“再加别的房子”")
 		}
 	}
 	return all, slices.DeleteFunc(owned, func(h ownedHome) bool { return !slices.Contains(ids, h.PropertyID) }), nil

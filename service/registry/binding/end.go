@@ -55,7 +55,7 @@ func (s *Service) PrepareEnd(r *endings.Run) error {
 	who, errName := s.NameBinding(b)
 	r.Describe("涉及的账号：%s", who)
 	if len(d.Homes) > 1 {
-		r.Describe("该账号凭同一次核对还绑定过这位产权人的另外 %d 套房屋，一并处理", len(d.Homes)-1)
+		r.Describe("该账号凭同一次核对还绑定过这位产权人的另外 %d 户，一并处理", len(d.Homes)-1)
 	}
 	owners, errOwners := listLivingOwners(r.Tx, d.Homes)
 	return errors.Join(errName, errOwners, s.LocateAtHome(r, home), r.Save(livingOwnersKey, owners), d.SaveTo(r))
@@ -124,7 +124,7 @@ var PointOutRemaining = endings.Consequence{
 		homes, err := registry.HomesBoundTo(r.Tx, d.Accounts[0], r.Now)
 		for _, h := range homes {
 			if h.EstateID == r.EstateID {
-				r.Describe("该账号还绑定着%s，如需解除须另行办理；两套房屋合为一票的，解除前仍能投这一票", h.Label)
+				r.Describe("该账号还绑定着%s，如需解除须另行办理；两户合为一票的，解除前仍能投这一票", h.Label)
 			}
 		}
 		return err

@@ -147,7 +147,7 @@ func (s *Service) storeOwnerAnswer(ctx context.Context, tx *gorm.DB, owner model
 		text := fmt.Sprintf(textOwnerConfirmed, label)
 		return s.storeDecision(ctx, tx, owner, b, registry.NewNotification(registry.MessageVerified, b.ID, text), "")
 	}
-	b.Reason = "房主答复：不是这套房子的" + HouseholdWords[b.Relation]
+	b.Reason = "房主答复：不是这一户的" + HouseholdWords[b.Relation]
 	text := fmt.Sprintf(textOwnerRefused, label, b.Reason)
 	return s.storeDecision(ctx, tx, owner, b, registry.NewNotification(registry.MessageRejected, b.ID, text), b.Reason)
 }

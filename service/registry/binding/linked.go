@@ -49,7 +49,7 @@ WHERE b.resident_id = ? AND b.property_id IN ? AND e.cause = ? AND e.id <> ? AND
 		return fmt.Errorf("find the later endings of an account: %w", err)
 	}
 	if n > 0 {
-		return registry.RefuseRevert("该账号此后在同一产权人的另一套房屋被认定不是本人，请先撤回那项解除")
+		return registry.RefuseRevert("该账号此后在同一产权人的另一户被认定不是本人，请先撤回那项解除")
 	}
 	return nil
 }

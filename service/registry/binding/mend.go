@@ -24,7 +24,7 @@ const (
 	textListChanged = "社区核实了一位产权人，改了名册上您家的产权人\n%s。您不知道这件事的话，请联系社区。"
 )
 
-var errOwnersChanged = fault.New(fault.Conflict, "property_changed", "提交之后，这套房屋的产权人又有变动；请选“不予通过”，再重新核对")
+var errOwnersChanged = fault.New(fault.Conflict, "property_changed", "提交之后，这一户的产权人又有变动；请选“不予通过”，再重新核对")
 
 // PrepareMending validates the answer and decides whether it needs a second person. isBusy reports whether a vote or
 // a lift is running at the ending's home.

@@ -85,7 +85,7 @@ func (p *mendingPlan) chooseOwner() error {
 	case a.Relation != model.RelationOwner:
 		return fault.InvalidField("body.list", "承租人和家庭成员不列入名册，直接通过即可")
 	case p.OwnerID != "" && (p.List != ListMisspelt || !a.hasOwner(p.OwnerID)):
-		return fault.InvalidField("body.owner_id", "只有更正姓名时才选产权人，并且须是这套房屋名册上的")
+		return fault.InvalidField("body.owner_id", "只有更正姓名时才选产权人，并且须是这一户名册上的")
 	case p.OwnerID != "" || p.List != ListMisspelt || len(a.owners) == 0:
 	case len(a.owners) == 1:
 		p.OwnerID = a.owners[0].ID

@@ -17,7 +17,7 @@ import (
 
 // Refusals of adding and removing a single home.
 var (
-	ErrPropertyExists = fault.New(fault.Conflict, "property_exists", "这个小区已有这套房屋，请在它的页面上更正")
+	ErrPropertyExists = fault.New(fault.Conflict, "property_exists", "这个小区已有这一户，请在它的页面上更正")
 	ErrPropertyInUse  = fault.New(fault.Conflict, "property_in_use",
 		"只能删除手工新增、且没有绑定、表决或其他业务记录的房屋；导入的房屋请撤销那次导入，或者注销房屋")
 )
@@ -85,7 +85,7 @@ func (n *NewHome) normalisePlace() (rule.Home, error) {
 	case place.Room == "":
 		return place, fault.InvalidField("body.room", "请填写房号")
 	case rule.AreSeveral(place.Room):
-		return place, fault.InvalidField("body.room", "一次只能新增一套房屋")
+		return place, fault.InvalidField("body.room", "一次只能新增一户")
 	}
 	return place, nil
 }

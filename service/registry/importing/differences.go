@@ -36,13 +36,13 @@ const (
 )
 
 var differenceLabels = [kinds]string{
-	otherOwners:  "%d 套房屋换成了其他产权人，如%s",
-	someOwners:   "%d 套房屋的共有人有增减，如%s",
-	otherArea:    "%d 套房屋的面积有变化，最大的是%s",
-	newHomes:     "新增 %d 套房屋，如%s",
-	filledIn:     "%d 套房屋补上了产权人或面积，如%s",
-	missingHomes: "已有的 %d 套房屋不在名册中，仍然保留，如%s",
-	otherDetails: "%d 套房屋补充或者更正了其他信息，如%s",
+	otherOwners:  "%d 户换成了其他产权人，如%s",
+	someOwners:   "%d 户的共有人有增减，如%s",
+	otherArea:    "%d 户的面积有变化，最大的是%s",
+	newHomes:     "新增 %d 户，如%s",
+	filledIn:     "%d 户补上了产权人或面积，如%s",
+	missingHomes: "已有的 %d 户不在名册中，仍然保留，如%s",
+	otherDetails: "%d 户补充或者更正了其他信息，如%s",
 }
 
 // group is how many homes differ in one way, with the one that differs most.
@@ -78,10 +78,10 @@ const (
 func (d *differences) whyStrange(estate string) *workbook.Finding {
 	var why []string
 	if d.replaced >= fewestReplaced && d.replaced*replacedDen > d.owned*replacedNum {
-		why = append(why, fmt.Sprintf("%d 套有产权人的房屋中，%d 套会换成其他产权人", d.owned, d.replaced))
+		why = append(why, fmt.Sprintf("%d 户有产权人的房屋中，%d 户会换成其他产权人", d.owned, d.replaced))
 	}
 	if d.standing >= fewestStanding && d.added*doubledDen >= d.standing*doubledNum {
-		why = append(why, fmt.Sprintf("已有楼栋现有 %d 套房屋，会再增加 %d 套", d.standing, d.added))
+		why = append(why, fmt.Sprintf("已有楼栋现有 %d 户，会再增加 %d 户", d.standing, d.added))
 	}
 	if len(d.outline) > 0 {
 		why = append(why, d.outline...)

@@ -288,7 +288,7 @@ func (d *division) describeDuplicate(level duplicateLevel, listed, stored *holdi
 	}
 	subject := offer.To
 	if level.placeType != "property" {
-		subject += fmt.Sprintf("有 %d 套房屋", homes)
+		subject += fmt.Sprintf("有 %d 户", homes)
 	}
 	found.Message = fmt.Sprintf("%s的产权人和面积与%s相同，存入后可能重复%s", subject, offer.From, advice)
 	return found

@@ -204,7 +204,7 @@ func (n *identification) matchOnlyCandidate(l *openLine) bool {
 func (n *identification) assume(l *openLine, h *storedHome) {
 	n.claim(l, h)
 	if h.ListDigest != l.digest && !h.isOutlined() && (h.place() != l.place || floorsDiffer(h.Floor, l.home.Floor)) {
-		n.warn(l.line, "home_assumed", "这一行的楼栋、单元或楼层与名册不完全一致，按"+h.describe()+"核对；不是这一套的，请把地址写全")
+		n.warn(l.line, "home_assumed", "这一行的楼栋、单元或楼层与名册不完全一致，按"+h.describe()+"核对；不是这一户的，请把地址写全")
 	}
 }
 
@@ -238,7 +238,7 @@ func (n *identification) addOrReject(l *openLine) {
 	}
 	for _, c := range l.candidates {
 		if !c.home.Retired && (!n.claimed[c.home] || c.mayLieIn(l.at) && !floorsDiffer(l.at.floor, c.floor)) {
-			n.warn(l.line, "home_similar", fmt.Sprintf("名册里已有%s，这一行按另一套房屋%s新增；是同一套的，请照名册填写",
+			n.warn(l.line, "home_similar", fmt.Sprintf("名册里已有%s，这一行按另一户%s新增；是同一户的，请照名册填写",
 				c.home.describe(), labelOf(added.place)))
 			return
 		}
@@ -248,13 +248,13 @@ func (n *identification) addOrReject(l *openLine) {
 func (n *identification) reject(l *openLine, candidates []*candidate) {
 	homes := candidates[0].home.describe()
 	if len(candidates) > 1 {
-		homes += fmt.Sprintf("等 %d 套中的一套", len(candidates))
+		homes += fmt.Sprintf("等 %d 户中的一户", len(candidates))
 	}
 	n.site.lines[l.position] = nil
 	n.changes.Skipped++
 	n.report.Errors = append(n.report.Errors, workbook.Finding{
 		Sheet: l.sheet, Row: l.number, Code: "home_ambiguous", Estate: l.estate, Label: labelOf(l.place),
-		Message: "看不出这一行是不是" + homes + "，没有导入：请在这一行照名册写全楼栋、单元、楼层和房号；确是另一套的，请在房屋名册中“新增房屋”",
+		Message: "看不出这一行是不是" + homes + "，没有导入：请在这一行照名册写全楼栋、单元、楼层和房号；确是另一户的，请在房屋名册中“新增房屋”",
 	})
 }
 

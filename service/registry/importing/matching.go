@@ -131,7 +131,7 @@ func (s *siteEntry) matchRelabelled(relabelled, known []match, fresh []*line,
 	added map[string]bool) ([]match, []*line, error) {
 	for _, m := range relabelled {
 		if !m.stored.said {
-			s.warn(m.line, "former_label", fmt.Sprintf("这套房屋已改为%s，按改后的房屋核对", m.stored.label()))
+			s.warn(m.line, "former_label", fmt.Sprintf("这一户已改为%s，按改后的房屋核对", m.stored.label()))
 			known, m.stored.said = append(known, m), true
 			continue
 		}

@@ -86,7 +86,7 @@ func (s *siteEntry) reportReplaced(replaced []*storedHome) {
 		s.listHome(HomeRemoved, "", h.label(), registry.HomeState{}, registry.HomeState{})
 	}
 	if len(replaced) > 0 {
-		s.told.outline = append(s.told.outline, fmt.Sprintf("表格的门牌与按楼栋建立的房屋对不上，存入后将删除对不上的 %d 套，如%s",
+		s.told.outline = append(s.told.outline, fmt.Sprintf("表格的门牌与按楼栋建立的房屋对不上，存入后将删除对不上的 %d 户，如%s",
 			len(replaced), replaced[0].label()))
 	}
 }

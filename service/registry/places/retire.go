@@ -94,7 +94,7 @@ func retireHomes(r *endings.Run) error {
 	if area > 0 {
 		size = area.String() + " ㎡"
 	}
-	r.Describe("%d 套房屋（%s）不再列入此后的表决名册、公告、问卷、电梯方案和统计，也不能再绑定", len(ids), size)
+	r.Describe("%d 户（%s）不再列入此后的表决名册、公告、问卷、电梯方案和统计，也不能再绑定", len(ids), size)
 	if err := notifyResidents(r, "%s已从名册中注销\n以后的表决和通知不再包括它。您还住在这里的话，请重新找到您家的门牌，或者问社区。"); err != nil {
 		return err
 	}
@@ -112,7 +112,7 @@ func restoreHomes(r *endings.Run) error {
 	if err := setRetiredAt(r, "properties", ids, nil); err != nil {
 		return err
 	}
-	r.Describe("%d 套房屋重新列入此后的表决名册、公告、问卷、电梯方案和统计", len(ids))
+	r.Describe("%d 户重新列入此后的表决名册、公告、问卷、电梯方案和统计", len(ids))
 	return notifyResidents(r, "%s已恢复到名册中\n之前的注销撤回了，您不用重新核实。")
 }
 

@@ -66,7 +66,7 @@ type Representative struct {
 func (s *Service) Represent(ctx context.Context, caller model.Caller, n NewRepresentation) (Representative, error) {
 	err := s.HasProperty(ctx, caller, n.PropertyID)
 	if errors.Is(err, fault.ErrNotFound) {
-		err = fault.InvalidField("body.property_id", "没有找到这套房屋")
+		err = fault.InvalidField("body.property_id", "没有找到这一户")
 	}
 	if err != nil {
 		return Representative{}, err

@@ -229,9 +229,9 @@ func maskCell(f field, h *listedHome) string {
 func (t *tableReader) repeatedRow(h *listedHome) string {
 	first := t.seen[t.seenKey(h)]
 	if first.sheet != t.grid.name {
-		return fmt.Sprintf("与工作表“%s”第 %d 行是同一套房屋，本行没有计入", first.sheet, first.row)
+		return fmt.Sprintf("与工作表“%s”第 %d 行是同一户，本行没有计入", first.sheet, first.row)
 	}
-	return fmt.Sprintf("与第 %d 行是同一套房屋，本行没有计入", first.row)
+	return fmt.Sprintf("与第 %d 行是同一户，本行没有计入", first.row)
 }
 
 // warnAboutHome warns of what does not stop a row.

@@ -60,7 +60,7 @@ func (o Outline) WriteList() (list []byte, homes int, _ error) {
 		homes += max(b.Units, 1) * (b.Floors - b.FirstFloor + 1) * len(doors)
 		if homes > maxOutlinedHomes {
 			return nil, 0, fault.InvalidField("body.buildings",
-				fmt.Sprintf("一次最多建立 %d 套房屋，到%s已有 %d 套；请核对，或者分几次建立", maxOutlinedHomes, b.Label, homes))
+				fmt.Sprintf("一次最多建立 %d 户，到%s已有 %d 户；请核对，或者分几次建立", maxOutlinedHomes, b.Label, homes))
 		}
 		rows = append(rows, o.listRows(b, doors)...)
 	}

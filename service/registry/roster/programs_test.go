@@ -220,7 +220,7 @@ func TestFindingsShowTheCell(t *testing.T) {
 	if d := cmp.Diff(want, got, cmpopts.IgnoreFields(Finding{}, "Message")); d != "" {
 		t.Error(d)
 	}
-	if m := report.Errors[2].Message; m != "与第 2 行是同一套房屋，本行没有计入" {
+	if m := report.Errors[2].Message; m != "与第 2 行是同一户，本行没有计入" {
 		t.Errorf("the repeated row is not named: %s", m)
 	}
 }

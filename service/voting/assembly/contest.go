@@ -142,7 +142,7 @@ func (s *Service) linkCandidate(db *gorm.DB, m *model.Motion, o *model.Option) e
 	if len(owners) > 1 {
 		name := registry.NameIndex(s.Vault, o.Label)
 		if owners = slices.DeleteFunc(owners, func(l listedOwner) bool { return l.NameIndex != name }); len(owners) != 1 {
-			return fault.InvalidField("body.owner_id", "这套房屋有几位产权人，请指明是哪一位")
+			return fault.InvalidField("body.owner_id", "这一户有几位产权人，请指明是哪一位")
 		}
 	}
 	o.OwnerID, o.PropertyID, o.Home, o.Building = owners[0].ID, owners[0].PropertyID, owners[0].Home, owners[0].Building

@@ -298,7 +298,7 @@ func checkRepresentation(tx *gorm.DB, p Paper) error {
 	}
 	switch {
 	case len(rows) == 0:
-		return fault.InvalidField("body.representation_id", "没有经审核的、对这套房屋的代表资格")
+		return fault.InvalidField("body.representation_id", "没有经审核的、对这一户的代表资格")
 	case rows[0].UntilAt != nil && p.SignedOn > quantity.DateOf(*rows[0].UntilAt),
 		rows[0].Status == model.RepresentationEnded && p.SignedOn > quantity.DateOf(*rows[0].EndedAt):
 		return fault.InvalidField("body.representation_id", "签署时代表资格已经结束")

@@ -3,7 +3,6 @@ package doors
 import (
 	"context"
 	"fmt"
-	"slices"
 	"time"
 
 	"gorm.io/gorm"
@@ -35,7 +34,7 @@ type Contact struct {
 	At       time.Time         `json:"at"`
 }
 
-// ListHouseholds returns a published vote's voters by their next action, and within one in walking order.
+// ListHouseholds returns a published vote's voters in walking order.
 func (s *Service) ListHouseholds(ctx context.Context, caller model.Caller, m *model.Motion) ([]*Household, error) {
 	table, err := s.ServiceTable(ctx, caller, m)
 	if err != nil {
@@ -69,9 +68,6 @@ func (s *Service) ListHouseholds(ctx context.Context, caller model.Caller, m *mo
 	for _, h := range all {
 		h.Next = decideAction(h.facts, now)
 	}
-	slices.SortStableFunc(all, func(a, b *Household) int {
-		return slices.Index(Actions, a.Next) - slices.Index(Actions, b.Next)
-	})
 	return all, nil
 }
 

@@ -66,7 +66,7 @@ func (s *Service) GlyphWarnings(tx *gorm.DB, m *model.Motion, homes []model.Roll
 	const mostNamed = 10
 	whose := strings.Join(labels[:min(len(labels), mostNamed)], "、")
 	if len(labels) > mostNamed {
-		whose += fmt.Sprintf("等 %d 套房屋", len(labels))
+		whose += fmt.Sprintf("等 %d 户", len(labels))
 	}
 	var out []motion.Remark
 	for _, part := range [][2]string{

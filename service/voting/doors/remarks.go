@@ -18,8 +18,8 @@ var hintWarnings = []struct {
 	kind         rule.HintKind
 	code, format string
 }{
-	{rule.HintDeath, "remark_death", "%d 套房屋的备注提到去世，尚未登记：%s。请先核实并登记去世，否则仍会印上原产权人的姓名"},
-	{rule.HintSale, "remark_sale", "%d 套房屋的备注提到已卖或过户，尚未登记：%s。请核实并登记过户；表决发布后才登记的，表决名册不会自动改变"},
+	{rule.HintDeath, "remark_death", "%d 户的备注提到去世，尚未登记：%s。请先核实并登记去世，否则仍会印上原产权人的姓名"},
+	{rule.HintSale, "remark_sale", "%d 户的备注提到已卖或过户，尚未登记：%s。请核实并登记过户；表决发布后才登记的，表决名册不会自动改变"},
 }
 
 // WarnOfPapers returns what may be wrong on the papers of some homes: owners who have died or sold according to a

@@ -44,6 +44,6 @@ func (r *Roll) WarnOfCommonRooms() []motion.Remark {
 	if len(r.CommonRooms) > commonRoomsNamed {
 		named += "等"
 	}
-	return []motion.Remark{motion.NewRemark("common_rooms", "名册中有 %d 套可能是公共用房：%s。业主共有的房屋没有表决权，请核实",
+	return []motion.Remark{motion.NewRemark("common_rooms", "名册中有 %d 户可能是公共用房：%s。业主共有的房屋没有表决权，请核实",
 		len(r.CommonRooms), named)}
 }

@@ -42,7 +42,7 @@ func (r *Roll) WarnOfRetiredHomes() []motion.Remark {
 	for i, o := range r.omitted {
 		labels[i] = o.Label
 	}
-	return []motion.Remark{motion.NewRemark("homes_retired", "%d 套房屋已经注销，不计入名册，结果公告中将写明：%s",
+	return []motion.Remark{motion.NewRemark("homes_retired", "%d 户已经注销，不计入名册，结果公告中将写明：%s",
 		len(labels), strings.Join(labels, "、"))}
 }
 

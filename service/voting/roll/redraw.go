@@ -49,7 +49,7 @@ func (d *redrawing) redrawHomes(named []string) ([]model.HomeChange, error) {
 		was, on := d.standing[id]
 		is, due := d.fresh[id]
 		if !on && !due {
-			return nil, fault.InvalidField(fmt.Sprintf("body.property_ids[%d]", i), "这套房屋不在这次表决的范围内")
+			return nil, fault.InvalidField(fmt.Sprintf("body.property_ids[%d]", i), "这一户不在这次表决的范围内")
 		}
 		if d.done[id] {
 			return nil, fault.InvalidField(fmt.Sprintf("body.property_ids[%d]", i), "重复选择")

@@ -58,7 +58,9 @@ func (s *Service) queueEntered(tx *gorm.DB, c *Settings, run sms.Run, estateID, 
 	}
 	run.Kind = string(Entered)
 	run.ExpiresAt = s.Now().Add(enteredLife)
-	c.wordEntered(&run)
+	if err := c.wordEntered(tx, &run); err != nil {
+		return err
+	}
 	for _, number := range numbers {
 		id, err := s.sender.Append(tx, run, number)
 		if err != nil {
@@ -72,16 +74,21 @@ func (s *Service) queueEntered(tx *gorm.DB, c *Settings, run sms.Run, estateID, 
 }
 
 // wordEntered sets a run's text from the present template. No clerk is there to shorten an estate's name.
-func (c *Settings) wordEntered(run *sms.Run) {
-	values := fieldValues{place: run.Stamp, matter: "纸质表决票"}
-	if run.MotionID == "" {
-		values.matter = "加装电梯签字"
+func (c *Settings) wordEntered(tx *gorm.DB, run *sms.Run) error {
+	values := fieldValues{place: run.Stamp, matter: "加装电梯签字"}
+	if run.MotionID != "" {
+		m, err := motion.Read(tx, run.MotionID)
+		if err != nil {
+			return err
+		}
+		values.matter = m.Reword("纸质表决票")
 	}
 	if findValueProblem(values.place, c.VariableLimit) != "" {
 		values.place = "小区"
 	}
 	run.TemplateID = c.Entered.ID
 	run.Text, run.Params = c.render(Entered, values)
+	return nil
 }
 
 // listUnboundNumbers returns a voter's usable numbers, without those of owners who have bound.
@@ -143,7 +150,9 @@ func (s *Service) checkEntered(tx *gorm.DB, run *sms.Run, due []sms.Message) (v 
 	if c.Entered.ID == "" {
 		return sms.Verdict{Cancel: sms.SwitchedOff}, nil
 	}
-	c.wordEntered(run)
+	if err := c.wordEntered(tx, run); err != nil {
+		return v, err
+	}
 	if len(due) == 0 {
 		return v, nil
 	}

@@ -34,7 +34,7 @@ const store = useAction(async () => {
     <form @submit.prevent="store.run">
       <label>小区<select v-model="estate"><option value="" disabled>选择小区</option><option v-for="e in estates.data.value" :key="e.id" :value="e.id">{{ e.name }}</option></select></label>
       <LoadState :data="buildings.data.value" :failed="buildings.failed.value" @again="buildings.refresh">
-        <p class="buildings"><label v-for="b in buildings.data.value" :key="b.id"><input v-model="chosen" type="checkbox" :value="b.id" /> {{ b.building }}（{{ b.homes }} 套）</label></p>
+        <p class="buildings"><label v-for="b in buildings.data.value" :key="b.id"><input v-model="chosen" type="checkbox" :value="b.id" /> {{ b.building }}（{{ b.homes }} 户）</label></p>
       </LoadState>
       <p class="hint">共选了 {{ chosen.length }} 栋，可以换一个小区接着选。</p>
       <ActionNote :refused="store.refused.value" />

@@ -29,7 +29,7 @@ const find = useAction(async () => {
   if (first?.certain || (first?.kind === 'person' && found.length === 1)) return open.run(first)
   homes.value = found
   if (!first) note.value = '本小区名册中未找到，请输入完整的姓名或门牌。'
-  else if (more) note.value = `只列出前 ${found.length} 套，请输入完整的门牌。`
+  else if (more) note.value = `只列出前 ${found.length} 户，请输入完整的门牌。`
 })
 
 const open = useAction(async (hit: Hit) => {

@@ -58,7 +58,7 @@ const { data: firstDay } = useQuery(async () =>
         ></MenuButton>
       </BoardHead>
       <p v-if="Number(stored)" class="told ok stored next" role="status">
-        已保存 {{ count(Number(stored)) }} 套。有待补的，点“待补”的数字补上；下一步在小区页面办理。
+        已保存 {{ count(Number(stored)) }} 户。有待补的，点“待补”的数字补上；下一步在小区页面办理。
         <RouterLink v-if="storedEstate" class="button go" :to="'/estates/' + storedEstate"
           >进入{{ storedName }}</RouterLink
         >

@@ -53,7 +53,7 @@ const typed = { form, deputies }
         <option v-for="m in members" :key="m.key" :value="m.key">{{ m.name }} {{ m.home }}</option>
       </select>
     </label>
-    <label v-for="(words, i) in ['副主任', '另一名副职（可不选）']" :key="words">
+    <label v-for="(words, i) in ['副主任', '另一名副职（选填）']" :key="words">
       {{ words }}
       <select v-model="deputies[i]" :required="i === 0">
         <option v-if="i" value="">无</option>

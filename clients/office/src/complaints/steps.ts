@@ -29,7 +29,7 @@ export const STEPS = {
   'decide-extension': { words: '决定延期', roles: OFFICE, label: '理由，居民会看到' },
   answer: { words: '答复居民', roles: HANDLERS, label: '答复，居民和也遇到的邻居会看到，请不要写姓名' },
   'direct-answer': {
-    words: '直接答复', label: '答复，居民和也遇到的邻居会看到，请不要写姓名', files: '现场照片（可不选）',
+    words: '直接答复', label: '答复，居民和也遇到的邻居会看到，请不要写姓名', files: '现场照片（选填）',
     effect: '本件就此办结，记为本单位办理，由居民评价。',
   },
   'call-back': { words: '登记回访', roles: ['street', 'community'], label: '居民意见', needs: 'result' },
@@ -38,9 +38,9 @@ export const STEPS = {
   merge: { words: '并入另一件', roles: OFFICE, label: '说明', usual: '同一件事，合并办理。', needs: 'into', effect: '并入后，保留的那一件按两件中较早的期限办理，险情随之转入。本件的居民仍可补充、评价和要求重办。并错了可以撤销。' },
   'mark-danger': { words: '标为险情', roles: HANDLERS, label: '现场情况，居民看不到', usual: '请立即到场处理。', needs: 'danger' },
   'lift-danger': { words: '解除险情', roles: OFFICE, label: '解除的理由，居民会看到；解除后按普通诉求的期限办理' },
-  message: { words: '询问居民', label: '要问或要告诉居民的话，也遇到的邻居看不到', effect: '居民在手机上回话。等回话期间，办理期限照常计算。', files: '附图（可不选）' },
+  message: { words: '询问居民', label: '要问或要告诉居民的话，也遇到的邻居看不到', effect: '居民在手机上回话。等回话期间，办理期限照常计算。', files: '附图（选填）' },
   'record-reply': {
-    words: '登记部门答复', label: '部门的答复，请不要写姓名', needs: 'replier', files: '现场照片（可不选）',
+    words: '登记部门答复', label: '部门的答复，请不要写姓名', needs: 'replier', files: '现场照片（选填）',
     effect: '记为该部门的答复，并注明由您代录。主办部门的答复和照片，居民和也遇到的邻居都会看到。',
   },
   transfer: { words: '转交其他街道', label: '转交的理由，居民会看到', needs: 'street', effect: '编号和期限不变，由对方重新受理。转交后本街道不再能查看。' },

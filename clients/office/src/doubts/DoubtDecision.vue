@@ -19,7 +19,7 @@ const isDenied = computed(() => props.doubt.cause === 'denied')
 const needsScan = (outcome: Outcome): boolean => outcome === 'stands' && !!props.doubt.needs_scan
 
 function labelPapers(outcome: Outcome): string {
-  if (outcome === 'struck' || !props.doubt.on_paper) return '核查材料（可不传）'
+  if (outcome === 'struck' || !props.doubt.on_paper) return '核查材料（选填）'
   const reader = props.doubt.shares_paper || !isDenied.value ? '' : '；业主能看到，勿含其他住户'
   return `签字原件的扫描件（${needsScan(outcome) ? '必传' : '可补传'}${reader}）`
 }

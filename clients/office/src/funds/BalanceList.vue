@@ -51,7 +51,7 @@ const estateId = useQuery(async () => {
           <BalanceRow v-for="home in homes.data.value!.items" :key="home.property_id" :home="home" :as-of="asOf" />
         </tbody>
       </table>
-      <PageTurner v-model="page" :total="homes.data.value!.total" :size="SIZE" unit="套" />
+      <PageTurner v-model="page" :total="homes.data.value!.total" :size="SIZE" unit="户" />
     </LoadState>
   </section>
 </template>

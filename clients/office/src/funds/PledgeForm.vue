@@ -102,7 +102,7 @@ const typed = { form, type, name, door, home, giver, ground, balance }
         <option v-for="source in sources" :key="source" :value="source">{{ isKind(source) ? CODES.offer[source] : SOURCES[source] }}</option>
       </select>
     </label>
-    <YuanField v-model="form.amount_fen" :label="needsNoPrice ? '折价，可不填' : '金额'" :required="!needsNoPrice" />
+    <YuanField v-model="form.amount_fen" :label="needsNoPrice ? '折价，选填' : '金额'" :required="!needsNoPrice" />
     <label v-if="purpose.type === 'estate'" class="w">
       {{ needsNoPrice ? '出什么' : '说明' }}
       <input v-model="form.note" maxlength="200" :required="needsNoPrice && !form.amount_fen" />

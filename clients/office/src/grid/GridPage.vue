@@ -7,6 +7,7 @@ import EntryWarnings from '../doubts/EntryWarnings.vue'
 import DeedDialog from '../parts/DeedDialog.vue'
 import LoadState from '../parts/LoadState.vue'
 import DeliveryDialog from '../service/DeliveryDialog.vue'
+import { isPoll } from '../polls/poll'
 import { logOut } from '../session/reopen'
 import DoorOccupancy from './DoorOccupancy.vue'
 import DoorTap from './DoorTap.vue'
@@ -38,7 +39,7 @@ const plan = useQuery(async () => {
   const wanted = motion.value
   try {
     const open = await want(allPages.GET('/api/v1/staff/motions', { params: { query: { status: 'open' } } }))
-    const titles = open.items.map((m) => ({ id: m.id, title: m.title, estate: m.scope.label ?? '' }))
+    const titles = open.items.map((m) => ({ id: m.id, title: m.title, estate: m.scope.label ?? '', isPoll: isPoll(m) }))
     const id = wanted || (titles[0]?.id ?? '')
     if (!id) return { id, titles, doors: undefined }
     const doors = await want(api.GET('/api/v1/staff/motions/{id}/doors', { params: { path: { id }, query: { building: '*' } } }))
@@ -118,7 +119,7 @@ function note(result: Result) {
       <p v-if="visits.refused.value" class="late" role="alert">{{ visits.refused.value }}</p>
       <p v-else-if="picked?.property_id === occupancyNoted" role="status">居住情况已记下</p>
       <p v-if="visits.unsent.length" role="status">等信号，已记下 {{ unsentVoters }} 户</p>
-      <DoorTap v-if="picked" :key="picked.property_id" :motion="plan.data.value!.id" :home="picked" @noted="note" @occupancy="askingOccupancy = true" @close="picked = undefined" @deliver="delivering = picked" @photo="photographing = true" />
+      <DoorTap v-if="picked" :key="picked.property_id" :motion="plan.data.value!.id" :home="picked" :is-poll="plan.data.value!.titles.find((one) => one.id === plan.data.value!.id)?.isPoll" @noted="note" @occupancy="askingOccupancy = true" @close="picked = undefined" @deliver="delivering = picked" @photo="photographing = true" />
       <p v-else>选择门牌，登记走访</p>
     </footer>
     <DeedDialog v-if="leaving" title="现在退出？" deed="放弃并退出" stay="暂不退出" :run="logOut" @close="leaving = false">

@@ -16,7 +16,7 @@ function entered(paper: Entered) {
 </script>
 
 <template>
-  <ModalDialog title="更正纸质票" @close="$emit('close')">
+  <ModalDialog title="更正录入" @close="$emit('close')">
     <PaperForm ref="form" :motion-id="motionId" @entered="entered" @aside="$emit('close')" />
   </ModalDialog>
 </template>

@@ -20,7 +20,7 @@ onUnmounted(() => picture.value && releasePictures([picture.value]))
 </script>
 
 <template>
-  <ModalDialog title="拍纸质票" @close="$emit('close')">
+  <ModalDialog title="拍照录入" @close="$emit('close')">
     <PaperForm v-if="picture" :picture="picture" @entered="entered" @aside="$emit('close')" />
     <template v-else>
       <label class="button go">拍照<input type="file" accept="image/*" capture="environment" @change="taken" /></label>

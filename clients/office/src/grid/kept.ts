@@ -23,7 +23,7 @@ export interface Visit {
 }
 interface Kept {
   at: number
-  titles: { id: string; title: string; estate: string }[]
+  titles: { id: string; title: string; estate: string; isPoll: boolean }[]
   doors: Record<string, Doors> // by motion
   unsent: Visit[]
 }

@@ -88,7 +88,7 @@ async function revoke(reason: string): Promise<void> {
       本户不同意多出 {{ yuan(party.requested_fen) }} 元，以后仍可同意。已绑定的产权人可在手机的“消息”里看到。
     </p>
     <DateField v-model="signedOn" label="答复日期" required />
-    <FileField v-model="scans" class="w" label="书面答复（照片或者 PDF，可不传）" />
+    <FileField v-model="scans" class="w" label="书面答复（照片或者 PDF，选填）" />
   </FormButton>
   <RouterLink
     v-if="isToPay && party.property_id"

@@ -26,7 +26,7 @@ async function leaveOff() {
 </script>
 
 <template>
-  <FormDialog title="核实公共用房" :deed="`${chosen.length} 套不计入表决`" :run="leaveOff" @close="$emit('close')">
+  <FormDialog title="核实公共用房" :deed="`${chosen.length} 户不计入表决`" :run="leaveOff" @close="$emit('close')">
     <p class="w">业主共有的物业用房、设备用房等没有表决权。单独登记了产权的，请不要勾选。</p>
     <div v-for="room in rooms" :key="room.property_id" class="w ticks">
       <label>

@@ -32,7 +32,7 @@ async function noted() {
 
 <template>
   <div class="who">
-    <LoadState :data="door.data.value" :failed="door.failed.value" thing="这套房屋" @again="door.refresh">
+    <LoadState :data="door.data.value" :failed="door.failed.value" thing="这一户" @again="door.refresh">
       <template v-if="door.data.value">
         <h3>{{ home.label }} <span v-if="home.visit && home.state !== 'took_part'" class="tag wait">{{ CODES.visit[home.visit] }}</span></h3>
         <p>{{ door.data.value.home.owners?.map((o) => o.name_masked).join('、') }} · {{ homeArea(door.data.value.home.area_m2) }}</p>

@@ -34,7 +34,9 @@ const REPEATED = [
 ]
 
 async function publish() {
-  await want(api.POST('/api/v1/staff/motions/{id}/publish', { params: { path: { id: props.id }, query: IN_WORKING_DAYS } }))
+  await want(
+    api.POST('/api/v1/staff/motions/{id}/publish', { params: { path: { id: props.id }, query: IN_WORKING_DAYS } }),
+  )
   await router.push('/motions/' + props.id)
 }
 

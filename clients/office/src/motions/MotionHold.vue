@@ -60,12 +60,14 @@ async function refresh() {
       </p>
       <p v-else-if="hold.reason === 'restored'" class="hint">
         备份至{{ closedFirst ? '截止' : '恢复' }}相隔
-        <b>{{
-          duration(hold.from, closedFirst ? motion.closes_at : hold.until)
-        }}</b>。其间提交的手机投票和录入的{{ reword(motion, '纸质票') }}不在备份中，须重新提交或录入；业主可凭回执核对。
+        <b>{{ duration(hold.from, closedFirst ? motion.closes_at : hold.until) }}</b>。其间提交的手机投票和录入的{{
+          reword(motion, '纸质票')
+        }}不在备份中，须重新提交或录入；业主可凭回执核对。
       </p>
       <p v-else-if="hold.reason === 'outage'" class="hint">
-        服务中断 <b>{{ duration(hold.from, hold.until) }}</b>。已提交的投票不受影响；截止前收到的{{ reword(motion, '纸质票') }}仍可登记、录入。
+        服务中断 <b>{{ duration(hold.from, hold.until) }}</b>。已提交的投票不受影响；截止前收到的{{
+          reword(motion, '纸质票')
+        }}仍可登记、录入。
       </p>
       <p v-if="report.data.value?.voided" class="hint">
         已作废 <b>{{ report.data.value.voided }} 户</b>的票。未重新投票且足以改变结论的，结果为待定。

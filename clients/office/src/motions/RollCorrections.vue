@@ -63,7 +63,7 @@ const size = (m2: number | null) => (m2 === null ? '没有' : area(m2) + ' ㎡')
     <h2>名册更正 <small>名册发布时固定；登记有误的，由一人提出、另一人复核后更正{{ applied ? `。已经更正 ${applied} 次` : '' }}</small><button v-if="open" class="link propose" @click="write()">提出更正</button></h2>
     <p v-for="d in toCorrect" :key="d.property_id" class="told"><b>{{ d.label }}</b>　{{ d.message }}。<button v-if="open" class="link" :aria-label="'更正这一户：' + d.label" @click="write(d)">更正这一户</button></p>
     <details v-if="changes?.renumbered.length">
-      <summary>{{ changes.renumbered.length }} 套房屋改了门牌，本次表决沿用原门牌，无须更正</summary>
+      <summary>{{ changes.renumbered.length }} 户改了门牌，本次表决沿用原门牌，无须更正</summary>
       <p v-for="d in changes.renumbered" :key="d.property_id">{{ d.label }}　{{ d.message }}</p>
     </details>
     <div v-for="c in proposed" :key="c.id" class="told">

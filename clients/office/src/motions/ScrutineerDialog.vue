@@ -54,7 +54,7 @@ const dismiss = useAction(async (resident_id: string) => {
         <span>{{ owner.name_masked }} {{ owner.phone_masked }}</span>
         <button :disabled="name.busy.value" @click="name.run(owner.id)">指定为监票人</button>
       </li>
-      <li v-if="!owners.data.value.length">这套房屋没有已核实的产权人，请其先在手机上绑定。</li>
+      <li v-if="!owners.data.value.length">这一户没有已核实的产权人，请其先在手机上绑定。</li>
     </ul>
     <ActionNote :refused="name.refused.value ?? dismiss.refused.value ?? owners.failed.value" />
     <p class="ends"><button @click="$emit('close')">关闭</button></p>

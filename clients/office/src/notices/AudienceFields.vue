@@ -62,7 +62,7 @@ const part = computed({
       <option value="" disabled>请选择</option>
       <option v-if="storedPart" :value="storedPart.id">{{ storedPart.label }}</option>
       <option v-for="e in estates.data.value?.items" :key="e.id" :value="e.id">
-        {{ e.name }}，{{ e.properties }} 套
+        {{ e.name }}，{{ e.properties }} 户
       </option>
       <option :value="own.code">{{ own.name }}全部居民</option>
     </select>
@@ -72,7 +72,7 @@ const part = computed({
     <select v-model="part" @pointerenter="isChoosing = true" @focus="isChoosing = true">
       <option :value="wider">{{ hasTicks ? '下面勾选的楼栋' : '整个小区' }}</option>
       <option v-for="p in parts.loading.value ? [] : parts.data.value" :key="p.id" :value="p.id">
-        {{ p.name }}，{{ p.homes }} 套
+        {{ p.name }}，{{ p.homes }} 户
       </option>
     </select>
   </label>

@@ -20,7 +20,7 @@ function toggle(id: string): void {
     <span class="soft">或只发给</span>
     <label v-for="b in data?.items" :key="b.id" :class="{ on: ids.includes(b.id) }">
       <input type="checkbox" :checked="ids.includes(b.id)" @change="toggle(b.id)" /> {{ b.building }}
-      <small class="soft">{{ b.homes }} 套</small>
+      <small class="soft">{{ b.homes }} 户</small>
     </label>
   </div>
   <ActionNote class="w" :refused="failed" />

@@ -148,7 +148,7 @@ const error = (field: string) => props.refused?.fieldError(field)
     <section class="previews" aria-label="预览">
       <div>
         <p class="caption">
-          <b>手机</b> <span v-if="reach && own" class="soft">{{ reach.bound }} 套已绑定</span>
+          <b>手机</b> <span v-if="reach && own" class="soft">{{ reach.bound }} 户已绑定</span>
         </p>
         <PhonePreview :draft="isTimed ? draft : { ...draft, from: undefined }" :issuer="reach?.issuer" />
       </div>
@@ -156,7 +156,7 @@ const error = (field: string) => props.refused?.fieldError(field)
         <p class="caption">
           <b>张贴</b>
           <span v-if="reach && reach.homes > reach.bound" class="soft">
-            {{ reach.homes - reach.bound }} 套未绑定，请贴到单元门口
+            {{ reach.homes - reach.bound }} 户未绑定，请贴到单元门口
           </span>
         </p>
         <slot name="wall" />

@@ -11,11 +11,11 @@ defineEmits<{ changed: [] }>()
 
 <template>
   <section class="card">
-    <h2>知晓情况 <small>{{ count(notice.households) }} 套房屋</small><CorrectButton :id="notice.id" of="notices" name="知晓情况" @corrected="$emit('changed')" /></h2>
+    <h2>知晓情况 <small>{{ count(notice.households) }} 户</small><CorrectButton :id="notice.id" of="notices" name="知晓情况" @corrected="$emit('changed')" /></h2>
     <table class="t tight">
       <tbody>
         <tr v-for="[words, value] in [['读过', notice.households_read], ['确认收到', notice.households_confirmed], ['当面告知', notice.households_told_in_person]] as const" :key="words">
-          <td>{{ words }}</td><td class="gb"><BarLine :whole="notice.households" :parts="[{ value }]" /></td><td class="n">{{ count(value) }} 套</td>
+          <td>{{ words }}</td><td class="gb"><BarLine :whole="notice.households" :parts="[{ value }]" /></td><td class="n">{{ count(value) }} 户</td>
         </tr>
       </tbody>
     </table>

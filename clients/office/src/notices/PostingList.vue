@@ -45,7 +45,7 @@ const list = useAction(() => saveFile(api.GET('/api/v1/staff/notices/{id}/remind
     <table v-if="left.length" class="t tight">
       <tbody>
         <tr v-for="u in left" :key="u.unit_id">
-          <td>{{ u.estate }}{{ u.building }}{{ u.unit }}</td><td>{{ u.households }} 套中 {{ u.missing }} 套未告知</td>
+          <td>{{ u.estate }}{{ u.building }}{{ u.unit }}</td><td>{{ u.households }} 户中 {{ u.missing }} 户未告知</td>
           <td class="n"><button class="link" :disabled="tell.busy.value" :aria-label="u.estate + u.building + u.unit + '登记当面告知'" @click="tell.run(u)">登记当面告知</button></td>
         </tr>
       </tbody>

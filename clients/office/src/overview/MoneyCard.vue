@@ -26,7 +26,7 @@ const overall = computed(() => survey.value?.questions?.find((q) => q.code === s
       <tbody>
         <tr>
           <td>完成改造</td><td class="gb"><BarLine :whole="renovation.households" :parts="[{ value: renovation.done_households }]" /></td>
-          <td class="n">{{ count(renovation.done_households) }} / {{ count(renovation.households) }} 套</td>
+          <td class="n">{{ count(renovation.done_households) }} / {{ count(renovation.households) }} 户</td>
         </tr>
         <tr v-for="row in funding" :key="row.words">
           <td>{{ row.words }}</td><td class="gb"><BarLine :whole="row.pledged" :parts="[{ value: row.received }]" /></td>

@@ -27,7 +27,7 @@ const WHOLE: Record<string, string> = { street: '（全街道）', community: '�
   <div class="w">
     <LoadState :data="data" :failed="failed" @again="refresh">
       <p :class="{ told: WHOLE[audience.type] }">
-        {{ words ?? '发给' }}：<b>{{ data!.label }}{{ WHOLE[audience.type] }}，共 {{ count(data!.homes) }} 套房屋</b>
+        {{ words ?? '发给' }}：<b>{{ data!.label }}{{ WHOLE[audience.type] }}，共 {{ count(data!.homes) }} 户</b>
         <small class="soft">（不含车位、储藏室）</small>
       </p>
       <p v-if="data!.unverifiable_homes" class="told">{{ describeUnverifiable(data!.unverifiable_homes) }}。</p>

@@ -38,7 +38,7 @@ const poster = useAction(() => saveFile(api.GET(`/api/v1/staff/${props.of}/{id}/
     <SentMessages :id="id" :of="of" />
     <UnreleasedNote in-dialog />
     <LoadState :data="kit.data.value" :failed="kit.failed.value" @again="kit.refresh">
-      <p>还有 {{ count(kit.data.value!.doors) }} {{ of === 'notices' ? '套房屋的住户未读' : '户没有参加' }}。把下面的话发到楼栋群里：</p>
+      <p>还有 {{ count(kit.data.value!.doors) }} {{ of === 'notices' ? '户未读' : '户没有参加' }}。把下面的话发到楼栋群里：</p>
       <label>发到群里的话<textarea ref="field" rows="7" readonly :value="kit.data.value!.text" /></label>
       <ActionNote :refused="list.refused.value ?? poster.refused.value" :done="copied">已复制，请粘贴到群里。</ActionNote>
       <p v-if="copied === false" class="told" role="alert">浏览器不允许自动复制。文字已选中，请按 Ctrl+C。</p>

@@ -3,7 +3,7 @@ import type { Schema } from '../api/client'
 import { describeOwnPapers } from './poll'
 
 // What the clerk typed herself, to compare with her pile.
-defineProps<{ totals?: Schema['BallotOwnTotals'] }>()
+defineProps<{ totals?: Schema['OwnTotals'] }>()
 </script>
 
 <template>

@@ -55,7 +55,9 @@ const homesToRing = computed(() => rows.value.filter((row) => !row.sold).map((ro
               <template v-if="row.sold">
                 {{ row.service.owners_masked }} <span class="tag none">此后已过户</span>
               </template>
-              <OwnerPhones v-else :home-id="row.property_id" without-remark>{{ row.service.owners_masked }}</OwnerPhones>
+              <OwnerPhones v-else :home-id="row.property_id" without-remark>{{
+                row.service.owners_masked
+              }}</OwnerPhones>
             </td>
             <td class="remark" data-label="备注">{{ row.note_masked || '—' }}</td>
             <td data-label="最近联系">{{ reword(motion, describeContact(row)) || '—' }}</td>

@@ -12,13 +12,14 @@ import OwnTotals from './OwnTotals.vue'
 import { EXTENSION_REASON, IN_WORKING_DAYS, proposeClose, type Motion } from './poll'
 
 // A closed poll is extended while it lacks its quorum, or gets its result.
-const props = defineProps<{ motion: Motion; tally: Tally; totals?: Schema['BallotOwnTotals']; hasWarnings: boolean }>()
+const props = defineProps<{ motion: Motion; tally: Tally; totals?: Schema['OwnTotals']; hasWarnings: boolean }>()
 const emit = defineEmits<{ extended: []; changed: [] }>()
 const params = { path: { id: props.motion.id }, query: IN_WORKING_DAYS }
 const until = ref(proposeClose(props.motion))
 const reason = ref(EXTENSION_REASON)
 const isAsking = ref(false)
 const mayExtend = computed(() => props.motion.allowed.includes('extend'))
+const hasUnlogged = computed(() => !!props.motion.waiting?.papers_unlogged) // their line comes first
 const answered = computed(() => props.tally.participating.heads)
 
 const extend = useAction(async () => {
@@ -39,7 +40,7 @@ const extend = useAction(async () => {
       <DateField v-model="until" time required label="延长到" />
       <label>原因（向居民公布）<input v-model="reason" required maxlength="200" /></label>
       <ActionNote :refused="extend.refused.value" />
-      <button class="deed" :class="{ go: !motion.waiting_answers }" :disabled="extend.busy.value">
+      <button class="deed" :class="{ go: !motion.waiting_answers && !hasUnlogged }" :disabled="extend.busy.value">
         <LineIcon name="calendar-plus" /> 延长
       </button>
     </form>
@@ -56,7 +57,7 @@ const extend = useAction(async () => {
         <p>还有 {{ count(motion.waiting_answers) }} 份手机作答没有计入，核对完才能出结果。</p>
         <RouterLink class="button go deed" :to="'/waiting-answers?motion=' + motion.id">核对手机作答</RouterLink>
       </template>
-      <button v-else class="deed" :class="{ go: !mayExtend }" @click="isAsking = true">
+      <button v-else class="deed" :class="{ go: !mayExtend && !hasUnlogged }" @click="isAsking = true">
         <LineIcon name="flag" /> 出结果
       </button>
     </div>

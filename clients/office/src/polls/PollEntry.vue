@@ -24,7 +24,7 @@ const props = defineProps<{
   motion: Motion
   papers: Paper[]
   receipts: Receipt[]
-  totals?: Schema['BallotOwnTotals']
+  totals?: Schema['OwnTotals']
   isOpened: boolean
   reload: () => Promise<void>
 }>()
@@ -123,7 +123,8 @@ const retract = useAction(async (voterId: string) => {
 })
 
 function takeBack(voterId: string, label: string): void {
-  if (findPaper(voterId)?.accepted) retracting.value = { voterId, label } // that cannot be entered again
+  if (findPaper(voterId)?.accepted)
+    retracting.value = { voterId, label } // that cannot be entered again
   else void retract.run(voterId)
 }
 
@@ -198,12 +199,21 @@ defineExpose({ openVoter })
     <p v-for="warning in latest?.warnings" :key="warning" class="told" role="alert">
       {{ latest!.label }}：{{ warning }}
     </p>
-    <ActionNote :refused="retract.refused.value" :done="retract.done.value">已撤回，请按正确的门牌重新录入。</ActionNote>
+    <ActionNote :refused="retract.refused.value" :done="retract.done.value"
+      >已撤回，请按正确的门牌重新录入。</ActionNote
+    >
     <ActionNote :refused="surplusRefused ?? goOn.refused.value ?? next.failed.value" />
     <OwnTotals v-if="entered.length" :totals="totals" />
     <PollPapers :papers="entered" :few="unlogged.length ? 2 : 4" @correct="openVoter" />
     <template #foot>
-      <PollReceipt v-if="unlogged.length && !asksFirst" ref="receiptForm" :motion="motion" :papers="unlogged" :takes-focus="false" @logged="beginPile" />
+      <PollReceipt
+        v-if="unlogged.length && !asksFirst"
+        ref="receiptForm"
+        :motion="motion"
+        :papers="unlogged"
+        :takes-focus="false"
+        @logged="beginPile"
+      />
       <RetractDialog
         v-if="retracting"
         :motion-id="id"

@@ -55,7 +55,7 @@ defineExpose({ focus })
         还要录几张<input v-model.number="sheets" type="number" required min="1" :max="motion.roll?.heads" />
       </label>
       <label>收表地点<input v-model="pile.place" required maxlength="200" /></label>
-      <button :class="{ go: takesFocus }" :disabled="log.busy.value">确认是截止前收到的</button>
+      <button class="go" :disabled="log.busy.value">确认是截止前收到的</button>
     </div>
     <ActionNote :refused="log.refused.value" />
   </form>

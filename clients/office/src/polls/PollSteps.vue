@@ -79,7 +79,8 @@ const ending = computed((): { title: string; detail: string } => {
   if (status !== 'counting') return { title: '出结果', detail: fullDayAndTime(closesAt) + ' 截止后办理' }
   const lacking = props.tally.shortfall?.quorum_heads
   const byClock = `到${fullDayAndTime(countUntil)} 还未办理，将自动出结果。`
-  if (uncounted.value) return { title: `已截止，${count(uncounted.value)} 张征询表还没有计入`, detail: '办完以前，不会自动出结果。' }
+  if (uncounted.value)
+    return { title: `已截止，${count(uncounted.value)} 张征询表还没有计入`, detail: '办完以前，不会自动出结果。' }
   if (props.motion.waiting_answers) return { title: '已截止，先核对手机作答', detail: byClock }
   if (!lacking) return { title: '已截止，可以出结果', detail: byClock }
   return { title: `已截止，还差 ${count(lacking)} 户`, detail: (mayEnd.value ? '请延长或出结果。' : '') + byClock }

@@ -16,7 +16,8 @@ export const sealOf = (motion: Pick<Motion, 'kind'>): string => (isPoll(motion) 
 export const paperOf = (motion: Pick<Motion, 'kind'>): string => (isPoll(motion) ? '征询表' : '表决票')
 
 /** Turns one of our own sentences about an owners' vote into one about a poll. */
-export const inPollWords = (sentence: string): string => sentence.replace(/表决票|纸质票/g, '征询表').replace(/封存/g, '出结果')
+export const inPollWords = (sentence: string): string =>
+  sentence.replace(/表决票|纸质票/g, '征询表').replace(/封存/g, '出结果')
 
 /** Returns such a sentence in the words of this kind of motion. */
 export const reword = (motion: Pick<Motion, 'kind'>, sentence: string): string =>
@@ -25,7 +26,7 @@ export const reword = (motion: Pick<Motion, 'kind'>, sentence: string): string =
 /** The query by which the console publishes and extends, so that the days for counting are working days. */
 export const IN_WORKING_DAYS = { count_working_days: true }
 
-export function describeOwnPapers({ agree, oppose, abstain, invalid }: Schema['BallotOwnTotals']): string {
+export function describeOwnPapers({ agree, oppose, abstain, invalid }: Schema['OwnTotals']): string {
   const all = agree + oppose + abstain + invalid
   if (!all) return '您没有录入过征询表'
   return `您录入的 ${all} 张：同意 ${agree}，不同意 ${oppose}，弃权 ${abstain}，无效 ${invalid}`
@@ -48,9 +49,7 @@ export const comparePlaces = (a: string, b: string): number => a.localeCompare(b
 
 /** Returns the poll or survey after one, in the order of their places; the first follows the last. */
 export function pickNext<T extends { id: string }>(all: T[], id: string, placeOf: (one: T) => string): T | null {
-  const sorted = [...all].sort(
-    (a, b) => comparePlaces(placeOf(a), placeOf(b)) || a.id.localeCompare(b.id),
-  )
+  const sorted = [...all].sort((a, b) => comparePlaces(placeOf(a), placeOf(b)) || a.id.localeCompare(b.id))
   const next = sorted[(sorted.findIndex((one) => one.id === id) + 1) % sorted.length]
   return next && next.id !== id ? next : null
 }

@@ -22,7 +22,7 @@ function send(fields: EndingFields, dry_run: boolean): Promise<Ending> {
   <EndingButton
     words="终止项目"
     day="终止日期"
-    papers="依据材料（可不传）"
+    papers="依据材料（选填）"
     :send="send"
     @open="cause = ''"
     @done="$emit('done')"

@@ -28,14 +28,14 @@ watch(
       通话记录
       <select v-model="outcome" aria-label="按结果筛选" @change="page = 1">
         <option value="">全部结果</option>
-        <option v-for="one in OUTCOMES" :key="one" :value="one">{{ say(CODES.call_outcome[one]) }}</option>
+        <option v-for="one in OUTCOMES" :key="one" :value="one">{{ say(CODES.call_outcome[one]!) }}</option>
       </select>
     </h2>
     <LoadState :data="data" :failed="failed" @again="refresh">
       <ul class="queue">
         <li v-for="call in data?.items" :key="call.id">
           <div>
-            {{ call.doors }}：{{ say(CODES.call_outcome[call.outcome]) }}{{ call.no_sms ? '，不收短信' : '' }}
+            {{ call.doors }}：{{ say(CODES.call_outcome[call.outcome]!) }}{{ call.no_sms ? '，不收短信' : '' }}
             <small class="soft">{{ fullDayAndTime(call.at) }} {{ call.staff.name }}</small>
           </div>
           <button v-if="call.own && mayUndo" class="link" :disabled="busy" @click="$emit('undo', call.id)">撤回</button>

@@ -51,7 +51,9 @@ onDigit((digit) => digit === 0 && undoLast())
     <PageHead title="电话提醒" :estate-id="motion?.estate_id">
       <template #crumb>
         <RouterLink to="/motions">表决</RouterLink> /
-        <RouterLink v-if="motion" :to="`/motions/${id}?tab=${asksWillingness ? 'doors' : 'reach'}`">{{ motion.title }}</RouterLink>
+        <RouterLink v-if="motion" :to="`/motions/${id}?tab=${asksWillingness ? 'doors' : 'reach'}`">{{
+          motion.title
+        }}</RouterLink>
       </template>
       <template v-if="list?.purpose">
         <button :disabled="busy || !mayUndo" @click="undoLast"><kbd>0</kbd> 撤回上一个</button>
@@ -68,7 +70,14 @@ onDigit((digit) => digit === 0 && undoLast())
             <p class="hint">每显示一个号码，都以“{{ purpose }}”为用途记入操作记录。4 小时后须重新开始。</p>
             <p class="ends"><button v-focus class="go" @click="start(purpose)">开始拨打</button></p>
           </template>
-          <OpenCall v-else-if="list.call" :key="list.call.id" :call="list.call" :say="say" :busy="busy" @record="record" />
+          <OpenCall
+            v-else-if="list.call"
+            :key="list.call.id"
+            :call="list.call"
+            :say="say"
+            :busy="busy"
+            @record="record"
+          />
           <template v-else>
             <p>{{ list.counts.due ? '号码已收起。' : '现在没有待拨打的号码。' }}</p>
             <p class="ends">
@@ -91,7 +100,8 @@ onDigit((digit) => digit === 0 && undoLast())
           </p>
           <p v-for="line in progress" :key="line">{{ line }}</p>
           <p class="hint">
-            只提醒参加，不询问、不引导如何选择。{{ asksWillingness ? '' : '电话不算送达。' }}{{ say('要纸质票的，会给街道、社区和网格员留消息。') }}
+            只提醒参加，不询问、不引导如何选择。{{ asksWillingness ? '' : '电话不算送达。'
+            }}{{ say('要纸质票的，会给街道、社区和网格员留消息。') }}
           </p>
           <p class="hint">
             无人接听、稍后再打的，2 小时后再次列出；已提醒、{{ say('要纸质票') }}的，截止前过 3 天仍未参与再次列出。

@@ -24,7 +24,9 @@ const isChanged = ref(false) // the advice is then out of date
     @changed="((isChanged = true), $emit('changed'))"
   >
     <template #before>
-      <p v-if="isWork(household.next) && !isChanged" class="told advice">{{ reword(motion, ADVICE[household.next]) }}</p>
+      <p v-if="isWork(household.next) && !isChanged" class="told advice">
+        {{ reword(motion, ADVICE[household.next]) }}
+      </p>
     </template>
     <button v-if="motion.allowed.includes('print_papers')" @click="isMailing = true">打印邮寄材料</button>
     <MailingDialog

@@ -106,7 +106,7 @@ const opened = ref<Household>()
           :class="{ on: step.next === next }"
           :aria-current="step.next === next"
         >
-          {{ reword(motion, CODES.household_action[step.next]) }} {{ count(step.heads) }}
+          {{ reword(motion, CODES.household_action[step.next]!) }} {{ count(step.heads) }}
         </RouterLink>
       </nav>
       <p v-if="current" class="hint">{{ reword(motion, `${CODES.household_action[current]}：${ADVICE[current]}`) }}</p>
@@ -156,7 +156,7 @@ const opened = ref<Household>()
             <td data-label="最近联系">{{ reword(motion, describeContact(row)) || '—' }}</td>
             <td>
               <button class="link" :class="{ idle: !isWork(row.next) }" @click="opened = row">
-                {{ reword(motion, CODES.household_action[row.next]) }}
+                {{ reword(motion, CODES.household_action[row.next]!) }}
               </button>
             </td>
           </tr>

@@ -39,12 +39,12 @@ onDigit((digit) => (digit === 9 ? (noSms.value = !noSms.value) : record(OUTCOMES
     </p>
     <p v-for="(remark, home) in call.remarks_masked" :key="home">备注：{{ remark }}</p>
     <p v-if="call.last_outcome && call.last_at" class="soft">
-      本户上次：{{ fullDayAndTime(call.last_at) }}，{{ say(CODES.call_outcome[call.last_outcome]) }}
+      本户上次：{{ fullDayAndTime(call.last_at) }}，{{ say(CODES.call_outcome[call.last_outcome]!) }}
     </p>
     <label class="wish"><input v-model="noSms" type="checkbox" /><kbd>9</kbd> 对方不愿收短信（随结果一并保存）</label>
     <div class="outcomes">
       <button v-for="(outcome, i) in OUTCOMES" :key="outcome" :disabled="busy || fresh" @click="record(outcome)">
-        <kbd>{{ i + 1 }}</kbd> {{ say(CODES.call_outcome[outcome]) }}
+        <kbd>{{ i + 1 }}</kbd> {{ say(CODES.call_outcome[outcome]!) }}
       </button>
     </div>
   </div>

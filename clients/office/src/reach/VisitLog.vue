@@ -14,7 +14,9 @@ const path = { id: props.motion.id, voter_id: props.voterId }
 const mayTakeBack = (visit: Visit): boolean =>
   visit.staff.id === session.member!.id && props.motion.allowed.includes('visit')
 const describe = (visit: Visit): string =>
-  reword(props.motion, CODES.visit[visit.result]) + (visit.staff.name ? `（${visit.staff.name}）` : '') + (visit.note && '，' + visit.note)
+  reword(props.motion, CODES.visit[visit.result]!) +
+  (visit.staff.name ? `（${visit.staff.name}）` : '') +
+  (visit.note && '，' + visit.note)
 
 const note = useAction(async (result: Visit['result']) => {
   await want(api.POST('/api/v1/staff/motions/{id}/voters/{voter_id}/visits', { params: { path }, body: { result } }))

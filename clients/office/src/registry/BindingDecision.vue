@@ -138,7 +138,7 @@ const deed = computed((): string | undefined => {
         {{ spacePhone(phone) }} 存入名册（{{ phone === file.wechat_phone ? '微信验证' : '手填，已确认是本人的' }}）
       </label>
       <label><input v-model="form.phone" type="radio" name="phone" value="" />不存电话</label>
-      <small class="soft">名册上的号码会收到表决短信，也能用来绑定这套房屋</small>
+      <small class="soft">名册上的号码会收到表决短信，也能用来绑定这一户</small>
     </div>
     <label v-if="form.code === 'refuse'">
       不通过的原因，申请人会看到<input v-model.trim="form.refusal" required maxlength="200" />

@@ -22,7 +22,7 @@ function send(fields: EndingFields, dry_run: boolean): Promise<Ending> {
     class="link"
     words="解除绑定"
     :title="`解除绑定 ${binding.name_masked} ${binding.phone_masked}`"
-    papers="证明材料（可不传）"
+    papers="证明材料（选填）"
     :send="send"
     @open="cause = ''"
   >

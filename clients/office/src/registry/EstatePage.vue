@@ -81,7 +81,7 @@ const NEW_THINGS = {
       <PageHead :title="e.name">
         <template #crumb>
           <RouterLink to="/estates">小区</RouterLink> /
-          {{ [e.community, e.built_year ? e.built_year + ' 年建成' : '建成年份不详', `${count(e.properties)} 套 ${homeArea(e.area_m2)}`].filter(Boolean).join(' · ') }}
+          {{ [e.community, e.built_year ? e.built_year + ' 年建成' : '建成年份不详', `${count(e.properties)} 户 ${homeArea(e.area_m2)}`].filter(Boolean).join(' · ') }}
         </template>
         <RouterLink v-if="e.retired_at" class="button" :to="`/homes?estate=${id}&retired=1`">房屋名册</RouterLink>
         <MenuButton v-else words="新建">

@@ -45,7 +45,7 @@ function retire(fields: EndingFields, dry_run: boolean): Promise<Ending> {
 </script>
 
 <template>
-  <EndingButton words="更改楼栋或单元号" papers="证明材料（可不传）" :send="renumber" @open="loadPlaces.run()">
+  <EndingButton words="更改楼栋或单元号" papers="证明材料（选填）" :send="renumber" @open="loadPlaces.run()">
     <label>
       原编号
       <select v-model="form.id" required>
@@ -56,7 +56,7 @@ function retire(fields: EndingFields, dry_run: boolean): Promise<Ending> {
     <label>新编号<input v-model="form.label" required maxlength="60" placeholder="例如：5栋，或 3单元" /></label>
     <ActionNote :refused="loadPlaces.refused.value" />
   </EndingButton>
-  <EndingButton words="注销小区" :title="'注销小区：' + name" papers="证明材料（可不传）" :send="retire">
+  <EndingButton words="注销小区" :title="'注销小区：' + name" papers="证明材料（选填）" :send="retire">
     <label>
       事由
       <select v-model="cause" required>

@@ -33,7 +33,7 @@ async function send(fields: EndingFields, dry_run: boolean): Promise<Preview> {
   <EndingButton
     v-if="session.member?.rights.includes('registry.edit')"
     :words="mayMove ? '更名或调整社区' : '更名'"
-    papers="依据材料（可不传）"
+    papers="依据材料（选填）"
     :send="send"
     @open="fill"
     @done="$emit('done')"

@@ -19,7 +19,7 @@ const note = computed(() => failed.value?.message ?? (home.value ? '' : found.va
 const prompt = computed(() => {
   if (!words.value.trim()) return '先写门牌'
   if (loading.value) return '正在查找'
-  return found.value?.choices.length ? '请选择' : '未找到这套房屋'
+  return found.value?.choices.length ? '请选择' : '未找到这一户'
 })
 watch(data, (now, before) => {
   if (!before && now?.choices.some((choice) => choice.id === home.value)) return // restored with its form

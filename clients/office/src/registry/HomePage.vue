@@ -63,11 +63,11 @@ watch(endingsVersion, refresh)
         <MenuButton words="更多">
           <button v-if="mayHandleDoubts()" @click="asks = 'deny'">登记业主否认</button>
           <HomePlace v-if="!home.retired_at" :home="home" />
-          <DeedButton v-if="home.added_by_hand && !home.retired_at" words="删除" title="删除这套房屋？" reason="删除原因" :run="remove">{{ home.label }}。只用于删除新增时录错的房屋，删除后不能恢复。</DeedButton>
+          <DeedButton v-if="home.added_by_hand && !home.retired_at" words="删除" title="删除这一户？" reason="删除原因" :run="remove">{{ home.label }}。只用于删除新增时录错的房屋，删除后不能恢复。</DeedButton>
         </MenuButton>
         <button v-if="!home.retired_at" class="go" @click="asks = 'correct'">{{ home.incomplete ? '补全' : '更正' }}</button>
       </PageHead>
-      <p v-if="home.retired_at" class="told" role="status">这套房屋已于{{ fullDay(home.retired_at) }}注销。注销有误的，在下方“变更登记”中撤回；随小区注销的，到<RouterLink :to="'/estates/' + home.estate_id">小区页面</RouterLink>撤回。</p>
+      <p v-if="home.retired_at" class="told" role="status">这一户已于{{ fullDay(home.retired_at) }}注销。注销有误的，在下方“变更登记”中撤回；随小区注销的，到<RouterLink :to="'/estates/' + home.estate_id">小区页面</RouterLink>撤回。</p>
       <p v-if="staying" class="told" role="status">正在进行的表决（{{ staying }}）照旧，由名册公布时的产权人或其继承人参加。</p>
       <DoubtList :home-id="id" />
       <div class="two">

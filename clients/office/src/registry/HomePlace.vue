@@ -33,7 +33,7 @@ function retire(fields: EndingFields, dry_run: boolean): Promise<Ending> {
   <EndingButton
     words="更改门牌"
     :title="'更改门牌：' + home.label"
-    papers="证明材料（可不传）"
+    papers="证明材料（选填）"
     :send="renumber"
     @open="fillAddress"
     @done="$emit('changed')"
@@ -46,7 +46,7 @@ function retire(fields: EndingFields, dry_run: boolean): Promise<Ending> {
   <EndingButton
     words="注销房屋"
     :title="'注销房屋：' + home.label"
-    papers="证明材料（可不传）"
+    papers="证明材料（选填）"
     :send="retire"
     @done="$emit('changed')"
   >

@@ -58,7 +58,7 @@ const typed = { form, owners }
     <label>
       过户依据<input v-model="form.reason" required maxlength="200" placeholder="例如：已核对新的不动产权证" />
     </label>
-    <FileField v-model="files" class="w" label="证明材料（可不传）" />
+    <FileField v-model="files" class="w" label="证明材料（选填）" />
     <ConsequenceList v-if="preview" :preview="preview" />
   </FormDialog>
 </template>

@@ -51,7 +51,7 @@ async function rename(offer: Offer, { reason }: EndingFields, dryRun: boolean): 
 
 <template>
   <section class="card" aria-label="可能重复">
-    <h2>可能重复 <small>同一套房屋存两次，表决时会多算</small></h2>
+    <h2>可能重复 <small>同一户存两次，表决时会多算</small></h2>
     <div v-for="{ message, offer } in shown" :key="message" class="duplicate">
       <p class="late">{{ message }}。</p>
       <span v-if="offer && waiting.has(offer.place_id)" class="tag wait">已提交，复核通过后再导入</span>

@@ -20,7 +20,7 @@ const width = (part: number) => ({ width: (100 * part) / (props.report.rows || 1
     </p>
     <div class="estates" tabindex="0" role="region" aria-label="各小区的房屋">
       <table class="t tight">
-        <thead><tr><th>小区</th><th class="n">房屋（套）</th><th class="n">待补</th><th v-if="withoutDocument" class="n">无证号</th></tr></thead>
+        <thead><tr><th>小区</th><th class="n">房屋（户）</th><th class="n">待补</th><th v-if="withoutDocument" class="n">无证号</th></tr></thead>
         <tbody>
           <tr v-for="e in report.estates" :key="e.name"><td>{{ e.name }}</td><td class="n">{{ count(e.properties + e.incomplete) }}</td><td class="n">{{ count(e.incomplete) }}</td><td v-if="withoutDocument" class="n">{{ count(e.owners_without_document ?? 0) }}</td></tr>
           <tr class="sum"><td>合计</td><td class="n">{{ count(total('properties') + total('incomplete')) }}</td><td class="n">{{ count(total('incomplete')) }}</td><td v-if="withoutDocument" class="n">{{ count(withoutDocument) }}</td></tr>

@@ -44,8 +44,8 @@ async function revert(id: string, reason: string): Promise<void> {
               <th>时间</th>
               <th>经办人</th>
               <th>小区</th>
-              <th class="n">新增（套）</th>
-              <th class="n">变更（套）</th>
+              <th class="n">新增（户）</th>
+              <th class="n">变更（户）</th>
               <td />
             </tr>
           </thead>
@@ -70,12 +70,12 @@ async function revert(id: string, reason: string): Promise<void> {
                   <template v-if="item.changes.created"
                     >新增的
                     {{ count(item.changes.created) }}
-                    套房屋将被删除，已绑定的居民可在手机的“消息”里看到，须重新绑定。</template
+                    户将被删除，已绑定的居民可在手机的“消息”里看到，须重新绑定。</template
                   >
                   <template v-if="item.changes.updated"
-                    >变更的 {{ count(item.changes.updated) }} 套恢复为导入前的内容，原产权人的绑定一并恢复。</template
+                    >变更的 {{ count(item.changes.updated) }} 户恢复为导入前的内容，原产权人的绑定一并恢复。</template
                   >
-                  <template v-if="item.changes.removed">删除的 {{ count(item.changes.removed) }} 套一并恢复。</template>
+                  <template v-if="item.changes.removed">删除的 {{ count(item.changes.removed) }} 户一并恢复。</template>
                   已有表决、公告、会议或者更正用到这些房屋的，不能撤销。
                 </DeedButton>
               </td>

@@ -86,8 +86,8 @@ function describe({ name, stored, listed, codes }: Difference): string {
         </tr>
       </tbody>
     </table>
-    <PageTurner v-if="homes.length > PAGE_SIZE" v-model="page" :total="homes.length" :size="PAGE_SIZE" unit="套" />
-    <p v-if="unlisted > 0" class="soft">有 {{ count(unlisted) }} 套没有逐户列出。</p>
+    <PageTurner v-if="homes.length > PAGE_SIZE" v-model="page" :total="homes.length" :size="PAGE_SIZE" unit="户" />
+    <p v-if="unlisted > 0" class="soft">有 {{ count(unlisted) }} 户没有逐户列出。</p>
   </div>
 </template>
 

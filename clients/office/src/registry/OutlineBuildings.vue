@@ -95,7 +95,7 @@ function removeBuilding(at: number): void {
   <p><button type="button" :disabled="buildings.length >= MOST_BUILDINGS" @click="addBuilding">再加一栋</button></p>
   <p class="hint">
     门牌照门上写的填：01、02 在三层是 301、302，东户是 3楼东户。不分单元的，单元数填 0。一次最多
-    {{ MOST_BUILDINGS }} 栋、5,000 套。个别多出的房屋，存入后在房屋名册中新增。
+    {{ MOST_BUILDINGS }} 栋、5,000 户。个别多出的房屋，存入后在房屋名册中新增。
   </p>
 </template>
 

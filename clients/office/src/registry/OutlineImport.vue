@@ -81,7 +81,7 @@ async function openEstate(_: number, done: Report): Promise<void> {
     <div class="stack">
       <p v-if="report.estates[0]?.id" class="told">
         名册里已有{{ report.estates[0].community }}{{ report.estates[0].name }}：只增加它没有的
-        {{ count(report.changes.created) }} 套，已有的房屋不变。
+        {{ count(report.changes.created) }} 户，已有的房屋不变。
       </p>
       <ImportPreview
         v-if="report.errors.length || report.warnings.length"

@@ -18,7 +18,7 @@ function send(fields: EndingFields, dry_run: boolean): Promise<Ending> {
     words="登记去世"
     :title="`登记去世 ${owner.name_masked} ${owner.document_masked ?? ''}`"
     day="去世日期"
-    papers="死亡证明等材料（可不传）"
+    papers="死亡证明等材料（选填）"
     :send="send"
   />
 </template>

@@ -36,12 +36,12 @@ const store = useAction(async () => {
   <section class="card">
     <p v-if="openQuestion">{{ openQuestion }}</p>
     <template v-else-if="homes">
-      <p><b>新增 {{ count(report.changes.created) }} 套，变更 {{ count(updated) }} 套{{ report.changes.removed ? `，删除 ${count(report.changes.removed)} 套` : '' }}。</b></p>
-      <p v-if="report.changes.missing">表格里没有的 {{ count(report.changes.missing) }} 套仍然保留。</p>
-      <p v-if="kept">{{ count(kept) }} 套保留手工登记的内容。</p>
-      <p v-if="overrule.length" class="late">{{ count(overrule.length) }} 套手工登记的内容将被表格覆盖。</p>
+      <p><b>新增 {{ count(report.changes.created) }} 户，变更 {{ count(updated) }} 户{{ report.changes.removed ? `，删除 ${count(report.changes.removed)} 户` : '' }}。</b></p>
+      <p v-if="report.changes.missing">表格里没有的 {{ count(report.changes.missing) }} 户仍然保留。</p>
+      <p v-if="kept">{{ count(kept) }} 户保留手工登记的内容。</p>
+      <p v-if="overrule.length" class="late">{{ count(overrule.length) }} 户手工登记的内容将被表格覆盖。</p>
       <p v-if="report.changes.skipped">{{ count(report.changes.skipped) }} 行不导入，原因见左边。</p>
-      <p v-if="report.incomplete">待补的 {{ count(report.incomplete) }} 套也算在表决总数里。业主表决发布前，要把面积补齐。</p>
+      <p v-if="report.incomplete">待补的 {{ count(report.incomplete) }} 户也算在表决总数里。业主表决发布前，要把面积补齐。</p>
     </template>
     <p v-else>没有读到可以存入的房屋。</p>
     <form @submit.prevent="store.run">
@@ -52,12 +52,12 @@ const store = useAction(async () => {
         <label>确实要换，写明原因<input v-model="reason" required maxlength="500" placeholder="例如：按不动产登记重新核对过" /></label>
       </template>
       <template v-if="commonRooms">
-        <label class="confirm"><input v-model="omitsCommon" type="checkbox" />左边提醒的 {{ count(commonRooms) }} 套公共用房不计入表决</label>
-        <p class="hint">拿不准可以先不勾，发布表决前还能逐套核实。</p>
+        <label class="confirm"><input v-model="omitsCommon" type="checkbox" />左边提醒的 {{ count(commonRooms) }} 户公共用房不计入表决</label>
+        <p class="hint">拿不准可以先不勾，发布表决前还能逐户核实。</p>
       </template>
-      <label v-if="duplicates" class="confirm late"><input type="checkbox" required />已核实：可能重复的 {{ count(duplicates) }} 套是另外的房屋</label>
+      <label v-if="duplicates" class="confirm late"><input type="checkbox" required />已核实：可能重复的 {{ count(duplicates) }} 户是另外的房屋</label>
       <button class="go" :disabled="store.busy.value || !homes || !!openQuestion">
-        {{ store.busy.value ? '正在存入…' : `存入 ${count(homes)} 套${report.incomplete ? '，待补的以后补' : ''}` }}
+        {{ store.busy.value ? '正在存入…' : `存入 ${count(homes)} 户${report.incomplete ? '，待补的以后补' : ''}` }}
       </button>
       <slot />
       <ActionNote :refused="store.refused.value" />

@@ -12,7 +12,7 @@ export interface Verdict {
 }
 
 export const VERDICTS = {
-  pass: { title: '情况属实', icon: 'check', effect: '绑定这套房屋。产权人不变。', deed: '通过' },
+  pass: { title: '情况属实', icon: 'check', effect: '绑定这一户。产权人不变。', deed: '通过' },
   listed: {
     title: '就是名册上的人',
     icon: 'check',

@@ -49,7 +49,7 @@ function edit() {
           <span class="soft">{{ CODES.sms_kind[filing.kind] }}：</span><span class="filing">{{ filing.text }}</span>
         </p>
         <p class="hint">
-          录入告知（{{ hasEntered ? '已填写' : '选用，尚未填写' }}）：录入纸质票或电梯签字后，自动发给未绑定的业主。
+          录入告知（{{ hasEntered ? '已填写' : '选填，尚未填写' }}）：录入纸质票或电梯签字后，自动发给未绑定的业主。
         </p>
         <p class="hint">
           签名还须在腾讯云完成运营商的<b>签名实名制报备</b>，否则短信即使已受理也收不到。请确认移动、联通、电信均已报备成功。

@@ -35,7 +35,7 @@ export function floorsOf(doors: Door[]): Floor[] {
 /** sayHomes names the first few homes and counts them all. */
 export function sayHomes(homes: { label: string }[], most = 3): string {
   const named = homes.slice(0, most).map((h) => h.label).join('、')
-  return homes.length > most ? `${named}等${homes.length}套` : named
+  return homes.length > most ? `${named}等${homes.length}户` : named
 }
 
 /** sayAddress names a home with its estate. The label of a building or stairwell ends as the home's begins. */

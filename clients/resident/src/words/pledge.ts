@@ -71,7 +71,7 @@ export function sayWhosePledge({ own }: Pledge): string {
   if (own?.payments_only) return '这里只有您自己交的钱。以后补钱、退钱都归现在的房主；另有约定的，请告诉社区。'
   if (own?.seller_pays) return '社区登记了你们的约定：补钱、退钱都归原房主。'
   const author = own?.pledged_by ? `这是${own.pledged_by}在手机上答应的。` : ''
-  return author + (own?.paid_by_others_fen ? `收到的钱里，有${yuan(own.paid_by_others_fen)}是别人为这套房子交的。` : '')
+  return author + (own?.paid_by_others_fen ? `收到的钱里，有${yuan(own.paid_by_others_fen)}是别人为这一户交的。` : '')
 }
 
 /** hasCertificate is false where one has nothing to pay and has paid nothing oneself. */

@@ -11,12 +11,12 @@ const { add, added, running, trouble } = useAddHomes()
 <template>
   <view role="status">
     <view v-if="homes.length" :class="['paper', first ? 'first' : '']">
-      <view class="sub">您名下还有{{ homes.length }}套房子</view>
+      <view class="sub">您名下还有{{ homes.length }}户房子</view>
       <view class="lead small">{{ sayHomes(homes, 2) }}。加上了，才看得到那边的投票和通知。</view>
       <view v-if="trouble" class="lead now">{{ trouble }}</view>
       <view :class="['lead', dismissible ? 'pair' : '']">
         <button :class="['do', running ? 'off' : first ? '' : 'calm']" @click="add(homes)">
-          {{ running ? '正在加' : homes.length > 1 ? '都加上' : '加上这套' }}
+          {{ running ? '正在加' : homes.length > 1 ? '都加上' : '加上这一户' }}
         </button>
         <button v-if="dismissible" class="do calm" @click="emit('dismiss')">先不加</button>
       </view>

@@ -46,7 +46,7 @@ function send() {
     <button class="more" @click="emit('edit')">
       {{ binding.relation === 'owner' ? '填身份证后6位，在手机上试试 ›' : '填错了，改一改 ›' }}
     </button>
-    <button class="more" @click="go('me/move', { id: binding.id })">不是这套房子，去掉 ›</button>
+    <button class="more" @click="go('me/move', { id: binding.id })">不是这一户，去掉 ›</button>
     <button class="more" @click="goHome">先不核实，回首页 ›</button>
   </FormScreen>
 </template>

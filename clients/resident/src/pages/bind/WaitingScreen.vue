@@ -112,7 +112,7 @@ watch(ids, (uploaded) => {
       </button>
     </view>
     <view v-if="typed?.digits" class="lead">您填的：{{ typed.name }}，{{ typed.digits }}</view>
-    <view v-if="typed?.paused" class="lead">这套房子今天核对的次数太多，明天可以再填。</view>
+    <view v-if="typed?.paused" class="lead">这一户今天核对的次数太多，明天可以再填。</view>
     <button class="more" @click="emit('edit')">
       {{ mayTryDigits ? '填身份证后6位，在手机上试试' : '填错了，改一改' }} ›
     </button>
@@ -130,7 +130,7 @@ watch(ids, (uploaded) => {
     <view class="lead">传了照片，社区也要当面或视频见到您。照片加密保存，有结果后30天删除。</view>
     <view class="lead">社区核实了{{ sayHowTold('binding_verified') }}。</view>
     <view v-if="binding.relation === 'owner'" class="lead">着急投票，可以到社区在纸上填。</view>
-    <button class="more" @click="go('me/move', { id: binding.id })">不是这套房子，去掉 ›</button>
+    <button class="more" @click="go('me/move', { id: binding.id })">不是这一户，去掉 ›</button>
     <template #foot>
       <view v-if="failed || refused" class="say now">{{ failed ? '照片没传上' : refused }}</view>
       <view v-else-if="photoNote" class="say">{{ photoNote }}</view>

@@ -174,7 +174,7 @@ function become(r: Relation) {
     <view class="lead">{{ keptWords }}</view>
     <TermsPrompt v-if="!nameless" :home="home.id" instead="有事可以到社区办。房主可以在纸上填，一样算数。" />
     <button v-if="asks === 'words'" class="more" @click="askRelation">{{ relation === 'owner' ? '我是家人或租客 ›' : '身份选错了 ›' }}</button>
-    <button v-if="nameless" class="more" @click="go('me/move', { id: nameless })">不是这套房子，去掉 ›</button>
+    <button v-if="nameless" class="more" @click="go('me/move', { id: nameless })">不是这一户，去掉 ›</button>
     <template #foot>
       <view v-if="noPhone || refused" class="say now">{{ noPhone || refused }}</view>
       <button

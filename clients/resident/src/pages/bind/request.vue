@@ -127,7 +127,7 @@ const withdraw = () => go('me/move', { id: binding.value!.id })
         <view class="strong text">{{ binding.reason }}</view>
       </view>
       <view v-if="binding.telephone" class="paper list"><CallRow name="社区电话" :number="binding.telephone" /></view>
-      <button class="more" @click="withdraw">不是这套房子，去掉 ›</button>
+      <button class="more" @click="withdraw">不是这一户，去掉 ›</button>
       <template #foot><button class="do" @click="applyAgain">改一改，再申请</button></template>
     </Screen>
     <Screen v-else-if="cameFor" :title="title" :who="binding.label" :aloud="['核实好了']">

@@ -109,8 +109,8 @@ function deny(): void {
     <view class="lead plain">{{ advice }}</view>
     <button class="more" @click="choose(chosenId)">点错了，不交 ›</button>
     <view class="field">
-      <view class="small">想对街道说的，可以不写</view>
-      <textarea v-model="words" class="input words" aria-label="想对街道说的，可以不写" :maxlength="500" />
+      <view class="small">想对街道说的（选填）</view>
+      <textarea v-model="words" class="input words" aria-label="想对街道说的（选填）" :maxlength="500" />
     </view>
   </FormScreen>
   <Screen

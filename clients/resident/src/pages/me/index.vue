@@ -50,11 +50,11 @@ const rows = [
       <view v-for="b in me.ended_bindings" :key="b.id" class="row still">
         <view>
           <view class="strong">{{ b.estate }} {{ b.label }}</view>
-          <view class="small">社区停用了，这个微信不能再替这套房子投票、签字。弄错了，请联系社区。</view>
+          <view class="small">社区停用了，这个微信不能再替这一户投票、签字。弄错了，请联系社区。</view>
           <view v-if="b.telephone" class="small">社区电话 {{ b.telephone }}</view>
         </view>
       </view>
-      <button class="row" @click="findHome()"><view class="strong">{{ me.bindings.length ? '再加一套房子' : '找到您家' }}</view></button>
+      <button class="row" @click="findHome()"><view class="strong">{{ me.bindings.length ? '再加别的房子' : '找到您家' }}</view></button>
       <button v-if="isOwner && !inWechatBrowser" class="row" @click="go('help/ask')"><view class="strong">请孩子帮我投票</view></button>
     </view>
     <OtherHomes :homes="offer.homes.value" />

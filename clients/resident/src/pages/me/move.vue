@@ -29,7 +29,7 @@ const note = computed(() => {
   if (binding.value?.status === 'pending')
     return '这份申请就撤回了。社区还没核对的回答，也不再计入。已经计入的还算数，答错了门，请告诉社区。'
   return (
-    '以后收不到这套房子的消息，也不能在手机上为它投票。投过的票、签过的字仍然算数。' +
+    '以后收不到这一户的消息，也不能在手机上为它投票。投过的票、签过的字仍然算数。' +
     (binding.value?.relation === 'owner' ? '房子还是您的，就请留着；卖了，请告诉社区改名册。' : '')
   )
 })
@@ -51,7 +51,7 @@ onPageLoad(({ id: request, ...rest }) => {
     v-else-if="done || !binding"
     :title="title"
     who=" "
-    head="这套房子去掉了"
+    head="这一户去掉了"
     line="弄错了，可以在“我家”里再加上。"
   >
     <button v-if="wayBack.answer" class="do calm" @click="replaceBy('bind/stair', wayBack)">
@@ -62,7 +62,7 @@ onPageLoad(({ id: request, ...rest }) => {
     v-else
     :title="title"
     :who="`${binding.estate} ${binding.label}`"
-    question="要去掉这套房子吗？"
+    question="要去掉这一户吗？"
     :answers="{ move: '去掉', stay: '先留着' }"
     :note="note"
     verb="确定"

@@ -187,7 +187,7 @@ function goOn() {
       <button v-if="voteHasMore(motion)" class="more" @click="go('text/index', { motion: id })">{{ isPoll(motion) ? '看全文' : '看方案全文' }} ›</button>
       <button v-if="motion.scheme" class="more" @click="go('renewal/scheme', { id: motion.scheme.id, version: String(motion.scheme.version) })">看图纸 ›</button>
     </view>
-    <button v-if="request" class="more" @click="go('me/move', { id: requestId })">不是这套房子，去掉 ›</button>
+    <button v-if="request" class="more" @click="go('me/move', { id: requestId })">不是这一户，去掉 ›</button>
     <button v-else-if="!helps && !inWechatBrowser" class="more" @click="go('help/ask', { motion: id, voter: ballot.voter_id })">请孩子帮我投 ›</button>
     <template #foot>
       <view v-if="slow" class="say strong">网慢，还在交。不用再按</view>
@@ -304,7 +304,7 @@ function goOn() {
     <button v-if="others && ballot.as === 'owner'" class="more" @click="go('motion/dispute', { id, voter: ballot.voter_id })">{{ isOwnPaper(ballot) && !ballot.accepted ? '家里别人签的' : '不是我投的' }}，我不同意 ›</button>
     <button class="more" @click="goHome">回首页 ›</button>
     <template #foot>
-      <view class="say">{{ next ? `您还有一套：${homesOf(next)}` : '结果出来，这里能看到' }}</view>
+      <view class="say">{{ next ? `您还有一户：${homesOf(next)}` : '结果出来，这里能看到' }}</view>
       <button v-if="next" class="do" @click="goOn">接着投</button><NextButton v-else />
     </template>
   </Screen>

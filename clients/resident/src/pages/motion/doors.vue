@@ -60,7 +60,9 @@ onPageLoad((q) => {
 <template>
   <Opening v-if="!data" :title="TITLE" :failed="failed" @again="show" />
   <Screen v-else-if="building" :title="TITLE" :who="shortTitle(data.title)">
-    <view class="ask">{{ building }}，共{{ data.total }}套</view>
+    <view class="ask"
+      >{{ building }}，共{{ data.total }}{{ motion.data.value?.kind === 'willingness' ? '户' : '套' }}</view
+    >
     <view class="lead plain">{{ LEGEND }}</view>
     <view class="paper list">
       <view v-for="door in data.items" :key="door.property_id" class="row still">

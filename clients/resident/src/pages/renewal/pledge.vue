@@ -151,7 +151,7 @@ onPageLoad((params) => {
           class="input"
           aria-label="想说的话"
           placeholder-class="hint"
-          placeholder="可以不写"
+          placeholder="选填"
           :maxlength="200"
         />
         <textarea

@@ -78,7 +78,7 @@ const thanks = computed(() => (survey.value?.unit === 'person' ? '您已经填�
 const anonymity = ['这份问卷是匿名的', '工作人员只知道您填过，查不到哪份是您填的。所以交上去以后不能再改。']
 const whichHome = computed(() => {
   const done = homes.value.filter((r) => r.answered).length
-  return survey.value?.unit === 'household' && homes.value.length > 1 ? `${done ? `已经交了${done}份。` : ''}每套房填一份，现在填${home.value!.label}的。` : ''
+  return survey.value?.unit === 'household' && homes.value.length > 1 ? `${done ? `已经交了${done}份。` : ''}每户填一份，现在填${home.value!.label}的。` : ''
 })
 const preface = computed(() =>
   [whichHome.value, ...(survey.value?.anonymous ? anonymity : []), survey.value?.intro ?? ''].filter(Boolean),
@@ -168,7 +168,7 @@ function finish(answers: Answers, ticked: string[]) {
     </template>
     <view v-if="!open" class="lead">已经截止了，不能再改。</view>
     <template #foot>
-      <button v-if="open && !home?.answered" class="do" @click="isChecked = true">没错，填下一套</button>
+      <button v-if="open && !home?.answered" class="do" @click="isChecked = true">没错，填下一户</button>
       <NextButton v-else />
     </template>
   </Screen>
