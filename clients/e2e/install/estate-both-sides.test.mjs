@@ -345,7 +345,7 @@ async function holdVote(stage, ballots, owner, castOwn) {
   if (isPoll) {
     await doStep('出结果')
     await press('出结果', page.locator('.poll-step'))
-    await press('出结果', page.getByRole('dialog'))
+    await submit('出结果')
   } else {
     await doStep('封存结果', '封存结果')
   }
