@@ -23,7 +23,7 @@ func TestAnAcceptanceSaysWhatMoneyIsShared(t *testing.T) {
 			Number: "2021-0001", Name: "临江花园2021年老旧小区改造项目", Estate: "临江花园", Office: "鼓场街道办事处", County: "金沙县",
 			Policy:   model.DefaultPolicy.Cite(),
 			Accepted: "2022-06-01", Qualified: true, WrittenOn: "2022-06-10",
-			Money: []ProjectMoney{{"财政", quantity.Fen(100_00), quantity.Fen(70_00)}}, SharedWith: c.shared,
+			Money: []ProjectMoney{{"财政", quantity.Fen(100_00), quantity.Fen(70_00), true}}, SharedWith: c.shared,
 		}
 		var out bytes.Buffer
 		if err := AcceptanceReport(&out, p); err != nil {

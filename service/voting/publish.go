@@ -58,6 +58,12 @@ type Publication struct {
 // Publish freezes the roll and announces the motion (发布): from now on it is
 // scheduled, or open when its opening is past.
 func (s *Service) Publish(ctx context.Context, caller model.Caller, id string) (Publication, error) {
+	return s.PublishCounting(ctx, caller, id, false)
+}
+
+// PublishCounting is Publish that may first move the end of counting to that of ProposeCountUntil.
+func (s *Service) PublishCounting(ctx context.Context, caller model.Caller, id string,
+	inWorkingDays bool) (Publication, error) {
 	return motion.ChangeVotes(ctx, s.Base, id, func(tx *gorm.DB) (Publication, error) {
 		m, err := s.LockMotion(tx, id)
 		if err != nil {
@@ -65,6 +71,11 @@ func (s *Service) Publish(ctx context.Context, caller model.Caller, id string) (
 		}
 		if m.Stage != model.StageDraft {
 			return Publication{}, motion.ErrNotDraft
+		}
+		if inWorkingDays {
+			if err := s.allowWorkingDays(tx, m); err != nil {
+				return Publication{}, err
+			}
 		}
 		r, err := roll.Draw(tx, s.Vault, m)
 		if err != nil {
@@ -160,7 +171,7 @@ func (s *Service) publishWarnings(m *model.Motion, r *roll.Roll, now time.Time) 
 		out = append(out, motion.NewRemark("notice_short", "发布至开始不足 %d 日（《物业管理条例》第十四条），结果可能被质疑", s.Terms.NoticeDays))
 	}
 	if len(r.Incomplete) > 0 {
-		out = append(out, motion.NewRemark("roll_incomplete", "名册中有 %d 套房屋信息不全，仍计入总数", len(r.Incomplete)))
+		out = append(out, motion.NewRemark("roll_incomplete", "名册中有 %d 户信息不全，仍计入总数", len(r.Incomplete)))
 	}
 	if !m.OwnersVote() {
 		return out
