@@ -61,8 +61,10 @@ async function publishAndPrint() {
   assert.equal(notices.length, NAMES.length)
   for (const [i, name] of NAMES.entries()) {
     assert.match(notices[i], new RegExp(`${name}.*屋面防水、楼道照明.*不收钱`))
-    assert.ok(forms.filter((text) => text.includes(name)).length >= ROOMS.length, name)
+    assert.equal(forms.join().split(name + '改造意愿征询表').length - 1, ROOMS.length, name)
   }
+  assert.ok(forms.length <= (90 / 164) * NAMES.length * ROOMS.length, `${forms.length} pages of forms`)
+  assert.doesNotMatch(notices.join() + forms.join(), WORDS_OF_A_VOTE)
 }
 
 /** Types every estate's papers, and goes from one estate to the next, without the mouse. */
@@ -148,6 +150,7 @@ test('eleven estates go from asking to posted results in at most 40 clicks, with
   assert.ok(clicks <= MOST_CLICKS, `${clicks} clicks`)
   assert.deepEqual([...warnings], [])
   assert.deepEqual([...linesOfAVote], [])
+  assert.doesNotMatch(sheets.join().replace(/截止，[^，]+封存。/g, ''), WORDS_OF_A_VOTE) // but for the foot
   for (const name of NAMES)
     assert.ok(
       sheets.some((text) => text.includes(name) && text.includes('公示')),

@@ -23,7 +23,7 @@ const saysNoneCame = computed(() => {
   return props.of === 'motions' && code === 'enter_papers' && tickable && !done
 })
 const nameHomes = (homes: string[]): string =>
-  homes.slice(0, MOST_HOMES).join('、') + (homes.length > MOST_HOMES ? `等 ${homes.length} 套` : '')
+  homes.slice(0, MOST_HOMES).join('、') + (homes.length > MOST_HOMES ? `等 ${homes.length} 户` : '')
 </script>
 
 <template>

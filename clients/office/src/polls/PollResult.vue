@@ -6,12 +6,12 @@ import DownloadButton from '../parts/DownloadButton.vue'
 import LineIcon from '../parts/LineIcon.vue'
 import type { Motion } from './poll'
 
-// A sealed poll's verdict, with its result sheet and the way to post it.
+// A sealed poll's verdict, and the way to post it. Its result sheet is printed with the notice.
 const props = defineProps<{ motion: Motion; tally: Tally }>()
 
 function loadSheet() {
-  const params = { path: { id: props.motion.id }, query: { part: 'wall' as const } }
-  return api.GET('/api/v1/staff/motions/{id}/result.pdf', { params, parseAs: 'blob' })
+  const params = { path: { id: props.motion.result_notice!.id } }
+  return api.GET('/api/v1/staff/notices/{id}/poster.pdf', { params, parseAs: 'blob' })
 }
 </script>
 
@@ -28,9 +28,11 @@ function loadSheet() {
     >
       打开公示草稿
     </RouterLink>
-    <RouterLink v-else class="button" :to="'/notices/' + motion.result_notice.id">查看结果公示</RouterLink>
-    <DownloadButton :name="motion.title + '结果公告.pdf'" :load="loadSheet">
-      <LineIcon name="printer" /> 打印结果公告
-    </DownloadButton>
+    <template v-else>
+      <RouterLink class="button" :to="'/notices/' + motion.result_notice.id">查看结果公示</RouterLink>
+      <DownloadButton :name="motion.title + '结果公告.pdf'" :load="loadSheet">
+        <LineIcon name="printer" /> 打印结果公告
+      </DownloadButton>
+    </template>
   </p>
 </template>
