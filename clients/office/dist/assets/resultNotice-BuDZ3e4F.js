@@ -1,9 +1,0 @@
-import{q as O}from"./draft-Oq9N1DHI.js";import{h as x,n as C}from"./questions-DhYYi-Oq.js";import{l as k,t as D,v as N,w as R,r as V,s as A}from"./result-B9zgp2A4.js";import{s as y}from"./ratios-DZ5DNLa4.js";import{w as B}from"./files-BZKHfBuH.js";import{q as b,N as j,V as u,C as E,j as F}from"./index-DVaTwZFc.js";async function G(e){var r;const{motion:s,tally:i}=await k(e);return{kind:"publicity",subject:"result",about:{type:"motion",id:e},audience:{type:s.scope.type,id:s.scope.id,label:s.scope.label},title:B([...s.title].slice(0,96).join("")+(s.annulled?"撤销公告":"结果公示")),body:[s.caveat_text||`“${s.title}”已计票完毕，现将结果公示如下。`,...((r=i.doubts)==null?void 0:r.notes)??[],I(s,i)].filter(Boolean).join(`
-
-`)}}function I(e,s){var m,_;const i=e.kind==="willingness",r=i?"征询":"表决",d=`名册：${b(s.roll.heads)} 户`+(i?"":`，${j(s.roll.area_m2)} 平方米`);function $(t,a,o){const l=`${b(t.heads)} 户`+(a.heads?`，占${o}户数的 ${y(t.heads,a.heads)}`:"");return i?l:`${l}；${j(t.area_m2)} 平方米`+(a.area_m2?`，占${o}面积的 ${y(t.area_m2,a.area_m2)}`:"")}function p(t){var g;const a=n=>$(n,t.roll,"全体"),o=n=>$(n,t.participating,"参与"),l=t.rule.agree_base==="roll"?a:o,c=(g=t.options)!=null&&g.length?[...V(t).map(n=>`${n.label}：${o(n)}，${A(n,t)}`),`都不同意：${o(t.oppose)}`]:[`同意：${l(t.agree)}`,`不同意：${o(t.oppose)}`],q=t.lot?[`${F(t.lot.drawn_on)}抽签，见证人：${t.lot.witnesses.join("、")}`]:[];return[`参与：${a(t.participating)}`,...c,`弃权：${o(t.abstain)}`,`无效：${a(t.invalid)}`,...q].join(`
-`)}const v=e.closed_early?u(e.sealed_at)+"（提前截止）":u(e.closes_at),f=`${r}时间：${u(e.opens_at)}至${v}`,h=`名册指纹：${((_=(m=e.roll)==null?void 0:m.sm3)==null?void 0:_.slice(0,8))??""}…`;if(x(e)){const t=O(e).flatMap((a,o,l)=>{const c=D(s)[o];return[`# ${C(a.title,o,l.length)}：${N(a,c)}`,p(c)]});return[f,d,...t,h].join(`
-
-`)}return[`# 结果：${R(s,E.verdict[s.outcome])}`,d+`
-`+p(s),...e.question&&!e.text.includes(e.question)?[`${r}问题：${e.question}`]:[],`${r}事项：${e.text}`,f,h].join(`
-
-`)}export{G as r};
