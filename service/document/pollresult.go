@@ -151,7 +151,7 @@ func (r *Result) paperCountText() string {
 	return text
 }
 
-var pollPaperNames = strings.NewReplacer("纸质票", "征询表", "表决票", "征询表")
+var pollPaperNames = strings.NewReplacer("纸质票", "征询表", "表决票", "征询表", "封存", "出结果")
 
 // nameOwnPaper calls the paper of a poll 征询表, in a sentence that is shared with owners' votes.
 func (r *Result) nameOwnPaper(text string) string {

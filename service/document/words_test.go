@@ -29,7 +29,7 @@ func TestTheLeastNumberIsTheFirstOfWhichTheRatioHolds(t *testing.T) {
 		base := rapid.Int64Range(0, 1e12).Draw(t, "base")
 		holds := func(n int64) bool {
 			c := new(big.Int).Mul(big.NewInt(n), big.NewInt(r.Den)).Cmp(new(big.Int).Mul(big.NewInt(base), big.NewInt(r.Num)))
-			return c > 0 || c == 0 && !r.Strict
+			return n > 0 && (c > 0 || c == 0 && !r.Strict) // nobody reaches no ratio
 		}
 		if n := r.leastNumber(base); !holds(n) || n > 0 && holds(n-1) {
 			t.Fatalf("%v of %d is %d", r, base, n)

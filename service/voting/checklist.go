@@ -37,9 +37,9 @@ func (s *Service) Tick(ctx context.Context, caller model.Caller, id string, c ti
 }
 
 const paperCounts = "SELECT " + motion.VotersPrinted + " AS printed, " + motion.SheetsLogged + " AS logged, " +
-	motion.VotersEntered + " AS entered FROM motions m WHERE m.id = ?"
+	motion.VotersEntered + " AS entered, " + motion.SheetsUnentered + " AS unentered FROM motions m WHERE m.id = ?"
 
-type paperCount struct{ Printed, Logged, Entered int }
+type paperCount struct{ Printed, Logged, Entered, Unentered int }
 
 func countPapers(db *gorm.DB, motionID string) (papers paperCount, _ error) {
 	if err := db.Raw(paperCounts, motionID).Scan(&papers).Error; err != nil {

@@ -48,11 +48,14 @@ func (s *Service) checkWaitingAnswers(ctx context.Context, m *model.Motion) ([]O
 
 func (s *Service) checkUnentered(ctx context.Context, m *model.Motion) ([]OpenMatter, error) {
 	papers, err := countPapers(s.DB.Read(ctx), m.ID)
-	if err != nil || papers.Logged <= papers.Entered {
+	if err != nil || papers.Unentered <= 0 {
 		return nil, err
 	}
 	message := fmt.Sprintf("收票登记 %d 张，只录入 %d 张，相差 %d 张。请查找补录或更正登记，封存后不能再录入",
-		papers.Logged, papers.Entered, papers.Logged-papers.Entered)
+		papers.Logged, papers.Entered, papers.Unentered)
+	if !m.OwnersVote() {
+		message = fmt.Sprintf("还有 %d 张收到的征询表没有录入，出结果后不能再录入", papers.Unentered)
+	}
 	return []OpenMatter{{Code: "papers_unentered", Message: message}}, nil
 }
 

@@ -116,6 +116,34 @@ func TestTheClockWaitsForASecondCheckButNotForALatePaperOrInAnOwnersVote(t *test
 	}
 }
 
+func TestFormsTypedBeforeTheCloseDoNotHideAnUnfinishedPile(t *testing.T) {
+	t.Parallel()
+	apitest.Each(t, func(t *testing.T, h *apitest.App) {
+		d := openPoll(t, h, nil)
+		paper := object{"channel": "paper", "choice": "agree", "signed_on": d.today()}
+		received := d.Now()
+		d.enterPapers(0, 10)
+		d.waitUntil(72 + 9)
+		paper["receipt_id"] = d.Post(d.clerk, d.path+"/receipts", object{"way": "box", "place": "门厅", "sheets": 10,
+			"collectors": []string{"甲某", "乙某"}, "received_at": received}).Want(201).Text("id")
+		for i := range 4 {
+			d.Put(d.clerk, d.ballotPath(10+i), paper).Want(200)
+		}
+		d.Get(d.clerk, d.path).Has(`"papers_unentered":6`)
+		d.Get(d.clerk, d.path+"/seal-preflight").Has("还有 6 张收到的征询表没有录入")
+		d.Get(d.clerk, staffAPI+"todo").Has("papers_unentered")
+		d.waitUntil(24 + 9)
+		apitest.Check(t, d.Voting.WarnOfUncounted(t.Context()))
+		d.Get(d.clerk, staffAPI+"inbox").Has("自动出结果：6 张已登记收票但未录入")
+
+		for i := range 6 {
+			d.Put(d.clerk, d.ballotPath(14+i), paper).Want(200)
+		}
+		d.Get(d.clerk, d.path).Has(`"papers_unentered":0`)
+		d.Get(d.clerk, d.path+"/seal-preflight").Want(200).Lacks("papers_unentered")
+	})
+}
+
 func TestAResultByHandReportsTheFormsThatItLeftOut(t *testing.T) {
 	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {

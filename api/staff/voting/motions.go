@@ -93,7 +93,7 @@ type officeWorkBody struct {
 	Disputes    int64 `json:"disputes" doc:"co-owners who differ"`
 	Corrections int64 `json:"roll_corrections" doc:"all, also those that are settled"`
 	Unlogged    int64 `json:"papers_unlogged" doc:"entered after the close, they wait for a line of the receipt log"`
-	Unentered   int64 `json:"papers_unentered" doc:"sheets of the receipt log beyond the papers entered"`
+	Unentered   int64 `json:"papers_unentered" doc:"sheets of the receipt log that await entry"`
 	BoxUnopened bool  `json:"box_unopened" doc:"papers were printed, and none is logged or entered"`
 	Unserved    int   `json:"unserved" doc:"voters neither served nor announced, from three days before the close"`
 }

@@ -38,7 +38,12 @@ AND EXISTS (SELECT 1 FROM sheet_ballots p WHERE p.motion_id = v.motion_id AND p.
 	// VotersEntered is the voters whose paper is entered.
 	VotersEntered = "(SELECT COUNT(DISTINCT b.voter_id) " + papersEntered + ")"
 	// SheetsUnentered is the sheets of the receipt log less the voters whose paper is entered. It may be negative.
-	SheetsUnentered = "(" + SheetsLogged + " - " + VotersEntered + ")"
+	// A poll needs no log before its close, so papers entered then do not make up for sheets logged later.
+	SheetsUnentered = "(CASE WHEN m.kind = 'willingness' AND " + unenteredSinceClose + " > " + unenteredInAll +
+		" THEN " + unenteredSinceClose + " ELSE " + unenteredInAll + " END)"
+	unenteredInAll      = "(" + SheetsLogged + " - " + VotersEntered + ")"
+	unenteredSinceClose = "((SELECT COALESCE(SUM(r.sheets), 0) " + receiptsKept + " AND r.at >= m.closes_at) - " +
+		"(SELECT COUNT(DISTINCT b.voter_id) " + papersEntered + " AND b.cast_at >= m.closes_at))"
 	// PapersExpected holds if papers were printed, unless the office has ticked that none came back.
 	PapersExpected = `(EXISTS (SELECT 1 FROM sheet_ballots p WHERE p.motion_id = m.id)
 AND COALESCE(m.ticks, '') NOT LIKE '%"` + string(way.EnterPapers) + `"%')`

@@ -143,7 +143,7 @@ defineExpose({ openVoter })
     :number="2"
     title="录入征询表"
     :detail="detail"
-    :is-done="motion.status === 'closed' || (isClosed && !unlogged.length)"
+    :is-done="motion.status === 'closed' || (isClosed && !unlogged.length && !motion.waiting?.papers_unentered)"
     :is-opened="isOpened"
   >
     <template #aside>
