@@ -489,7 +489,9 @@ test('green buttons lead the office and an owner from an empty installation to �
   await evaluate(owner)
 
   await page.getByRole('heading', { name: /^已完成/ }).waitFor()
-  assert.equal(await page.getByRole('region', { name: '还缺' }).count(), 0)
+  const lacking = page.getByRole('region', { name: '还缺' })
+  assert.match(await lacking.innerText(), /预算评审[^]*招标/)
+  assert.equal(await lacking.getByText('（选填）').count(), await lacking.getByRole('link').count())
   assert.match(await page.getByRole('region', { name: '满意度' }).innerText(), /满意率 100%\s+6 户，收到 1 份答卷/)
   await inspect(page, 'estate-done')
   const errors = seen.errors.filter((error) => !error.includes('Failed to load resource'))

@@ -225,6 +225,25 @@ test('after the close one line of the receipt log is asked for first, and the re
   await page.getByText('结果核验方式').waitFor()
 })
 
+test('an unfinished pile is still open when she comes back', async () => {
+  const late = await publishClosedPoll()
+  const { page, dialog, click } = await openDesk(late.path + '?do=enter_papers')
+  await page.getByLabel('经手人一').fill('甲某')
+  await page.getByLabel('经手人二').fill('乙某')
+  await page.getByLabel('还要录几张').fill('5')
+  await click('确认是截止前收到的')
+  await waitForDoorField(page)
+  await typePapers(page, DOORS.slice(0, 2))
+  await seeTurnout(page, 2)
+  await page.reload()
+  await page.getByText('已截止，3 张征询表还没有录入').waitFor()
+  await waitForDoorField(page)
+  await look(page, 'unfinished')
+  await click('延长或出结果')
+  await click('出结果')
+  await dialog.getByText('还有 3 张收到的征询表没有录入').waitFor()
+})
+
 test('the county reads the turnout, and is shown nothing to press', async () => {
   const { page } = await at('county', poll.path)
   await page.getByText('还差 9 户').waitFor()

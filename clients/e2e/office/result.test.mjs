@@ -57,7 +57,7 @@ test('the same owner has signed a paper that says otherwise: the owner tells whi
   await page.locator('[data-warning=paper_conflict]').getByRole('link', { name: '去处理' }).click()
   await page.getByText('这一份是您录入的').waitFor()
   const colleague = await (await browser.newContext()).newPage()
-  await colleague.goto(`${BASE}/office/?demo=community#/motions/${motion.id}/conflicts`)
+  await colleague.goto(`${BASE}/office/?demo=colleague#/motions/${motion.id}/conflicts`)
   await colleague.getByLabel(home.label + '见证人').fill('刘一、陈二')
   await colleague.getByRole('button', { name: '业主确认以纸质票为准' }).click()
   await colleague.getByRole('button', { name: '业主确认以纸质票为准' }).waitFor({ state: 'detached' })

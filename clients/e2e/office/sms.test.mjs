@@ -113,7 +113,7 @@ test('a clerk confirms a notice, resumes it after an empty balance and reads the
   await inspect(page, 'sms-receipts')
   const sent = (await readStandIn('sent')).slice(3).map((message) => message.number + message.text)
   const [aboutPaper, ...notices] = sent.sort()
-  assert.match(aboutPaper, /^19905450001.+已录入您家的纸质表决票/)
+  assert.match(aboutPaper, /^19905450001.+已录入您家的征询表/)
   assert.deepEqual(notices, [phones[1] + text, phones[3] + text])
 })
 
