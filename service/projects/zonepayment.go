@@ -49,7 +49,8 @@ WHERE zone = ? AND street_code = ?`
 	return wrapError(err, "store the share paid of a zone")
 }
 
-// outdateZonePaid notes that the share of a project has changed since its zone's was given. adoptAgreedPaid must follow.
+// outdateZonePaid notes that the share of a project has changed since its zone's was given.
+// adoptAgreedPaid must follow.
 func outdateZonePaid(tx *gorm.DB, p *model.Project) error {
 	const update = "UPDATE zone_budgets SET paid_outdated = TRUE WHERE zone = ? AND street_code = ? AND paid IS NOT NULL"
 	return wrapError(tx.Exec(update, p.Zone, p.StreetCode).Error, "outdate the share paid of a zone")

@@ -19,7 +19,8 @@ func (h *handlers) registerManagements(a *api.API) {
 	api.Handle(a, h.onCandidate(staff.GetRoute("/estates/{id}/management", tag,
 		"how an estate is kept, and the bodies of its residents", model.ReadManagements)), h.showManagement)
 	api.HandleOn(a, h.onCandidate(staff.NewRoute(http.MethodPut, "/estates/{id}/management", tag,
-		"settle how an estate is kept: by its residents, a company that the owners hired, its community or its former employer", model.SettleKeeping)),
+		"settle how an estate is kept: by its residents, a company that the owners hired, "+
+			"its community or its former employer", model.SettleKeeping)),
 		h.settleManagement)
 	api.Handle(a, h.onCandidate(staff.GetRoute("/estates/{id}/management/files/{file_id}", tag, "a paper of it",
 		model.ReadManagements)), h.managementFile)
