@@ -72,10 +72,9 @@ test('a community checks papers, hears the owners, reads what others will see, a
     await page.waitForFunction((before) => document.querySelectorAll('form.row').length < before, left)
   })
 
-  // What is left are the next steps of the community's estates, one line each.
-  const left = (await call(token, 'GET', '/todo')).items.filter(({ code }) => code !== 'doors')
-  assert.deepEqual(left.map(({ code }) => code), ['next_steps'])
+  // Only the doors are left: works that are under way are no task.
+  assert.deepEqual((await call(token, 'GET', '/todo')).items.map(({ code }) => code), ['doors'])
   await page.goto(BASE + '/office/#/today')
-  await page.getByRole('region', { name: '小区改造' }).getByText(`${left[0].count} 项`).waitFor()
-  assert.equal(await page.getByRole('link', { name: /^去办理：/, includeHidden: true }).count(), left[0].count)
+  await page.getByRole('region', { name: '待入户' }).waitFor()
+  assert.equal(await page.getByRole('link', { name: /^去办理：/, includeHidden: true }).count(), 0)
 })

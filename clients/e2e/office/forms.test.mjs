@@ -200,7 +200,7 @@ const PAGES = [
   ['street', '/complaints', /^(受理|答复居民|派单|签收)/, {}, /^(受理|答复居民|派单|签收)$/],
   ['street', '/motions/new?estate=:estate', '', { 表决事项: 'scheme', 标题: '测试表决' }, '保存草稿'],
   ['street', '/motions/:vote/receipts', '', { 地点: WORDS, 经手人: '刘一、陈二' }, '登记'],
-  ['street', '/motions/:vote/conflicts', '', { 见证人: '刘一、陈二' }, '业主确认以手机票为准'],
+  ['community', '/motions/:vote/conflicts', '', { 见证人: '刘一、陈二' }, '业主确认以手机票为准'],
   ['street', '/notices/new', '', { 发布范围: '520523001', 标题: '测试公告', 正文: WORDS }, '保存草稿'],
   ['street', '/surveys/new', '', { 问卷内容: 'household_wishes', 调查范围: '520523001', 标题: '测试问卷' }, '确认发布'],
   ['street', '/surveys/:survey/doors', '', {}, '保存，下一户'],

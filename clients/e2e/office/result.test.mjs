@@ -69,8 +69,6 @@ test('the result is sealed early, printed and posted', async () => {
   await page.getByLabel('提前出结果原因').fill('演练')
   await page.getByRole('dialog').getByRole('button', { name: '出结果' }).click()
   await page.getByRole('heading', { name: /^(通过|未通过|暂不能认定)$/ }).waitFor()
-  const [printed] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: '打印结果公告' }).click()])
-  assert.match(printed.suggestedFilename(), /\.pdf$/)
 
   const result = page.url()
   await page.getByRole('link', { name: '起草结果公示' }).click()
@@ -80,4 +78,6 @@ test('the result is sealed early, printed and posted', async () => {
   await page.goto(result)
   await page.getByRole('link', { name: '查看结果公示' }).waitFor()
   assert.equal(await page.locator('main .acts .go').count(), 0)
+  const [printed] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: '打印结果公告' }).click()])
+  assert.match(printed.suggestedFilename(), /\.pdf$/)
 })

@@ -30,7 +30,7 @@ test('a newcomer reads all three texts and refuses, and nothing is agreed or sen
   await p.until("WeChat's guide", () => count(p, 'openPrivacyContract'))
   await p.tap('看完了，返回')
   await p.tap('不同意条款')
-  assert.match(await p.dialog(), /纸质票/)
+  assert.match(await p.dialog(), /在纸上填/)
   await p.sees('先找到您家')
   assert.equal(p.hasAgreed(), false)
   assert.equal(count(p, '/me/bindings'), 0)
