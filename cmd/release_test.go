@@ -261,7 +261,7 @@ func dropStepBehindHold(released any, got map[string]any) {
 // releasedWays are the stages and next steps of the demo's estates in the backups of 7d6a9f1 and c0571d2.
 // A restore puts the running votes on hold. 东门新村 answered the street's survey, and one building of 供电局家属院 voted.
 var releasedWays = map[string]string{
-	"临江花园": "vote end_hold", "纺织厂宿舍": "works contractor", "东门新村": "evaluation management",
+	"临江花园": "vote end_hold", "纺织厂宿舍": "works finished", "东门新村": "evaluation management",
 	"石岭小区": "willingness end_hold", "供电局家属院": "vote post_result",
 }
 
@@ -445,6 +445,8 @@ var intendedDifferences = map[string]string{
 
 	`/staff/motions/.* \.waiting\.unserved is 0, and was 48$`: "a willingness poll waits for no serving",
 	`\.headline is .*意愿征询.*, and was .*意愿调查`:                  "a poll has one name",
+
+	`/projects/.* \.way\.next\.(waiting is true,|detail is .*完工后再登记。,)`: "完工后登记 waits during the works",
 }
 
 func isIntended(difference string) bool {
