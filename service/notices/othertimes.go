@@ -9,6 +9,7 @@ import (
 
 	"gongdi/model"
 	"gongdi/model/quantity"
+	"gongdi/model/rule/roster"
 	"gongdi/service/document"
 )
 
@@ -92,17 +93,11 @@ func isClockOf(found []string, t time.Time) bool {
 	return readNumber(found[1])%12 == hour%12 && said == minute
 }
 
-// readNumber reads figures, or Chinese numerals below a hundred. No words are 0.
-func readNumber(words string) (n int) {
-	if figures, err := strconv.Atoi(words); err == nil {
-		return figures
-	}
-	for _, r := range strings.ReplaceAll(words, "两", "二") {
-		if r == '十' {
-			n = max(n, 1) * 10
-		} else {
-			n += strings.IndexRune("零一二三四五六七八九", r) / len("零")
-		}
+// readNumber reads figures or Chinese numerals. No words are 0.
+func readNumber(words string) int {
+	n, err := strconv.Atoi(roster.ReadNumeral(words))
+	if err != nil {
+		return 0
 	}
 	return n
 }

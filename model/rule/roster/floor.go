@@ -20,7 +20,7 @@ func Floor(text string) (int, bool) {
 		return int(n), true
 	}
 	s := plainNumber(withoutBrackets(strings.ToUpper(foldText(text))))
-	s = numeralRun.ReplaceAllStringFunc(s, readNumeral)
+	s = numeralRun.ReplaceAllStringFunc(s, ReadNumeral)
 	if m := saidFloor.FindStringSubmatch(s); m != nil {
 		n, err := strconv.Atoi(m[1])
 		return n, err == nil

@@ -68,10 +68,10 @@ func normalizeOrdinal(text string, words []string, word string) string {
 		return s
 	}
 	m := numbered.FindStringSubmatch(core)
-	if m == nil || !numberedPart.MatchString(m[1]) && !allDigits(readNumeral(m[2])) {
+	if m == nil || !numberedPart.MatchString(m[1]) && !allDigits(ReadNumeral(m[2])) {
 		return s
 	}
-	return numeralsToDigits(m[1]) + readNumeral(m[2]) + word
+	return numeralsToDigits(m[1]) + ReadNumeral(m[2]) + word
 }
 
 // isNormalLabel reports whether a label is its own one word already, as in most lists.
@@ -133,7 +133,7 @@ func roomWithZeros(text string) string {
 }
 
 func endsLikeNumber(s string) bool {
-	if readNumeral(s) != s {
+	if ReadNumeral(s) != s {
 		return true
 	}
 	last := lastRune(s)

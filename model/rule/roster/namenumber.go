@@ -69,7 +69,7 @@ func dropWordSerials(text string) string {
 	for _, at := range wordSerial.FindAllStringIndex(text, -1) {
 		before := strings.TrimRight(text[:at[0]], " 　")
 		digits := []rune(text[at[0]:at[1]])
-		value, _ := strconv.Atoi(readNumeral(string(digits[:len(digits)-1]))) // 0 if it is no number
+		value, _ := strconv.Atoi(ReadNumeral(string(digits[:len(digits)-1]))) // 0 if it is no number
 		startsEntry := before == "" || strings.ContainsAny(lastRune(before), separators+"\t")
 		if startsEntry || value == next && next > 0 && len(before) < at[0] {
 			b.WriteString(text[end:at[0]] + "、")

@@ -15,9 +15,9 @@ var numeralValues = map[rune]int{
 	'十': 10, '拾': 10, '百': 100, '千': 1000,
 }
 
-// readNumeral reads a Chinese numeral, by place (十二, 一百零三) or digit by digit
+// ReadNumeral reads a Chinese numeral, by place (十二, 一百零三) or digit by digit
 // (一〇一), and gives its decimal digits. Anything else is returned as it is.
-func readNumeral(s string) string {
+func ReadNumeral(s string) string {
 	digits := ""
 	for _, r := range s {
 		v, ok := numeralValues[r]
@@ -67,10 +67,10 @@ func numeralsToDigits(s string) string {
 	if !strings.ContainsAny(s, Numerals) {
 		return s
 	}
-	if whole := readNumeral(s); whole != s {
+	if whole := ReadNumeral(s); whole != s {
 		return whole
 	}
-	inside := func(m string) string { return numeralRun.ReplaceAllStringFunc(m, readNumeral) }
+	inside := func(m string) string { return numeralRun.ReplaceAllStringFunc(m, ReadNumeral) }
 	return numberedNoun.ReplaceAllStringFunc(countedNoun.ReplaceAllStringFunc(s, inside), inside)
 }
 
