@@ -3,6 +3,8 @@ package document
 import (
 	"fmt"
 	"strings"
+
+	"gongdi/model"
 )
 
 // A pollResult is the posted sheet of a poll's result: the verdict in large type, and its proof in the foot.
@@ -151,12 +153,10 @@ func (r *Result) paperCountText() string {
 	return text
 }
 
-var pollPaperNames = strings.NewReplacer("纸质票", "征询表", "表决票", "征询表", "封存", "出结果")
-
 // nameOwnPaper calls the paper of a poll 征询表, in a sentence that is shared with owners' votes.
 func (r *Result) nameOwnPaper(text string) string {
 	if r.isSurvey() {
-		return pollPaperNames.Replace(text)
+		return model.PollWords.Replace(text)
 	}
 	return text
 }
