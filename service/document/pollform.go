@@ -68,7 +68,8 @@ func (f *pollForm) fitHalf() bool {
 // measure returns the height of a part, and draws nothing.
 func (f *pollForm) measure(draw func()) float64 {
 	before := *f
-	from, wasTrial := f.y, f.isTrial
+	from := f.y
+	wasTrial := f.isTrial
 	f.isTrial = true
 	f.isHalf = true
 	draw()
@@ -144,7 +145,9 @@ func (p Papers) formTitle() string {
 
 // drawQuestions sets what is asked, beside the code that opens the poll on a phone.
 func (f *pollForm) drawQuestions() {
-	width, page, codeEnd := f.width, f.pages, f.y
+	width := f.width
+	page := f.pages
+	codeEnd := f.y
 	if draw := f.newPictureSquare(f.p.PhoneCode); draw != nil {
 		width -= formCodeSide + 12
 		centre := f.x + f.width - formCodeSide/2
@@ -153,14 +156,11 @@ func (f *pollForm) drawQuestions() {
 		f.drawCentred(centre, f.y+bodyLead+formCodeSide, "微信扫一扫", textStyle{size: bodySize})
 		codeEnd += formCodeSide + 2*bodyLead
 	}
-	passCode := func() {
+	for i, m := range f.p.Motions {
+		f.drawQuestion(i, width)
 		if f.pages == page {
 			f.y = max(f.y, codeEnd)
 		}
-	}
-	for i, m := range f.p.Motions {
-		f.drawQuestion(i, width)
-		passCode()
 		if m.Form != nil {
 			f.drawForm(*m.Form)
 		}

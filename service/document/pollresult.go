@@ -97,7 +97,8 @@ func (p pollResult) drawShare(x float64, name string, part, base int64, needed R
 func (p pollResult) drawSender() {
 	const codeSide, sealWidth = 84.0, 210.0
 	r := p.r
-	from, x := p.y, pollLeft
+	from := p.y
+	x := pollLeft
 	width := pollWidth - sealWidth - codeSide - 20
 	if draw := p.newPictureSquare(r.Code); draw != nil {
 		draw(x, from, codeSide)

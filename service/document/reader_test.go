@@ -81,7 +81,9 @@ func keepsMargins(t *testing.T, pages [][]placed) {
 		t.Fatal(err)
 	}
 	for i, page := range pages {
-		side, lowest, highest := left, pageHeight-bottom-40, pageHeight-top
+		side := left
+		lowest := pageHeight - bottom - 40
+		highest := pageHeight - top
 		if slices.ContainsFunc(page, func(p placed) bool { return p.Text == "同意率" }) { // a poll's result
 			side = pollLeft
 			lowest = pageHeight - pollBottom

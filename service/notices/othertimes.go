@@ -37,7 +37,8 @@ func warnOfOtherTimes(n *model.Notice, today quantity.Date) []Warning {
 
 // findOtherTime passes over a day that is past, such as that of a burst pipe, unless its line is labelled as the time.
 func findOtherTime(line string, n *model.Notice, today quantity.Date) string {
-	from, until := *n.HappensFrom, *n.HappensFrom
+	from := *n.HappensFrom
+	until := from
 	if end := n.HappeningEnd(); end != nil {
 		until = *end
 	}
@@ -72,7 +73,8 @@ func findOtherTime(line string, n *model.Notice, today quantity.Date) string {
 // readDay gives a day without a year the one that is nearest to an instant.
 func readDay(found []string, near time.Time) quantity.Date {
 	const halfYear = 183 * 24 * time.Hour
-	month, day := time.Month(readNumber(found[2]+found[5])), readNumber(found[3]+found[6])
+	month := time.Month(readNumber(found[2] + found[5]))
+	day := readNumber(found[3] + found[6])
 	year := readNumber(found[1] + found[4])
 	if year == 0 {
 		year = near.Add(-halfYear).Year()
