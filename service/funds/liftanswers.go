@@ -119,7 +119,7 @@ func (s *Service) NoteLiftDecline(ctx context.Context, caller model.Caller, of *
 		}
 		plan := state.Plan.Plan.AuditObject()
 		err = s.StoreDeclineNote(ctx, tx, caller, DeclineNote{Subject: plan, PlanVersion: version,
-			PropertyID: propertyID, IsDeclined: isDeclined, Label: share.Label, Refusal: "装电梯不愿意出" + share.Fen.Words()})
+			PropertyID: propertyID, IsDeclined: isDeclined, Refusal: "装电梯不愿意出" + share.Fen.Words()})
 		if err != nil {
 			return err
 		}

@@ -30,7 +30,6 @@ type DeclineNote struct {
 	PlanVersion int
 	PropertyID  string
 	IsDeclined  bool
-	Label       string // of the home
 	Refusal     string // what the owner said, in her words
 }
 
@@ -42,15 +41,19 @@ func (s *Service) StoreDeclineNote(ctx context.Context, tx *gorm.DB, caller mode
 	if err != nil || isNoted == n.IsDeclined {
 		return err
 	}
+	label, err := registry.ReadHomeLabel(tx, n.PropertyID)
+	if err != nil {
+		return err
+	}
 	var verb, text string
 	if n.IsDeclined {
 		verb = "note_decline"
-		text = fmt.Sprintf("社区替您家记下了：%s\n%s。记错了，或者改主意了，请告诉社区。邻居看不到。", n.Refusal, n.Label)
+		text = fmt.Sprintf("社区替您家记下了：%s\n%s。记错了，或者改主意了，请告诉社区。邻居看不到。", n.Refusal, label)
 		err = tx.Create(&model.NotedDecline{PropertyID: n.PropertyID, SubjectID: n.Subject.ID,
 			PlanVersion: n.PlanVersion, NotedBy: caller.ID, NotedAt: s.Now()}).Error
 	} else {
 		verb = "take_back_decline"
-		text = fmt.Sprintf("社区撤回了替您家记的话\n%s。原来记的是：%s。现在不算数了。", n.Label, n.Refusal)
+		text = fmt.Sprintf("社区撤回了替您家记的话\n%s。原来记的是：%s。现在不算数了。", label, n.Refusal)
 		err = DropDeclineNote(tx, n.PropertyID, n.Subject.ID, n.PlanVersion)
 	}
 	if err != nil {
@@ -61,7 +64,7 @@ func (s *Service) StoreDeclineNote(ctx context.Context, tx *gorm.DB, caller mode
 	if err != nil {
 		return err
 	}
-	return s.Audit.RecordOn(ctx, tx, caller, model.KeepFunds, n.Subject, verb, n.Label)
+	return s.Audit.RecordOn(ctx, tx, caller, model.KeepFunds, n.Subject, verb, label)
 }
 
 const noteOfHome = `FROM noted_declines

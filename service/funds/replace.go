@@ -243,8 +243,9 @@ func (s *Service) FollowSignature(tx *gorm.DB, p *lifts.Plan, signed *model.Lift
 	row := s.newPledge(purpose, Draft{Contributor: model.Household, PropertyID: signed.PropertyID},
 		author{resident: signed.ResidentID})
 	// The share keeps the label of its version, but bank lists are matched by the present one.
-	if err := tx.Raw("SELECT label FROM properties WHERE id = ?", own.PropertyID).Scan(&row.Label).Error; err != nil {
-		return fmt.Errorf("read the label of home %s: %w", own.PropertyID, err)
+	row.Label, err = registry.ReadHomeLabel(tx, own.PropertyID)
+	if err != nil {
+		return err
 	}
 	before := goingOn(all, func(model.PledgePart) bool { return false })
 	for i := range all {

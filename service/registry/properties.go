@@ -105,6 +105,15 @@ func (s *Service) Doors(ctx context.Context, h Homes) ([]Property, int64, error)
 	return s.listHomes(ctx, doorColumns, h, "id = ?", h.EstateID)
 }
 
+// ReadHomeLabel returns a home's present label. Shares and rolls keep the one that it had when they were made.
+func ReadHomeLabel(db *gorm.DB, propertyID string) (string, error) {
+	var label string
+	if err := db.Raw("SELECT label FROM properties WHERE id = ?", propertyID).Scan(&label).Error; err != nil {
+		return "", fmt.Errorf("read the label of home %s: %w", propertyID, err)
+	}
+	return label, nil
+}
+
 // HomesOf lists the homes in the caller's area, in walking order.
 func (s *Service) HomesOf(ctx context.Context, caller model.Caller, h Homes) ([]Property, int64, error) {
 	inArea, args := access.WhereArea("area_code", caller.AreaCode)

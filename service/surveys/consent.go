@@ -149,9 +149,9 @@ func (s *Service) notifyOfEnteredConsent(tx *gorm.DB, v *model.Survey, questions
 	if _, isGiven := answers[questions[i].Code]; !isGiven && row.Version == 1 {
 		return nil
 	}
-	var door string
-	if err := tx.Raw("SELECT label FROM properties WHERE id = ?", row.PropertyID).Scan(&door).Error; err != nil {
-		return fmt.Errorf("read the door of a home in survey %s: %w", v.ID, err)
+	door, err := registry.ReadHomeLabel(tx, row.PropertyID)
+	if err != nil {
+		return err
 	}
 	who := "工作人员"
 	if row.Channel == model.SurveyAccepted {

@@ -98,6 +98,14 @@ func TestANoteNeverReplacesAnOwnersAnswerToACollection(t *testing.T) {
 	})
 }
 
+func TestANotedNoNamesTheHomesPresentDoor(t *testing.T) {
+	eachPlannedLift(t, func(_ *testing.T, l *liftAccount) {
+		l.Post(l.clerk, staffHomes+l.home(0)+"/renumber", object{"room": "209", "reason": "重编"}).Want(200)
+		l.noteDecline(0, 1, true).Want(204)
+		l.Get(l.owners[0], "/api/v1/inbox").Has("209。记错了")
+	})
+}
+
 func TestAClerkNotesANoToALiftShare(t *testing.T) {
 	eachPlannedLift(t, func(_ *testing.T, l *liftAccount) {
 		owner := l.owners[0]

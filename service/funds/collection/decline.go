@@ -70,7 +70,7 @@ func (s *Service) NoteDecline(ctx context.Context, caller model.Caller, of *mode
 			return funds.ErrHomeNotAsked
 		}
 		return s.StoreDeclineNote(ctx, tx, caller, funds.DeclineNote{Subject: c.AuditObject(), PropertyID: propertyID,
-			IsDeclined: isDeclined, Label: h.Label, Refusal: "“" + c.Title + "”这次不出"})
+			IsDeclined: isDeclined, Refusal: "“" + c.Title + "”这次不出"})
 	})
 }
 

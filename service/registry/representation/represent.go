@@ -254,9 +254,9 @@ func (s *Service) bindRepresentative(tx *gorm.DB, r *model.Representation) error
 	if err := s.ReplaceBinding(tx, &b, standing); err != nil {
 		return err
 	}
-	var label string
-	if err := tx.Raw("SELECT label FROM properties WHERE id = ?", b.PropertyID).Scan(&label).Error; err != nil {
-		return fmt.Errorf("read home %s: %w", b.PropertyID, err)
+	label, err := registry.ReadHomeLabel(tx, b.PropertyID)
+	if err != nil {
+		return err
 	}
 	if err := s.NotifyOfBinding(tx, &b, label); err != nil {
 		return err
