@@ -15,6 +15,7 @@ import (
 
 const (
 	newcomers       = 320 // in a round
+	newcomersInTurn = 64  // the programs take short turns, because a shared host changes speed within a round
 	newcomersAtOnce = 16
 )
 
@@ -43,39 +44,62 @@ func compareNewcomers(b *testing.B, programs map[string]string, engine, liveTall
 			b.Logf("the database's processor time cannot be measured, so no sum is reported: %v", err)
 		}
 	}
-	var arms []func(round int)
-	figures := map[string][]float64{} // one value a round
+	var arms []*newcomerArm
 	for prefix, path := range programs {
 		for _, homes := range []int{500, 5000} {
 			p := startProgram(b, path, dbtest.EmptyAddresses(b)[engine])
-			arms = append(arms, func(round int) {
-				for unit, value := range p.openVote(round, homes, liveTally).measureNewcomers(database) {
-					name := fmt.Sprintf("%s%d-%s", prefix, homes, unit)
-					figures[name] = append(figures[name], value)
-				}
-				b.ReportMetric(p.readMetric("process_resident_memory_bytes")/(1<<20), fmt.Sprint(prefix, homes, "-MiB"))
-			})
+			arms = append(arms, &newcomerArm{program: p, name: fmt.Sprint(prefix, homes, "-"), homes: homes})
 		}
 	}
+	figures := map[string][]float64{} // one value a round
 	for round := range rounds {
-		for _, i := range rand.Perm(len(arms)) {
-			arms[i](round)
+		for _, arm := range arms {
+			arm.vote = arm.openVote(round, arm.homes, liveTally)
+			arm.spent = spentSeconds{}
+		}
+		for first := 0; first < newcomers; first += newcomersInTurn {
+			for _, i := range rand.Perm(len(arms)) {
+				arms[i].takeTurn(first, database)
+			}
+		}
+		for _, arm := range arms {
+			for unit, value := range arm.spent.toFigures(database != "") {
+				figures[arm.name+unit] = append(figures[arm.name+unit], value)
+			}
+			b.ReportMetric(arm.readMetric("process_resident_memory_bytes")/(1<<20), arm.name+"MiB")
 		}
 	}
 	reportMedians(b, figures)
 	b.ReportMetric(median(divide(figures["5000-cpu-ms"], figures["500-cpu-ms"])), "cpu-5000/500")
 }
 
-// measureNewcomers runs one round and returns its figures by their units. Processor times are for one visit.
-func (v *openVote) measureNewcomers(database databaseProcess) map[string]float64 {
-	serverBefore := v.readMetric("process_cpu_seconds_total")
-	databaseBefore := database.readSeconds(v.b)
+// newcomerArm is one program with estates of one size.
+type newcomerArm struct {
+	*program
+	name  string // the prefix of its figures
+	homes int
+	vote  *openVote    // of this round
+	spent spentSeconds // in this round
+}
+
+// spentSeconds is the elapsed time, and the processor time of the server and of the database.
+type spentSeconds struct{ elapsed, server, database float64 }
+
+func (a *newcomerArm) takeTurn(first int, database databaseProcess) {
+	serverBefore := a.readMetric("process_cpu_seconds_total")
+	databaseBefore := database.readSeconds(a.b)
 	began := time.Now()
-	v.receiveNewcomers()
-	figures := map[string]float64{"residents/s": newcomers / time.Since(began).Seconds()}
-	figures["cpu-ms"] = (v.readMetric("process_cpu_seconds_total") - serverBefore) * 1000 / newcomers
-	if database != "" {
-		figures["db-cpu-ms"] = (database.readSeconds(v.b) - databaseBefore) * 1000 / newcomers
+	a.vote.receiveNewcomers(a.vote.owners[first : first+newcomersInTurn])
+	a.spent.elapsed += time.Since(began).Seconds()
+	a.spent.server += a.readMetric("process_cpu_seconds_total") - serverBefore
+	a.spent.database += database.readSeconds(a.b) - databaseBefore
+}
+
+// toFigures returns a round's figures by their units. Processor times are for one visit.
+func (s spentSeconds) toFigures(hasDatabase bool) map[string]float64 {
+	figures := map[string]float64{"residents/s": newcomers / s.elapsed, "cpu-ms": s.server * 1000 / newcomers}
+	if hasDatabase {
+		figures["db-cpu-ms"] = s.database * 1000 / newcomers
 		figures["sum-cpu-ms"] = figures["cpu-ms"] + figures["db-cpu-ms"]
 	}
 	return figures
@@ -145,13 +169,13 @@ func (p *program) openVote(round, homes int, liveTally string) *openVote {
 	return v
 }
 
-func (v *openVote) receiveNewcomers() {
+func (v *openVote) receiveNewcomers(owners []listedOwner) {
 	var next atomic.Int64
 	var group sync.WaitGroup
 	for range newcomersAtOnce {
 		group.Go(func() {
-			for i := next.Add(1); i <= newcomers && !v.b.Failed(); i = next.Add(1) {
-				if err := v.visit(v.owners[i]); err != nil {
+			for i := next.Add(1); i <= int64(len(owners)) && !v.b.Failed(); i = next.Add(1) {
+				if err := v.visit(owners[i-1]); err != nil {
 					v.b.Error(err)
 				}
 			}
