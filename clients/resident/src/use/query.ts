@@ -11,6 +11,10 @@ interface Kept<T> {
   data: T
 }
 const fresh = 5000 // milliseconds in which the page before has just asked the same
+const started = Date.now() // `answered` knows of no write before this
+
+/** freshSince is the time from which an answer needs no second request. */
+const freshSince = (): number => Math.max(started, answered.value, Date.now() - fresh)
 
 /** keepSeen keeps an answer for the page that shows it next. */
 export function keepSeen(name: string, data: unknown): void {
@@ -25,7 +29,7 @@ const underWay = new Map<string, { since: number; answer: Promise<unknown> }>()
 /** loadOnce joins a request of the same name that began after the last write, such as a page's and its button's. */
 function loadOnce<T>(name: string, load: () => Promise<T>): Promise<T> {
   const running = underWay.get(name)
-  if (running && running.since > Math.max(answered.value, Date.now() - fresh)) return running.answer as Promise<T>
+  if (running && running.since > freshSince()) return running.answer as Promise<T>
   const answer = load()
   const forget = () => underWay.get(name)?.answer === answer && underWay.delete(name)
   underWay.set(name, { since: Date.now(), answer })
@@ -60,7 +64,7 @@ export function useQuery<T>(name: () => string, load: () => Promise<T>, { follow
     const last = readStored<Kept<T>>('seen.' + name())
     if (last) [data.value, at.value] = [last.data, last.at]
     asked = true
-    if (!last || last.at < Math.max(answered.value, Date.now() - fresh)) await takeAnswer(() => loadOnce(name(), load))
+    if (!last || last.at < freshSince()) await takeAnswer(() => loadOnce(name(), load))
     else noteCurrentPage()
   }
   onUnmounted(watch(answered, () => asked && followsWrites && refresh()))
