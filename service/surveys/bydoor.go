@@ -36,13 +36,24 @@ const answersByDoor = `SELECT e.name AS estate, p.label AS door, r.id, r.relatio
 r.answered_at, h.property_id, p.estate_id, h.danger_at
 FROM survey_homes h JOIN properties p ON p.id = h.property_id JOIN estates e ON e.id = p.estate_id
 JOIN buildings b ON b.id = p.building_id JOIN units u ON u.id = p.unit_id
-LEFT JOIN survey_responses r ON r.survey_id = h.survey_id AND r.property_id = h.property_id
+LEFT JOIN survey_responses r%s ON r.survey_id = h.survey_id AND r.property_id = h.property_id
 WHERE h.survey_id = ? ORDER BY e.name, e.id, b.sort_key, u.sort_key, p.sort_key, p.id, r.id`
 
 type doorAnswer struct {
 	model.SurveyResponse
 	Estate, Door string
 	DangerAt     *time.Time
+}
+
+// readDoorAnswers returns a survey's homes in walking order, once for each response or else once without one.
+func (s *Service) readDoorAnswers(db *gorm.DB, surveyID string) ([]doorAnswer, error) {
+	// SQLite would otherwise read all of the survey's responses for each home.
+	query := fmt.Sprintf(answersByDoor, s.DB.ForceIndex("survey_responses_property"))
+	var doors []doorAnswer
+	if err := db.Raw(query, surveyID).Scan(&doors).Error; err != nil {
+		return nil, fmt.Errorf("read the doors of survey %s: %w", surveyID, err)
+	}
+	return doors, nil
 }
 
 // isReadByDoor reports whether the form has told residents that their answers are read by door.
@@ -81,9 +92,9 @@ func (s *Service) ExportByDoor(ctx context.Context, caller model.Caller, v *mode
 			heads = append(heads, document.Head{Name: number + " " + q.Title(), Width: 28})
 		}
 	}
-	var doors []doorAnswer
-	if err := s.DB.Read(ctx).Raw(answersByDoor, v.ID).Scan(&doors).Error; err != nil {
-		return fmt.Errorf("read the doors of survey %s: %w", v.ID, err)
+	doors, err := s.readDoorAnswers(s.DB.Read(ctx), v.ID)
+	if err != nil {
+		return err
 	}
 	from, err := identity.Maker(s.DB.Read(ctx), s.Vault, caller.ID, s.Now())
 	if err != nil {

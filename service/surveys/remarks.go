@@ -2,7 +2,6 @@ package surveys
 
 import (
 	"context"
-	"fmt"
 	"slices"
 	"strings"
 	"time"
@@ -94,9 +93,9 @@ func (s *Service) ListRemarks(ctx context.Context, caller model.Caller, v *model
 func (s *Service) readRemarks(db *gorm.DB, v *model.Survey, questions []opinion.Question,
 	waiting map[string][]WaitingForm) ([]Remark, error) {
 	graded := findGraded(questions)
-	var doors []doorAnswer
-	if err := db.Raw(answersByDoor, v.ID).Scan(&doors).Error; err != nil {
-		return nil, fmt.Errorf("read the doors of survey %s: %w", v.ID, err)
+	doors, err := s.readDoorAnswers(db, v.ID)
+	if err != nil {
+		return nil, err
 	}
 	var all []Remark
 	for _, d := range doors {
@@ -107,7 +106,6 @@ func (s *Service) readRemarks(db *gorm.DB, v *model.Survey, questions []opinion.
 			}
 		}
 		var answers opinion.Answers
-		var err error
 		if d.ID != "" {
 			if answers, err = s.answersOf(&d.SurveyResponse); err != nil {
 				return nil, err
