@@ -1,5 +1,6 @@
 // The office's API without a browser, to set a scene.
 import { BASE } from '../browser.mjs'
+import { fetchWithinLimit } from '../fetch.mjs'
 
 /** Logs in as the demo's account of a role and gives the token. */
 export async function logIn(role) {
@@ -11,7 +12,8 @@ export async function logIn(role) {
 /** Calls the API: the answer's JSON, or the bytes of a file. */
 export async function call(token, method, path, body) {
   const headers = { 'Content-Type': 'application/json', ...(token && { Authorization: 'Bearer ' + token }) }
-  const answer = await fetch(BASE + '/api/v1/staff' + path, { method, headers, body: body && JSON.stringify(body) })
+  const request = { method, headers, body: body && JSON.stringify(body) }
+  const answer = await fetchWithinLimit(BASE + '/api/v1/staff' + path, request)
   if (!answer.ok) throw new Error(`${method} ${path}: ${answer.status} ${await answer.text()}`)
   return answer.headers.get('Content-Type')?.includes('json') ? answer.json() : answer.arrayBuffer()
 }

@@ -1,13 +1,14 @@
 // People and homes of the demo, as the journeys of the phone need them.
 import { after } from 'node:test'
 import { dayAhead } from '../dates.mjs'
+import { fetchWithinLimit } from '../fetch.mjs'
 
 export const BASE = process.env.BASE
 export const api = BASE + '/api/v1'
 const password = 'Gong-Di-2026'
 
 export async function ask(method, path, body, token) {
-  const answer = await fetch(path.startsWith('/_') ? BASE + path : api + path, {
+  const answer = await fetchWithinLimit(path.startsWith('/_') ? BASE + path : api + path, {
     method,
     headers: { 'Content-Type': 'application/json', ...(token ? { Authorization: 'Bearer ' + token } : {}) },
     body: body && JSON.stringify(body),
