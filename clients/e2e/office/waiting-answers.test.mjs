@@ -156,7 +156,9 @@ test('a closed poll and its row on the board lead to the list instead of the res
   assert.equal(await page.getByRole('button', { name: '出结果' }).count(), 0)
   await inspect(page, 'waiting-closed')
   await at('community', '/today')
-  await page.locator('a[href$="#/waiting-answers"]').click()
+  const task = page.locator('a[href$="#/waiting-answers"]')
+  await task.click()
+  await task.waitFor({ state: 'detached' }) // 今日待办 has rows for the estate too
   await rowOf(page, place.name).waitFor()
   await at('community', '/estates')
   await rowOf(page, place.name).waitFor()

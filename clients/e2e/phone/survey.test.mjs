@@ -103,9 +103,13 @@ test('without a connection a remark shows the general numbers, and its danger on
   await p.tap('交上去')
   for (const words of ['还没有交上去', '打 119']) await p.sees(words)
   await savePicture(p.page, 'survey-danger-offline')
-  await p.page.unroute('**/api/v1/**')
+  // The line comes back with her second try. Any sooner, the reading that follows a pause in typing could overtake it.
+  await p.page.route('**/response', async (route) => {
+    await p.page.unroute('**/api/v1/**')
+    await route.continue()
+  })
   await p.tap('再试一次')
-  await p.sees('把这件事反映给社区')
+  for (const words of ['问卷交好了', '把这件事反映给社区']) await p.sees(words)
 })
 
 test('the long survey takes 15 taps from the home screen and back, and its scale fits one screen', async (t) => {
