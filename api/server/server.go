@@ -71,7 +71,7 @@ import (
 )
 
 // Version is what this program calls itself.
-const Version = "0.6.0"
+const Version = "0.7.0"
 
 // Options are what a server stands on.
 type Options struct {
