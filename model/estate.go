@@ -176,6 +176,8 @@ type Owner struct {
 	Address           string // encrypted; where letters reach them (通讯地址)
 	ShareNum          int64  // 0/0 when shares are not known
 	ShareDen          int64
+
+	PhoneEnteredAt *time.Time // when staff gave her this number; nil if it came with the home's first import
 }
 
 // OwnerKind tells a person from an organisation.

@@ -46,6 +46,9 @@ type Binding struct {
 	DigitsOwnerID  string // the owner whose document ends with them, whatever the name
 
 	AnsweredAt *time.Time // when the request was passed or refused; unlike DecidedAt, it stays when the binding ends
+
+	PhoneEnteredAt *time.Time // the Owner.PhoneEnteredAt of the listed number that verified it
+	WasReopened    bool       // a change of owners once sent it back for verification
 }
 
 // BindingTry is a wrong try at the owners of a home.

@@ -21,6 +21,7 @@ func (s *Server) checkHooks() error {
 		"Lifts.Pledges":              s.Lifts.Pledges != nil,
 		"Lifts.TextOwners":           s.Lifts.TextOwners != nil,
 		"Notices.ListConcerns":       s.Notices.ListConcerns != nil,
+		"Registry.NumbersChanged":    s.Registry.NumbersChanged != nil,
 		"Registry.OwnerBound":        s.Registry.OwnerBound != nil,
 		"Registry.RequestChanged":    s.Registry.RequestChanged != nil,
 		"Registry.Voted":             s.Registry.Voted != nil,

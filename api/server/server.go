@@ -204,6 +204,7 @@ func (s *Server) addRegister(o Options) {
 		Endings:     s.Endings,
 	}
 	s.Imports, s.Bindings = &importing.Service{Service: s.Registry}, &binding.Service{Service: s.Registry}
+	s.Registry.NumbersChanged = s.Bindings.MatchAgain
 	s.Representations = &representation.Service{Service: s.Bindings}
 }
 

@@ -309,7 +309,9 @@ CREATE TABLE bindings (
   digits_compared INT NOT NULL DEFAULT 0,
   digits_owner_id VARCHAR(26) NOT NULL DEFAULT '',
   answered_at DATETIME(3) NULL,
-  to_answer BOOLEAN NOT NULL DEFAULT FALSE
+  to_answer BOOLEAN NOT NULL DEFAULT FALSE,
+  phone_entered_at DATETIME(3) NULL,
+  was_reopened BOOLEAN NOT NULL DEFAULT FALSE
 );
 CREATE INDEX bindings_decided ON bindings (status, decided_at);
 CREATE INDEX bindings_listed ON bindings (estate_id, status, until_at, created_at, id);
@@ -1659,7 +1661,8 @@ CREATE TABLE owners (
   document_end_index VARCHAR(64),
   document_kind VARCHAR(20) NOT NULL DEFAULT '',
   address VARCHAR(1700) NOT NULL DEFAULT '',
-  old_tail_index VARCHAR(64) NOT NULL DEFAULT ''
+  old_tail_index VARCHAR(64) NOT NULL DEFAULT '',
+  phone_entered_at DATETIME(3) NULL
 );
 CREATE INDEX owners_document_end ON owners (document_end_index);
 CREATE INDEX owners_name ON owners (name_index);

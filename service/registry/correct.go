@@ -91,7 +91,13 @@ func (s *Service) changeHome(ctx context.Context, caller model.Caller, dryRun bo
 		if err != nil {
 			return nil, err
 		}
-		sentences, err = s.StoreChange(ctx, tx, caller, r)
+		if sentences, err = s.StoreChange(ctx, tx, caller, r); err != nil {
+			return nil, err
+		}
+		verified, err := s.NumbersChanged(ctx, tx, caller, ListChangedNumbers(r))
+		if len(verified) > 0 {
+			sentences = append(sentences, fmt.Sprintf("%d 份待核实的申请，微信确认的号码与名册相符，随即通过并通知本人", len(verified)))
+		}
 		return nil, err
 	})
 	return sentences, err

@@ -83,6 +83,14 @@ func setMark(tx *gorm.DB, row any, on bool) (err error) {
 const HasWrongNumber = "EXISTS (SELECT 1 FROM wrong_numbers w WHERE w.owner_id = o.id " +
 	"AND w.phone_index = o.phone_index)"
 
+// IsNumberWrong reports whether an owner's listed number is known to be somebody else's, and so proves nothing.
+func IsNumberWrong(db *gorm.DB, ownerID string) (wrong bool, _ error) {
+	if err := db.Raw("SELECT "+HasWrongNumber+" FROM owners o WHERE o.id = ?", ownerID).Scan(&wrong).Error; err != nil {
+		return false, fmt.Errorf("read the marks of owner %s: %w", ownerID, err)
+	}
+	return wrong, nil
+}
+
 // EraseWrongNumbers erases the marks of owners.
 var EraseWrongNumbers = store.DeleteRows("wrong_numbers").By("owner_id")
 

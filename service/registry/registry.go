@@ -39,6 +39,9 @@ type Service struct {
 	OwnerBound func(tx *gorm.DB, b *model.Binding) error
 	// RequestChanged runs in the transaction that replaces, decides or ends a request for a home.
 	RequestChanged func(tx *gorm.DB, bindingID string) error
+	// NumbersChanged runs once a transaction has stored all its changes to owners, with their ListChangedNumbers.
+	// It verifies the pending requests that these numbers prove, and returns their homes.
+	NumbersChanged func(ctx context.Context, tx *gorm.DB, caller model.Caller, phones []string) ([]string, error)
 	// BuiltUntil is the last year of completion within the scope of the
 	// renovation; zero is what the importer takes by itself.
 	BuiltUntil int

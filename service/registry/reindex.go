@@ -92,7 +92,9 @@ func (s *Service) reindexHome(tx *gorm.DB, home model.Property, owners []model.O
 	}
 	state.standardizeOwners()
 	for i, p := range state.Owners {
-		owners[i] = s.sealOwner(p, home.ID, owners[i].Position)
+		stored := owners[i]
+		owners[i] = s.sealOwner(p, home.ID, stored.Position)
+		owners[i].PhoneEnteredAt = stored.PhoneEnteredAt
 	}
 	if err := UpdateRows(tx, owners); err != nil {
 		return err

@@ -30,7 +30,9 @@ func (s *Service) ReviseHome(r *Revision) (err error) {
 			r.After.Owners[i].FromOldNumber = was.FromOldNumber
 		}
 	}
+	stored := r.Owners
 	r.Owners = s.CloseHome(&r.Property, r.After)
+	s.dateNumbers(r.Owners, stored)
 	for i := range r.Owners { // new ones have their ids now
 		r.After.Owners[i].ID = r.Owners[i].ID
 	}

@@ -49,7 +49,7 @@ func (s *Service) NameBinding(b *model.Binding) (string, error) {
 const (
 	endByOffice = "UPDATE bindings SET status = 'ended', ending_id = ?, decided_by = ?, decided_at = ? WHERE id = ?"
 	reopenTies  = `UPDATE bindings SET status = 'pending', owner_id = '', proof = '', representation_id = '',
-until_at = NULL, decided_by = '', decided_at = NULL WHERE id IN ?`
+until_at = NULL, decided_by = '', decided_at = NULL, was_reopened = 1 WHERE id IN ?`
 	endRepresentations = "UPDATE representations SET status = 'ended', ended_at = ?, reason = ? WHERE id IN ?"
 	bindAgain          = `UPDATE bindings SET status = ?, owner_id = ?, proof = ?, representation_id = ?, until_at = ?,
 decided_by = ?, decided_at = ?, ending_id = '' WHERE id = ?`

@@ -36,6 +36,7 @@ type reportBody struct {
 	RevertedAt *time.Time                `json:"reverted_at,omitempty"`
 	ExpiresAt  *time.Time                `json:"expires_at,omitempty" doc:"until when a dry run can be applied by its id"`
 	Votes      []stayingVote             `json:"votes_unchanged,omitempty" doc:"after other owners were stored: votes under way that still belong to whoever owned the homes when the roll was published"`
+	Verified   int                       `json:"requests_verified,omitempty" doc:"pending requests that the list's numbers verified; none in a dry run"`
 }
 
 // importBody is one import in the list of them.
@@ -265,6 +266,6 @@ func reportOf(r importing.Report) reportBody {
 	return reportBody{
 		ID: r.ID, Rows: r.Rows, Valid: r.Valid, Incomplete: r.Incomplete, Errors: r.Errors, Warnings: r.Warnings,
 		Estates: r.Estates, Changes: r.Changes, Applied: r.Applied, ExpiresAt: r.ExpiresAt, Duplicates: r.Duplicates,
-		Sheets: r.Sheets, NonOwners: r.NonOwners,
+		Sheets: r.Sheets, NonOwners: r.NonOwners, Verified: r.Verified,
 	}
 }

@@ -89,6 +89,7 @@ func (s *Service) bindOwnedHome(tx *gorm.DB, home *ownedHome) (Bound, error) {
 	if because == "" {
 		b.Status = model.BindingVerified
 		b.Proof = source.Proof
+		b.PhoneEnteredAt = source.PhoneEnteredAt
 		b.OwnerID = home.OwnerID
 		b.DecidedAt = &b.CreatedAt
 	}

@@ -1,8 +1,6 @@
 package binding
 
 import (
-	"fmt"
-
 	"gorm.io/gorm"
 
 	"gongdi/internal/store"
@@ -35,13 +33,14 @@ func (s *Service) judgeClaim(tx *gorm.DB, c claim) (*model.Binding, PendingBecau
 		return b, NothingMatched, s.insertTry(tx, c.residentID, c.PropertyID)
 	}
 	if proof == model.ProofRosterPhone {
-		if because, err := s.checkPhoneProof(tx, c, owner); err != nil || because != "" {
+		if because, err := s.checkPhoneProof(tx, c, owner.ID); err != nil || because != "" {
 			return b, because, err
 		}
+		b.PhoneEnteredAt = owner.PhoneEnteredAt
 	}
 	b.Proof, b.Status, b.DecidedAt = proof, model.BindingVerified, &now
 	if c.Relation == model.RelationOwner {
-		b.OwnerID = owner
+		b.OwnerID = owner.ID
 	}
 	return b, "", nil
 }
@@ -63,27 +62,18 @@ func (s *Service) checkPhoneProof(tx *gorm.DB, c claim, ownerID string) (Pending
 	if waits, err := s.needsClerk(c, true); err != nil || waits {
 		return ForCommunity, err
 	}
-	if wrong, err := hasWrongNumber(tx, ownerID); err != nil || wrong {
+	if wrong, err := registry.IsNumberWrong(tx, ownerID); err != nil || wrong {
 		return ForCommunity, err
 	}
 	return "", nil
 }
 
-// hasWrongNumber reports whether an owner's listed number is known to be somebody else's, and so proves nothing.
-func hasWrongNumber(tx *gorm.DB, ownerID string) (wrong bool, _ error) {
-	err := tx.Raw("SELECT "+registry.HasWrongNumber+" FROM owners o WHERE o.id = ?", ownerID).Scan(&wrong).Error
-	if err != nil {
-		return false, fmt.Errorf("read the marks of owner %s: %w", ownerID, err)
-	}
-	return wrong, nil
-}
-
 // matchOwner compares a claim with each living owner of the home; the stronger proof goes first.
 // It notes in b whose digits were given, for the clerk.
-func (s *Service) matchOwner(tx *gorm.DB, c claim, b *model.Binding) (ownerID string, proof model.Proof, err error) {
+func (s *Service) matchOwner(tx *gorm.DB, c claim, b *model.Binding) (owner *model.Owner, proof model.Proof, _ error) {
 	owners, err := registry.ReadLivingOwners(tx, c.PropertyID)
 	if err != nil {
-		return "", model.ProofNone, err
+		return nil, model.ProofNone, err
 	}
 	name := s.NameIndex(c.Name)
 	phone := s.Vault.Index(registry.OwnerPhoneField, c.phone)
@@ -95,13 +85,14 @@ func (s *Service) matchOwner(tx *gorm.DB, c claim, b *model.Binding) (ownerID st
 		}
 		switch {
 		case c.Name == "" && phone != "" && o.PhoneIndex == phone:
-			return o.ID, model.ProofRosterPhone, nil
+			return &o, model.ProofRosterPhone, nil
 		case o.NameIndex != name:
 		case sameDigits:
-			return o.ID, model.ProofDocument, nil
+			return &o, model.ProofDocument, nil
 		case phone != "" && o.PhoneIndex == phone && proof == model.ProofNone:
-			ownerID, proof = o.ID, model.ProofRosterPhone
+			owner = &o
+			proof = model.ProofRosterPhone
 		}
 	}
-	return ownerID, proof, nil
+	return owner, proof, nil
 }

@@ -106,7 +106,11 @@ func (s *Service) ApplyMending(r *endings.Run) error {
 	b.OwnerID = plan.revision.Owners[plan.position].ID
 	text := fmt.Sprintf(textListed, plan.revision.Property.Label)
 	told := registry.NewNotification(registry.MessageVerified, b.ID, text)
-	return s.storeDecision(r.Ctx, r.Tx, r.Caller, b, told, SeenWords[plan.Seen])
+	if err := s.storeDecision(r.Ctx, r.Tx, r.Caller, b, told, SeenWords[plan.Seen]); err != nil {
+		return err
+	}
+	_, err = s.MatchAgain(r.Ctx, r.Tx, r.Caller, registry.ListChangedNumbers(plan.revision))
+	return err
 }
 
 // notifyOfMending tells the home's other bound owners of a correction. A sale sends its own messages.

@@ -146,7 +146,12 @@ func (s *Service) storeList(ctx context.Context, caller model.Caller, p *paper, 
 			report = e.unstoredReport()
 			return err
 		}
-		err := e.insertImport()
+		verified, err := s.NumbersChanged(ctx, tx, caller, e.changedNumbers)
+		if err != nil {
+			return err
+		}
+		e.report.Verified = len(verified)
+		err = e.insertImport()
 		report = e.report
 		return err
 	})
@@ -172,6 +177,8 @@ type entry struct {
 	matched      map[string]bool // ids of the stored homes that the list has, and of their stairwells and buildings
 	removed      removedRows
 	pastHoldings []*holding // what missing homes were before a clerk changed them
+
+	changedNumbers []string // of stored homes; they are matched when the whole list is stored
 }
 
 func (s *Service) newImport(ctx context.Context, tx *gorm.DB, caller model.Caller, p *paper, o ImportOptions) *entry {

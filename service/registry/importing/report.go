@@ -42,6 +42,8 @@ type Report struct {
 	ExpiresAt  *time.Time           `json:"expires_at,omitempty"`  // of a dry run: until when it can be applied
 	Dated      []string             `json:"dated,omitempty"`       // stored estates whose year of completion the list was first to say
 	DatedYears []int                `json:"dated_years,omitempty"` // those years; earlier releases did not store them
+
+	Verified int `json:"requests_verified,omitempty"` // pending requests that the list's numbers verified
 }
 
 // EstateFigures are those of one estate in the list as it is stored

@@ -65,6 +65,7 @@ func (s *siteEntry) updateHomes(lines []match) error {
 	if _, err := s.ChangeOwners(s.ctx, s.tx, s.caller, revisions); err != nil {
 		return err
 	}
+	s.changedNumbers = append(s.changedNumbers, registry.ListChangedNumbers(revisions...)...)
 	return s.saveRevisions(revisions)
 }
 

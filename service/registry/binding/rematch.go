@@ -1,0 +1,113 @@
+package binding
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+
+	"gorm.io/gorm"
+
+	"gongdi/model"
+	"gongdi/service/registry"
+)
+
+const (
+	requestsAsOwner = `SELECT id, resident_id FROM bindings WHERE resident_id IN ? AND +status = 'pending'
+AND +relation = 'owner' ORDER BY property_id, id`
+	// A rejection's reason stays when the resident removes the request.
+	setbacksAtHome = `SELECT COUNT(*) > 0 FROM bindings WHERE resident_id = ? AND property_id = ?
+AND (was_reopened = 1 OR status = 'rejected' OR reason <> '')`
+
+	groundsListedNumber = "微信确认的号码与名册上新登记的相符"
+)
+
+// MatchAgain verifies the pending requests as owner whose accounts have one of some numbers, confirmed by WeChat, if
+// the list now proves them. It returns the homes of those requests. A miss changes nothing and counts as no try.
+// The caller has stored all of its changes to the list.
+func (s *Service) MatchAgain(ctx context.Context, tx *gorm.DB, caller model.Caller,
+	phones []string) (homes []string, _ error) {
+	for some := range slices.Chunk(phones, registry.BatchSize) {
+		accounts, err := s.Identity.FindByPhones(tx, some)
+		if err != nil {
+			return nil, err
+		}
+		if len(accounts) == 0 {
+			continue
+		}
+		var requests []model.Binding
+		if err := tx.Raw(requestsAsOwner, slices.Collect(maps.Keys(accounts))).Scan(&requests).Error; err != nil {
+			return nil, fmt.Errorf("find the requests of %d accounts: %w", len(accounts), err)
+		}
+		for _, request := range requests {
+			home, err := s.verifyByNumber(ctx, tx, caller, request.ID, accounts[request.ResidentID])
+			if err != nil {
+				return nil, err
+			}
+			if home != "" {
+				homes = append(homes, home)
+			}
+		}
+	}
+	return homes, nil
+}
+
+// verifyByNumber returns the id of the request's home if it has verified the request.
+func (s *Service) verifyByNumber(ctx context.Context, tx *gorm.DB, caller model.Caller,
+	bindingID, phone string) (string, error) {
+	b, home, err := s.holdCase(tx, bindingID)
+	if err != nil || b.Status != model.BindingPending || home.RetiredAt != nil {
+		return "", err
+	}
+	owner, err := s.findProvenOwner(tx, b, phone)
+	if err != nil || owner == nil {
+		return "", err
+	}
+	b.Status = model.BindingVerified
+	b.Proof = model.ProofRosterPhone
+	b.OwnerID = owner.ID
+	b.Phone = s.Vault.Seal(registry.BoundPhoneField, phone)
+	b.PhoneEnteredAt = owner.PhoneEnteredAt
+	b.DecidedAt = new(s.Now())
+	b.AnsweredAt = b.DecidedAt
+	told := registry.NewNotification(registry.MessageVerified, b.ID, fmt.Sprintf(textVerified, home.Label))
+	return home.ID, s.storeDecision(ctx, tx, caller, b, told, groundsListedNumber)
+}
+
+// findProvenOwner returns the owner whom a confirmed number proves the applicant to be. It returns nil wherever Bind
+// would leave her to the clerk, and also if her account was refused or reopened at this home or the list has the
+// number under another name: she did not tap this time, so nobody is there to notice a mistake.
+func (s *Service) findProvenOwner(tx *gorm.DB, b *model.Binding, phone string) (_ *model.Owner, err error) {
+	c := claim{BindRequest: BindRequest{PropertyID: b.PropertyID, Relation: b.Relation}, residentID: b.ResidentID,
+		phone: phone}
+	if c.Name, err = s.Vault.Reveal(registry.BoundNameField, b.Name); err != nil {
+		return nil, fmt.Errorf("read binding %s: %w", b.ID, err)
+	}
+	owner, proof, err := s.matchOwner(tx, c, &model.Binding{}) // the request keeps what its digits matched
+	if err != nil || proof == model.ProofNone {
+		return nil, err
+	}
+	var hadSetback bool
+	if err := tx.Raw(setbacksAtHome, b.ResidentID, b.PropertyID).Scan(&hadSetback).Error; err != nil {
+		return nil, fmt.Errorf("read the earlier requests beside binding %s: %w", b.ID, err)
+	}
+	others, err := registry.ListOtherHolders(tx, owner)
+	if err != nil || hadSetback || len(others) > 0 {
+		return nil, err
+	}
+	if c.home, err = s.readHomeBindings(tx, b.ResidentID, b.PropertyID); err != nil {
+		return nil, err
+	}
+	because, err := s.checkMatching(tx, c)
+	if errors.Is(err, ErrTooManyTries) {
+		return nil, nil
+	}
+	if err != nil || because != "" {
+		return nil, err
+	}
+	if because, err = s.checkPhoneProof(tx, c, owner.ID); err != nil || because != "" {
+		return nil, err
+	}
+	return owner, nil
+}

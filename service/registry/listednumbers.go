@@ -1,0 +1,57 @@
+package registry
+
+import (
+	"fmt"
+	"slices"
+
+	"gorm.io/gorm"
+
+	"gongdi/model"
+	rule "gongdi/model/rule/roster"
+)
+
+// ListChangedNumbers returns the mobile numbers that revisions give to an owner, take from one, or list under a new
+// name. A number that leaves matters too: it may have blocked a request at another home.
+func ListChangedNumbers(revisions ...*Revision) (phones []string) {
+	addMissing := func(from, in HomeState) {
+		for _, p := range from.Owners {
+			other, _ := in.findOwner(p.ID)
+			isSame := other.Phone == p.Phone && other.Name == p.Name
+			if !isSame && rule.IsMobile(p.Phone) {
+				phones = append(phones, p.Phone)
+			}
+		}
+	}
+	for _, r := range revisions {
+		addMissing(r.After, r.Before)
+		addMissing(r.Before, r.After)
+	}
+	return phones
+}
+
+// dateNumbers sets when each of a revised home's owners got her number. Stored are the rows before the revision.
+func (s *Service) dateNumbers(revised, stored []model.Owner) {
+	for i := range revised {
+		o := &revised[i]
+		at := slices.IndexFunc(stored, func(was model.Owner) bool { return was.ID == o.ID && was.PhoneIndex == o.PhoneIndex })
+		if at >= 0 {
+			o.PhoneEnteredAt = stored[at].PhoneEnteredAt
+		} else if o.PhoneIndex != "" {
+			o.PhoneEnteredAt = new(s.Now())
+		}
+	}
+}
+
+// NumberHolder is a home that lists a number.
+type NumberHolder struct{ Label, Estate, AreaCode string }
+
+// ListOtherHolders returns the homes that list an owner's number under another name, in any estate.
+func ListOtherHolders(db *gorm.DB, o *model.Owner) (homes []NumberHolder, _ error) {
+	const query = `SELECT p.label, e.name AS estate, e.area_code FROM owners o
+CROSS JOIN properties p ON p.id = o.property_id CROSS JOIN estates e ON e.id = p.estate_id
+WHERE o.phone_end_index = ? AND o.phone_index = ? AND o.name_index <> ? AND ` + Living + " ORDER BY p.id"
+	if err := db.Raw(query, o.PhoneEndIndex, o.PhoneIndex, o.NameIndex).Scan(&homes).Error; err != nil {
+		return nil, fmt.Errorf("find who else has the number of owner %s: %w", o.ID, err)
+	}
+	return homes, nil
+}
