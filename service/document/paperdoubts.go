@@ -21,6 +21,7 @@ type PaperDoubts struct {
 	Accepted       int64  // answers from phones that count because a clerk accepted them
 	ByInvolved     int    // let stand by two people, for want of an impartial one
 	PhoneAnswers   string // what became of waiting answers; empty without any
+	LateNumbers    int    // phone ballots that rest on a number which staff entered after the publication
 	Challenges     []string
 	LastStruckOn   quantity.Date // of those struck later
 }
@@ -36,6 +37,14 @@ func (r *Result) describeStaffPapers() string {
 		p.Counted, p.Unscanned, p.Replaced, p.AllDenied)
 }
 
+// DescribeLateNumbers words PaperDoubts.LateNumbers. It is empty for none, because earlier releases did not record them.
+func DescribeLateNumbers(ballots int) string {
+	if ballots == 0 {
+		return ""
+	}
+	return fmt.Sprintf("手机票中有%d张，是凭表决发布后工作人员登记的电话核实身份的。", ballots)
+}
+
 func (r *Result) listDoubts() []fact {
 	p := r.Doubts
 	var facts []fact
@@ -49,6 +58,9 @@ func (r *Result) listDoubts() []fact {
 	}
 	if p.PhoneAnswers != "" {
 		facts = append(facts, fact{"手机作答", p.PhoneAnswers})
+	}
+	if p.LateNumbers > 0 {
+		facts = append(facts, fact{"登记电话", DescribeLateNumbers(p.LateNumbers)})
 	}
 	if p.ByInvolved > 0 {
 		facts = append(facts, fact{"核实人员", fmt.Sprintf("有%d张存疑的票，因街道没有未参与录入、核对的人员，由两名工作人员共同认定有效。", p.ByInvolved)})

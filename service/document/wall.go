@@ -288,7 +288,8 @@ func (r *Result) listPeculiarities() (notes []string) {
 }
 
 func (w wall) footText() string {
-	text := w.r.describeStaffPapers() + "参与、无效的占比以名册为基数，其余以参与为基数。业主认为决定侵害其合法权益或者违反法定程序的，" +
+	text := w.r.describeStaffPapers() + DescribeLateNumbers(w.r.Doubts.LateNumbers)
+	text += "参与、无效的占比以名册为基数，其余以参与为基数。业主认为决定侵害其合法权益或者违反法定程序的，" +
 		"可以自知道或者应当知道之日起一年内请求人民法院撤销。"
 	text += w.r.doorListText() + "全文、分项统计、完整指纹和核验方法见附件，可向召集人查阅。"
 	if w.r.Telephone != "" {

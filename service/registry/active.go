@@ -31,6 +31,10 @@ const ActiveBindingsNow = "(SELECT b.* FROM bindings b WHERE " + activeUntil + "
 const ActiveBindingsOfOne = `(SELECT b.property_id, b.estate_id, b.relation, b.owner_id
 FROM bindings b /*! FORCE INDEX (bindings_resident) */ WHERE ` + ActiveBinding + " AND b.resident_id = ?)"
 
+// NumberProofs stands for a table of who was verified at which home by a listed number, and when staff entered that
+// number. It includes bindings that have ended, so it gives no right.
+const NumberProofs = "(SELECT property_id, resident_id, phone_entered_at AS entered_at FROM bindings)"
+
 // IsUnlisted is the condition on a binding, given by its alias, that a clerk has passed it as an owner's and that it
 // is linked to nobody on the list. Only a representative's binding has a term.
 func IsUnlisted(alias string) string {

@@ -84,6 +84,9 @@ func readPaperDoubts(db *gorm.DB, m *model.Motion) (document.PaperDoubts, error)
 	}
 	p.PhoneAnswers = phoned.Describe()
 	p.Accepted = phoned.Counted
+	if p.LateNumbers, _, err = findLateNumbers(db, m); err != nil {
+		return p, err
+	}
 	var doubts []model.Doubt
 	if err := db.Raw(doubtsOfVote, m.ID).Scan(&doubts).Error; err != nil {
 		return p, fmt.Errorf("read the doubts of motion %s: %w", m.ID, err)

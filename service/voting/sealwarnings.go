@@ -17,6 +17,7 @@ func (s *Service) ListSealWarnings(ctx context.Context, m *model.Motion) (warnin
 	for _, check := range []func(context.Context, *model.Motion) ([]OpenMatter, error){
 		s.checkWaitingAnswers,
 		s.checkUnentered, s.CheckReceiptLog, s.checkRestoredHomes, s.checkStaffPapers, s.checkLatePapers,
+		s.checkLateNumbers,
 	} {
 		found, err := check(ctx, m)
 		if err != nil {
