@@ -644,6 +644,8 @@ var who = map[string]string{
 	"GET /api/v1/staff/properties/{id}":                                               "street community",
 	"PATCH /api/v1/staff/properties/{id}":                                             "street community",
 	"POST /api/v1/staff/estates/{id}/properties":                                      "street community",
+	"GET /api/v1/staff/estates/{id}/phone-sheet.pdf":                                  "street community",
+	"POST /api/v1/staff/properties/{id}/owner-phone":                                  "street community",
 	"PATCH /api/v1/staff/properties/{id}/contacts":                                    "street community",
 	"PATCH /api/v1/staff/properties/{id}/number-marks":                                "street community",
 	"POST /api/v1/staff/motions/{id}/voters/{voter_id}/occupancy":                     "street community grid",

@@ -79,7 +79,7 @@ var Verbs = map[string]string{ //nolint:gosec // words of actions, no passwords
 	"take_back_visit": "收回走访", "take_export": "下载导出的文件", "telephone": "查看电话", "registry.telephone": "修改联系方式",
 	"tell_in_person": "当面告知", "tend": "处理没有送达的消息", "tie_motion": "对应表决", "unbar": "恢复代理", "unlink_wechat": "解绑微信",
 	"rename": "更名", "retire": "停用", "adopt_county": "成为县级管理员",
-	"transfer": "登记过户", "set_contacts": "登记居住情况和通讯地址",
+	"transfer": "登记过户", "phone_sheet": "打印上门登记电话表", "set_contacts": "登记居住情况和通讯地址",
 	"mark_wrong_number": "标记号码有误", "lift_wrong_number": "取消号码有误标记", "stop_sms": "登记不收短信", "allow_sms": "恢复接收短信",
 	"request": "提出申请", "grant_request": "同意申请", "refuse_request": "不同意申请",
 	"answer": "答复",

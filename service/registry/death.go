@@ -9,6 +9,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/vault"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/access"
@@ -73,6 +74,24 @@ func ReadLivingOwners(db *gorm.DB, propertyIDs ...string) (owners []model.Owner,
 		return nil, fmt.Errorf("read living owners: %w", err)
 	}
 	return owners, nil
+}
+
+// ReadLivingPeople decrypts the living owners of at most BatchSize homes, by home. Whoever shows them logs that.
+func ReadLivingPeople(db *gorm.DB, v *vault.Vault, propertyIDs []string) (map[string][]Person, error) {
+	owners, err := ReadLivingOwners(db, propertyIDs...)
+	if err != nil {
+		return nil, err
+	}
+	s := &Service{Vault: v}
+	people := map[string][]Person{}
+	for _, o := range owners {
+		p, err := s.openOwner(o)
+		if err != nil {
+			return nil, fmt.Errorf("read owner %s: %w", o.ID, err)
+		}
+		people[o.PropertyID] = append(people[o.PropertyID], p)
+	}
+	return people, nil
 }
 
 // ownedHome is a home with one of its owners.

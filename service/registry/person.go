@@ -60,6 +60,16 @@ func (s *Service) endDigests(p Person) (phone, document string) {
 	return phone, document
 }
 
+// PhoneEnd returns the last four digits of the person's number, without its extension; empty without a valid one.
+func (p Person) PhoneEnd() string {
+	phone, isValid := rule.CleanPhone(p.Phone)
+	if !isValid {
+		return ""
+	}
+	line, _, _ := strings.Cut(phone, "-")
+	return lastDigits(line, endLength)
+}
+
 // sealOwner makes the row of an owner.
 func (s *Service) sealOwner(p Person, propertyID string, position int) model.Owner {
 	o := model.Owner{

@@ -1,6 +1,7 @@
 package registry
 
 import (
+	"context"
 	"fmt"
 	"time"
 
@@ -8,6 +9,7 @@ import (
 	"gorm.io/gorm/clause"
 
 	"gongdi/internal/vault"
+	"gongdi/model"
 	rule "gongdi/model/rule/roster"
 )
 
@@ -39,6 +41,13 @@ func CountUnverifiable(db *gorm.DB, v *vault.Vault, homes clause.Expr, ownersOnl
 		}
 	}
 	return int64(len(all) - len(withMobile)), nil
+}
+
+// CountOwnersOffline counts the homes of an audience whose owners cannot vote, sign or pledge by phone until staff
+// collect a number or verify them. It leaves out parking spaces and storage rooms.
+func (s *Service) CountOwnersOffline(ctx context.Context, kind model.AudienceType, id string) (int64, error) {
+	homes := gorm.Expr(NotAccessory+" AND "+InAudience[kind], id)
+	return CountUnverifiable(s.DB.Read(ctx), s.Vault, homes, true, s.Now())
 }
 
 // HomesToVerify is a subquery of the homes of an estate with a pending request that was made only to answer.

@@ -62,6 +62,9 @@ type EstateResidents struct {
 	Pending     int64 `json:"pending" doc:"people whose request to bind waits for staff"`
 	Absent      int64 `json:"absent" doc:"homes that are let or empty"`
 	WrongNumber int64 `json:"wrong_number" doc:"homes with a living owner whose number is marked as wrong"`
+
+	ByPhone int64 `json:"by_phone" doc:"homes with a bound owner, or with a mobile or document number on the list; without parking spaces and storage rooms"`
+	Offline int64 `json:"offline" doc:"the other homes, whose owners cannot vote, sign or pledge by phone yet"`
 }
 
 const (
@@ -83,7 +86,9 @@ JOIN project_steps t ON t.project_id = p.id WHERE p.estate_id = @estate ORDER BY
 (SELECT COUNT(DISTINCT p.id) FROM wrong_numbers w CROSS JOIN owners o ON o.id = w.owner_id
   AND o.phone_index = w.phone_index CROSS JOIN properties p ON p.id = o.property_id
   WHERE p.estate_id = @estate AND p.retired_at IS NULL
-  AND NOT EXISTS (SELECT 1 FROM deaths d WHERE d.owner_id = o.id)) AS wrong_number`
+  AND NOT EXISTS (SELECT 1 FROM deaths d WHERE d.owner_id = o.id)) AS wrong_number,
+(SELECT COUNT(*) FROM properties p WHERE p.estate_id = @estate AND p.retired_at IS NULL
+  AND ` + registry.NotAccessory + `) AS by_phone`
 )
 
 // ReadRecords reads an estate's schemes, surveys and projects, and counts its residents.
@@ -97,6 +102,12 @@ func (s *Service) ReadRecords(ctx context.Context, at *Estate) (EstateRecords, e
 			return r, fmt.Errorf("read the records of estate %s: %w", at.ID, err)
 		}
 	}
+	offline, err := s.Registry.CountOwnersOffline(ctx, model.ToEstate, at.ID)
+	if err != nil {
+		return r, err
+	}
+	r.Residents.Offline = offline
+	r.Residents.ByPhone -= offline // the query counted all homes
 	for i, step := range r.Steps {
 		r.Steps[i].Words = project.ConfirmWords[step.Step]
 	}

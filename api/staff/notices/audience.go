@@ -17,6 +17,7 @@ func (h *handlers) registerAudience(a *api.API) {
 type audienceSize struct {
 	notices.Audience
 	Unverifiable int64 `json:"unverifiable_homes,omitempty" doc:"with survey_unit: the homes that such a survey asks and only a clerk can verify"`
+	Offline      int64 `json:"offline_homes,omitempty" doc:"with owners: the homes of the whole place whose owners cannot take part by phone yet"`
 }
 
 func (h *handlers) showAudience(ctx context.Context, in *struct {
@@ -24,6 +25,7 @@ func (h *handlers) showAudience(ctx context.Context, in *struct {
 	ID        string             `query:"id" required:"true" maxLength:"64"`
 	Buildings []string           `query:"building_ids,explode" maxItems:"100" doc:"of that estate"`
 	Unit      model.SurveyUnit   `query:"survey_unit" enum:"@survey_unit" doc:"of a survey of the whole place that needs verified homes"`
+	Owners    bool               `query:"owners" doc:"also count offline_homes"`
 }) (*api.Body[audienceSize], error) {
 	found, err := h.Notices.DescribeAudience(ctx, api.Caller(ctx), in.Type, in.ID, in.Buildings)
 	if err != nil {
@@ -32,6 +34,9 @@ func (h *handlers) showAudience(ctx context.Context, in *struct {
 	size := audienceSize{Audience: found}
 	if in.Unit != "" {
 		size.Unverifiable, err = h.Surveys.CountUnverifiable(ctx, api.Caller(ctx), in.Type, in.ID, in.Unit)
+	}
+	if in.Owners && err == nil {
+		size.Offline, err = h.Bindings.CountOwnersOffline(ctx, in.Type, in.ID)
 	}
 	return api.Answer(size), err
 }

@@ -14,6 +14,7 @@ func Register(a *api.API, s Services) {
 	h.registerEstates(a)
 	h.registerProperties(a)
 	h.registerContacts(a)
+	h.registerOwnerPhones(a)
 	h.registerPlaces(a)
 	h.registerHomeChanges(a)
 	h.registerBindings(a)

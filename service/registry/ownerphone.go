@@ -1,0 +1,205 @@
+package registry
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
+	"gongdi/model"
+	rule "gongdi/model/rule/roster"
+)
+
+// What typing an owner's number refuses.
+var (
+	ErrOwnerBound     = fault.New(fault.Conflict, "owner_bound", "这一户已有产权人绑定了手机。要改号码，请到房屋页面更正")
+	ErrNoPersonListed = fault.New(fault.Conflict, "no_person_listed",
+		"名册上这一户是单位的，或者没有在世的产权人姓名。请到房屋页面办理")
+	ErrPhoneListed = fault.New(fault.Conflict, "phone_listed", "名册上这位产权人已有别的号码，请确认是否换掉")
+
+	errNotMobile   = fault.InvalidField("body.phone", "请填 11 位手机号；座机请到房屋页面登记")
+	errNotOwnEntry = fault.InvalidField("body.take_back", "只能撤回自己一天之内录入的号码，请到房屋页面更正")
+)
+
+// ownEntryPeriod is how long a clerk can take back a number that she typed, or replace it although it has bound an
+// owner.
+const ownEntryPeriod = 24 * time.Hour
+
+// TypedNumber is an owner's mobile number that staff brought from her door (上门登记电话).
+type TypedNumber struct {
+	Phone    string `json:"phone" maxLength:"40" example:"19900000001" doc:"a mobile number"`
+	OwnerID  string `json:"owner_id,omitempty" maxLength:"64" doc:"needed where several living owners are listed"`
+	Replace  bool   `json:"replace,omitempty" doc:"needed where the owner has another number"`
+	TakeBack bool   `json:"take_back,omitempty" doc:"undoes the caller's typing of this number within a day; the owner gets her former number again"`
+}
+
+// NumberOutcome is what followed from a typed number.
+type NumberOutcome struct {
+	Verified bool            `json:"verified" doc:"this call verified a pending request for the home"`
+	Warnings []NumberWarning `json:"warnings"`
+}
+
+// NumberWarning is a doubt about a number that was stored all the same.
+type NumberWarning struct {
+	Code    string `json:"code" doc:"number_of_other, number_marked_wrong or bound_by_old_number"`
+	Message string `json:"message"`
+}
+
+// TypeOwnerPhone stores a number without a typed reason, and verifies the requests that it proves. A repeat stores
+// nothing. It returns ErrNoPersonListed, ErrOwnerBound or ErrPhoneListed where the clerk must look first.
+func (s *Service) TypeOwnerPhone(ctx context.Context, caller model.Caller, propertyID string,
+	t TypedNumber) (NumberOutcome, error) {
+	t.Phone, _ = rule.CleanPhone(t.Phone)
+	if !rule.IsMobile(t.Phone) {
+		return NumberOutcome{}, errNotMobile
+	}
+	return store.Do(ctx, s.DB, func(tx *gorm.DB) (NumberOutcome, error) {
+		r, err := s.lockRevision(tx, propertyID, nil)
+		if err != nil {
+			return NumberOutcome{}, err
+		}
+		at, err := findNumberOwner(tx, r, t.OwnerID)
+		if err != nil {
+			return NumberOutcome{}, err
+		}
+		r.After.Owners = slices.Clone(r.Before.Owners)
+		if r.After.Owners[at].Phone, err = s.chooseNumber(tx, caller, r, at, t); err != nil {
+			return NumberOutcome{}, err
+		}
+		return s.storeNumber(ctx, tx, caller, r, at, t)
+	})
+}
+
+// findNumberOwner returns the position of the living person whose number is typed.
+func findNumberOwner(tx *gorm.DB, r *Revision, ownerID string) (int, error) {
+	living, err := ReadLivingOwners(tx, r.Property.ID)
+	if err != nil {
+		return 0, err
+	}
+	isOrganisation := func(o model.Owner) bool { return o.Kind == model.OwnerOrganisation }
+	switch {
+	case len(living) == 0, slices.ContainsFunc(living, isOrganisation):
+		return 0, ErrNoPersonListed
+	case ownerID == "" && len(living) > 1:
+		return 0, fault.InvalidField("body.owner_id", "这一户有几位产权人，请选择是谁的号码")
+	case ownerID == "":
+		ownerID = living[0].ID
+	case !slices.ContainsFunc(living, func(o model.Owner) bool { return o.ID == ownerID }):
+		return 0, fault.InvalidField("body.owner_id", "没有找到这位在世的产权人")
+	}
+	return slices.IndexFunc(r.Owners, func(o model.Owner) bool { return o.ID == ownerID }), nil
+}
+
+// chooseNumber returns the number that the owner at a position is to have.
+func (s *Service) chooseNumber(tx *gorm.DB, caller model.Caller, r *Revision, at int, t TypedNumber) (string, error) {
+	listed := r.Before.Owners[at].Phone
+	isListed := listed == t.Phone
+	if isRepeat := isListed != t.TakeBack; isRepeat {
+		return listed, nil
+	}
+	former, err := s.findNumberBeforeOwnEntries(tx, caller, r.Property.ID, r.Before.Owners[at])
+	if err != nil {
+		return "", err
+	}
+	isOwnEntry := former != listed
+	if t.TakeBack {
+		if !isOwnEntry {
+			return "", errNotOwnEntry
+		}
+		return former, nil
+	}
+	bound, err := OwnersOf(tx, []string{r.Property.ID}, s.Now())
+	if err != nil {
+		return "", err
+	}
+	if len(bound) > 0 && !isOwnEntry {
+		return "", ErrOwnerBound
+	}
+	if _, isValid := rule.CleanPhone(listed); isValid && !t.Replace {
+		return "", ErrPhoneListed
+	}
+	return t.Phone, nil
+}
+
+// findNumberBeforeOwnEntries returns the number that an owner had before the caller's latest run of changes to the
+// home, within ownEntryPeriod. That is her present number if somebody else or an import changed the home last.
+func (s *Service) findNumberBeforeOwnEntries(tx *gorm.DB, caller model.Caller, propertyID string,
+	owner Person) (string, error) {
+	const query = "SELECT * FROM property_changes WHERE property_id = ? AND at > ? ORDER BY version DESC"
+	var changes []model.PropertyChange
+	if err := tx.Raw(query, propertyID, s.Now().Add(-ownEntryPeriod)).Scan(&changes).Error; err != nil {
+		return "", fmt.Errorf("read the history of home %s: %w", propertyID, err)
+	}
+	phone := owner.Phone
+	for _, c := range changes {
+		if c.StaffID != caller.ID || c.ImportID != "" {
+			break
+		}
+		before, err := s.DecryptState(c.BeforeState)
+		if err != nil {
+			return "", err
+		}
+		was, wasOwner := before.findOwner(owner.ID)
+		if !wasOwner {
+			break
+		}
+		phone = was.Phone
+	}
+	return phone, nil
+}
+
+// storeNumber also matches a number that was listed already: her account may have confirmed it only since.
+func (s *Service) storeNumber(ctx context.Context, tx *gorm.DB, caller model.Caller, r *Revision, at int,
+	t TypedNumber) (out NumberOutcome, _ error) {
+	if err := s.ReviseHome(r); err != nil {
+		return out, err
+	}
+	r.Entry.Reason = "上门登记电话"
+	if t.TakeBack {
+		r.Entry.Reason = "撤回上门登记的电话"
+	}
+	sentences, err := s.StoreChange(ctx, tx, caller, r)
+	if err != nil {
+		return out, err
+	}
+	verified, err := s.NumbersChanged(ctx, tx, caller, append(ListChangedNumbers(r), t.Phone))
+	if err != nil {
+		return out, err
+	}
+	out.Verified = slices.Contains(verified, r.Property.ID)
+	if !t.TakeBack {
+		if out.Warnings, err = warnOfNumber(tx, caller, &r.Owners[at]); err != nil {
+			return out, err
+		}
+	}
+	for _, sentence := range sentences {
+		out.Warnings = append(out.Warnings, NumberWarning{"bound_by_old_number", sentence})
+	}
+	return out, nil
+}
+
+// warnOfNumber says why an owner's stored number verifies no pending request. It names no home outside the caller's
+// area.
+func warnOfNumber(tx *gorm.DB, caller model.Caller, o *model.Owner) (warnings []NumberWarning, _ error) {
+	others, err := ListOtherHolders(tx, o)
+	if err != nil {
+		return nil, err
+	}
+	if len(others) > 0 {
+		home := "别的社区一户"
+		if at := slices.IndexFunc(others, func(h NumberHolder) bool { return caller.Covers(h.AreaCode) }); at >= 0 {
+			home = others[at].Estate + others[at].Label
+		}
+		warnings = append(warnings, NumberWarning{"number_of_other",
+			"这个号码在名册上还记在" + home + "另一位产权人名下，请核对门牌和号码"})
+	}
+	isWrong, err := IsNumberWrong(tx, o.ID)
+	if isWrong {
+		warnings = append(warnings, NumberWarning{"number_marked_wrong", "这个号码标过“号码有误”，不能用来核实；没错的话，请到房屋页面取消标记"})
+	}
+	return warnings, err
+}
