@@ -1,7 +1,9 @@
 package journey
 
 import (
+	"bytes"
 	"fmt"
+	"os"
 	"strings"
 	"sync"
 	"testing"
@@ -152,6 +154,13 @@ func TestASellerIsNotVerifiedByHerNumberInTheBuyersRow(t *testing.T) {
 		seller.wantStatus("pending")
 		w.wantTyped(0, confirmed(1), nil, "false []")
 		seller.wantStatus("pending")
+
+		w.arrive(1, nil)
+		w.exec("UPDATE bindings SET was_reopened = 0") // as 0.6.0 stored them
+		migration, err := os.ReadFile("../../model/migration/1000_listed_numbers.sql")
+		apitest.Check(t, err)
+		w.exec(string(migration[bytes.Index(migration, []byte("UPDATE bindings")):]))
+		wantText(t, "reopened", fmt.Sprint(w.column("SELECT id FROM bindings WHERE was_reopened = 1")), "["+seller.request+"]")
 
 		w.correct(0, "", object{"id": w.owner(0), "phone": ""})
 		seller.ask(0, object{"name": "", "phone_code": w.Wechat.PhoneCode(seller.openID, confirmed(1))})
