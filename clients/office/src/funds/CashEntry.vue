@@ -206,46 +206,20 @@ defineExpose({ begin, correct })
   </form>
 </template>
 
+<style scoped src="../styles/entry.css"></style>
+
 <style scoped>
 .cash-entry {
   padding: 14px 20px;
 }
-.head {
-  display: flex;
-  align-items: baseline;
-  gap: 16px;
-}
-.head h2 {
-  flex: 1;
-}
 .head h2 small.amber {
   color: var(--wait);
-  font-weight: 600;
-}
-.head .link {
-  margin: 0;
-  font-size: 13px;
-}
-.typed,
-.more {
-  display: flex;
-  flex-wrap: wrap;
-  align-items: flex-end;
-  gap: 8px 12px;
-  margin-top: 2px;
-}
-.typed :deep(input) {
-  height: 44px;
-  font-size: 19px;
   font-weight: 600;
 }
 .typed :deep(.doubt) {
   border-color: var(--wait);
   outline: 2px solid var(--wait);
   outline-offset: 1px;
-}
-.door-field {
-  width: 146px;
 }
 .amount {
   width: 124px;
@@ -258,26 +232,6 @@ defineExpose({ begin, correct })
   font-size: 15px;
   font-weight: 400;
 }
-.home {
-  display: grid;
-  min-width: 116px;
-  line-height: 22px;
-}
-.home b {
-  font-size: 16px;
-}
-.typed button {
-  height: 44px;
-}
-.key-cap {
-  margin-left: 6px;
-  font-weight: 400;
-}
-.go .key-cap {
-  border-color: rgba(255, 255, 255, 0.55);
-  background: none;
-  color: #fff;
-}
 .more {
   margin-top: 8px;
 }
@@ -287,17 +241,6 @@ defineExpose({ begin, correct })
 }
 .more a {
   text-decoration: underline;
-}
-.line {
-  display: flex;
-  flex-wrap: wrap;
-  align-items: center;
-  gap: 0 10px;
-  min-height: 36px;
-  margin-top: 10px;
-}
-.line.told {
-  padding: 4px 12px;
 }
 .confirm {
   display: flex;
