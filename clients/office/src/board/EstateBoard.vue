@@ -22,7 +22,7 @@ import { useTicked } from './ticked'
 
 // An import leads here with its number of homes, its first estate, and the votes that keep their earlier owners.
 const route = useRoute()
-const { stored, estate: storedEstate, name: storedName, votes } = route.query
+const { stored, estate: storedEstate, name: storedName, votes, verified } = route.query
 const keepsRegistry = may('registry.read')
 const { data: board, failed, refresh } = useBoard('/api/v1/staff/board')
 const { ticked, refused: tickedRefused } = useTicked(board)
@@ -62,6 +62,9 @@ const { data: firstDay } = useQuery(async () =>
         <RouterLink v-if="storedEstate" class="button go" :to="'/estates/' + storedEstate"
           >进入{{ storedName }}</RouterLink
         >
+      </p>
+      <p v-if="Number(verified)" class="told ok stored" role="status">
+        名册里的手机号核实了 {{ count(Number(verified)) }} 位等待的居民，已经通知本人。
       </p>
       <p v-if="votes" class="told stored" role="status">
         正在进行的表决（{{ votes }}）照旧，由名册公布时的产权人参加。

@@ -8,6 +8,7 @@ import type { Till } from '../funds/till'
 import VoucherChecks from '../funds/VoucherChecks.vue'
 import LoadState from '../parts/LoadState.vue'
 import PageHead from '../parts/PageHead.vue'
+import PhoneOffer from '../phones/PhoneOffer.vue'
 import { CODES, fullDay, yuan } from '../words'
 import AreaChanges from './AreaChanges.vue'
 import { describeStatus, explainPause, listSaidPaid } from './collection'
@@ -62,6 +63,7 @@ watch(entry, (shown) => shown?.begin())
       <p v-if="!c.ended_at && !c.pay_to" class="soft no-account">
         尚未登记收款账户，居民只能到社区交款。<RouterLink :to="ledger + '?do=name_account'">登记收款账户</RouterLink>
       </p>
+      <PhoneOffer v-if="c.status === 'open'" :estate-id="c.estate_id" :scope="c.scope" />
       <p v-if="takesLatePayments" class="told above" role="status">
         {{ fullDay(c.ended_at!) }}{{ CODES.collection_status[c.status] }}：{{
           c.end_reason

@@ -9,6 +9,7 @@ import ActionNote from '../parts/ActionNote.vue'
 import FileLinks from '../parts/FileLinks.vue'
 import LineIcon from '../parts/LineIcon.vue'
 import PageHead from '../parts/PageHead.vue'
+import PhoneOffer from '../phones/PhoneOffer.vue'
 import { onAskedForm } from '../way/errand'
 import { CODES } from '../words'
 import AgreementNote from './AgreementNote.vue'
@@ -122,6 +123,11 @@ const menu = ref<InstanceType<typeof LiftMenu>>()
       <ActionNote :refused="failed" />
       <LiftObjections :page="page" :objections="objections" is-brief @more="chosen = 'objections'" @changed="changed" />
       <LiftMoney :page="page" @settle="chosen = 'settlement'" />
+      <PhoneOffer
+        v-if="next && plan.status === 'open'"
+        :estate-id="plan.estate_id"
+        :scope="{ type: 'unit', id: plan.unit_id }"
+      />
       <p class="links">
         <button v-if="page.outside_records" class="link" @click="chosen = 'records'">线下登记，未经本系统计票</button>
         <RouterLink v-if="page.vote_statuses[id]" :to="'/motions/' + plan.motion_id">查看表决</RouterLink>

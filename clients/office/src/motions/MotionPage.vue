@@ -14,6 +14,7 @@ import FileLinks from '../parts/FileLinks.vue'
 import LoadState from '../parts/LoadState.vue'
 import PageHead from '../parts/PageHead.vue'
 import StepBar from '../parts/StepBar.vue'
+import PhoneOffer from '../phones/PhoneOffer.vue'
 import { isPoll } from '../polls/poll'
 import PollPage from '../polls/PollPage.vue'
 import ReachTab from '../reach/ReachTab.vue'
@@ -88,6 +89,7 @@ const now = computed(() => 1 + STEPS.indexOf(motion.value?.status ?? ''))
       </nav>
       <!-- Once the vote has ended, the checklist is a record of how the owners were told. -->
       <ChecklistCard v-if="isRunning !== onReach" :id="motion.id" :version="motion" :note="sealNote" @changed="page.refresh" />
+      <PhoneOffer v-if="['scheduled', 'open'].includes(motion.status)" :estate-id="motion.estate_id" :scope="motion.scope" />
       <ReachTab v-if="onReach" :motion="motion" @changed="page.refresh" />
       <AssemblyResult v-else-if="motion.status === 'closed' && hasQuestions(motion)" :motion="motion" :tally="page.data.value.tally" @changed="page.refresh" />
       <MotionResult v-else-if="motion.status === 'closed'" :motion="motion" :tally="page.data.value.tally" />

@@ -7,6 +7,7 @@ import LineIcon from '../parts/LineIcon.vue'
 import LoadState from '../parts/LoadState.vue'
 import PageHead from '../parts/PageHead.vue'
 import PageTurner from '../parts/PageTurner.vue'
+import PhoneLinks from '../phones/PhoneLinks.vue'
 import { CODES, day } from '../words'
 import BindingCase from './BindingCase.vue'
 import { summarize } from './bindings'
@@ -62,6 +63,7 @@ async function settle(words: string): Promise<void> {
   <WrongTries />
   <p v-if="tab === 'to_answer'" class="told">
     这些居民只为在手机上作答留了姓名。参加业主表决、加装电梯或出资，须先核实身份：送票或上门时看过证件，就可以在这里通过。
+    <PhoneLinks v-if="estate" :estate-id="estate" />
   </p>
   <p v-if="outcome" class="told ok" role="status">{{ outcome }}</p>
   <div class="cols">

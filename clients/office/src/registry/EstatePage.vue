@@ -15,6 +15,7 @@ import FormButton from '../parts/FormButton.vue'
 import LoadState from '../parts/LoadState.vue'
 import MenuButton from '../parts/MenuButton.vue'
 import PageHead from '../parts/PageHead.vue'
+import { mayCollectNumbers } from '../phones/sheet'
 import ProjectOpening from '../projects/ProjectOpening.vue'
 import { newEstateOwner, onAskedForm } from '../way/errand'
 import EstateWay from '../way/EstateWay.vue'
@@ -97,6 +98,7 @@ const NEW_THINGS = {
           <button @click="openFindings.run">摸底排查</button>
           <button @click="asked = 'ask_willingness'">征询意愿</button>
           <button @click="asked = 'open_project'">立项</button>
+          <RouterLink v-if="mayCollectNumbers()" class="button" :to="`/estates/${id}/phones`">上门登记电话</RouterLink>
           <OutsideButton :owner="newEstateOwner(id, e.name)" words="线下登记" />
           <template v-if="!isAccepted">
             <button @click="management?.ask('management')">登记管理方式</button>

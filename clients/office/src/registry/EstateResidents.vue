@@ -5,6 +5,7 @@ import BarLine from '../parts/BarLine.vue'
 import BigFigure from '../parts/BigFigure.vue'
 import DownloadButton from '../parts/DownloadButton.vue'
 import LineIcon from '../parts/LineIcon.vue'
+import PhoneLinks from '../phones/PhoneLinks.vue'
 import { site } from '../system/site'
 import { count } from '../words'
 import type { Page } from './affairs'
@@ -31,6 +32,10 @@ const loadCard = () =>
         <DownloadButton v-if="hasCodes" class="link" :name="estate.name + '二维码.pdf'" :load="loadCard">
           打印小区二维码
         </DownloadButton>
+      </li>
+      <li v-if="site && !site.mini_program_unreleased">
+        <span>{{ count(residents.by_phone) }} 户可以用手机参加</span>
+        <PhoneLinks v-if="residents.offline" :estate-id="estate.id" />
       </li>
       <li v-if="residents.pending">
         <span class="amber">{{ count(residents.pending) }} 人待核对身份</span>

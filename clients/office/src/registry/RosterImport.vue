@@ -69,7 +69,7 @@ function chosen(event: Event) {
 async function stored(homes: number, done: Schema['StaffReportBody']) {
   const votes = (done.votes_unchanged ?? []).map((vote) => vote.title)
   const first = done.estates[0]
-  if (route.path === '/estates/import') await router.push({ path: '/estates', query: { stored: homes, estate: first?.id, name: first?.name, ...(votes.length && { votes: votes.join('、') }) } }) // unless one went elsewhere meanwhile
+  if (route.path === '/estates/import') await router.push({ path: '/estates', query: { stored: homes, estate: first?.id, name: first?.name, verified: done.requests_verified, ...(votes.length && { votes: votes.join('、') }) } }) // unless one went elsewhere meanwhile
 }
 const mark = useAction(() =>
   saveFile(api.POST('/api/v1/staff/roster-imports/marked', { params: { query: reading.value }, body: formOf(file.value!), parseAs: 'blob' }), '标好的' + file.value!.name),
