@@ -8,6 +8,7 @@ import (
 	"gongdi/api/server"
 	"gongdi/model"
 	"gongdi/model/rule/vote"
+	"gongdi/service/registry"
 	"gongdi/service/registry/binding"
 	"gongdi/service/voting"
 	"gongdi/service/voting/ballot"
@@ -72,6 +73,24 @@ func (s *Street) seedWaitingAnswers(ctx context.Context) error {
 		}
 		_, err = s.Waiting.Answer(ctx, r.caller, id, waiting.Subject{MotionID: m.ID}, waiting.Content{Choice: vote.Agree})
 		if err != nil {
+			return err
+		}
+	}
+	return s.seedTypedNumbers(ctx, homes[10:])
+}
+
+// seedTypedNumbers types the numbers of some homes of the list of names. The first owner has asked for her home, and
+// is verified by it.
+func (s *Street) seedTypedNumbers(ctx context.Context, homes []doors.Door) error {
+	listed := func(door doors.Door) smallOwner { return s.listed[namesOnlyEstate+door.Properties[0].Label] }
+	request := binding.BindRequest{Name: listed(homes[0]).name, Relation: model.RelationOwner}
+	if _, _, err := s.applyFor(ctx, namesOnlyEstate, homes[0], request); err != nil {
+		return err
+	}
+	s.clock.daysAgo(1)
+	for _, door := range homes {
+		typed := registry.TypedNumber{Phone: listed(door).phone}
+		if _, err := s.Registry.TypeOwnerPhone(ctx, s.clerk, door.Properties[0].PropertyID, typed); err != nil {
 			return err
 		}
 	}
