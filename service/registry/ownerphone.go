@@ -3,6 +3,7 @@ package registry
 import (
 	"context"
 	"fmt"
+	"maps"
 	"slices"
 	"time"
 
@@ -21,7 +22,7 @@ var (
 		"名册上这一户是单位的，或者没有在世的产权人姓名。请到房屋页面办理")
 	ErrPhoneListed = fault.New(fault.Conflict, "phone_listed", "名册上这位产权人已有别的号码，请确认是否换掉")
 
-	errNotMobile   = fault.InvalidField("body.phone", "请填 11 位手机号；座机请到房屋页面登记")
+	errNotMobile   = fault.InvalidField("body.phone", "请填 11 位手机号；座机请到房屋页面，点“修改其他电话”")
 	errNotOwnEntry = fault.InvalidField("body.take_back", "只能撤回自己一天之内录入的号码，请到房屋页面更正")
 )
 
@@ -45,7 +46,7 @@ type NumberOutcome struct {
 
 // NumberWarning is a doubt about a number that was stored all the same.
 type NumberWarning struct {
-	Code    string `json:"code" doc:"number_of_other, number_marked_wrong or bound_by_old_number"`
+	Code    string `json:"code" doc:"number_of_other, number_of_applicant, number_marked_wrong or bound_by_old_number"`
 	Message string `json:"message"`
 }
 
@@ -172,7 +173,7 @@ func (s *Service) storeNumber(ctx context.Context, tx *gorm.DB, caller model.Cal
 	}
 	out.Verified = slices.Contains(verified, r.Property.ID)
 	if !t.TakeBack {
-		if out.Warnings, err = warnOfNumber(tx, caller, &r.Owners[at]); err != nil {
+		if out.Warnings, err = s.warnOfNumber(tx, caller, &r.Owners[at], t.Phone); err != nil {
 			return out, err
 		}
 	}
@@ -182,9 +183,16 @@ func (s *Service) storeNumber(ctx context.Context, tx *gorm.DB, caller model.Cal
 	return out, nil
 }
 
-// warnOfNumber says why an owner's stored number verifies no pending request. It names no home outside the caller's
-// area.
-func warnOfNumber(tx *gorm.DB, caller model.Caller, o *model.Owner) (warnings []NumberWarning, _ error) {
+// warnOfNumber says why an owner's stored number may not be hers. It names no home outside the caller's area.
+func (s *Service) warnOfNumber(tx *gorm.DB, caller model.Caller, o *model.Owner,
+	phone string) ([]NumberWarning, error) {
+	isWrong, err := IsNumberWrong(tx, o.ID)
+	if err != nil {
+		return nil, err
+	}
+	if isWrong {
+		return []NumberWarning{{"number_marked_wrong", "这个号码标过“号码有误”，不能用来核实；没错的话，请到房屋页面取消标记"}}, nil
+	}
 	others, err := ListOtherHolders(tx, o)
 	if err != nil {
 		return nil, err
@@ -194,12 +202,20 @@ func warnOfNumber(tx *gorm.DB, caller model.Caller, o *model.Owner) (warnings []
 		if at := slices.IndexFunc(others, func(h NumberHolder) bool { return caller.Covers(h.AreaCode) }); at >= 0 {
 			home = others[at].Estate + others[at].Label
 		}
-		warnings = append(warnings, NumberWarning{"number_of_other",
-			"这个号码在名册上还记在" + home + "另一位产权人名下，请核对门牌和号码"})
+		return []NumberWarning{{"number_of_other", "这个号码在名册上还记在" + home + "另一位产权人名下，请核对门牌和号码"}}, nil
 	}
-	isWrong, err := IsNumberWrong(tx, o.ID)
-	if isWrong {
-		warnings = append(warnings, NumberWarning{"number_marked_wrong", "这个号码标过“号码有误”，不能用来核实；没错的话，请到房屋页面取消标记"})
+	accounts, err := s.Identity.FindByPhones(tx, []string{phone})
+	if err != nil {
+		return nil, err
 	}
-	return warnings, err
+	unproven, err := readBindings(tx, "b.property_id = ? AND b.resident_id IN ? AND "+isNoOwnerYet, o.PropertyID,
+		slices.Collect(maps.Keys(accounts)))
+	if err != nil || len(unproven) == 0 {
+		return nil, err
+	}
+	return []NumberWarning{{"number_of_applicant", "用这个号码申请这一户的人没有核实为房主：姓名不同、自称租客或家人，或者须人工核实。" +
+		"不是房主本人的号码，请撤回"}}, nil
 }
+
+// isNoOwnerYet is the condition on bindings b that they wait, or are a tenant's or relative's.
+const isNoOwnerYet = "(b.status = 'pending' OR (b.status = 'verified' AND b.relation <> 'owner'))"

@@ -101,11 +101,11 @@ func TestOnlyTheConfirmedNumberOfThatOwnerVerifies(t *testing.T) {
 		onlyTyped.wantStatus("pending")
 
 		tenant := w.arrive(1, object{"relation": "tenant"})
-		w.wantTyped(1, confirmed(4), nil, "false []")
+		w.wantTyped(1, confirmed(4), nil, "false [number_of_applicant]")
 		tenant.wantStatus("pending")
 
 		otherName := w.arrive(2, object{"name": "测试别人"})
-		w.wantTyped(2, confirmed(5), nil, "false []")
+		w.wantTyped(2, confirmed(5), nil, "false [number_of_applicant]")
 		otherName.wantStatus("pending")
 
 		askedAgain := w.arrive(3, nil).ask(3, object{"id_last6": "123456"}) // without the number, which her account has
@@ -152,7 +152,7 @@ func TestASellerIsNotVerifiedByHerNumberInTheBuyersRow(t *testing.T) {
 		w.wantTyped(0, confirmed(1), nil, "true []")
 		w.importNumbers("", "测试买方,"+confirmed(1), "测试乙,", "测试丙,", "测试丁,").Want(201)
 		seller.wantStatus("pending")
-		w.wantTyped(0, confirmed(1), nil, "false []")
+		w.wantTyped(0, confirmed(1), nil, "false [number_of_applicant]")
 		seller.wantStatus("pending")
 
 		w.arrive(1, nil)
@@ -164,7 +164,7 @@ func TestASellerIsNotVerifiedByHerNumberInTheBuyersRow(t *testing.T) {
 
 		w.correct(0, "", object{"id": w.owner(0), "phone": ""})
 		seller.ask(0, object{"name": "", "phone_code": w.Wechat.PhoneCode(seller.openID, confirmed(1))})
-		w.wantTyped(0, confirmed(1), nil, "false []")
+		w.wantTyped(0, confirmed(1), nil, "false [number_of_applicant]")
 		seller.wantStatus("pending")
 	})
 }
@@ -180,7 +180,7 @@ func TestWhomTheOfficeTurnedAwayStaysWithTheClerk(t *testing.T) {
 		w.Do("DELETE", refused.token, ownBindings+"/"+refused.request, nil).Want(204)
 		for home, a := range []*answerer{ended, refused} {
 			a.ask(home, nil)
-			w.wantTyped(home, confirmed(home+1), nil, "false []")
+			w.wantTyped(home, confirmed(home+1), nil, "false [number_of_applicant]")
 			a.wantStatus("pending")
 		}
 	})
@@ -194,8 +194,8 @@ func TestGuessingLeavesARequestWithTheClerkAndTheNumberIsStored(t *testing.T) {
 		for i := range 9 {
 			guesser.ask(1, object{"id_last6": fmt.Sprint(100000 + i)})
 		}
-		w.wantTyped(0, confirmed(1), nil, "false []")
-		w.wantTyped(1, confirmed(2), nil, "false []")
+		w.wantTyped(0, confirmed(1), nil, "false [number_of_applicant]")
+		w.wantTyped(1, confirmed(2), nil, "false [number_of_applicant]")
 		w.wantListedNumber(0, confirmed(1))
 		atPausedHome.wantStatus("pending")
 

@@ -6,7 +6,7 @@ import DownloadButton from '../parts/DownloadButton.vue'
 import LoadState from '../parts/LoadState.vue'
 import PageHead from '../parts/PageHead.vue'
 import { count } from '../words'
-import { addLine, findDoor, isStored, linesOf, readBindings, removeLine, saveLine, type Line } from './lines'
+import { addLine, findDoor, isStored, linesOf, raiseLine, readBindings, removeLine, saveLine, type Line } from './lines'
 import PhoneLine from './PhoneLine.vue'
 import { loadPhoneSheet, mayCollectNumbers } from './sheet'
 
@@ -43,6 +43,7 @@ function select(field?: HTMLInputElement): void {
 }
 
 async function begin(line?: Line): Promise<void> {
+  if (line) raiseLine(props.id, line)
   corrected.value = line
   form.door = line?.door ?? ''
   form.phone = line?.phone ?? ''
@@ -129,12 +130,12 @@ onUnmounted(() => removeEventListener('beforeunload', warnOfUnsaved))
     </div>
     <p v-if="unsaved" class="told line" role="alert">有 {{ count(unsaved) }} 行还没有存，请在下面处理。</p>
     <p v-else class="soft line">
-      输门牌，回车；输手机号，回车。房主已经用这个号码申请过的，随即核实；还没申请的，以后扫码就能通过。
+      输门牌，回车；输手机号，回车。房主已经用这个号码申请过的，随即核实，她等待核对的回答也就算数；还没申请的，以后扫码就能通过。
     </p>
   </form>
   <section v-if="lines.length" class="card" aria-label="刚录入的">
     <h2>
-      刚录入的 <small>已存 {{ count(stored) }} 个</small>
+      刚录入的 <small>已存 {{ count(stored) }} 个。刷新或退出后不再列出，要改请到房屋页面</small>
     </h2>
     <ul class="entered">
       <PhoneLine

@@ -48,12 +48,22 @@ function send(line: Line, more: { replace?: boolean; take_back?: boolean }): Pro
   return want(api.POST('/api/v1/staff/properties/{id}/owner-phone', { params, body }))
 }
 
+/** A binding that stays is shown with its own button instead. */
+const listWarnings = ({ warnings }: Schema['RegistryNumberOutcome']): string[] =>
+  warnings.filter(({ code }) => code !== 'bound_by_old_number').map(({ message }) => message)
+
+/** Somebody may have bound the home by the number since it was stored. */
+async function markUndone(line: Line): Promise<void> {
+  line.state = 'undone'
+  line.warnings = []
+  await readBindings(line)
+}
+
 async function undo(line: Line): Promise<void> {
   try {
-    const { warnings } = await send(line, { take_back: true })
-    line.warnings = warnings.map((warning) => warning.message)
+    await send(line, { take_back: true })
     line.refused = undefined
-    line.state = 'undone'
+    await markUndone(line)
   } catch (error) {
     line.refused = asRefusal(error)
   }
@@ -64,13 +74,10 @@ async function store(line: Line, replace: boolean): Promise<void> {
   const wrong = line.corrects && isStored(line.corrects) ? line.corrects : undefined
   const isSameOwner = !!wrong && wrong.ownerId === line.ownerId
   if (wrong && !isSameOwner) await undo(wrong)
-  const { verified, warnings } = await send(line, { replace: replace || isSameOwner })
-  const staysVerified = isSameOwner && wrong.state === 'verified' && wrong.phone === line.phone
-  line.state = verified || staysVerified ? 'verified' : 'stored'
-  line.warnings = warnings.map((warning) => warning.message)
-  if (!isSameOwner) return
-  wrong.state = 'undone'
-  wrong.warnings = []
+  const outcome = await send(line, { replace: replace || isSameOwner })
+  line.state = outcome.verified ? 'verified' : 'stored'
+  line.warnings = listWarnings(outcome)
+  if (isSameOwner) await markUndone(wrong)
 }
 
 /** Takes a line as far as it gets without a question. An answer names the home, or allows replacing a number. */
@@ -97,11 +104,19 @@ export function saveLine(estateId: string, line: Line, answer: { homeId?: string
 /** Adds a line and stores it. It takes the place of a corrected line. */
 export function addLine(estateId: string, door: string, phone: string, corrected?: Line): void {
   const lines = linesOf(estateId)
+  const isUnchanged = corrected?.door === door && corrected.phone === phone && corrected.home?.contacts.length === 1
+  if (isUnchanged && isStored(corrected)) return
   const isReplaced = corrected?.state === 'open'
   if (isReplaced) lines.splice(lines.indexOf(corrected), 1)
   const corrects = isReplaced ? corrected.corrects : corrected
   lines.unshift({ key: ++lastKey, door, phone, state: 'open', warnings: [], bindings: [], corrects })
   saveLine(estateId, lines[0]!)
+}
+
+/** Puts a line first, so that what follows from correcting it shows beside the form. */
+export function raiseLine(estateId: string, line: Line): void {
+  const lines = linesOf(estateId)
+  lines.unshift(...lines.splice(lines.indexOf(line), 1))
 }
 
 /** Takes a stored number back, or drops a line that was never stored. */
@@ -115,7 +130,7 @@ export function removeLine(estateId: string, line: Line): void {
 export async function readBindings(line: Line): Promise<void> {
   try {
     const { bindings } = await readHome(line.home!.home.id)
-    line.bindings = bindings.filter((b) => b.status === 'verified' && b.relation === 'owner' && b.endable)
+    line.bindings = bindings.filter((b) => b.status === 'verified' && b.relation === 'owner' && b.proof === 'roster_phone')
   } catch (error) {
     line.refused = asRefusal(error)
   }
