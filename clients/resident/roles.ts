@@ -11,7 +11,7 @@ const CHEVRONS = /[‹›]/g
 
 const isForBrowser = () => process.env.UNI_PLATFORM === 'h5'
 const parseElement = (source: string) => baseParse(source).children[0] as ElementNode
-const sourceOf = (expression: DirectiveNode['exp']) =>
+export const sourceOf = (expression: DirectiveNode['exp']): string =>
   expression?.type === NodeTypes.SIMPLE_EXPRESSION ? expression.content : ''
 
 /** Returns an attribute, fixed or bound, as an expression; '' if there is none. */

@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto'
 import uni from '@dcloudio/vite-plugin-uni'
 import { defineConfig, type Plugin } from 'vite'
+import { keepDoorsWhole } from './doors'
 import { addCursorSpacing } from './fields'
 import { addRoles } from './roles'
 
@@ -69,7 +70,7 @@ function useRelativeId(_: unknown, context: { filename: string; hashId?: string 
   const name = context.filename.replace(/^.*\/src\//, '')
   context.hashId = createHash('sha256').update(name).digest('hex').slice(0, 8)
 }
-const vueOptions = { template: { compilerOptions: { nodeTransforms: [useRelativeId, addRoles, addCursorSpacing] } } }
+const vueOptions = { template: { compilerOptions: { nodeTransforms: [useRelativeId, addRoles, keepDoorsWhole, addCursorSpacing] } } }
 
 // GONGDI_API: where `npm run dev` finds a running `gongdi demo`.
 const api = process.env.GONGDI_API ?? 'http://127.0.0.1:8080'

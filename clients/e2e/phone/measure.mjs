@@ -94,6 +94,29 @@ export const brokenNumbers = () => {
   return broken
 }
 
+/** brokenDoors lists the doors, and the first screen's motto, that run over the end of a line. */
+export const brokenDoors = () => {
+  const whole = /\d+栋\u200b?\d+单元(\u200b?\d+)?|小区的事，大家一起定/g
+  const broken = []
+  for (const block of [...document.querySelectorAll('.phone, .phone *')].filter((e) => e.offsetParent)) {
+    if (!block.textContent.match(whole) || [...block.children].some((child) => child.matches('uni-view'))) continue
+    const letters = [] // where each character is, since a door may lie in several elements
+    const texts = document.createTreeWalker(block, NodeFilter.SHOW_TEXT)
+    while (texts.nextNode()) for (let at = 0; at < texts.currentNode.length; at++) letters.push([texts.currentNode, at])
+    for (const door of block.textContent.matchAll(whole)) {
+      const [first, last] = [door.index, door.index + door[0].length - 1].map((index) => {
+        const [node, at] = letters[index]
+        const range = new Range()
+        range.setStart(node, at)
+        range.setEnd(node, at + 1)
+        return range.getBoundingClientRect()
+      })
+      if (last.top - first.top > first.height / 2) broken.push(door[0])
+    }
+  }
+  return [...new Set(broken)]
+}
+
 /** hiddenButtons checks, whichever answer is chosen, that the foot's button is in sight and the foot within its third. */
 export const hiddenButtons = async ({ choosing }) => {
   const shown = (selector) => [...document.querySelectorAll(selector)].filter((e) => e.offsetParent)
@@ -110,14 +133,17 @@ export const hiddenButtons = async ({ choosing }) => {
   return [...faults]
 }
 
-/** hiddenQuestion lists what one cannot read without scrolling: the question, and a ballot's first sum of money. */
-export const hiddenQuestion = () => {
+/**
+ * hiddenQuestion lists what one cannot read without scrolling: the question, and a ballot's first sum of money.
+ * On a `cramped` screen only a text's first paragraph counts, because a scheme names its works before its sums.
+ */
+export const hiddenQuestion = ({ cramped } = {}) => {
   const shown = (selector) => [...document.querySelectorAll(selector)].filter((e) => e.offsetParent)
   const fixed = shown('.foot, .foot *').filter((e) => getComputedStyle(e).position === 'sticky')
   const end = Math.min(innerHeight, ...fixed.map((e) => e.getBoundingClientRect().top))
   const texts = shown('.phone:has(.answers) .page .lead').flatMap((e) => [e, ...e.children].flatMap((c) => [...c.childNodes]))
   const sums = texts.flatMap((text) => {
-    const sum = /\d万?元/.exec(text.data ?? '')
+    const sum = (cramped ? /^.*?\d万?元/ : /\d万?元/).exec(text.data ?? '')
     if (!sum) return []
     const range = new Range()
     range.setStart(text, 0)

@@ -4,7 +4,7 @@ import { test } from 'node:test'
 import { tooManyCalls } from '../calls.mjs'
 import { savePicture } from '../pictures.mjs'
 import { assemblyScreens } from './assembly-screens.mjs'
-import { brokenNumbers, coveredAnswers, hiddenAnswers, hiddenButtons, hiddenQuestion } from './measure.mjs'
+import { brokenDoors, brokenNumbers, coveredAnswers, hiddenAnswers, hiddenButtons, hiddenQuestion } from './measure.mjs'
 import { measure, misread, setWechatType, typeSizes } from './measure.mjs'
 import { renewalScreens } from './renewal-screens.mjs'
 import { allScreens } from './screens.mjs'
@@ -53,10 +53,11 @@ for (const [openid, list] of Object.entries({ ...(await allScreens()), ...(await
         await p.page.setViewportSize(size)
         await p.page.evaluate(setWechatType, { percent: large ? 140 : 100, android })
         const found = await p.page.evaluate(measure, { large })
-        const hidden = await p.page.evaluate(hiddenQuestion)
+        const hidden = await p.page.evaluate(hiddenQuestion, { cramped: large && size !== usual })
         if (size !== usual || large) hidden.push(...(await p.page.evaluate(hiddenAnswers)))
         if (size === common) hidden.push(...(await p.page.evaluate(coveredAnswers)))
         found.push(...(await p.page.evaluate(brokenNumbers)).map((number) => 'broken: ' + number))
+        found.push(...(await p.page.evaluate(brokenDoors)).map((door) => 'broken: ' + door))
         found.push(...hidden.map((words) => 'hidden: ' + words))
         if (size === small && large) largeType = new Map(await p.page.evaluate(typeSizes))
         if (android)

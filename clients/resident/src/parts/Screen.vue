@@ -17,6 +17,7 @@ const props = defineProps<{
   first?: boolean // no way back
   branded?: boolean // the title is the community's name, on its colour
   who?: string
+  motto?: boolean // `who` stays on one line, which it has to itself if the tools leave too little room
   whose?: boolean // who it is for stands out: one's home, or somebody else's
   band?: 'sent' | 'unsent' // `who` says whether a report has arrived, on a coloured band
   aloud?: string[] // in the order of sight
@@ -66,7 +67,7 @@ const back = () => (props.inner ? emit('back') : goBack())
       @mouseup="notePress(false)"
       @keyup="notePress(false)"
     >
-      <view :class="['who', band ?? '']">
+      <view :class="['who', band ?? '', motto ? 'motto' : '']">
         <view id="who" :role="band ? 'alert' : undefined" :class="whose ? 'strong' : ''">{{ who }}</view>
         <view class="tools">
           <slot name="tools" />

@@ -119,7 +119,7 @@ function openList(section: string) {
     <view class="lead plain">这部手机里没有您的资料了。</view>
     <template #foot><button class="do" @click="enter">重新进来</button></template>
   </Screen>
-  <Screen v-else-if="home" :title="title" first branded :who="place" :strip="strip">
+  <Screen v-else-if="home" :title="title" first branded :who="place" :motto="!ownHomes?.length" :strip="strip">
     <template #tools>
       <button class="tool" :aria-label="unread ? `消息，${unread}条没看` : '消息'" @click="go('inbox/index')">
         <view :class="['pill', unread ? 'unread' : '']"><LineIcon name="bell" />消息</view>
