@@ -73,6 +73,8 @@ type Motion struct {
 	BeforeLog bool
 
 	VersionDigest string // SM3 of the scheme or lift plan version that is decided; empty for none
+	// SchemeWording is the digest of the summary and the text as they were drafted from a scheme; empty if they were not.
+	SchemeWording string
 
 	// The hold that it is on, if any; see Hold.
 	HoldReason          HoldReason

@@ -14,6 +14,8 @@ type Sheet struct {
 
 	IsEnlarged bool // to fill its page; scans are read by the layout that was printed
 	IsShort    bool // a poll's form of half a page, or a scheme's ballot of one
+
+	HasSmallCode bool // an owners' vote has the clerk's code small, and the resident's large
 }
 
 // SheetBallot is one motion on a sheet.

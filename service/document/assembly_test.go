@@ -113,7 +113,8 @@ func checkBallotPage(t *testing.T, page []placed, wants ...string) {
 		}
 	}
 	for _, p := range page {
-		if p.Size < 12 {
+		isForClerk := p.Text == "社区录入用" || p.Text == wants[0] && p.Y < signingTop
+		if p.Size < 12 && !isForClerk {
 			t.Errorf("%q is set in %v points", p.Text, p.Size)
 		}
 	}

@@ -18,7 +18,7 @@ const (
 	markInset, markSide     = 22.0, 16.0 // the corner marks
 	tickSide, tickRow       = 15.0, 25.0
 	tickIndent, tickGap     = 24.0, 6.0
-	ballotCodeSide          = 78.0
+	ballotCodeSide          = 78.0 // with Papers.HasLargeCode
 )
 
 // A ballotRow is a line of a question, or of its boxes; a page breaks only between rows.
@@ -122,7 +122,7 @@ func (b questionBallot) drawClipped(x, y, width float64, text string, size float
 }
 
 func (b questionBallot) drawHeader() {
-	const titleSize, nameColumn, mostLines = 19.0, 84.0, 6
+	const titleSize = 19.0
 	p, v := b.papers, b.voter
 	b.y = ballotTop
 	title := b.newMeasure(titleSize, ballotWidth-24, 0)
@@ -131,11 +131,22 @@ func (b questionBallot) drawHeader() {
 		b.y += 28
 	}
 	b.y += 8
-	codeCentre, codeEnd := ballotRight-ballotCodeSide/2-14, b.y+ballotCodeSide+ballotLead+8
-	b.drawCode(v.Code, codeCentre-ballotCodeSide/2, b.y, ballotCodeSide)
-	b.drawCentred(codeCentre, b.y+ballotCodeSide+5, v.Code, textStyle{size: bodySize})
+	if p.HasLargeCode {
+		codeEnd := b.y + ballotCodeSide + ballotLead + 8
+		b.drawCode(v.Code, ballotRight-ballotCodeSide-14, b.y, ballotCodeSide)
+		b.drawVoterFacts(ballotLeft, ballotWidth-ballotCodeSide-42)
+		b.y = max(b.y, codeEnd)
+	} else {
+		b.y += 8 // for the caption above the large code
+		b.drawBetweenCodes(p, v, ballotLeft, ballotRight, b.drawVoterFacts)
+	}
+	b.y += 5
+}
 
-	values := b.newMeasure(bodySize, ballotWidth-nameColumn-ballotCodeSide-42, 0)
+func (b questionBallot) drawVoterFacts(x, width float64) {
+	const nameColumn, mostLines = 84.0, 6
+	p, v := b.papers, b.voter
+	values := b.newMeasure(bodySize, width-nameColumn, 0)
 	lists := []fact{{"房屋", joinLabels(v.homeLabels())}, {"产权人", orUnknown(joinLabels(v.Owners))}}
 	others := []fact{
 		{"专有部分面积", v.totalArea()}, {"交回截止", instantText(p.earliestClose())}, {"召集人", p.Convener},
@@ -145,7 +156,7 @@ func (b questionBallot) drawHeader() {
 		if f.value == "" {
 			continue
 		}
-		b.drawLine(ballotLeft, b.y, ballotLead, f.name, textStyle{size: bodySize})
+		b.drawLine(x, b.y, ballotLead, f.name, textStyle{size: bodySize})
 		values.separator = 0
 		if i < len(lists) {
 			values.separator = '、'
@@ -155,11 +166,10 @@ func (b questionBallot) drawHeader() {
 			lines = append(lines[:mostLines-1], line{text: "……（其余见签名表）"})
 		}
 		for _, l := range lines {
-			b.drawLine(ballotLeft+nameColumn, b.y, ballotLead, l.text, textStyle{size: bodySize})
+			b.drawLine(x+nameColumn, b.y, ballotLead, l.text, textStyle{size: bodySize})
 			b.y += ballotLead
 		}
 	}
-	b.y = max(b.y, codeEnd) + 5
 }
 
 func (b questionBallot) drawInstructions() {
@@ -257,7 +267,7 @@ func (b questionBallot) gridRows(labels []string) (rows []ballotRow) {
 
 func (b questionBallot) drawSigning() {
 	const head, field = 20.0, 42.0
-	width := (ballotWidth - b.drawPhoneCodeAtFoot()) / 3
+	width := ballotWidth / 3
 	b.y = signingTop
 	defer b.measureBand("signature")()
 	y, k := signingTop+6, textStyle{size: bodySize}

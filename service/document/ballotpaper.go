@@ -19,7 +19,8 @@ type Papers struct {
 	Title            string // of an assembly or a motion with options, whose papers have a layout of their own
 	Specimen         bool   // a sample, without a list to sign
 	IsCompact        bool   // not enlarged to fill the page, as those printed before 0.4.0
-	IsFullLength     bool   // as printed before 0.6.0: a poll on a whole page, a scheme with all of its summary
+	IsFullLength     bool   // as printed before 0.6.0: a poll on a whole page
+	HasLargeCode     bool   // as printed before 0.7.0: the clerk's code is the large one on a ballot
 	BallotBox        string // where papers are put; may be empty
 	Address          string // of the ballot box; may be empty
 	Telephone        string // whom to ask; may be empty
@@ -44,7 +45,8 @@ type PaperMotion struct {
 	Form        *PaperForm // nil for none
 	Selection   *Selection // nil for yes or no
 
-	isRestated bool // the summary is what withoutRestated left of it
+	IsScheme   bool // it decides a renewal scheme, whose long text is set tightly
+	IsRestated bool // the text says all that the summary says
 }
 
 // PaperVoter is whom a paper is for.
@@ -163,7 +165,7 @@ func (s *sheet) drawContinuation(v *PaperVoter) {
 	s.drawCode(v.Code, right-side, s.y, side)
 	m := s.newMeasure(bodySize, 0, 0)
 	for i, text := range []string{"房屋：" + joinLabels(v.homeLabels()), "产权人：" + orUnknown(joinLabels(v.Owners)),
-		"编号：" + v.Code} {
+		"编号：" + v.Code + "（右边的码是社区录入用的）"} {
 		letters := []rune(strings.ReplaceAll(s.printableText(text), "\n", " "))
 		if n := m.fitCharacters(letters, textWidth-side-30); n < len(letters) {
 			letters = append(letters[:n], '…')
@@ -189,7 +191,7 @@ func (m PaperMotion) explanation() (above, atBoxes string) {
 		}
 	}
 	summary = blankLines.ReplaceAllString(summary, "\n")
-	if summary == question || strings.Contains(text, summary) && !m.isRestated {
+	if summary == question || strings.Contains(text, summary) {
 		return strings.TrimSpace(text), ""
 	}
 	var own, shared []string
@@ -201,7 +203,9 @@ func (m PaperMotion) explanation() (above, atBoxes string) {
 			own = append(own, line)
 		}
 	}
-	if len(shared) > 0 {
+	if m.IsRestated {
+		summary = ""
+	} else if len(shared) > 0 {
 		summary = strings.Join(own, "")
 	}
 	return strings.TrimSpace(summary + text), strings.Join(shared, "\n")
@@ -273,16 +277,23 @@ func (m PaperMotion) boxedItems() []string {
 }
 
 func (s *sheet) drawBallot(p Papers, v *PaperVoter) {
-	s.drawPhoneCode(p)
 	s.drawTitle(p.Estate, p.ballotName())
 	if p.isSurvey() { // in the gap under the title, so that MeasureBallot holds for papers that were printed without it
 		s.drawCentred(pageWidth/2, s.y-bodyLead-1, NoMoney, textStyle{size: 14, shade: bold})
 	}
-	s.drawBesideCode(s.newQRSquare(v.Code), v.Code, func(width float64) {
-		s.drawFacts(width,
+	drawFacts := func(x, width float64) {
+		s.drawFactsAt(x, width,
 			fact{"房屋", v.homesText()}, fact{"产权人", orUnknown(joinLabels(v.Owners))},
 			fact{"专有部分面积", v.totalArea()}, fact{"交回截止", instantText(p.earliestClose())}, fact{"召集人", p.Convener})
-	})
+	}
+	if p.HasLargeCode {
+		s.drawBesideCode(s.newQRSquare(v.Code), v.Code, func(width float64) { drawFacts(left, width) })
+	} else {
+		s.drawBetweenCodes(p, v, left, right, drawFacts)
+	}
+	if len(p.Motions) > 1 && len(p.PhoneCode) > 0 {
+		s.drawCentred(pageWidth/2, top-bodyLead, "扫码打开第一个事项，其余事项在手机首页。", textStyle{size: adviceSize})
+	}
 	s.fillBallot(p, v, func(on *sheet) {
 		on.continued = func() { on.drawContinuation(v) }
 		on.drawMotions(p, v)
@@ -306,7 +317,7 @@ func (s *sheet) drawMotions(p Papers, v *PaperVoter) {
 	for i, m := range p.Motions {
 		s.drawHeading(m.heading())
 		page := s.pages
-		atBoxes := s.drawExplanation(p, m)
+		atBoxes := s.drawExplanation(m)
 		ticking := s.lead() * 5
 		if atBoxes != "" { // three lines of the reserve are for the question
 			ticking += max(s.sizedHeight(s.size(), atBoxes+"\n"+m.Question)-3*s.lead(), 0)
@@ -355,10 +366,7 @@ func (s *sheet) drawMotions(p Papers, v *PaperVoter) {
 }
 
 // drawExplanation sets a motion's text, and returns the lines that stand at the boxes instead.
-func (s *sheet) drawExplanation(p Papers, m PaperMotion) string {
-	if !p.IsFullLength {
-		m = m.withoutRestated()
-	}
+func (s *sheet) drawExplanation(m PaperMotion) string {
 	text, atBoxes := m.explanation()
 	if s.isTight {
 		s.drawPlain(text)

@@ -160,7 +160,9 @@ func letterSpacing(m measure, l line, indent float64) float64 {
 type fact struct{ name, value string }
 
 // drawFacts sets names in a column of their own and values beside them.
-func (s *sheet) drawFacts(width float64, facts ...fact) {
+func (s *sheet) drawFacts(width float64, facts ...fact) { s.drawFactsAt(left, width, facts...) }
+
+func (s *sheet) drawFactsAt(x, width float64, facts ...fact) {
 	m := s.newMeasure(bodySize, width, 0)
 	column := 0.0
 	for _, f := range facts {
@@ -175,8 +177,8 @@ func (s *sheet) drawFacts(width float64, facts ...fact) {
 		}
 		lines := len(m.wrapText(s.printableText(f.value)))
 		s.needHeight(bodyLead * float64(min(lines, 3))) // a short one is not torn
-		s.placeLine(left, bodyLead, s.printableText(f.name)+"：", textStyle{size: bodySize}, true)
-		s.drawLines(left+column, m, f.value, bodyLead)
+		s.placeLine(x, bodyLead, s.printableText(f.name)+"：", textStyle{size: bodySize}, true)
+		s.drawLines(x+column, m, f.value, bodyLead)
 	}
 }
 

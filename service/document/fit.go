@@ -64,7 +64,7 @@ func (s *sheet) fillBallot(p Papers, v *PaperVoter, draw func(*sheet)) {
 func (s *sheet) fitBallot(p Papers, draw func(*sheet)) ballotFit {
 	const smallest, largest = 10.5, 20.0
 	zoom := s.findZoom(bodySize, largest, 1, draw)
-	if zoom == 0 && !p.IsFullLength && p.Motions[0].isScheme() {
+	if zoom == 0 && !p.HasLargeCode && p.Motions[0].IsScheme {
 		s.isTight = true
 		if zoom = s.findZoom(smallest, largest, 1, draw); zoom > 0 {
 			return ballotFit{zoom: zoom, isTight: true}

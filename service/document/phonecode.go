@@ -1,37 +1,36 @@
 package document
 
-// phoneCodeSide is the size of the code that opens a vote on the phone. The code takes only room that a paper
-// without it leaves empty, so MeasureBallot holds for papers with and without it.
-const phoneCodeSide = 66.0
+// phoneCodeSide is the size in points of the code that a resident scans.
+const phoneCodeSide = 104.0
 
-// drawPhoneCode sets the code in the top left corner of a paper, outside the text and far from the paper's own.
-func (s *sheet) drawPhoneCode(p Papers) {
-	const inset = 17.0 // what a printer leaves blank
-	draw := s.newPictureSquare(p.PhoneCode)
-	if draw == nil {
-		return
+// drawPhoneCode sets the code that opens the vote on a phone between its two captions, and returns where they end.
+// Without a code it leaves that room empty.
+func (s *sheet) drawPhoneCode(p Papers, x, y float64, invitation string) (end float64) {
+	if draw := s.newPictureSquare(p.PhoneCode); draw != nil {
+		centre := x + phoneCodeSide/2
+		s.drawCentred(centre, y, invitation, textStyle{size: 13, shade: bold})
+		draw(x, y+bodyLead, phoneCodeSide)
+		s.drawCentred(centre, y+bodyLead+phoneCodeSide, "微信扫一扫", textStyle{size: bodySize})
 	}
-	side := phoneCodeSide
-	if s.newMeasure(22, 0, 0).textLength(s.printableText(p.Estate+p.ballotName())) > pageWidth-2*(inset+side) {
-		side = top - inset // above a title that fills its line
-	}
-	draw(inset, inset, side)
-	words := "微信扫左边的码，也可以在手机上看全文、投票。"
-	if len(p.Motions) > 1 {
-		words += "其余事项在手机首页。"
-	}
-	s.drawLine(inset+side+6, inset+12, bodyLead, words, textStyle{size: adviceSize})
+	return y + phoneCodeSide + 2*bodyLead
 }
 
-// drawPhoneCodeAtFoot sets the code beside the places to sign, and returns the width that it takes.
-func (b questionBallot) drawPhoneCodeAtFoot() float64 {
-	const width = 88.0
-	draw := b.newPictureSquare(b.papers.PhoneCode)
-	if draw == nil {
-		return 0
+// drawBetweenCodes sets a ballot's facts between the clerk's small code and the resident's large one, which stand far
+// apart so that a camera sees only one. The layout is the same with and without the large code. The console looks for
+// the home and the owner level with the small one.
+func (s *sheet) drawBetweenCodes(p Papers, v *PaperVoter, from, to float64, drawFacts func(x, width float64)) {
+	const side, numberWidth, gap = 56.0, 76.0, 8.0
+	const clerkColumn = numberWidth + gap
+	centre := from + numberWidth/2
+	s.drawCode(v.Code, centre-side/2, s.y+4, side)
+	for i, text := range []string{"社区录入用", v.Code} {
+		s.drawCentred(centre, s.y+side+8+smallLead*float64(i), text, textStyle{size: 9})
 	}
-	centre := ballotRight - width/2 + 6
-	draw(centre-phoneCodeSide/2, signingTop+4, phoneCodeSide)
-	b.drawCentred(centre, signingTop+6+phoneCodeSide, "微信扫码投票", textStyle{size: bodySize})
-	return width
+	page := s.pages
+	end := s.drawPhoneCode(p, to-phoneCodeSide, s.y-bodyLead, "也可以用手机投票")
+	drawFacts(from+clerkColumn, to-from-clerkColumn-phoneCodeSide-gap)
+	s.flushLines() // they stay beside the codes
+	if s.pages == page {
+		s.y = max(s.y, end)
+	}
 }

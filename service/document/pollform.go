@@ -8,8 +8,7 @@ import (
 // The form of a poll, in points.
 const (
 	halfPage      = pageHeight / 2
-	formMargin    = 24.0  // above and below a half page
-	formCodeSide  = 104.0 // of the code that a resident scans
+	formMargin    = 24.0 // above and below a half page
 	clerkCodeSide = 46.0
 	formLead      = 1.4
 )
@@ -148,13 +147,9 @@ func (f *pollForm) drawQuestions() {
 	width := f.width
 	page := f.pages
 	codeEnd := f.y
-	if draw := f.newPictureSquare(f.p.PhoneCode); draw != nil {
-		width -= formCodeSide + 12
-		centre := f.x + f.width - formCodeSide/2
-		f.drawCentred(centre, f.y, "也可以用手机答", textStyle{size: 13, shade: bold})
-		draw(centre-formCodeSide/2, f.y+bodyLead, formCodeSide)
-		f.drawCentred(centre, f.y+bodyLead+formCodeSide, "微信扫一扫", textStyle{size: bodySize})
-		codeEnd += formCodeSide + 2*bodyLead
+	if len(f.p.PhoneCode) > 0 {
+		width -= phoneCodeSide + 12
+		codeEnd = f.drawPhoneCode(f.p, f.x+f.width-phoneCodeSide, f.y, "也可以用手机答")
 	}
 	for i, m := range f.p.Motions {
 		f.drawQuestion(i, width)

@@ -42,5 +42,8 @@ func digestOf(content []byte) string {
 	return hex.EncodeToString(sum[:])
 }
 
+// DigestText returns the SM3 of a text in hexadecimal.
+func DigestText(text string) string { return digestOf([]byte(text)) }
+
 // toMillisecond is an instant as databases keep it.
 func toMillisecond(t time.Time) time.Time { return t.UTC().Truncate(time.Millisecond) }

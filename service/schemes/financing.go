@@ -13,6 +13,7 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
+	"gongdi/model/rule/scheme"
 	"gongdi/service/evidence"
 	"gongdi/service/registry"
 )
@@ -96,25 +97,42 @@ func (f Financing) DescribeResidents() string {
 	return fmt.Sprintf("%s（%d 户，共 %s 元）", f.DescribePerHome(), f.Homes, f.Residents)
 }
 
-// DescribeFinancing words what the residents would pay and, on a second line, each source with its sum. Notices,
-// votes and ballots all state it in these words.
+// DescribeFinancing words what a home would pay, the whole cost, and each source, in a line each. No sum stands twice.
+// Notices, votes and ballots all state it in these words.
 func (v *Version) DescribeFinancing() string {
 	f := v.Financing()
 	if len(f.Sources) == 0 {
-		return "资金来源尚未确定。"
+		return v.describeEstimate() + "，资金来源尚未确定。"
 	}
 	own := "本方案没有安排居民直接出资。"
-	if f.Residents > 0 {
-		own = "居民出资：" + f.DescribeResidents() + "。"
+	if perHome, _ := f.PerHome(); perHome > 0 {
+		own = fmt.Sprintf("平均每户约%s，由居民出资（按%d户算）。", perHome.Words(), f.Homes)
+	} else if f.Residents > 0 {
+		own = "居民需要出资，每户多少还没有算出。"
 	}
 	var sums []string
 	for _, sum := range f.Sources {
-		sums = append(sums, fmt.Sprintf("%s %s 元", sourceWords(sum.Source), sum.Amount))
+		sums = append(sums, sourceWords(sum.Source)+sum.Amount.Words())
 	}
 	if gap := v.As.Estimate - v.As.Funds; gap > 0 {
-		sums = append(sums, fmt.Sprintf("另有 %s 元尚无来源", gap))
+		sums = append(sums, "另有"+gap.Words()+"尚无来源")
+	} else if gap == 0 && len(sums) == 1 {
+		sums[0] = "全部是" + sourceWords(f.Sources[0].Source)
 	}
-	return own + "\n计划资金来源：" + strings.Join(sums, "；") + "。"
+	return own + "\n" + v.describeEstimate() + "。\n计划资金来源：" + strings.Join(sums, "；") + "。"
+}
+
+// describeEstimate words the whole cost, and says so if some planned works have no estimate.
+func (v *Version) describeEstimate() string {
+	if v.As.Estimate == 0 {
+		return "费用还没有估算"
+	}
+	words := "总共预计花" + v.As.Estimate.Words()
+	isUnknown := func(l model.SchemeLine) bool { return l.State == scheme.Planned && l.Estimate == 0 }
+	if slices.ContainsFunc(v.Lines, isUnknown) {
+		return words + "（不含还没有估算的内容）"
+	}
+	return words
 }
 
 // sourceWords names a source for residents, who may not know that 直接出资 means themselves.

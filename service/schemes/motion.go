@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 	"time"
+	"unicode/utf8"
 
 	"gorm.io/gorm"
 
@@ -140,9 +141,9 @@ func (s *Service) WordMotion(ctx context.Context, row *model.Scheme) (MotionWord
 	}
 	return MotionWording{
 		Title:   store.FitColumn("关于"+strings.TrimPrefix(v.As.Title, "关于")+"的表决", 100),
-		Summary: store.FitColumn(v.summaryText(), 300),
-		Text: store.FitColumn(v.fullText(), 4800) + "\n\n请各位业主就是否同意上述方案（第 " + fmt.Sprint(v.As.Version) +
-			" 版）表示同意、不同意或者弃权。",
+		Summary: joinWithin(v.summarizeWorks(), "\n"+v.DescribeFinancing()+v.summarizeDates(), 300),
+		Text: joinWithin(v.titledWorks(), "\n\n"+v.DescribeFinancing(), 4800) + "\n\n请各位业主就是否同意上述方案（第 " +
+			fmt.Sprint(v.As.Version) + " 版）表示同意、不同意或者弃权。",
 		digest: v.As.Digest,
 	}, nil
 }
@@ -157,7 +158,7 @@ func (s *Service) DraftMotion(ctx context.Context, caller model.Caller, row *mod
 	}
 	m, err := s.Voting.CreateDraft(ctx, caller, voting.Draft{
 		ScopeType: row.ScopeType, ScopeID: row.ScopeID, Kind: d.Kind, Subject: "scheme", OpensAt: d.OpensAt,
-		ClosesAt: d.ClosesAt, Title: w.Title, Text: w.Text, Summary: w.Summary, DoorList: d.DoorList,
+		ClosesAt: d.ClosesAt, Title: w.Title, Text: w.Text, Summary: w.Summary, DoorList: d.DoorList, FromScheme: true,
 	})
 	if err != nil {
 		return nil, err
@@ -190,7 +191,8 @@ func (v *Version) PublicityDraft(days int) notices.Draft {
 	return notices.Draft{
 		Kind: model.Publicity, Subject: notices.SchemeSubject, Title: v.publicityTitle(),
 		Body: fmt.Sprintf("%s全体居民：\n\n现将《%s》（第 %d 版）予以公示，征求意见。\n\n# 资金来源\n\n%s\n\n# 改造安排\n\n%s",
-			v.Scheme.ScopeLabel, v.As.Title, v.As.Version, v.moneyText(), v.worksText()),
+			v.Scheme.ScopeLabel, v.As.Title, v.As.Version, strings.ReplaceAll(v.DescribeFinancing(), "\n", "\n\n"),
+			v.worksText()),
 		AudienceType: model.AudienceType(v.Scheme.ScopeType), AudienceID: v.Scheme.ScopeID, PublicityDays: days,
 		AboutType: about.Type, AboutID: about.ID, AboutVersion: about.Version,
 	}
@@ -205,60 +207,42 @@ func (v *Version) publicityTitle() string {
 	return "关于" + store.FitColumn(subject, 95) + "的公示"
 }
 
-// summaryText says what it costs, who pays, what is renewed and when. The money comes first, so that a long list
-// of works does not push it off a small screen.
-func (v *Version) summaryText() string {
+// joinWithin cuts the works so that they and the money fit into so many characters.
+func joinWithin(works, money string, characters int) string {
+	return store.FitColumn(works, characters-utf8.RuneCountInString(money)) + money
+}
+
+// summarizeWorks says what is renewed. It names only the first works, so that a long list does not push the
+// money off a small screen.
+func (v *Version) summarizeWorks() string {
+	const mostNamed = 6
 	var names []string
 	for _, l := range v.Lines {
 		if l.State == scheme.Planned && !slices.Contains(names, l.Name) {
 			names = append(names, l.Name)
 		}
 	}
-	text := v.describeEstimate("预计花"+inShort(v.As.Estimate)) + "。\n" + v.DescribeFinancing() +
-		"\n改造" + strings.Join(names, "、") + "。"
-	if v.As.StartsOn != "" {
-		begins, ends := monthOf(v.As.StartsOn), monthOf(v.As.EndsOn)
-		if year := string(v.As.StartsOn[:4]) + "年"; strings.HasPrefix(ends, year) {
-			ends = strings.TrimPrefix(ends, year)
-		}
-		text += begins + "到" + ends + "施工。"
+	text := "改造" + strings.Join(names[:min(len(names), mostNamed)], "、")
+	if len(names) > mostNamed {
+		text += fmt.Sprintf("等%d项", len(names))
 	}
-	return text
+	return text + "。"
 }
 
-// describeEstimate qualifies the words of the estimate where planned contents have none.
-func (v *Version) describeEstimate(words string) string {
-	if v.As.Estimate == 0 {
-		return "费用还没有估算"
+// summarizeDates is a further line on the months of the works; empty if they are not planned yet.
+func (v *Version) summarizeDates() string {
+	if v.As.StartsOn == "" {
+		return ""
 	}
-	isUnknown := func(l model.SchemeLine) bool { return l.State == scheme.Planned && l.Estimate == 0 }
-	if slices.ContainsFunc(v.Lines, isUnknown) {
-		return words + "（不含还没有估算的内容）"
-	}
-	return words
-}
-
-// inShort writes a sum as people say it, 189.5万元, where that is exact.
-func inShort(f quantity.Fen) string {
-	const hundredth = 10_000 // fen in 0.01万元
-	if f < 100*hundredth || f%hundredth != 0 {
-		return f.String() + "元"
-	}
-	text := fmt.Sprintf("%d.%02d", f/(100*hundredth), f/hundredth%100)
-	return strings.TrimSuffix(strings.TrimRight(text, "0"), ".") + "万元"
+	year := string(v.As.StartsOn[:4]) + "年"
+	return "\n" + monthOf(v.As.StartsOn) + "到" + strings.TrimPrefix(monthOf(v.As.EndsOn), year) + "施工。"
 }
 
 // monthOf is the month of a day: 2027年1月.
 func monthOf(d quantity.Date) string { return d.Start().In(quantity.Shanghai).Format("2006年1月") }
 
-// fullText is a version in plain paragraphs. The money comes first, because a vote's text is cut at its limit.
-func (v *Version) fullText() string {
-	return strings.TrimSpace(fmt.Sprintf("改造方案：%s（%s，第 %d 版）\n\n%s\n\n%s", v.As.Title, v.Scheme.ScopeLabel,
-		v.As.Version, v.moneyText(), v.worksText()))
-}
-
-func (v *Version) moneyText() string {
-	return "投资估算：" + v.describeEstimate(v.As.Estimate.String()+" 元") + "\n\n" + v.DescribeFinancing()
+func (v *Version) titledWorks() string {
+	return fmt.Sprintf("改造方案：%s（%s，第 %d 版）\n\n%s", v.As.Title, v.Scheme.ScopeLabel, v.As.Version, v.worksText())
 }
 
 func (v *Version) worksText() string {
@@ -277,7 +261,7 @@ func (v *Version) worksText() string {
 		case l.Quantity == 0:
 			names = append(names, l.Name)
 		default:
-			names = append(names, fmt.Sprintf("%s %s %s", l.Name, l.Amount(), l.Unit))
+			names = append(names, l.Name+strings.TrimSuffix(l.Amount().String(), ".00")+l.Unit)
 		}
 	}
 	put("改造内容", strings.Join(names, "；"))

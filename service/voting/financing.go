@@ -20,8 +20,8 @@ const (
 	longestText    = 5000
 )
 
-// StateFinancing puts who would pay for a scheme before the summary and the text of a draft, or of a draft assembly's
-// question, in place of an outdated statement. A published vote stays as it is.
+// StateFinancing puts who would pay for a scheme after the summary and the text of a draft, or of a draft assembly's
+// question, or in place of an outdated statement. A published vote stays as it is.
 func (s *Service) StateFinancing(tx *gorm.DB, motionID, financing, outdated string) error {
 	of, err := motion.Read(tx, motionID)
 	if err != nil || of.Stage != model.StageDraft {
@@ -50,9 +50,9 @@ func withFinancing(text, financing, outdated string) string {
 	if outdated != "" {
 		text = strings.Replace(text, outdated, financing, 1)
 	}
-	// A summary that was drafted from the scheme may be cut after the first line.
+	// A clerk may have edited the later lines.
 	if first, _, _ := strings.Cut(financing, "\n"); strings.Contains(text, first) {
 		return text
 	}
-	return strings.TrimSpace(financing + "\n" + text)
+	return strings.TrimSpace(text + "\n" + financing)
 }

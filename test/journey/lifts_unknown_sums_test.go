@@ -64,7 +64,7 @@ func TestASchemeSaysWhatIsNotEstimated(t *testing.T) {
 			roof                     int
 		}{
 			{"供电局家属院", "估算合计：未估算", "费用还没有估算", 0},
-			{"临江花园", "估算合计：至少80,000.00元", "预计花8万元（不含还没有估算的内容）", 8000000},
+			{"临江花园", "估算合计：至少80,000.00元", "预计花80,000元（不含还没有估算的内容）", 8000000},
 		} {
 			contents := []any{fields{"code": "drainage"}, planned("roof", 100, c.roof)}
 			path := schemeOffice + "/" + s.scheme(c.estate, fields{"contents": contents}).Text("id")

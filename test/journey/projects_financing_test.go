@@ -14,8 +14,8 @@ import (
 
 // What the twelve owners of the small estate are told of financedScheme(4_800_000).
 const (
-	toldOwnPart = "居民出资：平均每户4,000.00元（12户，共48,000.00元）。"
-	toldSources = "计划资金来源：财政资金612,000.00元；居民直接出资48,000.00元。"
+	toldOwnPart = "平均每户约4,000元，由居民出资（按12户算）。"
+	toldSources = "计划资金来源：财政资金612,000元；居民直接出资48,000元。"
 )
 
 // financedScheme is the body of a scheme of 660,000 yuan, with 612,000 from the treasury and so many fen in cash.
@@ -96,7 +96,7 @@ func TestAnAssemblyStatesTheMoneyOfItsSchemes(t *testing.T) {
 		delete(second, "scope")
 		e.Put(e.clerk, path, second).Want(200)
 		e.Post(e.clerk, path+"/publish", nil).Want(200)
-		const cheaper, gap = "平均每户约1,666.67元（12户，共20,000.00元）", "另有28,000.00元尚无来源"
+		const cheaper, gap = "平均每户约1,666.67元，由居民出资（按12户算）", "另有28,000元尚无来源"
 		e.Put(e.clerk, path+"/motion", link).Want(204)
 		relinked := printedWords(t, e.Get(e.clerk, specimen))
 		wantTold(t, "a question on the next version", relinked, cheaper, gap)

@@ -49,7 +49,7 @@ func TestAFormThatWasPrintedOnAWholePageIsStillEntered(t *testing.T) {
 		printed := printedWords(t, d.Post(d.clerk, staffAPI+"sheets/print", object{"motion_ids": []string{d.motion}}))
 		sheet := staffAPI + "sheets/" + regexp.MustCompile(`\w{4}-\w{4}-\w{4}`).FindString(printed)
 		d.wantText(d.Get(d.clerk, sheet+"/layout").Want(200).At("pages", 0, "code_y"), "47")
-		d.exec("UPDATE sheets SET is_short = FALSE")
+		d.exec("UPDATE sheets SET is_short = FALSE, has_small_code = FALSE")
 		d.wantText(d.Get(d.clerk, sheet+"/layout").Want(200).At("pages", 0, "code_y"), "176")
 		d.Post(d.clerk, sheet, object{"channel": "paper", "signed_on": d.today(),
 			"entries": []object{{"motion_id": d.motion, "choice": "agree"}}}).Want(200).Has(`"standing":"counted"`)

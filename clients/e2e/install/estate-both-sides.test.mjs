@@ -14,7 +14,7 @@ const FIRST_PASSWORD = 'Wen-Teng-2027'
 const PASSWORD = 'Wen-Teng-2028'
 const ROOMS = ['101', '102', '201', '202', '301', '302'] // the owner's, the paper's, and the others
 const NUMBER = '19900000101'
-const SHARE = '平均每户 8,000.00 元（6 户，共 48,000.00 元）'
+const SHARE = '平均每户约8,000元，由居民出资（按6户算）'
 const MOST_CLICKS = 75
 
 const root = mkdtempSync(join(tmpdir(), 'gongdi-estate-'))
@@ -404,7 +404,7 @@ async function passScheme(owner) {
   await doStep('发起方案表决')
   const { notice, ballots } = await publishVote('表决')
   for (const paper of [notice, ballots]) {
-    for (const words of [SHARE, '612,000.00']) assertPrinted(paper, words)
+    for (const words of [SHARE, '612,000元']) assertPrinted(paper, words)
     assert.doesNotMatch(readPDF(paper), /已落实/)
   }
   await holdVote('表决', ballots, owner, () => castBallot(owner, 'scheme-vote', SHARE))

@@ -233,7 +233,7 @@ test('a printed door code leads through the log-in and the binding to a counted 
   if (process.env.GONGDI_SHOTS) writeFileSync(join(process.env.GONGDI_SHOTS, 'card.pdf'), card)
   printed = scan(card)
   const ballots = await ask('POST', '/staff/sheets/print', { motion_ids: [motion.id] }, clerk)
-  assert.equal(scan(ballots, '-r 288 -f 2 -W 500 -H 500'), `${SITE}/d/m:${motion.id}`)
+  assert.equal(scan(ballots, '-r 144 -f 2 -x 800 -H 600'), `${SITE}/d/m:${motion.id}`)
 
   const { page, seen } = await openWechat('zhao')
   const atWechat = page.waitForRequest(/open\.weixin\.qq\.com.*scope=snsapi_base/)

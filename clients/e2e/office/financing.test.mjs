@@ -9,7 +9,7 @@ import { download, fill, inspect, makeEstate, today } from './tasks.mjs'
 
 const at = deskOf('street')
 const squeeze = (text) => text.replace(/\s/g, '')
-const OWN_PART = '平均每户 4,000.00 元（12 户，共 48,000.00 元）'
+const OWN_PART = '平均每户约4,000元，由居民出资（按12户算）'
 
 test('owners read their share, vote, and are asked for that share', async (t) => {
   const token = await logIn('street')
@@ -50,7 +50,7 @@ test('owners read their share, vote, and are asked for that share', async (t) =>
   await resident.go('home/index')
   await resident.tap('去投票')
   await resident.sees(OWN_PART)
-  await resident.sees('财政资金 612,000.00 元')
+  await resident.sees('财政资金612,000元')
 
   const colleague = await logIn('community')
   const { items } = await call(token, 'GET', `/motions/${vote.id}/voters`)

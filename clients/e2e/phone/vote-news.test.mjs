@@ -10,7 +10,7 @@ import { api, makePerson, office, phone } from './world.mjs'
 
 const readQR = createRequire(new URL('../../resident/', import.meta.url))('jsqr')
 
-/** scanBallot prints a vote's papers, points a camera at a corner of the first, and returns the page that opens. */
+/** scanBallot prints a vote's papers, points a camera at the large code of the first, and returns the page that opens. */
 async function scanBallot(id, [x, y]) {
   const headers = { Authorization: 'Bearer ' + (await office()), 'Content-Type': 'application/json' }
   const pdf = await fetch(api + '/staff/sheets/print', {
@@ -56,13 +56,13 @@ test('the code on a ballot paper opens its vote, also before the opening', async
   const p = await phone(t, owner.openid)
   const vote = await publish(shed, 0)
   t.after(() => seal(vote.id)) // other journeys take the newest open vote for the demo's
-  await p.go(await scanBallot(vote.id, [0, 0]))
+  await p.go(await scanBallot(vote.id, [400, 105]))
   await p.tap(/^\s*同意/)
   await p.tap('提交：同意')
   await p.sees('投好了')
 
   const stranger = await phone(t, makePerson())
-  await stranger.go(await scanBallot((await publish(meeting, 17)).id, [440, 680]))
+  await stranger.go(await scanBallot((await publish(meeting, 17)).id, [425, 60]))
   await stranger.sees('投票还没有开始')
   await stranger.sees('业主委员会')
   await stranger.tap('先找到您家')

@@ -9,7 +9,8 @@ import (
 )
 
 // MeasureSheet returns where questions and signature stand on a printed sheet. A sheet of several
-// motions has no pages here, because their printed order is not stored.
+// motions has no pages here, because their printed order is not stored. Nor has a scheme's ballot from 0.6.0,
+// which left out sentences of the summary that were not stored either. The console then shows the whole scan.
 func (s *Service) MeasureSheet(ctx context.Context, sheet *model.Sheet,
 	lines []SheetLine) (layout document.BallotLayout, _ error) {
 	if len(lines) != 1 {
@@ -28,6 +29,11 @@ func (s *Service) MeasureSheet(ctx context.Context, sheet *model.Sheet,
 	if err != nil {
 		return layout, err
 	}
+	isOfRelease060 := sheet.IsShort && !sheet.HasSmallCode
+	if isOfRelease060 && papers.Motions[0].IsScheme {
+		return layout, nil
+	}
+	papers.HasLargeCode = !sheet.HasSmallCode
 	papers.IsCompact = !sheet.IsEnlarged
 	papers.IsFullLength = !sheet.IsShort
 	if sheet.IsShort && !line.Motion.OwnersVote() { // the code narrows the text of a form

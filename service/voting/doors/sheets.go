@@ -270,11 +270,13 @@ func (s *Service) papersOf(tx *gorm.DB, motions []*model.Motion) (document.Paper
 		out.Title, motions = first.Title, first.Motions()
 	}
 	for _, m := range motions {
+		isRestated := motion.HasSchemeWording(m)
 		m = m.Masked()
 		out.DoorList = out.DoorList || m.DoorList
 		question := document.PaperMotion{Kind: document.Kind(m.Kind), Title: m.Title, Summary: m.Summary,
 			Text: motion.DraftedText(m), Replaces: m.Contest.ReplacesText,
-			Question: m.Question, Closes: m.ClosesAt, Selection: SelectionOf(m)}
+			Question: m.Question, Closes: m.ClosesAt, Selection: SelectionOf(m),
+			IsScheme: first.IsPlain() && m.Subject == "scheme", IsRestated: isRestated}
 		for _, item := range m.Items {
 			question.Items = append(question.Items, item.Label)
 		}
@@ -302,7 +304,7 @@ func (s *Service) insertSheet(tx *gorm.DB, caller model.Caller, m *model.Motion,
 	}
 	sheet := model.Sheet{
 		ID: store.NewID(), Code: string(code), EstateID: m.EstateID, AreaCode: m.AreaCode, PrintedBy: caller.ID,
-		PrintedAt: s.Now(), IsEnlarged: true, IsShort: true,
+		PrintedAt: s.Now(), IsEnlarged: true, IsShort: true, HasSmallCode: true,
 	}
 	if err := tx.Create(&sheet).Error; err != nil {
 		return "", fmt.Errorf("keep a sheet: %w", err)

@@ -36,7 +36,7 @@ figcaption { text-align: center; margin-top: 8px; }
 .page { flex: 1; min-height: 0; overflow: auto; padding: 8px 13px; }
 .home { color: var(--ink-2); font-size: 12px; }
 .ask { font-size: 18.5px; font-weight: 600; line-height: 1.35; margin: 8px 0 12px; overflow-wrap: anywhere; white-space: pre-line; }
-.summary { font-size: 12.5px; color: var(--ink-2); }
+.summary { font-size: 12.5px; color: var(--ink-2); white-space: pre-line; }
 .choice { display: flex; align-items: center; gap: 9px; min-height: 46px; margin-top: 8px; padding: 6px 12px; border: 1.3px solid #b9c2c9; border-radius: 9px; background: var(--surface); font-size: 15.5px; line-height: 1.3; }
 .choice i { flex: none; width: 18px; height: 18px; border: 1.3px solid var(--ink-3); border-radius: 50%; }
 .choice .box { border-radius: 4px; }

@@ -26,14 +26,21 @@ export const sayStanding = (s: Pick<Scheme, 'version' | 'status' | 'verdict'>): 
 
 const sayEstimate = (fen: number): string => (fen ? yuan(fen) : '还没有估算')
 
+function sayOwnPart(part: Scheme['residents_part']): string {
+  if (!part) return ''
+  return part.per_home_fen
+    ? `平均每户约${yuan(part.per_home_fen)}（按${part.homes}户算）`
+    : `共${yuan(part.amount_fen)}`
+}
+
 export function listFacts(s: Scheme): Entry[] {
   const unknown = s.contents.filter((line) => line.state === 'planned' && !line.estimate_fen).length
   const rest = s.estimate_fen && unknown ? `，另有${unknown}项还没有估算` : ''
   return [
     { head: '在哪里', line: s.coverage ?? '' },
     { head: '改哪些', line: s.focus ?? '' },
+    { head: '居民出', line: sayOwnPart(s.residents_part) },
     { head: '预计花', line: sayEstimate(s.estimate_fen) + rest },
-    { head: '居民出', line: s.residents_part?.words ?? '' },
     { head: '计划开工', line: s.starts_on ? dated(s.starts_on) : '' },
     { head: '计划完工', line: s.ends_on ? dated(s.ends_on) : '' },
   ].filter((fact) => fact.line)

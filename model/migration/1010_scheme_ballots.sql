@@ -1,0 +1,3 @@
+-- compatible
+ALTER TABLE motions ADD COLUMN scheme_wording VARCHAR(64) NOT NULL DEFAULT '';
+ALTER TABLE sheets ADD COLUMN has_small_code BOOLEAN NOT NULL DEFAULT FALSE;

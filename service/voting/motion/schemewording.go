@@ -1,0 +1,16 @@
+package motion
+
+import (
+	"gongdi/model"
+	"gongdi/service/evidence"
+)
+
+// DigestWording returns the digest of a summary and its text, for model.Motion.SchemeWording.
+func DigestWording(summary, text string) string {
+	return evidence.DigestText(summary + "\x00" + text)
+}
+
+// HasSchemeWording reports whether the summary and the text were drafted from a scheme, and neither was edited.
+func HasSchemeWording(m *model.Motion) bool {
+	return m.SchemeWording == DigestWording(m.Summary, DraftedText(m))
+}
