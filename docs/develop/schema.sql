@@ -1459,7 +1459,8 @@ CREATE TABLE motions (
   other_matter INT NOT NULL DEFAULT 0,
   door_list BOOLEAN NOT NULL DEFAULT FALSE,
   ticks TEXT,
-  copied_from VARCHAR(26) NOT NULL DEFAULT ''
+  copied_from VARCHAR(26) NOT NULL DEFAULT '',
+  scheme_wording VARCHAR(64) NOT NULL DEFAULT ''
 );
 CREATE INDEX motions_area ON motions (area_code, stage);
 CREATE INDEX motions_due ON motions (stage, count_until);
@@ -2470,7 +2471,8 @@ CREATE TABLE sheets (
   printed_by CHAR(26) NOT NULL,
   printed_at DATETIME(3) NOT NULL,
   is_enlarged BOOLEAN NOT NULL DEFAULT FALSE,
-  is_short BOOLEAN NOT NULL DEFAULT FALSE
+  is_short BOOLEAN NOT NULL DEFAULT FALSE,
+  has_small_code BOOLEAN NOT NULL DEFAULT FALSE
 );
 CREATE UNIQUE INDEX sheets_code ON sheets (code);
 
