@@ -12,9 +12,9 @@ import (
 
 var (
 	occupancyWords = map[model.Occupancy]*regexp.Regexp{
-		model.OccupancyOwner: regexp.MustCompile(`^(?:(?:业主|本人|产权人|自有)?自[住用居营][房中]?|(?:业主|本人|产权人|自己)居?住)$`),
-		model.OccupancyLet:   regexp.MustCompile(`^已?(?:出租|租赁|租出|外租|整租|合租|租住|已租|租[户客](?:居住)?)[中房屋]?$`),
-		model.OccupancyEmpty: regexp.MustCompile(`^(?:长期)?(?:空置|空关|闲置|空闲|空房|无人居?住)[中房]?$`),
+		model.OccupancyOwner: regexp.MustCompile(`^(?:` + rule.OwnUseWords + `)$`),
+		model.OccupancyLet:   regexp.MustCompile(`^(?:` + rule.LetWords + `)$`),
+		model.OccupancyEmpty: regexp.MustCompile(`^(?:` + rule.EmptyWords + `)$`),
 	}
 	askedOccupancy = regexp.MustCompile(`(?:^|是否.*)(自住|出租|空置)$`)
 	yesWords       = []string{"是", "是的", "√", "✓", "✔", "y", "yes", "true", "1"}

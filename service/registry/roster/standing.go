@@ -25,22 +25,18 @@ const (
 func (s standing) excludes() bool { return s == unclear || s == lodging || s >= relative }
 
 var (
-	populationClass = regexp.MustCompile(`非?(?:常住|常驻|暂住|流动|流[入出]|户籍|外来|外出|实有|[本外][地市省县籍]|境外|农业|非农|城镇|农村|重点|` +
-		`特殊|留守|空巢|独居|孤寡|高龄|老年|残疾|特困|优抚|五保|脱贫|育龄|退役|空挂)+(?:务工)?(?:人[口员群]?|居民|老人|妇女|儿童|军人|对象|户[口籍]?$)?|` +
-		`^[^租]{2,4}人[口群]$|人户(?:一致|分离)|[人户]不?在[人户]不?在|(?:一般|普通)(?:人员|居民|住?户$)`)
-	letHome     = regexp.MustCompile(`(?:房屋)?(?:已|对外|部分|未)?(?:出租|租出|外租)[中房屋人方]?|空置|空关|闲置|非?自住[户房]?|自[用购][房]?`)
-	roleMarks   = regexp.MustCompile(`[-—/、,;:.()0-9]`)
-	roleCode    = regexp.MustCompile(`^[0-9]+$`)
-	tenantWords = regexp.MustCompile(`租|借|寄[住宿居]|房客|tenant|renter`)
-	lodgerWords = regexp.MustCompile(`^(?:租[户客住房]|承租人?|房客|借住|寄住)$`)
-	ownsNothing = regexp.MustCompile(`非|使用|居住人|同住|[家眷]属|家人|成员|亲|[子女儿妻夫父母孙兄弟姐妹哥嫂媳婿婆爷奶爸妈侄甥叔伯姑舅姨]|配偶|爱人|` +
-		`老[伴公]|公公|朋友|保姆|护工|代[^表]|员工|经营|[前原].*[主人东]|之|的|spouse|family|relative`)
-	ownsHome = regexp.MustCompile(`(?:业主|产权人?|房主|屋主|房东|权利人|共有权?人?|所有权?人|买受人|购房人|owner)` +
-		`(?:本人|代表|居?住|\(.*\)|[一二三四])?$`)
-	headsHome = regexp.MustCompile(`(?:户主|本人|自己)(?:\(.*\))?$`)
+	populationClass = regexp.MustCompile(rule.PopulationWords)
+	letHome         = regexp.MustCompile(rule.HomeUseWords)
+	roleMarks       = regexp.MustCompile(`[-—/、,;:.()0-9]`)
+	roleCode        = regexp.MustCompile(`^[0-9]+$`)
+	tenantWords     = regexp.MustCompile(rule.TenantStems)
+	lodgerWords     = regexp.MustCompile(`^(?:` + rule.LodgerWords + `)$`)
+	ownsNothing     = regexp.MustCompile(`非|使用|居住人|亲|[孙` + rule.KinLetters + `]|代[^表]|[前原].*[主人东]|之|的|` +
+		rule.RelativeWords)
+	ownsHome  = regexp.MustCompile(`(?:` + rule.OwnerWords + `)(?:本人|代表|居?住|\(.*\)|[一二三四])?$`)
+	headsHome = regexp.MustCompile(`(?:` + rule.HeadWords + `)(?:\(.*\))?$`)
 	// What kind of person an owner is, which says nothing against owning.
-	kindOfOwner = regexp.MustCompile(`^(?:个人|私人|自然人|单位|企业|公司|法人|机构|组织|集体|机关|事业|政府|开发商|建设|个体|非?住宅|商业|` +
-		`普通|一般|正式|重要|vip|中共|非?党员|团员|群众|干部|职工|工人|农民|在职|[离退]+休|低保户?|人员|自有|客户|无)*$`)
+	kindOfOwner = regexp.MustCompile(`^(?:政府|开发商|建设|` + rule.PersonKindWords + `)*$`)
 )
 
 // parseStanding reads a cell such as 业主（出租） or 流动人口/租户.
