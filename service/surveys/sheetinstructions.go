@@ -12,9 +12,12 @@ import (
 
 // On paper, an option can send its reader on, or end in a line to write on. Such words do nothing on the phone.
 
+const jumpVerb = `(?:[跳转答填做至→]|进入|->|(?i:go|skip)\s*(?i:to))[转答写问至到往向\s:：]*`
+
 var (
-	typedJump = regexp.MustCompile(`(?:[跳转答填做→]|进入)[转答写至到往向\s]*(?:第|问?题|[QqＱ])?\s*([` + numerals + `]+)\s*题|` +
-		`[跳转→][转答至到\s]*(?:问?题|[QqＱ])\s*(\d+)|跳[至到转过答题]|转至|转到?[第下]|` +
+	namesQuestion = regexp.MustCompile(`题|[QqＱ][\s.]*[` + numerals + `]`)
+	typedJump     = regexp.MustCompile(jumpVerb + `(?:第|问?题|[QqＱ])?\s*([` + numerals + `]+)\s*[题问]|` +
+		jumpVerb + `(?:问?题|[QqＱ])[\s.]*([` + numerals + `]+)|跳[至到转过答题问填]|转至|转到?[第下]|` +
 		`(?:结束|[终中停]止)(?:本次?)?(?:问卷|调查|作答|答题|答卷|填写|访问)|(?:问卷|调查|作答|答题|访问|到此|[(（])(?:结束|终止)|` +
 		`(?:不[必用需]|无[需须])再?(?:[回作]?答|填)`)
 	typedBlank = regexp.MustCompile(`[,，:：\s]*(?:[(（]?请(?:具体|详细)?(?:注明|说明|写明|写出|填写|补充|列出)[^)）]*[)）]?|` +
@@ -29,13 +32,14 @@ func (r *sheetReader) readInstructions(i int) {
 	isBranched := q.ShowIf != nil || slices.ContainsFunc(r.questions, func(later opinion.Question) bool {
 		return dependsOn(later, q) && !later.Inline
 	})
-	if typedJump.MatchString(q.Label) && strings.Contains(q.Label, "题") && !isBranched {
+	if typedJump.MatchString(q.Label) && namesQuestion.MatchString(q.Label) && !isBranched {
 		r.warn(cellLocation(p.sheet, p.at[labelColumn][0], p.row), quoteCell(q.Label)+advice)
 	}
 	for j := range min(len(q.Options), len(p.options)) {
 		o := &q.Options[j]
 		if jump := typedJump.FindStringSubmatch(o.Label); jump != nil {
-			if r.findNextNumber(i, o) != rule.Digits(rule.Fold(jump[1]+jump[2])) {
+			isUncertain := r.isRenumbered && !isBranched
+			if isUncertain || r.findNextNumber(i, o) != rule.Digits(rule.Fold(jump[1]+jump[2])) {
 				r.warn(p.optionLocation(j), quoteCell(o.Label)+advice)
 			}
 			continue

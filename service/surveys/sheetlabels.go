@@ -42,6 +42,7 @@ func (r *sheetReader) dropTypedNumbers() {
 		}
 		rest := typedNumber.ReplaceAllString(*label, "")
 		if rest != "" && (isNumbered && !beginsWithDecimal.MatchString(*label) || !beginsWithFigure.MatchString(rest)) {
+			r.isRenumbered = r.isRenumbered || !isNumbered && rest != *label
 			*label = rest
 		}
 	}

@@ -97,6 +97,8 @@ type sheetReader struct {
 	refusal   *fault.Error
 	warnings  []SheetWarning
 	sheets    []string // those with rows below a header
+
+	isRenumbered bool // the typed numbers are not ours, so a jump to one of them means another question
 }
 
 // cellText returns what a row says in a column. A cell that is merged over several questions counts for each.
