@@ -18,9 +18,7 @@ const (
 var (
 	fullWidthPart = regexp.MustCompile(`[０-９Ａ-Ｚａ-ｚ－]+`)
 	longNumber    = regexp.MustCompile(digit + `(?:[-—.()（）\s\p{Zs}]{0,2}` + digit + `){6,}[Xx]?`)
-	introduction  = regexp.MustCompile(`(我叫|我姓|联系人[:：]?|姓名[:：]?)\p{Han}{1,3}|` +
-		`(我是(?:[^，,。]{1,20}的)?)\p{Han}{2,3}([，,。\s]|$)`)
-	doorBySide = regexp.MustCompile(`[东南西北中左右]+户`)
+	doorBySide    = regexp.MustCompile(`[东南西北中左右]+户`)
 
 	// someNumber may be a door. The groups are the number and the word that follows it, if that settles it.
 	someNumber = regexp.MustCompile(`([0-9]+(?:[-—][0-9]+)*|` + digit + `{3,4})` +
@@ -33,11 +31,17 @@ var (
 func redactReporter(text string, names []string) string {
 	text = fullWidthPart.ReplaceAllStringFunc(text, width.Narrow.String)
 	for _, name := range names {
+		if secretWords.MatchString(name) { // 保密 in a ticket's column of callers
+			continue
+		}
 		for _, part := range strings.FieldsFunc(name, func(r rune) bool { return !unicode.IsLetter(r) }) {
 			text = matchName(part).ReplaceAllString(text, redacted)
 		}
 	}
-	text = introduction.ReplaceAllString(text, "${1}${2}"+redacted+"${3}")
+	for _, name := range findIntroducedNames(text) {
+		text = strings.ReplaceAll(text, name, redacted)
+	}
+	text = ownSurname.ReplaceAllString(text, "${1}"+redacted)
 	text = longNumber.ReplaceAllString(text, redacted)
 	return redactDoors(doorBySide.ReplaceAllString(text, redacted))
 }

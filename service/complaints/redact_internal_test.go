@@ -1,6 +1,9 @@
 package complaints
 
-import "testing"
+import (
+	"strings"
+	"testing"
+)
 
 func TestTheContractorsTextLosesNamesNumbersAndDoors(t *testing.T) {
 	for text, want := range map[string]string{
@@ -18,6 +21,35 @@ func TestTheContractorsTextLosesNamesNumbersAndDoors(t *testing.T) {
 	} {
 		if got := redactReporter(text, []string{"", "王桂芳"}); got != want {
 			t.Errorf("%s becomes %s, want %s", text, got, want)
+		}
+	}
+}
+
+func TestANameAfterALabelIsHidden(t *testing.T) {
+	// The name stands in braces.
+	for text := range strings.SplitSeq("屋顶漏水。反映人：{周试兰}|本人{周试兰}，住2栋|本人{李明}住2栋，屋顶漏水|本人{周试兰}家里漏水|"+
+		"市民{吴试明}（要求保密）反映路灯不亮|{吴试明}（要求保密）反映路灯不亮|市民{张先生}来电|投诉人 {欧阳试兰}|举报人:{和试兰}|"+
+		"落款：{周试兰}、{吴明}|我是2栋业主{郑试华}，路挖开了|本人系2栋住户{高试兰}|我叫{周试兰}住2栋|我叫{门试}，路灯坏了|我是{房试明}，路灯坏了|我姓{周}，路灯坏了|"+
+		"联系人{王试英}电话见上|姓名：{阿依古丽·买买提}|路灯坏了——{周试兰}|来电人：{周一鸣}|报修人{方试}，{方试}白天在家|业主代表{孙试文}反映", "|") {
+		want := text
+		for strings.Contains(want, "{") {
+			want = want[:strings.Index(want, "{")] + redacted + want[strings.Index(want, "}")+1:]
+		}
+		text = strings.NewReplacer("{", "", "}", "").Replace(text)
+		if got := redactReporter(text, []string{"保密"}); got != want {
+			t.Errorf("%s becomes %s, want %s", text, got, want)
+		}
+	}
+}
+
+func TestOrdinaryWordsAfterALabelStay(t *testing.T) {
+	for text := range strings.FieldsSeq("本人认为不合理 本人多次反映，没人管 本人周末在家 本人高血压，爬不了楼 本人常年在外 本人曾多次投诉 " +
+		"本人向物业反映过 本人于昨日发现漏水 本人行动不便 本人家里漏水 本人白天不在家 本人郑重声明 市民反映路灯不亮 居民安全没保障 " +
+		"居民房屋开裂 业主和物业吵架 住户门口有坑 业主要求整改 反映人要求保密 反映人：不详 反映人：全体业主 反映人：屋顶漏水严重 " +
+		"联系人电话打不通 我是业主，路挖开了 我是残疾人，出不了门 我叫了物业，没人来 我是2栋的住户，停水了 居民楼外墙脱落 居民于3月反映 " +
+		"本人马桶堵了 业主任意停车 本人腿脚不好 本人姓名保密 本人房屋，漏水 居民车辆，被划") {
+		if got := redactReporter(text, nil); got != text {
+			t.Errorf("%s becomes %s", text, got)
 		}
 	}
 }

@@ -22,6 +22,7 @@ func TestDuringTheWorksACaseIsPassedOnToTheContractor(t *testing.T) {
 		wantText(t, "the copy", c.Text("contractor_text"), "居民反映：××住3栋2单元××，门口的路挖开了，打××\n"+
 			"地点：临江花园 3栋2单元××\n反映日期："+quantity.DateOf(d.Now()).Words()+"\n请处理后回复，编号 "+c.Text("number")+"。")
 
+		d.read(d.report("屋顶漏水。反映人：周试兰")).Has("居民反映：屋顶漏水。反映人：××")
 		bound := d.reportAs(d.joinAs("bound"), "某人家门口堆了沙子")
 		d.read(bound).Has("居民反映：××家门口堆了沙子")
 		d.exec("UPDATE bindings SET status = 'pending'")
