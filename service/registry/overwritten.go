@@ -8,6 +8,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/model"
+	rule "gongdi/model/rule/roster"
 )
 
 func (h HomeState) findOwner(id string) (Person, bool) {
@@ -34,7 +35,7 @@ func (s *Service) DecryptState(sealed string) (h HomeState, _ error) {
 // differsInBoth reports whether neither name nor document is that of an earlier entry.
 func (p Person) differsInBoth(was Person) bool {
 	now, then := NameKey(p.Name), NameKey(was.Name)
-	return now != then && !IsMaskOf(now, then) && !IsMaskOf(then, now) &&
+	return now != then && !rule.FitsPartialName(now, then) && !rule.FitsPartialName(then, now) &&
 		p.Document != was.Document && !p.sameDocument(was)
 }
 

@@ -147,18 +147,7 @@ func (p Person) isSamePerson(before Person) bool {
 		return p.sameDocument(before)
 	}
 	now, then := NameKey(p.Name), NameKey(before.Name)
-	return now == then || IsMaskOf(now, then) || IsMaskOf(then, now)
-}
-
-// IsMaskOf reports whether a name is another one with characters hidden by
-// stars, as in lists that were posted: 张** or 张*某.
-func IsMaskOf(masked, name string) bool {
-	begins, ends := strings.Index(masked, "*"), strings.LastIndex(masked, "*")
-	if begins < 0 || len(masked) == ends-begins+1 || strings.Contains(name, "*") {
-		return false
-	}
-	shown := len(masked) - (ends - begins + 1)
-	return len(name) > shown && strings.HasPrefix(name, masked[:begins]) && strings.HasSuffix(name, masked[ends+1:])
+	return now == then || rule.FitsPartialName(now, then) || rule.FitsPartialName(then, now)
 }
 
 // MatchPeople gives to each owner the id of the same person before, because

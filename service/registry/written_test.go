@@ -201,7 +201,7 @@ func TestTheReportNamesWhoIsProbablyOneOwner(t *testing.T) {
 		report := o.enter(
 			with("101", filterByName, li, phoneOfLi), with("102", filterByName+"（户主）", "", phoneOfLi),
 			with("201", "周某某", zhou, phoneOfZhou), with("202", "周某某", wu, phoneOfZhou), // two numbers: two people
-			with("301", "吴某某", "", ""), with("302", "吴某某", "", ""), // no telephone says nothing
+			with("301", "吴某某", "", ""), with("302", "吴某某", "", ""), // without a telephone
 			with("401", "郑某某", "", "19900000004"), with("402", "冯某某", "", "19900000004"), // a family's telephone
 		)
 		var found []workbook.Finding
@@ -210,7 +210,7 @@ func TestTheReportNamesWhoIsProbablyOneOwner(t *testing.T) {
 				found = append(found, w)
 			}
 		}
-		if len(found) != 1 || found[0].Row != 3 || !strings.Contains(found[0].Message, door+"、"+neighbour) ||
+		if len(found) != 2 || found[1].Row != 6 || found[0].Row != 3 || !strings.Contains(found[0].Message, door+"、"+neighbour) ||
 			strings.Contains(found[0].Message, filterByName) {
 			t.Errorf("%+v", found)
 		}

@@ -13,6 +13,7 @@ import (
 	"gongdi/internal/fault"
 	"gongdi/model"
 	"gongdi/model/quantity"
+	"gongdi/model/rule/roster"
 	"gongdi/service/messages"
 	"gongdi/service/notices"
 	"gongdi/service/voting/assembly"
@@ -30,6 +31,7 @@ type Preflight struct {
 	Lifts      []motion.BallotLift
 
 	CommonRooms []roll.CommonRoom
+	Namesakes   []roster.Namesake
 	Unsourced   []string // in an owners' vote, the homes whose area has no source
 
 	Unverifiable int64 // homes; only CheckDraft counts them
@@ -143,7 +145,11 @@ func (s *Service) checkBeforePublish(tx *gorm.DB, m *model.Motion, r *roll.Roll,
 		return f, err
 	}
 	f.Missing = append(f.Missing, missing...)
-	f.Warnings = slices.Concat(s.publishWarnings(m, r, now), ofPapers, ofContests)
+	var ofNames []motion.Remark
+	if m.OwnersVote() {
+		ofNames, f.Namesakes = r.ProbablyOneOwner()
+	}
+	f.Warnings = slices.Concat(s.publishWarnings(m, r, now), ofNames, ofPapers, ofContests)
 	if err := cmp.Or(s.checkEarlierVotes(tx, m, &f), s.checkMatters(tx, m, &f)); err != nil {
 		return f, err
 	}
@@ -186,7 +192,7 @@ func (s *Service) publishWarnings(m *model.Motion, r *roll.Roll, now time.Time) 
 	if n := countLacking(r, unknown); n > 0 {
 		out = append(out, motion.NewRemark("owner_unknown", "%d 套房屋产权人不明，各按一人计算", n))
 	}
-	return append(append(out, r.WarnOfSharedNumbers()...), r.ProbablyOneOwner()...)
+	return append(out, r.WarnOfSharedNumbers()...)
 }
 
 func listUnsourced(m *model.Motion, r *roll.Roll) (ids []string) {

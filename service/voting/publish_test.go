@@ -210,8 +210,8 @@ WHERE property_id = ?`
 		{"no number with either", [3]string{"zhao", "1", ""}, [3]string{"zhao", "1", ""}, []string{"probably_one_owner"}},
 		{"two numbers", [3]string{"zhao", "1", "n"}, [3]string{"zhao", "1", "m"}, nil},
 		{"one number: one head already", [3]string{"zhao", "1", "n"}, [3]string{"zhao", "1", "n"}, nil},
-		{"another telephone", [3]string{"zhao", "1", "n"}, [3]string{"zhao", "2", ""}, nil},
-		{"no telephone", [3]string{"zhao", "", "n"}, [3]string{"zhao", "", ""}, nil},
+		{"another telephone", [3]string{"zhao", "1", "n"}, [3]string{"zhao", "2", ""}, []string{"probably_one_owner"}},
+		{"no telephone", [3]string{"zhao", "", "n"}, [3]string{"zhao", "", ""}, []string{"probably_one_owner"}},
 		{"another name", [3]string{"zhao", "1", "n"}, [3]string{"qian", "1", ""}, nil},
 	} {
 		t.Run(c.name, func(t *testing.T) {

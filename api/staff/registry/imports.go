@@ -12,6 +12,7 @@ import (
 	"gongdi/api/staff"
 	"gongdi/internal/workbook"
 	"gongdi/model"
+	rule "gongdi/model/rule/roster"
 	"gongdi/service/registry"
 	"gongdi/service/registry/importing"
 	"gongdi/service/registry/roster"
@@ -31,7 +32,8 @@ type reportBody struct {
 	Sheets     []roster.SheetEstate      `json:"sheets,omitempty"`
 	Changes    importing.Changes         `json:"changes"`
 	Duplicates []importing.Duplicate     `json:"duplicates,omitempty" doc:"each is among the warnings too"`
-	NonOwners  []importing.NonOwner      `json:"non_owners,omitempty" doc:"stored owners whom the list calls tenants or relatives; each is among the warnings too"`
+	NonOwners  []importing.NonOwner      `json:"non_owners,omitempty" doc:"stored owners whom the list calls tenants or relatives, or whose name is none; each is among the warnings too"`
+	Namesakes  []rule.Namesake           `json:"namesakes,omitempty" doc:"where the warnings probably_one_owner ask for a document number"`
 	Applied    bool                      `json:"applied"`
 	RevertedAt *time.Time                `json:"reverted_at,omitempty"`
 	ExpiresAt  *time.Time                `json:"expires_at,omitempty" doc:"until when a dry run can be applied by its id"`
@@ -266,6 +268,6 @@ func reportOf(r importing.Report) reportBody {
 	return reportBody{
 		ID: r.ID, Rows: r.Rows, Valid: r.Valid, Incomplete: r.Incomplete, Errors: r.Errors, Warnings: r.Warnings,
 		Estates: r.Estates, Changes: r.Changes, Applied: r.Applied, ExpiresAt: r.ExpiresAt, Duplicates: r.Duplicates,
-		Sheets: r.Sheets, NonOwners: r.NonOwners, Verified: r.Verified,
+		Sheets: r.Sheets, NonOwners: r.NonOwners, Verified: r.Verified, Namesakes: r.Namesakes,
 	}
 }

@@ -12,6 +12,7 @@ import (
 	"gongdi/api/staff"
 	"gongdi/model"
 	"gongdi/model/quantity"
+	"gongdi/model/rule/roster"
 	"gongdi/model/rule/vote"
 	"gongdi/service/voting"
 	"gongdi/service/voting/ballot"
@@ -295,6 +296,7 @@ type preflightBody struct {
 	Lifts []motion.BallotLift `json:"lift_plans,omitempty" doc:"that the ballots will name"`
 
 	CommonRooms []roll.CommonRoom `json:"common_rooms,omitempty" doc:"homes that may have no vote; the use common takes one off the roll"`
+	Namesakes   []roster.Namesake `json:"namesakes,omitempty" doc:"where the warnings probably_one_owner ask for a document number"`
 	Unsourced   []string          `json:"without_area_source,omitempty" doc:"ids of homes, in an owners' vote"`
 
 	Unverifiable int64 `json:"unverifiable_homes,omitempty" doc:"that only a clerk can verify; not of a poll that takes waiting answers"`
@@ -322,7 +324,7 @@ func (h *handlers) showPreflight(ctx context.Context, m *model.Motion,
 		Roll:    rollBody{Heads: found.Heads, Area: found.Area, Incomplete: found.Incomplete},
 		Missing: orEmptyRemarks(found.Missing), Warnings: orEmptyRemarks(found.Warnings), Lifts: found.Lifts,
 		CommonRooms: found.CommonRooms, Unsourced: found.Unsourced, Unverifiable: found.Unverifiable,
-		CountUntil: countUntil,
+		CountUntil: countUntil, Namesakes: found.Namesakes,
 	}), nil
 }
 

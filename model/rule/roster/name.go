@@ -6,9 +6,12 @@ import (
 	"unicode"
 )
 
-// OwnerNames are the owners that one cell names (产权人).
+// OwnerNames are the people that a cell of owners names (产权人).
 type OwnerNames struct {
-	Names []string
+	Names        []string // tenants too, because numbers and phones are listed in the same order
+	tenants      []int    // indexes of Names
+	hasRoleWords bool
+
 	Aside bool // something beside a name may be another's: 张三（李四代）
 	More  bool // others are meant and not named: 李四等3人, 王五夫妇
 	Notes bool // something beside the names was taken off
@@ -30,14 +33,14 @@ var (
 	plainAside   = regexp.MustCompile(`^(?:户主|业主|产权人|房主|权利人|共有人?|本人|代表|男|女|夫|妻|丈夫|妻子|配偶|父|母|父亲|母亲|子|儿子|女儿|长子|次子|长女|` +
 		`已故|故|去世|已去世|死亡|单独所有|共同共有|按份共有|汉族|电话|联系电话|手机|身份证号?码?|[-0-9Xx./%:：]*)*$`)
 	namesWithoutSeparator = regexp.MustCompile(`^\p{Han}{5}\p{Han}*$`)
-	// Others than owners in the same cell: 业主：张三 租客：李四.
-	roleLabel   = regexp.MustCompile(`[\s　]+((?:户主|业主|产权人|共有人|房主|租客|租户|承租人|使用人|现住人?|居住人|联系人|代理人|原业主|前业主)[:：])`)
-	otherPeople = regexp.MustCompile(`^(?:租客|租户|承租人?|使用人|现住人?|居住人|联系人|代理人|代办人?|(?:原|前)(?:业主|房主|产权人))(?:[:：]|` +
-		`\p{Han}{2,4}$)`)
+	// Others than owners in the same cell: 业主：张三 联系人：李四.
+	roleLabel     = regexp.MustCompile(`[\s　]+((?:` + OwnerWords + `|户主|现住|联系人|代理人|原业主|前业主)[:：])`)
+	otherPeople   = regexp.MustCompile(`^(?:现住|联系人|代理人|代办人?|(?:原|前)(?:业主|房主|产权人))(?:[:：]|\p{Han}{2,4}$)`)
+	tenantsNumber = regexp.MustCompile(`((?:` + occupantNouns + `)[:：])\s*([0-9])`)
 	// Why nobody is named: 无法联系, 未入住, 已搬走.
 	noOwnerNote = regexp.MustCompile(`^(?:不[在详明清知愿便肯配同住]|未[联登填知找办提接出售入住确核签]|无[法人房此业主信产]|没[人有找联]|拒[绝签访不接]|` +
-		`暂[无缺不未时]|待[查定补核确办联完售]|失联|联系不|打不通|外出|已[搬迁拆故卖售过死去]|见备注|详见|空[置房户关挂])`)
-	nobodyWords = strings.Fields("查无 缺失 个人 私人 单位 法人 自然人 企业 男 女 是 否 有 同上 业主 产权人 共有人")
+		`暂[无缺不未时]|待[查定补核确办联完售]|失联|联系不|打不通|外出|在外|已[搬迁拆故卖售过死去]|见备注|详见|空[置房户关挂]|` +
+		`(?:家[中里]?|[屋房室][里内中]|长期|常年|经常|敲门|上门)(?:[无没]有?人|不在|在外)|(?:查无|缺失|[男是否有]|同上)$)`)
 )
 
 // ReadNames reads the owners in one cell. What offices write beside a name, in
@@ -55,6 +58,7 @@ func ReadNames(text string, count int) OwnerNames {
 	if strings.ContainsAny(text, "0123456789") {
 		text = shares.ReplaceAllString(text, " ")
 	}
+	text = tenantsNumber.ReplaceAllString(text, "$1、$2") // keeps the colon, which SplitAtNumbers would take
 	if !sameAs.MatchString(text) {
 		text, read.Notes = SplitAtNumbers(text)
 	}
@@ -62,7 +66,11 @@ func ReadNames(text string, count int) OwnerNames {
 		text = roleLabel.ReplaceAllString(text, "、$1")
 	}
 	for _, part := range outsideBrackets(joinBrokenNames(text)) {
-		read.addPart(part, count)
+		read.addEntry(part, count)
+	}
+	if read.hasRoleWords && len(read.Names) > 0 { // alone they say nothing, and must not replace a stored remark
+		read.Notes = true
+		read.Aside = read.Aside || len(read.tenants) > 0
 	}
 	return read
 }
@@ -78,7 +86,7 @@ func (read *OwnerNames) addPart(part string, count int) {
 	case joinedNames.MatchString(strings.TrimSpace(part)):
 		read.Names = append(read.Names, strings.FieldsFunc(part, func(r rune) bool { return !unicode.Is(unicode.Han, r) })...)
 		return
-	case NameKind(part) == Organisation:
+	case NameKind(part) == Organisation && !IsRoleWord(part):
 		read.Names = append(read.Names, bySpaces(part, count)...)
 		return
 	}
@@ -98,7 +106,7 @@ func (read *OwnerNames) addPart(part string, count int) {
 }
 
 // isPlainName tells a name such as 张三 at once. All that ReadNames takes off or
-// leaves out has one of the characters here.
+// leaves out has one of the characters here, or is a role word.
 func isPlainName(text string) bool {
 	n := 0
 	for _, r := range text {
@@ -107,7 +115,7 @@ func isPlainName(text string) bool {
 		}
 		n++
 	}
-	return n == 2 || n == 3
+	return (n == 2 || n == 3) && !IsRoleWord(text)
 }
 
 // AreTogether reports whether a name is so long that it is probably several,
@@ -119,7 +127,10 @@ func AreTogether(name string) bool {
 // Names splits the owners in one cell (产权人). Commas and the like part them;
 // a space does only between names that are whole, and not within 张 三 or John
 // Smith.
-func Names(text string, count int) []string { return ReadNames(text, count).Names }
+func Names(text string, count int) []string {
+	read := ReadNames(text, count)
+	return read.Owners()
+}
 
 // outsideBrackets splits at the marks between entries that stand in no bracket.
 func outsideBrackets(text string) []string {
@@ -197,7 +208,7 @@ func (read *OwnerNames) judgeAside(inner string) {
 }
 
 // besideInWords is what stands behind a name without brackets: 郑三 女.
-var besideInWords = regexp.MustCompile(`[\s　]+(?:男|女|户主|本人|已故)(?:[\s　]*[0-9]+岁)?$|[?？]+$`)
+var besideInWords = regexp.MustCompile(`[\s　]+(?:男|女|户主|本人|已故)(?:[\s　]*[0-9]+岁)?$`)
 
 // courtesy stands behind a whole name, not behind a surname: 赵先生.
 var courtesy = regexp.MustCompile(`^(\p{Han}{2,4})(?:先生|女士|同志)$`)
@@ -227,12 +238,7 @@ func (read *OwnerNames) cleanName(name string) string {
 	}
 	read.Notes = read.Notes || s != strings.TrimSpace(name)
 	read.Aside = read.Aside || strings.ContainsAny(s, ":：")
-	for _, word := range nobodyWords {
-		if s == word {
-			return ""
-		}
-	}
-	if IsBlank(s) || strings.IndexFunc(s, unicode.IsLetter) < 0 {
+	if IsRoleWord(s) || IsBlank(s) || strings.IndexFunc(s, unicode.IsLetter) < 0 {
 		return ""
 	}
 	return s

@@ -28,8 +28,12 @@ func NameKey(name string) string {
 		}
 		return r
 	}, Fold(StandardText(name)))
-	if read := ReadNames(s, 1).Names; NameKind(s) == Person && len(read) == 1 {
-		s = read[0]
+	read := ReadNames(s, 1)
+	if len(read.Names) > 1 {
+		read.Names = read.Owners()
+	}
+	if NameKind(s) == Person && len(read.Names) == 1 {
+		s = read.Names[0]
 	}
 	return namePoints.Replace(s)
 }

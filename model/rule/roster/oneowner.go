@@ -1,37 +1,56 @@
 package roster
 
+import "slices"
+
 // Holding is one owner's part in one home, as lists are compared: equal texts
-// are equal people, telephones and documents. Empty is not known.
+// are equal names and documents. Empty is not known.
 type Holding struct {
-	Home, Name, Phone, Document string
+	Home, Label, Name, NameMasked, Document string
 }
 
-// ProbablyOneOwner finds owners of several homes who have the same name and
-// telephone, while not every home has their document number: only the number
-// joins heads (interpretation of 2020, art. 9), so a clerk has to look. Two
-// different numbers are two people. It gives the places of each owner's
-// holdings in the list, in its order.
-func ProbablyOneOwner(holdings []Holding) [][]int {
-	type person struct{ name, phone string }
-	groups, order := map[person][]int{}, []person{}
-	for i, h := range holdings {
-		if h.Name == "" || h.Phone == "" {
-			continue
-		}
-		p := person{h.Name, h.Phone}
-		if groups[p] == nil {
-			order = append(order, p)
-		}
-		groups[p] = append(groups[p], i)
+// Namesake is an owner without a document number, whose name another home has too.
+type Namesake struct {
+	PropertyID string `json:"property_id" doc:"empty while the home is only in a list"`
+	Label      string `json:"label"`
+	NameMasked string `json:"name_masked"`
+}
+
+// Namesakes are the holdings under one name.
+type Namesakes []Holding
+
+// ProbablyOneOwner finds the names that stand on several homes, while not every home has a document number for
+// them: only the number joins heads (interpretation of 2020, art. 9), so a clerk has to look. The holdings keep
+// their order.
+func ProbablyOneOwner(holdings []Holding) (found []Namesakes) {
+	groups := make(map[string]Namesakes, len(holdings))
+	for _, h := range holdings {
+		groups[h.Name] = append(groups[h.Name], h)
 	}
-	var found [][]int
-	for _, p := range order {
-		homes, numbers := map[string]bool{}, map[string]bool{}
-		for _, i := range groups[p] {
-			homes[holdings[i].Home], numbers[holdings[i].Document] = true, true
+	delete(groups, "")
+	for _, h := range holdings {
+		group := groups[h.Name]
+		delete(groups, h.Name)
+		hasOtherHome := slices.ContainsFunc(group, func(other Holding) bool { return other.Home != h.Home })
+		if hasOtherHome && len(group.Unnumbered()) > 0 {
+			found = append(found, group)
 		}
-		if len(homes) > 1 && numbers[""] && len(numbers) <= 2 {
-			found = append(found, groups[p])
+	}
+	return found
+}
+
+// Labels returns the doors.
+func (n Namesakes) Labels() (labels []string) {
+	for _, h := range n {
+		labels = append(labels, h.Label)
+	}
+	return slices.Compact(labels)
+}
+
+// Unnumbered returns those who lack a document number.
+func (n Namesakes) Unnumbered() (found []Namesake) {
+	for _, h := range n {
+		if h.Document == "" {
+			found = append(found, Namesake{PropertyID: h.Home, Label: h.Label, NameMasked: h.NameMasked})
 		}
 	}
 	return found

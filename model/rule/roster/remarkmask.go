@@ -11,7 +11,7 @@ import (
 // OwnerCellLead introduces, in a remark, the copy of an owners' cell that held more than names.
 const OwnerCellLead = "产权人栏："
 
-var personsName = regexp.MustCompile(`^[\p{Han}\p{Co}]{2,4}$|^\p{Han}+(?:·\p{Han}+)+$`)
+var personsName = regexp.MustCompile(`^[\p{Han}\p{Co}` + lostMarks + `]{2,4}$|^\p{Han}+(?:·\p{Han}+)+$`)
 
 // secret is a part of a remark that is shown as a mask. Its bounds count characters.
 type secret struct {
@@ -31,7 +31,7 @@ func findSecrets(remark string) []secret {
 	if end := strings.IndexAny(cell, "；。"); end >= 0 {
 		cell = cell[:end]
 	}
-	for _, name := range Names(cell, 0) {
+	for _, name := range ReadNames(cell, 0).Names {
 		name = withoutHints(name)
 		at := strings.Index(remark[from:], name)
 		if at < 0 || !personsName.MatchString(name) {

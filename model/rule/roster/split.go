@@ -33,11 +33,11 @@ func bySpaces(part string, count int) []string {
 	return []string{joinFields(fields)}
 }
 
-// chineseName allows for two to four characters.
+// chineseName allows for two to four characters, of which some may be hidden or lost.
 func chineseName(s string) bool {
 	n := 0
 	for _, r := range s {
-		if !unicode.Is(unicode.Han, r) {
+		if !unicode.Is(unicode.Han, r) && !strings.ContainsRune("*"+lostMarks, r) {
 			return false
 		}
 		n++

@@ -76,6 +76,7 @@ func (e *entry) enterSite(site *listedEstate) error {
 	if err := insertRows(s.entry, s.found); err != nil {
 		return fmt.Errorf("note what the import found: %w", err)
 	}
+	s.reportNamesakes(known, fresh)
 	figures := s.count.toFigures(site, e.isStoring())
 	figures.Changes, figures.Largest, figures.Homes = s.changes, s.told.largestChanges(), s.homes
 	if finding := s.told.whyStrange(site.estate.Name); finding != nil {

@@ -33,6 +33,7 @@ type line struct {
 	commonRoom        string // the words by which it seems to be one
 	home              registry.HomeState
 	nonOwners         []registry.Person // tenants and relatives, who are not stored
+	hasNotes          bool              // its cell of names held more than names
 	digestedNote      string            // the remark with the spare numbers, as stored digests cover them
 	digest            string            // keyed, of all that the list says
 }
@@ -91,7 +92,6 @@ func (s *Service) readList(ctx context.Context, src io.ReaderAt, size int64, o I
 		return p, err
 	}
 	setAccessoriesApart(p.lines)
-	p.report.Warnings = append(p.report.Warnings, probablyOneOwner(p.lines)...)
 	return p, nil
 }
 
@@ -137,6 +137,7 @@ func lineOf(row *roster.Row) *line {
 		withoutPhase: rule.Clean(row.WithoutPhase, labelLimit),
 		door:         row.Door,
 		carried:      row.Carried,
+		hasNotes:     row.HasNotes,
 		home: registry.HomeState{
 			Area: row.Area, AreaSource: model.AreaSource(row.AreaSource),
 			Floor: row.Floor, FloorPrinted: rule.Clean(row.FloorLabel, floorLimit), Use: model.Use(row.Use),

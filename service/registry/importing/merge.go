@@ -76,7 +76,7 @@ func mergeOwners(before, said registry.HomeState) []registry.Person {
 		if was.Sound && !o.Sound {
 			o.Document, o.DocumentKind, o.Sound, o.Kind = was.Document, was.DocumentKind, true, was.Kind
 		}
-		if registry.IsMaskOf(registry.NameKey(o.Name), registry.NameKey(was.Name)) {
+		if rule.FitsPartialName(registry.NameKey(o.Name), registry.NameKey(was.Name)) {
 			o.Name = was.Name
 		}
 		o.Phone, o.Address = mergePhone(o.Phone, was.Phone), firstNonEmpty(o.Address, was.Address)

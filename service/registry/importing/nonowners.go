@@ -3,20 +3,24 @@ package importing
 import (
 	"slices"
 
+	rule "gongdi/model/rule/roster"
 	"gongdi/service/registry"
 )
 
-// NonOwner is a stored owner whom the list calls a tenant or relative.
+// NonOwner is a stored owner whom the list calls a tenant or relative, or whose name is none: 出租.
 type NonOwner struct {
 	PropertyID string `json:"property_id"`
 	Label      string `json:"label" doc:"of the home, with its estate"`
 	NameMasked string `json:"name_masked"`
 }
 
-// reportNonOwners names the stored owners whom their home's line calls tenants or relatives. It reads unchanged
-// homes too: a line without an owner removes nobody, so they remain until a clerk corrects them.
+// reportNonOwners names the NonOwners of the list's homes. It reads unchanged homes too: a line without an owner
+// removes nobody, so they remain until a clerk corrects them.
 func (s *siteEntry) reportNonOwners(known []match) error {
-	known = slices.DeleteFunc(slices.Clone(known), func(m match) bool { return len(m.nonOwners) == 0 })
+	known = slices.DeleteFunc(slices.Clone(known), func(m match) bool {
+		hasOnlyOwners := len(m.home.Owners) > 0 && len(m.nonOwners) == 0 && !m.hasNotes
+		return hasOnlyOwners || len(m.stored.names) == 0 || s.outlined > 0
+	})
 	for some := range slices.Chunk(known, registry.BatchSize) {
 		homes, owners, err := s.lockHomes(storedIDs(some))
 		if err != nil {
@@ -29,14 +33,16 @@ func (s *siteEntry) reportNonOwners(known []match) error {
 				return err
 			}
 			matched := registry.MatchPeople(slices.Concat(m.home.Owners, m.nonOwners), stored.Owners)
-			for _, p := range matched[len(m.home.Owners):] {
-				if p == nil {
+			for i := range stored.Owners {
+				p := &stored.Owners[i]
+				isNobody := len(rule.Names(p.Name, 1)) == 0
+				if !isNobody && !slices.Contains(matched[len(m.home.Owners):], p) {
 					continue
 				}
 				found := NonOwner{PropertyID: id, Label: s.site.estate.Name + m.stored.label(), NameMasked: p.MaskedName()}
 				s.report.NonOwners = append(s.report.NonOwners, found)
 				s.warn(m.line, "stored_non_owner",
-					found.NameMasked+"已登记为产权人，表格里却是租户、家属等：请核实后到房屋页面更正产权人，再解除其绑定")
+					found.NameMasked+"已登记为产权人，却是租户、家属等，或者不是姓名：请核实后到房屋页面更正产权人，再解除其绑定")
 			}
 		}
 	}

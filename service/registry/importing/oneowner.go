@@ -5,48 +5,56 @@ import (
 	"slices"
 	"strings"
 
-	"gongdi/internal/workbook"
 	rule "gongdi/model/rule/roster"
-	"gongdi/service/registry"
 )
 
-// probablyOneOwner warns of homes in a list that seem to have one owner while
-// the document number is not with each. They stay two heads until the office
-// has looked.
-func probablyOneOwner(lines []*line) []workbook.Finding {
-	lacksNumber := func(p registry.Person) bool { return !p.Sound || p.Document == "" }
-	if !slices.ContainsFunc(lines, func(l *line) bool { return slices.ContainsFunc(l.home.Owners, lacksNumber) }) {
-		return nil
+// reportNamesakes warns of one name on several homes of the estate as it will be stored, if the list has one of
+// them. They stay several heads until each has the document number.
+func (s *siteEntry) reportNamesakes(known []match, fresh []*line) {
+	groups := rule.ProbablyOneOwner(s.count.listHoldings())
+	if len(groups) == 0 || s.outlined > 0 {
+		return
 	}
-	var holdings []rule.Holding
-	var at []*line
-	var people []registry.Person
-	for _, l := range lines {
-		if l.home.Tenure.Developer() { // one head whatever the numbers
+	lines := map[string]*line{}
+	for _, m := range known {
+		lines[m.stored.label()] = m.line
+	}
+	for _, l := range fresh {
+		lines[labelOf(l.place)] = l
+	}
+	for _, group := range groups {
+		unnumbered := group.Unnumbered()
+		doors := group.Labels()
+		candidates := append([]string{unnumbered[0].Label}, doors...)
+		at := slices.IndexFunc(candidates, func(label string) bool { return lines[label] != nil })
+		if at < 0 {
 			continue
 		}
-		for _, p := range l.home.Owners {
-			h := rule.Holding{Home: l.estate + " " + l.homeKey(), Name: l.community + " " + l.estate + " " +
-				rule.NameKey(p.Name), Phone: p.Phone}
-			if p.Sound {
-				h.Document = p.DocumentKey()
+		s.warn(lines[candidates[at]], "probably_one_owner", fmt.Sprintf(
+			"%s的产权人都是 %s，可能是同一业主；没有证件号码的各按一人计算，请补填身份证号或单位的信用代码",
+			strings.Join(doors, "、"), group[0].NameMasked))
+		for _, n := range unnumbered {
+			if !s.isStoring() && s.stock.byID[n.PropertyID] == nil {
+				n.PropertyID = ""
 			}
-			holdings, at, people = append(holdings, h), append(at, l), append(people, p)
+			n.Label = s.site.estate.Name + n.Label
+			s.report.Namesakes = append(s.report.Namesakes, n)
 		}
 	}
-	var found []workbook.Finding
-	for _, group := range rule.ProbablyOneOwner(holdings) {
-		var labels []string
-		for _, i := range group {
-			labels = append(labels, at[i].place.Building+at[i].place.Unit+at[i].place.Room)
+}
+
+// listHoldings returns the owners of the counted homes in walking order. It leaves out the developer's homes, which
+// are one head anyway, and accessory spaces.
+func (c *count) listHoldings() (holdings []rule.Holding) {
+	slices.SortFunc(c.homes, func(a, b *storedHome) int { return strings.Compare(a.SortKey, b.SortKey) })
+	for _, h := range c.homes {
+		if h.Tenure.Developer() || h.Use.Accessory() {
+			continue
 		}
-		unnumbered := group[slices.IndexFunc(group, func(i int) bool { return holdings[i].Document == "" })]
-		found = append(found, workbook.Finding{
-			Sheet: at[unnumbered].sheet, Row: at[unnumbered].number, Code: "probably_one_owner",
-			Estate: at[unnumbered].estate,
-			Message: fmt.Sprintf("%s的产权人 %s 姓名和电话相同，可能是同一人；没有证件号码的按另一人计算，请核实后补填",
-				strings.Join(labels, "、"), people[unnumbered].MaskedName()),
-		})
+		for i, name := range h.names {
+			holdings = append(holdings, rule.Holding{Home: h.ID, Label: h.label(), Name: name, NameMasked: h.masked[i],
+				Document: h.numbers[i]})
+		}
 	}
-	return found
+	return holdings
 }

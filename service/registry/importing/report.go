@@ -7,6 +7,7 @@ import (
 	"gongdi/internal/fault"
 	"gongdi/internal/workbook"
 	"gongdi/model/quantity"
+	rule "gongdi/model/rule/roster"
 	"gongdi/service/registry/roster"
 )
 
@@ -38,6 +39,7 @@ type Report struct {
 	Changes    Changes              `json:"changes"`
 	Duplicates []Duplicate          `json:"duplicates,omitempty"`
 	NonOwners  []NonOwner           `json:"non_owners,omitempty"`
+	Namesakes  []rule.Namesake      `json:"namesakes,omitempty"`
 	Applied    bool                 `json:"applied"`
 	ExpiresAt  *time.Time           `json:"expires_at,omitempty"`  // of a dry run: until when it can be applied
 	Dated      []string             `json:"dated,omitempty"`       // stored estates whose year of completion the list was first to say

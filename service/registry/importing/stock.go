@@ -36,6 +36,7 @@ type storedHome struct {
 	Incomplete               string
 	numbers                  []string // of its owners
 	names                    []string // HMACs of theirs
+	masked                   []string // their names as lists show them
 	withoutDocument          int      // owners whose last six digits are unknown
 	said                     bool
 	replaced                 bool // an outlined home that the list removes
@@ -46,9 +47,11 @@ func (h *storedHome) place() rule.Home {
 }
 func (h *storedHome) label() string { return labelOf(h.place()) }
 
-func (h *storedHome) addOwner(documentIndex, tailIndex string) {
-	h.numbers = append(h.numbers, documentIndex)
-	if tailIndex == "" && !h.Tenure.Developer() {
+func (h *storedHome) addOwner(o *model.Owner) {
+	h.numbers = append(h.numbers, o.DocumentIndex)
+	h.names = append(h.names, o.NameIndex)
+	h.masked = append(h.masked, o.NameMasked)
+	if o.DocumentTailIndex == "" && !h.Tenure.Developer() {
 		h.withoutDocument++
 	}
 }
@@ -64,7 +67,7 @@ EXISTS (SELECT 1 FROM property_changes c WHERE c.property_id = p.id AND (c.impor
 (SELECT 1 FROM endings n JOIN deaths d ON d.ending_id = n.id WHERE n.page_id = p.id) OR EXISTS
 (SELECT 1 FROM owners o JOIN deaths d ON d.owner_id = o.id WHERE o.property_id = p.id))) AS edited
 FROM properties p JOIN buildings b ON b.id = p.building_id JOIN units u ON u.id = p.unit_id WHERE p.estate_id = ?`
-	stockNumbers = `SELECT o.property_id, o.document_index, o.document_tail_index, o.name_index
+	stockNumbers = `SELECT o.property_id, o.document_index, o.document_tail_index, o.name_index, o.name_masked
 FROM owners o JOIN properties p ON p.id = o.property_id
 WHERE p.estate_id = ? ORDER BY o.property_id, o.position`
 )
@@ -116,14 +119,13 @@ func (st *storedEstate) readHomes(tx *gorm.DB, estateID string) error {
 		}
 		st.homes[key] = h
 	}
-	var numbers []struct{ PropertyID, DocumentIndex, DocumentTailIndex, NameIndex string }
+	var numbers []model.Owner
 	if err := tx.Raw(stockNumbers, estateID).Scan(&numbers).Error; err != nil {
 		return fmt.Errorf("read owners: %w", err)
 	}
 	for _, n := range numbers {
 		if h := st.byID[n.PropertyID]; h != nil {
-			h.addOwner(n.DocumentIndex, n.DocumentTailIndex)
-			h.names = append(h.names, n.NameIndex)
+			h.addOwner(&n)
 		}
 	}
 	return nil
@@ -131,6 +133,7 @@ func (st *storedEstate) readHomes(tx *gorm.DB, estateID string) error {
 
 // count makes the figures of an estate: sound homes, and those to complete.
 type count struct {
+	homes      []*storedHome
 	parts      []vote.Part
 	area       quantity.Area
 	incomplete int
@@ -139,6 +142,7 @@ type count struct {
 }
 
 func (c *count) addStocked(h *storedHome) {
+	c.homes = append(c.homes, h)
 	c.withoutDocument += h.withoutDocument
 	if h.Incomplete != "" || h.Area == nil {
 		c.incomplete++
@@ -154,9 +158,10 @@ func (c *count) addStocked(h *storedHome) {
 }
 
 func (c *count) addRow(p *model.Property, owners []model.Owner) {
-	h := storedHome{ID: p.ID, Area: p.Area, Tenure: p.Tenure, Incomplete: p.Incomplete}
+	h := storedHome{ID: p.ID, Area: p.Area, Tenure: p.Tenure, Incomplete: p.Incomplete,
+		Room: p.Label, SortKey: p.SortKey, Use: p.Use}
 	for _, o := range owners {
-		h.addOwner(o.DocumentIndex, o.DocumentTailIndex)
+		h.addOwner(&o)
 	}
 	c.addStocked(&h)
 }

@@ -67,9 +67,11 @@ const (
 	OccupancyOpen          Code = "occupancy_open"  // once a sheet: a no that leaves two kinds
 	OccupancyApart         Code = "occupancy_apart" // in a further sheet without owners and areas
 	AddressUnclear         Code = "address_unclear"
-	CommonRoom             Code = "common_room"  // 物业用房, 配电室
-	RemarkDeath            Code = "remark_death" // 已故, in the remark or beside a name
-	RemarkSale             Code = "remark_sale"  // 已卖, 已过户
+	CommonRoom             Code = "common_room"         // 物业用房, 配电室
+	RemarkDeath            Code = "remark_death"        // 已故, in the remark or beside a name
+	RemarkSale             Code = "remark_sale"         // 已卖, 已过户
+	RemarkTenant           Code = "remark_tenant"       // 租户已搬走, under a heading that does not say owner
+	NameCharacterLost      Code = "name_character_lost" // 吴试?
 )
 
 var messages = map[Code]string{
@@ -123,6 +125,8 @@ var messages = map[Code]string{
 	CommonRoom:             "像是公共用房：业主共有的房屋没有表决权，核实后可以不计入表决",
 	RemarkDeath:            "产权人可能已故：房屋照常导入；尚未登记的，请核实后到房屋页面登记去世",
 	RemarkSale:             "房屋可能已卖或已过户：照常导入；名册上仍是原产权人的，请核实后到房屋页面登记过户",
+	RemarkTenant:           "备注提到租住，这一行的人已按产权人导入；如果是租户，请在姓名后写上“（租户）”再导入",
+	NameCharacterLost:      "姓名里有问号，可能是导出时丢了生僻字；名册里已有这个人的，保留原来的姓名，否则请照证件补全",
 	AddressUnclear:         "不像一个能收到信的完整地址，没有录入；房屋照常导入",
 }
 
@@ -137,7 +141,7 @@ var warnings = []Code{
 	OwnerUncertain, OwnersUnnamed, OwnerNameAside, CoOwnerAssumed, EstateInferred, LineUnknown,
 	OthersLeftOut, OwnersTogether, RoomsTogether, FormerLeftOut, NameStruck, UseUnclear, ShareUnreadable,
 	NumberOfAccessory, OccupancyUnclear, OccupancyDiffers, OccupancyOpen, OccupancyApart, AddressUnclear, CommonRoom,
-	RemarkDeath, RemarkSale,
+	RemarkDeath, RemarkSale, RemarkTenant, NameCharacterLost,
 }
 
 // isError reports whether the code is an error and not a warning.

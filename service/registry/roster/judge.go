@@ -28,7 +28,9 @@ func (t *tableReader) judgeHome(h *listedHome) error {
 	t.describeHome(h)
 	owners := readOwners(h.owners, t.options.Today)
 	row.Owners, row.MoreOwners, row.SparePhones = owners.list, owners.More, owners.spare
-	row.NonOwners = readOwners(h.nonOwners, t.options.Today).list
+	others := readOwners(h.nonOwners, t.options.Today)
+	row.NonOwners = slices.Concat(owners.tenants, others.list, others.tenants)
+	row.HasNotes = owners.Notes
 	if owners.unsound || owners.mismatched {
 		row.RawDocument = rule.Clean(owners.documents, documentLimit)
 	}
@@ -52,6 +54,7 @@ func (t *tableReader) judgeHome(h *listedHome) error {
 	t.warnAboutHome(h, &owners)
 	t.warnOfCommonRoom(h)
 	t.warnOfHints(h, besideNames)
+	t.warnOfTenant(h)
 	return t.hand(*row)
 }
 
@@ -249,6 +252,9 @@ func (t *tableReader) warnAboutHome(h *listedHome, owners *owners) {
 		{AreaKindMixed, area, h.innerOnly},
 		{OwnersTogether, owner, slices.ContainsFunc(h.row.Owners, func(o Owner) bool {
 			return o.Kind == rule.Person && rule.AreTogether(o.Name)
+		})},
+		{NameCharacterLost, owner, slices.ContainsFunc(h.row.Owners, func(o Owner) bool {
+			return rule.HasLostCharacter(o.Name)
 		})},
 		{RoomsTogether, room, rule.AreSeveral(h.row.Room)},
 	} {

@@ -14,6 +14,7 @@ const documentLimit = 500
 type owners struct {
 	rule.OwnerNames
 	list        []Owner
+	tenants     []Owner
 	spare       []string // phones beyond one for each owner
 	phonesSound bool
 	mismatched  bool   // names and numbers differ in count
@@ -31,6 +32,7 @@ func readOwners(cells []ownerCells, today quantity.Date) owners {
 	names, documents, whole := 0, 0, true
 	for _, c := range cells {
 		g := groupOf(c)
+		o.tenants = append(o.tenants, g.removeTenants()...)
 		o.More, o.Aside, o.Notes = o.More || g.More, o.Aside || g.Aside, o.Notes || g.Notes
 		o.phonesSound = o.phonesSound && g.phonesSound
 		o.documents, o.written = joinWords(o.documents, c.documents), joinWords(o.written, c.names)
@@ -74,6 +76,27 @@ func groupOf(c ownerCells) ownerGroup {
 		g.kinds = append(g.kinds, rule.DocumentKindOf(kind))
 	}
 	return g
+}
+
+// removeTenants takes out whom the cell of names calls tenants, with their numbers and phones.
+func (g *ownerGroup) removeTenants() (tenants []Owner) {
+	for i, name := range slices.Backward(g.Names) {
+		if !g.IsTenant(i) {
+			continue
+		}
+		tenants = append(tenants, Owner{Kind: rule.NameKind(name), Name: name})
+		if len(g.documents) == len(g.Names) {
+			g.documents = slices.Delete(g.documents, i, i+1)
+		}
+		if len(g.kinds) == len(g.Names) {
+			g.kinds = slices.Delete(g.kinds, i, i+1)
+		}
+		if i < len(g.phones) {
+			g.phones = slices.Delete(g.phones, i, i+1)
+		}
+		g.Names = slices.Delete(g.Names, i, i+1)
+	}
+	return tenants
 }
 
 func poolGroups(groups []ownerGroup) ownerGroup {

@@ -29,6 +29,7 @@ type record struct {
 
 	hasRole     bool         // a role column says who its person is
 	ownsNothing bool         // and that is no owner
+	isSaidToOwn bool         // or an owner
 	nonOwners   []ownerCells // tenants and relatives
 	rentingHead string       // the name of a 户主 who is a tenant
 

@@ -26,3 +26,15 @@ func (t *tableReader) warnOfHints(h *listedHome, besideNames []rule.Hint) {
 		t.addWarning(finding)
 	}
 }
+
+// warnOfTenant warns of a remark that speaks of a tenant without saying who it is, unless the list says who owns.
+func (t *tableReader) warnOfTenant(h *listedHome) {
+	if len(h.row.Owners) == 0 || t.taken.mayBeSeveral() || h.isSaidToOwn || !rule.MayMentionTenant(h.text[note]) {
+		return
+	}
+	if remark := rule.Fold(h.text[note]); tenantWords.MatchString(remark) && !letHome.MatchString(remark) {
+		finding := t.cellFinding(RemarkTenant, h, note)
+		finding.Value = "" // a stored report is not encrypted
+		t.addWarning(finding)
+	}
+}

@@ -9,8 +9,9 @@ import (
 // A roleColumn says who a person is to the home: 身份, 住户类型, 与户主关系.
 type roleColumn struct {
 	column
-	other  *column // the names that it is about, unless they are the first owner's
-	strict bool    // a word that is not known makes no owner
+	other      *column // the names that it is about, unless they are the first owner's
+	isFreeText bool    // the names or a remark, which only now and then say who a person is
+	strict     bool    // a word that is not known makes no owner
 }
 
 var (
@@ -50,6 +51,13 @@ func (l *layout) chooseRoles() {
 			l.leaveOut(&c)
 		default:
 			l.at[role] = c.index
+		}
+	}
+	for _, c := range l.columns { // these are about the row's person wherever they stand
+		isOnlyName := slices.Equal(l.nameColumns(), []int{c.index})
+		mayNameTenant := c.field == note && !l.taken.mayBeSeveral()
+		if isOnlyName || mayNameTenant {
+			l.roles = append(l.roles, roleColumn{column: c, isFreeText: true})
 		}
 	}
 }

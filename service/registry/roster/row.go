@@ -47,6 +47,7 @@ type Row struct {
 	Certificate string
 	Owners      []Owner
 	NonOwners   []Owner  // whom the list calls tenants or relatives
+	HasNotes    bool     // the cell of names held more than names
 	MoreOwners  bool     // there are others, whom the list does not name: 李四等3人
 	RawDocument string   // the cell, when a number is unsound or none can be told to whom it belongs
 	SparePhones []string // beyond one for each owner

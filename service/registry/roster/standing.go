@@ -15,7 +15,7 @@ const (
 	anyKind                  // 个人, 党员, 出租
 	unclear                  // a word that is not known: no owner, unless another column says so
 	head                     // 户主, 本人
-	lodging                  // 租户 under 居住情况, which beside 业主 says that the home is let
+	lodging                  // 租户 under 居住情况 or 备注, which beside 业主 says that the home is let
 	owning                   // 业主, 共有人
 	relative                 // or anybody else who is said not to own the home
 	tenant
@@ -64,6 +64,15 @@ func parseStanding(text string) standing {
 
 // readStanding reads a cell under its heading.
 func (t *tableReader) readStanding(c roleColumn, cell string) standing {
+	switch {
+	case !c.isFreeText:
+	case c.field == note && rule.IsTenantNote(cell):
+		return lodging
+	case c.field == owner && namesOnlyTenants(cell):
+		return tenant
+	default:
+		return unsaid
+	}
 	text := rule.Fold(cell)
 	if c.field == occupancy {
 		if lodgerWords.MatchString(text) {
@@ -89,6 +98,14 @@ func (t *tableReader) readStanding(c roleColumn, cell string) standing {
 	return said
 }
 
+func namesOnlyTenants(cell string) bool {
+	if !rule.MayMentionTenant(cell) {
+		return false
+	}
+	read := rule.ReadNames(cell, 0)
+	return len(read.Names) > 0 && len(read.Owners()) == 0
+}
+
 // applyRoles takes the owners from a row whose role columns say that they own nothing.
 func (t *tableReader) applyRoles(r *record) {
 	greatest := unsaid
@@ -105,6 +122,7 @@ func (t *tableReader) applyRoles(r *record) {
 		}
 	}
 	r.ownsNothing = greatest.excludes()
+	r.isSaidToOwn = greatest == owning
 	if !r.ownsNothing || len(r.owners) == 0 {
 		return
 	}

@@ -115,3 +115,40 @@ func TestTheOwnerOfALetHomeStays(t *testing.T) {
 	wantPeople(t, "产权人,居住情况|赵甲,租户", "赵甲/")
 	wantPeople(t, "姓名,身份,居住情况|赵甲,业主,租户", "赵甲/")
 }
+
+func TestATenantInTheNameOrTheRemarkOwnsNothing(t *testing.T) {
+	for list, want := range map[string]string{
+		"业主姓名|吴乙（租户）":          "/吴乙",
+		"姓名|吴乙（租户）|赵甲":         "赵甲/吴乙",
+		"姓名|赵甲|吴乙 房客":          "赵甲/吴乙",
+		"产权人,共有人|吴乙（租户）,赵甲":    "赵甲/吴乙",
+		"姓名,备注|吴乙,租户":          "/吴乙",
+		"户主,备注|吴乙,系租客，已住三年":    "/吴乙",
+		"姓名,紧急联系人,备注|吴乙,李丁,借住": "/吴乙",
+		"姓名,备注|吴乙,租户|赵甲,":      "赵甲/吴乙",
+		"业主姓名,备注|赵甲,租户":        "赵甲/",
+		"产权人,备注|赵甲,租客":         "赵甲/",
+		"姓名,身份,备注|赵甲,业主,租户":    "赵甲/",
+		"姓名,备注|赵甲,出租":          "赵甲/",
+		"姓名,备注|赵甲,租户：吴乙":       "赵甲/",
+	} {
+		wantPeople(t, list, want)
+	}
+}
+
+func TestATenantsPhoneAndNumberGoToNobody(t *testing.T) {
+	rows, _ := read(t, page("金园小区", "房号,面积,产权人,身份证号,电话|101,80,吴乙（租户）、赵甲,"+person(1)+"、"+person(2)+
+		",19900000001、19900000002"))
+	if o := rows[0].Owners; len(o) != 1 || o[0].Document != person(2) || o[0].Phone != "19900000002" || len(rows[0].SparePhones) > 0 {
+		t.Errorf("%+v, spare %v", o, rows[0].SparePhones)
+	}
+}
+
+func TestAnUnclearTenantAndALostCharacterAreWarnedOfAtTheirRows(t *testing.T) {
+	_, report := read(t, page("金园小区", "房号,登记面积,姓名,备注|101,80,赵甲,租户已搬走|102,80,钱乙,出租给亲戚|103,80,吴试?,|"+
+		"104,80,??试明,|105,80,孙丙、吴？明,"))
+	want := lines("D2 remark_tenant", "C4 name_character_lost", "C5 name_character_lost", "C6 name_character_lost")
+	if got := short(report.Warnings); got != want {
+		t.Error(got)
+	}
+}

@@ -211,38 +211,40 @@ func (r *Roll) Insert(tx *gorm.DB) error {
 // ownersListed bounds how many people a check lists; the rest are counted.
 const ownersListed = 50
 
-// ProbablyOneOwner warns of voters of a Roll who seem to be one person: the
-// same name and telephone, and a document number that is not with each home.
-func (r *Roll) ProbablyOneOwner() []motion.Remark {
+// ProbablyOneOwner warns of voters of a Roll who have one name, while a document number is not with each home. It
+// also returns where the numbers are missing.
+func (r *Roll) ProbablyOneOwner() (out []motion.Remark, unnumbered []rule.Namesake) {
 	var holdings []rule.Holding
-	var labels, voters, masked []string
+	voters := make(map[string]string, len(r.Properties))
 	for _, p := range r.Properties {
+		voters[p.PropertyID] = p.VoterID
 		for _, o := range r.owners[p.PropertyID] {
-			holdings = append(holdings, rule.Holding{Home: p.PropertyID, Name: o.NameIndex, Phone: o.PhoneIndex,
-				Document: o.DocumentIndex})
-			labels, voters, masked = append(labels, p.Label), append(voters, p.VoterID), append(masked, o.NameMasked)
+			holdings = append(holdings, rule.Holding{Home: p.PropertyID, Label: p.Label, Name: o.NameIndex,
+				NameMasked: o.NameMasked, Document: o.DocumentIndex})
 		}
 	}
-	var out []motion.Remark
 	more := 0
 	for _, group := range rule.ProbablyOneOwner(holdings) {
-		heads, homes := map[string]bool{}, []string{}
-		for _, i := range group {
-			heads[voters[i]], homes = true, append(homes, labels[i])
+		heads := map[string]bool{}
+		for _, h := range group {
+			heads[voters[h.Home]] = true
 		}
-		switch {
-		case len(heads) < 2: // joined already, as a developer's homes are
-		case len(out) == ownersListed:
+		if len(heads) < 2 { // joined already, as a developer's homes are
+			continue
+		}
+		unnumbered = append(unnumbered, group.Unnumbered()...)
+		if len(out) == ownersListed {
 			more++
-		default:
-			out = append(out, motion.NewRemark("probably_one_owner", "%s的产权人 %s 姓名和电话相同，可能是同一人，现按 %d 人计算；请核实后补填证件号码",
-				strings.Join(homes, "、"), masked[group[0]], len(heads)))
+			continue
 		}
+		out = append(out, motion.NewRemark("probably_one_owner",
+			"%s的产权人都是 %s，可能是同一业主，现按 %d 人计算；请补填身份证号或单位的信用代码",
+			strings.Join(group.Labels(), "、"), group[0].NameMasked, len(heads)))
 	}
 	if more > 0 {
 		out = append(out, motion.NewRemark("probably_one_owner", "另有 %d 位产权人的情况相同", more))
 	}
-	return out
+	return out, unnumbered
 }
 
 const (

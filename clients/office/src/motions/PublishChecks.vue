@@ -1,6 +1,8 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
+import ModalDialog from '../parts/ModalDialog.vue'
 import ReachSummary from '../reach/ReachSummary.vue'
+import NamesakeHomes from '../registry/NamesakeHomes.vue'
 import { describeUnverifiable } from '../registry/unverifiable'
 import { homeArea, count, fullDay } from '../words'
 import AreaSource from './AreaSource.vue'
@@ -12,6 +14,11 @@ defineEmits<{ postpone: [] }>()
 
 const checksRooms = ref(false)
 const asksSource = ref(false)
+const showsNamesakes = ref(false)
+async function closeNamesakes(): Promise<void> {
+  showsNamesakes.value = false
+  await props.recheck()
+}
 const missingHomes = computed(() => `/homes?estate=${props.estate}&incomplete=any&back=${props.back}`)
 const allHomes = computed(() => `/homes?estate=${props.estate}&back=${props.back}`)
 </script>
@@ -31,6 +38,7 @@ const allHomes = computed(() => `/homes?estate=${props.estate}&back=${props.back
         <button v-if="w.code === 'notice_short'" class="link below" @click="$emit('postpone')">改到{{ fullDay(lawfulStart) }}</button>
         <button v-else-if="w.code === 'common_rooms'" class="link below" @click="checksRooms = true">核实公共用房</button>
         <button v-else-if="w.code === 'area_source_missing' && preflight.without_area_source" class="link below" @click="asksSource = true">注明面积来源</button>
+        <button v-else-if="w.code === 'probably_one_owner'" class="link below" @click="showsNamesakes = true">补证件号码</button>
         <RouterLink v-else-if="w.code.startsWith('remark_')" :to="allHomes + '&only=note_hints'">去核实</RouterLink>
         <RouterLink v-else-if="w.code === 'roll_incomplete'" :to="missingHomes">查看</RouterLink>
       </li>
@@ -48,6 +56,10 @@ const allHomes = computed(() => `/homes?estate=${props.estate}&back=${props.back
   </section>
   <CommonRooms v-if="checksRooms" :rooms="preflight?.common_rooms ?? []" :recheck="recheck" @close="checksRooms = false" />
   <AreaSource v-if="asksSource" :estate="estate" :homes="preflight?.without_area_source ?? []" :recheck="recheck" @close="asksSource = false" />
+  <ModalDialog v-if="showsNamesakes" title="产权人同名，缺证件号码" @close="closeNamesakes">
+    <NamesakeHomes :homes="preflight?.namesakes ?? []" />
+    <p class="ends"><button @click="closeNamesakes">返回并重新核对</button></p>
+  </ModalDialog>
   <ReachSummary v-if="preflight?.roll.heads" :id="back" :reach="preflight.reach" />
 </template>
 

@@ -9,6 +9,7 @@ export interface Preflight {
   roll: Schema['StaffPreflightBody']['roll']
   reach: Schema['ReachSummary']
   common_rooms?: Schema['StaffPreflightBody']['common_rooms']
+  namesakes?: Schema['Namesake'][]
   without_area_source?: string[]
   unverifiable_homes?: number
   proposed_count_until: string

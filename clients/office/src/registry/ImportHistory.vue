@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { ref, shallowRef } from 'vue'
+import { useRoute } from 'vue-router'
 import { useAction } from '../api/action'
 import { api, want, type Schema } from '../api/client'
 import { useQuery } from '../api/query'
@@ -11,6 +12,7 @@ import PageTurner from '../parts/PageTurner.vue'
 import { count, fullDay, fullDayAndTime } from '../words'
 import ImportHomes from './ImportHomes.vue'
 import ImportNonOwners from './ImportNonOwners.vue'
+import NamesakeHomes from './NamesakeHomes.vue'
 
 // The owners' lists that were imported, each with what it changed and the button that takes it back.
 const PAGE_SIZE = 10
@@ -23,6 +25,8 @@ const imports = useQuery(() =>
 const show = useAction(async (id: string) => {
   opened.value = await want(api.GET('/api/v1/staff/roster-imports/{id}', { params: { path: { id } } }))
 })
+const { details } = useRoute().query
+if (typeof details === 'string') void show.run(details)
 const nameEstates = (names: string[]): string =>
   names.slice(0, NAMED).join('、') + (names.length > NAMED ? `等 ${names.length} 个小区` : '')
 
@@ -93,6 +97,7 @@ async function revert(id: string, reason: string): Promise<void> {
       @close="opened = undefined"
     >
       <ImportNonOwners v-if="opened.non_owners?.length" class="people" :people="opened.non_owners" />
+      <NamesakeHomes v-if="opened.namesakes?.length && opened.applied" class="people" :homes="opened.namesakes" />
       <ImportHomes :report="opened" />
       <p class="ends"><button @click="opened = undefined">返回</button></p>
     </ModalDialog>

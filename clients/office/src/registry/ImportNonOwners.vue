@@ -3,7 +3,8 @@ import { computed, ref } from 'vue'
 import type { Schema } from '../api/client'
 import PageTurner from '../parts/PageTurner.vue'
 
-// Stored owners whom a list calls tenants or relatives. Their homes open in another tab, so the preview stays.
+// Stored owners whom a list calls tenants or relatives, or whose name is none.
+// Their homes open in another tab, so the preview stays.
 const props = defineProps<{ people: NonNullable<Schema['StaffReportBody']['non_owners']> }>()
 
 const PAGE_SIZE = 5
@@ -15,7 +16,7 @@ const shown = computed(() => props.people.slice((page.value - 1) * PAGE_SIZE, pa
   <section class="card" aria-label="可能不是产权人">
     <h2>
       {{ people.length }} 人可能不是产权人
-      <small>此前登记为产权人，表格里却是租户、家属等</small>
+      <small>此前登记为产权人，却是租户、家属等，或者不是姓名</small>
     </h2>
     <p class="told">只存入表格不能收回他们的表决权。请核实后到房屋页面“更正”产权人，再给已绑定的人“解除绑定”。</p>
     <table class="t tight">

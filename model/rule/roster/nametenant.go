@@ -1,0 +1,86 @@
+package roster
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+)
+
+// While a cell is read, these stand for a word that calls somebody a tenant. No name has such a character.
+const (
+	tenantMark = "\x00"
+	noteMark   = tenantMark + "\x01" // in brackets or touching the name before it, so it leans to that name
+)
+
+const fieldMarks = " 　:：-—－"
+
+// nameField matches a note in brackets, or a word with the marks that follow it.
+var nameField = regexp.MustCompile(`[(（\[【〔][^)）\]】〕]*[)）\]】〕]?|[^\s　:：\-—－(（\[【〔]+[:：\-—－]*`)
+
+// addEntry reads the people between two separators, and notes whom a word before or after the name calls a tenant.
+func (read *OwnerNames) addEntry(entry string, count int) {
+	marked := read.markRoleWords(entry)
+	start := len(read.Names)
+	var marks []int // for each tenant's word, how many names stand before it
+	for i, segment := range strings.Split(strings.ReplaceAll(marked, noteMark, tenantMark), tenantMark) {
+		if i > 0 {
+			marks = append(marks, len(read.Names))
+		}
+		read.addPart(strings.Trim(segment, fieldMarks), count)
+	}
+	if len(marks) == 0 {
+		return
+	}
+	isLabel := strings.ContainsAny(lastRune(strings.TrimSpace(entry)), ":：") // 周试兰 租户：19900000001
+	endsWithWord := marks[len(marks)-1] == len(read.Names) && !isLabel
+	hasNoteAfterName := marks[0] > start && strings.Contains(marked, noteMark)
+	for _, at := range marks {
+		if endsWithWord || hasNoteAfterName {
+			at = max(at-1, 0)
+		}
+		read.tenants = append(read.tenants, at)
+	}
+}
+
+// markRoleWords replaces the words for a tenant by marks, and takes out those for an occupancy: 周试兰 出租.
+func (read *OwnerNames) markRoleWords(entry string) string {
+	if isPlainName(entry) {
+		return entry
+	}
+	marked := nameField.ReplaceAllStringFunc(entry, func(field string) string {
+		word := strings.TrimRight(field, fieldMarks)
+		isNote := strings.HasPrefix(foldText(field), "(")
+		switch {
+		case isNote && IsTenantNote(word):
+			return noteMark
+		case isNote, NameKind(word) == Organisation:
+			return field
+		case IsTenantNote(word):
+			return tenantMark
+		case occupancyWord.MatchString(word):
+			return " "
+		case IsRoleWord(word):
+			return field
+		case tenantThenName.MatchString(word):
+			return tenantThenName.ReplaceAllString(word, tenantMark+"$1 ")
+		case nameThenTenant.MatchString(word):
+			return nameThenTenant.ReplaceAllString(word, "${1}"+noteMark)
+		}
+		return field
+	})
+	read.hasRoleWords = read.hasRoleWords || marked != entry
+	return marked
+}
+
+// IsTenant reports whether the cell calls the person at an index of Names a tenant.
+func (read *OwnerNames) IsTenant(i int) bool { return slices.Contains(read.tenants, i) }
+
+// Owners returns the Names that are no tenant's.
+func (read *OwnerNames) Owners() (owners []string) {
+	for i, name := range read.Names {
+		if !read.IsTenant(i) {
+			owners = append(owners, name)
+		}
+	}
+	return owners
+}

@@ -1,0 +1,39 @@
+package roster
+
+import "strings"
+
+// lostMarks are what an export writes for a character that its encoding lacks, once or twice for each.
+const lostMarks = "?？\uFFFD"
+
+// HasLostCharacter reports whether an export has lost a character of a name: 吴试?.
+func HasLostCharacter(name string) bool { return strings.ContainsAny(name, lostMarks) }
+
+// IsPartialName reports whether some characters of a name are lost, or hidden by stars as in posted lists.
+func IsPartialName(name string) bool { return strings.ContainsAny(name, "*"+lostMarks) }
+
+// FitsPartialName reports whether a name can be the one that a partial name stands for. Both are NameKeys. Question
+// marks at the end may also stand for nothing: they can be a clerk's doubt, and earlier releases dropped them.
+func FitsPartialName(partial, name string) bool {
+	if !IsPartialName(partial) || strings.Trim(partial, "*"+lostMarks) == "" || strings.Contains(name, "*") {
+		return false
+	}
+	return name == strings.TrimRight(partial, lostMarks) || fitsPieces([]rune(partial), []rune(name))
+}
+
+// fitsPieces lets a run of stars stand for one or more characters, and a run of n lost marks for one to n.
+func fitsPieces(partial, name []rune) bool {
+	fits := make([]bool, len(name)+1) // whether the part read so far fits the first i characters
+	fits[0] = true
+	for at, r := range partial {
+		continuesRun := at > 0 && partial[at-1] == r && IsPartialName(string(r))
+		next := make([]bool, len(fits))
+		for i := 1; i < len(next); i++ {
+			takesOne := fits[i-1] && (r == name[i-1] || IsPartialName(string(r)))
+			takesNone := fits[i] && continuesRun
+			takesMore := next[i-1] && r == '*'
+			next[i] = takesOne || takesNone || takesMore
+		}
+		fits = next
+	}
+	return fits[len(name)]
+}
