@@ -8,6 +8,7 @@ import (
 
 	"gongdi/internal/store"
 	"gongdi/model"
+	"gongdi/model/rule/roster"
 	"gongdi/service/access"
 	"gongdi/service/registry"
 	"gongdi/service/registry/binding"
@@ -33,7 +34,7 @@ type Row struct {
 	Overridden  bool           `json:"overridden,omitempty" doc:"accepted, and then taken back or typed over by staff"`
 
 	Proposed  bool     `json:"proposed" doc:"ticked for the clerk"`
-	Group     string   `json:"group" enum:"ticked,unconfirmed,look" doc:"unconfirmed lacks only a listed name or a confirmed number"`
+	Group     string   `json:"group" enum:"ticked,unconfirmed,look" doc:"unconfirmed lacks only a whole listed name or a confirmed number"`
 	CanAccept bool     `json:"can_accept"`
 	Reasons   []Reason `json:"reasons" doc:"why it is not ticked"`
 }
@@ -131,7 +132,11 @@ func listReasons(a *answer, c *binding.Claimant) (reasons []Reason) {
 	add(c.UsedOtherName, Reason{Code: "other_name", Message: "这个账号还填过别的姓名"})
 	add(!isOwner, Reason{Code: "not_owner", Message: "不是房主本人"})
 	add(c.NamesDeceased, Reason{Code: "owner_deceased", Message: "这位房主已登记去世"})
-	add(isOwner && isListed && !c.NameMatches && !c.NamesDeceased, Reason{Code: "name_differs", Message: "姓名和名册不一样"})
+	add(slices.Contains(c.Hints, roster.HintDeath), Reason{Code: "remark_death", Message: "名册备注提到去世，尚未登记"})
+	add(slices.Contains(c.Hints, roster.HintSale), Reason{Code: "remark_sale", Message: "名册备注提到已卖或过户，尚未登记"})
+	isUnmatched := isOwner && isListed && !c.NameMatches && !c.NamesDeceased
+	add(isUnmatched && !c.FitsPartial, Reason{Code: "name_differs", Message: "姓名和名册不一样"})
+	add(isUnmatched && c.FitsPartial, Reason{Code: "listed_name_partial", Message: "名册上的姓名不全，写出的字对得上", isLack: true})
 	add(!isListed, Reason{Code: "no_listed_name", Message: "名册上没有姓名", isLack: true})
 	add(!c.IsPhoneConfirmed, Reason{Code: "phone_unconfirmed", Message: "没有微信确认的手机号", isLack: true})
 	return reasons

@@ -8,6 +8,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/model"
+	rule "gongdi/model/rule/roster"
 	"gongdi/service/registry"
 )
 
@@ -23,8 +24,10 @@ type Claimant struct {
 
 	ListedNames   []string
 	NameMatches   bool // a living listed owner's
+	FitsPartial   bool // a living listed owner's name with stars or lost characters
 	NamesDeceased bool
 	HasBoundOwner bool
+	Hints         []rule.HintKind // deaths and sales that the home's remark mentions and nobody has recorded
 
 	UsedOtherName, WasRefused bool // at any home
 }
@@ -101,7 +104,12 @@ func (s *Service) compareClaimants(db *gorm.DB, claimants map[Claim]*Claimant, h
 	if err != nil {
 		return err
 	}
+	hints, err := s.ReadOpenHints(db, homes)
+	if err != nil {
+		return err
+	}
 	for claim, c := range claimants {
+		c.Hints = hints[claim.PropertyID]
 		c.HasBoundOwner = slices.ContainsFunc(bound, func(o registry.BoundOwner) bool {
 			return o.PropertyID == claim.PropertyID
 		})
@@ -121,10 +129,19 @@ func (c *Claimant) compareOwner(name string, hasDied bool) {
 		return
 	}
 	c.ListedNames = append(c.ListedNames, name)
-	if registry.NameKey(name) == registry.NameKey(c.Name) {
+	listed := registry.NameKey(name)
+	given := registry.NameKey(c.Name)
+	switch {
+	case rule.IsPartialName(given): // copied from a posted list
+		return
+	case listed == given:
 		c.NameMatches = c.NameMatches || !hasDied
-		c.NamesDeceased = !c.NameMatches
+	case rule.FitsPartialName(listed, given):
+		c.FitsPartial = c.FitsPartial || !hasDied
+	default:
+		return
 	}
+	c.NamesDeceased = !c.NameMatches && (hasDied || c.NamesDeceased)
 }
 
 // LockRequest locks an account and then one of its requests with the home, as Bind does.

@@ -10,7 +10,7 @@ defineEmits<{ refuse: [answer: Answer] }>()
 const COLUMNS = ['小区', '门牌', '居民填的', '电话', '名册上的房主', '核对情况']
 const GROUPS = [
   { code: 'look', title: '请您看一下', hint: '没问题就勾上，不勾的先留着' },
-  { code: 'unconfirmed', title: '没法比对', hint: '只是名册上没有姓名，或者电话没经微信确认，可以一起勾上' },
+  { code: 'unconfirmed', title: '没法比对', hint: '只是名册上姓名没有或不全，或者电话没经微信确认，可以一起勾上' },
   { code: 'ticked', title: '已经勾好', hint: '' },
 ]
 const groups = computed(() => {
