@@ -149,7 +149,8 @@ schemas:
   ResidentListUnitBody: {}
   ResidentUnitBody:
     homes: 房屋套数
-  ResidentListDoorBody: {}
+  ResidentDoorChoicesBody:
+    no_documents: 这个小区的名册里没有任何证件号码，填后六位不可能对上
   ResidentDoorBody:
     id: 房屋编号，即其他接口的 property_id
     label: 完整门牌
@@ -180,7 +181,16 @@ schemas:
     overridden: 其中被工作人员撤回或改录的份数
     refused: 不予计入的份数，含申请被拒绝或撤回的
     undecided: 未核对的份数
+  WaitingConcern:
+    kind: vote 业主表决，lift 加装电梯，collection 筹资
+    begins_at: 开始时间
+    closes_at: 表决的截止时间
+    due_on: 筹资的截止日期
   ResidentTieBody: &binding
+    concerns: 待核实时，涉及这一户的业主表决、加装电梯和筹资；不含这一户办了什么
+    number_can_verify: 名册登记了微信为本账号验证的手机号，申请就会通过
+    confirmed_phone_masked: 待核实时，微信为本账号验证的手机号，隐去部分数字
+    no_documents: 这个小区的名册里没有任何证件号码，填后六位不可能对上
     to_answer: 只为作答而申请，没有请社区核实身份
     verify_for: 现在为何需要核实身份：vote 业主表决，lift 加装电梯，collection 筹资
     unanswered: 待核实的申请可以回答而尚未回答的意愿征询和问卷
@@ -228,6 +238,7 @@ schemas:
     renewals: 小区的改造进展
     other_homes: 同一小区里我名下、尚未绑定的房屋
     notices: 仍然有效的公告
+    posted_notices: 尚未核实的房屋所在处仍然有效的其他公告；正文见公开接口
     scrutinies: 由我监票的表决
     phone_masked: 脱敏的手机号，可能为空
     site: 主办单位和备案信息

@@ -48,19 +48,24 @@ func (h *handlers) listEstates(ctx context.Context, in *struct {
 	return api.Answer(body), err
 }
 
+type doorChoicesBody struct {
+	api.List[doorBody]
+	NoDocuments bool `json:"no_documents,omitempty" doc:"the estate's list has no document number, so id_last6 cannot match"`
+}
+
 func (h *handlers) listProperties(ctx context.Context, in *struct {
 	api.Page
 	ID       string `path:"id"`
 	Building string `query:"building" maxLength:"64" doc:"in any spelling: 1栋, 1号楼"`
 	Unit     string `query:"unit" maxLength:"64" doc:"in any spelling: 1单元, 一单元"`
-}) (*api.Body[api.List[doorBody]], error) {
-	doors, total, err := h.Registry.Doors(ctx, registry.Homes{
+}) (*api.Body[doorChoicesBody], error) {
+	page, err := h.Registry.Doors(ctx, registry.Homes{
 		EstateID: in.ID, Building: in.Building, Unit: in.Unit, Page: registry.Page{Offset: in.Offset(), Limit: in.PageSize},
 	})
 	if err != nil {
 		return nil, err
 	}
-	return api.Answer(api.ListOf(doors, total, newDoorBody)), nil
+	return api.Answer(doorChoicesBody{api.ListOf(page.Doors, page.Total, newDoorBody), page.NoDocuments}), nil
 }
 
 type unitBody struct {

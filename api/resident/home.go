@@ -37,6 +37,8 @@ type homeBody struct {
 	OtherHomes []binding.OtherHome `json:"other_homes,omitempty" doc:"as GET /me/other-homes"`
 	Notices    currentNotices      `json:"notices,omitzero"`
 
+	PostedNotices []currentNotice `json:"posted_notices,omitempty" doc:"the other current notices, of homes whose request has not been passed; GET /public/notices/{id} has their text"`
+
 	Upcoming []upcomingVote `json:"upcoming" doc:"published votes that have not opened, the next first"`
 	Results  []finishedVote `json:"results" doc:"votes sealed or cancelled in the last seven days, the newest first"`
 
@@ -138,6 +140,7 @@ func (h *handlers) readHome(ctx context.Context) (*homeBody, error) {
 		{plan.HasUnseenEntries, h.addEntries},
 		{true, h.addMotions},
 		{plan.HasNotices, h.addNotices},
+		{plan.HasPostedNotices, h.addPostedNotices},
 		{plan.HasSurveys, h.addSurveys},
 		{plan.HasRollChecks, h.addChecks},
 		{plan.HasCases || plan.HasJoinedCases, h.addCases},

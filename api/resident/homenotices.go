@@ -6,7 +6,10 @@ import (
 	"time"
 
 	"gongdi/model"
+	"gongdi/model/rule/roster"
 )
+
+const mostCurrentNotices = 200
 
 // currentNotices are the notices that still apply.
 type currentNotices struct {
@@ -26,7 +29,7 @@ type currentNotice struct {
 
 // addNotices adds the current notices: publicity periods and unread urgent ones as tasks, the others by title.
 func (h *handlers) addNotices(ctx context.Context, r homeReader, body *homeBody) error {
-	all, total, err := h.Notices.ListCurrent(ctx, r.Audiences, 200)
+	all, total, err := h.Notices.ListCurrent(ctx, r.Audiences, mostCurrentNotices)
 	if err != nil {
 		return err
 	}
@@ -59,12 +62,31 @@ func (h *handlers) addNotices(ctx context.Context, r homeReader, body *homeBody)
 	}
 	body.Notices.Total = total
 	for _, n := range others {
-		body.Notices.Items = append(body.Notices.Items, currentNotice{
-			ID: n.ID, Title: n.Title, Issuer: n.Issuer, PublishedAt: *n.PublishedAt,
-			From: n.HappensFrom, Until: n.HappeningEnd(),
-		})
+		body.Notices.Items = append(body.Notices.Items, newCurrentNotice(&n))
 	}
 	return nil
+}
+
+// addPostedNotices adds the public titles of the notices that reach the resident only as an applicant.
+func (h *handlers) addPostedNotices(ctx context.Context, r homeReader, body *homeBody) error {
+	posted, _, err := h.Notices.ListCurrent(ctx, r.Walls, mostCurrentNotices)
+	if err != nil {
+		return err
+	}
+	posted = slices.DeleteFunc(posted, func(n model.Notice) bool { return slices.Contains(body.currentNoticeIDs, n.ID) })
+	if err := h.Voting.MarkNoticeTitles(ctx, posted); err != nil {
+		return err
+	}
+	for _, n := range posted {
+		n.Title = roster.MaskNumbersIn(n.Title)
+		body.PostedNotices = append(body.PostedNotices, newCurrentNotice(&n))
+	}
+	return nil
+}
+
+func newCurrentNotice(n *model.Notice) currentNotice {
+	return currentNotice{ID: n.ID, Title: n.Title, Issuer: n.Issuer, PublishedAt: *n.PublishedAt,
+		From: n.HappensFrom, Until: n.HappeningEnd()}
 }
 
 func newNoticeTask(n *model.Notice) taskBody {

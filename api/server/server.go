@@ -222,7 +222,8 @@ func (s *Server) addVoting(o Options, key *evidence.Key) {
 		},
 	})
 	s.Waiting = &waiting.Service{DB: o.DB, Vault: o.Vault, Audit: s.Audit, Clock: o.Now,
-		Bindings: s.Bindings, Ballots: s.Voting.Ballots, Surveys: s.Surveys}
+		Bindings: s.Bindings, Ballots: s.Voting.Ballots, Surveys: s.Surveys,
+		ConfirmsNumbers: o.Settings.MiniProgramReleased()}
 	s.Registry.RequestChanged = s.Waiting.FollowRequest
 	s.Endings.AfterCommit = s.Voting.Tallies.Clear
 	s.Practice = &practice.Service{DB: o.DB, Vault: o.Vault, Audit: s.Audit, Clock: o.Now,

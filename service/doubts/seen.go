@@ -20,7 +20,7 @@ type enteredRows struct {
 	from, where string
 	id          string // as seenKeyOf
 	amount      string // where it changes under one id
-	isCurrent   string // nothing has replaced or ended the act
+	isCurrent   string // nothing has replaced or ended the act, and it is not her own accepted answer
 	runs        string // its matter is not over
 }
 
@@ -32,6 +32,7 @@ AND NOT EXISTS (SELECT 1 FROM lift_steps z WHERE z.plan_id = l.id AND z.step = '
 AND z.stage = 'booked')`
 	isPaper      = "b.staff_id <> '' AND (b.confirms = 0 OR b.word = 'settle')"
 	ofOwnerTies  = "t.resident_id = ? AND t.relation = 'owner'"
+	isOwnAnswer  = "EXISTS (SELECT 1 FROM waiting_answers w WHERE w.resident_id = t.resident_id AND w.entry_id = b.id)"
 	hasCandidate = `EXISTS (SELECT 1 FROM motions m WHERE m.estate_id = t.estate_id AND +m.stage = 'published'
 AND (INSTR(m.contest, t.property_id) > 0 OR INSTR(m.questions, t.property_id) > 0))`
 )
@@ -43,7 +44,7 @@ var enteredTables = []enteredRows{{
 	id:    "b.id",
 	isCurrent: `b.id = (SELECT b.id FROM ballots b WHERE b.motion_id = p.motion_id AND b.voter_id = p.voter_id AND ` +
 		isPaper + " AND " + isNotRetracted + ` ORDER BY b.cast_at DESC, b.id DESC LIMIT 1)
-AND EXISTS (SELECT 1 FROM motions m WHERE m.id = p.motion_id AND m.stage <> 'cancelled')`,
+AND EXISTS (SELECT 1 FROM motions m WHERE m.id = p.motion_id AND m.stage <> 'cancelled') AND NOT ` + isOwnAnswer,
 	runs: "EXISTS (SELECT 1 FROM motions m WHERE m.id = p.motion_id AND m.stage = 'published')",
 }, {
 	from: `lift_shares x CROSS JOIN lift_signatures g ON g.plan_id = x.plan_id AND g.version = x.version

@@ -47,8 +47,8 @@ func narrowTo(db *gorm.DB, caller model.Caller, where string, args ...any) (stri
 	return where + " AND SUBSTR(" + areaOfMessage + ", 1, 9) = ?", append(args, d.Streets[0].Code, street), nil
 }
 
-// ProgressOf counts the messages about one thing by their state, or with a
-// zero About the last week's.
+// ProgressOf counts the messages about one thing by their state, without those to applicants. With a zero About it
+// counts all of the last week.
 func (s *Service) ProgressOf(ctx context.Context, about model.About) (Progress, error) {
 	return s.ProgressFor(ctx, model.Caller{}, about)
 }
@@ -59,7 +59,7 @@ func (s *Service) ProgressFor(ctx context.Context, caller model.Caller, about mo
 	index := "resident_tidings_age" // a planner would rather read all messages in the order of their state
 	if about.ID != "" {
 		index = "resident_tidings_about"
-		where, args = "about_id = ? AND about_type = ?", []any{about.ID, about.Type}
+		where, args = "about_id = ? AND about_type = ? AND INSTR(kind, ?) <> 1", []any{about.ID, about.Type, wallPrefix}
 	}
 	where, args, err := narrowTo(s.DB.Read(ctx), caller, where, args...)
 	if err != nil {

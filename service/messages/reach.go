@@ -27,7 +27,7 @@ var noticeKinds = []string{"notice", "work_day", KindVoteNotice}
 // the last one of a template that other kinds share: a reminder to vote or a promised answer will need it.
 func (s *Service) reservedConsents(m *model.InboxMessage) int {
 	own, _ := s.templateOf(m.Kind)
-	if m.PushUrgent || own.LongTerm || !slices.Contains(noticeKinds, m.Kind) {
+	if m.PushUrgent || own.LongTerm || !slices.Contains(noticeKinds, baseKind(m.Kind)) {
 		return 0
 	}
 	for kind, t := range s.Templates {

@@ -62,7 +62,7 @@ func ReadTemplates(text string, beforeStandIn bool) (map[string]Template, error)
 
 // templateOf finds how a kind of notification is shown.
 func (s *Service) templateOf(kind string) (Template, bool) {
-	t, known := s.Templates[kind]
+	t, known := s.Templates[baseKind(kind)]
 	if !known {
 		t, known = s.Templates[anyKind]
 	}
@@ -84,7 +84,8 @@ func (t Template) pageOf(m *model.InboxMessage) string {
 	if m.Kind == BallotEntered || m.Kind == SignatureEntered || m.Kind == MoneyEntered || m.AboutType == "doubt" {
 		return pageOfEntries
 	}
-	if t.Page == "" || m.Kind == "doubt_decided" { // what nobody denied is explained in the inbox
+	isForApplicant := strings.HasPrefix(m.Kind, wallPrefix)          // the template's page may need a verified home
+	if t.Page == "" || isForApplicant || m.Kind == "doubt_decided" { // what nobody denied is explained in the inbox
 		return pageOfInbox
 	}
 	return strings.ReplaceAll(t.Page, "{id}", m.AboutID)

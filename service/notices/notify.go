@@ -109,11 +109,28 @@ func (s *Service) deliverSome(ctx context.Context, id string) (more bool, err er
 		}
 		if !more {
 			b.DoneAt = &now
+			if err := notifyApplicants(tx, n, now); err != nil {
+				return err
+			}
 		}
 		return tx.Exec("UPDATE broadcasts SET reached = ?, told = ?, done_at = ? WHERE id = ?", b.Reached, b.Told, b.DoneAt,
 			b.ID).Error
 	})
 	return more, err
+}
+
+// notifyApplicants tells applicants what the notice's code shows. The reason for a correction or withdrawal is not
+// public.
+func notifyApplicants(tx *gorm.DB, n *model.Notice, now time.Time) error {
+	text := formatFirstNews(n) + n.Title
+	switch {
+	case n.Stage == model.NoticeWithdrawn:
+		text = KindWords[n.Kind] + "已撤回：" + n.Title
+	case isCorrected(n):
+		text = KindWords[n.Kind] + "有更正：" + n.Title
+	}
+	news := registry.WallNews{Notification: newNotification(n, text), Homes: homesOf(n)}
+	return registry.SendToApplicants(tx, news, now)
 }
 
 // Progress is how far the notification of a notice has come.

@@ -42,27 +42,28 @@ func TestResidentsFindTheirHome(t *testing.T) {
 				t.Errorf("%q: %d, %v", q, total, err)
 			}
 		}
-		doors, total, err := o.Doors(o.ctx, registry.Homes{EstateID: id, Page: all})
+		doors, err := o.Doors(o.ctx, registry.Homes{EstateID: id, Page: all})
 		o.must(err)
 		var labels []string
-		for _, d := range doors {
+		for _, d := range doors.Doors {
 			labels = append(labels, d.Label)
 		}
 		want := []string{"2栋商铺1", "2栋1单元101", "2栋2单元201", "2栋2单元1001", "10栋1单元101"}
-		if total != 5 || !slices.Equal(labels, want) {
+		if doors.Total != 5 || !slices.Equal(labels, want) {
 			t.Errorf("walking order %v", labels)
 		}
-		page, total, err := o.Doors(o.ctx, registry.Homes{EstateID: id, Building: "2号楼", Unit: "二单元",
+		doors, err = o.Doors(o.ctx, registry.Homes{EstateID: id, Building: "2号楼", Unit: "二单元",
 			Page: registry.Page{Offset: 1, Limit: 1}})
 		o.must(err)
-		if total != 2 || len(page) != 1 || page[0].Room != "1001" || page[0].Building != "2栋" || page[0].Unit != "2单元" ||
+		page := doors.Doors
+		if doors.Total != 2 || len(page) != 1 || page[0].Room != "1001" || page[0].Building != "2栋" || page[0].Unit != "2单元" ||
 			*page[0].Floor != 10 {
 			t.Errorf("%+v", page)
 		}
 		if page[0].Certificate != "" || page[0].Area != nil || page[0].Incomplete != "" {
 			t.Error("more than a door says")
 		}
-		_, _, err = o.Doors(o.ctx, registry.Homes{EstateID: "none", Page: all})
+		_, err = o.Doors(o.ctx, registry.Homes{EstateID: "none", Page: all})
 		o.refuses(err, fault.ErrNotFound)
 	})
 }

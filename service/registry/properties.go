@@ -82,27 +82,50 @@ ON p.estate_id = b.estate_id AND p.building_id = b.id AND p.unit_id = u.id WHERE
 	return from, args
 }
 
+// LacksDocuments is the condition that no owner in an estate, given as an SQL expression, has a document number.
+func LacksDocuments(estateID string) string {
+	return "NOT EXISTS (" + store.SelectInOrder + `1 FROM properties h CROSS JOIN owners o ON o.property_id = h.id
+WHERE h.estate_id = ` + estateID + " AND h.retired_at IS NULL AND o.document_tail_index <> '')"
+}
+
+// DoorPage is a page of an estate's homes.
+type DoorPage struct {
+	Doors       []Property
+	Total       int64
+	NoDocuments bool // the estate's whole list has no document number
+}
+
 // Doors lists the homes of an estate in walking order, with nothing about
 // whose they are. An estate that is not there is not found.
-func (s *Service) Doors(ctx context.Context, h Homes) ([]Property, int64, error) {
+func (s *Service) Doors(ctx context.Context, h Homes) (page DoorPage, _ error) {
+	db := s.DB.Read(ctx)
+	noDocuments := LacksDocuments("?") + " AS no_documents "
 	if h.Offset == 0 && len(rule.BuildingSpellings(h.Building)) > 0 && h.Unit != "" {
 		// A stairwell usually fits on one page, which then needs no count.
-		var doors []Property
+		var rows []struct {
+			Property
+			NoDocuments bool
+		}
 		from, args := h.buildFrom(s.DB, "?", h.EstateID)
-		query := "SELECT " + doorColumns + " " + from + " ORDER BY " + walkingOrder + " LIMIT ?"
-		if err := s.DB.Read(ctx).Raw(query, append(args, h.Limit+1)...).Scan(&doors).Error; err != nil {
-			return nil, 0, fmt.Errorf("list the homes of a stairwell: %w", err)
+		query := "SELECT " + doorColumns + ", " + noDocuments + from + " ORDER BY " + walkingOrder + " LIMIT ?"
+		if err := db.Raw(query, slices.Concat([]any{h.EstateID}, args, []any{h.Limit + 1})...).Scan(&rows).Error; err != nil {
+			return page, fmt.Errorf("list the homes of a stairwell: %w", err)
 		}
-		if len(doors) > 0 && len(doors) <= h.Limit {
-			return doors, int64(len(doors)), nil
+		if len(rows) > 0 && len(rows) <= h.Limit {
+			for _, row := range rows {
+				page.Doors = append(page.Doors, row.Property)
+			}
+			return DoorPage{Doors: page.Doors, Total: int64(len(rows)), NoDocuments: rows[0].NoDocuments}, nil
 		}
 	}
-	var p place
-	err := s.DB.Read(ctx).Raw(placeOfEstate, h.EstateID).Take(&p).Error
+	estate, err := store.One[struct{ NoDocuments bool }](db, "estate "+h.EstateID,
+		"SELECT "+noDocuments+"FROM ("+placeOfEstate+") x", h.EstateID, h.EstateID)
 	if err != nil {
-		return nil, 0, fmt.Errorf("find estate %s: %w", h.EstateID, store.NotFound(err))
+		return page, err
 	}
-	return s.listHomes(ctx, doorColumns, h, "id = ?", h.EstateID)
+	page.NoDocuments = estate.NoDocuments
+	page.Doors, page.Total, err = s.listHomes(ctx, doorColumns, h, "id = ?", h.EstateID)
+	return page, err
 }
 
 // ReadHomeLabel returns a home's present label. Shares and rolls keep the one that it had when they were made.

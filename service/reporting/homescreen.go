@@ -18,6 +18,7 @@ type HomeScreen struct {
 	Estates   []string // of the verified homes, in the order of the bindings
 	Units     []string
 	Audiences []string // of notices
+	Walls     []string // the audiences of the homes whose requests have not been passed
 
 	IsAgent, IsFormerOwner, IsScrutineer bool
 	HasUnseenEntries, HasDoubts          bool
@@ -26,7 +27,7 @@ type HomeScreen struct {
 	HasCases, HasJoinedCases, HasUnread, HasPledges        bool
 	HasOtherHomes, HasLiftPlans, HasSurveys, HasRollChecks bool
 	HasNotices, HasProjects, HasSchemes, HasCollections    bool
-	HasOutsideRecords, HasObjections                       bool
+	HasOutsideRecords, HasObjections, HasPostedNotices     bool
 }
 
 // probe finds out whether some rows exist. Its condition may be wider than that of the part, but never narrower.
@@ -46,10 +47,16 @@ func (s *Service) PlanHomeScreen(ctx context.Context, residentID string, ties []
 			homes = append(homes, tie.PropertyID)
 			screen.addHome(tie)
 		}
+		if tie.Status != model.BindingVerified && !tie.Retired {
+			screen.Walls = append(screen.Walls, tie.Scopes()...)
+		}
 	}
 	probes := screen.probeAccount(residentID)
 	if len(homes) > 0 {
 		probes = append(probes, s.probeHomes(screen, homes)...)
+	}
+	if len(screen.Walls) > 0 {
+		probes = append(probes, probe{&screen.HasPostedNotices, "notices WHERE audience_id IN ?", []any{screen.Walls}})
 	}
 	var columns []string
 	var args, flags []any

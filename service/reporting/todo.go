@@ -135,8 +135,8 @@ CONCAT('` + api + `/surveys/', v.id, '/remarks') AS list
 FROM survey_homes h CROSS JOIN surveys v ON v.id = h.survey_id CROSS JOIN estates e ON e.id = h.estate_id
 WHERE h.danger_at <= @now AND v.area_code BETWEEN @area GROUP BY v.id, v.title, e.id, e.name ORDER BY e.name, v.id`
 	verificationNeeded = `SELECT e.id AS estate_id, e.name AS estate, 1 AS count
-FROM estates e CROSS JOIN bindings x ON x.estate_id = e.id CROSS JOIN properties p ON p.id = x.property_id
-WHERE e.area_code BETWEEN @area AND x.status = 'pending' AND x.to_answer = 1 AND ` + waiting.VerifyFor + ` <> ''
+FROM estates e CROSS JOIN bindings x ON x.estate_id = e.id
+WHERE e.area_code BETWEEN @area AND x.status = 'pending' AND x.to_answer = 1 AND ` + waiting.NeedsVerifying + `
 GROUP BY e.id, e.name ORDER BY e.name, e.id`
 	grantsPending = `SELECT e.id AS estate_id, e.name AS estate, '' AS building, COUNT(*) AS count, 0 AS overdue
 FROM grants x JOIN estates e ON e.id = x.estate_id

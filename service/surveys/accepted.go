@@ -21,6 +21,7 @@ var ErrOwnAcceptance = fault.New(fault.Forbidden, "own_entry", "这份手机作�
 type Acceptance struct {
 	EntryID    string // for the new response or ballot
 	StaffID    string
+	AuthorID   string // the account that answered
 	Relation   model.Relation
 	AnsweredAt time.Time
 }

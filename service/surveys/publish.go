@@ -3,6 +3,7 @@ package surveys
 import (
 	"context"
 	"fmt"
+	"time"
 
 	"gorm.io/gorm"
 
@@ -164,11 +165,22 @@ func (s *Service) notifyNextResidents(ctx context.Context, id string) (more bool
 		}
 		if more = len(residents) == 500; !more {
 			v.ToldAt = &now
+			if err := notifyApplicants(tx, v, now); err != nil {
+				return err
+			}
 		}
 		return tx.Exec("UPDATE surveys SET reached = ?, told = ?, told_at = ? WHERE id = ?", v.Reached, v.Told, v.ToldAt,
 			id).Error
 	})
 	return more, err
+}
+
+// notifyApplicants tells the applicants of all homes that are asked, whether or not those have answered.
+func notifyApplicants(tx *gorm.DB, v *model.Survey, now time.Time) error {
+	n := newNotification(v)
+	n.Text = "小区有一份问卷：" + v.Title + "\n" + n.Fields["closes"] + "截止。"
+	asked := gorm.Expr("p.id IN (SELECT property_id FROM survey_homes WHERE survey_id = ?)", v.ID)
+	return registry.SendToApplicants(tx, registry.WallNews{Notification: n, Homes: asked}, now)
 }
 
 func newNotification(v *model.Survey) messages.Notification {

@@ -16,6 +16,7 @@ import (
 	"gongdi/model/quantity"
 	"gongdi/model/rule/vote"
 	"gongdi/service/messages"
+	"gongdi/service/registry"
 	"gongdi/service/voting/motion"
 )
 
@@ -174,10 +175,34 @@ func (s *Service) notifyNextResidents(ctx context.Context, r model.MotionReminde
 		}
 		if more = len(residents) == toldAtOnce; !more {
 			r.DoneAt = &now
+			if err := notifyApplicants(tx, m, r, notification, now); err != nil {
+				return err
+			}
 		}
 		return tx.Exec(saveReminder, r.Reached, r.Told, r.DoneAt, r.MotionID, r.Kind, r.DueAt).Error
 	})
 	return more, err
+}
+
+// notifyApplicants passes a reminder on to the applicants of the roll's homes. The reminders before the close would
+// show whether a home has voted, so they get none.
+func notifyApplicants(tx *gorm.DB, m *model.Motion, r model.MotionReminder, n messages.Notification,
+	now time.Time) error {
+	isPublic := r.Kind == model.RemindOpened || r.Kind == model.RemindResult
+	if !isPublic || isOvertaken(m, r, now) {
+		return nil
+	}
+	advice := ""
+	if r.Kind == model.RemindOpened {
+		advice = "\n" + n.Fields["closes"] + "截止。在纸上办也算数。"
+	}
+	if r.Kind == model.RemindOpened && !isNotice(m, r) {
+		n.PushText = "投票开始了"
+	}
+	n.Text = n.PushText + "：" + m.Title + advice
+	onRoll := gorm.Expr("p.id IN (SELECT property_id FROM roll_properties WHERE motion_id = ?)", m.ID)
+	news := registry.WallNews{Notification: n, Homes: onRoll, OwnersOnly: m.OwnersVote()}
+	return registry.SendToApplicants(tx, news, now)
 }
 
 // notificationOf is what is told of a motion; of its end how it ended, never what

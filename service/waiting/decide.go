@@ -174,7 +174,8 @@ func (s *Service) accept(ctx context.Context, tx *gorm.DB, caller model.Caller, 
 		if err != nil {
 			return err
 		}
-		origin := surveys.Acceptance{EntryID: a.EntryID, StaffID: caller.ID, Relation: a.Relation, AnsweredAt: a.AnsweredAt}
+		origin := surveys.Acceptance{EntryID: a.EntryID, StaffID: caller.ID, Relation: a.Relation, AnsweredAt: a.AnsweredAt,
+			AuthorID: a.ResidentID}
 		if q.Motion != nil {
 			ballots = append(ballots, ballot.AcceptedAnswer{Vote: c.toVote(a.MotionID, a.VoterID), Acceptance: origin})
 		} else if err := s.Surveys.EnterAccepted(tx, q.Survey, c.toForm(a.PropertyID), origin); err != nil {

@@ -3,7 +3,6 @@ package waiting
 import (
 	"context"
 	"errors"
-	"fmt"
 	"slices"
 	"time"
 
@@ -11,7 +10,6 @@ import (
 
 	"gongdi/internal/fault"
 	"gongdi/model"
-	"gongdi/service/lifts"
 	"gongdi/service/registry/binding"
 )
 
@@ -41,16 +39,8 @@ type Participation struct {
 	VerifyFor  string      `json:"verify_for,omitempty" enum:"vote,lift,collection" doc:"what needs a to_answer request to be verified now"`
 	Unanswered []OwnAnswer `json:"unanswered,omitempty" doc:"the open polls and surveys that a pending request can answer"`
 	Answers    []OwnAnswer `json:"answers,omitempty" doc:"the newest first; a decided one for 30 days"`
+	Outlook
 }
-
-// VerifyFor is the SQL of Participation.VerifyFor for a binding x and its home p. It takes @now.
-const VerifyFor = `(CASE WHEN x.relation = 'tenant' THEN ''
-WHEN EXISTS (SELECT 1 FROM roll_properties h CROSS JOIN motions m ON m.id = h.motion_id WHERE h.property_id = p.id
-AND m.kind <> 'willingness' AND m.stage = 'published' AND m.closes_at > @now) THEN 'vote'
-WHEN EXISTS (SELECT 1 FROM lift_plans l WHERE l.unit_id = p.unit_id AND ` + lifts.IsRunning + `) THEN 'lift'
-WHEN EXISTS (SELECT 1 FROM collections c CROSS JOIN collection_homes h ON h.collection_id = c.id
-WHERE h.property_id = p.id AND c.estate_id = p.estate_id AND c.stage = 'open' AND h.asked > 0)
-THEN 'collection' ELSE '' END)`
 
 // ReadParticipation returns what one of a resident's bindings has answered and can answer. It sends no query for a
 // verified binding without waiting answers.
@@ -73,12 +63,11 @@ func (s *Service) ReadParticipation(ctx context.Context, residentID string, b bi
 			p.Unanswered = append(p.Unanswered, own)
 		}
 	}
-	if !b.ToAnswer {
-		return p, nil
+	if p.Outlook, err = s.readOutlook(db, b); err != nil {
+		return p, err
 	}
-	const query = "SELECT " + VerifyFor + " FROM bindings x JOIN properties p ON p.id = x.property_id WHERE x.id = @id"
-	if err := db.Raw(query, map[string]any{"id": b.ID, "now": s.Now()}).Scan(&p.VerifyFor).Error; err != nil {
-		return p, fmt.Errorf("find what binding %s must be verified for: %w", b.ID, err)
+	if b.ToAnswer && b.Relation != model.RelationTenant && len(p.Concerns) > 0 {
+		p.VerifyFor = p.Concerns[0].Kind
 	}
 	return p, nil
 }

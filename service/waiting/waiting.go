@@ -32,6 +32,8 @@ type Service struct {
 	Ballots  *ballot.Service
 	Surveys  *surveys.Service
 	store.Clock
+
+	ConfirmsNumbers bool // there is a mini-program, in which WeChat confirms a resident's number
 }
 
 // Subject names one poll or survey.

@@ -276,8 +276,9 @@ var exceptions = []struct{ pkg, tables, reason string }{
 	{"service/voting", "doubts files owners property_changes representations roster_import_homes staff surveys waiting_answers",
 		"a roll is drawn from the owners and their history in one statement; lists name staff and questionnaires; " +
 			"a denial holds the seal up, a struck paper stays out, the result counts missing scans, and a turnout what waits"},
-	{"service/waiting", `ballots bindings collection_homes collections lift_plans motions roll_properties roll_voters
-		survey_homes survey_responses surveys`, "an answer waits between a request and a poll or survey, and follows both"},
+	{"service/waiting", `ballots bindings collection_homes collections lift_plan_versions lift_plans motions residents
+		roll_properties roll_voters survey_homes survey_responses surveys`,
+		"an answer waits between a request and a poll or survey, and follows both"},
 }
 
 // exceptedWriters may also write the tables of their exception; the others only read them.

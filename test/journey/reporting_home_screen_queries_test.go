@@ -70,6 +70,8 @@ func (c *planChecker) readParts(caller model.Caller, plan *reporting.HomeScreen)
 	if _, got, err := c.Notices.ListCurrent(ctx, plan.Audiences, 1); err != nil || got != allNotices {
 		c.T.Fatalf("the audiences %v have %d notices, want %d: %v", plan.Audiences, got, allNotices, err)
 	}
+	_, posted, err := c.Notices.ListCurrent(ctx, plan.Walls, 1)
+	apitest.Check(c.T, err)
 	cases, _, err := c.Complaints.ListMine(ctx, caller, 0, 20)
 	apitest.Check(c.T, err)
 	inbox, err := c.Messages.InboxOf(ctx, caller, 0, 0)
@@ -83,6 +85,7 @@ func (c *planChecker) readParts(caller model.Caller, plan *reporting.HomeScreen)
 		"HasDoubts":        slices.ContainsFunc(entries, func(e doubts.OwnEntry) bool { return e.Status != "" }),
 
 		"HasOutsideRecords":    hasRows(outside.ListByScope(c.DB.Read(ctx), plan.Estates...)),
+		"HasPostedNotices":     posted > 0,
 		"HasObjections":        hasRows(c.Notices.ListOwnObjections(ctx, caller.ID)),
 		"HasHouseholdRequests": hasRows(c.Bindings.ListHouseholdRequests(ctx, caller.ID)),
 

@@ -48,7 +48,7 @@ func TestWhatNeedsAVerifiedHomeTakesNoWaitingAnswer(t *testing.T) {
 			{"kind": "ordinary", "subject": "scheme"}} {
 			id := w.put("变迁里", withFields(object{"door_list": true}, terms))
 			a.send(object{"motion_id": id, "choice": "agree"}).Code(409, "verification_needed")
-			a.read("/me/bindings").Lacks(id)
+			a.read("/me/bindings").Lacks(`"motion_id":"` + id)
 			w.Get("", "/api/v1/public/motions/"+id).Lacks("takes_waiting_answers")
 		}
 		for _, terms := range []object{{"anonymous": true}, {"unit": "person"}} {

@@ -30,12 +30,12 @@ async function findDoor(owner, code, button, room) {
 async function apply(owner, name, digits) {
   for (const words of ['是，并同意条款', '拒绝']) await owner.tap(words)
   await type(owner, 0, name)
-  await type(owner, 1, digits)
+  if (digits) await type(owner, 1, digits)
   await owner.tap('同意条款，核对')
   await owner.sees('请留个电话')
   await type(owner, 0, '19900000555')
   await owner.tap('留给社区')
-  await owner.reads('请到社区核实一下', 'waiting')
+  await owner.reads('申请收到了，还没有核实', 'waiting')
 }
 
 async function openRequest(estate, task = '住户身份待核实') {
@@ -59,7 +59,7 @@ test('the list has neither her number nor her phone: the clerk calls and sees he
   await asClerk('POST', `/motions/${vote.id}/publish`)
   const owner = await openOwner(t, makePerson(), 'thin-list')
   await findDoor(owner, await printedCode('motion', vote.id), '去投票', '201')
-  await apply(owner, '测试甲', '010014')
+  await apply(owner, '测试甲')
   const [camera] = await Promise.all([owner.page.waitForEvent('filechooser'), owner.tap('拍房产证')])
   await camera.setFiles(await drawPhoto(owner.page, { width: 800, height: 600 }))
   await owner.sees('交了1张照片')
@@ -131,7 +131,7 @@ test('the list names the seller: two clerks record the sale, and the certificate
   const code = await printedCode('unit', estate.units[0].id)
   const buyer = await openOwner(t, makePerson(), 'buyer')
   await findDoor(buyer, code, '找到您家', '302')
-  await apply(buyer, '周测试', '31002X')
+  await apply(buyer, '周测试')
 
   const { page, click } = await openRequest(estate)
   await page.getByLabel('房子已过户').check()
@@ -184,7 +184,7 @@ test('a buyer from before the vote: one page stores her number and corrects the 
   await asClerk('POST', `/motions/${vote.id}/publish`)
   const buyer = await openOwner(t, makePerson(), 'buyer-votes')
   await findDoor(buyer, await printedCode('motion', vote.id), '去投票', '201')
-  await apply(buyer, '周测试', '31002X')
+  await apply(buyer, '周测试')
 
   const { page, click } = await openRequest(estate)
   await page.getByLabel('房子已过户').check()

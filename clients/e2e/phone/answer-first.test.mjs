@@ -1,6 +1,7 @@
 // She answers first and is checked afterwards, whatever the office's list knows of her.
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { setTimeout } from 'node:timers/promises'
 import { savePicture } from '../pictures.mjs'
 import { decideAll, makeThinList, publishPoll, RECEIVED } from './names-only.mjs'
 import { seal } from './receipts.mjs'
@@ -131,7 +132,7 @@ test('a survey without her number is refused; later things are offered, and she 
   const [row] = await decideAll(estate, 'refuse')
   assert.equal(row.phone, '19900000788')
   await p.revisit('home/index')
-  await p.reads('home-refused', '没有计入', '0857-7200000')
+  await p.reads('home-refused', '没有计入', '0857-7200000', '不是这一户')
 
   await publishPoll(estate)
   await p.revisit('home/index')
@@ -144,7 +145,7 @@ test('a survey without her number is refused; later things are offered, and she 
   await p.follow('看怎么核实')
   await p.reads('verify', '这件事，要先核实身份')
   await p.follow('我要核实身份')
-  await p.reads('come', '社区等您来')
+  await p.reads('come', '申请收到了，还没有核实', '用微信验证手机号')
   assert.deepEqual(await p.page.locator('.do:visible:not(.calm)').allInnerTexts(), ['好了，回首页'])
   assert.equal(await countRequests(estate), 1)
 })
@@ -178,7 +179,7 @@ test('a tenant answers a poll with items and a questionnaire, and a change keeps
   assert.deepEqual([choice, items, answers], ['oppose', ['roof'], { light: false }])
 })
 
-test('an owners’ vote tells her what to bring, and once she is verified her answer is her own', async (t) => {
+test('an owners’ vote is named without a summons, and once she is verified her answer is her own', async (t) => {
   const { estate } = await makeThinList()
   const poll = await publishPoll(estate)
   const p = await openBallot(t, poll)
@@ -190,10 +191,11 @@ test('an owners’ vote tells her what to bring, and once she is verified her an
     question: '同意换门吗？',
   })
   await p.revisit('home/index')
-  await p.reads('home-vote', '社区等您来核实', '业主投票', '身份证、房产证', RECEIVED)
+  await p.reads('home-vote', '业主投票：换单元门', '在纸上办也算数', '报给上门的工作人员', RECEIVED)
   await p.go('door/index?scene=m:' + vote.id)
-  await p.follow('看去哪里、带什么')
-  await p.sees('业主投票，要先核实身份')
+  await p.reads('door-vote', '在纸上办也算数')
+  await p.follow('看怎么核实')
+  await p.reads('request-vote', '业主投票：换单元门', '报给上门的工作人员', '我要核实身份')
 
   const [{ id }] = (await asClerk('GET', '/bindings?queue=to_answer&estate_id=' + estate.id)).items
   await asClerk('POST', `/bindings/${id}/verify`, {})
@@ -272,4 +274,46 @@ test('after a wrong door she finds her own, and is asked again', async (t) => {
     rows.map((row) => row.label),
     ['1栋1单元201'],
   )
+})
+
+test('a list without IDs asks for no digits; she adds her WeChat number, and is told what is on the wall', async (t) => {
+  const { estate } = await makeThinList({ document: '' })
+  const terms = { kind: 'ordinary', subject: 'other', title: '换单元门', question: '同意换门吗？' }
+  const vote = await publishPoll(estate, terms)
+  const p = await scan(t, 'm:' + vote.id)
+  await p.follow('去投票', '1单元', '101', '拒绝', '是，并同意条款', '拒绝')
+  await p.reads('form-no-digits', '请留个姓名')
+  assert.equal(await p.page.locator('input:visible').count(), 1)
+  await p.fill(0, '赵测试')
+  await p.follow('同意条款，核对', '先不填')
+  await p.reads('request-no-number', '先用微信验证手机号', '填错了，改一改')
+  await p.follow(/^\s*用微信验证手机号/, '是，并同意条款', '允许')
+  await p.sees(/把手机号 199\*{4}\d{4} 报给上门的工作人员/)
+
+  const scope = { type: 'estate', id: estate.id }
+  const draft = { kind: 'announcement', title: '楼道粉刷', body: '请收好门口的东西', audience: scope }
+  await asClerk('POST', `/notices/${(await asClerk('POST', '/notices', draft)).id}/publish`)
+  await publishSurvey(estate, { title: '物业满意度', anonymous: true })
+  await asClerk('POST', `/motions/${vote.id}/cancel`, { reason: '方案要改' })
+  const due_on = new Date(Date.now() + 30 * 86_400_000).toISOString().slice(0, 10)
+  const sum = { scope, title: '屋面防水', basis: 'per_home', amount_fen: 100_000, due_on }
+  await asClerk('POST', `/collections/${(await asClerk('POST', '/collections', sum)).id}/publish`)
+  const token = await login(p.openid)
+  while ((await ask('GET', '/inbox', undefined, token)).total < 4) await setTimeout(1000, null, { signal: t.signal })
+
+  await p.revisit('home/index')
+  await p.reads('home-wall', '小区筹资：屋面防水', '在纸上办也算数', '楼道粉刷')
+  for (const [message, page] of [
+    ['请看新的公告', '请收好门口的东西'],
+    ['小区有一份问卷', '这份问卷问的是这里的住户'],
+    ['投票取消了', '方案要改'],
+    ['小区开始筹资了', '小区筹资：屋面防水'],
+  ]) {
+    await p.revisit('inbox/index')
+    await p.reads('inbox-wall', message)
+    await p.follow(message)
+    await p.reads('wall-' + message, page)
+  }
+  await p.follow('我家', '我出的钱')
+  await p.reads('money', '核实身份后才能看')
 })

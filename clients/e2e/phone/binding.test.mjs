@@ -44,7 +44,7 @@ test('every mismatch gets the same words and reaches the community, and a slip c
     await claim(someone, owner, digits)
     await someone.sees('请留个电话')
     await someone.tap('先不填')
-    await someone.sees('请到社区核实一下')
+    await someone.sees('申请收到了，还没有核实')
     const shown = await someone.page.locator('.phone:visible').textContent()
     answers.add(
       shown
@@ -55,7 +55,7 @@ test('every mismatch gets the same words and reaches the community, and a slip c
   }
   assert.equal(answers.size, 1, [...answers].join('\n'))
 
-  for (const words of ['好了', '看去哪里']) await p.tap(words)
+  for (const words of ['好了', '看怎么核实']) await p.tap(words)
   await p.sees('填错了')
   await p.page.reload() // the phone forgets what was typed
   await p.tap('填身份证后6位')

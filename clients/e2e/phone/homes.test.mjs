@@ -133,7 +133,7 @@ test('a tenant searches for his estate, finds its 203rd stairwell, and is not se
   for (const words of ['101', '不是', '我是租客']) await p.tap(words)
   await p.page.locator('input:visible').fill('测试租客')
   for (const words of ['同意条款，核对', '先不填', '好了']) await p.tap(words)
-  await p.sees('等房主确认')
+  await p.sees('房主在手机上确认')
   assert.doesNotMatch(await shownText(p), /着急投票|纸质票/)
 })
 

@@ -116,13 +116,13 @@ test('a push leads to its page, and only its message is read', { timeout: 120_00
   await waitForMessage(owner, (m) => m.kind === 'notice' && m.read_at)
 })
 
-test('who waits for the clerk sees what a stranger sees, and reads once that she is verified', async (t) => {
+test('who waits for the clerk sees what is on the wall, and reads once that she is verified', async (t) => {
   const { estate, unit, homes } = await newEstate()
   const vote = await openVote(estate)
   await announceOutage(unit)
   const draft = {
     kind: 'announcement',
-    title: '只给住户看的',
+    title: '楼道粉刷',
     body: '正文',
     audience: { type: 'estate', id: estate.id },
   }
@@ -131,22 +131,23 @@ test('who waits for the clerk sees what a stranger sees, and reads once that she
 
   const p = await phone(t, applicant.openid, { size })
   await p.go('home/index')
-  for (const words of ['社区等您来核实', '换水管，停水']) await p.sees(words)
+  for (const words of ['还没有核实身份', '换水管，停水']) await p.sees(words)
   await inspect(p, 'waiting-home')
   await p.tap(/^公告$/)
   await p.sees('才能看全部')
-  assert.doesNotMatch(await readText(p), /还没有|只给住户看的/)
+  assert.doesNotMatch(await readText(p), /还没有/)
+  await p.sees('楼道粉刷')
   await inspect(p, 'waiting-notices')
   await p.tap('换水管，停水')
   await p.sees('请先存好水')
   await p.go('archive/list?section=motions')
-  await p.sees('房主核实了就能投')
+  await p.sees('在纸上办也算数')
   await inspect(p, 'waiting-votes')
 
   await asClerk('POST', `/motions/${vote.id}/cancel`, { reason: '方案要改' })
   await asClerk('POST', `/bindings/${applicant.id}/verify`, {})
   await p.revisit('home/index')
-  for (const words of ['您家核实好了', '只给住户看的']) await p.sees(words)
+  for (const words of ['您家核实好了', '楼道粉刷']) await p.sees(words)
   assert.doesNotMatch(await readText(p), /接着办之前的事/)
   await inspect(p, 'passed')
   await p.tap(/^我家$/)

@@ -8,10 +8,10 @@ import { api, newNumber, office } from './world.mjs'
 export const RECEIVED = '收到了，社区核对后计入'
 
 /** Returns a stairwell. The list has only names for 101 and 201, an ID and an old number for 301, a number for 401. */
-export async function makeThinList() {
+export async function makeThinList({ document = '11010519491231002X' } = {}) {
   const name = `邮电${Date.now() % 1_000_000}宿舍`
   const number = newNumber()
-  const owners = ['赵测试,,', '钱测试,,', '孙测试,11010519491231002X,19900000301', `李测试,,${number}`]
+  const owners = ['赵测试,,', '钱测试,,', `孙测试,${document},19900000301`, `李测试,,${number}`]
   const rows = owners.map((owner, i) => `${name},临江社区,1栋,1单元,${i + 1}01,80,${owner}`)
   const body = new FormData()
   body.set('file', new Blob([['小区,社区,楼栋,单元,房号,面积,产权人,证件号码,电话', ...rows].join('\n')]), '名册.csv')

@@ -122,7 +122,7 @@ test('who has sold is no longer asked, and nothing of theirs stays on the phone 
   await login(seller.openid)
 })
 
-test('whom the roll does not know by number hears so, and that the community waits for her', async (t) => {
+test('whom the roll does not know by number hears so, and how she can be verified', async (t) => {
   const motion = await openMotion()
   const { properties: [home] } = await freeVoter(motion.id)
   const p = await phone(t, makePerson(), { number: newNumber() })
@@ -132,9 +132,9 @@ test('whom the roll does not know by number hears so, and that the community wai
   await p.sees('手机号没对上')
   await p.page.locator('input:visible').first().fill('测试人')
   for (const words of [/^\s*核对/, '好了']) await p.tap(words)
-  await p.sees('社区等您来核实')
+  await p.sees('报给上门的工作人员')
   await p.go('door/index?scene=m:' + motion.id)
-  await p.sees('社区等您来核实')
-  await p.tap('看去哪里、带什么')
+  await p.sees('还没有核实身份')
+  await p.tap('看怎么核实')
   await p.sees('身份证、房产证')
 })

@@ -85,7 +85,7 @@ test('who came with her phone alone is asked for her name', async (t) => {
   await p.sees('请留个姓名')
   await fill(p, 0, '郑测试')
   await p.tap(/^\s*核对/)
-  await p.sees('请到社区核实一下')
+  await p.sees('申请收到了，还没有核实')
   const { kept } = await ask('GET', '/me/data', undefined, await login(openid))
   assert.deepEqual(
     kept.bindings.map((b) => b.name),

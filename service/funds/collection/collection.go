@@ -176,6 +176,9 @@ func (s *Service) PublishCollection(ctx context.Context, caller model.Caller, of
 		if err := saveOpened(tx, c); err != nil {
 			return err
 		}
+		if err := s.notifyApplicants(tx, c); err != nil {
+			return err
+		}
 		return s.notifyAsked(tx, c, homes, "小区开始筹资了")
 	})
 }

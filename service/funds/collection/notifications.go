@@ -10,6 +10,7 @@ import (
 	"gongdi/model/quantity"
 	"gongdi/service/funds/dues"
 	"gongdi/service/messages"
+	"gongdi/service/registry"
 )
 
 // notifyAsked tells the owners of some homes a piece of news, and what it means for each home.
@@ -42,6 +43,14 @@ func (s *Service) notifyAsked(tx *gorm.DB, c *model.Collection, homes []dues.Ask
 		}
 		return fmt.Sprintf("应出%s元，%s前交", h.Asked, due)
 	})
+}
+
+// notifyApplicants tells applicants that a collection has opened, without any amount.
+func (s *Service) notifyApplicants(tx *gorm.DB, c *model.Collection) error {
+	n := messages.Notification{Kind: "collection", AboutType: "collection", AboutID: c.ID, PushText: "小区开始筹资了"}
+	n.Text = fmt.Sprintf("%s：%s\n%s截止。在纸上办也算数。手机上不收钱，谁在手机上向您要都别给。", n.PushText, c.Title, c.DueOn.Words())
+	asked := gorm.Expr("p.id IN (SELECT property_id FROM collection_homes WHERE collection_id = ? AND asked > 0)", c.ID)
+	return registry.SendToApplicants(tx, registry.WallNews{Notification: n, Homes: asked, OwnersOnly: true}, s.Now())
 }
 
 func describeOverpayment(h *dues.AskedHome) string {

@@ -174,6 +174,9 @@ func (s *Service) makeBinding(tx *gorm.DB, c claim) (b *model.Binding, because P
 	if err != nil || b.Status != model.BindingPending {
 		return b, because, err
 	}
+	if c.Name == "" && c.home.earlier.Status == model.BindingPending { // she only adds her WeChat number
+		b.Name = c.home.earlier.Name
+	}
 	return b, because, s.setDetails(tx, b, c.Details, c.home.earlier)
 }
 

@@ -37,13 +37,11 @@ func (d *Details) normalizePhone() error {
 	return nil
 }
 
-// setDetails gives a pending request the details, and the earlier request's number and destination where they are
-// missing. The photos are those that takePhotos returned.
+// setDetails gives a pending request the details, and the earlier request's numbers and destination where they are
+// missing. A number that WeChat confirmed stays confirmed. The photos are those that takePhotos returned.
 func (s *Service) setDetails(tx *gorm.DB, b *model.Binding, d Details, earlier model.Binding) error {
 	b.ContactPhone = cmp.Or(s.Vault.Seal(registry.BoundPhoneField, d.ContactPhone), earlier.ContactPhone)
-	if b.ContactPhone == "" && b.Phone == "" {
-		b.ContactPhone = earlier.Phone
-	}
+	b.Phone = cmp.Or(b.Phone, earlier.Phone)
 	b.CameFor = cmp.Or(d.CameFor, earlier.CameFor)
 	if d.ToAnswer != nil {
 		b.ToAnswer = *d.ToAnswer

@@ -59,6 +59,11 @@ func (s *Service) OpenCase(ctx context.Context, caller model.Caller, id string) 
 	if err != nil {
 		return nil, fmt.Errorf("read binding %s: %w", id, err)
 	}
+	confirmed, err := s.Identity.ReadPhones(db, []string{b.ResidentID})
+	if err != nil {
+		return nil, err
+	}
+	a.phone = cmp.Or(a.phone, confirmed[b.ResidentID]) // she may have confirmed it at another door
 	file := &CaseFile{Name: a.name, Phone: cmp.Or(typed, a.phone), WechatPhone: a.phone,
 		DigitsCompared: b.DigitsCompared, BoundOwners: a.boundOwners}
 	if file.FileIDs, err = s.Files.IDs(ctx, TitlePhotos(id)); err != nil {

@@ -119,5 +119,7 @@ func (s *Service) enterAnswer(tx *gorm.DB, m *lockedMotion, a AcceptedAnswer, li
 	if err := s.appendVersion(tx, versions, b, row); err != nil {
 		return err
 	}
-	return s.notifyOfEntry(tx, &m.Motion, versions, b)
+	told := *b
+	told.ResidentID = a.AuthorID // if she has been verified since, she is not asked about her own answer
+	return s.notifyOfEntry(tx, &m.Motion, versions, &told)
 }

@@ -19,5 +19,8 @@ defineOptions({ options: { virtualHost: true } })
       <CallRow name="社区电话" :number="own.request.telephone" />
     </view>
     <button v-if="own.matter.state === 'waiting'" class="do calm" @click="openMatter(own, go)">看我的回答</button>
+    <button v-if="own.matter.state === 'not_counted'" class="more" @click="go('me/move', { id: own.request.id })">
+      不是这一户，去掉 ›
+    </button>
   </view>
 </template>

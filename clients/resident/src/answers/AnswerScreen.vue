@@ -74,7 +74,9 @@ const wayBack = computed(() => {
       <ForwardButton v-if="matter.state !== 'not_counted'" :link="link" />
       <button class="more" @click="go('bind/stair', wayBack)">我还有别的房子 ›</button>
     </view>
-    <button v-if="waits" class="more" @click="go('me/move', { id: request.id, ...wayBack })">不是这一户，去掉 ›</button>
+    <button class="more" @click="go('me/move', { id: request.id, ...(isOpen ? wayBack : {}) })">
+      不是这一户，去掉 ›
+    </button>
     <template #foot><NextButton /></template>
   </Screen>
 </template>

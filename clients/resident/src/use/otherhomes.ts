@@ -38,8 +38,8 @@ export function useAddHomes(done?: () => void) {
     answered.value = items
     const pending = items.filter((b) => b.status !== 'verified')
     if (pending.length) {
-      const content = `${sayHomes(pending)}，请带身份证、房产证到社区。核实了${sayHowTold('binding_verified')}。`
-      showDialog({ title: '社区等您来核实', content, confirm: '知道了' })
+      const content = `${sayHomes(pending)}，可以带身份证、房产证到社区核实。核实了${sayHowTold('binding_verified')}。`
+      showDialog({ title: '还要社区核实', content, confirm: '知道了' })
     }
     if (added.value.length) done?.()
   }

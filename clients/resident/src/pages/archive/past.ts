@@ -3,7 +3,7 @@ import { findMatter, sayState } from '../../answers/matters'
 import { call, type Schema } from '../../api/call'
 import { isYesOrNo } from '../../ballot/marks'
 import { loadHome, readSeenHome } from '../../use/home'
-import { loadPosted, type Posted } from '../../use/posted'
+import { loadPostedVotes, type PostedVote } from '../../use/posted'
 import type { Binding } from '../../use/request'
 import { dated, day, endDay, until } from '../../words/dates'
 import { sayDoubt } from '../../words/motion'
@@ -73,22 +73,23 @@ function surveyRow(s: Schema['SurveyBody']): PastRow {
   return { head: s.title, line: `${dated(s.opens_at)}开始，${state}`, page, params: { id: s.id } }
 }
 
-function postedMotionRow(m: Posted['motions'][number], homes: Binding[]): PastRow {
+function postedMotionRow(m: PostedVote, homes: Binding[]): PastRow {
   const head = shortTitle(m.title)
   const end = `${endDay(m.closes_at)}截止`
   const own = findMatter(homes, [m.id])
-  if (!own) return { head, line: end + '，房主核实了就能投', page: 'text/index', params: { motion: m.id } }
+  if (!own) return { head, line: end + '，在纸上办也算数', page: 'text/index', params: { motion: m.id } }
   const line = own.matter.state ? sayState(own.matter).head : end + '，现在就能投'
   return { head, line, page: 'motion/detail', params: { id: m.id, request: own.request.id } }
 }
 
-function postedRows(section: Section, { outages, notices, motions }: Posted, homes: Binding[]): PastRow[] {
-  if (section === 'motions') return motions.map((m) => postedMotionRow(m, homes))
-  const page = 'text/index'
-  return [
-    ...outages.map((o) => ({ head: o.title, line: sayHappening(o), page, params: { notice: o.id } })),
-    ...notices.map((n) => ({ head: n.title, line: `公示到${day(n.ends_on)}`, page, params: { notice: n.id } })),
-  ]
+function postedNoticeRow(n: Schema['ResidentCurrentNotice']): PastRow {
+  const line = sayHappening(n) || [n.issuer, dated(n.published_at)].filter(Boolean).join('，')
+  return { head: n.title, line, page: 'text/index', params: { notice: n.id } }
+}
+
+async function loadPosted(section: Section, home: Schema['ResidentHomeBody']): Promise<PastRow[]> {
+  if (section === 'current') return (home.posted_notices ?? []).map(postedNoticeRow)
+  return (await loadPostedVotes(home.homes)).map((m) => postedMotionRow(m, home.homes))
 }
 
 export const idOf = ({ params }: PastRow): string => params.id ?? params.notice ?? params.motion
@@ -98,7 +99,7 @@ export async function loadList(section: Section, page: number, size: number): Pr
   const own = await loadPast(section, page, size)
   if (page > 1 || (section !== 'current' && section !== 'motions')) return own
   const home = readSeenHome() ?? (await loadHome())
-  const posted = postedRows(section, await loadPosted(home.homes), home.homes)
+  const posted = await loadPosted(section, home)
   const others = posted.filter((row) => !own.rows.some((listed) => idOf(listed) === idOf(row)))
   const isPartial = home.homes.length > 0 && !home.homes.some((h) => h.status === 'verified')
   return { rows: [...others, ...own.rows], total: own.total, isPartial }

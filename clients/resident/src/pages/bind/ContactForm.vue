@@ -4,14 +4,13 @@ import { computed, reactive, ref } from 'vue'
 import FormScreen from '../../parts/FormScreen.vue'
 import type { Binding } from '../../use/request'
 import { useWrite } from '../../use/write'
-import { sayReceived } from '../../words/request'
 
 const props = defineProps<{ binding: Binding }>()
 const emit = defineEmits<{ saved: [Binding]; skip: []; edit: [] }>()
 defineOptions({ options: { virtualHost: true } })
 const phone = ref('')
 const head = '请留个电话'
-const line = computed(() => (props.binding.to_answer ? '' : sayReceived(props.binding)))
+const line = computed(() => (props.binding.to_answer ? '' : '申请收到了。'))
 const write = reactive(
   useWrite<Binding>(
     () => 'contact.' + props.binding.id,
@@ -43,6 +42,6 @@ function send() {
     </view>
     <view class="lead">社区好联系您，会加密保存。</view>
     <button class="more" @click="emit('edit')">填错了，改一改 ›</button>
-    <button class="more" @click="emit('skip')">先不填{{ binding.to_answer ? '' : '，看去哪里核实' }} ›</button>
+    <button class="more" @click="emit('skip')">先不填{{ binding.to_answer ? '' : '，看怎么核实' }} ›</button>
   </FormScreen>
 </template>

@@ -5,17 +5,17 @@ import FormScreen from '../../parts/FormScreen.vue'
 import { go, goHome } from '../../platform/navigate'
 import { typedRequests, type Binding } from '../../use/request'
 import { useWrite } from '../../use/write'
-import { paperWords } from '../../words/request'
+import { lacksNumber, mayTryDigits, sayWays } from '../../words/request'
 
 // `needed`: she has scanned something that takes a verified home.
 const props = defineProps<{ binding: Binding; needed: boolean }>()
-const emit = defineEmits<{ saved: [Binding]; edit: [] }>()
+const emit = defineEmits<{ saved: [Binding]; edit: []; confirmNumber: [] }>()
 defineOptions({ options: { virtualHost: true } })
 
 const head = computed(() => (props.needed ? '这件事，要先核实身份' : '现在不用去社区'))
 const missed = computed(() => (typedRequests.get(props.binding.id)?.digits ? '您填的，手机上没能对上。' : ''))
-const why = '业主投票、签字、出钱和匿名问卷，要先核实身份。'
-const how = computed(() => `要核实，请带身份证、${paperWords[props.binding.relation]}到社区。`)
+const why = '业主投票、签字、出钱和匿名问卷，在手机上办要先核实身份。'
+const how = computed(() => sayWays(props.binding))
 const write = reactive(
   useWrite<Binding>(
     () => 'verify.' + props.binding.id,
@@ -43,8 +43,9 @@ function send() {
     <view v-if="missed" class="paper warning">{{ missed }}</view>
     <view class="lead plain">{{ why }}</view>
     <view class="paper">{{ how }}</view>
+    <button v-if="lacksNumber(binding)" class="more" @click="emit('confirmNumber')">用微信验证手机号 ›</button>
     <button class="more" @click="emit('edit')">
-      {{ binding.relation === 'owner' ? '填身份证后6位，在手机上试试 ›' : '填错了，改一改 ›' }}
+      {{ mayTryDigits(binding) ? '填身份证后6位，在手机上试试 ›' : '填错了，改一改 ›' }}
     </button>
     <button class="more" @click="go('me/move', { id: binding.id })">不是这一户，去掉 ›</button>
     <button class="more" @click="goHome">先不核实，回首页 ›</button>

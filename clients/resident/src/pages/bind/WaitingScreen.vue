@@ -1,5 +1,5 @@
 <script setup lang="ts">
-// Where and when to come, what to bring, and photos that can go ahead.
+// A request that waits: what runs at her home, how she can be verified, and photos that can go ahead.
 import { computed, watch } from 'vue'
 import { idOf, openMatter } from '../../answers/matters'
 import FileGallery from '../../parts/FileGallery.vue'
@@ -16,16 +16,17 @@ import { shieldFromSecondTap } from '../../platform/taps'
 import { usePictures } from '../../use/files'
 import { typedRequests, type Binding } from '../../use/request'
 import { useWrite } from '../../use/write'
-import { paperWords, sayReceived } from '../../words/request'
+import { lacksNumber, mayTryDigits, paperWords, sayConcern, sayWays } from '../../words/request'
 
 const props = defineProps<{ binding: Binding; strip?: string }>()
-const emit = defineEmits<{ saved: [Binding]; leaveNumber: []; edit: [] }>()
+const emit = defineEmits<{ saved: [Binding]; leaveNumber: []; edit: []; confirmNumber: [] }>()
 defineOptions({ options: { virtualHost: true } })
 
 const MOST_PHOTOS = 6
-const head = '请到社区核实一下'
+const head = '申请收到了，还没有核实'
 const typed = computed(() => typedRequests.get(props.binding.id))
-const mayTryDigits = computed(() => props.binding.relation === 'owner' && !typed.value?.digits)
+const offersDigits = computed(() => mayTryDigits(props.binding) && !typed.value?.digits)
+const concerns = computed(() => (props.binding.concerns ?? []).map((concern) => sayConcern(concern, props.binding)))
 const facts = computed((): { icon: IconName; name: string; value: string }[] => {
   const { office_address, office_hours, community, telephone, relation } = props.binding
   const advice = telephone ? '请先打电话问' : '请先问问社区'
@@ -36,7 +37,12 @@ const facts = computed((): { icon: IconName; name: string; value: string }[] => 
     { icon: 'idCard', name: '带什么', value: '身份证、' + paperWords[relation] },
   ]
 })
-const aloud = computed(() => [head, sayReceived(props.binding), ...facts.value.flatMap((f) => [f.name, f.value])])
+const aloud = computed(() => [
+  head,
+  sayWays(props.binding),
+  ...concerns.value.flatMap((c) => [c.head, c.line]),
+  ...facts.value.flatMap((f) => [f.name, f.value]),
+])
 const contactWords = computed(() => {
   const { contact_phone_masked } = props.binding
   return contact_phone_masked ? `您留的电话 ${contact_phone_masked}，换一个` : '留个电话，社区好联系您'
@@ -59,10 +65,10 @@ const photoNote = computed(() => {
   return stored.value.length ? `交了${stored.value.length}张照片，还要当面或视频核实` : ''
 })
 
-function savePhotos(file_ids: string[]) {
-  const path = { id: props.binding.id }
-  submit('照片', 'bind/request', 'post', '/api/v1/me/bindings/{id}/details', { path, body: { file_ids } })
+function saveDetails(what: string, body: { file_ids?: string[]; to_answer?: boolean }) {
+  submit(what, 'bind/request', 'post', '/api/v1/me/bindings/{id}/details', { path: { id: props.binding.id }, body })
 }
+const savePhotos = (file_ids: string[]) => saveDetails('照片', { file_ids })
 function removeLast() {
   shieldFromSecondTap()
   savePhotos(stored.value.slice(0, -1))
@@ -84,7 +90,11 @@ watch(ids, (uploaded) => {
   />
   <Screen v-else title="找到您家" :who="binding.label" :aloud="aloud" :strip="strip" inner @back="goHome">
     <view class="ask">{{ head }}</view>
-    <view class="lead plain">{{ sayReceived(binding) }}</view>
+    <view class="lead plain">{{ sayWays(binding) }}</view>
+    <button v-if="lacksNumber(binding)" class="more" @click="emit('confirmNumber')">用微信验证手机号 ›</button>
+    <view v-if="concerns.length" class="paper list">
+      <ListRow v-for="(concern, i) in concerns" :key="i" :head="concern.head" :line="concern.line" still />
+    </view>
     <view v-if="binding.unanswered?.length" class="paper list">
       <ListRow
         v-for="matter in binding.unanswered"
@@ -94,7 +104,8 @@ watch(ids, (uploaded) => {
         @open="openMatter({ request: binding, matter }, go)"
       />
     </view>
-    <view class="paper list">
+    <view class="part">要去社区的话</view>
+    <view class="paper list first">
       <view v-for="fact in facts" :key="fact.name" class="row still">
         <LineIcon :name="fact.icon" />
         <view>
@@ -111,12 +122,15 @@ watch(ids, (uploaded) => {
         <view class="pill good small">拨打</view>
       </button>
     </view>
-    <view v-if="typed?.digits" class="lead">您填的：{{ typed.name }}，{{ typed.digits }}</view>
+    <view v-if="typed?.digits" class="lead">您填的：{{ typed.name }}，{{ typed.digits }}。手机上没能对上。</view>
     <view v-if="typed?.paused" class="lead">这一户今天核对的次数太多，明天可以再填。</view>
     <button class="more" @click="emit('edit')">
-      {{ mayTryDigits ? '填身份证后6位，在手机上试试' : '填错了，改一改' }} ›
+      {{ offersDigits ? '填身份证后6位，在手机上试试' : '填错了，改一改' }} ›
     </button>
     <button v-if="!isBusy" class="more" @click="emit('leaveNumber')">{{ contactWords }} ›</button>
+    <button v-if="binding.to_answer && !isBusy" class="more" @click="saveDetails('您的申请', { to_answer: false })">
+      我要核实身份，告诉社区 ›
+    </button>
     <FileGallery :files="gallery" />
     <button v-if="stored.length && !isBusy" class="more" @click="removeLast">不要第{{ stored.length }}张</button>
     <Pictures :pictures="pictures" :most="1" @send="send" @remove="remove" />
@@ -129,7 +143,7 @@ watch(ids, (uploaded) => {
     </button>
     <view class="lead">传了照片，社区也要当面或视频见到您。照片加密保存，有结果后30天删除。</view>
     <view class="lead">社区核实了{{ sayHowTold('binding_verified') }}。</view>
-    <view v-if="binding.relation === 'owner'" class="lead">着急投票，可以到社区在纸上填。</view>
+    <view v-if="binding.relation === 'owner' && !concerns.length" class="lead">投票、签字、出钱，在纸上办也算数。</view>
     <button class="more" @click="go('me/move', { id: binding.id })">不是这一户，去掉 ›</button>
     <template #foot>
       <view v-if="failed || refused" class="say now">{{ failed ? '照片没传上' : refused }}</view>

@@ -40,7 +40,7 @@ async function choose(d: Door) {
   asking = true
   await (after.value.answer ? askForNews('answer') : askForNews('binding'))
   asking = false
-  go('bind/name', { home: d.id, label: d.building + d.unit + d.room, estate: name.value, ...after.value, typed })
+  go('bind/name', { home: d.id, label: d.building + d.unit + d.room, estate: name.value, ...after.value, typed, nodigits: data.value?.no_documents ? '1' : '' })
 }
 const chooseOther = () => replaceBy('bind/stair', { estate: place.value.estate, name: name.value, ...after.value })
 </script>

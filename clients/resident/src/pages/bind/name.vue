@@ -34,6 +34,8 @@ const asks = ref<'phone' | 'words' | 'relation'>(inWechatBrowser ? 'words' : 'ph
 const askedBefore = ref(asks.value)
 const name = ref('')
 const last6 = ref('')
+const hasDocuments = ref(true) // the estate's list has some, so digits can match
+const asksDigits = computed(() => relation.value === 'owner' && hasDocuments.value)
 const sentDigits = ref('')
 const noPhone = ref('')
 const nameless = ref('') // her request, after the list did not know her number
@@ -55,16 +57,18 @@ const keptWords = computed(() => {
   if (relation.value !== 'owner' && after.value.answer) return '姓名会加密保存，社区和房主能看到。'
   if (relation.value !== 'owner') return `姓名会加密保存，房主能看到。核实以后${sayHowTold('binding_verified')}。`
   if (asks.value === 'phone') return '用微信里的手机号核对，加密保存。微信可能要您填验证码。'
-  const spared = after.value.answer ? '等社区核对' : '去社区核实'
+  if (!asksDigits.value) return `${inWechatBrowser ? '姓名' : '姓名、手机号'}会加密保存，社区核对时用。`
+  const spared = after.value.answer ? '等社区核对' : '等社区核实'
   return `对上了，就不用${spared}。这6位数不保存，${inWechatBrowser ? '姓名' : '姓名、手机号'}会加密保存。`
 })
-const digits = computed(() => (relation.value === 'owner' ? last6.value : ''))
+const digits = computed(() => (asksDigits.value ? last6.value : ''))
 const lacksDigits = computed(() => !/^([0-9]{5}[0-9Xx])?$/.test(digits.value))
 const filled = computed(() => name.value.trim() && !lacksDigits.value)
 
 onPageLoad((q) => {
   home.value = { id: q.home ?? '', label: q.label ?? '', estate: q.estate ?? '' }
   after.value = readAfter(q)
+  hasDocuments.value = !q.nodigits
   if (q.relation === 'tenant' || q.relation === 'family') become(q.relation)
   if (q.typed) asks.value = 'words'
   if (q.earlier) fillFrom(q.earlier)
@@ -169,7 +173,7 @@ function become(r: Relation) {
         <view class="name">您的姓名</view>
         <input v-model="name" class="input" aria-label="您的姓名" :maxlength="50" />
       </view>
-      <SixDigits v-if="relation === 'owner'" :digits="last6" @typed="last6 = $event" />
+      <SixDigits v-if="asksDigits" :digits="last6" @typed="last6 = $event" />
     </template>
     <view class="lead">{{ keptWords }}</view>
     <TermsPrompt v-if="!nameless" :home="home.id" instead="有事可以到社区办。房主可以在纸上填，一样算数。" />

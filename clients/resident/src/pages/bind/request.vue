@@ -75,11 +75,14 @@ function closeContact() {
     goBack() // to her answer
   else asksContact.value = false
 }
-function applyAgain() {
-  const { id: earlier, property_id: home, estate, label, relation, came_for, to_answer } = binding.value!
-  const after = scanned.value ?? { ...parseCameFor(came_for), answer: to_answer ? 'later' : '' }
-  replaceBy('bind/name', { home, estate, label, relation, earlier, nameless: lacksName.value ? '1' : '', ...after })
+function openForm(how: Record<string, string>) {
+  const { property_id: home, estate, label, relation, came_for, to_answer, no_documents } = binding.value!
+  const after = scanned.value ?? parseCameFor(came_for)
+  const answer = after.answer || (to_answer ? 'later' : '')
+  replaceBy('bind/name', { home, estate, label, relation, nodigits: no_documents ? '1' : '', ...after, answer, ...how })
 }
+const applyAgain = () => openForm({ earlier: binding.value!.id, nameless: lacksName.value ? '1' : '' })
+const confirmNumber = () => openForm({}) // the form begins with WeChat's phone button
 const proceed = () => resume({ ...binding.value!, came_for: cameFor.value }, replaceBy)
 const withdraw = () => go('me/move', { id: binding.value!.id })
 </script>
@@ -106,12 +109,14 @@ const withdraw = () => go('me/move', { id: binding.value!.id })
       :needed="!!scanned && !scanned.answer"
       @saved="showSaved"
       @edit="applyAgain"
+      @confirm-number="confirmNumber"
     />
     <WaitingScreen
       v-else-if="binding.status === 'pending'"
       :binding="binding"
       :strip="sayStale(failed, at)"
       @saved="showSaved"
+      @confirm-number="confirmNumber"
       @leave-number="asksContact = true"
       @edit="applyAgain"
     />

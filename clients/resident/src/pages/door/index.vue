@@ -14,7 +14,7 @@ import NoticeHtml from '../../parts/NoticeHtml.vue'
 import Opening from '../../parts/Opening.vue'
 import Screen from '../../parts/Screen.vue'
 import SponsorLine from '../../parts/SponsorLine.vue'
-import { address, go, goHome, replaceBy } from '../../platform/navigate'
+import { address, go, goBack, goHome, replaceBy } from '../../platform/navigate'
 import { onPageLoad } from '../../platform/params'
 import { shareCard } from '../../platform/share'
 import { useHome } from '../../use/home'
@@ -76,10 +76,13 @@ const request = computed(() => {
   const at = (motion.data.value ?? place.value)?.at
   return at && listOpenRequests(requests.data.value ?? []).find((home) => !at.estate_id || liesAt(home, at))
 })
+// A notice asks nothing of an applicant.
+const onlyReads = computed(() => place.value?.type === 'notice' && request.value?.status === 'pending')
 const requestNote = computed(() => {
   if (trouble.value) return trouble.value.message
-  if (!request.value || takesAnswers.value) return ''
+  if (!request.value || takesAnswers.value || onlyReads.value) return ''
   if (vote.value && request.value.relation !== 'owner') return '这次由房主投票'
+  if (vote.value && request.value.status === 'pending') return '还没有核实身份，在纸上办也算数'
   return isOnlyToAnswer(request.value) ? '这件事，要先核实身份' : sayRequest(request.value).head
 })
 const requestButton = computed(() => {
@@ -236,21 +239,22 @@ onShareAppMessage(() => shareCard(withPlace(place.value?.at.estate, headline.val
     </template>
   </Screen>
   <EstateScreen v-else-if="place && stranger && isPlaceCode" :place="place" :pending="findHomeHere('pending')" :strip="sayStale(failed, loadedAt)" />
-  <Screen v-else-if="place && stranger" :title="title" first :who="posted?.issuer || place.at.estate || ' '" :aloud="[posted?.title ?? place.label, ...postedAloud, '找到您家']">
+  <Screen v-else-if="place && stranger" :title="title" first :who="posted?.issuer || place.at.estate || ' '" :aloud="[posted?.title ?? place.label, ...postedAloud, onlyReads ? '' : '找到您家']">
     <view class="ask phrased">{{ phrases(posted?.title ?? place.label) }}</view>
     <view v-if="place.type === 'participation'" class="lead plain">先找到您家，就能核对您家的票。只有这次投票时的房主能看。</view>
     <view v-else-if="place.type === 'survey'" class="lead plain">这份问卷问的是这里的住户{{ request ? '' : '，请先找到您家' }}。</view>
     <view v-else-if="posted">
       <view v-if="posted.from" class="paper strong text">{{ sayHappening(posted) }}</view>
       <NoticeHtml :html="posted.html" />
-      <view v-if="posted.ends_on" class="lead">公示到{{ day(posted.ends_on) }}。公示期间要提意见，请先找到您家。</view>
+      <view v-if="posted.ends_on" class="lead">公示到{{ day(posted.ends_on) }}。公示期间要提意见，{{ onlyReads ? '可以告诉社区' : '请先找到您家' }}。</view>
     </view>
     <button v-else class="more" @click="go('text/index', { notice: place.id })">看全文 ›</button>
     <button class="more" @click="go('report/say')">有别的事，反映问题 ›</button>
     <button class="more" @click="goHome">去首页 ›</button>
     <template #foot>
       <view v-if="requestNote" class="say">{{ requestNote }}</view>
-      <button class="do" @click="find">{{ requestButton || (request ? '去填问卷' : '找到您家') }}</button>
+      <button v-if="onlyReads" class="do" @click="goBack">看完了</button>
+      <button v-else class="do" @click="find">{{ requestButton || (request ? '去填问卷' : '找到您家') }}</button>
     </template>
   </Screen>
   <UpcomingVote v-else-if="motion.data.value?.status === 'scheduled'" :vote="motion.data.value" first :unbound="!neighbour && !request" @bind="find" />

@@ -22,19 +22,20 @@ import { lateFilesNote } from '../../report/latefiles'
 import { isReport } from '../../report/sending'
 import UnsentCards from '../../report/UnsentCards.vue'
 import { useHome } from '../../use/home'
-import { usePostedOutages } from '../../use/posted'
 import { isOnlyToAnswer, listOpenRequests, listResumable, resume, type Binding } from '../../use/request'
 import { findHome } from '../../use/scanned'
 import { dated } from '../../words/dates'
 import { sayHomes } from '../../words/homes'
 import { sayHappening } from '../../words/notice'
-import { sayRequest } from '../../words/request'
+import { listConcerns, sayConcern, sayRequest } from '../../words/request'
 import { sayStale } from '../../words/stale'
 import { hasUnlistedNotices, listDoubted, listLiftWays, listMoney, listOfferWays, listResults, listUpcoming, type Way } from '../../words/todo'
 import { isOn, listHappenings, sayRenewal, sayWhen } from '../../words/works'
 import OtherHomes from '../bind/OtherHomes.vue'
+import RequestCard from './RequestCard.vue'
 import { useUnread } from './unread'
 
+const MOST_POSTED = 3
 const { data: home, at, failed, show } = useHome()
 const loggedOut = ref(false) // nothing is asked until somebody wants in again
 onShow(() => {
@@ -48,7 +49,6 @@ function enter() {
 }
 
 const { unread, passed } = useUnread(home)
-const postedOutages = usePostedOutages(home)
 const steps = computed(() => listSteps(home.value))
 const outages = computed(() => home.value?.disruptions?.filter((d) => d.kind === 'outage' && isOn(d, 0) && d.notice_id !== steps.value[0]?.target_id) ?? [])
 const news = computed(() => (home.value ? [...listDoubted(home.value), ...listUpcoming(home.value), ...listMoney(home.value)] : []))
@@ -57,8 +57,12 @@ const findDoor = (step: Step) => (home.value!.homes.length > 1 ? home.value!.hom
 const sayStep = (step: Step) => [step.topic, findDoor(step), sayDue(step)].filter(Boolean).join(' · ')
 const results = computed(() => (home.value ? listResults(home.value) : []))
 // An outage or works of today and tomorrow has its row already.
-const notices = computed(() => home.value?.notices?.items.filter((n) => !home.value?.disruptions.some((d) => d.notice_id === n.id)) ?? [])
-const hasMoreNotices = computed(() => !!home.value && hasUnlistedNotices(home.value))
+const ownNotices = computed(() => home.value?.notices?.items.filter((n) => !home.value?.disruptions.some((d) => d.notice_id === n.id)) ?? [])
+const posted = computed(() => home.value?.posted_notices ?? [])
+// Of what is posted, an outage or works always has a row.
+const shownPosted = computed(() => posted.value.filter((n, i) => i < MOST_POSTED || n.from))
+const notices = computed(() => [...ownNotices.value, ...shownPosted.value])
+const hasMoreNotices = computed(() => posted.value.length > shownPosted.value.length || (!!home.value && hasUnlistedNotices(home.value)))
 const dismissed = ref(readStored<string[]>('dismissedHomes') ?? []) // 我家 still offers them
 const offered = computed(() => home.value?.other_homes?.filter((h) => !dismissed.value.includes(h.property_id)) ?? [])
 function dismissOffer() {
@@ -86,6 +90,8 @@ const requests = computed(() => listOpenRequests(home.value?.homes ?? []).filter
 const onlyToAnswer = computed(() => home.value?.homes.find(isOnlyToAnswer))
 const topRequest = computed(() => (verified.value || steps.value.length ? undefined : requests.value[0]))
 const otherRequests = computed(() => requests.value.filter((r) => r !== topRequest.value))
+const topConcern = computed(() => (topRequest.value?.needs_name || topRequest.value?.in_review ? undefined : topRequest.value?.concerns?.[0]))
+const concerns = computed(() => listConcerns(home.value?.homes ?? []).filter(({ concern }) => concern.id !== topConcern.value?.id))
 const answers = computed(() => listMatters(home.value?.homes ?? [], 'answers'))
 const topAnswer = computed(() => (verified.value || steps.value.length || topRequest.value ? undefined : answers.value[0]))
 const otherAnswers = computed(() => answers.value.filter((a) => a !== topAnswer.value))
@@ -133,11 +139,7 @@ function openList(section: string) {
       <view class="sub">{{ saysPassed ? '您家核实好了' : '今天没有要办的事' }}</view>
       <view v-if="saysPassed && !resumable.length" class="lead">今天没有要办的事</view>
     </view>
-    <view v-else-if="topRequest" class="paper first top-card">
-      <view class="sub">{{ sayRequest(topRequest).head }}</view>
-      <view v-if="sayRequest(topRequest).line" class="lead">{{ sayRequest(topRequest).line }}</view>
-      <button class="do" @click="openRequest(topRequest)">{{ sayRequest(topRequest).button }}</button>
-    </view>
+    <RequestCard v-else-if="topRequest" :request="topRequest" :concern="topConcern" />
     <view v-else class="paper first top-card">
       <view class="sub">先找到您家</view>
       <view class="lead">找到了就能投票、看公告</view>
@@ -150,9 +152,10 @@ function openList(section: string) {
       <button class="tile place" @click="go('report/say')"><view class="badge"><LineIcon name="messageSquareWarning" /></view>反映问题</button>
       <button class="tile place" @click="go('me/index')"><view class="badge"><LineIcon name="house" /></view>我家</button>
     </view>
-    <view v-if="passedRows.length + resumable.length + otherRequests.length" class="paper list">
+    <view v-if="passedRows.length + resumable.length + otherRequests.length + concerns.length" class="paper list">
       <ListRow v-for="r in passedRows" :key="r.id" head="核实好了" :line="r.label" still />
       <ListRow v-for="r in resumable" :key="r.id" head="接着办之前的事" :line="r.label + '，核实好了'" @open="resume(r, go)" />
+      <ListRow v-for="c in concerns" :key="c.concern.id" :head="sayConcern(c.concern, c.request).head" :line="sayConcern(c.concern, c.request).line" @open="openRequest(c.request)" />
       <ListRow v-for="r in otherRequests" :key="r.id" :head="sayRequest(r).head" :line="[r.label, sayRequest(r).line].filter(Boolean).join('，')" @open="openRequest(r)" />
     </view>
     <view v-if="otherAnswers.length" class="paper list">
@@ -165,9 +168,8 @@ function openList(section: string) {
         @open="openMatter(a, go)"
       />
     </view>
-    <view v-if="outages.length + postedOutages.length" class="paper list">
+    <view v-if="outages.length" class="paper list">
       <ListRow v-for="d in outages" :key="d.notice_id" icon="dropletOff" :head="d.title" :line="sayWhen(d)" @open="go('notice/detail', { id: d.notice_id })" />
-      <ListRow v-for="d in postedOutages" :key="d.id" icon="dropletOff" :head="d.title" :line="sayHappening(d)" @open="go('text/index', { notice: d.id })" />
     </view>
     <template v-if="steps.length > 1">
       <view class="part">还有{{ steps.length - 1 }}件事</view>
@@ -189,7 +191,7 @@ function openList(section: string) {
       <view class="part">公告</view>
       <view class="paper list first">
         <ListRow v-for="n in notices" :key="n.id" :head="n.title" :line="sayHappening(n) || [n.issuer, dated(n.published_at)].filter(Boolean).join('，')" @open="go('notice/detail', { id: n.id })" />
-        <ListRow v-if="hasMoreNotices" :head="`现在的公告，一共${home.notices?.total}条`" @open="go('archive/list', { section: 'current' })" />
+        <ListRow v-if="hasMoreNotices" :head="`现在的公告，一共${(home.notices?.total ?? 0) + posted.length}条`" @open="go('archive/list', { section: 'current' })" />
       </view>
     </template>
     <view v-if="renewals.length + liftWays.length + offerWays.length + home.asked.total" class="paper list">

@@ -2,7 +2,7 @@
 // A notice: know it, or say what is wrong with it; afterwards, how one's objection stands.
 import { onShareAppMessage } from '@dcloudio/uni-app'
 import { computed, ref } from 'vue'
-import { call } from '../../api/call'
+import { call, Refused } from '../../api/call'
 import LiftSite from '../../ballot/LiftSite.vue'
 import NextButton from '../../next/NextButton.vue'
 import ForwardButton from '../../parts/ForwardButton.vue'
@@ -11,7 +11,7 @@ import MarkdownText from '../../parts/MarkdownText.vue'
 import Opening from '../../parts/Opening.vue'
 import Screen from '../../parts/Screen.vue'
 import { dial } from '../../platform/media'
-import { address, go, goBack } from '../../platform/navigate'
+import { address, go, goBack, replaceBy } from '../../platform/navigate'
 import { askForNews, learnNews } from '../../platform/news'
 import { onPageLoad } from '../../platform/params'
 import { shareCard } from '../../platform/share'
@@ -57,6 +57,7 @@ onPageLoad(async (q) => {
   id.value = q.id ?? ''
   learnNews()
   await show()
+  if (failed.value instanceof Refused) return replaceBy('door/index', { scene: 'n:' + id.value }) // its public text
   // Whoever has objected or suggested has read the notice, and is not asked for 知道了.
   if (hasSpoken.value && readSeenHome()?.waiting.some((task) => task.id === id.value))
     read.submit('知道了', 'notice/detail', 'post', '/api/v1/notices/{id}/read', { path: { id: id.value } })

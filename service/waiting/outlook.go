@@ -1,0 +1,82 @@
+package waiting
+
+import (
+	"fmt"
+	"time"
+
+	"gorm.io/gorm"
+
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/model/rule/roster"
+	"gongdi/service/lifts"
+	"gongdi/service/registry"
+	"gongdi/service/registry/binding"
+)
+
+// Outlook is what needs an applicant to be verified, and how she can be. It says nothing of her home's owners, or of
+// what they have done.
+type Outlook struct {
+	Concerns        []Concern `json:"concerns,omitempty" doc:"of a pending request: votes first, then lifts, then collections"`
+	NumberCanVerify bool      `json:"number_can_verify,omitempty" doc:"the request is verified when the list gets the number that WeChat confirmed for her"`
+	ConfirmedPhone  string    `json:"confirmed_phone_masked,omitempty" doc:"that number, while the request is pending"`
+	NoDocuments     bool      `json:"no_documents,omitempty" doc:"the estate's list has no document number, so id_last6 cannot match"`
+}
+
+// Concern is an owners' vote, a lift plan or a collection that runs at a home.
+type Concern struct {
+	Kind     string        `json:"kind" enum:"vote,lift,collection"`
+	ID       string        `json:"id"`
+	Title    string        `json:"title"`
+	BeginsAt time.Time     `json:"begins_at"`
+	ClosesAt *time.Time    `json:"closes_at,omitempty" doc:"of a vote"`
+	DueOn    quantity.Date `json:"due_on,omitempty" format:"date" doc:"of a collection"`
+}
+
+// Each of these follows FROM, and ends with a comparison that takes a home's id.
+const (
+	votesOfHome = `roll_properties h CROSS JOIN motions m ON m.id = h.motion_id
+WHERE m.kind <> 'willingness' AND m.stage = 'published' AND m.closes_at > @now AND h.property_id = `
+	liftsOfHome = `properties h CROSS JOIN lift_plans l ON l.unit_id = h.unit_id
+CROSS JOIN lift_plan_versions v ON v.plan_id = l.id AND v.version = l.version WHERE ` + lifts.IsRunning + " AND h.id = "
+	collectionsOfHome = `properties g CROSS JOIN collections c ON c.estate_id = g.estate_id
+CROSS JOIN collection_homes h ON h.collection_id = c.id AND h.property_id = g.id
+WHERE c.stage = 'open' AND h.asked > 0 AND g.id = `
+)
+
+// NeedsVerifying is the condition on a binding x that it is no tenant's and that its home has a Concern. It takes @now.
+const NeedsVerifying = "x.relation <> 'tenant' AND (EXISTS (SELECT 1 FROM " + votesOfHome +
+	"x.property_id) OR EXISTS (SELECT 1 FROM " + liftsOfHome +
+	"x.property_id) OR EXISTS (SELECT 1 FROM " + collectionsOfHome + "x.property_id))"
+
+// outlookOfRequest has a row for each concern, or one without a kind.
+var outlookOfRequest = "SELECT k.*, r.phone, " + registry.LacksDocuments("@estate") + " AS no_documents, " +
+	binding.StaysWithClerk + ` AS stays_with_clerk FROM bindings x JOIN residents r ON r.id = x.resident_id LEFT JOIN (
+SELECT 1 AS place, 'vote' AS kind, m.id, m.title, m.opens_at AS begins_at, m.closes_at, '' AS due_on
+FROM ` + votesOfHome + `@home
+UNION ALL SELECT 2, 'lift', l.id, v.title, l.created_at, NULL, '' FROM ` + liftsOfHome + `@home
+UNION ALL SELECT 3, 'collection', c.id, c.title, c.published_at, NULL, c.due_on FROM ` + collectionsOfHome + `@home
+) k ON 1 = 1 WHERE x.id = @id ORDER BY k.place, k.closes_at, k.due_on, k.id`
+
+// readOutlook takes a pending request. It sends one statement, because every screen of an applicant needs it.
+func (s *Service) readOutlook(db *gorm.DB, b binding.Bound) (o Outlook, _ error) {
+	var rows []struct {
+		Concern
+		Phone                       string `gorm:"serializer:encrypted" vault:"resident.phone"`
+		NoDocuments, StaysWithClerk bool
+	}
+	values := map[string]any{"id": b.ID, "home": b.PropertyID, "estate": b.EstateID, "now": s.Now()}
+	if err := db.Raw(outlookOfRequest, values).Scan(&rows).Error; err != nil {
+		return o, fmt.Errorf("find what concerns request %s: %w", b.ID, err)
+	}
+	for _, row := range rows {
+		o.NumberCanVerify = s.ConfirmsNumbers && b.Relation == model.RelationOwner && !row.StaysWithClerk
+		o.ConfirmedPhone = roster.MaskPhone(row.Phone)
+		o.NoDocuments = row.NoDocuments
+		if row.Kind != "" {
+			row.Title = roster.MaskNumbersIn(row.Title)
+			o.Concerns = append(o.Concerns, row.Concern)
+		}
+	}
+	return o, nil
+}
