@@ -48,7 +48,8 @@ func (h *handlers) listEstates(ctx context.Context, in *struct {
 	return api.Answer(body), err
 }
 
-type doorChoicesBody struct {
+// listDoorBody has the released schema name of api.List[doorBody], on which generated clients rely.
+type listDoorBody struct {
 	api.List[doorBody]
 	NoDocuments bool `json:"no_documents,omitempty" doc:"the estate's list has no document number, so id_last6 cannot match"`
 }
@@ -58,14 +59,14 @@ func (h *handlers) listProperties(ctx context.Context, in *struct {
 	ID       string `path:"id"`
 	Building string `query:"building" maxLength:"64" doc:"in any spelling: 1栋, 1号楼"`
 	Unit     string `query:"unit" maxLength:"64" doc:"in any spelling: 1单元, 一单元"`
-}) (*api.Body[doorChoicesBody], error) {
+}) (*api.Body[listDoorBody], error) {
 	page, err := h.Registry.Doors(ctx, registry.Homes{
 		EstateID: in.ID, Building: in.Building, Unit: in.Unit, Page: registry.Page{Offset: in.Offset(), Limit: in.PageSize},
 	})
 	if err != nil {
 		return nil, err
 	}
-	return api.Answer(doorChoicesBody{api.ListOf(page.Doors, page.Total, newDoorBody), page.NoDocuments}), nil
+	return api.Answer(listDoorBody{api.ListOf(page.Doors, page.Total, newDoorBody), page.NoDocuments}), nil
 }
 
 type unitBody struct {

@@ -11,13 +11,6 @@ import (
 	"gongdi/service/registry"
 )
 
-// StaysWithClerk is the condition on a pending request x that no listed number verifies it, for a reason that its
-// resident knows: her account was refused or ended at this home, or the list once had her and no longer has.
-const StaysWithClerk = `(x.answered_at IS NOT NULL OR EXISTS (SELECT 1 FROM bindings y
-WHERE y.resident_id = x.resident_id AND y.property_id = x.property_id AND (y.reason <> '' OR y.ending_id <> ''))
-OR EXISTS (SELECT 1 FROM former_owners y
-WHERE y.resident_id = x.resident_id AND y.property_id = x.property_id AND y.ending_id = ''))`
-
 // applicant is a stored request beside the list of its home.
 type applicant struct {
 	*model.Binding

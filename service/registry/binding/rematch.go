@@ -16,9 +16,12 @@ import (
 const (
 	requestsAsOwner = `SELECT id, resident_id FROM bindings WHERE resident_id IN ? AND +status = 'pending'
 AND +relation = 'owner' ORDER BY property_id, id`
-	// A rejection's reason stays when the resident removes the request.
-	setbacksAtHome = `SELECT COUNT(*) > 0 FROM bindings WHERE resident_id = ? AND property_id = ?
-AND (was_reopened = 1 OR status = 'rejected' OR reason <> '')`
+
+	// StaysWithClerk is the condition on a pending request x that no listed number verifies it, for a reason that its
+	// resident knows: her account was refused, ended or reopened at this home. A refusal's reason stays when she removes
+	// that request.
+	StaysWithClerk = `EXISTS (SELECT 1 FROM bindings y WHERE y.resident_id = x.resident_id
+AND y.property_id = x.property_id AND (y.was_reopened = 1 OR y.reason <> '' OR y.ending_id <> ''))`
 
 	groundsListedNumber = "微信确认的号码与名册上新登记的相符"
 )
@@ -88,12 +91,12 @@ func (s *Service) findProvenOwner(tx *gorm.DB, b *model.Binding, phone string) (
 	if err != nil || proof == model.ProofNone {
 		return nil, err
 	}
-	var hadSetback bool
-	if err := tx.Raw(setbacksAtHome, b.ResidentID, b.PropertyID).Scan(&hadSetback).Error; err != nil {
+	var stays bool
+	if err := tx.Raw("SELECT "+StaysWithClerk+" FROM bindings x WHERE x.id = ?", b.ID).Scan(&stays).Error; err != nil {
 		return nil, fmt.Errorf("read the earlier requests beside binding %s: %w", b.ID, err)
 	}
 	others, err := registry.ListOtherHolders(tx, owner)
-	if err != nil || hadSetback || len(others) > 0 {
+	if err != nil || stays || len(others) > 0 {
 		return nil, err
 	}
 	if c.home, err = s.readHomeBindings(tx, b.ResidentID, b.PropertyID); err != nil {
