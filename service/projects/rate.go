@@ -31,22 +31,26 @@ func (r *Rate) followsAcceptance(acceptedOn quantity.Date) bool {
 	return acceptedOn != "" && r.EndedOn >= acceptedOn
 }
 
-// rank is higher for the source that comes first.
+// rank is higher for the source that comes first. A survey without an overall question comes after every source on
+// the renewal, whenever it ended.
 func (r *Rate) rank(acceptedOn quantity.Date) int {
-	const unanswered, other, record, overall = 0, 1, 2, 3
-	rank := other
+	const noRate, other, otherAfter, record, overall, recordAfter, overallAfter = 0, 1, 2, 3, 4, 5, 6
+	isAfter := r.followsAcceptance(acceptedOn)
 	switch {
-	case r.Answered == 0:
-		return unanswered
+	case r.Answered == 0, r.LacksValid:
+		return noRate
+	case r.Record != nil && isAfter:
+		return recordAfter
 	case r.Record != nil:
-		rank = record
+		return record
+	case r.Rated.IsOverall() && isAfter:
+		return overallAfter
 	case r.Rated.IsOverall():
-		rank = overall
+		return overall
+	case isAfter:
+		return otherAfter
 	}
-	if r.followsAcceptance(acceptedOn) {
-		rank += overall
-	}
-	return rank
+	return other
 }
 
 // findRate chooses an estate's rate among what had ended by a day; nil for none. Of equal rank the later counts,

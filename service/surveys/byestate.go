@@ -26,6 +26,7 @@ type EstateSurvey struct {
 	// The rest is set once the survey is closed.
 	Consent       *ConsentCount
 	Grades        opinion.GradeCount // of Rated; zero if hidden or in conflict
+	LacksValid    bool               // the grades were read, and none is valid
 	IsHidden      bool               // anonymity hides answers that the estate gave, or may have given
 	GradeConflict string
 }
@@ -253,6 +254,7 @@ func (a *askedSurvey) describeEstates() []EstateSurvey {
 		if e.Rated != nil && t != nil && a.gradeConflict == "" {
 			figure := t.Figure(a.satisfaction)
 			e.Grades = figure.CountGrades()
+			e.LacksValid = e.Grades.Valid == 0
 		}
 	}
 	return out

@@ -130,13 +130,15 @@ func TestEveryPlaceShowsTheSameRate(t *testing.T) {
 	eachRater(t, func(_ *testing.T, r *rater) {
 		r.ask(object{"questions": append(consentAndRate[:1:1], noiseFirst...)}, "1444444444")
 		r.wantEverywhere("a survey that asks consent", nil, false)
+		r.ask(onTheCanteen, "1444")
+		r.wantEverywhere("any survey, while there is no other source", 25, true)
+		r.readWay(0).Has("按“饭菜”一题统计")
 		r.record(0, -6, 7, 10)
 		r.wantEverywhere("a record of the day before the acceptance", 70, false)
 		r.ask(nil)
 		r.wantEverywhere("a survey without answers", 70, false)
-		r.ask(onTheCanteen, "1444")
-		r.wantEverywhere("any survey after the acceptance", 25, true)
-		r.readWay(0).Has("按“饭菜”一题统计")
+		r.ask(nil, "66")
+		r.wantEverywhere("a survey without a valid answer", 70, true)
 		r.record(0, -5, 2, 3).Lacks("只存档")
 		r.wantEverywhere("a record of the day of the acceptance", 66.67, true)
 		r.ask(nil, "1112222224")
@@ -161,6 +163,19 @@ func TestEveryPlaceShowsTheSameRate(t *testing.T) {
 		r.ask(object{"anonymous": true}, "11114")
 		r.wantEverywhere("five anonymous answers", 80, true)
 	}, 10)
+}
+
+func TestASurveyOnAnotherMatterDoesNotReplaceTheRenewalsRate(t *testing.T) {
+	eachRater(t, func(_ *testing.T, r *rater) {
+		r.ask(nil, "111444")
+		r.Wait(48 * time.Hour)
+		r.clerk = r.Staff(model.RoleStreet, apitest.Street)
+		r.exec("UPDATE project_dates SET actual = ?", r.day(-1))
+		r.wantEverywhere("the renewal's survey, before the acceptance", 50, false)
+		r.ask(onTheCanteen, "1")
+		r.ask(onTheCanteen, "111111")
+		r.wantEverywhere("other surveys after the acceptance", 50, false)
+	}, 6)
 }
 
 // wantRows compares the table of the county's workbook.
