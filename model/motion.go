@@ -51,6 +51,10 @@ type Motion struct {
 	ClosedEarly bool       // 提前截止: sealed before closes_at
 	PausedUntil *time.Time // no votes are taken until then, so that an early close finds an end of them
 
+	// Of a poll. Neither is part of its MAC or of its signed result.
+	PostponedFrom *time.Time     // the end of counting before the clock first postponed the result
+	LeftUncounted *way.Uncounted `gorm:"serializer:json"` // by the seal; nil for nothing, or if it was not stored
+
 	CancelledAt  *time.Time
 	CancelReason string
 
@@ -218,6 +222,20 @@ func (m *Motion) StatusAt(now time.Time) Status {
 		return StatusScheduled
 	}
 }
+
+// mostPostponedWeeks is how long the clock waits for what a poll has not counted.
+const mostPostponedWeeks = 8
+
+// CountDue returns the end of counting without the clock's postponements.
+func (m *Motion) CountDue() time.Time {
+	if m.PostponedFrom != nil {
+		return *m.PostponedFrom
+	}
+	return m.CountUntil
+}
+
+// LatestSeal returns when the clock seals a poll although something is uncounted.
+func (m *Motion) LatestSeal() time.Time { return m.CountDue().AddDate(0, 0, 7*mostPostponedWeeks) }
 
 // EndedEarlyAt is when the office ended casting before closes_at; nil where it did not.
 func (m *Motion) EndedEarlyAt() *time.Time {

@@ -21,6 +21,10 @@ type WaitingAnswer struct {
 	Relation    Relation
 	Name, Phone string // encrypted
 	NameMatched bool
+	WasFlagged  *bool // its row was not ticked for the clerk; nil if that was not stored
+
+	// HomeHadAnswered says that a clerk refused it when its home had an answer. That does not speak against the account.
+	HomeHadAnswered bool
 }
 
 // AnswerState is what became of a waiting answer.

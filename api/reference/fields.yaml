@@ -178,6 +178,7 @@ schemas:
     counted: 核对通过且现在计入的份数；在意愿征询中属于 paper 渠道
     accepted: 核对通过的份数
     unmatched: 其中姓名与名册对不上的份数
+    flagged: 其中系统提示有疑点或无法比对的份数；核对时没有记录的不返回
     overridden: 其中被工作人员撤回或改录的份数
     refused: 不予计入的份数，含申请被拒绝或撤回的
     undecided: 未核对的份数

@@ -221,10 +221,12 @@ func (s *Server) addVoting(o Options, key *evidence.Key) {
 			model.RefScheme: schemes.FindForOption, model.RefLiftPlan: lifts.FindForOption,
 		},
 	})
-	s.Waiting = &waiting.Service{DB: o.DB, Vault: o.Vault, Audit: s.Audit, Clock: o.Now,
+	s.Waiting = &waiting.Service{DB: o.DB, Vault: o.Vault, Audit: s.Audit, Clock: o.Now, Voting: s.Voting,
 		Bindings: s.Bindings, Ballots: s.Voting.Ballots, Surveys: s.Surveys,
 		ConfirmsNumbers: o.Settings.MiniProgramReleased()}
 	s.Registry.RequestChanged = s.Waiting.FollowRequest
+	s.Voting.Ballots.AcceptedChanged = s.Waiting.FollowEntry
+	s.Surveys.AcceptedChanged = s.Waiting.FollowEntry
 	s.Endings.AfterCommit = s.Voting.Tallies.Clear
 	s.Practice = &practice.Service{DB: o.DB, Vault: o.Vault, Audit: s.Audit, Clock: o.Now,
 		Imports: s.Imports, Bindings: s.Bindings, Voting: s.Voting}

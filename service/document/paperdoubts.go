@@ -22,6 +22,7 @@ type PaperDoubts struct {
 	ByInvolved     int    // let stand by two people, for want of an impartial one
 	PhoneAnswers   string // what became of waiting answers; empty without any
 	LateNumbers    int    // phone ballots that rest on a number which staff entered after the publication
+	LeftOut        string // what a poll had not counted when it was sealed; empty for nothing
 	Challenges     []string
 	LastStruckOn   quantity.Date // of those struck later
 }
@@ -61,6 +62,9 @@ func (r *Result) listDoubts() []fact {
 	}
 	if p.LateNumbers > 0 {
 		facts = append(facts, fact{"登记电话", DescribeLateNumbers(p.LateNumbers)})
+	}
+	if p.LeftOut != "" {
+		facts = append(facts, fact{"未计入", p.LeftOut + "。"})
 	}
 	if p.ByInvolved > 0 {
 		facts = append(facts, fact{"核实人员", fmt.Sprintf("有%d张存疑的票，因街道没有未参与录入、核对的人员，由两名工作人员共同认定有效。", p.ByInvolved)})

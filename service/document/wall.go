@@ -277,6 +277,7 @@ func (r *Result) listPeculiarities() (notes []string) {
 		{len(r.Doubts.Challenges) > 0, "封存后作废的票足以改变结论"},
 		{len(r.Corrections) > 0, "名册发布后有更正"},
 		{len(r.Unconfirmed)+len(r.Unlogged) > 0, "有纸质票未计入"},
+		{r.Doubts.LeftOut != "", r.Doubts.LeftOut},
 		{hasLot(*r) || slices.ContainsFunc(r.Questions, hasLot), "末位票数相同，经抽签确定"},
 		{r.Altered, "数据库记录在封存后被改动，所列数字取自封存时签署的结果"},
 	} {

@@ -60,7 +60,7 @@ func (r *records) readDependents(tx *gorm.DB, estateIDs []string) (err error) {
 			}
 		}
 	}
-	if r.turnouts, err = voting.ReadPollTurnouts(tx, running...); err != nil {
+	if r.turnouts, err = voting.ReadPollTurnouts(tx, r.now, running...); err != nil {
 		return err
 	}
 	r.results, err = notices.ListResultNotices(tx, slices.Compact(voteIDs))

@@ -114,7 +114,7 @@ func (s *Service) newBoardStep(step *way.Step, caller model.Caller) *BoardStep {
 		return nil
 	}
 	shown := &BoardStep{Code: step.Code, Title: step.Title, Role: step.Role, Waiting: step.Waiting, DueOn: step.DueOn,
-		Overdue: step.DueOn != "" && step.DueOn < quantity.DateOf(s.Now()), TargetID: step.TargetID,
+		Overdue: step.IsOverdue(quantity.DateOf(s.Now())), TargetID: step.TargetID,
 		Departments: step.Departments}
 	if step.IsFor(way.Role(caller.Role)) {
 		shown.Link = step.Link

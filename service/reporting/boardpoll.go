@@ -17,6 +17,7 @@ type BoardPoll struct {
 	CountUntil   time.Time    `json:"count_until"`
 	LackingHeads int64        `json:"lacking_heads" doc:"for the quorum"`
 	Waiting      int64        `json:"waiting_answers,omitempty" doc:"to accept or refuse before the result"`
+	NeedsTyping  bool         `json:"needs_typing,omitempty" doc:"it has closed, and forms are to be typed before the result"`
 	Actions      []string     `json:"actions" enum:"post,extend,close,withdraw,resume" doc:"what the reader may do for several estates at once"`
 }
 
@@ -28,7 +29,8 @@ func (s *Service) newBoardPoll(caller model.Caller, p *projects.RunningPoll) *Bo
 		return nil
 	}
 	return &BoardPoll{MotionID: p.ID, Status: p.StatusAt(s.Now()), ClosesAt: p.ClosesAt, CountUntil: p.CountUntil,
-		LackingHeads: p.Turnout.Lacking, Waiting: p.Turnout.Waiting, Actions: s.listPollActions(caller, p)}
+		LackingHeads: p.Turnout.Lacking, Waiting: p.Turnout.Waiting, NeedsTyping: p.Turnout.Uncounted.NeedsTyping(),
+		Actions: s.listPollActions(caller, p)}
 }
 
 // listPollActions is narrower than what the poll's own page allows. An early close, a cancellation with ballots and

@@ -140,7 +140,7 @@ func (s *Service) addStep(job *Job, step *way.Step, at Waiting) {
 	at.DueOn = step.DueOn
 	at.Count = 1
 	at.Step = (*NextStep)(step)
-	if at.DueOn != "" && at.DueOn < quantity.DateOf(s.Now()) {
+	if step.IsOverdue(quantity.DateOf(s.Now())) {
 		at.Overdue = 1
 	}
 	job.Places = append(job.Places, at)

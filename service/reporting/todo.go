@@ -117,16 +117,17 @@ ORDER BY e.name, m.id`
 FROM motions m JOIN estates e ON e.id = m.estate_id
 WHERE @role = 'street' AND m.id IN ` + motion.Held + ` AND m.area_code BETWEEN @area ORDER BY m.closes_at, m.id`
 	papersUnlogged = `SELECT m.id AS motion_id, m.title, e.id AS estate_id, e.name AS estate, COUNT(*) AS count,
-m.kind = 'willingness' AS is_poll
+COUNT(m.postponed_from) AS overdue, m.kind = 'willingness' AS is_poll
 FROM motions m JOIN estates e ON e.id = m.estate_id CROSS JOIN roll_voters v ON v.motion_id = m.id
 WHERE m.area_code BETWEEN @area AND +m.stage = 'published' AND ` + motion.AwaitsReceipt + `
 GROUP BY m.id, m.title, m.kind, m.count_until, e.id, e.name ORDER BY m.count_until, m.id`
 	papersUnentered = `SELECT m.id AS motion_id, m.title, e.id AS estate_id, e.name AS estate, 1 AS count,
-m.kind = 'willingness' AS is_poll
+CASE WHEN m.postponed_from IS NULL THEN 0 ELSE 1 END AS overdue, m.kind = 'willingness' AS is_poll
 FROM motions m JOIN estates e ON e.id = m.estate_id
 WHERE m.area_code BETWEEN @area AND +m.stage = 'published' AND m.closes_at <= @now
 AND (` + motion.BoxUnopened + ` OR ` + motion.SheetsUnentered + ` > 0) ORDER BY m.count_until, m.id`
-	answersWaiting = "SELECT e.id AS estate_id, e.name AS estate, COUNT(*) AS count FROM " + answercount.Tables +
+	answersWaiting = `SELECT e.id AS estate_id, e.name AS estate, COUNT(*) AS count, COUNT(m.postponed_from) AS overdue
+FROM ` + answercount.Tables +
 		" WHERE e.area_code BETWEEN @area AND " + answercount.IsWaiting + " GROUP BY e.id, e.name ORDER BY e.name, e.id"
 	// Every danger_at is at most now; the range lets its index find the few homes.
 	surveyDangers = `SELECT v.id AS survey_id, v.title, e.id AS estate_id, e.name AS estate, COUNT(*) AS count,

@@ -113,5 +113,10 @@ func (s *Service) takeBack(ctx context.Context, tx *gorm.DB, caller model.Caller
 	if err := s.WithdrawHousehold(tx, v, home); err != nil {
 		return err
 	}
+	if row.Channel == model.SurveyAccepted {
+		if err := s.AcceptedChanged(tx, row.ID, false); err != nil {
+			return err
+		}
+	}
 	return s.Audit.RecordOn(ctx, tx, caller, model.EnterSurveys, v, "retract", "")
 }

@@ -27,6 +27,8 @@ type Service struct {
 	Audit *audit.Log
 	Codes *doorcode.Service
 	store.Clock
+	// AcceptedChanged is called when an accepted answer is taken back.
+	AcceptedChanged func(tx *gorm.DB, responseID string, counts bool) error
 	// pending holds, of anonymous answers, which estate and building they are
 	// from, until there are enough of them.
 	pending pending

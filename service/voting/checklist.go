@@ -58,7 +58,7 @@ func (s *Service) ReadWork(ctx context.Context, m *model.Motion) (way.VoteWork, 
 		return work, err
 	}
 	if work.IsPoll {
-		turnouts, err := ReadPollTurnouts(db, m)
+		turnouts, err := ReadPollTurnouts(db, s.Now(), m)
 		work.Turnout = turnouts[m.ID]
 		return work, err
 	}

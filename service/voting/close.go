@@ -52,7 +52,7 @@ func (s *Service) Seal(ctx context.Context, caller model.Caller, id, reason stri
 		if _, err := s.settleReplaced(ctx, tx, m); err != nil {
 			return err
 		}
-		if err := s.reportFormsLeftOut(tx, m); err != nil {
+		if err := s.reportLeftOut(tx, m); err != nil {
 			return err
 		}
 		return s.UpdateQuestionnaire(tx, m)
@@ -143,12 +143,12 @@ func (s *Service) sealIfDue(ctx context.Context, id string) (*model.Motion, erro
 		if isDenied {
 			return s.holdForDenials(tx, m)
 		}
-		waiting, err := countWaitingForms(tx, m)
+		uncounted, err := CountUncounted(tx, m)
 		if err != nil {
 			return err
 		}
-		if waiting > 0 {
-			return s.postponeResult(ctx, tx, m, waiting)
+		if uncounted.Postpones() && s.Now().Before(m.LatestSeal()) {
+			return s.postponeResult(ctx, tx, m, uncounted)
 		}
 		proof, err := s.checkForSeal(tx, m)
 		if err != nil {

@@ -2,6 +2,7 @@ package voting
 
 import (
 	"fmt"
+	"strings"
 
 	"gorm.io/gorm"
 
@@ -86,6 +87,9 @@ func readPaperDoubts(db *gorm.DB, m *model.Motion) (document.PaperDoubts, error)
 	p.Accepted = phoned.Counted
 	if p.LateNumbers, _, err = findLateNumbers(db, m); err != nil {
 		return p, err
+	}
+	if m.LeftUncounted != nil {
+		p.LeftOut = "出结果时" + strings.ReplaceAll(m.LeftUncounted.Describe(), " ", "")
 	}
 	var doubts []model.Doubt
 	if err := db.Raw(doubtsOfVote, m.ID).Scan(&doubts).Error; err != nil {

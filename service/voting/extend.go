@@ -12,6 +12,7 @@ import (
 	"gongdi/internal/fault"
 	"gongdi/internal/store"
 	"gongdi/model"
+	"gongdi/model/rule/way"
 	"gongdi/service/registry"
 	"gongdi/service/voting/motion"
 )
@@ -34,7 +35,11 @@ func (s *Service) Extend(ctx context.Context, caller model.Caller, id string, cl
 			return err
 		}
 		before, held := m.ClosesAt, m.HoldReason != ""
-		m.ClosesAt, m.CountUntil, m.UpdatedAt = closesAt, closesAt.Add(m.CountUntil.Sub(before)), s.Now()
+		m.ClosesAt, m.CountUntil, m.UpdatedAt = closesAt, closesAt.Add(m.CountDue().Sub(before)), s.Now()
+		m.PostponedFrom = nil
+		if !m.OwnersVote() { // forms can come in again
+			m.Ticks = m.Ticks.With(way.EnterPapers, nil)
+		}
 		m.SetHold(nil)
 		if inWorkingDays {
 			if err := s.allowWorkingDays(tx, m); err != nil {

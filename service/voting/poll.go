@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"time"
 
 	"gorm.io/gorm"
 
@@ -24,7 +25,7 @@ COUNT(CASE WHEN v.choice IN ('agree', 'oppose', 'abstain') THEN 1 END) AS heads,
 FROM motions m LEFT JOIN roll_voters v ON v.motion_id = m.id AND v.version > 0 WHERE m.id IN ? GROUP BY m.id`
 
 // ReadPollTurnouts returns the turnout of the running willingness polls among some motions, by their ids.
-func ReadPollTurnouts(db *gorm.DB, motions ...*model.Motion) (map[string]way.Turnout, error) {
+func ReadPollTurnouts(db *gorm.DB, now time.Time, motions ...*model.Motion) (map[string]way.Turnout, error) {
 	polls := slices.DeleteFunc(slices.Clone(motions), func(m *model.Motion) bool {
 		return m.OwnersVote() || m.Stage != model.StagePublished
 	})
@@ -43,11 +44,16 @@ func ReadPollTurnouts(db *gorm.DB, motions ...*model.Motion) (map[string]way.Tur
 	if err := db.Raw(turnoutsOfPolls, ids).Scan(&rows).Error; err != nil {
 		return nil, fmt.Errorf("count the turnout of running polls: %w", err)
 	}
+	closed := slices.DeleteFunc(slices.Clone(polls), func(m *model.Motion) bool { return now.Before(m.ClosesAt) })
+	uncounted, err := readUncounted(db, closed...)
+	if err != nil {
+		return nil, err
+	}
 	for _, row := range rows {
 		m := polls[slices.Index(ids, row.MotionID)]
 		totals := vote.Totals{Roll: vote.Count{Heads: m.RollHeads}, Abstain: vote.Count{Heads: row.Heads}}
 		turnouts[m.ID] = way.Turnout{HasBallots: row.Voters+row.Waiting > 0, Waiting: row.Waiting,
-			Lacking: m.Rule().Attendance(totals).Shortfall.QuorumHeads}
+			Lacking: m.Rule().Attendance(totals).Shortfall.QuorumHeads, Uncounted: uncounted[m.ID]}
 	}
 	return turnouts, nil
 }
@@ -64,7 +70,7 @@ func (s *Service) FindReopenable(ctx context.Context, caller model.Caller, motio
 			closed = append(closed, &motions[i])
 		}
 	}
-	turnouts, err := ReadPollTurnouts(s.DB.Read(ctx), closed...)
+	turnouts, err := ReadPollTurnouts(s.DB.Read(ctx), s.Now(), closed...)
 	var ids []string
 	for id, turnout := range turnouts {
 		if turnout.Lacking > 0 {
@@ -79,7 +85,7 @@ func (s *Service) checkReopening(tx *gorm.DB, m *model.Motion) error {
 	if !s.isClosedPoll(m) {
 		return motion.WhyNotOpen(m)
 	}
-	turnouts, err := ReadPollTurnouts(tx, m)
+	turnouts, err := ReadPollTurnouts(tx, s.Now(), m)
 	if err == nil && turnouts[m.ID].Lacking == 0 {
 		return ErrQuorumReached
 	}

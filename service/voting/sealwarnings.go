@@ -15,7 +15,7 @@ import (
 // ListSealWarnings returns what to know before sealing, beside the unresolved ballots of CheckSeal.
 func (s *Service) ListSealWarnings(ctx context.Context, m *model.Motion) (warnings []OpenMatter, _ error) {
 	for _, check := range []func(context.Context, *model.Motion) ([]OpenMatter, error){
-		s.checkWaitingAnswers,
+		s.checkWaitingAnswers, s.checkUntyped,
 		s.checkUnentered, s.CheckReceiptLog, s.checkRestoredHomes, s.checkStaffPapers, s.checkLatePapers,
 		s.checkLateNumbers,
 	} {
@@ -45,6 +45,17 @@ func (s *Service) checkWaitingAnswers(ctx context.Context, m *model.Motion) ([]O
 		return nil, err
 	}
 	return []OpenMatter{{Code: "answers_waiting", Message: fmt.Sprintf("%d 份手机作答还没有核对，出结果后不能再计入", phoned.Waiting)}}, nil
+}
+
+func (s *Service) checkUntyped(ctx context.Context, m *model.Motion) ([]OpenMatter, error) {
+	if !s.isClosedPoll(m) {
+		return nil, nil
+	}
+	uncounted, err := CountUncounted(s.DB.Read(ctx), m)
+	if err != nil || !uncounted.Printed {
+		return nil, err
+	}
+	return []OpenMatter{{Code: "papers_untyped", Message: "打印过征询表，一张也没有录入，出结果后不能再录入"}}, nil
 }
 
 func (s *Service) checkUnentered(ctx context.Context, m *model.Motion) ([]OpenMatter, error) {

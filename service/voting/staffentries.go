@@ -16,18 +16,22 @@ import (
 	"gongdi/service/waiting/answercount"
 )
 
-// replacement is a counting paper for which staff set aside the owner's ballot from her phone.
+// replacement is a counting paper for which staff set aside the owner's ballot from her phone, or an accepted
+// answer.
 type replacement struct {
 	PaperID string
-	Phone   model.Ballot `gorm:"embedded"` // only its motion, choice and marks
+	Phone   model.Ballot `gorm:"embedded"` // only its id, motion, proof, choice and marks
 }
 
-// replacements finds the papers that count in place of a ballot from a phone, although nobody said on a phone that
-// they should.
-const replacements = `SELECT c.id AS paper_id, o.motion_id, o.choice, o.marks FROM roll_voters v
+func (r replacement) isOfAccepted() bool { return r.Phone.Proof == model.ProofAccepted }
+
+// replacements finds the papers that count in place of a ballot from a phone or of an accepted answer, although nobody
+// said on a phone that they should.
+const replacements = `SELECT c.id AS paper_id, o.id, o.motion_id, o.proof, o.choice, o.marks FROM roll_voters v
 CROSS JOIN ballots c ON c.motion_id = v.motion_id AND c.voter_id = v.id AND c.version = v.current_version
 CROSS JOIN ballots o ON o.motion_id = v.motion_id AND o.voter_id = v.id AND o.version = (SELECT MAX(x.version)
-  FROM ballots x WHERE x.motion_id = v.motion_id AND x.voter_id = v.id AND x.staff_id = '' AND x.word = '')
+  FROM ballots x WHERE x.motion_id = v.motion_id AND x.voter_id = v.id AND x.word = ''
+  AND (x.staff_id = '' OR x.proof = 'accepted' AND x.version < c.version))
 WHERE v.motion_id IN ? AND v.current_version > 1 AND c.staff_id <> '' AND c.word IN ('', 'settle')
 AND c.proof <> 'accepted' AND o.confirms = 0`
 
@@ -64,7 +68,8 @@ func CountStaffEntries(db *gorm.DB, motionID string, now time.Time) (document.St
 	if err != nil {
 		return e, err
 	}
-	e.Replaced = len(replaced[motionID]) + int(accepted.Overridden)
+	ofVerified := slices.DeleteFunc(replaced[motionID], replacement.isOfAccepted)
+	e.Replaced = len(ofVerified) + int(accepted.Overridden)
 	denials, err := readDenials(db, motionID)
 	e.AllDenied = len(denials[motionID])
 	return e, err
@@ -139,7 +144,10 @@ func listTurnedIn(db *gorm.DB, voteID string, replaced []replacement, denials []
 	}
 	restored := map[string]model.Ballot{}
 	for _, r := range replaced {
-		restored[r.PaperID] = r.Phone
+		isDisowned := r.isOfAccepted() && slices.Contains(denied, r.Phone.ID)
+		if !isDisowned {
+			restored[r.PaperID] = r.Phone
+		}
 	}
 	m, err := motion.Read(db, voteID)
 	if err != nil {

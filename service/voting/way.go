@@ -17,8 +17,8 @@ import (
 func NewWayVote(m *model.Motion, outcome vote.Outcome, results []notices.ResultNotice, now time.Time) way.Vote {
 	v := way.Vote{
 		ID: m.VoteID(), Title: m.Title, IsAssembly: m.IsAssembly() || m.AssemblyID != "", State: wayState(m, outcome, now),
-		OpensOn: quantity.DateOf(m.OpensAt), ClosesOn: lastDayBefore(m.ClosesAt), CountUntil: lastDayBefore(m.CountUntil),
-		IsChallenged: m.IsChallenged(), Ticks: m.Ticks, IsPoll: !m.OwnersVote(),
+		OpensOn: quantity.DateOf(m.OpensAt), ClosesOn: lastDayBefore(m.ClosesAt), CountUntil: lastDayBefore(m.CountDue()),
+		IsChallenged: m.IsChallenged(), Ticks: m.Ticks, IsPoll: !m.OwnersVote(), IsPostponed: m.PostponedFrom != nil,
 	}
 	if m.PublishedAt != nil {
 		v.PublishedOn = quantity.DateOf(*m.PublishedAt)

@@ -55,6 +55,9 @@ func (s *Service) Decide(ctx context.Context, caller model.Caller, d Decisions) 
 	}
 	decided := make([]Decided, len(ids))
 	for subject, some := range bySubject {
+		if err := s.runDueSeal(ctx, subject); err != nil {
+			return nil, err
+		}
 		var answers []*answer
 		err := store.Tx(ctx, s.DB, func(tx *gorm.DB) (err error) {
 			answers, err = s.decideSubject(ctx, tx, caller, subject, some, d.Refuse)
@@ -71,6 +74,20 @@ func (s *Service) Decide(ctx context.Context, caller model.Caller, d Decisions) 
 		}
 	}
 	return slices.DeleteFunc(decided, func(d Decided) bool { return d.ID == "" }), nil // an id was named twice
+}
+
+// runDueSeal postpones or seals a poll whose counting has just ended, so that a decision does not depend on when the
+// clock's job runs.
+func (s *Service) runDueSeal(ctx context.Context, subject Subject) error {
+	if subject.MotionID == "" {
+		return nil
+	}
+	m, err := s.Voting.Published(ctx, subject.MotionID)
+	if err != nil {
+		return err
+	}
+	_, err = s.Voting.SealIfOver(ctx, m)
+	return err
 }
 
 // groupDecisions authorizes the answers, and returns their ids by poll or survey.
@@ -127,6 +144,7 @@ func (s *Service) decideSubject(ctx context.Context, tx *gorm.DB, caller model.C
 		case end != "":
 			err = s.settle(tx, a, end)
 		case slices.Contains(refused, a.ID):
+			a.HomeHadAnswered = a.IsAnswered
 			err = s.recordDecision(ctx, tx, caller, a, model.AnswerRefused)
 		case !a.IsAnswered && !isTaken:
 			s.noteAuthor(a, c)
@@ -165,6 +183,7 @@ func (s *Service) noteAuthor(a *answer, c *binding.Claimant) {
 	a.Name = s.Vault.Seal(registry.BoundNameField, c.Name)
 	a.Phone = s.Vault.Seal(registry.BoundPhoneField, c.Phone)
 	a.NameMatched = c.NameMatches
+	a.WasFlagged = new(len(listReasons(a, c)) > 0)
 }
 
 func (s *Service) accept(ctx context.Context, tx *gorm.DB, caller model.Caller, q Question, answers []*answer) error {

@@ -12,6 +12,7 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/service/endings"
+	"gongdi/service/identity"
 	"gongdi/service/registry"
 	"gongdi/service/registry/binding"
 	"gongdi/service/waiting/answercount"
@@ -99,6 +100,22 @@ func (s *Service) submitAsOwn(tx *gorm.DB, a *answer) error {
 		return s.Ballots.CastIn(tx, a.ResidentID, c.toVote(a.MotionID, a.VoterID))
 	}
 	return s.Surveys.RespondIn(tx, a.ResidentID, a.SurveyID, c.toForm(a.PropertyID))
+}
+
+// FollowEntry tells the author of an accepted answer that staff have typed over it or taken it back, or that it
+// counts again. It runs in the transaction of that change; entryID is the answer's ballot or response.
+func (s *Service) FollowEntry(tx *gorm.DB, entryID string, counts bool) error {
+	answers, err := s.readAnswers(tx, "w.entry_id = @key AND w.resident_id <> ''", entryID)
+	if err != nil || len(answers) == 0 {
+		return err
+	}
+	if !counts && !answers[0].IsOverridden { // a verified resident's act displaced it
+		return nil
+	}
+	if hasLeft, err := identity.HasLeft(tx, answers[0].ResidentID); err != nil || hasLeft {
+		return err
+	}
+	return s.notifyAuthor(tx, answers[0], counts)
 }
 
 // WithdrawAll ends the waiting answers of an account whose requests have just ended with it.

@@ -3,6 +3,7 @@
 package waiting
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 
@@ -19,6 +20,7 @@ import (
 	"gongdi/service/registry"
 	"gongdi/service/registry/binding"
 	"gongdi/service/surveys"
+	"gongdi/service/voting"
 	"gongdi/service/voting/ballot"
 	"gongdi/service/waiting/answercount"
 )
@@ -29,6 +31,7 @@ type Service struct {
 	Vault    *vault.Vault
 	Audit    *audit.Log
 	Bindings *binding.Service
+	Voting   *voting.Service
 	Ballots  *ballot.Service
 	Surveys  *surveys.Service
 	store.Clock
@@ -70,18 +73,19 @@ type answer struct {
 	IsOverridden bool
 	IsAnswered   bool // the home has an answer that counts or waits to
 	HasRival     bool // another account's answer waits for the home
-	WasRefused   bool // an earlier answer of the account was
+	WasRefused   bool // an earlier answer of the account was, for a home without an answer
 }
 
 const (
 	answerColumns = "w.*, " + registry.EstateColumns + `, p.label, COALESCE(m.title, q.title) AS title,
 COALESCE(rv.id, '') AS voter_id, ` + answercount.IsInTime + ` AS is_in_time,
 ` + answercount.IsOverridden + ` AS is_overridden,
-(COALESCE(rv.choice NOT IN ('', 'invalid') OR rv.invalid_reason = 'disputed' OR rv.unconfirmed > 0, 0)
+(COALESCE(` + answercount.VoterHasAnswer + `, 0)
 OR EXISTS (SELECT 1 FROM survey_responses r WHERE r.survey_id = w.survey_id AND r.party_id = p.id)) AS is_answered,
 EXISTS (SELECT 1 FROM waiting_answers o WHERE o.state = 'waiting' AND o.property_id = p.id AND o.id <> w.id
 AND +o.motion_id = w.motion_id AND +o.survey_id = w.survey_id) AS has_rival,
-EXISTS (SELECT 1 FROM waiting_answers o WHERE o.resident_id = w.resident_id AND +o.state = 'refused') AS was_refused `
+EXISTS (SELECT 1 FROM waiting_answers o WHERE o.resident_id = w.resident_id AND +o.state = 'refused'
+AND NOT o.home_had_answered) AS was_refused `
 	answersFrom = "FROM " + answercount.Tables + registry.AreasOfEstate + `
 LEFT JOIN roll_properties rp ON rp.motion_id = w.motion_id AND rp.property_id = p.id
 LEFT JOIN roll_voters rv ON rv.motion_id = rp.motion_id AND rv.id = rp.voter_id WHERE `
@@ -155,7 +159,7 @@ func saveAnswer(tx *gorm.DB, row *model.WaitingAnswer) error {
 	return nil
 }
 
-// settle ends the wait of a locked answer, and tells the resident unless she withdrew it. She is never told a cause.
+// settle ends the wait of a locked answer, and tells the resident unless she withdrew it.
 func (s *Service) settle(tx *gorm.DB, a *answer, state model.AnswerState) error {
 	a.State = state
 	a.DecidedAt = new(s.Now())
@@ -165,11 +169,16 @@ func (s *Service) settle(tx *gorm.DB, a *answer, state model.AnswerState) error 
 	if err := saveAnswer(tx, &a.WaitingAnswer); err != nil || state == model.AnswerWithdrawn {
 		return err
 	}
+	return s.notifyAuthor(tx, a, state == model.AnswerAccepted || state == model.AnswerOwn)
+}
+
+// notifyAuthor tells a resident whether her answer counts. She is never told a cause.
+func (s *Service) notifyAuthor(tx *gorm.DB, a *answer, counts bool) error {
 	n := messages.Notification{Kind: "answer_decided", AboutType: "waiting_answer", AboutID: a.ID, PushText: "您的回答已计入"}
 	advice := ""
-	if state == model.AnswerRefused || state == model.AnswerLapsed {
-		n.PushText = "您的回答没有计入"
-		advice = "有疑问请联系社区" + a.Telephone + "。"
+	if !counts {
+		n.PushText = "这一份没有单独计入"
+		advice = "每户只算一份，您家可能已经交过。没交过，或者不是您的意思，请打电话" + cmp.Or(a.Telephone, "给社区") + "。"
 	}
 	n.Text = fmt.Sprintf("%s\n%s%s，%s。%s", n.PushText, a.Estate, a.Label, roster.MaskNumbersIn(a.Title), advice)
 	return messages.Send(tx, []string{a.ResidentID}, n, s.Now())

@@ -134,7 +134,7 @@ func TestFormsTypedBeforeTheCloseDoNotHideAnUnfinishedPile(t *testing.T) {
 		d.Get(d.clerk, staffAPI+"todo").Has("papers_unentered")
 		d.waitUntil(24 + 9)
 		apitest.Check(t, d.Voting.WarnOfUncounted(t.Context()))
-		d.Get(d.clerk, staffAPI+"inbox").Has("自动出结果：6 张已登记收票但未录入")
+		d.Get(d.clerk, staffAPI+"inbox").Has("有 6 张收到的征询表没有录入", "最迟等到")
 
 		for i := range 6 {
 			d.Put(d.clerk, d.ballotPath(14+i), paper).Want(200)
@@ -151,7 +151,7 @@ func TestAResultByHandReportsTheFormsThatItLeftOut(t *testing.T) {
 		d.typeAfterTheClose(2)
 		d.Get(d.clerk, d.path+"/seal-preflight").Has("2 户的征询表在截止后录入")
 		d.Post(d.clerk, d.path+"/close", nil).Want(200)
-		d.Get(d.clerk, staffAPI+"inbox").Has("已出结果，下列回答未计入：2 张缺少收票登记")
+		d.Get(d.clerk, staffAPI+"inbox").Has("已出结果，当时有 2 张征询表已录入，还没有计入")
 	})
 }
 

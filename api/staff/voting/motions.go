@@ -14,6 +14,7 @@ import (
 	"gongdi/model/quantity"
 	"gongdi/model/rule/roster"
 	"gongdi/model/rule/vote"
+	"gongdi/model/rule/way"
 	"gongdi/service/voting"
 	"gongdi/service/voting/ballot"
 	"gongdi/service/voting/motion"
@@ -65,12 +66,19 @@ type MotionBody struct {
 	Superseded  *votebody.SealedMotion   `json:"superseded_by,omitempty" doc:"the later willingness vote that counts; not in lists"`
 	Result      *resultNoticeBody        `json:"result_notice,omitempty" doc:"the notice of its result; not in lists"`
 
+	Uncounted *uncountedBody `json:"uncounted,omitempty" doc:"of a poll from its close to its seal; not in lists"`
+
 	Tally *listedTallyBody `json:"tally,omitempty" doc:"in lists, for who may read tallies"`
 
 	surveybody.WaitingCounts
 	ContestBody
 	Motions    []questionBody `json:"motions,omitempty" doc:"of an assembly, in printed order"`
 	AssemblyID string         `json:"assembly_id,omitempty" doc:"of a question that is read alone"`
+}
+
+type uncountedBody struct {
+	way.Uncounted
+	WaitsUntil *time.Time `json:"waits_until,omitempty" doc:"how long the clock postpones the result for these at most"`
 }
 
 type resultNoticeBody struct {
@@ -252,6 +260,9 @@ func (h *handlers) showMotion(ctx context.Context, m *model.Motion, _ *MotionPat
 		return nil, err
 	}
 	body.WaitingCounts = surveybody.NewWaitingCounts(phoned)
+	if body.Uncounted, err = h.readUncounted(ctx, m); err != nil {
+		return nil, err
+	}
 	if api.Caller(ctx).May(model.ReadRegistry) {
 		changes, err := h.Voting.Roll.CompareWithRegistry(ctx, m)
 		if err != nil {
@@ -260,6 +271,19 @@ func (h *handlers) showMotion(ctx context.Context, m *model.Motion, _ *MotionPat
 		body.Registry = (*rollChangesBody)(changes)
 	}
 	return api.Answer(body), nil
+}
+
+// readUncounted returns nil unless the motion is a poll that has closed and is not sealed.
+func (h *handlers) readUncounted(ctx context.Context, m *model.Motion) (*uncountedBody, error) {
+	if m.OwnersVote() || m.Stage != model.StagePublished || h.Voting.Now().Before(m.ClosesAt) {
+		return nil, nil
+	}
+	uncounted, err := voting.CountUncounted(h.Voting.DB.Read(ctx), m)
+	body := &uncountedBody{Uncounted: uncounted}
+	if uncounted.Postpones() {
+		body.WaitsUntil = new(m.LatestSeal())
+	}
+	return body, err
 }
 
 // allowReopening offers the extension if the motion is among the closed polls that lack their quorum.

@@ -20,6 +20,7 @@ import (
 	"gongdi/service/voting/ballot"
 	"gongdi/service/voting/doors"
 	"gongdi/service/voting/motion"
+	"gongdi/service/waiting/answercount"
 )
 
 // registerSheets are the printed papers: made for a stairwell, and entered by their codes.
@@ -122,10 +123,11 @@ type printedLineBody struct {
 	Unconfirmed   bool                `json:"unconfirmed"`
 	Conflict      bool                `json:"conflict"`
 
-	PaperState ballot.PaperState         `json:"paper_state,omitempty" enum:"@paper_state" doc:"of the latest paper entered"`
-	Survey     *surveybody.Questionnaire `json:"survey,omitempty" doc:"asked on the same form"`
-	ReceiptID  string                    `json:"receipt_id,omitempty" doc:"the line of the receipt log under the latest paper"`
-	ClosesAt   time.Time                 `json:"closes_at"`
+	PaperState  ballot.PaperState         `json:"paper_state,omitempty" enum:"@paper_state" doc:"of the latest paper entered"`
+	Survey      *surveybody.Questionnaire `json:"survey,omitempty" doc:"asked on the same form"`
+	ReceiptID   string                    `json:"receipt_id,omitempty" doc:"the line of the receipt log under the latest paper"`
+	ClosesAt    time.Time                 `json:"closes_at"`
+	AnswerWaits bool                      `json:"answer_waits,omitempty" doc:"a waiting answer of the home is undecided; a paper keeps it from counting"`
 	ballot.PaperWaits
 	ballot.AcceptedMark
 	doors.PaperDeaths
@@ -170,6 +172,10 @@ func (h *handlers) newPrintedLine(ctx context.Context, l doors.SheetLine) (line 
 		return line, err
 	}
 	if line.PaperDeaths, err = h.Voting.Doors.FindDeaths(ctx, api.Caller(ctx), l.Homes); err != nil {
+		return line, err
+	}
+	line.AnswerWaits, err = answercount.WaitsFor(h.Voting.DB.Read(ctx), l.Motion, l.Voter.ID)
+	if err != nil {
 		return line, err
 	}
 	line.Survey, err = h.findQuestionnaire(ctx, l.Motion.ID)

@@ -171,6 +171,10 @@ test('Page Down goes on to the next estate, but not from a paper that is begun',
 test('a poll that missed its quorum is extended, and its papers count', async () => {
   const short = await publishClosedPoll()
   const { page, click } = await openDesk(short.path)
+  await page.getByText('已截止，先录入征询表').waitFor()
+  assert.deepEqual(await page.locator('main .go').allInnerTexts(), ['确认是截止前收到的'])
+  await look(page, 'untyped')
+  await click('没有纸质的')
   await page.getByText('已截止，还差 16 户').waitFor()
   await look(page, 'closed')
   await enterWithoutALine(short, 10)

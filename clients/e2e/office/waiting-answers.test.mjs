@@ -79,8 +79,11 @@ test('the list sorts a poll’s answers, and says what came of each', async () =
 
   const other = await at('street', poll.path + '?do=enter_papers')
   await typeDoor(other.page, '1-1-101')
+  await other.page.getByText('这户有手机作答，请先核对').waitFor()
+  await inspect(other.page, 'waiting-typing')
   await other.page.keyboard.type('2\n')
   await other.page.getByText('纸质 1 户').waitFor()
+  await other.page.getByText('这户还有手机作答没有核对').waitFor()
   await click('计入这 7 户')
   await page.getByText('已计入 6 户。').waitFor()
   assert.match(await page.getByRole('alert').innerText(), /1栋1单元101 测试甲：.*已有回答/)
@@ -88,8 +91,7 @@ test('the list sorts a poll’s answers, and says what came of each', async () =
   await inspect(page, 'waiting-outcomes')
 
   await link(rowOf(page, '1栋1单元101'), '撤回原来的').click()
-  await page.getByText('手机作答，社区核对 6 户').waitFor()
-  await page.getByText('手机 0 户，纸质 1 户').waitFor()
+  await page.getByText('手机 6 户（其中社区核对 6 户），纸质 1 户').waitFor()
   assert.equal(await page.locator('.lately tr').count(), 1)
   await typeDoor(page, '1-1-101')
   await click('录错户了，撤回')
@@ -97,7 +99,7 @@ test('the list sorts a poll’s answers, and says what came of each', async () =
   await link(page, '去核对').click()
   await click('计入这 1 户')
   await link(page, '回到征询').click()
-  await page.getByText('手机作答，社区核对 7 户').waitFor()
+  await page.getByText('其中社区核对 7 户').waitFor()
 })
 
 test('a paper replaces an accepted answer, and only a colleague takes one back', async () => {
@@ -108,14 +110,14 @@ test('a paper replaces an accepted answer, and only a colleague takes one back',
   await inspect(page, 'waiting-poll')
   await page.getByRole('radio', { name: /不同意/ }).click()
   await page.getByRole('button', { name: /^录入/ }).click()
-  await page.getByText('手机作答，社区核对 6 户').waitFor()
+  await page.getByText('其中社区核对 6 户').waitFor()
 
   const other = await at('street', poll.path + '?do=enter_papers')
   await typeDoor(other.page, '1-1-201')
   await other.click('计错了，撤回')
   await fill(other.dialog, { 撤回原因: '业主说没有答过' })
   await other.send('撤回')
-  await other.page.getByText('手机作答，社区核对 5 户').waitFor()
+  await other.page.getByText('其中社区核对 5 户').waitFor()
 })
 
 test('a denial leads to who gave the answer', async () => {
@@ -142,7 +144,7 @@ test('an open poll is not sealed while an answer waits, and its result counts th
   await choose(page, '更多', '提前出结果')
   await fill(dialog, { 提前出结果原因: '演练' })
   await send('出结果')
-  await page.getByText('手机作答，社区核对 5 户；不计入 2 份；计入后撤回或改录 2 份。').waitFor()
+  await page.getByText('手机作答，社区核对 5 户；有疑点或无法比对仍计入 3 份；不计入 2 份；计入后撤回或改录 2 份。').waitFor()
 })
 
 test('a closed poll and its row on the board lead to the list instead of the result', async () => {
@@ -169,6 +171,7 @@ test('a closed poll and its row on the board lead to the list instead of the res
   await link(rowOf(page, place.name), '1 份手机作答待核对').click()
   await click('计入这 1 户')
   await link(page, '回到征询').click()
+  await click('没有纸质的')
   await click('出结果')
   await page.getByRole('dialog').getByRole('button', { name: '出结果' }).click()
   await page.getByText('手机作答，社区核对 1 户。').waitFor()
@@ -189,7 +192,7 @@ test('a survey’s false answer is taken back, and its results wait for the list
   await link(page, '去核对').click()
   await click('计入这 1 户')
   await link(page, '回到问卷').click()
-  await page.getByText('手机作答，社区核对 1 户').waitFor()
+  await page.getByText('其中社区核对 1 户').waitFor()
 
   await answer(estate.homes[8], yes, { name: '测试乙' })
   await at('community', '/waiting-answers?survey=' + id)

@@ -10,6 +10,8 @@ type Turnout struct {
 	HasBallots bool  // something was cast or entered, whether it counts or not
 	Lacking    int64 // homes that the quorum lacks
 	Waiting    int64 // answers that a clerk has yet to accept or refuse
+
+	Uncounted Uncounted // from the close
 }
 
 // waitingAnswersOf, with a poll's id after it, is the console's list of its waiting answers.
@@ -44,23 +46,43 @@ func (v Vote) wordForPoll(step *Step) {
 		step.Title = "处理暂缓的意愿征询"
 		step.Detail = name + "已暂缓出结果，须由街道处理。"
 	case Counting:
-		step.Title = "出结果"
-		step.Detail = name + "已截止。到期未办理的，系统自动出结果。"
-		if v.Turnout.Lacking > 0 {
-			step.Title = "延长或出结果"
-			step.Detail = fmt.Sprintf("%s已截止，还差 %d 户。到期未办理的，系统自动出结果。", name, v.Turnout.Lacking)
-		}
-		if v.Turnout.Waiting > 0 {
-			step.Title = "核对手机作答"
-			step.Detail = fmt.Sprintf("%s已截止，核对完 %d 份手机作答再出结果。到期未核对的不计入。", name, v.Turnout.Waiting)
-			step.Link = waitingAnswersOf + v.ID
-		}
-		step.Button = step.Title
+		v.wordForClosedPoll(step)
 	default:
 		if !v.IsChallenged {
 			step.Title = "公示征询结果"
 		}
 	}
+}
+
+// wordForClosedPoll leads to what is uncounted, and then to the result.
+func (v Vote) wordForClosedPoll(step *Step) {
+	u := v.Turnout.Uncounted
+	closed := "“" + v.Title + "”已截止"
+	byClock := "到期未办理的，系统自动出结果。"
+	if u.Postpones() {
+		byClock = "办完以前，系统最多推迟八周出结果。"
+	}
+	switch {
+	case v.Turnout.Waiting > 0 && u.Declared == 0:
+		step.Title = "核对手机作答"
+		step.Detail = fmt.Sprintf("%s，核对完 %d 份手机作答再出结果。%s", closed, v.Turnout.Waiting, byClock)
+		step.Link = waitingAnswersOf + v.ID
+	case u.NeedsTyping():
+		step.Title = "录入征询表"
+		step.Detail = closed + "。请录入收回的征询表再出结果；没有收回的，点“没有纸质的”。" + byClock
+		if u.Declared > 0 {
+			step.Detail = closed + "，" + u.Describe() + "。" + byClock
+		}
+		step.Link = linkToLine(step.Link, EnterPapers)
+	case v.Turnout.Lacking > 0:
+		step.Title = "延长或出结果"
+		step.Detail = fmt.Sprintf("%s，还差 %d 户。%s", closed, v.Turnout.Lacking, byClock)
+	default:
+		step.Title = "出结果"
+		step.Detail = closed + "。" + byClock
+	}
+	step.Button = step.Title
+	step.IsPostponed = v.IsPostponed
 }
 
 // pollChecklist returns post_notice, enter_papers and, while there are any, resolve_doubts.
@@ -69,8 +91,15 @@ func (w VoteWork) pollChecklist(page string) Checklist {
 	if !w.IsRunning() {
 		return list.keepDone()
 	}
-	entering := ChecklistLine{Code: EnterPapers, Title: "录入征询表", Done: w.State == Counting,
+	entering := ChecklistLine{Code: EnterPapers, Title: "录入征询表",
 		Detail: fmt.Sprintf("已录入 %d 户", w.Entered), Button: "去录入", Link: linkToLine(page, EnterPapers)}
+	if u := w.Turnout.Uncounted; w.State == Counting {
+		entering.Done = !u.NeedsTyping()
+		entering.Tickable = w.Entered == 0 && u.Declared == 0
+		if entering.Done && entering.Tickable {
+			entering.Detail = "没有纸质的"
+		}
+	}
 	if !w.HasOpened {
 		entering.Detail = w.OpensOn.Words() + "开始后录入"
 		entering.Button = ""

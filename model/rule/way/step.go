@@ -25,9 +25,16 @@ type Step struct {
 	Button   string        `json:"button" doc:"the words of its button"`
 	Link     string        `json:"link" doc:"the console's address where it is done; do= names the form to open there"`
 
+	IsPostponed bool       `json:"postponed,omitempty" doc:"the clock has postponed the poll's result for it, so it is overdue"`
 	IsPoll      bool       `json:"poll,omitempty" doc:"it is a step of a willingness poll"`
 	Departments []string   `json:"departments,omitempty" doc:"the names of the project's departments, if they can do it too"`
 	Outside     RecordKind `json:"outside,omitempty" enum:"@outside_kind" doc:"the kind of outside record that can stand in for it"`
+}
+
+// IsOverdue reports whether the time for the step has run out.
+func (s *Step) IsOverdue(today quantity.Date) bool {
+	isPastDue := s.DueOn != "" && s.DueOn < today
+	return isPastDue || s.IsPostponed
 }
 
 // IsFor reports whether an account of a role can do the step.

@@ -32,6 +32,7 @@ type Vote struct {
 
 	PublishedOn, OpensOn, ClosesOn, CountUntil, SealedOn quantity.Date
 
+	IsPostponed   bool   // the clock waits beyond CountUntil with a poll's result
 	IsChallenged  bool   // ballots struck after the seal would turn it
 	ResultPosted  bool   // a notice of its result is published
 	ResultDraftID string // the draft of such a notice

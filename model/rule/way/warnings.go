@@ -26,6 +26,7 @@ type remedy struct {
 var remedies = map[string]remedy{
 	"unserved":            {ServeHomes, "查看名单", "?tab=reach&state=unserved", false},
 	"papers_unentered":    {EnterPapers, "去录入", "papers", false},
+	"papers_untyped":      {EnterPapers, "去录入", "?do=enter_papers", false},
 	"receipt_log_empty":   {EnterPapers, "收票登记", "receipts", false},
 	"receipt_missing":     {EnterPapers, "补办登记", "receipts", false},
 	"papers_above_log":    {EnterPapers, "核对登记", "receipts", false},

@@ -123,3 +123,18 @@ func (s *Service) enterAnswer(tx *gorm.DB, m *lockedMotion, a AcceptedAnswer, li
 	told.ResidentID = a.AuthorID // if she has been verified since, she is not asked about her own answer
 	return s.notifyOfEntry(tx, &m.Motion, versions, &told)
 }
+
+// followAccepted reports the accepted answers among a voter's earlier versions that stop counting, or count again,
+// when the current version changes.
+func (s *Service) followAccepted(tx *gorm.DB, versions []model.Ballot, before, after int) error {
+	for _, b := range versions {
+		hasChanged := (b.Version == before) != (b.Version == after)
+		if b.Proof != model.ProofAccepted || !hasChanged {
+			continue
+		}
+		if err := s.AcceptedChanged(tx, b.ID, b.Version == after); err != nil {
+			return err
+		}
+	}
+	return nil
+}

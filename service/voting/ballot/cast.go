@@ -30,7 +30,9 @@ import (
 type Service struct {
 	*motion.Base
 	Authority *authority.Service
-	casts     *store.BatchWriter[castRequest, savedCast]
+	// AcceptedChanged is called when an accepted answer stops counting, or counts again.
+	AcceptedChanged func(tx *gorm.DB, ballotID string, counts bool) error
+	casts           *store.BatchWriter[castRequest, savedCast]
 }
 
 // New makes the service.

@@ -126,8 +126,12 @@ func readBallots(tx *gorm.DB, motionID, voterID string) ([]model.Ballot, error) 
 // appendVersion judges the next version by the versions before it, keeps it, and
 // brings the roll's row to what now stands.
 func (s *Service) appendVersion(tx *gorm.DB, versions []model.Ballot, b *model.Ballot, row *model.RollVoter) error {
+	before := row.CurrentVersion
 	applyVersion(replayVersions(versions), versions, b, row)
-	return s.saveVersion(tx, b, row)
+	if err := s.saveVersion(tx, b, row); err != nil {
+		return err
+	}
+	return s.followAccepted(tx, versions, before, row.CurrentVersion)
 }
 
 // saveVersion writes a version that was applied, and lets the questionnaire's answers follow.

@@ -18,8 +18,9 @@ const (
 	Tables = `waiting_answers w CROSS JOIN properties p ON p.id = w.property_id CROSS JOIN estates e ON e.id = p.estate_id
 LEFT JOIN motions m ON m.id = w.motion_id LEFT JOIN surveys q ON q.id = w.survey_id`
 
-	// IsInTime holds while its poll or survey takes accepted answers. It needs Tables and Parameters.
-	IsInTime = `(CASE WHEN w.motion_id <> '' THEN m.stage = 'published' AND (m.count_until > @now OR m.hold_reason <> '')
+	// IsInTime holds while its poll or survey takes accepted answers. A poll does until its seal, because the clock may
+	// postpone the end of counting. It needs Tables and Parameters.
+	IsInTime = `(CASE WHEN w.motion_id <> '' THEN m.stage = 'published'
 ELSE q.results_open = 0 AND q.closes_at > @late AND (q.closed_at IS NULL OR q.closed_at > @late) END)`
 	// IsWaiting holds if a clerk can still decide it. It needs the same.
 	IsWaiting = "(w.state = 'waiting' AND " + IsInTime + ")"
@@ -45,6 +46,30 @@ WHERE h.motion_id = w.motion_id AND h.property_id = w.property_id AND b.id = w.e
 AND c.version > b.version AND `
 )
 
+// SQL on a poll.
+const (
+	// VoterHasAnswer holds if the voter rv has an answer that counts, or waits to.
+	VoterHasAnswer = "(rv.choice NOT IN ('', 'invalid') OR rv.invalid_reason = 'disputed' OR rv.unconfirmed > 0)"
+	// CouldCount is the number of answers to the poll m that wait, and that a clerk could accept.
+	CouldCount = "(SELECT COUNT(*) " + waitingOfVoters + "w.motion_id = m.id AND NOT " + VoterHasAnswer + ")"
+
+	waitingOfVoters = `FROM waiting_answers w CROSS JOIN roll_properties rp ON rp.motion_id = w.motion_id
+AND rp.property_id = w.property_id CROSS JOIN roll_voters rv ON rv.motion_id = rp.motion_id AND rv.id = rp.voter_id
+WHERE w.state = 'waiting' AND `
+)
+
+// WaitsFor reports whether an answer waits for a voter of a motion.
+func WaitsFor(db *gorm.DB, m *model.Motion, voterID string) (waits bool, _ error) {
+	if !m.TakesWaitingAnswers() {
+		return false, nil
+	}
+	const query = "SELECT EXISTS (SELECT 1 " + waitingOfVoters + "w.motion_id = ? AND rv.id = ?)"
+	if err := db.Raw(query, m.ID, voterID).Scan(&waits).Error; err != nil {
+		return false, fmt.Errorf("find the waiting answers of voter %s: %w", voterID, err)
+	}
+	return waits, nil
+}
+
 // Parameters returns the named parameters of IsInTime.
 func Parameters(now time.Time) map[string]any {
 	return map[string]any{"now": now, "late": now.AddDate(0, 0, -model.LateAnswerDays)}
@@ -52,13 +77,14 @@ func Parameters(now time.Time) map[string]any {
 
 // PhoneAnswers says what became of the waiting answers of a poll or survey. None of it is signed.
 type PhoneAnswers struct {
-	Counted    int64 `json:"counted" doc:"accepted, and standing now; in a poll they are part of the channel paper"`
-	Accepted   int64 `json:"accepted"`
-	Unmatched  int64 `json:"unmatched" doc:"accepted, although no living listed owner had the name"`
-	Refused    int64 `json:"refused" doc:"also with a refused or withdrawn request"`
-	Undecided  int64 `json:"undecided"`
-	Overridden int64 `json:"overridden" doc:"accepted, and then taken back or typed over by staff"`
-	Waiting    int64 `json:"-"` // undecided, and not too late
+	Counted    int64  `json:"counted" doc:"accepted, and standing now; in a poll they are part of the channel paper"`
+	Accepted   int64  `json:"accepted"`
+	Unmatched  int64  `json:"unmatched" doc:"accepted, although no living listed owner had the name"`
+	Refused    int64  `json:"refused" doc:"also with a refused or withdrawn request"`
+	Undecided  int64  `json:"undecided"`
+	Overridden int64  `json:"overridden" doc:"accepted, and then taken back or typed over by staff"`
+	Flagged    *int64 `json:"flagged,omitempty" doc:"accepted, although not ticked for the clerk; left out unless stored for each"`
+	Waiting    int64  `json:"-"` // undecided, and not too late
 }
 
 // Filter names a poll, or else a survey. An area or an estate narrows it.
@@ -67,6 +93,8 @@ type Filter struct{ MotionID, SurveyID, AreaCode, EstateID string }
 const countAnswers = `SELECT COUNT(CASE WHEN ` + isCounted + ` THEN 1 END) AS counted,
 COUNT(CASE WHEN w.state = 'accepted' THEN 1 END) AS accepted,
 COUNT(CASE WHEN w.state = 'accepted' AND NOT w.name_matched THEN 1 END) AS unmatched,
+CASE WHEN COUNT(w.was_flagged) > 0 AND COUNT(w.was_flagged) = COUNT(CASE WHEN w.state = 'accepted' THEN 1 END)
+THEN COUNT(CASE WHEN w.was_flagged THEN 1 END) END AS flagged,
 COUNT(CASE WHEN w.state IN ('refused', 'withdrawn') THEN 1 END) AS refused,
 COUNT(CASE WHEN w.state IN ('waiting', 'lapsed') THEN 1 END) AS undecided,
 COUNT(CASE WHEN ` + IsOverridden + ` THEN 1 END) AS overridden, COUNT(CASE WHEN ` + IsWaiting + ` THEN 1 END) AS waiting
@@ -125,5 +153,9 @@ func (a PhoneAnswers) Describe() string {
 	if replaced := a.Accepted - a.Counted - a.Overridden; replaced > 0 {
 		text += fmt.Sprintf("，后由已核实的住户更改的%d份", replaced)
 	}
-	return text + fmt.Sprintf("；另有不予计入或本人撤回的%d份，未核对的%d份。", a.Refused, a.Undecided)
+	text += fmt.Sprintf("；另有不予计入或本人撤回的%d份，未核对的%d份。", a.Refused, a.Undecided)
+	if a.Flagged != nil {
+		text += fmt.Sprintf("系统提示有疑点或无法比对，工作人员仍予通过的%d份。", *a.Flagged)
+	}
+	return text
 }

@@ -45,8 +45,10 @@ const buttons = computed(() => BUTTONS.filter(({ action }) => isOffered(action))
 
 const isClosed = ({ poll }: BoardItem): boolean => poll?.status === 'counting' || poll?.status === 'closed'
 
-/** The green button is that of the act which can wait least. */
+/** The green button is that of the act which can wait least. Forms are typed before a result or an extension. */
 const mostUrgent = computed((): Action | undefined => {
+  const needsTyping = props.estates.some((row) => row.poll?.needs_typing)
+  if (needsTyping) return (['resume', 'post_results', 'post'] as const).find(isOffered)
   if (select('extend').some((row) => isClosed(row) && row.poll!.lacking_heads)) return 'extend'
   return (['resume', 'close', 'post_results', 'post', 'survey', 'ask'] as const).find(isOffered)
 })

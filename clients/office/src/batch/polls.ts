@@ -29,10 +29,10 @@ function planExtension(poll: Poll, form: PollForm): Plan {
   }
 }
 
-const UNCOUNTED = ['receipt_missing', 'paper_unconfirmed']
+const UNCOUNTED = ['receipt_missing', 'paper_unconfirmed', 'papers_unentered', 'papers_untyped']
 
 /**
- * A result is final. So one that would fail for its turnout, hangs on open ballots or leaves out typed forms needs a
+ * A result is final. So one that would fail for its turnout, hangs on open ballots or leaves out forms needs a
  * tick of its own.
  */
 async function checkResult(poll: Poll): Promise<Omit<Plan, 'run'>> {
@@ -73,7 +73,7 @@ async function planResumption(poll: Poll, form: PollForm): Promise<Plan> {
   }
   if (!hasPassed(poll.count_until)) return plan
   const { warnings = [], isDoubtful } = await checkResult(poll)
-  return { ...plan, warnings: ['录入期限已过，结束暂缓后立即出结果', ...warnings], isDoubtful }
+  return { ...plan, warnings: ['录入期限已过，结束暂缓后立即出结果；还有没计入的，先推迟一周', ...warnings], isDoubtful }
 }
 
 interface Action {

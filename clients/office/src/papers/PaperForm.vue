@@ -76,6 +76,7 @@ const STANDS = { none: '尚未投票', online: '已在手机上投票', paper: '
 const PLAIN_STANDS = { none: '还未参与', online: '已在手机上回答', paper: '已经录入过', proxy: '已由代理人回答' }
 const isAccepted = computed(() => !!home.value?.accepted && home.value.paper_state === 'counted')
 const REPLACES_ACCEPTED = ACCEPTED + '；再录入就按纸质的算'
+const ANSWER_WAITS = '这户有手机作答，请先核对；录入征询表后它就不能计入'
 const describePlainly = (line: Line) => (again.value && line.participation !== 'online' ? PLAIN_STANDS.paper : PLAIN_STANDS[line.participation])
 watch(home, (line) => emit('shown', line?.voter_id))
 const describeHome = (line: Line) =>
@@ -155,7 +156,9 @@ const save = useAction(async () => {
     : method === 'assembly'
       ? await want(api.PUT('/api/v1/staff/assemblies/{id}/ballots/{voter_id}', { params, body: { ...body, answers: marks[0]!.marks ?? [], invalid_reason: marks[0]!.invalid_reason } }))
       : await want(api.PUT('/api/v1/staff/motions/{id}/ballots/{voter_id}', { params, body: { ...body, ...marks[0]! } }))
-  emit('entered', { code: printed, voterId: voter_id, label: properties[0]?.label ?? '', standing, waits, warnings: warnings?.map((w) => w.message) ?? [] }, picture)
+  const notes = warnings?.map((w) => w.message) ?? []
+  if (home.value?.answer_waits) notes.push('这户还有手机作答没有核对，请到“手机作答”里处理')
+  emit('entered', { code: printed, voterId: voter_id, label: properties[0]?.label ?? '', standing, waits, warnings: notes }, picture)
   await clear()
 })
 
@@ -259,6 +262,7 @@ onMounted(() => {
     </p>
     <template v-if="sheet && home">
       <p v-if="motionId && !sheet.lines.some((line) => line.motion_id === motionId)" class="told">这张票属于另一事项：{{ home.title }}</p>
+      <p v-if="home.answer_waits" class="told" role="status">{{ ANSWER_WAITS }}</p>
       <p v-if="home.owner_died || home.death_in_note" class="told" role="status">{{ home.owner_died ? '这户有产权人已故' : '这户的备注提到去世，尚未登记' }}，请核对是谁签的名。</p>
       <p v-if="correcting && picture" class="told">正在更正此前录入的票，左侧照片不会附上。</p>
       <p v-else-if="otherPaper" class="told">{{ sheet.code ? '编号' : '门牌' }}与照片上的不同，照片不会附上。</p>

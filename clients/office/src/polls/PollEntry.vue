@@ -5,6 +5,7 @@ import { useAction } from '../api/action'
 import { api, want, type Schema } from '../api/client'
 import { useQuery } from '../api/query'
 import { asRefusal, type Refusal } from '../api/refusal'
+import { tick } from '../checklist/checklist'
 import PaperForm, { type Entered } from '../papers/PaperForm.vue'
 import { awaitsReceipt, findPileReceipt, type Receipt } from '../papers/receipts'
 import RetractDialog from '../papers/RetractDialog.vue'
@@ -28,7 +29,7 @@ const props = defineProps<{
   isOpened: boolean
   reload: () => Promise<void>
 }>()
-const emit = defineEmits<{ open: []; shown: [voterId?: string] }>()
+const emit = defineEmits<{ open: []; passed: []; shown: [voterId?: string] }>()
 const PAUSE = 250 // milliseconds without a paper, after which the page is loaded again
 const router = useRouter()
 const { id } = props.motion
@@ -50,10 +51,16 @@ const unlogged = computed(() => (isClosed.value && mayEnter.value ? entered.valu
 const pileReceipt = computed(() => findPileReceipt(props.receipts, props.motion.closes_at)?.id ?? '')
 const lacksLine = computed(() => isClosed.value && !pileReceipt.value && !pile.value)
 const asksFirst = computed(() => props.isOpened && lacksLine.value && !isCorrecting.value)
+const isDone = computed((): boolean => {
+  const { status, uncounted } = props.motion
+  if (!uncounted) return status === 'closed'
+  return !unlogged.value.length && !uncounted.declared && !uncounted.none_typed
+})
 const detail = computed((): string => {
   if (asksFirst.value) return '补录截止前收到的征询表。'
   if (props.isOpened) return '照着征询表：输门牌，回车；按数字，回车。'
   if (props.motion.status === 'scheduled') return dayAndTime(props.motion.opens_at) + ' 开始后录入'
+  if (isClosed.value && isDone.value && !entered.value.length) return '没有纸质的'
   const waiting = entered.value.filter((paper) => paper.state === 'unconfirmed').length
   return `已录入 ${entered.value.length} 户` + (waiting ? `，其中 ${waiting} 户没有计入` : '')
 })
@@ -100,6 +107,11 @@ const goOn = useAction(async () => {
   await router.push(`/motions/${next.data.value.id}?do=enter_papers`)
 })
 
+const pass = useAction(async () => {
+  await tick(id, 'enter_papers')
+  emit('passed')
+})
+
 async function resume(): Promise<void> {
   await props.reload()
   isCorrecting.value = false
@@ -143,10 +155,13 @@ defineExpose({ openVoter })
     :number="2"
     title="录入征询表"
     :detail="detail"
-    :is-done="motion.status === 'closed' || (isClosed && !unlogged.length && !motion.waiting?.papers_unentered)"
+    :is-done="isDone"
     :is-opened="isOpened"
   >
     <template #aside>
+      <button v-if="mayEnter && motion.uncounted?.none_typed" :disabled="pass.busy.value" @click="pass.run">
+        没有纸质的
+      </button>
       <BigFigure v-if="isOpened" size="small" label="已录入" :value="entered.length" unit="户" />
       <button v-else-if="mayEnter" class="link" @click="emit('open')">
         {{ isClosed ? '补录截止前收到的' : '去录入' }}
@@ -206,6 +221,7 @@ defineExpose({ openVoter })
     <OwnTotals v-if="entered.length" :totals="totals" />
     <PollPapers :papers="entered" :few="unlogged.length ? 2 : 4" @correct="openVoter" />
     <template #foot>
+      <ActionNote :refused="pass.refused.value" />
       <PollReceipt
         v-if="unlogged.length && !asksFirst"
         ref="receiptForm"

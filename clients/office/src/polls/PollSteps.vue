@@ -21,7 +21,7 @@ import StepColumns from './StepColumns.vue'
 // A willingness poll is post, enter, result. One step is opened; who takes part stands beside them.
 const props = defineProps<{ motion: Motion; tally: Tally; refresh: () => Promise<void> }>()
 const STEPS: Record<string, number> = { post_notice: 1, enter_papers: 2, seal: 3 }
-const SHOWN_ELSEWHERE = ['receipt_missing', 'denial_open', 'doubt_open', 'answers_waiting', 'papers_unentered']
+const SHOWN_ELSEWHERE = ['receipt_missing', 'denial_open', 'doubt_open', 'answers_waiting', 'papers_unentered', 'papers_untyped']
 const MOST_HOMES = 4
 const router = useRouter()
 const conducts = session.member!.rights.includes('motions.conduct')
@@ -59,15 +59,18 @@ const posting = computed(() => work.data.value?.lines.find((line) => line.code =
 const warnings = computed(() => work.data.value?.lines.flatMap((line) => line.warnings ?? []) ?? [])
 const notes = computed(() => warnings.value.filter((warning) => !SHOWN_ELSEWHERE.includes(warning.code)))
 const onPaper = computed(() => work.data.value?.papers.filter((p) => p.state === 'counted' && !p.accepted).length)
-const uncounted = computed(() => work.data.value?.papers.filter((p) => p.state === 'unconfirmed' && !p.late).length)
-const untyped = computed(() => (props.motion.status === 'counting' ? props.motion.waiting?.papers_unentered : 0))
+const typesFirst = computed((): boolean => {
+  const { uncounted, waiting_answers: answers, hold } = props.motion
+  if (uncounted?.declared) return true
+  return !!uncounted?.none_typed && !answers && !hold
+})
 const may = (deed: Motion['allowed'][number]): boolean => props.motion.allowed.includes(deed)
 const mayEnd = computed(() => props.motion.status === 'counting' && !props.motion.hold && may('close'))
 
 const opened = computed((): number => {
   if (props.motion.status === 'closed') return 3
   if (chosen.value === 2 && may('enter_paper')) return 2
-  if (untyped.value && chosen.value !== 3 && may('enter_paper')) return 2
+  if (typesFirst.value && chosen.value !== 3 && may('enter_paper')) return 2
   if (mayEnd.value) return 3
   if (props.motion.hold) return 0
   if (isExtended.value || posting.value?.current) return 1
@@ -75,16 +78,18 @@ const opened = computed((): number => {
 })
 
 const ending = computed((): { title: string; detail: string } => {
-  const { status, hold, closes_at: closesAt, count_until: countUntil, sealed_at: sealedAt } = props.motion
+  const { status, hold, closes_at: closesAt, count_until: countUntil, sealed_at: sealedAt, uncounted } = props.motion
   if (status === 'closed') return { title: '结果', detail: sealedAt ? fullDay(sealedAt) + '已出结果' : '' }
   if (hold) return { title: '出结果', detail: '街道处理暂缓后办理' }
   if (status !== 'counting') return { title: '出结果', detail: fullDayAndTime(closesAt) + ' 截止后办理' }
   const lacking = props.tally.shortfall?.quorum_heads
-  const byClock = `到${fullDayAndTime(countUntil)} 还未办理，将自动出结果。`
-  if (uncounted.value)
-    return { title: `已截止，${count(uncounted.value)} 张征询表还没有计入`, detail: '办完以前，不会自动出结果。' }
-  if (untyped.value) return { title: `已截止，${count(untyped.value)} 张征询表还没有录入`, detail: byClock }
+  const byClock = uncounted?.waits_until
+    ? `没办完的，最迟等到${fullDayAndTime(uncounted.waits_until)} 自动出结果。`
+    : `到${fullDayAndTime(countUntil)} 还未办理，将自动出结果。`
+  if (uncounted?.typed) return { title: `已截止，${count(uncounted.typed)} 张征询表还没有计入`, detail: byClock }
+  if (uncounted?.declared) return { title: `已截止，${count(uncounted.declared)} 张征询表还没有录入`, detail: byClock }
   if (props.motion.waiting_answers) return { title: '已截止，先核对手机作答', detail: byClock }
+  if (uncounted?.none_typed) return { title: '已截止，先录入征询表', detail: byClock }
   if (!lacking) return { title: '已截止，可以出结果', detail: byClock }
   return { title: `已截止，还差 ${count(lacking)} 户`, detail: (mayEnd.value ? '请延长或出结果。' : '') + byClock }
 })
@@ -130,6 +135,7 @@ const nameHomes = (homes: string[]): string =>
           :is-opened="opened === 2"
           :reload="reload"
           @open="openEntry"
+          @passed="showStep(3)"
           @shown="shownVoter = $event"
         />
       </template>

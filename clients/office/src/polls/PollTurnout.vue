@@ -8,7 +8,7 @@ import type { Tally } from '../motions/tally'
 import ActionNote from '../parts/ActionNote.vue'
 import BarLine from '../parts/BarLine.vue'
 import LineIcon from '../parts/LineIcon.vue'
-import AcceptedCount from '../waiting/AcceptedCount.vue'
+import ChannelCounts from '../waiting/ChannelCounts.vue'
 import WaitingNote from '../waiting/WaitingNote.vue'
 import { count } from '../words'
 import type { Motion } from './poll'
@@ -28,6 +28,10 @@ const plan = useQuery(async () => {
 
 const answered = computed(() => props.tally.participating.heads)
 const accepted = computed(() => props.motion.phone_answers?.counted ?? 0)
+const others = computed(() => {
+  const paper = props.onPaper
+  return paper === undefined ? undefined : { verified: answered.value - paper - accepted.value, paper }
+})
 const left = computed(() => props.tally.roll.heads - answered.value)
 const lacking = computed(() => props.tally.shortfall?.quorum_heads ?? 0)
 const quorum = computed(() => props.tally.rule.quorum)
@@ -64,13 +68,10 @@ const closesAt = computed(() => (props.motion.closed_early ? props.motion.sealed
       :line-words="lineWords"
     />
     <p class="across">
-      <span class="soft">
-        {{ onPaper === undefined ? '' : `手机 ${count(answered - onPaper - accepted)} 户，纸质 ${count(onPaper)} 户` }}
-      </span>
-      <span v-if="lacking" class="amber">还差 {{ count(lacking) }} 户</span>
-      <span v-else class="met-w">已达到</span>
+      <ChannelCounts :id="motion.id" of="motion" :accepted="accepted" :others="others" />
+      <span v-if="lacking" class="amber whole">还差 {{ count(lacking) }} 户</span>
+      <span v-else class="met-w whole">已达到</span>
     </p>
-    <AcceptedCount :id="motion.id" of="motion" :accepted="accepted" />
     <WaitingNote :id="motion.id" of="motion" :waiting="motion.waiting_answers" />
     <p v-if="readsVoters && motion.waiting?.bindings && motion.status === 'open'" class="hint">
       {{ motion.waiting.bindings }} 位居民申请核对身份。
@@ -86,6 +87,9 @@ const closesAt = computed(() => (props.motion.closed_early ? props.motion.sealed
 <style scoped>
 .bar {
   margin: 26px 0 8px;
+}
+.whole {
+  white-space: nowrap;
 }
 .check {
   text-decoration: underline;

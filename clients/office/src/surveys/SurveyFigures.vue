@@ -1,14 +1,14 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import LineIcon from '../parts/LineIcon.vue'
-import AcceptedCount from '../waiting/AcceptedCount.vue'
+import ChannelCounts from '../waiting/ChannelCounts.vue'
 import { count } from '../words'
 import { blocksOf, lineOf } from './blocks'
 import GradeTable from './GradeTable.vue'
 import MatrixFigures from './MatrixFigures.vue'
 import OtherAnswers from './OtherAnswers.vue'
 import SatisfiedRate from './SatisfiedRate.vue'
-import { describeChannels, isWide, unitOf, type Figure, type Results, type Survey } from './survey'
+import { countChannels, isWide, unitOf, type Figure, type Results, type Survey } from './survey'
 import SurveyConsent from './SurveyConsent.vue'
 import SurveyWishes from './SurveyWishes.vue'
 
@@ -65,8 +65,7 @@ const others = computed(() =>
             results.response_rate.toFixed(2)
           }}%）
         </p>
-        <p class="soft">{{ describeChannels(survey, results) }}</p>
-        <AcceptedCount :id="id" of="survey" :accepted="survey.phone_answers?.counted" />
+        <p><ChannelCounts :id="id" of="survey" v-bind="countChannels(survey, results)" /></p>
         <p v-if="results.suppressed">这是匿名问卷，收到 5 份以后才显示结果。</p>
       </div>
       <div v-if="leading" class="stack tables">

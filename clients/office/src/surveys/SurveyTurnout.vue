@@ -3,10 +3,10 @@ import { computed, ref, watch } from 'vue'
 import BarLine from '../parts/BarLine.vue'
 import type { PlanHome } from '../parts/doorRows'
 import TurnoutCard from '../polls/TurnoutCard.vue'
-import AcceptedCount from '../waiting/AcceptedCount.vue'
+import ChannelCounts from '../waiting/ChannelCounts.vue'
 import WaitingNote from '../waiting/WaitingNote.vue'
 import { count } from '../words'
-import { describeChannels, takesPapers, type Door, type Results, type Survey } from './survey'
+import { countChannels, takesPapers, type Door, type Results, type Survey } from './survey'
 
 // Who has answered. Whoever reads no results sees the doors that she looks after.
 const props = defineProps<{ survey: Survey; results?: Results; doors?: Door[]; homeId?: string }>()
@@ -77,8 +77,7 @@ const plan = computed(() => {
       :whole="figure.whole"
       :parts="[{ value: figure.value, look: 'half' }]"
     />
-    <p v-if="results" class="soft">{{ describeChannels(survey, results) }}</p>
-    <AcceptedCount :id="survey.id" of="survey" :accepted="survey.phone_answers?.counted" />
+    <p><ChannelCounts :id="survey.id" of="survey" v-bind="countChannels(survey, results)" /></p>
     <WaitingNote :id="survey.id" of="survey" :waiting="survey.waiting_answers" />
   </TurnoutCard>
 </template>

@@ -45,9 +45,17 @@ export function describeAnswered(survey: Listed, door: Door): string {
   return survey.late_until && !door.late ? '已作答，截止前录入的不能再改' : '已作答'
 }
 
-export function describeChannels(survey: Listed, { channels }: Results): string {
-  const say = (channel: string): string => `${count(channels?.[channel] ?? 0)} ${unitOf(survey)}`
-  return survey.anonymous ? '' : `手机 ${say('mini_program')}，纸质 ${say('door')}`
+interface Channels {
+  accepted?: number
+  others?: { verified: number; paper: number }
+  unit?: string
+}
+
+/** Returns the figures of the line that says how a survey was answered. */
+export function countChannels(survey: Survey, results?: Results): Channels {
+  if (!results || survey.anonymous) return { accepted: survey.phone_answers?.counted }
+  const { accepted, mini_program: verified = 0, door: paper = 0 } = results.channels ?? {}
+  return { accepted, others: { verified, paper }, unit: unitOf(survey) }
 }
 
 /** Returns the rate of a satisfaction question by its survey's formula, with its numerator. */

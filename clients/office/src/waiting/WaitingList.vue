@@ -73,7 +73,7 @@ const accept = useAction(() => decide('accept', ticked.value))
     <p>
       <b>{{ nameAnswer(refusing) }}</b>，{{ refusing.title }}
     </p>
-    <p>回答随即删除，不能恢复。居民的手机上会显示“没有计入”，不显示原因。截止前，这户还可以交纸质的。</p>
+    <p>回答随即删除，不能恢复。居民会得知这一份没有计入，看不到原因。截止前，这户还可以交纸质的。</p>
   </DeedDialog>
 </template>
 

@@ -62,7 +62,7 @@ export function stateOf(m: Motion | PublicMotion): { head: string; line: string 
       return { head: '这次投票取消了', line: m.cancelled?.reason ?? '' }
     case 'counting':
       if (m.hold) return { head: '投票截止了，结果要晚些出来', line: closed + sayHold(m.hold, false) }
-      return { head: '投票已经截止了', line: `${closed}正在数票，最晚${endDay(m.count_until)}有结果。` }
+      return { head: '投票已经截止了', line: `${closed}正在数票，${m.kind === 'willingness' ? '预计' : '最晚'}${endDay(m.count_until)}有结果。` }
   }
   if (m.caveat) return { head: sayResult(m), line: m.caveat === 'challenged' ? whyChallenged : m.caveat_text! }
   const yesOrNo = (m.method ?? 'yes_no') === 'yes_no'

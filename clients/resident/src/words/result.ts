@@ -14,7 +14,9 @@ export interface OptionCount extends Measure {
   withdrawn?: boolean
   by_lot?: boolean
 }
-type PhoneAnswers = Record<'counted' | 'accepted' | 'unmatched' | 'refused' | 'undecided' | 'overridden', number>
+type PhoneAnswers = Record<'counted' | 'accepted' | 'unmatched' | 'refused' | 'undecided' | 'overridden', number> & {
+  flagged?: number
+}
 /** Tally is what the page needs of GET /motions/{id}/tally; before the seal most of it is null. */
 export interface Tally {
   status: string
@@ -141,6 +143,7 @@ export function restOf(t: Tally): string {
 /** sayPhoneAnswers says what the community did with the answers of unverified phones. */
 export const sayPhoneAnswers = (n: PhoneAnswers): string[] => [
   `社区认可${n.accepted}份，其中${n.unmatched}份姓名和名册对不上`,
+  ...(n.flagged ? [`认可的当中，${n.flagged}份系统提示过有疑点或没法比对`] : []),
   `没有认可${n.refused}份，没有核对${n.undecided}份`,
   `认可后又撤回或改按征询表${n.overridden}份`,
   '核实过的房主自己投了，以他投的为准',

@@ -1,0 +1,40 @@
+package way
+
+import (
+	"fmt"
+	"strings"
+)
+
+// Uncounted is what a poll's result would leave out. The clock, its warnings, the next step and the poll's page all
+// read it. Its JSON is stored with the seal.
+type Uncounted struct {
+	Typed     int64 `json:"typed" doc:"forms that lack their line of the receipt log or their second check"`
+	Declared  int64 `json:"declared" doc:"forms of the receipt log that are not typed"`
+	NoneTyped bool  `json:"none_typed" doc:"no form is typed or declared, and nobody has ticked enter_papers (没有纸质的)"`
+	Printed   bool  `json:"printed" doc:"none_typed, although forms were printed"`
+	Answers   int64 `json:"answers" doc:"waiting answers of homes that have no other answer"`
+}
+
+// Postpones reports whether the clock waits with the result.
+func (u Uncounted) Postpones() bool { return u.Printed || u.Typed+u.Declared+u.Answers > 0 }
+
+// NeedsTyping reports whether typing forms comes before the result.
+func (u Uncounted) NeedsTyping() bool { return u.NoneTyped || u.Declared > 0 }
+
+// Describe words what the clock waits for; it is empty if that is nothing.
+func (u Uncounted) Describe() string {
+	var parts []string
+	if u.Typed > 0 {
+		parts = append(parts, fmt.Sprintf("有 %d 张征询表已录入，还没有计入", u.Typed))
+	}
+	if u.Declared > 0 {
+		parts = append(parts, fmt.Sprintf("有 %d 张收到的征询表没有录入", u.Declared))
+	}
+	if u.Printed {
+		parts = append(parts, "打印过征询表，一张也没有录入")
+	}
+	if u.Answers > 0 {
+		parts = append(parts, fmt.Sprintf("有 %d 份手机作答未核对", u.Answers))
+	}
+	return strings.Join(parts, "；")
+}
