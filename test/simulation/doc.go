@@ -29,7 +29,9 @@
 // Some polls take waiting answers. Owners, tenants and strangers answer, change their answers and claim the same home.
 // Before and after the close, clerks accept, refuse and take back, and requests are verified, refused and withdrawn.
 // Papers and verified phones replace accepted answers. After each move the turnout, the clerk's list, phone_answers
-// and each applicant's state must agree with the model. The fixed seeds must meet all of answerCases.
+// and each applicant's state must agree with the model. An answer that was acknowledged must be counted or waiting, or
+// ended by a recorded act of a person, by its request's end or by the seal, in either order of the clock's two jobs.
+// The fixed seeds must meet all of answerCases.
 //
 // # What it leaves out
 //

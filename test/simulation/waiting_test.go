@@ -2,6 +2,7 @@ package simulation
 
 import (
 	"cmp"
+	"context"
 	"fmt"
 	"slices"
 	"time"
@@ -16,6 +17,7 @@ var answerCases = []string{
 	"open: home_has_answered", "open: typed over", "open: taken back", "open: replaced by a phone", "open: verified, own",
 	"open: rejected", "open: withdrawn", "open: ticked", "open: unconfirmed", "open: look",
 	"closed: accepted", "closed: refused", "closed: verified, waiting", "sealed: too_late",
+	"closed: postponed, seal first", "closed: postponed, end first",
 }
 
 func (c *coverage) listUnmetCases() []string {
@@ -45,13 +47,65 @@ func (w *world) playPoll() bool {
 	if w.draw(2) == 0 {
 		w.seal(p.vote)
 	} else {
-		w.wait(pollPhase)
-		w.noteSeal(p.vote)
+		w.passCounting(p)
 	}
 	p.phase = "sealed"
 	w.checkPoll(p)
 	w.playMoves(p, 2, w.decideAnswer)
 	return true
+}
+
+// passCounting lets the clock's two jobs find that counting has ended, in either order. If they postpone the result,
+// the clerk decides more answers and seals.
+func (w *world) passCounting(p *poll) {
+	w.wait(pollPhase)
+	jobs := []func(context.Context) error{w.app.Voting.SealDue, w.app.Waiting.EndOverdue}
+	event := "postponed, seal first"
+	if w.answered["closed: "+event] > w.answered["closed: postponed, end first"] {
+		slices.Reverse(jobs)
+		event = "postponed, end first"
+	}
+	for _, run := range jobs {
+		w.check(run(w.t.Context()))
+	}
+	if !p.hasUncounted() {
+		w.noteSeal(p.vote)
+		return
+	}
+	w.meet(p, event)
+	w.checkPoll(p)
+	w.playMoves(p, 2, w.decideAnswer)
+	w.seal(p.vote)
+}
+
+// checkNoAnswerIsLost holds that every acknowledged answer is counted or waits, unless a person's recorded act, the
+// end of its request or the seal has ended it. It first runs the job that ends overdue answers.
+func (w *world) checkNoAnswerIsLost(p *poll) {
+	w.check(w.app.Waiting.EndOverdue(w.t.Context()))
+	const query = `SELECT w.state, w.decided_by <> '' AS is_decided, m.stage = 'sealed' AS is_sealed,
+b.status IN ('rejected', 'ended') AS has_request_ended,
+EXISTS (SELECT 1 FROM audit_log l WHERE l.object_id = w.binding_id AND l.action LIKE '%_answer') AS is_logged,
+EXISTS (SELECT 1 FROM ballots x WHERE x.motion_id = m.id AND (x.id = w.entry_id OR x.resident_id = w.resident_id))
+AS has_ballot FROM waiting_answers w JOIN motions m ON m.id = w.motion_id JOIN bindings b ON b.id = w.binding_id
+WHERE m.id = ?`
+	var rows []struct {
+		State                                                     string
+		IsDecided, IsSealed, HasRequestEnded, IsLogged, HasBallot bool
+	}
+	w.check(w.app.DB.Read(w.t.Context()).Raw(query, p.id).Scan(&rows).Error)
+	w.require(len(rows) == len(p.applicants), "%d answers were acknowledged, and %d are stored", len(p.applicants), len(rows))
+	for _, row := range rows {
+		isByClerk := row.IsDecided && row.IsLogged
+		isAccountedFor := map[string]bool{
+			"waiting":   !row.IsSealed,
+			"accepted":  isByClerk && row.HasBallot,
+			"own":       row.HasBallot,
+			"refused":   isByClerk || row.HasRequestEnded,
+			"withdrawn": row.HasRequestEnded,
+			"lapsed":    row.IsSealed,
+		}
+		w.require(isAccountedFor[row.State], "an answer to %s is lost: %+v", p.id, row)
+	}
 }
 
 func (w *world) playMoves(p *poll, n int, moves ...func(*poll)) {
@@ -126,6 +180,7 @@ func (w *world) decideAnswer(p *poll) {
 	case p.hasAnswer(a.home):
 		obstacle = "home_has_answered"
 	default:
+		a.wasFlagged = p.groupOf(a, w.accounts) != "ticked"
 		a.state = "accepted"
 		a.paper = w.addAct(&act{kind: "ballot", home: a.home, vote: p.vote, day: a.day, isOfTenant: a.role == "tenant"})
 		p.roll[a.home].addBallot(a.paper, a.choice)
@@ -211,6 +266,7 @@ func (w *world) castOverAccepted(p *poll) {
 
 // checkPoll compares the turnout, the counts of answers, the clerk's list and every applicant's phone.
 func (w *world) checkPoll(p *poll) {
+	w.checkNoAnswerIsLost(p)
 	shown := w.get(w.street, "/staff/motions/"+p.id)
 	tally := w.get(w.street, "/staff/motions/"+p.id+"/tally")
 	heads, _ := p.count("agree", "oppose")

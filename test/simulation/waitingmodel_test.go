@@ -15,6 +15,7 @@ type applicant struct {
 	choice, day  string
 	paper        *act // what accepting made of it
 	isOverridden bool // staff took that back or typed over it
+	wasFlagged   bool // its row was not ticked when it was accepted
 	beganAnew    bool // by a new request after a refusal, so that she may answer again
 }
 
@@ -33,6 +34,11 @@ func (p *poll) hasAnswer(h *home) bool { return p.roll[h].standing() != nil }
 
 func (p *poll) isCounted(a *applicant) bool {
 	return a.paper != nil && p.roll[a.home].standing() == a.paper
+}
+
+// hasUncounted reports whether the clock postpones the result.
+func (p *poll) hasUncounted() bool {
+	return slices.ContainsFunc(p.applicants, func(a *applicant) bool { return a.isWaiting() && !p.hasAnswer(a.home) })
 }
 
 func (p *poll) hasRival(a *applicant) bool {
@@ -74,6 +80,7 @@ func (p *poll) countAnswers() map[string]int {
 		"counted":    count(p.isCounted),
 		"accepted":   count(func(a *applicant) bool { return a.state == "accepted" }),
 		"unmatched":  count(func(a *applicant) bool { return a.state == "accepted" && !a.nameMatches() }),
+		"flagged":    count(func(a *applicant) bool { return a.wasFlagged }),
 		"refused":    count(func(a *applicant) bool { return a.state == "refused" }),
 		"undecided":  count((*applicant).isWaiting),
 		"overridden": count(func(a *applicant) bool { return a.isOverridden }),
