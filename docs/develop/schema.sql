@@ -1460,7 +1460,9 @@ CREATE TABLE motions (
   door_list BOOLEAN NOT NULL DEFAULT FALSE,
   ticks TEXT,
   copied_from VARCHAR(26) NOT NULL DEFAULT '',
-  scheme_wording VARCHAR(64) NOT NULL DEFAULT ''
+  scheme_wording VARCHAR(64) NOT NULL DEFAULT '',
+  postponed_from DATETIME(3) NULL,
+  left_uncounted TEXT NULL
 );
 CREATE INDEX motions_area ON motions (area_code, stage);
 CREATE INDEX motions_due ON motions (stage, count_until);
@@ -2862,8 +2864,11 @@ CREATE TABLE waiting_answers (
   name VARCHAR(800) NOT NULL,
   phone VARCHAR(400) NOT NULL,
   name_matched BOOLEAN NOT NULL,
-  lock_version BIGINT NOT NULL DEFAULT 0
+  lock_version BIGINT NOT NULL DEFAULT 0,
+  was_flagged BOOLEAN NULL,
+  home_had_answered BOOLEAN NOT NULL DEFAULT FALSE
 );
+CREATE INDEX waiting_answers_entry ON waiting_answers (entry_id);
 CREATE INDEX waiting_answers_motion ON waiting_answers (motion_id, state);
 CREATE INDEX waiting_answers_resident ON waiting_answers (resident_id, property_id);
 CREATE INDEX waiting_answers_state ON waiting_answers (state, property_id);
