@@ -38,7 +38,7 @@
 // It plays no concurrent requests, assemblies, rival variants, lost or replaced lift votes, housing or maintenance
 // funds, or labour with a price. It revises a lift plan only to let a home join. It never strikes a gift,
 // confirms no roll correction, and enters each home's sales in their order. No answer waits in a survey, or during a
-// sale or death, and an applicant asks for one home under one name.
+// sale or death, and an applicant asks for one home under one name. It forgets wrong tries at a home before each poll.
 //
 // # Running it
 //

@@ -6,6 +6,10 @@ import (
 	"fmt"
 	"slices"
 	"time"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/store"
 )
 
 // pollPhase is how long a poll is open, and how long it then waits for its seal.
@@ -35,6 +39,9 @@ func (w *world) wait(d time.Duration) {
 // playPoll leads a poll from its publication to its seal. Its papers and verified accounts stay in the world.
 func (w *world) playPoll() bool {
 	p := &poll{vote: &vote{estate: w.pickHome().estate, kind: "willingness"}, phase: "open"}
+	// Applicants' numbers are not the listed ones. Over many polls such wrong tries would end matching at a home,
+	// which the model does not know.
+	w.check(store.Tx(w.t.Context(), w.app.DB, func(tx *gorm.DB) error { return tx.Exec("DELETE FROM binding_tries").Error }))
 	p.closesAt = w.app.Now().Add(pollPhase)
 	w.openVote(p.vote, object{"door_list": true, "count_until": p.closesAt.Add(pollPhase)})
 	w.playMoves(p, 3, w.arrive)
