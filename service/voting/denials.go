@@ -89,7 +89,7 @@ func readPaperDoubts(db *gorm.DB, m *model.Motion) (document.PaperDoubts, error)
 		return p, err
 	}
 	if m.LeftUncounted != nil {
-		p.LeftOut = "出结果时" + strings.ReplaceAll(m.LeftUncounted.Describe(), " ", "")
+		p.LeftOut = "出结果时，" + strings.ReplaceAll(m.LeftUncounted.Describe(), " ", "")
 	}
 	var doubts []model.Doubt
 	if err := db.Raw(doubtsOfVote, m.ID).Scan(&doubts).Error; err != nil {

@@ -55,7 +55,7 @@ func (s *Service) checkUntyped(ctx context.Context, m *model.Motion) ([]OpenMatt
 	if err != nil || !uncounted.Printed {
 		return nil, err
 	}
-	return []OpenMatter{{Code: "papers_untyped", Message: "打印过征询表，一张也没有录入，出结果后不能再录入"}}, nil
+	return []OpenMatter{{Code: "papers_untyped", Message: "征询表已打印，一张也没有录入，出结果后不能再录入"}}, nil
 }
 
 func (s *Service) checkUnentered(ctx context.Context, m *model.Motion) ([]OpenMatter, error) {

@@ -105,7 +105,7 @@ func TestTheClockWaitsEightWeeksAndTheResultPrintsWhatWasLeft(t *testing.T) {
 		w.wantStatusByClock("closed")
 		w.runJobs()
 		w.Get(w.clerk, staffAPI+"inbox").Has("已出结果，当时有 6 份手机作答未核对")
-		w.verifyResult(w.poll, "出结果时有6份手机作答未核对")
+		w.verifyResult(w.poll, "出结果时，有6份手机作答未核对")
 		all[0].wantLastMessage("没有单独计入")
 	})
 }
@@ -183,7 +183,7 @@ func TestAnExtensionEndsAPostponement(t *testing.T) {
 		d.Get(d.clerk, staffAPI+"board").Has(`"overdue":false`)
 		d.wantStatusByClock(1+7*7, "counting")
 		d.wantStatusByClock(7, "closed")
-		wantPrinted(t, d.Get(d.clerk, d.path+"/result.pdf"), "出结果时打印过征询表，一张也没有录入")
+		wantPrinted(t, d.Get(d.clerk, d.path+"/result.pdf"), "出结果时，征询表已打印，一张也没有录入")
 	})
 }
 

@@ -144,7 +144,9 @@ test('an open poll is not sealed while an answer waits, and its result counts th
   await choose(page, '更多', '提前出结果')
   await fill(dialog, { 提前出结果原因: '演练' })
   await send('出结果')
-  await page.getByText('手机作答，社区核对 5 户；有疑点或无法比对仍计入 3 份；不计入 2 份；计入后撤回或改录 2 份。').waitFor()
+  await page
+    .getByText('手机作答，社区核对 5 户；有疑点或无法比对仍计入 3 份；不计入 2 份；计入后撤回或改录 2 份。')
+    .waitFor()
 })
 
 test('a closed poll and its row on the board lead to the list instead of the result', async () => {

@@ -31,7 +31,7 @@ func (u Uncounted) Describe() string {
 		parts = append(parts, fmt.Sprintf("有 %d 张收到的征询表没有录入", u.Declared))
 	}
 	if u.Printed {
-		parts = append(parts, "打印过征询表，一张也没有录入")
+		parts = append(parts, "征询表已打印，一张也没有录入")
 	}
 	if u.Answers > 0 {
 		parts = append(parts, fmt.Sprintf("有 %d 份手机作答未核对", u.Answers))

@@ -73,7 +73,11 @@ async function planResumption(poll: Poll, form: PollForm): Promise<Plan> {
   }
   if (!hasPassed(poll.count_until)) return plan
   const { warnings = [], isDoubtful } = await checkResult(poll)
-  return { ...plan, warnings: ['录入期限已过，结束暂缓后立即出结果；还有没计入的，先推迟一周', ...warnings], isDoubtful }
+  return {
+    ...plan,
+    warnings: ['录入期限已过，结束暂缓后立即出结果；还有没计入的，先推迟一周', ...warnings],
+    isDoubtful,
+  }
 }
 
 interface Action {

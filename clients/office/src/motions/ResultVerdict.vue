@@ -31,7 +31,13 @@ const shares = computed(() => {
 const phoneAnswers = computed((): string => {
   if (!props.tally.phone_answers) return ''
   const { counted, flagged, unmatched, refused, undecided, overridden } = props.tally.phone_answers
-  const others = { 有疑点或无法比对仍计入: flagged, 计入时姓名未对上名册: unmatched, 不计入: refused, 未核对: undecided, 计入后撤回或改录: overridden }
+  const others = {
+    有疑点或无法比对仍计入: flagged,
+    计入时姓名未对上名册: unmatched,
+    不计入: refused,
+    未核对: undecided,
+    计入后撤回或改录: overridden,
+  }
   const parts = Object.entries(others).flatMap(([words, n]) => (n ? `${words} ${count(n)} 份` : []))
   return [`${ACCEPTED} ${count(counted)} 户`, ...parts].join('；') + '。'
 })

@@ -151,13 +151,7 @@ defineExpose({ openVoter })
 </script>
 
 <template>
-  <PollStep
-    :number="2"
-    title="录入征询表"
-    :detail="detail"
-    :is-done="isDone"
-    :is-opened="isOpened"
-  >
+  <PollStep :number="2" title="录入征询表" :detail="detail" :is-done="isDone" :is-opened="isOpened">
     <template #aside>
       <button v-if="mayEnter && motion.uncounted?.none_typed" :disabled="pass.busy.value" @click="pass.run">
         没有纸质的

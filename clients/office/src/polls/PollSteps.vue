@@ -21,7 +21,14 @@ import StepColumns from './StepColumns.vue'
 // A willingness poll is post, enter, result. One step is opened; who takes part stands beside them.
 const props = defineProps<{ motion: Motion; tally: Tally; refresh: () => Promise<void> }>()
 const STEPS: Record<string, number> = { post_notice: 1, enter_papers: 2, seal: 3 }
-const SHOWN_ELSEWHERE = ['receipt_missing', 'denial_open', 'doubt_open', 'answers_waiting', 'papers_unentered', 'papers_untyped']
+const SHOWN_ELSEWHERE = [
+  'receipt_missing',
+  'denial_open',
+  'doubt_open',
+  'answers_waiting',
+  'papers_unentered',
+  'papers_untyped',
+]
 const MOST_HOMES = 4
 const router = useRouter()
 const conducts = session.member!.rights.includes('motions.conduct')

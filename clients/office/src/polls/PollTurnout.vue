@@ -69,8 +69,8 @@ const closesAt = computed(() => (props.motion.closed_early ? props.motion.sealed
     />
     <p class="across">
       <ChannelCounts :id="motion.id" of="motion" :accepted="accepted" :others="others" />
-      <span v-if="lacking" class="amber whole">还差 {{ count(lacking) }} 户</span>
-      <span v-else class="met-w whole">已达到</span>
+      <span v-if="lacking" class="amber">还差 {{ count(lacking) }} 户</span>
+      <span v-else class="met-w">已达到</span>
     </p>
     <WaitingNote :id="motion.id" of="motion" :waiting="motion.waiting_answers" />
     <p v-if="readsVoters && motion.waiting?.bindings && motion.status === 'open'" class="hint">
@@ -87,9 +87,6 @@ const closesAt = computed(() => (props.motion.closed_early ? props.motion.sealed
 <style scoped>
 .bar {
   margin: 26px 0 8px;
-}
-.whole {
-  white-space: nowrap;
 }
 .check {
   text-decoration: underline;

@@ -1,6 +1,6 @@
 import { allPages, api, want, type Schema } from '../api/client'
 import { pickNext } from '../polls/poll'
-import { CODES, count } from '../words'
+import { CODES } from '../words'
 
 type Listed = Schema['SurveyBody']
 export type Survey = Schema['StaffSurveyPageBody']

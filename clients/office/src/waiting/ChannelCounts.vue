@@ -16,8 +16,8 @@ const { accepted = 0, unit = '户' } = defineProps<{
 <template>
   <span class="soft">
     <template v-if="others">
-      手机 {{ count(others.verified + accepted) }} {{ unit }}{{ accepted ? `（其中社区核对 ${count(accepted)} 户）` : '' }}，纸质
-      {{ count(others.paper) }} {{ unit }}
+      手机 {{ count(others.verified + accepted) }} {{ unit
+      }}{{ accepted ? `（其中社区核对 ${count(accepted)} 户）` : '' }}，纸质 {{ count(others.paper) }} {{ unit }}
     </template>
     <template v-else-if="accepted">{{ ACCEPTED }} {{ count(accepted) }} 户</template>
     <RouterLink v-if="accepted && mayDecideAnswers()" :to="`/waiting-answers?${of}=${id}&state=accepted`">
@@ -28,8 +28,8 @@ const { accepted = 0, unit = '户' } = defineProps<{
 
 <style scoped>
 a {
+  display: inline-block;
   margin-left: 6px;
   text-decoration: underline;
-  white-space: nowrap;
 }
 </style>
