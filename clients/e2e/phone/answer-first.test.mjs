@@ -132,11 +132,11 @@ test('a survey without her number is refused; later things are offered, and she 
   const [row] = await decideAll(estate, 'refuse')
   assert.equal(row.phone, '19900000788')
   await p.revisit('home/index')
-  await p.reads('home-refused', '没有计入', '0857-7200000', '不是这一户')
+  await p.reads('home-refused', '这一份没有单独计入', '0857-7200000', '不是这一户')
 
   await publishPoll(estate)
   await p.revisit('home/index')
-  await p.reads('home-later', '没有计入')
+  await p.reads('home-later', '这一份没有单独计入')
   await p.follow('去投票', AGREE, '提交：同意')
   await p.sees(RECEIVED)
 

@@ -30,14 +30,13 @@ export const isBeforeClose = (matter: Matter): boolean => Date.parse(matter.clos
 /** sayState never gives a cause: that would tell her what the list or another answer says. */
 export function sayState(matter: Matter): { head: string; line: string } {
   const { state, decided_at } = matter
-  const otherWay = isBeforeClose(matter) ? '没交过纸质的，截止前还可以到社区填一张。' : ''
   switch (state) {
     case 'waiting':
       return { head: '收到了，社区核对后计入', line: '这次不用去社区。' }
     case 'accepted':
       return { head: '已计入', line: `您的回答，社区${decided_at ? dated(decided_at) : ''}核对了。谢谢您。` }
     case 'not_counted':
-      return { head: '没有计入', line: '有疑问，请问问社区。' + otherWay }
+      return { head: '这一份没有单独计入', line: '每户只算一份，您家可能已经交过。没交过，或者不是您的意思，请打电话。' }
     default:
       return { head: '现在不能答了', line: '您这次没有在手机上回答。' }
   }
