@@ -149,7 +149,7 @@ schemas:
   ResidentListUnitBody: {}
   ResidentUnitBody:
     homes: 房屋套数
-  ResidentDoorChoicesBody:
+  ResidentListDoorBody:
     no_documents: 这个小区的名册里没有任何证件号码，填后六位不可能对上
   ResidentDoorBody:
     id: 房屋编号，即其他接口的 property_id
