@@ -7,6 +7,8 @@ import (
 	"time"
 
 	"gorm.io/gorm"
+
+	"gongdi/service/waiting/answercount"
 )
 
 // OwnEntry is an entry as those read it who may deny it. Unlike staff, they read the choice.
@@ -22,13 +24,19 @@ type OwnEntry struct {
 const DoubtedProbe = "bindings t CROSS JOIN doubts d ON d.estate_id = t.estate_id WHERE " + ofOwnerTies +
 	" AND INSTR(d.acts, t.property_id) > 0"
 
-// ListOwn returns all that staff entered in a resident's name, the latest first.
+// ListOwn returns all that staff entered in a resident's name, the latest first. It leaves out her own
+// accepted answers, unless they were denied.
 func (s *Service) ListOwn(ctx context.Context, residentID string) ([]OwnEntry, error) {
 	unseen, err := readUnseen(s.DB.Read(ctx), residentID)
 	if err != nil {
 		return nil, err
 	}
-	return s.showOwn(s.DB.Read(ctx), residentID, unseen, func(*Doubt) bool { return true })
+	answered, err := answercount.ListEntriesOf(s.DB.Read(ctx), residentID)
+	if err != nil {
+		return nil, err
+	}
+	isWanted := func(d *Doubt) bool { return d.Status != "" || !slices.Contains(answered, d.Latest().ID) }
+	return s.showOwn(s.DB.Read(ctx), residentID, unseen, isWanted)
 }
 
 // ListUnseen returns those of ListOwn that nobody has denied and the resident has not put away. What was entered

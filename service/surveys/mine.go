@@ -15,6 +15,7 @@ import (
 	"gongdi/model/rule/opinion"
 	"gongdi/service/messages"
 	"gongdi/service/registry"
+	"gongdi/service/waiting/answercount"
 )
 
 // Home is a home of a survey's audience that a resident is bound to.
@@ -149,8 +150,14 @@ func (s *Service) describeResponse(db *gorm.DB, g *GivenAnswers, row *model.Surv
 	if err != nil {
 		return err
 	}
+	isOwn := row.ResidentID == residentID
+	if row.Channel == model.SurveyAccepted {
+		if isOwn, err = answercount.IsAuthor(db, residentID, row.ID); err != nil {
+			return err
+		}
+	}
 	switch i := markedConsent(questions); {
-	case row.ResidentID == residentID:
+	case isOwn:
 		g.At = &row.AnsweredAt
 		g.Answers = answers
 	case i >= 0 && row.Channel != model.SurveyByPhone && relation == model.RelationOwner:

@@ -305,6 +305,9 @@ func TestASurveysAnswersAreAcceptedForThirtyDaysUntilItsResultsArePublic(t *test
 		owner := w.Resident("owner")
 		w.Get(owner, "/api/v1/inbox").Has("有人用手机替您家填了改造意愿").Lacks("可以自己改")
 		w.Get(owner, "/api/v1/surveys/"+id).Has(`"entered_consent"`, `"accepted":true`)
+		all[1].beDecided("verify", nil)
+		all[1].token = w.Resident(all[1].openID)
+		all[1].read("/surveys/" + id).Has(`"answers":{"c":true}`).Lacks("entered_consent")
 
 		w.Wait(24 * time.Hour)
 		w.logStaffIn()

@@ -265,9 +265,13 @@ func TestHerOwnAcceptedAnswerIsNotPutToHer(t *testing.T) {
 
 		for _, a := range []*answerer{early, late} {
 			a.read("/me/home").Lacks("check_entry")
-			a.read("/me/entries").Has(`"total":1`).Lacks("unseen")
+			a.read("/me/entries").Has(`"total":0`)
+			a.read("/motions/"+w.poll).Has(`"cast_by":"self"`, `"accepted":true`)
 			a.read("/inbox").Has("已计入").Lacks("有人用手机")
 		}
-		w.arriveVerified().read("/me/home").Has("check_entry")
+		owner := w.arriveVerified()
+		owner.read("/me/home").Has("check_entry")
+		owner.read("/me/entries").Has(`"total":1`)
+		owner.read("/motions/" + w.poll).Has(`"cast_by":"paper"`)
 	})
 }

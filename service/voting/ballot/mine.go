@@ -12,6 +12,7 @@ import (
 	"gongdi/model/rule/vote"
 	"gongdi/service/voting/authority"
 	"gongdi/service/voting/roll"
+	"gongdi/service/waiting/answercount"
 )
 
 // OwnVoter is a voter that a resident may cast for, and the ballot that stands.
@@ -61,7 +62,7 @@ func (s *Service) addBallots(ctx context.Context, caller model.Caller, mine map[
 		for i := range voters {
 			v := &voters[i]
 			v.Properties = properties[v.Voter.ID]
-			if v.Standing, err = s.standingBallot(caller, v, ballots[v.Voter.ID]); err != nil {
+			if v.Standing, err = s.standingBallot(ctx, caller, v, ballots[v.Voter.ID]); err != nil {
 				return err
 			}
 			if v.Dispute, err = s.openDispute(ctx, v); err != nil {
@@ -118,12 +119,20 @@ func (s *Service) readStandingBallots(ctx context.Context, voters []model.RollVo
 }
 
 // standingBallot is the ballot that counts, shown to owners, and to a tenant or
-// relative only when it is their own.
-func (s *Service) standingBallot(caller model.Caller, v *OwnVoter, b *model.Ballot) (*Cast, error) {
+// relative only when it is their own. An owner's own accepted answer shows as hers.
+func (s *Service) standingBallot(ctx context.Context, caller model.Caller, v *OwnVoter,
+	b *model.Ballot) (*Cast, error) {
 	if b == nil || v.Relation != model.RelationOwner && b.ResidentID != caller.ID {
 		return nil, nil
 	}
 	cast, err := s.castOf(b, v.Voter.Ref)
+	if err != nil || !cast.IsAccepted {
+		return &cast, err
+	}
+	isAuthor, err := answercount.IsAuthor(s.DB.Read(ctx), caller.ID, b.ID)
+	if isAuthor {
+		cast.ResidentID = caller.ID
+	}
 	return &cast, err
 }
 

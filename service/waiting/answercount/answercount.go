@@ -4,6 +4,7 @@ package answercount
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"time"
 
 	"gorm.io/gorm"
@@ -68,6 +69,21 @@ func WaitsFor(db *gorm.DB, m *model.Motion, voterID string) (waits bool, _ error
 		return false, fmt.Errorf("find the waiting answers of voter %s: %w", voterID, err)
 	}
 	return waits, nil
+}
+
+// ListEntriesOf returns the ids of the ballots and responses that a resident's own accepted answers became.
+func ListEntriesOf(db *gorm.DB, residentID string) (ids []string, _ error) {
+	const query = "SELECT entry_id FROM waiting_answers WHERE resident_id = ? AND +entry_id <> ''"
+	if err := db.Raw(query, residentID).Scan(&ids).Error; err != nil {
+		return nil, fmt.Errorf("list a resident's accepted answers: %w", err)
+	}
+	return ids, nil
+}
+
+// IsAuthor reports whether a ballot or response is a resident's own accepted answer.
+func IsAuthor(db *gorm.DB, residentID, entryID string) (bool, error) {
+	ids, err := ListEntriesOf(db, residentID)
+	return slices.Contains(ids, entryID), err
 }
 
 // Parameters returns the named parameters of IsInTime.
