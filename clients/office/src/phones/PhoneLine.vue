@@ -65,7 +65,8 @@ const save = (answer?: Parameters<typeof saveLine>[2]): void => saveLine(props.e
     </p>
     <p v-for="warning in line.warnings" :key="warning" class="told" role="alert">{{ warning }}。</p>
     <div v-for="binding in line.bindings" :key="binding.id" class="told">
-      {{ binding.name_masked }} {{ binding.phone_masked }} 已经绑定，回答和投票都算数，改号码不会解除。不是房主本人的，请
+      {{ binding.name_masked }}
+      {{ binding.phone_masked }} 已经绑定，回答和投票都算数，改号码不会解除。不是房主本人的，请
       <BindingEnd :binding="binding" @done="readBindings(line)" />
     </div>
   </li>

@@ -130,7 +130,9 @@ export function removeLine(estateId: string, line: Line): void {
 export async function readBindings(line: Line): Promise<void> {
   try {
     const { bindings } = await readHome(line.home!.home.id)
-    line.bindings = bindings.filter((b) => b.status === 'verified' && b.relation === 'owner' && b.proof === 'roster_phone')
+    line.bindings = bindings.filter(
+      (b) => b.status === 'verified' && b.relation === 'owner' && b.proof === 'roster_phone',
+    )
   } catch (error) {
     line.refused = asRefusal(error)
   }

@@ -36,7 +36,10 @@ export function sayState(matter: Matter): { head: string; line: string } {
     case 'accepted':
       return { head: '已计入', line: `您的回答，社区${decided_at ? dated(decided_at) : ''}核对了。谢谢您。` }
     case 'not_counted':
-      return { head: '这一份没有单独计入', line: '每户只算一份，您家可能已经交过。没交过，或者不是您的意思，请打电话。' }
+      return {
+        head: '这一份没有单独计入',
+        line: '每户只算一份，您家可能已经交过。没交过，或者不是您的意思，请打电话。',
+      }
     default:
       return { head: '现在不能答了', line: '您这次没有在手机上回答。' }
   }

@@ -131,6 +131,7 @@ watch(ids, (uploaded) => {
     <button v-if="binding.to_answer && !isBusy" class="more" @click="saveDetails('您的申请', { to_answer: false })">
       我要核实身份，告诉社区 ›
     </button>
+    <view v-else-if="!binding.to_answer" class="lead">社区已经知道您要核实身份。</view>
     <FileGallery :files="gallery" />
     <button v-if="stored.length && !isBusy" class="more" @click="removeLast">不要第{{ stored.length }}张</button>
     <Pictures :pictures="pictures" :most="1" @send="send" @remove="remove" />

@@ -226,7 +226,7 @@ onShareAppMessage(() => shareCard(withPlace(place.value?.at.estate, headline.val
     <OutageRows :outages="outages.slice(1)" />
     <view v-if="!neighbour" class="paper">
       <view class="strong">不用手机也能投</view>
-      <view class="small">{{ asksWillingness ? '到社区领一张征询表' : '房主到社区领一张纸质票' }}，填好签名交回，一样算数。</view>
+      <view class="small">{{ asksWillingness ? '到社区领一张征询表' : '房主用送到家的纸质票，或者到社区领一张' }}，填好签名交回，一样算数。</view>
       <view v-if="place.at.telephone" class="small">社区电话 {{ place.at.telephone }}</view>
     </view>
     <button class="more" @click="go('report/say')">有别的事，反映问题 ›</button>
