@@ -448,6 +448,8 @@ var intendedDifferences = map[string]string{
 	`/staff/motions/.* \.waiting\.unserved is 0, and was 48$`: "a willingness poll waits for no serving",
 	`\.headline is .*意愿征询.*, and was .*意愿调查`:                  "a poll has one name",
 
+	`/staff/schemes/\w+ \.publicity\.text is `: "the proposed text of a publicity names each sum once",
+
 	`/projects/.* \.way\.next\.(waiting is true,|detail is .*完工后再登记。,)`: "完工后登记 waits during the works",
 }
 

@@ -32,7 +32,8 @@ func TestMigrationTicksThePapersThatAreAllPrinted(t *testing.T) {
 					CountUntil: now, Items: []model.Item{}, IncludeUses: []model.Use{}, Questions: []model.Question{},
 					ScopeType: model.ScopeEstate, Kind: model.Willingness, AgreeBase: "participants",
 					LiveTally: model.LiveParticipation, PaperCheck: model.PaperSingle}
-				must(store.Tx(ctx, db, func(tx *gorm.DB) error { return tx.Omit("ticks", "copied_from").Create(&m).Error }))
+				laterColumns := []string{"ticks", "copied_from", "scheme_wording", "postponed_from", "left_uncounted"}
+				must(store.Tx(ctx, db, func(tx *gorm.DB) error { return tx.Omit(laterColumns...).Create(&m).Error }))
 				for _, sheet := range []string{"first", "reprint"} {
 					line := model.SheetBallot{SheetID: sheet, MotionID: id, VoterID: "voter"}
 					must(store.Tx(ctx, db, func(tx *gorm.DB) error { return tx.Create(&line).Error }))

@@ -209,7 +209,7 @@ func (s *Service) warnOfNumber(tx *gorm.DB, caller model.Caller, o *model.Owner,
 		return nil, err
 	}
 	unproven, err := readBindings(tx, "b.property_id = ? AND b.resident_id IN ? AND "+isNoOwnerYet, o.PropertyID,
-		slices.Collect(maps.Keys(accounts)))
+		slices.Collect(maps.Keys(accounts)), s.Now())
 	if err != nil || len(unproven) == 0 {
 		return nil, err
 	}
@@ -217,5 +217,6 @@ func (s *Service) warnOfNumber(tx *gorm.DB, caller model.Caller, o *model.Owner,
 		"不是房主本人的号码，请撤回"}}, nil
 }
 
-// isNoOwnerYet is the condition on bindings b that they wait, or are a tenant's or relative's.
-const isNoOwnerYet = "(b.status = 'pending' OR (b.status = 'verified' AND b.relation <> 'owner'))"
+// isNoOwnerYet is the condition on bindings b that they wait, or are a tenant's or relative's. It takes the present
+// instant.
+const isNoOwnerYet = "(b.status = 'pending' OR (b.relation <> 'owner' AND " + ActiveBinding + "))"

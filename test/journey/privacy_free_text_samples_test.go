@@ -19,6 +19,7 @@ var journeysWithPersonalTexts = []func(*testing.T){
 	sendTextsAboutLiftsAndMoney,
 	sendTextsOfCases,
 	TestAWaitingAnswerBecomesHerOwnWhenSheIsVerifiedInTime,
+	TestANumberVerifiesHerRequestHoweverItReachesTheList,
 	TestAWaitingRequestIsCompletedWithoutATry,
 	TestAWaitingRequestKeepsItsDetailsWhenCorrected,
 	TestACaseFromItsFilingToTheLastWord,
