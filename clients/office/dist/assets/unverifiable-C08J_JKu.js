@@ -1,1 +1,0 @@
-import{q as o}from"./index-5XwSpkSk.js";const i=e=>`${o(e)} 户凭名册核实不了（没有可用的手机号或证件号）：须先由社区核实身份才能用手机参加，否则只能填纸质的`;export{i as d};

@@ -1,1 +1,0 @@
-import{a7 as e,A as n,ae as i}from"./index-CKBCB8vS.js";function a(a){const{data:r,show:t}=e(()=>"denied",()=>i("get","/api/v1/me/entries",{query:{denied:!0}}));return{denied:n(()=>{var e,n;return null!=(n=null==(e=r.value)?void 0:e.items.filter(a))?n:[]}),showDenied:t}}export{a as u};
