@@ -35,7 +35,9 @@ func (s *Service) Extend(ctx context.Context, caller model.Caller, id string, cl
 			return err
 		}
 		before, held := m.ClosesAt, m.HoldReason != ""
-		m.ClosesAt, m.CountUntil, m.UpdatedAt = closesAt, closesAt.Add(m.CountDue().Sub(before)), s.Now()
+		m.ClosesAt = closesAt
+		m.CountUntil = closesAt.Add(m.CountDue().Sub(before))
+		m.UpdatedAt = s.Now()
 		m.PostponedFrom = nil
 		if !m.OwnersVote() { // forms can come in again
 			m.Ticks = m.Ticks.With(way.EnterPapers, nil)
