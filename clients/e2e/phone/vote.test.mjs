@@ -97,7 +97,7 @@ for (const large of [false, true])
     await p.context.addInitScript((on) => localStorage.setItem('gongdi.large', on), large)
     await p.go('door/index?scene=m:' + motion.id)
     await p.choose('不同意')
-    const parts = [p.page.getByText(/万元/).first(), p.page.getByText(/截止/).first(), p.button('弃权'), p.button('提交：不同意')]
+    const parts = [p.page.getByText(/总共预计花/).first(), p.page.getByText(/截止/).first(), p.button('弃权'), p.button('提交：不同意')]
     for (const part of parts) assert.ok(await inSight(part), await part.innerText())
   })
 
