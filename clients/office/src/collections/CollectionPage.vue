@@ -60,10 +60,12 @@ watch(entry, (shown) => shown?.begin())
           c.ended_at ? '请' : '可以等新的交款到账，或者'
         }}在小区台账冲销支出，改由其他资金支付。
       </p>
-      <p v-if="!c.ended_at && !c.pay_to" class="soft no-account">
-        尚未登记收款账户，居民只能到社区交款。<RouterLink :to="ledger + '?do=name_account'">登记收款账户</RouterLink>
-      </p>
-      <PhoneOffer v-if="c.status === 'open'" :estate-id="c.estate_id" :scope="c.scope" />
+      <div class="hints">
+        <p v-if="!c.ended_at && !c.pay_to" class="soft no-account">
+          尚未登记收款账户，居民只能到社区交款。<RouterLink :to="ledger + '?do=name_account'">登记收款账户</RouterLink>
+        </p>
+        <PhoneOffer v-if="c.status === 'open'" :estate-id="c.estate_id" :scope="c.scope" />
+      </div>
       <p v-if="takesLatePayments" class="told above" role="status">
         {{ fullDay(c.ended_at!) }}{{ CODES.collection_status[c.status] }}：{{
           c.end_reason
@@ -118,8 +120,17 @@ watch(entry, (shown) => shown?.begin())
 .above {
   margin-bottom: 14px;
 }
-.no-account {
-  margin: -8px 0 6px;
+.hints {
+  display: flex;
+  flex-wrap: wrap;
+  column-gap: 24px;
+  margin-top: -8px;
+}
+.hints:empty {
+  display: none;
+}
+.hints > p {
+  margin-bottom: 6px;
   font-size: 13px;
 }
 .no-account a {
