@@ -38,7 +38,7 @@ func (r *Result) describeStaffPapers() string {
 		p.Counted, p.Unscanned, p.Replaced, p.AllDenied)
 }
 
-// DescribeLateNumbers words PaperDoubts.LateNumbers. It is empty for none, because earlier releases did not record them.
+// DescribeLateNumbers words PaperDoubts.LateNumbers. It is empty for none: earlier releases did not record them.
 func DescribeLateNumbers(ballots int) string {
 	if ballots == 0 {
 		return ""

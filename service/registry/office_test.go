@@ -110,7 +110,7 @@ func newOffice(t testing.TB, db *store.DB) *office {
 	o.OwnerBound = (&funds.Service{DB: db, Vault: v, Clock: now}).NotifyNewOwner
 	o.RequestChanged = (&waiting.Service{DB: db, Vault: v, Clock: now}).FollowRequest
 	o.imports, o.bindings = &imports{Service: o.Service}, &bindings{Service: o.Service}
-	o.NumbersChanged = o.bindings.MatchAgain
+	o.NumbersChanged = o.MatchAgain
 	o.must(store.Tx(o.ctx, db, createIn(&[]model.Area{
 		{Code: countyCode, Name: "测试县", Type: model.County, CreatedAt: start},
 		{Code: streetCode, Name: "测试街道", Type: model.Street, Parent: countyCode, CreatedAt: start},
