@@ -9,7 +9,6 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/internal/fault"
-	"gongdi/internal/vault"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/access"
@@ -77,12 +76,11 @@ func ReadLivingOwners(db *gorm.DB, propertyIDs ...string) (owners []model.Owner,
 }
 
 // ReadLivingPeople decrypts the living owners of at most BatchSize homes, by home. Whoever shows them logs that.
-func ReadLivingPeople(db *gorm.DB, v *vault.Vault, propertyIDs []string) (map[string][]Person, error) {
+func (s *Service) ReadLivingPeople(db *gorm.DB, propertyIDs []string) (map[string][]Person, error) {
 	owners, err := ReadLivingOwners(db, propertyIDs...)
 	if err != nil {
 		return nil, err
 	}
-	s := &Service{Vault: v}
 	people := map[string][]Person{}
 	for _, o := range owners {
 		p, err := s.openOwner(o)

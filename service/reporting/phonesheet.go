@@ -67,7 +67,7 @@ func (s *Service) listPhoneLines(db *gorm.DB, homes []unboundHome) (stairwells [
 		for i, h := range some {
 			ids[i] = h.ID
 		}
-		owners, err := registry.ReadLivingPeople(db, s.Vault, ids)
+		owners, err := s.Registry.ReadLivingPeople(db, ids)
 		if err != nil {
 			return nil, err
 		}
