@@ -52,8 +52,7 @@ func (p Person) DocumentKey() string { return rule.DocumentKey(p.DocumentKind, p
 // endDigests are the digests of the last four of a person's phone, without its
 // extension, and document number.
 func (s *Service) endDigests(p Person) (phone, document string) {
-	line, _, _ := strings.Cut(p.Phone, "-")
-	phone = s.Vault.Index(ownerPhoneEnd, lastDigits(line, endLength))
+	phone = s.Vault.Index(ownerPhoneEnd, endOfPhone(p.Phone))
 	if !p.hasSeveralNumbers() {
 		document = s.Vault.Index(ownerNumberEnd, rule.DocumentEnd(p.DocumentKind, p.Document, endLength))
 	}
@@ -66,6 +65,10 @@ func (p Person) PhoneEnd() string {
 	if !isValid {
 		return ""
 	}
+	return endOfPhone(phone)
+}
+
+func endOfPhone(phone string) string {
 	line, _, _ := strings.Cut(phone, "-")
 	return lastDigits(line, endLength)
 }
