@@ -115,7 +115,9 @@ func (s *Service) Doors(ctx context.Context, h Homes) (page DoorPage, _ error) {
 			for _, row := range rows {
 				page.Doors = append(page.Doors, row.Property)
 			}
-			return DoorPage{Doors: page.Doors, Total: int64(len(rows)), NoDocuments: rows[0].NoDocuments}, nil
+			page.Total = int64(len(rows))
+			page.NoDocuments = rows[0].NoDocuments
+			return page, nil
 		}
 	}
 	estate, err := store.One[struct{ NoDocuments bool }](db, "estate "+h.EstateID,
