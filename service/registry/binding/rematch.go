@@ -95,8 +95,11 @@ func (s *Service) findProvenOwner(tx *gorm.DB, b *model.Binding, phone string) (
 	if err := tx.Raw("SELECT "+StaysWithClerk+" FROM bindings x WHERE x.id = ?", b.ID).Scan(&stays).Error; err != nil {
 		return nil, fmt.Errorf("read the earlier requests beside binding %s: %w", b.ID, err)
 	}
+	if stays {
+		return nil, nil
+	}
 	others, err := registry.ListOtherHolders(tx, owner)
-	if err != nil || stays || len(others) > 0 {
+	if err != nil || len(others) > 0 {
 		return nil, err
 	}
 	if c.home, err = s.readHomeBindings(tx, b.ResidentID, b.PropertyID); err != nil {
