@@ -9,7 +9,7 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 
 	"gongdi/internal/store"
-	"gongdi/service/drafts"
+	"gongdi/service/support/drafts"
 )
 
 // draftKinds are the drafts by their path below /api/v1/staff.

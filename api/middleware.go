@@ -18,8 +18,8 @@ import (
 	"gongdi/internal/capacity"
 	"gongdi/internal/fault"
 	"gongdi/internal/store"
-	"gongdi/service/audit"
-	"gongdi/service/identity"
+	"gongdi/service/support/audit"
+	"gongdi/service/support/identity"
 )
 
 var (

@@ -12,7 +12,7 @@ import (
 
 	"gongdi/internal/fault"
 	"gongdi/model"
-	"gongdi/service/identity"
+	"gongdi/service/support/identity"
 )
 
 // admitCaller identifies the caller and, on a staff route, checks the network first. A log-in from

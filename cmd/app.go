@@ -17,10 +17,10 @@ import (
 	"gongdi/internal/store"
 	"gongdi/internal/vault"
 	"gongdi/internal/wechat"
-	"gongdi/service/backup"
 	"gongdi/service/doorcode"
-	"gongdi/service/identity"
-	"gongdi/service/settings"
+	"gongdi/service/support/backup"
+	"gongdi/service/support/identity"
+	"gongdi/service/support/settings"
 	"gongdi/service/system"
 )
 

@@ -9,9 +9,9 @@ import (
 
 	"gongdi/internal/fault"
 	"gongdi/model"
-	"gongdi/service/county"
-	"gongdi/service/identity"
-	"gongdi/service/settings"
+	"gongdi/service/support/county"
+	"gongdi/service/support/identity"
+	"gongdi/service/support/settings"
 )
 
 type areaCommands struct {

@@ -15,8 +15,8 @@ import (
 	"gongdi/internal/vault"
 	"gongdi/model"
 	"gongdi/model/quantity"
-	"gongdi/service/audit"
-	"gongdi/service/backup"
+	"gongdi/service/support/audit"
+	"gongdi/service/support/backup"
 )
 
 type backupCommand struct {

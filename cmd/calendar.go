@@ -6,7 +6,7 @@ import (
 	"os"
 
 	"gongdi/model"
-	"gongdi/service/identity"
+	"gongdi/service/support/identity"
 )
 
 type calendarImportCommand struct {

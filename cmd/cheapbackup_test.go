@@ -11,7 +11,7 @@ import (
 	"filippo.io/age"
 
 	"gongdi/api/apitest"
-	"gongdi/service/backup"
+	"gongdi/service/support/backup"
 )
 
 var cheapBackups sync.Map // contents, by the path of the original

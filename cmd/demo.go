@@ -18,7 +18,7 @@ import (
 	smsstandin "gongdi/internal/sms/standin"
 	"gongdi/internal/wechat/standin"
 	"gongdi/model/quantity"
-	"gongdi/service/identity"
+	"gongdi/service/support/identity"
 )
 
 type demoCommand struct {

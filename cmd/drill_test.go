@@ -17,8 +17,8 @@ import (
 	"gongdi/config"
 	"gongdi/internal/store"
 	"gongdi/internal/store/dbtest"
-	"gongdi/service/backup"
-	"gongdi/service/identity"
+	"gongdi/service/support/backup"
+	"gongdi/service/support/identity"
 	"gongdi/service/system"
 )
 

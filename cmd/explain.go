@@ -11,7 +11,7 @@ import (
 	"gongdi/internal/fault"
 	"gongdi/internal/store"
 	"gongdi/internal/vault"
-	"gongdi/service/backup"
+	"gongdi/service/support/backup"
 )
 
 // explainRefusal says a refusal in words, where a command has no problem answer.

@@ -10,7 +10,7 @@ import (
 
 	"gongdi/config"
 	"gongdi/internal/vault"
-	"gongdi/service/backup"
+	"gongdi/service/support/backup"
 )
 
 type createKeyCommand struct{}

@@ -6,7 +6,7 @@ import (
 	"log/slog"
 	"os"
 
-	"gongdi/service/audit"
+	"gongdi/service/support/audit"
 )
 
 // startLog writes structured lines to standard error, each with the id of the

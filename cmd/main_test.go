@@ -3,8 +3,8 @@ package cmd
 import (
 	"testing"
 
-	"gongdi/service/backup"
-	"gongdi/service/identity"
+	"gongdi/service/support/backup"
+	"gongdi/service/support/identity"
 )
 
 // TestMain makes passphrases and passwords cheap to hash. Those in the released backups keep their real cost.

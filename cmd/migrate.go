@@ -10,7 +10,7 @@ import (
 	"gongdi/config"
 	"gongdi/internal/files"
 	"gongdi/internal/store"
-	"gongdi/service/backup"
+	"gongdi/service/support/backup"
 )
 
 type migrateCommand struct {

@@ -15,7 +15,7 @@ import (
 	"gongdi/internal/store/dbtest"
 	"gongdi/internal/wechat/standin"
 	"gongdi/model"
-	"gongdi/service/settings"
+	"gongdi/service/support/settings"
 )
 
 func TestTheCommandAndTheConsoleGiveTheSameMiniProgram(t *testing.T) {

@@ -17,8 +17,8 @@ import (
 	"gongdi/internal/store/dbtest"
 	"gongdi/internal/vault"
 	"gongdi/model"
-	"gongdi/service/audit"
-	"gongdi/service/backup"
+	"gongdi/service/support/audit"
+	"gongdi/service/support/backup"
 )
 
 // plainReasons are what 0.2.0 could store: a sale, a text that begins like ciphertext, and the longest.

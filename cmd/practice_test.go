@@ -14,7 +14,7 @@ import (
 	"gongdi/internal/store/dbtest"
 	"gongdi/model"
 	"gongdi/model/quantity"
-	"gongdi/service/identity"
+	"gongdi/service/support/identity"
 )
 
 const practicePath = ofStaff + "system/practice"

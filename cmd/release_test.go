@@ -22,8 +22,8 @@ import (
 	"gongdi/config"
 	"gongdi/internal/store/dbtest"
 	"gongdi/model/quantity"
-	"gongdi/service/backup"
 	"gongdi/service/document/papertest"
+	"gongdi/service/support/backup"
 )
 
 // eachRelease runs a test on the fixtures of each released commit; testdata/releases/record.mjs makes them.

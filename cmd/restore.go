@@ -15,7 +15,7 @@ import (
 	"gongdi/internal/files"
 	"gongdi/internal/store"
 	"gongdi/internal/vault"
-	"gongdi/service/backup"
+	"gongdi/service/support/backup"
 )
 
 type restoreCommand struct {

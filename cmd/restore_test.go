@@ -10,8 +10,8 @@ import (
 	"gongdi/api/apitest"
 	"gongdi/config"
 	"gongdi/internal/store/dbtest"
-	"gongdi/service/backup"
-	"gongdi/service/identity"
+	"gongdi/service/support/backup"
+	"gongdi/service/support/identity"
 	"gongdi/service/system"
 )
 

@@ -13,7 +13,7 @@ import (
 	"strings"
 
 	"gongdi/config"
-	"gongdi/service/backup"
+	"gongdi/service/support/backup"
 )
 
 var errEmptyNewest = errors.New("nothing was restored: the newest backup holds no homes, and another " +

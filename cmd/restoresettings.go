@@ -13,8 +13,8 @@ import (
 	"gongdi/config"
 	"gongdi/internal/store"
 	"gongdi/internal/vault"
-	"gongdi/service/backup"
-	"gongdi/service/settings"
+	"gongdi/service/support/backup"
+	"gongdi/service/support/settings"
 )
 
 // restoredSettingsFile lies beside the data key.

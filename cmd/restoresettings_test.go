@@ -11,7 +11,7 @@ import (
 	"gongdi/api/apitest"
 	"gongdi/internal/store/dbtest"
 	"gongdi/model"
-	"gongdi/service/identity"
+	"gongdi/service/support/identity"
 	"gongdi/service/system"
 )
 

@@ -7,8 +7,8 @@ import (
 
 	"gongdi/config"
 	"gongdi/internal/store"
-	"gongdi/service/audit"
-	"gongdi/service/backup"
+	"gongdi/service/support/audit"
+	"gongdi/service/support/backup"
 )
 
 // announceDatabase reports whether the database is in use. If it is not, it points to one that may have survived.

@@ -17,7 +17,7 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/vote"
-	"gongdi/service/identity"
+	"gongdi/service/support/identity"
 	"gongdi/service/system"
 	"gongdi/service/voting"
 	"gongdi/service/voting/ballot"

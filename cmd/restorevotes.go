@@ -13,10 +13,10 @@ import (
 	"gongdi/internal/vault"
 	"gongdi/model"
 	"gongdi/model/quantity"
-	"gongdi/service/audit"
 	"gongdi/service/evidence"
-	"gongdi/service/identity"
-	"gongdi/service/sms"
+	"gongdi/service/support/audit"
+	"gongdi/service/support/identity"
+	"gongdi/service/support/sms"
 	"gongdi/service/voting"
 	"gongdi/service/voting/motion"
 )

@@ -15,7 +15,7 @@ import (
 	"gongdi/internal/accesslog"
 	"gongdi/internal/store/dbtest"
 	"gongdi/model"
-	"gongdi/service/identity"
+	"gongdi/service/support/identity"
 )
 
 const (

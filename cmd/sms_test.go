@@ -12,7 +12,7 @@ import (
 	provider "gongdi/internal/sms"
 	"gongdi/internal/store"
 	"gongdi/internal/store/dbtest"
-	"gongdi/service/sms"
+	"gongdi/service/support/sms"
 )
 
 func TestOnlyProductionHasTheSMSProvidersAddress(t *testing.T) {

@@ -5,7 +5,7 @@ import (
 	"fmt"
 
 	"gongdi/model"
-	"gongdi/service/identity"
+	"gongdi/service/support/identity"
 )
 
 type staffCreateCommand struct {

@@ -20,7 +20,7 @@ import (
 	"gongdi/internal/store/dbtest"
 	"gongdi/model"
 	"gongdi/service/assessment"
-	"gongdi/service/identity"
+	"gongdi/service/support/identity"
 )
 
 // Two streets of a county that is not the default one. The demo's data fills the first.

@@ -17,8 +17,8 @@ import (
 	"gongdi/api/apitest"
 	"gongdi/internal/store/dbtest"
 	"gongdi/model"
-	"gongdi/service/backup"
-	"gongdi/service/identity"
+	"gongdi/service/support/backup"
+	"gongdi/service/support/identity"
 	"gongdi/service/system"
 )
 

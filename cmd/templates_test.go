@@ -18,7 +18,7 @@ import (
 	"gongdi/internal/store/dbtest"
 	"gongdi/internal/wechat/standin"
 	"gongdi/model"
-	"gongdi/service/messages"
+	"gongdi/service/support/messages"
 )
 
 const (

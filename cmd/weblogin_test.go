@@ -18,7 +18,7 @@ import (
 	"gongdi/internal/store/dbtest"
 	"gongdi/internal/wechat"
 	"gongdi/internal/wechat/standin"
-	"gongdi/service/identity"
+	"gongdi/service/support/identity"
 )
 
 const (

@@ -9,7 +9,7 @@ import (
 
 	"gongdi/api/apitest"
 	"gongdi/config"
-	"gongdi/service/backup"
+	"gongdi/service/support/backup"
 )
 
 func TestTheSetupLinkNamesAPortThatIsPublished(t *testing.T) {

@@ -5,7 +5,7 @@ import (
 	"strconv"
 	"strings"
 
-	"gongdi/service/settings"
+	"gongdi/service/support/settings"
 )
 
 // locations say where the data lies. A restore may have put it elsewhere, so they need not agree with its backup.

@@ -4,7 +4,7 @@ import (
 	"path/filepath"
 	"strings"
 
-	"gongdi/service/settings"
+	"gongdi/service/support/settings"
 )
 
 // storable returns the settings that the browser can set, by name. Backups read their stored folder themselves.

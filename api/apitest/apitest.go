@@ -31,7 +31,7 @@ import (
 	"gongdi/internal/wechat"
 	"gongdi/internal/wechat/standin"
 	"gongdi/model"
-	"gongdi/service/identity"
+	"gongdi/service/support/identity"
 	"gongdi/service/system"
 )
 

@@ -5,7 +5,7 @@ import (
 	"net/http"
 
 	"gongdi/api"
-	"gongdi/service/phonecheck"
+	"gongdi/service/system/phonecheck"
 )
 
 // registerPhones declares what a phone reports. Neither route needs a log-in, which may be what failed.

@@ -10,7 +10,7 @@ import (
 	"gongdi/api"
 	"gongdi/api/body/surveybody"
 	"gongdi/api/body/votebody"
-	"gongdi/service/identity"
+	"gongdi/service/support/identity"
 	"gongdi/service/surveys"
 	"gongdi/service/voting/motion"
 

@@ -3,14 +3,14 @@ package public
 import (
 	"gongdi/internal/wechat"
 	"gongdi/service/doorcode"
-	"gongdi/service/identity"
 	"gongdi/service/lifts"
 	"gongdi/service/notices"
-	"gongdi/service/phonecheck"
 	"gongdi/service/registry"
-	"gongdi/service/safety"
+	"gongdi/service/support/identity"
+	"gongdi/service/support/safety"
 	"gongdi/service/surveys"
 	"gongdi/service/system"
+	"gongdi/service/system/phonecheck"
 	"gongdi/service/voting"
 )
 

@@ -5,8 +5,8 @@ import (
 
 	"gongdi/api"
 	"gongdi/model"
-	"gongdi/service/practice"
 	"gongdi/service/registry"
+	"gongdi/service/system/practice"
 )
 
 // doorBody is a home with nothing about whose it is.

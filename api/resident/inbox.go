@@ -6,7 +6,7 @@ import (
 
 	"gongdi/api"
 	"gongdi/api/body/accountbody"
-	"gongdi/service/messages"
+	"gongdi/service/support/messages"
 )
 
 func (h *handlers) registerInbox(a *api.API) {

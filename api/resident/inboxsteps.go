@@ -8,8 +8,8 @@ import (
 	"gongdi/api"
 	"gongdi/api/body/accountbody"
 	"gongdi/model"
-	"gongdi/service/messages"
 	"gongdi/service/registry"
+	"gongdi/service/support/messages"
 )
 
 // unreadMessage lets the phone recognise a message whose page it has shown.

@@ -5,7 +5,7 @@ import (
 
 	"gongdi/api"
 	"gongdi/model"
-	"gongdi/service/phonecheck"
+	"gongdi/service/system/phonecheck"
 )
 
 // registerSamples declares the files of the self-check. They need a log-in, so that signed links are tried too.

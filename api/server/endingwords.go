@@ -3,9 +3,9 @@ package server
 import (
 	"gongdi/model"
 	"gongdi/model/rule/way"
-	"gongdi/service/endings"
 	"gongdi/service/events"
 	"gongdi/service/projects"
+	"gongdi/service/support/endings"
 )
 
 // endingWords are of what ends or is corrected.

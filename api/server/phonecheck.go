@@ -6,7 +6,7 @@ import (
 	"gongdi/clients"
 	"gongdi/config"
 	"gongdi/service/evidence"
-	"gongdi/service/phonecheck"
+	"gongdi/service/system/phonecheck"
 )
 
 var loadScrubber = sync.OnceValues(func() (*phonecheck.Scrubber, error) {

@@ -1,7 +1,7 @@
 package server
 
 import (
-	"gongdi/service/sms"
+	"gongdi/service/support/sms"
 	"gongdi/service/voting/texting"
 )
 

@@ -10,8 +10,8 @@ import (
 	"gongdi/internal/files"
 	"gongdi/internal/robot"
 	"gongdi/model"
-	"gongdi/service/backup"
-	"gongdi/service/settings"
+	"gongdi/service/support/backup"
+	"gongdi/service/support/settings"
 	"gongdi/service/system"
 )
 

@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"gongdi/internal/upgrade"
-	"gongdi/service/backup"
+	"gongdi/service/support/backup"
 )
 
 // DataUpgrades lists the one-off changes of stored data. A new one goes at the end, with the next number.

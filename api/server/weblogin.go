@@ -12,7 +12,7 @@ import (
 	"gongdi/config"
 	"gongdi/internal/fault"
 	"gongdi/internal/wechat"
-	"gongdi/service/identity"
+	"gongdi/service/support/identity"
 )
 
 // The prefix keeps other sites below the same domain, such as gov.cn, from setting these cookies.

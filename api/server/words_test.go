@@ -13,7 +13,7 @@ import (
 
 	"gongdi/api/apitest"
 	"gongdi/api/server"
-	"gongdi/service/audit"
+	"gongdi/service/support/audit"
 )
 
 const goldenWords = "../../clients/words.json"

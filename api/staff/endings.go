@@ -7,7 +7,7 @@ import (
 	"gongdi/api"
 	"gongdi/model"
 	"gongdi/model/quantity"
-	"gongdi/service/endings"
+	"gongdi/service/support/endings"
 )
 
 // EndingPath is embedded by the input of a route that records an ending.

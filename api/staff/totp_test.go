@@ -10,7 +10,7 @@ import (
 
 	"gongdi/api/apitest"
 	"gongdi/model"
-	"gongdi/service/identity"
+	"gongdi/service/support/identity"
 )
 
 // authenticator is a phone that shows the codes of one secret.

@@ -8,8 +8,8 @@ import (
 	"gongdi/model"
 	"gongdi/model/rule/project"
 	"gongdi/model/rule/way"
-	"gongdi/service/endings"
 	"gongdi/service/projects"
+	"gongdi/service/support/endings"
 )
 
 // smallEstates stand in the stages that none of the roster's is in. A building has one stairwell and two homes a floor.

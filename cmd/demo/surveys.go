@@ -10,8 +10,8 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/rule/opinion"
-	"gongdi/service/figurelog"
 	"gongdi/service/registry"
+	"gongdi/service/support/figurelog"
 	"gongdi/service/surveys"
 )
 

@@ -19,11 +19,11 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/assess"
-	"gongdi/service/access"
-	"gongdi/service/audit"
 	"gongdi/service/complaints"
-	"gongdi/service/county"
 	"gongdi/service/projects"
+	"gongdi/service/support/access"
+	"gongdi/service/support/audit"
+	"gongdi/service/support/county"
 )
 
 // Service keeps assessments, and reads the figures of others.

@@ -10,9 +10,9 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/assess"
-	"gongdi/service/county"
 	"gongdi/service/document"
-	"gongdi/service/identity"
+	"gongdi/service/support/county"
+	"gongdi/service/support/identity"
 )
 
 // Bulletin writes a frozen table as a circular (考核通报): places, the figures

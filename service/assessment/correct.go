@@ -10,10 +10,10 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/rule/assess"
-	"gongdi/service/access"
-	"gongdi/service/corrections"
-	"gongdi/service/county"
-	"gongdi/service/messages"
+	"gongdi/service/support/access"
+	"gongdi/service/support/corrections"
+	"gongdi/service/support/county"
+	"gongdi/service/support/messages"
 )
 
 // readInArea reads a row that the caller's office, or one below it, recorded.

@@ -10,7 +10,7 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/rule/assess"
-	"gongdi/service/county"
+	"gongdi/service/support/county"
 )
 
 // startingWeights replace some of a community's seeded weights: turnout's 15 points go to three other indicators.

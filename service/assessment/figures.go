@@ -12,9 +12,9 @@ import (
 
 	"gongdi/model"
 	"gongdi/model/rule/assess"
-	"gongdi/service/access"
 	"gongdi/service/complaints"
 	"gongdi/service/reporting"
+	"gongdi/service/support/access"
 	"gongdi/service/voting/count"
 )
 

@@ -10,7 +10,7 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/rule/assess"
-	"gongdi/service/county"
+	"gongdi/service/support/county"
 )
 
 // mostItems is how far items by hand may move a unit in one period, up or down.

@@ -13,10 +13,10 @@ import (
 	"gongdi/internal/vault"
 	"gongdi/model"
 	"gongdi/model/quantity"
-	"gongdi/service/access"
-	"gongdi/service/county"
-	"gongdi/service/messages"
 	"gongdi/service/registry"
+	"gongdi/service/support/access"
+	"gongdi/service/support/county"
+	"gongdi/service/support/messages"
 )
 
 const (

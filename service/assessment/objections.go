@@ -12,7 +12,7 @@ import (
 	"gongdi/internal/vault"
 	"gongdi/model"
 	"gongdi/model/rule/assess"
-	"gongdi/service/messages"
+	"gongdi/service/support/messages"
 )
 
 const (

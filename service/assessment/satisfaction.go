@@ -11,9 +11,9 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/rule/assess"
-	"gongdi/service/access"
 	"gongdi/service/projects"
 	"gongdi/service/reporting"
+	"gongdi/service/support/access"
 )
 
 const estatesOfArea = `SELECT id, name, area_code FROM estates WHERE area_code BETWEEN ? AND name <> ?

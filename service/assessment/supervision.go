@@ -16,9 +16,9 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/assess"
-	"gongdi/service/access"
-	"gongdi/service/county"
-	"gongdi/service/messages"
+	"gongdi/service/support/access"
+	"gongdi/service/support/county"
+	"gongdi/service/support/messages"
 )
 
 const (

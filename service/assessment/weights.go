@@ -14,7 +14,7 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/assess"
-	"gongdi/service/county"
+	"gongdi/service/support/county"
 )
 
 // ownWeights are the dated weights that one street of several has set, by kind of unit.

@@ -7,7 +7,7 @@ import (
 
 	"gongdi/model"
 	"gongdi/model/quantity"
-	"gongdi/service/endings"
+	"gongdi/service/support/endings"
 	"gongdi/service/voting/motion"
 )
 

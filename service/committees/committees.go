@@ -16,10 +16,10 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/committee"
-	"gongdi/service/audit"
-	"gongdi/service/corrections"
-	"gongdi/service/county"
 	"gongdi/service/evidence"
+	"gongdi/service/support/audit"
+	"gongdi/service/support/corrections"
+	"gongdi/service/support/county"
 )
 
 // Service holds what committees depend on.

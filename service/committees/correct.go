@@ -7,7 +7,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/model"
-	"gongdi/service/corrections"
+	"gongdi/service/support/corrections"
 )
 
 // ListPaperFields returns the papers of an estate's bodies and of its latest founding, for correction.

@@ -14,8 +14,8 @@ import (
 	"gongdi/model"
 	"gongdi/model/rule/committee"
 	"gongdi/model/rule/vote"
-	"gongdi/service/county"
 	"gongdi/service/document"
+	"gongdi/service/support/county"
 	"gongdi/service/voting"
 	"gongdi/service/voting/motion"
 )

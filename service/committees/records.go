@@ -10,7 +10,7 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/committee"
-	"gongdi/service/county"
+	"gongdi/service/support/county"
 	"gongdi/service/voting"
 )
 

@@ -10,8 +10,8 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/rule/complaint"
-	"gongdi/service/access"
-	"gongdi/service/figurelog"
+	"gongdi/service/support/access"
+	"gongdi/service/support/figurelog"
 )
 
 // answerable is the department that answers for a case c in the statistics. Its category only proposes a lead, so

@@ -12,8 +12,8 @@ import (
 	"gongdi/model/quantity"
 	"gongdi/model/rule/complaint"
 	"gongdi/model/rule/term"
-	"gongdi/service/access"
-	"gongdi/service/calendar"
+	"gongdi/service/support/access"
+	"gongdi/service/support/calendar"
 )
 
 const dueNow = "SELECT id FROM complaints WHERE next_at <= ? ORDER BY next_at, id LIMIT 200"

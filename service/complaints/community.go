@@ -8,8 +8,8 @@ import (
 
 	"gongdi/internal/fault"
 	"gongdi/model"
-	"gongdi/service/county"
-	"gongdi/service/messages"
+	"gongdi/service/support/county"
+	"gongdi/service/support/messages"
 )
 
 // ownCommunity stands in an assignment for the community of the case, unless a department has this code.

@@ -23,10 +23,10 @@ import (
 	"gongdi/model/rule/complaint"
 	"gongdi/model/rule/roster"
 	"gongdi/model/rule/term"
-	"gongdi/service/audit"
-	"gongdi/service/calendar"
-	"gongdi/service/identity"
 	"gongdi/service/registry/address"
+	"gongdi/service/support/audit"
+	"gongdi/service/support/calendar"
+	"gongdi/service/support/identity"
 )
 
 // Service keeps cases.

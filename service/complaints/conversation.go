@@ -11,7 +11,7 @@ import (
 	"gongdi/internal/fault"
 	"gongdi/model"
 	"gongdi/model/rule/complaint"
-	"gongdi/service/messages"
+	"gongdi/service/support/messages"
 )
 
 // maxMessagesPerDay bounds what one resident can put into the office's inboxes about one case.

@@ -11,10 +11,10 @@ import (
 	"gongdi/model/quantity"
 	"gongdi/model/rule/complaint"
 	"gongdi/model/rule/roster"
-	"gongdi/service/access"
-	"gongdi/service/corrections"
-	"gongdi/service/messages"
 	"gongdi/service/registry"
+	"gongdi/service/support/access"
+	"gongdi/service/support/corrections"
+	"gongdi/service/support/messages"
 )
 
 const estateChoices = `SELECT id AS value, name AS label FROM estates

@@ -11,9 +11,9 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/complaint"
-	"gongdi/service/calendar"
-	"gongdi/service/corrections"
-	"gongdi/service/messages"
+	"gongdi/service/support/calendar"
+	"gongdi/service/support/corrections"
+	"gongdi/service/support/messages"
 )
 
 // StepRecord opens the text and the pictures of a step for the office that took it.

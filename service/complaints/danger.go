@@ -13,8 +13,8 @@ import (
 	"gongdi/model/quantity"
 	"gongdi/model/rule/complaint"
 	"gongdi/model/rule/term"
-	"gongdi/service/calendar"
-	"gongdi/service/messages"
+	"gongdi/service/support/calendar"
+	"gongdi/service/support/messages"
 )
 
 // DangerWords are the dangers in the office's words.

@@ -1,8 +1,8 @@
 package complaints
 
 import (
-	"gongdi/service/figurelog"
 	"gongdi/service/registry"
+	"gongdi/service/support/figurelog"
 )
 
 // RowsOfEstate move with an estate.

@@ -12,9 +12,9 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
-	"gongdi/service/audit"
 	"gongdi/service/document"
-	"gongdi/service/identity"
+	"gongdi/service/support/audit"
+	"gongdi/service/support/identity"
 )
 
 // ErrTooManyCases asks to narrow a list that is to be written to one file.

@@ -15,9 +15,9 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/complaint"
-	"gongdi/service/county"
 	"gongdi/service/document"
-	"gongdi/service/identity"
+	"gongdi/service/support/county"
+	"gongdi/service/support/identity"
 )
 
 // Figures are the statistics of one part of the cases. Days are natural ones until the

@@ -8,9 +8,9 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/complaint"
-	"gongdi/service/access"
-	"gongdi/service/messages"
 	"gongdi/service/registry"
+	"gongdi/service/support/access"
+	"gongdi/service/support/messages"
 )
 
 // Work is a list that the office works through.

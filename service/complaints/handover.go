@@ -15,8 +15,8 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/complaint"
-	"gongdi/service/county"
 	"gongdi/service/document"
+	"gongdi/service/support/county"
 )
 
 var errNotAssigned = fault.New(fault.Conflict, ErrStep.Code, "已派单、尚未答复的诉求才能打印交办单")

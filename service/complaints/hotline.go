@@ -20,10 +20,10 @@ import (
 	"gongdi/model/quantity"
 	"gongdi/model/rule/roster"
 	"gongdi/model/rule/term"
-	"gongdi/service/access"
-	"gongdi/service/calendar"
 	"gongdi/service/document"
 	"gongdi/service/registry"
+	"gongdi/service/support/access"
+	"gongdi/service/support/calendar"
 )
 
 // What is refused of a file of the 12345 centre as a whole.

@@ -14,9 +14,9 @@ import (
 	"gongdi/internal/vault"
 	"gongdi/model"
 	"gongdi/model/quantity"
-	"gongdi/service/county"
 	"gongdi/service/document"
 	"gongdi/service/registry"
+	"gongdi/service/support/county"
 )
 
 const (

@@ -13,8 +13,8 @@ import (
 	"gongdi/model/quantity"
 	"gongdi/model/rule/complaint"
 	"gongdi/model/rule/term"
-	"gongdi/service/calendar"
-	"gongdi/service/messages"
+	"gongdi/service/support/calendar"
+	"gongdi/service/support/messages"
 )
 
 // mergeCase joins a case to another one, which goes on for both.

@@ -13,7 +13,7 @@ import (
 	"gongdi/internal/fault"
 	"gongdi/model"
 	"gongdi/model/rule/complaint"
-	"gongdi/service/messages"
+	"gongdi/service/support/messages"
 )
 
 // A merged case remains its reporter's: it stores their messages and their rating. The office works on its host,

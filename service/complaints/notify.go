@@ -9,7 +9,7 @@ import (
 
 	"gongdi/model"
 	"gongdi/model/rule/complaint"
-	"gongdi/service/messages"
+	"gongdi/service/support/messages"
 )
 
 // StatusWords are the states in the office's words.

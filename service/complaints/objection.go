@@ -12,9 +12,9 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/rule/complaint"
-	"gongdi/service/identity"
 	"gongdi/service/outside"
 	"gongdi/service/registry"
+	"gongdi/service/support/identity"
 )
 
 var errObjectedBefore = fault.New(fault.Conflict, "objected_before", "您已经提过意见，可以在“我反映的”里看答复、补充")

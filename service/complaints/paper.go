@@ -11,8 +11,8 @@ import (
 	"gongdi/internal/fault"
 	"gongdi/model"
 	"gongdi/model/rule/complaint"
-	"gongdi/service/county"
-	"gongdi/service/messages"
+	"gongdi/service/support/county"
+	"gongdi/service/support/messages"
 )
 
 var (

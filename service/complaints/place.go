@@ -10,9 +10,9 @@ import (
 
 	"gongdi/internal/fault"
 	"gongdi/model"
-	"gongdi/service/access"
-	"gongdi/service/county"
-	"gongdi/service/messages"
+	"gongdi/service/support/access"
+	"gongdi/service/support/county"
+	"gongdi/service/support/messages"
 )
 
 const estateByID = "SELECT * FROM estates WHERE id = ?"

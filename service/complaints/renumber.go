@@ -3,8 +3,8 @@ package complaints
 import (
 	"fmt"
 
-	"gongdi/service/endings"
 	"gongdi/service/registry/places"
+	"gongdi/service/support/endings"
 )
 
 // FollowBuildingLabel keeps the cases of a renumbered building with it. What residents wrote stays.

@@ -13,7 +13,7 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/rule/roster"
-	"gongdi/service/audit"
+	"gongdi/service/support/audit"
 )
 
 // unsealCase reads what is sealed, masked for the reader.

@@ -11,8 +11,8 @@ import (
 
 	"gongdi/internal/store"
 	"gongdi/model"
-	"gongdi/service/access"
-	"gongdi/service/audit"
+	"gongdi/service/support/access"
+	"gongdi/service/support/audit"
 )
 
 const (

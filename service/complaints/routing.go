@@ -14,8 +14,8 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/complaint"
-	"gongdi/service/county"
-	"gongdi/service/messages"
+	"gongdi/service/support/county"
+	"gongdi/service/support/messages"
 )
 
 // builder handles what is under warranty: the agent for construction (代建).

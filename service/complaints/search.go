@@ -12,8 +12,8 @@ import (
 
 	"gongdi/internal/vault"
 	"gongdi/model"
-	"gongdi/service/access"
 	"gongdi/service/registry/address"
+	"gongdi/service/support/access"
 )
 
 const casesByKey = "SELECT id FROM complaints WHERE number = ? UNION SELECT id FROM complaints WHERE ticket IN ?"

@@ -16,10 +16,10 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/roster"
-	"gongdi/service/audit"
-	"gongdi/service/county"
-	"gongdi/service/figurelog"
-	"gongdi/service/messages"
+	"gongdi/service/support/audit"
+	"gongdi/service/support/county"
+	"gongdi/service/support/figurelog"
+	"gongdi/service/support/messages"
 )
 
 const (

@@ -18,10 +18,10 @@ import (
 	"gongdi/model/quantity"
 	"gongdi/model/rule/complaint"
 	"gongdi/model/rule/term"
-	"gongdi/service/calendar"
-	"gongdi/service/county"
-	"gongdi/service/figurelog"
-	"gongdi/service/messages"
+	"gongdi/service/support/calendar"
+	"gongdi/service/support/county"
+	"gongdi/service/support/figurelog"
+	"gongdi/service/support/messages"
 )
 
 // ErrStep refuses a step that the state does not allow; it carries the state,

@@ -7,8 +7,8 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/model"
-	"gongdi/service/county"
-	"gongdi/service/identity"
+	"gongdi/service/support/county"
+	"gongdi/service/support/identity"
 )
 
 // listNumbersToCall returns the emergency numbers of a danger. Without one, a case with unchecked reports has those

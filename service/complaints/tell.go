@@ -9,7 +9,7 @@ import (
 
 	"gongdi/model"
 	"gongdi/model/rule/complaint"
-	"gongdi/service/messages"
+	"gongdi/service/support/messages"
 )
 
 // isUntold is the condition that somebody has to ring the reporter of a case c: she left a number, and neither a

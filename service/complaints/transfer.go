@@ -7,7 +7,7 @@ import (
 	"gongdi/internal/fault"
 	"gongdi/model"
 	"gongdi/model/rule/complaint"
-	"gongdi/service/messages"
+	"gongdi/service/support/messages"
 )
 
 var errHasMerged = fault.New(fault.Conflict, ErrStep.Code, "有其他诉求并入了这一件，请先撤销并案，再逐件转交")

@@ -11,7 +11,7 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/complaint"
-	"gongdi/service/calendar"
+	"gongdi/service/support/calendar"
 )
 
 // UnmergeCase takes a merge back. The case goes on where it stood, by its own deadline. The other case loses

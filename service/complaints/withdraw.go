@@ -7,7 +7,7 @@ import (
 	"gongdi/internal/fault"
 	"gongdi/model"
 	"gongdi/model/rule/complaint"
-	"gongdi/service/messages"
+	"gongdi/service/support/messages"
 )
 
 var errErased = fault.New(fault.Conflict, ErrStep.Code, "这件诉求已过保存期限，内容已删除，不能恢复办理")

@@ -9,8 +9,8 @@ import (
 	"strings"
 
 	"gongdi/model/rule/roster"
-	"gongdi/service/county"
 	"gongdi/service/document"
+	"gongdi/service/support/county"
 )
 
 // DoorText is what a whole stairwell is told of a thing: nothing personal. Whoever

@@ -6,8 +6,8 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/model"
-	"gongdi/service/identity"
-	"gongdi/service/messages"
+	"gongdi/service/support/identity"
+	"gongdi/service/support/messages"
 )
 
 const unneededNote = "投票取消了，这一项不算数，不用再核实"

@@ -11,10 +11,10 @@ import (
 	"gongdi/internal/fault"
 	"gongdi/internal/files"
 	"gongdi/model"
-	"gongdi/service/endings"
-	"gongdi/service/identity"
-	"gongdi/service/messages"
 	"gongdi/service/registry"
+	"gongdi/service/support/endings"
+	"gongdi/service/support/identity"
+	"gongdi/service/support/messages"
 )
 
 // KindDecided is the ending that decides a doubt; its cause is the outcome.

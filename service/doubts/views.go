@@ -16,7 +16,7 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/roster"
-	"gongdi/service/endings"
+	"gongdi/service/support/endings"
 	"gongdi/service/voting/motion"
 )
 

@@ -2,8 +2,8 @@ package events
 
 import (
 	"gongdi/model"
-	"gongdi/service/endings"
-	"gongdi/service/identity"
+	"gongdi/service/support/endings"
+	"gongdi/service/support/identity"
 	"gongdi/service/voting/doors"
 )
 

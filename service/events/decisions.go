@@ -5,11 +5,11 @@ import (
 
 	"gongdi/model"
 	"gongdi/service/committees"
-	"gongdi/service/endings"
 	"gongdi/service/funds"
 	"gongdi/service/lifts"
 	"gongdi/service/projects"
 	"gongdi/service/schemes"
+	"gongdi/service/support/endings"
 	"gongdi/service/voting"
 )
 

@@ -6,15 +6,15 @@ import (
 	"slices"
 
 	"gongdi/service/doubts"
-	"gongdi/service/endings"
 	"gongdi/service/funds"
 	"gongdi/service/funds/collection"
-	"gongdi/service/identity"
 	"gongdi/service/lifts"
 	"gongdi/service/outside"
 	"gongdi/service/projects"
 	"gongdi/service/registry"
 	"gongdi/service/registry/binding"
+	"gongdi/service/support/endings"
+	"gongdi/service/support/identity"
 	"gongdi/service/voting"
 	"gongdi/service/waiting"
 )

@@ -2,9 +2,9 @@ package events
 
 import (
 	"gongdi/model"
-	"gongdi/service/endings"
 	"gongdi/service/lifts"
 	"gongdi/service/registry/binding"
+	"gongdi/service/support/endings"
 	"gongdi/service/voting"
 )
 

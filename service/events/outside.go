@@ -2,10 +2,10 @@ package events
 
 import (
 	"gongdi/model"
-	"gongdi/service/endings"
 	"gongdi/service/lifts"
 	"gongdi/service/notices"
 	"gongdi/service/outside"
+	"gongdi/service/support/endings"
 )
 
 func (s *Services) outsideEvents() []endings.Event {

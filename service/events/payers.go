@@ -2,8 +2,8 @@ package events
 
 import (
 	"gongdi/model"
-	"gongdi/service/endings"
 	"gongdi/service/funds"
+	"gongdi/service/support/endings"
 )
 
 // payerEvents are corrected by recording another one.

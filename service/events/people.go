@@ -4,12 +4,12 @@ import (
 	"maps"
 
 	"gongdi/model"
-	"gongdi/service/endings"
 	"gongdi/service/funds"
 	"gongdi/service/funds/collection"
 	"gongdi/service/lifts"
 	"gongdi/service/registry"
 	"gongdi/service/registry/binding"
+	"gongdi/service/support/endings"
 	"gongdi/service/voting"
 	"gongdi/service/voting/doors"
 )

@@ -7,12 +7,12 @@ import (
 	"gongdi/internal/fault"
 	"gongdi/model"
 	"gongdi/service/complaints"
-	"gongdi/service/endings"
 	"gongdi/service/funds"
 	"gongdi/service/funds/collection"
 	"gongdi/service/lifts"
 	"gongdi/service/registry/places"
 	"gongdi/service/reporting"
+	"gongdi/service/support/endings"
 	"gongdi/service/voting/roll"
 )
 

@@ -2,8 +2,8 @@ package events
 
 import (
 	"gongdi/model"
-	"gongdi/service/endings"
 	"gongdi/service/projects"
+	"gongdi/service/support/endings"
 )
 
 func (s *Services) projectEvents() []endings.Event {

@@ -12,9 +12,9 @@ import (
 	"gongdi/internal/fault"
 	"gongdi/internal/store"
 	"gongdi/model"
-	"gongdi/service/endings"
 	"gongdi/service/lifts"
 	"gongdi/service/registry"
+	"gongdi/service/support/endings"
 	"gongdi/service/voting"
 	"gongdi/service/voting/motion"
 )

@@ -6,7 +6,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/model"
-	"gongdi/service/messages"
+	"gongdi/service/support/messages"
 )
 
 var bookingNews = map[model.VoucherKind]string{

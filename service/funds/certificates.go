@@ -14,8 +14,8 @@ import (
 	"gongdi/model/quantity"
 	"gongdi/model/rule/way"
 	"gongdi/service/document"
-	"gongdi/service/identity"
 	"gongdi/service/registry"
+	"gongdi/service/support/identity"
 )
 
 // ErrNothingToCertify says that there is neither a pledge that stands nor money.

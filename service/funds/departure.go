@@ -4,8 +4,8 @@ import (
 	"slices"
 
 	"gongdi/model"
-	"gongdi/service/endings"
 	"gongdi/service/registry"
+	"gongdi/service/support/endings"
 )
 
 // KeepPledges names the pledges that stay with a departure's homes.

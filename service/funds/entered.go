@@ -7,8 +7,8 @@ import (
 
 	"gongdi/model"
 	"gongdi/model/quantity"
-	"gongdi/service/messages"
 	"gongdi/service/registry"
+	"gongdi/service/support/messages"
 )
 
 // DescribeEntry is the message about a promise of money that staff entered for a home.

@@ -1,8 +1,8 @@
 package funds
 
 import (
-	"gongdi/service/figurelog"
 	"gongdi/service/registry"
+	"gongdi/service/support/figurelog"
 )
 
 const purposeSubject = "CONCAT(purpose_type, ':', purpose_id)"

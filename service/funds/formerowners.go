@@ -9,8 +9,8 @@ import (
 
 	"gongdi/internal/store"
 	"gongdi/model"
-	"gongdi/service/endings"
 	"gongdi/service/registry"
+	"gongdi/service/support/endings"
 )
 
 // An unsigned pledge of a lift share is its author's intention. It lapses when she sells the home or dies.

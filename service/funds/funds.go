@@ -16,12 +16,12 @@ import (
 	"gongdi/internal/store"
 	"gongdi/internal/vault"
 	"gongdi/model"
-	"gongdi/service/audit"
-	"gongdi/service/figurelog"
 	"gongdi/service/lifts"
-	"gongdi/service/messages"
 	"gongdi/service/registry"
-	"gongdi/service/safety"
+	"gongdi/service/support/audit"
+	"gongdi/service/support/figurelog"
+	"gongdi/service/support/messages"
+	"gongdi/service/support/safety"
 )
 
 // Service holds what the ledger depends on.

@@ -9,7 +9,7 @@ import (
 
 	"gongdi/model"
 	"gongdi/model/quantity"
-	"gongdi/service/access"
+	"gongdi/service/support/access"
 )
 
 // LedgerEntry is a voucher as the ledger lists it (收支台账).

@@ -11,10 +11,10 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
-	"gongdi/service/access"
 	"gongdi/service/funds/dues"
-	"gongdi/service/messages"
-	"gongdi/service/safety"
+	"gongdi/service/support/access"
+	"gongdi/service/support/messages"
+	"gongdi/service/support/safety"
 )
 
 // isOffer is model.Pledge.IsOffer for the row p. The + keeps SQLite from reading all pledges to estates.

@@ -14,8 +14,8 @@ import (
 	"gongdi/internal/vault"
 	"gongdi/model"
 	"gongdi/model/quantity"
-	"gongdi/service/audit"
 	"gongdi/service/lifts"
+	"gongdi/service/support/audit"
 )
 
 func serviceOn(t testing.TB, db *store.DB) *Service {

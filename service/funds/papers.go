@@ -12,11 +12,11 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
-	"gongdi/service/access"
-	"gongdi/service/audit"
 	"gongdi/service/document"
 	"gongdi/service/funds/dues"
-	"gongdi/service/identity"
+	"gongdi/service/support/access"
+	"gongdi/service/support/audit"
+	"gongdi/service/support/identity"
 )
 
 // ErrPaperTooLong asks to narrow what is to be written to one file.

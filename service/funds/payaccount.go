@@ -11,9 +11,9 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
-	"gongdi/service/access"
 	"gongdi/service/funds/dues"
-	"gongdi/service/identity"
+	"gongdi/service/support/access"
+	"gongdi/service/support/identity"
 )
 
 const (

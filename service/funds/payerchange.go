@@ -8,8 +8,8 @@ import (
 
 	"gongdi/internal/fault"
 	"gongdi/model"
-	"gongdi/service/endings"
-	"gongdi/service/messages"
+	"gongdi/service/support/endings"
+	"gongdi/service/support/messages"
 )
 
 // The kinds of ending that name another payer. Their input is a list of people's ids.

@@ -12,8 +12,8 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
-	"gongdi/service/identity"
 	"gongdi/service/registry"
+	"gongdi/service/support/identity"
 	"gongdi/service/voting"
 	"gongdi/service/voting/motion"
 )

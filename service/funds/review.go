@@ -9,7 +9,7 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/lifts"
-	"gongdi/service/messages"
+	"gongdi/service/support/messages"
 )
 
 const (

@@ -10,7 +10,7 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
-	"gongdi/service/endings"
+	"gongdi/service/support/endings"
 )
 
 // ErrNothingToPay refuses 我交了 for a pledge that asks the resident for no money.

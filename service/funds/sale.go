@@ -7,9 +7,9 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/model"
-	"gongdi/service/endings"
-	"gongdi/service/messages"
 	"gongdi/service/registry"
+	"gongdi/service/support/endings"
+	"gongdi/service/support/messages"
 )
 
 const insertSellerAccounts = `INSERT INTO seller_accounts (property_id, owner_id, resident_id)

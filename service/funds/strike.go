@@ -8,8 +8,8 @@ import (
 
 	"gongdi/internal/store"
 	"gongdi/model"
-	"gongdi/service/endings"
 	"gongdi/service/funds/dues"
+	"gongdi/service/support/endings"
 )
 
 // StrikePledge withdraws a pledge that was not its home's. What was paid on it stays booked.

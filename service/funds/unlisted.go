@@ -9,8 +9,8 @@ import (
 
 	"gongdi/model"
 	"gongdi/model/quantity"
-	"gongdi/service/endings"
 	"gongdi/service/registry"
+	"gongdi/service/support/endings"
 )
 
 // A clerk can pass an owner whom the list lacks. The listed owners may then have sold long ago, so the list alone does

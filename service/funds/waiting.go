@@ -9,8 +9,8 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
-	"gongdi/service/access"
-	"gongdi/service/identity"
+	"gongdi/service/support/access"
+	"gongdi/service/support/identity"
 )
 
 // WaitingVoucher is a voucher with all that its second reader compares with the paper.

@@ -5,8 +5,8 @@ import (
 
 	"gongdi/internal/files"
 	"gongdi/model"
-	"gongdi/service/endings"
 	"gongdi/service/registry"
+	"gongdi/service/support/endings"
 )
 
 // RevokeExports discards the former community's exports, any of which may hold the estate.

@@ -20,8 +20,8 @@ import (
 	"gongdi/internal/store/dbtest"
 	"gongdi/internal/vault"
 	"gongdi/model"
-	"gongdi/service/audit"
 	"gongdi/service/jobs"
+	"gongdi/service/support/audit"
 )
 
 // office is one replica with a clock that can be turned on.

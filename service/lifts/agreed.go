@@ -11,8 +11,8 @@ import (
 	"gongdi/internal/fault"
 	"gongdi/internal/store"
 	"gongdi/model"
-	"gongdi/service/figurelog"
 	"gongdi/service/outside"
+	"gongdi/service/support/figurelog"
 	"gongdi/service/voting"
 	"gongdi/service/voting/motion"
 )

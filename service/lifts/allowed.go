@@ -7,7 +7,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/model"
-	"gongdi/service/identity"
+	"gongdi/service/support/identity"
 	"gongdi/service/voting"
 )
 

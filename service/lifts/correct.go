@@ -9,8 +9,8 @@ import (
 
 	"gongdi/internal/store"
 	"gongdi/model"
-	"gongdi/service/corrections"
 	"gongdi/service/registry"
+	"gongdi/service/support/corrections"
 )
 
 const hearingHomes = `SELECT p.id AS value, p.label FROM properties p WHERE p.estate_id = ?

@@ -6,8 +6,8 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/model"
-	"gongdi/service/endings"
-	"gongdi/service/figurelog"
+	"gongdi/service/support/endings"
+	"gongdi/service/support/figurelog"
 )
 
 type votedPlan struct{ ID, EstateID, BuildingID, UnitID, UnitLabel, Title string }

@@ -5,10 +5,10 @@ import (
 	"slices"
 
 	"gongdi/model"
-	"gongdi/service/endings"
-	"gongdi/service/figurelog"
-	"gongdi/service/messages"
 	"gongdi/service/registry"
+	"gongdi/service/support/endings"
+	"gongdi/service/support/figurelog"
+	"gongdi/service/support/messages"
 )
 
 const (

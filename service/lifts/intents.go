@@ -13,9 +13,9 @@ import (
 	"gongdi/internal/fault"
 	"gongdi/internal/store"
 	"gongdi/model"
-	"gongdi/service/access"
-	"gongdi/service/messages"
 	"gongdi/service/registry"
+	"gongdi/service/support/access"
+	"gongdi/service/support/messages"
 )
 
 // ErrOwnerHasSpoken says that a tenant's or relative's word does not replace

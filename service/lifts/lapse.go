@@ -7,8 +7,8 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/model"
-	"gongdi/service/endings"
-	"gongdi/service/figurelog"
+	"gongdi/service/support/endings"
+	"gongdi/service/support/figurelog"
 	"gongdi/service/voting"
 	"gongdi/service/voting/motion"
 )

@@ -14,11 +14,11 @@ import (
 	"gongdi/internal/vault"
 	"gongdi/model"
 	"gongdi/model/quantity"
-	"gongdi/service/audit"
-	"gongdi/service/corrections"
-	"gongdi/service/endings"
 	"gongdi/service/evidence"
 	"gongdi/service/registry"
+	"gongdi/service/support/audit"
+	"gongdi/service/support/corrections"
+	"gongdi/service/support/endings"
 	"gongdi/service/voting"
 )
 

@@ -6,8 +6,8 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/model"
-	"gongdi/service/messages"
 	"gongdi/service/registry"
+	"gongdi/service/support/messages"
 )
 
 // notifyOfPaper tells a home's owners of a declaration that staff entered, without waiting for its second check.

@@ -12,9 +12,9 @@ import (
 	"gongdi/model/quantity"
 	"gongdi/model/rule/vote"
 	"gongdi/model/rule/way"
-	"gongdi/service/endings"
-	"gongdi/service/figurelog"
 	"gongdi/service/outside"
+	"gongdi/service/support/endings"
+	"gongdi/service/support/figurelog"
 	"gongdi/service/voting"
 )
 

@@ -9,8 +9,8 @@ import (
 	"gongdi/internal/fault"
 	"gongdi/model"
 	"gongdi/model/rule/share"
-	"gongdi/service/endings"
 	"gongdi/service/registry"
+	"gongdi/service/support/endings"
 )
 
 // ErrAgreementStands refuses to take a home out of a stairwell whose lift it has signed for.

@@ -11,8 +11,8 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/rule/share"
-	"gongdi/service/audit"
-	"gongdi/service/county"
+	"gongdi/service/support/audit"
+	"gongdi/service/support/county"
 )
 
 // defaultPresets are tables that other places have published or use. They are where a

@@ -13,7 +13,7 @@ import (
 	"gongdi/model/quantity"
 	"gongdi/model/rule/share"
 	"gongdi/service/document"
-	"gongdi/service/identity"
+	"gongdi/service/support/identity"
 )
 
 // PrintAgreement writes the cost agreement on a version (费用分摊协议), A4, to be

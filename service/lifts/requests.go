@@ -8,8 +8,8 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/model"
-	"gongdi/service/messages"
 	"gongdi/service/registry"
+	"gongdi/service/support/messages"
 	"gongdi/service/voting"
 )
 

@@ -18,7 +18,7 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/share"
-	"gongdi/service/figurelog"
+	"gongdi/service/support/figurelog"
 	"gongdi/service/voting"
 )
 

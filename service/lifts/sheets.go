@@ -15,8 +15,8 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
-	"gongdi/service/identity"
-	"gongdi/service/messages"
+	"gongdi/service/support/identity"
+	"gongdi/service/support/messages"
 )
 
 // ErrPaperWaiting refuses to enter a home again before its earlier paper is checked or sent back.

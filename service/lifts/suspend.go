@@ -3,8 +3,8 @@ package lifts
 import (
 	"gongdi/internal/fault"
 	"gongdi/model"
-	"gongdi/service/endings"
-	"gongdi/service/figurelog"
+	"gongdi/service/support/endings"
+	"gongdi/service/support/figurelog"
 	"gongdi/service/voting"
 )
 

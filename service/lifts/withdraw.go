@@ -11,8 +11,8 @@ import (
 	"gongdi/internal/fault"
 	"gongdi/internal/store"
 	"gongdi/model"
-	"gongdi/service/figurelog"
-	"gongdi/service/identity"
+	"gongdi/service/support/figurelog"
+	"gongdi/service/support/identity"
 )
 
 // ErrSecondPersonNeeded says that a withdrawal was stored and has not taken effect.

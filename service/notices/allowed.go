@@ -8,8 +8,8 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/model"
-	"gongdi/service/identity"
 	"gongdi/service/registry"
+	"gongdi/service/support/identity"
 )
 
 // Allowed names what the caller may do with a notice now, by the names of the

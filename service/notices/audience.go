@@ -5,8 +5,8 @@ import (
 	"fmt"
 
 	"gongdi/model"
-	"gongdi/service/identity"
 	"gongdi/service/registry"
+	"gongdi/service/support/identity"
 )
 
 // Audience is whom a notice would reach, and how it would be signed.

@@ -12,8 +12,8 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
-	"gongdi/service/corrections"
 	"gongdi/service/registry"
+	"gongdi/service/support/corrections"
 )
 
 const reprintNote = "公示情况说明已经打印的，请重新打印。"

@@ -10,9 +10,9 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
-	"gongdi/service/corrections"
-	"gongdi/service/messages"
 	"gongdi/service/registry"
+	"gongdi/service/support/corrections"
+	"gongdi/service/support/messages"
 )
 
 const answerNote = "用手机提出的居民可在“消息”里看到答复更正过，其他人请另行告知。" + reprintNote

@@ -4,8 +4,8 @@ import (
 	"fmt"
 
 	"gongdi/model/quantity"
-	"gongdi/service/endings"
 	"gongdi/service/registry"
+	"gongdi/service/support/endings"
 )
 
 const toEstate = "audience_id IN " + registry.PlacesOfEstate

@@ -8,7 +8,7 @@ import (
 
 	"gongdi/internal/store"
 	"gongdi/model"
-	"gongdi/service/identity"
+	"gongdi/service/support/identity"
 )
 
 // findIssuer returns a notice's stored issuer. Until one is stored, it returns the office of the author, or that

@@ -11,8 +11,8 @@ import (
 	"gongdi/internal/fault"
 	"gongdi/model"
 	"gongdi/service/document"
-	"gongdi/service/messages"
 	"gongdi/service/registry"
+	"gongdi/service/support/messages"
 )
 
 // LiftPublicity is the publicity of a lift plan as one resident sees it.

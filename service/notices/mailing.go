@@ -7,8 +7,8 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/model"
-	"gongdi/service/messages"
 	"gongdi/service/registry"
+	"gongdi/service/support/messages"
 )
 
 const lastBroadcastSent = `SELECT * FROM broadcasts WHERE notice_id = ? AND done_at IS NOT NULL

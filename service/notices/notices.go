@@ -12,9 +12,9 @@ import (
 	"gongdi/internal/store"
 	"gongdi/internal/vault"
 	"gongdi/model"
-	"gongdi/service/audit"
 	"gongdi/service/registry"
-	"gongdi/service/safety"
+	"gongdi/service/support/audit"
+	"gongdi/service/support/safety"
 )
 
 // Service keeps notices.

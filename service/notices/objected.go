@@ -12,7 +12,7 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
-	"gongdi/service/access"
+	"gongdi/service/support/access"
 )
 
 // Objected is an objection with its dated steps, readable.

@@ -11,7 +11,7 @@ import (
 	"gongdi/internal/store"
 	"gongdi/internal/vault"
 	"gongdi/model"
-	"gongdi/service/messages"
+	"gongdi/service/support/messages"
 )
 
 // ErrObjectionStep says that an objection does not go from where it stands to

@@ -14,10 +14,10 @@ import (
 	"gongdi/internal/vault"
 	"gongdi/model"
 	"gongdi/model/quantity"
-	"gongdi/service/audit"
-	"gongdi/service/calendar"
 	"gongdi/service/notices"
-	"gongdi/service/safety"
+	"gongdi/service/support/audit"
+	"gongdi/service/support/calendar"
+	"gongdi/service/support/safety"
 )
 
 const community = "520523001001"

@@ -8,9 +8,9 @@ import (
 	"gongdi/model/rule/roster"
 	"gongdi/service/document"
 	"gongdi/service/doorcode"
-	"gongdi/service/identity"
-	"gongdi/service/messages"
 	"gongdi/service/registry"
+	"gongdi/service/support/identity"
+	"gongdi/service/support/messages"
 )
 
 // DoorText is what a stairwell is told of a notice. It refuses with

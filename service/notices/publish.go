@@ -11,7 +11,7 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
-	"gongdi/service/calendar"
+	"gongdi/service/support/calendar"
 )
 
 // Publish shows a draft to its audience, at once or from an instant on, and

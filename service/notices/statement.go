@@ -7,8 +7,8 @@ import (
 	"gongdi/internal/fault"
 	"gongdi/model"
 	"gongdi/service/document"
-	"gongdi/service/identity"
-	"gongdi/service/safety"
+	"gongdi/service/support/identity"
+	"gongdi/service/support/safety"
 )
 
 // ErrRunning says that a publicity period is not over.

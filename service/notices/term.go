@@ -15,10 +15,10 @@ import (
 	"gongdi/model/quantity"
 	"gongdi/model/rule/term"
 	"gongdi/model/rule/way"
-	"gongdi/service/audit"
-	"gongdi/service/county"
-	"gongdi/service/endings"
 	"gongdi/service/outside"
+	"gongdi/service/support/audit"
+	"gongdi/service/support/county"
+	"gongdi/service/support/endings"
 )
 
 // Term is the least length of a publicity period, with its source.

@@ -10,7 +10,7 @@ import (
 	"gongdi/internal/store"
 	"gongdi/internal/vault"
 	"gongdi/model"
-	"gongdi/service/safety"
+	"gongdi/service/support/safety"
 )
 
 // uncheckedText is what somebody wrote before there were checks of content.

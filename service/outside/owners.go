@@ -11,9 +11,9 @@ import (
 	"gongdi/internal/fault"
 	"gongdi/model"
 	"gongdi/model/rule/way"
-	"gongdi/service/endings"
-	"gongdi/service/messages"
 	"gongdi/service/registry"
+	"gongdi/service/support/endings"
+	"gongdi/service/support/messages"
 )
 
 // What is refused of an objection.

@@ -11,10 +11,10 @@ import (
 	"gongdi/internal/store"
 	"gongdi/internal/vault"
 	"gongdi/model"
-	"gongdi/service/access"
-	"gongdi/service/audit"
-	"gongdi/service/messages"
 	"gongdi/service/registry"
+	"gongdi/service/support/access"
+	"gongdi/service/support/audit"
+	"gongdi/service/support/messages"
 )
 
 const requestAnswer vault.Field = "data_request.answer"

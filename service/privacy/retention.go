@@ -5,17 +5,17 @@ import (
 
 	"gongdi/internal/files"
 	"gongdi/internal/store"
-	"gongdi/service/access"
 	"gongdi/service/complaints"
-	"gongdi/service/corrections"
 	"gongdi/service/funds"
-	"gongdi/service/identity"
 	"gongdi/service/lifts"
-	"gongdi/service/messages"
 	"gongdi/service/notices"
 	"gongdi/service/projects"
 	"gongdi/service/registry"
-	"gongdi/service/safety"
+	"gongdi/service/support/access"
+	"gongdi/service/support/corrections"
+	"gongdi/service/support/identity"
+	"gongdi/service/support/messages"
+	"gongdi/service/support/safety"
 	"gongdi/service/surveys"
 	"gongdi/service/voting/authority"
 	"gongdi/service/voting/doors"
@@ -24,7 +24,7 @@ import (
 )
 
 // Every table that holds a resident's id is in one of records, shortLived and expired.
-// The privacy notice (service/identity/privacy.md) tells residents the same.
+// The privacy notice (service/support/identity/privacy.md) tells residents the same.
 
 // records are never erased automatically: ballots, signatures, objections and money.
 var records = []string{

@@ -14,10 +14,10 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/project"
-	"gongdi/service/county"
 	"gongdi/service/document"
-	"gongdi/service/identity"
-	"gongdi/service/messages"
+	"gongdi/service/support/county"
+	"gongdi/service/support/identity"
+	"gongdi/service/support/messages"
 )
 
 // What is refused of an acceptance.

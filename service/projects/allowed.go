@@ -9,7 +9,7 @@ import (
 
 	"gongdi/model"
 	"gongdi/model/rule/project"
-	"gongdi/service/identity"
+	"gongdi/service/support/identity"
 )
 
 // Allowed names what the caller may do with a project now, given its stages:

@@ -7,8 +7,8 @@ import (
 
 	"gongdi/internal/store"
 	"gongdi/model"
-	"gongdi/service/corrections"
-	"gongdi/service/messages"
+	"gongdi/service/support/corrections"
+	"gongdi/service/support/messages"
 )
 
 // ProblemRecord opens a problem for correction; one that was closed by mistake can be reopened.

@@ -9,8 +9,8 @@ import (
 	"gongdi/model"
 	"gongdi/model/rule/project"
 	"gongdi/service/committees"
-	"gongdi/service/corrections"
 	"gongdi/service/registry"
+	"gongdi/service/support/corrections"
 )
 
 // EstateRecord opens the papers of an estate's findings, management and residents' bodies.

@@ -9,9 +9,9 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/project"
-	"gongdi/service/corrections"
-	"gongdi/service/figurelog"
 	"gongdi/service/registry"
+	"gongdi/service/support/corrections"
+	"gongdi/service/support/figurelog"
 )
 
 // ProjectRecord opens a project's last completed step, which can be reopened.

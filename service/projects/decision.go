@@ -7,7 +7,7 @@ import (
 
 	"gongdi/model"
 	"gongdi/model/rule/project"
-	"gongdi/service/endings"
+	"gongdi/service/support/endings"
 )
 
 const projectsPastStep = `SELECT p.id, p.name FROM projects p JOIN project_steps s ON s.project_id = p.id

@@ -11,8 +11,8 @@ import (
 	"gongdi/internal/fault"
 	"gongdi/internal/store"
 	"gongdi/model"
-	"gongdi/service/county"
-	"gongdi/service/messages"
+	"gongdi/service/support/county"
+	"gongdi/service/support/messages"
 )
 
 var errNotNamed = fault.New(fault.Forbidden, fault.ErrForbidden.Code, "街道尚未把本单位指定为这个项目的参与部门，不能登记材料和验收")

@@ -15,11 +15,11 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/rule/project"
-	"gongdi/service/audit"
 	"gongdi/service/complaints"
-	"gongdi/service/corrections"
-	"gongdi/service/county"
-	"gongdi/service/figurelog"
+	"gongdi/service/support/audit"
+	"gongdi/service/support/corrections"
+	"gongdi/service/support/county"
+	"gongdi/service/support/figurelog"
 )
 
 // Candidate is an estate with what the policy says of it.

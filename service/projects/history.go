@@ -9,7 +9,7 @@ import (
 
 	"gongdi/model"
 	"gongdi/model/rule/project"
-	"gongdi/service/corrections"
+	"gongdi/service/support/corrections"
 )
 
 // ManagementWords name the modes of management.

@@ -17,9 +17,9 @@ import (
 	"gongdi/model/quantity"
 	"gongdi/model/rule/project"
 	"gongdi/model/rule/roster"
-	"gongdi/service/county"
-	"gongdi/service/figurelog"
 	"gongdi/service/registry"
+	"gongdi/service/support/county"
+	"gongdi/service/support/figurelog"
 )
 
 // What is refused of the ledger's entries.

@@ -18,10 +18,10 @@ import (
 	"gongdi/internal/workbook"
 	"gongdi/model"
 	"gongdi/model/quantity"
-	"gongdi/service/access"
-	"gongdi/service/county"
 	"gongdi/service/registry"
 	"gongdi/service/registry/address"
+	"gongdi/service/support/access"
+	"gongdi/service/support/county"
 )
 
 // What is refused of a ledger in Excel as a whole.

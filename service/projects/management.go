@@ -15,8 +15,8 @@ import (
 	"gongdi/model/quantity"
 	"gongdi/model/rule/roster"
 	"gongdi/service/committees"
-	"gongdi/service/corrections"
 	"gongdi/service/outside"
+	"gongdi/service/support/corrections"
 	"gongdi/service/voting"
 )
 

@@ -12,8 +12,8 @@ import (
 	"gongdi/model/rule/roster"
 	"gongdi/model/rule/vote"
 	"gongdi/model/rule/way"
-	"gongdi/service/endings"
 	"gongdi/service/outside"
+	"gongdi/service/support/endings"
 	"gongdi/service/voting"
 )
 

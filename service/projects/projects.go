@@ -13,9 +13,9 @@ import (
 	"gongdi/internal/store"
 	"gongdi/internal/vault"
 	"gongdi/model"
-	"gongdi/service/audit"
-	"gongdi/service/corrections"
 	"gongdi/service/evidence"
+	"gongdi/service/support/audit"
+	"gongdi/service/support/corrections"
 	"gongdi/service/surveys"
 	"gongdi/service/voting"
 )

@@ -12,7 +12,7 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/project"
-	"gongdi/service/county"
+	"gongdi/service/support/county"
 )
 
 const renewalsOf = `SELECT p.result, s.lacked, s.done_at IS NOT NULL AS is_surveyed, t.done_at AS confirmed_at,

@@ -15,9 +15,9 @@ import (
 	"gongdi/internal/vault"
 	"gongdi/model"
 	"gongdi/model/quantity"
-	"gongdi/service/corrections"
 	"gongdi/service/document"
 	"gongdi/service/registry"
+	"gongdi/service/support/corrections"
 )
 
 // What is refused of the residents' part in an acceptance.

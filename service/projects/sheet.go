@@ -15,9 +15,9 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/roster"
-	"gongdi/service/audit"
 	"gongdi/service/document"
-	"gongdi/service/identity"
+	"gongdi/service/support/audit"
+	"gongdi/service/support/identity"
 )
 
 // ledgerSheet is what was found in a file.

@@ -12,7 +12,7 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/project"
-	"gongdi/service/access"
+	"gongdi/service/support/access"
 )
 
 // Heading is one of the national releases' figures of works (住建月报).

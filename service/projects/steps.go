@@ -13,8 +13,8 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/rule/project"
-	"gongdi/service/figurelog"
 	"gongdi/service/registry"
+	"gongdi/service/support/figurelog"
 )
 
 // What is refused of a step.

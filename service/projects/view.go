@@ -15,10 +15,10 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/project"
-	"gongdi/service/access"
-	"gongdi/service/county"
 	"gongdi/service/funds"
 	"gongdi/service/registry"
+	"gongdi/service/support/access"
+	"gongdi/service/support/county"
 )
 
 // View is a project as the ledger shows it.

@@ -12,7 +12,7 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
-	"gongdi/service/access"
+	"gongdi/service/support/access"
 )
 
 // findAgreed returns the share paid on which a zone's projects agree. Stopped projects count only if all are stopped.

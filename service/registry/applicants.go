@@ -7,7 +7,7 @@ import (
 	"gorm.io/gorm"
 	"gorm.io/gorm/clause"
 
-	"gongdi/service/messages"
+	"gongdi/service/support/messages"
 )
 
 // WallNews is a message for applicants. Anybody can apply for any home, so its text must be public, and the same

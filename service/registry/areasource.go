@@ -10,7 +10,7 @@ import (
 	"gongdi/internal/fault"
 	"gongdi/internal/store"
 	"gongdi/model"
-	"gongdi/service/audit"
+	"gongdi/service/support/audit"
 )
 
 // AreaSourcing says where the areas of some homes of an estate come from (面积来源).

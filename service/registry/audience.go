@@ -11,7 +11,7 @@ import (
 	"gongdi/internal/fault"
 	"gongdi/internal/store"
 	"gongdi/model"
-	"gongdi/service/access"
+	"gongdi/service/support/access"
 )
 
 // Audience is whom something of the office is for: a street, a community, an

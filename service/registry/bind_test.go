@@ -10,8 +10,8 @@ import (
 	"gongdi/internal/fault"
 	"gongdi/internal/store"
 	"gongdi/model"
-	"gongdi/service/identity"
 	"gongdi/service/registry/binding"
+	"gongdi/service/support/identity"
 )
 
 const (

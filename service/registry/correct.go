@@ -12,9 +12,9 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	rule "gongdi/model/rule/roster"
-	"gongdi/service/audit"
-	"gongdi/service/endings"
-	"gongdi/service/figurelog"
+	"gongdi/service/support/audit"
+	"gongdi/service/support/endings"
+	"gongdi/service/support/figurelog"
 )
 
 // ErrPropertyChanged says that somebody else changed the home after it was read.

@@ -11,9 +11,9 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
-	"gongdi/service/audit"
-	"gongdi/service/corrections"
-	"gongdi/service/figurelog"
+	"gongdi/service/support/audit"
+	"gongdi/service/support/corrections"
+	"gongdi/service/support/figurelog"
 )
 
 // Dates are an estate's years that its list does not hold, or has wrong; a nil

@@ -11,8 +11,8 @@ import (
 	"gongdi/internal/fault"
 	"gongdi/model"
 	"gongdi/model/quantity"
-	"gongdi/service/access"
-	"gongdi/service/endings"
+	"gongdi/service/support/access"
+	"gongdi/service/support/endings"
 )
 
 // ErrOwnerDeceased refuses to act as an owner whose death is recorded, or to record it again.

@@ -10,7 +10,7 @@ import (
 
 	"gongdi/internal/fault"
 	"gongdi/model"
-	"gongdi/service/endings"
+	"gongdi/service/support/endings"
 )
 
 // The kinds of ending that concern people.

@@ -10,7 +10,7 @@ import (
 
 	"gongdi/internal/store"
 	"gongdi/model"
-	"gongdi/service/access"
+	"gongdi/service/support/access"
 )
 
 // estatePage is where a page lies in a list that runs estate by estate.

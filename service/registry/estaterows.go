@@ -10,9 +10,9 @@ import (
 
 	"gongdi/internal/store"
 	"gongdi/model"
-	"gongdi/service/access"
-	"gongdi/service/endings"
-	"gongdi/service/figurelog"
+	"gongdi/service/support/access"
+	"gongdi/service/support/endings"
+	"gongdi/service/support/figurelog"
 )
 
 // PlacesOfEstate selects the ids of the estate @estate, its buildings and its stairwells.

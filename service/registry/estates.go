@@ -9,7 +9,7 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
-	"gongdi/service/access"
+	"gongdi/service/support/access"
 )
 
 // EstateName is an estate as a resident looks for it.

@@ -11,8 +11,8 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	rule "gongdi/model/rule/roster"
-	"gongdi/service/access"
-	"gongdi/service/audit"
+	"gongdi/service/support/access"
+	"gongdi/service/support/audit"
 )
 
 // Found is an owner of a home, masked.

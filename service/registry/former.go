@@ -9,7 +9,7 @@ import (
 
 	"gongdi/model"
 	"gongdi/model/quantity"
-	"gongdi/service/endings"
+	"gongdi/service/support/endings"
 )
 
 // FormerOwner is a person who has left a home's list. Votes published before that are still theirs, so their death

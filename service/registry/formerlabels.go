@@ -8,7 +8,7 @@ import (
 
 	"gongdi/internal/store"
 	"gongdi/model"
-	"gongdi/service/access"
+	"gongdi/service/support/access"
 )
 
 // AddFormerLabels records what places were called until an ending.

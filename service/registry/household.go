@@ -14,7 +14,7 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	rule "gongdi/model/rule/roster"
-	"gongdi/service/endings"
+	"gongdi/service/support/endings"
 )
 
 // Household is who has owned a home and who has been bound to it, from its first day in the registry.

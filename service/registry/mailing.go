@@ -8,7 +8,7 @@ import (
 	"gorm.io/gorm/clause"
 
 	"gongdi/model"
-	"gongdi/service/messages"
+	"gongdi/service/support/messages"
 )
 
 const homesWithResidents = "SELECT p.id, COALESCE(b.resident_id, '') AS resident_id " + HomesJoined +

@@ -4,7 +4,7 @@ import (
 	"fmt"
 
 	"gongdi/model"
-	"gongdi/service/endings"
+	"gongdi/service/support/endings"
 )
 
 const importsOfEstate = `SELECT id FROM roster_imports WHERE area_code = @from AND (INSTR(report, @estate) > 0

@@ -1,7 +1,7 @@
 package registry
 
 import (
-	"gongdi/service/messages"
+	"gongdi/service/support/messages"
 )
 
 // What residents are told about bindings.

@@ -11,7 +11,7 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 	rule "gongdi/model/rule/roster"
-	"gongdi/service/endings"
+	"gongdi/service/support/endings"
 )
 
 // SMSWish is whether an owner takes SMS.

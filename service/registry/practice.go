@@ -10,8 +10,8 @@ import (
 
 	"gongdi/internal/store"
 	"gongdi/model"
-	"gongdi/service/access"
-	"gongdi/service/county"
+	"gongdi/service/support/access"
+	"gongdi/service/support/county"
 )
 
 // AddPracticeArea stores a community outside the county and returns its code.

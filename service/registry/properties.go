@@ -11,7 +11,7 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 	rule "gongdi/model/rule/roster"
-	"gongdi/service/access"
+	"gongdi/service/support/access"
 )
 
 // Property is a home with the words for where it is.

@@ -16,10 +16,10 @@ import (
 	"gongdi/internal/store"
 	"gongdi/internal/vault"
 	"gongdi/model"
-	"gongdi/service/audit"
-	"gongdi/service/corrections"
-	"gongdi/service/endings"
-	"gongdi/service/identity"
+	"gongdi/service/support/audit"
+	"gongdi/service/support/corrections"
+	"gongdi/service/support/endings"
+	"gongdi/service/support/identity"
 )
 
 // Service keeps the registry.

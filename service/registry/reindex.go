@@ -14,8 +14,8 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	rule "gongdi/model/rule/roster"
-	"gongdi/service/figurelog"
 	"gongdi/service/registry/roster"
+	"gongdi/service/support/figurelog"
 )
 
 // Only a number that was stored as invalid can be an old one, so no other is decrypted.

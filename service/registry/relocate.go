@@ -13,9 +13,9 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 	rule "gongdi/model/rule/roster"
-	"gongdi/service/county"
-	"gongdi/service/endings"
-	"gongdi/service/messages"
+	"gongdi/service/support/county"
+	"gongdi/service/support/endings"
+	"gongdi/service/support/messages"
 )
 
 // The kinds of ending that change what an estate is called and where it belongs. A move may rename it too.

@@ -11,7 +11,7 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 	rule "gongdi/model/rule/roster"
-	"gongdi/service/audit"
+	"gongdi/service/support/audit"
 )
 
 const reasonLimit = 500

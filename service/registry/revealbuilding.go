@@ -12,7 +12,7 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 	rule "gongdi/model/rule/roster"
-	"gongdi/service/audit"
+	"gongdi/service/support/audit"
 )
 
 // homesRevealedADay is how many different homes one account may see by whole buildings in 24 hours.

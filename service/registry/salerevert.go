@@ -10,7 +10,7 @@ import (
 
 	"gongdi/internal/store"
 	"gongdi/model"
-	"gongdi/service/endings"
+	"gongdi/service/support/endings"
 )
 
 type importRevertInContext struct{}

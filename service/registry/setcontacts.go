@@ -14,8 +14,8 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 	rule "gongdi/model/rule/roster"
-	"gongdi/service/audit"
 	"gongdi/service/registry/roster"
+	"gongdi/service/support/audit"
 )
 
 // OccupancyWords are the kinds of occupancy in the office's words.

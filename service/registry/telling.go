@@ -7,7 +7,7 @@ import (
 
 	"gorm.io/gorm"
 
-	"gongdi/service/messages"
+	"gongdi/service/support/messages"
 )
 
 // SendToOwners puts a notification into the inboxes of a home's bound owners.

@@ -12,7 +12,7 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/title"
-	"gongdi/service/endings"
+	"gongdi/service/support/endings"
 )
 
 // Titles are the histories of homes, by their ids.

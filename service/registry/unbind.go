@@ -12,9 +12,9 @@ import (
 
 	"gongdi/model"
 	rule "gongdi/model/rule/roster"
-	"gongdi/service/endings"
-	"gongdi/service/identity"
-	"gongdi/service/messages"
+	"gongdi/service/support/endings"
+	"gongdi/service/support/identity"
+	"gongdi/service/support/messages"
 )
 
 // labelledBinding is a binding with the label of its home.

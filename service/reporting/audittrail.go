@@ -16,10 +16,10 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
-	"gongdi/service/access"
-	"gongdi/service/audit"
 	"gongdi/service/document"
-	"gongdi/service/identity"
+	"gongdi/service/support/access"
+	"gongdi/service/support/audit"
+	"gongdi/service/support/identity"
 )
 
 // AuditTrail is the audit log as the auditor reads it: each line with the name of its object.

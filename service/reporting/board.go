@@ -12,8 +12,8 @@ import (
 	"gongdi/model/rule/lift"
 	"gongdi/model/rule/project"
 	"gongdi/model/rule/way"
-	"gongdi/service/access"
 	"gongdi/service/projects"
+	"gongdi/service/support/access"
 	"gongdi/service/voting"
 )
 

@@ -9,7 +9,7 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
-	"gongdi/service/access"
+	"gongdi/service/support/access"
 	"gongdi/service/voting/count"
 )
 

@@ -14,7 +14,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/model"
-	"gongdi/service/figurelog"
+	"gongdi/service/support/figurelog"
 )
 
 // figureCache is the table of figures in memory, up to a version.

@@ -8,9 +8,9 @@ import (
 
 	"gongdi/model"
 	"gongdi/model/rule/project"
-	"gongdi/service/figurelog"
 	"gongdi/service/projects"
 	"gongdi/service/registry"
+	"gongdi/service/support/figurelog"
 )
 
 // Candidates lists the estates of the caller's area with what is missing for each: first

@@ -8,7 +8,7 @@ import (
 	"gongdi/internal/fault"
 	"gongdi/model"
 	"gongdi/model/rule/way"
-	"gongdi/service/ticks"
+	"gongdi/service/support/ticks"
 	"gongdi/service/voting"
 )
 

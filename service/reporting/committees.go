@@ -8,9 +8,9 @@ import (
 
 	"gongdi/model"
 	"gongdi/model/quantity"
-	"gongdi/service/access"
 	"gongdi/service/committees"
 	"gongdi/service/projects"
+	"gongdi/service/support/access"
 )
 
 const taskManager = "managers"

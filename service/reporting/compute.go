@@ -16,10 +16,10 @@ import (
 	"gongdi/model/quantity"
 	"gongdi/model/rule/vote"
 	"gongdi/service/complaints"
-	"gongdi/service/figurelog"
 	"gongdi/service/funds"
 	"gongdi/service/projects"
 	"gongdi/service/registry"
+	"gongdi/service/support/figurelog"
 	"gongdi/service/voting"
 	"gongdi/service/voting/count"
 )

@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"gongdi/internal/store"
-	"gongdi/service/access"
+	"gongdi/service/support/access"
 )
 
 var doubtWork = Job{Code: "doubts", Label: "待核实的投票和签字", List: api + "/doubts?status=open"}

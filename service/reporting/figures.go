@@ -15,7 +15,7 @@ import (
 
 	"gongdi/internal/store"
 	"gongdi/model"
-	"gongdi/service/figurelog"
+	"gongdi/service/support/figurelog"
 )
 
 // figures are those of one motion, one estate, the cases of one area, or one purpose of

@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"gongdi/model"
-	"gongdi/service/access"
+	"gongdi/service/support/access"
 )
 
 // FirstDay says how far an office has come from its empty registry to its first vote or survey.

@@ -7,8 +7,8 @@ import (
 	"gorm.io/gorm/clause"
 
 	"gongdi/model"
-	"gongdi/service/access"
 	"gongdi/service/registry"
+	"gongdi/service/support/access"
 )
 
 // searchHomes finds homes by their doors, with or without the estate's name.

@@ -11,9 +11,9 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/lift"
-	"gongdi/service/access"
 	"gongdi/service/funds"
 	"gongdi/service/lifts"
+	"gongdi/service/support/access"
 )
 
 // LiftVariant is a variant with what the votes and signatures of its stairwell say of it. Its way builds on that.

@@ -8,8 +8,8 @@ import (
 	"gongdi/model/quantity"
 	"gongdi/model/rule/lift"
 	"gongdi/model/rule/way"
-	"gongdi/service/access"
 	"gongdi/service/projects"
+	"gongdi/service/support/access"
 )
 
 // NextStep is a step in the work of the day.

@@ -4,8 +4,8 @@ import (
 	"context"
 	"fmt"
 
-	"gongdi/service/access"
 	"gongdi/service/funds"
+	"gongdi/service/support/access"
 )
 
 const offersWaiting = `SELECT e.id AS estate_id, e.name AS estate, COUNT(*) AS count FROM pledges p

@@ -12,8 +12,8 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/vote"
-	"gongdi/service/access"
-	"gongdi/service/county"
+	"gongdi/service/support/access"
+	"gongdi/service/support/county"
 )
 
 // Overview is the first page's figures of an area. They name no person, and

@@ -15,10 +15,10 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/vote"
-	"gongdi/service/access"
 	"gongdi/service/complaints"
 	"gongdi/service/document"
 	"gongdi/service/funds/dues"
+	"gongdi/service/support/access"
 	"gongdi/service/waiting/answercount"
 )
 

@@ -12,9 +12,9 @@ import (
 	"gongdi/internal/fault"
 	"gongdi/internal/store"
 	"gongdi/model"
-	"gongdi/service/audit"
 	"gongdi/service/document"
 	"gongdi/service/registry"
+	"gongdi/service/support/audit"
 )
 
 // ErrNobodyToAsk refuses a sheet for the doors that would be empty.

@@ -12,9 +12,9 @@ import (
 	"gongdi/model"
 	"gongdi/model/rule/opinion"
 	"gongdi/model/rule/way"
-	"gongdi/service/access"
 	"gongdi/service/document"
 	"gongdi/service/projects"
+	"gongdi/service/support/access"
 	"gongdi/service/waiting/answercount"
 )
 

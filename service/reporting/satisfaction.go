@@ -8,7 +8,7 @@ import (
 
 	"gongdi/model"
 	"gongdi/model/rule/opinion"
-	"gongdi/service/access"
+	"gongdi/service/support/access"
 	"gongdi/service/surveys"
 )
 

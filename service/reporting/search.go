@@ -9,10 +9,10 @@ import (
 	"gongdi/internal/fault"
 	"gongdi/internal/store"
 	"gongdi/model"
-	"gongdi/service/access"
 	"gongdi/service/complaints"
 	"gongdi/service/projects"
 	"gongdi/service/registry"
+	"gongdi/service/support/access"
 )
 
 // ErrShort asks for more of a word.

@@ -8,8 +8,8 @@ import (
 
 	"gongdi/model"
 	"gongdi/model/quantity"
-	"gongdi/service/access"
 	"gongdi/service/projects"
+	"gongdi/service/support/access"
 )
 
 // Deadline is something that begins, ends or is due in the next days (近期期限).

@@ -6,7 +6,7 @@ import (
 
 	"gongdi/model"
 	"gongdi/model/quantity"
-	"gongdi/service/access"
+	"gongdi/service/support/access"
 )
 
 // A project that was stopped before it started has left the plan.

@@ -12,7 +12,7 @@ import (
 	"gongdi/service/complaints"
 	"gongdi/service/registry"
 	"gongdi/service/registry/binding"
-	"gongdi/service/safety"
+	"gongdi/service/support/safety"
 	"gongdi/service/voting/doors"
 	"gongdi/service/voting/motion"
 	"gongdi/service/waiting"

@@ -8,9 +8,9 @@ import (
 
 	"gongdi/model"
 	"gongdi/model/quantity"
-	"gongdi/service/access"
 	"gongdi/service/doubts"
 	"gongdi/service/outside"
+	"gongdi/service/support/access"
 	"gongdi/service/voting/motion"
 	"gongdi/service/waiting/answercount"
 )

@@ -4,7 +4,7 @@ import (
 	"context"
 
 	"gongdi/model"
-	"gongdi/service/figurelog"
+	"gongdi/service/support/figurelog"
 )
 
 // ReadFunnels returns, by id, the figures of those of some motions that are published or sealed. It reads the

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"gongdi/model"
-	"gongdi/service/access"
+	"gongdi/service/support/access"
 	"gongdi/service/voting/doors"
 )
 

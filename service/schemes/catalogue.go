@@ -12,8 +12,8 @@ import (
 	"gongdi/internal/fault"
 	"gongdi/internal/store"
 	"gongdi/model"
-	"gongdi/service/audit"
-	"gongdi/service/county"
+	"gongdi/service/support/audit"
+	"gongdi/service/support/county"
 )
 
 // Content is an entry of the catalogue with its class.

@@ -10,8 +10,8 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/scheme"
-	"gongdi/service/county"
 	"gongdi/service/notices"
+	"gongdi/service/support/county"
 )
 
 // Difference is what a later version of a scheme says otherwise.

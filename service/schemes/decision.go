@@ -7,7 +7,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/model"
-	"gongdi/service/endings"
+	"gongdi/service/support/endings"
 	"gongdi/service/voting"
 )
 

@@ -8,9 +8,9 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/scheme"
-	"gongdi/service/county"
 	"gongdi/service/document"
-	"gongdi/service/identity"
+	"gongdi/service/support/county"
+	"gongdi/service/support/identity"
 	"gongdi/service/voting"
 )
 

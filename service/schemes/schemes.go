@@ -13,10 +13,10 @@ import (
 	"gongdi/internal/fault"
 	"gongdi/internal/store"
 	"gongdi/model"
-	"gongdi/service/access"
-	"gongdi/service/audit"
 	"gongdi/service/notices"
 	"gongdi/service/registry"
+	"gongdi/service/support/access"
+	"gongdi/service/support/audit"
 	"gongdi/service/surveys"
 	"gongdi/service/voting"
 )

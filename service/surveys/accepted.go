@@ -11,7 +11,7 @@ import (
 	"gongdi/internal/files"
 	"gongdi/internal/store"
 	"gongdi/model"
-	"gongdi/service/identity"
+	"gongdi/service/support/identity"
 )
 
 // ErrOwnAcceptance refuses to let a clerk take back an answer that she has accepted.

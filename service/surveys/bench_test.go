@@ -16,8 +16,8 @@ import (
 	"gongdi/internal/vault"
 	"gongdi/model"
 	"gongdi/model/rule/opinion"
-	"gongdi/service/audit"
-	"gongdi/service/figurelog"
+	"gongdi/service/support/audit"
+	"gongdi/service/support/figurelog"
 	"gongdi/service/surveys"
 )
 

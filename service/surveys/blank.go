@@ -5,9 +5,9 @@ import (
 	"io"
 
 	"gongdi/model"
-	"gongdi/service/county"
 	"gongdi/service/document"
-	"gongdi/service/identity"
+	"gongdi/service/support/county"
+	"gongdi/service/support/identity"
 )
 
 // PrintBlank writes the questionnaire to hand out. It refuses one that is printed on a motion's

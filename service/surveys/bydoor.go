@@ -16,7 +16,7 @@ import (
 	"gongdi/model/quantity"
 	"gongdi/model/rule/opinion"
 	"gongdi/service/document"
-	"gongdi/service/identity"
+	"gongdi/service/support/identity"
 )
 
 // byDoorNotice ends the introduction, which every release of the phone shows and the paper prints.

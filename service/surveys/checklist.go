@@ -11,7 +11,7 @@ import (
 	"gongdi/model"
 	"gongdi/model/rule/way"
 	"gongdi/service/registry"
-	"gongdi/service/ticks"
+	"gongdi/service/support/ticks"
 )
 
 // Tick ticks or unticks a line of a running survey's checklist.

@@ -13,7 +13,7 @@ import (
 	"gongdi/internal/store/dbtest"
 	"gongdi/model"
 	"gongdi/model/rule/opinion"
-	"gongdi/service/audit"
+	"gongdi/service/support/audit"
 	"gongdi/service/surveys"
 )
 

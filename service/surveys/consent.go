@@ -9,8 +9,8 @@ import (
 
 	"gongdi/model"
 	"gongdi/model/rule/opinion"
-	"gongdi/service/messages"
 	"gongdi/service/registry"
+	"gongdi/service/support/messages"
 )
 
 // ConsentCount counts homes by their answer to the consent question. A hidden one has no counts.

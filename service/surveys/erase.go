@@ -13,7 +13,7 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/rule/opinion"
-	"gongdi/service/figurelog"
+	"gongdi/service/support/figurelog"
 )
 
 const (

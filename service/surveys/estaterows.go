@@ -4,8 +4,8 @@ import (
 	"fmt"
 
 	"gongdi/model"
-	"gongdi/service/endings"
 	"gongdi/service/registry"
+	"gongdi/service/support/endings"
 )
 
 // RowsOfEstate move with an estate.

@@ -19,7 +19,7 @@ import (
 	"gongdi/model/quantity"
 	"gongdi/model/rule/opinion"
 	"gongdi/service/document"
-	"gongdi/service/identity"
+	"gongdi/service/support/identity"
 	"gongdi/service/waiting/answercount"
 )
 

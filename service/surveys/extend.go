@@ -11,7 +11,7 @@ import (
 	"gongdi/internal/fault"
 	"gongdi/internal/store"
 	"gongdi/model"
-	"gongdi/service/messages"
+	"gongdi/service/support/messages"
 )
 
 // ErrEnded refuses to reopen a survey: two sets of final figures could differ by one person's answer.

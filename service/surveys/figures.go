@@ -16,7 +16,7 @@ import (
 	"gongdi/internal/vault"
 	"gongdi/model"
 	"gongdi/model/rule/opinion"
-	"gongdi/service/figurelog"
+	"gongdi/service/support/figurelog"
 )
 
 const tallyField vault.Field = "survey_tally.state"

@@ -19,8 +19,8 @@ import (
 	"gongdi/internal/store/dbtest"
 	"gongdi/model"
 	"gongdi/model/rule/opinion"
-	"gongdi/service/audit"
-	"gongdi/service/figurelog"
+	"gongdi/service/support/audit"
+	"gongdi/service/support/figurelog"
 	"gongdi/service/surveys"
 )
 

@@ -10,7 +10,7 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/rule/opinion"
-	"gongdi/service/figurelog"
+	"gongdi/service/support/figurelog"
 )
 
 const (

@@ -12,7 +12,7 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/rule/opinion"
-	"gongdi/service/figurelog"
+	"gongdi/service/support/figurelog"
 )
 
 const surveyByMotion = "SELECT * FROM surveys WHERE motion_id = ?"

@@ -6,8 +6,8 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/model"
-	"gongdi/service/messages"
 	"gongdi/service/registry"
+	"gongdi/service/support/messages"
 )
 
 // ReadMailing returns a survey's invitation with the homes that it was for; nil until it is sent.

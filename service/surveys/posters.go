@@ -6,8 +6,8 @@ import (
 	"gongdi/model"
 	"gongdi/service/document"
 	"gongdi/service/doorcode"
-	"gongdi/service/messages"
 	"gongdi/service/registry"
+	"gongdi/service/support/messages"
 )
 
 // DoorText is what a stairwell is told of a survey. It refuses with

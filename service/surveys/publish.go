@@ -10,9 +10,9 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
-	"gongdi/service/access"
-	"gongdi/service/messages"
 	"gongdi/service/registry"
+	"gongdi/service/support/access"
+	"gongdi/service/support/messages"
 )
 
 // takeHomes writes down the audience as it is. A slice by floors is as lifts are

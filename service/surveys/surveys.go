@@ -14,10 +14,10 @@ import (
 	"gongdi/internal/vault"
 	"gongdi/model"
 	"gongdi/model/rule/opinion"
-	"gongdi/service/access"
-	"gongdi/service/audit"
 	"gongdi/service/doorcode"
 	"gongdi/service/registry"
+	"gongdi/service/support/access"
+	"gongdi/service/support/audit"
 )
 
 // Service keeps surveys.

@@ -11,7 +11,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/internal/store"
-	"gongdi/service/messages"
+	"gongdi/service/support/messages"
 )
 
 // Cause is why the administrator is called. It labels the metric.

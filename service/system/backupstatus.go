@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"gongdi/model"
-	"gongdi/service/backup"
+	"gongdi/service/support/backup"
 )
 
 func (s *Service) checkBackup(ctx context.Context) (Check, error) {

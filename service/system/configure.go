@@ -16,9 +16,9 @@ import (
 	"gongdi/internal/fault"
 	"gongdi/internal/store"
 	"gongdi/model"
-	"gongdi/service/audit"
-	"gongdi/service/backup"
-	"gongdi/service/settings"
+	"gongdi/service/support/audit"
+	"gongdi/service/support/backup"
+	"gongdi/service/support/settings"
 )
 
 // ErrWechatRefused says that WeChat gave no token for an AppID and a secret.

@@ -13,7 +13,7 @@ import (
 	"gongdi/internal/store"
 	"gongdi/internal/wechat"
 	"gongdi/model"
-	"gongdi/service/settings"
+	"gongdi/service/support/settings"
 )
 
 var errNotReleased = fault.New(fault.Invalid, ErrWechatRefused.Code,

@@ -9,8 +9,8 @@ import (
 
 	"gongdi/internal/store"
 	"gongdi/model"
-	"gongdi/service/audit"
-	"gongdi/service/settings"
+	"gongdi/service/support/audit"
+	"gongdi/service/support/settings"
 )
 
 func (s *Service) checkSettings(context.Context) (Check, error) {

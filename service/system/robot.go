@@ -13,7 +13,7 @@ import (
 	"gongdi/internal/robot"
 	"gongdi/internal/store"
 	"gongdi/model"
-	"gongdi/service/audit"
+	"gongdi/service/support/audit"
 )
 
 // ErrNoRobot refuses a test where no robot is set.

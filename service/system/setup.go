@@ -13,10 +13,10 @@ import (
 	"gongdi/internal/fault"
 	"gongdi/model"
 	"gongdi/service/assessment"
-	"gongdi/service/audit"
-	"gongdi/service/backup"
-	"gongdi/service/identity"
-	"gongdi/service/settings"
+	"gongdi/service/support/audit"
+	"gongdi/service/support/backup"
+	"gongdi/service/support/identity"
+	"gongdi/service/support/settings"
 )
 
 // ErrSetupCode refuses whoever has not got the link.

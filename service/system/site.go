@@ -11,7 +11,7 @@ import (
 
 	"gongdi/internal/fault"
 	"gongdi/model"
-	"gongdi/service/settings"
+	"gongdi/service/support/settings"
 )
 
 // Site is who answers for the service. Both clients show it.

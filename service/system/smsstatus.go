@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"gongdi/model"
-	"gongdi/service/sms"
+	"gongdi/service/support/sms"
 )
 
 func (s *Service) checkSMS(ctx context.Context) (Check, error) {

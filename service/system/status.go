@@ -15,7 +15,7 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
-	"gongdi/service/settings"
+	"gongdi/service/support/settings"
 	"gongdi/service/voting"
 )
 

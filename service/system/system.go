@@ -11,14 +11,14 @@ import (
 	"gongdi/internal/robot"
 	"gongdi/internal/store"
 	"gongdi/internal/vault"
-	"gongdi/service/audit"
-	"gongdi/service/backup"
-	"gongdi/service/calendar"
-	"gongdi/service/county"
-	"gongdi/service/identity"
-	"gongdi/service/messages"
-	"gongdi/service/settings"
-	"gongdi/service/sms"
+	"gongdi/service/support/audit"
+	"gongdi/service/support/backup"
+	"gongdi/service/support/calendar"
+	"gongdi/service/support/county"
+	"gongdi/service/support/identity"
+	"gongdi/service/support/messages"
+	"gongdi/service/support/settings"
+	"gongdi/service/support/sms"
 )
 
 // ErrFixed refuses to change what the environment sets.

@@ -10,8 +10,8 @@ import (
 	"gongdi/internal/fault"
 	"gongdi/internal/wechat"
 	"gongdi/model"
-	"gongdi/service/messages"
-	"gongdi/service/settings"
+	"gongdi/service/support/messages"
+	"gongdi/service/support/settings"
 )
 
 // TemplateLister lists the templates of the mini-program's account.

@@ -10,7 +10,7 @@ import (
 	"gongdi/model/rule/vote"
 	"gongdi/service/document"
 	"gongdi/service/evidence"
-	"gongdi/service/identity"
+	"gongdi/service/support/identity"
 	"gongdi/service/voting/count"
 	"gongdi/service/voting/motion"
 )

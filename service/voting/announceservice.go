@@ -13,7 +13,7 @@ import (
 	"gongdi/model/rule/vote"
 	"gongdi/service/document"
 	"gongdi/service/evidence"
-	"gongdi/service/identity"
+	"gongdi/service/support/identity"
 	"gongdi/service/voting/doors"
 )
 

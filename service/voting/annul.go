@@ -8,7 +8,7 @@ import (
 	"gongdi/internal/fault"
 	"gongdi/model"
 	"gongdi/model/quantity"
-	"gongdi/service/endings"
+	"gongdi/service/support/endings"
 )
 
 // ErrAnnulled refuses to annul a decision twice.

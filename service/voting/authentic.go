@@ -12,7 +12,7 @@ import (
 	"gongdi/internal/fault"
 	"gongdi/model"
 	"gongdi/service/evidence"
-	"gongdi/service/messages"
+	"gongdi/service/support/messages"
 	"gongdi/service/voting/authority"
 	"gongdi/service/voting/ballot"
 	"gongdi/service/voting/motion"

@@ -9,7 +9,7 @@ import (
 
 	"gongdi/internal/store"
 	"gongdi/model"
-	"gongdi/service/endings"
+	"gongdi/service/support/endings"
 	"gongdi/service/voting/motion"
 )
 

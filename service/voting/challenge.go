@@ -6,8 +6,8 @@ import (
 	"gongdi/internal/fault"
 	"gongdi/model"
 	"gongdi/model/quantity"
-	"gongdi/service/endings"
-	"gongdi/service/messages"
+	"gongdi/service/support/endings"
+	"gongdi/service/support/messages"
 	"gongdi/service/voting/count"
 )
 

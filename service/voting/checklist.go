@@ -11,7 +11,7 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/rule/way"
-	"gongdi/service/ticks"
+	"gongdi/service/support/ticks"
 	"gongdi/service/voting/motion"
 )
 

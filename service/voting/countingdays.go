@@ -8,7 +8,7 @@ import (
 
 	"gongdi/model"
 	"gongdi/model/quantity"
-	"gongdi/service/calendar"
+	"gongdi/service/support/calendar"
 )
 
 // The working days for counting that the console proposes, and the earliest hour at which the last one ends.

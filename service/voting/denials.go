@@ -9,8 +9,8 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/document"
-	"gongdi/service/endings"
-	"gongdi/service/messages"
+	"gongdi/service/support/endings"
+	"gongdi/service/support/messages"
 	"gongdi/service/voting/motion"
 	"gongdi/service/waiting/answercount"
 )

@@ -12,8 +12,8 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/rule/vote"
-	"gongdi/service/endings"
-	"gongdi/service/messages"
+	"gongdi/service/support/endings"
+	"gongdi/service/support/messages"
 	"gongdi/service/voting/count"
 	"gongdi/service/voting/motion"
 )

@@ -3,9 +3,9 @@ package voting
 import (
 	"fmt"
 
-	"gongdi/service/endings"
-	"gongdi/service/figurelog"
 	"gongdi/service/registry"
+	"gongdi/service/support/endings"
+	"gongdi/service/support/figurelog"
 )
 
 // RowsOfEstate move with an estate. No MAC, digest or signature covers their area, so none is renewed.

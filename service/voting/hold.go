@@ -13,9 +13,9 @@ import (
 	"gongdi/internal/fault"
 	"gongdi/internal/store"
 	"gongdi/model"
-	"gongdi/service/access"
-	"gongdi/service/identity"
-	"gongdi/service/messages"
+	"gongdi/service/support/access"
+	"gongdi/service/support/identity"
+	"gongdi/service/support/messages"
 	"gongdi/service/voting/ballot"
 	"gongdi/service/voting/motion"
 )

@@ -4,7 +4,7 @@ import (
 	"context"
 
 	"gongdi/model"
-	"gongdi/service/messages"
+	"gongdi/service/support/messages"
 	"gongdi/service/voting/reach"
 	"gongdi/service/voting/texting"
 )

@@ -10,7 +10,7 @@ import (
 
 	"gongdi/internal/store"
 	"gongdi/model"
-	"gongdi/service/audit"
+	"gongdi/service/support/audit"
 )
 
 const (

@@ -12,7 +12,7 @@ import (
 	"gongdi/model"
 	"gongdi/model/rule/vote"
 	"gongdi/model/rule/way"
-	"gongdi/service/messages"
+	"gongdi/service/support/messages"
 	"gongdi/service/voting/motion"
 )
 

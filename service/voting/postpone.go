@@ -8,8 +8,8 @@ import (
 
 	"gongdi/model"
 	"gongdi/model/rule/way"
-	"gongdi/service/identity"
-	"gongdi/service/messages"
+	"gongdi/service/support/identity"
+	"gongdi/service/support/messages"
 	"gongdi/service/voting/motion"
 	"gongdi/service/waiting/answercount"
 )

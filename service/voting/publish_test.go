@@ -12,7 +12,7 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/vote"
-	"gongdi/service/audit"
+	"gongdi/service/support/audit"
 	"gongdi/service/voting"
 	"gongdi/service/voting/motion"
 	. "gongdi/service/voting/votingtest"

@@ -12,8 +12,8 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/vote"
-	"gongdi/service/endings"
-	"gongdi/service/identity"
+	"gongdi/service/support/endings"
+	"gongdi/service/support/identity"
 	"gongdi/service/voting/motion"
 )
 

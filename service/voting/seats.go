@@ -17,7 +17,7 @@ import (
 	"gongdi/model/quantity"
 	"gongdi/model/rule/vote"
 	"gongdi/service/evidence"
-	"gongdi/service/messages"
+	"gongdi/service/support/messages"
 	"gongdi/service/voting/assembly"
 	"gongdi/service/voting/count"
 	"gongdi/service/voting/motion"

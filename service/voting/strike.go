@@ -5,7 +5,7 @@ import (
 
 	"gongdi/internal/fault"
 	"gongdi/model"
-	"gongdi/service/endings"
+	"gongdi/service/support/endings"
 	"gongdi/service/voting/motion"
 	"gongdi/service/voting/roll"
 )

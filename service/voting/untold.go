@@ -8,8 +8,8 @@ import (
 
 	"gongdi/model"
 	"gongdi/model/rule/way"
-	"gongdi/service/messages"
 	"gongdi/service/registry"
+	"gongdi/service/support/messages"
 	"gongdi/service/voting/authority"
 	"gongdi/service/voting/ballot"
 	"gongdi/service/voting/texting"

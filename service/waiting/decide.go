@@ -10,9 +10,9 @@ import (
 	"gongdi/internal/fault"
 	"gongdi/internal/store"
 	"gongdi/model"
-	"gongdi/service/audit"
 	"gongdi/service/registry"
 	"gongdi/service/registry/binding"
+	"gongdi/service/support/audit"
 	"gongdi/service/surveys"
 	"gongdi/service/voting/ballot"
 )

@@ -11,10 +11,10 @@ import (
 	"gongdi/internal/fault"
 	"gongdi/internal/store"
 	"gongdi/model"
-	"gongdi/service/endings"
-	"gongdi/service/identity"
 	"gongdi/service/registry"
 	"gongdi/service/registry/binding"
+	"gongdi/service/support/endings"
+	"gongdi/service/support/identity"
 	"gongdi/service/waiting/answercount"
 )
 

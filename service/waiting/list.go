@@ -9,9 +9,9 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/rule/roster"
-	"gongdi/service/access"
 	"gongdi/service/registry"
 	"gongdi/service/registry/binding"
+	"gongdi/service/support/access"
 	"gongdi/service/waiting/answercount"
 )
 

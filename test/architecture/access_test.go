@@ -16,7 +16,7 @@ var spelledOutScope = regexp.MustCompile(`code LIKE|code BETWEEN (\? AND \?|@\w+
 func TestTheAccessScopeStandsOnce(t *testing.T) {
 	t.Chdir(root)
 	err := filepath.WalkDir("service", func(path string, _ fs.DirEntry, err error) error {
-		if err != nil || !strings.HasSuffix(path, ".go") || strings.HasSuffix(path, "_test.go") || path == "service/access/access.go" {
+		if err != nil || !strings.HasSuffix(path, ".go") || strings.HasSuffix(path, "_test.go") || path == "service/support/access/access.go" {
 			return err
 		}
 		text, err := os.ReadFile(path)

@@ -11,7 +11,7 @@ import (
 	"strings"
 	"testing"
 
-	"gongdi/service/audit"
+	"gongdi/service/support/audit"
 )
 
 // TestEveryActionHasItsWord looks for what the code writes into the audit log: the

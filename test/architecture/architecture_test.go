@@ -34,11 +34,11 @@ var layers = [][]string{
 	{"internal/acme"},
 	{"internal/workbook", "internal/capacity", "internal/cache", "internal/accesslog", "internal/miniprogram"},
 	{"internal/vault", "service/registry/address"},
-	{"internal/store", "internal/wechat", "service/document", "service/registry/roster", "service/access"},
-	{"service/audit", "service/settings", "service/figurelog", "service/evidence", "internal/files", "internal/upgrade"},
-	{"service/corrections", "service/ticks", "service/county", "service/endings", "service/waiting/answercount"},
-	{"service/identity", "service/messages", "service/calendar", "service/doorcode"},
-	{"service/registry", "service/safety", "service/sms", "service/phonecheck"},
+	{"internal/store", "internal/wechat", "service/document", "service/registry/roster", "service/support/access"},
+	{"service/support/audit", "service/support/settings", "service/support/figurelog", "service/evidence", "internal/files", "internal/upgrade"},
+	{"service/support/corrections", "service/support/ticks", "service/support/county", "service/support/endings", "service/waiting/answercount"},
+	{"service/support/identity", "service/support/messages", "service/support/calendar", "service/doorcode"},
+	{"service/registry", "service/support/safety", "service/support/sms", "service/system/phonecheck"},
 	{"service/registry/importing", "service/registry/places", "service/registry/binding"},
 	{"service/registry/representation", "service/outside"},
 	{"service/notices", "service/complaints", "service/surveys"},
@@ -50,14 +50,14 @@ var layers = [][]string{
 	{"service/voting/texting"},
 	{"service/voting/doors"},
 	{"service/voting"},
-	{"service/lifts", "service/schemes", "service/committees", "service/practice"},
+	{"service/lifts", "service/schemes", "service/committees", "service/system/practice"},
 	{"service/funds/dues", "service/waiting"},
 	{"service/funds"},
 	{"service/funds/bank", "service/funds/collection", "service/funds/settlement"},
-	{"service/jobs", "service/projects", "service/drafts", "service/doubts"},
+	{"service/jobs", "service/projects", "service/support/drafts", "service/doubts"},
 	{"service/reporting"},
 	{"service/assessment"},
-	{"service/backup", "service/privacy"},
+	{"service/support/backup", "service/privacy"},
 	{"service/system", "service/events"},
 	{"config", "clients", "docs"},
 	{"api"},
@@ -88,16 +88,16 @@ var importers = map[string][]string{
 	"github.com/pressly/goose/v3":         {"internal/store"},
 	"github.com/go-sql-driver/mysql":      {"internal/store", "internal/store/dbtest"},
 	"modernc.org/sqlite":                  {"internal/store"},
-	"github.com/emmansun/gmsm":            {"internal/vault", "service/evidence", "service/identity", "internal/files"},
+	"github.com/emmansun/gmsm":            {"internal/vault", "service/evidence", "service/support/identity", "internal/files"},
 	"github.com/gomodule/redigo":          {"api", "cmd"},
-	"github.com/6tail/lunar-go":           {"service/calendar"},
+	"github.com/6tail/lunar-go":           {"service/support/calendar"},
 	"github.com/minio/minio-go/v7":        {"internal/files"},
 	"github.com/yuin/goldmark":            {"api/server"},
 	"github.com/tencentcloud":             {"internal/sms"},
 	"github.com/mholt/acmez/v3":           {"internal/acme"},
 	"github.com/letsencrypt/pebble/v2":    {"internal/acme/acmetest"},
-	"filippo.io/age":                      {"service/backup"},
-	"github.com/pquerna/otp":              {"service/identity"},
+	"filippo.io/age":                      {"service/support/backup"},
+	"github.com/pquerna/otp":              {"service/support/identity"},
 	"github.com/prometheus/client_golang": {"api", "cmd"},
 }
 
@@ -157,8 +157,8 @@ func TestTheRootOfAPIKnowsNoSubject(t *testing.T) {
 	}
 	for pkg := range strings.FieldsSeq(string(out)) {
 		service, ours := strings.CutPrefix(pkg, "gongdi/")
-		if ours && strings.HasPrefix(service, "service/") && service != "service/drafts" &&
-			layerOf(service) > layerOf("service/identity") {
+		if ours && strings.HasPrefix(service, "service/") && service != "service/support/drafts" &&
+			layerOf(service) > layerOf("service/support/identity") {
 			t.Errorf("api depends on %s; a body belongs in api/body, a service in its package's Services", service)
 		}
 	}
@@ -185,18 +185,18 @@ func checkImporter(t *testing.T, pkg, imported string) {
 var owners = map[string]string{
 	"service/assessment": `assessment_items assessment_marks assessment_objections assessment_standings
 		assessment_weights assessments joint_decisions joint_meetings supervision_visits`,
-	"service/audit":       "audit_checkpoint audit_log",
-	"service/endings":     "ending_tasks endings",
-	"service/doubts":      "doubts earlier_entries seen_entries",
-	"service/corrections": "record_corrections",
-	"service/backup":      "backups",
-	"service/settings":    "settings",
-	"service/phonecheck":  "phone_check_codes phone_checks script_errors",
-	"service/sms":         "sms_days sms_messages sms_runs",
-	"service/system":      "alarms",
-	"service/calendar":    "holidays",
-	"service/county":      "area_settings areas departments",
-	"service/figurelog":   "figure_changes",
+	"service/support/audit":       "audit_checkpoint audit_log",
+	"service/support/endings":     "ending_tasks endings",
+	"service/doubts":              "doubts earlier_entries seen_entries",
+	"service/support/corrections": "record_corrections",
+	"service/support/backup":      "backups",
+	"service/support/settings":    "settings",
+	"service/system/phonecheck":   "phone_check_codes phone_checks script_errors",
+	"service/support/sms":         "sms_days sms_messages sms_runs",
+	"service/system":              "alarms",
+	"service/support/calendar":    "holidays",
+	"service/support/county":      "area_settings areas departments",
+	"service/support/figurelog":   "figure_changes",
 	"service/complaints": `complaint_alerts complaint_categories complaint_handlers complaint_joins complaint_steps
 		complaint_words complaints emergency_numbers hotline_tickets mediations`,
 	"service/evidence": "signing_keys",
@@ -204,7 +204,7 @@ var owners = map[string]string{
 	"service/funds": `bank_lists bank_movements bank_receipts bank_rows fund_raises ledger_lines ledgers maintenance_balances
 		collections collection_homes collection_outlays noted_declines
 		lift_settlements top_ups pay_account_changes pledge_parts pledges seller_accounts twin_answers vouchers`,
-	"service/identity": `failures privacy_acceptances residents sessions staff staff_recovery staff_wechat
+	"service/support/identity": `failures privacy_acceptances residents sessions staff staff_recovery staff_wechat
 		used_login_states wechat_accounts`,
 	"service/waiting":  "waiting_answers",
 	"service/jobs":     "jobs",
@@ -212,8 +212,8 @@ var owners = map[string]string{
 	"internal/upgrade": "data_upgrades",
 	"service/lifts": `lift_campaigns lift_hearings lift_intents lift_plan_versions lift_plans lift_presets
 		lift_revisions lift_shares lift_signatures lift_steps lift_withdrawals`,
-	"service/doorcode": "door_codes",
-	"service/messages": "consent_entries resident_tidings template_consents",
+	"service/doorcode":         "door_codes",
+	"service/support/messages": "consent_entries resident_tidings template_consents",
 	"service/notices": `broadcasts meeting_attendees meetings notice_postings notice_reads notice_revisions
 		notice_versions notices objection_steps objections publicity_terms suggestions`,
 	"service/privacy": "data_requests",
@@ -223,10 +223,10 @@ zone_budgets`,
 	"service/committees": "body_members foundings resident_bodies",
 	"service/registry": `deaths former_labels binding_tries bindings buildings estates former_owners owners properties
 		property_changes representations roster_dry_runs roster_import_homes roster_imports sms_refusals units wrong_numbers`,
-	"service/reporting": "figure_versions figures overview_days",
-	"service/safety":    "platform_events safety_checks",
-	"service/schemes":   "scheme_classes scheme_contents scheme_funds scheme_lines scheme_versions schemes",
-	"internal/store":    "idempotency_keys",
+	"service/reporting":      "figure_versions figures overview_days",
+	"service/support/safety": "platform_events safety_checks",
+	"service/schemes":        "scheme_classes scheme_contents scheme_funds scheme_lines scheme_versions schemes",
+	"internal/store":         "idempotency_keys",
 	"service/surveys": `begun_responses survey_answers survey_forms survey_homes survey_participants
 		survey_responses survey_tallies surveys`,
 	"service/voting/reach":   "call_sessions phone_calls",
@@ -239,7 +239,7 @@ zone_budgets`,
 
 // readsAll are the packages that read the whole by trade. They join whatever
 // they like, and write nothing of others.
-var readsAll = []string{"service/reporting", "service/jobs", "service/backup", "service/privacy", "service/drafts",
+var readsAll = []string{"service/reporting", "service/jobs", "service/support/backup", "service/privacy", "service/support/drafts",
 	"service/doubts"}
 
 // readByAll are tables that any package may join for reading.
@@ -257,16 +257,16 @@ var readByAll = map[string]string{
 var exceptions = []struct{ pkg, tables, reason string }{
 	{"cmd/demo", "survey_homes survey_responses",
 		"the answers to the demo's street-wide survey are written at once"},
-	{"service/access", "staff_buildings", "lists are narrowed to what a grid worker looks after"},
+	{"service/support/access", "staff_buildings", "lists are narrowed to what a grid worker looks after"},
 	{"service/assessment", `complaint_steps complaints deliveries door_visits motions project_dates projects
 		roll_voters`, "a score is a sum over what others keep"},
 	{"service/outside", "complaints endings staff", "a record stands by its ending, its makers and its objections"},
 	{"service/complaints", "project_dates projects", "a case names the contractor who is at work in its estate"},
-	{"service/county", "bindings", "a resident's street is that of their homes"},
+	{"service/support/county", "bindings", "a resident's street is that of their homes"},
 	{"service/doorcode", "meetings motions notices surveys", "a code says what the thing is called that it leads to"},
 	{"service/funds", "former_labels lift_plans lift_shares owners staff",
 		"a pledge stands by the share of its lift plan; lists name who pays and who has booked; transfers cite old doors"},
-	{"service/messages", "bindings complaints lift_plans motions notices staff staff_wechat surveys wechat_accounts",
+	{"service/support/messages", "bindings complaints lift_plans motions notices staff staff_wechat surveys wechat_accounts",
 		"a message finds the accounts of a desk and their phones, and belongs to the street of what it is about"},
 	{"service/registry", "endings motions residents roll_properties waiting_answers",
 		"an import is taken back only while no vote builds on it, and undoes no death; a closed account speaks for no owner; " +

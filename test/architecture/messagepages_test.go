@@ -26,9 +26,9 @@ var officeSubjects = []string{
 
 // computedSubjects has the types of residents' messages for each file that does not write one out.
 var computedSubjects = map[string][]string{
-	"service/assessment/correct.go":  nil,
-	"service/funds/noteddeclines.go": {"collection", "lift_plan"},
-	"service/safety/queue.go":        {"objection", "pledge", "suggestion"},
+	"service/assessment/correct.go":   nil,
+	"service/funds/noteddeclines.go":  {"collection", "lift_plan"},
+	"service/support/safety/queue.go": {"objection", "pledge", "suggestion"},
 }
 
 // TestEveryMessageLeadsToAPage fails for a message about a new type of thing until the phone has a page for it.
@@ -74,7 +74,7 @@ func findMessageSubjects(t *testing.T) map[string]string {
 			return err
 		}
 		source, err := os.ReadFile(file)
-		if err != nil || !strings.Contains(string(source), `"gongdi/service/messages"`) {
+		if err != nil || !strings.Contains(string(source), `"gongdi/service/support/messages"`) {
 			return err
 		}
 		for _, subject := range readAboutTypes(t, file, string(source)) {

@@ -14,8 +14,8 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
-	"gongdi/service/backup"
-	"gongdi/service/settings"
+	"gongdi/service/support/backup"
+	"gongdi/service/support/settings"
 )
 
 // BenchmarkHourlyBackup casts ballots before, during and after the hourly backup of 50,000 homes.

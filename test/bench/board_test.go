@@ -17,7 +17,7 @@ import (
 	"gongdi/internal/store"
 	"gongdi/internal/store/dbtest"
 	"gongdi/model"
-	"gongdi/service/figurelog"
+	"gongdi/service/support/figurelog"
 )
 
 const boardRounds = 41

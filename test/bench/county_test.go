@@ -19,7 +19,7 @@ import (
 	"gongdi/internal/store"
 	"gongdi/internal/store/dbtest"
 	"gongdi/model"
-	"gongdi/service/figurelog"
+	"gongdi/service/support/figurelog"
 )
 
 // BenchmarkCounty measures streets of 50,000 homes and 12,000 cases with a year of work: two of

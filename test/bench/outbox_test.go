@@ -12,7 +12,7 @@ import (
 	"gongdi/internal/store"
 	"gongdi/internal/wechat"
 	"gongdi/model"
-	"gongdi/service/messages"
+	"gongdi/service/support/messages"
 )
 
 // BenchmarkOutbox drains a thousand messages by one worker and by two, beside

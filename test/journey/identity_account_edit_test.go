@@ -7,7 +7,7 @@ import (
 
 	"gongdi/api/apitest"
 	"gongdi/model"
-	"gongdi/service/identity"
+	"gongdi/service/support/identity"
 )
 
 // staffAccount is an account that a test edits.

@@ -7,7 +7,7 @@ import (
 
 	"gongdi/api/apitest"
 	"gongdi/cmd"
-	"gongdi/service/backup"
+	"gongdi/service/support/backup"
 )
 
 const programName = "gongdi"

@@ -23,8 +23,8 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/complaints"
-	"gongdi/service/identity"
-	"gongdi/service/messages"
+	"gongdi/service/support/identity"
+	"gongdi/service/support/messages"
 )
 
 func readCode(t *testing.T, content []byte) string {

@@ -9,7 +9,7 @@ import (
 
 	"gongdi/api/apitest"
 	"gongdi/internal/store"
-	"gongdi/service/messages"
+	"gongdi/service/support/messages"
 )
 
 // messageState is how the inbox shows a message.

@@ -15,7 +15,7 @@ import (
 	"gongdi/internal/store"
 	"gongdi/internal/wechat/standin"
 	"gongdi/model"
-	"gongdi/service/safety"
+	"gongdi/service/support/safety"
 )
 
 // forum is a notice that two neighbours read.

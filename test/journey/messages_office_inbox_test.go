@@ -10,7 +10,7 @@ import (
 	"gongdi/api/apitest"
 	"gongdi/model"
 	"gongdi/service/complaints"
-	"gongdi/service/messages"
+	"gongdi/service/support/messages"
 )
 
 // ticks lets two replicas do at once what falls due.

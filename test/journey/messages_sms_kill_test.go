@@ -14,7 +14,7 @@ import (
 	"gongdi/internal/store"
 	"gongdi/internal/store/dbtest"
 	"gongdi/model"
-	"gongdi/service/sms"
+	"gongdi/service/support/sms"
 )
 
 // Two replicas send 1,000 messages. One is killed after the provider has carried out its request, the other before.

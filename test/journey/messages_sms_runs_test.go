@@ -13,7 +13,7 @@ import (
 	"gongdi/internal/sms/standin"
 	"gongdi/model"
 	"gongdi/model/quantity"
-	"gongdi/service/sms"
+	"gongdi/service/support/sms"
 	"gongdi/service/voting/texting"
 )
 

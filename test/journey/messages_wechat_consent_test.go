@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"gongdi/api/apitest"
-	"gongdi/service/messages"
+	"gongdi/service/support/messages"
 )
 
 // TestWhatThePlatformTellsReachesTheLedger goes from a tap on the phone,

@@ -12,7 +12,7 @@ import (
 
 	"gongdi/api/apitest"
 	"gongdi/model"
-	"gongdi/service/identity"
+	"gongdi/service/support/identity"
 )
 
 func (j *journal) Write(line []byte) (int, error) {

@@ -14,8 +14,8 @@ import (
 	"gongdi/api/apitest"
 	"gongdi/internal/store"
 	"gongdi/model"
-	"gongdi/service/messages"
 	"gongdi/service/privacy"
+	"gongdi/service/support/messages"
 )
 
 // TestAResidentReadsCorrectsAndLeaves is for the rights of the Personal

@@ -8,7 +8,7 @@ import (
 
 	"gongdi/api/apitest"
 	"gongdi/model"
-	"gongdi/service/backup"
+	"gongdi/service/support/backup"
 )
 
 func (s *street) acceptWith(token, path string, representatives object) apitest.Answer {

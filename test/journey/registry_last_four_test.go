@@ -9,7 +9,7 @@ import (
 	"gongdi/api/apitest"
 	"gongdi/internal/vault"
 	"gongdi/model"
-	"gongdi/service/backup"
+	"gongdi/service/support/backup"
 )
 
 // TestPeopleAreFoundByTheLastFour follows one owner through changes, a key that

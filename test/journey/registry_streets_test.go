@@ -12,7 +12,7 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/service/document/papertest"
-	"gongdi/service/messages"
+	"gongdi/service/support/messages"
 )
 
 func TestTheOnlyStreetsAdministratorAddsAnother(t *testing.T) {

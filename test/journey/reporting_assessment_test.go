@@ -18,7 +18,7 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/complaint"
-	"gongdi/service/identity"
+	"gongdi/service/support/identity"
 )
 
 // yearOf writes what an office leaves behind in some months, by lot.

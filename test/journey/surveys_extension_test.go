@@ -7,7 +7,7 @@ import (
 
 	"gongdi/api/apitest"
 	"gongdi/model"
-	"gongdi/service/messages"
+	"gongdi/service/support/messages"
 )
 
 func TestAnExtendedSurveyAsksTheSilentAgainAndAnEndedOneStaysEnded(t *testing.T) {

@@ -9,7 +9,7 @@ import (
 
 	"gongdi/api/apitest"
 	"gongdi/internal/wechat"
-	"gongdi/service/safety"
+	"gongdi/service/support/safety"
 )
 
 // panickingJudge panics at the first text, and passes the others on to WeChat's stand-in.

@@ -22,7 +22,7 @@ import (
 	"gongdi/internal/store"
 	"gongdi/internal/store/dbtest"
 	"gongdi/internal/vault"
-	"gongdi/service/backup"
+	"gongdi/service/support/backup"
 )
 
 const passphrase = "correct horse battery staple"

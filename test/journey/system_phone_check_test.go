@@ -13,7 +13,7 @@ import (
 	"gongdi/internal/wechat/standin"
 	"gongdi/model"
 	"gongdi/service/evidence"
-	"gongdi/service/phonecheck"
+	"gongdi/service/system/phonecheck"
 )
 
 const (

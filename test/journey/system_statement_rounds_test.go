@@ -6,7 +6,7 @@ import (
 
 	"gongdi/api/apitest"
 	"gongdi/model"
-	"gongdi/service/messages"
+	"gongdi/service/support/messages"
 )
 
 // playRound lets ten days pass, and then has the owner of the first home take part in one thing of each kind.

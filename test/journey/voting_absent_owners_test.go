@@ -7,9 +7,9 @@ import (
 
 	"gongdi/api/apitest"
 	"gongdi/model"
-	"gongdi/service/backup"
 	"gongdi/service/document/papertest"
-	"gongdi/service/sms"
+	"gongdi/service/support/backup"
+	"gongdi/service/support/sms"
 )
 
 func (d *smsDesk) editHome(i int, changes object) {

@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"gongdi/api/apitest"
-	"gongdi/service/endings"
+	"gongdi/service/support/endings"
 )
 
 func TestATallyReadJustBeforeAnEndingCommitsIsNotKept(t *testing.T) {

@@ -11,7 +11,7 @@ import (
 	"gongdi/api/apitest"
 	"gongdi/model"
 	"gongdi/service/evidence"
-	"gongdi/service/messages"
+	"gongdi/service/support/messages"
 )
 
 const pollEstate = "临江里"

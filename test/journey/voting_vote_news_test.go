@@ -9,7 +9,7 @@ import (
 	"gongdi/internal/wechat/standin"
 	"gongdi/model"
 	"gongdi/model/quantity"
-	"gongdi/service/messages"
+	"gongdi/service/support/messages"
 )
 
 // voteNews is an estate with one bound owner.

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"gongdi/api/apitest"
-	"gongdi/service/messages"
+	"gongdi/service/support/messages"
 )
 
 func (w *namesOnly) deliverNews() {

@@ -7,7 +7,7 @@ import (
 
 	"gongdi/api"
 	"gongdi/model"
-	"gongdi/service/messages"
+	"gongdi/service/support/messages"
 )
 
 // InboxBody is a page of somebody's messages, for residents and for the office.

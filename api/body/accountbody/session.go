@@ -6,7 +6,7 @@ import (
 
 	"gongdi/api"
 	"gongdi/model"
-	"gongdi/service/identity"
+	"gongdi/service/support/identity"
 )
 
 // SessionDesk shows residents and staff alike where they are logged in, and

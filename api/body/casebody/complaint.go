@@ -11,8 +11,8 @@ import (
 	"gongdi/internal/files"
 	"gongdi/model"
 	"gongdi/model/rule/complaint"
-	"gongdi/service/access"
 	"gongdi/service/complaints"
+	"gongdi/service/support/access"
 )
 
 // DepartmentBody names who handles something.

@@ -7,9 +7,9 @@ import (
 	"gongdi/api"
 	"gongdi/api/staff"
 	"gongdi/model"
-	"gongdi/service/county"
-	"gongdi/service/endings"
-	"gongdi/service/identity"
+	"gongdi/service/support/county"
+	"gongdi/service/support/endings"
+	"gongdi/service/support/identity"
 )
 
 type areaBody struct {

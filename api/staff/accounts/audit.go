@@ -8,8 +8,8 @@ import (
 	"gongdi/api"
 	"gongdi/api/staff"
 	"gongdi/model"
-	"gongdi/service/audit"
 	"gongdi/service/reporting"
+	"gongdi/service/support/audit"
 )
 
 type lineBody struct {

@@ -8,8 +8,8 @@ import (
 	"gongdi/api"
 	"gongdi/api/staff"
 	"gongdi/model"
-	"gongdi/service/county"
-	"gongdi/service/identity"
+	"gongdi/service/support/county"
+	"gongdi/service/support/identity"
 )
 
 func (h *handlers) registerCounty(a *api.API) {

@@ -2,12 +2,12 @@ package accounts
 
 import (
 	"gongdi/internal/files"
-	"gongdi/service/audit"
-	"gongdi/service/county"
-	"gongdi/service/endings"
-	"gongdi/service/identity"
 	"gongdi/service/privacy"
 	"gongdi/service/reporting"
+	"gongdi/service/support/audit"
+	"gongdi/service/support/county"
+	"gongdi/service/support/endings"
+	"gongdi/service/support/identity"
 )
 
 // Services are those that the routes of this package use.

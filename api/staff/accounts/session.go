@@ -9,7 +9,7 @@ import (
 	"gongdi/api/body/accountbody"
 	"gongdi/api/staff"
 	"gongdi/model"
-	"gongdi/service/identity"
+	"gongdi/service/support/identity"
 )
 
 type enteredBody struct {

@@ -3,7 +3,7 @@ package complaints
 import (
 	"gongdi/internal/files"
 	"gongdi/service/complaints"
-	"gongdi/service/identity"
+	"gongdi/service/support/identity"
 )
 
 // Services are those that the routes of this package use.

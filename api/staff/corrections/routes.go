@@ -10,7 +10,7 @@ import (
 	"gongdi/internal/fault"
 	"gongdi/model"
 	"gongdi/service/assessment"
-	"gongdi/service/corrections"
+	"gongdi/service/support/corrections"
 )
 
 // Register declares the same routes for each kind of record.

@@ -4,11 +4,11 @@ import (
 	"gongdi/internal/files"
 	"gongdi/service/assessment"
 	"gongdi/service/complaints"
-	"gongdi/service/corrections"
 	"gongdi/service/lifts"
 	"gongdi/service/notices"
 	"gongdi/service/privacy"
 	"gongdi/service/projects"
+	"gongdi/service/support/corrections"
 	"gongdi/service/voting"
 )
 

@@ -7,7 +7,7 @@ import (
 	"gongdi/api"
 	"gongdi/api/staff"
 	"gongdi/model"
-	"gongdi/service/endings"
+	"gongdi/service/support/endings"
 )
 
 type handlers struct{ Services }

@@ -2,7 +2,7 @@ package endings
 
 import (
 	"gongdi/internal/files"
-	"gongdi/service/endings"
+	"gongdi/service/support/endings"
 )
 
 // Services are those that the routes of this package use.

@@ -11,7 +11,7 @@ import (
 	"gongdi/model/quantity"
 	"gongdi/service/funds"
 	"gongdi/service/funds/bank"
-	"gongdi/service/messages"
+	"gongdi/service/support/messages"
 )
 
 func (h *handlers) registerVouchers(a *api.API) {

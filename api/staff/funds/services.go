@@ -2,13 +2,13 @@ package funds
 
 import (
 	"gongdi/internal/files"
-	"gongdi/service/endings"
 	"gongdi/service/funds"
 	"gongdi/service/funds/bank"
 	"gongdi/service/funds/collection"
 	"gongdi/service/funds/settlement"
 	"gongdi/service/lifts"
 	"gongdi/service/notices"
+	"gongdi/service/support/endings"
 )
 
 // Services are those that the routes of this package use.

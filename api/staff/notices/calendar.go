@@ -11,7 +11,7 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/term"
-	"gongdi/service/calendar"
+	"gongdi/service/support/calendar"
 )
 
 func (h *handlers) registerCalendar(a *api.API) {

@@ -10,8 +10,8 @@ import (
 	"gongdi/api/staff"
 	"gongdi/internal/wechat"
 	"gongdi/model"
-	"gongdi/service/messages"
 	"gongdi/service/registry/binding"
+	"gongdi/service/support/messages"
 )
 
 func (h *handlers) registerMessages(a *api.API) {

@@ -9,7 +9,7 @@ import (
 	"gongdi/api/body/noticebody"
 	"gongdi/api/staff"
 	"gongdi/model"
-	"gongdi/service/safety"
+	"gongdi/service/support/safety"
 )
 
 func (h *handlers) registerContentChecks(a *api.API) {

@@ -2,13 +2,13 @@ package notices
 
 import (
 	"gongdi/internal/files"
-	"gongdi/service/calendar"
 	"gongdi/service/doorcode"
 	"gongdi/service/lifts"
-	"gongdi/service/messages"
 	"gongdi/service/notices"
 	"gongdi/service/registry/binding"
-	"gongdi/service/safety"
+	"gongdi/service/support/calendar"
+	"gongdi/service/support/messages"
+	"gongdi/service/support/safety"
 	"gongdi/service/surveys"
 	"gongdi/service/voting"
 )

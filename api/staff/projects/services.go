@@ -3,13 +3,13 @@ package projects
 import (
 	"gongdi/internal/files"
 	"gongdi/service/committees"
-	"gongdi/service/endings"
 	"gongdi/service/funds/collection"
 	"gongdi/service/notices"
 	"gongdi/service/outside"
 	"gongdi/service/projects"
 	"gongdi/service/reporting"
 	"gongdi/service/schemes"
+	"gongdi/service/support/endings"
 	"gongdi/service/voting"
 )
 

@@ -6,10 +6,10 @@ import (
 	"gongdi/api"
 	"gongdi/api/staff"
 	"gongdi/model"
-	"gongdi/service/endings"
 	"gongdi/service/events"
 	"gongdi/service/registry"
 	"gongdi/service/registry/places"
+	"gongdi/service/support/endings"
 )
 
 func (h *handlers) registerPlaces(a *api.API) {

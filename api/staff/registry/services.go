@@ -3,7 +3,6 @@ package registry
 import (
 	"gongdi/internal/files"
 	"gongdi/service/complaints"
-	"gongdi/service/endings"
 	"gongdi/service/funds"
 	"gongdi/service/funds/collection"
 	"gongdi/service/projects"
@@ -12,6 +11,7 @@ import (
 	"gongdi/service/registry/importing"
 	"gongdi/service/registry/representation"
 	"gongdi/service/reporting"
+	"gongdi/service/support/endings"
 	"gongdi/service/voting"
 	"gongdi/service/waiting"
 )

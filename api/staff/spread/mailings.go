@@ -5,7 +5,7 @@ import (
 
 	"gongdi/api"
 	"gongdi/model"
-	"gongdi/service/messages"
+	"gongdi/service/support/messages"
 	"gongdi/service/voting"
 )
 

@@ -3,11 +3,11 @@ package spread
 import (
 	"gongdi/internal/files"
 	"gongdi/service/doorcode"
-	"gongdi/service/identity"
 	"gongdi/service/lifts"
-	"gongdi/service/messages"
 	"gongdi/service/notices"
 	"gongdi/service/privacy"
+	"gongdi/service/support/identity"
+	"gongdi/service/support/messages"
 	"gongdi/service/surveys"
 	"gongdi/service/voting"
 )

@@ -10,8 +10,8 @@ import (
 	"gongdi/model"
 	"gongdi/service/document"
 	"gongdi/service/doorcode"
-	"gongdi/service/identity"
 	"gongdi/service/registry"
+	"gongdi/service/support/identity"
 	"gongdi/service/voting/doors"
 )
 

@@ -3,8 +3,8 @@ package surveys
 import (
 	"gongdi/internal/files"
 	"gongdi/service/complaints"
-	"gongdi/service/identity"
 	"gongdi/service/registry"
+	"gongdi/service/support/identity"
 	"gongdi/service/surveys"
 	"gongdi/service/voting"
 	"gongdi/service/waiting"

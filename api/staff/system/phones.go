@@ -6,7 +6,7 @@ import (
 	"gongdi/api"
 	"gongdi/api/staff"
 	"gongdi/model"
-	"gongdi/service/phonecheck"
+	"gongdi/service/system/phonecheck"
 )
 
 func (h *handlers) registerPhones(a *api.API) {

@@ -1,10 +1,10 @@
 package system
 
 import (
-	"gongdi/service/county"
-	"gongdi/service/phonecheck"
-	"gongdi/service/practice"
+	"gongdi/service/support/county"
 	"gongdi/service/system"
+	"gongdi/service/system/phonecheck"
+	"gongdi/service/system/practice"
 	"gongdi/service/voting/texting"
 )
 

@@ -6,7 +6,7 @@ import (
 
 	"gongdi/api"
 	"gongdi/api/staff"
-	"gongdi/service/settings"
+	"gongdi/service/support/settings"
 	"gongdi/service/system"
 )
 

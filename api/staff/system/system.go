@@ -9,8 +9,8 @@ import (
 	"gongdi/api"
 	"gongdi/api/staff"
 	"gongdi/model"
-	"gongdi/service/backup"
-	"gongdi/service/settings"
+	"gongdi/service/support/backup"
+	"gongdi/service/support/settings"
 	"gongdi/service/system"
 )
 

@@ -7,7 +7,7 @@ import (
 	"gongdi/api"
 	"gongdi/api/staff"
 	"gongdi/model"
-	"gongdi/service/messages"
+	"gongdi/service/support/messages"
 	"gongdi/service/system"
 )
 

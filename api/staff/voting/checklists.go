@@ -10,7 +10,7 @@ import (
 	"gongdi/model"
 	"gongdi/model/rule/way"
 	"gongdi/service/reporting"
-	"gongdi/service/ticks"
+	"gongdi/service/support/ticks"
 )
 
 // registerChecklists declares the checklists of votes and of surveys, which the same roles conduct.

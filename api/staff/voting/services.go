@@ -3,9 +3,9 @@ package voting
 import (
 	"gongdi/internal/files"
 	"gongdi/service/doubts"
-	"gongdi/service/endings"
 	"gongdi/service/registry"
 	"gongdi/service/reporting"
+	"gongdi/service/support/endings"
 	"gongdi/service/voting"
 	"gongdi/service/voting/texting"
 )

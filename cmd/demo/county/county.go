@@ -17,8 +17,8 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
-	"gongdi/service/county"
-	"gongdi/service/figurelog"
+	"gongdi/service/support/county"
+	"gongdi/service/support/figurelog"
 	"gongdi/service/voting/motion"
 )
 

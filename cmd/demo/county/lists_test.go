@@ -20,8 +20,8 @@ import (
 	"gongdi/model/rule/complaint"
 	"gongdi/model/rule/project"
 	"gongdi/service/complaints"
-	"gongdi/service/figurelog"
 	"gongdi/service/reporting"
+	"gongdi/service/support/figurelog"
 )
 
 const street = "520523002"

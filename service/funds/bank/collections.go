@@ -7,9 +7,9 @@ import (
 
 	"gongdi/model"
 	"gongdi/model/quantity"
-	"gongdi/service/access"
 	"gongdi/service/funds"
 	"gongdi/service/funds/dues"
+	"gongdi/service/support/access"
 )
 
 // addAskedHomes lets a bank list match the homes of an area's running collections, with or without a pledge, and

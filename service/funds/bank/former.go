@@ -7,7 +7,7 @@ import (
 
 	"gongdi/model"
 	rule "gongdi/model/rule/roster"
-	"gongdi/service/access"
+	"gongdi/service/support/access"
 )
 
 // WhyFormerHome says that a row names what a pledge's home was called before it was renumbered.

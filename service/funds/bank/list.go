@@ -17,9 +17,9 @@ import (
 	"gongdi/internal/vault"
 	"gongdi/model"
 	"gongdi/model/quantity"
-	"gongdi/service/access"
 	"gongdi/service/registry"
 	"gongdi/service/registry/address"
+	"gongdi/service/support/access"
 )
 
 const (

@@ -8,9 +8,9 @@ import (
 
 	"gongdi/model"
 	"gongdi/model/quantity"
-	"gongdi/service/access"
 	"gongdi/service/funds"
 	"gongdi/service/registry"
+	"gongdi/service/support/access"
 )
 
 // By how many days two records of one payment may be dated apart.

@@ -9,8 +9,8 @@ import (
 
 	"gongdi/internal/store"
 	"gongdi/model"
-	"gongdi/service/endings"
 	"gongdi/service/schemes"
+	"gongdi/service/support/endings"
 	"gongdi/service/voting"
 )
 

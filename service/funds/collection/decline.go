@@ -8,10 +8,10 @@ import (
 
 	"gongdi/internal/store"
 	"gongdi/model"
-	"gongdi/service/endings"
 	"gongdi/service/funds"
 	"gongdi/service/funds/dues"
 	"gongdi/service/registry"
+	"gongdi/service/support/endings"
 )
 
 // DeclineAmount stores that an owner's home gives nothing to a collection (这次不出), and withdraws its pledge.

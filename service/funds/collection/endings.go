@@ -7,9 +7,9 @@ import (
 	"gongdi/internal/fault"
 	"gongdi/model"
 	"gongdi/model/quantity"
-	"gongdi/service/endings"
 	"gongdi/service/funds/dues"
 	"gongdi/service/registry"
+	"gongdi/service/support/endings"
 )
 
 const (

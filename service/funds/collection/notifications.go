@@ -9,8 +9,8 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/funds/dues"
-	"gongdi/service/messages"
 	"gongdi/service/registry"
+	"gongdi/service/support/messages"
 )
 
 // notifyAsked tells the owners of some homes a piece of news, and what it means for each home.

@@ -12,9 +12,9 @@ import (
 	"gongdi/model/rule/project"
 	"gongdi/model/rule/vote"
 	"gongdi/model/rule/way"
-	"gongdi/service/endings"
 	"gongdi/service/outside"
 	"gongdi/service/schemes"
+	"gongdi/service/support/endings"
 	"gongdi/service/voting"
 )
 

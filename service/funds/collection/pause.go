@@ -10,8 +10,8 @@ import (
 
 	"gongdi/internal/fault"
 	"gongdi/model"
-	"gongdi/service/endings"
 	"gongdi/service/funds/dues"
+	"gongdi/service/support/endings"
 )
 
 // ErrNotPaused refuses to continue a collection that is not paused.

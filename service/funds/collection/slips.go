@@ -7,7 +7,7 @@ import (
 	"gongdi/model"
 	"gongdi/service/document"
 	"gongdi/service/funds"
-	"gongdi/service/identity"
+	"gongdi/service/support/identity"
 )
 
 var errSlipsPaused = fault.New(fault.Conflict, "collection_paused", "改造方案的表决已撤销、被推翻或结果待定，继续筹资以后才能打印交款通知单")

@@ -10,9 +10,9 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/collect"
-	"gongdi/service/access"
 	"gongdi/service/funds"
 	"gongdi/service/funds/dues"
+	"gongdi/service/support/access"
 )
 
 // View is a collection with its homes and figures. Those of a draft are a preview.

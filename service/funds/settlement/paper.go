@@ -5,7 +5,7 @@ import (
 
 	"gongdi/model"
 	"gongdi/service/document"
-	"gongdi/service/identity"
+	"gongdi/service/support/identity"
 )
 
 // SettlementPaper is a settlement as it was computed (结算表), with doors and no names; printing is logged.

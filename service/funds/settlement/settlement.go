@@ -15,7 +15,7 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/funds"
-	"gongdi/service/identity"
+	"gongdi/service/support/identity"
 )
 
 // Service manages settlements and top-ups.

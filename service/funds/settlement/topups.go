@@ -14,7 +14,7 @@ import (
 	"gongdi/model/quantity"
 	"gongdi/service/funds"
 	"gongdi/service/lifts"
-	"gongdi/service/messages"
+	"gongdi/service/support/messages"
 )
 
 // ErrTopUpChanged refuses an answer to a request that no longer stands as it was read.

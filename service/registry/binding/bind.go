@@ -15,8 +15,8 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 	rule "gongdi/model/rule/roster"
-	"gongdi/service/messages"
 	"gongdi/service/registry"
+	"gongdi/service/support/messages"
 )
 
 // BindRequest is a resident's word that they belong to a home. Only the owner,

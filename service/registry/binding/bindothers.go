@@ -11,8 +11,8 @@ import (
 	"gongdi/internal/fault"
 	"gongdi/internal/store"
 	"gongdi/model"
-	"gongdi/service/identity"
 	"gongdi/service/registry"
+	"gongdi/service/support/identity"
 )
 
 // BindOtherHomes binds some of a verified owner's other homes with the proof of the first. Where Bind would leave a

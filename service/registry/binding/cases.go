@@ -7,9 +7,9 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 	rule "gongdi/model/rule/roster"
-	"gongdi/service/access"
-	"gongdi/service/endings"
 	"gongdi/service/registry"
+	"gongdi/service/support/access"
+	"gongdi/service/support/endings"
 )
 
 // Case is a binding as the community decides it. Name is what the resident

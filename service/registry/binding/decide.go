@@ -9,9 +9,9 @@ import (
 	"gongdi/internal/fault"
 	"gongdi/internal/store"
 	"gongdi/model"
-	"gongdi/service/audit"
-	"gongdi/service/messages"
 	"gongdi/service/registry"
+	"gongdi/service/support/audit"
+	"gongdi/service/support/messages"
 )
 
 // ErrBindingDecided says that a binding no longer waits for a decision.

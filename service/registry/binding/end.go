@@ -11,8 +11,8 @@ import (
 
 	"gongdi/internal/fault"
 	"gongdi/model"
-	"gongdi/service/endings"
 	"gongdi/service/registry"
+	"gongdi/service/support/endings"
 )
 
 // ErrBindingEnded refuses to end a binding that the office has ended, or that never gave a right.

@@ -8,9 +8,9 @@ import (
 
 	"gongdi/internal/store"
 	"gongdi/model"
-	"gongdi/service/access"
-	"gongdi/service/audit"
 	"gongdi/service/registry"
+	"gongdi/service/support/access"
+	"gongdi/service/support/audit"
 )
 
 // GuessedHome is a home whose owners somebody keeps naming by wrong numbers,

@@ -12,8 +12,8 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 	rule "gongdi/model/rule/roster"
-	"gongdi/service/audit"
 	"gongdi/service/registry"
+	"gongdi/service/support/audit"
 )
 
 // ErrOfficeDecides refuses an owner's answer to a request that only the office can decide.

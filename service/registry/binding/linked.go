@@ -6,8 +6,8 @@ import (
 
 	"gorm.io/gorm"
 
-	"gongdi/service/endings"
 	"gongdi/service/registry"
+	"gongdi/service/support/endings"
 )
 
 // listLinkedHomes returns a home, and after it those that an account has ever bound with the same proof.

@@ -9,9 +9,9 @@ import (
 	"gongdi/internal/fault"
 	"gongdi/model"
 	rule "gongdi/model/rule/roster"
-	"gongdi/service/endings"
-	"gongdi/service/messages"
 	"gongdi/service/registry"
+	"gongdi/service/support/endings"
+	"gongdi/service/support/messages"
 )
 
 // KindMending is the ending that passes an owner and puts her on the list. Its subject is her binding, its cause is

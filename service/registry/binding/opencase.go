@@ -11,8 +11,8 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 	rule "gongdi/model/rule/roster"
-	"gongdi/service/audit"
 	"gongdi/service/registry"
+	"gongdi/service/support/audit"
 )
 
 // CaseFile is what the clerk needs to decide one request. It has personal data in full.

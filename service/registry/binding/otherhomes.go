@@ -12,8 +12,8 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 	rule "gongdi/model/rule/roster"
-	"gongdi/service/access"
 	"gongdi/service/registry"
+	"gongdi/service/support/access"
 )
 
 // OtherHome is a home that a verified owner can bind without another proof.

@@ -6,8 +6,8 @@ import (
 
 	"gongdi/model"
 	rule "gongdi/model/rule/roster"
-	"gongdi/service/access"
 	"gongdi/service/registry"
+	"gongdi/service/support/access"
 )
 
 // Recipient is a resident as a list of messages shows them.

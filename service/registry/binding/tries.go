@@ -11,8 +11,8 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
-	"gongdi/service/messages"
 	"gongdi/service/registry"
+	"gongdi/service/support/messages"
 )
 
 // ErrTooManyTries answers whoever has guessed wrong too often today.

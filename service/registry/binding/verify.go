@@ -10,9 +10,9 @@ import (
 
 	"gongdi/internal/fault"
 	"gongdi/model"
-	"gongdi/service/endings"
-	"gongdi/service/messages"
 	"gongdi/service/registry"
+	"gongdi/service/support/endings"
+	"gongdi/service/support/messages"
 )
 
 // Seen is how a clerk has checked an applicant and her papers.

@@ -11,8 +11,8 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 	rule "gongdi/model/rule/roster"
-	"gongdi/service/figurelog"
 	"gongdi/service/registry"
+	"gongdi/service/support/figurelog"
 )
 
 // Refusals of adding and removing a single home.

@@ -10,9 +10,9 @@ import (
 	"gongdi/internal/fault"
 	"gongdi/internal/store"
 	"gongdi/model"
-	"gongdi/service/access"
-	"gongdi/service/county"
 	"gongdi/service/registry"
+	"gongdi/service/support/access"
+	"gongdi/service/support/county"
 )
 
 // listedEstate is an estate of a list, with the lines that belong to it.

@@ -17,8 +17,8 @@ import (
 	"gongdi/internal/store"
 	"gongdi/internal/vault"
 	"gongdi/model"
-	"gongdi/service/access"
 	"gongdi/service/registry/roster"
+	"gongdi/service/support/access"
 )
 
 // ErrRosterApplied says that a dry run has become an import.

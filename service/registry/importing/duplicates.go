@@ -9,8 +9,8 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	rule "gongdi/model/rule/roster"
-	"gongdi/service/access"
 	"gongdi/service/registry"
+	"gongdi/service/support/access"
 )
 
 // Duplicate says that new homes of a list have the owners and areas of stored ones.

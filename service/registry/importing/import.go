@@ -16,11 +16,11 @@ import (
 	"gongdi/internal/store"
 	"gongdi/internal/workbook"
 	"gongdi/model"
-	"gongdi/service/access"
-	"gongdi/service/audit"
-	"gongdi/service/county"
 	"gongdi/service/registry"
 	"gongdi/service/registry/roster"
+	"gongdi/service/support/access"
+	"gongdi/service/support/audit"
+	"gongdi/service/support/county"
 )
 
 // ImportOptions say how a list is taken.

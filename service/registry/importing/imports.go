@@ -11,8 +11,8 @@ import (
 
 	"gongdi/internal/store"
 	"gongdi/model"
-	"gongdi/service/access"
 	"gongdi/service/registry"
+	"gongdi/service/support/access"
 )
 
 // Import is one list that came in, when, and by whom.

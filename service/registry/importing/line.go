@@ -13,9 +13,9 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	rule "gongdi/model/rule/roster"
-	"gongdi/service/county"
 	"gongdi/service/registry"
 	"gongdi/service/registry/roster"
+	"gongdi/service/support/county"
 )
 
 // line is a row of a list that names a home: where it is, and what the list

@@ -12,9 +12,9 @@ import (
 	"gongdi/internal/workbook"
 	"gongdi/model"
 	rule "gongdi/model/rule/roster"
-	"gongdi/service/access"
 	"gongdi/service/registry"
 	"gongdi/service/registry/roster"
+	"gongdi/service/support/access"
 )
 
 var chinese = regexp.MustCompile(`\p{Han}`)

@@ -7,8 +7,8 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/internal/fault"
-	"gongdi/service/figurelog"
 	"gongdi/service/registry"
+	"gongdi/service/support/figurelog"
 )
 
 // ofHomes are the registry's own tables, which go or change with a home.

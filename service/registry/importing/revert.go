@@ -10,12 +10,12 @@ import (
 	"gongdi/internal/fault"
 	"gongdi/internal/store"
 	"gongdi/model"
-	"gongdi/service/access"
-	"gongdi/service/audit"
-	"gongdi/service/county"
-	"gongdi/service/figurelog"
-	"gongdi/service/messages"
 	"gongdi/service/registry"
+	"gongdi/service/support/access"
+	"gongdi/service/support/audit"
+	"gongdi/service/support/county"
+	"gongdi/service/support/figurelog"
+	"gongdi/service/support/messages"
 )
 
 // What taking an import back refuses.

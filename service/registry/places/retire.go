@@ -8,8 +8,8 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
-	"gongdi/service/endings"
 	"gongdi/service/registry"
+	"gongdi/service/support/endings"
 )
 
 // PrepareHomeRetirement validates the retirement of a home, which lowers a denominator and so takes two people.

@@ -9,8 +9,8 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/model"
-	"gongdi/service/endings"
 	"gongdi/service/registry"
+	"gongdi/service/support/endings"
 )
 
 // followDeath records the death that an approved heir implies, and refuses a guardian for somebody who has died.

@@ -16,12 +16,12 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	rule "gongdi/model/rule/roster"
-	"gongdi/service/access"
-	"gongdi/service/audit"
-	"gongdi/service/identity"
-	"gongdi/service/messages"
 	"gongdi/service/registry"
 	"gongdi/service/registry/binding"
+	"gongdi/service/support/access"
+	"gongdi/service/support/audit"
+	"gongdi/service/support/identity"
+	"gongdi/service/support/messages"
 )
 
 // What is refused of a representation.

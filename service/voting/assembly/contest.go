@@ -14,8 +14,8 @@ import (
 	"gongdi/internal/fault"
 	"gongdi/model"
 	"gongdi/model/rule/vote"
-	"gongdi/service/county"
 	"gongdi/service/registry"
+	"gongdi/service/support/county"
 	"gongdi/service/voting/motion"
 )
 

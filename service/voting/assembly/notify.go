@@ -7,8 +7,8 @@ import (
 
 	"gongdi/model"
 	"gongdi/model/rule/vote"
-	"gongdi/service/messages"
 	"gongdi/service/registry"
+	"gongdi/service/support/messages"
 )
 
 // NotifyCandidates tells the bound owners of each candidate's home that a published election names one of them.

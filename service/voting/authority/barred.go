@@ -13,10 +13,10 @@ import (
 	"gongdi/internal/vault"
 	"gongdi/model"
 	"gongdi/model/rule/roster"
-	"gongdi/service/access"
-	"gongdi/service/audit"
-	"gongdi/service/identity"
-	"gongdi/service/messages"
+	"gongdi/service/support/access"
+	"gongdi/service/support/audit"
+	"gongdi/service/support/identity"
+	"gongdi/service/support/messages"
 )
 
 // Somebody is barred by their phone, in a part of the division that holds the

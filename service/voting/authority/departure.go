@@ -6,10 +6,10 @@ import (
 	"slices"
 
 	"gongdi/model"
-	"gongdi/service/endings"
-	"gongdi/service/identity"
-	"gongdi/service/messages"
 	"gongdi/service/registry"
+	"gongdi/service/support/endings"
+	"gongdi/service/support/identity"
+	"gongdi/service/support/messages"
 )
 
 // EndedGrant is a grant as it was before an ending.

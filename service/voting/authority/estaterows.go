@@ -5,8 +5,8 @@ import (
 
 	"gongdi/internal/store"
 	"gongdi/model"
-	"gongdi/service/endings"
 	"gongdi/service/registry"
+	"gongdi/service/support/endings"
 )
 
 // Only a community's list is copied: the street's applies in all of them.

@@ -13,9 +13,9 @@ import (
 	"gongdi/internal/store"
 	"gongdi/internal/vault"
 	"gongdi/model"
-	"gongdi/service/corrections"
-	"gongdi/service/messages"
 	"gongdi/service/registry"
+	"gongdi/service/support/corrections"
+	"gongdi/service/support/messages"
 	"gongdi/service/voting/motion"
 )
 

@@ -16,9 +16,9 @@ import (
 	"gongdi/internal/vault"
 	"gongdi/model"
 	"gongdi/model/rule/roster"
-	"gongdi/service/identity"
-	"gongdi/service/messages"
 	"gongdi/service/registry"
+	"gongdi/service/support/identity"
+	"gongdi/service/support/messages"
 	"gongdi/service/voting/motion"
 	"gongdi/service/voting/roll"
 )

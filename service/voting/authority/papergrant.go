@@ -14,10 +14,10 @@ import (
 	"gongdi/internal/vault"
 	"gongdi/model"
 	"gongdi/model/rule/roster"
-	"gongdi/service/access"
-	"gongdi/service/audit"
-	"gongdi/service/identity"
-	"gongdi/service/messages"
+	"gongdi/service/support/access"
+	"gongdi/service/support/audit"
+	"gongdi/service/support/identity"
+	"gongdi/service/support/messages"
 	"gongdi/service/voting/motion"
 )
 

@@ -19,7 +19,7 @@ import (
 	"gongdi/model"
 	"gongdi/model/rule/vote"
 	"gongdi/service/evidence"
-	"gongdi/service/messages"
+	"gongdi/service/support/messages"
 	"gongdi/service/surveys"
 	"gongdi/service/voting/authority"
 	"gongdi/service/voting/motion"

@@ -13,7 +13,7 @@ import (
 	"gongdi/model"
 	"gongdi/model/rule/opinion"
 	"gongdi/model/rule/vote"
-	"gongdi/service/identity"
+	"gongdi/service/support/identity"
 	"gongdi/service/voting/authority"
 	"gongdi/service/voting/motion"
 	"gongdi/service/voting/roll"

@@ -17,7 +17,7 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/vote"
-	"gongdi/service/messages"
+	"gongdi/service/support/messages"
 	"gongdi/service/voting/authority"
 	"gongdi/service/voting/motion"
 	"gongdi/service/voting/roll"

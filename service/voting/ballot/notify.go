@@ -7,7 +7,7 @@ import (
 
 	"gongdi/model"
 	"gongdi/model/rule/vote"
-	"gongdi/service/messages"
+	"gongdi/service/support/messages"
 	"gongdi/service/voting/authority"
 )
 

@@ -9,7 +9,7 @@ import (
 	"gongdi/internal/fault"
 	"gongdi/model"
 	"gongdi/model/rule/vote"
-	"gongdi/service/identity"
+	"gongdi/service/support/identity"
 	"gongdi/service/surveys"
 	"gongdi/service/voting/motion"
 )

@@ -12,7 +12,7 @@ import (
 	"gongdi/model"
 	"gongdi/model/rule/vote"
 	"gongdi/service/evidence"
-	"gongdi/service/figurelog"
+	"gongdi/service/support/figurelog"
 )
 
 const ballotReason vault.Field = "ballot.reason"

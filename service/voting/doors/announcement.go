@@ -13,8 +13,8 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
-	"gongdi/service/identity"
 	"gongdi/service/notices"
+	"gongdi/service/support/identity"
 	"gongdi/service/voting/motion"
 )
 

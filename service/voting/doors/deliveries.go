@@ -16,7 +16,7 @@ import (
 	"gongdi/internal/vault"
 	"gongdi/model"
 	"gongdi/model/quantity"
-	"gongdi/service/figurelog"
+	"gongdi/service/support/figurelog"
 	"gongdi/service/voting/motion"
 )
 

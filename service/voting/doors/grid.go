@@ -10,8 +10,8 @@ import (
 	"gongdi/internal/fault"
 	"gongdi/internal/store"
 	"gongdi/model"
-	"gongdi/service/access"
-	"gongdi/service/audit"
+	"gongdi/service/support/access"
+	"gongdi/service/support/audit"
 )
 
 // HasDoor refuses, with not found, a voter that is not on a motion's roll, or

@@ -6,7 +6,7 @@ import (
 	"gorm.io/gorm/clause"
 
 	"gongdi/model"
-	"gongdi/service/endings"
+	"gongdi/service/support/endings"
 )
 
 const (

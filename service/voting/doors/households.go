@@ -9,7 +9,7 @@ import (
 
 	"gongdi/model"
 	"gongdi/model/rule/vote"
-	"gongdi/service/sms"
+	"gongdi/service/support/sms"
 	"gongdi/service/voting/reach"
 	"gongdi/service/voting/texting"
 )

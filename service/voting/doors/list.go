@@ -16,8 +16,8 @@ import (
 	"gongdi/model"
 	rule "gongdi/model/rule/roster"
 	"gongdi/model/rule/vote"
-	"gongdi/service/identity"
 	"gongdi/service/registry"
+	"gongdi/service/support/identity"
 	"gongdi/service/voting/motion"
 	"gongdi/service/voting/roll"
 )

@@ -11,8 +11,8 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/rule/vote"
-	"gongdi/service/audit"
 	"gongdi/service/document"
+	"gongdi/service/support/audit"
 	"gongdi/service/voting/motion"
 	"gongdi/service/voting/reach"
 )

@@ -10,9 +10,9 @@ import (
 
 	"gongdi/internal/store"
 	"gongdi/model"
-	"gongdi/service/endings"
-	"gongdi/service/figurelog"
 	"gongdi/service/registry"
+	"gongdi/service/support/endings"
+	"gongdi/service/support/figurelog"
 	"gongdi/service/voting/ballot"
 )
 

@@ -8,7 +8,7 @@ import (
 	"gongdi/model"
 	"gongdi/service/document"
 	"gongdi/service/doorcode"
-	"gongdi/service/messages"
+	"gongdi/service/support/messages"
 	"gongdi/service/voting/motion"
 )
 

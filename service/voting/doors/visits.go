@@ -11,7 +11,7 @@ import (
 	"gongdi/internal/store"
 	"gongdi/internal/vault"
 	"gongdi/model"
-	"gongdi/service/figurelog"
+	"gongdi/service/support/figurelog"
 	"gongdi/service/voting/motion"
 )
 

@@ -7,7 +7,7 @@ import (
 
 	"gongdi/internal/store"
 	"gongdi/model"
-	"gongdi/service/access"
+	"gongdi/service/support/access"
 )
 
 const openAtPlace = `SELECT * FROM motions WHERE estate_id = ? AND scope_id IN ? AND stage = 'published'

@@ -6,7 +6,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/model"
-	"gongdi/service/ticks"
+	"gongdi/service/support/ticks"
 )
 
 // StoreTick changes a line of the checklist of a motion that the transaction has locked.

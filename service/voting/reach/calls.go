@@ -14,8 +14,8 @@ import (
 	"gongdi/internal/vault"
 	"gongdi/model"
 	"gongdi/model/quantity"
-	"gongdi/service/audit"
 	"gongdi/service/registry"
+	"gongdi/service/support/audit"
 )
 
 const calledPhone vault.Field = "phone_call.phone"

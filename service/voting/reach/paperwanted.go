@@ -9,7 +9,7 @@ import (
 
 	"gongdi/internal/store"
 	"gongdi/model"
-	"gongdi/service/messages"
+	"gongdi/service/support/messages"
 )
 
 const gridDoors = `SELECT g.staff_id, p.label FROM properties p JOIN staff_buildings g ON g.building_id = p.building_id

@@ -5,9 +5,9 @@ import (
 
 	"gongdi/internal/store"
 	"gongdi/model"
-	"gongdi/service/corrections"
-	"gongdi/service/messages"
 	"gongdi/service/registry"
+	"gongdi/service/support/corrections"
+	"gongdi/service/support/messages"
 	"gongdi/service/voting/motion"
 )
 

@@ -13,7 +13,7 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/service/evidence"
-	"gongdi/service/identity"
+	"gongdi/service/support/identity"
 	"gongdi/service/voting/motion"
 )
 

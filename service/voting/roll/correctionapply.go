@@ -12,8 +12,8 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/evidence"
-	"gongdi/service/messages"
 	"gongdi/service/registry"
+	"gongdi/service/support/messages"
 	"gongdi/service/voting/motion"
 )
 

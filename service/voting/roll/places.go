@@ -6,8 +6,8 @@ import (
 
 	"gongdi/model"
 	"gongdi/model/quantity"
-	"gongdi/service/endings"
 	"gongdi/service/registry"
+	"gongdi/service/support/endings"
 )
 
 const freezeLabels = `INSERT INTO roll_labels (motion_id, place_id, label)

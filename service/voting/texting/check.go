@@ -9,7 +9,7 @@ import (
 
 	provider "gongdi/internal/sms"
 	"gongdi/model"
-	"gongdi/service/sms"
+	"gongdi/service/support/sms"
 	"gongdi/service/voting/motion"
 	"gongdi/service/voting/reach"
 )

@@ -11,7 +11,7 @@ import (
 
 	"gongdi/internal/store"
 	"gongdi/model"
-	"gongdi/service/sms"
+	"gongdi/service/support/sms"
 	"gongdi/service/voting/motion"
 )
 

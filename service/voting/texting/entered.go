@@ -12,7 +12,7 @@ import (
 	"gongdi/model"
 	"gongdi/model/rule/roster"
 	"gongdi/service/registry"
-	"gongdi/service/sms"
+	"gongdi/service/support/sms"
 	"gongdi/service/voting/motion"
 	"gongdi/service/voting/reach"
 )

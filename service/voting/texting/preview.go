@@ -12,7 +12,7 @@ import (
 	provider "gongdi/internal/sms"
 	"gongdi/model"
 	"gongdi/model/quantity"
-	"gongdi/service/sms"
+	"gongdi/service/support/sms"
 	"gongdi/service/voting/motion"
 	"gongdi/service/voting/reach"
 )

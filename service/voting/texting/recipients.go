@@ -9,7 +9,7 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/roster"
-	"gongdi/service/sms"
+	"gongdi/service/support/sms"
 	"gongdi/service/voting/reach"
 )
 

@@ -13,7 +13,7 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/roster"
-	"gongdi/service/sms"
+	"gongdi/service/support/sms"
 )
 
 // Status is a vote's runs, newest first, and what can be sent now.

@@ -7,7 +7,7 @@ import (
 
 	"gongdi/model"
 	"gongdi/model/quantity"
-	"gongdi/service/sms"
+	"gongdi/service/support/sms"
 )
 
 // Schedule estimates when a run goes, if what the street has already queued goes first.

@@ -13,8 +13,8 @@ import (
 	"gongdi/internal/fault"
 	provider "gongdi/internal/sms"
 	"gongdi/model/quantity"
-	"gongdi/service/settings"
-	"gongdi/service/sms"
+	"gongdi/service/support/settings"
+	"gongdi/service/support/sms"
 )
 
 // The stored settings. The last two hold a digest of the first, so that they hold for no other values.

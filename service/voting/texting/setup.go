@@ -14,9 +14,9 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/rule/roster"
-	"gongdi/service/audit"
-	"gongdi/service/settings"
-	"gongdi/service/sms"
+	"gongdi/service/support/audit"
+	"gongdi/service/support/settings"
+	"gongdi/service/support/sms"
 )
 
 var errUntested = fault.New(fault.Conflict, "sms_untested", "当前设置尚未通过测试，请先发送测试短信")

@@ -1,11 +1,11 @@
-// Package texting decides what a vote's SMS says and who gets it; service/sms sends it. An SMS is a reminder and
-// never service (送达). Begin with Preview.
+// Package texting decides what a vote's SMS says and who gets it; service/support/sms sends it. An SMS is a reminder
+// and never service (送达). Begin with Preview.
 package texting
 
 import (
 	"encoding/json"
 
-	"gongdi/service/sms"
+	"gongdi/service/support/sms"
 	"gongdi/service/voting/motion"
 )
 

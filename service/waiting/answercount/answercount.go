@@ -10,7 +10,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/model"
-	"gongdi/service/access"
+	"gongdi/service/support/access"
 )
 
 // SQL on a waiting answer w.

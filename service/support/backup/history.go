@@ -1,0 +1,149 @@
+package backup
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/fault"
+	"gongdi/internal/files"
+	"gongdi/internal/store"
+	"gongdi/model"
+	"gongdi/service/support/audit"
+	"gongdi/service/support/county"
+)
+
+// Problems of an attempt that are no refusal's code.
+const (
+	interrupted = "backup_interrupted"
+	otherCause  = "backup_failed"
+	// Of a verified backup:
+	incomplete = "backup_files_missing"
+	repaired   = "backup_files_repaired"
+	unrepaired = "backup_files_damaged"
+)
+
+var problemWords = map[string]string{
+	ErrFolder.Code: ErrFolder.Detail, ErrNoRoom.Code: ErrNoRoom.Detail, interrupted: "备份期间服务停止",
+	otherCause: "备份或校验出错，原因见服务器日志", incomplete: "部分文件或记录已丢失或损坏，其余数据已备份",
+	repaired:   "部分上传文件丢失或损坏，已从备份自动修复，请检查数据磁盘",
+	unrepaired: "部分上传文件丢失或损坏，备份内完好，但未能写回，请检查数据磁盘",
+}
+
+// DescribeProblem says in Chinese what was wrong with an attempt; empty when nothing was.
+func DescribeProblem(b model.Backup) string {
+	if b.Damaged == "" {
+		return problemWords[b.Problem]
+	}
+	return problemWords[b.Problem] + "。出问题的是：" + b.Damaged
+}
+
+// namedAtMost keeps a status line readable; the log names all.
+const namedAtMost = 5
+
+// describeDamage returns a backup's gravest finding, and names what it is about.
+func describeDamage(w Written) (problem, names string) {
+	ids := slices.Concat(w.Missing, w.Damaged)
+	switch {
+	case len(w.Lost()) > 0:
+		problem = incomplete
+	case len(w.Unrepaired) > 0:
+		problem, ids = unrepaired, w.Unrepaired
+	case len(w.Repaired) > 0:
+		problem, ids = repaired, w.Repaired
+	}
+	var all []string
+	for _, id := range ids {
+		all = append(all, files.PathOf(id))
+	}
+	all = append(all, w.DamagedTexts...)
+	if names = strings.Join(all[:min(len(all), namedAtMost)], "、"); len(all) > namedAtMost {
+		names += fmt.Sprintf(" 等 %d 项，全部名称见服务器日志", len(all))
+	}
+	return problem, names
+}
+
+// lastAutomatic selects the backups that the server wrote into its folder.
+const lastAutomatic = "state = 'verified' AND kind <> 'command'"
+
+// readLast returns the newest row that meets a condition; a zero one where there is none.
+func readLast(db *gorm.DB, where string, args ...any) (row model.Backup, _ error) {
+	err := db.Raw("SELECT * FROM backups WHERE "+where+" ORDER BY number DESC LIMIT 1", args...).Scan(&row).Error
+	if err != nil {
+		return row, fmt.Errorf("read the last backup: %w", err)
+	}
+	return row, nil
+}
+
+func (s *Service) newRow(last model.Backup, kind model.BackupKind, state model.BackupState) model.Backup {
+	return model.Backup{Number: last.Number + 1, Kind: kind, State: state, StartedAt: s.now(), AliveAt: s.now()}
+}
+
+func auditEntry(by model.Caller, verb string, row model.Backup) audit.Entry {
+	return audit.Entry{Actor: by, Right: model.ManageSystem, Verb: verb, ObjectType: "backup",
+		ObjectID: strconv.FormatInt(row.Number, 10), Reason: row.Path}
+}
+
+// finish stores how an attempt ended, in its row and in the audit log.
+func (s *Service) finish(ctx context.Context, tx *gorm.DB, row model.Backup, w Written, failure error) error {
+	row.AliveAt, row.Path, row.Size, row.State = s.now(), store.Truncate(w.Path, 1000), w.Size, model.BackupFailed
+	var refusal *fault.Error
+	switch {
+	case errors.As(failure, &refusal) && problemWords[refusal.Code] != "":
+		row.Problem = refusal.Code
+	case errors.Is(failure, context.Canceled):
+		row.Problem = interrupted
+	case failure != nil:
+		row.Problem = otherCause
+	case w.Verified:
+		row.State = model.BackupVerified
+	default:
+		row.State = model.BackupUnverified
+	}
+	entry := auditEntry(console, "back_up", row)
+	entry.Code = row.Problem
+	if row.Displaced = w.Displaced; failure == nil {
+		row.Problem, row.Damaged = describeDamage(w)
+	}
+	if err := tx.Save(&row).Error; err != nil {
+		return fmt.Errorf("note how backup %d ended: %w", row.Number, err)
+	}
+	return s.recordForStreet(ctx, tx, entry)
+}
+
+// recordForStreet writes an audit line as the street's, so that its auditor and the county's read it.
+func (s *Service) recordForStreet(ctx context.Context, tx *gorm.DB, entry audit.Entry) error {
+	division, err := county.ReadDivision(tx)
+	if err != nil {
+		return err
+	}
+	if len(division.Streets) > 0 {
+		entry.AreaCode = division.Streets[0].Code
+	}
+	return s.Audit.Record(ctx, tx, entry)
+}
+
+// Record notes a backup that was made outside the schedule: by the command, or before a migration.
+func (s *Service) Record(ctx context.Context, kind model.BackupKind, w Written) error {
+	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
+		last, err := readLast(tx, "1 = 1")
+		if err != nil {
+			return err
+		}
+		row := s.newRow(last, kind, model.BackupRunning)
+		row.StartedAt = w.At
+		for isNew := false; !isNew; { // a server may take the number first
+			if isNew, err = store.InsertNew(tx, &row); err != nil {
+				return err
+			} else if !isNew {
+				row.Number++
+			}
+		}
+		return s.finish(ctx, tx, row, w, nil)
+	})
+}

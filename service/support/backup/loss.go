@@ -1,0 +1,65 @@
+package backup
+
+import (
+	"context"
+	"strconv"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
+	"gongdi/model"
+	"gongdi/service/support/settings"
+)
+
+// ErrLossChanged refuses to accept a loss that the last verified backup does not report.
+var ErrLossChanged = fault.New(fault.Conflict, "backup_loss_changed", "最近一次备份的结果已有变化，请重新检测后再确认")
+
+// acceptedLossSetting stores the number of the backup whose loss an administrator has accepted.
+const acceptedLossSetting = "backup.accepted_loss"
+
+// HasOpenLoss reports whether the last verified backup names a loss that nobody has accepted.
+func (st Status) HasOpenLoss() bool { return st.Verified.Problem == incomplete && !st.LossAccepted }
+
+// isLossCovered reports whether the last verified backup and all since the given one report the same loss.
+func (s *Service) isLossCovered(ctx context.Context, last model.Backup, number int64) (bool, error) {
+	if last.Problem != incomplete {
+		return false, nil
+	}
+	first, err := s.FindFirstWithDamage(ctx, last)
+	return first.Number <= number && number <= last.Number, err
+}
+
+// AcceptLoss ends the warning about the loss that a backup reported, until a backup reports another.
+// It deletes nothing: an older backup with a good copy is still retained.
+func (s *Service) AcceptLoss(ctx context.Context, caller model.Caller, number int64) error {
+	last, err := readLast(s.DB.Read(ctx), "state = 'verified'")
+	if err != nil {
+		return err
+	}
+	covered, err := s.isLossCovered(ctx, last, number)
+	if err != nil {
+		return err
+	}
+	if !covered {
+		return ErrLossChanged
+	}
+	return store.Perform(ctx, s.DB, func(tx *gorm.DB) error {
+		err := settings.Save(tx, s.Vault, map[string]string{acceptedLossSetting: strconv.FormatInt(number, 10)})
+		if err != nil {
+			return err
+		}
+		return s.Audit.Record(ctx, tx, auditEntry(caller, "accept_loss", last))
+	})
+}
+
+func (s *Service) isLossAccepted(ctx context.Context, last model.Backup, stored map[string]string) (bool, error) {
+	if stored[acceptedLossSetting] == "" {
+		return false, nil
+	}
+	number, err := strconv.ParseInt(stored[acceptedLossSetting], 10, 64)
+	if err != nil {
+		return false, err
+	}
+	return s.isLossCovered(ctx, last, number)
+}

@@ -1,0 +1,141 @@
+package backup
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"log/slog"
+	"path/filepath"
+	"slices"
+	"time"
+
+	"filippo.io/age"
+	"gorm.io/gorm"
+
+	"gongdi/internal/store"
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/service/support/settings"
+)
+
+// IncrementalSetting is "true" where automatic backups store their uploads in the pool.
+const IncrementalSetting = "backup.incremental"
+
+func isIncremental(stored map[string]string) bool { return stored[IncrementalSetting] == "true" }
+
+// StartIncremental makes a new installation's backups incremental. An upgraded one has no such
+// setting, because its operator may be copying the one file.
+func (s *Service) StartIncremental(ctx context.Context) error {
+	err := store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
+		return settings.Add(tx, s.Vault, IncrementalSetting, "true")
+	})
+	if errors.Is(err, gorm.ErrDuplicatedKey) { // another replica was first
+		return nil
+	}
+	return err
+}
+
+// writeInto makes an automatic backup in a folder; layout is its name's.
+func (s *Service) writeInto(ctx context.Context, folder string, stored map[string]string,
+	layout string) (w Written, err error) {
+	lock, err := storedLock(stored)
+	if err != nil {
+		return w, err
+	}
+	storage, err := s.openOwnFolder(ctx, folder)
+	if err != nil {
+		return w, err
+	}
+	folder = storage.Path()
+	defer func() { err = errors.Join(err, storage.Close()) }()
+	if err := removeLeftovers(folder, s.Now()); err != nil {
+		slog.WarnContext(ctx, "remove what killed backups left", "error", err)
+	}
+	p, err := s.readPlace(ctx, storage)
+	if err != nil {
+		return w, err
+	}
+	pool, err := s.newPoolWriter(ctx, p, stored, layout != hourlyName)
+	if err != nil {
+		return w, err
+	}
+	lock.recipients = append([]age.Recipient{headerNote{Type: writerStanza, Args: []string{p.self.id}}},
+		lock.recipients...)
+	name := s.Now().In(quantity.Shanghai).Format(layout)
+	job := fileJob{lock: lock, path: filepath.Join(folder, name), verify: true, pool: pool, hourly: layout == hourlyName,
+		beforeNaming: func(w Written) error { return s.indexBackup(ctx, p, name, w, pool) }}
+	return s.writeMakingRoom(ctx, p, job)
+}
+
+// writeMakingRoom first removes old backups if the new one would not fit, and again if the estimate proves too low.
+func (s *Service) writeMakingRoom(ctx context.Context, p *place, job fileJob) (w Written, _ error) {
+	database, err := s.DB.Size(ctx)
+	if err != nil {
+		return w, err
+	}
+	var displaced int
+	var failure error
+	for working := workingRoom(database); ; working *= 2 {
+		var wanted []blob
+		if job.least, wanted, err = s.measureUploads(ctx, job.pool); err != nil {
+			return w, err
+		}
+		removed, fits, err := s.makeRoom(ctx, p, job.least+working, wanted, job.hourly)
+		displaced += removed
+		if job.hourly && !fits {
+			failure = ErrNoRoom
+		}
+		if err != nil || failure != nil && (!fits || working > 8*workingRoom(database)) {
+			return Written{Displaced: displaced}, errors.Join(failure, err)
+		}
+		w, failure = job.writeFile(ctx, s.Source)
+		if w.Displaced = displaced; !errors.Is(failure, ErrNoRoom) {
+			return w, failure
+		}
+		if job.pool != nil {
+			job.pool.Blobs, job.pool.unrepaired = nil, nil
+		}
+	}
+}
+
+// measureUploads returns how many bytes of uploads a backup has to write, and the blobs that it will name.
+func (s *Service) measureUploads(ctx context.Context, pool *poolWriter) (size uint64, wanted []blob, _ error) {
+	var uploads []model.File
+	if err := s.DB.Read(ctx).Raw("SELECT id, size FROM files").Scan(&uploads).Error; err != nil {
+		return 0, nil, fmt.Errorf("list the uploads: %w", err)
+	}
+	for _, upload := range uploads {
+		var b blob
+		if pool != nil {
+			b = pool.findBlob(upload.ID)
+			wanted = append(wanted, b)
+		}
+		if b.Size == 0 {
+			size += uint64(upload.Size + upload.Size/32) // with what encryption and encoding add
+		}
+	}
+	return size, wanted, nil
+}
+
+func (s *Service) indexBackup(ctx context.Context, p *place, name string, w Written, pool *poolWriter) error {
+	x := index{Lost: map[string]time.Time{}}
+	if pool != nil {
+		x.Blobs = pool.Blobs
+	} else if len(w.Lost()) == 0 {
+		return nil
+	}
+	for some := range slices.Chunk(w.Lost(), batch) {
+		var uploads []model.File
+		err := s.DB.Read(ctx).Raw("SELECT id, created_at FROM files WHERE id IN ?", some).Scan(&uploads).Error
+		if err != nil {
+			return fmt.Errorf("read when lost uploads were made: %w", err)
+		}
+		for _, lost := range some {
+			x.Lost[lost] = time.Time{}
+		}
+		for _, upload := range uploads {
+			x.Lost[upload.ID] = upload.CreatedAt
+		}
+	}
+	return writeIndex(ctx, p, name, x)
+}

@@ -1,0 +1,268 @@
+package backup
+
+import (
+	"archive/tar"
+	"bufio"
+	"bytes"
+	"compress/gzip"
+	"context"
+	"encoding/json"
+	"errors"
+	"io"
+	"io/fs"
+	"maps"
+	"strings"
+	"time"
+
+	"filippo.io/age"
+
+	"gongdi/internal/files"
+	"gongdi/internal/store"
+	"gongdi/internal/vault"
+	"gongdi/service/support/settings"
+)
+
+// What can be wrong with a backup.
+var (
+	ErrPassphrase = errors.New("the passphrase is wrong, or this is no backup")
+	ErrTorn       = errors.New("the backup is not whole, or was changed")
+	ErrNewer      = errors.New("the backup was made by a newer program")
+	ErrOtherFiles = errors.New("the folder of files holds another file of that name: restore into a new one")
+)
+
+// Target is what is restored into: an empty database, a folder, and where the
+// data key file goes. A key file with the backup's keys may be there already.
+type Target struct {
+	DB      *store.DB
+	Files   files.Storage // nil only counts the uploads
+	KeyFile string
+	// OpenPool opens the folder or bucket in which the backup lies; an incremental one needs it.
+	OpenPool     func() (files.Storage, error)
+	AllowMissing bool // restore although the pool lacks uploads
+}
+
+// mostWork is the slowest passphrase that is tried.
+const mostWork = 22
+
+// Restore puts everything back and says which instant it is of. A backup that
+// is not whole, or whose restoring is cut short, leaves the database empty and
+// places no key; the files that were put back are taken up by the next try.
+func Restore(ctx context.Context, from io.Reader, passphrase string, to Target) (Summary, error) {
+	return restoreWith(ctx, from, passphraseIdentity(passphrase), to)
+}
+
+// openBundle decrypts a backup and reads its beginning.
+func openBundle(from io.Reader, identity age.Identity) (*restoreRun, error) {
+	opened, err := age.Decrypt(from, identity)
+	if err != nil {
+		return nil, ErrPassphrase
+	}
+	unzipped, err := gzip.NewReader(opened)
+	if err != nil {
+		return nil, ErrTorn
+	}
+	r := &restoreRun{zipped: unzipped, tar: tar.NewReader(unzipped), tallies: map[string]*rowsDigest{}}
+	return r, r.readHeader()
+}
+
+func restoreWith(ctx context.Context, from io.Reader, identity age.Identity, to Target) (Summary, error) {
+	r, err := openBundle(from, identity)
+	if err != nil {
+		return Summary{}, err
+	}
+	if err := vault.Fits(to.KeyFile, r.keys); err != nil {
+		return Summary{}, err
+	}
+	r.to = to
+	err = store.Load(ctx, to.DB, r.start.Version, func(l *store.Loading) error { return r.restoreAll(ctx, l) })
+	r.sum.Files, r.sum.Missing = r.sum.Files-len(r.lost), append(r.sum.Missing, r.lost...)
+	return r.sum, err
+}
+
+type restoreRun struct {
+	zipped  io.Reader
+	tar     *tar.Reader
+	to      Target
+	start   opening
+	sum     Summary
+	tallies map[string]*rowsDigest
+	keys    []byte
+	files   int
+	lost    []string // uploads that the pool lacks
+}
+
+// readHeader reads what comes first: the format and the keys.
+func (r *restoreRun) readHeader() error {
+	name, content, err := r.nextEntry()
+	if err != nil || name != startName || json.Unmarshal(content, &r.start) != nil {
+		return errors.Join(ErrTorn, err)
+	}
+	newest, err := store.Newest()
+	if err != nil {
+		return err
+	}
+	if r.start.Version > newest || r.start.Format != format && r.start.Format != pooledFormat {
+		return ErrNewer
+	}
+	name, content, err = r.nextEntry()
+	if err != nil || name != keyName {
+		return errors.Join(ErrTorn, err)
+	}
+	r.keys = content
+	return nil
+}
+
+// maxEntryBytes is the largest entry of a backup: an encrypted export, with room to spare.
+const maxEntryBytes = 2 * files.LargestMade
+
+func (r *restoreRun) nextEntry() (string, []byte, error) {
+	header, err := r.tar.Next()
+	if err != nil {
+		return "", nil, err
+	}
+	content, err := io.ReadAll(io.LimitReader(r.tar, maxEntryBytes+1))
+	if err == nil && len(content) > maxEntryBytes {
+		err = ErrTorn
+	}
+	return header.Name, content, err
+}
+
+func (r *restoreRun) restoreAll(ctx context.Context, l *store.Loading) error {
+	for r.sum.Format == "" {
+		name, content, err := r.nextEntry()
+		if err = errors.Join(err, ctx.Err()); err != nil {
+			return errors.Join(ErrTorn, err)
+		}
+		if err := r.restoreEntry(ctx, l, name, content); err != nil {
+			return err
+		}
+	}
+	if err := r.compareWithSummary(); err != nil {
+		return err
+	}
+	if err := l.MarkRestored(ctx, r.start.At); err != nil {
+		return err
+	}
+	if err := r.storeSettings(ctx, l); err != nil {
+		return err
+	}
+	return vault.Place(r.to.KeyFile, r.keys)
+}
+
+// storeSettings commits the backup's settings with its rows, so that no server starts on these without them.
+func (r *restoreRun) storeSettings(ctx context.Context, l *store.Loading) error {
+	keys, err := vault.Parse(r.keys)
+	if err != nil || len(r.start.Settings) == 0 || !l.HasTable("settings") {
+		return err
+	}
+	name, value := settings.EncodeRestored(r.start.Settings)
+	return l.Insert(ctx, "settings", []string{"content", "name"}, [][]any{{keys.Seal(settings.Field, value), name}})
+}
+
+// compareWithSummary compares what was restored with the summary, and reads to the end.
+func (r *restoreRun) compareWithSummary() error {
+	counted := map[string]Table{}
+	for table, t := range r.tallies {
+		counted[table] = t.toTable()
+	}
+	if !maps.Equal(counted, r.sum.Tables) || r.files != r.sum.Files {
+		return ErrTorn
+	}
+	if _, err := r.tar.Next(); !errors.Is(err, io.EOF) {
+		return errors.Join(ErrTorn, err)
+	}
+	if _, err := io.Copy(io.Discard, r.zipped); err != nil { //nolint:gosec // nothing of it is kept
+		return errors.Join(ErrTorn, err)
+	}
+	return nil
+}
+
+func (r *restoreRun) restoreEntry(ctx context.Context, l *store.Loading, name string, content []byte) error {
+	if table, ok := strings.CutPrefix(name, tablePrefix); ok {
+		table, _, _ = strings.Cut(table, "/")
+		return r.restoreRows(ctx, l, table, content)
+	}
+	if id, ok := strings.CutPrefix(name, filePrefix); ok {
+		r.files++
+		return r.restoreFile(ctx, id, content)
+	}
+	if name == poolName {
+		return r.restorePool(ctx, content)
+	}
+	if name == keyName {
+		r.keys = content
+		return vault.Fits(r.to.KeyFile, content)
+	}
+	if name != summaryName || json.Unmarshal(content, &r.sum) != nil || r.sum.Format != r.start.Format {
+		return ErrTorn
+	}
+	return nil
+}
+
+// restoreFile is put where there is none: one that is there may be another office's,
+// or sealed with a later key.
+func (r *restoreRun) restoreFile(ctx context.Context, id string, content []byte) error {
+	if r.to.Files == nil {
+		return nil
+	}
+	there, err := r.to.Files.Get(ctx, id)
+	switch {
+	case errors.Is(err, fs.ErrNotExist):
+		return r.to.Files.Put(ctx, id, content)
+	case err == nil && !bytes.Equal(there, content):
+		return ErrOtherFiles
+	}
+	return err
+}
+
+func (r *restoreRun) restoreRows(ctx context.Context, l *store.Loading, table string, content []byte) error {
+	lines := bufio.NewReader(bytes.NewReader(content))
+	var columns []string
+	first, err := lines.ReadBytes('\n')
+	if err != nil || json.Unmarshal(first, &columns) != nil {
+		return ErrTorn
+	}
+	if r.tallies[table] == nil {
+		r.tallies[table] = &rowsDigest{}
+	}
+	var rows [][]any
+	for {
+		line, err := lines.ReadBytes('\n')
+		if errors.Is(err, io.EOF) && len(line) == 0 {
+			break
+		}
+		if err != nil {
+			return ErrTorn
+		}
+		r.tallies[table].addLine(line)
+		row, err := rowOf(line)
+		if err != nil {
+			return err
+		}
+		rows = append(rows, row)
+	}
+	return l.Insert(ctx, table, columns, rows)
+}
+
+func rowOf(line []byte) ([]any, error) {
+	decoder := json.NewDecoder(bytes.NewReader(line))
+	decoder.UseNumber()
+	var row []any
+	if err := decoder.Decode(&row); err != nil {
+		return nil, ErrTorn
+	}
+	for i, v := range row {
+		var err error
+		switch x := v.(type) {
+		case json.Number:
+			row[i], err = x.Int64()
+		case map[string]any:
+			text, _ := x["at"].(string)
+			row[i], err = time.Parse(time.RFC3339Nano, text)
+		}
+		if err != nil {
+			return nil, ErrTorn
+		}
+	}
+	return row, nil
+}

@@ -1,0 +1,219 @@
+package backup
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"maps"
+	"slices"
+	"strings"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/files"
+	"gongdi/internal/store"
+	"gongdi/internal/vault"
+	"gongdi/model"
+	"gongdi/service/support/audit"
+	"gongdi/service/support/settings"
+)
+
+// Why a database in use is not completed from a backup.
+var (
+	ErrOtherDatabase = errors.New("the database is not empty, and the backup's key does not open it: it is another " +
+		"installation's, or its key was changed after the backup")
+	ErrDatabaseBehind = errors.New("the database holds less than the backup: restore into a new one")
+)
+
+// Recovered is what a surviving database holds, and what it got back.
+type Recovered struct {
+	Votes, Ballots int64
+	Uploads        int // that were put back
+	Lost           []model.File
+}
+
+// Recover brings the key, the uploads and the settings back to a database that has outlived its server.
+// It overwrites no key and no upload, and may be repeated with another backup.
+func Recover(ctx context.Context, from io.Reader, passphrase string, to Target) (Recovered, error) {
+	opened, err := openBundle(from, passphraseIdentity(passphrase))
+	if err != nil {
+		return Recovered{}, err
+	}
+	opened.to = to
+	r := &recovery{restoreRun: opened, absent: map[string]model.File{}}
+	for _, step := range []func(context.Context) error{
+		r.proveKey, r.findAbsent, r.readEntries, r.checkNotBehind, r.placeKey,
+	} {
+		if err := step(ctx); err != nil {
+			return Recovered{}, err
+		}
+	}
+	r.Lost = slices.AppendSeq(r.Lost, maps.Values(r.absent))
+	slices.SortFunc(r.Lost, func(a, b model.File) int { return strings.Compare(a.ID, b.ID) })
+	return r.Recovered, nil
+}
+
+type recovery struct {
+	*restoreRun
+	Recovered
+	saved  *vault.Vault // the backup's keys
+	live   *vault.Vault // the database's: those of a key file that is there, or else the backup's
+	absent map[string]model.File
+}
+
+// proveKey makes sure that database and backup are of one installation, and that no text needs another key.
+func (r *recovery) proveKey(ctx context.Context) (err error) {
+	if r.saved, err = vault.Parse(r.keys); err != nil {
+		return err
+	}
+	r.live, err = vault.Open(r.to.KeyFile, false)
+	switch {
+	case errors.Is(err, vault.ErrNoKey):
+		r.live = r.saved
+	case err != nil:
+		return err
+	case !r.live.IsRelated(r.saved):
+		return vault.ErrOther
+	}
+	sample, err := readSample(ctx, r.to.DB)
+	if err != nil {
+		return err
+	}
+	if _, err := r.live.Reveal(signingKey, sample); err != nil {
+		return ErrOtherDatabase
+	}
+	schema, err := store.ReadSchema(ctx, r.to.DB)
+	if err != nil || schema.Version != schema.Known { // an older one lacks some of the columns
+		return cmp.Or(err, schema.CheckKnown())
+	}
+	for _, c := range Columns { // a rotation that was cut short has left texts under a later key
+		err := c.eachSealedText(ctx, r.to.DB, "1:"+r.live.Current()+":%", func(found []sealedText) error {
+			for _, s := range found {
+				if _, err := r.live.Reveal(c.Field, s.text); errors.Is(err, vault.ErrForeign) {
+					return ErrOtherDatabase
+				}
+			}
+			return nil
+		})
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// findAbsent notes the uploads that the database names and the storage lacks. A damaged one is left as it is.
+func (r *recovery) findAbsent(ctx context.Context) error {
+	wanted, err := files.ListWanted(r.to.DB.Read(ctx))
+	if err != nil {
+		return err
+	}
+	for _, upload := range wanted {
+		switch _, _, err := readUpload(ctx, r.to.Files, r.live, upload.ID); {
+		case errors.Is(err, fs.ErrNotExist):
+			r.absent[upload.ID] = upload
+		case errors.Is(err, errUnreadable):
+			r.Lost = append(r.Lost, upload)
+		case err != nil:
+			return err
+		}
+	}
+	return nil
+}
+
+func (r *recovery) readEntries(ctx context.Context) error {
+	for r.sum.Format == "" {
+		name, content, err := r.nextEntry()
+		if err = errors.Join(err, ctx.Err()); err != nil {
+			return errors.Join(ErrTorn, err)
+		}
+		switch id, isUpload := strings.CutPrefix(name, filePrefix); {
+		case isUpload:
+			err = r.putBack(ctx, id, func() (string, error) { return r.saved.Reveal(fileContent, string(content)) })
+		case name == poolName:
+			err = r.readPool(ctx, content)
+		case name == summaryName:
+			err = json.Unmarshal(content, &r.sum)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (r *recovery) readPool(ctx context.Context, content []byte) error {
+	var pool poolEntry
+	if json.Unmarshal(content, &pool) != nil {
+		return ErrTorn
+	}
+	source, err := r.to.OpenPool()
+	if err != nil {
+		return err
+	}
+	defer source.Close()
+	for _, b := range pool.Blobs {
+		if err := r.putBack(ctx, b.ID, func() (string, error) { return pool.Keys.readBlob(ctx, source, b) }); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// putBack writes an upload if it is absent. One that was erased after the backup stays erased.
+func (r *recovery) putBack(ctx context.Context, id string, read func() (string, error)) error {
+	if _, isAbsent := r.absent[id]; !isAbsent {
+		return nil
+	}
+	plain, err := read()
+	switch {
+	case errors.Is(err, fs.ErrNotExist), errors.Is(err, errBlobDamaged), errors.Is(err, vault.ErrForeign):
+		return nil // it stays absent, and is named as lost
+	case err != nil:
+		return err
+	}
+	delete(r.absent, id)
+	r.Uploads++
+	return r.to.Files.Put(ctx, id, []byte(r.live.Seal(fileContent, plain)))
+}
+
+// checkNotBehind refuses a database that was itself set back, as to a snapshot. The audit log only grows,
+// and ballots become fewer only with a line in it.
+func (r *recovery) checkNotBehind(ctx context.Context) error {
+	var lines int64
+	err := r.to.DB.Read(ctx).Raw(`SELECT (SELECT COUNT(*) FROM audit_log), (SELECT COUNT(*) FROM motions),
+(SELECT COUNT(*) FROM ballots)`).Row().Scan(&lines, &r.Votes, &r.Ballots)
+	if err != nil {
+		return fmt.Errorf("compare the database with the backup: %w", err)
+	}
+	savedLines := r.sum.Tables["audit_log"].Rows
+	if lines < savedLines || lines == savedLines && r.Ballots < r.sum.Tables["ballots"].Rows {
+		return ErrDatabaseBehind
+	}
+	return nil
+}
+
+// placeKey stores the settings first: a server starts as soon as the key is there.
+func (r *recovery) placeKey(ctx context.Context) error {
+	hasTable, err := r.to.DB.HasTable(ctx, "settings")
+	if err == nil && hasTable && len(r.start.Settings) > 0 {
+		name, value := settings.EncodeRestored(r.start.Settings)
+		err = store.Tx(ctx, r.to.DB, func(tx *gorm.DB) error { return settings.Add(tx, r.live, name, value) })
+	}
+	if err != nil || r.live != r.saved {
+		return err
+	}
+	return vault.Place(r.to.KeyFile, r.keys)
+}
+
+// RecordRecovery writes the audit line of Recover. The installation stays the same.
+func (s *Service) RecordRecovery(ctx context.Context, name string, r Recovered) error {
+	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
+		return s.recordForStreet(ctx, tx, audit.Entry{Actor: console, Right: model.ManageSystem, Verb: "restore_files",
+			ObjectType: "backup", Reason: fmt.Sprintf("%s：取回文件 %d 个，丢失 %d 个", name, r.Uploads, len(r.Lost))})
+	})
+}

@@ -1,0 +1,168 @@
+package backup
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"log/slog"
+	"strings"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/fault"
+	"gongdi/internal/files"
+	"gongdi/internal/store"
+	"gongdi/model"
+	"gongdi/service/support/audit"
+	"gongdi/service/support/settings"
+)
+
+// ErrNotTaken says that a place could not be read or marked.
+var ErrNotTaken = fault.New(fault.Conflict, "backup_place_unwritable",
+	"未能接管：存放位置无法读写，请安装人员检查网络、挂载、空间和权限")
+
+// Place is one of the two places of backups.
+type Place string
+
+// The places.
+const (
+	FolderPlace Place = "folder"
+	CopyPlace   Place = "copy"
+)
+
+// Title is a place's name in Chinese.
+func (p Place) Title() string {
+	if p == CopyPlace {
+		return "备份副本的存放位置"
+	}
+	return "备份目录"
+}
+
+// readAddress returns a place's address; empty if there is no such place.
+func (s *Service) readAddress(ctx context.Context, p Place) (string, error) {
+	folder, _, err := s.readSettings(ctx)
+	switch {
+	case err != nil || folder == "":
+		return "", err
+	case p == CopyPlace:
+		return s.Copy, nil
+	}
+	return "file:" + folder, nil
+}
+
+// TakeOver makes a place this installation's, and requests a backup. The other's files stay as they are.
+func (s *Service) TakeOver(ctx context.Context, caller model.Caller, p Place) error {
+	address, err := s.readAddress(ctx, p)
+	if err != nil {
+		return err
+	}
+	if address == "" {
+		return fault.InvalidField("body.place", "尚未设置"+p.Title())
+	}
+	if err := s.markPlace(ctx, address, true); err != nil {
+		slog.WarnContext(ctx, "a place of backups was not taken over", "place", p, "error", err)
+		return ErrNotTaken
+	}
+	err = store.Perform(ctx, s.DB, func(tx *gorm.DB) error {
+		return s.Audit.Record(ctx, tx, audit.Entry{Actor: caller, Right: model.ManageSystem, Verb: "take_backup_place",
+			ObjectType: "backup", Reason: p.Title()})
+	})
+	if err != nil {
+		return err
+	}
+	requesting, cancel := audit.WithoutCancel(ctx) // the request's idempotency key is spent
+	defer cancel()
+	return s.requestIfSetUp(requesting, caller)
+}
+
+// markPlace makes a place this installation's. Unless forced, it returns errForeign for an unrelated one's.
+func (s *Service) markPlace(ctx context.Context, address string, force bool) (err error) {
+	self, err := s.readInstallation(ctx)
+	if err != nil {
+		return err
+	}
+	storage, err := files.Open(ctx, address, s.CopyKeys)
+	if err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, storage.Close()) }()
+	o, err := self.readOwnership(ctx, storage, nil)
+	if err != nil {
+		return err
+	}
+	if o.Foreign && !force && !self.isOfAncestor(o) {
+		return errForeign
+	}
+	return self.writeMark(ctx, storage, o)
+}
+
+// RequestFromCommand asks the server for a backup, if it makes any.
+func (s *Service) RequestFromCommand(ctx context.Context) error {
+	return s.requestIfSetUp(ctx, console)
+}
+
+func (s *Service) requestIfSetUp(ctx context.Context, caller model.Caller) error {
+	err := s.Request(ctx, caller)
+	if errors.Is(err, ErrNoPassphrase) || errors.Is(err, ErrSwitchedOff) {
+		return nil
+	}
+	return err
+}
+
+// MarkRestored ends the attempt that was running at the restored instant: an automatic backup contains its own row.
+func (s *Service) MarkRestored(ctx context.Context, from RestorePoint) error {
+	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
+		return tx.Exec("UPDATE backups SET state = ?, path = ? WHERE state = ? AND alive_at > ?", model.BackupRestored,
+			store.Truncate(from.Name, 1000), model.BackupRunning, from.At.Add(-deadAfter).UTC()).Error
+	})
+}
+
+// ResumeAfterRestore requests a restored installation's first backup. What was running in the restored
+// or surviving database no longer holds that up.
+func (s *Service) ResumeAfterRestore(ctx context.Context) error {
+	err := store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
+		err := tx.Exec("UPDATE backups SET alive_at = ? WHERE state = ?", s.now().Add(-deadAfter), model.BackupRunning).Error
+		if err != nil {
+			return err
+		}
+		return tx.Exec("UPDATE backups SET copy_after = ? WHERE copy_state = ?", s.now(), model.CopyRunning).Error
+	})
+	if err != nil {
+		return fmt.Errorf("end the restored backup's attempt: %w", err)
+	}
+	return s.RequestFromCommand(ctx)
+}
+
+// RecordReplacement stores that a database whose restore is finished replaces the server that it came from.
+func (s *Service) RecordReplacement(ctx context.Context, from RestorePoint) error {
+	self, err := s.readInstallation(ctx)
+	if err != nil {
+		return err
+	}
+	if len(self.ancestors) == 0 {
+		return errors.New("the database was not restored")
+	}
+	point, err := json.Marshal(from)
+	if err != nil {
+		return err
+	}
+	replaced := self.ancestors[len(self.ancestors)-1]
+	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
+		if err := settings.Add(tx, s.Vault, replacedSetting+replaced, string(point)); err != nil {
+			return err
+		}
+		return s.recordForStreet(ctx, tx, audit.Entry{Actor: console, Right: model.ManageSystem,
+			Verb: "replace_server", ObjectType: "backup", Reason: from.Name})
+	})
+}
+
+// InheritPlace takes a place of the replaced server at once, so that this stops writing if it still runs.
+// A folder that is not there yet is claimed by the first backup.
+func (s *Service) InheritPlace(ctx context.Context, p Place) error {
+	address, err := s.readAddress(ctx, p)
+	if path, isFolder := strings.CutPrefix(address, "file:"); address == "" || isFolder && isMissing(path) {
+		return err
+	}
+	return s.markPlace(ctx, address, false)
+}

@@ -1,0 +1,255 @@
+// Package calendar keeps the holidays of each year, by the State Council's
+// notices, and computes periods over them.
+package calendar
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"maps"
+	"slices"
+	"strconv"
+
+	"github.com/6tail/lunar-go/HolidayUtil"
+	"gorm.io/gorm"
+
+	"gongdi/internal/store"
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/model/rule/term"
+	"gongdi/service/support/audit"
+)
+
+// Service answers when periods end.
+type Service struct {
+	DB    *store.DB
+	Audit *audit.Log
+	// Changed recomputes what was computed as an estimate, in the transaction
+	// that changes the calendar.
+	Changed []Recompute
+}
+
+// Recompute computes something anew over a changed calendar.
+type Recompute func(ctx context.Context, tx *gorm.DB, c term.Calendar) error
+
+const holidaysFrom = "SELECT * FROM holidays WHERE notice_year >= ? ORDER BY day"
+
+// Load reads the calendar from the year of a day on. A day may be named by the
+// notice of the year before or after its own.
+func Load(tx *gorm.DB, from quantity.Date) (term.Calendar, error) {
+	year, err := strconv.Atoi(string(from[:4]))
+	if err != nil {
+		return term.Calendar{}, fmt.Errorf("read the year of %s: %w", from, err)
+	}
+	var rows []model.Holiday
+	if err := tx.Raw(holidaysFrom, year-1).Scan(&rows).Error; err != nil {
+		return term.Calendar{}, fmt.Errorf("read the holidays: %w", err)
+	}
+	notices := map[int][]term.Day{}
+	for _, h := range rows {
+		notices[h.NoticeYear] = append(notices[h.NoticeYear], term.Day{Date: h.Day, Off: h.Off})
+	}
+	return term.NewCalendar(notices), nil
+}
+
+// WorkingDays is the last of n working days after a day.
+func (s *Service) WorkingDays(ctx context.Context, from quantity.Date, n int) (term.End, error) {
+	c, err := Load(s.DB.Read(ctx), from)
+	return c.WorkingDays(from, n), err
+}
+
+// PublicityEnd is the last day of a publicity period that begins on a day.
+func (s *Service) PublicityEnd(ctx context.Context, from quantity.Date, days int) (term.End, error) {
+	c, err := Load(s.DB.Read(ctx), from)
+	return c.PublicityEnd(from, days), err
+}
+
+// firstYear is the earliest that the office's periods reach into.
+const firstYear = 2021
+
+// Seed fills in the years that a maintained library knows and the table does
+// not; what the office has entered stays. What was computed before is computed
+// anew, since a new version of the program may know more.
+func (s *Service) Seed(ctx context.Context) error {
+	err := store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
+		var stored []model.Holiday
+		if err := tx.Raw(holidaysFrom, firstYear).Scan(&stored).Error; err != nil {
+			return fmt.Errorf("read the holidays: %w", err)
+		}
+		rows := listMissingHolidays(stored)
+		if len(rows) > 0 {
+			if err := tx.CreateInBatches(rows, 200).Error; err != nil {
+				return err
+			}
+		}
+		return s.recompute(ctx, tx)
+	})
+	if errors.Is(err, gorm.ErrDuplicatedKey) { // another replica came first
+		return nil
+	}
+	if err != nil {
+		return fmt.Errorf("seed the calendar: %w", err)
+	}
+	return nil
+}
+
+// listMissingHolidays returns the library's days of the years that have no stored notice. It leaves out a day
+// that is stored already, because the notice of a neighbouring year may name it.
+func listMissingHolidays(stored []model.Holiday) (missing []model.Holiday) {
+	hasYear := map[int]bool{}
+	hasDay := map[quantity.Date]bool{}
+	for _, h := range stored {
+		hasYear[h.NoticeYear] = true
+		hasDay[h.Day] = true
+	}
+	for year := firstYear; ; year++ {
+		days := publishedHolidays(year)
+		if len(days) == 0 {
+			return missing
+		}
+		for _, h := range days {
+			if !hasYear[year] && !hasDay[h.Day] {
+				missing = append(missing, h)
+			}
+		}
+	}
+}
+
+// recompute lets everything that was computed over the calendar follow it.
+func (s *Service) recompute(ctx context.Context, tx *gorm.DB) error {
+	c, err := Load(tx, quantity.Date(fmt.Sprintf("%04d-01-01", firstYear)))
+	if err != nil {
+		return err
+	}
+	for _, again := range s.Changed {
+		if err := again(ctx, tx, c); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func publishedHolidays(year int) []model.Holiday {
+	var days []model.Holiday
+	for e := HolidayUtil.GetHolidaysByYear(year).Front(); e != nil; e = e.Next() {
+		if h, ok := e.Value.(*HolidayUtil.Holiday); ok {
+			days = append(days, model.Holiday{Day: quantity.Date(h.GetDay()), NoticeYear: year, Name: h.GetName(),
+				Off: !h.IsWork()})
+		}
+	}
+	return days
+}
+
+// Change is what a notice says, and what that changes.
+type Change struct {
+	Year                    int
+	Days                    []model.Holiday // all that it names
+	Added, Changed, Removed []model.Holiday
+}
+
+// Check reads a year's notice as Publish does, and changes nothing.
+func (s *Service) Check(ctx context.Context, from io.Reader) (Change, error) {
+	year, days, err := readNotice(from)
+	if err != nil {
+		return Change{}, err
+	}
+	before, err := replacedDays(s.DB.Read(ctx), year, days)
+	return diffHolidays(year, before, days), err
+}
+
+// Publish takes a year's notice, as the text that the State Council's office
+// publishes or as JSON: what it does not list follows the week again. It is in
+// effect at once, and what was an estimate is computed anew.
+func (s *Service) Publish(ctx context.Context, caller model.Caller, from io.Reader) (Change, error) {
+	year, days, err := readNotice(from)
+	if err != nil {
+		return Change{}, err
+	}
+	return store.Do(ctx, s.DB, func(tx *gorm.DB) (Change, error) {
+		change, err := replaceYear(tx, year, days)
+		if err != nil {
+			return Change{}, err
+		}
+		if err := s.recompute(ctx, tx); err != nil {
+			return Change{}, err
+		}
+		return change, s.Audit.Record(ctx, tx, audit.Entry{
+			Actor: caller, Right: model.EditCalendar, Verb: "publish", ObjectType: "calendar", ObjectID: strconv.Itoa(year),
+			AreaCode: caller.AreaCode,
+		})
+	})
+}
+
+const (
+	ofNotice    = "SELECT * FROM holidays WHERE notice_year = ? OR day IN ?"
+	dropHoliday = "DELETE FROM holidays WHERE notice_year = ? OR day IN ?"
+)
+
+// replacedDays lists what stands in the calendar where a year's notice goes.
+func replacedDays(db *gorm.DB, year int, days []model.Holiday) (rows []model.Holiday, err error) {
+	if err := db.Raw(ofNotice, year, datesOf(days)).Scan(&rows).Error; err != nil {
+		return nil, fmt.Errorf("read the notice of %d: %w", year, err)
+	}
+	return rows, nil
+}
+
+func datesOf(days []model.Holiday) []quantity.Date {
+	dates := make([]quantity.Date, 0, len(days))
+	for _, d := range days {
+		dates = append(dates, d.Day)
+	}
+	return dates
+}
+
+func replaceYear(tx *gorm.DB, year int, days []model.Holiday) (Change, error) {
+	before, err := replacedDays(tx, year, days)
+	if err != nil {
+		return Change{}, err
+	}
+	if err := tx.Exec(dropHoliday, year, datesOf(days)).Error; err != nil {
+		return Change{}, fmt.Errorf("replace the notice of %d: %w", year, err)
+	}
+	if err := tx.CreateInBatches(days, 200).Error; err != nil {
+		return Change{}, fmt.Errorf("keep the notice of %d: %w", year, err)
+	}
+	return diffHolidays(year, before, days), nil
+}
+
+func diffHolidays(year int, before, after []model.Holiday) Change {
+	c := Change{Year: year, Days: after}
+	was := map[quantity.Date]model.Holiday{}
+	for _, d := range before {
+		was[d.Day] = d
+	}
+	for _, d := range after {
+		old, there := was[d.Day]
+		switch {
+		case !there:
+			c.Added = append(c.Added, d)
+		case old.Off != d.Off || old.Name != d.Name:
+			c.Changed = append(c.Changed, d)
+		}
+		delete(was, d.Day)
+	}
+	c.Removed = slices.SortedFunc(maps.Values(was), func(a, b model.Holiday) int { return cmp.Compare(a.Day, b.Day) })
+	return c
+}
+
+// Year lists the holidays of a year and the weekend days that are worked, and
+// whether the year's notice is out; until then they are the statutory ones.
+func (s *Service) Year(ctx context.Context, year int) (days []model.Holiday, published bool, err error) {
+	if err := s.DB.Read(ctx).Raw("SELECT * FROM holidays WHERE notice_year = ?", year).Scan(&days).Error; err != nil {
+		return nil, false, fmt.Errorf("read the notice of %d: %w", year, err)
+	}
+	published = len(days) > 0
+	for day, name := range term.Statutory() {
+		named := slices.ContainsFunc(days, func(h model.Holiday) bool { return h.Day == day })
+		if string(day[:4]) == strconv.Itoa(year) && !named {
+			days = append(days, model.Holiday{Day: day, NoticeYear: year, Name: name, Off: true})
+		}
+	}
+	slices.SortFunc(days, func(a, b model.Holiday) int { return cmp.Compare(a.Day, b.Day) })
+	return days, published, nil
+}

@@ -1,0 +1,196 @@
+// Package corrections corrects records that the office typed (更正), and stores each correction with its reason.
+// The package that owns a table says which fields can change, validates the result and notifies who is affected.
+package corrections
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
+	"gongdi/internal/vault"
+	"gongdi/model"
+	"gongdi/service/support/audit"
+)
+
+// Service corrects records.
+type Service struct {
+	DB    *store.DB
+	Vault *vault.Vault
+	Audit *audit.Log
+	store.Clock
+}
+
+// Kind is a table whose rows can be corrected.
+type Kind struct {
+	Table string
+	Right model.Right
+	Open  Opener
+}
+
+// Opener reads a record. It returns fault.ErrNotFound for one that the caller may not see.
+type Opener func(db *gorm.DB, caller model.Caller, id string) (*Record, error)
+
+// Record is a row that is opened for correction.
+type Record struct {
+	Row     any           // the entity that Fields point into; it is saved after Apply, unless it is nil
+	Audited model.Audited // what the audit log names
+	Fields  []Field
+	Note    string // what a correction leads to, for the clerk
+	Final   string // why it can no longer be corrected; empty while it can
+	// Apply validates the changed row, updates what depends on it and sends notifications. It may be nil.
+	Apply func(c Correction) error
+	// Saved updates what is computed from the stored rows, after a correction or a withdrawal. It may be nil.
+	Saved      func() error
+	Withdrawal *Withdrawal // nil if the record cannot be withdrawn
+	OwnHistory bool        // the caller sees only the corrections that they made
+	// Confidential says that the record names residents. Once it is changed or withdrawn in that state, only those who
+	// may read names see its history.
+	Confidential bool
+
+	id string
+}
+
+// Change is one field before and after a correction, as people read it.
+type Change struct {
+	Field  string `json:"field"`
+	Label  string `json:"label"`
+	Before string `json:"before"`
+	After  string `json:"after"`
+
+	RemovedFiles []string `json:"removed_file_ids,omitempty" doc:"they stay with the history"`
+}
+
+// Correction is what was changed, and why.
+type Correction struct {
+	Reason  string   `json:"reason"`
+	Changes []Change `json:"changes"`
+
+	Withdrawn    string `json:"withdrawn,omitempty" doc:"the sort of record that was withdrawn"`
+	Confidential bool   `json:"confidential,omitempty" doc:"only street and community read the history of this record"`
+}
+
+// Labels lists the changed fields without their values, which may be personal data.
+func (c Correction) Labels() string {
+	var labels []string
+	for _, change := range c.Changes {
+		labels = append(labels, change.Label)
+	}
+	return strings.Join(labels, "、")
+}
+
+// Has reports whether one of the named fields changed.
+func (c Correction) Has(names ...string) bool {
+	return slices.ContainsFunc(c.Changes, func(change Change) bool { return slices.Contains(names, change.Field) })
+}
+
+// Find returns a record with the present values of its fields.
+func (s *Service) Find(ctx context.Context, caller model.Caller, k Kind, id string) (*Record, error) {
+	return s.openRecord(s.DB.Read(ctx), caller, k, id)
+}
+
+func (s *Service) openRecord(db *gorm.DB, caller model.Caller, k Kind, id string) (*Record, error) {
+	r, err := k.Open(db, caller, id)
+	if err != nil {
+		return nil, err
+	}
+	r.id = id
+	for i, f := range r.Fields {
+		if err := f.loadFiles(db); err != nil {
+			return nil, err
+		}
+		value, err := f.readValue(s.Vault)
+		if err != nil {
+			return nil, err
+		}
+		r.Fields[i].Value = f.maskValue(value)
+	}
+	return r, nil
+}
+
+// Correct sets the named fields of a record, and leaves the others as they are.
+func (s *Service) Correct(ctx context.Context, caller model.Caller, k Kind, id string, values map[string]string,
+	reason string) error {
+	return s.changeRecord(ctx, caller, k, id, reason, func(tx *gorm.DB, r *Record, e *Entry) (err error) {
+		if e.Changes, err = s.setFields(r, values); err != nil {
+			return err
+		}
+		if err := saveFiles(tx, caller, r, e); err != nil {
+			return err
+		}
+		if r.Apply != nil {
+			if err := r.Apply(e.Correction); err != nil {
+				return err
+			}
+		}
+		if r.Row != nil {
+			if err := tx.Select("*").Where("id = ?", id).UpdateColumns(r.Row).Error; err != nil {
+				return fmt.Errorf("correct %s %s: %w", k.Table, id, err)
+			}
+		}
+		return s.Audit.RecordOn(ctx, tx, caller, k.Right, r.Audited, "correct", e.Labels())
+	})
+}
+
+// changeRecord locks and opens a record, runs a change, and stores the entry that the change has filled in.
+func (s *Service) changeRecord(ctx context.Context, caller model.Caller, k Kind, id, reason string,
+	change func(*gorm.DB, *Record, *Entry) error) error {
+	if reason = strings.TrimSpace(reason); reason == "" {
+		return fault.InvalidField("body.reason", "请填写原因")
+	}
+	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
+		if err := tx.Raw(s.DB.Locked("SELECT id FROM "+k.Table+" WHERE id = ?"), id).Scan(new(string)).Error; err != nil {
+			return fmt.Errorf("lock %s %s: %w", k.Table, id, err)
+		}
+		r, err := s.openRecord(tx, caller, k, id)
+		if err != nil {
+			return err
+		}
+		if r.Final != "" {
+			return Refuse(r.Final)
+		}
+		e := &Entry{id: store.NewID(), StaffID: caller.ID, At: s.Now(), Correction: Correction{Reason: reason}}
+		e.Confidential = r.Confidential
+		if err := change(tx, r, e); err != nil {
+			return err
+		}
+		if err := s.insertEntry(tx, k, id, e); err != nil || r.Saved == nil {
+			return err
+		}
+		return r.Saved()
+	})
+}
+
+// Refuse says why a record can no longer be corrected or withdrawn.
+func Refuse(why string) error { return fault.New(fault.Conflict, "record_final", why) }
+
+func (s *Service) setFields(r *Record, values map[string]string) ([]Change, error) {
+	var changes []Change
+	known := 0
+	for _, f := range r.Fields {
+		value, given := values[f.Name]
+		if !given {
+			continue
+		}
+		known++
+		before, after, err := f.setValue(s.Vault, value)
+		if err != nil {
+			return nil, err
+		}
+		if before != after {
+			changes = append(changes, f.describeChange(before, after))
+		}
+	}
+	switch {
+	case known < len(values):
+		return nil, fault.UnknownCode("body.values", "含有不能更正的项目",
+			fault.CodesOf(r.Fields, func(f Field) string { return f.Name }))
+	case len(changes) == 0:
+		return nil, fault.InvalidField("body.values", "内容没有改动")
+	}
+	return changes, nil
+}

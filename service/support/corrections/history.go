@@ -1,0 +1,88 @@
+package corrections
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"slices"
+	"time"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/store"
+	"gongdi/internal/vault"
+	"gongdi/model"
+	"gongdi/service/support/access"
+)
+
+const historyContent vault.Field = "record_correction.content"
+
+// EraseHistory erases corrections together with the personal data of their records.
+var EraseHistory = store.DeleteRows("record_corrections")
+
+// Entry is a stored correction or withdrawal.
+type Entry struct {
+	Correction
+	StaffID string
+	At      time.Time
+
+	id, recordID, parentID string
+}
+
+func (s *Service) insertEntry(tx *gorm.DB, k Kind, id string, e *Entry) error {
+	content, err := json.Marshal(e.Correction)
+	if err != nil {
+		return fmt.Errorf("encode a correction of %s: %w", id, err)
+	}
+	row := model.RecordCorrection{ID: e.id, Kind: k.Table, RecordID: id, ParentID: e.parentID, StaffID: e.StaffID,
+		At: e.At, Content: s.Vault.Seal(historyContent, string(content))}
+	if err := tx.Create(&row).Error; err != nil {
+		return fmt.Errorf("store a correction of %s: %w", id, err)
+	}
+	return nil
+}
+
+// History lists the corrections of a record and of its withdrawn parts, the latest first.
+func (s *Service) History(ctx context.Context, caller model.Caller, r *Record) ([]Entry, error) {
+	const ofRecord = "(record_id = ? OR parent_id = ?)"
+	if r.OwnHistory {
+		return s.listEntries(ctx, ofRecord+" AND staff_id = ?", r.id, r.id, caller.ID)
+	}
+	entries, err := s.listEntries(ctx, ofRecord, r.id, r.id)
+	if err != nil || caller.May(model.RevealPerson) {
+		return entries, err
+	}
+	hidden := map[string]bool{}
+	for _, e := range entries {
+		hidden[e.recordID] = hidden[e.recordID] || e.Confidential
+	}
+	return slices.DeleteFunc(entries, func(e Entry) bool { return hidden[e.recordID] }), nil
+}
+
+// HistoryIn lists the withdrawn records whose parent is an area, or one within it.
+func (s *Service) HistoryIn(ctx context.Context, areaCode string) ([]Entry, error) {
+	return s.listEntries(ctx, "parent_id BETWEEN ? AND parent_id IN (SELECT code FROM areas)", access.Area(areaCode))
+}
+
+func (s *Service) listEntries(ctx context.Context, where string, args ...any) ([]Entry, error) {
+	var rows []model.RecordCorrection
+	query := "SELECT * FROM record_corrections WHERE " + where + " ORDER BY at DESC, id DESC"
+	if err := s.DB.Read(ctx).Raw(query, args...).Scan(&rows).Error; err != nil {
+		return nil, fmt.Errorf("list corrections: %w", err)
+	}
+	entries := make([]Entry, len(rows))
+	for i, row := range rows {
+		entries[i] = Entry{id: row.ID, recordID: row.RecordID, parentID: row.ParentID, StaffID: row.StaffID, At: row.At}
+		content, err := s.Vault.Reveal(historyContent, row.Content)
+		if err == nil {
+			err = json.Unmarshal([]byte(content), &entries[i].Correction)
+		}
+		if err != nil {
+			return nil, fmt.Errorf("read correction %s: %w", row.ID, err)
+		}
+	}
+	return entries, nil
+}
+
+// IsOfDeleted reports whether the entry is about a record that has been withdrawn and deleted.
+func (e Entry) IsOfDeleted() bool { return e.parentID != "" }

@@ -1,0 +1,135 @@
+package county
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"strings"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
+	"gongdi/model"
+	"gongdi/model/rule/roster"
+	"gongdi/service/support/audit"
+)
+
+// Profile is what a county sets for all its streets.
+type Profile struct {
+	Policy model.Policy
+	// BuiltUntil is the last year of completion within the scope of the renewal; 0 leaves it to the server's settings.
+	BuiltUntil int
+	// HideRanks hides the assessment's ranks and points.
+	HideRanks bool
+}
+
+const profiles Setting[Profile] = "profile"
+
+// ReadProfile returns the county's profile. A database that stores none has the default county's.
+func ReadProfile(db *gorm.DB) (Profile, error) {
+	stored, err := profiles.Read(db, "")
+	if p, isSet := stored["county"]; isSet {
+		return p, nil
+	}
+	return Profile{Policy: model.DefaultPolicy}, err
+}
+
+// HideRanks hides the assessment's ranks and points, and leaves the rest of the profile as it is.
+func HideRanks(tx *gorm.DB) error {
+	p, err := ReadProfile(tx)
+	if err != nil {
+		return err
+	}
+	p.HideRanks = true
+	return profiles.Save(tx, "", "county", p)
+}
+
+// Service changes the profile, and compares what is stored with the server's settings.
+type Service struct {
+	DB    *store.DB
+	Audit *audit.Log
+	// BuiltUntil is the server's setting.
+	BuiltUntil int
+	// County and Street are the server's settings, as "code name"; empty where it gives none.
+	County, Street string
+}
+
+// defaultBuiltUntil is the year of 国办发〔2020〕23号, 「重点改造2000年底前建成的老旧小区」.
+const defaultBuiltUntil = 2000
+
+// LastYear returns the last eligible year of completion, given the server's setting.
+func (p Profile) LastYear(setting int) int { return cmp.Or(p.BuiltUntil, setting, defaultBuiltUntil) }
+
+// Show returns the county and its profile, with the year that is in effect.
+func (s *Service) Show(ctx context.Context) (Division, Profile, error) {
+	d, err := ReadDivision(s.DB.Read(ctx))
+	if err != nil {
+		return d, Profile{}, err
+	}
+	p, err := ReadProfile(s.DB.Read(ctx))
+	p.BuiltUntil = p.LastYear(s.BuiltUntil)
+	return d, p, err
+}
+
+// SetProfile replaces the profile. A year that was never changed goes on following the server's setting.
+func (s *Service) SetProfile(ctx context.Context, caller model.Caller, p Profile) error {
+	p.Policy.Title, p.Policy.Number = roster.Clean(p.Policy.Title, 100), roster.Clean(p.Policy.Number, 50)
+	if inner, marked := strings.CutPrefix(p.Policy.Title, "《"); marked && strings.Count(inner, "》") == 1 {
+		if title, closed := strings.CutSuffix(inner, "》"); closed {
+			p.Policy.Title = title
+		}
+	}
+	if p.Policy.Title == "" {
+		return fault.InvalidField("body.policy_title", "请填写文件名称")
+	}
+	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
+		before, err := ReadProfile(tx)
+		if err != nil {
+			return err
+		}
+		reason := fmt.Sprintf("%s，建成年份计至%d年，%s", p.Policy.Cite(), p.BuiltUntil,
+			map[bool]string{true: "隐藏考核名次和分数", false: "显示考核名次和分数"}[p.HideRanks])
+		saved := p
+		if p.BuiltUntil == before.LastYear(s.BuiltUntil) {
+			saved.BuiltUntil = before.BuiltUntil
+		}
+		if err := profiles.Save(tx, "", "county", saved); err != nil {
+			return err
+		}
+		return s.Audit.Record(ctx, tx, audit.Entry{Actor: caller, Right: model.ManageCounty, Verb: "set", Reason: reason})
+	})
+}
+
+// ListDifferences says in Chinese where the server's settings differ from what is stored, which prevails.
+func (s *Service) ListDifferences(ctx context.Context) ([]string, error) {
+	db := s.DB.Read(ctx)
+	d, err := ReadDivision(db)
+	if err != nil || len(d.Streets) == 0 {
+		return nil, err
+	}
+	p, err := ReadProfile(db)
+	if err != nil {
+		return nil, err
+	}
+	var found []string
+	compare := func(what, given string, stored model.Area) {
+		if given = strings.Join(strings.Fields(given), " "); given != "" && given != stored.Code+" "+stored.Name {
+			found = append(found, fmt.Sprintf("服务器配置的%s是“%s”，系统中保存的是“%s %s”，以保存的为准", what, given, stored.Code, stored.Name))
+		}
+	}
+	compare("县（区）", s.County, d.County)
+	code, _, _ := strings.Cut(strings.TrimSpace(s.Street), " ")
+	street, known := d.FindStreet(code)
+	if !known {
+		street = d.Streets[0]
+	}
+	compare("街道", s.Street, street)
+	if given := cmp.Or(s.BuiltUntil, defaultBuiltUntil); given != defaultBuiltUntil && given != p.LastYear(given) {
+		found = append(found, fmt.Sprintf("服务器配置的建成年份计至 %d 年，系统中保存的是 %d 年，以保存的为准", given, p.BuiltUntil))
+	}
+	if d.County.Code != model.DefaultCounty && p.Policy == model.DefaultPolicy {
+		found = append(found, "文书引用的仍是其他县的政策文件，请在“设置”中修改政策依据，并核对部门名称")
+	}
+	return found, nil
+}

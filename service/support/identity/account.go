@@ -1,0 +1,164 @@
+package identity
+
+import (
+	"context"
+	"fmt"
+	"time"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
+	"gongdi/model"
+	"gongdi/service/support/access"
+	"gongdi/service/support/county"
+)
+
+// Account is an account of the office as its administrator sees it.
+type Account struct {
+	ID             string     `json:"id"`
+	Username       string     `json:"username"`
+	Name           string     `json:"name"` // readable
+	Role           model.Role `json:"role" enum:"@role"`
+	AreaCode       string     `json:"area"`
+	Department     string     `json:"department,omitempty" doc:"whose cases a department's account sees"`
+	MustChange     bool       `json:"must_change_password"`
+	TOTP           bool       `json:"totp"` // it has a second factor
+	LockedUntil    *time.Time `json:"locked_until" nullable:"true" doc:"by wrong passwords"`
+	Unconfirmed    bool       `json:"awaits_confirmation" doc:"cannot be used until another administrator confirms it"`
+	WechatLinkedAt *time.Time `json:"wechat_linked_at" nullable:"true" doc:"since when a WeChat logs in to it"`
+	DisabledAt     *time.Time `json:"disabled_at" nullable:"true"`
+	PasswordAt     time.Time  `json:"password_at"`
+	CreatedAt      time.Time  `json:"created_at"`
+	AmongStreets   bool       `json:"-"` // it belongs to one street of several
+
+	DepartmentRetired bool `json:"department_retired,omitempty" doc:"so it cannot log in"`
+	PasswordExpired   bool `json:"password_expired,omitempty" doc:"it must be changed at the next log-in"`
+	MustEnrol         bool `json:"-"` // a second factor is required, and it has none
+}
+
+// Account shows one account.
+func (s *Service) Account(ctx context.Context, id string) (Account, error) {
+	account, err := s.readAccount(ctx, id)
+	if err != nil {
+		return Account{}, err
+	}
+	return s.newAccountView(ctx, account)
+}
+
+// AccountWithin shows one account inside the caller's area; any other is not there.
+func (s *Service) AccountWithin(ctx context.Context, by model.Caller, id string) (Account, error) {
+	account, err := s.Account(ctx, id)
+	if err == nil && !by.Covers(account.AreaCode) {
+		return Account{}, fault.ErrNotFound
+	}
+	return account, err
+}
+
+// Accounts lists the accounts of the caller's part of the division by
+// username, from an offset, and how many there are in all.
+func (s *Service) Accounts(ctx context.Context, by model.Caller, offset, limit int) ([]Account, int64, error) {
+	if by.Kind != model.StaffSession || by.AreaCode == "" {
+		return nil, 0, nil
+	}
+	query := s.DB.Read(ctx).Model(&model.Staff{}).Where("area_code BETWEEN ?", access.Area(by.AreaCode))
+	var total int64
+	if err := query.Session(&gorm.Session{}).Count(&total).Error; err != nil {
+		return nil, 0, fmt.Errorf("count accounts: %w", err)
+	}
+	var rows []model.Staff
+	if err := query.Order("username").Offset(offset).Limit(limit).Find(&rows).Error; err != nil {
+		return nil, 0, fmt.Errorf("list accounts: %w", err)
+	}
+	accounts, err := s.newAccountViews(ctx, rows)
+	return accounts, total, err
+}
+
+// AccountCounts are the numbers of accounts that are neither disabled nor awaiting confirmation.
+type AccountCounts struct{ Active, WithTOTP, Admins int }
+
+// CountAccounts counts the accounts of the whole installation.
+func (s *Service) CountAccounts(ctx context.Context) (AccountCounts, error) {
+	query := s.DB.Read(ctx).Model(&model.Staff{}).Where("disabled_at IS NULL")
+	if s.SecondAdmin {
+		query = query.Where("unconfirmed_by = ''")
+	}
+	var counts AccountCounts
+	err := query.Select("COUNT(*), COUNT(NULLIF(totp_secret, '')), COUNT(CASE WHEN role = ? THEN 1 END)", model.RoleAdmin).
+		Row().Scan(&counts.Active, &counts.WithTOTP, &counts.Admins)
+	if err != nil {
+		return counts, fmt.Errorf("count accounts: %w", err)
+	}
+	return counts, nil
+}
+
+// CountUnconfirmed counts the accounts of the whole installation that wait for a second administrator.
+func (s *Service) CountUnconfirmed(ctx context.Context) (int64, error) {
+	var waiting int64
+	err := s.DB.Read(ctx).Model(&model.Staff{}).Where("disabled_at IS NULL AND unconfirmed_by <> ''").Count(&waiting).Error
+	if err != nil {
+		return 0, fmt.Errorf("count unconfirmed accounts: %w", err)
+	}
+	return waiting, nil
+}
+
+func (s *Service) readAccount(ctx context.Context, id string) (model.Staff, error) {
+	var account model.Staff
+	err := s.DB.Read(ctx).Where("id = ?", id).Take(&account).Error
+	if err != nil {
+		return account, fmt.Errorf("read an account: %w", store.NotFound(err))
+	}
+	return account, nil
+}
+
+func (s *Service) newAccountView(ctx context.Context, account model.Staff) (Account, error) {
+	accounts, err := s.newAccountViews(ctx, []model.Staff{account})
+	if err != nil {
+		return Account{}, err
+	}
+	return accounts[0], nil
+}
+
+func (s *Service) newAccountViews(ctx context.Context, rows []model.Staff) ([]Account, error) {
+	subjects := make([]string, 0, len(rows))
+	for _, a := range rows {
+		subjects = append(subjects, s.lockSubject(a.Username))
+	}
+	locks, err := locksOf(s.DB.Read(ctx), subjects, s.Now())
+	if err != nil {
+		return nil, err
+	}
+	linked, err := s.linkedSince(ctx, rows)
+	if err != nil {
+		return nil, err
+	}
+	directory, err := county.ReadDirectory(s.DB.Read(ctx))
+	if err != nil {
+		return nil, err
+	}
+	accounts := make([]Account, 0, len(rows))
+	for i, a := range rows {
+		name, err := s.Vault.Reveal(staffName, a.Name)
+		if err != nil {
+			return nil, fmt.Errorf("read the name of account %s: %w", a.ID, err)
+		}
+		expired := s.isExpired(a.PasswordAt, s.Now())
+		account := Account{
+			ID: a.ID, Username: a.Username, Role: a.Role, AreaCode: a.AreaCode, Department: a.Department, Name: name,
+			MustChange: a.MustChange || expired, PasswordExpired: expired, TOTP: a.TOTPSecret != "",
+			DisabledAt: a.DisabledAt, PasswordAt: a.PasswordAt, CreatedAt: a.CreatedAt,
+		}
+		account.DepartmentRetired = a.Department != "" && !directory.IsActive(a.Department)
+		account.AmongStreets = directory.ScopeOf(model.Caller{AreaCode: a.AreaCode}) != ""
+		account.MustEnrol = s.RequireTOTP && !account.TOTP
+		account.Unconfirmed = s.SecondAdmin && a.UnconfirmedBy != ""
+		if at, ok := linked[a.ID]; ok {
+			account.WechatLinkedAt = &at
+		}
+		if until, locked := locks[subjects[i]]; locked {
+			account.LockedUntil = &until
+		}
+		accounts = append(accounts, account)
+	}
+	return accounts, nil
+}

@@ -1,0 +1,96 @@
+package identity
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"strings"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/store"
+	"gongdi/model"
+	"gongdi/service/support/access"
+	"gongdi/service/support/county"
+)
+
+// Division is an area with the areas directly below it, in the order of their codes.
+type Division struct {
+	model.Area
+	Parts []Division
+}
+
+// Areas gives the caller's part of the division (行政区划), from their own area down.
+func (s *Service) Areas(ctx context.Context, caller model.Caller) ([]Division, error) {
+	if caller.Kind != model.StaffSession || caller.AreaCode == "" {
+		return nil, nil
+	}
+	var areas []model.Area
+	err := s.DB.Read(ctx).Where("code BETWEEN ?", access.Area(caller.AreaCode)).Order("code").Find(&areas).Error
+	if err != nil {
+		return nil, fmt.Errorf("read the areas: %w", err)
+	}
+	below := map[string][]model.Area{}
+	for _, area := range areas {
+		if area.Code == caller.AreaCode {
+			area.Parent = ""
+		}
+		below[area.Parent] = append(below[area.Parent], area)
+	}
+	return newDivisions(below, ""), nil
+}
+
+func newDivisions(below map[string][]model.Area, parent string) []Division {
+	parts := make([]Division, 0, len(below[parent]))
+	for _, area := range below[parent] {
+		parts = append(parts, Division{Area: area, Parts: newDivisions(below, area.Code)})
+	}
+	return parts
+}
+
+// NamedArea is an area by code and name, as settings give it.
+type NamedArea struct {
+	Code string
+	Name string
+}
+
+// ErrSeedAreas says that the settings' codes are not those of a county and a
+// street in it.
+var ErrSeedAreas = errors.New("the areas of a new database must be a county of six digits and a street of nine " +
+	"below it")
+
+// SeedAreas gives a new database its county and street. One that has areas
+// already stays as it is, whatever the settings say; of several starters one
+// seeds.
+func (s *Service) SeedAreas(ctx context.Context, county, street NamedArea) error {
+	if len(county.Code) != 6 || len(street.Code) != 9 || !areaCodes.MatchString(street.Code) ||
+		!strings.HasPrefix(street.Code, county.Code) || county.Name == "" || street.Name == "" {
+		return ErrSeedAreas
+	}
+	err := store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
+		var known int64
+		if err := tx.Model(&model.Area{}).Count(&known).Error; err != nil || known > 0 {
+			return err
+		}
+		return s.insertDivision(tx, county, street)
+	})
+	if errors.Is(err, gorm.ErrDuplicatedKey) {
+		return nil // another starter was first
+	}
+	if err != nil {
+		return fmt.Errorf("seed the areas: %w", err)
+	}
+	return nil
+}
+
+// insertDivision stores the county and the first street of a new database, and fits its profile to them.
+func (s *Service) insertDivision(tx *gorm.DB, above, street NamedArea) error {
+	areas := []model.Area{
+		{Code: above.Code, Name: above.Name, Type: model.County, CreatedAt: s.Now()},
+		{Code: street.Code, Name: street.Name, Type: model.Street, Parent: above.Code, CreatedAt: s.Now()},
+	}
+	if err := county.AddAreas(tx, areas...); err != nil {
+		return err
+	}
+	return county.Install(tx, areas[0], areas[1])
+}

@@ -1,0 +1,107 @@
+package identity
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"strings"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
+	"gongdi/model"
+	"gongdi/model/rule/roster"
+	"gongdi/service/support/audit"
+	"gongdi/service/support/county"
+)
+
+// Names gives the names of accounts by id, or their usernames where they have
+// none, so that a screen says who did something.
+func (s *Service) Names(ctx context.Context, ids []string) (map[string]string, error) {
+	names := make(map[string]string, len(ids))
+	if len(ids) == 0 {
+		return names, nil
+	}
+	var rows []struct{ ID, Username, Name string }
+	if err := s.DB.Read(ctx).Raw("SELECT id, username, name FROM staff WHERE id IN ?", ids).Scan(&rows).Error; err != nil {
+		return nil, fmt.Errorf("read the names of accounts: %w", err)
+	}
+	for _, r := range rows {
+		name, err := s.Vault.Reveal(staffName, r.Name)
+		if err != nil {
+			return nil, fmt.Errorf("read the name of account %s: %w", r.ID, err)
+		}
+		names[r.ID] = cmp.Or(name, r.Username)
+	}
+	return names, nil
+}
+
+// SetContact says whom the residents of a street or community call, and where and when they can come.
+func (s *Service) SetContact(ctx context.Context, caller model.Caller, code string, c county.Contact) error {
+	right := model.EditRegistry
+	if caller.Role == model.RoleAdmin {
+		right = model.ManageAreas
+	}
+	if c.Telephone != "" {
+		if _, sound := roster.CleanPhone(c.Telephone); !sound {
+			return fault.InvalidField("body.telephone", "电话号码不正确")
+		}
+		c.Telephone = roster.Clean(c.Telephone, 40) // as it was written: 0857-…
+	}
+	for _, text := range []*string{c.Address, c.Hours} {
+		if text != nil {
+			*text = strings.TrimSpace(*text)
+		}
+	}
+	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
+		if err := county.SetContact(tx, code, c); err != nil {
+			return fmt.Errorf("set the telephone of area %s: %w", code, err)
+		}
+		return s.Audit.Record(ctx, tx, audit.Entry{
+			Actor: caller, Right: right, Verb: "telephone", ObjectType: "area", ObjectID: code, AreaCode: code,
+		})
+	})
+}
+
+// HasArea refuses, with not found, an area that is not the caller's part of the division.
+func (s *Service) HasArea(ctx context.Context, caller model.Caller, code string) (*model.Area, error) {
+	area, err := county.ReadArea(s.DB.Read(ctx), code)
+	if err == nil && !caller.Covers(area.Code) {
+		return nil, fault.ErrNotFound
+	}
+	return area, err
+}
+
+const telephoneOf = `SELECT CASE WHEN a.telephone <> '' THEN a.telephone ELSE COALESCE(s.telephone, '') END AS telephone
+FROM areas a LEFT JOIN areas s ON s.code = a.parent AND s.type = 'street' WHERE a.code = ?`
+
+// TelephoneOf is whom the residents of an area call: its own number, or its street's.
+func (s *Service) TelephoneOf(ctx context.Context, areaCode string) (string, error) {
+	return Telephone(s.DB.Read(ctx), areaCode)
+}
+
+// Telephone is TelephoneOf for whoever prints it inside a transaction.
+func Telephone(db *gorm.DB, areaCode string) (string, error) {
+	var number string
+	if err := db.Raw(telephoneOf, areaCode).Scan(&number).Error; err != nil {
+		return "", fmt.Errorf("find the telephone of area %s: %w", areaCode, err)
+	}
+	return number, nil
+}
+
+// FindOffice returns the office that the residents of an area go to: their own, or their street's if only that has
+// an address. Its telephone is that of Telephone.
+func FindOffice(db *gorm.DB, areaCode string) (*model.Area, error) {
+	const query = "SELECT * FROM areas WHERE code = ? OR code = ? AND address <> '' ORDER BY address = '', code DESC"
+	var offices []model.Area
+	if err := db.Raw(query, areaCode, model.StreetOf(areaCode)).Scan(&offices).Error; err != nil {
+		return nil, fmt.Errorf("find the office of area %s: %w", areaCode, err)
+	}
+	if len(offices) == 0 {
+		return nil, fault.ErrNotFound
+	}
+	telephone, err := Telephone(db, areaCode)
+	offices[0].Telephone = telephone
+	return &offices[0], err
+}

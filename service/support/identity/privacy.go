@@ -1,0 +1,110 @@
+package identity
+
+import (
+	"cmp"
+	"context"
+	_ "embed"
+	"encoding/hex"
+	"fmt"
+	"strings"
+
+	"github.com/emmansun/gmsm/sm3"
+	"gorm.io/gorm"
+
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
+	"gongdi/service/support/county"
+)
+
+// ErrPrivacyNotAccepted answers whoever has agreed to no, or to an older,
+// version of the privacy notice.
+var ErrPrivacyNotAccepted = fault.New(fault.Invalid, "privacy_not_accepted", "个人信息保护告知已有新版本，请阅读并同意后再继续")
+
+//go:embed privacy.md
+var privacyText string
+
+// Agreement is the service agreement (用户服务协议). The privacy notice ends with it, so that
+// one version covers both, also for a client that shows only the notice.
+//
+//go:embed agreement.md
+var Agreement string
+
+// Privacy is the present privacy notice (个人信息保护告知): what is kept of
+// residents, why, how long, and what they may ask for. The version follows from
+// the text, so that no change goes unnoticed. It names the street of an area; where that
+// does not settle which of several it is, the general notice names none.
+//
+// Law: PIPL art. 17 (handler and contact, purpose, manner, categories,
+// retention, rights), art. 30 (sensitive data), art. 35 (public bodies).
+func (s *Service) Privacy(db *gorm.DB, area string) (version, text string, _ error) {
+	d, err := county.ReadDivision(db)
+	if err != nil {
+		return "", "", err
+	}
+	name, contact := "您房屋所在地的街道办事处（乡镇人民政府）", ""
+	if street, known := d.FindStreet(area); known {
+		name, contact = d.County.Name+street.Office(), street.Telephone
+		if d.IsFirst(street.Code) {
+			contact = s.Contact
+		}
+	}
+	if s.DataHandler != "" && s.DataHandler != name {
+		name = s.DataHandler + "，具体事务由" + name + "办理"
+	}
+	text = strings.NewReplacer(
+		"{{name}}", name,
+		"{{contact}}", cmp.Or(contact, "请到街道办事处或者您所在社区居民委员会的服务窗口当面提出"),
+		"{{retention}}", retentionWords(cmp.Or(s.RetentionDays, 3*365)),
+	).Replace(privacyText + "\n" + Agreement)
+	sum := sm3.Sum([]byte(text))
+	return hex.EncodeToString(sum[:8]), text, nil
+}
+
+// PrivacyOfHome is the notice of the street that a home lies in; of an unknown home, the general one.
+func (s *Service) PrivacyOfHome(db *gorm.DB, propertyID string) (version, text string, _ error) {
+	const areaOfHome = "SELECT e.area_code FROM properties p JOIN estates e ON e.id = p.estate_id WHERE p.id = ?"
+	var area string
+	if err := db.Raw(areaOfHome, propertyID).Scan(&area).Error; err != nil {
+		return "", "", fmt.Errorf("find the street of a home: %w", err)
+	}
+	return s.Privacy(db, area)
+}
+
+// ShowPrivacy is the notice for a home, or else for an area.
+func (s *Service) ShowPrivacy(ctx context.Context, area, propertyID string) (version, text string, _ error) {
+	if propertyID != "" {
+		return s.PrivacyOfHome(s.DB.Read(ctx), propertyID)
+	}
+	return s.Privacy(s.DB.Read(ctx), area)
+}
+
+// CheckPrivacy returns ErrPrivacyNotAccepted unless a version is that of the home's street, or the general one.
+func (s *Service) CheckPrivacy(db *gorm.DB, propertyID, version string) error {
+	if general, _, err := s.Privacy(db, ""); err != nil || version == general {
+		return err
+	}
+	if own, _, err := s.PrivacyOfHome(db, propertyID); err != nil || version == own {
+		return err
+	}
+	return ErrPrivacyNotAccepted
+}
+
+func retentionWords(days int) string {
+	if days%365 == 0 {
+		return fmt.Sprintf("%d年", days/365)
+	}
+	return fmt.Sprintf("%d天", days)
+}
+
+const insertAcceptance = `INSERT INTO privacy_acceptances (id, resident_id, version, at)
+SELECT ?, r.id, ?, ? FROM residents r WHERE r.id = ?
+AND NOT EXISTS (SELECT 1 FROM privacy_acceptances a WHERE a.resident_id = r.id AND a.version = ?)`
+
+// Accept stores, once, that a resident agrees to a version of the notice. It must have passed CheckPrivacy.
+func (s *Service) Accept(tx *gorm.DB, residentID, version string) error {
+	err := tx.Exec(insertAcceptance, store.NewID(), version, s.Now(), residentID, version).Error
+	if err != nil {
+		return fmt.Errorf("keep the acceptance of the privacy notice: %w", err)
+	}
+	return nil
+}

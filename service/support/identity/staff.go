@@ -1,0 +1,160 @@
+package identity
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"regexp"
+	"slices"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
+	"gongdi/internal/vault"
+	"gongdi/model"
+	"gongdi/service/support/audit"
+	"gongdi/service/support/county"
+)
+
+// What can be wrong with an account to be made or changed.
+var (
+	ErrUsernameTaken = fault.New(fault.Conflict, "username_taken", "这个用户名已经有人使用")
+	ErrOwnAccount    = fault.New(fault.Conflict, "own_account", "不能对自己的账号进行这项操作")
+)
+
+// Console is whoever runs a command on the server itself: the accounts it
+// makes can be used at once, wherever they act.
+var Console = model.Caller{Kind: "console"}
+
+// NewStaff is an account to be made.
+type NewStaff struct {
+	Username string
+	Role     model.Role
+	AreaCode string // must exist, inside the maker's own area
+	// Department is the code of the department whose cases one of role
+	// department sees; without one it sees none.
+	Department string
+	Name       string // of the person; may be empty
+	Password   string
+}
+
+var (
+	usernames = regexp.MustCompile(`^[a-z0-9][a-z0-9._-]{1,63}$`)
+	areaCodes = regexp.MustCompile(`^[0-9]{6}([0-9]{3}){0,2}$`)
+)
+
+// nameMost is the longest name of a member of staff, in characters.
+const nameMost = 50
+
+// staffName is the field that the name of a member of staff is sealed as.
+const staffName vault.Field = "staff.name"
+
+// CreateStaff makes an account. One made by an administrator lies in their
+// area and must change its password before it can do anything else; one made
+// by Console may act anywhere and need not.
+func (s *Service) CreateStaff(ctx context.Context, by model.Caller, n NewStaff) (Account, error) {
+	n.Username = normalUsername(n.Username)
+	if err := n.checkNewStaff(by); err != nil {
+		return Account{}, err
+	}
+	hash, err := s.hashPassword(ctx, n.Password)
+	if err != nil {
+		return Account{}, err
+	}
+	now := s.Now()
+	account := model.Staff{
+		ID: store.NewID(), Username: n.Username, Role: n.Role, AreaCode: n.AreaCode, Department: n.Department,
+		Name:         s.Vault.Seal(staffName, n.Name),
+		PasswordHash: hash, MustChange: by.Kind != Console.Kind, PasswordAt: now, CreatedAt: now,
+		UnconfirmedBy: s.awaitsConfirmation(by, n.Role),
+	}
+	// What is kept of a repeatable request is the identifier alone.
+	id, err := store.Do(ctx, s.DB, func(tx *gorm.DB) (string, error) {
+		return account.ID, s.insertAccount(ctx, tx, by, account)
+	})
+	if errors.Is(err, gorm.ErrDuplicatedKey) {
+		return Account{}, ErrUsernameTaken.At("body.username", "请换一个用户名")
+	}
+	if err != nil {
+		return Account{}, fmt.Errorf("create an account: %w", err)
+	}
+	return s.Account(ctx, id)
+}
+
+func (n *NewStaff) checkNewStaff(by model.Caller) error {
+	if !usernames.MatchString(n.Username) {
+		return fault.ErrInvalid.At("body.username", "用户名为 2 至 64 个小写字母、数字、点、横线或下划线，以字母或数字开头")
+	}
+	if err := (AccountEdit{n.Name, n.Role, n.AreaCode, n.Department}).validate(by); err != nil {
+		return err
+	}
+	return checkPassword("body.password", n.Password, n.Username, n.Role)
+}
+
+func (e AccountEdit) validate(by model.Caller) error {
+	switch {
+	case !slices.Contains(model.Roles, e.Role):
+		return fault.UnknownCode("body.role", "没有这种角色", model.Roles)
+	case !areaCodes.MatchString(e.AreaCode) || by.Kind != Console.Kind && !by.Covers(e.AreaCode):
+		return errAreaUnknown
+	case e.Department != "" && e.Role != model.RoleDepartment:
+		return fault.ErrInvalid.At("body.department", "只有部门账号有所属部门")
+	case len([]rune(e.Name)) > nameMost:
+		return fault.ErrInvalid.At("body.name", "姓名最多 50 个字")
+	}
+	return nil
+}
+
+func refuseDepartment(d *county.Directory) error {
+	return fault.UnknownCode("body.department", "没有这个部门", d.ListActiveCodes())
+}
+
+// ErrDepartmentRetired refuses the log-in of an account whose department was retired.
+var ErrDepartmentRetired = fault.New(fault.Forbidden, "department_retired", "账号所属的部门已经停用，请联系管理员")
+
+// checkDepartment returns the refusal for a department that is unknown or retired.
+func checkDepartment(tx *gorm.DB, code string, refuse func(*county.Directory) error) error {
+	if code == "" {
+		return nil
+	}
+	d, err := county.ReadDirectory(tx)
+	if err == nil && !d.IsActive(code) {
+		return refuse(d)
+	}
+	return err
+}
+
+var errAreaUnknown = fault.InvalidField("body.area", "没有这个辖区，或者不在您的辖区之内")
+
+// checkPost refuses an area or a department that does not exist, or does not fit the role.
+func checkPost(tx *gorm.DB, account model.Staff) error {
+	err := tx.Where("code = ?", account.AreaCode).Take(&model.Area{}).Error
+	if errors.Is(err, gorm.ErrRecordNotFound) {
+		return errAreaUnknown
+	}
+	if err != nil {
+		return err
+	}
+	if err := refuseAcrossStreets(tx, account); err != nil {
+		return err
+	}
+	return checkDepartment(tx, account.Department, refuseDepartment)
+}
+
+func (s *Service) insertAccount(ctx context.Context, tx *gorm.DB, by model.Caller, account model.Staff) error {
+	if err := checkPost(tx, account); err != nil {
+		return err
+	}
+	if err := tx.Create(&account).Error; err != nil {
+		return err
+	}
+	return s.Audit.Record(ctx, tx, manageEntry(by, account, "create", ""))
+}
+
+func manageEntry(by model.Caller, account model.Staff, verb, reason string) audit.Entry {
+	return audit.Entry{
+		Actor: by, Right: model.ManageAccounts, Verb: verb, ObjectType: "staff", ObjectID: account.ID,
+		AreaCode: account.AreaCode, Reason: reason,
+	}
+}

@@ -1,0 +1,199 @@
+package identity
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+	"unicode/utf8"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
+	"gongdi/model"
+	"gongdi/service/support/access"
+	"gongdi/service/support/audit"
+	"gongdi/service/support/county"
+	"gongdi/service/support/figurelog"
+)
+
+// What is refused of streets and communities.
+var (
+	ErrAreaExists  = fault.New(fault.Conflict, "area_exists", "这个代码或名称已经在使用")
+	ErrCountyAdmin = fault.New(fault.Forbidden, "county_admin_needed", "此项须由县级管理员办理")
+)
+
+var areaNames = regexp.MustCompile(`^[^\s\p{C}\p{Z}]+$`)
+
+// longestAreaName is in characters.
+const longestAreaName = 30
+
+func cleanAreaName(name string) (string, error) {
+	name = strings.TrimSpace(name)
+	if !areaNames.MatchString(name) || utf8.RuneCountInString(name) > longestAreaName {
+		return "", fault.InvalidField("body.name", "名称为 1 至 30 个字，不含空格")
+	}
+	return name, nil
+}
+
+// AddArea adds a street (nine digits) below the county, or a community (twelve) below a street.
+// The caller must cover the area above it.
+func (s *Service) AddArea(ctx context.Context, by model.Caller, code, name string) (model.Area, error) {
+	name, err := cleanAreaName(name)
+	if err != nil {
+		return model.Area{}, err
+	}
+	if !areaCodes.MatchString(code) || len(code) == 6 {
+		return model.Area{}, fault.InvalidField("body.code", "街道代码为 9 位数字，社区代码为 12 位数字")
+	}
+	area := model.Area{Code: code, Name: name, Type: model.Community, Parent: code[:len(code)-3], AddedLater: true,
+		CreatedAt: s.Now()}
+	if len(code) == 9 {
+		area.Type = model.Street
+	}
+	defer s.recent.Clear() // what the accounts of a street may do depends on whether it is the only one
+	area, err = store.Do(ctx, s.DB, func(tx *gorm.DB) (model.Area, error) { return area, s.insertArea(ctx, tx, by, area) })
+	if errors.Is(err, gorm.ErrDuplicatedKey) {
+		return area, ErrAreaExists
+	}
+	return area, err
+}
+
+// peopleRoles see residents, and so belong to one street.
+var peopleRoles = []model.Role{model.RoleStreet, model.RoleCommunity, model.RoleGrid}
+
+func (s *Service) insertArea(ctx context.Context, tx *gorm.DB, by model.Caller, area model.Area) error {
+	d, err := county.ReadDivision(tx)
+	if err != nil {
+		return err
+	}
+	covers := by.Kind == Console.Kind || by.Covers(area.Parent)
+	switch {
+	case area.Type == model.Street && area.Parent != d.County.Code:
+		return fault.InvalidField("body.code", "街道代码的前 6 位应为本县（区）代码 "+d.County.Code)
+	case area.Type == model.Street && !covers:
+		return ErrCountyAdmin
+	case area.Type == model.Community &&
+		(!covers || !slices.ContainsFunc(d.Streets, func(s model.Area) bool { return s.Code == area.Parent })):
+		return fault.InvalidField("body.code", "社区代码的前 9 位应为您辖区内一个街道的代码")
+	}
+	if err := county.AddAreas(tx, area); err != nil {
+		return fmt.Errorf("add area %s: %w", area.Code, err)
+	}
+	if only, isOnly := d.FindStreet(""); isOnly && area.Type == model.Street {
+		// Such accounts saw that street alone, and go on doing so.
+		err := tx.Exec("UPDATE staff SET area_code = ? WHERE area_code = ? AND role IN ?", only.Code, d.County.Code,
+			peopleRoles).Error
+		if err != nil {
+			return fmt.Errorf("tie accounts to their street: %w", err)
+		}
+	}
+	return s.Audit.Record(ctx, tx, audit.Entry{Actor: by, Right: model.ManageAreas, Verb: "add", ObjectType: "area",
+		ObjectID: area.Code, AreaCode: area.Code})
+}
+
+// refuseAcrossStreets refuses an account that would see the residents of several streets.
+func refuseAcrossStreets(tx *gorm.DB, account model.Staff) error {
+	if model.StreetOf(account.AreaCode) != "" || !slices.Contains(peopleRoles, account.Role) {
+		return nil
+	}
+	d, err := county.ReadDivision(tx)
+	if err == nil && d.IsShared() {
+		return fault.InvalidField("body.area", "街道、社区和网格员账号须属于一个街道或社区")
+	}
+	return err
+}
+
+// RenameArea renames the county, a street with its office, or a community. What was published or
+// sealed under the former name keeps it.
+func (s *Service) RenameArea(ctx context.Context, by model.Caller, code, name string) (area model.Area, _ error) {
+	name, err := cleanAreaName(name)
+	if err != nil {
+		return area, err
+	}
+	err = store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
+		found, err := county.ReadArea(tx, code)
+		if err != nil {
+			return err
+		}
+		if by.Kind != Console.Kind && !by.Covers(code) {
+			return fault.ErrNotFound
+		}
+		former := found.Name
+		area = *found
+		if area.Name = name; name == former {
+			return nil
+		}
+		if err := saveAreaName(tx, area, former); err != nil {
+			return err
+		}
+		return s.Audit.Record(ctx, tx, audit.Entry{Actor: by, Right: model.ManageAreas, Verb: "rename",
+			ObjectType: "area", ObjectID: code, AreaCode: code, Reason: former + " 更名为 " + name})
+	})
+	if errors.Is(err, gorm.ErrDuplicatedKey) {
+		return area, ErrAreaExists.At("body.name", "同级已有这个名称")
+	}
+	return area, err
+}
+
+func saveAreaName(tx *gorm.DB, area model.Area, former string) error {
+	var within []string // their figures name the street's office
+	err := county.SetAreaName(tx, area.Code, area.Name)
+	if err == nil {
+		err = tx.Raw("SELECT code FROM areas WHERE code BETWEEN ?", access.Area(area.Code)).Scan(&within).Error
+	}
+	switch {
+	case err != nil:
+		return fmt.Errorf("rename area %s: %w", area.Code, err)
+	case area.Type == model.Street:
+		return errors.Join(county.RenameOffice(tx, area), figurelog.Record(tx, figurelog.Cases, within...))
+	case area.Type == model.Community:
+		return county.FormerNames.Save(tx, area.Parent, former, area.Code)
+	}
+	return nil
+}
+
+// MayAdoptCounty reports whether a caller may become the county's administrator: an administrator of
+// the only street, while the county has none.
+func MayAdoptCounty(db *gorm.DB, by model.Caller) (bool, error) {
+	d, err := county.ReadDivision(db)
+	if err != nil || by.Role != model.RoleAdmin || d.IsShared() || !d.IsFirst(by.AreaCode) {
+		return false, err
+	}
+	var n int64
+	err = db.Raw("SELECT COUNT(*) FROM staff WHERE role = 'admin' AND area_code = ? AND disabled_at IS NULL",
+		d.County.Code).Scan(&n).Error
+	if err != nil {
+		return false, fmt.Errorf("look for the county's administrator: %w", err)
+	}
+	return n == 0, nil
+}
+
+// MayAdoptCounty is the function of that name outside a transaction.
+func (s *Service) MayAdoptCounty(ctx context.Context, by model.Caller) (bool, error) {
+	return MayAdoptCounty(s.DB.Read(ctx), by)
+}
+
+// AdoptCounty moves the caller's own account up to the county, so that it can add streets. It
+// returns ErrCountyAdmin unless MayAdoptCounty.
+func (s *Service) AdoptCounty(ctx context.Context, by model.Caller) error {
+	defer s.recent.Clear()
+	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
+		if err := s.DB.HoldRows(tx, "areas", "code = ?", by.AreaCode); err != nil {
+			return err
+		}
+		if may, err := MayAdoptCounty(tx, by); err != nil {
+			return err
+		} else if !may {
+			return ErrCountyAdmin
+		}
+		if err := tx.Exec("UPDATE staff SET area_code = ? WHERE id = ?", by.AreaCode[:6], by.ID).Error; err != nil {
+			return fmt.Errorf("move an account to the county: %w", err)
+		}
+		return s.Audit.Record(ctx, tx, audit.Entry{Actor: by, Right: model.ManageAccounts, Verb: "adopt_county",
+			ObjectType: "staff", ObjectID: by.ID})
+	})
+}

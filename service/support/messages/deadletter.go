@@ -1,0 +1,163 @@
+package messages
+
+import (
+	"context"
+	"fmt"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
+	"gongdi/model"
+	"gongdi/service/support/access"
+	"gongdi/service/support/county"
+)
+
+// Progress is how far the outbox has come: of Total messages Drained are done
+// with, one way or another.
+type Progress struct {
+	Total   int64            `json:"total" doc:"messages in inboxes"`
+	Drained int64            `json:"drained" doc:"of which the outbox is done with"`
+	States  map[string]int64 `json:"states" doc:"waiting, sending, retry; done: sent, none (no consent or template), expired, refused, dead, unknown"`
+}
+
+// areaOfMessage is the area of what a message is about, or else of its recipient.
+const areaOfMessage = `COALESCE(CASE about_type
+WHEN 'motion' THEN (SELECT x.area_code FROM motions x WHERE x.id = resident_tidings.about_id)
+WHEN 'complaint' THEN (SELECT x.area_code FROM complaints x WHERE x.id = resident_tidings.about_id)
+WHEN 'survey' THEN (SELECT x.area_code FROM surveys x WHERE x.id = resident_tidings.about_id)
+WHEN 'lift_plan' THEN (SELECT x.area_code FROM lift_plans x WHERE x.id = resident_tidings.about_id)
+WHEN 'notice' THEN (SELECT x.area_code FROM notices x WHERE x.id = resident_tidings.about_id) END,
+(SELECT x.area_code FROM staff x WHERE x.id = resident_tidings.staff_id AND LENGTH(x.area_code) > 6),
+(SELECT e.area_code FROM bindings b JOIN estates e ON e.id = b.estate_id
+WHERE b.resident_id = resident_tidings.resident_id ORDER BY b.status = 'verified' DESC, b.id DESC LIMIT 1), ?)`
+
+// outsidePractice leaves out the messages of the practice estate. It takes the argument of areaOfMessage.
+const outsidePractice = " AND (resident_id NOT IN (SELECT resident_id FROM bindings WHERE estate_id IN " +
+	access.PracticeEstates + ") OR " + areaOfMessage + " NOT" + access.InPractice + ")"
+
+// narrowTo adds to a condition that a message belongs to the caller's street, where there are several.
+// What belongs to none is the first street's.
+func narrowTo(db *gorm.DB, caller model.Caller, where string, args ...any) (string, []any, error) {
+	d, err := county.ReadDivision(db)
+	street := d.ScopeOf(caller)
+	if street == "" {
+		return where + outsidePractice, append(args, ""), err
+	}
+	return where + " AND SUBSTR(" + areaOfMessage + ", 1, 9) = ?", append(args, d.Streets[0].Code, street), nil
+}
+
+// ProgressOf counts the messages about one thing by their state, without those to applicants. With a zero About it
+// counts all of the last week.
+func (s *Service) ProgressOf(ctx context.Context, about model.About) (Progress, error) {
+	return s.ProgressFor(ctx, model.Caller{}, about)
+}
+
+// ProgressFor is ProgressOf within the caller's street.
+func (s *Service) ProgressFor(ctx context.Context, caller model.Caller, about model.About) (Progress, error) {
+	where, args := "at > ?", []any{s.Now().AddDate(0, 0, -7)}
+	index := "resident_tidings_age" // a planner would rather read all messages in the order of their state
+	if about.ID != "" {
+		index = "resident_tidings_about"
+		where, args = "about_id = ? AND about_type = ? AND INSTR(kind, ?) <> 1", []any{about.ID, about.Type, wallPrefix}
+	}
+	where, args, err := narrowTo(s.DB.Read(ctx), caller, where, args...)
+	if err != nil {
+		return Progress{}, err
+	}
+	query := s.DB.Read(ctx).Raw("SELECT push_state AS state, COUNT(*) AS n FROM resident_tidings"+s.DB.ForceIndex(index)+
+		" WHERE "+where+" GROUP BY push_state", args...)
+	var rows []struct {
+		State string
+		N     int64
+	}
+	if err := query.Scan(&rows).Error; err != nil {
+		return Progress{}, fmt.Errorf("count the pushes: %w", err)
+	}
+	p := Progress{States: map[string]int64{
+		"waiting": 0, pushSending: 0, pushRetry: 0, pushSent: 0, pushNone: 0, pushExpired: 0, pushRefused: 0, pushDead: 0,
+		pushUnknown: 0,
+	}}
+	for _, r := range rows {
+		p.Total += r.N
+		switch r.State {
+		case pushNew:
+			p.States["waiting"] = r.N
+		case pushRetry, pushSending:
+			p.States[r.State] = r.N
+		default:
+			p.States[r.State] = r.N
+			p.Drained += r.N
+		}
+	}
+	return p, nil
+}
+
+// ListDead lists a street's messages that could not be pushed or nobody knows whether they
+// were, the newest first.
+func (s *Service) ListDead(ctx context.Context, caller model.Caller,
+	offset, limit int) ([]model.InboxMessage, int64, error) {
+	where, args, err := narrowTo(s.DB.Read(ctx), caller, isUndelivered)
+	if err != nil {
+		return nil, 0, err
+	}
+	return store.Page[model.InboxMessage](s.DB.Read(ctx), store.List{
+		Of: "dead letters", Columns: "*", From: "FROM resident_tidings WHERE " + where, Args: args,
+		Order: "at DESC, id DESC",
+	}, offset, limit)
+}
+
+// Blocked is how many messages WeChat refused with one errcode.
+type Blocked struct{ Code, Messages int64 }
+
+const countBlocked = `SELECT push_code AS code, COUNT(*) AS messages FROM resident_tidings
+WHERE push_state = 'dead' AND at > ? AND push_code IN (40037, 43107, 45168) GROUP BY push_code ORDER BY push_code`
+
+// CountBlocked counts the last day's dead letters with a deleted template, a ban or a sensitive word.
+func (s *Service) CountBlocked(ctx context.Context) (blocked []Blocked, _ error) {
+	if err := s.DB.Read(ctx).Raw(countBlocked, s.Now().Add(-usefulFor)).Scan(&blocked).Error; err != nil {
+		return nil, fmt.Errorf("count blocked messages: %w", err)
+	}
+	return blocked, nil
+}
+
+// ErrNotDead says that a message waits for nobody to send it again.
+var ErrNotDead = fault.New(fault.Conflict, "message_not_dead", "这条消息不需要重新发送")
+
+const (
+	isUndelivered = "push_state IN ('dead', 'unknown')"
+	sendAgain     = `UPDATE resident_tidings SET push_state = 'retry', push_tries = 0, push_after = ?, push_until = ?,
+push_granted = 0 WHERE `
+)
+
+// Resend puts a dead letter of the caller's street into the outbox again, for a day.
+func (s *Service) Resend(ctx context.Context, caller model.Caller, id string) error {
+	n, err := s.resendWhere(ctx, caller, isUndelivered+" AND id = ?", id)
+	if err == nil && n == 0 {
+		return ErrNotDead
+	}
+	return err
+}
+
+// ResendAll puts every dead letter of the caller's street into the outbox again: after a mistake of the
+// settings, or a day without the platform. Those that may have arrived are sent again one by one.
+func (s *Service) ResendAll(ctx context.Context, caller model.Caller) (int64, error) {
+	return s.resendWhere(ctx, caller, "push_state = 'dead'")
+}
+
+func (s *Service) resendWhere(ctx context.Context, caller model.Caller, where string, args ...any) (n int64, _ error) {
+	where, args, err := narrowTo(s.DB.Read(ctx), caller, where, args...)
+	if err != nil {
+		return 0, err
+	}
+	err = store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
+		now := s.Now()
+		done := tx.Exec(sendAgain+where, append([]any{now, now.Add(usefulFor)}, args...)...)
+		n = done.RowsAffected
+		return done.Error
+	})
+	if err != nil {
+		return 0, fmt.Errorf("send dead letters again: %w", err)
+	}
+	return n, nil
+}

@@ -1,0 +1,67 @@
+package sms
+
+import (
+	"fmt"
+	"time"
+
+	"gorm.io/gorm"
+
+	provider "gongdi/internal/sms"
+	"gongdi/internal/store"
+	"gongdi/model/quantity"
+	"gongdi/service/support/messages"
+)
+
+var night = messages.Quiet{From: 21, To: 8}
+
+// NextSendingTime returns t, or the next 08:00 in Shanghai if a request begun at t could run between 21:00 and 08:00.
+func (s *Service) NextSendingTime(t time.Time) time.Time {
+	if s.AnyHour || !night.Holds(t) && !night.Holds(t.Add(provider.Timeout)) {
+		return t
+	}
+	return nextMorning(t)
+}
+
+func nextMorning(t time.Time) time.Time {
+	offset := time.Duration(night.To) * time.Hour
+	return quantity.DateOf(t.Add(-offset)).AddDays(1).Start().Add(offset).UTC()
+}
+
+type smsDay struct {
+	Street string
+	Day    quantity.Date
+	Sent   int
+}
+
+// CountSentOn returns how much of its daily limit a street has used on the day of an instant.
+func CountSentOn(db *gorm.DB, street string, at time.Time) (sent int, _ error) {
+	err := db.Raw("SELECT sent FROM sms_days WHERE street = ? AND day = ?", street, quantity.DateOf(at)).Scan(&sent).Error
+	if err != nil {
+		return 0, fmt.Errorf("count the day's SMS: %w", err)
+	}
+	return sent, nil
+}
+
+// holdDay is CountSentOn, and keeps other replicas from changing the count until the transaction ends.
+func (s *Service) holdDay(tx *gorm.DB, street string, at time.Time) (int, error) {
+	day := smsDay{Street: street, Day: quantity.DateOf(at)}
+	sent, err := CountSentOn(tx, street, at)
+	if err == nil && sent == 0 {
+		_, err = store.InsertNew(tx, &day)
+	}
+	if err != nil {
+		return 0, err
+	}
+	if err := s.DB.HoldRows(tx, "sms_days", "street = ? AND day = ?", street, day.Day); err != nil {
+		return 0, err
+	}
+	return CountSentOn(tx, street, at)
+}
+
+func addSent(tx *gorm.DB, street string, at time.Time, n int) error {
+	if n == 0 {
+		return nil
+	}
+	return tx.Exec("UPDATE sms_days SET sent = sent + ? WHERE street = ? AND day = ?", n, street,
+		quantity.DateOf(at)).Error
+}

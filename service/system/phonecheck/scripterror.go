@@ -1,0 +1,78 @@
+package phonecheck
+
+import (
+	"context"
+	"fmt"
+	"time"
+
+	"gorm.io/gorm"
+	"gorm.io/gorm/clause"
+
+	"gongdi/internal/capacity"
+	"gongdi/internal/store"
+	"gongdi/model"
+	"gongdi/service/support/audit"
+)
+
+const mostErrors = 100 // rows
+
+// ScriptErrorReport is an error as a phone sends it.
+type ScriptErrorReport struct {
+	Kind    string      `json:"kind" enum:"@script_error_kind"`
+	Page    string      `json:"page" maxLength:"100"`
+	Message string      `json:"message" maxLength:"500"`
+	Stack   string      `json:"stack" maxLength:"2000"`
+	Device  PhoneDevice `json:"device"`
+}
+
+// ScriptError is a scrubbed error with its repeats.
+type ScriptError struct {
+	ID      string      `json:"id"`
+	Kind    string      `json:"kind" enum:"@script_error_kind"`
+	Page    string      `json:"page"`
+	Message string      `json:"message"`
+	Frames  string      `json:"frames" doc:"file:line:column, one a line"`
+	Device  PhoneDevice `json:"device" gorm:"serializer:json" doc:"the latest to report it"`
+	Times   int64       `json:"times"`
+	FirstAt time.Time   `json:"first_at"`
+	LastAt  time.Time   `json:"last_at"`
+}
+
+// RecordError stores an error or counts its repeat; the one seen longest ago makes room. It refuses with ErrTooOften.
+func (s *Service) RecordError(ctx context.Context, r ScriptErrorReport) error {
+	now := s.Now()
+	if !s.errorReports.admit(capacity.AddressOf(ctx), now, 1) {
+		return ErrTooOften
+	}
+	e := ScriptError{
+		Kind: r.Kind, Page: s.Scrubber.Scrub(pagePath.FindString(r.Page)), Message: s.Scrubber.Scrub(r.Message),
+		Frames: s.Scrubber.extractFrames(r.Stack), Device: cleanDevice(r.Device), Times: 1, FirstAt: now, LastAt: now,
+	}
+	e.ID = digestOf(string(e.Device.Client), e.Kind, e.Page, e.Message, e.Frames)
+	repeat := clause.OnConflict{
+		Columns: []clause.Column{{Name: "id"}},
+		DoUpdates: append(clause.AssignmentColumns([]string{"device", "last_at"}),
+			clause.Assignment{Column: clause.Column{Name: "times"}, Value: gorm.Expr("times + 1")}),
+	}
+	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
+		if err := tx.Clauses(repeat).Create(&e).Error; err != nil {
+			return fmt.Errorf("store a script error: %w", err)
+		}
+		var ids []string
+		err := tx.Raw("SELECT id FROM script_errors ORDER BY last_at DESC, id").Scan(&ids).Error
+		if err != nil || len(ids) <= mostErrors {
+			return err
+		}
+		return tx.Exec("DELETE FROM script_errors WHERE id IN ?", ids[mostErrors:]).Error
+	})
+}
+
+// ClearErrors deletes all script errors.
+func (s *Service) ClearErrors(ctx context.Context, caller model.Caller) error {
+	return store.Perform(ctx, s.DB, func(tx *gorm.DB) error {
+		if err := tx.Exec("DELETE FROM script_errors").Error; err != nil {
+			return fmt.Errorf("clear script errors: %w", err)
+		}
+		return s.Audit.Record(ctx, tx, audit.Entry{Actor: caller, Right: model.ManageSystem, Verb: "clear_script_errors"})
+	})
+}
