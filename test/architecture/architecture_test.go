@@ -164,6 +164,23 @@ func TestTheRootOfAPIKnowsNoSubject(t *testing.T) {
 	}
 }
 
+func TestSupportImportsNoSubject(t *testing.T) {
+	t.Chdir(root)
+	out, err := exec.CommandContext(t.Context(), "go", "list", "-deps", "./service/support/...").Output()
+	if err != nil {
+		t.Fatal(err)
+	}
+	packages := strings.Fields(string(out))
+	if !slices.Contains(packages, "gongdi/service/support/identity") {
+		t.Fatalf("the support packages were not listed: %s", out)
+	}
+	for _, pkg := range packages {
+		if strings.HasPrefix(pkg, "gongdi/service/") && !strings.HasPrefix(pkg, "gongdi/service/support/") {
+			t.Errorf("service/support depends on the subject %s", pkg)
+		}
+	}
+}
+
 func checkImporter(t *testing.T, pkg, imported string) {
 	t.Helper()
 	for library, allowed := range importers {

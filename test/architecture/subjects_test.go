@@ -65,13 +65,14 @@ func TestEveryServiceAndRuleHasASubject(t *testing.T) {
 			t.Errorf("the subject %s has no journey: %v", subject, err)
 		}
 	}
-	for _, parent := range []string{"service", "model/rule"} {
+	for _, parent := range []string{"service", "service/support", "model/rule"} {
 		entries, err := os.ReadDir(parent)
 		if err != nil {
 			t.Fatal(err)
 		}
 		for _, entry := range entries {
-			if folder := parent + "/" + entry.Name(); entry.IsDir() && !slices.Contains(listed, folder) {
+			folder := parent + "/" + entry.Name()
+			if entry.IsDir() && folder != "service/support" && !slices.Contains(listed, folder) {
 				t.Errorf("%s is in no subject of .ci/subjects", folder)
 			}
 		}
