@@ -59,6 +59,7 @@ func traceRequest(c *gin.Context) {
 	start := time.Now()
 	id := store.NewID()
 	c.Header("X-Request-Id", id)
+	c.Header("X-Gongdi", "1") // The clients tell our responses from a firewall's pages by it.
 	c.Request = c.Request.WithContext(audit.WithRequest(c.Request.Context(), id))
 	underWay.Inc()
 	defer underWay.Dec()

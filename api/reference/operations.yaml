@@ -1,5 +1,5 @@
 # Every resident's and public operation, by task. A test that gets an error code which is not listed here fails.
-introduction: 老旧小区改造的后端接口。第一次对接请先读[对接指南](/manual/zh/api.md)。登录后把令牌填入 Authorize，即可在本页试用；请求会真实生效，示例中的编号须换成查到的值。
+introduction: 老旧小区改造的后端接口。第一次对接请先读[对接指南](/manual/zh/api.md)。登录后把令牌填入 Authorize，即可在本页试用；请求会真实生效，示例中的编号须换成查到的值。防火墙只放行 GET 和 POST 的，PUT、PATCH、DELETE 都可写成 `POST …?_method=PUT` 的形式。
 problem: 请求失败。另见[通用错误和全部错误码](/manual/zh/errors.md)。
 common_errors: [bad_request, content_type_unsupported, idempotency_key_invalid, too_large, token_missing, token_invalid,
   forbidden, not_found, invalid_request, idempotency_key_reused, rate_limited, busy, timeout, database_unavailable,
