@@ -1,14 +1,19 @@
 package api
 
 import (
+	"bytes"
 	"context"
 	"io"
+	"log/slog"
+	"net/http"
+	"regexp"
 	"strings"
+	"time"
 
 	"github.com/danielgtaylor/huma/v2"
+	"github.com/danielgtaylor/huma/v2/adapters/humagin"
 
 	"gongdi/internal/fault"
-
 	"gongdi/internal/files"
 	"gongdi/model"
 )
@@ -62,7 +67,35 @@ func Shown(f *model.File, content []byte) *File {
 		how, ending = "attachment", extension
 	}
 	return &File{ContentType: f.MediaType, ContentDisposition: how + `; filename="` + f.ID + "." + ending + `"`,
-		Body: content}
+		Body: sendRange(content)}
+}
+
+var singleRange = regexp.MustCompile(`^bytes=\d{0,18}-\d{0,18}$`)
+
+// AsksForOneRange reports whether a request asks for a single byte range, as browsers do. Any other Range header
+// must get the whole file, because net/http does work for each of its ranges (GO-2026-6609).
+func AsksForOneRange(r *http.Request) bool { return singleRange.MatchString(r.Header.Get("Range")) }
+
+// sendRange sends the byte range that the request asks for, or else everything. Safari plays a recording only in
+// ranges. The content must be the same at each request, so a generated document is always sent whole.
+func sendRange(content []byte) func(huma.Context) {
+	return func(hc huma.Context) {
+		c := humagin.Unwrap(hc)
+		if AsksForOneRange(c.Request) {
+			http.ServeContent(c.Writer, c.Request, "", time.Time{}, bytes.NewReader(content))
+			return
+		}
+		sendWhole(content)(hc)
+	}
+}
+
+func sendWhole(content []byte) func(huma.Context) {
+	return func(hc huma.Context) {
+		hc.SetStatus(hc.Operation().DefaultStatus)
+		if _, err := hc.BodyWriter().Write(content); err != nil {
+			slog.DebugContext(hc.Context(), "the client did not take a whole file", "error", err)
+		}
+	}
 }
 
 // Upload is one file sent as a form, under the name "file".

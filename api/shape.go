@@ -133,13 +133,18 @@ func Save(mediaType, name string, write func(w io.Writer) error) (*File, error) 
 		return nil, err
 	}
 	return &File{
-		ContentType: mediaType, ContentDisposition: `attachment; filename="` + name + `"`, Body: content.Bytes(),
+		ContentType: mediaType, ContentDisposition: `attachment; filename="` + name + `"`, Body: sendWhole(content.Bytes()),
 	}, nil
+}
+
+// PlainText responds with a text.
+func PlainText(text string) *File {
+	return &File{ContentType: "text/plain; charset=utf-8", Body: sendWhole([]byte(text))}
 }
 
 // File is a document to save.
 type File struct {
 	ContentType        string `header:"Content-Type"`
 	ContentDisposition string `header:"Content-Disposition"`
-	Body               []byte
+	Body               func(huma.Context)
 }

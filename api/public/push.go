@@ -42,7 +42,7 @@ func (s Signature) urlValues() url.Values {
 }
 
 func plainText(text string) *api.File {
-	return &api.File{ContentType: "text/plain; charset=utf-8", Body: []byte(text)}
+	return api.PlainText(text)
 }
 
 func (h *handlers) echoPushTest(_ context.Context, in *struct {

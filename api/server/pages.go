@@ -10,7 +10,6 @@ import (
 	"net/netip"
 	"net/url"
 	"path"
-	"regexp"
 	"strings"
 
 	"github.com/gin-gonic/gin"
@@ -60,10 +59,6 @@ func servePages(engine *gin.Engine, settings config.Settings) error {
 	return serveClient(engine, "/phone", "resident/dist", "")
 }
 
-// singleRange is all that a browser asks for. Any other Range header gets the whole file, because
-// net/http does work for each of its ranges (GO-2026-6609).
-var singleRange = regexp.MustCompile(`^bytes=\d{0,18}-\d{0,18}$`)
-
 // oauthMark tells the residents' client to log in through the official account.
 const oauthMark = `<meta name="gongdi-login" content="oauth">`
 
@@ -100,7 +95,7 @@ func serveClient(engine *gin.Engine, at, folder, mark string) error {
 			c.Data(http.StatusOK, "text/html; charset=utf-8", index)
 			return
 		}
-		if !singleRange.MatchString(c.GetHeader("Range")) {
+		if !api.AsksForOneRange(c.Request) {
 			c.Request.Header.Del("Range")
 		}
 		http.ServeFileFS(c.Writer, c.Request, files, name)

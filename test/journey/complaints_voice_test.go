@@ -2,6 +2,7 @@ package journey
 
 import (
 	"bytes"
+	"fmt"
 	"strings"
 	"testing"
 
@@ -44,6 +45,42 @@ func TestAVoiceNoteIsKeptBesideTheWords(t *testing.T) {
 		}
 		s.Get(s.clerk, cases+id+"/files/"+voice).Want(200)
 	})
+}
+
+func TestARecordingIsServedInRanges(t *testing.T) {
+	t.Parallel()
+	h := apitest.SQLite(t)
+	s := open(t, h)
+	resident := h.Resident("somebody")
+	whole := recording(4000)
+	voice := h.Upload(resident, "/api/v1/files", "voice.amr", whole).Want(201).Text("id")
+	id := h.Post(resident, "/api/v1/complaints", object{"text": "下水道堵塞", "contact": "none", "voice_id": voice}).
+		Want(201).Text("id")
+	size := len(whole)
+	for prefix, token := range map[string]string{"/api/v1": resident, "/api/v1/staff": s.clerk} {
+		path := prefix + "/complaints/" + id + "/files/" + voice
+		link := h.Post(token, prefix+"/file-links", object{"paths": []string{path}}).Want(200).Text("items", 0, "url")
+		for _, c := range []struct {
+			ranges       string
+			status       int
+			content      []byte
+			contentRange string
+		}{
+			{"bytes=0-1", 206, whole[:2], fmt.Sprintf("bytes 0-1/%d", size)},
+			{"bytes=10-", 206, whole[10:], fmt.Sprintf("bytes 10-%d/%d", size-1, size)},
+			{"bytes=-3", 206, whole[size-3:], fmt.Sprintf("bytes %d-%d/%d", size-3, size-1, size)},
+			{"bytes=0-0,2-2", 200, whole, ""},
+			{"", 200, whole, ""},
+		} {
+			got := h.Do("GET", "", link, nil, "Range", c.ranges).Want(c.status)
+			if !bytes.Equal(got.Raw, c.content) || got.Header.Get("Content-Range") != c.contentRange ||
+				got.Header.Get("Content-Type") != "audio/amr" {
+				t.Errorf("%q: %d bytes with %v", c.ranges, len(got.Raw), got.Header)
+			}
+		}
+		h.Do("GET", "", link, nil, "Range", fmt.Sprintf("bytes=%d-", size)).Want(416)
+		h.Do("GET", "", path, nil, "Range", "bytes=0-1").Code(401, "token_missing")
+	}
 }
 
 func TestAPetitionIsAnotherTrackAndListsAreSearched(t *testing.T) {
