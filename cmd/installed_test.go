@@ -155,8 +155,9 @@ func TestTheStatusNamesWhatAnInstallerOverlooks(t *testing.T) {
 	defer web.Close()
 	apitest.Check(t, platform.Fail(standin.Fault{Path: "/cgi-bin/stable_token", Errcode: 40164, Times: 9}))
 	h := newPackaged(t, dbtest.SQLiteAddress(t), "GONGDI_WECHAT_APPID=wx-test", "GONGDI_WECHAT_SECRET=secret",
-		"GONGDI_WECHAT_BASE_URL="+web.URL, "GONGDI_STAFF_TOTP=required", "GONGDI_STAFF_TOTP=optional").open()
+		"GONGDI_WECHAT_BASE_URL="+web.URL, "GONGDI_STAFF_TOTP=required", "GONGDI_STAFF_TOTP=optional",
+		"GONGDI_PUBLIC_URL=https://example.cn/gongdi/").open()
 	wantSaid(t, readCheck(t, h, "wechat").Summary, "40164", "添加 203.0.113.7")
-	wantSaid(t, readCheck(t, h, "settings").Summary, "重复填写了 GONGDI_STAFF_TOTP")
+	wantSaid(t, readCheck(t, h, "settings").Summary, "重复填写了 GONGDI_STAFF_TOTP", "GONGDI_PUBLIC_URL）带有路径")
 	wantSaid(t, readCheck(t, h, "dangers").Summary, "收不到险情提醒")
 }

@@ -17,6 +17,8 @@ import (
 	"github.com/caarlos0/env/v11"
 	"golang.org/x/text/encoding/unicode"
 	"golang.org/x/text/transform"
+
+	"gongdi/service/support/settings"
 )
 
 // Settings are read from the environment, or from a file of the same names.
@@ -309,6 +311,10 @@ func (s Settings) Warnings() (warnings []string) {
 	}
 	if s.ServesTLS() && strings.HasPrefix(s.PublicURL, "http:") {
 		warnings = append(warnings, "GONGDI_PUBLIC_URL begins with http://, but this server speaks only HTTPS")
+	}
+	if settings.HasPath(s.PublicURL) {
+		warnings = append(warnings, "GONGDI_PUBLIC_URL has a path, under which the pages stay blank: Gongdi needs a "+
+			"domain or port of its own, such as https://HOST（不能带路径，否则页面空白）")
 	}
 	return warnings
 }

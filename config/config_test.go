@@ -235,3 +235,17 @@ func TestPlainHTTPIsForATrialOnTheLocalNetworkOnly(t *testing.T) {
 		}
 	}
 }
+
+func TestAPublicURLWithAPathIsAcceptedWithAWarning(t *testing.T) {
+	for address, warned := range map[string]bool{
+		"https://example.cn/gongdi": true, "https://example.cn:8443/a/b/": true,
+		"https://example.cn": false, "https://example.cn:8443/": false,
+	} {
+		unset(t)
+		t.Setenv("GONGDI_PUBLIC_URL", address)
+		s, err := Read("")
+		if err != nil || strings.Contains(strings.Join(s.Warnings(), "\n"), "GONGDI_PUBLIC_URL has a path") != warned {
+			t.Errorf("%s: %v, %q", address, err, s.Warnings())
+		}
+	}
+}

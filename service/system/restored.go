@@ -22,6 +22,9 @@ func (s *Service) checkSettings(context.Context) (Check, error) {
 	if names := s.Settings.ListRepeated(); len(names) > 0 {
 		c.addWarning("配置文件重复填写了 " + strings.Join(names, "、") + "，只有最后一行生效")
 	}
+	if settings.HasPath(s.Settings.Value(settings.PublicURL)) {
+		c.addWarning("居民访问地址（GONGDI_PUBLIC_URL）带有路径，从该地址打开的页面会是空白；请改用独立的域名或端口，去掉路径")
+	}
 	return c, nil
 }
 

@@ -5,7 +5,9 @@ import (
 	"context"
 	"fmt"
 	"maps"
+	"net/url"
 	"slices"
+	"strings"
 
 	"gorm.io/gorm"
 
@@ -93,4 +95,11 @@ func Add(tx *gorm.DB, keys *vault.Vault, name, value string) error {
 		return fmt.Errorf("store the setting %s: %w", name, err)
 	}
 	return nil
+}
+
+// HasPath reports whether a public URL has a path. The clients load their files from the root of the host, so their
+// pages stay blank under a path.
+func HasPath(publicURL string) bool {
+	address, err := url.Parse(publicURL)
+	return err == nil && address.Host != "" && strings.Trim(address.Path, "/") != ""
 }
