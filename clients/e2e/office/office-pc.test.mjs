@@ -3,6 +3,7 @@ import assert from 'node:assert/strict'
 import { after, before, test } from 'node:test'
 import { BASE, launch, open } from '../browser.mjs'
 import { ask, bind, makePerson } from '../phone/world.mjs'
+import { savePicture } from '../pictures.mjs'
 import { deskOf } from './desk.mjs'
 import { call, logIn } from './staff.mjs'
 import { fill, inDays, inspect, makeEstate, today } from './tasks.mjs'
@@ -91,4 +92,16 @@ test('the auditor finds a paper that was entered over a phone ballot and retract
   await fill(page, { 事项: '手机已投户' })
   await page.getByRole('row', { name: /内网.*1栋1单元101，录入账号 \w+/ }).waitFor()
   await inspect(page, 'audit-retracted')
+})
+
+test('a browser that cannot run the console says what to do', async () => {
+  const advice = '请切换到极速模式，或升级浏览器'
+  assert.equal(await pc.page.getByText(advice).count(), 0)
+  const page = await pc.context.newPage()
+  await page.route('**/assets/*.js', (route) => route.fulfill({ contentType: 'text/javascript', body: '@' }))
+  await page.goto(OFFICE)
+  await page.getByText(advice).waitFor()
+  assert.equal(await page.locator('meta[name=renderer]').getAttribute('content'), 'webkit')
+  await savePicture(page, 'console-old-browser')
+  await page.close()
 })
