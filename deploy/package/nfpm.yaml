@@ -19,6 +19,7 @@ contents:
   - { src: "${STAGE}/doc/docs", dst: /usr/share/doc/gongdi/docs, type: tree, expand: true }
   - { src: "${STAGE}/doc/*.{md,txt}", dst: /usr/share/doc/gongdi/, expand: true }
   - { src: deploy/nginx-site.conf, dst: /usr/share/doc/gongdi/nginx.conf, file_info: { mode: 0644 } }
+  - { src: deploy/modsecurity.conf, dst: /usr/share/doc/gongdi/modsecurity.conf, file_info: { mode: 0644 } }
 scripts:
   preinstall: deploy/package/preinstall
   postinstall: deploy/package/postinstall
