@@ -6,3 +6,9 @@ export function tooManyCalls(calls, most = 3) {
   const perRow = asked.some((c) => asked.filter((o) => o === c).length > 2)
   return asked.length > most || perRow ? [`${asked.length} calls: ${asked.join(', ')}`] : []
 }
+
+/** OURS marks a made-up response as the server's; the clients take any other for a firewall's page. */
+export const OURS = { headers: { 'X-Gongdi': '1' } }
+
+/** Returns the method that a browser's request stands for: the clients send PUT, PATCH and DELETE as POST. */
+export const methodOf = (request) => new URL(request.url()).searchParams.get('_method') ?? request.method()

@@ -1,6 +1,7 @@
 // A new clerk asks eleven small estates for their willingness, from the board. The clock moves.
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { OURS } from '../calls.mjs'
 import {
   asClerk,
   ask,
@@ -219,7 +220,7 @@ async function showHeldVoteToo() {
   const todo = await ask('GET', '/staff/todo', undefined, await newToken())
   const { places } = todo.items.find((job) => job.code === 'holds')
   places.push({ ...places[0], on_board: false, title: '另一项表决' })
-  await page.route('**/staff/todo*', (route) => route.fulfill({ json: todo }))
+  await page.route('**/staff/todo*', (route) => route.fulfill({ ...OURS, json: todo }))
   await page.reload()
   await page.getByText('另一项表决').waitFor()
   await page.unroute('**/staff/todo*')

@@ -42,7 +42,7 @@ async function send({ url, method = 'POST', header, data }) {
   const headers = { 'Content-Type': 'application/json', ...header }
   const answer = await fetch(targets[host] + pathname + search, { method, headers, body: JSON.stringify(data) })
   const text = await answer.text()
-  return { statusCode: answer.status, data: text && JSON.parse(text) }
+  return { statusCode: answer.status, header: Object.fromEntries(answer.headers), data: text && JSON.parse(text) }
 }
 
 const openBrowser = async (size, more) =>

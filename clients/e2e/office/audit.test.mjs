@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { test } from 'node:test'
+import { OURS } from '../calls.mjs'
 import { deskOf } from './desk.mjs'
 import { call, logIn } from './staff.mjs'
 
@@ -44,7 +45,7 @@ test('a gap is named with its numbers and its period', async () => {
   const gaps = [{ first: 6, last: 20, after: '2026-12-01T09:00:00+08:00', before: '2026-12-03T10:30:00+08:00' }]
   await page.route('**/audit/integrity', async (route) => {
     const report = await (await route.fetch()).json()
-    await route.fulfill({ json: { ...report, intact: false, missing: 15, gaps } })
+    await route.fulfill({ ...OURS, json: { ...report, intact: false, missing: 15, gaps } })
   })
   await click('重新校验')
   await page.getByText('至少缺少 15 条记录').waitFor()

@@ -1,7 +1,7 @@
 // What somebody who is new to the console must not be misled by.
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { tooManyCalls } from '../calls.mjs'
+import { tooManyCalls, OURS, methodOf } from '../calls.mjs'
 import { deskOf } from './desk.mjs'
 import { call, logIn, showRanks } from './staff.mjs'
 
@@ -14,7 +14,7 @@ test('an area above 300 ㎡ is asked about once more, and a second Enter does no
   await page.route('**/staff/properties/*', (route) => { // the home stays without an area, for other journeys
     const { area_m2 } = route.request().postDataJSON()
     saved.push(area_m2)
-    return route.fulfill({ json: { area_m2 } })
+    return route.fulfill({ ...OURS, json: { area_m2 } })
   })
   await page.getByPlaceholder('面积').first().fill('6000')
   await page.keyboard.press('Enter')
@@ -58,7 +58,7 @@ test('the entry of papers asks for the receipt log only for those who may read i
     const { page } = await at(role, '/account')
     await page.waitForLoadState('networkidle')
     const calls = []
-    page.on('request', (r) => calls.push(r.method() + ' ' + new URL(r.url()).pathname))
+    page.on('request', (r) => calls.push(methodOf(r) + ' ' + new URL(r.url()).pathname))
     await Promise.all([page.waitForResponse('**/motions/' + id), page.evaluate((to) => (location.hash = to), `/motions/${id}/papers`)])
     await page.getByLabel('纸上的编号').waitFor()
     assert.equal(calls.some((c) => c.endsWith('/receipts')), reads, role)

@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { test } from 'node:test'
+import { OURS } from '../calls.mjs'
 import { BASE } from '../browser.mjs'
 import { deskOf } from './desk.mjs'
 import { choose, goTo, openMenu } from './menus.mjs'
@@ -14,7 +15,7 @@ const at = deskOf(...ROLES)
 test('a practice estate is made with one click, and thrown away under 更多', async () => {
   const { page, click, send } = await at('street', '/today')
   // The demo has estates: the page of the day alone is told that there are none.
-  await page.route('**/staff/first-day', (route) => route.fulfill({ json: { estate_id: '', done: false } }))
+  await page.route('**/staff/first-day', (route) => route.fulfill({ ...OURS, json: { estate_id: '', done: false } }))
   await page.reload()
   await page.getByText('从名册到第一次表决').waitFor()
   await click('先用练习小区试一试')

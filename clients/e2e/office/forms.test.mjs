@@ -4,6 +4,7 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { after, before, test } from 'node:test'
+import { OURS } from '../calls.mjs'
 import { findViolations } from '../axe.mjs'
 import { BASE, launch } from '../browser.mjs'
 import { dayAhead, today } from '../dates.mjs'
@@ -73,7 +74,7 @@ async function fill(dialog, values) {
 
 const written = (dialog) => dialog.locator('input:not([type=file]), select, textarea').evaluateAll((fields) => fields.map((f) => f.value))
 
-const PROBLEM = { contentType: 'application/problem+json' }
+const PROBLEM = { ...OURS, contentType: 'application/problem+json' }
 const REFUSALS = {
   网络连接失败: (route) => route.abort('internetdisconnected'),
   别人刚刚改过: (route) => route.fulfill({ ...PROBLEM, status: 409, json: { status: 409, detail: '别人刚刚改过' } }),

@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict'
 import { join } from 'node:path'
 import { test } from 'node:test'
+import { methodOf } from '../calls.mjs'
 import { BASE, open } from '../browser.mjs'
 
 test('timers do not keep the console open, and typing does', async (t) => {
@@ -30,7 +31,7 @@ test('timers do not keep the console open, and typing does', async (t) => {
   assert.ok(await words.isVisible())
 
   await Promise.all([
-    page.waitForResponse((answer) => answer.request().method() === 'DELETE'),
+    page.waitForResponse((answer) => methodOf(answer.request()) === 'DELETE'),
     page.clock.fastForward(0.3 * limit),
   ])
   assert.equal((await askSession()).status, 401)

@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { setTimeout as pause } from 'node:timers/promises'
+import { OURS } from '../calls.mjs'
 import { answeredCase, ask, office, openMotion, ownerBound } from '../phone/world.mjs'
 import { savePicture } from '../pictures.mjs'
 import { deskOf } from './desk.mjs'
@@ -59,7 +60,7 @@ test('a refusal by WeChat and an account without templates say what to do', asyn
   await click('选择模板')
   await dialog.getByText('白名单').waitFor()
   await savePicture(page, 'template-failed')
-  await page.route('**/message-templates', (route) => route.fulfill({ json: { items: [], total: 0 } }), { times: 1 })
+  await page.route('**/message-templates', (route) => route.fulfill({ ...OURS, json: { items: [], total: 0 } }), { times: 1 })
   await click('重新读取')
   await dialog.getByText('还没有可用的模板').waitFor()
   await click('重新读取')
@@ -72,7 +73,7 @@ test('the settings file leaves nothing to choose', async (t) => {
   t.after(() => page.unrouteAll())
   await page.route('**/system/status', async (route) => {
     const status = await (await route.fetch()).json()
-    await route.fulfill({ json: { ...status, templates_fixed: true } })
+    await route.fulfill({ ...OURS, json: { ...status, templates_fixed: true } })
   })
   await click('重新检测')
   await rowOf(page).getByText('由配置文件指定').waitFor()

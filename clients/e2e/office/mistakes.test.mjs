@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict'
 import { execFileSync } from 'node:child_process'
 import { test } from 'node:test'
+import { methodOf } from '../calls.mjs'
 import { pressCaseButton } from '../county/steps.mjs'
 import { thisYear } from '../dates.mjs'
 import { deskOf } from './desk.mjs'
@@ -92,7 +93,7 @@ test('a willingness vote takes ratios and a text; another matter returns to the 
   const token = await logIn('street')
   async function save(values) {
     await fill(form, values)
-    await Promise.all([page.waitForResponse((r) => r.request().method() === 'PUT'), click('保存草稿')])
+    await Promise.all([page.waitForResponse((r) => methodOf(r.request()) === 'PUT'), click('保存草稿')])
     return call(token, 'GET', '/motions/' + page.url().split('/').at(-2))
   }
   const { rule, text } = await save({ 表决事项: '意愿', 同意比例: '80%', 计算基数: '全体', 全文: '拟改造屋面和管网。' })

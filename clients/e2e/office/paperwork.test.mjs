@@ -5,6 +5,7 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'n
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { after, before, test } from 'node:test'
+import { methodOf } from '../calls.mjs'
 import { BASE, open } from '../browser.mjs'
 import { ask, formMotion, ownerBound } from '../phone/world.mjs'
 import { deskOf } from './desk.mjs'
@@ -207,7 +208,7 @@ test('the answers of a questionnaire are entered with the choice', async () => {
   await page.getByRole('spinbutton').fill('2')
   await page.getByLabel('签名人').selectOption('承租人')
   const [sent] = await Promise.all([
-    page.waitForRequest((r) => r.method() === 'PUT'),
+    page.waitForRequest((r) => methodOf(r) === 'PUT'),
     page.getByRole('button', { name: '保存，下一张' }).click(),
   ])
   await page.getByText('已计入').waitFor()

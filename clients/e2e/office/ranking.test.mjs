@@ -1,6 +1,7 @@
 // An installation that still ranks is told once, and what has no data has no score.
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { OURS } from '../calls.mjs'
 import { deskOf } from './desk.mjs'
 import { showRanks } from './staff.mjs'
 
@@ -13,7 +14,7 @@ test('the notice leads to the weights, and is dismissed', async () => {
   let isDismissed = false
   page.on('request', (request) => (isDismissed ||= request.url().endsWith('/assessment-notice/dismiss')))
   await page.route('**/assessment-notice', (route) =>
-    isDismissed ? route.continue() : route.fulfill({ json: { turnout_scored: true } }),
+    isDismissed ? route.continue() : route.fulfill({ ...OURS, json: { turnout_scored: true } }),
   )
   await at('street', '/overview')
   const notice = page.getByRole('note', { name: '考核设置提示' })
@@ -33,7 +34,7 @@ test('the overview adds no votes together, and scores no indicator without data'
   // Other journeys file cases in this demo, so the figures are replaced.
   await page.route('**/staff/assessments/*', async (route) => {
     const table = await (await route.fetch()).json()
-    await route.fulfill({ json: { ...table, units: table.units.map((unit) => ({ ...unit, indicators })) } })
+    await route.fulfill({ ...OURS, json: { ...table, units: table.units.map((unit) => ({ ...unit, indicators })) } })
   })
   await at('street', '/overview')
   await page.getByText('失分最多：派单不退率，得 9 / 10 分').waitFor()

@@ -2,6 +2,7 @@
 // refusal; logging out forgets everything.
 import assert from 'node:assert/strict'
 import { after, before, test } from 'node:test'
+import { OURS } from '../calls.mjs'
 import { BASE, open } from '../browser.mjs'
 
 const MOST = 250_000 // bytes, compressed, before the first screen
@@ -29,9 +30,24 @@ test('without a connection the words stay, and the same button sends them later'
   assert.equal(await page.getByLabel('事项').inputValue(), '2栋楼道灯坏了')
 })
 
+test("a firewall's page is no answer: the words stay, and the next try has the same key", async () => {
+  const keys = []
+  for (const answer of [{ body: '<h1>已拦截</h1>' }, { json: { code: 0 } }, { status: 401, json: { code: 401 } }]) {
+    function block(route) {
+      keys.push(route.request().headers()['idempotency-key'])
+      return route.fulfill(answer)
+    }
+    await page.route('**/staff/complaints', block, { times: 1 })
+    await Promise.all([page.waitForResponse('**/staff/complaints'), page.getByRole('button', { name: '登记', exact: true }).click()])
+    await page.getByRole('alert').getByText(`请求可能被防火墙拦截（HTTP ${answer.status ?? 200}）`).waitFor()
+    assert.equal(await page.getByLabel('事项').inputValue(), '2栋楼道灯坏了')
+  }
+  assert.deepEqual(keys, Array(3).fill(keys[0]))
+})
+
 test('after a refusal the words stay, beside what the server says', async () => {
   for (const [status, detail] of [[409, '别人刚刚改过'], [429, '请稍后重试']]) {
-    await page.route('**/staff/complaints', (route) => route.fulfill({ status, contentType: 'application/problem+json', json: { status, detail } }), { times: 1 })
+    await page.route('**/staff/complaints', (route) => route.fulfill({ ...OURS, status, contentType: 'application/problem+json', json: { status, detail } }), { times: 1 })
     await page.getByRole('button', { name: '登记', exact: true }).click()
     await page.getByRole('alert').getByText(detail).waitFor()
     assert.equal(await page.getByLabel('事项').inputValue(), '2栋楼道灯坏了')

@@ -1,6 +1,7 @@
 // Nothing is published unseen, and no long form loses what was typed.
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { methodOf } from '../calls.mjs'
 import { BASE } from '../browser.mjs'
 import { deskOf } from './desk.mjs'
 import { call, logIn } from './staff.mjs'
@@ -99,7 +100,7 @@ test('two clerks keep their changes to different questions of an assembly', asyn
   await field(page, '表决问题').fill('建车棚吗？')
   await click('保存草稿')
   await seeChange(page, '监控')
-  await page.waitForResponse((r) => r.request().method() === 'PUT' && r.ok())
+  await page.waitForResponse((r) => methodOf(r.request()) === 'PUT' && r.ok())
   const [first, second] = (await call(colleague, 'GET', path)).motions
   assert.deepEqual([first.id, first.question, second.title], [motions[0].id, '建车棚吗？', '监控'])
   await remove('/motions/' + made.id)

@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict'
 import { readdirSync, readFileSync } from 'node:fs'
 import { test } from 'node:test'
+import { methodOf } from '../calls.mjs'
 import { assemblyWrites } from './assembly-writes.mjs'
 import { landlordWrites } from './landlord.mjs'
 import { applyToAnswer } from './names-only.mjs'
@@ -19,8 +20,13 @@ const cuts = {
   'after the server took it': async (route) => (await route.fetch(), route.abort('connectionreset')),
   'while the server restarts': (route) => route.fulfill({ status: 502, body: '' }),
 }
+const firewall = {
+  "by a firewall's page with status 200": (route) => route.fulfill({ contentType: 'text/html', body: '<h1>已拦截</h1>' }),
+  "by a firewall's JSON with status 200": (route) => route.fulfill({ json: { code: 0, message: 'blocked' } }),
+  "by a firewall's JSON with status 403": (route) => route.fulfill({ status: 403, json: { code: 403, message: 'blocked' } }),
+}
 
-for (const [moment, cut] of Object.entries(cuts))
+for (const [moment, cut] of Object.entries({ ...cuts, ...firewall }))
   for (const reopened of [false, true])
     test(`a ballot, cut ${moment}${reopened ? ', the phone opened again' : ''}`, async (t) => {
       const motion = await openMotion()
@@ -267,11 +273,11 @@ test('every write of the phone is known here', () => {
 /** cutThrice cuts one write before it leaves the phone, after the server took it, and while the server restarts. */
 async function cutThrice(page, write) {
   const [verb, path] = write.split(' ')
-  const url = new RegExp('/api/v1' + path.replace(/\{\w+\}/g, '[^/]+') + '$')
+  const url = new RegExp('/api/v1' + path.replace(/\{\w+\}/g, '[^/]+') + '(\\?_method=\\w+)?$')
   const moments = Object.values(cuts)
   const line = { tries: 0 }
   await page.route(url, async (route) => {
-    if (route.request().method() !== verb) return route.fallback()
+    if (methodOf(route.request()) !== verb) return route.fallback()
     const cut = moments[line.tries]
     await (cut ? cut(route) : route.continue())
     line.tries++

@@ -1,6 +1,7 @@
 // One form takes an owner's 有意见: as a case outside the publicity, and as the formal objection during it.
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { OURS } from '../calls.mjs'
 import { savePicture } from '../pictures.mjs'
 import { asClerk, uploadPicture } from './renewal-world.mjs'
 import { passedLift } from './settled-lift.mjs'
@@ -55,7 +56,7 @@ test('her objection stands among what she has reported, and says when it is late
   await p.context.route('**/api/v1/notices/' + notice.id, async (route) => {
     const json = await (await route.fetch()).json()
     json.my_objections[0].overdue = true // the journeys of this folder share one clock
-    await route.fulfill({ json: { ...json, overdue_telephone: { office: 'street', number: '0857-7200002' } } })
+    await route.fulfill({ ...OURS, json: { ...json, overdue_telephone: { office: 'street', number: '0857-7200002' } } })
   })
   await p.go('report/list')
   await p.sees('对公示的意见：挡光')

@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { test } from 'node:test'
+import { OURS } from '../calls.mjs'
 import { savePicture } from '../pictures.mjs'
 import { measure } from './measure.mjs'
 import { newVote, seal, verifyReceipt } from './receipts.mjs'
@@ -73,7 +74,7 @@ test('whatever does not match the receipt is not found, and a bad line is neithe
     await p.page.route('**/proof', async (route) => {
       const json = await (await route.fetch()).json()
       change(json)
-      await route.fulfill({ json })
+      await route.fulfill({ ...OURS, json })
     })
     await p.go(page)
     await p.sees('没有找到您家的票')
@@ -123,7 +124,7 @@ test("a co-owner's later ballot is a replacement, and another phone checks the s
   await other.page.route('**/motions/' + motion, async (route) => {
     const json = await (await route.fetch()).json()
     json.my_ballots[0].receipt.digest = '0'.repeat(64)
-    await route.fulfill({ json })
+    await route.fulfill({ ...OURS, json })
   })
   await other.tap('再试一次')
   await other.sees('没有找到您家的票')

@@ -1,4 +1,5 @@
 // Every screen with something on it: who holds the phone, where it is, and what is done there.
+import { OURS } from '../calls.mjs'
 import { findLateCase } from './late-case.mjs'
 import { speak } from './reporter.mjs'
 import { dayAhead } from '../dates.mjs'
@@ -20,7 +21,7 @@ const noLine = (where) => (p) => Promise.all([p.network(false), p.page.route(whe
 const brokenServer = (where) => (p) => p.page.route(where, (r) => r.fulfill({ status: 502, body: '' }))
 const held = (id, reason, status) => async (p) => {
   const hold = { reason, from: new Date(Date.now() - 7_200_000), until: new Date() }
-  await p.page.route('**/v1/motions/' + id, async (r) => r.fulfill({ json: { ...(await (await r.fetch()).json()), hold, status } }))
+  await p.page.route('**/v1/motions/' + id, async (r) => r.fulfill({ ...OURS, json: { ...(await (await r.fetch()).json()), hold, status } }))
   await p.page.evaluate((name) => localStorage.removeItem(name), 'gongdi.seen.motion.' + id)
   await p.go('motion/detail?id=' + id)
   await p.sees('街道定了怎么办，才出结果')

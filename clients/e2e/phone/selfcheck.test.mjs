@@ -1,6 +1,7 @@
 // 手机自检 and script errors, from the code on the console's screen back to the console.
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { OURS } from '../calls.mjs'
 import { deskOf } from '../office/desk.mjs'
 import { savePicture } from '../pictures.mjs'
 import { scanCheckCode } from './check-code.mjs'
@@ -71,7 +72,7 @@ test('three kinds of script error reach the console as text, without the person,
   await p.sees('请输入自检码')
   await reports(() => p.page.evaluate(() => void Promise.reject(new Error('<b>bad</b> 王测试 19900001234 ?key=abc'))))
   await reports(() => p.page.evaluate(() => void setTimeout(() => new Array(-1))))
-  await p.page.route('**/me/home', (route) => route.fulfill({ json: {} }))
+  await p.page.route('**/me/home', (route) => route.fulfill({ ...OURS, json: {} }))
   await reports(() => p.go('home/index'))
   await p.page.close()
   assert.doesNotMatch(JSON.stringify(sent), /王测试|19900001234|key=|Bearer/)

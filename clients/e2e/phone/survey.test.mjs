@@ -104,7 +104,7 @@ test('without a connection a remark shows the general numbers, and its danger on
   for (const words of ['还没有交上去', '打 119']) await p.sees(words)
   await savePicture(p.page, 'survey-danger-offline')
   // The line comes back with her second try. Any sooner, the reading that follows a pause in typing could overtake it.
-  await p.page.route('**/response', async (route) => {
+  await p.page.route('**/response?*', async (route) => {
     await p.page.unroute('**/api/v1/**')
     await route.continue()
   })

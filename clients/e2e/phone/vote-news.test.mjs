@@ -3,6 +3,7 @@ import assert from 'node:assert/strict'
 import { execFileSync } from 'node:child_process'
 import { createRequire } from 'node:module'
 import { test } from 'node:test'
+import { OURS } from '../calls.mjs'
 import { seal } from './receipts.mjs'
 import { asClerk } from './renewal-world.mjs'
 import { meeting, newEstate, shed } from './vote-news.mjs'
@@ -78,7 +79,7 @@ test('a message is promised only to who has allowed it', async (t) => {
     ['', inbox],
   ]) {
     const p = await phone(t, makePerson())
-    if (!answer) await p.page.route('**/me/subscriptions', (r) => r.fulfill({ json: { items: [], total: 0 } }))
+    if (!answer) await p.page.route('**/me/subscriptions', (r) => r.fulfill({ ...OURS, json: { items: [], total: 0 } }))
     await p.go(`bind/name?home=${homes[1].id}&label=102`)
     await p.settled()
     await p.tap('不是')

@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict'
 import { readdirSync, readFileSync } from 'node:fs'
 import { test } from 'node:test'
+import { OURS } from '../calls.mjs'
 import { ask, openMotion, ownerBound } from '../phone/world.mjs'
 import { learned, templatesAsked, weapp } from './phone.mjs'
 
@@ -64,7 +65,7 @@ test('long-term and one-time templates are asked for in different panels', async
     { kind: 'notice', template_id: 'long', long_term: true, allowed: 0 },
     { kind: '*', template_id: 'once', long_term: false, allowed: 0 },
   ]
-  const instead = (_, o) => (o.url.endsWith('/subscriptions') ? { statusCode: 200, data: { items } } : undefined)
+  const instead = (_, o) => (o.url.endsWith('/subscriptions') ? { statusCode: 200, header: OURS.headers, data: { items } } : undefined)
   const p = weapp(t, (await ownerBound((await openMotion()).id)).openid, { instead, longTerm: ['long'] })
   assert.deepEqual(await tapReminders(p, 2), ['long', 'once'])
 })

@@ -24,7 +24,7 @@ async function forward(name, o) {
   const headers = { 'Content-Type': 'application/json', ...o.header }
   const answer = await fetch(url, { method: o.method, headers, body: o.data && JSON.stringify(o.data) })
   const text = await answer.text()
-  return { statusCode: answer.status, data: text && JSON.parse(text) }
+  return { statusCode: answer.status, header: Object.fromEntries(answer.headers), data: text && JSON.parse(text) }
 }
 
 /**

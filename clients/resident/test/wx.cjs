@@ -36,7 +36,7 @@ const rules = {
 function wrongInRequest(o, { debugging }) {
   const url = debugging ? o.url.replace(/^https?:\/\/[^/]+/, '') : o.url // debug mode skips the domain check
   if (!/^(https:\/\/[\w.-]+)?\/api\/v1\//.test(url)) return 'of ' + o.url // without a host: built for no server yet
-  if (!['GET', 'POST', 'PUT', 'DELETE', undefined].includes(o.method)) return 'by ' + o.method
+  if (!['GET', 'POST', undefined].includes(o.method)) return 'by ' + o.method // a firewall passes no other
   return Object.keys(o.header ?? {}).some((k) => /^(referer|user-agent)$/i.test(k)) && "sets a header that is WeChat's"
 }
 for (const name of ['request', 'uploadFile', 'downloadFile']) rules[name] = wrongInRequest

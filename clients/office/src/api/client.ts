@@ -1,7 +1,9 @@
 import createClient from 'openapi-fetch'
 import { ref } from 'vue'
+import { overrideMethod } from '../../../resident/src/platform/firewall'
 import { sendVersioned } from '../drafts/versions'
 import { isUnattended } from './attention'
+import { fetchFromServer } from './firewall'
 import type { components, paths } from './schema'
 import { sendForAllPages } from './pages'
 import { Refusal, refusalOf, type Problem } from './refusal'
@@ -29,10 +31,10 @@ async function send(request: Request): Promise<Response> {
   if (write) request.headers.set('Idempotency-Key', keyOf(write))
   if (isUnattended()) request.headers.set('X-Unattended', 'true')
   const again = request.clone()
-  let answer = await fetch(withToken(request))
+  let answer = await fetchFromServer(withToken(request))
   if (new URL(request.url).pathname !== LOG_IN && (await needsLogIn(answer))) {
     await waitForLogIn()
-    answer = await fetch(withToken(again))
+    answer = await fetchFromServer(withToken(again))
   }
   if (answer.status < 500) unanswered.delete(write)
   if (write && answer.ok && !READ_BY_POST.test(new URL(request.url).pathname)) writeCount.value++
@@ -51,7 +53,8 @@ function withToken(request: Request): Request {
 
 /** Deletes something while the page is closing. Nobody is left to read the answer. */
 export function deleteOnLeaving(path: string): void {
-  void fetch(withToken(new Request(path, { method: 'DELETE', keepalive: true })))
+  const { method, url } = overrideMethod('DELETE', path)
+  void fetch(withToken(new Request(url, { method, keepalive: true })))
 }
 
 // A write that got no answer may have been done all the same. Sent once more it
@@ -74,7 +77,8 @@ type Answer<T> = Promise<{ data?: T; error?: unknown; response: Response }>
 
 /** The data of an answer; anything else is thrown as a Refusal with the server's own words. */
 export async function want<T>(call: Answer<T>): Promise<T> {
-  const { data, error, response } = await call.catch(() => {
+  const { data, error, response } = await call.catch((failure: unknown) => {
+    if (failure instanceof Refusal) throw failure
     throw new Refusal(0, 'not_reached', '网络连接失败。您填写的内容还在，请再试一次。')
   })
   if (!response.ok) throw refusalOf(response, error as Problem | undefined)

@@ -72,7 +72,7 @@ export async function send(verb: Verb, url: string, body?: object, key?: string)
   const ask = async () => {
     const header: Record<string, string> = open ? {} : { Authorization: 'Bearer ' + (await token()) }
     if (key) header['Idempotency-Key'] = key
-    return reach(() => request({ method: verb.toUpperCase() as Sent['method'], url, body, header }))
+    return reachServer(() => request({ method: verb.toUpperCase() as Sent['method'], url, body, header }))
   }
   const answer = await ask().then((a) => (a.status === 401 && !open ? (logOutHere(), ask()) : a))
   // A phone code is good once and for minutes: when WeChat does not redeem it, sending it again is no help.
@@ -85,7 +85,7 @@ export async function send(verb: Verb, url: string, body?: object, key?: string)
 export async function sendFile(path: string, watcher?: Watcher): Promise<Schema['Uploaded']> {
   const ask = async () => {
     const header = { Authorization: 'Bearer ' + (await token()) }
-    return reach(() => upload('/api/v1/files', path, header, watcher))
+    return reachServer(() => upload('/api/v1/files', path, header, watcher))
   }
   return judge(await ask().then((a) => (a.status === 401 ? (logOutHere(), ask()) : a))) as Schema['Uploaded']
 }
@@ -98,10 +98,17 @@ async function reach<T>(ask: () => Promise<T>): Promise<T> {
   }
 }
 
+/** reachServer treats what a firewall says in the server's place as no answer, so that a write keeps waiting. */
+async function reachServer(ask: () => Promise<Answer>): Promise<Answer> {
+  const answer = await reach(ask)
+  if (!answer.isOurs) throw new Unanswered(false)
+  return answer
+}
+
 function judge(answer: Answer): unknown {
   if (answer.status >= 200 && answer.status < 300) return answer.body
-  const problem = answer.body as Problem | undefined
-  if (answer.status >= 500 || !problem?.code) throw new Unanswered(false)
+  const problem = answer.body as Problem
+  if (answer.status >= 500) throw new Unanswered(false)
   // What is wrong with a field says more than that something is wrong.
   throw new Refused(answer.status, problem.code, problem.errors?.[0]?.message ?? problem.detail)
 }
@@ -118,7 +125,7 @@ function token(): Promise<string> {
 
 async function logIn(): Promise<string> {
   const code = await reach(loginCode)
-  const answer = await reach(() =>
+  const answer = await reachServer(() =>
     request({ method: 'POST', url: '/api/v1/auth/wechat', body: { code }, header: {} }),
   )
   const { token, first_login } = judge(answer) as Good<Op<'/api/v1/auth/wechat', 'post'>>

@@ -1,4 +1,5 @@
 // Saving a file that the server makes, in two steps: WeChat hands a file on only within a tap.
+import { hasOwnHeader } from './request'
 import { transfer } from './transfer'
 // #ifdef MP-WEIXIN
 import { handOverFile } from './save'
@@ -10,11 +11,16 @@ export function download(address: string): Promise<string | undefined> {
   // #ifdef MP-WEIXIN
   url = ((import.meta.env.VITE_GONGDI_URL as string | undefined) ?? '') + address
   // #endif
-  return transfer<UniApp.DownloadSuccessData>((options) => uni.downloadFile({ url, ...options })).then(
-    (answer) => (answer.statusCode === 200 ? answer.tempFilePath : undefined), // any answer is a success to WeChat
+  return transfer<Downloaded>((options) => uni.downloadFile({ url, ...options })).then(
+    (answer) => (isOurFile(answer) ? answer.tempFilePath : undefined), // any answer is a success to WeChat
     () => undefined,
   )
 }
+
+type Downloaded = UniApp.DownloadSuccessData & { header?: object } // not every platform passes the headers on
+
+const isOurFile = ({ statusCode, header }: Downloaded): boolean =>
+  statusCode === 200 && (!header || hasOwnHeader(header))
 
 /** saveDownload is a download in a browser; in WeChat, a file to send to oneself. */
 export function saveDownload(path: string, name: string): void {

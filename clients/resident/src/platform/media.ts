@@ -5,6 +5,9 @@ import { choosePhotos, shrinkPhoto } from './camera'
 import { download } from './download'
 // #endif
 import { explainFailure, isCancelled, offerStep, showFailure, type Failure } from './failure'
+// #ifdef H5
+import { OWN_HEADER } from './firewall'
+// #endif
 
 /** shrinking is true between the choice of photos and their small copies. */
 export const shrinking = ref(false)
@@ -46,7 +49,7 @@ export async function openDocument(url: string): Promise<void> {
 async function isServed(url: string): Promise<boolean> {
   const request = new AbortController()
   const timer = setTimeout(() => request.abort(), 20_000)
-  const served = await fetch(url, { signal: request.signal }).then((answer) => answer.ok, () => false)
+  const served = await fetch(url, { signal: request.signal }).then((answer) => answer.ok && answer.headers.has(OWN_HEADER), () => false)
   clearTimeout(timer)
   request.abort()
   return served

@@ -1,4 +1,5 @@
 // The way to the office's server. The only place that knows its address.
+import { isProblem, overrideMethod, OWN_HEADER } from './firewall'
 import { transfer, type Watcher } from './transfer'
 
 export interface Sent {
@@ -10,6 +11,7 @@ export interface Sent {
 export interface Answer {
   status: number
   body: unknown
+  isOurs: boolean // false for a firewall's page, and for a body that was cut off
 }
 
 // In the browser the pages come from the server itself; the mini-program is built for one address.
@@ -20,12 +22,11 @@ const patience = 20_000 // milliseconds
 export function request(sent: Sent): Promise<Answer> {
   return new Promise((done, fail) =>
     uni.request({
-      url: server + sent.url,
-      method: sent.method,
+      ...overrideMethod(sent.method, server + sent.url),
       data: sent.body,
       header: sent.header,
       timeout: patience,
-      success: (r) => done({ status: r.statusCode, body: r.data }),
+      success: (r) => done(readAnswer(r.statusCode, r.data, hasOwnHeader(r.header))),
       fail,
     }),
   )
@@ -37,7 +38,18 @@ export async function upload(url: string, path: string, header: Record<string, s
     (options) => uni.uploadFile({ url: server + url, filePath: path, name: 'file', header, ...options }),
     watcher,
   )
-  return { status: answer.statusCode, body: parse(answer.data) }
+  const body = parse(answer.data) as { media_type?: string } | undefined
+  return readAnswer(answer.statusCode, body, !!body?.media_type) // an upload's headers are not passed on
+}
+
+/** hasOwnHeader reports whether our server made the response that has these headers. */
+export function hasOwnHeader(header: object = {}): boolean {
+  return Object.keys(header).some((name) => name.toLowerCase() === OWN_HEADER)
+}
+
+function readAnswer(status: number, body: unknown, isMarked: boolean): Answer {
+  const isWhole = status === 204 || typeof body === 'object'
+  return { status, body, isOurs: status < 300 ? isMarked && isWhole : isProblem(body) }
 }
 
 function parse(text: string): unknown {

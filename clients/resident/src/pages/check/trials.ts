@@ -1,6 +1,6 @@
 // The steps that need no screen. Each uses the functions and routes that the residents' pages use.
 import { watch } from 'vue'
-import { call, sendFile, type Schema } from '../../api/call'
+import { call, Refused, sendFile, type Schema } from '../../api/call'
 import { copyText } from '../../platform/clipboard'
 import { inWechatBrowser } from '../../platform/login'
 import { record, shrinking, takePictures } from '../../platform/media'
@@ -29,11 +29,17 @@ export async function tryLogin(hasReturned: boolean): Promise<Finding> {
     await call('get', '/api/v1/me', {})
     const header = { Authorization: 'Bearer ' + earlier }
     if (earlier) await request({ method: 'DELETE', url: '/api/v1/auth/session', header })
-    return passed
+    return await tryMethodOverride()
   } finally {
     if (earlier && !readStored('token')) writeStored('token', earlier)
     removeStored(earlierToken)
   }
+}
+
+/** tryMethodOverride ends a session that does not exist. The request travels as a ballot does, with `_method`. */
+async function tryMethodOverride(): Promise<Finding> {
+  const refusal = await call('delete', '/api/v1/me/sessions/{id}', { path: { id: 'none' } }).catch((e: unknown) => e)
+  return refusal instanceof Refused && refusal.code === 'not_found' ? passed : failed('firewall')
 }
 
 /** trySignature must accept the office's signature, and refuse it on another text. */
