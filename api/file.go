@@ -47,17 +47,20 @@ type Sized struct {
 	Size string `query:"size" enum:"thumb" doc:"a picture as a small JPEG"`
 }
 
-// Show reads a file of a thing in the size that was asked for.
-func (z Sized) Show(ctx context.Context, f *files.Service, about model.About, id string) (*model.File, []byte, error) {
+// Show responds with one of a record's stored files, as a thumbnail if the request asks for one.
+func (z Sized) Show(ctx context.Context, f *files.Service, about model.About, id string) (*File, error) {
 	if z.Size != "" {
-		return f.Thumbnail(ctx, about, id)
+		return ShowFile(f.Thumbnail(ctx, about, id))
 	}
-	return f.Content(ctx, about, id)
+	return ShowFile(f.Content(ctx, about, id))
 }
 
-// Shown is a stored file to look at. What a resident sent is only ever saved:
-// no browser opens it as a page of the office.
-func Shown(f *model.File, content []byte) *File {
+// ShowFile responds with a stored file, or with the error of reading it. A resident's upload is always sent as an
+// attachment, so that no browser opens it as a page of the console.
+func ShowFile(f *model.File, content []byte, err error) (*File, error) {
+	if err != nil {
+		return nil, err
+	}
 	how := "inline"
 	if f.OwnerKind == model.ResidentSession {
 		how = "attachment"
@@ -67,7 +70,7 @@ func Shown(f *model.File, content []byte) *File {
 		how, ending = "attachment", extension
 	}
 	return &File{ContentType: f.MediaType, ContentDisposition: how + `; filename="` + f.ID + "." + ending + `"`,
-		Body: sendRange(content)}
+		Body: sendRange(content)}, nil
 }
 
 var singleRange = regexp.MustCompile(`^bytes=\d{0,18}-\d{0,18}$`)

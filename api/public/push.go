@@ -88,9 +88,5 @@ func pushFault(err error) error {
 func (h *handlers) serveMedia(ctx context.Context, in *struct {
 	Token string `path:"token" maxLength:"200"`
 }) (*api.File, error) {
-	f, content, err := h.Safety.Picture(ctx, in.Token)
-	if err != nil {
-		return nil, err
-	}
-	return api.Shown(f, content), nil
+	return api.ShowFile(h.Safety.Picture(ctx, in.Token))
 }

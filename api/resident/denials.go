@@ -60,11 +60,7 @@ func (h *handlers) showEntryScan(ctx context.Context, in *struct {
 	if err != nil {
 		return nil, err
 	}
-	f, content, err := in.Show(ctx, h.Files, about, in.FileID)
-	if err != nil {
-		return nil, err
-	}
-	return api.Shown(f, content), nil
+	return in.Show(ctx, h.Files, about, in.FileID)
 }
 
 func (h *handlers) denyBallot(ctx context.Context, t *doubts.Target, in *struct {

@@ -23,11 +23,7 @@ func (h *handlers) registerFiles(a *api.API) {
 func (h *handlers) ownFile(ctx context.Context, in *struct {
 	FileID string `path:"file_id"`
 }) (*api.File, error) {
-	f, content, err := h.Files.ReadOwn(ctx, api.Caller(ctx), in.FileID)
-	if err != nil {
-		return nil, err
-	}
-	return api.Shown(f, content), nil
+	return api.ShowFile(h.Files.ReadOwn(ctx, api.Caller(ctx), in.FileID))
 }
 
 func (h *handlers) uploadFile(ctx context.Context, in *api.Upload) (*api.Body[api.Uploaded], error) {

@@ -14,7 +14,7 @@ func registerSamples(a *api.API) {
 		api.Handle(a, getRoute("/phone-check/"+name, "文件", "a sample for the self-check"),
 			func(context.Context, *struct{}) (*api.File, error) {
 				content, err := read()
-				return api.Shown(&model.File{ID: "sample", MediaType: mediaType}, content), err
+				return api.ShowFile(&model.File{ID: "sample", MediaType: mediaType}, content, err)
 			})
 	}
 	serve("picture", "image/jpeg", phonecheck.SamplePicture)

@@ -89,11 +89,7 @@ func (h *handlers) schemeFile(ctx context.Context, in *struct {
 	if err := h.Schemes.ShowsDrawing(ctx, in.ID, in.FileID); err != nil {
 		return nil, err
 	}
-	f, content, err := in.Show(ctx, h.Files, schemes.FilesOf(in.ID), in.FileID)
-	if err != nil {
-		return nil, err
-	}
-	return api.Shown(f, content), nil
+	return in.Show(ctx, h.Files, schemes.FilesOf(in.ID), in.FileID)
 }
 
 func (h *handlers) schemeSuggestions(ctx context.Context,

@@ -101,9 +101,5 @@ func (h *handlers) worksPicture(ctx context.Context, in *struct {
 	if err != nil {
 		return nil, err
 	}
-	f, content, err := in.Show(ctx, h.Files, about, in.FileID)
-	if err != nil {
-		return nil, err
-	}
-	return api.Shown(f, content), nil
+	return in.Show(ctx, h.Files, about, in.FileID)
 }

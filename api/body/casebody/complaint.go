@@ -184,11 +184,7 @@ func (p CasePaper) Show(ctx context.Context, of *model.Complaint, c *complaints.
 	if err != nil {
 		return nil, err
 	}
-	kept, content, err := p.Sized.Show(ctx, f, about, p.FileID)
-	if err != nil {
-		return nil, err
-	}
-	return api.Shown(kept, content), nil
+	return p.Sized.Show(ctx, f, about, p.FileID)
 }
 
 // AllowStep judges before the body is read whether a case allows a step. What may

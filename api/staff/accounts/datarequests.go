@@ -78,9 +78,5 @@ func (h *handlers) requestPaper(ctx context.Context, in *struct {
 	FileID string `path:"file_id"`
 	api.Sized
 }) (*api.File, error) {
-	f, content, err := in.Show(ctx, h.Files, h.Privacy.PapersOf(in.ID), in.FileID)
-	if err != nil {
-		return nil, err
-	}
-	return api.Shown(f, content), nil
+	return in.Show(ctx, h.Files, h.Privacy.PapersOf(in.ID), in.FileID)
 }

@@ -168,11 +168,7 @@ func (h *handlers) showFile(ctx context.Context, e *model.Estate, in *struct {
 	if err != nil {
 		return nil, err
 	}
-	f, content, err := h.Files.Content(ctx, about, in.FileID)
-	if err != nil {
-		return nil, err
-	}
-	return api.Shown(f, content), nil
+	return api.ShowFile(h.Files.Content(ctx, about, in.FileID))
 }
 
 func (h *handlers) showRules(ctx context.Context, _ *struct{}) (*api.Body[committee.Rules], error) {

@@ -172,9 +172,5 @@ func (h handlers) showFile(ctx context.Context, fields []corrections.Field, entr
 	if err != nil {
 		return nil, err
 	}
-	f, content, err := h.Files.Content(ctx, about, id)
-	if err != nil {
-		return nil, err
-	}
-	return api.Shown(f, content), nil
+	return api.ShowFile(h.Files.Content(ctx, about, id))
 }

@@ -94,11 +94,7 @@ func (h *handlers) showScan(ctx context.Context, d *doubts.Doubt, in *struct {
 	if err != nil {
 		return nil, err
 	}
-	f, content, err := in.Show(ctx, h.Files, about, in.FileID)
-	if err != nil {
-		return nil, err
-	}
-	return api.Shown(f, content), nil
+	return in.Show(ctx, h.Files, about, in.FileID)
 }
 
 func (h *handlers) uphold(ctx context.Context, in *struct {

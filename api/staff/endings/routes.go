@@ -82,9 +82,5 @@ func (h *handlers) showPaper(ctx context.Context, in *struct {
 	FileID string `path:"file_id"`
 	api.Sized
 }) (*api.File, error) {
-	f, content, err := in.Show(ctx, h.Files, endings.Papers(in.ID), in.FileID)
-	if err != nil {
-		return nil, err
-	}
-	return api.Shown(f, content), nil
+	return in.Show(ctx, h.Files, endings.Papers(in.ID), in.FileID)
 }

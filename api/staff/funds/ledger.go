@@ -188,11 +188,7 @@ func (h *handlers) voucherFile(ctx context.Context, in *struct {
 	ID     string `path:"id"`
 	FileID string `path:"file_id"`
 }) (*api.File, error) {
-	f, content, err := h.Files.Content(ctx, funds.FilesOf(in.ID), in.FileID)
-	if err != nil {
-		return nil, err
-	}
-	return api.Shown(f, content), nil
+	return api.ShowFile(h.Files.Content(ctx, funds.FilesOf(in.ID), in.FileID))
 }
 
 func (h *handlers) listVouchers(ctx context.Context, in *PledgePath) (*api.Body[api.List[voucherBody]], error) {

@@ -230,11 +230,9 @@ func (h *handlers) showTopUpFile(ctx context.Context, pledge *model.Pledge, in *
 		return nil, fault.ErrNotFound
 	}
 	for _, id := range line.ListPapers() {
-		switch f, content, err := h.Files.Content(ctx, settlement.TopUpFiles(id), in.FileID); {
-		case err == nil:
-			return api.Shown(f, content), nil
-		case !errors.Is(err, fault.ErrNotFound):
-			return nil, err
+		paper, err := api.ShowFile(h.Files.Content(ctx, settlement.TopUpFiles(id), in.FileID))
+		if !errors.Is(err, fault.ErrNotFound) {
+			return paper, err
 		}
 	}
 	return nil, fault.ErrNotFound

@@ -140,11 +140,7 @@ func (h *handlers) liftScan(ctx context.Context, in *struct {
 	if err := h.Doubts.AuditIfDenied(ctx, api.Caller(ctx), doubts.Filter{PlanID: in.ID}, paper); err != nil {
 		return nil, err
 	}
-	f, content, err := h.Files.Content(ctx, paper, in.FileID)
-	if err != nil {
-		return nil, err
-	}
-	return api.Shown(f, content), nil
+	return api.ShowFile(h.Files.Content(ctx, paper, in.FileID))
 }
 
 func (h *handlers) agreementState(ctx context.Context, plan *model.LiftPlan,

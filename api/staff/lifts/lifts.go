@@ -156,11 +156,7 @@ func (h *handlers) showDrawing(ctx context.Context, in *struct {
 	LiftPath
 	FileID string `path:"file_id"`
 }) (*api.File, error) {
-	f, content, err := h.Files.Content(ctx, lifts.DrawingsOf(in.ID), in.FileID)
-	if err != nil {
-		return nil, err
-	}
-	return api.Shown(f, content), nil
+	return api.ShowFile(h.Files.Content(ctx, lifts.DrawingsOf(in.ID), in.FileID))
 }
 
 // OfficeLiftBody is a variant as the office works on it.

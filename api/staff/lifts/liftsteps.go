@@ -59,9 +59,5 @@ func (h *handlers) stepFile(ctx context.Context, in *struct {
 	Step   string `path:"step" enum:"@lift_step"`
 	FileID string `path:"file_id"`
 }) (*api.File, error) {
-	f, content, err := h.Files.Content(ctx, lifts.StepFiles(in.ID, model.Step(in.Step)), in.FileID)
-	if err != nil {
-		return nil, err
-	}
-	return api.Shown(f, content), nil
+	return api.ShowFile(h.Files.Content(ctx, lifts.StepFiles(in.ID, model.Step(in.Step)), in.FileID))
 }

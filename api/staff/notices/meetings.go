@@ -155,11 +155,7 @@ func (h *handlers) meetingFile(ctx context.Context, in *struct {
 	MeetingPath
 	FileID string `path:"file_id"`
 }) (*api.File, error) {
-	f, content, err := h.Files.Content(ctx, notices.AttendancePapers(in.ID), in.FileID)
-	if err != nil {
-		return nil, err
-	}
-	return api.Shown(f, content), nil
+	return api.ShowFile(h.Files.Content(ctx, notices.AttendancePapers(in.ID), in.FileID))
 }
 
 func (h *handlers) writeMinutes(ctx context.Context, in *struct {

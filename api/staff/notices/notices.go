@@ -215,9 +215,5 @@ func (h *handlers) noticeFile(ctx context.Context, notice *model.Notice, in *str
 	if err != nil {
 		return nil, err
 	}
-	f, content, err := in.Show(ctx, h.Files, about, in.FileID)
-	if err != nil {
-		return nil, err
-	}
-	return api.Shown(f, content), nil
+	return in.Show(ctx, h.Files, about, in.FileID)
 }

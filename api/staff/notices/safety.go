@@ -69,11 +69,7 @@ type CheckPath struct {
 }
 
 func (h *handlers) checkedPicture(ctx context.Context, check *model.SafetyCheck, _ *CheckPath) (*api.File, error) {
-	f, content, err := h.Safety.PictureOf(ctx, check)
-	if err != nil {
-		return nil, err
-	}
-	return api.Shown(f, content), nil
+	return api.ShowFile(h.Safety.PictureOf(ctx, check))
 }
 
 func (h *handlers) passContent(ctx context.Context, in *CheckPath) (*api.Nothing, error) {

@@ -148,9 +148,5 @@ func (h *handlers) findingFile(ctx context.Context, in *struct {
 	Aspect string `path:"aspect" enum:"@aspect"`
 	FileID string `path:"file_id"`
 }) (*api.File, error) {
-	f, content, err := h.Files.Content(ctx, projects.FindingPapers(in.ID, project.Aspect(in.Aspect)), in.FileID)
-	if err != nil {
-		return nil, err
-	}
-	return api.Shown(f, content), nil
+	return api.ShowFile(h.Files.Content(ctx, projects.FindingPapers(in.ID, project.Aspect(in.Aspect)), in.FileID))
 }

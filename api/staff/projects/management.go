@@ -155,11 +155,7 @@ func (h *handlers) managementFile(ctx context.Context, in *struct {
 	ProjectPath
 	FileID string `path:"file_id"`
 }) (*api.File, error) {
-	f, content, err := h.Files.Content(ctx, projects.ManagementPapers(in.ID), in.FileID)
-	if err != nil {
-		return nil, err
-	}
-	return api.Shown(f, content), nil
+	return api.ShowFile(h.Files.Content(ctx, projects.ManagementPapers(in.ID), in.FileID))
 }
 
 func (h *handlers) setUpBody(ctx context.Context, estate *model.Estate, in *struct {
@@ -207,9 +203,5 @@ func (h *handlers) bodyFile(ctx context.Context, in *struct {
 	BodyID string `path:"body_id"`
 	FileID string `path:"file_id"`
 }) (*api.File, error) {
-	f, content, err := h.Files.Content(ctx, committees.BodyPapers(in.BodyID), in.FileID)
-	if err != nil {
-		return nil, err
-	}
-	return api.Shown(f, content), nil
+	return api.ShowFile(h.Files.Content(ctx, committees.BodyPapers(in.BodyID), in.FileID))
 }

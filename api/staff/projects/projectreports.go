@@ -109,11 +109,7 @@ func (h *handlers) worksReportPicture(ctx context.Context, in *struct {
 	FileID   string `path:"file_id"`
 	api.Sized
 }) (*api.File, error) {
-	f, content, err := in.Show(ctx, h.Files, projects.ReportPictures(in.ReportID), in.FileID)
-	if err != nil {
-		return nil, err
-	}
-	return api.Shown(f, content), nil
+	return in.Show(ctx, h.Files, projects.ReportPictures(in.ReportID), in.FileID)
 }
 
 type problemBody struct {
@@ -225,11 +221,7 @@ func (h *handlers) projectPaperPage(ctx context.Context, in *struct {
 	PaperID string `path:"paper_id"`
 	FileID  string `path:"file_id"`
 }) (*api.File, error) {
-	f, content, err := h.Files.Content(ctx, projects.PaperPages(in.PaperID), in.FileID)
-	if err != nil {
-		return nil, err
-	}
-	return api.Shown(f, content), nil
+	return api.ShowFile(h.Files.Content(ctx, projects.PaperPages(in.PaperID), in.FileID))
 }
 
 func (h *handlers) announceDay(ctx context.Context, p *model.Project, in *struct {

@@ -141,11 +141,7 @@ func (h *handlers) representationPaper(ctx context.Context, in *struct {
 	FileID string `path:"file_id"`
 	api.Sized
 }) (*api.File, error) {
-	f, content, err := in.Show(ctx, h.Files, h.Representations.PapersOfRepresentation(in.ID), in.FileID)
-	if err != nil {
-		return nil, err
-	}
-	return api.Shown(f, content), nil
+	return in.Show(ctx, h.Files, h.Representations.PapersOfRepresentation(in.ID), in.FileID)
 }
 
 type barredBody struct {

@@ -38,14 +38,14 @@ func (h *handlers) showTitlePhoto(ctx context.Context, in *struct {
 	FileID string `path:"file_id"`
 	api.Sized
 }) (*api.File, error) {
-	f, content, err := in.Show(ctx, h.Files, binding.TitlePhotos(in.ID), in.FileID)
+	photo, err := in.Show(ctx, h.Files, binding.TitlePhotos(in.ID), in.FileID)
 	if err != nil {
 		return nil, err
 	}
 	if err := h.Bindings.LogReading(ctx, api.Caller(ctx), in.ID, "申请人附的照片"); err != nil {
 		return nil, err
 	}
-	return api.Shown(f, content), nil
+	return photo, nil
 }
 
 func (h *handlers) verifyBinding(ctx context.Context, in *struct {

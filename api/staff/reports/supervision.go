@@ -105,11 +105,7 @@ func (h *handlers) visitPicture(ctx context.Context, in *struct {
 	FileID string `path:"file_id"`
 	api.Sized
 }) (*api.File, error) {
-	f, content, err := in.Show(ctx, h.Files, assessment.VisitPictures(in.ID), in.FileID)
-	if err != nil {
-		return nil, err
-	}
-	return api.Shown(f, content), nil
+	return in.Show(ctx, h.Files, assessment.VisitPictures(in.ID), in.FileID)
 }
 
 // PromiseFilter narrows visits and decisions.

@@ -259,11 +259,7 @@ func (h *handlers) responseScan(ctx context.Context, door surveyDoor, in *struct
 	if err != nil {
 		return nil, err
 	}
-	f, content, err := in.Show(ctx, h.Files, surveys.FilesOf(a.ID), in.FileID)
-	if err != nil {
-		return nil, err
-	}
-	return api.Shown(f, content), nil
+	return in.Show(ctx, h.Files, surveys.FilesOf(a.ID), in.FileID)
 }
 
 func (h *handlers) surveyResults(ctx context.Context, survey *model.Survey, in *struct {

@@ -62,11 +62,7 @@ func (h *handlers) showPostingPhoto(ctx context.Context, in *struct {
 	FileID string `path:"file_id"`
 	api.Sized
 }) (*api.File, error) {
-	f, content, err := in.Show(ctx, h.Files, ticks.PhotosOf(in.ID), in.FileID)
-	if err != nil {
-		return nil, err
-	}
-	return api.Shown(f, content), nil
+	return in.Show(ctx, h.Files, ticks.PhotosOf(in.ID), in.FileID)
 }
 
 func (h *handlers) addScans(ctx context.Context, in *struct {

@@ -143,9 +143,5 @@ func (h *handlers) correctionPaper(ctx context.Context, in *struct {
 	FileID string `path:"file_id"`
 	api.Sized
 }) (*api.File, error) {
-	f, content, err := in.Show(ctx, h.Files, h.Voting.Roll.PapersOfCorrection(in.CorrectionID), in.FileID)
-	if err != nil {
-		return nil, err
-	}
-	return api.Shown(f, content), nil
+	return in.Show(ctx, h.Files, h.Voting.Roll.PapersOfCorrection(in.CorrectionID), in.FileID)
 }

@@ -146,11 +146,7 @@ func (h *handlers) showDeliveryFile(ctx context.Context, in *struct {
 	if err != nil {
 		return nil, err
 	}
-	f, content, err := in.Show(ctx, h.Files, about, in.FileID)
-	if err != nil {
-		return nil, err
-	}
-	return api.Shown(f, content), nil
+	return in.Show(ctx, h.Files, about, in.FileID)
 }
 
 type contactsBody struct {

@@ -127,11 +127,7 @@ func (h *handlers) showScan(ctx context.Context, in *struct {
 	if err := h.Doubts.AuditIfDenied(ctx, api.Caller(ctx), doubts.Filter{MotionID: in.ID}, about); err != nil {
 		return nil, err
 	}
-	f, content, err := in.Show(ctx, h.Files, about, in.FileID)
-	if err != nil {
-		return nil, err
-	}
-	return api.Shown(f, content), nil
+	return in.Show(ctx, h.Files, about, in.FileID)
 }
 
 type receiptBody struct {

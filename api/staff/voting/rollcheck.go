@@ -98,9 +98,5 @@ func (h *handlers) reportPicture(ctx context.Context, in *struct {
 	FileID string `path:"file_id"`
 	api.Sized
 }) (*api.File, error) {
-	f, content, err := in.Show(ctx, h.Files, h.Voting.Roll.PictureOf(in.ReportID), in.FileID)
-	if err != nil {
-		return nil, err
-	}
-	return api.Shown(f, content), nil
+	return in.Show(ctx, h.Files, h.Voting.Roll.PictureOf(in.ReportID), in.FileID)
 }
