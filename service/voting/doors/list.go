@@ -122,18 +122,30 @@ func (s *Service) ListFor(ctx context.Context, caller model.Caller, m *model.Mot
 
 // markOwnConflicts marks the conflicts whose paper the caller entered, under any of her accounts.
 func markOwnConflicts(db *gorm.DB, caller model.Caller, doors []Door) error {
-	const query = "SELECT staff_id FROM ballots WHERE motion_id = ? AND voter_id = ? AND version = ?"
-	for i := range doors {
-		d := &doors[i]
-		var enteredBy string
-		if err := db.Raw(query, d.MotionID, d.ID, d.OpenConflict).Scan(&enteredBy).Error; err != nil {
-			return fmt.Errorf("find who entered a paper of motion %s: %w", d.MotionID, err)
+	if len(doors) == 0 {
+		return nil
+	}
+	const query = `SELECT b.staff_id, b.voter_id FROM roll_voters v
+JOIN ballots b ON b.motion_id = v.motion_id AND b.voter_id = v.id AND b.version = v.open_conflict
+WHERE v.motion_id = ? AND v.id IN ?`
+	var voterIDs []string
+	for _, d := range doors {
+		voterIDs = append(voterIDs, d.ID)
+	}
+	var papers []struct{ StaffID, VoterID string }
+	if err := db.Raw(query, doors[0].MotionID, voterIDs).Scan(&papers).Error; err != nil {
+		return fmt.Errorf("find who entered the papers of motion %s: %w", doors[0].MotionID, err)
+	}
+	isCaller := map[string]bool{} // by staff id
+	for _, paper := range papers {
+		if _, isKnown := isCaller[paper.StaffID]; !isKnown {
+			err := identity.OtherThan(db, caller, paper.StaffID, fault.ErrForbidden)
+			if err != nil && !errors.Is(err, fault.ErrForbidden) {
+				return err
+			}
+			isCaller[paper.StaffID] = err != nil
 		}
-		err := identity.OtherThan(db, caller, enteredBy, fault.ErrForbidden)
-		d.IsOwnConflict = errors.Is(err, fault.ErrForbidden)
-		if err != nil && !d.IsOwnConflict {
-			return err
-		}
+		doors[slices.Index(voterIDs, paper.VoterID)].IsOwnConflict = isCaller[paper.StaffID]
 	}
 	return nil
 }
