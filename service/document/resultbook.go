@@ -40,7 +40,7 @@ func (b *book) writeResult(name string, r *Result, from model.Provenance) {
 	}
 	for _, l := range r.countedLines() {
 		t.addRow(l.name, l.figure.Heads, proportion{l.figure.Heads, l.base.Heads},
-			areaInBook(l.figure.Heads, l.figure.Area), proportion{int64(l.figure.Area), int64(l.base.Area)}, l.of)
+			areaInBook(l.figure.Heads, l.figure.Area), proportion{int64(l.figure.Area), int64(l.base.Area)}, baseWords[l.of])
 	}
 	if r.isSurvey() {
 		t.addRow("同意（占全体户数）", r.Agree.Heads, proportion{r.Agree.Heads, r.Roll.Heads},
