@@ -195,7 +195,11 @@ type Complaint struct {
 
 	Summary     string     // a clerk's line for a report without words; sealed
 	UntoldSince *time.Time // when it was answered or refused, until a clerk has rung the reporter
+	VisitHomeID string     // of a paper's remark: where the answer is passed on if there is no number (上门告知)
 }
+
+// NeedsVisit reports whether the reporter can learn of the answer only at her door.
+func (c *Complaint) NeedsVisit() bool { return c.VisitHomeID != "" && c.ContactPhone == "" }
 
 // HasRating reports whether the reporter has rated an answer, perhaps an earlier one.
 func (c *Complaint) HasRating() bool {

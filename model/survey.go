@@ -148,6 +148,16 @@ type SurveyResponse struct {
 	UpdatedAt  time.Time
 }
 
+// SurveyRemark is what became of the words that a home wrote in a survey (问卷留言). A row with neither outcome is a
+// danger whose task ended under 0.6.0, where reading it did that.
+type SurveyRemark struct {
+	ID          string `gorm:"primaryKey"` // an HMAC of the survey, the home and the words
+	SurveyID    string
+	PropertyID  string
+	ComplaintID string
+	NoDanger    bool // the street has ruled the danger out
+}
+
 // SurveyTally are the figures of a survey, or of a slice of it, kept ready.
 // Those of a survey that is not anonymous can be computed anew from its
 // responses, and are when the rows are gone.

@@ -54,7 +54,7 @@ func (s *Server) registerRoutes() {
 	})
 	surveys.Register(s.API, surveys.Services{
 		Complaints: s.Complaints, Files: s.Files, Identity: s.Identity, Registry: s.Registry, Surveys: s.Surveys,
-		Voting: s.Voting, Waiting: s.Waiting,
+		Voting: s.Voting,
 	})
 	spread.Register(s.API, spread.Services{
 		Codes: s.Codes, Identity: s.Identity, Messages: s.Messages, Notices: s.Notices, Privacy: s.Privacy,

@@ -227,6 +227,7 @@ func (s *Server) addVoting(o Options, key *evidence.Key) {
 	s.Registry.RequestChanged = s.Waiting.FollowRequest
 	s.Voting.Ballots.AcceptedChanged = s.Waiting.FollowEntry
 	s.Surveys.AcceptedChanged = s.Waiting.FollowEntry
+	s.Surveys.ReadWaiting = s.Waiting.ReadForms
 	s.Endings.AfterCommit = s.Voting.Tallies.Clear
 	s.Practice = &practice.Service{DB: o.DB, Vault: o.Vault, Audit: s.Audit, Clock: o.Now,
 		Imports: s.Imports, Bindings: s.Bindings, Voting: s.Voting}
@@ -270,6 +271,8 @@ func (s *Server) addNotices(o Options) error {
 func (s *Server) addCases(o Options) {
 	s.Complaints = &complaints.Service{DB: o.DB, Vault: o.Vault, Audit: s.Audit, Files: s.Files, Clock: o.Now,
 		Robot: robot.Robot{Webhook: o.Settings.AlarmWebhook, Secret: o.Settings.AlarmSecret}}
+	s.Complaints.DangerReported = s.Surveys.FollowReport
+	s.Surveys.FindReports = s.Complaints.FindReports
 	s.Calendar = &calendar.Service{DB: o.DB, Audit: s.Audit, Changed: []calendar.Recompute{s.Notices.Recompute,
 		s.Complaints.Recompute}}
 }

@@ -329,6 +329,7 @@ func noticeWords() map[string]WordList {
 		"survey_channel": listOf([]word[model.SurveyChannel]{
 			{model.SurveyByPhone, "微信"}, {model.SurveyAtDoor, "入户"}, {model.SurveyAccepted, model.AcceptedWords},
 		}),
+		"survey_remark_outcome": listOf([]word[string]{{"case", "转为反映"}, {"no_danger", "不是险情"}}),
 		"survey_slice": listOf([]word[surveys.Slicing]{
 			{surveys.ByEstate, "小区"}, {surveys.ByBuilding, "楼栋"}, {surveys.ByUnit, "单元"},
 			{surveys.ByFloorGroup, "楼层"}, {surveys.ByRelation, "填写人"}, {surveys.ByChannel, "填写方式"},

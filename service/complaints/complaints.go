@@ -37,6 +37,8 @@ type Service struct {
 	Files *files.Service
 	Robot robot.Robot // its webhook is empty where there is none
 	store.Clock
+	// DangerReported is called when a resident has filed a case in an estate whose words name a danger.
+	DangerReported func(tx *gorm.DB, residentID, estateID string) error
 }
 
 const (
@@ -84,6 +86,8 @@ type Filing struct {
 	SurveyID, ResponseID string // see FileAnswerDenial
 
 	VoteClosesAt *time.Time // of the running vote on the lift; nil for none
+
+	remark *Remark // see FileRemark
 }
 
 // Filed is a case that was taken, and whom to call at once.
@@ -95,7 +99,14 @@ type Filed struct {
 
 // FileCase takes a case and leads it to whose duty it is.
 func (s *Service) FileCase(ctx context.Context, caller model.Caller, f Filing) (Filed, error) {
-	return store.Do(ctx, s.DB, func(tx *gorm.DB) (Filed, error) { return s.fileCase(ctx, tx, caller, f) })
+	return store.Do(ctx, s.DB, func(tx *gorm.DB) (Filed, error) {
+		filed, err := s.fileCase(ctx, tx, caller, f)
+		c := &filed.Case
+		if err != nil || c.ResidentID == "" || cmp.Or(c.Danger, c.SuspectedDanger) == model.NoDanger {
+			return filed, err
+		}
+		return filed, s.DangerReported(tx, c.ResidentID, c.EstateID)
+	})
 }
 
 func (s *Service) fileCase(ctx context.Context, tx *gorm.DB, caller model.Caller, f Filing) (Filed, error) {
@@ -135,6 +146,11 @@ func (s *Service) fileCase(ctx context.Context, tx *gorm.DB, caller model.Caller
 	if err := r.routeCase(c, f, estate); err != nil {
 		return Filed{}, err
 	}
+	first := &model.ComplaintStep{Step: model.StepFiled, OpenToResident: true}
+	if f.remark != nil {
+		f.remark.applyTo(c)
+		first.Detail = "由问卷留言转来"
+	}
 	cal, err := calendar.Load(tx, quantity.DateOf(now))
 	if err != nil {
 		return Filed{}, err
@@ -147,7 +163,7 @@ func (s *Service) fileCase(ctx context.Context, tx *gorm.DB, caller model.Caller
 	c.FiledDanger = c.Danger
 	if isUrgent(c) {
 		scheduleRobot(c, s.Now())
-		c.DangerAsked = c.ResidentID != ""
+		c.DangerAsked = caller.Kind == model.ResidentSession
 		c.DangerLowerable = c.DangerAsked && mayBePast(f.Danger, f.Words, now)
 	}
 	attached, err := s.attachFiles(tx, caller, FilesOf(c.ID), f)
@@ -160,8 +176,7 @@ func (s *Service) fileCase(ctx context.Context, tx *gorm.DB, caller model.Caller
 	if err := s.insertCase(tx, c); err != nil {
 		return Filed{}, err
 	}
-	if err := s.insertStep(tx, caller, c, &model.ComplaintStep{Step: model.StepFiled, OpenToResident: true},
-		""); err != nil {
+	if err := s.insertStep(tx, caller, c, first, ""); err != nil {
 		return Filed{}, err
 	}
 	if err := s.notifyOfDanger(tx, c, s.Now()); err != nil {

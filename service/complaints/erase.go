@@ -5,7 +5,7 @@ import "gongdi/internal/store"
 // How the personal data of a case is erased. Its number, category, dates and stars stay for the statistics.
 var (
 	EraseCase = store.EmptyColumns("complaints", "resident_id", "words", "place", "rating_words", "contact_name",
-		"contact_phone", "summary")
+		"contact_phone", "summary", "visit_home_id")
 	EraseStepText   = store.EmptyColumns("complaint_steps", "words")
 	EraseStepAuthor = store.EmptyColumns("complaint_steps", "actor_id", "actor_name")
 	EraseJoinText   = store.EmptyColumns("complaint_joins", "rating_words").By("complaint_id")

@@ -12,17 +12,19 @@ import (
 	"gongdi/service/support/messages"
 )
 
-// isUntold is the condition that somebody has to ring the reporter of a case c: she left a number, and neither a
-// clerk nor a message has told her of the answer or refusal.
-var isUntold = "c.untold_since IS NOT NULL AND c.contact_phone <> '' AND (c.resident_id = '' OR " +
+// isUntold is the condition that somebody has to ring or visit the reporter of a case c: it has her number or her home,
+// and neither a clerk nor a message has told her of the answer or refusal.
+var isUntold = "c.untold_since IS NOT NULL AND (c.contact_phone <> '' OR c.visit_home_id <> '') " +
+	"AND (c.resident_id = '' OR " +
 	messages.NoneReached("c.resident_id", "complaint", "c.id, c.merged_into", "c.untold_since") + ")"
 
-// UntoldReporter is somebody whom the office has to ring.
+// UntoldReporter is somebody whom the office has to ring or visit.
 type UntoldReporter struct {
 	CaseID  string `json:"complaint_id" doc:"the reporter's own case"`
 	Number  string `json:"number"`
 	Contact string `json:"contact_masked,omitempty"`
 	Outcome string `json:"outcome" doc:"the answer or refusal to be passed on"`
+	Door    string `json:"door,omitempty" doc:"where to visit her, if there is no number to ring"`
 }
 
 // awaitCalls notes that the reporters of a case that closes, and of those merged into it, do not know of it yet.
@@ -92,6 +94,9 @@ func (s *Service) RecordCall(ctx context.Context, caller model.Caller, id string
 	})
 }
 
+const doorOfHome = "SELECT CONCAT(e.name, p.label) FROM properties p JOIN estates e ON e.id = p.estate_id " +
+	"WHERE p.id = ?"
+
 // listUntold returns those reporters of a case and of its merged cases whom the caller has to ring.
 func (s *Service) listUntold(db *gorm.DB, caller model.Caller, o *OpenedCase) (untold []UntoldReporter, _ error) {
 	reports := append([]OpenedCase{*o}, o.Merged...)
@@ -112,8 +117,13 @@ func (s *Service) listUntold(db *gorm.DB, caller model.Caller, o *OpenedCase) (u
 		if err != nil {
 			return nil, err
 		}
-		untold = append(untold,
-			UntoldReporter{CaseID: report.ID, Number: report.Number, Contact: report.Contact, Outcome: outcome})
+		reporter := UntoldReporter{CaseID: report.ID, Number: report.Number, Contact: report.Contact, Outcome: outcome}
+		if report.NeedsVisit() {
+			if err := db.Raw(doorOfHome, report.VisitHomeID).Scan(&reporter.Door).Error; err != nil {
+				return nil, fmt.Errorf("find the door to visit about case %s: %w", report.ID, err)
+			}
+		}
+		untold = append(untold, reporter)
 	}
 	return untold, nil
 }

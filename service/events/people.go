@@ -38,7 +38,7 @@ func unaffectedByPeople(more map[string]string) map[string]string {
 		"it belongs to the home, whoever owns it": `lift_shares collection_homes survey_homes maintenance_balances fund_raises
 			roster_import_homes`,
 		"it records what happened": `binding_tries notice_reads meeting_attendees lift_campaigns lift_hearings
-			roll_omissions vouchers seller_accounts phone_calls`,
+			roll_omissions vouchers seller_accounts phone_calls survey_remarks`,
 		"it stands, and no other resident reads it": `objections roll_reports data_requests survey_responses
 			survey_forms`,
 		"it is read only for present, living owners":        "wrong_numbers",

@@ -106,7 +106,7 @@ var expired = []expiry{
 	{messages.EraseConsents, "updated_at < @before"},
 
 	{complaints.EraseCase, caseIsOver + ` AND (resident_id <> '' OR words <> '' OR place <> '' OR rating_words <> ''
-OR contact_name <> '' OR contact_phone <> '' OR summary <> '')`},
+OR contact_name <> '' OR contact_phone <> '' OR summary <> '' OR visit_home_id <> '')`},
 	{corrections.EraseHistory, "record_id" + oldCases},
 	{corrections.EraseHistory, "parent_id" + oldCases},
 	{corrections.EraseHistory, "record_id IN (SELECT id FROM complaint_steps WHERE complaint_id" + oldCases + ")"},
@@ -120,6 +120,7 @@ OR contact_name <> '' OR contact_phone <> '' OR summary <> '')`},
 
 	{surveys.EraseForm, "laid_at < @before AND sealed <> ''"},
 	{surveys.EraseDraft, "updated_at < @before"},
+	{surveys.EraseRemarkOutcome, oldSurveys + " OR complaint_id" + oldCases},
 	{surveys.EraseRespondent, "resident_id <> '' AND " + oldSurveys},
 	{surveys.UnlinkRespondents, "party_id" + isAResident + " AND " + oldSurveys},
 	{surveys.UnlinkParticipants, "party_id" + isAResident + " AND " + oldSurveys},

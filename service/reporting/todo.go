@@ -193,7 +193,7 @@ WHERE x.area_code BETWEEN @area AND t.done_at IS NULL AND x.kind IN @kinds GROUP
 )
 
 var workKinds = []workKind{
-	{"survey_dangers", "问卷留言可能有险情，须当天查看", "/surveys", model.ExportSurveys, surveyDangers},
+	{"survey_dangers", "问卷留言可能有险情，须当天处理", "/surveys", model.ExportSurveys, surveyDangers},
 	{"holds", "表决暂缓封存，待街道处理", "/motions/{id}/hold", model.ConductMotions, votesOnHold},
 	{"papers_unlogged", "截止后录入的缺少收票登记，尚未计入", "/motions/{id}/entries", model.CheckPaper, papersUnlogged},
 	{"papers_unentered", "已截止，收回的尚未录完", "/motions/{id}/receipts", model.CheckPaper, papersUnentered},
@@ -453,7 +453,7 @@ var caseWork = []caseList{
 	{"cases", "投诉待办理", complaints.WorkMine},
 	{"cases_due", "投诉今日到期", complaints.WorkDueToday},
 	{"cases_overdue", "投诉超期", complaints.WorkOverdue},
-	{"cases_untold", "投诉已办结，待电话告知本人", complaints.WorkUntold},
+	{"cases_untold", "投诉已办结，待电话告知本人，或上门告知", complaints.WorkUntold},
 }
 
 // listCaseWork returns the lists of cases that are the caller's work.

@@ -42,7 +42,7 @@ func (s *Service) IsOpenToApplicants(ctx context.Context, id string) (bool, erro
 }
 
 // AdmitWaiting refuses a waiting answer as Respond would for its time or its content, and notes a danger in it.
-func (s *Service) AdmitWaiting(tx *gorm.DB, v *model.Survey, f FilledForm) error {
+func (s *Service) AdmitWaiting(tx *gorm.DB, v *model.Survey, residentID string, f FilledForm) error {
 	if err := s.holdOpen(tx, v); err != nil {
 		return err
 	}
@@ -50,7 +50,7 @@ func (s *Service) AdmitWaiting(tx *gorm.DB, v *model.Survey, f FilledForm) error
 	if err != nil {
 		return err
 	}
-	return s.noteDanger(tx, v, f.PropertyID, questions, answers)
+	return s.noteDanger(tx, v, f.PropertyID, residentID, questions, answers)
 }
 
 // RespondIn is Respond for a named survey, within a transaction. A refusal leaves the home's answer as it was.

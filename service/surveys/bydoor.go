@@ -33,24 +33,32 @@ func (d Draft) completeIntro() string {
 }
 
 const answersByDoor = `SELECT e.name AS estate, p.label AS door, r.id, r.relation, r.channel, r.answers, r.sealed,
-r.answered_at, h.property_id, p.estate_id, h.danger_at
+r.answered_at, h.property_id, p.estate_id, h.danger_at, CONCAT(b.label, u.label) AS stairwell,
+CASE WHEN r.channel = 'accepted' THEN (SELECT w.resident_id FROM waiting_answers w WHERE w.entry_id = r.id)
+ELSE r.resident_id END AS author_id
 FROM survey_homes h JOIN properties p ON p.id = h.property_id JOIN estates e ON e.id = p.estate_id
 JOIN buildings b ON b.id = p.building_id JOIN units u ON u.id = p.unit_id
 LEFT JOIN survey_responses r%s ON r.survey_id = h.survey_id AND r.property_id = h.property_id
-WHERE h.survey_id = ? ORDER BY e.name, e.id, b.sort_key, u.sort_key, p.sort_key, p.id, r.id`
+WHERE h.survey_id = @survey%s ORDER BY e.name, e.id, b.sort_key, u.sort_key, p.sort_key, p.id, r.id`
 
 type doorAnswer struct {
 	model.SurveyResponse
-	Estate, Door string
-	DangerAt     *time.Time
+	Estate, Door, Stairwell string
+	AuthorID                string // the account that answered on a phone
+	DangerAt                *time.Time
 }
 
 // readDoorAnswers returns a survey's homes in walking order, once for each response or else once without one.
-func (s *Service) readDoorAnswers(db *gorm.DB, surveyID string) ([]doorAnswer, error) {
+// If home is not empty, it returns only that one.
+func (s *Service) readDoorAnswers(db *gorm.DB, surveyID, home string) ([]doorAnswer, error) {
+	only := ""
+	if home != "" {
+		only = " AND h.property_id = @home"
+	}
 	// SQLite would otherwise read all of the survey's responses for each home.
-	query := fmt.Sprintf(answersByDoor, s.DB.ForceIndex("survey_responses_property"))
+	query := fmt.Sprintf(answersByDoor, s.DB.ForceIndex("survey_responses_property"), only)
 	var doors []doorAnswer
-	if err := db.Raw(query, surveyID).Scan(&doors).Error; err != nil {
+	if err := db.Raw(query, map[string]any{"survey": surveyID, "home": home}).Scan(&doors).Error; err != nil {
 		return nil, fmt.Errorf("read the doors of survey %s: %w", surveyID, err)
 	}
 	return doors, nil
@@ -92,7 +100,7 @@ func (s *Service) ExportByDoor(ctx context.Context, caller model.Caller, v *mode
 			heads = append(heads, document.Head{Name: number + " " + q.Title(), Width: 28})
 		}
 	}
-	doors, err := s.readDoorAnswers(s.DB.Read(ctx), v.ID)
+	doors, err := s.readDoorAnswers(s.DB.Read(ctx), v.ID, "")
 	if err != nil {
 		return err
 	}

@@ -1,12 +1,14 @@
 package surveys
 
 import (
+	"context"
 	"fmt"
 	"slices"
 	"time"
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/complaint"
@@ -21,27 +23,122 @@ func namesDanger(questions []opinion.Question, answers opinion.Answers, written 
 	})
 }
 
-// noteDanger makes a danger in a home's remarks a task of the office. The mark is the home's, so that the task
-// outlasts an answer that is replaced or refused before anybody has read it.
-func (s *Service) noteDanger(tx *gorm.DB, v *model.Survey, home string, questions []opinion.Question,
+// noteDanger makes a danger in a home's remarks a task of the office, unless these words are settled or their author
+// has reported them. The mark is the home's, so that the task outlasts an answer that is replaced or refused.
+func (s *Service) noteDanger(tx *gorm.DB, v *model.Survey, home, authorID string, asked []opinion.Question,
 	answers opinion.Answers) error {
-	if !isReadByDoor(v) || !namesDanger(listReadByDoor(questions), answers, s.Now()) {
+	questions := listReadByDoor(asked)
+	if !isReadByDoor(v) || !namesDanger(questions, answers, s.Now()) {
 		return nil
 	}
-	const mark = "UPDATE survey_homes SET danger_at = ? WHERE survey_id = ? AND property_id = ?"
+	if err := s.lockHome(tx, v.ID, home); err != nil {
+		return err
+	}
+	r := Remark{PropertyID: home, AuthorID: authorID, Words: listWords(questions, answers), AnsweredAt: s.Now()}
+	r.Digest = s.digestRemark(v.ID, home, r.Words)
+	if isSettled, err := s.settleIfReported(tx, v.ID, r, nil); err != nil || isSettled {
+		return err
+	}
+	const mark = "UPDATE survey_homes SET danger_at = COALESCE(danger_at, ?) WHERE survey_id = ? AND property_id = ?"
 	if err := tx.Exec(mark, s.Now(), v.ID, home).Error; err != nil {
 		return fmt.Errorf("note a danger in survey %s: %w", v.ID, err)
 	}
 	return nil
 }
 
-// markDangersRead ends the tasks of homes, unless they have named a danger again since they were read.
-func markDangersRead(tx *gorm.DB, surveyID string, noted map[string]time.Time) error {
-	const unmark = "UPDATE survey_homes SET danger_at = NULL WHERE survey_id = ? AND property_id = ? AND danger_at <= ?"
-	for home, at := range noted {
-		if err := tx.Exec(unmark, surveyID, home, at).Error; err != nil {
-			return fmt.Errorf("mark a danger in survey %s as read: %w", surveyID, err)
+// reportLead is how long before its remark a report can arrive: on a bad connection a phone sends the form later.
+const reportLead = time.Hour
+
+// settleIfReported ties a remark of a locked home to the case in which its author has repeated it, unless that case
+// belongs to other words of the home. It reports whether the remark is settled, now or from before.
+func (s *Service) settleIfReported(tx *gorm.DB, surveyID string, r Remark, ofHome []Remark) (bool, error) {
+	outcomes, err := readOutcomes(tx, surveyID, r.PropertyID)
+	if err != nil {
+		return false, err
+	}
+	earlier, isSettled := outcomes[r.Digest]
+	if r.AuthorID == "" || earlier.ComplaintID != "" {
+		return isSettled, nil
+	}
+	ids, err := s.FindReports(tx, r.AuthorID, r.PropertyID, r.Words, r.AnsweredAt.Add(-reportLead))
+	if err != nil {
+		return false, err
+	}
+	for _, other := range outcomes {
+		ids = slices.DeleteFunc(ids, func(id string) bool { return id == other.ComplaintID })
+	}
+	if len(ids) == 0 {
+		return isSettled, nil
+	}
+	r.CaseID = ids[0]
+	return true, settleRemark(tx, surveyID, r, ofHome)
+}
+
+// ownHomesWithTask are the homes of an estate that have a task, and for which a resident has answered that survey.
+const ownHomesWithTask = `SELECT h.survey_id, h.property_id FROM (
+SELECT survey_id, property_id FROM survey_responses WHERE resident_id = @resident
+UNION SELECT survey_id, property_id FROM waiting_answers WHERE resident_id = @resident) a
+CROSS JOIN survey_homes h ON h.survey_id = a.survey_id AND h.property_id = a.property_id
+WHERE h.danger_at IS NOT NULL AND h.estate_id = @estate ORDER BY h.survey_id, h.property_id`
+
+// FollowReport ends the tasks for the dangers that a resident wrote in an estate's surveys and has now reported.
+func (s *Service) FollowReport(tx *gorm.DB, residentID, estateID string) error {
+	var homes []model.SurveyHome
+	args := map[string]any{"resident": residentID, "estate": estateID}
+	if err := tx.Raw(ownHomesWithTask, args).Scan(&homes).Error; err != nil {
+		return fmt.Errorf("find the dangers in the surveys of estate %s: %w", estateID, err)
+	}
+	for _, h := range homes {
+		v, err := readSurvey(tx, surveyByID, h.SurveyID)
+		if err != nil {
+			return err
+		}
+		remarks, _, err := s.lockRemarks(tx, v, h.PropertyID)
+		if err != nil {
+			return err
+		}
+		i := slices.IndexFunc(remarks, func(r Remark) bool { return r.IsTask && r.AuthorID == residentID })
+		if i < 0 {
+			continue
+		}
+		if _, err := s.settleIfReported(tx, v.ID, remarks[i], remarks); err != nil {
+			return err
 		}
 	}
 	return nil
+}
+
+// BackfillDangers settles the dangers that their authors have reported, and those that are no task any more, so that
+// the same words raise none again. Up to 0.6.0, reading a danger ended its task.
+func (s *Service) BackfillDangers(ctx context.Context) error {
+	var all []model.Survey
+	if err := s.DB.Read(ctx).Raw("SELECT * FROM surveys WHERE by_door = 1").Scan(&all).Error; err != nil {
+		return fmt.Errorf("list the surveys that are read by door: %w", err)
+	}
+	for _, v := range all {
+		list, err := s.readRemarks(s.DB.Read(ctx), &v, "")
+		if err != nil {
+			return err
+		}
+		for _, r := range list.Items {
+			if !r.Danger {
+				break // dangers come first
+			}
+			if err := store.Tx(ctx, s.DB, func(tx *gorm.DB) error { return s.backfillDanger(tx, &v, r) }); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+func (s *Service) backfillDanger(tx *gorm.DB, v *model.Survey, r Remark) error {
+	remarks, _, err := s.lockRemarks(tx, v, r.PropertyID)
+	if err != nil {
+		return err
+	}
+	if isSettled, err := s.settleIfReported(tx, v.ID, r, remarks); err != nil || isSettled || r.IsTask {
+		return err
+	}
+	return settleRemark(tx, v.ID, r, remarks)
 }

@@ -124,6 +124,8 @@ var (
 	EraseForm  = store.EmptyColumns("survey_forms", "sealed")
 	EraseDraft = store.DeleteRows("begun_responses")
 
+	EraseRemarkOutcome = store.DeleteRows("survey_remarks")
+
 	EraseRespondent    = store.EmptyColumns("survey_responses", "resident_id")
 	UnlinkRespondents  = store.UnlinkColumn("survey_responses", "survey_id", "party_id")
 	UnlinkParticipants = store.UnlinkColumn("survey_participants", "survey_id", "party_id")

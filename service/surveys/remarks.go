@@ -25,11 +25,17 @@ type Remark struct {
 	Words        []string `json:"words" doc:"the written answers, in the order of their questions"`
 	Danger       bool     `json:"danger,omitempty" doc:"the words may name a danger"`
 	Waiting      bool     `json:"waiting,omitempty" doc:"a waiting answer, which is listed only for a danger and has no grade"`
-	CaseID       string   `json:"complaint_id,omitempty" doc:"a case that was filed since at this door, or with these words in its stairwell"`
+	CaseID       string   `json:"complaint_id,omitempty" doc:"the case that was made of these words, by their author or a clerk"`
 	CaseNumber   string   `json:"complaint_number,omitempty"`
+	Digest       string   `json:"digest,omitempty" doc:"names these words in a decision"`
+	NoDanger     bool     `json:"no_danger,omitempty" doc:"the street has ruled the danger out"`
+	IsTask       bool     `json:"task,omitempty" doc:"a task until it is a case, or its danger is ruled out"`
 
-	AnsweredAt time.Time `json:"-"`
-	dangerAt   *time.Time
+	AnsweredAt    time.Time `json:"-"`
+	Stairwell     string    `json:"-"`
+	AuthorID      string    `json:"-"` // empty for a paper
+	IsOwnersPaper bool      `json:"-"`
+	homeHasTask   bool
 }
 
 // Remarks is a page of remarks: dangers, the dissatisfied, then the others, each in walking order.
@@ -38,62 +44,78 @@ type Remarks struct {
 	Total        int      `json:"total"`
 	Dissatisfied int      `json:"dissatisfied" doc:"of the total"`
 	Graded       string   `json:"graded,omitempty" doc:"the code of the question that the grades answer"`
-	Erased       []Remark `json:"erased_dangers,omitempty" doc:"homes whose words named a danger, and were replaced or erased unread; returned once"`
+	Erased       []Remark `json:"erased_dangers,omitempty" doc:"homes whose words named a danger, and were replaced or erased undecided"`
+
+	outcomes map[string]model.SurveyRemark // by digest
 }
 
 // WaitingForm is the content of a waiting answer.
 type WaitingForm struct {
+	AuthorID   string
 	Answers    opinion.Answers
 	AnsweredAt time.Time
 }
 
-// WaitingReader returns a survey's waiting answers by home.
-type WaitingReader func(db *gorm.DB, surveyID string) (map[string][]WaitingForm, error)
-
-// ListRemarks returns a page of a survey's remarks and logs that. It ends the tasks of the dangers that it returns.
-func (s *Service) ListRemarks(ctx context.Context, caller model.Caller, v *model.Survey, readWaiting WaitingReader,
-	p registry.Page) (Remarks, error) {
+// ListRemarks returns a page of a survey's remarks and logs that.
+func (s *Service) ListRemarks(ctx context.Context, caller model.Caller, v *model.Survey,
+	p registry.Page) (list Remarks, err error) {
 	if !isReadByDoor(v) {
 		return Remarks{}, errNotByDoor
 	}
-	asked, err := Questions(v)
-	if err != nil {
-		return Remarks{}, err
-	}
-	questions := listReadByDoor(asked)
-	var all []Remark
-	err = s.DB.ReadAtOnce(ctx, func(db *gorm.DB) error {
-		waiting, err := readWaiting(db, v.ID)
-		if err == nil {
-			all, err = s.readRemarks(db, v, questions, waiting)
-		}
+	err = s.DB.ReadAtOnce(ctx, func(db *gorm.DB) (err error) {
+		list, err = s.readRemarks(db, v, "")
 		return err
 	})
 	if err != nil {
 		return Remarks{}, err
 	}
-	list := sortRemarks(all)
-	list.Graded = findGraded(questions).Code
 	list.Items = list.Items[min(p.Offset, list.Total):min(p.Offset+p.Limit, list.Total)]
-	noted := map[string]time.Time{}
-	for _, r := range slices.Concat(list.Items, list.Erased) {
-		if r.dangerAt != nil {
-			noted[r.PropertyID] = *r.dangerAt
-		}
-	}
 	return list, store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
-		if err := markDangersRead(tx, v.ID, noted); err != nil {
-			return err
-		}
 		return s.Audit.RecordOn(ctx, tx, caller, model.ExportSurveys, v, "read response", "不满意和留了话的各户，含房号")
 	})
 }
 
-// readRemarks returns a row for each response, each home without one, and each waiting answer that names a danger.
-func (s *Service) readRemarks(db *gorm.DB, v *model.Survey, questions []opinion.Question,
-	waiting map[string][]WaitingForm) ([]Remark, error) {
+// readRemarks returns all remarks of a survey with their outcomes, or those of one home if home is not empty.
+func (s *Service) readRemarks(db *gorm.DB, v *model.Survey, home string) (Remarks, error) {
+	asked, err := Questions(v)
+	if err != nil {
+		return Remarks{}, err
+	}
+	questions := listReadByDoor(asked)
+	all, err := s.readWritten(db, v.ID, home, questions)
+	if err != nil {
+		return Remarks{}, err
+	}
+	outcomes, err := readOutcomes(db, v.ID, home)
+	if err != nil {
+		return Remarks{}, err
+	}
+	for i := range all {
+		r := &all[i]
+		if len(r.Words) == 0 {
+			continue
+		}
+		r.Digest = s.digestRemark(v.ID, r.PropertyID, r.Words)
+		outcome, isSettled := outcomes[r.Digest]
+		r.CaseID = outcome.ComplaintID
+		r.NoDanger = outcome.NoDanger
+		r.IsTask = r.Danger && r.homeHasTask && !isSettled
+	}
+	list := sortRemarks(all)
+	list.Erased = s.listErasedDangers(v.ID, all)
+	list.Graded = findGraded(questions).Code
+	list.outcomes = outcomes
+	return list, nil
+}
+
+// readWritten returns a row for each response, each home without one, and each waiting answer that names a danger.
+func (s *Service) readWritten(db *gorm.DB, surveyID, home string, questions []opinion.Question) ([]Remark, error) {
 	graded := findGraded(questions)
-	doors, err := s.readDoorAnswers(db, v.ID)
+	waiting, err := s.ReadWaiting(db, surveyID)
+	if err != nil {
+		return nil, err
+	}
+	doors, err := s.readDoorAnswers(db, surveyID, home)
 	if err != nil {
 		return nil, err
 	}
@@ -102,6 +124,7 @@ func (s *Service) readRemarks(db *gorm.DB, v *model.Survey, questions []opinion.
 		for _, form := range waiting[d.PropertyID] {
 			if r := d.newRemark(questions, form.Answers, form.AnsweredAt); r.Danger {
 				r.Waiting = true
+				r.AuthorID = form.AuthorID
 				all = append(all, r)
 			}
 		}
@@ -112,6 +135,8 @@ func (s *Service) readRemarks(db *gorm.DB, v *model.Survey, questions []opinion.
 			}
 		}
 		r := d.newRemark(questions, answers, d.AnsweredAt)
+		r.AuthorID = d.AuthorID
+		r.IsOwnersPaper = d.Channel == model.SurveyAtDoor && d.Relation == model.RelationOwner
 		if grade, isGiven := answers[graded.Code]; isGiven {
 			r.Grade = opinion.Say(&graded, grade)
 			r.Dissatisfied = grade.Text == "dissatisfied" || grade.Text == "very_dissatisfied"
@@ -131,20 +156,23 @@ func findGraded(questions []opinion.Question) opinion.Question {
 }
 
 func (d *doorAnswer) newRemark(questions []opinion.Question, answers opinion.Answers, written time.Time) Remark {
-	r := Remark{PropertyID: d.PropertyID, EstateID: d.EstateID, Estate: d.Estate, Label: d.Door,
-		Danger: namesDanger(questions, answers, written), AnsweredAt: written, dangerAt: d.DangerAt}
+	return Remark{PropertyID: d.PropertyID, EstateID: d.EstateID, Estate: d.Estate, Label: d.Door,
+		Stairwell: d.Stairwell, Words: listWords(questions, answers), Danger: namesDanger(questions, answers, written),
+		AnsweredAt: written, homeHasTask: d.DangerAt != nil}
+}
+
+func listWords(questions []opinion.Question, answers opinion.Answers) (words []string) {
 	for _, q := range questions {
 		if text := strings.TrimSpace(answers[q.Code].Text); q.Type == opinion.Text && text != "" {
-			r.Words = append(r.Words, text)
+			words = append(words, text)
 		}
 	}
-	return r
+	return words
 }
 
 // sortRemarks orders and counts the rows that have something to say.
 func sortRemarks(all []Remark) (list Remarks) {
 	var dangers, dissatisfied, others []Remark
-	showsDanger := map[string]bool{}
 	for _, r := range all {
 		if r.Dissatisfied {
 			list.Dissatisfied++
@@ -152,20 +180,31 @@ func sortRemarks(all []Remark) (list Remarks) {
 		switch {
 		case r.Danger:
 			dangers = append(dangers, r)
-			showsDanger[r.PropertyID] = true
 		case r.Dissatisfied:
 			dissatisfied = append(dissatisfied, r)
 		case len(r.Words) > 0:
 			others = append(others, r)
 		}
 	}
-	for _, r := range all {
-		if r.dangerAt != nil && !showsDanger[r.PropertyID] {
-			list.Erased = append(list.Erased, r)
-			showsDanger[r.PropertyID] = true
-		}
-	}
 	list.Items = slices.Concat(dangers, dissatisfied, others)
 	list.Total = len(list.Items)
 	return list
+}
+
+// listErasedDangers returns a row without words for each home that has a task, but no longer the words that raised it.
+func (s *Service) listErasedDangers(surveyID string, all []Remark) (erased []Remark) {
+	isListed := map[string]bool{}
+	for _, r := range all {
+		if r.IsTask {
+			isListed[r.PropertyID] = true
+		}
+	}
+	for _, r := range all {
+		if r.homeHasTask && !isListed[r.PropertyID] {
+			erased = append(erased, Remark{PropertyID: r.PropertyID, EstateID: r.EstateID, Estate: r.Estate,
+				Label: r.Label, Digest: s.digestRemark(surveyID, r.PropertyID, nil), IsTask: true})
+			isListed[r.PropertyID] = true
+		}
+	}
+	return erased
 }

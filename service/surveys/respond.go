@@ -218,7 +218,7 @@ func (s *Service) saveResponse(tx *gorm.DB, v *model.Survey, row *model.SurveyRe
 		return err
 	}
 	// Two phones of a household come one after the other, and a close on another node meets this answer.
-	if err := s.DB.HoldRows(tx, "survey_homes", "survey_id = ? AND property_id = ?", v.ID, row.PropertyID); err != nil {
+	if err := s.lockHome(tx, v.ID, row.PropertyID); err != nil {
 		return err
 	}
 	if row.Late && row.Channel == model.SurveyAtDoor {
@@ -243,7 +243,7 @@ func (s *Service) followResponse(tx *gorm.DB, v *model.Survey, questions []opini
 		return err
 	}
 	if row.Channel != model.SurveyAccepted { // its danger was noted when it began to wait
-		if err := s.noteDanger(tx, v, row.PropertyID, questions, answers); err != nil {
+		if err := s.noteDanger(tx, v, row.PropertyID, row.ResidentID, questions, answers); err != nil {
 			return err
 		}
 	}

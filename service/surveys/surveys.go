@@ -6,6 +6,7 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"time"
 
 	"gorm.io/gorm"
 
@@ -29,6 +30,10 @@ type Service struct {
 	store.Clock
 	// AcceptedChanged is called when an accepted answer is taken back.
 	AcceptedChanged func(tx *gorm.DB, responseID string, counts bool) error
+	// ReadWaiting returns a survey's waiting answers by home.
+	ReadWaiting func(db *gorm.DB, surveyID string) (map[string][]WaitingForm, error)
+	// FindReports returns the ids of a resident's cases, filed in a home's estate since an instant, that repeat texts.
+	FindReports func(db *gorm.DB, residentID, propertyID string, texts []string, since time.Time) ([]string, error)
 	// pending holds, of anonymous answers, which estate and building they are
 	// from, until there are enough of them.
 	pending pending

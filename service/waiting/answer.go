@@ -48,7 +48,7 @@ func (s *Service) Answer(ctx context.Context, caller model.Caller, bindingID str
 			return none, err
 		}
 		now := s.Now() // before the check, so that no answer is dated after the close
-		if err := s.admit(tx, q, b.PropertyID, c); err != nil {
+		if err := s.admit(tx, q, b, c); err != nil {
 			return none, err
 		}
 		if err := s.storeAnswer(tx, b, subject, c, now); err != nil {
@@ -62,13 +62,13 @@ func (s *Service) Answer(ctx context.Context, caller model.Caller, bindingID str
 }
 
 // admit checks that the poll or survey is open and would take the content. A close waits for the transaction.
-func (s *Service) admit(tx *gorm.DB, q Question, home string, c Content) error {
+func (s *Service) admit(tx *gorm.DB, q Question, b *model.Binding, c Content) error {
 	hasChoice := c.Choice != "" || len(c.Items) > 0
 	switch {
 	case q.Survey != nil && hasChoice:
 		return fault.InvalidField("body.choice", "问卷只填各题的回答")
 	case q.Survey != nil:
-		return s.Surveys.AdmitWaiting(tx, q.Survey, c.toForm(home))
+		return s.Surveys.AdmitWaiting(tx, q.Survey, b.ResidentID, c.toForm(b.PropertyID))
 	case c.Choice == "":
 		return fault.InvalidField("body.choice", "请选同意、不同意或弃权")
 	}

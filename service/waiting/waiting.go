@@ -147,7 +147,8 @@ func (s *Service) ReadForms(db *gorm.DB, surveyID string) (map[string][]surveys.
 		if err != nil {
 			return nil, err
 		}
-		forms[a.PropertyID] = append(forms[a.PropertyID], surveys.WaitingForm{Answers: c.Answers, AnsweredAt: a.AnsweredAt})
+		form := surveys.WaitingForm{AuthorID: a.ResidentID, Answers: c.Answers, AnsweredAt: a.AnsweredAt}
+		forms[a.PropertyID] = append(forms[a.PropertyID], form)
 	}
 	return forms, nil
 }

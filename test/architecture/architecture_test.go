@@ -245,7 +245,7 @@ zone_budgets`,
 	"service/schemes":        "scheme_classes scheme_contents scheme_funds scheme_lines scheme_versions schemes",
 	"internal/store":         "idempotency_keys",
 	"service/surveys": `begun_responses survey_answers survey_forms survey_homes survey_participants
-		survey_responses survey_tallies surveys`,
+		survey_remarks survey_responses survey_tallies surveys`,
 	"service/voting/reach":   "call_sessions phone_calls",
 	"service/voting/texting": "sms_voters",
 	"service/voting": `ballots barred_agents deliveries disputes door_visits grant_properties grants motion_events
@@ -288,7 +288,7 @@ var exceptions = []struct{ pkg, tables, reason string }{
 	{"service/registry", "endings motions residents roll_properties waiting_answers",
 		"an import is taken back only while no vote builds on it, and undoes no death; a closed account speaks for no owner; " +
 			"a binding says whether it has waiting answers"},
-	{"service/surveys", "waiting_answers", "the list of doors marks a home whose answer waits"},
+	{"service/surveys", "waiting_answers", "the list of doors marks a home whose answer waits; a remark has its author"},
 	{"service/voting/texting", "sms_messages sms_runs", "receipts say which voters an SMS reached"},
 	{"service/voting", "doubts files owners property_changes representations roster_import_homes staff surveys waiting_answers",
 		"a roll is drawn from the owners and their history in one statement; lists name staff and questionnaires; " +

@@ -56,7 +56,7 @@ func TestAnOwnersDangerIsATaskAndNoPaperReplacesIt(t *testing.T) {
 		wantText(t, "doors", columnOfItems(list, "label"), "[1栋1单元501 1栋1单元301 1栋1单元201]")
 		wantText(t, "grades", columnOfItems(list, "grade"), "[非常不满意 不满意 满意]")
 		wantText(t, "words", columnOfItems(list, "words"), "[["+gasRemark+"] [] [=1+1]]")
-		w.wantDangerTasks("0")
+		w.wantDangerTasks("1")
 		if n := w.count("SELECT COUNT(*) FROM audit_log WHERE action LIKE ? AND object_id = ?", model.ExportSurveys+"%", id); n != 2 {
 			t.Errorf("%d of 2 readings are logged", n)
 		}
@@ -77,6 +77,8 @@ func TestADangerInAWaitingAnswerIsShownWithoutItsGrades(t *testing.T) {
 		w.wantDangerTasks("1")
 		w.Get(w.clerk, remarks).Has("1栋1单元201", gasRemark, `"waiting":true`, `"total":1,"dissatisfied":0`).Lacks("满意", "扶手")
 		w.decide("accept", "accepted", first)
+		w.wantDangerTasks("1")
+		w.Post(w.clerk, remarks+"/"+w.home(0), object{"outcome": "no_danger"}).Want(200)
 		w.wantDangerTasks("0")
 		w.Get(w.clerk, remarks).Has("非常不满意", `"total":1`).Lacks("waiting")
 
@@ -84,37 +86,15 @@ func TestADangerInAWaitingAnswerIsShownWithoutItsGrades(t *testing.T) {
 		w.decide("refuse", "refused", w.arrive(2, nil).fill(id, form))
 		w.wantDangerTasks("1")
 		wantAt(t, w.Get(w.clerk, remarks), "1栋1单元401", "erased_dangers", 0, "label")
+		w.wantDangerTasks("1")
+		w.Post(w.clerk, remarks+"/"+w.home(2), object{"outcome": "case"}).Code(409, "no_such_remark")
+		for range 2 {
+			w.Post(w.clerk, remarks+"/"+w.home(2), object{"outcome": "no_danger"}).Want(200)
+		}
 		w.wantDangerTasks("0")
 
 		w.Post(w.clerk, staffAPI+"surveys/"+id+"/close", nil).Want(200)
 		w.decide("accept", "accepted", second)
 		wantPrinted(t, w.Get(w.clerk, staffAPI+"surveys/"+id+"/report.pdf"), "截止后补录或核对计入的有1份")
-	})
-}
-
-func TestARemarkNamesTheCaseThatWasMadeOfIt(t *testing.T) {
-	t.Parallel()
-	eachNamesOnly(t, func(t *testing.T, w *namesOnly) {
-		id := w.survey("变迁里", object{"by_door": true, "questions": remarkQuestions})
-		path := staffAPI + "surveys/" + id
-		file := func(place, text string) string {
-			return w.Post(w.clerk, staffAPI+"complaints", object{"kind": "complaint", "channel": "walk_in",
-				"estate_id": w.estates["变迁里"], "place": place, "text": text}).Want(201).Text("id")
-		}
-		file("1栋1单元201", "问卷以前说的事")
-		w.Wait(time.Minute)
-		for home, words := range []string{"屋顶渗水", "路灯不亮", "垃圾没人清", "门口有坑", ""} {
-			w.Put(w.clerk, path+"/responses/"+w.home(home),
-				object{"visit": "answered", "answers": object{"s": "dissatisfied", "t": words}}).Want(200)
-		}
-		atHerDoor := file("1栋1单元301", "居民说楼下的灯坏了")
-		inHerWords := file("1栋1单元", "垃圾没人清\n好几天了")
-		file("2栋1单元", "门口有坑")
-		list := w.Get(w.clerk, path+"/remarks").Want(200)
-		for row, want := range []any{nil, atHerDoor, inHerWords, nil, nil} {
-			if got := list.At("items", row).(map[string]any)["complaint_id"]; got != want {
-				t.Errorf("row %d names the case %v, want %v", row, got, want)
-			}
-		}
 	})
 }

@@ -67,6 +67,7 @@ type openedCase struct {
 	Merged     []mergedReport           `json:"merged_reports,omitempty" doc:"the cases merged into it; files and messages go by their own ids"`
 
 	Untold         []complaints.UntoldReporter `json:"untold,omitempty" doc:"whom to ring, also of merged cases"`
+	NeedsVisit     bool                        `json:"needs_visit,omitempty" doc:"the answer is passed on at the reporter's door"`
 	Contractors    []complaints.Contractor     `json:"contractors,omitempty" doc:"at work in the estate of an open case"`
 	ContractorText string                      `json:"contractor_text,omitempty" doc:"the case without the reporter's name, number and door"`
 }
@@ -101,6 +102,7 @@ func (h *handlers) openedCase(ctx context.Context, c *model.Complaint) (*api.Bod
 		AcceptDue: api.Time(c.AcceptDueAt).Format(form), FirstDue: api.Time(c.FirstDueAt).Format(form),
 		Robot: h.Complaints.DescribeRobot(c), StreetCode: model.StreetOf(c.AreaCode), WithoutAccount: o.WithoutAccount,
 		StreetOnly: o.StreetOnly, Untold: o.Untold, Contractors: o.Contractors, ContractorText: o.ContractorText,
+		NeedsVisit: c.NeedsVisit(),
 	}
 	if o.Community != nil {
 		body.Community = &casebody.DepartmentBody{Code: o.Community.Code, Name: o.Community.Name}

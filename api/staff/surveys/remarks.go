@@ -4,6 +4,8 @@ import (
 	"context"
 	"strings"
 
+	"gorm.io/gorm"
+
 	"gongdi/api"
 	"gongdi/model"
 	"gongdi/service/complaints"
@@ -15,25 +17,41 @@ func (h *handlers) listRemarks(ctx context.Context, survey *model.Survey, in *st
 	SurveyPath
 	api.Page
 }) (*api.Body[surveys.Remarks], error) {
-	list, err := h.Surveys.ListRemarks(ctx, api.Caller(ctx), survey, h.Waiting.ReadForms,
-		registry.Page{Offset: in.Offset(), Limit: in.PageSize})
+	page := registry.Page{Offset: in.Offset(), Limit: in.PageSize}
+	list, err := h.Surveys.ListRemarks(ctx, api.Caller(ctx), survey, page)
 	if err != nil {
 		return nil, err
 	}
-	return api.Answer(list), h.addKnownCases(ctx, list.Items)
+	var caseIDs []string
+	for _, r := range list.Items {
+		caseIDs = append(caseIDs, r.CaseID)
+	}
+	numbers, err := h.Complaints.ReadNumbers(ctx, caseIDs)
+	for i, r := range list.Items {
+		list.Items[i].CaseNumber = numbers[r.CaseID]
+	}
+	return api.Answer(list), err
 }
 
-// addKnownCases names the cases that were made of remarks, so that a clerk files none twice.
-func (h *handlers) addKnownCases(ctx context.Context, remarks []surveys.Remark) error {
-	matters := make([]complaints.Matter, len(remarks))
-	for i, r := range remarks {
-		matters[i] = complaints.Matter{EstateID: r.EstateID, Door: r.Label, Words: strings.Join(r.Words, "\n"),
-			SaidAt: r.AnsweredAt}
+type decidedRemark struct {
+	CaseID string `json:"complaint_id,omitempty" doc:"the case that was made of the words"`
+}
+
+func (h *handlers) decideRemark(ctx context.Context, survey *model.Survey, in *struct {
+	SurveyPath
+	PropertyID string `path:"property_id"`
+	Body       surveys.RemarkDecision
+}) (*api.Body[decidedRemark], error) {
+	caller := api.Caller(ctx)
+	if _, err := h.Surveys.HasDoor(ctx, caller, survey, in.PropertyID); err != nil {
+		return nil, err
 	}
-	cases, err := h.Complaints.FindKnownCases(ctx, api.Caller(ctx), matters)
-	for i, c := range cases {
-		remarks[i].CaseID = c.ID
-		remarks[i].CaseNumber = c.Number
+	file := func(tx *gorm.DB, r surveys.Remark) (string, error) {
+		return h.Complaints.FileRemark(ctx, tx, caller, complaints.Remark{
+			EstateID: r.EstateID, PropertyID: r.PropertyID, Stairwell: r.Stairwell, Words: strings.Join(r.Words, "\n"),
+			WrittenAt: r.AnsweredAt, AuthorID: r.AuthorID, IsOwnersPaper: r.IsOwnersPaper, NoDanger: r.NoDanger,
+		})
 	}
-	return err
+	id, err := h.Surveys.DecideRemark(ctx, caller, survey, in.PropertyID, in.Body, file)
+	return api.Answer(decidedRemark{CaseID: id}), err
 }

@@ -7,7 +7,6 @@ import (
 	"gongdi/service/support/identity"
 	"gongdi/service/surveys"
 	"gongdi/service/voting"
-	"gongdi/service/waiting"
 )
 
 // Services are those that the routes of this package use.
@@ -18,5 +17,4 @@ type Services struct {
 	Registry   *registry.Service
 	Surveys    *surveys.Service
 	Voting     *voting.Service
-	Waiting    *waiting.Service
 }

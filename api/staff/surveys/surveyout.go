@@ -29,8 +29,11 @@ func (h *handlers) surveyOut(a *api.API) {
 	api.HandleOn(a, h.onSurvey(staff.GetRoute("/surveys/{id}/texts", staff.SurveysTag, "answers in words that hold a text",
 		model.ExportSurveys)), h.surveyTexts)
 	api.HandleOn(a, h.onSurvey(staff.GetRoute("/surveys/{id}/remarks", staff.SurveysTag,
-		"of a survey with by_door, the homes that are dissatisfied or wrote something; logged, and ends their dangers' task",
+		"of a survey with by_door, the homes that are dissatisfied or wrote something; logged",
 		model.ExportSurveys)), h.listRemarks)
+	api.HandleOn(a, h.onSurvey(staff.PostRoute("/surveys/{id}/remarks/{property_id}", staff.SurveysTag,
+		"make a home's remark its author's case, or rule out its danger; a repeat changes nothing",
+		model.ExportSurveys)), h.decideRemark)
 }
 
 func (h *handlers) surveyTemplates(context.Context, *struct{}) (*api.Body[api.List[surveys.Template]], error) {

@@ -1,0 +1,147 @@
+package surveys
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
+	"gongdi/internal/vault"
+	"gongdi/model"
+)
+
+var (
+	errNoRemark          = fault.New(fault.Conflict, "no_such_remark", "这户没有留言，或者留言已经更改、删除，请重新查看")
+	errStreetMustRuleOut = fault.ErrForbidden.Saying("不是险情的，须由街道确认；要办的，请转为反映")
+)
+
+const remarkField vault.Field = "survey_remark.id"
+
+// digestRemark identifies a home's words without revealing them.
+func (s *Service) digestRemark(surveyID, home string, words []string) string {
+	return s.Vault.Index(remarkField, surveyID+"/"+home+"/"+strings.Join(words, "\n"))
+}
+
+// RemarkDecision is what a clerk decides on a home's remark.
+type RemarkDecision struct {
+	Outcome string `json:"outcome" enum:"@survey_remark_outcome" doc:"only the street may say no_danger"`
+	Digest  string `json:"digest,omitempty" maxLength:"64" doc:"of the row that was read; without it, the home's latest danger, else its latest words"`
+}
+
+// DecideRemark makes a case of a home's remark through file (转为反映), or rules out its danger (不是险情). It returns
+// the id of the remark's case, if any. A repeat changes nothing.
+func (s *Service) DecideRemark(ctx context.Context, caller model.Caller, v *model.Survey, home string, d RemarkDecision,
+	file func(*gorm.DB, Remark) (string, error)) (string, error) {
+	isCase := d.Outcome == "case"
+	if !isReadByDoor(v) {
+		return "", errNotByDoor
+	}
+	if !isCase && !caller.May(model.ConductCases) {
+		return "", errStreetMustRuleOut
+	}
+	return store.Do(ctx, s.DB, func(tx *gorm.DB) (string, error) {
+		remarks, outcomes, err := s.lockRemarks(tx, v, home)
+		if err != nil {
+			return "", err
+		}
+		r, isFound := pickRemark(remarks, d.Digest, isCase)
+		outcome := outcomes[cmp.Or(r.Digest, d.Digest, s.digestRemark(v.ID, home, nil))]
+		isRuledOut := !isCase && outcome.NoDanger && !r.IsTask
+		switch {
+		case outcome.ComplaintID != "", isRuledOut:
+			return outcome.ComplaintID, nil
+		case !isFound && !isCase:
+			return "", errNoRemark.Saying("这户没有可能有险情的留言，或者留言已经更改，请重新查看")
+		case !isFound:
+			return "", errNoRemark
+		}
+		verb := "rule_out_remark"
+		if isCase {
+			verb = "file_remark"
+			if r.CaseID, err = file(tx, r); err != nil {
+				return "", err
+			}
+		} else {
+			r.NoDanger = true
+		}
+		if err := settleRemark(tx, v.ID, r, remarks); err != nil {
+			return "", err
+		}
+		return r.CaseID, s.Audit.RecordOn(ctx, tx, caller, model.ExportSurveys, v, verb, r.Estate+r.Label)
+	})
+}
+
+// lockRemarks locks a home of a survey. It returns the home's rows, erased dangers included, and its stored outcomes.
+func (s *Service) lockRemarks(tx *gorm.DB, v *model.Survey,
+	home string) ([]Remark, map[string]model.SurveyRemark, error) {
+	if err := s.lockHome(tx, v.ID, home); err != nil {
+		return nil, nil, err
+	}
+	list, err := s.readRemarks(tx, v, home)
+	return slices.Concat(list.Items, list.Erased), list.outcomes, err
+}
+
+func (s *Service) lockHome(tx *gorm.DB, surveyID, home string) error {
+	return s.DB.HoldRows(tx, "survey_homes", "survey_id = ? AND property_id = ?", surveyID, home)
+}
+
+// pickRemark returns the row that a decision means. A case needs words, and only a danger can be ruled out.
+func pickRemark(remarks []Remark, digest string, isCase bool) (picked Remark, isFound bool) {
+	for _, r := range remarks {
+		fits := r.Danger || r.IsTask
+		if isCase {
+			fits = len(r.Words) > 0
+		}
+		isOther := digest != "" && r.Digest != digest
+		if !fits || isOther {
+			continue
+		}
+		isLater := r.Danger == picked.Danger && r.AnsweredAt.After(picked.AnsweredAt)
+		if !isFound || isLater || len(r.Words) == 0 { // an erased danger is the only task of its home
+			picked = r
+			isFound = true
+		}
+	}
+	return picked, isFound
+}
+
+// readOutcomes returns by digest what became of a survey's remarks, or of one home's if home is not empty.
+func readOutcomes(db *gorm.DB, surveyID, home string) (map[string]model.SurveyRemark, error) {
+	const query = "SELECT * FROM survey_remarks WHERE survey_id = ? AND (? = '' OR property_id = ?)"
+	var rows []model.SurveyRemark
+	if err := db.Raw(query, surveyID, home, home).Scan(&rows).Error; err != nil {
+		return nil, fmt.Errorf("read the decided remarks of survey %s: %w", surveyID, err)
+	}
+	outcomes := map[string]model.SurveyRemark{}
+	for _, row := range rows {
+		outcomes[row.ID] = row
+	}
+	return outcomes, nil
+}
+
+// settleRemark stores a remark's outcome. That ends the task of its locked home, unless the task is for another of the
+// home's remarks.
+func settleRemark(tx *gorm.DB, surveyID string, r Remark, ofHome []Remark) error {
+	if err := tx.Exec("DELETE FROM survey_remarks WHERE id = ?", r.Digest).Error; err != nil {
+		return fmt.Errorf("replace the outcome of a remark in survey %s: %w", surveyID, err)
+	}
+	row := model.SurveyRemark{ID: r.Digest, SurveyID: surveyID, PropertyID: r.PropertyID, ComplaintID: r.CaseID,
+		NoDanger: r.NoDanger}
+	if err := tx.Create(&row).Error; err != nil {
+		return fmt.Errorf("store the outcome of a remark in survey %s: %w", surveyID, err)
+	}
+	isOtherTask := func(other Remark) bool { return other.IsTask && other.Digest != r.Digest }
+	if !r.IsTask || slices.ContainsFunc(ofHome, isOtherTask) {
+		return nil
+	}
+	const unmark = "UPDATE survey_homes SET danger_at = NULL WHERE survey_id = ? AND property_id = ?"
+	if err := tx.Exec(unmark, surveyID, r.PropertyID).Error; err != nil {
+		return fmt.Errorf("end the task for a danger in survey %s: %w", surveyID, err)
+	}
+	return nil
+}
