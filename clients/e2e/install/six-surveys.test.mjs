@@ -100,14 +100,10 @@ async function fileRemark() {
   await findRow(/1栋1单元401 非常不满意/)
     .getByRole('button', { name: '转为反映' })
     .click()
-  await page.getByRole('option', { name: WITH_DISSATISFIED }).waitFor({ state: 'attached' })
-  await press('登记', page)
+  await page.getByRole('link', { name: /^已有反映/ }).click()
   await page.waitForURL(/complaints\/\w{26}$/)
   const filed = await asClerk('GET', '/complaints/' + page.url().split('/').pop())
-  assert.deepEqual(
-    [filed.text, filed.danger, filed.estate, filed.place],
-    [GAS, 'gas', WITH_DISSATISFIED, '1栋1单元401'],
-  )
+  assert.deepEqual([filed.text, filed.danger, filed.estate, filed.place], [GAS, 'gas', WITH_DISSATISFIED, '1栋1单元'])
 }
 
 async function acceptAnswer() {

@@ -10,15 +10,13 @@ import ActionNote from '../parts/ActionNote.vue'
 import PageHead from '../parts/PageHead.vue'
 import { CODES } from '../words'
 import DangerChoice from './DangerChoice.vue'
-import { takePrefill } from './prefill'
 
 // For somebody who calls or walks in. Which department it is for is found from
 // the words.
 const router = useRouter()
 const NO_ESTATE = 'no-estate'
-const prefill = takePrefill()
-const form = reactive({ kind: 'complaint' as const, channel: '' as 'call' | 'walk_in', estate_id: '', place: '', name: '', phone: '', text: '', danger: '', ...prefill })
-const kept = useKept('complaints', form, { variant: prefill && prefill.estate_id + prefill.place })
+const form = reactive({ kind: 'complaint' as const, channel: '' as 'call' | 'walk_in', estate_id: '', place: '', name: '', phone: '', text: '', danger: '' })
+const kept = useKept('complaints', form)
 kept.open()
 const estates = useQuery(() => want(allPages.GET('/api/v1/staff/estates')))
 
@@ -46,6 +44,6 @@ const file = useAction(async () => {
       <DangerChoice v-model="form.danger" none="由系统按文字判断" />
     </div>
     <ActionNote :refused="file.refused.value" />
-    <p class="ends"><button v-if="prefill" type="button" @click="router.back()">返回</button><RouterLink v-else class="button" to="/complaints">返回</RouterLink><button class="go" :disabled="file.busy.value">登记</button></p>
+    <p class="ends"><RouterLink class="button" to="/complaints">返回</RouterLink><button class="go" :disabled="file.busy.value">登记</button></p>
   </form>
 </template>

@@ -90,7 +90,7 @@ const take = useAction(async (more: Act = {}) => {
     <p v-if="mayTell" class="ticks tell">
       <label><input v-model="form.told" type="checkbox" /> 已告知本人</label>
       <ReporterPhone v-if="props.case.phone_masked" :id="id" />
-      <span v-if="!props.case.phone_masked" class="soft">没有留电话。</span>
+      <span v-if="!props.case.phone_masked" class="soft">没有留电话。{{ props.case.needs_visit && !form.told ? '不勾的，列入今日待办，待上门告知。' : '' }}</span>
       <span v-else-if="!form.told" class="soft">不勾的，{{ props.case.channel === 'mini_program' ? '消息没有送到时，' : '' }}列入今日待办，待电话告知。</span>
     </p>
     <KeptNote :kept="kept" />

@@ -5,7 +5,7 @@ import { api, want, type Schema } from '../api/client'
 import ActionNote from '../parts/ActionNote.vue'
 import ReporterPhone from './ReporterPhone.vue'
 
-// A reporter who does not know of the answer yet: the clerk rings her, and says what came of it.
+// A reporter who does not know of the answer yet: the clerk rings or visits her, and says what came of it.
 const props = defineProps<{ reporter: Schema['ComplaintsUntoldReporter']; isMerged: boolean }>()
 const emit = defineEmits<{ changed: [] }>()
 
@@ -28,14 +28,17 @@ function recordOnce(click: MouseEvent, reached: boolean) {
 <template>
   <div class="told untold">
     <p>
-      <b>请打电话告知{{ reporter.contact_masked || '本人' }}</b>
+      <b v-if="reporter.door">请上门告知：{{ reporter.door }}</b>
+      <b v-else>请打电话告知{{ reporter.contact_masked || '本人' }}</b>
       <template v-if="isMerged">（并入本件的 {{ reporter.number }}）</template>
     </p>
     <p class="said">{{ reporter.outcome }}</p>
     <p class="answers">
-      <ReporterPhone :id="reporter.complaint_id" />
+      <ReporterPhone v-if="!reporter.door" :id="reporter.complaint_id" />
       <button :disabled="record.busy.value || isFresh" @click="recordOnce($event, true)">已告知本人</button>
-      <button :disabled="record.busy.value || isFresh" @click="recordOnce($event, false)">联系不上，不再打</button>
+      <button :disabled="record.busy.value || isFresh" @click="recordOnce($event, false)">
+        {{ reporter.door ? '找不到人，不再上门' : '联系不上，不再打' }}
+      </button>
     </p>
     <ActionNote :refused="record.refused.value" />
   </div>

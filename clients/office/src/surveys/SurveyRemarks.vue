@@ -1,9 +1,10 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { useRouter } from 'vue-router'
+import { useAction } from '../api/action'
 import { api, want, type Schema } from '../api/client'
 import { useQuery } from '../api/query'
-import { prefillCase } from '../complaints/prefill'
+import { session } from '../api/session'
+import ActionNote from '../parts/ActionNote.vue'
 import LineIcon from '../parts/LineIcon.vue'
 import LoadState from '../parts/LoadState.vue'
 import PageTurner from '../parts/PageTurner.vue'
@@ -11,10 +12,9 @@ import PollStep from '../polls/PollStep.vue'
 import { count } from '../words'
 import { nameDoor, unitOf, type Survey } from './survey'
 
-// Step 3: who is dissatisfied or wrote something. Loading is logged and ends a danger's task, so mount it only in sight.
+// Step 3: who is dissatisfied or wrote something. Loading is logged, so mount it only in sight.
 const props = defineProps<{ survey: Survey }>()
 const SIZE = 20
-const router = useRouter()
 const { id, questions } = props.survey
 const page = ref(1)
 const { data, failed, refresh } = useQuery(() => {
@@ -32,12 +32,21 @@ const title = computed((): string => {
   return say(dissatisfied) + '不满意' + (total > dissatisfied ? `，另有 ${say(total - dissatisfied)}留了话` : '')
 })
 
-const isUrgent = (remark: Schema['SurveysRemark']): boolean => !!remark.danger && !remark.complaint_id
+const mayRuleOut = session.member!.rights.includes('complaints.conduct')
 
-async function openCase({ estate_id, label, words, grade }: Schema['SurveysRemark']): Promise<void> {
-  const text = words.join('\n') || `在“${props.survey.title}”中选了“${grade}”，没有写原因。`
-  prefillCase({ channel: 'walk_in', estate_id, place: label, text })
-  await router.push('/complaints/new')
+// The digest makes the server refuse words that have changed since they were shown; the list then shows the new ones.
+const decide = useAction(async ({ property_id, digest }: Schema['SurveysRemark'], outcome: 'case' | 'no_danger') => {
+  const request = { params: { path: { id, property_id } }, body: { outcome, digest } }
+  try {
+    await want(api.POST('/api/v1/staff/surveys/{id}/remarks/{property_id}', request))
+  } finally {
+    await refresh()
+  }
+})
+
+// A second click could hit whatever has moved into the button's place.
+function decideOnce(click: MouseEvent, remark: Schema['SurveysRemark'], outcome: 'case' | 'no_danger'): void {
+  if (click.detail < 2) void decide.run(remark, outcome)
 }
 </script>
 
@@ -49,11 +58,16 @@ async function openCase({ estate_id, label, words, grade }: Schema['SurveysRemar
     <LoadState :data="data" :failed="failed" @again="refresh">
       <p v-for="home in data!.erased_dangers" :key="home.property_id" class="told" role="alert">
         {{ nameDoor(survey, home) }}
-        留过可能有险情的话，原话已随回答更改、撤回或不予计入而删除。请今天联系这户问明，本提示只显示一次。
+        留过可能有险情的话，原话已随回答更改、撤回或不予计入而删除。请今天联系这户问明，确有险情的另行登记投诉。
+        <button v-if="mayRuleOut" :disabled="decide.busy.value" @click="decideOnce($event, home, 'no_danger')">
+          已问明，不再提醒
+        </button>
+        <template v-else>问明后请告诉街道，由街道结束这条待办。</template>
       </p>
-      <p v-if="data!.items.some(isUrgent)" class="told">
-        可能有险情的，请现在就联系这户（点门牌查电话）或转为反映：看过以后，今日待办不再提醒。
+      <p v-if="data!.items.some((remark) => remark.task)" class="told">
+        可能有险情的，请现在就联系这户（点门牌查电话）。转为反映，或者街道确认不是险情以后，今日待办才不再提醒。
       </p>
+      <ActionNote :refused="decide.refused.value" />
       <table v-if="data!.total" class="t tight">
         <thead>
           <tr>
@@ -72,7 +86,8 @@ async function openCase({ estate_id, label, words, grade }: Schema['SurveysRemar
             </td>
             <td v-if="graded" :class="{ amber: remark.dissatisfied }">{{ remark.grade }}</td>
             <td class="said">
-              <span v-if="remark.danger" class="tag late"><LineIcon name="triangle-alert" /> 可能有险情</span>
+              <span v-if="remark.no_danger" class="tag">街道确认不是险情</span>
+              <span v-else-if="remark.danger" class="tag late"><LineIcon name="triangle-alert" /> 可能有险情</span>
               <span v-if="remark.waiting" class="tag wait">手机作答，未核对</span>
               <span class="text">{{ remark.words.join('\n') }}</span>
             </td>
@@ -80,7 +95,22 @@ async function openCase({ estate_id, label, words, grade }: Schema['SurveysRemar
               <RouterLink v-if="remark.complaint_id" class="known" :to="'/complaints/' + remark.complaint_id">
                 已有反映 {{ remark.complaint_number }}
               </RouterLink>
-              <button :class="{ go: isUrgent(remark) }" @click="openCase(remark)">转为反映</button>
+              <template v-else-if="remark.words.length">
+                <button
+                  v-if="remark.task && mayRuleOut"
+                  :disabled="decide.busy.value"
+                  @click="decideOnce($event, remark, 'no_danger')"
+                >
+                  不是险情
+                </button>
+                <button
+                  :class="{ go: remark.task }"
+                  :disabled="decide.busy.value"
+                  @click="decideOnce($event, remark, 'case')"
+                >
+                  转为反映
+                </button>
+              </template>
             </td>
           </tr>
         </tbody>
@@ -111,11 +141,15 @@ async function openCase({ estate_id, label, words, grade }: Schema['SurveysRemar
   white-space: pre-wrap;
   overflow-wrap: anywhere;
 }
-.tag,
-.known {
+.tag {
   margin-right: 8px;
 }
+.known {
+  color: var(--brand);
+  text-decoration: underline;
+}
 td button {
+  margin-left: 8px;
   padding: 4px 14px;
 }
 </style>

@@ -1,0 +1,118 @@
+// A community's clerk makes a case of a survey's remark, and its author hears the answer.
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { deskOf } from '../office/desk.mjs'
+import { call } from '../office/staff.mjs'
+import { inDays, inspect, makeEstate } from '../office/tasks.mjs'
+import { bind, makePerson, office, phone } from '../phone/world.mjs'
+import { takeStep } from './steps.mjs'
+
+const street = await office()
+const estate = await makeEstate(street, '留言', { phones: ['', '19900000702'] })
+const at = deskOf('street', 'community')
+
+const { items: templates } = await call(street, 'GET', '/survey-templates')
+const survey = await call(street, 'POST', '/surveys', {
+  title: estate.name + '改造满意度调查',
+  audience: { type: 'estate', id: estate.id },
+  unit: 'household',
+  by_door: true,
+  questions: templates.find(({ code }) => code === 'satisfaction_short').questions,
+  opens_at: inDays(-0.01),
+  closes_at: inDays(3),
+})
+const path = '/surveys/' + survey.id
+await call(street, 'POST', path + '/publish')
+
+async function typePaper(door, words, author) {
+  const { page } = await at('community', path + '?do=enter_papers')
+  await page.locator('.door-line input:focus:placeholder-shown').waitFor()
+  await page.keyboard.type(door + '\n44444')
+  await page.getByRole('textbox', { name: /想说的/ }).fill(words)
+  if (author) await page.getByLabel('填写人').selectOption({ label: author })
+  await page.getByRole('button', { name: /^录入/ }).click()
+  await page.locator('.door-line input:focus:placeholder-shown').waitFor()
+}
+
+async function answerRemark(words) {
+  const { page } = await at('community', path + '?do=read_results')
+  const row = page.getByRole('row', { name: words })
+  await row.getByRole('button', { name: '转为反映' }).dblclick()
+  await row.getByRole('link', { name: /^已有反映/ }).click()
+  await page.getByRole('heading', { name: words }).waitFor()
+  await takeStep(page, '直接答复', { '答复，': '施工单位已经修好了' }, () => inspect(page, 'remark-answer'))
+}
+
+async function openUntold(words) {
+  const { page } = await at('community', '/today')
+  await page.getByRole('link', { name: /待电话告知本人，或上门告知/ }).click()
+  await page.locator('.pick-list').getByText(words).click()
+  await page.getByRole('heading', { name: words }).waitFor()
+  return page
+}
+
+async function recordTold(page, words) {
+  await page.getByRole('button', { name: '已告知本人' }).click()
+  await page.locator('.pick-list').getByText(words).waitFor({ state: 'detached' })
+}
+
+test('an owner’s remark becomes her case, and she reads and rates the answer on her phone', async (t) => {
+  const openid = makePerson()
+  await bind(openid, estate.homes[0].id)
+  const p = await phone(t, openid)
+  await p.go('home/index')
+  await p.tap('去填')
+  for (let n = 1; n <= 5; n++) {
+    await p.sees(`第${n}题，共6题`)
+    await p.tap(/^\s*不满意\s*$/)
+  }
+  await p.sees('第6题')
+  await p.page.locator('textarea:visible').fill('顶楼还是漏水')
+  await p.tap('下一步：核对')
+  await p.tap('交上去')
+  await p.sees('您家已经填好了')
+
+  await answerRemark('顶楼还是漏水')
+  await p.go('home/index')
+  await p.tap('去说一声')
+  await p.sees('施工单位已经修好了')
+  await p.tap('办好了，满意')
+  await Promise.all([p.page.waitForResponse('**/rating'), p.tap('提交：办好了')])
+
+  const { page } = await at('community', path + '?do=read_results')
+  await page.getByRole('link', { name: /^已有反映/ }).click()
+  await page.getByText('居民的评价：5星，已解决').waitFor()
+})
+
+test('an owner’s paper ends in a call, and another in a visit', async () => {
+  await typePaper('1-1-102', '单元门关不上', '产权人')
+  await answerRemark('单元门关不上')
+  const page = await openUntold('单元门关不上')
+  await page.getByRole('button', { name: '查看电话' }).click()
+  await page.getByText('19900000702').waitFor()
+  await inspect(page, 'remark-call')
+  await recordTold(page, '单元门关不上')
+
+  await typePaper('1-1-201', '楼道的灯不亮')
+  await answerRemark('楼道的灯不亮')
+  await openUntold('楼道的灯不亮')
+  await page.getByText(`请上门告知：${estate.name}1栋1单元201`).waitFor()
+  await inspect(page, 'remark-visit')
+  await recordTold(page, '楼道的灯不亮')
+})
+
+test('a danger stays a task after it was read, until the street rules it out', async () => {
+  await typePaper('1-1-202', '燃气管漏气')
+  const clerk = await at('community', path + '?do=read_results')
+  await clerk.page.getByText('请现在就联系这户').waitFor()
+  assert.equal(await clerk.page.getByRole('button', { name: '不是险情' }).count(), 0)
+
+  const { page, click } = await at('street', '/today')
+  await page.locator(`a[href$="${path}?do=read_results"]`).click()
+  await page.getByText('请现在就联系这户').waitFor()
+  await inspect(page, 'remark-danger')
+  await click('不是险情')
+  await page.getByRole('row', { name: /街道确认不是险情/ }).waitFor()
+  assert.doesNotMatch(JSON.stringify(await call(street, 'GET', '/todo')), new RegExp(survey.id + '/remarks'))
+  await call(street, 'POST', path + '/close')
+})
