@@ -583,7 +583,8 @@ CREATE TABLE complaints (
   has_concern_term INT NOT NULL DEFAULT 0,
   vote_closes_at DATETIME(3) NULL,
   summary VARCHAR(500) NOT NULL DEFAULT '',
-  untold_since DATETIME(3) NULL
+  untold_since DATETIME(3) NULL,
+  visit_home_id VARCHAR(26) NOT NULL DEFAULT ''
 );
 CREATE INDEX complaints_listed ON complaints (area_code, filed_at, id, status, due_at, danger, department_code, category_code, kind, estate_id, building, department_name);
 CREATE INDEX complaints_merged ON complaints (merged_into);
@@ -2678,6 +2679,15 @@ CREATE TABLE survey_participants (
   party_id CHAR(26) NOT NULL,
   PRIMARY KEY (survey_id, party_id)
 );
+
+CREATE TABLE survey_remarks (
+  id VARCHAR(64) NOT NULL PRIMARY KEY,
+  survey_id VARCHAR(26) NOT NULL,
+  property_id VARCHAR(26) NOT NULL,
+  complaint_id VARCHAR(26) NOT NULL,
+  no_danger BOOLEAN NOT NULL
+);
+CREATE INDEX survey_remarks_home ON survey_remarks (survey_id, property_id);
 
 CREATE TABLE survey_responses (
   id CHAR(26) NOT NULL PRIMARY KEY,
