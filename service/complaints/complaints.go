@@ -95,6 +95,8 @@ type Filed struct {
 	Case     model.Complaint
 	Numbers  []model.EmergencyNumber // in a danger, and after a report without words
 	Question *DangerQuestion
+
+	CategoryName, Estate string // as in a list
 }
 
 // FileCase takes a case and leads it to whose duty it is.
@@ -185,11 +187,23 @@ func (s *Service) fileCase(ctx context.Context, tx *gorm.DB, caller model.Caller
 	if err := s.warnOfUnstaffedStreet(tx, c, r.directory.Division); err != nil {
 		return Filed{}, err
 	}
-	numbers, err := listNumbersToCall(tx, c.AreaCode, c.Danger, c.AwaitsCheck())
+	filed := newFiled(c, r, estate)
+	filed.Numbers, err = listNumbersToCall(tx, c.AreaCode, c.Danger, c.AwaitsCheck())
 	if err != nil || caller.Kind != model.StaffSession {
-		return Filed{Case: *c, Numbers: numbers, Question: findDangerQuestion(c)}, err
+		filed.Question = findDangerQuestion(c)
+		return filed, err
 	}
-	return Filed{Case: *c, Numbers: numbers}, s.Audit.RecordOn(ctx, tx, caller, model.FileComplaints, c, "file", "")
+	return filed, s.Audit.RecordOn(ctx, tx, caller, model.FileComplaints, c, "file", "")
+}
+
+// newFiled returns a new case with the names of its category and its estate, which may be nil.
+func newFiled(c *model.Complaint, r *routing, estate *model.Estate) Filed {
+	category, _ := r.findCategory(c.CategoryCode) // routeCase has refused an unknown one
+	filed := Filed{Case: *c, CategoryName: category.Label}
+	if estate != nil {
+		filed.Estate = estate.Name
+	}
+	return filed
 }
 
 // checkWords judges the words of a case or a step.

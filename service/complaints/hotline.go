@@ -50,7 +50,7 @@ type Tickets struct {
 type TicketFiled struct {
 	Row    int
 	Ticket string
-	Case   model.Complaint
+	Filed
 }
 
 // errDry undoes what a dry run has filed.
@@ -167,7 +167,7 @@ func (t *ticketImport) importRow(ctx context.Context, r row) error {
 		warn(stateColumn, r.Column(stateColumn), "ticket_answered", "这张工单已有答复，仍按新诉求登记，请核对是否还需办理")
 	}
 	t.out.Warnings = append(t.out.Warnings, odd...)
-	t.out.Filed = append(t.out.Filed, TicketFiled{Row: r.Number, Ticket: f.Ticket, Case: came.filed.Case})
+	t.out.Filed = append(t.out.Filed, TicketFiled{Row: r.Number, Ticket: f.Ticket, Filed: came.filed})
 	return nil
 }
 

@@ -151,7 +151,9 @@ type FiledBody struct {
 
 // FiledCase shows a case that was taken.
 func FiledCase(f complaints.Filed, now time.Time) FiledBody {
-	return FiledBody{CaseBody: Case(&f.Case, "", now), Numbers: Numbers(f.Numbers), Question: newQuestion(f.Question)}
+	body := Case(&f.Case, f.Estate, now)
+	body.CategoryIs = f.CategoryName
+	return FiledBody{CaseBody: body, Numbers: Numbers(f.Numbers), Question: newQuestion(f.Question)}
 }
 
 // Numbers shows whom to call.

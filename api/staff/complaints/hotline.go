@@ -44,6 +44,7 @@ type ticketBody struct {
 	ID         string                  `json:"id,omitempty"`
 	Number     string                  `json:"number,omitempty"`
 	Category   string                  `json:"category"`
+	Label      string                  `json:"category_label"`
 	Department casebody.DepartmentBody `json:"department"`
 	DueAt      time.Time               `json:"due_at"`
 	Anonymous  bool                    `json:"anonymous" doc:"departments do not see the caller"`
@@ -79,7 +80,7 @@ func (h *handlers) importTickets(ctx context.Context, in *struct {
 		answer.Body.Items = append(answer.Body.Items, ticketBody{
 			Row: f.Row, Ticket: f.Ticket, ID: f.Case.ID, Number: f.Case.Number, Category: f.Case.CategoryCode,
 			Department: casebody.DepartmentBody{Code: f.Case.DepartmentCode, Name: f.Case.DepartmentName},
-			DueAt:      f.Case.DueAt, Anonymous: f.Case.Anonymous, EstateID: f.Case.EstateID,
+			DueAt:      f.Case.DueAt, Anonymous: f.Case.Anonymous, EstateID: f.Case.EstateID, Label: f.CategoryName,
 		})
 	}
 	return answer, nil
