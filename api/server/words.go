@@ -373,7 +373,7 @@ func caseWords() map[string]WordList {
 			{complaints.WorkMine, "待办理"}, {complaints.WorkDueToday, "今天到期"}, {complaints.WorkOverdue, "超期"},
 			{complaints.WorkReturned, "退回的"}, {complaints.WorkReopened, "重办的"}, {complaints.WorkDanger, "险情"},
 			{complaints.WorkJoint, "提交联席会议的"}, {complaints.WorkUnchecked, "待听、待看"},
-			{complaints.WorkUntold, "待告知"}, {complaints.WorkOpen, "在办的"},
+			{complaints.WorkUntold, "待告知"}, {complaints.WorkOpen, "在办的"}, {complaints.WorkMergeable, "可以合并的"},
 		}),
 		"complaint_channel": listOf([]word[model.CaseChannel]{
 			{model.ByMiniProgram, "微信"}, {model.ByCall, "来电"}, {model.ByWalkIn, "来访"},

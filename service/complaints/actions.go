@@ -32,7 +32,10 @@ func (s *Service) addActions(db *gorm.DB, caller model.Caller, o *OpenedCase, ha
 	}
 	o.offer("message", chain.handled().Status.Open() && c.Channel == model.ByMiniProgram && c.Words != "")
 	if caller.Kind == model.StaffSession {
-		return s.addStaffActions(db, caller, o, hasOtherStreets)
+		if err := s.addStaffActions(db, caller, o, hasOtherStreets); err != nil {
+			return err
+		}
+		return s.offerMerges(db, caller, o, chain)
 	}
 	o.Question = findDangerQuestion(c)
 	if o.Host != nil {
@@ -81,9 +84,7 @@ func (s *Service) addStaffActions(db *gorm.DB, caller model.Caller, o *OpenedCas
 	o.offer("record-reply", slices.ContainsFunc(o.WithoutAccount, func(h PaperHandler) bool { return !h.Answered }))
 	o.offer("handover", c.Status.IsAssigned() && (c.DepartmentCode != model.StreetDepartment || len(o.WithoutAccount) > 0))
 	o.offer("transfer", c.Status.Open() && hasOtherStreets && c.OutsideRecordID == "")
-	o.offer("absorb", c.Status.Open() && c.EstateID != "" && c.OutsideRecordID == "")
 	o.offer("split", c.Status.Open())
-	o.offer("unmerge", c.Status == complaint.Merged && c.Words != "")
 	o.offer("withdraw-answer", c.Status.HasAnswer() && c.Words != "")
 	if slices.Contains(o.Allowed, complaint.Assign) {
 		o.Community, _, err = findAssignableCommunity(db, c)

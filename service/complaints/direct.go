@@ -26,9 +26,11 @@ func isFreeToAnswer(caller model.Caller, c *model.Complaint) bool {
 	return caller.Role == model.RoleStreet && c.DepartmentCode == model.StreetDepartment
 }
 
-// isOrdinary is the condition on a case c of which explainStreetOnly says nothing, merged cases aside.
+// isOrdinary is the condition on a case c of which explainStreetOnly says nothing. It reads the cases that are merged
+// into c, and not those merged into them.
 const isOrdinary = `c.danger = '' AND c.suspected_danger = '' AND c.came_by <> 'hotline_12345' AND c.reopened = 0
-AND c.about_community = 0`
+AND c.about_community = 0 AND NOT EXISTS (SELECT 1 FROM complaints m WHERE m.merged_into = c.id
+AND (m.suspected_danger <> '' OR m.came_by = 'hotline_12345' OR m.reopened > 0 OR m.about_community = 1))`
 
 // explainStreetOnly says why a community may not answer a case directly. It is empty if it may.
 // The answer would also close the cases that are merged into it, so those count too.

@@ -29,6 +29,7 @@ const (
 	WorkUnchecked Work = "unchecked" // 待听、待看
 	WorkUntold    Work = "untold"    // closed, and its reporter has to be rung
 	WorkOpen      Work = "open"
+	WorkMergeable Work = "mergeable" // what the caller may merge
 )
 
 // Filter narrows a list of cases, and the statistics of the same.
@@ -160,6 +161,15 @@ func (q *caseQuery) matchCommunityWork() {
 	q.where("(c.status NOT IN ? OR "+ledByCommunity+")", handlersStates)
 }
 
+// matchMergeable narrows open cases to those that the caller may merge, as explainStreetMerge does for one.
+func (q *caseQuery) matchMergeable(caller model.Caller) {
+	q.where("c.outside_record_id = ''")
+	if caller.Role == model.RoleCommunity {
+		withoutHandler := []complaint.State{complaint.Submitted, complaint.Accepted, complaint.Returned}
+		q.where("(c.status IN ? OR "+ledByCommunity+") AND "+isOrdinary, withoutHandler)
+	}
+}
+
 func (q *caseQuery) matchWork(caller model.Caller, work Work, now time.Time) {
 	q.index = openIndex
 	if work == WorkMine && caller.Role == model.RoleCommunity {
@@ -200,6 +210,8 @@ func (q *caseQuery) matchWork(caller model.Caller, work Work, now time.Time) {
 	case WorkUnchecked:
 		q.index = "complaints_unchecked"
 		q.where("c.unchecked_count > 0 AND c.danger = ''")
+	case WorkMergeable:
+		q.matchMergeable(caller)
 	case AllWork, WorkOpen, WorkUntold:
 	}
 }

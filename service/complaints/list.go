@@ -65,7 +65,7 @@ func (s *Service) List(ctx context.Context, caller model.Caller, f Filter) ([]Li
 	if err := s.matchWords(s.DB.Read(ctx), caller, q, f.Query); err != nil {
 		return nil, 0, err
 	}
-	order, reversed := f.chooseOrder()
+	order, reversed := f.chooseOrder(caller)
 	ids, total, err := store.Page[string](s.DB.Read(ctx), store.List{Of: "cases", Columns: "c.id",
 		From: s.fromCases(q), Args: q.args, Order: order, Reversed: reversed, ByID: "FROM complaints c WHERE c.id"},
 		f.Offset, f.Limit)
@@ -81,11 +81,14 @@ const (
 	dangerLast  = "c.danger <> '', c.due_at DESC, c.id DESC"
 )
 
-func (f Filter) chooseOrder() (order, reversed string) {
+// communityPart orders a community's list: what it was given, what the street has yet to assign, and call-backs.
+const communityPart = `CASE WHEN c.status IN ('rated', 'not_rated') THEN 2
+WHEN c.status IN ('submitted', 'accepted') THEN 1 ELSE 0 END`
+
+func (f Filter) chooseOrder(caller model.Caller) (order, reversed string) {
 	switch {
-	case f.Work == WorkMine:
-		const isCallBack = "c.status IN ('rated', 'not_rated')" // a community answers first
-		return isCallBack + ", " + dangerFirst, isCallBack + " DESC, " + dangerLast
+	case f.Work == WorkMine && caller.Role == model.RoleCommunity:
+		return communityPart + ", " + dangerFirst, communityPart + " DESC, " + dangerLast
 	case f.Work == WorkUnchecked:
 		return "c.unchecked_since, c.id", "c.unchecked_since DESC, c.id DESC"
 	case f.Work == WorkUntold:

@@ -24,6 +24,9 @@ func (d *runningStep) mergeCase() error {
 	if err != nil {
 		return err
 	}
+	if err := d.checkMayMerge(other); err != nil {
+		return err
+	}
 	if err := d.checkCommunityMerge(other); err != nil {
 		return err
 	}

@@ -85,8 +85,14 @@ var rightOf = map[complaint.Step]model.Right{
 	model.StepSummarize: model.HandleCases, model.StepTell: model.CallBackCases, model.StepUnreached: model.CallBackCases,
 }
 
-// RightOf says what a member of staff needs for a step.
-func RightOf(step complaint.Step) model.Right { return rightOf[step] }
+// RightOf says what a member of staff needs for a step. A community may merge and unmerge some cases too;
+// the audit log has those steps under the street's right.
+func RightOf(step complaint.Step) model.Right {
+	if step == complaint.Merge || step == model.StepUnmerge {
+		return model.FileComplaints
+	}
+	return rightOf[step]
+}
 
 // TakeStep takes a step with a case. The state is judged before anything that came
 // with the step: what it does not allow is ErrStep.
@@ -130,6 +136,11 @@ func (s *Service) takeStep(ctx context.Context, tx *gorm.DB, caller model.Caller
 	to, ok := c.Facts().Next(act.Step, d.at)
 	if !ok {
 		return nil, d.refuseState()
+	}
+	if act.Step == complaint.Merge {
+		if err := d.checkMayMerge(c); err != nil {
+			return nil, err
+		}
 	}
 	return c, d.takeLeadStep(to)
 }

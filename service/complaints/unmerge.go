@@ -22,6 +22,13 @@ func (s *Service) UnmergeCase(ctx context.Context, caller model.Caller, id, reas
 		if c.Status != complaint.Merged {
 			return d.refuseState()
 		}
+		may, err := s.mayUnmerge(d.tx, caller, d.chain)
+		if err != nil {
+			return err
+		}
+		if !may {
+			return newForbidden("这次并案不是社区办的，或者保留的那一件已不由社区办理，请由街道撤销")
+		}
 		history, err := readHistory(d.tx, id)
 		if err != nil {
 			return err

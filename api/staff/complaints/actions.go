@@ -24,7 +24,8 @@ func (h *handlers) registerActions(a *api.API) {
 		model.ReadComplaints, http.StatusCreated), h.addMessage)
 	api.Handle(a, action("transfer", "pass an open case on to another street",
 		model.ConductCases, http.StatusNoContent), h.transferCase)
-	api.Handle(a, action("unmerge", "take a merge back", model.ConductCases, http.StatusOK), h.unmergeCase)
+	api.Handle(a, action("unmerge", "take a merge back; a community only its own",
+		complaints.RightOf(model.StepUnmerge), http.StatusOK), h.unmergeCase)
 	api.Handle(a, action("withdraw-answer", "take a wrong answer back", model.ConductCases, http.StatusOK),
 		h.withdrawAnswer)
 	api.Handle(a, action("split", "make a new case of a second matter", model.ConductCases, http.StatusCreated),

@@ -21,8 +21,8 @@ func (h *handlers) caseSteps(a *api.API) {
 		complaint.Contact: "the resident was contacted",
 		complaint.Extend:  "ask for an extension", complaint.DecideExtension: "grant an extension or not",
 		complaint.Answer:   "answer the resident",
-		complaint.CallBack: "the result of a call-back", complaint.Merge: "merge it into another",
-		complaint.Archive: "file it away",
+		complaint.CallBack: "the result of a call-back", complaint.Archive: "file it away",
+		complaint.Merge: "merge it into another; a community only if it may answer both directly",
 	} {
 		take := staff.PostRoute("/complaints/{id}/"+string(step), tag, name, complaints.RightOf(step))
 		take.Check = casebody.AllowStep(h.Complaints, step)

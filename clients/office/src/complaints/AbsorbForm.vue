@@ -4,6 +4,7 @@ import { useAction } from '../api/action'
 import { allPages, api, want, type Schema } from '../api/client'
 import { useQuery } from '../api/query'
 import { asRefusal } from '../api/refusal'
+import { session } from '../api/session'
 import LoadState from '../parts/LoadState.vue'
 import { CODES, day } from '../words'
 import { stepWords, type Case } from './steps'
@@ -14,16 +15,14 @@ type Listed = Schema['CaseBody']
 const props = defineProps<{ case: Case }>()
 const emit = defineEmits<{ changed: []; close: [] }>()
 const open = useQuery(() => {
-  const query = { list: 'open' as const, estate_id: props.case.estate_id }
+  const query = { list: 'mergeable' as const, estate_id: props.case.estate_id }
   return want(allPages.GET('/api/v1/staff/complaints', { params: { query } }))
 })
 const keptId = ref(props.case.id)
 const ids = ref<string[]>([])
 const isAlike = (c: Listed): number => Number(c.category === props.case.category)
 const others = computed(() =>
-  (open.data.value?.items ?? [])
-    .filter((c) => c.id !== props.case.id && !c.outside_record_id)
-    .sort((a, b) => isAlike(b) - isAlike(a)),
+  (open.data.value?.items ?? []).filter((c) => c.id !== props.case.id).sort((a, b) => isAlike(b) - isAlike(a)),
 )
 const ticked = computed(() => others.value.filter((c) => ids.value.includes(c.id)))
 watch(ids, () => ids.value.includes(keptId.value) || (keptId.value = props.case.id))
@@ -62,7 +61,10 @@ const isFinished = computed(() => !merge.busy.value && results.value.length > 0 
 <template>
   <form class="step" @submit.prevent="merge.run()">
     <LoadState v-if="!isFinished" :data="open.data.value" :failed="open.failed.value" @again="open.refresh">
-      <p>{{ props.case.estate }}{{ others.length ? '在办的诉求里，哪些说的是同一件事？' : '没有其他在办的诉求。' }}</p>
+      <p>
+        {{ props.case.estate }}{{ others.length ? '在办的诉求里，哪些说的是同一件事？' : '没有其他可以合并的诉求。' }}
+      </p>
+      <p v-if="session.member!.role === 'community'" class="soft">这里只列社区可以直接答复的，其余的由街道合并。</p>
       <div class="ticks">
         <label v-for="c in others" :key="c.id">
           <input v-model="ids" type="checkbox" :value="c.id" />

@@ -18,7 +18,7 @@ import HandoverNote from './HandoverNote.vue'
 import MediationCard from './MediationCard.vue'
 import MergedReport from './MergedReport.vue'
 import ReportFiles from './ReportFiles.vue'
-import { isByStaff, isOpen, isUnresolved, stepsFor, stepWords, type Case, type Step } from './steps'
+import { isByStaff, isOpen, isUnassigned, isUnresolved, stepsFor, stepWords, type Case, type Step } from './steps'
 import StepForm from './StepForm.vue'
 import UncheckedNote from './UncheckedNote.vue'
 import UntoldNote from './UntoldNote.vue'
@@ -65,6 +65,7 @@ const days = useQuery(async () => {
   return daysOf(filed, due, dateOf(), named)
 })
 const running = computed(() => !!c.value && isOpen(c.value))
+const isSharedWithStreet = computed(() => session.member!.role === 'community' && !!c.value && isUnassigned(c.value) && !c.value.outside_record_id && steps.value.includes('direct-answer'))
 const additions = computed(() => c.value?.steps.filter((s) => s.step === 'message' && s.by === 'resident') ?? [])
 // The note on unchecked reports then has the report's own files.
 const isFilingUnchecked = computed(() => !!c.value?.unchecked && c.value.steps[0]?.by === 'resident' && Date.parse(c.value.steps[0].at) >= Date.parse(c.value.unchecked.since))
@@ -130,6 +131,7 @@ async function changed() {
           <RouterLink :to="`/surveys/${c.survey_id}`">查看问卷</RouterLink>
         </p>
         <p v-if="c.street_only && !offer?.next" class="told">{{ c.street_only }}，由街道安排办理。</p>
+        <p v-if="isSharedWithStreet" class="told ok">这一件在街道的待办里，街道尚未派单。社区能办的，可以直接答复；不答复的，由街道安排。</p>
         <p v-if="c.resolved !== undefined" class="told">居民的评价：{{ c.stars ? c.stars + '星，' : '' }}{{ c.resolved ? '已解决' : '未解决' }}</p>
         <p v-if="c.robot_note" class="told">{{ c.robot_note }}</p>
         <div class="term">

@@ -11,6 +11,7 @@ import PageTurner from '../parts/PageTurner.vue'
 import CaseRow from './CaseRow.vue'
 import CaseView from './CaseView.vue'
 import HandoverNote from './HandoverNote.vue'
+import { isOpen, isUnassigned } from './steps'
 import TicketImport from './TicketImport.vue'
 import DownloadButton from '../parts/DownloadButton.vue'
 import BulkAssignment from './BulkAssignment.vue'
@@ -41,6 +42,13 @@ watch(filter, () => (page.value = 1))
 
 const cases = useQuery(() => want(api.GET('/api/v1/staff/complaints', { params: { query: { ...filter.value, page: page.value, page_size: SIZE } } })))
 const items = computed(() => cases.data.value?.items ?? [])
+
+/** Names the part of a community's own list to which a case belongs. The server sorts the list by these parts. */
+function partOf(c?: Schema['CaseBody']): string {
+  if (!c || session.member?.role !== 'community' || list.value !== 'mine') return ''
+  if (!isOpen(c)) return '已答复，待回访'
+  return isUnassigned(c) ? '街道尚未派单，社区可以直接答复' : '街道交给社区办理的'
+}
 const estateName = computed(() => items.value.find((c) => c.estate_id === estateId.value)?.estate ?? '所选小区')
 const opened = computed(() => props.id || items.value[0]?.id)
 const open = (id: string) => router.push({ path: '/complaints/' + id, query: address.value })
@@ -98,7 +106,10 @@ const importing = ref(false)
       </p>
       <LoadState :data="cases.data.value" :failed="cases.failed.value" @again="cases.refresh">
         <ul class="pick-list" tabindex="0" aria-label="投诉，用上下键选择" @keydown.down.prevent="step(1)" @keydown.up.prevent="step(-1)">
-          <CaseRow v-for="c in items" :key="c.id" :case="c" :open="c.id === opened" @click="open(c.id)" />
+          <template v-for="(c, i) in items" :key="c.id">
+            <li v-if="partOf(c) !== partOf(items[i - 1])" class="part"><h2>{{ partOf(c) }}</h2></li>
+            <CaseRow :case="c" :open="c.id === opened" @click="open(c.id)" />
+          </template>
         </ul>
         <div class="inside">
           <p v-if="!items.length">{{ list === 'mine' ? '没有待办理的投诉。' : '没有这样的投诉。' }}</p>
@@ -117,6 +128,7 @@ const importing = ref(false)
 <style scoped>
 .tabs { flex-wrap: wrap; }
 .in { flex: 1 100%; min-width: 0; margin: 0 0 0 auto; padding: 2px 8px; font-size: 13px; }
+.part h2 { margin: 0; color: var(--ink-2); font-size: 13px; }
 .inside { padding: 4px 20px 14px; }
 .estate { display: flex; justify-content: space-between; gap: 10px; margin: 8px 10px; }
 .estate a { flex: none; text-decoration: underline; }

@@ -59,6 +59,8 @@ export const stepWords = (step: Step): StepWords => STEPS[step]
 const OPEN = ['submitted', 'accepted', 'assigned', 'returned', 'taken', 'in_progress', 'extension_asked', 'reopened']
 export const isOpen = (c: Pick<Case, 'status'>) => OPEN.includes(c.status)
 
+export const isUnassigned = (c: Pick<Case, 'status'>): boolean => ['submitted', 'accepted'].includes(c.status)
+
 export const isLeadOnPaper = (c: Case) => !!c.without_account?.some((d) => d.lead)
 
 export const isByStaff = (step: Schema['CaseStep']): boolean => step.by === 'staff' && step.step !== 'file'
@@ -80,16 +82,17 @@ export function stepsFor(c: Case, member: StaffMember): { steps: Step[]; next?: 
   const actions = c.actions.filter((action) => action !== 'direct-answer' || !allowed.includes('answer'))
   const steps = [...allowed, ...actions, ...(over ? [] : ['notes']), ...danger]
     .filter((step): step is Step => step in STEPS && (stepWords(step as Step).roles?.includes(member.role) ?? true))
+  if (member.role === 'community' && steps.includes('absorb') && allowed.includes('merge')) steps.push('merge')
 
   const asked: Step[] = c.outside_record_id || c.survey_id ? ['direct-answer'] : ['accept', 'assign']
-  if (c.contractors?.length && !c.danger && ['submitted', 'accepted'].includes(c.status)) asked.unshift('direct-answer')
+  if (c.contractors?.length && !c.danger && isUnassigned(c)) asked.unshift('direct-answer')
   if (isLeadOnPaper(c)) asked.push('record-reply')
   if (member.role === 'community' || !isCommunityLead(c)) asked.push('direct-answer')
   if (isUnresolved(c)) asked.push('withdraw-answer')
   asked.push('take', 'decide-extension', 'answer', 'call-back', 'archive')
   const first = asked.filter((step) => steps.includes(step))
   const likely: Step[] = c.suspected_danger ? ['mark-danger'] : []
-  if (['submitted', 'accepted'].includes(c.status)) likely.push('absorb')
+  if (isUnassigned(c)) likely.push('absorb')
   return { steps: [...new Set([...first, ...likely.filter((step) => steps.includes(step)), ...steps])], next: first[0] }
 }
 
