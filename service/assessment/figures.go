@@ -54,7 +54,9 @@ func (s *Service) gatherFacts(ctx context.Context, db *gorm.DB, p assess.Period,
 	return f, err
 }
 
-// countCases are the complaints' own statistics: of what was filed in the period.
+// countCases adds the complaints' own statistics of what was filed in the period. Like the monthly 通报, it counts
+// a case for the department or community that leads it. Only a community's call-backs are those of all its estates'
+// cases, because it rings their reporters whoever has answered.
 func (s *Service) countCases(ctx context.Context, f facts, p assess.Period, area string) error {
 	reader := model.Caller{Kind: model.StaffSession, Role: model.RoleCounty, AreaCode: area}
 	for _, by := range []complaints.GroupBy{complaints.ByCommunity, complaints.ByDepartment} {
@@ -64,10 +66,14 @@ func (s *Service) countCases(ctx context.Context, f facts, p assess.Period, area
 		}
 		route := fmt.Sprintf("%scomplaint-statistics?by=%s&from=%s&until=%s", staffRoutePrefix, by, p.From, p.Until)
 		for _, r := range rows[:len(rows)-1] {
-			f.addFact(assess.CasesInTime, r.Part, r.InTime, r.CountDue(), route)
-			f.addFact(assess.CasesSatisfied, r.Part, r.Satisfied, r.Rated, route)
-			f.addFact(assess.CasesFirstTime, r.Part, r.FirstAnswers-r.Reopened, r.FirstAnswers, route)
-			f.addFact(assess.CasesCalled, r.Part, r.CalledBack, r.Settled, route)
+			if by == complaints.ByCommunity {
+				f.addFact(assess.CasesCalled, r.Part, r.CalledBack, r.Settled, route)
+				continue
+			}
+			unit := strings.TrimPrefix(r.Part, model.CommunityPrefix)
+			f.addFact(assess.CasesInTime, unit, r.InTime, r.CountDue(), route)
+			f.addFact(assess.CasesSatisfied, unit, r.Satisfied, r.Rated, route)
+			f.addFact(assess.CasesFirstTime, unit, r.FirstAnswers-r.Reopened, r.FirstAnswers, route)
 		}
 	}
 	return nil

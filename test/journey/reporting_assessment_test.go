@@ -100,6 +100,9 @@ func (y *yearOf) file(tx *gorm.DB, i int) error {
 		FiledMonth: string(quantity.DateOf(at))[:7], UpdatedAt: at,
 		Reopened: r.IntN(3) / 2,
 	}
+	if c.AreaCode != apitest.Street && r.IntN(3) == 0 {
+		c.DepartmentCode = model.CommunityHandler(c.AreaCode)
+	}
 	if c.Reopened > 0 || r.IntN(3) > 0 {
 		answered := at.Add(time.Duration(r.IntN(200)) * time.Hour)
 		c.AnsweredAt, c.Stars = &answered, r.IntN(6)
@@ -212,23 +215,21 @@ func (y *yearOf) recount() map[string]map[string]*pair {
 			department = model.StreetDepartment
 		}
 		if c.Stars > 0 {
-			at("cases_satisfied", c.AreaCode).count(c.Stars >= 4)
-			at("cases_satisfied", c.RatedDepartment).count(c.Stars >= 4)
+			at("cases_satisfied", strings.TrimPrefix(c.RatedDepartment, model.CommunityPrefix)).count(c.Stars >= 4)
 		}
-		for _, unit := range []string{c.AreaCode, department} {
-			open := host.Status.Open()
-			switch {
-			case open && y.Now().After(host.DueAt):
-				at("cases_in_time", unit).count(false)
-			case !open && host.AnsweredAt != nil:
-				at("cases_in_time", unit).count(!host.AnsweredAt.After(host.DueAt))
-			}
-			if c.AnsweredAt != nil {
-				at("cases_first_time", unit).count(c.Reopened == 0)
-			}
-			if c.AnsweredAt != nil && !open {
-				at("cases_called_back", unit).count(c.CallBack != "")
-			}
+		unit := strings.TrimPrefix(department, model.CommunityPrefix)
+		open := host.Status.Open()
+		switch {
+		case open && y.Now().After(host.DueAt):
+			at("cases_in_time", unit).count(false)
+		case !open && host.AnsweredAt != nil:
+			at("cases_in_time", unit).count(!host.AnsweredAt.After(host.DueAt))
+		}
+		if c.AnsweredAt != nil {
+			at("cases_first_time", unit).count(c.Reopened == 0)
+		}
+		if c.AnsweredAt != nil && !open {
+			at("cases_called_back", c.AreaCode).count(c.CallBack != "")
 		}
 	}
 	given := map[[2]string]bool{}

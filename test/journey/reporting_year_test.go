@@ -179,10 +179,10 @@ func (y *ordinaryYear) wantAssessments() {
 		"东社区|1|23.96|95.84|motion_participation 23/24 14.38|doors_reached 23/24 9.58",
 		"西社区|2|22.73|90.92|motion_participation 20/22 13.64|doors_reached 20/22 9.09")
 	y.wantRows("August", y.listAssessed("2027-08"),
-		// Of 15 + 15 + 10 points. Its one case follows a case of 西; 4 + 3 of 6 + 4 answers are satisfied.
-		"东社区|1|30.5|76.25|cases_in_time 1/1 15|survey_satisfaction 7/10 10.5|project_progress 1/2 5",
-		// Of 15 + 15 + 10. Eight were answered themselves: five, the returned, the reopened and the late one.
-		"西社区|2|22.39|55.97|cases_in_time 10/11 13.64|cases_satisfied 2/4 7.5|cases_called_back 1/8 1.25",
+		// Of 15 + 10 points. Neither community leads a case; 4 + 3 of 6 + 4 answers are satisfied.
+		"东社区|1|15.5|62|survey_satisfaction 7/10 10.5|project_progress 1/2 5",
+		// Of 10. Eight were answered themselves: five, the returned, the reopened and the late one.
+		"西社区|2|1.25|12.5|cases_called_back 1/8 1.25",
 		// Of 5.
 		"县建投集团公司|<nil>|2.5|50|project_progress 1/2 2.5",
 		// Of 30 + 15 + 20 + 10. It was given three, and gave the first answer to two.
