@@ -18,11 +18,10 @@ type PlaceCount struct {
 }
 
 // CountWork counts the cases of some work lists place by place, the place of a list's first case
-// first. In the total a case that stands in several lists is one.
-func (s *Service) CountWork(ctx context.Context, caller model.Caller,
-	lists ...Work) (places map[Work][]PlaceCount, total int64, err error) {
+// first. A case that stands in several of the lists is counted in the first of them.
+func (s *Service) CountWork(ctx context.Context, caller model.Caller, lists ...Work) (map[Work][]PlaceCount, error) {
 	db := s.DB.Read(ctx)
-	places = map[Work][]PlaceCount{}
+	places := map[Work][]PlaceCount{}
 	cases, estates := map[string]bool{}, map[string]bool{}
 	for _, work := range lists {
 		q := s.newListQuery(caller, Filter{Work: work})
@@ -31,8 +30,9 @@ func (s *Service) CountWork(ctx context.Context, caller model.Caller,
 		query := "SELECT c.id, c.estate_id, c.building, " + overdue + " AS overdue " + s.fromCases(q) +
 			" ORDER BY " + dangerFirst
 		if err := db.Raw(query, append(args, q.args...)...).Scan(&found).Error; err != nil {
-			return nil, 0, fmt.Errorf("count the work list %s: %w", work, err)
+			return nil, fmt.Errorf("count the work list %s: %w", work, err)
 		}
+		found = slices.DeleteFunc(found, func(c placedCase) bool { return cases[c.ID] })
 		for _, c := range found {
 			cases[c.ID], estates[c.EstateID] = true, true
 		}
@@ -40,14 +40,14 @@ func (s *Service) CountWork(ctx context.Context, caller model.Caller,
 	}
 	names, err := readTexts(db, estateLabels, slices.Collect(maps.Keys(estates)))
 	if err != nil {
-		return nil, 0, fmt.Errorf("name the estates of cases: %w", err)
+		return nil, fmt.Errorf("name the estates of cases: %w", err)
 	}
 	for _, list := range places {
 		for i := range list {
 			list[i].Estate = names[list[i].EstateID]
 		}
 	}
-	return places, int64(len(cases)), nil
+	return places, nil
 }
 
 // selectOverdue returns the condition under which a case c of a work list is late, with its arguments.

@@ -112,12 +112,14 @@ func (s *Service) addDoubted(ctx context.Context, rows []*BoardRow) error {
 }
 
 func (s *Service) addOpenCases(ctx context.Context, caller model.Caller, rows []*BoardRow) error {
-	places, _, err := s.Complaints.CountWork(ctx, caller, complaints.WorkOverdue, complaints.WorkDanger)
+	overdue, err := s.countCasesByEstate(ctx, caller, complaints.WorkOverdue)
 	if err != nil {
 		return err
 	}
-	overdue := sumByEstate(places[complaints.WorkOverdue])
-	dangers := sumByEstate(places[complaints.WorkDanger])
+	dangers, err := s.countCasesByEstate(ctx, caller, complaints.WorkDanger)
+	if err != nil {
+		return err
+	}
 	for _, row := range rows {
 		row.OverdueCases = new(overdue[row.EstateID])
 		row.DangerCases = dangers[row.EstateID]
@@ -125,12 +127,14 @@ func (s *Service) addOpenCases(ctx context.Context, caller model.Caller, rows []
 	return nil
 }
 
-func sumByEstate(places []complaints.PlaceCount) map[string]int64 {
+func (s *Service) countCasesByEstate(ctx context.Context, caller model.Caller,
+	work complaints.Work) (map[string]int64, error) {
+	places, err := s.Complaints.CountWork(ctx, caller, work)
 	sums := map[string]int64{}
-	for _, p := range places {
+	for _, p := range places[work] {
 		sums[p.EstateID] += p.Count
 	}
-	return sums
+	return sums, err
 }
 
 func (s *Service) addHomes(ctx context.Context, rows []*BoardRow) error {

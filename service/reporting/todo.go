@@ -270,7 +270,7 @@ func JobWords() map[string]string {
 // and what comes due in the next days.
 type Today struct {
 	Jobs   []Job
-	Total  int64                   // of all jobs; a case that stands in several is one
+	Total  int64                   // of all jobs
 	Danger []complaints.ListedCase // open cases with a danger, the first due first
 	Soon   []Deadline
 
@@ -286,7 +286,7 @@ func (s *Service) Todo(ctx context.Context, caller model.Caller) (*Today, error)
 	if err := s.sortDoubts(ctx, r); err != nil {
 		return nil, err
 	}
-	jobs, total, err := s.listJobs(ctx, caller, s.newParameters(r))
+	jobs, err := s.listJobs(ctx, caller, s.newParameters(r))
 	if err != nil {
 		return nil, err
 	}
@@ -295,7 +295,7 @@ func (s *Service) Todo(ctx context.Context, caller model.Caller) (*Today, error)
 			j.Places[i].setPrintCall()
 		}
 	}
-	t := &Today{Jobs: jobs, Total: total}
+	t := &Today{Jobs: jobs, Total: sumOf(jobs)}
 	if t.Soon, err = s.upcomingDeadlines(ctx, caller); err != nil {
 		return nil, err
 	}
@@ -342,17 +342,15 @@ func sumOf(jobs []Job) (n int64) {
 	return n
 }
 
-// listJobs are all kinds of work that wait; what nobody has to do is left out. In the total a
-// case that stands in several jobs is one.
-func (s *Service) listJobs(ctx context.Context, caller model.Caller,
-	values map[string]any) (_ []Job, total int64, _ error) {
+// listJobs are all kinds of work that wait; what nobody has to do is left out.
+func (s *Service) listJobs(ctx context.Context, caller model.Caller, values map[string]any) ([]Job, error) {
 	jobs, err := s.doorJobs(ctx, caller, values)
 	if err != nil {
-		return nil, 0, err
+		return nil, err
 	}
 	unserved, err := s.findUnservedJob(ctx, caller)
 	if err != nil {
-		return nil, 0, err
+		return nil, err
 	}
 	jobs = append(jobs, unserved)
 	for _, c := range workKinds {
@@ -361,23 +359,22 @@ func (s *Service) listJobs(ctx context.Context, caller model.Caller,
 		}
 		job := Job{Code: c.code, Label: c.label, List: api + c.list}
 		if err := s.DB.Read(ctx).Raw(c.count, values).Scan(&job.Places).Error; err != nil {
-			return nil, 0, fmt.Errorf("count what waits, %s: %w", c.code, err)
+			return nil, fmt.Errorf("count what waits, %s: %w", c.code, err)
 		}
 		jobs = append(jobs, job.sumPlaces())
 	}
-	ofCases, cases, err := s.caseJobs(ctx, caller)
+	ofCases, err := s.caseJobs(ctx, caller)
 	if err != nil {
-		return nil, 0, err
+		return nil, err
 	}
 	checks := contentWork
 	if caller.Role.May(model.CheckContent) {
 		if _, checks.Count, err = s.Safety.Checks(ctx, caller, safety.Listing{}); err != nil {
-			return nil, 0, err
+			return nil, err
 		}
 	}
-	total = sumOf(jobs) + cases + checks.Count
 	jobs = slices.Concat(jobs, ofCases, []Job{checks})
-	return slices.DeleteFunc(jobs, func(j Job) bool { return j.Count == 0 }), total, nil
+	return slices.DeleteFunc(jobs, func(j Job) bool { return j.Count == 0 }), nil
 }
 
 // sumPlaces adds a job up from its places, and leads each to its own list.
@@ -450,32 +447,33 @@ type caseList struct {
 
 var caseWork = []caseList{
 	{"cases_unchecked", "待听、待看，须当天确认是不是险情", complaints.WorkUnchecked},
-	{"cases", "投诉待办理", complaints.WorkMine},
-	{"cases_due", "投诉今日到期", complaints.WorkDueToday},
 	{"cases_overdue", "投诉超期", complaints.WorkOverdue},
+	{"cases_due", "投诉今日到期", complaints.WorkDueToday},
+	{"cases", "投诉待办理", complaints.WorkMine},
 	{"cases_untold", "投诉已办结，待电话告知本人，或上门告知", complaints.WorkUntold},
 }
 
-// listCaseWork returns the lists of cases that are the caller's work.
+// listCaseWork returns the lists of cases that are the caller's work, the most urgent first. A case is a task only
+// in the first list that has it.
 func listCaseWork(caller model.Caller) []complaints.Work {
 	if caller.Role == model.RoleCommunity { // where others are late, a community can only look on
-		return []complaints.Work{complaints.WorkUnchecked, complaints.WorkMine, complaints.WorkUntold}
+		return []complaints.Work{complaints.WorkUnchecked, complaints.WorkUntold, complaints.WorkMine}
 	}
-	lists := []complaints.Work{complaints.WorkMine, complaints.WorkDueToday, complaints.WorkOverdue}
+	lists := []complaints.Work{complaints.WorkOverdue, complaints.WorkDueToday, complaints.WorkMine}
 	if caller.Role == model.RoleStreet {
-		lists = append(lists, complaints.WorkUnchecked, complaints.WorkUntold)
+		return append([]complaints.Work{complaints.WorkUnchecked, complaints.WorkUntold}, lists...)
 	}
 	return lists
 }
 
-// caseJobs are the complaints' own work lists, and how many cases stand in any of them.
-func (s *Service) caseJobs(ctx context.Context, caller model.Caller) (jobs []Job, cases int64, _ error) {
+// caseJobs returns the complaints' own work lists.
+func (s *Service) caseJobs(ctx context.Context, caller model.Caller) (jobs []Job, _ error) {
 	if !caller.Role.May(model.ReadComplaints) {
-		return nil, 0, nil
+		return nil, nil
 	}
-	places, cases, err := s.Complaints.CountWork(ctx, caller, listCaseWork(caller)...)
+	places, err := s.Complaints.CountWork(ctx, caller, listCaseWork(caller)...)
 	if err != nil {
-		return nil, 0, err
+		return nil, err
 	}
 	for _, w := range caseWork {
 		job := Job{Code: w.code, Label: w.label, List: api + "/complaints?list=" + string(w.work)}
@@ -485,5 +483,5 @@ func (s *Service) caseJobs(ctx context.Context, caller model.Caller) (jobs []Job
 		}
 		jobs = append(jobs, job.sumPlaces())
 	}
-	return jobs, cases, nil
+	return jobs, nil
 }

@@ -249,22 +249,19 @@ func (s *Service) casesTo(ctx context.Context, caller model.Caller, at *Estate, 
 	if err != nil {
 		return fmt.Errorf("read the categories: %w", err)
 	}
-	now := s.Now()
-	lists := listCaseWork(caller)
-	for _, w := range caseWork {
-		if !slices.Contains(lists, w.work) {
-			continue
-		}
+	printed := map[string]bool{}
+	for _, work := range listCaseWork(caller) {
+		w := caseWork[slices.IndexFunc(caseWork, func(w caseList) bool { return w.work == work })]
 		rows, err := s.listAllCases(ctx, caller, complaints.Filter{Work: w.work, EstateID: at.ID})
 		if err != nil {
 			return err
 		}
 		for i := range rows {
 			c := &rows[i]
-			isDue := c.DueAt.Before(quantity.DateOf(now).AddDays(1).Start())
-			if w.work == complaints.WorkMine && isDue && slices.Contains(lists, complaints.WorkOverdue) {
-				continue // listed as due or overdue
+			if printed[c.ID] {
+				continue
 			}
+			printed[c.ID] = true
 			building := c.Building
 			if building == "" {
 				building = "未注明楼栋"

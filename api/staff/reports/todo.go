@@ -25,7 +25,7 @@ func (h *handlers) registerTodo(a *api.API) {
 type todoBody struct {
 	AsOf  time.Time       `json:"as_of"`
 	Items []reporting.Job `json:"items"`
-	Total int64           `json:"total" doc:"of all; a case that stands in several rows is one"`
+	Total int64           `json:"total" doc:"of all; a case counts only in the most urgent item whose list has it"`
 
 	Danger []casebody.CaseBody  `json:"danger" doc:"open cases with a danger, the first due first"`
 	Soon   []reporting.Deadline `json:"soon" doc:"what begins, ends or is due within seven days, the nearest first"`

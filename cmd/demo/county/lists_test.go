@@ -386,14 +386,18 @@ WHERE c.area_code LIKE ? GROUP BY c.estate_id, e.name, c.building`, street+"%").
 		var all, late int64
 		for _, p := range want {
 			all, late = all+p.Count, late+p.Overdue
-			if !slices.ContainsFunc(jobs["cases"].Places, func(w reporting.Waiting) bool {
+			code := "cases"
+			if p.Overdue > 0 {
+				code = "cases_overdue"
+			}
+			if !slices.ContainsFunc(jobs[code].Places, func(w reporting.Waiting) bool {
 				return p == complaints.PlaceCount{EstateID: w.EstateID, Estate: w.Estate, Building: w.Building,
 					Count: w.Count, Overdue: w.Overdue}
 			}) {
 				t.Errorf("no place %+v", p)
 			}
 		}
-		if j := jobs["cases"]; all <= 500 || cases != all || j.Count != all || j.Overdue != late ||
+		if j := jobs["cases"]; all <= 500 || cases != all || j.Count != all-late || j.Overdue != 0 ||
 			jobs["cases_overdue"].Count != late {
 			t.Errorf("%d cases in the total, %d wait, %d of them late; want %d and %d", cases, j.Count, j.Overdue, all, late)
 		}

@@ -18,12 +18,10 @@ export interface Group {
   count: number
 }
 
-const CASES = /^cases/
-
 /** The subjects in their order, each with the codes of its jobs or their beginnings. The last takes the rest. */
 const SUBJECTS: [string, IconName, RegExp][] = [
   ['可能有险情', 'triangle-alert', /^survey_dangers/],
-  ['投诉', 'message-square-warning', CASES],
+  ['投诉', 'message-square-warning', /^cases/],
   ['表决', 'vote', /^(doubts|holds|paper|conflicts|disputes|grants|roll_|evidence_|unserved)/],
   ['小区改造', 'building', /^(next_steps|zone_payments)/],
   ['加装电梯', 'arrow-up-down', /^lift/],
@@ -59,16 +57,14 @@ function splitKinds(job: Job): Kind[] {
 }
 
 /** Sorts the day's work by subject, dangers and what is overdue first. The doors and 待听 have places of their own. */
-export function groupJobs({ items, total }: Schema['StaffTodoBody']): Group[] {
+export function groupJobs({ items }: Schema['StaffTodoBody']): Group[] {
   const jobs = items.filter((job) => job.code !== 'doors' && job.code !== 'cases_unchecked')
-  const others = items.filter((job) => !CASES.test(job.code))
-  const cases = total - sumOf(others, 'count') // a case can stand in several rows, and is one in the total
   const subjectOf = (job: Job) => SUBJECTS.find(([, , codes]) => codes.test(job.code))
   const groups = SUBJECTS.map((subject): Group => {
     const kinds = jobs.filter((job) => subjectOf(job) === subject).flatMap(splitKinds)
     kinds.sort((a, b) => overdueFirst(a.tasks, b.tasks))
-    const [name, icon, codes] = subject
-    return { name, icon, kinds, count: codes === CASES ? cases : sumOf(listTasks(kinds), 'count') }
+    const [name, icon] = subject
+    return { name, icon, kinds, count: sumOf(listTasks(kinds), 'count') }
   })
   const shown = groups.filter((group) => group.kinds.length > 0)
   const rankDanger = (group: Group): number => Number(group.name === SUBJECTS[0]![0])
