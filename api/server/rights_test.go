@@ -826,6 +826,7 @@ var who = map[string]string{
 	"PUT /api/v1/staff/projects/{id}/dates":                                           "street community department",
 	"PUT /api/v1/staff/projects/{id}/acceptance":                                      "street community department",
 	"PUT /api/v1/staff/projects/{id}/departments":                                     "street",
+	"PUT /api/v1/staff/estates/{id}/finished":                                         "street community",
 	"POST /api/v1/staff/projects/{id}/fill-ledger":                                    "street community",
 	"PUT /api/v1/staff/projects/{id}/zone-payment":                                    "street community",
 	"POST /api/v1/staff/projects/{id}/withdraw":                                       "street community",

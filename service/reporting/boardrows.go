@@ -146,11 +146,8 @@ func (s *Service) addHomes(ctx context.Context, rows []*BoardRow) error {
 	return err
 }
 
-// addRates adds the satisfaction rates of the estates that have reached their evaluation.
+// addRates adds the satisfaction rate of each estate that has one.
 func (s *Service) addRates(ctx context.Context, rows []*BoardRow) error {
-	rows = slices.DeleteFunc(slices.Clone(rows), func(row *BoardRow) bool {
-		return row.Stage != string(project.StageEvaluation) && row.Stage != string(project.StageDone)
-	})
 	rates, err := s.Projects.ReadRates(ctx, listEstateIDs(rows), s.Now())
 	for _, row := range rows {
 		row.Rate = rates[row.EstateID]

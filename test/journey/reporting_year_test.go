@@ -26,6 +26,7 @@ func TestEveryStampedFigureOfAnOrdinaryYearIsTrue(t *testing.T) {
 		y.wantLedgers()
 		y.wantConsentSummaries()
 		y.wantSatisfactionTable()
+		y.wantLaterEntries()
 	})
 }
 

@@ -66,6 +66,7 @@ func (h *handlers) registerProjects(a *api.API) {
 	addPaper("representatives", model.RevealPerson, h.Projects.PrintReview)
 	h.projectReports(a)
 	h.projectSheets(a)
+	h.registerFinished(a)
 }
 
 // ProjectPath names a project.

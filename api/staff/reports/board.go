@@ -60,7 +60,7 @@ type boardItem struct {
 	Consent   api.Maybe[reporting.BoardConsent] `json:"consent" doc:"only for percentages and areas: one vote, on the scheme or the lift, else on willingness. It may not be what counts; read consent_state and bar for that"`
 	Agreement api.Maybe[reporting.Agreement]    `json:"agreement" doc:"only for its matter and its words; read consent_state and bar instead. An estate's consent to its scheme, else its willingness; it omits a running survey and a lift's vote"`
 
-	Satisfaction *waybody.StaffEstateSatisfaction `json:"satisfaction,omitempty" doc:"as in the estate's way, from the stage evaluation on"`
+	Satisfaction *waybody.StaffEstateSatisfaction `json:"satisfaction,omitempty" doc:"as in the estate's way"`
 }
 
 func (h *handlers) listEstateBoard(ctx context.Context, in *struct {

@@ -5,8 +5,10 @@ import SatisfactionPapers from '../board/SatisfactionPapers.vue'
 import type { IconName } from '../parts/icons'
 import LineIcon from '../parts/LineIcon.vue'
 import MenuButton from '../parts/MenuButton.vue'
+import { mayEnterFinished } from '../projects/finished'
 import { count } from '../words'
 import BatchDialog from './BatchDialog.vue'
+import FinishedBatch from './FinishedBatch.vue'
 import { newResultsBatch } from './notices'
 import PollBatch from './PollBatch.vue'
 import { POLL_ACTIONS, type PollAction } from './polls'
@@ -20,11 +22,12 @@ import WillingnessBatch from './WillingnessBatch.vue'
 const props = defineProps<{ estates: BoardItem[] }>()
 const emit = defineEmits<{ clear: []; changed: [] }>()
 
-type Action = PollAction | 'ask' | 'survey' | 'post' | 'post_results'
+type Action = PollAction | 'ask' | 'survey' | 'post' | 'post_results' | 'finished'
 
 function appliesTo(action: Action, row: BoardItem): boolean {
   if (action === 'ask') return !row.poll && row.bar?.outcome !== 'passed' && row.stage !== 'vote'
   if (action === 'survey') return awaitsSurvey(row)
+  if (action === 'finished') return mayEnterFinished(row)
   if (action === 'post') return listUnposted(row).length > 0
   if (action === 'post_results') return !!row.result_unposted
   return !!row.poll?.actions.includes(action)
@@ -39,8 +42,14 @@ const BUTTONS: { action: Action; words: string; icon: IconName }[] = [
   { action: 'extend', words: POLL_ACTIONS.extend.words, icon: 'calendar-plus' },
   { action: 'close', words: POLL_ACTIONS.close.words, icon: 'flag' },
   { action: 'post_results', words: '公示结果', icon: 'scroll-text' },
+  { action: 'finished', words: '早已完工', icon: 'check' },
 ]
-const isOffered = (action: Action): boolean => select(action).some((row) => action !== 'ask' || !isFinished(row))
+
+/** Reports whether an action has a button in the bar. 早已完工 has one for an estate that was asked its satisfaction. */
+function isOffered(action: Action): boolean {
+  if (action === 'finished') return select(action).some((row) => row.survey || row.satisfaction)
+  return select(action).some((row) => action !== 'ask' || !isFinished(row))
+}
 const buttons = computed(() => BUTTONS.filter(({ action }) => isOffered(action)))
 
 const isClosed = ({ poll }: BoardItem): boolean => poll?.status === 'counting' || poll?.status === 'closed'
@@ -50,7 +59,7 @@ const mostUrgent = computed((): Action | undefined => {
   const needsTyping = props.estates.some((row) => row.poll?.needs_typing)
   if (needsTyping) return (['resume', 'post_results', 'post'] as const).find(isOffered)
   if (select('extend').some((row) => isClosed(row) && row.poll!.lacking_heads)) return 'extend'
-  return (['resume', 'close', 'post_results', 'post', 'survey', 'ask'] as const).find(isOffered)
+  return (['resume', 'close', 'post_results', 'post', 'finished', 'survey', 'ask'] as const).find(isOffered)
 })
 
 const polls = computed((): BoardItem[] => props.estates.filter((row) => row.poll))
@@ -111,6 +120,9 @@ function close(): void {
         <LineIcon name="megaphone" /> 发通知
       </button>
       <button v-if="!isOffered('survey')" @click="open('survey')"><LineIcon name="smile" /> 发起满意度调查</button>
+      <button v-if="!isOffered('finished') && select('finished').length" @click="open('finished')">
+        <LineIcon name="check" /> 早已完工
+      </button>
       <button v-if="select('withdraw').length" class="bad" @click="open('withdraw')">
         <LineIcon name="undo-2" /> 撤回 <span class="number">{{ select('withdraw').length }}</span>
       </button>
@@ -119,6 +131,7 @@ function close(): void {
   <template v-if="asked">
     <WillingnessBatch v-if="asked.action === 'ask'" :estates="asked.estates" @close="close" />
     <SurveyBatch v-else-if="asked.action === 'survey'" :estates="asked.estates" @close="close" />
+    <FinishedBatch v-else-if="asked.action === 'finished'" :estates="asked.estates" @close="close" />
     <BatchDialog
       v-else-if="asked.action === 'post'"
       title="已张贴"

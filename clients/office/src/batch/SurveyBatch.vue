@@ -1,20 +1,25 @@
 <script setup lang="ts">
-import { reactive } from 'vue'
+import { reactive, ref } from 'vue'
 import { api, want } from '../api/client'
 import { useQuery } from '../api/query'
+import type { BoardItem } from '../board/board'
 import { daysAhead } from '../motions/draft'
 import ActionNote from '../parts/ActionNote.vue'
 import DateField from '../parts/DateField.vue'
-import type { Estate } from './batch'
+import { mayEnterFinished, type DaysByEstate } from '../projects/finished'
+import FinishedFields from '../projects/FinishedFields.vue'
 import BatchDialog from './BatchDialog.vue'
 import PrintBatch from './PrintBatch.vue'
 import { newSurveyBatch } from './surveys'
 
-defineProps<{ estates: Estate[] }>()
+const props = defineProps<{ estates: BoardItem[] }>()
 
 const SURVEY_DAYS = 14
 const form = reactive({ closes_at: daysAhead(SURVEY_DAYS, '18:00'), fairly_counts: false })
-const batch = newSurveyBatch(form)
+// An estate that was surveyed before has the board's own button for 早已完工.
+const unfinished = props.estates.filter((row) => mayEnterFinished(row) && !row.survey && !row.satisfaction)
+const finished = ref<DaysByEstate>({})
+const batch = newSurveyBatch(form, () => finished.value)
 const now = new Date().toISOString()
 
 const { data: template, failed } = useQuery(async () => {
@@ -41,6 +46,10 @@ const { data: template, failed } = useQuery(async () => {
       <label><input v-model="form.fairly_counts" type="checkbox" /> “基本满意”计入满意率</label>
     </div>
     <p class="w soft">一户一份，不匿名，问卷上写明会按门牌查看。要匿名或改题目，请到“问卷”里发起。</p>
+    <template v-if="unfinished.length">
+      <p class="w"><b>早已完工</b>（选填）：填上日期，发布时一并登记，小区算作已完工。</p>
+      <FinishedFields v-model="finished" :estates="unfinished" />
+    </template>
     <template #after="{ done }">
       <PrintBatch paper="notices" :estates="done" />
       <PrintBatch paper="questionnaires" :estates="done" />

@@ -16,6 +16,8 @@ import LoadState from '../parts/LoadState.vue'
 import MenuButton from '../parts/MenuButton.vue'
 import PageHead from '../parts/PageHead.vue'
 import { mayCollectNumbers } from '../phones/sheet'
+import { mayEnterFinished } from '../projects/finished'
+import FinishedDialog from '../projects/FinishedDialog.vue'
 import ProjectOpening from '../projects/ProjectOpening.vue'
 import { newEstateOwner, onAskedForm } from '../way/errand'
 import EstateWay from '../way/EstateWay.vue'
@@ -58,7 +60,7 @@ const openFindings = useAction(async () => {
   findings.value = await want(api.GET('/api/v1/staff/estates/{id}/eligibility', { params }))
 })
 onAskedForm(['fill_findings'], () => openFindings.run())
-onAskedForm(['ask_willingness', 'open_project'], (form) => (asked.value = form))
+onAskedForm(['ask_willingness', 'open_project', 'finished'], (form) => (asked.value = form))
 
 const management = ref<InstanceType<typeof EstateManagement>>()
 const corrections = ref(0) // the card with papers loads again after each
@@ -98,6 +100,7 @@ const NEW_THINGS = {
           <button @click="openFindings.run">摸底排查</button>
           <button @click="asked = 'ask_willingness'">征询意愿</button>
           <button @click="asked = 'open_project'">立项</button>
+          <button v-if="mayEnterFinished(page.way)" @click="asked = 'finished'">早已完工</button>
           <RouterLink v-if="mayCollectNumbers()" class="button" :to="`/estates/${id}/phones`">上门登记电话</RouterLink>
           <OutsideButton :owner="newEstateOwner(id, e.name)" words="线下登记" />
           <template v-if="!isAccepted">
@@ -136,6 +139,7 @@ const NEW_THINGS = {
       </div>
       <EstateFindings v-if="findings" :estate="findings" @close="findings = undefined" />
       <WillingnessDialog v-if="asked === 'ask_willingness'" :id="id" :name="e.name" @close="asked = ''" />
+      <FinishedDialog v-if="asked === 'finished'" :estate-id="id" :name="e.name" :accepted-on="e.accepted_on" @close="asked = ''" />
       <ProjectOpening v-if="asked === 'open_project'" :estate-id="id" :name="e.name" @close="asked = ''" />
     </template>
   </LoadState>

@@ -2,6 +2,7 @@
 import { computed } from 'vue'
 import type { Schema } from '../api/client'
 import LineIcon from '../parts/LineIcon.vue'
+import { mayEnterFinished } from '../projects/finished'
 import { sayRate } from '../surveys/estateRate'
 import { CODES, fullDay } from '../words'
 import { newEstateOwner } from './errand'
@@ -21,6 +22,11 @@ const leadsToProject = computed(
   (): boolean => !!props.way.next?.allowed && props.way.next.link === '/projects/' + props.way.project_id,
 )
 
+// Elsewhere it stands under 更多.
+const offersFinished = computed(
+  (): boolean => mayEnterFinished(props.way) && (props.way.stage === 'not_started' || !!props.way.satisfaction),
+)
+
 const VERDICTS: Record<string, string> = { eligible: '符合条件', not_eligible: '不符合条件', excluded: '不在范围内' }
 
 const notes = computed((): Record<number, string> => {
@@ -37,7 +43,7 @@ const notes = computed((): Record<number, string> => {
     willingness: willingness?.words,
     vote: agreement?.matter === 'scheme' ? agreement.words : '',
     works: stage === 'works' && built ? `已完成 ${built / 100}%` : '',
-    evaluation: now.value >= STAGES.indexOf('evaluation') ? sayRate(satisfaction) : '',
+    evaluation: sayRate(satisfaction),
   }
   return STAGES.map((code) => byStage[code] ?? '')
 })
@@ -63,6 +69,7 @@ const END_WORDS: Record<string, string> = {
   </p>
   <div class="step" :class="{ paired: $slots.default }">
     <NextStepCard v-if="way.next" :step="way.next" :owner="newEstateOwner(id, name)">
+      <RouterLink v-if="offersFinished" class="button" to="?do=finished">早已完工</RouterLink>
       <PassOverButton v-if="way.next.code === 'open_collection' && way.next.allowed" :scheme-id="way.next.target_id!" />
       <RouterLink
         v-if="way.project_id && !$slots.default && !leadsToProject"

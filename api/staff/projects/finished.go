@@ -1,0 +1,31 @@
+package projects
+
+import (
+	"context"
+	"net/http"
+
+	"gongdi/api"
+	"gongdi/api/staff"
+	"gongdi/model"
+	"gongdi/model/quantity"
+)
+
+func (h *handlers) registerFinished(a *api.API) {
+	api.HandleOn(a, h.onCandidate(staff.NewRoute(http.MethodPut, "/estates/{id}/finished", projectTag,
+		"enter an estate that was renewed earlier, as an imported row with these two days would",
+		model.KeepProjects)), h.recordFinished)
+}
+
+// finishedDays are the days of an estate that was renewed earlier (早已完工).
+type finishedDays struct {
+	AcceptedOn   quantity.Date `json:"accepted_on" format:"date" doc:"its year is the batch of a new project"`
+	HandedOverOn quantity.Date `json:"handed_over_on" format:"date"`
+}
+
+func (h *handlers) recordFinished(ctx context.Context, e *model.Estate, in *struct {
+	ID   string `path:"id"`
+	Body finishedDays
+}) (*api.Body[projectBody], error) {
+	v, err := h.Projects.RecordFinished(ctx, api.Caller(ctx), e.ID, in.Body.AcceptedOn, in.Body.HandedOverOn)
+	return h.answerWithProject(ctx, v, err)
+}
