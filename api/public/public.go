@@ -29,13 +29,16 @@ type handlers struct {
 // pushes.
 func Register(a *api.API, s Services, handleEvent func(ctx context.Context, e wechat.Event) error) {
 	h := &handlers{s, handleEvent}
-	api.Handle(a, getRoute("/privacy", "公开", "what is kept of residents, and why"), h.showPrivacyNotice)
+	api.Handle(a, getRoute("/privacy", "公开",
+		"the privacy notice: what data is kept about residents, and why"), h.showPrivacyNotice)
 	api.Handle(a, getRoute("/motions/{id}", "公开", "what is put to the vote, and how to take part"), h.showMotion)
 	api.Handle(a, getRoute("/assemblies/{id}", "公开", "what an assembly asks, and how to take part"), h.showAssembly)
-	api.Handle(a, getRoute("/surveys/{id}/results", "公开", "the figures of a survey that the office has opened"),
+	api.Handle(a, getRoute("/surveys/{id}/results", "公开", "the results of a survey that the office has made public"),
 		h.showSurvey)
-	api.Handle(a, getRoute("/codes/{scene}", "公开", "what a scanned code leads to, and what runs there"), h.lookUpCode)
-	api.Handle(a, getRoute("/notices/{id}", "公开", "a published notice, for whoever stands before its sheet"), h.showNotice)
+	api.Handle(a, getRoute("/codes/{scene}", "公开",
+		"what a scanned code leads to, and what is under way there"), h.lookUpCode)
+	api.Handle(a, getRoute("/notices/{id}", "公开",
+		"a published notice, for anybody who scans its posted sheet"), h.showNotice)
 	api.Handle(a, getRoute("/result-key", "公开", "the key that receipts and results are signed with"), h.resultKey)
 	api.Handle(a, getRoute("/site", "公开", "the sponsor, the filing numbers, and how residents take part"), h.showSite)
 	h.registerPushes(a)

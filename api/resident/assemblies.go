@@ -19,9 +19,10 @@ func (h *handlers) registerAssemblies(a *api.API) {
 	const tag = "业主大会"
 	show := getRoute("/assemblies/{id}", tag, "an assembly with its motions, and the ballots one may cast")
 	api.HandleOn(a, api.On(show, h.seesAssembly), h.showMotion)
-	tally := getRoute("/assemblies/{id}/tally", tag, "how an assembly and each of its motions stand")
+	tally := getRoute("/assemblies/{id}/tally", tag, "the tally of an assembly and of each of its motions")
 	api.Handle(a, api.On(tally, h.seesAssembly), h.showAssemblyTally)
-	cast := newRoute(http.MethodPut, "/assemblies/{id}/ballots/{voter_id}", tag, "answer all motions, or none is stored")
+	cast := newRoute(http.MethodPut, "/assemblies/{id}/ballots/{voter_id}", tag,
+		"cast a ballot on all motions of an assembly; all answers are stored or none")
 	cast.Check, cast.HandlerChecks = h.checkMayCast, true
 	api.Handle(a, cast, h.castAssemblyBallot)
 }

@@ -73,10 +73,10 @@ func (h *handlers) registerSessions(a *api.API) {
 	enter.Audience = api.Anyone
 	api.Handle(a, enter, h.logIn)
 	api.Handle(a, deleteRoute("/auth/session", tag, "log out"), desk.Leave)
-	api.Handle(a, getRoute("/me", tag, "oneself"), h.showMe)
-	api.Handle(a, getRoute("/me/sessions", tag, "where one is logged in"), desk.List)
-	api.Handle(a, deleteRoute("/me/sessions/{id}", tag, "log out elsewhere"), desk.Revoke)
-	api.Handle(a, deleteRoute("/me/sessions", tag, "log out everywhere, here too"), desk.RevokeAll)
+	api.Handle(a, getRoute("/me", tag, "the caller's account"), h.showMe)
+	api.Handle(a, getRoute("/me/sessions", tag, "list the caller's sessions"), desk.List)
+	api.Handle(a, deleteRoute("/me/sessions/{id}", tag, "end one of the caller's sessions"), desk.Revoke)
+	api.Handle(a, deleteRoute("/me/sessions", tag, "end all the caller's sessions, including this one"), desk.RevokeAll)
 }
 
 func deleteRoute(path, tag, name string) api.Route {

@@ -11,15 +11,15 @@ import (
 
 func (h *handlers) registerBindings(a *api.API) {
 	const tag = "绑定房屋"
-	bind := newRoute(http.MethodPost, "/me/bindings", tag, "tie oneself to a home")
+	bind := newRoute(http.MethodPost, "/me/bindings", tag, "ask to bind the caller to a home")
 	bind.Status = http.StatusCreated
 	api.Handle(a, bind, h.requestBinding)
-	api.Handle(a, getRoute("/me/bindings", tag, "one's own ties"), h.listBindings)
+	api.Handle(a, getRoute("/me/bindings", tag, "list the caller's bindings to homes"), h.listBindings)
 	complete := newRoute(http.MethodPost, "/me/bindings/{id}/details", tag,
 		"add a number, photos or the missing name to one's pending request; nothing is compared")
 	complete.Check = h.isMine
 	api.Handle(a, complete, h.addDetails)
-	leave := deleteRoute("/me/bindings/{id}", tag, "move out")
+	leave := deleteRoute("/me/bindings/{id}", tag, "end one of the caller's bindings")
 	leave.Check = h.isMine
 	api.Handle(a, leave, h.moveOut)
 	api.Handle(a, getRoute("/me/other-homes", tag, "a verified owner's other homes in the estate"), h.listOtherHomes)

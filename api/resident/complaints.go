@@ -16,16 +16,17 @@ func (h *handlers) registerComplaints(a *api.API) {
 	mine := func(r api.Route) api.RouteOn[*model.Complaint] {
 		return api.On(r, api.ByID(h.Complaints.FindOwn))
 	}
-	api.Handle(a, getRoute("/complaint-categories", tag, "what can be reported, who handles it and why"), h.listCategories)
+	api.Handle(a, getRoute("/complaint-categories", tag,
+		"list the categories of cases, with the responsible department and its duty"), h.listCategories)
 	api.Handle(a, newRoute(http.MethodPost, "/complaint-suggestions", tag,
-		"the category that words speak for, and whom to call at once"), h.suggestCategory)
-	file := newRoute(http.MethodPost, "/complaints", tag, "report something")
+		"suggest a category for a text, and whom to call at once in a danger"), h.suggestCategory)
+	file := newRoute(http.MethodPost, "/complaints", tag, "file a case")
 	file.Status = http.StatusCreated
 	file.Detached = true
 	api.Handle(a, file, h.fileComplaint)
 	api.Handle(a, getRoute("/complaints", tag, "one's own cases"), h.listComplaints)
 	api.Handle(a, getRoute("/estates/{id}/like-complaints", tag,
-		"like cases nearby that are not one's own already, without a word that anybody wrote"), h.likeComplaints)
+		"list similar cases nearby, without the caller's own and without any resident's text"), h.likeComplaints)
 	api.HandleOn(a, mine(getRoute("/complaints/{id}", tag, "one's own case with its public steps")), h.showComplaint)
 	api.HandleOn(a, mine(getRoute("/complaints/{id}/files/{file_id}", tag, "a picture, or the voice note")),
 		h.complaintFile)
@@ -35,15 +36,16 @@ func (h *handlers) registerComplaints(a *api.API) {
 		return r
 	}
 	api.Handle(a, ready(newRoute(http.MethodPost, "/complaints/{id}/rating", tag,
-		"stars, whether it is resolved, and a word"), complaint.Rate), h.rateComplaint)
+		"rate a case: stars, whether it is resolved, and a comment"), complaint.Rate), h.rateComplaint)
 	api.Handle(a, ready(newRoute(http.MethodPost, "/complaints/{id}/reopen", tag,
-		"have it taken up again, within 15 days, at most twice"), complaint.Reopen), h.reopenComplaint)
+		"reopen a case, within 15 days, at most twice"), complaint.Reopen), h.reopenComplaint)
 	message := newRoute(http.MethodPost, "/complaints/{id}/messages", tag, "add words or photos to one's open case")
 	message.Status = http.StatusCreated
 	message.Detached = true
 	api.Handle(a, mine(message), h.addCaseMessage)
 	api.Handle(a, getRoute("/streets", tag, "the streets, for a report outside every estate"), h.listStreets)
-	join := newRoute(http.MethodPost, "/complaints/{id}/me-too", tag, "one has met the same, and is told of the answer")
+	join := newRoute(http.MethodPost, "/complaints/{id}/me-too", tag,
+		"join a neighbour's case, and be notified of its answer")
 	join.Detached = true
 	join.Check = func(ctx context.Context, _ model.Caller, param api.Params) error {
 		return h.Complaints.HasNear(ctx, param("id"))

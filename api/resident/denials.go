@@ -23,8 +23,8 @@ func (h *handlers) registerDenials(a *api.API) {
 	api.HandleOn(a, route("/lift-plans/{id}/agreement/{property_id}", "a lift signature that staff entered"),
 		h.denyAgreement)
 	api.HandleOn(a, route("/me/entries/{entry_id}", "anything that staff entered"), h.denyEntry)
-	api.Handle(a, getRoute("/me/entries", tag, "all that staff entered in one's name, with denials and their answers"),
-		h.listEntries)
+	api.Handle(a, getRoute("/me/entries", tag,
+		"list everything that staff entered in the caller's name, with denials and their answers"), h.listEntries)
 	seen := newRoute(http.MethodPut, "/me/entries/{entry_id}/seen", tag,
 		"take an entry off one's home screen; it is no consent, and one can still deny it")
 	seen.Status = http.StatusNoContent

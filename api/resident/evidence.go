@@ -25,7 +25,8 @@ func (h *handlers) registerEvidence(a *api.API) {
 		r.Check = h.onRoll
 		return r
 	}
-	api.Handle(a, route(http.MethodGet, "evidence-request", "whether one may take the evidence"), h.showEvidenceRequest)
+	api.Handle(a, route(http.MethodGet, "evidence-request",
+		"whether the caller may download the evidence bundle"), h.showEvidenceRequest)
 	api.Handle(a, route(http.MethodPut, "evidence-request", "ask the street for the evidence; logged"), h.askForEvidence)
 	api.Handle(a, route(http.MethodGet, "evidence.zip", "the evidence, for a scrutineer or once it is granted; logged"),
 		func(ctx context.Context, in *EvidencePath) (*api.File, error) { return h.writeEvidence(ctx, in.ID, "") })

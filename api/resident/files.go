@@ -9,14 +9,14 @@ import (
 )
 
 func (h *handlers) registerFiles(a *api.API) {
-	upload := newRoute(http.MethodPost, "/files", "文件", "upload a picture or a PDF, to be named in another call")
+	upload := newRoute(http.MethodPost, "/files", "文件", "upload a picture or a PDF, whose id other requests take")
 	upload.Status, upload.MaxBody = http.StatusCreated, api.LargestUpload
 	upload.Check = func(ctx context.Context, caller model.Caller, _ api.Params) error {
 		return h.Files.CheckMayUpload(ctx, caller)
 	}
 	api.Handle(a, upload, h.uploadFile)
 	api.Handle(a, newRoute(http.MethodPost, "/file-links", "文件",
-		"addresses that open files without a token, for five minutes"), a.Links)
+		"create links that open files without a token, for five minutes"), a.Links)
 	api.Handle(a, getRoute("/me/files/{file_id}", "我的信息", "a picture or PDF that one uploaded oneself"), h.ownFile)
 }
 

@@ -13,16 +13,19 @@ import (
 
 func (h *handlers) registerGrants(a *api.API) {
 	const tag = "委托"
-	grant := newRoute(http.MethodPost, "/me/grants", tag, "let another verified person cast for a voter of one's own")
+	grant := newRoute(http.MethodPost, "/me/grants", tag,
+		"authorise another verified person to vote on the caller's behalf")
 	grant.Status = http.StatusCreated
 	api.Handle(a, grant, h.createGrant)
-	api.Handle(a, getRoute("/me/grants", tag, "what one has granted and was granted"), h.listGrants)
+	api.Handle(a, getRoute("/me/grants", tag,
+		"list the voting authorisations that the caller gave and received"), h.listGrants)
 	revoke := deleteRoute("/me/grants/{id}", tag, "end a grant that was not used")
 	revoke.Check = h.isMyGrant
 	api.Handle(a, revoke, h.revokeGrant)
 	api.Handle(a, getRoute("/grants/{token}", tag, "whose ballot a grant is about, before one accepts it"),
 		h.showInvitation)
-	api.Handle(a, newRoute(http.MethodPost, "/grants/{token}/accept", tag, "take up a grant"), h.acceptGrant)
+	api.Handle(a, newRoute(http.MethodPost, "/grants/{token}/accept", tag,
+		"accept an authorisation to vote for somebody"), h.acceptGrant)
 }
 
 func (h *handlers) isMyGrant(ctx context.Context, caller model.Caller, param api.Params) error {

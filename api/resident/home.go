@@ -99,7 +99,7 @@ const (
 
 func (h *handlers) firstScreen(a *api.API) {
 	api.Handle(a, getRoute("/me/home", "首页",
-		"the first screen: homes, what waits for one, what one reported, what is unread"), h.showHome)
+		"the home screen: the caller's homes, tasks, cases and unread count"), h.showHome)
 }
 
 func (h *handlers) showHome(ctx context.Context, _ *struct{}) (*api.Body[homeBody], error) {

@@ -12,18 +12,19 @@ import (
 func (h *handlers) registerInbox(a *api.API) {
 	const tag = "消息"
 	inbox := accountbody.Inbox{Messages: h.Messages}
-	api.Handle(a, getRoute("/inbox", tag, "one's messages, for each thing its newest, the newest first"), h.listInbox)
-	all := newRoute(http.MethodPost, "/inbox/read", tag, "everything in one's inbox was read")
+	api.Handle(a, getRoute("/inbox", tag,
+		"list the caller's messages, newest first, with only the latest on each subject"), h.listInbox)
+	all := newRoute(http.MethodPost, "/inbox/read", tag, "mark all messages as read")
 	all.Status = http.StatusNoContent
 	api.Handle(a, all, inbox.ReadAll)
-	read := newRoute(http.MethodPost, "/inbox/{id}/read", tag, "a message was read")
+	read := newRoute(http.MethodPost, "/inbox/{id}/read", tag, "mark a message as read")
 	read.Status = http.StatusNoContent
 	read.Check = inbox.Own
 	api.Handle(a, read, inbox.Read)
 	api.Handle(a, getRoute("/me/subscriptions", tag, "which messages may be pushed to one's phone, and how many more"),
 		h.listConsents)
 	api.Handle(a, newRoute(http.MethodPost, "/me/subscriptions", tag,
-		"what one answered when asked for subscribe messages"), h.allowMessages)
+		"report the caller's answer to WeChat's prompt for subscribe messages"), h.allowMessages)
 }
 
 func (h *handlers) listConsents(ctx context.Context, _ *struct{}) (*api.Body[api.List[messages.Consent]], error) {

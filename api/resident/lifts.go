@@ -28,14 +28,14 @@ func (h *handlers) registerLifts(a *api.API) {
 		"say what one's household thinks of a lift; it binds nobody"), h.tieToUnitHome)
 	api.HandleOn(a, say, h.sayIntent)
 	api.HandleOn(a, h.inUnit(getRoute("/units/{unit_id}/lift-intents", tag,
-		"what the neighbours think, in counts, from five answers on")), h.listLiftIntents)
+		"the neighbours' intents as counts, once five have answered")), h.listLiftIntents)
 	api.HandleOn(a, h.inUnit(newRoute(http.MethodPost, "/units/{unit_id}/lift-campaigns", tag,
-		"begin to ask one's stairwell for a lift")), h.startCampaign)
-	api.HandleOn(a, h.inUnit(getRoute("/units/{unit_id}/lift-plans", tag, "the variants before one's stairwell")),
-		h.liftPlans)
-	api.HandleOn(a, h.onLift(getRoute("/lift-plans/{id}", tag, "a variant with every home's share")), h.showLift)
+		"start a campaign for a lift in one's stairwell")), h.startCampaign)
+	api.HandleOn(a, h.inUnit(getRoute("/units/{unit_id}/lift-plans", tag,
+		"list the lift plans proposed to one's stairwell")), h.liftPlans)
+	api.HandleOn(a, h.onLift(getRoute("/lift-plans/{id}", tag, "a lift plan with every home's share")), h.showLift)
 	api.HandleOn(a, h.onLift(getRoute("/lift-plans/{id}/my-share", tag,
-		"what one's home pays under each variant, and why")), h.myShare)
+		"what one's home pays under each lift plan, and how that is computed")), h.myShare)
 	api.HandleOn(a, h.onAgreement(getRoute("/lift-plans/{id}/agreement.pdf", tag, "the agreement on this version, A4")),
 		h.readAgreement)
 	api.HandleOn(a, h.onAgreement(getRoute("/lift-plans/{id}/agreement", tag, "the agreement on this version, as text")),
@@ -51,7 +51,7 @@ func (h *handlers) registerLifts(a *api.API) {
 		return h.signLift(ctx, tie, model.LiftAgreement, in)
 	})
 	consent := api.On(newRoute(http.MethodPut, "/lift-plans/{id}/consent/{property_id}", tag,
-		"consent to one's own part being occupied"), h.tieToPlanHome)
+		"consent to the lift occupying part of one's property"), h.tieToPlanHome)
 	api.HandleOn(a, consent, func(ctx context.Context, tie *registry.BoundHome,
 		in *signRequest) (*api.Body[liftbody.LiftSignatureBody], error) {
 		return h.signLift(ctx, tie, model.LiftConsent, in)

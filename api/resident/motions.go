@@ -136,7 +136,7 @@ func (h *handlers) registerMotions(a *api.API) {
 	h.registerProof(a)
 	h.registerDoorList(a, tag)
 	h.registerAssemblies(a)
-	tally := getRoute("/motions/{id}/tally", tag, "how a motion stands")
+	tally := getRoute("/motions/{id}/tally", tag, "the tally of a motion: its progress or its result")
 	tally.Check = h.maySeeMotion
 	api.Handle(a, tally, h.showTally)
 	h.registerMotionFiles(a, tag)

@@ -19,19 +19,22 @@ func (h *handlers) registerNotices(a *api.API) {
 		return api.On(r, api.ByID(h.Notices.FindForResident))
 	}
 	api.Handle(a, getRoute("/notices", tag, "notices for one's own homes"), h.listNotices)
-	api.HandleOn(a, seen(getRoute("/notices/{id}", tag, "a notice, with what one said to it")), h.showNotice)
+	api.HandleOn(a, seen(getRoute("/notices/{id}", tag,
+		"a notice, with the caller's objections and suggestions")), h.showNotice)
 	api.Handle(a, seen(getRoute("/notices/{id}/files/{file_id}", tag, "an attachment")), h.noticeFile)
-	read := seen(newRoute(http.MethodPost, "/notices/{id}/read", tag, "the household has read it"))
+	read := seen(newRoute(http.MethodPost, "/notices/{id}/read", tag, "record that the household has read a notice"))
 	read.Status = http.StatusNoContent
 	api.Handle(a, read, h.readNotice)
-	confirm := seen(newRoute(http.MethodPost, "/notices/{id}/confirm", tag, "the household confirms that it knows of it"))
+	confirm := seen(newRoute(http.MethodPost, "/notices/{id}/confirm", tag,
+		"confirm that the household knows of a notice"))
 	confirm.Status = http.StatusNoContent
 	api.Handle(a, confirm, h.confirmNotice)
-	object := seen(newRoute(http.MethodPost, "/notices/{id}/objections", tag, "object to what is publicised"))
+	object := seen(newRoute(http.MethodPost, "/notices/{id}/objections", tag,
+		"object to a notice during its publicity period"))
 	object.Status = http.StatusCreated
 	api.Handle(a, object, h.fileObjection)
 	suggest := seen(newRoute(http.MethodPost, "/notices/{id}/suggestions", tag,
-		"a suggestion on a draft, a drawing, a scheme"))
+		"make a suggestion on a draft, a drawing or a scheme"))
 	suggest.Status = http.StatusCreated
 	api.Handle(a, suggest, h.fileSuggestion)
 	withdraw := deleteRoute("/objections/{id}", tag, "withdraw one's objection")

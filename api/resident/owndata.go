@@ -14,7 +14,7 @@ func (h *handlers) ownData(a *api.API) {
 	ask := newRoute(http.MethodPost, "/me/corrections", tag, "ask the office to correct what it keeps about one's home")
 	ask.Status = http.StatusCreated
 	api.Handle(a, ask, h.askCorrection)
-	api.Handle(a, deleteRoute("/me", tag, "leave: nothing is known of one any more, but the votes that one cast stand"),
+	api.Handle(a, deleteRoute("/me", tag, "delete the caller's account; ballots already cast still count"),
 		h.leaveForGood)
 	h.registerSMSWish(a, tag)
 }

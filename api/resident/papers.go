@@ -18,7 +18,7 @@ import (
 func (h *handlers) registerPapers(a *api.API) {
 	const tag = "表决"
 	settle := api.On(newRoute(http.MethodPost, "/motions/{id}/ballots/{voter_id}/conflict", tag,
-		"say whether one's paper or one's ballot on the phone stands"), h.mayCast)
+		"choose whether one's paper ballot or one's ballot on the phone counts"), h.mayCast)
 	api.HandleOn(a, settle, h.settleConflict)
 	list := getRoute("/motions/{id}/papers", tag, "the papers that wait for their check, for a scrutineer")
 	list.Check = h.findScrutinised
@@ -30,7 +30,7 @@ func (h *handlers) registerPapers(a *api.API) {
 	check.Check = h.findScrutinised
 	api.Handle(a, check, h.checkPapers)
 	read := newRoute(http.MethodPut, "/motions/{id}/papers/{voter_id}/reading", tag,
-		"record, as a scrutineer, that a waiting paper reads differently from its entry")
+		"record, as a scrutineer, that a paper differs from what was entered")
 	read.Check, read.Status = h.findScrutinised, http.StatusNoContent
 	api.Handle(a, read, h.recordReading)
 }

@@ -16,7 +16,8 @@ type proofBody struct {
 }
 
 func (h *handlers) registerProof(a *api.API) {
-	proof := getRoute("/motions/{id}/ballots/{voter_id}/proof", "表决", "one's own ballot's path in the signed result")
+	proof := getRoute("/motions/{id}/ballots/{voter_id}/proof", "表决",
+		"the proof that one's ballot is included in the signed result")
 	proof.Check = h.checkMayCast
 	api.Handle(a, proof, h.showProof)
 }

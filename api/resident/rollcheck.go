@@ -13,9 +13,10 @@ import (
 
 func (h *handlers) rollChecks(a *api.API) {
 	const tag = "名册核对"
-	api.Handle(a, getRoute("/me/roll-checks", tag, "how rolls under check will have one's own homes"), h.listChecks)
+	api.Handle(a, getRoute("/me/roll-checks", tag,
+		"how the caller's homes are listed on draft rolls that are open for checking"), h.listChecks)
 	report := newRoute(http.MethodPost, "/motions/{id}/roll-reports", tag,
-		"say what is wrong with one's own home on a roll under check")
+		"report an error about one's home on a draft roll")
 	report.Status = http.StatusCreated
 	report.Check = func(ctx context.Context, caller model.Caller, param api.Params) error {
 		return h.Voting.Roll.UnderCheck(ctx, caller, param("id"))

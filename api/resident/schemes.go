@@ -20,11 +20,11 @@ func (h *handlers) registerSchemes(a *api.API) {
 	api.HandleOn(a, seen(getRoute("/schemes/{id}", tag, "a published version of a scheme")), h.showScheme)
 	api.Handle(a, seen(getRoute("/schemes/{id}/versions", tag, "the published versions")), h.schemeVersions)
 	api.HandleOn(a, seen(getRoute("/schemes/{id}/versions/{n}/diff", tag,
-		"what a published version says otherwise than an earlier one")), h.schemeDiff)
+		"the differences between a published version and an earlier one")), h.schemeDiff)
 	api.HandleOn(a, seen(getRoute("/schemes/{id}/scheme.pdf", tag, "a published version, A4")), h.printScheme)
 	api.Handle(a, seen(getRoute("/schemes/{id}/files/{file_id}", tag, "a drawing of a published version")), h.schemeFile)
 	api.Handle(a, seen(getRoute("/schemes/{id}/suggestions", tag,
-		"suggestions that are answered, one's own, and where they went")), h.schemeSuggestions)
+		"list the answered suggestions and the caller's own, with how each was handled")), h.schemeSuggestions)
 }
 
 func (h *handlers) listSchemes(ctx context.Context, in *struct {

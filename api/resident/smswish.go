@@ -9,8 +9,8 @@ import (
 )
 
 func (h *handlers) registerSMSWish(a *api.API, tag string) {
-	api.Handle(a, getRoute("/me/sms", tag, "whether one's numbers in the owners' list take SMS"), h.showSMSWish)
-	api.Handle(a, newRoute(http.MethodPut, "/me/sms", tag, "stop or allow SMS to them"), h.setSMSWish)
+	api.Handle(a, getRoute("/me/sms", tag, "whether the caller's numbers in the owners' list receive SMS"), h.showSMSWish)
+	api.Handle(a, newRoute(http.MethodPut, "/me/sms", tag, "stop or allow SMS to the caller's numbers"), h.setSMSWish)
 }
 
 func (h *handlers) showSMSWish(ctx context.Context, _ *struct{}) (*api.Body[registry.SMSWish], error) {

@@ -17,14 +17,14 @@ func (h *handlers) registerSurveys(a *api.API) {
 	mine := func(r api.Route) api.RouteOn[*model.Survey] {
 		return api.On(r, api.ByID(h.Surveys.FindForResident))
 	}
-	api.Handle(a, getRoute("/surveys", tag, "the surveys that one is or was asked"), h.listSurveys)
+	api.Handle(a, getRoute("/surveys", tag, "list the current and past surveys addressed to the caller"), h.listSurveys)
 	api.HandleOn(a, mine(getRoute("/surveys/{id}", tag,
 		"a survey with its questions, and what was answered for one's homes")), h.showSurvey)
 	api.HandleOn(a, mine(newRoute(http.MethodPut, "/surveys/{id}/response", tag, "answer for one's home, or for oneself")),
 		h.answerSurvey)
 	api.HandleOn(a, mine(getRoute("/surveys/{id}/draft", tag, "what one has filled in so far")), h.resumeSurvey)
 	api.HandleOn(a, mine(newRoute(http.MethodPut, "/surveys/{id}/draft", tag,
-		"keep what one has filled in so far; with nothing in it, no longer")), h.beginSurvey)
+		"save one's unfinished answers; an empty draft deletes them")), h.beginSurvey)
 }
 
 func (h *handlers) listSurveys(ctx context.Context, in *struct {

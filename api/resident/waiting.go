@@ -11,7 +11,7 @@ import (
 
 func (h *handlers) registerWaitingAnswers(a *api.API, tag string) {
 	const path = "/me/bindings/{id}/answer"
-	show := getRoute(path, tag, "a poll or survey as one's pending request may read it, with one's waiting answer")
+	show := getRoute(path, tag, "a poll or survey for a resident who is not yet verified, with her waiting answer")
 	show.Check = h.isMine
 	api.Handle(a, show, h.showWaitingAnswer)
 	put := newRoute(http.MethodPut, path, tag, "answer a poll or named survey before one is verified")

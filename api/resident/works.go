@@ -15,13 +15,13 @@ import (
 func (h *handlers) registerWorks(a *api.API) {
 	const tag = "改造项目"
 	api.Handle(a, h.onHomeEstate(getRoute("/estates/{id}/works", tag,
-		"the renewal of one's estate, and what is worked from today on at one's stairwell")), h.showWorks)
+		"the progress of an estate's renewal, and the coming works at the caller's stairwell")), h.showWorks)
 	api.Handle(a, h.onHomeEstate(getRoute("/estates/{id}/works/files/{file_id}", tag, "a picture of the works")),
 		h.worksPicture)
 	api.Handle(a, h.onHomeEstate(getRoute("/estates/{id}/management", "长效管理",
 		"the committee and the manager of one's estate")), h.showManagement)
-	api.Handle(a, getRoute("/outside-records/{id}", tag, "what was done in one's estate without Gongdi"),
-		h.showOutsideRecord)
+	api.Handle(a, getRoute("/outside-records/{id}", tag,
+		"the record of a vote, survey or publicity period held without Gongdi"), h.showOutsideRecord)
 }
 
 // onHomeEstate puts a route under an estate in which the caller has a home.

@@ -28,7 +28,7 @@ type accountPath struct {
 
 func (h *handlers) registerAccounts(a *api.API) {
 	const tag = "账号"
-	create := staff.PostRoute("/accounts", tag, "make an account, which must change its password first",
+	create := staff.PostRoute("/accounts", tag, "create an account, whose password must be changed at the first login",
 		model.ManageAccounts)
 	create.Status = http.StatusCreated
 	api.Handle(a, create, h.createAccount)
@@ -36,20 +36,20 @@ func (h *handlers) registerAccounts(a *api.API) {
 	api.HandleOn(a, h.onAccount(staff.GetRoute("/accounts/{id}", tag, "an account", model.ManageAccounts)), h.showAccount)
 	api.Handle(a, h.onAccount(staff.NewRoute(http.MethodPatch, "/accounts/{id}", tag,
 		"change an account's name, role or area; it is logged out", model.ManageAccounts)), h.editAccount)
-	api.Handle(a, h.onAccount(staff.PostRoute("/accounts/{id}/disable", tag, "end an account", model.ManageAccounts)),
+	api.Handle(a, h.onAccount(staff.PostRoute("/accounts/{id}/disable", tag, "disable an account", model.ManageAccounts)),
 		h.disableAccount)
-	api.Handle(a, h.onAccount(staff.PostRoute("/accounts/{id}/restore", tag, "let a disabled account in again",
+	api.Handle(a, h.onAccount(staff.PostRoute("/accounts/{id}/restore", tag, "enable a disabled account again",
 		model.ManageAccounts)), h.restoreAccount)
 	api.Handle(a, h.onAccount(staff.PostRoute("/accounts/{id}/password", tag,
-		"give an account a password to be changed, and unlock it", model.ManageAccounts)), h.resetPassword)
+		"set a temporary password for an account, and unlock it", model.ManageAccounts)), h.resetPassword)
 	api.Handle(a, h.onAccount(staff.PostRoute("/accounts/{id}/reset-totp", tag,
-		"end the second factor of somebody who lost it",
-		model.ManageAccounts)), h.resetTOTP)
+		"turn off two-factor login for somebody who lost the authenticator", model.ManageAccounts)), h.resetTOTP)
 	api.Handle(a, h.onAccount(staff.PostRoute("/accounts/{id}/confirm", tag,
-		"let an account be used that another administrator has made or reset", model.ManageAccounts)), h.confirmAccount)
-	api.Handle(a, staff.GetRoute("/areas", tag, "one's own part of the division", model.ReadAreas), h.listAreas)
+		"activate an account that another administrator created or reset", model.ManageAccounts)), h.confirmAccount)
+	api.Handle(a, staff.GetRoute("/areas", tag, "list the streets and communities of the caller's area",
+		model.ReadAreas), h.listAreas)
 	call := api.On(staff.WithStatusNoContent(staff.NewRoute(http.MethodPut, "/areas/{code}/telephone", tag,
-		"say whom the residents of a street or community call, and where and when they come", model.EditRegistry)),
+		"set the telephone, address and office hours that residents of a street or community see", model.EditRegistry)),
 		func(ctx context.Context, caller model.Caller, param api.Params) (*model.Area, error) {
 			return h.Identity.HasArea(ctx, caller, param("code"))
 		})

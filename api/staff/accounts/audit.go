@@ -35,8 +35,9 @@ type lineBody struct {
 func (h *handlers) registerAuditLog(a *api.API) {
 	route := func(path, name string) api.Route { return staff.GetRoute(path, "审计", name, model.ReadAudit) }
 	api.Handle(a, route("/audit", "the audit log of one's area, the newest first"), h.listAudit)
-	api.Handle(a, route("/audit.xlsx", "the same as a workbook, 50,000 lines at most; logged"), h.exportAudit)
-	api.Handle(a, route("/audit/actors", "the accounts that have lines in one's area"), h.listAuditActors)
+	api.Handle(a, route("/audit.xlsx", "the audit log as a workbook, 50,000 lines at most; logged"), h.exportAudit)
+	api.Handle(a, route("/audit/actors",
+		"list the accounts that appear in the audit log of one's area"), h.listAuditActors)
 	api.Handle(a, route("/audit/integrity", "check the whole log for deleted, changed and reordered lines"), h.verifyAudit)
 }
 

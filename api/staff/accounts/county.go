@@ -25,7 +25,8 @@ func (h *handlers) registerCounty(a *api.API) {
 	api.Handle(a, staff.NewRoute(http.MethodPut, "/county", tag, "set the county's profile", model.ManageCounty),
 		h.setProfile)
 	api.Handle(a, staff.WithStatusNoContent(staff.PostRoute("/county/administrator", tag,
-		"become the county's administrator, where it has none and one street", model.ManageAccounts)), h.adoptCounty)
+		"become the county's administrator, if the county has none and has only one street",
+		model.ManageAccounts)), h.adoptCounty)
 }
 
 func (h *handlers) addArea(ctx context.Context, in *struct {

@@ -13,14 +13,14 @@ import (
 
 func (h *handlers) dataRequests(a *api.API) {
 	const tag = "信息更正"
-	api.Handle(a, staff.GetRoute("/data-requests", tag, "what residents ask to be corrected about their homes",
+	api.Handle(a, staff.GetRoute("/data-requests", tag, "list residents' requests to correct their homes' data",
 		model.EditRegistry), h.listRequests)
-	answer := h.onRequest(staff.PostRoute("/data-requests/{id}/answer", tag, "mended, or not, with the reason",
-		model.EditRegistry))
+	answer := h.onRequest(staff.PostRoute("/data-requests/{id}/answer", tag,
+		"answer a correction request: corrected, or refused with a reason", model.EditRegistry))
 	answer.Status = http.StatusNoContent
 	api.Handle(a, answer, h.answerRequest)
-	api.Handle(a, h.onRequest(staff.GetRoute("/data-requests/{id}/files/{file_id}", tag, "a paper of a request",
-		model.EditRegistry)), h.requestPaper)
+	api.Handle(a, h.onRequest(staff.GetRoute("/data-requests/{id}/files/{file_id}", tag,
+		"a file attached to a correction request", model.EditRegistry)), h.requestPaper)
 }
 
 func (h *handlers) onRequest(r api.Route) api.Route {

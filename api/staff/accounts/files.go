@@ -10,13 +10,13 @@ import (
 )
 
 func (h *handlers) registerFiles(a *api.API) {
-	upload := staff.PostRoute("/files", "文件", "upload a picture or a PDF, to be named in another call", model.UploadFiles)
+	upload := staff.PostRoute("/files", "文件", "upload a picture or a PDF, whose id other requests take", model.UploadFiles)
 	upload.Status, upload.MaxBody = http.StatusCreated, api.LargestUpload
 	upload.Check = func(ctx context.Context, caller model.Caller, _ api.Params) error {
 		return h.Files.CheckMayUpload(ctx, caller)
 	}
 	api.Handle(a, upload, h.uploadFile)
-	api.Handle(a, staff.PostRoute("/file-links", "文件", "addresses that open files without a token, for five minutes",
+	api.Handle(a, staff.PostRoute("/file-links", "文件", "create links that open files without a token, for five minutes",
 		model.ReadOwnAccount), a.Links)
 }
 

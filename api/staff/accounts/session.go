@@ -52,14 +52,17 @@ func (h *handlers) registerSessions(a *api.API) {
 	link.Status = http.StatusNoContent
 	api.Handle(a, link, h.linkWechat)
 	api.Handle(a, staff.DeleteRoute("/session/wechat", tag, "unlink one's WeChat", model.ReadOwnAccount), h.unlinkWechat)
-	api.Handle(a, beforePasswordChange(staff.GetRoute("/session", tag, "oneself", model.ReadOwnAccount)), h.showMe)
+	api.Handle(a, beforePasswordChange(staff.GetRoute("/session", tag, "the caller's account",
+		model.ReadOwnAccount)), h.showMe)
 	api.Handle(a, beforePasswordChange(staff.DeleteRoute("/session", tag, "log out", model.ReadOwnAccount)), desk.Leave)
-	change := staff.NewRoute(http.MethodPut, "/password", tag, "change one's own password", model.ReadOwnAccount)
+	change := staff.NewRoute(http.MethodPut, "/password", tag, "change the caller's password", model.ReadOwnAccount)
 	change.Status = http.StatusNoContent
 	api.Handle(a, beforePasswordChange(change), h.changePassword)
-	api.Handle(a, staff.GetRoute("/sessions", tag, "where one is logged in", model.ReadOwnAccount), desk.List)
-	api.Handle(a, staff.DeleteRoute("/sessions/{id}", tag, "log out elsewhere", model.ReadOwnAccount), desk.Revoke)
-	api.Handle(a, staff.DeleteRoute("/sessions", tag, "log out everywhere, here too", model.ReadOwnAccount),
+	api.Handle(a, staff.GetRoute("/sessions", tag, "list the caller's sessions", model.ReadOwnAccount), desk.List)
+	api.Handle(a, staff.DeleteRoute("/sessions/{id}", tag, "end one of the caller's sessions",
+		model.ReadOwnAccount), desk.Revoke)
+	api.Handle(a, staff.DeleteRoute("/sessions", tag, "end all the caller's sessions, including this one",
+		model.ReadOwnAccount),
 		desk.RevokeAll)
 }
 

@@ -12,11 +12,11 @@ import (
 
 func (h *handlers) registerTOTP(a *api.API) {
 	const tag = "登录"
-	api.Handle(a, beforePasswordChange(staff.PostRoute("/totp", tag, "a new secret for one's authenticator",
+	api.Handle(a, beforePasswordChange(staff.PostRoute("/totp", tag, "create a secret for the caller's authenticator app",
 		model.ReadOwnAccount)), h.offerTOTP)
 	api.Handle(a, beforePasswordChange(staff.PostRoute("/totp/confirm", tag,
-		"begin to be asked for codes; gives the recovery codes, once", model.ReadOwnAccount)), h.confirmTOTP)
-	drop := staff.PostRoute("/totp/drop", tag, "end one's second factor", model.ReadOwnAccount)
+		"turn on two-factor login; returns the recovery codes, once", model.ReadOwnAccount)), h.confirmTOTP)
+	drop := staff.PostRoute("/totp/drop", tag, "turn off the caller's two-factor login", model.ReadOwnAccount)
 	drop.Status = http.StatusNoContent
 	api.Handle(a, drop, h.dropTOTP)
 }

@@ -22,31 +22,32 @@ const tag = "业主委员会"
 func Register(a *api.API, s Services) {
 	h := &handlers{Services: s}
 	api.HandleOn(a, h.onEstate(http.MethodGet, "/committee",
-		"an estate's committees and groups with their members, its founding, and what is to be done"), h.showPage)
+		"an estate's committees and groups with their members, the founding's progress, and open tasks"), h.showPage)
 	form := h.onEstate(http.MethodPost, "/committee", "form the committee that was elected, with its officers and term")
 	form.Status = http.StatusCreated
 	api.HandleOn(a, form, h.formCommittee)
 	api.HandleOn(a, h.onEstate(http.MethodPost, "/committee/newcomers",
-		"add to the committee whom a by-election or a lot has chosen"), h.seatNewcomers)
+		"add the members chosen by a by-election or by lot to the committee"), h.seatNewcomers)
 	api.HandleOn(a, h.onEstate(http.MethodPut, "/elections/{motion_id}/purpose",
-		"correct the guessed purpose of a sealed election"), h.correctPurpose)
+		"correct what a sealed election was for: a new committee, a by-election or another body"), h.correctPurpose)
 	api.HandleOn(a, h.onEstate(http.MethodPut, "/founding/steps/{step}",
-		"record the application, the preparatory group or the posting; the first opens the file"), h.recordStep)
+		"record the application, the preparatory group or the posting; the first step starts the founding"), h.recordStep)
 	api.HandleOn(a, h.onEstate(http.MethodPost, "/founding/abandon", "close a founding without a committee"),
 		h.abandonFounding)
 	api.HandleOn(a, h.onEstate(http.MethodGet, "/founding/preparers.pdf", "the preparatory group's names to post, A4"),
 		h.printPreparers)
-	api.HandleOn(a, h.onEstate(http.MethodGet, "/founding/files/{file_id}", "a paper of a founding"), h.showFile)
+	api.HandleOn(a, h.onEstate(http.MethodGet, "/founding/files/{file_id}",
+		"a file of a committee's founding"), h.showFile)
 	api.HandleOn(a, h.onEstate(http.MethodPatch, "/bodies/{body_id}",
-		"record a body's filing, its term, further papers, and members that its papers name"), h.amendBody)
+		"record a residents' body's filing, term, further papers, and the members named in them"), h.amendBody)
 	api.HandleOn(a, h.onEstate(http.MethodPatch, "/bodies/{body_id}/members/{member_id}",
-		"a member leaves, moves up, takes another office or names another home"), h.changeMember)
+		"record that a member leaves, fills a vacancy, changes office or names another home"), h.changeMember)
 	api.HandleOn(a, h.onEstate(http.MethodGet, "/bodies/{body_id}/filing.pdf",
 		"the papers for filing an elected committee, A4"), h.printFiling)
-	api.Handle(a, staff.GetRoute("/committee-rules", tag, "the periods and sizes of the caller's street",
+	api.Handle(a, staff.GetRoute("/committee-rules", tag, "the street's rules on committees: deadlines, terms and sizes",
 		model.SettleKeeping), h.showRules)
 	api.Handle(a, staff.WithStatusNoContent(staff.NewRoute(http.MethodPut, "/committee-rules", tag,
-		"set the periods and sizes of the caller's street", model.SetCommitteeRules)), h.setRules)
+		"set the street's rules on committees: deadlines, terms and sizes", model.SetCommitteeRules)), h.setRules)
 }
 
 // onEstate declares a route below an estate of the caller's area, and below the body or election in its path.

@@ -24,15 +24,15 @@ func (h *handlers) registerActions(a *api.API) {
 		model.ReadComplaints, http.StatusCreated), h.addMessage)
 	api.Handle(a, action("transfer", "pass an open case on to another street",
 		model.ConductCases, http.StatusNoContent), h.transferCase)
-	api.Handle(a, action("unmerge", "take a merge back; a community only its own",
+	api.Handle(a, action("unmerge", "undo a merge of cases; a community can undo only its own",
 		complaints.RightOf(model.StepUnmerge), http.StatusOK), h.unmergeCase)
 	api.Handle(a, action("withdraw-answer", "take a wrong answer back", model.ConductCases, http.StatusOK),
 		h.withdrawAnswer)
-	api.Handle(a, action("split", "make a new case of a second matter", model.ConductCases, http.StatusCreated),
+	api.Handle(a, action("split", "split a second matter off into a new case", model.ConductCases, http.StatusCreated),
 		h.splitCase)
 	api.Handle(a, action("record-reply", "record the reply of a department that has no account",
 		model.ConductCases, http.StatusOK), h.recordReply)
-	api.Handle(a, action("summary", "write or replace the line for a report without words",
+	api.Handle(a, action("summary", "write or replace the one-line summary of a case that has only a recording or photos",
 		model.HandleCases, http.StatusOK), h.summarizeCase)
 	api.Handle(a, action("tell", "record that a closed case's reporter was told, or could not be reached",
 		model.CallBackCases, http.StatusOK), h.recordCall)

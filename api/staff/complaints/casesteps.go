@@ -15,25 +15,30 @@ import (
 func (h *handlers) caseSteps(a *api.API) {
 	const tag = "诉求"
 	for step, name := range map[complaint.Step]string{
-		complaint.Accept: "accept it, with the right category", complaint.Refuse: "refuse it, for a lawful reason",
-		complaint.Assign: "assign it to its department and those who help",
-		complaint.Take:   "take it over", complaint.Return: "return it within a working day, with the clause",
-		complaint.Contact: "the resident was contacted",
-		complaint.Extend:  "ask for an extension", complaint.DecideExtension: "grant an extension or not",
-		complaint.Answer:   "answer the resident",
-		complaint.CallBack: "the result of a call-back", complaint.Archive: "file it away",
-		complaint.Merge: "merge it into another; a community only if it may answer both directly",
+		complaint.Accept:          "accept a case and set its category",
+		complaint.Refuse:          "refuse a case, for a lawful reason",
+		complaint.Assign:          "assign a case to its lead department and co-handlers",
+		complaint.Take:            "take over an assigned case",
+		complaint.Return:          "return a case to the street within a working day, citing whose duty it is",
+		complaint.Contact:         "record that the resident was contacted",
+		complaint.Extend:          "ask to extend a case's deadline",
+		complaint.DecideExtension: "grant or refuse an extension",
+		complaint.Answer:          "answer the resident",
+		complaint.CallBack:        "record the result of a call-back",
+		complaint.Merge:           "merge a case into another; a community must be able to answer both directly",
+		complaint.Archive:         "archive a case",
 	} {
 		take := staff.PostRoute("/complaints/{id}/"+string(step), tag, name, complaints.RightOf(step))
 		take.Check = casebody.AllowStep(h.Complaints, step)
 		api.Handle(a, take, h.takeStep(step))
 	}
 	api.Handle(a, h.onComplaint(staff.PostRoute("/complaints/{id}/mark-danger", tag,
-		"make an open case a danger, due in two hours; or say that a report without words is none", model.MarkDangers)),
-		h.markDanger)
+		"mark an open case as a danger, due in two hours; or record that a case without text is no danger",
+		model.MarkDangers)), h.markDanger)
 	api.Handle(a, h.onComplaint(staff.PostRoute("/complaints/{id}/lift-danger", tag,
-		"lift its danger, with a reason", model.ConductCases)), h.liftDanger)
-	note := h.onComplaint(staff.PostRoute("/complaints/{id}/notes", tag, "a supervision note", model.ConductCases))
+		"clear a case's danger mark, with a reason", model.ConductCases)), h.liftDanger)
+	note := h.onComplaint(staff.PostRoute("/complaints/{id}/notes", tag, "add a supervision note to a case",
+		model.ConductCases))
 	note.Status = http.StatusNoContent
 	api.Handle(a, note, h.superviseCase)
 	api.Handle(a, staff.PostRoute("/complaint-assignments", tag, "assign several cases at once", model.ConductCases),

@@ -16,19 +16,19 @@ import (
 
 func (h *handlers) registerComplaints(a *api.API) {
 	const tag = "诉求"
-	file := staff.PostRoute("/complaints", tag, "report for somebody who calls or walks in", model.FileComplaints)
+	file := staff.PostRoute("/complaints", tag, "file a case for somebody who calls or walks in", model.FileComplaints)
 	file.Status = http.StatusCreated
 	api.Handle(a, file, h.fileComplaint)
-	api.Handle(a, staff.GetRoute("/complaints", tag, "work lists and search", model.ReadComplaints), h.listComplaints)
+	api.Handle(a, staff.GetRoute("/complaints", tag, "list and search cases", model.ReadComplaints), h.listComplaints)
 	api.Handle(a, staff.GetRoute("/complaint-alerts", tag,
-		"what is due, overdue, gone up to the street and the joint meeting",
+		"list the alerts on cases: due soon, overdue, or escalated to the street or the joint meeting",
 		model.ReadComplaints), h.listAlerts)
 	api.HandleOn(a, h.onComplaint(staff.GetRoute("/complaints/{id}", tag, "a case with its steps", model.ReadComplaints)),
 		h.showComplaint)
 	api.HandleOn(a, h.onComplaint(staff.GetRoute("/complaints/{id}/files/{file_id}", tag, "a picture, or the voice note",
 		model.ReadComplaints)), h.complaintFile)
 	api.HandleOn(a, h.onComplaint(staff.PostRoute("/complaints/{id}/reveal", tag,
-		"the words and the contact in full, for a purpose that is logged", model.RevealCase)), h.revealCase)
+		"reveal a case's text and contact unmasked; logged with the purpose", model.RevealCase)), h.revealCase)
 }
 
 // onComplaint puts a route under a case that the caller may see.

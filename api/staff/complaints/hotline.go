@@ -19,11 +19,11 @@ const largestTickets = 8 << 20
 func (h *handlers) registerHotline(a *api.API) {
 	const tag = "诉求"
 	load := staff.PostRoute("/complaint-imports", tag,
-		"file the tickets of the 12345 centre's workbook, each once; 200 for a dry run", model.ConductCases)
+		"import the 12345 hotline's workbook, each ticket once; 200 for a dry run", model.ConductCases)
 	load.Status, load.MaxBody = http.StatusCreated, largestTickets
 	api.Handle(a, load, h.importTickets)
 	api.Handle(a, staff.GetRoute("/complaints.xlsx", tag,
-		"the list as a workbook, with the 12345 centre's tickets and the answers", model.ConductCases), h.exportComplaints)
+		"the list of cases as a workbook, with 12345 ticket numbers and answers", model.ConductCases), h.exportComplaints)
 }
 
 type ticketsBody struct {

@@ -18,38 +18,37 @@ import (
 func (h *handlers) registerRouting(a *api.API) {
 	const tag = "诉求"
 	api.Handle(a, staff.GetRoute("/departments", tag,
-		"who handles cases, with each one's contact, except for administrators",
+		"list the departments that handle cases; administrators do not get their contacts",
 		model.ReadDepartments), h.listDepartments)
 	api.Handle(a, staff.WithStatusNoContent(staff.NewRoute(http.MethodPut, "/departments/{code}", tag,
-		"name a department anew from today on, or add one", model.SetRouting)), h.setDepartment)
+		"add a department, or change one from today on", model.SetRouting)), h.setDepartment)
 	api.Handle(a, staff.DeleteRoute("/departments/{code}", tag, "retire a department that has no open case",
 		model.SetRouting), h.retireDepartment)
-	api.Handle(a, staff.GetRoute("/complaint-categories", tag, "what can be reported, who handles it and why",
-		model.ReadRouting), h.listCategories)
+	api.Handle(a, staff.GetRoute("/complaint-categories", tag,
+		"list the categories of cases, with the responsible department and its duty", model.ReadRouting), h.listCategories)
 	api.Handle(a, staff.WithStatusNoContent(staff.NewRoute(http.MethodPut, "/complaint-categories/{code}", tag,
-		"who handles a category and its terms, from today on", model.SetRouting)), h.setCategory)
-	api.Handle(a, staff.GetRoute("/emergency-numbers", tag, "whom a resident who reports a danger is told to call",
-		model.SetRouting), h.listNumbers)
+		"set a category's department and deadlines, from today on", model.SetRouting)), h.setCategory)
+	api.Handle(a, staff.GetRoute("/emergency-numbers", tag,
+		"the emergency numbers shown to a resident who reports a danger", model.SetRouting), h.listNumbers)
 	api.Handle(a, staff.WithStatusNoContent(staff.NewRoute(http.MethodPut, "/emergency-numbers", tag,
-		"whom to call in a danger, such as the gas company", model.SetRouting)), h.setNumber)
-	api.Handle(a, staff.GetRoute("/complaint-statistics", tag, "figures over the same selection as the lists",
-		model.ReadCaseFigures), h.caseFigures)
-	api.Handle(a, staff.GetRoute("/complaint-statistics.xlsx", tag, "the same as a workbook", model.ReadCaseFigures),
-		h.caseFiguresSheet)
+		"set the emergency numbers, such as the gas company's", model.SetRouting)), h.setNumber)
+	api.Handle(a, staff.GetRoute("/complaint-statistics", tag,
+		"case statistics, with the same filters as the list of cases", model.ReadCaseFigures), h.caseFigures)
+	api.Handle(a, staff.GetRoute("/complaint-statistics.xlsx", tag, "case statistics as a workbook",
+		model.ReadCaseFigures), h.caseFiguresSheet)
 	api.Handle(a, staff.GetRoute("/complaint-statistics/proposals", tag,
 		"how often clerks changed the proposed category, from what to what", model.ReadCaseFigures), h.countProposals)
 	mediate := h.onComplaint(staff.WithStatusNoContent(staff.PostRoute("/complaints/{id}/mediations", tag,
-		"note a mediation",
-		model.MediateCases)))
+		"record a mediation", model.MediateCases)))
 	mediate.Status = http.StatusCreated
 	api.Handle(a, mediate, h.recordMediation)
 	api.Handle(a, h.onComplaint(staff.GetRoute("/complaints/{id}/mediations", tag, "the mediations of a case",
 		model.MediateCases)), h.listMediations)
 	api.HandleOn(a,
 		h.onMediation(staff.WithStatusNoContent(staff.PostRoute("/complaints/{id}/mediations/{mediation_id}/follow-up",
-			tag, "whether the agreement is kept", model.MediateCases))), h.followUp)
+			tag, "record whether a mediation agreement is kept", model.MediateCases))), h.followUp)
 	api.HandleOn(a, h.onMediation(staff.GetRoute("/complaints/{id}/mediations/{mediation_id}/agreement.pdf", tag,
-		"the agreement, to be signed", model.MediateCases)), h.printAgreement)
+		"the mediation agreement, to be signed", model.MediateCases)), h.printAgreement)
 }
 
 // mediationWithCase is a mediation with its case.

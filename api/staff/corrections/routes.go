@@ -20,13 +20,15 @@ func Register(a *api.API, s Services) {
 		path = "/" + path + "/{id}/corrections"
 		show := staff.GetRoute(path, "更正", "the fields that can be corrected, and earlier corrections", right)
 		api.HandleOn(a, api.On(show, api.ByID(h.findRecord)), h.showRecord)
-		correct := staff.WithStatusNoContent(staff.PostRoute(path, "更正", "correct or withdraw it, for a reason", right))
+		correct := staff.WithStatusNoContent(staff.PostRoute(path, "更正",
+			"correct a record, or withdraw it where that is allowed, with a reason", right))
 		api.Handle(a, api.On(correct, api.ByID(h.findRecord)), h.correctRecord)
 		return h
 	}
 	addWithFiles := func(path, table string, right model.Right, open corrections.Opener) {
 		h := add(path, table, right, open)
-		file := staff.GetRoute("/"+path+"/{id}/corrections/files/{file_id}", "更正", "a present or removed file", right)
+		file := staff.GetRoute("/"+path+"/{id}/corrections/files/{file_id}", "更正",
+			"a file of the record, also one that a correction removed", right)
 		api.HandleOn(a, api.On(file, api.ByID(h.findRecord)), h.showRecordFile)
 	}
 	addWithFiles("complaints", "complaints", model.FileComplaints, s.Complaints.CaseRecord)
@@ -57,7 +59,7 @@ func Register(a *api.API, s Services) {
 	h := handlers{Services: s}
 	api.Handle(a, staff.GetRoute("/withdrawn-records", "更正", "withdrawn joint meetings, decisions and supervision visits",
 		model.ConductAssessments), h.listWithdrawn)
-	api.Handle(a, staff.GetRoute("/withdrawn-records/files/{file_id}", "更正", "a picture of one",
+	api.Handle(a, staff.GetRoute("/withdrawn-records/files/{file_id}", "更正", "a picture of a withdrawn record",
 		model.ConductAssessments), h.showWithdrawnFile)
 }
 

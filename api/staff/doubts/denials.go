@@ -23,7 +23,7 @@ func (h *handlers) registerDenials(a *api.API) {
 	api.HandleOn(a, route("/motions/{id}/ballots/{voter_id}", "a paper ballot"), h.denyBallot)
 	api.HandleOn(a, route("/lift-plans/{id}/agreement/{property_id}", "a lift signature"), h.denyAgreement)
 	api.HandleOn(a, route("/properties/{id}/entries/{entry_id}", "an entry"), h.denyEntry)
-	list := staff.GetRoute("/properties/{id}/entries", tag, "all that staff entered in a home's name", right)
+	list := staff.GetRoute("/properties/{id}/entries", tag, "list everything that staff entered in a home's name", right)
 	api.HandleOn(a, doubtbody.OnTarget(h.Doubts, list), h.listEntries)
 }
 

@@ -30,15 +30,17 @@ const (
 func Register(a *api.API, s Services) {
 	h := &handlers{Services: s}
 	byID := api.ByID(h.Doubts.FindForStaff)
-	api.Handle(a, staff.GetRoute("/doubts", tag, "acts that may not be their owner's, the open ones first", right), h.list)
+	api.Handle(a, staff.GetRoute("/doubts", tag,
+		"list ballots, signatures and other acts that may not be the owner's, the open ones first", right), h.list)
 	decide := staff.PostRoute("/doubts/{id}/decide", tag,
-		"strike an act or let it stand; 202 while a second person has to send the same", right)
+		"strike an act in doubt or uphold it; 202 until a second person sends the same decision", right)
 	decide.Status = http.StatusAccepted
 	api.HandleOn(a, api.On(decide, byID), h.decide)
-	api.HandleOn(a, api.On(staff.GetRoute("/doubts/{id}/scans/{file_id}", tag, "a scan of a doubt; logged", right), byID),
+	api.HandleOn(a, api.On(staff.GetRoute("/doubts/{id}/scans/{file_id}", tag, "a scan of an act in doubt; logged",
+		right), byID),
 		h.showScan)
 	uphold := staff.PostRoute("/motions/{id}/uphold", tag,
-		"let a decision stand that struck ballots would turn; the reason is public, and a second person confirms",
+		"uphold a decision that struck ballots would overturn; the reason is public, and a second person confirms",
 		model.AnnulDecisions)
 	api.Handle(a, api.On(uphold, api.ByID(h.Doubts.Voting.FindForStaff)), h.uphold)
 	h.registerDenials(a)

@@ -22,11 +22,11 @@ func Register(a *api.API, s Services) {
 	api.Handle(a, h.onEnding(staff.PostRoute("/endings/{id}/confirm", tag,
 		"confirm an ending or its reversal as the second person", right)), h.confirm)
 	api.Handle(a, h.onEnding(staff.PostRoute("/endings/{id}/decline", tag,
-		"decline or cancel what waits for a second person", right)), h.decline)
-	api.Handle(a, h.onEnding(staff.PostRoute("/endings/{id}/revert", tag, "take an ending back", right)), h.revert)
+		"decline or cancel an ending that waits for a second person", right)), h.decline)
+	api.Handle(a, h.onEnding(staff.PostRoute("/endings/{id}/revert", tag, "revert an ending", right)), h.revert)
 	api.Handle(a, h.onEnding(staff.PostRoute("/endings/{id}/tasks/{task_id}/complete", tag,
-		"record how a task was settled", model.ReviewEndings)), h.completeTask)
-	api.Handle(a, h.onEnding(staff.GetRoute("/endings/{id}/files/{file_id}", tag, "a paper of an ending", right)),
+		"record how a follow-up task of an ending was settled", model.ReviewEndings)), h.completeTask)
+	api.Handle(a, h.onEnding(staff.GetRoute("/endings/{id}/files/{file_id}", tag, "a file attached to an ending", right)),
 		h.showPaper)
 }
 

@@ -26,12 +26,12 @@ func (h *handlers) bankLists(a *api.API) {
 		model.KeepFunds))
 	load.MaxBody = largestBankList
 	api.Handle(a, load, h.loadBankList)
-	api.HandleOn(a, h.onBankList(staff.GetRoute("/bank-lists/{id}", fundsTag, "a bank's list as it stands now",
-		model.KeepFunds)), h.showBankList)
+	api.HandleOn(a, h.onBankList(staff.GetRoute("/bank-lists/{id}", fundsTag,
+		"an imported bank statement with the current status of its rows", model.KeepFunds)), h.showBankList)
 	api.HandleOn(a, h.onBankList(staff.PostRoute("/bank-lists/{id}/book", fundsTag,
-		"enter rows of a bank's list as receipts; another person books them", model.KeepFunds)), h.bookBankList)
-	api.Handle(a, staff.GetRoute("/bank-candidates", fundsTag, "find the homes and pledges that can take a transfer",
-		model.KeepFunds), h.searchBankCandidates)
+		"enter rows of a bank statement as receipts; another person books them", model.KeepFunds)), h.bookBankList)
+	api.Handle(a, staff.GetRoute("/bank-candidates", fundsTag,
+		"find the homes and pledges that a transfer can be booked to", model.KeepFunds), h.searchBankCandidates)
 	api.Handle(a, staff.PostRoute("/twin-answers", fundsTag, "say whether records that look alike are the same payment",
 		model.KeepFunds), h.answerTwins)
 }

@@ -23,8 +23,8 @@ func (h *handlers) registerCollectionHomes(a *api.API) {
 		"a payment slip for each home that has yet to pay, A4; logged"), h.writeSlips)
 	api.HandleOn(a, h.onCollection(putRoute, "/homes/{property_id}", "exempt a home, correct its amount, or add it"),
 		h.correctAmount)
-	api.HandleOn(a, h.onCollection(staff.PostRoute, "/area-reviews", "recompute or keep the amounts of corrected areas"),
-		h.reviewAreas)
+	api.HandleOn(a, h.onCollection(staff.PostRoute, "/area-reviews",
+		"recompute or keep the amounts of homes whose area was corrected"), h.reviewAreas)
 	receive := h.onCollection(staff.PostRoute, "/homes/{property_id}/receipts",
 		"enter a home's payment, with or without a pledge; another person books it")
 	receive.Status = http.StatusCreated

@@ -16,8 +16,8 @@ import (
 func (h *handlers) registerCollections(a *api.API) {
 	api.Handle(a, staff.WithStatusCreated(staff.PostRoute("/collections", fundsTag, "draft a collection",
 		model.KeepFunds)), h.createCollection)
-	api.Handle(a, staff.GetRoute("/collections", fundsTag, "collections with their shares paid", model.ReadOverview),
-		h.listCollections)
+	api.Handle(a, staff.GetRoute("/collections", fundsTag, "list collections, each with the fraction that is paid",
+		model.ReadOverview), h.listCollections)
 	api.HandleOn(a, h.onCollection(staff.GetRoute, "", "a collection; the figures of a draft are a preview"),
 		h.showCollection)
 	api.HandleOn(a, h.onCollection(putRoute, "", "replace a draft"), h.editCollection)
@@ -26,15 +26,16 @@ func (h *handlers) registerCollections(a *api.API) {
 	api.HandleOn(a, discard, func(ctx context.Context, c *model.Collection, _ *PledgePath) (*struct{}, error) {
 		return &struct{}{}, h.Collections.DiscardCollection(ctx, api.Caller(ctx), c)
 	})
-	api.HandleOn(a, h.onCollection(staff.PostRoute, "/publish", "freeze the amounts and tell the owners"),
+	api.HandleOn(a, h.onCollection(staff.PostRoute, "/publish",
+		"publish a collection: freeze the amounts and notify the owners"),
 		func(ctx context.Context, c *model.Collection, _ *PledgePath) (*collectionAnswer, error) {
 			return answerWithStage(c, model.CollectionOpen, h.Collections.PublishCollection(ctx, api.Caller(ctx), c))
 		})
-	api.HandleOn(a, h.onCollection(staff.PostRoute, "/close", "close a collection; what is left goes back"),
+	api.HandleOn(a, h.onCollection(staff.PostRoute, "/close", "close a collection; the remaining money is to be refunded"),
 		h.endCollection(model.CollectionClosed))
-	api.HandleOn(a, h.onCollection(staff.PostRoute, "/cancel", "cancel a collection; what is left goes back"),
-		h.endCollection(model.CollectionCancelled))
-	api.HandleOn(a, h.onCollection(staff.PostRoute, "/reopen", "take back the end, before the first refund"),
+	api.HandleOn(a, h.onCollection(staff.PostRoute, "/cancel",
+		"cancel a collection; the remaining money is to be refunded"), h.endCollection(model.CollectionCancelled))
+	api.HandleOn(a, h.onCollection(staff.PostRoute, "/reopen", "reopen an ended collection, before the first refund"),
 		func(ctx context.Context, c *model.Collection, in *reasonRequest) (*collectionAnswer, error) {
 			return answerWithStage(c, model.CollectionOpen,
 				h.Collections.ReopenCollection(ctx, api.Caller(ctx), c, in.Body.Reason))

@@ -11,7 +11,7 @@ import (
 
 func (h *handlers) registerNotedDeclines(a *api.API) {
 	note := putRoute("/noted-declines", fundsTag,
-		"note that an owner said no to a collection or to her lift share, or take the note back", model.KeepFunds)
+		"record that an owner declined a collection or her lift share, or remove that record", model.KeepFunds)
 	note.Status = http.StatusNoContent
 	api.Handle(a, note, h.noteDecline)
 }

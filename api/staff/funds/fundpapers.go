@@ -17,11 +17,12 @@ func (h *handlers) fundPapers(a *api.API) {
 	api.HandleOn(a, h.onPledge(staff.GetRoute("/pledges/{id}/certificate.pdf", fundsTag,
 		"what a contributor has pledged and paid, with owners' names, A4; logged", model.PrintPapers)), h.writeCertificate)
 	api.Handle(a, staff.GetRoute("/certificates.pdf", fundsTag,
-		"the certificates of all who pledged to a purpose, with owners' names, A4; logged", model.PrintPapers),
+		"the certificates of all contributors to a lift or an estate, with owners' names, A4; logged", model.PrintPapers),
 		h.writeCertificates)
-	api.Handle(a, staff.GetRoute("/pledges.pdf", fundsTag, "the pledges to a purpose, A4; logged", model.ReadFunds),
+	api.Handle(a, staff.GetRoute("/pledges.pdf", fundsTag, "the pledges to a lift or an estate, A4; logged",
+		model.ReadFunds),
 		h.pledgeList)
-	api.Handle(a, staff.GetRoute("/pledges.xlsx", fundsTag, "the pledges to a purpose as a workbook; logged",
+	api.Handle(a, staff.GetRoute("/pledges.xlsx", fundsTag, "the pledges to a lift or an estate as a workbook; logged",
 		model.ReadFunds),
 		h.pledgeBook)
 	api.Handle(a, staff.GetRoute("/ledger.pdf", fundsTag, "income and expenditure, A4; logged", model.ReadFunds),

@@ -17,33 +17,32 @@ const fundsTag = "资金"
 
 func (h *handlers) registerFunds(a *api.API) {
 	api.Handle(a, staff.WithStatusCreated(staff.PostRoute("/pledges", fundsTag,
-		"enter a pledge that the office was handed",
-		model.KeepFunds)), h.enterPledge)
-	api.Handle(a, staff.GetRoute("/pledges", fundsTag, "what is pledged to a purpose, with what came in", model.ReadFunds),
-		h.listPledges)
+		"enter a pledge that was made to the office", model.KeepFunds)), h.enterPledge)
+	api.Handle(a, staff.GetRoute("/pledges", fundsTag, "list the pledges to a lift or an estate, with the money received",
+		model.ReadFunds), h.listPledges)
 	api.HandleOn(a, h.onPledge(staff.GetRoute("/pledges/{id}", fundsTag, "a pledge", model.ReadFunds)), h.showPledge)
-	api.HandleOn(a, h.onPledge(staff.PostRoute("/pledges/{id}/confirm", fundsTag, "confirm a pledge with who made it",
-		model.KeepFunds)), h.confirmPledge)
-	api.HandleOn(a, h.onPledge(staff.PostRoute("/pledges/{id}/withdraw", fundsTag, "take a pledge back for who made it",
-		model.KeepFunds)), h.withdrawPledge)
+	api.HandleOn(a, h.onPledge(staff.PostRoute("/pledges/{id}/confirm", fundsTag,
+		"confirm a pledge after checking with its contributor", model.KeepFunds)), h.confirmPledge)
+	api.HandleOn(a, h.onPledge(staff.PostRoute("/pledges/{id}/withdraw", fundsTag,
+		"withdraw a pledge on its contributor's behalf", model.KeepFunds)), h.withdrawPledge)
 	api.HandleOn(a, h.onPledge(staff.NewRoute(http.MethodPut, "/pledges/{id}/ground", fundsTag,
-		"say why the policy lets the treasury pay", model.KeepFunds)), h.groundPledge)
+		"record the policy's ground for a contribution of the treasury", model.KeepFunds)), h.groundPledge)
 	api.HandleOn(a, h.onPledge(staff.WithStatusCreated(staff.PostRoute("/pledges/{id}/receipts", fundsTag,
-		"enter money that came in; another person books it", model.KeepFunds))), h.enterReceipt)
+		"enter money received; another person books it", model.KeepFunds))), h.enterReceipt)
 	api.HandleOn(a, h.onPledge(staff.WithStatusCreated(staff.PostRoute("/pledges/{id}/refunds", fundsTag,
-		"enter money that went back; another person books it", model.KeepFunds))), h.enterRefund)
+		"enter a refund; another person books it", model.KeepFunds))), h.enterRefund)
 	api.Handle(a, h.onPledge(staff.GetRoute("/pledges/{id}/receipts", fundsTag, "the vouchers of a pledge",
 		model.ReadFunds)),
 		h.listVouchers)
 	const fund = "/properties/{id}/maintenance-fund"
 	home := api.ByID(h.Funds.HomeArea)
-	show := staff.GetRoute(fund, fundsTag, "what the maintenance fund's account of a home holds", model.ReadFunds)
+	show := staff.GetRoute(fund, fundsTag, "a home's maintenance fund balance", model.ReadFunds)
 	api.Handle(a, api.On(show, home), h.showBalance)
-	put := staff.NewRoute(http.MethodPut, fund, fundsTag, "record what the maintenance fund's account of a home holds",
+	put := staff.NewRoute(http.MethodPut, fund, fundsTag, "record a home's maintenance fund balance",
 		model.KeepFunds)
 	api.HandleOn(a, api.On(put, home), h.recordBalance)
 	api.Handle(a, staff.GetRoute("/maintenance-funds", fundsTag,
-		"the maintenance funds of the homes that a purpose concerns", model.ReadFunds), h.listBalances)
+		"list the maintenance fund balances of the homes of a lift or an estate", model.ReadFunds), h.listBalances)
 	h.registerRaises(a)
 	h.bankLists(a)
 	h.registerVouchers(a)

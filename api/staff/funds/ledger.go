@@ -16,21 +16,20 @@ import (
 
 func (h *handlers) registerVouchers(a *api.API) {
 	api.Handle(a, staff.WithStatusCreated(staff.PostRoute("/expenses", fundsTag,
-		"enter what was paid; another person books it",
-		model.KeepFunds)), h.enterExpense)
+		"enter an expense; another person books it", model.KeepFunds)), h.enterExpense)
 	api.Handle(a, staff.GetRoute("/receipts", fundsTag, "vouchers that wait for their check", model.ReadFunds),
 		h.waitingVouchers)
 	api.HandleOn(a, h.onVoucher(staff.GetRoute("/receipts/{id}", fundsTag, "a voucher", model.ReadFunds)), h.showVoucher)
 	api.Handle(a, h.onVoucher(staff.GetRoute("/receipts/{id}/files/{file_id}", fundsTag, "a picture of a voucher",
 		model.ReadFunds)), h.voucherFile)
-	api.HandleOn(a, h.onVoucher(staff.PostRoute("/receipts/{id}/check", fundsTag, "book what another entered",
-		model.CheckFunds)), h.checkVoucher)
+	api.HandleOn(a, h.onVoucher(staff.PostRoute("/receipts/{id}/check", fundsTag,
+		"book a voucher that another person entered", model.CheckFunds)), h.checkVoucher)
 	for _, r := range []struct {
 		verb, name string
 		do         func(context.Context, model.Caller, *model.Voucher, string) (*model.Voucher, error)
 	}{
 		{"reject", "send back what does not agree with its paper", h.Funds.Reject},
-		{"reverse", "enter the correction of a booked voucher; another person books it", h.Funds.Reverse},
+		{"reverse", "enter the reversal of a booked voucher; another person books it", h.Funds.Reverse},
 	} {
 		api.HandleOn(a, h.onVoucher(staff.PostRoute("/receipts/{id}/"+r.verb, fundsTag, r.name, model.CheckFunds)),
 			func(ctx context.Context, v *model.Voucher, in *reasonRequest) (*api.Body[voucherBody], error) {
@@ -210,8 +209,8 @@ func (h *handlers) registerLedger(a *api.API) {
 	api.Handle(a, staff.GetRoute("/ledger/totals", fundsTag, "totals by source, estate, purpose, lift or month",
 		model.ReadFunds),
 		h.ledgerTotals)
-	api.Handle(a, staff.PostRoute("/ledger/publish", fundsTag, "publish income and use as a notice", model.WriteNotices),
-		h.publishLedger)
+	api.Handle(a, staff.PostRoute("/ledger/publish", fundsTag, "publish income and expenditure as a notice",
+		model.WriteNotices), h.publishLedger)
 	api.Handle(a, staff.PostRoute("/ledger/remind", fundsTag, "remind homes whose pledge is due", model.KeepFunds),
 		h.remindPledges)
 }

@@ -14,17 +14,18 @@ import (
 )
 
 func (h *handlers) registerPayAccounts(a *api.API) {
-	api.Handle(a, staff.GetRoute("/ledger/account", fundsTag, "into which account households pay, and by when",
+	api.Handle(a, staff.GetRoute("/ledger/account", fundsTag,
+		"the bank account that households pay into, and the due date",
 		model.ReadFunds),
 		h.showPayAccount)
 	api.Handle(a, staff.NewRoute(http.MethodPut, "/ledger/account", fundsTag,
-		"say into which account households are to pay, and by when; another person confirms it", model.KeepFunds),
+		"set the bank account that households pay into, and the due date; another person confirms it", model.KeepFunds),
 		h.namePayAccount)
-	api.Handle(a, staff.GetRoute("/ledger/accounts", fundsTag, "accounts that wait for another person's check",
+	api.Handle(a, staff.GetRoute("/ledger/accounts", fundsTag, "list the bank accounts that await another person's check",
 		model.ReadFunds),
 		h.listWaitingAccounts)
 	confirm := api.On(staff.PostRoute("/ledger/accounts/{id}/confirm", fundsTag,
-		"confirm the account that another named; whoever has pledged is told", model.CheckFunds),
+		"confirm a bank account that another person entered, and notify those who have pledged", model.CheckFunds),
 		api.ByID(h.Funds.FindWaitingAccount))
 	api.HandleOn(a, confirm, h.confirmPayAccount)
 }

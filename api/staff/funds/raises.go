@@ -15,25 +15,27 @@ func (h *handlers) registerRaises(a *api.API) {
 	const path = "/properties/{id}/maintenance-fund/raises"
 	home := api.ByID(h.Funds.HomeArea)
 	enter, list := staff.WithStatusCreated(staff.PostRoute(path, fundsTag,
-		"enter money raised for a home's maintenance fund after the special vote; another person adds it", model.KeepFunds)),
-		staff.GetRoute(path, fundsTag, "what was raised for a home's maintenance fund", model.ReadFunds)
+		"enter a payment that refills a home's maintenance fund after the special vote; another person books it",
+		model.KeepFunds)),
+		staff.GetRoute(path, fundsTag, "list the payments that refilled a home's maintenance fund", model.ReadFunds)
 	api.Handle(a, api.On(enter, home), h.enterRaise)
 	api.Handle(a, api.On(list, home), h.listRaises)
 	const one = "/fund-raises/{id}"
-	api.HandleOn(a, h.onRaise(staff.GetRoute(one, fundsTag, "money raised for a maintenance fund", model.ReadFunds)),
+	api.HandleOn(a, h.onRaise(staff.GetRoute(one, fundsTag, "a payment that refills a maintenance fund", model.ReadFunds)),
 		func(ctx context.Context, raise *model.FundRaise, _ *PledgePath) (*api.Body[RaiseBody], error) {
 			return answerWithRaise(raise, nil)
 		})
-	api.Handle(a, h.onRaise(staff.PostRoute(one+"/check", fundsTag, "add what another entered to the home's account",
+	api.Handle(a, h.onRaise(staff.PostRoute(one+"/check", fundsTag,
+		"book a refill that another person entered to the home's maintenance fund",
 		model.CheckFunds)), func(ctx context.Context, in *PledgePath) (*api.Body[RaiseBody], error) {
 		return answerWithRaise(h.Funds.CheckRaise(ctx, api.Caller(ctx), in.ID))
 	})
-	api.Handle(a, h.onRaise(staff.PostRoute(one+"/reject", fundsTag, "send back what does not agree with its paper",
+	api.Handle(a, h.onRaise(staff.PostRoute(one+"/reject", fundsTag, "reject a refill that does not match its paper",
 		model.CheckFunds)), func(ctx context.Context, in *reasonRequest) (*api.Body[RaiseBody], error) {
 		return answerWithRaise(h.Funds.RejectRaise(ctx, api.Caller(ctx), in.ID, in.Body.Reason))
 	})
 	api.Handle(a, h.onRaise(staff.PostRoute(one+"/reverse", fundsTag,
-		"enter the correction of raised money; another person books it", model.CheckFunds)),
+		"enter the reversal of a booked refill; another person books it", model.CheckFunds)),
 		func(ctx context.Context, in *reasonRequest) (*api.Body[RaiseBody], error) {
 			return answerWithRaise(h.Funds.ReverseRaise(ctx, api.Caller(ctx), in.ID, in.Body.Reason))
 		})

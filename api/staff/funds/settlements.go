@@ -26,7 +26,7 @@ func (h *handlers) registerSettlements(a *api.API) {
 	api.HandleOn(a, api.On(staff.GetRoute(all, fundsTag, "a lift's settlements", model.ReadFunds), plan),
 		h.listSettlements)
 	api.Handle(a, api.On(staff.GetRoute("/lift-plans/{id}/settlement-preview", fundsTag,
-		"what a settlement would come to", model.ReadFunds), plan), h.previewSettlement)
+		"preview a settlement", model.ReadFunds), plan), h.previewSettlement)
 	api.Handle(a, api.On(staff.WithStatusCreated(staff.PostRoute(all, fundsTag,
 		"compute a settlement for a second person to confirm", model.KeepFunds)), plan), h.proposeSettlement)
 	api.HandleOn(a, api.On(staff.PostRoute(one+"/confirm", fundsTag, "put another person's settlement into effect",
@@ -37,13 +37,13 @@ func (h *handlers) registerSettlements(a *api.API) {
 		model.ReadFunds), settlement), h.printSettlement)
 
 	const topUp = "/pledges/{id}/top-up"
-	api.HandleOn(a, h.onPledge(staff.PostRoute(topUp, fundsTag, "enter a home's signed acceptance of its part",
+	api.HandleOn(a, h.onPledge(staff.PostRoute(topUp, fundsTag, "enter a home's signed acceptance of its top-up",
 		model.KeepFunds)), h.enterTopUp)
-	api.HandleOn(a, h.onPledge(staff.PostRoute(topUp+"/decline", fundsTag, "enter that a home declines its part",
+	api.HandleOn(a, h.onPledge(staff.PostRoute(topUp+"/decline", fundsTag, "record that a home declines its top-up",
 		model.KeepFunds)), h.declineTopUp)
-	api.HandleOn(a, h.onPledge(staff.PostRoute(topUp+"/revoke", fundsTag, "take back a mistaken answer",
+	api.HandleOn(a, h.onPledge(staff.PostRoute(topUp+"/revoke", fundsTag, "revoke a mistaken answer to a top-up",
 		model.KeepFunds)), h.revokeTopUp)
-	api.HandleOn(a, h.onPledge(staff.GetRoute(topUp+"/files/{file_id}", fundsTag, "a scan of an answer",
+	api.HandleOn(a, h.onPledge(staff.GetRoute(topUp+"/files/{file_id}", fundsTag, "a scan of a home's answer to a top-up",
 		model.ReadFunds)), h.showTopUpFile)
 }
 

@@ -13,12 +13,12 @@ import (
 
 func (h *handlers) registerJoining(a *api.API) {
 	const tag, path = "加装电梯", "/lift-plans/{id}/buy-in"
-	api.HandleOn(a, h.onLift(staff.GetRoute(path, tag, "what homes that join later pay, and the others get back",
-		model.ReadLifts)), h.buyIn)
+	api.HandleOn(a, h.onLift(staff.GetRoute(path, tag,
+		"compute what homes that join later pay, and what the others get back", model.ReadLifts)), h.buyIn)
 	api.Handle(a, h.onLift(staff.PostRoute(path, tag, "propose the revision that lets homes join", model.PlanLifts)),
 		h.join)
 	api.Handle(a, h.onLift(staff.NewRoute(http.MethodDelete, path, tag,
-		"propose the revision that cancels a joining which is not fully signed", model.PlanLifts)), h.cancelJoining)
+		"propose a revision that cancels a buy-in which is not fully signed", model.PlanLifts)), h.cancelJoining)
 }
 
 type buyInBody struct {

@@ -20,7 +20,7 @@ import (
 // lists that can also be read one by one.
 func (h *handlers) registerLiftPage(a *api.API) {
 	api.HandleOn(a, h.onLift(staff.GetRoute("/lift-plans/{id}/page", "加装电梯",
-		"a variant with its steps, who has signed and who was heard", model.ReadLifts)), h.liftPage)
+		"a lift plan with its steps, signatures and neighbours' hearings", model.ReadLifts)), h.liftPage)
 }
 
 type liftPageBody struct {

@@ -23,16 +23,19 @@ func (h *handlers) liftPapers(a *api.API) {
 	for _, paper := range []struct {
 		kind model.LiftPaper
 		name string
-	}{{model.LiftAgreement, "the cost agreement"}, {model.LiftConsent, "the consent of whose own part is occupied"}} {
+	}{
+		{model.LiftAgreement, "a home's signed cost agreement"},
+		{model.LiftConsent, "an owner's signed consent to the lift occupying part of her property"},
+	} {
 		kind, name := paper.kind, paper.name
 		enter := h.onLiftHome(staff.PostRoute("/lift-plans/{id}/"+string(kind)+"/{property_id}", tag, "enter "+name+
-			" on paper, with its scan", model.SignLifts))
+			", with a scan of the paper", model.SignLifts))
 		enter.Status = http.StatusCreated
 		api.Handle(a, enter, func(ctx context.Context, in *liftPaperRequest) (*api.Body[liftbody.LiftSignatureBody], error) {
 			return h.enterLiftPaper(ctx, kind, in)
 		})
 		confirm := h.onLiftHome(staff.PostRoute("/lift-plans/{id}/"+string(kind)+"/{property_id}/confirm", tag,
-			"confirm what another entered", model.SignLifts))
+			"confirm, as the second person, "+name, model.SignLifts))
 		api.Handle(a, confirm, func(ctx context.Context, in *LiftHomePath) (*api.Body[liftbody.LiftSignatureBody], error) {
 			return liftSignature(h.Lifts.Confirm(ctx, api.Caller(ctx), in.ID, in.PropertyID, kind))
 		})
@@ -45,8 +48,8 @@ func (h *handlers) liftPapers(a *api.API) {
 		print func(*lifts.State, io.Writer) error
 	}{{"agreement.pdf", h.Lifts.PrintAgreement}, {"compensation.pdf", h.Lifts.PrintCompensation},
 		{"signatures.pdf", h.Lifts.PrintSignatures}} {
-		api.HandleOn(a, h.onLift(staff.GetRoute("/lift-plans/{id}/"+sheet.path, tag, "to print and sign, A4",
-			model.ReadLifts)),
+		api.HandleOn(a, h.onLift(staff.GetRoute("/lift-plans/{id}/"+sheet.path, tag,
+			"a lift plan's paper to print and sign, A4", model.ReadLifts)),
 			func(ctx context.Context, p *model.LiftPlan, _ *LiftPath) (*api.File, error) {
 				state, err := h.Lifts.StateOf(ctx, p, 0)
 				if err != nil {

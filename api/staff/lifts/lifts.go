@@ -15,38 +15,41 @@ import (
 
 func (h *handlers) registerLifts(a *api.API) {
 	const tag = "加装电梯"
-	api.Handle(a, staff.PostRoute("/lift-plans/preview", tag, "what a variant comes to; nothing is kept", model.PlanLifts),
-		h.previewLift)
-	create := staff.PostRoute("/lift-plans", tag, "lay a variant before a stairwell", model.PlanLifts)
+	api.Handle(a, staff.PostRoute("/lift-plans/preview", tag, "compute the shares of a lift plan; nothing is stored",
+		model.PlanLifts), h.previewLift)
+	create := staff.PostRoute("/lift-plans", tag, "propose a lift plan to a stairwell", model.PlanLifts)
 	create.Status = http.StatusCreated
 	api.Handle(a, create, h.createLift)
-	api.Handle(a, staff.GetRoute("/lift-plans", tag, "variants of one's area", model.ReadLifts), h.listLifts)
-	api.HandleOn(a, h.onLift(staff.GetRoute("/lift-plans/{id}", tag, "a variant with every home's share",
+	api.Handle(a, staff.GetRoute("/lift-plans", tag, "list the lift plans of one's area", model.ReadLifts), h.listLifts)
+	api.HandleOn(a, h.onLift(staff.GetRoute("/lift-plans/{id}", tag, "a lift plan with every home's share",
 		model.ReadLifts)),
 		h.showLift)
 	api.Handle(a, h.onLift(staff.NewRoute(http.MethodPut, "/lift-plans/{id}", tag,
-		"correct a variant's words, or replace it by a new version, which needs new signatures unless homes only join; "+
+		"edit a lift plan's text, or replace it by a new version, which needs new signatures unless homes only join; "+
 			"one that is signed, voted on or paid for waits for another person", model.PlanLifts)), h.reviseLift)
 	api.Handle(a, h.onLift(staff.PostRoute("/lift-plans/{id}/revision/confirm", tag,
-		"make what another proposed the next version", model.PlanLifts)), h.confirmLiftRevision)
-	api.Handle(a, h.onLift(staff.NewRoute(http.MethodDelete, "/lift-plans/{id}/revision", tag, "drop what is proposed",
-		model.PlanLifts)), h.dropLiftRevision)
+		"confirm another person's revision, which becomes the next version", model.PlanLifts)), h.confirmLiftRevision)
+	api.Handle(a, h.onLift(staff.NewRoute(http.MethodDelete, "/lift-plans/{id}/revision", tag,
+		"discard the proposed revision", model.PlanLifts)), h.dropLiftRevision)
 	api.Handle(a, h.onLift(staff.PostRoute("/lift-plans/{id}/withdraw", tag,
-		"take a variant back; once money is in, only a second person's request does", model.PlanLifts)), h.withdrawLift)
+		"withdraw a lift plan; once money has come in, a second person must request it too",
+		model.PlanLifts)), h.withdrawLift)
 	api.Handle(a, h.onLift(staff.NewRoute(http.MethodDelete, "/lift-plans/{id}/withdrawal", tag,
 		"discard a withdrawal that waits for a second person", model.PlanLifts)),
 		func(ctx context.Context, in *LiftPath) (*api.Nothing, error) {
 			return nil, h.Lifts.DropWithdrawal(ctx, api.Caller(ctx), in.ID)
 		})
 	api.Handle(a, h.onLift(staff.NewRoute(http.MethodPut, "/lift-plans/{id}/motion", tag,
-		"name the owners' vote on this version", model.PlanLifts)), h.tieLift)
+		"link an owners' vote to this version", model.PlanLifts)), h.tieLift)
 	api.Handle(a, h.onLift(staff.GetRoute("/lift-plans/{id}/drawings/{file_id}", tag,
 		"a drawing of any version, or of the proposed one", model.ReadLifts)), h.showDrawing)
 	h.registerJoining(a)
-	hear := staff.PostRoute("/lift-plans/{id}/hearings", tag, "note that an affected neighbour was heard", model.PlanLifts)
+	hear := staff.PostRoute("/lift-plans/{id}/hearings", tag, "record the hearing of an affected neighbour",
+		model.PlanLifts)
 	hear.Status = http.StatusCreated
 	api.Handle(a, h.onLift(hear), h.hearLift)
-	api.Handle(a, h.onLift(staff.GetRoute("/lift-plans/{id}/hearings", tag, "who was heard", model.ReadLifts)),
+	api.Handle(a, h.onLift(staff.GetRoute("/lift-plans/{id}/hearings", tag, "list the hearings of affected neighbours",
+		model.ReadLifts)),
 		h.listHearings)
 	api.Handle(a, staff.GetRoute("/lift-campaigns", tag, "stairwells that ask for a lift, the newest first",
 		model.ReadLifts),
@@ -55,7 +58,7 @@ func (h *handlers) registerLifts(a *api.API) {
 		return h.Lifts.UnitOf(ctx, caller, param("unit_id"))
 	}
 	api.HandleOn(a, api.On(staff.GetRoute("/units/{unit_id}/lift-intents", tag,
-		"what the homes of a stairwell say of a lift", model.ReadLifts), unit), h.listIntents)
+		"the intents of a stairwell's homes on a lift", model.ReadLifts), unit), h.listIntents)
 	api.HandleOn(a, api.On(staff.GetRoute("/units/{unit_id}/missing-floors", tag,
 		"homes without a floor, each with a proposal from its room number", model.ReadLifts), unit), h.listMissingFloors)
 	h.registerSheets(a)

@@ -17,9 +17,9 @@ func (h *handlers) liftSteps(a *api.API) {
 	api.HandleOn(a, h.onLift(staff.GetRoute("/lift-plans/{id}/steps", tag,
 		"the official steps, what each needs and what is missing", model.ReadLifts)), h.showSteps)
 	walk := api.On(staff.NewRoute(http.MethodPut, "/lift-plans/{id}/steps/{step}", tag,
-		"note how far a step has come; done only when what it needs is there", model.PlanLifts), h.liftStep)
+		"record a step's progress; it can be completed only when its requirements are met", model.PlanLifts), h.liftStep)
 	api.Handle(a, walk, h.walkStep)
-	file := api.On(staff.GetRoute("/lift-plans/{id}/steps/{step}/files/{file_id}", tag, "a paper of a step",
+	file := api.On(staff.GetRoute("/lift-plans/{id}/steps/{step}/files/{file_id}", tag, "a file attached to a step",
 		model.ReadLifts),
 		h.liftStep)
 	api.Handle(a, file, h.stepFile)

@@ -13,16 +13,17 @@ import (
 // registerPresets are tables of coefficients to begin from.
 func (h *handlers) registerPresets(a *api.API) {
 	const tag = "加装电梯"
-	api.Handle(a, staff.GetRoute("/lift-presets", tag, "tables of coefficients to begin from, with their source",
+	api.Handle(a, staff.GetRoute("/lift-presets", tag, "list the preset tables of floor coefficients, with their sources",
 		model.ReadLifts), h.listPresets)
-	add := staff.PostRoute("/lift-presets", tag, "add a table", model.EditPresets)
+	add := staff.PostRoute("/lift-presets", tag, "add a preset table of floor coefficients", model.EditPresets)
 	add.Status = http.StatusCreated
 	api.Handle(a, add, h.addPreset)
-	api.Handle(a, h.onPreset(staff.NewRoute(http.MethodPut, "/lift-presets/{id}", tag, "change a table",
+	api.Handle(a, h.onPreset(staff.NewRoute(http.MethodPut, "/lift-presets/{id}", tag,
+		"change a preset table of floor coefficients",
 		model.EditPresets)),
 		h.changePreset)
-	api.Handle(a, h.onPreset(staff.NewRoute(http.MethodDelete, "/lift-presets/{id}", tag, "take a table away",
-		model.EditPresets)), h.dropPreset)
+	api.Handle(a, h.onPreset(staff.NewRoute(http.MethodDelete, "/lift-presets/{id}", tag,
+		"delete a preset table of floor coefficients", model.EditPresets)), h.dropPreset)
 }
 
 func (h *handlers) onPreset(r api.Route) api.RouteOn[*model.LiftPreset] {

@@ -15,13 +15,13 @@ import (
 
 func (h *handlers) registerSheets(a *api.API) {
 	const tag, path = "加装电梯", "/lift-plans/{id}/sheets"
-	enter := staff.PostRoute(path, tag, "enter one signed paper for all its homes", model.SignLifts)
+	enter := staff.PostRoute(path, tag, "enter a signed sheet for all homes on it", model.SignLifts)
 	enter.Status = http.StatusCreated
 	api.Handle(a, h.onLift(enter), h.enterSheet)
-	api.Handle(a, h.onLift(staff.PostRoute(path+"/{sheet_id}/confirm", tag, "confirm a paper that another entered",
-		model.SignLifts)), h.confirmSheet)
-	api.Handle(a, h.onLift(staff.PostRoute(path+"/{sheet_id}/return", tag, "send a wrong entry back before its check",
-		model.SignLifts)), h.returnSheet)
+	api.Handle(a, h.onLift(staff.PostRoute(path+"/{sheet_id}/confirm", tag,
+		"confirm a signed sheet that another person entered", model.SignLifts)), h.confirmSheet)
+	api.Handle(a, h.onLift(staff.PostRoute(path+"/{sheet_id}/return", tag,
+		"return a wrongly entered sheet before it is confirmed", model.SignLifts)), h.returnSheet)
 }
 
 // LiftSheetPath names a signed paper of a variant.

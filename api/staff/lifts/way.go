@@ -14,7 +14,7 @@ import (
 
 func (h *handlers) registerWay(a *api.API) {
 	api.HandleOn(a, h.onLift(staff.GetRoute("/lift-plans/{id}/way", "加装电梯",
-		"a variant's stage and next step", model.ReadLifts)), h.showWay)
+		"a lift plan's stage and next step", model.ReadLifts)), h.showWay)
 }
 
 type liftWayBody struct {

@@ -10,7 +10,7 @@ import (
 
 func (h *handlers) registerAttachments(a *api.API) {
 	upload := staff.WithStatusCreated(staff.PostRoute("/notice-files", staff.NoticesTag,
-		"upload a notice's attachment: as /files, and also .docx and .xlsx without macros", model.WriteNotices))
+		"upload a notice's attachment: a picture, a PDF, or a .docx or .xlsx without macros", model.WriteNotices))
 	upload.MaxBody = api.LargestUpload
 	upload.Check = func(ctx context.Context, caller model.Caller, _ api.Params) error {
 		return h.Files.CheckMayUpload(ctx, caller)

@@ -10,8 +10,8 @@ import (
 )
 
 func (h *handlers) registerAudience(a *api.API) {
-	api.Handle(a, staff.GetRoute("/audience", staff.NoticesTag, "a place in one's area, with its number of homes",
-		model.ReadOwnAccount), h.showAudience)
+	api.Handle(a, staff.GetRoute("/audience", staff.NoticesTag,
+		"a place in one's area as an audience, with its number of homes", model.ReadOwnAccount), h.showAudience)
 }
 
 type audienceSize struct {

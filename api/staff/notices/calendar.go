@@ -17,19 +17,18 @@ import (
 func (h *handlers) registerCalendar(a *api.API) {
 	const tag = "日历"
 	api.Handle(a, staff.GetRoute("/calendar/working-days", tag,
-		"the last of so many working days; the first day is not counted",
-		model.ReadCalendar), h.workingDays)
-	api.Handle(a, staff.GetRoute("/calendar/publicity-end", tag, "the last day of a publicity period of natural days",
-		model.ReadCalendar), h.publicityEnd)
+		"the date after a number of working days; the first day is not counted", model.ReadCalendar), h.workingDays)
+	api.Handle(a, staff.GetRoute("/calendar/publicity-end", tag,
+		"the last day of a publicity period counted in calendar days", model.ReadCalendar), h.publicityEnd)
 	api.Handle(a, staff.GetRoute("/calendar/holidays", tag,
-		"the holidays of a year and the weekend days that are worked; the statutory ones until its notice is out",
+		"a year's holidays and working weekend days; only the statutory holidays until its notice is imported",
 		model.ReadCalendar), h.listHolidays)
 	upload := staff.PostRoute("/calendar/holidays", tag,
-		"the State Council's notice of a year as a file, its text or JSON; in effect at once", model.EditCalendar)
+		"import the State Council's holiday notice from a text or JSON file; in effect at once", model.EditCalendar)
 	upload.MaxBody = 2 << 20
 	api.Handle(a, upload, h.uploadHolidays)
 	api.Handle(a, staff.PostRoute("/calendar/notices", tag,
-		"the State Council's notice of a year as pasted text; in effect at once", model.EditCalendar), h.pasteHolidays)
+		"import the State Council's holiday notice from pasted text; in effect at once", model.EditCalendar), h.pasteHolidays)
 }
 
 // PeriodQuery asks when a period ends.

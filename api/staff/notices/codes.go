@@ -18,9 +18,8 @@ func (h *handlers) registerDoorCodes(a *api.API) {
 		return r
 	}
 	api.Handle(a, under(staff.GetRoute("/codes/{type}/{id}", tag,
-		"the code of an estate, building, unit, motion, survey, meeting or notice, as a picture", model.PrintPapers)),
-		h.doorCode)
-	api.Handle(a, under(staff.GetRoute("/codes/{type}/{id}/card.pdf", tag, "a card for the door with the code, A4",
+		"the QR code of an estate, building, stairwell, motion, survey, meeting or notice", model.PrintPapers)), h.doorCode)
+	api.Handle(a, under(staff.GetRoute("/codes/{type}/{id}/card.pdf", tag, "a door card with the QR code, A4",
 		model.PrintPapers)), h.doorCard)
 }
 

@@ -14,25 +14,25 @@ import (
 
 func (h *handlers) registerMeetings(a *api.API) {
 	const tag = "会议"
-	call := staff.PostRoute("/meetings", tag, "call a meeting; the notice that calls it is drafted with it",
+	call := staff.PostRoute("/meetings", tag, "create a meeting, and draft the notice that announces it",
 		model.WriteNotices)
 	call.Status = http.StatusCreated
 	api.Handle(a, call, h.callMeeting)
 	api.Handle(a, staff.GetRoute("/meetings", tag, "the meetings of one's area", model.WriteNotices), h.listMeetings)
-	api.HandleOn(a, h.onMeeting(staff.GetRoute("/meetings/{id}", tag, "a meeting, with the code to sign in by",
+	api.HandleOn(a, h.onMeeting(staff.GetRoute("/meetings/{id}", tag, "a meeting, with its sign-in code",
 		model.WriteNotices)), h.showMeeting)
-	api.Handle(a, h.onMeeting(staff.PostRoute("/meetings/{id}/cancel", tag, "call a meeting off, for a reason",
+	api.Handle(a, h.onMeeting(staff.PostRoute("/meetings/{id}/cancel", tag, "cancel a meeting, with a reason",
 		model.WriteNotices)), h.cancelMeeting)
-	api.Handle(a, h.onMeeting(staff.GetRoute("/meetings/{id}/attendance", tag, "who came", model.WriteNotices)),
-		h.listAttendance)
-	note := h.onMeeting(staff.PostRoute("/meetings/{id}/attendance", tag, "who signed in on paper, with a scan of it",
-		model.WriteNotices))
+	api.Handle(a, h.onMeeting(staff.GetRoute("/meetings/{id}/attendance", tag, "list a meeting's attendees",
+		model.WriteNotices)), h.listAttendance)
+	note := h.onMeeting(staff.PostRoute("/meetings/{id}/attendance", tag,
+		"enter the attendees who signed in on paper, with a scan of the sheet", model.WriteNotices))
 	note.Status = http.StatusNoContent
 	api.HandleOn(a, note, h.noteAttendance)
 	api.Handle(a, h.onMeeting(staff.GetRoute("/meetings/{id}/files/{file_id}", tag,
 		"a scan of a sheet on which people signed in", model.WriteNotices)), h.meetingFile)
 	write := h.onMeeting(staff.PostRoute("/meetings/{id}/minutes", tag,
-		"the minutes, with pictures, for those whom the meeting was for", model.WriteNotices))
+		"record the minutes, with pictures, for the meeting's audience", model.WriteNotices))
 	write.Status = http.StatusCreated
 	api.Handle(a, write, h.writeMinutes)
 }

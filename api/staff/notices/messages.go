@@ -18,23 +18,21 @@ func (h *handlers) registerMessages(a *api.API) {
 	const tag = "消息推送"
 	inbox := accountbody.Inbox{Messages: h.Messages}
 	api.Handle(a, staff.GetRoute("/inbox", tag, "one's own messages, the newest first", model.ReadOwnAccount), inbox.List)
-	read := staff.PostRoute("/inbox/{id}/read", tag, "a message was read", model.ReadOwnAccount)
+	read := staff.PostRoute("/inbox/{id}/read", tag, "mark a message as read", model.ReadOwnAccount)
 	read.Status, read.Check = http.StatusNoContent, inbox.Own
 	api.Handle(a, read, inbox.Read)
-	all := staff.PostRoute("/inbox/read", tag, "all messages were read", model.ReadOwnAccount)
+	all := staff.PostRoute("/inbox/read", tag, "mark all messages as read", model.ReadOwnAccount)
 	all.Status = http.StatusNoContent
 	api.Handle(a, all, inbox.ReadAll)
 	api.Handle(a, staff.GetRoute("/messages/progress", tag,
-		"how far the outbox has come, of the last week or of one thing",
-		model.TendMessages), h.pushProgress)
-	api.Handle(a, staff.GetRoute("/messages/dead", tag, "messages that could not be pushed, or nobody knows",
+		"the progress of pushes, for the last week or for one subject", model.TendMessages), h.pushProgress)
+	api.Handle(a, staff.GetRoute("/messages/dead", tag, "list messages whose push failed or has an unknown outcome",
 		model.TendMessages), h.deadLetters)
-	again := staff.PostRoute("/messages/{id}/resend", tag, "push a dead letter again", model.TendMessages)
+	again := staff.PostRoute("/messages/{id}/resend", tag, "push a failed message again", model.TendMessages)
 	again.Status = http.StatusNoContent
 	api.Handle(a, again, h.resendMessage)
 	api.Handle(a, staff.PostRoute("/messages/resend", tag,
-		"push every dead letter again, except those of which nobody knows",
-		model.TendMessages), h.resendAll)
+		"push all failed messages again, except those whose outcome is unknown", model.TendMessages), h.resendAll)
 }
 
 func (h *handlers) pushProgress(ctx context.Context, in *struct {

@@ -16,13 +16,13 @@ import (
 )
 
 func (h *handlers) registerNotices(a *api.API) {
-	write := staff.PostRoute("/notices", staff.NoticesTag, "write a notice", model.WriteNotices)
+	write := staff.PostRoute("/notices", staff.NoticesTag, "draft a notice", model.WriteNotices)
 	write.Status = http.StatusCreated
 	api.Handle(a, write, h.writeNotice)
 	api.Handle(a, staff.GetRoute("/notices", staff.NoticesTag, "the notices of one's area, and of the street",
 		model.ReadNotices),
 		h.listNotices)
-	api.HandleOn(a, h.onNotice(staff.GetRoute("/notices/{id}", staff.NoticesTag, "a notice, and how far it has come",
+	api.HandleOn(a, h.onNotice(staff.GetRoute("/notices/{id}", staff.NoticesTag, "a notice with its progress",
 		model.ReadNotices)), h.showNotice)
 	api.Handle(a, h.onNotice(staff.NewRoute(http.MethodPut, "/notices/{id}", staff.NoticesTag, "rewrite a draft",
 		model.WriteNotices)),
@@ -30,7 +30,7 @@ func (h *handlers) registerNotices(a *api.API) {
 	api.Handle(a, h.onNotice(staff.DeleteRoute("/notices/{id}", staff.NoticesTag, "delete a draft", model.WriteNotices)),
 		h.discardNotice)
 	api.HandleOn(a, h.onNotice(staff.GetRoute("/notices/{id}/files/{file_id}", staff.NoticesTag,
-		"an attachment, a picture of a posted sheet, a paper of an objection", model.ReadNotices)), h.noticeFile)
+		"a notice's attachment, a photo of its posting, or a file of an objection", model.ReadNotices)), h.noticeFile)
 	h.noticeStages(a)
 	h.registerPreview(a)
 	h.registerReaders(a)

@@ -13,16 +13,15 @@ import (
 
 func (h *handlers) noticeStages(a *api.API) {
 	api.Handle(a, h.onNotice(staff.PostRoute("/notices/{id}/review", staff.NoticesTag,
-		"review what somebody else wrote: a draft, or a material edit, which then becomes a version", model.WriteNotices)),
+		"review another person's draft, or a material edit, which then becomes a version", model.WriteNotices)),
 		h.reviewNotice)
 	api.Handle(a, h.onNotice(staff.PostRoute("/notices/{id}/publish", staff.NoticesTag,
-		"publish, now or from an instant on",
-		model.WriteNotices)), h.publishNotice)
+		"publish a notice, now or at a given time", model.WriteNotices)), h.publishNotice)
 	api.Handle(a, h.onNotice(staff.PostRoute("/notices/{id}/revise", staff.NoticesTag,
-		"a material edit: a new version, and the period begins anew; where the kind demands a review it waits for that",
+		"revise a published notice; its publicity period restarts, and some kinds need a review first",
 		model.WriteNotices)), h.reviseNotice)
-	api.Handle(a, h.onNotice(staff.PostRoute("/notices/{id}/withdraw", staff.NoticesTag, "withdraw, for a reason",
-		model.WriteNotices)), h.withdrawNotice)
+	api.Handle(a, h.onNotice(staff.PostRoute("/notices/{id}/withdraw", staff.NoticesTag,
+		"withdraw a notice, with a reason", model.WriteNotices)), h.withdrawNotice)
 }
 
 func (h *handlers) reviewNotice(ctx context.Context, in *NoticePath) (*api.Body[noticebody.NoticeBody], error) {

@@ -15,8 +15,7 @@ import (
 
 func (h *handlers) registerObjections(a *api.API) {
 	api.Handle(a, staff.GetRoute("/objections", staff.NoticesTag,
-		"objections of one's area that are open, the most urgent first",
-		model.WriteNotices), h.openObjections)
+		"list the open objections of one's area, the most urgent first", model.WriteNotices), h.openObjections)
 	api.Handle(a, h.onNotice(staff.GetRoute("/notices/{id}/objections", staff.NoticesTag, "objections with their steps",
 		model.WriteNotices)), h.listObjections)
 	enter := h.onNotice(staff.PostRoute("/notices/{id}/objections", staff.NoticesTag, "enter an objection on paper",
@@ -24,7 +23,7 @@ func (h *handlers) registerObjections(a *api.API) {
 	enter.Status = http.StatusCreated
 	api.Handle(a, enter, h.enterObjection)
 	step := h.onNotice(staff.PostRoute("/notices/{id}/objections/{objection_id}/steps", staff.NoticesTag,
-		"take the next step with an objection", model.WriteNotices))
+		"record the next step in handling an objection", model.WriteNotices))
 	step.Check = func(ctx context.Context, _ model.Caller, param api.Params) error {
 		return h.Notices.HasObjection(ctx, param("id"), "", param("objection_id"))
 	}

@@ -21,7 +21,8 @@ func (h *handlers) registerPreview(a *api.API) {
 	api.HandleOn(a, h.onNotice(staff.GetRoute("/notices/{id}/notice.docx", staff.NoticesTag,
 		"a notice or a draft for Word or WPS", model.ReadNotices)), h.writeDocx)
 	api.Handle(a, staff.PostRoute("/notice-checks", staff.NoticesTag,
-		"what will not reach the reader of a text as it was meant; nothing is stored", model.ReadNotices), h.checkText)
+		"check a notice's text for parts that readers would not see as written; nothing is stored",
+		model.ReadNotices), h.checkText)
 }
 
 func (h *handlers) previewNotice(ctx context.Context, n *model.Notice, in *NoticePath) (*api.File, error) {

@@ -16,18 +16,16 @@ import (
 
 func (h *handlers) registerPublicity(a *api.API) {
 	api.Handle(a, staff.GetRoute("/publicity-terms", staff.NoticesTag,
-		"the least length of a publicity period by its subject",
-		model.ReadNotices), h.publicityTerms)
+		"the minimum length of a publicity period, by subject", model.ReadNotices), h.publicityTerms)
 	api.Handle(a, staff.WithStatusNoContent(staff.NewRoute(http.MethodPut, "/publicity-terms/{subject}", staff.NoticesTag,
-		"set the least length of a publicity period, for what is written from now on", model.SetRouting)), h.setPublicityTerm)
+		"set the minimum length of a publicity period, for notices drafted from now on",
+		model.SetRouting)), h.setPublicityTerm)
 	hung := h.onNotice(staff.PostRoute("/notices/{id}/postings", staff.NoticesTag,
-		"its sheet hangs on a wall, with pictures as proof",
-		model.ReadNotices))
+		"record that a notice was posted on a wall, with photos as proof", model.ReadNotices))
 	hung.Status = http.StatusCreated
 	api.HandleOn(a, hung, h.postNotice)
 	api.HandleOn(a, h.onNotice(staff.GetRoute("/notices/{id}/statement.pdf", staff.NoticesTag,
-		"what came of a publicity period, A4",
-		model.WriteNotices)), h.publicityStatement)
+		"the report on a publicity period's outcome, A4", model.WriteNotices)), h.publicityStatement)
 }
 
 func (h *handlers) publicityTerms(ctx context.Context, _ *struct{}) (*api.Body[api.List[notices.Term]], error) {

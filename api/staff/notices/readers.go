@@ -13,11 +13,11 @@ import (
 
 func (h *handlers) registerReaders(a *api.API) {
 	api.HandleOn(a, h.onNotice(staff.GetRoute("/notices/{id}/readers", staff.NoticesTag,
-		"who knows of it, by household; the grid sees its own buildings", model.ReadNotices)), h.listReaders)
+		"list which households know of a notice; a grid worker gets their own buildings", model.ReadNotices)), h.listReaders)
 	api.HandleOn(a, h.onNotice(staff.GetRoute("/notices/{id}/readers/units", staff.NoticesTag,
-		"how many have still to be told, unit by unit", model.ReadNotices)), h.listUnitReach)
-	tell := h.onNotice(staff.PostRoute("/notices/{id}/readers", staff.NoticesTag, "households that were told in person",
-		model.ReadNotices))
+		"count the households that have yet to be told of a notice, by stairwell", model.ReadNotices)), h.listUnitReach)
+	tell := h.onNotice(staff.PostRoute("/notices/{id}/readers", staff.NoticesTag,
+		"record that households were told of a notice in person", model.ReadNotices))
 	tell.Status = http.StatusNoContent
 	api.HandleOn(a, tell, h.recordToldInPerson)
 }

@@ -18,16 +18,16 @@ func (h *handlers) registerContentChecks(a *api.API) {
 		return api.On(r, api.ByID(h.Safety.FindForStaff))
 	}
 	api.Handle(a, staff.GetRoute("/content-checks", tag,
-		"what residents wrote for others to see and a person has to look at",
-		model.CheckContent), h.listChecks)
-	api.HandleOn(a, under(staff.GetRoute("/content-checks/{id}/picture", tag, "the picture of a check",
+		"list residents' texts and pictures that await moderation by a person", model.CheckContent), h.listChecks)
+	api.HandleOn(a, under(staff.GetRoute("/content-checks/{id}/picture", tag, "a picture that awaits moderation",
 		model.CheckContent)),
 		h.checkedPicture)
-	pass := under(staff.PostRoute("/content-checks/{id}/pass", tag, "let it be shown", model.CheckContent))
+	pass := under(staff.PostRoute("/content-checks/{id}/pass", tag, "approve a text or picture for display",
+		model.CheckContent))
 	pass.Status = http.StatusNoContent
 	api.Handle(a, pass, h.passContent)
 	refuse := under(staff.PostRoute("/content-checks/{id}/refuse", tag,
-		"let it not be shown, for a reason that the author reads", model.CheckContent))
+		"reject a text or picture, with a reason that its author sees", model.CheckContent))
 	refuse.Status = http.StatusNoContent
 	api.Handle(a, refuse, h.refuseContent)
 }

@@ -10,11 +10,12 @@ import (
 )
 
 func (h *handlers) registerSuggestions(a *api.API) {
-	api.Handle(a, h.onNotice(staff.GetRoute("/notices/{id}/suggestions", staff.NoticesTag, "suggestions",
+	api.Handle(a, h.onNotice(staff.GetRoute("/notices/{id}/suggestions", staff.NoticesTag,
+		"list the suggestions on a notice",
 		model.WriteNotices)),
 		h.listSuggestions)
 	answer := h.onNotice(staff.PostRoute("/notices/{id}/suggestions/{suggestion_id}/answer", staff.NoticesTag,
-		"adopted, or not, because", model.WriteNotices))
+		"adopt or decline a suggestion, with a reason", model.WriteNotices))
 	answer.Check = func(ctx context.Context, _ model.Caller, param api.Params) error {
 		return h.Notices.HasSuggestion(ctx, param("id"), param("suggestion_id"))
 	}

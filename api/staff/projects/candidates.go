@@ -16,11 +16,11 @@ const projectTag = "改造项目"
 
 func (h *handlers) registerCandidates(a *api.API) {
 	api.Handle(a, staff.GetRoute("/project-candidates", projectTag,
-		"estates with what the policy says of them and what is missing", model.ReadCandidates), h.listCandidates)
+		"list estates with their eligibility for renewal and what is missing", model.ReadCandidates), h.listCandidates)
 	api.Handle(a, h.onCandidate(staff.GetRoute("/estates/{id}/eligibility", projectTag,
 		"the policy's conditions for one estate, with the evidence", model.ReadCandidates)), h.showEligibility)
 	api.HandleOn(a, h.onCandidate(staff.NewRoute(http.MethodPut, "/estates/{id}/findings", projectTag,
-		"enter what was found of an estate; what is not named stays", model.JudgeEstates)), h.findEstate)
+		"enter findings on an estate's eligibility; those left out are unchanged", model.JudgeEstates)), h.findEstate)
 	api.Handle(a, h.onCandidate(staff.GetRoute("/estates/{id}/findings/{aspect}/files/{file_id}", projectTag,
 		"a picture or paper of a finding", model.ReadCandidates)), h.findingFile)
 }

@@ -11,12 +11,12 @@ import (
 )
 
 func (h *handlers) registerCatalogue(a *api.API) {
-	api.Handle(a, staff.GetRoute("/scheme-catalogue", schemesTag, "what schemes may contain, by class", model.ReadSchemes),
-		h.showCatalogue)
-	api.Handle(a, staff.NewRoute(http.MethodPut, "/scheme-catalogue/classes/{code}", schemesTag, "add or change a class",
-		model.EditCatalogue), h.setSchemeClass)
+	api.Handle(a, staff.GetRoute("/scheme-catalogue", schemesTag,
+		"the catalogue of works that schemes may contain, by class", model.ReadSchemes), h.showCatalogue)
+	api.Handle(a, staff.NewRoute(http.MethodPut, "/scheme-catalogue/classes/{code}", schemesTag,
+		"add or change a class of the catalogue", model.EditCatalogue), h.setSchemeClass)
 	api.Handle(a, staff.NewRoute(http.MethodPut, "/scheme-catalogue/contents/{code}", schemesTag,
-		"add, change or retire a content", model.EditCatalogue), h.setSchemeContent)
+		"add, change or retire a kind of work in the catalogue", model.EditCatalogue), h.setSchemeContent)
 }
 
 type catalogueBody struct {

@@ -17,19 +17,19 @@ import (
 func (h *handlers) registerManagements(a *api.API) {
 	const tag = "长效管理"
 	api.Handle(a, h.onCandidate(staff.GetRoute("/estates/{id}/management", tag,
-		"how an estate is kept, and the bodies of its residents", model.ReadManagements)), h.showManagement)
+		"an estate's long-term management and its residents' bodies", model.ReadManagements)), h.showManagement)
 	api.HandleOn(a, h.onCandidate(staff.NewRoute(http.MethodPut, "/estates/{id}/management", tag,
 		"settle how an estate is kept: by its residents, a company that the owners hired, "+
 			"its community or its former employer", model.SettleKeeping)),
 		h.settleManagement)
-	api.Handle(a, h.onCandidate(staff.GetRoute("/estates/{id}/management/files/{file_id}", tag, "a paper of it",
-		model.ReadManagements)), h.managementFile)
+	api.Handle(a, h.onCandidate(staff.GetRoute("/estates/{id}/management/files/{file_id}", tag,
+		"a file on an estate's long-term management", model.ReadManagements)), h.managementFile)
 	api.HandleOn(a, h.onCandidate(staff.WithStatusCreated(staff.PostRoute("/estates/{id}/bodies", tag,
 		"record a committee or a group of residents, with its papers", model.SettleKeeping))), h.setUpBody)
-	api.HandleOn(a, h.onBody(staff.PostRoute("/estates/{id}/bodies/{body_id}/end", tag, "note that a body is no more",
-		model.SettleKeeping)), h.endBody)
-	api.Handle(a, h.onBody(staff.GetRoute("/estates/{id}/bodies/{body_id}/files/{file_id}", tag, "a paper of a body",
-		model.ReadManagements)), h.bodyFile)
+	api.HandleOn(a, h.onBody(staff.PostRoute("/estates/{id}/bodies/{body_id}/end", tag,
+		"record that a residents' body has ended", model.SettleKeeping)), h.endBody)
+	api.Handle(a, h.onBody(staff.GetRoute("/estates/{id}/bodies/{body_id}/files/{file_id}", tag,
+		"a file of a residents' body", model.ReadManagements)), h.bodyFile)
 }
 
 // onBody puts a route under a body of residents of the caller's area.

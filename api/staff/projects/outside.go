@@ -15,12 +15,13 @@ import (
 
 func (h *handlers) registerOutsideRecords(a *api.API) {
 	api.Handle(a, staff.WithStatusCreated(staff.PostRoute("/outside-records", projectTag,
-		"record what was done without Gongdi; the record is an ending, and is taken back as one", model.KeepProjects)),
-		h.enterRecord)
+		"record a vote, survey or publicity period held without Gongdi; it is stored and reverted as an ending",
+		model.KeepProjects)), h.enterRecord)
 	api.Handle(a, staff.GetRoute("/outside-records/roll", projectTag,
-		"the register's totals of an estate or stairwell, to propose as a record's roll", model.KeepProjects), h.showRoll)
+		"the registry's totals for an estate or stairwell, as defaults for an outside record's roll",
+		model.KeepProjects), h.showRoll)
 	confirm := staff.PostRoute("/outside-records/{id}/confirm", projectTag,
-		"confirm it as the second person; one of the two is from the street", model.KeepProjects)
+		"confirm an outside record as the second person; one of the two must be from the street", model.KeepProjects)
 	confirm.Check = func(ctx context.Context, caller model.Caller, param api.Params) error {
 		return h.Endings.CheckVisible(ctx, caller, param("id"))
 	}

@@ -14,30 +14,28 @@ import (
 
 func (h *handlers) projectReports(a *api.API) {
 	api.HandleOn(a, h.onProject(staff.WithStatusCreated(staff.PostRoute("/projects/{id}/reports", projectTag,
-		"how far works have come on a day, with pictures", model.ReportProjects))), h.reportProject)
-	api.Handle(a, h.onProject(staff.GetRoute("/projects/{id}/reports", projectTag, "the reports, the latest day first",
-		model.ReadProjects)), h.listWorksReports)
+		"report the progress of the works on a day, with pictures", model.ReportProjects))), h.reportProject)
+	api.Handle(a, h.onProject(staff.GetRoute("/projects/{id}/reports", projectTag,
+		"list the progress reports, the latest day first", model.ReadProjects)), h.listWorksReports)
 	api.Handle(a, h.onProjectPart(staff.GetRoute("/projects/{id}/reports/{report_id}/files/{file_id}", projectTag,
-		"a picture of a report", model.ReadProjects), "report_id", h.Projects.HasReport), h.worksReportPicture)
+		"a picture of a progress report", model.ReadProjects), "report_id", h.Projects.HasReport), h.worksReportPicture)
 	api.HandleOn(a, h.onProject(staff.WithStatusCreated(staff.PostRoute("/projects/{id}/problems", projectTag,
-		"note something to be put right, by whom and by when", model.ReportProjects))), h.raiseProblem)
+		"record a problem to rectify, with who is responsible and the deadline", model.ReportProjects))), h.raiseProblem)
 	api.Handle(a, h.onProject(staff.GetRoute("/projects/{id}/problems", projectTag,
-		"what is to be put right, open ones first",
-		model.ReadProjects)), h.listProblems)
+		"list the problems to rectify, open ones first", model.ReadProjects)), h.listProblems)
 	api.HandleOn(a, h.onProjectPart(staff.PostRoute("/projects/{id}/problems/{problem_id}/close", projectTag,
 		"close a problem",
 		model.ReportProjects), "problem_id", h.Projects.HasProblem), h.closeProblem)
 	api.HandleOn(a, h.onProjectToRecord(staff.WithStatusCreated(staff.PostRoute("/projects/{id}/papers", projectTag,
-		"file a paper",
-		model.RecordProjects))), h.fileProjectPaper)
-	api.Handle(a, h.onProject(staff.GetRoute("/projects/{id}/papers", projectTag, "the papers", model.ReadProjects)),
-		h.listProjectPapers)
+		"add a document to a project", model.RecordProjects))), h.fileProjectPaper)
+	api.Handle(a, h.onProject(staff.GetRoute("/projects/{id}/papers", projectTag, "list a project's documents",
+		model.ReadProjects)), h.listProjectPapers)
 	api.Handle(a, api.On(staff.GetRoute("/projects/{id}/papers/{paper_id}/files/{file_id}", projectTag,
-		"a page of a paper", model.ReadProjects), h.checkPaper), h.projectPaperPage)
+		"a file of a project's document", model.ReadProjects), h.checkPaper), h.projectPaperPage)
 	api.HandleOn(a, h.onProject(staff.WithStatusCreated(staff.PostRoute("/projects/{id}/days", projectTag,
-		"tell residents what is worked on a day, by stairwell; replaces what was said of the same day and place",
+		"announce a day's works to residents, by stairwell; replaces the entry for the same day and place",
 		model.ReportProjects))), h.announceDay)
-	api.Handle(a, h.onProject(staff.GetRoute("/projects/{id}/days", projectTag, "what is worked from today on",
+	api.Handle(a, h.onProject(staff.GetRoute("/projects/{id}/days", projectTag, "list the work days from today on",
 		model.ReadProjects)), h.listWorksDays)
 	api.HandleOn(a, h.onProjectPart(staff.DeleteRoute("/projects/{id}/days/{day_id}", projectTag,
 		"cancel a work day and tell its residents", model.ReportProjects), "day_id", h.Projects.HasDay), h.cancelDay)

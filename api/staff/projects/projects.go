@@ -21,38 +21,39 @@ import (
 
 func (h *handlers) registerProjects(a *api.API) {
 	api.Handle(a, staff.WithStatusCreated(staff.PostRoute("/projects", projectTag,
-		"open a project for an estate; without works and money it has those of the approved schemes", model.KeepProjects)),
+		"create a project for an estate; works and money default to those of the approved schemes", model.KeepProjects)),
 		h.createProject)
-	api.Handle(a, staff.GetRoute("/projects", projectTag, "the project ledger of one's area; a department's own",
-		model.ReadProjects), h.listProjects)
+	api.Handle(a, staff.GetRoute("/projects", projectTag,
+		"the project ledger of one's area; a department gets its own projects", model.ReadProjects), h.listProjects)
 	api.Handle(a, h.onProject(staff.GetRoute("/projects/{id}", projectTag, "a project with its steps and what each lacks",
 		model.ReadProjects)), h.showProject)
 	api.HandleOn(a, h.onProject(staff.NewRoute(http.MethodPut, "/projects/{id}", projectTag,
-		"set what the ledger holds of a project", model.KeepProjects)), h.replaceProject)
+		"set a project's entry in the project ledger", model.KeepProjects)), h.replaceProject)
 	api.HandleOn(a, h.onProject(staff.NewRoute(http.MethodPut, "/projects/{id}/dates", projectTag,
-		"set milestones, those that are named", model.ReportProjects)), h.dateProject)
+		"set a project's milestone dates; those left out are unchanged", model.ReportProjects)), h.dateProject)
 	api.HandleOn(a, h.onProjectToRecord(staff.NewRoute(http.MethodPut, "/projects/{id}/acceptance", projectTag,
-		"note the acceptance, the report to the county and the handover", model.RecordProjects)), h.acceptProject)
+		"record the acceptance, the report to the county and the handover", model.RecordProjects)), h.acceptProject)
 	api.Handle(a, h.onProject(staff.NewRoute(http.MethodPut, "/projects/{id}/departments", projectTag,
-		"name the departments that enter its progress, papers and acceptance", model.AssignProjects)), h.setDepartments)
+		"name the departments that may enter a project's progress, papers and acceptance",
+		model.AssignProjects)), h.setDepartments)
 	api.HandleOn(a, h.onProject(staff.PostRoute("/projects/{id}/fill-ledger", projectTag,
 		"copy works, money and dates from the approved schemes into a project that has none", model.KeepProjects)),
 		h.fillLedger)
 	api.Handle(a, h.onProject(staff.NewRoute(http.MethodPut, "/projects/{id}/zone-payment", projectTag,
-		"give the share paid of the budget that its zone shares", model.KeepProjects)), h.setZonePayment)
+		"set what fraction of the zone's shared budget is paid", model.KeepProjects)), h.setZonePayment)
 	withdraw := h.onProject(staff.PostRoute("/projects/{id}/withdraw", projectTag,
-		"take out a project that was made by mistake and has no history", model.KeepProjects))
+		"withdraw a project that was created by mistake and has no history", model.KeepProjects))
 	withdraw.Status = http.StatusNoContent
 	api.HandleOn(a, withdraw, h.withdrawProject)
 	api.Handle(a, h.onProject(staff.PostRoute("/projects/{id}/stop", projectTag,
 		"stop a project that has begun; its history stays", model.KeepProjects)), h.stopProject)
 	complete := api.On(staff.PostRoute("/projects/{id}/steps/{step}/complete", projectTag,
-		"complete a step; what it lacks is refused by name, unless the county lets it pass", model.CompleteSteps),
+		"complete a step; refused with a list of what is missing, unless the county waives it", model.CompleteSteps),
 		h.projectStep)
 	api.HandleOn(a, complete, h.completeStep)
 	addPaper := func(name string, right model.Right,
 		write func(context.Context, model.Caller, *projects.View, io.Writer) error) {
-		api.Handle(a, h.onProject(staff.GetRoute("/projects/{id}/"+name+".pdf", projectTag, "A4, to be signed",
+		api.Handle(a, h.onProject(staff.GetRoute("/projects/{id}/"+name+".pdf", projectTag, "the form to print and sign, A4",
 			right)), func(ctx context.Context, in *ProjectPath) (*api.File, error) {
 			v, err := h.Projects.Read(ctx, in.ID)
 			if err != nil {

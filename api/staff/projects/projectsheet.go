@@ -16,13 +16,12 @@ const largestLedger = 8 << 20
 
 func (h *handlers) projectSheets(a *api.API) {
 	load := staff.PostRoute("/project-imports", projectTag,
-		"read an existing ledger from Excel, each project by its number, or by estate and year; 200 for a dry run",
+		"import a project ledger from Excel, matching projects by number, or by estate and year; 200 for a dry run",
 		model.ImportProjects)
 	load.Status, load.MaxBody = http.StatusCreated, largestLedger
 	api.Handle(a, load, h.loadProjects)
 	api.Handle(a, staff.GetRoute("/projects.xlsx", projectTag,
-		"the ledger as a workbook of the shape that an import reads",
-		model.ExportProjects), h.exportProjects)
+		"the project ledger as a workbook that can be imported again", model.ExportProjects), h.exportProjects)
 }
 
 type loadedAnswer struct {

@@ -19,33 +19,33 @@ import (
 const schemesTag = "改造方案"
 
 func (h *handlers) registerSchemes(a *api.API) {
-	create := staff.PostRoute("/schemes", schemesTag, "begin the scheme of an estate, a building or a stairwell",
+	create := staff.PostRoute("/schemes", schemesTag, "draft the scheme of an estate, a building or a stairwell",
 		model.WriteSchemes)
 	create.Status = http.StatusCreated
 	api.Handle(a, create, h.createScheme)
 	api.Handle(a, staff.PostRoute("/schemes/suggest", schemesTag,
-		"contents for a scheme from the residents' wishes and cases, with their bases; nothing is kept", model.WriteSchemes),
-		h.suggestScheme)
+		"suggest a scheme's contents from residents' wishes and cases, with the grounds; nothing is stored",
+		model.WriteSchemes), h.suggestScheme)
 	api.Handle(a, staff.GetRoute("/schemes", schemesTag, "the schemes of one's area", model.ReadSchemes), h.listSchemes)
-	api.HandleOn(a, h.onScheme(staff.GetRoute("/schemes/{id}", schemesTag, "a scheme in a version", model.ReadSchemes)),
+	api.HandleOn(a, h.onScheme(staff.GetRoute("/schemes/{id}", schemesTag, "one version of a scheme", model.ReadSchemes)),
 		h.showScheme)
 	api.Handle(a, h.onScheme(staff.NewRoute(http.MethodPut, "/schemes/{id}", schemesTag,
 		"change a draft, or make a new version of what is published", model.WriteSchemes)), h.reviseScheme)
 	api.Handle(a, h.onScheme(staff.PostRoute("/schemes/{id}/publish", schemesTag,
-		"show the present version to the residents; it is never changed again", model.WriteSchemes)), h.publishScheme)
+		"publish the current version to residents; it can never change again", model.WriteSchemes)), h.publishScheme)
 	api.Handle(a, h.onScheme(staff.PostRoute("/schemes/{id}/withdraw", schemesTag,
 		"take a scheme back that is not approved",
 		model.WriteSchemes)), h.withdrawScheme)
-	api.Handle(a, h.onScheme(staff.GetRoute("/schemes/{id}/versions", schemesTag, "all versions", model.ReadSchemes)),
-		h.schemeVersions)
+	api.Handle(a, h.onScheme(staff.GetRoute("/schemes/{id}/versions", schemesTag, "list all versions of a scheme",
+		model.ReadSchemes)), h.schemeVersions)
 	api.HandleOn(a, h.onScheme(staff.GetRoute("/schemes/{id}/versions/{n}/diff", schemesTag,
-		"what a version says otherwise than an earlier one", model.ReadSchemes)), h.schemeDiff)
-	api.HandleOn(a, h.onScheme(staff.GetRoute("/schemes/{id}/scheme.pdf", schemesTag, "a version, A4", model.ReadSchemes)),
-		h.printScheme)
+		"the differences between a version and an earlier one", model.ReadSchemes)), h.schemeDiff)
+	api.HandleOn(a, h.onScheme(staff.GetRoute("/schemes/{id}/scheme.pdf", schemesTag, "a version of a scheme, A4",
+		model.ReadSchemes)), h.printScheme)
 	api.Handle(a, h.onScheme(staff.GetRoute("/schemes/{id}/files/{file_id}", schemesTag, "a drawing", model.ReadSchemes)),
 		h.schemeFile)
 	api.Handle(a, h.onScheme(staff.GetRoute("/schemes/{id}/suggestions", schemesTag,
-		"what residents suggested, and where it went", model.WriteNotices)), h.schemeSuggestions)
+		"list residents' suggestions on a scheme, and how each was handled", model.WriteNotices)), h.schemeSuggestions)
 	notice := h.onScheme(staff.PostRoute("/schemes/{id}/notice", schemesTag,
 		"draft the notice that publicises the present version", model.WriteNotices))
 	notice.Status = http.StatusCreated
@@ -56,11 +56,11 @@ func (h *handlers) registerSchemes(a *api.API) {
 	motion.Status = http.StatusCreated
 	api.HandleOn(a, motion, h.putScheme)
 	api.HandleOn(a, h.onScheme(staff.GetRoute("/schemes/{id}/motion-wording", schemesTag,
-		"what the vote on the present version would say", model.DraftMotions)), h.wordSchemeMotion)
+		"preview the wording of the vote on the current version", model.DraftMotions)), h.wordSchemeMotion)
 	api.Handle(a, h.onScheme(staff.NewRoute(http.MethodPut, "/schemes/{id}/motion", schemesTag,
-		"name the owners' vote on the present version", model.WriteSchemes)), h.tieScheme)
+		"link an owners' vote to the current version", model.WriteSchemes)), h.tieScheme)
 	api.Handle(a, h.onScheme(staff.NewRoute(http.MethodPut, "/schemes/{id}/collection", schemesTag,
-		"pass over collecting the residents' part of the passed version, or take that back", model.KeepFunds)),
+		"skip collecting the residents' contribution to the approved version for now, or undo that", model.KeepFunds)),
 		h.passOverCollection)
 	h.registerCatalogue(a)
 }

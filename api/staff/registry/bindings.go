@@ -41,29 +41,28 @@ type caseBody struct {
 
 func (h *handlers) registerBindings(a *api.API) {
 	const tag = "绑定审核"
-	api.Handle(a, staff.GetRoute("/bindings", tag, "residents' ties to homes of one's area, the oldest first",
-		model.DecideBindings), h.listBindings)
+	api.Handle(a, staff.GetRoute("/bindings", tag,
+		"list the bindings of residents to homes in one's area, the oldest first", model.DecideBindings), h.listBindings)
 	api.Handle(a, h.onCase(staff.GetRoute("/bindings/{id}", tag,
-		"an undecided request beside the list, with names and her number in full; logged", model.DecideBindings)),
+		"a pending binding compared with the owners' list, with names and number unmasked; logged", model.DecideBindings)),
 		h.openBinding)
 	api.Handle(a, h.onCase(staff.GetRoute("/bindings/{id}/files/{file_id}", tag, "an applicant's photo; logged",
 		model.DecideBindings)), h.showTitlePhoto)
 	api.Handle(a, staff.GetRoute("/wrong-tries", tag,
-		"homes whose owners somebody keeps guessing at, with the telephones to call; logged", model.DecideBindings),
+		"list homes with repeated failed attempts to bind, with their owners' phones; logged", model.DecideBindings),
 		h.listWrongTries)
 	followed := staff.PostRoute("/wrong-tries/{property_id}/follow-up", tag,
-		"say what the owners said; the home is shown again after new tries", model.DecideBindings)
+		"record what the owners said about failed attempts to bind; new attempts list the home again", model.DecideBindings)
 	followed.Status = http.StatusNoContent
 	followed.Check = func(ctx context.Context, caller model.Caller, param api.Params) error {
 		return h.Registry.HasProperty(ctx, caller, param("property_id"))
 	}
 	api.Handle(a, followed, h.followUpTries)
 	api.Handle(a, h.onCase(staff.PostRoute("/bindings/{id}/verify", tag,
-		"accept who has shown who they are, and put an owner whom the list lacks on it",
+		"verify a binding, and add the owner to the registry if she is missing there",
 		model.DecideBindings)), h.verifyBinding)
 	api.Handle(a, h.onCase(staff.PostRoute("/bindings/{id}/reject", tag,
-		"refuse, with the reason that the resident is told",
-		model.DecideBindings)), h.rejectBinding)
+		"reject a binding, with a reason that the resident sees", model.DecideBindings)), h.rejectBinding)
 	h.registerDepartures(a)
 	h.registerWaitingAnswers(a, tag)
 }

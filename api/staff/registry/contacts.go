@@ -34,8 +34,8 @@ func (h *handlers) registerContacts(a *api.API) {
 	}
 	api.Handle(a, route("/properties/{id}/contacts", "set who lives in a home, and its owners' postal addresses"),
 		h.setContacts)
-	api.Handle(a, route("/properties/{id}/number-marks", "mark a number as wrong or as wanting no SMS, or lift that"),
-		h.markNumber)
+	api.Handle(a, route("/properties/{id}/number-marks",
+		"mark a number as wrong or as opted out of SMS, or remove the mark"), h.markNumber)
 }
 
 func (h *handlers) listContacts(ctx context.Context, propertyID string) (list []maskedContact, _ error) {

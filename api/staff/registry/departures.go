@@ -15,9 +15,10 @@ import (
 func (h *handlers) registerDepartures(a *api.API) {
 	const tag = "绑定审核"
 	api.Handle(a, h.onCase(staff.PostRoute("/bindings/{id}/end", tag,
-		"end all that ties an account to a home; an owner's during an owners' vote waits for a second person",
+		"end an account's binding to a home; an owner's needs a second person during an owners' vote",
 		model.DecideBindings)), h.endBinding)
-	api.Handle(a, h.onCase(staff.PostRoute("/bindings/{id}/end/confirm", tag, "confirm it as the second person",
+	api.Handle(a, h.onCase(staff.PostRoute("/bindings/{id}/end/confirm", tag,
+		"confirm the end of a binding as the second person",
 		model.DecideBindings)), staff.ConfirmEnding(h.Endings, registry.KindBindingEnd))
 	api.Handle(a, h.onHome(staff.PostRoute("/properties/{id}/deaths", "房屋档案",
 		"record an owner's death; it waits for a second person", model.EditRegistry)), h.recordDeath)

@@ -33,9 +33,10 @@ type estatePath struct {
 
 func (h *handlers) registerEstates(a *api.API) {
 	const tag = "房屋档案"
-	api.Handle(a, staff.GetRoute("/estates", tag, "estates of one's area", model.ReadRegistry), h.listEstates)
+	api.Handle(a, staff.GetRoute("/estates", tag, "list the estates of the caller's area",
+		model.ReadRegistry), h.listEstates)
 	api.Handle(a, staff.OnEstate(h.Registry, staff.GetRoute("/estates/{id}/page", tag,
-		"an estate with its way, votes, lifts, money, notices and open cases", model.ReadRegistry)), h.showEstatePage)
+		"an estate with its stage, votes, lifts, money, notices and open cases", model.ReadRegistry)), h.showEstatePage)
 	api.Handle(a, staff.OnEstate(h.Registry, staff.GetRoute("/estates/{id}/way", tag,
 		"an estate's stage, its next step, and what earlier stages lack", model.ReadRegistry)), h.showEstateWay)
 	api.Handle(a, staff.OnEstate(h.Registry, staff.NewRoute(http.MethodPatch, "/estates/{id}", tag,

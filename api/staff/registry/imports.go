@@ -63,18 +63,18 @@ type importAnswer struct {
 
 func (h *handlers) registerImports(a *api.API) {
 	const tag = "名册导入"
-	load := staff.PostRoute("/roster-imports", tag, "read a list of owners; 200 for a dry run", model.ImportRoster)
+	load := staff.PostRoute("/roster-imports", tag, "import an owners' list; 200 for a dry run", model.ImportRoster)
 	load.Status, load.MaxBody = http.StatusCreated, largestList
 	api.Handle(a, load, h.importRoster)
 	marked := staff.PostRoute("/roster-imports/marked", tag,
-		"a copy of a list with its findings marked; nothing is stored",
-		model.ImportRoster)
+		"a copy of an owners' list with its errors and warnings marked; nothing is stored", model.ImportRoster)
 	marked.MaxBody = largestList
 	api.Handle(a, marked, h.markRoster)
 	api.Handle(a, staff.PostRoute("/roster-imports/outline", tag,
-		"a dry run of the homes of an estate without a list, from its buildings, stairwells, floors and doors",
+		"preview the homes of an estate that has no list, generated from its buildings, stairwells, floors and doors",
 		model.ImportRoster), h.previewOutline)
-	api.Handle(a, staff.GetRoute("/roster-imports/template", tag, "an empty list to fill in", model.ImportRoster),
+	api.Handle(a, staff.GetRoute("/roster-imports/template", tag, "the empty template of an owners' list",
+		model.ImportRoster),
 		h.writeRosterTemplate)
 	api.Handle(a, staff.GetRoute("/roster-imports", tag, "the imports of one's area, the latest first",
 		model.ImportRoster),
@@ -83,7 +83,7 @@ func (h *handlers) registerImports(a *api.API) {
 		model.ImportRoster), api.ByID(h.Imports.ImportOf))
 	api.Handle(a, apply, h.applyRoster)
 	revert := api.On(staff.PostRoute("/roster-imports/{id}/revert", tag,
-		"take an import back as a whole, with what was bound through it", model.ImportRoster), api.ByID(h.Imports.ImportOf))
+		"revert a whole import, with the bindings that it verified", model.ImportRoster), api.ByID(h.Imports.ImportOf))
 	api.Handle(a, revert, h.revertRoster)
 	show := api.On(staff.GetRoute("/roster-imports/{id}", tag, "the report of an import or a dry run", model.ImportRoster),
 		api.ByID(h.Imports.ImportOf))

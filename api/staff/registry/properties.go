@@ -73,25 +73,25 @@ type HomePath struct {
 
 func (h *handlers) registerProperties(a *api.API) {
 	const tag = "房屋档案"
-	api.Handle(a, staff.GetRoute("/properties", tag, "homes of one's area; incomplete ones to be mended",
+	api.Handle(a, staff.GetRoute("/properties", tag, "list the homes of the caller's area, or only the incomplete ones",
 		model.ReadRegistry),
 		h.listHomes)
 	api.Handle(a, h.onHome(staff.GetRoute("/properties/{id}", tag, "a home, its owners masked", model.ReadRegistry)),
 		h.showHome)
 	api.Handle(a, h.onHome(staff.GetRoute("/properties/{id}/page", tag,
-		"all that is known of a home in one answer, for the counter and the telephone", model.ReadRegistry)), h.showPage)
+		"everything about a home in one response, for the counter and the telephone", model.ReadRegistry)), h.showPage)
 	api.Handle(a, h.onHome(staff.NewRoute(http.MethodPatch, "/properties/{id}", tag, "complete or correct a home",
 		model.EditRegistry)), h.correctHome)
-	api.Handle(a, h.onHome(staff.GetRoute("/properties/{id}/history", tag, "what was changed of a home, the latest first",
-		model.ReadRegistry)), h.listHomeChanges)
+	api.Handle(a, h.onHome(staff.GetRoute("/properties/{id}/history", tag,
+		"the change history of a home, the latest first", model.ReadRegistry)), h.listHomeChanges)
 	api.Handle(a, h.onHome(staff.PostRoute("/properties/{id}/reveal", tag,
-		"whose a home is, in full; logged with the reason",
-		model.RevealPerson)), h.revealPerson)
+		"reveal a home's owners unmasked; logged with the reason", model.RevealPerson)), h.revealPerson)
 	api.Handle(a, h.onHome(staff.PostRoute("/properties/{id}/complaints/reveal", tag,
-		"what a home reported, also without leaving a contact; logged with the reason", model.RevealPerson)),
+		"reveal a home's cases, including those filed without a contact; logged with the reason", model.RevealPerson)),
 		h.revealHomeCases)
 	api.Handle(a, h.onPlace(model.PlaceBuilding, staff.PostRoute("/buildings/{id}/reveal", tag,
-		"the names and phones of a building; each home is logged with the reason", model.RevealPerson)), h.revealBuilding)
+		"reveal the names and phones of a building; each home is logged with the reason",
+		model.RevealPerson)), h.revealBuilding)
 }
 
 // onHome puts a route under a home of the caller's area.

@@ -18,29 +18,28 @@ import (
 func (h *handlers) registerRepresentations(a *api.API) {
 	const tag = "代表资格"
 	enter := staff.PostRoute("/representations", tag,
-		"a guardian, representative, heir or lawful possessor, with papers; another person decides on it",
+		"register a guardian, representative, heir or lawful possessor, with papers; a second person decides",
 		model.DecideBindings)
 	enter.Status = http.StatusCreated
 	api.Handle(a, enter, h.enterRepresentation)
-	api.Handle(a, staff.GetRoute("/representations", tag, "who votes in an owner's place", model.DecideBindings),
+	api.Handle(a, staff.GetRoute("/representations", tag, "list who may vote in an owner's place", model.DecideBindings),
 		h.listRepresentations)
 	api.Handle(a, h.onRepresentation(staff.PostRoute("/representations/{id}/approve", tag,
-		"approve what somebody else entered",
-		model.DecideBindings)), h.approveRepresentation)
-	api.Handle(a, h.onRepresentation(staff.PostRoute("/representations/{id}/reject", tag, "refuse, with a reason",
-		model.DecideBindings)), h.rejectRepresentation)
-	api.Handle(a, h.onRepresentation(staff.PostRoute("/representations/{id}/end", tag, "end one that runs, with a reason",
-		model.DecideBindings)), h.endRepresentation)
+		"approve a representation that somebody else entered", model.DecideBindings)), h.approveRepresentation)
+	api.Handle(a, h.onRepresentation(staff.PostRoute("/representations/{id}/reject", tag,
+		"reject a representation, with a reason", model.DecideBindings)), h.rejectRepresentation)
+	api.Handle(a, h.onRepresentation(staff.PostRoute("/representations/{id}/end", tag,
+		"end a current representation, with a reason", model.DecideBindings)), h.endRepresentation)
 	api.Handle(a, h.onRepresentation(staff.GetRoute("/representations/{id}/files/{file_id}", tag,
-		"a paper of a representation",
-		model.DecideBindings)), h.representationPaper)
+		"a file that proves a representation", model.DecideBindings)), h.representationPaper)
 
-	bar := staff.PostRoute("/barred-agents", tag, "somebody of the office or a property company, who may not be an agent",
-		model.CheckPaper)
+	bar := staff.PostRoute("/barred-agents", tag,
+		"bar an employee of the office or of a property company from being an agent", model.CheckPaper)
 	bar.Status = http.StatusCreated
 	api.Handle(a, bar, h.barAgent)
-	api.Handle(a, staff.GetRoute("/barred-agents", tag, "who may not be an agent", model.CheckPaper), h.listBarred)
-	unbar := staff.DeleteRoute("/barred-agents/{id}", tag, "take off the list", model.CheckPaper)
+	api.Handle(a, staff.GetRoute("/barred-agents", tag, "list the people who may not be an agent",
+		model.CheckPaper), h.listBarred)
+	unbar := staff.DeleteRoute("/barred-agents/{id}", tag, "remove a person from the barred agents", model.CheckPaper)
 	unbar.Check = func(ctx context.Context, caller model.Caller, param api.Params) error {
 		return h.Voting.Authority.HasBarred(ctx, caller, param("id"))
 	}

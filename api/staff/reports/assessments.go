@@ -19,40 +19,39 @@ import (
 func (h *handlers) registerAssessments(a *api.API) {
 	const tag = "考核"
 	api.HandleOn(a, h.onPeriod(staff.GetRoute("/assessments/{period}", tag,
-		"the table of a month or a quarter; a unit reads its own line", model.ReadAssessments)), h.showAssessment)
-	api.HandleOn(a, h.onPeriod(staff.GetRoute("/assessments/{period}/bulletin.pdf", tag, "the frozen table as a circular",
-		model.ConductAssessments)), h.assessmentBulletin)
+		"the assessment of a month or a quarter; an assessed unit gets only its own row",
+		model.ReadAssessments)), h.showAssessment)
+	api.HandleOn(a, h.onPeriod(staff.GetRoute("/assessments/{period}/bulletin.pdf", tag,
+		"the frozen assessment as a circular", model.ConductAssessments)), h.assessmentBulletin)
 	freeze := h.onPeriod(staff.PostRoute("/assessments/{period}/freeze", tag,
-		"keep the figures as they are; again with a reason, as another version", model.ConductAssessments))
+		"freeze an assessment's figures; freezing again needs a reason and makes a new version", model.ConductAssessments))
 	api.HandleOn(a, freeze, h.freezeAssessment)
-	object := h.onPeriod(staff.PostRoute("/assessments/{period}/objection", tag, "what a unit has against its line, once",
+	object := h.onPeriod(staff.PostRoute("/assessments/{period}/objection", tag, "object to one's unit's assessment, once",
 		model.ObjectAssessments))
 	object.Status = http.StatusNoContent
 	api.HandleOn(a, object, h.objectAssessment)
 	answer := staff.PostRoute("/assessments/{period}/objections/{objection_id}/answer", tag,
-		"answer an objection, for good",
-		model.ConductAssessments)
+		"give the final answer to an objection to an assessment", model.ConductAssessments)
 	answer.Status = http.StatusNoContent
 	api.HandleOn(a, api.On(answer, h.findAssessmentObjection), h.answerObjection)
 	api.HandleOn(a, h.onPeriod(staff.GetRoute("/assessments/{period}/items", tag,
-		"what was entered by hand, struck ones too",
-		model.ConductAssessments)), h.listItems)
-	item := h.onPeriod(staff.PostRoute("/assessments/{period}/items", tag, "give or take points by hand, with the reason",
+		"list the points added or deducted by hand, including struck ones", model.ConductAssessments)), h.listItems)
+	item := h.onPeriod(staff.PostRoute("/assessments/{period}/items", tag, "add or deduct points by hand, with a reason",
 		model.ConductAssessments))
 	item.Status = http.StatusCreated
 	api.HandleOn(a, item, h.addItem)
-	strike := staff.PostRoute("/assessments/{period}/items/{item_id}/strike", tag, "take an item back",
-		model.ConductAssessments)
+	strike := staff.PostRoute("/assessments/{period}/items/{item_id}/strike", tag,
+		"strike points that were added or deducted by hand", model.ConductAssessments)
 	strike.Status = http.StatusNoContent
 	api.HandleOn(a, api.On(strike, h.findAssessmentItem), h.strikeItem)
-	api.Handle(a, staff.GetRoute("/assessment-weights", tag, "what each indicator weighs, by date", model.ReadAssessments),
-		h.listWeights)
-	weigh := staff.PostRoute("/assessment-weights", tag, "set what a kind of unit is measured by, from a day on",
-		model.ConductAssessments)
+	api.Handle(a, staff.GetRoute("/assessment-weights", tag, "list the weights of the indicators, by date",
+		model.ReadAssessments), h.listWeights)
+	weigh := staff.PostRoute("/assessment-weights", tag,
+		"set the indicators and weights for a kind of unit, from a given day", model.ConductAssessments)
 	weigh.Status = http.StatusNoContent
 	api.Handle(a, weigh, h.setWeights)
 	api.Handle(a, staff.GetRoute("/assessment-notice", tag,
-		"whether the caller has yet to be told that ranks are shown or turnout is scored", model.ReadOwnAccount),
+		"whether to tell the caller that the assessment shows ranks or scores turnout", model.ReadOwnAccount),
 		h.showAssessmentNotice)
 	api.Handle(a, staff.WithStatusNoContent(staff.PostRoute("/assessment-notice/dismiss", tag,
 		"dismiss the notice for the caller's role in their street or county", model.ReadOwnAccount)),

@@ -15,7 +15,7 @@ import (
 
 func (h *handlers) registerBoard(a *api.API) {
 	const tag = "总览与报表"
-	api.Handle(a, staff.GetRoute("/board", tag, "each estate's stage, consent and money; what needs attention first",
+	api.Handle(a, staff.GetRoute("/board", tag, "each estate's stage, consent and money; those that need attention first",
 		model.ReadOverview), h.listEstateBoard)
 	api.Handle(a, staff.GetRoute("/board/lifts", tag, "each lift's stage, consent and money", model.ReadOverview),
 		h.listLiftBoard)

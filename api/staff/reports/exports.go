@@ -13,7 +13,7 @@ import (
 
 func (h *handlers) registerExports(a *api.API) {
 	const tag = "导出"
-	ask := staff.PostRoute("/exports", tag, "have a long list made as a file, apart from this request; logged",
+	ask := staff.PostRoute("/exports", tag, "start exporting a long list to a file in the background; logged",
 		model.RunExports)
 	ask.Status = http.StatusAccepted
 	api.Handle(a, ask, h.askExport)
@@ -21,12 +21,13 @@ func (h *handlers) registerExports(a *api.API) {
 	mine := func(r api.Route) api.RouteOn[*model.Job] {
 		return api.On(r, api.ByID(h.Jobs.Find))
 	}
-	api.HandleOn(a, mine(staff.GetRoute("/exports/{id}", tag, "how far one's export has come", model.RunExports)),
+	api.HandleOn(a, mine(staff.GetRoute("/exports/{id}", tag, "the progress of one's export", model.RunExports)),
 		h.showExport)
 	api.Handle(a, mine(staff.DeleteRoute("/exports/{id}", tag, "cancel one's export, or remove its file",
 		model.RunExports)),
 		h.cancelExport)
-	api.HandleOn(a, mine(staff.GetRoute("/exports/{id}/file", tag, "what came of it; logged", model.RunExports)),
+	api.HandleOn(a, mine(staff.GetRoute("/exports/{id}/file", tag, "the file of a finished export; logged",
+		model.RunExports)),
 		h.exportFile)
 }
 

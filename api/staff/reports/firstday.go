@@ -11,7 +11,7 @@ import (
 
 func (h *handlers) registerFirstDay(a *api.API) {
 	api.Handle(a, staff.GetRoute("/first-day", "房屋档案",
-		"how far one's area has come from an empty registry to its first vote", model.ReadRegistry), h.showFirstDay)
+		"the progress of the caller's area from an empty registry to its first vote", model.ReadRegistry), h.showFirstDay)
 }
 
 func (h *handlers) showFirstDay(ctx context.Context, _ *struct{}) (*api.Body[reporting.FirstDay], error) {

@@ -18,7 +18,7 @@ import (
 // registerOverview is the first page: the figures of an area.
 func (h *handlers) registerOverview(a *api.API) {
 	const tag = "总览与报表"
-	api.Handle(a, staff.GetRoute("/overview", tag, "the figures of an area, as of now", model.ReadOverview),
+	api.Handle(a, staff.GetRoute("/overview", tag, "the current figures of an area", model.ReadOverview),
 		h.showOverview)
 	api.Handle(a, staff.GetRoute("/overview/days", tag, "the figures of an area at the end of each day",
 		model.ReadOverview),

@@ -29,8 +29,7 @@ func (h *handlers) registerReports(a *api.API) {
 		api.Handle(a, staff.GetRoute("/reports/satisfaction"+ending, tag, "the estates' satisfaction rates and their total",
 			model.ExportReports), h.satisfactionReport(form))
 		consent := staff.OnEstate(h.Registry, staff.GetRoute("/estates/{id}/consent"+ending, tag,
-			"where consent stands in an estate",
-			model.ExportReports))
+			"the summary of residents' consent in an estate", model.ExportReports))
 		api.Handle(a, consent, func(ctx context.Context, in *EstatePath) (*api.File, error) {
 			at, err := h.Reporting.Estate(ctx, api.Caller(ctx), in.ID)
 			if err != nil {

@@ -11,7 +11,7 @@ import (
 
 func (h *handlers) registerSearch(a *api.API) {
 	api.Handle(a, staff.GetRoute("/search", "搜索",
-		"estates, homes, people, motions, cases, schemes and projects of one's area by a few words", model.Search),
+		"search the estates, homes, people, motions, cases, schemes and projects of one's area", model.Search),
 		h.searchEverything)
 }
 

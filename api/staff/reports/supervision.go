@@ -16,23 +16,23 @@ import (
 
 func (h *handlers) registerSupervision(a *api.API) {
 	const tag = "督查和联席会议"
-	visit := staff.PostRoute("/supervision-visits", tag, "what was found on the spot, and by when it is to be mended",
-		model.ConductAssessments)
+	visit := staff.PostRoute("/supervision-visits", tag,
+		"record a supervision visit: its findings and the deadline to rectify them", model.ConductAssessments)
 	visit.Status = http.StatusCreated
 	api.Handle(a, visit, h.noteVisit)
-	api.Handle(a, staff.GetRoute("/supervision-visits", tag, "visits, the latest first; a unit reads its own",
-		model.ReadAssessments), h.listVisits)
+	api.Handle(a, staff.GetRoute("/supervision-visits", tag,
+		"list supervision visits, the latest first; an assessed unit gets only its own", model.ReadAssessments), h.listVisits)
 	onVisit := func(r api.Route) api.RouteOn[*assessment.Visit] {
 		return api.On(r, api.ByID(h.Assessment.VisitOf))
 	}
-	api.Handle(a, onVisit(staff.GetRoute("/supervision-visits/{id}/files/{file_id}", tag, "a picture of a visit",
-		model.ReadAssessments)), h.visitPicture)
-	mend := onVisit(staff.PostRoute("/supervision-visits/{id}/done", tag, "what was found is mended",
+	api.Handle(a, onVisit(staff.GetRoute("/supervision-visits/{id}/files/{file_id}", tag,
+		"a picture of a supervision visit", model.ReadAssessments)), h.visitPicture)
+	mend := onVisit(staff.PostRoute("/supervision-visits/{id}/done", tag, "record that a visit's findings are rectified",
 		model.FollowDecisions))
 	mend.Status = http.StatusNoContent
 	api.HandleOn(a, mend, h.mendFault)
 
-	meet := staff.PostRoute("/joint-meetings", tag, "a joint meeting, with what it decided", model.ConductAssessments)
+	meet := staff.PostRoute("/joint-meetings", tag, "record a joint meeting with its decisions", model.ConductAssessments)
 	meet.Status = http.StatusCreated
 	api.Handle(a, meet, h.noteJointMeeting)
 	api.Handle(a, staff.GetRoute("/joint-meetings", tag, "joint meetings, the latest first", model.ConductAssessments),
@@ -42,14 +42,15 @@ func (h *handlers) registerSupervision(a *api.API) {
 	}
 	api.HandleOn(a, onMeeting(staff.GetRoute("/joint-meetings/{id}", tag, "a joint meeting with its decisions",
 		model.ConductAssessments)), h.showJointMeeting)
-	decide := onMeeting(staff.PostRoute("/joint-meetings/{id}/decisions", tag, "one decision more",
+	decide := onMeeting(staff.PostRoute("/joint-meetings/{id}/decisions", tag, "add a decision to a joint meeting",
 		model.ConductAssessments))
 	decide.Status = http.StatusNoContent
 	api.HandleOn(a, decide, h.addDecision)
-	api.Handle(a, staff.GetRoute("/joint-decisions", tag, "what was decided, by its day; a unit reads its own",
+	api.Handle(a, staff.GetRoute("/joint-decisions", tag,
+		"list the joint meetings' decisions by date; an assessed unit gets only its own",
 		model.ReadAssessments), h.listDecisions)
-	fulfil := api.On(staff.PostRoute("/joint-decisions/{id}/done", tag, "it is done", model.FollowDecisions),
-		api.ByID(h.Assessment.DecisionOf))
+	fulfil := api.On(staff.PostRoute("/joint-decisions/{id}/done", tag, "mark a joint meeting's decision as done",
+		model.FollowDecisions), api.ByID(h.Assessment.DecisionOf))
 	fulfil.Status = http.StatusNoContent
 	api.HandleOn(a, fulfil, h.fulfilDecision)
 }

@@ -15,9 +15,9 @@ import (
 // registerTodo is what waits for whoever asks, and the same to take along.
 func (h *handlers) registerTodo(a *api.API) {
 	const tag = "今日待办"
-	api.Handle(a, staff.GetRoute("/todo", tag, "what waits for the caller today, place by place", model.ReadTodo),
+	api.Handle(a, staff.GetRoute("/todo", tag, "list the caller's tasks for today, by place", model.ReadTodo),
 		h.listTodo)
-	api.Handle(a, staff.GetRoute("/todo.pdf", tag, "what waits in an estate or building, in walking order, A4",
+	api.Handle(a, staff.GetRoute("/todo.pdf", tag, "the tasks in an estate or building, in walking order, A4",
 		model.ReadTodo),
 		h.printTodo)
 }

@@ -80,11 +80,11 @@ func registerSpread[T any](h *handlers, a *api.API, s spread[T]) {
 	api.HandleOn(a, s.under(staff.GetRoute(s.path+"/poster.pdf", s.tag, "a poster with the code, A4", s.right)),
 		s.writePoster(h.Codes))
 	api.HandleOn(a, s.under(staff.GetRoute(s.path+"/reminders", s.tag,
-		"doors still to be reminded, in walking order; the grid sees its own buildings", s.right)), s.listReminders)
+		"the homes still to be reminded, in walking order; grid workers get their own", s.right)), s.listReminders)
 	api.HandleOn(a, s.under(staff.GetRoute(s.path+"/reminders.xlsx", s.tag,
-		"doors still to be reminded, as a workbook for who looks after a building", s.right)), s.reminderBook(h.Identity))
+		"the homes still to be reminded, as a workbook for a grid worker", s.right)), s.reminderBook(h.Identity))
 	api.HandleOn(a, s.under(staff.GetRoute(s.path+"/messages", s.tag,
-		"households by how its messages reached them", s.right)), s.messages)
+		"count households by how the messages about it reached them", s.right)), s.messages)
 }
 
 // Path names what word is spread of.

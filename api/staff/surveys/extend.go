@@ -12,8 +12,7 @@ import (
 
 func (h *handlers) registerExtension(a *api.API) {
 	api.Handle(a, h.onSurvey(staff.PostRoute("/surveys/{id}/extend", staff.SurveysTag,
-		"move the close to a later instant; a survey that has ended is never reopened", model.WriteSurveys)),
-		h.extendSurvey)
+		"extend a survey's close; a survey that has ended is never reopened", model.WriteSurveys)), h.extendSurvey)
 }
 
 type surveyExtension struct {

@@ -21,13 +21,13 @@ func (h *handlers) registerQuestionnaires(a *api.API) {
 		return r
 	}
 	api.Handle(a, staff.GetRoute("/survey-templates/questionnaire.xlsx", staff.SurveysTag,
-		"a questionnaire to begin from, as a workbook to edit", model.ReadSurveys), h.templateBook)
+		"a questionnaire template, as a workbook to edit", model.ReadSurveys), h.templateBook)
 	api.HandleOn(a, h.onSurvey(staff.GetRoute("/surveys/{id}/questionnaire.xlsx", staff.SurveysTag,
 		"a survey's questions, as a workbook to edit", model.ReadSurveys)), h.questionnaireBook)
 	api.HandleOn(a, h.onSurvey(staff.GetRoute("/surveys/{id}/questionnaire.pdf", staff.SurveysTag,
 		"the blank questionnaire, to hand out", model.ReadSurveys)), h.printBlank)
 	api.Handle(a, h.onSurvey(large(staff.PostRoute("/surveys/{id}/questionnaire", staff.SurveysTag,
-		"put the questions of a workbook in the place of a draft's; a wrong cell stores nothing", model.WriteSurveys))),
+		"replace a draft's questions with those of a workbook; if a cell is wrong, nothing is stored", model.WriteSurveys))),
 		h.importQuestionnaire)
 	api.Handle(a, large(staff.PostRoute("/questionnaires", staff.SurveysTag,
 		"read the questions of a workbook, and store nothing",

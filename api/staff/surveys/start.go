@@ -13,7 +13,7 @@ import (
 
 func (h *handlers) registerStart(a *api.API) {
 	route := staff.PostRoute("/estates/{id}/satisfaction-surveys", staff.SurveysTag,
-		"publish the template satisfaction_short for an estate, named and by door, unless such a survey runs there",
+		"publish the template satisfaction_short for an estate, with names and by_door, unless one is running",
 		model.WriteSurveys)
 	route.Status = http.StatusCreated
 	api.Handle(a, staff.OnEstate(h.Registry, route), h.startSatisfaction)

@@ -14,19 +14,19 @@ import (
 )
 
 func (h *handlers) surveyOut(a *api.API) {
-	api.Handle(a, staff.GetRoute("/survey-templates", staff.SurveysTag, "questionnaires to begin from", model.ReadSurveys),
-		h.surveyTemplates)
+	api.Handle(a, staff.GetRoute("/survey-templates", staff.SurveysTag, "list the questionnaire templates",
+		model.ReadSurveys), h.surveyTemplates)
 	h.registerQuestionnaires(a)
 	api.HandleOn(a, h.onSurvey(staff.GetRoute("/surveys/{id}/wishes", staff.SurveysTag,
-		"wished contents, ranked, by estate, building or unit", model.ReadSurveyCounts)), h.surveyWishes)
+		"the works that residents wish for, ranked, by estate, building or stairwell",
+		model.ReadSurveyCounts)), h.surveyWishes)
 	api.HandleOn(a, h.onSurvey(staff.GetRoute("/surveys/{id}/report.pdf", staff.SurveysTag,
-		"the figures with bars, to be printed",
-		model.ReadSurveyCounts)), h.surveyPDF)
+		"a survey's results with bar charts, to be printed", model.ReadSurveyCounts)), h.surveyPDF)
 	api.HandleOn(a, h.onSurvey(staff.GetRoute("/surveys/{id}/results.xlsx", staff.SurveysTag,
-		"figures, coded answers and the code book; logged", model.ExportSurveys)), h.surveyBook)
+		"results, coded answers and the code book; logged", model.ExportSurveys)), h.surveyBook)
 	api.HandleOn(a, h.onSurvey(staff.GetRoute("/surveys/{id}/answers.csv", staff.SurveysTag, "coded answers; logged",
 		model.ExportSurveys)), h.surveyCSV)
-	api.HandleOn(a, h.onSurvey(staff.GetRoute("/surveys/{id}/texts", staff.SurveysTag, "answers in words that hold a text",
+	api.HandleOn(a, h.onSurvey(staff.GetRoute("/surveys/{id}/texts", staff.SurveysTag, "search the free-text answers",
 		model.ExportSurveys)), h.surveyTexts)
 	api.HandleOn(a, h.onSurvey(staff.GetRoute("/surveys/{id}/remarks", staff.SurveysTag,
 		"of a survey with by_door, the homes that are dissatisfied or wrote something; logged",

@@ -17,7 +17,7 @@ import (
 )
 
 func (h *handlers) registerSurveys(a *api.API) {
-	write := staff.PostRoute("/surveys", staff.SurveysTag, "write a survey", model.WriteSurveys)
+	write := staff.PostRoute("/surveys", staff.SurveysTag, "draft a survey", model.WriteSurveys)
 	write.Status = http.StatusCreated
 	api.Handle(a, write, h.writeSurvey)
 	api.Handle(a, staff.GetRoute("/surveys", staff.SurveysTag, "the surveys of one's area, and of the street",
@@ -32,22 +32,21 @@ func (h *handlers) registerSurveys(a *api.API) {
 	discard := h.onSurvey(staff.DeleteRoute("/surveys/{id}", staff.SurveysTag, "delete a draft", model.WriteSurveys))
 	api.Handle(a, discard, h.discardSurvey)
 	again := h.onSurvey(staff.PostRoute("/surveys/{id}/copy", staff.SurveysTag,
-		"a draft of the same questions: a new version, or the next round", model.WriteSurveys))
+		"copy a survey into a draft, as a new version or the next round", model.WriteSurveys))
 	again.Status = http.StatusCreated
 	api.HandleOn(a, again, h.copySurvey)
 	api.Handle(a, h.onSurvey(staff.PostRoute("/surveys/{id}/publish", staff.SurveysTag,
-		"freeze a survey and have its audience told",
-		model.WriteSurveys)), h.publishSurvey)
+		"publish a survey, which freezes it, and notify its audience", model.WriteSurveys)), h.publishSurvey)
 	api.Handle(a, h.onSurvey(staff.PostRoute("/surveys/{id}/close", staff.SurveysTag, "end a survey before its time",
 		model.WriteSurveys)), h.closeSurvey)
 	api.Handle(a, h.onSurvey(staff.PostRoute("/surveys/{id}/results-page", staff.SurveysTag,
-		"let everybody read the figures, or no longer", model.WriteSurveys)), h.openResults)
+		"make a survey's results public, or private again", model.WriteSurveys)), h.openResults)
 	api.HandleOn(a, h.onSurvey(staff.GetRoute("/surveys/{id}/doors", staff.SurveysTag,
-		"the homes in walking order, and what came of visits", model.EnterSurveys)), h.surveyDoors)
+		"list a survey's homes in walking order, with the outcomes of visits", model.EnterSurveys)), h.surveyDoors)
 	api.HandleOn(a, h.onSurveyDoor(staff.NewRoute(http.MethodPut, "/surveys/{id}/responses/{property_id}",
 		staff.SurveysTag,
 		"enter a visit, and what was answered at the door", model.EnterSurveys)), h.enterResponse)
-	api.HandleOn(a, h.onSurvey(staff.GetRoute("/surveys/{id}/results", staff.SurveysTag, "the figures as they are now",
+	api.HandleOn(a, h.onSurvey(staff.GetRoute("/surveys/{id}/results", staff.SurveysTag, "a survey's current results",
 		model.ReadSurveyCounts)), h.surveyResults)
 	api.HandleOn(a, h.onSurveyDoor(staff.GetRoute("/surveys/{id}/responses/{property_id}", staff.SurveysTag,
 		"what a home answered, with its scans; logged", model.ExportSurveys)), h.showResponse)

@@ -30,16 +30,17 @@ func Register(a *api.API, s Services) {
 	put := func(path, name string) api.Route {
 		return staff.WithStatusNoContent(staff.NewRoute(http.MethodPut, path, tag, name, model.ManageSystem))
 	}
-	api.Handle(a, staff.GetRoute("/system/status", tag, "what needs attention", model.ReadSystem), h.showStatus)
+	api.Handle(a, staff.GetRoute("/system/status", tag, "the system's health checks, and what needs attention",
+		model.ReadSystem), h.showStatus)
 	api.Handle(a, staff.GetRoute("/system/backups", tag, "the last backups", model.ReadSystem), h.listBackups)
 	api.Handle(a, staff.WithStatusNoContent(staff.PostRoute("/system/backups", tag, "request a backup now",
 		model.ManageSystem)), h.requestBackup)
 	api.Handle(a, staff.WithStatusNoContent(staff.PostRoute("/system/accepted-loss", tag,
 		"accept the loss of files that a backup reported", model.ManageSystem)), h.acceptLoss)
-	api.Handle(a, staff.PostRoute("/system/backup-folder", tag, "try a folder for backups", model.ManageSystem),
-		h.checkFolder)
+	api.Handle(a, staff.PostRoute("/system/backup-folder", tag, "test whether a folder can take backups",
+		model.ManageSystem), h.checkFolder)
 	api.Handle(a, staff.WithStatusNoContent(staff.PostRoute("/system/backup-takeover", tag,
-		"take a place of backups over from another installation", model.ManageSystem)), h.takeOverPlace)
+		"take over a backup location from another installation", model.ManageSystem)), h.takeOverPlace)
 	api.Handle(a, staff.GetRoute("/system/backup-warning", tag, "why there is no recent backup", model.ReadBackupGap),
 		h.showBackupWarning)
 	api.Handle(a, staff.WithStatusNoContent(staff.PostRoute("/system/robot-test", tag,

@@ -28,19 +28,22 @@ func (h *handlers) registerAssemblies(a *api.API) {
 	create := staff.PostRoute("/assemblies", tag, "draft an assembly with its motions", model.DraftMotions)
 	create.Status, create.MaxBody = http.StatusCreated, largestAssembly
 	api.Handle(a, create, h.writeAssembly)
-	replace := staff.NewRoute(http.MethodPut, one, tag, "change an assembly's draft as a whole", model.DraftMotions)
+	replace := staff.NewRoute(http.MethodPut, one, tag, "replace an assembly's draft", model.DraftMotions)
 	replace.MaxBody = largestAssembly
 	api.Handle(a, api.On(replace, h.findAssembly), h.rewriteAssembly)
 	api.Handle(a, staff.GetRoute("/assemblies", tag, "assemblies of one's area", model.ReadMotions), h.listAssemblies)
 	api.HandleOn(a, get("", "an assembly", model.ReadMotions), h.showMotion)
 	api.Handle(a, conduct("/publish", "freeze the roll and publish all its motions"), h.publishMotion)
-	api.Handle(a, conduct("/extend", "move an assembly's close"), h.extendMotion)
-	api.Handle(a, conduct("/close", "seal the results of all its motions"), h.closeMotion)
+	api.Handle(a, conduct("/extend", "extend an assembly's voting time"), h.extendMotion)
+	api.Handle(a, conduct("/close", "seal the results of all motions of an assembly"), h.closeMotion)
 	api.Handle(a, conduct("/cancel", "end an assembly without a result"), h.cancelMotion)
-	api.HandleOn(a, get("/voters", "who has handed in a ballot, never what was chosen", model.ReadVoters), h.listVoters)
-	api.Handle(a, get("/tally", "how an assembly and each of its motions stand", model.ReadTally), h.showAssemblyTally)
+	api.HandleOn(a, get("/voters", "list who has handed in a ballot, without their choices",
+		model.ReadVoters), h.listVoters)
+	api.Handle(a, get("/tally", "the tally of an assembly and of each of its motions",
+		model.ReadTally), h.showAssemblyTally)
 	api.Handle(a, get("/result.pdf", "the announcement of all results, A4", model.ExportResult), h.writeAnnouncement)
-	api.Handle(a, get("/evidence.zip", "what all results are proven from", model.ExportEvidence), h.writeEvidence)
+	api.Handle(a, get("/evidence.zip", "the evidence bundle from which all results are verified",
+		model.ExportEvidence), h.writeEvidence)
 	enter := api.On(staff.NewRoute(http.MethodPut, one+"/ballots/{voter_id}", tag, "enter an assembly's signed paper",
 		model.EnterPaper), h.findAssembly)
 	enter.Check = h.checkDoor

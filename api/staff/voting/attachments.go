@@ -13,7 +13,7 @@ import (
 func (h *handlers) registerAttachments(a *api.API) {
 	const tag = "表决管理"
 	set := h.onQuestion(staff.NewRoute(http.MethodPut, "/motions/{id}/files", tag,
-		"set all attachments of a draft; publishing fixes them", model.DraftMotions))
+		"set all attachments of a draft; they cannot change after publication", model.DraftMotions))
 	set.Status = http.StatusNoContent
 	api.Handle(a, set, h.setAttachments)
 	api.Handle(a, h.onQuestion(staff.GetRoute("/motions/{id}/files/{file_id}", tag, "an attachment", model.ReadMotions)),

@@ -20,17 +20,17 @@ import (
 func (h *handlers) registerBallots(a *api.API) {
 	const tag = "入户与纸质票"
 	api.HandleOn(a, h.onQuestion(staff.GetRoute("/motions/{id}/voters", tag,
-		"the doors to visit: who took part, never what was chosen", model.ReadVoters)), h.listVoters)
-	api.HandleOn(a, h.onMotion(staff.GetRoute("/motions/{id}/visits", tag, "doors left by building and unit",
+		"list the voters and whether each took part, without their choices", model.ReadVoters)), h.listVoters)
+	api.HandleOn(a, h.onMotion(staff.GetRoute("/motions/{id}/visits", tag,
+		"count the doors left to visit, by building and stairwell",
 		model.ReadVoters)),
 		h.listDoorVisits)
-	api.Handle(a, h.onVoter(staff.NewRoute(http.MethodPut, "/motions/{id}/ballots/{voter_id}", tag, "enter a signed paper",
-		model.EnterPaper)), h.enterPaper)
+	api.Handle(a, h.onVoter(staff.NewRoute(http.MethodPut, "/motions/{id}/ballots/{voter_id}", tag,
+		"enter a voter's signed paper ballot", model.EnterPaper)), h.enterPaper)
 	api.Handle(a, h.onVoter(staff.GetRoute("/motions/{id}/ballots/{voter_id}", tag,
-		"how a voter's paper stands, never what was cast on the phone", model.EnterPaper)), h.showPaper)
+		"a voter's entered paper ballot; never the choice cast on the phone", model.EnterPaper)), h.showPaper)
 	api.Handle(a, h.onVoter(staff.PostRoute("/motions/{id}/ballots/{voter_id}/confirm", tag,
-		"confirm another person's entry",
-		model.CheckPaper)), h.confirmPaper)
+		"confirm a paper ballot that another person entered", model.CheckPaper)), h.confirmPaper)
 }
 
 type voterBody struct {

@@ -15,20 +15,20 @@ import (
 func (h *handlers) registerCalls(a *api.API) {
 	const tag, right = "入户与纸质票", model.RevealPerson
 	api.HandleOn(a, h.onMotion(staff.GetRoute("/motions/{id}/reach", tag,
-		"the voters who can be reached in one way, also of a draft", model.ReadRegistry)), h.listReachable)
+		"list the voters who can be reached by a given channel; works on a draft too", model.ReadRegistry)), h.listReachable)
 	api.HandleOn(a, h.onMotion(staff.GetRoute("/motions/{id}/call-list", tag,
-		"how many are left to call", right)), h.showCallList)
+		"count the voters who are left to call", right)), h.showCallList)
 	api.HandleOn(a, h.onMotion(staff.WithStatusNoContent(staff.PostRoute("/motions/{id}/call-session", tag,
-		"state why one opens this vote's numbers; valid for four hours", right))), h.startCallSession)
+		"start a calling session, with the purpose of seeing the numbers; valid for four hours", right))), h.startCallSession)
 	api.HandleOn(a, h.onMotion(staff.DeleteRoute("/motions/{id}/call-session", tag,
-		"stop calling", right)), h.endCallSession)
+		"end the calling session", right)), h.endCallSession)
 	api.HandleOn(a, h.onMotion(staff.PostRoute("/motions/{id}/calls", tag,
-		"open the next number, the same until it has an outcome; logged", right)), h.openNextCall)
+		"reveal the next number to call, which stays the same until its outcome is recorded; logged", right)), h.openNextCall)
 	api.HandleOn(a, h.onMotion(staff.GetRoute("/motions/{id}/calls", tag,
 		"recorded calls, the latest first", right)), h.listCalls)
 	const outcome = "/motions/{id}/calls/{call_id}/outcome"
 	api.HandleOn(a, h.onMotion(staff.WithStatusNoContent(staff.NewRoute(http.MethodPut, outcome, tag,
-		"record what came of one's call", right))), h.recordCallOutcome)
+		"record the outcome of one's call", right))), h.recordCallOutcome)
 	api.HandleOn(a, h.onMotion(staff.DeleteRoute(outcome, tag,
 		"take back the outcome of one's call", right)), h.undoCallOutcome)
 }

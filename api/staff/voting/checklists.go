@@ -19,7 +19,8 @@ func (h *handlers) registerChecklists(a *api.API) {
 	owner := api.ByID(h.Reporting.FindChecklistOwner)
 	api.HandleOn(a, api.On(staff.GetRoute("/checklists/{id}", tag,
 		"the checklist of a vote, an assembly or a survey", model.ConductMotions), owner), h.showChecklist)
-	tick := staff.NewRoute(http.MethodPut, "/checklists/{id}/{code}", tag, "tick or untick a line", model.ConductMotions)
+	tick := staff.NewRoute(http.MethodPut, "/checklists/{id}/{code}", tag, "tick or untick a line of a checklist",
+		model.ConductMotions)
 	tick.Status = http.StatusNoContent
 	api.HandleOn(a, api.On(tick, owner), h.tickLine)
 	api.Handle(a, api.On(staff.GetRoute("/checklists/{id}/files/{file_id}", tag, "a photo of the posted notice",

@@ -22,7 +22,7 @@ func (h *handlers) registerContests(a *api.API) {
 	lot.Status = http.StatusCreated
 	api.HandleOn(a, lot, h.recordLot)
 	runOff := h.onQuestion(staff.PostRoute("/motions/{id}/run-off", tag,
-		"draft the run-off or re-vote of a sealed motion; the same one if it is drafted already", model.DraftMotions))
+		"draft the run-off or re-vote of a sealed motion; returns the existing draft if there is one", model.DraftMotions))
 	runOff.Status = http.StatusCreated
 	api.HandleOn(a, runOff, h.draftRunOff)
 }

@@ -15,17 +15,17 @@ import (
 func (h *handlers) registerCorrections(a *api.API) {
 	const tag = "名册更正"
 	propose := h.onMotion(staff.PostRoute("/motions/{id}/roll-corrections", tag,
-		"bring homes of a published roll to what the registry now says", model.ConductMotions))
+		"propose to update homes on a published roll from the registry", model.ConductMotions))
 	propose.Status = http.StatusCreated
 	api.Handle(a, propose, h.proposeCorrection)
 	api.Handle(a, h.onMotion(staff.GetRoute("/motions/{id}/roll-corrections", tag, "corrections of a roll",
 		model.ConductMotions)), h.listCorrections)
 	api.Handle(a, h.onCorrection(staff.PostRoute("/motions/{id}/roll-corrections/{correction_id}/apply", tag,
-		"apply what somebody else proposed", model.ConductMotions)), h.applyCorrection)
+		"apply a roll correction that somebody else proposed", model.ConductMotions)), h.applyCorrection)
 	api.Handle(a, h.onCorrection(staff.PostRoute("/motions/{id}/roll-corrections/{correction_id}/refuse", tag,
-		"refuse or withdraw, with a reason", model.ConductMotions)), h.refuseCorrection)
+		"refuse or withdraw a roll correction, with a reason", model.ConductMotions)), h.refuseCorrection)
 	api.Handle(a, h.onCorrection(staff.GetRoute("/motions/{id}/roll-corrections/{correction_id}/files/{file_id}", tag,
-		"a paper of a correction", model.ConductMotions)), h.correctionPaper)
+		"a file attached to a roll correction", model.ConductMotions)), h.correctionPaper)
 }
 
 // onCorrection puts a route under a correction of a motion that the caller may see.

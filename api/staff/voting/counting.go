@@ -16,12 +16,12 @@ import (
 func (h *handlers) registerCounting(a *api.API) {
 	const tag = "入户与纸质票"
 	api.Handle(a, h.onMotion(staff.GetRoute("/motions/{id}/entries", tag,
-		"how each entered paper stands, never what it says", model.CheckPaper)), h.listEntries)
+		"list the status of each entered paper, without its choices", model.CheckPaper)), h.listEntries)
 	api.Handle(a, h.onMotion(staff.PostRoute("/motions/{id}/receipts/{receipt_id}/papers", tag,
 		"attach papers that were entered after the close to this line of the receipt log", model.CheckPaper)),
 		h.attachPapers)
 	api.HandleOn(a, api.On(staff.GetRoute("/sheets/{code}/layout", tag,
-		"where questions and signature stand on a printed paper", model.EnterPaper), h.findSheet), h.showLayout)
+		"the positions of the questions and the signature on a printed paper", model.EnterPaper), h.findSheet), h.showLayout)
 }
 
 func (h *handlers) listEntries(ctx context.Context, in *MotionPath) (*api.Body[api.List[ballot.PaperStatus]], error) {

@@ -20,11 +20,11 @@ func (h *handlers) registerDecisions(a *api.API) {
 		"confirm an annulment as the second person", model.AnnulDecisions)), staff.ConfirmEnding(h.Endings,
 		voting.KindAnnulled))
 	again := h.onQuestion(staff.PostRoute("/motions/{id}/ask-again", tag,
-		"draft a sealed motion anew, to replace it if it stands", model.DraftMotions))
+		"draft a new vote on a sealed motion, which replaces its decision if that is in force", model.DraftMotions))
 	again.Status = http.StatusCreated
 	api.HandleOn(a, again, h.askAgain)
-	api.Handle(a, staff.GetRoute("/replaceable-motions", tag, "standing decisions that a vote of one scope may replace",
-		model.DraftMotions), h.listReplaceable)
+	api.Handle(a, staff.GetRoute("/replaceable-motions", tag,
+		"list the decisions in force that a new vote of the same scope may replace", model.DraftMotions), h.listReplaceable)
 }
 
 type annulBody struct {

@@ -15,10 +15,10 @@ import (
 
 func (h *handlers) registerDisputes(a *api.API) {
 	const tag = "入户与纸质票"
-	api.Handle(a, h.onMotion(staff.GetRoute("/motions/{id}/disputes", tag, "co-owners who differ over a ballot",
+	api.Handle(a, h.onMotion(staff.GetRoute("/motions/{id}/disputes", tag, "list co-owners' disputes over ballots",
 		model.CheckPaper)), h.listDisputes)
 	settle := api.On(staff.PostRoute("/motions/{id}/disputes/{dispute_id}/settle", tag,
-		"record how co-owners settled it, from their signed paper", model.CheckPaper),
+		"record how co-owners settled a dispute, from their signed paper", model.CheckPaper),
 		func(ctx context.Context, caller model.Caller, param api.Params) (*model.Motion, error) {
 			m, err := h.Voting.FindForStaff(ctx, caller, param("id"))
 			if err != nil {

@@ -12,7 +12,7 @@ import (
 
 func (h *handlers) registerDoorContacts(a *api.API) {
 	r := staff.PostRoute("/motions/{id}/voters/{voter_id}/occupancy", "入户与纸质票",
-		"note who lives in a home and where its owner gets letters, as learnt at the door", model.VisitDoors)
+		"record who lives in a home and its owner's postal address, as learnt at the door", model.VisitDoors)
 	r.Status = http.StatusNoContent
 	api.HandleOn(a, h.onVoter(r), h.setDoorContacts)
 }

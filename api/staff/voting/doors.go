@@ -15,7 +15,8 @@ import (
 // deliveries, and who of the grid looks after which building.
 func (h *handlers) registerDoors(a *api.API) {
 	const tag = "入户与纸质票"
-	visit := staff.PostRoute("/motions/{id}/voters/{voter_id}/visits", tag, "note what came of a visit", model.VisitDoors)
+	visit := staff.PostRoute("/motions/{id}/voters/{voter_id}/visits", tag, "record the outcome of a visit",
+		model.VisitDoors)
 	visit.Status = http.StatusCreated
 	api.HandleOn(a, h.onVoter(visit), h.recordVisit)
 	back := staff.DeleteRoute("/motions/{id}/voters/{voter_id}/visits/{visit_id}", tag,
@@ -28,12 +29,12 @@ func (h *handlers) registerDoors(a *api.API) {
 	api.Handle(a, h.onVoter(staff.GetRoute("/motions/{id}/voters/{voter_id}/contacts", tag,
 		"visits and deliveries at a door",
 		model.VisitDoors)), h.showContacts)
-	api.HandleOn(a, h.onMotion(staff.GetRoute("/motions/{id}/doors", tag, "a building door by door", model.ReadVoters)),
-		h.doorPlan)
-	api.Handle(a, staff.GetRoute("/grid-members", tag, "the grid of one's area, with its buildings", model.AssignGrid),
-		h.listGrid)
+	api.HandleOn(a, h.onMotion(staff.GetRoute("/motions/{id}/doors", tag,
+		"the door plan of a building: who took part, without their choices", model.ReadVoters)), h.doorPlan)
+	api.Handle(a, staff.GetRoute("/grid-members", tag, "list the grid workers of one's area, with their buildings",
+		model.AssignGrid), h.listGrid)
 	assign := api.On(staff.NewRoute(http.MethodPut, "/grid-members/{id}/buildings", tag,
-		"give a member of the grid the buildings to look after", model.AssignGrid), api.ByID(h.Voting.Doors.InGrid))
+		"assign buildings to a grid worker", model.AssignGrid), api.ByID(h.Voting.Doors.InGrid))
 	api.HandleOn(a, assign, h.assignGrid)
 }
 

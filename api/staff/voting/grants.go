@@ -13,16 +13,15 @@ import (
 
 func (h *handlers) registerGrants(a *api.API) {
 	const tag = "委托"
-	enter := staff.PostRoute("/grants", tag, "a signed power of attorney, photographed; another person decides on it",
+	enter := staff.PostRoute("/grants", tag, "register a signed power of attorney with its photo; a second person decides",
 		model.CheckPaper)
 	enter.Status = http.StatusCreated
 	api.Handle(a, enter, h.enterGrant)
 	api.Handle(a, staff.GetRoute("/grants", tag, "powers of attorney on paper", model.CheckPaper), h.listGrants)
-	api.Handle(a, h.onGrant(staff.PostRoute("/grants/{id}/approve", tag, "let the agent cast", model.CheckPaper)),
-		h.approveGrant)
+	api.Handle(a, h.onGrant(staff.PostRoute("/grants/{id}/approve", tag,
+		"approve a power of attorney, so that the agent may vote", model.CheckPaper)), h.approveGrant)
 	api.Handle(a, h.onGrant(staff.PostRoute("/grants/{id}/reject", tag,
-		"refuse, or revoke while it is unused, with a reason",
-		model.CheckPaper)), h.rejectGrant)
+		"reject a power of attorney, or revoke an unused one, with a reason", model.CheckPaper)), h.rejectGrant)
 	api.Handle(a, h.onGrant(staff.GetRoute("/grants/{id}/files/{file_id}", tag, "a picture of a power of attorney",
 		model.CheckPaper)), h.grantPicture)
 }

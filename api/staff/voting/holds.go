@@ -20,11 +20,11 @@ type holdReportBody struct {
 func (h *handlers) registerHolds(a *api.API) {
 	const tag = "表决管理"
 	api.Handle(a, h.onMotion(staff.GetRoute("/motions/{id}/hold", tag,
-		"why a motion is on hold, and what fails authentication", model.ConductMotions)), h.reportHold)
+		"why the seal is on hold, and which records fail the integrity check", model.ConductMotions)), h.reportHold)
 	api.Handle(a, h.onMotion(staff.PostRoute("/motions/{id}/resume", tag,
 		"end a hold with the dates unchanged; for the street", model.ConductMotions)), h.resumeMotion)
 	api.Handle(a, h.onMotion(staff.PostRoute("/motions/{id}/void-ballots", tag,
-		"void ballots that fail authentication; for the street", model.ConductMotions)), h.voidBallots)
+		"void ballots that fail the integrity check; for the street", model.ConductMotions)), h.voidBallots)
 }
 
 func (h *handlers) reportHold(ctx context.Context, in *MotionPath) (*api.Body[holdReportBody], error) {

@@ -166,32 +166,34 @@ func (h *handlers) registerMotions(a *api.API) {
 	api.Handle(a, created, h.writeMotion)
 	api.Handle(a, staff.GetRoute("/motions", tag, "motions of one's area", model.ReadMotions), h.listMotions)
 	api.Handle(a, h.onMotion(staff.NewRoute(http.MethodPut, "/motions/{id}/silence-rule", tag,
-		"the estate's own rule that the silent follow the majority; shown beside the result, never deciding it",
+		"set the estate's rule that non-voters follow the majority; it is shown beside the result and never decides it",
 		model.ConductMotions)), h.setSilence)
 	api.HandleOn(a, h.onQuestion(staff.GetRoute("/motions/{id}", tag, "a motion", model.ReadMotions)), h.showMotion)
-	api.Handle(a, h.onMotion(staff.NewRoute(http.MethodPut, "/motions/{id}", tag, "change a draft as a whole",
+	api.Handle(a, h.onMotion(staff.NewRoute(http.MethodPut, "/motions/{id}", tag, "replace a motion's draft",
 		model.DraftMotions)), h.rewriteMotion)
 	discard := h.onMotion(staff.NewRoute(http.MethodDelete, "/motions/{id}", tag, "delete a draft", model.DraftMotions))
 	discard.Status = http.StatusNoContent
 	api.Handle(a, discard, h.discardMotion)
-	copied := h.onMotion(staff.PostRoute("/motions/{id}/copy", tag, "a new draft of any motion", model.DraftMotions))
+	copied := h.onMotion(staff.PostRoute("/motions/{id}/copy", tag, "copy a motion into a new draft", model.DraftMotions))
 	copied.Status = http.StatusCreated
 	api.Handle(a, copied, h.copyMotion)
-	api.HandleOn(a, h.onMotion(staff.GetRoute("/motions/{id}/preflight", tag, "what publishing would meet",
+	api.HandleOn(a, h.onMotion(staff.GetRoute("/motions/{id}/preflight", tag,
+		"the checks before publishing: what blocks it, and warnings",
 		model.DraftMotions)),
 		h.showPreflight)
-	api.HandleOn(a, h.onMotion(staff.GetRoute("/motions/{id}/seal-preflight", tag, "what sealing would meet",
-		model.ConductMotions)), h.sealPreflight)
+	api.HandleOn(a, h.onMotion(staff.GetRoute("/motions/{id}/seal-preflight", tag,
+		"the checks before sealing: what blocks it, and warnings", model.ConductMotions)), h.sealPreflight)
 	api.Handle(a, h.onMotion(staff.PostRoute("/motions/{id}/publish", tag, "freeze the roll and publish",
 		model.ConductMotions)),
 		h.publishMotion)
 	api.Handle(a, h.onMotion(staff.PostRoute("/motions/{id}/extend", tag,
-		"move the close; of a willingness poll that lacks its quorum also after it, until the seal",
+		"extend the voting time; a poll that lacks its quorum can be extended after its close, until the seal",
 		model.ConductMotions)), h.extendMotion)
 	api.Handle(a, h.onMotion(staff.PostRoute("/motions/{id}/close", tag,
-		"seal the result; typed papers that wait are left out, so read seal-preflight first", model.ConductMotions)),
+		"seal the result; papers that await their check are left out, so read seal-preflight first", model.ConductMotions)),
 		h.closeMotion)
-	api.Handle(a, h.onMotion(staff.PostRoute("/motions/{id}/cancel", tag, "end without a result", model.ConductMotions)),
+	api.Handle(a, h.onMotion(staff.PostRoute("/motions/{id}/cancel", tag, "cancel a motion without a result",
+		model.ConductMotions)),
 		h.cancelMotion)
 	h.registerDecisions(a)
 }

@@ -20,34 +20,35 @@ import (
 func (h *handlers) registerPapers(a *api.API) {
 	const tag = "入户与纸质票"
 	api.Handle(a, h.onVoter(staff.PostRoute("/motions/{id}/ballots/{voter_id}/conflict", tag,
-		"an owner's word, given before two named people, on a paper that differs from the phone", model.CheckPaper)),
+		"record an owner's decision, before two witnesses, between a paper and a differing ballot on the phone",
+		model.CheckPaper)),
 		h.settleConflict)
 	api.Handle(a, h.onVoter(staff.PostRoute("/motions/{id}/ballots/{voter_id}/retraction", tag,
-		"take back a paper that was entered for the wrong voter; what it displaced stands again", model.CheckPaper)),
+		"retract a paper that was entered for the wrong voter; the ballot that it replaced counts again", model.CheckPaper)),
 		h.retractPaper)
 	api.Handle(a, h.onMotion(staff.GetRoute("/motions/{id}/papers", tag, "the papers that wait for their second check",
 		model.CheckPaper)), h.papersToCheck)
 	api.Handle(a, h.onMotion(staff.PostRoute("/motions/{id}/confirmations", tag,
-		"confirm other people's entries in a batch",
-		model.CheckPaper)), h.checkPapers)
+		"confirm several paper ballots that other people entered", model.CheckPaper)), h.checkPapers)
 	api.Handle(a, h.onVoter(staff.GetRoute("/motions/{id}/ballots/{voter_id}/scans/{file_id}", tag,
 		"a scan of a voter's paper",
 		model.CheckPaper)), h.showScan)
-	receive := staff.PostRoute("/motions/{id}/receipts", tag, "note that papers came in", model.EnterPaper)
+	receive := staff.PostRoute("/motions/{id}/receipts", tag, "record in the receipt log that paper ballots came in",
+		model.EnterPaper)
 	receive.Status = http.StatusCreated
 	api.Handle(a, h.onMotion(receive), h.receivePapers)
 	api.Handle(a, h.onMotion(staff.PostRoute("/motions/{id}/receipts/{receipt_id}/strike", tag,
-		"take a slip out of the log's sums; it stays listed, with the reason", model.CheckPaper)), h.strikeReceipt)
-	api.HandleOn(a, h.onMotion(staff.GetRoute("/motions/{id}/receipts", tag, "the log of papers that came in",
+		"strike a line of the receipt log; it stays listed, with the reason", model.CheckPaper)), h.strikeReceipt)
+	api.HandleOn(a, h.onMotion(staff.GetRoute("/motions/{id}/receipts", tag, "the receipt log of paper ballots",
 		model.CheckPaper)),
 		h.receivedPapers)
-	api.Handle(a, h.onMotion(staff.GetRoute("/motions/{id}/scrutineers", tag, "the owners named to check papers",
-		model.ConductMotions)), h.listScrutineers)
-	name := staff.PostRoute("/motions/{id}/scrutineers", tag, "name an owner to check papers", model.ConductMotions)
+	api.Handle(a, h.onMotion(staff.GetRoute("/motions/{id}/scrutineers", tag,
+		"list the scrutineers: owners who check papers", model.ConductMotions)), h.listScrutineers)
+	name := staff.PostRoute("/motions/{id}/scrutineers", tag, "name an owner as a scrutineer", model.ConductMotions)
 	name.Status = http.StatusCreated
 	api.Handle(a, h.onMotion(name), h.nameScrutineer)
 	api.Handle(a, h.onMotion(staff.NewRoute(http.MethodDelete, "/motions/{id}/scrutineers/{resident_id}", tag,
-		"end a scrutineer's part", model.ConductMotions)), h.dismissScrutineer)
+		"remove a scrutineer", model.ConductMotions)), h.dismissScrutineer)
 }
 
 func (h *handlers) settleConflict(ctx context.Context, in *struct {

@@ -22,16 +22,17 @@ func (h *handlers) registerPaperwork(a *api.API) {
 	api.HandleOn(a, h.onMotion(staff.GetRoute("/motions/{id}/print-check", tag,
 		"how many papers printing would make, and characters that the font lacks", model.PrintPapers)), h.checkPrinting)
 	api.HandleOn(a, h.onVoter(staff.GetRoute("/motions/{id}/voters/{voter_id}/paper", tag,
-		"what a voter's paper asks, to enter one without its code", model.EnterPaper)), h.showBlankPaper)
+		"the questions on a voter's paper, for entering it without its code", model.EnterPaper)), h.showBlankPaper)
 	record := h.onVoter(staff.NewRoute(http.MethodPut, "/motions/{id}/ballots/{voter_id}/reading", tag,
-		"record that a waiting paper reads differently from its entry", model.CheckPaper))
+		"record that the checker reads a paper differently from its entry", model.CheckPaper))
 	record.Status = http.StatusNoContent
 	api.Handle(a, record, h.recordReading)
 	api.Handle(a, h.onMotion(staff.GetRoute("/motions/{id}/readings", tag,
-		"differing readings of papers that wait; without the right to check, of one's own entries", model.EnterPaper)),
-		h.listReadings)
+		"list papers that the checker read differently; without the right to check, only one's own entries",
+		model.EnterPaper)), h.listReadings)
 	api.Handle(a, h.onMotion(staff.GetRoute("/motions/{id}/receipt-numbers/{number}", tag,
-		"the ballot of a receipt number that a resident reads out; never its choice", model.CheckPaper)), h.findByNumber)
+		"look up a ballot by the receipt number that a resident reads out; never its choice",
+		model.CheckPaper)), h.findByNumber)
 }
 
 func (h *handlers) checkPrinting(ctx context.Context, m *model.Motion, in *struct {

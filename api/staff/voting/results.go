@@ -13,8 +13,8 @@ import (
 
 func (h *handlers) registerResults(a *api.API) {
 	const tag = "结果与证据"
-	api.Handle(a, h.onQuestion(staff.GetRoute("/motions/{id}/tally", tag, "how a motion stands", model.ReadTally)),
-		h.showTally)
+	api.Handle(a, h.onQuestion(staff.GetRoute("/motions/{id}/tally", tag,
+		"the tally of a motion: its progress or its result", model.ReadTally)), h.showTally)
 	api.HandleOn(a, h.onMotion(staff.GetRoute("/motions/{id}/turnout", tag,
 		"turnout by building and by day, without choices", model.ReadTally)), h.showTurnout)
 	api.Handle(a, h.onMotion(staff.GetRoute("/motions/{id}/result.pdf", tag, "the announcement of the result, A4",
@@ -22,8 +22,8 @@ func (h *handlers) registerResults(a *api.API) {
 	api.Handle(a, h.onMotion(staff.GetRoute("/motions/{id}/result.xlsx", tag, "the result as a workbook",
 		model.ExportResult)),
 		h.writeWorkbook)
-	api.Handle(a, h.onMotion(staff.GetRoute("/motions/{id}/evidence.zip", tag, "what the result is proven from",
-		model.ExportEvidence)), h.writeEvidence)
+	api.Handle(a, h.onMotion(staff.GetRoute("/motions/{id}/evidence.zip", tag,
+		"the evidence bundle from which the result is verified", model.ExportEvidence)), h.writeEvidence)
 	api.HandleOn(a, h.onMotion(staff.GetRoute("/motions/{id}/participation.pdf", tag,
 		"which doors took part, and how, by building; A4", model.ExportResult)), h.writeDoorList)
 	h.registerEvidenceRequests(a, tag)

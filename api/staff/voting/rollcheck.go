@@ -12,15 +12,16 @@ import (
 
 func (h *handlers) rollChecks(a *api.API) {
 	const tag = "名册核对"
-	api.Handle(a, h.onMotion(staff.PostRoute("/motions/{id}/roll-check", tag, "let bound owners check a draft's roll",
+	api.Handle(a, h.onMotion(staff.PostRoute("/motions/{id}/roll-check", tag, "open a draft's roll to owners' checks",
 		model.DraftMotions)), h.openCheck)
-	api.Handle(a, h.onMotion(staff.GetRoute("/motions/{id}/roll-reports", tag, "what owners reported",
+	api.Handle(a, h.onMotion(staff.GetRoute("/motions/{id}/roll-reports", tag,
+		"list the errors that owners reported in a roll",
 		model.DraftMotions)),
 		h.listReports)
 	api.HandleOn(a, h.onReport(staff.PostRoute("/motions/{id}/roll-reports/{report_id}/answer", tag,
-		"mended, or kept with an explanation", model.DraftMotions)), h.answerReport)
+		"answer a reported error: corrected, or kept with an explanation", model.DraftMotions)), h.answerReport)
 	api.Handle(a, h.onReport(staff.GetRoute("/motions/{id}/roll-reports/{report_id}/files/{file_id}", tag,
-		"a picture of a report", model.DraftMotions)), h.reportPicture)
+		"a picture attached to a reported error", model.DraftMotions)), h.reportPicture)
 }
 
 // onReport puts a route under a report on a motion that the caller may see.

@@ -20,15 +20,16 @@ import (
 func (h *handlers) registerService(a *api.API) {
 	const tag = "入户与纸质票"
 	api.HandleOn(a, h.onMotion(staff.GetRoute("/motions/{id}/service", tag,
-		"how many voters are served; for the grid, in its buildings", model.ReadVoters)), h.showService)
-	api.HandleOn(a, h.onMotion(staff.GetRoute("/motions/{id}/service/voters", tag, "how each voter was served",
-		model.ReadVoters)), h.listService)
+		"count the voters who were served their ballot; a grid worker gets their own buildings",
+		model.ReadVoters)), h.showService)
+	api.HandleOn(a, h.onMotion(staff.GetRoute("/motions/{id}/service/voters", tag,
+		"list how each voter was served the ballot", model.ReadVoters)), h.listService)
 	api.HandleOn(a, h.onMotion(staff.GetRoute("/motions/{id}/households", tag,
 		"each voter's last contact and next action, in the order of work", model.ConductMotions)), h.listHouseholds)
 	api.HandleOn(a, h.onMotion(staff.GetRoute("/motions/{id}/service/announcement-preview", tag,
-		"the announcement of the unserved as it would be published", model.ConductMotions)), h.previewAnnouncement)
+		"preview the public notice to voters who were not served their ballot", model.ConductMotions)), h.previewAnnouncement)
 	announce := staff.PostRoute("/motions/{id}/service/announcements", tag,
-		"publish the announcement of the unserved", model.ConductMotions)
+		"publish the notice to voters who were not served their ballot", model.ConductMotions)
 	announce.Status, announce.MaxBody = http.StatusCreated, 1<<20
 	api.HandleOn(a, h.onMotion(announce), h.announceUnserved)
 	api.Handle(a, h.onMotion(staff.GetRoute("/motions/{id}/service-record.json", tag,

@@ -17,9 +17,9 @@ func (h *handlers) registerServicePapers(a *api.API) {
 	api.HandleOn(a, h.onMotion(staff.GetRoute("/motions/{id}/mailing", tag,
 		"voters who live elsewhere and are not served; no addresses", model.PrintPapers)), h.listRecipients)
 	api.HandleOn(a, h.onMotion(staff.PostRoute("/motions/{id}/mailing.pdf", tag,
-		"their papers, each after an address sheet, A4; logged", model.RevealPerson)), h.printLetters)
+		"ballot papers to mail, each after an address sheet, A4; logged", model.RevealPerson)), h.printLetters)
 	api.HandleOn(a, h.onMotion(staff.GetRoute("/motions/{id}/service.pdf", tag,
-		"the table of service, A4; provisional until the seal", model.ExportResult)), h.writeServiceList)
+		"the table of ballot deliveries, A4; provisional until the seal", model.ExportResult)), h.writeServiceList)
 }
 
 func (h *handlers) listRecipients(ctx context.Context, m *model.Motion, in *struct {

@@ -27,7 +27,7 @@ import (
 func (h *handlers) registerSheets(a *api.API) {
 	const tag = "入户与纸质票"
 	api.Handle(a, staff.PostRoute("/sheets/print", tag,
-		"papers to be signed, one a voter, A4: a poll's two to a page, a vote's with a list for each stairwell",
+		"print a ballot paper for each voter, A4: two to a page for a poll, with a list for each stairwell for a vote",
 		model.PrintPapers), h.printSheets)
 	api.HandleOn(a, h.onMotion(staff.GetRoute("/motions/{id}/notice.pdf", tag, "the notice of the vote, A4",
 		model.PrintPapers)),
@@ -36,10 +36,11 @@ func (h *handlers) registerSheets(a *api.API) {
 		model.PrintPapers)), h.writeAuthorisation)
 	api.HandleOn(a, h.onMotion(staff.GetRoute("/motions/{id}/specimen.pdf", tag,
 		"a specimen of the ballot, or the notice; also of a draft, A4", model.DraftMotions)), h.writeSpecimen)
-	show := api.On(staff.GetRoute("/sheets/{code}", tag, "a printed paper by its code", model.EnterPaper), h.findSheet)
+	show := api.On(staff.GetRoute("/sheets/{code}", tag, "look up a printed ballot paper by its code",
+		model.EnterPaper), h.findSheet)
 	api.HandleOn(a, show, h.showSheet)
-	enter := api.On(staff.PostRoute("/sheets/{code}", tag, "enter all that stands on a printed paper", model.EnterPaper),
-		h.findSheet)
+	enter := api.On(staff.PostRoute("/sheets/{code}", tag, "enter all answers on a printed paper, by its code",
+		model.EnterPaper), h.findSheet)
 	api.HandleOn(a, enter, h.enterSheet)
 }
 

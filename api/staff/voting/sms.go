@@ -18,20 +18,22 @@ func (h *handlers) registerSMS(a *api.API) {
 		r.Status = status
 		return h.onMotion(r)
 	}
-	api.HandleOn(a, route(http.MethodGet, "", "a vote's SMS runs", http.StatusOK), h.showSMS)
-	api.HandleOn(a, route(http.MethodPost, "/preview", "text, recipients and cost of a run; stores nothing",
+	api.HandleOn(a, route(http.MethodGet, "", "list a vote's SMS batches", http.StatusOK), h.showSMS)
+	api.HandleOn(a, route(http.MethodPost, "/preview",
+		"preview the text, recipients and cost of an SMS batch; stores nothing",
 		http.StatusOK), h.previewSMS)
-	api.Handle(a, route(http.MethodPost, "", "confirm a preview", http.StatusCreated), h.confirmSMS)
-	api.HandleOn(a, route(http.MethodGet, "/{run_id}/messages", "a run's messages", http.StatusOK), h.listSMS)
+	api.Handle(a, route(http.MethodPost, "", "send the SMS batch that was previewed", http.StatusCreated), h.confirmSMS)
+	api.HandleOn(a, route(http.MethodGet, "/{run_id}/messages", "list the messages of an SMS batch",
+		http.StatusOK), h.listSMS)
 	step := func(path, name string, change func(context.Context, model.Caller, *model.Motion, string) error) {
 		api.HandleOn(a, route(http.MethodPost, "/{run_id}"+path, name, http.StatusNoContent),
 			func(ctx context.Context, m *model.Motion, in *SMSRunPath) (*api.Nothing, error) {
 				return nil, change(ctx, api.Caller(ctx), m, in.RunID)
 			})
 	}
-	step("/stop", "pause a run", h.Texting.Stop)
-	step("/resume", "continue a stopped run", h.Texting.Resume)
-	step("/cancel", "drop a run's unsent messages", h.Texting.Cancel)
+	step("/stop", "pause an SMS batch", h.Texting.Stop)
+	step("/resume", "resume a paused SMS batch", h.Texting.Resume)
+	step("/cancel", "cancel the unsent messages of an SMS batch", h.Texting.Cancel)
 }
 
 // SMSRunPath names one SMS run of a motion.
