@@ -41,7 +41,13 @@ func newOpenAPIConfig(version string) huma.Config {
 	addETagComponents(config.Components)
 	config.Info.Description = "Backend of a mini-program with which a street office renews its old housing estates: " +
 		"rolls, votes and results as the Civil Code counts them. Times carry +08:00; areas are square metres with two " +
-		"decimals; problems are RFC 9457."
+		"decimals; problems are RFC 9457.\n\n" +
+		"`door_list: true` on a motion adds to its sealed result the list of which homes took part, and how. It also " +
+		"lets residents who are not yet verified answer a willingness poll, unless the poll demands a proof of identity " +
+		"or a double check of papers. Their answers count once staff accept them. Without it, they get 409 " +
+		"`verification_needed`. It cannot change after publication.\n\n" +
+		"Among a pledge's sources, `housing_fund` is the same as `hpf`, and `labour` is the same as `in_kind`. " +
+		"Requests may use either; responses use `hpf` and `in_kind`."
 	config.Components.SecuritySchemes = map[string]*huma.SecurityScheme{
 		"bearer": {Type: "http", Scheme: "bearer", Description: "The opaque token of a log-in."},
 	}

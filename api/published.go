@@ -7,6 +7,7 @@ import (
 	"maps"
 	"net/http"
 	"regexp"
+	"slices"
 	"strings"
 
 	"github.com/danielgtaylor/huma/v2"
@@ -22,7 +23,7 @@ type publishedDescription struct {
 	Paths      map[string]jsonObject `json:"paths"` // a path's operations, by method
 	Security   json.RawMessage       `json:"security"`
 	Servers    json.RawMessage       `json:"servers"`
-	Tasks      json.RawMessage       `json:"x-tasks"`
+	Tasks      []jsonObject          `json:"x-tasks"`
 }
 
 type jsonObject map[string]json.RawMessage
@@ -75,6 +76,7 @@ func (d *publishedDescription) openResponses() error {
 
 // removeStaffOperations also removes the components that no other operation uses.
 func (d *publishedDescription) removeStaffOperations() {
+	d.Tasks = slices.DeleteFunc(d.Tasks, func(task jsonObject) bool { return string(task["audience"]) == `"staff"` })
 	used := map[componentID]bool{{"securitySchemes", "bearer"}: true}
 	for path, operations := range d.Paths {
 		if strings.HasPrefix(path, "/api/v1/staff/") {

@@ -21,12 +21,13 @@ import (
 //go:embed *.yaml examples.json
 var files embed.FS
 
-// Texts is the content of operations.yaml, fields.yaml and examples.json.
+// Texts is the content of operations.yaml, staff.yaml, fields.yaml and examples.json.
 type Texts struct {
 	Introduction string
 	Problem      string
 	CommonErrors []string `yaml:"common_errors"`
 	Tasks        []Task
+	StaffTasks   []Task `yaml:"staff_tasks"`
 	Parameters   map[string]string
 	Fields       map[string]string            // by name, wherever a listed schema has no text of its own
 	Schemas      map[string]map[string]string // by schema and field
@@ -40,7 +41,7 @@ type Task struct {
 	Operations        []Operation
 }
 
-// Operation is what the reference says of a resident's or public route.
+// Operation is what the reference says of a route.
 type Operation struct {
 	ID, Summary string
 	Errors      []string // codes beside the common ones
@@ -52,12 +53,13 @@ type Example struct{ Request, Response json.RawMessage }
 // Load parses the embedded texts, once.
 var Load = sync.OnceValues(func() (*Texts, error) {
 	operations, err1 := files.ReadFile("operations.yaml")
-	fields, err2 := files.ReadFile("fields.yaml")
-	examples, err3 := files.ReadFile("examples.json")
-	table, err4 := docs.Pages.ReadFile("zh/errors.md")
+	staff, err2 := files.ReadFile("staff.yaml")
+	fields, err3 := files.ReadFile("fields.yaml")
+	examples, err4 := files.ReadFile("examples.json")
+	table, err5 := docs.Pages.ReadFile("zh/errors.md")
 	t := &Texts{errorRows: strings.Split(string(table), "\n")}
-	err5 := yaml.UnmarshalWithOptions(slices.Concat(operations, fields), t, yaml.Strict())
-	return t, errors.Join(err1, err2, err3, err4, err5, json.Unmarshal(examples, &t.Examples))
+	err6 := yaml.UnmarshalWithOptions(slices.Concat(operations, staff, fields), t, yaml.Strict())
+	return t, errors.Join(err1, err2, err3, err4, err5, err6, json.Unmarshal(examples, &t.Examples))
 })
 
 // Apply writes the texts into a description. It fails if they name an operation, schema, field or error code that
@@ -72,20 +74,28 @@ func Apply(doc *huma.OpenAPI) error {
 	for _, p := range doc.Components.Parameters {
 		prepend(&p.Description, t.Parameters[p.Name])
 	}
+	residentTasks, err1 := t.describeTasks(doc, "resident", t.Tasks)
+	staffTasks, err2 := t.describeTasks(doc, "staff", t.StaffTasks)
+	doc.Extensions = map[string]any{"x-tasks": slices.Concat(residentTasks, staffTasks)}
+	return errors.Join(err1, err2, t.describeFields(doc.Components.Schemas.Map()))
+}
+
+// describeTasks describes the operations of one audience's tasks, and returns the tasks as entries of x-tasks.
+func (t *Texts) describeTasks(doc *huma.OpenAPI, audience string, tasks []Task) ([]map[string]any, error) {
 	operations := IndexOperations(doc)
-	var tasks []map[string]any
-	for _, task := range t.Tasks {
+	var entries []map[string]any
+	for _, task := range tasks {
 		var ids []string
 		for _, o := range task.Operations {
 			if err := t.describeOperation(doc, operations[o.ID], o); err != nil {
-				return fmt.Errorf("describe operation %s: %w", o.ID, err)
+				return nil, fmt.Errorf("describe operation %s: %w", o.ID, err)
 			}
 			ids = append(ids, o.ID)
 		}
-		tasks = append(tasks, map[string]any{"name": task.Name, "description": task.Description, "operations": ids})
+		entries = append(entries,
+			map[string]any{"audience": audience, "name": task.Name, "description": task.Description, "operations": ids})
 	}
-	doc.Extensions = map[string]any{"x-tasks": tasks}
-	return t.describeFields(doc.Components.Schemas.Map())
+	return entries, nil
 }
 
 // IndexOperations returns a description's operations by their ids.

@@ -6,4 +6,7 @@ interface SwaggerEntry {
 declare function SwaggerUIBundle(options: {
   operationsSorter(a: SwaggerEntry, b: SwaggerEntry): number
   [option: string]: unknown
-}): { preauthorizeApiKey(scheme: string, token: string): void }
+}): {
+  preauthorizeApiKey(scheme: string, token: string): void
+  layoutActions: { show(part: string[], shown: boolean): void }
+}

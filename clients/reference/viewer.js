@@ -2,7 +2,7 @@
 /* global SwaggerUIBundle */
 
 /** @typedef {{ operationId: string, tags: string[] }} Operation */
-/** @typedef {{ name: string, description: string, operations: string[] }} Task */
+/** @typedef {{ audience: string, name: string, description: string, operations: string[] }} Task */
 /** @typedef {{ schemas: Record<string, object>, responses: object }} Components */
 /** @typedef {{ paths: Record<string, Record<string, Operation>>, components: Components, 'x-tasks': Task[] }} Description */
 /** @typedef {(description: Description, path: string[], options: object) => unknown} Resolver */
@@ -27,14 +27,14 @@ async function request(path, body) {
 }
 
 /**
- * Keeps the audience's operations. Those of residents are tagged with their tasks.
+ * Keeps the audience's operations, and tags them with their tasks.
  * @param {Description} description
  */
 function selectOperations(description) {
   const paths = Object.entries(description.paths).filter(
     ([path]) => path.startsWith('/api/v1/staff/') === (audience === 'staff'),
   )
-  const tasks = audience === 'staff' ? [] : description['x-tasks']
+  const tasks = description['x-tasks'].filter((task) => task.audience === audience)
   for (const operation of paths.flatMap(([, item]) => Object.values(item))) {
     const task = tasks.find((task) => task.operations.includes(operation.operationId))
     if (task) operation.tags = [task.name]
@@ -101,6 +101,7 @@ async function start() {
     defaultModelsExpandDepth: -1,
     validatorUrl: null, // otherwise an outside host
   })
+  if (audience === 'staff') viewer.layoutActions.show(['operations-tag', spec.tags[0].name], true)
   showStatus('')
 
   const demo = await fetch('/_demo/logins')

@@ -28,7 +28,7 @@ func TestTheManualNamesTheListsWithoutPages(t *testing.T) {
 		}
 		body := get.Responses.Status(200).Value.Content["application/json"]
 		if body != nil && body.Schema != nil && body.Schema.Value.Properties["items"] != nil && body.Schema.Value.Properties["total"] != nil {
-			want += "- `" + path + "`: " + get.Summary + "\n"
+			want += "- `" + path + "`: " + get.Description + "\n"
 		}
 	}
 	const page = "../../docs/integrate/lists.md"

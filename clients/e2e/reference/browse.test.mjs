@@ -66,7 +66,13 @@ test("the demo's owner casts the example ballot from the page", async () => {
 
 test("the office's operations, the error codes and the guide are one click away", async () => {
   await page.getByRole('link', { name: '工作台接口' }).click()
-  await page.locator('.opblock-tag[data-tag="账号"]').click()
+  await page.getByText('用账号和密码登录', { exact: true }).waitFor()
+  const tasks = await page.locator('.opblock-tag > a').allInnerTexts()
+  assert.deepEqual(tasks.slice(0, 2), ['入门', '我的账号'])
+  assert.ok(!tasks.includes('绑定房屋'))
+  const summaries = await page.locator('.opblock-summary-description').allInnerTexts()
+  assert.deepEqual([summaries[0], summaries.at(-1)], ['用账号和密码登录', '答复诉求'], 'only the first task is open')
+  await page.locator('.opblock-tag[data-tag="辖区和日历"]').click()
   await logIn()
   assert.match(JSON.stringify(await execute('get-staff-areas')), /鼓场街道/)
   for (const name of ['错误码', '对接指南']) {
