@@ -450,6 +450,7 @@ staff_tasks:
       - {id: get-staff-surveys-id-wishes, summary: 查看居民希望改造的内容排序}
       - {id: get-staff-surveys-id-texts, summary: 查看和搜索文字答案}
       - {id: get-staff-surveys-id-remarks, summary: 列出不满意和留了话的各户（留记录）}
+      - {id: post-staff-surveys-id-remarks-property_id, summary: 把一户的留言转为反映，或确认不是险情}
       - {id: get-staff-surveys-id-report-pdf, summary: 打印问卷结果报告}
       - {id: get-staff-surveys-id-results-xlsx, summary: 下载问卷统计、编码数据和编码表（留记录）}
       - {id: get-staff-surveys-id-answers-csv, summary: 下载编码数据（CSV，留记录）}
@@ -492,6 +493,7 @@ staff_tasks:
     operations:
       - {id: get-staff-projects, summary: 列出改造项目（项目台账）}
       - {id: post-staff-projects, summary: 为小区立项}
+      - {id: put-staff-estates-id-finished, summary: 登记早已完工的小区（验收和移交日期）}
       - {id: post-staff-project-imports, summary: 导入项目台账，或者只预览}
       - {id: get-staff-projects-xlsx, summary: 下载项目台账（可再导入）}
       - {id: get-staff-projects-id, summary: 查看项目的各个步骤和还缺的事项}

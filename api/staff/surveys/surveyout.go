@@ -29,7 +29,7 @@ func (h *handlers) surveyOut(a *api.API) {
 	api.HandleOn(a, h.onSurvey(staff.GetRoute("/surveys/{id}/texts", staff.SurveysTag, "search the free-text answers",
 		model.ExportSurveys)), h.surveyTexts)
 	api.HandleOn(a, h.onSurvey(staff.GetRoute("/surveys/{id}/remarks", staff.SurveysTag,
-		"of a survey with by_door, the homes that are dissatisfied or wrote something; logged",
+		"list the homes that are dissatisfied or wrote a remark, in a survey with by_door; logged",
 		model.ExportSurveys)), h.listRemarks)
 	api.HandleOn(a, h.onSurvey(staff.PostRoute("/surveys/{id}/remarks/{property_id}", staff.SurveysTag,
 		"make a home's remark its author's case, or rule out its danger; a repeat changes nothing",
