@@ -20,6 +20,7 @@ type Collection struct {
 	Basis           collect.Basis
 	Amount          quantity.Fen // per home, per m² or in total
 	WithAccessories bool         // parking and storage are asked too
+	WholeYuan       bool         // no home is asked for fen
 	DueOn           quantity.Date
 	Target          int // hundredths of a percent; 0 for none
 	Stage           CollectionStage
@@ -31,6 +32,14 @@ type Collection struct {
 	PausedBy        string // ids of project stops, and PauseByVote with ids of motions, separated by spaces
 	// OverpaymentsFirst is false if it ended under the earlier rule, which shared overpayments like any payment.
 	OverpaymentsFirst bool
+}
+
+// Unit returns the sum of which each home's amount is a multiple.
+func (c *Collection) Unit() quantity.Fen {
+	if c.WholeYuan {
+		return collect.OneYuan
+	}
+	return 1
 }
 
 // IsPaused reports whether nobody is asked to pay until the office has decided how the collection goes on.

@@ -59,6 +59,8 @@ type BoardRow struct {
 
 	PaidWithoutWorks bool `json:"paid_without_works,omitempty" doc:"of a lift: half of its cost is spent, and no works are recorded" example:"true"`
 
+	OverdueCollections []string `json:"overdue_collection_ids,omitempty" doc:"running collections that are past their date and below their target"`
+
 	WaitingOffers int64 `json:"waiting_offers,omitempty" doc:"households' offers that no clerk has confirmed"`
 
 	OverdueCases *int64 `json:"overdue_cases" nullable:"true" doc:"null for a lift, because a case belongs to its estate"`
@@ -139,7 +141,9 @@ func (r *BoardRow) setMoney(asked, counted quantity.Fen) {
 }
 
 func (r *BoardRow) hasOverdue() bool {
-	return r.OverdueCases != nil && *r.OverdueCases > 0 || r.LateProblems > 0 || r.Next != nil && r.Next.Overdue
+	hasLateCases := r.OverdueCases != nil && *r.OverdueCases > 0
+	isStepLate := r.Next != nil && r.Next.Overdue
+	return hasLateCases || isStepLate || r.LateProblems > 0 || len(r.OverdueCollections) > 0
 }
 
 // findShortVote returns the row's running vote that lacks its quorum; nil for none.

@@ -100,6 +100,9 @@ func (r *BoardRow) listDelays() (warnings []string) {
 	if r.LateProblems > 0 {
 		warnings = append(warnings, fmt.Sprintf("%d 个问题整改超期", r.LateProblems))
 	}
+	if len(r.OverdueCollections) > 0 {
+		warnings = append(warnings, "筹资已过期限")
+	}
 	if r.PaidWithoutWorks {
 		warnings = append(warnings, "已付款，未登记开工")
 	}

@@ -44,7 +44,10 @@ func (s *Service) ReadEstateBoard(ctx context.Context, caller model.Caller, f Bo
 	if err != nil {
 		return nil, err
 	}
-	board.selectPage(slices.Clone(rows), f) // the order does not depend on homes and money
+	if err := s.addOverdueCollections(ctx, f.Area.Code, rows); err != nil {
+		return nil, err
+	}
+	board.selectPage(slices.Clone(rows), f) // the order does not depend on homes and sums
 	err = capacity.RunBoth(func() error { return s.addWaitingOffers(ctx, f.Area.Code, board.Rows) },
 		func() error { return s.addRates(ctx, board.Rows) })
 	if err != nil {
@@ -159,6 +162,14 @@ func (s *Service) addCollected(ctx context.Context, rows []*BoardRow) error {
 	money, err := dues.SumEstates(s.DB.Read(ctx), listEstateIDs(rows))
 	for _, row := range rows {
 		row.setMoney(money[row.EstateID].Asked, money[row.EstateID].Counted)
+	}
+	return err
+}
+
+func (s *Service) addOverdueCollections(ctx context.Context, area string, rows []*BoardRow) error {
+	overdue, err := dues.ListOverdue(s.DB.Read(ctx), area, quantity.DateOf(s.Now()))
+	for _, row := range rows {
+		row.OverdueCollections = overdue[row.EstateID]
 	}
 	return err
 }

@@ -233,6 +233,7 @@ var workKinds = []workKind{
 	{"lift_settlements", "加装电梯结算待复核", "/lift-plans", model.CheckFunds, fmt.Sprintf(liftAccounts, settlementWaits)},
 	{"collection_refunds", "筹资余款待退还", "/collections", model.KeepFunds, collectionRefunds},
 	{"collections_paused", "筹资已暂停，待结束或继续", "/collections", model.KeepFunds, collectionsPaused},
+	{"collections_overdue", "筹资已过期限，待催缴或结束", "/collections", model.KeepFunds, collectionsOverdue},
 	{"collection_areas", "面积已更正，筹资金额待核对", "/collections", model.KeepFunds, collectionAreas},
 	{"offers", "居民自愿出资出力，待确认", "/pledges?offers=true", model.KeepFunds, offersWaiting},
 	{"said_paid", "居民说已交款，待查账、登记", "/pledges", model.KeepFunds, paymentsSaidPaid},

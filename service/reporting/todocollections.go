@@ -13,7 +13,7 @@ AND (SELECT SUM(CASE v.kind WHEN 'receipt' THEN v.amount WHEN 'refund' THEN -v.a
   WHERE h.collection_id = c.id AND v.stage = 'booked' AND v.source <> 'in_kind')
 > (SELECT COALESCE(SUM(o.amount), 0) FROM collection_outlays o JOIN vouchers v ON v.id = o.voucher_id
   WHERE o.collection_id = c.id AND v.stage = 'booked' AND v.kind = 'expense')`
-	owesOverpayment = `(c.stage = 'open' OR c.overpayments_first = 1)
+	owesOverpayment = `c.ended_at IS NOT NULL AND c.overpayments_first = 1
 AND EXISTS (SELECT 1 FROM collection_homes h WHERE h.collection_id = c.id AND ` + dues.HasOverpayment + ")"
 
 	collectionRefunds = eachCollection + "(" + hasRemainder + " OR " + owesOverpayment + ") ORDER BY e.name, c.id"
@@ -22,12 +22,17 @@ AND EXISTS (SELECT 1 FROM collection_homes h WHERE h.collection_id = c.id AND ` 
 CROSS JOIN collection_homes h ON h.collection_id = c.id CROSS JOIN properties p ON p.id = h.property_id
 WHERE c.area_code BETWEEN @area AND p.retired_at IS NULL AND ` + dues.HasChangedArea + `
 GROUP BY c.id, c.title, e.id, e.name ORDER BY e.name, c.id`
+	collectionsOverdue = collectionPlace + `c.due_on, 1 AS count, 1 AS overdue
+FROM collections c JOIN estates e ON e.id = c.estate_id
+WHERE c.area_code BETWEEN @area AND ` + dues.IsOverdue + " ORDER BY c.due_on, c.id"
 )
 
 // paymentsSaidPaid counts 我交了 by the page on which its receipt is entered: a collection's, a lift's or an estate's.
 const paymentsSaidPaid = `SELECT g.collection_id, COALESCE(l.id, '') AS lift_plan_id,
-COALESCE(c.title, l.unit_label, '') AS title, e.id AS estate_id, e.name AS estate, COUNT(*) AS count
+COALESCE(l.unit_id, '') AS unit_id, COALESCE(c.title, l.unit_label, '') AS title, e.id AS estate_id, e.name AS estate,
+COUNT(*) AS count
 FROM pledges g CROSS JOIN estates e ON e.id = g.estate_id LEFT JOIN collections c ON c.id = g.collection_id
 LEFT JOIN lift_plans l ON l.id = g.purpose_id
 WHERE g.said_paid_on > @said_paid_after AND +g.area_code BETWEEN @area AND NOT ` + dues.HasBegunRefunds + `
-GROUP BY g.collection_id, l.id, c.title, l.unit_label, e.id, e.name ORDER BY e.name, e.id, g.collection_id, l.id`
+GROUP BY g.collection_id, l.id, l.unit_id, c.title, l.unit_label, e.id, e.name
+ORDER BY e.name, e.id, g.collection_id, l.id`

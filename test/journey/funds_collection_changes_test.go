@@ -36,7 +36,7 @@ func TestAnExemptedHomeKeepsItsClaimOnACollection(t *testing.T) {
 		for _, verb := range []string{"close", "reopen"} {
 			c.change(verb).Want(200)
 			c.wantBoth("refund_claim_fen", 80000, 0, 0, 0)
-			c.wantTask("collection_refunds", true)
+			c.wantTask("collection_refunds", verb == "close")
 			c.Get(c.owners[0], "/api/v1/me/home").Has(`"refund_claim_fen":80000`)
 			c.Get(c.owners[0], "/api/v1/pledges").Has(`"refund_claim_fen":80000`)
 			c.payBack(0, 1, "").Code(409, "above_collection_refund")

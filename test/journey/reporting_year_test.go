@@ -27,6 +27,7 @@ func TestEveryStampedFigureOfAnOrdinaryYearIsTrue(t *testing.T) {
 		y.wantConsentSummaries()
 		y.wantSatisfactionTable()
 		y.wantLaterEntries()
+		y.wantOverdueCollection() // last, because it lets days pass
 	})
 }
 

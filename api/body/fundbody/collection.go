@@ -28,6 +28,7 @@ type CollectionTerms struct {
 	DueOn           quantity.Date   `json:"due_on" format:"date"`
 	Target          int             `json:"target_bp,omitempty" minimum:"0" maximum:"10000" doc:"the share by yuan to reach, in hundredths of a percent"`
 	WithAccessories bool            `json:"include_accessories,omitempty" doc:"parking and storage are asked too"`
+	WholeYuan       bool            `json:"whole_yuan,omitempty" doc:"each home is asked for whole yuan; a total or an amount per home must have no fen"`
 }
 
 // CollectionHead is what office and residents both see of a collection.
@@ -51,7 +52,7 @@ func NewCollectionHead(v *collection.View) CollectionHead {
 		EndedAt: v.EndedAt, EndReason: v.EndReason, Paused: v.IsPaused(), ByVote: v.IsPausedByVote(),
 		CollectionTerms: CollectionTerms{
 			Scope: CollectionScope{Type: v.ScopeType, ID: v.ScopeID, Label: v.ScopeLabel}, Title: v.Title, Basis: v.Basis,
-			Amount: v.Amount, DueOn: v.DueOn, Target: v.Target, WithAccessories: v.WithAccessories,
+			Amount: v.Amount, DueOn: v.DueOn, Target: v.Target, WithAccessories: v.WithAccessories, WholeYuan: v.WholeYuan,
 		},
 	}
 }
@@ -80,12 +81,13 @@ type CollectionBody struct {
 	Left      quantity.Fen `json:"left_fen" doc:"of its money, after the expenses and refunds that are entered"`
 	RefundDue quantity.Fen `json:"refund_due_fen"`
 	Claim     quantity.Fen `json:"refund_claim_fen" doc:"refund_due_fen, and the overpayments that it cannot pay yet"`
+	IsOverdue bool         `json:"overdue,omitempty" doc:"it is running, not paused, past its date, and has not met its target"`
 }
 
 // NewCollectionBody shows a collection to the office.
 func NewCollectionBody(v *collection.View) CollectionBody {
 	return CollectionBody{NewCollectionHead(v), NewCollectionProgress(v.Progress, v.Target), v.Left, v.RefundDue,
-		v.Claim}
+		v.Claim, v.IsOverdue}
 }
 
 // AskedHomeBody is what a home is asked for and has paid.

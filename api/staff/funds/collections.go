@@ -81,7 +81,7 @@ type collectionRequest struct {
 
 func (b *collectionRequest) toCollection() model.Collection {
 	return model.Collection{ScopeType: b.Scope.Type, ScopeID: b.Scope.ID, Title: b.Title, Basis: b.Basis,
-		Amount: b.Amount, DueOn: b.DueOn, Target: b.Target, WithAccessories: b.WithAccessories}
+		Amount: b.Amount, DueOn: b.DueOn, Target: b.Target, WithAccessories: b.WithAccessories, WholeYuan: b.WholeYuan}
 }
 
 type collectionRef struct {

@@ -25,17 +25,21 @@ const Whole = 10_000
 // OneM2 is a square metre in the unit of areas.
 const OneM2 = 100
 
+// OneYuan is a yuan in fen.
+const OneYuan quantity.Fen = 100
+
 // Why nothing can be asked.
 var (
 	ErrAreaUnknown = errors.New("the area of a home is unknown")
 	ErrTooLarge    = errors.New("the amounts add up to more than can be booked")
 )
 
-// Ask returns the amount of each home. An unknown area is 0. Exempt homes are passed like any other, and set to
-// nothing afterwards, so that nobody pays more for them.
+// Ask returns the amount of each home, as a multiple of unit: a fen or a yuan. A total must be such a multiple too.
+// An unknown area is 0. Exempt homes are passed like any other, and set to nothing afterwards, so that nobody pays
+// more for them.
 //
 // Choice: a price per m² is rounded half up; a total is shared by largest remainder.
-func Ask(basis Basis, amount quantity.Fen, areas []quantity.Area) ([]quantity.Fen, error) {
+func Ask(basis Basis, amount, unit quantity.Fen, areas []quantity.Area) ([]quantity.Fen, error) {
 	weights := make([]int64, len(areas))
 	for i, area := range areas {
 		if basis == PerHome {
@@ -47,14 +51,18 @@ func Ask(basis Basis, amount quantity.Fen, areas []quantity.Area) ([]quantity.Fe
 		weights[i] = int64(area)
 	}
 	if basis == TotalByArea && len(areas) > 0 {
-		return share.Apportion(amount, weights)
+		parts, err := share.Apportion(amount/unit, weights)
+		for i := range parts {
+			parts[i] *= unit
+		}
+		return parts, err
 	}
 	asked, room := make([]quantity.Fen, len(areas)), quantity.MaxFen
 	for i, weight := range weights {
 		if amount > room*OneM2/quantity.Fen(weight) {
 			return nil, ErrTooLarge
 		}
-		asked[i] = (amount*quantity.Fen(weight) + OneM2/2) / OneM2
+		asked[i] = (amount*quantity.Fen(weight) + unit*OneM2/2) / (unit * OneM2) * unit
 		room -= asked[i]
 	}
 	return asked, nil
@@ -64,6 +72,7 @@ func Ask(basis Basis, amount quantity.Fen, areas []quantity.Area) ([]quantity.Fe
 type Rate struct {
 	Amount quantity.Fen
 	Area   quantity.Area
+	Unit   quantity.Fen // to which a home's amount is rounded
 }
 
 // Apply returns the amount of a corrected area, rounded half up. It reports false for an unknown area, and for an
@@ -76,8 +85,10 @@ func (r Rate) Apply(area quantity.Area) (quantity.Fen, bool) {
 	}
 	fen := big.NewInt(int64(r.Amount))
 	fen.Mul(fen, big.NewInt(int64(area)))
-	fen.Add(fen, big.NewInt(int64(r.Area/2)))
-	fen.Div(fen, big.NewInt(int64(r.Area)))
+	divisor := int64(r.Area) * int64(r.Unit)
+	fen.Add(fen, big.NewInt(divisor/2))
+	fen.Div(fen, big.NewInt(divisor))
+	fen.Mul(fen, big.NewInt(int64(r.Unit)))
 	if fen.Cmp(big.NewInt(int64(quantity.MaxFen))) > 0 {
 		return 0, false
 	}

@@ -28,9 +28,25 @@ func TestAsk(t *testing.T) {
 		{"a product does not overflow", PerM2, quantity.MaxFen, areas{1e9}, nil, ErrTooLarge},
 		{"the sum is limited too", PerHome, quantity.MaxFen, areas{1, 1}, nil, ErrTooLarge},
 	} {
-		if got, err := Ask(c.basis, c.amount, c.areas); !slices.Equal(got, c.want) || !errors.Is(err, c.err) {
+		if got, err := Ask(c.basis, c.amount, 1, c.areas); !slices.Equal(got, c.want) || !errors.Is(err, c.err) {
 			t.Errorf("%s: got %v, %v", c.name, got, err)
 		}
+	}
+}
+
+func TestWholeYuanAreRoundedOnceAndAddUpToATotal(t *testing.T) {
+	// 1,610.275 and 20.50 yuan.
+	perM2, err := Ask(PerM2, 20_50, OneYuan, []quantity.Area{7855, 100})
+	if !slices.Equal(perM2, []quantity.Fen{1610_00, 21_00}) || err != nil {
+		t.Errorf("per m²: %v, %v", perM2, err)
+	}
+	once, err := Ask(PerM2, 50, OneYuan, []quantity.Area{20099})
+	if !slices.Equal(once, []quantity.Fen{100_00}) || err != nil {
+		t.Errorf("100.495 yuan: %v, %v", once, err)
+	}
+	total, err := Ask(TotalByArea, 100_00, OneYuan, []quantity.Area{50, 50, 50})
+	if !slices.Equal(total, []quantity.Fen{34_00, 33_00, 33_00}) || err != nil {
+		t.Errorf("a total: %v, %v", total, err)
 	}
 }
 

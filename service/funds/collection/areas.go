@@ -39,7 +39,7 @@ type AreaChange struct {
 
 // readRate returns the rate of the publication. Homes that were added later have no standard amount.
 func readRate(tx *gorm.DB, c *model.Collection) (collect.Rate, error) {
-	rate := collect.Rate{Amount: c.Amount, Area: collect.OneM2}
+	rate := collect.Rate{Amount: c.Amount, Area: collect.OneM2, Unit: c.Unit()}
 	if c.Basis != collect.TotalByArea {
 		return rate, nil
 	}

@@ -16,6 +16,7 @@ import (
 	"gongdi/internal/vault"
 	"gongdi/model"
 	"gongdi/model/quantity"
+	"gongdi/model/rule/collect"
 	"gongdi/service/funds"
 	"gongdi/service/funds/dues"
 )
@@ -123,6 +124,8 @@ func (s *Service) prepareDraft(tx *gorm.DB, caller model.Caller, c *model.Collec
 		return fault.InvalidField("body.title", "请写明筹资事项")
 	case c.DueOn < quantity.DateOf(s.Now()):
 		return fault.InvalidField("body.due_on", "交款期限不能早于今天")
+	case c.Basis != collect.PerM2 && c.Amount%c.Unit() != 0:
+		return fault.InvalidField("body.amount_fen", "按整元收的，每户金额或筹资总额不能带角、分")
 	}
 	c.EstateID, c.AreaCode = estate.ID, estate.AreaCode
 	homes, err := dues.ListHomesInScope(tx, c)

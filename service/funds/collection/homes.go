@@ -34,7 +34,7 @@ func (s *Service) previewHomes(tx *gorm.DB, c *model.Collection) (homes []dues.A
 			unknown = append(unknown, h.Label)
 		}
 	}
-	amounts, err := collect.Ask(c.Basis, c.Amount, areas)
+	amounts, err := collect.Ask(c.Basis, c.Amount, c.Unit(), areas)
 	switch {
 	case errors.Is(err, collect.ErrAreaUnknown):
 		return homes, fmt.Sprintf("有 %d 户面积不明（如%s），请先在名册中补全", len(unknown),
@@ -73,6 +73,9 @@ func (s *Service) CorrectAmount(ctx context.Context, caller model.Caller, of *mo
 		}
 		if c.Stage != model.CollectionOpen {
 			return funds.ErrCollectionNotOpen
+		}
+		if asked%c.Unit() != 0 {
+			return fault.InvalidField("body.asked_fen", "这项筹资按整元收，应出金额不能带角、分")
 		}
 		h, err := dues.ReadAskedHome(tx, c.ID, propertyID)
 		if errors.Is(err, fault.ErrNotFound) {

@@ -20,6 +20,7 @@ type View struct {
 	dues.Summary        // for the office, its homes have their reasons decrypted
 	Obstacle     string // what stops a draft from being published
 	PayTo        model.PayAccount
+	IsOverdue    bool // set for the office only
 }
 
 // ViewCollection reads a collection with its homes and figures.
@@ -44,6 +45,7 @@ func (s *Service) viewCollection(db *gorm.DB, c *model.Collection) (v *View, err
 		return nil, err
 	}
 	v.Summary = *summary
+	v.IsOverdue = v.IsOverdueOn(quantity.DateOf(s.Now()))
 	for i := range v.Homes {
 		h := &v.Homes[i]
 		if h.Reason, err = s.Vault.Reveal(homeReason, h.Reason); err != nil {
@@ -91,6 +93,9 @@ func (s *Service) ListPublishedCollections(ctx context.Context, estateID string)
 
 // DescribeBasis says how the amounts are computed.
 func (v *View) DescribeBasis() string {
+	if v.Basis == collect.PerM2 && v.WholeYuan {
+		return fmt.Sprintf("每平方米%s元，四舍五入到元", v.Amount)
+	}
 	return fmt.Sprintf(map[collect.Basis]string{
 		collect.PerHome: "每户%s元", collect.PerM2: "每平方米%s元", collect.TotalByArea: "共%s元，按面积分摊",
 	}[v.Basis], v.Amount)

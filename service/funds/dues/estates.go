@@ -15,9 +15,11 @@ type EstateSum struct {
 	Counted  quantity.Fen // each home's payments up to its amount, as in collect.Progress
 }
 
-const sumsOfEstates = `SELECT c.estate_id, SUM(h.asked) AS asked,
-COALESCE(SUM((SELECT CASE WHEN ` + netPayment + ` > h.asked THEN h.asked ELSE ` + netPayment + ` END
-  FROM vouchers v WHERE v.pledge_id = h.id AND v.stage = 'booked')), 0) AS counted
+// countedOfHomes adds up the payments of the homes h, each up to its amount.
+const countedOfHomes = `COALESCE(SUM((SELECT CASE WHEN ` + netPayment + ` > h.asked THEN h.asked
+ELSE ` + netPayment + ` END FROM vouchers v WHERE v.pledge_id = h.id AND v.stage = 'booked')), 0)`
+
+const sumsOfEstates = `SELECT c.estate_id, SUM(h.asked) AS asked, ` + countedOfHomes + ` AS counted
 FROM collections c JOIN collection_homes h ON h.collection_id = c.id JOIN properties p ON p.id = h.property_id
 WHERE c.estate_id IN ? AND c.stage IN ('open', 'closed') AND ` + isStillAsked + ` GROUP BY c.estate_id`
 

@@ -8,6 +8,7 @@ import (
 
 	"gongdi/model"
 	"gongdi/model/quantity"
+	"gongdi/model/rule/collect"
 	"gongdi/service/schemes"
 )
 
@@ -18,6 +19,7 @@ type EstateCollection struct {
 	Stage                 model.CollectionStage
 	DueOn                 quantity.Date
 	EndedAt               *time.Time
+	WholeYuan             bool
 	Standard              quantity.Fen // of all homes, before exemptions
 	Homes                 int
 }
@@ -26,7 +28,7 @@ type EstateCollection struct {
 type EstateCollections []EstateCollection
 
 // Only a collection of a part of the estate needs its sum.
-const collectionsOfEstates = `SELECT c.id, c.estate_id, c.scope_id, c.stage, c.due_on, c.ended_at,
+const collectionsOfEstates = `SELECT c.id, c.estate_id, c.scope_id, c.stage, c.due_on, c.ended_at, c.whole_yuan,
 COALESCE((SELECT u.building_id FROM units u WHERE u.id = c.scope_id), '') AS building_id,
 CASE WHEN c.scope_id = c.estate_id THEN 0
   ELSE (SELECT COALESCE(SUM(h.standard), 0) FROM collection_homes h WHERE h.collection_id = c.id) END AS standard,
@@ -66,6 +68,8 @@ func (all EstateCollections) FindFor(v *schemes.EstateVersion) (published bool, 
 			}
 		case covers:
 			return true, ""
+		case isPart && c.WholeYuan:
+			inParts += c.Standard + quantity.Fen(c.Homes)*collect.OneYuan/2 // each may be rounded down by half a yuan
 		case isPart:
 			inParts += c.Standard + quantity.Fen(c.Homes) // each home's amount may be rounded down by a fen
 		}

@@ -60,6 +60,15 @@ const stageWords = computed((): string => {
       <FigureLink v-if="row.late_problems" class="tag late" :to="'/projects/' + row.project_id" right="projects.read">
         {{ row.late_problems }} 个问题整改超期
       </FigureLink>
+      <FigureLink
+        v-for="id in row.overdue_collection_ids"
+        :key="id"
+        class="tag late"
+        :to="'/funds/collections/' + id"
+        right="funds.read"
+      >
+        筹资已过期限
+      </FigureLink>
       <FigureLink v-if="row.paid_without_works" class="tag wait" :to="owner.home" right="lifts.read">
         已付款，未登记开工
       </FigureLink>

@@ -27,6 +27,7 @@ const form = reactive<Draft>(
         basis: UNCHOSEN,
         amount_fen: 0,
         due_on: '',
+        whole_yuan: true,
         ...proposed,
       },
 )
@@ -69,6 +70,7 @@ const typed = { form, estate }
   >
     <p v-if="scheme" class="w told ok">
       业主通过的第 {{ scheme.version }} 版方案，居民出资：<b>{{ scheme.residents_part?.words }}</b>
+      <template v-if="proposed!.amount_fen !== scheme.residents_part?.per_home_fen">，每户金额已进位到整元</template>
     </p>
     <ScopeFields v-model="form.scope" v-model:estate="estate" question="筹资范围" />
     <label class="w">筹资事项<input v-model="form.title" required maxlength="100" /></label>
@@ -83,6 +85,7 @@ const typed = { form, estate }
     <DateField v-model="form.due_on" label="交款期限" :min="dateOf()" required />
     <label>目标出资率（%，选填）<HundredthsInput v-model="form.target_bp" unit="%" /></label>
     <label class="tick"><input v-model="form.include_accessories" type="checkbox" /> 车位、储藏室也出资</label>
+    <label class="tick"><input v-model="form.whole_yuan" type="checkbox" /> 按整元收，不收角、分</label>
     <p v-if="losesExemptions" class="late w">范围改了，免交的住户要重新登记。</p>
     <label v-if="isAsPassed" class="tick">
       <input v-model="hasExemptions" type="checkbox" /> 有住户免交，先核对再发布

@@ -4,7 +4,7 @@ import { allPages, api, want } from '../api/client'
 import { useQuery } from '../api/query'
 import CashEntry from '../funds/CashEntry.vue'
 import OfferList from '../funds/OfferList.vue'
-import type { Till } from '../funds/till'
+import { shortYuan, type Till } from '../funds/till'
 import VoucherChecks from '../funds/VoucherChecks.vue'
 import LoadState from '../parts/LoadState.vue'
 import PageHead from '../parts/PageHead.vue'
@@ -30,6 +30,10 @@ const { data, failed, refresh } = useQuery(async () => {
 const c = computed(() => data.value?.collection)
 const homes = computed(() => data.value?.homes ?? [])
 const takesLatePayments = computed((): boolean => homes.value.some((home) => home.may_pay_late))
+const unpaid = computed((): string => {
+  const sums = homes.value.map((home) => home.asked_fen - home.received_fen).filter((fen) => fen > 0)
+  return `${sums.length} 户共 ${shortYuan(sums.reduce((sum, fen) => sum + fen, 0))} 元`
+})
 const ledger = computed((): string => '/funds/estate/' + c.value?.estate_id)
 const entry = ref<InstanceType<typeof CashEntry>>()
 const checks = ref<InstanceType<typeof VoucherChecks>>()
@@ -54,6 +58,9 @@ watch(entry, (shown) => shown?.begin())
       </PageHead>
       <p v-if="c.paused" class="told late above" role="status">
         {{ explainPause(c) }}，这项筹资暂停催缴，居民看到的是“先不用交”。请决定结束还是继续。
+      </p>
+      <p v-if="c.overdue" class="told above" role="status">
+        已过交款期限，还有 {{ unpaid }}没有入账。请催缴，或者在“更多”里延长期限、结束筹资。
       </p>
       <p v-if="c.refund_claim_fen > c.refund_due_fen" class="told late above">
         结余不足，现在可退 {{ yuan(c.refund_due_fen) }} 元。{{

@@ -1,10 +1,13 @@
 <script setup lang="ts">
 import { nextTick, ref } from 'vue'
 import PrintSheet from '../parts/PrintSheet.vue'
+import OwnerPhones from '../registry/OwnerPhones.vue'
+import { opening } from '../registry/reveal'
 import { fullDayAndTime, yuan } from '../words'
 import { findReply, type Detail, type Home } from './collection'
 
-// Prints the homes that the table shows. The sheet names no person, and no reason of an exemption.
+// Prints the homes that the table shows. Names and numbers are on the sheet while the table has them open; the
+// reason of an exemption and the registry's remarks never are.
 const props = defineProps<{ collection: Detail; homes: Home[]; selection: string }>()
 const SUMS = { asked_fen: '应出', received_fen: '已交', arriving_fen: '待复核', unpaid_fen: '还差' } as const
 const printedAt = ref<Date>()
@@ -31,22 +34,26 @@ async function print(): Promise<void> {
     <table>
       <thead>
         <tr>
-          <td colspan="6" class="caution">仅供工作人员使用，不得张贴、拍照外传或给其他住户看。</td>
+          <td :colspan="opening ? 7 : 6" class="caution">
+            仅供工作人员使用，不得张贴、拍照外传或给其他住户看。{{ opening ? '含姓名和电话，用后销毁。' : '' }}
+          </td>
         </tr>
         <tr>
           <th>房屋</th>
+          <th v-if="opening">产权人和电话</th>
           <th v-for="head in SUMS" :key="head" class="n">{{ head }}</th>
           <th>说明</th>
         </tr>
       </thead>
       <tbody>
         <tr v-for="home in homes" :key="home.property_id">
-          <td>{{ home.label }}</td>
+          <td class="home-label">{{ home.label }}</td>
+          <td v-if="opening"><OwnerPhones :home-id="home.property_id" without-remark>未打开</OwnerPhones></td>
           <td v-for="(_, field) in SUMS" :key="field" class="n">{{ home[field] ? yuan(home[field]) : '' }}</td>
           <td>{{ describe(home) }}</td>
         </tr>
         <tr>
-          <th>合计</th>
+          <th :colspan="opening ? 2 : 1">合计</th>
           <th v-for="(_, field) in SUMS" :key="field" class="n">{{ yuan(total(field)) }}</th>
           <td />
         </tr>
@@ -83,6 +90,9 @@ td {
 }
 th:not(.n) {
   text-align: left;
+}
+.home-label {
+  white-space: nowrap;
 }
 .caution {
   padding: 12pt 0 4pt;

@@ -43,20 +43,23 @@ export function groupByStairwell(homes: Home[]): Home[][] {
 }
 
 export function toDraft(c: Detail): Draft {
-  const { title, basis, amount_fen, due_on, target_bp, include_accessories, exemptions } = c
+  const { title, basis, amount_fen, due_on, target_bp, include_accessories, whole_yuan, exemptions } = c
   const scope = { type: c.scope.type, id: c.scope.id }
-  return { scope, title, basis, amount_fen, due_on, target_bp, include_accessories, exemptions }
+  return { scope, title, basis, amount_fen, due_on, target_bp, include_accessories, whole_yuan, exemptions }
 }
 
 const DAYS_TO_PAY = 30
 
-/** The collection of a scheme's residents' part: each home is asked for the average that the owners were told. */
+/**
+ * The collection of a scheme's residents' part: each home is asked for the average that the owners were told,
+ * rounded up to a yuan.
+ */
 export function proposeDraft(scheme: Scheme): Draft {
   return {
     scope: { type: scheme.scope.type, id: scheme.scope.id },
     title: [...scheme.title.replace(/方案$/, '')].slice(0, 96).join('') + '居民出资',
     basis: 'per_home',
-    amount_fen: scheme.residents_part?.per_home_fen ?? 0,
+    amount_fen: Math.ceil((scheme.residents_part?.per_home_fen ?? 0) / 100) * 100,
     due_on: dateOf(new Date(Date.now() + DAYS_TO_PAY * 86_400_000)),
   }
 }

@@ -25,7 +25,7 @@ const VOTE_PAGES: Partial<Record<Job['code'], string>> = {
 const ON_POLL_PAGE = ['papers_unlogged', 'papers_unentered']
 
 /** Each place of these is a task of its own, which its title names. */
-const TASKS = ['collection_refunds', 'collections_paused', 'collection_areas', 'foundings', 'committee_members', 'committee_terms', 'managers', 'unserved']
+const TASKS = ['collection_refunds', 'collections_paused', 'collections_overdue', 'collection_areas', 'foundings', 'committee_members', 'committee_terms', 'managers', 'unserved']
 
 function linkToPlace(code: Job['code'], place: Place | undefined): string | undefined {
   if (LISTS[code] || !place) return LISTS[code]
@@ -37,6 +37,7 @@ function linkToPlace(code: Job['code'], place: Place | undefined): string | unde
   if (code === 'survey_dangers') return `/surveys/${place.survey_id}?do=read_results`
   if (place.notice_id) return '/notices/' + place.notice_id
   if (place.collection_id) return '/funds/collections/' + place.collection_id
+  if (code === 'said_paid' && place.unit_id) return `/lifts/${place.unit_id}?plan=${place.lift_plan_id}&do=collect_payments`
   if (place.lift_plan_id) return '/funds/lift/' + place.lift_plan_id
   if (code === 'said_paid') return '/funds/estate/' + place.estate_id
   if (place.unit_id) return '/lifts/' + place.unit_id

@@ -1,0 +1,41 @@
+package dues
+
+import (
+	"fmt"
+
+	"gorm.io/gorm"
+
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/service/support/access"
+)
+
+// IsOverdue is the condition that running collection c is past its date on the day @today, and below its target.
+// Without a target, everything must be paid. A paused collection asks nobody, and is a task of its own.
+const IsOverdue = `c.stage = 'open' AND c.paused_by = '' AND c.due_on < @today
+AND (SELECT ` + countedOfHomes + ` * 10000 - SUM(h.asked) * CASE c.target WHEN 0 THEN 10000 ELSE c.target END
+FROM collection_homes h JOIN properties p ON p.id = h.property_id
+WHERE h.collection_id = c.id AND ` + isStillAsked + ") < 0"
+
+// IsOverdueOn reports whether the collection meets the condition IsOverdue on a day.
+func (v *Summary) IsOverdueOn(today quantity.Date) bool {
+	isAsking := v.Stage == model.CollectionOpen && !v.IsPaused() && v.Progress.Asked > 0
+	return isAsking && v.DueOn < today && !v.Progress.Meets(v.Target)
+}
+
+const overdueInArea = "SELECT c.id, c.estate_id FROM collections c WHERE c.area_code BETWEEN @area AND " + IsOverdue +
+	" ORDER BY c.due_on, c.id"
+
+// ListOverdue returns the ids of an area's overdue collections by their estates' ids, the first due first.
+func ListOverdue(db *gorm.DB, area string, today quantity.Date) (map[string][]string, error) {
+	var rows []model.Collection
+	values := map[string]any{"area": access.Area(area), "today": today}
+	if err := db.Raw(overdueInArea, values).Scan(&rows).Error; err != nil {
+		return nil, fmt.Errorf("list the overdue collections of area %s: %w", area, err)
+	}
+	byEstate := map[string][]string{}
+	for i := range rows {
+		byEstate[rows[i].EstateID] = append(byEstate[rows[i].EstateID], rows[i].ID)
+	}
+	return byEstate, nil
+}
