@@ -94,6 +94,8 @@ fields:
   roll: 名册总数
   rule: 计票规则
   decline_noted_at: 社区代记本户不出资的时间；业主自己答复的没有
+  pledge_noted_at: 社区代记本户愿意出资，或者最后一次更改这笔认缴的时间；业主自己答复的没有
+  whole_yuan: 各户的应出金额都是整元
   said_paid_on: 本户说“我交了”的日期；登记到账以后不再有，那笔登记被退回或冲销则恢复
   seats: 最多可选几项，没有选项时为 0
   sensitive_consents: 居民逐题同意回答的敏感题目的代码

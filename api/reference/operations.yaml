@@ -137,9 +137,9 @@ tasks:
         errors: [above_maintenance_balance, fund_motion_needed, owners_only, source_not_contributors]
       - id: put-lift-plans-id-pledges-property_id
         summary: 按电梯方案的当前版本认缴
-        errors: [above_maintenance_balance, above_own_share, agreement_signed, home_not_joined, money_came_in,
-          motion_not_passed, not_your_home, other_variant_in_force, owner_has_pledged, owners_only, plan_outdated,
-          plan_withdrawn, source_not_contributors]
+        errors: [above_lift_cost, above_maintenance_balance, above_own_share, agreement_signed, home_not_joined,
+          money_came_in, motion_not_passed, not_your_home, other_variant_in_force, owner_has_pledged, owners_only,
+          plan_outdated, plan_withdrawn, source_not_contributors]
       - id: get-collections-id
         summary: 查看按户筹资的总额和我家的金额
       - id: put-collections-id-pledges-property_id

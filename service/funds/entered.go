@@ -6,7 +6,6 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/model"
-	"gongdi/model/quantity"
 	"gongdi/service/registry"
 	"gongdi/service/support/messages"
 )
@@ -23,17 +22,20 @@ func (s *Service) notifyOfPledge(tx *gorm.DB, p *Pledged) error {
 	if p.PropertyID == "" {
 		return nil
 	}
-	var sum quantity.Fen
-	for _, part := range p.Parts {
-		sum += part.Amount
-	}
 	purpose := "小区改造"
 	if p.PurposeType == model.ForLift {
 		purpose = "电梯"
 	}
-	n := DescribeEntry(&p.Pledge, fmt.Sprintf("答应为%s出%s元", purpose, sum))
+	n := DescribeEntry(&p.Pledge, fmt.Sprintf("答应为%s出%s元", purpose, p.sumParts()))
 	if p.IsUnpriced() {
 		n = DescribeEntry(&p.Pledge, "答应为"+purpose+p.describeOffer())
 	}
+	return registry.SendToOwners(tx, p.PropertyID, n, s.Now())
+}
+
+// notifyOfTakingBack tells the bound owners that a clerk has withdrawn the yes to a lift that a clerk had noted.
+func (s *Service) notifyOfTakingBack(tx *gorm.DB, p *Pledged) error {
+	n := newNoteMessage(model.Object{Type: "lift_plan", ID: p.PurposeID},
+		fmt.Sprintf(noteTakenBack, p.Label, "装电梯愿意出"+p.sumParts().Words()))
 	return registry.SendToOwners(tx, p.PropertyID, n, s.Now())
 }

@@ -23,7 +23,28 @@ type LiftAnswer struct {
 	By         string // the co-owner who pledged, if that is not the reader
 	IsFinal    bool   // the home has signed or paid
 
-	Note *model.NotedDecline // if the answer is a no that a clerk has noted
+	Note     *model.NotedDecline // if the answer is a no that a clerk has noted
+	NotedYes *model.Pledge       // if the answer is a pledge that a clerk has entered
+}
+
+// isNotedYes reports whether a clerk has entered a pledge as a home's yes to its share in a lift.
+func (p *Pledged) isNotedYes() bool {
+	return p.PurposeType == model.ForLift && p.PropertyID != "" && !p.IsGift() && p.CreatedBy != ""
+}
+
+// checkNotDeclined refuses a clerk's pledge of a home's share in a lift while the owner's own answer is no.
+func (s *Service) checkNotDeclined(tx *gorm.DB, p *model.Pledge, parts []model.PledgePart, state *planState) error {
+	if state == nil || p.PropertyID == "" || isGift(p, parts, state) {
+		return nil
+	}
+	answers, err := s.readOwnLiftAnswers(tx, model.Caller{}, state.State, []string{p.PropertyID})
+	if err != nil {
+		return err
+	}
+	if answer := answers[p.PropertyID]; answer.WillPay == model.WouldNotPay && !answer.IsFinal {
+		return ErrHomeHasAnswered.Saying("业主已经自己答复不愿意出，不能代记。改了主意的，请本人在手机上改，或者登记本户的签字")
+	}
+	return nil
 }
 
 // ReadLiftAnswers returns the answers of some homes, by their ids. What a tenant, a relative or a seller pledged is
@@ -81,6 +102,9 @@ func (s *Service) readOwnLiftAnswers(db *gorm.DB, reader model.Caller, state *li
 			answer.Most = p.Most
 			answer.LeastHomes = p.LeastHomes
 			answer.By = h.nameOtherAuthor(reader.ID, &p.Pledge)
+			if p.isNotedYes() {
+				answer.NotedYes = &p.Pledge
+			}
 		}
 		answer.IsFinal = answer.IsFinal || p.signed || p.Standing.Received+p.Arriving > p.Standing.Refunded
 		answers[p.PropertyID] = answer

@@ -21,6 +21,7 @@ var (
 	ErrOwnersOnly     = fault.New(fault.Forbidden, "owners_only", "只有产权人可以用住房公积金、维修资金出资")
 	ErrAboveShare     = fault.New(fault.Conflict, "above_own_share", "住房公积金出资不能超过本户扣除补贴后的分摊额")
 	ErrAboveSubsidy   = fault.New(fault.Conflict, "above_subsidy", "财政资金不能超过这一版方案列入的补贴和其他资金；追加的补贴以实际费用为限")
+	ErrAboveCost      = fault.New(fault.Conflict, "above_lift_cost", "答应出的钱不能超过整部电梯的总价")
 	ErrAboveBalance   = fault.New(fault.Conflict, "above_maintenance_balance", "维修资金出资不能超过本户账面余额")
 	ErrNoFundMotion   = fault.New(fault.Conflict, "fund_motion_needed", "使用维修资金须先经有关业主表决通过（一般事项：使用维修资金）")
 	ErrFiscalGround   = fault.New(fault.Conflict, "fiscal_ground_needed", "财政资金须写明政策依据：公共基础设施、无产权单位管理、无力承担、无维修资金")
@@ -31,7 +32,7 @@ var (
 	}
 )
 
-// checkSourceLimits refuses what a source may not be used for.
+// checkSourceLimits refuses what a source may not be used for, and more than a lift costs.
 //
 // Law: 金府办〔2021〕140号 二(四); 《住宅专项维修资金管理办法》: each home's account
 // is its own; 住房公积金 by owners, for a lift at most the own share.
@@ -62,6 +63,28 @@ func (s *Service) checkSourceLimits(tx *gorm.DB, p *Pledged, state *planState, r
 			}
 		default:
 		}
+	}
+	return s.checkWithinCost(tx, p, state)
+}
+
+// checkWithinCost refuses a pledge to a lift whose parts add up to more than the lift costs.
+//
+// Choice: a home's share, which may include compensation, and a cost that has overrun the plan can always be pledged.
+func (s *Service) checkWithinCost(tx *gorm.DB, p *Pledged, state *planState) error {
+	if state == nil {
+		return nil
+	}
+	most := max(state.Plan.As.Terms.Bill.Cost, state.shareOf(p.PropertyID))
+	if p.sumParts() <= most {
+		return nil
+	}
+	a, err := s.readAccountIn(tx, state)
+	if err != nil {
+		return err
+	}
+	most = max(most, sumFen(a.spent)+a.unpaidBills())
+	if p.sumParts() > most {
+		return ErrAboveCost.Carrying("at_most_fen", int64(most))
 	}
 	return nil
 }

@@ -53,18 +53,25 @@ func (s *Service) StoreDeclineNote(ctx context.Context, tx *gorm.DB, caller mode
 			PlanVersion: n.PlanVersion, NotedBy: caller.ID, NotedAt: s.Now()}).Error
 	} else {
 		verb = "take_back_decline"
-		text = fmt.Sprintf("社区撤回了替您家记的话\n%s。原来记的是：%s。现在不算数了。", label, n.Refusal)
+		text = fmt.Sprintf(noteTakenBack, label, n.Refusal)
 		err = DropDeclineNote(tx, n.PropertyID, n.Subject.ID, n.PlanVersion)
 	}
 	if err != nil {
 		return fmt.Errorf("store the noted decline of home %s: %w", n.PropertyID, err)
 	}
-	err = registry.SendToOwners(tx, n.PropertyID, messages.Notification{Kind: messages.DeclineNoted, Text: text,
-		AboutType: n.Subject.Type, AboutID: n.Subject.ID, PushText: "社区登记了您家的回话，请看一看"}, s.Now())
+	err = registry.SendToOwners(tx, n.PropertyID, newNoteMessage(n.Subject, text), s.Now())
 	if err != nil {
 		return err
 	}
 	return s.Audit.RecordOn(ctx, tx, caller, model.KeepFunds, n.Subject, verb, label)
+}
+
+// noteTakenBack is the message about a note that was taken back, for the home's label and the noted answer.
+const noteTakenBack = "社区撤回了替您家记的话\n%s。原来记的是：%s。现在不算数了。"
+
+func newNoteMessage(about model.Object, text string) messages.Notification {
+	return messages.Notification{Kind: messages.DeclineNoted, Text: text, AboutType: about.Type, AboutID: about.ID,
+		PushText: "社区登记了您家的回话，请看一看"}
 }
 
 const noteOfHome = `FROM noted_declines

@@ -87,9 +87,14 @@ func (s *Service) moderateNote(tx *gorm.DB, by model.Caller, p *Pledged) error {
 	return s.Safety.Submit(tx, by, safety.Item{About: AboutPledge(p.ID), AreaCode: p.AreaCode, Words: p.Note})
 }
 
-// notifyOfAnswer tells the giver that a clerk has confirmed or withdrawn an offer.
+// notifyOfAnswer tells the giver that a clerk has confirmed or withdrawn an offer, or has withdrawn a noted yes.
 func (s *Service) notifyOfAnswer(tx *gorm.DB, p *Pledged, before model.PledgeStage) error {
-	if !p.IsOffer() || p.Stage == before {
+	switch {
+	case p.Stage == before:
+		return nil
+	case p.Stage == model.PledgeWithdrawn && p.isNotedYes():
+		return s.notifyOfTakingBack(tx, p)
+	case !p.IsOffer():
 		return nil
 	}
 	givers, err := s.ResidentsToTell(tx, []model.Pledge{p.Pledge})

@@ -59,6 +59,13 @@ type Pledged struct {
 	arrivingMoney quantity.Fen // the same without goods and labour
 }
 
+func (p *Pledged) sumParts() (sum quantity.Fen) {
+	for _, part := range p.Parts {
+		sum += part.Amount
+	}
+	return sum
+}
+
 // author is who pledges: a resident, or a member of staff for somebody.
 type author struct {
 	resident, staff string
@@ -112,6 +119,11 @@ func (s *Service) PledgeEstate(ctx context.Context, caller model.Caller, t *regi
 // Enter keeps a pledge that the office was handed.
 func (s *Service) Enter(ctx context.Context, caller model.Caller, p *Purpose, d Draft) (*Pledged, error) {
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*Pledged, error) {
+		if d.Version != 0 {
+			if err := p.checkVersion(d.Version); err != nil {
+				return nil, err
+			}
+		}
 		out, err := s.insertPledge(tx, p, d, author{staff: caller.ID, relation: model.RelationOwner})
 		if err != nil {
 			return nil, err
@@ -156,6 +168,11 @@ func (s *Service) insertPledge(tx *gorm.DB, p *Purpose, d Draft, by author) (*Pl
 		return nil, lifts.ErrNotJoined
 	}
 	parts := joinParts(d.Parts)
+	if by.staff != "" {
+		if err := s.checkNotDeclined(tx, &row, parts, state); err != nil {
+			return nil, err
+		}
+	}
 	before, err := s.replacePledge(tx, &row, parts, state, by)
 	if err != nil {
 		return nil, err

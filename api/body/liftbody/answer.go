@@ -15,6 +15,7 @@ type LiftAnswerBody struct {
 	LeastHomes *int          `json:"min_homes,omitempty" example:"8" doc:"only if at least so many homes pay"`
 	By         string        `json:"answered_by,omitempty" example:"王测试" doc:"for an owner: the co-owner who pledged"`
 	NotedAt    *time.Time    `json:"decline_noted_at,omitempty" doc:"when a clerk noted the no; absent if an owner answered herself"`
+	YesNotedAt *time.Time    `json:"pledge_noted_at,omitempty" doc:"when a clerk entered or last changed the yes; absent if an owner answered herself"`
 }
 
 // NewLiftAnswer returns nil for a home that has not answered.
@@ -25,6 +26,9 @@ func NewLiftAnswer(a funds.LiftAnswer) *LiftAnswerBody {
 	body := &LiftAnswerBody{WillPay: a.WillPay, Most: a.Most, LeastHomes: a.LeastHomes, By: a.By}
 	if a.Note != nil {
 		body.NotedAt = &a.Note.NotedAt
+	}
+	if a.NotedYes != nil {
+		body.YesNotedAt = &a.NotedYes.UpdatedAt
 	}
 	return body
 }

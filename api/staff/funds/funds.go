@@ -64,13 +64,15 @@ type pledgeRequest struct {
 	DueOn  quantity.Date      `json:"due_on,omitempty" format:"date"`
 	Ground model.FiscalGround `json:"ground,omitempty" enum:"@fiscal_ground" doc:"why the policy lets the treasury pay"`
 	Giver  string             `json:"giver_id,omitempty" maxLength:"64" doc:"of a gift: one of the home's payers"`
+
+	Version int `json:"plan_version,omitempty" minimum:"1" maximum:"100000" doc:"of a lift: the version that was read; an earlier one is refused"`
 }
 
 func (b *pledgeRequest) toDraft() (funds.Draft, error) {
 	d := funds.Draft{
 		Purpose: b.Purpose.Purpose(), Contributor: b.Contributor.Type,
 		PropertyID: b.Contributor.PropertyID, Name: b.Contributor.Name,
-		DueOn: b.DueOn, Ground: b.Ground,
+		DueOn: b.DueOn, Ground: b.Ground, Version: b.Version,
 	}
 	b.ApplyTo(&d, b.OfferedSourceBody)
 	switch household := d.Contributor == model.Household; {

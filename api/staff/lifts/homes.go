@@ -8,6 +8,7 @@ import (
 	"gongdi/api/body/liftbody"
 	"gongdi/model"
 	"gongdi/model/rule/lift"
+	"gongdi/service/funds"
 	"gongdi/service/lifts"
 	"gongdi/service/reporting"
 )
@@ -22,6 +23,9 @@ type liftHomeBody struct {
 
 	NotedBy *api.StaffName `json:"decline_noted_staff,omitempty" doc:"who noted the no of share_answer"`
 	MayNote bool           `json:"may_note_decline,omitempty" doc:"a no can be noted or taken back: it has a share, and has not answered, signed or paid"`
+
+	YesNotedBy *api.StaffName `json:"pledge_noted_staff,omitempty" doc:"who entered the yes of share_answer"`
+	NotedYesID string         `json:"noted_pledge_id,omitempty" doc:"the pledge of that yes, until the home has signed or paid; withdrawing it takes the yes back"`
 }
 
 var answersOfStances = map[model.Stance]string{
@@ -65,17 +69,26 @@ func (h *handlers) listHomesOfPlan(ctx context.Context, w *reporting.LiftWay) ([
 		home := &homes[i]
 		home.HomeMoney = w.Facts.Money.Homes[home.PropertyID]
 		if slices.Contains(payers, home.PropertyID) {
-			answer := answers[home.PropertyID]
-			home.Share = liftbody.NewLiftAnswer(answer)
-			home.Answer = classifyAnswer(home.Share)
-			isOwnAnswer := answer.IsGiven() && answer.Note == nil
-			home.MayNote = !isOwnAnswer && !w.State.HasEnded()
-			if answer.Note != nil {
-				home.NotedBy = api.StaffOf(answer.Note.NotedBy)
-			}
+			home.setAnswer(answers[home.PropertyID], w.State.HasEnded())
 		}
 	}
 	return homes, err
+}
+
+func (home *liftHomeBody) setAnswer(answer funds.LiftAnswer, hasEnded bool) {
+	home.Share = liftbody.NewLiftAnswer(answer)
+	home.Answer = classifyAnswer(home.Share)
+	isOwnAnswer := answer.IsGiven() && answer.Note == nil
+	home.MayNote = !isOwnAnswer && !hasEnded
+	if answer.Note != nil {
+		home.NotedBy = api.StaffOf(answer.Note.NotedBy)
+	}
+	if answer.NotedYes != nil {
+		home.YesNotedBy = api.StaffOf(answer.NotedYes.CreatedBy)
+		if !answer.IsFinal && !hasEnded {
+			home.NotedYesID = answer.NotedYes.ID
+		}
+	}
 }
 
 func classifyAnswer(a *liftbody.LiftAnswerBody) string {

@@ -73,6 +73,7 @@ export function whyNoQuestion(mine: Share): string {
 export function sayAnswer({ answer, share_fen: share }: Share): string {
   if (!answer) return ''
   if (answer.decline_noted_at) return '社区替您家记下了，不愿意出'
+  if (answer.pledge_noted_at) return '社区替您家记下了，愿意出'
   if (answer.will_pay === 'no') return '记下了，您家不愿意出'
   return answer.min_homes || answer.max_fen !== undefined
     ? '记下了，您家有条件地愿意'
