@@ -155,7 +155,7 @@ async function enterSheet({ page, next, click, dialog, send }) {
 /** The colleague books the vouchers that the clerk has just entered, and the clerk returns to the lift. */
 async function book(clerk, colleague, count = 1) {
   const step = `复核 ${count} 张凭证`
-  await clerk.goOn(step)
+  if (clerk.page.url().includes('/funds/')) await clerk.goOn(step)
   await colleague.page.reload()
   await colleague.next(step)
   await colleague.page.getByText(`已选 ${count} 笔`).waitFor()
@@ -178,7 +178,8 @@ async function collectShares(clerk, colleague) {
 }
 
 async function typeExpense({ page, dialog, click }, yuan, purpose) {
-  await press(page.getByRole('link', { name: '看收支' }))
+  await press(page.locator('main').getByRole('button', { name: '更多' }))
+  await press(page.getByRole('link', { name: '收支台账' }))
   await click('登记支出')
   await fill(dialog, { 金额: yuan, 收款方: '测试公司', 发票: purpose + '发票', 支出用途: purpose })
 }

@@ -88,13 +88,26 @@ test('a no is noted and taken back, and slips and the printed table follow what 
   await owner.sees('您家的出资收到了')
 })
 
-test('a lift’s row takes a no and shows 我交了, and a rounded share is booked after a tick', async (t) => {
+test('a lift’s row takes a yes and a no and shows 我交了, and a rounded share is booked after a tick', async (t) => {
   const { units, homes } = await makeEstate(await office(), '凑整')
   const terms = { title: '均摊', cost_fen: 6 * 37_254_90, sharing: { mode: 'equal' } }
   const plan = await asClerk('POST', '/lift-plans', { unit_id: units[0].id, ...terms })
   const resident = await residentOf(homes[0].id)
   const owner = await openOwner(t, resident.openid, 'rounded')
   const { page, click, send } = await at('street', '/lifts/' + units[0].id)
+  await rowOf(page, '101').getByRole('button', { name: '代记愿意' }).click()
+  await page.getByRole('dialog', { name: '说愿意出 37,254.90 元' }).waitFor()
+  await send('代记愿意')
+  await rowOf(page, '101')
+    .getByText(/于.*代记/)
+    .waitFor()
+  assert.match(await rowOf(page, '合计').innerText(), /^[^不]*愿意 1 /)
+  await inspect(page, 'lift-yes-noted')
+  await owner.revisit('lift/wish?id=' + plan.id)
+  await owner.reads('社区替您家记下了，愿意出', 'noted-yes')
+  await rowOf(page, '101').getByRole('button', { name: '撤回代记' }).click()
+  await send('撤回代记')
+
   await rowOf(page, '101').getByRole('button', { name: '代记不愿意' }).click()
   await send('代记不愿意')
   await rowOf(page, '101')

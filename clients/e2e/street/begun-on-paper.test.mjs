@@ -34,7 +34,7 @@ function totalsOf(homes) {
 async function record({ page }, address, values, picture) {
   const form = page.getByRole('dialog', { name: '线下登记' })
   await fill(form, { 组织单位: '临江社区居民委员会', 扫描件: PICTURE, ...values })
-  await form.getByRole('button', { name: '查看影响' }).click()
+  if (!address.startsWith('/lifts/')) await form.getByRole('button', { name: '查看影响' }).click()
   await form.getByRole('button', { name: '提交复核' }).waitFor()
   await inspect(page, picture + '-form')
   await form.getByRole('button', { name: '提交复核' }).click()
@@ -42,7 +42,7 @@ async function record({ page }, address, values, picture) {
   const street = await at('street', address)
   await street.page.getByRole('button', { name: '复核', exact: true }).waitFor()
   await inspect(street.page, picture + '-waiting')
-  for (const name of ['复核', '查看影响']) await street.click(name)
+  await street.click('复核')
   await street.send('确认')
 }
 
@@ -96,7 +96,8 @@ test('a lift that was signed last year reaches its settlement without a false da
   await click('已在线下办过')
   await record(clerk, lift, { 开始日期: lastYear('04-01'), 结束日期: lastYear('04-12') }, 'lift-publicity')
 
-  await at('community', '/funds/lift/' + plan.id)
+  await at('community', lift)
+  await goOn(clerk, '登记交款')
   await click('改日期')
   for (const [i, room] of ['101', '102', '201', '202', '301', '302'].entries()) {
     await fill(findEntry(page), { 收款日期: lastYear(`0${4 + i}-26`) })

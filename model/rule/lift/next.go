@@ -202,11 +202,11 @@ func (f *Facts) nextOfPayment() *way.Step {
 	if m.Owed == 0 || m.SettledOn != "" || f.startedOn("assessment") != "" || f.isBuilding() {
 		return nil
 	}
-	if !m.HasAccount && m.Paid == 0 {
+	if !m.HasAccount && m.Paid == 0 && !f.IsVoteOutside { // homes that agreed on paper may know where to pay
 		return f.inLedger("name_account", "登记收款账户", "复核以后，各户在手机上看到交到哪里、何时交。", "登记收款账户")
 	}
-	step := f.inLedger("collect_payments", "收取各户出资",
-		fmt.Sprintf("已交 %s 元，还有 %d 户共 %s 元未交。", m.Paid, m.OwingHomes, m.Owed), "登记到账")
+	step := f.onPage("collect_payments", "收取各户出资",
+		fmt.Sprintf("已交 %s 元，还有 %d 户共 %s 元未交。", m.Paid, m.OwingHomes, m.Owed), "登记交款")
 	step.DueOn = m.DueOn
 	step.Waiting = m.DueOn >= f.Today
 	if !m.HasAccount {
@@ -290,8 +290,8 @@ func (f *Facts) collectBalances() *way.Step {
 	if m.SettledOn == "" || m.Owed == 0 {
 		return nil
 	}
-	step := f.inLedger("collect_balances", "收取补缴款",
-		fmt.Sprintf("还有 %d 户应补 %s 元。超过协议分摊额的部分，须本户同意。", m.OwingHomes, m.Owed), "登记到账")
+	step := f.onPage("collect_balances", "收取补缴款",
+		fmt.Sprintf("还有 %d 户应补 %s 元。超过协议分摊额的部分，须本户同意。", m.OwingHomes, m.Owed), "登记交款")
 	step.Waiting = true
 	return step
 }

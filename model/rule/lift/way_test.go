@@ -142,6 +142,7 @@ func TestStageAndNextStep(t *testing.T) {
 		{"an objection is answered at once", all(agreed, publicityUntil("2026-10-12"), objected), "publicity answer_objections"},
 		{"an objection outlasts the period", all(cleared, objected), "publicity answer_objections"},
 		{"homes need an account to pay into", all(agreed, publicityUntil("2026-10-11")), "payment name_account"},
+		{"homes that agreed on paper pay without one", all(cleared, func(f *lift.Facts) { f.IsVoteOutside = true }), "payment collect_payments"},
 		{"payments wait through their last day", all(cleared, dueOn("2026-10-12")), "payment collect_payments …"},
 		{"nobody waits for homes that were not told where to pay", all(cleared, func(f *lift.Facts) { f.Money.Paid = 1 }), "payment collect_payments"},
 		{"late payments are a task", all(cleared, dueOn("2026-10-11")), "payment collect_payments"},

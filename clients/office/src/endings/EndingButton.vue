@@ -1,6 +1,8 @@
 <script setup lang="ts">
 import { computed, reactive, ref, shallowRef } from 'vue'
+import { useAction } from '../api/action'
 import { uploadFiles } from '../api/files'
+import ActionNote from '../parts/ActionNote.vue'
 import DateField from '../parts/DateField.vue'
 import FileField from '../parts/FileField.vue'
 import FormDialog from '../parts/FormDialog.vue'
@@ -18,6 +20,8 @@ const props = defineProps<{
   papers?: string // likewise for papers
   papersRequired?: boolean
   previewsPapers?: boolean // the dry run needs the papers too
+  previewsAtOnce?: boolean // nothing must be typed first
+  leavesPreview?: boolean // to the second person, without whom it has no effect
   reasonLabel?: string
   reasonOptional?: boolean
   withoutReason?: boolean
@@ -31,7 +35,11 @@ const DOUBLE_CLICK_MS = 400
 const isOpen = ref(false)
 const form = reactive({ reason: '', on: '', files: [] as File[] })
 const preview = shallowRef<Preview>()
-const deed = computed(() => (!preview.value ? '查看影响' : preview.value.needs_second ? '提交复核' : '确认'))
+const deed = computed((): string => {
+  if (props.leavesPreview || preview.value?.needs_second) return '提交复核'
+  return preview.value ? '确认' : '查看影响'
+})
+const firstPreview = useAction(loadPreview)
 let edits = 0
 let uploaded: { files: File[]; ids: string[] } | undefined
 
@@ -40,6 +48,7 @@ function open(): void {
   dropPreview()
   emit('open')
   isOpen.value = true
+  if (props.previewsAtOnce) void firstPreview.run()
 }
 
 function dropPreview(): void {
@@ -55,19 +64,22 @@ async function uploadPapers(): Promise<string[] | undefined> {
   return uploaded.ids
 }
 
+const readFields = (): EndingFields => ({ reason: form.reason.trim(), on: form.on || undefined })
+
+async function loadPreview(): Promise<void> {
+  const fields = readFields()
+  const before = edits
+  if (props.previewsPapers) fields.file_ids = await uploadPapers()
+  // The pause keeps a double click from confirming what nobody has read.
+  const pause = new Promise((resolve) => setTimeout(resolve, DOUBLE_CLICK_MS))
+  const [answer] = await Promise.all([props.send(fields, true), pause])
+  if (before === edits) preview.value = answer
+}
+
 async function submit(): Promise<void> {
-  const fields: EndingFields = { reason: form.reason.trim(), on: form.on || undefined }
-  if (!preview.value) {
-    const before = edits
-    if (props.previewsPapers) fields.file_ids = await uploadPapers()
-    // The pause keeps a double click from confirming what nobody has read.
-    const pause = new Promise((resolve) => setTimeout(resolve, DOUBLE_CLICK_MS))
-    const [answer] = await Promise.all([props.send(fields, true), pause])
-    if (before === edits) preview.value = answer
-    return
-  }
-  fields.file_ids = await uploadPapers()
-  await props.send(fields, false)
+  firstPreview.refused.value = undefined
+  if (!preview.value && !props.leavesPreview) return loadPreview()
+  await props.send({ ...readFields(), file_ids: await uploadPapers() }, false)
   isOpen.value = false
   endingsVersion.value++
   emit('done')
@@ -95,6 +107,7 @@ async function submit(): Promise<void> {
       </label>
       <FileField v-if="papers" v-model="form.files" class="w" :label="papers" :required="papersRequired" />
     </div>
+    <ActionNote class="w" :refused="firstPreview.refused.value" />
     <ConsequenceList v-if="preview" :preview="preview" />
   </FormDialog>
 </template>

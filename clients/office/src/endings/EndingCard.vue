@@ -77,6 +77,7 @@ async function completeTask(task_id: string, reason: string): Promise<void> {
         words="复核"
         :title="name"
         reason-optional
+        :previews-at-once="ending.kind === 'outside_record'"
         :send="(fields, dryRun) => confirmEnding(ending.id, fields, dryRun)"
         @done="emit('changed')"
       />

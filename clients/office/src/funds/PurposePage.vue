@@ -41,7 +41,7 @@ const query = computed(() => ({ purpose_type: props.type, purpose_id: props.id }
 type Form = '' | 'pledge' | 'expense' | 'account' | 'publish' | 'collection' | 'scheme' | 'receipts' | 'refunds'
 const asked = ref<Form>('')
 const FORMS: Record<string, Form> = {
-  name_account: 'account', collect_payments: 'receipts', collect_balances: 'receipts', pay_refunds: 'refunds',
+  name_account: 'account', collect_balances: 'receipts', pay_refunds: 'refunds',
   record_expenses: 'expense', ...(props.type === 'estate' && { new_collection: 'collection' }),
 }
 onAskedForm(Object.keys(FORMS), (code) => (asked.value = code === 'new_collection' && route.query.scheme ? 'scheme' : FORMS[code]!))

@@ -13,7 +13,7 @@ import FormButton from '../parts/FormButton.vue'
 import { dateOf, fullDay, yuan } from '../words'
 
 // What the office does about one settled balance: book it, or record the home's answer.
-const props = defineProps<{ planId: string; settlementId: string; party: Schema['StaffSettledPartyBody'] }>()
+const props = defineProps<{ settlementId: string; party: Schema['StaffSettledPartyBody'] }>()
 const emit = defineEmits<{ changed: [] }>()
 const params = { path: { id: props.party.pledge_id } }
 const pledge = ref<Schema['PledgeBody']>()
@@ -92,7 +92,7 @@ async function revoke(reason: string): Promise<void> {
   </FormButton>
   <RouterLink
     v-if="isToPay && party.property_id"
-    :to="{ path: '/funds/lift/' + planId, query: { do: 'collect_balances', door: party.label } }"
+    :to="{ query: { ...$route.query, do: 'collect_balances', door: party.label } }"
   >
     登记补缴
   </RouterLink>

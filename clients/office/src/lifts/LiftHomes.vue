@@ -1,7 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { Schema } from '../api/client'
-import DeclineNote from '../funds/DeclineNote.vue'
 import { shortYuan } from '../funds/till'
 import BarLine from '../parts/BarLine.vue'
 import FileLinks from '../parts/FileLinks.vue'
@@ -10,6 +9,7 @@ import LineIcon from '../parts/LineIcon.vue'
 import OwnerPhones from '../registry/OwnerPhones.vue'
 import RevealPurpose from '../registry/RevealPurpose.vue'
 import { CODES, fullDay, yuan } from '../words'
+import AnswerNote from './AnswerNote.vue'
 import { describeAnswer, describePaper, hasReached, isAboutPayments, listRows } from './homes'
 import type { Home, Row } from './homes'
 import MissingFloors from './MissingFloors.vue'
@@ -18,10 +18,18 @@ import { isStanding, sumOf, type Page } from './terms'
 
 // A stairwell's homes by floor. The columns follow the stage: answers, then signatures, then payments.
 // A full table has the plan's other sums instead of the payments. The slot is for controls in the head.
-const props = defineProps<{ homes: Home[]; page?: Page; objections?: Schema['ObjectionBody'][]; isFull?: boolean }>()
+const props = defineProps<{
+  homes: Home[]
+  page?: Page
+  objections?: Schema['ObjectionBody'][]
+  isFull?: boolean
+  isCollecting?: boolean // it shows the payments at any stage
+}>()
 defineEmits<{ changed: [] }>()
 const rows = computed(() => listRows(props.homes, props.page))
-const showsPayments = computed(() => !!props.page && !props.isFull && isAboutPayments(props.page))
+const showsPayments = computed(
+  () => props.isCollecting || (!props.isFull && !!props.page && isAboutPayments(props.page)),
+)
 const isSigning = computed(() => !!props.page && hasReached(props.page, 'agreement'))
 const showsAnswers = computed(() => props.isFull || (!isSigning.value && !showsPayments.value))
 const isSettled = computed(() => rows.value.some((row) => row.part_fen !== undefined))
@@ -89,13 +97,6 @@ const scansOf = ({ state }: Row, kind: Signature['kind']): string[] =>
         <MissingFloors :homes="homes.filter((h) => h.floor === null && !h.accessory)" @stored="$emit('changed')" />
         <RevealPurpose v-if="!isFull" :home-ids="homes.map((h) => h.property_id)" />
         <slot />
-        <RouterLink
-          v-if="showsPayments && rows.some((row) => row.owed_fen)"
-          class="button"
-          :to="`/funds/lift/${page!.plan.id}?do=collect_payments`"
-        >
-          <LineIcon name="banknote" /> 登记交款
-        </RouterLink>
       </span>
     </h2>
     <table>
@@ -129,15 +130,7 @@ const scansOf = ({ state }: Row, kind: Signature['kind']): string[] =>
               {{ isUnasked(row) ? '不用回答' : CODES.lift_answer[row.answer] }}
             </span>
             <small class="soft">{{ describeAnswer(row) }}</small>
-            <DeclineNote
-              v-if="page && row.may_note_decline"
-              class="link note-decline"
-              :home="row"
-              :subject="{ lift_plan_id: page.plan.id!, plan_version: page.plan.version! }"
-              refusal="不愿意"
-              :is-noted="!!row.decline_noted_staff"
-              @stored="$emit('changed')"
-            />
+            <AnswerNote v-if="page" :row="row" :plan="page.plan" @stored="$emit('changed')" />
           </td>
           <td v-for="(_, kind) in papers" :key="kind">
             <template v-for="{ words, day } in row.state ? [describePaper(row.state, kind)] : []" :key="words">
@@ -201,8 +194,7 @@ const scansOf = ({ state }: Row, kind: Signature['kind']): string[] =>
   font-size: 14px;
   font-weight: 400;
 }
-.controls > :deep(button),
-.controls > .button {
+.controls > :deep(button) {
   padding: 3px 12px;
   font-size: 14px;
 }
@@ -249,7 +241,7 @@ td > :deep(.owner-phones) {
 .answer {
   white-space: normal;
 }
-.answer :deep(.note-decline) {
+.answer > :deep(.link) {
   margin-left: 8px;
   font-size: 13px;
 }

@@ -47,6 +47,7 @@ async function withdraw(reason: string): Promise<void> {
 
 <template>
   <MenuButton words="更多">
+    <RouterLink class="button" :to="'/funds/lift/' + id">收支台账</RouterLink>
     <RouterLink class="button" :to="'/lifts/new?unit=' + unitId">新增方案</RouterLink>
     <template v-if="page.plan.status === 'open'">
       <RouterLink class="button" :to="'/lifts/plans/' + id">修改方案</RouterLink>

@@ -46,7 +46,6 @@ const { data: advances, failed } = useQuery(async () => {
       <small v-if="isAboutPayments(page)"
         >{{ payers.filter((row) => row.paid_fen >= row.due).length }}/{{ payers.length }} 户交齐</small
       >
-      <RouterLink :to="'/funds/lift/' + id">看收支</RouterLink>
       <button v-if="page.money.booked" class="link" @click="$emit('settle')">结算</button>
     </h2>
     <template v-if="isAboutPayments(page)">

@@ -140,7 +140,6 @@ const withdraw = () =>
         <SettlementTable v-slot="{ party }" :settlement="account.current">
           <BalanceActions
             :key="party.pledge_id"
-            :plan-id="planId"
             :settlement-id="account.current.id"
             :party="party"
             @changed="changed"

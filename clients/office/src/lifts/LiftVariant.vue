@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
+import { useRoute } from 'vue-router'
 import { api, want, type Schema } from '../api/client'
 import { useQuery } from '../api/query'
 import DoubtList from '../doubts/DoubtList.vue'
@@ -18,6 +19,7 @@ import LiftMenu from './LiftMenu.vue'
 import LiftMoney from './LiftMoney.vue'
 import LiftObjections from './LiftObjections.vue'
 import LiftPapers from './LiftPapers.vue'
+import LiftPayments from './LiftPayments.vue'
 import LiftRevision from './LiftRevision.vue'
 import LiftSettlement from './LiftSettlement.vue'
 import LiftSteps from './LiftSteps.vue'
@@ -35,7 +37,7 @@ const plan = computed(() => props.page.plan)
 const next = computed(() => props.page.way.next)
 const variants = computed(() => [plan.value, ...props.page.variants.items.filter((variant) => variant.id !== id)])
 
-type View = 'homes' | 'terms' | 'checks' | 'settlement' | 'records' | 'objections' | 'steps'
+type View = 'homes' | 'terms' | 'payments' | 'checks' | 'settlement' | 'records' | 'objections' | 'steps'
 const VIEW_OF_STEP: Record<string, View> = {
   check_revision: 'checks',
   check_signatures: 'checks',
@@ -43,6 +45,8 @@ const VIEW_OF_STEP: Record<string, View> = {
   check_withdrawal: 'settlement',
   check_settlement: 'settlement',
   check_record: 'records',
+  collect_payments: 'payments',
+  collect_balances: 'payments',
   steps: 'steps',
   settle: 'settlement',
   settle_again: 'settlement',
@@ -64,7 +68,14 @@ const view = computed((): View => {
     revised.value.some((variant) => variant.allowed.includes('confirm_revision'))
   return mayCheck ? 'checks' : 'homes'
 })
-onAskedForm(Object.keys(VIEW_OF_STEP), (code) => (chosen.value = VIEW_OF_STEP[code]))
+const route = useRoute()
+const firstDoor = ref('')
+function open(code: string, door = ''): void {
+  chosen.value = VIEW_OF_STEP[code]
+  firstDoor.value = door
+}
+onAskedForm(Object.keys(VIEW_OF_STEP), (code) => open(code, String(route.query.door ?? '')))
+const isOwed = computed((): boolean => props.page.homes.some((home) => home.owed_fen))
 watch([chosen, waiting, viewOfCheck], ([, , check], [, , checkBefore]) => {
   const isDone = chosen.value === 'checks' ? !waiting.value.length : chosen.value === checkBefore && !check
   if (isDone) chosen.value = undefined
@@ -86,7 +97,12 @@ const menu = ref<InstanceType<typeof LiftMenu>>()
     <LiftMenu ref="menu" :page="page" @changed="changed" @requested="chosen = 'settlement'" />
   </PageHead>
   <LiftWay :page="page" :is-quiet="view !== 'homes'" @sign="menu?.sign()" @changed="changed">
-    <button v-if="viewOfCheck && !next?.allowed && view !== viewOfCheck" @click="chosen = viewOfCheck">查看</button>
+    <button
+      v-if="viewOfCheck && !next?.allowed && view !== viewOfCheck && view !== 'payments'"
+      @click="chosen = viewOfCheck"
+    >
+      查看
+    </button>
   </LiftWay>
   <DoubtList :plan-id="id" @changed="changed" />
   <div v-if="view === 'homes'" class="cols">
@@ -105,6 +121,7 @@ const menu = ref<InstanceType<typeof LiftMenu>>()
       <button v-if="page.way.stage === 'agreement' && waiting.includes('签字') && menu?.maySign" @click="menu.sign()">
         登记签字
       </button>
+      <button v-if="isOwed" @click="open('collect_payments')"><LineIcon name="banknote" /> 登记交款</button>
     </LiftHomes>
     <div class="stack">
       <p v-if="waiting.length && viewOfCheck !== 'checks'" class="told">
@@ -156,6 +173,7 @@ const menu = ref<InstanceType<typeof LiftMenu>>()
       </template>
       <VoucherChecks :purpose-id="id" @checked="changed" />
     </template>
+    <LiftPayments v-else-if="view === 'payments'" :page="page" :first-door="firstDoor" @changed="changed" />
     <template v-else-if="view === 'terms'">
       <section class="card">
         <h2>{{ plan.title }}，第 {{ plan.version }} 版</h2>

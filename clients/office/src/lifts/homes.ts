@@ -38,6 +38,7 @@ export function describeAnswer(row: Row): string {
   const most = share ? share.max_fen : intent?.max_fen
   const parts = [
     share?.decline_noted_at && `${row.decline_noted_staff?.name}于${fullDay(share.decline_noted_at)}代记`,
+    share?.pledge_noted_at && `${row.pledge_noted_staff?.name}于${fullDay(share.pledge_noted_at)}代记`,
     answer === 'none' && intent && `曾说${CODES.stance[intent.stance]}`,
     !state && answer !== 'unwilling' && intent?.will_pay === 'no' && '不愿意出钱',
     share?.min_homes && `至少 ${share.min_homes} 户出资`,

@@ -99,6 +99,7 @@ function send({ file_ids }: EndingFields, dry_run: boolean): Promise<Ending> {
     papers="原件的扫描件或照片（居民看不到）"
     papers-required
     previews-papers
+    :leaves-preview="!!owner.unitId"
     without-reason
     :keep="form"
     :keep-for="kind"

@@ -14,12 +14,16 @@ defineEmits<{ changed: [] }>()
 // While residents vote, the office may still have a line of the checklist to do.
 const isWaiting = computed((): boolean => props.step.waiting && !props.step.checklist?.some((line) => line.current))
 
+// Any colleague in the community or the street can check an entry.
+const isCheck = computed((): boolean => props.step.code.startsWith('check_') && props.step.role === 'community')
+
 const terms = computed((): string => {
   const { due_on: dueOn, role, allowed, departments } = props.step
   if (isWaiting.value) return dueOn ? `等到${fullDay(dueOn)}。` : ''
   const due = dueOn ? `期限${fullDay(dueOn)}。` : ''
   if (departments) return `${due}由${departments.join('、')}办理，社区或街道也可以登记。`
-  return due + (allowed && role === 'community' ? '由社区或街道办理。' : `由${CODES.role[role]}办理。`)
+  const isForBoth = role === 'community' && (allowed || isCheck.value)
+  return due + (isForBoth ? '由社区或街道办理。' : `由${CODES.role[role]}办理。`)
 })
 </script>
 
@@ -42,7 +46,7 @@ const terms = computed((): string => {
       <RouterLink v-if="step.allowed" class="button go" :to="step.link" @click="beginErrand(owner, step)">
         {{ step.button }}<LineIcon name="arrow-right" />
       </RouterLink>
-      <span v-else class="tag wait">等待{{ CODES.role[step.role] }}办理</span>
+      <span v-else class="tag wait">{{ isCheck ? '等待复核' : `等待${CODES.role[step.role]}办理` }}</span>
     </header>
     <ChecklistRows
       v-if="step.checklist && !step.poll"
