@@ -410,7 +410,8 @@ CREATE TABLE collections (
   ended_at DATETIME(3) NULL,
   lock_version INT NOT NULL DEFAULT 0,
   paused_by VARCHAR(1000) NOT NULL DEFAULT '',
-  overpayments_first INT NOT NULL DEFAULT 0
+  overpayments_first INT NOT NULL DEFAULT 0,
+  whole_yuan INT NOT NULL DEFAULT 0
 );
 CREATE INDEX collections_area ON collections (area_code, stage);
 CREATE INDEX collections_estate ON collections (estate_id);
