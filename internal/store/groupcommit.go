@@ -48,6 +48,25 @@ func (t *groupCommit) runShared(ctx context.Context, fn func(tx *gorm.DB) error)
 	return err
 }
 
+type aloneInContext struct{}
+
+// Alone returns a context whose transactions share their commit with no other writer. Use it for a transaction that
+// changes many stored rows: within a savepoint, SQLite holds every statement's journal in memory until the end.
+func Alone(ctx context.Context) context.Context {
+	return context.WithValue(ctx, aloneInContext{}, true)
+}
+
+// runAlone waits for the only writing connection, and runs fn without a savepoint. Like runShared, it finishes the
+// work even if the request is cancelled meanwhile.
+func (t *groupCommit) runAlone(ctx context.Context, fn func(tx *gorm.DB) error) error {
+	return t.write.WithContext(context.WithoutCancel(ctx)).Transaction(func(tx *gorm.DB) error {
+		if err := ctx.Err(); err != nil {
+			return err
+		}
+		return fn(tx)
+	})
+}
+
 func (t *groupCommit) joinShared(ctx context.Context, gone func() error,
 	fn func(tx *gorm.DB) error) (s *sharedTx, err error) {
 	t.waiting.Add(1)

@@ -98,6 +98,9 @@ func runWithRetry[T any](ctx context.Context, db *DB, fn func(tx *gorm.DB) (T, e
 }
 
 func (d *DB) runTransaction(ctx context.Context, fn func(tx *gorm.DB) error) error {
+	if d.groupCommit != nil && ctx.Value(aloneInContext{}) != nil {
+		return d.groupCommit.runAlone(ctx, fn)
+	}
 	if d.groupCommit != nil {
 		return d.groupCommit.runShared(ctx, fn)
 	}

@@ -127,7 +127,7 @@ func (s *Service) holdStreet(tx *gorm.DB, areaCode string) error {
 // storeList imports in one transaction.
 func (s *Service) storeList(ctx context.Context, caller model.Caller, p *paper, o ImportOptions) (Report, error) {
 	var report Report
-	err := store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
+	err := store.Tx(store.Alone(ctx), s.DB, func(tx *gorm.DB) error {
 		if err := s.holdStreet(tx, caller.AreaCode); err != nil {
 			return err
 		}

@@ -41,7 +41,7 @@ func (s *Service) RevertImport(ctx context.Context, caller model.Caller, id, rea
 	if err != nil {
 		return Import{}, err
 	}
-	err = store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
+	err = store.Tx(store.Alone(ctx), s.DB, func(tx *gorm.DB) error {
 		if err := s.holdStreet(tx, caller.AreaCode); err != nil {
 			return err
 		}
