@@ -4,6 +4,7 @@ import (
 	"database/sql"
 	"errors"
 	"fmt"
+	"math"
 	"strings"
 	"time"
 
@@ -26,6 +27,13 @@ type List struct {
 	// Reversed, beside ByID, is Order the other way round: the later pages are then found from the end.
 	Reversed string
 }
+
+// AllRows is the limit of a page that holds a whole list.
+const AllRows = math.MaxInt32
+
+// IDsAtOnce is how many ids one query takes. SQLite limits a statement's arguments, and MariaDB plans a list of a
+// thousand as a join.
+const IDsAtOnce = 500
 
 // Page counts a list and reads up to limit rows of it from an offset on; there
 // is nothing to read beyond its end.

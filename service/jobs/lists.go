@@ -22,8 +22,8 @@ func (s *Service) RegisterLists() {
 
 const sheetType = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
 
-// page is how many rows are read at a time.
-const page = 500
+// page is how many rows are read at a time. Each page counts its list again, so one page holds a large estate.
+const page = 5000
 
 // newWorkbook is a workbook that write makes.
 func newWorkbook(name string, write func(w io.Writer) error) (*Result, error) {

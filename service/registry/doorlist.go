@@ -108,12 +108,16 @@ func PageOfDoors[T any](db *gorm.DB, l DoorList, f DoorFilter) (rows []T, total 
 	var ids []string
 	err = db.Raw("SELECT p.id FROM estates e CROSS JOIN "+l.Tables+" "+l.JoinHomes+where+" AND e.id IN ?"+doorOrder+
 		" LIMIT ? OFFSET ?", append(args, page.estateIDs, f.Limit, page.skip)...).Scan(&ids).Error
-	if err == nil {
-		err = db.Raw(l.selectColumns()+"p.id IN ?"+doorOrder,
-			append(slices.Clone(l.JoinArgs), ids)...).Scan(&rows).Error
-	}
 	if err != nil {
-		return nil, 0, fmt.Errorf("list %s: %w", l.Of, err)
+		return nil, 0, fmt.Errorf("find a page of %s: %w", l.Of, err)
+	}
+	for some := range slices.Chunk(ids, store.IDsAtOnce) {
+		var more []T
+		err := db.Raw(l.selectColumns()+"p.id IN ?"+doorOrder, append(slices.Clone(l.JoinArgs), some)...).Scan(&more).Error
+		if err != nil {
+			return nil, 0, fmt.Errorf("list %s: %w", l.Of, err)
+		}
+		rows = append(rows, more...)
 	}
 	return rows, page.total, nil
 }
@@ -124,15 +128,20 @@ func (l DoorList) selectColumns() string {
 		"JOIN units u ON u.id = p.unit_id " + l.Joins + " WHERE "
 }
 
-// SearchDoors returns a page of the homes of a list that a typed door fits, and all that were found.
-func SearchDoors[T any](ctx context.Context, db *store.DB, l DoorList, f DoorFilter) ([]T, []FoundHome, error) {
-	estates, ofEstates := l.WhereEstates()
-	among := func(estateIDs []string) clause.Expr {
-		where, args := l.WhereHomes(f)
-		return gorm.Expr("p.id IN (SELECT p.id FROM estates e CROSS JOIN "+l.Tables+" "+l.JoinHomes+" WHERE "+l.Alias+
-			".estate_id = e.id AND "+where+" AND e.id IN ?)", append(args, estateIDs)...)
-	}
-	found, err := SearchHomes(ctx, db, HomeSearch{Door: f.Door, Estates: gorm.Expr(estates, ofEstates...), Among: among})
+// SearchDoors returns a page of the homes of a list that a typed door fits, and all that were found. It searches only
+// the given estates. The list's Alias must have a unique key with property_id, and Tables must force no other index.
+func SearchDoors[T any](ctx context.Context, db *store.DB, l DoorList, f DoorFilter,
+	estateIDs []string) ([]T, []FoundHome, error) {
+	inArea, ofArea := l.WhereEstates()
+	where, args := l.WhereHomes(f)
+	// A scalar subquery costs one lookup for each home that fits. MariaDB would turn IN or EXISTS into a join, and
+	// might read the whole list for each home.
+	isListed := gorm.Expr("("+store.SelectInOrder+"1 FROM "+l.Tables+" CROSS JOIN estates e WHERE e.id = "+l.Alias+
+		".estate_id AND "+l.Alias+".property_id = p.id AND "+where+") = 1", args...)
+	found, err := SearchHomes(ctx, db, HomeSearch{
+		Door: f.Door, Estates: gorm.Expr(inArea+" AND e.id IN ?", append(ofArea, estateIDs)...),
+		Among: func([]string) clause.Expr { return isListed },
+	})
 	if err != nil {
 		return nil, nil, err
 	}

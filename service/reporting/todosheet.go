@@ -84,7 +84,6 @@ func (s *Service) TodoSheet(ctx context.Context, caller model.Caller, at *Estate
 const (
 	motionsToWalk = `SELECT * FROM motions WHERE estate_id = ? AND stage = 'published' AND opens_at <= ?
 AND (count_until > ? OR hold_reason <> '') ORDER BY closes_at, id`
-	pageOfDoors = 200
 	pageOfCases = 500
 )
 
@@ -134,12 +133,12 @@ func (s *Service) doorsOf(ctx context.Context, r *reader, m *model.Motion, kind 
 	if err != nil {
 		return fmt.Errorf("find the voters that wait in motion %s: %w", m.ID, err)
 	}
-	for offset := 0; ; offset += pageOfDoors {
-		doors, total, err := s.Voting.Doors.ListFor(ctx, r.Caller, m, doors.Query{MotionID: m.ID, Participation: kind.of,
-			Building: list.only, Offset: offset, Limit: pageOfDoors})
-		if err != nil {
-			return err
-		}
+	all, _, err := s.Voting.Doors.ListFor(ctx, r.Caller, m, doors.Query{MotionID: m.ID, Participation: kind.of,
+		Building: list.only, Limit: store.AllRows})
+	if err != nil {
+		return err
+	}
+	for doors := range slices.Chunk(all, store.IDsAtOnce) {
 		ids := make([]string, 0, len(doors))
 		for _, d := range doors {
 			ids = append(ids, d.ID)
@@ -154,10 +153,8 @@ func (s *Service) doorsOf(ctx context.Context, r *reader, m *model.Motion, kind 
 					doorWords(kind.of, reached[d.ID]), "", "")
 			}
 		}
-		if int64(offset+pageOfDoors) >= total {
-			return nil
-		}
 	}
+	return nil
 }
 
 func homesOf(d doors.Door) string {

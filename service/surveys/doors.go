@@ -2,6 +2,7 @@ package surveys
 
 import (
 	"context"
+	"fmt"
 	"time"
 
 	"gongdi/model"
@@ -68,10 +69,14 @@ func (s *Service) Doors(ctx context.Context, caller model.Caller, v *model.Surve
 
 func (s *Service) readDoors(ctx context.Context, caller model.Caller, v *model.Survey,
 	q registry.DoorFilter) ([]Door, int64, error) {
+	homes := "survey_homes h"
+	if q.Door == "" { // a search finds each home by its key
+		homes += s.DB.ForceIndex("survey_homes_listed")
+	}
 	l := registry.DoorList{
 		Of: "the doors of survey " + v.ID, Caller: caller,
 		AreaCode: caller.AreaCode, // a questionnaire follows its vote, also out of its own area
-		Tables:   "survey_homes h" + s.DB.ForceIndex("survey_homes_listed"), Alias: "h",
+		Tables:   homes, Alias: "h",
 		JoinHomes: "CROSS JOIN properties p ON p.id = h.property_id", Where: "h.survey_id = ?", Args: []any{v.ID},
 		Columns: doorColumns + answerColumns(v), JoinArgs: []any{v.ID},
 		Joins: "JOIN survey_homes h ON h.survey_id = ? AND h.property_id = p.id" + joinAnswer(v),
@@ -82,7 +87,13 @@ func (s *Service) readDoors(ctx context.Context, caller model.Caller, v *model.S
 	if q.Door == "" {
 		return registry.PageOfDoors[Door](s.DB.Read(ctx), l, q)
 	}
-	doors, found, err := registry.SearchDoors[Door](ctx, s.DB, l, q)
+	var estateIDs []string
+	err := s.DB.Read(ctx).Raw("SELECT DISTINCT estate_id FROM survey_homes WHERE survey_id = ?", v.ID).
+		Scan(&estateIDs).Error
+	if err != nil {
+		return nil, 0, fmt.Errorf("list the estates of survey %s: %w", v.ID, err)
+	}
+	doors, found, err := registry.SearchDoors[Door](ctx, s.DB, l, q, estateIDs)
 	if len(doors) > 0 && doors[0].PropertyID == found[0].ID {
 		doors[0].Certain = found[0].Certain
 	}

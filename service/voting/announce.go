@@ -57,9 +57,8 @@ func (s *Service) Workbook(ctx context.Context, caller model.Caller, id string, 
 		return fmt.Errorf("list the accepted answers of motion %s: %w", id, err)
 	}
 	var rows []document.VoterRow
-	const page = 500
-	for offset := 0; !r.Altered; offset += page {
-		doors, _, err := s.Doors.List(ctx, doors.Query{MotionID: id, Offset: offset, Limit: page})
+	if !r.Altered {
+		doors, _, err := s.Doors.List(ctx, doors.Query{MotionID: id, Limit: store.AllRows})
 		if err != nil {
 			return err
 		}
@@ -69,9 +68,6 @@ func (s *Service) Workbook(ctx context.Context, caller model.Caller, id string, 
 				row.Participation = document.Accepted
 			}
 			rows = append(rows, row)
-		}
-		if len(doors) < page {
-			break
 		}
 	}
 	if err := s.recordExport(ctx, caller, id, model.ExportResult, "xlsx", ""); err != nil {

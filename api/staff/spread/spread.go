@@ -7,6 +7,7 @@ import (
 
 	"gongdi/api"
 	"gongdi/api/staff"
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/service/document"
 	"gongdi/service/doorcode"
@@ -155,21 +156,11 @@ type reminderBookIn struct {
 	staff.SpreadDoors
 }
 
-// doorsAtOnce is how many doors are read for a workbook at a time.
-const doorsAtOnce = 1000
-
 func (s spread[T]) reminderBook(makers *identity.Service) func(context.Context, T, *reminderBookIn) (*api.File, error) {
 	return func(ctx context.Context, thing T, in *reminderBookIn) (*api.File, error) {
-		var all []document.Reminder
-		for {
-			rows, total, err := s.toRemind(ctx, thing, filterPage(in.SpreadDoors, len(all), doorsAtOnce))
-			if err != nil {
-				return nil, err
-			}
-			all = append(all, rows...)
-			if len(rows) == 0 || int64(len(all)) >= total {
-				break
-			}
+		all, _, err := s.toRemind(ctx, thing, filterPage(in.SpreadDoors, 0, store.AllRows))
+		if err != nil {
+			return nil, err
 		}
 		from, err := makers.Maker(ctx, api.Caller(ctx))
 		if err != nil {

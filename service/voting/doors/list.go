@@ -13,6 +13,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/store"
 	"gongdi/model"
 	rule "gongdi/model/rule/roster"
 	"gongdi/model/rule/vote"
@@ -166,8 +167,15 @@ func (s *Service) List(ctx context.Context, d Query) ([]Door, int64, error) {
 	if err := db.Raw(fmt.Sprintf(doorPage, where), append(args, d.Limit, d.Offset)...).Scan(&ids).Error; err != nil {
 		return nil, 0, fmt.Errorf("find the doors of motion %s: %w", d.MotionID, err)
 	}
-	doors, err := s.readDoors(ctx, d.MotionID, ids)
-	return doors, total, err
+	doors := make([]Door, 0, len(ids))
+	for some := range slices.Chunk(ids, store.IDsAtOnce) {
+		more, err := s.readDoors(ctx, d.MotionID, some)
+		if err != nil {
+			return nil, 0, err
+		}
+		doors = append(doors, more...)
+	}
+	return doors, total, nil
 }
 
 // readDoors reads some voters with their homes, in walking order.
