@@ -161,7 +161,7 @@ summary FROM complaints WHERE resident_id = @id ORDER BY filed_at`,
 		map[string]vault.Field{"words": "complaint.words", "place": "complaint.place", "summary": "complaint.summary",
 			"contact_phone": "complaint.contact_phone", "rating_words": "complaint.rating_words"}},
 	{"complaint_messages", `SELECT c.number, s.words, s.at FROM complaints c
-JOIN complaint_steps s ON s.complaint_id = c.id
+CROSS JOIN complaint_steps s ON s.complaint_id = c.id
 WHERE c.resident_id = @id AND s.actor_id = @id AND s.step IN ('message', 'reopen') ORDER BY s.at, s.number`,
 		map[string]vault.Field{"words": "complaint_step.words"}},
 	{"complaints_joined", `SELECT c.number, j.at FROM complaint_joins j JOIN complaints c ON c.id = j.complaint_id
@@ -178,18 +178,21 @@ JOIN properties p ON p.id = s.property_id WHERE s.resident_id = @id ORDER BY s.a
 p.offer, p.note, p.stage, p.created_at FROM pledges p
 JOIN pledge_parts t ON t.pledge_id = p.id WHERE p.resident_id = @id ORDER BY p.created_at, t.source`,
 		map[string]vault.Field{"note": "pledge.note"}},
-	{"collections_declined", `SELECT c.title, p.label AS home FROM collection_homes h
-JOIN collections c ON c.id = h.collection_id JOIN properties p ON p.id = h.property_id
-WHERE h.property_id IN (SELECT property_id FROM bindings WHERE resident_id = @id) AND h.declined_by = @id
+	{"collections_declined", `SELECT c.title, p.label AS home FROM properties p
+CROSS JOIN collections c ON c.estate_id = p.estate_id
+CROSS JOIN collection_homes h ON h.collection_id = c.id AND h.property_id = p.id
+WHERE p.id IN (SELECT property_id FROM bindings WHERE resident_id = @id) AND h.declined_by = @id
 ORDER BY h.id`, nil},
 	{"declines_noted", `SELECT COALESCE(c.title, v.title) AS title, p.label AS home, n.noted_at AS at FROM noted_declines n
 JOIN properties p ON p.id = n.property_id LEFT JOIN collections c ON c.id = n.subject_id
 LEFT JOIN lift_plan_versions v ON v.plan_id = n.subject_id AND v.version = n.plan_version
 WHERE n.ending_id = '' AND n.property_id IN (SELECT b.property_id FROM ` + registry.ActiveBindingsNow + ` b
 WHERE b.resident_id = @id AND b.relation = 'owner') ORDER BY n.noted_at, n.subject_id`, nil},
-	{"said_paid", `SELECT g.label AS home, g.said_paid_on AS on_date FROM pledges g WHERE g.said_paid_on <> ''
-AND (g.resident_id = @id OR g.gift = 0 AND g.kept_by = '' AND g.property_id IN (SELECT b.property_id FROM ` +
-		registry.ActiveBindingsNow + ` b WHERE b.resident_id = @id AND b.relation = 'owner')) ORDER BY g.id`, nil},
+	{"said_paid", `SELECT g.label AS home, g.said_paid_on AS on_date FROM (
+SELECT id FROM pledges WHERE resident_id = @id UNION SELECT p.id FROM ` + registry.ActiveBindingsNow + ` b
+JOIN pledges p ON p.property_id = b.property_id
+WHERE b.resident_id = @id AND b.relation = 'owner' AND p.gift = 0 AND p.kept_by = '') own
+CROSS JOIN pledges g ON g.id = own.id WHERE g.said_paid_on <> '' ORDER BY g.id`, nil},
 	{"payments", `SELECT g.label AS home, v.kind AS voucher, v.source, v.amount, v.note, v.stage AS booking, v.on_date
 FROM pledges g JOIN vouchers v ON v.pledge_id = g.id
 WHERE g.property_id IN (SELECT property_id FROM bindings WHERE resident_id = @id) AND v.kind IN ('receipt', 'refund')
@@ -197,7 +200,7 @@ AND (INSTR(v.payer, @id) > 0 OR v.payer = '' AND g.resident_id = @id
 OR EXISTS (SELECT 1 FROM (` + ownerTies + `) o WHERE o.owner_id <> '' AND INSTR(v.payer, o.owner_id) > 0))
 ORDER BY v.id`, map[string]vault.Field{"note": "voucher.note"}},
 	{"committee_seats", `SELECT r.name AS title, m.name, m.office, m.since_on, m.left_on FROM (` + ownerTies + `) o
-JOIN body_members m ON m.owner_id = o.owner_id JOIN resident_bodies r ON r.id = m.body_id
+CROSS JOIN body_members m ON m.owner_id = o.owner_id JOIN resident_bodies r ON r.id = m.body_id
 WHERE o.owner_id <> '' ORDER BY m.id`, map[string]vault.Field{"name": "body_member.name"}},
 	{"sold_homes", `SELECT DISTINCT p.label AS home FROM seller_accounts a JOIN properties p ON p.id = a.property_id
 WHERE a.resident_id = @id ORDER BY 1`, nil},
