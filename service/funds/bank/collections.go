@@ -2,41 +2,54 @@ package bank
 
 import (
 	"fmt"
+	"maps"
+	"slices"
 
 	"gorm.io/gorm"
+	"gorm.io/gorm/clause"
 
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/funds"
 	"gongdi/service/funds/dues"
-	"gongdi/service/support/access"
 )
 
-// addAskedHomes lets a bank list match the homes of an area's running collections, with or without a pledge, and
-// those that may still pay to an ended one.
-func (o *openPledges) addAskedHomes(db *gorm.DB, area string, estateNames map[string]string) error {
-	var collections []*model.Collection
-	err := db.Raw(`SELECT * FROM collections WHERE area_code BETWEEN ?
-AND (stage = 'open' OR id IN (SELECT collection_id FROM pledges WHERE said_paid_on > ''))`,
-		access.Area(area)).Scan(&collections).Error
+// payableCollections holds some collections by their ids.
+type payableCollections map[string]*model.Collection
+
+func (c payableCollections) listIDs() []string { return slices.Sorted(maps.Keys(c)) }
+
+// readCollections returns the running collections of some estates, and the ended ones to which a home may still pay.
+func readCollections(db *gorm.DB, estateIDs []string) (payableCollections, error) {
+	var rows []*model.Collection
+	err := db.Raw(`SELECT * FROM collections WHERE estate_id IN ?
+AND (stage = 'open' OR id IN (SELECT collection_id FROM pledges WHERE said_paid_on > ''))`, estateIDs).Scan(&rows).Error
 	if err != nil {
-		return fmt.Errorf("list the collections of area %s: %w", area, err)
+		return nil, fmt.Errorf("list the collections that take payments: %w", err)
 	}
-	for _, c := range collections {
-		homes, _, err := dues.ListAskedHomes(db, c)
-		if err != nil {
-			return err
+	byID := payableCollections{}
+	for _, c := range rows {
+		byID[c.ID] = c
+	}
+	return byID, nil
+}
+
+// addAskedHomes lets a bank list match the homes h of the collections that meet a condition, with or without a pledge.
+func (o *openPledges) addAskedHomes(db *gorm.DB, collections payableCollections, where clause.Expr) error {
+	homes, err := dues.ListHomesWhere(db, where)
+	if err != nil {
+		return err
+	}
+	for i := range homes {
+		h := &homes[i]
+		c := collections[h.CollectionID]
+		if c.EndedAt != nil && !h.MayPayLate() {
+			continue
 		}
-		for i := range homes {
-			h := &homes[i]
-			if c.EndedAt != nil && !h.MayPayLate() {
-				continue
-			}
-			p := &openPledge{Pledged: funds.NewHomePledge(c, h.ID, h.PropertyID, h.Label), whole: h.Unpaid(),
-				left: map[model.Source]quantity.Fen{}, home: readLabel(h.Label), estate: estateNames[c.EstateID]}
-			p.Parts = []model.PledgePart{{Source: model.Cash, Amount: h.Asked}}
-			o.addPledge(p)
-		}
+		p := &openPledge{Pledged: funds.NewHomePledge(c, h.ID, h.PropertyID, h.Label), whole: h.Unpaid(),
+			left: map[model.Source]quantity.Fen{}, home: readLabel(h.Label), estate: o.foldedNames[c.EstateID]}
+		p.Parts = []model.PledgePart{{Source: model.Cash, Amount: h.Asked}}
+		o.addPledge(p)
 	}
 	return nil
 }

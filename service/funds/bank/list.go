@@ -294,51 +294,73 @@ func (s *Service) ownedBy(db *gorm.DB, rows []Row) (map[string][]string, error) 
 	return out, nil
 }
 
-const (
-	// A settlement can leave a balance on a withdrawn pledge.
-	pledgesIn = `SELECT p.* FROM pledges p WHERE p.area_code BETWEEN ?
-AND (p.stage <> 'withdrawn' OR p.purpose_type = 'lift')
-AND p.collection_id = '' ORDER BY p.created_at, p.id`
-	waitingInAll = `SELECT pledge_id, source, SUM(amount) AS amount FROM vouchers
-WHERE area_code BETWEEN ? AND stage = 'entered' AND kind = 'receipt' GROUP BY pledge_id, source`
-)
+// selectPledges returns the query for the pledges of some estates outside collections. A settlement can leave a
+// balance on a withdrawn pledge.
+func (s *Service) selectPledges(columns string) string {
+	return "SELECT " + columns + " FROM pledges" + s.DB.ForceIndex("pledges_estate") + ` WHERE estate_id IN ?
+AND collection_id = '' AND (stage <> 'withdrawn' OR purpose_type = 'lift')`
+}
 
-// openIn finds the pledges of an area for which money may still come in; what
-// waits for its check counts as come.
+// openIn finds the pledges and asked homes of an area for which money may still come in.
 func (s *Service) openIn(db *gorm.DB, area string) (*openPledges, error) {
-	var rows []model.Pledge
-	if err := db.Raw(pledgesIn, access.Area(area)).Scan(&rows).Error; err != nil {
-		return nil, fmt.Errorf("list the pledges of area %s: %w", area, err)
-	}
-	all, err := s.ReadStandings(db, rows)
+	out, err := readEstates(db, area)
 	if err != nil {
 		return nil, err
 	}
-	var held []model.PledgePart
-	if err := db.Raw(waitingInAll, access.Area(area)).Scan(&held).Error; err != nil {
-		return nil, fmt.Errorf("add up what waits in area %s: %w", area, err)
+	estateIDs := slices.Sorted(maps.Keys(out.estateNames))
+	var rows []model.Pledge
+	if err := db.Raw(s.selectPledges("*")+" ORDER BY created_at, id", estateIDs).Scan(&rows).Error; err != nil {
+		return nil, fmt.Errorf("list the pledges of area %s: %w", area, err)
+	}
+	if err := s.addOpenPledges(db, out, rows); err != nil {
+		return nil, err
+	}
+	if err := out.addFormerDoors(db, area); err != nil {
+		return nil, err
+	}
+	collections, err := readCollections(db, estateIDs)
+	if err != nil {
+		return nil, err
+	}
+	return out, out.addAskedHomes(db, collections, gorm.Expr("h.collection_id IN ?", collections.listIDs()))
+}
+
+// readEstates returns an index that knows the estates of an area, and has no pledges yet.
+func readEstates(db *gorm.DB, area string) (*openPledges, error) {
+	names, err := store.ReadNames(db, "SELECT id, name FROM estates WHERE area_code BETWEEN ?", access.Area(area))
+	if err != nil {
+		return nil, fmt.Errorf("list the estates of area %s: %w", area, err)
+	}
+	out := newOpenPledges()
+	out.estateNames = names
+	for id, name := range names {
+		folded := foldNote(name)
+		out.foldedNames[id] = folded
+		out.shortNames[folded] = address.Shorten(folded)
+	}
+	out.estates = slices.SortedFunc(maps.Values(out.foldedNames), func(a, b string) int { return len(b) - len(a) })
+	return out, nil
+}
+
+// addOpenPledges indexes those of some pledges for which money may still come in. What waits for its check counts as
+// received.
+func (s *Service) addOpenPledges(db *gorm.DB, to *openPledges, rows []model.Pledge) error {
+	all, err := s.ReadStandings(db, rows)
+	if err != nil {
+		return err
+	}
+	held, err := listWaiting(db, rows)
+	if err != nil {
+		return err
 	}
 	waits := map[string]quantity.Fen{}
 	for _, h := range held {
 		waits[h.PledgeID+string(h.Source)] = h.Amount
 	}
 	entered := store.GroupBy(held, func(h *model.PledgePart) string { return h.PledgeID })
-	var estates []struct{ ID, Name string }
-	if err := db.Raw("SELECT id, name FROM estates WHERE area_code BETWEEN ?",
-		access.Area(area)).Scan(&estates).Error; err != nil {
-		return nil, fmt.Errorf("list the estates of area %s: %w", area, err)
-	}
-	out := newOpenPledges()
-	called := map[string]string{}
-	for _, e := range estates {
-		called[e.ID] = foldNote(e.Name)
-		out.estateNames[e.ID] = e.Name
-		out.shortNames[called[e.ID]] = address.Shorten(called[e.ID])
-	}
-	out.estates = slices.SortedFunc(maps.Values(called), func(a, b string) int { return len(b) - len(a) })
 	for i := range all {
 		p := &openPledge{Pledged: &all[i], left: map[model.Source]quantity.Fen{}, home: readLabel(all[i].Label),
-			estate: called[all[i].EstateID]}
+			estate: to.foldedNames[all[i].EstateID]}
 		for _, part := range p.Parts {
 			p.left[part.Source] = max(p.RoomFor(part.Source)-waits[p.ID+string(part.Source)], 0)
 			p.whole += p.left[part.Source]
@@ -348,11 +370,27 @@ func (s *Service) openIn(db *gorm.DB, area string) (*openPledges, error) {
 			p.whole = min(p.whole, p.Standing.StillToCome())
 		}
 		if p.whole > 0 && (!p.Standing.Ended || p.Standing.Settled != nil) {
-			out.addPledge(p)
+			to.addPledge(p)
 		}
 	}
-	if err := out.addFormerDoors(db, area); err != nil {
-		return nil, err
+	return nil
+}
+
+const waitingForPledges = `SELECT pledge_id, source, SUM(amount) AS amount FROM vouchers
+WHERE pledge_id IN ? AND stage = 'entered' AND kind = 'receipt' GROUP BY pledge_id, source`
+
+// listWaiting sums the receipts that await their check, by pledge and source.
+func listWaiting(db *gorm.DB, pledges []model.Pledge) (held []model.PledgePart, _ error) {
+	ids := make([]string, len(pledges))
+	for i := range pledges {
+		ids[i] = pledges[i].ID
 	}
-	return out, out.addAskedHomes(db, area, called)
+	for some := range slices.Chunk(ids, atOnce) {
+		var more []model.PledgePart
+		if err := db.Raw(waitingForPledges, some).Scan(&more).Error; err != nil {
+			return nil, fmt.Errorf("add up the receipts that await their check: %w", err)
+		}
+		held = append(held, more...)
+	}
+	return held, nil
 }

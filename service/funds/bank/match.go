@@ -70,6 +70,7 @@ type openPledges struct {
 
 	all         []*openPledge
 	estateNames map[string]string   // by id
+	foldedNames map[string]string   // likewise, folded like a note
 	estates     []string            // their folded names, the longest first
 	shortNames  map[string]string   // by folded name
 	homesOf     map[string][]string // the homes of the owners that payers and notes name
@@ -79,7 +80,7 @@ func newOpenPledges() *openPledges {
 	return &openPledges{
 		byCode: map[string][]*openPledge{}, byDoor: map[string][]*openPledge{}, byProperty: map[string][]*openPledge{},
 		byName: map[string][]*openPledge{}, byLeft: map[quantity.Fen][]*openPledge{},
-		estateNames: map[string]string{}, shortNames: map[string]string{},
+		estateNames: map[string]string{}, foldedNames: map[string]string{}, shortNames: map[string]string{},
 	}
 }
 

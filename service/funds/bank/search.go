@@ -3,48 +3,157 @@ package bank
 import (
 	"cmp"
 	"context"
+	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 
+	"gorm.io/gorm"
+
 	"gongdi/model"
 	rule "gongdi/model/rule/roster"
+	"gongdi/service/funds"
 	"gongdi/service/registry/address"
 )
+
+// labelledPledge is a pledge or an asked home as a search compares it, before its money is read.
+type labelledPledge struct {
+	id, estateID, label string
+	isAsked             bool // a home of a collection
+}
+
+const askedLabels = `SELECT h.id, p.estate_id, p.label, 1 FROM collection_homes h
+CROSS JOIN properties p ON p.id = h.property_id WHERE h.collection_id IN ?`
+
+var possibleCode = regexp.MustCompile(`[0-9A-Z]{8}`)
 
 // SearchCandidates lists the pledges and asked homes of the caller's area that can take a transfer, the best fit
 // first. The words are a typed door, or are read like a transfer's note, with several doors or remittance codes.
 func (s *Service) SearchCandidates(ctx context.Context, caller model.Caller, words string) ([]Candidate, error) {
-	open, err := s.openIn(s.DB.Read(ctx), caller.AreaCode)
+	db := s.DB.Read(ctx)
+	open, err := readEstates(db, caller.AreaCode)
 	if err != nil {
 		return nil, err
 	}
-	n := open.readNote(&model.BankMovement{}, "", words)
+	estateIDs := open.selectEstates(words)
+	collections, err := readCollections(db, estateIDs)
+	if err != nil {
+		return nil, err
+	}
+	all, err := listLabels(db.Raw(s.selectPledges("id, estate_id, label, 0")+" UNION ALL "+askedLabels,
+		estateIDs, collections.listIDs()))
+	if err != nil {
+		return nil, fmt.Errorf("list the labels of pledges: %w", err)
+	}
+	fitting, fits := open.matchLabels(words, all)
+	for some := range slices.Chunk(fitting, atOnce) {
+		if err := s.addFitting(db, open, collections, some); err != nil {
+			return nil, err
+		}
+	}
+	return open.rankCandidates(fits), nil
+}
+
+// selectEstates returns the ids of the estates in which a search looks. Words that begin with an estate's name mean
+// that estate or one whose name includes it, such as its 二期. A remittance code may belong to any estate.
+func (o *openPledges) selectEstates(words string) (ids []string) {
 	text := foldNote(words)
+	mayHaveCode := possibleCode.MatchString(strings.ReplaceAll(text, " ", ""))
+	named := o.readNote(&model.BankMovement{}, "", words).estates
+	beginsText := func(estate string) bool {
+		return strings.HasPrefix(text, estate) || strings.HasPrefix(text, o.shortNames[estate])
+	}
+	isNarrowed := !mayHaveCode && slices.ContainsFunc(named, beginsText)
+	for id, estate := range o.foldedNames {
+		isIncluded := func(name string) bool { return strings.Contains(o.shortNames[estate], o.shortNames[name]) }
+		if !isNarrowed || slices.ContainsFunc(named, isIncluded) {
+			ids = append(ids, id)
+		}
+	}
+	return ids
+}
+
+func listLabels(query *gorm.DB) (all []labelledPledge, _ error) {
+	rows, err := query.Rows()
+	if err != nil {
+		return nil, err
+	}
+	defer rows.Close()
+	for rows.Next() {
+		var p labelledPledge
+		if err := rows.Scan(&p.id, &p.estateID, &p.label, &p.isAsked); err != nil {
+			return nil, err
+		}
+		all = append(all, p)
+	}
+	return all, rows.Err()
+}
+
+// matchLabels returns the pledges that the words may mean, and how well each one's door fits, by its id.
+func (o *openPledges) matchLabels(words string, all []labelledPledge) ([]labelledPledge, map[string]address.Fit) {
+	text := foldNote(words)
+	compact := strings.ReplaceAll(text, " ", "")
+	isCoded := map[string]bool{}
+	withoutCodes := text
+	for _, p := range all {
+		if code := funds.RemitCode(p.id); strings.Contains(compact, code) {
+			isCoded[p.id] = true
+			withoutCodes = strings.ReplaceAll(withoutCodes, code, filler)
+		}
+	}
+	n := o.readNote(&model.BankMovement{}, "", withoutCodes)
 	typed := address.Parse(words)
 	matchers := map[string]address.Matcher{}
-	for id, name := range open.estateNames {
-		matchers[id] = typed.In(name)
-	}
-	fits := map[string]address.Fit{} // by address
-	var found []Candidate
-	for _, p := range open.all {
-		isAtDoor := slices.ContainsFunc(n.doors, func(d door) bool { return d.mayMean(p.home) }) &&
-			!n.namesOtherEstate(p.estate)
-		fit := address.None
-		if matcher, ok := matchers[p.EstateID]; ok {
-			fit = matcher.Compare(address.ReadLabel(p.Label))
+	fits := map[string]address.Fit{}
+	var fitting []labelledPledge
+	for _, p := range all {
+		if _, known := matchers[p.estateID]; !known {
+			matchers[p.estateID] = typed.In(o.estateNames[p.estateID])
 		}
-		fits[open.estateNames[p.EstateID]+p.Label] = fit
-		if fit > address.Literal || isAtDoor || slices.Contains(n.coded, p) ||
-			len(n.doors) == 0 && strings.Contains(p.estate+p.Label, text) {
-			found = append(found, Candidate{Pledge: p.Pledged, Left: p.whole, Sure: SureLow,
-				Estate: open.estateNames[p.EstateID], MostRoundedUp: p.mostRoundedUp})
+		estate := o.foldedNames[p.estateID]
+		fit := matchers[p.estateID].Compare(address.ReadLabel(p.label))
+		isAtDoor := !n.namesOtherEstate(estate) &&
+			slices.ContainsFunc(n.doors, func(d door) bool { return d.mayMean(readLabel(p.label)) })
+		containsText := len(n.doors) == 0 && strings.Contains(estate+p.label, text)
+		if fit > address.Literal || isAtDoor || isCoded[p.id] || containsText {
+			fitting = append(fitting, p)
+			fits[p.id] = fit
 		}
 	}
-	slices.SortStableFunc(found, func(a, b Candidate) int {
-		first := a.Estate + a.Pledge.Label
-		second := b.Estate + b.Pledge.Label
-		return cmp.Or(cmp.Compare(fits[second], fits[first]), cmp.Compare(rule.SortKey(first), rule.SortKey(second)))
+	return fitting, fits
+}
+
+// addFitting reads the money of some pledges and asked homes, and indexes those that can take more.
+func (s *Service) addFitting(db *gorm.DB, to *openPledges, collections payableCollections,
+	fitting []labelledPledge) error {
+	ids := map[bool][]string{} // by isAsked
+	for _, p := range fitting {
+		ids[p.isAsked] = append(ids[p.isAsked], p.id)
+	}
+	var rows []model.Pledge
+	if err := db.Raw("SELECT * FROM pledges WHERE id IN ?", ids[false]).Scan(&rows).Error; err != nil {
+		return fmt.Errorf("read the pledges that were found: %w", err)
+	}
+	if err := s.addOpenPledges(db, to, rows); err != nil {
+		return err
+	}
+	return to.addAskedHomes(db, collections, gorm.Expr("h.id IN ?", ids[true]))
+}
+
+// rankCandidates returns all indexed pledges, the best fit first, and equal ones by their addresses.
+func (o *openPledges) rankCandidates(fits map[string]address.Fit) (found []Candidate) {
+	sortKeys := map[string]string{}
+	for _, p := range o.all {
+		estate := o.estateNames[p.EstateID]
+		sortKeys[p.ID] = rule.SortKey(estate + p.Label)
+		found = append(found, Candidate{Pledge: p.Pledged, Left: p.whole, Sure: SureLow, Estate: estate,
+			MostRoundedUp: p.mostRoundedUp})
+	}
+	slices.SortFunc(found, func(a, b Candidate) int {
+		first := a.Pledge.ID
+		second := b.Pledge.ID
+		return cmp.Or(cmp.Compare(fits[second], fits[first]), cmp.Compare(sortKeys[first], sortKeys[second]),
+			cmp.Compare(first, second))
 	})
-	return found, nil
+	return found
 }

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"gorm.io/gorm"
+	"gorm.io/gorm/clause"
 
 	"gongdi/internal/store"
 	"gongdi/model"
@@ -78,14 +79,15 @@ const (
 WHERE p.estate_id = ? AND ? IN (p.unit_id, p.building_id, p.estate_id) AND ` + registry.Living + `
 AND (? OR ` + registry.NotAccessory + `) ORDER BY p.sort_key, p.id`
 	// A home that is retired while the collection runs is asked no more.
-	isStillAsked = "(p.retired_at IS NULL OR p.retired_at > c.ended_at)"
-	askedHomes   = "SELECT h.*, COALESCE(g.promised, 0) AS promised, COALESCE(g.kept_by, '') <> '' AS seller_keeps, " +
+	isStillAsked  = "(p.retired_at IS NULL OR p.retired_at > c.ended_at)"
+	allAskedHomes = "SELECT h.*, COALESCE(g.promised, 0) AS promised, COALESCE(g.kept_by, '') <> '' AS seller_keeps, " +
 		"n.noted_by, n.noted_at, c.ended_at IS NOT NULL AND NOT " + HasBegunRefunds + " AS awaits_refunds, " +
 		"w.said_paid_on, COALESCE(p.area, 0) AS current_area, " + HasChangedArea + " AS area_changed, " + homePlace + `
 FROM collections c JOIN collection_homes h ON h.collection_id = c.id JOIN properties p ON p.id = h.property_id` +
 		joinHomePlace + `LEFT JOIN pledges g ON g.id = h.id AND g.stage <> 'withdrawn'
 LEFT JOIN pledges w ON w.id = h.id LEFT JOIN noted_declines n ON ` + IsNoteOfHome + `
-WHERE ` + isStillAsked + ` AND c.id = ?`
+WHERE ` + isStillAsked
+	askedHomes = allAskedHomes + " AND c.id = ?"
 )
 
 // ListHomesInScope returns the homes that the registry has in a collection's scope today, without amounts.
@@ -112,6 +114,23 @@ func ListAskedHomes(tx *gorm.DB, c *model.Collection) (homes []AskedHome, left q
 		homes[i].HomeMoney = SumPayments(account.ByPledge[homes[i].ID])
 	}
 	return homes, account.SumLeft(), nil
+}
+
+// ListHomesWhere returns the asked homes h of any collections that meet a condition, with what they have paid. Their
+// claims depend on the other homes, and are left out.
+func ListHomesWhere(tx *gorm.DB, where clause.Expr) (homes []AskedHome, _ error) {
+	if err := tx.Raw(allAskedHomes+" AND ? ORDER BY c.id, p.sort_key, p.id", where).Scan(&homes).Error; err != nil {
+		return nil, fmt.Errorf("list the homes of collections: %w", err)
+	}
+	payments, err := listPayments(tx, "?", where)
+	if err != nil {
+		return nil, err
+	}
+	byPledge := store.GroupBy(payments, func(p **SourcePayment) string { return (*p).PledgeID })
+	for i := range homes {
+		homes[i].HomeMoney = SumPayments(byPledge[homes[i].ID])
+	}
+	return homes, nil
 }
 
 // ReadAskedHome returns one home of a published collection with its money, and its overpayment as its
