@@ -326,17 +326,15 @@ type CertifiedVoucher struct {
 //
 // Law: 住房公积金管理条例 art. 24 (withdrawal by owners); 金府办〔2021〕140号 二(四).
 func WriteCertificates(w io.Writer, all []Certificate) error {
-	name := "出资证明"
-	s, err := newSheet(name)
-	if err != nil {
-		return err
-	}
-	for i := range all {
-		s.beginPage()
-		s.beginSection(name + "　" + all[i].Number)
-		drawCertificate(s, &all[i])
-	}
-	return s.writeFile(w)
+	const name = "出资证明"
+	return writeInParts(w, name, len(all), papersInPart, func(s *sheet, from, to int) {
+		for i := from; i < to; i++ {
+			s.beginPage()
+			s.beginSection(name + "　" + all[i].Number)
+			drawCertificate(s, &all[i])
+			s.noteMissing()
+		}
+	})
 }
 
 func drawCertified(s surface, c *Certificate, sum CertifiedPart) {
