@@ -10,6 +10,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/store"
 	"gongdi/model"
 	rule "gongdi/model/rule/roster"
 	"gongdi/service/funds"
@@ -89,35 +90,45 @@ func listLabels(query *gorm.DB) (all []labelledPledge, _ error) {
 	return all, rows.Err()
 }
 
-// matchLabels returns the pledges that the words may mean, and how well each one's door fits, by its id.
-func (o *openPledges) matchLabels(words string, all []labelledPledge) ([]labelledPledge, map[string]address.Fit) {
-	text := foldNote(words)
+// findCodes returns the ids of the pledges whose remittance codes a folded text has, and the text without them.
+func findCodes(text string, all []labelledPledge) (isCoded map[string]bool, rest string) {
 	compact := strings.ReplaceAll(text, " ", "")
-	isCoded := map[string]bool{}
-	withoutCodes := text
+	isCoded = map[string]bool{}
 	for _, p := range all {
 		if code := funds.RemitCode(p.id); strings.Contains(compact, code) {
 			isCoded[p.id] = true
-			withoutCodes = strings.ReplaceAll(withoutCodes, code, filler)
+			text = strings.ReplaceAll(text, code, filler)
 		}
 	}
+	return isCoded, text
+}
+
+// matchLabels returns the pledges that the words may mean, and how well each one's door fits, by its id.
+func (o *openPledges) matchLabels(words string, all []labelledPledge) ([]labelledPledge, map[string]address.Fit) {
+	text := foldNote(words)
+	isCoded, withoutCodes := findCodes(text, all)
 	n := o.readNote(&model.BankMovement{}, "", withoutCodes)
 	typed := address.Parse(words)
 	matchers := map[string]address.Matcher{}
 	fits := map[string]address.Fit{}
 	var fitting []labelledPledge
-	for _, p := range all {
-		if _, known := matchers[p.estateID]; !known {
-			matchers[p.estateID] = typed.In(o.estateNames[p.estateID])
-		}
-		estate := o.foldedNames[p.estateID]
-		fit := matchers[p.estateID].Compare(address.ReadLabel(p.label))
-		isAtDoor := !n.namesOtherEstate(estate) &&
-			slices.ContainsFunc(n.doors, func(d door) bool { return d.mayMean(readLabel(p.label)) })
-		containsText := len(n.doors) == 0 && strings.Contains(estate+p.label, text)
-		if fit > address.Literal || isAtDoor || isCoded[p.id] || containsText {
-			fitting = append(fitting, p)
-			fits[p.id] = fit
+	// Labels recur in every estate, so each is parsed once.
+	for label, labelled := range store.GroupBy(all, func(p *labelledPledge) string { return p.label }) {
+		home := address.ReadLabel(label)
+		asNoted := readLabel(label)
+		isNoted := slices.ContainsFunc(n.doors, func(d door) bool { return d.mayMean(asNoted) })
+		for _, p := range labelled {
+			if _, known := matchers[p.estateID]; !known {
+				matchers[p.estateID] = typed.In(o.estateNames[p.estateID])
+			}
+			estate := o.foldedNames[p.estateID]
+			fit := matchers[p.estateID].Compare(home)
+			isAtDoor := isNoted && !n.namesOtherEstate(estate)
+			containsText := len(n.doors) == 0 && strings.Contains(estate+label, text)
+			if fit > address.Literal || isAtDoor || isCoded[p.id] || containsText {
+				fitting = append(fitting, p)
+				fits[p.id] = fit
+			}
 		}
 	}
 	return fitting, fits
