@@ -8,8 +8,8 @@ import (
 	"gongdi/service/voting/motion"
 )
 
-// WarnOfAlikeCandidates names the candidates of each election who share name and building, which is all that
-// a result prints of them.
+// WarnOfAlikeCandidates returns a warning for candidates of one election who have the same name and building, because a
+// result prints nothing else to tell them apart.
 func WarnOfAlikeCandidates(of *model.Motion) (warnings []motion.Remark) {
 	advice := "请核对纸质票没有录错人，公告时说明是哪一位"
 	if of.Stage == model.StageDraft {

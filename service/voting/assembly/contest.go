@@ -1,5 +1,5 @@
-// Package assembly checks and stores what a ballot asks beyond yes or no: options, candidates and
-// seats, and the questions of an owners' assembly.
+// Package assembly validates and stores the parts of a ballot beyond yes or no: options, candidates, seats, and the
+// questions of an owners' assembly (业主大会).
 package assembly
 
 import (
@@ -81,7 +81,7 @@ func checkMethod(m *model.Motion, hasItems bool) error {
 	return nil
 }
 
-// lackOfOptions says why a motion has too few options to be put to the vote; empty if it has enough.
+// lackOfOptions returns a Chinese explanation if a motion has too few options to be voted on, and otherwise "".
 func lackOfOptions(m *model.Motion) string {
 	switch n := len(m.Contest.Options); {
 	case m.Method == vote.ChooseOne && n < 2:
@@ -108,14 +108,15 @@ func (s *Service) fillOption(db *gorm.DB, m *model.Motion, o *model.Option, earl
 	return nil
 }
 
-// listedOwner is a line of the owners' list.
+// listedOwner is one owner in the owners' list (业主名册).
 type listedOwner struct{ ID, PropertyID, NameIndex, Home, Building string }
 
 const listedOwners = `SELECT o.id, o.property_id, o.name_index, p.label AS home, b.label AS building FROM owners o
 JOIN properties p ON p.id = o.property_id JOIN buildings b ON b.id = p.building_id
 WHERE p.estate_id = ? AND p.retired_at IS NULL AND `
 
-// findOwners returns a candidate's own line of the estate's list, or without an owner's id all of their home.
+// findOwners returns the candidate's entry in the estate's owners' list or, if the option has no owner id, all owners
+// of the candidate's home.
 func findOwners(db *gorm.DB, estateID string, o *model.Option) (owners []listedOwner, _ error) {
 	where, id := "o.id = ?", o.OwnerID
 	if id == "" {
@@ -127,7 +128,8 @@ func findOwners(db *gorm.DB, estateID string, o *model.Option) (owners []listedO
 	return owners, nil
 }
 
-// linkCandidate finds a candidate in the owners' list. One who is copied from an earlier motion is linked already.
+// linkCandidate links a candidate to an entry of the owners' list. A candidate copied from an earlier motion is already
+// linked.
 func (s *Service) linkCandidate(db *gorm.DB, m *model.Motion, o *model.Option) error {
 	if o.OwnerID == "" && o.PropertyID == "" || o.Home != "" {
 		return nil
@@ -149,7 +151,8 @@ func (s *Service) linkCandidate(db *gorm.DB, m *model.Motion, o *model.Option) e
 	return nil
 }
 
-// resolveRef checks what an option stands for, and pins a scheme or lift plan to one version by its digest.
+// resolveRef validates the object that an option refers to, and pins a scheme or lift plan to one version by its
+// digest.
 func (s *Service) resolveRef(db *gorm.DB, m *model.Motion, o *model.Option) (err error) {
 	if o.Ref == nil || o.Ref.Digest != "" {
 		return nil
@@ -172,7 +175,8 @@ func (s *Service) resolveRef(db *gorm.DB, m *model.Motion, o *model.Option) (err
 	return err
 }
 
-// CheckContests returns what publishing would meet in a draft's options and candidates.
+// CheckContests validates a draft's options and candidates before publication. It returns the problems that prevent
+// publication, and warnings.
 func (s *Service) CheckContests(db *gorm.DB, draft *model.Motion) (missing, warnings []motion.Remark, _ error) {
 	rules, err := county.ReadCommitteeRules(db, draft.AreaCode)
 	if err != nil {

@@ -11,7 +11,8 @@ import (
 	"gongdi/service/support/messages"
 )
 
-// NotifyCandidates tells the bound owners of each candidate's home that a published election names one of them.
+// NotifyCandidates notifies the owners bound to each candidate's home that a published election lists one of them as a
+// candidate.
 func NotifyCandidates(tx *gorm.DB, of *model.Motion, now time.Time) error {
 	told := map[string]bool{"": true}
 	for _, m := range of.Motions() {

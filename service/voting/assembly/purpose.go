@@ -10,15 +10,17 @@ import (
 	"gongdi/service/voting/motion"
 )
 
-// Committees knows the committee of an estate. It lies above voting, whose results it reads.
+// Committees provides information on an estate's owners' committee (业主委员会). It is implemented by a higher-level package
+// that reads voting results.
 type Committees interface {
-	// GuessPurposes returns the purposes of the estate's sealed elections that have none, by their ids.
+	// GuessPurposes infers the purposes of the estate's sealed elections that have none, keyed by motion id.
 	GuessPurposes(tx *gorm.DB, of *model.Motion) (map[string]committee.Purpose, error)
 	// CountOpenSeats returns how many seats a by-election in the motion's estate could fill.
 	CountOpenSeats(tx *gorm.DB, of *model.Motion) (int, error)
 }
 
-// fillPurpose validates a draft's purpose, which decides its subject. A copy does not inherit a guess.
+// fillPurpose validates the purpose of a draft election and sets the subject from it. An inferred purpose is cleared,
+// so that a copy does not inherit it.
 func fillPurpose(m *model.Motion) error {
 	c := &m.Contest
 	switch {
@@ -45,7 +47,8 @@ func LacksPurpose(m *model.Motion) bool {
 	return false
 }
 
-// StoreGuessedPurposes completes the elections of a locked, sealed vote. The caller renews its MAC.
+// StoreGuessedPurposes infers and stores the missing election purposes of a locked, sealed vote. The caller must
+// recompute the vote's MAC.
 func (s *Service) StoreGuessedPurposes(tx *gorm.DB, m *model.Motion) error {
 	if !LacksPurpose(m) {
 		return nil

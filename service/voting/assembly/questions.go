@@ -13,10 +13,11 @@ import (
 	"gongdi/service/voting/motion"
 )
 
-// mostCodeBytes keeps the fullest ballot within a column and a line of the bundle.
+// mostCodeBytes limits the total size of the option codes on one ballot, so that the ballot fits a database column and
+// a line of the evidence bundle.
 const mostCodeBytes = 4 << 10
 
-// CheckBallotSize refuses codes so long that a full ballot could not be stored.
+// CheckBallotSize returns an error if the option codes are so long that a fully marked ballot could not be stored.
 func CheckBallotSize(m *model.Motion) error {
 	size := 0
 	for _, q := range m.Form() {
@@ -32,8 +33,8 @@ func CheckBallotSize(m *model.Motion) error {
 	return nil
 }
 
-// StoreQuestions gives a draft's new questions their ids, lets those that stay keep what hangs on them,
-// and drops the rest with their attachments.
+// StoreQuestions updates the question rows of a draft assembly. New questions get ids, remaining ones keep their
+// version digest and run-off link, and those only in before are deleted with their attachments.
 func StoreQuestions(tx *gorm.DB, m *model.Motion, before []model.Question) error {
 	dropped := slices.Clone(before)
 	for i := range m.Questions {
@@ -63,7 +64,8 @@ func StoreQuestions(tx *gorm.DB, m *model.Motion, before []model.Question) error
 	return nil
 }
 
-// QuestionIn returns the stored question of an assembly, to be changed; nil for any other id.
+// QuestionIn returns a pointer to the assembly's question with the given id, so that the caller can modify it, or nil
+// if there is none.
 func QuestionIn(m *model.Motion, id string) *model.Question {
 	if at := slices.IndexFunc(m.Questions, func(q model.Question) bool { return q.ID == id }); at >= 0 {
 		return &m.Questions[at]

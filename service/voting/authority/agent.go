@@ -12,8 +12,9 @@ import (
 	"gongdi/service/registry"
 )
 
-// A grant speaks for a voter when it runs now, reaches the motion, and covers
-// each of the voter's homes. One on paper covers a home while those who owned it then are on the roll.
+// grantsForVoter selects an agent's proxy grants (委托) for a voter: those that are active now, apply to the motion and
+// cover all of the voter's homes. A paper grant covers a home only while its owners at the time of the grant are on the
+// voter roll.
 var grantsForVoter = `SELECT g.id, g.principal_id FROM grants g
 WHERE g.agent_id = ? AND g.status = 'active' AND g.from_at <= ? AND g.until_at > ? AND g.motion_id IN ('', ?)
 AND EXISTS (SELECT 1 FROM roll_properties p WHERE p.motion_id = ? AND p.voter_id = ?)
@@ -22,8 +23,8 @@ AND NOT EXISTS (SELECT 1 FROM roll_properties p WHERE p.motion_id = ? AND p.vote
   AND (g.principal_id <> '' OR NOT ` + registry.LostOwner("gp.property_id", "gp.owner_ids", "p.owner_ids") + `)))
 ORDER BY g.created_at, g.id`
 
-// asAgent finds why somebody who is no owner may cast for a voter all the same.
-// A grant counts while its principal is an owner on this motion's roll.
+// asAgent returns a non-owner's entitlement to vote for a voter under a proxy grant (委托), and reports whether there is
+// one. A grant is valid only while its principal is an owner on this motion's voter roll.
 func (s *Service) asAgent(db *gorm.DB, residentID, motionID, voterID string,
 	ties []voterBinding) (Entitlement, bool, error) {
 	now := s.Now()
@@ -51,8 +52,8 @@ func (s *Service) asAgent(db *gorm.DB, residentID, motionID, voterID string,
 	return Entitlement{}, false, nil
 }
 
-// StillGranted holds the grant that an agent casts under, so that its end and
-// the ballot come one after the other; and nobody barred since then casts.
+// StillGranted locks the proxy grant (委托) under which an agent votes, and returns an error if the grant has ended or
+// the agent has been barred. The lock serialises the ballot with any revocation of the grant.
 func (s *Service) StillGranted(tx *gorm.DB, agentID, grantID string, now time.Time) error {
 	if grantID == "" {
 		return nil
@@ -67,8 +68,8 @@ func (s *Service) StillGranted(tx *gorm.DB, agentID, grantID string, now time.Ti
 	return notBarred(tx, agentID, g.AreaCode)
 }
 
-// strongestProof is the best proof that somebody has given of who they are; whoever
-// has none was known by the phone that the platform vouched for.
+// strongestProof returns the strongest identity proof among a resident's home bindings. Without any, it returns
+// ProofRosterPhone, because WeChat has verified the resident's phone number.
 func (s *Service) strongestProof(db *gorm.DB, residentID string) (model.Proof, error) {
 	homes, err := registry.HomesBoundTo(db, residentID, s.Now())
 	best := model.ProofRosterPhone

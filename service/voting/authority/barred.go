@@ -19,15 +19,14 @@ import (
 	"gongdi/service/support/messages"
 )
 
-// Somebody is barred by their phone, in a part of the division that holds the
-// grant's estate, or because they log in to an account of the office with the
-// same WeChat.
+// barredIn checks whether a phone number is barred from acting as an agent in an area that contains the grant's estate.
+// A resident is also barred if the same WeChat account logs in as staff; see notBarred.
 //
 // Choice: none of the office or the property company is an agent, docs/develop/law.md.
 const barredIn = `SELECT COUNT(*) > 0 FROM barred_agents WHERE phone_index = ? AND phone_index <> ''
 AND ? LIKE CONCAT(area_code, '%')`
 
-// notBarred refuses whoever may not be an agent in an area.
+// notBarred returns ErrAgentBarred if the resident may not act as a voting agent in the area.
 func notBarred(tx *gorm.DB, agentID, areaCode string) error {
 	agent, err := identity.FindResident(tx, agentID)
 	if err != nil {
@@ -49,15 +48,16 @@ const (
 	barredPhone vault.Field = "barred_agent.phone"
 )
 
-// BarredAgent is somebody who may not be an agent, as the office reads it.
+// BarredAgent is a person who may not act as a voting agent (不得担任代理人), with the name and masked phone number shown to
+// staff.
 type BarredAgent struct {
 	model.BarredAgent
 	FullName, PhoneMasked string
 }
 
-// BarAgent names somebody of the office or of a property company who may not cast
-// for owners (不得担任代理人); named twice, they are named once. Grants that they
-// hold are revoked and the principals told; what was cast under them stands.
+// BarAgent bars a member of the office or of a property company from voting for owners (不得担任代理人). Barring the same
+// person again has no effect. The person's proxy grants are revoked and the principals notified; ballots already cast
+// under them remain valid.
 func (s *Service) BarAgent(ctx context.Context, caller model.Caller, name, phone, why string) (BarredAgent, error) {
 	number, sound := roster.CleanPhone(phone)
 	if !sound {
@@ -135,7 +135,7 @@ func barEntry(caller model.Caller, id, verb string) audit.Entry {
 		AreaCode: caller.AreaCode}
 }
 
-// UnbarAgent takes somebody off the list.
+// UnbarAgent removes a person from the list of barred agents.
 func (s *Service) UnbarAgent(ctx context.Context, caller model.Caller, id string) error {
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 		if err := tx.Exec("DELETE FROM barred_agents WHERE id = ?", id).Error; err != nil {
@@ -145,7 +145,7 @@ func (s *Service) UnbarAgent(ctx context.Context, caller model.Caller, id string
 	})
 }
 
-// HasBarred refuses, with not found, a line outside the caller's area.
+// HasBarred returns fault.ErrNotFound unless the barred-agent record exists in the caller's area.
 func (s *Service) HasBarred(ctx context.Context, caller model.Caller, id string) error {
 	b, err := s.readBarred(s.DB.Read(ctx), id)
 	if err == nil && !caller.Covers(b.AreaCode) {
@@ -154,7 +154,7 @@ func (s *Service) HasBarred(ctx context.Context, caller model.Caller, id string)
 	return err
 }
 
-// BarredBy lists who may not be an agent, as named for the caller's area.
+// BarredBy returns the people who are barred from acting as voting agents in the caller's area.
 func (s *Service) BarredBy(ctx context.Context, caller model.Caller) ([]BarredAgent, error) {
 	db := s.DB.Read(ctx)
 	var ids []string

@@ -9,14 +9,15 @@ import (
 	"gongdi/model/rule/roster"
 )
 
-// The names of who may not be an agent in an area, by the field that they are encrypted as.
+// barredNames holds the queries for the encrypted names of people who may not be agents in an area, keyed by the vault
+// field that decrypts them.
 var barredNames = map[vault.Field]string{
 	barredName:   "SELECT name FROM barred_agents WHERE ? LIKE CONCAT(area_code, '%')",
 	"staff.name": "SELECT name FROM staff WHERE disabled_at IS NULL AND ? LIKE CONCAT(area_code, '%')",
 }
 
-// BarredNames returns the roster.NameKey of everybody who may not be an agent in an area: those
-// on the list, and the office's own staff. A name proves no identity, so it only serves to warn.
+// BarredNames returns the roster.NameKey of everybody who may not be a voting agent in an area: people on the barred
+// list, and the office's own staff. A name does not prove identity, so the result is used only for warnings.
 func (s *Service) BarredNames(db *gorm.DB, areaCode string) (map[string]bool, error) {
 	keys := map[string]bool{}
 	for field, query := range barredNames {

@@ -20,12 +20,12 @@ OR t.relation = 'owner' AND t.former = 0 AND m.stage <> 'published')
 UNION SELECT m.id FROM grants g CROSS JOIN motions m ON m.estate_id = g.estate_id
 WHERE g.agent_id = ? AND m.id IN ? AND m.stage <> 'published' AND ` + helpedIn
 
-// ListCurrent returns the motions of one's own estates that have not ended, or ended after an instant.
+// ListCurrent returns the motions of the caller's estates that have not ended, or ended after endedAfter.
 func (s *Service) ListCurrent(ctx context.Context, caller model.Caller, endedAfter time.Time) ([]model.Motion, error) {
 	return s.listCurrent(ctx, motionsOfResident, s.valuesOfOwnMotions(caller.ID), endedAfter)
 }
 
-// ListCurrentIn is ListCurrent for a resident of some estates who is neither an agent nor a former owner.
+// ListCurrentIn is like ListCurrent, for a resident of the given estates who is neither an agent nor a former owner.
 func (s *Service) ListCurrentIn(ctx context.Context, estateIDs []string, endedAfter time.Time) ([]model.Motion, error) {
 	if len(estateIDs) == 0 {
 		return nil, nil
@@ -44,7 +44,8 @@ func (s *Service) listCurrent(ctx context.Context, from string, args []any,
 	return motions, nil
 }
 
-// FilterConcerning returns those of some motions of which a resident is told, by the rule of ResidentsToNotify.
+// FilterConcerning returns those of the motions about which the caller is notified, by the same rule as
+// ResidentsToNotify.
 func (s *Service) FilterConcerning(ctx context.Context, caller model.Caller,
 	motions []model.Motion) ([]model.Motion, error) {
 	if len(motions) == 0 {

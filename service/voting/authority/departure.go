@@ -12,7 +12,7 @@ import (
 	"gongdi/service/support/messages"
 )
 
-// EndedGrant is a grant as it was before an ending.
+// EndedGrant records the state of a proxy grant (委托) before an ending (变更登记), such as a sale or death, revoked it.
 type EndedGrant struct {
 	ID      string            `json:"id"`
 	Status  model.GrantStatus `json:"status"`
@@ -21,13 +21,14 @@ type EndedGrant struct {
 
 const endedGrantsKey = "grants"
 
-// ReadEndedGrants lists the grants that an ending has ended.
+// ReadEndedGrants returns the proxy grants that an ending (变更登记) has revoked.
 func ReadEndedGrants(r *endings.Run) (grants []EndedGrant, err error) {
 	err = r.Load(endedGrantsKey, &grants)
 	return grants, err
 }
 
-// EndGrants ends the grants for the homes that a departure's accounts gave or hold, and those of the deceased.
+// EndGrants returns the consequence that revokes the proxy grants (委托) for the homes which the departing accounts gave
+// or hold, and the grants of a deceased person.
 //
 // Law: Civil Code art. 173, an agency ends with the death of the agent or the principal.
 func (s *Service) EndGrants() endings.Consequence {

@@ -1,11 +1,12 @@
-// Package authority says who may act for a voter. Begin with MayCast: an owner on the
-// roll may, in a survey also a tenant or relative, and whoever holds an owner's grant. An
-// owner who is ill grants it on the phone (grants.go) or on paper (papergrant.go). For one
-// who cannot decide, and for a child, an organisation or an heir, the office approves a
-// representation (service/registry/represent.go): who holds it is tied to the home as its
-// owner, so that MayCast finds them, or signs a paper, which names it. Nobody on the list
-// of barred.go is given a grant; scrutineers check papers and cast nothing. An agent may also
-// sign a paper with a power of attorney attached (ballot.Proxy).
+// Package authority decides who may act for a voter. Start with MayCast: an owner on the voter roll may vote, in a
+// willingness poll also a tenant or relative, and so may an agent who holds an owner's proxy grant (委托). An owner who
+// is ill, for example, gives a grant on the phone (grants.go) or on paper (papergrant.go).
+//
+// For an owner who cannot decide, a child, an organisation or an heir, the office approves a representation (代表资格,
+// service/registry/represent.go). The representative is bound to the home as an owner, so that MayCast accepts them, or
+// signs a paper ballot that names the representation. People on the barred list (barred.go) cannot receive a grant.
+// Scrutineers (监票人) check paper ballots and cast none. An agent may also sign a paper ballot with a power of attorney
+// attached (ballot.Proxy).
 package authority
 
 import (
@@ -28,34 +29,36 @@ import (
 	"gongdi/service/voting/motion"
 )
 
-// Service answers who may act for a voter.
+// Service decides who may act for a voter.
 type Service struct {
 	*motion.Base
 	seen cache.Cache[visibilityKey, struct{}]
 }
 
-// New makes the service.
+// New returns a Service that uses base.
 func New(base *motion.Base) *Service { return &Service{Base: base} }
 
-// ErrNotYourBallot refuses whoever may not cast for a voter.
+// ErrNotYourBallot is returned when the caller may not vote for a voter.
 var ErrNotYourBallot = fault.New(fault.Forbidden, "not_your_ballot", "这不是您的票")
 
-// ErrBoughtLater tells an owner why somebody else votes for their home.
+// ErrBoughtLater is returned to an owner who bought the home after the voter roll was published, so that the former
+// owner votes.
 var ErrBoughtLater = fault.New(fault.Forbidden, "not_your_ballot", boughtLater)
 
 const boughtLater = "这次表决的名册在您成为产权人之前已经公布，本次仍由名册上的原产权人参加；以后的表决由您参加"
 
-// Entitlement is why a resident may cast for a voter, and who else may.
+// Entitlement describes the basis on which a resident may vote for a voter, and lists the voter's other owners.
 type Entitlement struct {
 	Relation model.Relation
 	Proof    model.Proof
-	Others   []string // the other residents bound as owners
-	GrantID  string   // under which an agent casts
+	Others   []string // The other residents bound as owners of the voter's homes.
+	GrantID  string   // The proxy grant (委托) under which an agent votes.
 	// RepresentationID names the approved representation under which the caller votes; empty for none.
 	RepresentationID string
 }
 
-// Channel is how somebody's ballot on the phone is counted.
+// Channel returns the channel under which a phone ballot cast with this entitlement is counted: proxy for an agent,
+// otherwise online.
 func (e Entitlement) Channel() vote.Channel {
 	if e.GrantID != "" {
 		return vote.Proxy
@@ -63,7 +66,8 @@ func (e Entitlement) Channel() vote.Channel {
 	return vote.Online
 }
 
-// voterBinding is a resident's link to a home of a voter: a present one, or that of an owner who has sold since.
+// voterBinding is a resident's binding (绑定) to one of a voter's homes: a current binding, or that of an owner who has
+// since sold the home.
 type voterBinding struct {
 	MotionID   string
 	VoterID    string
@@ -73,18 +77,19 @@ type voterBinding struct {
 	Kind       model.MotionKind
 
 	RepresentationID string
-	OwnerThen        bool // when the roll was published
-	Former           bool // the home has other owners now
+	OwnerThen        bool // The resident was an owner when the voter roll was published.
+	Former           bool // The home has other owners now.
 }
 
-// A voter's id is of one roll only, so the index on it alone finds the homes;
-// the motion is compared afterwards.
+// Queries for the bindings of voters. A voter id belongs to one voter roll only, so its index alone finds the homes;
+// the motion id is compared afterwards.
 var (
 	tiesOfVoter = "SELECT p.motion_id, t.resident_id, t.relation, t.proof, t.representation_id, t.former, " + ownerThen +
 		" AS owner_then FROM roll_properties p JOIN " + registry.Ties(homesOfOne) +
 		" t ON t.property_id = p.property_id WHERE p.voter_id = ?"
 
-	// bindingsOfVoters gives the same for homes that have lost no owner, and marks the others as former.
+	// bindingsOfVoters is a cheaper form of tiesOfVoter. It is complete for homes that have lost no owner, and marks the
+	// other homes as former.
 	bindingsOfVoters = `SELECT p.motion_id, p.voter_id, IFNULL(b.resident_id, ''), IFNULL(b.relation, ''),
 IFNULL(b.proof, ''), IFNULL(b.representation_id, ''), f.property_id IS NOT NULL,
 IFNULL(` + ownerOfUnsold + `, 0)
@@ -92,10 +97,11 @@ FROM roll_properties p /*! FORCE INDEX (roll_properties_voter) */` +
 		registry.JoinBindingsAndSales("p.property_id") + " WHERE "
 )
 
-// Bindings say who is tied to the homes of some voters.
+// Bindings lists the residents bound to the homes of some voters.
 type Bindings []*voterBinding
 
-// QueryBindings reads the bindings of voters. Every ballot asks this, so it is the simple query.
+// QueryBindings returns the query that reads the voters' bindings into into. It runs for every ballot, so it uses the
+// cheap query, which is incomplete for homes that have changed owner.
 func (s *Service) QueryBindings(into *Bindings, voterIDs ...string) store.Query {
 	where, args := store.WhereIn("p.voter_id", voterIDs)
 	return store.Query{
@@ -107,7 +113,7 @@ func (s *Service) QueryBindings(into *Bindings, voterIDs ...string) store.Query 
 	}
 }
 
-// ofVoter gives a voter's ties. They are not complete when one of its homes has changed hands.
+// ofVoter returns one voter's bindings. complete is false if one of the voter's homes has changed owner.
 func (all Bindings) ofVoter(voterID string) (ties []voterBinding, complete bool) {
 	for _, t := range all {
 		switch {
@@ -121,15 +127,15 @@ func (all Bindings) ofVoter(voterID string) (ties []voterBinding, complete bool)
 	return ties, true
 }
 
-// AsOwner is MayCast for the usual case, which needs no further query: an owner of homes
-// that have not changed hands. For everybody else ok is false, and MayCast decides.
+// AsOwner is the fast path of MayCast, without further queries, for an owner of homes that have not changed owner. For
+// everybody else ok is false, and MayCast must decide.
 func (all Bindings) AsOwner(residentID, motionID, voterID string) (e Entitlement, ok bool) {
 	ties, complete := all.ofVoter(voterID)
 	e = entitlementByTies(ties, residentID, motionID)
 	return e, complete && e.Relation == model.RelationOwner
 }
 
-// readTies finds who is tied to the homes of a voter.
+// readTies returns the residents' bindings to a voter's homes, including those of former owners.
 func (s *Service) readTies(db *gorm.DB, voterID string) ([]voterBinding, error) {
 	var bound Bindings
 	if err := store.RunQueries(db, s.QueryBindings(&bound, voterID)); err != nil {
@@ -145,26 +151,25 @@ func (s *Service) readTies(db *gorm.DB, voterID string) ([]voterBinding, error) 
 
 const homesOfOne = "b.property_id IN (SELECT property_id FROM roll_properties WHERE voter_id = ?)"
 
-// ownerThen is the condition on a tie t under which somebody is an owner whom
-// home p of a roll had when it was published, or their heir. An owner unknown then is today's;
-// a binding without owner_id means whoever owned the home when it was made.
+// ownerThen is the SQL condition that binding t belongs to an owner whom roll home p had at publication, or to that
+// owner's heir. If the owner was unknown then, today's owner qualifies. A binding without owner_id stands for the
+// person who owned the home when the binding was made.
 var ownerThen = "(t.relation = 'owner' AND (t.former = 0 AND (p.owner_ids = '' OR t.owner_id = '' AND NOT " +
 	registry.SoldBefore("p.owner_ids") + `)
 OR t.owner_id <> '' AND ` + registry.OwnerOrHeir("t", "p.owner_ids") + "))"
 
-// ownerOfUnsold is ownerThen for a binding b to a home that has lost no owner.
+// ownerOfUnsold is a simpler form of the SQL condition ownerThen, for a binding b to a home that has lost no owner.
 const ownerOfUnsold = `(b.relation = 'owner'
 AND (p.owner_ids = '' OR b.owner_id = '' OR INSTR(p.owner_ids, b.owner_id) > 0))`
 
-// givesSay reports whether a tie gives a say: an owner's always, unless they
-// bought after the roll was frozen; a tenant's or relative's only in a survey.
-// Who sold since then keeps the say that the roll gives them.
+// givesSay reports whether a binding gives the right to vote. An owner at the time the voter roll was frozen has it,
+// even after selling; a later buyer does not. A tenant or relative has it only in a willingness poll.
 func (t voterBinding) givesSay() bool {
 	return t.OwnerThen || t.Relation != model.RelationOwner && t.Kind == model.Willingness
 }
 
-// MayCast finds why a resident may cast for a voter. It refuses with
-// ErrNotYourBallot, and with not found when the motion or voter is not there.
+// MayCast returns the caller's entitlement to vote for a voter. It returns ErrNotYourBallot if there is none, and
+// fault.ErrNotFound if the motion or voter does not exist.
 func (s *Service) MayCast(ctx context.Context, caller model.Caller, motionID, voterID string) (Entitlement, error) {
 	return s.MayCastIn(s.DB.Read(ctx), caller.ID, motionID, voterID)
 }
@@ -200,13 +205,14 @@ func (s *Service) MayCastIn(db *gorm.DB, residentID, motionID, voterID string) (
 		return e, ErrBoughtLater
 	}
 	if e.Relation == "" {
-		// Somebody else's, if it is there at all.
+		// The voter is somebody else's, or does not exist.
 		return e, cmp.Or(hasVoter(db, motionID, voterID), error(ErrNotYourBallot))
 	}
 	return e, nil
 }
 
-// entitlementByTies is what a resident's own ties give; its Relation is empty when they give no say.
+// entitlementByTies returns the entitlement that a resident's own bindings give. Its Relation is empty if they give no
+// right to vote.
 func entitlementByTies(ties []voterBinding, residentID, motionID string) (e Entitlement) {
 	for _, t := range ties {
 		switch {
@@ -224,14 +230,14 @@ func entitlementByTies(ties []voterBinding, residentID, motionID string) (e Enti
 
 const kindOfMotion = "SELECT kind FROM motions WHERE id = ? AND stage <> 'draft'"
 
-// kindOf is the kind of a published motion.
+// kindOf returns the kind of a published motion.
 func kindOf(db *gorm.DB, motionID string) (kind model.MotionKind, _ error) {
 	err := db.Raw(kindOfMotion, motionID).Row().Scan(&kind)
 	if errors.Is(err, sql.ErrNoRows) {
 		if m, err := motion.Read(db, motionID); err != nil || m.Stage == model.StageDraft {
 			return "", cmp.Or(err, error(fault.ErrNotFound))
 		}
-		return "", motion.ErrPartOfAssembly // it is published and has no row of its own
+		return "", motion.ErrPartOfAssembly // A published motion without a row of its own is an assembly's question.
 	}
 	if err != nil {
 		return "", fmt.Errorf("find the kind of motion %s: %w", motionID, err)
@@ -241,7 +247,7 @@ func kindOf(db *gorm.DB, motionID string) (kind model.MotionKind, _ error) {
 
 const voterThere = "SELECT COUNT(*) FROM roll_voters WHERE motion_id = ? AND id = ?"
 
-// hasVoter refuses a voter that is not on a motion's roll, with not found.
+// hasVoter returns fault.ErrNotFound if the voter is not on the motion's voter roll.
 func hasVoter(db *gorm.DB, motionID, voterID string) error {
 	var n int64
 	if err := db.Raw(voterThere, motionID, voterID).Scan(&n).Error; err != nil {
@@ -260,8 +266,8 @@ var ownerOnRoll = "SELECT t.relation, t.former, " + ownerThen + " AS owner_then,
 CROSS JOIN roll_properties p ON p.property_id = t.property_id JOIN motions m ON m.id = p.motion_id
 WHERE p.motion_id = ? AND t.relation = 'owner'`
 
-// OnRoll reports whether a resident is an owner on a motion's roll; it refuses
-// others, and with not found whoever may not see the motion.
+// OnRoll checks that the caller is an owner on a motion's voter roll. It returns fault.ErrNotFound if the caller may
+// not see the motion, and fault.ErrForbidden if the caller is no such owner.
 func (s *Service) OnRoll(ctx context.Context, caller model.Caller, motionID string) error {
 	if _, err := s.FindForResident(ctx, caller, motionID); err != nil {
 		return err
@@ -287,9 +293,9 @@ AND (? = 0 OR v.choice = '' AND (v.unconfirmed = 0 OR ` + motion.CameLate + `)) 
 UNION SELECT g.agent_id FROM motions m CROSS JOIN grants g ON g.estate_id = m.estate_id
 WHERE m.id = ? AND ? = 'result' AND g.agent_id > ? AND ` + helpedIn + " ORDER BY 1 LIMIT ?"
 
-// ResidentsToNotify are the next residents to be told of a motion, after the last one that
-// was: who votes, and of the end also who owns or lives there now or helped to vote; silent leaves out the
-// homes that have taken part.
+// ResidentsToNotify returns the next page of resident ids to notify about a motion: at most most ids, after the id
+// last. They are the residents who may vote; for the result, also the current owners and the agents who held a grant.
+// If silent is true, homes that have taken part are skipped.
 func (s *Service) ResidentsToNotify(tx *gorm.DB, m *model.Motion, kind model.ReminderKind, silent bool, last string,
 	most int) ([]string, error) {
 	var residents []string
@@ -305,8 +311,8 @@ var boundOwners = "SELECT DISTINCT t.resident_id FROM roll_properties p JOIN " +
 	` t ON t.property_id = p.property_id
 WHERE p.motion_id = ? AND p.voter_id = ? AND ` + ownerThen
 
-// OwnersBound are the residents bound as the owners that a voter's homes had when
-// the roll was published.
+// OwnersBound returns the ids of the residents bound as the owners that a voter's homes had when the voter roll was
+// published.
 func OwnersBound(tx *gorm.DB, motionID, voterID string, now time.Time) ([]string, error) {
 	var ids []string
 	if err := tx.Raw(boundOwners, voterID, now, voterID, motionID, voterID).Scan(&ids).Error; err != nil {
@@ -315,8 +321,8 @@ func OwnersBound(tx *gorm.DB, motionID, voterID string, now time.Time) ([]string
 	return ids, nil
 }
 
-// ExplainBoughtLater says to an owner who has no say in a motion because of when they
-// bought; empty for everybody else.
+// ExplainBoughtLater returns a Chinese explanation for an owner who may not vote in a motion because they bought the
+// home after publication. It returns "" for everybody else.
 func (s *Service) ExplainBoughtLater(ctx context.Context, caller model.Caller, motionID string) (string, error) {
 	var ties []voterBinding
 	if err := s.DB.Read(ctx).Raw(ownerOnRoll, caller.ID, s.Now(), caller.ID, motionID).Scan(&ties).Error; err != nil {

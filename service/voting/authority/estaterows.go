@@ -9,12 +9,13 @@ import (
 	"gongdi/service/support/endings"
 )
 
-// Only a community's list is copied: the street's applies in all of them.
+// barredOnlyBefore selects the agents barred in the former community but not in the new one. Only a community's list is
+// copied, because the street's list applies to all its communities.
 const barredOnlyBefore = `SELECT * FROM barred_agents WHERE area_code = ? AND LENGTH(area_code) > 9
 AND phone_index NOT IN (SELECT phone_index FROM barred_agents WHERE area_code = ?) ORDER BY id`
 
-// CarryBars keeps barred whoever was barred from being an agent in a moved estate, by copying the former
-// community's list to the new one. It runs after the estate's grants have moved.
+// CarryBars returns the consequence that copies the former community's list of barred agents to the new community when
+// an estate moves, so that they stay barred. It must run after the estate's grants have moved.
 func (s *Service) CarryBars() endings.Consequence {
 	return registry.FollowEstate("barred_agents grants", func(r *endings.Run, m registry.Relocation) error {
 		change := copyBars
@@ -59,7 +60,8 @@ func copyBars(r *endings.Run, m registry.Relocation) error {
 	return r.Save("bars", ids)
 }
 
-// dropCopiedBars keeps the copies while another estate that was moved there may depend on them.
+// dropCopiedBars deletes the barred-agent records that copyBars created, unless another estate that was moved there
+// later may depend on them.
 func dropCopiedBars(r *endings.Run, m registry.Relocation) error {
 	var ids []string
 	if err := r.Load("bars", &ids); err != nil {

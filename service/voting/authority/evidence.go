@@ -21,14 +21,16 @@ import (
 
 const evidenceAnswer vault.Field = "evidence_request.answer"
 
-// In a bundle each choice stands beside its exact area, which can identify a home. Scrutineers
-// get it as of right, other owners once the street has granted their request.
+// Errors for requests for the evidence bundle (证据包). A bundle shows each choice beside its exact area, which can
+// identify a home. Scrutineers may always download it; other owners only after the street office has granted their
+// request.
 var (
 	ErrEvidenceNotGranted = fault.New(fault.Forbidden, "evidence_not_granted", "数票的材料要先申请，街道同意后才能下载")
 	ErrEvidenceAnswered   = fault.New(fault.Conflict, "evidence_request_answered", "这条申请已经答复")
 )
 
-// EraseEvidenceRequests erases requests for bundles. The audit log keeps that they were made.
+// EraseEvidenceRequests deletes owners' requests for evidence bundles (证据包). The audit log still shows that they were
+// made.
 var EraseEvidenceRequests = store.DeleteRows("evidence_requests")
 
 const (
@@ -47,7 +49,8 @@ var firstHomeOnRoll = "SELECT p.label FROM " + registry.Ties(ofResident) + ` t
 CROSS JOIN roll_properties p ON p.property_id = t.property_id
 WHERE p.motion_id = ? AND t.relation = 'owner' ORDER BY p.position LIMIT 1`
 
-// FindEvidenceRequest returns how an owner's request stands. A scrutineer's is granted without asking.
+// FindEvidenceRequest returns the caller's request for a motion's evidence bundle (证据包), with its status. For a
+// scrutineer it returns a granted request, although none was filed.
 func (s *Service) FindEvidenceRequest(ctx context.Context, caller model.Caller,
 	motionID string) (*model.EvidenceRequest, error) {
 	if err := s.Scrutinises(ctx, caller, motionID); !errors.Is(err, fault.ErrNotFound) {
@@ -61,8 +64,8 @@ func (s *Service) FindEvidenceRequest(ctx context.Context, caller model.Caller,
 	return r, err
 }
 
-// MayTakeEvidence refuses who is no owner on the roll, and with ErrEvidenceNotGranted an owner
-// who is no scrutineer and has no granted request.
+// MayTakeEvidence checks that the caller may download a motion's evidence bundle (证据包). The caller must be an owner on
+// the voter roll. It returns ErrEvidenceNotGranted for an owner who is not a scrutineer and has no granted request.
 func (s *Service) MayTakeEvidence(ctx context.Context, caller model.Caller, motionID string) error {
 	if err := s.OnRoll(ctx, caller, motionID); err != nil {
 		return err
@@ -74,8 +77,8 @@ func (s *Service) MayTakeEvidence(ctx context.Context, caller model.Caller, moti
 	return err
 }
 
-// RequestEvidence files the request of an owner on the roll of a sealed motion. One that is open or
-// granted stays as it is; a refused one is opened again.
+// RequestEvidence files an owner's request for the evidence bundle (证据包) of a sealed motion. An open or granted request
+// is left unchanged; a refused one is reopened.
 func (s *Service) RequestEvidence(ctx context.Context, caller model.Caller, m *model.Motion, reason string) error {
 	if reason = strings.TrimSpace(reason); reason == "" {
 		return fault.InvalidField("body.reason", "请写一写为什么要")
@@ -152,7 +155,7 @@ func (s *Service) notifyOfAnswer(tx *gorm.DB, m *model.Motion, r *model.Evidence
 		AboutType: "motion", AboutID: m.ID, Text: headline + "\n" + m.Title, PushText: headline}, s.Now())
 }
 
-// EvidenceRequestRecord opens the answer to a request for correction.
+// EvidenceRequestRecord returns the office's answer to an evidence request as a record that staff can correct (更正).
 func (s *Service) EvidenceRequestRecord(db *gorm.DB, caller model.Caller, id string) (*corrections.Record, error) {
 	q, err := store.One[model.EvidenceRequest](db, "request "+id, "SELECT * FROM evidence_requests WHERE id = ?", id)
 	if err != nil {

@@ -23,7 +23,7 @@ import (
 	"gongdi/service/voting/roll"
 )
 
-// What is refused of a grant.
+// Errors for proxy grants (委托).
 var (
 	ErrGrantUntil        = fault.New(fault.Invalid, "grant_period", "委托期限应在现在之后、三年之内")
 	ErrOwnGrant          = fault.New(fault.Conflict, "own_grant", "不能委托自己")
@@ -39,27 +39,27 @@ const (
 	longestGrant = 3 * 366 * 24 * time.Hour
 
 	grantToken    vault.Field = "grant.token"
-	residentPhone vault.Field = "resident.phone" // as identity keeps it
+	residentPhone vault.Field = "resident.phone" // The same vault field that package identity uses.
 )
 
-// GrantRequest asks that another cast for the owner of a voter (委托).
+// GrantRequest is an owner's request to let another person vote for them (委托).
 type GrantRequest struct {
 	VoterID    string
-	MotionID   string // empty for every motion of these homes until then
-	AgentPhone string // empty when whoever is shown the token may accept
+	MotionID   string // If empty, the grant covers every motion of these homes until it expires.
+	AgentPhone string // If empty, anybody who has the token may accept.
 	Until      time.Time
 }
 
-// GrantDetails is a grant with the homes that it speaks for.
+// GrantDetails is a proxy grant (委托) with the homes that it covers.
 type GrantDetails struct {
 	model.Grant
 	Homes []model.RollProperty
-	Token string // that the agent accepts with, while it is offered
+	Token string // The token with which the agent accepts; set only while the grant is offered.
 	Used  bool
 }
 
-// CreateGrant lets another verified person cast for a voter of one's own. The agent
-// takes it up with the token. Whoever casts under a grant cannot pass it on.
+// CreateGrant creates a proxy grant (委托) that lets another verified person vote for one of the caller's voters. The
+// agent accepts it with the token. An agent cannot pass a grant on.
 //
 // Law: Civil Code arts 165, 169.
 func (s *Service) CreateGrant(ctx context.Context, caller model.Caller, o GrantRequest) (GrantDetails, error) {
@@ -106,8 +106,8 @@ func (s *Service) CreateGrant(ctx context.Context, caller model.Caller, o GrantR
 	return granted, err
 }
 
-// tokenOf is made from the grant's id by the vault's key, so that it need not
-// be kept anywhere to be shown again.
+// tokenOf derives a grant's token from its id with the vault's key, so that the token can be shown again without being
+// stored.
 func (s *Service) tokenOf(grantID string) string { return s.Vault.Index(grantToken, grantID) }
 
 func digestOfToken(token string) string {
@@ -148,19 +148,20 @@ func (s *Service) insertGrant(tx *gorm.DB, g model.Grant, motionID, voterID stri
 const (
 	grantByDigest = "SELECT * FROM grants WHERE token_hash = ?"
 	grantByID     = "SELECT * FROM grants WHERE id = ?"
-	// Whoever granted on paper is known by their first home.
+	// principalOf is the SQL expression that identifies a grant's principal: the resident id or, for a paper grant, the
+	// first home's id.
 	principalOf = `CASE WHEN principal_id <> '' THEN principal_id ELSE (SELECT MIN(p.property_id)
 FROM grant_properties p WHERE p.grant_id = grants.id) END`
 	principalsOf = "SELECT DISTINCT " + principalOf +
 		" FROM grants WHERE agent_id = ? AND status = 'active' AND until_at > ?"
 )
 
-// Invitation is what whoever was sent a grant's token reads before accepting:
-// whose ballot, on what, and until when.
+// Invitation is the summary of a proxy grant (委托) shown to the invited agent before accepting: whose ballot, for which
+// motion, and until when.
 type Invitation struct {
 	GrantDetails
 	Estate    string
-	Principal string // whose ballot it is, masked
+	Principal string // The masked name of the owner who gives the grant.
 	Motion    *model.Motion
 }
 
@@ -168,8 +169,8 @@ const principalMasked = `SELECT COALESCE(MIN(o.name_masked), '') FROM ` + regist
 ON o.id = b.owner_id
 JOIN grant_properties g ON g.property_id = b.property_id AND g.grant_id = ? WHERE b.resident_id = ?`
 
-// ReadInvitation reads a grant by its token, for whoever holds it. One that has ended
-// is not there, but for its agent.
+// ReadInvitation returns the proxy grant with the given token to anybody who has the token. If the grant is no longer
+// on offer, it returns ErrGrantEnded to everybody except the grant's agent.
 func (s *Service) ReadInvitation(ctx context.Context, caller model.Caller, token string) (*Invitation, error) {
 	db := s.DB.Read(ctx)
 	g, err := readGrant(db, grantByDigest, digestOfToken(token))
@@ -196,8 +197,8 @@ func (s *Service) ReadInvitation(ctx context.Context, caller model.Caller, token
 	return out, err
 }
 
-// AcceptGrant takes up a grant by its token: by the person whose phone it names, or
-// by the first who comes when it names none.
+// AcceptGrant makes the caller the agent of the proxy grant with the given token. If the grant names a phone number,
+// only that person may accept; otherwise the first caller does.
 func (s *Service) AcceptGrant(ctx context.Context, caller model.Caller, token string) (GrantDetails, error) {
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (GrantDetails, error) {
 		g, err := readGrant(tx, s.DB.Locked(grantByDigest), digestOfToken(token))
@@ -207,7 +208,7 @@ func (s *Service) AcceptGrant(ctx context.Context, caller model.Caller, token st
 		now := s.Now()
 		switch {
 		case g.Status == model.GrantActive && g.AgentID == caller.ID:
-			return s.newGranted(tx, *g) // tapped twice
+			return s.newGranted(tx, *g) // A repeated request.
 		case g.PrincipalID == caller.ID:
 			return GrantDetails{}, ErrOwnGrant
 		case g.Status != model.GrantOffered || !now.Before(g.UntilAt):
@@ -231,8 +232,8 @@ func (s *Service) AcceptGrant(ctx context.Context, caller model.Caller, token st
 	})
 }
 
-// mayBeAgent holds the agent, so that two grants at once are counted one after
-// the other.
+// mayBeAgent returns an error if the resident may not be the agent of g. It locks the resident's row, so that
+// concurrent grants are counted against the limit one at a time.
 func (s *Service) mayBeAgent(tx *gorm.DB, agentID string, g *model.Grant, now time.Time) error {
 	agent, err := identity.HoldResident(s.DB, tx, agentID)
 	if err != nil {
@@ -254,8 +255,8 @@ func (s *Service) mayBeAgent(tx *gorm.DB, agentID string, g *model.Grant, now ti
 	return s.fewPrincipals(tx, agentID, g, now)
 }
 
-// fewPrincipals counts principals, not grants: one who grants again, for
-// another motion, is counted once.
+// fewPrincipals returns ErrTooManyPrincipals if g would take the agent over the limit of principals. A principal with
+// several grants counts once.
 func (s *Service) fewPrincipals(tx *gorm.DB, agentID string, g *model.Grant, now time.Time) error {
 	var running []string
 	var one string
@@ -272,8 +273,8 @@ func (s *Service) fewPrincipals(tx *gorm.DB, agentID string, g *model.Grant, now
 	return nil
 }
 
-// RevokeGrant ends a grant: by the principal until it is used, by the agent at any
-// time. What was cast under it stands.
+// RevokeGrant revokes a proxy grant. The agent may do so at any time; the principal may not revoke a grant for one
+// motion once it has been used. Ballots already cast under the grant remain valid.
 func (s *Service) RevokeGrant(ctx context.Context, caller model.Caller, id string) error {
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 		g, err := readGrant(tx, s.DB.Locked(grantByID), id)
@@ -308,7 +309,7 @@ func (s *Service) RevokeGrant(ctx context.Context, caller model.Caller, id strin
 	})
 }
 
-// HasGrant refuses, with not found, a grant that is neither given nor held.
+// HasGrant returns fault.ErrNotFound unless the caller is the principal or the agent of the proxy grant.
 func (s *Service) HasGrant(ctx context.Context, caller model.Caller, id string) error {
 	g, err := readGrant(s.DB.Read(ctx), grantByID, id)
 	if err == nil && g.PrincipalID != caller.ID && g.AgentID != caller.ID {
@@ -319,7 +320,7 @@ func (s *Service) HasGrant(ctx context.Context, caller model.Caller, id string) 
 
 const grantsOfResident = "SELECT * FROM grants WHERE principal_id = ? OR agent_id = ? ORDER BY created_at DESC, id DESC"
 
-// GrantsOf lists what a resident has granted and was granted, the newest first.
+// GrantsOf returns the proxy grants that the caller has given or received, newest first.
 func (s *Service) GrantsOf(ctx context.Context, caller model.Caller) ([]GrantDetails, error) {
 	db := s.DB.Read(ctx)
 	var rows []model.Grant
@@ -392,10 +393,10 @@ func saveGrant(tx *gorm.DB, g *model.Grant) error {
 	return nil
 }
 
-// EraseGrantNames erases who gave and who held a grant.
+// EraseGrantNames erases the names, the agent's phone index and the reason from proxy grants.
 var EraseGrantNames = store.EmptyColumns("grants", "agent_name", "principal_name", "agent_phone_index", "reason")
 
-// RevokeGrantsOf ends the grants that a resident who leaves has given or holds.
+// RevokeGrantsOf revokes the proxy grants that a resident has given or holds, when the resident closes the account.
 func RevokeGrantsOf(tx *gorm.DB, residentID string, now time.Time) error {
 	const revoke = `UPDATE grants SET status = 'revoked', ended_at = ? WHERE (principal_id = ? OR agent_id = ?)
 AND status IN ('offered', 'pending', 'active')`

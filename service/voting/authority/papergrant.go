@@ -21,7 +21,7 @@ import (
 	"gongdi/service/voting/motion"
 )
 
-// What is refused of a grant on paper.
+// Errors for proxy grants made on paper (授权委托书).
 var (
 	ErrGrantDecided = fault.New(fault.Conflict, "grant_decided", "这项委托已经审核过")
 	ErrAgentUnknown = fault.New(fault.Conflict, "agent_unknown", "代理人尚未在微信里验证这个手机号，请其先登录并验证")
@@ -35,15 +35,14 @@ const grantName vault.Field = "grant.name"
 // Law: Civil Code art. 165.
 type PaperGrant struct {
 	VoterID, MotionID string
-	Principal         string // who signed
+	Principal         string // The name of the owner who signed.
 	Agent, AgentPhone string
 	Scope             string
 	Until             time.Time
 	Pictures          []string
 }
 
-// EnterGrant records a power of attorney on paper; another member of staff
-// decides on it.
+// EnterGrant records a power of attorney on paper. Another staff member must approve it; see DecideGrant.
 func (s *Service) EnterGrant(ctx context.Context, caller model.Caller, p PaperGrant) (GrantDetails, error) {
 	motionID, err := s.motionOfVoter(ctx, p.VoterID)
 	if err != nil {
@@ -78,7 +77,8 @@ func (s *Service) EnterGrant(ctx context.Context, caller model.Caller, p PaperGr
 			EstateID:        m.EstateID, AreaCode: m.AreaCode, MotionID: p.MotionID, Scope: p.Scope, Source: model.GrantByPaper,
 			Status: model.GrantPending, FromAt: now, UntilAt: store.Millisecond(p.Until), CreatedAt: now, EnteredBy: caller.ID,
 		}
-		g.TokenHash = digestOfToken(s.tokenOf(g.ID)) // nobody is given it; it only keeps the column unique
+		// The token is never handed out; it only keeps the column unique.
+		g.TokenHash = digestOfToken(s.tokenOf(g.ID))
 		if err := files.Attach(tx, caller, grantPapers(g.ID), p.Pictures, "body.file_ids"); err != nil {
 			return GrantDetails{}, err
 		}
@@ -92,9 +92,8 @@ func (s *Service) EnterGrant(ctx context.Context, caller model.Caller, p PaperGr
 
 func grantPapers(id string) model.About { return model.About{Type: "grant", ID: id} }
 
-// DecideGrant approves or refuses a power of attorney that somebody else
-// entered. One that runs may still be refused, at the principal's word, until
-// it is used for its motion.
+// DecideGrant approves or refuses a paper power of attorney that another staff member entered. An active grant can
+// still be revoked this way at the principal's request, unless it is for one motion and has been used.
 func (s *Service) DecideGrant(ctx context.Context, caller model.Caller, id string, approve bool,
 	reason string) (PaperGranted, error) {
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (PaperGranted, error) {
@@ -159,13 +158,13 @@ func (s *Service) activateGrant(tx *gorm.DB, g *model.Grant, now time.Time) erro
 	}, now)
 }
 
-// GrantPage narrows a list of grants on paper.
+// GrantPage holds the filter and paging of a list of paper proxy grants.
 type GrantPage struct {
 	Status        model.GrantStatus
 	Offset, Limit int
 }
 
-// PaperGranted is a power of attorney as the office reads it.
+// PaperGranted is a paper power of attorney (授权委托书) with the decrypted names and picture ids shown to staff.
 type PaperGranted struct {
 	GrantDetails
 	Principal, Agent string
@@ -214,8 +213,7 @@ func (s *Service) paperGranted(db *gorm.DB, row model.Grant) (PaperGranted, erro
 	return out, err
 }
 
-// HasPaperGrant refuses, with not found, a power of attorney outside the
-// caller's area.
+// HasPaperGrant returns fault.ErrNotFound unless the id is that of a paper power of attorney in the caller's area.
 func (s *Service) HasPaperGrant(ctx context.Context, caller model.Caller, id string) error {
 	g, err := readGrant(s.DB.Read(ctx), grantByID, id)
 	if err == nil && (g.Source != model.GrantByPaper || !caller.Covers(g.AreaCode)) {
@@ -224,7 +222,7 @@ func (s *Service) HasPaperGrant(ctx context.Context, caller model.Caller, id str
 	return err
 }
 
-// PapersOfGrant is what the pictures of a power of attorney belong to.
+// PapersOfGrant returns the reference under which the pictures of a power of attorney are attached.
 func (s *Service) PapersOfGrant(id string) model.About { return grantPapers(id) }
 
 func grantEntry(caller model.Caller, g *model.Grant) audit.Entry {

@@ -17,8 +17,8 @@ var residentsOfHomes = "SELECT DISTINCT p.property_id, t.resident_id FROM " + re
 const residentsOfDraftHomes = "SELECT DISTINCT b.property_id, b.resident_id FROM " + registry.ActiveBindings +
 	" b WHERE b.property_id IN ? AND (b.relation = 'owner' OR ? = 'willingness') ORDER BY b.resident_id"
 
-// ResidentsByHome returns the accounts whose binding lets them cast for some homes of a roll; for a draft, as if it
-// were published now. Agents are not among them.
+// ResidentsByHome returns, by home id, the residents whose binding lets them vote for that home in a motion. A draft is
+// treated as if it were published now. Agents are not included.
 func ResidentsByHome(db *gorm.DB, m *model.Motion, homeIDs []string, now time.Time) (map[string][]string, error) {
 	query, args := residentsOfHomes, []any{homeIDs, now, homeIDs, m.VoteID(), m.Kind}
 	if m.Stage == model.StageDraft {

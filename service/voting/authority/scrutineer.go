@@ -15,7 +15,7 @@ import (
 	"gongdi/service/voting/motion"
 )
 
-// ErrNotOnRoll answers a scrutineer who is no owner on the motion's roll.
+// ErrNotOnRoll is returned when a proposed scrutineer is not an owner on the motion's voter roll.
 var ErrNotOnRoll = fault.New(fault.Invalid, "not_on_roll", "监票人应是本次表决名册上已核实的产权人")
 
 const scrutineerName vault.Field = "scrutineer.name"
@@ -23,8 +23,8 @@ const scrutineerName vault.Field = "scrutineer.name"
 const ownerBinding = `SELECT b.resident_id, b.name, b.id FROM ` + registry.ActiveBindings + ` b
 JOIN roll_properties p ON p.property_id = b.property_id WHERE b.id = ? AND b.relation = 'owner' AND p.motion_id = ?`
 
-// NameScrutineer makes an owner, by their verified binding, a scrutineer of a motion
-// (监票人): they may check the entry of papers on the phone, beside the scan.
+// NameScrutineer appoints the owner with the given verified binding as a scrutineer (监票人) of a motion. A scrutineer may
+// check entered paper ballots against their scans on the phone.
 func (s *Service) NameScrutineer(ctx context.Context, caller model.Caller, motionID, bindingID string) error {
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 		m, err := s.LockMotion(tx, motionID)
@@ -68,14 +68,14 @@ WHERE motion_id = ? AND resident_id = ? AND dismissed_at IS NULL`
 WHERE motion_id = ? AND resident_id = ? AND dismissed_at IS NOT NULL`
 )
 
-// DismissScrutineer ends a scrutineer's part in a motion; what they checked stays checked.
+// DismissScrutineer removes a scrutineer from a motion. Checks that the scrutineer has made remain valid.
 func (s *Service) DismissScrutineer(ctx context.Context, caller model.Caller, motionID, residentID string) error {
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 		m, err := s.LockMotion(tx, motionID)
 		if err != nil {
 			return err
 		}
-		if m.Stage != model.StagePublished { // a sealed result names its scrutineers
+		if m.Stage != model.StagePublished { // A sealed result names its scrutineers, so they cannot change.
 			return motion.WhyClosed(m)
 		}
 		gone := tx.Exec(dismissScrutineer, s.Now(), motionID, residentID)
@@ -89,7 +89,7 @@ func (s *Service) DismissScrutineer(ctx context.Context, caller model.Caller, mo
 	})
 }
 
-// NamedScrutineer is a scrutineer with the name.
+// NamedScrutineer is a scrutineer (监票人) with the decrypted name.
 type NamedScrutineer struct {
 	model.Scrutineer
 	FullName string
@@ -98,7 +98,8 @@ type NamedScrutineer struct {
 const (
 	presentScrutineers = `SELECT * FROM scrutineers WHERE motion_id = ? AND dismissed_at IS NULL
 ORDER BY named_at, resident_id`
-	// a second check, unlike an owner's word, is under no relation
+	// actingScrutineers selects the current scrutineers, and dismissed ones who checked a paper ballot. A second check has
+	// an empty relation, unlike an owner's own confirmation.
 	actingScrutineers = `SELECT s.* FROM scrutineers s WHERE s.motion_id = ? AND (s.dismissed_at IS NULL OR EXISTS
 (SELECT 1 FROM ballots b WHERE b.motion_id = s.motion_id AND b.resident_id = s.resident_id AND b.confirms > 0
 AND b.relation = '' AND b.word = ''))
@@ -110,8 +111,8 @@ func (s *Service) ScrutineersOf(ctx context.Context, motionID string) ([]NamedSc
 	return s.listScrutineers(s.DB.Read(ctx), presentScrutineers, motionID)
 }
 
-// NamesOfScrutineers are the scrutineers as the result names them: the present ones,
-// and who checked papers before they were dismissed.
+// NamesOfScrutineers returns the scrutineers' names for a result: the current scrutineers, and those who checked paper
+// ballots before they were dismissed.
 func (s *Service) NamesOfScrutineers(ctx context.Context, motionID string) ([]string, error) {
 	acting, err := s.listScrutineers(s.DB.Read(ctx), actingScrutineers, motionID)
 	if err != nil {
@@ -128,8 +129,8 @@ func (s *Service) NamesOfScrutineers(ctx context.Context, motionID string) ([]st
 	return names, nil
 }
 
-// DescribeScrutineers returns all that NamesOfScrutineers rests on, for the result to sign. Each name
-// comes with its resident's id, so that nobody finds it by trying names against a digest.
+// DescribeScrutineers returns the data behind NamesOfScrutineers, one text per scrutineer, for the digest in the signed
+// result. Each text includes the resident's id, so that a name cannot be found by hashing guessed names.
 func (s *Service) DescribeScrutineers(db *gorm.DB, motionID string) (texts []string, _ error) {
 	acting, err := s.listScrutineers(db, actingScrutineers, motionID)
 	for _, n := range acting {
@@ -154,7 +155,7 @@ func (s *Service) listScrutineers(db *gorm.DB, query, motionID string) ([]NamedS
 	return out, nil
 }
 
-// Scrutinises refuses, with not found, whoever is no scrutineer of a motion.
+// Scrutinises returns fault.ErrNotFound unless the caller is a current scrutineer (监票人) of the motion.
 func (s *Service) Scrutinises(ctx context.Context, caller model.Caller, motionID string) error {
 	var n int64
 	if err := s.DB.Read(ctx).Raw(

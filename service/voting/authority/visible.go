@@ -15,14 +15,15 @@ import (
 	"gongdi/service/voting/motion"
 )
 
-// helpedIn is the condition that grant g, which nobody has revoked, ran during motion m for a home on its roll.
-// A grant usually expires with the vote; its agent still learns the result.
+// helpedIn is the SQL condition that the unrevoked proxy grant g was valid during motion m for a home on its voter
+// roll. A grant usually expires with the vote, but its agent may still see the result.
 const helpedIn = `(g.status = 'active' AND g.motion_id IN ('', m.id) AND g.from_at <= m.closes_at
 AND g.until_at > m.opens_at AND EXISTS (SELECT 1 FROM grant_properties gp
 CROSS JOIN roll_properties rp ON rp.property_id = gp.property_id WHERE gp.grant_id = g.id AND rp.motion_id = m.id))`
 
-// The motions of where somebody is at home, or may cast for somebody who is, or was an owner
-// on the roll. As three conditions with OR, MariaDB would try them on every motion.
+// ownMotions is the SQL condition for the motions that a resident may see: those of estates where the resident is bound
+// to a home or holds a proxy grant, and those with the resident on the voter roll as a former owner. It is a UNION,
+// because MariaDB would test three ORed conditions on every motion.
 var (
 	ownMotions = `id IN (SELECT id FROM (SELECT m.id FROM ` + registry.ActiveBindings + ` b
 CROSS JOIN motions m ON m.estate_id = b.estate_id WHERE b.resident_id = ?
@@ -34,19 +35,19 @@ CROSS JOIN roll_properties p ON p.property_id = t.property_id WHERE t.former = 1
 	motionSeen = "SELECT * FROM motions WHERE id = ? AND stage <> 'draft' AND " + ownMotions
 )
 
-// motionAtHome is the first part of ownMotions for one motion. It suffices for most residents, and is much
-// cheaper to plan.
+// motionAtHome is the SQL fragment that finds one motion through the resident's home bindings, which is the first case
+// of ownMotions. It suffices for most residents, and is much cheaper to plan.
 const motionAtHome = " FROM " + registry.ActiveBindingsOfOne + ` b CROSS JOIN motions m ON m.estate_id = b.estate_id
 WHERE m.id = ? AND m.stage <> 'draft' LIMIT 1`
 
-// valuesOfOwnMotions are what ownMotions takes.
+// valuesOfOwnMotions returns the SQL arguments for ownMotions.
 func (s *Service) valuesOfOwnMotions(residentID string) []any {
 	now := s.Now()
 	return []any{now, residentID, residentID, now, now, residentID, now, residentID}
 }
 
-// FindForResident is a published motion of one of the resident's own estates, or of one
-// where they hold a grant.
+// FindForResident returns a published motion of an estate where the caller is bound to a home or holds a proxy grant,
+// or in which the caller votes as a former owner.
 func (s *Service) FindForResident(ctx context.Context, caller model.Caller, motionID string) (*model.Motion, error) {
 	db := s.DB.Read(ctx)
 	return motion.OrQuestion(db, motionID, func(id string) (*model.Motion, error) {
@@ -60,13 +61,14 @@ func (s *Service) FindForResident(ctx context.Context, caller model.Caller, moti
 
 var motionsOfResident = "FROM motions WHERE stage <> 'draft' AND " + ownMotions
 
-// ForResident lists the motions of one's own estates, newest first.
+// ForResident returns a page of the motions of the caller's estates, newest first.
 func (s *Service) ForResident(ctx context.Context, caller model.Caller, p motion.Page) ([]model.Motion, int64, error) {
 	filter, args := motion.StatusFilter(p.Status, s.Now())
 	return s.ListMotions(ctx, motionsOfResident+filter, append(s.valuesOfOwnMotions(caller.ID), args...), p)
 }
 
-// CROSS JOIN has SQLite begin with the resident's few homes, not with the motion's whole roll.
+// votersOfResident selects the voters whose homes a resident is or was bound to. CROSS JOIN makes SQLite start from the
+// resident's few homes, not from the motion's whole voter roll.
 var votersOfResident = "SELECT v.*, t.relation, t.former, " + ownerThen + " AS owner_then FROM " +
 	registry.Ties(ofResident) + ` t
 CROSS JOIN roll_properties p ON p.property_id = t.property_id
@@ -74,8 +76,8 @@ CROSS JOIN roll_voters v ON v.motion_id = p.motion_id AND v.id = p.voter_id
 WHERE p.motion_id IN ?
 ORDER BY v.position`
 
-// votersOfBindings is votersOfResident where no home has changed hands. It marks its rows where one has, and
-// where the resident holds a grant.
+// votersOfBindings is a cheaper form of votersOfResident for homes that have not changed owner. It sets is_unusual if a
+// home has changed owner or the resident holds a proxy grant.
 var votersOfBindings = "SELECT v.*, b.relation, " + ownerOfUnsold + " AS owner_then, " +
 	registry.HasFormerOwner("b.property_id") + " OR " + registry.IsFormerOwner + `
 OR EXISTS (SELECT 1 FROM grants g WHERE g.agent_id = ? AND g.status = 'active' AND g.until_at > ?) AS is_unusual
@@ -83,7 +85,7 @@ FROM ` + registry.ActiveBindingsOfOne + ` b CROSS JOIN roll_properties p ON p.pr
 CROSS JOIN roll_voters v /*! FORCE INDEX (PRIMARY) */ ON v.motion_id = p.motion_id AND v.id = p.voter_id
 WHERE p.motion_id IN ?`
 
-// tiedVoter is a voter with one of a resident's ties to its homes.
+// tiedVoter is a voter together with one of a resident's bindings to the voter's homes.
 type tiedVoter struct {
 	model.RollVoter
 	Relation          model.Relation
@@ -91,7 +93,8 @@ type tiedVoter struct {
 	IsUnusual         bool
 }
 
-// readTiedVoters returns a resident's voters in the order of the roll, and whether the resident may hold a grant.
+// readTiedVoters returns the voters whose homes a resident is bound to, in voter roll order, and whether the resident
+// might hold a proxy grant.
 func (s *Service) readTiedVoters(db *gorm.DB, residentID string, motionIDs []string) ([]tiedVoter, bool, error) {
 	now := s.Now()
 	var bound, all []tiedVoter
@@ -108,13 +111,13 @@ func (s *Service) readTiedVoters(db *gorm.DB, residentID string, motionIDs []str
 	return all, true, err
 }
 
-// RepresentedVoter is a voter that a resident may cast for, and as what.
+// RepresentedVoter is a voter that a resident may vote for, with the resident's role, such as owner or agent.
 type RepresentedVoter struct {
 	Voter    model.RollVoter
 	Relation model.Relation
 }
 
-// VotersFor finds, for each of some motions, the voters that a resident may cast for.
+// VotersFor returns the voters that the caller may vote for in each of the motions, keyed by motion id.
 func (s *Service) VotersFor(ctx context.Context, caller model.Caller,
 	motions []model.Motion) (map[string][]RepresentedVoter, error) {
 	kinds, ids := map[string]model.MotionKind{}, make([]string, 0, len(motions))
@@ -134,7 +137,7 @@ func (s *Service) VotersFor(ctx context.Context, caller model.Caller,
 		if !t.givesSay() {
 			continue
 		}
-		if i, seen := at[r.ID]; seen { // several homes, or two ties to one
+		if i, seen := at[r.ID]; seen { // The voter has several homes, or the resident has two bindings to one home.
 			if r.Relation == model.RelationOwner {
 				mine[r.MotionID][i].Relation = r.Relation
 			}
@@ -155,7 +158,7 @@ AND v.id = p.voter_id
 WHERE g.agent_id = ? AND g.status = 'active' AND g.until_at > ? AND g.motion_id IN ('', p.motion_id)
 AND p.motion_id IN ? ORDER BY v.position`
 
-// addGranted adds the voters that somebody may cast for under a grant.
+// addGranted adds to mine the voters that the caller may vote for under a proxy grant.
 func (s *Service) addGranted(ctx context.Context, caller model.Caller, motionIDs []string,
 	mine map[string][]RepresentedVoter) error {
 	var rows []model.RollVoter
@@ -171,7 +174,7 @@ func (s *Service) addGranted(ctx context.Context, caller model.Caller, motionIDs
 			return err
 		}
 		if e.GrantID == "" {
-			continue // one's own, listed already
+			continue // The caller's own voter, which is already listed.
 		}
 		// A relative who holds a grant casts as the agent.
 		mine[v.MotionID] = slices.DeleteFunc(mine[v.MotionID], func(m RepresentedVoter) bool { return m.Voter.ID == v.ID })
@@ -180,12 +183,12 @@ func (s *Service) addGranted(ctx context.Context, caller model.Caller, motionIDs
 	return nil
 }
 
-// visibilityKey says that a resident may see a motion. It is cached because a phone
-// that watches a tally asks again and again.
+// visibilityKey is the cache key for "this resident may see this motion". The check is cached because a phone that
+// shows a tally polls it repeatedly.
 type visibilityKey struct{ resident, motion string }
 
-// MaySee refuses, with not found, a motion that Sees would not find. Its
-// answer may be a second old.
+// MaySee returns fault.ErrNotFound unless the caller may see the motion (see FindForResident). A positive answer is
+// cached for up to a second.
 func (s *Service) MaySee(ctx context.Context, caller model.Caller, motionID string) error {
 	key := visibilityKey{caller.ID, motionID}
 	_, ticket, ok := s.seen.Get(key, s.Now())
