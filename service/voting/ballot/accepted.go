@@ -15,11 +15,12 @@ import (
 	"gongdi/service/voting/roll"
 )
 
-// ErrReceiptOfAnswers refuses to strike a line of the receipt log that accepting has written.
+// ErrReceiptOfAnswers is returned on an attempt to strike a receipt log entry (收票登记) that was created automatically for
+// accepted phone answers.
 var ErrReceiptOfAnswers = fault.New(fault.Conflict, "receipt_of_answers", "这条登记属于手机作答，不能作废；计入有误的，请撤回那一户")
 
-// ValidateVote returns the error with which Cast would refuse a poll's vote for its time or its content. It does not
-// look at who casts it or at what the voter has cast.
+// ValidateVote returns the error that Cast would return for a poll vote because of its time or content. It does not
+// check who casts the vote, or the voter's earlier ballots.
 func (s *Service) ValidateVote(tx *gorm.DB, v Vote) error {
 	m, _, err := s.lockVoterIfOpen(tx, v.MotionID, v.VoterID)
 	if err != nil {
@@ -36,10 +37,11 @@ func (s *Service) ValidateVote(tx *gorm.DB, v Vote) error {
 	return err
 }
 
-// CastIn is Cast within a transaction. A refusal leaves the voter's ballot as it was.
+// CastIn is like Cast, within the caller's transaction. If the vote is rejected, the voter's ballot is unchanged.
 func (s *Service) CastIn(tx *gorm.DB, residentID string, v Vote) error {
 	_, err := s.castOne(tx, castRequest{Vote: v, residentID: residentID})
-	s.Tallies.Drop(v.MotionID) // a count that comes before the commit is cached for a second, as on other replicas
+	// A tally counted before the commit stays cached for a second, as it does on other replicas.
+	s.Tallies.Drop(v.MotionID)
 	return err
 }
 
@@ -52,14 +54,14 @@ func (s *Service) LockVoters(tx *gorm.DB, motionID string, voterIDs []string) (*
 	return m, s.DB.HoldRows(tx, "roll_voters", "motion_id = ? AND id IN ?", motionID, voterIDs)
 }
 
-// AcceptedAnswer is a waiting answer that a clerk has accepted.
+// AcceptedAnswer is a poll answer from an unverified resident's phone that a clerk has accepted for counting.
 type AcceptedAnswer struct {
 	Vote
 	surveys.Acceptance
 }
 
-// EnterAccepted enters answers as papers with the proof "accepted". The caller has locked the poll, and has checked
-// that their voters have no ballot.
+// EnterAccepted stores accepted phone answers as paper ballots with the proof "accepted". The caller must have locked
+// the poll and checked that these voters have no ballot.
 func (s *Service) EnterAccepted(tx *gorm.DB, poll *model.Motion, answers []AcceptedAnswer) error {
 	m := &lockedMotion{Motion: *poll, now: s.Now()}
 	if err := takesPaper(poll, m.now); err != nil {
@@ -77,8 +79,8 @@ func (s *Service) EnterAccepted(tx *gorm.DB, poll *model.Motion, answers []Accep
 	return nil
 }
 
-// logAnswers writes the line of the receipt log on which answers rest that are accepted after the close; before it,
-// it returns nil. The server itself noted when they came, so the line needs no collectors.
+// logAnswers creates the receipt log entry (收票登记) for phone answers that are accepted after the close. Before the close
+// it returns nil. The entry needs no collectors, because the server itself recorded when the answers arrived.
 func (s *Service) logAnswers(tx *gorm.DB, m *lockedMotion, answers []AcceptedAnswer) (*model.PaperReceipt, error) {
 	if m.now.Before(m.ClosesAt) {
 		return nil, nil
@@ -120,12 +122,13 @@ func (s *Service) enterAnswer(tx *gorm.DB, m *lockedMotion, a AcceptedAnswer, li
 		return err
 	}
 	told := *b
-	told.ResidentID = a.AuthorID // if she has been verified since, she is not asked about her own answer
+	// If the author has been verified since, do not ask her to confirm her own answer.
+	told.ResidentID = a.AuthorID
 	return s.notifyOfEntry(tx, &m.Motion, versions, &told)
 }
 
-// followAccepted reports the accepted answers among a voter's earlier versions that stop counting, or count again,
-// when the current version changes.
+// followAccepted calls AcceptedChanged for each accepted phone answer among a voter's versions that stops counting, or
+// counts again, when the counted version changes from before to after.
 func (s *Service) followAccepted(tx *gorm.DB, versions []model.Ballot, before, after int) error {
 	for _, b := range versions {
 		hasChanged := (b.Version == before) != (b.Version == after)

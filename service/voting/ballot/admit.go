@@ -12,8 +12,8 @@ import (
 
 const votersAwaitingReceipt = "SELECT v.* FROM roll_voters v WHERE v.motion_id = ? AND " + motion.AwaitsReceipt
 
-// AdmitUnlogged enters again the papers that wait for a line of the receipt log, once an extension has put them
-// before the close. A paper keeps its clerk, dates, scans and second check. The caller has locked the motion.
+// AdmitUnlogged re-enters the paper ballots that await a receipt log entry (收票登记), after an extension has made them
+// timely. Each keeps its clerk, dates, scans and second check. The caller must have locked the motion.
 func (s *Service) AdmitUnlogged(tx *gorm.DB, m *model.Motion) error {
 	var voters []model.RollVoter
 	if err := tx.Raw(votersAwaitingReceipt, m.ID).Scan(&voters).Error; err != nil {

@@ -13,9 +13,9 @@ import (
 	"gongdi/service/voting/motion"
 )
 
-// saveAnswers keeps what a household answered beside its choice (一户一表), in the ballot's
-// transaction and with the voter's row held, and names it. A motion that carries no
-// questionnaire has no answers, and a paper that is not valid takes part in neither.
+// saveAnswers stores the questionnaire answers that came with a ballot (一户一表), and returns the id of the stored form.
+// It runs in the ballot's transaction, with the voter's row locked. It stores nothing if the motion has no
+// questionnaire or the ballot is invalid.
 func (s *Service) saveAnswers(tx *gorm.DB, row *model.RollVoter, choice vote.Choice,
 	f surveys.FilledForm) (string, error) {
 	v, err := s.findQuestionnaireFor(tx, row.MotionID, choice, f)
@@ -28,7 +28,8 @@ func (s *Service) saveAnswers(tx *gorm.DB, row *model.RollVoter, choice vote.Cho
 	return s.Surveys.SaveAnswers(tx, v, f)
 }
 
-// findQuestionnaireFor returns the questionnaire that a ballot answers, or nil. It refuses answers without one.
+// findQuestionnaireFor returns the questionnaire that a ballot answers, or nil if the motion has none or the ballot is
+// invalid. In those cases, a form with answers is an error.
 func (s *Service) findQuestionnaireFor(tx *gorm.DB, motionID string, choice vote.Choice,
 	f surveys.FilledForm) (*model.Survey, error) {
 	v, err := s.QuestionnaireOf(tx, motionID)
@@ -43,7 +44,7 @@ func (s *Service) findQuestionnaireFor(tx *gorm.DB, motionID string, choice vote
 	return nil, nil
 }
 
-// updateAnswers makes a household's answers those of the ballot that now counts for it.
+// updateAnswers sets a household's questionnaire answers to those of its currently counted ballot.
 func (s *Service) updateAnswers(tx *gorm.DB, row *model.RollVoter) error {
 	v, err := s.QuestionnaireOf(tx, row.MotionID)
 	if v == nil || err != nil {
@@ -72,7 +73,8 @@ func (s *Service) updateAnswers(tx *gorm.DB, row *model.RollVoter) error {
 	})
 }
 
-// firstHomeOf is the home that a household stands for in a motion.
+// firstHomeOf returns the id of a voter's first home on the voter roll, which represents the household in the
+// questionnaire.
 func firstHomeOf(tx *gorm.DB, row *model.RollVoter) (string, error) {
 	var home string
 	if err := tx.Raw(motion.HomesOnRoll+" AND voter_id = ? ORDER BY position LIMIT 1", row.MotionID,

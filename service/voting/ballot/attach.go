@@ -14,18 +14,18 @@ import (
 	"gongdi/service/voting/motion"
 )
 
-// What is refused when papers are attached to a line of the receipt log.
+// Errors for attaching paper ballots to a receipt log entry (收票登记).
 var (
 	ErrNothingToAttach    = fault.New(fault.Conflict, "nothing_to_attach", "该户没有等待对应收票登记的录入")
 	ErrReceiptFull        = fault.New(fault.Conflict, "receipt_full", "这条收票登记的张数已经用完，请重新清点")
 	ErrReceiptUnwitnessed = fault.New(fault.Conflict, "receipt_unwitnessed", "截止后补记的收票登记须有两名经手人，请作废后重新登记")
 )
 
-// AttachPapers names a line of the receipt log for papers that were entered without one, as entering
-// each again with that line would. A paper keeps its clerk, its scans and its second check.
+// AttachPapers assigns a receipt log entry (收票登记) to paper ballots that were entered without one, with the same effect
+// as re-entering each with that entry. Each paper keeps its clerk, scans and second check.
 //
-// It attaches none where the line is struck, lacks its second collector or has too few sheets left,
-// so that the order of the list never decides which papers count. Other refusals are of one paper.
+// It attaches none if the entry is struck, lacks its second collector or has too few sheets left, so that the order of
+// the list never decides which papers count. Other errors are reported for each paper.
 func (s *Service) AttachPapers(ctx context.Context, caller model.Caller, motionID, receiptID string,
 	voterIDs []string) ([]BatchResult, error) {
 	return motion.ChangeVotes(ctx, s.Base, motionID, func(tx *gorm.DB) ([]BatchResult, error) {
@@ -108,7 +108,7 @@ func (s *Service) attachPaper(ctx context.Context, tx *gorm.DB, caller model.Cal
 	return b.Standing, s.Audit.RecordOn(ctx, tx, caller, model.CheckPaper, &m.Motion, "attach_receipt", "")
 }
 
-// RoomOn returns how many more papers entered after the close a line of the receipt log can carry.
+// RoomOn returns how many more paper ballots entered after the close can be assigned to a receipt log entry (收票登记).
 func (s *Service) RoomOn(ctx context.Context, m *model.Motion, r *model.PaperReceipt) (int, error) {
 	line, err := s.receiptLine(r)
 	if err != nil || r.OfAnswers || !line.Rule().Carries(m.ClosesAt, 0) {

@@ -13,10 +13,10 @@ import (
 	"gongdi/service/voting/authority"
 )
 
-// castBatch casts ballots that came at the same time, with one statement a table. It takes
-// the usual ones, by the same checks and the same rule as castOne: an owner's first ballot,
-// or a change of one from the phone. It leaves to castOne (as nil) whatever is refused or
-// repeated, is not an owner's, has a questionnaire, a paper or a dispute, or whose row somebody holds.
+// castBatch stores concurrent ballots with one SQL statement per table. It handles the common cases, with the same
+// checks and rules as castOne: an owner's first ballot, or a change to a phone ballot. It returns nil for, and so
+// leaves to castOne, any request that is rejected or repeated, is not an owner's, involves a questionnaire, a paper
+// ballot or a dispute, or whose row is locked.
 func (s *Service) castBatch(tx *gorm.DB, requests []castRequest) ([]*savedCast, error) {
 	locked, err := s.lockBatch(tx, requests)
 	if err != nil {
@@ -31,7 +31,7 @@ func (s *Service) castBatch(tx *gorm.DB, requests []castRequest) ([]*savedCast, 
 			continue
 		}
 		m, voter := locked.motions[r.MotionID], locked.voters[r.VoterID]
-		delete(locked.voters, r.VoterID) // a second ballot for this voter comes after the batch
+		delete(locked.voters, r.VoterID) // A second ballot for this voter is handled after the batch.
 		if m == nil || !m.isOpen() || voter == nil || voter.row.MotionID != m.ID || r.Form.HasAnswers() {
 			continue
 		}
@@ -60,8 +60,8 @@ func (s *Service) castBatch(tx *gorm.DB, requests []castRequest) ([]*savedCast, 
 	return casts, messages.SendAll(tx, notifications)
 }
 
-// signReceipts uses the time that the database takes to commit. A receipt, or the error of
-// signing it, reaches nobody but through Cast, and so only after the commit.
+// signReceipts signs the receipts ahead of time, while the database commits. A receipt or a signing error is returned
+// only through Cast, and so only after the commit.
 func signReceipts(casts []*savedCast) {
 	for _, saved := range casts {
 		if saved != nil {
@@ -70,14 +70,14 @@ func signReceipts(casts []*savedCast) {
 	}
 }
 
-// lockedBatch is what a batch has read. Motions and voters come by their ids.
+// lockedBatch holds the rows that a batch of ballots has locked and read. The maps are keyed by id.
 type lockedBatch struct {
 	motions  map[string]*lockedMotion
 	voters   map[string]*lockedVoter
 	bindings authority.Bindings
 }
 
-// lockedVoter is a voter's row, with what repeatsBallot compares of the ballot that stands.
+// lockedVoter is a voter's locked row, with the fields of the currently counted ballot that repeatsBallot compares.
 type lockedVoter struct {
 	row      model.RollVoter
 	standing model.Ballot
@@ -96,8 +96,8 @@ func (l *lockedVoter) listColumns() []any {
 		&b.FormID, &b.CommentDigest, &b.Salt, store.JSONColumn(&b.Marks)}
 }
 
-// lockBatch holds motions and voters as lockVoterIfOpen does, and leaves out those that it
-// would have to wait for, and motions with a questionnaire. Then it reads who may cast.
+// lockBatch locks motions and voters as lockVoterIfOpen does, and then reads the voters' bindings. It skips rows that
+// are already locked, and motions with a questionnaire.
 func (s *Service) lockBatch(tx *gorm.DB, requests []castRequest) (*lockedBatch, error) {
 	n := len(requests)
 	motionIDs, voterIDs, keys := make([]string, n), make([]string, n), make([][]any, n)
@@ -127,15 +127,15 @@ func (s *Service) lockBatch(tx *gorm.DB, requests []castRequest) (*lockedBatch, 
 		}
 	}
 	for _, v := range voters {
-		if v.standing.Version == v.row.CurrentVersion { // else somebody holds the ballot's row
+		if v.standing.Version == v.row.CurrentVersion { // Otherwise another transaction has locked the ballot's row.
 			locked.voters[v.row.ID] = v
 		}
 	}
 	return locked, nil
 }
 
-// ledgerFromRow is a voter's ledger where the row alone tells it: nothing has come in, or
-// the latest version is a ballot from the phone that counts, and no paper waits.
+// ledgerFromRow derives a voter's ballot history (vote.Ledger) from the voter's row alone. known is true only if the
+// voter has no ballot yet, or the latest version is a counted phone ballot and no paper ballot is pending.
 func ledgerFromRow(row *model.RollVoter) (ledger vote.Ledger, known bool) {
 	if row.Version == 0 {
 		return ledger, true

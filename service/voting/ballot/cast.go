@@ -1,7 +1,7 @@
-// Package ballot keeps what was chosen. A ballot's way from the phone is Cast, from
-// paper EnterPaper: both hold the motion and the voter's row, ask the rule, and write a
-// new version; earlier ones stay. Which of them counts is said by vote.Ledger in
-// model/rule/vote alone, for phone and paper, checks, conflicts and disputes.
+// Package ballot stores ballots (表决票). Phone ballots go through Cast and paper ballots through EnterPaper. Both lock
+// the motion and the voter's row, apply the voting rule and write a new version; earlier versions are kept. Only
+// vote.Ledger in model/rule/vote decides which version counts, for phone and paper ballots, second checks, conflicts
+// and disputes.
 package ballot
 
 import (
@@ -26,37 +26,37 @@ import (
 	"gongdi/service/voting/roll"
 )
 
-// Service keeps the ballots of motions.
+// Service stores the ballots of motions.
 type Service struct {
 	*motion.Base
 	Authority *authority.Service
-	// AcceptedChanged is called when an accepted answer stops counting, or counts again.
+	// AcceptedChanged is called when a phone answer that a clerk accepted stops counting, or counts again.
 	AcceptedChanged func(tx *gorm.DB, ballotID string, counts bool) error
 	casts           *store.BatchWriter[castRequest, savedCast]
 }
 
-// New makes the service.
+// New returns a Service that uses who to authorize voters.
 func New(base *motion.Base, who *authority.Service) *Service {
 	s := &Service{Base: base, Authority: who}
 	s.casts = store.NewBatchWriter(base.DB, s.castBatch, s.castOne)
 	return s
 }
 
-// ErrOwnerHasAnswered refuses a tenant or relative after an owner.
+// ErrOwnerHasAnswered is returned when a tenant, relative or agent tries to replace an owner's ballot.
 var ErrOwnerHasAnswered = fault.New(fault.Conflict, "owner_has_answered", "产权人已经作答，不能再由其他人更改")
 
-// Vote is what a resident casts on the phone.
+// Vote is a ballot as a resident submits it on the phone.
 type Vote struct {
 	MotionID, VoterID string
 	Choice            vote.Choice
 	Items             []string
-	Options           []string    // of a motion with options
-	Marks             []vote.Mark // on each question of an assembly, in the place of Choice
+	Options           []string    // The chosen option codes, for a motion with options.
+	Marks             []vote.Mark // For an assembly, the answer to each question; used instead of Choice.
 	Comment           string
-	Form              surveys.FilledForm // answers to the questionnaire that the motion carries
+	Form              surveys.FilledForm // The answers to the motion's questionnaire.
 }
 
-// Cast is a ballot that stands, with its receipt.
+// Cast is a voter's currently counted ballot, with its signed receipt (回执).
 type Cast struct {
 	VoterID string
 	Choice  vote.Choice
@@ -64,18 +64,17 @@ type Cast struct {
 	CastAt  time.Time
 	Receipt evidence.Receipt
 
-	ResidentID string         // who cast it on a phone; empty for a paper
-	Relation   model.Relation // of that person to the home
-	IsAccepted bool           // it is a waiting answer that a clerk accepted
+	ResidentID string         // The resident who cast the ballot on a phone; empty for a paper ballot.
+	Relation   model.Relation // That resident's relation to the home.
+	IsAccepted bool           // True if the ballot is an unverified phone answer that a clerk accepted.
 }
 
-// Cast records a new version of a ballot; earlier versions stay and the latest
-// counts. The same again is the same ballot. It judges who may cast in its own transaction, and
-// refuses as authority.MayCast does; then with ErrNotOpen outside the window, and with
-// ErrOwnerHasAnswered when a tenant or relative follows an owner.
-// Read castOne for its way; castBatch does the same for many at once.
+// Cast stores a new version of a voter's ballot. Earlier versions are kept and the latest counts; repeating the same
+// vote creates no new version. It authorizes the caller in its own transaction and returns the errors of
+// authority.MayCast. It also returns ErrNotOpen outside the voting period, and ErrOwnerHasAnswered if a tenant or
+// relative votes after an owner. castOne has the logic; castBatch does the same for many ballots at once.
 func (s *Service) Cast(ctx context.Context, caller model.Caller, v Vote) (Cast, error) {
-	if max(len(v.MotionID), len(v.VoterID)) > store.IDLength { // they go into queries that others share
+	if max(len(v.MotionID), len(v.VoterID)) > store.IDLength { // The ids go into queries shared with other requests.
 		return Cast{}, fault.ErrNotFound
 	}
 	saved, err := s.casts.Do(ctx, castRequest{Vote: v, residentID: caller.ID})
@@ -93,14 +92,15 @@ func (s *Service) Cast(ctx context.Context, caller model.Caller, v Vote) (Cast, 
 	return s.castOf(b, saved.Receipt.Ref)
 }
 
-// savedCast names the version that a request wrote or found. An idempotency key keeps no
-// more than this: a version never changes, and its receipt is the same whenever it is signed.
+// savedCast identifies the ballot version that a request wrote or found. Only this is stored with an idempotency key,
+// because a version never changes and signing its receipt always has the same result.
 type savedCast struct {
 	Receipt struct {
 		Ref     string `json:"ref"`
 		Version int    `json:"version"`
 	}
-	// sign signs the receipt, once. No transaction waits for it. It is nil when the request is a repeated one.
+	// sign signs the receipt once, outside any transaction. It is nil for a request that is replayed by its idempotency
+	// key.
 	sign func() (Cast, error)
 }
 
@@ -110,11 +110,11 @@ func (s *Service) newSavedCast(b *model.Ballot, row *model.RollVoter) savedCast 
 	return saved
 }
 
-// castRequest is a vote with who casts it.
+// castRequest is a vote together with the resident who casts it.
 type castRequest struct {
 	Vote
 	residentID  string
-	entitlement authority.Entitlement // why they may; found in the transaction
+	entitlement authority.Entitlement // The resident's right to vote; determined inside the transaction.
 }
 
 func (s *Service) castOne(tx *gorm.DB, r castRequest) (none savedCast, err error) {
@@ -157,8 +157,8 @@ func (s *Service) castOne(tx *gorm.DB, r castRequest) (none savedCast, err error
 	return s.newSavedCast(b, row), nil
 }
 
-// readCurrentBallot gives a voter's ledger and the version that counts, nil for none. Earlier
-// versions are read only where the row does not tell the ledger: there may be very many.
+// readCurrentBallot returns a voter's currently counted ballot version (nil if there is none) and ballot history.
+// Earlier versions can be very numerous, so they are read only if the history cannot be derived from the voter's row.
 func readCurrentBallot(tx *gorm.DB, row *model.RollVoter) (standing *model.Ballot, _ vote.Ledger, err error) {
 	ledger, known := ledgerFromRow(row)
 	if !known {
@@ -170,9 +170,9 @@ func readCurrentBallot(tx *gorm.DB, row *model.RollVoter) (standing *model.Ballo
 	return standing, ledger, err
 }
 
-// checkPhoneBallot refuses a ballot that may not take the place of the one that stands:
-// a tenant or relative cannot replace an owner's or agent's ballot, nor an agent the owner's own.
-// (A proxy paper may replace the owner's paper, with a reason: see enterPaper.)
+// checkPhoneBallot returns an error if a phone ballot may not replace the currently counted one: a tenant or relative
+// cannot replace an owner's or agent's ballot, and an agent cannot replace the owner's own. (A proxy paper may replace
+// the owner's paper, with a reason: see enterPaper.)
 func (m *lockedMotion) checkPhoneBallot(r castRequest, row *model.RollVoter, ledger vote.Ledger) error {
 	if err := cmp.Or(m.checkItems(r.Items), mayReplace(ledger)); err != nil {
 		return err
@@ -186,16 +186,16 @@ func (m *lockedMotion) checkPhoneBallot(r castRequest, row *model.RollVoter, led
 	return nil
 }
 
-// AnsweredByOwner reports whether the ballot that stands is an owner's, which somebody
-// of this relation cannot change.
+// AnsweredByOwner reports whether the voter's counted ballot was cast by or for an owner, and so cannot be changed by a
+// resident with the given relation.
 func AnsweredByOwner(row *model.RollVoter, as model.Relation) bool {
 	stands := row.Choice != "" && row.Choice != vote.Invalid
 	replacesProxy := as == model.RelationAgent && row.Channel == vote.Proxy
 	return row.ByOwner && stands && as != model.RelationOwner && !replacesProxy
 }
 
-// mayReplace refuses, of the phone and of paper, what would take the place of a ballot
-// that co-owners argue about or have agreed on.
+// mayReplace returns an error if the voter's ballot is under dispute between co-owners, or was agreed by them. Neither
+// a phone nor a paper ballot may then replace it.
 func mayReplace(ledger vote.Ledger) error {
 	switch {
 	case ledger.OpenDispute().Version > 0:
@@ -214,11 +214,11 @@ func newCastNotification(motionID string) messages.Notification {
 	}
 }
 
-// lockedMotion is a motion that a transaction holds, and the time when it got the lock.
+// lockedMotion is a motion locked by a transaction, with the time at which the lock was acquired.
 type lockedMotion struct {
 	model.Motion
 	now  time.Time
-	form []vote.Question // nil for a plain motion
+	form []vote.Question // The ballot's questions; nil for a simple yes/no motion.
 }
 
 func (m *lockedMotion) isOpen() bool { return m.StatusAt(m.now) == model.StatusOpen }
@@ -226,7 +226,7 @@ func (m *lockedMotion) isOpen() bool { return m.StatusAt(m.now) == model.StatusO
 const motionsToLock = `SELECT id, kind, stage, items, paper_check, demand_proof, published_at, opens_at, closes_at,
 count_until, paused_until, hold_reason, area_code, method FROM motions /*! FORCE INDEX (PRIMARY) */ WHERE `
 
-// queryMotions reads motions under a lock. The caller sets their clock.
+// queryMotions returns the query that reads and locks motions. The caller must set each motion's now field.
 func queryMotions(into *[]*lockedMotion, lock func(query string) string, motionIDs ...string) store.Query {
 	where, args := store.WhereIn("id", motionIDs)
 	return store.Query{SQL: lock(motionsToLock + where), Args: args,
@@ -236,9 +236,9 @@ func queryMotions(into *[]*lockedMotion, lock func(query string) string, motionI
 		})}
 }
 
-// lockVoterIfOpen holds the motion (shared: a close waits for us) and the voter's
-// row (exclusive), in this order everywhere. The clock is read after both, so
-// that whoever waited past the close is too late.
+// lockVoterIfOpen locks the motion (shared, so that closing it waits) and then the voter's row (exclusive); all code
+// locks in this order. It returns an error unless voting is open. The time is read after both locks, so a request that
+// waited past the close is too late.
 func (s *Service) lockVoterIfOpen(tx *gorm.DB, motionID, voterID string) (*lockedMotion, *model.RollVoter, error) {
 	m, row, err := s.lockVoter(tx, motionID, voterID)
 	if err != nil {
@@ -280,8 +280,8 @@ func (m *lockedMotion) checkItems(items []string) error {
 	return nil
 }
 
-// repeatsBallot reports whether the same person casts the ballot that stands once more:
-// a second tap is not a second ballot.
+// repeatsBallot reports whether the same person is submitting the currently counted ballot again. A repeated tap must
+// not create a second version.
 func (r castRequest) repeatsBallot(standing *model.Ballot, row *model.RollVoter, formID string) bool {
 	if standing == nil || row.Choice != r.Choice || row.Channel != r.entitlement.Channel() || row.OpenConflict > 0 {
 		return false

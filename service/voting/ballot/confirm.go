@@ -19,15 +19,14 @@ import (
 	"gongdi/service/voting/roll"
 )
 
-// What is refused of a check.
+// Errors for the second check of a paper ballot (复核).
 var (
 	ErrNothingWaiting = fault.New(fault.Conflict, "nothing_to_confirm", "没有等待确认的录入")
 	ErrOwnEntry       = fault.New(fault.Forbidden, "own_entry", "不能复核自己录入的票")
 )
 
-// ConfirmPaper is the second person's word on an entry that waits for it (复核): of
-// another member of staff, or of a scrutineer of the motion. A paper typed after
-// the close still waits for its line of the receipt log.
+// ConfirmPaper records the second check (复核) of an entered paper ballot, made by another staff member or by a
+// scrutineer of the motion. A paper entered after the close also needs a receipt log entry before it counts.
 func (s *Service) ConfirmPaper(ctx context.Context, caller model.Caller, motionID,
 	voterID string) (vote.Standing, error) {
 	return motion.ChangeVotes(ctx, s.Base, motionID, func(tx *gorm.DB) (vote.Standing, error) {
@@ -35,21 +34,21 @@ func (s *Service) ConfirmPaper(ctx context.Context, caller model.Caller, motionI
 	})
 }
 
-// BatchResult is what became of one entry of a batch: how it stands, or why it
-// could not be confirmed.
+// BatchResult is the result for one voter in a batch operation: the paper ballot's new status, or the error that
+// rejected it.
 type BatchResult struct {
 	VoterID  string
 	Standing vote.Standing
 	Refused  *fault.Error
 }
 
-// ConfirmAll confirms entries in a batch; each is judged by itself, in the
-// order given.
+// ConfirmAll records the second check of several paper ballots. Each succeeds or fails on its own; the results are in
+// the order of voterIDs.
 func (s *Service) ConfirmAll(ctx context.Context, caller model.Caller, motionID string,
 	voterIDs []string) ([]BatchResult, error) {
 	return motion.ChangeVotes(ctx, s.Base, motionID, func(tx *gorm.DB) ([]BatchResult, error) {
 		out := make([]BatchResult, len(voterIDs))
-		for _, i := range inOrder(voterIDs) { // as every batch does, so that two do not wait for each other
+		for _, i := range inOrder(voterIDs) { // Lock in id order, as every batch does, to avoid deadlocks.
 			standing, err := s.confirmPaper(ctx, tx, caller, motionID, voterIDs[i])
 			out[i] = BatchResult{VoterID: voterIDs[i], Standing: standing}
 			if err != nil && !errors.As(err, &out[i].Refused) {
@@ -98,7 +97,7 @@ func (s *Service) confirmPaper(ctx context.Context, tx *gorm.DB, caller model.Ca
 		return "", err
 	}
 	if unlogged := ledger.Unlogged(); unlogged.Version == waiting.Version && !unlogged.Double {
-		return vote.Unconfirmed, nil // only its line of the receipt log is missing
+		return vote.Unconfirmed, nil // Only the receipt log entry is missing.
 	}
 	b, told := newDecisionOn(waiting, row, w.now), row.OpenConflict == waiting.Version
 	b.Proof = waiting.Proof
@@ -114,8 +113,8 @@ func (s *Service) confirmPaper(ctx context.Context, tx *gorm.DB, caller model.Ca
 	return b.Standing, s.Audit.RecordOn(ctx, tx, caller, model.CheckPaper, &w.Motion, "confirm", "")
 }
 
-// mayCheck refuses whoever entered the paper, by whatever account, and a
-// scrutineer whose own home it is.
+// mayCheck returns ErrOwnEntry if the caller entered the paper ballot, through any account, or is a scrutineer who owns
+// the home.
 func mayCheck(tx *gorm.DB, caller model.Caller, waiting *model.Ballot, now time.Time) error {
 	err := identity.OtherThan(tx, caller, waiting.StaffID, ErrOwnEntry)
 	if err != nil || caller.Kind == model.StaffSession {
@@ -131,26 +130,26 @@ func mayCheck(tx *gorm.DB, caller model.Caller, waiting *model.Ballot, now time.
 	return nil
 }
 
-// WaitingPaper is an entry that waits for its second check, as whoever checks
-// it sees it.
+// WaitingPaper is an entered paper ballot that awaits its second check (复核) or its receipt log entry, as shown to the
+// checker.
 type WaitingPaper struct {
 	model.Ballot
 	Building, Unit string
 	OwnersMasked   string
 	Properties     []model.RollProperty
 	Scans          []string
-	Answers        opinion.Answers // to the questionnaire
+	Answers        opinion.Answers // The answers to the motion's questionnaire.
 	LacksCheck     bool
-	LacksReceipt   bool // typed after the close, it waits for its line of the receipt log
+	LacksReceipt   bool // The paper was entered after the close and still needs a receipt log entry (收票登记).
 }
 
-// ToCheck lists the entries of a motion that wait for their second check or their line of the
-// receipt log, in walking order.
+// ToCheck returns a page of a motion's paper ballots that await their second check (复核) or their receipt log entry, in
+// door-to-door order.
 func (s *Service) ToCheck(ctx context.Context, motionID string, offset, limit int) ([]WaitingPaper, int64, error) {
 	return s.listWaiting(ctx, motionID, "unconfirmed > 0", offset, limit)
 }
 
-// ListUnchecked is ToCheck without the entries that lack only their line of the receipt log.
+// ListUnchecked is like ToCheck, but omits the paper ballots that lack only their receipt log entry.
 func (s *Service) ListUnchecked(ctx context.Context, motionID string, offset, limit int) ([]WaitingPaper, int64,
 	error) {
 	return s.listWaiting(ctx, motionID, motion.AwaitsCheck, offset, limit)

@@ -14,7 +14,7 @@ import (
 	"gongdi/service/voting/motion"
 )
 
-// What is refused of a conflict's end.
+// Errors for resolving a conflict between a paper ballot and a phone ballot (纸质与线上不一致).
 var (
 	ErrNoConflict   = fault.New(fault.Conflict, "no_conflict", "没有与手机上不一致的录入")
 	ErrTwoWitnesses = fault.New(fault.Invalid, "two_witnesses", "当面确认须有两名见证人在场")
@@ -22,17 +22,17 @@ var (
 
 const ballotWitnesses vault.Field = "ballot.witnesses"
 
-// Which of two ballots stands after an owner's word.
+// Which is an owner's choice between a paper ballot and a conflicting phone ballot.
 type Which string
 
-// The ballots in conflict.
+// The two ways to resolve a conflict: the paper ballot counts, or the phone ballot does.
 const (
 	PaperStands Which = "paper"
 	PhoneStands Which = "phone"
 )
 
-// SettleOwn is an owner's word, on the phone, on a paper that differs from the
-// ballot cast there. It is possible until counting ends.
+// SettleOwn records an owner's decision, made on the phone, on whether a paper ballot or the conflicting phone ballot
+// counts. It is allowed until counting ends.
 func (s *Service) SettleOwn(ctx context.Context, caller model.Caller, e authority.Entitlement, motionID, voterID string,
 	which Which) (vote.Standing, error) {
 	if e.Relation != model.RelationOwner {
@@ -43,8 +43,8 @@ func (s *Service) SettleOwn(ctx context.Context, caller model.Caller, e authorit
 	}})
 }
 
-// SettleInPerson is an owner's word given before two named people (当面确认).
-// Of a paper that nobody has checked yet, whoever entered it cannot record it.
+// SettleInPerson records an owner's decision, made before two named witnesses (当面确认), on whether a paper ballot or the
+// conflicting phone ballot counts. If the paper has had no second check, the clerk who entered it may not record this.
 func (s *Service) SettleInPerson(ctx context.Context, caller model.Caller, motionID, voterID string, which Which,
 	witnesses []string) (vote.Standing, error) {
 	if len(witnesses) < 2 {
@@ -59,7 +59,7 @@ func (s *Service) SettleInPerson(ctx context.Context, caller model.Caller, motio
 	}})
 }
 
-// ownersWord says which of two ballots stands, and who took it down.
+// ownersWord is an owner's decision on which of two conflicting ballots counts, with the caller who records it.
 type ownersWord struct {
 	motionID, voterID string
 	which             Which
@@ -92,7 +92,7 @@ func (s *Service) endConflict(ctx context.Context, word ownersWord) (vote.Standi
 	})
 }
 
-// newVersion makes the version that ends the conflict of a voter.
+// newVersion returns the ballot version that resolves a voter's conflict between paper and phone.
 func (o ownersWord) newVersion(tx *gorm.DB, row *model.RollVoter, versions []model.Ballot,
 	now time.Time) (model.Ballot, error) {
 	switch {

@@ -23,7 +23,7 @@ import (
 	"gongdi/service/voting/roll"
 )
 
-// What is refused while co-owners differ.
+// Errors for disputes between co-owners (共有人异议), and for insufficient identity proof.
 var (
 	ErrBallotDisputed   = fault.New(fault.Conflict, "ballot_disputed", "共有人对这张票有异议，解决之前不能更改")
 	ErrBallotSettled    = fault.New(fault.Conflict, "ballot_settled", "共有人已就这张票达成一致，不能再由一人更改或提出异议")
@@ -39,8 +39,8 @@ const (
 	disputeWords  vault.Field = "dispute.words"
 )
 
-// Dispute is a co-owner's objection to the ballot that stands (共有人异议). Until
-// it is withdrawn or settled the ballot is not counted.
+// Dispute records a co-owner's objection to the home's counted ballot (共有人异议). The ballot is not counted until the
+// dispute is withdrawn or settled.
 func (s *Service) Dispute(ctx context.Context, caller model.Caller, e authority.Entitlement, motionID, voterID,
 	reason string) (*model.Dispute, error) {
 	if e.Relation != model.RelationOwner {
@@ -84,7 +84,7 @@ func (s *Service) Dispute(ctx context.Context, caller model.Caller, e authority.
 	})
 }
 
-// WithdrawDispute ends one's own dispute: what stood before it stands again.
+// WithdrawDispute withdraws the caller's own dispute (共有人异议), so that the disputed ballot counts again.
 func (s *Service) WithdrawDispute(ctx context.Context, caller model.Caller, e authority.Entitlement, motionID,
 	voterID string) error {
 	err := store.Perform(ctx, s.DB, func(tx *gorm.DB) error {
@@ -121,23 +121,23 @@ func (s *Service) WithdrawDispute(ctx context.Context, caller model.Caller, e au
 	return err
 }
 
-// Agreement is how co-owners in dispute came to one ballot, as the community
-// records it from their signed paper.
+// Agreement is the single ballot on which co-owners in dispute have settled, as community staff record it from their
+// signed paper.
 type Agreement struct {
 	MotionID, DisputeID string
 	By                  model.Settlement
 	Choice              vote.Choice
 	Options             []string
-	Marks               []vote.Mark // on each question of an assembly
-	Shares              [2]int64    // held by those who settled, when by shares
-	SignedOn            quantity.Date
-	Words               string
-	Scans               []string
+	Marks               []vote.Mark // For an assembly, the answer to each question.
+	// If settled by shares: the fraction of ownership held by those who decided, as numerator and denominator.
+	Shares   [2]int64
+	SignedOn quantity.Date
+	Words    string
+	Scans    []string
 }
 
-// SettleDispute records the co-owners' agreement, or the decision of holders of
-// at least two thirds of the shares. Where papers are checked twice it waits
-// for another's confirmation.
+// SettleDispute ends a dispute by recording the co-owners' agreement, or the decision of the holders of at least two
+// thirds of the shares. If the motion requires a second check of paper ballots, the new ballot waits for it.
 //
 // Law: Civil Code art. 301.
 func (s *Service) SettleDispute(ctx context.Context, caller model.Caller, a Agreement) (vote.Standing, error) {
@@ -176,7 +176,7 @@ func (s *Service) settleDispute(ctx context.Context, tx *gorm.DB, caller model.C
 		Proof: model.ProofPaper, Word: vote.Settle, Confirms: d.Version, DoubleCheck: w.PaperCheck == model.PaperDouble,
 		Area: row.Area,
 	}
-	for i := range versions { // the household's latest answers, not those of a checker's reading
+	for i := range versions { // Use the household's latest answers, not those of a checker's differing reading.
 		b.FormID = cmp.Or(versions[i].FormID, b.FormID)
 	}
 	if b.Choice, b.Marks, err = w.checkMarks(marking{choice: a.Choice, options: a.Options, marks: a.Marks}); err != nil {
@@ -191,7 +191,7 @@ func (s *Service) settleDispute(ctx context.Context, tx *gorm.DB, caller model.C
 	return b.Standing, s.closeDispute(ctx, tx, caller, w, d, a)
 }
 
-// closeDispute notes how a dispute was settled, and tells the co-owners.
+// closeDispute stores how a dispute was settled, and notifies the co-owners.
 func (s *Service) closeDispute(ctx context.Context, tx *gorm.DB, caller model.Caller, m *lockedMotion, d *model.Dispute,
 	a Agreement) error {
 	d, err := endDispute(tx, a.MotionID, d.VoterID, d.Version, model.DisputeSettled, func(d *model.Dispute) {
@@ -211,14 +211,15 @@ func (s *Service) closeDispute(ctx context.Context, tx *gorm.DB, caller model.Ca
 	return s.Audit.RecordOn(ctx, tx, caller, model.CheckPaper, &m.Motion, "settle_dispute", string(a.By))
 }
 
-// twoThirds compares without dividing; shares above the whole are no shares.
+// twoThirds reports whether the fraction shares[0]/shares[1] is at least 2/3 and at most 1.
 func twoThirds(shares [2]int64) bool {
-	const most = 1 << 40 // no parcel is cut so fine, and the products stay small
+	const most = 1 << 40 // No real share needs a larger denominator, and the products cannot overflow.
 	n, d := shares[0], shares[1]
 	return 0 < n && n <= d && d <= most && 3*n >= 2*d
 }
 
-// Disagreement is a dispute as the office sees it: who, and why, never a choice.
+// Disagreement is a co-owners' dispute (共有人异议) as shown to staff: the homes and the reason, but never a ballot's
+// choice.
 type Disagreement struct {
 	model.Dispute
 	Reason     string
@@ -252,7 +253,7 @@ func (s *Service) DisputesOf(ctx context.Context, motionID string) ([]Disagreeme
 	return out, nil
 }
 
-// HasDispute refuses, with not found, a dispute that is not on a motion.
+// HasDispute returns fault.ErrNotFound unless the dispute belongs to the motion.
 func (s *Service) HasDispute(ctx context.Context, motionID, id string) error {
 	_, err := readDispute(s.DB.Read(ctx), id, motionID)
 	return err
@@ -285,7 +286,7 @@ func notifyOfDispute(tx *gorm.DB, d *model.Dispute, residents []string, text str
 	}, lastStepAt(d))
 }
 
-// lastStepAt is the instant of a dispute's last step.
+// lastStepAt returns the time at which a dispute ended or, if it is still open, was opened.
 func lastStepAt(d *model.Dispute) time.Time {
 	if d.EndedAt != nil {
 		return *d.EndedAt

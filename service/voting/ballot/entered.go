@@ -15,31 +15,30 @@ import (
 	"gongdi/service/voting/roll"
 )
 
-// PaperState is what became of a paper that was entered.
+// PaperState is the status of an entered paper ballot.
 type PaperState string
 
-// The states. A paper is replaced when something later stands in its place.
+// The states of an entered paper ballot. PaperReplaced means that a later ballot has taken its place.
 const (
 	PaperCounted     PaperState = "counted"
-	PaperUnconfirmed PaperState = "unconfirmed" // see PaperWaits
-	PaperConflict    PaperState = "conflict"    // the owner has yet to choose between it and the phone
+	PaperUnconfirmed PaperState = "unconfirmed" // Not counted yet; PaperWaits has the reason.
+	PaperConflict    PaperState = "conflict"    // The owner has yet to choose between the paper and the phone ballot.
 	PaperInvalid     PaperState = "invalid"
 	PaperReplaced    PaperState = "replaced"
-	PaperRetracted   PaperState = "retracted" // it was entered for the wrong voter
+	PaperRetracted   PaperState = "retracted" // The paper was entered for the wrong voter.
 )
 
-// EnteredPaper is the latest paper of a voter and how it stands. What it says
-// is there only for who typed it; what was cast on the phone never is.
+// EnteredPaper is a voter's latest paper ballot with its status. The paper's choice is included only for the clerk who
+// entered it. A phone ballot's choice is never included.
 type EnteredPaper struct {
 	model.Ballot
 	State PaperState
 	Waits PaperWaits
-	Own   bool     // the caller entered it
-	Scans []string // for whoever enters or checks it
+	Own   bool     // True if the caller entered the paper.
+	Scans []string // The scans' file ids; set only for the clerk who entered the paper and for checkers.
 }
 
-// PaperOf finds the latest paper that was entered for a voter; not found where
-// none was.
+// PaperOf returns the latest paper ballot entered for a voter, or fault.ErrNotFound if there is none.
 func (s *Service) PaperOf(ctx context.Context, caller model.Caller, motionID, voterID string) (*EnteredPaper, error) {
 	db := s.DB.Read(ctx)
 	file, err := readVoterFile(db, motionID, voterID)
@@ -85,8 +84,8 @@ func stateOfPaper(b *model.Ballot, row *model.RollVoter, versions []model.Ballot
 	return PaperReplaced
 }
 
-// scanIDs are the scans of a ballot's version: its own, and those of the
-// printed sheet that it stands on with others.
+// scanIDs returns the file ids of a ballot version's scans: its own, and those of the printed sheet that it shares with
+// other ballots.
 func scanIDs(db *gorm.DB, b *model.Ballot) ([]string, error) {
 	ids := []string{}
 	for _, about := range ListScanHolders(b.ID, b.SheetID) {
@@ -101,11 +100,11 @@ func scanIDs(db *gorm.DB, b *model.Ballot) ([]string, error) {
 	return ids, nil
 }
 
-// voterFile is a voter with all versions of their ballot.
+// voterFile is a voter's row with all versions of the voter's ballot.
 type voterFile struct {
 	row      *model.RollVoter
 	versions []model.Ballot
-	sealed   bool // the motion's result
+	sealed   bool // True if the motion's result is sealed.
 }
 
 func readVoterFile(db *gorm.DB, motionID, voterID string) (voterFile, error) {
@@ -121,8 +120,8 @@ func readVoterFile(db *gorm.DB, motionID, voterID string) (voterFile, error) {
 	return voterFile{row, versions, m.Stage == model.StageSealed}, err
 }
 
-// showsScans reports whether somebody who checks papers may see this one, and so its choice:
-// before the seal only while it waits for a decision, or who entered or checked it.
+// showsScans reports whether a checker may see the scans of a paper ballot, which reveal its choice. Before the seal,
+// this is allowed only while the paper awaits a check or a conflict decision, or if the caller entered or checked it.
 func (f voterFile) showsScans(caller model.Caller, paper *model.Ballot) bool {
 	if f.sealed || paper.Version == f.row.Unconfirmed || paper.Version == f.row.OpenConflict {
 		return true
@@ -133,8 +132,8 @@ func (f voterFile) showsScans(caller model.Caller, paper *model.Ballot) bool {
 	})
 }
 
-// Scan is the file that a voter's paper was scanned into, whichever version it
-// came with; not found when it belongs to anything else, or is not shown to the caller.
+// Scan authorizes access to a scan of any version of a voter's paper ballot, and returns the object that the file is
+// attached to. It returns fault.ErrNotFound if the file belongs to anything else or the caller may not see it.
 func (s *Service) Scan(ctx context.Context, caller model.Caller, motionID, voterID,
 	fileID string) (model.About, error) {
 	db := s.DB.Read(ctx)
@@ -154,12 +153,13 @@ func (s *Service) Scan(ctx context.Context, caller model.Caller, motionID, voter
 	return model.About{}, fault.ErrNotFound
 }
 
-// scansOf is what the scans of one ballot version belong to.
+// scansOf returns the reference under which the scans of a ballot version are attached.
 func scansOf(ballotID string) model.About { return model.About{Type: "ballot", ID: ballotID} }
 
 func scansOfSheet(id string) model.About { return model.About{Type: "sheet", ID: id} }
 
-// ListScanHolders returns what the scans of a paper are attached to: its version, and its printed sheet if any.
+// ListScanHolders returns the references under which a paper ballot's scans are attached: its ballot version, and its
+// printed sheet if it has one.
 func ListScanHolders(ballotID, sheetID string) []model.About {
 	if sheetID == "" {
 		return []model.About{scansOf(ballotID)}

@@ -12,7 +12,7 @@ import (
 	"gongdi/model/rule/vote"
 )
 
-// PaperWaits says why a paper in the state "unconfirmed" does not count.
+// PaperWaits gives the reasons why a paper ballot in the state "unconfirmed" does not count yet.
 type PaperWaits struct {
 	CheckMissing   bool `json:"check_missing,omitempty" doc:"a second person has yet to check it"`
 	ReceiptMissing bool `json:"receipt_missing,omitempty" doc:"entered after the close without a line of the receipt log"`
@@ -30,7 +30,7 @@ func isPaperEntry(b *model.Ballot) bool {
 	return b.StaffID != "" && b.Confirms == 0 && b.Word == vote.Ballot
 }
 
-// PaperStatus is how a voter's latest paper stands, without what it says.
+// PaperStatus is the status of a voter's latest paper ballot, without its choice.
 type PaperStatus struct {
 	VoterID string     `json:"voter_id"`
 	Homes   []string   `json:"homes"`
@@ -43,13 +43,13 @@ type PaperStatus struct {
 	AcceptedMark
 }
 
-// AcceptedMark tells an accepted answer from a typed paper.
+// AcceptedMark distinguishes a phone answer that a clerk accepted from a paper ballot that a clerk entered.
 type AcceptedMark struct {
 	Accepted      bool `json:"accepted,omitempty" doc:"a waiting answer that a clerk accepted"`
 	OwnAcceptance bool `json:"own_acceptance,omitempty" doc:"the caller did, and so cannot take it back"`
 }
 
-// MarkAccepted returns the mark of an entry for a reader.
+// MarkAccepted returns whether a ballot is an accepted phone answer, and whether the caller accepted it.
 func MarkAccepted(b *model.Ballot, caller model.Caller) AcceptedMark {
 	isAccepted := b.Proof == model.ProofAccepted
 	return AcceptedMark{Accepted: isAccepted, OwnAcceptance: isAccepted && b.StaffID == caller.ID}
@@ -62,7 +62,7 @@ const (
 	sheetsEntered  = "SELECT id, code FROM sheets WHERE id IN (SELECT sheet_id FROM ballots WHERE motion_id = @motion)"
 )
 
-// ListEntries returns the status of every voter's latest paper, in walking order.
+// ListEntries returns the status of every voter's latest paper ballot, in door-to-door order.
 func (s *Service) ListEntries(ctx context.Context, caller model.Caller, motionID string) ([]PaperStatus, error) {
 	var voters []model.RollVoter
 	var ballots []model.Ballot

@@ -12,14 +12,15 @@ import (
 	"gongdi/model/quantity"
 )
 
-// defaultVersionsADay is how many versions one resident may add to one voter's ballot on one day in
-// Shanghai. Each co-owner has their own allowance, and the staff's entries are exempt.
+// defaultVersionsADay is the default limit on how many versions one resident may add to one voter's ballot per calendar
+// day (Shanghai time). Each co-owner has a separate limit, and entries by staff are exempt.
 const defaultVersionsADay = 30
 
-// ErrTooManyChanges refuses a version beyond a resident's allowance for the day.
+// ErrTooManyChanges is returned when a resident exceeds the daily limit of changes to a ballot.
 var ErrTooManyChanges = fault.New(fault.TooMany, "too_many_changes", "这张票今天改的次数太多了，明天才能再改。急的话请找社区")
 
-// checkLimit refuses a version that exceeds its resident's allowance. The voter's row is held.
+// checkLimit returns ErrTooManyChanges if a new ballot version exceeds its resident's daily limit. The caller must have
+// locked the voter's row.
 func (s *Service) checkLimit(tx *gorm.DB, b *model.Ballot) error {
 	versionsADay := cmp.Or(s.Terms.VersionsADay, defaultVersionsADay)
 	if b.ResidentID == "" || b.StaffID != "" || b.Version <= versionsADay {

@@ -19,8 +19,8 @@ const (
 	voidedVersions vault.Field = "voided_ballot.versions"
 )
 
-// MAC authenticates a version: its digest, which binds all that the evidence says of it, and
-// whose ballot it is and who cast it, which the evidence leaves out.
+// MAC returns the authentication code of a ballot version. It covers the version's digest, which covers all its fields
+// in the evidence bundle, and also the voter and the person who cast it, which the bundle omits.
 func MAC(v *vault.Vault, b *model.Ballot) string {
 	return v.Index(ballotMAC,
 		strings.Join([]string{b.Digest, b.VoterID, b.ResidentID, b.StaffID, b.GrantID, b.RepresentationID}, "\n"))
@@ -29,13 +29,14 @@ func MAC(v *vault.Vault, b *model.Ballot) string {
 const (
 	setMAC         = "UPDATE ballots SET mac = ? WHERE motion_id = ? AND voter_id = ? AND version = ?"
 	deleteVersions = "DELETE FROM ballots WHERE motion_id = ? AND voter_id = ?"
-	// A dispute names its version, and versions count from 1 again.
+	// detachDisputes ends a voter's disputes and clears their version numbers, because ballot versions restart at 1 after
+	// voiding.
 	detachDisputes = `UPDATE disputes SET version = 0, ended_at = COALESCE(ended_at, ?),
 status = CASE WHEN status = 'open' THEN 'withdrawn' ELSE status END WHERE motion_id = ? AND voter_id = ?`
 )
 
-// AuthenticateAll gives every stored version of a locked motion its MAC, whoever wrote it, and
-// returns how many there are. It is for the upgrade alone.
+// AuthenticateAll sets the MAC of every stored ballot version of a locked motion, without verifying its origin, and
+// returns the number of versions. Only the one-time upgrade may call it.
 func (s *Service) AuthenticateAll(tx *gorm.DB, motionID string) (int64, error) {
 	var versions []model.Ballot
 	if err := tx.Raw("SELECT * FROM ballots WHERE motion_id = ?", motionID).Scan(&versions).Error; err != nil {
@@ -50,9 +51,9 @@ func (s *Service) AuthenticateAll(tx *gorm.DB, motionID string) (int64, error) {
 	return int64(len(versions)), nil
 }
 
-// Void moves all versions of a voter's ballot out of the count into voided_ballots, so that the
-// voter can vote anew. The caller has locked the motion. An earlier version does not
-// count again: whoever spoils a later one must not bring it back.
+// Void moves all versions of a voter's ballot to voided_ballots (作废), so that they no longer count and the voter can
+// vote again. The caller must have locked the motion. Earlier versions are voided too, so that corrupting a later
+// version cannot make an earlier one count again.
 func (s *Service) Void(tx *gorm.DB, voided model.VoidedBallot, onRoll bool) error {
 	motionID, voterID := voided.MotionID, voided.VoterID
 	versions, err := readBallots(tx, motionID, voterID)
@@ -85,8 +86,8 @@ func (s *Service) Void(tx *gorm.DB, voided model.VoidedBallot, onRoll bool) erro
 	return s.updateAnswers(tx, &model.RollVoter{MotionID: motionID, ID: voterID})
 }
 
-// decryptForArchive opens a version's encrypted texts, because key rotation does not look into the
-// archive's JSON. A text that does not open stays as it was found.
+// decryptForArchive decrypts a ballot version's encrypted fields in place, because key rotation does not reach into the
+// archive's JSON. A field that cannot be decrypted is left unchanged.
 func (s *Service) decryptForArchive(b *model.Ballot) {
 	for field, text := range map[vault.Field]*string{
 		ballotComment: &b.Comment, ballotProxy: &b.Proxy, ballotWitnesses: &b.Witnesses,
@@ -97,7 +98,8 @@ func (s *Service) decryptForArchive(b *model.Ballot) {
 	}
 }
 
-// LastCastAt returns when the latest version of a motion was recorded, up to an instant; zero for none.
+// LastCastAt returns the time of a motion's latest ballot version that was recorded no later than until, or the zero
+// time if there is none.
 func LastCastAt(tx *gorm.DB, motionID string, until time.Time) (time.Time, error) {
 	var last model.Ballot
 	err := tx.Raw("SELECT cast_at FROM ballots WHERE motion_id = ? AND cast_at <= ? ORDER BY cast_at DESC LIMIT 1",

@@ -12,13 +12,13 @@ import (
 	"gongdi/service/voting/motion"
 )
 
-// marking is what somebody says a ballot shows: a choice, with the options of a single motion or the marks
-// of an assembly's questions.
+// marking is the unvalidated content of a ballot: a choice, with the options of a single motion or the answers to an
+// assembly's questions.
 type marking struct {
 	choice  vote.Choice
 	options []string
 	marks   []vote.Mark
-	onPaper bool // where a question may be blank or spoiled
+	onPaper bool // On paper, a question may be blank or spoiled.
 }
 
 var flawWords = map[vote.Flaw]string{
@@ -28,7 +28,7 @@ var flawWords = map[vote.Flaw]string{
 	vote.TicksWithoutAgreeing: "都不同意、弃权或无效时不能再选其他项",
 }
 
-// loadForm reads what may be marked on a held motion's ballot.
+// loadForm loads the questions and options of a locked motion's ballot into m.form.
 func (s *Service) loadForm(tx *gorm.DB, m *lockedMotion) (err error) {
 	if !m.IsPlain() {
 		m.form, err = s.FormOf(tx, m.ID)
@@ -36,8 +36,8 @@ func (s *Service) loadForm(tx *gorm.DB, m *lockedMotion) (err error) {
 	return err
 }
 
-// checkMarks returns a marking as it is stored. An assembly's ballot has a mark for each question, in
-// their order, and itself abstains; one that is spoiled on every question is invalid.
+// checkMarks validates a ballot's content and returns it in its stored form. An assembly's ballot has one mark per
+// question, in order, and its own choice is "abstain"; it is invalid if every question is spoiled.
 func (m *lockedMotion) checkMarks(in marking) (vote.Choice, []vote.Mark, error) {
 	switch {
 	case m.IsAssembly() && in.choice == vote.Invalid:
@@ -107,16 +107,16 @@ func checkMark(q vote.Question, mark vote.Mark, location string) (vote.Mark, err
 	return vote.Mark{MotionID: q.MotionID, Choice: mark.Choice, Options: q.InPrintedOrder(mark.Options)}, nil
 }
 
-// checkVote brings a vote from the phone into the form in which it is stored.
+// checkVote validates a phone ballot's content and normalises it in place to its stored form.
 func (m *lockedMotion) checkVote(v *Vote) (err error) {
 	if v.Marks != nil && !m.IsAssembly() {
-		return fault.ErrNotFound // it was sent to an assembly
+		return fault.ErrNotFound // The request used the endpoint for assemblies.
 	}
 	v.Choice, v.Marks, err = m.checkMarks(marking{choice: v.Choice, options: v.Options, marks: v.Marks})
 	return err
 }
 
-// checkPaperMarks does the same for a paper.
+// checkPaperMarks validates a paper ballot's content and normalises it in place to its stored form.
 func (m *lockedMotion) checkPaperMarks(p *Paper) (err error) {
 	p.Choice, p.Marks, err = m.checkMarks(marking{choice: p.Choice, options: p.Options, marks: p.Marks, onPaper: true})
 	if p.Choice == vote.Invalid && p.InvalidReason == model.InvalidNone {

@@ -15,18 +15,17 @@ import (
 	"gongdi/service/waiting/answercount"
 )
 
-// OwnVoter is a voter that a resident may cast for, and the ballot that stands.
+// OwnVoter is a voter that a resident may vote for, with its homes and its currently counted ballot.
 type OwnVoter struct {
 	authority.RepresentedVoter
 	Properties []model.RollProperty
-	Standing   *Cast          // nil when nothing stands that the resident may see
-	Dispute    *model.Dispute // the co-owners' open one, for them to see
+	Standing   *Cast          // The counted ballot; nil if there is none that the resident may see.
+	Dispute    *model.Dispute // The open dispute between co-owners; set only for owners.
 	OwnDispute bool
 }
 
-// MineIn finds, for each of some motions, the voters that a resident may cast
-// for, with the ballots that stand: in one question for all, so that a list costs
-// no more than a motion.
+// MineIn returns the voters that the caller may vote for, with their counted ballots, keyed by motion id. It queries
+// all motions together, so that a list costs no more than a single motion.
 func (s *Service) MineIn(ctx context.Context, caller model.Caller,
 	motions []model.Motion) (map[string][]OwnVoter, error) {
 	represented, err := s.Authority.VotersFor(ctx, caller, motions)
@@ -42,7 +41,7 @@ func (s *Service) MineIn(ctx context.Context, caller model.Caller,
 	return mine, s.addBallots(ctx, caller, mine)
 }
 
-// addBallots adds what each voter votes for and the ballot that stands.
+// addBallots adds each voter's homes, counted ballot and open dispute to mine.
 func (s *Service) addBallots(ctx context.Context, caller model.Caller, mine map[string][]OwnVoter) error {
 	var rows []model.RollVoter
 	for _, voters := range mine {
@@ -74,7 +73,8 @@ func (s *Service) addBallots(ctx context.Context, caller model.Caller, mine map[
 	return nil
 }
 
-// openDispute is the dispute about a voter's ballot, for its owners.
+// openDispute returns the open dispute about a voter's ballot. It returns nil if there is none or the resident is not
+// an owner.
 func (s *Service) openDispute(ctx context.Context, v *OwnVoter) (*model.Dispute, error) {
 	if v.Voter.InvalidReason != model.InvalidDisputed || v.Relation != model.RelationOwner {
 		return nil, nil
@@ -84,7 +84,8 @@ func (s *Service) openDispute(ctx context.Context, v *OwnVoter) (*model.Dispute,
 		v.Voter.CurrentVersion)
 }
 
-// WayOut tells a co-owner how a dispute ends.
+// WayOut returns the Chinese text that explains to a co-owner how a dispute can be ended. own is true if that co-owner
+// raised the dispute.
 func WayOut(own bool) string {
 	const agree = "共有人协商一致，或者由占份额三分之二以上的共有人决定后，带上各人签名的书面意见到社区登记，该票即可计入；计票结束前没有解决的，按无效票处理"
 	if own {
@@ -93,7 +94,7 @@ func WayOut(own bool) string {
 	return "可以请提出异议的共有人撤回；" + agree
 }
 
-// readStandingBallots returns, by voter, the valid ballots that count.
+// readStandingBallots returns the voters' currently counted valid ballots, keyed by voter id.
 func (s *Service) readStandingBallots(ctx context.Context, voters []model.RollVoter) (map[string]*model.Ballot, error) {
 	var keys [][]any
 	for _, v := range voters {
@@ -118,8 +119,8 @@ func (s *Service) readStandingBallots(ctx context.Context, voters []model.RollVo
 	return ballots, nil
 }
 
-// standingBallot is the ballot that counts, shown to owners, and to a tenant or
-// relative only when it is their own. An owner's own accepted answer shows as hers.
+// standingBallot returns the counted ballot b if the caller may see it, and otherwise nil. Owners always may; other
+// residents only if they cast it. An accepted phone answer that the caller wrote is shown as the caller's own.
 func (s *Service) standingBallot(ctx context.Context, caller model.Caller, v *OwnVoter,
 	b *model.Ballot) (*Cast, error) {
 	if b == nil || v.Relation != model.RelationOwner && b.ResidentID != caller.ID {
@@ -136,8 +137,8 @@ func (s *Service) standingBallot(ctx context.Context, caller model.Caller, v *Ow
 	return &cast, err
 }
 
-// DifferingPaper is the paper that differs from what stands on the phone, for an
-// owner to choose; nil where there is none.
+// DifferingPaper returns the paper ballot that conflicts with the voter's phone ballot, so that an owner can choose
+// between them. It returns nil if there is no conflict or the resident is not an owner.
 func (s *Service) DifferingPaper(ctx context.Context, v OwnVoter) (*model.Ballot, error) {
 	if v.Voter.OpenConflict == 0 || v.Relation != model.RelationOwner {
 		return nil, nil

@@ -16,8 +16,8 @@ func newNotification(b *model.Ballot, kind, text string) messages.Notification {
 		PushText: "您家的票有变动，请看一看"}
 }
 
-// describePaper says that a paper was entered, or that it differs from the phone's ballot and waits for the owners.
-// It stays in the inbox after the close, so it does not invite a vote.
+// describePaper returns the notification that a paper ballot was entered, or that it conflicts with the phone ballot
+// and needs the owners' decision. The message stays in the inbox after the close, so it does not invite a vote.
 func describePaper(m *model.Motion, b *model.Ballot) messages.Notification {
 	if b.Standing == vote.Conflict {
 		n := newNotification(b, "ballot_conflict", "您家投了两次，选的不一样，请您定一个\n"+
@@ -35,7 +35,7 @@ func describePaper(m *model.Motion, b *model.Ballot) messages.Notification {
 	return newNotification(b, messages.BallotEntered, m.Reword(text)+messages.DenialAdvice)
 }
 
-// notifyOfEntry tells the owners of a new paper, without waiting for its second check.
+// notifyOfEntry notifies the owners of a newly entered paper ballot, without waiting for its second check.
 func (s *Service) notifyOfEntry(tx *gorm.DB, m *model.Motion, versions []model.Ballot, b *model.Ballot) error {
 	n := describePaper(m, b)
 	if b.Standing != vote.Conflict && hasPhoneBallot(versions) {
@@ -47,8 +47,8 @@ func (s *Service) notifyOfEntry(tx *gorm.DB, m *model.Motion, versions []model.B
 	return s.TextOwners(tx, b.MotionID, b.VoterID)
 }
 
-// notifyOfCheck follows a paper's second check or its line of the receipt log. It tells the owners of a conflict,
-// and otherwise only those who have bound since the entry.
+// notifyOfCheck notifies owners after a paper ballot got its second check or its receipt log entry. All owners are
+// notified of a conflict; otherwise only those who have bound the home since the paper was entered.
 func notifyOfCheck(tx *gorm.DB, m *model.Motion, b *model.Ballot) error {
 	if b.Standing == vote.Conflict {
 		return notifyOwners(tx, b, describePaper(m, b))
@@ -65,7 +65,7 @@ func notifyOfCheck(tx *gorm.DB, m *model.Motion, b *model.Ballot) error {
 	return messages.Send(tx, owners, describePaper(m, b), b.CastAt)
 }
 
-// notifyOwners tells a voter's bound owners of a version, except the one who made it.
+// notifyOwners sends n to the owners bound to a ballot's voter, except the resident who made this ballot version.
 func notifyOwners(tx *gorm.DB, b *model.Ballot, n messages.Notification) error {
 	owners, err := authority.OwnersBound(tx, b.MotionID, b.VoterID, b.CastAt)
 	if err != nil {

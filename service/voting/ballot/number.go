@@ -13,13 +13,13 @@ import (
 	"gongdi/service/voting/roll"
 )
 
-// NumberedBallot is the version that a receipt number belongs to. It says no choice.
+// NumberedBallot is the ballot version that a receipt number (回执号) identifies. It does not include the choice.
 type NumberedBallot struct {
 	VoterID string
 	Version int
 	Channel vote.Channel
 	CastAt  time.Time
-	Current bool                 // it is the version that counts
+	Current bool                 // True if this version is the one that counts.
 	Homes   []model.RollProperty `gorm:"-"`
 }
 
@@ -28,7 +28,8 @@ COALESCE(v.current_version = b.version, 0) AS ` + "`current`" + ` FROM ballots b
 LEFT JOIN roll_voters v ON v.motion_id = b.motion_id AND v.id = b.voter_id
 WHERE b.motion_id = ? AND b.digest LIKE ? ORDER BY b.cast_at`
 
-// FindByNumber looks up a receipt number (回执号) as a resident reads it out. Two versions may share one.
+// FindByNumber returns the ballot versions with a receipt number (回执号), ignoring case, spaces and hyphens. Two versions
+// may share a number.
 func (s *Service) FindByNumber(ctx context.Context, motionID, number string) ([]NumberedBallot, error) {
 	digits := strings.ToLower(strings.Join(strings.Fields(strings.ReplaceAll(number, "-", " ")), ""))
 	if raw, err := hex.DecodeString(digits); err != nil || len(raw) != 4 {

@@ -11,14 +11,15 @@ import (
 	"gongdi/service/voting/roll"
 )
 
-// A paper entered over a phone ballot shows the clerk whether the two agree. So the voter is always told
-// of it, and the auditor when it is retracted.
+// hasPhoneBallot reports whether any of the versions was cast on a phone. Entering a paper over a phone ballot shows
+// the clerk whether the two agree, so the voter is always notified of it, and a retraction is logged for the auditor.
 
 func hasPhoneBallot(versions []model.Ballot) bool {
 	return slices.ContainsFunc(versions, func(b model.Ballot) bool { return entryOf(&b).Phone && b.Confirms == 0 })
 }
 
-// recordRetractionOverPhone names the home and the account that entered the paper, and no choice.
+// recordRetractionOverPhone writes the audit log entry for retracting a paper ballot that was entered over a phone
+// ballot. The entry names the home and the account that entered the paper, but no choice.
 func (s *Service) recordRetractionOverPhone(ctx context.Context, tx *gorm.DB, caller model.Caller, m *model.Motion,
 	row *model.RollVoter, paper *model.Ballot) error {
 	homes, err := roll.HomesByVoter(tx, []model.RollVoter{*row})

@@ -8,7 +8,7 @@ import (
 	"gongdi/service/voting/motion"
 )
 
-// OwnTotals are the papers that one clerk typed, by what they say, whether they count yet or not.
+// OwnTotals counts the paper ballots that one clerk entered, by choice, including those that do not count yet.
 type OwnTotals struct {
 	Agree   int `json:"agree"`
 	Oppose  int `json:"oppose"`
@@ -22,8 +22,9 @@ COUNT(CASE WHEN p.choice = 'invalid' THEN 1 END) AS invalid
 FROM motions m JOIN roll_voters v ON v.motion_id = m.id JOIN ballots p ON p.motion_id = m.id AND p.voter_id = v.id
 WHERE m.id = ? AND p.staff_id = ? AND p.version = ` + motion.LatestPaper
 
-// SumOwnPapers adds up the latest paper of each voter, where the caller typed it. Accepted answers are left out,
-// because she has never seen them. It returns nil except for a yes-or-no poll that has closed.
+// SumOwnPapers counts, by choice, the voters whose latest paper ballot the caller entered. Accepted phone answers are
+// left out, because the clerk never saw their choice. It returns nil unless the motion is a yes/no poll that has
+// closed.
 func (s *Service) SumOwnPapers(ctx context.Context, caller model.Caller, m *model.Motion) (*OwnTotals, error) {
 	if m.OwnersVote() || !m.IsPlain() || s.Now().Before(m.ClosesAt) {
 		return nil, nil

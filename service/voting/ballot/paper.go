@@ -22,29 +22,30 @@ import (
 	"gongdi/service/voting/motion"
 )
 
-// Paper is a signed paper (纸质表决票) that a member of staff enters.
+// Paper is a signed paper ballot (纸质表决票) as a staff member enters it.
 type Paper struct {
 	MotionID, VoterID string
-	Channel           vote.Channel // paper or proxy
+	Channel           vote.Channel // vote.Paper or vote.Proxy.
 	Choice            vote.Choice
 	Items             []string
-	Options           []string    // of a motion with options
-	Marks             []vote.Mark // on the questions of an assembly; not nil, though all may be blank
-	InvalidReason     model.InvalidReason
-	SignedOn          quantity.Date
-	ReceivedAt        *time.Time
-	ReceiptID         string // the line of the receipt log that it came in with
-	Proxy             *Proxy
-	Reason            string // why an earlier entry is changed
-	Scans             []string
-	SheetID           string             // the printed sheet that it stands on
-	RepresentationID  string             // of who signed in the owner's place
-	Relation          model.Relation     // of who signed to the home, in a survey; empty for the owner
-	Form              surveys.FilledForm // answers to the questionnaire that the motion carries
+	Options           []string // The chosen option codes, for a motion with options.
+	// For an assembly, the answers to its questions. It must not be nil, although all may be blank.
+	Marks            []vote.Mark
+	InvalidReason    model.InvalidReason
+	SignedOn         quantity.Date
+	ReceivedAt       *time.Time
+	ReceiptID        string // The receipt log entry (收票登记) with which the paper came in.
+	Proxy            *Proxy
+	Reason           string // The reason for changing an earlier entry.
+	Scans            []string
+	SheetID          string             // The printed sheet on which the ballot was filled in.
+	RepresentationID string             // The representation (代表资格) of the person who signed in the owner's place.
+	Relation         model.Relation     // In a willingness poll, the signer's relation to the home; empty for the owner.
+	Form             surveys.FilledForm // The answers to the motion's questionnaire.
 }
 
-// Proxy is what a power of attorney must say. It needs no recorded grant, and the agent is
-// only a name: the clerk checks that they are not barred and act for few enough owners.
+// Proxy holds the details that a power of attorney attached to a paper ballot must state. It needs no recorded grant,
+// and the agent is only a name: the clerk checks that the agent is not barred and does not act for too many owners.
 //
 // Law: Civil Code art. 165, 「应当载明代理人的姓名或者名称、代理事项、权限和期限」.
 type Proxy struct {
@@ -56,14 +57,14 @@ type Proxy struct {
 
 const ballotProxy vault.Field = "ballot.proxy"
 
-// What is refused of paper.
+// Errors for entering a paper ballot.
 var (
 	ErrPaperLate     = fault.New(fault.Invalid, "paper_late", "收到时间不在发布至截止之间，逾期的不能计入")
 	ErrReasonMissing = fault.New(fault.Invalid, "reason_required", "更改已录入的内容须说明理由")
 )
 
-// EnterPaper records a paper and says how it stands. It is possible from the opening
-// until the end of counting; the same entry again is the same entry.
+// EnterPaper records a paper ballot and returns its status. It is allowed from the opening of the vote until the end of
+// counting. Repeating an identical entry creates no new version.
 func (s *Service) EnterPaper(ctx context.Context, caller model.Caller, p Paper) (vote.Standing, error) {
 	return motion.ChangeVotes(ctx, s.Base, p.MotionID, func(tx *gorm.DB) (vote.Standing, error) {
 		return s.enterPaper(ctx, tx, caller, p)
@@ -105,11 +106,11 @@ func (s *Service) enterPaper(ctx context.Context, tx *gorm.DB, caller model.Call
 		}
 		unlogged := ledger.Unlogged()
 		switch {
-		case same && unlogged.Version == last.Version && !b.Unlogged: // its line is named now
+		case same && unlogged.Version == last.Version && !b.Unlogged: // The same paper, now with its receipt log entry.
 			if err := continueEntry(tx, &b, last, unlogged); err != nil {
 				return "", err
 			}
-		case same: // typed twice, perhaps now with its scan
+		case same: // A repeated entry, perhaps now with a scan.
 			return standsNow(row, last, ledger.Current().Marks),
 				files.Attach(tx, caller, scansOf(last.ID), p.Scans, "body.scan_file_ids")
 		case p.Reason == "":
@@ -120,8 +121,8 @@ func (s *Service) enterPaper(ctx context.Context, tx *gorm.DB, caller model.Call
 	return b.Standing, err
 }
 
-// continueEntry has an entry take over what an earlier entry of the same paper has:
-// its scans, its sheet, and the second person's check or differing reading.
+// continueEntry carries over to b the data of an earlier entry of the same paper ballot: its scans, its sheet, and the
+// second person's check or differing reading.
 func continueEntry(tx *gorm.DB, b, last *model.Ballot, unlogged vote.Entry) error {
 	b.DoubleCheck = unlogged.Double
 	if b.SheetID == "" {
@@ -134,7 +135,7 @@ func continueEntry(tx *gorm.DB, b, last *model.Ballot, unlogged vote.Entry) erro
 	return files.Move(tx, scansOf(last.ID), scansOf(b.ID))
 }
 
-// savePaper stores an entry with its scans, and tells the owners.
+// savePaper stores a paper ballot with its scans, and notifies the owners.
 func (s *Service) savePaper(ctx context.Context, tx *gorm.DB, caller model.Caller, m *lockedMotion,
 	versions []model.Ballot,
 	b *model.Ballot, row *model.RollVoter, p Paper) error {
@@ -158,9 +159,10 @@ func (s *Service) holdForPaper(tx *gorm.DB, motionID, voterID string) (*lockedMo
 	return m, row, takesPaper(&m.Motion, m.now)
 }
 
-// takesPaper refuses papers before the opening and after counting has ended.
+// takesPaper returns an error if paper ballots cannot be entered now: before the vote opens, or after counting has
+// ended.
 func takesPaper(m *model.Motion, now time.Time) error {
-	if m.HoldReason == model.HoldDenialOpen { // counting has ended
+	if m.HoldReason == model.HoldDenialOpen { // This hold begins only after counting has ended.
 		return motion.ErrNotOpen
 	}
 	if status := m.StatusAt(now); status != model.StatusOpen && status != model.StatusCounting {
@@ -169,8 +171,8 @@ func takesPaper(m *model.Motion, now time.Time) error {
 	return nil
 }
 
-// checkPaper holds the paper's dates against the vote's: signed from the day
-// of publication to the closing day, received before the close.
+// checkPaper validates a paper ballot's fields and dates. It must be signed between the day of publication and the
+// closing day, and received before the close.
 func (m *lockedMotion) checkPaper(p Paper) error {
 	switch {
 	case (p.Choice == vote.Invalid) != (p.InvalidReason != model.InvalidNone):
@@ -191,8 +193,8 @@ func (m *lockedMotion) checkPaper(p Paper) error {
 	return nil
 }
 
-// checkSigner takes a tenant's or relative's paper in a survey alone, and not
-// after an owner's answer.
+// checkSigner validates the signer of a paper ballot. A tenant or relative may sign only in a willingness poll, and
+// only if no owner has answered.
 func (m *lockedMotion) checkSigner(p Paper, row *model.RollVoter) error {
 	switch {
 	case p.Relation == "" || p.Relation == model.RelationOwner:
@@ -234,7 +236,7 @@ func (s *Service) newPaperBallot(caller model.Caller, p Paper, m *lockedMotion, 
 	}, nil
 }
 
-// lastPaper is the latest entry of a paper that was not taken back, or nil.
+// lastPaper returns the latest paper ballot entry that was not retracted, or nil.
 func lastPaper(versions []model.Ballot) *model.Ballot {
 	gone := retractedVersions(versions)
 	for i := len(versions) - 1; i >= 0; i-- {
@@ -245,12 +247,13 @@ func lastPaper(versions []model.Ballot) *model.Ballot {
 	return nil
 }
 
-// samePaper reports whether two entries are of one paper: typed twice, it is
-// one. No text is sealed alike twice, so that proxies are compared revealed.
-// When it came in, after the close only the receipt log says.
+// samePaper reports whether two entries describe the same paper ballot. Proxy details are decrypted for the comparison,
+// because equal texts encrypt differently. After the close, the time of receipt is not compared, because only the
+// receipt log determines it.
 func (s *Service) samePaper(a, b *model.Ballot) (bool, error) {
 	if a.Proof == model.ProofAccepted || b.Proof == model.ProofAccepted {
-		return false, nil // or typing a paper would tell the clerk what the answer says
+		// Otherwise entering a paper would reveal the accepted answer to the clerk.
+		return false, nil
 	}
 	was, err := s.Vault.Reveal(ballotProxy, a.Proxy)
 	if err != nil {
@@ -266,7 +269,7 @@ func (s *Service) samePaper(a, b *model.Ballot) (bool, error) {
 		(b.Unlogged || b.ReceiptID != "" || sameInstant(a.ReceivedAt, b.ReceivedAt)), nil
 }
 
-// standsNow is how an entry of before stands after all that came since.
+// standsNow returns the current status of an earlier paper ballot entry, given all later versions.
 func standsNow(row *model.RollVoter, b *model.Ballot, currentMarks string) vote.Standing {
 	switch {
 	case b.Version == row.OpenConflict:
@@ -286,8 +289,8 @@ func sameInstant(a, b *time.Time) bool {
 const representationOn = `SELECT r.* FROM representations r JOIN roll_properties p ON p.property_id = r.property_id
 WHERE r.id = ? AND p.motion_id = ? AND p.voter_id = ? AND r.status IN ('active', 'ended')`
 
-// checkRepresentation holds a paper signed in an owner's place against the approved
-// representation: of a home of this voter, and in force on the day of signing.
+// checkRepresentation validates a paper ballot signed in an owner's place. The approved representation (代表资格) must be
+// for a home of this voter, and in force on the day of signing.
 func checkRepresentation(tx *gorm.DB, p Paper) error {
 	if p.RepresentationID == "" {
 		return nil
@@ -306,7 +309,7 @@ func checkRepresentation(tx *gorm.DB, p Paper) error {
 	return nil
 }
 
-// EnterSheet records all that stands on one sheet, or nothing of it.
+// EnterSheet records all ballots on one printed sheet in a single transaction: all succeed or none.
 func (s *Service) EnterSheet(ctx context.Context, caller model.Caller, sheet *model.Sheet, entries []Paper,
 	scans []string) ([]vote.Standing, error) {
 	standings, err := store.Do(ctx, s.DB, func(tx *gorm.DB) ([]vote.Standing, error) {

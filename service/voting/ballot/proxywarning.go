@@ -13,17 +13,17 @@ import (
 	"gongdi/service/voting/motion"
 )
 
-// ProxyWarning is about the proxy papers in one agent's name. They count all the same: two people
-// may share a name, so a clerk has to look.
+// ProxyWarning is a warning about the proxy paper ballots that name one agent. The ballots still count: two people may
+// share a name, so a clerk has to check.
 type ProxyWarning struct {
 	Code    string   `json:"code" doc:"proxy_agent_barred, proxy_agent_many, not_entitled"`
 	Message string   `json:"message"`
 	Homes   []string `json:"homes"`
-	Finding string   `json:"-"` // the message without what to do before the seal
+	Finding string   `json:"-"` // The message without the advice on what to do before the seal.
 }
 
-// proxyPapers are the valid ones that count or wait, with their voters' homes. A paper that a second
-// person confirmed counts through a later version, which has no proxy of its own.
+// proxyPapers selects the valid proxy paper ballots that count or are pending, with their voters' homes. A paper
+// confirmed by a second person counts through a later version, which has no proxy details of its own.
 const proxyPapers = `SELECT b.voter_id, b.proxy, p.label FROM roll_voters v
 JOIN ballots b ON b.motion_id = v.motion_id AND b.voter_id = v.id
 JOIN roll_properties p ON p.motion_id = v.motion_id AND p.voter_id = v.id
@@ -32,7 +32,7 @@ AND b.proxy <> '' AND b.choice <> 'invalid' AND (b.version IN (v.current_version
 OR b.version IN (SELECT c.confirms FROM ballots c WHERE c.motion_id = v.motion_id AND c.voter_id = v.id
 AND c.version IN (v.current_version, v.unconfirmed, v.open_conflict))) ORDER BY p.position`
 
-// agentPapers is what stands in one name.
+// agentPapers groups the proxy paper ballots that name the same agent.
 type agentPapers struct {
 	name   string
 	voters map[string]bool
@@ -43,8 +43,8 @@ func (a *agentPapers) warn(code, remedy, finding string) ProxyWarning {
 	return ProxyWarning{Code: code, Homes: a.homes, Finding: finding, Message: finding + "请核实；确系同一人的，" + remedy}
 }
 
-// ProxyWarnings returns the warnings on all of a motion's proxy papers: of a name that may not be
-// an agent, and of a name on more papers than one agent may hold.
+// ProxyWarnings returns the warnings about a motion's proxy paper ballots: an agent has the name of a barred person, or
+// is named on more papers than one agent may hold.
 func (s *Service) ProxyWarnings(db *gorm.DB, m *model.Motion) ([]ProxyWarning, error) {
 	return s.warnOfProxies(db, m, "")
 }

@@ -18,22 +18,22 @@ import (
 	"gongdi/service/voting/roll"
 )
 
-// Reading is what a second checker sees on a voter's paper.
+// Reading is the content of a voter's paper ballot as the second checker reads it.
 type Reading struct {
 	MotionID, VoterID string
 	Choice            vote.Choice
 	Items, Options    []string
 	Marks             []vote.Mark
-	Form              surveys.FilledForm // not compared where its answers are nil
+	Form              surveys.FilledForm // The questionnaire answers; not compared if Answers is nil.
 }
 
 const dropReading = "DELETE FROM paper_readings WHERE motion_id = ? AND voter_id = ? AND version = ? AND read_by = ?"
 
-// RecordReading records that a checker reads a waiting paper differently from its entry. The paper
-// goes on waiting, and whoever entered it finds the reading among their work. A checker's later
-// reading of the same entry replaces their earlier one.
+// RecordReading records that a checker reads a pending paper ballot differently from how it was entered (复核不一致). The
+// paper stays pending, and the reading appears in the work list of the clerk who entered it. A checker's later reading
+// of the same entry replaces the earlier one.
 //
-// It refuses with ErrNothingWaiting and ErrOwnEntry, and a reading that equals the entry.
+// It returns ErrNothingWaiting or ErrOwnEntry, or a validation error if the reading equals the entry.
 func (s *Service) RecordReading(ctx context.Context, caller model.Caller, r Reading) error {
 	_, err := motion.ChangeVotes(ctx, s.Base, r.MotionID, func(tx *gorm.DB) (bool, error) {
 		m, row, err := s.holdForPaper(tx, r.MotionID, r.VoterID)
@@ -60,7 +60,7 @@ func (s *Service) RecordReading(ctx context.Context, caller model.Caller, r Read
 	return err
 }
 
-// compareReading returns a reading as it is stored, and refuses one that equals the entry.
+// compareReading converts a checker's reading to its stored form. It returns an error if the reading equals the entry.
 func (s *Service) compareReading(tx *gorm.DB, m *lockedMotion, row *model.RollVoter, entry *model.Ballot,
 	r Reading) (_ *model.PaperReading, err error) {
 	read := &model.PaperReading{ID: store.NewID(), MotionID: r.MotionID, VoterID: r.VoterID, Version: entry.Version,
@@ -96,12 +96,12 @@ func waitingEntry(tx *gorm.DB, caller model.Caller, m *lockedMotion, row *model.
 	return entry, mayCheck(tx, caller, entry, m.now)
 }
 
-// OpenReading is a differing reading with the entry that it differs from.
+// OpenReading is a checker's differing reading of a paper ballot (复核不一致), with the entry that it differs from.
 type OpenReading struct {
 	model.PaperReading
 	Entry model.Ballot
 	Homes []model.RollProperty
-	// The questionnaire's answers as they were read and entered.
+	// The questionnaire answers as the checker read them, and as the clerk entered them.
 	Answers, EnteredAnswers opinion.Answers
 }
 
@@ -109,8 +109,8 @@ const openReadings = `SELECT r.* FROM paper_readings r
 JOIN roll_voters v ON v.motion_id = r.motion_id AND v.id = r.voter_id AND v.unconfirmed = r.version
 WHERE r.motion_id = ? ORDER BY v.position, r.id`
 
-// ListReadings returns the differing readings of papers that still wait, in walking order: all
-// for who checks papers, and those of their own entries for anybody else.
+// ListReadings returns the differing readings (复核不一致) of paper ballots that are still pending, in door-to-door order. A
+// caller who may check papers gets all of them; anybody else only those of their own entries.
 func (s *Service) ListReadings(ctx context.Context, caller model.Caller, motionID string) ([]OpenReading, error) {
 	db := s.DB.Read(ctx)
 	var rows []model.PaperReading

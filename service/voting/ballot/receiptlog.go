@@ -21,8 +21,8 @@ import (
 	"gongdi/service/voting/roll"
 )
 
-// NewReceipt is that papers came in (收票登记): out of a box, at a door, over the
-// counter or by post, taken by named people.
+// NewReceipt is a new entry for the receipt log (收票登记). It records that named people collected paper ballots from a
+// ballot box, at a door, at the counter or by post.
 type NewReceipt struct {
 	MotionID   string
 	Way        string
@@ -34,8 +34,8 @@ type NewReceipt struct {
 
 const receiptCollectors vault.Field = "paper_receipt.collectors"
 
-// LogReceipt notes that papers came in. What came after the close is refused with
-// ErrPaperLate: it is not counted, however early it was signed.
+// LogReceipt adds an entry to the receipt log (收票登记). It returns ErrPaperLate for papers received after the close,
+// which do not count however early they were signed.
 func (s *Service) LogReceipt(ctx context.Context, caller model.Caller, in NewReceipt) (*model.PaperReceipt, error) {
 	names, err := s.SealNames(receiptCollectors, in.Collectors, "body.collectors")
 	if err != nil {
@@ -68,12 +68,12 @@ func (s *Service) LogReceipt(ctx context.Context, caller model.Caller, in NewRec
 	})
 }
 
-// ErrReceiptStruck says that a slip in the log was taken out before.
+// ErrReceiptStruck is returned when a receipt log entry has already been struck out (作废).
 var ErrReceiptStruck = fault.New(fault.Conflict, "receipt_struck", "这条收票登记已经作废")
 
-// StrikeReceipt takes a slip in the log out of its sums, for a reason (作废); the line
-// stays and is printed. What was right is noted anew. Papers typed after the
-// close that rest on it wait for another line.
+// StrikeReceipt strikes out a wrong receipt log entry (作废), with a reason. The entry no longer counts in the totals,
+// but stays on record and is printed; staff log the correct data as a new entry. Papers entered after the close that
+// relied on it become pending until they get another entry.
 func (s *Service) StrikeReceipt(ctx context.Context, caller model.Caller, motionID, id,
 	reason string) (*LoggedReceipt, error) {
 	var line LoggedReceipt
@@ -117,7 +117,7 @@ func (s *Service) StrikeReceipt(ctx context.Context, caller model.Caller, motion
 	return &line, err
 }
 
-// LoggedReceipt is a line of the log of papers, with who took them.
+// LoggedReceipt is an entry of the receipt log (收票登记), with the decrypted names of the collectors.
 type LoggedReceipt struct {
 	model.PaperReceipt
 	Names []string
@@ -125,7 +125,7 @@ type LoggedReceipt struct {
 
 const receiptsOfMotion = "SELECT * FROM paper_receipts WHERE motion_id = ? ORDER BY received_at, id"
 
-// IntakeOf is the log of papers that came in for a motion.
+// IntakeOf returns a motion's receipt log (收票登记), which records how its paper ballots came in.
 func (s *Service) IntakeOf(ctx context.Context, motionID string) ([]LoggedReceipt, error) {
 	var rows []model.PaperReceipt
 	if err := s.DB.Read(ctx).Raw(receiptsOfMotion, motionID).Scan(&rows).Error; err != nil {
@@ -144,7 +144,8 @@ func (s *Service) IntakeOf(ctx context.Context, motionID string) ([]LoggedReceip
 
 const longestName = 50
 
-// SealNames seals the names of people who were there: each once, none empty.
+// SealNames validates and encrypts a list of names, such as witnesses or collectors. Names must be distinct and not
+// empty.
 func (s *Service) SealNames(field vault.Field, names []string, location string) (string, error) {
 	names, err := registry.ReadListedNames(names, location)
 	if err != nil {
@@ -165,7 +166,7 @@ func (s *Service) SealNames(field vault.Field, names []string, location string) 
 	return s.Vault.Seal(field, string(text)), nil
 }
 
-// OpenNames opens a sealed list of names.
+// OpenNames decrypts a list of names that SealNames encrypted.
 func (s *Service) OpenNames(field vault.Field, sealed string) ([]string, error) {
 	text, err := s.Vault.Reveal(field, sealed)
 	if err != nil {
@@ -181,17 +182,17 @@ func (s *Service) OpenNames(field vault.Field, sealed string) ([]string, error) 
 const (
 	receiptOfMotion = "SELECT * FROM paper_receipts WHERE motion_id = ? AND id = ?"
 
-	// A paper that was taken back leaves its sheet; one that was replaced does not.
+	// restingOn selects the voters whose paper ballot uses one of the sheets of a receipt log entry. A retracted paper
+	// frees its sheet; a replaced one does not.
 	restingOn = `SELECT DISTINCT b.voter_id FROM ballots b WHERE b.motion_id = ?
 AND ? IN (b.receipt_id, b.early_receipt_id) AND NOT EXISTS (
 SELECT 1 FROM ballots r WHERE r.motion_id = b.motion_id AND r.voter_id = b.voter_id AND r.confirms = b.version
 AND r.word IN ('retract', 'strike') AND r.standing IN ('counted', 'unconfirmed'))`
 )
 
-// attachToReceipt has a paper rest on the line of the receipt log that was named for it,
-// and so on the time when it came in. After the close a paper without a line
-// that carries it is Unlogged: it is listed and does not count. Papers that named the
-// line before the close have taken their sheets of it.
+// attachToReceipt links a paper ballot to the given receipt log entry (收票登记), and takes its time of receipt from that
+// entry. After the close, a paper without a valid entry with a free sheet is marked Unlogged: it is listed but does not
+// count. Papers linked to the entry before the close also use up its sheets.
 func (s *Service) attachToReceipt(tx *gorm.DB, m *lockedMotion, b *model.Ballot, receiptID string) error {
 	late := !m.now.Before(m.ClosesAt)
 	b.Unlogged = late
@@ -228,7 +229,7 @@ func (s *Service) attachToReceipt(tx *gorm.DB, m *lockedMotion, b *model.Ballot,
 	return nil
 }
 
-// receiptLine is a line of the receipt log as the evidence has it.
+// receiptLine converts a receipt log entry to its form in the signed evidence.
 func (s *Service) receiptLine(r *model.PaperReceipt) (evidence.ReceiptLine, error) {
 	names, err := s.OpenNames(receiptCollectors, r.Collectors)
 	return evidence.ReceiptLine{
@@ -237,7 +238,7 @@ func (s *Service) receiptLine(r *model.PaperReceipt) (evidence.ReceiptLine, erro
 	}, err
 }
 
-// ReceiptLog is all lines of a motion's receipt log as the evidence has them.
+// ReceiptLog returns all entries of a motion's receipt log (收票登记), in their form in the signed evidence.
 func (s *Service) ReceiptLog(tx *gorm.DB, motionID string) ([]evidence.ReceiptLine, error) {
 	var rows []model.PaperReceipt
 	if err := tx.Raw(receiptsOfMotion, motionID).Scan(&rows).Error; err != nil {
@@ -254,8 +255,8 @@ func (s *Service) ReceiptLog(tx *gorm.DB, motionID string) ([]evidence.ReceiptLi
 	return log, nil
 }
 
-// detachFromReceipt takes the line from under the papers that rest on it: they wait for
-// another. The caller holds the motion alone.
+// detachFromReceipt unlinks the paper ballots that rely on a receipt log entry, so that they wait for another entry.
+// The caller must hold the motion's exclusive lock.
 func (s *Service) detachFromReceipt(tx *gorm.DB, caller model.Caller, m *model.Motion, line *model.PaperReceipt) error {
 	var voters []string
 	if err := tx.Raw(restingOn, m.ID, line.ID).Scan(&voters).Error; err != nil {
@@ -264,7 +265,7 @@ func (s *Service) detachFromReceipt(tx *gorm.DB, caller model.Caller, m *model.M
 	for _, voterID := range voters {
 		row, err := roll.FindVoter(tx, m.ID, voterID)
 		if errors.Is(err, fault.ErrNotFound) {
-			continue // struck from the roll
+			continue // The voter was removed from the roll.
 		}
 		if err != nil {
 			return err

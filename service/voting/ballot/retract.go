@@ -14,16 +14,16 @@ import (
 	"gongdi/service/voting/motion"
 )
 
-// ErrNothingToRetract answers where no paper of a voter can be taken back.
+// ErrNothingToRetract is returned when a voter has no paper ballot that can be retracted.
 var ErrNothingToRetract = fault.New(fault.Conflict, "nothing_to_retract", "没有可以撤回的录入")
 
-// RetractPaper takes back a paper that was entered for the wrong voter, for a reason
-// (录错撤回): what it displaced stands again, unless that was struck. Of several, the one that waits for
-// its check goes first, then one that differs from the phone. Where papers are
-// checked twice, whoever entered it does not take it back alone.
+// RetractPaper retracts, with a reason, a paper ballot that was entered for the wrong voter (录错撤回). The ballot that it
+// replaced counts again, unless that one was struck as invalid. If there are several papers, a pending one is retracted
+// first, then one that conflicts with the phone ballot. If the motion requires a second check, the clerk who entered
+// the paper may not retract it.
 //
-// It refuses with ErrNothingToRetract, ErrOwnEntry, ErrBallotDisputed,
-// ErrBallotSettled, and with ErrNotOpen after counting.
+// It returns ErrNothingToRetract, ErrOwnEntry, ErrBallotDisputed or ErrBallotSettled, or ErrNotOpen after counting has
+// ended.
 func (s *Service) RetractPaper(ctx context.Context, caller model.Caller, motionID, voterID,
 	reason string) (*model.RollVoter, error) {
 	return motion.ChangeVotes(ctx, s.Base, motionID, func(tx *gorm.DB) (*model.RollVoter, error) {
@@ -65,7 +65,8 @@ func (m *lockedMotion) authorizeRetraction(tx *gorm.DB, caller model.Caller, pap
 	return nil
 }
 
-// retractEntries takes back a paper, with the entries that it had before it got its line of the receipt log.
+// retractEntries retracts a paper ballot, including the earlier entries of the same paper from before it got its
+// receipt log entry.
 func (s *Service) retractEntries(tx *gorm.DB, caller model.Caller, m *lockedMotion, row *model.RollVoter,
 	versions []model.Ballot, paper *model.Ballot, reason string) (err error) {
 	var b model.Ballot
@@ -106,7 +107,7 @@ func newRetraction(paper *model.Ballot, row *model.RollVoter, staffID, reason st
 	return b
 }
 
-// retractableVersion is the version that a retraction takes back.
+// retractableVersion returns the number of the ballot version that a retraction would remove.
 func retractableVersion(ledger vote.Ledger) (int, error) {
 	if err := mayReplace(ledger); err != nil {
 		return 0, err
@@ -119,7 +120,7 @@ func retractableVersion(ledger vote.Ledger) (int, error) {
 	return 0, ErrNothingToRetract
 }
 
-// retractedVersions are the versions that were taken back.
+// retractedVersions returns the set of version numbers that were retracted.
 func retractedVersions(versions []model.Ballot) map[int]bool {
 	gone := map[int]bool{}
 	for i := range versions {

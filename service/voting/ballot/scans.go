@@ -28,7 +28,7 @@ FROM motions m CROSS JOIN roll_voters v ON v.motion_id = m.id
 CROSS JOIN ballots p ON p.motion_id = m.id AND p.voter_id = v.id AND p.version = ` + motion.LatestPaper + `
 WHERE m.id = ? AND (v.channel IN ('paper', 'proxy') OR v.unconfirmed > 0 OR v.open_conflict > 0) ORDER BY v.position`
 
-// ListStaffPapers returns the papers that stand or wait, in the order of the roll.
+// ListStaffPapers returns the paper ballots that count or are pending, in voter roll order.
 func ListStaffPapers(db *gorm.DB, motionID string) (papers []StaffPaper, _ error) {
 	if err := db.Raw(staffPapers, motionID).Scan(&papers).Error; err != nil {
 		return nil, fmt.Errorf("list the papers of motion %s: %w", motionID, err)
@@ -54,7 +54,8 @@ func ListStaffPapers(db *gorm.DB, motionID string) (papers []StaffPaper, _ error
 	return papers, nil
 }
 
-// AddScans attaches scans to the last paper that was entered for a voter. It is possible as long as papers are entered.
+// AddScans attaches scans to the last paper ballot entered for a voter. It is allowed for as long as paper ballots can
+// be entered.
 func (s *Service) AddScans(ctx context.Context, caller model.Caller, motionID, voterID string, scans []string) error {
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 		m, row, err := s.holdForPaper(tx, motionID, voterID)

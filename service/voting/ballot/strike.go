@@ -12,18 +12,20 @@ import (
 	"gongdi/service/voting/motion"
 )
 
-// ErrRevivesStruck refuses to remove a paper if a struck ballot, which cannot be retracted, would count in its place.
+// ErrRevivesStruck is returned when removing a paper ballot would make an earlier ballot count again that was struck as
+// invalid (作废) and cannot be retracted.
 var ErrRevivesStruck = fault.New(fault.Conflict, "revives_struck_ballot",
 	"这样会让本户已经作废的票重新计入；请把现在这张票改录为无效票，或者登记业主否认后作废")
 
-// StrikePlan is how some versions of a voter's ballot leave the count. With neither, they no longer count anyway.
+// StrikePlan describes how to remove some versions of a voter's ballot from the count. If both fields are zero, the
+// versions already do not count.
 type StrikePlan struct {
-	Retract  []int // papers, in this order
-	MustVoid bool  // one stands that the ledger does not let go
+	Retract  []int // The paper ballot versions to retract, in this order.
+	MustVoid bool  // True if a struck version cannot be retracted, so the whole ballot must be voided.
 }
 
-// PlanStrike asks a voter's ledger what striking some versions takes. The plan also covers versions that were struck
-// earlier and would count in their place. It changes nothing.
+// PlanStrike returns the steps needed to remove the given versions of a voter's ballot from the count. The plan also
+// covers versions that were struck earlier and would otherwise count in their place. It changes nothing.
 func (s *Service) PlanStrike(tx *gorm.DB, motionID, voterID string, ballotIDs []string) (StrikePlan, error) {
 	var plan StrikePlan
 	versions, err := readBallots(tx, motionID, voterID)
@@ -49,7 +51,8 @@ func (s *Service) PlanStrike(tx *gorm.DB, motionID, voterID string, ballotIDs []
 		ledger.Apply(vote.Entry{Kind: vote.Retract, Confirms: struck[i]})
 	}
 	standing := []vote.Entry{ledger.Current(), ledger.Unconfirmed(), ledger.OpenConflict()}
-	if dispute := ledger.OpenDispute(); dispute.Version > 0 { // withdrawing it would bring back what it disputes
+	// Withdrawing the dispute would make the disputed ballot count again.
+	if dispute := ledger.OpenDispute(); dispute.Version > 0 {
 		ledger.Apply(vote.Entry{Kind: vote.Withdraw, Confirms: dispute.Version})
 		standing = append(standing, ledger.Current())
 	}
@@ -57,8 +60,8 @@ func (s *Service) PlanStrike(tx *gorm.DB, motionID, voterID string, ballotIDs []
 	return plan, nil
 }
 
-// listStruckEarlier returns those of a voter's versions that decided doubts have struck. A paper that was entered
-// after the decision is a new one, even if it says the same.
+// listStruckEarlier returns the numbers of a voter's ballot versions that were struck as invalid when a doubt (待核实) was
+// decided. A paper entered after that decision is a new one, even if its content is the same.
 func (s *Service) listStruckEarlier(tx *gorm.DB, motionID string, versions []model.Ballot) ([]int, error) {
 	const query = "SELECT acts, decided_at FROM doubts WHERE motion_id = ? AND status = 'struck'"
 	var doubts []model.Doubt
@@ -79,8 +82,8 @@ func (s *Service) listStruckEarlier(tx *gorm.DB, motionID string, versions []mod
 	return all, nil
 }
 
-// retractRevived retracts the struck papers that count again because a later paper has left the ledger. The ledger
-// cannot retract them sooner, and its rules are part of the signed evidence.
+// retractRevived retracts struck paper ballots that would count again because a later paper was removed. vote.Ledger
+// does not allow retracting them earlier, and its rules are part of the signed evidence.
 func (s *Service) retractRevived(tx *gorm.DB, staffID string, row *model.RollVoter) error {
 	plan, err := s.PlanStrike(tx, row.MotionID, row.ID, nil)
 	if err != nil {
@@ -112,7 +115,8 @@ func (s *Service) listStruckVersions(versions []model.Ballot, ballotIDs []string
 	return struck, nil
 }
 
-// RetractStruck retracts the papers of a plan. The caller has locked the motion and the voter, and tells the owners.
+// RetractStruck retracts the paper ballots listed in a plan. The caller must have locked the motion and the voter, and
+// must notify the owners.
 func (s *Service) RetractStruck(tx *gorm.DB, staffID string, row *model.RollVoter, plan StrikePlan,
 	reason string) error {
 	versions, err := readBallots(tx, row.MotionID, row.ID)
@@ -129,7 +133,8 @@ func (s *Service) RetractStruck(tx *gorm.DB, staffID string, row *model.RollVote
 	return nil
 }
 
-// CheckAuthentic refuses a voter's ballot of which a version fails its MAC, so that voiding hides no tampering.
+// CheckAuthentic returns motion.ErrEvidenceBroken if any version of a voter's ballot has a wrong MAC, so that voiding
+// the ballot cannot hide tampering.
 func (s *Service) CheckAuthentic(tx *gorm.DB, row *model.RollVoter) error {
 	versions, err := readBallots(tx, row.MotionID, row.ID)
 	if slices.ContainsFunc(versions, func(b model.Ballot) bool { return MAC(s.Vault, &b) != b.MAC }) {

@@ -37,13 +37,14 @@ digest, early_receipt_id, mac, marks)`
 var voterColumns = []string{"choice", "channel", "invalid_reason", "by_owner", "version", "current_version",
 	"open_conflict", "unconfirmed"}
 
-// newVersion is a version that is yet to be written, with its voter's row as it is after it.
+// newVersion is a ballot version that is yet to be stored, with the voter's row as updated by it.
 type newVersion struct {
 	ballot *model.Ballot
 	voter  *model.RollVoter
 }
 
-// insertVersions writes versions, one a voter, and to the voters' rows what now counts.
+// insertVersions inserts ballot versions, at most one per voter, and updates the voters' rows with the ballot that now
+// counts.
 func (s *Service) insertVersions(tx *gorm.DB, versions ...newVersion) error {
 	ballots, voters := make([][]any, len(versions)), make([]store.RowUpdate, len(versions))
 	motions := make([]string, len(versions))
@@ -79,7 +80,8 @@ func (s *Service) insertVersions(tx *gorm.DB, versions ...newVersion) error {
 	return figurelog.Record(tx, figurelog.Motion, motions...)
 }
 
-// newDecisionOn is a version that says something on an earlier one, and repeats it.
+// newDecisionOn returns a new ballot version that refers to version b and copies its content, as the basis of a
+// confirmation, retraction or similar decision.
 func newDecisionOn(b *model.Ballot, row *model.RollVoter, now time.Time) model.Ballot {
 	return model.Ballot{
 		MotionID: b.MotionID, VoterID: b.VoterID, Version: row.Version + 1, ID: store.NewID(),
@@ -96,9 +98,9 @@ func signBy(b *model.Ballot, caller model.Caller) {
 	b.ResidentID = caller.ID
 }
 
-// ledgerOf is what a voter's versions come to, with the versions themselves.
+// ledgerOf returns a voter's ballot versions and the ballot history (vote.Ledger) that replaying them produces.
 func ledgerOf(tx *gorm.DB, row *model.RollVoter) ([]model.Ballot, vote.Ledger, error) {
-	if row.Version == 0 { // nothing has come in
+	if row.Version == 0 { // The voter has no ballot yet.
 		return nil, vote.Ledger{}, nil
 	}
 	versions, err := readBallots(tx, row.MotionID, row.ID)
@@ -123,8 +125,8 @@ func readBallots(tx *gorm.DB, motionID, voterID string) ([]model.Ballot, error) 
 	return rows, nil
 }
 
-// appendVersion judges the next version by the versions before it, keeps it, and
-// brings the roll's row to what now stands.
+// appendVersion determines the status of a new ballot version from the earlier versions, stores it, and updates the
+// voter's row.
 func (s *Service) appendVersion(tx *gorm.DB, versions []model.Ballot, b *model.Ballot, row *model.RollVoter) error {
 	before := row.CurrentVersion
 	applyVersion(replayVersions(versions), versions, b, row)
@@ -134,7 +136,8 @@ func (s *Service) appendVersion(tx *gorm.DB, versions []model.Ballot, b *model.B
 	return s.followAccepted(tx, versions, before, row.CurrentVersion)
 }
 
-// saveVersion writes a version that was applied, and lets the questionnaire's answers follow.
+// saveVersion stores a ballot version that applyVersion has processed, and updates the household's questionnaire
+// answers.
 func (s *Service) saveVersion(tx *gorm.DB, b *model.Ballot, row *model.RollVoter) error {
 	if err := s.checkLimit(tx, b); err != nil {
 		return err
@@ -145,8 +148,8 @@ func (s *Service) saveVersion(tx *gorm.DB, b *model.Ballot, row *model.RollVoter
 	return s.updateAnswers(tx, row)
 }
 
-// applyVersion asks the rule how the next version stands, and sets version and row by it.
-// The earlier versions are needed where one of them may count again.
+// applyVersion applies a new ballot version to the ballot history, then sets the version's status and digest and
+// updates the voter's row in memory. versions is needed only if an earlier version may count again.
 func applyVersion(ledger vote.Ledger, versions []model.Ballot, b *model.Ballot, row *model.RollVoter) {
 	b.Standing = ledger.Apply(entryOf(b))
 	row.Version = b.Version
@@ -164,20 +167,20 @@ func applyVersion(ledger vote.Ledger, versions []model.Ballot, b *model.Ballot, 
 	digestVersion(b, row.Ref)
 }
 
-// setCurrentBallot makes a version the one that counts; the zero one, that none does.
+// setCurrentBallot sets b as the counted ballot in the voter's row. A zero Ballot means that none counts.
 func setCurrentBallot(row *model.RollVoter, b *model.Ballot) {
 	row.Choice, row.Channel, row.InvalidReason = b.Choice, b.Channel, b.InvalidReason
 	row.ByOwner, row.CurrentVersion = b.Relation == model.RelationOwner || b.Relation == model.RelationAgent, b.Version
 }
 
-// digestVersion gives a version its salt and digest, before it is written.
+// digestVersion sets a ballot version's salt and digests before it is stored.
 func digestVersion(b *model.Ballot, ref string) {
 	b.Salt = evidence.NewSalt()
 	b.CommentDigest = evidence.CommentDigest(b.Comment, b.Salt)
 	b.Digest = VersionOf(b, ref).Digest()
 }
 
-// VersionOf is a ballot's version as the evidence has it: who cast it is left out.
+// VersionOf converts a ballot version to its form in the signed evidence, which omits who cast it.
 func VersionOf(b *model.Ballot, ref string) evidence.Version {
 	return evidence.Version{
 		MotionID: b.MotionID, Ref: ref, Version: b.Version, Channel: b.Channel, Choice: b.Choice, Items: b.Items,
@@ -191,7 +194,7 @@ func VersionOf(b *model.Ballot, ref string) evidence.Version {
 
 func entryOf(b *model.Ballot) vote.Entry { return VersionOf(b, "").Entry() }
 
-// castOf is a ballot with the office's signature under its receipt.
+// castOf returns a ballot together with its receipt (回执), signed with the office's key.
 func (s *Service) castOf(b *model.Ballot, ref string) (Cast, error) {
 	receipt, err := s.Key.Receipt(VersionOf(b, ref), b.Digest)
 	if err != nil {

@@ -12,13 +12,14 @@ import (
 	"gongdi/model/rule/vote"
 )
 
-// Day is the turnout up to the end of a day.
+// Day is the cumulative turnout at the end of one day.
 type Day struct {
 	Date          quantity.Date
 	Participating vote.Count
 }
 
-// JoinFirstBallot joins to each voter v who takes part, as b, the first valid ballot that was not retracted.
+// JoinFirstBallot is the SQL join that adds to each participating voter (alias v) the first valid ballot that was not
+// retracted (alias b).
 const JoinFirstBallot = `
 JOIN ballots b ON b.motion_id = v.motion_id AND b.voter_id = v.id AND b.version = COALESCE(
 (SELECT MIN(f.version) FROM ballots f WHERE f.motion_id = v.motion_id AND f.voter_id = v.id
@@ -29,9 +30,9 @@ AND v.choice IN ('agree', 'oppose', 'abstain')`
 
 const firstBallots = "SELECT v.area, b.cast_at FROM roll_voters v" + JoinFirstBallot + " WHERE v.motion_id = ?"
 
-// ReadCourse returns the cumulative turnout of each day from the opening until today, the close or the seal, and
-// beyond these where papers were entered. The last day equals the tally. A voter counts from the day on which their
-// first ballot was cast or entered, so a changed choice moves nothing.
+// ReadCourse returns the cumulative turnout for each day from the opening until today, the close or the seal, whichever
+// is first, plus any later days on which paper ballots were entered. The last day equals the tally. A voter counts from
+// the day of the first ballot, so changing a choice does not change the series.
 func ReadCourse(db *gorm.DB, m *model.Motion, now time.Time) ([]Day, error) {
 	type arrival struct {
 		area quantity.Area

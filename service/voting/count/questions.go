@@ -14,32 +14,32 @@ import (
 	"gongdi/service/evidence"
 )
 
-// Option is an option with its votes and what became of it.
+// Option is an option or candidate with its votes, rank and status, such as elected.
 type Option struct {
 	model.Option
 	Count    vote.Count
 	Rank     int
 	Standing vote.OptionStanding
-	ByLot    bool `json:",omitempty"` // it was drawn
+	ByLot    bool `json:",omitempty"` // True if the option won by drawing lots.
 }
 
-// Lot is a lot that ended a tie.
+// Lot is a drawing of lots (抽签) that broke a tie.
 type Lot struct {
 	Drawn     []string
 	DrawnOn   quantity.Date
 	Witnesses []string
 }
 
-// NextStep is what a sealed question with open seats offers.
+// NextStep is the action that can fill the open seats of a sealed question.
 type NextStep string
 
-// The steps.
+// The next steps: drawing lots (抽签) or a run-off vote (再次投票).
 const (
 	DrawLot    NextStep = "lot"
 	HoldRunOff NextStep = "run_off"
 )
 
-// Counted returns the tallies of what is counted: an assembly's questions, or else the tally itself.
+// Counted returns the tallies of an assembly's questions or, for a single motion, the tally itself.
 func (t *Tally) Counted() []*Tally {
 	if t.Method == vote.Assembly {
 		return t.Motions
@@ -57,7 +57,7 @@ func (t *Tally) Find(motionID string) *Tally {
 	return nil
 }
 
-// Seating returns the options as the rule judged them.
+// Seating returns the tally's result, open seats and ranked options as a vote.Seating.
 func (t *Tally) Seating() vote.Seating {
 	s := vote.Seating{Result: t.Result, OpenSeats: t.OpenSeats}
 	for _, o := range t.Options {
@@ -83,7 +83,7 @@ func (t *Tally) summarise() {
 	t.Result = vote.Summarise(t.Rule.Attendance(t.Totals), verdicts)
 }
 
-// addSignedQuestions adds what a result signs of its questions, after the lots.
+// addSignedQuestions adds the signed results of the questions and options to t, with any drawings of lots applied.
 func (t *Tally) addSignedQuestions(s evidence.Sealed, lots []evidence.Lot) {
 	if !s.Motion.IsAssembly() {
 		if len(s.Questions) > 0 {
@@ -125,7 +125,7 @@ func (t *Tally) addSignedOptions(s evidence.Sealed, i int, lots []evidence.Lot) 
 	}
 }
 
-// onQuestion returns the voters with what they chose on one question in the place of their ballots' choices.
+// onQuestion returns copies of the voters in which Choice is each voter's answer to one question of an assembly.
 func onQuestion(voters []Voter, motionID string) []Voter {
 	rows, out := make([]model.RollVoter, len(voters)), make([]Voter, len(voters))
 	for i, v := range voters {
@@ -138,8 +138,8 @@ func onQuestion(voters []Voter, motionID string) []Voter {
 	return out
 }
 
-// markedVoters reads a roll with the marks that count. While choices are hidden it leaves out those from
-// phones: only a paper can spoil a question, and so change who takes part in it.
+// markedVoters selects a motion's voters with the marks of their counted ballots. While choices are hidden, it omits
+// the marks of phone ballots: only a paper ballot can spoil a question and so change who takes part in it.
 const markedVoters = `SELECT v.building, v.unit, v.channel, v.choice, v.invalid_reason, v.area, v.unconfirmed,
 v.open_conflict, IFNULL(b.proof, ''), b.marks, IFNULL(b.id, '')
 FROM roll_voters v LEFT JOIN ballots b ON (? OR v.channel <> 'online')
@@ -163,8 +163,8 @@ func readMarkedVoters(tx *gorm.DB, motionID string, withChoices bool) ([]Voter, 
 	return voters, nil
 }
 
-// countMarks counts a running motion with options, or an assembly, from its voters. Unknown are those
-// whose choice is to be taken as open.
+// countMarks computes the tally of a running assembly, or a running motion with options, from its voters. unknown
+// counts the voters whose choice is treated as undecided.
 func (t *Tally) countMarks(m *model.Motion, voters []Voter, unknown vote.Count) {
 	empty := *t
 	sum := t.addParts(voters)
@@ -202,7 +202,8 @@ func countTicks(m *model.Motion, voters []Voter) []vote.Option {
 	return options
 }
 
-// marksDependOnUnresolved is DependsOnUnresolved for ballots with marks: the voters in question count as unknown.
+// marksDependOnUnresolved implements DependsOnUnresolved for assemblies and motions with options. It treats the choices
+// of voters with unresolved ballots as unknown.
 func marksDependOnUnresolved(db *gorm.DB, m *model.Motion) (bool, error) {
 	voters, err := readMarkedVoters(db, m.ID, true)
 	if err != nil {

@@ -9,7 +9,7 @@ import (
 	"gongdi/model/rule/vote"
 )
 
-// Proof is who took part by how their identity was proven.
+// Proof counts the participating voters who proved their identity in one particular way.
 type Proof struct {
 	Proof model.Proof
 	Count vote.Count `gorm:"embedded"`
@@ -27,29 +27,30 @@ func countProofs(tx *gorm.DB, m *model.Motion) ([]Proof, error) {
 	return rows, nil
 }
 
-// SilentReading is the result as the estate's own rule on silence would read it
-// (从多数). It stands beside the result, and never decides.
+// SilentReading is the result under the estate's own rule that non-voters follow the majority (从多数). It is shown beside
+// the real result for reference, and never decides.
 type SilentReading struct {
 	Rule   model.Silence
-	Silent vote.Count // who was demonstrably given the ballot and did not answer
-	// Follows is false where neither side has more of both heads and area, so
-	// that nobody can follow.
+	Silent vote.Count // The voters who provably received the ballot and did not answer.
+	// Follows is false if neither side has a majority of both voters and area, so that there is no majority to follow.
 	Follows bool
 	Totals  vote.Totals
 	Passed  bool
 }
 
-// Received is the condition on deliveries d that the ballot is known to have arrived, which neither a letter nor an
-// announcement shows. The reading of silence and the figures of who was reached take no others.
+// Received is the SQL condition on deliveries (alias d) that the ballot is known to have arrived, which neither a
+// letter nor a public announcement proves. Only such deliveries count for the majority-following rule (从多数) and for the
+// statistics of voters reached.
 const Received = "d.way NOT IN ('letter', 'announced') AND d.withdrawn_at IS NULL"
 
-// Given, and able to be shown: opened on the phone, or with a signature or a
-// picture, before the close.
+// silentVoters counts the voters without a ballot who provably received one before the close: it was opened on the
+// phone, or its delivery has a signature or a picture.
 const silentVoters = `SELECT COUNT(*) AS heads, COALESCE(SUM(v.area), 0) AS area FROM roll_voters v
 WHERE v.motion_id = ? AND v.choice = '' AND EXISTS (SELECT 1 FROM deliveries d
   WHERE d.motion_id = v.motion_id AND d.voter_id = v.id AND d.proven = ? AND d.at < ? AND ` + Received + ")"
 
-// addSilence adds the reading to each yes/no question: nobody can follow a majority among options.
+// addSilence adds the result under the majority-following rule (从多数) to each yes/no question. The rule does not apply
+// to questions with options.
 func (t *Tally) addSilence(rule model.Silence, silent vote.Count) {
 	for _, q := range t.Counted() {
 		if !q.Method.HasOptions() {
@@ -58,7 +59,8 @@ func (t *Tally) addSilence(rule model.Silence, silent vote.Count) {
 	}
 }
 
-// countSilent returns nil for a motion without a rule on silence.
+// countSilent counts the voters who provably received the ballot and did not answer. It returns nil unless the motion
+// is an owners' vote with a majority-following rule (从多数).
 func countSilent(tx *gorm.DB, m *model.Motion) (*vote.Count, error) {
 	if m.Silence == nil || !m.OwnersVote() {
 		return nil, nil
@@ -77,7 +79,8 @@ func (t *Tally) readingOf(rule model.Silence, silent vote.Count) *SilentReading 
 	return r
 }
 
-// partsToHide says which parts may not be shown beside the whole; one alone is it.
+// partsToHide reports for each part of a breakdown whether it must be withheld to protect ballot secrecy. A single part
+// equals the total, and is never withheld.
 func partsToHide(parts []vote.Totals) []bool {
 	hidden := make([]bool, len(parts))
 	for i, shown := range vote.Shown(parts) {

@@ -11,7 +11,7 @@ import (
 	"gongdi/service/evidence"
 )
 
-// Signed returns the tally that a signed result states. It has no breakdowns until AddBreakdowns.
+// Signed returns the tally stated in a signed result. It has no breakdowns until AddBreakdowns is called.
 func Signed(s evidence.Sealed, lots ...evidence.Lot) *Tally {
 	t := newSigned(s.Motion.ID, s.Rule.VoteRule(), s.Tally, s.Result)
 	t.AsOf, t.Papers = s.Motion.SealedAt, s.Papers
@@ -36,7 +36,7 @@ func newSigned(id string, rule vote.Rule, tally evidence.Tally, result evidence.
 	return t
 }
 
-// AddAnnex adds the representatives and the reading of silence.
+// AddAnnex adds to the tally the counts of representatives and the result under the majority-following rule (从多数).
 func (t *Tally) AddAnnex(a *evidence.Annex) {
 	for _, b := range a.Bases {
 		t.Bases = append(t.Bases, Basis(b))
@@ -46,7 +46,8 @@ func (t *Tally) AddAnnex(a *evidence.Annex) {
 	}
 }
 
-// ReadAnnex reads what a result signs beside its count.
+// ReadAnnex reads the data that is signed in a result besides its counts: the digest of the voters' locations, the
+// counts of representatives, and the non-voters under the majority-following rule.
 func ReadAnnex(tx *gorm.DB, m *model.Motion, voters []model.RollVoter) (*evidence.Annex, error) {
 	bases, err := countBases(tx, m)
 	if err != nil {
@@ -64,16 +65,16 @@ func ReadAnnex(tx *gorm.DB, m *model.Motion, voters []model.RollVoter) (*evidenc
 	return a, err
 }
 
-// Voter is a row of the roll that was checked against its ballot versions.
+// Voter is a row of the voter roll with the details of its counted ballot version, as needed for counting.
 type Voter struct {
 	*model.RollVoter
-	Proof model.Proof // of the version that counts
-	Marks []vote.Mark // likewise
+	Proof model.Proof // The identity proof of the counted ballot version.
+	Marks []vote.Mark // The marks of the counted ballot version.
 
 	ballotID string
 }
 
-// AddBreakdowns adds the figures by building, stairwell, channel and proof of identity.
+// AddBreakdowns adds the counts by building, stairwell, voting channel and proof of identity.
 func (t *Tally) AddBreakdowns(voters []Voter) {
 	t.addParts(voters)
 	for _, q := range t.Motions {
@@ -81,7 +82,7 @@ func (t *Tally) AddBreakdowns(voters []Voter) {
 	}
 }
 
-// addParts adds the breakdowns of one motion, and returns the sum that they were taken from.
+// addParts sets the breakdowns of one motion's tally, and returns a tally with the overall totals of the voters.
 func (t *Tally) addParts(voters []Voter) *Tally {
 	groups, proofs := map[tallyRow]vote.Count{}, map[model.Proof]vote.Count{}
 	for _, v := range voters {

@@ -9,8 +9,9 @@ import (
 	"gongdi/model/rule/vote"
 )
 
-// ListTurned returns the motion, or those of its questions, whose verdict or winners would differ had some ballot
-// versions never been cast, and had others stayed in the place of those by whose ids they are listed.
+// ListTurned returns the ids of the motion, or of its questions, whose outcome or winners would change in a recount.
+// The recount leaves out the ballot versions in ballotIDs, and replaces each version whose id is a key of restored with
+// the ballot stored under that key.
 func ListTurned(db *gorm.DB, m *model.Motion, ballotIDs []string, restored map[string]model.Ballot) ([]string, error) {
 	voters, err := readMarkedVoters(db, m.ID, true)
 	if err != nil {
@@ -41,7 +42,8 @@ func ListTurned(db *gorm.DB, m *model.Motion, ballotIDs []string, restored map[s
 	return turned, nil
 }
 
-// ResultDoubts is what a result's page says about its doubts. It names no home.
+// ResultDoubts summarises, for a result's page, the ballots whose authorship is in doubt (待核实) or that were struck as
+// invalid. It names no home.
 type ResultDoubts struct {
 	Open       int      `json:"open"`
 	Struck     int      `json:"struck" doc:"after the seal; the signed count still has them"`

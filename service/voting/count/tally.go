@@ -1,6 +1,6 @@
-// Package count says how a motion stands (计票): one sum over the voters of its roll,
-// which the law then decides. Begin with Votes. Whether enough took part (quorum) and
-// enough agreed is decided by vote.Rule.Decide in model/rule/vote, beside its articles.
+// Package count tallies a motion (计票): it sums the ballots over the voter roll and applies the legal thresholds. Start
+// with Votes. Whether enough voters took part (quorum) and agreed is decided by vote.Rule.Decide in model/rule/vote,
+// which cites the articles of law.
 package count
 
 import (
@@ -18,7 +18,7 @@ import (
 	"gongdi/service/waiting/answercount"
 )
 
-// Tally is a count at an instant (计票).
+// Tally is a motion's vote count (计票) at one point in time.
 type Tally struct {
 	MotionID  string
 	Method    vote.Method
@@ -36,54 +36,55 @@ type Tally struct {
 	Bases     []Basis        `json:",omitempty"`
 	Silence   *SilentReading `json:",omitempty"`
 
-	// Of a motion with options, in printed order, and only while Open.
+	// Options are the motion's options in printed order; set only if Open is true.
 	Options   []Option `json:",omitempty"`
 	OpenSeats int      `json:",omitempty"`
 	Lot       *Lot     `json:",omitempty"`
 	Next      NextStep `json:",omitempty"`
-	// Motions are an assembly's questions. Its own Totals say who handed in a ballot, all as abstaining.
+	// Motions are the tallies of an assembly's questions. The assembly's own Totals count everybody who handed in a ballot
+	// as abstaining.
 	Motions []*Tally `json:",omitempty"`
-	// Uncorrected is a sealed question's verdict on the roll as published, where that was corrected.
+	// Uncorrected is the outcome that a sealed question would have had on the voter roll as published. It is set only if
+	// the roll was corrected.
 	Uncorrected *evidence.Uncorrected `json:",omitempty"`
 
-	// Papers is there once the result is sealed.
+	// Papers holds the statistics on paper ballots; set only once the result is sealed.
 	Papers *evidence.Papers `json:",omitempty"`
-	// Altered says that the stored ballots differ from the signed result, which is then given without breakdowns.
+	// Altered is true if the stored ballots differ from the signed result. The tally then has no breakdowns.
 	Altered bool `json:",omitempty"`
-	// Ended is the motion, if a decision of it has a caveat.
+	// Ended is set to the motion if one of its decisions is annulled, replaced or challenged.
 	Ended *model.Motion `json:"-"`
-	// Doubts is set for a sealed vote with open or struck acts; never for one of its questions.
+	// Doubts is set for a sealed vote with acts that are in doubt (待核实) or were struck as invalid. It is never set for an
+	// assembly's question.
 	Doubts *ResultDoubts `json:"-"`
-	// PhoneAnswers is set for a sealed poll.
+	// PhoneAnswers counts the answers from unverified phones; set only for a sealed poll.
 	PhoneAnswers answercount.PhoneAnswers `json:"-"`
-	// Why and when the motion was cancelled.
+	// When and why the motion was cancelled.
 	CancelledAt  *time.Time `json:",omitempty"`
 	CancelReason string     `json:",omitempty"`
-	// Open is true when everything may be shown; before the seal a motion
-	// that shows participation keeps the rest to itself.
+	// Open is true if the choices may be shown. It is false before the seal for a motion that shows only participation.
 	Open bool
 }
 
-// Part is the count of one building or unit. A voter with homes in several
-// counts in the first one's.
+// Part is the count for one building or stairwell. A voter with homes in several is counted under the first home.
 type Part struct {
 	Building, Unit string
 	Totals         vote.Totals
 }
 
-// Channel is the count of one way of casting.
+// Channel is the count for one voting channel: online, paper or proxy.
 type Channel struct {
 	Channel vote.Channel
-	Totals  vote.Totals // without a roll
+	Totals  vote.Totals // Totals.Roll is zero.
 }
 
-// Reason is how many papers were invalid for one reason.
+// Reason counts the ballots that were invalid for one reason.
 type Reason struct {
 	Reason model.InvalidReason
 	Count  vote.Count
 }
 
-// Item is how many voters ticked an item.
+// Item is one of the items that a ballot lets voters tick, with the number of voters who did.
 type Item struct {
 	model.Item
 	Heads int64
@@ -97,8 +98,8 @@ type tallyRow struct {
 	Count          vote.Count `gorm:"embedded"`
 }
 
-// One sum over the roll by a covering index: nothing is kept beside the roll
-// that could drift from it.
+// tallyRows sums a motion's voter roll in one query, using a covering index. No separate counters are stored, so none
+// can drift from the roll.
 const tallyRows = `SELECT building, unit, channel, choice, invalid_reason, COUNT(*) AS heads, SUM(area) AS area
 FROM roll_voters WHERE motion_id = ?
 GROUP BY building, unit, channel, choice, invalid_reason`
@@ -107,7 +108,8 @@ GROUP BY building, unit, channel, choice, invalid_reason`
 func Votes(tx *gorm.DB, m *model.Motion, now time.Time) (*Tally, error) {
 	t := &Tally{MotionID: m.ID, Method: m.Method, Status: m.StatusAt(now), AsOf: now, Rule: m.Rule(),
 		CancelledAt: m.CancelledAt, CancelReason: m.CancelReason}
-	undecided := m.HoldReason != "" && t.Status == model.StatusCounting // the street decides without knowing the choices
+	// During a hold, the street office must decide without knowing the choices.
+	undecided := m.HoldReason != "" && t.Status == model.StatusCounting
 	t.Open = m.LiveTally == model.LiveFull && !undecided || t.Status == model.StatusClosed
 	count := t.countChoices
 	if !m.IsPlain() {
@@ -171,7 +173,7 @@ func (t *Tally) addRow(row tallyRow) {
 	}
 }
 
-// sortParts gives the parts one order, however the rows came.
+// sortParts sorts the breakdowns, so that their order does not depend on the order of the rows.
 func (t *Tally) sortParts() {
 	byPlace := func(a, b Part) int {
 		return cmp.Or(InWalkingOrder(a, b), cmp.Compare(a.Building, b.Building), cmp.Compare(a.Unit, b.Unit))
@@ -184,7 +186,7 @@ func (t *Tally) sortParts() {
 	})
 }
 
-// InWalkingOrder puts 2栋 before 10栋.
+// InWalkingOrder compares two parts by building and stairwell in natural order, so that 2栋 sorts before 10栋.
 func InWalkingOrder(a, b Part) int {
 	if a.Building != b.Building {
 		if order := cmp.Compare(roster.SortKey(a.Building), roster.SortKey(b.Building)); order != 0 {
@@ -212,7 +214,7 @@ func addTo(t *vote.Totals, row tallyRow) {
 }
 
 func partIn(parts *[]Part, building, unit string) *vote.Totals {
-	for i := len(*parts) - 1; i >= 0; i-- { // rows come part by part
+	for i := len(*parts) - 1; i >= 0; i-- { // Search from the end, because rows arrive grouped by part.
 		if p := &(*parts)[i]; p.Building == building && p.Unit == unit {
 			return &p.Totals
 		}
@@ -253,10 +255,9 @@ func countItems(tx *gorm.DB, m *model.Motion) ([]Item, error) {
 	return counts, nil
 }
 
-// Withheld says which of a tally's buildings and units residents are not shown:
-// small groups, and what would give them away by subtraction. Buildings are
-// weighed beside the whole, units beside their building; a hidden building's
-// units are hidden with it.
+// Withheld reports for each building and stairwell of the tally whether its counts are hidden from residents: small
+// groups, and groups that would reveal them by subtraction. Buildings are checked against the total and stairwells
+// against their building; the stairwells of a hidden building are hidden too.
 func (t *Tally) Withheld() (buildings, units []bool) {
 	buildings, units = partsToHide(totalsOf(t.Buildings)), make([]bool, len(t.Units))
 	hidden := map[string]bool{}
@@ -276,7 +277,7 @@ func (t *Tally) Withheld() (buildings, units []bool) {
 	return buildings, units
 }
 
-// WithheldChannels says which of a tally's channels residents are not shown.
+// WithheldChannels reports for each voting channel of the tally whether its counts are hidden from residents.
 func (t *Tally) WithheldChannels() []bool {
 	totals := make([]vote.Totals, 0, len(t.Channels))
 	for _, c := range t.Channels {
@@ -285,16 +286,17 @@ func (t *Tally) WithheldChannels() []bool {
 	return partsToHide(totals)
 }
 
-// WithheldProofs says which levels of proof residents are not shown.
+// WithheldProofs reports for each kind of identity proof in the tally whether its count is hidden from residents.
 func (t *Tally) WithheldProofs() []bool {
 	totals := make([]vote.Totals, 0, len(t.Proofs))
 	for _, p := range t.Proofs {
-		totals = append(totals, vote.Totals{Agree: p.Count}) // who took part; what they chose is not told
+		// The count is of participants; their choices are not shown.
+		totals = append(totals, vote.Totals{Agree: p.Count})
 	}
 	return partsToHide(totals)
 }
 
-// Basis is how many of those taking part were voted for on one basis.
+// Basis counts the participating voters who were represented on one legal basis, such as by a guardian or an heir.
 type Basis struct {
 	Basis model.Basis
 	Heads int64
@@ -317,8 +319,8 @@ const openVoters = `SELECT choice, invalid_reason, COUNT(*) AS heads, SUM(area) 
 WHERE motion_id = ? AND (unconfirmed > 0 OR open_conflict > 0 OR invalid_reason IN ('disputed', 'spoiled'))
 GROUP BY choice, invalid_reason`
 
-// DependsOnUnresolved reports whether the outcome differs with what the voters in
-// question might come to: all agree, all oppose, or none takes part.
+// DependsOnUnresolved reports whether the outcome depends on the unresolved ballots (unchecked, conflicting, disputed
+// or spoiled). It compares three cases for those voters: all agree, all oppose, or none takes part.
 func DependsOnUnresolved(db *gorm.DB, m *model.Motion) (bool, error) {
 	if !m.IsPlain() {
 		return marksDependOnUnresolved(db, m)

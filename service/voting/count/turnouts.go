@@ -14,7 +14,7 @@ import (
 const (
 	turnoutsOfVotes = `SELECT motion_id, COUNT(*) AS heads, SUM(area) AS area FROM roll_voters
 WHERE motion_id IN ? AND choice IN ('agree', 'oppose', 'abstain') GROUP BY motion_id`
-	// Only a paper can spoil one question of an assembly.
+	// papersOfAssemblies selects the ballots of assemblies that have a spoiled question. Only a paper ballot can have one.
 	papersOfAssemblies = `SELECT v.motion_id, v.area, b.marks FROM roll_voters v
 JOIN ballots b ON b.motion_id = v.motion_id AND b.voter_id = v.id AND b.version = v.current_version
 WHERE v.motion_id IN ? AND v.choice IN ('agree', 'oppose', 'abstain') AND v.channel <> 'online'
@@ -32,8 +32,8 @@ type markedPaper struct {
 	Marks    []vote.Mark `gorm:"serializer:json"`
 }
 
-// ReadTurnouts returns who has taken part in each of some running motions or questions, by their ids, as their
-// tallies count it. It takes two statements.
+// ReadTurnouts returns the participation in each of the running motions or questions, keyed by id and counted as in
+// their tallies. It runs two SQL statements.
 func ReadTurnouts(db *gorm.DB, motions []*model.Motion) (map[string]vote.Count, error) {
 	var voteIDs, assemblyIDs []string
 	for _, m := range motions {
