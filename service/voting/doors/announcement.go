@@ -18,21 +18,21 @@ import (
 	"gongdi/service/voting/motion"
 )
 
-// What is refused of a 未送达公告.
+// Errors for the public notice of undelivered ballots (未送达公告).
 var (
 	ErrNotAnnounced   = fault.New(fault.Conflict, "announcement_missing", "这一户不在已发布的未送达公告中，请先发布未送达公告")
 	ErrNobodyUnserved = fault.New(fault.Conflict, "nobody_unserved", "没有需要公告的业主：均已送达，或者已列入未送达公告（含待审核的）")
 	ErrAnnounceLate   = fault.New(fault.Conflict, "announcement_late", "投票已经截止，不能再以公告方式送达")
 )
 
-// Announcement is a 未送达公告 with the voters that it lists.
+// Announcement is a public notice of undelivered ballots (未送达公告), with the voters that it lists.
 type Announcement struct {
 	model.Notice
 	Heads  int64
 	voters map[string]bool
 }
 
-// Announcements returns a vote's announcements of every stage, the oldest first.
+// Announcements returns all of a vote's public notices of undelivered ballots (未送达公告), in any stage, oldest first.
 func (s *Service) Announcements(ctx context.Context, m *model.Motion) ([]Announcement, error) {
 	return readAnnouncements(s.DB.Read(ctx), m.ID)
 }
@@ -59,7 +59,8 @@ func readAnnouncements(db *gorm.DB, motionID string) (all []Announcement, _ erro
 	return all, nil
 }
 
-// readShownNotices returns by id the announcements that have appeared, withdrawn ones too.
+// readShownNotices returns a vote's notices of undelivered ballots (未送达公告) that have been published, including
+// withdrawn ones, keyed by id.
 func (s *Service) readShownNotices(db *gorm.DB, motionID string) (map[string]*model.Notice, error) {
 	rows, err := notices.ListOfUnserved(db, motionID)
 	shown := map[string]*model.Notice{}
@@ -89,7 +90,8 @@ func (s *Service) findAnnounced(tx *gorm.DB, m *model.Motion, voterID string) (*
 	return nil, ErrNotAnnounced
 }
 
-// CheckAnnounceable refuses unless voting is still to close.
+// CheckAnnounceable returns an error unless a notice of undelivered ballots (未送达公告) may still be issued: the motion
+// must be published and voting must not have closed.
 func (s *Service) CheckAnnounceable(m *model.Motion) error {
 	switch {
 	case m.Stage == model.StageDraft:
@@ -102,7 +104,7 @@ func (s *Service) CheckAnnounceable(m *model.Motion) error {
 	return nil
 }
 
-// AnnouncementDraft is what AnnounceUnserved would publish now.
+// AnnouncementDraft is a preview of the notice of undelivered ballots (未送达公告) that AnnounceUnserved would publish now.
 type AnnouncementDraft struct {
 	Title       string   `json:"title"`
 	Body        string   `json:"body"`
@@ -110,7 +112,8 @@ type AnnouncementDraft struct {
 	NeedsReview bool     `json:"needs_review" doc:"the notice stays a draft until it is reviewed and published"`
 }
 
-// PreviewAnnouncement words the announcement of all who are unserved and on none yet.
+// PreviewAnnouncement drafts the notice of undelivered ballots (未送达公告) for all voters who have not received their
+// ballot and are not yet listed in such a notice.
 func (s *Service) PreviewAnnouncement(ctx context.Context, m *model.Motion) (*AnnouncementDraft, error) {
 	db := s.DB.Read(ctx)
 	voters, _, err := s.listToAnnounce(db, m)
@@ -120,7 +123,8 @@ func (s *Service) PreviewAnnouncement(ctx context.Context, m *model.Motion) (*An
 	return s.draftAnnouncement(db, m, voters)
 }
 
-// listToAnnounce also returns the announcements that are not withdrawn, those that await review among them.
+// listToAnnounce returns the voters who have not received their ballot and are in no 未送达公告 yet. It also returns the
+// existing notices that are not withdrawn, including those that await review.
 func (s *Service) listToAnnounce(db *gorm.DB, m *model.Motion) ([]*VoterService, []Announcement, error) {
 	if err := s.CheckAnnounceable(m); err != nil {
 		return nil, nil, err
@@ -187,7 +191,7 @@ func wordAnnouncement(m *model.Motion, homes []model.RollProperty, telephone str
 	return strings.Join(paragraphs, "\n\n")
 }
 
-// wordDoors starts a line for each stairwell: 1栋1单元101、102.
+// wordDoors formats a list of homes with one line per stairwell, such as 1栋1单元101、102.
 func wordDoors(homes []model.RollProperty) string {
 	var text strings.Builder
 	line := "" // the stairwell that the last line began with
@@ -207,8 +211,9 @@ func wordDoors(homes []model.RollProperty) string {
 	return text.String()
 }
 
-// AnnounceUnserved publishes the 未送达公告 for those of some voters, or for nil of all, who are unserved and on none
-// yet. A repetition returns the announcement that was made.
+// AnnounceUnserved publishes a notice of undelivered ballots (未送达公告). It lists those of voterIDs (or of all voters, if
+// nil) who have not received their ballot and are in no such notice yet. A repeated request returns the existing
+// notice.
 func (s *Service) AnnounceUnserved(ctx context.Context, caller model.Caller, m *model.Motion,
 	voterIDs []string) (*Announcement, error) {
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*Announcement, error) {
@@ -233,7 +238,7 @@ func (s *Service) AnnounceUnserved(ctx context.Context, caller model.Caller, m *
 	})
 }
 
-// pickVoters narrows voters to some ids, which must be on the roll.
+// pickVoters returns those of voters whose id is in ids. An id that is not on the voter roll is an error.
 func pickVoters(db *gorm.DB, motionID string, voters []*VoterService, ids []string) ([]*VoterService, error) {
 	homes, err := readRollHomes(db, motionID)
 	if err != nil {

@@ -23,21 +23,24 @@ import (
 const (
 	trackingNumber vault.Field = "delivery.tracking_number"
 
-	// atDoor is the condition on deliveries d under which the lists of doors say 已送达.
+	// atDoor is the SQL condition on deliveries (alias d) under which the door-to-door lists show a ballot as delivered
+	// (已送达).
 	atDoor = "d.withdrawn_at IS NULL AND d.way NOT IN ('announced', 'message') AND d.opened_as IN ('', 'owner')"
 )
 
-// NewDelivery is a delivery as staff report it.
+// NewDelivery is the delivery of a ballot to a voter (送达), as staff report it.
 type NewDelivery struct {
 	VoterID        string
 	Way            model.DeliveryWay
-	TrackingNumber string        // of a letter
-	ServedOn       quantity.Date // today if empty
-	Files          []string      // the signature, the letterbox or the post office's receipt
+	TrackingNumber string        // For a registered letter.
+	ServedOn       quantity.Date // The day of delivery; today if empty.
+	// File ids of the proof: pictures of the signature, the letterbox or the post office's receipt.
+	Files []string
 }
 
-// RecordDelivery records that a voter was given the ballot; a repetition returns the first record. The caller has
-// checked HasDoor. For model.Announced it returns the voter's entry in a published announcement, or ErrNotAnnounced.
+// RecordDelivery records that a voter was given the ballot (送达). A repeated request returns the first record. The
+// caller must have checked HasDoor. For model.Announced it returns the voter's entry in a published 未送达公告, or
+// ErrNotAnnounced.
 func (s *Service) RecordDelivery(ctx context.Context, caller model.Caller, m *model.Motion,
 	n NewDelivery) (*Delivery, error) {
 	return s.changeDelivery(ctx, m, func(tx *gorm.DB, m *model.Motion) (*model.Delivery, error) {
@@ -55,7 +58,7 @@ func (s *Service) RecordDelivery(ctx context.Context, caller model.Caller, m *mo
 	})
 }
 
-// RecordDeliveries records many letters or hand-overs, all or none, and returns how many were new.
+// RecordDeliveries records many ballot deliveries in one transaction, and returns how many were new.
 func (s *Service) RecordDeliveries(ctx context.Context, caller model.Caller, m *model.Motion,
 	all []NewDelivery) (int, error) {
 	if err := s.validateBatch(ctx, caller, m, all); err != nil {
@@ -110,7 +113,7 @@ func locateInBatch(err error, i int) error {
 	return motion.Relocate(motion.Relocate(err, "body.", item), item+"served_on", "body.served_on")
 }
 
-// validateDelivery also normalizes the day and the tracking number.
+// validateDelivery validates a reported delivery, and normalises its date and tracking number in place.
 func (s *Service) validateDelivery(m *model.Motion, n *NewDelivery) (err error) {
 	today := quantity.DateOf(s.Now())
 	if n.ServedOn == today {
@@ -142,12 +145,13 @@ func parseTrackingNumber(typed string) (string, error) {
 	return number, nil
 }
 
-// MayRecordService reports whether a vote's deliveries can still change.
+// MayRecordService reports whether a vote's ballot deliveries (送达) can still be recorded or changed.
 func (s *Service) MayRecordService(m *model.Motion) bool {
 	return m.Stage == model.StagePublished && m.StatusAt(s.Now()) != model.StatusClosed
 }
 
-// lockForService keeps the seal and other clerks waiting, and marks the vote's figures as changed.
+// lockForService locks a motion for a change to its ballot deliveries, so that sealing and other clerks wait, and marks
+// its statistics as changed. It returns an error if deliveries can no longer change.
 func (s *Service) lockForService(tx *gorm.DB, motionID string) (*model.Motion, error) {
 	m, err := s.LockMotion(tx, motionID)
 	switch {

@@ -17,17 +17,17 @@ import (
 
 const withdrawalReason vault.Field = "delivery.withdrawn_reason"
 
-// Why a delivery cannot be withdrawn or corrected.
+// Errors for withdrawing or correcting a ballot delivery.
 var (
 	ErrNotYourDelivery   = fault.New(fault.Forbidden, "not_your_delivery", "网格员只能撤回或更正自己登记的送达")
 	ErrDeliveryWithdrawn = fault.New(fault.Conflict, "delivery_withdrawn", "这条送达记录已经撤回或更正，请刷新后查看")
 	ErrDeliveryAnnounced = fault.New(fault.Conflict, "delivery_announced", "公告送达不能单独撤回，请撤回那份未送达公告")
 )
 
-// EraseDeliveryReason erases what was typed when a delivery was withdrawn; its cause stays.
+// EraseDeliveryReason erases the free-text reason for withdrawing a ballot delivery. The cause code is kept.
 var EraseDeliveryReason = store.EmptyColumns("deliveries", "withdrawn_reason")
 
-// Delivery is a decrypted delivery with its files.
+// Delivery is a ballot delivery record (送达) with its fields decrypted and the ids of its files.
 type Delivery struct {
 	model.Delivery
 	Files []string
@@ -61,14 +61,14 @@ func findDelivery(db *gorm.DB, motionID, voterID, id string) (*model.Delivery, e
 		"SELECT * FROM deliveries WHERE id = ? AND motion_id = ? AND voter_id = ?", id, motionID, voterID)
 }
 
-// FindDeliveryFiles returns what the pictures of a voter's delivery belong to.
+// FindDeliveryFiles returns the reference under which the pictures of a voter's ballot delivery are attached.
 func (s *Service) FindDeliveryFiles(ctx context.Context, motionID, voterID, id string) (model.About, error) {
 	_, err := findDelivery(s.DB.Read(ctx), motionID, voterID, id)
 	return filesOfDelivery(id), err
 }
 
-// ListDeliveries returns a voter's deliveries, withdrawn ones too. An entry in an announcement begins and ends
-// with its notice.
+// ListDeliveries returns a voter's ballot deliveries, including withdrawn ones. An entry in a 未送达公告 takes its times of
+// delivery and withdrawal from that notice.
 func (s *Service) ListDeliveries(ctx context.Context, motionID, voterID string) (all []*Delivery, _ error) {
 	db := s.DB.Read(ctx)
 	rows, err := readDeliveries(db, motionID, voterID)
@@ -94,19 +94,20 @@ func (s *Service) ListDeliveries(ctx context.Context, motionID, voterID string) 
 	return all, nil
 }
 
-// Withdrawal names a delivery and says why it no longer counts.
+// Withdrawal identifies a ballot delivery to withdraw, with the cause and reason.
 type Withdrawal struct {
 	VoterID, DeliveryID string
 	Cause               model.DeliveryEnd
 	Reason              string
 }
 
-// WithdrawDelivery takes back a mistaken delivery or a letter that came back, until the seal. Its row stays.
+// WithdrawDelivery withdraws a ballot delivery that was recorded by mistake or whose letter was returned. It is allowed
+// until the seal. The row is kept.
 func (s *Service) WithdrawDelivery(ctx context.Context, caller model.Caller, m *model.Motion,
 	w Withdrawal) (*Delivery, error) {
 	return s.changeDelivery(ctx, m, func(tx *gorm.DB, m *model.Motion) (*model.Delivery, error) {
 		d, err := findDelivery(tx, m.ID, w.VoterID, w.DeliveryID)
-		if err != nil || d.WithdrawnCause == w.Cause && d.WithdrawnBy == caller.ID { // a second tap
+		if err != nil || d.WithdrawnCause == w.Cause && d.WithdrawnBy == caller.ID { // A repeated request.
 			return d, err
 		}
 		if err := s.markWithdrawn(tx, caller, d, w); err != nil {
@@ -116,7 +117,8 @@ func (s *Service) WithdrawDelivery(ctx context.Context, caller model.Caller, m *
 	})
 }
 
-// CorrectTrackingNumber replaces a letter by one with the right number and the same date and files.
+// CorrectTrackingNumber replaces a letter's delivery record with one that has the corrected tracking number and the
+// same date and files.
 func (s *Service) CorrectTrackingNumber(ctx context.Context, caller model.Caller, m *model.Motion, w Withdrawal,
 	typed string) (*Delivery, error) {
 	number, err := parseTrackingNumber(typed)

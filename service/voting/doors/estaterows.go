@@ -16,7 +16,8 @@ WHERE a.id = ? AND b.id = ? AND a.role = 'grid' AND a.area_code = ?
 AND NOT EXISTS (SELECT 1 FROM staff_buildings g WHERE g.staff_id = a.id AND g.building_id = b.id)`
 )
 
-// ReleaseGrid takes an estate's buildings from the former community's grid workers. A reversal returns them.
+// ReleaseGrid unassigns a moved estate's buildings from the former community's grid workers (网格员). Reverting the move
+// assigns them again.
 var ReleaseGrid = registry.FollowEstate("staff_buildings", func(r *endings.Run, m registry.Relocation) error {
 	var returned, released []struct{ StaffID, BuildingID string }
 	if err := r.Load("grid", &returned); err != nil {

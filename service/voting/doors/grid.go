@@ -14,8 +14,8 @@ import (
 	"gongdi/service/support/audit"
 )
 
-// HasDoor refuses, with not found, a voter that is not on a motion's roll, or
-// behind a door that is not in the caller's grid.
+// HasDoor returns fault.ErrNotFound if the voter is not on the motion's voter roll, or if the caller is a grid worker
+// (网格员) who is not assigned to the voter's building.
 func (s *Service) HasDoor(ctx context.Context, caller model.Caller, m *model.Motion, voterID string) error {
 	buildings, err := s.GridBuildings(ctx, caller, m)
 	if err != nil {
@@ -32,14 +32,14 @@ func (s *Service) HasDoor(ctx context.Context, caller model.Caller, m *model.Mot
 	return nil
 }
 
-// GridMember is a member of the grid with the buildings they look after.
+// GridMember is a grid worker (网格员) with the buildings assigned to them.
 type GridMember struct {
 	ID        string         `json:"id"`
 	Username  string         `json:"username"`
 	Buildings []GridBuilding `json:"buildings" gorm:"-"`
 }
 
-// GridBuilding is a building of a grid.
+// GridBuilding is a building assigned to a grid worker (网格员).
 type GridBuilding struct {
 	ID     string `json:"id"`
 	Label  string `json:"label"`
@@ -55,7 +55,7 @@ JOIN estates e ON e.id = b.estate_id WHERE s.staff_id = ? ORDER BY e.name, b.sor
 WHERE b.id IN ? AND e.area_code BETWEEN ? AND e.area_code BETWEEN ?`
 )
 
-// ListGridMembers lists the members of the grid in the caller's area.
+// ListGridMembers returns the grid workers (网格员) in the caller's area.
 func (s *Service) ListGridMembers(ctx context.Context, caller model.Caller) ([]GridMember, error) {
 	db := s.DB.Read(ctx)
 	var members []GridMember
@@ -70,8 +70,7 @@ func (s *Service) ListGridMembers(ctx context.Context, caller model.Caller) ([]G
 	return members, nil
 }
 
-// InGrid refuses, with not found, an account that is no grid member of the
-// caller's area.
+// InGrid returns the account of a grid worker (网格员) in the caller's area, or fault.ErrNotFound for any other account.
 func (s *Service) InGrid(ctx context.Context, caller model.Caller, staffID string) (*model.Staff, error) {
 	var rows []model.Staff
 	err := s.DB.Read(ctx).Raw("SELECT * FROM staff WHERE id = ? AND role = 'grid' AND area_code BETWEEN ?", staffID,
@@ -85,7 +84,7 @@ func (s *Service) InGrid(ctx context.Context, caller model.Caller, staffID strin
 	return &rows[0], nil
 }
 
-// AssignBuildings gives a member of the grid the buildings to look after, all anew.
+// AssignBuildings replaces the set of buildings assigned to a grid worker (网格员).
 func (s *Service) AssignBuildings(ctx context.Context, caller model.Caller, member *model.Staff,
 	buildingIDs []string) error {
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {

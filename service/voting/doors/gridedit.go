@@ -16,8 +16,8 @@ FROM staff_buildings s JOIN staff a ON a.id = s.staff_id JOIN buildings b ON b.i
 JOIN estates e ON e.id = b.estate_id WHERE s.staff_id = ? ORDER BY e.name, b.sort_key`
 )
 
-// RefitGrid takes from an edited account the buildings that no longer fit its role and area.
-// The reversal gives back those that fit again.
+// RefitGrid unassigns the buildings that no longer match an edited staff account's role and area. Reverting the edit
+// restores those that match again.
 var RefitGrid = endings.Consequence{
 	Tables: "staff_buildings",
 	Apply: func(r *endings.Run) error {

@@ -14,11 +14,12 @@ import (
 	"gongdi/service/voting/texting"
 )
 
-// Household is one voter with the service, the last contact and the next action. It holds no choice.
+// Household is one voter with the status of ballot delivery, the last contact and the next action for staff. It
+// contains no choice.
 type Household struct {
 	*VoterService
-	PropertyID string // of the first home
-	Sold       bool   // that home, after the roll was frozen
+	PropertyID string // The voter's first home.
+	Sold       bool   // True if the first home was sold after the voter roll was frozen.
 	Last       Contact
 	Next       Action
 
@@ -34,7 +35,8 @@ type Contact struct {
 	At       time.Time         `json:"at"`
 }
 
-// ListHouseholds returns a published vote's voters in walking order.
+// ListHouseholds returns a published vote's voters in door-to-door order, each with the last contact and the next
+// action.
 func (s *Service) ListHouseholds(ctx context.Context, caller model.Caller, m *model.Motion) ([]*Household, error) {
 	table, err := s.ServiceTable(ctx, caller, m)
 	if err != nil {
@@ -133,7 +135,8 @@ func addVisits(db *gorm.DB, motionID string, byVoter map[string]*Household) erro
 	return nil
 }
 
-// addDeliveries leaves out announcements, which count only while they are published.
+// addDeliveries adds the ballot deliveries to each household's contacts. It skips entries in a 未送达公告, which count only
+// while that notice is published.
 func addDeliveries(db *gorm.DB, motionID string, byVoter map[string]*Household) error {
 	const query = `SELECT voter_id, way, at, served_on FROM deliveries
 WHERE motion_id = ? AND withdrawn_at IS NULL AND way <> 'announced' ORDER BY at, id`

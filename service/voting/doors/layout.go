@@ -8,9 +8,9 @@ import (
 	"gongdi/service/document"
 )
 
-// MeasureSheet returns where questions and signature stand on a printed sheet. A sheet of several
-// motions has no pages here, because their printed order is not stored. Nor has a scheme's ballot from 0.6.0,
-// which left out sentences of the summary that were not stored either. The console then shows the whole scan.
+// MeasureSheet returns the positions of the questions and the signature on a printed ballot sheet. The layout is empty
+// for a sheet with several motions, because their printed order is not stored, and for a scheme's ballot printed by
+// release 0.6.0, which omitted sentences of the summary without recording which. The console then shows the whole scan.
 func (s *Service) MeasureSheet(ctx context.Context, sheet *model.Sheet,
 	lines []SheetLine) (layout document.BallotLayout, _ error) {
 	if len(lines) != 1 {
@@ -36,7 +36,7 @@ func (s *Service) MeasureSheet(ctx context.Context, sheet *model.Sheet,
 	papers.HasLargeCode = !sheet.HasSmallCode
 	papers.IsCompact = !sheet.IsEnlarged
 	papers.IsFullLength = !sheet.IsShort
-	if sheet.IsShort && !line.Motion.OwnersVote() { // the code narrows the text of a form
+	if sheet.IsShort && !line.Motion.OwnersVote() { // The QR code narrows the text of a poll's form.
 		if papers.PhoneCode, err = s.phoneCode(ctx, line.Motion); err != nil {
 			return layout, err
 		}

@@ -10,9 +10,9 @@ import (
 	"gongdi/service/voting/motion"
 )
 
-// liftNotes words what papers say of the lift plans that are voted on.
+// liftNotes builds the notes that paper ballots print about the lift plans being voted on.
 type liftNotes struct {
-	questions []*model.Motion // as printed
+	questions []*model.Motion // In printed order.
 	lifts     []motion.VotedLift
 }
 
@@ -27,7 +27,8 @@ func (s *Service) readLiftNotes(tx *gorm.DB, motions ...*model.Motion) (n liftNo
 	return n, nil
 }
 
-// forHomes returns a voter's notes by the index of their question. A specimen has no homes.
+// forHomes returns the notes for a voter with the given homes, keyed by question index. homes is empty for a specimen
+// ballot.
 func (n liftNotes) forHomes(homes []model.RollProperty) map[int]string {
 	if len(n.lifts) == 0 {
 		return nil

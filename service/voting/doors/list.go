@@ -1,6 +1,6 @@
-// Package doors is the work from door to door: which are still to be visited and what
-// came of it, never what was chosen there; who of the grid goes where (grid.go); and the
-// papers that are printed for them (sheets.go). Begin with List.
+// Package doors supports the door-to-door work of a vote: which homes are still to be visited and the results of
+// visits, but never a voter's choice; the grid workers' buildings (grid.go); and the printed paper ballots (sheets.go).
+// Start with List.
 package doors
 
 import (
@@ -23,53 +23,53 @@ import (
 	"gongdi/service/voting/roll"
 )
 
-// Service keeps what is done at the doors.
+// Service manages a vote's door-to-door work: visits, ballot deliveries and printed ballots.
 type Service struct{ *motion.Base }
 
-// Participation says whether and how a voter took part, never what was chosen.
+// Participation states whether and through which channel a voter took part. It never reveals the choice.
 type Participation string
 
-// The participations. An invalid paper takes no part: that door is still to be
-// visited. One whose paper waits for its check is not, and is found as Waiting.
+// The kinds of participation. A voter with an invalid paper ballot has not taken part, and is still to be visited. A
+// voter whose paper awaits its second check need not be visited, and is found under Waiting.
 const (
 	NotYet   Participation = "none"
 	OnPhone  Participation = "online"
 	OnPaper  Participation = "paper"
 	ByProxy  Participation = "proxy"
-	Waiting  Participation = "unconfirmed" // a paper that a second person has yet to confirm
-	Disputed Participation = "conflict"    // a paper that differs from the phone
+	Waiting  Participation = "unconfirmed" // A paper ballot awaits its second check.
+	Disputed Participation = "conflict"    // A paper ballot differs from the phone ballot.
 )
 
-// Door is a voter as whoever goes from door to door needs it.
+// Door is a voter with the details needed for door-to-door visits.
 type Door struct {
 	model.RollVoter
 	Participation Participation
 	Properties    []model.RollProperty
-	Match         *DoorMatch // in a search
-	IsOwnConflict bool       // in the list of conflicts: the reader entered the paper
+	Match         *DoorMatch // Set only in search results.
+	IsOwnConflict bool       // In the list of conflicts: true if the caller entered the paper ballot.
 }
 
-// Query asks for a page of a roll; empty fields do not narrow it.
+// Query selects a page of a voter roll. Empty fields do not filter.
 type Query struct {
 	MotionID      string
 	Participation Participation
 	Building      string
 	Unit          string
-	Door          string   // as typed; for ListFor
-	Buildings     []string // no others, unless nil
+	Door          string   // The door number as the user typed it; used only by ListFor.
+	Buildings     []string // If not nil, only these buildings are included.
 	Offset, Limit int
 }
 
 const (
 	takesPart = "choice IN ('agree', 'oppose', 'abstain')"
 
-	// ToVisit is the one condition on rows of roll_voters v under which a door is
-	// still to be visited, or reminded: no answer, and no paper that waits.
+	// ToVisit is the SQL condition on roll_voters (alias v) for a voter who is still to be visited or reminded: no valid
+	// ballot, and no pending paper ballot.
 	ToVisit = "v.choice IN ('', 'invalid') AND v.unconfirmed = 0"
 )
 
-// A page is first found by an index alone and only then read, so that the last
-// page of a long roll costs what the first does.
+// A page's ids are first found through an index alone, and the rows read afterwards, so that the last page of a long
+// voter roll costs as much as the first.
 const (
 	doorPage = "SELECT id FROM roll_voters v WHERE %s ORDER BY position LIMIT ? OFFSET ?"
 	doorRows = `SELECT motion_id, id, position, building, unit, owners_masked, area, incomplete, choice, channel, version,
@@ -104,7 +104,7 @@ func (d Query) buildWhere() (string, []any) {
 	return strings.Join(terms, " AND "), args
 }
 
-// ListFor is List as far as the caller may see: the grid its own buildings.
+// ListFor is like List, limited to the voters that the caller may see: a grid worker sees only the assigned buildings.
 func (s *Service) ListFor(ctx context.Context, caller model.Caller, m *model.Motion, d Query) ([]Door, int64, error) {
 	buildings, err := s.GridBuildings(ctx, caller, m)
 	if err != nil {
@@ -121,7 +121,8 @@ func (s *Service) ListFor(ctx context.Context, caller model.Caller, m *model.Mot
 	return doors, total, markOwnConflicts(s.DB.Read(ctx), caller, doors)
 }
 
-// markOwnConflicts marks the conflicts whose paper the caller entered, under any of her accounts.
+// markOwnConflicts sets IsOwnConflict on each voter whose conflicting paper ballot the caller entered, through any of
+// the caller's accounts.
 func markOwnConflicts(db *gorm.DB, caller model.Caller, doors []Door) error {
 	if len(doors) == 0 {
 		return nil
@@ -151,13 +152,13 @@ WHERE v.motion_id = ? AND v.id IN ?`
 	return nil
 }
 
-// List lists voters in walking order: building, unit, floor, room.
+// List returns a page of voters in door-to-door order (building, stairwell, floor, room), and the total count.
 func (s *Service) List(ctx context.Context, d Query) ([]Door, int64, error) {
 	where, args := d.buildWhere()
 	db := s.DB.Read(ctx)
 	var total int64
 	count := "SELECT COUNT(*) FROM roll_voters v WHERE " + where
-	if len(args) == 1 && d.Participation == "" { // all of them
+	if len(args) == 1 && d.Participation == "" { // No filter, so the total is the size of the roll.
 		count = "SELECT roll_heads FROM motions WHERE id = ?"
 	}
 	if err := db.Raw(count, args...).Scan(&total).Error; err != nil {
@@ -178,7 +179,7 @@ func (s *Service) List(ctx context.Context, d Query) ([]Door, int64, error) {
 	return doors, total, nil
 }
 
-// readDoors reads some voters with their homes, in walking order.
+// readDoors reads the given voters with their homes, in door-to-door order.
 func (s *Service) readDoors(ctx context.Context, motionID string, ids []string) ([]Door, error) {
 	var voters []model.RollVoter
 	if len(ids) > 0 {
@@ -198,7 +199,7 @@ func (s *Service) readDoors(ctx context.Context, motionID string, ids []string) 
 	return doors, nil
 }
 
-// ParticipationOf says whether and how a voter took part, never what was chosen.
+// ParticipationOf returns whether and through which channel a voter took part. It never reveals the choice.
 func ParticipationOf(v *model.RollVoter) Participation {
 	if v.Choice == "" || v.Choice == vote.Invalid {
 		return NotYet
@@ -206,7 +207,7 @@ func ParticipationOf(v *model.RollVoter) Participation {
 	return Participation(v.Channel)
 }
 
-// Visit is one building or unit with how many doors there are and are left.
+// Visit counts, for one stairwell, all voters and those still to be visited.
 type Visit struct {
 	Building string `json:"building"`
 	Unit     string `json:"unit"`
@@ -218,8 +219,8 @@ const visits = `SELECT building, unit, COUNT(*) AS doors, SUM(CASE WHEN ` + ToVi
 	`
 FROM roll_voters v WHERE motion_id = ? GROUP BY building, unit ORDER BY MIN(position)`
 
-// CountLeft sums the doors to visit by building and unit, in walking order, as
-// far as the caller may see.
+// CountLeft counts the voters still to be visited by building and stairwell, in door-to-door order. It covers only the
+// buildings that the caller may see.
 func (s *Service) CountLeft(ctx context.Context, caller model.Caller, m *model.Motion) ([]Visit, error) {
 	buildings, err := s.GridBuildings(ctx, caller, m)
 	if err != nil {
@@ -235,7 +236,7 @@ func (s *Service) CountLeft(ctx context.Context, caller model.Caller, m *model.M
 	return rows, nil
 }
 
-// OfficeWork is what a running motion waits for the office to do.
+// OfficeWork counts the pending staff tasks of a running motion.
 type OfficeWork struct {
 	Bindings, Papers, Conflicts, Disputes, Corrections, Unlogged, Unentered int64
 	BoxUnopened                                                             bool
@@ -251,7 +252,7 @@ const officeWork = `SELECT
 (SELECT COUNT(*) FROM disputes WHERE motion_id = @motion AND status = 'open') AS disputes,
 (SELECT COUNT(*) FROM roll_corrections WHERE motion_id = @motion) AS corrections`
 
-// CountOfficeWork is OfficeWorkOn without the bindings and the unserved.
+// CountOfficeWork is like OfficeWorkOn, but leaves the Bindings and Unserved fields zero.
 func CountOfficeWork(db *gorm.DB, motionID string) (w OfficeWork, _ error) {
 	if err := db.Raw(officeWork, map[string]any{"motion": motionID}).Scan(&w).Error; err != nil {
 		return w, fmt.Errorf("count what motion %s waits for: %w", motionID, err)
@@ -260,7 +261,7 @@ func CountOfficeWork(db *gorm.DB, motionID string) (w OfficeWork, _ error) {
 	return w, nil
 }
 
-// OfficeWorkOn counts what waits for the office, and how many corrections the roll has.
+// OfficeWorkOn counts a motion's pending staff tasks, and the corrections of its voter roll.
 func (s *Service) OfficeWorkOn(ctx context.Context, m *model.Motion) (w OfficeWork, err error) {
 	db := s.DB.Read(ctx)
 	if w, err = CountOfficeWork(db, m.ID); err != nil {

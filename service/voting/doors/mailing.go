@@ -31,14 +31,15 @@ type Recipient struct {
 	addresses []reach.Contact
 }
 
-// livesElsewhere also holds for a voter with a postal address, unless a home is known to be owner-occupied.
+// livesElsewhere reports whether a voter is known to be absent, or has a postal address and no home known to be
+// owner-occupied.
 func livesElsewhere(v *reach.Voter) bool {
 	return v.Absent() || len(v.Addresses()) > 0 &&
 		!slices.ContainsFunc(v.Homes, func(h reach.Home) bool { return h.Occupancy == model.OccupancyOwner })
 }
 
-// ListRecipients returns the voters who live elsewhere and are not served, with an address or without.
-// A voterID selects that voter instead, wherever they live.
+// ListRecipients returns the voters who live elsewhere and have not received their ballot, whether or not their address
+// is known. If voterID is set, it returns that voter only, wherever they live.
 func (s *Service) ListRecipients(ctx context.Context, m *model.Motion, voterID string) (all []Recipient, _ error) {
 	if m.Stage == model.StageDraft {
 		return nil, motion.ErrNotPublished
@@ -81,15 +82,15 @@ func newRecipient(v *reach.Voter) (Recipient, error) {
 		Letters: len(addresses), Unprintable: len(missing) > 0, addresses: addresses}, err
 }
 
-// LetterPrinting asks for the letters to those whom ListRecipients returns.
+// LetterPrinting is a request to print ballots for mailing to the voters that ListRecipients returns.
 type LetterPrinting struct {
 	Purpose  string `json:"purpose" minLength:"1" maxLength:"200" doc:"for the audit log"`
 	ReturnTo string `json:"return_to" minLength:"1" maxLength:"120" doc:"address and addressee of the answers"`
 	VoterID  string `json:"voter_id,omitempty" maxLength:"64" doc:"for one voter alone"`
 }
 
-// PrepareLetters is PreparePapers for papers that go by post. It logs each address that it reveals; the caller
-// has model.RevealPerson. Printing is no service.
+// PrepareLetters is like PreparePapers, for ballots that are sent by post. It writes an audit log entry for each
+// address that it reveals; the caller must have the right model.RevealPerson. Printing does not count as delivery (送达).
 func (s *Service) PrepareLetters(ctx context.Context, caller model.Caller, m *model.Motion,
 	p LetterPrinting) (papers document.Papers, _ error) {
 	switch p.Purpose, p.ReturnTo = strings.TrimSpace(p.Purpose), strings.TrimSpace(p.ReturnTo); {

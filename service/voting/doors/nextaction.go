@@ -8,10 +8,10 @@ import (
 	"gongdi/service/voting/reach"
 )
 
-// Action is what the office does next for one voter.
+// Action is the next thing that staff should do for one voter.
 type Action string
 
-// The actions.
+// The next actions for a voter; ActionWords has their Chinese labels.
 const (
 	BringPaper     Action = "bring_paper"
 	MailBallot     Action = "mail"
@@ -25,31 +25,34 @@ const (
 	NoAction       Action = "none"
 )
 
-// Actions are in the order of work: what an owner asked for, then service with the slow post first, then reminders.
+// Actions lists the actions in order of priority: owners' requests first, then ballot delivery, starting with post
+// because it is slow, then reminders.
 var Actions = []Action{
 	BringPaper, MailBallot, RecordHandover, DeliverBallot, Telephone, Announce, RemindAtDoor, CheckPaper, Wait, NoAction,
 }
 
-// ActionWords names the actions.
+// ActionWords maps each action to its Chinese label.
 var ActionWords = map[Action]string{
 	BringPaper: "送纸质票", MailBallot: "邮寄表决票", RecordHandover: "补登送达", DeliverBallot: "上门送票", Telephone: "打电话",
 	Announce: "列入未送达公告", RemindAtDoor: "上门提醒", CheckPaper: "办完纸质票", Wait: "等待投票", NoAction: "无需办理",
 }
 
 const (
-	// mostVainVisits is after how many visits with nobody at home a ballot counts as not deliverable at the door.
+	// mostVainVisits is the number of visits with nobody at home after which a ballot counts as not deliverable at the
+	// door.
 	mostVainVisits = 2
-	// A served voter's door comes again after so long: when nobody was at home, and after any other contact.
+	// The time until a voter who has the ballot is visited again: revisitEmptyAfter if nobody was at home, and
+	// revisitAfter after any other contact.
 	revisitEmptyAfter = 24 * time.Hour
 	revisitAfter      = 3 * 24 * time.Hour
 )
 
-// contactFacts is what decides a voter's next action. It holds no choice.
+// contactFacts holds the facts that determine the next action for a voter. It contains no choice.
 type contactFacts struct {
 	status       model.Status
 	service      vote.ServiceState
 	tookPart     bool
-	paperWaiting bool // entered, and not yet counted
+	paperWaiting bool // A paper ballot is entered but not yet counted.
 
 	livesElsewhere bool
 	hasAddress     bool
@@ -57,13 +60,13 @@ type contactFacts struct {
 	letterReturned bool
 
 	call       reach.CallState
-	visit      model.VisitResult // of the latest
+	visit      model.VisitResult // The result of the latest visit.
 	visitAt    time.Time
 	vainVisits int
-	paperAt    time.Time // when a paper was last left, handed over or mailed
+	paperAt    time.Time // When a paper ballot was last left, handed over or mailed.
 }
 
-// decideAction returns a voter's next action. It is advice: it forbids nothing and changes no count.
+// decideAction returns the next action for a voter. It is only advice: it forbids nothing and changes no count.
 func decideAction(f contactFacts, now time.Time) Action {
 	switch {
 	case f.status == model.StatusClosed || f.status == model.StatusCancelled || f.tookPart:
@@ -81,7 +84,8 @@ func decideAction(f contactFacts, now time.Time) Action {
 	}
 }
 
-// decideDelivery tries the door, the post and one call before the announcement. Declining does not replace service.
+// decideDelivery returns the next action for a voter who has not received the ballot: first a visit, then post, then
+// one call, and finally the public notice (未送达公告). A voter who declines must still be given the ballot.
 func decideDelivery(f contactFacts) Action {
 	doorFailed := f.visit == model.Refused || f.visit == model.MovedAway ||
 		f.visit == model.NobodyHome && f.vainVisits >= mostVainVisits

@@ -19,8 +19,8 @@ import (
 const alreadyOpened = `SELECT voter_id, opened_as FROM deliveries WHERE motion_id = ? AND voter_id IN ?
 AND way = 'opened' AND withdrawn_at IS NULL`
 
-// RecordOpened records that a resident has looked at a motion on the phone, once for each voter that they may cast
-// for and each capacity. Only an owner's look is service.
+// RecordOpened records that a resident has opened a motion on the phone, once for each voter that the resident may vote
+// for and each role. Only an owner's opening counts as delivery of the ballot (送达).
 func (s *Service) RecordOpened(ctx context.Context, m *model.Motion, mine []ballot.OwnVoter) error {
 	if len(mine) == 0 || m.Stage != model.StagePublished {
 		return nil
@@ -43,14 +43,14 @@ func (s *Service) RecordOpened(ctx context.Context, m *model.Motion, mine []ball
 		return nil
 	}
 	err := store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
-		// Two phones at once may record it twice: it was opened twice.
+		// Two phones at once may record it twice, which is true: it was opened twice.
 		if err := store.InsertAll(tx, fresh); err != nil {
 			return fmt.Errorf("record that motion %s was opened: %w", m.ID, err)
 		}
 		return figurelog.Record(tx, figurelog.Motion, m.ID)
 	})
 	if kind := store.FaultOf(err); kind == store.ErrReadOnly || kind == store.ErrFull {
-		// The vote can still be read. A look while no ballot can be cast is not service.
+		// The vote can still be read. Opening it while no ballot can be cast does not count as delivery.
 		slog.WarnContext(ctx, "the opening of a vote was not recorded", "error", err)
 		return nil
 	}
@@ -65,8 +65,9 @@ WHERE p.property_id IN ? AND m.stage = 'published' AND d.opened_as = 'owner' AND
 AND motion_id IN (SELECT id FROM motions WHERE stage = 'published')`
 )
 
-// DoubtOpenings stops counting as service what an impostor, or a dead owner's phone, may have opened in a running
-// vote. A true owner who opens it again is served.
+// DoubtOpenings is the consequence that stops counting a phone's opening of a running vote as ballot delivery (送达), if
+// an impostor or somebody with a dead owner's phone may have opened it. A real owner who opens the vote again counts as
+// having received the ballot.
 var DoubtOpenings = endings.Consequence{
 	Tables: "deliveries",
 	Apply: registry.WithDeparture(func(r *endings.Run, d *registry.Departure) error {

@@ -9,13 +9,14 @@ import (
 	"gongdi/service/registry"
 )
 
-// PaperDeaths warns whoever enters a paper that its owner may not have signed it.
+// PaperDeaths warns the clerk who enters a paper ballot that its owner may have died, and so may not have signed it.
 type PaperDeaths struct {
 	OwnerDied   bool `json:"owner_died,omitempty" doc:"the death of an owner on the roll is recorded; not for grid workers"`
 	DeathInNote bool `json:"death_in_note,omitempty" doc:"a remark mentions a death that is not recorded; not for grid workers"`
 }
 
-// FindDeaths looks for deaths at a voter's homes. It tells nothing to a caller who may not read the registry.
+// FindDeaths reports recorded or suspected deaths of the owners of a voter's homes. It returns the zero value to a
+// caller who may not read the registry.
 func (s *Service) FindDeaths(ctx context.Context, caller model.Caller,
 	homes []model.RollProperty) (found PaperDeaths, _ error) {
 	if !caller.May(model.ReadRegistry) {

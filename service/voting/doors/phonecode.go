@@ -6,8 +6,8 @@ import (
 	"gongdi/model"
 )
 
-// phoneCode returns the picture that opens a motion on the phone: none where residents cannot vote by phone, or
-// while WeChat draws none. It may call WeChat, so it is never used inside a transaction.
+// phoneCode returns the QR code image that opens a motion on the phone. It returns nil if residents cannot vote by
+// phone, or WeChat currently generates no code. It may call WeChat, so never call it inside a transaction.
 func (s *Service) phoneCode(ctx context.Context, m *model.Motion) ([]byte, error) {
 	if s.Code == nil {
 		return nil, nil

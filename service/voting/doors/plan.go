@@ -10,41 +10,41 @@ import (
 	"gongdi/model/rule/vote"
 )
 
-// State is what is known of a home's door, never what was chosen there.
+// State is a home's status in the door plan (楼栋户图). It never reveals a choice.
 type State string
 
-// The states, the one that says most first.
+// The states of a home, in order of precedence.
 const (
 	TookPart    State = "took_part"
-	Unconfirmed State = "unconfirmed" // a paper that a second person has yet to confirm
-	Visited     State = "visited"     // somebody was met, or left the form
-	NobodyHome  State = "nobody_home" // at the latest visit
-	Delivered   State = "delivered"   // handed over, posted, mailed, or opened on the phone
+	Unconfirmed State = "unconfirmed" // A paper ballot awaits its second check.
+	Visited     State = "visited"     // Staff met somebody, or left the form.
+	NobodyHome  State = "nobody_home" // Nobody was at home at the latest visit.
+	Delivered   State = "delivered"   // The ballot was handed over, put in the letterbox, mailed, or opened on the phone.
 	Untouched   State = "none"
 )
 
-// Plan is one building of a motion as a grid of doors.
+// Plan is the door plan (楼栋户图) of a motion: one building's homes by stairwell and floor.
 type Plan struct {
 	Building  string   `json:"building"`
 	Buildings []string `json:"buildings" doc:"those that may be asked for, in walking order"`
 	Units     []Unit   `json:"units"`
 }
 
-// Unit is a stairwell, its top floor first.
+// Unit is a stairwell (单元) in the door plan, with its top floor first.
 type Unit struct {
 	Building string  `json:"building"`
 	Unit     string  `json:"unit"`
 	Floors   []Floor `json:"floors" doc:"the top floor first"`
 }
 
-// Floor is a floor of a stairwell. Homes whose floor is not known stand
-// together on one without a number, the last.
+// Floor is one floor of a stairwell in the door plan. Homes whose floor is unknown are grouped in a last Floor without
+// a number.
 type Floor struct {
 	Floor *int   `json:"floor" nullable:"true" doc:"null for the homes whose floor is not known"`
 	Homes []Home `json:"homes"`
 }
 
-// Home is a home on the roll.
+// Home is a home on the voter roll, as shown in the door plan (楼栋户图).
 type Home struct {
 	PropertyID string            `json:"property_id"`
 	Label      string            `json:"label"`
@@ -79,12 +79,11 @@ LEFT JOIN properties p ON p.id = h.property_id
 WHERE h.motion_id = ? AND h.building IN ? ORDER BY h.position`
 )
 
-// AllBuildings asks Doors for all that the caller may see at once.
+// AllBuildings is the building argument that makes Service.Plan return all buildings that the caller may see.
 const AllBuildings = "*"
 
-// Plan shows a building of a motion door by door, as far as the caller may
-// see; the first building where none is named. What is not on the roll is not
-// there.
+// Plan returns the door plan (楼栋户图) of one building of a motion, among those that the caller may see. An empty building
+// selects the first. Homes that are not on the voter roll are omitted.
 func (s *Service) Plan(ctx context.Context, caller model.Caller, m *model.Motion, building string) (*Plan, error) {
 	reach, err := s.GridBuildings(ctx, caller, m)
 	if err != nil {

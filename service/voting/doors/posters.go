@@ -18,9 +18,8 @@ var howToAnswer = []string{howToVote[0], "不用手机的，请向社区领取�
 
 var namesItsSort = regexp.MustCompile(`表决|投票|征询|意愿|业主大会`)
 
-// DoorText is what a stairwell is told of a motion: what, by when and how, never
-// how the vote stands. It refuses with ErrNotPublished for a draft, and
-// ErrCalledOff for one that was cancelled.
+// DoorText returns the text of a motion's stairwell poster: the topic, the deadline and how to vote, but never the
+// current count. It returns ErrNotPublished for a draft, and ErrCalledOff for a cancelled motion.
 func (s *Service) DoorText(m *model.Motion) (doorcode.DoorText, error) {
 	m = m.Masked()
 	w := doorcode.DoorText{Kind: "motion", ID: m.ID, Sort: "业主表决", Title: m.Title, Where: m.ScopeLabel,
@@ -58,8 +57,8 @@ func (s *Service) DoorText(m *model.Motion) (doorcode.DoorText, error) {
 	return w, nil
 }
 
-// ToRemind lists the doors that have not answered a running motion, in walking
-// order, as far as the caller may see; none once it has closed.
+// ToRemind returns the voters who have not answered a running motion, in door-to-door order and limited to those that
+// the caller may see. It returns none once voting has closed.
 func (s *Service) ToRemind(ctx context.Context, caller model.Caller, m *model.Motion,
 	d Query) ([]document.Reminder, int64, error) {
 	if status := m.StatusAt(s.Now()); status != model.StatusScheduled && status != model.StatusOpen {

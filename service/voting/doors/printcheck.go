@@ -13,15 +13,16 @@ import (
 	"gongdi/service/voting/roll"
 )
 
-// PrintCheck is what printing papers would give.
+// PrintCheck is a preview of printing paper ballots: the number of ballots and pages, and any warnings.
 type PrintCheck struct {
 	Papers int `json:"papers"`
 	document.PageCount
 	Warnings []motion.Remark `json:"warnings" doc:"glyph_missing, phone_code_missing, remark_death, remark_sale"`
 }
 
-// CheckPrinting counts the papers and pages that printing one motion would make and warns as WarnOfPapers
-// does, and of a missing phone code. It refuses with ErrNothingToPrint and stores no sheet.
+// CheckPrinting counts the paper ballots and pages that printing one motion would produce, without storing any sheet.
+// It includes the warnings of WarnOfPapers, and one if the QR code is missing. It returns ErrNothingToPrint if no voter
+// matches.
 func (s *Service) CheckPrinting(ctx context.Context, m *model.Motion, p Printing) (PrintCheck, error) {
 	db := s.DB.Read(ctx)
 	voters, err := s.sheetVoters(db, []*model.Motion{m}, p)
@@ -68,7 +69,7 @@ func (s *Service) GlyphWarnings(tx *gorm.DB, m *model.Motion, homes []model.Roll
 	if err != nil {
 		return nil, err
 	}
-	if !m.OwnersVote() { // its forms name nobody
+	if !m.OwnersVote() { // A poll's forms do not print names.
 		names = nil
 	}
 	texts := []string{m.Title, m.Question, m.Summary, m.Text, m.Convener, m.BallotBox, m.ScopeLabel}
@@ -112,7 +113,7 @@ func (s *Service) GlyphWarnings(tx *gorm.DB, m *model.Motion, homes []model.Roll
 	return out, nil
 }
 
-// FindLine returns what a paper of one voter asks, for a paper whose code is not at hand.
+// FindLine returns the motion, voter and homes needed to enter a paper ballot whose sheet code is not available.
 func (s *Service) FindLine(ctx context.Context, m *model.Motion, voterID string) (SheetLine, error) {
 	db := s.DB.Read(ctx)
 	voter, err := roll.FindVoter(db, m.ID, voterID)

@@ -12,7 +12,7 @@ import (
 	"gongdi/service/registry"
 )
 
-// DoorMatch is the home by which a typed door found a voter.
+// DoorMatch is the home of a voter that matched a search by door number.
 type DoorMatch struct {
 	VoterID      string `json:"-"`
 	PropertyID   string `json:"property_id"`
@@ -23,10 +23,11 @@ type DoorMatch struct {
 	rank int
 }
 
-// DoorMatches are the voters that a typed door found, by their ids.
+// DoorMatches holds the results of a search by door number, keyed by voter id.
 type DoorMatches map[string]*DoorMatch
 
-// MatchDoor finds the voters of a whole roll by their homes' frozen, present and former labels.
+// MatchDoor searches a motion's whole voter roll by door number. It matches each home's label on the roll, its current
+// label and its former labels.
 func (s *Service) MatchDoor(ctx context.Context, m *model.Motion, door string) (DoorMatches, error) {
 	const onRoll = "EXISTS (SELECT 1 FROM roll_properties h WHERE h.motion_id = ? AND h.property_id = p.id)"
 	found, err := registry.SearchHomes(ctx, s.DB, registry.HomeSearch{
@@ -64,14 +65,14 @@ func (s *Service) MatchDoor(ctx context.Context, m *model.Motion, door string) (
 	return matches, nil
 }
 
-// KeepMatched narrows rows to the voters that were found, the best fit first.
+// KeepMatched returns the rows whose voter is in matches, best match first.
 func KeepMatched[T any](rows []T, matches DoorMatches, voterID func(T) string) []T {
 	rows = slices.DeleteFunc(rows, func(row T) bool { return matches[voterID(row)] == nil })
 	slices.SortFunc(rows, func(a, b T) int { return matches[voterID(a)].rank - matches[voterID(b)].rank })
 	return rows
 }
 
-// search lists the voters of a query that its typed door fits.
+// search returns a page of the voters that match both the query's filters and its door number.
 func (s *Service) search(ctx context.Context, m *model.Motion, d Query) ([]Door, int64, error) {
 	matches, err := s.MatchDoor(ctx, m, d.Door)
 	if err != nil {

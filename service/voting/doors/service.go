@@ -16,7 +16,7 @@ import (
 	"gongdi/service/voting/motion"
 )
 
-// The office's words for service (送达).
+// The Chinese labels for the states, ways and withdrawal causes of ballot delivery (送达).
 var (
 	ServiceStateWords = map[vote.ServiceState]string{vote.Served: "已送达", vote.Announced: "已公告", vote.Unserved: "未送达"}
 	ServiceWayWords   = map[vote.ServiceWay]string{
@@ -28,39 +28,44 @@ var (
 	}
 )
 
-// VoterService is how one voter was served. Its JSON is what the seal freezes.
+// VoterService describes whether and how one voter received the ballot (送达). Its JSON form is stored and signed when
+// the vote is sealed.
 type VoterService struct {
-	VoterID      string            `json:"voter"`
-	Building     string            `json:"building"`
-	Unit         string            `json:"unit"`
-	Area         quantity.Area     `json:"area"`
-	State        vote.ServiceState `json:"state"`
-	Way          vote.ServiceWay   `json:"way,omitempty"`
-	DeliveryID   string            `json:"delivery,omitempty"`
-	At           *time.Time        `json:"at,omitempty"`            // nil for a ballot, whose time is in the bundle
-	RecordedLate bool              `json:"recorded_late,omitempty"` // served in time, recorded after the close
-	Late         bool              `json:"late,omitempty"`          // unserved: delivered only after the close
-	Returned     bool              `json:"returned,omitempty"`      // a letter came back
+	VoterID    string            `json:"voter"`
+	Building   string            `json:"building"`
+	Unit       string            `json:"unit"`
+	Area       quantity.Area     `json:"area"`
+	State      vote.ServiceState `json:"state"`
+	Way        vote.ServiceWay   `json:"way,omitempty"`
+	DeliveryID string            `json:"delivery,omitempty"`
+	// nil if the voter's own ballot proves delivery; that time is in the evidence bundle.
+	At           *time.Time `json:"at,omitempty"`
+	RecordedLate bool       `json:"recorded_late,omitempty"` // Delivered in time, but recorded after the close.
+	// Delivered only after the close, which counts as not delivered.
+	Late     bool `json:"late,omitempty"`
+	Returned bool `json:"returned,omitempty"` // A letter was returned.
 
-	// ServiceTable adds these.
+	// Only Service.ServiceTable fills in the following fields.
 	OwnersMasked   string   `json:"-"`
 	Homes          []string `json:"-"`
 	TrackingNumber string   `json:"-"`
-	HomeToVerify   string   `json:"-"` // the first home with a pending request that was made only to answer
+	// The voter's first home with a pending binding request that was made only in order to answer.
+	HomeToVerify string `json:"-"`
 }
 
-// ServiceSummary counts voters by their service. The three states add up to all of them.
+// ServiceSummary counts voters by the status of ballot delivery (送达). Served, Announced and Unserved add up to all
+// voters.
 type ServiceSummary struct {
 	Served, Announced, Unserved vote.Count
 	Ways                        map[vote.ServiceWay]vote.Count
 	RecordedLate                int64
 }
 
-// ServiceTable is the service of a vote's voters in walking order (送达情况表).
+// ServiceTable is the ballot delivery status of a vote's voters (送达情况表), in door-to-door order.
 type ServiceTable struct {
 	ServiceSummary
 	Voters []*VoterService
-	Record *evidence.ServiceRecord // nil until the seal, and for votes that an earlier release sealed
+	Record *evidence.ServiceRecord // The signed record; nil until the seal, and for votes sealed by an earlier release.
 }
 
 func summarizeService(voters []*VoterService) ServiceSummary {
@@ -80,7 +85,7 @@ func summarizeService(voters []*VoterService) ServiceSummary {
 	return sum
 }
 
-// ServiceStates is ServiceTable without homes, names and tracking numbers.
+// ServiceStates is like ServiceTable, but omits homes, names and tracking numbers.
 func (s *Service) ServiceStates(ctx context.Context, caller model.Caller, m *model.Motion) (*ServiceTable, error) {
 	if m.Stage == model.StageDraft {
 		return nil, motion.ErrNotPublished
@@ -128,8 +133,8 @@ func indexVoters(voters []*VoterService) map[string]*VoterService {
 	return byID
 }
 
-// ServiceTable returns the service of all voters that the caller may see, after the seal as it was signed.
-// It refuses with ErrServiceBroken.
+// ServiceTable returns the ballot delivery status (送达) of all voters that the caller may see. After the seal it returns
+// the signed data, or ErrServiceBroken if that fails verification.
 func (s *Service) ServiceTable(ctx context.Context, caller model.Caller, m *model.Motion) (*ServiceTable, error) {
 	t, err := s.ServiceStates(ctx, caller, m)
 	if err != nil {
@@ -162,7 +167,8 @@ func (s *Service) ServiceTable(ctx context.Context, caller model.Caller, m *mode
 	return t, nil
 }
 
-// A spoiled or disputed ballot, and a paper that awaits its check, came from the voter. Other invalid ones may not.
+// Queries for ballot delivery. A spoiled or disputed ballot, or a paper that awaits its check, came from the voter and
+// so proves delivery. Other invalid ballots may have come from somebody else.
 const (
 	votersForService = `SELECT id, building, unit, area, ` + takesPart + `,
 CASE WHEN invalid_reason IN ('spoiled', 'disputed') THEN 1 WHEN unconfirmed = 0 THEN 0
@@ -176,7 +182,7 @@ d.served_on, d.withdrawn_cause FROM deliveries d JOIN roll_voters v ON v.motion_
 WHERE d.motion_id = ? AND NOT v.` + takesPart
 )
 
-// decideService applies the rule to the voters that a query finds.
+// decideService determines the ballot delivery status (送达) of each voter that votersQuery selects.
 func (s *Service) decideService(db *gorm.DB, m *model.Motion, votersQuery string) ([]*VoterService, error) {
 	type voter struct {
 		VoterService
@@ -231,16 +237,18 @@ func newAttempt(d *model.Delivery, announcement *model.Notice) vote.Attempt {
 	return a
 }
 
-// UnservedNotice is how long before the close the office is warned of the unserved.
+// UnservedNotice is how long before the close staff are warned of undelivered ballots (未送达).
 const UnservedNotice = 72 * time.Hour
 
-// ListUnserved returns the voters of a running vote who are neither served nor announced.
+// ListUnserved returns the voters of a running vote who have neither received the ballot nor been listed in a public
+// notice (未送达公告).
 func (s *Service) ListUnserved(db *gorm.DB, m *model.Motion) ([]*VoterService, error) {
 	voters, err := s.decideService(db, m, silentForService)
 	return slices.DeleteFunc(voters, func(v *VoterService) bool { return v.State != vote.Unserved }), err
 }
 
-// ListHomes returns the homes of some voters in walking order, which does not show who owns several.
+// ListHomes returns the homes of the given voters in door-to-door order, so that the order does not reveal who owns
+// several.
 func ListHomes(db *gorm.DB, motionID string, voters []*VoterService) (homes []model.RollProperty, _ error) {
 	const query = "SELECT voter_id, label, building, unit FROM roll_properties WHERE motion_id = ? ORDER BY position"
 	if err := db.Raw(query, motionID).Scan(&homes).Error; err != nil {

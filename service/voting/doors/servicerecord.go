@@ -12,11 +12,12 @@ import (
 	"gongdi/service/evidence"
 )
 
-// ErrServiceBroken refuses to show a record of service that is not the signed one.
+// ErrServiceBroken is returned when the stored record of ballot delivery (送达记录) differs from the signed one.
 var ErrServiceBroken = fault.New(fault.Conflict, "evidence_broken",
 	"数据库中的送达记录与封存时签署的不符，不能显示。请联系街道，以已下载的送达记录为准")
 
-// SealService freezes and signs a vote's service, in the transaction that signs the text of its result.
+// SealService stores and signs a vote's record of ballot delivery (送达记录). It runs in the transaction that signs the
+// result; result is that signed text.
 func (s *Service) SealService(tx *gorm.DB, m *model.Motion, result string) error {
 	voters, err := s.decideService(tx, m, rollForService)
 	if err != nil {
@@ -43,8 +44,8 @@ func (s *Service) SealService(tx *gorm.DB, m *model.Motion, result string) error
 	return s.Notices.EndOfUnserved(tx, m)
 }
 
-// ReadServiceRecord returns the signed record; nil before the seal, and for a vote that an earlier release sealed.
-// It refuses with ErrServiceBroken.
+// ReadServiceRecord returns a vote's signed record of ballot delivery (送达记录). It returns nil before the seal and for a
+// vote sealed by an earlier release, and ErrServiceBroken if the record fails verification.
 func (s *Service) ReadServiceRecord(db *gorm.DB, motionID string) (*evidence.ServiceRecord, error) {
 	record, _, err := s.readFrozenService(db, motionID)
 	return record, err

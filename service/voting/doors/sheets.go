@@ -28,7 +28,7 @@ import (
 	"gongdi/service/voting/roll"
 )
 
-// What is refused of printed papers.
+// Errors for printing and finding paper ballots.
 var (
 	ErrNothingToPrint = fault.New(fault.Conflict, "nothing_to_print", "该范围内没有需要打印的住户")
 	ErrSheetOutdated  = fault.New(fault.Conflict, "sheet_outdated", "这张纸印制以后名册作了更正，它所对应的表决人已不在名册上；请按更正后的名册重新打印")
@@ -36,21 +36,21 @@ var (
 	errPrintRepeated  = ErrNothingToPrint.At("body", "这次打印已经提交过，请重新打印")
 )
 
-// privacyLine stands on each paper.
+// privacyLine is the privacy notice printed on every paper ballot.
 const privacyLine = "个人信息说明：所填信息仅用于本次表决的身份核实、计票与存档，依法保存，不作他用。"
 
-// Printing asks for papers of one or several motions of one scope.
+// Printing is a request to print paper ballots for one or several motions of the same scope.
 type Printing struct {
 	MotionIDs      []string
-	Building, Unit string // narrow it; empty for all
-	VoterID        string // for one paper alone
-	ByPost         bool   // CheckPrinting only: the letters of PrepareLetters
+	Building, Unit string // Filters; empty selects all.
+	VoterID        string // If set, only this voter's ballot is printed.
+	ByPost         bool   // For CheckPrinting only: check the letters of PrepareLetters instead.
 }
 
-// PreparePapers stores a sheet for each voter, with a code that names the voter and the
-// motions on it, and returns what to print, in walking order. Voters who stand for the
-// same homes in several motions get one sheet for all of them; where the
-// motions' rolls differ, each motion its own.
+// PreparePapers stores a sheet (printed ballot) for each voter, with a code that identifies the voter and the motions,
+// and returns the data to print in door-to-door order. A voter with the same homes in several motions gets one sheet
+// for all of them. If the motions' voter rolls differ, it returns ErrSameScope, and each motion must be printed
+// separately.
 func (s *Service) PreparePapers(ctx context.Context, caller model.Caller, p Printing) (document.Papers, error) {
 	var papers document.Papers
 	var first *model.Motion
@@ -79,7 +79,7 @@ func (s *Service) PreparePapers(ctx context.Context, caller model.Caller, p Prin
 		}
 		return nil
 	})
-	if err == nil && len(papers.Voters) == 0 { // a repeated request: its first answer is not stored
+	if err == nil && len(papers.Voters) == 0 { // A repeated request, whose first response is not stored.
 		err = errPrintRepeated
 	}
 	if err == nil {
@@ -90,7 +90,7 @@ func (s *Service) PreparePapers(ctx context.Context, caller model.Caller, p Prin
 
 const allPrinted = "SELECT " + motion.VotersPrinted + " >= m.roll_heads FROM motions m WHERE m.id = ?"
 
-// tickIfAllPrinted ticks the checklist's line once every voter has a printed paper.
+// tickIfAllPrinted ticks the checklist's item for printing once every voter has a printed paper ballot.
 func (s *Service) tickIfAllPrinted(tx *gorm.DB, caller model.Caller, m *model.Motion) error {
 	if m.Ticks.Has(way.PrintPapers) {
 		return nil
@@ -133,18 +133,18 @@ func (s *Service) findPrintable(tx *gorm.DB, caller model.Caller, ids []string) 
 	return motions, nil
 }
 
-// sheetVoter is whom one sheet is for: the voter of each motion on it.
+// sheetVoter is the recipient of one printed sheet, with the voter id in each motion on it.
 type sheetVoter struct {
 	row   model.RollVoter
 	homes []model.RollProperty
-	on    map[string]string // voter by motion
+	on    map[string]string // Voter ids by motion id.
 }
 
 const votersToPrint = "SELECT * FROM roll_voters WHERE motion_id = ? ORDER BY position"
 
 func (s *Service) sheetVoters(tx *gorm.DB, motions []*model.Motion, p Printing) ([]*sheetVoter, error) {
 	var out []*sheetVoter
-	known := map[string]*sheetVoter{} // by the homes they stand for
+	known := map[string]*sheetVoter{} // Keyed by the voter's homes.
 	for _, m := range motions {
 		var rows []model.RollVoter
 		var properties []model.RollProperty
@@ -193,7 +193,7 @@ func homesKey(homes []model.RollProperty) string {
 	return strings.Join(ids, ",")
 }
 
-// drawSheets keeps the sheets and gives what is printed on them.
+// drawSheets stores a sheet with a new code for each voter, and returns the data to print.
 func (s *Service) drawSheets(tx *gorm.DB, caller model.Caller, motions []*model.Motion,
 	voters []*sheetVoter) (document.Papers, error) {
 	out, err := s.papersFor(tx, motions, voters)
@@ -210,12 +210,11 @@ func (s *Service) drawSheets(tx *gorm.DB, caller model.Caller, motions []*model.
 	return out, nil
 }
 
-// standInCode is as long as the code that a paper gets when it is printed.
+// standInCode is a placeholder of the same length as the code that a paper ballot gets when it is printed.
 const standInCode = "0000-0000-0000"
 
-// papersFor returns the papers of some voters, and stores nothing. Motions that
-// not every voter has are printed apart, so that nobody finds a question that
-// is not theirs.
+// papersFor returns the printable ballots of the voters, with placeholder codes, and stores nothing. It returns
+// ErrSameScope unless every voter is in every motion, so that nobody gets a question that is not theirs.
 func (s *Service) papersFor(tx *gorm.DB, motions []*model.Motion, voters []*sheetVoter) (document.Papers, error) {
 	out, err := s.papersOf(tx, motions)
 	if err != nil {
@@ -251,7 +250,7 @@ func (v *sheetVoter) toPrinted(code string, names map[string][]string, notes map
 	return printed
 }
 
-// papersOf returns what all papers of some motions have in common.
+// papersOf returns the content that all paper ballots of the motions have in common.
 func (s *Service) papersOf(tx *gorm.DB, motions []*model.Motion) (document.Papers, error) {
 	first := motions[0].Masked()
 	out := document.Papers{Convener: first.Convener, BallotBox: first.BallotBox, ByPhone: s.Code != nil,
@@ -288,7 +287,8 @@ func (s *Service) papersOf(tx *gorm.DB, motions []*model.Motion) (document.Paper
 	return out, nil
 }
 
-// FindHandIn returns the address and the hours of the office, if that is where a motion's papers are handed in.
+// FindHandIn returns the office's address and opening hours if a motion's paper ballots are handed in there, and
+// otherwise empty strings.
 func FindHandIn(db *gorm.DB, m *model.Motion) (address, hours string, _ error) {
 	area, err := county.ReadArea(db, m.AreaCode)
 	if err != nil || m.Convener != area.Office() || m.BallotBox != motion.DefaultBallotBox(m.Convener) {
@@ -318,7 +318,7 @@ func (s *Service) insertSheet(tx *gorm.DB, caller model.Caller, m *model.Motion,
 	return code, nil
 }
 
-// SheetLine is one motion on a sheet, with how its voter stands.
+// SheetLine is one motion on a printed ballot sheet, with the voter's row and homes in that motion.
 type SheetLine struct {
 	Motion *model.Motion
 	Voter  model.RollVoter
@@ -327,8 +327,8 @@ type SheetLine struct {
 
 const linesOfSheet = "SELECT * FROM sheet_ballots WHERE sheet_id = ? ORDER BY motion_id"
 
-// FindSheet finds a printed sheet by what a clerk typed or scanned; not found where
-// it is not in the caller's area or grid.
+// FindSheet returns the printed ballot sheet with the code that a clerk typed or scanned. It returns fault.ErrNotFound
+// if the sheet is outside the caller's area or assigned buildings.
 func (s *Service) FindSheet(ctx context.Context, caller model.Caller, typed string) (*model.Sheet, []SheetLine, error) {
 	code, err := paper.Parse(typed)
 	if err != nil {
@@ -376,7 +376,7 @@ func (s *Service) FindSheet(ctx context.Context, caller model.Caller, typed stri
 	return &sheets[0], lines, nil
 }
 
-// questionsOnPaper are what is printed below a motion's choice; nil for none.
+// questionsOnPaper returns the questionnaire printed below a motion's choices, or nil if there is none.
 func (s *Service) questionsOnPaper(tx *gorm.DB, motionID string) (*document.PaperForm, error) {
 	v, err := s.QuestionnaireOf(tx, motionID)
 	if v == nil || err != nil {
@@ -394,12 +394,12 @@ func homesOfVoters(voters []*sheetVoter) []model.RollProperty {
 	return homes
 }
 
-// heirsName stands on a paper in place of a dead owner's name.
+// heirsName is printed on a paper ballot in place of a deceased owner's name.
 const heirsName = "已故产权人的继承人"
 
-// ownerNames reads the full names of the owners that the roll has, by home: a
-// paper names whom it is for. A home whose owner the roll did not know takes
-// the owners of today. Who was recorded as dead by the time of printing is not named.
+// ownerNames returns the full names of the owners on the voter roll, keyed by home id, for printing on paper ballots.
+// If the roll has no owner for a home, the registry's owners are used. An owner recorded as dead by the time of
+// printing is replaced by heirsName.
 func (s *Service) ownerNames(tx *gorm.DB, homes []model.RollProperty, printed time.Time) (map[string][]string, error) {
 	names := map[string][]string{}
 	for chunk := range slices.Chunk(homes, 500) {

@@ -9,7 +9,7 @@ import (
 	"gongdi/service/document"
 )
 
-// Specimen returns a motion's ballot for a made-up voter (样票). It has no number, so it cannot be entered.
+// Specimen returns a motion's specimen ballot (样票) for a made-up voter. It has no code, so it cannot be entered.
 func (s *Service) Specimen(ctx context.Context, m *model.Motion) (document.Papers, error) {
 	notes, err := s.readLiftNotes(s.DB.Read(ctx), m)
 	if err != nil {
@@ -31,7 +31,7 @@ func (s *Service) Specimen(ctx context.Context, m *model.Motion) (document.Paper
 	return papers, err
 }
 
-// SelectionOf returns a motion's options and seats as they are printed; nil for yes or no.
+// SelectionOf returns a motion's options and seats in their printed form, or nil for a yes/no motion.
 func SelectionOf(m *model.Motion) *document.Selection {
 	if !m.HasOptions() {
 		return nil

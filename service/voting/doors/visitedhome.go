@@ -10,7 +10,8 @@ import (
 	"gongdi/service/voting/roll"
 )
 
-// FindVisitedHome returns a voter's home in a vote under way, if the caller looks after its building.
+// FindVisitedHome returns one of a voter's homes in a published vote. It returns fault.ErrNotFound if the voter has no
+// such home or the caller is not assigned to its building.
 func (s *Service) FindVisitedHome(ctx context.Context, caller model.Caller, m *model.Motion, voterID,
 	propertyID string) (*model.RollProperty, error) {
 	if m.Stage != model.StagePublished {

@@ -17,19 +17,19 @@ import (
 
 const visitNote vault.Field = "door_visit.note"
 
-// VisitNote is what came of a visit. At is when it was made, for one that is
-// sent later from a stairwell without signal; now where it is nil.
+// VisitNote is the result of a door-to-door visit. At is the time of the visit, if it is reported later, such as from a
+// stairwell without signal; nil means now.
 type VisitNote struct {
 	Result model.VisitResult
 	Note   string
 	At     *time.Time
 }
 
-// sentLater is how long after a visit it may still be sent.
+// sentLater is how long after a visit it may still be reported.
 const sentLater = 7 * 24 * time.Hour
 
-// RecordVisit notes what came of a visit at a voter's door. It says nothing of the
-// vote, and a voter who took part may be visited too.
+// RecordVisit stores the result of a visit to a voter's home. It records nothing about the ballot, and a voter who has
+// already taken part may be visited too.
 func (s *Service) RecordVisit(ctx context.Context, caller model.Caller, m *model.Motion, voterID string,
 	n VisitNote) (*model.DoorVisit, error) {
 	at := s.Now()
@@ -58,10 +58,10 @@ func (s *Service) RecordVisit(ctx context.Context, caller model.Caller, m *model
 	})
 }
 
-// ErrNotYourVisit says that only who noted a visit takes it back.
+// ErrNotYourVisit is returned when somebody tries to remove a visit that another staff member recorded.
 var ErrNotYourVisit = fault.New(fault.Forbidden, "not_your_visit", "只能撤回自己登记的走访")
 
-// TakeBackVisit removes a visit that was tapped by mistake, by who noted it.
+// TakeBackVisit deletes a visit that the caller recorded by mistake.
 func (s *Service) TakeBackVisit(ctx context.Context, caller model.Caller, m *model.Motion, voterID,
 	visitID string) error {
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
@@ -85,9 +85,9 @@ func (s *Service) TakeBackVisit(ctx context.Context, caller model.Caller, m *mod
 	})
 }
 
-// Record is what is known of a voter's door beside the vote.
+// Record holds the visits to a voter's home, and whether the ballot was delivered.
 type Record struct {
-	Visits    []model.DoorVisit // the latest first, with readable notes
+	Visits    []model.DoorVisit // Latest first, with decrypted notes.
 	Delivered bool
 }
 
@@ -96,7 +96,7 @@ const (
 	deliveriesOfVoters = "SELECT voter_id FROM deliveries d WHERE motion_id = ? AND voter_id IN ? AND " + atDoor
 )
 
-// ReachedOf reads visits and deliveries of some voters.
+// ReachedOf returns the visits and delivery status of the given voters, keyed by voter id.
 func (s *Service) ReachedOf(ctx context.Context, motionID string, voterIDs []string) (map[string]Record, error) {
 	out := map[string]Record{}
 	if len(voterIDs) == 0 {
@@ -129,5 +129,5 @@ func (s *Service) ReachedOf(ctx context.Context, motionID string, voterIDs []str
 	return out, nil
 }
 
-// EraseVisitNote erases what was noted at a door.
+// EraseVisitNote erases the free-text note of door-to-door visits.
 var EraseVisitNote = store.EmptyColumns("door_visits", "note")

@@ -17,8 +17,9 @@ const (
 	homesToCall  = "SELECT property_id, voter_id, position, label, owner_ids FROM roll_properties WHERE motion_id = ?"
 )
 
-// readCallRoll is a faster Read, with only what counts and orders the call list: each voter's area, participation,
-// homes and usable numbers. revealNames and readDetails add the rest for the one number that is shown.
+// readCallRoll is a faster form of Read that loads only what is needed to count and order the call list: each voter's
+// area, participation, homes and usable numbers. revealNames and readDetails load the rest for the one number that is
+// shown.
 func (s *Service) readCallRoll(db *gorm.DB, m *model.Motion) ([]Voter, error) {
 	if m.Stage == model.StageDraft {
 		return Read(db, s.Vault, m, s.Now())
@@ -59,7 +60,7 @@ func (s *Service) readCallRoll(db *gorm.DB, m *model.Motion) ([]Voter, error) {
 func (v *Voter) addPhones(propertyID string, owners []*registry.OwnerPhones) {
 	for _, o := range owners {
 		c := Contact{OwnerID: o.ID, PropertyID: propertyID, owner: o}
-		if len(o.Phones) == 0 { // an earlier call to this owner still counts for the co-owners
+		if len(o.Phones) == 0 { // Keep the owner, because an earlier call to this owner still counts for the co-owners.
 			v.Contacts = append(v.Contacts, c)
 		}
 		for _, phone := range o.Phones {
@@ -69,7 +70,8 @@ func (v *Voter) addPhones(propertyID string, owners []*registry.OwnerPhones) {
 	}
 }
 
-// readPhones returns the owners of a roll's homes without later buyers, by home.
+// readPhones returns the owners and phone numbers of a voter roll's homes, keyed by home id. People who bought after
+// publication are left out.
 func (s *Service) readPhones(db *gorm.DB, m *model.Motion,
 	homes []*model.RollProperty) (map[string][]*registry.OwnerPhones, error) {
 	owners, err := registry.ReadRollPhones(db, s.Vault, m.VoteID())

@@ -20,7 +20,7 @@ import (
 
 const calledPhone vault.Field = "phone_call.phone"
 
-// CallList is how the call list of a vote stands for one clerk.
+// CallList is the state of a vote's telephone reminder list (电话提醒), as one clerk sees it.
 type CallList struct {
 	Counts     CallCounts `json:"counts"`
 	Callable   bool       `json:"callable" doc:"from publication until casting stops"`
@@ -29,7 +29,7 @@ type CallList struct {
 	Call       *OpenCall  `json:"call,omitempty" doc:"only where a number was opened"`
 }
 
-// OpenCall is the one number that a clerk sees.
+// OpenCall is the phone call currently shown to a clerk, with the owner's number and homes.
 type OpenCall struct {
 	ID          string            `json:"id"`
 	Name        string            `json:"name"`
@@ -46,7 +46,7 @@ type OpenCall struct {
 	Remarks     map[string]string `json:"remarks_masked,omitempty" doc:"by property_id, with their numbers masked"`
 }
 
-// ReadCallList counts who is left to call. It shows no number.
+// ReadCallList returns the counts of the voters who are still to be called. It reveals no phone number.
 func (s *Service) ReadCallList(ctx context.Context, caller model.Caller, m *model.Motion) (CallList, error) {
 	db := s.DB.Read(ctx)
 	voters, err := s.readCallRoll(db, m)
@@ -68,15 +68,18 @@ func (s *Service) ReadCallList(ctx context.Context, caller model.Caller, m *mode
 	return list, err
 }
 
-// OpenNextCall shows one number and logs it. It is the same one until it has an outcome or drops off the list.
-// With early, it may be one that is not yet due again.
+// OpenNextCall reveals the next phone number to call, and writes an audit log entry. It returns the same number until
+// the call has an outcome or the number leaves the list. If early is true, it may return a number that is not yet due
+// again.
 func (s *Service) OpenNextCall(ctx context.Context, caller model.Caller, m *model.Motion,
 	early bool) (list CallList, _ error) {
-	voters, err := s.readCallRoll(s.DB.Read(ctx), m) // the long read, which no writer should wait for
+	// Do the long read outside the transaction, so that no writer waits for it.
+	voters, err := s.readCallRoll(s.DB.Read(ctx), m)
 	if err != nil {
 		return list, err
 	}
-	err = store.Tx(ctx, s.DB, func(tx *gorm.DB) error { // not Do, which would store the number with the idempotency key
+	// Not store.Do, which would store the phone number with the idempotency key.
+	err = store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 		session, err := s.lockSession(tx, caller, m)
 		if err != nil {
 			return err
@@ -167,5 +170,5 @@ func dropOpenCall(tx *gorm.DB, caller model.Caller, m *model.Motion) error {
 	return nil
 }
 
-// EraseCalls erases calls with their numbers.
+// EraseCalls deletes the records of reminder calls, including their phone numbers.
 var EraseCalls = store.DeleteRows("phone_calls")

@@ -8,15 +8,15 @@ import (
 	"gongdi/model"
 )
 
-// CallState is where one voter stands in the call list.
+// CallState is one voter's status in the telephone reminder list (电话提醒).
 type CallState struct {
-	Outcome       model.CallOutcome // of the latest call; empty if there was none
+	Outcome       model.CallOutcome // The outcome of the latest call; empty if there was none.
 	At            time.Time
-	PaperWantedAt time.Time // zero unless the voter asked for a paper, and has not declined since
-	Due           bool      // the call list would show one of the voter's numbers now
+	PaperWantedAt time.Time // When the voter asked for a paper ballot; zero if never, or if the voter has declined since.
+	Due           bool      // True if the call list would show one of the voter's numbers now.
 }
 
-// ReadCallStates returns the call list by voter id, without numbers.
+// ReadCallStates returns each voter's status in the call list, keyed by voter id. It reveals no phone numbers.
 func (s *Service) ReadCallStates(db *gorm.DB, caller model.Caller, m *model.Motion,
 	voters []Voter) (map[string]CallState, error) {
 	q, err := s.readQueue(db, caller, m, voters)

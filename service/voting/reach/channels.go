@@ -10,13 +10,13 @@ import (
 	"gongdi/service/voting/motion"
 )
 
-// Service reports who can be reached, and runs the call list.
+// Service reports how voters can be contacted, and manages the telephone reminder list (电话提醒).
 type Service struct{ *motion.Base }
 
-// Channel is the easiest way to a voter. Each voter has exactly one.
+// Channel is the easiest way to contact a voter. Each voter has exactly one.
 type Channel string
 
-// The channels.
+// The ways to contact a voter, easiest first.
 const (
 	ByWeChat    Channel = "wechat"
 	ByTelephone Channel = "telephone"
@@ -31,14 +31,15 @@ func (v *Voter) findChannel(m *model.Motion) Channel {
 		return ByWeChat
 	case len(v.Phones()) > 0:
 		return ByTelephone
-	case !v.Absent(), !m.OwnersVote() && slices.ContainsFunc(v.Homes, isLet): // a tenant may answer a survey
+	case !v.Absent(), !m.OwnersVote() && slices.ContainsFunc(v.Homes, isLet): // A tenant may answer a willingness poll.
 		return AtDoor
 	default:
 		return Unreachable
 	}
 }
 
-// Summary divides a roll by channel.
+// Summary counts the voters of a roll by the way in which they can be contacted, and compares the counts with the
+// quorum.
 type Summary struct {
 	Channels    []ChannelCount `json:"channels" doc:"the easiest first; together they are the roll"`
 	QuorumHeads int64          `json:"quorum_heads"`
@@ -47,7 +48,7 @@ type Summary struct {
 	WithAddress int            `json:"with_address" doc:"unreachable heads that have a postal address"`
 }
 
-// ChannelCount is the voters of one channel.
+// ChannelCount counts the voters who can be contacted through one channel.
 type ChannelCount struct {
 	Channel      Channel       `json:"channel" enum:"@reach_channel"`
 	Heads        int64         `json:"heads"`
@@ -56,7 +57,7 @@ type ChannelCount struct {
 	MissingArea  quantity.Area `json:"missing_area_m2"`
 }
 
-// Summarize counts a motion's voters by channel, against its quorum.
+// Summarize counts a motion's voters by contact channel, and compares the counts with its quorum.
 func (s *Service) Summarize(ctx context.Context, m *model.Motion) (sum Summary, _ error) {
 	voters, err := Read(s.DB.Read(ctx), s.Vault, m, s.Now())
 	if err != nil {
@@ -94,13 +95,14 @@ func (s Summary) ListWarnings() []motion.Remark {
 	return []motion.Remark{motion.NewRemark("reach_short", "%d 户联系不上，其余业主全部参加也达不到参与要求", none.Heads)}
 }
 
-// findShortfall returns what the quorum lacks. It is given no choices, so nothing derived from it can betray one.
+// findShortfall returns the number of voters and the area still missing for the quorum. It takes no choices as input,
+// so its result cannot reveal any.
 func findShortfall(m *model.Motion, all, takingPart vote.Count) (int64, quantity.Area) {
 	short := m.Rule().Attendance(vote.Totals{Roll: all, Abstain: takingPart}).Shortfall
 	return short.QuorumHeads, short.QuorumArea
 }
 
-// VoterRow is a voter without names, numbers or addresses.
+// VoterRow is a voter in a list by contact channel, without full names, phone numbers or addresses.
 type VoterRow struct {
 	Homes        []HomeRow     `json:"homes"`
 	OwnersMasked string        `json:"owners_masked"`
@@ -123,7 +125,7 @@ func (v *Voter) listHomes() (homes []HomeRow) {
 	return homes
 }
 
-// ListVoters returns a page of one channel's voters in walking order, and their number.
+// ListVoters returns a page of the voters with the given contact channel, in door-to-door order, and their total count.
 func (s *Service) ListVoters(ctx context.Context, m *model.Motion, channel Channel,
 	offset, limit int) (rows []VoterRow, total int64, _ error) {
 	voters, err := Read(s.DB.Read(ctx), s.Vault, m, s.Now())

@@ -13,11 +13,11 @@ import (
 	"gongdi/service/registry"
 )
 
-// ErrCallRecorded refuses a second, different outcome of one call.
+// ErrCallRecorded is returned when a call already has a different outcome.
 var ErrCallRecorded = fault.New(fault.Conflict, "call_recorded", "这通电话已经登记了结果，如需修改请先撤回")
 
-// RecordOutcome notes what came of the caller's open call; noSMS, unless nil, sets or lifts that wish. It shows no
-// number, so it is accepted for a call that outlasted the session or the vote.
+// RecordOutcome stores the outcome of the caller's open call. noSMS, unless nil, sets or clears the owner's opt-out
+// from SMS. It reveals no number, so it is accepted even after the call session or the vote has ended.
 func (s *Service) RecordOutcome(ctx context.Context, caller model.Caller, m *model.Motion, callID string,
 	outcome model.CallOutcome, noSMS *bool) error {
 	return store.Perform(ctx, s.DB, func(tx *gorm.DB) error {
@@ -44,8 +44,8 @@ func (s *Service) RecordOutcome(ctx context.Context, caller model.Caller, m *mod
 	})
 }
 
-// UndoOutcome takes back an outcome that the caller recorded, with its mark of a wrong number, and makes that call
-// their open one. A wish for no SMS stays until the next outcome lifts it.
+// UndoOutcome removes an outcome that the caller recorded, including any wrong-number mark, and makes that call the
+// caller's open call again. An opt-out from SMS stays until the next outcome clears it.
 func (s *Service) UndoOutcome(ctx context.Context, caller model.Caller, m *model.Motion, callID string) error {
 	return store.Perform(ctx, s.DB, func(tx *gorm.DB) error {
 		if _, err := s.lockSession(tx, caller, m); err != nil {
@@ -62,7 +62,7 @@ func (s *Service) UndoOutcome(ctx context.Context, caller model.Caller, m *model
 	})
 }
 
-// findOwnCall returns a call with its number decrypted. A colleague's is not found.
+// findOwnCall returns one of the caller's calls with its number decrypted, or fault.ErrNotFound for a colleague's call.
 func (s *Service) findOwnCall(tx *gorm.DB, caller model.Caller, m *model.Motion, id string) (*model.PhoneCall, error) {
 	call, err := store.One[model.PhoneCall](tx, "call "+id,
 		"SELECT * FROM phone_calls WHERE id = ? AND motion_id = ? AND staff_id = ?", id, m.ID, caller.ID)
@@ -73,10 +73,12 @@ func (s *Service) findOwnCall(tx *gorm.DB, caller model.Caller, m *model.Motion,
 	return call, err
 }
 
-// The registry marks all homes of a person at once, and a developer has hundreds.
+// oneRowPerPerson selects one owner row per person. One is enough, because the registry marks all of a person's homes
+// at once, and a developer may own hundreds.
 const oneRowPerPerson = "SELECT MIN(id) FROM owners WHERE id IN ? GROUP BY name_index, phone_index"
 
-// saveOutcome replaces a call's outcome, lets marks and messages follow it, and logs the verbs.
+// saveOutcome replaces a call's outcome, updates wrong-number marks, notifies staff of requests for a paper ballot, and
+// writes an audit log entry for each verb.
 func (s *Service) saveOutcome(ctx context.Context, tx *gorm.DB, caller model.Caller, m *model.Motion,
 	call *model.PhoneCall, outcome model.CallOutcome, verbs ...string) error {
 	if wrong := outcome == model.CallWrongNumber; wrong || call.Outcome == model.CallWrongNumber {
@@ -109,7 +111,8 @@ func (s *Service) saveOutcome(ctx context.Context, tx *gorm.DB, caller model.Cal
 	return nil
 }
 
-// ListCalls returns a page of a vote's recorded calls without their numbers, the latest first. An outcome narrows it.
+// ListCalls returns a page of a vote's recorded calls without their numbers, latest first. A non-empty outcome filters
+// the list.
 func (s *Service) ListCalls(ctx context.Context, m *model.Motion, outcome model.CallOutcome,
 	offset, limit int) ([]model.PhoneCall, int64, error) {
 	return store.Page[model.PhoneCall](s.DB.Read(ctx), store.List{

@@ -15,8 +15,8 @@ import (
 const gridDoors = `SELECT g.staff_id, p.label FROM properties p JOIN staff_buildings g ON g.building_id = p.building_id
 WHERE p.id IN (SELECT property_id FROM owners WHERE id IN ?) ORDER BY p.sort_key`
 
-// notifyOfPaper tells the street and the community that an owner wants a ballot paper, or that this was taken back.
-// Grid workers are told of the doors in their own buildings.
+// notifyOfPaper notifies the street office and the community that an owner wants a paper ballot, or that this request
+// was undone. Grid workers are notified of the homes in their own buildings.
 func (s *Service) notifyOfPaper(tx *gorm.DB, m *model.Motion, call *model.PhoneCall, wanted bool) error {
 	news := "业主要纸质票，请安排送票"
 	if !wanted {

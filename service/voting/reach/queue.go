@@ -14,13 +14,13 @@ import (
 const (
 	// holdLength is how long a shown number is withheld from other clerks.
 	holdLength = 15 * time.Minute
-	// retryAfter is when a number comes again that did not answer, or asked to be called later.
+	// retryAfter is the time until a number is due again after no answer, or after a request to call later.
 	retryAfter = 2 * time.Hour
-	// remindAfter is how long a voter who was spoken to has to take part before they come again.
+	// remindAfter is the time until a voter who was spoken to, but has not taken part, is due to be called again.
 	remindAfter = 3 * 24 * time.Hour
 )
 
-// CallCounts divides the voters who have not taken part.
+// CallCounts counts the voters who have not taken part, by their status in the call list.
 type CallCounts struct {
 	Due          int           `json:"due" doc:"heads to call now"`
 	Waiting      int           `json:"waiting" doc:"called, and not yet due again"`
@@ -31,28 +31,29 @@ type CallCounts struct {
 	MissingArea  quantity.Area `json:"missing_area_m2" doc:"while above 0, the largest areas come first"`
 }
 
-// entry is one number of a voter who has not taken part.
+// entry is one phone number in the call list, of a voter who has not taken part.
 type entry struct {
 	Contact
 	voter *Voter
-	last  *model.PhoneCall // the latest outcome that bears on this number
+	last  *model.PhoneCall // The latest call with an outcome that applies to this number.
 	dueAt time.Time
 }
 
-// queue is the call list as one clerk has it at one instant. It is derived from the roll, the registry and the calls.
+// queue is the call list as one clerk sees it at one time. It is derived from the voter roll, the registry and the
+// recorded calls.
 type queue struct {
 	CallCounts
 	now        time.Time
 	opensAt    time.Time
 	entries    []entry
-	open       *model.PhoneCall // the clerk's call without an outcome
-	lastID     string           // the clerk's latest call with one
+	open       *model.PhoneCall // The clerk's call that has no outcome yet.
+	lastID     string           // The id of the clerk's latest call with an outcome.
 	calls      []model.PhoneCall
-	byOwner    map[string][]int // indexes into calls
+	byOwner    map[string][]int // Indexes into calls, by owner id.
 	heldPhones map[string]bool
 }
 
-// newQueue takes the calls decrypted, the oldest first.
+// newQueue builds the call list for one clerk. calls must be decrypted and ordered oldest first.
 func newQueue(m *model.Motion, voters []Voter, calls []model.PhoneCall, staffID string, now time.Time) *queue {
 	q := &queue{now: now, opensAt: m.OpensAt, calls: calls, byOwner: map[string][]int{}, heldPhones: map[string]bool{}}
 	for i, c := range calls {
@@ -104,8 +105,9 @@ func (q *queue) addVoter(v *Voter) {
 	}
 }
 
-// findLastCall lets a conversation count for all co-owners, and an unanswered call for its number only. A wrong
-// number is left to its mark in the registry, which can be lifted there.
+// findLastCall returns the latest call whose outcome applies to a voter's phone number, or nil. A conversation applies
+// to all co-owners, an unanswered call only to its own number. Wrong-number outcomes are ignored: the registry's mark
+// handles them, and can be cleared there.
 func (q *queue) findLastCall(v *Voter, phone string) *model.PhoneCall {
 	last := -1
 	for _, contact := range v.Contacts {
@@ -137,7 +139,7 @@ func (q *queue) findDueTime(last *model.PhoneCall) time.Time {
 
 func (q *queue) isDue(e entry) bool { return !e.dueAt.After(q.now) }
 
-// isOpen reports whether an entry is on the clerk's screen already, and no colleague has called it since.
+// isOpen reports whether an entry is already on the clerk's screen, and no colleague has called it since.
 func (q *queue) isOpen(e entry) bool {
 	return q.open != nil && q.open.Phone == e.Phone && strings.Contains(q.open.OwnerIDs, e.OwnerID) &&
 		!e.lastAt().After(q.open.At)
@@ -148,11 +150,12 @@ func (q *queue) pickNext(early bool) (_ entry, found bool) {
 	if len(q.entries) == 0 {
 		return entry{}, false
 	}
-	next := slices.MinFunc(q.entries, q.compareEntries) // the first of equals: walking order
+	next := slices.MinFunc(q.entries, q.compareEntries) // Ties go to the first entry, in door-to-door order.
 	return next, early || q.isDue(next) || q.isOpen(next)
 }
 
-// compareEntries puts first the open call, then a requested call back, those never called, and the longest ago.
+// compareEntries orders the call list: the open call first, then requested call-backs, then numbers never called, then
+// those called longest ago.
 func (q *queue) compareEntries(a, b entry) int {
 	prefer := func(is func(entry) bool) int {
 		switch {
@@ -183,8 +186,8 @@ func (e entry) lastAt() time.Time {
 	return e.last.At
 }
 
-// gatherPerson joins the voters that have an entry's name and number: without a document number, one owner of two
-// homes is two voters. It also returns the owners' rows with that number.
+// gatherPerson merges the voters that share an entry's name and phone number, because without a document number one
+// owner of two homes counts as two voters. It also returns the ids of the owner rows with that number.
 func (q *queue) gatherPerson(of entry) (joined Voter, ownerIDs []string) {
 	for _, e := range q.entries {
 		if e.Phone != of.Phone || e.Name != of.Name {

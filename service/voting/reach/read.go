@@ -14,8 +14,9 @@ import (
 	"gongdi/service/voting/roll"
 )
 
-// Read returns a motion's voters in walking order: those named, or all if none is. A draft's roll is drawn as if it
-// were published now. The caller authorizes, and logs what it shows.
+// Read returns a motion's voters with their contact details, in door-to-door order: those in voterIDs, or all if it is
+// empty. A draft's voter roll is built as if it were published now. The caller must authorize access, and log the
+// details that it reveals.
 func Read(db *gorm.DB, v *vault.Vault, m *model.Motion, now time.Time, voterIDs ...string) ([]Voter, error) {
 	rows, homes, err := readRoll(db, v, m, voterIDs)
 	if err != nil {
@@ -61,12 +62,12 @@ func readRoll(db *gorm.DB, v *vault.Vault, m *model.Motion,
 	return voters, homes, err
 }
 
-// homeFacts is what the registry says of some homes, by their ids.
+// homeFacts holds the registry's data on some homes. Each map is keyed by home id.
 type homeFacts struct {
 	contacts  map[string]registry.HomeContacts
 	residents map[string][]string
-	buyers    map[string][]string // owners who are neither on the roll nor heirs
-	owners    map[string]int      // how many a home with buyers has, the deceased included
+	buyers    map[string][]string // The ids of owners who are neither on the voter roll nor heirs.
+	owners    map[string]int      // For a home with buyers, the number of its owners, including deceased ones.
 }
 
 var laterBuyers = `SELECT t.property_id, t.owner_id,
@@ -125,7 +126,8 @@ func (f *homeFacts) addHome(v *Voter, p model.RollProperty) {
 	}
 }
 
-// ListContacts returns an owner's contact for each number, or one without a number.
+// ListContacts returns one Contact for each of an owner's phone numbers, or a single Contact without a number if the
+// owner has none.
 func ListContacts(propertyID string, o registry.OwnerContact) (contacts []Contact) {
 	c := Contact{OwnerID: o.ID, PropertyID: propertyID, Name: o.Name, NameMasked: o.NameMasked, Address: o.Address}
 	if len(o.Numbers) == 0 {

@@ -15,13 +15,13 @@ import (
 	"gongdi/service/voting/motion"
 )
 
-// sessionLength is how long one stated purpose opens numbers: half a working day.
+// sessionLength is how long a clerk may see phone numbers after stating a purpose: half a working day.
 const sessionLength = 4 * time.Hour
 
-// ErrPurposeNeeded refuses a number to whoever has no running session for this vote.
+// ErrPurposeNeeded is returned when a clerk requests a phone number without a running call session for this vote.
 var ErrPurposeNeeded = fault.New(fault.Conflict, "call_purpose_needed", "拨打尚未开始，或者已满 4 小时，请重新开始拨打")
 
-// checkCallable allows calls from publication until casting stops.
+// checkCallable returns an error unless reminder calls are allowed, which is from publication until voting closes.
 func checkCallable(m *model.Motion, now time.Time) error {
 	switch m.StatusAt(now) {
 	case model.StatusScheduled, model.StatusOpen:
@@ -33,7 +33,8 @@ func checkCallable(m *model.Motion, now time.Time) error {
 	}
 }
 
-// StartSession records why the caller will open the numbers of a vote. It replaces their earlier purpose.
+// StartSession starts a call session, recording the purpose for which the caller will see a vote's phone numbers. It
+// replaces the caller's earlier session.
 func (s *Service) StartSession(ctx context.Context, caller model.Caller, m *model.Motion, purpose string) error {
 	if purpose = strings.TrimSpace(purpose); purpose == "" {
 		return fault.InvalidField("body.purpose", "请填写用途")
@@ -54,7 +55,7 @@ func (s *Service) StartSession(ctx context.Context, caller model.Caller, m *mode
 	})
 }
 
-// EndSession ends the caller's purpose and returns the number on their screen to the list.
+// EndSession ends the caller's call session and returns the number on the caller's screen to the call list.
 func (s *Service) EndSession(ctx context.Context, caller model.Caller, m *model.Motion) error {
 	return store.Perform(ctx, s.DB, func(tx *gorm.DB) error {
 		if err := s.expireSessions(tx, caller, m); err != nil {
@@ -83,12 +84,14 @@ func (s *Service) findSession(db *gorm.DB, caller model.Caller, m *model.Motion)
 	return session, err
 }
 
-// lockList makes the clerks of one vote take turns. It holds their sessions, because ballots wait for the motion's row.
+// lockList serialises the clerks who work on one vote's call list. It locks the call sessions rather than the motion's
+// row, which would block ballots.
 func (s *Service) lockList(tx *gorm.DB, m *model.Motion) error {
 	return s.DB.HoldRows(tx, "call_sessions", "motion_id = ?", m.ID)
 }
 
-// lockSession is lockList for what needs the caller's running session.
+// lockSession locks the call list as lockList does, and returns the caller's running session, or ErrPurposeNeeded if
+// there is none.
 func (s *Service) lockSession(tx *gorm.DB, caller model.Caller, m *model.Motion) (*model.CallSession, error) {
 	if err := checkCallable(m, s.Now()); err != nil {
 		return nil, err
@@ -99,5 +102,5 @@ func (s *Service) lockSession(tx *gorm.DB, caller model.Caller, m *model.Motion)
 	return s.findSession(tx, caller, m)
 }
 
-// EraseSessions erases stated purposes; the audit log has its own copy.
+// EraseSessions deletes call sessions with their stated purposes. The audit log has its own copy of each purpose.
 var EraseSessions = store.DeleteRows("call_sessions")

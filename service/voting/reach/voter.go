@@ -1,5 +1,5 @@
-// Package reach says how the voters of a vote can be reached. Begin with Read. On it stand the figures that the
-// clerk sees before publishing (channels.go) and the call list (calls.go).
+// Package reach determines how the voters of a vote can be contacted. Start with Read. The statistics shown before
+// publishing (channels.go) and the telephone reminder list (calls.go) build on it.
 package reach
 
 import (
@@ -11,42 +11,42 @@ import (
 	"gongdi/service/registry"
 )
 
-// Voter is a voter with the ways to those who may cast for it.
+// Voter is a voter with the contact details of the people who may vote for it.
 type Voter struct {
 	model.RollVoter
 	Homes []Home
-	// Contacts are the living owners on the roll and their registered heirs, never a later buyer. An owner comes
-	// once for each home and number, and once without a number if the list has none.
+	// Contacts are the living owners on the voter roll and their registered heirs, never a later buyer. An owner appears
+	// once for each home and phone number, or once without a number if none is known.
 	Contacts []Contact
-	// Residents are the bound accounts that may cast, those of representatives and sellers included.
+	// Residents are the ids of the bound accounts that may vote, including representatives and owners who have since sold.
 	Residents []string
 }
 
-// Home is a home on the roll as the registry knows it now.
+// Home is a home on the voter roll, with its current status in the registry.
 type Home struct {
 	model.RollProperty
-	Occupancy model.Occupancy // unknown once it is sold
-	Sold      bool            // all its owners came after the roll was frozen
+	Occupancy model.Occupancy // Unknown once the home is sold.
+	Sold      bool            // True if all current owners acquired the home after the voter roll was frozen.
 }
 
-// Contact is decrypted: whoever shows it masks it or writes the audit log.
+// Contact holds an owner's decrypted contact details. Code that shows them must mask them or write to the audit log.
 type Contact struct {
 	OwnerID, PropertyID string
 	Name, NameMasked    string
 	Phone, Address      string
 	WrongNumber, NoSMS  bool
 
-	owner *registry.OwnerPhones // set by readCallRoll, in place of the name
+	owner *registry.OwnerPhones // Set by readCallRoll instead of Name, which is decrypted later.
 }
 
-// Pending reports whether the voter has neither taken part nor a paper that awaits its check.
+// Pending reports whether the voter has not taken part and has no pending paper ballot.
 func (v *Voter) Pending() bool { return !v.tookPart() && v.Unconfirmed == 0 }
 
 func (v *Voter) tookPart() bool { return v.Choice != "" && v.Choice != vote.Invalid }
 
 func (v *Voter) weight() vote.Count { return vote.Count{Heads: 1, Area: v.Area} }
 
-// Phones returns one contact for each number to ring, landlines included: none that is marked as wrong.
+// Phones returns one contact for each distinct phone number, including landlines, except numbers marked as wrong.
 func (v *Voter) Phones() []Contact {
 	return v.distinctContacts(func(c Contact) string {
 		if c.WrongNumber {
@@ -76,7 +76,7 @@ func (v *Voter) Absent() bool {
 	return !slices.ContainsFunc(v.Homes, func(h Home) bool { return !h.Sold && !h.Occupancy.IsAbsent() })
 }
 
-// Label names the voter's doors.
+// Label returns the labels of the voter's homes, joined by "、".
 func (v *Voter) Label() string {
 	labels := make([]string, len(v.Homes))
 	for i, h := range v.Homes {

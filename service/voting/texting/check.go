@@ -14,10 +14,11 @@ import (
 	"gongdi/service/voting/reach"
 )
 
-// smsVoter says that a message was confirmed for a voter. In a lift's run, VoterID is the id of a home.
+// smsVoter links an SMS in a run to a voter that it is for. In a lift plan's run, VoterID is the id of a home.
 type smsVoter struct{ RunID, MessageID, VoterID string }
 
-// checkBeforeSending holds a run against the present, because hours or days may have passed since its confirmation.
+// checkBeforeSending checks an SMS run against the current vote and settings, because hours or days may have passed
+// since it was confirmed. It returns whether to cancel the run, wait, or skip some messages.
 func (s *Service) checkBeforeSending(tx *gorm.DB, run *sms.Run, due []sms.Message) (v sms.Verdict, _ error) {
 	if Kind(run.Kind) == Entered {
 		return s.checkEntered(tx, run, due)
@@ -39,7 +40,8 @@ func (s *Service) checkBeforeSending(tx *gorm.DB, run *sms.Run, due []sms.Messag
 		v.Cancel = sms.VoteChanged
 	case c.enabled && (template.ID != run.TemplateID || provider.Render(c.SignName, filed, run.Params) != run.Text):
 		v.Cancel = sms.SettingsChanged
-	case m.HoldReason != "" || m.StatusAt(now) == model.StatusCounting: // counting: an early close is under way
+	// "Counting" here means that an early close is under way.
+	case m.HoldReason != "" || m.StatusAt(now) == model.StatusCounting:
 		v.Wait = true
 	case len(due) > 0:
 		v.Skip, err = s.findSkipped(tx, m, due)
@@ -63,7 +65,7 @@ func (s *Service) findSkipped(tx *gorm.DB, m *model.Motion, due []sms.Message) (
 			}
 		}
 		switch {
-		case slices.Contains(reasons, ""): // one of its voters still needs it
+		case slices.Contains(reasons, ""): // One of the message's voters still needs it.
 		case slices.Contains(reasons, optedOut):
 			skip[message.ID] = sms.OptedOut
 		case slices.Contains(reasons, tookPart):
@@ -75,7 +77,8 @@ func (s *Service) findSkipped(tx *gorm.DB, m *model.Motion, due []sms.Message) (
 	return skip, nil
 }
 
-// readVoters returns the voters of some messages of one run, by message id, without those struck from the roll.
+// readVoters returns the voters of the given messages of one run, keyed by message id. Voters removed from the roll are
+// omitted.
 func (s *Service) readVoters(db *gorm.DB, m *model.Motion, messages []sms.Message) (map[string][]*reach.Voter, error) {
 	if len(messages) == 0 {
 		return nil, nil

@@ -15,16 +15,16 @@ import (
 	"gongdi/service/voting/motion"
 )
 
-// Confirm queues the run whose preview had this digest, and returns its id. If text or recipients have changed
-// since, or another run was confirmed, it queues nothing.
+// Confirm queues the SMS run whose preview had the given digest, and returns the run's id. It queues nothing and
+// returns an error if the text or recipients have changed since, or another run was confirmed.
 //
-// Ballots wait while the motion is locked, so the roll is read before the transaction and the lock is taken last.
-// A recipient who votes in between is skipped by checkBeforeSending, like one who votes later.
+// Locking the motion blocks ballots, so the voter roll is read before the transaction and the lock is taken last. A
+// recipient who votes in between is skipped by checkBeforeSending, like one who votes later.
 func (s *Service) Confirm(ctx context.Context, caller model.Caller, motionID string, d Draft,
 	digest string) (string, error) {
 	p, planErr := s.remakePlan(s.DB.Read(ctx), motionID, d, digest)
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (string, error) {
-		if planErr != nil { // inside Do, so that a repeated request gets its first answer
+		if planErr != nil { // Checked inside Do, so that a repeated request gets its first response.
 			return "", planErr
 		}
 		runID, err := s.insertRun(tx, caller, p)
@@ -43,7 +43,8 @@ func (s *Service) Confirm(ctx context.Context, caller model.Caller, motionID str
 	})
 }
 
-// remakePlan returns the plan whose preview had this digest, if it can still be sent.
+// remakePlan rebuilds the SMS plan of a preview. It returns an error if the digest no longer matches or the plan cannot
+// be sent.
 func (s *Service) remakePlan(db *gorm.DB, motionID string, d Draft, digest string) (*plan, error) {
 	m, err := motion.Read(db, motionID)
 	if err != nil {
@@ -78,7 +79,8 @@ func (s *Service) insertRun(tx *gorm.DB, caller model.Caller, p *plan) (string, 
 	return run.ID, store.InsertAll(tx, links)
 }
 
-// recheckPlan refuses an inserted plan if the settings, the locked motion or its other runs have changed.
+// recheckPlan returns an error if the settings, the locked motion or its other SMS runs have changed since the inserted
+// plan was made.
 func (s *Service) recheckPlan(tx *gorm.DB, m *model.Motion, d Draft, p *plan) error {
 	c, err := s.readSettingsFor(tx, m, d.Kind)
 	if err != nil {

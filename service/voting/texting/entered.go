@@ -17,10 +17,11 @@ import (
 	"gongdi/service/voting/reach"
 )
 
-// Owners who have not bound get an SMS when staff enter a paper for their home. Each vote and each lift plan has one
-// automatic run under its own id, so a number is told once. The run's stamp is the estate's name.
+// Owners who have not bound their home get an SMS when staff enter a paper for it. Each vote and each lift plan has one
+// automatic run with the same id, so a number is notified only once. The run's Stamp is the estate's name.
 
-// enteredLife is how long a run waits to be sent after its latest message. It outlasts the seal.
+// enteredLife is how long an automatic SMS run stays valid for sending after its latest message was queued. It lasts
+// beyond the seal.
 const enteredLife = 30 * 24 * time.Hour
 
 func (s *Service) queueForBallot(tx *gorm.DB, motionID, voterID string) error {
@@ -73,7 +74,8 @@ func (s *Service) queueEntered(tx *gorm.DB, c *Settings, run sms.Run, estateID, 
 	return nil
 }
 
-// wordEntered sets a run's text from the present template. No clerk is there to shorten an estate's name.
+// wordEntered sets an automatic run's text from the current template. An estate name that does not fit a variable is
+// replaced by "小区", because no clerk is there to shorten it.
 func (c *Settings) wordEntered(tx *gorm.DB, run *sms.Run) error {
 	values := fieldValues{place: run.Stamp, matter: "加装电梯签字"}
 	if run.MotionID != "" {
@@ -91,7 +93,7 @@ func (c *Settings) wordEntered(tx *gorm.DB, run *sms.Run) error {
 	return nil
 }
 
-// listUnboundNumbers returns a voter's usable numbers, without those of owners who have bound.
+// listUnboundNumbers returns a voter's usable mobile numbers, except those of owners who have bound the home (绑定).
 func (s *Service) listUnboundNumbers(tx *gorm.DB, run *sms.Run, voterID string) (numbers []string, _ error) {
 	contacts, err := s.readContacts(tx, run, []string{voterID})
 	if err != nil {
@@ -118,7 +120,8 @@ func (s *Service) listUnboundNumbers(tx *gorm.DB, run *sms.Run, voterID string) 
 	return numbers, nil
 }
 
-// readContacts returns the present contacts of some voters of a vote's run, or of some homes of a lift's.
+// readContacts returns the current contacts for ids, which are voter ids in a vote's run and home ids in a lift plan's
+// run.
 func (s *Service) readContacts(tx *gorm.DB, run *sms.Run, ids []string) (contacts []reach.Contact, _ error) {
 	if run.MotionID == "" {
 		homes, err := registry.ReadContacts(tx, s.Vault, ids)
@@ -140,8 +143,8 @@ func (s *Service) readContacts(tx *gorm.DB, run *sms.Run, ids []string) (contact
 	return contacts, err
 }
 
-// checkEntered is checkBeforeSending for an automatic run. It follows a changed template, and no close or hold
-// stops it.
+// checkEntered implements checkBeforeSending for an automatic run. It rewrites the text if the template has changed.
+// The run continues even if the vote is closed or on hold.
 func (s *Service) checkEntered(tx *gorm.DB, run *sms.Run, due []sms.Message) (v sms.Verdict, _ error) {
 	c, err := s.readSettings(tx)
 	if err != nil || !c.enabled {
@@ -162,7 +165,8 @@ func (s *Service) checkEntered(tx *gorm.DB, run *sms.Run, due []sms.Message) (v 
 	return v, sms.Reword(tx, run)
 }
 
-// findUnusable returns the messages whose numbers were marked or replaced while they waited.
+// findUnusable returns the queued messages to skip, with the cause, because their number has since been replaced,
+// marked as wrong or opted out.
 func (s *Service) findUnusable(tx *gorm.DB, run *sms.Run, due []sms.Message) (map[string]sms.Cause, error) {
 	skip := map[string]sms.Cause{}
 	byNumber := map[string]string{}
@@ -190,7 +194,8 @@ func (s *Service) findUnusable(tx *gorm.DB, run *sms.Run, due []sms.Message) (ma
 const textedOfPaper = `SELECT v.voter_id FROM sms_voters v JOIN sms_messages m ON m.id = v.message_id
 WHERE v.run_id = ? AND m.state IN (?, ?)`
 
-// FindTextedOfPaper returns the voters whose SMS about their paper the provider has accepted, unless it then failed.
+// FindTextedOfPaper returns the ids of the voters whose SMS about an entered paper ballot was accepted by the provider
+// and has not failed since.
 func FindTextedOfPaper(db *gorm.DB, motionID string) (map[string]bool, error) {
 	return queryVoters(db, textedOfPaper, motionID, sms.Accepted, sms.Delivered)
 }

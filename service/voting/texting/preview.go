@@ -20,18 +20,18 @@ import (
 var (
 	errOff   = fault.New(fault.Conflict, "sms_off", "短信功能未启用，请联系系统管理员")
 	errStale = fault.New(fault.Conflict, "sms_preview_stale", "预览后内容或接收人已有变化，或已有人发送。本次未发送，请重新核对")
-	// errNotSendable carries the preview's problem.
+	// errNotSendable is returned with the preview's Problem as its detail.
 	errNotSendable = fault.New(fault.Conflict, "sms_not_sendable", "短信无法发送")
 )
 
-// Draft is what a clerk chooses.
+// Draft holds a clerk's choices for an SMS run: its kind and the values of the template's variables.
 type Draft struct {
 	Kind   Kind    `json:"kind" enum:"@sms_kind"`
 	Place  *string `json:"place,omitempty" maxLength:"200" doc:"for {小区}; by default the vote's scope"`
 	Matter *string `json:"matter,omitempty" maxLength:"200" doc:"for {事项}; by default the vote's title"`
 }
 
-// Field is a variable that the template uses and the clerk fills in.
+// Field is a template variable that the clerk fills in.
 type Field struct {
 	Name    string `json:"name" doc:"place or matter"`
 	Label   string `json:"label"`
@@ -39,7 +39,7 @@ type Field struct {
 	Problem string `json:"problem"`
 }
 
-// Preview is a run before it is confirmed.
+// Preview shows the text, recipients and schedule of an SMS run before it is confirmed.
 type Preview struct {
 	Fields     []Field     `json:"fields"`
 	Text       string      `json:"text" doc:"as a phone shows it"`
@@ -51,7 +51,7 @@ type Preview struct {
 	Digest     string      `json:"digest" doc:"of text and recipients, for the confirmation"`
 }
 
-// plan is a preview with what its confirmation stores.
+// plan is a Preview together with the data that is stored when it is confirmed.
 type plan struct {
 	Preview
 	run         sms.Run
@@ -59,7 +59,7 @@ type plan struct {
 	earlierRuns int
 }
 
-// listKinds returns what can be sent now.
+// listKinds returns the kinds of SMS that can be sent for a motion now.
 func listKinds(m *model.Motion, now time.Time) []Kind {
 	switch m.StatusAt(now) {
 	case model.StatusScheduled:
@@ -71,7 +71,7 @@ func listKinds(m *model.Motion, now time.Time) []Kind {
 	}
 }
 
-// Preview returns what Confirm would send, and stores nothing.
+// Preview returns the SMS text and recipients that Confirm would queue. It stores nothing.
 func (s *Service) Preview(ctx context.Context, m *model.Motion, d Draft) (Preview, error) {
 	p, err := s.makePlan(s.DB.Read(ctx), m, d)
 	return p.Preview, err
@@ -120,7 +120,7 @@ func (s *Service) makePlan(db *gorm.DB, m *model.Motion, d Draft) (p plan, _ err
 	}
 	p.Problem = p.findProblem(m)
 	p.earlierRuns = len(runs)
-	// With the number of runs in it, a digest confirms one run, even if all of its messages fail.
+	// The digest includes the number of runs, so that it confirms only one run, even if all its messages fail.
 	p.Digest, err = s.digestOf(m.ID, p.run.TemplateID, p.Text, p.votersOf, p.earlierRuns)
 	return p, err
 }

@@ -26,16 +26,16 @@ const (
 	noNumber    Reason = "no_number"
 )
 
-// Reasons are in order of precedence: a voter with several is listed under the first.
+// Reasons lists the reasons for getting no SMS in order of precedence: a voter with several is listed under the first.
 var Reasons = []Reason{tookPart, alreadySent, optedOut, wrongNumber, landline, sold, noNumber}
 
-// ReasonWords names the reasons.
+// ReasonWords maps each reason for getting no SMS to its Chinese label.
 var ReasonWords = map[Reason]string{
 	tookPart: "已参与", alreadySent: "已发过或待发送", optedOut: "要求不收短信", wrongNumber: "号码有误",
 	landline: "只有固定电话", sold: "房屋已过户", noNumber: "无号码",
 }
 
-// Recipient is one number, or a voter who is left out.
+// Recipient is a row of an SMS preview: a phone number that gets the message, or a voter who is left out.
 type Recipient struct {
 	Homes  []string `json:"homes"`
 	Name   string   `json:"name" doc:"masked"`
@@ -43,13 +43,13 @@ type Recipient struct {
 	Reason Reason   `json:"reason,omitempty" enum:"@sms_reason"`
 }
 
-// audience divides a roll.
+// audience divides a voter roll into SMS recipients and voters who are left out.
 type audience struct {
 	recipients, leftOut []Recipient
-	votersOf            map[string][]string // ids, by number
+	votersOf            map[string][]string // Voter ids by phone number.
 }
 
-// findReason says why a contact's number gets no SMS; it is empty if it gets one.
+// findReason returns why a contact's number gets no SMS, or "" if it gets one.
 func findReason(v *reach.Voter, c reach.Contact) Reason {
 	switch {
 	case !v.Pending():
@@ -68,7 +68,8 @@ func findReason(v *reach.Voter, c reach.Contact) Reason {
 	return ""
 }
 
-// selectAudience gives each usable number one message. sent holds the hashes of those that have had it.
+// selectAudience selects one message for each usable phone number. sent holds the hashes of the numbers that have
+// already had this message.
 func (s *Service) selectAudience(voters []reach.Voter, sent map[string]bool) audience {
 	a, positions := audience{votersOf: map[string][]string{}}, map[string]int{}
 	for i := range voters {
@@ -97,13 +98,14 @@ func (s *Service) selectAudience(voters []reach.Voter, sent map[string]bool) aud
 	return a
 }
 
-// stampOf is the dates that a text names.
+// stampOf returns a motion's opening and closing times as a string, used to detect that the dates in an SMS have
+// changed.
 func stampOf(m *model.Motion) string {
 	return m.OpensAt.UTC().Format(time.RFC3339) + " " + m.ClosesAt.UTC().Format(time.RFC3339)
 }
 
-// findSent returns the hashes of the numbers that have had, may have had or wait for this kind of SMS. A notice goes
-// once and a reminder once a day; an extension allows both again.
+// findSent returns the hashes of the numbers to which this kind of SMS has been sent, may have been sent or is queued.
+// A notice is sent once and a reminder once a day; extending the vote allows both again.
 func findSent(db *gorm.DB, m *model.Motion, runs []sms.Run, kind Kind, day quantity.Date) (map[string]bool, error) {
 	var ids []string
 	for _, run := range runs {

@@ -16,7 +16,7 @@ import (
 	"gongdi/service/support/sms"
 )
 
-// Status is a vote's runs, newest first, and what can be sent now.
+// Status lists a vote's SMS runs, newest first, and the kinds of SMS that can be sent now.
 type Status struct {
 	Enabled bool
 	Kinds   []Kind
@@ -33,7 +33,7 @@ func (s *Service) ReadStatus(ctx context.Context, m *model.Motion) (Status, erro
 	return Status{Enabled: c.enabled, Kinds: listKinds(m, s.Now()), Runs: runs}, err
 }
 
-// Message is what became of the SMS to one number.
+// Message is the delivery status of the SMS to one phone number.
 type Message struct {
 	Homes  []string   `json:"homes" doc:"without those since struck from the roll"`
 	Phone  string     `json:"phone" doc:"masked; empty once erased"`
@@ -43,7 +43,7 @@ type Message struct {
 	SentAt *time.Time `json:"sent_at"`
 }
 
-// ListMessages returns a page of a run's messages, of one state unless that is empty.
+// ListMessages returns a page of an SMS run's messages. A non-empty state filters them.
 func (s *Service) ListMessages(ctx context.Context, m *model.Motion, runID string, state sms.State,
 	offset, limit int) (page []Message, total int64, _ error) {
 	db := s.DB.Read(ctx)
@@ -95,7 +95,7 @@ func sortByDoor(db *gorm.DB, m *model.Motion, runID string, messages []sms.Messa
 	return nil
 }
 
-// Stop pauses a run.
+// Stop pauses an SMS run.
 func (s *Service) Stop(ctx context.Context, caller model.Caller, m *model.Motion, runID string) error {
 	return s.changeRun(ctx, caller, m, runID, "pause_sms", s.sender.Stop)
 }
@@ -114,7 +114,7 @@ func (s *Service) Resume(ctx context.Context, caller model.Caller, m *model.Moti
 	})
 }
 
-// Cancel ends a run. A new one may go to the numbers that it had not reached.
+// Cancel ends an SMS run. A new run may then be sent to the numbers that it had not reached.
 func (s *Service) Cancel(ctx context.Context, caller model.Caller, m *model.Motion, runID string) error {
 	return s.changeRun(ctx, caller, m, runID, "cancel_sms", s.sender.Cancel)
 }
@@ -126,7 +126,7 @@ func (s *Service) changeRun(ctx context.Context, caller model.Caller, m *model.M
 		if err != nil {
 			return err
 		}
-		if run.IsAutomatic() { // whoever entered a paper must not keep its owner from hearing of it
+		if run.IsAutomatic() { // The clerk who entered a paper must not be able to stop its owner from being notified.
 			return fault.ErrForbidden
 		}
 		if err := change(tx, runID); err != nil {
@@ -148,7 +148,8 @@ func findRun(db *gorm.DB, m *model.Motion, id string) (*sms.Run, error) {
 const reachedVoters = `SELECT DISTINCT v.voter_id FROM sms_runs r JOIN sms_voters v ON v.run_id = r.id
 JOIN sms_messages m ON m.id = v.message_id WHERE r.motion_id = ? AND m.state = ? AND r.kind <> 'entered'`
 
-// Reached returns the ids of the voters for whom a receipt says that an SMS of this vote was delivered.
+// Reached returns the ids of the voters to whom, according to a delivery receipt, an SMS notice or reminder of this
+// vote was delivered.
 func Reached(db *gorm.DB, motionID string) (map[string]bool, error) {
 	return queryVoters(db, reachedVoters, motionID, sms.Delivered)
 }
@@ -176,7 +177,7 @@ const sentToVoters = `SELECT v.voter_id, m.state, m.sent_at FROM sms_runs r JOIN
 JOIN sms_messages m ON m.id = v.message_id WHERE r.motion_id = ? AND m.sent_at IS NOT NULL AND m.state NOT IN (?, ?)
 AND r.kind <> 'entered'`
 
-// ListSent returns the SMS of a vote that have left, once for each of their voters.
+// ListSent returns the SMS notices and reminders of a vote that have been sent, with one entry per message and voter.
 func ListSent(db *gorm.DB, motionID string) (sent []Sent, _ error) {
 	if err := db.Raw(sentToVoters, motionID, sms.Queued, sms.Skipped).Scan(&sent).Error; err != nil {
 		return nil, fmt.Errorf("list the SMS of motion %s: %w", motionID, err)

@@ -17,14 +17,16 @@ import (
 	"gongdi/service/support/sms"
 )
 
-// The stored settings. The last two hold a digest of the first, so that they hold for no other values.
+// The keys of the stored SMS settings. The last two store a digest of the values, so that "tested" and "enabled" apply
+// only to those values.
 const (
 	valuesSetting  = "sms.values"
 	testedSetting  = "sms.tested"
 	enabledSetting = "sms.enabled"
 )
 
-// Settings serve all streets of an installation. They may be incomplete while the provider reviews the templates.
+// Settings are the SMS settings shared by all streets of an installation. They may be incomplete while the provider
+// reviews the templates.
 type Settings struct {
 	AppID         string   `json:"app_id" maxLength:"20" doc:"SDK AppID"`
 	SignName      string   `json:"sign_name" maxLength:"30" doc:"签名, without brackets"`
@@ -35,7 +37,8 @@ type Settings struct {
 	DailyLimit    int      `json:"daily_limit" minimum:"1" maximum:"100000" doc:"messages of each street in a day"`
 }
 
-// SettingsWithKey is stored encrypted and never returned.
+// SettingsWithKey is the SMS settings with the provider's credentials. It is stored encrypted and never returned to
+// clients.
 type SettingsWithKey struct {
 	Settings
 	SecretID  string `json:"secret_id,omitempty" maxLength:"128" doc:"unchanged unless given"`
@@ -63,10 +66,10 @@ func (s *Service) readSettings(db *gorm.DB) (c storedSettings, _ error) {
 	return c, err
 }
 
-// digestSettings covers what a test message proves: everything but the daily limit.
+// digestSettings returns a digest of the settings that a test message verifies: all except the daily limit.
 func (s *Service) digestSettings(c SettingsWithKey) (string, error) {
 	values := []any{c.SecretID, c.SecretKey, c.AppID, c.SignName, c.Notice, c.Reminder, c.VariableLimit}
-	if c.Entered.ID != "" { // so that digests stored without this template stay valid
+	if c.Entered.ID != "" { // Included only if set, so that digests stored without this template stay valid.
 		values = append(values, c.Entered)
 	}
 	return s.digestOf(values...)
@@ -98,14 +101,14 @@ func (c *Settings) render(kind Kind, v fieldValues) (text string, params []strin
 	return provider.Render(c.SignName, filed, params), params
 }
 
-// testValues are as long as any can be, so that a test also proves the limit of a variable.
+// testValues returns variable values of the maximum length, so that a test message also verifies the length limit.
 func (c *Settings) testValues() fieldValues {
 	longest := string([]rune(strings.Repeat("测试", c.VariableLimit))[:c.VariableLimit])
 	day := time.Date(2099, time.December, 31, 18, 0, 0, 0, quantity.Shanghai)
 	return fieldValues{place: longest, matter: longest, opens: day.AddDate(0, 0, -15), closes: day}
 }
 
-// listMissing names what a test still needs.
+// listMissing returns the Chinese names of the settings that must still be filled in before a test.
 func (c *SettingsWithKey) listMissing() (missing []string) {
 	for _, f := range [][2]string{{"密钥", c.SecretKey}, {"应用 ID", c.AppID}, {"短信签名", c.SignName},
 		{"表决通知模板 ID", c.Notice.ID}, {"投票提醒模板 ID", c.Reminder.ID}} {
@@ -116,7 +119,7 @@ func (c *SettingsWithKey) listMissing() (missing []string) {
 	return missing
 }
 
-// normalize trims what was typed, and validates it.
+// normalize trims the whitespace from the settings and validates them.
 func (c *SettingsWithKey) normalize() error {
 	for _, value := range []*string{&c.SecretID, &c.SecretKey, &c.AppID, &c.SignName, &c.Notice.ID, &c.Notice.Text,
 		&c.Reminder.ID, &c.Reminder.Text, &c.Entered.ID, &c.Entered.Text} {

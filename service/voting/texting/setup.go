@@ -21,7 +21,7 @@ import (
 
 var errUntested = fault.New(fault.Conflict, "sms_untested", "当前设置尚未通过测试，请先发送测试短信")
 
-// Setup is what the administrator sees.
+// Setup is the SMS configuration and its status, as shown to the administrator.
 type Setup struct {
 	Settings Settings `json:"settings"`
 	HasKey   bool     `json:"has_key"`
@@ -31,14 +31,14 @@ type Setup struct {
 	Enabled  bool     `json:"enabled"`
 }
 
-// Filing is a template as the provider must know it.
+// Filing is an SMS template in the form that must be registered with the provider.
 type Filing struct {
 	Kind     Kind   `json:"kind" enum:"@sms_kind"`
 	Text     string `json:"text" doc:"with numbered variables"`
 	TestText string `json:"test_text" doc:"what the test message must say"`
 }
 
-// ReadSetup returns the settings without the key.
+// ReadSetup returns the SMS settings and their status, without the secret key.
 func (s *Service) ReadSetup(ctx context.Context) (Setup, error) {
 	c, err := s.readSettings(s.DB.Read(ctx))
 	if err != nil {
@@ -54,7 +54,8 @@ func (s *Service) ReadSetup(ctx context.Context) (Setup, error) {
 	return setup, nil
 }
 
-// SaveSettings stores the settings. Any change but that of the daily limit switches SMS off until a new test.
+// SaveSettings stores the SMS settings. Changing anything except the daily limit disables SMS until a new test has
+// passed.
 func (s *Service) SaveSettings(ctx context.Context, caller model.Caller, given SettingsWithKey) error {
 	if err := given.normalize(); err != nil {
 		return err
@@ -78,8 +79,8 @@ func (s *Service) SaveSettings(ctx context.Context, caller model.Caller, given S
 	})
 }
 
-// SendTests sends each template once to a number. The attempt is logged first, and voids an earlier test.
-// The third template goes to otherPhone if that is given: by default a number receives two messages a day.
+// SendTests sends each configured template once to phone. The attempt is logged first, and invalidates an earlier test.
+// The third template goes to otherPhone if that is given, because by default a number receives only two messages a day.
 func (s *Service) SendTests(ctx context.Context, caller model.Caller, phone, otherPhone string) error {
 	c, err := s.readSettings(s.DB.Read(ctx))
 	if err != nil {
@@ -118,7 +119,8 @@ func (s *Service) SendTests(ctx context.Context, caller model.Caller, phone, oth
 	})
 }
 
-// Enable switches SMS on. Only a person can see that the test messages arrived and say what the templates here say.
+// Enable switches SMS on after a passed test. It is a manual step, because only a person can confirm that the test
+// messages arrived and match the templates stored here.
 func (s *Service) Enable(ctx context.Context, caller model.Caller) error {
 	return s.changeSetup(ctx, caller, "enable_sms", func(c storedSettings) (map[string]string, error) {
 		if !c.tested {

@@ -12,7 +12,7 @@ import (
 	"gongdi/model/quantity"
 )
 
-// Template is a text with named fields, and the id under which the provider has approved it.
+// Template is an SMS text with named variables, and the id under which the provider has approved it.
 type Template struct {
 	ID   string `json:"id" maxLength:"20"`
 	Text string `json:"text" maxLength:"300" doc:"may contain {小区}, {事项}, {开始日期} and {截止时间}"`
@@ -29,14 +29,14 @@ var (
 	phonePattern = regexp.MustCompile(`\p{Nd}{7}`)
 )
 
-// fieldValues are what a template's fields stand for.
+// fieldValues holds the values for an SMS template's variables.
 type fieldValues struct {
 	place, matter string
 	opens, closes time.Time
 }
 
-// expand returns the text as it is filed with the provider, with {1}, {2}, …, and the values of those variables.
-// A date takes several variables, so that it has its year and each stays within six characters.
+// expand returns the template's text as registered with the provider, with {1}, {2}, …, and the values of those
+// variables. A date uses several variables, so that it includes its year and each stays within six characters.
 func (t Template) expand(v fieldValues) (filed string, params []string) {
 	add := func(value string) string {
 		params = append(params, value)
@@ -59,7 +59,8 @@ func (t Template) expand(v fieldValues) (filed string, params []string) {
 	return filed, params
 }
 
-// findProblem says why the text cannot be filed; it is empty if it can.
+// findProblem returns a Chinese explanation of why the template cannot be registered with the provider, or "" if it
+// can.
 func (t Template) findProblem(kind Kind) string {
 	fixed := fieldPattern.ReplaceAllString(t.Text, "…")
 	switch {
@@ -85,7 +86,8 @@ func findTextProblem(text string) string {
 	return ""
 }
 
-// findValueProblem says why a clerk's words cannot fill a variable. They are never cut to fit.
+// findValueProblem returns a Chinese explanation of why a value cannot fill a template variable, or "" if it can. A
+// value is never truncated to fit.
 func findValueProblem(value string, limit int) string {
 	switch length := utf8.RuneCountInString(value); {
 	case length == 0:

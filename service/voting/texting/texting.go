@@ -1,5 +1,5 @@
-// Package texting decides what a vote's SMS says and who gets it; service/support/sms sends it. An SMS is a reminder
-// and never service (送达). Begin with Preview.
+// Package texting decides the text and the recipients of a vote's SMS; service/support/sms sends them. An SMS is only a
+// reminder, and never counts as delivery of the ballot (送达). Start with Preview.
 package texting
 
 import (
@@ -9,13 +9,13 @@ import (
 	"gongdi/service/voting/motion"
 )
 
-// Service holds the SMS settings, and previews, confirms and reports a vote's runs.
+// Service manages the SMS settings, and previews, confirms and reports on a vote's SMS runs.
 type Service struct {
 	*motion.Base
 	sender *sms.Service
 }
 
-// New returns the service, and connects the sender to its settings and its check.
+// New returns a Service, and sets the sender's ReadConfig and Check hooks and base.TextOwners.
 func New(base *motion.Base, sender *sms.Service) *Service {
 	s := &Service{Base: base, sender: sender}
 	sender.ReadConfig, sender.Check = s.readConfig, s.checkBeforeSending
@@ -23,20 +23,20 @@ func New(base *motion.Base, sender *sms.Service) *Service {
 	return s
 }
 
-// Kind is the occasion of an SMS. Each has a template.
+// Kind is the purpose of an SMS. Each kind has its own template.
 type Kind string
 
-// The kinds.
+// The kinds of SMS: the voting notice (表决通知), the reminder (投票提醒) and the notice of an entered paper (录入告知).
 const (
 	Notice   Kind = "notice"
 	Reminder Kind = "reminder"
-	Entered  Kind = "entered" // automatic; see entered.go
+	Entered  Kind = "entered" // Sent automatically; see entered.go.
 )
 
-// KindWords names the kinds.
+// KindWords maps each kind of SMS to its Chinese label.
 var KindWords = map[Kind]string{Notice: "表决通知", Reminder: "投票提醒", Entered: "录入告知"}
 
-// digestOf is a keyed hash, so that it reveals neither numbers nor secrets.
+// digestOf returns a keyed hash of the values, which reveals neither phone numbers nor secrets.
 func (s *Service) digestOf(values ...any) (string, error) {
 	content, err := json.Marshal(values)
 	return s.Vault.Index("sms.digest", string(content)), err
