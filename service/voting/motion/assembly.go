@@ -14,14 +14,15 @@ import (
 	"gongdi/model/rule/vote"
 )
 
-// ErrPartOfAssembly refuses on one question what is done for its assembly as a whole.
+// ErrPartOfAssembly is returned when an action on a single question must be done for its assembly as a whole.
 var ErrPartOfAssembly = fault.New(fault.Conflict, "part_of_assembly", "业主大会的各项议题须一并办理、一并提交")
 
-// FindVersion completes an option that names an estate's scheme or lift plan: the version's number, for 0 the present
-// one's, its digest, and what voters are told of it. It refuses with not found.
+// FindVersion completes an option that refers to an estate's scheme or lift plan: it sets the version number (0 selects
+// the current version), the version's digest and the description shown to voters. It returns fault.ErrNotFound if there
+// is no such version.
 type FindVersion func(db *gorm.DB, estateID string, o *model.Option) error
 
-// AssemblyOf returns the id of a question's assembly. It refuses any other id with not found.
+// AssemblyOf returns the id of a question's assembly, or fault.ErrNotFound if the id is not that of a question.
 func AssemblyOf(tx *gorm.DB, questionID string) (string, error) {
 	var id string
 	if err := tx.Raw("SELECT assembly_id FROM assembly_motions WHERE id = ?", questionID).Scan(&id).Error; err != nil {
@@ -33,7 +34,8 @@ func AssemblyOf(tx *gorm.DB, questionID string) (string, error) {
 	return id, nil
 }
 
-// OrQuestion finds a motion with find, and failing that a question of an assembly that find finds.
+// OrQuestion looks up a motion with find. If none is found and id is that of an assembly's question, it looks up the
+// assembly with find and returns that question.
 func OrQuestion(tx *gorm.DB, id string, find func(id string) (*model.Motion, error)) (*model.Motion, error) {
 	m, err := find(id)
 	if !errors.Is(err, fault.ErrNotFound) {
@@ -52,7 +54,8 @@ func OrQuestion(tx *gorm.DB, id string, find func(id string) (*model.Motion, err
 	return m, nil
 }
 
-// FindForStaff is FindAnyForStaff for what has a roll of its own. It refuses a question with ErrPartOfAssembly.
+// FindForStaff is like FindAnyForStaff, but only for a motion or assembly with a voter roll of its own. For an
+// assembly's question it returns ErrPartOfAssembly.
 func (s *Base) FindForStaff(ctx context.Context, caller model.Caller, id string) (*model.Motion, error) {
 	m, err := s.FindAnyForStaff(ctx, caller, id)
 	if err == nil && m.AssemblyID != "" {
@@ -61,7 +64,7 @@ func (s *Base) FindForStaff(ctx context.Context, caller model.Caller, id string)
 	return m, err
 }
 
-// OnlyAssembly passes on an assembly that was found, and refuses any other motion with not found.
+// OnlyAssembly wraps the result of a motion lookup. It returns fault.ErrNotFound if the motion is not an assembly.
 func OnlyAssembly(m *model.Motion, err error) (*model.Motion, error) {
 	if err == nil && !m.IsAssembly() {
 		return nil, fault.ErrNotFound
@@ -69,7 +72,8 @@ func OnlyAssembly(m *model.Motion, err error) (*model.Motion, error) {
 	return m, err
 }
 
-// FormOf returns what may be marked on a motion's ballot. Every ballot asks, so that of a published one is cached.
+// FormOf returns the questions and options on a motion's ballot. The result is cached once the motion is published,
+// because every ballot needs it.
 func (s *Base) FormOf(tx *gorm.DB, id string) ([]vote.Question, error) {
 	if form, known := s.forms.Load(id); known {
 		return form.([]vote.Question), nil
@@ -85,7 +89,8 @@ func (s *Base) FormOf(tx *gorm.DB, id string) ([]vote.Question, error) {
 	return form, nil
 }
 
-// Relocate moves the fields of a refusal to another place in the body.
+// Relocate returns a copy of a validation error in which from is replaced by to in each field location. Other errors
+// are returned unchanged.
 func Relocate(err error, from, to string) error {
 	refused, ok := errors.AsType[*fault.Error](err)
 	if !ok || len(refused.Fields) == 0 {

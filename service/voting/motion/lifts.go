@@ -12,10 +12,10 @@ import (
 // VotedLift is the version of a lift plan that a question, or one of its options, is about.
 type VotedLift struct {
 	MotionID string
-	Option   string // its code; empty for yes or no
+	Option   string // The option's code; empty for a yes/no question.
 	Version  model.LiftPlanVersion
 	Shares   []model.LiftShare
-	Outdated bool // the plan was changed, withdrawn or linked to another vote since
+	Outdated bool // True if the plan has since been changed, withdrawn or linked to another vote.
 }
 
 // FindLifts returns the lift plans of one question.
@@ -36,7 +36,7 @@ func (s *Base) ListLifts(db *gorm.DB, m *model.Motion) (all []VotedLift, _ error
 	return all, nil
 }
 
-// BallotLift is what one voter's ballot says of a lift plan.
+// BallotLift is the description of a lift plan on one voter's ballot, including that voter's share of the cost.
 type BallotLift struct {
 	MotionID string       `json:"motion_id" doc:"the motion, or the question of an assembly"`
 	Option   string       `json:"option,omitempty" doc:"the code of the option that names the plan"`
@@ -57,8 +57,8 @@ type BallotLift struct {
 	Drawings []string `json:"drawing_ids,omitempty" doc:"of the version that is voted on"`
 }
 
-// LiftsOnBallot returns the plans with the share of some homes. Where one question decides on the lifts
-// of several stairwells, a voter who lives in one of them is shown only that.
+// LiftsOnBallot returns the lift plans as shown to the voter with the given homes, including those homes' shares. If
+// one question covers the lifts of several stairwells, a voter who lives in one of them sees only that plan.
 func LiftsOnBallot(lifts []VotedLift, homes map[string]bool) (shown []BallotLift) {
 	all, concerned := make([]BallotLift, len(lifts)), map[string]bool{}
 	for i, l := range lifts {
@@ -83,19 +83,19 @@ func LiftsOnBallot(lifts []VotedLift, homes map[string]bool) (shown []BallotLift
 	return shown
 }
 
-// HideShare removes what the voter's homes pay and are given.
+// HideShare clears the share and compensation of the voter's homes, and sets SharesHidden.
 func (l *BallotLift) HideShare() {
 	l.Share = 0
 	l.Compensation = 0
 	l.SharesHidden = true
 }
 
-// DescribePlan names the plan and its cost, as a paper does.
+// DescribePlan returns the Chinese sentence with the plan's title and cost that is printed on paper ballots.
 func (l BallotLift) DescribePlan() string {
 	return fmt.Sprintf("“%s”（第 %d 版）：总价 %s 元，各户共出 %s 元。", l.Title, l.Version, l.Cost, l.ToShare)
 }
 
-// DescribeShare names the voter's share, as a paper does.
+// DescribeShare returns the Chinese sentence with the voter's share of the cost that is printed on paper ballots.
 func (l BallotLift) DescribeShare() string {
 	given := ""
 	if l.Compensation > 0 {

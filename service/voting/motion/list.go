@@ -13,8 +13,8 @@ import (
 const openAtPlace = `SELECT * FROM motions WHERE estate_id = ? AND scope_id IN ? AND stage = 'published'
 AND opens_at <= ? AND closes_at > ? ORDER BY closes_at, id`
 
-// OpenAt lists the open motions of an estate that concern a place: those of the
-// scopes that hold it. The first to close comes first.
+// OpenAt returns an estate's open motions whose scope id is in scopes, such as a home's estate, building and stairwell.
+// They are ordered by closing time.
 func (s *Base) OpenAt(ctx context.Context, estateID string, scopes []string) ([]model.Motion, error) {
 	now := s.Now()
 	var rows []model.Motion
@@ -24,18 +24,18 @@ func (s *Base) OpenAt(ctx context.Context, estateID string, scopes []string) ([]
 	return rows, nil
 }
 
-// Page narrows a list of motions to a status, and to a part of it.
+// Page holds the filters and paging of a list of motions.
 type Page struct {
 	Status        model.Status
-	Assemblies    bool // no other motions
+	Assemblies    bool // If true, only assemblies are listed.
 	Offset, Limit int
 }
 
-// ForStaff lists the motions of the caller's area, newest first; drafts only to
-// who may write them.
+// ForStaff returns a page of the motions in the caller's area, newest first. Drafts are included only if the caller may
+// write drafts.
 func (s *Base) ForStaff(ctx context.Context, caller model.Caller, p Page) ([]model.Motion, int64, error) {
 	index := "motions_of_area"
-	if model.StreetOf(caller.AreaCode) == "" { // a county's are all: they are walked in the list's order
+	if model.StreetOf(caller.AreaCode) == "" { // A county sees all motions, so use the index in the list's order.
 		index = "motions_listed"
 	}
 	inArea, own := access.WhereArea("area_code", caller.AreaCode)
@@ -58,12 +58,12 @@ func (s *Base) ListMotions(ctx context.Context, from string, args []any, p Page)
 		p.Offset, p.Limit)
 }
 
-// Held is the subquery of the few motions on hold, which count beyond count_until. It
-// has an index of its own, so that a list's index still covers the list.
+// Held is the subquery for the few motions on hold (暂缓封存), whose status stays "counting" beyond count_until. It uses
+// its own index, so that a list's index remains a covering index.
 const Held = "(SELECT id FROM motions WHERE hold_reason > '')"
 
-// StatusFilter narrows a list to a status at an instant, as Motion.StatusAt
-// derives it.
+// StatusFilter returns the SQL condition and arguments that select the motions with a status at time now, as
+// Motion.StatusAt derives it.
 func StatusFilter(status model.Status, now time.Time) (string, []any) {
 	switch status {
 	case model.StatusDraft:

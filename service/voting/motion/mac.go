@@ -15,20 +15,23 @@ import (
 	"gongdi/model"
 )
 
-// ErrDenialOpen refuses the seal while an owner's denial is undecided, and all else on the hold that follows.
+// ErrDenialOpen is returned on an attempt to seal a vote while an owner's denial of a ballot (否认) is undecided, or to
+// decide on the hold that this causes.
 var ErrDenialOpen = fault.New(fault.Conflict, "denial_open", "有业主否认代录的票，请先在“待核实”中作出结论")
 
-// ErrEvidenceBroken refuses to build on records that this program did not write.
+// ErrEvidenceBroken is returned when a vote's stored records fail the integrity check, and so may have been altered
+// directly in the database.
 var ErrEvidenceBroken = fault.New(fault.Conflict, "evidence_broken",
 	"这项表决有记录未通过校验，可能在数据库中被直接改动过，须由街道处理")
 
 const motionMAC vault.Field = "motion.mac"
 
-// History is the rows that a motion's MAC covers beside the motion's own.
+// History holds a motion's events, voter roll corrections and voided ballots. The motion's MAC covers them as well as
+// the motion's own row.
 type History struct {
 	Events      []model.MotionEvent
-	Corrections []model.RollCorrection // applied ones
-	Voided      []model.VoidedBallot   // without their versions
+	Corrections []model.RollCorrection // Only the applied corrections.
+	Voided      []model.VoidedBallot   // Without the archived ballot versions.
 }
 
 const (
@@ -38,7 +41,7 @@ const (
 ORDER BY voided_at, ref, id`
 )
 
-// ReadHistory reads what was done to a motion.
+// ReadHistory reads a motion's events, applied voter roll corrections and voided ballots.
 func ReadHistory(tx *gorm.DB, motionID string) (h History, err error) {
 	err = errors.Join(
 		tx.Raw(eventsOfMotion, motionID).Scan(&h.Events).Error,
@@ -51,11 +54,11 @@ func ReadHistory(tx *gorm.DB, motionID string) (h History, err error) {
 	return h, nil
 }
 
-// MAC authenticates a motion: its text, rule and dates, the roll's digest, and its history.
-// Stored MACs rest on this layout, so a new field may be added only where it is not zero.
+// MAC returns a motion's authentication code, which covers its text, rule and dates, the voter roll's digest, and its
+// history. Stored MACs depend on this layout, so a new field may be included only when it is not zero.
 //
-// A hold for broken evidence is left out: it is placed on a motion whose MAC may not
-// hold, and must not keep it from holding once the rows are repaired.
+// A hold for a failed integrity check is not covered: it is placed on a motion whose MAC may be invalid, and must not
+// keep the MAC invalid once the rows are repaired.
 func MAC(v *vault.Vault, m *model.Motion, h History) string {
 	parts := []any{
 		m.ID, m.EstateID, m.ScopeType, m.ScopeID, m.ScopeLabel, m.Kind, m.Subject, m.Convener, m.Title, m.Text,
@@ -96,7 +99,7 @@ func MAC(v *vault.Vault, m *model.Motion, h History) string {
 	}
 	text, err := json.Marshal(parts)
 	if err != nil {
-		panic(err) // texts, whole numbers and booleans only
+		panic(err) // Cannot happen: the parts are only strings, integers and booleans.
 	}
 	return v.Index(motionMAC, string(text))
 }
@@ -108,14 +111,15 @@ func millis(t *time.Time) int64 {
 	return t.UnixMilli()
 }
 
-// IsAuthentic reports whether a published motion and its history are as this program wrote them.
+// IsAuthentic reports whether a published motion and its history match the stored MAC, which shows that they were not
+// altered outside this program.
 func IsAuthentic(tx *gorm.DB, v *vault.Vault, m *model.Motion) (bool, error) {
 	h, err := ReadHistory(tx, m.ID)
 	return err == nil && m.MAC == MAC(v, m, h), err
 }
 
-// Authenticate stores the MAC of a locked motion as it is stored now. The caller has
-// frozen it in this transaction, or found it authentic before changing it.
+// Authenticate computes and stores the MAC of a locked motion from its current rows. The caller must have published the
+// motion in this transaction, or verified its MAC before changing it.
 func Authenticate(tx *gorm.DB, v *vault.Vault, id string) error {
 	m, err := Read(tx, id)
 	if err != nil {
@@ -131,8 +135,8 @@ func Authenticate(tx *gorm.DB, v *vault.Vault, id string) error {
 	return nil
 }
 
-// KeepAuthentic runs a change of a locked motion and renews its MAC. A published motion that is not
-// authentic is refused with ErrEvidenceBroken, because a new MAC would cover what somebody else wrote.
+// KeepAuthentic runs change on a locked motion and recomputes its MAC. It returns ErrEvidenceBroken if a published
+// motion fails the MAC check beforehand, because a new MAC would then cover altered data.
 func KeepAuthentic(tx *gorm.DB, v *vault.Vault, m *model.Motion, change func() error) error {
 	if m.Stage != model.StagePublished {
 		return change()
@@ -150,8 +154,8 @@ func KeepAuthentic(tx *gorm.DB, v *vault.Vault, m *model.Motion, change func() e
 	return Authenticate(tx, v, m.ID)
 }
 
-// ForceChange is ChangeMotion for what must be possible on a motion that is not authentic: holding and
-// cancelling it. Such a motion gets no new MAC.
+// ForceChange is like ChangeMotion, but also works on a motion that fails its MAC check, which must still be possible
+// to put on hold or cancel. Such a motion gets no new MAC.
 func (s *Base) ForceChange(ctx context.Context, id string,
 	fn func(tx *gorm.DB, m *model.Motion) error) (*model.Motion, error) {
 	return s.changeLocked(ctx, id, func(tx *gorm.DB, m *model.Motion) error {

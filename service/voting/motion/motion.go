@@ -1,6 +1,5 @@
-// Package motion is what all parts of a vote share: reading and locking a motion,
-// who of the office sees it, its history, and the questionnaire that it carries.
-// Begin with ChangeMotion, which every step of the office goes through.
+// Package motion holds the code that all voting packages share: reading and locking a motion, its visibility to staff,
+// its history and its questionnaire. Start with ChangeMotion, through which staff actions change a motion.
 package motion
 
 import (
@@ -27,7 +26,7 @@ import (
 	"gongdi/service/voting/count"
 )
 
-// Base holds what voting depends on.
+// Base holds the dependencies that all voting services share.
 type Base struct {
 	DB      *store.DB
 	Vault   *vault.Vault
@@ -36,44 +35,46 @@ type Base struct {
 	Endings *endings.Service
 	store.Clock
 	Terms   Terms
-	Files   *files.Service   // for the attachments of a copy
-	Notices *notices.Service // which publishes the 未送达公告
-	Surveys *surveys.Service // whose questionnaires go with motions
-	// Code draws the code that leads a phone to a motion, as a picture; nil where
-	// there is no mini-program, so that people vote on paper alone.
+	Files   *files.Service   // Duplicates the attachments of a copied motion.
+	Notices *notices.Service // Publishes the notice of undelivered ballots (未送达公告).
+	Surveys *surveys.Service // Manages the questionnaires attached to motions.
+	// Code returns the QR code image that opens a motion on the phone. It is nil if there is no mini-program, in which
+	// case people vote only on paper.
 	Code func(ctx context.Context, m *model.Motion) ([]byte, error)
-	// TextOwners queues the SMS about a paper for a voter's owners who have not bound, if SMS is on.
+	// TextOwners queues an SMS about an entered paper ballot to a voter's owners who have not bound the home. It does
+	// nothing if SMS is disabled.
 	TextOwners func(tx *gorm.DB, motionID, voterID string) error
 
-	// Versions find what an option may stand for, in the services that keep it.
+	// Versions holds, for each type of object that an option can refer to, the function that looks it up in the owning
+	// service.
 	Versions map[model.RefType]FindVersion
 	Lifts    FindLifts
 
 	Tallies cache.Cache[string, *count.Tally]
-	// questionnaires are what published motions carry, by motion, or nil: what is
-	// frozen never changes, and every ballot asks for it.
+	// questionnaires caches the questionnaire (or nil) of each published motion, by motion id. It never changes after
+	// publication, and every ballot needs it.
 	questionnaires sync.Map
-	forms          sync.Map // likewise; see FormOf
+	forms          sync.Map // Caches the ballot questions of published motions; see FormOf.
 }
 
-// Terms are the local rules of procedure.
+// Terms are the configurable local rules of voting procedure.
 type Terms struct {
-	// NoticeDays between publishing and opening, below which a warning is due.
+	// NoticeDays is the number of days from publication to opening below which a warning is shown.
 	//
 	// Law: 物业管理条例 art. 14, 「应当于会议召开15日以前通知全体业主」.
 	NoticeDays int
-	// CountingDays between the close and the seal, when a motion sets none.
+	// CountingDays is the default number of days between the close of voting and the seal.
 	CountingDays int
-	// Principals is how many an agent may cast for at once, 3 unless set.
+	// Principals is the number of owners that one agent may vote for at a time; the default is 3.
 	Principals int
-	// VersionsADay is how often a resident may cast one ballot in a day, 30 unless set.
+	// VersionsADay is how many times a resident may submit one voter's ballot per day; the default is 30.
 	VersionsADay int
 }
 
-// MaxPrincipals is how many an agent may cast for at once.
+// MaxPrincipals returns the number of owners that one agent may vote for at a time.
 func (t Terms) MaxPrincipals() int { return cmp.Or(t.Principals, 3) }
 
-// What voting refuses.
+// Errors for actions that a motion's stage or status does not allow.
 var (
 	ErrNotOpen      = fault.New(fault.Conflict, "motion_not_open", "表决尚未开始或已经截止")
 	ErrCancelled    = fault.New(fault.Conflict, "motion_not_open", "这项表决已取消")
@@ -86,7 +87,8 @@ var (
 	ErrNotReady     = fault.New(fault.Conflict, "not_ready", "还不能发布，请先处理所列问题")
 )
 
-// WhyNotOpen says why nothing can be cast or entered now.
+// WhyNotOpen returns the error for a motion that accepts no ballots now: ErrCancelled if it was cancelled, otherwise
+// ErrNotOpen.
 func WhyNotOpen(m *model.Motion) error {
 	if m.Stage == model.StageCancelled {
 		return ErrCancelled
@@ -94,7 +96,8 @@ func WhyNotOpen(m *model.Motion) error {
 	return ErrNotOpen
 }
 
-// WhyClosed says why nothing of a motion can be changed any more.
+// WhyClosed returns the error for a motion that can no longer be changed: ErrCalledOff if it was cancelled, otherwise
+// ErrClosed.
 func WhyClosed(m *model.Motion) error {
 	if m.Stage == model.StageCancelled {
 		return ErrCalledOff
@@ -111,13 +114,14 @@ func Read(tx *gorm.DB, id string) (*model.Motion, error) {
 	})
 }
 
-// LockMotion reads a motion that nobody else changes or votes in until the transaction ends.
+// LockMotion reads a motion and locks its row, which blocks other changes and ballots until the transaction ends.
 func (s *Base) LockMotion(tx *gorm.DB, id string) (*model.Motion, error) {
 	return store.HoldOne[model.Motion](s.DB, tx, "motion", "motions", id)
 }
 
-// FindAnyForStaff is a motion or question as a member of staff may see it: in their area, and for who
-// only reads figures not before it is published.
+// FindAnyForStaff returns a motion or assembly question that the staff member may see, or else fault.ErrNotFound. It
+// must be in the caller's area, a draft needs the right to write drafts, and a grid worker must be assigned a building
+// of its estate.
 func (s *Base) FindAnyForStaff(ctx context.Context, caller model.Caller, id string) (*model.Motion, error) {
 	m, err := Read(s.DB.Read(ctx), id)
 	if err != nil {
@@ -134,8 +138,8 @@ func (s *Base) FindAnyForStaff(ctx context.Context, caller model.Caller, id stri
 	return m, nil
 }
 
-// ChangeMotion runs fn on a motion that nobody else changes meanwhile; ballots under
-// way are waited for, and later ones wait. It refuses as KeepAuthentic does.
+// ChangeMotion runs fn in a transaction with the motion locked, and recomputes its MAC. It waits for ballots in
+// progress, and later ballots wait for it. It returns ErrEvidenceBroken as KeepAuthentic does.
 func (s *Base) ChangeMotion(ctx context.Context, id string,
 	fn func(tx *gorm.DB, m *model.Motion) error) (*model.Motion, error) {
 	return s.changeLocked(ctx, id, func(tx *gorm.DB, m *model.Motion) error {
@@ -153,15 +157,14 @@ func (s *Base) changeLocked(ctx context.Context, id string,
 		return m, fn(tx, m)
 	})
 	if err == nil && m.Stage == model.StageSealed {
-		s.Tallies.Clear() // a seal also changes the decisions that it replaces
+		s.Tallies.Clear() // Clear all tallies, because a seal also changes the decisions that the motion replaces.
 	} else if err == nil {
 		s.Tallies.Drop(id)
 	}
 	return m, err
 }
 
-// ChangeVotes runs fn in a transaction that changes what counts in a motion, whose tally
-// is then counted anew.
+// ChangeVotes runs fn, which changes a motion's ballots, in a transaction, and then drops the motion's cached tally.
 func ChangeVotes[T any](ctx context.Context, b *Base, motionID string, fn func(tx *gorm.DB) (T, error)) (T, error) {
 	out, err := store.Do(ctx, b.DB, fn)
 	if err == nil {
@@ -170,7 +173,7 @@ func ChangeVotes[T any](ctx context.Context, b *Base, motionID string, fn func(t
 	return out, err
 }
 
-// RecordEvent adds to what the office did to a motion, in its own history and in the log.
+// RecordEvent records a staff action on a motion, both in the motion's history and in the audit log.
 func (s *Base) RecordEvent(ctx context.Context, tx *gorm.DB, caller model.Caller, m *model.Motion,
 	e model.MotionEvent) error {
 	e.ID, e.MotionID, e.StaffID, e.At = store.NewID(), m.ID, caller.ID, s.Now()
@@ -180,7 +183,7 @@ func (s *Base) RecordEvent(ctx context.Context, tx *gorm.DB, caller model.Caller
 	return s.Audit.RecordOn(ctx, tx, caller, model.ConductMotions, m, string(e.Kind), e.Reason)
 }
 
-// Save writes every column of a motion, updated_at by our clock and not by gorm's.
+// Save writes all columns of a motion. updated_at is taken from m, not set by gorm.
 func Save(tx *gorm.DB, m *model.Motion) error {
 	if err := tx.Select("*").Where("id = ?", m.ID).UpdateColumns(m).Error; err != nil {
 		return fmt.Errorf("save motion %s: %w", m.ID, err)
@@ -188,7 +191,7 @@ func Save(tx *gorm.DB, m *model.Motion) error {
 	return figurelog.Record(tx, figurelog.Motion, m.ID)
 }
 
-// Published is a motion that everybody may read.
+// Published returns a motion that has been published, or fault.ErrNotFound for a draft.
 func (s *Base) Published(ctx context.Context, id string) (*model.Motion, error) {
 	m, err := Read(s.DB.Read(ctx), id)
 	if err == nil && m.Stage == model.StageDraft {
@@ -201,8 +204,8 @@ const gridBuildings = "SELECT label FROM (SELECT b.sort_key, " + RollLabelOf + `
 FROM buildings b LEFT JOIN motions m ON m.id = ? WHERE ? AND b.estate_id = ?) x
 WHERE label IS NOT NULL ORDER BY sort_key`
 
-// GridBuildings is the buildings of a motion's estate that a member of the grid looks
-// after; nil for whoever is not bound to buildings.
+// GridBuildings returns the labels of the buildings in a motion's estate that are assigned to the caller, if the caller
+// is a grid worker (网格员). For other roles it returns nil, meaning no restriction.
 func (s *Base) GridBuildings(ctx context.Context, caller model.Caller, m *model.Motion) ([]string, error) {
 	if caller.Role != model.RoleGrid {
 		return nil, nil
@@ -215,21 +218,22 @@ func (s *Base) GridBuildings(ctx context.Context, caller model.Caller, m *model.
 	return labels, nil
 }
 
-// Remark is something to mend or to know before publishing.
+// Remark is a problem or warning found by a check, such as the one before publishing.
 type Remark struct {
 	Code    string `json:"code"`
 	Message string `json:"message"`
 }
 
-// NewRemark words a remark.
+// NewRemark returns a Remark with a formatted message.
 func NewRemark(code, format string, values ...any) Remark {
 	return Remark{Code: code, Message: fmt.Sprintf(format, values...)}
 }
 
-// IsVisibleToStaff reports whether a motion lies in the caller's area, and is no draft unless they may write drafts.
+// IsVisibleToStaff reports whether the caller may see a motion: it must be in the caller's area, and a draft needs the
+// right to write drafts.
 func IsVisibleToStaff(caller model.Caller, m *model.Motion) bool {
 	return caller.Covers(m.AreaCode) && (m.Stage != model.StageDraft || caller.Role.May(model.DraftMotions))
 }
 
-// AttachmentsOf is what the attachments of a motion belong to.
+// AttachmentsOf returns the reference under which a motion's files are attached.
 func AttachmentsOf(id string) model.About { return model.About{Type: "motion", ID: id} }

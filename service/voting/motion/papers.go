@@ -5,7 +5,7 @@ import (
 	"gongdi/model/rule/way"
 )
 
-// SQL conditions on the paper that waits for a voter v of roll_voters.
+// SQL conditions on the pending paper ballot of a voter (roll_voters, alias v).
 const (
 	waitingPaper = `v.unconfirmed > 0 AND EXISTS (SELECT 1 FROM ballots b WHERE b.motion_id = v.motion_id
 AND b.voter_id = v.id AND b.version = v.unconfirmed AND `
@@ -13,46 +13,51 @@ AND b.voter_id = v.id AND b.version = v.unconfirmed AND `
 AND s.confirms = b.version AND `
 	unlogged = "(b.unlogged = 1 OR EXISTS (" + decisionOnIt + "s.word = 'strike'))"
 
-	// LacksReceipt holds if it was entered after the close, and has no line of the receipt log or lost it.
+	// LacksReceipt is the SQL condition that a voter's pending paper ballot was entered after the close, and has no
+	// receipt log entry (收票登记) or has lost it.
 	LacksReceipt = "(" + waitingPaper + unlogged + "))"
-	// AwaitsReceipt is LacksReceipt without the papers that were entered as late: those never get a line.
+	// AwaitsReceipt is the SQL condition LacksReceipt without the paper ballots entered as late, which never get a receipt
+	// log entry.
 	AwaitsReceipt = "(" + waitingPaper + unlogged + " AND b.invalid_reason <> 'late'))"
-	// CameLate holds if it was entered as late, and so without what it says.
+	// CameLate is the SQL condition that a voter's pending paper ballot was entered as late, and so without its choice.
 	CameLate = "(" + waitingPaper + "b.invalid_reason = 'late'))"
-	// AwaitsCheck holds if a second person has yet to check it.
+	// AwaitsCheck is the SQL condition that a voter's pending paper ballot still needs its second check (复核).
 	AwaitsCheck = "(" + waitingPaper + "b.double_check = 1 AND NOT EXISTS (" + decisionOnIt +
 		"s.word = '' AND s.relation <> 'owner')))"
 )
 
-// SQL expressions on the papers of a motion m. Accepted answers are no papers here.
+// SQL expressions on the paper ballots of a motion (alias m). Accepted phone answers do not count as paper ballots
+// here.
 const (
 	receiptsKept  = "FROM paper_receipts r WHERE r.motion_id = m.id AND r.struck_at IS NULL AND r.of_answers = 0"
 	papersEntered = `FROM ballots b WHERE b.motion_id = m.id AND b.staff_id <> '' AND b.confirms = 0 AND b.word = ''
 AND b.invalid_reason <> 'late' AND b.proof <> 'accepted' AND NOT EXISTS (` + decisionOnIt + "s.word = 'retract')"
 
-	// VotersPrinted is the voters on the roll who have a printed paper.
+	// VotersPrinted is the SQL expression for the number of voters who have a printed paper ballot.
 	VotersPrinted = `(SELECT COUNT(*) FROM roll_voters v WHERE v.motion_id = m.id
 AND EXISTS (SELECT 1 FROM sheet_ballots p WHERE p.motion_id = v.motion_id AND p.voter_id = v.id))`
-	// SheetsLogged is the sheets of the receipt log.
+	// SheetsLogged is the SQL expression for the number of sheets in the receipt log (收票登记).
 	SheetsLogged = "(SELECT COALESCE(SUM(r.sheets), 0) " + receiptsKept + ")"
-	// VotersEntered is the voters whose paper is entered.
+	// VotersEntered is the SQL expression for the number of voters whose paper ballot has been entered.
 	VotersEntered = "(SELECT COUNT(DISTINCT b.voter_id) " + papersEntered + ")"
-	// SheetsUnentered is the sheets of the receipt log less the voters whose paper is entered. It may be negative.
-	// A poll needs no log before its close, so papers entered then do not make up for sheets logged later.
+	// SheetsUnentered is the SQL expression for the sheets in the receipt log minus the voters whose paper ballot has been
+	// entered. It may be negative. A poll needs no log before its close, so papers entered by then do not offset sheets
+	// logged later.
 	SheetsUnentered = "(CASE WHEN m.kind = 'willingness' AND " + unenteredSinceClose + " > " + unenteredInAll +
 		" THEN " + unenteredSinceClose + " ELSE " + unenteredInAll + " END)"
 	unenteredInAll      = "(" + SheetsLogged + " - " + VotersEntered + ")"
 	unenteredSinceClose = "((SELECT COALESCE(SUM(r.sheets), 0) " + receiptsKept + " AND r.at >= m.closes_at) - " +
 		"(SELECT COUNT(DISTINCT b.voter_id) " + papersEntered + " AND b.cast_at >= m.closes_at))"
-	// PapersExpected holds if papers were printed, unless the office has ticked that none came back.
+	// PapersExpected is the SQL condition that paper ballots were printed, and staff have not ticked that none came back.
 	PapersExpected = `(EXISTS (SELECT 1 FROM sheet_ballots p WHERE p.motion_id = m.id)
 AND COALESCE(m.ticks, '') NOT LIKE '%"` + string(way.EnterPapers) + `"%')`
-	// LatestPaper is the version of the last paper that was entered for a voter v and not retracted, or NULL.
+	// LatestPaper is the SQL expression for the version number of the last paper ballot entered for voter v and not
+	// retracted, or NULL.
 	LatestPaper = "(SELECT MAX(b.version) " + papersEntered + " AND b.voter_id = v.id)"
-	// BoxUnopened holds if an owners' vote expects papers, and none is logged or entered.
+	// BoxUnopened is the SQL condition that an owners' vote expects paper ballots, but none has been logged or entered.
 	BoxUnopened = "(m.kind <> 'willingness' AND " + PapersExpected + " AND NOT EXISTS (SELECT 1 " + receiptsKept +
 		") AND NOT EXISTS (SELECT 1 " + papersEntered + "))"
 )
 
-// DefaultBallotBox is where papers are handed in unless a draft names another place.
+// DefaultBallotBox returns the default place for handing in paper ballots: the convener's office.
 func DefaultBallotBox(convener string) string { return store.FitColumn(convener+"办公室", 200) }

@@ -10,8 +10,8 @@ import (
 	"gongdi/service/surveys"
 )
 
-// FindQuestionnaire is the questionnaire that a motion carries (一户一表); nil for none. Of
-// a published motion its questions are frozen, while its status may have gone on.
+// FindQuestionnaire returns the questionnaire attached to a motion (一户一表), or nil. For a published motion the result is
+// cached: its questions are frozen, but its status may be out of date.
 func (s *Base) FindQuestionnaire(ctx context.Context, motionID string) (*model.Survey, error) {
 	return s.QuestionnaireOf(s.DB.Read(ctx), motionID)
 }
@@ -34,7 +34,7 @@ func (s *Base) QuestionnaireOf(db *gorm.DB, motionID string) (*model.Survey, err
 	return v, err
 }
 
-// Queries of homes, each with one argument, the motion's id.
+// Queries that select a motion's homes. Each takes the motion's id as its only argument.
 const (
 	HomesOnRoll     = "SELECT property_id FROM roll_properties WHERE motion_id = ?"
 	homesTakingPart = `SELECT p.property_id FROM roll_properties p JOIN roll_voters v ON v.motion_id = p.motion_id
@@ -42,7 +42,7 @@ AND v.id = p.voter_id
 WHERE p.motion_id = ? AND v.choice NOT IN ('', 'invalid')`
 )
 
-// UpdateQuestionnaire brings a motion's questionnaire to where the motion now stands.
+// UpdateQuestionnaire synchronises a motion's questionnaire with the motion's stage, scope and dates.
 func (s *Base) UpdateQuestionnaire(tx *gorm.DB, m *model.Motion) error {
 	v, err := s.Surveys.HoldOf(tx, m.ID)
 	switch {

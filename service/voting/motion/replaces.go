@@ -6,7 +6,8 @@ import (
 	"gongdi/model"
 )
 
-// WithReplaces returns a text or summary that ends with the sentence on the decision which the motion replaces.
+// WithReplaces appends to a text or summary the sentence about the earlier decision that the motion replaces, if there
+// is one.
 func WithReplaces(text string, c model.Contest) string {
 	if c.ReplacesText == "" {
 		return text
@@ -14,7 +15,7 @@ func WithReplaces(text string, c model.Contest) string {
 	return strings.TrimPrefix(text+"\n"+c.ReplacesText, "\n")
 }
 
-// DraftedText returns a motion's text without that sentence, which publication appends.
+// DraftedText returns a motion's text without the sentence about a replaced decision that publication appends.
 func DraftedText(m *model.Motion) string {
 	if m.Contest.ReplacesText == "" {
 		return m.Text

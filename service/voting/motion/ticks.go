@@ -9,7 +9,7 @@ import (
 	"gongdi/service/support/ticks"
 )
 
-// StoreTick changes a line of the checklist of a motion that the transaction has locked.
+// StoreTick ticks or unticks an item of a motion's checklist. The caller must have locked the motion.
 func (s *Base) StoreTick(tx *gorm.DB, caller model.Caller, m *model.Motion, c ticks.Change) error {
 	changed, err := ticks.Apply(tx, caller, m.ID, m.Ticks, c, s.Now())
 	if err != nil {

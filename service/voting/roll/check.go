@@ -23,7 +23,7 @@ import (
 
 const reportAnswer vault.Field = "roll_report.answer"
 
-// What is refused of a check of the roll.
+// Errors for the owners' check of a draft voter roll (名册核对).
 var (
 	ErrCheckUntil     = fault.New(fault.Invalid, "check_period", "核对截止应在现在之后、六十日之内")
 	ErrReportAnswered = fault.New(fault.Conflict, "report_answered", "这条核对意见已经答复")
@@ -38,8 +38,8 @@ const (
 const ownersInScope = `SELECT DISTINCT b.resident_id FROM ` + registry.ActiveBindings + ` b
 JOIN properties p ON p.id = b.property_id WHERE b.relation = 'owner' AND %s = ? AND ` + registry.Living
 
-// OpenCheck lets bound owners see, until an instant, how a draft's roll will
-// have them, and report what is wrong (名册核对). They are told.
+// OpenCheck starts the check of a draft's voter roll (名册核对) and notifies the bound owners. Until the given time, they
+// can see how their homes will be listed, and report errors.
 func (s *Service) OpenCheck(ctx context.Context, caller model.Caller, id string,
 	until time.Time) (*model.Motion, error) {
 	return s.ChangeMotion(ctx, id, func(tx *gorm.DB, m *model.Motion) error {
@@ -71,8 +71,7 @@ func (s *Service) OpenCheck(ctx context.Context, caller model.Caller, id string,
 	})
 }
 
-// Entry is a home as a draft's roll will have it: with whom it counts, and
-// for how much.
+// Entry is a home as a draft's voter roll will list it, with the voter's other homes and total area.
 type Entry struct {
 	MotionID, Title string
 	Until           time.Time
@@ -80,7 +79,7 @@ type Entry struct {
 	OwnersMasked    string
 	With            []model.RollProperty // other homes of the same voter
 	VoterArea       quantity.Area
-	Reports         []model.RollReport // one's own
+	Reports         []model.RollReport // The caller's own reports on this home.
 }
 
 const checksOfResident = `SELECT * FROM motions WHERE stage = 'draft' AND check_until > ? AND estate_id IN (
@@ -90,7 +89,7 @@ ORDER BY check_until, id`
 const ownHomes = "SELECT b.property_id FROM " + registry.ActiveBindings + ` b WHERE b.resident_id = ?
 AND b.relation = 'owner'`
 
-// ChecksOf is how the rolls under check will have a resident's own homes.
+// ChecksOf returns the entries for the caller's own homes on all draft voter rolls that are open for checking (名册核对).
 func (s *Service) ChecksOf(ctx context.Context, caller model.Caller) ([]Entry, error) {
 	db := s.DB.Read(ctx)
 	var motions []model.Motion
@@ -150,8 +149,8 @@ func (s *Service) entriesOf(db *gorm.DB, caller model.Caller, m *model.Motion, o
 	return out, nil
 }
 
-// UnderCheck refuses, with not found, a draft whose roll is not under check, or
-// not by this resident.
+// UnderCheck returns fault.ErrNotFound unless the draft's voter roll is open for checking (名册核对) and the caller is an
+// owner in its estate.
 func (s *Service) UnderCheck(ctx context.Context, caller model.Caller, motionID string) error {
 	var motions []model.Motion
 	if err := s.DB.Read(ctx).Raw(checksOfResident, s.Now(), s.Now(), caller.ID).Scan(&motions).Error; err != nil {
@@ -163,7 +162,7 @@ func (s *Service) UnderCheck(ctx context.Context, caller model.Caller, motionID 
 	return nil
 }
 
-// Report says what is wrong with one's own home on a roll under check.
+// Report stores an owner's report of an error in their own home's entry on a voter roll that is open for checking.
 func (s *Service) Report(ctx context.Context, caller model.Caller, motionID, propertyID, words string,
 	pictures []string) (*model.RollReport, error) {
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*model.RollReport, error) {
@@ -188,8 +187,7 @@ func (s *Service) Report(ctx context.Context, caller model.Caller, motionID, pro
 	})
 }
 
-// ownHomeIn refuses a home that is not the resident's own, or that a motion
-// does not reach.
+// ownHomeIn returns an error unless the caller owns the home and it lies in the motion's scope.
 func ownHomeIn(tx *gorm.DB, caller model.Caller, m *model.Motion, propertyID string, now time.Time) error {
 	query := fmt.Sprintf(ownHomes+" AND property_id IN (SELECT p.id FROM properties p WHERE p.id = ? AND %s = ?)",
 		scopeColumn[m.ScopeType])
@@ -205,7 +203,7 @@ func ownHomeIn(tx *gorm.DB, caller model.Caller, m *model.Motion, propertyID str
 
 func reportFiles(id string) model.About { return model.About{Type: "roll_report", ID: id} }
 
-// Reported is a report as the office reads it.
+// Reported is an owner's report of an error on a voter roll, with the decrypted text and pictures shown to staff.
 type Reported struct {
 	model.RollReport
 	Label string
@@ -214,13 +212,14 @@ type Reported struct {
 }
 
 const (
-	// A draft that has moved to another estate does not show what the former one's owners reported.
+	// fromReports is the FROM clause for a motion's reports. If a draft has moved to another estate, it excludes the
+	// reports from the former estate's owners.
 	fromReports = ` FROM roll_reports r JOIN properties p ON p.id = r.property_id
 JOIN motions m ON m.id = r.motion_id AND m.estate_id = p.estate_id WHERE r.motion_id = ?`
 	reportsOfMotion = "SELECT r.*, p.label" + fromReports + " ORDER BY r.at, r.id"
 )
 
-// CloseReports answers the open reports on a draft that moves to another estate.
+// CloseReports closes the open voter roll reports of a draft that moves to another estate, with a standard answer.
 func (s *Service) CloseReports(tx *gorm.DB, caller model.Caller, m *model.Motion) error {
 	const answer = "这次投票不在您的小区办了，名册没有改动。如果还有不对，请联系社区。"
 	var open []model.RollReport
@@ -241,7 +240,7 @@ func (s *Service) CloseReports(tx *gorm.DB, caller model.Caller, m *model.Motion
 	return nil
 }
 
-// ReportsOn lists what owners reported on a motion's roll, the oldest first.
+// ReportsOn returns owners' reports of errors on a motion's voter roll, oldest first.
 func (s *Service) ReportsOn(ctx context.Context, motionID string) ([]Reported, error) {
 	db := s.DB.Read(ctx)
 	var rows []struct {
@@ -270,7 +269,7 @@ func (s *Service) ReportsOn(ctx context.Context, motionID string) ([]Reported, e
 	return out, nil
 }
 
-// HasReport refuses, with not found, a report that is not on a motion.
+// HasReport returns fault.ErrNotFound unless the voter roll report belongs to the motion.
 func (s *Service) HasReport(ctx context.Context, motionID, id string) error {
 	var n int64
 	if err := s.DB.Read(ctx).Raw("SELECT COUNT(*)"+fromReports+" AND r.id = ?", motionID, id).Scan(&n).Error; err != nil {
@@ -282,13 +281,14 @@ func (s *Service) HasReport(ctx context.Context, motionID, id string) error {
 	return nil
 }
 
-// PictureOf is what a picture of a report belongs to.
+// PictureOf returns the reference under which the pictures of a voter roll report are attached.
 func (s *Service) PictureOf(reportID string) model.About { return reportFiles(reportID) }
 
 const answerReport = `UPDATE roll_reports SET status = ?, answer = ?, answered_by = ?, answered_at = ?
 WHERE id = ? AND status = 'open'`
 
-// AnswerReport tells the owner that the registry was mended, or why it is kept.
+// AnswerReport stores the answer to a voter roll report, and notifies the owner that the registry was corrected or why
+// it was not.
 func (s *Service) AnswerReport(ctx context.Context, caller model.Caller, m *model.Motion, id string,
 	outcome model.ReportStatus, answer string) error {
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {

@@ -31,7 +31,7 @@ func findCommonRooms(homes []rollHome) (rooms []CommonRoom) {
 
 const commonRoomsNamed = 5
 
-// WarnOfCommonRooms counts the roll's CommonRooms and names the first few.
+// WarnOfCommonRooms returns a warning with the number of possible common rooms on the voter roll, naming the first few.
 func (r *Roll) WarnOfCommonRooms() []motion.Remark {
 	if len(r.CommonRooms) == 0 {
 		return nil

@@ -11,7 +11,7 @@ import (
 	"gongdi/service/voting/motion"
 )
 
-// ReportRecord opens the answer to a report on the roll.
+// ReportRecord returns the office's answer to a voter roll report as a record that staff can correct (更正).
 func (s *Service) ReportRecord(db *gorm.DB, caller model.Caller, id string) (*corrections.Record, error) {
 	q, err := store.One[model.RollReport](db, "report "+id, "SELECT * FROM roll_reports WHERE id = ?", id)
 	if err != nil {

@@ -17,7 +17,7 @@ import (
 	"gongdi/service/voting/motion"
 )
 
-// What is refused of a correction of a published roll.
+// Errors for correcting a published voter roll (名册更正).
 var (
 	ErrCorrectionEmpty    = fault.New(fault.Conflict, "correction_empty", "名册与房屋登记一致，没有可更正的内容；请先更正房屋登记")
 	ErrCorrectionOutdated = fault.New(fault.Conflict, "correction_outdated", "提出之后房屋登记或名册又有变动，请重新提出更正")
@@ -25,16 +25,16 @@ var (
 	ErrOwnCorrection      = fault.New(fault.Forbidden, "own_correction", "不能确认自己提出的更正，请由另一名工作人员确认")
 )
 
-// OpenCorrection is a correction as the office reads it.
+// OpenCorrection is a voter roll correction (名册更正) with the details shown to staff.
 type OpenCorrection struct {
 	model.RollCorrection
 	Files []string
-	// LostBallots is how many voters whom it strikes have taken part so far.
+	// LostBallots is the number of voters who have already voted and whom the correction removes from the roll.
 	LostBallots int
 }
 
-// ProposeCorrection plans to bring homes of a published roll to what the
-// registry now says. Nothing changes until another member of staff applies it.
+// ProposeCorrection proposes to update homes on a published voter roll from the current registry (名册更正). Nothing
+// changes until another staff member applies the proposal.
 func (s *Service) ProposeCorrection(ctx context.Context, caller model.Caller, motionID string, homes []string,
 	reason string, papers []string) (OpenCorrection, error) {
 	var out OpenCorrection
@@ -53,7 +53,7 @@ func (s *Service) ProposeIn(ctx context.Context, tx *gorm.DB, caller model.Calle
 		return out, err
 	}
 	plan, err := s.planCorrection(tx, m, homes)
-	if err == nil && len(plan.changes) < len(homes) { // what is right already plays no part
+	if err == nil && len(plan.changes) < len(homes) { // Plan again without the homes that are already correct.
 		plan, err = s.planCorrection(tx, m, homesIn(plan.changes))
 	}
 	if err != nil {
@@ -89,9 +89,8 @@ func (s *Service) checkCorrectable(m *model.Motion) error {
 	return motion.WhyClosed(m)
 }
 
-// ApplyCorrection puts a correction that somebody else proposed into effect:
-// the roll gets a new fingerprint, and the lines of before and after are kept
-// for the proof.
+// ApplyCorrection applies a voter roll correction that another staff member proposed. The roll gets a new digest, and
+// the changed lines before and after are stored as evidence.
 func (s *Service) ApplyCorrection(ctx context.Context, caller model.Caller, motionID, id string) error {
 	_, err := s.ChangeMotion(ctx, motionID, func(tx *gorm.DB, m *model.Motion) error {
 		c, err := s.openCorrection(tx, caller, m, id)
@@ -103,8 +102,8 @@ func (s *Service) ApplyCorrection(ctx context.Context, caller model.Caller, moti
 	return err
 }
 
-// ApplyAgreed applies a new proposal in the name of two people: the caller, and the proposer whose request the caller
-// has confirmed. The caller has locked the motion, and has made sure that they are two.
+// ApplyAgreed applies a newly proposed correction on behalf of two people: the proposer, and the caller who confirmed
+// the proposer's request. The caller must have locked the motion and checked that these are different people.
 func (s *Service) ApplyAgreed(ctx context.Context, tx *gorm.DB, caller model.Caller, m *model.Motion,
 	c *model.RollCorrection, proposerID string) error {
 	c.ProposedBy = proposerID
@@ -138,7 +137,7 @@ func (s *Service) applyCorrection(ctx context.Context, tx *gorm.DB, caller model
 		Detail: c.DigestAfter})
 }
 
-// RefuseCorrection ends a proposal; who made it may withdraw it so.
+// RefuseCorrection rejects a proposed voter roll correction. The proposer may also use it to withdraw the proposal.
 func (s *Service) RefuseCorrection(ctx context.Context, caller model.Caller, motionID, id, answer string) error {
 	_, err := s.ChangeMotion(ctx, motionID, func(tx *gorm.DB, m *model.Motion) error {
 		c, err := readCorrection(tx, m.ID, id)
@@ -192,13 +191,13 @@ func readCorrection(tx *gorm.DB, motionID, id string) (*model.RollCorrection, er
 	return &rows[0], nil
 }
 
-// HasCorrection refuses, with not found, a correction of another motion.
+// HasCorrection returns fault.ErrNotFound unless the voter roll correction belongs to the motion.
 func (s *Service) HasCorrection(ctx context.Context, motionID, id string) error {
 	_, err := readCorrection(s.DB.Read(ctx), motionID, id)
 	return err
 }
 
-// PapersOfCorrection is what the papers of a correction belong to.
+// PapersOfCorrection returns the reference under which a voter roll correction's supporting documents are attached.
 func (s *Service) PapersOfCorrection(id string) model.About { return correctionPapers(id) }
 
 const correctionsOfMotion = "SELECT * FROM roll_corrections WHERE motion_id = ? ORDER BY proposed_at, id"
@@ -227,7 +226,7 @@ func (s *Service) CorrectionsOf(ctx context.Context, motionID string) ([]OpenCor
 
 const appliedOfMotion = "SELECT * FROM roll_corrections WHERE motion_id = ? AND status = 'applied' ORDER BY number"
 
-// AppliedTo reads the corrections of a roll that are in effect, in their order.
+// AppliedTo returns the applied corrections of a motion's voter roll, in the order in which they were applied.
 func AppliedTo(tx *gorm.DB, motionID string) ([]model.RollCorrection, error) {
 	var rows []model.RollCorrection
 	if err := tx.Raw(appliedOfMotion, motionID).Scan(&rows).Error; err != nil {
@@ -236,7 +235,7 @@ func AppliedTo(tx *gorm.DB, motionID string) ([]model.RollCorrection, error) {
 	return rows, nil
 }
 
-// CorrectionLines are the applied corrections as they are proven.
+// CorrectionLines returns the applied voter roll corrections in their form in the signed evidence.
 func CorrectionLines(tx *gorm.DB, motionID string) ([]evidence.Correction, error) {
 	rows, err := AppliedTo(tx, motionID)
 	if err != nil {

@@ -20,11 +20,12 @@ import (
 const (
 	dropHome  = "DELETE FROM roll_properties WHERE motion_id = ? AND property_id = ?"
 	dropVoter = "DELETE FROM roll_voters WHERE motion_id = ? AND id = ?"
-	// placeOfHome is right after the homes that are passed before this one.
+	// placeOfHome selects the position for an added home: directly after the homes that precede it in door-to-door order.
 	placeOfHome = `SELECT COALESCE(MAX(h.position), 0) + 1 FROM roll_properties h JOIN properties p ON p.id = h.property_id
 JOIN properties own ON own.id = ? WHERE h.motion_id = ? AND p.sort_key < own.sort_key`
 	moveHomes = "UPDATE roll_properties SET position = position + 1 WHERE motion_id = ? AND position >= ?"
-	// placeOfVoter is right after the voters who have a home before this one.
+	// placeOfVoter selects the position for an added voter: directly after the voters with a home that precedes the given
+	// home.
 	placeOfVoter = `SELECT COALESCE(MAX(v.position), 0) + 1 FROM roll_voters v
 JOIN roll_properties h ON h.motion_id = v.motion_id AND h.voter_id = v.id
 JOIN properties p ON p.id = h.property_id JOIN properties own ON own.id = ?
@@ -36,8 +37,7 @@ WHERE motion_id = ? AND id = ?`
 WHERE motion_id = ? AND voter_id = ? AND status = 'open'`
 )
 
-// carryOut brings the rows of a roll to a plan: homes first, then the voters
-// that they make.
+// carryOut updates the voter roll's rows according to a correction plan: first the homes, then the affected voters.
 func (s *Service) carryOut(tx *gorm.DB, p *correctionPlan, correctionID string) error {
 	made := p.nameVoters()
 	for _, c := range p.changes {
@@ -67,7 +67,7 @@ func (s *Service) carryOut(tx *gorm.DB, p *correctionPlan, correctionID string) 
 	return nil
 }
 
-// makePlace puts a home that is added where one passes it on the walk.
+// makePlace assigns an added home its position in door-to-door order, and shifts the later homes.
 func makePlace(tx *gorm.DB, p *correctionPlan, home *model.RollProperty) error {
 	if err := tx.Raw(placeOfHome, home.PropertyID, home.MotionID).Scan(&home.Position).Error; err != nil {
 		return err
@@ -107,7 +107,7 @@ func (s *Service) redrawVoter(tx *gorm.DB, p *correctionPlan, id, correctionID s
 	return tx.Create(&row).Error
 }
 
-// strikeVoter takes a voter without homes off the roll; the ballots stay.
+// strikeVoter removes a voter who has no homes left from the voter roll. The voter's ballots stay stored.
 func (s *Service) strikeVoter(tx *gorm.DB, motionID, id, correctionID string) error {
 	struck := model.StruckVoter{MotionID: motionID, ID: id, CorrectionID: correctionID}
 	if err := tx.Raw("SELECT ref FROM roll_voters WHERE motion_id = ? AND id = ?", motionID,
@@ -123,8 +123,8 @@ func (s *Service) strikeVoter(tx *gorm.DB, motionID, id, correctionID string) er
 	return tx.Exec(dropVoter, motionID, id).Error
 }
 
-// saveCorrection gives the roll its new fingerprint and figures, and keeps the
-// lines that differ.
+// saveCorrection stores an applied correction with the roll lines that changed, and updates the motion's roll digest
+// and totals.
 func (s *Service) saveCorrection(tx *gorm.DB, caller model.Caller, m *model.Motion, c *model.RollCorrection, before,
 	after []evidence.RollLine) error {
 	var applied int
@@ -153,7 +153,7 @@ func (s *Service) saveCorrection(tx *gorm.DB, caller model.Caller, m *model.Moti
 	return errors.Join(saveCorrection(tx, c), motion.Save(tx, m))
 }
 
-// linesNotIn is the lines that are not, to the letter, among others.
+// linesNotIn returns the lines that have no identical line in others.
 func linesNotIn(lines, others []evidence.RollLine) []evidence.RollLine {
 	known := make(map[evidence.RollLine]bool, len(others))
 	for _, l := range others {
@@ -167,7 +167,7 @@ func notifyOfCorrection(tx *gorm.DB, m *model.Motion, c *model.RollCorrection, n
 	if err != nil {
 		return err
 	}
-	var owners []string // in the order of their ids
+	var owners []string // Ordered by id, so that Compact removes duplicates.
 	for _, o := range bound {
 		owners = append(owners, o.ResidentID)
 	}

@@ -13,11 +13,11 @@ import (
 	"gongdi/model"
 )
 
-// correctionPlan is what a correction would do to a roll.
+// correctionPlan describes the changes that a correction would make to a voter roll.
 type correctionPlan struct {
 	motion   *model.Motion
 	changes  []model.HomeChange
-	standing map[string]model.RollProperty // the roll's homes afterwards
+	standing map[string]model.RollProperty // The roll's homes after the correction, by home id.
 	before   []model.RollProperty
 	owners   map[string][]model.Owner
 }
@@ -53,7 +53,7 @@ func (s *Service) planCorrection(tx *gorm.DB, m *model.Motion, homes []string) (
 	return p, p.nameOwners(tx)
 }
 
-// nameOwners says, masked, whose the homes were on the roll and are now.
+// nameOwners sets the masked owner names before and after the correction in each change.
 func (p *correctionPlan) nameOwners(tx *gorm.DB) error {
 	masked := map[string]string{}
 	var voters []model.RollVoter
@@ -87,7 +87,7 @@ func homesIn(changes []model.HomeChange) []string {
 	return homes
 }
 
-// touchedVoters are the voters that lose or gain homes, or whose homes change.
+// touchedVoters returns the ids of the voters that lose or gain homes, or whose homes change.
 func (p *correctionPlan) touchedVoters() []string {
 	var ids []string
 	add := func(id string) {
@@ -106,7 +106,7 @@ func (p *correctionPlan) touchedVoters() []string {
 	return ids
 }
 
-// homesOf are a voter's homes afterwards, in the roll's order.
+// homesOf returns a voter's homes after the correction, in voter roll order.
 func (p *correctionPlan) homesOf(voterID string) []model.RollProperty {
 	var own []model.RollProperty
 	for _, h := range p.standing {
@@ -135,8 +135,8 @@ func (p *correctionPlan) lostBallots(tx *gorm.DB) (int, error) {
 	return lost, nil
 }
 
-// sameAsProposed plans anew and refuses when it is not what was proposed and
-// read by whoever applies it.
+// sameAsProposed plans a correction again and returns the plan. It returns ErrCorrectionOutdated if the plan differs
+// from the proposal that the approver has read.
 func (s *Service) sameAsProposed(tx *gorm.DB, m *model.Motion, c *model.RollCorrection) (*correctionPlan, error) {
 	plan, err := s.planCorrection(tx, m, homesIn(c.Changes))
 	var refused *fault.Error
@@ -157,7 +157,7 @@ func (s *Service) sameAsProposed(tx *gorm.DB, m *model.Motion, c *model.RollCorr
 	return plan, nil
 }
 
-// placeOf is where a home stood on the roll, and 0 when it is added.
+// placeOf returns a home's position on the voter roll before the correction, or 0 if the home is being added.
 func (p *correctionPlan) placeOf(propertyID string) int {
 	for _, h := range p.before {
 		if h.PropertyID == propertyID {
@@ -167,7 +167,7 @@ func (p *correctionPlan) placeOf(propertyID string) int {
 	return 0
 }
 
-// nameVoters gives identifiers to the voters that a plan makes.
+// nameVoters assigns ids to the new voters that the plan creates, and returns those ids.
 func (p *correctionPlan) nameVoters() []string {
 	ids, made := map[string]string{}, []string(nil)
 	for i := range p.changes {

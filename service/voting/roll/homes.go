@@ -18,13 +18,13 @@ WHERE p.property_id = ? AND m.stage <> 'cancelled' ORDER BY m.published_at DESC,
 const votersOfHome = `SELECT v.* FROM roll_properties p JOIN roll_voters v ON v.motion_id = p.motion_id
 AND v.id = p.voter_id WHERE p.property_id = ?`
 
-// HomeMotion is a motion that a home is on the roll of, and whether it took part.
+// HomeMotion is a motion whose voter roll includes a given home, with that home's voter.
 type HomeMotion struct {
 	model.Motion
 	Voter model.RollVoter
 }
 
-// OfHome lists the motions that a home is on the roll of, the newest first.
+// OfHome returns the motions whose voter roll includes a home, newest first, except cancelled ones.
 func (s *Service) OfHome(ctx context.Context, propertyID string, limit int) ([]HomeMotion, error) {
 	db := s.DB.Read(ctx)
 	var motions []model.Motion
@@ -48,8 +48,7 @@ func (s *Service) OfHome(ctx context.Context, propertyID string, limit int) ([]H
 const onRollsSince = `SELECT COUNT(*) FROM roll_properties r JOIN motions m ON m.id = r.motion_id
 WHERE r.property_id IN ? AND m.published_at >= ?`
 
-// HasHomeSince reports whether one of the homes is on the roll of a motion that
-// was published at an instant or later.
+// HasHomeSince reports whether one of the homes is on the voter roll of a motion published at or after since.
 func HasHomeSince(tx *gorm.DB, properties []string, since time.Time) (bool, error) {
 	for some := range slices.Chunk(properties, 500) {
 		var n int64
@@ -67,8 +66,8 @@ const votesThatStay = `SELECT m.* FROM roll_properties p JOIN motions m ON m.id 
 WHERE p.property_id = ? AND m.stage = 'published' AND (m.count_until > ? OR m.hold_reason <> '')
 ORDER BY m.closes_at, m.id`
 
-// StayingWith lists the votes under way whose roll has a home: whoever owned it
-// when the roll was published votes there, whatever the registry says now.
+// StayingWith returns the running votes whose voter roll includes a home. In these votes, the owners at the time of
+// publication keep the right to vote, whatever the registry says now.
 func (s *Service) StayingWith(ctx context.Context, propertyID string) ([]model.Motion, error) {
 	var rows []model.Motion
 	if err := s.DB.Read(ctx).Raw(votesThatStay, propertyID, s.Now()).Scan(&rows).Error; err != nil {
@@ -84,7 +83,7 @@ AND (count_until > ? OR hold_reason <> '') AND id IN (
   JOIN roll_properties p ON p.property_id = h.property_id WHERE h.import_id = ? AND h.changed = 1)
 ORDER BY closes_at, id`
 
-// StayingAfterImport is StayingWith for all homes to which a list gave other owners.
+// StayingAfterImport is like StayingWith, for all homes whose owners an import of the owners' list changed.
 func (s *Service) StayingAfterImport(ctx context.Context, importID string) ([]model.Motion, error) {
 	var rows []model.Motion
 	if err := s.DB.Read(ctx).Raw(votesThatStayAfterImport, s.Now(), importID).Scan(&rows).Error; err != nil {
@@ -100,14 +99,14 @@ func FindVoter(tx *gorm.DB, motionID, voterID string) (*model.RollVoter, error) 
 	return store.One[model.RollVoter](tx, "voter "+voterID, voterByID, motionID, voterID)
 }
 
-// LockVoter reads a voter whose row nobody else changes until the transaction ends.
+// LockVoter reads a voter and locks the row until the transaction ends.
 func LockVoter(db *store.DB, tx *gorm.DB, motionID, voterID string) (*model.RollVoter, error) {
 	return store.One[model.RollVoter](tx, "voter "+voterID, db.Locked(voterByID), motionID, voterID)
 }
 
 const homesOfVoter = "SELECT * FROM roll_properties WHERE motion_id = ? AND voter_id = ? ORDER BY position"
 
-// HomesOf reads the homes that a voter stands for.
+// HomesOf returns a voter's homes, in voter roll order.
 func HomesOf(tx *gorm.DB, motionID, voterID string) ([]model.RollProperty, error) {
 	var homes []model.RollProperty
 	if err := tx.Raw(homesOfVoter, motionID, voterID).Scan(&homes).Error; err != nil {
@@ -118,7 +117,7 @@ func HomesOf(tx *gorm.DB, motionID, voterID string) ([]model.RollProperty, error
 
 const propertiesOfVoters = "SELECT * FROM roll_properties WHERE voter_id IN ? ORDER BY position"
 
-// HomesByVoter reads the homes that some voters stand for, in one motion or in several.
+// HomesByVoter returns the homes of the given voters, keyed by voter id. The voters may belong to different motions.
 func HomesByVoter(db *gorm.DB, voters []model.RollVoter) (map[string][]model.RollProperty, error) {
 	if len(voters) == 0 {
 		return nil, nil

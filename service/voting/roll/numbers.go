@@ -13,14 +13,15 @@ import (
 	"gongdi/service/voting/motion"
 )
 
-// sharedNumber is one document number that owners of different names have.
+// sharedNumber is an identity document number shared by owners with different names.
 type sharedNumber struct {
 	homes []string
-	cut   bool // a spreadsheet may have rounded it, so it joins no homes
+	cut   bool // True if a spreadsheet may have rounded the number, so it is not used to merge homes into one voter.
 }
 
-// separateCutNumbers finds the numbers that stand beside different names, and takes from the owners
-// those that a spreadsheet may have rounded: one in eleven of them passes the check by chance.
+// separateCutNumbers returns the identity document numbers that are shared by owners with different names. It also
+// clears in owners each such number that a spreadsheet may have rounded, because one in eleven rounded numbers passes
+// the checksum by chance.
 func separateCutNumbers(tx *gorm.DB, v *vault.Vault, homes []rollHome,
 	owners map[string][]model.Owner) ([]sharedNumber, error) {
 	holders, labels := map[string][]*model.Owner{}, map[string][]string{}
@@ -68,7 +69,8 @@ func mayBeCut(tx *gorm.DB, v *vault.Vault, ownerID string) (bool, error) {
 	return rule.MayBeRounded(number), nil
 }
 
-// WarnOfSharedNumbers names the homes whose owners differ in name and have one number.
+// WarnOfSharedNumbers returns warnings about homes whose owners have different names but the same identity document
+// number.
 func (r *Roll) WarnOfSharedNumbers() []motion.Remark {
 	var out []motion.Remark
 	for _, n := range r.shared[:min(len(r.shared), ownersListed)] {

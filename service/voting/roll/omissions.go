@@ -10,8 +10,8 @@ import (
 	"gongdi/service/voting/motion"
 )
 
-// A retired home is named until a result of the same scope has named it. A willingness vote does not do that for
-// an owners' vote.
+// retiredHomes selects the retired homes (注销) that a result must mention. A home is selected until a sealed result of
+// the same scope has mentioned it; a willingness poll's result does not count for an owners' vote.
 const retiredHomes = `SELECT p.id, p.label, p.property_use FROM properties p
 WHERE p.estate_id = ? AND %s = ? AND p.retired_at IS NOT NULL AND NOT EXISTS (
 SELECT 1 FROM motions m JOIN roll_omissions o ON o.motion_id = m.id
@@ -33,7 +33,7 @@ func findOmissions(tx *gorm.DB, m *model.Motion) (omitted []model.RollOmission, 
 	return omitted, nil
 }
 
-// WarnOfRetiredHomes names the homes that the roll leaves out because they were retired.
+// WarnOfRetiredHomes returns a warning that lists the homes left off the voter roll because they were retired (注销).
 func (r *Roll) WarnOfRetiredHomes() []motion.Remark {
 	if len(r.omitted) == 0 {
 		return nil
@@ -46,8 +46,8 @@ func (r *Roll) WarnOfRetiredHomes() []motion.Remark {
 		len(labels), strings.Join(labels, "、"))}
 }
 
-// OmittedLabels selects the retired homes that a motion names, except those that a correction has added since.
-// It takes the motion's id.
+// OmittedLabels is the query for the labels of the retired homes left off a motion's voter roll, except those that a
+// correction has added since. It takes the motion's id.
 const OmittedLabels = `SELECT o.label FROM roll_omissions o WHERE o.motion_id = ? AND NOT EXISTS (
 SELECT 1 FROM roll_properties h WHERE h.motion_id = o.motion_id AND h.property_id = o.property_id) ORDER BY o.position`
 

@@ -16,8 +16,8 @@ UNION ALL SELECT id, label FROM units WHERE estate_id = @estate) x
 WHERE m.estate_id = @estate AND m.stage <> 'draft'
 AND NOT EXISTS (SELECT 1 FROM roll_labels l WHERE l.motion_id = m.id)`
 
-// FreezeLabels records which building and stairwell each label of a published roll means, because grid workers
-// reach their doors by label. It must run before a label changes.
+// FreezeLabels returns the consequence that records which building and stairwell each label on a published voter roll
+// refers to, because grid workers' access to homes is by label. It must run before a label changes.
 func (s *Service) FreezeLabels() endings.Consequence {
 	freeze := func(r *endings.Run) error {
 		if err := s.DB.HoldRows(r.Tx, "motions", "estate_id = ? AND stage = 'draft'", r.EstateID); err != nil {
@@ -52,7 +52,8 @@ func describeRunningVotes(condition, format string) func(*endings.Run) error {
 	}
 }
 
-// DescribeRetirement says which running votes keep a retired home, or lack a restored one.
+// DescribeRetirement returns the consequence that tells the clerk which running votes keep a retired home on their
+// voter roll, or lack a restored one.
 func DescribeRetirement() endings.Consequence {
 	return endings.Consequence{
 		Tables: "motions roll_properties",
@@ -61,13 +62,14 @@ func DescribeRetirement() endings.Consequence {
 	}
 }
 
-// DescribeRenumbering says which running votes keep the labels that they were published with.
+// DescribeRenumbering returns the consequence that tells the clerk which running votes keep the door numbers that they
+// were published with.
 func DescribeRenumbering() endings.Consequence {
 	describe := describeRunningVotes(hasHomes, "正在进行的表决“%s”照常，其名册、上门名单和纸质票沿用发布时的门牌")
 	return endings.Consequence{Tables: "roll_properties roll_voters", Apply: describe, Revert: describe}
 }
 
-// RegistryChanges is how a published roll and the registry differ.
+// RegistryChanges lists the differences between a published voter roll and the current registry.
 type RegistryChanges struct {
 	Omitted    []string                `json:"retired_homes" doc:"retired before publication, and named in the result"`
 	ToCorrect  []registry.OutdatedHome `json:"to_correct" doc:"until the seal: what only a roll correction brings in"`
@@ -83,7 +85,8 @@ UNION ALL SELECT p.id, p.label, p.label, NULL, NULL, 'restored', 0 FROM roll_omi
 JOIN properties p ON p.id = o.property_id WHERE o.motion_id = @id AND ` + registry.Living + ` AND NOT EXISTS (
 SELECT 1 FROM roll_properties h WHERE h.motion_id = o.motion_id AND h.property_id = p.id) ORDER BY 7, 1`
 
-// CompareWithRegistry tells what has changed in the registry, however it was entered.
+// CompareWithRegistry returns the differences between a motion's voter roll and the current registry, however the
+// changes were entered.
 func (s *Service) CompareWithRegistry(ctx context.Context, m *model.Motion) (*RegistryChanges, error) {
 	db, c := s.DB.Read(ctx), &RegistryChanges{}
 	if err := db.Raw(OmittedLabels, m.ID).Scan(&c.Omitted).Error; err != nil {

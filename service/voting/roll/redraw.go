@@ -9,12 +9,12 @@ import (
 	"gongdi/model"
 )
 
-// redrawing brings named homes of a roll to what the registry says now, and
-// leaves every other home as it was frozen.
+// redrawing is the working state for updating selected homes of a voter roll from the current registry. All other homes
+// stay as they were frozen.
 type redrawing struct {
-	standing map[string]model.RollProperty // the roll, by home, as far as it is redrawn
+	standing map[string]model.RollProperty // The roll's homes by id, with the updates made so far.
 	fresh    map[string]model.RollProperty
-	mates    map[string][]string // homes that the registry counts together, by its voter
+	mates    map[string][]string // The home ids of each voter in the newly built roll.
 	named    map[string]bool
 	done     map[string]bool
 	made     int
@@ -41,8 +41,8 @@ func newRedrawing(standing []model.RollProperty, fresh *Roll, named []string) *r
 	return d
 }
 
-// redrawHomes plans what changes for each named home, in their order; homes that
-// are on the roll as the registry has them give nothing.
+// redrawHomes returns the change for each of the named homes, in their order. Homes that already match the registry
+// produce no change.
 func (d *redrawing) redrawHomes(named []string) ([]model.HomeChange, error) {
 	var changes []model.HomeChange
 	for i, id := range named {
@@ -92,13 +92,12 @@ func kindsOf(was, is model.RollProperty, on bool) []model.ChangeKind {
 	return kinds
 }
 
-// voterFor finds with whom a home counts: with the homes that the registry
-// joins it to, as far as those are rightly on the roll; else as before, unless
-// it has wholly other owners or leaves homes that it no longer counts with; those
-// that were sold since it does not leave.
+// voterFor returns the id of the voter that a home belongs to after a correction. If the registry groups the home with
+// homes that are correctly on the roll, it joins their voter. Otherwise it keeps its voter, unless all its owners have
+// changed or it is no longer grouped with that voter's other homes (ignoring those sold since); then it gets a
+// placeholder id for a new voter.
 //
-// Choice: a ballot of before stands while an owner of before is still one; an
-// owner unknown so far does not undo it.
+// Choice: a ballot of before stands while an owner of before is still one; an owner unknown so far does not undo it.
 func (d *redrawing) voterFor(was, is model.RollProperty, on bool) string {
 	for _, id := range d.mates[is.VoterID] {
 		mate, there := d.standing[id]
@@ -116,8 +115,8 @@ func (d *redrawing) voterFor(was, is model.RollProperty, on bool) string {
 	return fmt.Sprintf("new-%d", d.made)
 }
 
-// isSplitFromVoter reports whether the registry no longer counts a home with another one
-// of its voter that still has the owners of the roll.
+// isSplitFromVoter reports whether a home's voter has another home whose owners are unchanged since the voter roll was
+// frozen. voterFor calls it when the registry no longer groups the home with such homes.
 func (d *redrawing) isSplitFromVoter(home model.RollProperty) bool {
 	for id, p := range d.standing {
 		if p.VoterID == home.VoterID && id != home.PropertyID && p.OwnerIDs == d.fresh[id].OwnerIDs {
@@ -127,7 +126,7 @@ func (d *redrawing) isSplitFromVoter(home model.RollProperty) bool {
 	return false
 }
 
-// otherLabels is the labels of the other homes of one voter.
+// otherLabels returns the sorted labels of the other homes of a home's voter.
 func (d *redrawing) otherLabels(home model.RollProperty) []string {
 	var labels []string
 	for _, p := range d.standing {

@@ -1,6 +1,6 @@
-// Package roll says who is one voter with which homes (表决名册). Draw makes the roll from
-// the registry; it is frozen when the motion is published. Before that owners check it
-// (check.go), afterwards two people of the office correct it (correction.go).
+// Package roll manages the voter roll (表决名册), which groups homes into voters. Draw builds the roll from the registry;
+// it is frozen when the motion is published. Before that, owners can check it (check.go); afterwards, two staff members
+// can correct it (correction.go).
 package roll
 
 import (
@@ -21,13 +21,13 @@ import (
 	"gongdi/service/voting/motion"
 )
 
-// Service keeps the rolls of motions.
+// Service manages the voter rolls (表决名册) of motions.
 type Service struct{ *motion.Base }
 
-// Roll is a motion's list of voters (表决名册) as the registry has it now.
+// Roll is a motion's voter roll (表决名册), built from the current registry.
 type Roll struct {
 	Voters     []model.RollVoter
-	owners     map[string][]model.Owner // by home
+	owners     map[string][]model.Owner // Keyed by home id.
 	shared     []sharedNumber
 	omitted    []model.RollOmission
 	Properties []model.RollProperty
@@ -42,10 +42,11 @@ type rollHome struct {
 	model.Property
 	Building string
 	Unit     string
-	Place    int // on the walk, from 1
+	Place    int // The position in door-to-door order, starting at 1.
 }
 
-// A home that a correction adds stands under the labels that the roll was published with.
+// rollHomes selects the homes in a motion's scope. Buildings and stairwells keep the labels that the voter roll was
+// published with, also for a home that a correction adds.
 const rollHomes = `SELECT p.*, COALESCE(lb.label, b.label) AS building, COALESCE(lu.label, u.label) AS unit
 FROM properties p JOIN buildings b ON b.id = p.building_id JOIN units u ON u.id = p.unit_id
 LEFT JOIN roll_labels lb ON lb.motion_id = ? AND lb.place_id = b.id
@@ -61,8 +62,8 @@ var scopeColumn = map[model.ScopeType]string{
 	model.ScopeUnit:     "p.unit_id",
 }
 
-// Draw makes the roll of a motion from the registry: who is one voter with
-// which homes, and the fingerprint of it all.
+// Draw builds a motion's voter roll (表决名册) from the registry: it groups homes into voters and computes the roll's
+// digest.
 func Draw(tx *gorm.DB, v *vault.Vault, m *model.Motion) (*Roll, error) {
 	var homes []rollHome
 	err := tx.Raw(fmt.Sprintf(rollHomes, scopeColumn[m.ScopeType]), m.ID, m.ID, m.ScopeID).Scan(&homes).Error
@@ -130,8 +131,8 @@ func rollLine(row *model.RollVoter, own []model.RollProperty) evidence.RollLine 
 	}
 }
 
-// admitVoter adds a voter with its properties; where a voter's homes lie in several
-// buildings, it counts in the first one's.
+// admitVoter adds a voter and its homes to the roll, and returns the homes. A voter with homes in several buildings is
+// counted in the first home's building.
 func (r *Roll) admitVoter(row *model.RollVoter, voter vote.Voter, homes map[string]rollHome,
 	owners map[string][]model.Owner) []model.RollProperty {
 	own := make([]model.RollProperty, 0, len(voter.Parts))
@@ -161,7 +162,8 @@ func rollProperty(h rollHome, owners []model.Owner) model.RollProperty {
 	}
 }
 
-// describeVoter sets what a voter's row says of the homes it stands for.
+// describeVoter sets a voter row's building, stairwell, area, incomplete flag and masked owner names from the voter's
+// homes.
 func describeVoter(row *model.RollVoter, own []model.RollProperty, owners map[string][]model.Owner) {
 	var masked []string
 	row.Building, row.Unit, row.Area, row.Incomplete = own[0].Building, own[0].Unit, 0, false
@@ -191,10 +193,10 @@ func partOf(h rollHome, owners []model.Owner) vote.Part {
 	return part
 }
 
-// batch keeps a statement's placeholders below every engine's limit.
+// batch is the number of rows per INSERT, which keeps the placeholders below every database engine's limit.
 const batch = 500
 
-// Insert stores the Roll; from here on the registry may change without it.
+// Insert stores the voter roll, which freezes it: later changes in the registry do not affect it.
 func (r *Roll) Insert(tx *gorm.DB) error {
 	if err := tx.CreateInBatches(r.Voters, batch).Error; err != nil {
 		return fmt.Errorf("freeze the roll's voters: %w", err)
@@ -208,11 +210,11 @@ func (r *Roll) Insert(tx *gorm.DB) error {
 	return nil
 }
 
-// ownersListed bounds how many people a check lists; the rest are counted.
+// ownersListed is the maximum number of people that a warning lists individually; the rest are only counted.
 const ownersListed = 50
 
-// ProbablyOneOwner warns of voters of a Roll who have one name, while a document number is not with each home. It
-// also returns where the numbers are missing.
+// ProbablyOneOwner returns warnings about separate voters who may be one owner: they have the same name, and some of
+// their homes lack an identity document number. It also returns the homes where the number is missing.
 func (r *Roll) ProbablyOneOwner() (out []motion.Remark, unnumbered []rule.Namesake) {
 	var holdings []rule.Holding
 	voters := make(map[string]string, len(r.Properties))
@@ -229,7 +231,7 @@ func (r *Roll) ProbablyOneOwner() (out []motion.Remark, unnumbered []rule.Namesa
 		for _, h := range group {
 			heads[voters[h.Home]] = true
 		}
-		if len(heads) < 2 { // joined already, as a developer's homes are
+		if len(heads) < 2 { // The homes already form one voter, as a developer's do.
 			continue
 		}
 		unnumbered = append(unnumbered, group.Unnumbered()...)
@@ -252,7 +254,7 @@ const (
 	rolledProperties = "SELECT * FROM roll_properties WHERE motion_id = ? ORDER BY voter_id, property_id"
 )
 
-// Lines is the roll as it stands, by reference.
+// Lines returns the stored voter roll in its form in the signed evidence, ordered by voter reference.
 func Lines(tx *gorm.DB, motionID string) ([]evidence.RollLine, error) {
 	var voters []model.RollVoter
 	if err := tx.Raw(rolledVoters, motionID).Scan(&voters).Error; err != nil {
@@ -261,7 +263,7 @@ func Lines(tx *gorm.DB, motionID string) ([]evidence.RollLine, error) {
 	return LinesOf(tx, motionID, voters)
 }
 
-// LinesOf is Lines for voters that were read already.
+// LinesOf is like Lines, for voter rows that the caller has already read.
 func LinesOf(tx *gorm.DB, motionID string, voters []model.RollVoter) ([]evidence.RollLine, error) {
 	var properties []model.RollProperty
 	if err := tx.Raw(rolledProperties, motionID).Scan(&properties).Error; err != nil {

@@ -11,37 +11,36 @@ import (
 	"gongdi/model/quantity"
 )
 
-// Home is what a test says of one property; what it leaves out is a dwelling of
-// 80.00 m², registered, of an owner of its own.
+// Home describes one property in a test. By default it is a dwelling with a registered area of 80.00 m² and an owner of
+// its own.
 type Home struct {
 	At         string // "1-2-301" is 1栋2单元301
 	Area       quantity.Area
 	Source     model.AreaSource
 	Use        model.Use
 	Tenure     model.Tenure
-	Owners     []string // "?" before a name: no document number
+	Owners     []string // Owner names; a name that starts with "?" has no document number.
 	Incomplete string
 }
 
 const UnknownArea quantity.Area = -1
 
-// Nobody owns a home whose owner the list does not give.
+// Nobody is the value of Home.Owners for a home whose owner is unknown.
 var Nobody = []string{}
 
-// estate is a registry that a test has built. Every owner is a resident bound
-// to each of their homes.
+// estate is an estate that a test has built in the registry. Every owner is a resident bound to each of their homes.
 type estate struct {
 	o          *Office
 	ID         string
 	Buildings  map[string]string
 	Units      map[string]string
-	Properties map[string]string            // by place
-	owners     map[string]map[string]string // ids by place and name
-	People     map[string]model.Caller      // by name
-	first      map[string]string            // the first owner's name by place
+	Properties map[string]string            // Property ids by address, such as "1-2-301".
+	owners     map[string]map[string]string // Owner ids by address and name.
+	People     map[string]model.Caller      // Residents by name.
+	first      map[string]string            // The first owner's name by address.
 }
 
-// Build makes an estate of homes.
+// Build creates an estate with the given homes.
 func (o *Office) Build(homes ...Home) *estate {
 	o.T.Helper()
 	e := &estate{
@@ -53,7 +52,7 @@ func (o *Office) Build(homes ...Home) *estate {
 	return e
 }
 
-// Flats are n homes of one stairwell, 1-1-1 to 1-1-n.
+// Flats returns n homes in one stairwell, 1-1-1 to 1-1-n.
 func Flats(n int) []Home {
 	homes := make([]Home, 0, n)
 	for i := range n {
@@ -62,7 +61,7 @@ func Flats(n int) []Home {
 	return homes
 }
 
-// Add registers homes, also after a roll was frozen.
+// Add adds homes to the registry. It also works after a voter roll was frozen.
 func (e *estate) Add(homes ...Home) {
 	e.o.T.Helper()
 	var rows struct {
@@ -147,7 +146,7 @@ func (e *estate) owned(h Home, propertyID string) ([]model.Owner, []model.Bindin
 	return owners, bindings
 }
 
-// Person is the resident of a name.
+// Person returns the resident with the given name, creating one on first use.
 func (e *estate) Person(name string) model.Caller {
 	if _, known := e.People[name]; !known {
 		e.People[name] = model.Caller{Kind: model.ResidentSession, ID: store.NewID()}
@@ -155,7 +154,7 @@ func (e *estate) Person(name string) model.Caller {
 	return e.People[name]
 }
 
-// Of is the first owner of a home.
+// Of returns the first owner of the home at the given address.
 func (e *estate) Of(at string) model.Caller { return e.People[e.first[at]] }
 
 func (e *estate) Binding(who model.Caller, at string, relation model.Relation, ownerID string) model.Binding {
@@ -165,14 +164,14 @@ func (e *estate) Binding(who model.Caller, at string, relation model.Relation, o
 	}
 }
 
-// Bind ties somebody to a home without being its owner on the list.
+// Bind binds the named resident to a home without linking them to an entry of the owners' list.
 func (e *estate) Bind(name, at string, relation model.Relation) model.Caller {
 	e.o.T.Helper()
 	e.o.Insert([]model.Binding{e.Binding(e.Person(name), at, relation, "")})
 	return e.People[name]
 }
 
-// Sell gives a home to somebody else, as the registry does.
+// Sell transfers a home to a buyer, as the registry does, and returns the buyer.
 func (e *estate) Sell(at, buyer string) model.Caller {
 	e.o.T.Helper()
 	e.o.Exec(`INSERT INTO former_owners (owner_id, resident_id, property_id, name, proof, lost_at)
@@ -186,7 +185,7 @@ AND status = 'verified' AND relation = 'owner'`, e.Properties[at])
 	return e.People[buyer]
 }
 
-// Insert writes rows; a list may be empty.
+// Insert inserts rows into the database. A slice may be empty.
 func (o *Office) Insert(rows ...any) {
 	o.T.Helper()
 	o.Must(store.Tx(o.Ctx, o.Store, func(tx *gorm.DB) error {

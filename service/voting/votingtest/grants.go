@@ -6,7 +6,7 @@ import (
 	"gongdi/service/voting/authority"
 )
 
-// Known is a resident whose phone the platform vouched for, at home nowhere.
+// Known creates a resident with a phone number verified by WeChat, and no bound home.
 func (o *Office) Known(phone string) model.Caller {
 	o.T.Helper()
 	r := model.Resident{ID: store.NewID(), CreatedAt: Start}
@@ -27,7 +27,7 @@ func (b *Meeting) Offer(at string,
 	return b.Authority.CreateGrant(b.Ctx, b.Estate.Of(at), o)
 }
 
-// GrantTo lets somebody cast for a home.
+// GrantTo creates a proxy grant for a home and has the agent accept it.
 func (b *Meeting) GrantTo(agent model.Caller, at string, change ...func(*authority.GrantRequest)) authority.GrantDetails {
 	b.T.Helper()
 	g, err := b.Offer(at, change...)

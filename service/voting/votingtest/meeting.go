@@ -16,15 +16,15 @@ import (
 	"gongdi/service/voting/count"
 )
 
-// Meeting is a motion put to the owners or households of an estate.
+// Meeting is a test fixture: a published motion with its estate and voters.
 type Meeting struct {
 	*Office
 	Estate *estate
 	Motion *model.Motion
-	Voters map[string]string // ids by place
+	Voters map[string]string // Voter ids by address.
 }
 
-// Proposal is a draft that can be published without a remark.
+// Proposal returns a draft that can be published without warnings.
 func (o *Office) Proposal(e *estate) voting.Draft {
 	now := o.Time.Now()
 	return voting.Draft{
@@ -56,7 +56,7 @@ func (o *Office) Draft(e *estate, changes ...func(*voting.Draft)) *model.Motion 
 	return m
 }
 
-// Announced publishes a motion.
+// Announced creates and publishes a motion, without advancing the clock to its opening.
 func (o *Office) Announced(e *estate, changes ...func(*voting.Draft)) *Meeting {
 	o.T.Helper()
 	p, err := o.Publish(o.Ctx, Clerk, o.Draft(e, changes...).ID)
@@ -64,7 +64,7 @@ func (o *Office) Announced(e *estate, changes ...func(*voting.Draft)) *Meeting {
 	return o.Meet(e, p.Motion)
 }
 
-// Open publishes a motion and waits for its opening.
+// Open publishes a motion and advances the clock to its opening.
 func (o *Office) Open(e *estate, changes ...func(*voting.Draft)) *Meeting {
 	o.T.Helper()
 	b := o.Announced(e, changes...)
@@ -101,7 +101,7 @@ func (b *Meeting) RollRows() []model.RollVoter {
 	return rows
 }
 
-// Voter is a home's row of the roll.
+// Voter returns the voter roll row of the home at the given address.
 func (b *Meeting) Voter(at string) model.RollVoter {
 	b.T.Helper()
 	var row model.RollVoter
@@ -109,7 +109,7 @@ func (b *Meeting) Voter(at string) model.RollVoter {
 	return row
 }
 
-// VersionsOf are all versions of a home's ballot.
+// VersionsOf returns all versions of a home's ballot.
 func (b *Meeting) VersionsOf(at string) []model.Ballot {
 	b.T.Helper()
 	var rows []model.Ballot
@@ -126,14 +126,15 @@ func (b *Meeting) Try(who model.Caller, v ballot.Vote) (ballot.Cast, error) {
 	return b.Ballots.Cast(b.Ctx, who, v)
 }
 
-// StillGranted is what a ballot is told that found its entitlement and then waited for a lock.
+// StillGranted runs the check of a proxy grant that a ballot gets after it has been authorized and has waited for a
+// lock.
 func (b *Meeting) StillGranted(who model.Caller, e authority.Entitlement) error {
 	return store.Tx(b.Ctx, b.DB, func(tx *gorm.DB) error {
 		return b.Authority.StillGranted(tx, who.ID, e.GrantID, b.Now())
 	})
 }
 
-// Cast is a home's first owner on the phone.
+// Cast casts a phone ballot as the first owner of a home.
 func (b *Meeting) Cast(at string, choice vote.Choice) ballot.Cast {
 	b.T.Helper()
 	c, err := b.Try(b.Estate.Of(at), b.Ballot(at, choice))
@@ -152,7 +153,7 @@ func (b *Meeting) Paper(at string, choice vote.Choice) ballot.Paper {
 	return p
 }
 
-// Enter types a home's paper in.
+// Enter enters a paper ballot for a home, and returns its status.
 func (b *Meeting) Enter(at string, choice vote.Choice, changes ...func(*ballot.Paper)) vote.Standing {
 	b.T.Helper()
 	p := b.Paper(at, choice)
@@ -168,7 +169,7 @@ func Because(reason string) func(*ballot.Paper) {
 	return func(p *ballot.Paper) { p.Reason = reason }
 }
 
-// Shall enters a paper and wants a standing, and what then counts.
+// Shall enters a paper ballot, and asserts its status and the choice that then counts.
 func (b *Meeting) Shall(at string, choice vote.Choice, want vote.Standing, counts vote.Choice) {
 	b.T.Helper()
 	if got := b.Enter(at, choice, Because("补录")); got != want {
@@ -186,7 +187,7 @@ func (b *Meeting) Count() *count.Tally {
 	return t
 }
 
-// Reread is the motion as it is kept now.
+// Reread reads the motion from the database again.
 func (b *Meeting) Reread() *model.Motion {
 	b.T.Helper()
 	m, err := b.FindForStaff(b.Ctx, Clerk, b.Motion.ID)
@@ -194,7 +195,7 @@ func (b *Meeting) Reread() *model.Motion {
 	return m
 }
 
-// SealedResult is the signed text of a result, whose signature holds.
+// SealedResult returns the parsed signed result, and fails the test if its signature is invalid.
 func (b *Meeting) SealedResult() evidence.Sealed {
 	b.T.Helper()
 	var r model.Result
@@ -209,7 +210,7 @@ func (b *Meeting) SealedResult() evidence.Sealed {
 	return sealed
 }
 
-// Finish waits until counting is over and seals.
+// Finish advances the clock to the end of counting, seals the motion and returns its tally.
 func (b *Meeting) Finish() *count.Tally {
 	b.T.Helper()
 	b.Time.Set(b.Reread().CountUntil)

@@ -1,5 +1,5 @@
-// Package votingtest is the fixture of the tests of voting and its parts: an office with a clock that
-// stands, estates of invented owners, and votes among them.
+// Package votingtest provides fixtures for the tests of the voting packages: an office with a manual clock, estates
+// with invented owners, and votes among them.
 package votingtest
 
 import (
@@ -30,7 +30,7 @@ import (
 	"gongdi/service/voting/texting"
 )
 
-// Start is nine in the morning in Shanghai; every office opens then.
+// Start is the initial time of every test office's clock: 09:00 in Shanghai.
 var Start = time.Date(2026, 9, 1, 1, 0, 0, 0, time.UTC)
 
 const (
@@ -50,7 +50,7 @@ var (
 	County = model.Caller{Kind: model.StaffSession, ID: "county", Role: model.RoleCounty, AreaCode: "520523"}
 )
 
-// tester is what a test and a run of a property have in common.
+// tester holds the methods that testing.T and a run of a property-based test have in common.
 type tester interface {
 	Helper()
 	Errorf(format string, args ...any)
@@ -58,7 +58,7 @@ type tester interface {
 	Fatalf(format string, args ...any)
 }
 
-// clock is a time that stands until a test moves it.
+// clock is a fake clock that moves only when a test sets it.
 type clock struct {
 	mu sync.Mutex
 	at time.Time
@@ -76,7 +76,7 @@ func (c *clock) Set(t time.Time) {
 	c.at = t
 }
 
-// Office is the voting service of one community on one database.
+// Office is a test fixture: the voting service of one community on one database.
 type Office struct {
 	T     tester
 	Ctx   context.Context
@@ -125,10 +125,10 @@ func newVoting(b *motion.Base) *voting.Service {
 	return s
 }
 
-// Replica is another process of the same office.
+// Replica returns a second Office on the same database, simulating another server process.
 func (o *Office) Replica() *Office { return o.On(o.Store) }
 
-// On is another process of the same office, at another node of its database.
+// On returns a second Office that uses db, simulating another server process on another database node.
 func (o *Office) On(db *store.DB) *Office {
 	r := *o
 	r.Store = db
@@ -140,7 +140,7 @@ func (o *Office) On(db *store.DB) *Office {
 	return &r
 }
 
-// During is the office as one run of a property sees it.
+// During returns a copy of the office that reports failures to t, such as one run of a property-based test.
 func (o *Office) During(t tester) *Office {
 	r := *o
 	r.T = t
@@ -154,7 +154,7 @@ func (o *Office) Must(err error) {
 	}
 }
 
-// Refuses wants one refusal, and where it names a place, that place.
+// Refuses asserts that err is the wanted error and, if location is not empty, that it names exactly that field.
 func (o *Office) Refuses(err error, want *fault.Error, location string) {
 	o.T.Helper()
 	var got *fault.Error

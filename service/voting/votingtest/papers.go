@@ -14,7 +14,7 @@ import (
 	"gongdi/service/voting/ballot"
 )
 
-// Own is why the first owner of a home may cast for it.
+// Own returns the first owner of a home and that owner's entitlement to vote for it.
 func (b *Meeting) Own(at string) (model.Caller, authority.Entitlement) {
 	b.T.Helper()
 	who := b.Estate.Of(at)
@@ -23,7 +23,7 @@ func (b *Meeting) Own(at string) (model.Caller, authority.Entitlement) {
 	return who, e
 }
 
-// Inbox counts what somebody was told of one kind.
+// Inbox counts a resident's inbox messages of one kind.
 func (b *Meeting) Inbox(who model.Caller, kind string) int64 {
 	return b.Number("SELECT COUNT(*) FROM resident_tidings WHERE resident_id = ? AND kind = ?", who.ID, kind)
 }
@@ -54,7 +54,8 @@ func On(receiptID string) func(*ballot.Paper) {
 	return func(p *ballot.Paper) { p.ReceiptID = receiptID }
 }
 
-// Receive notes sheets that came in just before the close.
+// Receive adds a receipt log entry for sheets received now, or just before the close if that has passed. It returns the
+// entry's id.
 func (b *Meeting) Receive(sheets int, collectors ...string) string {
 	b.T.Helper()
 	received := b.Time.Now()
@@ -68,7 +69,7 @@ func (b *Meeting) Receive(sheets int, collectors ...string) string {
 	return line.ID
 }
 
-// Sound wants the bundle to hold.
+// Sound asserts that the evidence bundle passes verification.
 func (b *Meeting) Sound() {
 	b.T.Helper()
 	var zip bytes.Buffer
@@ -88,7 +89,7 @@ func Invalid(reason model.InvalidReason) func(*ballot.Paper) {
 	return func(p *ballot.Paper) { p.Choice, p.InvalidReason = vote.Invalid, reason }
 }
 
-// Scan is an upload of a member of staff.
+// Scan creates a file uploaded by a staff member, and returns its id.
 func (o *Office) Scan(by model.Caller) string {
 	o.T.Helper()
 	f := model.File{ID: store.NewID(), OwnerKind: by.Kind, OwnerID: by.ID, MediaType: "image/png", Size: 1,
@@ -97,7 +98,7 @@ func (o *Office) Scan(by model.Caller) string {
 	return f.ID
 }
 
-// Back takes back a paper and wants what then stands.
+// Back retracts a home's paper ballot, and asserts the choice that then counts.
 func (b *Meeting) Back(who model.Caller, at string, counts vote.Choice) {
 	b.T.Helper()
 	row, err := b.Ballots.RetractPaper(b.Ctx, who, b.Motion.ID, b.Voters[at], "录错了户")
@@ -107,7 +108,7 @@ func (b *Meeting) Back(who model.Caller, at string, counts vote.Choice) {
 	}
 }
 
-// Supervisors are the scrutineers as the result's workbook names them.
+// Supervisors returns the scrutineers' names from the result's workbook.
 func (b *Meeting) Supervisors() string {
 	b.T.Helper()
 	var file bytes.Buffer

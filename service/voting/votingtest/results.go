@@ -20,7 +20,7 @@ import (
 	"gongdi/service/voting/motion"
 )
 
-// SixOwners is an ordinary vote in which the first owners have chosen so.
+// SixOwners opens an ordinary vote among six owners, and casts the given choices for the first ones.
 func (o *Office) SixOwners(choices ...vote.Choice) *Meeting {
 	o.T.Helper()
 	b := o.Open(o.Build(Flats(6)...), Plainly)
@@ -30,7 +30,7 @@ func (o *Office) SixOwners(choices ...vote.Choice) *Meeting {
 	return b
 }
 
-// RewriteChoice changes a ballot in the database as well as anybody can without the key.
+// RewriteChoice tampers with a ballot in the database, as consistently as is possible without the key.
 func (b *Meeting) RewriteChoice(at string, choice vote.Choice) {
 	b.T.Helper()
 	row := b.Voter(at)
@@ -41,7 +41,7 @@ func (b *Meeting) RewriteChoice(at string, choice vote.Choice) {
 	b.Exec("UPDATE roll_voters SET choice = ? WHERE motion_id = ? AND id = ?", choice, b.Motion.ID, row.ID)
 }
 
-// InsertBallot copies a real ballot, MAC and all, to an owner who never voted.
+// InsertBallot copies a real ballot, including its MAC, to an owner who never voted.
 func (b *Meeting) InsertBallot(at, from string) {
 	b.T.Helper()
 	row, v := b.Voter(at), b.VersionsOf(from)[0]
@@ -52,7 +52,7 @@ func (b *Meeting) InsertBallot(at, from string) {
 WHERE motion_id = ? AND id = ?`, v.Choice, b.Motion.ID, row.ID)
 }
 
-// WantHold wants a motion unsealed and on a hold.
+// WantHold asserts that the motion is unsealed and on hold for the given reason.
 func (b *Meeting) WantHold(reason model.HoldReason) {
 	b.T.Helper()
 	m := b.Reread()
@@ -64,7 +64,7 @@ func (b *Meeting) WantHold(reason model.HoldReason) {
 	}
 }
 
-// WantBroken wants a close to be refused for the ballots of these homes.
+// WantBroken asserts that sealing fails because the ballots of these homes fail the integrity check.
 func (b *Meeting) WantBroken(homes ...string) {
 	b.T.Helper()
 	_, err := b.Seal(b.Ctx, Street, b.Motion.ID, "封存")
@@ -83,7 +83,7 @@ func (b *Meeting) WantBroken(homes ...string) {
 	b.WantHold(model.HoldEvidenceBroken)
 }
 
-// Announcement is the text of the result's PDF, without white space.
+// Announcement returns the text of the result's PDF, without white space.
 func (b *Meeting) Announcement(t *testing.T) string {
 	t.Helper()
 	var pdf bytes.Buffer
@@ -91,7 +91,7 @@ func (b *Meeting) Announcement(t *testing.T) string {
 	return strings.Join(strings.Fields(strings.Join(papertest.Paragraphs(t, pdf.Bytes()), "")), "")
 }
 
-// RunUpgrade makes the database one from before there were MACs, and upgrades it.
+// RunUpgrade resets the database to its state from before MACs existed, and runs the upgrade.
 func (o *Office) RunUpgrade() {
 	o.T.Helper()
 	var encrypted string
@@ -104,7 +104,7 @@ func (o *Office) RunUpgrade() {
 	o.Must(o.Upgrade(o.Ctx))
 }
 
-// Accepted tells done from not open; anything else is a failure.
+// Accepted reports whether err is nil. It fails the test for any error other than ErrNotOpen.
 func (o *Office) Accepted(err error) bool {
 	o.T.Helper()
 	if err != nil {
@@ -113,7 +113,7 @@ func (o *Office) Accepted(err error) bool {
 	return err == nil
 }
 
-// RunUntil has a server run until an instant, and stop.
+// RunUntil simulates a server that ran until the given time and then stopped.
 func (o *Office) RunUntil(at time.Time) {
 	o.T.Helper()
 	o.Time.Set(at)
@@ -131,7 +131,7 @@ func (b *Meeting) Result() model.Result {
 	return rows[0]
 }
 
-// ReadBundle is the evidence as it is exported, checked with the office's key.
+// ReadBundle exports the evidence bundle, verifies it with the office's key and returns it.
 func (b *Meeting) ReadBundle() *evidence.Bundle {
 	b.T.Helper()
 	var file bytes.Buffer
@@ -144,7 +144,7 @@ func (b *Meeting) ReadBundle() *evidence.Bundle {
 	return opened
 }
 
-// Recompose counts a motion from what is kept of it, digest by digest.
+// Recompose recomputes a motion's result from its stored rows, checking each ballot's digest.
 func (b *Meeting) Recompose() evidence.Sealed {
 	b.T.Helper()
 	m := b.Reread()
@@ -177,7 +177,7 @@ func (b *Meeting) Recompose() evidence.Sealed {
 	return evidence.Compose(evidence.MotionOf(m, nil, b.Time.Now()), m.Rule(), b.rollLines(), nil, lines, nil)
 }
 
-// Filled is a motion with every sort of ballot, in several buildings.
+// Filled opens a motion over several buildings and casts every kind of ballot in it.
 func (o *Office) Filled() *Meeting {
 	o.T.Helper()
 	b := o.Open(o.Build(

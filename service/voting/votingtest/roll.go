@@ -13,13 +13,13 @@ import (
 	"gongdi/service/voting/roll"
 )
 
-// Mend changes the registry as an office that found a slip would.
+// Mend corrects a home's area in the registry.
 func (b *Meeting) Mend(at string, area quantity.Area) {
 	b.T.Helper()
 	b.Exec("UPDATE properties SET area = ? WHERE id = ?", area, b.Estate.Properties[at])
 }
 
-// Same makes the owner of one home be the owner of another's on the list.
+// Same gives the owners of a home the document number of the named owner, so that they count as the same person.
 func (b *Meeting) Same(at, owner string) {
 	b.T.Helper()
 	b.Exec("UPDATE owners SET document_index = ? WHERE property_id = ?", "index of "+owner, b.Estate.Properties[at])
@@ -34,7 +34,7 @@ func (b *Meeting) Propose(places ...string) (roll.OpenCorrection, error) {
 	return b.Roll.ProposeCorrection(b.Ctx, Clerk, b.Motion.ID, homes, "登记有误，见附件", nil)
 }
 
-// Correct proposes and applies.
+// Correct proposes and applies a voter roll correction for the given homes.
 func (b *Meeting) Correct(places ...string) roll.OpenCorrection {
 	b.T.Helper()
 	c, err := b.Propose(places...)
@@ -45,8 +45,8 @@ func (b *Meeting) Correct(places ...string) roll.OpenCorrection {
 	return c
 }
 
-// ProvenAs seals the bundle, has it verified, and says what the published roll
-// would have come to.
+// ProvenAs exports and verifies the evidence bundle, and asserts the outcome that the voter roll as published would
+// have had.
 func (b *Meeting) ProvenAs(uncorrected vote.Outcome) {
 	b.T.Helper()
 	var zip bytes.Buffer
@@ -61,7 +61,7 @@ func (b *Meeting) ProvenAs(uncorrected vote.Outcome) {
 	}
 }
 
-// Fingerprint computes a roll's digest again from what is kept.
+// Fingerprint recomputes the voter roll's digest from the stored rows.
 func (b *Meeting) Fingerprint() string {
 	b.T.Helper()
 	return evidence.RollDigest(b.Motion.ID, b.rollLines())
@@ -82,7 +82,7 @@ func (b *Meeting) rollLines() []evidence.RollLine {
 	return lines
 }
 
-// Heads says each voter of a roll as its homes and its area.
+// Heads returns one string per voter on the roll, with the voter's homes and area.
 func (b *Meeting) Heads() []string {
 	b.T.Helper()
 	places := map[string][]string{}
