@@ -14,15 +14,16 @@ import (
 	"gongdi/service/evidence"
 )
 
-// ErrAskOnPlan refuses to ask again apart from the scheme or lift plan, whose version the new vote must be tied to.
+// ErrAskOnPlan is returned by AskAgain for a vote on a scheme or lift plan. Such a vote must be restarted from the
+// scheme or plan, so that the new vote is tied to its version.
 var ErrAskOnPlan = fault.New(fault.Conflict, "ask_on_plan", "这次表决针对改造方案或加装电梯方案，请在方案页面重新发起表决")
 
 const sealedOfScope = `SELECT * FROM motions WHERE estate_id = ? AND scope_id = ? AND +stage = 'sealed'
 ORDER BY sealed_at DESC, id DESC`
 
-// countingWish returns the willingness vote that counts for a motion's scope and subject: the latest sealed one that
-// is not annulled, and reached its quorum or had over a third of the homes say no. It returns nil for none, for an
-// owners' vote and for another matter.
+// countingWish returns the willingness poll (意愿征询) that is in force for the scope and subject of the given motion: the
+// latest sealed poll that is not annulled and either reached its quorum or was opposed by over a third of the homes. It
+// returns nil if there is none, or if the motion is an owners' vote or is marked OtherMatter.
 func countingWish(tx *gorm.DB, key *evidence.Key, of *model.Motion) (*model.Motion, error) {
 	if of.OwnersVote() || of.OtherMatter {
 		return nil, nil
@@ -39,14 +40,16 @@ func isSameWish(m, of *model.Motion) bool {
 	return !m.OwnersVote() && !m.OtherMatter && m.Subject == of.Subject
 }
 
-// pickCountingWish is countingWish among sealed votes, the latest seal first.
+// pickCountingWish returns the first of the sealed polls that is conclusive and not annulled, or whose result fails
+// verification. motions must be ordered by seal time, latest first. See countingWish.
 func pickCountingWish(motions []*model.Motion, decide func(*model.Motion) (Decision, error)) (*model.Motion, error) {
 	for _, m := range motions {
 		d, err := decide(m)
 		if err != nil {
 			return nil, err
 		}
-		broken := d.SealedAt.IsZero() // damaging a later no must not bring back an earlier yes
+		// Tampering with a later "no" result must not bring an earlier "yes" back into force.
+		broken := d.SealedAt.IsZero()
 		totals := NewVoteState(m, d, nil).Totals
 		isConclusive := d.QuorumMet || project.IsOverAThird(totals.Oppose.Heads, totals.Roll.Heads)
 		if broken || isConclusive && d.Outcome != OutcomeAnnulled {
@@ -56,7 +59,7 @@ func pickCountingWish(motions []*model.Motion, decide func(*model.Motion) (Decis
 	return nil, nil
 }
 
-// FindSuperseding returns the later willingness vote that counts in the place of a sealed one; nil for none.
+// FindSuperseding returns the later willingness poll (意愿征询) that supersedes the sealed poll m, or nil if there is none.
 func (s *Service) FindSuperseding(ctx context.Context, m *model.Motion) (*model.Motion, error) {
 	if m.SealedAt == nil {
 		return nil, nil
@@ -68,8 +71,8 @@ func (s *Service) FindSuperseding(ctx context.Context, m *model.Motion) (*model.
 	return later, nil
 }
 
-// AskAgain drafts a sealed motion, assembly or question anew, with new dates, its attachments and its questionnaire.
-// Each question replaces its predecessor if that decision stands.
+// AskAgain creates a new draft from a sealed motion, assembly or question, with new dates and copies of its attachments
+// and questionnaire. Each new question replaces the old one if the old decision is still in force.
 func (s *Service) AskAgain(ctx context.Context, caller model.Caller, of *model.Motion) (*model.Motion, error) {
 	if err := s.sealFirst(ctx, of); err != nil {
 		return nil, err
@@ -85,7 +88,8 @@ func (s *Service) AskAgain(ctx context.Context, caller model.Caller, of *model.M
 	}
 	days := 1
 	if of.OwnersVote() {
-		days = s.Terms.NoticeDays + 2 // so that it can be checked and published in time
+		// Two extra days leave time to check and publish the draft.
+		days = s.Terms.NoticeDays + 2
 	}
 	d.OpensAt = quantity.DateOf(s.Now()).Start().AddDate(0, 0, days).Add(9 * time.Hour)
 	length := max(of.ClosesAt.Sub(of.OpensAt).Round(24*time.Hour), 24*time.Hour)
@@ -107,7 +111,8 @@ func (s *Service) AskAgain(ctx context.Context, caller model.Caller, of *model.M
 	})
 }
 
-// redraft is DraftOf that names only decisions which can still be replaced; with itself, the motion's own first.
+// redraft returns DraftOf(of), with Replaces set only to decisions that can still be replaced. If itself is true, the
+// motion's own decision is preferred to the decision that the motion replaced.
 func (s *Service) redraft(db *gorm.DB, of *model.Motion, itself bool) (Draft, error) {
 	d := DraftOf(of)
 	for i, q := range of.Motions() {

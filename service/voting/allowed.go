@@ -6,7 +6,8 @@ import (
 	"gongdi/model"
 )
 
-// officeActions are what the office may do with a motion, by the names of its calls.
+// officeActions lists the actions that staff can take on a motion, each with its API name, the required right and the
+// statuses in which it is allowed.
 var officeActions = []struct {
 	name   string
 	right  model.Right
@@ -29,11 +30,11 @@ var officeActions = []struct {
 	{"export_evidence", model.ExportEvidence, []model.Status{model.StatusClosed}},
 }
 
-// Allowed lists what the caller may do with a motion now, so that a screen
-// offers nothing that is refused.
+// Allowed returns the actions that the caller may take on a motion now, so that the UI offers no action that would be
+// rejected.
 func (s *Service) Allowed(caller model.Caller, m *model.Motion) []string {
 	status, allowed := m.StatusAt(s.Now()), []string{}
-	if m.AssemblyID != "" { // all of this is done for the assembly
+	if m.AssemblyID != "" { // These actions apply to the assembly, not to its questions.
 		return allowed
 	}
 	for _, d := range officeActions {
@@ -41,7 +42,7 @@ func (s *Service) Allowed(caller model.Caller, m *model.Motion) []string {
 			continue
 		}
 		if d.name == "close" && status == model.StatusOpen && caller.Role != model.RoleStreet {
-			continue // 提前截止
+			continue // Only the street office may close a vote early (提前截止).
 		}
 		if m.HoldReason == "" || d.name != "close" && d.name != "extend" {
 			allowed = append(allowed, d.name)

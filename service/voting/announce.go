@@ -25,12 +25,12 @@ import (
 	"gongdi/service/voting/roll"
 )
 
-// Announce writes the result as it is posted (表决结果公告, A4), with its annex.
+// Announce writes the result announcement (表决结果公告) and its annex as an A4 PDF.
 func (s *Service) Announce(ctx context.Context, caller model.Caller, id string, w io.Writer) error {
 	return s.AnnouncePart(ctx, caller, id, "", w)
 }
 
-// AnnouncePart is Announce for the wall's page or the annex alone.
+// AnnouncePart is like Announce, but can write only the page that is posted on the wall, or only the annex.
 func (s *Service) AnnouncePart(ctx context.Context, caller model.Caller, id string, part document.ResultPart,
 	w io.Writer) error {
 	r, err := s.sealedResult(ctx, id)
@@ -46,7 +46,7 @@ func (s *Service) AnnouncePart(ctx context.Context, caller model.Caller, id stri
 const votersWithAcceptedAnswer = `SELECT v.id FROM roll_voters v JOIN ballots b ON b.motion_id = v.motion_id
 AND b.voter_id = v.id AND b.version = v.current_version WHERE v.motion_id = ? AND b.proof = 'accepted'`
 
-// Workbook writes the result as a workbook, with the roll and who took part.
+// Workbook writes a sealed result as an Excel workbook, including the voter roll and each voter's participation.
 func (s *Service) Workbook(ctx context.Context, caller model.Caller, id string, w io.Writer) error {
 	r, err := s.sealedResult(ctx, id)
 	if err != nil {
@@ -91,7 +91,7 @@ func voterRow(d doors.Door) document.VoterRow {
 	return row
 }
 
-// recordExport logs that a result was exported.
+// recordExport writes an audit log entry for the export of a result.
 func (s *Service) recordExport(ctx context.Context, caller model.Caller, id string, right model.Right, verb,
 	reason string) error {
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
@@ -103,7 +103,7 @@ func (s *Service) recordExport(ctx context.Context, caller model.Caller, id stri
 	})
 }
 
-// sealedResult gathers what a sealed result is printed from.
+// sealedResult collects the data needed to print the result of a sealed vote (封存).
 func (s *Service) sealedResult(ctx context.Context, id string) (document.Result, error) {
 	m, err := s.EnsureSealed(ctx, id)
 	if err != nil {
@@ -147,7 +147,8 @@ func (s *Service) sealedResult(ctx context.Context, id string) (document.Result,
 	return r, err
 }
 
-// addCorrections tells what was changed in the published roll and what came of it.
+// addCorrections adds to r the corrections made to the published voter roll, and the outcome that the vote would have
+// had without them.
 func (s *Service) addCorrections(db *gorm.DB, m *model.Motion, sealed evidence.Sealed, r *document.Result) error {
 	if sealed.Corrected == nil {
 		return nil
@@ -185,7 +186,8 @@ func (s *Service) addIntake(ctx context.Context, m *model.Motion, r *document.Re
 	return nil
 }
 
-// publishedResult is what is known of a motion when its roll is frozen.
+// publishedResult returns the printable data that is known once a motion is published and its voter roll is frozen. It
+// contains no vote counts.
 func (s *Service) publishedResult(ctx context.Context, db *gorm.DB, m *model.Motion) (document.Result, error) {
 	m = m.Masked()
 	r := document.Result{

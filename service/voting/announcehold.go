@@ -19,7 +19,8 @@ var decisionWords = map[model.MotionEventKind]string{
 	model.EventResumed: "按原定时间继续", model.EventExtended: "延长表决", model.EventClosed: "按现有票数封存",
 }
 
-// addIncidents adds the signed holds, the street's decisions on them, and voided ballots.
+// addIncidents adds to r the holds (暂缓封存) recorded in the signed result, the street office's decisions on them, and the
+// voided ballots.
 func (s *Service) addIncidents(db *gorm.DB, sealed evidence.Sealed, r *document.Result) error {
 	history, err := motion.ReadHistory(db, sealed.Motion.ID)
 	if err != nil {
@@ -60,7 +61,8 @@ func (s *Service) addIncidents(db *gorm.DB, sealed evidence.Sealed, r *document.
 	return nil
 }
 
-// decidedBy names the member of staff of a signed event, who is not in the signed text; empty if the row is gone.
+// decidedBy returns the name of the staff member behind a signed event. The signed text has no name, so it is looked up
+// in the stored events; it is empty if that row is missing.
 func (s *Service) decidedBy(db *gorm.DB, stored []model.MotionEvent, kind model.MotionEventKind,
 	at time.Time) (string, error) {
 	for _, e := range stored {
@@ -72,7 +74,7 @@ func (s *Service) decidedBy(db *gorm.DB, stored []model.MotionEvent, kind model.
 	return "", nil
 }
 
-// undeterminedReason says why a verdict is undetermined.
+// undeterminedReason returns the Chinese explanation of why an outcome is undetermined (待定).
 func undeterminedReason(t *count.Tally) string {
 	if t.Method.HasOptions() {
 		return "有表决票因填写有误、争议或者被作废而未计入参与表决。若将其计入，当选的结果可能不同；法律对此没有明文，故结果待定。"

@@ -12,8 +12,8 @@ import (
 	"gongdi/service/voting/motion"
 )
 
-// AttachResult makes the notice of a sealed vote's result print as the result's own sheet, with the notice's period.
-// It leaves the text of any other notice as it is.
+// AttachResult attaches a sealed vote's result to the notice that announces it, so that the notice prints as the result
+// announcement with the notice's publicity period. The text of any other notice is left unchanged.
 func (s *Service) AttachResult(ctx context.Context, n *model.Notice, text *doorcode.DoorText) error {
 	if n.AboutType != "motion" || n.Subject != "result" {
 		return nil
@@ -25,7 +25,8 @@ func (s *Service) AttachResult(ctx context.Context, n *model.Notice, text *doorc
 	if err != nil {
 		return err
 	}
-	// A notice may name any id. The list of doors goes only to those whom the vote concerns.
+	// A notice may refer to any motion id, so check the audience: the list of homes is only for the residents whom the
+	// vote concerns.
 	isForVoters := n.AudienceID == m.ScopeID || n.AudienceID == m.EstateID
 	if m.Stage != model.StageSealed || !isForVoters {
 		return nil

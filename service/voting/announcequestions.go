@@ -17,7 +17,7 @@ import (
 	"gongdi/service/voting/motion"
 )
 
-// addWording sets what one motion or question asks, and by which rule.
+// addWording sets the title, text, question and voting rule of one motion or assembly question in r.
 func addWording(r *document.Result, m *model.Motion) {
 	rule := m.Rule()
 	r.Kind, r.Title, r.Text, r.Citation = document.Kind(m.Kind), m.Title, m.Text, rule.Citation
@@ -36,13 +36,13 @@ func addWording(r *document.Result, m *model.Motion) {
 		(m.AssemblyID != "" || m.HasOptions()) {
 		r.Text = m.Question + "\n" + r.Text
 	}
-	// Which item a special motion is of, "other" does not say.
+	// For a special motion, the subject "other" does not identify an item of art. 278, so it is not printed.
 	if m.OwnersVote() && (m.Kind == model.Ordinary || m.Subject != "other") {
 		r.Subject = SubjectWords[m.Subject]
 	}
 }
 
-// addQuestions gives an assembly's result its questions, each with what they all share.
+// addQuestions adds an assembly's questions to r. Each question starts as a copy of the fields they all share.
 func addQuestions(r *document.Result, m *model.Motion) {
 	if !m.IsAssembly() {
 		return
@@ -55,13 +55,13 @@ func addQuestions(r *document.Result, m *model.Motion) {
 	}
 }
 
-// addCounts adds the count of a motion, or of an assembly and each of its questions. It comes last,
-// because the questions copy what they share.
+// addCounts adds the tally of a motion, or of an assembly and each of its questions, to r. Call it last, because the
+// questions copy the shared fields of r.
 func addCounts(r *document.Result, m *model.Motion, t *count.Tally, events []evidence.Event) {
 	addQuestions(r, m)
 	addTally(r, m, t)
 	addVotes(r, t, events)
-	for _, a := range m.Ends.Annulments { // no paper is dated before what it reports
+	for _, a := range m.Ends.Annulments { // The document's date must not precede the events it reports.
 		r.Signed = max(r.Signed, a.On)
 	}
 	for _, replacement := range m.Ends.Replacements {
@@ -77,7 +77,7 @@ func addCounts(r *document.Result, m *model.Motion, t *count.Tally, events []evi
 	}
 }
 
-// addVotes adds what became of each option.
+// addVotes adds each option's votes, rank and status to r, with any drawing of lots and withdrawals.
 func addVotes(r *document.Result, t *count.Tally, events []evidence.Event) {
 	if t.Uncorrected != nil {
 		r.Uncorrected = document.Outcome(t.Uncorrected.Outcome)
@@ -106,7 +106,8 @@ func addVotes(r *document.Result, t *count.Tally, events []evidence.Event) {
 	}
 }
 
-// PreviewNotice writes a motion's notice; of a draft, as it would read if it were published now.
+// PreviewNotice writes a motion's voting notice (表决公告). For a draft, it writes the notice as it would read if the draft
+// were published now.
 func (s *Service) PreviewNotice(ctx context.Context, m *model.Motion, w io.Writer) error {
 	if m.Stage != model.StageDraft {
 		return s.NoticeOf(ctx, m, w)
@@ -117,7 +118,8 @@ func (s *Service) PreviewNotice(ctx context.Context, m *model.Motion, w io.Write
 	}
 	published := *m
 	published.PublishedAt, published.RollHeads, published.RollArea = new(s.Now()), found.Heads, found.Area
-	published.RollDigest = "发布时生成" // it keeps its line, so that the draft is laid out as the print
+	// The placeholder keeps the digest's line, so that the draft has the same layout as the final notice.
+	published.RollDigest = "发布时生成"
 	r, err := s.publishedResult(ctx, s.DB.Read(ctx), &published)
 	if err != nil {
 		return err
@@ -126,7 +128,8 @@ func (s *Service) PreviewNotice(ctx context.Context, m *model.Motion, w io.Write
 	return writeNotice(s.DB.Read(ctx), m, r, w)
 }
 
-// writeNotice completes a notice with its questions, and with the office's address where that takes the papers.
+// writeNotice adds the assembly's questions to r, and the office's address and hours if paper ballots are handed in
+// there. It then writes the voting notice.
 func writeNotice(db *gorm.DB, m *model.Motion, r document.Result, w io.Writer) error {
 	var err error
 	if r.Address, r.Hours, err = doors.FindHandIn(db, m); err != nil {

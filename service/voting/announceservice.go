@@ -17,7 +17,8 @@ import (
 	"gongdi/service/voting/doors"
 )
 
-// readServiceCounts returns the signed counts of service; nil for a result that an earlier release sealed.
+// readServiceCounts returns the signed counts of ballot delivery (送达记录). It returns nil for a result that was sealed by
+// an earlier release without them.
 func (s *Service) readServiceCounts(db *gorm.DB, m *model.Motion) (*document.ServiceCounts, error) {
 	r, err := s.Doors.ReadServiceRecord(db, cmp.Or(m.AssemblyID, m.ID))
 	if errors.Is(err, doors.ErrServiceBroken) {
@@ -49,7 +50,8 @@ func newServiceCounts(sum doors.ServiceSummary, signed *evidence.ServiceRecord) 
 	return c
 }
 
-// WriteServiceList writes the 送达情况表: provisional until the seal, and then from the signed record.
+// WriteServiceList writes the ballot delivery list (送达情况表). It is provisional until the vote is sealed, and is then
+// based on the signed record.
 func (s *Service) WriteServiceList(ctx context.Context, caller model.Caller, m *model.Motion, w io.Writer) error {
 	m, err := s.SealIfOver(ctx, m)
 	if err != nil {

@@ -9,7 +9,8 @@ import (
 	"gongdi/service/voting/count"
 )
 
-// changeWords names no owner: the announcement is posted.
+// changeWords returns the Chinese description of a voter roll correction. It names no owner, because the announcement
+// is posted publicly.
 func changeWords(c model.HomeChange) string {
 	var phrases []string
 	for _, kind := range c.Kinds {
@@ -40,10 +41,11 @@ func areaWords(a *quantity.Area) string {
 	return a.String() + "平方米"
 }
 
-// WayWords are how papers came in in the office's words.
+// WayWords maps each way of receiving paper ballots to its Chinese label.
 var WayWords = map[string]string{"box": "票箱", "visit": "入户", "counter": "窗口", "post": "邮寄"}
 
-// SubjectWords are the items of Civil Code art. 278 in the office's words.
+// SubjectWords maps each motion subject to its Chinese label, which cites the item of Civil Code art. 278 where one
+// applies.
 var SubjectWords = map[model.Subject]string{
 	"lift":                  "改建、重建建筑物及其附属设施（加装电梯，第一款第七项）",
 	"alteration":            "改建、重建建筑物及其附属设施（第一款第七项）",
@@ -59,7 +61,7 @@ var SubjectWords = map[model.Subject]string{
 	"other":                 "有关共有和共同管理权利的其他重大事项",
 }
 
-// ProofWords are the ways of proof in the office's words.
+// ProofWords maps each way of proving a voter's identity to its Chinese label.
 var ProofWords = map[model.Proof]string{
 	model.ProofRosterPhone: "姓名与名册手机号相符",
 	model.ProofDocument:    "姓名与证件号码相符",
@@ -69,7 +71,7 @@ var ProofWords = map[model.Proof]string{
 	model.ProofByOwner:     "产权人确认",
 }
 
-// BasisWords are why somebody votes in an owner's place in the office's words.
+// BasisWords maps each legal basis for voting on an owner's behalf to its Chinese label.
 var BasisWords = map[model.Basis]string{
 	model.BasisGuardian:     "监护人",
 	model.BasisOrganisation: "单位的代表人",
@@ -78,7 +80,8 @@ var BasisWords = map[model.Basis]string{
 	model.BasisPossessor:    "合法占有、尚未登记的人",
 }
 
-// silenceWords tells how the result would read under the estate's own rule.
+// silenceWords returns the Chinese paragraph that shows, for reference only, the result under the estate's own rule
+// that non-voters follow the majority (从多数).
 func silenceWords(r *count.SilentReading) string {
 	if r == nil {
 		return ""
@@ -93,7 +96,7 @@ func silenceWords(r *count.SilentReading) string {
 		r.Totals.Agree.Heads, r.Totals.Agree.Area, r.Totals.Oppose.Heads, r.Totals.Oppose.Area, verdict)
 }
 
-// InvalidWords are the reasons of invalidity in the office's words.
+// InvalidWords maps each reason for an invalid ballot to its Chinese label.
 var InvalidWords = map[model.InvalidReason]string{
 	model.InvalidSpoiled:     "填写不清或多选",
 	model.InvalidUnsigned:    "未签名",

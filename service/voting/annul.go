@@ -11,14 +11,15 @@ import (
 	"gongdi/service/support/endings"
 )
 
-// ErrAnnulled refuses to annul a decision twice.
+// ErrAnnulled is returned when a decision has already been annulled (撤销).
 var ErrAnnulled = fault.New(fault.Conflict, "motion_annulled", "这项决定已经登记为撤销")
 
 type annulmentInput struct {
 	Document string `json:"document"`
 }
 
-// Annul proposes the annulment of a sealed motion, assembly or question. The request's cause is who annulled it.
+// Annul proposes the annulment (撤销) of a sealed motion, assembly or question. The request's cause names the authority
+// that annulled it.
 func (s *Service) Annul(ctx context.Context, caller model.Caller, m *model.Motion, q endings.Request, document string,
 	dryRun bool) (*endings.View, error) {
 	if document = strings.Join(strings.Fields(document), " "); document == "" {
@@ -31,7 +32,7 @@ func (s *Service) Annul(ctx context.Context, caller model.Caller, m *model.Motio
 	return s.Endings.Submit(ctx, caller, q, dryRun)
 }
 
-// PrepareAnnulment validates an annulment, which always needs a second person.
+// PrepareAnnulment validates an annulment. An annulment always needs confirmation by a second staff member.
 func (s *Service) PrepareAnnulment(r *endings.Run) error {
 	m, err := s.holdDecision(r)
 	switch {
@@ -46,7 +47,7 @@ func (s *Service) PrepareAnnulment(r *endings.Run) error {
 	return nil
 }
 
-// StoreAnnulment signs the record and stores it beside the result.
+// StoreAnnulment returns the consequence that signs the annulment record and stores it beside the vote's result.
 func (s *Service) StoreAnnulment() endings.Consequence {
 	return endings.Consequence{Tables: "motions", Apply: s.addAnnulment, Revert: func(r *endings.Run) error {
 		if err := r.AddTask("已经张贴、公示撤销公告的，请撤下并告知业主", "/motions/"+r.PageID); err != nil {

@@ -11,8 +11,8 @@ import (
 	"gongdi/service/voting/motion"
 )
 
-// SetAttachments makes the given uploads a draft's attachments, and no others. Publishing fixes
-// them with the question: afterwards it refuses with motion.ErrNotDraft.
+// SetAttachments replaces a draft's attachments with the given uploads. Attachments are frozen at publication;
+// afterwards it returns motion.ErrNotDraft.
 func (s *Service) SetAttachments(ctx context.Context, caller model.Caller, id string, fileIDs []string) error {
 	of, err := motion.Read(s.DB.Read(ctx), id)
 	if err != nil {
@@ -37,8 +37,8 @@ func (s *Service) SetAttachments(ctx context.Context, caller model.Caller, id st
 	return err
 }
 
-// ListWithAttachments returns which of a published vote and its questions have attachments. Publishing fixes them, and
-// every ballot's page asks, so the answer is cached for a day.
+// ListWithAttachments returns the ids of a published vote and its questions that have attachments. The result is cached
+// for a day, because attachments are frozen at publication and every ballot page needs it.
 func (s *Service) ListWithAttachments(ctx context.Context, m *model.Motion) ([]string, error) {
 	ids, ticket, cached := s.withAttachments.Get(m.ID, s.Now())
 	if cached {
@@ -66,7 +66,8 @@ func attachable(m *model.Motion) []string {
 	return ids
 }
 
-// duplicateAttachments stores a motion's attachments again for its copy, in the order of attachable.
+// duplicateAttachments copies a motion's attachment files for a copy of the motion. It returns the new file ids,
+// grouped in the order of attachable.
 func (s *Service) duplicateAttachments(ctx context.Context, caller model.Caller, of *model.Motion) ([][]string, error) {
 	var all [][]string
 	for _, id := range attachable(of) {

@@ -19,17 +19,17 @@ import (
 	"gongdi/service/voting/roll"
 )
 
-// ErrNothingToVoid refuses to void where every ballot is authentic.
+// ErrNothingToVoid is returned by VoidBallots when every ballot passes the integrity check.
 var ErrNothingToVoid = fault.New(fault.Conflict, "nothing_to_void", "没有未通过校验的表决票")
 
-// Mismatch is what fails authentication in an unsealed vote.
+// Mismatch lists the records of an unsealed vote that fail the integrity check.
 type Mismatch struct {
-	// Motion is true if the motion, its history or its roll was changed. Voiding ballots does not mend that.
+	// Motion is true if the motion, its history or its voter roll was altered. Voiding ballots does not repair that.
 	Motion bool
 	Voters []BrokenVoter
 }
 
-// BrokenVoter is a voter whose ballot this program did not write as it is stored. It says no choice.
+// BrokenVoter is a voter whose stored ballot fails the integrity check. It does not reveal the voter's choice.
 type BrokenVoter struct {
 	VoterID string   `json:"voter_id"`
 	Homes   []string `json:"homes" doc:"empty for a voter who is not on the roll"`
@@ -42,8 +42,9 @@ func (x Mismatch) refusal() error {
 	return motion.ErrEvidenceBroken.Carrying("voters", append([]BrokenVoter{}, x.Voters...))
 }
 
-// findMismatch checks a published motion's MAC, its roll against the digest under that MAC, every
-// version's digest and MAC, and that each voter's row follows from the versions.
+// findMismatch runs the integrity check of a published motion. It verifies the motion's MAC, the voter roll against the
+// digest covered by that MAC, each ballot version's digest and MAC, and that each voter's row is consistent with the
+// voter's ballot versions.
 func (s *Service) findMismatch(tx *gorm.DB, m *model.Motion, r *records) (Mismatch, error) {
 	authentic, err := motion.IsAuthentic(tx, s.Vault, m)
 	if err != nil {
@@ -82,8 +83,8 @@ func (s *Service) findMismatch(tx *gorm.DB, m *model.Motion, r *records) (Mismat
 	return x, nil
 }
 
-// lockAndCheck reads a locked motion's records and checks them. The motion's lock keeps out
-// ballots at this node of the database; locking every voter keeps out those of other nodes.
+// lockAndCheck locks all voter rows of a locked motion, reads its records and runs the integrity check. The motion's
+// lock blocks new ballots on this database node; the voters' locks block ballots on other nodes.
 func (s *Service) lockAndCheck(tx *gorm.DB, m *model.Motion) (*records, Mismatch, error) {
 	if err := s.DB.HoldRows(tx, "roll_voters", "motion_id = ?", m.ID); err != nil {
 		return nil, Mismatch{}, err
@@ -96,11 +97,11 @@ func (s *Service) lockAndCheck(tx *gorm.DB, m *model.Motion) (*records, Mismatch
 	return r, x, err
 }
 
-// VoidBallots voids ballots that fail authentication (作废), all of them unless voters are named, for a
-// reason that the result prints. Their owners are told and may vote again. The hold stays.
+// VoidBallots voids (作废) the ballots that fail the integrity check: those of voterIDs, or all of them if voterIDs is
+// empty. The reason is printed in the result. The owners are notified and may vote again. The vote stays on hold.
 //
-// It refuses with ErrNotHeld, ErrHoldByStreet, ErrNothingToVoid, and with ErrEvidenceBroken
-// if the motion or its roll was changed.
+// It returns ErrNotHeld, ErrHoldByStreet or ErrNothingToVoid, or ErrEvidenceBroken if the motion or its voter roll was
+// altered.
 func (s *Service) VoidBallots(ctx context.Context, caller model.Caller, id string, voterIDs []string,
 	reason string) (*model.Motion, error) {
 	return s.ChangeMotion(ctx, id, func(tx *gorm.DB, m *model.Motion) error {
@@ -132,7 +133,8 @@ func (s *Service) VoidBallots(ctx context.Context, caller model.Caller, id strin
 	})
 }
 
-// choose returns the broken voters that are named, or all if none is.
+// choose returns the voters among voterIDs whose ballots failed the integrity check, or all such voters if voterIDs is
+// empty. Any other id is an error.
 func (x Mismatch) choose(voterIDs []string) ([]BrokenVoter, error) {
 	switch {
 	case x.Motion:
@@ -172,7 +174,8 @@ func (s *Service) notifyOfVoiding(tx *gorm.DB, m *model.Motion, voided model.Voi
 	return messages.Send(tx, owners, n, voided.VoidedAt)
 }
 
-// voidingsOf groups voided ballots by the street's decision, as the result signs them.
+// voidingsOf groups voided ballots by the street office's decision (same time and reason), in the form used in the
+// signed result.
 func voidingsOf(voided []model.VoidedBallot) (out []evidence.Voiding) {
 	for _, b := range voided {
 		if n := len(out); n == 0 || !out[n-1].At.Equal(b.VoidedAt) || out[n-1].Reason != b.Reason {
@@ -187,9 +190,9 @@ func voidingsOf(voided []model.VoidedBallot) (out []evidence.Voiding) {
 
 const motionsWithoutMAC = "SELECT id FROM motions WHERE stage = 'published' AND mac = '' ORDER BY id"
 
-// Upgrade gives the unsealed votes of a database from before there were MACs theirs, once.
-// That it was done is stored inside the encrypted signing key, where nobody without the
-// data key can undo it; so afterwards a missing MAC is a mismatch. If it is cut short it goes on at the next start.
+// Upgrade adds MACs to the unsealed votes of a database that predates MACs. It runs once. Completion is recorded inside
+// the encrypted signing key, where nobody without the data key can undo it, so that afterwards a missing MAC fails the
+// integrity check. An interrupted upgrade continues at the next start.
 func (s *Service) Upgrade(ctx context.Context) error {
 	if done, err := evidence.IsUpgraded(s.DB.Read(ctx), s.Vault); err != nil || done {
 		return err
@@ -200,7 +203,7 @@ func (s *Service) Upgrade(ctx context.Context) error {
 	}
 	for _, id := range ids {
 		_, err := s.ForceChange(ctx, id, func(tx *gorm.DB, m *model.Motion) (err error) {
-			if m.MAC != "" { // another replica was first
+			if m.MAC != "" { // Another replica has already upgraded this motion.
 				return nil
 			}
 			if m.UpgradedBallots, err = s.Ballots.AuthenticateAll(tx, id); err != nil {

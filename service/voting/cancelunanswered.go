@@ -11,13 +11,13 @@ import (
 	"gongdi/service/waiting/answercount"
 )
 
-// ErrHasBallots refuses to withdraw a vote in which somebody has taken part.
+// ErrHasBallots is returned on an attempt to withdraw a vote in which somebody has already taken part.
 var ErrHasBallots = fault.New(fault.Conflict, "motion_has_ballots", "已经有人参与，不能撤回。确需取消的，请到它的页面办理")
 
-// CancelUnanswered is Cancel for a vote without ballots (撤回). It refuses with ErrHasBallots.
+// CancelUnanswered cancels a vote that has no ballots yet (撤回). It returns ErrHasBallots if somebody has taken part.
 func (s *Service) CancelUnanswered(ctx context.Context, caller model.Caller, id, reason string) (*model.Motion, error) {
 	return s.ForceChange(ctx, id, func(tx *gorm.DB, m *model.Motion) error {
-		// A ballot that another node stores meanwhile conflicts on its voter's row.
+		// Lock the voters, so that a ballot stored concurrently on another node conflicts on its voter's row.
 		if err := s.DB.HoldRows(tx, "roll_voters", "motion_id = ?", m.ID); err != nil {
 			return err
 		}

@@ -13,11 +13,12 @@ import (
 	"gongdi/service/voting/motion"
 )
 
-// CaveatHook follows a motion, or a question of an assembly, whose caveat has changed.
+// CaveatHook is called when the caveat (annulled, replaced or challenged) of a motion or assembly question has changed.
+// before is the previous caveat.
 type CaveatHook func(r *endings.Run, d Decided, before model.Caveat) error
 
-// saveEnds changes what has ended or challenged the decisions of a locked vote, and runs the hooks.
-// It returns the questions whose caveat has changed.
+// saveEnds applies change to a locked vote's annulments, replacements and challenges, saves the vote and runs the
+// caveat hooks. It returns the questions whose caveat changed.
 func (s *Service) saveEnds(r *endings.Run, m *model.Motion, change func(*model.DecisionEnds)) ([]*model.Motion, error) {
 	before := map[string]model.Caveat{}
 	for _, q := range m.Motions() {
@@ -42,17 +43,18 @@ func (s *Service) saveEnds(r *endings.Run, m *model.Motion, change func(*model.D
 	return changed, nil
 }
 
-// hasEnds is the condition that a decision of a vote was annulled, replaced or challenged.
+// hasEnds is the SQL condition that matches votes with an annulled, replaced or challenged decision.
 const hasEnds = "INSTR(decision_ends, 'motion_id') > 0"
 
-// ListWithCaveats returns those motions and questions of an estate whose signed outcome does not stand.
+// ListWithCaveats returns an estate's motions and assembly questions whose signed outcome is annulled, replaced or
+// challenged.
 func ListWithCaveats(tx *gorm.DB, estateID string) ([]*model.Motion, error) {
 	return readQuestions(tx, func(m *model.Motion) bool { return m.Caveat() != "" },
 		"SELECT * FROM motions WHERE estate_id = ? AND "+hasEnds+" ORDER BY id", estateID)
 }
 
-// BackfillCaveats marks the challenges of rejections that earlier releases stored, and refreshes the stored figures
-// of all votes with a caveat.
+// BackfillCaveats sets OfRejection on challenges stored by earlier releases, and refreshes the stored statistics of all
+// votes with an annulled, replaced or challenged decision.
 func (s *Service) BackfillCaveats(ctx context.Context) error {
 	var ids []string
 	if err := s.DB.Read(ctx).Raw("SELECT id FROM motions WHERE " + hasEnds).Scan(&ids).Error; err != nil {

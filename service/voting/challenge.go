@@ -11,14 +11,15 @@ import (
 	"gongdi/service/voting/count"
 )
 
-// KindUpheld is the ending by which the street lets a challenged decision stand (维持决定).
+// KindUpheld is the kind of ending (变更登记) by which the street office upholds a challenged decision (维持决定).
 const KindUpheld = "decision_upheld"
 
-// ErrNotChallenged refuses to uphold a decision that nothing speaks against.
+// ErrNotChallenged is returned on an attempt to uphold a decision that is not challenged.
 var ErrNotChallenged = fault.New(fault.Conflict, "motion_not_challenged", "这项决定没有待处理的疑问，请刷新后查看")
 
-// WeighStruck challenges the decisions of a sealed vote that all its struck ballots would turn, and no others. A
-// further strike challenges an upheld decision anew.
+// WeighStruck marks as challenged exactly those decisions of a sealed vote whose outcome would change without the
+// ballots struck as invalid (作废). ballotIDs lists all struck ballots. Striking a further ballot challenges an upheld
+// decision again.
 func (s *Service) WeighStruck(r *endings.Run, motionID string, ballotIDs []string) error {
 	m, err := s.LockMotion(r.Tx, motionID)
 	if err != nil {
@@ -66,7 +67,8 @@ func closeChallengeTasks(r *endings.Run, m *model.Motion) error {
 	return nil
 }
 
-// FollowChallenges closes the task of a challenge when its decision has ended, and gives it anew if that is reverted.
+// FollowChallenges returns the consequence that closes the staff task for a challenge once the decision is no longer
+// challenged, and creates the task again if that change is reverted.
 func (s *Service) FollowChallenges() endings.Consequence {
 	follow := func(r *endings.Run) error {
 		m, err := s.LockMotion(r.Tx, r.PageID)
@@ -83,8 +85,8 @@ func (s *Service) FollowChallenges() endings.Consequence {
 	return endings.Consequence{Tables: "doubts", Apply: follow, Revert: follow}
 }
 
-// NewUpholdEvent returns the event by which two people of the street uphold a vote's challenged decisions. It is
-// corrected by an annulment.
+// NewUpholdEvent returns the event by which two staff members of the street office uphold (维持) a vote's challenged
+// decisions. A wrong upholding is corrected by annulling the decision.
 func (s *Service) NewUpholdEvent() endings.Event {
 	return endings.Event{
 		Kind: KindUpheld, Title: "维持决定", Right: model.AnnulDecisions, ReadRight: model.ConductMotions,

@@ -15,7 +15,7 @@ import (
 	"gongdi/service/voting/motion"
 )
 
-// Tick ticks or unticks a line of a running vote's checklist.
+// Tick ticks or unticks an item of a running vote's checklist.
 func (s *Service) Tick(ctx context.Context, caller model.Caller, id string, c ticks.Change) error {
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 		m, err := s.LockMotion(tx, id)
@@ -48,7 +48,7 @@ func countPapers(db *gorm.DB, motionID string) (papers paperCount, _ error) {
 	return papers, nil
 }
 
-// ReadWork returns the facts of a published vote's checklist, without the photos and the seal's warnings.
+// ReadWork returns the data for a published vote's checklist, except the photos and the warnings about sealing.
 func (s *Service) ReadWork(ctx context.Context, m *model.Motion) (way.VoteWork, error) {
 	db := s.DB.Read(ctx)
 	papers, err := countPapers(db, m.ID)

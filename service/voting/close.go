@@ -15,12 +15,12 @@ import (
 	"gongdi/service/voting/motion"
 )
 
-// ErrEarlyCloseByStreet refuses a community that closes a vote before its time.
+// ErrEarlyCloseByStreet is returned when anyone but the street office tries to close a vote early (提前截止).
 var ErrEarlyCloseByStreet = fault.New(fault.Forbidden, "early_close_by_street", "提前截止须由街道办理")
 
-// Seal makes a result final by hand (封存): in counting at any time; before the
-// close (截止), or on hold, only by the street office and for a reason, which the result prints.
-// If a record fails authentication it puts the motion on hold and refuses with ErrEvidenceBroken.
+// Seal manually makes a vote's result final (封存). This is allowed at any time during counting. Before voting closes
+// (截止), or while the vote is on hold, only the street office may seal, and must give a reason, which is printed in the
+// result. If a record fails the integrity check, Seal puts the motion on hold and returns ErrEvidenceBroken.
 func (s *Service) Seal(ctx context.Context, caller model.Caller, id, reason string) (*model.Motion, error) {
 	if err := s.DetectOutage(ctx); err != nil {
 		return nil, err
@@ -81,13 +81,13 @@ func (s *Service) maySeal(caller model.Caller, m *model.Motion, reason string) e
 	return nil
 }
 
-// longestPause is after how long votes are taken again when an early close came to nothing.
+// longestPause is how long voting stays paused if an early close does not complete.
 const longestPause = 10 * time.Second
 
 const pauseMotion = "UPDATE motions SET paused_until = ? WHERE id = ? AND stage = 'published'"
 
-// pauseVotes keeps further votes from an open motion that is about to be closed. On a
-// cluster they would otherwise come in at other nodes faster than it can be sealed.
+// pauseVotes briefly blocks new ballots for an open motion that is about to be closed. On a cluster, ballots would
+// otherwise arrive at other nodes faster than the motion can be sealed.
 func (s *Service) pauseVotes(ctx context.Context, caller model.Caller, id, reason string) error {
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 		m, err := motion.Read(tx, id)
@@ -97,7 +97,8 @@ func (s *Service) pauseVotes(ctx context.Context, caller model.Caller, id, reaso
 		if isDenied, err := hasOpenDenial(tx, m); err != nil || isDenied {
 			return err
 		}
-		if m.StatusAt(s.Now()) == model.StatusOpen && s.maySeal(caller, m, reason) == nil { // Seal gives the refusal
+		// If sealing is not allowed, do not pause; Seal itself returns the error.
+		if m.StatusAt(s.Now()) == model.StatusOpen && s.maySeal(caller, m, reason) == nil {
 			err = tx.Exec(pauseMotion, s.Now().Add(longestPause), id).Error
 		}
 		return err
@@ -107,8 +108,8 @@ func (s *Service) pauseVotes(ctx context.Context, caller model.Caller, id, reaso
 const motionsDue = `SELECT id FROM motions WHERE stage = ? AND count_until <= ? AND hold_reason = ''
 ORDER BY count_until LIMIT 100`
 
-// SealDue seals every motion whose counting has ended; whoever comes second
-// finds it sealed. It also keeps the heartbeat. One that cannot be sealed does not hold up the others.
+// SealDue seals the motions whose counting period has ended, and updates the heartbeat used to detect outages. It is
+// safe to run concurrently. A motion that cannot be sealed does not block the others.
 func (s *Service) SealDue(ctx context.Context) error {
 	if err := s.DetectOutage(ctx); err != nil {
 		return err
@@ -126,8 +127,8 @@ func (s *Service) SealDue(ctx context.Context) error {
 	return errors.Join(failures...)
 }
 
-// sealIfDue seals a motion that is over if the job has not come to it, and returns it. It may instead put it on
-// hold, or postpone a poll's result.
+// sealIfDue seals a motion whose counting period has ended, unless it is already sealed, and returns the motion. It may
+// instead put the motion on hold, or postpone a poll's result.
 func (s *Service) sealIfDue(ctx context.Context, id string) (*model.Motion, error) {
 	if err := s.DetectOutage(ctx); err != nil {
 		return nil, err
@@ -171,7 +172,8 @@ func (s *Service) sealIfDue(ctx context.Context, id string) (*model.Motion, erro
 	return m, err
 }
 
-// SealIfOver returns a motion as it stands after a seal that is due: sealed, or on hold.
+// SealIfOver seals a motion (封存) if that is due, and returns the updated motion, which may be on hold instead of
+// sealed.
 func (s *Service) SealIfOver(ctx context.Context, m *model.Motion) (*model.Motion, error) {
 	if m.Stage != model.StagePublished || m.StatusAt(s.Now()) != model.StatusClosed {
 		return m, nil

@@ -18,7 +18,7 @@ import (
 
 var errNotCopyable = fault.New(fault.Conflict, "motion_not_copyable", "只有全小区的、不针对某个方案的单项表决，才能复制到其他小区")
 
-// EstateCopy is the vote that one estate has of a copied one.
+// EstateCopy identifies one estate's copy of a vote.
 type EstateCopy struct {
 	EstateID string `json:"estate_id"`
 	MotionID string `json:"motion_id"`
@@ -27,8 +27,9 @@ type EstateCopy struct {
 const unfinishedCopies = `SELECT estate_id, id AS motion_id FROM motions WHERE estate_id IN ? AND ? IN (id, copied_from)
 AND +stage IN ('draft', 'published')`
 
-// CopyToEstates drafts a vote again for each of some estates, all or none. An estate that has the vote or a copy of
-// it, drafted or running, keeps that one, so a repeated request doubles nothing.
+// CopyToEstates creates a draft copy of a vote for each of the given estates, in one transaction. An estate that
+// already has the vote or a copy of it, as a draft or published, keeps that one, so a repeated request creates no
+// duplicates.
 func (s *Service) CopyToEstates(ctx context.Context, caller model.Caller, of *model.Motion,
 	estateIDs []string) ([]EstateCopy, error) {
 	if of.ScopeType != model.ScopeEstate || of.IsAssembly() || of.AssemblyID != "" || of.HasOptions() ||
@@ -96,7 +97,8 @@ func (s *Service) draftCopies(ctx context.Context, caller model.Caller, of *mode
 	return drafts, nil
 }
 
-// moveDraft returns a vote's draft with another estate's name, convener and ballot box, also within its texts.
+// moveDraft returns a draft of the vote for another estate. It replaces the estate's name, convener and ballot box,
+// also where they occur in the texts.
 func moveDraft(of *model.Motion, from, to place) Draft {
 	d := DraftOf(of)
 	d.ScopeID = to.EstateID
@@ -106,7 +108,8 @@ func moveDraft(of *model.Motion, from, to place) Draft {
 	pairs := [][]string{{of.BallotBox, d.BallotBox}, {of.Convener, d.Convener}, {of.ScopeLabel, to.Label},
 		{from.AreaName, to.AreaName}}
 	pairs = slices.DeleteFunc(pairs, func(pair []string) bool { return pair[0] == "" })
-	slices.SortStableFunc(pairs, func(a, b []string) int { return len(b[0]) - len(a[0]) }) // a name may contain another
+	// Replace the longest names first, because one name may contain another.
+	slices.SortStableFunc(pairs, func(a, b []string) int { return len(b[0]) - len(a[0]) })
 	names := strings.NewReplacer(slices.Concat(pairs...)...)
 	for _, text := range []*string{&d.Title, &d.Question, &d.Summary, &d.Text} {
 		*text = names.Replace(*text)
@@ -118,7 +121,7 @@ func moveDraft(of *model.Motion, from, to place) Draft {
 	return d
 }
 
-// isTooLong reports whether a longer name has taken a text past what a draft may have.
+// isTooLong reports whether the draft's title, question or summary exceeds its length limit.
 func isTooLong(d Draft) bool {
 	count := utf8.RuneCountInString
 	return count(d.Title) > 100 || count(d.Question) > 100 || count(d.Summary) > 300

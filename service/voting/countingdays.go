@@ -11,22 +11,23 @@ import (
 	"gongdi/service/support/calendar"
 )
 
-// The working days for counting that the console proposes, and the earliest hour at which the last one ends.
+// The number of working days for counting that the console proposes for a poll and for an owners' vote, and the
+// earliest time of day at which the last counting day ends.
 const (
 	pollCountingDays = 10
 	voteCountingDays = 3
 	officeCloses     = 18 * time.Hour
 )
 
-// ProposeCountUntil returns the end of counting in working days after the close. It is never earlier than the
-// motion's own or the setting's.
+// ProposeCountUntil returns the proposed end of counting, a fixed number of working days after voting closes. It is
+// never earlier than the motion's current CountUntil or the end given by the CountingDays setting.
 func (s *Service) ProposeCountUntil(ctx context.Context, m *model.Motion) (time.Time, error) {
 	proposed := *m
 	err := s.allowWorkingDays(s.DB.Read(ctx), &proposed)
 	return proposed.CountUntil, err
 }
 
-// allowWorkingDays moves a motion's end of counting to the proposed one. The caller saves it.
+// allowWorkingDays sets m.CountUntil to the time described at ProposeCountUntil. The caller saves the motion.
 func (s *Service) allowWorkingDays(db *gorm.DB, m *model.Motion) error {
 	days := pollCountingDays
 	if m.OwnersVote() {

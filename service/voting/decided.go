@@ -13,13 +13,14 @@ import (
 	"gongdi/service/voting/motion"
 )
 
-// Decided is a motion, or a question of an assembly, with what its signed result says.
+// Decided is a motion, or a question of an assembly, together with the decision from its signed result.
 type Decided struct {
 	Motion *model.Motion
 	Decision
 }
 
-// readQuestions returns the motions that a query finds, each assembly as its questions, as far as they match.
+// readQuestions runs a query for motions, expands each assembly into its questions, and returns the motions and
+// questions for which matches is true.
 func readQuestions(tx *gorm.DB, matches func(*model.Motion) bool, query string, args ...any) ([]*model.Motion, error) {
 	var rows []model.Motion
 	if err := tx.Raw(query, args...).Scan(&rows).Error; err != nil {
@@ -52,8 +53,8 @@ const votesOnSubjects = `SELECT * FROM motions m WHERE m.estate_id = ? AND m.sco
 AND m.stage IN ('published', 'sealed') AND (m.subject IN ? OR m.method = 'assembly')
 ORDER BY m.sealed_at IS NULL, m.sealed_at, m.opens_at, m.id`
 
-// ListDecided returns the owners' votes of a whole estate on some subjects: the sealed ones in the order of their
-// seals, then those that are published.
+// ListDecided returns the estate-wide owners' votes on the given subjects: first the sealed votes in order of sealing,
+// then the published ones.
 func ListDecided(tx *gorm.DB, key *evidence.Key, estateID string, subjects ...model.Subject) ([]Decided, error) {
 	motions, err := readQuestions(tx, func(m *model.Motion) bool {
 		return m.OwnersVote() && slices.Contains(subjects, m.Subject)
@@ -67,8 +68,8 @@ func ListDecided(tx *gorm.DB, key *evidence.Key, estateID string, subjects ...mo
 const sealedLiftVotes = `SELECT * FROM motions WHERE estate_id = ? AND +stage = 'sealed'
 AND (subject = 'lift' OR method = 'assembly') ORDER BY sealed_at, id`
 
-// ListSealedLiftVotes returns the owners' votes on a lift that asked one stairwell alone or are among some ids, in the
-// order of their seals.
+// ListSealedLiftVotes returns the sealed owners' votes on a lift whose scope is the stairwell unitID or whose id is in
+// ids, in order of sealing.
 func ListSealedLiftVotes(tx *gorm.DB, key *evidence.Key, estateID, unitID string, ids []string) ([]Decided, error) {
 	motions, err := readQuestions(tx, func(m *model.Motion) bool {
 		return m.OwnersVote() && m.Subject == "lift" && (m.ScopeID == unitID || slices.Contains(ids, m.ID))
@@ -79,8 +80,8 @@ func ListSealedLiftVotes(tx *gorm.DB, key *evidence.Key, estateID, unitID string
 	return decideAll(tx, key, motions)
 }
 
-// ReadDecided returns a vote and its questions, in the printed order; a single motion is its own only question.
-// It refuses with ErrResultBroken unless the stored texts are those that were signed.
+// ReadDecided returns a vote and its questions with their decisions, in printed order. A single motion is returned as
+// its own only question. It returns ErrResultBroken if the stored texts differ from the signed ones.
 func ReadDecided(tx *gorm.DB, key *evidence.Key, voteID string) (*model.Motion, []Decided, error) {
 	m, err := motion.Read(tx, voteID)
 	if err != nil {
@@ -98,8 +99,8 @@ func ReadDecided(tx *gorm.DB, key *evidence.Key, voteID string) (*model.Motion, 
 	return m, questions, err
 }
 
-// Adopted returns the option that won and is to be carried out; nil for none. Beside options that name a scheme,
-// a lift plan, a company or a mode, one that names nothing (维持现状) adopts nothing.
+// Adopted returns the winning option that is to be carried out, or nil. If other options refer to a scheme, lift plan,
+// company or management mode, a winner that refers to nothing (维持现状) is not adopted.
 func (d Decision) Adopted() *count.Option {
 	winner := d.Winner()
 	if winner == nil || d.Outcome != vote.Passed ||
@@ -109,9 +110,9 @@ func (d Decision) Adopted() *count.Option {
 	return winner
 }
 
-// OutcomeFor returns the outcome for what hangs on a motion. A motion with options has passed only for the
-// option that won: for a ref, the winner must name it; for nil, any adopted option will do. A challenge suspends
-// the winner, and revives no loser.
+// OutcomeFor returns the motion's outcome for the scheme, plan or other object that depends on it. A motion with
+// options counts as passed only if the winning option refers to ref; if ref is nil, any adopted option suffices. A
+// challenge makes the outcome undetermined for the winner only; the other options remain not passed.
 func (d Decision) OutcomeFor(ref *model.OptionRef) vote.Outcome {
 	if ref != nil && d.isSuspended() && !d.IsSuspendedFor(ref) {
 		return vote.NotPassed
@@ -131,19 +132,20 @@ func (d Decision) isSuspended() bool {
 	return d.Outcome == vote.Undetermined && d.signed == vote.Passed
 }
 
-// IsSuspendedFor reports whether the owners adopted what a ref names, and only a challenge keeps that from standing.
+// IsSuspendedFor reports whether the owners adopted the object that ref refers to, and the decision is not in force
+// only because it is challenged.
 func (d Decision) IsSuspendedFor(ref *model.OptionRef) bool {
 	upheld := d
 	upheld.Outcome = d.signed
 	return d.isSuspended() && upheld.OutcomeFor(ref) == vote.Passed
 }
 
-// LinkOption records that a motion which is being published decides on the version that an option names.
-// It refuses at a location of the draft.
+// LinkOption is called when a motion is published, to record that the motion decides on the version that ref refers to.
+// at is the location in the draft to report in a validation error.
 type LinkOption func(tx *gorm.DB, m *model.Motion, ref *model.OptionRef, at string) error
 
-// linkOptions links the schemes and lift plans that a draft's options name. A vote on the maintenance fund only
-// says what the money is for, and decides on no version.
+// linkOptions links a draft to the schemes and lift plans that its options refer to. Votes on the maintenance fund are
+// skipped: their options only state what the money is for, and decide on no version.
 func (s *Service) linkOptions(tx *gorm.DB, draft *model.Motion) error {
 	for n, m := range draft.Motions() {
 		for i, o := range m.Contest.Options {

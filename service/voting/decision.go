@@ -14,14 +14,14 @@ import (
 	"gongdi/service/voting/count"
 )
 
-// The outcomes of a Decision that no longer stands. No signed result has them.
+// The outcomes of a Decision that is no longer in force. They never appear in a signed result.
 const (
 	OutcomeAnnulled = vote.Outcome(model.Annulled)
 	OutcomeReplaced = vote.Outcome(model.Replaced)
 )
 
-// Decision is what a motion, or one question of an assembly, decided: as it was signed, after
-// withdrawals and lots. Its Outcome is empty before the seal.
+// Decision is the signed decision of a motion or of one assembly question, after candidates' withdrawals and drawing of
+// lots. Outcome is empty until the vote is sealed.
 type Decision struct {
 	Outcome          vote.Outcome
 	Method           vote.Method
@@ -30,19 +30,19 @@ type Decision struct {
 	Seats, OpenSeats int
 	FollowsID        string
 	SealedAt         time.Time
-	Options          []count.Option // by rank
+	Options          []count.Option // Ordered by rank.
 
-	signed vote.Outcome // Outcome without the motion's caveat
+	signed vote.Outcome // The outcome as signed, ignoring any annulment, replacement or challenge.
 }
 
-// DecisionOf returns what a motion decided. A result that was changed, or that is of another kind, subject,
-// place or options than the stored motion says, is undetermined. One that has ended keeps its count, but elects
-// and adopts nothing. A challenged one is undetermined too.
+// DecisionOf returns a motion's decision. The outcome is undetermined if the signed result was altered, if it differs
+// from the stored motion in kind, subject, scope or options, or if the decision is challenged. An annulled or replaced
+// decision keeps its counts, but elects and adopts nothing.
 func DecisionOf(tx *gorm.DB, key *evidence.Key, m *model.Motion) (Decision, error) {
 	return decideBy(key, m, func() (*signedResult, error) { return readResult(tx, key, m.VoteID()) })
 }
 
-// decideBy is DecisionOf with the result that read returns; only a sealed motion's is read.
+// decideBy is like DecisionOf, but obtains the signed result from read. It calls read only for a sealed motion.
 func decideBy(key *evidence.Key, m *model.Motion, read func() (*signedResult, error)) (Decision, error) {
 	d := Decision{Method: m.Method, Seats: m.Contest.Seats, FollowsID: m.Contest.FollowsID}
 	if m.Stage != model.StageSealed {
@@ -71,7 +71,8 @@ func decideBy(key *evidence.Key, m *model.Motion, read func() (*signedResult, er
 	d.Options = t.Options
 	d.SealedAt, d.QuorumMet = r.Motion.SealedAt, t.Result.QuorumMet
 	for i := range d.Options {
-		d.Options[i].Option = m.Contest.Options[i] // with the candidate's home, which was signed by its digest
+		// The stored option includes the candidate's home, of which only a digest was signed.
+		d.Options[i].Option = m.Contest.Options[i]
 	}
 	if d.HasEnded() {
 		for i := range d.Options {
@@ -82,8 +83,8 @@ func decideBy(key *evidence.Key, m *model.Motion, read func() (*signedResult, er
 	return d, nil
 }
 
-// CachedOutcome returns the outcome of DecisionOf, which may be a second old. It is for the first screen, which a
-// whole estate opens at once.
+// CachedOutcome returns the outcome of DecisionOf from a cache that may be one second old. It serves the home screen,
+// which a whole estate opens at once.
 func (s *Service) CachedOutcome(ctx context.Context, m *model.Motion) (vote.Outcome, error) {
 	outcome, ticket, ok := s.outcomes.Get(m.ID, s.Now())
 	if ok {
@@ -101,16 +102,17 @@ func (d Decision) HasEnded() bool {
 	return d.Outcome == OutcomeAnnulled || d.Outcome == OutcomeReplaced
 }
 
-// WasRejected reports whether the owners voted the motion down, whatever became of that decision.
+// WasRejected reports whether the signed outcome is "not passed", regardless of any later annulment, replacement or
+// challenge.
 func (d Decision) WasRejected() bool { return d.signed == vote.NotPassed }
 
-// Elected returns the elected by rank; nobody where the outcome is undetermined.
+// Elected returns the elected options by rank, or nil if the outcome is undetermined.
 func (d Decision) Elected() []count.Option { return d.optionsWith(vote.Elected) }
 
-// Alternates returns the alternates in the order in which they move up.
+// Alternates returns the alternates (候补) in the order in which they fill vacant seats.
 func (d Decision) Alternates() []count.Option { return d.optionsWith(vote.Alternate) }
 
-// Winner returns the option that won where one was to be chosen; nil for none.
+// Winner returns the winning option of a choose-one motion, or nil if there is none.
 func (d Decision) Winner() *count.Option {
 	if elected := d.Elected(); d.Method == vote.ChooseOne && len(elected) == 1 {
 		return &elected[0]

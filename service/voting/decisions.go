@@ -10,8 +10,8 @@ import (
 	"gongdi/service/evidence"
 )
 
-// ReadDecisions returns some motions, or questions of assemblies, with what DecisionOf says of each, by their ids.
-// A deleted draft is left out. It takes three statements, and one more for each vote that breaks ties by lot.
+// ReadDecisions returns the given motions or assembly questions with their decisions (see DecisionOf), keyed by id.
+// Deleted drafts are omitted. It runs three SQL statements, plus one for each vote that breaks ties by drawing lots.
 func ReadDecisions(tx *gorm.DB, key *evidence.Key, opened *OpenedResults, ids []string) (map[string]Decided, error) {
 	decided := map[string]Decided{}
 	if len(ids) == 0 {

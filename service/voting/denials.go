@@ -15,7 +15,8 @@ import (
 	"gongdi/service/waiting/answercount"
 )
 
-// hasOpenDenial reports whether an undecided denial keeps a locked vote from its seal. It keeps no willingness vote.
+// hasOpenDenial reports whether a locked vote cannot be sealed because an owner's denial of a ballot (否认) is still
+// undecided. It is always false for a willingness poll.
 func hasOpenDenial(tx *gorm.DB, m *model.Motion) (bool, error) {
 	const query = "SELECT COUNT(*) FROM doubts WHERE motion_id = ? AND cause = 'denied' AND status = 'open'"
 	var open int
@@ -25,7 +26,8 @@ func hasOpenDenial(tx *gorm.DB, m *model.Motion) (bool, error) {
 	return open > 0 && m.OwnersVote(), nil
 }
 
-// holdForDenials takes the place of a seal that is due. Unlike other holds it is no event, because those are signed.
+// holdForDenials puts a vote that is due for sealing on hold because of undecided denials (否认), and sends
+// notifications. Unlike other holds, it records no motion event, because events are part of the signed result.
 func (s *Service) holdForDenials(tx *gorm.DB, m *model.Motion) error {
 	m.UpdatedAt = s.Now()
 	m.SetHold(&model.Hold{Reason: model.HoldDenialOpen, From: m.CountUntil, Until: m.CountUntil})
@@ -40,7 +42,8 @@ func (s *Service) holdForDenials(tx *gorm.DB, m *model.Motion) error {
 	return s.notifyOfHold(tx, m, model.HoldDenialOpen)
 }
 
-// EndDenialHold ends a vote's hold with the decision on its last denial; the seal follows. An empty id is no vote.
+// EndDenialHold lifts a vote's hold (暂缓封存) once its last open denial (否认) has been decided, so that the vote can be
+// sealed. It does nothing if motionID is empty.
 func (s *Service) EndDenialHold(r *endings.Run, motionID string) error {
 	if motionID == "" {
 		return nil
@@ -71,7 +74,8 @@ AND b.proof <> 'accepted'`
 	doubtsOfVote = "SELECT cause, status, acts, raised_at, decided_at, by_involved FROM doubts WHERE motion_id = ?"
 )
 
-// readPaperDoubts returns what a result says about papers and denials. None of it is signed.
+// readPaperDoubts returns the statistics on paper ballots and on owners' denials that are printed with a result. They
+// are not part of the signed result.
 func readPaperDoubts(db *gorm.DB, m *model.Motion) (document.PaperDoubts, error) {
 	p := document.PaperDoubts{Challenges: m.DescribeChallenges()}
 	entries, err := CountStaffEntries(db, m.ID, *m.SealedAt)

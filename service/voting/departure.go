@@ -14,7 +14,8 @@ import (
 	"gongdi/service/voting/roll"
 )
 
-// isUnsealed is the condition on motions m that ballots can still change; it takes the present instant.
+// isUnsealed is the SQL condition for motions (alias m) whose ballots can still change. Its parameter is the current
+// time.
 const isUnsealed = "m.stage = 'published' AND (m.count_until > ? OR m.hold_reason <> '')"
 
 func findRunningVotes(r *endings.Run, d *registry.Departure) (votes []model.Motion, err error) {
@@ -27,20 +28,21 @@ func findRunningVotes(r *endings.Run, d *registry.Departure) (votes []model.Moti
 	return votes, nil
 }
 
-// RequireSecondDuringVote asks for a second person where an owner's say in a running owners' vote is at stake.
+// RequireSecondDuringVote requires confirmation by a second staff member if the change affects an owner whose home is
+// on the voter roll of a running owners' vote.
 func RequireSecondDuringVote(r *endings.Run, d *registry.Departure) error {
 	votes, err := findRunningVotes(r, d)
 	r.NeedsSecond = d.AsOwner && slices.ContainsFunc(votes, func(m model.Motion) bool { return m.OwnersVote() })
 	return err
 }
 
-// IsRunningAt reports whether a home is on the roll of a vote that is not sealed.
+// IsRunningAt reports whether a home is on the voter roll of a published vote whose ballots can still change.
 func IsRunningAt(r *endings.Run, propertyID string) (bool, error) {
 	votes, err := findRunningVotes(r, &registry.Departure{Homes: []string{propertyID}})
 	return len(votes) > 0, err
 }
 
-// ProposeCoOwner proposes to correct the rolls of a home's running votes, which lack one of its co-owners.
+// ProposeCoOwner proposes to add a missing co-owner to the voter rolls of a home's running votes.
 func (s *Service) ProposeCoOwner(r *endings.Run, propertyID string) error {
 	homes := []string{propertyID}
 	votes, err := findRunningVotes(r, &registry.Departure{Homes: homes})
@@ -55,8 +57,8 @@ func (s *Service) ProposeCoOwner(r *endings.Run, propertyID string) error {
 	return nil
 }
 
-// FollowSale proposes to correct the roll of each running vote that was published after the day of a sale. A vote of
-// before stays the seller's.
+// FollowSale returns the consequence that proposes a voter roll correction for each running vote that was published
+// after the day of a sale. In a vote published on or before that day, the seller remains the voter.
 func (s *Service) FollowSale() endings.Consequence {
 	return endings.Consequence{Tables: "roll_properties", Apply: registry.WithDeparture(s.followSale),
 		Revert: registry.WithDeparture(s.followSaleRevert)}
@@ -80,7 +82,8 @@ func (s *Service) followSale(r *endings.Run, d *registry.Departure) error {
 	return nil
 }
 
-// followSaleRevert proposes to correct again each running vote's roll that was corrected after the sale.
+// followSaleRevert handles a reverted sale: it proposes a new correction for each running vote whose voter roll was
+// corrected after the sale.
 func (s *Service) followSaleRevert(r *endings.Run, d *registry.Departure) error {
 	votes, err := findRunningVotes(r, d)
 	if err != nil {
@@ -107,15 +110,17 @@ func (s *Service) followSaleRevert(r *endings.Run, d *registry.Departure) error 
 
 type proposerInContext struct{}
 
-// ApplyCorrectionsAtOnce makes an ending of two people apply the roll corrections that it would else only propose,
-// also those of the endings that it records. The preview of a proposal shows the same.
+// ApplyCorrectionsAtOnce makes an ending (变更登记) that needs or has a second person's confirmation apply its voter roll
+// corrections immediately instead of only proposing them. This also covers the endings that it records in turn. The
+// preview of a proposal shows the same effect.
 func ApplyCorrectionsAtOnce(r *endings.Run) {
 	if r.ConfirmedBy != "" || r.NeedsSecond {
 		r.Ctx = context.WithValue(r.Ctx, proposerInContext{}, r.ProposedBy)
 	}
 }
 
-// proposeOwners proposes a roll correction with a reason; finding begins the sentence that the clerk reads.
+// proposeOwners proposes a voter roll correction for the homes, or applies it (see ApplyCorrectionsAtOnce). reason is
+// stored with the correction; finding is the start of the message shown to the clerk.
 func (s *Service) proposeOwners(r *endings.Run, motionID string, homes []string, reason, finding string) error {
 	m, err := s.LockMotion(r.Tx, motionID)
 	if err != nil {
@@ -128,7 +133,8 @@ func (s *Service) proposeOwners(r *endings.Run, motionID string, homes []string,
 	if err != nil {
 		return err
 	}
-	// What the two have not decided stays a proposal: another area, or a ballot that can no longer be replaced.
+	// The correction stays a proposal if it goes beyond what the two staff members confirmed: it changes more than the
+	// owners (such as an area), or voting has closed and a lost ballot cannot be replaced.
 	proposerID, atOnce := r.Ctx.Value(proposerInContext{}).(string)
 	if !atOnce || !r.Now.Before(m.ClosesAt) || slices.ContainsFunc(c.Changes, changesMoreThanOwners) {
 		r.Describe("%s，提出名册更正；另一名工作人员在表决页面确认后，登记的产权人可以参加", finding)

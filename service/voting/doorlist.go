@@ -15,7 +15,7 @@ import (
 	"gongdi/service/document"
 )
 
-// ListedDoor is one entry of the list of doors (参与情况表). It has no name, area or choice.
+// ListedDoor is one home in the public participation list (参与情况表). It contains no name, area or choice.
 type ListedDoor struct {
 	PropertyID string `json:"property_id"`
 	Label      string `json:"label"`
@@ -24,13 +24,13 @@ type ListedDoor struct {
 	Accepted   bool   `json:"accepted,omitempty" doc:"the paper is a phone's answer that a clerk accepted"`
 }
 
-// OwnDoor is an entry as its owner sees it.
+// OwnDoor is a home's entry in the participation list (参与情况表) as shown to its owner.
 type OwnDoor struct {
 	ListedDoor
 	OnPaper bool `json:"on_paper" doc:"staff entered it; false for an agent's ballot on the phone"`
 }
 
-// sealedDoor is an entry with its voter and its place in the printed table.
+// sealedDoor is an entry of the participation list, with its voter and its position in the printed table.
 type sealedDoor struct {
 	OwnDoor
 	VoterID, Unit string
@@ -40,7 +40,8 @@ type sealedDoor struct {
 const doorsOfRoll = `SELECT h.property_id, h.voter_id, h.label, h.building, h.unit, COALESCE(p.floor, 0) AS floor
 FROM roll_properties h LEFT JOIN properties p ON p.id = h.property_id WHERE h.motion_id = ? ORDER BY h.position`
 
-// readDoors returns the list of doors from records that match the signed result; nil for a vote without one.
+// readDoors builds the participation list (参与情况表) from r, which must match the signed result. It returns nil if the
+// vote has no such list.
 func (r *records) readDoors(db *gorm.DB, m *model.Motion) (list []sealedDoor, _ error) {
 	if !m.DoorList {
 		return nil, nil
@@ -67,8 +68,9 @@ func (r *records) readDoors(db *gorm.DB, m *model.Motion) (list []sealedDoor, _ 
 	return list, nil
 }
 
-// ReadDoorList returns all doors of a sealed vote, and the caller's. It returns fault.ErrNotFound for a vote without
-// the list, and to anybody but an owner on the roll. A question has its assembly's list.
+// ReadDoorList returns a sealed vote's participation list (参与情况表): all homes, and the caller's own. It returns
+// fault.ErrNotFound if the vote has no such list or the caller is not an owner on the voter roll. For a question, it
+// returns the assembly's list.
 func (s *Service) ReadDoorList(ctx context.Context, caller model.Caller,
 	of *model.Motion) (all []ListedDoor, own []OwnDoor, _ error) {
 	voters, err := s.Authority.VotersFor(ctx, caller, []model.Motion{{ID: of.VoteID(), Kind: of.Kind}})
@@ -104,7 +106,7 @@ func (s *Service) ReadDoorList(ctx context.Context, caller model.Caller,
 	return all, own, nil
 }
 
-// WriteDoorList writes the list of doors without the result that it is otherwise printed with.
+// WriteDoorList writes the participation list (参与情况表) on its own, without the result announcement.
 func (s *Service) WriteDoorList(ctx context.Context, caller model.Caller, m *model.Motion, w io.Writer) error {
 	if !m.DoorList {
 		return fault.ErrNotFound
@@ -125,7 +127,8 @@ func (s *Service) WriteDoorList(ctx context.Context, caller model.Caller, m *mod
 func (s *Service) addDoors(ctx context.Context, m *model.Motion, list []sealedDoor, r *document.Result) (err error) {
 	for _, door := range list {
 		room := strings.TrimPrefix(strings.TrimPrefix(door.Label, door.Building), door.Unit)
-		if door.Accepted { // an owner who handed in a paper must see that a phone's answer counted instead
+		// An owner who handed in a paper ballot must be able to see that a phone answer was counted instead.
+		if door.Accepted {
 			door.TookPart = string(vote.Online)
 		}
 		r.Doors = append(r.Doors, document.ListedDoor{Building: door.Building, Unit: door.Unit, Floor: door.Floor,

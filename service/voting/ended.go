@@ -18,14 +18,14 @@ import (
 	"gongdi/service/voting/motion"
 )
 
-// The kinds of ending of a decision. Only the first is recorded by hand.
+// The kinds of ending (变更登记) for a decision. Only KindAnnulled is entered by staff.
 const (
 	KindAnnulled = "decision_annulled"
 	KindReplaced = "decision_replaced"
-	KindRestored = "decision_restored" // the vote that replaced it was annulled
+	KindRestored = "decision_restored" // The vote that replaced the decision was annulled.
 )
 
-// HoldDecision locks the vote that an ending is about, and locates the ending on its page.
+// HoldDecision locks the row of the vote that an ending (变更登记) concerns, and links the ending to that vote's page.
 func (s *Service) HoldDecision(r *endings.Run) error {
 	_, err := s.holdDecision(r)
 	return err
@@ -40,7 +40,8 @@ func (s *Service) holdDecision(r *endings.Run) (*model.Motion, error) {
 	return m, nil
 }
 
-// lockQuestion is LockMotion that also finds a question, and then locks its assembly.
+// lockQuestion is like LockMotion, but also accepts the id of an assembly question, in which case it locks the
+// assembly.
 func (s *Service) lockQuestion(tx *gorm.DB, id string) (*model.Motion, error) {
 	m, err := motion.Read(tx, id)
 	if err != nil {
@@ -58,8 +59,8 @@ func (s *Service) lockQuestion(tx *gorm.DB, id string) (*model.Motion, error) {
 
 const adoptedKey = "adopted"
 
-// changeEnds changes what has ended the decisions of a run's vote, and tells the residents how the subject
-// stands now.
+// changeEnds applies change to the annulments and replacements of the run's vote, and notifies the residents if the
+// status of the decision changed.
 func (s *Service) changeEnds(r *endings.Run, change func(*model.DecisionEnds)) error {
 	m, err := s.lockQuestion(r.Tx, r.SubjectID)
 	if err != nil {
@@ -83,7 +84,8 @@ func (s *Service) changeEnds(r *endings.Run, change func(*model.DecisionEnds)) e
 	return s.announceStanding(r, whole, m)
 }
 
-// saveAdopted notes the questions that something may have been done on, before they end.
+// saveAdopted saves in the run the ids of the questions that may have been acted on (those neither rejected nor
+// annulled). It is called before the decisions are annulled or replaced.
 func (s *Service) saveAdopted(r *endings.Run, m *model.Motion) error {
 	var ids []string
 	for _, q := range m.Motions() {
@@ -98,7 +100,8 @@ func (s *Service) saveAdopted(r *endings.Run, m *model.Motion) error {
 	return r.Save(adoptedKey, ids)
 }
 
-// ReviewAdopted returns the consequence that has a package look for what was done on each ended decision.
+// ReviewAdopted returns a consequence that calls review for each annulled or replaced decision that may have been acted
+// on, so that another package can find the actions based on it.
 func ReviewAdopted(tables string, review func(*endings.Run, *model.Motion) error) endings.Consequence {
 	return endings.Consequence{Tables: tables, Apply: func(r *endings.Run) error {
 		var ids []string
@@ -118,7 +121,8 @@ func ReviewAdopted(tables string, review func(*endings.Run, *model.Motion) error
 	}}
 }
 
-// announceStanding tells the residents how a vote, or one of its questions, stands now.
+// announceStanding notifies the residents of the current status (in force, annulled, replaced or challenged) of a vote
+// or one of its questions.
 func (s *Service) announceStanding(r *endings.Run, whole, m *model.Motion) error {
 	push, detail := "投票结果恢复有效了", "以原来公布的结果为准。"
 	switch m.Caveat() {
@@ -142,7 +146,8 @@ func (s *Service) announceStanding(r *endings.Run, whole, m *model.Motion) error
 	return s.notifyOfStanding(r, whole, n)
 }
 
-// notifyOfStanding tells those who are told of a result: the voters, and whoever has bought a home since.
+// notifyOfStanding sends n to the residents who are notified of a vote's result: the voters, and owners who have bought
+// a home since.
 func (s *Service) notifyOfStanding(r *endings.Run, whole *model.Motion, n messages.Notification) error {
 	for last, told := "", 0; ; {
 		residents, err := s.Authority.ResidentsToNotify(r.Tx, whole, model.RemindResult, false, last, toldAtOnce)
@@ -160,8 +165,8 @@ func (s *Service) notifyOfStanding(r *endings.Run, whole *model.Motion, n messag
 	}
 }
 
-// MarkNoticeTitle returns the title of a notice as residents read it: after a mark, if it is about a vote whose
-// decision does not stand. The published text stays as it is.
+// MarkNoticeTitle returns a notice's title as shown to residents. If the notice is about a vote whose decision is
+// annulled, replaced or challenged, the title gets a prefix that says so. The published notice is not changed.
 func (s *Service) MarkNoticeTitle(ctx context.Context, n *model.Notice) (string, error) {
 	if n.AboutType != "motion" {
 		return n.Title, nil
@@ -204,7 +209,7 @@ func (s *Service) MarkNoticeTitles(ctx context.Context, notices []model.Notice) 
 			notices[i].Title = markTitle(n.Title, motions[at])
 			continue
 		}
-		// It may be about an assembly's question, which has no row of its own.
+		// The notice may be about an assembly's question, which has no row of its own.
 		if notices[i].Title, err = s.MarkNoticeTitle(ctx, &notices[i]); err != nil {
 			return err
 		}
@@ -212,7 +217,7 @@ func (s *Service) MarkNoticeTitles(ctx context.Context, notices []model.Notice) 
 	return nil
 }
 
-// checkAnnulments refuses, with ErrResultBroken, a stored annulment that the office has not signed.
+// checkAnnulments returns ErrResultBroken if a stored annulment lacks the office's valid signature.
 func (s *Service) checkAnnulments(db *gorm.DB, m *model.Motion) error {
 	if len(m.Ends.Annulments) == 0 {
 		return nil
@@ -229,7 +234,8 @@ func (s *Service) checkAnnulments(db *gorm.DB, m *model.Motion) error {
 	return nil
 }
 
-// addCaveats returns a tally that says why its decisions do not stand. The signed tally is shared, so it is copied.
+// addCaveats returns the tally marked with the motion's annulments, replacements and challenges. It changes a copy,
+// because the signed tally is shared.
 func addCaveats(signed *count.Tally, m *model.Motion) *count.Tally {
 	if m == nil || m.Caveat() == "" {
 		return signed

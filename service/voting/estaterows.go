@@ -8,14 +8,16 @@ import (
 	"gongdi/service/support/figurelog"
 )
 
-// RowsOfEstate move with an estate. No MAC, digest or signature covers their area, so none is renewed.
+// RowsOfEstate lists the tables whose rows follow an estate that moves to another community. No MAC, digest or
+// signature covers their area code, so none needs recomputing.
 var RowsOfEstate = []registry.EstateRows{
 	{Table: "motions", Words: "表决", Figures: figurelog.Motion, Subject: "id"},
 	{Table: "grants", Words: "委托"},
 	{Table: "sheets"},
 }
 
-// RefreshLabels lets drafts follow a renamed place. A published motion's label is under its MAC.
+// RefreshLabels updates the scope label of drafts after an estate, building or stairwell is renamed. Published motions
+// keep their label, because their MAC covers it.
 var RefreshLabels = registry.RefreshLabels("motions", "scope_label", "scope_id",
 	"estate_id = @estate AND stage = 'draft'")
 
@@ -23,7 +25,8 @@ const changeConvener = `UPDATE motions SET convener = @to, updated_at = @now,
 ballot_box = CASE WHEN ballot_box = CONCAT(@from, '办公室') THEN CONCAT(@to, '办公室') ELSE ballot_box END
 WHERE estate_id = @estate AND stage = 'draft' AND convener = @from`
 
-// ChangeConvener passes the drafts that the former community was to convene to the new one.
+// ChangeConvener makes the new community the convener of a moved estate's drafts that the former community was to
+// convene.
 var ChangeConvener = registry.FollowEstate("motions", func(r *endings.Run, m registry.Relocation) error {
 	from, to, err := m.ReadAreas(r.Tx)
 	if err != nil {

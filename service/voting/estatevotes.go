@@ -14,10 +14,10 @@ import (
 	"gongdi/service/evidence"
 )
 
-// EstateVotes are the votes of a whole estate in every stage, each assembly as its questions.
+// EstateVotes holds an estate's votes in every stage, with each assembly expanded into its questions.
 type EstateVotes struct {
-	Motions     []*model.Motion // the latest published first, then the drafts, the newest first
-	OfBuildings []*model.Motion // of its single buildings, in the same order
+	Motions     []*model.Motion // Estate-wide votes: the latest published first, then the drafts, newest first.
+	OfBuildings []*model.Motion // Votes of single buildings, in the same order as Motions.
 	decide      func(*model.Motion) (Decision, error)
 }
 
@@ -28,8 +28,8 @@ ORDER BY published_at IS NULL, published_at DESC, id DESC`
 	resultsOfMotions = "SELECT motion_id, sealed_text, signature FROM results WHERE motion_id IN ?"
 )
 
-// ReadEstateVotes reads the willingness votes, the assemblies and the votes on some subjects of many estates, in two
-// statements. It returns an entry for each estate.
+// ReadEstateVotes reads the willingness polls, the assemblies and the votes on the given subjects for many estates, in
+// two SQL statements. The returned map has an entry for every estate.
 func ReadEstateVotes(tx *gorm.DB, key *evidence.Key, opened *OpenedResults, estateIDs []string,
 	subjects []model.Subject) (map[string]*EstateVotes, error) {
 	motions, err := readQuestions(tx, func(*model.Motion) bool { return true }, votesOfEstates, estateIDs, subjects)
@@ -94,13 +94,13 @@ func readStoredResults(tx *gorm.DB, motions []*model.Motion) (map[string]model.R
 	return results, nil
 }
 
-// OutcomeOf returns the outcome of one of the motions for what a ref names; see Decision.OutcomeFor.
+// OutcomeOf returns a motion's outcome for the scheme or plan that ref refers to; see Decision.OutcomeFor.
 func (v *EstateVotes) OutcomeOf(m *model.Motion, ref *model.OptionRef) (vote.Outcome, error) {
 	d, err := v.decide(m)
 	return d.OutcomeFor(ref), err
 }
 
-// TotalsOf returns the count of one of the motions; it is zero before the seal.
+// TotalsOf returns a motion's vote totals, which are zero until it is sealed.
 func (v *EstateVotes) TotalsOf(m *model.Motion) (vote.Totals, error) {
 	d, err := v.decide(m)
 	return NewVoteState(m, d, nil).Totals, err
@@ -110,8 +110,8 @@ func isUnderWayOrSealed(m *model.Motion) bool {
 	return m.Stage == model.StagePublished || m.Stage == model.StageSealed
 }
 
-// Latest finds the latest matching vote that passed; where none has, the latest one that is published or sealed.
-// A willingness vote gives way to the one that counts for its subject.
+// Latest returns the latest matching vote that passed or, if none passed, the latest one that is published or sealed.
+// In place of a sealed willingness poll, it uses the poll that is in force for that subject (see countingWish).
 func (v *EstateVotes) Latest(matches func(*model.Motion) bool) (VoteState, error) {
 	var latest VoteState
 	for _, m := range v.Motions {
@@ -140,7 +140,7 @@ func (v *EstateVotes) Latest(matches func(*model.Motion) bool) (VoteState, error
 	return latest, nil
 }
 
-// listSealedWishes returns the sealed willingness votes on a motion's subject, the latest seal first.
+// listSealedWishes returns the sealed willingness polls on a motion's subject, the most recently sealed first.
 func (v *EstateVotes) listSealedWishes(of *model.Motion) []*model.Motion {
 	wishes := slices.DeleteFunc(slices.Clone(v.Motions), func(m *model.Motion) bool {
 		return m.Stage != model.StageSealed || !isSameWish(m, of)
@@ -153,7 +153,7 @@ func (v *EstateVotes) listSealedWishes(of *model.Motion) []*model.Motion {
 
 func sealTime(m *model.Motion) time.Time { return *cmp.Or(m.SealedAt, new(time.Time)) }
 
-// ListSealed returns the sealed owners' votes on some subjects, in the order of their seals.
+// ListSealed returns the sealed owners' votes on the given subjects, in order of sealing.
 func (v *EstateVotes) ListSealed(subjects ...model.Subject) ([]Decided, error) {
 	var all []Decided
 	for _, m := range v.Motions {
@@ -173,8 +173,9 @@ func (v *EstateVotes) ListSealed(subjects ...model.Subject) ([]Decided, error) {
 	return all, nil
 }
 
-// OpenedResults caches the results whose signatures were checked, because the day's work reads those of a whole
-// street. An entry is used only while the stored text and signature are the same. The zero value is ready for use.
+// OpenedResults caches results whose signatures have been verified, because the daily task list reads the results of a
+// whole street. An entry is used only while the stored text and signature are unchanged. The zero value is ready for
+// use.
 type OpenedResults struct {
 	mu      sync.Mutex
 	entries map[string]openedResult
@@ -185,7 +186,7 @@ type openedResult struct {
 	sealed          evidence.Sealed
 }
 
-// maxOpenedResults bounds the cache to some megabytes; beyond it the cache starts empty.
+// maxOpenedResults limits the cache to a few megabytes. The cache is cleared when it reaches this many entries.
 const maxOpenedResults = 2000
 
 func (c *OpenedResults) open(key *evidence.PublicKey, motionID, text, signature string) (evidence.Sealed, error) {

@@ -17,10 +17,10 @@ import (
 	"gongdi/service/voting/motion"
 )
 
-// Extend moves the close, and the end of counting with it, to a later instant
-// (延期). It is possible until the close; on hold also after it, for the street, and it ends the hold.
-// A willingness poll that closed without its quorum can be extended until it is sealed.
-// With inWorkingDays, counting ends as ProposeCountUntil says of the new close.
+// Extend postpones the close of voting, and with it the end of counting (延期). It is allowed until voting closes. If the
+// vote is on hold, only the street office may extend it, also after the close, and this lifts the hold. A willingness
+// poll that closed without its quorum can be extended until it is sealed. If inWorkingDays is true, counting ends at
+// the time that ProposeCountUntil returns for the new close.
 func (s *Service) Extend(ctx context.Context, caller model.Caller, id string, closesAt time.Time,
 	reason string, inWorkingDays bool) (*model.Motion, error) {
 	closesAt = store.Millisecond(closesAt)
@@ -39,7 +39,7 @@ func (s *Service) Extend(ctx context.Context, caller model.Caller, id string, cl
 		m.CountUntil = closesAt.Add(m.CountDue().Sub(before))
 		m.UpdatedAt = s.Now()
 		m.PostponedFrom = nil
-		if !m.OwnersVote() { // forms can come in again
+		if !m.OwnersVote() { // Paper forms can be handed in again.
 			m.Ticks = m.Ticks.With(way.EnterPapers, nil)
 		}
 		m.SetHold(nil)
@@ -59,7 +59,8 @@ func (s *Service) Extend(ctx context.Context, caller model.Caller, id string, cl
 	})
 }
 
-// followExtension counts a poll's papers that are now in time, and tells the residents.
+// followExtension runs after an extension. It counts a poll's paper forms that are no longer late, and notifies the
+// residents.
 func (s *Service) followExtension(tx *gorm.DB, m *model.Motion, wasHeld bool, reason string) error {
 	if !m.OwnersVote() {
 		if err := s.Ballots.AdmitUnlogged(tx, m); err != nil {
@@ -95,8 +96,8 @@ func (s *Service) mayExtend(tx *gorm.DB, caller model.Caller, m *model.Motion, c
 	return nil
 }
 
-// Cancel ends a published motion without a result (撤销). Everybody on its roll is
-// told, as of its opening.
+// Cancel ends a published motion without a result (撤销). Everybody on its voter roll is notified, as they are when
+// voting opens.
 func (s *Service) Cancel(ctx context.Context, caller model.Caller, id, reason string) (*model.Motion, error) {
 	return s.ForceChange(ctx, id, func(tx *gorm.DB, m *model.Motion) error {
 		return s.cancelMotion(ctx, tx, caller, m, reason)
@@ -127,7 +128,7 @@ func (s *Service) cancelMotion(ctx context.Context, tx *gorm.DB, caller model.Ca
 	return s.RecordEvent(ctx, tx, caller, m, model.MotionEvent{Kind: model.EventCancelled, Reason: reason})
 }
 
-// readExtension reads from which close to which an extension went.
+// readExtension parses the old and the new closing time from the detail of an extension event.
 func readExtension(detail string) (from, to time.Time, err error) {
 	before, after, _ := strings.Cut(detail, " ")
 	if from, err = time.Parse(time.RFC3339Nano, before); err == nil {

@@ -14,14 +14,14 @@ import (
 	"gongdi/service/voting/motion"
 )
 
-// The most characters of a summary and of a text.
+// The maximum length of a motion's summary and of its text, in characters.
 const (
 	longestSummary = 300
 	longestText    = 5000
 )
 
-// StateFinancing puts who would pay for a scheme after the summary and the text of a draft, or of a draft assembly's
-// question, or in place of an outdated statement. A published vote stays as it is.
+// StateFinancing appends the statement of who would pay for a scheme to the summary and text of a draft motion or draft
+// assembly question, or replaces the outdated statement with it. A published vote is left unchanged.
 func (s *Service) StateFinancing(tx *gorm.DB, motionID, financing, outdated string) error {
 	of, err := motion.Read(tx, motionID)
 	if err != nil || of.Stage != model.StageDraft {
@@ -50,7 +50,7 @@ func withFinancing(text, financing, outdated string) string {
 	if outdated != "" {
 		text = strings.Replace(text, outdated, financing, 1)
 	}
-	// A clerk may have edited the later lines.
+	// Look for the first line only, because a clerk may have edited the later lines.
 	if first, _, _ := strings.Cut(financing, "\n"); strings.Contains(text, first) {
 		return text
 	}

@@ -7,8 +7,8 @@ import (
 	"gongdi/service/voting/motion"
 )
 
-// OutcomeHook stores what follows from a vote's outcome as it is stored now. It is called before and after a seal,
-// a cancellation or a lot is saved.
+// OutcomeHook updates the data that depends on a vote's currently stored outcome. It is called both before and after a
+// seal, a cancellation or a drawing of lots is saved.
 type OutcomeHook func(tx *gorm.DB, m *model.Motion) error
 
 func (s *Service) followOutcome(tx *gorm.DB, m *model.Motion) error {

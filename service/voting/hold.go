@@ -20,19 +20,20 @@ import (
 	"gongdi/service/voting/motion"
 )
 
-// What is refused of a hold.
+// Errors for decisions on a vote that is on hold (暂缓封存).
 var (
 	ErrNotHeld      = fault.New(fault.Conflict, "motion_not_held", "这项表决没有暂缓封存")
 	ErrHoldByStreet = fault.New(fault.Forbidden, "hold_by_street", "暂缓封存的表决须由街道处理")
 )
 
-// HoldWords are the reasons of a hold in the office's words.
+// HoldWords maps each reason for putting a vote on hold (暂缓封存) to its Chinese label.
 var HoldWords = map[model.HoldReason]string{
 	model.HoldRestored: "系统从备份恢复", model.HoldOutage: "服务中断", model.HoldEvidenceBroken: "记录未通过校验",
 	model.HoldDenialOpen: "业主否认的票尚未核实",
 }
 
-// holdMessages tell residents of a hold; the title follows the first line.
+// holdMessages holds the two lines of the message that notifies residents of a hold. The motion's title is appended to
+// the first line.
 var holdMessages = map[model.HoldReason][2]string{
 	model.HoldRestored:       {"系统出过故障，请看您家的票还在不在", "不在的，截止以前请重新投。已经截止的，等街道通知。"},
 	model.HoldOutage:         {"系统停过一段时间，投票结果晚些再出", "还没投的，截止以前还可以投。已经截止的，等街道通知。"},
@@ -40,16 +41,16 @@ var holdMessages = map[model.HoldReason][2]string{
 	model.HoldDenialOpen:     {"有纸质票需要核实，结果晚些再出", "您不用做什么。核实完就出结果。"},
 }
 
-// placeHold puts a published motion on hold (暂缓封存) and tells its voters. It does nothing
-// if the motion has ended or had this hold already. Every hold is an event that the result
-// prints; the motion shows the gravest.
+// placeHold puts a published motion on hold (暂缓封存) and notifies its voters. It does nothing if the motion has ended or
+// already had this hold. Every hold is recorded as an event and printed in the result; the motion itself shows only the
+// most serious one.
 func (s *Service) placeHold(ctx context.Context, id string, hold model.Hold) (*model.Motion, error) {
 	hold.From, hold.Until = store.Millisecond(hold.From), store.Millisecond(hold.Until)
 	return s.ForceChange(ctx, id, func(tx *gorm.DB, m *model.Motion) error {
 		if m.Stage != model.StagePublished {
 			return nil
 		}
-		m.PausedUntil = nil // an early close has come to nothing
+		m.PausedUntil = nil // An attempt to close early has failed.
 		if known, err := hadHold(tx, m, hold); err != nil || known {
 			return errors.Join(err, motion.Save(tx, m))
 		}
@@ -72,8 +73,8 @@ func (s *Service) notifyOfHold(tx *gorm.DB, m *model.Motion, reason model.HoldRe
 		PushText: words[0], Text: words[0] + "：" + m.Title + "\n" + words[1]})
 }
 
-// hadHold reports whether a hold adds nothing: replicas find the same outage or restore, and a vote
-// that is on hold needs no second one for what its seal would find anyway.
+// hadHold reports whether a hold would be redundant: another replica has already recorded the same outage or restore,
+// or an integrity check failed for a vote that is already on hold, which sealing would detect again anyway.
 func hadHold(tx *gorm.DB, m *model.Motion, hold model.Hold) (bool, error) {
 	if hold.Reason == model.HoldEvidenceBroken {
 		return m.HoldReason != "", nil
@@ -91,7 +92,8 @@ func (s *Service) notifyVoters(tx *gorm.DB, m *model.Motion, n messages.Notifica
 	return s.notifyResidents(tx, m, n, false)
 }
 
-// notifyResidents tells those who may vote; onlySilent leaves out the homes that have taken part.
+// notifyResidents sends n to the residents who may vote. If onlySilent is true, homes that have already taken part are
+// skipped.
 func (s *Service) notifyResidents(tx *gorm.DB, m *model.Motion, n messages.Notification, onlySilent bool) error {
 	for last := ""; ; {
 		residents, err := s.Authority.ResidentsToNotify(tx, m, model.RemindOpened, onlySilent, last, toldAtOnce)
@@ -105,7 +107,8 @@ func (s *Service) notifyResidents(tx *gorm.DB, m *model.Motion, n messages.Notif
 	}
 }
 
-// holdIfBroken passes on the failure of a seal, after putting the motion on hold if its evidence was the cause.
+// holdIfBroken returns the error from a failed seal. If that error is ErrEvidenceBroken, it first puts the motion on
+// hold.
 func (s *Service) holdIfBroken(ctx context.Context, id string, failure error) error {
 	if !errors.Is(failure, motion.ErrEvidenceBroken) {
 		return failure
@@ -120,7 +123,8 @@ func (s *Service) holdIfBroken(ctx context.Context, id string, failure error) er
 	return failure
 }
 
-// mayDecideHold refuses everybody but the street, with a reason, on a motion that is on hold.
+// mayDecideHold returns an error unless the motion is on hold, the caller is the street office and a reason is given. A
+// hold for an open denial cannot be decided this way.
 func mayDecideHold(caller model.Caller, m *model.Motion, reason string) error {
 	switch {
 	case m.HoldReason == "":
@@ -138,7 +142,8 @@ func mayDecideHold(caller model.Caller, m *model.Motion, reason string) error {
 // replicaSkew is how far another replica's clock may be ahead.
 const replicaSkew = time.Minute
 
-// endHold ends a hold with the dates unchanged, except that an end of counting which has passed moves to now.
+// endHold lifts a motion's hold (暂缓封存) without changing its dates, except that an end of counting in the past is moved
+// to now.
 func (s *Service) endHold(tx *gorm.DB, m *model.Motion) error {
 	now := s.Now()
 	m.SetHold(nil)
@@ -146,14 +151,14 @@ func (s *Service) endHold(tx *gorm.DB, m *model.Motion) error {
 		return nil
 	}
 	last, err := ballot.LastCastAt(tx, m.ID, now.Add(replicaSkew))
-	if m.CountUntil = now; !last.Before(now) { // counting ends after its last paper
+	if m.CountUntil = now; !last.Before(now) { // Counting must end after the last ballot.
 		m.CountUntil = last.Add(time.Millisecond)
 	}
 	return err
 }
 
-// Resume ends a hold with the dates unchanged (按原定时间继续). If counting is over, the
-// result is sealed next. It refuses with ErrNotHeld and ErrHoldByStreet.
+// Resume lifts a vote's hold and continues with the original dates (按原定时间继续). If counting is over, the result is sealed
+// next. It returns ErrNotHeld if the vote is not on hold, and ErrHoldByStreet unless the caller is the street office.
 func (s *Service) Resume(ctx context.Context, caller model.Caller, id, reason string) (*model.Motion, error) {
 	if err := s.DetectOutage(ctx); err != nil {
 		return nil, err
@@ -173,7 +178,8 @@ func (s *Service) Resume(ctx context.Context, caller model.Caller, id, reason st
 	})
 }
 
-// notifyOfDecision tells voters how a hold ended. While they can vote it goes out as the opening does, with a push.
+// notifyOfDecision notifies the voters of how a hold ended. While voting is open, it uses the same kind of message as
+// the opening of the vote, with a WeChat push.
 func (s *Service) notifyOfDecision(tx *gorm.DB, m *model.Motion, decision, reason string) error {
 	n := newReminder(m, model.RemindOpened)
 	n.PushText = decision + "，请看您家的票在不在"
@@ -185,14 +191,15 @@ func (s *Service) notifyOfDecision(tx *gorm.DB, m *model.Motion, decision, reaso
 	return s.notifyVoters(tx, m, n)
 }
 
-// HoldReport is what the street needs to decide on a hold.
+// HoldReport contains the information that the street office needs to decide on a vote that is on hold (暂缓封存).
 type HoldReport struct {
-	Holds    []model.Hold // all that the motion has had, the first first
+	Holds    []model.Hold // All holds that the motion has had, oldest first.
 	Mismatch Mismatch
-	Voided   int // voters whose ballots were voided so far
+	Voided   int // The number of voters whose ballots have been voided so far.
 }
 
-// ReportHold lists a published motion's holds and what fails authentication now. It changes nothing.
+// ReportHold returns a motion's holds (暂缓封存) and the records that currently fail the integrity check. It changes
+// nothing, and returns ErrNotHeld if the motion is not on hold.
 func (s *Service) ReportHold(ctx context.Context, id string) (report HoldReport, err error) {
 	err = s.DB.ReadAtOnce(ctx, func(db *gorm.DB) error {
 		m, err := motion.Read(db, id)
@@ -221,11 +228,12 @@ func (s *Service) ReportHold(ctx context.Context, id string) (report HoldReport,
 	return report, err
 }
 
-// holdable are the votes whose hold a street can decide.
+// holdable is the SQL condition for votes that can be put on hold: published ones outside the practice estate, for
+// which a street office can decide.
 const holdable = "stage = 'published' AND area_code NOT" + access.InPractice
 
-// HoldRestored puts every published, unsealed vote on hold after a restore from a backup of
-// some instant, and returns them.
+// HoldRestored puts every published, unsealed vote on hold after the database was restored from a backup made at
+// backedUpAt. It returns those votes.
 func (s *Service) HoldRestored(ctx context.Context, backedUpAt time.Time) ([]*model.Motion, error) {
 	const unsealed = "SELECT id FROM motions WHERE " + holdable + " ORDER BY closes_at, id"
 	var ids []string
@@ -241,7 +249,8 @@ func (s *Service) HoldRestored(ctx context.Context, backedUpAt time.Time) ([]*mo
 		}
 		held = append(held, m)
 	}
-	return held, s.storeHeartbeat(ctx, hold.Until) // the time since the backup is no outage besides
+	// Update the heartbeat, so that the time since the backup does not also count as an outage.
+	return held, s.storeHeartbeat(ctx, hold.Until)
 }
 
 // CountHolds returns how many votes are on hold, by reason.

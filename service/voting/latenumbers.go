@@ -11,7 +11,8 @@ import (
 	"gongdi/service/registry"
 )
 
-// An agent's ballot rests on the binding of the owner who granted it.
+// homesOnLateNumbers selects the homes whose phone ballot relies on a phone number entered after a given time. For an
+// agent's ballot, the number of the owner who appointed the agent is checked.
 const homesOnLateNumbers = `SELECT h.voter_id, h.label FROM roll_properties h
 CROSS JOIN roll_voters v ON v.motion_id = h.motion_id AND v.id = h.voter_id
 CROSS JOIN ballots c ON c.motion_id = v.motion_id AND c.voter_id = v.id AND c.version = v.current_version
@@ -21,8 +22,8 @@ WHERE h.motion_id = ? AND c.staff_id = '' AND c.proof = 'roster_phone' AND EXIST
   AND n.resident_id = COALESCE(g.principal_id, c.resident_id) AND n.entered_at > ? AND n.entered_at <= c.cast_at)
 ORDER BY h.position`
 
-// findLateNumbers returns how many counting phone ballots of an owners' vote rest on a number that staff entered
-// after its publication, and their homes.
+// findLateNumbers returns the number of counted phone ballots in an owners' vote that rely on a phone number which
+// staff entered after publication, and the homes concerned.
 func findLateNumbers(db *gorm.DB, m *model.Motion) (ballots int, homes []string, _ error) {
 	if !m.OwnersVote() || m.PublishedAt == nil {
 		return 0, nil, nil

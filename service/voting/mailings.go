@@ -9,11 +9,11 @@ import (
 	"gongdi/service/voting/texting"
 )
 
-// Mailings are a vote's automatic messages with the voters that they were for; nil where there are none.
+// Mailings groups a vote's automatic messages with their intended recipients. A field is nil if it does not apply.
 type Mailings struct {
-	All     *messages.Mailing // the notice and the reminders
-	Pending *messages.Mailing // the same, of those who have not taken part in an open vote
-	Result  *messages.Mailing // the result or the cancellation
+	All     *messages.Mailing // The voting notice and reminders, for all voters.
+	Pending *messages.Mailing // The notice and reminders, for voters who have not yet taken part in an open vote.
+	Result  *messages.Mailing // The message about the result or the cancellation.
 }
 
 // ReadMailings returns the mailings of a motion.
@@ -35,7 +35,7 @@ func (s *Service) ReadMailings(ctx context.Context, m *model.Motion) (out Mailin
 	for i := range voters {
 		v := &voters[i]
 		h := messages.Household{AboutID: m.ID, Residents: v.Residents}
-		result.Households = append(result.Households, h) // no SMS carries a result
+		result.Households = append(result.Households, h) // Results are never sent by SMS.
 		h.Texted = texted[v.ID]
 		all.Households = append(all.Households, h)
 		if v.Pending() {

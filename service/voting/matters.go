@@ -10,7 +10,7 @@ import (
 	"gongdi/service/voting/motion"
 )
 
-// specialMatters are words for what needs three quarters.
+// specialMatters holds the patterns that detect, in a motion's text, matters that need a three-quarters majority.
 //
 // Law: Civil Code art. 278 para. 1 (6) to (8).
 var specialMatters = []struct {
@@ -27,11 +27,11 @@ var specialMatters = []struct {
 
 const commonParts = `(共有部分|共用部位|公共区域|公共场地|公共用房|物业用房|外墙|屋顶|楼顶|架空层)`
 
-// lookalikes contain such words and mean something else, such as a lift's upkeep or its fittings.
+// lookalikes matches phrases that resemble specialMatters but mean something else, such as a lift's upkeep or fittings.
 var lookalikes = regexp.MustCompile(`已经?(加装|增设|安装)|(加装|增设|安装)的电梯|[修整]改建议|不改变|参加|经营(收益|收入)|筹集的|` +
 	`电梯后?的?(日常|年度)?(维保|维护|维修|保养|年检|运行|使用|管理|电费|保险|监控|摄像|门禁|刷卡|空调|阻车)`)
 
-// findSpecialMatter returns the first such matter that a text names; empty for none.
+// findSpecialMatter returns the name of the first entry of specialMatters that text mentions, or "" if there is none.
 func findSpecialMatter(text string) string {
 	text = lookalikes.ReplaceAllString(text, "，")
 	for _, matter := range specialMatters {
@@ -42,7 +42,8 @@ func findSpecialMatter(text string) string {
 	return ""
 }
 
-// checkMatters warns of a majority that is too low for a question's words, and of lift plans that have changed.
+// checkMatters adds a warning to f for each ordinary-majority question whose text mentions a matter that needs three
+// quarters, and for each lift plan that has changed.
 func (s *Service) checkMatters(tx *gorm.DB, m *model.Motion, f *Preflight) error {
 	for _, q := range m.Motions() {
 		if q.Kind != model.Ordinary {

@@ -8,12 +8,13 @@ import (
 	"gongdi/service/voting/assembly"
 )
 
-// Unlink releases the versions that are tied to a draft which no longer asks their owners about them.
-// It reports whether there were any.
+// Unlink detaches scheme or lift plan versions from a draft that no longer asks their owners about them. It reports
+// whether it detached any.
 type Unlink func(tx *gorm.DB, m *model.Motion) (bool, error)
 
-// followDraft updates what hangs on a draft that is being rewritten. Its questionnaire goes along; what belongs to
-// the former estate stays behind: the roll check, the rule on silence, and the vote that it was a run-off of.
+// followDraft updates the data that depends on a draft being edited. The questionnaire follows the draft. If the draft
+// moves to another estate, it loses the voter roll check, the rule that non-voters follow the majority, and the link to
+// the vote that it was a run-off of.
 func (s *Service) followDraft(tx *gorm.DB, caller model.Caller, before, m *model.Motion) error {
 	if err := s.unlinkVersions(tx, m); err != nil {
 		return err

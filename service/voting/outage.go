@@ -14,15 +14,16 @@ import (
 )
 
 const (
-	// longestGap is how long no server may run before that is an outage.
+	// longestGap is the longest time without a running server that does not count as an outage.
 	longestGap = 30 * time.Minute
-	// lastHours before the close are those in which an outage costs votes that cannot be made up for.
+	// lastHours is the period before voting closes in which an outage costs votes that cannot be made up for.
 	lastHours = 24 * time.Hour
-	// heartbeatEvery keeps replicas, and readers who seal, from writing the one row all at once.
+	// heartbeatEvery is the minimum interval between heartbeat updates. It stops replicas, and read requests that trigger
+	// a seal, from all writing the same row at once.
 	heartbeatEvery = 5 * time.Second
 )
 
-// heartbeat is the one row that says when a server last ran.
+// heartbeat is the single row that records when a server last ran.
 type heartbeat struct {
 	Name   string `gorm:"primaryKey"`
 	SeenAt time.Time
@@ -46,9 +47,9 @@ func (s *Service) storeHeartbeat(ctx context.Context, at time.Time) error {
 	return nil
 }
 
-// StartHeartbeat is called by a server before it answers requests. At the first start on
-// a database from before there were heartbeats, a vote that has been due for longer than
-// longestGap shows an outage: a running server would have sealed it.
+// StartHeartbeat checks for an outage and starts the heartbeat; a server calls it before serving requests. If the
+// database has no heartbeat yet, votes that have been due for longer than longestGap are put on hold for an outage,
+// because a running server would have sealed them.
 func (s *Service) StartHeartbeat(ctx context.Context) error {
 	seen, err := s.readHeartbeat(ctx)
 	if err != nil {
@@ -73,15 +74,15 @@ func (s *Service) StartHeartbeat(ctx context.Context) error {
 	return s.storeHeartbeat(ctx, now)
 }
 
-// A closed poll loses nothing by an outage before its last day of counting.
+// touchedByOutage selects the votes affected by an outage. A closed poll is affected only on its last day of counting.
 const touchedByOutage = "SELECT id FROM motions WHERE " + holdable + ` AND count_until > @from
 AND opens_at < @until AND closes_at < @soon
 AND (kind <> 'willingness' OR closes_at > @from OR count_until < @soon) ORDER BY id`
 
-// DetectOutage notes that a server takes ballots. If none did for more than longestGap, or the clock
-// jumped forward by that much, it first puts on hold the votes whose last hours or
-// counting period the gap touches; of a poll's counting, only the last day. Whatever ends a vote calls it first.
-// It does nothing on a database on which no server has started.
+// DetectOutage updates the heartbeat, which records that a server is accepting ballots. If none did for more than
+// longestGap, or the clock jumped forward by that much, it first puts on hold the votes whose last hours or counting
+// period overlap the gap; for a poll, only the last day of counting matters. Call it before ending a vote. It does
+// nothing on a database on which no server has started.
 func (s *Service) DetectOutage(request context.Context) error {
 	ctx, cancel := apartFrom(request)
 	defer cancel()
@@ -99,7 +100,7 @@ func (s *Service) DetectOutage(request context.Context) error {
 		switch latest, err := s.readHeartbeat(ctx); {
 		case err != nil:
 			return err
-		case !latest.Equal(seen): // a server has run since this call first read it
+		case !latest.Equal(seen): // A server has updated the heartbeat since the first read.
 			return s.DetectOutage(request)
 		}
 		values := map[string]any{"from": seen, "until": now, "soon": now.Add(lastHours)}
@@ -115,8 +116,8 @@ func (s *Service) DetectOutage(request context.Context) error {
 	return s.advanceHeartbeat(ctx, seen, now)
 }
 
-// advanceHeartbeat stores now, unless a later heartbeat was stored since seen was read.
-// It follows a clock that was set back.
+// advanceHeartbeat sets the heartbeat to now, unless a later heartbeat was stored since seen was read. If the clock was
+// set back, the heartbeat moves back too.
 func (s *Service) advanceHeartbeat(ctx context.Context, seen, now time.Time) error {
 	const advance = "UPDATE heartbeats SET seen_at = ? WHERE name = 'server' AND (seen_at = ? OR seen_at < ?)"
 	err := store.Tx(ctx, s.DB, func(tx *gorm.DB) error { return tx.Exec(advance, now, seen.UTC(), now).Error })
@@ -126,8 +127,8 @@ func (s *Service) advanceHeartbeat(ctx context.Context, seen, now time.Time) err
 	return nil
 }
 
-// apartFrom returns a context for a hold that a request has discovered. The hold is stored even if the
-// caller leaves, and the request's idempotency key does not belong to its transaction.
+// apartFrom returns a context detached from the request, for storing a hold that the request discovered. The hold is
+// then stored even if the client disconnects, and its transaction does not use the request's idempotency key.
 func apartFrom(request context.Context) (context.Context, context.CancelFunc) {
 	return context.WithTimeout(audit.WithRequest(context.Background(), audit.RequestOf(request)), 5*time.Minute)
 }

@@ -14,19 +14,19 @@ import (
 	"gongdi/service/voting/motion"
 )
 
-// VoteState is where the votes of an estate or a lift on one matter stand. The zero
-// value is that there was none.
+// VoteState is the status of an estate's or lift's vote on one matter. The zero value means that there was no vote.
 type VoteState struct {
 	MotionID  string
 	Motion    *model.Motion
 	Stage     model.Stage
-	Outcome   vote.Outcome // of a sealed one
-	Totals    vote.Totals  // of a sealed one
+	Outcome   vote.Outcome // Set only for a sealed vote.
+	Totals    vote.Totals  // Set only for a sealed vote.
 	QuorumMet bool
 }
 
-// NewVoteState returns where a motion stands for what a ref names, as it was signed. With options, only the votes for
-// one of them agree: the best placed that names the ref, or without a ref anything, or else the first.
+// NewVoteState returns a motion's signed status for the scheme or plan that ref refers to. If the motion has options,
+// only the votes for one option count as agreeing: the best-ranked option that refers to ref (or to anything, if ref is
+// nil), or else the first option.
 func NewVoteState(m *model.Motion, d Decision, ref *model.OptionRef) VoteState {
 	if len(d.Options) > 0 {
 		i := slices.IndexFunc(d.Options, func(o count.Option) bool {
@@ -40,15 +40,15 @@ func NewVoteState(m *model.Motion, d Decision, ref *model.OptionRef) VoteState {
 		QuorumMet: d.QuorumMet}
 }
 
-// Verdict is what a motion came to, for what hangs on it.
+// Verdict summarises a motion's stage and outcome for the scheme, plan or other object that depends on it.
 type Verdict string
 
-// The verdicts. Undetermined is neither: what is argued about is not decided here.
+// The verdicts. VerdictUndetermined is neither passed nor failed, because disputes are not decided by this program.
 const (
-	VerdictNone         Verdict = "none"    // there is no motion
-	VerdictPending      Verdict = "pending" // it is not sealed yet
+	VerdictNone         Verdict = "none"    // There is no motion.
+	VerdictPending      Verdict = "pending" // The motion is not sealed yet.
 	VerdictPassed       Verdict = "passed"
-	VerdictNotPassed    Verdict = "not_passed" // failed, or cancelled
+	VerdictNotPassed    Verdict = "not_passed" // The motion failed or was cancelled.
 	VerdictUndetermined Verdict = "undetermined"
 	VerdictAnnulled     Verdict = "annulled"
 	VerdictReplaced     Verdict = "replaced"
@@ -57,7 +57,8 @@ const (
 // HasEnded reports whether the decision was annulled or replaced.
 func (v Verdict) HasEnded() bool { return v == VerdictAnnulled || v == VerdictReplaced }
 
-// CaveatText says on the paper of a scheme or lift plan that its vote has ended or is undetermined; else it is empty.
+// CaveatText returns the Chinese note printed on a scheme or lift plan whose vote was annulled, replaced or
+// undetermined. For other verdicts it returns "".
 func (v Verdict) CaveatText() string {
 	const subject = "对本版方案的业主表决"
 	switch {
@@ -69,8 +70,7 @@ func (v Verdict) CaveatText() string {
 	return ""
 }
 
-// VerdictOf is the verdict of a motion that is at a stage and, when sealed, has
-// an outcome.
+// VerdictOf returns the verdict for a motion's stage and, if it is sealed, its outcome.
 func VerdictOf(stage model.Stage, outcome vote.Outcome) Verdict {
 	switch {
 	case stage == model.StageCancelled:
@@ -87,9 +87,8 @@ func VerdictOf(stage model.Stage, outcome vote.Outcome) Verdict {
 	return VerdictNotPassed
 }
 
-// OutcomeOf is what became of a motion: its stage, and the outcome when it is
-// sealed. A draft that was deleted counts as one that is never published.
-// Among options, the version that a ref names has passed only as the winner.
+// OutcomeOf returns a motion's stage, and its outcome if it is sealed. A deleted draft is reported as a draft. If the
+// motion has options, the version that ref refers to has passed only if its option won.
 func OutcomeOf(tx *gorm.DB, key *evidence.Key, motionID string,
 	ref *model.OptionRef) (model.Stage, vote.Outcome, error) {
 	d, err := ReadDecision(tx, key, motionID)
@@ -99,7 +98,8 @@ func OutcomeOf(tx *gorm.DB, key *evidence.Key, motionID string,
 	return d.Motion.Stage, d.OutcomeFor(ref), err
 }
 
-// ReadDecision returns a motion or a question with its decision. The motion of a deleted draft is nil.
+// ReadDecision returns a motion or an assembly question with its decision. For a deleted draft, the returned Motion is
+// nil.
 func ReadDecision(tx *gorm.DB, key *evidence.Key, motionID string) (Decided, error) {
 	m, err := motion.Read(tx, motionID)
 	switch {
@@ -118,8 +118,8 @@ AND m.estate_id = p.estate_id AND (m.scope_type = 'estate' OR m.scope_type = 'bu
 AND m.scope_id = p.building_id OR m.scope_type = 'unit' AND m.scope_id = p.unit_id)
 ORDER BY m.sealed_at DESC, m.id DESC`
 
-// PassedFor finds the newest motion of a kind and subject that covers a home, has passed and is accepted;
-// empty for none.
+// PassedFor returns the id of the most recently sealed motion of the given kind and subject that covers the home, has
+// passed and satisfies accepts. It returns "" if there is none.
 func PassedFor(tx *gorm.DB, key *evidence.Key, propertyID string, kind model.MotionKind, subject model.Subject,
 	accepts func(Decided) bool) (string, error) {
 	motions, err := readQuestions(tx, func(m *model.Motion) bool { return m.Kind == kind && m.Subject == subject },

@@ -15,8 +15,8 @@ import (
 
 const usableAccounts = "SELECT role, area_code FROM staff WHERE disabled_at IS NULL AND unconfirmed_by = ''"
 
-// paperWarnings returns what will go wrong with a draft's papers: nobody to check them, and
-// what is printed on them.
+// paperWarnings returns the warnings about a draft's paper ballots: problems with the printed content, and the lack of
+// a second account to check the entered ballots.
 func (s *Service) paperWarnings(tx *gorm.DB, m *model.Motion, homes []model.RollProperty) ([]motion.Remark, error) {
 	out, err := s.Doors.WarnOfPapers(tx, m, homes)
 	if m.HasIDNumber() {
@@ -63,7 +63,8 @@ func (s *Service) CheckReceiptLog(ctx context.Context, m *model.Motion) ([]OpenM
 		Message: "本次表决使用了纸质票，但收票登记为空，无法证明纸质票的份数和收到时间。请先补登，封存后不能再登记"}}, nil
 }
 
-// warnStreetOfProxies tells the street what it would have been warned of, had it sealed by hand.
+// warnStreetOfProxies sends the street office, after an automatic seal, the warnings about proxy ballots that it would
+// have seen when sealing manually.
 func (s *Service) warnStreetOfProxies(tx *gorm.DB, m *model.Motion) error {
 	warnings, err := s.Ballots.ProxyWarnings(tx, m)
 	if err != nil {

@@ -7,15 +7,15 @@ import (
 	"gongdi/service/voting/roll"
 )
 
-// BallotPath lets a phone find one voter's ballot in a signed result.
+// BallotPath is the Merkle proof with which a phone verifies that one voter's ballot is in a signed result.
 type BallotPath struct {
 	Seal evidence.Seal
 	Leaf *evidence.Leaf // nil for a result from before gongdi-result/3, which has no tree
 	Path []evidence.Step
 }
 
-// PathOf returns the signed result and one voter's path to its root. It refuses with
-// ErrNotClosed before the seal, and with ErrResultBroken if the stored ballots are not the signed ones.
+// PathOf returns the signed result and the Merkle path from one voter's ballot to the signed root. It returns
+// ErrNotClosed before the vote is sealed, and ErrResultBroken if the stored ballots differ from the signed ones.
 func (s *Service) PathOf(ctx context.Context, motionID, voterID string) (BallotPath, error) {
 	m, err := s.EnsureSealed(ctx, motionID)
 	if err != nil {

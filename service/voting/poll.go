@@ -16,7 +16,7 @@ import (
 	"gongdi/service/voting/motion"
 )
 
-// ErrQuorumReached refuses to extend a closed poll that has its quorum.
+// ErrQuorumReached is returned on an attempt to extend a closed poll that has reached its quorum.
 var ErrQuorumReached = fault.New(fault.Conflict, "motion_not_open", "意愿征询已截止，参与已达到比例，不能再延长，请出结果")
 
 const turnoutsOfPolls = `SELECT m.id AS motion_id, COUNT(v.id) AS voters,
@@ -24,7 +24,7 @@ COUNT(CASE WHEN v.choice IN ('agree', 'oppose', 'abstain') THEN 1 END) AS heads,
 (SELECT COUNT(*) FROM waiting_answers w WHERE w.motion_id = m.id AND w.state = 'waiting') AS waiting
 FROM motions m LEFT JOIN roll_voters v ON v.motion_id = m.id AND v.version > 0 WHERE m.id IN ? GROUP BY m.id`
 
-// ReadPollTurnouts returns the turnout of the running willingness polls among some motions, by their ids.
+// ReadPollTurnouts returns the turnout of each running willingness poll among motions, keyed by id.
 func ReadPollTurnouts(db *gorm.DB, now time.Time, motions ...*model.Motion) (map[string]way.Turnout, error) {
 	polls := slices.DeleteFunc(slices.Clone(motions), func(m *model.Motion) bool {
 		return m.OwnersVote() || m.Stage != model.StagePublished
@@ -80,7 +80,8 @@ func (s *Service) FindReopenable(ctx context.Context, caller model.Caller, motio
 	return ids, err
 }
 
-// checkReopening refuses to extend a motion after its close, unless it is a poll that lacks its quorum.
+// checkReopening returns an error if a motion may not be extended after its close. Only a poll that lacks its quorum
+// may.
 func (s *Service) checkReopening(tx *gorm.DB, m *model.Motion) error {
 	if !s.isClosedPoll(m) {
 		return motion.WhyNotOpen(m)
@@ -92,7 +93,7 @@ func (s *Service) checkReopening(tx *gorm.DB, m *model.Motion) error {
 	return err
 }
 
-// notifyOfExtension tells the new close of a poll to the homes that have not answered.
+// notifyOfExtension sends a poll's new closing time to the homes that have not answered.
 func (s *Service) notifyOfExtension(tx *gorm.DB, m *model.Motion) error {
 	n := newReminder(m, model.RemindOpened)
 	n.PushText = "时间延长了，您家还没有回答"
@@ -100,7 +101,8 @@ func (s *Service) notifyOfExtension(tx *gorm.DB, m *model.Motion) error {
 	return s.notifyResidents(tx, m, n, true)
 }
 
-// noLongerLate lists the homes whose paper was entered as late before an extension. What it says was never stored.
+// noLongerLate selects the homes whose paper form was entered as late before an extension. The choice on such a form
+// was never stored.
 const noLongerLate = labelsOf + `v.choice IN ('', 'invalid') AND EXISTS (SELECT 1 FROM ballots b
 WHERE b.motion_id = v.motion_id AND b.voter_id = v.id AND b.version IN (v.unconfirmed, v.current_version)
 AND b.invalid_reason = 'late' AND b.cast_at < ?)` + byPosition
@@ -116,12 +118,13 @@ func (s *Service) checkLatePapers(ctx context.Context, m *model.Motion) ([]OpenM
 	return warnOfHomes("paper_no_longer_late", "%d 户的征询表曾按逾期录入，延长后不再逾期，请按表上所选重新录入", homes), nil
 }
 
-// guardsOfOwnersVotes are the warnings of serving, the receipt log, scans and spot checks.
+// guardsOfOwnersVotes lists the codes of the warnings before sealing that apply only to owners' votes: those on ballot
+// delivery, the receipt log, scans and spot checks.
 var guardsOfOwnersVotes = []string{"unserved", "receipt_log_empty", "papers_above_log", "papers_without_scan",
 	"owners_not_told"}
 
-// ForPoll returns what a willingness poll is warned of. A poll binds nobody, so it keeps only the guards that cost
-// the clerk nothing.
+// ForPoll returns the warnings before sealing that apply to a willingness poll. A poll is not legally binding, so it
+// keeps only the warnings that cause the clerk no extra work.
 func (c SealCheck) ForPoll() SealCheck {
 	kept := SealCheck{Decides: c.Decides}
 	for _, matter := range c.Matters {

@@ -19,7 +19,8 @@ AND v.unconfirmed > 0 AND NOT ` + motion.CameLate + `) AS typed, ` + motion.Shee
 	motion.VotersEntered + ` AS entered, ` + motion.PapersExpected + ` AS printed, ` + answercount.CouldCount +
 	` AS answers FROM motions m WHERE m.id IN ?`
 
-// readUncounted returns what the results of some polls would leave out, by their ids.
+// readUncounted returns, for each poll, the answers and paper forms that would be left uncounted if it were sealed now,
+// keyed by id.
 func readUncounted(db *gorm.DB, polls ...*model.Motion) (map[string]way.Uncounted, error) {
 	all := make(map[string]way.Uncounted, len(polls))
 	if len(polls) == 0 {
@@ -49,8 +50,8 @@ func readUncounted(db *gorm.DB, polls ...*model.Motion) (map[string]way.Uncounte
 	return all, nil
 }
 
-// CountUncounted returns what a poll's result would leave out. It is zero for an owners' vote, whose end of counting
-// is binding.
+// CountUncounted returns the answers and paper forms that would be left uncounted if a poll were sealed now. It returns
+// zero for an owners' vote, whose counting deadline is binding.
 func CountUncounted(db *gorm.DB, m *model.Motion) (way.Uncounted, error) {
 	if m.OwnersVote() {
 		return way.Uncounted{}, nil
@@ -59,14 +60,14 @@ func CountUncounted(db *gorm.DB, m *model.Motion) (way.Uncounted, error) {
 	return all[m.ID], err
 }
 
-// postponeResult takes the place of the clock's seal of a poll: counting lasts another week.
+// postponeResult extends a poll's counting period by a week, instead of sealing the poll automatically.
 func (s *Service) postponeResult(ctx context.Context, tx *gorm.DB, m *model.Motion, u way.Uncounted) error {
 	m.UpdatedAt = s.Now()
 	m.PostponedFrom = new(m.CountDue())
 	for !m.CountUntil.After(m.UpdatedAt) {
 		m.CountUntil = m.CountUntil.AddDate(0, 0, 7)
 	}
-	if m.CountUntil.After(m.LatestSeal()) { // a hold has moved it off the weekly steps
+	if m.CountUntil.After(m.LatestSeal()) { // A hold has shifted CountUntil off the weekly steps.
 		m.CountUntil = m.LatestSeal()
 	}
 	if err := motion.Save(tx, m); err != nil {
@@ -78,7 +79,8 @@ func (s *Service) postponeResult(ctx context.Context, tx *gorm.DB, m *model.Moti
 	return s.Audit.RecordOn(ctx, tx, identity.Console, model.ConductMotions, m, "postponed", u.Describe())
 }
 
-// newPollWarning tells the office what a poll's result waits for, and until when.
+// newPollWarning returns the notification that tells staff what is still uncounted in a poll, and the latest time at
+// which the poll will be sealed.
 func newPollWarning(m *model.Motion, u way.Uncounted) messages.Notification {
 	advice := "请到它的页面办完。"
 	if u.Printed {
@@ -89,7 +91,7 @@ func newPollWarning(m *model.Motion, u way.Uncounted) messages.Notification {
 			messages.FormatInstant(m.LatestSeal()))}
 }
 
-// reportLeftOut tells the office what a poll's seal has left out, if anything.
+// reportLeftOut notifies staff of any answers that were left uncounted when a poll was sealed.
 func (s *Service) reportLeftOut(tx *gorm.DB, m *model.Motion) error {
 	if m.LeftUncounted == nil {
 		return nil

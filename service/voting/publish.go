@@ -21,10 +21,10 @@ import (
 	"gongdi/service/voting/roll"
 )
 
-// Preflight is what publishing a draft now would meet (发布前检查).
+// Preflight is the result of the checks before publishing a draft (发布前检查).
 type Preflight struct {
-	Missing    []motion.Remark // what forbids it
-	Warnings   []motion.Remark // what may be objected to later
+	Missing    []motion.Remark // Problems that prevent publication.
+	Warnings   []motion.Remark // Problems that may lead to objections later.
 	Heads      int64
 	Area       quantity.Area
 	Incomplete int
@@ -32,12 +32,13 @@ type Preflight struct {
 
 	CommonRooms []roll.CommonRoom
 	Namesakes   []roster.Namesake
-	Unsourced   []string // in an owners' vote, the homes whose area has no source
+	Unsourced   []string // In an owners' vote, the ids of the homes whose area has no recorded source.
 
-	Unverifiable int64 // homes; only CheckDraft counts them
+	// The number of homes that cannot vote by phone until a clerk verifies them. Only CheckDraft sets it.
+	Unverifiable int64
 }
 
-// CheckDraft tells what publishing would meet, and changes nothing.
+// CheckDraft runs the checks before publication on a draft. It changes nothing.
 func (s *Service) CheckDraft(ctx context.Context, m *model.Motion) (Preflight, error) {
 	r, err := roll.Draw(s.DB.Read(ctx), s.Vault, m)
 	if err != nil {
@@ -51,19 +52,20 @@ func (s *Service) CheckDraft(ctx context.Context, m *model.Motion) (Preflight, e
 	return found, err
 }
 
-// Publication is a published motion with what may be objected to later.
+// Publication is a newly published motion, with warnings about problems that may lead to objections later.
 type Publication struct {
 	Motion   *model.Motion
 	Warnings []motion.Remark
 }
 
-// Publish freezes the roll and announces the motion (发布): from now on it is
-// scheduled, or open when its opening is past.
+// Publish freezes the voter roll and publishes the motion (发布). The motion becomes scheduled, or open if its opening
+// time has passed.
 func (s *Service) Publish(ctx context.Context, caller model.Caller, id string) (Publication, error) {
 	return s.PublishCounting(ctx, caller, id, false)
 }
 
-// PublishCounting is Publish that may first move the end of counting to that of ProposeCountUntil.
+// PublishCounting is like Publish. If inWorkingDays is true, it first moves the end of counting to the time that
+// ProposeCountUntil returns.
 func (s *Service) PublishCounting(ctx context.Context, caller model.Caller, id string,
 	inWorkingDays bool) (Publication, error) {
 	return motion.ChangeVotes(ctx, s.Base, id, func(tx *gorm.DB) (Publication, error) {

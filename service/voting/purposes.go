@@ -13,7 +13,7 @@ const votesWithoutPurpose = `SELECT * FROM motions WHERE stage = 'sealed' AND
 OR method = 'assembly' AND questions LIKE '%"election"%' AND questions NOT LIKE '%"purpose":%')
 ORDER BY sealed_at, id`
 
-// BackfillPurposes guesses the purposes of elections that an earlier release sealed.
+// BackfillPurposes infers and stores the purpose of each election that an earlier release sealed without one.
 func (s *Service) BackfillPurposes(ctx context.Context) error {
 	var votes []*model.Motion
 	if err := s.DB.Read(ctx).Raw(votesWithoutPurpose).Scan(&votes).Error; err != nil {

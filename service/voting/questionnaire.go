@@ -13,7 +13,7 @@ import (
 	"gongdi/service/voting/motion"
 )
 
-// WriteQuestionnaire makes the draft of a questionnaire, to go with a motion if it names one.
+// WriteQuestionnaire creates a draft questionnaire, attached to a motion if d names one.
 func (s *Service) WriteQuestionnaire(ctx context.Context, caller model.Caller, d surveys.Draft) (*model.Survey, error) {
 	if err := s.checkQuestionnaire(ctx, caller, "", &d); err != nil {
 		return nil, err
@@ -21,7 +21,8 @@ func (s *Service) WriteQuestionnaire(ctx context.Context, caller model.Caller, d
 	return s.Surveys.Write(ctx, caller, d)
 }
 
-// ReplaceQuestionnaire changes a draft as a whole, and which motion it is to go with.
+// ReplaceQuestionnaire replaces the whole content of a draft questionnaire, including the motion that it is attached
+// to.
 func (s *Service) ReplaceQuestionnaire(ctx context.Context, caller model.Caller, id string,
 	d surveys.Draft) (*model.Survey, error) {
 	if err := s.checkQuestionnaire(ctx, caller, id, &d); err != nil {
@@ -32,8 +33,7 @@ func (s *Service) ReplaceQuestionnaire(ctx context.Context, caller model.Caller,
 
 const carriedAlready = "SELECT COUNT(*) FROM surveys WHERE motion_id = ? AND id <> ?"
 
-// checkQuestionnaire checks what a questionnaire that is to go with a motion must be, and
-// gives it the motion's period.
+// checkQuestionnaire validates a questionnaire that is to be attached to a motion, and sets its period to the motion's.
 func (s *Service) checkQuestionnaire(ctx context.Context, caller model.Caller, id string, d *surveys.Draft) error {
 	if d.MotionID == "" {
 		return nil

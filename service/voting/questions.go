@@ -15,8 +15,8 @@ import (
 
 const mostQuestions = 12
 
-// fillQuestions checks the motions of an assembly's draft and sets them on it. A motion keeps its id
-// only if the assembly has it already.
+// fillQuestions validates the questions of an assembly's draft and sets them on m. A question keeps its id only if the
+// assembly already has that id.
 func (s *Service) fillQuestions(db *gorm.DB, m *model.Motion, d Draft) error {
 	if len(d.Motions) == 0 || len(d.Motions) > mostQuestions {
 		return fault.InvalidField("body.motions", "一次业主大会应有 1 至 12 项议题")
@@ -50,7 +50,7 @@ func (s *Service) newQuestion(db *gorm.DB, assembly *model.Motion, d Draft) (mod
 		Question: cmp.Or(d.Question, questionOf(m)), Method: m.Method, Contest: m.Contest}, err
 }
 
-// fillContest sets a draft's method, options and seats on a motion that has its place.
+// fillContest sets a draft's voting method, options and seats on m, whose scope must already be set.
 func (s *Service) fillContest(db *gorm.DB, m *model.Motion, d Draft) error {
 	m.Method, m.Contest = cmp.Or(d.Method, vote.YesNo), d.Contest
 	if err := s.Assembly.FillContest(db, m, len(d.Items) > 0, d.Unfinished); err != nil {
@@ -59,7 +59,7 @@ func (s *Service) fillContest(db *gorm.DB, m *model.Motion, d Draft) error {
 	return s.fillReplaces(db, m, d.Replaces)
 }
 
-// optionQuestions ask a subject with options in one plain sentence.
+// optionQuestions holds the default question for each subject when the motion has options.
 var optionQuestions = map[model.Subject]string{
 	"committee":       "您选谁当业主委员会委员？",
 	"hire_manager":    "您选哪一家来管小区？",

@@ -14,16 +14,16 @@ import (
 	"gongdi/service/voting/roll"
 )
 
-// records are the stored rows that a result is counted and proven from. They are
-// read once, so that what is checked is what is counted.
+// records holds the stored rows from which a result is counted and verified. The rows are read once, so that the same
+// data is verified and counted.
 type records struct {
 	roll        []evidence.RollLine
 	corrections []evidence.Correction
 	voters      []model.RollVoter
-	versions    []model.Ballot        // by voter and version
-	ballots     []evidence.BallotLine // the same versions, under the voters' references
+	versions    []model.Ballot        // Ordered by voter and version.
+	ballots     []evidence.BallotLine // The same ballot versions, identified by voter reference instead of voter id.
 	byVoter     map[string][]evidence.BallotLine
-	refs        map[string]string // by voter, struck ones too
+	refs        map[string]string // Voter references by voter id, including voters removed from the roll.
 }
 
 const (
@@ -66,7 +66,8 @@ func readRecords(tx *gorm.DB, motionID string) (*records, error) {
 	return r, nil
 }
 
-// follows reports whether a voter's row says what the voter's versions come to, and they have no gap.
+// follows reports whether a voter's row matches the result of replaying the voter's ballot versions, and the version
+// numbers have no gap.
 func (r *records) follows(row *model.RollVoter) bool {
 	var ledger vote.Ledger
 	versions := r.byVoter[row.ID]
@@ -82,7 +83,7 @@ func (r *records) follows(row *model.RollVoter) bool {
 		row.OpenConflict == ledger.OpenConflict().Version && row.Unconfirmed == ledger.Unconfirmed().Version
 }
 
-// allFollow reports whether every voter's row follows from the versions.
+// allFollow reports whether every voter's row is consistent with that voter's ballot versions.
 func (r *records) allFollow() bool {
 	for i := range r.voters {
 		if !r.follows(&r.voters[i]) {
@@ -92,7 +93,8 @@ func (r *records) allFollow() bool {
 	return true
 }
 
-// countedVoters returns the voters for the breakdowns. Their rows must follow from their versions.
+// countedVoters returns the voters in the form needed for a tally's breakdowns. The rows must be consistent with their
+// ballot versions (see allFollow).
 func (r *records) countedVoters() []count.Voter {
 	voters := make([]count.Voter, len(r.voters))
 	for i := range r.voters {

@@ -21,16 +21,18 @@ import (
 )
 
 const (
-	// maxReminderDelay is after how long a reminder is no longer sent.
+	// maxReminderDelay is how late a reminder may be; after that it is no longer sent.
 	maxReminderDelay = 24 * time.Hour
-	// firstClosingReminder is how long before the close those who have not voted are first reminded.
+	// firstClosingReminder is how long before the close the first reminder goes to residents who have not voted.
 	firstClosingReminder = 48 * time.Hour
-	// minNoticeLead is how long before its opening a vote must be published to get a message of its own for that.
+	// minNoticeLead is how long before its opening a vote must be published for residents to get a separate advance
+	// notice.
 	minNoticeLead = 10 * time.Minute
-	// toldAtOnce is how many residents one transaction tells.
+	// toldAtOnce is the number of residents notified in one transaction.
 	toldAtOnce = 500
 
-	// Those that have not opened, and those of which something may have fallen due since maxReminderDelay: see dueOf.
+	// motionsToTell selects the motions that have not opened yet, and those for which a message may have become due within
+	// the last maxReminderDelay. See dueOf.
 	motionsToTell = `SELECT id, stage, published_at, opens_at, closes_at, sealed_at, cancelled_at FROM motions%s
 WHERE stage = 'published' AND closes_at > @now AND (opens_at >= @since OR closes_at <= @soon)
 OR stage = 'sealed' AND sealed_at > @since
@@ -41,9 +43,9 @@ OR stage = 'cancelled' AND cancelled_at > @since`
 WHERE motion_id = ? AND kind = ? AND due_at = ?`
 )
 
-// SendReminders tells residents, each once whatever replicas do it, that a vote is published, that it has
-// opened, that it closes in two days and in four hours if their voter has not
-// taken part, and that there is a result or that it was cancelled.
+// SendReminders notifies residents that a vote was published, has opened, has a result or was cancelled. Residents
+// whose home has not voted are also reminded two days and four hours before the close. Each message is sent once,
+// however many replicas run this.
 func (s *Service) SendReminders(ctx context.Context) error {
 	now := s.Now()
 	var motions []model.Motion
@@ -72,8 +74,8 @@ func (s *Service) SendReminders(ctx context.Context) error {
 	return ctx.Err()
 }
 
-// dueOf is what is to be told of a motion now, and since when: the latest
-// alone, so that a server that was down does not tell two at once.
+// dueOf returns the kind of message that is currently due for a motion, and the time at which it became due. It returns
+// only the latest one, so that a server that was down does not send two at once.
 func dueOf(m *model.Motion, now time.Time) (model.ReminderKind, time.Time) {
 	switch m.Stage {
 	case model.StageSealed:
@@ -84,7 +86,7 @@ func dueOf(m *model.Motion, now time.Time) (model.ReminderKind, time.Time) {
 	}
 	kind, due := model.RemindOpened, m.OpensAt
 	if now.Before(due) && due.Sub(*m.PublishedAt) >= minNoticeLead {
-		return kind, *m.PublishedAt // see isNotice
+		return kind, *m.PublishedAt // The advance notice; see isNotice.
 	}
 	for _, r := range []struct {
 		kind   model.ReminderKind
@@ -97,17 +99,18 @@ func dueOf(m *model.Motion, now time.Time) (model.ReminderKind, time.Time) {
 	return kind, due
 }
 
-// isNotice reports whether a reminder is the notice of a vote: that of the opening, due at the publication.
+// isNotice reports whether a reminder is a vote's advance notice, which is stored as an opening reminder that is due at
+// publication.
 func isNotice(m *model.Motion, r model.MotionReminder) bool {
 	return r.Kind == model.RemindOpened && r.DueAt.Before(m.OpensAt)
 }
 
-// isOvertaken reports whether a later message takes the place of a reminder that is not yet sent.
+// isOvertaken reports whether an unsent reminder has been superseded by a later message.
 func isOvertaken(m *model.Motion, r model.MotionReminder, now time.Time) bool {
 	return m.Stage == model.StageCancelled && r.Kind != model.RemindResult || isNotice(m, r) && !now.Before(m.OpensAt)
 }
 
-// fallDue enters what is to be told now of each motion and is not yet entered.
+// fallDue inserts a reminder row for each motion whose currently due message has none yet.
 func (s *Service) fallDue(ctx context.Context, motions []model.Motion, now time.Time) error {
 	ids := make([]string, 0, len(motions))
 	for _, m := range motions {
@@ -125,7 +128,8 @@ func (s *Service) fallDue(ctx context.Context, motions []model.Motion, now time.
 			return r.MotionID == motions[i].ID && r.Kind == kind && r.DueAt.Equal(due)
 		})
 		r := model.MotionReminder{MotionID: motions[i].ID, Kind: kind, DueAt: due}
-		isUseful := now.Sub(due) <= maxReminderDelay || isNotice(&motions[i], r) // a notice is, until the opening
+		// An advance notice is useful until the opening.
+		isUseful := now.Sub(due) <= maxReminderDelay || isNotice(&motions[i], r)
 		if !entered && !due.After(now) && isUseful {
 			rows = append(rows, r)
 		}
@@ -184,8 +188,8 @@ func (s *Service) notifyNextResidents(ctx context.Context, r model.MotionReminde
 	return more, err
 }
 
-// notifyApplicants passes a reminder on to the applicants of the roll's homes. The reminders before the close would
-// show whether a home has voted, so they get none.
+// notifyApplicants forwards a reminder to the residents who have applied to bind a home on the voter roll. They do not
+// get the reminders before the close, which would reveal whether a home has voted.
 func notifyApplicants(tx *gorm.DB, m *model.Motion, r model.MotionReminder, n messages.Notification,
 	now time.Time) error {
 	isPublic := r.Kind == model.RemindOpened || r.Kind == model.RemindResult
@@ -205,8 +209,8 @@ func notifyApplicants(tx *gorm.DB, m *model.Motion, r model.MotionReminder, n me
 	return registry.SendToApplicants(tx, news, now)
 }
 
-// notificationOf is what is told of a motion; of its end how it ended, never what
-// anybody chose.
+// notificationOf returns the notification for a reminder. For a vote that has ended, it states the outcome but never
+// anybody's choice.
 func (s *Service) notificationOf(tx *gorm.DB, m *model.Motion,
 	r model.MotionReminder) (messages.Notification, error) {
 	n := newReminder(m, r.Kind)
@@ -229,7 +233,7 @@ func (s *Service) notificationOf(tx *gorm.DB, m *model.Motion,
 		return n, nil
 	}
 	t, err := readResult(tx, s.Key, m.ID)
-	if errors.Is(err, ErrResultBroken) { // no outcome is told, and other reminders go on
+	if errors.Is(err, ErrResultBroken) { // Omit the outcome, so that the other reminders are still sent.
 		return n, nil
 	}
 	if err != nil {
@@ -246,12 +250,13 @@ func (s *Service) notificationOf(tx *gorm.DB, m *model.Motion,
 	return n, nil
 }
 
-// outcomeWords are at most five characters, so that a template's phrase holds them.
+// outcomeWords maps outcomes to Chinese labels of at most five characters, the limit of a phrase field in a WeChat
+// message template.
 var outcomeWords = map[vote.Outcome]string{vote.Passed: "已通过", vote.NotPassed: "未通过", vote.Undetermined: "待定",
 	vote.PartlyElected: "部分当选", vote.PartlyPassed: "部分通过"}
 
-// newReminder is what is said of a motion. A push that somebody has not voted is
-// of no use after the close.
+// newReminder returns the notification of the given kind about a motion. Except for the result, its WeChat push expires
+// when voting closes.
 func newReminder(m *model.Motion, kind model.ReminderKind) messages.Notification {
 	n := messages.Notification{
 		Kind: "motion_" + string(kind), AboutType: "motion", AboutID: m.ID, Until: m.ClosesAt,

@@ -17,7 +17,8 @@ import (
 	"gongdi/service/voting/motion"
 )
 
-// findReplaced returns the decision that a draft names, or why the draft cannot replace it.
+// findReplaced returns the decision with the given id that draft m is to replace, or a Chinese explanation of why it
+// cannot be replaced.
 func (s *Service) findReplaced(db *gorm.DB, m *model.Motion, id string) (old *model.Motion, whyNot string, _ error) {
 	old, err := motion.Read(db, id)
 	switch {
@@ -43,7 +44,8 @@ func (s *Service) findReplaced(db *gorm.DB, m *model.Motion, id string) (old *mo
 	return old, "", nil
 }
 
-// fillReplaces validates the decision that a draft is to replace, and words the sentence for its ballot.
+// fillReplaces validates the decision that a draft is to replace, and sets the sentence about it that appears on the
+// ballot.
 func (s *Service) fillReplaces(db *gorm.DB, m *model.Motion, id string) error {
 	if m.Contest.ReplacesID, m.Contest.ReplacesText = id, ""; id == "" {
 		return nil
@@ -60,7 +62,8 @@ func (s *Service) fillReplaces(db *gorm.DB, m *model.Motion, id string) error {
 	return nil
 }
 
-// checkEarlierVotes adds to a preflight what a draft would do to earlier results.
+// checkEarlierVotes adds to f the problems and warnings about earlier results that the draft would replace or
+// supersede.
 func (s *Service) checkEarlierVotes(tx *gorm.DB, m *model.Motion, f *Preflight) error {
 	for _, q := range m.Motions() {
 		if q.Contest.ReplacesID == "" {
@@ -83,7 +86,8 @@ func (s *Service) checkEarlierVotes(tx *gorm.DB, m *model.Motion, f *Preflight) 
 	return err
 }
 
-// freezeReplaces appends the ballot's sentence to the text at publication, so that the result signs it.
+// freezeReplaces appends the sentence about the replaced decision to the motion's text at publication, so that the
+// signed result covers it.
 func freezeReplaces(m *model.Motion) {
 	m.Text = motion.WithReplaces(m.Text, m.Contest)
 	for i, q := range m.Questions {
@@ -91,7 +95,8 @@ func freezeReplaces(m *model.Motion) {
 	}
 }
 
-// ListReplaceable returns the standing decisions of exactly one scope that a vote could replace, the newest first.
+// ListReplaceable returns the passed decisions still in force for exactly one scope that a new vote could replace,
+// newest first.
 func (s *Service) ListReplaceable(ctx context.Context, caller model.Caller, scopeID,
 	estateID string) ([]Decided, error) {
 	db := s.DB.Read(ctx)
@@ -105,8 +110,8 @@ func (s *Service) ListReplaceable(ctx context.Context, caller model.Caller, scop
 	return slices.DeleteFunc(all, func(d Decided) bool { return d.OutcomeFor(nil) != vote.Passed }), err
 }
 
-// settleReplaced ends the decisions that a sealed vote has replaced, and restores them if it is annulled.
-// It returns what it has recorded.
+// settleReplaced marks the decisions that a sealed vote replaces as replaced, or restores them if the vote is annulled.
+// It returns the endings (变更登记) that it recorded.
 func (s *Service) settleReplaced(ctx context.Context, tx *gorm.DB, m *model.Motion) ([]*endings.View, error) {
 	var recorded []*endings.View
 	for _, q := range m.Motions() {
@@ -129,7 +134,8 @@ func (s *Service) settleReplaced(ctx context.Context, tx *gorm.DB, m *model.Moti
 	return recorded, nil
 }
 
-// planReplacement returns the ending that the decision which q names is due; one without a kind for none.
+// planReplacement returns the request that marks the decision which q replaces as replaced or restored. The request's
+// Kind is empty if nothing needs to change.
 func (s *Service) planReplacement(tx *gorm.DB, q *model.Motion) (request endings.Request, _ error) {
 	d, err := DecisionOf(tx, s.Key, q)
 	if err != nil {
@@ -152,7 +158,8 @@ func (s *Service) planReplacement(tx *gorm.DB, q *model.Motion) (request endings
 	return request, nil
 }
 
-// SettleReplaced restores what an annulled vote had replaced, and ends it again if the annulment is reverted.
+// SettleReplaced returns the consequence that restores the decisions which an annulled vote had replaced, and replaces
+// them again if the annulment is reverted.
 func (s *Service) SettleReplaced() endings.Consequence {
 	settle := func(r *endings.Run) error {
 		m, err := motion.Read(r.Tx, r.SubjectID)
@@ -168,7 +175,7 @@ func (s *Service) SettleReplaced() endings.Consequence {
 	return endings.Consequence{Tables: "motions", Apply: settle, Revert: settle}
 }
 
-// AddReplacement ends the replaced decision.
+// AddReplacement returns the consequence that marks a decision as replaced by a later vote.
 func (s *Service) AddReplacement() endings.Consequence {
 	return endings.Consequence{Tables: "motions", Apply: func(r *endings.Run) error {
 		var record model.Replacement
@@ -180,7 +187,8 @@ func (s *Service) AddReplacement() endings.Consequence {
 	}}
 }
 
-// RemoveReplacement restores a replaced decision, and closes the tasks that its replacement left.
+// RemoveReplacement returns the consequence that restores a replaced decision and closes the staff tasks created by its
+// replacement.
 func (s *Service) RemoveReplacement() endings.Consequence {
 	return endings.Consequence{Tables: "motions", Apply: func(r *endings.Run) error {
 		var record model.Replacement

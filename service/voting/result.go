@@ -16,7 +16,7 @@ import (
 	"gongdi/service/waiting/answercount"
 )
 
-// ErrResultBroken refuses to show a result whose stored text is not the one that was signed.
+// ErrResultBroken is returned when the stored records of a result differ from what was signed.
 var ErrResultBroken = fault.New(fault.Conflict, "evidence_broken",
 	"数据库中的记录与计票结束时签署的结果不符，不能显示。请联系街道，以已公告的结果和证据包为准")
 
@@ -25,14 +25,15 @@ type signedResult struct {
 	evidence.Sealed
 	seal      evidence.Seal
 	lots      []evidence.Lot
-	witnesses map[string]string // of the lots, by motion; sealed
+	witnesses map[string]string // The encrypted names of each lot's witnesses, by motion id.
 }
 
 func (r *signedResult) signedTally() *count.Tally { return count.Signed(r.Sealed, r.lots...) }
 
 const resultOfMotion = "SELECT sealed_text, signature FROM results WHERE motion_id = ?"
 
-// readResult reads a sealed result. The tally and the key that are stored beside the text are never read.
+// readResult reads a sealed result and verifies its signature. It never uses the tally or the public key stored beside
+// the signed text.
 func readResult(tx *gorm.DB, key *evidence.Key, motionID string) (*signedResult, error) {
 	var row model.Result
 	if err := tx.Raw(resultOfMotion, motionID).Scan(&row).Error; err != nil {
@@ -41,7 +42,8 @@ func readResult(tx *gorm.DB, key *evidence.Key, motionID string) (*signedResult,
 	return openResult(tx, key, motionID, row, (*evidence.PublicKey).OpenResult)
 }
 
-// openResult is the only way to a sealed result. It checks the row with open, which is OpenResult or its cache.
+// openResult verifies a stored result row with open, which is PublicKey.OpenResult or a cached version of it. Every
+// read of a sealed result goes through openResult.
 func openResult(tx *gorm.DB, key *evidence.Key, motionID string, row model.Result,
 	open func(key *evidence.PublicKey, motionID, text, signature string) (evidence.Sealed, error)) (*signedResult, error) {
 	sealed, err := open(key.Public(), motionID, row.SealedText, row.Signature)
@@ -58,7 +60,7 @@ func openResult(tx *gorm.DB, key *evidence.Key, motionID string, row model.Resul
 	return r, r.readLots(tx, key)
 }
 
-// asSigned returns a copy of a motion with the facts that were signed in the place of the stored ones.
+// asSigned returns a copy of a motion in which the signed values replace the stored ones.
 func (r *signedResult) asSigned(stored *model.Motion) *model.Motion {
 	m, f := *stored, r.Motion
 	m.Title, m.Question, m.Summary, m.ScopeLabel, m.Convener = f.Title, f.Question, f.Summary, f.ScopeLabel, f.Convener
@@ -69,8 +71,8 @@ func (r *signedResult) asSigned(stored *model.Motion) *model.Motion {
 	return &m
 }
 
-// SignedTally returns the signed totals and verdict of a sealed motion, without breakdowns. It refuses
-// with ErrResultBroken.
+// SignedTally returns the signed totals and verdict of a sealed motion, without breakdowns. It returns ErrResultBroken
+// if the stored result fails verification.
 func (s *Service) SignedTally(ctx context.Context, motionID string) (*count.Tally, error) {
 	r, err := readResult(s.DB.Read(ctx), s.Key, motionID)
 	if err != nil {
@@ -79,15 +81,15 @@ func (s *Service) SignedTally(ctx context.Context, motionID string) (*count.Tall
 	return r.signedTally(), nil
 }
 
-// checkedResult is a signed result with what is recomputed from the stored ballots.
+// checkedResult is a signed result together with the data recomputed from the stored ballots.
 type checkedResult struct {
 	*signedResult
-	tally *count.Tally   // Altered, and without breakdowns, if the stored rows are not the signed ones
+	tally *count.Tally   // Marked Altered, and without breakdowns, if the stored rows differ from the signed ones.
 	tree  *evidence.Tree // nil if the stored ballots are not the signed ones
-	doors []sealedDoor   // nil without a list of doors, or if Altered
+	doors []sealedDoor   // The participation list (参与情况表); nil if the vote has none or the tally is Altered.
 }
 
-// checkResult compares the stored roll and ballots with a signed result.
+// checkResult compares the stored voter roll and ballots with a signed result, and returns the result with its tally.
 func (s *Service) checkResult(db *gorm.DB, m *model.Motion, signed *signedResult) (*checkedResult, error) {
 	stored, err := readRecords(db, m.ID)
 	if err != nil {
@@ -119,7 +121,7 @@ func (s *Service) checkResult(db *gorm.DB, m *model.Motion, signed *signedResult
 	if r.doors, err = stored.readDoors(db, m); err != nil {
 		return nil, err
 	}
-	if signed.Annex == nil { // before gongdi-result/3
+	if signed.Annex == nil { // Results older than format gongdi-result/3 have no annex.
 		annex, err := count.ReadAnnex(db, signed.asSigned(m), nil)
 		if err != nil {
 			return nil, err
@@ -129,7 +131,8 @@ func (s *Service) checkResult(db *gorm.DB, m *model.Motion, signed *signedResult
 	return r, nil
 }
 
-// resultToPrint checks a result anew, because the printed lists of homes, and the text, are read from the rows.
+// resultToPrint verifies a result without using the cache, because the printed text and lists of homes are read from
+// the stored rows.
 func (s *Service) resultToPrint(db *gorm.DB, m *model.Motion) (*checkedResult, error) {
 	signed, err := readResult(db, s.Key, m.ID)
 	if err != nil {
@@ -141,18 +144,20 @@ func (s *Service) resultToPrint(db *gorm.DB, m *model.Motion) (*checkedResult, e
 	return s.checkResult(db, m, signed)
 }
 
-// resultCache holds checked results by their signature. A result never changes, and
-// checking one reads all its ballots, while a whole estate's phones ask for it.
+// resultCache caches verified results by their signature. A result never changes, verifying one reads all its ballots,
+// and all phones of an estate request it.
 type resultCache struct {
 	mu      sync.Mutex
 	entries map[string]func() (*checkedResult, error)
 	voters  int64
 }
 
-// maxCachedVoters bounds the cache to some tens of megabytes; beyond it the cache starts empty.
+// maxCachedVoters limits the cache to some tens of megabytes. The cache is cleared when its results cover more voters
+// than this.
 const maxCachedVoters = 100_000
 
-// cachedResult checks the signature of a sealed motion's result on every call, and its ballots once.
+// cachedResult returns a sealed motion's verified result. It checks the signature on every call, but the ballots only
+// once.
 func (s *Service) cachedResult(ctx context.Context, m *model.Motion) (*checkedResult, error) {
 	signed, err := readResult(s.DB.Read(ctx), s.Key, m.ID)
 	if err != nil {
@@ -165,13 +170,13 @@ func (s *Service) cachedResult(ctx context.Context, m *model.Motion) (*checkedRe
 		if c.voters += signed.Roll.Heads; c.entries == nil || c.voters > maxCachedVoters {
 			c.entries, c.voters = map[string]func() (*checkedResult, error){}, signed.Roll.Heads
 		}
-		db := s.DB.Read(context.WithoutCancel(ctx)) // other requests wait for it too
+		db := s.DB.Read(context.WithoutCancel(ctx)) // Other requests wait for the same check.
 		check = sync.OnceValues(func() (*checkedResult, error) { return s.checkResult(db, m, signed) })
 		c.entries[key] = check
 	}
 	c.mu.Unlock()
 	r, err := check()
-	if err != nil || r.tally.Altered { // the rows may be repaired
+	if err != nil || r.tally.Altered { // Do not cache a failure; the rows may be repaired.
 		c.mu.Lock()
 		delete(c.entries, key)
 		c.mu.Unlock()

@@ -12,7 +12,8 @@ import (
 	"gongdi/service/waiting/answercount"
 )
 
-// ListSealWarnings returns what to know before sealing, beside the unresolved ballots of CheckSeal.
+// ListSealWarnings returns the warnings to show before sealing, in addition to the unresolved ballots that CheckSeal
+// reports.
 func (s *Service) ListSealWarnings(ctx context.Context, m *model.Motion) (warnings []OpenMatter, _ error) {
 	for _, check := range []func(context.Context, *model.Motion) ([]OpenMatter, error){
 		s.checkWaitingAnswers, s.checkUntyped,
@@ -31,7 +32,8 @@ func (s *Service) ListSealWarnings(ctx context.Context, m *model.Motion) (warnin
 	return warnings, nil
 }
 
-// warnOfHomes returns one warning, or none without homes. Its words take their number.
+// warnOfHomes returns one warning about the homes, or none if homes is empty. words is a format string that takes the
+// number of homes.
 func warnOfHomes(code, words string, homes []string) []OpenMatter {
 	if len(homes) == 0 {
 		return nil

@@ -23,7 +23,7 @@ import (
 	"gongdi/service/voting/motion"
 )
 
-// What is refused of a question with open seats.
+// Errors for breaking a tie or filling open seats.
 var (
 	ErrNoLot    = fault.New(fault.Conflict, "no_lot", "这项表决不需要抽签，或者抽签结果已经登记")
 	ErrNoRunOff = fault.New(fault.Conflict, "no_run_off", "这项表决没有需要再次投票的名额或选项")
@@ -31,8 +31,8 @@ var (
 
 const lotWitnesses vault.Field = "motion_lot.witnesses"
 
-// Withdraw records that a candidate or option of a published motion has withdrawn (退出). It stays on the
-// ballot and in the count, and is passed over when the seats are given. Voters are told while they can still vote.
+// Withdraw records that a candidate or option has withdrawn (退出) from a published motion. The option stays on the
+// ballot and in the count, but is skipped when seats are assigned. Voters are notified if voting has not closed yet.
 func (s *Service) Withdraw(ctx context.Context, caller model.Caller, of *model.Motion, code,
 	reason string) (*model.Motion, error) {
 	m, err := s.ChangeMotion(ctx, of.VoteID(), func(tx *gorm.DB, m *model.Motion) error {
@@ -76,7 +76,8 @@ func (s *Service) withdrawOption(ctx context.Context, tx *gorm.DB, caller model.
 		Text:     options[at].Label + "退出了：" + of.Title + "\n投过的票，截止以前可以改。"})
 }
 
-// RecordLot records and signs the lot that ended a tie, once. It refuses with ErrNoLot.
+// RecordLot stores and signs the drawing of lots (抽签) that broke a tie. It returns ErrNoLot if no lot is needed or one
+// is already recorded.
 func (s *Service) RecordLot(ctx context.Context, caller model.Caller, of *model.Motion, drawn count.Lot) error {
 	if len(drawn.Witnesses) < 2 {
 		return fault.InvalidField("body.witnesses", "抽签须有两名以上见证人")
@@ -100,7 +101,7 @@ func (s *Service) RecordLot(ctx context.Context, caller model.Caller, of *model.
 		n := newReminder(m, model.RemindResult)
 		n.PushText, n.Fields["result"] = "抽签有结果了", "已抽签"
 		n.Text = n.PushText + "：" + of.Title
-		if err := s.saveOutcome(tx, m); err != nil { // also so that the overview counts anew
+		if err := s.saveOutcome(tx, m); err != nil { // This also refreshes the overview's statistics.
 			return err
 		}
 		return errors.Join(s.notifyVoters(tx, m, n),
@@ -109,7 +110,7 @@ func (s *Service) RecordLot(ctx context.Context, caller model.Caller, of *model.
 	return err
 }
 
-// sealFirst is EnsureSealed apart from a request's idempotency key, which belongs to the write that follows.
+// sealFirst calls EnsureSealed without the request's idempotency key, which is reserved for the write that follows.
 func (s *Service) sealFirst(request context.Context, of *model.Motion) error {
 	ctx, cancel := apartFrom(request)
 	defer cancel()
@@ -141,7 +142,8 @@ func (s *Service) signLot(tx *gorm.DB, of *model.Motion, drawn count.Lot) (strin
 	return string(record), err
 }
 
-// readLots adds the lots that were signed for a result. One that was not breaks the result.
+// readLots loads the signed drawings of lots (抽签) into the result. It returns ErrResultBroken if one lacks a valid
+// signature.
 func (r *signedResult) readLots(tx *gorm.DB, key *evidence.Key) error {
 	if !slices.ContainsFunc(r.Motion.Questions, func(q evidence.Question) bool { return q.Tie == vote.ByLot }) {
 		return nil
@@ -175,9 +177,9 @@ func (s *Service) nameWitnesses(r *signedResult, t *count.Tally) (err error) {
 const motionsWithOptions = `SELECT * FROM motions WHERE estate_id = ? AND stage <> 'cancelled'
 AND method IN ('choose_one', 'election')`
 
-// DraftRunOff drafts the vote that follows a sealed question without a winner or with open seats (再次投票).
-// It is a new vote with its own notice, roll and quorum. If there is one already, that is returned.
-// It refuses with ErrNoRunOff.
+// DraftRunOff creates the draft of a run-off (再次投票) for a sealed question that has no winner or has open seats. The
+// run-off is a new vote with its own notice, voter roll and quorum. If one already exists, it is returned. DraftRunOff
+// returns ErrNoRunOff if the question needs no run-off.
 func (s *Service) DraftRunOff(ctx context.Context, caller model.Caller, of *model.Motion) (*model.Motion, error) {
 	if err := s.sealFirst(ctx, of); err != nil {
 		return nil, err

@@ -16,17 +16,17 @@ import (
 	"gongdi/service/waiting/answercount"
 )
 
-// replacement is a counting paper for which staff set aside the owner's ballot from her phone, or an accepted
-// answer.
+// replacement is a counted paper ballot that staff entered in place of the owner's phone ballot, or of a phone answer
+// that a clerk had accepted.
 type replacement struct {
 	PaperID string
-	Phone   model.Ballot `gorm:"embedded"` // only its id, motion, proof, choice and marks
+	Phone   model.Ballot `gorm:"embedded"` // The replaced ballot; only its id, motion, proof, choice and marks are loaded.
 }
 
 func (r replacement) isOfAccepted() bool { return r.Phone.Proof == model.ProofAccepted }
 
-// replacements finds the papers that count in place of a ballot from a phone or of an accepted answer, although nobody
-// said on a phone that they should.
+// replacements selects the paper ballots that count in place of a phone ballot or an accepted phone answer, although
+// nobody confirmed the paper on a phone.
 const replacements = `SELECT c.id AS paper_id, o.id, o.motion_id, o.proof, o.choice, o.marks FROM roll_voters v
 CROSS JOIN ballots c ON c.motion_id = v.motion_id AND c.voter_id = v.id AND c.version = v.current_version
 CROSS JOIN ballots o ON o.motion_id = v.motion_id AND o.voter_id = v.id AND o.version = (SELECT MAX(x.version)
@@ -43,7 +43,7 @@ func readReplacements(db *gorm.DB, motionIDs ...string) (map[string][]replacemen
 	return store.GroupBy(rows, func(r *replacement) string { return r.Phone.MotionID }), nil
 }
 
-// readDenials returns the denials of ballots, by vote.
+// readDenials returns owners' denials of ballots (否认), keyed by vote id.
 func readDenials(db *gorm.DB, motionIDs ...string) (map[string][]model.Doubt, error) {
 	const query = "SELECT motion_id, status, acts FROM doubts WHERE motion_id IN ? AND cause = 'denied'"
 	var doubts []model.Doubt
@@ -54,7 +54,8 @@ func readDenials(db *gorm.DB, motionIDs ...string) (map[string][]model.Doubt, er
 	return store.GroupBy(doubts, func(d *model.Doubt) string { return d.MotionID }), nil
 }
 
-// CountStaffEntries counts what staff entered in a published or sealed vote, for its result and the estate's summary.
+// CountStaffEntries returns statistics on the ballots that staff entered in a published or sealed vote, for its result
+// and the estate's summary.
 func CountStaffEntries(db *gorm.DB, motionID string, now time.Time) (document.StaffEntries, error) {
 	var e document.StaffEntries
 	if err := db.Raw(papersWithoutScan, motionID).Row().Scan(&e.Counted, &e.Unscanned); err != nil {
@@ -75,7 +76,8 @@ func CountStaffEntries(db *gorm.DB, motionID string, now time.Time) (document.St
 	return e, err
 }
 
-// sealedReplacements caches the replacements of sealed votes, which never change: finding them reads the whole roll.
+// sealedReplacements caches, for sealed votes, the paper ballots that replaced phone ballots. They never change, and
+// finding them reads the whole voter roll.
 type sealedReplacements struct{ byVote sync.Map }
 
 func (c *sealedReplacements) load(db *gorm.DB, voteIDs []string) (map[string][]replacement, error) {
@@ -102,8 +104,9 @@ func (c *sealedReplacements) load(db *gorm.DB, voteIDs []string) (map[string][]r
 	return all, nil
 }
 
-// ListTurnedByStaff returns those of some sealed motions or questions whose verdict would differ if the owners'
-// replaced ballots counted, and the papers that they deny did not. A denial that was found untrue changes nothing.
+// ListTurnedByStaff returns the ids of the sealed motions or questions whose outcome would differ if the phone ballots
+// that staff replaced were counted, and the papers that owners deny were not. Denials that were found untrue are
+// ignored.
 func (s *Service) ListTurnedByStaff(db *gorm.DB, motions []*model.Motion) (turned []string, _ error) {
 	var voteIDs []string
 	for _, m := range motions {
@@ -130,7 +133,8 @@ func (s *Service) ListTurnedByStaff(db *gorm.DB, motions []*model.Motion) (turne
 	return turned, nil
 }
 
-// listTurnedIn leaves a vote with only struck papers to WeighStruck.
+// listTurnedIn does the work of ListTurnedByStaff for one vote. It returns nothing for a vote without replaced ballots
+// or open denials; WeighStruck handles ballots that are already struck.
 func listTurnedIn(db *gorm.DB, voteID string, replaced []replacement, denials []model.Doubt) ([]string, error) {
 	isOpen := func(d model.Doubt) bool { return d.Status == model.DoubtOpen }
 	if len(replaced) == 0 && !slices.ContainsFunc(denials, isOpen) {

@@ -10,11 +10,12 @@ import (
 	"gongdi/service/voting/roll"
 )
 
-// unentitledDetail marks the event of a ballot that was voided because of who cast it.
+// unentitledDetail is the event detail for a ballot that was voided because the person who cast it was not entitled to.
 const unentitledDetail = "1 unentitled"
 
-// StrikeBallot takes some versions of a voter's ballot out of a locked, unsealed vote: papers are retracted where the
-// ledger allows it, and else the ballot is voided. The result may print the reason, so it names nobody.
+// StrikeBallot invalidates (作废) the given versions of a voter's ballot in a locked, unsealed vote. Paper ballots are
+// retracted where the ballot history allows it; otherwise the whole ballot is voided. The reason may be printed in the
+// result, so it must not name anybody.
 func (s *Service) StrikeBallot(r *endings.Run, m *model.Motion, voterID string, ballotIDs []string,
 	reason string) error {
 	voter, err := roll.LockVoter(s.DB, r.Tx, m.ID, voterID)
@@ -33,7 +34,8 @@ func (s *Service) StrikeBallot(r *endings.Run, m *model.Motion, voterID string, 
 		r.Describe("这张票在表决“%s”中已不再计入，只作标记", m.Title)
 		return nil
 	}
-	if m.StatusAt(s.Now()) == model.StatusClosed { // its seal is due, and no entry may follow the end of counting
+	// The seal is due, and nothing may be recorded after the end of counting.
+	if m.StatusAt(s.Now()) == model.StatusClosed {
 		return motion.WhyClosed(m)
 	}
 	if plan.MustVoid {
@@ -43,7 +45,8 @@ func (s *Service) StrikeBallot(r *endings.Run, m *model.Motion, voterID string, 
 	return s.Ballots.RetractStruck(r.Tx, r.Caller.ID, voter, plan, reason)
 }
 
-// voidStanding is not reverted: the voiding is part of the vote's authenticated history.
+// voidStanding voids all versions of a voter's ballot and notifies the owners. This cannot be reverted, because the
+// voiding becomes part of the vote's authenticated history.
 func (s *Service) voidStanding(r *endings.Run, m *model.Motion, voter *model.RollVoter, reason string) error {
 	if err := s.Ballots.CheckAuthentic(r.Tx, voter); err != nil {
 		return err

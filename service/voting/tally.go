@@ -13,17 +13,19 @@ import (
 )
 
 const (
-	// maxCountPause is the longest that a reader of a busy motion waits for others to share a count with.
+	// maxCountPause is the longest time that a request for a busy motion's tally waits to share one count with other
+	// requests.
 	maxCountPause = 50 * time.Millisecond
-	// countTimeout is as long as the server waits for any answer; a count may include the seal.
+	// countTimeout is the time limit for one count, which may include sealing. It equals the server's limit for any
+	// response.
 	countTimeout = 2 * time.Minute
 )
 
 type tallyReaders = store.Batcher[context.Context, *count.Tally]
 
-// Tally is how a published motion stands. A sealed one is answered as it was
-// sealed; one whose time is over is sealed first. Concurrent readers share a count, but never
-// one that began before a ballot of theirs was stored.
+// Tally returns the current tally (计票) of a published motion, or the signed tally of a sealed one. A motion whose
+// counting period has ended is sealed first. Concurrent callers share one count, but never a count that began before
+// their own ballot was stored.
 func (s *Service) Tally(ctx context.Context, id string) (*count.Tally, error) {
 	if assemblyID, known := s.assemblies.Load(id); known {
 		return s.questionTally(ctx, assemblyID.(string), id)
@@ -39,7 +41,8 @@ func (s *Service) Tally(ctx context.Context, id string) (*count.Tally, error) {
 	return readers.(*tallyReaders).Do(ctx, ctx)
 }
 
-// loadTally counts and caches a tally. It goes on for the other readers if the request's client leaves.
+// loadTally computes and caches a tally. It continues for the other waiting requests if this request's client
+// disconnects.
 func (s *Service) loadTally(request context.Context, id string) (*count.Tally, error) {
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(request), countTimeout)
 	defer cancel()
@@ -77,11 +80,13 @@ func (s *Service) loadTally(request context.Context, id string) (*count.Tally, e
 	if t, err = s.addDoubts(ctx, addCaveats(t, m), m); err != nil {
 		return nil, err
 	}
-	s.Tallies.Put(id, t, ticket, m.OpensAt, m.ClosesAt, m.CountUntil) // the status changes then
+	// The entry expires at these times, when the status changes.
+	s.Tallies.Put(id, t, ticket, m.OpensAt, m.ClosesAt, m.CountUntil)
 	return t, nil
 }
 
-// addDoubts returns a tally with the doubts of its sealed vote. It copies the tally, which other readers may share.
+// addDoubts returns the tally with a summary of the sealed vote's ballots whose authorship is in doubt (待核实). It
+// changes a copy, because other readers may share the tally.
 func (s *Service) addDoubts(ctx context.Context, t *count.Tally, m *model.Motion) (*count.Tally, error) {
 	doubts, err := s.SummarizeDoubts(ctx, m)
 	if err != nil || doubts == nil {

@@ -8,23 +8,23 @@ import (
 	"gongdi/service/voting/count"
 )
 
-// Turnout is who takes part in a vote or an assembly, by building and by day. It holds no choices.
+// Turnout is the participation in a vote or an assembly, by building and by day. It contains no choices.
 type Turnout struct {
-	Quorum    vote.Count // the least that must take part; without area under a rule of heads only
+	Quorum    vote.Count // The minimum participation; its area is zero if the rule counts only voters.
 	Roll      vote.Count
 	Buildings []BuildingTurnout
 	Days      []count.Day
 }
 
-// BuildingTurnout is one building of the tally.
+// BuildingTurnout is the participation of one building in a vote.
 type BuildingTurnout struct {
 	Building      string
 	Roll          vote.Count
-	Participating *vote.Count // nil where it is withheld
+	Participating *vote.Count // nil if withheld to protect a small group.
 }
 
-// ReadTurnout returns a published motion's turnout. Small groups are withheld, as from residents, from a caller
-// who may not read who took part. Records that differ from the signed result give no breakdowns.
+// ReadTurnout returns a published motion's turnout. The numbers of small groups are withheld unless the caller may see
+// who took part. If the stored records differ from the signed result, it returns no breakdowns.
 func (s *Service) ReadTurnout(ctx context.Context, caller model.Caller, m *model.Motion) (*Turnout, error) {
 	t, err := s.Tally(ctx, m.ID)
 	if err != nil {

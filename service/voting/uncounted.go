@@ -25,8 +25,8 @@ AND closes_at <= @now AND hold_reason = ''`
 	leftOutKind   = "office_papers_left_out"
 )
 
-// WarnOfUncounted tells the street and the community that a vote or poll has something
-// uncounted: once on each of the last two days of counting.
+// WarnOfUncounted notifies the street office and the community of ballots or answers that are still uncounted, once on
+// each of the last two days of counting.
 func (s *Service) WarnOfUncounted(ctx context.Context) error {
 	var motions []model.Motion
 	values := map[string]any{"now": s.Now(), "soon": s.Now().Add(sealNotice)}
@@ -44,7 +44,8 @@ func (s *Service) WarnOfUncounted(ctx context.Context) error {
 	return errors.Join(failures...)
 }
 
-// dueWarning returns the warning of what is uncounted; nil for nothing, or if the office was warned within a day.
+// dueWarning returns the warning about a motion's uncounted ballots. It returns nil if there are none, or if staff were
+// warned within the last day.
 func (s *Service) dueWarning(db *gorm.DB, m *model.Motion) (*messages.Notification, error) {
 	n, err := newUncountedWarning(db, m)
 	if err != nil || n == nil {
@@ -85,7 +86,7 @@ func (s *Service) warnBeforeSeal(tx *gorm.DB, id string) error {
 	return s.notifyCounters(tx, m, *n)
 }
 
-// reportUncounted tells the office what the clock's seal has left out.
+// reportUncounted notifies staff of the ballots that an automatic seal left uncounted.
 func (s *Service) reportUncounted(tx *gorm.DB, m *model.Motion) error {
 	if !m.OwnersVote() {
 		return s.reportLeftOut(tx, m)
@@ -106,7 +107,8 @@ func (s *Service) notifyCounters(tx *gorm.DB, m *model.Motion, n messages.Notifi
 	return messages.NotifyCommunity(tx, m.AreaCode, n, s.Now())
 }
 
-// describeUncounted says which papers the seal of an owners' vote would leave out; empty for none.
+// describeUncounted returns a Chinese description of the paper ballots that sealing an owners' vote would leave
+// uncounted, or "" if there are none.
 func describeUncounted(db *gorm.DB, m *model.Motion) (string, error) {
 	work, err := doors.CountOfficeWork(db, m.ID)
 	if err != nil {

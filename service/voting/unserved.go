@@ -24,8 +24,9 @@ const (
 AND closes_at < ? AND kind <> 'willingness'`
 )
 
-// WarnOfUnserved tells the street and the community of unserved voters: three days before the close, again after
-// an extension, and after the close, because a seal by the clock has no check before it.
+// WarnOfUnserved notifies the street office and the community of voters whose ballot has not been delivered (未送达). It
+// does so three days before the close, again after an extension, and after the close, because no check is shown before
+// an automatic seal.
 func (s *Service) WarnOfUnserved(ctx context.Context) error {
 	db := s.DB.Read(ctx)
 	var motions []model.Motion
@@ -43,7 +44,8 @@ func (s *Service) WarnOfUnserved(ctx context.Context) error {
 	return errors.Join(failures...)
 }
 
-// countToWarnOf returns the number of unserved voters if a warning is due, and else 0.
+// countToWarnOf returns the number of voters whose ballot has not been delivered (未送达) if a warning is due, and
+// otherwise 0.
 func (s *Service) countToWarnOf(db *gorm.DB, m *model.Motion) (int, error) {
 	due := m.ClosesAt
 	if s.Now().Before(due) {
@@ -86,7 +88,8 @@ func (s *Service) describeUnserved(m *model.Motion, heads int) string {
 	return fmt.Sprintf("%d 位业主的表决票未送达，也未公告，封存时将记入结果。%s", heads, advice)
 }
 
-// CheckService returns a warning for sealing with the homes of the unserved voters, if there are any.
+// CheckService returns a warning before sealing that lists the homes whose ballot has not been delivered (未送达), if
+// there are any.
 func (s *Service) CheckService(ctx context.Context, m *model.Motion) ([]OpenMatter, error) {
 	db := s.DB.Read(ctx)
 	voters, err := s.Doors.ListUnserved(db, m)
@@ -101,10 +104,11 @@ func (s *Service) CheckService(ctx context.Context, m *model.Motion) ([]OpenMatt
 	return []OpenMatter{matter}, err
 }
 
-// ErrNoServiceRecord answers for a vote that an earlier release sealed.
+// ErrNoServiceRecord is returned for a vote that an earlier release sealed without a signed record of ballot delivery
+// (送达记录).
 var ErrNoServiceRecord = fault.New(fault.Conflict, "no_service_record", "这项表决封存时系统尚不签署送达记录，事后不能补签")
 
-// WriteServiceRecord writes the signed record of service of a sealed vote.
+// WriteServiceRecord writes a sealed vote's signed record of ballot delivery (送达记录) as JSON.
 func (s *Service) WriteServiceRecord(ctx context.Context, caller model.Caller, id string, w io.Writer) error {
 	if _, err := s.EnsureSealed(ctx, id); err != nil {
 		return err

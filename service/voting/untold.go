@@ -15,8 +15,8 @@ import (
 	"gongdi/service/voting/texting"
 )
 
-// checkTelling warns of those homes with a paper whose owners may not know of it. The office's spot check
-// (抽查) answers for the papers that were entered before it.
+// checkTelling returns warnings about homes with a paper ballot that their owners may not know of. Papers entered
+// before the office's spot check (抽查) count as known to their owners.
 func (s *Service) checkTelling(db *gorm.DB, m *model.Motion, homes []model.RollProperty,
 	papers []ballot.StaffPaper) ([]OpenMatter, error) {
 	told, err := texting.FindTextedOfPaper(db, m.ID)

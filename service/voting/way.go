@@ -12,8 +12,8 @@ import (
 	"gongdi/service/notices"
 )
 
-// NewWayVote returns the facts that a vote's next step depends on. The outcome is that of OutcomeOf or
-// Decision.OutcomeFor; results may also hold the notices of other votes.
+// NewWayVote returns the facts from which a vote's next step is determined. outcome comes from OutcomeOf or
+// Decision.OutcomeFor. results may also contain the result notices of other votes, which are ignored.
 func NewWayVote(m *model.Motion, outcome vote.Outcome, results []notices.ResultNotice, now time.Time) way.Vote {
 	v := way.Vote{
 		ID: m.VoteID(), Title: m.Title, IsAssembly: m.IsAssembly() || m.AssemblyID != "", State: wayState(m, outcome, now),
@@ -38,8 +38,8 @@ func NewWayVote(m *model.Motion, outcome vote.Outcome, results []notices.ResultN
 	return v
 }
 
-// FindResultNotice returns the notice of a sealed vote's result: one that is published, else a draft, else nil.
-// After an annulment only a later notice counts, because the owners must be told again.
+// FindResultNotice returns the notice that announces a sealed vote's result: a published one, else a draft, else nil.
+// After an annulment, only a notice created later counts, because the owners must be informed again.
 func (s *Service) FindResultNotice(ctx context.Context, m *model.Motion) (*notices.ResultNotice, error) {
 	if m.SealedAt == nil {
 		return nil, nil
@@ -57,7 +57,7 @@ func (s *Service) FindResultNotice(ctx context.Context, m *model.Motion) (*notic
 	return found, err
 }
 
-// lastDayBefore returns the last day of a period whose end is not part of it.
+// lastDayBefore returns the last day of a period with the given exclusive end.
 func lastDayBefore(end time.Time) quantity.Date { return quantity.DateOf(end.Add(-time.Millisecond)) }
 
 var sealedStates = map[Verdict]way.VoteState{VerdictPassed: way.Passed, VerdictNotPassed: way.Failed,

@@ -11,8 +11,9 @@ import (
 const correctionsAsStored = `SELECT reason, changes, digest_after FROM roll_corrections
 WHERE motion_id = ? AND status = 'applied' ORDER BY number`
 
-// digestWording binds what an announcement prints of scrutineers and of corrections of the roll. The
-// result signs only this digest, because every voter's phone gets that text, and these name people and homes.
+// digestWording returns a digest of the scrutineers and voter roll corrections that the result announcement prints. The
+// signed result contains only this digest, because it is sent to every voter's phone and these details name people and
+// homes.
 func (s *Service) digestWording(tx *gorm.DB, motionID string) (string, error) {
 	texts, err := s.Authority.DescribeScrutineers(tx, motionID)
 	if err != nil {
@@ -28,7 +29,8 @@ func (s *Service) digestWording(tx *gorm.DB, motionID string) (string, error) {
 	return evidence.WordingDigest(texts), nil
 }
 
-// differsFromAnnex reports whether stored rows that a result prints beside its count are not the signed ones.
+// differsFromAnnex reports whether the stored rows that are printed alongside a result's counts differ from the digests
+// in its signed annex.
 func (s *Service) differsFromAnnex(db *gorm.DB, signed *signedResult, stored *records) (bool, error) {
 	if signed.Annex == nil {
 		return false, nil
