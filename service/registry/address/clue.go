@@ -9,7 +9,8 @@ import (
 	rule "gongdi/model/rule/roster"
 )
 
-// Clue is some words, separated by spaces, that a label contains. It lets a database skip most homes.
+// Clue is a set of words, separated by spaces, that a matching home's label must contain. It lets the database skip
+// most homes in a search.
 type Clue string
 
 var (
@@ -24,8 +25,8 @@ func (c Clue) holdsFor(label string) bool {
 	return !slices.ContainsFunc(strings.Fields(string(c)), isMissing)
 }
 
-// findClues returns the words of a text that every reading keeps, the last and rarest first. A last word such as 302
-// gives further clues, for labels such as 3-2 and 3楼2.
+// findClues returns the words that a label must contain to match the text, however the text is split; the last and
+// rarest word comes first. A last word such as 302 adds alternative clues for labels such as 3-2 and 3楼2.
 func findClues(text string) []Clue {
 	isOptional := func(r rune) bool { return strings.ContainsRune(separators+counters+"第门洞梯房户边侧套", r) }
 	var words []string
@@ -52,7 +53,8 @@ func findClues(text string) []Clue {
 	return clues
 }
 
-// Clues returns clues of which at least one holds for each home that fits better than a given fit.
+// Clues returns sets of words for preselecting homes: the label of every home that matches better than above contains
+// all words of at least one set.
 func (m Matcher) Clues(above Fit) []Clue {
 	q := m.query
 	if above == Exact || above >= Around && placeEnd.MatchString(string(q.text)) {
@@ -75,7 +77,8 @@ func (m Matcher) Clues(above Fit) []Clue {
 	return slices.Compact(clues)
 }
 
-// LastNumbers returns numbers of which one ends the room of every home that fits better than Around; none if unknown.
+// LastNumbers returns the numbers in which a room may end if its home matches the query better than Around. It returns
+// nil if they are unknown.
 func (q *Query) LastNumbers() []string {
 	m := numberEnd.FindStringSubmatch(string(q.text))
 	if m == nil {

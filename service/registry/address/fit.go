@@ -7,45 +7,47 @@ import (
 	rule "gongdi/model/rule/roster"
 )
 
-// Fit is how well a typed door fits a home; a greater one is better.
+// Fit is how well a typed door number matches a home. A greater value is a better match.
 type Fit int
 
-// The fits.
+// The levels of match between a typed door number and a home, from worst to best.
 const (
 	None    Fit = iota
-	Literal     // the address merely contains the text, as 12栋 contains 2栋
-	Around      // the text names the home's estate, building, stairwell or floor
-	Partial     // it names the room, but leaves out the building or the stairwell
-	Respelt     // it names the whole door as 3-2 for 302, or the other way round
+	Literal     // the address merely contains the typed text, as 12栋 contains 2栋
+	Around      // the typed text names only the home's estate, building, stairwell or floor
+	Partial     // the text names the room, but omits the building or the stairwell
+	Respelt     // the text names the whole address, but writes 3-2 for 302 or the reverse
 	Exact
 )
 
-// IsCertain reports whether the best fit may be chosen without asking, given the second best.
+// IsCertain reports whether the best match is clear enough, compared with the second best, to be chosen without asking
+// the user.
 func IsCertain(best, second Fit) bool {
 	return best >= Respelt && second < best || best == Partial && second < Around
 }
 
-// Home is a home under one of its labels.
+// Home is a home's address under one of its current or former labels.
 type Home struct {
 	Building, Unit, Room string
 	Label                string
 	Floor                *int
 }
 
-// Matcher compares a typed door with the homes of one estate.
+// Matcher compares a typed door number with the homes of one estate.
 type Matcher struct {
 	query  *Query
 	starts []start
-	rests  []string // what a literal that begins in the estate's name leaves for the label
+	rests  []string // the rest of the typed text after a part that matches the estate's name
 }
 
-// start is where the next piece begins, with the best fit that the pieces before it allow.
+// start is a position in the typed text where the home's address may begin, with the best match that the preceding text
+// allows.
 type start struct {
 	at    int
 	limit Fit
 }
 
-// In returns the matcher for an estate with its present and former names.
+// In returns a Matcher for the estate that has the given current and former names.
 func (q *Query) In(names ...string) Matcher {
 	m := Matcher{query: q}
 	if q.clues[0][0] != "" || slices.ContainsFunc(q.text, isNumber) {
@@ -88,7 +90,7 @@ func (m *Matcher) addRests(name string) {
 	}
 }
 
-// Compare returns the best fit of any reading.
+// Compare returns the best match between the home and any interpretation of the typed text.
 func (m Matcher) Compare(h Home) Fit {
 	q := m.query
 	if slices.Contains(q.literals, h.Label) {
@@ -109,7 +111,7 @@ func (m Matcher) Compare(h Home) Fit {
 	return best
 }
 
-// compareBuilding compares the text from a position with a home's building, stairwell and room.
+// compareBuilding returns how well the typed text from position at matches a home's building, stairwell and room.
 func (q *Query) compareBuilding(at int, h Home) Fit {
 	best := q.compareUnit(at, h, false)
 	if h.Building == "" {
@@ -144,7 +146,7 @@ func (q *Query) compareUnit(at int, h Home, followsBuilding bool) Fit {
 	return best
 }
 
-// followsWord reports whether a word such as 栋 or 单元 ends before a position.
+// followsWord reports whether the character before position at is Chinese, as at the end of 栋 or 单元.
 func (q *Query) followsWord(at int) bool { return isChinese(q.text[at-1]) }
 
 func (q *Query) compareRoom(at int, h Home, isPlaced bool) Fit {

@@ -10,7 +10,7 @@ import (
 const spokenNumber = `(?:[0-9]+|[一二三四五六七八九十]+|[A-Z])`
 
 var (
-	// countedBuilding names no building: 这一栋, 旁边一座桥.
+	// countedBuilding matches phrases that count buildings instead of naming one, such as 这一栋 or 旁边一座桥.
 	countedBuilding = regexp.MustCompile(`[这那哪每同整另有前后的][一二三四五六七八九十]+[栋幢]|[一二三四五六七八九十]座`)
 	mentionedDoor   = regexp.MustCompile(`(?:\b[A-Z]?[0-9]{1,3}|\b[A-Z]|[一二三四五六七八九十]{1,3})(?:栋|幢|座|号楼|#楼?)` +
 		`(?:` + rule.UnitNumber + `(?:单元|门\b))?(?:` + spokenNumber + `[楼层])?` +
@@ -18,7 +18,7 @@ var (
 		`|\b[A-Z]?[0-9]{1,2}-[0-9]{1,2}-[0-9]{3,4}\b`)
 )
 
-// FindMentions returns the buildings, stairwells and doors that a sentence names, such as 二号楼1单元门口.
+// FindMentions returns the buildings, stairwells and door numbers that a sentence mentions, such as 二号楼1单元门口.
 func FindMentions(sentence string) []Home {
 	if !strings.ContainsAny(sentence, "栋幢座号#＃-－—") {
 		return nil
@@ -31,7 +31,7 @@ func FindMentions(sentence string) []Home {
 	return homes
 }
 
-// ReadLabel splits a label whose parts are not stored.
+// ReadLabel splits a home's label into building, stairwell and room, for cases where these parts are not stored.
 func ReadLabel(label string) Home {
 	place, isSection := rule.Section(label)
 	if !isSection {

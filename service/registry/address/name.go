@@ -9,19 +9,20 @@ import (
 	rule "gongdi/model/rule/roster"
 )
 
-// NameFit is how well a typed name fits an estate's; a greater one is better.
+// NameFit is how well a typed name matches an estate's name. A greater value is a better match.
 type NameFit int
 
-// The fits of names.
+// The levels of match between estate names, from worst to best.
 const (
 	OtherName   NameFit = iota
-	SimilarName         // the telling words agree, as in 粮食局小区 and 粮食局宿舍
+	SimilarName         // the distinctive words agree, as in 粮食局小区 and 粮食局宿舍
 	PartOfName
 	SameName
 )
 
 var (
-	// commonEnding says only that a place is an estate. 花园 and 苑 tell neighbouring estates apart.
+	// commonEnding matches generic endings of estate names, such as 小区 or 宿舍. It omits 花园 and 苑, which distinguish
+	// neighbouring estates.
 	commonEnding = regexp.MustCompile(`(?:职工)?(?:(?:宿舍|家属|住宅)[院楼区房]?|(?:生活|居民)(?:小区|区|楼)|小区|大院|公寓)`)
 	district     = regexp.MustCompile(`^.*(?:县|市|镇|街道|社区)(..)`)
 	asNumerals   = strings.NewReplacer("0", "零", "〇", "零", "1", "一", "2", "二", "3", "三", "4", "四", "5", "五",
@@ -31,12 +32,12 @@ var (
 // Name is a typed or stored name of an estate.
 type Name struct {
 	text    string
-	telling []string // its words without punctuation and common endings
+	telling []string // the distinctive words: the name without punctuation and generic endings
 }
 
-// ParseName reads the name of an estate.
+// ParseName normalises an estate's name for comparison.
 func ParseName(text string) Name {
-	// Wildcards stand for themselves.
+	// SQL wildcards are treated as ordinary characters.
 	isGap := func(r rune) bool { return unicode.IsPunct(r) && !strings.ContainsRune(`%_\`, r) || r == '~' }
 	n := Name{text: rule.Fold(text)}
 	for field := range strings.FieldsSeq(text) {
@@ -46,7 +47,7 @@ func ParseName(text string) Name {
 	return n
 }
 
-// Compare compares a typed name with a stored one.
+// Compare returns how well the typed estate name n matches a stored name.
 func (n Name) Compare(stored Name) NameFit {
 	switch {
 	case n.text == "":
@@ -61,7 +62,7 @@ func (n Name) Compare(stored Name) NameFit {
 	rest := strings.Join(stored.telling, "")
 	words := slices.Clone(n.telling)
 	if strings.ContainsAny(words[0], "县市镇道区") && !district.MatchString(rest) {
-		words[0] = district.ReplaceAllString(words[0], "$1") // 县粮食局 for 粮食局
+		words[0] = district.ReplaceAllString(words[0], "$1") // let 县粮食局 match 粮食局
 	}
 	for _, word := range words {
 		before, after, found := strings.Cut(rest, word)
@@ -73,5 +74,5 @@ func (n Name) Compare(stored Name) NameFit {
 	return SimilarName
 }
 
-// Shorten returns an estate's name without an ending such as 小区, as people write it before a door.
+// Shorten returns an estate's name without a generic ending such as 小区, as people write it before a door number.
 func Shorten(name string) string { return commonEnding.ReplaceAllString(name, "") }

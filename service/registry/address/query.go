@@ -1,7 +1,8 @@
-// Package address reads a door or an estate's name as somebody types it, for every form, filter and search.
+// Package address parses a door number or an estate's name as a user types it, for every form, filter and search.
 //
-// A typed door is cut into estate, building, stairwell and room in every way that leaves its numbers whole, and each
-// piece is read as the import reads that cell. The stored homes decide which of the readings exist. Begin with Parse.
+// A typed door number is split into estate, building, stairwell and room in every way that leaves its numbers whole,
+// and each piece is normalised as the import normalises that column. The stored homes decide which of these
+// interpretations exist. Start with Parse.
 package address
 
 import (
@@ -16,9 +17,9 @@ import (
 
 const (
 	separators = "-/_.,、。·~*"
-	// counters belong to the number before them.
+	// counters are the unit words, such as 栋 or 室, that belong to the number before them.
 	counters = "栋幢座楼层单元号室#"
-	// longestCell is the most characters that are read as a building or a stairwell.
+	// longestCell is the maximum number of characters that are parsed as a building or a stairwell.
 	longestCell = 20
 )
 
@@ -27,33 +28,35 @@ var (
 	floorAlone = regexp.MustCompile(`^[0-9` + rule.Numerals + `]+楼$`)
 )
 
-// Query is a typed door, or a part of one, with or without its estate. Positions count the characters of text.
+// Query is a parsed door number as a user typed it, whole or in part, with or without the estate's name. Positions in
+// it are indexes into text.
 type Query struct {
 	text     []rune
-	literals []string       // found anywhere in an address, even inside a number
-	estates  []estatePrefix // the beginnings that may name an estate
-	cells    map[int][]cell // by where they begin
-	rooms    map[int]room   // the rest of the text, by where it begins
-	clues    map[int][]Clue // likewise
+	literals []string       // forms of the text that may match anywhere in an address, even inside a number
+	estates  []estatePrefix // the prefixes of the text that may be an estate's name
+	cells    map[int][]cell // possible buildings and stairwells, keyed by start position
+	rooms    map[int]room   // the rest of the text parsed as a room, keyed by start position
+	clues    map[int][]Clue // the words that a matching label must contain, keyed by start position
 }
 
-// cut is where one piece ends and the next begins; a separator may lie between.
+// cut is a split point in the typed text: where one piece ends and the next begins. A separator may lie between them.
 type cut struct{ end, next int }
 
 type estatePrefix struct {
 	name         Name
 	next         int
-	endsInNumber bool // which is the building's, unless the name has it just so
+	endsInNumber bool // the final number is taken as the building's, unless the estate's name contains the prefix exactly
 }
 
-// cell is a piece of the text, read as a building and as a stairwell.
+// cell is a piece of the typed text, parsed both as a building and as a stairwell.
 type cell struct {
 	buildings []string
 	unit      string
 	next      int
 }
 
-// Parse reads a typed door. A text that is no door fits only the addresses that contain it.
+// Parse parses a typed door number into a Query. Text that is not a door number matches only the addresses that contain
+// it.
 func Parse(typed string) *Query {
 	q := &Query{
 		text: foldDoor(typed), literals: listLiterals(typed),
@@ -63,7 +66,7 @@ func Parse(typed string) *Query {
 	q.readFrom(0, cuts)
 	for _, c := range cuts {
 		q.readFrom(c.next, cuts)
-		// A number or an ending such as 小区 is no estate, although names contain them.
+		// A bare number or an ending such as 小区 does not identify an estate, although estate names contain them.
 		prefix := q.text[:c.end]
 		name := ParseName(string(prefix))
 		if len(prefix) > 1 && len(name.telling) > 0 && slices.ContainsFunc(prefix, isChinese) {
@@ -73,7 +76,7 @@ func Parse(typed string) *Query {
 	return q
 }
 
-// readFrom reads all pieces that begin at a position.
+// readFrom parses and stores all pieces of the text that begin at position start.
 func (q *Query) readFrom(start int, cuts []cut) {
 	rest := string(q.text[start:])
 	q.rooms[start] = readRoom(rest)
@@ -89,18 +92,20 @@ func (q *Query) readFrom(start int, cuts []cut) {
 		}
 		buildings := []string{rule.Building(piece)}
 		if isNumber(q.text[c.end-1]) {
-			buildings = append(buildings, rule.Building(piece+"栋")) // 二期1
+			buildings = append(buildings, rule.Building(piece+"栋")) // as in 二期1, which omits 栋
 		}
 		q.cells[start] = append(q.cells[start], cell{buildings, rule.Unit(piece), c.next})
 	}
 }
 
-// foldDoor returns a text in one width and case. A space between two numbers becomes a hyphen.
+// foldDoor normalises the character width and case of a typed door number. A space between two numbers becomes a
+// hyphen.
 func foldDoor(typed string) []rune {
 	return []rune(strings.TrimRight(strings.ReplaceAll(rule.FoldDoor(typed), " ", "-"), separators))
 }
 
-// listLiterals returns a text as typed and as labels are stored. Old labels may have leading zeros.
+// listLiterals returns the text as typed and in the forms in which labels are stored. Old labels may have leading
+// zeros.
 func listLiterals(typed string) []string {
 	text := strings.Join(strings.Fields(typed), "")
 	if text == "" {
@@ -110,14 +115,14 @@ func listLiterals(typed string) []string {
 	return slices.Compact([]string{text, expand(text), rule.WithoutZeros(expand(cmp.Or(rule.PlaceName(text), text)))})
 }
 
-// findCuts lists where a text can be cut, ending with its end.
+// findCuts returns the positions at which the text can be split. The last one is the end of the text.
 func findCuts(text []rune) []cut {
 	var cuts []cut
 	for i := 1; i < len(text); i++ {
 		before := text[i-1]
 		switch r := text[i]; {
 		case strings.ContainsRune(separators, before), strings.ContainsRune(counters, r):
-		case r == '-' && !isNumber(before): // it may be the sign of a basement's room
+		case r == '-' && !isNumber(before): // the hyphen may be the minus sign of a basement room
 			cuts = append(cuts, cut{i, i}, cut{i, i + 1})
 		case strings.ContainsRune(separators, r):
 			cuts = append(cuts, cut{i, i + 1})

@@ -13,11 +13,11 @@ func readRoom(text string) room {
 	return room{rule.ReadDoor(text), text}
 }
 
-// repeatsFloor reports whether a room is written like 3-301.
+// repeatsFloor reports whether the room number states its floor twice, as in 3-301.
 func (r room) repeatsFloor() bool { return rule.ReadDoor(r.AfterFloor).Form == rule.Coded }
 
-// compare compares a typed room with a home's. The 3 of 3-1 may as well be a building or a stairwell, so it is the
-// floor of 301 only if isPlaced says that those have been named.
+// compare returns how well a typed room matches a home's room. The 3 in 3-1 could also be a building or a stairwell, so
+// 3-1 matches 301 only if isPlaced says that the building and stairwell were already given.
 func (r room) compare(h Home, isPlaced bool) Fit {
 	stored := rule.ReadDoor(h.Room)
 	liesOnFloor := r.Form == rule.NamedFloor && h.Floor != nil && *h.Floor == r.Floor
@@ -29,7 +29,7 @@ func (r room) compare(h Home, isPlaced bool) Fit {
 	case r.Name == "" && (liesOnFloor || stored.Form != rule.NoFloor && stored.Floor == r.Floor):
 		return Around
 	case r.Form == rule.NoFloor && stored.Form != rule.NoFloor && r.Name == stored.Name && !isDecimal(h.Room):
-		return Around // 西户, of some floor
+		return Around // a room such as 西户, typed without its floor
 	case r.Key() != stored.Key():
 		return None
 	case r.Form == rule.Hyphenated && !isPlaced && (stored.Form == rule.Coded || r.repeatsFloor()):

@@ -11,12 +11,13 @@ import (
 
 var (
 	accessoryWord = regexp.MustCompile(`车位|车库|泊位|[储贮]藏[室间]|储物[室间]|杂物[间房]|地下室|柴房|柴火[间房]|地下库房|煤棚`)
-	// besideHomes in a name says that it is about other things too: 住宅及车位, 名册（不含车位）.
+	// besideHomes matches words which show that a sheet's name is not only about parking spaces or cellars, as in 住宅及车位 or
+	// 名册（不含车位）.
 	besideHomes = regexp.MustCompile(`住宅|住房|商铺|门面|[含及和与、+不无除]`)
 )
 
-// useOfName is the use that the name of a sheet or a title gives all rows; mixed if it only
-// mentions parking spaces or cellars.
+// useOfName returns the use (parking or storage) that a sheet's name or title implies for all its rows. mixed is true
+// if the name mentions parking spaces or cellars but is not only about them.
 func useOfName(name, estate string) (use rule.Use, mixed bool) {
 	if estate != "" {
 		name = strings.ReplaceAll(rule.PlaceName(name), estate, "")
@@ -29,8 +30,8 @@ func useOfName(name, estate string) (use rule.Use, mixed bool) {
 	return rule.UseOf(word), false
 }
 
-// findUse takes the use of rows that give none from the heading of their rooms, the sheet's name or
-// its title, and asks for it where these or the file's name leave it open.
+// findUse sets the default use for rows that give none, from the room column's heading, the sheet's name or its title.
+// It warns if these or the file's name leave the use unclear.
 func (t *tableReader) findUse(above []string) {
 	names := []string{t.grid.name}
 	if c := t.placedColumn(room); c != nil && !strings.Contains(c.word, "房号") {
@@ -50,20 +51,20 @@ func (t *tableReader) findUse(above []string) {
 	}
 }
 
-// useOf is what a row's own cell, its room or its sheet say that it is for.
+// useOf returns a row's use, taken from its use cell, else from its room name, else from the sheet's default.
 func (t *tableReader) useOf(r *record) rule.Use {
 	if r.text[use] != "" {
 		return rule.UseOf(r.text[use])
 	}
 	if said := r.text[room]; len(said) > 6 && !besideHomes.MatchString(said) {
-		if word := accessoryWord.FindString(said); word != "" && word != "地下室" { // some live in one
+		if word := accessoryWord.FindString(said); word != "" && word != "地下室" { // some people live in a basement
 			return rule.UseOf(word)
 		}
 	}
 	return t.use
 }
 
-// accessoryUse returns a use if it is that of a parking space or a cellar, else none.
+// accessoryUse returns use if it is parking or storage, and "" otherwise.
 func accessoryUse(use rule.Use) rule.Use {
 	if use == rule.Parking || use == rule.Storage {
 		return use
@@ -71,8 +72,8 @@ func accessoryUse(use rule.Use) rule.Use {
 	return ""
 }
 
-// isAnotherSpace reports whether two rows under one number are a flat and its cellar or parking
-// space: their uses differ so, and their areas too.
+// isAnotherSpace reports whether two rows with the same number are different spaces, such as a flat and its cellar or
+// parking space. Their uses must differ in that way; if one row gives no use, their areas must differ too.
 func isAnotherSpace(use, otherUse rule.Use, areaText, otherAreaText string) bool {
 	if accessoryUse(use) == accessoryUse(otherUse) {
 		return false
@@ -85,14 +86,16 @@ func isAnotherSpace(use, otherUse rule.Use, areaText, otherAreaText string) bool
 	return err == nil && otherErr == nil && a != b
 }
 
-// secondKey is the key of a space whose number another one has taken.
+// secondKey returns the key for a row whose number is already taken by another space: the normal key plus the row's
+// accessory use.
 func secondKey(row *Row) homeKey {
 	key := keyOf(row)
 	key.key += "/" + string(accessoryUse(row.Use))
 	return key
 }
 
-// warnOfCommonRoom marks a home that would vote although its use, tenure or name is that of a common room.
+// warnOfCommonRoom flags and warns of a home that would get a vote although its use, tenure or name suggests a common
+// room.
 func (t *tableReader) warnOfCommonRoom(h *listedHome) {
 	if accessoryUse(h.row.Use) != "" || h.row.Use == rule.Common {
 		return

@@ -10,7 +10,7 @@ import (
 	rule "gongdi/model/rule/roster"
 )
 
-// findUnits reads the units of the columns of areas.
+// findUnits determines the unit of measure of each area column, from its heading or the lines above the table.
 func (t *tableReader) findUnits(above []string) {
 	t.units = map[int]workbook.Unit{}
 	for _, c := range t.columns {
@@ -20,7 +20,8 @@ func (t *tableReader) findUnits(above []string) {
 	}
 }
 
-// areaText is the area in a cell in square metres, or the cell as it stands where it is none.
+// areaText returns a cell's floor area converted to square metres, or the cell's text unchanged if it is not an area.
+// It returns "" and records an error if the unit cannot be converted.
 func (t *tableReader) areaText(r *record, c workbook.Cell, column int) string {
 	text, unit := r.plainText(c, area), t.units[column]
 	if text == "" || unit.Power == 0 && unit.Unknown == "" && strings.Trim(text, "0123456789.") == "" {
@@ -37,8 +38,8 @@ func (t *tableReader) areaText(r *record, c workbook.Cell, column int) string {
 	return text
 }
 
-// askForArea reports both columns where a table has 专有建筑面积 beside a different 建筑面积 and the
-// caller has named neither: registers mean the inner area by the first, the law the whole.
+// askForArea reports an error on both columns if a table has 专有建筑面积 next to a different 建筑面积 and the caller has chosen
+// neither. Property registers use the first term for the inner area, while the law means the whole.
 func (t *tableReader) askForArea() {
 	taken := t.placedColumn(area)
 	if taken == nil || taken.rank < 0 || !strings.Contains(taken.word, "专有建筑") {

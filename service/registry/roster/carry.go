@@ -11,26 +11,26 @@ import (
 
 var saysUnit = regexp.MustCompile(`单元|[0-9a-zA-Z]-[0-9]{3}`)
 
-// carriedPlace is what the rows above leave to those below, because people write
-// a building once and leave the cells under it empty.
+// carriedPlace holds the address parts that a row inherits from the rows above, because people write a building once
+// and leave the cells below it empty.
 //
-// Choice: estate and community always come down. A building or stairwell comes
-// down only in tables that never repeat it from one row to the next, where an
-// empty cell must mean «as above»; a stairwell only within its building and
-// not to shops, garages and the like, which often have none; a parking space
-// takes no building from above. Floors, owners and areas never come down.
+// Choice: estate and community are always inherited. A building or stairwell is inherited only in tables that never
+// repeat it from one row to the next, where an empty cell must mean «as above». A stairwell is inherited only within
+// its building, and not by shops, garages and the like, which often have none. A parking space inherits no building.
+// Floors, owners and areas are never inherited.
 type carriedPlace struct {
 	community, estate string
-	sheetEstate       string    // of rows that nothing above names
-	home              rule.Home // as the cells say it
-	entered           bool      // by a section line or the sheet's name
+	sheetEstate       string    // the sheet's estate, for rows with no estate named above them
+	home              rule.Home // the building and stairwell as written in the cells
+	entered           bool      // home was set by a section heading or the sheet's name
 	buildingRepeated  bool
 	unitRepeated      bool
-	lastBuilding      string // of the row above, empty when it said none
+	lastBuilding      string // the building cell of the row above; empty if that cell was empty
 	lastUnit          string
 }
 
-// enterSection takes what a section line says.
+// enterSection applies the community, estate, building and stairwell that a section heading names to the rows that
+// follow.
 func (c *carriedPlace) enterSection(p place) {
 	if p.community != "" && p.community != c.community {
 		c.community = p.community
@@ -44,12 +44,13 @@ func (c *carriedPlace) enterSection(p place) {
 	case p.home.Unit != "":
 		c.home.Unit = p.home.Unit
 	case p.estate != "":
-		return // a page's title again
+		return // only a repeated page title
 	}
 	c.entered, c.lastBuilding, c.lastUnit = true, "", ""
 }
 
-// completeRecord fills in what the rows above say, and remembers what this one does.
+// completeRecord fills a row's empty address cells from the rows above, and remembers the row's values for the rows
+// below.
 func (c *carriedPlace) completeRecord(r *record, hasBuilding bool) {
 	c.carryPlace(r)
 	said := r.text[building]
@@ -100,8 +101,8 @@ func (c *carriedPlace) carryUnit(r *record) {
 	}
 }
 
-// takesBuilding is false where a building from above would contradict the
-// row: its room cell names one, or it is a parking space.
+// takesBuilding reports whether a row may inherit the building from the rows above. It may not if its room or address
+// cell names a building, or if it is a parking space.
 func takesBuilding(r *record) bool {
 	label := rule.Fold(r.text[room] + r.text[address])
 	return !strings.ContainsAny(label, "栋幢座#") && !strings.Contains(label, "号楼") &&

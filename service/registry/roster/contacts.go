@@ -10,8 +10,8 @@ import (
 	rule "gongdi/model/rule/roster"
 )
 
-// Who lives in a home and where its owners get letters. Neither ever makes a row faulty: a doubtful value is
-// left out with a warning.
+// This file reads a home's occupancy and its owners' postal addresses. Neither ever makes a row faulty: a doubtful
+// value is omitted with a warning.
 
 const residenceWords = `(?:现在?|目前|实际|经常)(?:住址|居住地址?|居地址?|住地址?)|常住地址?|居住地址?`
 
@@ -26,7 +26,8 @@ var (
 	livesAtHeading   = regexp.MustCompile(`^(?:` + residenceWords + `)$`)
 )
 
-// contactMeaning reads the headings of occupancy and of addresses that cannot be the home's own.
+// contactMeaning recognises column headings for occupancy and for an owner's postal address, as opposed to the home's
+// own address.
 func contactMeaning(group, last, aside string) (meaning, bool) {
 	if occupancyHeading.MatchString(last) || occupancyQuestion.MatchString(last) ||
 		occupancyHeading.MatchString(group) && slices.Contains([]string{"自住", "出租", "空置"}, last) {
@@ -48,13 +49,15 @@ func contactMeaning(group, last, aside string) (meaning, bool) {
 	return m, true
 }
 
-// A postalColumn holds the address of the owners in one column of names, or of all in its row.
+// A postalColumn is a spreadsheet column of postal addresses, for the owners in one name column or for all owners in
+// the row.
 type postalColumn struct {
 	column
-	names int // -1 for all
+	names int // index of the name column to which the addresses belong; -1 for all
 }
 
-// choosePostal finds the owners' addresses. One that may be somebody else's is left out, for the clerk to decide.
+// choosePostal selects the columns that hold the owners' postal addresses. A column that may be somebody else's is
+// omitted, for the clerk to decide.
 func (l *layout) choosePostal() {
 	var found []column
 	for _, c := range l.columns {
@@ -76,7 +79,8 @@ func (l *layout) choosePostal() {
 	slices.SortStableFunc(l.postal, func(a, b postalColumn) int { return a.rank - b.rank })
 }
 
-// releaseResidence stops reading homes from 现住址 where estate, building and room are all known without it.
+// releaseResidence stops using a residence (现住址) column as the home's address if estate, building and room are all
+// known without it.
 func (t *tableReader) releaseResidence() {
 	isPostal := slices.ContainsFunc(t.postal, func(c postalColumn) bool { return c.index == t.at[address] })
 	if isPostal && (t.origin != nowhere || t.at[estate] >= 0) && t.at[building] >= 0 && t.at[room] >= 0 &&
@@ -85,7 +89,8 @@ func (t *tableReader) releaseResidence() {
 	}
 }
 
-// sharePostal gives an address under a plain heading to all owners of its row, unless they have a column each.
+// sharePostal assigns an address column whose heading names no person to all owners in the row, unless the owners have
+// separate address columns.
 func (l *layout) sharePostal() {
 	if slices.ContainsFunc(l.postal, func(c postalColumn) bool { return c.names != l.postal[0].names }) {
 		return
@@ -104,8 +109,8 @@ func (l *layout) nameColumns() (all []int) {
 	return all
 }
 
-// findAddressee returns the column of names that an address belongs to: the nearest one before it that fits its
-// heading, else the first. It is -1 if there is none.
+// findAddressee returns the index of the name column to which an address column belongs: the nearest preceding one that
+// fits its heading, else the first that fits. It returns -1 if there is none.
 func (l *layout) findAddressee(of column) int {
 	found := -1
 	for _, c := range l.columns {
@@ -119,10 +124,10 @@ func (l *layout) findAddressee(of column) int {
 	return found
 }
 
-// An addressee is a cell of names with their address, which may be empty.
+// An addressee is the text of a name cell with the postal address of those people, which may be empty.
 type addressee struct{ names, address string }
 
-// readContacts reads a line's occupancy and addresses. A former owner's line has neither.
+// readContacts reads a row's occupancy and postal addresses. It skips the row of a former owner.
 func (t *tableReader) readContacts(r *record) {
 	defer r.dropOccupancyWords()
 	if r.former {
@@ -146,7 +151,7 @@ func (t *tableReader) readContacts(r *record) {
 	r.owners[0].addressees = &all
 }
 
-// The shortest and the longest postal address, in characters.
+// The minimum and maximum length of a postal address, in characters.
 const (
 	ShortestAddress = 6
 	LongestAddress  = 200
@@ -175,7 +180,7 @@ func (t *tableReader) readAddress(r *record, column int) string {
 	return text
 }
 
-// warnAtCell does not quote the cell, whose free text cannot be masked.
+// warnAtCell adds a warning for a cell without quoting its content, because free text cannot be masked.
 func (t *tableReader) warnAtCell(r *record, code Code, column int) {
 	t.warnWithValue(r, code, column, "")
 }
@@ -187,7 +192,7 @@ func (t *tableReader) warnWithValue(r *record, code Code, column int, value stri
 	t.addWarning(f)
 }
 
-// giveAddresses gives each owner the address beside the cell that names them.
+// giveAddresses sets each owner's postal address to the one next to the cell that names the owner.
 func giveAddresses(list []Owner, cells []ownerCells) {
 	var all []addressee
 	for _, c := range cells {
@@ -197,7 +202,7 @@ func giveAddresses(list []Owner, cells []ownerCells) {
 	}
 	for i, o := range list {
 		at := slices.IndexFunc(all, func(a addressee) bool { return slices.Contains(rule.Names(a.names, 0), o.Name) })
-		if at < 0 { // names that only the count of their documents tells apart
+		if at < 0 { // names that were split only by the number of their ID numbers
 			at = slices.IndexFunc(all, func(a addressee) bool {
 				return strings.Contains(rule.Fold(a.names), rule.Fold(o.Name))
 			})

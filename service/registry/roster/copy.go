@@ -12,8 +12,8 @@ import (
 	"gongdi/internal/workbook"
 )
 
-// copyList makes an .xlsx of a list of another kind: the same cells in the same
-// places, with their number formats and merged ranges.
+// copyList converts an owners' list in another file format to an .xlsx workbook, with the same cells in the same
+// places, their number formats and merged ranges.
 func copyList(ctx context.Context, src io.ReaderAt, size int64) (_ *excelize.File, err error) {
 	book, err := workbook.Open(ctx, src, size)
 	if err != nil {
@@ -40,7 +40,7 @@ func copyList(ctx context.Context, src io.ReaderAt, size int64) (_ *excelize.Fil
 
 type copier struct {
 	file   *excelize.File
-	styles map[workbook.Cell]int // by number format and strike
+	styles map[workbook.Cell]int // style ids, keyed by number format and strikethrough
 	sheet  string
 	merged map[workbook.Range]bool
 }
@@ -64,8 +64,8 @@ func (c *copier) copyRow(row workbook.Row) error {
 	return nil
 }
 
-// copyCell writes a text as a text, never as a formula, and a number as the number
-// that it was, so that the copy reads like the list.
+// copyCell copies one cell. Text is written as text, never as a formula, and a number keeps its value and format, so
+// that the copy parses like the original.
 func (c *copier) copyCell(place string, cell workbook.Cell) error {
 	set, look := c.file.SetCellDefault, excelize.Style{CustomNumFmt: &cell.Format}
 	switch cell.Kind {
@@ -77,7 +77,7 @@ func (c *copier) copyCell(place string, cell workbook.Cell) error {
 		}
 	default:
 	}
-	if cell.Strike != workbook.NotStruck { // or the copy would name a former owner
+	if cell.Strike != workbook.NotStruck { // keep the strikethrough, or a former owner would look current
 		look.Font = &excelize.Font{Strike: true}
 	}
 	key := workbook.Cell{Format: cell.Format, Strike: cell.Strike}

@@ -5,73 +5,88 @@ import (
 	"slices"
 )
 
-// A Code says what is wrong with a row or a column, for programs.
+// A Code is the machine-readable identifier of an error or warning about a row or column of an owners' list.
 type Code string
 
-// Errors. A row has one of them at most: the two that leave it out before the
-// others, and these in the order in which they stand here.
+// Error codes. A row gets at most one. The two that exclude the row take priority, and the others apply in the order
+// listed here.
 const (
-	RoomMissing       Code = "room_missing"       // no room: the row names no home
+	RoomMissing       Code = "room_missing"       // the room is missing, so the row names no home
 	DuplicateProperty Code = "duplicate_property" // the later of two rows for one home
 	AreaMissing       Code = "area_missing"
-	AreaInvalid       Code = "area_invalid" // no number
+	AreaInvalid       Code = "area_invalid" // the floor area is not a number
 	AreaNotPositive   Code = "area_not_positive"
 	OwnerMissing      Code = "owner_missing"
-	IDNumberInvalid   Code = "id_number_invalid" // keeps neither GB 11643 nor GB 32100
-	OwnerIDMismatch   Code = "owner_id_mismatch" // names and numbers differ in count
-	CellIsDate        Code = "cell_is_date"      // a program made a day of what was typed, 1-1 or 5-6
-	NumberCut         Code = "number_cut"        // a number cell keeps 15 digits
-	AreaDiffers       Code = "area_differs"      // rows of the co-owners of one home
-	EstateUnknown     Code = "estate_unknown"    // once a sheet: nothing says which estate it is
-	AreaUnchosen      Code = "area_unchosen"     // at both headings: 建筑面积 beside 专有建筑面积
+	IDNumberInvalid   Code = "id_number_invalid" // the ID number conforms to neither GB 11643 nor GB 32100
+	OwnerIDMismatch   Code = "owner_id_mismatch" // the row has different numbers of owner names and ID numbers
+	CellIsDate        Code = "cell_is_date"      // the spreadsheet program turned an entry such as 1-1 or 5-6 into a date
+	NumberCut         Code = "number_cut"        // a long number lost digits, because a numeric cell holds only 15
+	AreaDiffers       Code = "area_differs"      // the rows of one home's co-owners give different floor areas
+	EstateUnknown     Code = "estate_unknown"    // nothing names the estate; reported once for each sheet
+	AreaUnchosen      Code = "area_unchosen"     // the table has both 建筑面积 and 专有建筑面积; reported at both headings
 	AreaUnitUnknown   Code = "area_unit_unknown"
-	RowOverflows      Code = "row_overflows" // a line of text with more fields than the header
+	RowOverflows      Code = "row_overflows" // a line of a text file has more fields than the header
 	OwnerStateUnknown Code = "owner_state_unknown"
 	NamePartlyStruck  Code = "name_partly_struck"
 )
 
-// Errors of a sheet, which stand for those of all its rows in a brief report.
+// Error codes for a whole sheet. In a brief report, each replaces the errors of all the sheet's rows.
 const (
 	RoomColumnMissing  Code = "room_column_missing"
 	AreaColumnMissing  Code = "area_column_missing"
 	OwnerColumnMissing Code = "owner_column_missing"
 )
 
-// Warnings. They never stop a row.
+// Warning codes. A warning never makes a row faulty.
 const (
-	PhoneInvalid           Code = "phone_invalid"
-	BuiltYearOutOfScope    Code = "built_year_out_of_scope"
-	ColumnUnknown          Code = "column_unknown"
-	OwnerFromHouseholdHead Code = "owner_from_household_head" // 户主 is not 产权人
-	AreaKindMixed          Code = "area_kind_mixed"           // 建筑面积 beside 专有部分面积 or 套内面积
-	AreaAddedUp            Code = "area_added_up"             // of 套内 and 分摊
-	AreaRounded            Code = "area_rounded"              // once a file: more than two decimals
-	AreaSourceMissing      Code = "area_source_missing"       // once a file: no row says 登记, 实测 or 合同
-	AreaFromCharges        Code = "area_from_charges"         // 计费面积 is what fees are computed from
-	OwnerUncertain         Code = "owner_uncertain"           // 户名, 客户名称
-	OwnersUnnamed          Code = "owners_unnamed"            // 李四等3人
-	OwnerNameAside         Code = "owner_name_aside"          // 张三（李四代）
-	OwnersTogether         Code = "owners_together"           // 赵甲钱乙孙丙: several names without a mark between them
-	RoomsTogether          Code = "rooms_together"            // 101、102 in one cell
-	CoOwnerAssumed         Code = "co_owner_assumed"          // a row with an area and without a room
-	EstateInferred         Code = "estate_reckoned"           // from the name of the sheet or of the file
-	LineUnknown            Code = "line_unknown"
-	OthersLeftOut          Code = "others_left_out" // people whom 身份 or 与业主关系 calls tenants, family and the like
-	FormerLeftOut          Code = "former_left_out" // once a sheet: lines whose state is 历史 or 已注销
-	NameStruck             Code = "name_struck"
-	UseUnclear             Code = "use_unclear" // a name mentions parking spaces or cellars, and no column gives the use
-	ShareUnreadable        Code = "share_unreadable"
-	NumberOfAccessory      Code = "number_of_accessory" // a stored cellar or parking space has the home's number
-	OccupancyUnclear       Code = "occupancy_unclear"   // once for each wording in a sheet
-	OccupancyDiffers       Code = "occupancy_differs"
-	OccupancyOpen          Code = "occupancy_open"  // once a sheet: a no that leaves two kinds
-	OccupancyApart         Code = "occupancy_apart" // in a further sheet without owners and areas
-	AddressUnclear         Code = "address_unclear"
-	CommonRoom             Code = "common_room"         // 物业用房, 配电室
-	RemarkDeath            Code = "remark_death"        // 已故, in the remark or beside a name
-	RemarkSale             Code = "remark_sale"         // 已卖, 已过户
-	RemarkTenant           Code = "remark_tenant"       // 租户已搬走, under a heading that does not say owner
-	NameCharacterLost      Code = "name_character_lost" // 吴试?
+	PhoneInvalid        Code = "phone_invalid"
+	BuiltYearOutOfScope Code = "built_year_out_of_scope"
+	ColumnUnknown       Code = "column_unknown"
+	// the column is headed 户主 (head of household), who may not be the owner
+	OwnerFromHouseholdHead Code = "owner_from_household_head"
+	AreaKindMixed          Code = "area_kind_mixed" // the list mixes kinds of area: 建筑面积 with 专有部分面积 or 套内面积
+	// the area is the sum of the inner (套内) and shared (分摊) areas
+	AreaAddedUp Code = "area_added_up"
+	// an area had more than two decimals; reported once for each file
+	AreaRounded Code = "area_rounded"
+	// no row gives the area's source (登记, 实测 or 合同); reported once for each file
+	AreaSourceMissing Code = "area_source_missing"
+	// the area is the billing area (计费面积), which may differ from the registered one
+	AreaFromCharges Code = "area_from_charges"
+	OwnerUncertain  Code = "owner_uncertain" // the column is headed 户名 or 客户名称, who may not be the owner
+	OwnersUnnamed   Code = "owners_unnamed"  // not all owners are named, as in 李四等3人
+	// a note next to a name, as in 张三（李四代）, was moved to the remark
+	OwnerNameAside Code = "owner_name_aside"
+	// several names may be run together without a separator, as in 赵甲钱乙孙丙
+	OwnersTogether Code = "owners_together"
+	RoomsTogether  Code = "rooms_together" // one cell names several rooms, as in 101、102
+	// a row with an area but no room was taken as a co-owner of the home above
+	CoOwnerAssumed Code = "co_owner_assumed"
+	EstateInferred Code = "estate_reckoned" // the estate was inferred from the name of the sheet or file
+	LineUnknown    Code = "line_unknown"
+	// people whom the 身份 or 与业主关系 column calls tenants, family and the like were not taken as owners
+	OthersLeftOut Code = "others_left_out"
+	// rows marked 历史 or 已注销 were not taken as owners; reported once for each sheet
+	FormerLeftOut Code = "former_left_out"
+	NameStruck    Code = "name_struck"
+	// a sheet or file name mentions parking spaces or cellars, but no column gives the use
+	UseUnclear        Code = "use_unclear"
+	ShareUnreadable   Code = "share_unreadable"
+	NumberOfAccessory Code = "number_of_accessory" // a stored cellar or parking space has the home's number
+	// the occupancy is not understood; reported once for each wording in a sheet
+	OccupancyUnclear Code = "occupancy_unclear"
+	OccupancyDiffers Code = "occupancy_differs"
+	// an answer of "no" leaves two possible occupancies; reported once for each sheet
+	OccupancyOpen Code = "occupancy_open"
+	// the occupancy is on a separate sheet without owners and areas, and was not imported
+	OccupancyApart Code = "occupancy_apart"
+	AddressUnclear Code = "address_unclear"
+	CommonRoom     Code = "common_room"  // the home seems to be a common room, such as 物业用房 or 配电室
+	RemarkDeath    Code = "remark_death" // the remark or a note next to a name mentions a death, such as 已故
+	RemarkSale     Code = "remark_sale"  // the remark mentions a sale, such as 已卖 or 已过户
+	// the remark mentions a tenant (租户已搬走), and the name column's heading does not say owner
+	RemarkTenant      Code = "remark_tenant"
+	NameCharacterLost Code = "name_character_lost" // a name contains a question mark for a lost character, as in 吴试?
 )
 
 var messages = map[Code]string{
@@ -147,15 +162,14 @@ var warnings = []Code{
 // isError reports whether the code is an error and not a warning.
 func (c Code) isError() bool { return !slices.Contains(warnings, c) }
 
-// Message is the sentence for the person; it holds no content of any cell.
+// Message returns the Chinese message for the code. It never contains the content of a cell.
 func (c Code) Message() string { return messages[c] }
 
-// Messages gives the sentence of every code.
+// Messages returns the Chinese message of every error and warning code.
 func Messages() map[Code]string { return maps.Clone(messages) }
 
-// A Finding is one error or warning at its place in the workbook. Row is the
-// spreadsheet's own number from 1, Column its letters, empty where the sheet
-// has no such column.
+// A Finding is one error or warning with its position in the workbook. Row is the spreadsheet's row number, from 1.
+// Column holds the column's letters, and is empty if the sheet has no such column.
 type Finding struct {
 	Sheet   string
 	Row     int
@@ -163,9 +177,9 @@ type Finding struct {
 	Code    Code
 	Message string
 
-	Heading  string // of the column, as the list writes it
-	Value    string // the cell at fault, masked where it is personal
+	Heading  string // the column's heading as written in the list
+	Value    string // the content of the faulty cell, masked if it is personal data
 	Estate   string
-	Label    string // the home, as the list calls it
-	Probably string // for an unknown column: what it probably is, in the words of Options.Columns
+	Label    string // the home's label as written in the list
+	Probably string // for an unknown column: its likely meaning, as a name accepted by Options.Columns
 }

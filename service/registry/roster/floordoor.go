@@ -23,13 +23,13 @@ func hasThreeDigits(text string) bool {
 	return false
 }
 
-// usualDoors is the most doors that a landing usually has.
+// usualDoors is the usual maximum number of doors on one floor of a stairwell.
 const usualDoors = 4
 
-// numbering is how a table counts its doors. It only chooses how a new home is labelled: the importer finds a stored
-// home by floor and door under either label.
+// numbering describes how a table numbers its doors. It only determines how a new home is labelled: the importer finds
+// a stored home by floor and door under either label.
 type numbering struct {
-	repeats bool // a stairwell has one door on several floors
+	repeats bool // a stairwell has the same door number on several floors
 	highest int
 }
 
@@ -65,8 +65,8 @@ func (t *tableReader) findNumbering() (found numbering) {
 	return found
 }
 
-// addFloor puts the floor before a door that may come again. Numbers that count through a stairwell (1 to 12), and
-// those of shops and the like, need none.
+// addFloor prefixes the floor to a door number that may recur on other floors. Numbers that run through a whole
+// stairwell (1 to 12), and those of shops and the like, get no prefix.
 func (t *tableReader) addFloor(row *Row, r *record) {
 	if !rule.IsDoorOfFloor(row.Room) {
 		return
@@ -84,7 +84,7 @@ func (t *tableReader) addFloor(row *Row, r *record) {
 	row.Room = rule.RoomOnFloor(on, row.Door)
 }
 
-// keyWithoutFloor is the key under which a sheet without floors has a row's home.
+// keyWithoutFloor returns the key that a row's home has in a sheet without a floor column.
 func keyWithoutFloor(row *Row) homeKey {
 	key := keyOf(row)
 	if row.Door != "" {

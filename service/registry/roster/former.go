@@ -9,10 +9,10 @@ import (
 	rule "gongdi/model/rule/roster"
 )
 
-// A title register's export keeps the lines of former owners, and clerks strike them through.
-// Such a line gives no owner, and gives its home only where no line in force does.
+// An export from a title register includes rows for former owners, and clerks strike former owners through. Such a row
+// yields no owner, and yields its home only if no current row names that home.
 
-// A stateColumn says whether a line is in force.
+// A stateColumn is a spreadsheet column that says whether a row is current or belongs to a former owner.
 type stateColumn struct {
 	index int
 	kind  stateKind
@@ -21,10 +21,10 @@ type stateColumn struct {
 type stateKind uint8
 
 const (
-	anyWords  stateKind = iota // may hold other things too: only a word for «former» counts
-	titleKind                  // 权属状态: every word must be understood
-	endedKind                  // 是否注销, 注销日期: anything but a no is former
-	validKind                  // 是否有效
+	anyWords  stateKind = iota // the column may hold other text too; only a word meaning "former" counts
+	titleKind                  // a title status column (权属状态): every value must be recognised
+	endedKind                  // a cancellation column (是否注销, 注销日期): a yes or a date means a former owner
+	validKind                  // a validity column (是否有效): a no means a former owner
 )
 
 var (
@@ -40,7 +40,8 @@ var (
 	formerSheet = regexp.MustCompile(`^(?:历史|已?注销)(?:记录|数据|产权人?|业主|权利人|信息|登记)*$`)
 )
 
-// findStates finds the columns that say whether a line is in force, by their headings or their cells.
+// findStates finds, by their headings or their cells, the columns that say whether a row is current or a former
+// owner's.
 func (t *tableReader) findStates() {
 	t.allFormer = formerSheet.MatchString(rule.Fold(t.grid.name))
 	for _, c := range t.columns {
@@ -74,7 +75,7 @@ func (t *tableReader) saysFormer(column int) bool {
 	return false
 }
 
-// readState reads a cell of the column.
+// readState reports whether a cell of the status column marks a former owner, and whether its value was understood.
 func (s stateColumn) readState(c workbook.Cell) (former, understood bool) {
 	text := rule.Fold(cellText(c))
 	yes := slices.Contains([]string{"是", "y", "yes", "true", "1", "√"}, text)
@@ -93,7 +94,7 @@ func (s stateColumn) readState(c workbook.Cell) (former, understood bool) {
 	return false, currentWords.MatchString(text) && !soldWords.MatchString(text)
 }
 
-// dropFormer takes the owners from a line that is not in force, or of which that is not certain.
+// dropFormer removes the owners from a row that belongs to a former owner, or whose status is unclear.
 func (t *tableReader) dropFormer(r *record) {
 	if t.allFormer {
 		r.former = true
@@ -116,7 +117,7 @@ func (t *tableReader) dropFormer(r *record) {
 	}
 }
 
-// doubtLine reports a line whose owners may be former ones, and takes them from it.
+// doubtLine adds an error for a row whose owners may be former ones, and removes the owners from the row.
 func (t *tableReader) doubtLine(r *record, code Code, column int, value string) {
 	if r.doubt == nil {
 		f := t.newFinding(code, r.number, column, value)
@@ -127,8 +128,8 @@ func (t *tableReader) doubtLine(r *record, code Code, column int, value string) 
 	r.former, r.owners, r.shares = true, nil, nil
 }
 
-// withoutStruck returns the columns of an owner whose cells are not struck through; none at all if
-// every name is.
+// withoutStruck returns those of an owner's columns whose cells in this row are not struck through. It returns no
+// columns if every name is struck through.
 func (t *tableReader) withoutStruck(r *record, o ownerColumns) ownerColumns {
 	strikeAt := func(column int) workbook.Strike {
 		c, _ := t.grid.cellFromAbove(r.row, column)
@@ -156,8 +157,8 @@ func (t *tableReader) withoutStruck(r *record, o ownerColumns) ownerColumns {
 	return left
 }
 
-// joinsAsFormer passes over a former owner's line that goes on with the home above it, and doubts a
-// line without a state that goes on with a former owner's.
+// joinsAsFormer reports whether r is a former owner's row that continues the home h above it, and is to be skipped. It
+// adds an error for a row without a status that continues a former owner's row.
 func (t *tableReader) joinsAsFormer(r *record, h *listedHome) bool {
 	if !r.empty && !t.sharesRoom(r, h) {
 		return false
@@ -171,7 +172,7 @@ func (t *tableReader) joinsAsFormer(r *record, h *listedHome) bool {
 	return r.former
 }
 
-// judgeFormer judges the homes that only former owners' lines name: they stay, without an owner.
+// judgeFormer validates the homes that appear only in former owners' rows. They are imported without an owner.
 func (r *reader) judgeFormer() error {
 	for _, h := range r.former {
 		if h.row.Room == "" || r.lists(&h.row) {

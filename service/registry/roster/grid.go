@@ -11,13 +11,13 @@ import (
 	rule "gongdi/model/rule/roster"
 )
 
-// A grid is one sheet as it was written: the rows that say something, in order.
+// A grid holds the non-empty rows of one worksheet, in order.
 type grid struct {
 	name string
 	rows []workbook.Row
 }
 
-// addRow takes the next row unless nothing is written in it.
+// addRow appends a row to the grid unless the row is empty.
 func (g *grid) addRow(row workbook.Row) error {
 	if slices.ContainsFunc(row.Cells, hasContent) {
 		g.rows = append(g.rows, row)
@@ -25,11 +25,11 @@ func (g *grid) addRow(row workbook.Row) error {
 	return nil
 }
 
-// hasContent reports whether a cell holds more than blanks, an error value of the
-// program, or a mark for «nothing».
+// hasContent reports whether a cell holds more than blanks, a spreadsheet error value, or a placeholder meaning
+// "nothing".
 func hasContent(c workbook.Cell) bool { return cellText(c) != "" }
 
-// cellText is what a cell says. Leftovers of programs say nothing.
+// cellText returns a cell's text, or "" for blanks, placeholders and spreadsheet error values.
 func cellText(c workbook.Cell) string {
 	if c.Kind == workbook.Empty || c.Kind == workbook.Fault || rule.IsBlank(c.Text) {
 		return ""
@@ -37,7 +37,7 @@ func cellText(c workbook.Cell) string {
 	return c.Text
 }
 
-// ownCell is the cell in which something was typed; columns count from 0.
+// ownCell returns the cell at the given position, ignoring merged ranges. Columns count from 0.
 func (g *grid) ownCell(row, column int) workbook.Cell {
 	if column < 0 || column >= len(g.rows[row].Cells) {
 		return workbook.Cell{}
@@ -45,15 +45,14 @@ func (g *grid) ownCell(row, column int) workbook.Cell {
 	return g.rows[row].Cells[column]
 }
 
-// dropRow lets go of a row that has been read, unless it may hold what merged
-// cells say further down.
+// dropRow frees the cells of a row that has been read, unless the row has merged ranges that later rows may need.
 func (g *grid) dropRow(row int) {
 	if len(g.rows[row].Merges) == 0 {
 		g.rows[row].Cells = nil
 	}
 }
 
-// mergedRange is the merged range that covers a cell.
+// mergedRange returns the merged range that covers a cell, if there is one.
 func (g *grid) mergedRange(row, column int) (workbook.Range, bool) {
 	for _, m := range g.rows[row].Merges {
 		if m.Left <= column+1 && column < m.Right {
@@ -63,7 +62,7 @@ func (g *grid) mergedRange(row, column int) (workbook.Range, bool) {
 	return workbook.Range{}, false
 }
 
-// firstCellOf is the first cell of a merged range, where its content is.
+// firstCellOf returns the top-left cell of a merged range, which holds its content.
 func (g *grid) firstCellOf(m workbook.Range) workbook.Cell {
 	at, ok := slices.BinarySearchFunc(g.rows, m.Top, func(r workbook.Row, number int) int { return r.Number - number })
 	if !ok {
@@ -72,7 +71,8 @@ func (g *grid) firstCellOf(m workbook.Range) workbook.Cell {
 	return g.ownCell(at, m.Left-1)
 }
 
-// cellFromAbove is a cell, or the content of the merged range that comes down to it.
+// cellFromAbove returns a cell or, if it is empty and part of a merged range that starts above it in the same column,
+// that range's content. fromAbove reports the second case.
 func (g *grid) cellFromAbove(row, column int) (c workbook.Cell, fromAbove bool) {
 	if c = g.ownCell(row, column); hasContent(c) {
 		return c, false
@@ -83,8 +83,8 @@ func (g *grid) cellFromAbove(row, column int) (c workbook.Cell, fromAbove bool) 
 	return c, false
 }
 
-// cellOverColumns is a cell, or the content of the merged range around it: the way in
-// which headings stand over several columns.
+// cellOverColumns returns a cell's text or, if it is empty, the text of the merged range that covers it. Headings span
+// several columns in this way.
 func (g *grid) cellOverColumns(row, column int) string {
 	if own := cellText(g.ownCell(row, column)); own != "" {
 		return own
@@ -95,8 +95,8 @@ func (g *grid) cellOverColumns(row, column int) string {
 	return ""
 }
 
-// filledColumns are the columns from first to last (not included) that say something
-// in the row itself.
+// filledColumns returns the indexes of the row's non-empty cells, from first up to but not including last. It ignores
+// merged ranges.
 func (g *grid) filledColumns(row, first, last int) []int {
 	last = min(last, len(g.rows[row].Cells))
 	columns := make([]int, 0, max(0, last-first))
@@ -108,7 +108,7 @@ func (g *grid) filledColumns(row, first, last int) []int {
 	return columns
 }
 
-// rowWidth is how many columns a row has, merged ones among them.
+// rowWidth returns the number of columns in a row, including merged ones.
 func (g *grid) rowWidth(row int) int {
 	n := len(g.rows[row].Cells)
 	for _, m := range g.rows[row].Merges {
@@ -117,15 +117,15 @@ func (g *grid) rowWidth(row int) int {
 	return n
 }
 
-// A label (楼栋, 单元, 楼层, 房号) is never a count of days, which is what 1-1
-// becomes in an ordinary cell.
+// countOfDays matches a spreadsheet's serial number for a date, which is what 1-1 becomes in an ordinary cell. A label
+// (楼栋, 单元, 楼层, 房号) is never such a number.
 var countOfDays = regexp.MustCompile(`^(3[6-9]|4[0-9]|5[0-4])[0-9]{3}(\.[0-9]+)?$`)
 
-// writtenDate is what programs make of a date when they write it as a text.
+// writtenDate matches a date that a spreadsheet program has written as text.
 var writtenDate = regexp.MustCompile(`^(19|20)[0-9]{2}[-./][0-9]{1,2}[-./][0-9]{1,2}([ T].*)?$`)
 
-// typedLabel gives a label as somebody typed it; false when a program has made
-// a date of it that cannot be had back.
+// typedLabel returns a label as it was typed into the cell. It returns false if the spreadsheet program turned the
+// label into a date and the original cannot be recovered.
 func typedLabel(c workbook.Cell, f field) (string, bool) {
 	typed, ok := c.Typed()
 	if !ok || writtenDate.MatchString(typed) {
@@ -137,15 +137,15 @@ func typedLabel(c workbook.Cell, f field) (string, bool) {
 	return typed, true
 }
 
-// plausibleRoom tells the room 40302 (building 4, floor 3, second door) from
-// a day: no floor above the thirty-fifth, no fortieth door.
+// plausibleRoom reports whether five digits can be a room number such as 40302 (building 4, floor 3, door 2) rather
+// than a date's serial number: the floor is at most 35 and the door below 40.
 func plausibleRoom(digits string) bool {
 	floor, _ := strconv.Atoi(digits[1:3])
 	door, _ := strconv.Atoi(digits[3:5])
 	return len(digits) == 5 && floor <= 35 && door < 40
 }
 
-// plainText is a cell that may hold a date, in words.
+// plainText returns a cell's text, with a date formatted as YYYY-MM-DD.
 func plainText(c workbook.Cell) string {
 	if day, _, sound := c.Instant(time.UTC); c.Kind == workbook.Date && sound {
 		return day.Format(time.DateOnly)

@@ -8,19 +8,19 @@ import (
 	"gongdi/internal/workbook"
 )
 
-// A field is what a column holds.
+// A field is the kind of data that a column of an owners' list holds.
 type field int
 
 const (
 	unknown field = iota
-	serial        // 序号, and whatever else the importer itself adds
+	serial        // an ignored column: the row number (序号), or a column that the importer itself added
 	community
 	estate
 	building
 	unit
 	floor
 	room
-	address // a whole label in one cell: 坐落
+	address // the home's whole address in one cell (坐落)
 	use
 	area
 	areaSource
@@ -29,20 +29,20 @@ const (
 	document
 	documentKind
 	phone
-	share       // 共有情况, 份额: several lines of one home are its co-owners
-	ownerNumber // 业主编号, by which another sheet lists the owners
-	role        // 身份, 与业主关系: whether the person of a row owns the home
-	homeNumber  // 房屋编号 beside 房号, by which another sheet names the home
-	phase       // 期, which goes before the building
+	share       // the ownership share (共有情况, 份额); several rows for one home are then its co-owners
+	ownerNumber // the owner's reference number (业主编号), by which another sheet lists the owners
+	role        // the person's role (身份, 与业主关系), which says whether the person owns the home
+	homeNumber  // the home's reference number (房屋编号) next to 房号, by which another sheet refers to the home
+	phase       // the construction phase (期), which is prefixed to the building
 	tenure
 	builtYear
 	note
-	occupancy // 居住情况
-	postal    // where an owner gets letters: 通讯地址
+	occupancy // who lives in the home (居住情况)
+	postal    // an owner's postal address (通讯地址)
 	fieldCount
 )
 
-// fieldNames are the words of Options.Columns and Finding.Probably.
+// fieldNames maps the column names used in Options.Columns and Finding.Probably to their fields.
 var fieldNames = map[string]field{
 	"estate": estate, "community": community, "building": building, "unit": unit, "floor": floor, "room": room,
 	"address": address, "use": use, "area": area, "area_source": areaSource, "certificate": certificate,
@@ -50,9 +50,8 @@ var fieldNames = map[string]field{
 	"built_year": builtYear, "note": note, "occupancy": occupancy, "postal_address": postal, "ignore": serial,
 }
 
-// vocabulary holds the names that offices give to columns, without units,
-// brackets, stars and spaces. Where a list has several columns for one field,
-// those before a bar are taken before those after it.
+// vocabulary holds the column headings that offices use for each field, without units, brackets, asterisks and spaces.
+// If a list has several columns for one field, headings before the "|" are preferred to those after it.
 var vocabulary = map[field]string{
 	serial:       "序号 序 编号 行号 no no. 导入问题",
 	community:    "社区 社区名称 社区居委会 居委会 居委会名称 村 村居 村委会 社区/村 村/社区 村/居 社区(村)",
@@ -77,13 +76,13 @@ var vocabulary = map[field]string{
 	note:      "备注 备注说明 说明 备 注释 其他说明 附注",
 }
 
-// A meaning is what the headings of a column say. Of several columns for one
-// field that with the least rank is taken.
+// A meaning is the interpretation of a column's headings. If several columns have the same field, the one with the
+// lowest rank is used.
 type meaning struct {
 	field field
 	rank  int
-	who   personRole // whose name, document or phone it is
-	kind  areaKind   // of an area
+	who   personRole // the person whose name, ID number or phone number the column holds
+	kind  areaKind   // the kind of area, for an area column
 }
 
 var knownHeadings = func() map[string]meaning {
@@ -103,8 +102,8 @@ var knownHeadings = func() map[string]meaning {
 
 const numberWord = `(?:no\.?|number|#)?$`
 
-// forms are names that offices put together from the same few words, a noun
-// and how it is counted: 商铺编号, 楼栋单元门牌号.
+// forms holds the patterns for column headings that offices compose from a few words, usually a noun plus a word for
+// "number", such as 商铺编号 or 楼栋单元门牌号.
 var forms = []struct {
 	field field
 	rank  int
@@ -115,7 +114,7 @@ var forms = []struct {
 	{address, 0, regexp.MustCompile(`^(?:楼宇|楼栋?|[栋幢座])号?单元号?(?:楼?层)?(?:房号?|室号?|门牌号?|房间号?|户号|房屋号)$`)},
 	{address, 0, regexp.MustCompile(`^(?:房屋|房产|房地产?|不动产|物业|产权|标的|资产|住房|住宅|房间|门牌|详细|具体|完整|所在|用[水电气热]|供[水电气暖热]|` +
 		`收费)*(?:[坐座]落|地址|位置|所在地|全称|全名)(?:地址|位置)?$`)},
-	{room, 2, regexp.MustCompile(`^门牌(?:号码?)?$`)}, // beside 房号 it is the street's
+	{room, 2, regexp.MustCompile(`^门牌(?:号码?)?$`)}, // next to a 房号 column, 门牌 is the street number
 	{room, 0, regexp.MustCompile(`^(?:单元|完整|物业|住宅)?(?:房间?|房屋|户室?|室|住房|商铺|店铺|铺[面位]?|门店|门面|商户|门|门户|户门|套房?)(?:号码?|牌号|室号)$`)},
 	{room, 1, regexp.MustCompile(`^(?:房间?|房屋|房产|户室?|住房|商铺|店铺|铺[面位]|门店|门面|商户|资产|房源)(?:编号|编码|代码)$`)},
 	{room, 2, regexp.MustCompile(`^(?:车位|泊位|车库|储藏[室间])(?:编?号|号码|编码)$`)},
@@ -139,7 +138,7 @@ var forms = []struct {
 	{share, 0, regexp.MustCompile(`^(?:产权|权利人?|共有|持证|所有权|占有|所占|持有|按份共有)*(?:份额|比例|占比)(?:比例)?$`)},
 }
 
-// nameOf reads the name of a column as it stands.
+// nameOf returns the meaning of a column heading that exactly matches a known heading or pattern.
 func nameOf(word string) meaning {
 	if m, ok := knownHeadings[word]; ok {
 		return m
@@ -152,7 +151,7 @@ func nameOf(word string) meaning {
 	return meaning{}
 }
 
-// qualifiers may stand before a known name and change nothing.
+// qualifiers are words that may precede a known column heading without changing its meaning.
 var qualifiers = []string{"房屋", "房产", "物业", "不动产", "所属", "所在", "本人", "产权", "居住", "现", "新"}
 
 var (
@@ -160,9 +159,8 @@ var (
 	trailingNumber    = regexp.MustCompile(`[0-9一二三]$`)
 )
 
-// meaningOf says what a column holds by its headings from the top down: 产权人
-// over 姓名. What the lowest says decides; those above say whose it is, or of
-// what.
+// meaningOf returns the meaning of a column from its headings, listed top down, such as 产权人 above 姓名. The lowest
+// heading decides the field; those above it say whose data it is or what it describes.
 func meaningOf(headings []string) meaning {
 	if len(headings) == 0 {
 		return meaning{}
@@ -178,7 +176,7 @@ func meaningOf(headings []string) meaning {
 	}
 	if m := translated.FindStringSubmatch(last); m != nil {
 		name, again := m[1]+m[4], m[2]+m[3]
-		if meaningOf([]string{name}).field == meaningOf([]string{again}).field { // not 房间code
+		if meaningOf([]string{name}).field == meaningOf([]string{again}).field { // a real translation, unlike 房间code
 			last = name
 		}
 	}
@@ -188,7 +186,7 @@ func meaningOf(headings []string) meaning {
 	if aboutLand.MatchString(group) {
 		return meaning{}
 	}
-	for _, whole := range []string{group + last, last + group} { // 用途 over 房屋
+	for _, whole := range []string{group + last, last + group} { // the parts may be in either order, as in 用途 above 房屋
 		if m := nameOf(whole); m.field != unknown {
 			return m
 		}
@@ -203,14 +201,14 @@ func meaningOf(headings []string) meaning {
 		return m
 	}
 	m := wordMeaning(last)
-	if whose := whoOf(group); m.field == address && whose != anyone { // where somebody lives
+	if whose := whoOf(group); m.field == address && whose != anyone { // a person's address, not the home's
 		return meaning{field: address, rank: 9, who: whose}
 	}
 	return m
 }
 
-// wordMeaning reads one name: as it is, as several joined ones (楼栋/幢号),
-// without a qualifier before it, or without a number behind it.
+// wordMeaning returns the meaning of one column heading. It tries the heading as it is, as several joined headings
+// (楼栋/幢号), without a leading qualifier, and without a trailing number.
 func wordMeaning(word string) meaning {
 	if m := nameOf(word); m.field != unknown {
 		return m
@@ -229,8 +227,8 @@ func wordMeaning(word string) meaning {
 	return meaning{}
 }
 
-// joinedField reads 楼栋/幢号, one thing under two names, and 楼栋-单元-房号, a
-// whole label in one column.
+// joinedField returns the field for a heading made of several names: two names for one field (楼栋/幢号), or a whole
+// address in one column (楼栋-单元-房号).
 func joinedField(word string) field {
 	var parts []field
 	for p := range strings.SplitSeq(headingSeparators.ReplaceAllString(word, "/"), "/") {
@@ -255,8 +253,8 @@ func joinedField(word string) field {
 	return unknown
 }
 
-// An areaKind is what an area counts, in the order in which one is chosen: the
-// law counts 专有部分面积 (民法典 art. 278), which is registered as 建筑面积.
+// An areaKind is the kind of floor area in a column. The values are in order of preference: the law counts the
+// exclusive area, 专有部分面积 (民法典 art. 278), which is registered as 建筑面积.
 type areaKind int
 
 const (
@@ -264,14 +262,14 @@ const (
 	exclusiveArea
 	grossArea
 	plainArea
-	totalArea   // 总面积, 合计
-	chargedArea // 计费面积: what fees are computed from
-	innerArea   // 套内面积
-	sharedArea  // 分摊面积: only counts together with the inner area
-	otherArea   // land, a whole building: never a home's
+	totalArea   // a total area (总面积, 合计)
+	chargedArea // the billing area (计费面积), from which fees are computed
+	innerArea   // the inner area (套内面积)
+	sharedArea  // the share of common parts (分摊面积); counts only together with the inner area
+	otherArea   // an area that is never a home's, such as land or a whole building
 )
 
-// isHomes reports whether an area can be a home's by itself.
+// isHomes reports whether this kind of area can by itself serve as a home's floor area.
 func (k areaKind) isHomes() bool { return k < sharedArea }
 
 var areaWords = []struct {
@@ -299,8 +297,8 @@ var (
 		`套内建筑|住宅)$`)
 )
 
-// areaMeaning reads the headings of areas: 建筑面积, 合计 under 建筑面积, 面积 under
-// 土地. False when they are about something else.
+// areaMeaning interprets the headings of an area column, such as 建筑面积, 合计 below 建筑面积, or 面积 below 土地. It returns false
+// if the headings are not about an area.
 func areaMeaning(group, last, aside string) (meaning, bool) {
 	word := last
 	switch {
@@ -319,7 +317,7 @@ func areaMeaning(group, last, aside string) (meaning, bool) {
 		return meaning{}, false
 	}
 	said := word
-	if underAreas.MatchString(aside) { // 面积（套内）
+	if underAreas.MatchString(aside) { // a qualifier in brackets, as in 面积（套内）
 		said += aside
 	}
 	for _, w := range areaWords {
@@ -333,7 +331,7 @@ func areaMeaning(group, last, aside string) (meaning, bool) {
 	return meaning{}, true
 }
 
-// translated is a name with its translation: 业主Owner, RoomNo.房号.
+// translated matches a column heading followed or preceded by its English translation, such as 业主Owner or RoomNo.房号.
 var translated = regexp.MustCompile(`^(\p{Han}+)/?([a-z][a-z.#]{2,})$|^([a-z][a-z.#]{2,})/?(\p{Han}+)$`)
 
 var guesses = []struct {
@@ -360,9 +358,8 @@ var guesses = []struct {
 	{"note", regexp.MustCompile(`备注|说明`)},
 }
 
-// guessColumn says what a column that is not known probably holds, in the words of
-// Options.Columns; empty when nothing is alike, or when it is about somebody
-// who does not own the home.
+// guessColumn returns the likely meaning of an unknown column, as a name accepted by Options.Columns. It returns "" if
+// no name is similar, or if the column is about somebody who does not own the home.
 func guessColumn(c *column) string {
 	if c.who == somebody || !c.kind.isHomes() {
 		return ""

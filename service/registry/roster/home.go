@@ -10,7 +10,7 @@ import (
 	rule "gongdi/model/rule/roster"
 )
 
-// A tableReader reads the rows of one table as homes.
+// A tableReader parses the rows of one spreadsheet table into homes.
 type tableReader struct {
 	*reader
 	layout
@@ -19,40 +19,40 @@ type tableReader struct {
 	origin  origin
 	carried carriedPlace
 	doors   numbering
-	above   []workbook.Cell // what counted in the last row, for marks that repeat it
-	line    []workbook.Cell // the same of the row at hand
-	homes   []*listedHome   // that further rows may still add owners to
+	above   []workbook.Cell // the effective cells of the previous row, for resolving ditto marks
+	line    []workbook.Cell // the effective cells of the current row
+	homes   []*listedHome   // homes to which later rows may still add owners
 	byKey   map[homeKey]*listedHome
 
-	alone    bool // no other table stands beside it
-	collects bool // keeps its homes to be joined with those of another sheet
-	isJoined bool // another sheet has the columns that it lacks
+	alone    bool // no other table is next to this one in the sheet
+	collects bool // the homes are held back, to be joined with those of another sheet
+	isJoined bool // another sheet has the columns that this table lacks
 
-	fields    int // of the header's line in a text file
+	fields    int // number of fields in the header line of a text file
 	states    []stateColumn
-	standings map[string]standing // by the text of a cell
-	allFormer bool                // the sheet is called 历史
+	standings map[string]standing // cache of people's roles, keyed by a cell's text
+	allFormer bool                // the sheet's name, such as 历史, says that all rows are former owners
 	shares    []column
-	units     map[int]workbook.Unit // of the columns of areas
-	use       rule.Use              // of rows that give none
-	phase     [2]string             // the estate of the row above, and its phase
+	units     map[int]workbook.Unit // the unit of measure of each area column
+	use       rule.Use              // the default use for rows that give none
+	phase     [2]string             // the estate and the phase (期) of the row above
 }
 
-// A listedHome is one home of the list with the rows that tell of it.
+// A listedHome is one home of an owners' list, with the data of all the rows that describe it.
 type listedHome struct {
 	record
 	table    *tableReader
 	row      Row
-	last     int  // the number of its last row
-	assumed  bool // a row without a room counts to it though it has an area
-	differs  bool // its rows give different areas
-	disputed bool // its rows give different occupancies
+	last     int  // the row number of the home's last row
+	assumed  bool // a row with an area but no room was taken as this home's co-owner
+	differs  bool // the home's rows give different areas
+	disputed bool // the home's rows give different occupancies
 
-	people *listedHome // the home in the sheet that lists its owners
-	joined bool        // counts with the home of another sheet
+	people *listedHome // the same home in the sheet that lists its owners
+	joined bool        // this entry was merged into a home of another sheet
 }
 
-// readRows goes through the rows of the table.
+// readRows reads all rows of the table and validates the homes in them.
 func (t *tableReader) readRows() error {
 	t.makeLines()
 	t.doors = t.findNumbering()
@@ -75,8 +75,8 @@ func (t *tableReader) readRows() error {
 	return t.releaseHomes()
 }
 
-// readStrange reads a line of its own that is not understood. Where such lines
-// have named estates before, it names another.
+// readStrange handles a single-cell row that is not understood. If such rows have named estates before, it is taken as
+// another estate's name; either way a warning is added.
 func (t *tableReader) readStrange(row int) {
 	number := t.grid.rows[row].Number
 	name := rule.PlaceName(rowText(t.grid, row, t.grid.filledColumns(row, 0, maxColumns)))
@@ -107,7 +107,7 @@ func (t *tableReader) readHome(row int) error {
 	}
 	t.above, t.line = t.line, t.above
 	if t.joinsHomeAbove(&r) {
-		for i, before := range t.line { // a mark below repeats the home's own row
+		for i, before := range t.line { // a ditto mark below repeats the home's first row
 			if !hasContent(t.above[i]) {
 				t.above[i] = before
 			}
@@ -127,7 +127,8 @@ func (t *tableReader) readHome(row int) error {
 	return nil
 }
 
-// joinsEarlierHome adds a co-owner's line to the first line for its home, or remembers it as the first.
+// joinsEarlierHome merges a co-owner's row into the earlier row for the same home, and reports whether it did. If there
+// is no earlier row, it remembers this one as the first.
 func (t *tableReader) joinsEarlierHome(h *listedHome) bool {
 	key := keyOf(&h.row)
 	first := t.byKey[key]
@@ -137,7 +138,7 @@ func (t *tableReader) joinsEarlierHome(h *listedHome) bool {
 	}
 	if first == nil {
 		t.byKey[key] = h
-		if h.row.Door != "" && !t.doors.repeats { // a co-owner's line may leave the floor out
+		if h.row.Door != "" && !t.doors.repeats { // a co-owner's row may omit the floor
 			t.byKey[keyWithoutFloor(&h.row)] = h
 		}
 		return false
@@ -149,13 +150,12 @@ func (t *tableReader) joinsEarlierHome(h *listedHome) bool {
 	return true
 }
 
-// listsPeople reports whether a home may have a line for each of its people,
+// listsPeople reports whether the table has a share or role column, so that a home may have one row for each person,
 // anywhere in the table.
 func (t *tableReader) listsPeople() bool { return t.at[share] >= 0 || t.at[role] >= 0 }
 
-// joinsHomeAbove adds a row to the home above it when it leaves the home's own cells
-// empty and only names a further owner, or when both have one room in a merged
-// cell.
+// joinsHomeAbove merges a row into the home above it, and reports whether it did. It does so if the row has no address
+// and only names another owner, or if both share a room in a merged cell.
 func (t *tableReader) joinsHomeAbove(r *record) bool {
 	if len(t.homes) == 0 {
 		return false
@@ -172,7 +172,7 @@ func (t *tableReader) joinsHomeAbove(r *record) bool {
 		h.addOwners(*r)
 		return true
 	}
-	if r.empty && len(r.owners) == 0 && r.hasRole && r.text[area] == "" { // the family, who own nothing
+	if r.empty && len(r.owners) == 0 && r.hasRole && r.text[area] == "" { // family members, who are not owners
 		h.nonOwners = append(h.nonOwners, r.nonOwners...)
 		h.last = r.number
 		return true
@@ -190,24 +190,23 @@ func (t *tableReader) joinsHomeAbove(r *record) bool {
 	return true
 }
 
-// namesOneOf reports whether the home has one of these owners already: a second line with
-// an area is then no co-owner's.
+// namesOneOf reports whether the home already has one of these owners. If so, a second row with an area is not a
+// co-owner's.
 func (h *listedHome) namesOneOf(others []ownerCells) bool {
 	return slices.ContainsFunc(others, func(o ownerCells) bool {
 		return slices.ContainsFunc(h.owners, func(one ownerCells) bool { return one.names == o.names })
 	})
 }
 
-// sharesRoom reports whether the room of a row comes down in a merged cell from
-// the home above, in the same building and stairwell.
+// sharesRoom reports whether a row shares a merged room cell with the home above, in the same building and stairwell.
 func (t *tableReader) sharesRoom(r *record, h *listedHome) bool {
 	same := func(f field) bool { return r.text[f] == "" || r.text[f] == h.text[f] }
 	return (r.merged[room] || t.at[room] < 0 && r.merged[address]) && same(building) && same(unit)
 }
 
-// addOwners takes the owners of a further row.
+// addOwners merges the owners and other data of a further row into the home.
 func (h *listedHome) addOwners(r record) {
-	if h.former && len(r.owners) > 0 { // the line in force goes on where a former owner's began
+	if h.former && len(r.owners) > 0 { // a current owner's row continues a home that began with a former owner's
 		h.former, h.doubt = false, nil
 		h.text[area], h.text[share] = cmp.Or(r.text[area], h.text[area]), r.text[share]
 		if key := keyOf(&h.row); h.table.byKey[key] == nil && h.table.listsPeople() {
@@ -231,9 +230,9 @@ func (h *listedHome) addOwners(r record) {
 	}
 }
 
-// namesCoOwner reports whether a second row for a home names a co-owner: 共有情况 or
-// 份额 is given, and the people are others; or whether 身份 tells who of its
-// people owns it.
+// namesCoOwner reports whether a second row for the same home should be merged instead of being reported as a
+// duplicate. That is so if it names other people and a share (共有情况, 份额) is given, or if a role column (身份) says who
+// owns the home.
 func (h *listedHome) namesCoOwner(second *listedHome) bool {
 	bothHaveRoles := second.hasRole && h.hasRole
 	lacksOwner := h.ownsNothing && len(h.owners) == 0
@@ -262,7 +261,7 @@ func isShared(text string) bool {
 	}
 }
 
-// releaseHomes judges the homes that no further row can add to.
+// releaseHomes validates and emits the homes to which no later row can add anything.
 func (t *tableReader) releaseHomes() error {
 	t.homes = slices.DeleteFunc(t.homes, func(h *listedHome) bool {
 		if h.former {
@@ -285,11 +284,11 @@ func (t *tableReader) releaseHomes() error {
 
 var endsInRoom = regexp.MustCompile(`(?:单元|[栋幢座层楼]|[0-9]-)-?[0-9]{1,4}[室号房]?$`)
 
-// locateHome says where the home of a row is.
+// locateHome returns a Row with the normalised address of the home that a record describes.
 func (t *tableReader) locateHome(r *record) Row {
 	said := cmp.Or(r.text[room], r.text[address])
 	if c := t.placedColumn(room); c != nil && c.rank > 0 && endsInRoom.MatchString(rule.Compact(r.text[address])) {
-		said = r.text[address] // 户号 is a number of the program's own
+		said = r.text[address] // the room column (户号) holds only an internal number
 	}
 	row := Row{
 		Sheet: t.grid.name, Number: r.number, Use: t.useOf(r), Carried: r.carried,
@@ -302,12 +301,12 @@ func (t *tableReader) locateHome(r *record) Row {
 	row.Community = cmp.Or(rule.PlaceName(r.text[community]), t.place.community)
 	row.Estate = cmp.Or(rule.PlaceName(r.text[estate]), t.estateBeside(r))
 	if r.fault == CellIsDate && r.at != floor && r.at >= building && r.at <= address {
-		return row // the home cannot be told
+		return row // the home cannot be identified
 	}
 	place := rule.Place(cmp.Or(r.text[building], t.options.Building), r.text[unit], said)
 	if within := t.addressOfHome(r); place.Building == "" && r.text[room] != "" && within != "" {
 		beside := rule.Place("", "", within)
-		if beside.Building == "" { // it ends where the room begins
+		if beside.Building == "" { // the address stops before the room, so append the room
 			beside = rule.Place("", "", within+said)
 		}
 		place.Building, place.Unit = beside.Building, cmp.Or(place.Unit, beside.Unit)
@@ -319,8 +318,8 @@ func (t *tableReader) locateHome(r *record) Row {
 	return row
 }
 
-// addPhase puts what a column 期 says before the building, as each phase counts its own. An empty
-// cell goes on with the phase above it.
+// addPhase prefixes the construction phase from the 期 column to the building, because each phase numbers its buildings
+// separately. An empty cell repeats the phase above.
 func (t *tableReader) addPhase(row *Row, said string) {
 	if t.at[phase] < 0 {
 		return
@@ -333,8 +332,8 @@ func (t *tableReader) addPhase(row *Row, said string) {
 	}
 }
 
-// addressOfHome is the address of a row's home. Where somebody lives (现住址) is
-// it only when it ends in the same room.
+// addressOfHome returns the address cell of a row if it is the home's own address, or "". A residence address (现住址)
+// counts only if it ends in the same room.
 func (t *tableReader) addressOfHome(r *record) string {
 	said, door := r.text[address], r.text[room]
 	if said == "" || door == "" || t.placedColumn(address).rank == 0 || t.placedColumn(room).rank > 0 ||
@@ -344,8 +343,8 @@ func (t *tableReader) addressOfHome(r *record) string {
 	return ""
 }
 
-// estateBeside is the estate of a row that has no column for it: the one in its
-// address, unless that only writes the sheet's own in another way.
+// estateBeside returns the estate of a row that has no estate cell: the estate named in its address, or the sheet's
+// estate if the address names none or only spells it differently.
 func (t *tableReader) estateBeside(r *record) string {
 	for _, said := range []string{t.addressOfHome(r), r.text[room], r.text[building]} {
 		if len(said) < 9 {

@@ -8,19 +8,18 @@ import (
 	rule "gongdi/model/rule/roster"
 )
 
-// Homes, areas and owners may stand in several sheets. They are joined by the
-// owners' numbers (业主编号), by the homes' (房屋编号), or by building, stairwell
-// and room.
+// Homes, areas and owners may be in separate sheets. They are joined by the owners' reference numbers (业主编号), by the
+// homes' reference numbers (房屋编号), or by building, stairwell and room.
 
-// A listedOwner is one of a sheet that lists owners by numbers.
+// A listedOwner is an entry in a sheet that lists owners by reference number (业主编号).
 type listedOwner struct {
 	cells     []ownerCells
 	nonOwners []ownerCells
 	fault     Code
 }
 
-// listOwners keeps the people of a table without homes for those that name
-// them by their numbers.
+// listOwners reads a table of people without homes and stores them by reference number, for the tables that refer to
+// them.
 func (t *tableReader) listOwners() {
 	number := t.at[ownerNumber]
 	if number < 0 {
@@ -43,7 +42,7 @@ func (t *tableReader) listOwners() {
 	}
 }
 
-// ownersByNumber adds those whom a row names by their numbers.
+// ownersByNumber adds to a row the owners whose reference numbers (业主编号) it gives.
 func (t *tableReader) ownersByNumber(r *record) {
 	for number := range strings.FieldsFuncSeq(r.text[ownerNumber],
 		func(c rune) bool { return strings.ContainsRune("、,，;；/ ", c) }) {
@@ -56,7 +55,7 @@ func (t *tableReader) ownersByNumber(r *record) {
 	}
 }
 
-// numberKey is a number of the program's own as two sheets write it: 0001 and 1.
+// numberKey normalises a reference number, so that 0001 in one sheet matches 1 in another.
 func numberKey(number string) string { return rule.WithoutZeros(rule.Fold(number)) }
 
 // readPartial reads the tables without owners and those without areas, and
@@ -98,15 +97,14 @@ func (r *reader) partsInOrder() (withAreas, withOwners, others []*listedHome) {
 	return withAreas, withOwners, others
 }
 
-// tellsNothing reports whether a table only names homes, as lists of payments
-// or visits do beside the list of owners.
+// tellsNothing reports whether a table names homes but has neither owners nor areas, like a list of payments or visits
+// next to the owners' list.
 func (t *tableReader) tellsNothing() bool {
 	return len(t.owners) == 0 && t.at[area] < 0 && t.at[ownerNumber] < 0
 }
 
-// joinByRoom gives homes that are listed with their areas the owners whom
-// another sheet lists for the same home. A sheet that names no estate is about
-// the other's only when that names a single one.
+// joinByRoom adds to the homes from a sheet with areas the owners that another sheet lists for the same address. A
+// sheet that names no estate is assumed to be about the other sheet's estate, if that sheet names only one.
 func joinByRoom(homes, people []*listedHome) {
 	if estate, single := singleEstate(homes); single {
 		placeIn(people, estate)
@@ -136,14 +134,14 @@ func joinByRoom(homes, people []*listedHome) {
 			continue
 		}
 		h.takeOver(rows[0])
-		for _, again := range rows[1:] { // a second row for the home, whatever number names it
+		for _, again := range rows[1:] { // give further rows for this home the same address, however they named it
 			again.row.Building, again.row.Unit, again.row.Room, again.row.Key = h.row.Building, h.row.Unit, h.row.Room, h.row.Key
 		}
 	}
 }
 
-// singleEstate gives the estate of homes that are all in one, or in none that
-// is named.
+// singleEstate returns the only estate that the homes name, ignoring homes that name none. It returns false if they
+// name several or none.
 func singleEstate(homes []*listedHome) (estateName, bool) {
 	var single estateName
 	for _, h := range homes {
@@ -166,7 +164,7 @@ func placeIn(homes []*listedHome, name estateName) {
 	}
 }
 
-// takeOver adds what another sheet says of the home.
+// takeOver merges into h the owners and other data that another sheet gives for the same home.
 func (h *listedHome) takeOver(p *listedHome) {
 	h.owners, h.shares, h.people, p.joined = p.owners, p.shares, p, true
 	h.nonOwners = p.nonOwners

@@ -11,15 +11,14 @@ import (
 	rule "gongdi/model/rule/roster"
 )
 
-// Lengths that the longest honest cell keeps within.
+// Maximum lengths of cell values, in characters. Genuine values are shorter.
 const (
 	labelLimit       = 60
 	certificateLimit = 200
 	noteLimit        = 500
 )
 
-// judgeHome completes a home, says what is wrong with it, counts it and hands it
-// over.
+// judgeHome completes a home's Row, records its errors and warnings, counts it, and passes it to the caller's callback.
 func (t *tableReader) judgeHome(h *listedHome) error {
 	if t.report.Rows >= maxHomes {
 		return errTooManyHomes
@@ -58,11 +57,11 @@ func (t *tableReader) judgeHome(h *listedHome) error {
 	return t.hand(*row)
 }
 
-// describeHome reads what a list says of a home beside its owners.
+// describeHome fills in a home's data other than its owners: floor, use, area, certificate, tenure, remark and so on.
 func (t *tableReader) describeHome(h *listedHome) {
 	row := &h.row
 	row.FloorLabel = rule.Clean(strings.TrimSuffix(h.text[floor], ".0"), labelLimit)
-	if h.people != nil { // the use may stand in the other sheet
+	if h.people != nil { // the use may be in the other sheet
 		row.Use = cmp.Or(rule.UseOf(h.text[use]), row.Use)
 	}
 	row.AreaSource = cmp.Or(rule.AreaSourceOf(h.text[areaSource]), t.source)
@@ -95,10 +94,9 @@ func ungroupYear(text string) string {
 	return text
 }
 
-// firstFault gives the first error that applies to a home, and the field it is in.
-// A row without a room and the second one for a home come before the others:
-// they are left out whatever else is wrong with them. The first row for a home
-// keeps it, faulty or not.
+// firstFault returns the first error that applies to a home, and the field concerned. A missing room and a duplicate
+// row take priority, because such rows are excluded whatever else is wrong. The first row for a home is the one kept,
+// even if it is faulty.
 func (t *tableReader) firstFault(h *listedHome, owners *owners) (Code, field) {
 	switch {
 	case h.fault == CellIsDate && h.row.Room == "":
@@ -134,7 +132,7 @@ func areaFault(text string) Code {
 	return ""
 }
 
-// columnOf is where a field stands in the sheet, or what stands for it; -1 for
+// columnOf returns the index of the column that holds a field, or of the column used in its place, or -1 if there is
 // none.
 func (t *tableReader) columnOf(f field) int {
 	first := func(columns func(ownerColumns) []int) int {
@@ -167,7 +165,7 @@ func (t *tableReader) columnOf(f field) int {
 	return t.at[f]
 }
 
-// cellFinding is a finding at the cell of a home, with what stands there.
+// cellFinding returns an error or warning for the home's cell of field f, with the cell's masked content.
 func (t *tableReader) cellFinding(code Code, h *listedHome, f field) Finding {
 	at, number := t, h.number
 	if h.people != nil && t.columnOf(f) < 0 {
@@ -182,7 +180,7 @@ func (t *tableReader) cellFinding(code Code, h *listedHome, f field) Finding {
 	return found
 }
 
-// newFinding is a finding at a cell; column -1 is none.
+// newFinding returns an error or warning for a cell. A column of -1 means that it concerns no single column.
 func (t *tableReader) newFinding(code Code, row, column int, value string) Finding {
 	f := Finding{Sheet: t.grid.name, Row: row, Column: workbook.Letters(column), Code: code, Message: code.Message(),
 		Value: value}
@@ -197,7 +195,7 @@ func (t *tableReader) newFinding(code Code, row, column int, value string) Findi
 	return f
 }
 
-// maskCell is what a cell says, without what would tell a person.
+// maskCell returns the content of a home's cell for a report, with personal data masked.
 func maskCell(f field, h *listedHome) string {
 	var shown []string
 	for _, o := range h.owners {
@@ -228,7 +226,7 @@ func maskCell(f field, h *listedHome) string {
 	return rule.Clean(h.text[f], labelLimit)
 }
 
-// repeatedRow names the row that has the home already.
+// repeatedRow returns the error message for a duplicate home, naming the earlier row.
 func (t *tableReader) repeatedRow(h *listedHome) string {
 	first := t.seen[t.seenKey(h)]
 	if first.sheet != t.grid.name {
@@ -237,7 +235,7 @@ func (t *tableReader) repeatedRow(h *listedHome) string {
 	return fmt.Sprintf("与第 %d 行是同一户，本行没有计入", first.row)
 }
 
-// warnAboutHome warns of what does not stop a row.
+// warnAboutHome adds the warnings for a home's problems that do not make its row faulty.
 func (t *tableReader) warnAboutHome(h *listedHome, owners *owners) {
 	for _, w := range []struct {
 		code  Code

@@ -8,28 +8,28 @@ import (
 	rule "gongdi/model/rule/roster"
 )
 
-// A layout says which column of a table holds what.
+// A layout maps the columns of a table to the fields that they hold.
 type layout struct {
 	*table
-	at          [fieldCount]int // the column of a field from 0, or -1; people stand in owners
+	at          [fieldCount]int // each field's column index, from 0, or -1; the columns about people are in owners
 	owners      []ownerColumns
-	taken       personRole // whose names are taken for the owners
+	taken       personRole // the role whose name columns are used as the owners
 	areaKind    areaKind
-	areaKinds   int             // how many sorts of a home's area stand side by side
-	shared      int             // the column of shared parts that is added to the inner area, or -1
-	withUnit    bool            // a cell for the building holds the stairwell too
-	source      rule.AreaSource // what the area's heading says of its origin
+	areaKinds   int             // number of columns that could be a home's area
+	shared      int             // index of the shared-area (分摊) column that is added to the inner area, or -1
+	withUnit    bool            // the building cell also holds the stairwell
+	source      rule.AreaSource // the area's source, as stated in its heading
 	roles       []roleColumn
 	occupancies []column
 	postal      []postalColumn
-	leftOut     []column // whose headings are not known, or about something else
+	leftOut     []column // columns that are not imported because their headings are unknown or irrelevant
 }
 
-// ownerColumns are the names of owners with the columns that tell more of the
+// ownerColumns holds the indexes of the owners' name columns and of the ID number, ID type and phone columns for the
 // same people.
 type ownerColumns struct{ names, documents, kinds, phones []int }
 
-// markRoleChoices reads a column such as 业主/租户 as roles, if another holds the names.
+// markRoleChoices treats a column headed like 业主/租户 as a role column if another column holds the names.
 func (t *table) markRoleChoices() {
 	hasNames := t.hasColumn(func(c column) bool { return c.field == owner && c.who == anyone })
 	for i, c := range t.columns {
@@ -39,19 +39,19 @@ func (t *table) markRoleChoices() {
 	}
 }
 
-// layoutOf chooses among the columns of a table.
+// layoutOf decides which of a table's columns is used for each field.
 func layoutOf(t *table) layout {
 	l := layout{table: t, shared: -1}
 	for f := range l.at {
 		l.at[f] = -1
 	}
 	var persons []column
-	var strange []int // columns that may be a person under a word that is not known
+	var strange []int // columns with unknown headings, which may hold a person's name
 	related := t.hasColumn(func(c column) bool { return relation.MatchString(c.word) })
 	t.markRoleChoices()
 	for _, c := range t.columns {
 		if related && c.field == owner && c.who == anyone {
-			c.who = household // a list of who lives there
+			c.who = household // the table lists occupants, not only owners
 		}
 		switch c.field {
 		case unknown:
@@ -69,13 +69,13 @@ func layoutOf(t *table) layout {
 		default:
 			if c.isDoor() && !t.hasColumn(func(o column) bool { return o.field == unit }) &&
 				t.hasColumn(func(o column) bool { return o.field == room && !o.isDoor() }) {
-				c.field = unit // 楼号, 门号, 室号
+				c.field = unit // in 楼号, 门号, 室号, the 门号 is the stairwell
 			}
 			l.placeColumn(c)
 		}
 	}
 	if l.at[room] >= 0 && l.at[address] >= 0 && l.placedColumn(address).who != anyone {
-		l.leaveOut(l.placedColumn(address)) // where the owner lives
+		l.leaveOut(l.placedColumn(address)) // the owner's address, not the home's
 		l.at[address] = -1
 	}
 	if c := l.placedColumn(building); c != nil {
@@ -97,13 +97,13 @@ func layoutOf(t *table) layout {
 	return l
 }
 
-// isDoor reports whether a column is headed 门号: the home's, or the stairwell's
-// beside a column for rooms.
+// isDoor reports whether a column is headed 门号 or 门. That means the home's door, or the stairwell if there is also a
+// room column.
 func (c *column) isDoor() bool { return c.word == "门号" || c.word == "门" }
 
 var relation = regexp.MustCompile(`关系$|^称谓$`)
 
-// placedColumn gives what stands in a field's column, nil where it has none.
+// placedColumn returns the column chosen for a field, or nil if there is none.
 func (l *layout) placedColumn(f field) *column {
 	for i, c := range l.columns {
 		if l.at[f] >= 0 && c.index == l.at[f] {
@@ -113,8 +113,8 @@ func (l *layout) placedColumn(f field) *column {
 	return nil
 }
 
-// addSharedArea makes a home's area of 套内 and 分摊, which are the 建筑面积 together,
-// where no column has their sum. 使用面积 leaves out the walls: it is no part of one.
+// addSharedArea arranges for a home's area to be the sum of the inner (套内) and shared (分摊) areas, which make up the
+// 建筑面积, if no column has that sum. The usable area (使用面积) excludes the walls, so it is never used in the sum.
 func (l *layout) addSharedArea(inner *column) {
 	isShared := func(c column) bool { return c.kind == sharedArea }
 	at := slices.IndexFunc(l.leftOut, isShared)
@@ -128,8 +128,7 @@ func (l *layout) addSharedArea(inner *column) {
 
 func (l *layout) leaveOut(c *column) { l.leftOut = append(l.leftOut, *c) }
 
-// placeColumn gives a column to its field, unless one before it says more exactly
-// what is looked for.
+// placeColumn assigns a column to its field, unless an earlier column for that field has an equal or better rank.
 func (l *layout) placeColumn(c column) {
 	if c.field == area {
 		if !c.kind.isHomes() {
@@ -152,20 +151,21 @@ func (l *layout) placeColumn(c column) {
 	}
 }
 
-// ownerPrecedence says whose names are taken for the owners: of those that a table
-// has, the first here.
+// ownerPrecedence returns the rank of a role when choosing which name columns hold the owners. The lowest rank in a
+// table wins.
 func ownerPrecedence(w personRole) int {
 	return slices.Index([]personRole{holder, proprietor, anyone, customer, household, coHolder, somebody}, w)
 }
 
-// mayBeSeveral reports whether each of several columns for a role names an owner.
+// mayBeSeveral reports whether the role explicitly means an owner, so that each of several columns with this role names
+// one.
 func (w personRole) mayBeSeveral() bool { return w == holder || w == proprietor || w == coHolder }
 
-// chooseOwners takes the names of those who own the home with what is told of
-// them. Everybody else is left out.
+// chooseOwners selects the columns with the owners' names, ID numbers and phone numbers. Columns about anybody else are
+// not imported.
 func (l *layout) chooseOwners(persons []column, strange []int) {
 	persons = slices.Clone(persons)
-	for i, c := range persons { // 姓名 a second time is somebody else, with number and telephone
+	for i, c := range persons { // a second 姓名 column is somebody else, as are its ID and phone columns
 		again := func(earlier column) bool { return earlier.field == owner && earlier.who == c.who }
 		if c.field == owner && !c.who.mayBeSeveral() && slices.ContainsFunc(persons[:i], again) {
 			persons[i].who = somebody
@@ -205,7 +205,7 @@ func (l *layout) chooseOwners(persons []column, strange []int) {
 	}
 }
 
-// addColumn adds what tells more of the owners: numbers, their kinds, telephones.
+// addColumn adds a column of ID numbers, ID types or phone numbers to the owners' columns.
 func (o *ownerColumns) addColumn(c column) {
 	switch c.field {
 	case document:
@@ -218,8 +218,8 @@ func (o *ownerColumns) addColumn(c column) {
 	}
 }
 
-// assignToNeighbour gives a document or telephone under a plain heading to the person
-// beside whom it stands. It reports whether there were any.
+// assignToNeighbour assigns each ID or phone column whose heading names no person to the person in the neighbouring
+// name column. It reports whether there were any such columns.
 func (l *layout) assignToNeighbour(persons []column, strange []int) bool {
 	beside := map[int]int{}
 	for i, c := range persons {
@@ -232,7 +232,7 @@ func (l *layout) assignToNeighbour(persons []column, strange []int) bool {
 		if !behindStrange(persons, strange, persons[i].index) {
 			continue
 		}
-		for j, other := range beside { // the same is told by a column of the person's own
+		for j, other := range beside { // the person already has a column of this kind
 			if other == name && persons[j].field == persons[i].field && !behindStrange(persons, strange, persons[j].index) {
 				persons[i].who = somebody
 			}
@@ -241,10 +241,9 @@ func (l *layout) assignToNeighbour(persons []column, strange []int) bool {
 	return len(beside) > 0
 }
 
-// nameBeside finds the name to which a column belongs: the one before it in an
-// unbroken run of such columns, or the one behind it where the run begins with
-// something else and ends with a name; else the last one before it, or the
-// first of all.
+// nameBeside returns the index in persons of the name column to which column i belongs, or -1. Within an unbroken run
+// of columns about people, that is the preceding name, or the following one if the run ends with a name but does not
+// begin with one. Otherwise it is the last preceding name, or else the first name of all.
 func (l *layout) nameBeside(persons []column, i int) int {
 	isName := func(n int) bool { return persons[n].field == owner }
 	start, end := i, i
@@ -279,7 +278,7 @@ func (l *layout) nameBeside(persons []column, i int) int {
 	return before
 }
 
-// areAdjacent reports whether nothing stands between two columns but the role of a name: 姓名, 身份, 身份证号.
+// areAdjacent reports whether two columns are neighbours, ignoring role columns after a name, as in 姓名, 身份, 身份证号.
 func (l *layout) areAdjacent(left, right column) bool {
 	if left.field != owner || right.field == owner {
 		return right.index == left.index+1
@@ -289,8 +288,8 @@ func (l *layout) areAdjacent(left, right column) bool {
 	})
 }
 
-// behindStrange reports whether a column that is not known stands before this
-// one, with no name between them: 管家, 身份证号.
+// behindStrange reports whether an unknown column precedes the column at index at, with no name column between them, as
+// in 管家, 身份证号.
 func behindStrange(persons []column, strange []int, at int) bool {
 	return slices.ContainsFunc(strange, func(s int) bool {
 		return s < at && !slices.ContainsFunc(persons, func(p column) bool {
@@ -300,7 +299,7 @@ func behindStrange(persons []column, strange []int, at int) bool {
 	})
 }
 
-// ownerOf finds whom of the owners a column tells of, or -1.
+// ownerOf returns the index in l.owners of the owner whom an ID or phone column describes, or -1.
 func (l *layout) ownerOf(persons []column, c column) int {
 	owns := c.who == holder || c.who == proprietor || c.who == coHolder || c.who == l.taken
 	if !owns || len(l.owners) == 0 {
@@ -323,8 +322,8 @@ func (l *layout) ownerOf(persons []column, c column) int {
 	return max(0, same, nearest)
 }
 
-// poolOwners reads all owners as one list, because it cannot be told from the
-// headings whose number is whose: 产权人, 共有人, 身份证号.
+// poolOwners merges all owners' columns into one group if the headings do not show whose ID number is whose, as in 产权人,
+// 共有人, 身份证号.
 func (l *layout) poolOwners() {
 	full := !slices.ContainsFunc(l.owners, func(o ownerColumns) bool { return len(o.documents) == 0 })
 	if full {

@@ -10,17 +10,17 @@ import (
 	rule "gongdi/model/rule/roster"
 )
 
-// A lineKind says what a row below the headings is.
+// A lineKind classifies a row below the headings of a table.
 type lineKind int
 
 const (
 	homeLine    lineKind = iota
-	sectionLine          // says where the homes below it are: 1栋, 东试小区
-	otherLine            // a total, a signature, a title, a line to be filled in
-	strangeLine          // a line of its own between the homes that is not understood
+	sectionLine          // a section heading that gives the location of the homes below it: 1栋, 东试小区
+	otherLine            // an ignored row: a total, a signature, a title or an unfilled row
+	strangeLine          // a single-cell row between the homes that is not understood
 )
 
-// signatureInitials are the first characters of what signaturePattern matches.
+// signatureInitials holds the first character of every phrase that signaturePattern matches, for a quick pre-check.
 const signatureInitials = "制填审复经核统负单联盖日注备说第以"
 
 var (
@@ -30,7 +30,7 @@ var (
 		`备注:|说明:|填写说明|填表说明|第\d+页|以下空白|以上)`)
 )
 
-// classifyRow says what a row is. place is what a section line names.
+// classifyRow returns the kind of a row and, for a section heading, the place that it names.
 func (t *tableReader) classifyRow(row int) (lineKind, place) {
 	filled := t.grid.filledColumns(row, t.left, t.right)
 	if len(filled) < 2 {
@@ -57,7 +57,7 @@ func (t *tableReader) classifyRow(row int) (lineKind, place) {
 	return homeLine, place{}
 }
 
-// classifyLone judges a row in which a single cell says something.
+// classifyLone classifies a row that has only one non-empty cell.
 func (t *tableReader) classifyLone(row, column int, said string) (lineKind, place) {
 	c := t.grid.ownCell(row, column)
 	if c.Kind != workbook.Text {
@@ -97,7 +97,7 @@ func (t *tableReader) isOwnerColumn(column int) bool {
 	})
 }
 
-// statedPlace reads a line such as 小区名称：金园小区, also over two cells.
+// statedPlace parses a row such as 小区名称：金园小区, which may be split over two cells, and reports whether it names a place.
 func statedPlace(g *grid, row int, filled []int) (place, bool) {
 	labelled := func(c int) bool {
 		said := g.ownCell(row, c).Text
@@ -117,7 +117,7 @@ func statedPlace(g *grid, row int, filled []int) (place, bool) {
 	return p, p != place{}
 }
 
-// rowText is what a row says, cell after cell.
+// rowText returns the texts of the given cells of a row, joined by spaces.
 func rowText(g *grid, row int, filled []int) string {
 	var b strings.Builder
 	for _, c := range filled {
@@ -127,9 +127,8 @@ func rowText(g *grid, row int, filled []int) string {
 	return strings.TrimSpace(b.String())
 }
 
-// looksLikeHome reports whether a row of several cells holds a home. What only
-// comes down from merged cells or is written ahead (序号, 小区, 楼栋) is a line
-// still to be filled in.
+// looksLikeHome reports whether a row with several filled cells describes a home. A row that has only merged or
+// pre-filled cells (序号, 小区, 楼栋) is still waiting to be filled in.
 func (t *tableReader) looksLikeHome(filled []int) bool {
 	for _, c := range filled {
 		if t.isHomeColumn(c) || t.isOwnerColumn(c) || c == t.at[certificate] || c == t.at[area] || c == t.at[ownerNumber] {
@@ -145,7 +144,7 @@ func (t *tableReader) hasArea(row int) bool {
 	return err == nil
 }
 
-// isSummary reports whether a row sums up others: 合计, 1栋小计.
+// isSummary reports whether a row is a total or subtotal, such as 合计 or 1栋小计.
 func (t *tableReader) isSummary(row int, filled []int) bool {
 	for _, c := range filled {
 		said := cellText(t.grid.ownCell(row, c))
@@ -156,7 +155,7 @@ func (t *tableReader) isSummary(row int, filled []int) bool {
 			continue
 		}
 		folded := rule.Fold(said)
-		words := c == t.at[note] || t.isOwnerColumn(c) || // where 张小计 may stand
+		words := c == t.at[note] || t.isOwnerColumn(c) || // free text, where a name such as 张小计 may appear
 			slices.ContainsFunc(t.postal, func(p postalColumn) bool { return p.index == c && c != t.at[address] })
 		if totalPattern.MatchString(folded) && len([]rune(folded)) <= 20 && (!words || len([]rune(folded)) == 2) {
 			return true
@@ -165,8 +164,7 @@ func (t *tableReader) isSummary(row int, filled []int) bool {
 	return false
 }
 
-// isBelowList reports whether a row stands below the list and not in it: who made
-// it, who signed, what the columns mean.
+// isBelowList reports whether a row is a footer, such as the author, a signature or notes on the columns.
 func (t *tableReader) isBelowList(row int, first string) bool {
 	if !strings.ContainsAny(first[:min(len(first), 3)], signatureInitials) {
 		return false
@@ -174,7 +172,7 @@ func (t *tableReader) isBelowList(row int, first string) bool {
 	return signaturePattern.MatchString(rule.Fold(first)) && !t.hasArea(row)
 }
 
-// isNumbering reports whether a row only counts the columns: 1, 2, 3, …
+// isNumbering reports whether a row merely numbers the columns: 1, 2, 3, …
 func (t *tableReader) isNumbering(row int, filled []int) bool {
 	for n, c := range filled {
 		if cellText(t.grid.ownCell(row, c)) != strconv.Itoa(n+1) {

@@ -13,8 +13,8 @@ import (
 	"gongdi/internal/workbook"
 )
 
-// findingsHeading stands over the column that Mark adds. The importer knows it
-// and passes it over, so that a corrected copy can be read as it is.
+// findingsHeading is the heading of the column that Mark adds. The importer ignores this column, so a corrected copy
+// can be imported as it is.
 const findingsHeading = "导入问题"
 
 const (
@@ -22,17 +22,17 @@ const (
 	warningFill = "FFEB9C"
 )
 
-// openPassword is what protects the files of those who protect a sheet without
-// giving a password; office programs open them without asking.
+// openPassword is the default password with which Excel encrypts a protected file when the user gives none. Office
+// programs open such files without asking.
 const openPassword = "VelvetSweatshop"
 
-// maxUnpacked are the bytes that a workbook may unpack to, all in memory: above
-// a limit of its own the library writes sheets to temporary files.
+// maxUnpacked is the maximum unzipped size of a workbook, in bytes. It also keeps the workbook in memory: above its own
+// default limit, excelize writes sheets to temporary files.
 const maxUnpacked = 192 << 20
 
-// Mark writes the workbook again with the cells of the findings filled, red
-// for errors and yellow for warnings, and a column 导入问题 with their
-// sentences. Nothing else in it is changed. It refuses with ErrUnreadable.
+// Mark writes a copy of the workbook in which the cells with findings are coloured, red for errors and yellow for
+// warnings, and a column 导入问题 holds the messages. Nothing else is changed. It returns ErrUnreadable if the file cannot
+// be read.
 func Mark(ctx context.Context, src io.ReaderAt, size int64, findings []Finding, w io.Writer) (err error) {
 	margins, err := marginsOf(ctx, src, size, findings)
 	if err != nil {
@@ -45,7 +45,7 @@ func Mark(ctx context.Context, src io.ReaderAt, size int64, findings []Finding, 
 		})
 		return err
 	})
-	if err != nil { // another program's file, of which only the cells are taken
+	if err != nil { // not an .xlsx that excelize can open; copy only the cells
 		if m.file, err = copyList(ctx, src, size); err != nil {
 			return err
 		}
@@ -66,8 +66,7 @@ func Mark(ctx context.Context, src io.ReaderAt, size int64, findings []Finding, 
 	return nil
 }
 
-// recoverUnreadable turns a panic of the library, which some damaged files cause, into
-// ErrUnreadable.
+// recoverUnreadable runs do and turns a panic, which some damaged files cause in excelize, into ErrUnreadable.
 func recoverUnreadable(do func() error) (err error) {
 	defer func() {
 		if recover() != nil {
@@ -77,15 +76,15 @@ func recoverUnreadable(do func() error) (err error) {
 	return do()
 }
 
-// A margin is where the sentences go: a column (from 1) of its own, its
-// heading's row, and the rows in it that an earlier Mark has written.
+// A margin locates the column of messages in a marked sheet: its number (from 1), the row of its heading, and the rows
+// that an earlier Mark filled in.
 type margin struct {
 	column int
 	header int
 	stale  []int
 }
 
-// marginsOf finds the margins of the sheets that have findings.
+// marginsOf returns the position of the message column for each sheet that has findings.
 func marginsOf(ctx context.Context, src io.ReaderAt, size int64, findings []Finding) (_ map[string]margin, err error) {
 	book, err := workbook.Open(ctx, src, size)
 	if err != nil {
@@ -174,7 +173,7 @@ func (m *marker) markSheet(sheet string, at margin, findings []Finding) error {
 	return nil
 }
 
-// writeText puts a text of our own into a cell, never a formula.
+// writeText writes a string into a cell, always as text and never as a formula.
 func (m *marker) writeText(sheet string, column, row int, text string) error {
 	cell, err := excelize.CoordinatesToCellName(column, row)
 	if err == nil {

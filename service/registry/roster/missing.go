@@ -2,7 +2,8 @@ package roster
 
 import "slices"
 
-// requiredColumns are the fields that each home needs, with the error of a row and of a table that lacks one.
+// requiredColumns lists the fields that every home needs, each with the error code for a row that lacks the value and
+// for a table that lacks the column.
 var requiredColumns = []struct {
 	field          field
 	ofRow, ofTable Code
@@ -12,8 +13,8 @@ var requiredColumns = []struct {
 	{owner, OwnerMissing, OwnerColumnMissing},
 }
 
-// reportMissingColumns reports each column that a table lacks once for its sheet, if that is a home's error. It
-// returns whether it is. Another error of the row, which that one would hide, is reported too.
+// reportMissingColumns reports each required column that the table lacks, once for each sheet, and returns whether that
+// explains the home's error. It also reports another error of the row that the missing area would hide.
 func (t *tableReader) reportMissingColumns(h *listedHome, owners *owners) bool {
 	found := h.row.Finding
 	if found == nil || found.Column != "" || t.isJoined {

@@ -30,7 +30,8 @@ func parseOccupancy(text string) model.Occupancy {
 	return model.OccupancyUnknown
 }
 
-// readAnswer returns the kind that a cell affirms or denies; unknown if it is not understood.
+// readAnswer returns the occupancy that a cell affirms or denies, and whether it denies it. The occupancy is unknown if
+// the cell is not understood.
 func readAnswer(heading, text string) (kind model.Occupancy, denied bool) {
 	asked := askedOccupancy.FindStringSubmatch(heading)
 	if denied = slices.Contains(noWords, text); asked != nil && (denied || slices.Contains(yesWords, text)) {
@@ -40,8 +41,8 @@ func readAnswer(heading, text string) (kind model.Occupancy, denied bool) {
 	return parseOccupancy(rest), rest != text
 }
 
-// readOccupancy returns what a line's columns agree on. A no alone decides nothing: a home that is not let may be
-// empty.
+// readOccupancy returns the occupancy on which a row's columns agree, or unknown. A "no" alone decides nothing: a home
+// that is not let may still be empty.
 func (t *tableReader) readOccupancy(r *record) model.Occupancy {
 	var affirmed, denied []model.Occupancy
 	last := -1
@@ -79,7 +80,7 @@ func (t *tableReader) readOccupancy(r *record) model.Occupancy {
 	return model.OccupancyUnknown
 }
 
-// addOccupancy takes what a further line says of the home. Lines that disagree leave it unknown.
+// addOccupancy merges the occupancy from a further row into the home. If the rows disagree, it becomes unknown.
 func (h *listedHome) addOccupancy(r *record) {
 	switch {
 	case r.occupancy == "" || r.occupancy == h.occupancy || h.disputed:
@@ -96,10 +97,11 @@ var (
 	partlyOccupied = regexp.MustCompile(`[非未不曾拟待半]|部分|可`)
 )
 
-// mentionsOccupancy spares most cells the patterns.
+// mentionsOccupancy reports whether a cell may mention occupancy. It is a quick check that saves running the regular
+// expressions on most cells.
 func mentionsOccupancy(cell string) bool { return strings.ContainsAny(cell, "自租空闲无") }
 
-// splitOccupancy reads the occupancy in a cell of use or tenure, and returns what else it says: 住宅（出租）.
+// splitOccupancy splits a use or tenure cell, such as 住宅（出租）, into the occupancy and the remaining text.
 func splitOccupancy(cell string) (kind model.Occupancy, rest string) {
 	if !mentionsOccupancy(cell) {
 		return model.OccupancyUnknown, cell
@@ -116,8 +118,8 @@ func splitOccupancy(cell string) (kind model.Occupancy, rest string) {
 	return parseOccupancy(words[0]), strings.Trim(rest, "/-,、")
 }
 
-// dropOccupancyWords keeps 出租 and 空置 from being read as an unknown use or tenure, which would take a flat off
-// the list of households. 自住 still says that it is a dwelling.
+// dropOccupancyWords removes words such as 出租 and 空置 from the use and tenure cells. They would otherwise be parsed as
+// an unknown use or tenure, and the flat would not count as a household. 自住 is kept, because it implies a dwelling.
 func (r *record) dropOccupancyWords() {
 	if kind, rest := splitOccupancy(r.text[use]); kind != "" && rule.UseOf(r.text[use]) == rule.OtherUse {
 		r.text[use] = rest
@@ -135,14 +137,15 @@ func (t *tableReader) occupancyColumn() int {
 	return max(t.at[use], t.at[tenure])
 }
 
-// occupancyCharacters are those of remarks on who lives in a home. Such a cell may also name a tenant or give a
-// number, and reports are not encrypted, so a warning masks all other characters.
+// occupancyCharacters holds the characters common in remarks on who lives in a home. A warning masks all other
+// characters, because such a cell may also hold a tenant's name or number, and reports are not encrypted.
 const occupancyCharacters = "在外地出务工打经商上学读书就医住院养老敬服役兵国境省市县城乡镇村回家随跟同与和及或兼由给" +
 	"子女儿父母亲戚属朋友人员孙独居留守自己本主业户客租赁借用寄暂临时常长短期年月季节性周末偶尔间歇候鸟不定" +
 	"空闲置关无没有未非是否已正待拟曾部分半一二两多全群合整转售卖装修毛坯入搬迁离走流动籍挂联系失去世故" +
 	"详明清楚知道其他它核实查封抵押危房屋宅楼办公营开店铺仓库民宿舍单位使中的了情况,、/()+"
 
-// warnOfUnclearOccupancy quotes a cell that was not understood, once for each wording in a sheet.
+// warnOfUnclearOccupancy warns of an occupancy cell that was not understood and quotes it masked, once for each wording
+// in a sheet.
 func (t *tableReader) warnOfUnclearOccupancy(r *record, column int, cell string) {
 	text := rule.Fold(cell)
 	key := toldOnce{t.grid.name + "!" + text, OccupancyUnclear}

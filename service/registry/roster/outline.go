@@ -14,13 +14,13 @@ import (
 	rule "gongdi/model/rule/roster"
 )
 
-// Limits of an outline.
+// The maximum number of homes in an outline, and of doors on one floor of a stairwell.
 const (
 	maxOutlinedHomes = 5000
 	maxOutlinedDoors = 30
 )
 
-// Outline describes an estate that has no list of owners.
+// Outline describes the buildings of an estate that has no owners' list, so that its homes can be generated.
 type Outline struct {
 	Estate    string            `json:"estate" minLength:"1" maxLength:"30" doc:"its name; a stored estate gets the homes that it lacks"`
 	Community string            `json:"community,omitempty" maxLength:"30" doc:"its name; without it the caller's own area"`
@@ -36,7 +36,8 @@ type OutlineBuilding struct {
 	Doors      string `json:"doors" minLength:"1" maxLength:"150" example:"01、02" doc:"those of one landing, at most 30: 01、02 gives 301 and 302, 东户、西户 gives 3楼东户 and 3楼西户"`
 }
 
-// WriteList returns the outline as a list in CSV, without owners and areas, and the number of its homes.
+// WriteList returns the outline as an owners' list in CSV format, without owners and areas, and the number of homes in
+// it.
 func (o Outline) WriteList() (list []byte, homes int, _ error) {
 	rows := [][]string{{"社区", "小区名称", "楼栋", "单元", "楼层", "房号"}}
 	seen := map[string]bool{}
@@ -93,7 +94,7 @@ func (b OutlineBuilding) readDoors(location string) (doors []string, _ error) {
 }
 
 func (o Outline) listRows(b OutlineBuilding, doors []string) (rows [][]string) {
-	for unit := min(b.Units, 1); unit <= b.Units; unit++ { // a list's stairwell 0 is none
+	for unit := min(b.Units, 1); unit <= b.Units; unit++ { // stairwell 0 means no stairwell
 		for floor := b.FirstFloor; floor <= b.Floors; floor++ {
 			for _, door := range doors {
 				room := rule.RoomOnFloor(floor, door)

@@ -10,22 +10,21 @@ import (
 
 const documentLimit = 500
 
-// owners are those of one home, read from the cells that tell of them.
+// owners holds the owners of one home, parsed from its name, ID number and phone cells.
 type owners struct {
 	rule.OwnerNames
 	list        []Owner
 	tenants     []Owner
-	spare       []string // phones beyond one for each owner
+	spare       []string // extra phone numbers, beyond one for each owner
 	phonesSound bool
-	mismatched  bool   // names and numbers differ in count
-	unsound     bool   // a number that is none
-	documents   string // the cells, where it cannot be told whose number is whose
-	written     string // the cells with names
+	mismatched  bool   // there are different numbers of names and ID numbers
+	unsound     bool   // an ID number is invalid
+	documents   string // the text of the ID number cells, for when numbers cannot be assigned to owners
+	written     string // the text of the name cells
 }
 
-// readOwners gives names, numbers and phones to owners in the order in which
-// they are written. Numbers that differ from the names in count are given to
-// nobody.
+// readOwners parses a home's owners, pairing names, ID numbers and phone numbers in the order written. If there are
+// more or fewer ID numbers than names, none is assigned.
 func readOwners(cells []ownerCells, today quantity.Date) owners {
 	o := owners{phonesSound: true}
 	var groups []ownerGroup
@@ -40,7 +39,7 @@ func readOwners(cells []ownerCells, today quantity.Date) owners {
 		whole = whole && (len(g.documents) == 0 || len(g.documents) == len(g.Names))
 		groups = append(groups, g)
 	}
-	if !whole { // the numbers may all stand in one merged cell
+	if !whole { // the ID numbers may all be in one merged cell
 		groups = []ownerGroup{poolGroups(groups)}
 		o.mismatched = names != documents
 	}
@@ -58,14 +57,14 @@ func joinWords(before, text string) string {
 	return before + "、" + text
 }
 
-// An ownerGroup is what one set of cells says of its owners.
+// An ownerGroup holds the names, ID numbers and phone numbers parsed from one set of owner cells.
 type ownerGroup struct {
 	rule.OwnerNames
 	documents   []string
 	kinds       []rule.DocumentKind
 	phones      []string
 	phonesSound bool
-	cut         bool // its numbers are not sound, whatever their check characters say
+	cut         bool // the ID numbers lost digits, so they are invalid even if the check character fits
 }
 
 func groupOf(c ownerCells) ownerGroup {
@@ -78,7 +77,7 @@ func groupOf(c ownerCells) ownerGroup {
 	return g
 }
 
-// removeTenants takes out whom the cell of names calls tenants, with their numbers and phones.
+// removeTenants removes the people whom the name cell calls tenants, with their ID and phone numbers, and returns them.
 func (g *ownerGroup) removeTenants() (tenants []Owner) {
 	for i, name := range slices.Backward(g.Names) {
 		if !g.IsTenant(i) {
@@ -111,7 +110,8 @@ func poolGroups(groups []ownerGroup) ownerGroup {
 	return all
 }
 
-// documentKindAt is the document of the owner at i; one kind counts for all.
+// documentKindAt returns the ID document type of the owner at index i. If only one type is given, it applies to all
+// owners.
 func (g *ownerGroup) documentKindAt(i int) rule.DocumentKind {
 	switch {
 	case len(g.kinds) == 1:
@@ -151,7 +151,8 @@ func (o *owners) addGroup(g ownerGroup, today quantity.Date) {
 	o.spare = append(o.spare, g.phones[min(len(g.Names), len(g.phones)):]...)
 }
 
-// firstFault is the first error of a home's owners. No number at all is none.
+// firstFault returns the first error in a home's owners and the field concerned. Having no ID number at all is not an
+// error.
 func (o *owners) firstFault() (Code, field) {
 	switch {
 	case len(o.list) == 0:

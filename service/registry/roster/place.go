@@ -10,35 +10,35 @@ import (
 	rule "gongdi/model/rule/roster"
 )
 
-// A place is where homes are, as far as a title, a sheet's name, a line above
-// them or an address says it.
+// A place is the location of some homes, as far as a title, sheet name, section heading or address gives it.
 type place struct {
 	community string
 	estate    string
-	home      rule.Home // the building, perhaps the stairwell
+	home      rule.Home // the building and, if given, the stairwell
 }
 
 var (
 	saidEstate    = regexp.MustCompile(`(?:小区名称|所属小区|小区|院落名称|项目名称)[:：]\s*([^\s:：]+)`)
 	saidCommunity = regexp.MustCompile(`(?:社区名称|所属社区|社区)[:：]\s*([^\s:：]+)`)
 
-	// What stands around the name of a place in titles and names of files.
+	// listWords matches the words that follow a place name in titles and file names.
 	listWords = regexp.MustCompile(`(?i)(?:业主|产权|房屋|房产|住户|居民|户主|老旧|改造|信息|花名|名册|名单|登记|一览|明细|清册|清单|台账|情况|基本|统计|汇总|` +
 		`数据|户籍|摸底|调查|副本|资料|收费|物业|共(?:计|有)?[0-9]|[0-9]+[户套]|roster|owners|(?:19|20)[0-9]{2}(?:年|[-.0-9]|$)).*$`)
 	titleStart = regexp.MustCompile(`^(?:\((?:[一二三四五六七八九十]+|[0-9]+)\)|附[件表][0-9一二三四五六七八九十]*[:：、.]?|关于|` +
 		`[一二三四五六七八九十]+、|[0-9]+[、.]|[0-9]{4}年(?:度|[0-9]+月)?|小区[:：]|小区名称[:：])+`)
-	// what a title says of it follows
+	// inTitle matches a title up to the end of the estate's name.
 	inTitle      = regexp.MustCompile(`^.*?(?:小区|家属院|家属区|生活区|宿舍区|花园|家园)(?:[一二三四五六七八九十0-9]+期|[A-Z0-9东南西北]区)?`)
 	inBrackets   = regexp.MustCompile(`\(([^()]+)\)$`)
 	district     = regexp.MustCompile(`^.*?(?:街道办事处|街道办|街道|[^村新乡镇]镇|[^村新乡镇]乡)`)
 	county       = regexp.MustCompile(`^(?:..省|...省)?(?:[^市州]{2,4}[市州])?[^县市区]{1,4}县(?:城关)?`)
 	partOfEstate = regexp.MustCompile(`^(?:[一二三四五六七八九十0-9]+期|[A-Z0-9东南西北]区)$`)
 	inCommunity  = regexp.MustCompile(`^(.{2,8}社区)(.*)$`)
-	// 鼓场街道 is no 街 that a house stands in: the office's area goes first.
+	// inStreetOffice matches the street office's name in an address. It is removed first, because the 街 in 鼓场街道 is not a
+	// road.
 	inStreetOffice = regexp.MustCompile(`^.*街道(?:办事处|办)?`)
 	inStreet       = regexp.MustCompile(`^.*(?:[0-9一二三四五六七八九十]+号|[路街巷])`)
 
-	// How the names of estates end, and words that are none.
+	// estateEnd matches the usual endings of estate names, and noEstate the words that are not estate names.
 	estateEnd = regexp.MustCompile(`(?:小区|家属院|家属区|家属楼|大院|院子|院|宿舍|宿舍楼|宿舍区|生活区|住宅区|苑|园|家园|庄园|村|庄|寨|城|庭|坊|里|府|邸|湾|郡|` +
 		`阁|轩|公寓|广场|大厦|大楼|名都|国际|华庭|半岛|山庄|局|厂|校)(?:[一二三四五六七八九十0-9]+期|[A-Z0-9东南西北]区)?(?:（[^（）]*）)?$`)
 	noEstate = regexp.MustCompile(`(?i)资产|查询|导出|结果|客户|报表|模板|样表|试行|单位|盖章|公示|日期|^(?:本|各|全部|所有|全体|住宅|某某?|` +
@@ -47,9 +47,8 @@ var (
 	beforeBuilding = regexp.MustCompile(`^(.*(?:小区|家属院|大院|院|村|苑|园|宿舍|庭|坊|里|城|局|厂|校|府|公寓|广场|期|区))(.+)$`)
 )
 
-// estateIn finds the estate that a text names, with the community before it:
-// 金沙县鼓场街道新城社区金园小区业主名册, …信息表（粮食局家属院）. Only what reads as
-// the name of a place is one, or what the office has already.
+// estateIn returns the estate that a text names, and the community before it, as in 金沙县鼓场街道新城社区金园小区业主名册 or
+// …信息表（粮食局家属院）. It accepts only text that looks like a place name or is one of the stored estate names.
 func estateIn(said string, stored []string) (place, bool) {
 	s := rule.Compact(said)
 	if m := inBrackets.FindStringSubmatch(s); m != nil && !partOfEstate.MatchString(m[1]) {
@@ -85,13 +84,13 @@ func isStored(name string, stored []string) bool {
 	return name != "" && slices.ContainsFunc(stored, func(s string) bool { return rule.Fold(s) == rule.Fold(name) })
 }
 
-// placeOf reads a line or a heading that only says where the homes below it
-// are: 1栋, 2号楼1单元, 东试小区, 东试小区3栋.
+// placeOf parses a row or heading that gives only the location of the homes below it, such as 1栋, 2号楼1单元, 东试小区 or
+// 东试小区3栋.
 func placeOf(said string, stored []string) (place, bool) {
 	if said == "" {
 		return place{}, false
 	}
-	short := listWords.ReplaceAllString(rule.Compact(said), "") // of 东试小区1栋业主名册
+	short := listWords.ReplaceAllString(rule.Compact(said), "") // turns 东试小区1栋业主名册 into 东试小区1栋
 	if home, ok := rule.Section(short); ok {
 		p, _ := beforeSection(short, stored)
 		p.home = home
@@ -101,7 +100,7 @@ func placeOf(said string, stored []string) (place, bool) {
 	return p, ok
 }
 
-// beforeSection is the estate before a building: 金园小区 of 金园小区1栋.
+// beforeSection returns the estate named before a building, such as 金园小区 in 金园小区1栋.
 func beforeSection(said string, stored []string) (place, bool) {
 	m := beforeBuilding.FindStringSubmatch(rule.Compact(said))
 	if m == nil {
@@ -118,13 +117,12 @@ type origin int
 
 const (
 	nowhere  origin = iota
-	stated          // the list says it, or the caller does
-	inferred        // the name of the sheet or of the file reads as one
+	stated          // the list or the caller names the estate
+	inferred        // the sheet's or file's name looks like an estate's name
 )
 
-// placeOfSheet says where the homes of a sheet are that do not say it
-// themselves: by a line such as 小区名称：…, the sheet's name, the title, the
-// caller, or the file's name, in this order.
+// placeOfSheet returns the default location for a sheet's homes, and how surely its estate is known. It tries, in
+// order: a row such as 小区名称：…, the sheet's name, the title, the caller's option and the file's name.
 func placeOfSheet(above []string, sheet string, o Options) (place, origin) {
 	var said, title place
 	for _, text := range above {
@@ -168,8 +166,8 @@ func placeOfSheet(above []string, sheet string, o Options) (place, origin) {
 
 var copyMark = regexp.MustCompile(`(?:\([0-9]+\)|副本)$`)
 
-// estateOfAddress is the estate before the building in an address (坐落):
-// 验收小区 of 金沙县文化路15号验收小区1幢1单元101号.
+// estateOfAddress returns the estate named before the building in an address (坐落), such as 验收小区 in
+// 金沙县文化路15号验收小区1幢1单元101号.
 func estateOfAddress(address string, stored []string) string {
 	s := rule.Compact(address)
 	at := atBuilding.FindStringIndex(s)

@@ -1,11 +1,9 @@
-// Package roster reads the lists of owners that street offices keep, whatever
-// program wrote them, and says what is wrong with each row. It also writes the
-// template for such a list and the copy in which the findings are marked. It
-// knows no database.
+// Package roster parses the owners' lists (业主名册) of street offices, whatever program wrote them, and reports the errors
+// in each row. It also writes the template for such a list, and a copy of a list with its errors marked. It does not
+// use the database.
 //
-// A list is read in steps: the cells of a sheet (grid) → its tables (table) →
-// what each column is (layout) → rows (record) → homes with their owners (home)
-// → findings (judge).
+// A list is read in steps: the cells of a sheet (grid) → its tables (table) → the meaning of each column (layout) →
+// rows (record) → homes with their owners (home) → errors and warnings (judge).
 package roster
 
 import (
@@ -22,55 +20,52 @@ import (
 	rule "gongdi/model/rule/roster"
 )
 
-// What can be told about a list as a whole.
+// Errors that concern an owners' list as a whole.
 var (
 	ErrUnreadable = workbook.ErrUnreadable
 	ErrTooLarge   = workbook.ErrTooLarge
 
 	errTooManyHomes = fault.New(fault.TooLarge, ErrTooLarge.Code, "名册太长：一个文件最多 20 万户，请按小区分成几个文件")
 
-	// ErrNoHeader says that no sheet has a row with the names of columns.
+	// ErrNoHeader is returned when no sheet has a row of column headings.
 	ErrNoHeader = fault.New(fault.Invalid, "roster_no_header", "没有找到表头：请在表格上方保留一行列名，如楼栋、单元、房号、专有部分面积、产权人、证件号码")
 
-	// ErrEstateUnknown says that homes of the list belong to no estate.
+	// ErrEstateUnknown is returned when the estate of some homes in the list cannot be determined.
 	ErrEstateUnknown = fault.New(fault.Invalid, string(EstateUnknown), EstateUnknown.Message())
 )
 
-// builtThrough is the last year of completion that the renovation covers,
-// 「2000年以前建成」 (金府办〔2021〕140号, 二(一)).
+// builtThrough is the last year of completion that the renovation covers, 「2000年以前建成」 (金府办〔2021〕140号, 二(一)).
 //
-// Choice: the year 2000 itself is within.
+// Choice: the year 2000 itself is included.
 const builtThrough = 2000
 
-// maxHomes is more than a street has.
+// maxHomes is the maximum number of homes in one file. It is more than any street has.
 const maxHomes = 200_000
 
-// Options are what a list does not say itself.
+// Options supplies the information that an owners' list may not contain itself, and controls how it is parsed.
 type Options struct {
-	Today        quantity.Date // nobody is born after it; it must be given
-	BuiltThrough int           // the last year within the scope of the renovation; 0 for 2000
-	FileName     string        // names the estate when nothing in the workbook does
+	Today        quantity.Date // the current date, for rejecting birth dates in the future; required
+	BuiltThrough int           // the last year of completion eligible for renewal; 0 means 2000
+	FileName     string        // used as the estate's name if the workbook gives none
 
 	Estate   string   // name of the estate for rows that name none
 	Building string   // building for rows that name none
-	Stored   []string // names of the estates that the office has already; a sheet may be called so
+	Stored   []string // names of the estates that already exist; a sheet may be named after one
 
-	// Sheets gives the estates of sheets by their names, for rows that name none. Unless it is nil, the other sheets'
-	// names are proposed as their estates.
+	// Sheets maps sheet names to estates, for rows that name no estate. If it is not nil, the names of the other sheets
+	// are proposed as their estates.
 	Sheets map[string]string
 
 	// Brief reports a missing column once instead of in each row, and does not ask for the source of areas.
 	Brief bool
 
-	// Columns say what a column is, by its letters, in every sheet or in one:
-	// {"I": "area", "名册!K": "ignore"}. The words are estate, community, building,
-	// unit, floor, room, address, use, area, area_source, certificate, owner,
-	// document, document_kind, phone, tenure, built_year, note, occupancy,
-	// postal_address and ignore.
+	// Columns sets the meaning of columns by their letters, for every sheet or for one: {"I": "area", "名册!K": "ignore"}.
+	// The meanings are estate, community, building, unit, floor, room, address, use, area, area_source, certificate,
+	// owner, document, document_kind, phone, tenure, built_year, note, occupancy, postal_address and ignore.
 	Columns map[string]string
 }
 
-// namedColumn is what the caller says of a column.
+// namedColumn returns the field that the caller assigned to a column in Options.Columns, if any.
 func (o *Options) namedColumn(sheet string, index int) (field, bool) {
 	if len(o.Columns) == 0 {
 		return unknown, false
@@ -80,7 +75,7 @@ func (o *Options) namedColumn(sheet string, index int) (field, bool) {
 	return f, ok
 }
 
-// ListColumnNames returns the words that Options.Columns knows, sorted.
+// ListColumnNames returns the column meanings that Options.Columns accepts, sorted.
 func ListColumnNames() []string { return slices.Sorted(maps.Keys(fieldNames)) }
 
 type reader struct {
@@ -88,20 +83,20 @@ type reader struct {
 	hand      func(Row) error
 	report    Report
 	seen      map[homeKey]rowPlace
-	bareDoors map[homeKey]bool // of the homes seen, without their floors
+	bareDoors map[homeKey]bool // keys of the homes seen so far, without their floors
 	figures   map[estateName]int
 	kinds     map[estateName]areaKind
-	people    map[string]listedOwner // by their numbers, of sheets that list owners alone
-	partial   []*tableReader         // that tell of their homes only the areas, or only the owners
-	parts     []*listedHome          // of these tables
-	former    []*listedHome          // that lines of former owners name
+	people    map[string]listedOwner // people from sheets that list only owners, keyed by reference number
+	partial   []*tableReader         // tables that lack the areas or the owners of their homes
+	parts     []*listedHome          // the homes of the partial tables
+	former    []*listedHome          // the homes named in former owners' rows
 	sourced   bool
-	rounded   bool // an area was, and the report says so
-	nameless  bool // a home belongs to no estate
+	rounded   bool // an area was rounded, and the warning is already in the report
+	nameless  bool // some home has no estate
 	headers   int
-	firstLine Finding // of the first header
+	firstLine Finding // the position of the first header, for a warning about the whole file
 	told      map[toldOnce]bool
-	guesses   map[string]place    // what the sheets are called after
+	guesses   map[string]place    // by sheet: the place inferred from the sheet's name
 	similar   map[string][]string // by sheet, the stored estates that its name may mean
 }
 
@@ -117,17 +112,17 @@ type rowPlace struct {
 	area  string
 }
 
-// toldOnce is a warning about a whole sheet.
+// toldOnce is the key of a warning or error that is reported only once for a sheet.
 type toldOnce struct {
 	sheet string
 	code  Code
 }
 
-// Read reads a workbook and hands over each row that holds a home, sound or
-// not; an error of hand stops it and is returned. Hidden sheets, and sheets
-// without a header beside others that have one, are passed over. It refuses
-// with ErrUnreadable, ErrNoHeader and ErrTooLarge; with ErrEstateUnknown it
-// gives the report too, and has handed over the homes that belong to no estate.
+// Read parses an owners' list and calls hand for each row that holds a home, valid or not. An error from hand stops the
+// parsing and is returned. Hidden sheets are skipped, and so are sheets without a header if another sheet has one.
+//
+// Read returns ErrUnreadable, ErrNoHeader or ErrTooLarge for an unusable file. With ErrEstateUnknown it also returns
+// the report, and hand has been called for the homes without an estate.
 func Read(ctx context.Context, src io.ReaderAt, size int64, options Options,
 	hand func(Row) error) (report Report, err error) {
 	book, err := workbook.Open(ctx, src, size)
@@ -149,7 +144,7 @@ func Read(ctx context.Context, src io.ReaderAt, size int64, options Options,
 		}
 	}
 	report, err = r.finishReport()
-	order := book.Sheets() // those that lack a column were read last
+	order := book.Sheets() // restore the sheets' order: those that lack a column were read last
 	slices.SortFunc(report.Sheets, func(a, b SheetEstate) int {
 		return slices.Index(order, a.Sheet) - slices.Index(order, b.Sheet)
 	})
@@ -165,8 +160,8 @@ func newReader(options Options, hand func(Row) error) *reader {
 	}
 }
 
-// finishReport reads the tables that tell only a part of their homes, and says what
-// can only be said at the end.
+// finishReport reads the tables that lack owners or areas, adds the findings about the whole file, and returns the
+// report.
 func (r *reader) finishReport() (Report, error) {
 	if err := r.readPartial(); err != nil {
 		return Report{}, err
@@ -188,8 +183,8 @@ func (r *reader) finishReport() (Report, error) {
 	return r.report, nil
 }
 
-// readSheet reads the tables of a sheet. One that continues another, on the
-// next page or with its columns in another order, goes on where that ended.
+// readSheet reads the tables of a sheet. A table that continues another, on the next page or with reordered columns,
+// inherits the address at which that one ended.
 func (r *reader) readSheet(g *grid) error {
 	tables := tablesOf(g, func(column int) (field, bool) { return r.options.namedColumn(g.name, column) })
 	if len(tables) == 0 {
@@ -197,7 +192,7 @@ func (r *reader) readSheet(g *grid) error {
 	}
 	above := linesAbove(g, tables[0].above)
 	place, from := r.placeSheet(above, g.name)
-	before := map[int]*tableReader{} // by the column in which they begin
+	before := map[int]*tableReader{} // earlier tables, keyed by their first column
 	for i := range tables {
 		t := &tableReader{reader: r, layout: layoutOf(&tables[i]), grid: g, place: place, origin: from}
 		t.alone = !slices.ContainsFunc(tables, func(other table) bool {
@@ -218,7 +213,7 @@ func (r *reader) readSheet(g *grid) error {
 		if p, ok := placeOf(t.over, r.options.Stored); ok {
 			t.carried.enterSection(p)
 		}
-		if earlier != nil && earlier.headingText() == t.headingText() { // the next page
+		if earlier != nil && earlier.headingText() == t.headingText() { // the next page of the same table
 			t.above = earlier.above
 		} else {
 			t.warnAboutHeadings()
@@ -235,7 +230,8 @@ func (r *reader) readSheet(g *grid) error {
 	return nil
 }
 
-// readMeanings finds what a table's cells mean beside the fields of its columns.
+// readMeanings determines what else is needed to interpret a table's cells: area units, status, role and share columns,
+// and the default use.
 func (t *tableReader) readMeanings(above []string) {
 	for row := t.table.above; row < t.first; row++ {
 		t.fields = max(t.fields, t.grid.rows[row].Fields)
@@ -249,7 +245,7 @@ func (t *tableReader) readMeanings(above []string) {
 	}
 }
 
-// linesAbove are the texts of the rows above the first table.
+// linesAbove returns the texts of the rows above a sheet's first table.
 func linesAbove(g *grid, rows int) []string {
 	var lines []string
 	for row := range rows {
@@ -266,7 +262,8 @@ func (t *table) headingText() string {
 	return b.String()
 }
 
-// warnAboutHeadings reports what the headings show about the whole table.
+// warnAboutHeadings adds the findings about a table's headings, such as unknown columns or doubtful owner and area
+// columns.
 func (t *tableReader) warnAboutHeadings() {
 	at := func(code Code, column int) Finding { return t.newFinding(code, t.header, column, "") }
 	if t.headers++; t.headers == 1 {
@@ -275,7 +272,7 @@ func (t *tableReader) warnAboutHeadings() {
 	for i := range t.leftOut {
 		c := &t.leftOut[i]
 		if c.index < t.left {
-			continue // the first of the tables side by side has told it
+			continue // already reported for the first of the side-by-side tables
 		}
 		f := at(ColumnUnknown, c.index)
 		f.Probably = guessColumn(c)
@@ -294,7 +291,8 @@ func (t *tableReader) warnAboutHeadings() {
 	if t.shared >= 0 {
 		t.addWarning(at(AreaAddedUp, t.at[area]))
 	}
-	shared := func(c column) bool { return c.kind == sharedArea } // 公摊 beside 使用面积, with no sum of them
+	// a shared area (公摊) next to 使用面积, with no column for their sum
+	shared := func(c column) bool { return c.kind == sharedArea }
 	t.askForArea()
 	if t.areaKinds > 1 && t.placedColumn(area).rank >= 0 ||
 		t.areaKind == innerArea && slices.ContainsFunc(t.leftOut, shared) {
@@ -305,8 +303,7 @@ func (t *tableReader) warnAboutHeadings() {
 	}
 }
 
-// withoutHeading gives the columns without a heading in which several of the first rows
-// say something.
+// withoutHeading returns the columns that have no heading but have content in at least two of the first 100 rows.
 func (t *tableReader) withoutHeading() []int {
 	var columns []int
 	written := map[int]int{}
@@ -321,8 +318,8 @@ func (t *tableReader) withoutHeading() []int {
 	return columns
 }
 
-// judgeKind warns once for a sheet whose areas are of another kind than those
-// of the same estate in an earlier sheet.
+// judgeKind warns, once for each sheet, if the sheet uses another kind of floor area than an earlier sheet for the same
+// estate.
 func (t *tableReader) judgeKind(name estateName) {
 	kind := t.areaKind
 	if kind == totalArea {
@@ -341,8 +338,7 @@ func (t *tableReader) judgeKind(name estateName) {
 	}
 }
 
-// judgePlace warns where the estate was only inferred, and refuses the list
-// where there is none.
+// judgePlace adds a warning if a home's estate was only inferred, and an error that rejects the list if it has none.
 func (t *tableReader) judgePlace(h *listedHome) {
 	t.noteSheet(h)
 	switch {
@@ -354,7 +350,7 @@ func (t *tableReader) judgePlace(h *listedHome) {
 	}
 }
 
-// failOnce reports an error at the header, once for a sheet.
+// failOnce adds an error at the header row, once for each sheet.
 func (t *tableReader) failOnce(code Code) {
 	if once := (toldOnce{t.grid.name, code}); !t.told[once] {
 		t.told[once] = true
@@ -362,7 +358,7 @@ func (t *tableReader) failOnce(code Code) {
 	}
 }
 
-// warnOnce warns at the header, once for a sheet.
+// warnOnce adds a warning at the header row, once for each sheet.
 func (t *tableReader) warnOnce(code Code, column int) {
 	if once := (toldOnce{t.grid.name, code}); !t.told[once] {
 		t.told[once] = true
@@ -370,8 +366,8 @@ func (t *tableReader) warnOnce(code Code, column int) {
 	}
 }
 
-// isRepeated reports whether the file has named the home before. Labels are
-// compared in their normalised words: 一单元 is 1单元.
+// isRepeated reports whether the file has already named the home, and otherwise records it. Labels are compared in
+// normalised form, so 一单元 equals 1单元.
 func (r *reader) isRepeated(h *listedHome) bool {
 	key := r.seenKey(h)
 	if _, seen := r.seen[key]; seen {
@@ -384,7 +380,8 @@ func (r *reader) isRepeated(h *listedHome) bool {
 	return false
 }
 
-// seenKey is the key of a home, or its second one where a flat and its cellar share a number.
+// seenKey returns the key by which duplicate rows for a home are detected. A flat and a cellar with the same number get
+// different keys.
 func (r *reader) seenKey(h *listedHome) homeKey {
 	key := keyOf(&h.row)
 	if first, seen := r.seen[key]; seen && isAnotherSpace(h.row.Use, first.use, h.text[area], first.area) {

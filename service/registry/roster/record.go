@@ -12,45 +12,45 @@ import (
 	rule "gongdi/model/rule/roster"
 )
 
-// A record is one row of a table as its cells stand, by field.
+// A record holds the cell texts of one table row, by field.
 type record struct {
-	row    int // index in the grid
-	number int // the program's own
+	row    int // the row's index in the grid
+	number int // the spreadsheet's row number
 	text   [fieldCount]string
-	merged [fieldCount]bool // the text comes down in a merged range
+	merged [fieldCount]bool // by field: the text comes from a merged range that starts in a row above
 	owners []ownerCells
-	fault  Code  // cell_is_date or number_cut
-	at     field // where the fault is
-	empty  bool  // no cell says which home it is, or only that it is the one above
+	fault  Code  // the row's first cell error, such as cell_is_date or number_cut
+	at     field // the field that has the fault
+	empty  bool  // the row has no address of its own, or only repeats the one above
 
 	occupancy model.Occupancy
-	carried   bool // its building or stairwell is that of the row above
-	innerOnly bool // its area lacks the shared parts, which other homes have
+	carried   bool // the building or stairwell was inherited from the row above
+	innerOnly bool // the row gives only the inner area, although the table has a shared-area column
 
-	hasRole     bool         // a role column says who its person is
-	ownsNothing bool         // and that is no owner
-	isSaidToOwn bool         // or an owner
-	nonOwners   []ownerCells // tenants and relatives
-	rentingHead string       // the name of a 户主 who is a tenant
+	hasRole     bool         // a role column states the role of the row's person
+	ownsNothing bool         // the stated role is not owner
+	isSaidToOwn bool         // the stated role is owner
+	nonOwners   []ownerCells // the people whom the row calls tenants or relatives
+	rentingHead string       // the name of a head of household (户主) who is a tenant
 
-	shares          []*big.Rat // of its owners
-	former          bool       // names nobody who owns the home today
-	byState, stated bool       // a state says so; a state is given at all
+	shares          []*big.Rat // the owners' shares of the home
+	former          bool       // the row names no current owner
+	byState, stated bool       // a status cell marks the row as former; a status cell has any content
 	struck          bool       // a name is struck through
-	doubt           *Finding   // why it is not certain who owns the home
+	doubt           *Finding   // the error to report if it is uncertain who owns the home
 }
 
-// ownerCells are the cells of a record that tell of the same owners.
+// ownerCells holds the name, ID number, ID type and phone cells of a row that describe the same owners.
 type ownerCells struct {
 	names, documents, kinds, phones string
-	cut                             bool         // a document's cell lost its last digits
-	addressees                      *[]addressee // of the whole line; nil if the table has no addresses
+	cut                             bool         // an ID number cell lost its last digits
+	addressees                      *[]addressee // the postal addresses of the whole row; nil if the table has none
 }
 
 func (c ownerCells) isBlank() bool { return c == ownerCells{} }
 
-// readRecord reads a row. What a merged range holds counts for every row that it
-// covers, save an amount, which counts once.
+// readRecord reads a table row into a record. A merged cell applies to every row that it covers, except for an area,
+// which counts only once.
 func (t *tableReader) readRecord(row int) record {
 	r := record{row: row, number: t.grid.rows[row].Number, empty: t.at[room] >= 0 || t.at[address] >= 0}
 	for f := serial; f < fieldCount; f++ {
@@ -94,8 +94,8 @@ func (t *tableReader) readRecord(row int) record {
 	return r
 }
 
-// readPlace reads a part of a home's address. What a cell says itself, not one
-// above it, tells that the record has a home.
+// readPlace reads one part of a home's address into the record. Only a value in the row's own cell, not one inherited
+// from above, shows that the row has a home of its own.
 func (t *tableReader) readPlace(r *record, f field, c workbook.Cell, ownCell bool) {
 	label, ok := typedLabel(c, f)
 	if !ok && hasContent(c) {
@@ -110,7 +110,7 @@ func (t *tableReader) readPlace(r *record, f field, c workbook.Cell, ownCell boo
 		r.text[f] = ""
 	} else if f != floor && ownCell {
 		r.empty = false
-	} else if (f == building || f == unit) && !r.merged[f] { // 同上
+	} else if (f == building || f == unit) && !r.merged[f] { // a ditto mark such as 同上
 		r.carried = true
 	}
 }
@@ -132,12 +132,12 @@ func (t *tableReader) readOwners(r *record) {
 	}
 }
 
-// buildingAndUnit is a cell under 栋-单元; elsewhere 2-1 is the first building of
+// buildingAndUnit matches a cell such as 2-1 in a column headed 栋-单元. In other columns, 2-1 means the first building of
 // the second phase.
 var buildingAndUnit = regexp.MustCompile(`^([0-9A-Za-z]+)[-/.]([0-9]+)$`)
 
-// addSharedParts adds the shared parts to the inner area. A shared area that is
-// no amount stands for the sum, so that the home gets an error.
+// addSharedParts adds the shared area (分摊) to the row's inner area. If the shared area is not a number, its text
+// replaces the sum, so that the home gets an error.
 func (t *tableReader) addSharedParts(r *record) {
 	c, merged, _ := t.cellAt(r.row, t.shared)
 	said := t.areaText(r, c, t.shared)
@@ -161,7 +161,8 @@ func (r *record) addComplaint(code Code, f field) {
 	}
 }
 
-// plainText is a cell that holds neither a date nor a number that lost its end.
+// plainText returns a cell's text. It records an error in the record if the cell was turned into a date or is a number
+// that lost its last digits.
 func (r *record) plainText(c workbook.Cell, f field) string {
 	switch {
 	case !hasContent(c):
@@ -189,8 +190,8 @@ func (t *tableReader) joinCells(r *record, columns []int, f field) string {
 	return b.String()
 }
 
-// cellAt is what counts in a cell: its own content, that of a merged range from
-// above, or the cell above where a mark says so.
+// cellAt returns a cell's effective content: its own, that of a merged range from above, or that of the cell above if
+// it holds a ditto mark.
 func (t *tableReader) cellAt(row, column int) (c workbook.Cell, merged, ditto bool) {
 	c, merged = t.grid.cellFromAbove(row, column)
 	if c.Kind == workbook.Text && workbook.IsDitto(c.Text) {

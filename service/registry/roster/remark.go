@@ -8,7 +8,8 @@ import (
 
 var hintCodes = map[rule.HintKind]Code{rule.HintDeath: RemarkDeath, rule.HintSale: RemarkSale}
 
-// warnOfHints warns once of a death and once of a sale that a home's remark or its owners' cell mentions.
+// warnOfHints adds at most one warning each for a death and for a sale mentioned in a home's remark or owners' name
+// cell.
 func (t *tableReader) warnOfHints(h *listedHome, besideNames []rule.Hint) {
 	var warned []rule.HintKind
 	inRemark := rule.FindHints(h.row.Note)
@@ -27,7 +28,8 @@ func (t *tableReader) warnOfHints(h *listedHome, besideNames []rule.Hint) {
 	}
 }
 
-// warnOfTenant warns of a remark that speaks of a tenant without saying who it is, unless the list says who owns.
+// warnOfTenant warns if a remark mentions a tenant without naming one, unless the list explicitly marks the row's
+// people as owners.
 func (t *tableReader) warnOfTenant(h *listedHome) {
 	if len(h.row.Owners) == 0 || t.taken.mayBeSeveral() || h.isSaidToOwn || !rule.MayMentionTenant(h.text[note]) {
 		return

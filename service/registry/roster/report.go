@@ -2,21 +2,19 @@ package roster
 
 import "gongdi/model/quantity"
 
-// A Report says what a list holds. Rows counts the rows under a header that
-// hold a home: sound ones (Valid), faulty ones that still name a home
-// (Incomplete), and those that are left out.
+// A Report summarises a parsed owners' list. Rows counts the rows below a header that hold a home: the valid ones
+// (Valid), the faulty ones that still name a home (Incomplete), and the excluded ones.
 type Report struct {
 	Rows       int
 	Valid      int
 	Incomplete int
 	Errors     []Finding
 	Warnings   []Finding
-	Estates    []Figures // in the order of their first rows
+	Estates    []Figures // the estates' totals, in the order of their first rows
 	Sheets     []SheetEstate
 }
 
-// Figures are those of one estate in the file. Properties and Area count the
-// sound rows.
+// Figures holds the totals of one estate in an owners' list. Properties and Area count only the valid rows.
 type Figures struct {
 	Community  string
 	Estate     string
@@ -27,7 +25,7 @@ type Figures struct {
 
 type estateName struct{ community, estate string }
 
-// countRow adds a judged row, and its error unless that is reported already.
+// countRow adds a validated row to the report's counts, and adds its error unless reported is true.
 func (r *reader) countRow(row *Row, reported bool) {
 	r.report.Rows++
 	if row.Finding != nil && !reported {

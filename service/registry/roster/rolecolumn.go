@@ -6,12 +6,12 @@ import (
 	"strings"
 )
 
-// A roleColumn says who a person is to the home: 身份, 住户类型, 与户主关系.
+// A roleColumn is a spreadsheet column that states a person's role in the home, such as 身份, 住户类型 or 与户主关系.
 type roleColumn struct {
 	column
-	other      *column // the names that it is about, unless they are the first owner's
-	isFreeText bool    // the names or a remark, which only now and then say who a person is
-	strict     bool    // a word that is not known makes no owner
+	other      *column // the name column that it describes; nil for the first owner's
+	isFreeText bool    // the column holds names or remarks, which only sometimes state a role
+	strict     bool    // an unrecognised role means that the person is not an owner
 }
 
 var (
@@ -33,7 +33,8 @@ func (l *layout) chooseRoles() {
 	for _, c := range l.columns {
 		isLeftOut := slices.ContainsFunc(l.leftOut, func(left column) bool { return left.index == c.index })
 		isWorded := isLeftOut && c.hasRoleHeading()
-		mayNameTenant := c.field == occupancy && !l.taken.mayBeSeveral() // beside 产权人, 租户 says that the home is let
+		// next to a 产权人 column, 租户 only means that the home is let
+		mayNameTenant := c.field == occupancy && !l.taken.mayBeSeveral()
 		if c.field == role || isWorded || mayNameTenant {
 			found = append(found, c)
 		} else if c.field == owner {
@@ -53,7 +54,7 @@ func (l *layout) chooseRoles() {
 			l.at[role] = c.index
 		}
 	}
-	for _, c := range l.columns { // these are about the row's person wherever they stand
+	for _, c := range l.columns { // name and remark columns describe the row's person wherever they are
 		isOnlyName := slices.Equal(l.nameColumns(), []int{c.index})
 		mayNameTenant := c.field == note && !l.taken.mayBeSeveral()
 		if isOnlyName || mayNameTenant {
@@ -68,7 +69,8 @@ func (c *column) hasRoleHeading() bool {
 
 func (c *roleColumn) isOfStranger() bool { return c.other != nil && c.other.who == somebody }
 
-// findSubject returns the names that a role column follows or shares an upper heading with; nil for the first owner's.
+// findSubject returns the name column that a role column describes: the one that it follows or shares an upper heading
+// with. It returns nil for the first owner's column.
 func (l *layout) findSubject(c column, names []column) *column {
 	group := c.upperHeading()
 	var subject *column
@@ -89,8 +91,8 @@ func (c *column) upperHeading() string {
 	return c.heading[:max(0, strings.LastIndexByte(c.heading, ' '))]
 }
 
-// canDescribe reports whether a role column can be about the names before it. No list calls its 网格员 a tenant,
-// gives the 住户类型 of a contact, or relates the 户主 to himself.
+// canDescribe reports whether a role column can describe the people in a preceding name column. No list calls its grid
+// worker (网格员) a tenant, gives the 住户类型 of a contact person, or states the relation of the 户主 to himself.
 func (l *layout) canDescribe(c, name column) bool {
 	door := max(l.at[room], l.at[address])
 	switch to := relatedTo.FindStringSubmatch(c.word); {
@@ -107,7 +109,8 @@ func (l *layout) canDescribe(c, name column) bool {
 	return !isApart && !strings.HasPrefix(name.word, "户主")
 }
 
-// confirmRoles takes a column under a doubtful heading for a role column if it names a tenant or relative.
+// confirmRoles treats a column with an ambiguous heading as a role column if one of its cells calls somebody a tenant
+// or relative.
 func (t *tableReader) confirmRoles() {
 	t.standings = map[string]standing{}
 	for _, c := range t.roles {

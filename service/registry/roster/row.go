@@ -6,68 +6,66 @@ import (
 	rule "gongdi/model/rule/roster"
 )
 
-// An Owner is one of those who own a home together. Document and Phone are
-// normalised and may be empty; only a sound document number joins homes of the
-// same owner. Phone is kept as written when it cannot be a telephone's.
+// An Owner is one of a home's owners in a parsed list. Document and Phone are normalised and may be empty. Only a valid
+// ID number links the homes of the same owner. An invalid Phone is kept as written.
 type Owner struct {
 	Kind          rule.Kind
 	Name          string
 	Document      string
-	DocumentKind  rule.DocumentKind // empty of an organisation's code
+	DocumentKind  rule.DocumentKind // the type of ID document; empty for an organisation's code
 	DocumentSound bool
-	FromOldNumber bool // the list has Document as 15 digits
+	FromOldNumber bool // the list gave Document as an old 15-digit ID number
 	Phone         string
-	Address       string // postal
+	Address       string // the postal address
 
-	ShareNum, ShareDen int64 // 0/0 where the list gives no shares
+	ShareNum, ShareDen int64 // the ownership share as a fraction; 0/0 if the list gives none
 }
 
-// A Row is one line of the list that holds a home (专有部分). Building, Unit and
-// Room are the normalised words, Printed the cells as they stand. Area is nil
-// when it is missing or wrong.
+// A Row is one parsed row of an owners' list that describes a home (专有部分). Building, Unit and Room are normalised;
+// Printed has the cells as written. Area is nil if it is missing or invalid.
 type Row struct {
 	Sheet        string
-	Number       int // the spreadsheet's own row, from 1
+	Number       int // the spreadsheet's row number, from 1
 	Community    string
 	Estate       string
 	Building     string
 	Unit         string
 	Room         string
 	Printed      rule.Home
-	WithoutPhase string // the building without the phase that a column 期 puts before it; else empty
-	Door         string // the room without the floor that a column 楼层 puts before it; else empty
-	Carried      bool   // its building or stairwell is that of the row above
+	WithoutPhase string // the building without the prefix taken from the phase (期) column; empty if there is no prefix
+	Door         string // the room without the prefix taken from the floor (楼层) column; empty if there is no prefix
+	Carried      bool   // the building or stairwell was inherited from the row above
 	Floor        *int
 	FloorLabel   string
 	Use          rule.Use
-	CommonRoom   string // the words by which it seems to be one
+	CommonRoom   string // the words that suggest that the home is a common room
 	Area         *quantity.Area
 	AreaSource   rule.AreaSource
 
 	Certificate string
 	Owners      []Owner
-	NonOwners   []Owner  // whom the list calls tenants or relatives
-	HasNotes    bool     // the cell of names held more than names
-	MoreOwners  bool     // there are others, whom the list does not name: 李四等3人
-	RawDocument string   // the cell, when a number is unsound or none can be told to whom it belongs
-	SparePhones []string // beyond one for each owner
+	NonOwners   []Owner  // the people whom the list calls tenants or relatives
+	HasNotes    bool     // the owners' name cell contained more than names
+	MoreOwners  bool     // the list does not name all the owners, as in 李四等3人
+	RawDocument string   // the ID number cell's text, if a number is invalid or cannot be assigned to an owner
+	SparePhones []string // extra phone numbers, beyond one for each owner
 	Tenure      rule.Tenure
 	BuiltYear   *int
 	Note        string
 	Occupancy   model.Occupancy
 
-	Key     string   // the home within its estate
-	Finding *Finding // the error, nil for a sound row
+	Key     string   // the normalised key that identifies the home within its estate
+	Finding *Finding // the row's error; nil for a valid row
 }
 
-// Sound reports whether nothing is wrong with the row.
+// Sound reports whether the row has no error.
 func (r *Row) Sound() bool { return r.Finding == nil }
 
-// Incomplete reports whether the row is faulty and still names a home: it may
-// be stored, for the office to complete.
+// Incomplete reports whether the row has an error but still names a home. Such a home may be stored for staff to
+// complete.
 func (r *Row) Incomplete() bool {
 	return r.Finding != nil && r.Room != "" && !r.Finding.Code.LeavesOut()
 }
 
-// Label is the home as it is called: 1栋1单元101.
+// Label returns the home's full label, such as 1栋1单元101.
 func (r *Row) Label() string { return r.Building + r.Unit + r.Room }

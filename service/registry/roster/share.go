@@ -15,7 +15,8 @@ var (
 	shareInText  = regexp.MustCompile(`[0-9]{1,6}/[0-9]{1,6}|[0-9]{1,3}(?:\.[0-9]{1,6})?%|[二三四五六七八九十]分之[一二三四五六七八九]`)
 )
 
-// findShares takes the columns of co-owners' shares (份额), or else those of 共有情况, which may say them.
+// findShares selects the columns that give the co-owners' shares (份额), or else the co-ownership columns (共有情况), which
+// may contain them.
 func (t *tableReader) findShares() {
 	t.shares = slices.DeleteFunc(slices.Clone(t.columns), func(c column) bool { return c.field != share })
 	isFigure := func(c column) bool { return shareHeading.MatchString(c.heading) }
@@ -24,14 +25,14 @@ func (t *tableReader) findShares() {
 	}
 }
 
-// readShares returns the shares that a row writes, in their order; nil stands for one that cannot be read.
+// readShares returns the ownership shares given in a row, in order. A share that cannot be parsed is nil.
 func (t *tableReader) readShares(row int) (shares []*big.Rat) {
 	for _, column := range t.shares {
 		c, _, _ := t.cellAt(row, column.index)
 		text := rule.Compact(strings.Join(strings.Fields(c.Text), "、"))
 		written := shareInText.FindAllString(text, 20)
 		switch {
-		case c.Kind == workbook.Date: // 1/2 as a program takes it
+		case c.Kind == workbook.Date: // the spreadsheet program turned 1/2 into a date
 			shares = append(shares, nil)
 		case len(written) > 0:
 			for _, one := range written {
@@ -66,14 +67,15 @@ func parseShare(text string) *big.Rat {
 	return part
 }
 
-// giveShares gives owners their shares, in order. It reports false, and gives none, unless each has
-// one and they are no more than the whole. Owners who each hold the whole (共同共有) have none.
+// giveShares assigns the shares to the owners in order. It assigns none and returns false unless every owner has a
+// share and the sum is at most 1. Owners who each hold the whole (共同共有) get no shares, which is not an error.
 func giveShares(owners []Owner, shares []*big.Rat) bool {
 	whole, sum := big.NewRat(1, 1), new(big.Rat)
 	if len(owners) == 0 || !slices.ContainsFunc(shares, func(s *big.Rat) bool { return s == nil || s.Cmp(whole) != 0 }) {
 		return true
 	}
-	if len(shares) == 1 && shares[0] != nil && shares[0].Cmp(big.NewRat(1, int64(len(owners)))) == 0 { // 各50%
+	// one share for all, as in 各50%
+	if len(shares) == 1 && shares[0] != nil && shares[0].Cmp(big.NewRat(1, int64(len(owners)))) == 0 {
 		shares = slices.Repeat(shares, len(owners))
 	}
 	for _, s := range shares {

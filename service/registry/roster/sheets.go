@@ -12,10 +12,10 @@ import (
 	reading "gongdi/service/registry/address"
 )
 
-// AllSheets is the key of Options.Sheets for the sheets that it does not name. No sheet can be called so.
+// AllSheets is the key in Options.Sheets that applies to every sheet not listed there. It is not a valid sheet name.
 const AllSheets = "*"
 
-// SheetEstate is the estate of a sheet's rows that name none.
+// SheetEstate is the estate assumed for those rows of a worksheet that name no estate.
 type SheetEstate struct {
 	Sheet   string   `json:"sheet"`
 	Estate  string   `json:"estate" doc:"empty while open"`
@@ -23,7 +23,7 @@ type SheetEstate struct {
 }
 
 var (
-	// Sheets that are called after their content, or after a part of one estate.
+	// contentWords matches sheet names that describe the content, and partWords those that name only a part of an estate.
 	contentWords = regexp.MustCompile(`工作[表簿]|表格?$|^表|[总附分]表|合计|总计|目录|封面|说明|备注|模板|示例|样表|打印|导[入出]|查询|结果|` +
 		`原始|最[新终]|定稿|[草初]稿|备份|修改|[补新]录|补充|新增|历史|其[他它]|全部|记录|[页版]$|测绘|面积|联系|电话|人员|客户|租[户客]|[缴欠交]费|` +
 		`出租|自住|空置|^[已未]|^(?:住宅|住房|商铺|商业|门面|店铺|车位|车库|储藏室|地下室|配套|非住宅|高层|多层|平房|别墅|临街)+[房楼区]?$`)
@@ -33,7 +33,7 @@ var (
 	countInName    = regexp.MustCompile(`\((?:共?[0-9]+[户套]?|[已未][^()]*)\)$`)
 )
 
-// guessEstate returns the estate and the building that a sheet may be called after, whatever the name ends in:
+// guessEstate returns the estate and building that a sheet's name may refer to, even without a typical estate ending:
 // 锦绣江南 and 1栋 for 2.锦绣江南1栋（48户）.
 func guessEstate(sheet string, stored []string) place {
 	name := countInName.ReplaceAllString(copyMark.ReplaceAllString(rule.Compact(sheet), ""), "")
@@ -57,7 +57,8 @@ func guessEstate(sheet string, stored []string) place {
 	return p
 }
 
-// guessEstates notes what the sheets are called after, if the caller asks for proposals.
+// guessEstates checks that the sheets in Options.Sheets exist, and infers an estate from each sheet's name if the
+// caller asked for proposals.
 func (r *reader) guessEstates(sheets []string) error {
 	for sheet := range r.options.Sheets {
 		if sheet != AllSheets && !slices.Contains(sheets, sheet) {
@@ -75,8 +76,9 @@ func (r *reader) guessEstates(sheets []string) error {
 	return nil
 }
 
-// placeSheet is placeOfSheet with the caller's answer for the sheet, or else with the proposal from its name. A
-// title or Options.Estate goes before a mere guess, and so does the file's name unless several sheets have names.
+// placeSheet returns the default location for a sheet's homes like placeOfSheet, but also uses the caller's choice for
+// the sheet, or else the estate guessed from its name. A title or Options.Estate takes priority over a guess, and so
+// does the file's name unless several sheets have estate names.
 func (r *reader) placeSheet(above []string, sheet string) (place, origin) {
 	p, from := placeOfSheet(above, sheet, r.options)
 	guess := r.guesses[sheet]
@@ -98,8 +100,9 @@ func (r *reader) placeSheet(above []string, sheet string) (place, origin) {
 	return p, inferred
 }
 
-// matchStored returns the stored estate that a name is another wording of, or the name itself if none is like it.
-// Where it may mean several, or another sheet may mean the same, it returns no estate but the similar ones.
+// matchStored returns the stored estate of which name is a variant spelling, or name itself if no stored estate is
+// similar. If name could mean several estates, or another sheet could mean the same one, it returns no estate and lists
+// the similar ones.
 func (r *reader) matchStored(name string) (estate string, similar []string) {
 	for _, stored := range r.options.Stored {
 		if rule.Fold(stored) == rule.Fold(name) {
@@ -123,14 +126,16 @@ func (r *reader) matchStored(name string) (estate string, similar []string) {
 	return similar[0], nil
 }
 
-// compareNames reports whether a search for either name finds the other, and whether both searches do.
+// compareNames compares two estate names. isNear reports whether a search for either finds the other, and isSame
+// whether both searches do.
 func compareNames(a, b string) (isNear, isSame bool) {
 	x, y := reading.ParseName(a), reading.ParseName(b)
 	there, back := x.Compare(y), y.Compare(x)
 	return max(there, back) != reading.OtherName, min(there, back) != reading.OtherName
 }
 
-// noteSheet reports, once, the sheet from which a home has its estate or lacks one.
+// noteSheet adds to the report, once for each sheet, the sheet from which a home takes its estate or which leaves it
+// without one.
 func (t *tableReader) noteSheet(h *listedHome) {
 	if h.people != nil && t.place.estate == "" && h.row.Estate != "" {
 		t = h.people.table

@@ -7,21 +7,22 @@ import (
 	rule "gongdi/model/rule/roster"
 )
 
-// A standing is what a cell says of a person. Of those in one row, the greatest counts.
+// A standing is the role that a cell gives a person, such as owner, relative or tenant. If a row gives several, the
+// greatest value counts.
 type standing int
 
 const (
-	unsaid   standing = iota // an empty cell, or a class of population
-	anyKind                  // 个人, 党员, 出租
-	unclear                  // a word that is not known: no owner, unless another column says so
-	head                     // 户主, 本人
-	lodging                  // 租户 under 居住情况 or 备注, which beside 业主 says that the home is let
-	owning                   // 业主, 共有人
-	relative                 // or anybody else who is said not to own the home
+	unsaid   standing = iota // no role: an empty cell, or only a population category
+	anyKind                  // a word that says nothing about ownership: 个人, 党员, 出租
+	unclear                  // an unknown word: not an owner, unless another column says so
+	head                     // the head of the household: 户主, 本人
+	lodging                  // 租户 in an occupancy or remark column; next to 业主 it only means that the home is let
+	owning                   // an owner: 业主, 共有人
+	relative                 // a relative, or anybody else who is said not to own the home
 	tenant
 )
 
-// excludes reports whether the person is no owner.
+// excludes reports whether this role means that the person is not an owner.
 func (s standing) excludes() bool { return s == unclear || s == lodging || s >= relative }
 
 var (
@@ -35,11 +36,11 @@ var (
 		rule.RelativeWords)
 	ownsHome  = regexp.MustCompile(`(?:` + rule.OwnerWords + `)(?:本人|代表|居?住|\(.*\)|[一二三四])?$`)
 	headsHome = regexp.MustCompile(`(?:` + rule.HeadWords + `)(?:\(.*\))?$`)
-	// What kind of person an owner is, which says nothing against owning.
+	// kindOfOwner matches words for a category of person or organisation, which do not rule out ownership.
 	kindOfOwner = regexp.MustCompile(`^(?:政府|开发商|建设|` + rule.PersonKindWords + `)*$`)
 )
 
-// parseStanding reads a cell such as 业主（出租） or 流动人口/租户.
+// parseStanding parses the role in a cell such as 业主（出租） or 流动人口/租户.
 func parseStanding(text string) standing {
 	text = populationClass.ReplaceAllString(text, "")
 	if text == "" {
@@ -62,7 +63,7 @@ func parseStanding(text string) standing {
 	return unclear
 }
 
-// readStanding reads a cell under its heading.
+// readStanding returns the role that a cell states, interpreted according to its column's heading.
 func (t *tableReader) readStanding(c roleColumn, cell string) standing {
 	switch {
 	case !c.isFreeText:
@@ -106,7 +107,8 @@ func namesOnlyTenants(cell string) bool {
 	return len(read.Names) > 0 && len(read.Owners()) == 0
 }
 
-// applyRoles takes the owners from a row whose role columns say that they own nothing.
+// applyRoles moves a row's people from its owners to its non-owners if the role columns say that they do not own the
+// home.
 func (t *tableReader) applyRoles(r *record) {
 	greatest := unsaid
 	var deciding roleColumn
@@ -134,8 +136,9 @@ func (t *tableReader) applyRoles(r *record) {
 	r.owners = nil
 }
 
-// concernsOwners reports whether a cell counts for the row's owners. After other names it does only if it says
-// tenant, of a co-owner or of the 户主 named again: a 共有人 may well be the owner's wife.
+// concernsOwners reports whether a role cell applies to the row's owners. A role column that follows another name
+// column applies only if it says "tenant" of a co-owner or of the 户主 named again, because a co-owner (共有人) may well be
+// the owner's wife.
 func (t *tableReader) concernsOwners(r *record, c roleColumn, said standing) bool {
 	if c.other == nil {
 		return true
@@ -148,7 +151,8 @@ func (t *tableReader) concernsOwners(r *record, c roleColumn, said standing) boo
 	return said == tenant && isNamedAgain
 }
 
-// dropRentingHead removes a tenant whom the lines of his family repeat as their 户主.
+// dropRentingHead removes from the owners a tenant whom his family members' rows repeat as their head of household
+// (户主).
 func (h *listedHome) dropRentingHead() {
 	if h.rentingHead != "" {
 		h.owners = slices.DeleteFunc(h.owners, func(o ownerCells) bool { return o.names == h.rentingHead })

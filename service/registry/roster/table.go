@@ -12,31 +12,30 @@ import (
 	rule "gongdi/model/rule/roster"
 )
 
-// A column is one column of a table and what its headings say.
+// A column is one column of a spreadsheet table, with the meaning of its headings.
 type column struct {
-	index   int    // from 0
-	heading string // as the list writes it, the upper headings first
-	word    string // its lowest heading as it is compared
-	over    string // a heading above that says where the homes are: 1单元
+	index   int    // the column's index, from 0
+	heading string // the headings as written, joined from top to bottom
+	word    string // the lowest heading, normalised for comparison
+	over    string // an upper heading that gives the homes' location, such as 1单元
 	meaning
 }
 
-// A table is a block of a sheet under headings of its own. Several may stand
-// below each other or side by side.
+// A table is a block of a sheet with its own headings. A sheet may have several, one below another or side by side.
 type table struct {
-	header      int // the row that holds most of the headings, by its number
-	above       int // where its headings begin, as an index of rows
-	first, last int // its rows, as indexes; last is not one of them
-	left, right int // its columns; right is not one of them
+	header      int // the number of the row that holds most of the headings
+	above       int // index of the first heading row
+	first, last int // indexes of the data rows, from first up to but not including last
+	left, right int // indexes of the columns, from left up to but not including right
 	columns     []column
-	over        string // a heading over the whole table that says where its homes are
+	over        string // a heading above the whole table that gives its homes' location
 }
 
 // tablesOf finds the tables of a sheet by their headings.
 func tablesOf(g *grid, choice func(column int) (field, bool)) []table {
 	var tables []table
 	names := headingCache{}
-	open := 0 // the first of the tables that still go on
+	open := 0 // index of the first table whose end has not been found yet
 	for row := 0; row < len(g.rows); row++ {
 		if !mayBeHeader(g, row, names, choice) {
 			continue
@@ -71,8 +70,8 @@ func tablesOf(g *grid, choice func(column int) (field, bool)) []table {
 	return tables
 }
 
-// markTotals ranks last the areas that are of a whole building or stairwell though their
-// heading does not say so: 建筑面积 beside 房屋面积. What the caller has named stays.
+// markTotals gives the worst rank to area columns that hold the totals of a building or stairwell although their
+// heading does not say so, such as 建筑面积 next to 房屋面积. Columns that the caller chose are not changed.
 func (t *table) markTotals(g *grid) {
 	isArea := func(c column) bool { return c.field == area && c.kind.isHomes() }
 	for i, c := range t.columns {
@@ -86,9 +85,9 @@ func (t *table) markTotals(g *grid) {
 // largeHome is an area that few homes of an old estate reach, in 0.01 m².
 const largeHome quantity.Area = 300_00
 
-// isTotalOf reports whether one column holds totals of another in most of the first rows:
-// the exact sum of several rows, or more than a home has and at least twice as much.
-// An empty cell continues the total above it.
+// isTotalOf reports whether the column totals holds totals of the column parts in most of the first 1000 rows. A total
+// is the exact sum of several rows, or is larger than a large home and at least twice the part. An empty cell continues
+// the total above it.
 func (t *table) isTotalOf(g *grid, totals, parts int) bool {
 	var total, sum quantity.Area
 	rows, summed, fitting := 0, 0, 0
@@ -111,8 +110,7 @@ func (t *table) isTotalOf(g *grid, totals, parts int) bool {
 	return fitting > 1 && 2*fitting > rows
 }
 
-// A headingCache remembers which texts are names of columns: most cells say
-// what others have said.
+// A headingCache caches whether a text is a known column heading, because most cell texts recur.
 type headingCache map[string]bool
 
 func (names headingCache) hasHeading(text string) bool {
@@ -126,7 +124,7 @@ func (names headingCache) hasHeading(text string) bool {
 	return is
 }
 
-// mayBeHeader reports whether a row holds names of columns and no data.
+// mayBeHeader reports whether a row looks like column headings rather than data.
 func mayBeHeader(g *grid, row int, names headingCache, choice func(int) (field, bool)) bool {
 	known, filled, data := 0, 0, 0
 	for i, c := range g.rows[row].Cells {
@@ -160,8 +158,8 @@ func manyDigits(s string) bool {
 	return digits > 2 && 2*digits > len([]rune(s))
 }
 
-// headerLines says where the headings begin and where the data does, around a
-// row that holds some of them.
+// headerLines returns the index of the first heading row and of the first data row, given one row that holds some of
+// the headings.
 func headerLines(g *grid, row int) (above, after int) {
 	above, after = row, row+1
 	for above > 0 && row-above < 2 && isGroupRow(g, above-1, above) {
@@ -173,7 +171,7 @@ func headerLines(g *grid, row int) (above, after int) {
 	return above, after
 }
 
-// isGroupRow reports whether a row above holds headings over several columns.
+// isGroupRow reports whether a row above the headings holds group headings that span several columns.
 func isGroupRow(g *grid, row, below int) bool {
 	filled := g.filledColumns(row, 0, g.rowWidth(row))
 	if g.rows[row].Number != g.rows[below].Number-1 || len(filled) == 0 {
@@ -193,8 +191,8 @@ func isGroupRow(g *grid, row, below int) bool {
 	return len(filled) > 1 || filled[0] > 0
 }
 
-// headerContinues reports whether a row below a heading holds headings too: merged
-// cells reach down to it, or it only holds names of columns.
+// headerContinues reports whether a row below a heading row is part of the header too: merged cells reach down into it,
+// or it consists mostly of known column headings.
 func headerContinues(g *grid, header, row int) bool {
 	if g.rows[row].Number > g.rows[header].Number+3 {
 		return false
@@ -219,7 +217,7 @@ func headerContinues(g *grid, header, row int) bool {
 	return len(filled) > 1 && 3*known >= 2*len(filled) && g.rows[row].Number == g.rows[row-1].Number+1
 }
 
-// fullestRow is the header's row that says most.
+// fullestRow returns the index of the header row with the most non-empty cells.
 func fullestRow(g *grid, above, after int) int {
 	best := above
 	for row := above; row < after; row++ {
@@ -230,7 +228,7 @@ func fullestRow(g *grid, above, after int) int {
 	return best
 }
 
-// columnsOf reads the headings of every column from the top down.
+// columnsOf returns the table's columns, with each column's headings read from top to bottom and interpreted.
 func columnsOf(g *grid, above, after int, choice func(int) (field, bool)) []column {
 	width := 0
 	for row := above; row < after; row++ {
@@ -269,7 +267,7 @@ func columnsOf(g *grid, above, after int, choice func(int) (field, bool)) []colu
 	return columns
 }
 
-// isPlace reports whether a heading says where the homes below it are.
+// isPlace reports whether a heading names the location of the homes below it rather than a field.
 func isPlace(said string) bool {
 	if said == "" || meaningOf([]string{said}).field != unknown {
 		return false
@@ -278,8 +276,8 @@ func isPlace(said string) bool {
 	return ok
 }
 
-// besideGroup gives the heading over several columns that stands in the first
-// of them without merged cells.
+// besideGroup returns the group heading for a column when that heading is written only in the group's first column,
+// without merged cells. It returns "" if there is none.
 func besideGroup(g *grid, row, column int) string {
 	if cellText(g.ownCell(row+1, column)) == "" {
 		return ""
@@ -301,8 +299,8 @@ func besideGroup(g *grid, row, column int) string {
 	return ""
 }
 
-// sideBySide parts the columns where the same headings come again, the room's
-// among them. What stands before the first of them (楼栋) belongs to each.
+// sideBySide splits the columns into separate tables where the same headings, including the room's, are repeated.
+// Location columns before the first table, such as 楼栋, belong to every table.
 func sideBySide(columns []column) []table {
 	alike := withSynonymsAlike(columns)
 	starts := tableStarts(alike)
@@ -332,8 +330,8 @@ func sideBySide(columns []column) []table {
 	return tables
 }
 
-// withSynonymsAlike gives the columns of one field one word (房号 and 室号), where room, owner
-// and area come twice or more, each time in the same order.
+// withSynonymsAlike returns the columns with one common heading word for each field (so that 房号 equals 室号), if room,
+// owner and area occur at least twice in the same order. Otherwise it returns them unchanged.
 func withSynonymsAlike(columns []column) []column {
 	var order []field
 	for _, c := range columns {
@@ -354,8 +352,8 @@ func withSynonymsAlike(columns []column) []column {
 	return alike
 }
 
-// tableStarts are the columns in which tables begin: the first, and each from
-// which at least two headings come again.
+// tableStarts returns the indexes of the columns at which side-by-side tables begin: the first column, and each column
+// from which at least two headings repeat.
 func tableStarts(columns []column) []int {
 	starts := []int{0}
 	for i, c := range columns {
@@ -380,14 +378,14 @@ func tableStarts(columns []column) []int {
 	return starts
 }
 
-// maxColumns is where the last table of a line ends at the latest.
+// maxColumns is the column at which the rightmost table of a sheet ends at the latest.
 const maxColumns = 256
 
 func hasWord(columns []column, word string) bool {
 	return word != "" && slices.ContainsFunc(columns, func(c column) bool { return c.word == word })
 }
 
-// countRepeated counts the headings that come again behind.
+// countRepeated returns the number of distinct headings of columns that occur again in behind.
 func countRepeated(columns, behind []column) int {
 	words := map[string]bool{}
 	for _, c := range behind {
@@ -398,8 +396,8 @@ func countRepeated(columns, behind []column) int {
 	return len(words)
 }
 
-// withoutSummaries takes away what the headings of a block mean that stands
-// behind an empty column and counts homes: 楼栋, 户数, 总面积.
+// withoutSummaries clears the meanings of the columns in a summary block, so that they are ignored. Such a block
+// follows an empty column and counts homes, as in 楼栋, 户数, 总面积.
 func withoutSummaries(columns []column) {
 	for start := 0; start < len(columns); {
 		end := start
@@ -428,9 +426,8 @@ var countWord = regexp.MustCompile(`(户|套|人|栋|房|总|间)数|数量|合�
 
 func (t *table) hasColumn(match func(column) bool) bool { return slices.ContainsFunc(t.columns, match) }
 
-// listsHomes reports whether the table names homes, or at least both their
-// owners and areas: a list of people to call, or of tenants beside the list of
-// owners, is no list of homes.
+// listsHomes reports whether the table is a list of homes: it names homes, or at least has both owners and areas. A
+// list of people to call, or a list of tenants next to the owners' list, is not.
 func (t *table) listsHomes() bool {
 	fields := map[field]bool{}
 	for _, c := range t.columns {
@@ -446,8 +443,7 @@ func (t *table) listsHomes() bool {
 	return len(fields) > 1 && (fields[room] || fields[address]) && (fields[owner] || fields[area] || !others)
 }
 
-// listsOwners reports whether the table lists people by numbers, for homes that
-// another sheet lists.
+// listsOwners reports whether the table lists people by reference number, for homes that another sheet lists.
 func (t *table) listsOwners() bool {
 	number := func(c column) bool { return c.field == ownerNumber || c.field == serial }
 	return !t.listsHomes() && t.hasColumn(number) &&

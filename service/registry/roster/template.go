@@ -13,11 +13,10 @@ import (
 const (
 	templateSheet = "房屋及产权人"
 	notesSheet    = "填写说明"
-	templateRows  = 5000 // that the lists to choose from reach
+	templateRows  = 5000 // the last row that has drop-down lists
 )
 
-// A templateColumn is one column of the template, its width in characters and
-// what may be chosen in it.
+// A templateColumn is one column of the owners' list template, with its width in characters and its drop-down choices.
 type templateColumn struct {
 	name    string
 	width   float64
@@ -36,7 +35,7 @@ var templateColumns = []templateColumn{
 	{name: "居住情况", width: 12, choices: []string{"自住", "出租", "空置"}}, {name: "通讯地址", width: 40},
 }
 
-// The examples use the sample numbers of GB 11643 and GB 32100 themselves.
+// templateExamples holds the template's example rows. Their ID numbers are the samples from GB 11643 and GB 32100.
 var templateExamples = [][]string{
 	{"示例社区", "示例小区", "1栋", "1单元", "1", "101", "住宅", "80.50", "登记", "黔（2021）某某县不动产权第0000001号", "张某某", "11010519491231002X",
 		"19900000001", "私有", "1996", "示例，请删除", "自住"},
@@ -58,9 +57,8 @@ var templateNotes = []string{
 	"九、文件包含个人信息，请按规定保管，不要通过公共网络传送。",
 }
 
-// Template writes an empty list to fill in: the columns that the importer
-// knows, made-up example rows, lists to choose from, and a second sheet of
-// notes. It can be imported as it is.
+// Template writes a blank owners' list to fill in: the columns that the importer knows, made-up example rows, drop-down
+// lists, and a second sheet of notes. It can be imported as it is.
 func Template(w io.Writer) (err error) {
 	f := excelize.NewFile()
 	defer func() { err = cmp.Or(err, f.Close()) }()
@@ -79,7 +77,7 @@ func templateList(f *excelize.File) error {
 	if err := f.SetSheetName("Sheet1", templateSheet); err != nil {
 		return err
 	}
-	text, err := f.NewStyle(&excelize.Style{NumFmt: 49}) // numbers stay as they are typed
+	text, err := f.NewStyle(&excelize.Style{NumFmt: 49}) // the text format, so that numbers stay as typed
 	if err != nil {
 		return err
 	}

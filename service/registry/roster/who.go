@@ -6,17 +6,17 @@ import (
 	"strings"
 )
 
-// personRole is whose name, document or telephone a column holds.
+// personRole is the role of the person whose name, ID number or phone number a column holds.
 type personRole int
 
 const (
-	anyone     personRole = iota // 姓名: nobody is named
-	holder                       // 产权人, 权利人: the owner before the law
-	coHolder                     // 共有人
-	proprietor                   // 业主, 房主
-	customer                     // 户名, 客户名称, 产权人/承租人: perhaps the owner
-	household                    // 户主, 住户: perhaps the owner
-	somebody                     // who lives there, pays, rents, owned it before: owns nothing
+	anyone     personRole = iota // the heading states no role, as in 姓名
+	holder                       // the legal owner: 产权人, 权利人
+	coHolder                     // a co-owner: 共有人
+	proprietor                   // the owner in everyday words: 业主, 房主
+	customer                     // an account holder, who may be the owner: 户名, 客户名称, 产权人/承租人
+	household                    // a householder, who may be the owner: 户主, 住户
+	somebody                     // not an owner: an occupant, payer, tenant or former owner
 )
 
 var people = map[personRole]string{
@@ -45,7 +45,8 @@ type attribute struct {
 	words *regexp.Regexp
 }
 
-// What is told of a person, longer words before shorter.
+// attributes holds the heading patterns for a person's ID type, ID number, phone and name. Longer words come before
+// shorter ones.
 var attributes = []attribute{
 	{documentKind, regexp.MustCompile(`(有效|身份)?(证件|证照|证明)(类型|种类|类别|名称)$`)},
 	{document, regexp.MustCompile(`((居民|公民)?身份(证[件明]?|(?:号|证明号))(号码?|编号|码)?|证照号码?|(有效)?(身份)?证件(号码?|编号)?|证件号|身份号码|` +
@@ -65,16 +66,17 @@ var (
 	holding   = regexp.MustCompile(`^(?:房屋|房产|房地产|不动产)?(?:产权|所有权|权属|权利|房权|权证)(?:登记|持有|所有)?[人者]$|^(?:房屋?|房产|产权?|` +
 		`不动产权?|所有权)(?:证书?|本)[上载]?(?:登记|所有|持有)?人?$`)
 	formerPattern = regexp.MustCompile(`^(原|前|旧|曾|历史|上任|上手|老)`)
-	// A right that is not today's ownership of the home: 权利人 under 抵押情况, 产权人 under 变更前.
+	// otherRight matches headings about a right other than current ownership, as for 权利人 below 抵押情况 or 产权人 below 变更前.
 	otherRight = regexp.MustCompile(`^(?:原|前任?|曾|历史|上任|上手)(?:登记|产权|权属|权利|业主|房主|所有|信息|情况|记录)|` +
 		`(?:变更|过户|转让|转移|交易|继承)前|抵押|他项|查封|担保|居住权|车辆|机动车|宠物|出让方|转让方|卖方|^已故$`)
 	personWord = regexp.MustCompile(`(人|者|客|户|员|长|属|偶|女|父|母|方|人口|主|代表)$|成员|家庭|居住|租赁|抵押|缴费|监护|代理|委托|紧急|租客|承租`)
 )
 
-// personMeaning reads the headings of names, documents and telephones: 业主姓名,
-// 姓名 under 使用人, 联系电话（租客）. False when they are about something else.
+// personMeaning interprets the headings of name, ID and phone columns, such as 业主姓名, 姓名 below 使用人, or 联系电话（租客）. It
+// returns false if the headings are about something else.
 func personMeaning(group, last, aside string) (meaning, bool) {
-	if forSigning.MatchString(last) || forSigning.MatchString(aside) { // 业主（签字）is filled in later, by hand
+	// a column such as 业主（签字） is filled in later, by hand
+	if forSigning.MatchString(last) || forSigning.MatchString(aside) {
 		return meaning{}, false
 	}
 	last = withoutTold(last)
@@ -84,10 +86,10 @@ func personMeaning(group, last, aside string) (meaning, bool) {
 	}
 	for _, a := range attributes {
 		role, ok := cutEnd(word, a.words)
-		if !ok || roles[word] != anyone { // 户名 is nobody's name
+		if !ok || roles[word] != anyone { // 户名 is a role, not 户 plus "name"
 			continue
 		}
-		if a.field == owner && role != "" && !canNamePerson(role) { // 宠物名称
+		if a.field == owner && role != "" && !canNamePerson(role) { // not a person, as in 宠物名称
 			return meaning{}, false
 		}
 		m := meaning{field: a.field, who: whoOf(role)}
@@ -112,7 +114,7 @@ func personMeaning(group, last, aside string) (meaning, bool) {
 	return meaning{field: owner, who: besideOthers(w, aside)}, true
 }
 
-// withoutTold leaves out what else a column of names tells: 业主/联系电话.
+// withoutTold removes the phone and ID parts from a combined heading, so that 业主/联系电话 becomes 业主.
 func withoutTold(word string) string {
 	var names []string
 	parts := strings.Split(headingSeparators.ReplaceAllString(word, "/"), "/")
@@ -131,8 +133,8 @@ func withoutTold(word string) string {
 	return strings.Join(names, "/")
 }
 
-// besideOthers judges an owner by what stands in brackets: one of before owns
-// nothing, 产权人（使用人） is perhaps the owner.
+// besideOthers adjusts a name column's role by the text in brackets after its heading. A former owner is not an owner,
+// and 产权人（使用人） is only possibly the owner.
 func besideOthers(w personRole, aside string) personRole {
 	switch {
 	case w == somebody || w == anyone || aside == "":
@@ -152,13 +154,13 @@ func cutEnd(word string, end *regexp.Regexp) (string, bool) {
 	return word[:at[0]], true
 }
 
-// canNamePerson reports whether a word can stand for a person.
+// canNamePerson reports whether a word in a heading can denote a person.
 func canNamePerson(word string) bool {
 	return roles[word] != anyone || personWord.MatchString(word) || whoOf(word) != somebody
 }
 
-// whoOf reads a word for a person. One that is not known is somebody who owns
-// nothing; one that names an owner and somebody else is perhaps an owner.
+// whoOf returns the role that a word in a heading denotes. An unknown word denotes a non-owner. A word that names both
+// an owner and somebody else denotes a possible owner.
 func whoOf(word string) personRole {
 	word = strings.TrimSuffix(trailingNumber.ReplaceAllString(roleEnd.ReplaceAllString(strings.Trim(word, "()的"), ""),
 		""), "的")
