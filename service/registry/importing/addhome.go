@@ -15,23 +15,22 @@ import (
 	"gongdi/service/support/figurelog"
 )
 
-// Refusals of adding and removing a single home.
+// Errors returned when adding or removing a single home.
 var (
 	ErrPropertyExists = fault.New(fault.Conflict, "property_exists", "这个小区已有这一户，请在它的页面上更正")
 	ErrPropertyInUse  = fault.New(fault.Conflict, "property_in_use",
 		"只能删除手工新增、且没有绑定、表决或其他业务记录的房屋；导入的房屋请撤销那次导入，或者注销房屋")
 )
 
-// NewHome is a home that the imported list left out. Area and owners may be
-// missing; the home is then incomplete, as from a list.
+// NewHome is a home to add by hand because the imported owners' list omitted it. The area and owners may be missing;
+// the home is then marked incomplete, as in an import.
 type NewHome struct {
 	Building, Unit, Room string
 	registry.Correction
 }
 
-// AddHome adds one home to an estate, with its building and stairwell if they
-// are new. The address is normalised as in an import, so that a later list finds
-// the home again. Frozen rolls do not change.
+// AddHome adds one home to an estate, with its building and stairwell if they are new. The address is normalised as in
+// an import, so that a later import matches the home. Frozen voter rolls do not change.
 func (s *Service) AddHome(ctx context.Context, caller model.Caller, estateID string, n NewHome) (registry.Sheet,
 	error) {
 	reason, err := registry.CheckReason(n.Reason)
@@ -90,8 +89,8 @@ func (n *NewHome) normalisePlace() (rule.Home, error) {
 	return place, nil
 }
 
-// placeNewHome returns the row of a home at a free address, and stores its
-// building and stairwell if they are new.
+// placeNewHome checks that an address is free and returns an unsaved row for a home there. It stores the building and
+// stairwell if they are new.
 func (s *Service) placeNewHome(tx *gorm.DB, estateID string, place rule.Home) (model.Property, error) {
 	p := model.Property{ID: store.NewID(), EstateID: estateID, Room: place.Room, CreatedAt: s.Now()}
 	p.Label = place.Building + place.Unit + place.Room
@@ -151,8 +150,8 @@ func insertHome(tx *gorm.DB, r *registry.Revision) error {
 	return figurelog.Record(tx, figurelog.Estate, r.Property.EstateID)
 }
 
-// RemoveHome deletes a home that was added by hand in error. It refuses with
-// ErrPropertyInUse a home that an import knows or that anything refers to.
+// RemoveHome deletes a home that was added by hand in error. It returns ErrPropertyInUse if an import has included the
+// home or any other record refers to it.
 func (s *Service) RemoveHome(ctx context.Context, caller model.Caller, id, reason string) error {
 	reason, err := registry.CheckReason(reason)
 	if err != nil {

@@ -11,19 +11,19 @@ import (
 	"gongdi/service/registry"
 )
 
-// differences are what a list would change most in one estate: for the clerk,
-// in words, and to tell the list of another estate. Parking spaces and storage
-// rooms are left out of the comparison, as of a roll.
+// differences collects the largest changes that an import would make in one estate. They are summarised for the clerk,
+// and used to detect a list that belongs to another estate. As in a voter roll, parking spaces and storage rooms are
+// left out of that comparison.
 type differences struct {
-	owned     int      // stored homes whose owners are known
-	replaced  int      // of them, those that the list gives to other people
-	standing  int      // stored homes of the buildings that the list speaks of
-	added     int      // new homes in these buildings
-	outline   []string // why new homes seem to be outlined ones
+	owned     int      // number of stored homes whose owners are known
+	replaced  int      // number of owned homes whose owners the list replaces entirely
+	standing  int      // number of stored homes in the buildings that the list mentions
+	added     int      // number of new homes in existing buildings
+	outline   []string // reasons why new homes seem to duplicate homes generated from an outline
 	sentences [kinds]group
 }
 
-// What is told of a list, the weightiest first.
+// The kinds of difference reported for an import, the most important first.
 const (
 	otherOwners = iota
 	someOwners
@@ -45,14 +45,15 @@ var differenceLabels = [kinds]string{
 	otherDetails: "%d 户补充或者更正了其他信息，如%s",
 }
 
-// group is how many homes differ in one way, with the one that differs most.
+// group counts the homes that have one kind of difference, and holds the largest case as an example.
 type group struct {
 	homes   int
 	most    quantity.Area
 	example string
 }
 
-// addHome takes the home that differs most for the example, of equals the first.
+// addHome counts one more home in the group. The home with the largest difference becomes the example; in a tie, the
+// one that sorts first.
 func (g *group) addHome(by quantity.Area, example string) {
 	first := cmp.Or(cmp.Compare(len(example), len(g.example)), strings.Compare(example, g.example)) < 0
 	if g.homes++; g.homes == 1 || by > g.most || by == g.most && first {
@@ -60,21 +61,20 @@ func (g *group) addHome(by quantity.Area, example string) {
 	}
 }
 
-// The limits above which a list is taken for that of another estate, or for the
-// same homes called otherwise.
+// The thresholds above which an imported list is suspected to belong to another estate, or to name the same homes
+// differently.
 const (
-	// Most homes: more than half of them. In an ordinary year one home in twenty
-	// is sold; a single one is never a sign, however small the estate.
+	// Suspect a list that replaces the owners of more than half of the homes. In an ordinary year one home in twenty is
+	// sold. A single sale is never suspicious, however small the estate.
 	replacedNum, replacedDen = 1, 2
 	fewestReplaced           = 2
-	// Nearly double: four new homes for each five that stand. The same homes
-	// written otherwise are as many again, less a few that happen to match. Of a
-	// building with one or two homes nobody can tell.
+	// Suspect a list that nearly doubles the homes: four new ones for every five stored. Writing the same homes
+	// differently doubles them, less a few that happen to match. With only one or two stored homes, nobody can tell.
 	doubledNum, doubledDen = 4, 5
 	fewestStanding         = 3
 )
 
-// whyStrange says why a list does not seem to be the estate's; nil when it does.
+// whyStrange returns a finding if the imported list does not seem to belong to the estate, and nil otherwise.
 func (d *differences) whyStrange(estate string) *workbook.Finding {
 	var why []string
 	if d.replaced >= fewestReplaced && d.replaced*replacedDen > d.owned*replacedNum {
@@ -96,7 +96,7 @@ func (d *differences) whyStrange(estate string) *workbook.Finding {
 	}
 }
 
-// compareStock counts what the list and the registry have of an estate.
+// compareStock counts an estate's stored, missing and new homes by comparing the imported rows with the registry.
 func (d *differences) compareStock(st *storedEstate, lines, fresh []*line) {
 	spoken := map[string]bool{}
 	for _, l := range lines {
@@ -129,7 +129,7 @@ func (d *differences) compareStock(st *storedEstate, lines, fresh []*line) {
 	}
 }
 
-// noteChange notes a home that the list changes.
+// noteChange counts a home that the import changes under its kind of difference.
 func (d *differences) noteChange(r *registry.Revision) {
 	label, was, is := r.Property.Label, r.Before, r.After
 	lost := registry.RemovedOwners(was, is)
@@ -170,7 +170,7 @@ func namesOf(owners []registry.Person) string {
 	return strings.Join(names, "、")
 }
 
-// largestChanges are the three weightiest differences in words, people masked.
+// largestChanges returns sentences that describe the three most important kinds of difference, with names masked.
 func (d *differences) largestChanges() []string {
 	told := []string{}
 	for kind, g := range d.sentences {

@@ -15,34 +15,34 @@ import (
 	"gongdi/service/support/county"
 )
 
-// listedEstate is an estate of a list, with the lines that belong to it.
+// listedEstate is an estate during an import, with the imported rows that belong to it.
 type listedEstate struct {
 	estate    model.Estate
 	community string
-	fresh     bool // not stored yet
+	fresh     bool // the estate is not stored yet
 	lines     []*line
-	seen      map[string]bool // homes, by key
-	years     map[int]int     // how many lines say so
+	seen      map[string]bool // the keys of the homes that the list has named so far
+	years     map[int]int     // by year built: the number of rows that give that year
 
-	byFormerName *line   // the first line that uses one of them
-	added        []*line // the lines of new homes
+	byFormerName *line   // a row that refers to the estate by a former name or community
+	added        []*line // the rows that create new homes
 }
 
-// division is the part of the tree of areas that a list may speak of.
+// division holds the street's communities and estates, against which an import resolves the place names in its rows.
 type division struct {
 	caller      model.Caller
 	street      string
 	communities []model.Area
-	others      []model.Area      // the other streets
-	formerNames map[string]string // the code of each renamed community
-	fresh       []model.Area      // of the communities, those not stored yet
+	others      []model.Area      // the county's other streets
+	formerNames map[string]string // community codes, keyed by the communities' former names
+	fresh       []model.Area      // the communities that are not stored yet
 	sites       []*listedEstate   // all estates of the street
-	used        []*listedEstate   // those in the list, in its order
-	placedIn    string            // id of the estate that the caller names; it goes before every name
-	communityOf map[string]string // ImportOptions.Communities
+	used        []*listedEstate   // the estates that the list names, in the list's order
+	placedIn    string            // id of the estate that the caller chose; it takes priority over others of that name
+	communityOf map[string]string // a copy of ImportOptions.Communities
 
-	former []model.FormerLabel         // of estates, the latest first
-	found  map[[2]string]*listedEstate // by the community and the name that lines give
+	former []model.FormerLabel         // former names of estates, the latest first
+	found  map[[2]string]*listedEstate // cache of estates, keyed by the community and estate names in a row
 }
 
 const (
@@ -85,7 +85,7 @@ func (d *division) nameOf(code string) string {
 
 var communityWords = []string{"社区居民委员会", "社区居委会", "居民委员会", "居委会", "社区"}
 
-// communityKey makes one of 鼓场街道新城社区, 新城社区居委会 and 新城.
+// communityKey reduces a community's name to its core, so that 鼓场街道新城社区, 新城社区居委会 and 新城 compare equal.
 func communityKey(name string) string {
 	if _, after, ok := strings.Cut(name, "街道"); ok && after != "" {
 		name = after
@@ -98,8 +98,8 @@ func communityKey(name string) string {
 	return name
 }
 
-// communityCode is the code of a line's community. Where a list names none it is
-// the caller's own, or the street itself.
+// communityCode returns the area code of the community that an imported row names, adding the community if a street
+// account names a new one. For an empty name it returns the caller's own community or street.
 func (d *division) communityCode(name string) (string, error) {
 	if name == "" {
 		return d.caller.AreaCode, nil
@@ -130,7 +130,7 @@ func endsInCounty(text string) bool {
 	return slices.ContainsFunc([]string{"县", "区", "市", "旗"}, func(s string) bool { return strings.HasSuffix(text, s) })
 }
 
-// addCommunity adds a community with the next free three digits below the street.
+// addCommunity adds a community in memory and returns its code: the street's code plus the first free three digits.
 func (d *division) addCommunity(name string) (string, error) {
 	for n := 1; n <= 999; n++ {
 		code := fmt.Sprintf("%s%03d", d.street, n)
@@ -144,8 +144,8 @@ func (d *division) addCommunity(name string) (string, error) {
 	return "", ErrAreaFull
 }
 
-// findSite finds the estate of a line, or adds one. An estate outside the caller's area is returned only if it was
-// moved out of that area.
+// findSite returns the estate of an imported row, and adds a new one in memory if none matches. An estate outside the
+// caller's area is returned only if it was moved out of that area.
 func (d *division) findSite(l *line) (*listedEstate, error) {
 	placed := func(s *listedEstate) bool { return s.estate.ID == d.placedIn && s.estate.Name == l.estate }
 	if at := slices.IndexFunc(d.sites, placed); at >= 0 {
@@ -175,8 +175,9 @@ func (d *division) findSite(l *line) (*listedEstate, error) {
 	return s, nil
 }
 
-// findStored prefers a present name to a former one. An estate that a list names without its community is the only
-// living one of that name; one stored without its community is the same when a later list names it.
+// findStored returns the known estate that an imported row names, or nil. A current name takes priority over a former
+// one. A row without a community matches the only non-retired estate of that name. An estate stored without a community
+// also matches a row that gives one.
 func (d *division) findStored(l *line, code string) *listedEstate {
 	var named []*listedEstate
 	for _, s := range d.sites {
@@ -207,8 +208,9 @@ func (d *division) findStored(l *line, code string) *listedEstate {
 	return nil
 }
 
-// findFormer finds the estate that has had a name and a community, though perhaps not at the same time. With
-// streetWide, it is enough that the list or the estate has no community, if only one estate has had the name.
+// findFormer returns the estate that has had the given name and community code, not necessarily at the same time, or
+// nil. With streetWide, it also accepts the only estate that has had the name, if either the row or the estate has no
+// community.
 func (d *division) findFormer(name, code string, streetWide bool) *listedEstate {
 	hadName, hadArea := map[string]bool{}, map[string]bool{}
 	for _, f := range d.former {
@@ -235,7 +237,7 @@ func (d *division) findFormer(name, code string, streetWide bool) *listedEstate 
 	return nil
 }
 
-// assignLine gives a line to its estate; false when the list has had the home before.
+// assignLine adds an imported row to its estate. It returns false if an earlier row already named the same home.
 func (d *division) assignLine(l *line) (_ bool, err error) {
 	named := [2]string{l.community, l.estate}
 	if d.found[named] == nil {
@@ -260,7 +262,8 @@ func (d *division) assignLine(l *line) (_ bool, err error) {
 	return true, nil
 }
 
-// builtYear is the year that most lines give; of equals the later one.
+// builtYear returns the year of construction that most of the estate's rows give, or nil if none does. In a tie, the
+// later year wins.
 func (s *listedEstate) builtYear() *int {
 	best, most := 0, 0
 	for year, n := range s.years {

@@ -9,13 +9,14 @@ import (
 	rule "gongdi/model/rule/roster"
 )
 
-// address is a home's place without its spelling. 301, 3-1, 3楼1 and door 01 beside floor 3 have one floor and door.
+// address is a home's address in a form that is independent of spelling: 301, 3-1, 3楼1 and door 01 on floor 3 all have
+// the same floor and door.
 type address struct {
-	rule.Home      // its room without 车位 or 储藏室 before it
-	floor     *int // nil if unknown, or if the room needs none
+	rule.Home      // Room has no leading 车位 or 储藏室
+	floor     *int // the floor; nil if unknown, or if the room needs none
 	door      string
-	bare      bool // the room does not say its floor: 西户
-	coded     bool // only custom says that the room begins with its floor: 301, 3-1
+	bare      bool // the room name does not include its floor, as in 西户
+	coded     bool // the room's leading digits are its floor only by convention, as in 301 or 3-1
 }
 
 func readAddress(place rule.Home, floor *int) address {
@@ -37,7 +38,7 @@ func readAddress(place rule.Home, floor *int) address {
 
 func (a address) sharesStairwell(b address) bool { return a.Building == b.Building && a.Unit == b.Unit }
 
-// mayLieIn reports whether a has b's building and stairwell, as far as b names them.
+// mayLieIn reports whether a has the same building and stairwell as b, ignoring the parts that b omits.
 func (a address) mayLieIn(b address) bool {
 	return (b.Building == "" || b.Building == a.Building || b.Building == dropPhase(a.Building)) &&
 		(b.Unit == "" || b.Unit == a.Unit)
@@ -50,18 +51,18 @@ func dropPhase(building string) string {
 
 func floorsDiffer(a, b *int) bool { return a != nil && b != nil && *a != *b }
 
-// candidate is a stored home under its present or a former address.
+// candidate is a stored home, under its current or a former address, that an imported row may refer to.
 type candidate struct {
 	address
 	home *storedHome
 }
 
-// doorIndex finds the stored homes with one door, the living ones first.
+// doorIndex indexes an estate's stored homes by door number. Active homes come before retired ones.
 type doorIndex struct {
 	byDoor     map[string][]*candidate
-	byBuilding map[[2]string][]*candidate // and door
-	byOwner    map[[2]string][]*candidate // HMAC of a name, and door
-	byFloor    map[[2]string]bool         // the stairwells with labels such as 3楼1
+	byBuilding map[[2]string][]*candidate // keyed by building and door number
+	byOwner    map[[2]string][]*candidate // keyed by the HMAC of an owner's name and the door number
+	byFloor    map[[2]string]bool         // the stairwells that use labels such as 3楼1
 	byPrinted  map[string][]*storedHome
 }
 
@@ -92,7 +93,8 @@ func indexDoors(stock *storedEstate, former formerPlaces) *doorIndex {
 	return x
 }
 
-// add reads a stored address again, because an earlier release may have left its stairwell in the room: 2门301.
+// add indexes a stored home under one address. It parses the address again, because an earlier release may have left
+// the stairwell in the room, as in 2门301.
 func (x *doorIndex) add(p rule.Home, h *storedHome) {
 	c := &candidate{readAddress(rule.Place(p.Building, p.Unit, p.Room), h.Floor), h}
 	x.byDoor[c.door] = append(x.byDoor[c.door], c)
@@ -107,9 +109,10 @@ func (x *doorIndex) add(p rule.Home, h *storedHome) {
 	}
 }
 
-// findCandidates returns the homes that nothing in a line's address rules out.
+// findCandidates returns the stored homes that are compatible with an imported row's address.
 func (x *doorIndex) findCandidates(l *openLine) (found []*candidate) {
-	// The very words of a whole door mean the home that they made, however they were read then.
+	// A complete address written exactly as in an earlier import means the home that it created, however it was parsed
+	// then.
 	isWhole := l.at.Building != "" && l.at.Unit != ""
 	if made := x.byPrinted[l.printed]; len(made) == 1 && isWhole && rule.Place("", "", l.printed) == l.place {
 		return []*candidate{{l.at, made[0]}}
@@ -129,8 +132,8 @@ func (x *doorIndex) findCandidates(l *openLine) (found []*candidate) {
 	return found
 }
 
-// findRespelt returns the position of the home at a line's floor and door, or -1. 1楼1号 tells neither 101 nor 1-1 from
-// the other.
+// findRespelt returns the index of the candidate at the row's floor and door, or -1 if there is none or the match is
+// ambiguous: 1楼1号 could mean either 101 or 1-1.
 func (l *openLine) findRespelt(candidates []*candidate) int {
 	at := slices.IndexFunc(candidates, l.isAt)
 	isRival := func(c *candidate) bool { return l.isAt(c) && !c.home.Retired && c.Room != candidates[at].Room }
@@ -142,7 +145,7 @@ func (l *openLine) findRespelt(candidates []*candidate) int {
 
 func (l *openLine) mayMean(c *candidate) bool {
 	beside := l.at.sharesStairwell(c.address)
-	if floorsDiffer(l.at.floor, c.floor) { // the floor of a bare door may have been corrected
+	if floorsDiffer(l.at.floor, c.floor) { // the floor of a room such as 西户 may have been corrected
 		return beside && c.bare && (l.at.bare || l.door != "")
 	}
 	if !c.mayLieIn(l.at) && !l.at.mayLieIn(c.address) {

@@ -21,15 +21,15 @@ import (
 	"gongdi/service/support/access"
 )
 
-// ErrRosterApplied says that a dry run has become an import.
+// ErrRosterApplied is returned when the dry run of an owners' list has already been applied.
 var ErrRosterApplied = fault.New(fault.Conflict, "roster_applied", "这份名册已经导入过了")
 
-// dryRunKept is how long a dry run can be applied.
+// dryRunKept is how long a saved dry run of an import can still be applied.
 const dryRunKept = 24 * time.Hour
 
 const dryRunOptions vault.Field = "roster.options"
 
-// savedOptions is what is kept of the options of a dry run.
+// savedOptions holds the import options that are stored with a dry run.
 type savedOptions struct {
 	FileName string            `json:"file_name"`
 	Estate   string            `json:"estate"`
@@ -46,9 +46,8 @@ type savedOptions struct {
 
 func fileOfDryRun(id string) model.About { return model.About{Type: "roster_dry_run", ID: id} }
 
-// saveDryRun keeps a list that was tried, sealed as uploads are, until it is
-// applied or a day has passed. The row goes first: a file that no row names
-// would never be found again.
+// saveDryRun stores a dry run and its file, encrypted like other uploads, until it is applied or a day has passed. The
+// row is written first, because a file that no row refers to would never be found again.
 func (s *Service) saveDryRun(
 	ctx context.Context, caller model.Caller, src io.ReaderAt, size int64, o ImportOptions, report Report,
 ) (Report, error) {
@@ -90,8 +89,8 @@ func (s *Service) saveDryRun(
 	return report, nil
 }
 
-// pinSheets adds the proposals that a dry run showed to the caller's answers, so that an estate which is stored
-// meanwhile changes none of them.
+// pinSheets adds the estate that a dry run proposed for each worksheet to the caller's choices, so that an estate
+// created in the meantime cannot change the assignment.
 func pinSheets(answers map[string]string, shown []roster.SheetEstate) map[string]string {
 	if answers == nil {
 		return nil
@@ -105,7 +104,7 @@ func pinSheets(answers map[string]string, shown []roster.SheetEstate) map[string
 
 const dryRunOf = "SELECT * FROM roster_dry_runs WHERE id = ? AND area_code BETWEEN ? AND expires_at > ?"
 
-// dryRun finds a dry run of the caller's area that can still be applied.
+// dryRun returns a saved dry run in the caller's area that has not expired.
 func (s *Service) dryRun(ctx context.Context, caller model.Caller, id string) (model.RosterDryRun, error) {
 	var row model.RosterDryRun
 	err := s.DB.Read(ctx).Raw(dryRunOf, id, access.Area(caller.AreaCode), s.Now()).Take(&row).Error
@@ -115,10 +114,9 @@ func (s *Service) dryRun(ctx context.Context, caller model.Caller, id string) (m
 	return row, nil
 }
 
-// ApplyDryRun imports the list of a dry run as if it came again, where it was
-// tried and as its columns were told then. The registry may have changed since:
-// the report is made anew, and it refuses as ImportRoster does. An import keeps
-// the id of its dry run.
+// ApplyDryRun imports the file of a saved dry run, with the area and column settings of that run. The registry may have
+// changed since, so the report is computed again and the errors are those of ImportRoster. The import gets the id of
+// its dry run.
 func (s *Service) ApplyDryRun(ctx context.Context, caller model.Caller, id string, o ImportOptions) (Report, error) {
 	row, err := s.dryRun(ctx, caller, id)
 	if errors.Is(err, fault.ErrNotFound) {
@@ -142,7 +140,7 @@ func (s *Service) ApplyDryRun(ctx context.Context, caller model.Caller, id strin
 	if err != nil {
 		return Report{}, err
 	}
-	if len(kept) == 0 { // still on its way in, or the program stopped meanwhile
+	if len(kept) == 0 { // the file is still being stored, or the server stopped before storing it
 		return Report{}, fault.ErrNotFound
 	}
 	_, content, err := s.Files.Content(ctx, fileOfDryRun(id), kept[0])
@@ -159,7 +157,7 @@ func (s *Service) ApplyDryRun(ctx context.Context, caller model.Caller, id strin
 	return s.ImportRoster(ctx, caller, bytes.NewReader(content), int64(len(content)), o)
 }
 
-// endDryRun forgets a dry run, in the transaction of its import.
+// endDryRun deletes a saved dry run and discards its file. It returns ErrRosterApplied if the dry run no longer exists.
 func (s *Service) endDryRun(tx *gorm.DB, id string) error {
 	ended := tx.Exec("DELETE FROM roster_dry_runs WHERE id = ?", id)
 	if ended.Error != nil {
@@ -171,8 +169,7 @@ func (s *Service) endDryRun(tx *gorm.DB, id string) error {
 	return files.Discard(tx, fileOfDryRun(id))
 }
 
-// ForgetDryRuns gives up those that can no longer be applied; the sweep of the
-// uploads removes their files.
+// ForgetDryRuns deletes the expired dry runs of imports. The clean-up of uploads later removes their files.
 func (s *Service) ForgetDryRuns(ctx context.Context) error {
 	var ids []string
 	if err := s.DB.Read(ctx).Raw("SELECT id FROM roster_dry_runs WHERE expires_at <= ?",

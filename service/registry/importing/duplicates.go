@@ -13,14 +13,14 @@ import (
 	"gongdi/service/support/access"
 )
 
-// Duplicate says that new homes of a list have the owners and areas of stored ones.
+// Duplicate is a warning that new homes in an imported list have the same owners and floor areas as stored homes.
 type Duplicate struct {
 	Homes   int       `json:"homes"`
 	Message string    `json:"message"`
 	Offer   *Renaming `json:"offer,omitempty" doc:"after which the list would find the stored place"`
 }
 
-// Renaming is the name, community or number that a list gives to a stored place.
+// Renaming is a suggested change of a stored place's name, community or number to the one that the imported list uses.
 type Renaming struct {
 	PlaceType string `json:"place_type" enum:"estate,building,unit,property"`
 	PlaceID   string `json:"place_id"`
@@ -33,20 +33,20 @@ type Renaming struct {
 	Room      string `json:"room,omitempty"`
 }
 
-// holding is a new or a stored home as duplicates are found: where it is, how large, and whose.
+// holding is a new or stored home reduced to the data used to detect duplicates: its address, floor area and owners.
 type holding struct {
 	site      *listedEstate
 	place     rule.Home
 	area      quantity.Area
-	names     []string // HMACs
-	line      *line    // of a new home
+	names     []string // HMACs of the owners' names
+	line      *line    // the imported row; set only for a new home
 	ids       [3]string
 	developer bool
 	retired   bool
 	paired    bool
 }
 
-// The positions in holding.ids.
+// The indexes of the building's, stairwell's and home's id in holding.ids.
 const (
 	ofBuilding = iota
 	ofUnit
@@ -58,15 +58,16 @@ func (h *holding) fingerprint() string {
 	return h.area.String() + strings.Join(h.names, " ")
 }
 
-// duplicateLevel is one way in which a place can appear under another label.
+// duplicateLevel describes one level (building, stairwell, home or estate) at which an imported place may duplicate a
+// stored one under another label.
 type duplicateLevel struct {
 	placeType string
-	same      func(*holding) string // what both homes have in common, beside owners and area
-	label     func(*holding) string // of the place, within its estate
-	id        func(*holding) string // of the stored place
+	same      func(*holding) string // returns a key that both homes must share, besides owners and area
+	label     func(*holding) string // returns the place's label within its estate
+	id        func(*holding) string // returns the stored place's id
 }
 
-// duplicateLevels are tried in this order; each new home is reported once.
+// duplicateLevels lists the levels at which duplicates are sought, in the order tried. Each new home is reported once.
 var duplicateLevels = []duplicateLevel{
 	{"building", func(h *holding) string { return h.site.estate.ID + h.place.Unit + "/" + h.place.Room },
 		func(h *holding) string { return h.place.Building }, func(h *holding) string { return h.ids[ofBuilding] }},
@@ -81,7 +82,8 @@ var duplicateLevels = []duplicateLevel{
 func homeLabel(h *holding) string { return labelOf(h.place) }
 func homeID(h *holding) string    { return h.ids[ofHome] }
 
-// reportDuplicates warns of new homes whose owners and area the street has stored at an address that the list lacks.
+// reportDuplicates warns of new homes whose owners and floor area equal those of a stored home in the street that the
+// list does not contain.
 func (e *entry) reportDuplicates(d *division) error {
 	stored, err := e.readHoldings(d)
 	if stored = append(stored, e.pastHoldings...); err != nil || len(stored) == 0 {
@@ -125,7 +127,8 @@ func (e *entry) newHolding(site *listedEstate, place rule.Home, state registry.H
 	return h
 }
 
-// collectPastHoldings lets a home be recognised in a list that has its new number but still its seller.
+// collectPastHoldings collects the earlier owners and areas of hand-edited homes that the list lacks. This detects a
+// duplicate in a list that has a home's new number but still names its seller.
 func (s *siteEntry) collectPastHoldings() error {
 	var ids []string
 	for id, h := range s.stock.byID {
@@ -162,10 +165,11 @@ o.name_index, p.retired_at IS NOT NULL FROM estates e JOIN properties p ON p.est
 JOIN buildings b ON b.id = p.building_id JOIN units u ON u.id = p.unit_id JOIN owners o ON o.property_id = p.id
 WHERE e.area_code BETWEEN ? AND p.first_import <> ? AND p.area IS NOT NULL`
 
-// areasQueried bounds the areas by which the query is narrowed.
+// areasQueried is the maximum number of distinct floor areas by which the search for duplicates filters its query.
 const areasQueried = 2000
 
-// readHoldings reads the street's homes that the list does not have and that could equal one of its new ones.
+// readHoldings returns the street's stored homes that are not in the imported list and that could be duplicates of its
+// new homes.
 func (e *entry) readHoldings(d *division) (holdings []*holding, _ error) {
 	sites, areas := map[string]*listedEstate{}, map[int64]bool{}
 	for _, site := range d.sites {
@@ -208,14 +212,16 @@ func (e *entry) readHoldings(d *division) (holdings []*holding, _ error) {
 	return holdings, rows.Err()
 }
 
-// isCandidate leaves out a building or stairwell that the list also has under its stored label. A single home is left
-// out if it is a developer's, who has many alike, or another community's, whose owners the caller may not learn.
+// isCandidate reports whether a stored home may be reported as duplicated at this level. It excludes a building or
+// stairwell that the list also has under its stored label. A single home is excluded if it belongs to a developer, who
+// owns many alike, or to another community, whose owners the caller may not see.
 func (e *entry) isCandidate(level duplicateLevel, h *holding) bool {
 	return !h.paired && !e.matched[level.id(h)] &&
 		(level.placeType != "property" || !h.developer && e.caller.Covers(h.site.estate.AreaCode))
 }
 
-// reportLevel reports each listed place of which more than half of the homes equal those of one stored place.
+// reportLevel reports as a duplicate each imported place in which more than half of the homes equal those of one stored
+// place.
 func (e *entry) reportLevel(d *division, level duplicateLevel, added, stored []*holding) {
 	listedPlace := func(h *holding) string { return h.site.estate.ID + level.label(h) }
 	sizes, candidates := map[string]int{}, map[string][]*holding{}

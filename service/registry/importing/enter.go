@@ -12,7 +12,7 @@ import (
 	"gongdi/service/support/figurelog"
 )
 
-// siteEntry is an estate while a list is entered.
+// siteEntry holds the state of an import while it processes one estate.
 type siteEntry struct {
 	*entry
 	site    *listedEstate
@@ -21,12 +21,11 @@ type siteEntry struct {
 	changes Changes
 	told    differences
 	homes   []HomeChange
-	dead    map[string]quantity.Date // the dead owners of the batch that is being compared
+	dead    map[string]quantity.Date // dates of death, by owner id, for the batch of homes being compared
 	found   []model.RosterImportHome
 }
 
-// enterSite enters the lines of one estate: new homes, changed ones, and those
-// that stay as they are.
+// enterSite imports the rows of one estate: it creates new homes, updates changed ones and counts unchanged ones.
 func (e *entry) enterSite(site *listedEstate) error {
 	st, err := stockOf(e.tx, site.estate.ID)
 	if err != nil {
@@ -91,12 +90,14 @@ func (e *entry) enterSite(site *listedEstate) error {
 	return figurelog.Record(e.tx, figurelog.Estate, site.estate.ID)
 }
 
-// countUnchanged counts the homes that are as the same line left them, and returns the others.
+// countUnchanged counts the homes that an identical row imported before and that nobody has edited since, and returns
+// the other matches.
 func (s *siteEntry) countUnchanged(known []match) (differing []match) {
 	for _, m := range known {
 		h := m.stored
 		s.matched[h.ID], s.matched[h.UnitID], s.matched[h.BuildingID] = true, true, true
-		if s.outlined == 0 && (h.ListDigest != m.digest || h.Edited) { // an outline changes no stored home
+		// an import generated from an outline never changes a stored home
+		if s.outlined == 0 && (h.ListDigest != m.digest || h.Edited) {
 			differing = append(differing, m)
 			continue
 		}
@@ -109,7 +110,7 @@ func (s *siteEntry) countUnchanged(known []match) (differing []match) {
 
 const dateEstate = "UPDATE estates SET built_year = ? WHERE id = ? AND built_year IS NULL"
 
-// setBuiltYear gives an estate the year that an earlier list did not say.
+// setBuiltYear stores the list's year of construction for an existing estate that has none.
 func (s *siteEntry) setBuiltYear() error {
 	year := s.site.builtYear()
 	if s.site.fresh || year == nil || s.site.estate.BuiltYear != nil || !s.isStoring() {
@@ -120,8 +121,8 @@ func (s *siteEntry) setBuiltYear() error {
 	return s.tx.Exec(dateEstate, *year, s.site.estate.ID).Error
 }
 
-// enterPlaces adds the buildings and stairwells of new homes. A home without a
-// stairwell stands in one without a name.
+// enterPlaces creates the buildings and stairwells that new homes need. A home without a stairwell is put into one with
+// an empty label.
 func (s *siteEntry) enterPlaces(lines []*line) error {
 	var buildings []model.Building
 	var units []model.Unit
@@ -152,10 +153,10 @@ func (s *siteEntry) enterPlaces(lines []*line) error {
 	return nil
 }
 
-// sealedAhead is how many homes are encrypted while those before them are inserted.
+// sealedAhead is the number of new homes in one batch, which is encrypted while the previous batch is being inserted.
 const sealedAhead = 100
 
-// homeRows are new homes as they are stored.
+// homeRows holds the database rows of a batch of new homes and their owners.
 type homeRows struct {
 	homes  []model.Property
 	owners []model.Owner
@@ -175,7 +176,7 @@ func (s *siteEntry) createHomes(lines []*line) (err error) {
 			ready <- s.newHomes(some)
 		}
 	}()
-	for rows := range ready { // to the end, so that the goroutine ends
+	for rows := range ready { // drain the channel, so that the goroutine ends
 		if err == nil {
 			err = insertRows(s.entry, rows.homes)
 		}
@@ -189,7 +190,8 @@ func (s *siteEntry) createHomes(lines []*line) (err error) {
 	return nil
 }
 
-// newHomes makes and counts rows, in the order of their keys: so the database appends them.
+// newHomes builds and counts the database rows for new homes. It sorts them by primary key, so that the database can
+// append them.
 func (s *siteEntry) newHomes(lines []*line) (rows homeRows) {
 	for _, l := range lines {
 		home, owners := s.newHome(l)
@@ -212,7 +214,7 @@ func (s *siteEntry) newHome(l *line) (model.Property, []model.Owner) {
 	return p, s.CloseHome(&p, l.home)
 }
 
-// lockHomes reads homes, and keeps others from changing them meanwhile.
+// lockHomes returns the given homes and their owners, keyed by home id. Except in a dry run, it locks the homes' rows.
 func (e *entry) lockHomes(ids []string) (map[string]model.Property, map[string][]model.Owner, error) {
 	query := registry.HomesByID
 	if e.isStoring() {

@@ -11,18 +11,19 @@ import (
 	"gongdi/service/registry"
 )
 
-// A line means the stored home at its building, stairwell, floor and door, however either is labelled. Where the
-// line or the home lacks one of these, the owners decide. A line that may still mean several homes is an error.
+// An imported row refers to the stored home with the same building, stairwell, floor and door, however each is
+// labelled. If the row or the home lacks one of these, the owners decide. A row that could still refer to several homes
+// is an error.
 
-// openLine is a line whose label alone does not find its home.
+// openLine is an imported row whose label alone does not identify a stored home.
 type openLine struct {
 	*line
-	position   int // among the estate's lines
+	position   int // index among the estate's rows
 	at         address
 	candidates []*candidate
 }
 
-// identification gives the lines of one estate the labels of their stored homes.
+// identification holds the state for matching one estate's imported rows to its stored homes.
 type identification struct {
 	*siteEntry
 	former  formerPlaces
@@ -30,7 +31,8 @@ type identification struct {
 	doors   *doorIndex
 }
 
-// identifyLines replaces lines by copies under the stored labels, and leaves out the ambiguous ones.
+// identifyLines replaces each imported row that spells a stored home's address differently with a copy that uses the
+// stored labels. It drops ambiguous rows.
 func (s *siteEntry) identifyLines(former formerPlaces) error {
 	n := &identification{siteEntry: s, former: former, claimed: map[*storedHome]bool{}}
 	var open []*openLine
@@ -65,7 +67,8 @@ func (s *siteEntry) identifyLines(former formerPlaces) error {
 	return nil
 }
 
-// preferFullLabel reads door 6 on floor 3 as 3楼6 if a home is labelled so.
+// preferFullLabel returns the row with a room such as 6 on floor 3 rewritten as 3楼6, if a stored home has that label.
+// Otherwise it returns the row unchanged.
 func (s *siteEntry) preferFullLabel(l *line) *line {
 	if l.home.Floor == nil || !rule.IsDoorOfFloor(l.place.Room) {
 		return l
@@ -77,14 +80,14 @@ func (s *siteEntry) preferFullLabel(l *line) *line {
 	return l
 }
 
-// withRoom returns a copy, because the import may run again.
+// withRoom returns a copy of the row with another room. The original is not changed, because the import may be retried.
 func (l *line) withRoom(room string) *line {
 	renamed := *l
 	renamed.place.Room = room
 	return &renamed
 }
 
-// isSettled reports whether nothing speaks against the home that has a line's label.
+// isSettled reports whether an imported row can safely be matched to the stored home h that has the same label.
 func (n *identification) isSettled(l *line, h *storedHome) bool {
 	switch {
 	case h.ListDigest == l.digest:
@@ -112,8 +115,9 @@ func (n *identification) claim(l *openLine, h *storedHome) {
 	n.claimed[h] = true
 }
 
-// rejectMiscarried rejects a line that took its building or stairwell from the row above, if its owner has this door
-// elsewhere: the row that named its own stairwell was probably deleted.
+// rejectMiscarried rejects a row that inherited its building or stairwell from the row above, if its owner has the same
+// door number in another stairwell: the row that named the right stairwell was probably deleted. It reports whether it
+// rejected the row.
 func (n *identification) rejectMiscarried(l *openLine) bool {
 	if !l.carried || len(l.home.Owners) == 0 || l.home.Owners[0].Kind == model.OwnerOrganisation {
 		return false
@@ -134,7 +138,7 @@ func (n *identification) rejectMiscarried(l *openLine) bool {
 	return false
 }
 
-// matchByDoor matches the lines whose whole address is a stored one, and returns the others.
+// matchByDoor matches the imported rows whose complete address equals a stored home's, and returns the remaining rows.
 func (n *identification) matchByDoor(open []*openLine) (rest []*openLine) {
 	var respelt []match
 	for _, l := range open {
@@ -165,8 +169,9 @@ func (l *openLine) isAt(c *candidate) bool {
 	return l.at.sharesStairwell(c.address) && registry.EqualValues(l.at.floor, c.floor)
 }
 
-// matchByOwner matches a line to the only candidate that has one of its owners. One person may own 西户 on two floors,
-// so another floor fits only a number that counts through the stairwell, or a home that a clerk has corrected.
+// matchByOwner matches a row to the only candidate home that shares an owner with it, and reports whether it did. One
+// person may own 西户 on two floors, so a home on another floor matches only if its doors are numbered through the whole
+// stairwell or a clerk has corrected it.
 func (n *identification) matchByOwner(l *openLine) bool {
 	owned := slices.DeleteFunc(n.unclaimed(l.candidates), func(c *candidate) bool {
 		elsewhere := floorsDiffer(l.at.floor, c.floor) && !l.at.bare && !c.home.Edited
@@ -179,7 +184,8 @@ func (n *identification) matchByOwner(l *openLine) bool {
 	return true
 }
 
-// matchOnlyCandidate matches a line to the only home that it can mean, unless it may name a stairwell that is new.
+// matchOnlyCandidate matches a row to its only candidate home, unless the row may name a new stairwell. It reports
+// whether it matched.
 func (n *identification) matchOnlyCandidate(l *openLine) bool {
 	if len(l.candidates) != 1 {
 		return false
@@ -200,7 +206,7 @@ func (n *identification) matchOnlyCandidate(l *openLine) bool {
 	return true
 }
 
-// assume claims a home for a line whose address does not prove it, and says so.
+// assume matches a row to a home although the addresses do not fully agree, and adds a warning if they visibly differ.
 func (n *identification) assume(l *openLine, h *storedHome) {
 	n.claim(l, h)
 	if h.ListDigest != l.digest && !h.isOutlined() && (h.place() != l.place || floorsDiffer(h.Floor, l.home.Floor)) {
@@ -208,7 +214,8 @@ func (n *identification) assume(l *openLine, h *storedHome) {
 	}
 }
 
-// addOrReject decides on a line without a home: it is a new one only if it says what tells it from each candidate.
+// addOrReject handles a row that matched no stored home. The row becomes a new home only if its address distinguishes
+// it from every candidate; otherwise it is rejected.
 func (n *identification) addOrReject(l *openLine) {
 	doubtful := slices.DeleteFunc(n.unclaimed(l.candidates), func(c *candidate) bool {
 		otherFloor := floorsDiffer(l.at.floor, c.floor) && !l.at.bare && !n.sharesOwner(l.line, c.home)
@@ -221,7 +228,7 @@ func (n *identification) addOrReject(l *openLine) {
 	added := l.line
 	byFloor := n.doors.byFloor[[2]string{l.at.Building, l.at.Unit}] && !mayShareNumber(l.home.Use)
 	if l.at.bare && l.at.floor != nil && (byFloor || n.stock.homes[l.homeKey()] != nil) {
-		kind := strings.TrimSuffix(l.place.Room, l.at.Room) // 储藏室
+		kind := strings.TrimSuffix(l.place.Room, l.at.Room) // a prefix such as 储藏室
 		added = l.withRoom(kind + rule.RoomOnFloor(*l.at.floor, l.at.Room))
 	}
 	holder := n.stock.homes[added.homeKey()]
@@ -258,7 +265,7 @@ func (n *identification) reject(l *openLine, candidates []*candidate) {
 	})
 }
 
-// describe returns the label, with the floor if the label needs it.
+// describe returns the home's label for messages, with the floor added if the label does not include it.
 func (h *storedHome) describe() string {
 	if h.Floor != nil && rule.IsDoorOfFloor(h.Room) {
 		return fmt.Sprintf("%s（%d 楼）", h.label(), *h.Floor)

@@ -23,44 +23,46 @@ import (
 	"gongdi/service/support/county"
 )
 
-// ImportOptions say how a list is taken.
+// ImportOptions controls how an owners' list is imported.
 type ImportOptions struct {
-	DryRun      bool   // report, and store nothing
-	Keep        bool   // keep a dry run for a day, to be applied by its id
-	AcceptValid bool   // store what is sound, and faulty rows that name a home as incomplete
-	FileName    string // names the estate when nothing in the workbook does
+	DryRun bool // only report; change nothing in the registry
+	Keep   bool // save a dry run for a day, so that it can be applied by its id
+	// import despite errors: valid rows are stored, and faulty rows that name a home are stored as incomplete
+	AcceptValid bool
+	FileName    string // used as the estate's name if the workbook gives none
 
 	Estate   string            // id or name of the estate for rows that name none
 	Building string            // building for rows that name none
-	Columns  map[string]string // what a column is, by its letters: {"I": "area"}
-	Sheets   map[string]string // see roster.Options
+	Columns  map[string]string // the meaning of columns, keyed by column letter: {"I": "area"}
+	Sheets   map[string]string // the estate of each worksheet; see roster.Options
 	Brief    bool              // see roster.Options
 
-	Communities map[string]string // the community's name for a new estate whose rows name none, by the estate's name
+	Communities map[string]string // by estate name: the community for a new estate whose rows name none
 
-	Replace bool   // store a list that looks like that of another estate
-	Reason  string // why; without one such a list is refused
+	Replace bool   // import the list even though it seems to belong to another estate
+	Reason  string // the reason for Replace; without a reason such a list is rejected
 
-	Overrule []string // ids of the homes whose lines also replace what was set by hand
+	Overrule []string // ids of the homes whose rows may overwrite values entered by hand
 
-	OmitCommonRooms bool // give the homes with the warning common_room the use common
+	OmitCommonRooms bool // set the use "common" on homes that have the warning common_room
 
-	placedIn string   // id of the estate that Estate names, when it is stored
+	placedIn string   // id of the estate named by Estate, if it already exists
 	stored   []string // names of the estates of the caller's area
 	dryRun   string   // id of the dry run that is applied
-	outlined int      // the number of homes, if the list was written from an outline
+	outlined int      // number of homes, if the list was generated from an outline of the buildings
 }
 
-// importAttempts bounds how often an import starts again because somebody else
-// changed the same homes meanwhile.
+// importAttempts is the maximum number of times an import is retried because somebody else changed the same homes
+// concurrently.
 const importAttempts = 4
 
-// ImportRoster reads a list of owners (名册导入) into the registry, all of it or
-// nothing. It refuses with a report: roster.ErrEstateUnknown when neither the list nor
-// the options name the estate, ErrRosterReplaces when it looks like the list of
-// another estate, and ErrRosterHasErrors without AcceptValid. A dry run puts the
-// same into its report. The same list again changes nothing; a home that is not
-// in the list is kept. Rolls that votes have frozen are copies and stay as they are.
+// ImportRoster imports an owners' list (名册导入) into the registry in one transaction. Together with the report it returns
+// roster.ErrEstateUnknown if neither the list nor the options name the estate, ErrRosterReplaces if the list seems to
+// belong to another estate, and ErrRosterHasErrors if rows are faulty and AcceptValid is not set. A dry run puts these
+// problems into its report instead.
+//
+// Importing the same list again changes nothing, and stored homes that the list lacks are kept. Frozen voter rolls are
+// copies and do not change.
 func (s *Service) ImportRoster(ctx context.Context, caller model.Caller, src io.ReaderAt, size int64,
 	o ImportOptions) (Report, error) {
 	if err := s.placeList(ctx, caller, &o); err != nil {
@@ -97,7 +99,8 @@ func (s *Service) ImportRoster(ctx context.Context, caller model.Caller, src io.
 	}
 }
 
-// runDryRun reports what an import would do, and why it would be refused.
+// runDryRun returns the report of what an import would do, without storing anything. Unless o.DryRun is set, it also
+// returns the error that rejects the import.
 func (s *Service) runDryRun(ctx context.Context, caller model.Caller, p *paper, o ImportOptions) (Report, error) {
 	e := s.newImport(ctx, s.DB.Read(ctx), caller, p, o)
 	if err := e.runImport(); err != nil {
@@ -118,13 +121,13 @@ func digestOf(src io.ReaderAt, size int64) (string, error) {
 	return hex.EncodeToString(h.Sum(nil)), nil
 }
 
-// holdStreet lets imports of one street come one after the other, so that two
-// never name the same community or home.
+// holdStreet locks the street's row to serialise its imports, so that two imports never create the same community or
+// home.
 func (s *Service) holdStreet(tx *gorm.DB, areaCode string) error {
 	return s.DB.HoldRows(tx, "areas", "code = ?", model.StreetOf(areaCode))
 }
 
-// storeList imports in one transaction.
+// storeList imports a parsed owners' list in one transaction and returns the report.
 func (s *Service) storeList(ctx context.Context, caller model.Caller, p *paper, o ImportOptions) (Report, error) {
 	var report Report
 	err := store.Tx(store.Alone(ctx), s.DB, func(tx *gorm.DB) error {
@@ -158,7 +161,7 @@ func (s *Service) storeList(ctx context.Context, caller model.Caller, p *paper, 
 	return report, err
 }
 
-// entry is one run of a list over the registry. Without an id nothing is written.
+// entry holds the state of one run of an import. If id is empty, the run is a dry run and writes nothing.
 type entry struct {
 	*Service
 	ctx    context.Context
@@ -169,16 +172,17 @@ type entry struct {
 	id      string
 	at      time.Time
 	report  Report
-	strange []workbook.Finding // estates whose list this does not seem to be
-	fresh   []int              // of the report's estates, those not stored before
+	strange []workbook.Finding // findings for the estates to which the list does not seem to belong
+	fresh   []int              // indexes in report.Estates of the newly created estates
 
-	firstImport  *time.Time      // of the same file, if it was imported before
-	listed       map[string]int  // how many homes of each kind of HomeChange there are so far
-	matched      map[string]bool // ids of the stored homes that the list has, and of their stairwells and buildings
+	firstImport  *time.Time      // when the same file was first imported; nil if never
+	listed       map[string]int  // number of homes so far for each kind of HomeChange
+	matched      map[string]bool // ids of the stored homes that the list contains, and of their stairwells and buildings
 	removed      removedRows
-	pastHoldings []*holding // what missing homes were before a clerk changed them
+	pastHoldings []*holding // the earlier states of hand-edited homes that the list lacks
 
-	changedNumbers []string // of stored homes; they are matched when the whole list is stored
+	// changed phone numbers of stored homes; binding requests are matched against them after the import
+	changedNumbers []string
 }
 
 func (s *Service) newImport(ctx context.Context, tx *gorm.DB, caller model.Caller, p *paper, o ImportOptions) *entry {
@@ -188,7 +192,7 @@ func (s *Service) newImport(ctx context.Context, tx *gorm.DB, caller model.Calle
 
 func (e *entry) isStoring() bool { return e.id != "" }
 
-// runImport takes the list estate by estate.
+// runImport processes the parsed owners' list, one estate at a time.
 func (e *entry) runImport() error {
 	d, err := divisionOf(e.tx, e.caller)
 	if err != nil {
@@ -239,7 +243,8 @@ func (e *entry) findFirstImport(street string) error {
 	return nil
 }
 
-// skipSite leaves out, with a warning, an estate that is retired or was moved out of the caller's area.
+// skipSite reports whether the import skips an estate because it is retired or was moved out of the caller's area, and
+// adds a warning if so.
 func (e *entry) skipSite(site *listedEstate) bool {
 	first, rows := site.lines[0], len(site.lines)
 	switch {
@@ -255,8 +260,8 @@ func (e *entry) skipSite(site *listedEstate) bool {
 	return true
 }
 
-// whyRefused says why a list that was run is not stored, nil when it is, and
-// reports the estates whose list it does not seem to be.
+// whyRefused returns the error that prevents the processed list from being stored, or nil. It also adds to the report
+// the estates to which the list does not seem to belong.
 func (e *entry) whyRefused() error {
 	if slices.ContainsFunc(e.report.Errors, func(f workbook.Finding) bool { return f.Code == ErrAreaUnchosen.Code }) {
 		return ErrAreaUnchosen
@@ -275,7 +280,8 @@ func (e *entry) whyRefused() error {
 	return nil
 }
 
-// unstoredReport is the report of a run whose transaction is given up.
+// unstoredReport returns the report of an import that is rolled back, without the ids of the estates that it would have
+// created.
 func (e *entry) unstoredReport() Report {
 	for _, i := range e.fresh {
 		e.report.Estates[i].ID = ""
@@ -283,8 +289,8 @@ func (e *entry) unstoredReport() Report {
 	return e.report
 }
 
-// reportRepeat reports a second row for one home, which only shows when two spellings
-// of its estate turn out to be one.
+// reportRepeat adds an error for a second row that names the same home. Such a row is only noticed when two spellings
+// turn out to mean the same place.
 func (e *entry) reportRepeat(l *line) {
 	code := roster.DuplicateProperty
 	if l.home.Incomplete == "" {
@@ -297,7 +303,7 @@ func (e *entry) reportRepeat(l *line) {
 	})
 }
 
-// enterAreas adds the communities and estates that the list brings.
+// enterAreas creates the new communities and estates that the list names.
 func (e *entry) enterAreas(d *division) error {
 	for i := range d.fresh {
 		d.fresh[i].CreatedAt = e.at
@@ -325,10 +331,11 @@ func insertRows[T any](e *entry, rows []T) error {
 	return store.InsertAll(e.tx, rows)
 }
 
-// findingsKept bounds what is kept of a report; whoever imported was given all.
+// findingsKept is the maximum number of errors, of warnings and of duplicates in a stored report. The import's response
+// has them all.
 const findingsKept = 2000
 
-// toJSON is a report as it is kept.
+// toJSON returns the report as it is stored: with limited findings and without the homes' remarks.
 func (r Report) toJSON() (string, error) {
 	r.Errors, r.Warnings = r.Errors[:min(len(r.Errors), findingsKept)], r.Warnings[:min(len(r.Warnings), findingsKept)]
 	r.Duplicates = r.Duplicates[:min(len(r.Duplicates), findingsKept)]
@@ -339,10 +346,10 @@ func (r Report) toJSON() (string, error) {
 	return string(text), nil
 }
 
-// insertImport stores the report of an import, and the line in the audit log.
+// insertImport stores the import's report and writes the audit entry.
 func (e *entry) insertImport() error {
 	e.report.ID, e.report.Applied = e.id, true
-	e.report = e.report.withoutRemarks() // the answer is the stored report; only a preview quotes remarks
+	e.report = e.report.withoutRemarks() // respond with the stored report; only a preview quotes remarks
 	text, err := e.report.toJSON()
 	if err != nil {
 		return err

@@ -15,7 +15,7 @@ import (
 	"gongdi/service/support/access"
 )
 
-// Import is one list that came in, when, and by whom.
+// Import is a past import of an owners' list: its report, its time and the member of staff who ran it.
 type Import struct {
 	Report
 	StaffID    string
@@ -25,7 +25,7 @@ type Import struct {
 
 const importsFrom = "FROM roster_imports WHERE area_code BETWEEN ?"
 
-// ImportsOf lists the imports of the caller's area, the latest first.
+// ImportsOf returns a page of the imports in the caller's area, the latest first, and their total number.
 func (s *Service) ImportsOf(ctx context.Context, caller model.Caller, p registry.Page) ([]Import, int64, error) {
 	rows, total, err := store.Page[model.RosterImport](s.DB.Read(ctx), store.List{
 		Of: "imports", Columns: "*", From: importsFrom, Order: "at DESC, id DESC", Args: []any{access.Area(caller.AreaCode)},
@@ -44,8 +44,7 @@ func (s *Service) ImportsOf(ctx context.Context, caller model.Caller, p registry
 	return imports, total, nil
 }
 
-// ImportOf is one import of the caller's area with its report, or a dry run that
-// can still be applied.
+// ImportOf returns one import in the caller's area with its report, or a saved dry run that can still be applied.
 func (s *Service) ImportOf(ctx context.Context, caller model.Caller, id string) (Import, error) {
 	var row model.RosterImport
 	err := s.DB.Read(ctx).Raw("SELECT * "+importsFrom+" AND id = ?", access.Area(caller.AreaCode), id).Take(&row).Error

@@ -18,41 +18,42 @@ import (
 	"gongdi/service/support/county"
 )
 
-// line is a row of a list that names a home: where it is, and what the list
-// says of it. The home's Incomplete is the row's finding.
+// line is a parsed row of an imported owners' list: a home's address and the data given for it. home.Incomplete holds
+// the code of the row's error, if any.
 type line struct {
 	sheet             string
 	number            int
 	community, estate string
 	place             rule.Home
 	printed           string
-	withoutPhase      string // the building without the phase that a column 期 puts before it
-	door              string // the room without the floor that a column 楼层 puts before it
-	carried           bool   // its building or stairwell is that of the row above
+	withoutPhase      string // the building without the prefix taken from the phase (期) column
+	door              string // the room without the prefix taken from the floor (楼层) column
+	carried           bool   // the building or stairwell was inherited from the row above
 	builtYear         int
-	commonRoom        string // the words by which it seems to be one
+	commonRoom        string // the words that suggest that the home is a common room
 	home              registry.HomeState
 	nonOwners         []registry.Person // tenants and relatives, who are not stored
-	hasNotes          bool              // its cell of names held more than names
-	digestedNote      string            // the remark with the spare numbers, as stored digests cover them
-	digest            string            // keyed, of all that the list says
+	hasNotes          bool              // the owners' name cell contained more than names
+	digestedNote      string            // the remark including the spare phone numbers, the form that stored digests cover
+	digest            string            // HMAC of all the data in the row
 }
 
-// paper is a list that was read.
+// paper is a parsed owners' list: its rows and the parser's report.
 type paper struct {
 	lines  []*line
 	report Report
-	digest string // of the file
+	digest string // SHA-256 of the file
 }
 
-// Columns of the registry that a list could overflow.
+// Maximum lengths, in characters, of imported values that could overflow the registry's columns.
 const (
 	labelLimit  = 64
 	floorLimit  = 32
 	numberLimit = 300
 )
 
-// readRoster reads a list by the county's eligible years.
+// readRoster parses an owners' list and calls each for every row. It checks years of construction against the county's
+// last eligible year.
 func (s *Service) readRoster(ctx context.Context, src io.ReaderAt, size int64, o ImportOptions,
 	each func(roster.Row) error) (report roster.Report, _ error) {
 	profile, err := county.ReadProfile(s.DB.Read(ctx))
@@ -67,7 +68,7 @@ func (s *Service) readRoster(ctx context.Context, src io.ReaderAt, size int64, o
 
 func (s *Service) readList(ctx context.Context, src io.ReaderAt, size int64, o ImportOptions) (*paper, error) {
 	p := &paper{}
-	var digesting errgroup.Group // beside the reading
+	var digesting errgroup.Group // computes digests while the file is being parsed
 	digested := 0
 	digestRest := func() {
 		rest := p.lines[digested:]
@@ -104,8 +105,8 @@ func (s *Service) digestLines(lines []*line) error {
 	return nil
 }
 
-// digestLine leaves out that a number is an identity card's, which was not told of
-// lists that are stored already.
+// digestLine sets l.digest to the HMAC of the row's data. It omits the document type "identity card", because the
+// digests of already stored lists do not include it.
 func (s *Service) digestLine(l *line) error {
 	said := l.home
 	said.Note = l.digestedNote
@@ -166,9 +167,8 @@ func personOf(o roster.Owner) registry.Person {
 	}
 }
 
-// takeOwners takes the owners over. What cannot be told to whom it belongs is kept
-// where the office finds it: numbers with the first owner, unsound; further
-// phones with the home.
+// takeOwners copies the row's owners into l.home. Data that cannot be assigned to one owner is stored where staff will
+// find it: ID numbers with the first owner, marked invalid, and extra phone numbers with the home.
 func (l *line) takeOwners(row *roster.Row) {
 	numbered := false
 	for _, o := range row.Owners {
@@ -197,7 +197,8 @@ func (l *line) addRemark(what, text string) {
 
 func (l *line) homeKey() string { return rule.Key(l.place.Building, l.place.Unit, l.place.Room) }
 
-// usePrinted is what the check before a vote needs to know of the listed use.
+// usePrinted returns the description of the home's use that the check before a vote needs: the words that suggest a
+// common room, a marker for "other use", or "".
 func (l *line) usePrinted() string {
 	if l.commonRoom == "" && l.home.Use == model.UseOther {
 		return rule.OtherUsePrinted

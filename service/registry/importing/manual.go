@@ -9,15 +9,15 @@ import (
 	"gongdi/service/registry"
 )
 
-// What a clerk set by hand is not overwritten by a cell that repeats an older value. The home's history says which
-// values those are, so that corrections stored by earlier releases count too.
+// A value that a clerk entered by hand is not overwritten by an imported cell that repeats an older value. Such values
+// are found in the home's change history, so corrections stored by earlier releases count too.
 
 // pastChange is a decrypted entry of a home's history.
 type pastChange struct {
 	before, after registry.HomeState
 	manual        bool
-	death         bool // it stands for a recorded death, which changes no value
-	afterFile     bool // made after this very file was first imported
+	death         bool // the entry represents a recorded death, which changes no value
+	afterFile     bool // the change was made after this same file was first imported
 }
 
 // history is the changes of one home, the oldest first.
@@ -25,7 +25,7 @@ type history []pastChange
 
 const changesOfHomes = "SELECT * FROM property_changes WHERE property_id IN ? ORDER BY property_id, version"
 
-// readHistories returns the histories by home.
+// readHistories returns the decrypted change histories of the given homes, keyed by home id.
 func (e *entry) readHistories(ids []string) (map[string]history, error) {
 	var rows []model.PropertyChange
 	if err := e.tx.Raw(changesOfHomes, ids).Scan(&rows).Error; err != nil {
@@ -88,7 +88,7 @@ func (e *entry) readEdits(ids []string) (map[string]history, error) {
 // sameValue reports whether two states of a home agree in one value.
 type sameValue func(a, b registry.HomeState) bool
 
-// untilEdit returns the history up to the last manual change of a value; empty if there was none.
+// untilEdit returns the history up to the last manual change of the value that same compares, or nil if there was none.
 func (h history) untilEdit(same sameValue) history {
 	for i, c := range slices.Backward(h) {
 		if c.manual && !same(c.before, c.after) {
@@ -98,8 +98,8 @@ func (h history) untilEdit(same sameValue) history {
 	return nil
 }
 
-// supersedes reports whether the last change came after what a cell says. A state that agrees with the cell is
-// told by agrees.
+// supersedes reports whether the last change in h is newer than an imported cell's value, so that the cell is outdated.
+// agrees reports whether a state of the home has the cell's value.
 func (h history) supersedes(agrees func(registry.HomeState) bool) bool {
 	if len(h) == 0 || agrees(h[len(h)-1].after) {
 		return false
@@ -107,7 +107,8 @@ func (h history) supersedes(agrees func(registry.HomeState) bool) bool {
 	return h[len(h)-1].afterFile || slices.ContainsFunc(h, func(c pastChange) bool { return agrees(c.before) })
 }
 
-// dropOutdated returns what a line says, with the stored values in place of those that a clerk has replaced.
+// dropOutdated returns the imported state said, with the stored value in place of each imported value that a clerk has
+// since replaced.
 func (h history) dropOutdated(stored, said registry.HomeState) registry.HomeState {
 	if len(h) == 0 {
 		return said
@@ -135,7 +136,7 @@ func (h history) dropOutdated(stored, said registry.HomeState) registry.HomeStat
 		said.Tenure = stored.Tenure
 	}
 	if outdated(func(a, b registry.HomeState) bool { return a.Occupancy == b.Occupancy }) {
-		said.Occupancy = model.OccupancyUnknown // the stored one stays, unless the home is sold
+		said.Occupancy = model.OccupancyUnknown // unknown keeps the stored occupancy, unless the home is sold
 	}
 	if outdated(func(a, b registry.HomeState) bool { return a.Note == b.Note }) {
 		said.Note = stored.Note
@@ -149,15 +150,15 @@ func (h history) dropOutdated(stored, said registry.HomeState) registry.HomeStat
 	if !samePeople(merged, stored.Owners) &&
 		(h.namesFormerOwners(listed, said.Owners) || h.dropsFirstOwners(stored.Owners, merged)) {
 		said.Owners = withPhonesOf(stored.Owners, said.Owners)
-		said.Certificate, said.Tenure = stored.Certificate, stored.Tenure // the line's are the former owners'
+		said.Certificate, said.Tenure = stored.Certificate, stored.Tenure // the row's values belong to the former owners
 		said.Occupancy = stored.Occupancy
 		said.SparePhones = stored.SparePhones
 	}
 	return said
 }
 
-// namesFormerOwners reports whether a line gives the owners of before a clerk last changed anything about them, or
-// names one who had left by then. Corrected are the listed owners under their present names.
+// namesFormerOwners reports whether an imported row lists the owners as they were before a clerk last changed them, or
+// names a person who had left by then. corrected holds the listed owners with their corrections applied.
 func (h history) namesFormerOwners(listed, corrected []registry.Person) bool {
 	if !h[len(h)-1].death {
 		h = h.untilEdit(func(a, b registry.HomeState) bool { return registry.EqualOwners(a.Owners, b.Owners) })
@@ -177,7 +178,8 @@ func (h history) namesFormerOwners(listed, corrected []registry.Person) bool {
 	})
 }
 
-// dropOutdatedDetails does for each owner's details what dropOutdated does for the home.
+// dropOutdatedDetails returns the imported owners, with the stored value in place of each name, ID number, phone number
+// or address that a clerk has since replaced. Outdated shares are cleared.
 func (h history) dropOutdatedDetails(stored, listed []registry.Person) []registry.Person {
 	owners, oldShares := slices.Clone(listed), false
 	for i, now := range h.identifyOwners(stored, listed) {
@@ -201,7 +203,7 @@ func (h history) dropOutdatedDetails(stored, listed []registry.Person) []registr
 		}
 		oldShares = oldShares || outdated(shareOf)
 	}
-	if oldShares && samePeople(owners, stored) { // shares add up, so all of them stay
+	if oldShares && samePeople(owners, stored) { // shares must add up, so keep all the stored ones
 		for i := range owners {
 			owners[i].ShareNum, owners[i].ShareDen = 0, 0
 		}
@@ -209,7 +211,8 @@ func (h history) dropOutdatedDetails(stored, listed []registry.Person) []registr
 	return owners
 }
 
-// isOutdatedDetail compares with every earlier owner: a seller's phone beside the buyer's name is outdated too.
+// isOutdatedDetail reports whether an imported owner's detail, selected by value, is one that a clerk has since
+// replaced. It compares with all earlier owners, so a seller's phone number next to the buyer's name is outdated too.
 func (h history) isOutdatedDetail(ownerID string, listed registry.Person, value func(registry.Person) string) bool {
 	h = h.untilEdit(func(a, b registry.HomeState) bool {
 		was, is := findOwner(a.Owners, ownerID), findOwner(b.Owners, ownerID)
@@ -223,7 +226,8 @@ func (h history) isOutdatedDetail(ownerID string, listed registry.Person, value 
 		slices.ContainsFunc(h, func(c pastChange) bool { return slices.ContainsFunc(c.before.Owners, agrees) })
 }
 
-// identifyOwners returns for each listed owner the stored one, also where either name or document was corrected.
+// identifyOwners returns the stored owner for each imported owner, or nil. It also matches an owner whose name or ID
+// number has since been corrected.
 func (h history) identifyOwners(stored, listed []registry.Person) []*registry.Person {
 	found := matchPeople(listed, stored)
 	for _, c := range slices.Backward(h) {
@@ -240,7 +244,8 @@ func (h history) identifyOwners(stored, listed []registry.Person) []*registry.Pe
 	return found
 }
 
-// withPhonesOf returns the stored owners with the phones and addresses that a line gives for them.
+// withPhonesOf returns the stored owners, updated with the phone numbers and addresses that the imported row gives for
+// them.
 func withPhonesOf(stored, listed []registry.Person) []registry.Person {
 	owners := slices.Clone(stored)
 	for i, o := range matchPeople(listed, owners) {
@@ -258,7 +263,8 @@ func findOwner(owners []registry.Person, id string) *registry.Person {
 	return nil
 }
 
-// matchPeople is registry.MatchPeople without changing its argument.
+// matchPeople returns the matching stored owner, or nil, for each listed one. Unlike registry.MatchPeople it does not
+// modify listed.
 func matchPeople(listed, stored []registry.Person) []*registry.Person {
 	return registry.MatchPeople(slices.Clone(listed), stored)
 }

@@ -9,24 +9,25 @@ import (
 	"gongdi/service/registry"
 )
 
-// match is a line with the stored home that it speaks of.
+// match is an imported row together with the stored home that it refers to.
 type match struct {
 	*line
 	stored *storedHome
 }
 
-// formerPlaces are the former labels within an estate, by rule.Key.
+// formerPlaces holds the former labels of an estate's homes, buildings and stairwells, keyed by rule.Key.
 type formerPlaces struct {
-	homes  map[string][]*storedHome // the latest holder first
-	blocks map[string]rule.Home     // the present labels of buildings and stairwells
+	homes  map[string][]*storedHome // the homes that had each address, the latest first
+	blocks map[string]rule.Home     // the current labels of renamed buildings and stairwells, keyed by former label
 	places map[*storedHome][]rule.Home
 }
 
 func buildingKey(p rule.Home) string { return rule.Building(p.Building) }
 func unitKey(p rule.Home) string     { return rule.Key(p.Building, p.Unit, "") }
 
-// readFormerPlaces leaves out a building or stairwell whose former label another one has now, and one that the list
-// calls by its present label: the former one is then a new place.
+// readFormerPlaces loads the former labels of the estate's places. It ignores the former label of a building or
+// stairwell if another one now has that label, or if the list also uses the current label; the former label then means
+// a new place.
 func (s *siteEntry) readFormerPlaces() (formerPlaces, error) {
 	former := formerPlaces{homes: map[string][]*storedHome{}, blocks: map[string]rule.Home{},
 		places: map[*storedHome][]rule.Home{}}
@@ -74,7 +75,7 @@ func (f formerPlaces) relabel(p rule.Home) rule.Home {
 	return p
 }
 
-// findHolders returns the homes that have or had a line's address, the present one first.
+// findHolders returns the stored homes that have or had an imported row's address, the current one first.
 func (s *siteEntry) findHolders(l *line, former formerPlaces) (holders []*storedHome) {
 	for _, p := range slices.Compact([]rule.Home{l.place, former.relabel(l.place)}) {
 		key := rule.Key(p.Building, p.Unit, p.Room)
@@ -87,8 +88,8 @@ func (s *siteEntry) findHolders(l *line, former formerPlaces) (holders []*stored
 	return holders
 }
 
-// matchLines sorts the estate's lines into those of stored homes and those of new ones. It leaves out, with a
-// warning, the line of a retired home and a second line for one home.
+// matchLines splits the estate's imported rows into those that match stored homes and those for new homes. It skips,
+// with a warning, a row for a retired home and a second row for the same home.
 func (s *siteEntry) matchLines() (known []match, fresh []*line, _ error) {
 	if len(s.stock.homes) == 0 {
 		return nil, s.site.lines, nil
@@ -100,7 +101,7 @@ func (s *siteEntry) matchLines() (known []match, fresh []*line, _ error) {
 	if err := s.identifyLines(former); err != nil {
 		return nil, nil, err
 	}
-	var relabelled []match // they come after the lines that use a present label
+	var relabelled []match // handled after the rows that use a current label
 	added := map[string]bool{}
 	for _, l := range s.site.lines {
 		h, err := s.chooseHolder(l, s.findHolders(l, former))
@@ -126,7 +127,8 @@ func (s *siteEntry) matchLines() (known []match, fresh []*line, _ error) {
 	return s.matchRelabelled(relabelled, known, fresh, added)
 }
 
-// matchRelabelled adds the lines that use a former label to the known or the new ones.
+// matchRelabelled adds the imported rows that use a home's former label to the matched rows (known) or the new ones
+// (fresh), and returns both.
 func (s *siteEntry) matchRelabelled(relabelled, known []match, fresh []*line,
 	added map[string]bool) ([]match, []*line, error) {
 	for _, m := range relabelled {
@@ -141,7 +143,7 @@ func (s *siteEntry) matchRelabelled(relabelled, known []match, fresh []*line,
 		}
 		if likeness > 0 || s.stock.homes[m.homeKey()] != nil || added[m.homeKey()] {
 			s.skipRepeated(m.line, m.stored.label())
-		} else { // another home has come to bear the label
+		} else { // a new home has taken over the label
 			fresh = append(fresh, m.line)
 		}
 	}
@@ -153,7 +155,8 @@ func (s *siteEntry) skipRepeated(l *line, label string) {
 	s.warn(l, "former_label_repeated", "这是"+label+"原来的编号，表格里另有它的一行，这一行不导入")
 }
 
-// movedTo returns the line under another address. The line itself stays, because the import may run again.
+// movedTo returns a copy of the row with another address. The original is not changed, because the import may be
+// retried.
 func (l *line) movedTo(p rule.Home) *line {
 	if p == l.place {
 		return l
@@ -163,8 +166,8 @@ func (l *line) movedTo(p rule.Home) *line {
 	return &moved
 }
 
-// chooseHolder takes the home that has the label now, unless the line's owners show that it means an earlier holder:
-// a list from before two homes exchanged their numbers must not exchange their owners.
+// chooseHolder returns the home that currently has the row's label, unless the row's owners show that it means a home
+// that had the label earlier. A list from before two homes swapped numbers must not swap their owners.
 func (s *siteEntry) chooseHolder(l *line, holders []*storedHome) (chosen *storedHome, _ error) {
 	if len(holders) == 1 {
 		return holders[0], nil
@@ -182,8 +185,8 @@ func (s *siteEntry) chooseHolder(l *line, holders []*storedHome) (chosen *stored
 	return chosen, nil
 }
 
-// measureLikeness is 0 if none of a line's owners ever owned a home, 2 if one did while it had the line's area, and
-// otherwise 1.
+// measureLikeness scores how well an imported row matches a stored home: 0 if none of the row's owners ever owned the
+// home, 2 if one did while it had the row's floor area, and otherwise 1.
 func (s *siteEntry) measureLikeness(l *line, h *storedHome) (likeness int, _ error) {
 	homes, owners, err := s.lockHomes([]string{h.ID})
 	if err != nil {

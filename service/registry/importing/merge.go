@@ -7,9 +7,8 @@ import (
 	"gongdi/service/registry"
 )
 
-// mergeHome is what a stored home becomes by a list's line. What the list says
-// replaces what was; where it says nothing, or where it is faulty and the
-// office has completed the home, the stored values stay.
+// mergeHome returns the state of a stored home after applying the imported state said. Imported values replace stored
+// ones. Stored values remain where the row is empty, or where it is faulty and staff have already completed the home.
 func mergeHome(before, said registry.HomeState) registry.HomeState {
 	after := said
 	if after.Area == nil {
@@ -42,7 +41,8 @@ func firstNonEmpty[T ~string](a, b T) T {
 	return a
 }
 
-// mergePhone takes the listed number, unless it is missing, or invalid beside a valid stored one.
+// mergePhone returns the imported phone number, or the stored one if the imported one is missing, or is invalid while
+// the stored one is valid.
 func mergePhone(listed, stored string) string {
 	if _, valid := rule.CleanPhone(listed); !valid {
 		if _, valid := rule.CleanPhone(stored); valid {
@@ -60,7 +60,7 @@ func mergeOwners(before, said registry.HomeState) []registry.Person {
 	owners := slices.Clone(said.Owners)
 	known := registry.MatchPeople(owners, before.Owners)
 	if said.MoreOwners && slices.ContainsFunc(known, func(p *registry.Person) bool { return p != nil }) {
-		for i := range before.Owners { // whom the list does not name stays
+		for i := range before.Owners { // keep the owners whom the list does not name
 			if was := &before.Owners[i]; !slices.Contains(known, was) {
 				owners, known = append(owners, *was), append(known, was)
 			}
@@ -82,7 +82,8 @@ func mergeOwners(before, said registry.HomeState) []registry.Person {
 		o.Phone, o.Address = mergePhone(o.Phone, was.Phone), firstNonEmpty(o.Address, was.Address)
 		o.ShareNum, o.ShareDen = was.ShareNum, was.ShareDen
 	}
-	if others || said.Owners[0].ShareDen > 0 { // the shares were those of other people together, or the list gives them
+	// drop the stored shares if the owners have changed or the list gives shares
+	if others || said.Owners[0].ShareDen > 0 {
 		for i := range owners {
 			owners[i].ShareNum, owners[i].ShareDen = 0, 0
 		}

@@ -7,15 +7,16 @@ import (
 	"gongdi/service/registry"
 )
 
-// NonOwner is a stored owner whom the list calls a tenant or relative, or whose name is none: 出租.
+// NonOwner is a stored owner whom the imported list calls a tenant or relative, or whose stored name is not a name,
+// such as 出租.
 type NonOwner struct {
 	PropertyID string `json:"property_id"`
 	Label      string `json:"label" doc:"of the home, with its estate"`
 	NameMasked string `json:"name_masked"`
 }
 
-// reportNonOwners names the NonOwners of the list's homes. It reads unchanged homes too: a line without an owner
-// removes nobody, so they remain until a clerk corrects them.
+// reportNonOwners adds to the report the stored owners who appear not to be owners (see NonOwner). It checks unchanged
+// homes too: a row without an owner removes nobody, so such entries remain until a clerk corrects them.
 func (s *siteEntry) reportNonOwners(known []match) error {
 	known = slices.DeleteFunc(slices.Clone(known), func(m match) bool {
 		hasOnlyOwners := len(m.home.Owners) > 0 && len(m.nonOwners) == 0 && !m.hasNotes

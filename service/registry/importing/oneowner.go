@@ -8,8 +8,8 @@ import (
 	rule "gongdi/model/rule/roster"
 )
 
-// reportNamesakes warns of one name on several homes of the estate as it will be stored, if the list has one of
-// them. They stay several heads until each has the document number.
+// reportNamesakes warns if the same owner's name will appear on several homes of the estate and the list contains one
+// of them. These homes count as separate voters until each has the owner's ID number.
 func (s *siteEntry) reportNamesakes(known []match, fresh []*line) {
 	groups := rule.ProbablyOneOwner(s.count.listHoldings())
 	if len(groups) == 0 || s.outlined > 0 {
@@ -43,8 +43,8 @@ func (s *siteEntry) reportNamesakes(known []match, fresh []*line) {
 	}
 }
 
-// listHoldings returns the owners of the counted homes in walking order. It leaves out the developer's homes, which
-// are one head anyway, and accessory spaces.
+// listHoldings returns the owners of the counted homes in door-to-door order. It omits the developer's homes, which
+// count as one voter anyway, and accessory spaces such as parking.
 func (c *count) listHoldings() (holdings []rule.Holding) {
 	slices.SortFunc(c.homes, func(a, b *storedHome) int { return strings.Compare(a.SortKey, b.SortKey) })
 	for _, h := range c.homes {

@@ -14,12 +14,14 @@ import (
 	"gongdi/service/registry/roster"
 )
 
-// outlineDigest is the ListDigest of a home that an outline made and that no list has had yet.
+// outlineDigest is the ListDigest of a home that was generated from an outline of the buildings and has not yet
+// appeared in an owners' list.
 const outlineDigest = "outline"
 
 func (h *storedHome) isOutlined() bool { return h.ListDigest == outlineDigest }
 
-// PreviewOutline makes a dry run of the homes of an estate that has no list; ApplyDryRun stores them.
+// PreviewOutline generates an estate's homes from an outline of its buildings, for use when there is no owners' list,
+// and saves them as a dry run. ApplyDryRun stores them.
 func (s *Service) PreviewOutline(ctx context.Context, caller model.Caller, outline roster.Outline) (Report, error) {
 	if !chinese.MatchString(rule.PlaceName(outline.Estate)) {
 		return Report{}, fault.InvalidField("body.estate", "请填写小区的中文名称")
@@ -35,7 +37,8 @@ func (s *Service) PreviewOutline(ctx context.Context, caller model.Caller, outli
 		ImportOptions{DryRun: true, Keep: true, outlined: homes})
 }
 
-// acceptOutline drops the findings on owners and areas, which an outline does not claim to know.
+// acceptOutline checks that a list generated from an outline yielded all its homes, and drops the errors and warnings,
+// because an outline has no owners or floor areas.
 func (p *paper) acceptOutline(homes int) error {
 	if len(p.lines) != homes || p.lines[0].estate == "" {
 		return fault.InvalidField("body.buildings", "小区或楼栋的名称无法识别，请照门牌填写，不要用“合计”“同上”等字样")
@@ -48,9 +51,9 @@ func (p *paper) acceptOutline(homes int) error {
 	return nil
 }
 
-// reportUnmatchedDoors says if new homes are probably outlined ones under other labels, which stay.
-// That is so while their building has outlined homes that the list lacks, or, if their building is new, while the
-// list lacks a whole outlined building.
+// reportUnmatchedDoors warns if new homes probably duplicate, under other labels, homes that were generated from an
+// outline and will remain. That is the case if their building has generated homes that the list lacks or, for a new
+// building, if the list lacks a whole generated building.
 func (s *siteEntry) reportUnmatchedDoors(fresh []*line) {
 	if s.outlined > 0 {
 		return
@@ -74,8 +77,8 @@ func (s *siteEntry) reportUnmatchedDoors(fresh []*line) {
 	}
 }
 
-// findOutlinedLeft returns by building id the first outlined home that the list lacks, and under the empty id one of
-// a building that no list has had.
+// findOutlinedLeft returns, keyed by building id, the first home generated from an outline that the imported list
+// lacks. The empty key holds such a home from a building that no list has ever included.
 func (st *storedEstate) findOutlinedLeft() map[string]*storedHome {
 	left := map[string]*storedHome{}
 	listed := map[string]bool{}
@@ -99,8 +102,8 @@ func (st *storedEstate) findOutlinedLeft() map[string]*storedHome {
 	return left
 }
 
-// dropsFirstOwners reports whether a list lacks an owner whom a clerk entered into a home that was imported without
-// owners and area, and whose owners no list has changed since. Such a list is no evidence of a sale.
+// dropsFirstOwners reports whether an imported list omits an owner whom a clerk added to a home that was first imported
+// without owners and area, and whose owners no import has changed since. Such an omission is no evidence of a sale.
 func (h history) dropsFirstOwners(stored, merged []registry.Person) bool {
 	first := h[0].before
 	if len(first.Owners) > 0 || first.Incomplete != string(roster.AreaMissing) {

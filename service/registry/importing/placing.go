@@ -19,10 +19,9 @@ import (
 
 var chinese = regexp.MustCompile(`\p{Han}`)
 
-// placeList finds the estate that the caller gives for rows that name none, by
-// its id or its name. A name that is not stored yet makes an estate, where a
-// list without a community makes one; no estate's name is without a Chinese
-// character, so that anything else is an id.
+// placeList resolves o.Estate, the id or name of the estate for rows that name none. An unknown name creates an estate,
+// placed as for a list without a community. Every estate name contains a Chinese character, so any other text is
+// treated as an id.
 func (s *Service) placeList(ctx context.Context, caller model.Caller, o *ImportOptions) error {
 	var estates []model.Estate
 	if err := s.DB.Read(ctx).Raw(estatesIn, access.Area(caller.AreaCode)).Scan(&estates).Error; err != nil {
@@ -59,12 +58,14 @@ func (s *Service) placeList(ctx context.Context, caller model.Caller, o *ImportO
 	return nil
 }
 
-// ReadColumns reads what a caller says of columns, {"I": "area"}; nothing is none.
+// ReadColumns parses the caller's JSON mapping of column letters to meanings, such as {"I": "area"}. Empty text means
+// no mapping.
 func ReadColumns(text string) (map[string]string, error) {
 	return workbook.ParseColumnNames(text, roster.ListColumnNames())
 }
 
-// ReadSheets reads the estates that a caller gives for sheets, {"Sheet1": "临江花园"}; nil if the text is empty.
+// ReadSheets parses the caller's JSON mapping of worksheets to estates, such as {"Sheet1": "临江花园"}. It returns nil if
+// the text is empty.
 func ReadSheets(text string) (map[string]string, error) {
 	if strings.TrimSpace(text) == "" {
 		return nil, nil
@@ -81,10 +82,11 @@ func ReadSheets(text string) (map[string]string, error) {
 	return sheets, nil
 }
 
-// longestCommunityName is in characters, as for a community that an administrator adds.
+// longestCommunityName is the maximum length of a community's name in characters, the same as when an administrator
+// adds one.
 const longestCommunityName = 30
 
-// ReadCommunities reads the communities that a caller gives for new estates, {"临江花园": "临江社区"}.
+// ReadCommunities parses the caller's JSON mapping of new estates to their communities, such as {"临江花园": "临江社区"}.
 func ReadCommunities(text string) (map[string]string, error) {
 	if strings.TrimSpace(text) == "" {
 		return nil, nil

@@ -12,7 +12,8 @@ import (
 	"gongdi/service/registry"
 )
 
-// HomeChange is what a list means for one home. A home can be both updated and kept, in different values.
+// HomeChange is the effect of an import on one home. A home can be reported as both updated and kept, for different
+// values.
 type HomeChange struct {
 	Kind         string       `json:"kind" enum:"created,updated,missing,kept,removed" doc:"kept: a value set by hand stays, unless overruled; removed: an outlined home"`
 	PropertyID   string       `json:"property_id,omitempty" doc:"of a home that was stored before"`
@@ -21,7 +22,7 @@ type HomeChange struct {
 	Consequences []string     `json:"consequences,omitempty" doc:"of a change of owners, as sentences"`
 }
 
-// The kinds of HomeChange.
+// The values of HomeChange.Kind: the effects that an import can have on a home.
 const (
 	HomeCreated = "created"
 	HomeUpdated = "updated"
@@ -30,7 +31,7 @@ const (
 	HomeRemoved = "removed"
 )
 
-// Difference is a value that a list has otherwise than the registry. Personal data is masked.
+// Difference is a value that differs between the imported list and the registry. Personal data is masked.
 type Difference struct {
 	Name   string `json:"name" doc:"of the value, in Chinese"`
 	Stored string `json:"stored"`
@@ -38,10 +39,12 @@ type Difference struct {
 	Codes  string `json:"codes,omitempty" enum:"area_source,use,tenure" doc:"the field whose codes the values are"`
 }
 
-// homesListed bounds the new, the changed and the missing homes that a report names; it counts them all.
+// homesListed is the maximum number of new, of changed and of missing homes that an import report lists individually.
+// The counts include all homes.
 const homesListed = 2000
 
-// listHome adds a home to the report. Kept ones are all named, because each can be overruled.
+// listHome adds a home's change to the import report, up to the limit homesListed. Homes whose manual values were kept
+// are always listed, because the clerk can overrule each.
 func (s *siteEntry) listHome(kind, id, label string, stored, listed registry.HomeState) {
 	if s.listed[kind]++; kind == HomeKept || s.listed[kind] <= homesListed {
 		s.homes = append(s.homes, HomeChange{Kind: kind, PropertyID: id, Label: label,
@@ -49,7 +52,7 @@ func (s *siteEntry) listHome(kind, id, label string, stored, listed registry.Hom
 	}
 }
 
-// describeSale says what follows if a home loses owners.
+// describeSale returns the sentences that describe the consequences if the import removes owners from a home, or nil.
 func (s *siteEntry) describeSale(stored, listed registry.HomeState) []string {
 	sellers := registry.RemovedOwners(stored, listed)
 	switch {
@@ -67,7 +70,8 @@ func (e *entry) warn(l *line, code, message string) {
 	})
 }
 
-// reportUpdated counts and names a changed home, with the bindings that rest on a phone number that it loses.
+// reportUpdated counts a changed home and lists it in the report, with the bindings that were verified by a phone
+// number that the import removes.
 func (s *siteEntry) reportUpdated(r *registry.Revision) error {
 	s.changes.Updated++
 	s.told.noteChange(r)
@@ -84,7 +88,7 @@ func (s *siteEntry) reportUpdated(r *registry.Revision) error {
 	return err
 }
 
-// reportKept warns of the values of a line that were not taken, if there are any.
+// reportKept adds a warning if values of an imported row were ignored in favour of values entered by hand.
 func (s *siteEntry) reportKept(l *line, r *registry.Revision) {
 	listed := mergeHome(r.Before, l.home)
 	var names []string
@@ -147,7 +151,8 @@ func compareOwners(stored, listed []registry.Person) (found []Difference) {
 	return found
 }
 
-// listNewAddresses names the addresses of new owners, and points out one that may be left over from a seller.
+// listNewAddresses returns the masked postal addresses of new owners as differences, and flags an address that equals a
+// seller's.
 func listNewAddresses(stored, listed registry.HomeState) (found []Difference) {
 	sellers := registry.RemovedOwners(stored, listed)
 	for i, was := range matchPeople(listed.Owners, stored.Owners) {
@@ -185,7 +190,7 @@ func floorText(h registry.HomeState) string {
 	return strconv.Itoa(*h.Floor)
 }
 
-// reportMissing counts and names the living homes that the list does not have.
+// reportMissing counts and lists in the report the active stored homes that the imported list lacks.
 func (s *siteEntry) reportMissing() {
 	var missing []*storedHome
 	for _, h := range s.stock.homes {

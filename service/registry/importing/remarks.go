@@ -9,7 +9,8 @@ import (
 	"gongdi/service/registry/roster"
 )
 
-// compareRemarks lists how two states of a home differ in the remark and the spare numbers.
+// compareRemarks returns the differences between two states of a home in the remark and the spare phone numbers,
+// masked.
 func compareRemarks(stored, listed registry.HomeState) (found []Difference) {
 	if stored.Note != listed.Note {
 		found = append(found, Difference{Name: remarkName,
@@ -24,8 +25,8 @@ func compareRemarks(stored, listed registry.HomeState) (found []Difference) {
 
 const remarkName = "备注"
 
-// withoutRemarks returns a copy of a report that quotes no remark: reports are stored unencrypted, and a remark's
-// words may be about a person.
+// withoutRemarks returns a copy of the report without the text of any home's remark. Reports are stored unencrypted,
+// and a remark may contain personal data.
 func (r Report) withoutRemarks() Report {
 	r.Warnings = slices.Clone(r.Warnings)
 	for i, w := range r.Warnings {
@@ -47,7 +48,8 @@ func (r Report) withoutRemarks() Report {
 	return r
 }
 
-// readSellers returns the owners' histories of the homes whose lines have spare numbers.
+// readSellers returns the ownership histories, keyed by home id, of the homes whose imported rows have spare phone
+// numbers.
 func (s *siteEntry) readSellers(lines []match) (map[string]registry.OwnerHistory, error) {
 	var ids []string
 	for _, l := range lines {
@@ -61,7 +63,7 @@ func (s *siteEntry) readSellers(lines []match) (map[string]registry.OwnerHistory
 	return s.ReadOwnerHistories(s.tx, ids)
 }
 
-// dropSellersPhones removes from a line the spare numbers that a sale has cleared.
+// dropSellersPhones removes from an imported row the spare phone numbers that were deleted when the home was sold.
 func (l *line) dropSellersPhones(stored registry.HomeState, past registry.OwnerHistory) {
 	l.home.SparePhones = slices.DeleteFunc(l.home.SparePhones, func(phone string) bool {
 		return !slices.Contains(stored.SparePhones, phone) && past.IsSellersPhone(phone)

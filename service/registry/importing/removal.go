@@ -11,21 +11,22 @@ import (
 	"gongdi/service/support/figurelog"
 )
 
-// ofHomes are the registry's own tables, which go or change with a home.
+// ofHomes lists the registry's own tables whose rows are deleted together with a home.
 var ofHomes = []string{"owners", "bindings", "property_changes", "roster_import_homes"}
 
-// tableWords name, for the clerk, the work that most often keeps a place from being removed.
+// tableWords maps the tables that most often block the deletion of a place to the Chinese labels used in the error
+// message.
 var tableWords = map[string]string{
 	"notices": "公告公示", "meetings": "会议", "motions": "表决", "roll_properties": "表决", "surveys": "问卷",
 	"survey_homes": "问卷", "schemes": "改造方案", "projects": "项目", "complaints": "投诉", "lift_plans": "加装电梯方案",
 	"staff_buildings": "网格员分工", "endings": "变更登记",
 }
 
-// removal deletes homes and the places that are empty without them.
+// removal deletes homes, and the stairwells and buildings that this leaves empty.
 type removal struct {
 	*Service
 	tx      *gorm.DB
-	refusal *fault.Error // while something refers to them
+	refusal *fault.Error // the error to return if another record refers to a place
 }
 
 func (r removal) refuse(table string) error {
@@ -38,10 +39,11 @@ func (r removal) refuse(table string) error {
 const standingEndings = `SELECT id FROM endings WHERE (page_id IN @ids OR subject_id IN @ids)
 AND status IN ('proposed', 'effective') LIMIT 1`
 
-// placesAtOnce is how many places all tables are searched for together.
+// placesAtOnce is the number of place ids in one batch when all tables are searched for references.
 const placesAtOnce = 20 * registry.BatchSize
 
-// deletePlaces deletes rows of a table of places, unless something refers to them by one of some columns.
+// deletePlaces deletes the given rows from a table of places. It returns an error if another row refers to one of them
+// in one of the given columns, or a proposed or effective change event concerns one.
 func (r removal) deletePlaces(table string, ids []string, columns ...string) error {
 	for some := range slices.Chunk(ids, placesAtOnce) {
 		named := map[string]any{"ids": some}
@@ -71,7 +73,7 @@ func (r removal) deletePlaces(table string, ids []string, columns ...string) err
 	return nil
 }
 
-// deleteEmpty deletes those of some places that no row of the table inner lies in.
+// deleteEmpty deletes those of the given places that no row of the table inner refers to by column.
 func (r removal) deleteEmpty(table, column, inner string, ids []string) error {
 	slices.Sort(ids)
 	for some := range slices.Chunk(slices.Compact(ids), registry.BatchSize) {
@@ -87,8 +89,8 @@ func (r removal) deleteEmpty(table, column, inner string, ids []string) error {
 	return nil
 }
 
-// deleteHomes deletes the homes with a value in a column, their rows in some tables, and the stairwells and buildings
-// that are empty then. It returns their estates.
+// deleteHomes deletes the homes whose column equals value, their rows in the tables named by with, and the stairwells
+// and buildings left empty. It returns the ids of their estates.
 func (r removal) deleteHomes(column, value string, with ...string) (estates []string, _ error) {
 	from := " FROM properties WHERE " + column + " = ?"
 	var rows []struct{ ID, UnitID, BuildingID, EstateID string }

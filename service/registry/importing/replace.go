@@ -15,10 +15,11 @@ import (
 	"gongdi/service/registry"
 )
 
-// A list with other doors than its estate's outline replaces the outlined homes that it lacks. Such a list is stored
-// only with a reason, and its import keeps the removed rows for its reversal.
+// If an imported list has other door numbers than the outline from which an estate's homes were generated, it replaces
+// the generated homes that it lacks. Such an import requires a reason, and stores the deleted rows so that it can be
+// reverted.
 
-// removedRows are the homes that an import removed, and the stairwells that were empty then. They name no person.
+// removedRows holds the homes that an import deleted and the stairwells left empty. They contain no personal data.
 type removedRows struct {
 	Homes []model.Property
 	Units []model.Unit
@@ -26,13 +27,13 @@ type removedRows struct {
 
 func isDwelling(use model.Use) bool { return !use.Accessory() && !isBusiness(use) }
 
-// findReplaced returns the outlined homes that a list lacks and that nothing refers to, in the buildings of which the
-// list has at least as many dwellings as the registry.
+// findReplaced returns the homes generated from an outline that the import should delete: those that the list lacks and
+// nothing refers to, in buildings where the list has at least as many dwellings as the registry.
 func (s *siteEntry) findReplaced(fresh []*line) ([]*storedHome, error) {
 	if s.outlined > 0 || len(s.stock.byID) == 0 {
 		return nil, nil
 	}
-	surplus := map[string]int{} // of the list, by building
+	surplus := map[string]int{} // by building id: dwellings in the list minus dwellings stored
 	for _, l := range fresh {
 		if isDwelling(l.home.Use) {
 			surplus[s.stock.buildings[l.place.Building]]++
@@ -60,8 +61,8 @@ func idsOf(homes []*storedHome) (ids []string) {
 	return ids
 }
 
-// findReferred returns the places that a row names in a column, or that are a scope, an audience or the subject of an
-// ending. The traces of imports do not count.
+// findReferred returns the set of those place ids that some row refers to, in the given column or as a scope, an
+// audience, a former label's place or the subject of a change event. The records of imports do not count.
 func (e *entry) findReferred(ids []string, column string) (map[string]bool, error) {
 	referred := map[string]bool{}
 	for some := range slices.Chunk(ids, placesAtOnce) {
@@ -78,7 +79,7 @@ func (e *entry) findReferred(ids []string, column string) (map[string]bool, erro
 	return referred, nil
 }
 
-// reportReplaced counts and names the homes that go.
+// reportReplaced counts and lists in the report the generated homes that the import deletes.
 func (s *siteEntry) reportReplaced(replaced []*storedHome) {
 	for _, h := range replaced {
 		h.replaced = true
@@ -91,7 +92,8 @@ func (s *siteEntry) reportReplaced(replaced []*storedHome) {
 	}
 }
 
-// removeReplaced deletes the homes, and the stairwells that nothing refers to any more.
+// removeReplaced deletes the generated homes that the list replaces, and their stairwells if nothing else refers to
+// them.
 func (s *siteEntry) removeReplaced(replaced []*storedHome) error {
 	if !s.isStoring() {
 		return nil
@@ -106,7 +108,7 @@ func (s *siteEntry) removeReplaced(replaced []*storedHome) error {
 			s.removed.Homes = append(s.removed.Homes, p)
 			units = append(units, p.UnitID)
 		}
-		// Only imports that were reverted have left a history.
+		// Any history that these homes have comes from reverted imports.
 		for _, rows := range []string{"property_changes WHERE property_id", "properties WHERE id"} {
 			if err := s.tx.Exec("DELETE FROM "+rows+" IN ?", some).Error; err != nil {
 				return fmt.Errorf("remove outlined homes: %w", err)
@@ -134,7 +136,7 @@ func (s *siteEntry) removeUnused(units []string) error {
 	return nil
 }
 
-// toJSON returns nil if nothing was removed.
+// toJSON returns the deleted rows as JSON, or nil if nothing was deleted.
 func (r removedRows) toJSON() (*string, error) {
 	if len(r.Homes) == 0 {
 		return nil, nil
@@ -149,7 +151,8 @@ func (r removedRows) toJSON() (*string, error) {
 const livingUnit = `SELECT b.label AS building, u.label AS unit FROM units u JOIN buildings b ON b.id = u.building_id
 JOIN estates e ON e.id = u.estate_id WHERE u.id = ? AND e.retired_at IS NULL`
 
-// restoreRemoved brings back the homes that the import removed, under the present labels of their places.
+// restoreRemoved restores the homes that the import deleted, under the current labels of their buildings and
+// stairwells.
 func (r *reversal) restoreRemoved() error {
 	if r.row.Removed == nil {
 		return nil
@@ -177,7 +180,8 @@ func (r *reversal) restoreRemoved() error {
 	return reinsert(r.tx, rows.Homes)
 }
 
-// reinsert refuses with ErrImportBuiltOn if another place has taken a label meanwhile.
+// reinsert inserts previously deleted rows. It returns ErrImportBuiltOn if another place has since taken one of their
+// labels.
 func reinsert[T any](tx *gorm.DB, rows []T) error {
 	err := store.InsertAll(tx, rows)
 	if errors.Is(err, gorm.ErrDuplicatedKey) {

@@ -11,7 +11,7 @@ import (
 	"gongdi/service/registry/roster"
 )
 
-// What the import of a list refuses.
+// Errors that reject the import of an owners' list.
 var (
 	ErrRosterHasErrors = fault.New(fault.Invalid, "roster_has_errors", "名册中有错误，没有导入；请改正后重新上传，或者选择先导入无误的部分")
 	ErrRosterReplaces  = fault.New(fault.Conflict, "roster_replaces_estate",
@@ -21,14 +21,13 @@ var (
 	ErrAreaFull     = fault.New(fault.Conflict, "area_full", "本街道的社区编码已经用完，请联系系统管理人员")
 )
 
-// Reported are the refusals that come with the report of the list.
+// Reported lists the import errors that are returned together with the import's report.
 var Reported = []*fault.Error{roster.ErrEstateUnknown, ErrRosterReplaces, ErrRosterHasErrors, ErrAreaUnchosen}
 
-// Report is what a list of owners holds and what its import changed (导入报告).
-// Valid counts the sound rows, Incomplete the faulty ones that still name a
-// home. What it quotes of people is masked.
+// Report describes the contents of an owners' list and the changes made by its import (导入报告). Valid counts the valid
+// rows, and Incomplete the faulty rows that still name a home. Personal data in the report is masked.
 type Report struct {
-	ID         string               `json:"id"` // empty when nothing was kept
+	ID         string               `json:"id"` // id of the import or saved dry run; empty if nothing was stored
 	Rows       int                  `json:"rows"`
 	Valid      int                  `json:"valid"`
 	Incomplete int                  `json:"incomplete"`
@@ -41,16 +40,18 @@ type Report struct {
 	NonOwners  []NonOwner           `json:"non_owners,omitempty"`
 	Namesakes  []rule.Namesake      `json:"namesakes,omitempty"`
 	Applied    bool                 `json:"applied"`
-	ExpiresAt  *time.Time           `json:"expires_at,omitempty"`  // of a dry run: until when it can be applied
-	Dated      []string             `json:"dated,omitempty"`       // stored estates whose year of completion the list was first to say
-	DatedYears []int                `json:"dated_years,omitempty"` // those years; earlier releases did not store them
+	ExpiresAt  *time.Time           `json:"expires_at,omitempty"` // for a dry run: the time until which it can be applied
+	// ids of the existing estates whose year of completion this import filled in
+	Dated []string `json:"dated,omitempty"`
+	// the years for Dated; earlier releases did not store them
+	DatedYears []int `json:"dated_years,omitempty"`
 
-	Verified int `json:"requests_verified,omitempty"` // pending requests that the list's numbers verified
+	// number of pending binding requests that the imported phone numbers verified
+	Verified int `json:"requests_verified,omitempty"`
 }
 
-// EstateFigures are those of one estate in the list as it is stored
-// afterwards, or would be. Properties, Area and Heads count sound homes,
-// parking and storage too.
+// EstateFigures holds the statistics of one estate after an import, or as a dry run predicts them. Properties, Area and
+// Heads (voters) count only complete homes, including parking spaces and storage rooms.
 type EstateFigures struct {
 	ID         string        `json:"id" doc:"empty while the estate is only in the list"`
 	Name       string        `json:"name"`
@@ -66,8 +67,8 @@ type EstateFigures struct {
 	WithoutDocument int `json:"owners_without_document,omitempty" doc:"owners without a document number, once for each home; not the developer"`
 }
 
-// Changes says what an import did to the registry. Missing homes are stored
-// and not in the list; they are kept.
+// Changes counts the changes that an import made to the registry. Missing homes are stored but not in the list; they
+// are not deleted.
 type Changes struct {
 	Created     int `json:"created"`
 	Updated     int `json:"updated"`

@@ -18,24 +18,23 @@ import (
 	"gongdi/service/support/messages"
 )
 
-// What taking an import back refuses.
+// Errors that prevent an import from being reverted.
 var (
 	ErrImportReverted = fault.New(fault.Conflict, "import_reverted", "这次导入已经撤销")
 	ErrImportFollowed = fault.New(fault.Conflict, "import_followed", "之后又导入过同样的房屋，请先撤销后来的导入")
 	ErrImportBuiltOn  = fault.New(fault.Conflict, "import_built_on", "已经有表决、更正或者其他业务以这次导入为依据，不能整体撤销；有误的房屋请逐户更正")
 )
 
-// reversal takes one import back, in one transaction.
+// reversal holds the state for reverting one import in a single transaction.
 type reversal struct {
-	*entry // writes under the id of the import, so that what it did and its end are one pair in the history
+	*entry // uses the import's id, so that the import and its revert form a pair in the homes' history
 	row    model.RosterImport
 	reason string
 }
 
-// RevertImport takes an import back as a whole (撤销导入): the homes that it
-// brought go, with what was bound to them and the places that are empty then;
-// those that it changed or removed are as before, and so are their owners' bindings. It
-// refuses with ErrImportFollowed and ErrImportBuiltOn once something rests on it.
+// RevertImport reverts a whole import (撤销导入). It deletes the homes that the import created, with their bindings and any
+// places left empty. It restores the homes that the import changed or deleted, and their owners' bindings. It returns
+// ErrImportFollowed or ErrImportBuiltOn if later work depends on the import.
 func (s *Service) RevertImport(ctx context.Context, caller model.Caller, id, reason string) (Import, error) {
 	reason, err := registry.CheckReason(reason)
 	if err != nil {
@@ -91,12 +90,12 @@ JOIN endings n ON n.id = d.ending_id WHERE n.effective_at >= @at AND ` + homesTo
 	homesChanged = "SELECT property_id FROM roster_import_homes WHERE import_id = @id AND changed = 1"
 )
 
-// checkReversible refuses an import that something rests on already.
+// checkReversible returns an error if the import is already reverted or later work depends on it.
 func (r *reversal) checkReversible() error {
 	switch {
 	case r.row.RevertedAt != nil:
 		return ErrImportReverted
-	case !r.row.Traced: // from before imports were traced
+	case !r.row.Traced: // an old import that did not record which homes it touched
 		return ErrImportBuiltOn
 	}
 	named := map[string]any{"id": r.id, "at": r.row.At}
@@ -136,7 +135,7 @@ func (r *reversal) countRows(query string, named map[string]any) (n int64, err e
 	return n, nil
 }
 
-// restoreHomes gives the homes that the import changed their state before.
+// restoreHomes restores the previous state of the homes that the import changed.
 func (r *reversal) restoreHomes() error {
 	var changed []model.RosterImportHome
 	if err := r.tx.Raw("SELECT * FROM roster_import_homes WHERE import_id = ? AND changed = 1 ORDER BY property_id",
@@ -196,7 +195,7 @@ func (r *reversal) restoreBatch(changed []model.RosterImportHome) error {
 	return nil
 }
 
-// reverseHome is the change of a home back to a state of its history.
+// reverseHome returns the revision that restores a home to before, an encrypted state from its history.
 func (r *reversal) reverseHome(p model.Property, owners []model.Owner, before string) (*registry.Revision, error) {
 	now, err := r.OpenHome(p, owners)
 	if err != nil {
@@ -218,7 +217,7 @@ func (r *reversal) reverseHome(p model.Property, owners []model.Owner, before st
 	return v, nil
 }
 
-// restoreYears forgets the years of completion that the list was first to say, except those corrected since.
+// restoreYears clears the years of completion that the import filled in, except those corrected since.
 func (r *reversal) restoreYears() error {
 	i, err := importOf(r.row)
 	if err != nil || len(i.Dated) == 0 {
@@ -242,7 +241,7 @@ WHERE p.first_import = ? AND b.status IN ('pending', 'verified') ORDER BY b.id`
 	textGone = "名册要重做，请过几天再找您家\n%s。"
 )
 
-// notifyBound tells those who are bound to a home that the import brought.
+// notifyBound notifies the residents with a pending or verified binding to a home that the reverted import created.
 func (r *reversal) notifyBound() error {
 	var ties []struct{ ID, ResidentID, Label string }
 	if err := r.tx.Raw(tiesToBrought, r.id).Scan(&ties).Error; err != nil {
@@ -257,8 +256,8 @@ func (r *reversal) notifyBound() error {
 	return nil
 }
 
-// removePlaces removes the homes that the import brought and what is empty without them. An estate that the import
-// made stays while other homes are in it.
+// removePlaces deletes the homes that the import created and the places left empty. An estate that the import created
+// remains if it contains other homes.
 func (r *reversal) removePlaces() error {
 	remove := removal{r.Service, r.tx, ErrImportBuiltOn}
 	estates, err := remove.deleteHomes("first_import", r.id, ofHomes...)
@@ -276,7 +275,8 @@ func (r *reversal) removePlaces() error {
 	return r.removeCommunities()
 }
 
-// removeCommunities removes those that the import made, except where an estate, an account or any work lies in one.
+// removeCommunities deletes the communities that the import created, unless an estate, an account or another record
+// refers to one.
 func (r *reversal) removeCommunities() error {
 	var made []string
 	if err := r.tx.Raw("SELECT code FROM areas WHERE type = 'community' AND created_at = ? AND code BETWEEN ?",

@@ -10,8 +10,8 @@ import (
 	"gongdi/service/registry/roster"
 )
 
-// A cellar or a parking space often bears the number of its flat. It is stored as 储藏室101 or
-// 车位101, so that neither takes the other's place, whichever is imported first.
+// A cellar or parking space often has the same number as its flat. It is stored with one of these prefixes, as 储藏室101
+// or 车位101, so that neither overwrites the other, whichever is imported first.
 const (
 	storageWord = "储藏室"
 	parkingWord = "车位"
@@ -19,7 +19,8 @@ const (
 
 func mayShareNumber(use model.Use) bool { return use == model.UseParking || use == model.UseStorage }
 
-// apartRoom is the room under which an accessory space is stored when its number is taken.
+// apartRoom returns the room name, prefixed with 储藏室 or 车位, under which a cellar or parking space is stored when its
+// number is taken.
 func (l *line) apartRoom() string {
 	word := storageWord
 	if rule.Use(l.home.Use) == rule.Parking {
@@ -28,7 +29,8 @@ func (l *line) apartRoom() string {
 	return rule.Clean(rule.Room(word+l.place.Room), labelLimit)
 }
 
-// setAccessoriesApart renames the accessory spaces whose number a flat could have, or another line has.
+// setAccessoriesApart adds the prefix 储藏室 or 车位 to the cellars and parking spaces whose number could be a flat's or is
+// used by another row.
 func setAccessoriesApart(lines []*line) {
 	type place struct {
 		community, estate string
@@ -59,8 +61,9 @@ func (l *line) isApart() bool {
 	return strings.HasPrefix(l.place.Room, storageWord) || strings.HasPrefix(l.place.Room, parkingWord)
 }
 
-// keepAccessoryApart renames an accessory space whose number another kind of stored space has.
-// A line without a use is such a space if it has its area, and not that of the flat.
+// keepAccessoryApart returns the row with the prefix 储藏室 or 车位 added if it is a cellar or parking space whose number
+// belongs to a stored property of another use. A row without a use counts as such a space if it has the stored space's
+// area and not the flat's.
 func (s *siteEntry) keepAccessoryApart(l *line) *line {
 	if l.isApart() || l.home.Use != model.UseUnknown && !mayShareNumber(l.home.Use) {
 		return l
@@ -89,8 +92,8 @@ func (l *line) hasAreaOf(h *storedHome) bool {
 	return h.Area != nil && registry.EqualValues(h.Area, l.home.Area)
 }
 
-// dropOtherSpaces leaves out the flats for a cellar's line, and the reverse. A home under the line's number stays if
-// it has the line's area, or had its use and area before a correction.
+// dropOtherSpaces removes the flats from the candidates of a row for a cellar or parking space, and vice versa. A home
+// with the row's number remains if it has the row's area, or had the row's use and area before a correction.
 func (s *siteEntry) dropOtherSpaces(l *openLine, candidates []*candidate) ([]*candidate, error) {
 	var same, corrected []*candidate
 	for _, c := range candidates {
@@ -116,7 +119,7 @@ func (s *siteEntry) dropOtherSpaces(l *openLine, candidates []*candidate) ([]*ca
 	return append(same, corrected...), nil
 }
 
-// warnOfAccessory warns if a flat takes the place of a stored accessory space with its number.
+// warnOfAccessory warns if an imported flat would overwrite a stored cellar or parking space with the same number.
 func (s *siteEntry) warnOfAccessory(l *line, h *storedHome) {
 	if mayShareNumber(h.Use) && !mayShareNumber(l.home.Use) && !registry.EqualValues(h.Area, l.home.Area) {
 		s.warn(l, string(roster.NumberOfAccessory), roster.NumberOfAccessory.Message())

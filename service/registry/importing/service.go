@@ -1,8 +1,8 @@
-// Package importing stores owners' lists in the registry, as a dry run or for good, and takes an
-// import back. It also adds and removes single homes.
+// Package importing imports owners' lists (业主名册) into the registry, previews imports as dry runs, and reverts them. It
+// also adds and removes single homes.
 package importing
 
 import "gongdi/service/registry"
 
-// Service works on the registry that it embeds.
+// Service imports owners' lists. It embeds the registry service.
 type Service struct{ *registry.Service }

@@ -13,33 +13,34 @@ import (
 	"gongdi/model/rule/vote"
 )
 
-// storedEstate is what is stored of an estate, as little as comparing takes.
+// storedEstate holds the stored homes, buildings and stairwells of an estate, with just the data needed to compare them
+// with an imported list.
 type storedEstate struct {
-	homes     map[string]*storedHome // by key
+	homes     map[string]*storedHome // keyed by rule.Key of the address
 	byID      map[string]*storedHome
-	buildings map[string]string // id by label
+	buildings map[string]string // building ids, keyed by label
 	units     map[[2]string]string
 }
 
-// storedHome is a stored home. Said is set when the list has it too.
+// storedHome is a stored home as an import sees it. Its field said is set if the imported list contains the home.
 type storedHome struct {
 	ID, Building, Unit, Room string
 	BuildingID, UnitID       string
 	SortKey, LabelPrinted    string
 	Floor                    *int
 	Retired                  bool
-	Edited                   bool // by hand, so that it may differ from its last line
+	Edited                   bool // edited by hand, so it may differ from its last imported row
 	ListDigest               string
 	Use                      model.Use `gorm:"column:property_use"`
 	Area                     *quantity.Area
 	Tenure                   model.Tenure
 	Incomplete               string
-	numbers                  []string // of its owners
-	names                    []string // HMACs of theirs
-	masked                   []string // their names as lists show them
-	withoutDocument          int      // owners whose last six digits are unknown
+	numbers                  []string // HMACs of the owners' ID numbers
+	names                    []string // HMACs of the owners' names
+	masked                   []string // the owners' masked names
+	withoutDocument          int      // number of owners whose ID number's last six characters are unknown
 	said                     bool
-	replaced                 bool // an outlined home that the list removes
+	replaced                 bool // the home was generated from an outline and this import deletes it
 }
 
 func (h *storedHome) place() rule.Home {
@@ -81,7 +82,7 @@ func stockOf(tx *gorm.DB, estateID string) (*storedEstate, error) {
 	for _, b := range labels {
 		st.buildings[b.Label] = b.ID
 	}
-	for _, b := range labels { // 2-01栋 from before is 2-1栋
+	for _, b := range labels { // also index old labels by their normalised form: 2-01栋 as 2-1栋
 		if word := rule.Building(b.Label); st.buildings[word] == "" {
 			st.buildings[word] = b.ID
 		}
@@ -114,7 +115,7 @@ func (st *storedEstate) readHomes(tx *gorm.DB, estateID string) error {
 		key := rule.Key(h.Building, h.Unit, h.Room)
 		if first := st.homes[key]; first != nil && first.Retired {
 			st.homes[key+"/"+first.ID] = first
-		} else if first != nil { // stored twice, as 101 and 0101: lists speak of the first living one
+		} else if first != nil { // stored twice, as 101 and 0101: rows match the first active one
 			key += "/" + h.ID
 		}
 		st.homes[key] = h
@@ -131,7 +132,7 @@ func (st *storedEstate) readHomes(tx *gorm.DB, estateID string) error {
 	return nil
 }
 
-// count makes the figures of an estate: sound homes, and those to complete.
+// count accumulates an estate's statistics for the import report: its complete and incomplete homes.
 type count struct {
 	homes      []*storedHome
 	parts      []vote.Part

@@ -16,7 +16,7 @@ func storedIDs(lines []match) []string {
 	return ids
 }
 
-// updateHomes changes homes that are stored otherwise than the list has them.
+// updateHomes applies a batch of imported rows to the stored homes from which they may differ.
 func (s *siteEntry) updateHomes(lines []match) error {
 	ids := storedIDs(lines)
 	homes, owners, err := s.lockHomes(ids)
@@ -69,8 +69,8 @@ func (s *siteEntry) updateHomes(lines []match) error {
 	return s.saveRevisions(revisions)
 }
 
-// compareLine merges a line into its home. A line that only says in other words
-// what is stored leaves it as it is.
+// compareLine merges an imported row into its stored home and returns the revision. A row that only words the stored
+// data differently leaves the home unchanged.
 func (s *siteEntry) compareLine(l match, p model.Property, owners []model.Owner,
 	past history, sellers registry.OwnerHistory) (*registry.Revision, error) {
 	before, err := s.OpenHome(p, owners)
@@ -79,7 +79,7 @@ func (s *siteEntry) compareLine(l match, p model.Property, owners []model.Owner,
 	}
 	l.dropSellersPhones(before, sellers)
 	r := &registry.Revision{Property: p, Owners: owners, Before: before, After: before}
-	if l.commonRoom != "" && before.Use == model.UseCommon { // the office has decided already
+	if l.commonRoom != "" && before.Use == model.UseCommon { // staff have already classified it as a common room
 		l.home.Use = model.UseCommon
 	}
 	if l.commonRoom != "" || l.home.Use != model.UseUnknown {
@@ -92,7 +92,7 @@ func (s *siteEntry) compareLine(l match, p model.Property, owners []model.Owner,
 	case p.ListDigest != l.digest:
 		r.After = mergeHome(before, past.dropOutdated(before, l.home))
 	}
-	if r.Property.ListDigest = l.digest; s.stock.homes[l.homeKey()] == l.stored { // not a former label
+	if r.Property.ListDigest = l.digest; s.stock.homes[l.homeKey()] == l.stored { // the row does not use a former label
 		r.Property.LabelPrinted = l.printed
 	}
 	if len(registry.ChangedFields(r.Before, r.After)) == 0 {
@@ -106,7 +106,7 @@ func (s *siteEntry) compareLine(l match, p model.Property, owners []model.Owner,
 	return r, nil
 }
 
-// saveRevisions stores a batch of homes and their history, after their owners.
+// saveRevisions stores a batch of revised homes and their history entries. Their owners must already be stored.
 func (e *entry) saveRevisions(revisions []*registry.Revision) error {
 	var homes []model.Property
 	var past []model.PropertyChange
