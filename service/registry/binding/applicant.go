@@ -11,20 +11,21 @@ import (
 	"gongdi/service/registry"
 )
 
-// applicant is a stored request beside the list of its home.
+// applicant is a stored binding request together with its comparison against the home's listed owners.
 type applicant struct {
 	*model.Binding
 	name        string
-	phone       string // confirmed by WeChat
+	phone       string // the phone number confirmed by WeChat
 	owners      []model.Owner
-	matched     []string        // the owners whose digits or phone she has shown
-	hasPhone    map[string]bool // by owner: the list has a valid number
-	boundOwners int             // the other accounts that are bound as owners
+	matched     []string        // ids of the owners whose ID digits or phone number the applicant has supplied
+	hasPhone    map[string]bool // by owner id: whether the owners' list has a valid phone number
+	boundOwners int             // number of other accounts that are bound as owners
 }
 
 func (a *applicant) matches(ownerID string) bool { return slices.Contains(a.matched, ownerID) }
 
-// proofOf returns what her binding rests on. A photo adds nothing to what matched.
+// proofOf returns the kind of proof on which the applicant's binding rests. If the clerk saw only a photo, the proof is
+// just the ID digits or phone number that matched.
 func (a *applicant) proofOf(seen Seen, ownerID string) model.Proof {
 	switch {
 	case seen != SeenInPhoto || a.Proof == model.ProofInPerson:
@@ -75,7 +76,8 @@ func (s *Service) readApplicant(tx *gorm.DB, b *model.Binding) (_ *applicant, er
 	return a, nil
 }
 
-// provesByPhone reports whether a claim shows an owner's listed number, and nothing speaks against that number.
+// provesByPhone reports whether the request carries the owner's listed phone number and that number is acceptable as
+// proof.
 func (s *Service) provesByPhone(tx *gorm.DB, c claim, o *model.Owner) (bool, error) {
 	if c.phone == "" || o.PhoneIndex != s.Vault.Index(registry.OwnerPhoneField, c.phone) {
 		return false, nil

@@ -19,34 +19,35 @@ import (
 	"gongdi/service/support/messages"
 )
 
-// BindRequest is a resident's word that they belong to a home. Only the owner,
-// or one who acts for an organisation that owns it, binds as owner.
+// BindRequest is a resident's request to be bound (绑定) to a home. Only the owner, or a person who acts for an
+// organisation that owns the home, binds as owner.
 type BindRequest struct {
 	PropertyID     string
-	Name           string // may be empty with a PhoneCode: the list's own number for the home is enough
-	IDLast6        string // of the document number; may be empty
-	PhoneCode      string // of the platform's phone button; may be empty
+	Name           string // may be empty if PhoneCode is set: a phone number listed for the home is enough
+	IDLast6        string // last six characters of the ID number; may be empty
+	PhoneCode      string // the code from WeChat's phone number button; may be empty
 	Relation       model.Relation
 	PrivacyVersion string
 	Details
 }
 
-// claim is a request with what is known of it beforehand.
+// claim is a binding request together with the data loaded to evaluate it.
 type claim struct {
 	BindRequest
 	residentID string
 	phone      string
-	refused    error        // what already forbids it, unless it is a repetition
-	home       homeBindings // read inside the transaction
+	refused    error        // error found before the transaction; returned unless the request is a replay
+	home       homeBindings // the home's existing bindings, read inside the transaction
 }
 
-// lastSix may be five characters where the whole number has no more, as on some officers' cards.
+// lastSix matches the last six characters of an ID number. It accepts five, because some military officers' cards have
+// numbers that short.
 var lastSix = regexp.MustCompile(`^[0-9A-Z]{5,6}$`)
 
-// Bind ties a resident to a home (绑定). An owner whose name and last six of the
-// document number, or name and the roster's phone, match is verified at once;
-// everybody else is pending for the community. What did not match is never
-// told. It refuses with ErrTooManyTries and identity.ErrPrivacyNotAccepted.
+// Bind binds a resident to a home (绑定). An owner is verified at once if the name matches together with either the last
+// six characters of the ID number or the listed phone number. Every other request is left pending for the community.
+// The response never reveals which part did not match. It returns ErrTooManyTries or identity.ErrPrivacyNotAccepted
+// where these apply.
 func (s *Service) Bind(ctx context.Context, caller model.Caller, r BindRequest) (Bound, error) {
 	if err := r.normalizeRequest(); err != nil {
 		return Bound{}, err
@@ -78,8 +79,8 @@ func (r *BindRequest) normalizeRequest() error {
 	return r.normalizePhone()
 }
 
-// isTry reports whether the request is a try at matching: an owner's, or that
-// of whoever names nobody and shows a telephone alone.
+// isTry reports whether the request counts as an attempt to match the owners' list: an owner's request with ID digits
+// or a phone number, or a request with a phone number but no name.
 func (c claim) isTry() bool {
 	return c.Name == "" || c.Relation == model.RelationOwner && (c.IDLast6 != "" || c.phone != "")
 }
@@ -88,8 +89,8 @@ var errUnknownHome = fault.InvalidField("body.property_id", "没有找到这一�
 
 const homeThere = "SELECT id FROM properties WHERE id = ?"
 
-// preparePhone does what needs no transaction: a phone code works only once, so that
-// it is not spent on what is refused anyway.
+// preparePhone exchanges the WeChat phone code for the phone number, outside the transaction. A code works only once,
+// so it first checks that the request will not be rejected anyway.
 func (s *Service) preparePhone(ctx context.Context, c claim) (string, error) {
 	if c.PhoneCode == "" {
 		return "", nil
@@ -110,14 +111,14 @@ func (s *Service) preparePhone(ctx context.Context, c claim) (string, error) {
 	return s.Identity.Phone(ctx, c.PhoneCode)
 }
 
-// Queries of bindings.
+// SQL queries on bindings.
 const (
 	PendingOrVerified = `SELECT * FROM bindings WHERE status IN ('pending', 'verified')
 AND resident_id = ? AND property_id = ? ORDER BY id`
 )
 
-// bindHome runs with the resident and the home held, in this order, so that wrong
-// tries are counted exactly however many come at once.
+// bindHome stores a binding request. It locks the resident and then the home, so that failed attempts are counted
+// exactly even under concurrent requests.
 func (s *Service) bindHome(ctx context.Context, tx *gorm.DB, c claim) (Bound, error) {
 	if err := s.DB.HoldRows(tx, "residents", "id = ?", c.residentID); err != nil {
 		return Bound{}, err
@@ -164,9 +165,10 @@ func (s *Service) bindHome(ctx context.Context, tx *gorm.DB, c claim) (Bound, er
 	return out, err
 }
 
-// makeBinding compares a claim with the list, and gives the binding its details if it has to wait.
+// makeBinding compares a request with the owners' list and returns the new binding. If the binding stays pending, it
+// also sets the applicant's details and returns the reason.
 func (s *Service) makeBinding(tx *gorm.DB, c claim) (b *model.Binding, because PendingBecause, err error) {
-	// The photos are checked first: a refusal after the comparison would tell its result and undo the wrong try.
+	// Check the photos first: an error after the comparison would reveal its result and roll back the failed attempt.
 	if c.FileIDs, err = takePhotos(tx, c.residentID, c.home.standing, c.FileIDs); err != nil {
 		return nil, "", err
 	}
@@ -174,7 +176,7 @@ func (s *Service) makeBinding(tx *gorm.DB, c claim) (b *model.Binding, because P
 	if err != nil || b.Status != model.BindingPending {
 		return b, because, err
 	}
-	if c.Name == "" && c.home.earlier.Status == model.BindingPending { // she only adds her WeChat number
+	if c.Name == "" && c.home.earlier.Status == model.BindingPending { // the applicant is only adding her WeChat number
 		b.Name = c.home.earlier.Name
 	}
 	return b, because, s.setDetails(tx, b, c.Details, c.home.earlier)
@@ -192,8 +194,8 @@ func (s *Service) storeConsentAndPhone(ctx context.Context, tx *gorm.DB, c claim
 
 const endTies = "UPDATE bindings SET status = 'ended', decided_at = ? WHERE id IN ?"
 
-// ReplaceBinding stores a binding in the place of one's pending one; a verified one
-// also takes the place of what the resident was to the home before.
+// ReplaceBinding stores a new binding and ends the resident's pending request for the home. If the new binding is
+// verified, it also ends the resident's earlier verified bindings to the home. standing holds those existing bindings.
 func (s *Service) ReplaceBinding(tx *gorm.DB, b *model.Binding, standing []model.Binding) error {
 	var ended []string
 	for _, old := range standing {
@@ -226,7 +228,7 @@ func (s *Service) followBinding(tx *gorm.DB, b *model.Binding) error {
 
 const textRequested = "%s\n%s。不认识的话，请联系社区。"
 
-// NotifyOfBinding tells every other bound owner of the home, without saying who asks.
+// NotifyOfBinding notifies the home's other bound owners of a new binding or request, without naming the applicant.
 func (s *Service) NotifyOfBinding(tx *gorm.DB, b *model.Binding, label string) error {
 	owners, err := s.ownersToTell(tx, b.PropertyID)
 	if err != nil {
@@ -246,7 +248,7 @@ func (s *Service) notifyOtherOwners(tx *gorm.DB, b *model.Binding, label string,
 	return messages.Send(tx, others, message, s.Now())
 }
 
-// ownersToTell are the residents bound as owners of a home.
+// ownersToTell returns the ids of the residents who are bound as owners of a home.
 func (s *Service) ownersToTell(tx *gorm.DB, propertyID string) ([]string, error) {
 	owners, err := registry.OwnersOf(tx, []string{propertyID}, s.Now())
 	var ids []string

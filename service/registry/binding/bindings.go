@@ -13,7 +13,7 @@ import (
 	"gongdi/service/registry"
 )
 
-// Bound is a resident's tie to a home as the resident sees it.
+// Bound is a resident's binding (绑定) to a home, as displayed to that resident.
 type Bound struct {
 	ID         string
 	PropertyID string
@@ -22,30 +22,33 @@ type Bound struct {
 	Relation  model.Relation
 	Status    model.BindingStatus
 	Proof     model.Proof
-	Reason    string `gorm:"serializer:encrypted" vault:"binding.reason"` // of a rejection
+	Reason    string `gorm:"serializer:encrypted" vault:"binding.reason"` // the reason for a rejection
 	CreatedAt time.Time
 	DecidedAt *time.Time
-	Pending   PendingBecause // of a request that was just made
-	Retired   bool           `json:"-"` // the home is; not stored with an idempotency key
+	Pending   PendingBecause // why the request is pending; set only on a request that was just made
+	Retired   bool           `json:"-"` // the home is retired; not stored in the idempotency key's saved response
 
-	InReview      bool // a clerk has seen her, and a second one has yet to confirm
-	HasName       bool
-	ToAnswer      bool
-	HasAnswers    bool     // the account has left a waiting answer for the home
-	Callback      string   `gorm:"serializer:encrypted" vault:"binding.phone"` // the number to call while it is pending
-	FileIDs       []string `gorm:"-"`                                          // the photos, while it is pending
-	CameFor       string
-	OfficeAddress string // the community's, or the street's if the community has typed neither this nor its hours
+	InReview   bool // one clerk has checked the applicant, and a second clerk has yet to confirm
+	HasName    bool
+	ToAnswer   bool
+	HasAnswers bool // the account has an answer for the home that awaits verification
+	// the applicant's phone number for staff to call, while the request is pending
+	Callback string `gorm:"serializer:encrypted" vault:"binding.phone"`
+	// the applicant's photos, while the request is pending
+	FileIDs []string `gorm:"-"`
+	CameFor string
+	// the community office's address, or the street's if the community has entered neither address nor hours
+	OfficeAddress string
 	OfficeHours   string
 }
 
-// PendingBecause is why a request for a home was not settled at once.
+// PendingBecause is the reason why a binding request was not verified at once.
 type PendingBecause string
 
-// The reasons.
+// The reasons why a binding request is pending.
 const (
-	NothingMatched PendingBecause = "no_match" // a slip, perhaps: it may be sent again
-	MatchingPaused PendingBecause = "paused"   // at this home for today
+	NothingMatched PendingBecause = "no_match" // the details did not match, perhaps a typo; the request may be sent again
+	MatchingPaused PendingBecause = "paused"   // automatic matching is suspended at this home for today
 	ForCommunity   PendingBecause = "community"
 )
 
@@ -63,7 +66,7 @@ FROM bindings b JOIN properties p ON p.id = b.property_id JOIN estates e ON e.id
 	registry.AreasOfEstate + `
 LEFT JOIN buildings g ON g.id = p.building_id LEFT JOIN units u ON u.id = p.unit_id AND p.retired_at IS NULL WHERE `
 
-// ReadBinding returns a binding as its resident sees it. The caller has authorized it.
+// ReadBinding returns a binding as displayed to its resident. The caller must have authorized the access.
 func (s *Service) ReadBinding(tx *gorm.DB, id string) (Bound, error) {
 	var b Bound
 	if err := tx.Raw(boundFrom+"b.id = ?", id).Take(&b).Error; err != nil {
@@ -74,7 +77,7 @@ func (s *Service) ReadBinding(tx *gorm.DB, id string) (Bound, error) {
 	return rows[0], err
 }
 
-// BindingsOf lists a resident's ties, those that ended apart, the oldest first.
+// BindingsOf returns a resident's active, pending and rejected bindings, the oldest first, with retired homes last.
 func (s *Service) BindingsOf(ctx context.Context, residentID string) ([]Bound, error) {
 	var rows []Bound
 	err := s.DB.Read(ctx).Raw(boundFrom+"b.resident_id = ? AND (b.status IN ('pending', 'rejected') OR "+
@@ -92,7 +95,7 @@ const (
 WHERE id = ? AND resident_id = ? AND status <> 'ended'`
 )
 
-// HasBinding refuses with not found unless a binding is the resident's own.
+// HasBinding returns fault.ErrNotFound unless the binding belongs to the caller.
 func (s *Service) HasBinding(ctx context.Context, caller model.Caller, id string) error {
 	var n int64
 	if err := s.DB.Read(ctx).Raw(bindingOf, id, caller.ID).Scan(&n).Error; err != nil {
@@ -104,7 +107,7 @@ func (s *Service) HasBinding(ctx context.Context, caller model.Caller, id string
 	return nil
 }
 
-// MoveOut ends a resident's own tie to a home (搬离). What was cast stays cast.
+// MoveOut ends the caller's own binding to a home (搬离). Ballots already cast remain valid.
 func (s *Service) MoveOut(ctx context.Context, caller model.Caller, id string) error {
 	if err := s.HasBinding(ctx, caller, id); err != nil {
 		return err

@@ -15,9 +15,9 @@ import (
 	"gongdi/service/support/identity"
 )
 
-// BindOtherHomes binds some of a verified owner's other homes with the proof of the first. Where Bind would leave a
-// request to the community, this one is pending too. One home that is not that owner's refuses the whole request,
-// and a repetition returns the same bindings.
+// BindOtherHomes binds further homes of a verified owner, reusing the proof of the existing binding. A binding stays
+// pending in the cases where Bind would leave it to the community. If any home is not that owner's, the whole request
+// is rejected. Repeating the request returns the same bindings.
 func (s *Service) BindOtherHomes(ctx context.Context, caller model.Caller, propertyIDs []string) ([]Bound, error) {
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) ([]Bound, error) {
 		if _, err := identity.HoldResident(s.DB, tx, caller.ID); err != nil {
@@ -27,7 +27,7 @@ func (s *Service) BindOtherHomes(ctx context.Context, caller model.Caller, prope
 		if err != nil {
 			return nil, err
 		}
-		// Locking the account's earlier homes too keeps an ending there from missing the new bindings.
+		// Lock the account's existing homes too, so that a concurrent change event there does not miss the new bindings.
 		locked := slices.Clone(propertyIDs)
 		for _, b := range all {
 			locked = append(locked, b.PropertyID)
@@ -49,7 +49,8 @@ func (s *Service) BindOtherHomes(ctx context.Context, caller model.Caller, prope
 	})
 }
 
-// pickOwnedHomes returns an account's bindings and the requested homes, each once.
+// pickOwnedHomes returns all of an account's bindings and, once each, the requested homes. It returns a field error if
+// a requested home is not listed under the account's owner.
 func (s *Service) pickOwnedHomes(tx *gorm.DB, residentID string, ids []string) ([]model.Binding, []ownedHome, error) {
 	all, err := readAccountBindings(tx, residentID)
 	if err != nil {
@@ -104,7 +105,8 @@ func (s *Service) bindOwnedHome(tx *gorm.DB, home *ownedHome) (Bound, error) {
 	return out, err
 }
 
-// checkOwnedHome returns why the community has to verify the binding; empty if it need not.
+// checkOwnedHome returns the reason why the community must verify the binding to an owner's further home, or "" if it
+// can be verified at once.
 func (s *Service) checkOwnedHome(tx *gorm.DB, home *ownedHome, bound homeBindings) (PendingBecause, error) {
 	phone, err := s.Vault.Reveal(registry.BoundPhoneField, home.source.Phone)
 	if err != nil {
@@ -116,7 +118,7 @@ func (s *Service) checkOwnedHome(tx *gorm.DB, home *ownedHome, bound homeBinding
 	if err != nil || because != "" || home.source.Proof != model.ProofRosterPhone {
 		return because, err
 	}
-	// A phone is a proof only while the list has it for this person.
+	// A phone number is proof only while the owners' list has it for this person.
 	because = ForCommunity
 	index := s.Vault.Index(registry.OwnerPhoneField, phone)
 	for _, line := range home.person {

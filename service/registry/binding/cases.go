@@ -12,32 +12,32 @@ import (
 	"gongdi/service/support/endings"
 )
 
-// Case is a binding as the community decides it. Name is what the resident
-// wrote, in full, because a clerk compares it with the document shown; the
-// roster's own side stays masked.
+// Case is a binding request as displayed to the community staff who decide it. Name is the name that the resident
+// entered, unmasked, because a clerk compares it with the ID document. Data from the owners' list stays masked.
 type Case struct {
 	Bound
 	Name        string
 	PhoneMasked string
 	Owners      []Likeness
 	Standing
-	OnOldPhone bool // it was verified by a number that the list no longer has for that owner
+	OnOldPhone bool // the binding was verified by a phone number that is no longer listed for that owner
 }
 
-// Standing is what endings have done, and can do, to the account of a binding at its home.
+// Standing holds the flags that show how change events (变更登记) have affected a binding's account at its home, and which
+// are still possible.
 type Standing struct {
 	Endable      bool
-	Former       bool // it has a seller's say in earlier votes
-	EndedBefore  bool // by the office
-	Unlisted     bool // passed as an owner, and linked to nobody on the list
-	AwaitsSecond bool // one clerk has passed it with a change of the list
+	Former       bool // the account may still vote, as a seller, in votes published before the sale
+	EndedBefore  bool // staff have ended a binding of this account to the home before
+	Unlisted     bool // verified as an owner, but linked to nobody on the owners' list
+	AwaitsSecond bool // one clerk has approved it with a change to the owners' list; a second must confirm
 }
 
-// Likeness is how a request compares with one owner of the home.
+// Likeness is the result of comparing a binding request with one owner of the home.
 type Likeness struct {
 	NameMasked string `json:"name_masked"`
-	Name       bool   `json:"name_matches"`  // the names are the same
-	Phone      bool   `json:"phone_matches"` // the phones are the same
+	Name       bool   `json:"name_matches"`  // the applicant's name equals the owner's
+	Phone      bool   `json:"phone_matches"` // the applicant's phone number equals the owner's
 	NoDocument bool   `json:"no_document,omitempty" doc:"listed without a document number, so that no digits can match"`
 	Digits     bool   `json:"digits_match,omitempty" doc:"the last six of the document number were the same"`
 }
@@ -47,7 +47,7 @@ type caseRow struct {
 	Standing
 	Name, Phone, OwnerID string
 	DigitsOwnerID        string
-	SourcePhone          string // the index of the listed phone at the home whose proof it took over
+	SourcePhone          string // HMAC of the owner's listed phone number at the home whose proof this binding reused
 }
 
 var (
@@ -65,19 +65,21 @@ WHERE b.id`
 AND (b.status <> 'verified' OR ` + registry.ActiveBinding + ")"
 )
 
-// AwaitsSecond is the condition on a binding, given by its alias, that its mending waits for a second person.
+// AwaitsSecond returns the SQL condition that the binding with the given alias has a proposed correction of the owners'
+// list that awaits a second clerk's confirmation.
 func AwaitsSecond(alias string) string { return endings.IsProposed(KindMending, alias+".id") }
 
-// Cases asks for bindings; empty fields do not narrow it.
+// Cases is the filter and page for the staff's list of bindings. Empty fields are ignored.
 type Cases struct {
 	Status     model.BindingStatus
 	EstateID   string
 	PropertyID string
-	Queue      string // "unlisted", "review", "to_answer", or "decided" for what a person has decided, the latest first
+	Queue      string // "unlisted", "review", "to_answer", or "decided" (bindings that a person decided, the latest first)
 	registry.Page
 }
 
-// CasesOf lists the bindings in the caller's area, the oldest first.
+// CasesOf returns a page of the bindings in the caller's area that match the filter, by default the oldest first, and
+// their total number.
 func (s *Service) CasesOf(ctx context.Context, caller model.Caller, c Cases) ([]Case, int64, error) {
 	from, args := casesFrom, []any{access.Area(caller.AreaCode), s.Now()}
 	if c.Status != "" {

@@ -12,27 +12,28 @@ import (
 	"gongdi/service/registry"
 )
 
-// Claim is an account with a home that it has asked for, in one request or several.
+// Claim identifies a resident account and a home to which it has asked to be bound, in one request or several.
 type Claim struct{ ResidentID, PropertyID string }
 
-// Claimant is what all requests of an account, and the list, say about one claim.
+// Claimant summarises an account's binding requests for one home and compares them with the owners' list.
 type Claimant struct {
-	Request          model.Binding // the latest for the home; one that is pending or verified goes first
-	Name             string        // the latest that she gave for the home
-	Phone            string        // the one that WeChat confirmed, or else a typed one
+	Request          model.Binding // the latest request for the home, preferring one that is pending or verified
+	Name             string        // the latest name that the applicant gave for the home
+	Phone            string        // the phone number that WeChat confirmed, or else the one that the applicant typed
 	IsPhoneConfirmed bool
 
 	ListedNames   []string
-	NameMatches   bool // a living listed owner's
-	FitsPartial   bool // a living listed owner's name with stars or lost characters
+	NameMatches   bool // Name equals the name of a living listed owner
+	FitsPartial   bool // Name fits a living owner's name that is listed with asterisks or lost characters
 	NamesDeceased bool
 	HasBoundOwner bool
 	Hints         []rule.HintKind // deaths and sales that the home's remark mentions and nobody has recorded
 
-	UsedOtherName, WasRefused bool // at any home
+	UsedOtherName, WasRefused bool // whether the account has used another name, or was rejected or unbound, at any home
 }
 
-// ReadClaimants returns an entry for each claim. The caller authorizes and logs the reading.
+// ReadClaimants returns, for each pair of account and home, the applicant's details compared with the owners' list. The
+// caller must authorize the access and log it.
 func (s *Service) ReadClaimants(db *gorm.DB, claims []Claim) (map[Claim]*Claimant, error) {
 	var accounts, homes []string
 	for _, c := range claims {
@@ -71,7 +72,8 @@ func (s *Service) newClaimant(claim Claim, requests []model.Binding, confirmedPh
 		if name != "" {
 			names[registry.NameKey(name)] = true
 		}
-		c.WasRefused = c.WasRefused || b.Reason != "" || b.EndingID != "" // the reason stays when she removes the request
+		// the reason remains after the applicant removes the request
+		c.WasRefused = c.WasRefused || b.Reason != "" || b.EndingID != ""
 		if b.PropertyID != claim.PropertyID {
 			continue
 		}
@@ -90,7 +92,7 @@ func isStanding(b *model.Binding) bool {
 	return b.Status == model.BindingPending || b.Status == model.BindingVerified
 }
 
-// compareClaimants adds the list's side.
+// compareClaimants compares each applicant with the home's listed owners and stores the results in claimants.
 func (s *Service) compareClaimants(db *gorm.DB, claimants map[Claim]*Claimant, homes []string) error {
 	owners, err := registry.ReadOwners(db, homes)
 	if err != nil {
@@ -132,7 +134,7 @@ func (c *Claimant) compareOwner(name string, hasDied bool) {
 	listed := registry.NameKey(name)
 	given := registry.NameKey(c.Name)
 	switch {
-	case rule.IsPartialName(given): // copied from a posted list
+	case rule.IsPartialName(given): // the applicant copied a masked name from a posted list
 		return
 	case listed == given:
 		c.NameMatches = c.NameMatches || !hasDied
@@ -144,7 +146,8 @@ func (c *Claimant) compareOwner(name string, hasDied bool) {
 	c.NamesDeceased = !c.NameMatches && (hasDied || c.NamesDeceased)
 }
 
-// LockRequest locks an account and then one of its requests with the home, as Bind does.
+// LockRequest locks a resident's account, then the home and the binding request with the given id, in the same order as
+// Bind. It returns the request.
 func (s *Service) LockRequest(tx *gorm.DB, residentID, id string) (*model.Binding, error) {
 	if err := s.DB.HoldRows(tx, "residents", "id = ?", residentID); err != nil {
 		return nil, err
@@ -153,7 +156,8 @@ func (s *Service) LockRequest(tx *gorm.DB, residentID, id string) (*model.Bindin
 	return b, err
 }
 
-// EndIdleRequests ends those of some requests that are still only there to answer.
+// EndIdleRequests ends those of the given binding requests that are still pending and were made only to answer a poll
+// or survey.
 func (s *Service) EndIdleRequests(tx *gorm.DB, ids []string) error {
 	if err := tx.Exec(endTies+" AND status = 'pending' AND to_answer = 1", s.Now(), ids).Error; err != nil {
 		return fmt.Errorf("end idle requests: %w", err)

@@ -14,7 +14,7 @@ import (
 	"gongdi/service/support/messages"
 )
 
-// ErrBindingDecided says that a binding no longer waits for a decision.
+// ErrBindingDecided is returned when a binding request has already been decided or withdrawn.
 var ErrBindingDecided = fault.New(fault.Conflict, "binding_decided", "这项申请已经处理过，或者已经撤回")
 
 const (
@@ -26,7 +26,7 @@ const (
 	textRejected   = "您的房子没有核实通过，请改一改再申请\n%s：%s"
 )
 
-// HasCase refuses with not found unless a binding lies in the caller's area.
+// HasCase returns a not-found error unless the binding lies in the caller's area.
 func (s *Service) HasCase(ctx context.Context, caller model.Caller, id string) error {
 	return s.RequireInArea(ctx, caller, placeOfBinding, id)
 }
@@ -34,7 +34,7 @@ func (s *Service) HasCase(ctx context.Context, caller model.Caller, id string) e
 const endOthers = `UPDATE bindings SET status = 'ended', decided_at = ? WHERE status = 'verified'
 AND resident_id = ? AND property_id = ? AND id <> ?`
 
-// Reject refuses a pending binding, for a reason that the resident is told.
+// Reject rejects a pending binding request and sends the reason to the resident.
 func (s *Service) Reject(ctx context.Context, caller model.Caller, id, reason string) (Bound, error) {
 	reason, err := registry.CheckReason(reason)
 	if err != nil {
@@ -47,8 +47,8 @@ func (s *Service) Reject(ctx context.Context, caller model.Caller, id, reason st
 		})
 }
 
-// decideBinding runs fn on a pending binding that nobody else decides meanwhile. The
-// home is held before the binding, as everywhere.
+// decideBinding locks a pending binding, lets fn decide it, and stores the decision. It locks the home before the
+// binding, as all code does.
 func (s *Service) decideBinding(ctx context.Context, caller model.Caller, id, grounds string,
 	fn func(*gorm.DB, *model.Binding, *model.Property) (messages.Notification, error)) (Bound, error) {
 	if err := s.HasCase(ctx, caller, id); err != nil {
@@ -77,7 +77,8 @@ func (s *Service) decideBinding(ctx context.Context, caller model.Caller, id, gr
 	})
 }
 
-// storeDecision stores a decided binding, tells its resident and logs the grounds.
+// storeDecision stores a decided binding, sends the notification told to its resident, and records grounds in the audit
+// log.
 func (s *Service) storeDecision(ctx context.Context, tx *gorm.DB, caller model.Caller, b *model.Binding,
 	told messages.Notification, grounds string) error {
 	if b.Status == model.BindingVerified {
@@ -127,7 +128,8 @@ func (s *Service) holdCase(tx *gorm.DB, id string) (*model.Binding, *model.Prope
 	return &b, home, nil
 }
 
-// holdHome keeps others from the homes' bindings and owners until the transaction ends.
+// holdHome locks a home's row and returns it. No other transaction can change the home's bindings or owners until this
+// one ends.
 func (s *Service) holdHome(tx *gorm.DB, id string) (*model.Property, error) {
 	return store.HoldOne[model.Property](s.DB, tx, "home", "properties", id)
 }

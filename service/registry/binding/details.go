@@ -15,13 +15,13 @@ import (
 	"gongdi/service/registry"
 )
 
-// Details are what a request has only because it must wait. They are never compared with the owners' list.
-// An empty field keeps its earlier value.
+// Details holds the extra information of a binding request that must wait for staff. It is never compared with the
+// owners' list. An empty field keeps its earlier value.
 type Details struct {
 	ContactPhone string
-	FileIDs      []string // all photos of the title; an empty list that is not nil removes them
-	CameFor      string   // where the phone leads the applicant once she is verified
-	ToAnswer     *bool    // she only wants to answer a poll or survey; a new request does not inherit it
+	FileIDs      []string // all photos of the property certificate; an empty, non-nil list removes them
+	CameFor      string   // where the mini-program takes the applicant once she is verified
+	ToAnswer     *bool    // the applicant only wants to answer a poll or survey; a new request does not inherit this flag
 }
 
 func (d *Details) normalizePhone() error {
@@ -37,8 +37,8 @@ func (d *Details) normalizePhone() error {
 	return nil
 }
 
-// setDetails gives a pending request the details, and the earlier request's numbers and destination where they are
-// missing. A number that WeChat confirmed stays confirmed. The photos are those that takePhotos returned.
+// setDetails sets the details on a pending request. Missing phone numbers and CameFor are copied from the earlier
+// request, and a number that WeChat confirmed stays confirmed. d.FileIDs must come from takePhotos.
 func (s *Service) setDetails(tx *gorm.DB, b *model.Binding, d Details, earlier model.Binding) error {
 	b.ContactPhone = cmp.Or(s.Vault.Seal(registry.BoundPhoneField, d.ContactPhone), earlier.ContactPhone)
 	b.Phone = cmp.Or(b.Phone, earlier.Phone)
@@ -49,8 +49,9 @@ func (s *Service) setDetails(tx *gorm.DB, b *model.Binding, d Details, earlier m
 	return attachPhotos(tx, b.ResidentID, TitlePhotos(b.ID), d.FileIDs)
 }
 
-// AddDetails completes the caller's pending request. It compares nothing, so it is no try. It returns
-// ErrBindingDecided if the request no longer waits.
+// AddDetails adds a name, contact number or photos to the caller's pending binding request. It compares nothing with
+// the owners' list, so it does not count as an attempt. It returns ErrBindingDecided if the request is no longer
+// pending.
 func (s *Service) AddDetails(ctx context.Context, caller model.Caller, id, name string, d Details) (Bound, error) {
 	if err := s.HasBinding(ctx, caller, id); err != nil {
 		return Bound{}, err
@@ -86,8 +87,8 @@ func (s *Service) storeDetails(tx *gorm.DB, id, name string, d Details) (Bound, 
 	return s.ReadBinding(tx, id)
 }
 
-// setMissingName names a request that came with a phone alone. A stored name never changes, because a clerk may be
-// deciding on it.
+// setMissingName sets the applicant's name on a request that was made with a phone number only. A stored name never
+// changes, because a clerk may be deciding on the basis of it.
 func (s *Service) setMissingName(b *model.Binding, name string) error {
 	if name == "" {
 		return nil

@@ -15,24 +15,27 @@ import (
 	"gongdi/service/support/endings"
 )
 
-// ErrBindingEnded refuses to end a binding that the office has ended, or that never gave a right.
+// ErrBindingEnded is returned on an attempt to end a binding that staff have already ended, or that never took effect.
 var ErrBindingEnded = fault.New(fault.Conflict, "binding_ended", "这项绑定已经解除，或者从未生效")
 
-// CauseNotThePerson says that the account never was the person's, so that what it did may be struck.
+// CauseNotThePerson is the cause for ending a binding whose account belonged to an impostor. The account's ballots and
+// signatures may then be invalidated.
 const CauseNotThePerson = "not_the_person"
 
 const (
-	// hasFormerSay is the condition on bindings b that the account has a seller's say in the home's earlier votes.
+	// hasFormerSay is the SQL condition that the account of binding b may still vote, as a seller, in the home's earlier
+	// votes.
 	hasFormerSay = `EXISTS (SELECT 1 FROM former_owners f WHERE f.property_id = b.property_id
 AND f.resident_id = b.resident_id AND f.ending_id = '')`
-	// isEndable includes an account that has moved out by itself: that must not shield what it did.
+	// isEndable is the SQL condition that staff can end binding b. It includes a binding that the resident ended by moving
+	// out, so that moving out does not protect the account's earlier acts.
 	isEndable = "b.ending_id = '' AND (b.status IN ('pending', 'verified') OR b.proof <> '' OR " + hasFormerSay + ")"
 
 	livingOwnersKey = "living_owners"
 )
 
-// PrepareEnd ends all that ties the binding's account to the home. An impostor also loses the homes that were bound
-// with the same proof.
+// PrepareEnd is the first step of ending a binding: it collects all of the account's bindings and representations at
+// the home. An impostor also loses the other homes that were bound with the same proof.
 func (s *Service) PrepareEnd(r *endings.Run) error {
 	b, home, err := s.holdCase(r.Tx, r.SubjectID)
 	if err != nil {
@@ -61,8 +64,8 @@ func (s *Service) PrepareEnd(r *endings.Run) error {
 	return errors.Join(errName, errOwners, s.LocateAtHome(r, home), r.Save(livingOwnersKey, owners), d.SaveTo(r))
 }
 
-// addEndable adds the account's bindings to a departure's homes. It returns ErrBindingEnded if neither the subject
-// nor a binding to another of those homes is left to end.
+// addEndable adds to the departure the account's bindings to the departure's homes. It returns ErrBindingEnded if
+// neither the binding subject nor a binding to another of those homes can still be ended.
 func addEndable(r *endings.Run, d *registry.Departure, subject *model.Binding) error {
 	var rows []struct {
 		model.Binding
@@ -96,7 +99,8 @@ func listLivingOwners(tx *gorm.DB, propertyIDs []string) (ids []string, _ error)
 	return ids, err
 }
 
-// PrepareEndRevert refuses once an owner has sold or died, because the binding might have ended with that.
+// PrepareEndRevert checks that the ending of a binding can be reverted. It returns an error if, for example, an owner
+// has since sold or died, because that might have ended the binding too.
 func (s *Service) PrepareEndRevert(r *endings.Run, d *registry.Departure) error {
 	if err := s.DB.HoldRows(r.Tx, "properties", "id IN ?", d.Homes); err != nil {
 		return err
@@ -115,7 +119,8 @@ func (s *Service) PrepareEndRevert(r *endings.Run, d *registry.Departure) error 
 	return registry.RefuseStruck(r)
 }
 
-// PointOutRemaining tells the clerk what an ended binding leaves as it is.
+// PointOutRemaining is the step that tells the clerk what is unaffected by ending a binding: earlier ballots and
+// signatures, and the account's other homes in the estate.
 var PointOutRemaining = endings.Consequence{
 	Apply: registry.WithDeparture(func(r *endings.Run, d *registry.Departure) error {
 		if d.Doubt == "" {
@@ -131,8 +136,9 @@ var PointOutRemaining = endings.Consequence{
 	}),
 }
 
-// needsClerk reports whether the office has ended a binding of this account to the home, or, where a claim shows
-// a phone alone, one made with that phone: a new account must not get round it.
+// needsClerk reports whether a clerk must verify the request because staff have ended this account's binding to the
+// home before. With byPhone, an ended binding made with the same phone number counts too, so that a new account cannot
+// bypass the check.
 func (s *Service) needsClerk(c claim, byPhone bool) (bool, error) {
 	for _, b := range c.home.removed {
 		phone, err := s.Vault.Reveal(registry.BoundPhoneField, b.Phone)
@@ -143,10 +149,11 @@ func (s *Service) needsClerk(c claim, byPhone bool) (bool, error) {
 	return false, nil
 }
 
-// isErased reports whether a binding rested on a phone that is no longer known.
+// isErased reports whether a binding was verified by a phone number that has since been erased.
 func isErased(b *model.Binding) bool { return b.Proof == model.ProofRosterPhone && b.Phone == "" }
 
-// refuseDeceased refuses to bind somebody as an owner who has died, or as no owner by name where all have.
+// refuseDeceased returns registry.ErrOwnerDeceased if the owner with the given id has died, or if all owners of the
+// home have.
 func refuseDeceased(tx *gorm.DB, propertyID, ownerID string) error {
 	dead, errDead := registry.ReadDeaths(tx, []string{propertyID})
 	living, err := registry.ReadLivingOwners(tx, propertyID)
@@ -156,10 +163,11 @@ func refuseDeceased(tx *gorm.DB, propertyID, ownerID string) error {
 	return err
 }
 
-// endedShownDays is how long a resident's phone shows a binding that the office has ended.
+// endedShownDays is the number of days for which a resident still sees a binding that staff have ended.
 const endedShownDays = 60
 
-// EndedBindingsOf lists the homes that a resident has lately lost through the office and not asked for again.
+// EndedBindingsOf returns a resident's bindings that staff ended recently, except where the resident has applied for
+// the home again.
 func (s *Service) EndedBindingsOf(ctx context.Context, residentID string) (rows []Bound, err error) {
 	err = s.DB.Read(ctx).Raw(boundFrom+`b.resident_id = ? AND b.ending_id <> '' AND b.decided_at > ? AND NOT EXISTS (
 SELECT 1 FROM bindings n WHERE n.resident_id = b.resident_id AND n.property_id = b.property_id AND n.id > b.id)

@@ -13,8 +13,8 @@ import (
 	"gongdi/service/support/audit"
 )
 
-// GuessedHome is a home whose owners somebody keeps naming by wrong numbers,
-// perhaps to vote in their place. The community calls them.
+// GuessedHome is a home with many failed binding attempts, in which somebody gave wrong ID digits or phone numbers,
+// perhaps to vote in the owners' place. The community telephones the owners.
 type GuessedHome struct {
 	PropertyID string        `json:"property_id"`
 	Label      string        `json:"label"`
@@ -25,14 +25,14 @@ type GuessedHome struct {
 	Owners     []ListedOwner `json:"owners" gorm:"-"`
 }
 
-// ListedOwner is an owner with the list's telephone, in full: it is there to be called.
+// ListedOwner is an owner's masked name and listed phone number. The number is unmasked so that staff can call it.
 type ListedOwner struct {
 	NameMasked string `json:"name_masked"`
 	Phone      string `json:"phone" doc:"of the list, to call; empty when it has none"`
 }
 
-// GuessedHomes selects the property_id of every home that has ten wrong tries
-// which the community has not followed up.
+// GuessedHomes is the SQL query for the property_id of every home with at least ten failed binding attempts that the
+// community has not followed up.
 const GuessedHomes = `SELECT property_id FROM binding_tries WHERE looked_at IS NULL
 GROUP BY property_id HAVING COUNT(*) >= 10`
 
@@ -42,8 +42,8 @@ FROM binding_tries t JOIN properties p ON p.id = t.property_id JOIN estates e ON
 WHERE t.looked_at IS NULL AND e.area_code BETWEEN ? GROUP BY p.id, p.label, e.id, e.name HAVING COUNT(*) >= 10
 ORDER BY tries DESC, p.id`
 
-// GuessedHomesOf lists the homes of the caller's area that are guessed at, the
-// most tries first. That their owners' telephones were read is logged.
+// GuessedHomesOf returns the homes in the caller's area with at least ten failed binding attempts not yet followed up,
+// the most attempts first. It records in the audit log that the owners' phone numbers were read.
 func (s *Service) GuessedHomesOf(ctx context.Context, caller model.Caller) ([]GuessedHome, error) {
 	var homes []GuessedHome
 	if err := s.DB.Read(ctx).Raw(guessedHomes, access.Area(caller.AreaCode)).Scan(&homes).Error; err != nil {
@@ -81,8 +81,8 @@ func (s *Service) GuessedHomesOf(ctx context.Context, caller model.Caller) ([]Gu
 	})
 }
 
-// FollowUpTries notes that the community has spoken to the owners of a home
-// that was guessed at. The tries go on counting; only new ones are shown.
+// FollowUpTries records that the community has contacted the owners of a home about its failed binding attempts. Those
+// attempts still count towards the limits, but only new ones are listed.
 func (s *Service) FollowUpTries(ctx context.Context, caller model.Caller, propertyID, reason string) error {
 	reason, err := registry.CheckReason(reason)
 	if err != nil {

@@ -10,18 +10,19 @@ import (
 	"gongdi/service/registry"
 )
 
-// homeBindings are the bindings of a home that matter to one resident's request for it.
+// homeBindings holds those bindings of a home that are relevant to one resident's binding request.
 type homeBindings struct {
-	standing []model.Binding // the resident's own, pending or verified
-	removed  []model.Binding // anybody's that the office has ended
-	owners   []string        // the residents who are bound as owners, sorted
-	earlier  model.Binding   // the resident's last request that is pending or was refused; zero if none
+	standing []model.Binding // the resident's own pending or verified bindings
+	removed  []model.Binding // any resident's bindings that staff have ended
+	owners   []string        // sorted ids of the residents who are bound as owners
+	earlier  model.Binding   // the resident's last pending or rejected request; zero if none
 }
 
 const bindingsForClaim = `SELECT * FROM bindings b WHERE b.property_id = ?
 AND (b.resident_id = ? OR b.ending_id <> '' OR b.relation = 'owner' AND ` + registry.ActiveBinding + ") ORDER BY b.id"
 
-// readHomeBindings reads them once for a request. The transaction must have locked the home.
+// readHomeBindings loads, in one query, the bindings of a home that are relevant to a resident's request. The
+// transaction must have locked the home.
 func (s *Service) readHomeBindings(tx *gorm.DB, residentID, propertyID string) (home homeBindings, _ error) {
 	now := s.Now()
 	var rows []model.Binding

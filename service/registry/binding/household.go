@@ -16,13 +16,14 @@ import (
 	"gongdi/service/support/audit"
 )
 
-// ErrOfficeDecides refuses an owner's answer to a request that only the office can decide.
+// ErrOfficeDecides is returned when an owner tries to answer a binding request that only staff can decide.
 var ErrOfficeDecides = fault.New(fault.Forbidden, fault.ErrForbidden.Code, "这项申请要由社区核实。不认识申请的人，请联系社区")
 
-// HouseholdWords name the relations that an owner can confirm, in the words of the phone.
+// HouseholdWords maps the relations that an owner can confirm (tenant, family) to the Chinese labels shown to
+// residents.
 var HouseholdWords = map[model.Relation]string{model.RelationTenant: "租客", model.RelationFamily: "家里人"}
 
-// HouseholdRequest is somebody else's request for a home, as a bound owner of that home sees it.
+// HouseholdRequest is another person's request to bind to a home, as displayed to a bound owner of that home.
 type HouseholdRequest struct {
 	ID          string              `json:"id"`
 	PropertyID  string              `json:"property_id"`
@@ -38,14 +39,16 @@ type HouseholdRequest struct {
 }
 
 const (
-	// ownerCanAnswer is the condition on a request r for a home p. It leaves to the office an applicant whom the
-	// office once removed, and one who is bound as an owner, because a confirmation would end that binding.
+	// ownerCanAnswer is the SQL condition that an owner may decide the binding request r for the home p. It excludes an
+	// applicant whom staff once removed, and an applicant who is bound as an owner, because confirming the request would
+	// end that binding.
 	ownerCanAnswer = `(r.status = 'pending' AND r.relation IN ('tenant', 'family') AND ` + registry.Living + `
 AND NOT EXISTS (SELECT 1 FROM bindings x WHERE x.resident_id = r.resident_id AND x.property_id = r.property_id
 AND x.ending_id <> '') AND NOT EXISTS (SELECT 1 FROM ` + registry.ActiveBindingsNow + ` o
 WHERE o.resident_id = r.resident_id AND o.property_id = r.property_id AND o.relation = 'owner'))`
 
-	// requestsToOwner takes @owner, her account, and @now.
+	// requestsToOwner selects other people's binding requests for an owner's homes. It takes the owner's resident id as
+	// @owner, and @now.
 	requestsToOwner = `SELECT DISTINCT r.id, r.property_id, p.label, r.relation, r.status, r.created_at, ` +
 		ownerCanAnswer + " AS can_answer, " + registry.EstateColumns + `
 FROM ` + registry.ActiveBindingsNow + ` b
@@ -57,7 +60,8 @@ WHERE b.resident_id = @owner AND b.relation = 'owner' AND `
 	textOwnerRefused   = "房主没有同意您的申请，有疑问请联系房主或社区\n%s：%s"
 )
 
-// ListHouseholdRequests lists the requests that a resident can answer as an owner, the oldest first, without names.
+// ListHouseholdRequests returns the binding requests of tenants and relatives that a resident can decide as an owner,
+// the oldest first, without the applicants' names.
 func (s *Service) ListHouseholdRequests(ctx context.Context, residentID string) ([]HouseholdRequest, error) {
 	var requests []HouseholdRequest
 	err := s.DB.Read(ctx).Raw(requestsToOwner+ownerCanAnswer+" ORDER BY r.id",
@@ -73,14 +77,15 @@ func (s *Service) findHouseholdRequest(db *gorm.DB, residentID, id string) (*Hou
 		map[string]any{"owner": residentID, "now": s.Now(), "id": id})
 }
 
-// HasHouseholdRequest returns not found unless a request is somebody else's, for a home that the caller owns.
+// HasHouseholdRequest returns a not-found error unless the binding request is another person's and is for a home that
+// the caller owns.
 func (s *Service) HasHouseholdRequest(ctx context.Context, caller model.Caller, id string) error {
 	_, err := s.findHouseholdRequest(s.DB.Read(ctx), caller.ID, id)
 	return err
 }
 
-// ShowHouseholdRequest returns a request for the caller's home. It says who asks only while the caller can answer,
-// and logs that.
+// ShowHouseholdRequest returns another person's binding request for the caller's home. It includes the applicant's name
+// and masked phone number only while the caller can decide the request, and then writes an audit entry.
 func (s *Service) ShowHouseholdRequest(ctx context.Context, caller model.Caller, id string) (*HouseholdRequest, error) {
 	request, err := s.findHouseholdRequest(s.DB.Read(ctx), caller.ID, id)
 	if err != nil || !request.CanAnswer {
@@ -104,8 +109,9 @@ func (s *Service) ShowHouseholdRequest(ctx context.Context, caller model.Caller,
 	})
 }
 
-// AnswerHouseholdRequest confirms or refuses a tenant or relative of a home that the caller owns. Repeating one's
-// answer changes nothing. It returns ErrBindingDecided or ErrOfficeDecides if the caller cannot answer.
+// AnswerHouseholdRequest confirms or rejects the binding request of a tenant or relative for a home that the caller
+// owns. Repeating the same answer changes nothing. It returns ErrBindingDecided or ErrOfficeDecides if the caller
+// cannot decide the request.
 func (s *Service) AnswerHouseholdRequest(ctx context.Context, caller model.Caller, id string,
 	confirms bool) (*HouseholdRequest, error) {
 	status := model.BindingRejected

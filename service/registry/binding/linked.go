@@ -10,8 +10,8 @@ import (
 	"gongdi/service/support/endings"
 )
 
-// listLinkedHomes returns a home, and after it those that an account has ever bound with the same proof.
-// All of them say that the account is one and the same owner, so it is an impostor in all or in none.
+// listLinkedHomes returns the given home, followed by the homes that the account has ever bound with the same proof.
+// All these bindings identify the account as the same owner, so it is an impostor in all of them or in none.
 func listLinkedHomes(tx *gorm.DB, residentID, propertyID string) ([]string, error) {
 	var links []struct{ Added, Source string }
 	err := tx.Raw(`SELECT b.property_id AS added, f.property_id AS source FROM bindings b
@@ -35,7 +35,8 @@ JOIN bindings f ON f.id = b.source_id WHERE b.resident_id = ? ORDER BY b.id`, re
 	return homes, nil
 }
 
-// refuseLaterImpostor refuses to restore a binding whose proof has since been found an impostor's at another home.
+// refuseLaterImpostor returns an error if an ended binding cannot be restored because its account has since been found
+// to be an impostor at another home bound with the same proof.
 func refuseLaterImpostor(r *endings.Run, residentID string) error {
 	homes, err := listLinkedHomes(r.Tx, residentID, r.PageID)
 	if err != nil {

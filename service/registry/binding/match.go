@@ -8,8 +8,8 @@ import (
 	"gongdi/service/registry"
 )
 
-// judgeClaim makes the binding of a claim, verified where it matches, or says why it
-// is pending.
+// judgeClaim builds the binding for a request. The binding is verified if the request matches the owners' list;
+// otherwise it is pending and the reason is returned. A mismatch is recorded as a failed attempt.
 func (s *Service) judgeClaim(tx *gorm.DB, c claim) (*model.Binding, PendingBecause, error) {
 	now := s.Now()
 	b := &model.Binding{
@@ -45,7 +45,8 @@ func (s *Service) judgeClaim(tx *gorm.DB, c claim) (*model.Binding, PendingBecau
 	return b, "", nil
 }
 
-// checkMatching returns why the list cannot verify this account at this home; empty if it can.
+// checkMatching returns the reason why this account cannot be verified automatically against the home's owners, or ""
+// if it can.
 func (s *Service) checkMatching(tx *gorm.DB, c claim) (PendingBecause, error) {
 	tries, err := s.checkTries(tx, c)
 	if err != nil {
@@ -57,7 +58,8 @@ func (s *Service) checkMatching(tx *gorm.DB, c claim) (PendingBecause, error) {
 	return tries.matchingEnded(len(c.home.owners) > 0), nil
 }
 
-// checkPhoneProof returns why an owner's listed phone is not enough; empty if it is.
+// checkPhoneProof returns the reason why an owner's listed phone number is not sufficient proof, or "" if it is
+// sufficient.
 func (s *Service) checkPhoneProof(tx *gorm.DB, c claim, ownerID string) (PendingBecause, error) {
 	if waits, err := s.needsClerk(c, true); err != nil || waits {
 		return ForCommunity, err
@@ -68,8 +70,8 @@ func (s *Service) checkPhoneProof(tx *gorm.DB, c claim, ownerID string) (Pending
 	return "", nil
 }
 
-// matchOwner compares a claim with each living owner of the home; the stronger proof goes first.
-// It notes in b whose digits were given, for the clerk.
+// matchOwner returns the living owner whom a request matches and the kind of proof, preferring ID digits to a phone
+// number. It also records in b, for the clerk, which owner's ID digits were given.
 func (s *Service) matchOwner(tx *gorm.DB, c claim, b *model.Binding) (owner *model.Owner, proof model.Proof, _ error) {
 	owners, err := registry.ReadLivingOwners(tx, c.PropertyID)
 	if err != nil {

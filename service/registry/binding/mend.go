@@ -14,8 +14,8 @@ import (
 	"gongdi/service/support/messages"
 )
 
-// KindMending is the ending that passes an owner and puts her on the list. Its subject is her binding, its cause is
-// Mending.List, and its input is the Mending.
+// KindMending is the kind of change event (变更登记) that verifies an applicant as an owner and corrects the owners' list
+// to include her. Its subject is the binding, its cause is Mending.List, and its input is the Mending.
 const KindMending = "list_mending"
 
 const (
@@ -26,8 +26,8 @@ const (
 
 var errOwnersChanged = fault.New(fault.Conflict, "property_changed", "提交之后，这一户的产权人又有变动；请选“不予通过”，再重新核对")
 
-// PrepareMending validates the answer and decides whether it needs a second person. isBusy reports whether a vote or
-// a lift is running at the ending's home.
+// PrepareMending validates a clerk's correction of the owners' list for an applicant, and decides whether a second
+// clerk must confirm it. isBusy reports whether a vote or a lift is in progress at the home.
 func (s *Service) PrepareMending(r *endings.Run, isBusy func(*endings.Run) (bool, error)) error {
 	plan, err := s.planMending(r)
 	if err != nil {
@@ -54,7 +54,8 @@ func (s *Service) PrepareMending(r *endings.Run, isBusy func(*endings.Run) (bool
 	return err
 }
 
-// refuseChangedOwners keeps a second person from confirming an answer that was given about other owners.
+// refuseChangedOwners returns an error if the home's owners have changed since the correction was proposed, so that the
+// second clerk cannot confirm an outdated one.
 func refuseChangedOwners(r *endings.Run, owners []model.Owner) error {
 	ids := make([]string, len(owners))
 	for i, o := range owners {
@@ -70,14 +71,15 @@ func refuseChangedOwners(r *endings.Run, owners []model.Owner) error {
 	return r.Save(listedOwnersKey, ids)
 }
 
-// ApplyMending stores the correction or transfer, and binds the applicant as the owner that it lists.
+// ApplyMending stores the correction or transfer that puts the applicant on the owners' list, and binds the applicant
+// as that owner.
 func (s *Service) ApplyMending(r *endings.Run) error {
 	plan, err := s.planMending(r)
 	if err != nil {
 		return err
 	}
 	b := plan.applicant.Binding
-	// An unlisted binding is linked by its name while the owners are stored, before a sale could end it.
+	// Store the name first: StoreChange links an unlisted binding to its owner by name, before a sale could end it.
 	b.Name = s.Vault.Seal(registry.BoundNameField, plan.Name)
 	if err := r.Tx.Exec("UPDATE bindings SET name = ? WHERE id = ?", b.Name, b.ID).Error; err != nil {
 		return fmt.Errorf("name binding %s: %w", b.ID, err)
@@ -95,8 +97,8 @@ func (s *Service) ApplyMending(r *endings.Run) error {
 	if b.Status == model.BindingPending {
 		b.AnsweredAt = &r.Now
 	}
-	// She is verified against the changed list. One who was passed earlier and is added now keeps that instant,
-	// because it says from when the home's payments are hers.
+	// Verify the applicant against the changed list. An applicant who was verified earlier and is only now added to the
+	// list keeps the original time, because it determines from when the home's payments are hers.
 	if b.Status == model.BindingPending || plan.OwnerID != "" {
 		b.Status = model.BindingVerified
 		b.Proof = plan.applicant.proofOf(plan.Seen, plan.OwnerID)
@@ -113,7 +115,8 @@ func (s *Service) ApplyMending(r *endings.Run) error {
 	return err
 }
 
-// notifyOfMending tells the home's other bound owners of a correction. A sale sends its own messages.
+// notifyOfMending notifies the home's other bound owners that the owners' list was corrected. A sale sends its own
+// messages instead.
 func (s *Service) notifyOfMending(r *endings.Run, plan *mendingPlan) error {
 	if plan.List == ListSold || plan.keepsName() {
 		return nil

@@ -15,17 +15,18 @@ import (
 	"gongdi/service/support/endings"
 )
 
-// Why the list lacks an owner's name.
+// The reasons why an owner's name is missing from the owners' list.
 const (
-	ListMisspelt = "misspelt" // or the list names nobody
+	ListMisspelt = "misspelt" // the name is misspelt, or the list names no owner
 	ListCoOwner  = "co_owner"
 	ListSold     = "sold"
 )
 
-// ListWords are those answers in the office's words.
+// ListWords maps each reason why an owner is missing from the owners' list to the Chinese label shown to staff.
 var ListWords = map[string]string{ListMisspelt: "名册写错或漏写", ListCoOwner: "是共有人", ListSold: "房子已过户"}
 
-// Mending is a clerk's answer to why the list lacks an applicant. Its JSON is stored with the ending.
+// Mending is a clerk's correction of the owners' list for an applicant who is missing from it, with the reason. Its
+// JSON is stored with the change event (变更登记).
 type Mending struct {
 	List          string        `json:"list,omitempty" enum:"misspelt,co_owner,sold" doc:"why the list lacks her name; misspelt also where it names nobody. Left out, the list stays as it is"`
 	Seen          Seen          `json:"seen,omitempty" enum:"in_person,video,photo" doc:"in_person if left out; photo only where the digits or the phone matched"`
@@ -39,15 +40,16 @@ type Mending struct {
 	CorrectRolls  bool          `json:"correct_rolls,omitempty" doc:"the second clerk's confirmation also applies the roll corrections that are due in open votes; else they are only proposed"`
 }
 
-// mendingPlan is a validated Mending with the change that it makes.
+// mendingPlan is a validated correction of the owners' list (Mending), with the resulting revision of the home.
 type mendingPlan struct {
 	Mending
 	applicant *applicant
 	revision  *registry.Revision
-	position  int // hers among the revision's owners
+	position  int // the applicant's index among the revision's owners
 }
 
-// planMending locks the home and the binding of an ending, and stores nothing.
+// planMending locks the event's home and binding, validates the correction of the owners' list, and returns the planned
+// change. It stores nothing.
 func (s *Service) planMending(r *endings.Run) (*mendingPlan, error) {
 	b, home, err := s.holdCase(r.Tx, r.SubjectID)
 	if err != nil {
@@ -76,7 +78,8 @@ func (a *applicant) hasOwner(id string) bool {
 	return slices.ContainsFunc(a.owners, func(o model.Owner) bool { return o.ID == id })
 }
 
-// chooseOwner sets OwnerID to the listed owner whom she is; it stays empty where she is added.
+// chooseOwner sets OwnerID to the listed owner who is the applicant. OwnerID stays empty if the applicant is added as a
+// new owner.
 func (p *mendingPlan) chooseOwner() error {
 	a := p.applicant
 	switch {
@@ -121,7 +124,7 @@ func (s *Service) checkMending(tx *gorm.DB, p *mendingPlan) error {
 	return nil
 }
 
-// listOwners returns all owners as they are to be, and sets her position among them.
+// listOwners returns the home's owners after the correction, and sets p.position to the applicant's index among them.
 func (p *mendingPlan) listOwners() (owners []registry.OwnerCorrection) {
 	for _, o := range p.applicant.owners {
 		switch {
@@ -143,12 +146,12 @@ func (p *mendingPlan) listOwners() (owners []registry.OwnerCorrection) {
 	return append(owners, registry.OwnerCorrection{Name: p.Name, Document: &p.Document, Phone: &p.Phone})
 }
 
-// keepsName reports whether she is a listed owner whose name is right already.
+// keepsName reports whether the applicant is a listed owner whose name is already correct.
 func (p *mendingPlan) keepsName() bool {
 	return p.OwnerID != "" && registry.NameKey(p.revision.Before.Owners[p.position].Name) == registry.NameKey(p.Name)
 }
 
-// isEvident reports whether one clerk is enough whatever is going on at the home.
+// isEvident reports whether the correction is so clear that it never needs a second clerk's confirmation.
 func (p *mendingPlan) isEvident() bool {
 	a := p.applicant
 	isListedAlready := p.keepsName() && registry.NameKey(p.Name) == registry.NameKey(a.name)

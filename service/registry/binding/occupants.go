@@ -9,7 +9,7 @@ import (
 	"gongdi/service/registry"
 )
 
-// Occupant is somebody who is bound to a home or waits to be, masked.
+// Occupant is a resident with an active or pending binding to a home, with the name masked.
 type Occupant struct {
 	NameMasked string              `json:"name_masked" doc:"empty where a telephone alone was shown"`
 	Relation   model.Relation      `json:"relation" enum:"owner,tenant,family"`
@@ -20,7 +20,8 @@ type Occupant struct {
 const occupantsOfHomes = `SELECT b.id, b.property_id, b.name, b.relation, b.status, b.to_answer FROM bindings b
 WHERE b.property_id IN ? AND (b.status = 'pending' OR ` + registry.ActiveBinding + `) ORDER BY b.created_at, b.id`
 
-// ListOccupants returns the occupants of some homes by the home's id. The caller has authorized the homes.
+// ListOccupants returns the residents with an active or pending binding to the given homes, keyed by home id. The
+// caller must have authorized access to the homes.
 func (s *Service) ListOccupants(ctx context.Context, propertyIDs []string) (map[string][]Occupant, error) {
 	var rows []model.Binding
 	if err := s.DB.Read(ctx).Raw(occupantsOfHomes, propertyIDs, s.Now()).Scan(&rows).Error; err != nil {

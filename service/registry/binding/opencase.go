@@ -15,7 +15,7 @@ import (
 	"gongdi/service/support/audit"
 )
 
-// CaseFile is what the clerk needs to decide one request. It has personal data in full.
+// CaseFile holds the data that a clerk needs to decide one binding request, including unmasked personal data.
 type CaseFile struct {
 	Name           string          `json:"name" doc:"as the applicant wrote it"`
 	Phone          string          `json:"phone" doc:"to call her; empty if she left none"`
@@ -28,7 +28,7 @@ type CaseFile struct {
 	FileIDs        []string        `json:"file_ids" doc:"her photos"`
 }
 
-// ComparedOwner is a listed owner beside a request.
+// ComparedOwner is an owner from the owners' list, with the result of comparing a binding request with that owner.
 type ComparedOwner struct {
 	Likeness
 	ID           string `json:"id"`
@@ -40,8 +40,8 @@ type ComparedOwner struct {
 	Organisation bool   `json:"organisation"`
 }
 
-// OpenCase returns the file of a request that waits for a decision, or of an unlisted binding, and logs that it was
-// read. Any other binding is ErrBindingDecided.
+// OpenCase returns the data for deciding a pending binding request, or for an owner's binding that is linked to no
+// listed owner, and writes an audit entry. For any other binding it returns ErrBindingDecided.
 func (s *Service) OpenCase(ctx context.Context, caller model.Caller, id string) (*CaseFile, error) {
 	db := s.DB.Read(ctx)
 	b, err := store.One[model.Binding](db, "binding "+id, bindingByID, id)
@@ -63,7 +63,8 @@ func (s *Service) OpenCase(ctx context.Context, caller model.Caller, id string) 
 	if err != nil {
 		return nil, err
 	}
-	a.phone = cmp.Or(a.phone, confirmed[b.ResidentID]) // she may have confirmed it at another door
+	// the applicant may have confirmed her number in a request for another home
+	a.phone = cmp.Or(a.phone, confirmed[b.ResidentID])
 	file := &CaseFile{Name: a.name, Phone: cmp.Or(typed, a.phone), WechatPhone: a.phone,
 		DigitsCompared: b.DigitsCompared, BoundOwners: a.boundOwners}
 	if file.FileIDs, err = s.Files.IDs(ctx, TitlePhotos(id)); err != nil {
@@ -75,7 +76,7 @@ func (s *Service) OpenCase(ctx context.Context, caller model.Caller, id string) 
 	return file, s.LogReading(ctx, caller, id, "申请人的姓名、电话和名册上的姓名")
 }
 
-// addList adds the list's side to a file.
+// addList adds the home's listed owners and its remark to the data for deciding a request.
 func (s *Service) addList(db *gorm.DB, a *applicant, file *CaseFile) error {
 	households, err := registry.ReadHouseholds(db, s.Vault, []string{a.PropertyID}, s.Now())
 	if err != nil {
@@ -106,8 +107,8 @@ func (s *Service) addList(db *gorm.DB, a *applicant, file *CaseFile) error {
 	return err
 }
 
-// LogReading logs that a clerk has seen personal data of a request, or with an empty id of a list of requests.
-// Deciding is the purpose, so she types none.
+// LogReading records in the audit log that a clerk has viewed the personal data of a binding request, or of a list of
+// requests if id is empty. The clerk enters no reason, because the purpose is always to decide the request.
 func (s *Service) LogReading(ctx context.Context, caller model.Caller, id, what string) error {
 	place := struct{ AreaCode string }{caller.AreaCode}
 	if err := s.DB.Read(ctx).Raw(placeOfBinding, id).Scan(&place).Error; err != nil {

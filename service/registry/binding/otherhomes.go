@@ -26,24 +26,25 @@ type OtherHome struct {
 	UnitID     string `json:"unit_id" doc:"of its stairwell; empty where it has none"`
 }
 
-// listing is a line of the owners' list that has the document number of a binding's owner.
+// listing is a row of the owners' list that has the same ID number as a binding's owner.
 type listing struct {
 	OtherHome
 	OwnerID    string
-	Document   string // encrypted
+	Document   string // the encrypted ID number
 	PhoneIndex string
 	SameName   bool
 	Dead       bool
 }
 
-// ownedHome is a home with the binding that proves who its owner is.
+// ownedHome is a home together with the existing binding that proves its owner's identity.
 type ownedHome struct {
 	listing
 	source *model.Binding
-	person []listing // all of that owner's lines in the estate
+	person []listing // all of that owner's rows in the estate's owners' list
 }
 
-// Only a whole, valid number has a document_index.
+// listingsOfOwner selects the owner rows that have the same ID number as a given owner. Only a complete, valid number
+// has a document_index.
 const listingsOfOwner = `SELECT o.id AS owner_id, o.document, o.phone_index, o.property_id, p.label, p.estate_id,
 e.name AS estate, p.building_id, p.unit_id, o.name_index = one.name_index AS same_name,
 EXISTS (SELECT 1 FROM deaths d WHERE d.owner_id = o.id) AS dead FROM owners one
@@ -52,9 +53,9 @@ CROSS JOIN properties p ON p.id = o.property_id CROSS JOIN estates e ON e.id = p
 WHERE one.id = ? AND one.document_index <> '' AND ` + registry.Living + " AND e.area_code NOT" + access.InPractice +
 	" ORDER BY p.sort_key, p.id"
 
-// ListOtherHomes returns the homes to offer: those that the list has under the name and whole document number of a
-// living owner as whom the resident is verified, in the same estate. It leaves out what the resident has already
-// bound or asked for in this way, and what the office has taken from the account.
+// ListOtherHomes returns the further homes that a verified owner can bind: those in the same estate that are listed
+// under the same name and full ID number, provided that the owner is alive. It omits homes that the resident has
+// already bound or requested in this way, and homes where staff have ended the account's binding.
 func (s *Service) ListOtherHomes(ctx context.Context, residentID string) ([]OtherHome, error) {
 	db := s.DB.Read(ctx)
 	all, err := readAccountBindings(db, residentID)
@@ -76,7 +77,8 @@ func (s *Service) ListOtherHomes(ctx context.Context, residentID string) ([]Othe
 	return offered, nil
 }
 
-// isAlreadyAdded reports whether accepting the offer of a binding's home would only repeat it.
+// isAlreadyAdded reports whether b is an active owner's binding, or a pending one made through BindOtherHomes, so that
+// its home need not be offered again.
 func (s *Service) isAlreadyAdded(b model.Binding) bool {
 	return b.Relation == model.RelationOwner &&
 		(b.ActiveAt(s.Now()) || b.Status == model.BindingPending && b.SourceID != "")
@@ -90,8 +92,8 @@ func readAccountBindings(db *gorm.DB, residentID string) ([]model.Binding, error
 	return all, nil
 }
 
-// findOwnedHomes returns the homes of each person as whom an account is verified, each with the strongest proof.
-// A representative is bound as an owner, but is not that person.
+// findOwnedHomes returns the homes of every owner as whom the account is verified, each with the binding that has the
+// strongest proof. It skips a representative's binding, because a representative is not the owner.
 func (s *Service) findOwnedHomes(db *gorm.DB, all []model.Binding) ([]ownedHome, error) {
 	sources := slices.DeleteFunc(slices.Clone(all), func(b model.Binding) bool {
 		return !b.ActiveAt(s.Now()) || b.Relation != model.RelationOwner || b.OwnerID == "" || b.RepresentationID != ""
@@ -119,8 +121,9 @@ func (s *Service) findOwnedHomes(db *gorm.DB, all []model.Binding) ([]ownedHome,
 	return owned, nil
 }
 
-// findListings returns the lines of a binding's owner in its estate. It returns none if that person's death is
-// recorded anywhere, or if a spreadsheet has probably rounded the number, which then identifies nobody.
+// findListings returns the rows that the owners' list has for a binding's owner in the binding's estate. It returns
+// none if that person's death is recorded anywhere, or if a spreadsheet has probably rounded the ID number, which then
+// identifies nobody.
 func (s *Service) findListings(db *gorm.DB, source *model.Binding) ([]listing, error) {
 	var lines []listing
 	if err := db.Raw(listingsOfOwner, source.OwnerID).Scan(&lines).Error; err != nil {
@@ -133,7 +136,7 @@ func (s *Service) findListings(db *gorm.DB, source *model.Binding) ([]listing, e
 	if err != nil {
 		return nil, fmt.Errorf("read the number of owner %s: %w", source.OwnerID, err)
 	}
-	// One true number in sixty looks like a float64, so that alone is no reason.
+	// One genuine ID number in sixty looks like a rounded float64, so that alone is not enough to reject it.
 	isShared := slices.ContainsFunc(lines, func(l listing) bool { return !l.SameName })
 	if rule.MayBeRounded(number) && (isShared || strings.HasSuffix(number, "000")) {
 		return nil, nil

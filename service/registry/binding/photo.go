@@ -12,13 +12,14 @@ import (
 
 const titlePhotoType = "binding"
 
-// TitlePhotos is what the photos of an applicant's title (房产证) are attached to.
+// TitlePhotos returns the key under which an applicant's photos of the property certificate (房产证) are attached to a
+// binding.
 func TitlePhotos(bindingID string) model.About {
 	return model.About{Type: titlePhotoType, ID: bindingID}
 }
 
-// checkPhotos returns a field error unless all files are pictures that the resident uploaded and that belong to
-// nothing.
+// checkPhotos returns a field error unless all files are pictures that the resident uploaded and that are not yet
+// attached to anything.
 func checkPhotos(tx *gorm.DB, residentID string, ids []string) error {
 	if err := attachPhotos(tx, residentID, model.About{}, ids); err != nil {
 		return err
@@ -39,8 +40,8 @@ func attachPhotos(tx *gorm.DB, residentID string, to model.About, ids []string) 
 	return files.Attach(tx, model.Caller{Kind: model.ResidentSession, ID: residentID}, to, ids, "body.file_ids")
 }
 
-// takePhotos detaches the photos of a resident's pending requests, and returns those to attach next: the named ones,
-// or the detached ones if named is nil. The others are removed like any unused upload.
+// takePhotos detaches the photos of a resident's pending requests and returns the ids to attach next: named, or the
+// detached ones if named is nil. Photos left unattached are later deleted like any unused upload.
 func takePhotos(tx *gorm.DB, residentID string, from []model.Binding, named []string) ([]string, error) {
 	var detached []string
 	for _, b := range from {

@@ -10,7 +10,7 @@ import (
 	"gongdi/service/support/access"
 )
 
-// Recipient is a resident as a list of messages shows them.
+// Recipient is a resident's masked name and home, as displayed in a list of messages.
 type Recipient struct {
 	ResidentID string `json:"-"`
 	Name       string `json:"name_masked"`
@@ -19,12 +19,14 @@ type Recipient struct {
 	Label      string `json:"label" doc:"of the home"`
 }
 
-// The last row of a resident counts: a verified binding, else the newest.
+// recipientsIn selects the bindings of some residents, sorted so that each resident's last row is the one to use: a
+// verified binding, or else the newest.
 const recipientsIn = `SELECT b.resident_id, b.name, b.property_id, e.name AS estate, p.label FROM bindings b
 JOIN estates e ON e.id = b.estate_id JOIN properties p ON p.id = b.property_id
 WHERE b.resident_id IN ? AND e.area_code BETWEEN ? ORDER BY b.status = 'verified', b.id`
 
-// FindRecipients names residents by a home in the caller's area. Those who have none are left out.
+// FindRecipients returns each resident's masked name and one of their homes in the caller's area, keyed by resident id.
+// Residents without such a home are omitted.
 func (s *Service) FindRecipients(ctx context.Context, caller model.Caller,
 	residentIDs []string) (map[string]*Recipient, error) {
 	var rows []Recipient

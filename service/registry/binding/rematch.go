@@ -17,18 +17,18 @@ const (
 	requestsAsOwner = `SELECT id, resident_id FROM bindings WHERE resident_id IN ? AND +status = 'pending'
 AND +relation = 'owner' ORDER BY property_id, id`
 
-	// StaysWithClerk is the condition on a pending request x that no listed number verifies it, for a reason that its
-	// resident knows: her account was refused, ended or reopened at this home. A refusal's reason stays when she removes
-	// that request.
+	// StaysWithClerk is the SQL condition that a pending binding request x cannot be verified automatically by a listed
+	// phone number, because the account was rejected, unbound or sent back for verification at this home. The resident
+	// already knows this reason. A rejection's reason remains even if the resident removes that request.
 	StaysWithClerk = `EXISTS (SELECT 1 FROM bindings y WHERE y.resident_id = x.resident_id
 AND y.property_id = x.property_id AND (y.was_reopened = 1 OR y.reason <> '' OR y.ending_id <> ''))`
 
 	groundsListedNumber = "微信确认的号码与名册上新登记的相符"
 )
 
-// MatchAgain verifies the pending requests as owner whose accounts have one of some numbers, confirmed by WeChat, if
-// the list now proves them. It returns the homes of those requests. A miss changes nothing and counts as no try.
-// The caller has stored all of its changes to the list.
+// MatchAgain rechecks the pending owner requests of accounts whose WeChat-confirmed number is in phones, and verifies
+// those that the owners' list now proves. It returns the ids of their homes. A mismatch changes nothing and is not a
+// failed attempt. Call it after storing all changes to the list.
 func (s *Service) MatchAgain(ctx context.Context, tx *gorm.DB, caller model.Caller,
 	phones []string) (homes []string, _ error) {
 	for some := range slices.Chunk(phones, registry.BatchSize) {
@@ -56,7 +56,8 @@ func (s *Service) MatchAgain(ctx context.Context, tx *gorm.DB, caller model.Call
 	return homes, nil
 }
 
-// verifyByNumber returns the id of the request's home if it has verified the request.
+// verifyByNumber verifies a pending binding request if the phone number proves it. It returns the home's id if so, and
+// "" otherwise.
 func (s *Service) verifyByNumber(ctx context.Context, tx *gorm.DB, caller model.Caller,
 	bindingID, phone string) (string, error) {
 	b, home, err := s.holdCase(tx, bindingID)
@@ -78,16 +79,18 @@ func (s *Service) verifyByNumber(ctx context.Context, tx *gorm.DB, caller model.
 	return home.ID, s.storeDecision(ctx, tx, caller, b, told, groundsListedNumber)
 }
 
-// findProvenOwner returns the owner whom a confirmed number proves the applicant to be. It returns nil wherever Bind
-// would leave her to the clerk, and also if her account was refused or reopened at this home or the list has the
-// number under another name: she did not tap this time, so nobody is there to notice a mistake.
+// findProvenOwner returns the owner whom a WeChat-confirmed phone number proves the applicant to be. It returns nil
+// wherever Bind would leave the request to a clerk. It also returns nil if the account was rejected or sent back for
+// verification at this home, or if the number is listed under another name too: the applicant is not present for this
+// check, so nobody would notice a mistake.
 func (s *Service) findProvenOwner(tx *gorm.DB, b *model.Binding, phone string) (_ *model.Owner, err error) {
 	c := claim{BindRequest: BindRequest{PropertyID: b.PropertyID, Relation: b.Relation}, residentID: b.ResidentID,
 		phone: phone}
 	if c.Name, err = s.Vault.Reveal(registry.BoundNameField, b.Name); err != nil {
 		return nil, fmt.Errorf("read binding %s: %w", b.ID, err)
 	}
-	owner, proof, err := s.matchOwner(tx, c, &model.Binding{}) // the request keeps what its digits matched
+	// a throwaway binding, so that the request keeps its earlier ID digit match
+	owner, proof, err := s.matchOwner(tx, c, &model.Binding{})
 	if err != nil || proof == model.ProofNone {
 		return nil, err
 	}

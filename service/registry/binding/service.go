@@ -1,7 +1,7 @@
-// Package binding ties residents to homes: by matching the owners' list, or by the community's decision.
+// Package binding binds residents to homes (绑定), either by matching the owners' list or by the community's decision.
 package binding
 
 import "gongdi/service/registry"
 
-// Service works on the registry that it embeds.
+// Service binds residents to homes. It embeds the registry service.
 type Service struct{ *registry.Service }

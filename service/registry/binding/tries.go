@@ -15,18 +15,16 @@ import (
 	"gongdi/service/support/messages"
 )
 
-// ErrTooManyTries answers whoever has guessed wrong too often today.
+// ErrTooManyTries is returned when a resident has made too many failed binding attempts today.
 var ErrTooManyTries = fault.New(fault.TooMany, "too_many_tries", "今天核对不符的次数太多，请明天再试，或者到社区办理")
 
-// A wrong try names an owner of a home by a number that is not theirs. Ten a
-// day by one resident end trying until the next day begins in Shanghai; ten a
-// day at one home pause matching there, so that nobody who lives there is shut
-// out by others' guesses.
+// Limits on failed binding attempts (核对不符), in which the ID digits or phone number do not match an owner. Ten in a day
+// by one resident block that resident until the next day in Shanghai. Ten in a day at one home only pause automatic
+// matching there, so that other people's guesses do not lock out those who live there.
 //
-// Of the last six of a document number a neighbour knows all but a few dozen.
-// So thirty wrong tries at a home within sixty days end matching there: whoever
-// asks for it waits for the community. Where no owner is bound yet, whom a
-// request would warn, ten by others do.
+// A neighbour can narrow the last six characters of an ID number down to a few dozen possibilities. So thirty failed
+// attempts at a home within sixty days stop automatic matching there, and every request waits for the community. If no
+// owner is bound yet who could be warned, ten attempts by other accounts are enough.
 const (
 	wrongADay       = 10
 	wrongAtHome     = 30
@@ -34,12 +32,12 @@ const (
 	wrongWithinDays = 60
 )
 
-// wrongTries are the counts that limit one resident's request for one home.
+// wrongTries holds the counts of failed binding attempts that limit one resident's request for one home.
 type wrongTries struct {
-	ByResidentToday int // at any home
+	ByResidentToday int // this resident's failed attempts today, at any home
 	AtHomeToday     int
 	AtHome          int
-	ByOthers        int // at this home
+	ByOthers        int // other residents' failed attempts at this home
 }
 
 const triesOfClaim = `SELECT
@@ -56,10 +54,11 @@ func (s *Service) countTries(db *gorm.DB, residentID, propertyID string) (tries 
 	return tries, nil
 }
 
-// triesCountFrom is the instant since which wrong tries at a home count.
+// triesCountFrom returns the start of the period in which failed binding attempts at a home are counted.
 func (s *Service) triesCountFrom() time.Time { return s.Now().AddDate(0, 0, -wrongWithinDays) }
 
-// checkTries counts the wrong tries, and returns ErrTooManyTries when the resident may not try again today.
+// checkTries returns the counts of failed binding attempts, and ErrTooManyTries if the resident may not try again
+// today.
 func (s *Service) checkTries(db *gorm.DB, c claim) (wrongTries, error) {
 	now := s.Now()
 	tries, err := s.countTries(db, c.residentID, c.PropertyID)
@@ -69,7 +68,7 @@ func (s *Service) checkTries(db *gorm.DB, c claim) (wrongTries, error) {
 	return tries, ErrTooManyTries.After(quantity.DateOf(now).AddDays(1).Start().Sub(now))
 }
 
-// matchingEnded says why nobody is matched at a home now; empty when they are.
+// matchingEnded returns the reason why automatic matching is suspended at a home, or "" if it is not.
 func (t wrongTries) matchingEnded(hasBoundOwner bool) PendingBecause {
 	switch {
 	case t.AtHomeToday >= wrongADay:
@@ -80,7 +79,7 @@ func (t wrongTries) matchingEnded(hasBoundOwner bool) PendingBecause {
 	return ""
 }
 
-// insertTry counts a wrong try.
+// insertTry records a failed binding attempt.
 func (s *Service) insertTry(tx *gorm.DB, residentID, propertyID string) error {
 	try := model.BindingTry{ID: store.NewID(), PropertyID: propertyID, ResidentID: residentID, At: s.Now()}
 	if err := tx.Create(&try).Error; err != nil {
@@ -91,8 +90,8 @@ func (s *Service) insertTry(tx *gorm.DB, residentID, propertyID string) error {
 
 const textGuessed = "有人多次试着认领您家，不认识的话请联系社区\n%s，近60天内填错多次。今后再有人认领，都由社区当面核实。"
 
-// warnOwners tells every bound owner of a home of the wrong try that ended
-// matching there.
+// warnOwners warns the home's bound owners when the failed binding attempts reach the limit that stops automatic
+// matching.
 func (s *Service) warnOwners(tx *gorm.DB, b *model.Binding, label string) error {
 	tries, err := s.countTries(tx, b.ResidentID, b.PropertyID)
 	if err != nil || tries.AtHome != wrongAtHome {
@@ -106,7 +105,7 @@ func (s *Service) warnOwners(tx *gorm.DB, b *model.Binding, label string) error 
 		label)), s.Now())
 }
 
-// ForgetTries drops wrong tries that no longer count.
+// ForgetTries deletes the failed binding attempts that are too old to count.
 func (s *Service) ForgetTries(ctx context.Context) error {
 	err := store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 		return tx.Exec("DELETE FROM binding_tries WHERE at < ?", s.triesCountFrom()).Error

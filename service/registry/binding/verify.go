@@ -15,25 +15,25 @@ import (
 	"gongdi/service/support/messages"
 )
 
-// Seen is how a clerk has checked an applicant and her papers.
+// Seen is the method by which a clerk checked an applicant and her documents.
 type Seen string
 
-// The ways. An empty one means in person.
+// The methods by which a clerk checks an applicant. An empty value means in person.
 const (
 	SeenInPerson Seen = "in_person"
 	SeenByVideo  Seen = "video"
-	SeenInPhoto  Seen = "photo" // with a telephone call; enough only where the digits or the phone matched
+	SeenInPhoto  Seen = "photo" // a photo plus a phone call; sufficient only if the ID digits or phone number matched
 )
 
-// SeenWords are the ways in the office's words.
+// SeenWords maps each method of checking an applicant to the Chinese label shown to staff.
 var SeenWords = map[Seen]string{
 	SeenInPerson: "当面核对本人和证件", SeenByVideo: "视频核对本人和证件", SeenInPhoto: "联系本人并查看证件照片",
 }
 
 var errPhotoAlone = fault.InvalidField("body.seen", "证件后六位和电话都没有对上，只看照片不能通过；请当面或者通过视频核对本人和证件")
 
-// Verify accepts a pending binding whose resident has shown who they are (核实). The list stays as it is, so an owner
-// whom it lacks leaves a task.
+// Verify approves a pending binding whose resident has proved their identity (核实). The owners' list is not changed, so
+// approving an owner who is missing from it leaves a task for staff.
 func (s *Service) Verify(ctx context.Context, caller model.Caller, id string, seen Seen) (Bound, error) {
 	return s.decideBinding(ctx, caller, id, SeenWords[seen], func(tx *gorm.DB, b *model.Binding,
 		p *model.Property) (none messages.Notification, _ error) {
@@ -61,8 +61,9 @@ func (s *Service) Verify(ctx context.Context, caller model.Caller, id string, se
 	})
 }
 
-// VerifyAndMend accepts an owner's request and puts her on the list; for an unlisted binding it does the latter.
-// Where that needs a second person, the same answer from another clerk confirms it.
+// VerifyAndMend approves an owner's binding request and corrects the owners' list to include her. For a binding that is
+// already verified but not linked to a listed owner, it only corrects the list. If a second clerk must confirm,
+// submitting the same correction from another account does so.
 func (s *Service) VerifyAndMend(ctx context.Context, caller model.Caller, id string, m Mending, reason string,
 	dryRun bool) (Bound, *endings.View, error) {
 	waiting, err := s.findSameProposal(ctx, caller, id, m)
@@ -83,7 +84,8 @@ func (s *Service) VerifyAndMend(ctx context.Context, caller model.Caller, id str
 	return bound, view, err
 }
 
-// findSameProposal returns the id of the ending in which another account has proposed this answer; empty for none.
+// findSameProposal returns the id of a pending change event in which another account has proposed the same correction,
+// or "" if there is none.
 func (s *Service) findSameProposal(ctx context.Context, caller model.Caller, id string, m Mending) (string, error) {
 	db := s.DB.Read(ctx)
 	row, err := endings.FindProposal(db, KindMending, id)

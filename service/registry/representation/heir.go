@@ -13,8 +13,8 @@ import (
 	"gongdi/service/support/endings"
 )
 
-// followDeath records the death that an approved heir implies, and refuses a guardian for somebody who has died.
-// An heir who names none of several owners does not say who died.
+// followDeath records the owner's death when an heir's representation is approved, and rejects a guardian for an owner
+// who has died. No death is recorded if the heir does not name one of several owners.
 func (s *Service) followDeath(ctx context.Context, tx *gorm.DB, caller model.Caller, r *model.Representation) error {
 	if err := registry.CheckLiving(s.DB, tx, r.PropertyID); err != nil {
 		return err

@@ -24,7 +24,7 @@ import (
 	"gongdi/service/support/messages"
 )
 
-// What is refused of a representation.
+// Errors returned when deciding or ending a representation (代表资格).
 var (
 	ErrRepresentationDecided = fault.New(fault.Conflict, "representation_decided", "这项代表资格已经审核过或已经结束")
 	ErrOwnRepresentation     = fault.New(fault.Forbidden, "own_representation", "不能审核自己录入的代表资格，请由另一名工作人员审核")
@@ -36,33 +36,33 @@ const (
 	representativeName  vault.Field = "representation.name"
 	representativePhone vault.Field = "representation.phone"
 	representationWords vault.Field = "representation.words"
-	residentPhone       vault.Field = "resident.phone" // as identity keeps it
+	residentPhone       vault.Field = "resident.phone" // the same vault field as in package identity
 )
 
-// NewRepresentation is a representation to be entered.
+// NewRepresentation is the input for recording a representation (代表资格): a person's right to act for an owner.
 type NewRepresentation struct {
 	PropertyID, OwnerID string
 	Basis               model.Basis
-	Name, Phone         string // a phone only for who votes on one
+	Name, Phone         string // Phone is needed only if the representative votes by mobile phone
 	Words               string
 	Until               *time.Time
-	DiedOn              quantity.Date // for an heir; may be empty
+	DiedOn              quantity.Date // the owner's date of death, for an heir; may be empty
 	Papers              []string
 }
 
-// Representative is a representation as the office reads it.
+// Representative is a representation (代表资格) as displayed to staff.
 type Representative struct {
 	model.Representation
 	Label       string
-	OwnerMasked string // who is represented; empty for all owners
+	OwnerMasked string // the represented owner's masked name; empty if all owners are represented
 	FullName    string
 	PhoneMasked string
 	Explained   string
 	Papers      []string
 }
 
-// Represent records that somebody votes in an owner's place, with the papers
-// that show it. Another member of staff decides on it.
+// Represent records a pending representation (代表资格), by which somebody votes in an owner's place, with its supporting
+// documents. Another member of staff must approve it.
 func (s *Service) Represent(ctx context.Context, caller model.Caller, n NewRepresentation) (Representative, error) {
 	err := s.HasProperty(ctx, caller, n.PropertyID)
 	if errors.Is(err, fault.ErrNotFound) {
@@ -136,7 +136,7 @@ func (s *Service) insertRepresentation(ctx context.Context, tx *gorm.DB, caller 
 
 func representationPapers(id string) model.About { return model.About{Type: "representation", ID: id} }
 
-// PapersOfRepresentation is what the papers of a representation belong to.
+// PapersOfRepresentation returns the key under which a representation's supporting documents are attached.
 func (s *Service) PapersOfRepresentation(id string) model.About { return representationPapers(id) }
 
 func representationEntry(caller model.Caller, r *model.Representation, verb, reason string) audit.Entry {
@@ -148,13 +148,13 @@ func representationEntry(caller model.Caller, r *model.Representation, verb, rea
 
 const representationByID = "SELECT * FROM representations WHERE id = ?"
 
-// HasRepresentation refuses, with not found, one outside the caller's area.
+// HasRepresentation returns a not-found error unless the representation lies in the caller's area.
 func (s *Service) HasRepresentation(ctx context.Context, caller model.Caller, id string) error {
 	return s.RequireInArea(ctx, caller, "SELECT id, area_code FROM representations WHERE id = ?", id)
 }
 
-// DecideRepresentation approves or refuses what somebody else entered. An
-// approved representative with a phone is bound to the home as its owner is.
+// DecideRepresentation approves or rejects a representation that another member of staff entered. An approved
+// representative with a phone number is bound to the home with an owner's rights.
 func (s *Service) DecideRepresentation(ctx context.Context, caller model.Caller, id string, approve bool,
 	reason string) (Representative, error) {
 	return s.changeRepresentation(ctx, caller, id, func(tx *gorm.DB, r *model.Representation) (string, error) {
@@ -178,7 +178,7 @@ func (s *Service) DecideRepresentation(ctx context.Context, caller model.Caller,
 	})
 }
 
-// EndRepresentation ends one that runs, for a reason; what was cast stands.
+// EndRepresentation ends an active representation and records the reason. Ballots already cast remain valid.
 func (s *Service) EndRepresentation(ctx context.Context, caller model.Caller, id,
 	reason string) (Representative, error) {
 	return s.changeRepresentation(ctx, caller, id, func(tx *gorm.DB, r *model.Representation) (string, error) {
@@ -275,8 +275,8 @@ AND representation_id IN ?`, now, ids).Error
 	return nil
 }
 
-// EndExpired ends representations whose term is over; they give no right from
-// the instant it ends, whenever this comes round.
+// EndExpired marks expired representations and their bindings as ended. They grant no rights from the moment they
+// expire, however late this job runs.
 func (s *Service) EndExpired(ctx context.Context) error {
 	now := s.Now()
 	const over = "SELECT id FROM representations WHERE status = 'active' AND until_at <= ?"
@@ -293,7 +293,7 @@ WHERE id IN ? AND status = 'active'`, ids).Error; err != nil {
 	})
 }
 
-// Representations narrows a list of them.
+// Representations is the filter and page for a list of representations.
 type Representations struct {
 	Status        model.RepresentationStatus
 	Offset, Limit int
@@ -302,7 +302,8 @@ type Representations struct {
 const representationsOf = `FROM representations r JOIN properties p ON p.id = r.property_id
 WHERE r.area_code BETWEEN ? AND (? = '' OR r.status = ?)`
 
-// RepresentationsOf lists those of the caller's area, the oldest first.
+// RepresentationsOf returns a page of the representations in the caller's area, the oldest first, and their total
+// number.
 func (s *Service) RepresentationsOf(ctx context.Context, caller model.Caller,
 	q Representations) ([]Representative, int64, error) {
 	db := s.DB.Read(ctx)

@@ -4,5 +4,5 @@ package representation
 
 import "gongdi/service/registry/binding"
 
-// Service works on the registry that it embeds.
+// Service manages representations (代表资格). It embeds the binding service.
 type Service struct{ *binding.Service }
