@@ -11,50 +11,52 @@ import (
 	"gongdi/model"
 )
 
-// ActiveBinding is the one condition, on bindings b, under which a binding to a
-// home gives a right: verified, and its term not over. It takes the present
-// instant. The job that marks bindings as ended may come later than their term.
+// ActiveBinding is the only SQL condition under which a resident's binding (绑定) to a home, aliased b, grants rights: it
+// is verified and has not expired. Its one argument is the current time. The expiry is checked here because the job
+// that marks bindings as ended may run late.
 const ActiveBinding = activeUntil + "?)"
 
 const activeUntil = "b.status = 'verified' AND (b.until_at IS NULL OR b.until_at > "
 
-// ActiveBindings stands for a table in the queries of other packages: who is
-// bound to which home now. They do not name the table of all bindings, so that
-// one that has ended gives no right. It takes the present instant.
+// ActiveBindings is an SQL subquery of the bindings (绑定) of residents to homes that are currently in force. Other
+// packages query it instead of the bindings table, so that an ended binding grants no right. Its one argument is the
+// current time.
 const ActiveBindings = "(SELECT b.* FROM bindings b WHERE " + ActiveBinding + ")"
 
-// ActiveBindingsNow is ActiveBindings in a query with names; it takes @now.
+// ActiveBindingsNow is the SQL subquery ActiveBindings for queries with named arguments. It takes the current time as
+// @now.
 const ActiveBindingsNow = "(SELECT b.* FROM bindings b WHERE " + activeUntil + "@now))"
 
-// ActiveBindingsOfOne is ActiveBindings for one resident, with the few columns that frequent queries need.
-// MariaDB plans it faster. It takes the present instant and the resident's id.
+// ActiveBindingsOfOne is an SQL subquery of one resident's active bindings, with only the columns that frequent queries
+// need. MariaDB plans it faster than ActiveBindings. Its arguments are the current time and the resident's id.
 const ActiveBindingsOfOne = `(SELECT b.property_id, b.estate_id, b.relation, b.owner_id
 FROM bindings b /*! FORCE INDEX (bindings_resident) */ WHERE ` + ActiveBinding + " AND b.resident_id = ?)"
 
-// NumberProofs stands for a table of who was verified at which home by a listed number, and when staff entered that
-// number. It includes bindings that have ended, so it gives no right.
+// NumberProofs is an SQL subquery that shows which resident was verified at which home by a phone number on the owners'
+// list, and when staff entered that number. It includes ended bindings, so it must not be used to grant rights.
 const NumberProofs = "(SELECT property_id, resident_id, phone_entered_at AS entered_at FROM bindings)"
 
-// IsUnlisted is the condition on a binding, given by its alias, that a clerk has passed it as an owner's and that it
-// is linked to nobody on the list. Only a representative's binding has a term.
+// IsUnlisted returns the SQL condition that a clerk has verified the binding with the given alias as an owner's,
+// although it is linked to no owner on the owners' list. It need not check the expiry: only a representative's binding
+// expires, and those are excluded.
 func IsUnlisted(alias string) string {
 	return fmt.Sprintf(`%[1]s.proof = 'in_person' AND %[1]s.owner_id = '' AND %[1]s.relation = 'owner'
 AND %[1]s.status = 'verified' AND %[1]s.representation_id = ''`, alias)
 }
 
-// BoundHome is a home with what binds a resident to it now.
+// BoundHome is a home together with the details of a resident's active binding (绑定) to it.
 type BoundHome struct {
 	PropertyID, UnitID, BuildingID, EstateID, AreaCode string
 	Label                                              string
 	Tenure                                             model.Tenure
 	Relation                                           model.Relation
 	Proof                                              model.Proof
-	OwnerID                                            string // whose row matched; empty where the office looked
-	Name                                               string // sealed, as binding.name
+	// the owner row that matched; empty if staff verified the resident by hand
+	OwnerID string
+	Name    string // the name given by the resident, encrypted as binding.name
 }
 
-// Scopes are the ids of all that holds the home: its stairwell, building, estate,
-// community and street.
+// Scopes returns the ids of the home's stairwell, building, estate, community and street.
 func (h BoundHome) Scopes() []string {
 	return []string{h.UnitID, h.BuildingID, h.EstateID, h.AreaCode, model.StreetOf(h.AreaCode)}
 }
@@ -66,8 +68,8 @@ FROM ` + ActiveBindings + ` b JOIN properties p ON p.id = b.property_id JOIN est
 WHERE b.resident_id = ? AND ` + Living + `
 ORDER BY p.sort_key, p.id, CASE b.relation WHEN 'owner' THEN 0 ELSE 1 END, b.id`
 
-// HomesBoundTo lists the living homes that a resident is bound to, in the order of the
-// register; one to which they are bound twice comes twice, as an owner first.
+// HomesBoundTo returns the non-retired homes to which a resident has an active binding, in the registry's sort order. A
+// home with two such bindings is returned twice, the owner's binding first.
 func HomesBoundTo(db *gorm.DB, residentID string, now time.Time) ([]BoundHome, error) {
 	var homes []BoundHome
 	if err := db.Raw(homesOfResident, now, residentID).Scan(&homes).Error; err != nil {
@@ -86,7 +88,7 @@ func ListBoundNames(db *gorm.DB, residentID string) (names []string, _ error) {
 
 const homesInEstate = "SELECT COUNT(*) > 0 FROM " + ActiveBindings + " b WHERE b.resident_id = ? AND b.estate_id = ?"
 
-// LivesIn reports whether a resident is bound to a home of an estate, as whatever.
+// LivesIn reports whether a resident has an active binding to any home of an estate, as owner, tenant or family.
 func LivesIn(db *gorm.DB, residentID, estateID string, now time.Time) (lives bool, err error) {
 	if err := db.Raw(homesInEstate, now, residentID, estateID).Scan(&lives).Error; err != nil {
 		return false, fmt.Errorf("find a resident's homes in estate %s: %w", estateID, err)
@@ -94,7 +96,7 @@ func LivesIn(db *gorm.DB, residentID, estateID string, now time.Time) (lives boo
 	return lives, nil
 }
 
-// CheckLivesIn refuses, with not found, an estate in which a resident has no home.
+// CheckLivesIn returns fault.ErrNotFound unless the caller has an active binding to a home of the estate.
 func (s *Service) CheckLivesIn(ctx context.Context, caller model.Caller, estateID string) error {
 	lives, err := LivesIn(s.DB.Read(ctx), caller.ID, estateID, s.Now())
 	if err == nil && !lives {
@@ -109,7 +111,7 @@ type BoundOwner struct{ PropertyID, ResidentID string }
 const ownersOfHomes = "SELECT DISTINCT b.property_id, b.resident_id FROM " + ActiveBindings +
 	" b WHERE b.property_id IN ? AND b.relation = 'owner' ORDER BY b.resident_id, b.property_id"
 
-// OwnersOf lists who is bound to some homes as an owner, in the order of their ids.
+// OwnersOf returns the residents who are bound as owners to the given homes, ordered by resident id and home id.
 func OwnersOf(db *gorm.DB, propertyIDs []string, now time.Time) ([]BoundOwner, error) {
 	var owners []BoundOwner
 	if err := db.Raw(ownersOfHomes, now, propertyIDs).Scan(&owners).Error; err != nil {
@@ -118,10 +120,10 @@ func OwnersOf(db *gorm.DB, propertyIDs []string, now time.Time) ([]BoundOwner, e
 	return owners, nil
 }
 
-// AwaitsOffice is the condition on a binding x that its resident waits to be verified.
+// AwaitsOffice is the SQL condition that a binding request, aliased x, is waiting for staff to verify it.
 const AwaitsOffice = "x.status = 'pending' AND x.to_answer = 0"
 
-// CountPending counts the requests for homes of an estate that wait for the office.
+// CountPending returns the number of binding requests in an estate that are waiting for staff to verify them.
 func CountPending(db *gorm.DB, estateID string) (n int64, err error) {
 	err = db.Raw("SELECT COUNT(*) FROM bindings x WHERE x.estate_id = ? AND "+AwaitsOffice, estateID).Scan(&n).Error
 	if err != nil {
@@ -130,18 +132,16 @@ func CountPending(db *gorm.DB, estateID string) (n int64, err error) {
 	return n, nil
 }
 
-// Ties is a table of who is tied to homes: now, and as an owner whom a home had
-// before (former is 1), because the roll of a vote may still know that one. The
-// condition on the homes or the resident, b.property_id or b.resident_id,
-// narrows both. It takes the condition's values, the present instant, and the
-// condition's values again.
+// Ties returns an SQL subquery of the residents linked to homes: those with an active binding, and former owners
+// (former is 1), who may still be on a voter roll (表决名册). The condition, on b.property_id or b.resident_id, filters
+// both groups. The arguments are the condition's values, the current time, and the condition's values again.
 func Ties(condition string) string {
 	return "(" + presentTies + condition + " AND " + ActiveBinding + " UNION ALL " + formerTies + " AND " + condition + ")"
 }
 
-// JoinBindingsAndSales joins to homes, given as a column of ids, who is bound to them now as b,
-// and as f the owners that they have lost. It takes the present instant. A server plans it in a
-// third of the time of Ties; the index in /*! */ spares it the search for one, and SQLite skips it.
+// JoinBindingsAndSales returns SQL that left-joins the homes in the given id column to their active bindings (as b) and
+// their former owners (as f). Its one argument is the current time. A database server plans it in a third of the time
+// of Ties; the index hint in /*! */ saves the search for an index, and SQLite ignores it.
 func JoinBindingsAndSales(property string) string {
 	return " LEFT JOIN bindings b /*! FORCE INDEX (bindings_property) */ ON b.property_id = " + property +
 		" AND " + ActiveBinding + " LEFT JOIN former_owners f ON f.property_id = " + property
@@ -154,38 +154,40 @@ COALESCE(b.decided_at, b.created_at) AS since, 0 AS former FROM bindings b WHERE
 b.lost_at AS since, 1 AS former FROM former_owners b WHERE b.resident_id <> '' AND b.ending_id = ''`
 )
 
-// HasFormerOwner is the condition that a home, given as a column of ids, has lost an owner.
+// HasFormerOwner returns the SQL condition that the home in the given id column has a former owner.
 func HasFormerOwner(property string) string {
 	return "EXISTS (SELECT 1 FROM former_owners f WHERE f.property_id = " + property + ")"
 }
 
-// IsFormerOwner is the condition that a resident has ceased to own some home. It takes the resident's id.
+// IsFormerOwner is the SQL condition that a resident is a former owner of some home. Its argument is the resident's id.
 const IsFormerOwner = "EXISTS (SELECT 1 FROM former_owners f WHERE f.resident_id = ?)"
 
-// SoldBefore is the condition on a tie t of Ties that its home had lost one of
-// some owners, given as a column of ids, when the tie came about. An inheritance is no sale.
+// SoldBefore returns the SQL condition, on a row t of Ties, that one of the owners in the given column of ids had
+// already sold the home when the resident's link to it began. An inheritance does not count as a sale.
 func SoldBefore(owners string) string {
 	return `EXISTS (SELECT 1 FROM former_owners f WHERE f.property_id = t.property_id AND f.lost_at <= t.since
 AND f.heir_ids = '' AND ` + OwnerOrHeir("f", owners) + ")"
 }
 
-// OwnerOrHeir is the condition that the owner_id of a row, given by its alias, is in a column of ids or has
-// inherited the row's home from one of them.
+// OwnerOrHeir returns the SQL condition that the owner_id of the row with the given alias is in the column of ids named
+// by owners, or has inherited the row's home from one of those owners.
 func OwnerOrHeir(row, owners string) string {
 	return fmt.Sprintf(`(INSTR(%[2]s, %[1]s.owner_id) > 0 OR EXISTS (SELECT 1 FROM former_owners h
 WHERE h.property_id = %[1]s.property_id AND INSTR(%[2]s, h.owner_id) > 0 AND INSTR(h.heir_ids, %[1]s.owner_id) > 0))`,
 		row, owners)
 }
 
-// LostOwner is the condition that a home has lost an owner who is in one column of ids and not in another.
+// LostOwner returns the SQL condition that a home has a former owner whose id is in the column before but not in the
+// column after.
 func LostOwner(property, before, after string) string {
 	return "EXISTS (SELECT 1 FROM former_owners f WHERE f.property_id = " + property +
 		" AND INSTR(" + before + ", f.owner_id) > 0 AND INSTR(" + after + ", f.owner_id) = 0)"
 }
 
-// Dwelling is the condition on properties p of which each is a household, as
-// model.Use has it.
+// Dwelling is the SQL condition that a property p counts as a household: its use (model.Use) is residential, mixed or
+// unknown.
 const Dwelling = "p.property_use IN ('', 'residential', 'mixed')"
 
-// NotAccessory is the condition on properties p that leaves out the uses of model.Use.Accessory.
+// NotAccessory is the SQL condition that a property p is not a parking space, storage room or common part (see
+// model.Use.Accessory).
 const NotAccessory = "p.property_use NOT IN ('parking', 'storage', 'common')"

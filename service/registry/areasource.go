@@ -19,7 +19,8 @@ type AreaSourcing struct {
 	Homes  []string
 }
 
-// setAreaSources corrects those of the homes that have an area without a source. Each history records it.
+// setAreaSources sets the source of the floor area (面积来源) for those of the given homes that have an area but no source,
+// and records the change in each home's history.
 func (s *Service) setAreaSources(ctx context.Context, tx *gorm.DB, caller model.Caller, e *model.Estate,
 	c AreaSourcing, reason string) error {
 	reason, err := CheckReason(reason)

@@ -14,9 +14,9 @@ import (
 	"gongdi/service/support/access"
 )
 
-// Audience is whom something of the office is for: a street, a community, an
-// estate, a building or a unit, with its area, what it is called, and the
-// building or estate around it. EstateID is empty for a street or community.
+// Audience (范围) is the place to which a notice or the like is addressed: a street, community, estate, building or
+// stairwell. Label is its display name and Around the id of the enclosing building or estate. EstateID is empty for a
+// street or community.
 type Audience struct{ ID, AreaCode, Label, Around, EstateID string }
 
 var audiences = map[model.AudienceType]string{
@@ -33,8 +33,8 @@ u.estate_id FROM units u JOIN buildings b ON b.id = u.building_id
 JOIN estates e ON e.id = u.estate_id WHERE u.id = ? AND e.retired_at IS NULL`,
 }
 
-// FindAudience is the place that a member of staff names as an audience, inside their
-// area.
+// FindAudience returns the place that a member of staff has chosen as an audience (范围). It returns an invalid-field
+// error if the place does not exist or lies outside the caller's area.
 func FindAudience(ctx context.Context, db *store.DB, caller model.Caller, kind model.AudienceType,
 	id string) (Audience, error) {
 	query, known := audiences[kind]
@@ -52,10 +52,11 @@ func FindAudience(ctx context.Context, db *store.DB, caller model.Caller, kind m
 	return p, nil
 }
 
-// HomesJoined are homes p with their estates e.
+// HomesJoined is the SQL FROM clause that joins homes p to their estates e.
 const HomesJoined = "FROM properties p JOIN estates e ON e.id = p.estate_id "
 
-// InAudience narrows homes p of estates e to the living ones of an audience; it takes the audience's id.
+// InAudience holds, for each audience type, the SQL condition that selects the audience's non-retired homes p of
+// estates e. Each condition takes the audience's id.
 var InAudience = map[model.AudienceType]string{
 	model.ToStreet:    "e.area_code IN (SELECT code FROM areas WHERE ? IN (code, parent)) AND " + Living,
 	model.ToCommunity: "e.area_code = ? AND " + Living,
@@ -64,13 +65,14 @@ var InAudience = map[model.AudienceType]string{
 	model.ToUnit:      "p.unit_id = ? AND " + Living,
 }
 
-// LookedAfter is the condition on homes p of estates e that a member of staff looks after them.
+// LookedAfter returns the SQL condition that selects the homes p of estates e for which the caller is responsible:
+// those in the caller's area and, for a grid worker (网格员), in the assigned buildings.
 func LookedAfter(caller model.Caller) clause.Expr {
 	return gorm.Expr("(e.area_code BETWEEN ?) AND ?", access.Area(caller.AreaCode),
 		access.GridBuilding(caller, "p.building_id"))
 }
 
-// CheckArea refuses, with not found, a thing outside the caller's area.
+// CheckArea returns fault.ErrNotFound if areaCode lies outside the caller's area.
 func CheckArea(caller model.Caller, areaCode string) error {
 	if !caller.Covers(areaCode) {
 		return fault.ErrNotFound
@@ -78,8 +80,8 @@ func CheckArea(caller model.Caller, areaCode string) error {
 	return nil
 }
 
-// CheckReadable refuses, with not found, a thing that neither lies in the caller's
-// area nor was published to one that theirs is part of.
+// CheckReadable returns fault.ErrNotFound unless the object lies in the caller's area or is published to an area that
+// contains the caller's.
 func CheckReadable(caller model.Caller, areaCode string, published bool) error {
 	if published && model.Within(caller.AreaCode, areaCode) {
 		return nil

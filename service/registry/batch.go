@@ -8,7 +8,7 @@ import (
 	"gorm.io/gorm/clause"
 )
 
-// UpdateRows stores rows that are there already, all their columns.
+// UpdateRows overwrites all columns of existing rows, in batches.
 func UpdateRows[T any](tx *gorm.DB, rows []T) error {
 	if len(rows) == 0 {
 		return nil
@@ -17,10 +17,11 @@ func UpdateRows[T any](tx *gorm.DB, rows []T) error {
 		BatchSize).Error
 }
 
-// BatchSize keeps a statement below every engine's limits.
+// BatchSize is the number of rows or ids in one SQL statement; it stays below the limits of all supported databases.
 const BatchSize = 250
 
-// RunParallel does independent pieces of work on all cores.
+// RunParallel calls work(i) for each i from 0 to n-1, spread over all cores, and waits for the calls to finish. The
+// calls must be independent.
 func RunParallel(n int, work func(i int)) {
 	workers := min(runtime.GOMAXPROCS(0), n)
 	var group sync.WaitGroup

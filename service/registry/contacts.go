@@ -13,29 +13,31 @@ import (
 	rule "gongdi/model/rule/roster"
 )
 
-// HomeContacts says how the present, living owners of a home can be reached.
+// HomeContacts holds a home's occupancy and the contact details of its current, living owners.
 type HomeContacts struct {
 	Occupancy model.Occupancy
 	Owners    []OwnerContact
 }
 
-// OwnerContact is decrypted: whoever shows it masks it or writes the audit log.
+// OwnerContact holds an owner's decrypted contact details. Code that displays them must mask them or write an audit
+// entry.
 type OwnerContact struct {
 	ID, Name, NameMasked, Address string
-	// Numbers are the valid ones. The first owner also has the list's further numbers for the home.
+	// Numbers are the owner's valid phone numbers. The home's first owner also gets the spare numbers that the owners'
+	// list has for the home.
 	Numbers []Number
 }
 
-// Number is a telephone number with its marks.
+// Number is an owner's phone number with its flags, such as "wrong number" or "no SMS".
 type Number struct {
 	Phone  string
-	Index  string // its HMAC, the same in every home
+	Index  string // HMAC of the number, the same in every home
 	Mobile bool
-	Wrong  bool // it does not reach this owner
+	Wrong  bool // the number does not reach this owner
 	NoSMS  bool
 }
 
-// ReadContacts reads any number of homes, by their ids.
+// ReadContacts returns the decrypted contact details of the living owners of any number of homes, keyed by home id.
 func ReadContacts(db *gorm.DB, v *vault.Vault, propertyIDs []string) (map[string]HomeContacts, error) {
 	s, all := &Service{Vault: v}, make(map[string]HomeContacts, len(propertyIDs))
 	for some := range slices.Chunk(propertyIDs, BatchSize) {
@@ -46,7 +48,7 @@ func ReadContacts(db *gorm.DB, v *vault.Vault, propertyIDs []string) (map[string
 	return all, nil
 }
 
-// ListContacts is ReadContacts for the owners of one home.
+// ListContacts returns the decrypted contact details of the living owners of one home.
 func (s *Service) ListContacts(ctx context.Context, propertyID string) ([]OwnerContact, error) {
 	homes, err := ReadContacts(s.DB.Read(ctx), s.Vault, []string{propertyID})
 	return homes[propertyID].Owners, err

@@ -20,23 +20,22 @@ import (
 // ErrPropertyChanged says that somebody else changed the home after it was read.
 var ErrPropertyChanged = fault.New(fault.Conflict, "property_changed", "这一户的信息刚刚被其他人修改过，请刷新后再改")
 
-// Correction is what the office changes of a home; nil stays as it is.
+// Correction holds the changes that staff make to a home's record. A nil field is left unchanged.
 type Correction struct {
 	Area        *quantity.Area
 	AreaSource  *model.AreaSource
-	Owners      []OwnerCorrection // all of them, in order; nil for no change
+	Owners      []OwnerCorrection // the complete list of owners, in order; nil for no change
 	Floor       *int
 	Use         *model.Use
-	Certificate *string // empty removes it
+	Certificate *string // the property certificate's number; empty removes it
 	Tenure      *model.Tenure
-	Note        *string // masks stand for the stored numbers; empty removes it
+	Note        *string // masked numbers in the text stand for the stored ones; empty removes the note
 	Reason      string
-	Version     *int // that was read, for whoever must not overwrite another's change
+	Version     *int // the version that the client read, for optimistic locking; nil skips the check
 }
 
-// OwnerCorrection is one owner as they are to be. Document, Phone and Share
-// stay those of the same person before when nil, and empty clears them; an
-// empty Name stays where the ID is given.
+// OwnerCorrection holds the new values of one owner. A nil Document, Phone or Share keeps that owner's stored value,
+// and an empty one clears it. An empty Name keeps the stored name if ID is given.
 type OwnerCorrection struct {
 	ID           string  `json:"id,omitempty" maxLength:"64" doc:"of the owner as stored; what is not given stays"`
 	Name         string  `json:"name,omitempty" maxLength:"100" doc:"may be left out where the id is given"`
@@ -46,9 +45,8 @@ type OwnerCorrection struct {
 	Share        *string `json:"share,omitempty" maxLength:"20" doc:"such as 1/2; empty removes it"`
 }
 
-// Correct completes or corrects a home (补正), for a reason that its history
-// keeps. A home that lacks nothing any more is no longer incomplete; rolls that
-// are frozen stay as they are.
+// Correct completes or corrects a home's record (补正) and stores the reason in its history. The home stops being
+// incomplete once nothing is missing. Frozen voter rolls are not changed.
 func (s *Service) Correct(ctx context.Context, caller model.Caller, id string, c Correction) (Sheet, error) {
 	if _, err := s.runCorrection(ctx, caller, id, c, false); err != nil {
 		return Sheet{}, err
@@ -103,7 +101,8 @@ func (s *Service) changeHome(ctx context.Context, caller model.Caller, dryRun bo
 	return sentences, err
 }
 
-// StoreChange stores the revision of a locked home, and returns its consequences.
+// StoreChange stores a revision of a home whose row is locked, writes the audit entry, and returns sentences that
+// describe the consequences.
 func (s *Service) StoreChange(ctx context.Context, tx *gorm.DB, caller model.Caller, r *Revision) ([]string, error) {
 	if len(ChangedFields(r.Before, r.After)) == 0 {
 		return nil, nil
@@ -130,7 +129,8 @@ func (s *Service) StoreChange(ctx context.Context, tx *gorm.DB, caller model.Cal
 	return sentences, s.AuditHome(ctx, tx, caller, &r.Property, "correct", r.Entry.Reason)
 }
 
-// reasonInHistory stands in the audit log for why a home changed hands, which is the family's private matter.
+// reasonInHistory replaces the reason in the audit log when a home changes owners, because the real reason is the
+// family's private matter.
 const reasonInHistory = "理由见房屋的修改记录"
 
 // AuditHome writes the audit entry for a change to a home.
@@ -180,7 +180,8 @@ func (c *Correction) CheckValues() error {
 	return nil
 }
 
-// lockRevision locks a home and begins a change of it; version is the one that the caller read.
+// lockRevision locks a home's row and returns a new revision of it. It returns ErrPropertyChanged if version, which the
+// caller read earlier, is out of date, and ErrPropertyRetired if the home is retired.
 func (s *Service) lockRevision(tx *gorm.DB, id string, version *int) (*Revision, error) {
 	var p model.Property
 	err := tx.Raw(s.DB.Locked(PropertyByID), id).Take(&p).Error
@@ -223,7 +224,7 @@ func (s *Service) correctHome(tx *gorm.DB, id string, c Correction) (*Revision, 
 	return r, s.ReviseHome(r)
 }
 
-// ApplyCorrection changes the state of a home in memory.
+// ApplyCorrection applies a correction to the in-memory state of a home; it stores nothing.
 func (s *Service) ApplyCorrection(h *HomeState, c Correction) (err error) {
 	if c.Area != nil {
 		h.Area = c.Area
@@ -260,7 +261,7 @@ func (s *Service) ApplyCorrection(h *HomeState, c Correction) (err error) {
 const placeLabels = `SELECT b.label AS building, u.label AS unit FROM buildings b
 JOIN units u ON u.building_id = b.id WHERE u.id = ?`
 
-// OrderOf returns a home's sort key for a floor.
+// OrderOf returns the sort key that the home would have on the given floor.
 func (s *Service) OrderOf(tx *gorm.DB, p *model.Property, floor *int) (string, error) {
 	var labels struct{ Building, Unit string }
 	if err := tx.Raw(placeLabels, p.UnitID).Take(&labels).Error; err != nil {

@@ -16,17 +16,17 @@ import (
 	"gongdi/service/support/figurelog"
 )
 
-// Dates are an estate's years that its list does not hold, or has wrong; a nil
-// field stays as it is.
+// Dates holds the year built and the acceptance date of an estate, where the owners' list lacks them or has them wrong.
+// A nil field is left unchanged.
 type Dates struct {
 	BuiltYear  *int           // 建成年份
-	AcceptedOn *quantity.Date // 竣工验收日, from which warranty runs; empty takes it back
+	AcceptedOn *quantity.Date // date of acceptance (竣工验收日), when the warranty starts; empty clears it
 	Reason     string
 }
 
 const setDates = "UPDATE estates SET built_year = ?, accepted_on = ? WHERE id = ?"
 
-// DateEstate sets when an estate was built and when its renovation was accepted.
+// DateEstate sets the year in which an estate was built and the date on which its renovation was accepted (竣工验收).
 func (s *Service) DateEstate(ctx context.Context, caller model.Caller, id string, d Dates) (*model.Estate, error) {
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*model.Estate, error) {
 		e, err := store.HoldOne[model.Estate](s.DB, tx, "estate", "estates", id)
@@ -94,8 +94,8 @@ func (d Dates) checkDates(now time.Time) error {
 	return nil
 }
 
-// SetAcceptanceDay notes the day on which an estate's renovation was accepted, in the
-// transaction of what says so; warranty runs from it.
+// SetAcceptanceDay stores the date on which an estate's renovation was accepted (竣工验收), which starts the warranty. It
+// runs in the transaction that records the acceptance.
 func SetAcceptanceDay(tx *gorm.DB, estateID string, day quantity.Date) error {
 	if err := tx.Exec("UPDATE estates SET accepted_on = ? WHERE id = ?", day, estateID).Error; err != nil {
 		return fmt.Errorf("note the acceptance of estate %s: %w", estateID, err)

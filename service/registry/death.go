@@ -15,10 +15,10 @@ import (
 	"gongdi/service/support/endings"
 )
 
-// ErrOwnerDeceased refuses to act as an owner whose death is recorded, or to record it again.
+// ErrOwnerDeceased is returned on an attempt to act as an owner whose death is recorded, or to record the death again.
 var ErrOwnerDeceased = fault.New(fault.Conflict, "owner_deceased", "这位产权人已登记去世；继承人请登记代表资格或办理过户")
 
-// Death is the input of a death, whose subject is the owner.
+// Death is the input of the event that records an owner's death. The event's subject is the owner.
 type Death struct {
 	PropertyID string `json:"property_id"`
 }
@@ -44,12 +44,12 @@ func queryDeaths(db *gorm.DB, query string, ids []string) (map[string]quantity.D
 	return days, nil
 }
 
-// DeathsOf is ReadDeaths for one home.
+// DeathsOf returns the dates of death of one home's deceased owners, keyed by owner id.
 func (s *Service) DeathsOf(ctx context.Context, propertyID string) (map[string]quantity.Date, error) {
 	return ReadDeaths(s.DB.Read(ctx), []string{propertyID})
 }
 
-// ListDeadAt returns those of some present or former owners whose death was recorded by an instant.
+// ListDeadAt returns the ids of the given present or former owners whose death had been recorded by the time at.
 func ListDeadAt(db *gorm.DB, owners []model.Owner, at time.Time) (dead []string, _ error) {
 	ids := make([]string, len(owners))
 	for i := range owners {
@@ -75,7 +75,8 @@ func ReadLivingOwners(db *gorm.DB, propertyIDs ...string) (owners []model.Owner,
 	return owners, nil
 }
 
-// ReadLivingPeople decrypts the living owners of at most BatchSize homes, by home. Whoever shows them logs that.
+// ReadLivingPeople returns the decrypted living owners of at most BatchSize homes, keyed by home id. A caller that
+// displays them must write an audit entry.
 func (s *Service) ReadLivingPeople(db *gorm.DB, propertyIDs []string) (map[string][]Person, error) {
 	owners, err := ReadLivingOwners(db, propertyIDs...)
 	if err != nil {
@@ -95,7 +96,7 @@ func (s *Service) ReadLivingPeople(db *gorm.DB, propertyIDs []string) (map[strin
 // ownedHome is a home with one of its owners.
 type ownedHome struct{ OwnerID, PropertyID, EstateID, Label string }
 
-// findOtherHomes lists the other homes in the street that a death's subject owns under the same document.
+// findOtherHomes returns the other homes in the street that the deceased owns under the same ID document number.
 func findOtherHomes(r *endings.Run, one *model.Owner) (homes []ownedHome, err error) {
 	err = r.Tx.Raw(`SELECT o.id AS owner_id, o.property_id, p.estate_id, p.label FROM owners o
 JOIN properties p ON p.id = o.property_id JOIN estates e ON e.id = p.estate_id
@@ -110,7 +111,8 @@ AND +e.area_code BETWEEN ? AND `+Living+" AND "+isAlive+" ORDER BY p.sort_key, p
 
 const otherHomesKey = "other_homes"
 
-// PrepareDeath covers all of the person's homes in the estate, because they are one voter.
+// PrepareDeath validates the recording of an owner's death and works out who loses which homes. It covers all of the
+// person's homes in the estate, because together they count as one voter.
 func (s *Service) PrepareDeath(r *endings.Run) error {
 	var in Death
 	if err := r.ReadInput(&in); err != nil {
@@ -154,8 +156,8 @@ func (s *Service) PrepareDeath(r *endings.Run) error {
 	return d.SaveTo(r)
 }
 
-// findDeceased returns the subject of a death: one of a home's present owners, or else a former one, whose accounts
-// it adds to the departure.
+// findDeceased returns the owner whose death is being recorded: a present owner of the home, or else a former owner,
+// whose resident accounts it then adds to the departure.
 func (s *Service) findDeceased(r *endings.Run, d *Departure, present []model.Owner) (*model.Owner, error) {
 	at := slices.IndexFunc(present, func(o model.Owner) bool { return o.ID == r.SubjectID })
 	switch dead, err := ReadDeaths(r.Tx, d.Homes); {
@@ -181,8 +183,9 @@ func (s *Service) findDeceased(r *endings.Run, d *Departure, present []model.Own
 	return new(s.sealOwner(former.person, r.PageID, 0)), d.addTiesOfFormer(r.Tx, former)
 }
 
-// addTiesOfDeceased adds the bindings and guardians of the deceased at one home. An owner's binding that names
-// no owner may be a survivor's, if there is one: it is verified again.
+// addTiesOfDeceased adds the deceased's bindings and guardians at one home to the departure. If a co-owner survives, an
+// owner's binding that is linked to no owner row may be the survivor's, so it is sent back for verification instead of
+// being ended.
 func (d *Departure) addTiesOfDeceased(tx *gorm.DB, home string) error {
 	living, err := ReadLivingOwners(tx, home)
 	if err != nil {
@@ -209,7 +212,8 @@ AND (b.representation_id = '' OR b.representation_id IN ?)`, home, guardians)
 			if named && b.RepresentationID == "" {
 				d.OwnAccounts = append(d.OwnAccounts, b.ResidentID)
 			}
-		case named && !hasVerified(bound, b.ResidentID): // it has ended already, but may have cast since the death
+		// the binding has already ended, but the account may have voted since the death
+		case named && !hasVerified(bound, b.ResidentID):
 			d.Accounts = append(d.Accounts, b.ResidentID)
 		}
 	}
@@ -222,7 +226,8 @@ func hasVerified(bound []labelledBinding, residentID string) bool {
 	})
 }
 
-// PrepareDeathRevert refuses once somebody has taken the owner's place.
+// PrepareDeathRevert checks that a recorded death can be reverted. It returns an error if the home has since been
+// transferred, an heir represents the owner, or ballots or signatures were invalidated because of the death.
 func (s *Service) PrepareDeathRevert(r *endings.Run, d *Departure) error {
 	if err := s.DB.HoldRows(r.Tx, "properties", "id IN ?", d.Homes); err != nil {
 		return err
@@ -242,7 +247,8 @@ WHERE property_id IN ? AND owner_id IN ? AND basis = 'heir' AND status = 'active
 	return RefuseStruck(r)
 }
 
-// MarkDeceased records the death on the owner's rows, which stay until the heirs are registered.
+// MarkDeceased is the step of a death event that marks the owner's rows as deceased. The rows remain until the heirs
+// are registered.
 var MarkDeceased = endings.Consequence{
 	Tables: "deaths",
 	Apply:  WithDeparture(markDeceased),

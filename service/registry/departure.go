@@ -13,29 +13,30 @@ import (
 	"gongdi/service/support/endings"
 )
 
-// The kinds of ending that concern people.
+// The kinds of ending (变更登记, a recorded change event) that concern people.
 const (
 	KindBindingEnd = "binding_end"
 	KindDeath      = "death"
 	KindSale       = "sale"
-	KindStrike     = "strike" // of what was cast or signed without a right
+	KindStrike     = "strike" // invalidates (作废) ballots or signatures given without the right to do so
 )
 
-// RefuseRevert refuses to take back an ending that later work rests on.
+// RefuseRevert returns the conflict error for a change event (变更登记) that cannot be reverted because later work depends
+// on it. why is the message shown.
 func RefuseRevert(why string) error { return fault.New(fault.Conflict, "ending_built_on", why) }
 
-// Departure is who loses which homes through an ended binding, a death or a sale. The event's Prepare works it out,
-// and the consequences of all packages read it. It is stored with the ending.
+// Departure records which people lose which homes through an ended binding, a death or a sale. The event's Prepare step
+// computes it and stores it with the event (变更登记); the consequences in all packages read it.
 type Departure struct {
 	Homes    []string `json:"homes"`
-	Owners   []string `json:"owners,omitempty"`   // who died or sold
-	Accounts []string `json:"accounts,omitempty"` // residents who lose every right to the homes, in running votes too
-	// OwnAccounts are the deceased's own: they also stop acting for other homes of the estate.
+	Owners   []string `json:"owners,omitempty"`   // ids of the owners who died or sold
+	Accounts []string `json:"accounts,omitempty"` // residents who lose every right to the homes, even in open votes
+	// OwnAccounts are the deceased's own resident accounts. They also lose the right to act for other homes of the estate.
 	OwnAccounts []string `json:"own_accounts,omitempty"`
-	AsOwner     bool     `json:"as_owner,omitempty"` // the ended account had an owner's say
-	HadLeft     bool     `json:"had_left,omitempty"` // the deceased had left the list of the first home before
-	// Doubt says why what Accounts cast or signed between the two instants may be struck; empty if it stands.
-	// A vote's result prints it.
+	AsOwner     bool     `json:"as_owner,omitempty"` // the ended binding carried an owner's rights
+	HadLeft     bool     `json:"had_left,omitempty"` // the deceased was already a former owner of Homes[0]
+	// Doubt is the reason why ballots and signatures that Accounts gave between DoubtFrom and DoubtUntil may be
+	// invalidated (作废). It is empty if they remain valid. A vote's result prints it.
 	Doubt      string    `json:"doubt,omitempty"`
 	DoubtFrom  time.Time `json:"doubt_from,omitzero"`
 	DoubtUntil time.Time `json:"doubt_until,omitzero"`
@@ -54,11 +55,13 @@ type PastBinding struct {
 	UntilAt          *time.Time          `json:"until_at,omitempty"`
 	DecidedBy        string              `json:"decided_by,omitempty"`
 	DecidedAt        *time.Time          `json:"decided_at,omitempty"`
-	Status           model.BindingStatus `json:"status,omitempty"` // verified if empty
-	Ends             bool                `json:"ends,omitempty"`   // else it waits for verification again
+	Status           model.BindingStatus `json:"status,omitempty"` // the binding's earlier status; empty means verified
+	// true if the binding ends; false if it must be verified again
+	Ends bool `json:"ends,omitempty"`
 }
 
-// AddBinding notes a binding that ends, or else has to be verified again.
+// AddBinding adds a binding to the departure. If ends is true the binding is to end; otherwise it must be verified
+// again.
 func (d *Departure) AddBinding(b *model.Binding, ends bool) {
 	d.Bindings = append(d.Bindings, PastBinding{
 		ID: b.ID, ResidentID: b.ResidentID, OwnerID: b.OwnerID, Proof: b.Proof, RepresentationID: b.RepresentationID,
@@ -69,7 +72,7 @@ func (d *Departure) AddBinding(b *model.Binding, ends bool) {
 	}
 }
 
-// listOwnedHomes leaves out the home that the deceased had left before.
+// listOwnedHomes returns the departure's homes, except the one that the deceased had already ceased to own.
 func (d *Departure) listOwnedHomes() []string {
 	if d.HadLeft {
 		return d.Homes[1:]
@@ -77,17 +80,17 @@ func (d *Departure) listOwnedHomes() []string {
 	return d.Homes
 }
 
-// IsDoubted reports whether an act of that instant may be struck.
+// IsDoubted reports whether a ballot or signature given at that time is in doubt (待核实) and may be invalidated.
 func (d *Departure) IsDoubted(at time.Time) bool {
 	return d.Doubt != "" && !at.Before(d.DoubtFrom) && !at.After(d.DoubtUntil)
 }
 
 const departureKey = "departure"
 
-// SaveTo stores the departure with its ending.
+// SaveTo stores the departure in the data of its change event (变更登记).
 func (d *Departure) SaveTo(r *endings.Run) error { return r.Save(departureKey, d) }
 
-// WithDeparture makes a step of an event from a function that needs its departure.
+// WithDeparture wraps fn as a step of a change event. The step loads the event's stored Departure and passes it to fn.
 func WithDeparture(fn func(*endings.Run, *Departure) error) func(*endings.Run) error {
 	return func(r *endings.Run) error {
 		var d Departure
@@ -98,7 +101,7 @@ func WithDeparture(fn func(*endings.Run, *Departure) error) func(*endings.Run) e
 	}
 }
 
-// LocateAtHome puts an ending into the history of a home.
+// LocateAtHome attaches a change event (变更登记) to a home, so that it appears in the home's history.
 func (s *Service) LocateAtHome(r *endings.Run, p *model.Property) error {
 	var estate model.Estate
 	if err := r.Tx.Take(&estate, "id = ?", p.EstateID).Error; err != nil {
@@ -108,7 +111,8 @@ func (s *Service) LocateAtHome(r *endings.Run, p *model.Property) error {
 	return nil
 }
 
-// RefuseStruck refuses to take back an ending while ballots or signatures are struck because of it.
+// RefuseStruck returns an error if ballots or signatures are still invalidated (作废) because of the change event, which
+// therefore cannot be reverted.
 func RefuseStruck(r *endings.Run) error {
 	var n int
 	err := r.Tx.Raw("SELECT COUNT(*) FROM "+endings.Effective+" e WHERE e.subject_id = ? AND e.kind = ?", r.ID,
@@ -119,13 +123,13 @@ func RefuseStruck(r *endings.Run) error {
 	return nil
 }
 
-// EndedByOffice is the condition on a row o, with resident_id and property_id, that the office has ended that
-// resident's binding to that home and verified none since.
+// EndedByOffice is the SQL condition, on a row o with resident_id and property_id, that staff have ended that
+// resident's binding to that home and no later binding has been verified.
 const EndedByOffice = `EXISTS (SELECT 1 FROM bindings x WHERE x.resident_id = o.resident_id
 AND x.property_id = o.property_id AND x.ending_id <> '' AND NOT EXISTS (SELECT 1 FROM bindings n
 WHERE n.resident_id = x.resident_id AND n.property_id = x.property_id AND n.id > x.id AND n.proof <> ''))`
 
-// HoldHome keeps others from a home's owners and bindings until the transaction ends.
+// HoldHome locks a home's row until the transaction ends, so that no other transaction changes its owners or bindings.
 func (s *Service) HoldHome(tx *gorm.DB, id string) error {
 	return s.DB.HoldRows(tx, "properties", "id = ?", id)
 }

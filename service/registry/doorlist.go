@@ -13,14 +13,15 @@ import (
 	"gongdi/service/support/access"
 )
 
-// estatePage is where a page lies in a list that runs estate by estate.
+// estatePage locates one result page within a list of homes that is ordered by estate.
 type estatePage struct {
 	estateIDs []string
-	skip      int64 // homes of the first of them that come before the page
+	skip      int64 // number of homes of the first estate that come before the page
 	total     int64
 }
 
-// findEstatePage takes a query that gives estate_id and homes, in the order of the list.
+// findEstatePage returns the estates that page p spans. The query must return estate_id and the count homes for each
+// estate, in the order of the list.
 func findEstatePage(db *gorm.DB, p Page, query string, args ...any) (estatePage, error) {
 	var counts []struct {
 		EstateID string
@@ -39,36 +40,38 @@ func findEstatePage(db *gorm.DB, p Page, query string, args ...any) (estatePage,
 	return found, err
 }
 
-// DoorFilter narrows a list of doors; empty fields do not.
+// DoorFilter filters a list of homes. Empty fields are ignored.
 type DoorFilter struct {
-	Building, Unit string // labels, which recur in other estates
+	Building, Unit string // labels, which are not unique across estates
 	UnitID         string
-	Door           string // as typed; for SearchDoors
-	Pending        bool   // only homes still to be told or asked; each list adds its own condition
+	Door           string // a door number as the user typed it; used by SearchDoors
+	Pending        bool   // only homes not yet notified or surveyed; each list adds its own condition
 	Page
 }
 
-// DoorList is the homes of a notice or survey that a member of staff looks after.
+// DoorList describes the SQL query for those homes of a notice or survey for which a member of staff is responsible.
 type DoorList struct {
-	Of       string // what it lists, as an error names it
+	Of       string // the name of the list, for error messages
 	Caller   model.Caller
-	AreaCode string // in which all its homes lie
+	AreaCode string // the area that contains all homes of the list
 
-	// Tables have one row a home. Alias names the one with its estate_id, building_id and unit_id;
-	// unless that is properties p, JoinHomes joins them.
+	// Tables is the FROM clause and yields one row for each home. Alias names the table that has estate_id, building_id
+	// and unit_id. If that table is not properties p, JoinHomes joins properties p.
 	Tables, Alias, JoinHomes string
-	Where                    string // may name the estate e
-	Args                     []any  // of Tables and Where
+	Where                    string // SQL condition; may refer to the estate e
+	Args                     []any  // arguments of Tables and Where
 
-	// Columns are read for the homes of a page alone, of p, e, b, u and what Joins adds.
+	// Columns is the SELECT list, read only for the homes of the requested page. It may use the home p, estate e, building
+	// b, stairwell u and the tables that Joins adds.
 	Columns, Joins string
 	JoinArgs       []any
 }
 
-// doorOrder is the walking order through several estates.
+// doorOrder sorts the homes of several estates in the order of a door-to-door visit.
 const doorOrder = " ORDER BY e.name, e.id, p.sort_key, p.id"
 
-// WhereEstates is the condition on estates e in which the list can have homes.
+// WhereEstates returns the SQL condition, with its arguments, that selects the estates e in which the list can have
+// homes.
 func (l DoorList) WhereEstates() (string, []any) {
 	area := l.AreaCode
 	if !l.Caller.Covers(area) {
@@ -77,7 +80,7 @@ func (l DoorList) WhereEstates() (string, []any) {
 	return access.WhereArea("e.area_code", area)
 }
 
-// WhereHomes is Where with what the caller and a filter leave of it.
+// WhereHomes returns l.Where and its arguments, narrowed by the caller's buildings and by the filter.
 func (l DoorList) WhereHomes(f DoorFilter) (string, []any) {
 	where, args := l.Where, slices.Clone(l.Args)
 	narrow := func(value, term string) {
@@ -92,7 +95,8 @@ func (l DoorList) WhereHomes(f DoorFilter) (string, []any) {
 	return where, args
 }
 
-// PageOfDoors counts a list estate by estate, and sorts only the homes of the estates that the page lies in.
+// PageOfDoors returns one page of a list of homes and the total count. It counts by estate, and sorts only the homes of
+// the estates that the page spans.
 func PageOfDoors[T any](db *gorm.DB, l DoorList, f DoorFilter) (rows []T, total int64, _ error) {
 	estates, ofEstates := l.WhereEstates()
 	where, args := l.WhereHomes(f)

@@ -12,7 +12,7 @@ const buildingsWithDwellings = `SELECT b.id, b.estate_id, b.label FROM buildings
 AND EXISTS (SELECT 1 FROM units u JOIN properties p ON p.unit_id = u.id WHERE u.building_id = b.id AND ` +
 	Dwelling + " AND " + Living + ") ORDER BY b.sort_key, b.id"
 
-// ListDwellingBuildings returns the buildings of some estates that have dwellings, in their order.
+// ListDwellingBuildings returns those buildings of the given estates that contain dwellings, in sort order.
 func ListDwellingBuildings(db *gorm.DB, estateIDs []string) ([]model.Building, error) {
 	var rows []model.Building
 	if err := db.Raw(buildingsWithDwellings, estateIDs).Scan(&rows).Error; err != nil {

@@ -19,9 +19,9 @@ name_index = ?
 WHERE id = ? AND phone_end_index IS NULL AND phone = ? AND document = ?`
 )
 
-// KeyEnds keys names and the ends of numbers that were kept before they were
-// compared as they are now, some owners at a time. It returns nil only when no owner is left;
-// several replicas may key at once. One that cannot be opened holds no other up.
+// KeyEnds fills in, in batches, the missing HMAC columns by which owners' names and the last digits of their phone and
+// ID numbers are searched. It returns nil only when no owner is left; several replicas may run it at once. An owner
+// that cannot be decrypted does not block the others.
 func (s *Service) KeyEnds(ctx context.Context) (failed error) {
 	for after := ""; ; {
 		var owners []model.Owner
@@ -32,7 +32,7 @@ func (s *Service) KeyEnds(ctx context.Context) (failed error) {
 			if after == "" || failed != nil {
 				return failed
 			}
-			after = "" // an owner who was encrypted anew meanwhile was skipped
+			after = "" // start again: an owner that was re-encrypted meanwhile has been skipped
 			continue
 		}
 		after = owners[len(owners)-1].ID
@@ -74,14 +74,14 @@ func (s *Service) recomputeKeys(o model.Owner) ownerIndexes {
 	return ownerIndexes{owner: s.sealOwner(p, o.PropertyID, o.Position)}
 }
 
-// How the personal data of ties that are over is erased.
+// Operations that erase the personal data of ended bindings and representations.
 var (
 	EraseBindingContact = store.EmptyColumns("bindings", "name", "phone", "reason")
-	EraseBindingDetails = store.EmptyColumns("bindings", "contact_phone", "came_for") // no record rests on these
+	EraseBindingDetails = store.EmptyColumns("bindings", "contact_phone", "came_for") // no record depends on these columns
 	EraseRepresentative = store.EmptyColumns("representations", "name", "phone", "phone_index", "words", "reason")
 )
 
-// EndBindingsOf ends all bindings and requests of a resident who leaves.
+// EndBindingsOf ends all verified and pending bindings of a resident who closes their account.
 func EndBindingsOf(tx *gorm.DB, residentID string, now time.Time) error {
 	const end = `UPDATE bindings SET status = 'ended', decided_at = ? WHERE status IN ('pending', 'verified')
 AND resident_id = ?`

@@ -15,25 +15,28 @@ import (
 	"gongdi/service/support/figurelog"
 )
 
-// PlacesOfEstate selects the ids of the estate @estate, its buildings and its stairwells.
+// PlacesOfEstate is an SQL subquery of the ids of the estate @estate, its buildings and its stairwells.
 const PlacesOfEstate = `(SELECT id FROM (SELECT id FROM estates WHERE id = @estate
 UNION ALL SELECT id FROM buildings WHERE estate_id = @estate
 UNION ALL SELECT id FROM units WHERE estate_id = @estate) places)`
 
-// EstateRows are the rows of a table whose area_code is a copy of their estate's.
-// The package that owns the table declares them; package events moves them.
+// EstateRows describes the rows of a table whose area_code is a copy of their estate's, and which must be updated when
+// the estate moves to another community. The package that owns the table declares the value; package events moves the
+// rows.
 type EstateRows struct {
 	Table string
-	Where string // with @estate, @street and @now; by estate_id if empty
-	Words string // what the preview counts them as; it leaves them out if empty
-	// Figures is the kind of stored figures that are computed from them, and Subject the SQL for their ids.
+	Where string // SQL condition that may use @estate, @street and @now; empty means estate_id = @estate
+	Words string // the rows' label in the preview's counts; if empty, the preview omits them
+	// Figures is the kind of stored statistics computed from the rows, and Subject the SQL expression for the ids of the
+	// statistics to refresh.
 	Figures figurelog.Kind
 	Subject string
 }
 
-// Move gives the rows their estate's area, and returns how many had another.
+// Move sets the rows' area_code to their estate's area code, and returns the number of rows changed.
 func (e EstateRows) Move(tx *gorm.DB, estateID, areaCode string, now time.Time) (int64, error) {
-	// The range of the street lets tables without an index on the estate use the one on the area.
+	// Filtering by the street's range of area codes lets tables without an index on the estate use their index on the
+	// area.
 	where := " WHERE area_code BETWEEN @areas AND (" + cmp.Or(e.Where, "estate_id = @estate") + ")"
 	street := model.StreetOf(areaCode)
 	args := map[string]any{"estate": estateID, "area": areaCode, "street": street, "areas": access.Area(street),
@@ -57,7 +60,7 @@ func (e EstateRows) Move(tx *gorm.DB, estateID, areaCode string, now time.Time) 
 	return done.RowsAffected, nil
 }
 
-// RowsOfEstate are the registry's own rows that move with an estate.
+// RowsOfEstate lists the registry's own tables whose area_code is updated when an estate moves to another community.
 var RowsOfEstate = []EstateRows{{Table: "representations"}}
 
 const refreshLabels = `UPDATE %[1]s SET %[2]s = SUBSTR(COALESCE(
@@ -66,8 +69,9 @@ const refreshLabels = `UPDATE %[1]s SET %[2]s = SUBSTR(COALESCE(
 (SELECT CONCAT(e.name, b.label, u.label) FROM units u JOIN buildings b ON b.id = u.building_id
 JOIN estates e ON e.id = u.estate_id WHERE u.id = %[1]s.%[3]s)), 1, 200) WHERE %[4]s AND %[3]s IN ` + PlacesOfEstate
 
-// RefreshLabels is the consequence that copies the present names of an estate's places into the column label,
-// in the rows that name one in the column place and meet a condition.
+// RefreshLabels returns a step of a change event that copies the current names of an estate and its buildings and
+// stairwells into the table's column label. It updates the rows that meet where and whose column place holds the id of
+// such a place.
 func RefreshLabels(table, label, place, where string) endings.Consequence {
 	statement := fmt.Sprintf(refreshLabels, table, label, place, where)
 	refresh := func(r *endings.Run) error {
@@ -79,8 +83,9 @@ func RefreshLabels(table, label, place, where string) endings.Consequence {
 	return endings.Consequence{Tables: table, Apply: refresh, Revert: refresh}
 }
 
-// FinishMoves moves the rows of each relocated estate once more, a minute later: a request that read the estate's
-// area before the move and wrote after it has left its row in the former community.
+// FinishMoves updates the area_code in the rows of each relocated estate a second time, a minute after the move. This
+// catches requests that read the estate's area before the move and wrote a row after it, leaving the row in the former
+// community.
 func (s *Service) FinishMoves(ctx context.Context, all []EstateRows) error {
 	due := s.Now().Add(-time.Minute)
 	var ids []string

@@ -12,20 +12,20 @@ import (
 	"gongdi/service/support/access"
 )
 
-// EstateName is an estate as a resident looks for it.
+// EstateName is an entry in the list of estates (小区) that residents search.
 type EstateName struct {
 	ID        string `json:"id"`
 	Name      string `json:"name"`
 	Community string `json:"community"`
 }
 
-// Estate is an estate as the office sees it: with what is stored of it.
+// Estate is an estate (小区) as listed for staff, with its community's name and the totals of its homes.
 type Estate struct {
 	model.Estate
 	Community  string
 	Homes      int64
 	Incomplete int64
-	Area       quantity.Area // of the homes whose area is known
+	Area       quantity.Area // total floor area of the homes whose area is known
 }
 
 const (
@@ -34,8 +34,8 @@ const (
 		"COALESCE(a.name, '') AS community"
 )
 
-// Estates lists the estates of the street by name, for whoever looks for
-// their home.
+// Estates returns a page of the estates, ordered by name, and their total number, for residents who are looking for
+// their home. q filters by name.
 func (s *Service) Estates(ctx context.Context, q string, p Page) ([]EstateName, int64, error) {
 	return PageOfEstates[EstateName](s.DB.Read(ctx), store.List{
 		Columns: "e.id, e.name, COALESCE(a.name, '') AS community",
@@ -44,14 +44,14 @@ func (s *Service) Estates(ctx context.Context, q string, p Page) ([]EstateName, 
 	}, q, p)
 }
 
-// EstateFilter narrows the office's list of estates.
+// EstateFilter filters the list of estates that staff see.
 type EstateFilter struct {
-	ID      string // this one, retired or not
+	ID      string // only the estate with this id, whether retired or not
 	Name    string
-	Retired bool // the retired ones instead of the others
+	Retired bool // list the retired estates instead of the active ones
 }
 
-// FindEstates lists some of the estates in the caller's area.
+// FindEstates returns a page of the estates in the caller's area that match the filter, and their total number.
 func (s *Service) FindEstates(ctx context.Context, caller model.Caller, f EstateFilter, p Page) ([]Estate, int64,
 	error) {
 	where := "e.area_code BETWEEN ?"
@@ -79,7 +79,7 @@ func (s *Service) FindEstates(ctx context.Context, caller model.Caller, f Estate
 	return estates, total, err
 }
 
-// Building is a block with how many stairwells and homes it has.
+// Building is a building (楼栋) with its numbers of stairwells and homes.
 type Building struct {
 	ID       string `json:"id"`
 	Building string `json:"building"`
@@ -87,7 +87,7 @@ type Building struct {
 	Homes    int64  `json:"homes"`
 }
 
-// Unit is a stairwell. Floors is its highest floor; where none is known, 0.
+// Unit is a stairwell (单元). Floors is its highest floor, or 0 if no floor is known.
 type Unit struct {
 	ID         string `json:"id"`
 	BuildingID string `json:"building_id"`
@@ -98,7 +98,7 @@ type Unit struct {
 }
 
 const (
-	// A building or stairwell without a living home is not listed or counted.
+	// A building or stairwell whose homes are all retired is neither listed nor counted.
 	livingUnit     = "EXISTS (SELECT 1 FROM properties p WHERE p.unit_id = u.id AND " + Living + ")"
 	livingBuilding = "EXISTS (SELECT 1 FROM units u WHERE u.building_id = b.id AND " + livingUnit + ")"
 
@@ -116,7 +116,7 @@ WHERE p.unit_id = u.id AND ` + Living + `) AS floors,
 		livingUnit
 )
 
-// Buildings lists the blocks of an estate in their order.
+// Buildings returns a page of an estate's buildings in sort order, and their total number.
 func (s *Service) Buildings(ctx context.Context, estateID string, p Page) ([]Building, int64, error) {
 	return store.Page[Building](s.DB.Read(ctx), store.List{
 		Of: "the buildings of estate " + estateID, Columns: buildingColumns, From: buildingsFrom, Order: "b.sort_key, b.id",
@@ -124,8 +124,8 @@ func (s *Service) Buildings(ctx context.Context, estateID string, p Page) ([]Bui
 	}, p.Offset, p.Limit)
 }
 
-// Units lists the stairwells of an estate in their order. Homes without one,
-// shops on the street say, are in none of them.
+// Units returns a page of an estate's stairwells in sort order, and their total number. Homes without a stairwell, such
+// as street-level shops, are not covered.
 func (s *Service) Units(ctx context.Context, estateID string, p Page) ([]Unit, int64, error) {
 	return store.Page[Unit](s.DB.Read(ctx), store.List{
 		Of: "the units of estate " + estateID, Columns: unitColumns, From: unitsFrom, Order: "b.sort_key, u.sort_key, u.id",
@@ -133,12 +133,12 @@ func (s *Service) Units(ctx context.Context, estateID string, p Page) ([]Unit, i
 	}, p.Offset, p.Limit)
 }
 
-// HomeSums are the homes of an estate, added up.
+// HomeSums holds the counts and the total floor area of an estate's homes.
 type HomeSums struct {
 	EstateID                     string
 	Homes, Dwellings, Incomplete int64
 	WithoutArea                  int64
-	Area                         quantity.Area // of those whose area is known
+	Area                         quantity.Area // total floor area of the homes whose area is known
 }
 
 const sumsOfHomes = `SELECT p.estate_id, COUNT(*) AS homes, COALESCE(SUM(p.area), 0) AS area,
@@ -146,7 +146,8 @@ COUNT(*) - COUNT(p.area) AS without_area, SUM(CASE WHEN ` + Dwelling + ` THEN 1 
 SUM(CASE WHEN p.incomplete <> '' THEN 1 ELSE 0 END) AS incomplete
 FROM properties p WHERE p.estate_id IN ? AND ` + Living + ` GROUP BY p.estate_id`
 
-// SumHomes adds up the homes of some estates, by their ids, in one pass over an index.
+// SumHomes returns the counts and total floor area of the homes of the given estates, keyed by estate id. It needs one
+// pass over an index.
 func SumHomes(db *gorm.DB, estateIDs []string) (map[string]HomeSums, error) {
 	var rows []HomeSums
 	if err := db.Raw(sumsOfHomes, estateIDs).Scan(&rows).Error; err != nil {
@@ -159,12 +160,12 @@ func SumHomes(db *gorm.DB, estateIDs []string) (map[string]HomeSums, error) {
 	return byEstate, nil
 }
 
-// EstateSize is how large an estate is.
+// EstateSize holds an estate's numbers of buildings, stairwells and households, and its floor area.
 type EstateSize struct {
 	Buildings, Units int
-	Households       int           // its dwellings
-	Area             quantity.Area // of the homes whose area is known
-	WithoutArea      int64         // the other homes
+	Households       int           // number of dwellings
+	Area             quantity.Area // total floor area of the homes whose area is known
+	WithoutArea      int64         // number of homes whose area is unknown
 }
 
 const placesOfEstates = `SELECT e.id,
@@ -172,7 +173,7 @@ const placesOfEstates = `SELECT e.id,
 (SELECT COUNT(*) FROM units u WHERE u.estate_id = e.id AND u.label <> '' AND ` + livingUnit + `) AS units
 FROM estates e WHERE e.id IN ?`
 
-// ReadSizes gives the sizes of some estates, by their ids.
+// ReadSizes returns the sizes of the given estates, keyed by estate id.
 func ReadSizes(db *gorm.DB, estateIDs []string) (map[string]EstateSize, error) {
 	homes, err := SumHomes(db, estateIDs)
 	if err != nil {

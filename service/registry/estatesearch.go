@@ -17,7 +17,8 @@ type namedEstate struct {
 	names []string
 }
 
-// readEstateNames reads the estates e of a query that begins with FROM.
+// readEstateNames returns the current and former names of the estates e selected by from, an SQL fragment that begins
+// with FROM.
 func readEstateNames(db *gorm.DB, from string, args ...any) ([]namedEstate, error) {
 	var present, former []struct{ ID, Name string }
 	if err := db.Raw("SELECT e.id, e.name "+from, args...).Scan(&present).Error; err != nil {
@@ -37,8 +38,8 @@ func readEstateNames(db *gorm.DB, from string, args ...any) ([]namedEstate, erro
 	return estates, nil
 }
 
-// PageOfEstates reads a page of a list of estates e, whose columns may name their community a.
-// A typed name narrows the list, and puts the best fits first.
+// PageOfEstates returns a page of a list of estates e and the total count. The list's columns may refer to the estate's
+// community a. A non-empty name filters the list and puts the best matches first.
 func PageOfEstates[T any](db *gorm.DB, l store.List, name string, p Page) ([]T, int64, error) {
 	l.Of = "estates"
 	l.ByID = estatesNamed + "e.id"
@@ -62,7 +63,8 @@ func PageOfEstates[T any](db *gorm.DB, l store.List, name string, p Page) ([]T, 
 	return readRanked[T](db, ids, p, "e.id", "SELECT "+l.Columns+" "+estatesNamed)
 }
 
-// readRanked reads the rows of a page of ids in their order, and counts all ids. The query ends with WHERE.
+// readRanked returns the rows for one page of ids, in the order of ids, and the total number of ids. The query must end
+// with WHERE.
 func readRanked[T any](db *gorm.DB, ids []string, p Page, idColumn, query string, args ...any) ([]T, int64, error) {
 	page := ids[min(p.Offset, len(ids)):min(p.Offset+p.Limit, len(ids))]
 	query += idColumn + " IN ? ORDER BY INSTR(?, " + idColumn + ")"

@@ -15,22 +15,22 @@ import (
 	"gongdi/service/support/audit"
 )
 
-// Found is an owner of a home, masked.
+// Found is one result of a search for owners: a home and the masked name of its owner.
 type Found struct {
 	PropertyID, Label, EstateID, Estate, NameMasked string
 }
 
-// Each look-up has an index of its own: an OR over them would read the table.
+// The search runs this query once for each condition, so that each can use its own index. Joining the conditions with
+// OR would scan the whole table.
 const (
 	foundOwners = `SELECT o.property_id, p.label, e.id AS estate_id, e.name AS estate, o.name_masked FROM owners o
 JOIN properties p ON p.id = o.property_id JOIN estates e ON e.id = p.estate_id WHERE %s AND e.area_code BETWEEN ?
 AND ` + Living + ` ORDER BY e.name, p.sort_key, o.id LIMIT ?`
 )
 
-// FindPeople finds owners in the caller's area by the whole name, the whole or
-// the last four of a phone, or the whole, the last six or the last four of a
-// document's number, by keyed digests: nothing is opened, and what is found is
-// masked. That somebody looked is logged, and not whom they looked for.
+// FindPeople searches the owners in the caller's area by full name, by phone number (whole or last four digits) or by
+// ID number (whole, last six or last four characters). It compares HMACs, so nothing is decrypted, and the results are
+// masked. The audit log records the search but not the search text.
 func (s *Service) FindPeople(ctx context.Context, caller model.Caller, q string, limit int) ([]Found, error) {
 	out, seen := []Found{}, map[Found]bool{}
 	for _, by := range s.lookUpsOf(q) {
@@ -52,14 +52,15 @@ func (s *Service) FindPeople(ctx context.Context, caller model.Caller, q string,
 	})
 }
 
-// A lookUp compares keyed digests. Names and the last four of numbers have an
-// index; a longer number is looked for among those that end alike.
+// A lookUp is an SQL condition on owners with the HMACs that it compares. Names and the last four digits of numbers
+// have a database index; a longer number is searched among the rows with the same last four digits.
 type lookUp struct {
 	where   string
 	digests []any
 }
 
-// lookUpsOf are the look-ups that a text may be meant for.
+// lookUpsOf returns one search condition for each way to read the search text q: as a name, a phone number or an ID
+// number.
 func (s *Service) lookUpsOf(q string) []lookUp {
 	q = strings.ToUpper(strings.TrimSpace(rule.Fold(q)))
 	if q == "" {
@@ -89,8 +90,8 @@ func (s *Service) lookUpsOf(q string) []lookUp {
 	return by
 }
 
-// lookUpOldEnd finds the last four or six of a number that was listed with 15 digits. The stored number ends in
-// the last three of those and a check character.
+// lookUpOldEnd returns the search condition for the last four or six digits of an old 15-digit ID number. The stored
+// 18-character number ends in the last three of those digits plus a check character.
 func (s *Service) lookUpOldEnd(digits string) lookUp {
 	var ends []string
 	for _, check := range "0123456789X" {

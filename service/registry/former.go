@@ -12,8 +12,8 @@ import (
 	"gongdi/service/support/endings"
 )
 
-// FormerOwner is a person who has left a home's list. Votes published before that are still theirs, so their death
-// can still be recorded.
+// FormerOwner is a person who no longer owns a home. The person remains a voter in votes published before the change,
+// so their death can still be recorded.
 type FormerOwner struct {
 	ID         string        `json:"id"`
 	NameMasked string        `json:"name_masked"`
@@ -26,7 +26,7 @@ type FormerOwner struct {
 	ending *endings.Run
 }
 
-// FormerOwnersOf lists the people who have left a home by a recorded change of owners, the earliest first.
+// FormerOwnersOf returns the people who ceased to own a home through a recorded change of owners, the earliest first.
 func (s *Service) FormerOwnersOf(ctx context.Context, estateID, propertyID string) ([]FormerOwner, error) {
 	return s.listFormerOwners(s.DB.Read(ctx), estateID, propertyID)
 }
@@ -86,7 +86,8 @@ func (sale *homeSale) readDeaths(db *gorm.DB) (map[string]quantity.Date, error) 
 	return queryDeaths(db, "SELECT * FROM deaths WHERE owner_id IN ?", sale.Sellers)
 }
 
-// findFormerOwner returns the subject of a death among its home's former owners; nil if it is none of them.
+// findFormerOwner returns the former owner of the home whose death the event records, or nil if the deceased is not a
+// former owner.
 func (s *Service) findFormerOwner(r *endings.Run) (*FormerOwner, error) {
 	all, err := s.listFormerOwners(r.Tx, r.EstateID, r.PageID)
 	if err != nil {
@@ -99,8 +100,8 @@ func (s *Service) findFormerOwner(r *endings.Run) (*FormerOwner, error) {
 	return &all[at], nil
 }
 
-// addTiesOfFormer adds the accounts that were bound as a former owner until the transfer, except those that have been
-// verified for the home since.
+// addTiesOfFormer adds to the departure the accounts that were bound as the former owner o until the transfer, except
+// those that have since been verified for the home again.
 func (d *Departure) addTiesOfFormer(tx *gorm.DB, o *FormerOwner) error {
 	var sold Departure
 	if err := o.ending.Load(departureKey, &sold); err != nil {
@@ -129,8 +130,8 @@ func (d *Departure) addTiesOfFormer(tx *gorm.DB, o *FormerOwner) error {
 
 const removeHeirs = "UPDATE former_owners SET heir_ids = REPLACE(heir_ids, ?, '') WHERE property_id = ?"
 
-// FollowLateDeath gives a transfer the heirs that it would have had if the death had been recorded first.
-// It runs after MarkDeceased.
+// FollowLateDeath returns the step that handles a death recorded after the home's transfer: it records the heirs on the
+// transfer as if the death had been entered first. It runs after MarkDeceased.
 func (s *Service) FollowLateDeath() endings.Consequence {
 	follow := WithDeparture(s.followLateDeath)
 	return endings.Consequence{Tables: "former_owners", Apply: follow, Revert: follow}
@@ -141,7 +142,7 @@ func (s *Service) followLateDeath(r *endings.Run, d *Departure) error {
 		return nil
 	}
 	o, err := s.findFormerOwner(r)
-	if err != nil || o == nil { // the transfer was taken back
+	if err != nil || o == nil { // the transfer was reverted
 		return err
 	}
 	if !canBequeath(o.ending, r.HappenedOn) || len(o.sale.Buyers) == 0 {

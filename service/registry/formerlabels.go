@@ -11,7 +11,7 @@ import (
 	"gongdi/service/support/access"
 )
 
-// AddFormerLabels records what places were called until an ending.
+// AddFormerLabels stores the names that places had before the change event (变更登记) with the given id.
 func AddFormerLabels(tx *gorm.DB, endingID string, at time.Time, labels ...model.FormerLabel) error {
 	for i := range labels {
 		labels[i].ID, labels[i].EndingID, labels[i].At = store.NewID(), endingID, at
@@ -22,14 +22,14 @@ func AddFormerLabels(tx *gorm.DB, endingID string, at time.Time, labels ...model
 	return nil
 }
 
-// FormerLabelsIn lists the former labels of an estate's buildings, stairwells and homes, the newest first.
-// Another place may have one of them now.
+// FormerLabelsIn returns the former labels of an estate's buildings, stairwells and homes, the newest first. Another
+// place may currently use one of these labels.
 func FormerLabelsIn(db *gorm.DB, estateID string) ([]model.FormerLabel, error) {
 	return readFormerLabels(db, "place_type IN ('building', 'unit', 'home') AND estate_id = ?", estateID)
 }
 
-// FormerEstateNames lists the names that estates had in an area, the newest first.
-// Another estate may have one of them now.
+// FormerEstateNames returns the former names of the estates in an area, the newest first. Another estate may currently
+// use one of these names.
 func FormerEstateNames(db *gorm.DB, areaCode string) ([]model.FormerLabel, error) {
 	return readFormerLabels(db, "place_type = 'estate' AND area_code BETWEEN ?", access.Area(areaCode))
 }
@@ -42,18 +42,18 @@ func readFormerLabels(db *gorm.DB, where string, arg any) (labels []model.Former
 	return labels, nil
 }
 
-// estateAliases lists the former names of estates that no estate of that community has now.
+// estateAliases selects the former names of estates, except names that an estate of the same community currently uses.
 const estateAliases = `SELECT f.estate_id AS id, f.label AS name FROM former_labels f WHERE f.place_type = 'estate'
 AND NOT EXISTS (SELECT 1 FROM estates o WHERE o.area_code = f.area_code AND o.name = f.label AND o.retired_at IS NULL)`
 
-// EstatesByName stands for the table of living estates in an import, with one more row for each former name
-// that no estate of the street has now.
+// EstatesByName is the SQL subquery by which an import looks up non-retired estates by name. It has an extra row for
+// each former name that no estate of the street currently uses.
 const EstatesByName = `(SELECT id, name, area_code, built_year FROM estates WHERE retired_at IS NULL
 UNION SELECT x.id, f.label, x.area_code, x.built_year FROM former_labels f JOIN estates x ON x.id = f.estate_id
 WHERE f.place_type = 'estate' AND x.retired_at IS NULL AND NOT EXISTS (SELECT 1 FROM estates o
 WHERE o.name = f.label AND o.retired_at IS NULL AND SUBSTR(o.area_code, 1, 9) = SUBSTR(x.area_code, 1, 9)))`
 
-// addressIsFree is the condition that no home has the address of a former label f now.
+// addressIsFree is the SQL condition that no home currently has the address in the former label f.
 const addressIsFree = `NOT EXISTS (SELECT 1 FROM buildings fb JOIN units fu ON fu.building_id = fb.id
 JOIN properties fp ON fp.estate_id = fb.estate_id AND fp.building_id = fb.id AND fp.unit_id = fu.id
 WHERE fb.estate_id = f.estate_id AND fb.label = f.building AND fu.label = f.unit AND fp.room = f.room

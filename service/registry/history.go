@@ -11,19 +11,19 @@ import (
 	rule "gongdi/model/rule/roster"
 )
 
-// Change is one entry of a home's history, personal data masked.
+// Change is one entry of a home's change history, with personal data masked.
 type Change struct {
 	ID            string
 	Version       int
 	StaffID       string
-	ImportID      string // of the list that brought it; empty when a person did
+	ImportID      string // the import that made the change; empty for a manual edit
 	Reason        string
 	Fields        []string
 	Before, After State
 	At            time.Time
 }
 
-// State is a home at one point of its history.
+// State is a snapshot of a home in its change history, with personal data masked.
 type State struct {
 	Area       *quantity.Area   `json:"area_m2" nullable:"true"`
 	AreaSource model.AreaSource `json:"area_source" enum:"@area_source,"`
@@ -35,7 +35,7 @@ type State struct {
 	Note       string           `json:"note_masked,omitempty"`
 }
 
-// HistoryOf lists the changes of a home, the latest first.
+// HistoryOf returns a page of a home's change history, the latest first, and the total number of changes.
 func (s *Service) HistoryOf(ctx context.Context, propertyID string, p Page) ([]Change, int64, error) {
 	rows, total, err := store.Page[model.PropertyChange](s.DB.Read(ctx), store.List{
 		Of: "the changes of home " + propertyID, Columns: "*", From: "FROM property_changes WHERE property_id = ?",

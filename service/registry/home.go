@@ -11,8 +11,8 @@ import (
 	"gongdi/service/registry/roster"
 )
 
-// HomeState is what a property is, apart from where, as the office reads it. Its
-// JSON is what the history keeps, sealed.
+// HomeState is the decrypted data of a home and its owners, without its address. The change history stores it as
+// encrypted JSON.
 type HomeState struct {
 	Area         *quantity.Area   `json:"area_m2"`
 	AreaSource   model.AreaSource `json:"area_source"`
@@ -25,11 +25,12 @@ type HomeState struct {
 	Incomplete   string           `json:"incomplete"`
 	Owners       []Person         `json:"owners"`
 	Occupancy    model.Occupancy  `json:"occupancy,omitempty"`
-	SparePhones  []string         `json:"spare_phones,omitempty"` // beyond one for each owner
-	MoreOwners   bool             `json:"-"`                      // of a list that does not name them all: 李四等3人
+	SparePhones  []string         `json:"spare_phones,omitempty"` // extra phone numbers, beyond one for each owner
+	// the owners' list does not name all the owners, as in 李四等3人
+	MoreOwners bool `json:"-"`
 }
 
-// OpenHome reads a stored home; owners come in their order.
+// OpenHome decrypts a stored home and its owners into a HomeState. The owners keep their order.
 func (s *Service) OpenHome(p model.Property, owners []model.Owner) (HomeState, error) {
 	h := HomeState{
 		Area: p.Area, AreaSource: p.AreaSource, Floor: p.Floor, FloorPrinted: p.FloorPrinted, Use: p.Use,
@@ -55,7 +56,8 @@ func (s *Service) OpenHome(p model.Property, owners []model.Owner) (HomeState, e
 	return h, nil
 }
 
-// CloseHome sets a home's columns, and makes the rows of its owners.
+// CloseHome writes the state h into the columns of p, encrypting the personal data, and returns the encrypted rows of
+// its owners. It stores nothing.
 func (s *Service) CloseHome(p *model.Property, h HomeState) []model.Owner {
 	p.Area, p.AreaSource, p.Floor, p.FloorPrinted, p.Use = h.Area, h.AreaSource, h.Floor, h.FloorPrinted, h.Use
 	p.Tenure, p.Incomplete, p.Occupancy = h.Tenure, h.Incomplete, h.Occupancy
@@ -73,8 +75,8 @@ var (
 	numberFaults = []roster.Code{roster.IDNumberInvalid, roster.OwnerIDMismatch}
 )
 
-// AssessCompleteness says what keeps a home incomplete, in the importer's order; the codes
-// told before name the fault where one is still there.
+// AssessCompleteness sets h.Incomplete to the code of the first remaining defect, checking area, owners and ID numbers
+// in the importer's order. If told, the codes reported earlier, has a code for that defect, that code is used.
 func (h *HomeState) AssessCompleteness(told ...string) {
 	unsound := slices.ContainsFunc(h.Owners, func(p Person) bool { return p.Document != "" && !p.Sound })
 	switch {
@@ -107,7 +109,7 @@ func (h HomeState) ToJSON() (string, error) {
 	return string(text), nil
 }
 
-// ChangedFields names what differs between two states, for the history.
+// ChangedFields returns the names of the fields that differ between two states of a home, for its change history.
 func ChangedFields(before, after HomeState) []string {
 	var fields []string
 	note := func(name string, same bool) {
@@ -133,16 +135,18 @@ func ChangedFields(before, after HomeState) []string {
 	return fields
 }
 
-// EqualOwners compares owners without their addresses: moving house is no change of owners.
+// EqualOwners reports whether two lists of owners are equal. It ignores their addresses, because moving house is not a
+// change of owners.
 func EqualOwners(a, b []Person) bool {
 	return slices.EqualFunc(a, b, func(p, q Person) bool {
 		p.Address = q.Address
-		p.FromOldNumber = q.FromOldNumber // both forms are one number
+		p.FromOldNumber = q.FromOldNumber // the 15-digit and 18-digit forms are the same ID number
 		return p == q
 	})
 }
 
-// OccupancyUnder returns the home's occupancy once it has these owners: unknown if all were replaced.
+// OccupancyUnder returns the occupancy that the home would have with the given owners: unknown if all its owners are
+// replaced, otherwise unchanged.
 func (h HomeState) OccupancyUnder(owners []Person) model.Occupancy {
 	if len(h.Owners) > 0 && len(RemovedOwners(h, HomeState{Owners: owners})) == len(h.Owners) {
 		return model.OccupancyUnknown
@@ -158,7 +162,7 @@ func EqualValues[T comparable](a, b *T) bool {
 	return *a == *b
 }
 
-// RemovedOwners are the owners that a change took away.
+// RemovedOwners returns the ids of the owners who are in before but not in after.
 func RemovedOwners(before, after HomeState) []string {
 	var ids []string
 	for _, b := range before.Owners {
@@ -169,7 +173,7 @@ func RemovedOwners(before, after HomeState) []string {
 	return ids
 }
 
-// newChange is the entry of one change.
+// newChange returns the history row for one change of a home, with both states encrypted.
 func (s *Service) newChange(p *model.Property, before, after HomeState) (model.PropertyChange, error) {
 	was, err := before.ToJSON()
 	if err != nil {

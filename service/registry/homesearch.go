@@ -15,30 +15,34 @@ import (
 	"gongdi/service/registry/address"
 )
 
-// HomeSearch looks for the homes that a typed door fits, under their present and former labels.
+// HomeSearch holds the parameters of a search for homes by a typed door number. Both current and former labels are
+// searched.
 type HomeSearch struct {
 	Door    string
-	Estates clause.Expr                          // a condition on estates e
-	Among   func(estateIDs []string) clause.Expr // a condition on the properties p of some of them
-	RollOf  string                               // a motion whose frozen labels count too
-	Limit   int                                  // at least two; 0 for all
+	Estates clause.Expr // SQL condition that selects the estates e to search
+	// returns the SQL condition that selects the homes p to search in these estates
+	Among  func(estateIDs []string) clause.Expr
+	RollOf string // id of a motion; the labels frozen in its voter roll are searched too
+	Limit  int    // maximum number of results, at least 2; 0 means no limit
 }
 
-// FoundHome is a home that a typed door fits, with its present label.
+// FoundHome is a home that matches a typed door number, with its current label.
 type FoundHome struct {
 	ID, Label        string
 	EstateID, Estate string
 	Fit              address.Fit
-	Certain          bool // the door names this home and no other
+	Certain          bool // the typed door number identifies this home unambiguously
 
 	estateOrder int
 	sortKey     string
 }
 
-// estatesAtOnce is how many estates one query searches, so that a full page narrows or ends the search early.
+// estatesAtOnce is the number of estates searched by one query. Batching lets a full page of results narrow or end the
+// search early.
 const estatesAtOnce = 32
 
-// Each query takes the estates or the motion, the clues, and the condition on homes.
+// The queries for current, former and frozen labels. Each takes the estate ids or the motion id, the condition on the
+// label's words (clues), and the condition on homes.
 const (
 	foundColumns  = "SELECT p.id, p.estate_id, p.label, p.sort_key, p.floor, "
 	presentLabels = foundColumns + `(SELECT label FROM buildings WHERE id = p.building_id),
@@ -50,11 +54,13 @@ CROSS JOIN properties p ON p.id = f.place_id WHERE f.place_type = 'home' AND f.e
 CROSS JOIN properties p ON p.id = r.property_id WHERE r.motion_id = ? AND ? AND ? AND r.label <> p.label`
 )
 
-// endsInNumber skips most labels that end with another number: 1 ends 3楼1 and A01, but not 11 or 101.
+// endsInNumber is the SQL condition that a home's label ends in a given number. It rules out most other labels: 1
+// matches 3楼1 and A01, but not 11 or 101.
 const endsInNumber = `SUBSTR(p.label, ?) = ? AND SUBSTR(p.label, ?, 1) NOT BETWEEN '1' AND '9'
 AND (SUBSTR(p.label, ?, 1) <> '0' OR SUBSTR(p.label, ?, 1) NOT BETWEEN '1' AND '9')`
 
-// SearchHomes returns the best fits first, and equal ones by their estates' names and in walking order.
+// SearchHomes returns the homes that match a typed door number, best matches first. Equal matches are ordered by estate
+// name and then in door-to-door order.
 func SearchHomes(ctx context.Context, db *store.DB, s HomeSearch) ([]FoundHome, error) {
 	estates, err := readEstateNames(db.Read(ctx), "FROM estates e WHERE ? ORDER BY e.name, e.id", s.Estates)
 	if err != nil {
@@ -63,7 +69,7 @@ func SearchHomes(ctx context.Context, db *store.DB, s HomeSearch) ([]FoundHome, 
 	query := address.Parse(s.Door)
 	bestFirst := func(a, b FoundHome) int { return cmp.Compare(b.Fit, a.Fit) }
 	var found []FoundHome
-	above := address.None // what a further home must beat
+	above := address.None // the match quality that a further result must exceed
 	for some := range slices.Chunk(estates, estatesAtOnce) {
 		more, err := newSearchBatch(query, some, above).search(ctx, db, s)
 		if err != nil {
@@ -87,12 +93,13 @@ func SearchHomes(ctx context.Context, db *store.DB, s HomeSearch) ([]FoundHome, 
 	return found, nil
 }
 
-// searchBatch searches a few estates. The database selects labels by clues, and the matchers decide.
+// searchBatch searches a few estates for a door number. The database preselects labels that contain certain words
+// (clues), and the matchers then rank them.
 type searchBatch struct {
 	estates     []namedEstate
 	ids         []string
 	matchers    []address.Matcher
-	clues       map[address.Clue][]string // with the estates for which each counts
+	clues       map[address.Clue][]string // each set of search words, with the ids of the estates to which it applies
 	lastNumbers []string
 	found       map[string]FoundHome
 }
@@ -141,7 +148,8 @@ func (b *searchBatch) search(ctx context.Context, db *store.DB, s HomeSearch) ([
 	}), nil
 }
 
-// matchClues is the condition that a label of a home p contains all words of some clue.
+// matchClues returns the SQL condition that the given label column of a home p contains all words of at least one clue
+// (a set of search words).
 func (b *searchBatch) matchClues(label string) clause.Expr {
 	var alternatives []string
 	var args []any
@@ -160,7 +168,7 @@ func (b *searchBatch) matchClues(label string) clause.Expr {
 	return gorm.Expr("("+strings.Join(alternatives, " OR ")+")", args...)
 }
 
-// compareLabels records the best fit among each home's labels.
+// compareLabels runs the query and stores, for each home, the best match among its labels.
 func (b *searchBatch) compareLabels(query *gorm.DB) error {
 	rows, err := query.Rows()
 	if err != nil {
@@ -173,7 +181,7 @@ func (b *searchBatch) compareLabels(query *gorm.DB) error {
 		if err := rows.Scan(&f.ID, &f.EstateID, &f.Label, &f.sortKey, &h.Floor, &h.Building, &h.Unit, &h.Label); err != nil {
 			return err
 		}
-		h.Room = strings.TrimPrefix(h.Label, h.Building+h.Unit) // a roll stores no room
+		h.Room = strings.TrimPrefix(h.Label, h.Building+h.Unit) // a voter roll does not store the room separately
 		f.estateOrder = slices.Index(b.ids, f.EstateID)
 		f.Estate = b.estates[f.estateOrder].names[0]
 		f.Fit = b.matchers[f.estateOrder].Compare(h)

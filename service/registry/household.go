@@ -17,18 +17,20 @@ import (
 	"gongdi/service/support/endings"
 )
 
-// Household is who has owned a home and who has been bound to it, from its first day in the registry.
+// Household holds all present and former owners of a home and all residents ever bound to it, since the home entered
+// the registry.
 type Household struct {
 	Members  []Member
-	Accounts []Account   // the oldest binding first
-	periods  []ownership // the present one first
-	replaced []ownership // the owners before each change, the latest first; a sale that was taken back stays in it
+	Accounts []Account   // all bindings to the home, the oldest first
+	periods  []ownership // the periods of ownership, the current one first
+	replaced []ownership // the owners before each change, the latest first; includes reverted sales
 }
 
-// Member is an owner, present or former, under the last name on record; or a bound resident who matches no owner.
+// Member is a person of a household: a present or former owner, under the latest recorded name, or a bound resident who
+// is not an owner.
 type Member struct {
 	ID, Name, Masked string
-	IsOwner          bool // now or earlier
+	IsOwner          bool // is or was an owner
 	DiedOn           quantity.Date
 }
 
@@ -36,11 +38,12 @@ type Member struct {
 type Account struct {
 	model.Binding
 	Active bool
-	// Barred is set once the account is closed, or the office has unbound it for another cause than moving out.
+	// Barred is true if the account is closed, or if staff ended its binding for a reason other than moving out.
 	Barred bool
 }
 
-// MemberID is the owner that the binding matched, or else the resident. A representative is not the owner.
+// MemberID returns the id of the owner whom the binding matched, or else the resident's id. For a representative it
+// returns the resident's id, not the owner's.
 func (a *Account) MemberID() string {
 	if a.Relation != model.RelationOwner || a.RepresentationID != "" {
 		return a.ResidentID
@@ -48,14 +51,16 @@ func (a *Account) MemberID() string {
 	return cmp.Or(a.OwnerID, a.ResidentID)
 }
 
-// ownership is a time with the same owners. The first has no change and no day.
+// ownership is a period during which a home had the same owners. The earliest period has no change row and no start
+// date.
 type ownership struct {
 	owners []string
 	change model.PropertyChange
 	from   quantity.Date
 }
 
-// HomesEverBound selects the homes to which a resident has or had a binding. It gives no right.
+// HomesEverBound is the SQL query for the homes to which a resident has or had a binding. It must not be used to grant
+// rights.
 const HomesEverBound = "SELECT property_id FROM bindings WHERE resident_id = ?"
 
 const (
@@ -67,7 +72,7 @@ AND m.property_id = o.property_id AND e.cause <> 'moved_out') AS barred
 FROM bindings o LEFT JOIN residents r ON r.id = o.resident_id WHERE o.property_id IN ? ORDER BY o.id`
 )
 
-// ReadHouseholds reads up to BatchSize homes, by their ids.
+// ReadHouseholds returns the households of at most BatchSize homes, keyed by home id.
 func ReadHouseholds(tx *gorm.DB, v *vault.Vault, homes []string, now time.Time) (map[string]*Household, error) {
 	var history []model.PropertyChange
 	var accounts []Account
@@ -111,7 +116,8 @@ func (h *Household) addOwners(v *vault.Vault, owners []model.Owner, dead map[str
 	return nil
 }
 
-// addHistory walks back through the changes of owners, the latest first.
+// addHistory adds the former owners and their periods of ownership, reading the changes from the latest to the
+// earliest.
 func (h *Household) addHistory(v *vault.Vault, changes []model.PropertyChange) error {
 	s := Service{Vault: v}
 	overwritten := map[string]string{} // early releases let a buyer be typed over the seller, under the same id
@@ -137,8 +143,8 @@ func (h *Household) addHistory(v *vault.Vault, changes []model.PropertyChange) e
 	return nil
 }
 
-// addPeriodBefore notes who owned the home before a change. A seller returns under the same id only when the sale
-// is taken back, and then the time between was theirs too.
+// addPeriodBefore records the owners that the home had before a change. A seller reappears under the same id only if
+// the sale was reverted; the time in between then counts as the seller's too.
 func (h *Household) addPeriodBefore(c model.PropertyChange, ids []string) {
 	last := &h.periods[len(h.periods)-1]
 	same := slices.IndexFunc(h.periods, func(p ownership) bool {
@@ -154,7 +160,8 @@ func (h *Household) addPeriodBefore(c model.PropertyChange, ids []string) {
 	}
 }
 
-// dayOfChange is the day that TransferHome wrote into the reason, or else the day of the entry.
+// dayOfChange returns the date that TransferHome wrote into the change's reason, or else the date on which the change
+// was entered.
 func dayOfChange(c *model.PropertyChange) quantity.Date {
 	head, _, _ := strings.Cut(c.Reason, "：")
 	if day, err := time.Parse("过户（2006年1月2日）", head); err == nil {
@@ -175,7 +182,7 @@ func (h *Household) addAccount(v *vault.Vault, a Account) error {
 	return err
 }
 
-// Member finds a person; nil if the home has never had them.
+// Member returns the household member with the given id, or nil if there is none.
 func (h *Household) Member(id string) *Member {
 	if at := slices.IndexFunc(h.Members, func(m Member) bool { return m.ID == id }); at >= 0 {
 		return &h.Members[at]
@@ -183,8 +190,9 @@ func (h *Household) Member(id string) *Member {
 	return nil
 }
 
-// AccountOf is a resident's latest verified binding, an active owner's before others. A sale takes the proof from
-// a binding, so the first one stands in where none has a proof. It is nil for a stranger.
+// AccountOf returns a resident's latest verified binding to the home, preferring an active owner's binding. A sale
+// clears a binding's proof, so if no binding has a proof the first one is returned. It returns nil if the resident has
+// never had a binding to the home.
 func (h *Household) AccountOf(residentID string) (found *Account) {
 	for i := range h.Accounts {
 		switch a := &h.Accounts[i]; {
@@ -198,11 +206,12 @@ func (h *Household) AccountOf(residentID string) (found *Account) {
 	return found
 }
 
-// Owners are those on the roster now, the dead included.
+// Owners returns the ids of the home's current owners, including deceased ones.
 func (h *Household) Owners() []string { return h.periods[0].owners }
 
-// OwnersOn are the living owners on a day, for a row that was entered at an instant under an id. On the day of a
-// sale the order of entry decides. A sale that was entered after the row but dated before its day leaves it unknown.
+// OwnersOn returns the ids of the home's living owners on the given day, for a record with the given entry time and id.
+// On the day of a sale, the order of entry decides. It returns nil (unknown) if a sale was entered after the record but
+// dated before the record's day.
 func (h *Household) OwnersOn(day quantity.Date, entered time.Time, id string) []string {
 	for _, p := range h.periods {
 		switch later := cmp.Or(p.change.At.Compare(entered), cmp.Compare(p.change.ID, id)) > 0; {
@@ -215,7 +224,8 @@ func (h *Household) OwnersOn(day quantity.Date, entered time.Time, id string) []
 	return nil
 }
 
-// OwnersListedAt are those on the roster just before an instant, whatever day a later sale was dated to.
+// OwnersListedAt returns the ids of the owners that the registry showed just before the given time, even if a later
+// sale was backdated.
 func (h *Household) OwnersListedAt(at time.Time) []string {
 	for _, p := range h.periods {
 		if p.change.At.Before(at) {
@@ -225,8 +235,8 @@ func (h *Household) OwnersListedAt(at time.Time) []string {
 	return nil
 }
 
-// IsNewOwnerSince reports whether a resident has the home from owners who held it without her at an instant.
-// After a sale that was taken back, that is true of the seller for the time between.
+// IsNewOwnerSince reports whether the resident was not an owner of the home at the given time and one of the owners of
+// that time has since left. After a reverted sale, this is true of the seller for the time between sale and revert.
 func (h *Household) IsNewOwnerSince(residentID string, at time.Time) bool {
 	then := h.Owners()
 	for _, p := range h.replaced {
@@ -242,7 +252,7 @@ func (h *Household) IsNewOwnerSince(residentID string, at time.Time) bool {
 	return slices.ContainsFunc(then, func(id string) bool { return !slices.Contains(h.Owners(), id) })
 }
 
-// LivingOn leaves out those who had died before a day.
+// LivingOn returns ids without the members who died before the given day.
 func (h *Household) LivingOn(day quantity.Date, ids []string) []string {
 	return slices.DeleteFunc(slices.Clone(ids), func(id string) bool {
 		m := h.Member(id)

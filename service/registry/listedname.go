@@ -10,8 +10,8 @@ import (
 	rule "gongdi/model/rule/roster"
 )
 
-// ReadListedName returns an entry of a list of people without its serial number, door or telephone number. An entry
-// without these stays as it is.
+// ReadListedName extracts the person's name from an entry in a list of people by removing any serial number, door
+// number or phone number. An entry without these is returned unchanged. location names the request field for errors.
 func ReadListedName(entry, location string) (string, error) {
 	text, _ := rule.SplitAtNumbers(entry)
 	if text == entry {
@@ -26,7 +26,8 @@ func ReadListedName(entry, location string) (string, error) {
 	return strings.TrimSpace(names[0]), nil
 }
 
-// ReadListedNames reads each entry of the list at a location.
+// ReadListedNames extracts the person's name from each entry of a list, as ReadListedName does. location names the
+// request field for errors.
 func ReadListedNames(entries []string, location string) (names []string, err error) {
 	names = slices.Clone(entries)
 	for i, entry := range entries {

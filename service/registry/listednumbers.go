@@ -10,8 +10,8 @@ import (
 	rule "gongdi/model/rule/roster"
 )
 
-// ListChangedNumbers returns the mobile numbers that revisions give to an owner, take from one, or list under a new
-// name. A number that leaves matters too: it may have blocked a request at another home.
+// ListChangedNumbers returns the owners' mobile numbers that the revisions add, remove or list under a new name. A
+// removed number matters too, because it may have blocked a binding request at another home.
 func ListChangedNumbers(revisions ...*Revision) (phones []string) {
 	addMissing := func(from, in HomeState) {
 		for _, p := range from.Owners {
@@ -29,7 +29,8 @@ func ListChangedNumbers(revisions ...*Revision) (phones []string) {
 	return phones
 }
 
-// dateNumbers sets when each of a revised home's owners got her number. Stored are the rows before the revision.
+// dateNumbers sets PhoneEnteredAt on a home's revised owner rows: to the current time for a new phone number, and
+// otherwise to the value in stored, the rows before the revision.
 func (s *Service) dateNumbers(revised, stored []model.Owner) {
 	for i := range revised {
 		o := &revised[i]
@@ -42,10 +43,10 @@ func (s *Service) dateNumbers(revised, stored []model.Owner) {
 	}
 }
 
-// NumberHolder is a home that lists a number.
+// NumberHolder is a home whose owner is listed with a given phone number.
 type NumberHolder struct{ Label, Estate, AreaCode string }
 
-// ListOtherHolders returns the homes that list an owner's number under another name, in any estate.
+// ListOtherHolders returns the homes, in any estate, that list the owner's phone number under another name.
 func ListOtherHolders(db *gorm.DB, o *model.Owner) (homes []NumberHolder, _ error) {
 	const query = `SELECT p.label, e.name AS estate, e.area_code FROM owners o
 CROSS JOIN properties p ON p.id = o.property_id CROSS JOIN estates e ON e.id = p.estate_id

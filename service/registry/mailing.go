@@ -14,8 +14,8 @@ import (
 const homesWithResidents = "SELECT p.id, COALESCE(b.resident_id, '') AS resident_id " + HomesJoined +
 	"LEFT JOIN bindings b ON b.property_id = p.id AND " + ActiveBinding + " WHERE ? AND ? ORDER BY p.id"
 
-// ListAddressees returns the homes that a message about something was for, as far as the caller looks after them.
-// The condition is on homes p of estates e.
+// ListAddressees returns the households to which a message about the object aboutID was addressed, limited to those for
+// which the caller is responsible. homes is an SQL condition on homes p of estates e.
 func ListAddressees(db *gorm.DB, caller model.Caller, aboutID string, homes clause.Expr,
 	now time.Time) (all []messages.Household, _ error) {
 	var rows []struct{ ID, ResidentID string }

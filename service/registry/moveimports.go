@@ -10,8 +10,9 @@ import (
 const importsOfEstate = `SELECT id FROM roster_imports WHERE area_code = @from AND (INSTR(report, @estate) > 0
 OR id IN (SELECT first_import FROM properties WHERE estate_id = @estate))`
 
-// HandOverImports passes the former community's imports of an estate to the street, because a list may hold other
-// estates too, and expires its previews. That community can then neither read, apply nor revert them.
+// HandOverImports is the step of an estate's move that transfers the former community's imports of the estate to the
+// street, because an imported list may contain other estates too. It also expires that community's import previews of
+// the estate. The community can then no longer read, apply or revert them.
 var HandOverImports = FollowEstate("roster_imports roster_dry_runs", func(r *endings.Run, m Relocation) error {
 	street := model.StreetOf(m.From.AreaCode)
 	var returned, ids []string
@@ -28,7 +29,7 @@ var HandOverImports = FollowEstate("roster_imports roster_dry_runs", func(r *end
 	args["ids"] = ids
 	for _, statement := range []string{
 		"UPDATE roster_imports SET area_code = @street WHERE id IN @ids",
-		// Not one with another estate that has left meanwhile.
+		// Skip an import that includes another estate which has meanwhile left that community.
 		`UPDATE roster_imports SET area_code = @to WHERE id IN @returned AND NOT EXISTS (SELECT 1 FROM estates e
 WHERE e.area_code <> @to AND INSTR(roster_imports.report, e.id) > 0)`,
 		"UPDATE roster_dry_runs SET expires_at = @now WHERE area_code = @from AND INSTR(report, @estate) > 0",

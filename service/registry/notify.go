@@ -4,21 +4,21 @@ import (
 	"gongdi/service/support/messages"
 )
 
-// What residents are told about bindings.
+// The kinds of message that residents get about bindings.
 const (
-	MessageRequested = "binding_requested" // somebody else asks for one's home
-	MessageGuessed   = "binding_guessed"   // somebody keeps guessing at one's home
+	MessageRequested = "binding_requested" // somebody else has applied to bind to the recipient's home
+	MessageGuessed   = "binding_guessed"   // somebody has repeatedly failed verification at the recipient's home
 	MessageVerified  = "binding_verified"
 	MessageEnded     = "representation_ended"
 	MessageRejected  = "binding_rejected"
-	messageReopened  = "binding_reopened" // the owners changed
-	MessageGone      = "binding_gone"     // the home is no longer on a list
+	messageReopened  = "binding_reopened" // the binding must be verified again because the owners changed
+	MessageGone      = "binding_gone"     // the home is no longer on the owners' list
 
-	messageUnbound       = "binding_ended" // by the office
-	MessageOwnersChanged = "home_changed"  // to the owners who stay
+	messageUnbound       = "binding_ended" // staff ended the binding
+	MessageOwnersChanged = "home_changed"  // tells the remaining owners that the home's owners changed
 )
 
-// pushTexts are what the phone shows of them: no home, no reason.
+// pushTexts holds the push text for each kind of binding message. The texts name neither the home nor a reason.
 var pushTexts = map[string]string{
 	MessageRequested: "有人来认领您家，请看一看",
 	MessageGuessed:   "有人多次试着认领您家，请看一看",

@@ -17,8 +17,8 @@ const (
 UNION SELECT phone_index FROM sms_refusals WHERE at > @since`
 )
 
-// FindChangedNumbers returns those of at most BatchSize homes where, since an instant, a telephone number was changed
-// (even if it was changed back) or got a mark that it still has.
+// FindChangedNumbers returns the ids of those homes, out of at most BatchSize, in which since the given time a phone
+// number was changed (even if it was changed back) or was flagged as wrong or "no SMS" and still is.
 func FindChangedNumbers(db *gorm.DB, v *vault.Vault, propertyIDs []string, since time.Time) ([]string, error) {
 	changed, err := findMarkedHomes(db, v, propertyIDs, since)
 	if err != nil {

@@ -14,13 +14,13 @@ import (
 	"gongdi/model"
 )
 
-// The audit verbs for setting (true) and lifting (false) each mark.
+// The audit verbs for setting (true) and clearing (false) each flag of a phone number.
 var (
 	WrongNumberVerbs = map[bool]string{true: "mark_wrong_number", false: "lift_wrong_number"}
 	NoSMSVerbs       = map[bool]string{true: "stop_sms", false: "allow_sms"}
 )
 
-// readMarks fills in the marks of some owners' numbers.
+// readMarks fills in the Wrong and NoSMS flags of the owners' phone numbers.
 func readMarks(db *gorm.DB, owners []OwnerContact) error {
 	var ids, indexes, refused []string
 	for _, o := range owners {
@@ -46,7 +46,7 @@ const rowsOfPerson = `SELECT o.id FROM owners one JOIN properties home ON home.i
 JOIN owners o ON o.name_index = one.name_index AND o.phone_index = one.phone_index
 JOIN properties p ON p.id = o.property_id AND p.estate_id = home.estate_id WHERE one.id = ? ORDER BY o.id`
 
-// SetWrongNumber marks one of an owner's numbers as wrong, or lifts the mark, in all homes of the estate that
+// SetWrongNumber flags one of an owner's phone numbers as wrong, or clears the flag, in all homes of the estate that
 // list the same name and number. The caller writes the audit log.
 func SetWrongNumber(tx *gorm.DB, v *vault.Vault, ownerID, phone string, wrong bool, now time.Time) error {
 	var ids []string
@@ -62,7 +62,7 @@ func SetWrongNumber(tx *gorm.DB, v *vault.Vault, ownerID, phone string, wrong bo
 	return nil
 }
 
-// SetNoSMS records or lifts the wish of a number's holder for no SMS. The caller writes the audit log.
+// SetNoSMS records or removes a phone number's opt-out from SMS. The caller writes the audit log.
 func SetNoSMS(tx *gorm.DB, v *vault.Vault, phone string, refused bool, now time.Time) error {
 	return setMark(tx, &model.SmsRefusal{PhoneIndex: v.Index(OwnerPhoneField, phone), At: now}, refused)
 }
@@ -79,11 +79,12 @@ func setMark(tx *gorm.DB, row any, on bool) (err error) {
 	return nil
 }
 
-// HasWrongNumber is the condition on owners o that their own number is marked as wrong.
+// HasWrongNumber is the SQL condition that the phone number of owner o is flagged as wrong.
 const HasWrongNumber = "EXISTS (SELECT 1 FROM wrong_numbers w WHERE w.owner_id = o.id " +
 	"AND w.phone_index = o.phone_index)"
 
-// IsNumberWrong reports whether an owner's listed number is known to be somebody else's, and so proves nothing.
+// IsNumberWrong reports whether an owner's listed phone number is flagged as wrong. Such a number is somebody else's
+// and cannot prove the owner's identity.
 func IsNumberWrong(db *gorm.DB, ownerID string) (wrong bool, _ error) {
 	if err := db.Raw("SELECT "+HasWrongNumber+" FROM owners o WHERE o.id = ?", ownerID).Scan(&wrong).Error; err != nil {
 		return false, fmt.Errorf("read the marks of owner %s: %w", ownerID, err)
@@ -91,10 +92,10 @@ func IsNumberWrong(db *gorm.DB, ownerID string) (wrong bool, _ error) {
 	return wrong, nil
 }
 
-// EraseWrongNumbers erases the marks of owners.
+// EraseWrongNumbers deletes the "wrong number" flags of the given owners.
 var EraseWrongNumbers = store.DeleteRows("wrong_numbers").By("owner_id")
 
-// NumberMarks are a clerk's marks on one number; what is left out stays.
+// NumberMarks is a clerk's request to set or clear the flags of one phone number. An omitted flag is left unchanged.
 type NumberMarks struct {
 	OwnerID  string `json:"owner_id" maxLength:"64"`
 	Position int    `json:"position" minimum:"0" doc:"among the owner's numbers on the home's page, from 0"`
@@ -103,7 +104,7 @@ type NumberMarks struct {
 	NoSMS    *bool  `json:"no_sms,omitempty"`
 }
 
-// MarkNumber sets or lifts the marks of one of a home's numbers.
+// MarkNumber sets or clears the "wrong number" and "no SMS" flags of one of a home's phone numbers.
 func (s *Service) MarkNumber(ctx context.Context, caller model.Caller, propertyID string, m NumberMarks) error {
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 		r, err := s.lockRevision(tx, propertyID, &m.Version)
@@ -132,7 +133,7 @@ func (s *Service) MarkNumber(ctx context.Context, caller model.Caller, propertyI
 	})
 }
 
-// applyMarks returns the audit verbs of what it has changed.
+// applyMarks stores the changed flags of a phone number and returns the audit verbs for those changes.
 func (s *Service) applyMarks(tx *gorm.DB, m NumberMarks, n Number) (verbs []string, err error) {
 	if m.Wrong != nil && *m.Wrong != n.Wrong {
 		verbs = append(verbs, WrongNumberVerbs[*m.Wrong])

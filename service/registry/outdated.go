@@ -2,14 +2,14 @@ package registry
 
 import "gongdi/model/quantity"
 
-// OutdatedHome is a home that has changed in the registry since a roll or lift plan was frozen.
+// OutdatedHome is a home that has changed in the registry since a voter roll (表决名册) or lift plan was frozen.
 type OutdatedHome struct {
 	PropertyID string `json:"property_id"`
 	Label      string `json:"label" doc:"as it was frozen"`
 	Message    string `json:"message"`
 }
 
-// DescribeAreaChange words a corrected area; nil is an unknown one.
+// DescribeAreaChange returns the Chinese sentence that describes a corrected floor area. A nil area means unknown.
 func DescribeAreaChange(before, after *quantity.Area) string {
 	format := func(a *quantity.Area) string {
 		if a == nil {

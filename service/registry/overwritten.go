@@ -19,7 +19,7 @@ func (h HomeState) findOwner(id string) (Person, bool) {
 	return h.Owners[at], true
 }
 
-// DecryptState reads a state of a home's history.
+// DecryptState decrypts and parses a snapshot from a home's change history.
 func (s *Service) DecryptState(sealed string) (h HomeState, _ error) {
 	text, err := s.Vault.Reveal(PastStateField, sealed)
 	if err == nil {
@@ -32,23 +32,23 @@ func (s *Service) DecryptState(sealed string) (h HomeState, _ error) {
 	return h, nil
 }
 
-// differsInBoth reports whether neither name nor document is that of an earlier entry.
+// differsInBoth reports whether both the name and the ID number of p differ from those in the earlier record was.
 func (p Person) differsInBoth(was Person) bool {
 	now, then := NameKey(p.Name), NameKey(was.Name)
 	return now != then && !rule.FitsPartialName(now, then) && !rule.FitsPartialName(then, now) &&
 		p.Document != was.Document && !p.sameDocument(was)
 }
 
-// separateNewOwners treats an owner as another person where both name and document were overwritten: in this edit,
-// or since a binding was verified against them.
+// separateNewOwners treats an edited owner as a different person if both name and ID number were overwritten, either in
+// this edit or since a binding was verified against that owner.
 func (s *Service) separateNewOwners(tx *gorm.DB, revisions []*Revision) error {
 	var homes []string
-	edited := map[string][]Person{} // by owner: the entries to compare with
+	edited := map[string][]Person{} // by owner id: the earlier records to compare with
 	for _, r := range revisions {
 		for _, was := range r.Before.Owners {
 			if now, stays := r.After.findOwner(was.ID); stays && (now.Name != was.Name || now.Document != was.Document) {
 				homes, edited[was.ID] = append(homes, r.Property.ID), nil
-				if was.Sound { // else it is being completed
+				if was.Sound { // without a valid ID number, the edit merely completes the record
 					edited[was.ID] = []Person{was}
 				}
 			}
@@ -68,7 +68,8 @@ func (s *Service) separateNewOwners(tx *gorm.DB, revisions []*Revision) error {
 	return nil
 }
 
-// addVerifiedEntries adds, from the homes' history, what each edited owner was when a binding was verified.
+// addVerifiedEntries adds to edited each edited owner's record as it was when a binding was verified, read from the
+// homes' change history.
 func (s *Service) addVerifiedEntries(tx *gorm.DB, revisions []*Revision, homes []string,
 	edited map[string][]Person) error {
 	bound, err := readBindings(tx, "b.property_id IN ? AND b.relation = 'owner' AND "+ActiveBinding, homes, s.Now())
@@ -96,8 +97,8 @@ ORDER BY version LIMIT 1`, b.PropertyID, b.DecidedAt, b.DecidedAt, b.ID).Scan(&n
 	return nil
 }
 
-// renewOwners gives a new id to the owners who differ from an earlier entry. The former owner's phone does not
-// pass on, because it would bind them again; nor does their address.
+// renewOwners assigns a new id to each owner whose name and ID number both differ from an earlier record. The new owner
+// does not inherit the former owner's address, nor the phone number, which would let the former owner bind again.
 func (s *Service) renewOwners(r *Revision, earlier map[string][]Person) error {
 	renewed := false
 	for i, now := range r.After.Owners {
@@ -122,14 +123,15 @@ func (s *Service) renewOwners(r *Revision, earlier map[string][]Person) error {
 	}
 	r.After.DropSellersPhones(r.Before)
 	entry := r.Entry
-	r.Property.Version-- // the same change, closed again
+	r.Property.Version-- // ReviseHome runs again for the same change
 	err := s.ReviseHome(r)
 	entry.AfterState, entry.Fields = r.Entry.AfterState, r.Entry.Fields
 	r.Entry = entry
 	return err
 }
 
-// DescribeOldPhones names the bindings that were verified by a number which a revision takes off the list.
+// DescribeOldPhones returns a warning sentence for each binding that was verified by a phone number which the revision
+// removes from the owners' list.
 func (s *Service) DescribeOldPhones(tx *gorm.DB, r *Revision) (sentences []string, _ error) {
 	bound, err := readBindings(tx, "b.property_id = ? AND b.proof = ? AND "+ActiveBinding, r.Property.ID,
 		model.ProofRosterPhone, s.Now())

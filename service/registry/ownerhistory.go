@@ -40,13 +40,14 @@ func (s *Service) decryptChange(row *model.PropertyChange) (c ownerChange, err e
 	return c, err
 }
 
-// hasOwnerLeft reports whether one who owned the home before the first matching change is no owner any more.
+// hasOwnerLeft reports whether somebody who owned the home before the first matching change is no longer an owner.
 func (h OwnerHistory) hasOwnerLeft(matches func(ownerChange) bool) bool {
 	first := slices.IndexFunc(h, func(c ownerChange) bool { return len(c.before.Owners) > 0 && matches(c) })
 	return first >= 0 && len(RemovedOwners(h[first].before, h[len(h)-1].after)) > 0
 }
 
-// hasOwnerLeftSince reports whether a hint is about a former owner. A list may bring 已过户 together with the buyer.
+// hasOwnerLeftSince reports whether an owner has left since a hint appeared in the home's remark, so that the hint
+// concerns a former owner. An import may add the hint 已过户 in the same change as the buyer.
 func (h OwnerHistory) hasOwnerLeftSince(hint rule.Hint) bool {
 	hasHint := func(state HomeState) bool { return slices.Contains(rule.FindHints(state.Note), hint) }
 	return h.hasOwnerLeft(func(c ownerChange) bool {
@@ -54,7 +55,7 @@ func (h OwnerHistory) hasOwnerLeftSince(hint rule.Hint) bool {
 	})
 }
 
-// IsSellersPhone reports whether the home had a spare number under an owner who has gone.
+// IsSellersPhone reports whether phone was already a spare number of the home under an owner who has since left.
 func (h OwnerHistory) IsSellersPhone(phone string) bool {
 	return h.hasOwnerLeft(func(c ownerChange) bool { return slices.Contains(c.before.SparePhones, phone) })
 }

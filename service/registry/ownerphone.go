@@ -15,7 +15,7 @@ import (
 	rule "gongdi/model/rule/roster"
 )
 
-// What typing an owner's number refuses.
+// Errors returned when staff enter an owner's phone number.
 var (
 	ErrOwnerBound     = fault.New(fault.Conflict, "owner_bound", "这一户已有产权人绑定了手机。要改号码，请到房屋页面更正")
 	ErrNoPersonListed = fault.New(fault.Conflict, "no_person_listed",
@@ -26,11 +26,11 @@ var (
 	errNotOwnEntry = fault.InvalidField("body.take_back", "只能撤回自己一天之内录入的号码，请到房屋页面更正")
 )
 
-// ownEntryPeriod is how long a clerk can take back a number that she typed, or replace it although it has bound an
-// owner.
+// ownEntryPeriod is how long a clerk can undo a phone number that she entered, or replace it even though an owner is
+// already bound to the home.
 const ownEntryPeriod = 24 * time.Hour
 
-// TypedNumber is an owner's mobile number that staff brought from her door (上门登记电话).
+// TypedNumber is an owner's mobile number that staff collected on a door-to-door visit (上门登记电话).
 type TypedNumber struct {
 	Phone    string `json:"phone" maxLength:"40" example:"19900000001" doc:"a mobile number"`
 	OwnerID  string `json:"owner_id,omitempty" maxLength:"64" doc:"needed where several living owners are listed"`
@@ -38,20 +38,21 @@ type TypedNumber struct {
 	TakeBack bool   `json:"take_back,omitempty" doc:"undoes the caller's typing of this number within a day; the owner gets her former number again"`
 }
 
-// NumberOutcome is what followed from a typed number.
+// NumberOutcome is the result of entering an owner's phone number.
 type NumberOutcome struct {
 	Verified bool            `json:"verified" doc:"this call verified a pending request for the home"`
 	Warnings []NumberWarning `json:"warnings"`
 }
 
-// NumberWarning is a doubt about a number that was stored all the same.
+// NumberWarning is a warning about a phone number that was stored despite the doubt.
 type NumberWarning struct {
 	Code    string `json:"code" doc:"number_of_other, number_of_applicant, number_marked_wrong or bound_by_old_number"`
 	Message string `json:"message"`
 }
 
-// TypeOwnerPhone stores a number without a typed reason, and verifies the requests that it proves. A repeat stores
-// nothing. It returns ErrNoPersonListed, ErrOwnerBound or ErrPhoneListed where the clerk must look first.
+// TypeOwnerPhone stores an owner's mobile number without asking for a reason, and verifies the pending binding requests
+// that the number proves. Repeating the request stores nothing. It returns ErrNoPersonListed, ErrOwnerBound or
+// ErrPhoneListed if the clerk must check the home first.
 func (s *Service) TypeOwnerPhone(ctx context.Context, caller model.Caller, propertyID string,
 	t TypedNumber) (NumberOutcome, error) {
 	t.Phone, _ = rule.CleanPhone(t.Phone)
@@ -75,7 +76,7 @@ func (s *Service) TypeOwnerPhone(ctx context.Context, caller model.Caller, prope
 	})
 }
 
-// findNumberOwner returns the position of the living person whose number is typed.
+// findNumberOwner returns the index in r.Owners of the living owner whose phone number is being entered.
 func findNumberOwner(tx *gorm.DB, r *Revision, ownerID string) (int, error) {
 	living, err := ReadLivingOwners(tx, r.Property.ID)
 	if err != nil {
@@ -95,7 +96,7 @@ func findNumberOwner(tx *gorm.DB, r *Revision, ownerID string) (int, error) {
 	return slices.IndexFunc(r.Owners, func(o model.Owner) bool { return o.ID == ownerID }), nil
 }
 
-// chooseNumber returns the number that the owner at a position is to have.
+// chooseNumber returns the phone number to store for the owner at index at, or an error if the change is not allowed.
 func (s *Service) chooseNumber(tx *gorm.DB, caller model.Caller, r *Revision, at int, t TypedNumber) (string, error) {
 	listed := r.Before.Owners[at].Phone
 	isListed := listed == t.Phone
@@ -126,8 +127,8 @@ func (s *Service) chooseNumber(tx *gorm.DB, caller model.Caller, r *Revision, at
 	return t.Phone, nil
 }
 
-// findNumberBeforeOwnEntries returns the number that an owner had before the caller's latest run of changes to the
-// home, within ownEntryPeriod. That is her present number if somebody else or an import changed the home last.
+// findNumberBeforeOwnEntries returns the phone number that an owner had before the caller's latest consecutive changes
+// to the home within ownEntryPeriod. It returns the current number if somebody else or an import changed the home last.
 func (s *Service) findNumberBeforeOwnEntries(tx *gorm.DB, caller model.Caller, propertyID string,
 	owner Person) (string, error) {
 	const query = "SELECT * FROM property_changes WHERE property_id = ? AND at > ? ORDER BY version DESC"
@@ -153,7 +154,8 @@ func (s *Service) findNumberBeforeOwnEntries(tx *gorm.DB, caller model.Caller, p
 	return phone, nil
 }
 
-// storeNumber also matches a number that was listed already: her account may have confirmed it only since.
+// storeNumber saves an owner's phone number and verifies the binding requests that match it. It checks the requests
+// even if the number was already listed, because the resident may have confirmed the number only since then.
 func (s *Service) storeNumber(ctx context.Context, tx *gorm.DB, caller model.Caller, r *Revision, at int,
 	t TypedNumber) (out NumberOutcome, _ error) {
 	if err := s.ReviseHome(r); err != nil {
@@ -183,7 +185,8 @@ func (s *Service) storeNumber(ctx context.Context, tx *gorm.DB, caller model.Cal
 	return out, nil
 }
 
-// warnOfNumber says why an owner's stored number may not be hers. It names no home outside the caller's area.
+// warnOfNumber returns warnings that a stored phone number may not belong to the owner. It names no home outside the
+// caller's area.
 func (s *Service) warnOfNumber(tx *gorm.DB, caller model.Caller, o *model.Owner,
 	phone string) ([]NumberWarning, error) {
 	isWrong, err := IsNumberWrong(tx, o.ID)
@@ -217,6 +220,6 @@ func (s *Service) warnOfNumber(tx *gorm.DB, caller model.Caller, o *model.Owner,
 		"不是房主本人的号码，请撤回"}}, nil
 }
 
-// isNoOwnerYet is the condition on bindings b that they wait, or are a tenant's or relative's. It takes the present
-// instant.
+// isNoOwnerYet is the SQL condition that a binding b is pending, or is the active binding of a tenant or relative. It
+// takes the current time.
 const isNoOwnerYet = "(b.status = 'pending' OR (b.relation <> 'owner' AND " + ActiveBinding + "))"

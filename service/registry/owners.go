@@ -15,11 +15,11 @@ import (
 	rule "gongdi/model/rule/roster"
 )
 
-// NameLimit is the most characters of a name.
+// NameLimit is the maximum length of a name, in characters.
 const NameLimit = 100
 
-// ownersAfter makes the owners of a home as the office gives them, and
-// recognises those who were owners before.
+// ownersAfter validates the owners that staff entered and returns the home's new list of owners. People who were owners
+// before keep their id and any omitted values.
 func ownersAfter(before []Person, given []OwnerCorrection, today quantity.Date) ([]Person, error) {
 	after := make([]Person, len(given))
 	for i, g := range given {
@@ -55,8 +55,8 @@ func ownersAfter(before []Person, given []OwnerCorrection, today quantity.Date) 
 	return after, nil
 }
 
-// pairOwners pairs the owners given with those before: by id where one is named,
-// else as anywhere.
+// pairOwners returns, for each entered owner, the matching previous owner or nil. It matches by id if one is given, and
+// otherwise with MatchPeople.
 func pairOwners(after, before []Person, given []OwnerCorrection) ([]*Person, error) {
 	was, rest := make([]*Person, len(after)), slices.Clone(before)
 	for i, g := range given {
@@ -87,7 +87,7 @@ func pairOwners(after, before []Person, given []OwnerCorrection) ([]*Person, err
 	return was, nil
 }
 
-// inheritMissing keeps what was not given from the same person before.
+// inheritMissing copies the values that the correction omits from the owner's previous record.
 func (p *Person) inheritMissing(was *Person, g OwnerCorrection) {
 	if was == nil {
 		return
@@ -141,7 +141,7 @@ func (g OwnerCorrection) toPerson(at string, today quantity.Date) (Person, error
 
 var fraction = regexp.MustCompile(`^([0-9]{1,9})/([0-9]{1,9})$`)
 
-// parseShare reads 1/2; none is above the whole.
+// parseShare parses an ownership share such as 1/2. The share must be above 0 and at most 1.
 func parseShare(text string) (num, den int64, ok bool) {
 	m := fraction.FindStringSubmatch(text)
 	if m == nil {
@@ -161,7 +161,7 @@ const (
 	ownersByID = "SELECT * FROM owners WHERE property_id IN ? ORDER BY property_id, position"
 )
 
-// ReadOwners reads the owners of some homes, by the homes' ids.
+// ReadOwners returns the owner rows of the given homes, keyed by home id.
 func ReadOwners(tx *gorm.DB, propertyIDs []string) (map[string][]model.Owner, error) {
 	var rows []model.Owner
 	if err := tx.Raw(ownersByID, propertyIDs).Scan(&rows).Error; err != nil {

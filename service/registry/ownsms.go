@@ -14,13 +14,14 @@ import (
 	"gongdi/service/support/endings"
 )
 
-// SMSWish is whether an owner takes SMS.
+// SMSWish is an owner's choice whether to receive SMS.
 type SMSWish struct {
 	Phones []string `json:"phones_masked" doc:"one's mobile numbers in the owners' list"`
 	NoSMS  bool     `json:"no_sms" doc:"for all of them"`
 }
 
-// ListOwnNumbers returns the mobile numbers that the list has for a bound owner, never a co-owner's.
+// ListOwnNumbers returns the mobile numbers that the owners' list has for a resident who is bound as an owner. It never
+// returns a co-owner's number.
 func (s *Service) ListOwnNumbers(db *gorm.DB, residentID string) (own []Number, _ error) {
 	bound, err := readBindings(db, "b.resident_id = ? AND b.relation = 'owner' AND "+ActiveBinding, residentID, s.Now())
 	if err != nil {
@@ -44,7 +45,8 @@ func (s *Service) ListOwnNumbers(db *gorm.DB, residentID string) (own []Number, 
 	return own, nil
 }
 
-// numbersOf returns the numbers of whoever is bound as an owner, who may be unnamed, and has a verified phone or none.
+// numbersOf returns those phone numbers of the home that belong to a resident bound as an owner. ownerID is the owner
+// that the binding matched and verified is the binding's phone number; either may be empty.
 func (h HomeContacts) numbersOf(ownerID, verified string) (numbers []Number) {
 	for _, o := range h.Owners {
 		sole := len(h.Owners) == 1 && (ownerID == "" || ownerID == o.ID)
@@ -57,7 +59,7 @@ func (h HomeContacts) numbersOf(ownerID, verified string) (numbers []Number) {
 	return numbers
 }
 
-// ReadSMSWish returns a resident's wish.
+// ReadSMSWish returns a resident's masked mobile numbers and whether all of them have opted out of SMS.
 func (s *Service) ReadSMSWish(ctx context.Context, residentID string) (SMSWish, error) {
 	own, err := s.ListOwnNumbers(s.DB.Read(ctx), residentID)
 	wish := SMSWish{NoSMS: len(own) > 0}
@@ -87,7 +89,7 @@ func (s *Service) SetSMSWish(ctx context.Context, caller model.Caller, refused b
 	})
 }
 
-// AllowSMSAgain lifts the refusals of SMS that an impostor has set.
+// AllowSMSAgain is the step of a change event that removes the SMS opt-outs set by an impostor's account.
 var AllowSMSAgain = endings.Consequence{
 	Tables: "sms_refusals",
 	Apply: WithDeparture(func(r *endings.Run, d *Departure) error {

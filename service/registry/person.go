@@ -11,34 +11,36 @@ import (
 	rule "gongdi/model/rule/roster"
 )
 
-// Person is one owner as the office reads them. Sound is false for a number
-// that keeps no standard: it is kept, but joins no homes.
+// Person is the decrypted record of one owner. Sound is false if the ID number is not valid under any standard; such a
+// number is stored, but is not used to link the owner's homes.
 type Person struct {
 	ID       string          `json:"id"`
 	Kind     model.OwnerKind `json:"kind"`
 	Name     string          `json:"name"`
 	Document string          `json:"document,omitempty"`
-	// DocumentKind is empty of an organisation's code, and of a number that is not told to be anything.
+	// DocumentKind is the type of the ID document. It is empty for an organisation's code and for a number of unknown
+	// type.
 	DocumentKind rule.DocumentKind `json:"document_kind,omitempty"`
 	Sound        bool              `json:"sound,omitempty"`
 	Phone        string            `json:"phone,omitempty"`
 	ShareNum     int64             `json:"share_num,omitempty"`
 	ShareDen     int64             `json:"share_den,omitempty"`
 	Address      string            `json:"address,omitempty"`
-	// FromOldNumber says that Document was given as 15 digits, whose last six therefore match too.
+	// FromOldNumber is true if Document was entered as an old 15-digit ID number. The last six of those 15 digits then
+	// match too.
 	FromOldNumber bool `json:"from_old_number,omitempty"`
 }
 
 // NameKey returns the form in which names are compared.
 func NameKey(name string) string { return rule.NameKey(name) }
 
-// How much of a number's end a resident tells, and staff look for.
+// The number of final characters of an ID or phone number that residents enter and staff search for.
 const (
 	tailLength = 6
 	endLength  = 4
 )
 
-// lastDigits is the end of a telephone number; empty of a shorter one.
+// lastDigits returns the last length characters of number, or "" if number is shorter.
 func lastDigits(number string, length int) string {
 	if len(number) < length {
 		return ""
@@ -46,11 +48,12 @@ func lastDigits(number string, length int) string {
 	return number[len(number)-length:]
 }
 
-// DocumentKey is the same of all homes that a person owns with one document.
+// DocumentKey returns the key that identifies the person by ID document. It is equal for all homes that the person owns
+// under that document.
 func (p Person) DocumentKey() string { return rule.DocumentKey(p.DocumentKind, p.Document, p.Name) }
 
-// endDigests are the digests of the last four of a person's phone, without its
-// extension, and document number.
+// endDigests returns the HMACs of the last four characters of a person's phone number (without extension) and ID
+// number.
 func (s *Service) endDigests(p Person) (phone, document string) {
 	phone = s.Vault.Index(ownerPhoneEnd, endOfPhone(p.Phone))
 	if !p.hasSeveralNumbers() {
@@ -59,7 +62,8 @@ func (s *Service) endDigests(p Person) (phone, document string) {
 	return phone, document
 }
 
-// PhoneEnd returns the last four digits of the person's number, without its extension; empty without a valid one.
+// PhoneEnd returns the last four digits of the person's phone number, without its extension, or "" if there is no valid
+// number.
 func (p Person) PhoneEnd() string {
 	phone, isValid := rule.CleanPhone(p.Phone)
 	if !isValid {
@@ -73,7 +77,7 @@ func endOfPhone(phone string) string {
 	return lastDigits(line, endLength)
 }
 
-// sealOwner makes the row of an owner.
+// sealOwner returns the database row for an owner, with the personal data encrypted and the search HMACs computed.
 func (s *Service) sealOwner(p Person, propertyID string, position int) model.Owner {
 	o := model.Owner{
 		ID: p.ID, PropertyID: propertyID, Position: position, Kind: p.Kind,
@@ -99,21 +103,21 @@ func (s *Service) sealOwner(p Person, propertyID string, position int) model.Own
 	return o
 }
 
-// hasSeveralNumbers reports whether what stands as the number is a cell with more than one.
+// hasSeveralNumbers reports whether Document holds a spreadsheet cell with more than one ID number.
 func (p Person) hasSeveralNumbers() bool {
 	return !p.Sound && (utf8.RuneCountInString(p.Document) > 18 || strings.ContainsAny(p.Document, " 、,，;；/"))
 }
 
-// MaskedName returns the name as lists show it.
+// MaskedName returns the person's name partly hidden, as lists display it.
 func (p Person) MaskedName() string { return rule.MaskName(rule.Kind(p.Kind), p.Name) }
 
 // NameIndex returns the HMAC by which a name is looked up.
 func (s *Service) NameIndex(name string) string { return NameIndex(s.Vault, name) }
 
-// NameIndex is the digest under which owners of a name are found.
+// NameIndex returns the HMAC by which owners with the given name are looked up.
 func NameIndex(v *vault.Vault, name string) string { return v.Index(ownerName, NameKey(name)) }
 
-// openOwner reads the row of an owner.
+// openOwner decrypts an owner's database row.
 func (s *Service) openOwner(o model.Owner) (p Person, err error) {
 	p = Person{ID: o.ID, Kind: o.Kind, DocumentKind: rule.DocumentKind(o.DocumentKind), Sound: o.DocumentIndex != "",
 		ShareNum: o.ShareNum, ShareDen: o.ShareDen, FromOldNumber: o.OldTailIndex != ""}
@@ -130,21 +134,21 @@ func (s *Service) openOwner(o model.Owner) (p Person, err error) {
 	return p, err
 }
 
-// setIdentity sets what follows from the number, its kind where one is told, and
-// the name.
+// setIdentity normalises the ID number and derives Kind, DocumentKind and Sound from the number, the name and the
+// stated document type told, which may be empty.
 func (p *Person) setIdentity(told rule.DocumentKind, today quantity.Date) {
 	p.Document, p.FromOldNumber = rule.ExpandOldNumber(told, p.Document, p.Name)
 	kind, from, sound := rule.JudgeDocument(told, p.Document, p.Name, today)
 	p.Kind, p.DocumentKind, p.Sound = model.OwnerKind(kind), from, sound
 }
 
-// sameDocument reports whether both have one sound document.
+// sameDocument reports whether both people have the same valid ID number.
 func (p Person) sameDocument(before Person) bool {
 	return p.Sound && before.Sound && p.DocumentKey() == before.DocumentKey()
 }
 
-// isSamePerson reports whether an owner is one of before. The number decides where both
-// have a sound one of the same kind, else the name; two numbers are two people.
+// isSamePerson reports whether p and before are the same person. If both have a valid ID number of the same type, the
+// numbers decide, so different numbers mean different people. Otherwise the names decide.
 func (p Person) isSamePerson(before Person) bool {
 	if p.Sound && before.Sound && p.DocumentKind == before.DocumentKind {
 		return p.sameDocument(before)
@@ -153,9 +157,9 @@ func (p Person) isSamePerson(before Person) bool {
 	return now == then || rule.FitsPartialName(now, then) || rule.FitsPartialName(then, now)
 }
 
-// MatchPeople gives to each owner the id of the same person before, because
-// bindings and frozen rolls refer to it; pairs with one number go first. It
-// returns who was before, by position; nil for a new one.
+// MatchPeople sets the id of each owner in now to the id of the same person in before, because bindings and frozen
+// voter rolls refer to that id. Matches by ID number take priority. It returns the previous record for each index of
+// now, or nil for a new owner.
 func MatchPeople(now, before []Person) []*Person {
 	found, taken := make([]*Person, len(now)), make([]bool, len(before))
 	match := func(same func(p, b Person) bool) {

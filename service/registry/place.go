@@ -8,8 +8,8 @@ import (
 	"gongdi/model"
 )
 
-// Place is where something is: its community, estate, building and stairwell,
-// as far as they are known, and whom to call there.
+// Place is a location: its community, estate, building and stairwell, as far as they are known, and the office's
+// telephone number there.
 type Place struct {
 	AreaCode   string `json:"-"`
 	EstateID   string `json:"estate_id"`
@@ -22,14 +22,14 @@ type Place struct {
 	Telephone  string `json:"telephone"`
 }
 
-// Scopes are the ids of all that holds the place, for what is said to an area,
-// an estate, a building or a stairwell.
+// Scopes returns the ids of the place's stairwell, building, estate, community and street, as far as they are known.
+// They select the content addressed to any of these.
 func (p Place) Scopes() []string {
 	ids := []string{p.UnitID, p.BuildingID, p.EstateID, p.AreaCode, model.StreetOf(p.AreaCode)}
 	return slices.DeleteFunc(slices.Compact(ids), func(id string) bool { return id == "" })
 }
 
-// Where no community's own telephone is known, the street's is given.
+// SQL fragments that read a Place for an estate e. If the community has no telephone number, the street's is used.
 const (
 	EstateColumns = `e.area_code, CASE WHEN a.type = 'community' THEN a.name ELSE '' END AS community,
 CASE WHEN a.telephone <> '' THEN a.telephone ELSE COALESCE(s.telephone, '') END AS telephone, e.id AS estate_id,
@@ -52,11 +52,12 @@ LEFT JOIN areas s ON s.code = a.parent WHERE a.code = ?`,
 	"street": "SELECT a.code AS area_code, a.telephone FROM areas a WHERE a.code = ?",
 }
 
-// PlaceOf finds where an estate, building, stairwell, community or street is.
+// PlaceOf returns the location of the estate, building, stairwell, community or street with the given id. For any other
+// kind it returns an empty Place.
 func (s *Service) PlaceOf(ctx context.Context, kind, id string) (*Place, error) {
 	query, known := placeByID[kind]
 	if !known {
-		return &Place{}, nil // of the whole county, or of no place
+		return &Place{}, nil // the object belongs to the whole county, or to no place
 	}
 	return store.One[Place](s.DB.Read(ctx), kind+" "+id, query, id)
 }

@@ -14,7 +14,7 @@ import (
 	"gongdi/service/support/county"
 )
 
-// AddPracticeArea stores a community outside the county and returns its code.
+// AddPracticeArea creates a made-up community for practice, with a code outside the county, and returns that code.
 func (s *Service) AddPracticeArea(ctx context.Context, name string) (string, error) {
 	code := (access.PracticeAreas + rand.Text())[:12]
 	area := model.Area{Code: code, Name: name, Type: model.Community, Parent: model.StreetOf(code), CreatedAt: s.Now()}
@@ -24,22 +24,23 @@ func (s *Service) AddPracticeArea(ctx context.Context, name string) (string, err
 	return code, nil
 }
 
-// PracticeClaim says how a resident's request for a home relates to the practice estates.
+// PracticeClaim describes how a resident's binding request relates to the made-up practice estates (体验小区).
 type PracticeClaim struct {
-	EstateID     string // of the home asked for; empty unless it is a practice estate
-	PracticeHome string // the resident's own, if any
+	EstateID     string // the estate of the requested home; empty unless it is a practice estate
+	PracticeHome string // the practice home to which the resident is already bound, if any
 	HasRealHome  bool
 }
 
 const (
 	isPractice = "e.area_code" + access.InPractice + " AS is_practice"
-	// The home that is asked for, and those that the resident has.
+	// homesOfClaim selects the requested home and the homes to which the resident is already bound.
 	homesOfClaim = "SELECT 1 AS is_asked, p.id, p.estate_id, " + isPractice + " " + HomesJoined + `WHERE p.id = ?
 UNION ALL SELECT 0, b.property_id, b.estate_id, ` + isPractice + " FROM " + ActiveBindingsOfOne +
 		" b CROSS JOIN estates e ON e.id = b.estate_id"
 )
 
-// ReadPracticeClaim reads the PracticeClaim of a resident and a home.
+// ReadPracticeClaim returns whether the requested home is in a practice estate (体验小区), and whether the resident is
+// already bound to a practice home or a real one.
 func ReadPracticeClaim(db *gorm.DB, residentID, propertyID string, now time.Time) (c PracticeClaim, _ error) {
 	var homes []struct {
 		ID, EstateID        string
@@ -61,7 +62,8 @@ func ReadPracticeClaim(db *gorm.DB, residentID, propertyID string, now time.Time
 	return c, nil
 }
 
-// FindLeastBoundHome returns the home of an estate that has been bound least often; of equals, the preferred one.
+// FindLeastBoundHome returns the id of the estate's home with the fewest bindings, past or present. In a tie, the home
+// preferred wins.
 func FindLeastBoundHome(db *gorm.DB, estateID, preferred string) (id string, _ error) {
 	const query = `SELECT p.id FROM properties p WHERE p.estate_id = ?
 ORDER BY (SELECT COUNT(*) FROM bindings b WHERE b.property_id = p.id), p.id <> ?, p.sort_key LIMIT 1`

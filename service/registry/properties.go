@@ -14,30 +14,30 @@ import (
 	"gongdi/service/support/access"
 )
 
-// Property is a home with the words for where it is.
+// Property is a home with the names of its building, stairwell and estate.
 type Property struct {
 	model.Property
 	Building, Unit, Estate string
 }
 
-// Homes asks for a part of the homes; empty fields do not narrow it.
+// Homes is the filter and page for a list of homes. Empty fields are ignored.
 type Homes struct {
 	EstateID       string
-	Building, Unit string // in any spelling
+	Building, Unit string // labels, in any common spelling
 	Room           string
-	Door           string // as typed; the best fits come first
-	Incomplete     string // a finding's code, or Any
-	Retired        bool   // the retired homes instead of the others
+	Door           string // a door number as the user typed it; the best matches come first
+	Incomplete     string // the code of a defect in the record, such as a missing area, or Any
+	Retired        bool   // list the retired homes instead of the active ones
 	Occupancy      model.Occupancy
-	NoAddress      bool // let or empty, and no living owner has an address
-	WrongNumber    bool // of a living owner
-	Hinted         bool // the remark mentions a death or sale that is not recorded
+	NoAddress      bool // only let or empty homes where no living owner has a postal address
+	WrongNumber    bool // only homes where a living owner's phone number is flagged as wrong
+	Hinted         bool // only homes whose remark mentions a death or sale that is not recorded
 	Page
 
 	hintedIDs []string
 }
 
-// Any asks for every incomplete home, whatever it lacks.
+// Any is the value of Homes.Incomplete that selects every incomplete home, whatever data is missing.
 const Any = "any"
 
 const (
@@ -82,7 +82,7 @@ ON p.estate_id = b.estate_id AND p.building_id = b.id AND p.unit_id = u.id WHERE
 	return from, args
 }
 
-// LacksDocuments is the condition that no owner in an estate, given as an SQL expression, has a document number.
+// LacksDocuments returns the SQL condition that no owner in an estate has an ID number. estateID is an SQL expression.
 func LacksDocuments(estateID string) string {
 	return "NOT EXISTS (" + store.SelectInOrder + `1 FROM properties h CROSS JOIN owners o ON o.property_id = h.id
 WHERE h.estate_id = ` + estateID + " AND h.retired_at IS NULL AND o.document_tail_index <> '')"
@@ -92,11 +92,11 @@ WHERE h.estate_id = ` + estateID + " AND h.retired_at IS NULL AND o.document_tai
 type DoorPage struct {
 	Doors       []Property
 	Total       int64
-	NoDocuments bool // the estate's whole list has no document number
+	NoDocuments bool // no owner in the whole estate has an ID number
 }
 
-// Doors lists the homes of an estate in walking order, with nothing about
-// whose they are. An estate that is not there is not found.
+// Doors returns a page of an estate's homes in door-to-door order, without any data on their owners. It returns a
+// not-found error if the estate does not exist.
 func (s *Service) Doors(ctx context.Context, h Homes) (page DoorPage, _ error) {
 	db := s.DB.Read(ctx)
 	noDocuments := LacksDocuments("?") + " AS no_documents "
@@ -130,7 +130,8 @@ func (s *Service) Doors(ctx context.Context, h Homes) (page DoorPage, _ error) {
 	return page, err
 }
 
-// ReadHomeLabel returns a home's present label. Shares and rolls keep the one that it had when they were made.
+// ReadHomeLabel returns a home's current label. Cost shares and voter rolls keep the label that the home had when they
+// were created.
 func ReadHomeLabel(db *gorm.DB, propertyID string) (string, error) {
 	var label string
 	if err := db.Raw("SELECT label FROM properties WHERE id = ?", propertyID).Scan(&label).Error; err != nil {
@@ -139,7 +140,8 @@ func ReadHomeLabel(db *gorm.DB, propertyID string) (string, error) {
 	return label, nil
 }
 
-// HomesOf lists the homes in the caller's area, in walking order.
+// HomesOf returns a page of the homes in the caller's area that match the filter, and their total number. The homes are
+// in door-to-door order, or best match first if h.Door is set.
 func (s *Service) HomesOf(ctx context.Context, caller model.Caller, h Homes) ([]Property, int64, error) {
 	inArea, args := access.WhereArea("area_code", caller.AreaCode)
 	if h.EstateID != "" {
@@ -166,8 +168,8 @@ func (s *Service) HomesOf(ctx context.Context, caller model.Caller, h Homes) ([]
 	return readRanked[Property](s.DB.Read(ctx), ListFoundIDs(found), h.Page, "p.id", query)
 }
 
-// listHomes counts the homes of each estate that meets a condition, and then sorts only the homes of the
-// estates that the page lies in.
+// listHomes returns a page of the homes in the estates that meet whereEstates, and their total number. It counts by
+// estate first, and then sorts only the homes of the estates that the page spans.
 func (s *Service) listHomes(ctx context.Context, columns string, h Homes, whereEstates string,
 	ofEstates ...any) (homes []Property, total int64, _ error) {
 	db := s.DB.Read(ctx)
@@ -193,18 +195,19 @@ func (s *Service) listHomes(ctx context.Context, columns string, h Homes, whereE
 	return homes, page.total, nil
 }
 
-// Listed is a home of an estate with its owners masked, as a list shows it.
+// Listed is a row in the staff's list of homes: a home with its owners' masked names.
 type Listed struct {
 	Property
-	Owners                  []string
-	HasAddress, WrongNumber bool // of a living owner
+	Owners []string
+	// whether a living owner has a postal address, and whether one has a phone number flagged as wrong
+	HasAddress, WrongNumber bool
 }
 
 const maskedOwners = "SELECT property_id, name_masked, address <> '' AND " + isAlive + " AS has_address, " +
 	HasWrongNumber + " AND " + isAlive + " AS wrong FROM owners o WHERE property_id IN ? ORDER BY property_id, position"
 
-// Listing lists the homes in the caller's area with their owners masked, in
-// walking order. A page holds at most 500.
+// Listing returns a page of the homes in the caller's area with their owners' masked names, ordered as by HomesOf, and
+// the total count. A page holds at most 500 homes.
 func (s *Service) Listing(ctx context.Context, caller model.Caller, h Homes) ([]Listed, int64, error) {
 	rows, total, err := s.HomesOf(ctx, caller, h)
 	if err != nil || len(rows) == 0 {
@@ -245,7 +248,7 @@ type Owner struct {
 	Share        string            `json:"share" doc:"such as 1/2; empty when it is not known"`
 }
 
-// Sheet is what the office keeps of a home (房屋档案), masked.
+// Sheet is the staff's record of a home (房屋档案), with personal data masked.
 type Sheet struct {
 	Property
 	CertificateMasked string
@@ -254,7 +257,7 @@ type Sheet struct {
 	Owners            []Owner
 }
 
-// Home is the sheet of a home in the caller's area.
+// Home returns the masked record (房屋档案) of a home in the caller's area.
 func (s *Service) Home(ctx context.Context, caller model.Caller, id string) (Sheet, error) {
 	return s.readSheet(s.DB.Read(ctx), caller, id)
 }

@@ -1,7 +1,6 @@
-// Package registry knows the estates of a street, their buildings, stairwells
-// and homes, and who owns them. Its subpackages import owners' lists, bind
-// residents and record representatives. A roll that a vote has frozen is a copy
-// and is never touched.
+// Package registry stores the estates of a street, their buildings, stairwells and homes, and the homes' owners. Its
+// subpackages import owners' lists, bind residents and record representatives. A vote's frozen voter roll (表决名册) is a
+// copy, which this package never changes.
 package registry
 
 import (
@@ -22,7 +21,7 @@ import (
 	"gongdi/service/support/identity"
 )
 
-// Service keeps the registry.
+// Service reads and changes the registry of estates, homes and owners.
 type Service struct {
 	DB       *store.DB
 	Vault    *vault.Vault
@@ -32,22 +31,22 @@ type Service struct {
 	Endings  *endings.Service
 	store.Clock
 	Corrections *corrections.Service
-	// Voted reports whether one of the homes is on the roll of a vote that was
-	// published at an instant or later.
+	// Voted reports whether any of the homes is on the voter roll of a vote published at or after since.
 	Voted func(tx *gorm.DB, properties []string, since time.Time) (bool, error)
-	// OwnerBound runs in the transaction that verifies an owner's binding.
+	// OwnerBound is a hook that runs in the transaction that verifies an owner's binding.
 	OwnerBound func(tx *gorm.DB, b *model.Binding) error
-	// RequestChanged runs in the transaction that replaces, decides or ends a request for a home.
+	// RequestChanged is a hook that runs in the transaction that replaces, decides or ends a binding request.
 	RequestChanged func(tx *gorm.DB, bindingID string) error
-	// NumbersChanged runs once a transaction has stored all its changes to owners, with their ListChangedNumbers.
-	// It verifies the pending requests that these numbers prove, and returns their homes.
+	// NumbersChanged is a hook that runs after a transaction has stored all its changes to owners; phones comes from
+	// ListChangedNumbers. It verifies the pending binding requests that these phone numbers prove, and returns the ids of
+	// their homes.
 	NumbersChanged func(ctx context.Context, tx *gorm.DB, caller model.Caller, phones []string) ([]string, error)
-	// BuiltUntil is the last year of completion within the scope of the
-	// renovation; zero is what the importer takes by itself.
+	// BuiltUntil is the latest year of completion that makes an estate eligible for renewal. Zero means the importer's
+	// default.
 	BuiltUntil int
 }
 
-// What personal data is sealed and looked up as.
+// The vault field names under which personal data is encrypted and indexed by HMAC.
 const (
 	ownerName       vault.Field = "owner.name"
 	ownerNumber     vault.Field = "owner.document"
@@ -64,20 +63,21 @@ const (
 	BoundPhoneField vault.Field = "binding.phone"
 )
 
-// place is where a home or a binding lies, for judging who may see it.
+// place is the id and area code of a home, estate or binding, used to check who may access it.
 type place struct {
 	ID       string
 	AreaCode string
 }
 
-// Queries by one id.
+// SQL queries that each take one id.
 const (
 	PropertyByID    = "SELECT * FROM properties WHERE id = ?"
 	placeOfEstate   = "SELECT id, area_code FROM estates WHERE id = ?"
 	placeOfProperty = "SELECT p.id, e.area_code FROM properties p JOIN estates e ON e.id = p.estate_id WHERE p.id = ?"
 )
 
-// RequireInArea finds a thing by its id in the caller's area; elsewhere it is not there.
+// RequireInArea returns a not-found error unless the object with the given id exists and lies in the caller's area. The
+// query must select the object's id and area_code.
 func (s *Service) RequireInArea(ctx context.Context, caller model.Caller, query, id string) error {
 	var p place
 	err := s.DB.Read(ctx).Raw(query, id).Take(&p).Error
@@ -90,17 +90,17 @@ func (s *Service) RequireInArea(ctx context.Context, caller model.Caller, query,
 	return nil
 }
 
-// HasEstate refuses with not found unless an estate lies in the caller's area.
+// HasEstate returns a not-found error unless the estate lies in the caller's area.
 func (s *Service) HasEstate(ctx context.Context, caller model.Caller, id string) error {
 	return s.RequireInArea(ctx, caller, placeOfEstate, id)
 }
 
-// HasProperty refuses with not found unless a home lies in the caller's area.
+// HasProperty returns a not-found error unless the home lies in the caller's area.
 func (s *Service) HasProperty(ctx context.Context, caller model.Caller, id string) error {
 	return s.RequireInArea(ctx, caller, placeOfProperty, id)
 }
 
-// Page is a part of a list.
+// Page is the offset and limit of one page of a list.
 type Page struct {
 	Offset, Limit int
 }

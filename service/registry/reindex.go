@@ -18,13 +18,14 @@ import (
 	"gongdi/service/support/figurelog"
 )
 
-// Only a number that was stored as invalid can be an old one, so no other is decrypted.
+// ownersToReindex selects a batch of owners. Only an ID number stored as invalid can be an old 15-digit one, so the
+// others are left out and not decrypted.
 const ownersToReindex = `SELECT id, property_id, name, document_kind,
 CASE WHEN document_index = '' THEN document ELSE '' END AS document FROM owners WHERE id > ? ORDER BY id LIMIT ?`
 
-// ReindexOwners rewrites the owners who were stored with a 15-digit number or with a character's second code.
-// They keep their ids and their homes keep their versions, so it is neither a sale nor a correction.
-// A damaged row is logged and left as it is, because an error would stop the server's start.
+// ReindexOwners normalises the owners who were stored with a 15-digit ID number, or whose name uses an alternative code
+// point for a character. Owner ids and home versions do not change, so this counts as neither a sale nor a correction.
+// A damaged row is logged and skipped, because an error would prevent the server from starting.
 func (s *Service) ReindexOwners(ctx context.Context) error {
 	for after := ""; ; {
 		var owners []model.Owner
@@ -102,7 +103,7 @@ func (s *Service) reindexHome(tx *gorm.DB, home model.Property, owners []model.O
 	return tx.Exec("UPDATE properties SET incomplete = ? WHERE id = ?", state.Incomplete, home.ID).Error
 }
 
-// standardizeOwners gives a stored state the names and numbers that an import would store today.
+// standardizeOwners normalises the owners' names and ID numbers in a stored state to the form that an import stores.
 func (h *HomeState) standardizeOwners() {
 	const afterOldBirthdays quantity.Date = "2000-01-01"
 	for i := range h.Owners {
@@ -119,8 +120,8 @@ func (h *HomeState) standardizeOwners() {
 	}
 }
 
-// mayHaveUnassignedNumber reports whether the list may have had one number beside several names. An import stores
-// such a number with the first owner, though it can be any of theirs.
+// mayHaveUnassignedNumber reports whether the imported list may have had one ID number for several owners. An import
+// stores such a number with the first owner, though it may belong to any of them.
 func (h *HomeState) mayHaveUnassignedNumber() bool {
 	hasNumber := func(p Person) bool { return p.Document != "" }
 	return len(h.Owners) > 1 && h.Owners[0].DocumentKind == "" && !slices.ContainsFunc(h.Owners[1:], hasNumber)

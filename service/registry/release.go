@@ -20,8 +20,8 @@ AND property_id NOT IN (SELECT p.property_id FROM roll_properties p JOIN motions
 WHERE m.stage = 'published' AND m.id <> ?)`
 )
 
-// OwnersEver are the owners of some homes with their sealed names: those of
-// today first, then those of before whom a vote under way still knows.
+// OwnersEver returns the owners of the given homes with their encrypted names: first the current owners, then the
+// former owners whose names are retained for a vote in progress.
 func OwnersEver(tx *gorm.DB, homes []string) ([]model.Owner, error) {
 	var now, before []model.Owner
 	if err := errors.Join(tx.Raw(namesNow, homes).Scan(&now).Error,
@@ -31,8 +31,8 @@ func OwnersEver(tx *gorm.DB, homes []string) ([]model.Owner, error) {
 	return slices.Concat(now, before), nil
 }
 
-// ForgetFormerNames drops the names of former owners that were kept for the
-// papers of a vote that is over.
+// ForgetFormerNames erases the names of former owners that were retained for the paper ballots of a finished vote,
+// unless another vote in progress includes the home.
 func ForgetFormerNames(tx *gorm.DB, motionID string) error {
 	if err := tx.Exec(forgetNames, motionID, motionID).Error; err != nil {
 		return fmt.Errorf("forget the former owners of motion %s: %w", motionID, err)

@@ -18,13 +18,13 @@ import (
 	"gongdi/service/support/messages"
 )
 
-// The kinds of ending that change what an estate is called and where it belongs. A move may rename it too.
+// The kinds of change event (变更登记) that rename an estate or move it to another community. A move may also rename it.
 const (
 	EstateRenamed = "estate_renamed"
 	EstateMoved   = "estate_moved"
 )
 
-// What is refused of renaming and moving an estate.
+// Errors returned when renaming or moving an estate.
 var (
 	ErrMoveByStreet = fault.New(fault.Forbidden, "move_by_street", "调整小区所属社区由街道办理")
 	ErrOtherStreet  = fault.New(fault.Invalid, "estate_other_street", "小区只能在本街道的社区之间调整，不能划到其他街道")
@@ -33,27 +33,28 @@ var (
 	ErrEstateChanged = fault.New(fault.Conflict, "estate_changed_since", "小区此后又有更名或者调整，或者原社区已不存在，不能撤回；请重新登记")
 )
 
-// EstateChange is what a clerk sets of an estate; a nil field stays as it is.
+// EstateChange holds a clerk's changes to an estate. A nil field is left unchanged.
 type EstateChange struct {
 	Dates
 	Name, AreaCode *string
 	Areas          *AreaSourcing
-	Request        endings.Request // the day and the papers
+	Request        endings.Request // the date and supporting documents of the change
 }
 
-// EstatePlace is an estate's name and area.
+// EstatePlace is an estate's name and area code.
 type EstatePlace struct {
 	Name     string `json:"name"`
 	AreaCode string `json:"area_code"`
 }
 
-// Relocation is a change of an estate's name or area.
+// Relocation is a change of an estate's name or community.
 type Relocation struct {
 	From EstatePlace `json:"from"`
 	To   EstatePlace `json:"to"`
 }
 
-// FollowEstate is a consequence whose reversal is the same relocation in the other direction.
+// FollowEstate wraps follow as a step of an estate's rename or move. Reverting the step calls follow again with From
+// and To swapped.
 func FollowEstate(tables string, follow func(*endings.Run, Relocation) error) endings.Consequence {
 	run := func(r *endings.Run) error {
 		var m Relocation
@@ -68,8 +69,8 @@ func FollowEstate(tables string, follow func(*endings.Run, Relocation) error) en
 	return endings.Consequence{Tables: tables, Apply: run, Revert: run}
 }
 
-// ChangeEstate sets an estate's dates, name and community, and the source of its areas. The ending is nil where
-// name and community stay.
+// ChangeEstate sets an estate's dates, name and community, and the source of its homes' floor areas. The returned
+// change event (变更登记) is nil if the name and community are unchanged.
 func (s *Service) ChangeEstate(ctx context.Context, log *endings.Service, caller model.Caller, id string,
 	c EstateChange, dryRun bool) (e *model.Estate, _ *endings.View, _ error) {
 	view, err := log.Transact(ctx, dryRun, func(ctx context.Context, tx *gorm.DB) (_ *endings.View, err error) {
@@ -94,13 +95,14 @@ func (s *Service) ChangeEstate(ctx context.Context, log *endings.Service, caller
 		}
 		return log.Record(ctx, tx, caller, q)
 	})
-	if err == nil && !dryRun { // a repeated request has changed nothing
+	if err == nil && !dryRun { // read the estate again, because a repeated request changes nothing
 		e, err = store.One[model.Estate](s.DB.Read(ctx), "estate "+id, "SELECT * FROM estates WHERE id = ?", id)
 	}
 	return e, view, err
 }
 
-// setEstateFacts stores the parts of a change that are no ending.
+// setEstateFacts stores the parts of an estate change that need no change event (变更登记): its dates and the source of its
+// floor areas.
 func (s *Service) setEstateFacts(ctx context.Context, tx *gorm.DB, caller model.Caller, e *model.Estate,
 	c EstateChange) error {
 	if c.BuiltYear != nil || c.AcceptedOn != nil || c.Name == nil && c.AreaCode == nil && c.Areas == nil {
@@ -114,7 +116,8 @@ func (s *Service) setEstateFacts(ctx context.Context, tx *gorm.DB, caller model.
 	return s.setAreaSources(ctx, tx, caller, e, *c.Areas, c.Reason)
 }
 
-// holdForRelocation holds the street before the estate, as an import does.
+// holdForRelocation locks the street's row and then the estate's, in the same order as an import, and returns the
+// estate.
 func (s *Service) holdForRelocation(tx *gorm.DB, caller model.Caller, id string) (*model.Estate, error) {
 	if err := s.DB.HoldRows(tx, "areas", "code = ?", model.StreetOf(caller.AreaCode)); err != nil {
 		return nil, err
@@ -126,7 +129,7 @@ func (s *Service) holdForRelocation(tx *gorm.DB, caller model.Caller, id string)
 	return e, CheckArea(caller, e.AreaCode)
 }
 
-// PrepareRelocation validates a new name or community, or the way back to the former ones.
+// PrepareRelocation validates an estate's new name or community or, for a revert, the return to the former ones.
 func (s *Service) PrepareRelocation(r *endings.Run) error {
 	var m Relocation
 	if err := r.ReadInput(&m); err != nil {
@@ -168,7 +171,7 @@ func checkDestination(r *endings.Run, code string) error {
 	return err
 }
 
-// ReadAreas reads the area that an estate leaves and the one that it joins.
+// ReadAreas returns the community that an estate leaves and the community that it joins.
 func (m Relocation) ReadAreas(db *gorm.DB) (from, to *model.Area, err error) {
 	if from, err = county.ReadArea(db, m.From.AreaCode); err != nil {
 		return nil, nil, err
@@ -177,11 +180,12 @@ func (m Relocation) ReadAreas(db *gorm.DB) (from, to *model.Area, err error) {
 	return from, to, err
 }
 
-// A retired duplicate gives up its name to the estate that it duplicated.
+// freeRetiredName adds a suffix to the name of a retired duplicate estate, so that the real estate can take the name.
 const freeRetiredName = `UPDATE estates SET name = CONCAT(name, '（旧档', SUBSTR(id, 23), '）')
 WHERE area_code = ? AND name = ? AND retired_at IS NOT NULL`
 
-// RelocateEstate stores the new name and area, and the former ones by which the estate is still found.
+// RelocateEstate is the step that stores an estate's new name and area code. It also records the former ones, by which
+// the estate can still be found.
 var RelocateEstate = FollowEstate("estates former_labels", func(r *endings.Run, m Relocation) error {
 	freed := r.Tx.Exec(freeRetiredName, m.To.AreaCode, m.To.Name)
 	if freed.Error != nil {
@@ -212,7 +216,8 @@ var RelocateEstate = FollowEstate("estates former_labels", func(r *endings.Run, 
 		EstateID: r.EstateID, AreaCode: m.From.AreaCode, Label: m.From.Name})
 })
 
-// AnnounceRelocation tells the estate's residents, and both communities.
+// AnnounceRelocation is the step that notifies an estate's residents and its former and new communities of a rename or
+// move.
 var AnnounceRelocation = FollowEstate("resident_tidings", func(r *endings.Run, m Relocation) error {
 	from, to, err := m.ReadAreas(r.Tx)
 	if err != nil {
@@ -235,7 +240,7 @@ var AnnounceRelocation = FollowEstate("resident_tidings", func(r *endings.Run, m
 		n.Text = m.From.Name + "已由" + from.Name + "划归" + to.Name + "，未办结的事项一并移交"
 		r.Describe("通知%s和%s", from.Name, to.Name)
 		left := n
-		left.AboutType = "former_estate" // its page is closed to them
+		left.AboutType = "former_estate" // the former community can no longer open the estate's page
 		if err := messages.NotifyCommunity(r.Tx, from.Code, left, r.Now); err != nil {
 			return err
 		}
@@ -243,7 +248,7 @@ var AnnounceRelocation = FollowEstate("resident_tidings", func(r *endings.Run, m
 	return messages.NotifyCommunity(r.Tx, to.Code, n, r.Now)
 })
 
-// NotifyEstate sends a message to everybody who is bound to a home of an ending's estate.
+// NotifyEstate sends a message to every resident who is bound to a home in the change event's estate.
 func NotifyEstate(r *endings.Run, n messages.Notification) error {
 	var residents []string
 	err := r.Tx.Raw("SELECT DISTINCT b.resident_id FROM "+ActiveBindings+" b WHERE b.estate_id = ? ORDER BY 1",
@@ -257,7 +262,7 @@ func NotifyEstate(r *endings.Run, n messages.Notification) error {
 	return messages.Send(r.Tx, residents, n, r.Now)
 }
 
-// EstateNameAt returns what an estate was called at an instant; with nil, what it is called now.
+// EstateNameAt returns the name that an estate had at the given time, or its current name if at is nil.
 func EstateNameAt(db *gorm.DB, id string, at *time.Time) (name string, err error) {
 	const query = `SELECT COALESCE((SELECT f.label FROM former_labels f
 WHERE f.place_type = 'estate' AND f.estate_id = e.id

@@ -11,7 +11,8 @@ import (
 	rule "gongdi/model/rule/roster"
 )
 
-// MaskedRemark returns a home's remark (备注) with its numbers masked. It is only for callers who may read people.
+// MaskedRemark returns a home's remark (备注) with the numbers in it masked. Use it only for callers who have the right
+// to read personal data.
 func (s *Service) MaskedRemark(p *model.Property) (string, error) {
 	remark, err := s.Vault.Reveal(propertyNote, p.Note)
 	if err != nil {
@@ -20,7 +21,8 @@ func (s *Service) MaskedRemark(p *model.Property) (string, error) {
 	return rule.MaskRemark(remark), nil
 }
 
-// ReadMaskedRemarks returns MaskedRemark for those of some homes that have one, by their ids.
+// ReadMaskedRemarks returns the masked remarks (备注) of the given homes, keyed by home id. Homes without a remark are
+// omitted.
 func ReadMaskedRemarks(db *gorm.DB, v *vault.Vault, ids []string) (map[string]string, error) {
 	var homes []model.Property
 	if err := db.Raw("SELECT id, note FROM properties WHERE id IN ? AND note <> ''", ids).Scan(&homes).Error; err != nil {
@@ -38,10 +40,11 @@ func ReadMaskedRemarks(db *gorm.DB, v *vault.Vault, ids []string) (map[string]st
 	return remarks, nil
 }
 
-// remarkLimit is the most characters of an edited remark; an import writes fewer.
+// remarkLimit is the maximum length of an edited remark, in characters. Imported remarks are shorter.
 const remarkLimit = 2000
 
-// editRemark stores what a clerk made of the masked remark.
+// editRemark sets the home's remark from a clerk's edit of the masked text, restoring the masked parts from the stored
+// remark.
 func (h *HomeState) editRemark(edited string) error {
 	remark, unresolved := rule.UnmaskRemark(rule.Clean(edited, len(edited)), h.Note)
 	if unresolved != "" {

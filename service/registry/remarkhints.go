@@ -13,7 +13,8 @@ import (
 	rule "gongdi/model/rule/roster"
 )
 
-// ReadOpenHints returns, by home, the deaths and sales that remarks mention and that nobody has recorded.
+// ReadOpenHints returns, keyed by home id, the deaths and sales that the homes' remarks mention but that nobody has
+// recorded.
 func (s *Service) ReadOpenHints(db *gorm.DB, propertyIDs []string) (map[string][]rule.HintKind, error) {
 	open := map[string][]rule.HintKind{}
 	for some := range slices.Chunk(propertyIDs, BatchSize) {
@@ -31,12 +32,14 @@ func (s *Service) ReadOpenHints(db *gorm.DB, propertyIDs []string) (map[string][
 	return open, nil
 }
 
-// OpenHintsOf is ReadOpenHints outside a transaction.
+// OpenHintsOf returns, keyed by home id, the unrecorded deaths and sales that the homes' remarks mention. It calls
+// ReadOpenHints outside a transaction.
 func (s *Service) OpenHintsOf(ctx context.Context, propertyIDs ...string) (map[string][]rule.HintKind, error) {
 	return s.ReadOpenHints(s.DB.Read(ctx), propertyIDs)
 }
 
-// findHintedHomes returns the homes with open hints in the estates that meet a condition.
+// findHintedHomes returns the ids of the homes whose remark mentions an unrecorded death or sale, in the estates that
+// meet whereEstates.
 func (s *Service) findHintedHomes(ctx context.Context, whereEstates string, args ...any) ([]string, error) {
 	var ids []string
 	query := "SELECT id FROM properties WHERE note <> '' AND estate_id IN (SELECT id FROM estates WHERE " +
@@ -95,8 +98,8 @@ func (s *Service) addOpenHints(db *gorm.DB, hints map[string][]rule.Hint, open m
 	return nil
 }
 
-// ReadDeathHints returns the homes whose remark mentions a death that nobody has recorded. It does not say whose:
-// the remark may mean the owner's husband.
+// ReadDeathHints returns the ids of the homes whose remark mentions a death that nobody has recorded. It does not say
+// who died: the remark may mean the owner's husband.
 func ReadDeathHints(db *gorm.DB, v *vault.Vault, propertyIDs []string) (hinted []string, _ error) {
 	s := &Service{Vault: v}
 	open, err := s.ReadOpenHints(db, propertyIDs)
@@ -111,7 +114,7 @@ func ReadDeathHints(db *gorm.DB, v *vault.Vault, propertyIDs []string) (hinted [
 	return hinted, nil
 }
 
-// readHomeStates decrypts at most BatchSize homes, by their ids.
+// readHomeStates returns the decrypted states of at most BatchSize homes, keyed by home id.
 func (s *Service) readHomeStates(db *gorm.DB, ids []string) (map[string]HomeState, error) {
 	var rows []model.Property
 	if err := db.Raw("SELECT * FROM properties WHERE id IN ?", ids).Scan(&rows).Error; err != nil {

@@ -9,16 +9,17 @@ import (
 	"gongdi/model"
 )
 
-// What is refused of a retired place.
+// Errors returned for an operation on a retired (注销) home or estate.
 var (
 	ErrPropertyRetired = fault.New(fault.Conflict, "property_retired", "这一户已经注销；注销有误的，须由社区先撤回注销")
 	ErrEstateRetired   = fault.New(fault.Conflict, "estate_retired", "这个小区已经注销；注销有误的，须先撤回注销")
 )
 
-// Living is the condition on properties p that they are not retired, alone or with their estate.
+// Living is the SQL condition that a home p has not been retired (注销), either by itself or with its estate.
 const Living = "p.retired_at IS NULL"
 
-// CheckLiving refuses a retired home, and keeps any other from being retired until the transaction ends.
+// CheckLiving returns ErrPropertyRetired if the home is retired (注销). It locks the home's row, so the home cannot be
+// retired until the transaction ends.
 func CheckLiving(db *store.DB, tx *gorm.DB, propertyID string) error {
 	p, err := store.HoldOne[model.Property](db, tx, "home", "properties", propertyID)
 	if err == nil && p.RetiredAt != nil {

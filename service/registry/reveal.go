@@ -16,7 +16,8 @@ import (
 
 const reasonLimit = 500
 
-// CheckReason checks the reason that somebody gives for what they do.
+// CheckReason validates the reason that a user entered for an action, and returns it trimmed. It must be non-empty and
+// at most 500 characters.
 func CheckReason(reason string) (string, error) {
 	reason = strings.TrimSpace(reason)
 	switch {
@@ -28,7 +29,7 @@ func CheckReason(reason string) (string, error) {
 	return reason, nil
 }
 
-// Revealed is what a home's sheet keeps hidden: owners, certificate and note in full.
+// Revealed holds the unmasked owners, certificate number and remark of a home.
 type Revealed struct {
 	Owners      []RevealedOwner `json:"owners"`
 	Certificate string          `json:"certificate"`
@@ -36,7 +37,7 @@ type Revealed struct {
 	OtherPhones []string        `json:"other_phones,omitempty" doc:"the list's further numbers, without those of sellers"`
 }
 
-// RevealedOwner is an owner in full. Only Reveal makes one.
+// RevealedOwner is an owner with unmasked personal data. Only Reveal creates one.
 type RevealedOwner struct {
 	ID           string            `json:"id"`
 	Kind         model.OwnerKind   `json:"kind" enum:"@owner_kind"`
@@ -48,8 +49,8 @@ type RevealedOwner struct {
 	Address      string            `json:"address,omitempty" doc:"postal"`
 }
 
-// Reveal shows whose one home is in full, for a reason that goes into the
-// audit log with who asked.
+// Reveal returns the unmasked personal data of one home's owners. It records the caller and the reason in the audit
+// log.
 func (s *Service) Reveal(ctx context.Context, caller model.Caller, propertyID, reason string) (Revealed, error) {
 	reason, err := CheckReason(reason)
 	if err != nil {

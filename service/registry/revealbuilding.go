@@ -15,14 +15,15 @@ import (
 	"gongdi/service/support/audit"
 )
 
-// homesRevealedADay is how many different homes one account may see by whole buildings in 24 hours.
+// homesRevealedADay is the most distinct homes whose contacts one account may view through RevealBuilding in 24 hours.
 const homesRevealedADay = 1000
 
-// ErrTooManyRevealed keeps one account from copying the whole registry building by building.
+// ErrTooManyRevealed is returned when an account exceeds its daily limit for viewing whole buildings' contacts. The
+// limit stops one account from copying the whole registry.
 var ErrTooManyRevealed = fault.New(fault.TooMany, "too_many_revealed",
 	"每个账号 24 小时内最多整栋查看 1000 户，加上本栋将超过限额；请明天再查看，急用的到房屋页面逐户查看")
 
-// RevealedHome is whom to ring at a home. It has no document number.
+// RevealedHome holds the unmasked names and phone numbers of a home's owners. It contains no ID number.
 type RevealedHome struct {
 	PropertyID  string            `json:"property_id"`
 	Owners      []RevealedContact `json:"owners" doc:"those whose death is not recorded"`
@@ -32,14 +33,16 @@ type RevealedHome struct {
 	DeathInNote bool              `json:"death_in_note,omitempty" doc:"the remark mentions a death that is not recorded"`
 }
 
-// RevealedContact is an owner with the valid numbers; the first owner also has the home's spare ones.
+// RevealedContact is an owner's unmasked name and valid phone numbers. The first owner also gets the home's spare
+// numbers.
 type RevealedContact struct {
 	Name     string   `json:"name"`
 	Phones   []string `json:"phones" doc:"without those that are marked as wrong"`
 	SaidDead bool     `json:"said_dead,omitempty" doc:"never set; the home has death_in_note"`
 }
 
-// RevealBuilding returns the names and phones of a building in the caller's area. It logs each home with the reason.
+// RevealBuilding returns the unmasked names and phone numbers of the owners in a building in the caller's area. It
+// writes an audit entry with the reason for each home.
 func (s *Service) RevealBuilding(ctx context.Context, caller model.Caller, buildingID,
 	reason string) (homes []RevealedHome, _ error) {
 	reason, err := CheckReason(reason)
@@ -55,7 +58,7 @@ func (s *Service) RevealBuilding(ctx context.Context, caller model.Caller, build
 	}
 	line := audit.Entry{Actor: caller, Right: model.RevealPerson, Verb: "building_contacts", ObjectType: "property",
 		AreaCode: place.AreaCode, Reason: reason}
-	err = store.Tx(ctx, s.DB, func(tx *gorm.DB) (err error) { // not Do, which would store the answer
+	err = store.Tx(ctx, s.DB, func(tx *gorm.DB) (err error) { // not store.Do, which would store the response
 		if err := s.Identity.HoldAccount(tx, caller.ID); err != nil {
 			return err
 		}
@@ -115,7 +118,8 @@ func (h *RevealedHome) addOwner(o OwnerContact) {
 	h.Owners = append(h.Owners, owner)
 }
 
-// addDeceased names the owners whose death is recorded. Where none is left, it adds the home's spare numbers.
+// addDeceased adds to h the names of the owners whose death is recorded. If no owner is alive, it also adds the home's
+// spare phone numbers.
 func (s *Service) addDeceased(tx *gorm.DB, h *RevealedHome, state HomeState, living []OwnerContact) error {
 	for _, o := range state.Owners {
 		if !slices.ContainsFunc(living, func(c OwnerContact) bool { return c.ID == o.ID }) {
@@ -125,7 +129,7 @@ func (s *Service) addDeceased(tx *gorm.DB, h *RevealedHome, state HomeState, liv
 	if len(living) > 0 || len(state.Owners) == 0 {
 		return nil
 	}
-	holder := []OwnerContact{{ID: state.Owners[0].ID}} // the spare numbers' marks are the first owner's
+	holder := []OwnerContact{{ID: state.Owners[0].ID}} // the flags of spare numbers are stored under the first owner
 	for _, phone := range state.SparePhones {
 		holder[0].Numbers = append(holder[0].Numbers, Number{Phone: phone, Index: s.Vault.Index(OwnerPhoneField, phone)})
 	}

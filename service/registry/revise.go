@@ -11,21 +11,22 @@ import (
 	"gongdi/model"
 )
 
-// Revision is a stored home that a list's line, or the office, changes.
+// Revision is a change to a stored home, made by an imported row or by staff, with the states before and after.
 type Revision struct {
 	Property      model.Property
 	Owners        []model.Owner
 	Before, After HomeState
 	Entry         model.PropertyChange
 
-	transfer *Transfer // where it was entered as one
+	transfer *Transfer // set if the change was entered as a transfer of ownership
 }
 
-// ReviseHome closes a change: the columns, the owners' rows and the history.
+// ReviseHome completes a revision in memory: from r.After it builds the home's columns, the owners' rows and the
+// history entry. It stores nothing.
 func (s *Service) ReviseHome(r *Revision) (err error) {
 	r.Property.Version++
 	r.Property.UpdatedAt = s.Now()
-	for i, now := range r.After.Owners { // the same digits match for as long as the number stays
+	for i, now := range r.After.Owners { // an unchanged ID number still matches its 15-digit form
 		if was, stays := r.Before.findOwner(now.ID); stays && was.Document == now.Document {
 			r.After.Owners[i].FromOldNumber = was.FromOldNumber
 		}
@@ -33,7 +34,7 @@ func (s *Service) ReviseHome(r *Revision) (err error) {
 	stored := r.Owners
 	r.Owners = s.CloseHome(&r.Property, r.After)
 	s.dateNumbers(r.Owners, stored)
-	for i := range r.Owners { // new ones have their ids now
+	for i := range r.Owners { // CloseHome has assigned ids to the new owners
 		r.After.Owners[i].ID = r.Owners[i].ID
 	}
 	r.Entry, err = s.newChange(&r.Property, r.Before, r.After)
@@ -41,7 +42,7 @@ func (s *Service) ReviseHome(r *Revision) (err error) {
 	return err
 }
 
-// saveOwners stores the owners of revised homes, save those who stay as they are.
+// saveOwners stores the new and changed owners of the revised homes, and skips unchanged ones.
 func (s *Service) saveOwners(tx *gorm.DB, revisions []*Revision) error {
 	var added, changed []model.Owner
 	for _, r := range revisions {

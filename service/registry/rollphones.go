@@ -10,17 +10,18 @@ import (
 	"gongdi/internal/vault"
 )
 
-// The marks are joined: a subquery would double the time on MariaDB. So an owner comes once for each mark.
+// phonesOfRoll selects the living owners of the homes on a voter roll. It joins the wrong-number flags because a
+// subquery would double the time on MariaDB, so an owner appears once for each flag.
 const phonesOfRoll = `SELECT o.id, o.property_id, o.position, o.name, o.phone, COALESCE(p.spare_phones, ''),
 COALESCE(w.phone_index, '')
 FROM roll_properties r CROSS JOIN properties p ON p.id = r.property_id
 CROSS JOIN owners o ON o.property_id = r.property_id LEFT JOIN wrong_numbers w ON w.owner_id = o.id
 WHERE r.motion_id = ? AND ` + isAlive
 
-// OwnerPhones is a living owner with the valid numbers that are not marked as wrong.
+// OwnerPhones is a living owner with the valid phone numbers that are not flagged as wrong.
 type OwnerPhones struct {
 	ID     string
-	Phones []string // decrypted
+	Phones []string // the decrypted phone numbers
 
 	propertyID         string
 	position           int
@@ -31,8 +32,8 @@ type OwnerPhones struct {
 // RevealName decrypts the owner's name.
 func (o *OwnerPhones) RevealName(v *vault.Vault) (string, error) { return v.Reveal(ownerName, o.name) }
 
-// ReadRollPhones returns the present owners of all homes on a vote's roll, by home. It finds the same numbers as
-// ReadContacts, and is faster because it reads nothing else.
+// ReadRollPhones returns the current living owners of all homes on a vote's roll (表决名册) with their phone numbers, keyed
+// by home id. It finds the same numbers as ReadContacts, and is faster because it reads nothing else.
 func ReadRollPhones(db *gorm.DB, v *vault.Vault, voteID string) (map[string][]*OwnerPhones, error) {
 	var rows []*OwnerPhones
 	err := store.RunQueries(db, store.Query{SQL: phonesOfRoll, Args: []any{voteID},
@@ -55,7 +56,7 @@ func ReadRollPhones(db *gorm.DB, v *vault.Vault, voteID string) (map[string][]*O
 				return nil, fmt.Errorf("decrypt the number of owner %s: %w", row.ID, err)
 			}
 			var spare []string
-			if len(owners) == 0 { // they are the first owner's
+			if len(owners) == 0 { // the spare numbers go to the first owner
 				if spare, err = decryptSparePhones(v, row.spare); err != nil {
 					return nil, err
 				}

@@ -24,17 +24,18 @@ const (
 	CauseImport      = "import"
 )
 
-// SaleSummary says what follows from a change of owners, for a preview that does not run the consequences.
+// SaleSummary is the text that describes the effects of a change of owners, for previews that do not actually run the
+// change.
 const SaleSummary = "原产权人的绑定须重新核实，产权人全部变更的，其家属的也须重新核实；已发布的表决仍由原产权人参加；" +
 	"其电梯意愿不再计入，新产权人看不到；已签的协议不变，电梯分摊款随房屋转移，个人自愿的出资仍归本人"
 
-// homeSale is the change of one home's owners. A sale's input is a list of them, all of one estate.
+// homeSale is the change of one home's owners. The input of a sale event is a list of homeSale values from one estate.
 type homeSale struct {
 	PropertyID string   `json:"property_id"`
-	ChangeID   string   `json:"change_id"` // its line in the home's history
+	ChangeID   string   `json:"change_id"` // id of the entry in the home's change history
 	Sellers    []string `json:"sellers"`
 	Buyers     []string `json:"buyers"`
-	Whole      bool     `json:"whole"` // no owner stays
+	Whole      bool     `json:"whole"` // all owners are replaced
 }
 
 func newHomeSale(r *Revision) homeSale {
@@ -43,8 +44,9 @@ func newHomeSale(r *Revision) homeSale {
 		Buyers: RemovedOwners(r.After, r.Before), Whole: len(sellers) == len(r.Before.Owners)}
 }
 
-// ChangeOwners stores the owners of up to BatchSize held and revised homes of one estate. Where owners are replaced
-// it records one sale and returns its consequences. It may rewrite a revision's Entry, so store that afterwards.
+// ChangeOwners stores the owners of up to BatchSize revised homes of one estate, whose rows must be locked. If owners
+// are replaced, it records one sale event and returns the sentences that describe its consequences. It may rewrite a
+// revision's Entry, so store the Entry afterwards.
 func (s *Service) ChangeOwners(ctx context.Context, tx *gorm.DB, caller model.Caller,
 	revisions []*Revision) ([]string, error) {
 	if err := s.separateNewOwners(tx, revisions); err != nil {
@@ -78,7 +80,8 @@ func (s *Service) ChangeOwners(ctx context.Context, tx *gorm.DB, caller model.Ca
 	return view.Consequences, nil
 }
 
-// PrepareSale finds who was bound through the sellers. The caller of ChangeOwners holds the homes.
+// PrepareSale is the first step of a sale event: it finds the residents who are bound through the sellers. The caller
+// of ChangeOwners has already locked the homes.
 func (s *Service) PrepareSale(r *endings.Run) error {
 	var sales []homeSale
 	if err := r.ReadInput(&sales); err != nil {
@@ -102,8 +105,8 @@ func (s *Service) PrepareSale(r *endings.Run) error {
 	return d.SaveTo(r)
 }
 
-// findTiesOfSellers finds who was bound as a seller or as no owner by name, and the family where no owner stays.
-// A tenant's binding stays.
+// findTiesOfSellers returns the bindings and representations that a sale affects: those of the sellers, owners'
+// bindings linked to no owner row, and family bindings if all owners are replaced. A tenant's binding is not affected.
 //
 // Law: Civil Code art. 725, a lease outlasts a change of ownership.
 func (s *Service) findTiesOfSellers(tx *gorm.DB, sales []homeSale) (*Departure, error) {
@@ -134,7 +137,8 @@ AND status = 'active' ORDER BY id`, sold, d.Owners).Scan(&d.Representations).Err
 	return d, err
 }
 
-// Whoever is on the roll of a vote, or an heir of somebody who is, keeps the say there that they had.
+// SQL that moves sellers to former_owners. A seller who is on a voter roll (表决名册), or is the heir of somebody who is,
+// keeps the right to vote there.
 const (
 	forgetFormer       = "DELETE FROM former_owners WHERE owner_id IN ?"
 	insertFormerOwners = `INSERT INTO former_owners (owner_id, resident_id, property_id, name, proof, lost_at)
@@ -151,7 +155,8 @@ WHERE property_id = ? AND (owner_id = ? OR INSTR(heir_ids, ?) > 0)`
 	dropOwners = "DELETE FROM owners WHERE id IN ?"
 )
 
-// ReplaceOwners removes the sellers from the list. It runs while they are still bound.
+// ReplaceOwners returns the step of a sale that removes the sellers from the owners' list. It must run before their
+// bindings are ended.
 func (s *Service) ReplaceOwners() endings.Consequence {
 	return endings.Consequence{Tables: "owners former_owners property_changes", Apply: WithDeparture(removeSellers),
 		Revert: s.restoreSellers}
@@ -187,7 +192,8 @@ func removeSellers(r *endings.Run, d *Departure) error {
 
 func (sale *homeSale) joinBuyers() string { return strings.Join(sale.Buyers, ",") + "," }
 
-// storeHeirs lets the buyers follow dead sellers in the votes that were published before.
+// storeHeirs records the buyers as heirs of the deceased sellers, so that they can vote in the sellers' place in votes
+// published earlier.
 func storeHeirs(r *endings.Run, sales []homeSale, cause string, dead map[string]quantity.Date) error {
 	inherited := false
 	for _, sale := range sales {
@@ -204,8 +210,8 @@ func storeHeirs(r *endings.Run, sales []homeSale, cause string, dead map[string]
 	return nil
 }
 
-// listTestators returns the dead sellers whose heirs the buyers are. Where the cause does not say,
-// it is an inheritance if no seller is alive.
+// listTestators returns the ids of the deceased sellers from whom the buyers inherit. If the cause does not say whether
+// the change is an inheritance, it counts as one when all sellers are dead.
 func (sale *homeSale) listTestators(cause string, dead map[string]quantity.Date) []string {
 	ids := slices.DeleteFunc(slices.Clone(sale.Sellers), func(id string) bool { return dead[id] == "" })
 	if len(sale.Buyers) == 0 || cause == CauseSale || cause == CauseGift ||

@@ -15,7 +15,8 @@ import (
 
 type importRevertInContext struct{}
 
-// RevertSales takes back the consequences of an import's sales, after RestoreOwners has run for all its homes.
+// RevertSales reverts the sale events that an import recorded. Call it after RestoreOwners has run for all homes of the
+// import.
 func (s *Service) RevertSales(ctx context.Context, tx *gorm.DB, caller model.Caller, importID, reason string) error {
 	var ids []string
 	err := tx.Raw("SELECT id FROM "+endings.Effective+" e WHERE e.subject_id = ? AND e.kind = ? ORDER BY id", importID,
@@ -32,8 +33,8 @@ func (s *Service) RevertSales(ctx context.Context, tx *gorm.DB, caller model.Cal
 	return nil
 }
 
-// RestoreOwners stores the owners of held homes whose change is taken back. Those who go never were owners:
-// they keep no say, and who was bound through them is verified again.
+// RestoreOwners stores the previous owners of locked homes whose change is reverted. The removed owners count as never
+// having owned the home: they keep no right to vote, and residents bound through them must be verified again.
 func (s *Service) RestoreOwners(tx *gorm.DB, revisions []*Revision) error {
 	var sales []homeSale
 	var returning []string
@@ -59,7 +60,8 @@ func (s *Service) RestoreOwners(tx *gorm.DB, revisions []*Revision) error {
 	return s.saveOwners(tx, revisions)
 }
 
-// PrepareSaleRevert refuses once the owners have changed again, or a roll has been drawn from the new ones.
+// PrepareSaleRevert checks that a sale can be reverted. It returns an error if the owners have changed again, or if a
+// voter roll has since been created from the new owners.
 func (s *Service) PrepareSaleRevert(r *endings.Run, d *Departure) error {
 	if r.Ctx.Value(importRevertInContext{}) != nil {
 		return nil
@@ -76,7 +78,8 @@ func (s *Service) PrepareSaleRevert(r *endings.Run, d *Departure) error {
 	return nil
 }
 
-// planSaleRevert holds the home and undoes the change of owners in memory. Later corrections stay.
+// planSaleRevert locks the home and returns a revision that undoes the change of owners, without storing it. Later
+// corrections are preserved.
 func (s *Service) planSaleRevert(r *endings.Run) (*Revision, error) {
 	var sales []homeSale
 	if err := r.ReadInput(&sales); err != nil {
@@ -124,7 +127,7 @@ func (s *Service) planSaleRevert(r *endings.Run) (*Revision, error) {
 
 func (s *Service) restoreSellers(r *endings.Run) error {
 	r.Describe("产权人恢复为变更之前的；新产权人及其家属已绑定的，须重新核实")
-	if r.Cause == CauseImport { // it restores its homes itself
+	if r.Cause == CauseImport { // reverting the import restores its homes
 		return nil
 	}
 	v, err := s.planSaleRevert(r)

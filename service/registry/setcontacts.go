@@ -18,14 +18,14 @@ import (
 	"gongdi/service/support/audit"
 )
 
-// OccupancyWords are the kinds of occupancy in the office's words.
+// OccupancyWords maps each kind of occupancy to the Chinese label shown to staff.
 var OccupancyWords = map[model.Occupancy]string{
 	model.OccupancyOwner: "自住", model.OccupancyLet: "出租", model.OccupancyEmpty: "空置",
 }
 
 var addressRegion = regexp.MustCompile(`^\p{Han}{2,3}?[省市县]`)
 
-// MaskAddress leaves the province, city or county with which an address begins.
+// MaskAddress masks a postal address, except for the province, city or county with which it begins.
 func MaskAddress(address string) string {
 	if address == "" {
 		return ""
@@ -41,7 +41,8 @@ func cleanAddress(text, location string) (string, error) {
 	return address, nil
 }
 
-// ContactChange is what a clerk changes; what is left out stays.
+// ContactChange is a clerk's change to a home's occupancy, postal addresses and spare phone numbers. Omitted fields are
+// left unchanged.
 type ContactChange struct {
 	Occupancy *model.Occupancy `json:"occupancy,omitempty" enum:"@occupancy," doc:"empty for unknown"`
 	Addresses []OwnerAddress   `json:"addresses,omitempty" maxItems:"200"`
@@ -51,13 +52,13 @@ type ContactChange struct {
 	RemovePhones []int  `json:"remove_other_phones,omitempty" maxItems:"200" doc:"positions in other_phones_masked, from 0; needs version"`
 }
 
-// OwnerAddress is where letters reach an owner.
+// OwnerAddress is an owner's postal address.
 type OwnerAddress struct {
 	OwnerID string `json:"owner_id" maxLength:"64"`
 	Address string `json:"address" maxLength:"200" doc:"empty removes it"`
 }
 
-// SetContacts stores a home's occupancy, its spare numbers and its owners' addresses.
+// SetContacts stores a home's occupancy, its spare phone numbers and its owners' postal addresses.
 func (s *Service) SetContacts(ctx context.Context, caller model.Caller, id string, c ContactChange) error {
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 		r, err := s.lockRevision(tx, id, c.Version)
@@ -115,7 +116,8 @@ func (s *Service) saveContacts(ctx context.Context, tx *gorm.DB, caller model.Ca
 		ObjectType: "property", ObjectID: r.Property.ID, AreaCode: area})
 }
 
-// DoorContacts is what was learnt at a door; what is left out stays.
+// DoorContacts holds the occupancy and postal address that staff learnt on a home visit. Omitted fields are left
+// unchanged.
 type DoorContacts struct {
 	Occupancy *model.Occupancy `json:"occupancy,omitempty" enum:"@occupancy," doc:"empty for unknown"`
 	Address   string           `json:"address,omitempty" maxLength:"200" doc:"of the first owner, and of co-owners who have no other"`
@@ -125,7 +127,8 @@ type DoorContacts struct {
 const changedSinceVisit = `SELECT COUNT(*) > 0 FROM property_changes WHERE property_id = ? AND at > ? AND staff_id <> ?
 AND INSTR(fields, 'occupancy') + INSTR(fields, 'address') + INSTR(fields, 'owners') > 0`
 
-// SetDoorContacts stores what a visit to a home of a vote's roll has shown. It tells nothing of what was stored.
+// SetDoorContacts stores the occupancy and postal address that staff learnt on visiting a home on a voter roll. It
+// reveals none of the previously stored data to the caller.
 func (s *Service) SetDoorContacts(ctx context.Context, caller model.Caller, home *model.RollProperty,
 	d DoorContacts) error {
 	address, err := cleanAddress(d.Address, "body.address")
@@ -158,8 +161,8 @@ func (s *Service) SetDoorContacts(ctx context.Context, caller model.Caller, home
 	})
 }
 
-// listAddressees returns who gets an address that was learnt at the door. The visitor asked for the owners on the
-// roll, so it is never a later buyer's.
+// listAddressees returns the owners to whom an address learnt on a home visit is assigned. The visitor asked about the
+// owners on the voter roll, so a later buyer never gets the address.
 func listAddressees(tx *gorm.DB, home *model.RollProperty, owners []Person, address string) ([]OwnerAddress, error) {
 	dead, err := ReadDeaths(tx, []string{home.PropertyID})
 	if err != nil || address == "" {

@@ -6,7 +6,7 @@ import (
 	rule "gongdi/model/rule/roster"
 )
 
-// Lengths of the keys that lists are ordered by.
+// Maximum lengths of the sort keys, in characters.
 const (
 	LabelKeyLimit = 128
 	roomKeyLimit  = 130
@@ -18,8 +18,8 @@ func SortKey(label string, limit int) string {
 	return string(key[:min(len(key), limit)])
 }
 
-// HomeSortKey is where a home stands in its estate: building, stairwell, floor, room.
-// A floor that is not known comes after those that are.
+// HomeSortKey returns the key that orders a home within its estate: by building, stairwell, floor and room. An unknown
+// floor sorts after the known ones.
 func HomeSortKey(place rule.Home, floor *int) string {
 	level := "9999999"
 	if floor != nil {

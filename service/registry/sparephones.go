@@ -11,8 +11,9 @@ import (
 )
 
 const (
-	sparePhonesField vault.Field = "property.spare_phones" // valid numbers, with spaces between them
-	// mostSparePhones bounds what a clerk can add.
+	// vault field of a home's spare phone numbers, separated by spaces
+	sparePhonesField vault.Field = "property.spare_phones"
+	// mostSparePhones is the number of spare phone numbers for one home beyond which a clerk cannot add more.
 	mostSparePhones = 20
 	// sparePhonesLead introduces spare numbers in a remark, where releases up to 0.3.0 stored them.
 	sparePhonesLead = "其他电话："
@@ -34,8 +35,8 @@ func RemarkWithPhones(remark string, entries []string) string {
 	return strings.TrimPrefix(remark+"；"+sparePhonesLead+strings.Join(entries, "、"), "；")
 }
 
-// TakeSparePhones stores the valid numbers among a list's entries; without entries, those that the remark lists
-// after 其他电话. An entry that is not just a number stays in the remark, so that nothing is lost.
+// TakeSparePhones adds the valid phone numbers among entries to h.SparePhones. If entries is empty, it takes those that
+// the remark lists after 其他电话. An entry that is more than a number stays in the remark, so that nothing is lost.
 func (h *HomeState) TakeSparePhones(entries []string) {
 	remark := h.Note
 	if at := strings.LastIndex(remark, sparePhonesLead); at >= 0 && len(entries) == 0 {
@@ -55,7 +56,8 @@ func (h *HomeState) TakeSparePhones(entries []string) {
 	h.Note = RemarkWithPhones(remark, others)
 }
 
-// DropSellersPhones removes the earlier spare numbers if an owner has gone: nobody knows whose they were.
+// DropSellersPhones removes the home's earlier spare phone numbers if an owner has left, because they may have been
+// that owner's.
 func (h *HomeState) DropSellersPhones(before HomeState) {
 	if len(RemovedOwners(before, *h)) > 0 {
 		h.SparePhones = slices.DeleteFunc(slices.Clone(h.SparePhones), func(phone string) bool {
@@ -64,7 +66,7 @@ func (h *HomeState) DropSellersPhones(before HomeState) {
 	}
 }
 
-// MaskedSparePhones returns the spare numbers as a page shows them.
+// MaskedSparePhones returns the home's spare phone numbers, masked for display.
 func (h HomeState) MaskedSparePhones() (masked []string) {
 	for _, phone := range h.SparePhones {
 		masked = append(masked, rule.MaskPhone(phone))
@@ -72,7 +74,7 @@ func (h HomeState) MaskedSparePhones() (masked []string) {
 	return masked
 }
 
-// editSparePhones returns the stored numbers without the removed ones, and then the added ones.
+// editSparePhones returns the stored spare phone numbers without the removed ones, followed by the added ones.
 func (c *ContactChange) editSparePhones(stored []string) (phones []string, _ error) {
 	if len(c.RemovePhones) > 0 && c.Version == nil {
 		return nil, fault.InvalidField("body.version", "删除电话时须提供读取到的版本号")

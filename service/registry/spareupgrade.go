@@ -13,7 +13,7 @@ import (
 	"gongdi/model"
 )
 
-// Only a home that an earlier release stored has NULL for its spare numbers.
+// Queries for MoveSparePhones. spare_phones is NULL only in homes that an earlier release stored.
 const (
 	homesToUpgrade = `SELECT id FROM properties p WHERE spare_phones IS NULL AND id > ?
 AND (note <> '' OR EXISTS (SELECT 1 FROM property_changes c WHERE c.property_id = p.id)) ORDER BY id LIMIT ?`
@@ -22,8 +22,8 @@ AND (note <> '' OR EXISTS (SELECT 1 FROM property_changes c WHERE c.property_id 
 WHERE property_id IN ? AND before_state <> '' ORDER BY property_id, version`
 )
 
-// MoveSparePhones moves spare numbers out of stored remarks into their own field. It does the same in the homes'
-// histories, from which imports and sales are taken back.
+// MoveSparePhones migrates spare phone numbers from stored remarks to their own column. It also migrates the homes'
+// change histories, because reverting an import or a sale restores data from them.
 func (s *Service) MoveSparePhones(ctx context.Context) error {
 	for after := ""; ; {
 		var ids []string
@@ -73,8 +73,8 @@ func (s *Service) moveSparePhonesOf(ctx context.Context, tx *gorm.DB, ids []stri
 	return nil
 }
 
-// splitRemarks upgrades a home in memory, and returns the changed rows of its history. A remark outlasted a sale,
-// so each state loses the numbers that were a seller's by then.
+// splitRemarks moves a home's spare phone numbers out of its remark in memory, and returns the rewritten rows of its
+// history. Remarks were kept across sales, so each state drops the numbers that belonged to an earlier seller.
 func (s *Service) splitRemarks(p *model.Property, rows []model.PropertyChange) ([]model.PropertyChange, error) {
 	var past OwnerHistory
 	var rewritten []model.PropertyChange

@@ -23,12 +23,13 @@ func SendToOwners(tx *gorm.DB, propertyID string, n messages.Notification, now t
 	return messages.Send(tx, slices.Compact(residents), n, now)
 }
 
-// A binding that names no owner stands for a home's only one.
+// boundOwnerIDs selects the owners who have a bound account. A binding that is linked to no owner row counts for the
+// home's owner if there is only one.
 const boundOwnerIDs = "SELECT o.id FROM " + ActiveBindings + ` b JOIN owners o ON o.property_id = b.property_id
 WHERE b.property_id IN ? AND b.relation = 'owner' AND (b.owner_id = o.id OR b.owner_id = ''
 AND NOT EXISTS (SELECT 1 FROM owners x WHERE x.property_id = o.property_id AND x.id <> o.id))`
 
-// ListBoundOwnerIDs returns the owners of some homes who have bound an account.
+// ListBoundOwnerIDs returns the ids of those owners of the given homes who have a bound resident account.
 func ListBoundOwnerIDs(db *gorm.DB, propertyIDs []string, now time.Time) (ids []string, _ error) {
 	if err := db.Raw(boundOwnerIDs, now, propertyIDs).Scan(&ids).Error; err != nil {
 		return nil, fmt.Errorf("find the owners who have bound: %w", err)

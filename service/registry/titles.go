@@ -15,10 +15,10 @@ import (
 	"gongdi/service/support/endings"
 )
 
-// Titles are the histories of homes, by their ids.
+// Titles holds the ownership histories of homes, keyed by home id.
 type Titles map[string]*title.History
 
-// Of returns a home's history, and begins an empty one if it has none.
+// Of returns a home's ownership history, and creates an empty one if there is none.
 func (t Titles) Of(home string) *title.History {
 	if t[home] == nil {
 		t[home] = &title.History{}
@@ -26,8 +26,8 @@ func (t Titles) Of(home string) *title.History {
 	return t[home]
 }
 
-// AddEnding adds a sale, a death or an impostor; grants are the powers of attorney that it ended. Sales come last,
-// in the order of their entry.
+// AddEnding adds a change event (a sale, a death or the unbinding of an impostor) to the homes' ownership histories.
+// grants are the powers of attorney (委托) that the event ended. Add sales last, in the order in which they were entered.
 func (t Titles) AddEnding(r *endings.Run, d *Departure, grants []string) error {
 	if r.Kind == KindSale {
 		return t.addSales(r, d)
@@ -76,7 +76,9 @@ func (t Titles) addSales(r *endings.Run, d *Departure) error {
 	return nil
 }
 
-// ListUnsettled returns the homes in which an act can be in doubt: a sale that was entered on its day raises none.
+// ListUnsettled returns the ids of the homes in which a ballot, signature or similar act can be in doubt (待核实): those
+// with a death, an impostor, an inheritance, or a reverted or late-entered sale. A sale entered on its own date raises
+// no doubt.
 func (t Titles) ListUnsettled() []string {
 	isUnsettling := func(s title.Sale) bool {
 		return s.RevertedOn != "" || s.On < quantity.DateOf(s.At) || s.BuyersAreHeirs
@@ -89,12 +91,14 @@ func (t Titles) ListUnsettled() []string {
 
 const (
 	ownerBindingsOfHomes = "SELECT * FROM bindings WHERE property_id IN ? AND relation = 'owner' ORDER BY id"
-	// An heir whom the office removed is none; one whose term ran out, or who was registered since, was one.
+	// homesWithHeirs selects the owners who have a registered heir. An heir whom staff removed does not count; an heir
+	// whose term expired, or who has since been registered as owner, does.
 	homesWithHeirs = `SELECT property_id, owner_id FROM representations WHERE property_id IN ? AND basis = 'heir'
 AND (status = 'active' OR status = 'ended' AND ended_by = '')`
 )
 
-// CompleteTitles adds the owners, heirs and bindings of up to BatchSize homes, once, after their endings.
+// CompleteTitles adds the owners, heirs and bindings of up to BatchSize homes to their ownership histories. Call it
+// once for each home, after AddEnding.
 func (s *Service) CompleteTitles(db *gorm.DB, t Titles, homes []string) error {
 	var owners []model.Owner
 	var bindings []model.Binding
@@ -120,7 +124,8 @@ func (s *Service) CompleteTitles(db *gorm.DB, t Titles, homes []string) error {
 	return nil
 }
 
-// addBindings keeps those of a sale's bindings that were an owner's of this home, and adds the other bindings.
+// addBindings rebuilds h.Bindings from the home's owner bindings: it keeps the entries added by sales that belong to
+// one of them, and adds each binding that has a proof.
 func (s *Service) addBindings(h *title.History, bindings []model.Binding) {
 	sold := h.Bindings
 	h.Bindings = nil

@@ -15,18 +15,18 @@ import (
 
 // Transfer is a change of ownership (过户): a sale, an inheritance or a gift.
 type Transfer struct {
-	Owners      []OwnerCorrection // all owners afterwards; one who stays is named by id
-	On          quantity.Date     // of the entry in the land register
-	Certificate string            // the new one; the old one is void either way
-	Cause       string            // may be empty
+	Owners      []OwnerCorrection // all owners after the transfer; an owner who stays is identified by id
+	On          quantity.Date     // date of the entry in the land register
+	Certificate string            // the new certificate number; the old one is removed in any case
+	Cause       string            // a Cause constant such as CauseSale; may be empty
 	Reason      string
 	FileIDs     []string
 	Version     *int
 }
 
-// TransferHome gives a home its new owners. Unlike a correction it never takes
-// a buyer for the seller because of a like name, and nothing of the seller
-// passes on: phone, address, share, certificate and tenure.
+// TransferHome records a home's transfer (过户) to new owners and returns sentences that describe the consequences.
+// Unlike a correction, it never treats a buyer as the seller because of a similar name, and it keeps none of the
+// seller's data: phone, address, share, certificate and tenure.
 func (s *Service) TransferHome(ctx context.Context, caller model.Caller, id string, t Transfer,
 	dryRun bool) (consequences []string, err error) {
 	return s.changeHome(ctx, caller, dryRun, func(tx *gorm.DB) (*Revision, error) {
@@ -66,7 +66,7 @@ func (t *Transfer) applyTo(h *HomeState, today quantity.Date) error {
 		at := slices.IndexFunc(h.Owners, func(was Person) bool {
 			return g.ID == was.ID || g.ID == "" && err == nil && p.sameDocument(was)
 		})
-		if at >= 0 { // what is wrong with an owner, ownersAfter reports
+		if at >= 0 { // an invalid owner is reported by ownersAfter below
 			g.ID, staying = h.Owners[at].ID, append(staying, h.Owners[at])
 			staying[len(staying)-1].ShareNum, staying[len(staying)-1].ShareDen = 0, 0
 		}

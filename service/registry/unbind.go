@@ -36,7 +36,7 @@ func (b *labelledBinding) newMessage(kind, format string) messages.Notification 
 	return NewNotification(kind, b.ID, fmt.Sprintf(format, b.Label))
 }
 
-// NameBinding names a bound person for a clerk, masked.
+// NameBinding returns the masked name and phone number of a bound resident, for display to staff.
 func (s *Service) NameBinding(b *model.Binding) (string, error) {
 	name, errName := s.Vault.Reveal(BoundNameField, b.Name)
 	phone, errPhone := s.Vault.Reveal(BoundPhoneField, b.Phone)
@@ -65,7 +65,8 @@ WHERE resident_id = ? AND property_id = ? AND status = 'pending' AND id > ?`
 
 var whyRepresentationEnded = map[string]string{KindBindingEnd: "绑定已解除", KindDeath: "产权人去世", KindSale: "产权人有变动"}
 
-// EndBindings ends the bindings and representations of a departure, or has them verified again, and tells the accounts.
+// EndBindings returns the step of a change event that ends the bindings and representations in its Departure, or sends
+// the bindings back for verification, and notifies the residents.
 func (s *Service) EndBindings() endings.Consequence {
 	return endings.Consequence{
 		Tables: "bindings representations waiting_answers",
@@ -101,7 +102,7 @@ func (s *Service) endBindings(r *endings.Run, d *Departure) error {
 	return s.closeBindings(r, d.listBindings(true))
 }
 
-// closeBindings ends bindings, and tells each account once for a home.
+// closeBindings ends the given bindings, and notifies each resident once for each home.
 func (s *Service) closeBindings(r *endings.Run, ids []string) error {
 	ended, err := readBindings(r.Tx, "b.id IN ?", ids)
 	if err != nil {
@@ -134,7 +135,7 @@ func (s *Service) closeBindings(r *endings.Run, ids []string) error {
 	return nil
 }
 
-// mostNamed is how many people a sentence names.
+// mostNamed is the maximum number of people listed by name in one sentence of a preview.
 const mostNamed = 5
 
 func (s *Service) nameBindings(all []labelledBinding) (_ string, err error) {
@@ -159,7 +160,8 @@ func (d *Departure) listBindings(ends bool) (ids []string) {
 	return ids
 }
 
-// reopenBindings ends a departure's representations and sends the bindings that do not end back for verification.
+// reopenBindings ends a departure's representations, and sends its bindings that are not to end back for verification.
+// It returns those bindings.
 func (s *Service) reopenBindings(tx *gorm.DB, d *Departure, kind string) ([]labelledBinding, error) {
 	if err := tx.Exec(endRepresentations, s.Now(), whyRepresentationEnded[kind], d.Representations).Error; err != nil {
 		return nil, fmt.Errorf("end representations: %w", err)
@@ -179,7 +181,8 @@ func (s *Service) reopenBindings(tx *gorm.DB, d *Departure, kind string) ([]labe
 	return rows, messages.SendAll(tx, told)
 }
 
-// RestoreReopened restores what an import ended before there were endings; reopened is the JSON that it stored.
+// RestoreReopened restores the bindings and representations affected by an old import that predates change events
+// (变更登记). reopened is the JSON that the import stored.
 func (s *Service) RestoreReopened(tx *gorm.DB, reopened string) error {
 	if reopened == "" {
 		return nil
@@ -192,7 +195,8 @@ func (s *Service) RestoreReopened(tx *gorm.DB, reopened string) error {
 	return err
 }
 
-// restoreBindings returns how many bindings are verified or pending again.
+// restoreBindings restores a departure's representations and bindings, and returns the number of bindings that are
+// verified or pending again.
 func (s *Service) restoreBindings(tx *gorm.DB, d *Departure, endingID string) (n int, _ error) {
 	if err := tx.Exec(representAgain, d.Representations).Error; err != nil {
 		return 0, fmt.Errorf("restore representations: %w", err)
@@ -209,7 +213,8 @@ func (s *Service) restoreBindings(tx *gorm.DB, d *Departure, endingID string) (n
 	return n, nil
 }
 
-// restoreBinding leaves what has been decided since about the same account and home.
+// restoreBinding restores one binding and reports whether it is verified or pending again. It does not override a later
+// decision about the same resident and home.
 func (s *Service) restoreBinding(tx *gorm.DB, past PastBinding, endingID string) (bool, error) {
 	all, err := readBindings(tx, "b.resident_id = ?", past.ResidentID)
 	at := slices.IndexFunc(all, func(b labelledBinding) bool { return b.ID == past.ID })
@@ -243,7 +248,8 @@ func (s *Service) restoreBinding(tx *gorm.DB, past PastBinding, endingID string)
 	return true, messages.Send(tx, []string{b.ResidentID}, told, s.Now())
 }
 
-// EndFormerSay ends the say that a departure's accounts have kept in the votes of homes that they sold.
+// EndFormerSay is the step of a change event that ends the right of the departing accounts to vote, as former owners,
+// in votes published before they sold.
 var EndFormerSay = endings.Consequence{
 	Tables: "former_owners",
 	Apply: WithDeparture(func(r *endings.Run, d *Departure) error {
@@ -265,7 +271,8 @@ AND (property_id IN ? OR resident_id IN ? AND property_id IN ?)`, r.ID, d.Accoun
 	}),
 }
 
-// NotifyOwners tells the other owners of a departure's homes. Both texts take the home's label.
+// NotifyOwners returns the step of a change event that notifies the remaining owners of the affected homes. applied and
+// reverted are the message formats for the event and its revert; each takes the home's label.
 func NotifyOwners(applied, reverted string) endings.Consequence {
 	notify := func(text string) func(*endings.Run) error {
 		return WithDeparture(func(r *endings.Run, d *Departure) error {

@@ -10,7 +10,7 @@ import (
 	"gongdi/model"
 )
 
-// FindNamesake returns the id of the one owner with a name; empty if there is none, or are several.
+// FindNamesake returns the id of the only owner with the given name, or "" if there is none or more than one.
 func (s *Service) FindNamesake(owners []model.Owner, name string) string {
 	index := s.NameIndex(name)
 	found := slices.DeleteFunc(slices.Clone(owners), func(o model.Owner) bool { return o.NameIndex != index })
@@ -20,8 +20,8 @@ func (s *Service) FindNamesake(owners []model.Owner, name string) string {
 	return found[0].ID
 }
 
-// linkUnlisted links the unlisted bindings of revised homes to the owners who now have their names. It runs before a
-// sale's consequences, which would take such a buyer for the seller.
+// linkUnlisted links bindings that staff verified without a matching owner row to the revised homes' owners of the same
+// name. It runs before a sale's consequences, which would otherwise mistake such a buyer for the seller.
 func (s *Service) linkUnlisted(tx *gorm.DB, revisions []*Revision) error {
 	var homes []string
 	owners := map[string][]model.Owner{}
@@ -63,8 +63,8 @@ func (s *Service) PlanOwners(tx *gorm.DB, propertyID string, t Transfer) (*Revis
 	return r, nil
 }
 
-// UnlistedAt returns the accounts that a clerk had passed as owners at an instant, and whose person the list
-// did not have then, under any spelling.
+// UnlistedAt returns the accounts that, at the given time, a clerk had verified as owners although the person was not
+// on the owners' list under any spelling.
 func (h *Household) UnlistedAt(at time.Time) (accounts []*Account) {
 	listed := h.OwnersListedAt(at.Add(time.Millisecond))
 	for i := range h.Accounts {
@@ -81,7 +81,8 @@ func (h *Household) UnlistedAt(at time.Time) (accounts []*Account) {
 	return accounts
 }
 
-// wasPassedAt reports whether a clerk had verified the account as an owner in her own right at an instant.
+// wasPassedAt reports whether, at the given time, the account was verified in person by a clerk as an owner rather than
+// as a representative.
 func (a *Account) wasPassedAt(at time.Time) bool {
 	isOwner := a.Relation == model.RelationOwner && a.RepresentationID == ""
 	switch {
@@ -90,5 +91,5 @@ func (a *Account) wasPassedAt(at time.Time) bool {
 	case a.Active:
 		return !a.DecidedAt.After(at)
 	}
-	return !a.CreatedAt.After(at) && !at.After(*a.DecidedAt) // an ended binding's DecidedAt is its end
+	return !a.CreatedAt.After(at) && !at.After(*a.DecidedAt) // DecidedAt of an ended binding is the time when it ended
 }

@@ -13,16 +13,17 @@ import (
 	rule "gongdi/model/rule/roster"
 )
 
-// phonesOfUnproven selects the homes without a binding or a document number, once for each phone that may be right.
+// phonesOfUnproven selects the homes that have neither a binding nor an owner's ID number, with one row for each
+// owner's phone number that is not flagged as wrong.
 const phonesOfUnproven = "SELECT p.id, COALESCE(o.phone, '') AS phone " + HomesJoined + `
 LEFT JOIN owners o ON o.property_id = p.id AND ` + isAlive + " AND NOT " + HasWrongNumber + ` WHERE ?
 AND NOT EXISTS (SELECT 1 FROM owners o WHERE o.property_id = p.id AND o.document_tail_index <> '' AND ` + isAlive + `)
 AND NOT EXISTS (SELECT 1 FROM bindings b WHERE b.property_id = p.id AND ` + ActiveBinding + `
 AND (b.relation = 'owner' OR NOT ?))`
 
-// CountUnverifiable counts the homes that only a clerk can verify: no living owner has a mobile or document
-// number on the list, and nobody is bound yet. With ownersOnly, a tenant's or relative's binding does not help.
-// The condition is on homes p of estates e.
+// CountUnverifiable counts the homes whose residents only a clerk can verify: no living owner has a mobile or ID number
+// on the owners' list, and nobody is bound yet. With ownersOnly, the binding of a tenant or relative is ignored. homes
+// is an SQL condition on homes p of estates e.
 func CountUnverifiable(db *gorm.DB, v *vault.Vault, homes clause.Expr, ownersOnly bool, now time.Time) (int64, error) {
 	var rows []struct{ ID, Phone string }
 	if err := db.Raw(phonesOfUnproven, homes, now, ownersOnly).Scan(&rows).Error; err != nil {
@@ -50,6 +51,6 @@ func (s *Service) CountOwnersOffline(ctx context.Context, kind model.AudienceTyp
 	return CountUnverifiable(s.DB.Read(ctx), s.Vault, homes, true, s.Now())
 }
 
-// HomesToVerify is a subquery of the homes of an estate with a pending request that was made only to answer.
-// It takes the estate's id.
+// HomesToVerify is an SQL subquery of an estate's homes with a pending binding request that was made only to answer a
+// poll or survey. It takes the estate's id.
 const HomesToVerify = "(SELECT property_id FROM bindings WHERE estate_id = ? AND status = 'pending' AND to_answer)"

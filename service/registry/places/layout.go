@@ -12,9 +12,9 @@ import (
 	"gongdi/service/registry"
 )
 
-// position is a place's own label below its parent: a room in a stairwell, a stairwell in a building.
+// position is a place's parent and its label within that parent: a room in a stairwell, or a stairwell in a building.
 type position struct {
-	ParentID string `json:"parent_id"` // empty for a building
+	ParentID string `json:"parent_id"` // the parent's id; empty for a building
 	Label    string `json:"label"`
 }
 
@@ -24,12 +24,12 @@ type node struct {
 	Level    model.PlaceType
 	Position position `gorm:"embedded"`
 	Floor    *int
-	Living   bool // it is, or holds, a home that is not retired
+	Living   bool // the place is, or contains, a home that is not retired
 
-	stored *rule.Home // its address in the database; nil for a new place
+	stored *rule.Home // the place's address in the database; nil for a new place
 }
 
-// layout is the places of an estate. It is changed in memory and then saved.
+// layout is the tree of an estate's buildings, stairwells and homes. It is changed in memory and then saved.
 type layout struct {
 	estateID string
 	nodes    []*node // in the order in which they are saved
@@ -81,7 +81,8 @@ var normalizers = map[model.PlaceType]func(string) string{
 	model.PlaceHome: rule.Room, model.PlaceUnit: rule.Unit, model.PlaceBuilding: rule.Building,
 }
 
-// findAll returns the places at a position. Older releases stored other spellings, so there may be several.
+// findAll returns the places with the given parent and label. Older releases stored other spellings, so there may be
+// several.
 func (l *layout) findAll(at position) (found []*node) {
 	for _, n := range l.nodes {
 		normalize := normalizers[n.Level]
@@ -101,7 +102,8 @@ func (l *layout) findOrAdd(level model.PlaceType, at position) *node {
 	return n
 }
 
-// setPosition also puts the place last, so that a unique label is given up before it is taken.
+// setPosition moves a place to a new position. It also puts the place last in the saving order, so that a unique label
+// is freed before it is reused.
 func (l *layout) setPosition(n *node, to position) {
 	n.Position = to
 	l.nodes = append(slices.DeleteFunc(l.nodes, func(other *node) bool { return other == n }), n)

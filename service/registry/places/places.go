@@ -1,5 +1,5 @@
-// Package places retires homes and estates, and renumbers homes, stairwells and buildings. A place keeps its id.
-// Package events adds what follows for votes, lifts and money.
+// Package places retires (注销) homes and estates, and renumbers homes, stairwells and buildings. A place keeps its id.
+// Package events adds the consequences for votes, lifts and money.
 package places
 
 import (
@@ -12,14 +12,15 @@ import (
 	"gongdi/service/support/messages"
 )
 
-// Service changes places.
+// Service retires and renumbers estates, buildings, stairwells and homes.
 type Service struct{ DB *store.DB }
 
 var tables = map[model.PlaceType]string{
 	model.PlaceHome: "properties", model.PlaceUnit: "units", model.PlaceBuilding: "buildings",
 }
 
-// holdEstate holds the street, as an import does, then the estate and the homes of the ending's subject.
+// holdEstate locks the street's row, as an import does, then the estate and the homes of the change event's subject. It
+// returns the estate.
 func (s Service) holdEstate(r *endings.Run, level model.PlaceType) (*model.Estate, error) {
 	id := "?"
 	if level != model.PlaceEstate {
@@ -52,8 +53,8 @@ const boundToHomes = `SELECT b.id, b.resident_id, CONCAT(e.name, p.label) AS lab
 JOIN properties p ON p.id = b.property_id JOIN estates e ON e.id = p.estate_id
 WHERE b.property_id IN ? AND (b.status = 'pending' OR ` + registry.ActiveBinding + ") AND " + registry.Living
 
-// notifyResidents tells whoever is bound to a living home of the subject, or has asked to be.
-// The format takes the home's address.
+// notifyResidents notifies the residents with an active or pending binding to a non-retired home in the change event's
+// subject. The format takes the home's address.
 func notifyResidents(r *endings.Run, format string) error {
 	var bound []struct{ ID, ResidentID, Label string }
 	if err := r.Tx.Raw(boundToHomes, registry.HomesAt(r.EstateID, r.SubjectID), r.Now).Scan(&bound).Error; err != nil {

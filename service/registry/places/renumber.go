@@ -13,22 +13,22 @@ import (
 	"gongdi/service/support/endings"
 )
 
-// What is refused of a renumbering and its reversal.
+// Errors returned when renumbering a place or reverting a renumbering.
 var (
 	ErrLabelTaken = fault.New(fault.Conflict, "label_taken",
 		"这个编号已在使用。重复登记的，请先注销多出的房屋；两处互换的，请先把一处改成临时编号")
 	ErrRenumberedSince = fault.New(fault.Conflict, "renumbered_since", "此后编号又有变动，请先撤回后面的变更，或者直接改成正确的编号")
 )
 
-// Renumbering is the input of the three events.
+// Renumbering is the input of the change events that renumber a home, a stairwell or a building.
 type Renumbering struct {
-	Label string `json:"label"` // of a home, its room
-	// Building and Unit move a home; nil leaves it where it is.
+	Label string `json:"label"` // the new label; for a home, its room number
+	// Building and Unit move a home to another building or stairwell; nil leaves it where it is.
 	Building *string `json:"building,omitempty"`
 	Unit     *string `json:"unit,omitempty"`
 }
 
-// move is one change of position, stored for the reversal.
+// move is one change of a place's position, stored so that it can be reverted.
 type move struct {
 	ID   string   `json:"id"`
 	From position `json:"from"`
@@ -40,8 +40,8 @@ const (
 	labelLimit = 64
 )
 
-// PrepareRenumbering validates a new label. Moving a home to another stairwell changes the denominators of both,
-// and so takes two people.
+// PrepareRenumbering validates the new label of a home, stairwell or building. Moving a home to another stairwell
+// changes the vote totals (denominators) of both, so it needs a second person's confirmation.
 func (s Service) PrepareRenumbering(r *endings.Run, level model.PlaceType) error {
 	e, err := s.holdLivingEstate(r, level)
 	if err != nil {
@@ -61,7 +61,8 @@ func (s Service) PrepareRenumbering(r *endings.Run, level model.PlaceType) error
 	return nil
 }
 
-// PrepareRenumberingRevert refuses a reversal whose label is no longer free, or was changed again.
+// PrepareRenumberingRevert checks that a renumbering can be reverted. It returns an error if the old label is no longer
+// free or the place has been renumbered again.
 func (s Service) PrepareRenumberingRevert(r *endings.Run, level model.PlaceType) error {
 	if _, err := s.holdLivingEstate(r, level); err != nil {
 		return err
@@ -70,7 +71,8 @@ func (s Service) PrepareRenumberingRevert(r *endings.Run, level model.PlaceType)
 	return err
 }
 
-// planRenumbering returns the layout as it is to be. The subject's own move is the last.
+// planRenumbering returns the estate's layout after the renumbering, and the moves that produce it. The last move is
+// that of the renumbered place itself.
 func planRenumbering(r *endings.Run, estateID string) (*layout, []move, error) {
 	var in Renumbering
 	if err := r.ReadInput(&in); err != nil {
@@ -104,7 +106,8 @@ func planRenumbering(r *endings.Run, estateID string) (*layout, []move, error) {
 	return l, moves, err
 }
 
-// locateHome reads a new address as an import would, and adds its building and stairwell if they are new.
+// locateHome returns a home's new position, parsing the address as an import would. It adds the building and stairwell
+// to the layout if they are new.
 func (l *layout) locateHome(n *node, in Renumbering) (position, error) {
 	building, unit := *cmp.Or(in.Building, &n.stored.Building), *cmp.Or(in.Unit, &n.stored.Unit)
 	address := rule.Place(building, unit, in.Label)
@@ -124,7 +127,8 @@ func (l *layout) locateHome(n *node, in Renumbering) (position, error) {
 	return to, nil
 }
 
-// moveTo gives a place a position. A retired duplicate that holds it makes way.
+// moveTo moves a place to a new position and returns the moves made. A retired place at that position is renamed to
+// make room; an active one causes ErrLabelTaken.
 func (l *layout) moveTo(n *node, to position) (moves []move, _ error) {
 	for _, holder := range l.findAll(to) {
 		if holder == n {
@@ -173,7 +177,7 @@ func planReversal(r *endings.Run) (*layout, []move, error) {
 	return l, moves, err
 }
 
-// Renumber changes the labels of the subject and of all that lies in it, and tells the residents.
+// Renumber returns the step of a change event that relabels a place and everything in it, and notifies the residents.
 func Renumber() endings.Consequence {
 	return endings.Consequence{Tables: "buildings units properties former_labels bindings", Apply: applyRenumbering,
 		Revert: revertRenumbering}
@@ -207,7 +211,8 @@ func revertRenumbering(r *endings.Run) error {
 	return notifyResidents(r, "您家的门牌改回%s\n之前的更改撤回了，不用重新核实。")
 }
 
-// saveWithFormerLabels keeps the labels that the subject leaves, in a reversal too: a list may have them by then.
+// saveWithFormerLabels saves the layout and records the labels that the renumbered place gives up. It does so for a
+// revert too, because an owners' list may already use those labels.
 func (l *layout) saveWithFormerLabels(r *endings.Run) error {
 	former, err := l.save(r.Tx)
 	if err != nil {
@@ -239,7 +244,8 @@ func (l *layout) describeMoves(r *endings.Run, moves []move) {
 	}
 }
 
-// ReadLabelChange returns the subject's own label before and after the step that is running.
+// ReadLabelChange returns the renumbered place's label before and after the running step. For a revert, the two are
+// swapped.
 func ReadLabelChange(r *endings.Run) (before, after string, _ error) {
 	var moves []move
 	if err := r.Load(movesKey, &moves); err != nil {

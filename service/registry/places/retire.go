@@ -12,7 +12,8 @@ import (
 	"gongdi/service/support/endings"
 )
 
-// PrepareHomeRetirement validates the retirement of a home, which lowers a denominator and so takes two people.
+// PrepareHomeRetirement validates the retirement (注销) of a home. It lowers the total against which votes are counted,
+// so it needs a second person's confirmation.
 func (s Service) PrepareHomeRetirement(r *endings.Run) error {
 	e, err := s.holdLivingEstate(r, model.PlaceHome)
 	if err != nil {
@@ -30,13 +31,14 @@ func (s Service) PrepareHomeRetirement(r *endings.Run) error {
 	return nil
 }
 
-// PrepareHomeRestoration refuses to restore a home of a retired estate.
+// PrepareHomeRestoration checks that a home's retirement can be reverted. It returns registry.ErrEstateRetired if the
+// estate is retired.
 func (s Service) PrepareHomeRestoration(r *endings.Run) error {
 	_, err := s.holdLivingEstate(r, model.PlaceHome)
 	return err
 }
 
-// PrepareEstateRetirement validates the retirement of an estate.
+// PrepareEstateRetirement validates the retirement (注销) of an estate, which needs a second person's confirmation.
 func (s Service) PrepareEstateRetirement(r *endings.Run) error {
 	e, err := s.holdLivingEstate(r, model.PlaceEstate)
 	if err != nil {
@@ -47,13 +49,13 @@ func (s Service) PrepareEstateRetirement(r *endings.Run) error {
 	return nil
 }
 
-// PrepareEstateRestoration holds a retired estate.
+// PrepareEstateRestoration locks a retired estate and its homes before its retirement is reverted.
 func (s Service) PrepareEstateRestoration(r *endings.Run) error {
 	_, err := s.holdEstate(r, model.PlaceEstate)
 	return err
 }
 
-// RetireEstate marks the estate itself.
+// RetireEstate returns the step of a change event that marks the estate's own row as retired (注销).
 func RetireEstate() endings.Consequence {
 	return endings.Consequence{
 		Tables: "estates",
@@ -68,7 +70,8 @@ func RetireEstate() endings.Consequence {
 	}
 }
 
-// RetireHomes marks the subject's homes and tells their residents. Bindings stay, for the votes that are running.
+// RetireHomes returns the step of a change event that marks the affected homes as retired (注销) and notifies their
+// residents. Bindings remain, because votes in progress need them.
 func RetireHomes() endings.Consequence {
 	return endings.Consequence{Tables: "properties bindings", Apply: retireHomes, Revert: restoreHomes}
 }
