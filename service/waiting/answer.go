@@ -15,18 +15,19 @@ import (
 	"gongdi/service/registry/binding"
 )
 
-// Why a waiting answer is refused.
+// Errors returned when an unverified resident submits an answer to a poll or survey.
 var (
 	ErrNameNeeded   = fault.New(fault.Conflict, "name_needed", "请先留个姓名，再回答")
 	ErrDecided      = fault.New(fault.Conflict, "answer_decided", "社区已经核对过您的回答，不能再改了。要改请联系社区")
 	ErrTooManyHomes = fault.New(fault.Conflict, "too_many_homes", "一个微信最多替三户回答，别的房子请联系社区")
 )
 
-// mostHomes is for how many homes an account may answer one poll or survey. Withdrawn and refused answers count too.
+// mostHomes is the maximum number of homes for which one account may answer a poll or survey. Withdrawn and rejected
+// answers count too.
 const mostHomes = 3
 
-// Answer stores or changes the answer of the caller's pending request. Nothing that it returns depends on the
-// owners' list or on what the home has answered.
+// Answer stores or changes the caller's answer to a poll or survey while the caller's binding request is pending. The
+// result never depends on the owners' list or on what the home has already answered.
 func (s *Service) Answer(ctx context.Context, caller model.Caller, bindingID string, subject Subject,
 	c Content) (OwnAnswer, error) {
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (none OwnAnswer, _ error) {
@@ -115,8 +116,8 @@ func (s *Service) storeAnswer(tx *gorm.DB, b *model.Binding, subject Subject, c 
 	return nil
 }
 
-// isFinal reports whether an answer keeps a request from answering again. After a refusal a new request may: she can
-// have mistyped her name.
+// isFinal reports whether an existing answer prevents the binding request from answering again. After a rejection, a
+// new request may answer, because the applicant may have mistyped her name.
 func isFinal(a *model.WaitingAnswer, bindingID string) bool {
 	wasRefused := a.State != model.AnswerWaiting && a.BindingID == bindingID
 	return a.State == model.AnswerAccepted || wasRefused

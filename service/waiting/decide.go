@@ -17,7 +17,7 @@ import (
 	"gongdi/service/voting/ballot"
 )
 
-// Decisions are the answers that a clerk accepts and refuses.
+// Decisions holds the ids of the unverified residents' answers that a clerk accepts and rejects.
 type Decisions struct {
 	Accept []string `json:"accept,omitempty" maxItems:"500"`
 	Refuse []string `json:"refuse,omitempty" maxItems:"500"`
@@ -25,7 +25,8 @@ type Decisions struct {
 
 const mostDecisions = 500
 
-// Decided is how an answer stands after a decision, whoever made it.
+// Decided is the state of an unverified resident's answer after a decision, whether this clerk or somebody else made
+// it.
 type Decided struct {
 	ID      string  `json:"id"`
 	Outcome outcome `json:"outcome" enum:"accepted,refused,home_has_answered,too_late,gone"`
@@ -45,8 +46,8 @@ var outcomes = map[model.AnswerState]Decided{
 	model.AnswerOwn:       {Outcome: "gone", Message: "居民已核实身份，回答已按本人作答计入"},
 }
 
-// Decide accepts and refuses answers, in one transaction for each poll or survey. An answer that is already decided
-// stays as it is. Of two for one home, the one that is named first is accepted.
+// Decide accepts and rejects unverified residents' answers, in one transaction for each poll or survey. An answer that
+// is already decided is not changed. If two answers are for the same home, the one listed first is accepted.
 func (s *Service) Decide(ctx context.Context, caller model.Caller, d Decisions) ([]Decided, error) {
 	ids := slices.Concat(d.Accept, d.Refuse)
 	bySubject, err := s.groupDecisions(ctx, caller, d)
@@ -73,11 +74,12 @@ func (s *Service) Decide(ctx context.Context, caller model.Caller, d Decisions) 
 			decided[i].ID = a.ID
 		}
 	}
-	return slices.DeleteFunc(decided, func(d Decided) bool { return d.ID == "" }), nil // an id was named twice
+	// drop the empty entries left by an id that was listed twice
+	return slices.DeleteFunc(decided, func(d Decided) bool { return d.ID == "" }), nil
 }
 
-// runDueSeal postpones or seals a poll whose counting has just ended, so that a decision does not depend on when the
-// clock's job runs.
+// runDueSeal seals (封存) or postpones a poll whose counting period has just ended, so that a decision does not depend on
+// when the background job runs.
 func (s *Service) runDueSeal(ctx context.Context, subject Subject) error {
 	if subject.MotionID == "" {
 		return nil
@@ -90,7 +92,7 @@ func (s *Service) runDueSeal(ctx context.Context, subject Subject) error {
 	return err
 }
 
-// groupDecisions authorizes the answers, and returns their ids by poll or survey.
+// groupDecisions checks that the caller may decide the answers, and returns their ids grouped by poll or survey.
 func (s *Service) groupDecisions(ctx context.Context, caller model.Caller, d Decisions) (map[Subject][]string, error) {
 	ids := slices.Concat(d.Accept, d.Refuse)
 	if len(ids) > mostDecisions {
@@ -119,7 +121,8 @@ func (s *Service) groupDecisions(ctx context.Context, caller model.Caller, d Dec
 	return bySubject, nil
 }
 
-// decideSubject locks the poll or survey first, so that no ballot, response or seal comes between.
+// decideSubject accepts or rejects the given answers to one poll or survey, and returns them. It locks the poll or
+// survey first, so that no ballot, response or sealing (封存) can intervene.
 func (s *Service) decideSubject(ctx context.Context, tx *gorm.DB, caller model.Caller, subject Subject,
 	ids, refused []string) ([]*answer, error) {
 	q, err := s.lockSubject(tx, subject, ids)
@@ -157,7 +160,8 @@ func (s *Service) decideSubject(ctx context.Context, tx *gorm.DB, caller model.C
 	return answers, s.accept(ctx, tx, caller, q, accepted)
 }
 
-// lockSubject also locks the homes of the answers: on Galera, only that keeps out what another node stores for them.
+// lockSubject locks a poll or survey and returns it. It also locks the answers' homes or voters, because on Galera only
+// that prevents another node from storing answers for them.
 func (s *Service) lockSubject(tx *gorm.DB, subject Subject, ids []string) (q Question, err error) {
 	answers, err := s.readAnswers(tx, "w.id IN @key", ids)
 	if err != nil {
@@ -176,7 +180,8 @@ func (s *Service) lockSubject(tx *gorm.DB, subject Subject, ids []string) (q Que
 	return q, err
 }
 
-// noteAuthor keeps with an answer who gave it, as the clerk saw her.
+// noteAuthor copies the author's name, phone number and relation onto an answer that is being accepted, as the clerk
+// saw them.
 func (s *Service) noteAuthor(a *answer, c *binding.Claimant) {
 	a.EntryID = store.NewID()
 	a.Relation = c.Request.Relation

@@ -18,8 +18,8 @@ import (
 	"gongdi/service/waiting/answercount"
 )
 
-// FollowRequest brings the answers that wait under a request in line with it, in the transaction that replaces,
-// decides or ends that request.
+// FollowRequest updates the undecided answers of a binding request to match the request's new state. It runs in the
+// transaction that replaces, decides or ends that request.
 func (s *Service) FollowRequest(tx *gorm.DB, bindingID string) error {
 	const query = `SELECT w.id FROM bindings b CROSS JOIN waiting_answers w ON w.resident_id = b.resident_id
 AND w.property_id = b.property_id WHERE b.id = ? AND w.state = 'waiting'`
@@ -70,14 +70,15 @@ func (s *Service) follow(tx *gorm.DB, a *answer, c *binding.Claimant) error {
 	return saveAnswer(tx, &a.WaitingAnswer)
 }
 
-// isRefusal reports whether a poll or survey would not take a verified resident's answer: it has closed, the owner has
-// answered, or she bought the home too late. The answer then stays in the clerk's list.
+// isRefusal reports whether err means that a poll or survey rejected a newly verified resident's answer, for example
+// because it has closed, the owner has already answered, or the resident bought the home too late. The answer then
+// stays in the clerk's list.
 func isRefusal(err error) bool {
 	var refusal *fault.Error
 	return errors.As(err, &refusal) && refusal.Kind != fault.Unavailable
 }
 
-// findEnd returns the state in which an answer ends without a clerk's decision; empty if it still waits.
+// findEnd returns the final state that an answer reaches without a clerk's decision, or "" if it is still waiting.
 func findEnd(a *answer, c *binding.Claimant) model.AnswerState {
 	hasLeftRoll := a.MotionID != "" && a.VoterID == ""
 	switch {
@@ -102,14 +103,15 @@ func (s *Service) submitAsOwn(tx *gorm.DB, a *answer) error {
 	return s.Surveys.RespondIn(tx, a.ResidentID, a.SurveyID, c.toForm(a.PropertyID))
 }
 
-// FollowEntry tells the author of an accepted answer that staff have typed over it or taken it back, or that it
-// counts again. It runs in the transaction of that change; entryID is the answer's ballot or response.
+// FollowEntry notifies the author of an accepted answer that staff have overwritten or retracted it, or that it counts
+// again. It runs in the transaction of that change. entryID is the id of the ballot or survey response created from the
+// answer.
 func (s *Service) FollowEntry(tx *gorm.DB, entryID string, counts bool) error {
 	answers, err := s.readAnswers(tx, "w.entry_id = @key AND w.resident_id <> ''", entryID)
 	if err != nil || len(answers) == 0 {
 		return err
 	}
-	if !counts && !answers[0].IsOverridden { // a verified resident's act displaced it
+	if !counts && !answers[0].IsOverridden { // a verified resident's own answer replaced it
 		return nil
 	}
 	if hasLeft, err := identity.HasLeft(tx, answers[0].ResidentID); err != nil || hasLeft {
@@ -118,7 +120,7 @@ func (s *Service) FollowEntry(tx *gorm.DB, entryID string, counts bool) error {
 	return s.notifyAuthor(tx, answers[0], counts)
 }
 
-// WithdrawAll ends the waiting answers of an account whose requests have just ended with it.
+// WithdrawAll ends the undecided answers of an account that has just been closed, together with its binding requests.
 func (s *Service) WithdrawAll(tx *gorm.DB, residentID string) error {
 	var ids []string
 	if err := tx.Raw("SELECT id FROM waiting_answers WHERE resident_id = ?", residentID).Scan(&ids).Error; err != nil {
@@ -127,7 +129,8 @@ func (s *Service) WithdrawAll(tx *gorm.DB, residentID string) error {
 	return s.followAll(tx, ids)
 }
 
-// ReviewImpostor gives the street a task for each accepted answer of an account that turns out not to be the person's.
+// ReviewImpostor creates a task for the street to review each accepted answer of an account that has been found to be
+// an impostor's.
 func (s *Service) ReviewImpostor(r *endings.Run, d *registry.Departure) error {
 	if r.Cause != binding.CauseNotThePerson {
 		return nil
@@ -151,7 +154,8 @@ func (s *Service) ReviewImpostor(r *endings.Run, d *registry.Departure) error {
 	return nil
 }
 
-// How the personal data of waiting answers is erased. The rows stay, because results count them.
+// Operations that erase the personal data of unverified residents' answers. The rows remain, because results count
+// them.
 var (
 	EraseContent = store.EmptyColumns("waiting_answers", "content")
 	EraseAuthor  = store.EmptyColumns("waiting_answers", "resident_id", "binding_id", "name", "phone")
@@ -166,8 +170,8 @@ AND NOT EXISTS (SELECT 1 FROM waiting_answers w WHERE w.resident_id = b.resident
 AND (w.answered_at > @since OR w.state = 'waiting')) LIMIT 500`
 )
 
-// EndOverdue ends the answers that can no longer be accepted, and the to_answer requests whose last answer is a year
-// old.
+// EndOverdue ends the undecided answers that can no longer be accepted. It also ends the binding requests that were
+// made only to answer (to_answer) and have had no answer for a year.
 func (s *Service) EndOverdue(ctx context.Context) error {
 	var answers, requests []string
 	db := s.DB.Read(ctx)

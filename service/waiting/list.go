@@ -15,7 +15,8 @@ import (
 	"gongdi/service/waiting/answercount"
 )
 
-// Row is an answer as the clerk checks it. It has no choice.
+// Row is an unverified resident's answer as listed for the clerk to check. It does not include what the resident
+// answered.
 type Row struct {
 	ID string `json:"id"`
 	Subject
@@ -39,14 +40,14 @@ type Row struct {
 	Reasons   []Reason `json:"reasons" doc:"why it is not ticked"`
 }
 
-// Reason is why a row needs a look.
+// Reason is a reason why a clerk should check an unverified resident's answer before accepting it.
 type Reason struct {
 	Code    string `json:"code" example:"name_differs"`
 	Message string `json:"message"`
-	isLack  bool   // nothing speaks against her
+	isLack  bool   // information is merely missing; nothing speaks against the applicant
 }
 
-// Filter narrows the clerk's list.
+// Filter filters the clerk's list of unverified residents' answers.
 type Filter struct {
 	Subject
 	EstateID   string `query:"estate_id" maxLength:"64"`
@@ -57,7 +58,8 @@ type Filter struct {
 const inFilter = ` AND @estate IN ('', e.id) AND @home IN ('', p.id)
 AND @motion IN ('', w.motion_id) AND @survey IN ('', w.survey_id) AND e.area_code BETWEEN @area`
 
-// List returns a page of the answers in the caller's area, by estate and door, and logs that it was read.
+// List returns a page of the unverified residents' answers in the caller's area, ordered by estate and home, and their
+// total number. It records the access in the audit log.
 func (s *Service) List(ctx context.Context, caller model.Caller, f Filter, page registry.Page) ([]Row, int64, error) {
 	db := s.DB.Read(ctx)
 	state := answercount.IsWaiting
@@ -113,7 +115,7 @@ func (s *Service) newRow(a *answer, c *binding.Claimant) (row Row, err error) {
 	return row, nil
 }
 
-// listReasons returns why an answer is not ticked, the gravest first.
+// listReasons returns the reasons why an answer is not preselected for acceptance, the most serious first.
 func listReasons(a *answer, c *binding.Claimant) (reasons []Reason) {
 	add := func(applies bool, r Reason) {
 		if applies {

@@ -14,8 +14,8 @@ import (
 	"gongdi/service/registry/binding"
 )
 
-// Outlook is what needs an applicant to be verified, and how she can be. It says nothing of her home's owners, or of
-// what they have done.
+// Outlook tells an applicant which matters at her home require verification, and how she can be verified. It reveals
+// nothing about the home's owners or what they have done.
 type Outlook struct {
 	Concerns        []Concern `json:"concerns,omitempty" doc:"of a pending request: votes first, then lifts, then collections"`
 	NumberCanVerify bool      `json:"number_can_verify,omitempty" doc:"the request is verified when the list gets the number that WeChat confirmed for her"`
@@ -23,7 +23,7 @@ type Outlook struct {
 	NoDocuments     bool      `json:"no_documents,omitempty" doc:"the estate's list has no document number, so id_last6 cannot match"`
 }
 
-// Concern is an owners' vote, a lift plan or a collection that runs at a home.
+// Concern is an owners' vote, a lift plan or a collection of money (筹资) that is in progress for a home.
 type Concern struct {
 	Kind     string        `json:"kind" enum:"vote,lift,collection"`
 	ID       string        `json:"id"`
@@ -33,7 +33,8 @@ type Concern struct {
 	DueOn    quantity.Date `json:"due_on,omitempty" format:"date" doc:"of a collection"`
 }
 
-// Each of these follows FROM, and ends with a comparison that takes a home's id.
+// SQL fragments for the votes, lift plans and collections in progress for a home. Each follows FROM and ends with a
+// comparison to which the home's id is appended.
 const (
 	votesOfHome = `roll_properties h CROSS JOIN motions m ON m.id = h.motion_id
 WHERE m.kind <> 'willingness' AND m.stage = 'published' AND m.closes_at > @now AND h.property_id = `
@@ -44,12 +45,14 @@ CROSS JOIN collection_homes h ON h.collection_id = c.id AND h.property_id = g.id
 WHERE c.stage = 'open' AND h.asked > 0 AND g.id = `
 )
 
-// NeedsVerifying is the condition on a binding x that it is no tenant's and that its home has a Concern. It takes @now.
+// NeedsVerifying is the SQL condition that a binding x is not a tenant's and that a vote, lift plan or collection is in
+// progress for its home. It takes @now.
 const NeedsVerifying = "x.relation <> 'tenant' AND (EXISTS (SELECT 1 FROM " + votesOfHome +
 	"x.property_id) OR EXISTS (SELECT 1 FROM " + liftsOfHome +
 	"x.property_id) OR EXISTS (SELECT 1 FROM " + collectionsOfHome + "x.property_id))"
 
-// outlookOfRequest has a row for each concern, or one without a kind.
+// outlookOfRequest selects one row for each vote, lift plan or collection in progress for a request's home, or a single
+// row without a kind if there is none.
 var outlookOfRequest = "SELECT k.*, r.phone, " + registry.LacksDocuments("@estate") + " AS no_documents, " +
 	binding.StaysWithClerk + ` AS stays_with_clerk FROM bindings x JOIN residents r ON r.id = x.resident_id LEFT JOIN (
 SELECT 1 AS place, 'vote' AS kind, m.id, m.title, m.opens_at AS begins_at, m.closes_at, '' AS due_on
@@ -58,7 +61,8 @@ UNION ALL SELECT 2, 'lift', l.id, v.title, l.created_at, NULL, '' FROM ` + lifts
 UNION ALL SELECT 3, 'collection', c.id, c.title, c.published_at, NULL, c.due_on FROM ` + collectionsOfHome + `@home
 ) k ON 1 = 1 WHERE x.id = @id ORDER BY k.place, k.closes_at, k.due_on, k.id`
 
-// readOutlook takes a pending request. It sends one statement, because every screen of an applicant needs it.
+// readOutlook returns what a pending binding request needs verification for, and how it can be verified. It uses a
+// single query, because every screen that an applicant sees needs it.
 func (s *Service) readOutlook(db *gorm.DB, b binding.Bound) (o Outlook, _ error) {
 	var rows []struct {
 		Concern

@@ -13,7 +13,7 @@ import (
 	"gongdi/service/registry/binding"
 )
 
-// OwnAnswer is a poll or survey as an applicant sees it, with what became of her answer.
+// OwnAnswer is a poll or survey as displayed to an unverified applicant, with the status of her answer.
 type OwnAnswer struct {
 	Subject
 	Title      string     `json:"title"`
@@ -30,11 +30,12 @@ const (
 	stateAccepted   = "accepted"
 	stateNotCounted = "not_counted"
 
-	// shownDays is how long a binding lists a decided answer.
+	// shownDays is the number of days for which a resident still sees a decided answer.
 	shownDays = 30
 )
 
-// Participation is what a binding shows of waiting answers.
+// Participation holds, for one of a resident's bindings, the polls and surveys answered or answerable before
+// verification, and the matters that require verification.
 type Participation struct {
 	VerifyFor  string      `json:"verify_for,omitempty" enum:"vote,lift,collection" doc:"what needs a to_answer request to be verified now"`
 	Unanswered []OwnAnswer `json:"unanswered,omitempty" doc:"the open polls and surveys that a pending request can answer"`
@@ -42,8 +43,8 @@ type Participation struct {
 	Outlook
 }
 
-// ReadParticipation returns what one of a resident's bindings has answered and can answer. It sends no query for a
-// verified binding without waiting answers.
+// ReadParticipation returns the polls and surveys that a resident has answered or can answer under one binding before
+// verification. It runs no query for a verified binding without such answers.
 func (s *Service) ReadParticipation(ctx context.Context, residentID string, b binding.Bound) (Participation, error) {
 	db := s.DB.Read(ctx)
 	answers, err := s.readLatest(db, residentID, b)
@@ -72,7 +73,8 @@ func (s *Service) ReadParticipation(ctx context.Context, residentID string, b bi
 	return p, nil
 }
 
-// readLatest returns the answers that a binding shows: its own, and those that were accepted under an earlier request.
+// readLatest returns the answers to display for a binding: those given under it, and those for the same home that were
+// accepted under an earlier request.
 func (s *Service) readLatest(db *gorm.DB, residentID string, b binding.Bound) ([]*answer, error) {
 	if !b.HasAnswers {
 		return nil, nil
@@ -98,7 +100,7 @@ func (s *Service) describeRecent(db *gorm.DB, answers []*answer, b binding.Bound
 		}
 		q, err := findQuestion(db, a.subject(), a.PropertyID, "")
 		if errors.Is(err, fault.ErrNotFound) {
-			continue // the home has left the roll
+			continue // the home is no longer on the voter roll
 		}
 		if err != nil {
 			return nil, err
@@ -108,7 +110,8 @@ func (s *Service) describeRecent(db *gorm.DB, answers []*answer, b binding.Bound
 	return recent, nil
 }
 
-// describeOwn takes nil for a question that she has not answered.
+// describeOwn returns a poll or survey with the status of the applicant's answer a, which is nil if she has not
+// answered.
 func (s *Service) describeOwn(q Question, a *answer, b binding.Bound) OwnAnswer {
 	own := q.describe(s.Now())
 	own.CanAnswer = own.CanAnswer && b.Status == model.BindingPending
@@ -129,14 +132,15 @@ func (s *Service) describeOwn(q Question, a *answer, b binding.Bound) OwnAnswer 
 	return own
 }
 
-// Form is a question with an applicant's answer. Given is nil unless that answer waits.
+// Form is a poll or survey with an unverified applicant's answer. Given is nil unless that answer is still undecided.
 type Form struct {
 	Question
 	Own   OwnAnswer
 	Given *Content
 }
 
-// ReadForm returns a poll or survey to a resident whose request is pending or has answered it.
+// ReadForm returns a poll or survey for a resident whose binding request is pending, or who answered it under that
+// request.
 func (s *Service) ReadForm(ctx context.Context, residentID, bindingID string, subject Subject) (*Form, error) {
 	db := s.DB.Read(ctx)
 	b, err := s.Bindings.ReadBinding(db, bindingID)

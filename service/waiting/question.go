@@ -11,10 +11,11 @@ import (
 	"gongdi/model"
 )
 
-// ErrVerificationNeeded refuses an applicant where only verified homes take part.
+// ErrVerificationNeeded is returned when an unverified applicant tries to answer a poll or survey that is open only to
+// verified residents.
 var ErrVerificationNeeded = fault.New(fault.Conflict, "verification_needed", "这一项要社区先核实您的身份，才能在手机上参加")
 
-// Question is a poll or a survey that asks one home.
+// Question is a poll (意愿征询) or a survey that is addressed to one home. Either Motion or Survey is set.
 type Question struct {
 	Motion  *model.Motion
 	Survey  *model.Survey
@@ -34,7 +35,8 @@ WHERE h.property_id = ? AND `
 	isNotOver = "closes_at > ? ORDER BY closes_at, id"
 )
 
-// findQuestion returns not found unless the subject asks the home. Location is where the request names the subject.
+// findQuestion returns the given poll or survey, or a not-found error if it is not addressed to the home. location
+// names the part of the request that holds its id, for error messages.
 func findQuestion(db *gorm.DB, subject Subject, propertyID, location string) (Question, error) {
 	if (subject.MotionID == "") == (subject.SurveyID == "") {
 		return Question{}, fault.InvalidField(location+".motion_id", "请指明一项意愿征询或者一份问卷")
@@ -56,7 +58,8 @@ func findQuestion(db *gorm.DB, subject Subject, propertyID, location string) (Qu
 	return Question{Motion: &poll.Motion, voterID: poll.VoterID}, nil
 }
 
-// listQuestions returns what takes waiting answers from a home and has not reached its closing time.
+// listQuestions returns the polls and surveys for a home that accept unverified residents' answers and have not reached
+// their closing time.
 func listQuestions(db *gorm.DB, propertyID string, now time.Time) (questions []Question, _ error) {
 	var polls []pollOfHome
 	if err := db.Raw(pollsOfHome+isNotOver, propertyID, now).Scan(&polls).Error; err != nil {
@@ -79,7 +82,7 @@ func listQuestions(db *gorm.DB, propertyID string, now time.Time) (questions []Q
 	return questions, nil
 }
 
-// describe returns the question as an applicant sees it before she answers.
+// describe returns the poll or survey as displayed to an applicant who has not answered yet.
 func (q Question) describe(now time.Time) OwnAnswer {
 	if v := q.Survey; v != nil {
 		return OwnAnswer{Subject: Subject{SurveyID: v.ID}, Title: v.Title, ClosesAt: v.EndsAt(),

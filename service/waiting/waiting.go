@@ -1,5 +1,6 @@
-// Package waiting holds the answers of residents whom the owners' list cannot verify, until a clerk accepts them into
-// their poll or survey. Begin with Answer and Decide; docs/use/waiting-answers.md has the rules.
+// Package waiting stores the answers of residents whom the owners' list cannot verify ("waiting answers"), until a
+// clerk accepts them into their poll or survey. Start with Answer and Decide; docs/use/waiting-answers.md has the
+// rules.
 package waiting
 
 import (
@@ -25,7 +26,8 @@ import (
 	"gongdi/service/waiting/answercount"
 )
 
-// Service stores and decides waiting answers.
+// Service stores the answers that unverified residents give to polls and surveys, and lets clerks accept or reject
+// them.
 type Service struct {
 	DB       *store.DB
 	Vault    *vault.Vault
@@ -36,16 +38,16 @@ type Service struct {
 	Surveys  *surveys.Service
 	store.Clock
 
-	ConfirmsNumbers bool // there is a mini-program, in which WeChat confirms a resident's number
+	ConfirmsNumbers bool // a mini-program is set up, so WeChat can confirm a resident's phone number
 }
 
-// Subject names one poll or survey.
+// Subject identifies one poll or one survey by its id.
 type Subject struct {
 	MotionID string `json:"motion_id,omitempty" query:"motion_id" maxLength:"64"`
 	SurveyID string `json:"survey_id,omitempty" query:"survey_id" maxLength:"64"`
 }
 
-// Content is what a resident has answered.
+// Content is the content of a resident's answer to a poll or survey.
 type Content struct {
 	Choice  vote.Choice     `json:"choice,omitempty" enum:"agree,oppose,abstain" doc:"in a poll"`
 	Items   []string        `json:"items,omitempty" maxItems:"50"`
@@ -63,17 +65,17 @@ func (c Content) toVote(motionID, voterID string) ballot.Vote {
 	return ballot.Vote{MotionID: motionID, VoterID: voterID, Choice: c.Choice, Items: c.Items, Form: c.toForm("")}
 }
 
-// answer is a stored answer with its home, and with its poll or survey as they are now.
+// answer is a stored answer of an unverified resident, with its home and the current state of its poll or survey.
 type answer struct {
 	model.WaitingAnswer
 	registry.Place
 	Label, Title string
-	VoterID      string // in a poll; empty if the home has left the roll
+	VoterID      string // the home's voter in a poll; empty if the home is no longer on the voter roll
 	IsInTime     bool
 	IsOverridden bool
-	IsAnswered   bool // the home has an answer that counts or waits to
-	HasRival     bool // another account's answer waits for the home
-	WasRefused   bool // an earlier answer of the account was, for a home without an answer
+	IsAnswered   bool // the home already has an answer that counts or awaits confirmation
+	HasRival     bool // another account also has an undecided answer for the home
+	WasRefused   bool // an earlier answer of this account was rejected although its home had no other answer
 }
 
 const (
@@ -91,7 +93,8 @@ LEFT JOIN roll_properties rp ON rp.motion_id = w.motion_id AND rp.property_id = 
 LEFT JOIN roll_voters rv ON rv.motion_id = rp.motion_id AND rv.id = rp.voter_id WHERE `
 )
 
-// readAnswers returns the answers that meet a condition with the parameter @key, the newest first.
+// readAnswers returns the answers that meet the SQL condition where, the newest first. key is the value of its
+// parameter @key.
 func (s *Service) readAnswers(db *gorm.DB, where string, key any) (rows []*answer, _ error) {
 	values := answercount.Parameters(s.Now())
 	values["key"] = key
@@ -102,7 +105,7 @@ func (s *Service) readAnswers(db *gorm.DB, where string, key any) (rows []*answe
 	return rows, nil
 }
 
-// lockAnswers reads answers that nobody else changes until the transaction ends.
+// lockAnswers locks the given answers until the transaction ends, and returns them.
 func (s *Service) lockAnswers(tx *gorm.DB, ids []string) ([]*answer, error) {
 	if err := s.DB.HoldRows(tx, "waiting_answers", "id IN ?", ids); err != nil {
 		return nil, err
@@ -135,7 +138,8 @@ func (s *Service) decryptContent(a *answer) (c Content, _ error) {
 	return c, nil
 }
 
-// ReadForms returns the content of a survey's undecided answers by home, so that a danger in them can be shown.
+// ReadForms returns the content of a survey's undecided answers, keyed by home id, so that any danger (险情) reported in
+// them can be shown.
 func (s *Service) ReadForms(db *gorm.DB, surveyID string) (map[string][]surveys.WaitingForm, error) {
 	rows, err := s.readAnswers(db, "w.survey_id = @key AND w.content <> ''", surveyID)
 	if err != nil {
@@ -160,7 +164,7 @@ func saveAnswer(tx *gorm.DB, row *model.WaitingAnswer) error {
 	return nil
 }
 
-// settle ends the wait of a locked answer, and tells the resident unless she withdrew it.
+// settle stores the final state of a locked answer, and notifies the resident unless she withdrew it.
 func (s *Service) settle(tx *gorm.DB, a *answer, state model.AnswerState) error {
 	a.State = state
 	a.DecidedAt = new(s.Now())
@@ -173,7 +177,7 @@ func (s *Service) settle(tx *gorm.DB, a *answer, state model.AnswerState) error 
 	return s.notifyAuthor(tx, a, state == model.AnswerAccepted || state == model.AnswerOwn)
 }
 
-// notifyAuthor tells a resident whether her answer counts. She is never told a cause.
+// notifyAuthor notifies a resident whether her answer counts. The message never gives the reason.
 func (s *Service) notifyAuthor(tx *gorm.DB, a *answer, counts bool) error {
 	n := messages.Notification{Kind: "answer_decided", AboutType: "waiting_answer", AboutID: a.ID, PushText: "您的回答已计入"}
 	advice := ""

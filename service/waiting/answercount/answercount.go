@@ -1,4 +1,5 @@
-// Package answercount counts waiting answers for the pages and papers of polls and surveys.
+// Package answercount counts unverified residents' answers ("waiting answers") for the pages and printed reports of
+// polls and surveys.
 package answercount
 
 import (
@@ -13,25 +14,28 @@ import (
 	"gongdi/service/support/access"
 )
 
-// SQL on a waiting answer w.
+// SQL fragments on a row w of waiting_answers, an unverified resident's answer.
 const (
-	// Tables joins its home p, estate e, and poll m or survey q.
+	// Tables is the FROM clause that joins an answer w to its home p, its estate e, and its poll m or survey q.
 	Tables = `waiting_answers w CROSS JOIN properties p ON p.id = w.property_id CROSS JOIN estates e ON e.id = p.estate_id
 LEFT JOIN motions m ON m.id = w.motion_id LEFT JOIN surveys q ON q.id = w.survey_id`
 
-	// IsInTime holds while its poll or survey takes accepted answers. A poll does until its seal, because the clock may
-	// postpone the end of counting. It needs Tables and Parameters.
+	// IsInTime is the SQL condition that a clerk can still accept answers into the poll or survey of answer w. For a poll
+	// that is until it is sealed (封存), because the end of counting may be postponed automatically. It needs Tables and
+	// Parameters.
 	IsInTime = `(CASE WHEN w.motion_id <> '' THEN m.stage = 'published'
 ELSE q.results_open = 0 AND q.closes_at > @late AND (q.closed_at IS NULL OR q.closed_at > @late) END)`
-	// IsWaiting holds if a clerk can still decide it. It needs the same.
+	// IsWaiting is the SQL condition that answer w is undecided and a clerk can still decide it. It needs Tables and
+	// Parameters.
 	IsWaiting = "(w.state = 'waiting' AND " + IsInTime + ")"
 
-	// IsOverridden holds if it was accepted, and staff have since taken it back or typed over it.
+	// IsOverridden is the SQL condition that answer w was accepted and staff have since retracted or overwritten it.
 	IsOverridden = `(w.state = 'accepted' AND NOT EXISTS (` + itsResponse + `) AND NOT EXISTS (` + itsBallot + `
 AND NOT EXISTS (` + laterVersions + `c.confirms = b.version AND c.word = 'retract' AND c.standing = 'counted')
 AND NOT EXISTS (` + laterVersions + `c.staff_id <> '' AND c.word = ''
 AND (c.version = v.current_version OR ` + tookItsPlace + `))))`
-	// tookItsPlace holds if the paper c replaced the ballot b before any phone did, and was not taken back.
+	// tookItsPlace is the SQL condition that the paper ballot c replaced ballot b before any ballot cast by phone did, and
+	// was not retracted or invalidated.
 	tookItsPlace = `(c.standing <> 'unconfirmed' AND NOT EXISTS (SELECT 1 FROM ballots d
 WHERE d.motion_id = c.motion_id AND d.voter_id = c.voter_id AND d.version > b.version
 AND ((d.version < c.version AND d.staff_id = '' AND d.word = '')
@@ -47,11 +51,12 @@ WHERE h.motion_id = w.motion_id AND h.property_id = w.property_id AND b.id = w.e
 AND c.version > b.version AND `
 )
 
-// SQL on a poll.
+// SQL fragments on a poll (意愿征询).
 const (
-	// VoterHasAnswer holds if the voter rv has an answer that counts, or waits to.
+	// VoterHasAnswer is the SQL condition that the voter rv already has a ballot that counts, is disputed or awaits
+	// confirmation.
 	VoterHasAnswer = "(rv.choice NOT IN ('', 'invalid') OR rv.invalid_reason = 'disputed' OR rv.unconfirmed > 0)"
-	// CouldCount is the number of answers to the poll m that wait, and that a clerk could accept.
+	// CouldCount is an SQL subquery for the number of undecided answers to the poll m that a clerk could accept.
 	CouldCount = "(SELECT COUNT(*) " + waitingOfVoters + "w.motion_id = m.id AND NOT " + VoterHasAnswer + ")"
 
 	waitingOfVoters = `FROM waiting_answers w CROSS JOIN roll_properties rp ON rp.motion_id = w.motion_id
@@ -59,7 +64,7 @@ AND rp.property_id = w.property_id CROSS JOIN roll_voters rv ON rv.motion_id = r
 WHERE w.state = 'waiting' AND `
 )
 
-// WaitsFor reports whether an answer waits for a voter of a motion.
+// WaitsFor reports whether a voter of a motion has an undecided answer from an unverified resident.
 func WaitsFor(db *gorm.DB, m *model.Motion, voterID string) (waits bool, _ error) {
 	if !m.TakesWaitingAnswers() {
 		return false, nil
@@ -71,7 +76,8 @@ func WaitsFor(db *gorm.DB, m *model.Motion, voterID string) (waits bool, _ error
 	return waits, nil
 }
 
-// ListEntriesOf returns the ids of the ballots and responses that a resident's own accepted answers became.
+// ListEntriesOf returns the ids of the ballots and survey responses that were created from a resident's accepted
+// answers.
 func ListEntriesOf(db *gorm.DB, residentID string) (ids []string, _ error) {
 	const query = "SELECT entry_id FROM waiting_answers WHERE resident_id = ? AND +entry_id <> ''"
 	if err := db.Raw(query, residentID).Scan(&ids).Error; err != nil {
@@ -80,18 +86,19 @@ func ListEntriesOf(db *gorm.DB, residentID string) (ids []string, _ error) {
 	return ids, nil
 }
 
-// IsAuthor reports whether a ballot or response is a resident's own accepted answer.
+// IsAuthor reports whether a ballot or survey response was created from the resident's accepted answer.
 func IsAuthor(db *gorm.DB, residentID, entryID string) (bool, error) {
 	ids, err := ListEntriesOf(db, residentID)
 	return slices.Contains(ids, entryID), err
 }
 
-// Parameters returns the named parameters of IsInTime.
+// Parameters returns the named SQL parameters that IsInTime needs.
 func Parameters(now time.Time) map[string]any {
 	return map[string]any{"now": now, "late": now.AddDate(0, 0, -model.LateAnswerDays)}
 }
 
-// PhoneAnswers says what became of the waiting answers of a poll or survey. None of it is signed.
+// PhoneAnswers counts, by outcome, the answers that unverified residents gave to a poll or survey. These counts are not
+// part of the signed result.
 type PhoneAnswers struct {
 	Counted    int64  `json:"counted" doc:"accepted, and standing now; in a poll they are part of the channel paper"`
 	Accepted   int64  `json:"accepted"`
@@ -100,10 +107,11 @@ type PhoneAnswers struct {
 	Undecided  int64  `json:"undecided"`
 	Overridden int64  `json:"overridden" doc:"accepted, and then taken back or typed over by staff"`
 	Flagged    *int64 `json:"flagged,omitempty" doc:"accepted, although not ticked for the clerk; left out unless stored for each"`
-	Waiting    int64  `json:"-"` // undecided, and not too late
+	Waiting    int64  `json:"-"` // undecided answers that a clerk can still decide
 }
 
-// Filter names a poll, or else a survey. An area or an estate narrows it.
+// Filter selects the poll, or else the survey, whose answers are counted. AreaCode and EstateID optionally narrow the
+// count.
 type Filter struct{ MotionID, SurveyID, AreaCode, EstateID string }
 
 const countAnswers = `SELECT COUNT(CASE WHEN ` + isCounted + ` THEN 1 END) AS counted,
@@ -116,7 +124,7 @@ COUNT(CASE WHEN w.state IN ('waiting', 'lapsed') THEN 1 END) AS undecided,
 COUNT(CASE WHEN ` + IsOverridden + ` THEN 1 END) AS overridden, COUNT(CASE WHEN ` + IsWaiting + ` THEN 1 END) AS waiting
 FROM ` + Tables + " WHERE @estate IN ('', e.id) AND e.area_code BETWEEN @area AND "
 
-// Count counts the answers of a poll or survey.
+// Count counts, by outcome, the answers that unverified residents gave to a poll or survey.
 func Count(db *gorm.DB, f Filter, now time.Time) (counts PhoneAnswers, _ error) {
 	subject := "w.motion_id = @id"
 	if f.MotionID == "" {
@@ -132,7 +140,8 @@ func Count(db *gorm.DB, f Filter, now time.Time) (counts PhoneAnswers, _ error) 
 	return counts, nil
 }
 
-// CountInPoll is Count for a motion. It sends no query where there can be no such answers.
+// CountInPoll counts, by outcome, the unverified residents' answers to a motion. It runs no query if the motion does
+// not take such answers.
 func CountInPoll(db *gorm.DB, m *model.Motion, now time.Time) (PhoneAnswers, error) {
 	if !m.TakesWaitingAnswers() {
 		return PhoneAnswers{}, nil
@@ -140,7 +149,7 @@ func CountInPoll(db *gorm.DB, m *model.Motion, now time.Time) (PhoneAnswers, err
 	return Count(db, Filter{MotionID: m.ID}, now)
 }
 
-// EstateCount is how many answers of an estate to a survey a clerk can still decide.
+// EstateCount is the number of undecided answers to a survey from one estate that a clerk can still decide.
 type EstateCount struct {
 	SurveyID, EstateID string
 	Waiting            int64
@@ -149,7 +158,8 @@ type EstateCount struct {
 const waitingByEstate = "SELECT w.survey_id, e.id AS estate_id, COUNT(*) AS waiting FROM " + Tables +
 	" WHERE w.survey_id IN @ids AND " + IsWaiting + " GROUP BY w.survey_id, e.id"
 
-// CountByEstate returns the counts of some surveys that are not zero.
+// CountByEstate returns, for each of the given surveys and each estate, the number of answers that a clerk can still
+// decide. Zero counts are omitted.
 func CountByEstate(db *gorm.DB, surveyIDs []string, now time.Time) (counts []EstateCount, _ error) {
 	values := Parameters(now)
 	values["ids"] = surveyIDs
@@ -159,7 +169,7 @@ func CountByEstate(db *gorm.DB, surveyIDs []string, now time.Time) (counts []Est
 	return counts, nil
 }
 
-// Describe words the counts for a paper. It is empty without any answers.
+// Describe returns the counts as Chinese sentences for a printed report, or "" if there are no answers.
 func (a PhoneAnswers) Describe() string {
 	if a == (PhoneAnswers{}) {
 		return ""
