@@ -16,7 +16,8 @@ AND (ended_on = '' OR ended_on > @today) AND (motion_id = @motion
 OR id IN (SELECT body_id FROM body_members WHERE estate_id = @estate AND motion_id = @motion AND left_on = ''))
 ORDER BY id`
 
-// ReviewElection leaves the street a task for each body that has members from an annulled election.
+// ReviewElection adds a task for the street office for each residents' body that has not ended and that was formed by,
+// or has members from, the annulled election m.
 func ReviewElection(r *endings.Run, m *model.Motion) error {
 	var names []string
 	args := map[string]any{"estate": m.EstateID, "motion": m.ID, "today": quantity.DateOf(r.Now)}
@@ -32,7 +33,8 @@ func ReviewElection(r *endings.Run, m *model.Motion) error {
 	return nil
 }
 
-// readAnnulments marks the members whose election was annulled, and notes the bodies that rest on one.
+// readAnnulments loads the annulments of the elections behind the bodies and members into r.annulments, and marks the
+// members whose election was annulled.
 func (r *records) readAnnulments(tx *gorm.DB) error {
 	elections := map[string]*model.Annulment{}
 	for i := range r.bodies {

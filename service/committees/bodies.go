@@ -16,23 +16,24 @@ import (
 	"gongdi/model/rule/vote"
 )
 
-// What is refused of a body.
+// Errors returned when a residents' body cannot be entered or changed.
 var (
 	ErrBodyEnded       = fault.New(fault.Conflict, "body_ended", "这个组织已经终止")
 	ErrCommitteeStands = fault.New(fault.Conflict, "committee_stands", "本小区已有在任的业主委员会，请先登记终止")
 )
 
-// BodyPapers is what the papers of a residents' body belong to.
+// BodyPapers returns the reference under which the files of a residents' body are attached.
 func BodyPapers(id string) model.About { return model.About{Type: "resident_body", ID: id} }
 
-// HasBody refuses with not found a body that is not of the estate.
+// HasBody returns a not-found error unless the residents' body belongs to the estate.
 func (s *Service) HasBody(ctx context.Context, estateID, id string) error {
 	_, err := store.One[model.ResidentBody](s.DB.Read(ctx), "body "+id,
 		"SELECT * FROM resident_bodies WHERE estate_id = ? AND id = ?", estateID, id)
 	return err
 }
 
-// EnterBody records a committee or a group from its papers, with the members that they name.
+// EnterBody records an owners' committee or a self-management group from paper documents, with the members that the
+// documents name.
 func (s *Service) EnterBody(ctx context.Context, caller model.Caller, e *model.Estate, b model.ResidentBody,
 	people []NewMember, papers []string) error {
 	if b.SetUpOn > s.today() || b.RecordedOn > s.today() || b.RecordedOn != "" && b.RecordedOn < b.SetUpOn {
@@ -44,7 +45,8 @@ func (s *Service) EnterBody(ctx context.Context, caller model.Caller, e *model.E
 		if err := r.checkTerm(&b); err != nil {
 			return err
 		}
-		for _, election := range r.elections { // a yes/no vote on a list of names, which the papers hold
+		// Link a passed yes/no vote on a list of names. The names themselves come from the documents.
+		for _, election := range r.elections {
 			if b.Kind == model.Committee && !election.Motion.HasOptions() && election.Outcome == vote.Passed &&
 				quantity.DateOf(election.SealedAt) <= b.SetUpOn {
 				b.MotionID = election.Motion.ID
@@ -60,7 +62,8 @@ func (s *Service) EnterBody(ctx context.Context, caller model.Caller, e *model.E
 	})
 }
 
-// checkTerm refuses a term that is too long, or by which a second committee would stand.
+// checkTerm validates a body's term of office. It rejects a term that ends before it starts and a committee's term that
+// is too long, and returns ErrCommitteeStands if two committees would be in office.
 func (r *records) checkTerm(b *model.ResidentBody) error {
 	switch latest := r.rules.LatestTermEnd(b.SetUpOn); {
 	case b.TermEndsOn != "" && b.TermEndsOn < b.SetUpOn:
@@ -77,16 +80,16 @@ func (r *records) checkTerm(b *model.ResidentBody) error {
 	return nil
 }
 
-// Amendment completes or corrects the record of a body. What is empty stays as it is.
+// Amendment completes or corrects the record of a residents' body. Empty fields leave the record unchanged.
 type Amendment struct {
 	TermEndsOn, RecordedOn quantity.Date
-	People                 []NewMember // are added
-	Papers                 []string    // are added
+	People                 []NewMember // members to add
+	Papers                 []string    // IDs of files to attach
 	Reason                 string
 }
 
-// AmendBody records a body's term, its filing, further papers, and members that its papers name.
-// The filing completes the body's founding.
+// AmendBody records a residents' body's term of office, its filing date (备案), further files and further members. The
+// filing completes the body's founding (筹建).
 func (s *Service) AmendBody(ctx context.Context, caller model.Caller, e *model.Estate, id string, a Amendment) error {
 	return s.change(ctx, caller, e, "amend_body", a.Reason, func(tx *gorm.DB, r *records) error {
 		b, err := r.findOpenBody(id)
@@ -128,7 +131,8 @@ func (r *records) findOpenBody(id string) (*model.ResidentBody, error) {
 	return b, err
 }
 
-// EndBody records the day from which a body is no more. Until that day it stands, and the day can be changed.
+// EndBody records the day on which a residents' body ends. Until that day the body stays in office, and the day can be
+// changed.
 func (s *Service) EndBody(ctx context.Context, caller model.Caller, e *model.Estate, id string, on quantity.Date,
 	reason string) error {
 	return s.change(ctx, caller, e, "end_body", reason, func(tx *gorm.DB, r *records) error {

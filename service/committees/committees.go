@@ -1,5 +1,5 @@
-// Package committees stores an estate's owners' committee (业主委员会) and residents' groups
-// with their members, and leads a founding from the application to the filing.
+// Package committees stores an estate's owners' committee (业主委员会) and residents' groups with their members, and tracks
+// a committee's founding (筹建) from the owners' application to the filing (备案).
 package committees
 
 import (
@@ -22,12 +22,12 @@ import (
 	"gongdi/service/support/county"
 )
 
-// Service holds what committees depend on.
+// Service manages owners' committees, residents' groups and their members.
 type Service struct {
 	DB    *store.DB
 	Vault *vault.Vault
 	Audit *audit.Log
-	Key   *evidence.Key // that results are checked against
+	Key   *evidence.Key // verifies signed election results
 	store.Clock
 	Corrections *corrections.Service
 }
@@ -40,7 +40,8 @@ const (
 
 func (s *Service) today() quantity.Date { return quantity.DateOf(s.Now()) }
 
-// change runs an edit on an estate's records, which nobody else changes meanwhile, and audits it.
+// change locks the estate, runs edit on its committee records in one transaction, and records the overwritten values
+// and an audit entry.
 func (s *Service) change(ctx context.Context, caller model.Caller, e *model.Estate, verb, reason string,
 	edit func(tx *gorm.DB, r *records) error) error {
 	return store.Perform(ctx, s.DB, func(tx *gorm.DB) error {
@@ -79,7 +80,8 @@ func saveRow(tx *gorm.DB, row any) error {
 	return nil
 }
 
-// checkDay refuses a day in the future, or before the one that it must follow.
+// checkDay rejects a day that is in the future or before earliest. at is the input field, and event is the Chinese name
+// of earliest for the error message.
 func (s *Service) checkDay(at string, day, earliest quantity.Date, event string) error {
 	switch {
 	case day > s.today():
@@ -90,12 +92,13 @@ func (s *Service) checkDay(at string, day, earliest quantity.Date, event string)
 	return nil
 }
 
-// RulesOf returns the periods and sizes of the street that an area lies in.
+// RulesOf returns the committee rules (deadlines and member limits) of the street that contains the area.
 func (s *Service) RulesOf(ctx context.Context, areaCode string) (committee.Rules, error) {
 	return county.ReadCommitteeRules(s.DB.Read(ctx), areaCode)
 }
 
-// SetRules sets the periods and sizes of the caller's street. They apply to steps that are not done yet.
+// SetRules stores the committee rules (deadlines and member limits) of the caller's street. The new rules apply to
+// founding steps that are not done yet.
 func (s *Service) SetRules(ctx context.Context, caller model.Caller, r committee.Rules) error {
 	switch {
 	case r.MostMembers < r.LeastMembers:

@@ -10,7 +10,8 @@ import (
 	"gongdi/service/support/corrections"
 )
 
-// ListPaperFields returns the papers of an estate's bodies and of its latest founding, for correction.
+// ListPaperFields returns the attached files of an estate's residents' bodies and of its latest committee founding, as
+// fields that staff can correct.
 func ListPaperFields(db *gorm.DB, estateID string) (fields []corrections.Field, _ error) {
 	var bodies []model.ResidentBody
 	const ofEstate = "SELECT * FROM resident_bodies WHERE estate_id = ? ORDER BY set_up_on DESC, id"
@@ -31,7 +32,7 @@ func ListPaperFields(db *gorm.DB, estateID string) (fields []corrections.Field, 
 	return fields, nil
 }
 
-// snapshotRecords lists what the forms of bodies and foundings can overwrite.
+// snapshotRecords returns the current values that editing a residents' body or a founding can overwrite.
 func (s *Service) snapshotRecords(tx *gorm.DB, r *records) (values corrections.Snapshot, _ error) {
 	homes, err := r.readHomes(tx)
 	if err != nil {

@@ -15,15 +15,15 @@ func (r *records) findElection(id string) *voting.Decided {
 	return findFirst(r.elections, func(e *voting.Decided) bool { return e.Motion.ID == id })
 }
 
-// hasFounded reports whether an election is the first of a committee that was formed.
+// hasFounded reports whether an election is the one from which a committee was formed.
 func (r *records) hasFounded(e *voting.Decided) bool {
 	return slices.ContainsFunc(r.bodies, func(b model.ResidentBody) bool {
 		return b.Source == model.SourceVote && b.MotionID == e.Motion.ID
 	})
 }
 
-// sortElections decides by its purpose whether a sealed election belongs to the standing committee, elects the
-// next one, or is history.
+// sortElections assigns each election, by its purpose, to the committee in office (r.own), to the next committee
+// (r.next) or to neither. It guesses the purpose of an election that states none.
 func (r *records) sortElections() {
 	standing, lastFounding := r.standingCommittee(), -1
 	for i := range r.elections {
@@ -49,7 +49,8 @@ func (r *records) sortElections() {
 	}
 }
 
-// addUnusedRound places an election from which nobody has been seated yet.
+// addUnusedRound adds an election whose winners are not yet recorded as members to r.own or r.next, or ignores it,
+// depending on its purpose.
 func (r *records) addUnusedRound(e *voting.Decided, round committee.Round, standing *model.ResidentBody) {
 	purpose, pending := e.Motion.Contest.Purpose, r.countPendingSeats()
 	switch {
@@ -71,7 +72,8 @@ func (r *records) addUnusedRound(e *voting.Decided, round committee.Round, stand
 	}
 }
 
-// isRunOffOf reports whether an election repeats a round of a slate, directly or after run-offs that chose nobody.
+// isRunOffOf reports whether e is a run-off (再次投票) of one of the slate's elections, directly or through run-offs that
+// elected nobody.
 func (r *records) isRunOffOf(e *voting.Decided, slate committee.Slate) bool {
 	purpose := e.Motion.Contest.Purpose
 	for range r.elections {
@@ -85,7 +87,7 @@ func (r *records) isRunOffOf(e *voting.Decided, slate committee.Slate) bool {
 	return false
 }
 
-// countPendingSeats is how many seats are open in a committee that is being elected.
+// countPendingSeats returns the number of open seats in a committee that is still being elected.
 func (r *records) countPendingSeats() int {
 	if len(r.next.Rounds) == 0 {
 		return 0
@@ -93,8 +95,8 @@ func (r *records) countPendingSeats() int {
 	return max(r.next.OpenSeats(), r.rules.LeastMembers-len(r.next.Members))
 }
 
-// isHistory reports whether an election was sealed before a committee was entered from papers in its place, or
-// before the office abandoned its founding.
+// isHistory reports whether an election no longer matters: it was sealed (封存) before a committee was entered from paper
+// documents instead, or before the office abandoned the founding.
 func (r *records) isHistory(e *voting.Decided) bool {
 	if e.Motion.Stage != model.StageSealed {
 		return false
@@ -109,7 +111,8 @@ func (r *records) isHistory(e *voting.Decided) bool {
 	})
 }
 
-// newRound reads a sealed election. Any other motion, and one that is undetermined or annulled, chooses nobody.
+// newRound converts a sealed election into a round with its elected, tied and alternate candidates. The round has no
+// candidates if the motion is not an election, or is undetermined or annulled.
 func newRound(e *voting.Decided) committee.Round {
 	round := committee.Round{MotionID: e.Motion.ID, SealedOn: quantity.DateOf(e.SealedAt), Seats: e.Seats,
 		TakesAlternates: e.Motion.Contest.Alternates > 0}
@@ -133,14 +136,15 @@ func newCandidate(round committee.Round, o count.Option) committee.Candidate {
 		PropertyID: o.PropertyID, Heads: o.Count.Heads, Area: o.Count.Area, SealedOn: round.SealedOn}
 }
 
-// newcomers are whom by-elections or a lot have chosen for the standing committee, and who is not listed so yet.
+// newcomers holds the people whom by-elections or drawing lots (抽签) chose for the committee in office, and who are not
+// yet recorded in that role.
 type newcomers struct {
 	members, alternates []committee.Candidate
-	unseated            []committee.Candidate // winners for whom no seat is empty
+	unseated            []committee.Candidate // winners for whom no seat is vacant
 }
 
-// listNewcomers gives the vacancies to the latest election first. An election's alternates wait until all its
-// winners have a seat.
+// listNewcomers returns the elected people who are not yet recorded in the committee in office. Vacancies go to the
+// latest election first. An election's alternates (候补) wait until all its winners have a seat.
 func (r *records) listNewcomers() (n newcomers) {
 	standing := r.standingCommittee()
 	if standing == nil {
@@ -164,7 +168,8 @@ func (r *records) listNewcomers() (n newcomers) {
 	return n
 }
 
-// isListed reports whether a candidate has a row that matches, or has had one and left since that election.
+// isListed reports whether a candidate has a current member row that satisfies matches, or had a row and has left since
+// the candidate's election.
 func isListed(listed []*member, c committee.Candidate, matches func(*member) bool) bool {
 	return slices.ContainsFunc(listed, func(m *member) bool {
 		left := m.LeftOn != "" && (m.MotionID == c.MotionID || m.LeftOn > c.SealedOn)

@@ -4,5 +4,5 @@ import (
 	"gongdi/service/registry"
 )
 
-// RowsOfEstate move with an estate.
+// RowsOfEstate lists this package's tables whose rows copy their estate's area code and must move with the estate.
 var RowsOfEstate = []registry.EstateRows{{Table: "resident_bodies"}, {Table: "foundings"}}

@@ -20,14 +20,15 @@ import (
 	"gongdi/service/voting"
 )
 
-// What is refused of a founding.
+// Errors returned when a step in founding a committee (筹建) is not possible.
 var (
 	ErrNoFounding    = fault.New(fault.Conflict, "no_founding", "本小区没有正在进行的业主委员会筹建")
 	ErrTooFewElected = fault.New(fault.Conflict, "too_few_elected", "当选委员不足最低人数，业主委员会尚不能成立")
 	ErrFormed        = fault.New(fault.Conflict, "committee_formed", "业主委员会已经成立；需要撤销的，请登记终止")
 )
 
-// FoundingPapers is what the papers of a founding belong to: the application, pictures of what was posted.
+// FoundingPapers returns the reference under which the files of a committee founding (筹建) are attached, such as the
+// application and photos of posted notices.
 func FoundingPapers(id string) model.About { return model.About{Type: "founding", ID: id} }
 
 // Preparer is a member of the preparatory group (筹备组).
@@ -36,20 +37,21 @@ type Preparer struct {
 	Role string `json:"role" enum:"@preparer_role"`
 }
 
-// PreparerWords are whom a preparer stands for.
+// PreparerWords maps the roles in the preparatory group (筹备组) to their Chinese labels.
 var PreparerWords = map[string]string{
 	"leader": "组长（街道代表）", "community": "居委会代表", "developer": "建设单位代表", "owner": "业主代表",
 	"other": "其他单位代表",
 }
 
-// StepEntry is one of the steps that the office records before the election.
+// StepEntry is the input for one of the committee founding steps that the office records before the election.
 type StepEntry struct {
 	On        quantity.Date `json:"on" format:"date"`
 	Preparers []Preparer    `json:"preparers,omitempty" maxItems:"31" doc:"with the step prepared"`
 	Papers    []string      `json:"file_ids,omitempty" maxItems:"20" doc:"are added to the file"`
 }
 
-// RecordStep records or corrects the application, the preparatory group or the posting. The first opens the file.
+// RecordStep records or corrects a step in founding a committee: the application, the preparatory group or the public
+// posting. It opens a founding (筹建) if none is open.
 func (s *Service) RecordStep(ctx context.Context, caller model.Caller, e *model.Estate, step committee.Step,
 	entry StepEntry) error {
 	return s.change(ctx, caller, e, "record_founding", committee.StepNames[step], func(tx *gorm.DB, r *records) error {
@@ -75,7 +77,8 @@ func (s *Service) RecordStep(ctx context.Context, caller model.Caller, e *model.
 	})
 }
 
-// checkStepOrder refuses a day in the future, before an earlier step's, or after a later step's.
+// checkStepOrder rejects a founding step's date if it is in the future, before an earlier step's date or after a later
+// step's date.
 func (s *Service) checkStepOrder(step committee.Step, p committee.Progress) error {
 	on, at := p.Done[step], slices.Index(committee.Steps, step)
 	for _, earlier := range committee.Steps[:at+1] {
@@ -130,7 +133,7 @@ func (s *Service) ensureFounding(r *records) *model.Founding {
 		Stage: model.FoundingOpen, OpenedAt: s.Now()}
 }
 
-// progressOf gathers the days of a founding from its row, the elections and its committee.
+// progressOf returns the dates of a founding's steps, taken from its row, the elections and the resulting committee.
 func (r *records) progressOf(f *model.Founding) committee.Progress {
 	p := committee.Progress{Done: map[committee.Step]quantity.Date{
 		committee.Applied: f.AppliedOn, committee.Prepared: f.PreparedOn, committee.Posted: f.PostedOn,
@@ -151,8 +154,8 @@ func (r *records) progressOf(f *model.Founding) committee.Progress {
 	return p
 }
 
-// findMeeting returns the election with which a founding's meeting opens: the one that has chosen its first
-// members, or else the latest for a whole committee that was not over when the file was opened.
+// findMeeting returns the election that opens a founding's owners' meeting: the one that elected the first members, or
+// else the latest election of a whole committee that was not yet sealed when the founding was opened.
 func (r *records) findMeeting(f *model.Founding) (found *voting.Decided) {
 	for i := range r.elections {
 		e := &r.elections[i]
@@ -168,7 +171,7 @@ func (r *records) findMeeting(f *model.Founding) (found *voting.Decided) {
 	return found
 }
 
-// closeFoundingOf closes the open founding that has led to a body.
+// closeFoundingOf closes the open founding with the given stage, if that founding produced the body b.
 func (s *Service) closeFoundingOf(tx *gorm.DB, r *records, b *model.ResidentBody, stage model.FoundingStage) error {
 	f := r.openFounding()
 	if f == nil || f.BodyID != b.ID {
@@ -178,7 +181,8 @@ func (s *Service) closeFoundingOf(tx *gorm.DB, r *records, b *model.ResidentBody
 	return saveRow(tx, f)
 }
 
-// AbandonFounding closes a founding that will lead to no committee. Its elections form none afterwards.
+// AbandonFounding closes a committee founding (筹建) without a committee. No committee can be formed from its elections
+// afterwards.
 func (s *Service) AbandonFounding(ctx context.Context, caller model.Caller, e *model.Estate, reason string) error {
 	return s.change(ctx, caller, e, "abandon_founding", reason, func(tx *gorm.DB, r *records) error {
 		f := s.ensureFounding(r)
@@ -206,10 +210,11 @@ type FirstMeeting struct {
 	Papers     []string      `json:"file_ids,omitempty" maxItems:"20"`
 }
 
-// candidateKey names an option of an election.
+// candidateKey returns the key that identifies a candidate: the election's ID and the option's code.
 func candidateKey(motionID, code string) string { return motionID + ":" + code }
 
-// Form makes a committee of the members whom the signed results have elected.
+// Form creates an owners' committee from the members elected in the signed election results. It returns
+// ErrTooFewElected if they are fewer than the minimum.
 func (s *Service) Form(ctx context.Context, caller model.Caller, e *model.Estate, m FirstMeeting) error {
 	return s.change(ctx, caller, e, "form_committee", "", func(tx *gorm.DB, r *records) error {
 		electedOn := r.next.ReachedOn(r.rules.LeastMembers)
@@ -246,7 +251,8 @@ func (s *Service) Form(ctx context.Context, caller model.Caller, e *model.Estate
 	})
 }
 
-// endPredecessors ends the committees that are still on record: one that stands only if the caller says so.
+// endPredecessors ends the estate's earlier committees that have not ended yet. It returns ErrCommitteeStands if one is
+// still in office and m.Replace is false.
 func (s *Service) endPredecessors(tx *gorm.DB, r *records, m FirstMeeting) error {
 	for i := range r.bodies {
 		b := &r.bodies[i]
@@ -285,7 +291,7 @@ func assignOffices(rows []*member, m FirstMeeting) error {
 	return err
 }
 
-// FindFoundingOfFile returns the founding of an estate to which a file belongs.
+// FindFoundingOfFile returns the reference of the estate's committee founding (筹建) to which a file is attached.
 func (s *Service) FindFoundingOfFile(ctx context.Context, e *model.Estate, fileID string) (model.About, error) {
 	tx := s.DB.Read(ctx)
 	about, err := files.AboutOf(tx, fileID)

@@ -16,7 +16,7 @@ import (
 	"gongdi/service/registry"
 )
 
-// What is refused of members.
+// Errors returned when a committee's members cannot be changed.
 var (
 	ErrMemberLeft  = fault.New(fault.Conflict, "member_left", "这位成员已经离任")
 	ErrNoVacancy   = fault.New(fault.Conflict, "no_vacancy", "委员没有缺额，不能递补或增补；有委员离任的，请先登记离任")
@@ -24,14 +24,14 @@ var (
 	ErrNoNewcomers = fault.New(fault.Conflict, "no_newcomers", "没有待登记的补选结果")
 )
 
-// NewMember is somebody whom a body's papers name.
+// NewMember is a member to add to a residents' body, as named in its paper documents.
 type NewMember struct {
 	Name       string             `json:"name" minLength:"1" maxLength:"100"`
 	Office     model.MemberOffice `json:"office" enum:"@member_office"`
 	PropertyID string             `json:"property_id,omitempty" maxLength:"64" doc:"a committee member owns it"`
 }
 
-// addFromPapers adds members to a body that was entered from papers.
+// addFromPapers adds members to a residents' body that was entered from paper documents.
 func (s *Service) addFromPapers(tx *gorm.DB, r *records, b *model.ResidentBody, people []NewMember) error {
 	if len(people) > 0 && b.Source != model.SourcePapers {
 		return fault.InvalidField("body.people", "这一届委员以选举结果为准，不能手工添加")
@@ -90,7 +90,7 @@ func nextPosition(listed []*member) (position int) {
 	return position + 1
 }
 
-// linkHome gives a member a home of the estate. A committee's member must be one of its owners.
+// linkHome links a member to a home in the estate. A member of an owners' committee must own that home.
 func (s *Service) linkHome(tx *gorm.DB, b *model.ResidentBody, m *member, propertyID, at string) error {
 	if propertyID == "" {
 		return nil
@@ -119,12 +119,12 @@ func (s *Service) linkHome(tx *gorm.DB, b *model.ResidentBody, m *member, proper
 	return nil
 }
 
-// home is a member's home with its present owners. A retired one has none.
+// home is a member's home with its current owners. A retired (注销) home has no owners.
 type home struct {
 	ID, Label, Building string
 	Retired             bool
 	owners              []model.Owner
-	deaths              map[string]quantity.Date // by owner
+	deaths              map[string]quantity.Date // dates of death by owner ID
 }
 
 func readHomes(tx *gorm.DB, estateID string, ids []string) (map[string]home, error) {
@@ -158,7 +158,7 @@ func (s *Service) saveMember(tx *gorm.DB, m *member) error {
 	return saveRow(tx, &m.BodyMember)
 }
 
-// MemberChange is what happens to a member. What is empty stays as it is.
+// MemberChange is a change to a member of a residents' body. Empty fields leave the member unchanged.
 type MemberChange struct {
 	Office     model.MemberOffice `json:"office,omitempty" enum:"@member_office" doc:"an alternate moves up by it"`
 	PropertyID string             `json:"property_id,omitempty" maxLength:"64" doc:"a home that the member owns"`
@@ -196,7 +196,8 @@ func (s *Service) ChangeMember(ctx context.Context, caller model.Caller, e *mode
 	})
 }
 
-// changeOffice moves an alternate up, in order and into an empty seat. A new director's predecessor stays a member.
+// changeOffice assigns a new office to a member. An alternate (候补) moves up only in rank order and into a vacant seat.
+// When the director changes, the previous director becomes an ordinary member.
 func (s *Service) changeOffice(tx *gorm.DB, r *records, b *model.ResidentBody, m *member, to model.MemberOffice) error {
 	listed := r.membersOf(b.ID)
 	switch {
@@ -231,7 +232,8 @@ func isNextAlternate(listed []*member, m *member) bool {
 	return waits(m) && !slices.ContainsFunc(listed, func(o *member) bool { return waits(o) && o.Position < m.Position })
 }
 
-// SeatNewcomers adds to the standing committee whom a by-election or a lot has chosen, as far as seats are empty.
+// SeatNewcomers adds the people chosen by a by-election or by drawing lots to the committee in office, as far as seats
+// are vacant.
 func (s *Service) SeatNewcomers(ctx context.Context, caller model.Caller, e *model.Estate) error {
 	return s.change(ctx, caller, e, "seat_newcomers", "", func(tx *gorm.DB, r *records) error {
 		n := r.listNewcomers()
@@ -263,9 +265,9 @@ func (s *Service) SeatNewcomers(ctx context.Context, caller model.Caller, e *mod
 	})
 }
 
-// startAfterPredecessors keeps a new member's office from beginning before the seat fell vacant.
+// startAfterPredecessors adjusts each added member's start date so that it is not before the seat fell vacant.
 func startAfterPredecessors(added, listed []*member, vacancies int) {
-	days := make([]quantity.Date, vacancies) // a seat that was never filled has none
+	days := make([]quantity.Date, vacancies) // A seat that was never filled has an empty date.
 	for _, m := range listed {
 		if m.Office != model.OfficeAlternate {
 			days = append(days, m.LeftOn)
@@ -277,8 +279,8 @@ func startAfterPredecessors(added, listed []*member, vacancies int) {
 	}
 }
 
-// orderAlternates numbers old and new alternates as the elections rank them: who lost a tie comes first.
-// It stores the old ones.
+// orderAlternates sets the positions of existing and added alternates (候补) as the elections rank them; the loser of a
+// tie comes first. It stores only the existing alternates.
 func (s *Service) orderAlternates(tx *gorm.DB, slate committee.Slate, listed, added []*member) error {
 	all := slices.Concat(listed, added)
 	positions := rankCandidates(nextPosition(all), slate.Alternates)
@@ -296,7 +298,8 @@ func (s *Service) orderAlternates(tx *gorm.DB, slate committee.Slate, listed, ad
 	return nil
 }
 
-// rankCandidates numbers candidates from a position on; those with the same votes in one election share one.
+// rankCandidates returns the candidates' positions, counting up from first. Candidates with equal votes in one election
+// share a position.
 func rankCandidates(first int, list []committee.Candidate) []int {
 	positions := make([]int, len(list))
 	for i, c := range list {
@@ -308,7 +311,7 @@ func rankCandidates(first int, list []committee.Candidate) []int {
 	return positions
 }
 
-// newElectedMembers makes the rows of elected members and alternates.
+// newElectedMembers builds the member rows for elected members and alternates, with positions starting at first.
 func newElectedMembers(b *model.ResidentBody, first int, members, alternates []committee.Candidate) (rows []*member) {
 	all := slices.Concat(members, alternates)
 	for i, position := range rankCandidates(first, all) {

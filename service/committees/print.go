@@ -20,13 +20,13 @@ import (
 	"gongdi/service/voting/motion"
 )
 
-// What cannot be printed.
+// Errors returned when a committee's documents cannot be printed.
 var (
 	ErrFromPapers  = fault.New(fault.Conflict, "body_from_papers", "这个组织依据纸质材料登记，备案请使用原件")
 	ErrNoPreparers = fault.New(fault.Conflict, "no_preparers", "尚未登记筹备组")
 )
 
-// readOffice returns the street above an estate, and the county's name.
+// readOffice returns the street that an estate belongs to, and the county's name.
 func readOffice(tx *gorm.DB, e *model.Estate) (street *model.Area, countyName string, _ error) {
 	division, err := county.ReadDivision(tx)
 	if err != nil {
@@ -39,7 +39,7 @@ func readOffice(tx *gorm.DB, e *model.Estate) (street *model.Area, countyName st
 	return street, division.County.Name, nil
 }
 
-// PrintPreparers writes the notice that posts the names of the preparatory group.
+// PrintPreparers writes the public notice that lists the members of the preparatory group (筹备组).
 func (s *Service) PrintPreparers(ctx context.Context, e *model.Estate, w io.Writer) error {
 	tx := s.DB.Read(ctx)
 	r, err := s.readRecords(tx, e)
@@ -66,7 +66,8 @@ func (s *Service) PrintPreparers(ctx context.Context, e *model.Estate, w io.Writ
 	return document.WritePreparers(w, notice)
 }
 
-// PrintFiling writes the papers with which an elected committee files. They name homes, so the print is audited.
+// PrintFiling writes the documents for an elected committee's filing (备案). They name members' homes, so printing is
+// audited.
 //
 // Law: 物业管理条例 art. 16; the list of papers follows 北京市物业管理条例 art. 43.
 func (s *Service) PrintFiling(ctx context.Context, caller model.Caller, e *model.Estate, bodyID string,
@@ -136,7 +137,8 @@ func (s *Service) newFiling(tx *gorm.DB, r *records, f *model.Founding,
 	return filing, err
 }
 
-// addMeetings adds the votes that elected a committee's members, and the rules that the owners have adopted.
+// addMeetings adds to filing the votes that elected the committee's members, and the rules that the owners have
+// adopted.
 func (s *Service) addMeetings(tx *gorm.DB, r *records, b *model.ResidentBody, filing *document.Filing) error {
 	rules, err := s.listAdoptedRules(tx, r, b)
 	if err != nil {

@@ -15,7 +15,8 @@ import (
 	"gongdi/service/voting/motion"
 )
 
-// ErrPurposeFixed refuses to correct a purpose that was published, or on which a committee was formed.
+// ErrPurposeFixed is returned when an election's purpose cannot be corrected, because it was published or a committee
+// was formed from the election.
 var ErrPurposeFixed = fault.New(fault.Conflict, "purpose_fixed", "只有发布时未注明用途、且未据以成立业主委员会的选举，才能在封存后更正用途")
 
 // GuessPurposes implements assembly.Committees.
@@ -39,7 +40,8 @@ func (s *Service) CountOpenSeats(tx *gorm.DB, of *model.Motion) (int, error) {
 	return r.countPendingSeats(), nil
 }
 
-// guessPurpose guesses while r.next holds the earlier elections. What the office has made of an election stands.
+// guessPurpose infers the purpose of an election that states none. r.next must hold the earlier elections. If the
+// office has already formed a committee or seated members from the election, that use takes precedence.
 func (r *records) guessPurpose(e *voting.Decided) committee.Purpose {
 	switch followed := r.findElection(e.FollowsID); {
 	case r.hasFounded(e):
@@ -62,13 +64,14 @@ func (r *records) mayCorrectPurpose(e *voting.Decided) bool {
 	})
 }
 
-// PurposeCorrection says what an election was really for.
+// PurposeCorrection is the input for correcting an election's purpose: the actual purpose and the reason.
 type PurposeCorrection struct {
 	Purpose committee.Purpose `json:"purpose" enum:"@election_purpose"`
 	Reason  string            `json:"reason" minLength:"1" maxLength:"400"`
 }
 
-// CorrectPurpose replaces a guessed purpose. Members whom the election has seated are marked as entered in error.
+// CorrectPurpose replaces an election's guessed purpose. Members who were recorded from that election are marked as
+// entered in error.
 func (s *Service) CorrectPurpose(ctx context.Context, caller model.Caller, e *model.Estate, motionID string,
 	c PurposeCorrection) error {
 	reason := "改为" + committee.PurposeWords[c.Purpose] + "（" + motionID + "）：" + c.Reason
@@ -94,7 +97,8 @@ func (s *Service) CorrectPurpose(ctx context.Context, caller model.Caller, e *mo
 	})
 }
 
-// savePurpose renews the vote's MAC only if it held before: a new one would cover what somebody else wrote.
+// savePurpose stores an election's corrected purpose. It renews the vote's MAC only if the MAC was valid before,
+// because a new MAC would otherwise hide tampering.
 func (s *Service) savePurpose(tx *gorm.DB, election *model.Motion, purpose committee.Purpose) error {
 	m, err := store.HoldOne[model.Motion](s.DB, tx, "motion", "motions", election.VoteID())
 	if err != nil {
@@ -111,7 +115,7 @@ func (s *Service) savePurpose(tx *gorm.DB, election *model.Motion, purpose commi
 	return motion.Authenticate(tx, s.Vault, m.ID)
 }
 
-// HasElection refuses with not found a motion that is not of the estate.
+// HasElection returns a not-found error unless the motion belongs to the estate.
 func (s *Service) HasElection(ctx context.Context, estateID, id string) error {
 	m, err := motion.Read(s.DB.Read(ctx), id)
 	if err == nil && m.EstateID != estateID {

@@ -14,29 +14,30 @@ import (
 	"gongdi/service/voting"
 )
 
-// records are all that is stored of an estate's bodies and foundings, with what its elections have chosen.
+// records holds an estate's stored residents' bodies, members and committee foundings, with the results of its
+// elections.
 type records struct {
 	estate    *model.Estate
 	today     quantity.Date
 	rules     committee.Rules
-	bodies    []model.ResidentBody // the newest first
+	bodies    []model.ResidentBody // newest first
 	members   []member
-	misplaced []member         // entered in error
-	foundings []model.Founding // the newest first
-	elections []voting.Decided // published or sealed, the oldest first
+	misplaced []member         // members who were entered in error
+	foundings []model.Founding // newest first
+	elections []voting.Decided // published or sealed, oldest first
 
-	next committee.Slate // elected, and not formed into a committee yet
-	own  committee.Slate // the elections of the standing committee, by-elections among them
+	next committee.Slate // elected candidates who have not yet formed a committee
+	own  committee.Slate // the elections of the committee in office, including by-elections
 
-	guesses    map[string]committee.Purpose // of sealed elections that have none stored
-	annulments map[string]*model.Annulment  // by the elections that bodies and members rest on
+	guesses    map[string]committee.Purpose // guessed purposes of sealed elections that store none, by motion ID
+	annulments map[string]*model.Annulment  // by motion ID, for the elections behind the bodies and members
 }
 
-// member is a row with its name decrypted.
+// member is a row of body_members with its name decrypted.
 type member struct {
 	model.BodyMember
 	name     string
-	annulled bool // the election
+	annulled bool // the election that chose the member was annulled
 }
 
 func (m *member) asCandidate() committee.Candidate {
@@ -45,7 +46,7 @@ func (m *member) asCandidate() committee.Candidate {
 
 func (m *member) hasSeat() bool { return m.LeftOn == "" && m.Office != model.OfficeAlternate }
 
-// ListBodies returns some estates' bodies, the newest first.
+// ListBodies returns the residents' bodies (committees and groups) of the given estates, newest first.
 func ListBodies(tx *gorm.DB, estateIDs ...string) ([]model.ResidentBody, error) {
 	var bodies []model.ResidentBody
 	err := tx.Raw("SELECT * FROM resident_bodies WHERE estate_id IN ? ORDER BY set_up_on DESC, id DESC", estateIDs).
@@ -75,7 +76,7 @@ func (s *Service) readRecords(tx *gorm.DB, e *model.Estate) (r *records, err err
 	return r, nil
 }
 
-// readMembers reads the bodies and their members only.
+// readMembers loads an estate's residents' bodies and their members, without rules, foundings or elections.
 func (s *Service) readMembers(tx *gorm.DB, e *model.Estate) (r *records, err error) {
 	r = &records{estate: e, today: s.today()}
 	if r.bodies, err = ListBodies(tx, e.ID); err != nil {
@@ -107,7 +108,7 @@ func findFirst[T any](list []T, matches func(*T) bool) *T {
 	return nil
 }
 
-// latestCommittee is the newest committee, whether or not it stands.
+// latestCommittee returns the newest owners' committee, whether or not it is in office, or nil.
 func (r *records) latestCommittee() *model.ResidentBody {
 	return findFirst(r.bodies, func(b *model.ResidentBody) bool { return b.Kind == model.Committee })
 }
@@ -138,7 +139,8 @@ func (r *records) membersOf(bodyID string) (list []*member) {
 	return list
 }
 
-// countVacancies is how many of a body's seats are empty. Members whose names were never entered hold theirs.
+// countVacancies returns the number of a body's vacant seats. Seats of members whose names were never entered count as
+// filled.
 func (r *records) countVacancies(b *model.ResidentBody) int {
 	named, seated := 0, 0
 	for _, m := range r.membersOf(b.ID) {
@@ -155,7 +157,8 @@ func (r *records) countVacancies(b *model.ResidentBody) int {
 	return max(0, r.countSeats(b)-seated)
 }
 
-// countSeats is the size that a body is meant to have: its election may have left seats open.
+// countSeats returns the number of seats that a body is meant to have. This can exceed its members, because its
+// election may have left seats open.
 func (r *records) countSeats(b *model.ResidentBody) int {
 	if e := r.findElection(b.MotionID); e != nil {
 		return max(b.Members, e.Seats)
@@ -163,7 +166,7 @@ func (r *records) countSeats(b *model.ResidentBody) int {
 	return b.Members
 }
 
-// bodyElectedBy returns the body that has members from an election; empty for none.
+// bodyElectedBy returns the ID of the residents' body that has members from an election, or "" if there is none.
 func (r *records) bodyElectedBy(motionID string) string {
 	if m := findFirst(r.members, func(m *member) bool { return m.MotionID == motionID }); m != nil {
 		return m.BodyID

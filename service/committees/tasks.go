@@ -9,7 +9,7 @@ import (
 	"gongdi/model/rule/committee"
 )
 
-// The kinds of task, which are rows of 今日待办.
+// The kinds of committee task, each a row of the to-do list (今日待办).
 const (
 	TaskFounding = "foundings"
 	TaskMembers  = "committee_members"
@@ -24,7 +24,8 @@ type CommitteeTask struct {
 	Overdue bool          `json:"overdue"`
 }
 
-// renewalLeadDays is how long before the next election is due the office is told: a meeting needs preparing.
+// renewalLeadDays is how many days before the next election's deadline the office is reminded, so that it can prepare
+// the meeting.
 const renewalLeadDays = 90
 
 func (p *CommitteePage) listTasks(today quantity.Date) []CommitteeTask {
@@ -32,7 +33,7 @@ func (p *CommitteePage) listTasks(today quantity.Date) []CommitteeTask {
 	if len(p.Newcomers) > 0 {
 		tasks = append(tasks, CommitteeTask{Code: TaskMembers, Text: "补选结果待登记"})
 	}
-	if p.Elected == nil || p.Elected.Lacking > 0 { // else the successor is elected, and only has to be formed
+	if p.Elected == nil || p.Elected.Lacking > 0 { // Otherwise the next committee is elected and only has to be formed.
 		tasks = append(tasks, p.listBodyTasks(today)...)
 	}
 	for i := range tasks {
@@ -49,7 +50,7 @@ func (p *CommitteePage) listBodyTasks(today quantity.Date) (tasks []CommitteeTas
 				standing++
 				tasks = append(tasks, b.listMemberTasks(p.Rules)...)
 			}
-			if standing == 0 || standing == 1 && b.Stands { // none has succeeded it
+			if standing == 0 || standing == 1 && b.Stands { // No later committee is in office.
 				tasks = append(tasks, b.listTermTasks(p.Rules, today)...)
 			}
 		}
@@ -61,7 +62,7 @@ func (p *CommitteePage) listBodyTasks(today quantity.Date) (tasks []CommitteeTas
 	return tasks
 }
 
-// listFoundingTasks returns the next step of an open founding, with the nearest deadline that is certain.
+// listFoundingTasks returns a task for the next step of an open committee founding, with the nearest firm deadline.
 func (p *CommitteePage) listFoundingTasks() []CommitteeTask {
 	f := p.Founding
 	if p.Elected != nil && p.Elected.Lacking == 0 {
@@ -79,7 +80,7 @@ func (p *CommitteePage) listFoundingTasks() []CommitteeTask {
 	switch {
 	case p.Elected != nil:
 		return []CommitteeTask{{Code: TaskFounding, Text: fmt.Sprintf("委员尚缺 %d 名，须再次选举", p.Elected.Lacking)}}
-	case f.ID == "": // an election is running, and the office has opened no file
+	case f.ID == "": // An election is running, but the office has recorded no founding.
 		return nil
 	}
 	return []CommitteeTask{{Code: TaskFounding, Text: committee.StepNames[f.Next]}}

@@ -13,7 +13,7 @@ import (
 	"gongdi/model/rule/committee"
 )
 
-// CommitteePage is all that the office sees of an estate's committee.
+// CommitteePage is the data of the console page for an estate's owners' committee (业主委员会).
 type CommitteePage struct {
 	Estate    string          `json:"estate"`
 	Rules     committee.Rules `json:"rules"`
@@ -26,7 +26,7 @@ type CommitteePage struct {
 	Tasks     []CommitteeTask `json:"tasks"`
 }
 
-// ElectionView is a sealed election with what it was for.
+// ElectionView is a sealed (封存) committee election with its purpose.
 type ElectionView struct {
 	ID         string            `json:"id"`
 	VoteID     string            `json:"vote_id"`
@@ -39,7 +39,7 @@ type ElectionView struct {
 	Seated     []string          `json:"seated" doc:"the names that a correction marks as entered in error"`
 }
 
-// FoundingView is a founding with its steps.
+// FoundingView is the founding of an owners' committee (筹建) with its steps.
 type FoundingView struct {
 	ID        string             `json:"id,omitempty" doc:"absent until something is recorded"`
 	Open      bool               `json:"open"`
@@ -51,7 +51,7 @@ type FoundingView struct {
 	Warnings  []string           `json:"warnings" doc:"what may be objected to"`
 }
 
-// FoundingStepView is one step with its day or its deadline.
+// FoundingStepView is one step in founding a committee, with its completion date or deadline.
 type FoundingStepView struct {
 	Code        committee.Step `json:"code" enum:"@founding_step"`
 	Name        string         `json:"name"`
@@ -60,7 +60,7 @@ type FoundingStepView struct {
 	Provisional bool           `json:"provisional" doc:"the deadline may still move"`
 }
 
-// ElectedView is a committee that is elected, or partly so, and not formed.
+// ElectedView is a committee that is fully or partly elected but not yet formed.
 type ElectedView struct {
 	Seats     int             `json:"seats"`
 	OpenSeats int             `json:"open_seats"`
@@ -68,7 +68,7 @@ type ElectedView struct {
 	People    []ElectedPerson `json:"people"`
 }
 
-// ElectedPerson is an elected member or an alternate.
+// ElectedPerson is a person elected as a committee member or an alternate (候补委员).
 type ElectedPerson struct {
 	Key       string        `json:"key"`
 	Name      string        `json:"name"`
@@ -78,7 +78,7 @@ type ElectedPerson struct {
 	Area      quantity.Area `json:"area_m2"`
 }
 
-// BodyView is a committee or a group with its members.
+// BodyView is an owners' committee (业主委员会) or a self-management group (居民自治小组) with its members.
 type BodyView struct {
 	ID         string             `json:"id"`
 	Kind       model.BodyKind     `json:"kind" enum:"@body_kind"`
@@ -99,7 +99,7 @@ type BodyView struct {
 	Files      []string           `json:"file_ids"`
 }
 
-// MemberView is a member or an alternate.
+// MemberView is a member or an alternate (候补委员) of a residents' body.
 type MemberView struct {
 	ID        string             `json:"id"`
 	Name      string             `json:"name"`
@@ -115,16 +115,16 @@ type MemberView struct {
 	MayMoveUp bool               `json:"may_move_up" doc:"the next alternate, while a seat is empty"`
 }
 
-// Offices are in the order in which members are listed.
+// Offices lists the committee posts in the order in which members are displayed.
 var Offices = []model.MemberOffice{model.OfficeDirector, model.OfficeDeputy, model.OfficeMember, model.OfficeAlternate}
 
-// OfficeWords are the office's words.
+// OfficeWords maps each committee post (职务) to its Chinese label.
 var OfficeWords = map[model.MemberOffice]string{
 	model.OfficeDirector: "主任", model.OfficeDeputy: "副主任", model.OfficeMember: "委员",
 	model.OfficeAlternate: "候补委员",
 }
 
-// ReadPage returns an estate's bodies, its founding and what the office has to do about them.
+// ReadPage returns an estate's residents' bodies, its committee founding (筹建) and the office's tasks for them.
 func (s *Service) ReadPage(ctx context.Context, e *model.Estate) (*CommitteePage, error) {
 	tx := s.DB.Read(ctx)
 	r, err := s.readRecords(tx, e)
@@ -157,7 +157,7 @@ func (s *Service) ReadPage(ctx context.Context, e *model.Estate) (*CommitteePage
 	return page, nil
 }
 
-// ListPublicBodies returns the bodies that residents are shown: those that have not ended.
+// ListPublicBodies returns the committees and groups that are shown to residents, which are those that have not ended.
 func (s *Service) ListPublicBodies(ctx context.Context, estateID string) ([]BodyView, error) {
 	tx := s.DB.Read(ctx)
 	r, err := s.readMembers(tx, &model.Estate{ID: estateID})
@@ -171,13 +171,13 @@ func (s *Service) ListPublicBodies(ctx context.Context, estateID string) ([]Body
 	return slices.DeleteFunc(r.viewBodies(homes), func(b BodyView) bool { return b.Ended }), nil
 }
 
-// ListFileIDs returns the ids of a thing's papers.
+// ListFileIDs returns the IDs of the files attached to the given object.
 func ListFileIDs(tx *gorm.DB, about model.About) ([]string, error) {
 	of, err := files.IDsOf(tx, about.Type, []string{about.ID})
 	return of[about.ID], err
 }
 
-// readHomes reads the homes of members and of the elected.
+// readHomes returns the homes of the members and of the elected candidates, by property ID.
 func (r *records) readHomes(tx *gorm.DB) (map[string]home, error) {
 	var ids []string
 	for _, m := range slices.Concat(r.members, r.misplaced) {
@@ -257,7 +257,7 @@ func (r *records) viewBody(b *model.ResidentBody, homes map[string]home) BodyVie
 	return v
 }
 
-// voteIDOf returns the assembly that holds an election, or the election itself.
+// voteIDOf returns the ID of the assembly (业主大会) that contains an election, or else the election's own ID.
 func (r *records) voteIDOf(motionID string) string {
 	if e := r.findElection(motionID); e != nil {
 		return e.Motion.VoteID()
@@ -265,7 +265,8 @@ func (r *records) voteIDOf(motionID string) string {
 	return motionID
 }
 
-// findShownFounding returns the open founding, one that an election has begun, or that of the standing committee.
+// findShownFounding returns the committee founding to display: the open one, an unsaved one implied by an election, or
+// the founding of the committee in office.
 func (s *Service) findShownFounding(r *records) *model.Founding {
 	if f := r.openFounding(); f != nil {
 		return f
@@ -300,7 +301,8 @@ func (s *Service) viewFounding(tx *gorm.DB, r *records, f *model.Founding) (v *F
 	return v, err
 }
 
-// listWarnings says where a founding departs from the rules. It is recorded all the same, as it happened.
+// listWarnings returns a message for each way in which a committee founding departs from the rules. The warnings block
+// nothing: the founding is recorded as it happened.
 func listWarnings(rules committee.Rules, p committee.Progress, preparers []Preparer, members int) (warnings []string) {
 	roles := map[string]int{}
 	for _, preparer := range preparers {

@@ -17,8 +17,9 @@ import (
 	"gongdi/service/voting/ballot"
 )
 
-// actQueries read the acts of @homes, by the table that stores them. A test requires an entry for each table that
-// has a resident's id, or else a reason why it holds no act.
+// actQueries maps each table that stores owners' acts (ballots, signatures, pledges, top-ups) to the query that reads
+// them for @homes. A test requires, for each table with a resident's ID, either an entry here or a reason why the table
+// holds no act.
 var actQueries = map[string]string{
 	"ballots": `SELECT 'ballot' AS kind, b.id, m.estate_id, p.property_id, p.label, m.title, b.motion_id, b.voter_id,
 b.signed_on AS day, b.cast_at AS at, b.resident_id, b.grant_id, g.principal_id, b.staff_id AS entered_by,
@@ -47,8 +48,8 @@ JOIN lift_plan_versions v ON v.plan_id = g.plan_id AND v.version = g.version
 JOIN lift_shares x ON x.plan_id = g.plan_id AND x.version = g.version AND x.property_id = g.property_id
 WHERE p.id IN @homes AND g.ending_id = '' AND g.lapsed_by = ''`,
 
-	// A share's pledge follows its signature, and is no act of its own. Payments and checks also touch updated_at.
-	// On a withdrawn plan, a strike leaves that pledge as it is.
+	// The pledge for a lift share follows from its signature and is not a separate act. Payments and checks also change
+	// updated_at. On a withdrawn plan, striking the signature leaves that pledge unchanged.
 	"pledges": `SELECT 'pledge' AS kind, g.id, ` + ofPledge + `, g.resident_id, g.created_at AS at, g.updated_at,
 g.promised_at, g.stage = '` + string(model.PledgeMade) + `' AND g.collection_id = '' AS is_as_updated,
 CASE g.resident_id WHEN '' THEN g.created_by ELSE '' END AS entered_by, g.gift = 0 AS needs_owner, 1 AS counts,
@@ -56,7 +57,7 @@ CASE g.resident_id WHEN '' THEN g.created_by ELSE '' END AS entered_by, g.gift =
 FROM pledges g WHERE g.property_id IN @homes AND g.stage <> 'withdrawn' AND g.lapsed_by = ''
 AND ` + isOwnAct,
 
-	// Sellers who keep a share by agreement still answer for it.
+	// Sellers who keep a share by agreement remain responsible for it.
 	"top_ups": `SELECT 'top_up' AS kind, t.id, ` + ofPledge + `, t.part AS amount, t.accepted_on AS day, t.resident_id,
 t.entered_by, t.paper_id, g.kept_by = '' AS needs_owner, 1 AS counts
 FROM pledges g CROSS JOIN lift_settlements s ON s.plan_id = g.purpose_id AND s.stage = 'confirmed'
@@ -87,8 +88,8 @@ type actRow struct {
 	PromisedAt   *time.Time
 }
 
-// listActs returns what was done for some homes, the oldest first; with a motion, only its ballots. It leaves out
-// what was taken back, and the ballots of decisions that no longer stand.
+// listActs returns the ballots, signatures, pledges and top-ups of the given homes, oldest first; with a motionID, only
+// that motion's ballots. It omits acts that were taken back, and the ballots of decisions that are no longer in force.
 func listActs(db *gorm.DB, homes []string, motionID string) ([]model.Act, error) {
 	tables := slices.Sorted(maps.Keys(actQueries))
 	if motionID != "" {
@@ -128,7 +129,8 @@ func (r *actRow) toAct() model.Act {
 	return act
 }
 
-// listCandidacies returns who stands in some estates' unsealed elections. Afterwards the committee's page follows them.
+// listCandidacies returns the candidacies in the given estates' unsealed elections. After the seal (封存), the committee
+// page tracks those people.
 func listCandidacies(db *gorm.DB, estateIDs []string) ([]model.Act, error) {
 	var votes []model.Motion
 	if err := db.Raw(runningContests, estateIDs).Scan(&votes).Error; err != nil {
@@ -151,7 +153,7 @@ func listCandidacies(db *gorm.DB, estateIDs []string) ([]model.Act, error) {
 	return acts, nil
 }
 
-// listPapers returns what the scans of an act are attached to.
+// listPapers returns the objects to which the scans of an act's paper documents are attached.
 func listPapers(a *model.Act) []model.About {
 	switch {
 	case a.EnteredBy == "" || a.Kind == model.ActPledge || a.Kind == model.ActCandidacy:
@@ -164,7 +166,7 @@ func listPapers(a *model.Act) []model.About {
 	return []model.About{lifts.FilesOf(cmp.Or(a.SheetID, a.PaperID))}
 }
 
-// Label names the homes of a doubt.
+// Label returns the labels of the homes that the doubt (待核实) concerns, joined with "、".
 func (d *Doubt) Label() string {
 	labels := make([]string, len(d.Acts))
 	for i := range d.Acts {

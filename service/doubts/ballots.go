@@ -11,7 +11,7 @@ import (
 	"gongdi/service/voting/authority"
 )
 
-// BallotDoubt tells an owner that the home's ballot is denied or struck.
+// BallotDoubt shows an owner that the home's ballot has been denied (否认) or struck as invalid (作废).
 type BallotDoubt struct {
 	Status  model.DoubtStatus `json:"status" enum:"@doubt_status"`
 	Note    string            `json:"note" example:"这张票核实过了，不算数"`
@@ -21,7 +21,8 @@ type BallotDoubt struct {
 var denialNotes = map[model.DoubtStatus]string{model.DoubtOpen: "您家说没签这张票，等街道核实",
 	model.DoubtStruck: "这张票核实过了，不算数", model.DoubtStands: "这张票核实过了，仍然算数", model.DoubtUnneeded: unneededNote}
 
-// FindOnBallots returns, by voter, the latest denial or strike that no other ballot has overtaken. Only owners get it.
+// FindOnBallots returns, by voter ID, the latest denial (否认) or invalidation (作废) of a ballot that no later ballot has
+// superseded. It covers only voters that the resident represents as an owner.
 func (s *Service) FindOnBallots(ctx context.Context,
 	voters []authority.RepresentedVoter) (map[string]*BallotDoubt, error) {
 	owned := map[string]*model.RollVoter{}
@@ -60,7 +61,7 @@ func (s *Service) FindOnBallots(ctx context.Context,
 	return found, nil
 }
 
-// isOvertaken reports whether a voter's standing ballot is none of a doubt's.
+// isOvertaken reports whether the voter's current ballot is a different one from the ballots that the doubt concerns.
 func isOvertaken(db *gorm.DB, d *Doubt, v *model.RollVoter) (bool, error) {
 	if v.Choice == "" {
 		return false, nil

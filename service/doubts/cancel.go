@@ -12,8 +12,9 @@ import (
 
 const unneededNote = "投票取消了，这一项不算数，不用再核实"
 
-// FollowCancellation implements voting.OutcomeHook: it closes the open denials of a cancelled vote, tells their
-// owners, and drops the decisions that wait for a second person. Other doubts are derived, and end by themselves.
+// FollowCancellation implements voting.OutcomeHook. When a vote is cancelled, it closes the open denials (否认) of its
+// ballots, notifies the owners, and drops the decisions that await a second person. Other doubts are computed, and
+// disappear by themselves.
 func (s *Service) FollowCancellation(tx *gorm.DB, m *model.Motion) error {
 	if m.Stage != model.StageCancelled {
 		return nil

@@ -17,10 +17,10 @@ import (
 	"gongdi/service/support/messages"
 )
 
-// KindDecided is the ending that decides a doubt; its cause is the outcome.
+// KindDecided is the kind of ending (变更登记) that records the decision on a doubt. The ending's cause is the outcome.
 const KindDecided = "doubt_decided"
 
-// What is refused of a decision.
+// Errors returned when a decision on a doubt is rejected.
 var (
 	ErrNotOpen      = fault.New(fault.Conflict, "doubt_not_open", "这一项已经核实，或者不再存疑，请刷新后查看")
 	ErrOwnDenial    = fault.New(fault.Forbidden, "own_denial", "不能核实自己登记的否认，请由其他工作人员办理")
@@ -28,14 +28,14 @@ var (
 	ErrNotImpartial = fault.New(fault.Forbidden, "doubt_needs_impartial", "认定有效须由没有参与录入、核对的街道工作人员办理")
 )
 
-// Decision is a clerk's answer to a doubt.
+// Decision is a clerk's ruling on a doubted act (待核实): the outcome, the reason and any supporting files.
 type Decision struct {
 	Outcome model.DoubtStatus
 	Reason  string
 	FileIDs []string
 }
 
-// Decide records a decision, or confirms the same one that somebody else has proposed.
+// Decide records a decision on a doubt, or confirms the same decision if a colleague has already proposed it.
 func (s *Service) Decide(ctx context.Context, caller model.Caller, d *Doubt, in Decision,
 	dryRun bool) (*endings.View, error) {
 	if err := s.sealIfOver(ctx, d); err != nil {
@@ -61,7 +61,7 @@ type decisionInput struct {
 
 const byInvolvedKey = "by_involved"
 
-// NewEvent returns the event of a decision.
+// NewEvent returns the endings.Event definition for deciding a doubt.
 func (s *Service) NewEvent() endings.Event {
 	return endings.Event{
 		Kind: KindDecided, Title: "核实存疑事项", Right: model.CheckPaper,
@@ -72,7 +72,8 @@ func (s *Service) NewEvent() endings.Event {
 	}
 }
 
-// lockDoubt returns a run's doubt as it is once its home and its vote are locked.
+// lockDoubt locks the home and the vote of the doubt that r decides, and returns the doubt, read again under those
+// locks, and the vote.
 func (s *Service) lockDoubt(r *endings.Run) (*Doubt, *model.Motion, error) {
 	find := func() (*Doubt, error) {
 		all, err := s.Find(r.Tx, Filter{EstateID: estateOf(r.SubjectID)})
@@ -122,7 +123,8 @@ func (s *Service) prepareDecision(r *endings.Run) error {
 	return checkOneOfStreet(r)
 }
 
-// checkOneOfStreet runs when the caller is the second person.
+// checkOneOfStreet returns ErrNeedsStreet unless the requester or the caller is street office staff. The caller must be
+// the second person (复核人).
 func checkOneOfStreet(r *endings.Run) error {
 	street, err := listStreetAccounts(r.Tx, r.AreaCode)
 	if err == nil && r.Caller.Role != model.RoleStreet && !slices.Contains(street, r.RequestedBy) {
@@ -141,7 +143,8 @@ AND unconfirmed_by = ''`
 	return ids, nil
 }
 
-// needsSecondToStrike is false only for a denied paper that a clerk could retract alone, or that no longer counts.
+// needsSecondToStrike reports whether invalidating the doubted act needs a second person (复核人). It is false only for a
+// denied paper ballot that a clerk could retract alone, or that no longer counts.
 func (s *Service) needsSecondToStrike(r *endings.Run, d *Doubt, m *model.Motion) (bool, error) {
 	if d.Cause != model.DoubtDenied || d.Latest().Kind != model.ActBallot || m.Stage == model.StageSealed {
 		return true, nil
@@ -154,8 +157,8 @@ func (s *Service) needsSecondToStrike(r *endings.Run, d *Doubt, m *model.Motion)
 	return plan.MustVoid || len(plan.Retract) > 0 && needsOther, err
 }
 
-// prepareStanding leaves the decision to a street account that had no part in the act. Where there is none, two
-// people decide.
+// prepareStanding validates a decision that a doubted act remains valid. A street office account that had no part in
+// the act must decide; if there is none, two people decide.
 func prepareStanding(r *endings.Run, d *Doubt) error {
 	struck, err := readStored(r.Tx, "estate_id = ? AND status = 'struck'", d.EstateID)
 	if err != nil {
@@ -186,7 +189,8 @@ func prepareStanding(r *endings.Run, d *Doubt) error {
 	return r.Save(byInvolvedKey, r.NeedsSecond)
 }
 
-// needsScan reports whether the act can stand only if a scan is added. The scan of an earlier paper does not do.
+// needsScan reports whether a scan must be uploaded before the doubted act can be ruled valid. The scan of an earlier
+// paper is not enough.
 func (d *Doubt) needsScan(db *gorm.DB) (bool, error) {
 	scans, err := listScans(db, listPapers(d.Latest()))
 	return d.Latest().EnteredBy != "" && len(scans) == 0, err
@@ -238,7 +242,7 @@ func (s *Service) applyDecision(r *endings.Run) error {
 	return s.settleDoubt(r, d, model.DoubtStatus(r.Cause))
 }
 
-// settleDoubt stores an outcome, carries it out and tells the owners.
+// settleDoubt stores the outcome of a doubt, invalidates the acts if the outcome requires it, and notifies the owners.
 func (s *Service) settleDoubt(r *endings.Run, d *Doubt, outcome model.DoubtStatus) error {
 	d.Status = outcome
 	d.EndingID = r.ID
@@ -287,7 +291,7 @@ func (s *Service) notifyOwners(r *endings.Run, d *Doubt, headline, detail string
 	}
 	owners := e.listDeniers(d)
 	told := d.newMessage("doubt_decided", headline, detail)
-	if d.Cause != model.DoubtDenied { // the phone lists only denials
+	if d.Cause != model.DoubtDenied { // The phone lists only denials.
 		told.AboutType = "property"
 	} else if len(owners) == 0 {
 		r.Describe("本户没有绑定的产权人，请当面或电话告知结论和理由")
@@ -297,7 +301,9 @@ func (s *Service) notifyOwners(r *endings.Run, d *Doubt, headline, detail string
 	return messages.Send(r.Tx, owners, told, r.Now)
 }
 
-// prepareRevert refuses what a seal has since rested on.
+// prepareRevert validates the reversal of a decision on a doubt. It rejects the reversal if the vote was cancelled, if
+// the doubt was decided again, or if the decision invalidated a pledge or top-up, or invalidated a ballot or candidacy
+// before the seal (封存). A second person must confirm.
 func (s *Service) prepareRevert(r *endings.Run) error {
 	d, m, err := s.lockDoubt(r)
 	if err != nil {
@@ -317,7 +323,7 @@ func (s *Service) prepareRevert(r *endings.Run) error {
 	return checkOneOfStreet(r)
 }
 
-// reopenDoubts opens again what an ending has decided.
+// reopenDoubts reopens the doubts that the ending r decided, and restores the lift signatures that it invalidated.
 func (s *Service) reopenDoubts(r *endings.Run) error {
 	if err := s.Funds.Lifts.RestoreSignatures(r); err != nil {
 		return err

@@ -18,23 +18,25 @@ import (
 	"gongdi/service/voting/motion"
 )
 
-// What is refused of a denial.
+// Errors returned when an owner's denial (否认) is rejected.
 var (
 	ErrNothingToDeny = fault.New(fault.Conflict, "nothing_to_deny", "没有工作人员代为录入、仍然有效的记录")
 	ErrDenialDecided = fault.New(fault.Conflict, "denial_decided", "这一项已经核实过了；还有疑问请找街道")
 	ErrNotOwnerThen  = fault.New(fault.Forbidden, "not_owner_then", "只有当时的产权人或其继承人可以否认")
 )
 
-// Target names what is denied: an entry, a voter's ballot, or what a home signed on a lift plan.
+// Target identifies the act that an owner denies: by entry ID, as a voter's ballot, or as a home's signature on a lift
+// plan.
 type Target struct {
 	EntryID            string
 	MotionID, VoterID  string
 	PlanID, PropertyID string
 	homes              []string
-	entry              *Doubt // that a resident named by its id
+	entry              *Doubt // set when a resident identified the entry by its ID
 }
 
-// findIn prefers a lift's agreement to the consent beside it, and what is not decided yet.
+// findIn returns the entry of all that the target identifies, or nil. It prefers undecided entries, and a lift's cost
+// agreement to the own-part consent (占用专有部分同意书).
 func (t *Target) findIn(all []*Doubt) *Doubt {
 	if t.EntryID != "" {
 		return pick(all, t.EntryID)
@@ -60,8 +62,8 @@ const (
 	homeOfPlan  = "p.id IN (SELECT property_id FROM lift_shares WHERE plan_id = @plan AND property_id = @home)"
 )
 
-// Locate finds the homes of a target. It refuses with not found those outside a clerk's area, and those that a
-// resident was never verified to own.
+// Locate returns the target of a denial with its homes filled in. It returns a not-found error if the homes are outside
+// a clerk's area, or if a resident was never verified as their owner.
 func (s *Service) Locate(ctx context.Context, caller model.Caller, t Target) (*Target, error) {
 	db := s.DB.Read(ctx)
 	where := "p.id = @home"
@@ -112,16 +114,18 @@ func (s *Service) checkBound(db *gorm.DB, residentID string, homes []string) err
 	return fault.ErrNotFound
 }
 
-// Denial is an owner's word that what staff entered is not theirs (不是我签的). Only the counter takes a name.
+// Denial (否认) is an owner's statement that an act entered by staff is not theirs (不是我签的). Name is used only when a
+// clerk records the denial at the counter.
 type Denial struct{ Name, Words string }
 
-// DoubtState answers a denial or a decision.
+// DoubtState is the response to a denial or a decision: the doubt's ID and status.
 type DoubtState struct {
 	ID     string            `json:"id"`
 	Status model.DoubtStatus `json:"status" enum:"@doubt_status"`
 }
 
-// Deny records a denial, which removes nothing. While it is open, denying again returns the same one.
+// Deny records an owner's denial (否认) of an act; the act itself is unchanged. While the denial is open, denying again
+// returns the same denial.
 func (s *Service) Deny(ctx context.Context, caller model.Caller, t *Target, in Denial) (DoubtState, error) {
 	_, first, err := s.findDeniable(s.DB.Read(ctx), caller, t, in.Name)
 	if err != nil {
@@ -130,7 +134,7 @@ func (s *Service) Deny(ctx context.Context, caller model.Caller, t *Target, in D
 	if err := s.sealIfOver(ctx, first); err != nil {
 		return DoubtState{}, err
 	}
-	defer s.Voting.Tallies.Drop(first.MotionID) // a sealed tally counts its doubts
+	defer s.Voting.Tallies.Drop(first.MotionID) // A sealed tally includes the number of doubts.
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (DoubtState, error) {
 		if _, err := s.lockMatter(tx, first); err != nil {
 			return DoubtState{}, err
@@ -146,7 +150,8 @@ func (s *Service) Deny(ctx context.Context, caller model.Caller, t *Target, in D
 	})
 }
 
-// sealIfOver lets a vote whose time is up be sealed, or put on hold, before anything is said about its ballots.
+// sealIfOver seals the doubt's vote (封存), or puts the seal on hold, if its time is up. This must happen before a denial
+// or decision on its ballots is recorded.
 func (s *Service) sealIfOver(ctx context.Context, d *Doubt) error {
 	if d.MotionID == "" {
 		return nil
@@ -159,8 +164,8 @@ func (s *Service) sealIfOver(ctx context.Context, d *Doubt) error {
 	return err
 }
 
-// lockMatter locks a doubt's home and returns its locked vote, if any. The seal locks the vote too, so a denial comes
-// either before it or after it, also on a cluster.
+// lockMatter locks a doubt's home and its vote, if any, and returns the vote. Sealing locks the vote too, so a denial
+// happens either before or after the seal, even on a cluster.
 func (s *Service) lockMatter(tx *gorm.DB, d *Doubt) (*model.Motion, error) {
 	if err := s.Registry.HoldHome(tx, d.Latest().PropertyID); err != nil || d.MotionID == "" {
 		return nil, err
@@ -188,7 +193,9 @@ func (s *Service) findDeniable(db *gorm.DB, caller model.Caller, t *Target, name
 	return e, d, nil
 }
 
-// checkName refuses the name of an owner of another time. An unknown name may be an heir's, which the clerk checks.
+// checkName validates the name of the person who denies an act at the counter. It returns ErrNotOwnerThen for an owner
+// who did not own the home at the time of the act. An unknown name is accepted: it may be an heir's, which the clerk
+// checks.
 func (s *Service) checkName(db *gorm.DB, e *entries, a *model.Act, name string) error {
 	if name == "" {
 		return fault.InvalidField("body.name", "请填写来人的姓名")
@@ -247,7 +254,7 @@ func (d *Doubt) newMessage(kind, headline, detail string) messages.Notification 
 	a := d.Latest()
 	act := model.ActWords[a.Kind]
 	if a.Kind == model.ActPledge {
-		act = "出钱登记" // residents read this too
+		act = "出钱登记" // Residents read this text too.
 	}
 	text := fmt.Sprintf("%s\n%s在“%s”上的%s。%s", headline, a.Label, a.Title, act, detail)
 	return messages.Notification{Kind: kind, AboutType: "doubt", AboutID: a.PropertyID, PushText: headline,

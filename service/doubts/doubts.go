@@ -1,5 +1,6 @@
-// Package doubts keeps the one list of acts that may not be their owner's (待核实): those that an owner denies, and
-// those whose author could not act on their day. A doubt changes nothing; its decision is an ending.
+// Package doubts manages doubts (待核实): ballots, signatures, pledges and other acts that may not be the owner's. Either
+// an owner denies the act, or its author was not entitled to act on that day. A doubt changes nothing by itself; the
+// decision on it is recorded as an ending (变更登记).
 package doubts
 
 import (
@@ -27,7 +28,7 @@ import (
 	"gongdi/service/voting/authority"
 )
 
-// Service finds and decides doubts.
+// Service finds and decides doubts (待核实), which are acts that may not be the owner's.
 type Service struct {
 	DB       *store.DB
 	Vault    *vault.Vault
@@ -45,21 +46,23 @@ const (
 	answerField vault.Field = "doubt.answer"
 )
 
-// Filter selects doubts; an empty field selects all.
+// Filter selects doubts (待核实). An empty field matches every doubt.
 type Filter struct {
 	Area, EstateID                        string
 	PropertyID, MotionID, VoterID, PlanID string
 	Status                                model.DoubtStatus
 }
 
-// Doubt is a stored doubt, or one that follows from an ending.
+// Doubt (待核实) is an act that may not be the owner's. It is either stored, or derived from an ending (变更登记) such as a
+// sale or a death.
 type Doubt struct {
 	model.Doubt
-	raisedBy string // that ending
-	group    string // equal for the acts that it can cover
+	raisedBy string // the ID of the ending from which the doubt is derived
+	group    string // grouping key, equal for all acts that this doubt can cover
 }
 
-// keyOf tells an act from all others. A top-up keeps its key when a new settlement carries it over.
+// keyOf returns a key that identifies an act uniquely. A top-up (补交) keeps its key when a new settlement carries it
+// over.
 func keyOf(a *model.Act) string {
 	id := a.ID
 	if a.Kind == model.ActTopUp {
@@ -68,13 +71,14 @@ func keyOf(a *model.Act) string {
 	return strings.Join([]string{matterOf(a), id, a.ResidentID, string(a.Day)}, " ")
 }
 
-// matterOf is equal for the acts that one doubt can cover.
+// matterOf returns a grouping key that is equal for all acts that one doubt can cover.
 func matterOf(a *model.Act) string {
 	return strings.Join([]string{string(a.Kind), a.MotionID, a.QuestionID, a.OwnerID, a.PlanID, a.PledgeID,
 		cmp.Or(a.VoterID, a.PropertyID)}, " ")
 }
 
-// gather adds an act to the doubt of its matter and ground, or else begins one like the given.
+// gather adds act to the doubt in all that has the same subject and reason. If there is none, it appends a new doubt
+// copied from like.
 func gather(all []*Doubt, like Doubt, act model.Act) []*Doubt {
 	like.group += like.Why + matterOf(&act)
 	i := slices.IndexFunc(all, func(d *Doubt) bool { return d.group == like.group })
@@ -87,13 +91,13 @@ func gather(all []*Doubt, like Doubt, act model.Act) []*Doubt {
 	d := all[i]
 	d.Acts = append(d.Acts, act)
 	digest := sha256.Sum256([]byte(d.Why + keyOf(&act)))
-	d.ID = act.EstateID + "-" + hex.EncodeToString(digest[:12]) // the same before it is stored and after
+	d.ID = act.EstateID + "-" + hex.EncodeToString(digest[:12]) // The ID is the same before and after the doubt is stored.
 	return all
 }
 
 func estateOf(doubtID string) string {
 	estateID, _, _ := strings.Cut(doubtID, "-")
-	return cmp.Or(estateID, "-") // an empty filter would select every estate
+	return cmp.Or(estateID, "-") // An empty filter would select every estate.
 }
 
 func (f Filter) matches(d *Doubt) bool {
@@ -124,7 +128,7 @@ func (f Filter) listEstates(db *gorm.DB) ([]string, error) {
 	return ids, nil
 }
 
-// Find returns the doubts of a filter as the facts are now: the open ones first, and the oldest first.
+// Find returns the stored and derived doubts that match the filter, open ones first and then oldest first.
 func (s *Service) Find(db *gorm.DB, f Filter) ([]*Doubt, error) {
 	estateIDs, err := f.listEstates(db)
 	if err != nil {
@@ -139,7 +143,7 @@ func (s *Service) Find(db *gorm.DB, f Filter) ([]*Doubt, error) {
 		return nil, err
 	}
 	all := slices.DeleteFunc(slices.Concat(stored, derived), func(d *Doubt) bool { return !f.matches(d) })
-	slices.SortFunc(all, func(a, b *Doubt) int { // "open" is also the first by the alphabet
+	slices.SortFunc(all, func(a, b *Doubt) int { // "open" also sorts first alphabetically.
 		return cmp.Or(cmp.Compare(a.Status, b.Status), a.RaisedAt.Compare(b.RaisedAt), cmp.Compare(a.ID, b.ID))
 	})
 	return all, nil
@@ -164,7 +168,7 @@ func pick(all []*Doubt, id string) *Doubt {
 	return nil
 }
 
-// FindForStaff returns a doubt of the caller's area, or not found.
+// FindForStaff returns the doubt with the given ID, or a not-found error if it is not in the caller's area.
 func (s *Service) FindForStaff(ctx context.Context, caller model.Caller, id string) (*Doubt, error) {
 	all, err := s.Find(s.DB.Read(ctx), Filter{Area: caller.AreaCode, EstateID: estateOf(id)})
 	if d := pick(all, id); d != nil {
@@ -173,7 +177,8 @@ func (s *Service) FindForStaff(ctx context.Context, caller model.Caller, id stri
 	return nil, cmp.Or[error](err, fault.ErrNotFound)
 }
 
-// readTitles returns the sales, deaths and impostors of some estates' homes.
+// readTitles returns the ownership history of the given estates' homes: sales, deaths and accounts found to be
+// impostors.
 func (s *Service) readTitles(db *gorm.DB, estateIDs []string) (registry.Titles, error) {
 	runs, err := s.Endings.ListApplied(db, estateIDs, registry.KindSale, registry.KindDeath, registry.KindBindingEnd)
 	if err != nil {
@@ -203,7 +208,8 @@ func (s *Service) readTitles(db *gorm.DB, estateIDs []string) (registry.Titles, 
 	return titles, nil
 }
 
-// deriveDoubts returns the open doubts about who could act, but for the acts that are decided.
+// deriveDoubts computes the open doubts about whether an act's author was entitled to act. It skips acts that are
+// already decided.
 func (s *Service) deriveDoubts(db *gorm.DB, estateIDs []string, f Filter, stored []*Doubt) ([]*Doubt, error) {
 	titles, err := s.readTitles(db, estateIDs)
 	if err != nil || len(titles) == 0 {
@@ -214,7 +220,7 @@ func (s *Service) deriveDoubts(db *gorm.DB, estateIDs []string, f Filter, stored
 		return nil, err
 	}
 	for i := range acts {
-		acts[i].EnteredBy = "" // a candidate's death or sale puts no paper in question
+		acts[i].EnteredBy = "" // A candidate's death or sale casts no doubt on a paper document.
 	}
 	for homes := range slices.Chunk(titles.ListUnsettled(), registry.BatchSize) {
 		if err := s.Registry.CompleteTitles(db, titles, homes); err != nil {
@@ -238,7 +244,8 @@ func (s *Service) deriveDoubts(db *gorm.DB, estateIDs []string, f Filter, stored
 	return all, nil
 }
 
-// listDecidedActs has the keys of struck acts, and those of acts that stand with the doubt that they withstood.
+// listDecidedActs returns the set of decided acts. An invalidated act is listed by its key; an act ruled valid is
+// listed by its key followed by the reason for which it was doubted.
 func listDecidedActs(stored []*Doubt) map[string]bool {
 	decided := map[string]bool{}
 	for _, d := range stored {
@@ -263,14 +270,16 @@ func listHomes(acts []model.Act) []string {
 	return slices.Compact(homes)
 }
 
-// flawWords are stored with a decision, and tell which doubt an act has withstood: rewording one reopens those.
+// flawWords maps each defect in an act to its Chinese description. The text is stored with a decision and identifies
+// which doubt was decided, so changing a text reopens the doubts that were ruled valid under it.
 var flawWords = map[title.Flaw]string{
 	title.Impostor: "提交的账号不是本人的", title.Dead: "提交时产权人已经去世", title.Sold: "提交人当时已不是产权人",
 	title.NobodyLeft: "签于产权人去世之后，且没有登记继承人", title.NotYetBought: "提交人当时还不是产权人",
 	title.SaleReverted: "提交人取得房屋的登记已撤回",
 }
 
-// checkAct returns the beginning of a doubt, or nil for an act that raises none.
+// checkAct checks an act against the home's ownership history. It returns a new open doubt without acts, or nil if the
+// act raises no doubt.
 func checkAct(h *title.History, a *model.Act) *Doubt {
 	found := h.Check(newTitleAct(a))
 	if a.Kind == model.ActCandidacy {

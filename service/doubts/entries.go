@@ -10,13 +10,15 @@ import (
 	"gongdi/service/registry"
 )
 
-// entries are what staff entered for some homes, matter by matter. One that nobody has denied has no status.
+// entries holds the acts that staff entered for some homes, grouped by subject into Doubt values. An entry that nobody
+// has denied has an empty status.
 type entries struct {
 	all    []*Doubt
 	titles registry.Titles
 }
 
-// Whoever owns one home of a voter answers for that voter's ballot.
+// homesOfSameVoters selects @homes and all other homes of the same voters, because the owner of any one home is
+// responsible for that voter's ballot.
 const homesOfSameVoters = `SELECT id, estate_id FROM properties WHERE id IN @homes
 UNION SELECT h.id, h.estate_id FROM roll_properties p CROSS JOIN roll_properties o ON o.voter_id = p.voter_id
 CROSS JOIN properties h ON h.id = o.property_id WHERE p.property_id IN @homes`
@@ -58,7 +60,7 @@ func (s *Service) readEntries(db *gorm.DB, own []string) (*entries, error) {
 	return &entries{all: all, titles: titles}, nil
 }
 
-// joinDenials returns the entered acts that can still be denied, and the denials that were made.
+// joinDenials returns the staff-entered acts that can still be denied, together with the stored denials.
 func joinDenials(acts []model.Act, stored []*Doubt, titles registry.Titles) []*Doubt {
 	decided := listDecidedActs(stored)
 	var all []*Doubt
@@ -67,7 +69,7 @@ func joinDenials(acts []model.Act, stored []*Doubt, titles registry.Titles) []*D
 			continue
 		}
 		like := Doubt{Doubt: model.Doubt{Cause: model.DoubtDenied, Why: whyDenied}}
-		if act.Kind != model.ActBallot { // a seller's and a buyer's signatures are denied apart
+		if act.Kind != model.ActBallot { // A seller's and a buyer's signatures are denied separately.
 			like.group = titles.Of(act.PropertyID).FindSaleBefore(newTitleAct(&act))
 		}
 		all = gather(all, like, act)
@@ -83,7 +85,8 @@ func joinDenials(acts []model.Act, stored []*Doubt, titles registry.Titles) []*D
 
 const whyDenied = "业主否认是本人所签"
 
-// listDeniers returns the accounts of those who owned a home at its latest act, and of their heirs.
+// listDeniers returns the accounts that may deny d: the owners of the home at the time of d's latest act, and their
+// heirs.
 func (e *entries) listDeniers(d *Doubt) []string {
 	var accounts []string
 	for i := range d.Acts {
@@ -103,7 +106,7 @@ func listHomesEverBound(db *gorm.DB, residentID string) ([]string, error) {
 	return homes, nil
 }
 
-// listOwn returns what was entered for a resident's homes while they were theirs, the latest first.
+// listOwn returns the acts that staff entered for a resident's homes while the resident owned them, latest first.
 func (s *Service) listOwn(db *gorm.DB, residentID string) ([]*Doubt, error) {
 	homes, err := listHomesEverBound(db, residentID)
 	if err != nil {

@@ -11,7 +11,8 @@ import (
 	"gongdi/service/waiting/answercount"
 )
 
-// OwnEntry is an entry as those read it who may deny it. Unlike staff, they read the choice.
+// OwnEntry is a staff-entered act as shown to the residents who may deny it. Unlike staff, they see the recorded
+// choice.
 type OwnEntry struct {
 	EnteredAct
 	Recorded
@@ -20,12 +21,13 @@ type OwnEntry struct {
 	Unseen    bool      `json:"unseen,omitempty" doc:"the home screen asks about it"`
 }
 
-// DoubtedProbe follows FROM, takes a resident's id, and finds the stored doubts of the homes that they have owned.
+// DoubtedProbe is an SQL fragment to follow FROM. It takes a resident's ID and selects the stored doubts about the
+// homes that the resident has owned.
 const DoubtedProbe = "bindings t CROSS JOIN doubts d ON d.estate_id = t.estate_id WHERE " + ofOwnerTies +
 	" AND INSTR(d.acts, t.property_id) > 0"
 
-// ListOwn returns all that staff entered in a resident's name, the latest first. It leaves out her own
-// accepted answers, unless they were denied.
+// ListOwn returns all acts that staff entered in a resident's name, latest first. It omits the resident's own phone
+// answers that a clerk accepted, unless they were denied.
 func (s *Service) ListOwn(ctx context.Context, residentID string) ([]OwnEntry, error) {
 	unseen, err := readUnseen(s.DB.Read(ctx), residentID)
 	if err != nil {
@@ -39,8 +41,9 @@ func (s *Service) ListOwn(ctx context.Context, residentID string) ([]OwnEntry, e
 	return s.showOwn(s.DB.Read(ctx), residentID, unseen, isWanted)
 }
 
-// ListUnseen returns those of ListOwn that nobody has denied and the resident has not put away. What was entered
-// before the upgrade is among them only while its matter runs.
+// ListUnseen returns the staff-entered acts of a resident that nobody has denied and that the resident has not marked
+// as seen. An act entered before the upgrade that added this list is included only while its vote, lift or payment is
+// still under way.
 func (s *Service) ListUnseen(ctx context.Context, residentID string) ([]OwnEntry, error) {
 	unseen, err := readUnseen(s.DB.Read(ctx), residentID)
 	if err != nil || len(unseen.keys) == 0 {
@@ -49,7 +52,7 @@ func (s *Service) ListUnseen(ctx context.Context, residentID string) ([]OwnEntry
 	return s.showOwn(s.DB.Read(ctx), residentID, unseen, unseen.has)
 }
 
-// ListDenied returns those of ListOwn that were denied.
+// ListDenied returns the acts that staff entered in a resident's name and that were denied (否认).
 func (s *Service) ListDenied(ctx context.Context, residentID string) ([]OwnEntry, error) {
 	var doubted int
 	if err := s.DB.Read(ctx).Raw("SELECT COUNT(*) FROM "+DoubtedProbe, residentID).Scan(&doubted).Error; err != nil {

@@ -12,7 +12,7 @@ import (
 	"gongdi/service/voting/motion"
 )
 
-// Recorded is what an entry says, in the words of the phone.
+// Recorded describes the content of a staff-entered act, in the everyday Chinese shown on the phone.
 type Recorded struct {
 	What    string   `json:"what" example:"您家的纸质票" doc:"follows 社区登记了"`
 	Says    string   `json:"says,omitempty" example:"同意" doc:"the choice or the sum; left out for a voided ballot"`

@@ -15,13 +15,14 @@ import (
 	"gongdi/model/quantity"
 )
 
-// enteredRows is the SQL for one table's acts that staff entered for the home of a binding t.
+// enteredRows holds the SQL fragments that select, from one table, the acts that staff entered for the home of the
+// binding aliased t.
 type enteredRows struct {
 	from, where string
-	id          string // as seenKeyOf
-	amount      string // where it changes under one id
-	isCurrent   string // nothing has replaced or ended the act, and it is not her own accepted answer
-	runs        string // its matter is not over
+	id          string // the act's key, as seenKeyOf returns it
+	amount      string // set if the amount can change under the same ID
+	isCurrent   string // condition: the act is not replaced or ended, and is not the resident's own accepted answer
+	runs        string // condition: the vote, lift or payment is still under way
 }
 
 const (
@@ -37,7 +38,7 @@ AND z.stage = 'booked')`
 AND (INSTR(m.contest, t.property_id) > 0 OR INSTR(m.questions, t.property_id) > 0))`
 )
 
-// enteredTables has an element for each of actQueries.
+// enteredTables holds the SQL fragments for staff-entered acts, with one element for each table in actQueries.
 var enteredTables = []enteredRows{{
 	from:  "roll_properties p CROSS JOIN ballots b ON b.motion_id = p.motion_id AND b.voter_id = p.voter_id",
 	where: "p.property_id = t.property_id AND " + isPaper,
@@ -70,7 +71,8 @@ CROSS JOIN top_ups u ON u.settlement_id = s.id AND u.pledge_id = g.id`,
 	runs:      paidOnPledge + " < u.part",
 }}
 
-// isNotIn is the condition that some rows e do not name the act.
+// isNotIn returns an SQL condition that no row matches the act. rowsWhere names a table aliased e and ends with WHERE
+// or AND.
 func (r enteredRows) isNotIn(rowsWhere string) string {
 	condition := "NOT EXISTS (SELECT 1 FROM " + rowsWhere + " e.act_id = " + r.id
 	if r.amount != "" {
@@ -79,11 +81,15 @@ func (r enteredRows) isNotIn(rowsWhere string) string {
 	return condition + ")"
 }
 
-// UnseenProbe follows FROM, takes a resident's id, and finds a row at least whenever ListUnseen would.
-// unseenActs takes that id once for each of its parts, and returns the keys of the acts to ask about.
+// UnseenProbe is an SQL fragment to follow FROM. It takes a resident's ID and finds a row whenever ListUnseen would
+// return an entry, and possibly at other times.
+//
+// unseenActs is the query for the keys of the acts that the resident has not seen. It takes the resident's ID once for
+// each part of its UNION.
 var UnseenProbe, unseenActs = buildUnseenQueries()
 
-// anyCandidacy stands for the candidacies among the keys: they are stored as JSON, which SQL only searches as text.
+// anyCandidacy is a placeholder key for all candidacies. Candidacies are stored as JSON, which SQL can only search as
+// text.
 const anyCandidacy = "candidacy"
 
 func buildUnseenQueries() (probe, keys string) {
@@ -99,7 +105,8 @@ func buildUnseenQueries() (probe, keys string) {
 	return probe, strings.Join(parts, "\nUNION ALL ")
 }
 
-// seenKeyOf stays the same when a pledge is paid, or a new settlement carries a top-up over.
+// seenKeyOf returns the key under which an act is marked as seen. The key stays the same when a pledge is paid, or when
+// a new settlement carries a top-up over.
 func seenKeyOf(a *model.Act) string {
 	switch a.Kind {
 	case model.ActTopUp:
@@ -111,10 +118,10 @@ func seenKeyOf(a *model.Act) string {
 	}
 }
 
-// unseenSet says which entries a resident has still to look at.
+// unseenSet identifies the staff-entered acts that a resident has not yet marked as seen.
 type unseenSet struct {
 	keys     []string
-	seenKeys []string // read only for a candidate's home
+	seenKeys []string // loaded only if one of the resident's homes has a candidate
 }
 
 func readUnseen(db *gorm.DB, residentID string) (u unseenSet, _ error) {
@@ -139,8 +146,8 @@ func (u unseenSet) has(d *Doubt) bool {
 	}
 }
 
-// MarkSeen puts an entry away for one resident (是我交的), who can still deny it. It takes the sum that was shown:
-// an entry that has changed since is not found.
+// MarkSeen records that a resident has acknowledged a staff-entered act (是我交的); the resident can still deny it later.
+// shown is the amount that was displayed. If the amount has changed since, MarkSeen returns a not-found error.
 func (s *Service) MarkSeen(ctx context.Context, residentID string, t *Target, shown quantity.Fen) error {
 	if t.entry.Latest().Amount != shown {
 		return fault.ErrNotFound

@@ -10,7 +10,7 @@ import (
 	"gongdi/service/voting/motion"
 )
 
-// What is refused around a strike.
+// Errors related to striking (作废) ballots and signatures.
 var (
 	ErrNothingToStrike = fault.New(fault.Conflict, "nothing_to_strike",
 		"没有可以作废的表决票或签署：可能本户已经重新投票，或者表决已经结束")
@@ -22,7 +22,7 @@ func (s *Service) newConsequence(apply func(*endings.Run) error) endings.Consequ
 		Revert: s.reopenDoubts}
 }
 
-// strikeActs has the package that owns a doubt's acts take them out of effect.
+// strikeActs invalidates (作废) a doubt's acts by calling the package that owns them.
 func (s *Service) strikeActs(r *endings.Run, d *Doubt) error {
 	a := d.Latest()
 	switch a.Kind {
@@ -63,7 +63,8 @@ func (s *Service) weighStruck(r *endings.Run, motionID string) error {
 	return s.Voting.WeighStruck(r, motionID, ballotIDs)
 }
 
-// checkTask keeps one person from closing the task to annul a decision.
+// checkTask returns ErrChallenged while the vote's result is challenged, so that one person cannot close the task to
+// annul the decision.
 func (s *Service) checkTask(r *endings.Run) error {
 	_, m, err := s.lockDoubt(r)
 	if err == nil && m != nil && m.IsChallenged() {
@@ -77,11 +78,11 @@ func (s *Service) listRaisedBy(r *endings.Run, endingID string) ([]*Doubt, error
 	return slices.DeleteFunc(all, func(d *Doubt) bool { return d.raisedBy != endingID }), err
 }
 
-// DescribeRaised tells the clerk which doubts follow from a sale, a death or an impostor, or from taking one back.
-// It stores nothing, and runs after the other consequences.
+// DescribeRaised returns a consequence that lists for the clerk the doubts raised by a sale, a death or an impostor, or
+// by reverting one. It stores nothing, and must run after the other consequences.
 func (s *Service) DescribeRaised() endings.Consequence {
 	describe := func(r *endings.Run) error {
-		if r.Cause == registry.CauseImport { // it shows no sentences, and records hundreds of endings
+		if r.Cause == registry.CauseImport { // An import displays no descriptions and records hundreds of endings.
 			return nil
 		}
 		if err := s.Endings.Flush(r); err != nil {
@@ -101,8 +102,9 @@ func (d *Doubt) describe() string {
 	return "“" + a.Title + "”中" + d.Label() + "的" + model.ActWords[a.Kind] + "存疑（" + d.Why + "）"
 }
 
-// NewStrikeEvent returns the event that strikes at once what the accounts of a death or an impostor have cast in
-// unsealed votes, and what they have signed. Its subject is that ending.
+// NewStrikeEvent returns the event that invalidates (作废), in one step, the ballots in unsealed votes and the signatures
+// made with the account of a dead owner or an impostor. The event's subject is the ending (变更登记) that recorded the
+// death or the impostor.
 func (s *Service) NewStrikeEvent() endings.Event {
 	return endings.Event{
 		Kind: registry.KindStrike, Title: "作废投票和签署", Right: model.ReviewEndings, ReadRight: model.DecideBindings,

@@ -11,8 +11,9 @@ import (
 	"gongdi/model"
 )
 
-// ReopenCounted reopens the denials of papers that were struck before the seal, and that an earlier release let count
-// again. It changes no ballot: the street strikes the paper once more, which after the seal can challenge the result.
+// ReopenCounted reopens the denials of paper ballots that were invalidated before the seal (封存) but that an earlier
+// release counted again. It changes no ballot: the street office invalidates the paper once more, which after the seal
+// can challenge the result.
 func (s *Service) ReopenCounted(ctx context.Context) error {
 	const struckBeforeSeal = `cause = 'denied' AND status = 'struck' AND EXISTS (SELECT 1 FROM motions m
 WHERE m.id = doubts.motion_id AND (m.sealed_at IS NULL OR m.sealed_at >= doubts.decided_at))`

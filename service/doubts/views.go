@@ -20,7 +20,8 @@ import (
 	"gongdi/service/voting/motion"
 )
 
-// EnteredAct is an act with what became of its doubt, as an owner may read it.
+// EnteredAct is a ballot, signature, pledge or other act, with the status of any doubt about it, in the form that an
+// owner may see.
 type EnteredAct struct {
 	ID         string        `json:"id"`
 	Act        model.ActKind `json:"act" enum:"@doubted_act"`
@@ -45,7 +46,7 @@ type EnteredAct struct {
 	MotionOpen bool              `json:"motion_open,omitempty" doc:"its vote still takes ballots from phones"`
 }
 
-// DoubtView is a doubt as staff read it.
+// DoubtView is a doubted act (待核实) as shown to staff.
 type DoubtView struct {
 	EnteredAct
 	Cause    model.DoubtCause `json:"cause" enum:"@doubt_cause"`
@@ -62,8 +63,8 @@ type DoubtView struct {
 	NeedsScan bool                `json:"needs_scan,omitempty" doc:"stands requires file_ids"`
 }
 
-// listShownPapers returns what holds the scans of a doubt's acts and of its decision. An owner sees no paper with
-// other homes on it, and of a decision only the scan that let the act stand.
+// listShownPapers returns the objects to which the scans of a doubt's acts and of its decision are attached. With
+// toOwner, it omits papers that list other homes, and includes the decision's scans only if the act was ruled valid.
 func (d *Doubt) listShownPapers(toOwner bool) []model.About {
 	var papers []model.About
 	for i := range d.Acts {
@@ -96,8 +97,8 @@ func (s *Service) newEntry(db *gorm.DB, d *Doubt, papers []model.About) (Entered
 	return e, err
 }
 
-// ListEntered returns all that staff entered for a target's homes, for the counter. It has no scans, which would show
-// a choice.
+// ListEntered returns all acts that staff entered for the target's homes, for use at the service counter. It omits
+// scans, which would reveal a voter's choice.
 func (s *Service) ListEntered(ctx context.Context, t *Target) ([]EnteredAct, error) {
 	e, err := s.readEntries(s.DB.Read(ctx), t.homes)
 	if err != nil {
@@ -112,7 +113,7 @@ func (s *Service) ListEntered(ctx context.Context, t *Target) ([]EnteredAct, err
 	return shown, nil
 }
 
-// List returns a page of the doubts in the caller's area.
+// List returns a page of the doubted acts (待核实) in the caller's area, and their total number.
 func (s *Service) List(ctx context.Context, caller model.Caller, f Filter, offset,
 	limit int) ([]DoubtView, int64, error) {
 	f.Area = caller.AreaCode
@@ -130,7 +131,8 @@ func (s *Service) List(ctx context.Context, caller model.Caller, f Filter, offse
 	return views, int64(len(all)), nil
 }
 
-// addProposal names in a doubt the decision that waits for its second person, and returns it; nil for none.
+// addProposal returns the decision on an open doubt that awaits its second person (复核人), or nil, and sets d.EndingID to
+// its ID.
 func (s *Service) addProposal(ctx context.Context, d *Doubt) (*endings.Run, error) {
 	waiting, err := endings.FindProposal(s.DB.Read(ctx), KindDecided, d.ID)
 	if errors.Is(err, endings.ErrNotWaiting) || d.Status != model.DoubtOpen {
@@ -204,7 +206,8 @@ func findScan(db *gorm.DB, papers []model.About, fileID string) (model.About, er
 	return about, err
 }
 
-// FindOwnScan returns what a scan of a resident's entry is attached to, or not found.
+// FindOwnScan returns the object to which a scan of one of the resident's staff-entered acts is attached. It returns a
+// not-found error if the resident may not see the scan.
 func (s *Service) FindOwnScan(ctx context.Context, residentID, entryID, fileID string) (model.About, error) {
 	own, err := s.listOwn(s.DB.Read(ctx), residentID)
 	if d := pick(own, entryID); d != nil {
@@ -213,7 +216,7 @@ func (s *Service) FindOwnScan(ctx context.Context, residentID, entryID, fileID s
 	return model.About{}, cmp.Or[error](err, fault.ErrNotFound)
 }
 
-// OpenScan returns what a scan of a doubt is attached to, and notes in the audit log who opened it.
+// OpenScan returns the object to which a scan of a doubted act is attached, and records in the audit log who opened it.
 func (s *Service) OpenScan(ctx context.Context, caller model.Caller, d *Doubt, fileID string) (model.About, error) {
 	if _, err := s.addProposal(ctx, d); err != nil {
 		return model.About{}, err
@@ -225,7 +228,8 @@ func (s *Service) OpenScan(ctx context.Context, caller model.Caller, d *Doubt, f
 	return about, s.auditScan(ctx, caller, d)
 }
 
-// AuditIfDenied notes in the audit log that a scan was opened on another page, if its paper is denied.
+// AuditIfDenied records in the audit log that a scan was opened from another page, if an owner has denied (否认) the
+// scanned paper.
 func (s *Service) AuditIfDenied(ctx context.Context, caller model.Caller, f Filter, paper model.About) error {
 	estateIDs, err := f.listEstates(s.DB.Read(ctx))
 	if err != nil {

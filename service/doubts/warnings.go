@@ -12,7 +12,7 @@ import (
 	"gongdi/service/voting/count"
 )
 
-// CheckSeal returns the warnings for sealing a vote that has open doubts.
+// CheckSeal returns the warnings about open doubts to show before a vote is sealed (封存).
 func (s *Service) CheckSeal(ctx context.Context, m *model.Motion) ([]voting.OpenMatter, error) {
 	open, err := s.Find(s.DB.Read(ctx), Filter{MotionID: m.VoteID(), Status: model.DoubtOpen})
 	if err != nil {
@@ -47,7 +47,8 @@ func (s *Service) CheckSeal(ctx context.Context, m *model.Motion) ([]voting.Open
 	return warnings, nil
 }
 
-// CheckEntry returns a warning for each paper that nobody could have signed, of a voter or on a lift plan's sheet.
+// CheckEntry returns a warning for each entered paper, of a voter or on a lift plan's signature sheet, for which nobody
+// was entitled to sign on its date.
 func (s *Service) CheckEntry(ctx context.Context, f Filter, sheetID string) ([]voting.OpenMatter, error) {
 	f.Status = model.DoubtOpen
 	open, err := s.Find(s.DB.Read(ctx), f)
@@ -62,7 +63,8 @@ func (s *Service) CheckEntry(ctx context.Context, f Filter, sheetID string) ([]v
 	return warnings, err
 }
 
-// Summarize returns the summary of a sealed vote, or nil where there is nothing to say.
+// Summarize returns the counts of a sealed vote's open doubts and of the ballots invalidated after the seal (封存). It
+// returns nil if there are none or the vote is not sealed.
 func (s *Service) Summarize(ctx context.Context, m *model.Motion) (*count.ResultDoubts, error) {
 	if m.SealedAt == nil {
 		return nil, nil
@@ -90,7 +92,8 @@ func (s *Service) Summarize(ctx context.Context, m *model.Motion) (*count.Result
 	return sum, nil
 }
 
-// ListDoubtedActs returns the latest act of each open doubt in an estate.
+// ListDoubtedActs returns the latest act (a ballot, signature, pledge or the like) of each open doubt (待核实) in an
+// estate.
 func (s *Service) ListDoubtedActs(db *gorm.DB, estateID string) ([]*model.Act, error) {
 	open, err := s.Find(db, Filter{EstateID: estateID, Status: model.DoubtOpen})
 	acts := make([]*model.Act, len(open))

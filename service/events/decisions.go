@@ -14,7 +14,7 @@ import (
 )
 
 func (s *Services) decisionEvents() []endings.Event {
-	// Gates and funds ask voting.DecisionOf, so only what is already done needs a consequence.
+	// Project gates and funds call voting.DecisionOf each time, so only completed work needs a consequence.
 	reviews := []endings.Consequence{
 		voting.ReviewAdopted("project_steps estate_managements", projects.ReviewDecision),
 		voting.ReviewAdopted("scheme_versions", schemes.ReviewDecision),

@@ -22,7 +22,7 @@ import (
 	"gongdi/service/voting/doors"
 )
 
-// RowsOfEstate are all rows that move with an estate.
+// RowsOfEstate lists all tables whose rows copy their estate's area code and must move with the estate.
 var RowsOfEstate = slices.Concat(voting.RowsOfEstate, notices.RowsOfEstate, surveys.RowsOfEstate,
 	complaints.RowsOfEstate, schemes.RowsOfEstate, lifts.RowsOfEstate, projects.RowsOfEstate, funds.RowsOfEstate,
 	committees.RowsOfEstate, registry.RowsOfEstate, privacy.RowsOfEstate)
@@ -33,7 +33,7 @@ func (s *Services) estateEvents() []endings.Event {
 		Prepare: s.Registry.PrepareRelocation, PrepareRevert: s.Registry.PrepareRelocation,
 		Consequences: append([]endings.Consequence{
 			registry.RelocateEstate,
-			moveRows(voting.RowsOfEstate), // they stay, but their stored figures name the estate
+			moveRows(voting.RowsOfEstate), // The rows do not move, but their cached statistics contain the estate's name.
 			registry.AnnounceRelocation,
 		}, s.labelConsequences()...),
 		Columns:    "scope_label audience_label unit_label",
@@ -67,7 +67,8 @@ func (s *Services) estateEvents() []endings.Event {
 	}}
 }
 
-// labelConsequences refresh the copied names of an estate's places, where nothing is published or signed.
+// labelConsequences returns the consequences that refresh copied place names in records that are not yet published or
+// signed.
 func (s *Services) labelConsequences() []endings.Consequence {
 	return []endings.Consequence{voting.RefreshLabels, notices.RefreshLabels, surveys.RefreshLabels,
 		schemes.RefreshLabels, lifts.RefreshLabels}

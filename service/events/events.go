@@ -1,5 +1,5 @@
-// Package events lists what can end or be corrected, each with its one list of consequences.
-// Package endings runs them.
+// Package events defines the kinds of registered change (变更登记), such as a sale, a death or an annulment, each with its
+// list of consequences. Package endings runs them.
 package events
 
 import (
@@ -19,7 +19,7 @@ import (
 	"gongdi/service/waiting"
 )
 
-// Services own the tables that events change.
+// Services holds the services that own the tables which the events change.
 type Services struct {
 	Bindings    *binding.Service
 	Collections *collection.Service
@@ -35,7 +35,7 @@ type Services struct {
 	Waiting     *waiting.Service
 }
 
-// List returns every event.
+// List returns the definitions of all kinds of registered change (变更登记).
 func (s *Services) List() []endings.Event {
 	return slices.Concat(s.peopleEvents(), s.accountEvents(), s.placeEvents(), s.estateEvents(), s.decisionEvents(),
 		s.projectEvents(), s.payerEvents(), s.outsideEvents())

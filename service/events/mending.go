@@ -8,7 +8,8 @@ import (
 	"gongdi/service/voting"
 )
 
-// mendingEvent is undone by correcting the list or taking its sale back, and by ending the binding.
+// mendingEvent returns the event that verifies a resident's identity and corrects the owners' list (核对身份并更正名册). It has
+// no revert: to undo it, correct the list or revert its sale, and end the binding.
 func (s *Services) mendingEvent() endings.Event {
 	return endings.Event{
 		Kind: binding.KindMending, Title: "核对身份并更正名册", Right: model.EditRegistry,
@@ -18,7 +19,7 @@ func (s *Services) mendingEvent() endings.Event {
 			{Tables: "roll_properties", Apply: chooseCorrections},
 			{Tables: "bindings owners property_changes", Apply: s.Bindings.ApplyMending},
 			{Tables: "roll_properties", Apply: s.followCoOwner},
-			// Only the corrected roll lets a co-owner's waiting answer become her own.
+			// A co-owner's waiting answer can count as her own only after the voter roll is corrected.
 			{Tables: "waiting_answers", Apply: func(r *endings.Run) error {
 				return s.Registry.RequestChanged(r.Tx, r.SubjectID)
 			}},
@@ -27,7 +28,7 @@ func (s *Services) mendingEvent() endings.Event {
 	}
 }
 
-// hasVoteOrLift reports whether a vote or a lift is running at an ending's home.
+// hasVoteOrLift reports whether a vote or a lift project is under way at the home that r concerns.
 func hasVoteOrLift(r *endings.Run) (bool, error) {
 	if running, err := voting.IsRunningAt(r, r.PageID); err != nil || running {
 		return running, err

@@ -6,7 +6,8 @@ import (
 	"gongdi/service/support/endings"
 )
 
-// payerEvents are corrected by recording another one.
+// payerEvents returns the events that change the payer of a pledge or a voucher. They have no revert: a mistake is
+// corrected by recording another change.
 func (s *Services) payerEvents() []endings.Event {
 	return []endings.Event{{
 		Kind: funds.KindPledgePayer, Title: "变更出资人", Right: model.KeepFunds, Prepare: s.Funds.PreparePayerChange,

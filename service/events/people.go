@@ -14,7 +14,7 @@ import (
 	"gongdi/service/voting/doors"
 )
 
-// The causes of an ended binding and of a change of owners, in the office's words.
+// The Chinese labels of the reasons for ending a binding (解除绑定) and for a change of owners.
 var (
 	BindingCauses = map[string]string{
 		binding.CauseNotThePerson: "账号不是本人的", "phone_changed": "手机丢失或换号", "moved_out": "已搬离", "other": "其他",
@@ -32,7 +32,8 @@ func (s *Services) peopleEvents() []endings.Event {
 
 const peopleColumns = "property_id owner_id binding_id"
 
-// unaffectedByPeople adds an event's own reasons to those that hold whoever leaves a home.
+// unaffectedByPeople returns the tables that are unaffected whenever a person leaves a home, keyed by the reason,
+// merged with an event's own entries in more.
 func unaffectedByPeople(more map[string]string) map[string]string {
 	all := map[string]string{
 		"it belongs to the home, whoever owns it": `lift_shares collection_homes survey_homes maintenance_balances fund_raises

@@ -16,7 +16,7 @@ import (
 	"gongdi/service/voting/roll"
 )
 
-// The events of places.
+// The kinds of event that retire (注销) or renumber a place.
 const (
 	RetireHome       = "retire_home"
 	RetireEstate     = "retire_estate"
@@ -25,16 +25,17 @@ const (
 	RenumberBuilding = "renumber_building"
 )
 
-// ErrEstateHasHistory refuses to retire, as a duplicate, an estate that has work of its own.
+// ErrEstateHasHistory is returned when an estate to be retired as a duplicate already has votes, schemes, projects or
+// residents' bodies.
 var ErrEstateHasHistory = fault.New(fault.Conflict, "estate_has_history",
 	"这个小区已有表决、方案、项目或业主组织，不能按重复登记注销。请注销没有记录的那一个；两个小区都有记录的，不能合并或拆分")
 
 const causeDemolished = "demolished"
 
-// RetireCauses say why a place is retired, in the office's words.
+// RetireCauses maps the reasons for retiring (注销) a home or estate to their Chinese labels.
 var RetireCauses = map[string]string{"duplicate": "重复登记", causeDemolished: "已拆除", "joined": "并入其他房屋"}
 
-// Tables that name a home by its id, by what retiring it means for them.
+// Tables that refer to a home by its ID, grouped by how retiring the home affects them.
 const (
 	homeHistory = `owners former_owners property_changes roster_import_homes binding_tries data_requests notice_reads
 		objections meeting_attendees lift_campaigns lift_hearings body_members roll_omissions seller_accounts`
@@ -131,7 +132,8 @@ func (s *Services) newRenumbering(p places.Service, kind, title string, level mo
 	}
 }
 
-// A home that leaves its stairwell, which is when two people are needed, must not leave a signed agreement behind.
+// newHomeRenumbering returns the event that changes a home's door number. A move to another stairwell needs two people,
+// and is rejected if the home has signed a lift agreement.
 func (s *Services) newHomeRenumbering(p places.Service) endings.Event {
 	e := s.newRenumbering(p, RenumberHome, "更改门牌", model.PlaceHome, lifts.DescribeOutdatedPlans())
 	checkMove := func(r *endings.Run) error {

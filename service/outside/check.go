@@ -8,17 +8,17 @@ import (
 	"gongdi/model/rule/way"
 )
 
-// Entry is what a clerk types from the papers.
+// Entry is a clerk's input for an offline record (线下登记), copied from the paper documents.
 type Entry struct {
 	model.OutsideRecord
-	IsSpecial    bool // a vote on a scheme needed three quarters
-	StatedFailed bool // the papers say that it did not pass
+	IsSpecial    bool // the vote on a renewal scheme needed a three-quarters majority
+	StatedFailed bool // the documents state that the vote did not pass
 	FileIDs      []string
 }
 
 const firstDay quantity.Date = "1990-01-01"
 
-// check refuses what cannot be.
+// check validates an entry's scope, dates, required fields and totals.
 func (e *Entry) check(today quantity.Date) error {
 	isOfUnit := e.ScopeType == model.ScopeUnit
 	switch {
@@ -61,8 +61,8 @@ func (e *Entry) checkTotals() error {
 	return e.checkPart("body.agree", e.Agree, e.Participating, "参与")
 }
 
-// checkPart refuses a part that exceeds its whole, and areas that would leave a head without area or area without a
-// head.
+// checkPart rejects a count that exceeds its whole. For an owners' vote it also rejects counts that imply voters
+// without floor area, or floor area without voters.
 func (e *Entry) checkPart(at string, part, whole vote.Count, wholeName string) error {
 	switch {
 	case part.Heads > whole.Heads:
@@ -85,7 +85,8 @@ func (e *Entry) checkPart(at string, part, whole vote.Count, wholeName string) e
 	return nil
 }
 
-// decide applies our rules to the totals. What the papers call failed has failed, whatever the totals.
+// decide applies the applicable voting rule to the totals and sets the entry's outcome. A vote that the documents call
+// failed has failed, whatever the totals.
 func (e *Entry) decide() {
 	rule := vote.Ordinary
 	switch {

@@ -17,17 +17,17 @@ import (
 	"gongdi/service/support/endings"
 )
 
-// KindRecorded is the kind of ending that makes a record.
+// KindRecorded is the kind of ending (变更登记) that creates an offline record (线下登记).
 const KindRecorded = "outside_record"
 
-// What is refused of a record.
+// Errors returned when an offline record (线下登记) is rejected or cannot be relied on.
 var (
 	ErrNeedsStreet = fault.New(fault.Forbidden, "record_needs_street", "两名工作人员中须有一名来自街道，请交街道办理")
 	ErrRepeated    = fault.New(fault.Conflict, "record_exists", "同样的内容已经登记过，不用再登记")
 	ErrObjected    = fault.New(fault.Conflict, "record_objected", ObjectedText+"；答复以前不能据此办理")
 )
 
-// Service enters records.
+// Service stores offline records (线下登记) of votes, surveys and publicity periods held without Gongdi.
 type Service struct {
 	DB       *store.DB
 	Endings  *endings.Service
@@ -35,8 +35,8 @@ type Service struct {
 	store.Clock
 }
 
-// Enter validates a record, and stores it for its second person. It also returns how the roll differs from the
-// register, if it does.
+// Enter validates an offline record (线下登记) and stores it for a second person to confirm. It also returns a warning if
+// the record's totals differ from the registry of homes.
 func (s *Service) Enter(ctx context.Context, caller model.Caller, e Entry, dryRun bool) (*endings.View, string, error) {
 	place, err := s.findPlace(ctx, caller, e.ScopeType, e.ScopeID)
 	if errors.Is(err, fault.ErrNotFound) {
@@ -71,10 +71,10 @@ func (s *Service) findPlace(ctx context.Context, caller model.Caller, scope mode
 	return place, err
 }
 
-// PlanFinder sets the lift plan that a stairwell's new record is about.
+// PlanFinder sets the lift plan to which a stairwell's new offline record (线下登记) refers.
 type PlanFinder func(*gorm.DB, *model.OutsideRecord) error
 
-// Prepare returns the event's Prepare, which stores a new record.
+// Prepare returns the endings.Event.Prepare function that stores a new offline record (线下登记).
 func (s *Service) Prepare(findPlan PlanFinder) func(*endings.Run) error {
 	return func(r *endings.Run) error {
 		var record Record
@@ -108,7 +108,8 @@ func insert(r *endings.Run, row model.OutsideRecord) error {
 	row.ID = r.ID
 	row.EnteredAt = r.Now
 	for _, other := range earlier {
-		if other.Kind == row.Kind && other.ObjectionID != "" { // a fresh record must not take the place of an answer
+		// A new record must not be used to avoid answering an objection.
+		if other.Kind == row.Kind && other.ObjectionID != "" {
 			return ErrObjected
 		}
 		other.ID = row.ID
@@ -123,7 +124,8 @@ func insert(r *endings.Run, row model.OutsideRecord) error {
 	return nil
 }
 
-// RequireTwo makes a record or its reversal wait for a second person, and refuses two who are not from the street.
+// RequireTwo makes an offline record or its reversal wait for a second person (复核人). It returns ErrNeedsStreet if
+// neither person is street office staff.
 func RequireTwo(r *endings.Run) error {
 	r.NeedsSecond = true
 	if r.RequestedBy == "" {
@@ -132,7 +134,7 @@ func RequireTwo(r *endings.Run) error {
 	return CheckOneOfStreet(r.Tx, r.Caller, r.RequestedBy)
 }
 
-// CheckOneOfStreet refuses a second person unless she or the first is from the street.
+// CheckOneOfStreet returns ErrNeedsStreet unless the first or the second person is street office staff.
 func CheckOneOfStreet(db *gorm.DB, second model.Caller, firstID string) error {
 	var first model.Role
 	if err := db.Raw("SELECT role FROM staff WHERE id = ?", firstID).Scan(&first).Error; err != nil {
@@ -144,7 +146,8 @@ func CheckOneOfStreet(db *gorm.DB, second model.Caller, firstID string) error {
 	return nil
 }
 
-// Follow returns a consequence that runs with the record when it is confirmed, and when it is taken back.
+// Follow returns a consequence that calls follow with the offline record when the record is confirmed, and again when
+// it is reverted.
 func Follow(tables string, follow func(*endings.Run, *Record) error) endings.Consequence {
 	run := func(r *endings.Run) error {
 		record, err := Read(r.Tx, r.ID)
@@ -156,7 +159,8 @@ func Follow(tables string, follow func(*endings.Run, *Record) error) endings.Con
 	return endings.Consequence{Tables: tables, Apply: run, Revert: run}
 }
 
-// Explain tells both people how the totals were judged.
+// Explain adds text for the proposer and the confirmer of an offline record: its outcome, the rule applied and any
+// difference from the registry.
 func Explain(r *endings.Run, record *Record) error {
 	if record.IsWithdrawn() {
 		r.Describe("这项登记不再作为办理的依据；登记的内容和扫描件保留")

@@ -16,7 +16,7 @@ import (
 	"gongdi/service/support/messages"
 )
 
-// What is refused of an objection.
+// Errors returned when a resident cannot object to an offline record (线下登记).
 var (
 	ErrOwnersOnly = fault.New(fault.Forbidden, "owners_only", "只有产权人可以办理")
 	ErrWithdrawn  = fault.New(fault.Conflict, "record_withdrawn", "这项登记已经撤回，不算数了")
@@ -25,7 +25,8 @@ var (
 const ownersAtPlace = "SELECT DISTINCT b.resident_id FROM " + registry.ActiveBindings +
 	" b WHERE b.relation = 'owner' AND b.property_id IN ? ORDER BY 1"
 
-// NotifyOwners tells the bound owners of a record's place that it was made, or taken back.
+// NotifyOwners notifies the owners with a bound account in an offline record's estate or stairwell that the record was
+// made or withdrawn.
 func NotifyOwners(r *endings.Run, record *Record) error {
 	var owners []string
 	err := r.Tx.Raw(ownersAtPlace, r.Now, registry.HomesAt(record.EstateID, record.ScopeID)).Scan(&owners).Error
@@ -44,14 +45,16 @@ func NotifyOwners(r *endings.Run, record *Record) error {
 		AboutID: record.ID, PushText: news, Text: news + "\n" + way.OutsideMark + "。" + facts + "。" + advice}, r.Now)
 }
 
-// ResidentRecord is a confirmed record of a resident's estate.
+// ResidentRecord is a confirmed offline record (线下登记) of an estate, as seen by one of its residents.
 type ResidentRecord struct {
 	*Record
-	Home   *registry.BoundHome // one that she owns in the estate, at the record's place if possible; nil for none
-	CaseID string              // her objection; empty for none
+	// a home that the resident owns in the estate, preferably in the record's stairwell; nil if none
+	Home   *registry.BoundHome
+	CaseID string // the case of the resident's objection; empty if none
 }
 
-// ReadForResident returns a record to somebody who has a home in its estate.
+// ReadForResident returns an offline record (线下登记) for a resident. It returns a not-found error if the record was never
+// confirmed or the resident has no home in its estate.
 func ReadForResident(db *gorm.DB, residentID, id string, now time.Time) (*ResidentRecord, error) {
 	record, err := Read(db, id)
 	if err != nil {
@@ -78,7 +81,7 @@ func ReadForResident(db *gorm.DB, residentID, id string, now time.Time) (*Reside
 	return own, nil
 }
 
-// CheckObjector refuses somebody who cannot object.
+// CheckObjector returns ErrOwnersOnly or ErrWithdrawn if the resident cannot object to the record.
 func (r *ResidentRecord) CheckObjector() error {
 	switch {
 	case r.Home == nil:

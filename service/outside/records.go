@@ -1,6 +1,6 @@
-// Package outside stores what an office did without Gongdi (线下登记): a vote, a survey or a publicity with its true
-// dates, its totals and its scans. A record is an ending, which gives it a preview, a second person and a reversal.
-// The packages above decide what it counts for.
+// Package outside stores offline records (线下登记): votes, surveys and publicity periods that an office held without
+// Gongdi, with their actual dates, totals and scans. Each record is an ending (变更登记), which provides a preview,
+// confirmation by a second person and reversal. Higher-level packages decide what effect a record has.
 package outside
 
 import (
@@ -19,18 +19,19 @@ import (
 	"gongdi/model/rule/way"
 )
 
-// Record is an outside record with where it stands.
+// Record is an offline record (线下登记) of a vote, survey or publicity period, with its confirmation status.
 type Record struct {
 	model.OutsideRecord
-	Place                                string // the estate or stairwell, by its present name
+	Place                                string // the current name of the estate or stairwell
 	Status                               model.EndingStatus
 	ProposedBy, ConfirmedBy, RequestedBy string
 	ConfirmedAt                          *time.Time
-	ObjectionID                          string // the oldest objection that is not answered; empty for none
-	IsOutranked                          bool   `gorm:"-"` // set by the packages that weigh it against votes held here
+	ObjectionID                          string // the oldest unanswered objection; empty if none
+	// another vote or record takes precedence; set by the packages that compare it with votes held in Gongdi
+	IsOutranked bool `gorm:"-"`
 }
 
-// Records are ordered by their last day, the latest first.
+// Records is a list of offline records (线下登记), ordered by end date, latest first.
 type Records []Record
 
 const recordsWhere = `SELECT r.*, CONCAT(e.name, COALESCE(b.label, ''), COALESCE(u.label, '')) AS place, x.status,
@@ -50,8 +51,8 @@ func listBy(db *gorm.DB, column string, ids ...string) (Records, error) {
 	return rows, nil
 }
 
-// ListByScope returns the records of some estates or stairwells, by the id of each. An estate's do not include those
-// of its stairwells.
+// ListByScope returns the offline records of the given estates or stairwells, keyed by their IDs. An estate's records
+// do not include those of its stairwells.
 func ListByScope(db *gorm.DB, scopeIDs ...string) (map[string]Records, error) {
 	rows, err := listBy(db, "scope_id", scopeIDs...)
 	byScope := map[string]Records{}
@@ -61,12 +62,13 @@ func ListByScope(db *gorm.DB, scopeIDs ...string) (map[string]Records, error) {
 	return byScope, err
 }
 
-// ListInEstate returns the records of an estate and of its stairwells.
+// ListInEstate returns the offline records (线下登记) of an estate and of its stairwells.
 func ListInEstate(db *gorm.DB, estateID string) (Records, error) {
 	return listBy(db, "estate_id", estateID)
 }
 
-// Read returns one record. A declined one is not found.
+// Read returns the offline record with the given ID. It returns a not-found error if the second person declined the
+// record.
 func Read(db *gorm.DB, id string) (*Record, error) {
 	rows, err := listBy(db, "id", id)
 	if err != nil {
@@ -78,7 +80,7 @@ func Read(db *gorm.DB, id string) (*Record, error) {
 	return &rows[0], nil
 }
 
-// Hold locks a record until the transaction ends.
+// Hold locks an offline record's row until the transaction ends.
 func Hold(db *store.DB, tx *gorm.DB, id string) error {
 	return db.HoldRows(tx, "outside_records", "id = ?", id)
 }
@@ -88,7 +90,8 @@ func (all Records) Where(matches func(*Record) bool) Records {
 	return slices.DeleteFunc(slices.Clone(all), func(r Record) bool { return !matches(&r) })
 }
 
-// Find returns the latest confirmed record of a kind, or else the latest yes that was taken back; nil for neither.
+// Find returns the latest confirmed record of a kind, or else the latest passed record of that kind that was withdrawn,
+// or nil.
 func (all Records) Find(kind way.RecordKind) *Record {
 	var withdrawn *Record
 	for i := range all {
@@ -103,7 +106,8 @@ func (all Records) Find(kind way.RecordKind) *Record {
 	return withdrawn
 }
 
-// FindOpen returns what the records still need.
+// FindOpen returns the outstanding work on the records: the kinds that await confirmation, and an unanswered objection
+// to a passed record.
 func (all Records) FindOpen() way.OpenRecords {
 	var open way.OpenRecords
 	for i := range all {
@@ -118,22 +122,24 @@ func (all Records) FindOpen() way.OpenRecords {
 	return open
 }
 
-// WasConfirmed reports whether residents were told of the record.
+// WasConfirmed reports whether a second person ever confirmed the record, which is when residents are notified of it.
 func (r *Record) WasConfirmed() bool { return r.ConfirmedAt != nil }
 
-// IsWithdrawn reports whether two people have taken the record back.
+// IsWithdrawn reports whether the record was withdrawn (撤回), which takes two people.
 func (r *Record) IsWithdrawn() bool { return r.Status == model.EndingReverted }
 
 // SaysYes reports whether a record, which may be nil, is confirmed and has passed.
 func (r *Record) SaysYes() bool { return r != nil && r.Status == model.EndingEffective && r.IsPassed }
 
-// IsObjected reports whether a record, which may be nil, says yes and an owner's objection is not answered.
+// IsObjected reports whether a record, which may be nil, is confirmed, has passed and has an unanswered objection from
+// an owner.
 func (r *Record) IsObjected() bool { return r.SaysYes() && r.ObjectionID != "" }
 
-// OpensGates reports whether anything new may rest on a record, which may be nil.
+// OpensGates reports whether further steps may rely on a record, which may be nil: it is confirmed, has passed and has
+// no unanswered objection.
 func (r *Record) OpensGates() bool { return r.SaysYes() && r.ObjectionID == "" }
 
-// EndedAt returns the latest instant at which what it records can have ended.
+// EndedAt returns the latest instant at which the recorded vote, survey or publicity period can have ended.
 func (r *Record) EndedAt() time.Time {
 	if r.EndedOn == quantity.DateOf(r.EnteredAt) {
 		return r.EnteredAt
@@ -141,7 +147,7 @@ func (r *Record) EndedAt() time.Time {
 	return r.EndedOn.AddDays(1).Start()
 }
 
-// AdoptPlan ties a stairwell's records that were entered before it had a plan to its first one.
+// AdoptPlan links a stairwell's offline records that have no lift plan yet to the given plan, the stairwell's first.
 func AdoptPlan(tx *gorm.DB, plan *model.LiftPlan) error {
 	const adopt = "UPDATE outside_records SET plan_id = ?, plan_version = ? WHERE scope_id = ? AND plan_id = ''"
 	if err := tx.Exec(adopt, plan.ID, plan.Version, plan.UnitID).Error; err != nil {

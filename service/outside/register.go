@@ -17,10 +17,10 @@ COUNT(*) - COUNT(p.area) AS without_area,
 COALESCE(SUM(CASE WHEN ` + registry.Dwelling + ` THEN 1 ELSE 0 END), 0) AS dwellings
 FROM properties p WHERE p.estate_id = ? AND ? IN (p.estate_id, p.unit_id) AND ` + registry.Living
 
-// Size is what the register holds of an estate or a stairwell today.
+// Size holds the current number of homes and the floor area of an estate or stairwell, according to the registry.
 type Size struct {
 	Homes, Dwellings, WithoutArea int64
-	Area                          quantity.Area // of the homes whose area is known
+	Area                          quantity.Area // total of the homes whose area is known
 }
 
 func readSize(db *gorm.DB, estateID, scopeID string) (Size, error) {
@@ -31,7 +31,8 @@ func readSize(db *gorm.DB, estateID, scopeID string) (Size, error) {
 	return size, nil
 }
 
-// ReadSize returns the register's totals of a place in the caller's area, which a form proposes as a record's roll.
+// ReadSize returns the registry's totals for an estate or stairwell in the caller's area. The entry form suggests them
+// as an offline record's totals.
 func (s *Service) ReadSize(ctx context.Context, caller model.Caller, scope model.ScopeType, id string) (Size, error) {
 	place, err := s.findPlace(ctx, caller, scope, id)
 	if err != nil {
@@ -40,7 +41,8 @@ func (s *Service) ReadSize(ctx context.Context, caller model.Caller, scope model
 	return readSize(s.DB.Read(ctx), place.EstateID, id)
 }
 
-// compareWithRegistry says how a record's roll differs from the register; it is empty if they agree.
+// compareWithRegistry returns a warning that describes how an offline record's totals differ from the registry, or ""
+// if they agree.
 func compareWithRegistry(db *gorm.DB, r *model.OutsideRecord) (string, error) {
 	size, err := readSize(db, r.EstateID, r.ScopeID)
 	if err != nil {

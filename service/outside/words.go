@@ -8,13 +8,14 @@ import (
 	"gongdi/model/rule/way"
 )
 
-// ObjectedText says why a record opens no gate.
+// ObjectedText is the message shown when an unanswered objection prevents relying on an offline record.
 const ObjectedText = "有业主对线下登记提出异议，尚未答复"
 
-// OutrankedText says why a confirmed record counts for nothing.
+// OutrankedText is the message shown when a confirmed offline record is only archived, because another vote, survey or
+// record takes precedence.
 const OutrankedText = "这项登记只存档，不作为办理的依据：本系统里已有表决或问卷，或者已有日期更晚或参与更多的登记"
 
-// Title names what was done.
+// Title returns the Chinese name of the recorded vote, survey or publicity period.
 func (r *Record) Title() string {
 	if r.Kind == way.PublicityRecord && r.ScopeType == model.ScopeUnit {
 		return "加装电梯方案公示"
@@ -22,7 +23,7 @@ func (r *Record) Title() string {
 	return way.RecordNames[r.Kind]
 }
 
-// DescribeDates returns the day or the period.
+// DescribeDates returns the record's date or date range as Chinese text.
 func (r *Record) DescribeDates() string {
 	if r.BeganOn == r.EndedOn {
 		return r.EndedOn.Words()
@@ -30,7 +31,7 @@ func (r *Record) DescribeDates() string {
 	return r.BeganOn.Words() + "至" + r.EndedOn.Words()
 }
 
-// DescribeOutcome says where the record stands, in a word or two.
+// DescribeOutcome returns a short Chinese label for the record's status or outcome.
 func (r *Record) DescribeOutcome() string {
 	switch {
 	case r.Status == model.EndingProposed:
@@ -70,7 +71,7 @@ func (r *Record) ListFacts() []string {
 	return lines
 }
 
-// Cite names the record with its mark, for a paper that rests on it.
+// Cite returns the record's date and title, marked as an offline record, for citing in a document that relies on it.
 func (r *Record) Cite() string {
 	return r.EndedOn.Words() + "的" + r.Title() + "（" + way.OutsideMark + "）"
 }
@@ -82,5 +83,5 @@ var ruleWords = map[string]string{
 	vote.PropertyLaw.Code:        "2021年以前的表决，原结论为通过，且同意的人数和面积都超过全体的一半",
 }
 
-// DescribeRule says what passing takes; it is empty for a record that decides nothing.
+// DescribeRule returns the condition for passing as Chinese text, or "" for a record that is not a vote.
 func (r *Record) DescribeRule() string { return ruleWords[r.RuleCode] }
