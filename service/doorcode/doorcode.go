@@ -1,5 +1,5 @@
-// Package doorcode makes the codes that lead from a door, a poster or a notice
-// into the mini-program or the browser build.
+// Package doorcode generates the QR codes on door cards, posters and notices, which open the mini-program or the
+// browser version.
 package doorcode
 
 import (
@@ -19,44 +19,45 @@ import (
 	"gongdi/service/document"
 )
 
-// Platform draws the mini-program's own codes.
+// Platform is the part of WeChat's API that generates mini-program codes (小程序码) and links.
 type Platform interface {
 	MiniCode(ctx context.Context, scene, page string) (picture []byte, mediaType string, err error)
 	URLLink(ctx context.Context, page, query string) (link string, err error)
 }
 
-// Service makes codes of estates, buildings, units, motions, surveys, meetings and notices.
+// Service generates QR codes for estates, buildings, stairwells, motions, surveys, meetings and notices.
 type Service struct {
 	DB       *store.DB
 	Platform Platform
-	// Account names the mini-program whose codes are stored: those of another open another program.
+	// Account identifies the mini-program under which codes are cached. Codes cached for another account would open a
+	// different mini-program.
 	Account string
-	// Public is the address that a plain code leads to while there is no
-	// mini-program; a plain code holds the scene alone when it is empty.
+	// Public is the base URL of plain QR codes, which are used while there is no mini-program. If it is empty, a plain
+	// code contains only the scene value (场景值).
 	Public string
-	// OnPaper says that residents cannot take part by phone yet: cards and posters name the
-	// ballot box and a telephone instead of a code.
+	// OnPaper means that residents cannot take part by phone yet. Cards and posters then show the ballot box and a
+	// telephone number instead of a QR code.
 	OnPaper bool
-	// InBrowser says that there is an official account and no mini-program: codes are plain.
+	// InBrowser means that there is a WeChat official account (公众号) but no mini-program, so plain QR codes are used.
 	InBrowser bool
-	// Telephone is whom the residents of an area call; empty when nobody is named.
+	// Telephone returns the number that residents of an area can call, or "" if none is set.
 	Telephone func(ctx context.Context, areaCode string) (string, error)
 	Now       func() time.Time
 }
 
-// target is what a code leads to: its area, what it is called, and what stands
-// for it in the scene where that is not its id.
+// target is the object that a QR code opens: its area, its label and, where the scene value (场景值) does not use the
+// object's ID, the value used instead.
 type target struct {
 	AreaCode, Label, Scene string
-	ID                     string // where the scene does not hold it
-	BallotBox              string // of a motion
+	ID                     string // set where the scene value does not contain the ID
+	BallotBox              string // the location of a motion's ballot box
 	MotionKind             model.MotionKind
-	PublicityDays          int        // of a notice; only one with a publicity period takes objections
-	PlaceType, PlaceID     string     // what it concerns: a street down to a stairwell
-	Since                  *time.Time // before it nobody outside knows of it
+	PublicityDays          int        // for a notice; objections are accepted only during a publicity period (公示)
+	PlaceType, PlaceID     string     // the place concerned, from a street down to a stairwell
+	Since                  *time.Time // publication time; the object is not public before it
 }
 
-// Kinds are what codes lead to, by the first letter of the scene.
+// kinds maps each kind of object that a QR code can open to its scene prefix letter and its lookup query.
 var kinds = map[string]struct{ letter, query string }{
 	"estate": {"e", "SELECT area_code, name AS label, 'estate' AS place_type, id AS place_id FROM estates WHERE id = ?"},
 	"building": {"b", `SELECT e.area_code, CONCAT(e.name, b.label) AS label, 'building' AS place_type, b.id AS place_id
@@ -76,13 +77,13 @@ audience_id AS place_id FROM surveys WHERE id = ? AND stage = 'published'`},
 audience_id AS place_id, publicity_days FROM notices WHERE id = ? AND stage = 'published'`},
 }
 
-// meetingByScene finds a meeting by the sign-in code that its scene holds, or by its id. Anybody may
-// ask, so the label does not repeat the code.
+// meetingByScene finds a meeting by its sign-in code or its ID, whichever the scene value contains. The lookup is
+// public, so the label omits the sign-in code.
 const meetingByScene = `SELECT m.id, m.area_code, m.title AS label, m.audience_type AS place_type,
 m.audience_id AS place_id FROM (SELECT ? AS scene) s
 JOIN meetings m ON (m.code = s.scene OR m.id = s.scene) WHERE m.cancelled_at IS NULL`
 
-// Code is a drawn code.
+// Code is a generated QR code image with its label and scene value (场景值).
 type Code struct {
 	Label, Scene string
 	Picture      []byte
@@ -91,15 +92,15 @@ type Code struct {
 
 const page = "pages/door/index"
 
-// Destination is what a scanned code leads to: nothing personal, for anybody.
+// Destination is the object that a scanned QR code opens. It is public and contains no personal data.
 type Destination struct {
 	Type, ID, Label, Community string
-	BallotBox                  string // of a motion
-	PlaceType, PlaceID         string // where it is: of a street, community, estate, building or stairwell
+	BallotBox                  string // the location of a motion's ballot box
+	PlaceType, PlaceID         string // the street, community, estate, building or stairwell concerned
 }
 
-// Resolve finds what a scene leads to; not found for any that leads nowhere,
-// such as that of a draft.
+// Resolve returns the object that a QR code's scene value (场景值) refers to. It returns a not-found error for an unknown
+// or unpublished object, such as a draft.
 func (s *Service) Resolve(ctx context.Context, scene string) (Destination, error) {
 	letter, id, _ := strings.Cut(scene, ":")
 	for kind, k := range kinds {
@@ -128,7 +129,7 @@ func (s *Service) Resolve(ctx context.Context, scene string) (Destination, error
 	return Destination{}, fault.ErrNotFound
 }
 
-// CheckExists refuses, with not found, what is not there or outside the caller's area.
+// CheckExists returns a not-found error if the object does not exist or is outside the caller's area.
 func (s *Service) CheckExists(ctx context.Context, caller model.Caller, kind, id string) error {
 	_, err := s.findTarget(ctx, caller, kind, id)
 	return err
@@ -162,8 +163,8 @@ func (t target) paperName() string {
 	return "表决票"
 }
 
-// CodeFor draws the code of a thing: the mini-program's own, or a plain one while
-// there is no mini-program. It returns ErrNotDrawn when WeChat fails.
+// CodeFor returns an object's mini-program code (小程序码), or a plain QR code while there is no mini-program. It returns
+// ErrNotDrawn when WeChat fails.
 func (s *Service) CodeFor(ctx context.Context, caller model.Caller, kind, id string) (Code, error) {
 	t, err := s.findTarget(ctx, caller, kind, id)
 	if err != nil {
@@ -172,18 +173,19 @@ func (s *Service) CodeFor(ctx context.Context, caller model.Caller, kind, id str
 	return s.drawCode(ctx, t.Label, kinds[kind].letter+":"+cmp.Or(t.Scene, id))
 }
 
-// OfMotion returns the code of a motion as a picture, or none when WeChat fails:
-// a result or ballot is printed without a code rather than late or with a dead one.
+// OfMotion returns the image of a motion's QR code, or nil when WeChat fails. Printing a result or ballot without a
+// code is better than printing it late or with a code that does not work.
 func (s *Service) OfMotion(ctx context.Context, m *model.Motion) ([]byte, error) {
 	return s.drawForPaper(ctx, "motion", m.ID, m.Title)
 }
 
-// OfDoorList is OfMotion for a sealed vote's list of doors.
+// OfDoorList returns the QR code image for a sealed vote's list of participating homes, or nil when WeChat fails.
 func (s *Service) OfDoorList(ctx context.Context, m *model.Motion) ([]byte, error) {
 	return s.drawForPaper(ctx, "participation", m.ID, m.Title)
 }
 
-// OfSurvey is OfMotion for a survey. A draft has no code, nor has a survey that is answered on paper alone.
+// OfSurvey returns the image of a survey's QR code. It returns nil for a draft, when residents answer only on paper,
+// and when WeChat fails.
 func (s *Service) OfSurvey(ctx context.Context, v *model.Survey) ([]byte, error) {
 	if s.OnPaper || v.Stage == model.SurveyDraft {
 		return nil, nil
@@ -208,7 +210,7 @@ func (s *Service) pageAddress(scene string) string {
 
 const objectionsInvited = "公示期内可以提出书面异议和建议。"
 
-// Card writes a code as a card for the door: A4, to be posted.
+// Card writes an A4 card with an object's QR code and instructions, to be posted on a door.
 func (s *Service) Card(ctx context.Context, caller model.Caller, kind, id string, w io.Writer) error {
 	t, err := s.findTarget(ctx, caller, kind, id)
 	if err != nil {
@@ -242,7 +244,7 @@ func (s *Service) Card(ctx context.Context, caller model.Caller, kind, id string
 	return document.DoorCard(w, c.Label, words, c.Picture)
 }
 
-// onPaper says how to take part without a phone, and whom to call.
+// onPaper returns the lines of text that explain how to take part without a phone, and which number to call.
 func (s *Service) onPaper(ctx context.Context, kind string, t target) ([]string, error) {
 	lines := []string{"查看公告公示、参加表决、提出意见，请到社区办理。"}
 	switch kind {

@@ -16,13 +16,13 @@ import (
 	"gongdi/service/document"
 )
 
-// ErrNotDrawn refuses a card or poster whose code would open nothing.
+// ErrNotDrawn is returned when WeChat fails to generate the mini-program code for a card or poster.
 var ErrNotDrawn = fault.New(fault.Unavailable, "code_not_drawn", "微信暂时没有响应，未能生成小程序码，请稍后重新打印")
 
 // Page is the page of the mini-program that every code opens.
 const Page = page
 
-// reasonsByCode tell the clerk why WeChat drew no code, by WeChat's errcode.
+// reasonsByCode maps WeChat's errcode to the message that explains to the clerk why no code was generated.
 var reasonsByCode = map[int64]string{
 	40013: "小程序的账号设置有误，请联系管理员",
 	40125: "小程序的密钥设置有误，请联系管理员",
@@ -38,8 +38,8 @@ const (
 	storedCode = "SELECT media_type, picture_base64 FROM door_codes WHERE account = ? AND scene = ?"
 )
 
-// drawCode returns the stored code of a scene, or has WeChat draw it once.
-// Without a mini-program it returns a plain QR code of the office's own page.
+// drawCode returns the cached mini-program code of a scene value, or requests it from WeChat and caches it. Without a
+// mini-program it returns a plain QR code for the office's own web page.
 func (s *Service) drawCode(ctx context.Context, label, scene string) (c Code, err error) {
 	c = Code{Label: label, Scene: scene}
 	if s.OnPaper || s.InBrowser {
@@ -78,7 +78,7 @@ func (s *Service) storeCode(ctx context.Context, c Code) error {
 	err := store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 		return tx.Table("door_codes").Clauses(clause.OnConflict{
 			Columns:   []clause.Column{{Name: "account"}, {Name: "scene"}},
-			DoUpdates: clause.AssignmentColumns([]string{"drawn_at"}), // two clerks printed at once
+			DoUpdates: clause.AssignmentColumns([]string{"drawn_at"}), // Two clerks printed at the same time.
 		}).Create(map[string]any{
 			"account": s.Account, "scene": c.Scene, "media_type": c.MediaType, "drawn_at": s.Now().UTC(),
 			"picture_base64": base64.StdEncoding.EncodeToString(c.Picture),

@@ -13,31 +13,30 @@ import (
 	"gongdi/service/support/county"
 )
 
-// DoorText is what a whole stairwell is told of a thing: nothing personal. Whoever
-// keeps the thing words it, and sees to it that the caller may.
+// DoorText is the content of a poster or chat group message about a vote, notice or survey. It contains no personal
+// data. The package that owns the object writes the text and authorizes the caller.
 type DoorText struct {
-	Kind, ID string // what its code leads to
-	Sort     string // 表决, 公示, 问卷; empty where the title says it
+	Kind, ID string // the object that the QR code opens
+	Sort     string // category (表决, 公示, 问卷); empty if the title already states it
 	Title    string
 	Where    string
-	AreaCode string               // whose telephone is printed
-	Issuer   string               // the office of that area unless given
-	Lines    []string             // by when
-	How      []string             // to take part with the mini-program; none once it is over
+	AreaCode string               // the area whose telephone number is printed
+	Issuer   string               // defaults to the office of that area
+	Lines    []string             // lines that state the deadline
+	How      []string             // how to take part in the mini-program; empty once participation has ended
 	Notice   *document.NoticeText // printed in full; nil for a vote or a survey
 }
 
-// GroupText is a ready-made text for a chat group (业主群), and the link in it. The
-// link is empty, and the text without one, while the platform makes none and
-// the office has no address of its own.
+// GroupText is a ready-made message for an owners' chat group (业主群), and the link in it. There is no link if WeChat
+// generates none and the office has no public URL.
 type GroupText struct{ Text, Link, Scene string }
 
 func (w DoorText) isDraft() bool { return w.Notice != nil && w.Notice.Draft }
 
 func (w DoorText) toScene() string { return kinds[w.Kind].letter + ":" + w.ID }
 
-// KitOf makes the text for a chat group. The platform's link opens the
-// mini-program and lives 30 days; the office's own stands in for it.
+// KitOf returns the message for an owners' chat group. WeChat's link opens the mini-program and is valid for 30 days;
+// the office's own URL is the fallback.
 func (s *Service) KitOf(ctx context.Context, w DoorText) (GroupText, error) {
 	k := GroupText{Scene: w.toScene()}
 	lines, err := s.linesOf(ctx, w)
@@ -73,7 +72,8 @@ func (s *Service) KitOf(ctx context.Context, w DoorText) (GroupText, error) {
 	return k, nil
 }
 
-// linesOf says by when and how to take part: on paper alone until there is a mini-program.
+// linesOf returns the lines that state the deadline and how to take part. While residents cannot use the phone, the
+// lines describe only the paper procedure.
 func (s *Service) linesOf(ctx context.Context, w DoorText) ([]string, error) {
 	if !s.OnPaper || len(w.How) == 0 {
 		return slices.Concat(w.Lines, w.How), nil
@@ -86,7 +86,7 @@ func (s *Service) linesOf(ctx context.Context, w DoorText) ([]string, error) {
 	return slices.Concat(w.Lines, how), err
 }
 
-// Poster writes what a stairwell is told, with the code that leads to it: A4.
+// Poster writes an A4 poster with the given text and the QR code of its object.
 func (s *Service) Poster(ctx context.Context, w DoorText, out io.Writer) error {
 	p, err := s.PosterTextOf(ctx, w)
 	if err != nil {
@@ -95,7 +95,7 @@ func (s *Service) Poster(ctx context.Context, w DoorText, out io.Writer) error {
 	return document.WritePoster(out, p)
 }
 
-// PosterTextOf completes a text with its issuer, telephone and code.
+// PosterTextOf returns the content of a poster: the given text with the issuer, telephone number and QR code added.
 func (s *Service) PosterTextOf(ctx context.Context, w DoorText) (p document.PosterText, _ error) {
 	area, err := county.ReadArea(s.DB.Read(ctx), w.AreaCode)
 	if err != nil {
@@ -105,7 +105,7 @@ func (s *Service) PosterTextOf(ctx context.Context, w DoorText) (p document.Post
 		Issuer: cmp.Or(w.Issuer, area.Office()), CodeToCome: !s.OnPaper && w.isDraft()}
 	if w.Notice == nil {
 		p.Lines, err = s.linesOf(ctx, w)
-		if err != nil || s.OnPaper { // those lines name the telephone
+		if err != nil || s.OnPaper { // On paper, the lines already contain the telephone number.
 			return p, err
 		}
 	}

@@ -55,7 +55,7 @@ func (s *Service) checkComplaints(ctx context.Context, j Job) error {
 	return err
 }
 
-// exportComplaints are the cases of a list as it is handed to the 12345 centre.
+// exportComplaints returns a workbook of the matching cases, in the form handed to the 12345 hotline centre.
 func (s *Service) exportComplaints(ctx context.Context, j Job,
 	progress func(done, total int64)) (*Result, error) {
 	f, err := caseFilter(j)
@@ -76,7 +76,7 @@ func (s *Service) checkSurvey(ctx context.Context, j Job) error {
 	return Unseen(err)
 }
 
-// exportSurvey are a survey's figures, coded answers and code book.
+// exportSurvey returns a workbook with a survey's statistics, coded answers and code book.
 func (s *Service) exportSurvey(ctx context.Context, j Job,
 	progress func(done, total int64)) (*Result, error) {
 	v, err := s.Surveys.FindForStaff(ctx, j.Caller, j.Params.ID)
@@ -108,7 +108,7 @@ func (s *Service) checkLedger(ctx context.Context, j Job) error {
 	f := purposeFilter(j)
 	types := []model.PurposeType{model.ForLift, model.ForEstate}
 	switch {
-	case f.Purpose.Type == "" && f.Purpose.ID == "": // all of the area
+	case f.Purpose.Type == "" && f.Purpose.ID == "": // the whole area
 		return nil
 	case f.Purpose.Type == "" || f.Purpose.ID == "":
 		return fault.InvalidField("body.options.purpose_type", "请同时填写项目的类型和编号")
@@ -119,7 +119,7 @@ func (s *Service) checkLedger(ctx context.Context, j Job) error {
 	return err
 }
 
-// exportLedger is what came in and went out, in the order in which it was booked.
+// exportLedger returns a workbook of income and expenses (收支台账), in booking order.
 func (s *Service) exportLedger(ctx context.Context, j Job,
 	progress func(done, total int64)) (*Result, error) {
 	heads := []document.Head{{Name: "日期", Width: 16}, {Name: "类别", Width: 10}, {Name: "资金来源", Width: 16},

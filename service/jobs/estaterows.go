@@ -9,8 +9,8 @@ import (
 	"gongdi/service/support/endings"
 )
 
-// RevokeExports discards the former community's exports, any of which may hold the estate.
-// One that still waits is authorized when it runs.
+// RevokeExports is the consequence of moving an estate that discards its former community's exports, any of which may
+// contain the estate's data. A queued export is left alone, because it is authorized when it runs.
 var RevokeExports = registry.FollowEstate("jobs", func(r *endings.Run, m registry.Relocation) error {
 	if model.Within(m.To.AreaCode, m.From.AreaCode) {
 		return nil

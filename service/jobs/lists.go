@@ -10,8 +10,8 @@ import (
 	"gongdi/service/voting/doors"
 )
 
-// RegisterLists registers the office's long lists, which are made page by page
-// as the lists of the API show them.
+// RegisterLists registers the exports of the office's long lists: voters, owners, cases, surveys and the ledger. They
+// are read page by page, with the same content as the API's lists.
 func (s *Service) RegisterLists() {
 	s.Register("voters", Kind{Right: model.ReadVoters, Check: s.checkVoters, Make: s.exportVoters})
 	s.Register("roster", Kind{Right: model.ReadRegistry, Check: s.checkRoster, Make: s.exportRoster})
@@ -25,12 +25,12 @@ const sheetType = "application/vnd.openxmlformats-officedocument.spreadsheetml.s
 // page is how many rows are read at a time. Each page counts its list again, so one page holds a large estate.
 const page = 5000
 
-// newWorkbook is a workbook that write makes.
+// newWorkbook returns a Result for an Excel workbook that write produces.
 func newWorkbook(name string, write func(w io.Writer) error) (*Result, error) {
 	return &Result{Name: name, MediaType: sheetType, Write: write}, nil
 }
 
-// writeList writes a list, with who asked for it.
+// writeList writes a table as a workbook that also names who requested the export.
 func (s *Service) writeList(ctx context.Context, j Job, w io.Writer, name string, heads []document.Head,
 	rows func(add func(cells ...any)) error) error {
 	from, err := s.Identity.Maker(ctx, j.Caller)
@@ -61,7 +61,7 @@ func readAllPages[Row any](ctx context.Context, progress func(done, total int64)
 	}
 }
 
-// ParticipationWords are how a voter took part in the office's words.
+// ParticipationWords maps the ways in which a voter took part to their Chinese labels.
 var ParticipationWords = map[doors.Participation]string{
 	doors.NotYet: "未参与", doors.OnPhone: "手机", doors.OnPaper: "纸质",
 	doors.ByProxy: "委托", doors.Waiting: "纸质待复核", doors.Disputed: "待本人确认",
@@ -75,7 +75,7 @@ func (s *Service) checkVoters(ctx context.Context, j Job) error {
 	return Unseen(err)
 }
 
-// exportVoters are the doors of a motion, never with what anybody chose.
+// exportVoters returns a workbook of a motion's voters and how each took part. It never includes their choices.
 func (s *Service) exportVoters(ctx context.Context, j Job,
 	progress func(done, total int64)) (*Result, error) {
 	m, err := s.Voting.FindForStaff(ctx, j.Caller, j.Params.ID)
@@ -113,7 +113,7 @@ func (s *Service) checkRoster(ctx context.Context, j Job) error {
 	return Unseen(s.Registry.HasEstate(ctx, j.Caller, j.Params.ID))
 }
 
-// exportRoster are the homes of an estate with their owners masked.
+// exportRoster returns a workbook of an estate's homes, with the owners' names masked.
 func (s *Service) exportRoster(ctx context.Context, j Job,
 	progress func(done, total int64)) (*Result, error) {
 	heads := []document.Head{{Name: "小区", Width: 24}, {Name: "楼栋", Width: 12}, {Name: "单元", Width: 12},
@@ -144,7 +144,7 @@ func (s *Service) exportRoster(ctx context.Context, j Job,
 	})
 }
 
-// UseWords are the uses of a property in the office's words.
+// UseWords maps the uses of a property (用途) to their Chinese labels.
 var UseWords = map[model.Use]string{
 	model.UseResidential: "住宅", model.UseMixed: "商住", model.UseCommercial: "商业", model.UseOffice: "办公",
 	model.UseParking: "车位", model.UseStorage: "储藏", model.UseCommon: "公共用房", model.UseOther: "其他",

@@ -12,8 +12,8 @@ import (
 	"gongdi/model"
 )
 
-// An export is stored in parts, so that neither making nor sending it holds more than one in memory. The first part is
-// the job's file; each further one names the job, the first part and its own number.
+// An export is stored in parts, so that only one part is in memory while it is written or sent. The first part is the
+// job's file; each further part is stored under the job's ID, the first part's ID and its own number.
 const (
 	partSize      = 4 << 20
 	largestExport = 16 << 30
@@ -23,7 +23,8 @@ func aboutPart(jobID, firstID string, n int) model.About {
 	return aboutJob(fmt.Sprintf("%s/%s/%d", jobID, firstID, n))
 }
 
-// partWriter passes what is written on in parts. The last one needs flush.
+// partWriter is an io.Writer that passes its data to store in parts of partSize bytes. Call flush to store the last
+// part.
 type partWriter struct {
 	part  []byte
 	store func(part []byte) error
@@ -94,7 +95,7 @@ func (s *Service) sendParts(ctx context.Context, row *model.Job, part []byte, w 
 	}
 }
 
-// discardEnded gives up the files of all jobs that have failed, were cancelled or have expired.
+// discardEnded discards the files of all jobs that have failed, were cancelled or have expired.
 func discardEnded(tx *gorm.DB) error {
 	return files.DiscardWhere(tx, aboutJob("").Type,
 		"SUBSTR(about_id, 1, 26) NOT IN (SELECT id FROM jobs WHERE stage IN ('waiting', 'running', 'done'))")

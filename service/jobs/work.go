@@ -34,8 +34,8 @@ file_size = ?, ended_at = ?, expires_at = ?
 WHERE id = ? AND worker = ? AND stage = 'running'`
 )
 
-// WorkOff makes the exports that wait, and those whose worker has died, one at a time. When ctx ends, it releases
-// the running one for another replica or the next start. Any number of replicas may work at once.
+// WorkOff runs the queued exports, and those whose worker has died, one at a time. When ctx ends, it releases the
+// running job for another replica or the next start. Any number of replicas may run it at once.
 func (s *Service) WorkOff(ctx context.Context, worker string) error {
 	var ids []string
 	if err := s.DB.Read(ctx).Raw(dueJobs, s.Now()).Scan(&ids).Error; err != nil {
@@ -52,8 +52,8 @@ func (s *Service) WorkOff(ctx context.Context, worker string) error {
 	return nil
 }
 
-// updateHeld runs one statement on a job and reports whether it was still the
-// worker's.
+// updateHeld executes one UPDATE on a job and reports whether it changed a row, that is, whether this worker holds the
+// job.
 func (s *Service) updateHeld(ctx context.Context, statement string, args ...any) (bool, error) {
 	n := int64(0)
 	err := store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
@@ -84,11 +84,11 @@ func (s *Service) workOn(ctx context.Context, id, worker string) error {
 	}
 	var refusal *fault.Error
 	switch {
-	case failed == nil, errors.Is(failed, errLost): // cancelled, or another worker's
+	case failed == nil, errors.Is(failed, errLost): // done, cancelled, or taken by another worker
 		return nil
 	case errors.As(failed, &refusal):
 		_, err = s.updateHeld(apart, failJob, refusal.Code, refusal.Detail, s.Now(), id, worker)
-	case ctx.Err() != nil: // the program stops
+	case ctx.Err() != nil: // The program is stopping.
 		_, err = s.updateHeld(apart, giveBack, id, worker)
 	case row.Tries < mostTries:
 		slog.ErrorContext(ctx, "an export failed and is tried again", "job", id, "kind", row.Kind, "try", row.Tries, "error",
@@ -101,23 +101,23 @@ func (s *Service) workOn(ctx context.Context, id, worker string) error {
 	return err
 }
 
-// errLost ends the making of what is no longer the worker's to make.
+// errLost stops an export whose job was cancelled or taken over by another worker.
 var errLost = errors.New("the job was cancelled or taken up by another worker")
 
-// madeFile is a file that is kept and not yet the job's.
+// madeFile is an export file that is stored but not yet recorded on its job.
 type madeFile struct {
-	file *model.File // its first part
+	file *model.File // the file's first part
 	name string
 	size int64
 }
 
-// makeFile has a kind make its file and keeps it, holding the job meanwhile.
+// makeFile generates and stores a job's file, and renews the job's lease meanwhile.
 func (s *Service) makeFile(ctx context.Context, row *model.Job, worker string) (*madeFile, error) {
 	k, known := s.kinds[row.Kind]
 	if !known {
 		return nil, ErrKind
 	}
-	if row.Tries > mostTries { // it killed its workers
+	if row.Tries > mostTries { // The job has repeatedly killed its worker.
 		return nil, errFailed
 	}
 	j, err := s.requestOf(ctx, row, k)
@@ -147,7 +147,7 @@ func (s *Service) makeFile(ctx context.Context, row *model.Job, worker string) (
 	return out, err
 }
 
-// storeFile makes a job's file; a kind that panics does not end the program.
+// storeFile generates and stores a job's file. A panic in the export is logged and returned as an error.
 func (s *Service) storeFile(ctx context.Context, row *model.Job, k Kind, j Job,
 	progress func(done, total int64)) (m *madeFile, err error) {
 	defer func() {
@@ -163,8 +163,8 @@ func (s *Service) storeFile(ctx context.Context, row *model.Job, k Kind, j Job,
 	return s.storeInParts(ctx, row, r)
 }
 
-// renewLease says that the worker lives and how far it has come, three times a lease,
-// and ends the making when the job is no longer the worker's.
+// renewLease renews the job's lease and stores its progress, three times per lease period. It cancels the export with
+// errLost when the worker no longer holds the job.
 func (s *Service) renewLease(ctx context.Context, end context.CancelCauseFunc, id, worker string,
 	come func() (done, total int64)) {
 	turn := time.NewTicker(s.leaseTime() / 3)
@@ -189,8 +189,8 @@ func (s *Service) renewLease(ctx context.Context, end context.CancelCauseFunc, i
 	}
 }
 
-// requestOf is what a job is asked for, by the account as it is now: one that was
-// closed or moved gets nothing.
+// requestOf rebuilds the export request from a job row and the requester's current account. It returns ErrChanged if
+// the account was disabled or moved, or has lost the permission.
 func (s *Service) requestOf(ctx context.Context, row *model.Job, k Kind) (Job, error) {
 	var now []model.Staff
 	if err := s.DB.Read(ctx).Raw("SELECT * FROM staff WHERE id = ? AND disabled_at IS NULL",
@@ -216,7 +216,8 @@ func (s *Service) requestOf(ctx context.Context, row *model.Job, k Kind) (Job, e
 	return j, nil
 }
 
-// finishJob says that the job is done with its file. What other tries have stored goes when the job ends.
+// finishJob marks the job as done and records its file. Files stored by other attempts are discarded when the job
+// expires or is cancelled.
 func (s *Service) finishJob(ctx context.Context, row *model.Job, worker string, m *madeFile) error {
 	now := s.Now()
 	_, err := s.updateHeld(ctx, doneJob, m.file.ID, m.name, m.size, now, now.Add(keptFor), row.ID, worker)

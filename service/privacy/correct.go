@@ -10,7 +10,7 @@ import (
 	"gongdi/service/support/messages"
 )
 
-// RequestRecord opens the answer to a resident's request for correction.
+// RequestRecord returns the office's answer to a resident's data correction request as a record that staff can correct.
 func (s *Service) RequestRecord(db *gorm.DB, caller model.Caller, id string) (*corrections.Record, error) {
 	q, err := store.One[model.DataRequest](db, "request "+id, "SELECT * FROM data_requests WHERE id = ?", id)
 	if err != nil {

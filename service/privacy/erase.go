@@ -19,16 +19,18 @@ import (
 	"gongdi/service/waiting"
 )
 
-// erasure is which rows of a table are erased; how, the table's owner says.
+// erasure pairs an erase operation, defined by the package that owns the table, with the condition that selects its
+// rows.
 type erasure struct {
 	store.Erasure
 	where string
 }
 
-// rowsAtOnce is how many rows one transaction of erasing holds at most.
+// rowsAtOnce is the maximum number of rows erased in one transaction.
 const rowsAtOnce = 500
 
-// Erase removes what has expired. Several replicas may do so at once.
+// Erase removes personal data whose retention period has expired. It runs at most once an hour, and several replicas
+// may run it at once.
 //
 // Law: PIPL art. 19, art. 47.
 func (s *Service) Erase(ctx context.Context) error {
@@ -68,8 +70,8 @@ func (s *Service) eraseBefore(ctx context.Context, e expiry, before time.Time) e
 	}
 }
 
-// ofLeaver is erased of the resident @id who leaves, in this order. Names stay where
-// somebody cast, signed, objected or pledged by them, because they belong to that record.
+// ofLeaver lists, in order, the data erased when the resident @id closes their account. A name is retained if the
+// resident voted, signed, objected or pledged under it, because it is part of that record.
 var ofLeaver = []erasure{
 	{authority.EraseGrantNames, `(principal_id = @id OR agent_id = @id)
 AND NOT EXISTS (SELECT 1 FROM ballots b WHERE b.grant_id = grants.id)`},
@@ -93,9 +95,8 @@ AND NOT EXISTS (SELECT 1 FROM ballots b WHERE b.grant_id = grants.id)`},
 AND NOT EXISTS (SELECT 1 FROM data_requests r WHERE r.id = files.about_id)`},
 }
 
-// Leave ends a resident's account (注销): they are bound to nothing, known by
-// nothing, and logged out. What they cast stays as the legal record that it
-// is, under a name that is sealed.
+// Leave closes a resident's account (注销): it ends their bindings and proxy grants, erases their identifying data and
+// logs them out. Their ballots remain as legal records, with the name stored encrypted.
 //
 // Law: PIPL art. 47.
 func (s *Service) Leave(ctx context.Context, residentID string) error {

@@ -13,9 +13,9 @@ import (
 	"gongdi/service/registry/binding"
 )
 
-// homeKinds lists what the office records about a home rather than an account. A row goes to those who owned the home
-// home_id at the instant owned_at, so that buyer and seller read nothing of each other. Where that instant is
-// unknown, it goes to those who have owned the home from owned_since until now.
+// homeKinds lists the data that the office records about a home rather than an account. A row is shown to those who
+// owned the home home_id at the instant owned_at, so that buyer and seller cannot read each other's data. If that
+// instant is unknown, the row is shown to those who have owned the home from owned_since until now.
 var homeKinds = []dataKind{
 	{"exemptions", `SELECT p.id AS home_id, h.reason_at AS owned_at, c.created_at AS owned_since, p.label AS home,
 c.title, h.asked, h.reason, h.reason_at AS at FROM properties p JOIN collections c ON c.estate_id = p.estate_id
@@ -45,8 +45,8 @@ r.stage AS booking, r.on_date FROM properties p JOIN fund_raises r ON r.property
 WHERE p.id IN @homes AND r.reverses = '' ORDER BY r.id`, map[string]vault.Field{"note": "fund_raise.note"}},
 }
 
-// ownerTies selects the owners whom the resident @id is verified to be, or was until a sale. owner_id is empty where a
-// clerk verified an owner without saying which.
+// ownerTies selects the owner records that the resident @id is verified as, or was until a sale. owner_id is empty
+// where a clerk verified the resident as an owner without saying which one.
 const ownerTies = `SELECT b.property_id, b.owner_id FROM ` + registry.ActiveBindingsNow + ` b
 WHERE b.resident_id = @id AND b.relation = 'owner'
 UNION SELECT property_id, owner_id FROM former_owners WHERE resident_id = @id AND ending_id = '' AND owner_id <> ''
@@ -55,7 +55,7 @@ UNION SELECT a.property_id, a.owner_id FROM seller_accounts a WHERE a.resident_i
 
 // ownedHomes are the homes that a resident owns or has sold.
 type ownedHomes struct {
-	ownerIDs   map[string][]string // the resident's, by home
+	ownerIDs   map[string][]string // the resident's owner IDs, by home
 	households map[string]*registry.Household
 	now        time.Time
 }
@@ -105,7 +105,7 @@ func (o ownedHomes) wasOwner(home string, at time.Time) bool {
 	then := household.OwnersListedAt(at)
 	isNewcomer := func(id string) bool { return !slices.Contains(then, id) }
 	return slices.ContainsFunc(o.ownerIDs[home], func(id string) bool {
-		if id == "" { // one of the present owners
+		if id == "" { // The resident is an unspecified one of the current owners.
 			return len(household.Owners()) > 0 && !slices.ContainsFunc(household.Owners(), isNewcomer)
 		}
 		return !isNewcomer(id)
@@ -116,8 +116,8 @@ var endedBindings = dataKind{name: "ended_bindings", query: `SELECT e.name AS es
 b.ending_id, b.decided_at AS at FROM bindings b JOIN properties p ON p.id = b.property_id
 JOIN estates e ON e.id = b.estate_id WHERE b.resident_id = @id AND b.status = 'ended' ORDER BY b.id`}
 
-// copyEndedBindings adds why the office ended a binding. The reason is left out where it is about somebody else: the
-// owner whom an impostor claimed to be, or one who died or sold.
+// copyEndedBindings adds the resident's ended bindings (绑定) to out, with the office's reasons. A reason is omitted if
+// it concerns somebody else: the owner whom an impostor claimed to be, or an owner who died or sold.
 func (s *Service) copyEndedBindings(ctx context.Context, residentID string, out Copy) error {
 	rows, err := s.readKind(ctx, endedBindings, map[string]any{"id": residentID})
 	if err != nil {

@@ -1,5 +1,5 @@
-// Package privacy gives residents a copy of what is kept about them, takes their
-// corrections, lets them leave, and erases what has expired.
+// Package privacy lets residents obtain a copy of their personal data, request corrections and close their accounts. It
+// also erases expired data.
 package privacy
 
 import (
@@ -22,8 +22,7 @@ import (
 	"gongdi/service/waiting/answercount"
 )
 
-// Service answers residents who ask what is kept about them, and erases what
-// has expired.
+// Service handles residents' requests about their personal data, and erases expired data.
 type Service struct {
 	DB      *store.DB
 	Vault   *vault.Vault
@@ -31,21 +30,21 @@ type Service struct {
 	Endings *endings.Service
 	Waiting *waiting.Service
 	store.Clock
-	// Retention is how long what is no longer needed is kept; zero is three years.
+	// Retention is how long personal data is stored after it is no longer needed. Zero means three years.
 	Retention time.Duration
 
 	erased time.Time
 }
 
-// dataKind is one kind of thing that is kept about a resident.
+// dataKind is one category of personal data stored about a resident, with the query that reads it.
 type dataKind struct {
 	name   string
-	query  string // of a resident's @id, or the hashes of their @numbers
+	query  string // takes the resident's @id, or the hashes of their phone @numbers
 	sealed map[string]vault.Field
 }
 
-// maskedFields are columns that are shown with their middle left out even to oneself:
-// a phone that is lost or lent must not give a document's number away.
+// maskedFields lists the fields that are masked even in a resident's own copy, so that a lost or borrowed phone does
+// not reveal an ID or certificate number.
 var maskedFields = map[vault.Field]func(string) string{
 	"owner.document":       roster.MaskDocument,
 	"owner.phone":          roster.MaskPhone,
@@ -53,15 +52,16 @@ var maskedFields = map[vault.Field]func(string) string{
 	"sms_message.number":   roster.MaskPhone,
 }
 
-// ownBallots are those of an owner's own entries of the rolls: the owners at
-// the time are compared, so that a buyer reads nothing of the seller's.
+// ownBallots is the FROM clause that joins an owner to their own entries in the voter rolls (表决名册). It compares the
+// owners at the time of the vote, so that a buyer cannot read the seller's data.
 const ownBallots = `FROM ` + registry.ActiveBindingsNow + ` b JOIN roll_properties p ON p.property_id = b.property_id
 AND INSTR(p.owner_ids, b.owner_id) > 0
 JOIN motions m ON m.id = p.motion_id `
 
 const ofOwner = " WHERE b.resident_id = @id AND b.relation = 'owner' AND b.owner_id <> ''"
 
-// dataKinds lists what is stored about a resident (PIPL art. 45), beside endedBindings and homeKinds.
+// dataKinds lists the categories of data stored about a resident (PIPL art. 45), in addition to endedBindings and
+// homeKinds.
 var dataKinds = []dataKind{
 	{"account", "SELECT id, nickname, phone, created_at FROM residents WHERE id = @id",
 		map[string]vault.Field{"phone": "resident.phone"}},
@@ -236,13 +236,13 @@ ORDER BY at`, map[string]vault.Field{"text": "message.text"}},
 WHERE owner_kind = 'resident' AND owner_id = @id ORDER BY created_at`, nil},
 }
 
-// Copy is all that is kept about a resident, readable.
+// Copy is a decrypted copy of all personal data stored about a resident.
 type Copy struct {
 	At   time.Time                   `json:"at"`
 	Kept map[string][]map[string]any `json:"kept" doc:"by kind; what each row says"`
 }
 
-// CopyOf gives a resident a copy of everything that is kept about them.
+// CopyOf returns a copy of all personal data stored about a resident.
 //
 // Law: PIPL art. 45.
 func (s *Service) CopyOf(ctx context.Context, residentID string) (Copy, error) {
@@ -276,7 +276,7 @@ func (s *Service) readKind(ctx context.Context, kind dataKind, args map[string]a
 	return rows, nil
 }
 
-// hashOwnNumbers returns an owner's numbers as SMS are stored under them.
+// hashOwnNumbers returns the hashes of an owner's phone numbers, under which SMS messages are stored.
 func (s *Service) hashOwnNumbers(ctx context.Context, residentID string) (hashes []string, _ error) {
 	owners, sender := registry.Service{Vault: s.Vault, Clock: s.Clock}, sms.Service{Vault: s.Vault}
 	numbers, err := owners.ListOwnNumbers(s.DB.Read(ctx), residentID)

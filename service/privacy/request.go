@@ -26,10 +26,11 @@ const (
 WHERE b.resident_id = ? AND b.property_id = ?`
 )
 
-// ErrRequestAnswered says that a request was dealt with before.
+// ErrRequestAnswered is returned when a data correction request has already been answered.
 var ErrRequestAnswered = fault.New(fault.Conflict, "request_answered", "这条更正请求已经答复")
 
-// RequestCorrection asks the office to correct what it keeps about one's own home.
+// RequestCorrection stores a resident's request to correct the office's data about their own home, and returns the
+// request's ID.
 func (s *Service) RequestCorrection(ctx context.Context, caller model.Caller, propertyID, words string,
 	papers []string) (string, error) {
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (string, error) {
@@ -53,10 +54,10 @@ func (s *Service) RequestCorrection(ctx context.Context, caller model.Caller, pr
 
 func requestPapers(id string) model.About { return model.About{Type: "data_request", ID: id} }
 
-// PapersOf is what the papers of a request belong to.
+// PapersOf returns the reference under which the files of a data correction request are attached.
 func (s *Service) PapersOf(id string) model.About { return requestPapers(id) }
 
-// OpenRequest is a request as the office reads it.
+// OpenRequest is a resident's data correction request, decrypted for staff.
 type OpenRequest struct {
 	model.DataRequest
 	Label, Said string
@@ -66,7 +67,7 @@ type OpenRequest struct {
 const requestsFrom = `FROM data_requests r JOIN properties p ON p.id = r.property_id
 WHERE r.area_code BETWEEN ? AND (? = '' OR r.status = ?)`
 
-// Requests lists those of the caller's area, the oldest first.
+// Requests returns a page of the data correction requests in the caller's area, oldest first.
 func (s *Service) Requests(ctx context.Context, caller model.Caller, status model.DataRequestStatus, offset,
 	limit int) ([]OpenRequest, int64, error) {
 	db := s.DB.Read(ctx)
@@ -99,7 +100,7 @@ func addPapers(db *gorm.DB, asked []OpenRequest) error {
 	return err
 }
 
-// HasRequest refuses, with not found, a request outside the caller's area.
+// HasRequest returns a not-found error unless the data correction request is in the caller's area.
 func (s *Service) HasRequest(ctx context.Context, caller model.Caller, id string) error {
 	var areas []string
 	if err := s.DB.Read(ctx).Raw("SELECT area_code FROM data_requests WHERE id = ?", id).Scan(&areas).Error; err != nil {
@@ -111,7 +112,8 @@ func (s *Service) HasRequest(ctx context.Context, caller model.Caller, id string
 	return nil
 }
 
-// AnswerRequest tells the resident that it was mended, or why not.
+// AnswerRequest stores the answer to a data correction request, and notifies the resident that the data was corrected,
+// or why not.
 func (s *Service) AnswerRequest(ctx context.Context, caller model.Caller, id string, status model.DataRequestStatus,
 	answer string) error {
 	const update = `UPDATE data_requests SET status = ?, answer = ?, answered_by = ?, answered_at = ?

@@ -23,23 +23,23 @@ import (
 	"gongdi/service/waiting"
 )
 
-// Every table that holds a resident's id is in one of records, shortLived and expired.
-// The privacy notice (service/support/identity/privacy.md) tells residents the same.
+// Every table that holds a resident's ID is listed in one of records, shortLived and expired. The privacy notice
+// (service/support/identity/privacy.md) states the same rules to residents.
 
-// records are never erased automatically: ballots, signatures, objections and money.
+// records lists the tables that are never erased automatically: ballots, signatures, objections and money.
 var records = []string{
-	"ballots", "scrutineers", "former_owners", // who cast, who watched, who was entitled
+	"ballots", "scrutineers", "former_owners", // who voted, who scrutinised, who was entitled to vote
 	"lift_signatures", "top_ups",
 	"objections", "disputes", "roll_reports", "doubts",
-	"seen_entries", // or the home screen would ask again
-	"sms_refusals", // until they are lifted
+	"seen_entries", // otherwise the home screen would ask again
+	"sms_refusals", // until the refusal is lifted
 	"pledges", "seller_accounts",
 	"audit_log",
 }
 
-// shortLived are erased by their own packages, apart from the retention period.
+// shortLived lists the tables that their own packages erase, independently of the retention period.
 var shortLived = []string{
-	"residents", "wechat_accounts", // when the resident leaves
+	"residents", "wechat_accounts", // when the resident closes the account
 	"sessions",      // when they expire
 	"binding_tries", // after 60 days
 }
@@ -50,7 +50,7 @@ type eraser interface {
 	EraseSome(ctx context.Context, db *store.DB, where string, args map[string]any, most int) (more bool, _ error)
 }
 
-// expiry is which rows are due; how they are erased, the table's owner says.
+// expiry pairs an eraser, defined by the package that owns the table, with the condition that selects its expired rows.
 type expiry struct {
 	eraser
 	where string
@@ -59,7 +59,8 @@ type expiry struct {
 var eraseRequests = store.DeleteRows("data_requests")
 
 const (
-	// Nobody closes a case of the practice estate.
+	// caseIsOver selects the finished cases last updated before @before. Cases of the practice estate (体验小区) count as
+	// finished, because nobody closes them.
 	caseIsOver = "(status IN ('archived', 'refused', 'merged') OR area_code" + access.InPractice +
 		") AND updated_at < @before"
 	oldCases    = " IN (SELECT id FROM complaints WHERE " + caseIsOver + ")"
@@ -67,7 +68,7 @@ const (
 	isAResident = " IN (SELECT id FROM residents)"
 )
 
-// hasNoRecords is the condition that a resident has not cast, signed, objected or pledged.
+// hasNoRecords returns an SQL condition that the given resident has not voted, signed, objected or pledged.
 func hasNoRecords(resident string) string {
 	condition := "1 = 1"
 	for _, table := range []string{"ballots", "lift_signatures", "objections", "disputes", "roll_reports", "pledges",
@@ -77,29 +78,31 @@ func hasNoRecords(resident string) string {
 	return condition
 }
 
-// isNoPayer is the condition that no certificate takes its name from a binding.
+// isNoPayer is an SQL condition that no contribution certificate (出资证明) takes its payer's name from the binding.
 const isNoPayer = ` AND NOT EXISTS (SELECT 1 FROM pledges g LEFT JOIN vouchers v ON v.pledge_id = g.id
 WHERE g.property_id = bindings.property_id
 AND (INSTR(g.payer, bindings.resident_id) > 0 OR INSTR(v.payer, bindings.resident_id) > 0))`
 
-// titlePhotoDays is how long the photos of a request for a home outlast its decision or withdrawal.
+// titlePhotoDays is how many days the photos of a binding request (绑定申请) are stored after its decision or withdrawal.
 const titlePhotoDays = 30
 
-// expiredTitlePhotos spares a photo that was added after a binding was sent back for verification.
+// expiredTitlePhotos erases the expired photos of binding requests. It retains a photo that was added after the binding
+// was sent back for verification.
 var expiredTitlePhotos = expiry{files.EraseFile, `about_type = 'binding' AND NOT EXISTS (SELECT 1 FROM bindings b
 WHERE b.id = files.about_id AND (b.status = 'pending' OR b.decided_at > @before)
 AND (b.answered_at IS NULL OR b.answered_at > @before OR b.answered_at < files.created_at))`}
 
-// lapsedAnswerDays is how long a waiting answer that nobody decided keeps its content after the result.
+// lapsedAnswerDays is how many days after the result the content of a phone answer is stored, if the answer was waiting
+// for verification and nobody decided it.
 const lapsedAnswerDays = 30
 
 var lapsedAnswers = expiry{waiting.EraseContent, `state = 'lapsed' AND content <> '' AND (decided_at <= @before
 OR motion_id IN (SELECT id FROM motions WHERE COALESCE(sealed_at, cancelled_at) <= @before)
 OR ` + oldSurveys + ")"}
 
-// expired is erased about once an hour, in this order; @before is the end of what must be kept.
-// Names and phones of ties that are over go, unless a record rests on them. The files of erased
-// rows are unlinked, and later deleted as unused.
+// expired lists the erasures that run about once an hour, in this order. Data older than @before has expired. Names and
+// phone numbers of ended bindings and grants are erased unless a legal record depends on them. The files of erased rows
+// are unlinked, and later deleted as unused.
 var expired = []expiry{
 	{messages.EraseMessages, "at < @before"},
 	{messages.EraseConsentEntries, "at < @before"},
