@@ -1,5 +1,6 @@
-// Package access defines, in SQL, which rows a member of staff may reach: those of their area, and for a grid
-// worker those of their buildings. Its values are query arguments. model.Caller.Covers is the rule for one row.
+// Package access defines, in SQL, which rows a member of staff may access: those of their area and, for a grid worker
+// (网格员), those of their buildings. Its values are used as query arguments. model.Caller.Covers is the rule for a single
+// row.
 package access
 
 import (
@@ -9,24 +10,25 @@ import (
 	"gongdi/model"
 )
 
-// Area is the argument of "area_code BETWEEN ?": the codes of an area and of all its parts.
-// SQLite prefers an index on that column to most others; write +area_code where it should not.
+// Area returns the argument of "area_code BETWEEN ?" that matches an area and all its sub-areas. SQLite prefers an
+// index on that column to most others; write +area_code where it should not.
 func Area(code string) clause.Expr { return gorm.Expr("? AND ?", code, code+"~") }
 
-// WhereArea returns the whole condition on a column, with plain arguments that store.Query takes too.
+// WhereArea returns an SQL condition that column lies in the given area, with plain arguments that store.Query also
+// accepts.
 func WhereArea(column, code string) (condition string, args []any) {
 	codes := Area(code)
 	return column + " BETWEEN " + codes.SQL, codes.Vars
 }
 
-// GridBuilding is the condition that a grid worker looks after the building whose id is in a column.
-// It is true for every other role.
+// GridBuilding returns an SQL condition that the building ID in column is assigned to the calling grid worker (网格员).
+// For every other role the condition is always true.
 func GridBuilding(caller model.Caller, column string) clause.Expr {
 	return inGrid(caller, column, "id")
 }
 
-// GridEstate is the condition that a grid worker has a building in the estate whose id is in a column.
-// It is true for every other role.
+// GridEstate returns an SQL condition that the calling grid worker (网格员) has a building in the estate whose ID is in
+// column. For every other role the condition is always true.
 func GridEstate(caller model.Caller, column string) clause.Expr {
 	return inGrid(caller, column, "estate_id")
 }

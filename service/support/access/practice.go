@@ -2,12 +2,12 @@ package access
 
 import "gongdi/model"
 
-// PracticeAreas starts the area code of every practice estate, the place where WeChat's reviewers try the
-// mini-program. An account's area is all digits, so no list or figure of the office reaches one.
+// PracticeAreas is the area code prefix of every practice estate (体验小区), where WeChat's reviewers try the mini-program.
+// A staff account's area code is all digits, so the office's lists and statistics never include a practice estate.
 const PracticeAreas = "p"
 
-// InPractice completes the condition that the area code before it is a practice estate's.
-// Only a query that is not narrowed to an area needs it.
+// InPractice is an SQL fragment that, appended to an area code column, matches practice estates (体验小区). Only a query
+// that is not already limited to an area needs it.
 const InPractice = " BETWEEN '" + PracticeAreas + "' AND '" + PracticeAreas + "~'"
 
 // PracticeEstates is a subquery for the ids of all practice estates, past and present.

@@ -1,6 +1,6 @@
-// Package audit keeps the append-only log (审计日志) of what the office wrote,
-// revealed, exported and was refused. Each line carries a MAC, and a job numbers
-// the lines, so that one changed, moved or deleted in the database shows.
+// Package audit maintains the append-only audit log (审计日志) of what staff changed, viewed and exported, and of denied
+// requests. Each line carries a MAC, and a background job numbers the lines, so that changing, moving or deleting a
+// line in the database is detectable.
 package audit
 
 import (
@@ -25,8 +25,8 @@ type Log struct {
 	DB    *store.DB
 	Vault *vault.Vault
 	Now   func() time.Time
-	// AnchorFile holds the last checkpoint outside the database, so that cutting off the end of the
-	// log shows after a restart too. It may be empty.
+	// AnchorFile is the path of a file that stores the last checkpoint outside the database, so that truncation of the log
+	// is detected even after a restart. It may be empty.
 	AnchorFile string
 
 	anchor struct {
@@ -37,27 +37,27 @@ type Log struct {
 	verifying sync.Mutex
 }
 
-// Entry is what a line says. It names things by their identifiers and never
-// holds a person's name, number or phone.
+// Entry is the content of one audit log line. It refers to objects by their IDs, and never contains a person's name, ID
+// number or phone number.
 type Entry struct {
 	Actor model.Caller
-	// Right is what the actor used, or lacked.
+	// Right is the permission that the actor used, or lacked.
 	Right model.Right
-	// Verb tells apart what one right allows, such as "create"; it may be empty.
+	// Verb distinguishes the actions that one permission allows, such as "create". It may be empty.
 	Verb       string
 	ObjectType string
 	ObjectID   string
-	// AreaCode is where the object lies; the actor's own area when empty. An
-	// auditor reads the lines of their part of the division.
+	// AreaCode is the object's area; it defaults to the actor's area. An auditor can read only the lines of their own
+	// area.
 	AreaCode string
-	// Code is the error's code of a refusal; empty for what was done.
+	// Code is the error code of a denied action; it is empty for a completed action.
 	Code string
 	// Reason is stored encrypted, since staff may write about a person in it.
 	Reason string
 }
 
-// Record adds a line inside the transaction of its cause: both are kept or
-// neither. An entry with a Code is kept as a refusal.
+// Record adds an audit log line within the action's own transaction, so that both are committed or neither. An entry
+// with a Code is stored as a refusal.
 func (l *Log) Record(ctx context.Context, tx *gorm.DB, e Entry) error {
 	line := l.newLine(ctx, e)
 	if err := tx.Create(&line).Error; err != nil {
@@ -66,7 +66,7 @@ func (l *Log) Record(ctx context.Context, tx *gorm.DB, e Entry) error {
 	return nil
 }
 
-// RecordOn is Record for what somebody did to one thing; verb and reason may be empty.
+// RecordOn adds an audit log line for an action on one object. verb and reason may be empty.
 func (l *Log) RecordOn(ctx context.Context, tx *gorm.DB, actor model.Caller, right model.Right, thing model.Audited,
 	verb, reason string) error {
 	o := thing.AuditObject()
@@ -75,17 +75,16 @@ func (l *Log) RecordOn(ctx context.Context, tx *gorm.DB, actor model.Caller, rig
 	})
 }
 
-// Refuse adds the line of a refusal that has no transaction of its own.
-// It is not called inside one: on the embedded engine the two would wait for
-// each other.
+// Refuse records a denied action in a transaction of its own. Do not call it inside another transaction: on the
+// embedded database the two would deadlock.
 func (l *Log) Refuse(ctx context.Context, e Entry) error {
 	ctx, cancel := WithoutCancel(ctx)
 	defer cancel()
 	return store.Tx(ctx, l.DB, func(tx *gorm.DB) error { return l.Record(ctx, tx, e) })
 }
 
-// Refused adds a line for what a caller was not allowed to do. A line that
-// cannot be written is logged: the answer is a refusal all the same.
+// Refused records that a caller was denied an action. A failure to write the audit line is only logged, because the
+// request is denied either way.
 func (l *Log) Refused(ctx context.Context, caller model.Caller, action string, refusal *fault.Error) {
 	err := l.Refuse(ctx, Entry{Actor: caller, Right: model.Right(action), Code: refusal.Code})
 	if err != nil {
@@ -93,12 +92,11 @@ func (l *Log) Refused(ctx context.Context, caller model.Caller, action string, r
 	}
 }
 
-// apartTimeout bounds what goes on after the person who caused it has left.
+// apartTimeout limits work that continues after its request has ended.
 const apartTimeout = 5 * time.Second
 
-// WithoutCancel is a context for what is kept whatever becomes of the request: it
-// does not end with it, and an idempotency key, which belongs to the request's
-// own answer, stays behind.
+// WithoutCancel returns a context for writes that must complete even if the request is cancelled. It has its own
+// timeout and retains the request ID, but not the idempotency key, which belongs to the request's own response.
 func WithoutCancel(ctx context.Context) (context.Context, context.CancelFunc) {
 	return context.WithTimeout(WithRequest(context.Background(), RequestOf(ctx)), apartTimeout)
 }
@@ -124,7 +122,7 @@ func (l *Log) newLine(ctx context.Context, e Entry) model.AuditEntry {
 	if line.Code != "" {
 		line.Outcome = model.AuditRefused
 	}
-	line.Seal = l.sealLine(&line) // of the plain reason, so that it outlasts a key rotation
+	line.Seal = l.sealLine(&line) // The MAC covers the plaintext reason, so that it survives a key rotation.
 	line.Reason = l.Vault.Seal(reasonField, line.Reason)
 	return line
 }
@@ -163,13 +161,13 @@ func (l *Log) sealLine(e *model.AuditEntry) string {
 
 type requestInContext struct{}
 
-// WithRequest makes the lines under ctx carry the request's id, by which the
-// program's own log finds them.
+// WithRequest returns a context that carries the request ID. Audit lines store that ID, which links them to the
+// application log.
 func WithRequest(ctx context.Context, id string) context.Context {
 	return context.WithValue(ctx, requestInContext{}, id)
 }
 
-// RequestOf is the id of the request that ctx belongs to; none outside of one.
+// RequestOf returns the request ID carried by ctx, or "" outside a request.
 func RequestOf(ctx context.Context) string {
 	id, _ := ctx.Value(requestInContext{}).(string)
 	return id

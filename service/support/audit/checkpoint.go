@@ -24,14 +24,14 @@ const (
 	checkpointField vault.Field = "audit.checkpoint"
 )
 
-// checkpoint is the last number given to a line, with a MAC over it.
+// checkpoint holds the last sequence number assigned to an audit line, with a MAC over it.
 type checkpoint struct {
 	ID     int
 	Number int64
 	MAC    string
 }
 
-// TableName is singular: the table has one row.
+// TableName returns the table's name, which is singular because the table has one row.
 func (checkpoint) TableName() string { return "audit_checkpoint" }
 
 func (l *Log) newCheckpoint(number int64) checkpoint {
@@ -46,18 +46,20 @@ func (l *Log) numberMAC(number int64, e *model.AuditEntry) string {
 	return l.Vault.Index(numberField, fmt.Sprintf("%d:%s:%s", number, e.ID, e.Seal))
 }
 
-// logEnd is where the numbered lines should end.
+// logEnd holds the expected last sequence number of the audit log.
 type logEnd struct {
-	stored *checkpoint // nil where the database has none
+	stored *checkpoint // nil if the database has no checkpoint
 	number int64
 }
 
-// findEnd returns the highest number that the checkpoint or the anchor vouches for. Where lines
-// are numbered and the checkpoint is deleted or forged, the end of the log may have gone with
-// it: one number is then left out, which stays as a gap.
+// findEnd returns the highest sequence number that the checkpoint or the anchor confirms. If lines are numbered but the
+// checkpoint is missing or forged, the end of the log may have been deleted too; findEnd then skips one number, which
+// remains as a visible gap.
 func (l *Log) findEnd(db *gorm.DB) (logEnd, error) {
-	end := logEnd{number: l.readAnchor(db.Statement.Context)} // first: it is written after the checkpoint
-	var last []int64                                          // and the checkpoint is never behind the lines
+	// Read the anchor first, because it is written after the checkpoint.
+	end := logEnd{number: l.readAnchor(db.Statement.Context)}
+	// Read the lines next, because the checkpoint is never behind them.
+	var last []int64
 	var stored []checkpoint
 	err := errors.Join(
 		db.Raw("SELECT number FROM audit_log WHERE number > 0 ORDER BY number DESC LIMIT 1").Scan(&last).Error,
@@ -79,8 +81,8 @@ func (l *Log) findEnd(db *gorm.DB) (logEnd, error) {
 	return end, nil
 }
 
-// Checkpoint numbers the lines committed since the last call and stores the last number. It is a
-// job of its own, so that no writer waits for a shared row. Replicas may call it at once.
+// Checkpoint numbers the audit lines committed since the last call and stores the last number. It runs as a separate
+// job, so that no writer waits for a shared row. Several replicas may call it at once.
 func (l *Log) Checkpoint(ctx context.Context) error {
 	for {
 		var waiting []model.AuditEntry
@@ -164,7 +166,8 @@ func (l *Log) readAnchor(ctx context.Context) int64 {
 	return number
 }
 
-// writeAnchor remembers a committed checkpoint. A folder that cannot be written is reported once.
+// writeAnchor stores a committed checkpoint number in memory and in AnchorFile. A failure to write the file is logged
+// only once.
 func (l *Log) writeAnchor(ctx context.Context, number int64) {
 	l.anchor.Lock()
 	defer l.anchor.Unlock()

@@ -5,10 +5,11 @@ import (
 	"strings"
 )
 
-// Actors name those who have no account of the office, by the kind of their session.
+// Actors maps session kinds to the Chinese labels shown for actors that have no staff account.
 var Actors = map[string]string{"console": "服务器命令", "resident": "居民", "staff": "工作人员", "": "未登录人员"}
 
-// objects name the types of object. A type such as export_roster has the words of its first part.
+// objects maps object types to their Chinese labels. A type such as export_roster falls back to the label of its first
+// part.
 var objects = map[string]string{
 	"collection": "筹资", "area": "辖区", "assessment": "考核", "backup": "备份", "bank": "银行流水", "barred_agent": "不得代理人员",
 	"binding": "绑定申请", "calendar": "节假日", "category": "投诉类别", "certificates": "出资凭证", "complaint": "投诉",
@@ -19,7 +20,7 @@ var objects = map[string]string{
 	"safety": "留言审核", "scheme": "改造方案", "staff": "账号", "supervision": "督查", "survey": "问卷", "voucher": "收支凭证",
 }
 
-// ObjectWords names a type of object in the office's words; a line without an object has none.
+// ObjectWords returns the Chinese label of an audited object's type, or "" for an empty type.
 func ObjectWords(objectType string) string {
 	if objectType == "" {
 		return ""

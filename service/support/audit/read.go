@@ -13,29 +13,28 @@ import (
 	"gongdi/service/support/access"
 )
 
-// Filter narrows what an auditor reads; an empty field narrows nothing.
+// Filter selects audit log lines. An empty field matches every line.
 type Filter struct {
 	ActorID    string
-	Action     string // with all that begins with it: "accounts.manage" finds "accounts.manage.create"
+	Action     string // matched as a prefix: "accounts.manage" finds "accounts.manage.create"
 	ObjectType string
 	ObjectID   string
-	ObjectIDs  clause.Expression // a query of ids
+	ObjectIDs  clause.Expression // a subquery that selects object IDs
 	Outcome    model.AuditOutcome
 	From       time.Time // inclusive
 	Until      time.Time // exclusive
 	Offset     int
-	Limit      int // the lines of a page; zero is 50
+	Limit      int // page size; zero means 50
 }
 
-// Line is a line of the log with what its seal says about it.
+// Line is an audit log line with the result of verifying its MAC.
 type Line struct {
 	model.AuditEntry
-	// Sound is false for a line that is not as it was written.
+	// Sound is false if the line was altered after it was written.
 	Sound bool
 }
 
-// Lines lists what lies in the auditor's part of the division, the newest
-// first, and how many lines there are in all.
+// Lines returns a page of the audit lines in the auditor's area, newest first, and the total number of matching lines.
 func (l *Log) Lines(ctx context.Context, auditor model.Caller, f Filter) ([]Line, int64, error) {
 	if f.Limit <= 0 {
 		f.Limit = 50

@@ -9,7 +9,7 @@ import (
 	"gongdi/model"
 )
 
-// ListObjects returns the ids of the things on which an entry's actor has done its action since an instant.
+// ListObjects returns the IDs of the objects on which like.Actor has performed like's action since the given time.
 func ListObjects(db *gorm.DB, like Entry, since time.Time) (ids []string, _ error) {
 	const query = "SELECT DISTINCT object_id FROM audit_log WHERE actor_id = ? AND action = ? AND outcome = ? AND at > ?"
 	if err := db.Raw(query, like.Actor.ID, actionName(like), model.AuditDone, since).Scan(&ids).Error; err != nil {

@@ -12,10 +12,10 @@ import (
 // batch is how many lines are numbered or verified at once.
 const batch = 500
 
-// mostListed bounds the gaps and changed lines that a Integrity lists; all are counted.
+// mostListed is the maximum number of gaps, and of changed lines, that an Integrity report lists. All are counted.
 const mostListed = 100
 
-// Integrity says whether the log is as it was written.
+// Integrity is the result of verifying the audit log: whether any lines were deleted or changed.
 type Integrity struct {
 	Intact     bool          `json:"intact"`
 	Lines      int64         `json:"lines" doc:"that were checked, of all areas"`
@@ -27,7 +27,7 @@ type Integrity struct {
 	CheckedAt  time.Time     `json:"checked_at"`
 }
 
-// NumberGap is a run of numbers that no line has.
+// NumberGap is a range of sequence numbers missing from the audit log.
 type NumberGap struct {
 	First  int64      `json:"first"`
 	Last   int64      `json:"last"`
@@ -50,7 +50,7 @@ func (l *Log) isIntact(e *model.AuditEntry) bool {
 
 // Verify reads the whole log and reports deleted, changed and reordered lines. It writes nothing.
 func (l *Log) Verify(ctx context.Context) (Integrity, error) {
-	l.verifying.Lock() // one at a time: it reads every line
+	l.verifying.Lock() // Run one verification at a time, because each reads every line.
 	defer l.verifying.Unlock()
 	end, err := l.findEnd(l.DB.Read(ctx))
 	if err != nil {
@@ -76,7 +76,7 @@ func (l *Log) Verify(ctx context.Context) (Integrity, error) {
 	return scan.Integrity, nil
 }
 
-// verification is a Integrity in the making; lines come in the order of their numbers.
+// verification accumulates an Integrity report. Lines must be added in the order of their numbers.
 type verification struct {
 	Integrity
 	end, reached int64
@@ -93,13 +93,13 @@ func (v *verification) addLine(e *model.AuditEntry, intact bool) {
 	switch {
 	case e.Number <= 0:
 		v.Unnumbered++
-	case intact || e.Number <= v.end: // a made-up number beyond the end proves no gap
+	case intact || e.Number <= v.end: // A forged number beyond the end does not prove a gap.
 		v.addGap(e.Number-1, new(e.At))
 		v.reached, v.reachedAt = e.Number, new(e.At)
 	}
 }
 
-// addGap records the numbers up to last that were not reached.
+// addGap records the sequence numbers after the last one seen, up to last, as missing.
 func (v *verification) addGap(last int64, before *time.Time) {
 	if last <= v.reached {
 		return

@@ -1,6 +1,6 @@
 package audit
 
-// Subjects are what the log speaks of: the first part of an action, up to its dot.
+// Subjects maps the first part of an audit action, up to its dot, to its Chinese label.
 var Subjects = map[string]string{
 	"county": "县级设置", "routing": "派单设置",
 	"system":         "系统",
@@ -15,9 +15,8 @@ var Subjects = map[string]string{
 	"voters": "表决名单", "endings": "变更登记",
 }
 
-// Verbs are what was done: the last part of an action, after the subject where it
-// means something else there. One that ends in _ goes on with the code
-// of a step or status.
+// Verbs maps the last part of an audit action to its Chinese label. A key includes the subject where the verb has a
+// special meaning for it. A key that ends in _ is a prefix, followed by the code of a step or status.
 var Verbs = map[string]string{ //nolint:gosec // words of actions, no passwords
 	"mark_danger": "标为险情", "name_departments": "指定参与部门",
 

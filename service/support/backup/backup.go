@@ -1,5 +1,4 @@
-// Package backup guards what the office has: it backs everything up and
-// restores it, and changes the key that it is sealed with.
+// Package backup backs up and restores the database, uploaded files and keys, and rotates the data encryption key.
 package backup
 
 import (
@@ -25,56 +24,56 @@ import (
 )
 
 const (
-	format       = "gongdi-backup/1" // self-contained
-	pooledFormat = "gongdi-backup/2" // its uploads are in the pool
+	format       = "gongdi-backup/1" // a self-contained backup
+	pooledFormat = "gongdi-backup/2" // a backup whose uploads are stored in the shared pool
 )
 
-// Start is the first thing in a backup.
+// Start is the header at the start of a backup: its format, time and schema version.
 type Start struct {
 	Format  string    `json:"format"`
-	At      time.Time `json:"at"` // all that was acknowledged before is in it
+	At      time.Time `json:"at"` // the backup contains every write acknowledged before this time
 	Version int64     `json:"schema"`
 }
 
-// opening is the first entry. The settings are no entry of their own, which an earlier release would refuse
-// in the backup that was made before an upgrade.
+// opening is a backup's first archive entry. It includes the settings, because an earlier release would reject a
+// separate entry when restoring the backup made before an upgrade.
 type opening struct {
 	Start
 	Settings map[string]string `json:"settings,omitempty"`
 }
 
-// Table says how many rows a table has, and a digest of them in any order.
+// Table holds a backed-up table's row count and an order-independent digest of its rows.
 type Table struct {
 	Rows   int64  `json:"rows"`
 	Digest string `json:"sha256"`
 }
 
-// Summary is the last thing in a backup, and says that it is whole.
+// Summary is the last entry of a backup. It describes the contents and shows that the backup is complete.
 type Summary struct {
 	Start
 	Tables  map[string]Table `json:"tables"`
 	Files   int              `json:"files"`
-	Missing []string         `json:"missing_files,omitempty"` // named in the database, not in the folder
-	Damaged []string         `json:"damaged_files,omitempty"` // in the folder, and unreadable
-	Homes   int              `json:"homes,omitempty"`         // that are not retired
+	Missing []string         `json:"missing_files,omitempty"` // uploads listed in the database but missing from the folder
+	Damaged []string         `json:"damaged_files,omitempty"` // uploads present in the folder but unreadable
+	Homes   int              `json:"homes,omitempty"`         // number of homes that are not retired
 }
 
-// Source is what is backed up.
+// Source holds the database, uploads, key file and settings to back up.
 type Source struct {
 	DB      *store.DB
 	Files   files.Storage
-	KeyFile string // without its keys nothing that is sealed could be read again
+	KeyFile string // path of the data key file, without which encrypted data is unreadable
 	Now     func() time.Time
-	// Settings are those of the environment and the settings' file, with their secrets.
+	// Settings are the values from the environment and the settings file, including secrets.
 	Settings map[string]string
 }
 
-// WorkFactor makes guessing a passphrase slow: two to this power of rounds,
-// about a second.
+// WorkFactor is the base-2 logarithm of the scrypt cost that slows down guessing a passphrase. The default takes about
+// a second.
 var WorkFactor = 18
 
-// Create writes everything, sealed with a passphrase, while the office works
-// on: the database as it stood at one instant, its files, and the data key.
+// Create writes a backup, encrypted with a passphrase, while the server keeps running. It contains a consistent
+// snapshot of the database, the uploaded files and the data key.
 func Create(ctx context.Context, from Source, passphrase string, to io.Writer) (Summary, error) {
 	lock, err := PassphraseLock(passphrase)
 	if err != nil {
@@ -177,8 +176,8 @@ func (b *bundle) addDatabase(ctx context.Context, s *store.Snapshot, keys []byte
 	return nil
 }
 
-// lateKeys adds what the key file has become if keys changed meanwhile, so
-// that no text in the backup lacks its key.
+// lateKeys adds a merged key file to the backup if the keys changed while it was written, so that all data in it can be
+// decrypted.
 func (b *bundle) lateKeys(path string, before []byte) error {
 	now, err := os.ReadFile(path)
 	if err != nil {
@@ -190,7 +189,7 @@ func (b *bundle) lateKeys(path string, before []byte) error {
 	return b.addFile(keyName, vault.MergeKeys(before, now))
 }
 
-// chunk is how much of a table is one entry.
+// chunk is the approximate size in bytes of one archive entry of table rows.
 const chunk = 4 << 20
 
 func (b *bundle) addTable(ctx context.Context, s *store.Snapshot, table string) error {
@@ -244,7 +243,7 @@ func writeLine(to *bytes.Buffer, value any) error {
 	return encoder.Encode(value)
 }
 
-// instantValue is an instant as a row of a backup has it, to tell it from a text.
+// instantValue wraps a timestamp in a backed-up row, to distinguish it from a string.
 type instantValue struct {
 	At time.Time `json:"at"`
 }
@@ -260,7 +259,7 @@ func plainRow(row []any) []any {
 	return out
 }
 
-// rowsDigest digests rows whatever their order, which engines differ in.
+// rowsDigest computes a digest of rows that is independent of their order, which differs between database engines.
 type rowsDigest struct {
 	rows int64
 	all  [sha256.Size]byte

@@ -22,11 +22,12 @@ import (
 	"gongdi/service/support/audit"
 )
 
-// longestCopy ends a copy in time for the next night. The next attempt goes on with what is missing.
+// longestCopy is the time limit for copying backups to the secondary location, so that a copy ends before the next
+// nightly backup. The next attempt copies what is still missing.
 const longestCopy = 20 * time.Hour
 
-// copyDue brings the second place up to date after each backup, and hourly while that fails.
-// Of several replicas one does.
+// copyDue updates the secondary backup location after each backup, and retries hourly after a failure. Only one replica
+// copies.
 func (s *Service) copyDue(ctx context.Context, folder string) error {
 	if s.Copy == "" {
 		return nil
@@ -49,7 +50,7 @@ func (s *Service) copyDue(ctx context.Context, folder string) error {
 		}
 	})
 	if written := filepath.Dir(row.Path); filepath.Dir(written) == filepath.Clean(folder) {
-		folder = written // its subfolder in another installation's folder
+		folder = written // The backup is in its own subfolder of another installation's folder.
 	}
 	failure := s.copyFolder(copying, folder, filepath.Base(row.Path))
 	noting, cancel := audit.WithoutCancel(ctx)
@@ -60,7 +61,7 @@ func (s *Service) copyDue(ctx context.Context, folder string) error {
 	case errors.Is(failure, errForeign):
 		slog.WarnContext(ctx, "nothing is copied to GONGDI_BACKUP_COPY", "cause", failure)
 		return note(noting, model.CopyRefused, retryAfter)
-	case ctx.Err() != nil: // the next start goes on at once
+	case ctx.Err() != nil: // The next server start resumes the copy at once.
 		return note(noting, model.CopyRunning, 0)
 	}
 	return errors.Join(fmt.Errorf("GONGDI_BACKUP_COPY: %w", failure), note(noting, model.CopyFailed, retryAfter))
@@ -88,8 +89,8 @@ WHERE number = ? AND (copy_place <> ? OR copy_state <> ? AND copy_after <= ?)`,
 	return row, won, err
 }
 
-// copyFolder copies the backups that the second place lacks, and prunes that by its own contents:
-// what is deleted on this machine stays there.
+// copyFolder copies the backups that the secondary location lacks, then prunes that location based on its own contents.
+// Deleting a backup on this machine therefore does not delete its copy.
 func (s *Service) copyFolder(ctx context.Context, folder, newest string) (err error) {
 	self, err := s.readInstallation(ctx)
 	if err != nil {
@@ -132,17 +133,18 @@ func (s *Service) copyFolder(ctx context.Context, folder, newest string) (err er
 	return s.prune(ctx, second)
 }
 
-// copier copies backups from one place to another.
+// copier copies backups from one storage location to another.
 type copier struct {
 	*Service
 	from, to  *place
 	keys      poolKeys
 	poolBytes int64
-	rechecks  bool            // it reads the blobs whose day it is
-	checked   map[string]bool // blobs, by name
+	rechecks  bool            // whether to re-read the copied blobs that are due for a check today
+	checked   map[string]bool // blobs already verified, by name
 }
 
-// copyBackup copies a backup's file last, so that one which is there is whole. Only the newest displaces others.
+// copyBackup copies one backup with its blobs and index. The backup file is copied last, so its presence means that the
+// copy is complete. Only the newest backup may evict others to make room.
 func (c *copier) copyBackup(ctx context.Context, b Stored, isNewest bool) error {
 	if b.indexLost {
 		return fmt.Errorf("%s: %w", indexName(b.Name), fs.ErrNotExist)
@@ -159,7 +161,7 @@ func (c *copier) copyBackup(ctx context.Context, b Stored, isNewest bool) error 
 		}
 	}
 	for _, name := range []string{indexName(b.Name), b.Name} {
-		// A longer file there is the better one: files lose their ends, they do not grow.
+		// Never overwrite a longer file at the destination: damage truncates files, it does not extend them.
 		if c.to.objects[name] < c.from.objects[name] {
 			if err := c.copyObject(ctx, name); err != nil {
 				return err
@@ -190,8 +192,8 @@ func (c *copier) ensureRoom(ctx context.Context, b Stored, mayDisplace bool) err
 	return err
 }
 
-// copyBlob copies a blob that is missing or damaged there, unless it is damaged here. One whose
-// key is not in this database, as after a restore, is compared by its size alone.
+// copyBlob copies a blob that is missing or damaged at the destination, unless the source is damaged too. A blob whose
+// key is not in this database, as after a restore, is compared by size only.
 func (c *copier) copyBlob(ctx context.Context, b blob) error {
 	name, hasKey := b.name(), c.keys[b.Key] != ""
 	if c.to.objects[name] == b.Size {
@@ -206,7 +208,7 @@ func (c *copier) copyBlob(ctx context.Context, b blob) error {
 	}
 	if hasKey {
 		if _, err := c.keys.readBlob(ctx, c.from, b); errors.Is(err, errBlobDamaged) {
-			return errors.Join(err, c.from.RemoveObject(ctx, name)) // the next backup writes it again
+			return errors.Join(err, c.from.RemoveObject(ctx, name)) // The next backup writes the blob again.
 		} else if err != nil {
 			return err
 		}
@@ -216,7 +218,7 @@ func (c *copier) copyBlob(ctx context.Context, b blob) error {
 	return err
 }
 
-// copyObject copies an object and reads it back.
+// copyObject copies a stored object and verifies the copy by reading it back.
 func (c *copier) copyObject(ctx context.Context, name string) error {
 	want, err := digestObject(ctx, c.from, name)
 	if err != nil {

@@ -14,17 +14,19 @@ import (
 	"gongdi/model"
 )
 
-// CopyStatus is what the second place holds.
+// CopyStatus describes the contents and health of the secondary backup location (备份副本).
 type CopyStatus struct {
 	Ownership
 	Folder Folder // zero for a bucket
-	// BesideFirst says that it is on the disk of the backups' folder, as when a network folder is not mounted.
+	// BesideFirst means that the secondary location is on the same disk as the backup folder, as when a network folder is
+	// not mounted.
 	BesideFirst bool
-	// Warning says in Chinese why it is not up to date; empty when it is.
+	// Warning explains in Chinese why the secondary copy is not up to date; it is empty if the copy is current.
 	Warning string
 }
 
-// ReadCopyStatus lists the second place. A bucket's blobs are listed only when a backup is copied.
+// ReadCopyStatus returns the status of the secondary backup location (备份副本). It does not list a bucket's blobs; that
+// happens only when a backup is copied.
 func (s *Service) ReadCopyStatus(ctx context.Context) (st CopyStatus, _ error) {
 	last, err := readLast(s.DB.Read(ctx), "copy_place = ? AND copy_state <> ?", shortDigest(s.Copy), model.CopyRunning)
 	if err != nil {
@@ -39,7 +41,7 @@ func (s *Service) ReadCopyStatus(ctx context.Context) (st CopyStatus, _ error) {
 		return st, err
 	}
 	st, err = s.awaitListing(ctx, self)
-	if first, err := readDisk(folder); err == nil && st.Folder.Path != "" { // the backup reports a missing folder
+	if first, err := readDisk(folder); err == nil && st.Folder.Path != "" { // The backup itself reports a missing folder.
 		st.BesideFirst = first.Device == st.Folder.Device
 	}
 	isThere := slices.ContainsFunc(st.Own, func(b Stored) bool {
@@ -49,19 +51,19 @@ func (s *Service) ReadCopyStatus(ctx context.Context) (st CopyStatus, _ error) {
 	case err != nil && !errors.Is(err, fs.ErrNotExist) && !errors.Is(err, ErrPoolIncomplete):
 		slog.WarnContext(ctx, "GONGDI_BACKUP_COPY cannot be read", "error", err)
 		st.Warning = "无法访问备份副本的存放位置，请检查网络、挂载和访问密钥"
-	case st.Foreign: // an alarm of its own
+	case st.Foreign: // This has its own alarm.
 	case last.CopyState == model.CopyFailed:
 		st.Warning = "最近一次复制备份副本失败，每小时重试，请检查存放位置的空间和权限"
 	case last.CopyState == model.CopyDone && (err != nil || !isThere):
 		st.Warning = "备份副本的文件已丢失或不完整，请检查存放位置后点击“立即备份”"
-	case len(st.Own) > 0 && s.Now().Sub(st.Own[0].At) > 2*overdueAfter: // a slow line may take most of a day
+	case len(st.Own) > 0 && s.Now().Sub(st.Own[0].At) > 2*overdueAfter: // A slow connection may need most of a day.
 		st.Warning = "备份副本已超过两天未更新"
 	}
 	return st, nil
 }
 
-// awaitListing gives up on a second place that does not answer. No context ends a read of a dead
-// network mount, so it runs apart, and one at a time.
+// awaitListing lists the secondary backup location, and gives up after ten seconds. A context cannot cancel a read from
+// a dead network mount, so the listing runs in its own goroutine, one at a time.
 func (s *Service) awaitListing(ctx context.Context, self *installation) (CopyStatus, error) {
 	const patience = 10 * time.Second
 	listed := s.listing.DoChan("", func() (any, error) {
@@ -81,7 +83,7 @@ func (s *Service) awaitListing(ctx context.Context, self *installation) (CopySta
 
 func (s *Service) listCopies(ctx context.Context, self *installation) (st CopyStatus, err error) {
 	path, isFolder := strings.CutPrefix(s.Copy, "file:")
-	if isFolder { // first, because opening would create it
+	if isFolder { // Measure first, because opening would create the folder.
 		if st.Folder, err = s.MeasureFolder(path); err != nil {
 			return st, err
 		}
@@ -90,7 +92,7 @@ func (s *Service) listCopies(ctx context.Context, self *installation) (st CopySt
 	if err != nil {
 		return st, err
 	}
-	if s.headers == nil || isFolder { // only a bucket charges for reading them again
+	if s.headers == nil || isFolder { // Cache headers only for a bucket, which charges for each read.
 		s.headers = map[recordedFile]header{}
 	}
 	st.Ownership, err = self.readOwnership(ctx, second, s.headers)

@@ -12,15 +12,15 @@ import (
 const whereTheKeyIs = "put your copy of the file back (mode 0600), or run gongdi restore --replace, which keeps " +
 	"this database: every backup holds the key"
 
-// What can be wrong with the data key of a database in use.
+// Errors returned when the data key of a database in use is missing or wrong.
 var (
 	ErrDataKeyMissing = errors.New("the data key is missing and this database is in use, so no new one is made; " +
 		whereTheKeyIs)
 	ErrDataKeyOther = errors.New("the data key is not this database's; " + whereTheKeyIs)
 )
 
-// OpenDataKey opens the key file of a database. A missing one is made only if create is set
-// and the database holds nothing encrypted.
+// OpenDataKey opens the key file of a database. It creates a missing file only if create is set and the database holds
+// nothing encrypted.
 func OpenDataKey(ctx context.Context, db *store.DB, path string, create bool) (*vault.Vault, error) {
 	sample, err := readSample(ctx, db)
 	if err != nil {

@@ -11,33 +11,34 @@ import (
 	"gongdi/internal/durable"
 )
 
-// ErrExists says that a backup's name is taken.
+// ErrExists is returned when a file with the backup's name already exists.
 var ErrExists = errors.New("there is a file of that name already: a backup is never written over")
 
-// What a backup leaves in its folder while it runs, or when it was killed.
+// Name prefixes of the temporary files in the backup folder. They exist while a backup runs, and remain if it is
+// killed.
 const (
 	draftPrefix     = ".gongdi-backup-"
 	rehearsalPrefix = ".gongdi-rehearsal-"
 )
 
-// Written is a backup in a file.
+// Written describes a backup that was written to a file.
 type Written struct {
 	Summary
 	Path         string
 	Size         int64
 	Verified     bool
-	Decrypted    int      // texts and files that the verification opened
-	DamagedTexts []string // in the database: they do not decrypt
-	// Uploads that were unreadable, and are whole in the backup.
+	Decrypted    int      // number of encrypted values and files that the verification decrypted
+	DamagedTexts []string // database values that cannot be decrypted
+	// Uploads that were unreadable but are intact in the backup: those written back from it, and those that could not be.
 	Repaired, Unrepaired []string
-	Displaced            int // older backups that were removed early, for room
+	Displaced            int // number of older backups removed early to free space
 }
 
-// Lost names the uploads and texts of which the backup has no good copy.
+// Lost returns the names of the uploads and encrypted values of which the backup has no good copy.
 func (w Written) Lost() []string { return slices.Concat(w.Missing, w.Damaged, w.DamagedTexts) }
 
-// WriteFile writes a self-contained backup and, if verify is set, restores it into a temporary
-// place. Only then does it get its name. It returns ErrNoRoom rather than fill the disk.
+// WriteFile writes a self-contained backup and, if verify is set, test-restores it into a temporary place. Only then is
+// the file renamed to path. It returns ErrNoRoom rather than fill the disk.
 func WriteFile(ctx context.Context, from Source, lock Lock, path string, verify bool) (Written, error) {
 	_, uploads, err := from.Sizes(ctx)
 	if err != nil {
@@ -65,7 +66,7 @@ func (j fileJob) writeFile(ctx context.Context, from Source) (Written, error) {
 	if err != nil {
 		return Written{}, folderError(err)
 	}
-	defer os.Remove(draft.Name()) // gone already when all went well
+	defer os.Remove(draft.Name()) // The draft is already renamed on success.
 	durable.KeepOwner(draft)
 	w := Written{Path: j.path, Verified: j.verify}
 	err = from.withRoom(ctx, filepath.Dir(j.path), j.least, func(ctx context.Context) (err error) {

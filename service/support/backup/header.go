@@ -12,7 +12,8 @@ import (
 	"gongdi/internal/files"
 )
 
-// writerStanza names the installation that wrote an automatic backup. Releases up to 0.2.0 wrote none.
+// writerStanza is the type of the age header stanza that names the installation which wrote an automatic backup.
+// Releases up to 0.2.0 wrote none.
 const writerStanza = "gongdi-installation"
 
 var (
@@ -20,7 +21,7 @@ var (
 	keyPattern    = regexp.MustCompile(`\n-> ` + keyStanza + `\n([^-]+)`)
 )
 
-// header is what a backup tells without its passphrase.
+// header holds the metadata of a backup that can be read without its passphrase.
 type header struct {
 	pooled bool
 	writer string
@@ -43,14 +44,15 @@ func readHeader(ctx context.Context, from files.Objects, name string) (h header,
 	return h, errors.Join(err, file.Close())
 }
 
-// isOutage reports whether a failed read says nothing about the object: the bucket did not answer.
+// isOutage reports whether a read failed because the bucket did not respond, which says nothing about the object
+// itself.
 func isOutage(from files.Objects, err error) bool {
 	_, isFolder := from.(*files.Folder)
 	return err != nil && !isFolder && !errors.Is(err, fs.ErrNotExist)
 }
 
-// listWithHeaders is List with each backup's header; that of an unreadable file is empty.
-// It caches them in known, unless that is nil.
+// listWithHeaders returns the stored backups, as List does, with their headers; an unreadable file has an empty header.
+// known is a cache of headers, and may be nil.
 func listWithHeaders(ctx context.Context, in files.Objects, known map[recordedFile]header) ([]Stored, error) {
 	found, err := List(ctx, in)
 	if err != nil {

@@ -18,11 +18,11 @@ import (
 	"gongdi/service/support/county"
 )
 
-// Problems of an attempt that are no refusal's code.
+// Problem codes of a backup attempt, in addition to the codes of fault errors.
 const (
 	interrupted = "backup_interrupted"
 	otherCause  = "backup_failed"
-	// Of a verified backup:
+	// Problems of a backup that was verified:
 	incomplete = "backup_files_missing"
 	repaired   = "backup_files_repaired"
 	unrepaired = "backup_files_damaged"
@@ -35,7 +35,7 @@ var problemWords = map[string]string{
 	unrepaired: "部分上传文件丢失或损坏，备份内完好，但未能写回，请检查数据磁盘",
 }
 
-// DescribeProblem says in Chinese what was wrong with an attempt; empty when nothing was.
+// DescribeProblem returns a Chinese description of a backup attempt's problem, or "" if there was none.
 func DescribeProblem(b model.Backup) string {
 	if b.Damaged == "" {
 		return problemWords[b.Problem]
@@ -43,10 +43,10 @@ func DescribeProblem(b model.Backup) string {
 	return problemWords[b.Problem] + "。出问题的是：" + b.Damaged
 }
 
-// namedAtMost keeps a status line readable; the log names all.
+// namedAtMost is the maximum number of damaged items named in a status line. The log names them all.
 const namedAtMost = 5
 
-// describeDamage returns a backup's gravest finding, and names what it is about.
+// describeDamage returns the code of a backup's most serious problem, and the names of the affected items.
 func describeDamage(w Written) (problem, names string) {
 	ids := slices.Concat(w.Missing, w.Damaged)
 	switch {
@@ -68,10 +68,10 @@ func describeDamage(w Written) (problem, names string) {
 	return problem, names
 }
 
-// lastAutomatic selects the backups that the server wrote into its folder.
+// lastAutomatic is the SQL condition for the verified backups that the server wrote into its backup folder.
 const lastAutomatic = "state = 'verified' AND kind <> 'command'"
 
-// readLast returns the newest row that meets a condition; a zero one where there is none.
+// readLast returns the newest row of the backups table that meets a condition, or a zero row if there is none.
 func readLast(db *gorm.DB, where string, args ...any) (row model.Backup, _ error) {
 	err := db.Raw("SELECT * FROM backups WHERE "+where+" ORDER BY number DESC LIMIT 1", args...).Scan(&row).Error
 	if err != nil {
@@ -89,7 +89,7 @@ func auditEntry(by model.Caller, verb string, row model.Backup) audit.Entry {
 		ObjectID: strconv.FormatInt(row.Number, 10), Reason: row.Path}
 }
 
-// finish stores how an attempt ended, in its row and in the audit log.
+// finish stores the result of a backup attempt in its row and in the audit log.
 func (s *Service) finish(ctx context.Context, tx *gorm.DB, row model.Backup, w Written, failure error) error {
 	row.AliveAt, row.Path, row.Size, row.State = s.now(), store.Truncate(w.Path, 1000), w.Size, model.BackupFailed
 	var refusal *fault.Error
@@ -116,7 +116,8 @@ func (s *Service) finish(ctx context.Context, tx *gorm.DB, row model.Backup, w W
 	return s.recordForStreet(ctx, tx, entry)
 }
 
-// recordForStreet writes an audit line as the street's, so that its auditor and the county's read it.
+// recordForStreet writes an audit line with the street's area code, so that both the street's and the county's auditors
+// can read it.
 func (s *Service) recordForStreet(ctx context.Context, tx *gorm.DB, entry audit.Entry) error {
 	division, err := county.ReadDivision(tx)
 	if err != nil {
@@ -128,7 +129,7 @@ func (s *Service) recordForStreet(ctx context.Context, tx *gorm.DB, entry audit.
 	return s.Audit.Record(ctx, tx, entry)
 }
 
-// Record notes a backup that was made outside the schedule: by the command, or before a migration.
+// Record adds to the history a backup that was made outside the schedule: from the command line, or before a migration.
 func (s *Service) Record(ctx context.Context, kind model.BackupKind, w Written) error {
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 		last, err := readLast(tx, "1 = 1")
@@ -137,7 +138,7 @@ func (s *Service) Record(ctx context.Context, kind model.BackupKind, w Written) 
 		}
 		row := s.newRow(last, kind, model.BackupRunning)
 		row.StartedAt = w.At
-		for isNew := false; !isNew; { // a server may take the number first
+		for isNew := false; !isNew; { // A running server may take the number first.
 			if isNew, err = store.InsertNew(tx, &row); err != nil {
 				return err
 			} else if !isNew {

@@ -14,7 +14,8 @@ import (
 	"gongdi/service/support/settings"
 )
 
-// replacedSetting, followed by an installation's id, stores the RestorePoint from which it was replaced.
+// replacedSetting, followed by an installation's ID, is the key of the setting that stores the RestorePoint from which
+// that installation was replaced.
 const replacedSetting = "backup.replaced."
 
 const (
@@ -28,14 +29,14 @@ type RestorePoint struct {
 	At   time.Time `json:"at"`
 }
 
-// installation is a database between two restores. Its id is a digest of the signing key or, after a
-// restore, of that restore's audit line. So replicas share it, a rehearsal does not, and a database of
-// an earlier release has one before it is migrated.
+// installation identifies a database between two restores. Its id is a digest of the signing key or, after a restore,
+// of that restore's audit line. Replicas therefore share the id, a test restore gets a new one, and a database of an
+// earlier release has one before it is migrated.
 type installation struct {
 	id        string
-	ancestors []string                // those that it was restored from, the oldest first
-	replaced  map[string]RestorePoint // the ancestors that it succeeds, with no rehearsal between
-	recorded  map[recordedFile]string // who wrote each backup that the database knows of
+	ancestors []string                // the installations that this one was restored from, oldest first
+	replaced  map[string]RestorePoint // the ancestors that this installation replaces, with no test restore in between
+	recorded  map[recordedFile]string // the ID of the installation that wrote each backup known to the database
 	poolKeys  poolKeys
 	restoring bool // a restore is unfinished, so the id is not final
 }
@@ -75,7 +76,8 @@ func (s *Service) readInstallation(ctx context.Context) (*installation, error) {
 	return self, nil
 }
 
-// replayHistory follows backups and restores in the audit log's order, which no clock changes.
+// replayHistory derives the installation's ID, its ancestors and the writer of each recorded backup. It replays backups
+// and restores in the audit log's order, which clock changes do not affect.
 func (n *installation) replayHistory(ctx context.Context, db *store.DB) error {
 	var rows []model.Backup
 	if err := db.Read(ctx).Raw("SELECT number, path, size FROM backups WHERE path <> ''").Scan(&rows).Error; err != nil {
@@ -117,27 +119,28 @@ func (n *installation) findWriter(b Stored) string {
 		return b.writer
 	}
 	for id, point := range n.replaced {
-		if point.Name == b.Name { // no backup holds the record of itself
+		if point.Name == b.Name { // A backup cannot contain its own record.
 			return id
 		}
 	}
 	return n.recorded[recordedFile{b.Name, b.Size}]
 }
 
-// isOrReplaces reports whether an id is this installation's, or that of a server which it replaced.
+// isOrReplaces reports whether id identifies this installation or a server that it replaced.
 func (n *installation) isOrReplaces(id string) bool {
 	_, replaces := n.replaced[id]
 	return id == n.id || replaces
 }
 
-// ownsBackup reports whether a backup is this installation's to copy and to remove. What a replaced
-// server wrote after the restored instant is not: it holds data that is nowhere else.
+// ownsBackup reports whether this installation may copy and remove a backup. That excludes backups which a replaced
+// server wrote after the restore point, because they hold data that exists nowhere else.
 func (n *installation) ownsBackup(b Stored) bool {
 	writer := n.findWriter(b)
 	return writer == n.id || !b.At.After(n.replaced[writer].At) || b.Size == 0
 }
 
-// SubfolderPrefix begins the name of the subfolder that an installation uses in another's folder.
+// SubfolderPrefix is the name prefix of the subfolder that an installation uses when the backup folder belongs to
+// another installation.
 const SubfolderPrefix = "installation-"
 
 func (n *installation) subfolderIn(folder string) string {

@@ -12,13 +12,16 @@ import (
 	"gongdi/service/support/settings"
 )
 
-// ErrLossChanged refuses to accept a loss that the last verified backup does not report.
+// ErrLossChanged is returned when an administrator accepts a data loss that is not the one the last verified backup
+// reports.
 var ErrLossChanged = fault.New(fault.Conflict, "backup_loss_changed", "最近一次备份的结果已有变化，请重新检测后再确认")
 
-// acceptedLossSetting stores the number of the backup whose loss an administrator has accepted.
+// acceptedLossSetting names the setting that stores the number of the backup whose reported data loss an administrator
+// has accepted.
 const acceptedLossSetting = "backup.accepted_loss"
 
-// HasOpenLoss reports whether the last verified backup names a loss that nobody has accepted.
+// HasOpenLoss reports whether the last verified backup found lost files or records, and no administrator has accepted
+// that loss.
 func (st Status) HasOpenLoss() bool { return st.Verified.Problem == incomplete && !st.LossAccepted }
 
 // isLossCovered reports whether the last verified backup and all since the given one report the same loss.
@@ -30,8 +33,8 @@ func (s *Service) isLossCovered(ctx context.Context, last model.Backup, number i
 	return first.Number <= number && number <= last.Number, err
 }
 
-// AcceptLoss ends the warning about the loss that a backup reported, until a backup reports another.
-// It deletes nothing: an older backup with a good copy is still retained.
+// AcceptLoss dismisses the warning about the lost files or records that a backup reported, until a backup reports a
+// different loss. It deletes nothing: an older backup with a good copy is still retained.
 func (s *Service) AcceptLoss(ctx context.Context, caller model.Caller, number int64) error {
 	last, err := readLast(s.DB.Read(ctx), "state = 'verified'")
 	if err != nil {

@@ -18,24 +18,25 @@ import (
 	"gongdi/service/support/settings"
 )
 
-// IncrementalSetting is "true" where automatic backups store their uploads in the pool.
+// IncrementalSetting names the setting that is "true" when automatic backups are incremental, that is, store uploads in
+// the shared pool.
 const IncrementalSetting = "backup.incremental"
 
 func isIncremental(stored map[string]string) bool { return stored[IncrementalSetting] == "true" }
 
-// StartIncremental makes a new installation's backups incremental. An upgraded one has no such
-// setting, because its operator may be copying the one file.
+// StartIncremental turns on incremental backups for a new installation. An upgraded installation does not get the
+// setting, because its operator may rely on copying a single backup file.
 func (s *Service) StartIncremental(ctx context.Context) error {
 	err := store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 		return settings.Add(tx, s.Vault, IncrementalSetting, "true")
 	})
-	if errors.Is(err, gorm.ErrDuplicatedKey) { // another replica was first
+	if errors.Is(err, gorm.ErrDuplicatedKey) { // Another replica was first.
 		return nil
 	}
 	return err
 }
 
-// writeInto makes an automatic backup in a folder; layout is its name's.
+// writeInto writes an automatic backup into a folder. layout is the time layout of the file name.
 func (s *Service) writeInto(ctx context.Context, folder string, stored map[string]string,
 	layout string) (w Written, err error) {
 	lock, err := storedLock(stored)
@@ -67,7 +68,8 @@ func (s *Service) writeInto(ctx context.Context, folder string, stored map[strin
 	return s.writeMakingRoom(ctx, p, job)
 }
 
-// writeMakingRoom first removes old backups if the new one would not fit, and again if the estimate proves too low.
+// writeMakingRoom writes a backup, first removing old backups if the new one would not fit. If the size estimate proves
+// too low, it removes more and retries.
 func (s *Service) writeMakingRoom(ctx context.Context, p *place, job fileJob) (w Written, _ error) {
 	database, err := s.DB.Size(ctx)
 	if err != nil {
@@ -98,7 +100,7 @@ func (s *Service) writeMakingRoom(ctx context.Context, p *place, job fileJob) (w
 	}
 }
 
-// measureUploads returns how many bytes of uploads a backup has to write, and the blobs that it will name.
+// measureUploads returns how many bytes of uploads a backup has to write, and the pool blobs that it will reference.
 func (s *Service) measureUploads(ctx context.Context, pool *poolWriter) (size uint64, wanted []blob, _ error) {
 	var uploads []model.File
 	if err := s.DB.Read(ctx).Raw("SELECT id, size FROM files").Scan(&uploads).Error; err != nil {
@@ -111,7 +113,7 @@ func (s *Service) measureUploads(ctx context.Context, pool *poolWriter) (size ui
 			wanted = append(wanted, b)
 		}
 		if b.Size == 0 {
-			size += uint64(upload.Size + upload.Size/32) // with what encryption and encoding add
+			size += uint64(upload.Size + upload.Size/32) // including the overhead of encryption and encoding
 		}
 	}
 	return size, wanted, nil

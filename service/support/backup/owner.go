@@ -13,7 +13,8 @@ import (
 	"gongdi/internal/files"
 )
 
-// markName is the file that says whose a place is. It is hidden from scripts that copy the newest file.
+// markName is the name of the file that records which installation owns a backup location. It is a hidden file, so that
+// scripts which copy the newest file ignore it.
 const markName = ".gongdi-owner.json"
 
 var errForeign = errors.New("the place belongs to another installation; " +
@@ -21,10 +22,10 @@ var errForeign = errors.New("the place belongs to another installation; " +
 
 type mark struct {
 	Owner  string   `json:"installation"`
-	Former []string `json:"former,omitempty"` // the owners that it was taken from
+	Former []string `json:"former,omitempty"` // the previous owners of the location
 }
 
-// readMark returns a zero mark where it is missing or damaged.
+// readMark returns a backup location's ownership marker, or a zero mark if the file is missing or damaged.
 func readMark(ctx context.Context, from files.Objects) (m mark, _ error) {
 	content, err := files.ReadObject(ctx, from, markName)
 	if isOutage(from, err) {
@@ -40,7 +41,8 @@ func readMark(ctx context.Context, from files.Objects) (m mark, _ error) {
 	return m, nil
 }
 
-// findOwner returns the id that the mark names, or else the newest backup that names one.
+// findOwner returns the ID of the installation that owns a backup location: the one in the marker, or else the writer
+// of the newest backup that names one.
 func (m mark) findOwner(backups []Stored) string {
 	i := slices.IndexFunc(backups, func(b Stored) bool { return b.writer != "" })
 	if m.Owner != "" || i < 0 {
@@ -49,18 +51,21 @@ func (m mark) findOwner(backups []Stored) string {
 	return backups[i].writer
 }
 
-// Ownership says whose a folder or a bucket is, and whose the backups in it are.
+// Ownership describes which installation owns a backup folder or bucket, and which of the backups in it belong to this
+// installation.
 type Ownership struct {
-	Foreign   bool // it belongs to another installation
-	Displaced bool // which took it from this one
-	Rehearsal bool // this one was restored from the owner's backup, and did not replace it
-	// Own and Others are the newest first. Others are never changed or removed.
+	Foreign   bool // the location belongs to another installation
+	Displaced bool // another installation took the location over from this one
+	Rehearsal bool // this installation was restored from the owner's backup without replacing the owner (a test restore)
+	// Own and Others are the backups of this and of other installations, newest first. Others are never changed or
+	// removed.
 	Own, Others []Stored
 
 	mark mark
 }
 
-// readOwnership writes nothing. For known see listWithHeaders.
+// readOwnership returns who owns a backup location and the backups in it, without writing anything. known is a cache of
+// backup headers, and may be nil.
 func (n *installation) readOwnership(ctx context.Context, in files.Objects,
 	known map[recordedFile]header) (o Ownership, _ error) {
 	all, err := listWithHeaders(ctx, in, known)
@@ -80,7 +85,7 @@ func (n *installation) readOwnership(ctx context.Context, in files.Objects,
 	owner := o.mark.findOwner(all)
 	o.Displaced = owner != n.id && slices.Contains(o.mark.Former, n.id)
 	o.Foreign = o.Displaced || !n.isOrReplaces(owner)
-	if owner == "" { // it is empty, or an earlier release wrote it
+	if owner == "" { // The location is empty, or an earlier release wrote to it.
 		wroteHere := slices.ContainsFunc(all, func(b Stored) bool { return n.isOrReplaces(n.findWriter(b)) })
 		o.Foreign = len(o.Others) > 0 && !wroteHere
 	}
@@ -88,14 +93,15 @@ func (n *installation) readOwnership(ctx context.Context, in files.Objects,
 	return o, nil
 }
 
-// isOfAncestor reports whether a server that this installation was restored from has used a place.
+// isOfAncestor reports whether a backup location holds a backup written by a server that this installation was restored
+// from.
 func (n *installation) isOfAncestor(o Ownership) bool {
 	return slices.ContainsFunc(slices.Concat(o.Own, o.Others), func(b Stored) bool {
 		return slices.Contains(n.ancestors, n.findWriter(b))
 	})
 }
 
-// writeMark makes a place this installation's.
+// writeMark writes the marker file that makes this installation the owner of a backup location.
 func (n *installation) writeMark(ctx context.Context, to files.Objects, o Ownership) error {
 	if o.mark.Owner == n.id {
 		return nil
@@ -111,7 +117,8 @@ func (n *installation) writeMark(ctx context.Context, to files.Objects, o Owners
 	return to.WriteObject(ctx, markName, bytes.NewReader(content), int64(len(content)))
 }
 
-// claimPlace marks a place before it is written to, or returns errForeign.
+// claimPlace marks a backup location as this installation's before it is written to. It returns errForeign if another
+// installation owns the location or a restore is unfinished.
 func (n *installation) claimPlace(ctx context.Context, storage files.Objects) error {
 	o, err := n.readOwnership(ctx, storage, nil)
 	if err != nil {
@@ -120,14 +127,15 @@ func (n *installation) claimPlace(ctx context.Context, storage files.Objects) er
 	if o.Foreign || n.restoring {
 		return errForeign
 	}
-	// A full disk must not stop the backup that makes room on it. Until then the headers name the owner.
+	// A full disk must not stop the backup, which may free space on it. Until the marker is written, the backups' headers
+	// identify the owner.
 	if err := n.writeMark(ctx, storage, o); err != nil {
 		slog.WarnContext(ctx, "a place of backups was not marked as this installation's", "error", err)
 	}
 	return nil
 }
 
-// openOwnFolder opens the backups' folder or, if that is another installation's, a subfolder.
+// openOwnFolder opens the backup folder or, if another installation owns it, this installation's subfolder in it.
 func (s *Service) openOwnFolder(ctx context.Context, path string) (*files.Folder, error) {
 	self, err := s.readInstallation(ctx)
 	if err != nil {
@@ -151,7 +159,8 @@ func (s *Service) openOwnFolder(ctx context.Context, path string) (*files.Folder
 	return folder, nil
 }
 
-// ReadFolderOwnership says whose a folder is, without making it. It returns ErrFolder if that cannot be read.
+// ReadFolderOwnership returns which installation owns a backup folder, without creating the folder. It returns
+// ErrFolder if the folder cannot be read.
 func (s *Service) ReadFolderOwnership(ctx context.Context, path string) (o Ownership, _ error) {
 	if isMissing(path) {
 		return o, nil

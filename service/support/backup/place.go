@@ -19,19 +19,19 @@ import (
 	"gongdi/model/quantity"
 )
 
-// The names of automatic backups, as layouts of Beijing time. Outside PoolFolder no file of
-// another name is ever removed.
+// The file names of automatic backups, as time layouts in Beijing time. Outside PoolFolder, no file with any other name
+// is ever removed.
 const (
 	nightlyName = "gongdi-2006-01-02-150405.age"
 	hourlyName  = "gongdi-2006-01-02-150405-hourly.age"
 	upgradeName = "gongdi-before-upgrade-2006-01-02-150405.age"
 )
 
-// index tells the server, which cannot open a backup, what pruning must know. A restore does not
-// need it, and a complete, self-contained backup has none.
+// index is the unencrypted metadata that pruning needs about a backup, because the server cannot decrypt the backup
+// itself. A restore does not need it, and a complete, self-contained backup has none.
 type index struct {
 	Blobs []blob `json:"uploads,omitempty"`
-	// Lost holds what the backup has no good copy of, each with when it was made, if that is known.
+	// Lost maps each item of which the backup has no good copy to its creation time, if that is known.
 	Lost map[string]time.Time `json:"lost,omitempty"`
 }
 
@@ -55,14 +55,14 @@ func readIndex(ctx context.Context, from files.Objects, backup string) (x index,
 	if err != nil {
 		return x, err
 	}
-	if content, err = io.ReadAll(unzipped); err != nil { // to the end, for the checksum
+	if content, err = io.ReadAll(unzipped); err != nil { // Read to the end, so that the checksum is verified.
 		return x, err
 	}
 	err = json.Unmarshal(content, &x)
 	return x, err
 }
 
-// Stored is an automatic backup in a folder or a bucket.
+// Stored describes an automatic backup file in a folder or a bucket.
 type Stored struct {
 	Name string
 	At   time.Time
@@ -71,8 +71,8 @@ type Stored struct {
 	header
 	beforeUpgrade bool
 	hourly        bool
-	indexLost     bool // it may need any blob
-	doubtful      bool // it may lack uploads that its index does not name
+	indexLost     bool // the index is lost, so the backup may need any blob
+	doubtful      bool // the backup may lack uploads that its index does not list as lost
 }
 
 // List returns the automatic backups in a folder or a bucket, the newest first.
@@ -94,7 +94,8 @@ func findBackups(objects map[string]int64) (found []Stored) {
 	return found
 }
 
-// loadIndex reads a backup's index, or finds out whether it should have one.
+// loadIndex reads a backup's index. If the index is unreadable, or missing although the backup is incremental, it marks
+// the index as lost.
 func (b *Stored) loadIndex(ctx context.Context, from files.Objects) (err error) {
 	if b.index, err = readIndex(ctx, from, b.Name); err == nil || errors.Is(err, files.ErrUnavailable) {
 		return err
@@ -111,14 +112,14 @@ func (b *Stored) loadIndex(ctx context.Context, from files.Objects) (err error) 
 	return ctx.Err()
 }
 
-// place is the backup folder or the second copy, as it was when it was read.
+// place is a snapshot of the contents of a backup location: the backup folder or the secondary location.
 type place struct {
 	files.Storage
 	folder  string           // empty for a bucket
-	objects map[string]int64 // sizes, at the top and in the pool
-	backups []Stored         // this installation's, the newest first
-	others  []Stored         // they and their blobs stay as they are
-	foreign bool             // it belongs to another installation
+	objects map[string]int64 // sizes by name, of the objects at the top level and in the pool
+	backups []Stored         // this installation's backups, newest first
+	others  []Stored         // other installations' backups, which are left untouched with their blobs
+	foreign bool             // the location belongs to another installation
 	self    *installation
 }
 
@@ -152,7 +153,7 @@ func (s *Service) readPlace(ctx context.Context, storage files.Storage) (_ *plac
 }
 
 func (s *Service) loadIndexes(ctx context.Context, storage files.Objects, backups []Stored) error {
-	// Release 0.1.0 wrote no index: only its row says that a backup is incomplete.
+	// Release 0.1.0 wrote no index, so only the database row shows that such a backup is incomplete.
 	var flagged []string
 	err := s.DB.Read(ctx).Raw("SELECT path FROM backups WHERE problem = ?", incomplete).Scan(&flagged).Error
 	if err != nil {

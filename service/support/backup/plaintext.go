@@ -32,16 +32,19 @@ var formerlyPlain = []Column{
 	{"idempotency_keys", []string{"scope", "idempotency_key"}, "answer", "idempotency_key.answer"},
 }
 
-// auditReasons of earlier releases stay in plain text, because the audit log is append-only.
+// auditReasons is the encrypted reason column of the audit log. Reasons written by earlier releases stay in plain text,
+// because the log is append-only.
 var auditReasons = Column{"audit_log", []string{"id"}, "reason", "audit.reason"}
 
-// mayHoldPlainText reports whether a value such as "1:1配套" is somebody's text, rather than damaged ciphertext.
+// mayHoldPlainText reports whether the column may hold unencrypted values from earlier releases. There, a value such as
+// "1:1配套" is plain text rather than damaged ciphertext.
 func (c Column) mayHoldPlainText() bool {
 	return c.Field == auditReasons.Field ||
 		slices.ContainsFunc(formerlyPlain, func(other Column) bool { return other.Field == c.Field })
 }
 
-// EncryptPlainTexts encrypts what earlier releases stored in plain text, and removes its remains from a SQLite file.
+// EncryptPlainTexts encrypts the values that earlier releases stored in plain text, and compacts a SQLite file to
+// remove their traces.
 func EncryptPlainTexts(ctx context.Context, db *store.DB, keys *vault.Vault) error {
 	var used bool
 	if err := db.Read(ctx).Raw("SELECT EXISTS (SELECT 1 FROM staff)").Scan(&used).Error; err != nil {
@@ -61,7 +64,8 @@ func EncryptPlainTexts(ctx context.Context, db *store.DB, keys *vault.Vault) err
 	return db.Compact(ctx)
 }
 
-// encryptRows writes rows with the same text in one statement: most messages went to a whole estate.
+// encryptRows encrypts the plain-text values among found. Rows with the same text are updated in one statement, because
+// most messages went to a whole estate.
 func (c Column) encryptRows(ctx context.Context, db *store.DB, keys *vault.Vault, found []sealedText) error {
 	rowsByText := map[string][][]any{}
 	for _, row := range found {

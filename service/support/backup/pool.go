@@ -23,18 +23,19 @@ import (
 	"gongdi/service/support/settings"
 )
 
-// PoolFolder lies beside the nightly files and holds each upload once, as a blob: an age file of its id
-// and its content. A blob does not depend on the data key or the passphrase, so it outlives both.
+// PoolFolder is the name of the folder, next to the backup files, in which incremental backups store each upload once.
+// Each upload is a blob: an age file that holds its ID and content. A blob depends on neither the data key nor the
+// passphrase, so it stays valid when they change.
 const PoolFolder = "gongdi-uploads"
 
-// poolKeySetting begins the name of a stored pool key; the data key of its time and its tag follow.
-// Each data key gets a new one, so that whoever knew the old keys reads no later upload.
+// poolKeySetting is the name prefix of the settings that store pool keys; the ID of the data key then in use and the
+// pool key's tag follow. Each data key gets a new pool key, so that old keys cannot decrypt later uploads.
 const poolKeySetting = "backup.pool_key."
 
-// errBlobDamaged says that a blob does not decrypt, or holds another upload.
+// errBlobDamaged is returned when a blob cannot be decrypted or holds a different upload.
 var errBlobDamaged = errors.New("the upload's copy in the backup is damaged")
 
-// blob is an upload in the pool.
+// blob is the encrypted copy of one upload in the shared pool of incremental backups.
 type blob struct {
 	ID   string `json:"id"`
 	Key  string `json:"key"` // the tag of its pool key
@@ -45,12 +46,13 @@ type blob struct {
 
 func (b blob) name() string { return path.Join(PoolFolder, files.PathOf(b.ID)+"."+b.Key) }
 
-// Uploads and blobs are read again in turn: about recheckBytes a night, and each within recheckDays.
+// recheckBytes is roughly how many bytes of uploads and blobs are re-read each night for verification. They take turns,
+// and each is re-read within recheckDays.
 var recheckBytes int64 = 4 << 20
 
 const recheckDays = 30
 
-// isDueForCheck reports whether it is the blob's turn, in a pool of so many bytes.
+// isDueForCheck reports whether the blob is due to be re-read today, given the pool's total size in bytes.
 func (b blob) isDueForCheck(poolBytes int64, now time.Time) bool {
 	days := min(poolBytes/recheckBytes+1, recheckDays)
 	return int64(crc32.ChecksumIEEE([]byte(b.ID)))%days == now.Unix()/(24*60*60)%days
@@ -63,10 +65,11 @@ func sumSizes(blobs []blob) (total int64) {
 	return total
 }
 
-// poolKeys are age identities by their tags.
+// poolKeys maps key tags to the age identities that encrypt the blobs of incremental backups.
 type poolKeys map[string]string
 
-// poolEntry is what a backup holds instead of its uploads.
+// poolEntry is the archive entry that an incremental backup holds instead of its uploads: the pool keys and the list of
+// blobs.
 type poolEntry struct {
 	Keys  poolKeys `json:"keys"`
 	Blobs []blob   `json:"uploads"`
@@ -77,7 +80,8 @@ func shortDigest(text string) string {
 	return hex.EncodeToString(sum[:6])
 }
 
-// readPoolKeys returns the stored pool keys, and the tag of a data key's own, if it has one.
+// readPoolKeys returns the stored pool keys, and the tag of the pool key that belongs to dataKey, or "" if there is
+// none.
 func readPoolKeys(stored map[string]string, dataKey string) (keys poolKeys, current string) {
 	keys = poolKeys{}
 	for _, name := range slices.Sorted(maps.Keys(stored)) {
@@ -91,7 +95,8 @@ func readPoolKeys(stored map[string]string, dataKey string) (keys poolKeys, curr
 	return keys, current
 }
 
-// ensurePoolKey is readPoolKeys for the current data key; it makes and stores a missing pool key.
+// ensurePoolKey returns the stored pool keys and the tag of the one for the current data key. It generates and stores
+// that pool key if it is missing.
 func (s *Service) ensurePoolKey(ctx context.Context, stored map[string]string) (poolKeys, string, error) {
 	dataKey := s.Vault.Current()
 	keys, tag := readPoolKeys(stored, dataKey)
@@ -117,7 +122,8 @@ func (k poolKeys) encryptBlob(b blob, plain string) ([]byte, error) {
 	return encryptText(b.ID+"\n"+plain, identity.Recipient())
 }
 
-// readBlob returns the content of a blob's upload; fs.ErrNotExist or errBlobDamaged where it is lost.
+// readBlob decrypts a blob and returns the upload's content. It returns fs.ErrNotExist if the blob is missing and
+// errBlobDamaged if it is damaged.
 func (k poolKeys) readBlob(ctx context.Context, from files.Objects, b blob) (string, error) {
 	identity, err := age.ParseX25519Identity(k[b.Key])
 	if err != nil {

@@ -15,19 +15,20 @@ import (
 	"gongdi/internal/vault"
 )
 
-// poolWriter brings the pool up to date for one backup.
+// poolWriter updates the shared pool of uploads for one incremental backup.
 type poolWriter struct {
 	poolEntry
 	place     *place
-	current   string          // the tag of the key of new blobs
-	previous  map[string]blob // of the last backup, by id
+	current   string          // the tag of the key that encrypts new blobs
+	previous  map[string]blob // the blobs of the last backup, by upload ID
 	poolBytes int64
-	rechecks  bool // it reads the blobs whose day it is
-	// Uploads that were unreadable while their blob was whole.
+	rechecks  bool // whether to re-read the blobs that are due for a check today
+	// Uploads that were unreadable while their blob was intact: those written back from the blob, and those that could not
+	// be.
 	repaired, unrepaired []string
 }
 
-// newPoolWriter returns nil where backups are self-contained.
+// newPoolWriter returns the poolWriter for an incremental backup, or nil if backups are self-contained.
 func (s *Service) newPoolWriter(ctx context.Context, p *place, stored map[string]string,
 	rechecks bool) (_ *poolWriter, err error) {
 	if !isIncremental(stored) {
@@ -46,7 +47,7 @@ func (s *Service) newPoolWriter(ctx context.Context, p *place, stored map[string
 
 // findBlob returns an upload's blob. Its size is zero if it has yet to be written.
 func (w *poolWriter) findBlob(id string) blob {
-	// One that was lost is written under its old name, which mends the older backups too.
+	// A lost blob is rewritten under its old name, which also repairs the older backups.
 	if b := w.previous[id]; w.Keys[b.Key] != "" {
 		return blob{ID: id, Key: b.Key, Size: w.place.objects[b.name()]}
 	}
@@ -59,7 +60,8 @@ func (w *poolWriter) findBlob(id string) blob {
 	return blob{ID: id, Key: w.current}
 }
 
-// readStamp returns a blob's stamp; empty when a file is missing. Uploads in a bucket add nothing to it.
+// readStamp returns the sizes and modification times of a blob and its upload, or "" if a file is missing. An upload
+// stored in a bucket is left out of the stamp.
 func (w *poolWriter) readStamp(from Source, b blob) (stamp string) {
 	paths := []string{filepath.Join(w.place.folder, b.name())}
 	if folder, is := from.Files.(*files.Folder); is {
@@ -75,7 +77,7 @@ func (w *poolWriter) readStamp(from Source, b blob) (stamp string) {
 	return stamp
 }
 
-// addUpload makes sure that the pool has an upload; errUnreadable when no good copy is left.
+// addUpload ensures that the pool holds a good copy of an upload. It returns errUnreadable when no good copy is left.
 func (w *poolWriter) addUpload(ctx context.Context, from Source, keys *vault.Vault, id string) error {
 	b := w.findBlob(id)
 	b.Stamp = w.readStamp(from, b)
@@ -88,7 +90,7 @@ func (w *poolWriter) addUpload(ctx context.Context, from Source, keys *vault.Vau
 	return nil
 }
 
-// reconcile reads an upload and its blob, and writes whichever is lost from the other.
+// reconcile reads an upload and its blob. If one of them is lost, it rewrites that one from the other.
 func (w *poolWriter) reconcile(ctx context.Context, from Source, keys *vault.Vault, b *blob) error {
 	_, live, liveErr := readUpload(ctx, from.Files, keys, b.ID)
 	pooled, poolErr := w.Keys.readBlob(ctx, w.place, *b)
@@ -99,7 +101,7 @@ func (w *poolWriter) reconcile(ctx context.Context, from Source, keys *vault.Vau
 		}
 		return w.writeBlob(ctx, from, b, live)
 	case errors.Is(liveErr, errUnreadable) && poolErr == nil:
-		b.Stamp = "" // the next backup looks again
+		b.Stamp = "" // The next backup checks the upload again.
 		return w.repairUpload(ctx, from, b.ID, []byte(keys.Seal(fileContent, pooled)))
 	}
 	return liveErr
@@ -119,7 +121,8 @@ func (w *poolWriter) writeBlob(ctx context.Context, from Source, b *blob, plain 
 	return err
 }
 
-// repairUpload puts an upload back, unless it was erased. The backup goes on if that fails.
+// repairUpload writes an unreadable upload back to the file storage, unless it has been erased. A failed write is
+// recorded and does not stop the backup.
 func (w *poolWriter) repairUpload(ctx context.Context, from Source, id string, content []byte) error {
 	if wanted, err := files.IsWanted(from.DB.Read(ctx), id); err != nil || !wanted {
 		return err

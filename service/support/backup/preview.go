@@ -14,19 +14,20 @@ import (
 	"gongdi/model"
 )
 
-// Preview is what an operator is shown before a restore.
+// Preview is the summary of a backup's contents that an operator sees before a restore.
 type Preview struct {
 	At      time.Time
 	County  string
 	Streets []string
-	Homes   int // that are not retired
-	Votes   int // with drafts
-	Ballots int // each version of one counts
-	// Settings are the server's, with their secrets. Releases up to 0.3.0 saved none.
+	Homes   int // number of homes that are not retired
+	Votes   int // including drafts
+	Ballots int // counting every version of a ballot
+	// Settings are the server's settings, including secrets. Releases up to 0.3.0 saved none.
 	Settings map[string]string
 }
 
-// ReadPreview reads as much of a backup as it takes to say what it holds. It writes nothing.
+// ReadPreview returns a summary of a backup's contents, reading only as much of the backup as it needs. It writes
+// nothing.
 func ReadPreview(ctx context.Context, from io.Reader, passphrase string) (Preview, error) {
 	r, err := openBundle(from, passphraseIdentity(passphrase))
 	if err != nil {
@@ -88,8 +89,8 @@ func (p *Preview) addRows(table string, content []byte) error {
 	return nil
 }
 
-// ListNewest names the newest backup of each installation in a place: the owner's first, then by age.
-// Backups of earlier releases are told apart by their passphrase's key.
+// ListNewest returns the name of each installation's newest backup in a folder or bucket: the owning installation's
+// first, then newest first. Backups of earlier releases are distinguished by their passphrase's key.
 func ListNewest(ctx context.Context, in files.Objects) (names []string, _ error) {
 	all, err := listWithHeaders(ctx, in, nil)
 	if err != nil {

@@ -15,14 +15,14 @@ import (
 	"gongdi/model/quantity"
 )
 
-// How long the backups stay that no period counts.
+// Retention times of pre-upgrade and hourly backups, which the daily, weekly and monthly rules do not cover.
 const (
 	upgradeKept = 30 * 24 * time.Hour
 	hourlyKept  = 48 * time.Hour
 )
 
-// periods say of how many days, weeks and months the last backup is kept. Periods without a
-// backup do not count, so that a server that was off loses none.
+// periods defines for how many days, weeks and months the last backup of each is retained. Periods without a backup do
+// not count, so that a server that was switched off loses no backups.
 var periods = []struct {
 	count int
 	name  func(time.Time) string
@@ -32,7 +32,8 @@ var periods = []struct {
 	{12, func(t time.Time) string { return t.Format("2006-01") }},
 }
 
-// selectExpired returns the times of the backups that no period keeps. All of the newest day stay.
+// selectExpired returns the times of the backups that no daily, weekly or monthly rule retains. All backups of the
+// newest day are retained.
 func selectExpired(times []time.Time) []time.Time {
 	slices.SortFunc(times, func(a, b time.Time) int { return b.Compare(a) })
 	kept := map[time.Time]bool{}
@@ -53,19 +54,19 @@ func selectExpired(times []time.Time) []time.Time {
 	return expired
 }
 
-// selectRemovable returns the backups that may go, the newest first: neither the newest one, nor
-// one from the future, nor the last with a good copy of something that the newest has lost.
+// selectRemovable returns the backups that may be removed, newest first. It excludes the newest backup, backups dated
+// in the future, and the last backup with a good copy of something that the newest has lost.
 func (p *place) selectRemovable(now time.Time) []Stored {
 	past := slices.DeleteFunc(slices.Clone(p.backups), func(b Stored) bool { return b.At.After(now) })
 	if len(past) == 0 {
 		return nil
 	}
-	// A file that has lost its uploads since it was verified does not count as the newest.
+	// A backup whose blobs were lost after its verification does not count as the newest.
 	newest := max(slices.IndexFunc(past, p.hasBlobsOf), 0)
 	pinned := map[string]bool{past[0].Name: true, past[newest].Name: true}
 	pinLastCopy := func(item string, madeAt time.Time) {
 		for _, b := range past[1:] {
-			// A backup is named a little before its instant.
+			// The time in a backup's name is slightly earlier than its snapshot.
 			if _, lost := b.Lost[item]; !lost && b.At.Add(time.Hour).After(madeAt) {
 				if pinned[b.Name] = true; !b.doubtful {
 					return
@@ -86,8 +87,9 @@ func (p *place) hasBlobsOf(b Stored) bool {
 	return !slices.ContainsFunc(b.Blobs, func(one blob) bool { return p.objects[one.name()] != one.Size })
 }
 
-// planRemoval returns what goes with some backups, their files first, and its size in bytes. That
-// includes this installation's objects in the pool that neither another backup nor wanted names.
+// planRemoval returns the objects to delete in order to remove the backups in going, backup files first, and their
+// total size in bytes. They include this installation's pool objects that neither a remaining backup nor wanted
+// references.
 func (p *place) planRemoval(going []Stored, wanted []blob) (names []string, size uint64) {
 	for _, b := range going {
 		names = append(names, b.Name)
@@ -121,8 +123,8 @@ func (p *place) planRemoval(going []Stored, wanted []blob) (names []string, size
 	return names, size
 }
 
-// isOwnLeftover reports whether an object that no backup names is this installation's. Beside another's
-// backups that cannot be told: a restored database has the same pool keys.
+// isOwnLeftover reports whether an object that no backup references belongs to this installation. It returns false if
+// the location holds another installation's backups, because a restored database has the same pool keys.
 func (p *place) isOwnLeftover(name string) bool {
 	whole, isHalf := strings.CutSuffix(name, files.HalfSuffix)
 	switch {
@@ -135,7 +137,8 @@ func (p *place) isOwnLeftover(name string) bool {
 	return p.self.poolKeys[tag] != "" || strings.HasPrefix(name, PoolFolder+"/index/")
 }
 
-// removeObjects stops at the first error, so that no backup stays without its blobs.
+// removeObjects deletes the named objects in order. It stops at the first error, so that no backup is left without its
+// blobs.
 func (p *place) removeObjects(ctx context.Context, names []string) error {
 	for _, name := range names {
 		if err := p.RemoveObject(ctx, name); err != nil {
@@ -147,10 +150,10 @@ func (p *place) removeObjects(ctx context.Context, names []string) error {
 	return nil
 }
 
-// prune removes this installation's backups that have expired, and the blobs that no other names.
+// prune removes this installation's expired backups, and the blobs that no remaining backup references.
 func (s *Service) prune(ctx context.Context, storage files.Storage) error {
 	p, err := s.readPlace(ctx, storage)
-	if err != nil || p.foreign { // it was taken over meanwhile
+	if err != nil || p.foreign { // Another installation may have taken the location over meanwhile.
 		return err
 	}
 	if err := p.removeExpired(ctx, p.selectRemovable(s.Now()), p.backups, s.Now()); err != nil {
@@ -159,7 +162,7 @@ func (s *Service) prune(ctx context.Context, storage files.Storage) error {
 	return s.pruneSubfolder(ctx, p)
 }
 
-// removeExpired removes those of some backups that no period keeps among all.
+// removeExpired removes the expired backups among some. The retention rules are evaluated over all.
 func (p *place) removeExpired(ctx context.Context, some, all []Stored, now time.Time) error {
 	var times []time.Time
 	for _, b := range all {
@@ -180,8 +183,8 @@ func (p *place) removeExpired(ctx context.Context, some, all []Stored, now time.
 	return p.removeObjects(ctx, names)
 }
 
-// pruneSubfolder lets the backups expire that this installation made before it took a folder over.
-// They stay while the newest backup lacks something.
+// pruneSubfolder removes the expired backups in the subfolder that this installation used before it took the backup
+// folder over. It removes none while the newest backup reports lost items.
 func (s *Service) pruneSubfolder(ctx context.Context, top *place) error {
 	path := top.self.subfolderIn(top.folder)
 	if top.folder == "" || isMissing(path) || len(top.backups) == 0 || len(top.backups[0].Lost) > 0 {
@@ -206,9 +209,9 @@ func (s *Service) pruneFolder(ctx context.Context, path string) error {
 	return errors.Join(s.prune(ctx, folder), folder.Close())
 }
 
-// makeRoom removes the fewest of the oldest backups that leave room for so many bytes, and none if
-// that would not be enough. The wanted blobs stay. Hourly backups go first and are not counted.
-// For an hourly one no other kind goes, and as much room again stays for the night's.
+// makeRoom frees need bytes by removing as few of the oldest backups as possible, and removes none if that would not be
+// enough. The wanted blobs are retained. Hourly backups are removed first and are not counted in removed. With
+// forHourly, only hourly backups are removed, and need is doubled to leave room for the nightly backup.
 func (s *Service) makeRoom(ctx context.Context, p *place, need uint64, wanted []blob,
 	forHourly bool) (removed int, fits bool, _ error) {
 	if forHourly {
@@ -236,7 +239,8 @@ func (s *Service) makeRoom(ctx context.Context, p *place, need uint64, wanted []
 	return 0, false, nil
 }
 
-// removeLeftovers removes what killed backups left; a day later none of them can be running.
+// removeLeftovers removes the temporary files of killed backups once they are 20 hours old, when no such backup can
+// still be running.
 func removeLeftovers(folder string, now time.Time) error {
 	entries, err := os.ReadDir(folder)
 	for _, entry := range entries {

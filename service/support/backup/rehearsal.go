@@ -15,16 +15,16 @@ import (
 	"gongdi/internal/vault"
 )
 
-// rehearseRestore restores a backup's database into a place beside it that is thrown away, and
-// decrypts its texts with the backup's own key. Uploads were decrypted as they were written,
-// and are only counted.
+// rehearseRestore verifies a backup by restoring its database into a temporary folder next to it, and decrypting the
+// encrypted values with the backup's own key. Uploads are only counted, because they were decrypted when the backup was
+// written.
 func rehearseRestore(ctx context.Context, path string, lock Lock, w *Written) (err error) {
 	place, err := os.MkdirTemp(filepath.Dir(path), rehearsalPrefix)
 	if err != nil {
 		return fmt.Errorf("make a place to restore into: %w", err)
 	}
 	defer os.RemoveAll(place)
-	// The backups' disk may be shared with others: the plain key stays off it where there is a temporary folder.
+	// The backup disk may be shared, so write the unencrypted key to the system's temporary folder if there is one.
 	keyPlace, err := os.MkdirTemp("", rehearsalPrefix)
 	if err != nil {
 		keyPlace = place
@@ -36,7 +36,7 @@ func rehearseRestore(ctx context.Context, path string, lock Lock, w *Written) (e
 		return err
 	}
 	columns := Columns
-	if w.Version == newest { // else the restore migrates, which may also fill an empty table
+	if w.Version == newest { // Otherwise the restore migrates, which may also fill an empty table.
 		if err := writeEmptyDatabase(ctx, database, newest); err != nil {
 			return err
 		}
@@ -78,10 +78,11 @@ func openThrowaway(ctx context.Context, path string) (*store.DB, error) {
 	return db, nil
 }
 
-// emptyDatabase caches a migrated SQLite file: migrating costs more than a quiet night's backup.
+// emptyDatabase caches an empty, migrated SQLite file, because migrating takes longer than a nightly backup with few
+// changes.
 var emptyDatabase atomic.Pointer[[]byte]
 
-// writeEmptyDatabase prepares a file with this program's schema.
+// writeEmptyDatabase writes an empty SQLite database with this program's schema to path.
 func writeEmptyDatabase(ctx context.Context, path string, newest int64) error {
 	if cached := emptyDatabase.Load(); cached != nil {
 		return os.WriteFile(path, *cached, 0o600)
@@ -104,7 +105,8 @@ func writeEmptyDatabase(ctx context.Context, path string, newest int64) error {
 	return err
 }
 
-// checkTexts decrypts the texts of some columns. It returns how many opened, and names the others by column and row.
+// checkTexts decrypts the values of the given columns. It returns how many were decrypted, and identifies the damaged
+// ones by column and row.
 func checkTexts(ctx context.Context, db *store.DB, keys *vault.Vault,
 	columns []Column) (opened int, damaged []string, _ error) {
 	for _, c := range columns {

@@ -22,7 +22,7 @@ import (
 	"gongdi/service/support/settings"
 )
 
-// What can be wrong with a backup.
+// Errors returned when a backup cannot be restored.
 var (
 	ErrPassphrase = errors.New("the passphrase is wrong, or this is no backup")
 	ErrTorn       = errors.New("the backup is not whole, or was changed")
@@ -30,23 +30,23 @@ var (
 	ErrOtherFiles = errors.New("the folder of files holds another file of that name: restore into a new one")
 )
 
-// Target is what is restored into: an empty database, a folder, and where the
-// data key file goes. A key file with the backup's keys may be there already.
+// Target is the destination of a restore: an empty database, the storage for uploads, and the path of the data key
+// file. A key file with the backup's keys may already exist.
 type Target struct {
 	DB      *store.DB
-	Files   files.Storage // nil only counts the uploads
+	Files   files.Storage // if nil, uploads are only counted
 	KeyFile string
-	// OpenPool opens the folder or bucket in which the backup lies; an incremental one needs it.
+	// OpenPool opens the folder or bucket that contains the backup. Restoring an incremental backup needs it.
 	OpenPool     func() (files.Storage, error)
-	AllowMissing bool // restore although the pool lacks uploads
+	AllowMissing bool // restore even if uploads are missing from the pool
 }
 
-// mostWork is the slowest passphrase that is tried.
+// mostWork is the highest scrypt work factor accepted when decrypting a backup.
 const mostWork = 22
 
-// Restore puts everything back and says which instant it is of. A backup that
-// is not whole, or whose restoring is cut short, leaves the database empty and
-// places no key; the files that were put back are taken up by the next try.
+// Restore restores the database, uploads and data key from a backup, and returns its summary, including the snapshot
+// time. If the backup is incomplete or the restore is interrupted, the database stays empty and no key file is written;
+// the next attempt reuses the uploads already restored.
 func Restore(ctx context.Context, from io.Reader, passphrase string, to Target) (Summary, error) {
 	return restoreWith(ctx, from, passphraseIdentity(passphrase), to)
 }
@@ -88,10 +88,10 @@ type restoreRun struct {
 	tallies map[string]*rowsDigest
 	keys    []byte
 	files   int
-	lost    []string // uploads that the pool lacks
+	lost    []string // uploads that are missing from the pool
 }
 
-// readHeader reads what comes first: the format and the keys.
+// readHeader reads the backup's first entries: the format and the keys.
 func (r *restoreRun) readHeader() error {
 	name, content, err := r.nextEntry()
 	if err != nil || name != startName || json.Unmarshal(content, &r.start) != nil {
@@ -149,7 +149,8 @@ func (r *restoreRun) restoreAll(ctx context.Context, l *store.Loading) error {
 	return vault.Place(r.to.KeyFile, r.keys)
 }
 
-// storeSettings commits the backup's settings with its rows, so that no server starts on these without them.
+// storeSettings commits the backup's settings together with its rows, so that no server can start on the restored data
+// without them.
 func (r *restoreRun) storeSettings(ctx context.Context, l *store.Loading) error {
 	keys, err := vault.Parse(r.keys)
 	if err != nil || len(r.start.Settings) == 0 || !l.HasTable("settings") {
@@ -199,8 +200,8 @@ func (r *restoreRun) restoreEntry(ctx context.Context, l *store.Loading, name st
 	return nil
 }
 
-// restoreFile is put where there is none: one that is there may be another office's,
-// or sealed with a later key.
+// restoreFile writes an upload only if no file with its ID exists. It returns ErrOtherFiles if an existing file
+// differs, because that file may be another office's or encrypted with a later key.
 func (r *restoreRun) restoreFile(ctx context.Context, id string, content []byte) error {
 	if r.to.Files == nil {
 		return nil

@@ -13,11 +13,12 @@ import (
 	"gongdi/internal/vault"
 )
 
-// ErrPoolIncomplete says that uploads of an incremental backup are not where it is.
+// ErrPoolIncomplete is returned when uploads of an incremental backup are missing or damaged in the PoolFolder next to
+// it.
 var ErrPoolIncomplete = errors.New("uploads of this backup are missing or damaged in the folder " + PoolFolder +
 	", which must lie beside it")
 
-// restorePool restores the uploads that a backup names, encrypted with its data key.
+// restorePool restores the uploads that an incremental backup references, and encrypts them with the backup's data key.
 func (r *restoreRun) restorePool(ctx context.Context, content []byte) error {
 	var pool poolEntry
 	if json.Unmarshal(content, &pool) != nil {
@@ -57,7 +58,7 @@ func (r *restoreRun) restorePool(ctx context.Context, content []byte) error {
 	return nil
 }
 
-// restorePlain writes an upload, unless an earlier attempt has.
+// restorePlain encrypts and writes an upload, unless an earlier attempt has already restored it.
 func (r *restoreRun) restorePlain(ctx context.Context, keys *vault.Vault, id, plain string) error {
 	_, there, err := readUpload(ctx, r.to.Files, keys, id)
 	switch {
@@ -69,7 +70,7 @@ func (r *restoreRun) restorePlain(ctx context.Context, keys *vault.Vault, id, pl
 	return err
 }
 
-// noteLost counts an upload as lost, unless an earlier attempt restored it from the other place.
+// noteLost records an upload as lost, unless an earlier attempt restored it from the other backup location.
 func (r *restoreRun) noteLost(ctx context.Context, keys *vault.Vault, id string, cause error) error {
 	if _, _, err := readUpload(ctx, r.to.Files, keys, id); !errors.Is(err, errUnreadable) {
 		return err

@@ -14,14 +14,14 @@ import (
 	"gongdi/internal/store"
 )
 
-// What the systemd unit lets the server write, and how to add a folder.
+// Parts of ErrFolder's message: the folders that the systemd unit lets the server write to, and how to add one.
 const (
 	unitFolders = "/mnt/backup、/var/backups/gongdi、/var/lib/gongdi"
 	editUnit    = "sudo systemctl edit gongdi"
 	unitLines   = "[Service]、ReadWritePaths="
 )
 
-// Why no backup can be written into a folder.
+// Errors returned when a backup cannot be written into a folder.
 var (
 	ErrFolder = fault.New(fault.Invalid, "backup_folder_unwritable", "备份目录无法写入，请检查备份磁盘和目录的属主。"+
 		"用安装包安装的，服务只能写入 "+unitFolders+" 之下，新建前两个目录后须重启服务。"+
@@ -29,21 +29,22 @@ var (
 	ErrNoRoom = fault.New(fault.Invalid, "backup_disk_full", "备份磁盘剩余空间不足")
 )
 
-// ownDiskReserve is what stays free, in bytes, on a disk that holds no live data.
+// ownDiskReserve is the number of bytes left free on a backup disk that holds no live data.
 const ownDiskReserve = 16 << 20
 
-// readDisk is replaced by tests that need a small disk.
+// readDisk returns a disk's size and free space. Tests replace it to simulate a small disk.
 var readDisk = store.ReadDisk
 
-// Folder is a place for backups.
+// Folder describes a backup folder and the disk that it is on.
 type Folder struct {
 	Path string
 	store.Disk
-	Shared  bool // it is on the disk of the database or of the uploads
-	Foreign bool // it is another installation's; set only where a folder is chosen
+	Shared  bool // the folder is on the same disk as the database or the uploads
+	Foreign bool // the folder belongs to another installation; set only when a folder is being chosen
 }
 
-// reserve is what a backup leaves free: on the data's disk, as much as uploads need to go on.
+// reserve returns the number of bytes that a backup must leave free. On a disk shared with live data, that is the space
+// that uploads need to keep working.
 func (f Folder) reserve() uint64 {
 	if f.Shared {
 		return files.Reserve
@@ -51,14 +52,16 @@ func (f Folder) reserve() uint64 {
 	return ownDiskReserve
 }
 
-// workingRoom estimates the bytes that writing and verifying the backup of a database take.
+// workingRoom returns the estimated disk space, in bytes, needed to write and verify the backup of a database of the
+// given size.
 func workingRoom(database uint64) uint64 { return 2*database + 1<<20 }
 
 func isDiskFull(err error) bool {
 	return errors.Is(err, syscall.ENOSPC) || errors.Is(err, syscall.EDQUOT) || store.FaultOf(err) == store.ErrFull
 }
 
-// folderError classifies a failure to create something in a folder.
+// folderError wraps a failure to write in the backup folder: as ErrNoRoom if the disk is full, and otherwise as
+// ErrFolder.
 func folderError(err error) error {
 	if isDiskFull(err) {
 		return fmt.Errorf("%w: %w", ErrNoRoom, err)
@@ -66,7 +69,7 @@ func folderError(err error) error {
 	return fmt.Errorf("%w: %w", ErrFolder, err)
 }
 
-// DataFolders returns the folders of the database and the uploads, where they are on this machine.
+// DataFolders returns the local folders of the database and the uploads. Remote storage is left out.
 func (s Source) DataFolders() (folders []string) {
 	if s.DB.Path() != "" {
 		folders = append(folders, filepath.Dir(s.DB.Path()))
@@ -77,7 +80,7 @@ func (s Source) DataFolders() (folders []string) {
 	return folders
 }
 
-// MeasureFolder describes a folder without writing to it.
+// MeasureFolder returns a folder's disk space and whether it shares a disk with live data, without writing to it.
 func (s Source) MeasureFolder(path string) (Folder, error) {
 	disk, err := readDisk(path)
 	if err != nil {
@@ -94,7 +97,7 @@ func (s Source) MeasureFolder(path string) (Folder, error) {
 	return f, nil
 }
 
-// CheckFolder makes a folder if it is missing, tries a write, and measures it.
+// CheckFolder creates a folder if it is missing, tests that it is writable, and returns its disk space.
 func (s Source) CheckFolder(path string) (Folder, error) {
 	if err := os.MkdirAll(path, 0o700); err != nil {
 		return Folder{}, fmt.Errorf("%w: %w", ErrFolder, err)
@@ -120,8 +123,8 @@ func (s Source) Sizes(ctx context.Context) (database, uploads uint64, err error)
 	return database, uploads, nil
 }
 
-// withRoom runs work that writes into a folder, and ends it with ErrNoRoom when the disk's
-// reserve is reached. What cannot fit, because uploads do not compress, is not begun.
+// withRoom runs work that writes into a folder, and cancels it with ErrNoRoom when free space falls to the disk's
+// reserve. It does not start the work if the uploads, which do not compress, cannot fit.
 func (s Source) withRoom(ctx context.Context, path string, uploads uint64, work func(context.Context) error) error {
 	folder, err := s.MeasureFolder(path)
 	if err != nil {

@@ -23,17 +23,17 @@ import (
 	"gongdi/service/support/settings"
 )
 
-// Why a backup is not made.
+// Errors returned when a backup cannot be made.
 var (
 	ErrNoPassphrase = fault.New(fault.Conflict, "backup_passphrase_unset", "尚未设置备份口令，系统不会自动备份")
 	ErrSwitchedOff  = fault.New(fault.Conflict, "backup_switched_off", "演示模式不备份")
 )
 
 const (
-	nightlyHour = 2                // Beijing time
-	retryAfter  = time.Hour        // a failed attempt
-	heartbeat   = 30 * time.Second // of a running backup
-	deadAfter   = 5 * time.Minute  // without a heartbeat
+	nightlyHour = 2                // hour of the nightly backup, in Beijing time
+	retryAfter  = time.Hour        // delay after a failed attempt
+	heartbeat   = 30 * time.Second // how often a running backup reports that it is alive
+	deadAfter   = 5 * time.Minute  // a backup without a heartbeat for this long counts as dead
 )
 
 // Service makes the automatic backups of a server. Every replica may run it.
@@ -41,22 +41,23 @@ type Service struct {
 	Source
 	Vault *vault.Vault
 	Audit *audit.Log
-	// Folder is where backups go unless another is stored; empty switches them off.
+	// Folder is the backup folder, unless the stored settings name another. An empty Folder switches backups off.
 	Folder      string
-	FolderFixed bool // by the environment, which prevails over a stored one
-	// Copy is the address of the second place, written like that of the uploads; empty for none.
+	FolderFixed bool // Folder is set by the environment and overrides the stored setting
+	// Copy is the address of the secondary backup location, in the same format as the uploads' storage address; empty for
+	// none.
 	Copy     string
 	CopyKeys files.Keys
 
-	listing  singleflight.Group      // of the second place
-	headers  map[recordedFile]header // of its backups; only the listing uses them
-	lookedAt atomic.Int64            // for new ballots, in Unix minutes
+	listing  singleflight.Group      // allows one listing of the secondary location at a time
+	headers  map[recordedFile]header // cached backup headers of the secondary location; used only by the listing
+	lookedAt atomic.Int64            // time of the last check for new ballots, in Unix minutes
 }
 
-// console is who makes a backup that nobody asked for in the browser.
+// console is the audit actor for backups that were not requested in the browser.
 var console = model.Caller{Kind: "console"}
 
-// readSettings returns the folder and the stored settings.
+// readSettings returns the backup folder in effect and the stored settings.
 func (s *Service) readSettings(ctx context.Context) (folder string, stored map[string]string, err error) {
 	if stored, err = settings.Load(ctx, s.DB, s.Vault); err != nil || s.FolderFixed || s.Folder == "" {
 		return s.Folder, stored, err
@@ -64,7 +65,8 @@ func (s *Service) readSettings(ctx context.Context) (folder string, stored map[s
 	return cmp.Or(stored[settings.BackupFolder], s.Folder), stored, nil
 }
 
-// Request asks for a backup now; the next replica to look makes it. While one is under way it adds none.
+// Request queues an immediate backup, which the next replica to poll makes. It does nothing while a backup is queued or
+// running.
 func (s *Service) Request(ctx context.Context, caller model.Caller) error {
 	folder, stored, err := s.readSettings(ctx)
 	switch {
@@ -88,8 +90,8 @@ func (s *Service) Request(ctx context.Context, caller model.Caller) error {
 	})
 }
 
-// RunDue makes the backup that was requested, or the night's or the hour's if it is due, and then
-// its second copy. Of several replicas one does.
+// RunDue makes the requested backup, or the nightly or hourly one if it is due, and then copies it to the secondary
+// location. Only one replica does the work.
 func (s *Service) RunDue(ctx context.Context) error {
 	folder, stored, err := s.readSettings(ctx)
 	if err != nil || folder == "" || stored[publicSetting] == "" {
@@ -112,7 +114,7 @@ func (s *Service) backUpDue(ctx context.Context, folder string, stored map[strin
 	}
 	written, failure := s.writeInto(ctx, folder, stored, layout)
 	var pruneErr error
-	if failure == nil { // while the claim keeps other replicas from adding to the pool
+	if failure == nil { // Prune while the claim still stops other replicas from adding to the pool.
 		pruneErr = s.pruneFolder(ctx, filepath.Dir(written.Path))
 	}
 	stop()
@@ -126,7 +128,8 @@ func (s *Service) backUpDue(ctx context.Context, folder string, stored map[strin
 	return errors.Join(pruneErr, s.removeOldCopy())
 }
 
-// claimDue returns the row of the backup that this replica is to make; nil for none.
+// claimDue claims the backup that is due for this replica and returns its row, or nil if none is due or another replica
+// claimed it.
 func (s *Service) claimDue(ctx context.Context) (claimed *model.Backup, _ error) {
 	last, err := readLast(s.DB.Read(ctx), "1 = 1")
 	if err != nil {
@@ -187,8 +190,8 @@ func (s *Service) findDue(ctx context.Context, last model.Backup) (model.BackupK
 const hasNewBallot = `SELECT EXISTS (SELECT 1 FROM ballots WHERE cast_at > @since
 AND motion_id IN (SELECT id FROM motions WHERE stage = 'published' OR sealed_at > @since))`
 
-// isHourlyDue reports whether the last automatic backup is an hour old and lacks a ballot.
-// That reads the ballots of all running votes, so it looks once a minute.
+// isHourlyDue reports whether the last automatic backup is at least an hour old and ballots have been cast since. The
+// query reads the ballots of all running votes, so it runs at most once a minute.
 func (s *Service) isHourlyDue(ctx context.Context) (due bool, _ error) {
 	good, err := readLast(s.DB.Read(ctx), lastAutomatic)
 	minute := s.Now().Unix() / 60

@@ -16,15 +16,15 @@ import (
 	"gongdi/internal/vault"
 )
 
-// Column is where sealed texts lie.
+// Column identifies a database column that holds encrypted values.
 type Column struct {
 	table string
-	keys  []string // of its rows
+	keys  []string // the columns that identify a row
 	name  string
 	Field vault.Field
 }
 
-// Columns lists every place of the database that holds sealed texts.
+// Columns lists every database column that holds encrypted values.
 var Columns = append([]Column{
 	{"signing_keys", []string{"name"}, "private_key", "signing_key.private"},
 	{"settings", []string{"name"}, "content", "setting.value"},
@@ -131,9 +131,9 @@ var Columns = append([]Column{
 
 const fileContent vault.Field = "file.content"
 
-// Reseal seals with the current key whatever is sealed with an earlier one,
-// some rows at a time, while the office works on. What somebody changes
-// meanwhile is left as they wrote it. It says how many texts and files it sealed.
+// Reseal re-encrypts with the current key all values and uploads that are encrypted with an earlier key, and returns
+// their number. It works in batches while the server keeps running, and leaves values that are changed meanwhile as
+// they were written.
 func Reseal(ctx context.Context, db *store.DB, folder files.Storage, keys *vault.Vault) (int, error) {
 	done := 0
 	for _, c := range Columns {
@@ -154,8 +154,8 @@ func Reseal(ctx context.Context, db *store.DB, folder files.Storage, keys *vault
 	for _, id := range ids {
 		stored, plain, err := readUpload(ctx, folder, keys, id)
 		switch {
-		case errors.Is(err, fs.ErrNotExist): // swept, or missing: a backup names it
-		case errors.Is(err, vault.ErrTorn), errors.Is(err, vault.ErrForeign): // no key of the file opens it
+		case errors.Is(err, fs.ErrNotExist): // deleted as unused, or missing, which a backup will report
+		case errors.Is(err, vault.ErrTorn), errors.Is(err, vault.ErrForeign): // No key in the key file decrypts the upload.
 			slog.WarnContext(ctx, "a damaged upload is left as it is", "error", err)
 		case err != nil:
 			return done, err
@@ -171,8 +171,8 @@ func Reseal(ctx context.Context, db *store.DB, folder files.Storage, keys *vault
 
 const batch = 200
 
-// eachSealedText reads the sealed texts of a column in the order of their keys, some at
-// a time, but those that look like except.
+// eachSealedText passes a column's encrypted values to work in batches, in key order. It skips values that match the
+// LIKE pattern except.
 func (c Column) eachSealedText(ctx context.Context, db *store.DB, except string, work func([]sealedText) error) error {
 	return c.eachText(ctx, db, "1:%", except, func(found []sealedText) error {
 		if c.mayHoldPlainText() {
@@ -204,8 +204,8 @@ func (c Column) eachText(ctx context.Context, db *store.DB, like, except string,
 	}
 }
 
-// afterCondition compares rows with a row; its first key is named apart, because only
-// that lets a MySQL server begin where the last page ended.
+// afterCondition returns the SQL condition for rows whose key follows a given key. The first key column is also
+// compared on its own, because MySQL needs that to seek to the end of the previous page.
 func (c Column) afterCondition() string {
 	marks := strings.TrimSuffix(strings.Repeat("?, ", len(c.keys)), ", ")
 	return fmt.Sprintf("%s >= ? AND (%s) > (%s)", c.keys[0], strings.Join(c.keys, ", "), marks)

@@ -14,26 +14,27 @@ import (
 	"gongdi/model"
 )
 
-// overdueAfter is the age of the last verified backup from which people are warned.
+// overdueAfter is the age of the last verified backup beyond which a warning is shown.
 const overdueAfter = 26 * time.Hour
 
-// Status is where backups stand.
+// Status describes the state of backups: their settings, the latest attempts and any warning.
 type Status struct {
 	Folder        string // empty when backups are switched off
 	HasPassphrase bool
 	Incremental   bool
-	Verified      model.Backup   // the last one; zero when there is none
-	Recent        []model.Backup // the newest first
-	LossAccepted  bool           // the loss that Verified reports
-	// Warning says in Chinese why the office is without a recent backup; empty when it has one.
+	Verified      model.Backup   // the last verified backup; zero if there is none
+	Recent        []model.Backup // recent attempts, newest first
+	LossAccepted  bool           // an administrator has accepted the data loss that Verified reports
+	// Warning explains in Chinese why there is no recent usable backup; it is empty if there is one.
 	Warning string
 }
 
-// recentAttempts keeps the hourly ones from crowding out the others.
+// recentAttempts selects the latest 30 backup attempts. It includes only the newest hourly ones, so that they do not
+// crowd out the others.
 const recentAttempts = `SELECT * FROM backups WHERE kind <> 'hourly' OR number > (SELECT MAX(number) FROM backups) - 6
 ORDER BY number DESC LIMIT 30`
 
-// ReadStatus returns where backups stand.
+// ReadStatus returns the state of backups: their settings, the latest attempts and any warning.
 func (s *Service) ReadStatus(ctx context.Context) (st Status, _ error) {
 	folder, stored, err := s.readSettings(ctx)
 	if err != nil {
@@ -74,7 +75,7 @@ func (s *Service) describeGap(st Status) string {
 	case !st.HasPassphrase:
 		return ErrNoPassphrase.Detail
 	case len(st.Recent) == 0 || st.Recent[0].Number == 1 && s.isUnderWay(st.Recent[0]):
-		return "" // the first one is being made
+		return "" // The first backup is being made.
 	case st.Verified.Number > 0 && age < 48*time.Hour:
 		gap = fmt.Sprintf("已 %d 小时未完成备份", age/time.Hour)
 	case st.Verified.Number > 0:
@@ -86,8 +87,9 @@ func (s *Service) describeGap(st Status) string {
 	return gap
 }
 
-// areFilesGone reports whether the last verified backup is no longer whole on the disk. The
-// command's file may have been taken elsewhere; then the last automatic one decides, if there is one.
+// areFilesGone reports whether the files of the last verified backup are missing or incomplete on the disk. A backup
+// made from the command line may have been moved elsewhere; in that case the last automatic backup, if any, is checked
+// instead.
 func (s *Service) areFilesGone(ctx context.Context, st Status) (bool, error) {
 	if st.Folder == "" || st.Verified.Number == 0 {
 		return false, nil
@@ -126,7 +128,7 @@ func checkFiles(ctx context.Context, row model.Backup) error {
 	return errors.Join(checkBlobs(ctx, folder, info.Name()), folder.Close())
 }
 
-// checkBlobs fails unless all blobs of a backup are there, with their sizes.
+// checkBlobs returns an error unless all blobs of a backup exist with their expected sizes.
 func checkBlobs(ctx context.Context, in files.Objects, name string) error {
 	if h, err := readHeader(ctx, in, name); err != nil || !h.pooled {
 		return err
@@ -142,10 +144,11 @@ func checkBlobs(ctx context.Context, in files.Objects, name string) error {
 	return err
 }
 
-// lossIsNews is how long the same loss is an alarm. Nothing may be able to mend it.
+// lossIsNews is how long an unchanged data loss keeps raising an alarm. It is limited because the loss may be
+// irreparable.
 const lossIsNews = 7 * 24 * time.Hour
 
-// IsDamageNew reports whether a backup has a finding that was not known a week before it.
+// IsDamageNew reports whether a backup found a problem, other than a data loss that was already known a week earlier.
 func (s *Service) IsDamageNew(ctx context.Context, b model.Backup) (bool, error) {
 	if b.Problem != incomplete {
 		return b.Problem != "", nil
@@ -154,7 +157,7 @@ func (s *Service) IsDamageNew(ctx context.Context, b model.Backup) (bool, error)
 	return earlier.Problem != incomplete || earlier.Damaged != b.Damaged, err
 }
 
-// FindFirstWithDamage returns the first of the backups in a row that had the same finding as b.
+// FindFirstWithDamage returns the first of the consecutive verified backups that reported the same problem as b.
 func (s *Service) FindFirstWithDamage(ctx context.Context, b model.Backup) (first model.Backup, _ error) {
 	before, err := readLast(s.DB.Read(ctx), "state = 'verified' AND number < ? AND (problem <> ? OR damaged <> ?)",
 		b.Number, b.Problem, b.Damaged)
@@ -165,8 +168,8 @@ func (s *Service) FindFirstWithDamage(ctx context.Context, b model.Backup) (firs
 		before.Number)
 }
 
-// DescribeFailure says in Chinese why the last attempt that ended failed; empty if it did not. One that
-// a stop interrupted is repeated within minutes, and does not count.
+// DescribeFailure returns in Chinese why the last finished backup attempt failed, or "" if it succeeded. An attempt
+// interrupted by a server stop is ignored, because it is retried within minutes.
 func (st Status) DescribeFailure() string {
 	i := slices.IndexFunc(st.Recent, func(b model.Backup) bool {
 		hasEnded := b.State == model.BackupVerified || b.State == model.BackupFailed && b.Problem != interrupted

@@ -22,22 +22,23 @@ import (
 	"gongdi/service/support/settings"
 )
 
-// Why a database in use is not completed from a backup.
+// Errors returned when a surviving database cannot be completed from a backup.
 var (
 	ErrOtherDatabase = errors.New("the database is not empty, and the backup's key does not open it: it is another " +
 		"installation's, or its key was changed after the backup")
 	ErrDatabaseBehind = errors.New("the database holds less than the backup: restore into a new one")
 )
 
-// Recovered is what a surviving database holds, and what it got back.
+// Recovered is the result of Recover: the surviving database's counts of votes and ballots, and the uploads restored or
+// lost.
 type Recovered struct {
 	Votes, Ballots int64
-	Uploads        int // that were put back
+	Uploads        int // number of uploads restored
 	Lost           []model.File
 }
 
-// Recover brings the key, the uploads and the settings back to a database that has outlived its server.
-// It overwrites no key and no upload, and may be repeated with another backup.
+// Recover restores the data key, the uploads and the settings for a database that survived the loss of its server. It
+// overwrites no key and no upload, and may be repeated with another backup.
 func Recover(ctx context.Context, from io.Reader, passphrase string, to Target) (Recovered, error) {
 	opened, err := openBundle(from, passphraseIdentity(passphrase))
 	if err != nil {
@@ -61,11 +62,12 @@ type recovery struct {
 	*restoreRun
 	Recovered
 	saved  *vault.Vault // the backup's keys
-	live   *vault.Vault // the database's: those of a key file that is there, or else the backup's
+	live   *vault.Vault // the database's keys: those of an existing key file, or else the backup's
 	absent map[string]model.File
 }
 
-// proveKey makes sure that database and backup are of one installation, and that no text needs another key.
+// proveKey verifies that the database and the backup belong to the same installation, and that no encrypted value needs
+// a key that is unavailable.
 func (r *recovery) proveKey(ctx context.Context) (err error) {
 	if r.saved, err = vault.Parse(r.keys); err != nil {
 		return err
@@ -87,10 +89,10 @@ func (r *recovery) proveKey(ctx context.Context) (err error) {
 		return ErrOtherDatabase
 	}
 	schema, err := store.ReadSchema(ctx, r.to.DB)
-	if err != nil || schema.Version != schema.Known { // an older one lacks some of the columns
+	if err != nil || schema.Version != schema.Known { // An older schema lacks some of the columns.
 		return cmp.Or(err, schema.CheckKnown())
 	}
-	for _, c := range Columns { // a rotation that was cut short has left texts under a later key
+	for _, c := range Columns { // An interrupted key rotation may have left values encrypted with a later key.
 		err := c.eachSealedText(ctx, r.to.DB, "1:"+r.live.Current()+":%", func(found []sealedText) error {
 			for _, s := range found {
 				if _, err := r.live.Reveal(c.Field, s.text); errors.Is(err, vault.ErrForeign) {
@@ -106,7 +108,8 @@ func (r *recovery) proveKey(ctx context.Context) (err error) {
 	return nil
 }
 
-// findAbsent notes the uploads that the database names and the storage lacks. A damaged one is left as it is.
+// findAbsent records the uploads that the database lists but the storage lacks. A damaged upload is reported as lost
+// and left unchanged.
 func (r *recovery) findAbsent(ctx context.Context) error {
 	wanted, err := files.ListWanted(r.to.DB.Read(ctx))
 	if err != nil {
@@ -164,7 +167,8 @@ func (r *recovery) readPool(ctx context.Context, content []byte) error {
 	return nil
 }
 
-// putBack writes an upload if it is absent. One that was erased after the backup stays erased.
+// putBack restores an upload if it is missing from the storage. An upload that was erased after the backup stays
+// erased.
 func (r *recovery) putBack(ctx context.Context, id string, read func() (string, error)) error {
 	if _, isAbsent := r.absent[id]; !isAbsent {
 		return nil
@@ -172,7 +176,7 @@ func (r *recovery) putBack(ctx context.Context, id string, read func() (string, 
 	plain, err := read()
 	switch {
 	case errors.Is(err, fs.ErrNotExist), errors.Is(err, errBlobDamaged), errors.Is(err, vault.ErrForeign):
-		return nil // it stays absent, and is named as lost
+		return nil // The upload stays missing and is reported as lost.
 	case err != nil:
 		return err
 	}
@@ -181,8 +185,8 @@ func (r *recovery) putBack(ctx context.Context, id string, read func() (string, 
 	return r.to.Files.Put(ctx, id, []byte(r.live.Seal(fileContent, plain)))
 }
 
-// checkNotBehind refuses a database that was itself set back, as to a snapshot. The audit log only grows,
-// and ballots become fewer only with a line in it.
+// checkNotBehind returns ErrDatabaseBehind if the database is older than the backup, as after a rollback to a snapshot.
+// It relies on the audit log only growing, and on every removal of ballots adding an audit line.
 func (r *recovery) checkNotBehind(ctx context.Context) error {
 	var lines int64
 	err := r.to.DB.Read(ctx).Raw(`SELECT (SELECT COUNT(*) FROM audit_log), (SELECT COUNT(*) FROM motions),
@@ -197,7 +201,8 @@ func (r *recovery) checkNotBehind(ctx context.Context) error {
 	return nil
 }
 
-// placeKey stores the settings first: a server starts as soon as the key is there.
+// placeKey stores the backup's settings and then writes the key file, if there is none. The settings come first,
+// because a server starts as soon as the key file exists.
 func (r *recovery) placeKey(ctx context.Context) error {
 	hasTable, err := r.to.DB.HasTable(ctx, "settings")
 	if err == nil && hasTable && len(r.start.Settings) > 0 {
@@ -210,7 +215,7 @@ func (r *recovery) placeKey(ctx context.Context) error {
 	return vault.Place(r.to.KeyFile, r.keys)
 }
 
-// RecordRecovery writes the audit line of Recover. The installation stays the same.
+// RecordRecovery writes the audit line for a Recover. Unlike a restore, it does not change the installation's ID.
 func (s *Service) RecordRecovery(ctx context.Context, name string, r Recovered) error {
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 		return s.recordForStreet(ctx, tx, audit.Entry{Actor: console, Right: model.ManageSystem, Verb: "restore_files",

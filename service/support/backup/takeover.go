@@ -18,20 +18,20 @@ import (
 	"gongdi/service/support/settings"
 )
 
-// ErrNotTaken says that a place could not be read or marked.
+// ErrNotTaken is returned when a backup location cannot be taken over because it cannot be read or written.
 var ErrNotTaken = fault.New(fault.Conflict, "backup_place_unwritable",
 	"未能接管：存放位置无法读写，请安装人员检查网络、挂载、空间和权限")
 
-// Place is one of the two places of backups.
+// Place identifies one of the two backup locations: the backup folder or the secondary copy.
 type Place string
 
-// The places.
+// The backup locations.
 const (
 	FolderPlace Place = "folder"
 	CopyPlace   Place = "copy"
 )
 
-// Title is a place's name in Chinese.
+// Title returns the Chinese name of the backup location.
 func (p Place) Title() string {
 	if p == CopyPlace {
 		return "备份副本的存放位置"
@@ -39,7 +39,7 @@ func (p Place) Title() string {
 	return "备份目录"
 }
 
-// readAddress returns a place's address; empty if there is no such place.
+// readAddress returns the storage address of a backup location, or "" if it is not configured.
 func (s *Service) readAddress(ctx context.Context, p Place) (string, error) {
 	folder, _, err := s.readSettings(ctx)
 	switch {
@@ -51,7 +51,8 @@ func (s *Service) readAddress(ctx context.Context, p Place) (string, error) {
 	return "file:" + folder, nil
 }
 
-// TakeOver makes a place this installation's, and requests a backup. The other's files stay as they are.
+// TakeOver makes this installation the owner of a backup location, and requests a backup. The previous owner's files
+// are left untouched.
 func (s *Service) TakeOver(ctx context.Context, caller model.Caller, p Place) error {
 	address, err := s.readAddress(ctx, p)
 	if err != nil {
@@ -71,12 +72,13 @@ func (s *Service) TakeOver(ctx context.Context, caller model.Caller, p Place) er
 	if err != nil {
 		return err
 	}
-	requesting, cancel := audit.WithoutCancel(ctx) // the request's idempotency key is spent
+	requesting, cancel := audit.WithoutCancel(ctx) // The request's idempotency key is already used.
 	defer cancel()
 	return s.requestIfSetUp(requesting, caller)
 }
 
-// markPlace makes a place this installation's. Unless forced, it returns errForeign for an unrelated one's.
+// markPlace marks this installation as the owner of the backup location at address. Unless force is set, it returns
+// errForeign if an unrelated installation owns the location.
 func (s *Service) markPlace(ctx context.Context, address string, force bool) (err error) {
 	self, err := s.readInstallation(ctx)
 	if err != nil {
@@ -97,7 +99,8 @@ func (s *Service) markPlace(ctx context.Context, address string, force bool) (er
 	return self.writeMark(ctx, storage, o)
 }
 
-// RequestFromCommand asks the server for a backup, if it makes any.
+// RequestFromCommand queues a backup on behalf of the command line. It does nothing if automatic backups are not set
+// up.
 func (s *Service) RequestFromCommand(ctx context.Context) error {
 	return s.requestIfSetUp(ctx, console)
 }
@@ -110,7 +113,8 @@ func (s *Service) requestIfSetUp(ctx context.Context, caller model.Caller) error
 	return err
 }
 
-// MarkRestored ends the attempt that was running at the restored instant: an automatic backup contains its own row.
+// MarkRestored marks as restored the backup attempt that was running at the restore point. This is needed because an
+// automatic backup contains its own row, still marked as running.
 func (s *Service) MarkRestored(ctx context.Context, from RestorePoint) error {
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 		return tx.Exec("UPDATE backups SET state = ?, path = ? WHERE state = ? AND alive_at > ?", model.BackupRestored,
@@ -118,8 +122,8 @@ func (s *Service) MarkRestored(ctx context.Context, from RestorePoint) error {
 	})
 }
 
-// ResumeAfterRestore requests a restored installation's first backup. What was running in the restored
-// or surviving database no longer holds that up.
+// ResumeAfterRestore requests a restored installation's first backup. It first expires the backups and copies that the
+// restored or surviving database shows as running, so that they do not block it.
 func (s *Service) ResumeAfterRestore(ctx context.Context) error {
 	err := store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 		err := tx.Exec("UPDATE backups SET alive_at = ? WHERE state = ?", s.now().Add(-deadAfter), model.BackupRunning).Error
@@ -134,7 +138,7 @@ func (s *Service) ResumeAfterRestore(ctx context.Context) error {
 	return s.RequestFromCommand(ctx)
 }
 
-// RecordReplacement stores that a database whose restore is finished replaces the server that it came from.
+// RecordReplacement records that a fully restored database replaces the server whose backup it was restored from.
 func (s *Service) RecordReplacement(ctx context.Context, from RestorePoint) error {
 	self, err := s.readInstallation(ctx)
 	if err != nil {
@@ -157,8 +161,8 @@ func (s *Service) RecordReplacement(ctx context.Context, from RestorePoint) erro
 	})
 }
 
-// InheritPlace takes a place of the replaced server at once, so that this stops writing if it still runs.
-// A folder that is not there yet is claimed by the first backup.
+// InheritPlace takes over a backup location from the replaced server at once, so that the old server stops writing
+// there if it is still running. A folder that does not exist yet is claimed by the first backup.
 func (s *Service) InheritPlace(ctx context.Context, p Place) error {
 	address, err := s.readAddress(ctx, p)
 	if path, isFolder := strings.CutPrefix(address, "file:"); address == "" || isFolder && isMissing(path) {

@@ -12,11 +12,12 @@ import (
 	"gongdi/model"
 )
 
-// copySuffix ends the name of the copy that an office without a passphrase gets before a migration.
+// copySuffix is the file name suffix of the database copy that is made before a migration when no backup passphrase is
+// set.
 const copySuffix = ".before-upgrade"
 
-// Migrate backs a SQLite database up and then migrates it. Without a passphrase, or without a
-// Vault, it warns, copies the database's file where there is room, and migrates all the same.
+// Migrate backs up a SQLite database and then migrates it. Without a passphrase or a Vault, it logs a warning, copies
+// the database file if there is room, and migrates anyway.
 func (s *Service) Migrate(ctx context.Context) error {
 	written, err := s.writeBeforeUpgrade(ctx)
 	switch {
@@ -26,7 +27,7 @@ func (s *Service) Migrate(ctx context.Context) error {
 		if err := s.copyDatabase(ctx); err != nil {
 			slog.WarnContext(ctx, "the database was not copied before migrating", "error", err)
 		}
-	case errors.Is(err, ErrExists): // another process is migrating too
+	case errors.Is(err, ErrExists): // Another process is migrating too.
 	case err != nil:
 		return errors.Join(errors.New("nothing was migrated, because the backup before it failed; "+
 			"mend that, or run gongdi migrate --no-backup"), err)
@@ -58,7 +59,7 @@ func (s *Service) copyDatabase(ctx context.Context) error {
 	if err = errors.Join(err, freeErr); err != nil {
 		return err
 	}
-	if free < files.Reserve+2*size { // the migration needs room too
+	if free < files.Reserve+2*size { // The migration needs room too.
 		return ErrNoRoom
 	}
 	if err := s.DB.CopyTo(ctx, s.DB.Path()+copySuffix); err != nil {
@@ -68,7 +69,7 @@ func (s *Service) copyDatabase(ctx context.Context) error {
 	return nil
 }
 
-// removeOldCopy removes the copy of before an upgrade once it has expired.
+// removeOldCopy removes the pre-upgrade copy of the database file once it has expired.
 func (s *Service) removeOldCopy() error {
 	if s.DB.Path() == "" {
 		return nil

@@ -11,10 +11,10 @@ import (
 	"gongdi/internal/vault"
 )
 
-// errUnreadable says that one upload is missing or damaged, which stops nothing else.
+// errUnreadable means that one upload is missing or damaged. The backup continues with the other uploads.
 var errUnreadable = errors.New("the upload cannot be read")
 
-// readUpload returns an upload as it is stored, and decrypted.
+// readUpload returns an upload both as stored (encrypted) and decrypted.
 func readUpload(ctx context.Context, from files.Storage, keys *vault.Vault, id string) ([]byte, string, error) {
 	stored, err := from.Get(ctx, id)
 	if ctx.Err() != nil || errors.Is(err, files.ErrUnavailable) {
@@ -24,7 +24,7 @@ func readUpload(ctx context.Context, from files.Storage, keys *vault.Vault, id s
 	if err == nil {
 		plain, err = keys.Reveal(fileContent, string(stored))
 	}
-	if err == nil && plain == "" { // no upload is empty
+	if err == nil && plain == "" { // A valid upload is never empty.
 		err = vault.ErrTorn
 	}
 	if err != nil {
@@ -33,8 +33,8 @@ func readUpload(ctx context.Context, from files.Storage, keys *vault.Vault, id s
 	return stored, plain, nil
 }
 
-// addUploads adds each readable upload to the backup or its pool, and names the others. It may
-// run after the database was read: what a file holds never changes.
+// addUploads adds each readable upload to the backup or its pool, and lists the unreadable ones in the summary. It may
+// run after the database snapshot, because a file's content never changes.
 func (b *bundle) addUploads(ctx context.Context, from Source) error {
 	keys, err := vault.Open(from.KeyFile, false)
 	if err != nil {

@@ -1,5 +1,5 @@
-// Package calendar keeps the holidays of each year, by the State Council's
-// notices, and computes periods over them.
+// Package calendar stores each year's public holidays, following the State Council's notices, and computes deadlines
+// from them.
 package calendar
 
 import (
@@ -22,22 +22,22 @@ import (
 	"gongdi/service/support/audit"
 )
 
-// Service answers when periods end.
+// Service maintains the holiday calendar and computes when periods end.
 type Service struct {
 	DB    *store.DB
 	Audit *audit.Log
-	// Changed recomputes what was computed as an estimate, in the transaction
-	// that changes the calendar.
+	// Changed lists the functions that recompute estimated deadlines. They run in the transaction that changes the
+	// calendar.
 	Changed []Recompute
 }
 
-// Recompute computes something anew over a changed calendar.
+// Recompute updates stored deadlines after the holiday calendar has changed.
 type Recompute func(ctx context.Context, tx *gorm.DB, c term.Calendar) error
 
 const holidaysFrom = "SELECT * FROM holidays WHERE notice_year >= ? ORDER BY day"
 
-// Load reads the calendar from the year of a day on. A day may be named by the
-// notice of the year before or after its own.
+// Load returns the holiday calendar from the year of the given day onwards. It includes the previous year's notice,
+// because a notice may cover days of a neighbouring year.
 func Load(tx *gorm.DB, from quantity.Date) (term.Calendar, error) {
 	year, err := strconv.Atoi(string(from[:4]))
 	if err != nil {
@@ -54,24 +54,23 @@ func Load(tx *gorm.DB, from quantity.Date) (term.Calendar, error) {
 	return term.NewCalendar(notices), nil
 }
 
-// WorkingDays is the last of n working days after a day.
+// WorkingDays returns the last of n working days after the given day.
 func (s *Service) WorkingDays(ctx context.Context, from quantity.Date, n int) (term.End, error) {
 	c, err := Load(s.DB.Read(ctx), from)
 	return c.WorkingDays(from, n), err
 }
 
-// PublicityEnd is the last day of a publicity period that begins on a day.
+// PublicityEnd returns the last day of a publicity period (公示) that begins on the given day.
 func (s *Service) PublicityEnd(ctx context.Context, from quantity.Date, days int) (term.End, error) {
 	c, err := Load(s.DB.Read(ctx), from)
 	return c.PublicityEnd(from, days), err
 }
 
-// firstYear is the earliest that the office's periods reach into.
+// firstYear is the earliest year that the holiday calendar covers.
 const firstYear = 2021
 
-// Seed fills in the years that a maintained library knows and the table does
-// not; what the office has entered stays. What was computed before is computed
-// anew, since a new version of the program may know more.
+// Seed adds the holidays of the years that the holiday library knows and the table lacks, leaving the office's entries
+// unchanged. It then recomputes stored deadlines, since a new release may know more years.
 func (s *Service) Seed(ctx context.Context) error {
 	err := store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 		var stored []model.Holiday
@@ -86,7 +85,7 @@ func (s *Service) Seed(ctx context.Context) error {
 		}
 		return s.recompute(ctx, tx)
 	})
-	if errors.Is(err, gorm.ErrDuplicatedKey) { // another replica came first
+	if errors.Is(err, gorm.ErrDuplicatedKey) { // Another replica was first.
 		return nil
 	}
 	if err != nil {
@@ -95,8 +94,8 @@ func (s *Service) Seed(ctx context.Context) error {
 	return nil
 }
 
-// listMissingHolidays returns the library's days of the years that have no stored notice. It leaves out a day
-// that is stored already, because the notice of a neighbouring year may name it.
+// listMissingHolidays returns the holiday library's days for the years that have no stored notice. It omits days that
+// are already stored, because the notice of a neighbouring year may cover them.
 func listMissingHolidays(stored []model.Holiday) (missing []model.Holiday) {
 	hasYear := map[int]bool{}
 	hasDay := map[quantity.Date]bool{}
@@ -117,7 +116,7 @@ func listMissingHolidays(stored []model.Holiday) (missing []model.Holiday) {
 	}
 }
 
-// recompute lets everything that was computed over the calendar follow it.
+// recompute runs every function in s.Changed with the current calendar.
 func (s *Service) recompute(ctx context.Context, tx *gorm.DB) error {
 	c, err := Load(tx, quantity.Date(fmt.Sprintf("%04d-01-01", firstYear)))
 	if err != nil {
@@ -142,14 +141,14 @@ func publishedHolidays(year int) []model.Holiday {
 	return days
 }
 
-// Change is what a notice says, and what that changes.
+// Change holds the days of a year's holiday notice, and how they differ from the stored calendar.
 type Change struct {
 	Year                    int
-	Days                    []model.Holiday // all that it names
+	Days                    []model.Holiday // all days in the notice
 	Added, Changed, Removed []model.Holiday
 }
 
-// Check reads a year's notice as Publish does, and changes nothing.
+// Check parses a year's holiday notice and returns the changes that Publish would make, without storing them.
 func (s *Service) Check(ctx context.Context, from io.Reader) (Change, error) {
 	year, days, err := readNotice(from)
 	if err != nil {
@@ -159,9 +158,8 @@ func (s *Service) Check(ctx context.Context, from io.Reader) (Change, error) {
 	return diffHolidays(year, before, days), err
 }
 
-// Publish takes a year's notice, as the text that the State Council's office
-// publishes or as JSON: what it does not list follows the week again. It is in
-// effect at once, and what was an estimate is computed anew.
+// Publish stores a year's holiday notice, given as the State Council's published text or as JSON. Days that it does not
+// list follow the normal working week again. It takes effect at once, and estimated deadlines are recomputed.
 func (s *Service) Publish(ctx context.Context, caller model.Caller, from io.Reader) (Change, error) {
 	year, days, err := readNotice(from)
 	if err != nil {
@@ -187,7 +185,7 @@ const (
 	dropHoliday = "DELETE FROM holidays WHERE notice_year = ? OR day IN ?"
 )
 
-// replacedDays lists what stands in the calendar where a year's notice goes.
+// replacedDays returns the stored days that a year's holiday notice would replace.
 func replacedDays(db *gorm.DB, year int, days []model.Holiday) (rows []model.Holiday, err error) {
 	if err := db.Raw(ofNotice, year, datesOf(days)).Scan(&rows).Error; err != nil {
 		return nil, fmt.Errorf("read the notice of %d: %w", year, err)
@@ -237,8 +235,8 @@ func diffHolidays(year int, before, after []model.Holiday) Change {
 	return c
 }
 
-// Year lists the holidays of a year and the weekend days that are worked, and
-// whether the year's notice is out; until then they are the statutory ones.
+// Year returns a year's holidays and working weekend days (调休), and whether the year's notice is published. Until then
+// it returns only the statutory holidays.
 func (s *Service) Year(ctx context.Context, year int) (days []model.Holiday, published bool, err error) {
 	if err := s.DB.Read(ctx).Raw("SELECT * FROM holidays WHERE notice_year = ?", year).Scan(&days).Error; err != nil {
 		return nil, false, fmt.Errorf("read the notice of %d: %w", year, err)

@@ -21,7 +21,7 @@ import (
 	"gongdi/model/rule/term"
 )
 
-// What is refused of a notice.
+// Errors returned when a holiday notice cannot be parsed.
 var (
 	ErrUnreadable = fault.New(fault.Invalid, "holidays_unreadable", "没有读到放假安排。请粘贴国务院办公厅“关于某年部分节假日安排的通知”全文")
 	ErrNoYear     = fault.New(fault.Invalid, "holidays_no_year", "没有写明是哪一年的安排，或没有列出任何一天")
@@ -29,10 +29,11 @@ var (
 	ErrIncomplete = fault.New(fault.Invalid, "holidays_incomplete", "通知的文字不完整，或者与日历对不上，请从标题到末尾重新复制粘贴")
 )
 
-// largestNotice is far above a year's, in bytes.
+// largestNotice is the maximum size of a holiday notice in bytes, far above any real one.
 const largestNotice = 1 << 20
 
-// readNotice reads a year's notice: its text, or JSON as holiday-cn has it.
+// readNotice parses a holiday notice, given as published text or as JSON in the holiday-cn format, and returns its year
+// and days.
 func readNotice(from io.Reader) (int, []model.Holiday, error) {
 	text, err := io.ReadAll(io.LimitReader(from, largestNotice+1))
 	if err != nil {
@@ -78,14 +79,13 @@ func readJSON(text []byte) (int, []model.Holiday, error) {
 
 func soundYear(year int) bool { return year >= firstYear && year <= 2100 }
 
-// mayName reports whether the notice of a year may name a day: one of the year,
-// or of the month before or after it.
+// mayName reports whether a year's holiday notice may list the day d: a day of that year, of the December before or of
+// the January after.
 func mayName(year int, d quantity.Date) bool {
 	return string(d) >= fmt.Sprintf("%04d-12-01", year-1) && string(d) <= fmt.Sprintf("%04d-01-31", year+1)
 }
 
-// How notices say their days: 「2月15日（农历腊月二十八、周日）至23日（农历正月初七、周一）放假调休，共9天。
-// 2月14日（周六）、2月28日（周六）上班。」
+// Patterns for the days in a holiday notice, such as 「2月15日（农历腊月二十八、周日）至23日（农历正月初七、周一）放假调休，共9天。2月14日（周六）、2月28日（周六）上班。」
 const (
 	oneDay = `(?:20[0-9]{2}年)?(?:[0-9]{1,2}月)?[0-9]{1,2}[日号]`
 	span   = oneDay + `(?:(?:至|到|[-—–~]+)` + oneDay + `)?`
@@ -98,12 +98,11 @@ var (
 	spans              = regexp.MustCompile(span)
 	dayParts           = regexp.MustCompile(`(?:(20[0-9]{2})年)?(?:([0-9]{1,2})月)?([0-9]{1,2})[日号]`)
 	howMany            = regexp.MustCompile(`^[^。]*?共([0-9]+)天`)
-	longestIn          = 31 // days that a notice has off in a row, at most
+	longestIn          = 31 // maximum length of one holiday, in days
 )
 
-// readText reads the notice as it is published. What it says of itself must
-// agree: how many days a holiday has, that only weekend days are worked, and
-// that no statutory holiday is missing.
+// readText parses the published text of a holiday notice. It checks that each holiday has the stated number of days,
+// that only weekend days are listed as working days, and that no statutory holiday is missing.
 func readText(text string) (int, []model.Holiday, error) {
 	text = strings.Map(func(r rune) rune {
 		if unicode.IsSpace(r) || unicode.Is(unicode.Cf, r) {
@@ -153,8 +152,8 @@ func readText(text string) (int, []model.Holiday, error) {
 		func(a, b model.Holiday) int { return strings.Compare(string(a.Day), string(b.Day)) }), nil
 }
 
-// daysIn lists the days of 「2月14日、28日」 or 「12月31日至1月2日」. A month that is
-// not said is the one before, a year the notice's.
+// daysIn returns the dates in a text such as 「2月14日、28日」 or 「12月31日至1月2日」. An omitted month is the last one mentioned,
+// and an omitted year is the notice's year.
 func daysIn(said string, year int) ([]quantity.Date, error) {
 	var out []quantity.Date
 	month := ""
@@ -191,8 +190,8 @@ func daysIn(said string, year int) ([]quantity.Date, error) {
 	return out, nil
 }
 
-// holidayIn names the holidays that days off belong to: 国庆节、中秋节; otherwise
-// they belong to the one before.
+// holidayIn returns the names of the statutory holidays among days, such as 国庆节、中秋节. If there are none, it returns
+// before, the name of the previous holiday.
 func holidayIn(days []quantity.Date, before string) string {
 	var names []string
 	for _, d := range days {

@@ -1,7 +1,8 @@
 package corrections
 
-// RegistryAnswer is the answer to a resident who says that the registry is wrong: it was changed, or it was not.
-// notify gets the corrected answer in words. The caller sets Row and Audited.
+// RegistryAnswer returns a correctable Record for the office's answer to a resident who reported an error in the
+// registry. status is either changed or unchanged. notify receives the text of the corrected answer. The caller sets
+// Row and Audited.
 func RegistryAnswer[T ~string](status *T, changed, unchanged T, answer *string, notify func(string) error) *Record {
 	outcome := OneOf("outcome", "结果", status,
 		Choice{Value: string(changed), Label: "已更正"}, Choice{Value: string(unchanged), Label: "经核对未作更改"})

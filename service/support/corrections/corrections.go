@@ -1,5 +1,5 @@
-// Package corrections corrects records that the office typed (更正), and stores each correction with its reason.
-// The package that owns a table says which fields can change, validates the result and notifies who is affected.
+// Package corrections corrects records that the office entered (更正), and stores each correction with its reason. The
+// package that owns a table defines which fields can change, validates the result and notifies the people affected.
 package corrections
 
 import (
@@ -17,7 +17,7 @@ import (
 	"gongdi/service/support/audit"
 )
 
-// Service corrects records.
+// Service corrects (更正) and withdraws records that the office entered, and stores their history.
 type Service struct {
 	DB    *store.DB
 	Vault *vault.Vault
@@ -32,30 +32,30 @@ type Kind struct {
 	Open  Opener
 }
 
-// Opener reads a record. It returns fault.ErrNotFound for one that the caller may not see.
+// Opener loads a record for correction. It returns fault.ErrNotFound if the caller may not see the record.
 type Opener func(db *gorm.DB, caller model.Caller, id string) (*Record, error)
 
-// Record is a row that is opened for correction.
+// Record is a database row loaded for correction (更正), with its correctable fields.
 type Record struct {
-	Row     any           // the entity that Fields point into; it is saved after Apply, unless it is nil
-	Audited model.Audited // what the audit log names
+	Row     any           // the entity that Fields point into; saved after Apply unless nil
+	Audited model.Audited // the object named in the audit log
 	Fields  []Field
-	Note    string // what a correction leads to, for the clerk
-	Final   string // why it can no longer be corrected; empty while it can
+	Note    string // explains the effects of a correction to the clerk
+	Final   string // why the record can no longer be corrected; empty while it can
 	// Apply validates the changed row, updates what depends on it and sends notifications. It may be nil.
 	Apply func(c Correction) error
-	// Saved updates what is computed from the stored rows, after a correction or a withdrawal. It may be nil.
+	// Saved updates data derived from the stored rows, after a correction or a withdrawal. It may be nil.
 	Saved      func() error
 	Withdrawal *Withdrawal // nil if the record cannot be withdrawn
 	OwnHistory bool        // the caller sees only the corrections that they made
-	// Confidential says that the record names residents. Once it is changed or withdrawn in that state, only those who
-	// may read names see its history.
+	// Confidential means that the record names residents. If it is corrected or withdrawn while confidential, only staff
+	// who may read names can see its history.
 	Confidential bool
 
 	id string
 }
 
-// Change is one field before and after a correction, as people read it.
+// Change holds the displayed values of one field before and after a correction.
 type Change struct {
 	Field  string `json:"field"`
 	Label  string `json:"label"`
@@ -65,7 +65,7 @@ type Change struct {
 	RemovedFiles []string `json:"removed_file_ids,omitempty" doc:"they stay with the history"`
 }
 
-// Correction is what was changed, and why.
+// Correction holds the changed fields and the reason of one correction (更正) or withdrawal.
 type Correction struct {
 	Reason  string   `json:"reason"`
 	Changes []Change `json:"changes"`
@@ -74,7 +74,7 @@ type Correction struct {
 	Confidential bool   `json:"confidential,omitempty" doc:"only street and community read the history of this record"`
 }
 
-// Labels lists the changed fields without their values, which may be personal data.
+// Labels returns the labels of the changed fields, without their values, which may be personal data.
 func (c Correction) Labels() string {
 	var labels []string
 	for _, change := range c.Changes {
@@ -136,7 +136,7 @@ func (s *Service) Correct(ctx context.Context, caller model.Caller, k Kind, id s
 	})
 }
 
-// changeRecord locks and opens a record, runs a change, and stores the entry that the change has filled in.
+// changeRecord locks and loads a record, runs change, and stores the history entry that change has filled in.
 func (s *Service) changeRecord(ctx context.Context, caller model.Caller, k Kind, id, reason string,
 	change func(*gorm.DB, *Record, *Entry) error) error {
 	if reason = strings.TrimSpace(reason); reason == "" {
@@ -165,7 +165,7 @@ func (s *Service) changeRecord(ctx context.Context, caller model.Caller, k Kind,
 	})
 }
 
-// Refuse says why a record can no longer be corrected or withdrawn.
+// Refuse returns a conflict error that explains why a record can no longer be corrected or withdrawn.
 func Refuse(why string) error { return fault.New(fault.Conflict, "record_final", why) }
 
 func (s *Service) setFields(r *Record, values map[string]string) ([]Change, error) {

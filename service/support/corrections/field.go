@@ -28,7 +28,7 @@ type Field struct {
 	normalize func(string) (value, problem string)
 	mask      func(string) string
 	encrypted vault.Field
-	about     model.About // of files
+	about     model.About // for a files field, the object that the files are attached to
 }
 
 // Choice is a value that a field may take.
@@ -38,7 +38,7 @@ type Choice struct {
 	Group string `json:"group,omitempty" doc:"the heading in a long list"`
 }
 
-// Invalid refuses the new value of a field.
+// Invalid returns a validation error for the new value of the named field.
 func Invalid(name, message string) error { return fault.InvalidField("body.values."+name, message) }
 
 func newField[T ~string](name, label, input string, to *T) Field {
@@ -46,7 +46,7 @@ func newField[T ~string](name, label, input string, to *T) Field {
 		get: func() string { return string(*to) }, set: func(value string) { *to = T(value) }}
 }
 
-// Text is a field of at most so many characters.
+// Text returns a text field bound to *to. most is its maximum length in characters.
 func Text(name, label string, to *string, most int) Field {
 	f := newField(name, label, "text", to)
 	f.MaxLength = most
@@ -59,7 +59,7 @@ func Text(name, label string, to *string, most int) Field {
 	return f
 }
 
-// Day is a field that holds a date.
+// Day returns a date field bound to *to.
 func Day(name, label string, to *quantity.Date) Field {
 	f := newField(name, label, "date", to)
 	f.normalize = func(value string) (string, string) {
@@ -72,14 +72,14 @@ func Day(name, label string, to *quantity.Date) Field {
 	return f
 }
 
-// PastDay is a Day that cannot lie after today.
+// PastDay returns a date field that rejects dates after today.
 func PastDay(name, label string, to *quantity.Date, now time.Time) Field {
 	return Day(name, label, to).Checked("不能在将来", func(day string) (string, bool) {
 		return day, quantity.Date(day) <= quantity.DateOf(now)
 	})
 }
 
-// Instant is a field that holds a date and a time of day.
+// Instant returns a date-and-time field bound to *to.
 func Instant(name, label string, to *time.Time) Field {
 	var parsed time.Time
 	format := func(t time.Time) string { return t.In(quantity.Shanghai).Format(time.RFC3339) }
@@ -95,7 +95,7 @@ func Instant(name, label string, to *time.Time) Field {
 		}}
 }
 
-// OneOf is a field that takes one of some values.
+// OneOf returns a field whose value must be one of the given choices.
 func OneOf[T ~string](name, label string, to *T, choices ...Choice) Field {
 	f := newField(name, label, "choice", to)
 	f.Choices = choices
@@ -108,7 +108,7 @@ func OneOf[T ~string](name, label string, to *T, choices ...Choice) Field {
 	return f
 }
 
-// SomeOf is a field that takes any of some values, separated by spaces.
+// SomeOf returns an optional field whose value is any number of the given choices, separated by spaces.
 func SomeOf(name, label string, to *string, choices ...Choice) Field {
 	f := newField(name, label, "choices", to).Optional()
 	f.Choices = choices
@@ -132,9 +132,9 @@ func (f Field) listChosen(value string) (labels []string) {
 	return labels
 }
 
-// Percent is a field that holds hundredths of a percent.
+// Percent returns a percentage field bound to *to, which holds hundredths of a percent.
 func Percent(name, label string, to *int) Field {
-	var parsed quantity.Area // has two decimals too
+	var parsed quantity.Area // Area is reused because it also has two decimals.
 	return Field{Name: name, Label: label, Input: "text", Required: true,
 		get: func() string { return quantity.Area(*to).String() },
 		set: func(string) { *to = int(parsed) },
@@ -147,7 +147,8 @@ func Percent(name, label string, to *int) Field {
 		}}
 }
 
-// Reopening is the field "state" of something that was marked done, perhaps by mistake.
+// Reopening returns the field "state" for an item that was marked as done, perhaps by mistake. Changing the field calls
+// reopen.
 func Reopening(reopen func()) Field {
 	state := "done"
 	f := OneOf("state", "完成情况", &state,
@@ -156,19 +157,19 @@ func Reopening(reopen func()) Field {
 	return f
 }
 
-// Optional lets the field be empty.
+// Optional returns a copy of the field that may be left empty.
 func (f Field) Optional() Field {
 	f.Required = false
 	return f
 }
 
-// Encrypted says that the row holds the value encrypted.
+// Encrypted returns a copy of the field whose value is stored encrypted, as the given vault field.
 func (f Field) Encrypted(as vault.Field) Field {
 	f.encrypted = as
 	return f
 }
 
-// Checked adds a validation, which may also normalize the value.
+// Checked returns a copy of the field with an extra validation, which may also normalize the value.
 func (f Field) Checked(message string, check func(string) (string, bool)) Field {
 	first := f.normalize
 	f.normalize = func(typed string) (string, string) {
@@ -184,7 +185,7 @@ func (f Field) Checked(message string, check func(string) (string, bool)) Field 
 	return f
 }
 
-// Masked hides the value in the form and in the history.
+// Masked returns a copy of the field whose value is masked in the form and in the history.
 func (f Field) Masked(mask func(string) string) Field {
 	f.mask = mask
 	return f.Checked("请完整填写，不能带 *", func(value string) (string, bool) {
@@ -215,7 +216,7 @@ func (f Field) setValue(v *vault.Vault, typed string) (before, after string, err
 	}
 	switch {
 	case problem != "":
-		choices := fault.CodesOf(f.Choices, func(c Choice) string { return c.Value }) // none for a typed value
+		choices := fault.CodesOf(f.Choices, func(c Choice) string { return c.Value }) // empty for a free-text field
 		return "", "", fault.UnknownCode("body.values."+f.Name, f.Label+problem, choices)
 	case after == before:
 	case f.encrypted != "":

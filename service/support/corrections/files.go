@@ -14,10 +14,10 @@ import (
 
 const (
 	filesInput = "files"
-	mostAdded  = 20 // files in one correction
+	mostAdded  = 20 // maximum number of files added in one correction
 )
 
-// Files is the field of a thing's pictures and papers. Its value is their ids, separated by spaces.
+// Files returns the field for the files attached to an object. Its value is the file IDs, separated by spaces.
 func Files(name, label string, about model.About) Field {
 	ids := new(string)
 	f := newField(name, label, filesInput, ids)
@@ -58,7 +58,7 @@ func (f Field) describeFiles(before, after string) Change {
 	return c
 }
 
-// removedFiles is what the files belong to that an entry took from their record.
+// removedFiles returns the reference under which the files that this correction removed from its record are stored.
 func (e Entry) removedFiles() model.About { return model.About{Type: "record_correction", ID: e.id} }
 
 func saveFiles(tx *gorm.DB, caller model.Caller, r *Record, e *Entry) error {
@@ -77,7 +77,8 @@ func saveFiles(tx *gorm.DB, caller model.Caller, r *Record, e *Entry) error {
 	return nil
 }
 
-// LocateFile returns what a file belongs to, if one of the fields or entries names it; else fault.ErrNotFound.
+// LocateFile returns the object that a file is attached to, if one of the fields or history entries lists the file, and
+// otherwise fault.ErrNotFound.
 func LocateFile(fields []Field, history []Entry, id string) (model.About, error) {
 	for _, f := range fields {
 		if f.Input == filesInput && slices.Contains(strings.Fields(f.Value), id) {

@@ -17,7 +17,7 @@ import (
 
 const historyContent vault.Field = "record_correction.content"
 
-// EraseHistory erases corrections together with the personal data of their records.
+// EraseHistory deletes correction history rows. It is used when the personal data of their records is erased.
 var EraseHistory = store.DeleteRows("record_corrections")
 
 // Entry is a stored correction or withdrawal.
@@ -42,7 +42,7 @@ func (s *Service) insertEntry(tx *gorm.DB, k Kind, id string, e *Entry) error {
 	return nil
 }
 
-// History lists the corrections of a record and of its withdrawn parts, the latest first.
+// History returns the corrections of a record and of its withdrawn child records, latest first.
 func (s *Service) History(ctx context.Context, caller model.Caller, r *Record) ([]Entry, error) {
 	const ofRecord = "(record_id = ? OR parent_id = ?)"
 	if r.OwnHistory {
@@ -59,7 +59,7 @@ func (s *Service) History(ctx context.Context, caller model.Caller, r *Record) (
 	return slices.DeleteFunc(entries, func(e Entry) bool { return hidden[e.recordID] }), nil
 }
 
-// HistoryIn lists the withdrawn records whose parent is an area, or one within it.
+// HistoryIn returns the history of the withdrawn records whose parent is the given area or one of its sub-areas.
 func (s *Service) HistoryIn(ctx context.Context, areaCode string) ([]Entry, error) {
 	return s.listEntries(ctx, "parent_id BETWEEN ? AND parent_id IN (SELECT code FROM areas)", access.Area(areaCode))
 }

@@ -10,7 +10,7 @@ import (
 	"gongdi/model"
 )
 
-// Snapshot holds the values of a record that its own form can overwrite, as people read them.
+// Snapshot holds the displayed values of a record that saving its edit form can overwrite.
 type Snapshot []snapshotValue
 
 type snapshotValue struct {
@@ -26,14 +26,15 @@ func (s *Snapshot) Add(name, label string, value any) {
 // AddKnown appends a value that counts as entered even if it is zero.
 func (s *Snapshot) AddKnown(name, label string, value any) { s.Add(name, label, fmt.Sprint(value)) }
 
-// Overwrite is a save through a record's own form.
+// Overwrite describes a save through a record's ordinary edit form, with the values before and after.
 type Overwrite struct {
-	Table, ID     string // the record whose history shows it
-	Reason        string // the clerk's, or else the name of the form
+	Table, ID     string // the record in whose history the change appears
+	Reason        string // the clerk's reason, or else the name of the form
 	Before, After Snapshot
 }
 
-// RecordOverwrite adds the values that a save replaced or cleared to the history. A first entry adds nothing.
+// RecordOverwrite adds the values that a save replaced or cleared to the record's history. Filling in an empty value
+// adds nothing.
 func (s *Service) RecordOverwrite(tx *gorm.DB, caller model.Caller, o Overwrite) error {
 	after := map[string]string{}
 	for _, v := range o.After {

@@ -10,18 +10,18 @@ import (
 	"gongdi/model"
 )
 
-// Withdrawal says how a record that was entered by mistake is taken back (撤销).
+// Withdrawal defines how a record that was entered by mistake is withdrawn (撤销).
 type Withdrawal struct {
-	Name string // the sort of record, such as 督查记录
-	Note string // what it leads to, for the clerk
-	// Parent is the id or area code in whose history the content stays; the row is deleted.
-	// Without a parent the row stays, and Apply marks it.
+	Name string // the Chinese name of the record type, such as 督查记录
+	Note string // explains the effects of the withdrawal to the clerk
+	// Parent is the ID or area code in whose history the content is preserved when the row is deleted. If Parent is empty,
+	// the row is not deleted, and Apply marks it as withdrawn.
 	Parent string
 	// Apply validates the withdrawal, updates what depends on the record and sends notifications. It may be nil.
 	Apply func(reason string) error
 }
 
-// Withdraw takes back a record that was entered by mistake.
+// Withdraw withdraws (撤销) a record that was entered by mistake.
 func (s *Service) Withdraw(ctx context.Context, caller model.Caller, k Kind, id, reason string) error {
 	return s.changeRecord(ctx, caller, k, id, reason, func(tx *gorm.DB, r *Record, e *Entry) error {
 		w := r.Withdrawal
@@ -43,7 +43,8 @@ func (s *Service) Withdraw(ctx context.Context, caller model.Caller, k Kind, id,
 	})
 }
 
-// moveToHistory deletes a row, so that no list, gate or figure counts it. The entry takes its values and files.
+// moveToHistory deletes a withdrawn row, so that no list, check or statistic counts it. Its values and files move to
+// the history entry e.
 func moveToHistory(tx *gorm.DB, k Kind, r *Record, e *Entry) error {
 	for _, f := range r.Fields {
 		if f.Value == "" {

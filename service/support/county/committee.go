@@ -9,7 +9,8 @@ import (
 
 const committeeRules Setting[committee.Rules] = "committee"
 
-// ReadCommitteeRules returns the periods and sizes of owners' committees in the street that an area lies in.
+// ReadCommitteeRules returns the deadlines and member limits for owners' committees in the street that contains the
+// area.
 func ReadCommitteeRules(db *gorm.DB, area string) (committee.Rules, error) {
 	own, err := committeeRules.Read(db, area)
 	if rules, isSet := own["rules"]; isSet {
@@ -18,7 +19,8 @@ func ReadCommitteeRules(db *gorm.DB, area string) (committee.Rules, error) {
 	return committee.Defaults, err
 }
 
-// SaveCommitteeRules stores them for the street that an area lies in.
+// SaveCommitteeRules stores the deadlines and member limits for owners' committees in the street that contains the
+// area.
 func SaveCommitteeRules(tx *gorm.DB, area string, rules committee.Rules) error {
 	return committeeRules.Save(tx, model.StreetOf(area), "rules", rules)
 }

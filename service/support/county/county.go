@@ -1,5 +1,5 @@
-// Package county holds what the streets of an installation share, and what each sets for itself:
-// the county's profile, its areas and departments, and a street's own settings over the county's.
+// Package county stores the county's profile, areas and departments, which all streets of an installation share, and
+// the settings with which a street overrides the county's.
 package county
 
 import (
@@ -12,10 +12,10 @@ import (
 	"gongdi/model"
 )
 
-// ErrCountySetting refuses one street of several a change of what they all share.
+// ErrCountySetting is returned when one of several streets tries to change a setting that they all share.
 var ErrCountySetting = fault.New(fault.Forbidden, "county_setting", "此项由各街道共用，请联系县级管理员修改")
 
-// Division is the county with its streets. The street that the installation began with comes first.
+// Division (行政区划) is the county with its streets. The installation's original street comes first.
 type Division struct {
 	County  model.Area
 	Streets []model.Area
@@ -46,13 +46,14 @@ func (d Division) IsFirst(street string) bool {
 	return len(d.Streets) > 0 && d.Streets[0].Code == street
 }
 
-// IsShared reports whether a street has been added to the first one. Until then the first street has
-// the installation to itself; the made-up streets of the demo and of measurements do not count.
+// IsShared reports whether a street was added after installation, so that several streets share the installation. The
+// fictitious streets of the demo and of benchmarks do not count.
 func (d Division) IsShared() bool {
 	return slices.ContainsFunc(d.Streets, func(s model.Area) bool { return s.AddedLater })
 }
 
-// FindStreet returns the street that an area lies in, or else the first one unless IsShared.
+// FindStreet returns the street that contains an area. If none does, it falls back to the first street, unless several
+// streets share the installation.
 func (d Division) FindStreet(area string) (model.Area, bool) {
 	for _, street := range d.Streets {
 		if model.Within(area, street.Code) {
@@ -65,7 +66,7 @@ func (d Division) FindStreet(area string) (model.Area, bool) {
 	return d.Streets[0], true
 }
 
-// Operator names who runs the installation: the only street's office, or the county.
+// Operator returns the name of the installation's operator: the office of the only street, or else the county.
 func (d Division) Operator() string {
 	if street, only := d.FindStreet(""); only {
 		return d.County.Name + street.Office()
@@ -73,8 +74,8 @@ func (d Division) Operator() string {
 	return d.County.Name
 }
 
-// ScopeOf returns the street whose own settings a caller changes. It is empty for a caller who
-// changes the county's: an account of the county, or of the only street.
+// ScopeOf returns the code of the street whose own settings the caller changes. It returns "" if the caller changes the
+// county's settings, as an account of the county or of the only street does.
 func (d Division) ScopeOf(caller model.Caller) string {
 	if !d.IsShared() {
 		return ""
@@ -82,7 +83,8 @@ func (d Division) ScopeOf(caller model.Caller) string {
 	return model.StreetOf(caller.AreaCode)
 }
 
-// ReadScope is Division.ScopeOf for whoever has not read the division.
+// ReadScope returns the code of the street whose own settings the caller changes, or "" for the county's settings. It
+// reads the Division and calls ScopeOf.
 func ReadScope(db *gorm.DB, caller model.Caller) (string, error) {
 	d, err := ReadDivision(db)
 	return d.ScopeOf(caller), err

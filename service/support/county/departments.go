@@ -15,16 +15,16 @@ import (
 	"gongdi/model/quantity"
 )
 
-// Directory is the county's departments with their history.
+// Directory holds the county's departments with their history.
 //
-// The department "street" stands for the office of the street that a thing lies in. The rows of that
-// code are the first street's; every other street's are stored under its nine digits.
+// The department "street" means the office of the street that contains the object in question. The rows with that code
+// belong to the first street; every other street's office is stored under the street's nine-digit code.
 type Directory struct {
 	Division
-	rows []model.Department // the oldest first
+	rows []model.Department // oldest first
 }
 
-// ReadDirectory reads the division and the departments.
+// ReadDirectory loads the county, its streets and its departments.
 func ReadDirectory(db *gorm.DB) (*Directory, error) {
 	division, err := ReadDivision(db)
 	if err != nil {
@@ -48,7 +48,7 @@ func (d *Directory) findLatest(code string) (model.Department, bool) {
 	return model.Department{}, false
 }
 
-// Has reports whether a code is or was a department's.
+// Has reports whether code identifies a current or retired department.
 func (d *Directory) Has(code string) bool {
 	_, there := d.findLatest(code)
 	return there && !isOfficeRow(code)
@@ -72,7 +72,7 @@ func (d *Directory) IsActive(code string) bool {
 	return there && !isOfficeRow(code) && row.ValidUntil == ""
 }
 
-// OfficeCode returns the code under which the office of a street is stored.
+// OfficeCode returns the department code under which a street's office is stored.
 func (d *Directory) OfficeCode(street string) string {
 	if street == "" || d.IsFirst(street) {
 		return model.StreetDepartment
@@ -80,10 +80,11 @@ func (d *Directory) OfficeCode(street string) string {
 	return street
 }
 
-// AllOffices is what the county calls the offices of several streets together.
+// AllOffices is the name shown at county level for the offices of all streets together.
 const AllOffices = "各街道办事处"
 
-// localize turns a row of the department "street" into the office that serves an area.
+// localize replaces the details in a row of the department "street" with those of the street office that serves the
+// area.
 func (d *Directory) localize(row model.Department, area string) model.Department {
 	street, known := d.FindStreet(area)
 	if row.Code != model.StreetDepartment || !d.HasSeveral() || d.IsFirst(model.StreetOf(area)) {
@@ -100,7 +101,7 @@ func (d *Directory) localize(row model.Department, area string) model.Department
 	return row
 }
 
-// ListOn returns the departments of a day as an area knows them, in the order of their duties.
+// ListOn returns the departments that existed on a day, named as in the given area, in the order of the duty table.
 func (d *Directory) ListOn(area string, day quantity.Date) []model.Department {
 	var out []model.Department
 	for _, row := range d.rows {
@@ -114,7 +115,8 @@ func (d *Directory) ListOn(area string, day quantity.Date) []model.Department {
 	return out
 }
 
-// NameOf returns the latest name of a department in an area, of a retired one too; of no department, the code.
+// NameOf returns the latest name of a department, even a retired one, in the given area. For an unknown code it returns
+// the code.
 func (d *Directory) NameOf(area, code string) string {
 	row, there := d.findLatest(code)
 	if !there {
@@ -123,7 +125,8 @@ func (d *Directory) NameOf(area, code string) string {
 	return d.localize(row, area).Name
 }
 
-// CodesByName returns the code of each department by every name that it had in an area, and by its code.
+// CodesByName returns a map to each department's code, from every name that it has had in the area and from the code
+// itself.
 func (d *Directory) CodesByName(area string) map[string]string {
 	codes := map[string]string{}
 	for _, row := range d.rows {
@@ -134,7 +137,7 @@ func (d *Directory) CodesByName(area string) map[string]string {
 	return codes
 }
 
-// SaveDepartment stores a department as it is from its ValidFrom on.
+// SaveDepartment stores a version of a department that applies from its ValidFrom date.
 func SaveDepartment(tx *gorm.DB, row model.Department) error {
 	return store.ReplaceFrom(tx, &row, row.Code, row.ValidFrom)
 }
@@ -145,7 +148,7 @@ func RetireDepartment(tx *gorm.DB, code string, from quantity.Date) error {
 		code).Error
 }
 
-// RenameOffice gives the office of a street the name that follows from the street's.
+// RenameOffice updates the name of a street's office in the departments table to match the street's name.
 func RenameOffice(tx *gorm.DB, street model.Area) error {
 	d, err := ReadDirectory(tx)
 	if err != nil {
@@ -159,7 +162,8 @@ func RenameOffice(tx *gorm.DB, street model.Area) error {
 	return nil
 }
 
-// localNames are the departments that are named after their place: in the default county, and in any other.
+// localNames holds the names of departments that include a place name: first the name in the default county, then the
+// generic name for any other county.
 var localNames = map[string][2]string{
 	"construction_group": {"县建投集团公司", "代建单位"},
 	"ecology":            {"市生态环境局金沙分局", "生态环境部门"},
@@ -169,7 +173,7 @@ var localNames = map[string][2]string{
 	"cable_tv":           {"贵州广电网络金沙分公司", "广电网络企业"},
 }
 
-// Install fits the departments and the policy of a new database to its county and street, once these are stored.
+// Install adapts a new database's departments and policy to its county and street, which must already be stored.
 func Install(tx *gorm.DB, county, street model.Area) error {
 	profile, variant := Profile{Policy: model.DefaultPolicy}, 0
 	if county.Code != model.DefaultCounty {

@@ -12,10 +12,12 @@ import (
 	"gongdi/model"
 )
 
-// Setting is a kind of setting that a street stores for itself, as JSON by code. It holds no personal data.
+// Setting is a kind of setting that each street can store for itself, as JSON values keyed by code. It must hold no
+// personal data.
 type Setting[T any] string
 
-// Read returns what the street of an area has set, by code. The county's area reads the county's own rows.
+// Read returns the values set by the street that contains the area, keyed by code. For the county's area it returns the
+// county's own values.
 func (k Setting[T]) Read(db *gorm.DB, area string) (map[string]T, error) {
 	var rows []model.AreaSetting
 	err := db.Raw("SELECT * FROM area_settings WHERE area_code = ? AND kind = ?", model.StreetOf(area), string(k)).
@@ -34,7 +36,7 @@ func (k Setting[T]) Read(db *gorm.DB, area string) (map[string]T, error) {
 	return values, nil
 }
 
-// Save stores or replaces one value of a street.
+// Save stores or replaces a street's setting value under the given code.
 func (k Setting[T]) Save(tx *gorm.DB, street, code string, value T) error {
 	content, err := json.Marshal(value)
 	if err != nil {
@@ -47,7 +49,8 @@ func (k Setting[T]) Save(tx *gorm.DB, street, code string, value T) error {
 	return nil
 }
 
-// Overlay returns the county's rows with a street's own in their place, and its further ones after them.
+// Overlay returns the county's rows with the street's own values replacing those of the same code, followed by the
+// street's additional values.
 func (k Setting[T]) Overlay(db *gorm.DB, area string, rows []T, codeOf func(T) string) ([]T, error) {
 	own, err := k.Read(db, area)
 	if err != nil {
@@ -65,7 +68,8 @@ func (k Setting[T]) Overlay(db *gorm.DB, area string, rows []T, codeOf func(T) s
 	return rows, nil
 }
 
-// Write stores a value as the street's own, or calls shared where the caller changes the county's rows.
+// Write stores a value as the caller's street's own. If the caller changes the county's settings, it calls shared
+// instead.
 func (k Setting[T]) Write(tx *gorm.DB, caller model.Caller, code string, value T, shared func() error) error {
 	street, err := ReadScope(tx, caller)
 	if err != nil {
@@ -77,5 +81,5 @@ func (k Setting[T]) Write(tx *gorm.DB, caller model.Caller, code string, value T
 	return k.Save(tx, street, code, value)
 }
 
-// FormerNames holds the code of each renamed community by its former name, which old lists still use.
+// FormerNames maps the former name of each renamed community, which old lists still use, to its code.
 const FormerNames Setting[string] = "former_name"

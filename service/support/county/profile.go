@@ -15,10 +15,11 @@ import (
 	"gongdi/service/support/audit"
 )
 
-// Profile is what a county sets for all its streets.
+// Profile holds the settings that a county defines for all its streets.
 type Profile struct {
 	Policy model.Policy
-	// BuiltUntil is the last year of completion within the scope of the renewal; 0 leaves it to the server's settings.
+	// BuiltUntil is the latest year of construction for which an estate is eligible for renewal. Zero means the server's
+	// setting applies.
 	BuiltUntil int
 	// HideRanks hides the assessment's ranks and points.
 	HideRanks bool
@@ -26,7 +27,7 @@ type Profile struct {
 
 const profiles Setting[Profile] = "profile"
 
-// ReadProfile returns the county's profile. A database that stores none has the default county's.
+// ReadProfile returns the county's profile, or the default county's profile if none is stored.
 func ReadProfile(db *gorm.DB) (Profile, error) {
 	stored, err := profiles.Read(db, "")
 	if p, isSet := stored["county"]; isSet {
@@ -45,23 +46,25 @@ func HideRanks(tx *gorm.DB) error {
 	return profiles.Save(tx, "", "county", p)
 }
 
-// Service changes the profile, and compares what is stored with the server's settings.
+// Service changes the county's profile, and compares the stored values with the server's settings.
 type Service struct {
 	DB    *store.DB
 	Audit *audit.Log
-	// BuiltUntil is the server's setting.
+	// BuiltUntil is the server's setting for the latest year of construction that is eligible for renewal.
 	BuiltUntil int
-	// County and Street are the server's settings, as "code name"; empty where it gives none.
+	// County and Street are the server's settings, as "code name"; empty if not set.
 	County, Street string
 }
 
-// defaultBuiltUntil is the year of 国办发〔2020〕23号, 「重点改造2000年底前建成的老旧小区」.
+// defaultBuiltUntil is the default latest year of construction eligible for renewal, from 国办发〔2020〕23号,
+// 「重点改造2000年底前建成的老旧小区」.
 const defaultBuiltUntil = 2000
 
-// LastYear returns the last eligible year of completion, given the server's setting.
+// LastYear returns the latest year of construction eligible for renewal: the profile's, or else the server's setting,
+// or else the default.
 func (p Profile) LastYear(setting int) int { return cmp.Or(p.BuiltUntil, setting, defaultBuiltUntil) }
 
-// Show returns the county and its profile, with the year that is in effect.
+// Show returns the county with its streets, and its profile with BuiltUntil set to the year in effect.
 func (s *Service) Show(ctx context.Context) (Division, Profile, error) {
 	d, err := ReadDivision(s.DB.Read(ctx))
 	if err != nil {
@@ -72,7 +75,8 @@ func (s *Service) Show(ctx context.Context) (Division, Profile, error) {
 	return d, p, err
 }
 
-// SetProfile replaces the profile. A year that was never changed goes on following the server's setting.
+// SetProfile replaces the county's profile. If BuiltUntil was never changed, it continues to follow the server's
+// setting.
 func (s *Service) SetProfile(ctx context.Context, caller model.Caller, p Profile) error {
 	p.Policy.Title, p.Policy.Number = roster.Clean(p.Policy.Title, 100), roster.Clean(p.Policy.Number, 50)
 	if inner, marked := strings.CutPrefix(p.Policy.Title, "《"); marked && strings.Count(inner, "》") == 1 {
@@ -101,7 +105,8 @@ func (s *Service) SetProfile(ctx context.Context, caller model.Caller, p Profile
 	})
 }
 
-// ListDifferences says in Chinese where the server's settings differ from what is stored, which prevails.
+// ListDifferences returns Chinese messages about where the server's settings differ from the stored values, which take
+// precedence.
 func (s *Service) ListDifferences(ctx context.Context) ([]string, error) {
 	db := s.DB.Read(ctx)
 	d, err := ReadDivision(db)

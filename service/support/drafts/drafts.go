@@ -1,5 +1,5 @@
-// Package drafts refuses to save or publish a draft that has changed since the caller read it.
-// A draft's version is a digest of its rows, so no writer has to remember to raise it.
+// Package drafts provides optimistic locking for drafts: it rejects saving or publishing a draft that has changed since
+// the caller read it. A draft's version is a digest of its rows, so no writer has to remember to increment it.
 package drafts
 
 import (
@@ -17,14 +17,14 @@ import (
 	"gongdi/internal/store"
 )
 
-// ErrChanged refuses a write that was based on an earlier version.
+// ErrChanged is returned when a write is based on an outdated version of the draft.
 var ErrChanged = fault.New(fault.Stale, "draft_changed", "您打开之后，这份内容已被修改，本次操作没有生效。请先核对最新内容")
 
 // Service reads and checks the versions of drafts.
 type Service struct{ DB *store.DB }
 
-// ReadVersion returns a draft's version. Call it before reading the draft: a version
-// that is older than what was shown only causes a refusal.
+// ReadVersion returns a draft's version. Call it before reading the draft, so that a concurrent change causes at worst
+// a rejected write.
 func (s *Service) ReadVersion(ctx context.Context, kind Kind, id string) (string, error) {
 	db := s.DB.Read(ctx)
 	id, err := kind.resolveID(db, id)
@@ -34,8 +34,8 @@ func (s *Service) ReadVersion(ctx context.Context, kind Kind, id string) (string
 	return kind.digestRows(db, id)
 }
 
-// Expect returns the condition that a draft has one of the versions; with none, any will do.
-// The id is empty for a write that creates the draft.
+// Expect returns a write precondition that the draft has one of the given versions; an empty list accepts any version.
+// id is empty for a write that creates the draft.
 func (s *Service) Expect(kind Kind, id string, versions []string) *store.Conditional {
 	if id == "" {
 		return &store.Conditional{Check: func(*gorm.DB) error { return nil }, ReadVersion: kind.digestCreated}
@@ -51,7 +51,8 @@ func (s *Service) Expect(kind Kind, id string, versions []string) *store.Conditi
 	}
 }
 
-// checkVersion holds the draft first, so that it stays as checked on every node of a cluster.
+// checkVersion returns ErrChanged unless the draft has one of the versions. It locks the draft first, so that no node
+// of a cluster can change it after the check.
 func (s *Service) checkVersion(tx *gorm.DB, kind Kind, id string, versions []string) error {
 	for _, p := range kind {
 		if !p.held {
@@ -68,7 +69,8 @@ func (s *Service) checkVersion(tx *gorm.DB, kind Kind, id string, versions []str
 	return err
 }
 
-// resolveID returns the id of a question's assembly, whose version it shares, and any other id as it is.
+// resolveID returns the assembly's ID if id is one of an assembly's motions, which share its version. It returns any
+// other id unchanged.
 func (k Kind) resolveID(db *gorm.DB, id string) (string, error) {
 	if k[0].table != Vote[0].table {
 		return id, nil

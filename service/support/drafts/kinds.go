@@ -6,17 +6,18 @@ import (
 	"gongdi/model"
 )
 
-// Kind says which rows make up a draft. The first part is its own row.
+// Kind lists the rows that make up one kind of draft. The first part is the draft's own row.
 type Kind []part
 
-// part is some rows of one table. Every column counts, also one that is added later, unless it is ignored.
+// part selects the rows of one table that belong to a draft. Every column that is not ignored counts towards the
+// version, including columns added later.
 type part struct {
-	table, where string   // the placeholder is the draft's id
-	held         bool     // it is written without holding an earlier part
-	ignored      []string // beside bookkeeping
+	table, where string   // the placeholder in where is the draft's ID
+	held         bool     // lock these rows, because they can be written without locking an earlier part
+	ignored      []string // columns ignored in addition to bookkeeping
 }
 
-// bookkeeping are columns of any table that say nothing of the content.
+// bookkeeping lists the metadata columns that a draft's version ignores in every table.
 var bookkeeping = []string{"lock_version", "created_at", "created_by", "updated_at"}
 
 // The kinds of draft. A Vote is a motion or an assembly.
@@ -64,7 +65,7 @@ func createdID(outcome any) (string, error) {
 		return draft.ID, nil
 	case *model.Collection:
 		return draft.ID, nil
-	case interface{ DraftID() string }: // a service's own type
+	case interface{ DraftID() string }: // a type defined by a service
 		return draft.DraftID(), nil
 	}
 	return "", fmt.Errorf("%T is not a draft", outcome)

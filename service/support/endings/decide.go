@@ -13,14 +13,15 @@ import (
 	"gongdi/model"
 )
 
-// What is refused of a stored ending.
+// Errors returned when an ending cannot be confirmed, declined or reverted.
 var (
 	ErrOwnEnding     = fault.New(fault.Forbidden, "own_ending", "不能复核自己提交的变更，请由另一名工作人员复核")
 	ErrNotWaiting    = fault.New(fault.Conflict, "ending_not_waiting", "没有待办的事项，可能已经有人办理，请刷新后查看")
 	ErrNotRevertible = fault.New(fault.Conflict, "ending_not_revertible", "这项变更尚未生效、已经撤回，或者只能重新登记来更正")
 )
 
-// FindProposal returns the ending of a kind that waits for its second person, or ErrNotWaiting.
+// FindProposal returns the ending (变更登记) of the given kind and subject that awaits confirmation by a second person, or
+// ErrNotWaiting.
 func FindProposal(db *gorm.DB, kind, subjectID string) (*model.Ending, error) {
 	row, err := store.One[model.Ending](db, "a proposed ending",
 		"SELECT * FROM endings WHERE subject_id = ? AND kind = ? AND status = 'proposed'", subjectID, kind)
@@ -30,7 +31,7 @@ func FindProposal(db *gorm.DB, kind, subjectID string) (*model.Ending, error) {
 	return row, err
 }
 
-// change holds an ending that the caller may decide on, and runs fn in its transaction.
+// change locks an ending, checks that the caller may decide on it, and runs fn in the same transaction.
 func (s *Service) change(ctx context.Context, caller model.Caller, id string, dryRun bool,
 	fn func(*Run) (*View, error)) (*View, error) {
 	return s.Transact(ctx, dryRun, func(ctx context.Context, tx *gorm.DB) (*View, error) {
@@ -54,7 +55,7 @@ func (s *Service) hold(ctx context.Context, tx *gorm.DB, caller model.Caller, id
 	return s.Open(ctx, tx, caller, id)
 }
 
-// ConfirmSubject is Confirm for the ending of a kind that was proposed for a subject.
+// ConfirmSubject confirms the proposed ending (变更登记) of the given kind and subject, as Confirm does.
 func (s *Service) ConfirmSubject(ctx context.Context, caller model.Caller, kind, subjectID, reason string,
 	dryRun bool) (*View, error) {
 	row, err := FindProposal(s.DB.Read(ctx), kind, subjectID)
@@ -64,7 +65,8 @@ func (s *Service) ConfirmSubject(ctx context.Context, caller model.Caller, kind,
 	return s.Confirm(ctx, caller, row.ID, reason, dryRun)
 }
 
-// Confirm is the second person's yes to an ending or to its reversal. The request is validated again.
+// Confirm records the second person's (复核人) approval of an ending or of its reversal, and carries it out. The request
+// is validated again.
 func (s *Service) Confirm(ctx context.Context, caller model.Caller, id, reason string, dryRun bool,
 	fileIDs ...string) (*View, error) {
 	return s.change(ctx, caller, id, dryRun, func(r *Run) (*View, error) {
@@ -97,7 +99,8 @@ func (s *Service) Confirm(ctx context.Context, caller model.Caller, id, reason s
 	})
 }
 
-// Decline drops what waits for a second person. The one who asked for it may do so too.
+// Decline rejects an ending or reversal that awaits a second person. The requester may also use it to cancel the
+// request.
 func (s *Service) Decline(ctx context.Context, caller model.Caller, id, reason string) (*View, error) {
 	reason, err := checkReason(reason)
 	if err != nil {
@@ -118,12 +121,13 @@ func (s *Service) Decline(ctx context.Context, caller model.Caller, id, reason s
 	})
 }
 
-// Revert takes back an ending that was made by mistake, or asks a second person to.
+// Revert undoes an ending (变更登记) that was made by mistake. If that needs a second person, it stores a request for the
+// reversal.
 func (s *Service) Revert(ctx context.Context, caller model.Caller, id, reason string, dryRun bool) (*View, error) {
 	return s.change(ctx, caller, id, dryRun, func(r *Run) (*View, error) { return s.requestRevert(r, reason) })
 }
 
-// RevertIn is Revert in the transaction of a caller who has been authorized.
+// RevertIn undoes an ending as Revert does, but within the given transaction. The caller must already be authorized.
 func (s *Service) RevertIn(ctx context.Context, tx *gorm.DB, caller model.Caller, id, reason string) (*View, error) {
 	r, err := s.hold(ctx, tx, caller, id)
 	if err != nil {
@@ -167,10 +171,11 @@ func (r *Run) revert() error {
 
 const closeTasks = "UPDATE ending_tasks SET done_at = ? WHERE ending_id = ? AND done_at IS NULL"
 
-// CloseTasks closes all open tasks of an ending.
+// CloseTasks closes all open follow-up tasks of an ending (变更登记).
 func CloseTasks(r *Run, endingID string) error { return CloseTasksAt(r, endingID, "") }
 
-// CloseTasksAt closes the open tasks of an ending that lead to one page, because a run has settled them.
+// CloseTasksAt closes an ending's open follow-up tasks that link to the given console page, because r has resolved
+// them. An empty link matches every task.
 func CloseTasksAt(r *Run, endingID, link string) error {
 	if err := r.Tx.Exec(closeTasks+" AND ? IN ('', link)", r.Now, endingID, link).Error; err != nil {
 		return fmt.Errorf("close the tasks of ending %s: %w", endingID, err)
@@ -178,7 +183,7 @@ func CloseTasksAt(r *Run, endingID, link string) error {
 	return nil
 }
 
-// CompleteTask records how the street has settled a task.
+// CompleteTask closes an ending's follow-up task, and records how the street office resolved it.
 func (s *Service) CompleteTask(ctx context.Context, caller model.Caller, id, taskID, reason string) (*View, error) {
 	reason, err := checkReason(reason)
 	if err != nil {

@@ -1,5 +1,6 @@
-// Package endings stores that something ended or was corrected, and runs the consequences in the same transaction.
-// It provides the preview, the second person, the history and the reversal. Package events lists what can happen.
+// Package endings stores registered changes (变更登记), called endings, such as a sale, a death or an annulment, and runs
+// their consequences in the same transaction. It provides the preview, confirmation by a second person, the history and
+// the reversal. Package events defines the kinds of ending.
 package endings
 
 import (
@@ -14,43 +15,45 @@ import (
 	"gongdi/model"
 )
 
-// Event is one kind of ending with everything that follows from it.
+// Event defines one kind of ending (变更登记): its permissions, validation and consequences.
 type Event struct {
 	Kind   string            // at most 32 characters
-	Title  string            // in the office's words
-	Causes map[string]string // the office's words by code; a request may name none
-	// Right is needed to record, confirm and revert it. ReadRight, if set, is enough to see it.
+	Title  string            // the Chinese name shown to staff
+	Causes map[string]string // Chinese labels of the possible causes, by code; a request may omit the cause
+	// Right is the permission needed to record, confirm and revert the ending. ReadRight, if set, is enough to see it.
 	Right, ReadRight model.Right
-	// Prepare holds the subject's row, validates the request and calls Run.Locate. It runs again at confirmation.
+	// Prepare locks the subject's row, validates the request and calls Run.Locate. It runs again at confirmation.
 	Prepare func(*Run) error
-	// PrepareRevert holds the subject's row and refuses a reversal that later work forbids.
-	// Where it is nil, the event is corrected by recording another one.
+	// PrepareRevert locks the subject's row and rejects a reversal that later changes have made impossible. If it is nil,
+	// the ending cannot be reverted, and is corrected by recording another one.
 	PrepareRevert func(*Run) error
-	// CheckTask, if set, refuses to close one of its tasks by hand.
+	// CheckTask, if set, returns an error when the ending's follow-up tasks may not be closed by hand.
 	CheckTask func(*Run) error
-	// Consequences are applied in this order, and reverted in it too.
+	// Consequences are applied in this order, and also reverted in this order.
 	Consequences []Consequence
-	// Columns, separated by spaces, are those by which a table can name the subject. A test requires every table
-	// with one of them in a consequence or in Unaffected, which maps a reason to tables.
+	// Columns lists, separated by spaces, the column names by which a table can refer to the subject. A test requires
+	// every table with such a column to appear in a consequence or in Unaffected, which maps a reason to tables.
 	Columns    string
 	Unaffected map[string]string
 }
 
-// Consequence is what an event does to some tables. The package that owns them declares it.
+// Consequence is the effect of an ending (变更登记) on some tables. The package that owns those tables declares it.
 type Consequence struct {
 	Tables        string           // separated by spaces
 	Apply, Revert func(*Run) error // either may be nil
 }
 
-// Run is an ending while it is applied or reverted. Its row already has the new status when consequences run.
+// Run is the state of an ending (变更登记) while it is being applied or reverted. Its row already has the new status when
+// the consequences run.
 type Run struct {
 	model.Ending
 	Ctx    context.Context
 	Tx     *gorm.DB
 	Caller model.Caller
 	Now    time.Time
-	Reason string // of the ending, or of its reversal
-	// NeedsSecond is set by Prepare or PrepareRevert. What two people decided, only two can revert.
+	Reason string // the reason for the ending, or for its reversal
+	// NeedsSecond is set by Prepare or PrepareRevert to require confirmation by a second person. An ending that two people
+	// decided always needs two to revert it.
 	NeedsSecond bool
 
 	event     *Event
@@ -58,13 +61,13 @@ type Run struct {
 	sentences []string
 }
 
-// content is the encrypted part of an ending.
+// content is the encrypted part of an ending's row: its history and saved values.
 type content struct {
 	Steps  []Step                     `json:"steps"`
 	Values map[string]json.RawMessage `json:"values"`
 }
 
-// Step is one line of an ending's history.
+// Step is one entry in the history of an ending (变更登记).
 type Step struct {
 	Action       string    `json:"action"`
 	StaffID      string    `json:"staff_id"`
@@ -73,26 +76,28 @@ type Step struct {
 	Consequences []string  `json:"consequences"`
 }
 
-// Actions are the steps in the office's words.
+// Actions maps the actions in an ending's history to their Chinese labels.
 var Actions = map[string]string{
 	"propose": "提交复核", "record": "登记", "confirm": "复核通过", "decline": "不予通过", "cancel": "取消申请",
 	"propose_revert": "申请撤回", "revert": "撤回", "complete_task": "办结后续事项",
 }
 
-// Locate says whose history shows the ending, where that lies, and what the subject is called.
+// Locate sets the object on whose page the ending is listed, its area and estate, and the label of the ending's
+// subject.
 func (r *Run) Locate(page model.Object, estateID, label string) {
 	r.PageType, r.PageID, r.AreaCode = page.Type, page.ID, page.AreaCode
 	r.EstateID, r.Label = estateID, store.FitColumn(label, 300)
 }
 
-// Describe adds a Chinese sentence to the preview and the history, so it has no tense. Mask names in it.
+// Describe adds a Chinese sentence about a consequence. The sentence appears in both the preview and the history, so
+// write it without tense, and mask any names in it.
 func (r *Run) Describe(format string, args ...any) {
 	r.sentences = append(r.sentences, fmt.Sprintf(format, args...))
 }
 
 const inputKey = "input"
 
-// ReadInput reads Request.Input.
+// ReadInput decodes the Input of the ending's Request into the given value.
 func (r *Run) ReadInput(into any) error { return r.Load(inputKey, into) }
 
 // Save stores a value, encrypted, for later consequences and for the reversal. Its JSON is a stored format.
@@ -103,7 +108,7 @@ func (r *Run) Save(key string, value any) (err error) {
 	return nil
 }
 
-// Load reads what Save stored. Without such a value, into stays as it is.
+// Load decodes the value that Save stored under key. If there is none, it leaves the destination unchanged.
 func (r *Run) Load(key string, into any) error {
 	if text, ok := r.content.Values[key]; ok {
 		if err := json.Unmarshal(text, into); err != nil {
@@ -113,8 +118,8 @@ func (r *Run) Load(key string, into any) error {
 	return nil
 }
 
-// AddTask puts a task on the street's list, with a path in the console. The text names no resident.
-// Reverting the ending closes its open tasks.
+// AddTask adds a follow-up task to the street office's list; link is a path in the console. The text must not name a
+// resident. Reverting the ending closes its open tasks.
 func (r *Run) AddTask(text, link string) error {
 	r.Describe("交街道处理：%s", text)
 	task := model.EndingTask{ID: store.NewID(), EndingID: r.ID, Text: store.FitColumn(text, 500), Link: link}
@@ -124,16 +129,18 @@ func (r *Run) AddTask(text, link string) error {
 	return nil
 }
 
-// Effective stands for a table in other packages' queries: the endings that are in effect.
+// Effective is an SQL subquery that other packages use in place of a table. It selects the endings (变更登记) that are in
+// effect.
 const Effective = "(SELECT * FROM endings WHERE status = 'effective')"
 
-// IsProposed is the condition that an ending of a kind waits for its second person; subject is a column of ids.
+// IsProposed returns an SQL condition that an ending of the given kind awaits its second person. subject is the column
+// that holds the subject's ID.
 func IsProposed(kind, subject string) string {
 	return "EXISTS (SELECT 1 FROM endings w WHERE w.subject_id = " + subject + " AND w.kind = '" + kind +
 		"' AND w.status = 'proposed')"
 }
 
-// MoveEstate moves the endings of an estate to another community, the one that is running included.
+// MoveEstate moves all endings of the estate, including r itself, to another community.
 func (r *Run) MoveEstate(areaCode string) error {
 	r.AreaCode = areaCode
 	if err := r.Tx.Exec("UPDATE endings SET area_code = ? WHERE estate_id = ?", areaCode, r.EstateID).Error; err != nil {

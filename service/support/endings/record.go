@@ -22,33 +22,34 @@ import (
 	"gongdi/service/support/figurelog"
 )
 
-// ErrWaiting refuses a second request while the first waits for its confirmation.
+// ErrWaiting is returned when an earlier request for the same change still awaits confirmation.
 var ErrWaiting = fault.New(fault.Conflict, "ending_waiting", "这项变更已经提交，正在等待另一名工作人员复核")
 
 const contentField vault.Field = "ending.content"
 
-// Service records endings.
+// Service records, confirms and reverts endings (变更登记), such as sales, deaths and annulments.
 type Service struct {
 	DB    *store.DB
 	Vault *vault.Vault
 	Audit *audit.Log
 	store.Clock
 	Events []Event
-	// OtherThan returns refusal if the caller is the person behind a staff account.
+	// OtherThan returns refusal if the caller is the same person as the holder of the account staffID.
 	OtherThan func(tx *gorm.DB, caller model.Caller, staffID string, refusal *fault.Error) error
-	// AfterCommit clears caches after Transact. Within the transaction a reader could fill them again.
+	// AfterCommit clears caches after Transact commits. If they were cleared inside the transaction, a reader could refill
+	// them with old data.
 	AfterCommit func()
 }
 
-// Request asks for an ending.
+// Request is the input for recording an ending (变更登记).
 type Request struct {
 	Kind, SubjectID string
 	Cause           string
-	On              quantity.Date // today if empty
+	On              quantity.Date // the day on which it happened; today if empty
 	Reason          string
 	FileIDs         []string
-	Input           any // what else the event needs; see Run.ReadInput
-	// ProposedBy names the first person where the caller is already the second, as when an heir is approved.
+	Input           any // extra input for this kind of event; see Run.ReadInput
+	// ProposedBy is the ID of the proposer when the caller is already the second person, as when an heir is approved.
 	ProposedBy string
 }
 
@@ -56,8 +57,9 @@ type dryRunInContext struct{}
 
 var errRollBack = errors.New("roll back the dry run")
 
-// Transact runs the transaction of a request that records endings. A dry run applies them, also those that need
-// a second person, and rolls back: the preview is made by the code that does the work. Pass fn's context to Record.
+// Transact runs the transaction of a request that records endings. A dry run applies them, even those that need a
+// second person, and then rolls back, so the preview comes from the same code as the real change. Pass fn's context to
+// Record.
 func (s *Service) Transact(ctx context.Context, dryRun bool,
 	fn func(context.Context, *gorm.DB) (*View, error)) (view *View, err error) {
 	if !dryRun {
@@ -74,7 +76,8 @@ func (s *Service) Transact(ctx context.Context, dryRun bool,
 	return nil, err
 }
 
-// commit stores only ids with the idempotency key, because reasons are personal data.
+// commit runs fn in a transaction and then clears caches. It stores only the ending's ID with the idempotency key,
+// because reasons are personal data.
 func (s *Service) commit(ctx context.Context, fn func(context.Context, *gorm.DB) (*View, error)) (*View, error) {
 	var view *View
 	id, err := store.Do(ctx, s.DB, func(tx *gorm.DB) (_ string, err error) {
@@ -96,7 +99,7 @@ func (s *Service) commit(ctx context.Context, fn func(context.Context, *gorm.DB)
 	return r.view(), nil
 }
 
-// Submit authorizes a clerk's request and records it in a transaction of its own.
+// Submit authorizes a clerk's request for an ending (变更登记) and records it in a transaction of its own.
 func (s *Service) Submit(ctx context.Context, caller model.Caller, q Request, dryRun bool) (*View, error) {
 	event, err := s.findEvent(q.Kind)
 	if err != nil {
@@ -110,7 +113,7 @@ func (s *Service) Submit(ctx context.Context, caller model.Caller, q Request, dr
 	})
 }
 
-// Record stores an ending in the caller's transaction and applies it, unless it needs a second person.
+// Record stores an ending (变更登记) in the caller's transaction and applies it, unless it needs a second person.
 func (s *Service) Record(ctx context.Context, tx *gorm.DB, caller model.Caller, q Request) (*View, error) {
 	r, err := s.newRun(ctx, tx, caller, q)
 	if err != nil {
@@ -145,7 +148,8 @@ func (s *Service) Record(ctx context.Context, tx *gorm.DB, caller model.Caller, 
 	return s.saveStep(r, "record", r.Reason)
 }
 
-// supersedeProposal closes a waiting request for the same ending if this one takes effect now, and else refuses.
+// supersedeProposal cancels a pending request for the same kind and subject if r takes effect immediately. If r would
+// wait too, it returns ErrWaiting.
 func (s *Service) supersedeProposal(r *Run, q Request) error {
 	waiting, err := FindProposal(r.Tx, q.Kind, q.SubjectID)
 	if errors.Is(err, ErrNotWaiting) {
@@ -160,7 +164,7 @@ func (s *Service) supersedeProposal(r *Run, q Request) error {
 	return s.dropWaiting(r.Ctx, r.Tx, r.Caller, waiting.ID, "同一事项已另行登记")
 }
 
-// DropProposal closes the ending of a kind that waits for its second person, if there is one.
+// DropProposal cancels the ending of the given kind and subject that awaits a second person, if there is one.
 func (s *Service) DropProposal(tx *gorm.DB, caller model.Caller, kind, subjectID, reason string) error {
 	waiting, err := FindProposal(tx, kind, subjectID)
 	if errors.Is(err, ErrNotWaiting) {
@@ -259,7 +263,8 @@ func (r *Run) update() error {
 	return nil
 }
 
-// saveStep adds a line to the ending's history and to the audit log, which gets no reason: it may name a person.
+// saveStep adds an entry to the ending's history and to the audit log. The audit entry omits the reason, which may name
+// a person.
 func (s *Service) saveStep(r *Run, action, reason string) (*View, error) {
 	r.content.Steps = append(r.content.Steps,
 		Step{Action: action, StaffID: r.Caller.ID, At: r.Now, Reason: reason, Consequences: r.sentences})
@@ -270,7 +275,7 @@ func (s *Service) saveStep(r *Run, action, reason string) (*View, error) {
 		r.event.Title+"："+r.Label)
 }
 
-// Flush stores what a run has saved so far, for a consequence that reads the endings.
+// Flush writes the values that r has saved so far to the database, for a consequence that reads the stored endings.
 func (s *Service) Flush(r *Run) error {
 	text, err := json.Marshal(r.content)
 	if err != nil {
@@ -280,5 +285,5 @@ func (s *Service) Flush(r *Run) error {
 	return r.update()
 }
 
-// Papers is what the papers of an ending are attached to.
+// Papers returns the reference under which the files of an ending (变更登记) are attached.
 func Papers(id string) model.About { return model.About{Type: "ending", ID: id} }

@@ -1,8 +1,7 @@
-// Package figurelog is the log by which stored figures follow the rows, for the overview
-// and for surveys. Whoever changes what figures are computed from calls Record in the same
-// transaction. A job computes the figures, and stores them in the transaction in which it
-// calls Remove. A reader computes in memory what is still in the log, and writes nothing.
-// Entries are only added and removed, so that no writer waits for another.
+// Package figurelog is the change log that keeps the cached statistics of the overview and of surveys up to date. Code
+// that changes their source rows calls Record in the same transaction. A job recomputes the statistics, and stores them
+// in the transaction in which it calls Remove. A reader applies pending entries in memory and writes nothing. Entries
+// are only added and removed, so that no writer waits for another.
 package figurelog
 
 import (
@@ -18,36 +17,36 @@ import (
 	"gongdi/model"
 )
 
-// Kind says what figures are of.
+// Kind is the type of object whose statistics are cached.
 type Kind string
 
-// The kinds of subject.
+// The kinds of object that have cached statistics.
 const (
 	Motion  Kind = "motion"
 	Estate  Kind = "estate"
-	Cases   Kind = "cases"   // by the code of their area
-	Purpose Kind = "purpose" // of money, by "type:id"
+	Cases   Kind = "cases"   // identified by area code
+	Purpose Kind = "purpose" // a funding purpose, identified by "type:id"
 	Survey  Kind = "survey"
 )
 
-// Subject is one thing that has figures.
+// Subject identifies one object that has cached statistics.
 type Subject struct {
 	Kind Kind
 	ID   string
 }
 
-// Change is one entry of a subject.
+// Change is one log entry that marks a subject's statistics as out of date.
 type Change struct {
 	ID    string
-	Delta string // encrypted; without one the figures are computed from all their rows
+	Delta string // encrypted; if empty, the statistics are recomputed from all their rows
 }
 
-// DeltaField is what deltas are encrypted as.
+// DeltaField is the vault field under which deltas are encrypted.
 const DeltaField vault.Field = "figure_change.delta"
 
 const intoLog = "figure_changes (kind, subject_id, id, delta)"
 
-// Record notes that the figures of some subjects are out of date. An empty id names none.
+// Record marks the cached statistics of the given subjects as out of date. Empty IDs are ignored.
 func Record(tx *gorm.DB, kind Kind, ids ...string) error {
 	var rows [][]any
 	for _, id := range slices.Compact(slices.Sorted(slices.Values(ids))) {
@@ -58,12 +57,13 @@ func Record(tx *gorm.DB, kind Kind, ids ...string) error {
 	return insertChanges(tx, rows...)
 }
 
-// RecordPurpose is Record for a purpose of money.
+// RecordPurpose marks the cached statistics of a funding purpose (a lift or an estate) as out of date.
 func RecordPurpose(tx *gorm.DB, of model.Purpose) error {
 	return Record(tx, Purpose, string(of.Type)+":"+of.ID)
 }
 
-// RecordDelta notes by what figures change, where it would take too long to compute them anew.
+// RecordDelta logs an incremental change to a subject's statistics, for cases where recomputing them would take too
+// long.
 func RecordDelta(tx *gorm.DB, of Subject, delta string) error {
 	return insertChanges(tx, []any{of.Kind, of.ID, store.NewID(), delta})
 }
@@ -75,7 +75,7 @@ func insertChanges(tx *gorm.DB, rows ...[]any) error {
 	return nil
 }
 
-// ListSubjects finds the subjects of some kinds that have entries.
+// ListSubjects returns the subjects of the given kinds that have pending log entries.
 func ListSubjects(db *gorm.DB, kinds ...Kind) (subjects []Subject, err error) {
 	const query = "SELECT DISTINCT kind, subject_id AS id FROM figure_changes WHERE kind IN ?"
 	if err := db.Raw(query, kinds).Scan(&subjects).Error; err != nil {
@@ -84,7 +84,7 @@ func ListSubjects(db *gorm.DB, kinds ...Kind) (subjects []Subject, err error) {
 	return subjects, nil
 }
 
-// AgeOfOldest is how long the oldest entry of some kinds has waited; zero when there is none.
+// AgeOfOldest returns how long the oldest log entry of the given kinds has been pending, or zero if there is none.
 func AgeOfOldest(db *gorm.DB, kinds ...Kind) (time.Duration, error) {
 	var id *string
 	if err := db.Raw("SELECT MIN(id) FROM figure_changes WHERE kind IN ?", kinds).Row().Scan(&id); err != nil {
@@ -96,7 +96,7 @@ func AgeOfOldest(db *gorm.DB, kinds ...Kind) (time.Duration, error) {
 	return max(time.Since(store.TimeOfID(*id)), 0), nil
 }
 
-// List reads all entries of some subjects, the oldest of each first.
+// List returns the pending log entries of the given subjects, oldest first for each subject.
 func List(db *gorm.DB, subjects ...Subject) (map[Subject][]Change, error) {
 	entries := map[Subject][]Change{}
 	for kind, ids := range ByKind(subjects) {
@@ -117,7 +117,7 @@ ORDER BY subject_id, id`
 	return entries, nil
 }
 
-// ByKind gives the ids of subjects by their kind.
+// ByKind groups the subjects' IDs by kind.
 func ByKind(subjects []Subject) map[Kind][]string {
 	ids := map[Kind][]string{}
 	for _, subject := range subjects {
@@ -126,10 +126,12 @@ func ByKind(subjects []Subject) map[Kind][]string {
 	return ids
 }
 
-// ErrTaken says that another replica has stored figures meanwhile, which may be newer.
+// ErrTaken is returned when another replica has already applied the log entries and stored statistics, which may be
+// newer.
 var ErrTaken = errors.New("figures were stored by another replica")
 
-// Remove takes out the entries that List gave, or fails with ErrTaken: each is applied once.
+// Remove deletes the log entries that List returned. It returns ErrTaken if any is already gone, so that each entry is
+// applied only once.
 func Remove(tx *gorm.DB, of Subject, entries []Change) error {
 	for some := range slices.Chunk(entries, 500) {
 		ids := make([]string, len(some))

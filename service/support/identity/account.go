@@ -14,30 +14,30 @@ import (
 	"gongdi/service/support/county"
 )
 
-// Account is an account of the office as its administrator sees it.
+// Account is a staff account as shown to an administrator.
 type Account struct {
 	ID             string     `json:"id"`
 	Username       string     `json:"username"`
-	Name           string     `json:"name"` // readable
+	Name           string     `json:"name"` // decrypted
 	Role           model.Role `json:"role" enum:"@role"`
 	AreaCode       string     `json:"area"`
 	Department     string     `json:"department,omitempty" doc:"whose cases a department's account sees"`
 	MustChange     bool       `json:"must_change_password"`
-	TOTP           bool       `json:"totp"` // it has a second factor
+	TOTP           bool       `json:"totp"` // the account has a second factor (动态口令)
 	LockedUntil    *time.Time `json:"locked_until" nullable:"true" doc:"by wrong passwords"`
 	Unconfirmed    bool       `json:"awaits_confirmation" doc:"cannot be used until another administrator confirms it"`
 	WechatLinkedAt *time.Time `json:"wechat_linked_at" nullable:"true" doc:"since when a WeChat logs in to it"`
 	DisabledAt     *time.Time `json:"disabled_at" nullable:"true"`
 	PasswordAt     time.Time  `json:"password_at"`
 	CreatedAt      time.Time  `json:"created_at"`
-	AmongStreets   bool       `json:"-"` // it belongs to one street of several
+	AmongStreets   bool       `json:"-"` // the account belongs to one of several streets that share the installation
 
 	DepartmentRetired bool `json:"department_retired,omitempty" doc:"so it cannot log in"`
 	PasswordExpired   bool `json:"password_expired,omitempty" doc:"it must be changed at the next log-in"`
-	MustEnrol         bool `json:"-"` // a second factor is required, and it has none
+	MustEnrol         bool `json:"-"` // a second factor is required, and the account has none
 }
 
-// Account shows one account.
+// Account returns the staff account with the given ID.
 func (s *Service) Account(ctx context.Context, id string) (Account, error) {
 	account, err := s.readAccount(ctx, id)
 	if err != nil {
@@ -46,7 +46,7 @@ func (s *Service) Account(ctx context.Context, id string) (Account, error) {
 	return s.newAccountView(ctx, account)
 }
 
-// AccountWithin shows one account inside the caller's area; any other is not there.
+// AccountWithin returns a staff account, or a not-found error if it is outside the caller's area.
 func (s *Service) AccountWithin(ctx context.Context, by model.Caller, id string) (Account, error) {
 	account, err := s.Account(ctx, id)
 	if err == nil && !by.Covers(account.AreaCode) {
@@ -55,8 +55,7 @@ func (s *Service) AccountWithin(ctx context.Context, by model.Caller, id string)
 	return account, err
 }
 
-// Accounts lists the accounts of the caller's part of the division by
-// username, from an offset, and how many there are in all.
+// Accounts returns a page of the staff accounts in the caller's area, ordered by username, and their total number.
 func (s *Service) Accounts(ctx context.Context, by model.Caller, offset, limit int) ([]Account, int64, error) {
 	if by.Kind != model.StaffSession || by.AreaCode == "" {
 		return nil, 0, nil
@@ -74,7 +73,7 @@ func (s *Service) Accounts(ctx context.Context, by model.Caller, offset, limit i
 	return accounts, total, err
 }
 
-// AccountCounts are the numbers of accounts that are neither disabled nor awaiting confirmation.
+// AccountCounts holds counts of the staff accounts that are neither disabled nor awaiting confirmation.
 type AccountCounts struct{ Active, WithTOTP, Admins int }
 
 // CountAccounts counts the accounts of the whole installation.

@@ -7,16 +7,16 @@ import (
 	"gongdi/model"
 )
 
-// Step is something that the office can do with a thing: the name of its call,
-// the right that it needs, and the rule that refuses it, which the call obeys too.
+// Step is an action that staff can take on an object: the operation's name, the permission it needs, and the
+// precondition check that the operation itself also applies.
 type Step struct {
 	Name   string
 	Right  model.Right
-	Refuse func() error // gives nil when nothing stands in the way
+	Refuse func() error // returns nil if the action is possible
 }
 
-// Allowed names the steps that a caller may take now, so that a screen offers
-// nothing that is refused.
+// Allowed returns the names of the actions that the caller may take now, so that a screen offers none that would be
+// rejected.
 func Allowed(caller model.Caller, steps ...Step) ([]string, error) {
 	allowed := []string{}
 	for _, step := range steps {

@@ -20,7 +20,7 @@ type Division struct {
 	Parts []Division
 }
 
-// Areas gives the caller's part of the division (行政区划), from their own area down.
+// Areas returns the tree of administrative areas (行政区划) from the caller's own area down.
 func (s *Service) Areas(ctx context.Context, caller model.Caller) ([]Division, error) {
 	if caller.Kind != model.StaffSession || caller.AreaCode == "" {
 		return nil, nil
@@ -48,20 +48,18 @@ func newDivisions(below map[string][]model.Area, parent string) []Division {
 	return parts
 }
 
-// NamedArea is an area by code and name, as settings give it.
+// NamedArea is an area's code and name, as given in the server's settings.
 type NamedArea struct {
 	Code string
 	Name string
 }
 
-// ErrSeedAreas says that the settings' codes are not those of a county and a
-// street in it.
+// ErrSeedAreas is returned when the settings do not name a valid county and a street within it.
 var ErrSeedAreas = errors.New("the areas of a new database must be a county of six digits and a street of nine " +
 	"below it")
 
-// SeedAreas gives a new database its county and street. One that has areas
-// already stays as it is, whatever the settings say; of several starters one
-// seeds.
+// SeedAreas inserts the county and street into a new database. A database that already has areas is left unchanged,
+// whatever the settings say. If several servers start at once, only one seeds.
 func (s *Service) SeedAreas(ctx context.Context, county, street NamedArea) error {
 	if len(county.Code) != 6 || len(street.Code) != 9 || !areaCodes.MatchString(street.Code) ||
 		!strings.HasPrefix(street.Code, county.Code) || county.Name == "" || street.Name == "" {
@@ -75,7 +73,7 @@ func (s *Service) SeedAreas(ctx context.Context, county, street NamedArea) error
 		return s.insertDivision(tx, county, street)
 	})
 	if errors.Is(err, gorm.ErrDuplicatedKey) {
-		return nil // another starter was first
+		return nil // Another server was first.
 	}
 	if err != nil {
 		return fmt.Errorf("seed the areas: %w", err)
@@ -83,7 +81,7 @@ func (s *Service) SeedAreas(ctx context.Context, county, street NamedArea) error
 	return nil
 }
 
-// insertDivision stores the county and the first street of a new database, and fits its profile to them.
+// insertDivision stores the county and the first street of a new database, and adapts the county's profile to them.
 func (s *Service) insertDivision(tx *gorm.DB, above, street NamedArea) error {
 	areas := []model.Area{
 		{Code: above.Code, Name: above.Name, Type: model.County, CreatedAt: s.Now()},

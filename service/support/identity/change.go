@@ -11,14 +11,14 @@ import (
 	"gongdi/model"
 )
 
-// What is told to whoever cannot change their own password.
+// Errors returned when a user cannot change their own password.
 var (
 	ErrOldPasswordWrong  = fault.New(fault.Invalid, "old_password_wrong", "原密码不正确")
 	ErrPasswordUnchanged = fault.New(fault.Invalid, "password_unchanged", "新密码不能与原密码相同")
 )
 
-// ChangePassword changes the caller's own password and ends their other
-// sessions and log-in by WeChat. The old one is needed, and a wrong one counts like a wrong log-in.
+// ChangePassword changes the caller's own password, ends their other sessions and unlinks their WeChat login. It
+// requires the old password; a wrong one counts as a failed login.
 func (s *Service) ChangePassword(ctx context.Context, caller model.Caller, old, password string) error {
 	account, err := s.readAccount(ctx, caller.ID)
 	if err != nil {
@@ -48,7 +48,7 @@ func (s *Service) ChangePassword(ctx context.Context, caller model.Caller, old, 
 			return err
 		}
 		if now.PasswordHash != account.PasswordHash || now.DisabledAt != nil {
-			return ErrTokenInvalid // it was changed meanwhile, which ended this session
+			return ErrTokenInvalid // The account was changed meanwhile, which ended this session.
 		}
 		if err := s.setPassword(tx, now, hash, false, caller.SessionID); err != nil {
 			return err

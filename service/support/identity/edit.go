@@ -12,13 +12,13 @@ import (
 	"gongdi/service/support/endings"
 )
 
-// AccountEdited is the kind of ending that changes an account's name, role or area.
+// AccountEdited is the kind of ending (变更登记) that changes a staff account's name, role or area.
 const AccountEdited = "account_edit"
 
-// ErrEditedSince refuses to take back an edit that a later one has built on.
+// ErrEditedSince is returned when an account edit cannot be reverted because the account was edited again.
 var ErrEditedSince = fault.New(fault.Conflict, "account_edited_since", "这个账号此后又修改过，请直接修改为正确的内容")
 
-// AccountEdit is what can be changed of an account. In a request, what is empty stays as it is.
+// AccountEdit holds the editable fields of a staff account. In a request, empty fields are left unchanged.
 type AccountEdit struct {
 	Name       string     `json:"name,omitempty" maxLength:"50"`
 	Role       model.Role `json:"role,omitempty" enum:"@role"`
@@ -30,7 +30,7 @@ func (e AccountEdit) keepsPostOf(a model.Staff) bool {
 	return e.Role == a.Role && e.AreaCode == a.AreaCode && e.Department == a.Department
 }
 
-// editRecord is what an ending stores of an edit.
+// editRecord holds an account's fields before and after an edit, as stored in the ending (变更登记).
 type editRecord struct {
 	Before AccountEdit `json:"before"`
 	After  AccountEdit `json:"after"`
@@ -38,7 +38,8 @@ type editRecord struct {
 
 const editKey = "account"
 
-// PrepareEdit validates an edit as a new account of that role is validated.
+// PrepareEdit validates an account edit by the same rules as a new account of that role, and saves the values before
+// and after it.
 func (s *Service) PrepareEdit(r *endings.Run) error {
 	account, before, err := s.holdForEdit(r)
 	if err != nil {
@@ -62,7 +63,8 @@ func (s *Service) PrepareEdit(r *endings.Run) error {
 	return r.Save(editKey, editRecord{before, to})
 }
 
-// PrepareEditRevert validates the way back as an edit of its own.
+// PrepareEditRevert validates the reversal of an account edit as if it were a new edit. It returns ErrEditedSince if
+// the account has changed again.
 func (s *Service) PrepareEditRevert(r *endings.Run) error {
 	account, present, err := s.holdForEdit(r)
 	if err != nil {
@@ -78,7 +80,8 @@ func (s *Service) PrepareEditRevert(r *endings.Run) error {
 	return checkEdit(r, account, edit.Before)
 }
 
-// holdForEdit also holds the caller's account, so that of two administrators who demote each other one stays.
+// holdForEdit locks and returns the account to be edited, with its current values. It also locks the caller's account,
+// so that two administrators cannot demote each other at the same time.
 func (s *Service) holdForEdit(r *endings.Run) (account model.Staff, present AccountEdit, _ error) {
 	held := map[string]model.Staff{}
 	for _, id := range []string{min(r.SubjectID, r.Caller.ID), max(r.SubjectID, r.Caller.ID)} {
@@ -99,7 +102,8 @@ func (s *Service) holdForEdit(r *endings.Run) (account model.Staff, present Acco
 	return account, AccountEdit{name, account.Role, account.AreaCode, account.Department}, err
 }
 
-// checkEdit lets administrators change only the name of their own account, so that the last one stays.
+// checkEdit validates an account's new role, area and department. Administrators may change only the name of their own
+// account, so that one administrator always remains.
 func checkEdit(r *endings.Run, account model.Staff, to AccountEdit) error {
 	switch {
 	case to.keepsPostOf(account):
@@ -113,7 +117,7 @@ func checkEdit(r *endings.Run, account model.Staff, to AccountEdit) error {
 	return checkPost(r.Tx, model.Staff{Role: to.Role, AreaCode: to.AreaCode, Department: to.Department})
 }
 
-// EditAccount writes the edit, or what was before it, and ends the account's sessions.
+// EditAccount returns the consequence that applies or reverts an account edit, and ends the account's sessions.
 func (s *Service) EditAccount() endings.Consequence {
 	return endings.Consequence{Tables: "staff sessions", Apply: s.writeEdit, Revert: s.writeEdit}
 }

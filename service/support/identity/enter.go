@@ -17,16 +17,16 @@ import (
 	"gongdi/service/support/county"
 )
 
-// Credentials are what a member of staff shows to be let in.
+// Credentials are the username, password and one-time code with which a member of staff logs in.
 type Credentials struct {
 	Username string
 	Password string
-	TOTP     string // where the account has a second factor: a code, or a recovery code
+	TOTP     string // a one-time code or a recovery code, if the account has a second factor
 }
 
-// EnterStaff logs a member of staff in. A wrong password, an unknown username
-// and a disabled account are all ErrCredentialsInvalid and take the same work;
-// after ten wrong passwords within fifteen minutes it is ErrAccountLocked.
+// EnterStaff logs a member of staff in. A wrong password, an unknown username and a disabled account all return
+// ErrCredentialsInvalid and take the same time. After ten wrong passwords within fifteen minutes it returns
+// ErrAccountLocked.
 func (s *Service) EnterStaff(ctx context.Context, shown Credentials, device string) (NewSession, Account, error) {
 	c, err := s.readClaim(ctx, shown.Username)
 	if err == nil {
@@ -50,8 +50,8 @@ func (s *Service) EnterStaff(ctx context.Context, shown Credentials, device stri
 	return pass, account, err
 }
 
-// checkPassword checks a password against the account's, counts a wrong one and
-// answers it with the refusal.
+// checkPassword verifies a password against the account's hash. A wrong password is counted towards the lockout, and
+// refusal is returned.
 func (s *Service) checkPassword(ctx context.Context, c claim, password string, refusal *fault.Error) error {
 	if err := s.refuseLocked(s.DB.Read(ctx), c.subject); err != nil {
 		return s.recordRefusal(ctx, c, err)
@@ -82,11 +82,11 @@ func (s *Service) readClaim(ctx context.Context, username string) (claim, error)
 
 func normalUsername(username string) string { return strings.ToLower(strings.TrimSpace(username)) }
 
-// errSecondWrong is a wrong second factor after a right password.
+// errSecondWrong means that the password was right but the second factor was wrong.
 var errSecondWrong = errors.New("the second factor is wrong")
 
-// letIn opens the session if, by now, the account still has that password, is
-// not disabled and not locked, and its second factor is right.
+// letIn creates the session. It first rechecks, under the account's row lock, that the password is unchanged and the
+// account is usable, and verifies the second factor.
 func (s *Service) letIn(ctx context.Context, c claim, pass NewSession, code string) error {
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 		account, err := s.lockAccount(tx, c.account.ID)
@@ -114,7 +114,7 @@ func (s *Service) letIn(ctx context.Context, c claim, pass NewSession, code stri
 	})
 }
 
-// checkUsable refuses an account that is locked, unconfirmed, or of a retired department.
+// checkUsable returns an error if the account is locked, is unconfirmed, or belongs to a retired department.
 func (s *Service) checkUsable(tx *gorm.DB, c claim, account model.Staff) error {
 	if err := s.refuseLocked(tx, c.subject); err != nil {
 		return err
@@ -125,8 +125,7 @@ func (s *Service) checkUsable(tx *gorm.DB, c claim, account model.Staff) error {
 	return checkDepartment(tx, account.Department, func(*county.Directory) error { return ErrDepartmentRetired })
 }
 
-// recordRefusal keeps a refusal because of the lock in the audit log and gives the
-// error back.
+// recordRefusal writes an audit line if err is ErrAccountLocked for an existing account, and returns err.
 func (s *Service) recordRefusal(ctx context.Context, c claim, err error) error {
 	if c.account.ID == "" || !errors.Is(err, ErrAccountLocked) {
 		return err
@@ -141,7 +140,7 @@ func callerOf(a model.Staff, sessionID string) model.Caller {
 	}
 }
 
-// ownEntry is the line for what somebody does to their own account.
+// ownEntry returns the audit entry for an action on the caller's own account.
 func ownEntry(caller model.Caller, verb string) audit.Entry {
 	return audit.Entry{Actor: caller, Right: model.ReadOwnAccount, Verb: verb, ObjectType: "staff", ObjectID: caller.ID}
 }

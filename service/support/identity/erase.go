@@ -2,5 +2,5 @@ package identity
 
 import "gongdi/internal/store"
 
-// EraseAcceptances erases which privacy notices somebody agreed to.
+// EraseAcceptances deletes the records of which privacy notices a resident agreed to.
 var EraseAcceptances = store.DeleteRows("privacy_acceptances")

@@ -14,10 +14,10 @@ import (
 	"gongdi/service/support/county"
 )
 
-// ErrHasAccounts says that a database is past its first start.
+// ErrHasAccounts is returned when first-time setup is attempted on a database that already has accounts.
 var ErrHasAccounts = fault.New(fault.Conflict, "setup_done", "系统已完成初始化，请直接登录")
 
-// HasAccounts reports whether there is any account of the office.
+// HasAccounts reports whether any staff account exists.
 func HasAccounts(db *gorm.DB) (bool, error) {
 	var ids []string
 	if err := db.Raw("SELECT id FROM staff LIMIT 1").Scan(&ids).Error; err != nil {
@@ -26,7 +26,7 @@ func HasAccounts(db *gorm.DB) (bool, error) {
 	return len(ids) > 0, nil
 }
 
-// CheckFirstAccounts validates the accounts of a new office; a refusal points into body.accounts.
+// CheckFirstAccounts validates the initial accounts of a new installation. Error locations point into body.accounts.
 func CheckFirstAccounts(accounts []NewStaff) error {
 	taken := map[string]bool{}
 	for i, n := range accounts {
@@ -48,9 +48,9 @@ func CheckFirstAccounts(accounts []NewStaff) error {
 	return nil
 }
 
-// CreateFirstAccounts gives a database without accounts its county, street and accounts, in one
-// transaction with what first writes. All but administrators must change their passwords.
-// The transaction ends with last, which may change the county's starting settings.
+// CreateFirstAccounts creates the county, street and initial accounts in a database that has no accounts. All but
+// administrators must change their passwords. The transaction starts by calling first and ends by calling last, which
+// may change the county's initial settings.
 func (s *Service) CreateFirstAccounts(ctx context.Context, county, street NamedArea, accounts []NewStaff,
 	first, last func(tx *gorm.DB) error) error {
 	if err := CheckFirstAccounts(accounts); err != nil {
@@ -89,9 +89,10 @@ func (s *Service) CreateFirstAccounts(ctx context.Context, county, street NamedA
 	})
 }
 
-// replaceAreas puts a county and a street in the place of the seeded ones, unless estates lie elsewhere.
+// replaceAreas replaces the seeded county and street with the given ones. It returns an error if estates exist in a
+// street that would be removed.
 func (s *Service) replaceAreas(tx *gorm.DB, above, street NamedArea) error {
-	// Streets of the same county that were added by command stay, with all that lies in them.
+	// Retain the streets of the same county that were added from the command line, with everything in them.
 	const added = "SELECT code FROM areas WHERE type = 'street' AND added_later = 1 AND parent = ? AND code <> ?"
 	var kept []string
 	if err := tx.Raw(added, above.Code, street.Code).Scan(&kept).Error; err != nil {

@@ -14,19 +14,19 @@ import (
 	"gongdi/internal/capacity"
 )
 
-// Cost of one password's hash with Argon2id.
+// Cost holds the Argon2id parameters for hashing one password.
 type Cost struct {
 	MemoryKiB uint32
 	Passes    uint32
 	Lanes     uint8
 }
 
-// DefaultCost is 64 MiB and two passes in one lane: slow enough for whoever
-// steals the table, quick enough for an office's morning on two cores.
+// DefaultCost is 64 MiB and two passes in one lane: slow enough to hinder cracking stolen hashes, and fast enough for
+// an office's morning logins on two cores.
 var DefaultCost = Cost{MemoryKiB: 64 << 10, Passes: 2, Lanes: 1}
 
-// hashing leaves cores and memory to others during a burst of log-ins, and lets
-// in each address in turn: 150 tries from one delay a clerk elsewhere by one.
+// hashing limits concurrent password hashing, so that a burst of logins leaves CPU and memory for other requests.
+// Client addresses take turns, so 150 attempts from one address delay a clerk elsewhere by only one hash.
 var hashing = &capacity.Queue{AtOnce: capacity.HalfTheCores(), Waiting: 200}
 
 const (
@@ -36,7 +36,7 @@ const (
 
 var errHashForm = errors.New("a password's hash is not of a known form")
 
-// deriveKey waits for its turn and gives the password's key.
+// deriveKey waits for a slot in the hashing queue and returns the password's Argon2id key.
 func deriveKey(ctx context.Context, password string, salt []byte, c Cost) ([]byte, error) {
 	leave, err := hashing.Enter(ctx, capacity.AddressOf(ctx))
 	if err != nil {
@@ -53,7 +53,7 @@ func (s *Service) hashCost() Cost {
 	return s.Cost
 }
 
-// hashPassword gives what is kept of a password, in the usual form of its algorithm.
+// hashPassword returns the Argon2id hash of a password, in the standard encoded form.
 func (s *Service) hashPassword(ctx context.Context, password string) (string, error) {
 	salt, c := make([]byte, saltBytes), s.hashCost()
 	_, _ = rand.Read(salt) // never fails since Go 1.24
@@ -65,8 +65,8 @@ func (s *Service) hashPassword(ctx context.Context, password string) (string, er
 		base64.RawStdEncoding.EncodeToString(salt), base64.RawStdEncoding.EncodeToString(key)), nil
 }
 
-// passwordMatches reports whether a password is the one that was hashed. No hash
-// matches nothing, after as much work.
+// passwordMatches reports whether a password matches a stored hash. An empty hash never matches, but takes the same
+// time to check.
 func (s *Service) passwordMatches(ctx context.Context, hash, password string) (bool, error) {
 	c, salt, want := s.hashCost(), make([]byte, saltBytes), []byte(nil)
 	if hash != "" {

@@ -1,6 +1,5 @@
-// Package identity knows who somebody is: residents who log in with WeChat,
-// accounts of the office, their sessions, and what they have agreed to. Who a
-// resident is in the registry, only a binding says.
+// Package identity handles authentication: residents who log in with WeChat, staff accounts, their sessions, and
+// acceptance of the privacy notice. A resident is linked to the registry of homes only by a binding (绑定).
 package identity
 
 import (
@@ -16,50 +15,49 @@ import (
 	"gongdi/service/support/audit"
 )
 
-// Platform is the mini-program platform (微信小程序).
+// Platform is the WeChat mini-program API (微信小程序) used for login and phone numbers.
 type Platform interface {
-	// Login turns the code of a log-in into the person it stands for.
+	// Login exchanges a wx.login code for the user's WeChat identity.
 	Login(ctx context.Context, code string) (wechat.Session, error)
-	// Phone turns the code of the phone button into the number.
+	// Phone exchanges the code from WeChat's phone number button for the user's number.
 	Phone(ctx context.Context, code string) (string, error)
 }
 
-// Service keeps residents, accounts and sessions. RunClockJobs is to be called about
-// every half minute for as long as it serves requests.
+// Service manages residents, staff accounts and sessions. Call MaintainSessions at least every half minute while it
+// serves requests.
 type Service struct {
 	DB       *store.DB
 	Vault    *vault.Vault
 	Audit    *audit.Log
 	Platform Platform
-	AppID    string // of the mini-program; openids are valid for one only
-	// Contact is where the first street answers for personal data: a telephone or an address.
+	AppID    string // the mini-program's AppID; an openid is valid for one AppID only
+	// Contact is the first street's telephone number or address for questions about personal data.
 	Contact string
-	// DataHandler is the body that answers for personal data in every street; empty for the street's office.
+	// DataHandler is the organisation responsible for personal data (个人信息处理者) in every street. If it is empty, each
+	// street's office is.
 	DataHandler string
-	// Official is the zero value without an official account.
+	// Official is the WeChat official account (公众号) used for browser login; the zero value if there is none.
 	Official OfficialAccount
 	store.Clock
-	// RetentionDays is the period that the privacy notice names; zero is three years.
+	// RetentionDays is the retention period stated in the privacy notice; zero means three years.
 	RetentionDays int
 
 	// ResidentSession is how long a resident stays logged in after the last
 	// use; zero is thirty days.
 	ResidentSession time.Duration
-	// StaffSession is how long a log-in of the office lasts at most; zero is
-	// twelve hours.
+	// StaffSession is the maximum lifetime of a staff session; zero means twelve hours.
 	StaffSession time.Duration
-	// StaffIdle ends a log-in of the office that is not used; zero is half an
-	// hour. Use is noted to the minute, so an end may come so much early.
+	// StaffIdle is the idle timeout of a staff session; zero means half an hour. Use is recorded to the minute, so a
+	// session may end up to a minute early.
 	StaffIdle time.Duration
-	// RequireTOTP lets an account without a second factor do nothing but set
-	// one up.
+	// RequireTOTP restricts an account that has no second factor (动态口令) to setting one up.
 	RequireTOTP bool
-	// SecondAdmin keeps accounts that may read people from being used until
-	// another administrator has confirmed that they were made or reset.
+	// SecondAdmin blocks a newly created or reset account that can read personal data until another administrator confirms
+	// it.
 	SecondAdmin bool
-	// PasswordDays is the age at which a password must be changed; zero is never.
+	// PasswordDays is the age in days at which a password must be changed; zero means never.
 	PasswordDays int
-	// Cost of hashing a password; zero is DefaultCost.
+	// Cost is the cost of hashing a password; the zero value means DefaultCost.
 	Cost Cost
 
 	recent cache.Cache[digest, model.Caller]
@@ -72,5 +70,5 @@ func (s *Service) residentSession() time.Duration {
 
 func (s *Service) staffSession() time.Duration { return cmp.Or(s.StaffSession, 12*time.Hour) }
 
-// IdleLimit is how long a log-in of the office lasts without use.
+// IdleLimit returns the idle timeout of a staff session.
 func (s *Service) IdleLimit() time.Duration { return cmp.Or(s.StaffIdle, 30*time.Minute) }

@@ -15,42 +15,40 @@ import (
 	"gongdi/service/support/audit"
 )
 
-// What is told to whoever does not get in. The first never says whether there
-// is such an account.
+// Errors returned for a failed login. ErrCredentialsInvalid never reveals whether the account exists.
 var (
 	ErrCredentialsInvalid = fault.New(fault.Unauthenticated, "credentials_invalid", "用户名或密码不正确")
 	ErrAccountLocked      = fault.New(fault.TooMany, "account_locked", "密码连续输错次数过多，账号已锁定，请稍后再试")
 )
 
-// Ten wrong passwords within fifteen minutes lock an account for fifteen
-// minutes from the tenth, whatever is tried next. Log-ins that succeed in
-// between neither count nor clear; trying is not limited by address, because
-// an office stands behind one.
+// Ten wrong passwords within fifteen minutes lock an account for fifteen minutes from the tenth, whatever is tried
+// next. Successful logins in between neither count nor reset the count. Attempts are not limited by IP address, because
+// a whole office shares one.
 const (
 	wrongAtMost = 10
 	wrongWithin = 15 * time.Minute
 	lockedFor   = 15 * time.Minute
 )
 
-// claim is somebody's word that they hold an account.
+// claim is an attempt to authenticate as a staff account.
 type claim struct {
-	account model.Staff // the zero value when there is none, or it is disabled
+	account model.Staff // the zero value if the account does not exist or is disabled
 	subject string
-	caller  model.Caller // who speaks, when they are logged in already
+	caller  model.Caller // set if the user is already logged in
 }
 
-// lockSubject is what an account's wrong passwords are counted under: a digest
-// of what was typed as the username, so that one that does not exist locks like
-// any other, and a password typed in the wrong field is not kept.
+// lockSubject returns the key under which an account's wrong passwords are counted. It is a digest of the typed
+// username, so that a nonexistent account locks like any other, and a password typed into the wrong field is not
+// stored.
 func (s *Service) lockSubject(username string) string {
 	return "staff:" + s.Vault.Index(vault.Field("staff.username"), username)
 }
 
 const lastWrong = "SELECT subject, at FROM failures WHERE subject IN ? AND at > ? ORDER BY at DESC, id DESC"
 
-// locksOf derives the ends of the locks that hold from the wrong tries, so that
-// every replica knows the same. While one holds no try is counted, so its tenth
-// is always the latest, and the tries of each are few.
+// locksOf returns when the lockout ends for each subject that is locked now. It derives this from the stored failed
+// attempts, so that all replicas agree. No attempt is counted during a lockout, so the tenth failure is always the
+// latest, and each subject has few rows.
 func locksOf(tx *gorm.DB, subjects []string, now time.Time) (map[string]time.Time, error) {
 	if len(subjects) == 0 {
 		return nil, nil
@@ -75,7 +73,7 @@ func locksOf(tx *gorm.DB, subjects []string, now time.Time) (map[string]time.Tim
 	return locks, nil
 }
 
-// refuseLocked is ErrAccountLocked while the lock holds.
+// refuseLocked returns ErrAccountLocked while the account is locked out.
 func (s *Service) refuseLocked(tx *gorm.DB, subject string) error {
 	now := s.Now()
 	locks, err := locksOf(tx, []string{subject}, now)
@@ -88,10 +86,9 @@ func (s *Service) refuseLocked(tx *gorm.DB, subject string) error {
 	return nil
 }
 
-// countWrongPassword counts a wrong password, and answers with refusal, or with
-// ErrAccountLocked when ten others came first. The count is exact however many
-// try at once: whoever counts holds the account's row. It goes on when the
-// person has left, so that leaving early wins nothing.
+// countWrongPassword records a wrong password and returns refusal, or ErrAccountLocked if the account is already locked
+// out. The count is exact under concurrent attempts, because it locks the account's row. It completes even if the
+// request is cancelled, so disconnecting does not avoid the count.
 func (s *Service) countWrongPassword(ctx context.Context, c claim, refusal *fault.Error) error {
 	ctx, cancel := audit.WithoutCancel(ctx)
 	defer cancel()
@@ -122,7 +119,7 @@ func (s *Service) countWrongPassword(ctx context.Context, c claim, refusal *faul
 
 func (s *Service) recordWrong(ctx context.Context, tx *gorm.DB, c claim, refusal *fault.Error) error {
 	if c.account.ID == "" {
-		return nil // nobody's: nothing to tell an auditor of
+		return nil // No such account, so there is nothing to audit.
 	}
 	return s.Audit.Record(ctx, tx, c.refusalEntry(refusal))
 }
@@ -134,7 +131,7 @@ func (c claim) refusalEntry(refusal *fault.Error) audit.Entry {
 	}
 }
 
-// lockAccount locks an account's row and reads it; there may be none.
+// lockAccount locks an account's row and returns it, or a zero account if there is none.
 func (s *Service) lockAccount(tx *gorm.DB, id string) (model.Staff, error) {
 	var account model.Staff
 	if err := s.HoldAccount(tx, id); err != nil {
@@ -144,7 +141,7 @@ func (s *Service) lockAccount(tx *gorm.DB, id string) (model.Staff, error) {
 	return account, err
 }
 
-// HoldAccount makes the transactions of one staff account take turns.
+// HoldAccount locks a staff account's row until the transaction ends, which serializes that account's transactions.
 func (s *Service) HoldAccount(tx *gorm.DB, id string) error {
 	return s.DB.HoldRows(tx, "staff", "id = ?", id)
 }

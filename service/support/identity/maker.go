@@ -13,8 +13,8 @@ import (
 	"gongdi/service/support/county"
 )
 
-// Maker is when and by whom a paper is made, as it is printed on it: an
-// account's area at that time, and the name of its person; 系统 where no account makes it.
+// Maker returns the provenance printed on a generated document: the time, the account's area at that time, and the
+// person's name. The name is 系统 if there is no such account.
 func Maker(db *gorm.DB, v *vault.Vault, staffID string, at time.Time) (model.Provenance, error) {
 	from := model.Provenance{At: at, By: "系统"}
 	var rows []model.Staff
@@ -36,7 +36,7 @@ func Maker(db *gorm.DB, v *vault.Vault, staffID string, at time.Time) (model.Pro
 	return from, nil
 }
 
-// OfficeOf is the office of an area, in whose name its papers go out.
+// OfficeOf returns the name of an area's office, in whose name its documents are issued.
 func OfficeOf(db *gorm.DB, areaCode string) (string, error) {
 	area, err := county.ReadArea(db, areaCode)
 	if err != nil {
@@ -45,7 +45,7 @@ func OfficeOf(db *gorm.DB, areaCode string) (string, error) {
 	return area.Office(), nil
 }
 
-// Maker is when and by whom a paper is made now.
+// Maker returns the provenance (time, office and name) to print on a document that the caller generates now.
 func (s *Service) Maker(ctx context.Context, caller model.Caller) (model.Provenance, error) {
 	return Maker(s.DB.Read(ctx), s.Vault, caller.ID, s.Now())
 }

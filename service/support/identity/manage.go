@@ -11,8 +11,8 @@ import (
 	"gongdi/model"
 )
 
-// DisableStaff ends an account: it is logged out everywhere at once and cannot
-// log in. Nobody disables their own, so that one administrator is always left.
+// DisableStaff disables an account: it is logged out everywhere at once and cannot log in. Administrators cannot
+// disable their own account, so one always remains.
 func (s *Service) DisableStaff(ctx context.Context, by model.Caller, id, reason string) error {
 	return s.manageAccount(ctx, by, id, "disable", reason, func(tx *gorm.DB, account model.Staff) error {
 		if account.DisabledAt != nil {
@@ -32,9 +32,8 @@ func (s *Service) RestoreStaff(ctx context.Context, by model.Caller, id, reason 
 	})
 }
 
-// ResetPassword gives an account a password that must be changed at the next
-// log-in, logs it out everywhere, unlinks its WeChat and unlocks it. One's own is changed with
-// ChangePassword.
+// ResetPassword sets a password that must be changed at the next login. It also logs the account out everywhere,
+// unlinks its WeChat and clears its lockout. Use ChangePassword for the caller's own account.
 func (s *Service) ResetPassword(ctx context.Context, by model.Caller, id, password string) error {
 	account, err := s.readAccount(ctx, id)
 	if err != nil {
@@ -61,8 +60,8 @@ func (s *Service) ResetPassword(ctx context.Context, by model.Caller, id, passwo
 	})
 }
 
-// setPassword keeps a password's hash, and ends all sessions but one and log-in
-// by WeChat: whoever knew the old one may have linked their own.
+// setPassword stores a new password hash and ends all sessions except keep. It also unlinks WeChat login, because
+// somebody who knew the old password may have linked their own WeChat.
 func (s *Service) setPassword(tx *gorm.DB, account model.Staff, hash string, mustChange bool, keep string) error {
 	former := append([]string{account.PasswordHash}, account.FormerPasswords...)
 	account.FormerPasswords = former[:min(len(former), formerPasswords)]
@@ -79,8 +78,7 @@ func (s *Service) setPassword(tx *gorm.DB, account model.Staff, hash string, mus
 	return endSessions(tx, model.StaffSession, account.ID, keep)
 }
 
-// manageAccount changes somebody's account inside the caller's area, under its lock,
-// and keeps who did.
+// manageAccount locks another person's account in the caller's area, runs change on it, and writes an audit line.
 func (s *Service) manageAccount(ctx context.Context, by model.Caller, id, verb, reason string,
 	change func(*gorm.DB, model.Staff) error) error {
 	defer s.recent.Clear()

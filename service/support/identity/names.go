@@ -16,8 +16,8 @@ import (
 	"gongdi/service/support/county"
 )
 
-// Names gives the names of accounts by id, or their usernames where they have
-// none, so that a screen says who did something.
+// Names returns the names of staff accounts by ID, for showing who did something. An account without a name is shown by
+// its username.
 func (s *Service) Names(ctx context.Context, ids []string) (map[string]string, error) {
 	names := make(map[string]string, len(ids))
 	if len(ids) == 0 {
@@ -37,7 +37,7 @@ func (s *Service) Names(ctx context.Context, ids []string) (map[string]string, e
 	return names, nil
 }
 
-// SetContact says whom the residents of a street or community call, and where and when they can come.
+// SetContact validates and stores the telephone number, address and opening hours of a street's or community's office.
 func (s *Service) SetContact(ctx context.Context, caller model.Caller, code string, c county.Contact) error {
 	right := model.EditRegistry
 	if caller.Role == model.RoleAdmin {
@@ -47,7 +47,7 @@ func (s *Service) SetContact(ctx context.Context, caller model.Caller, code stri
 		if _, sound := roster.CleanPhone(c.Telephone); !sound {
 			return fault.InvalidField("body.telephone", "电话号码不正确")
 		}
-		c.Telephone = roster.Clean(c.Telephone, 40) // as it was written: 0857-…
+		c.Telephone = roster.Clean(c.Telephone, 40) // Preserve the formatting as typed, such as 0857-…
 	}
 	for _, text := range []*string{c.Address, c.Hours} {
 		if text != nil {
@@ -64,7 +64,7 @@ func (s *Service) SetContact(ctx context.Context, caller model.Caller, code stri
 	})
 }
 
-// HasArea refuses, with not found, an area that is not the caller's part of the division.
+// HasArea returns the area with the given code, or a not-found error if it is outside the caller's area.
 func (s *Service) HasArea(ctx context.Context, caller model.Caller, code string) (*model.Area, error) {
 	area, err := county.ReadArea(s.DB.Read(ctx), code)
 	if err == nil && !caller.Covers(area.Code) {
@@ -76,12 +76,13 @@ func (s *Service) HasArea(ctx context.Context, caller model.Caller, code string)
 const telephoneOf = `SELECT CASE WHEN a.telephone <> '' THEN a.telephone ELSE COALESCE(s.telephone, '') END AS telephone
 FROM areas a LEFT JOIN areas s ON s.code = a.parent AND s.type = 'street' WHERE a.code = ?`
 
-// TelephoneOf is whom the residents of an area call: its own number, or its street's.
+// TelephoneOf returns the number that an area's residents should call: the area's own, or else its street's.
 func (s *Service) TelephoneOf(ctx context.Context, areaCode string) (string, error) {
 	return Telephone(s.DB.Read(ctx), areaCode)
 }
 
-// Telephone is TelephoneOf for whoever prints it inside a transaction.
+// Telephone returns the number that an area's residents should call: the area's own, or else its street's. Unlike
+// TelephoneOf, it can run inside a transaction.
 func Telephone(db *gorm.DB, areaCode string) (string, error) {
 	var number string
 	if err := db.Raw(telephoneOf, areaCode).Scan(&number).Error; err != nil {
@@ -90,8 +91,8 @@ func Telephone(db *gorm.DB, areaCode string) (string, error) {
 	return number, nil
 }
 
-// FindOffice returns the office that the residents of an area go to: their own, or their street's if only that has
-// an address. Its telephone is that of Telephone.
+// FindOffice returns the office that an area's residents should visit: the area's own, or the street's if only the
+// street has an address. The telephone number is the one that Telephone returns.
 func FindOffice(db *gorm.DB, areaCode string) (*model.Area, error) {
 	const query = "SELECT * FROM areas WHERE code = ? OR code = ? AND address <> '' ORDER BY address = '', code DESC"
 	var offices []model.Area

@@ -8,7 +8,7 @@ import (
 	"gongdi/model"
 )
 
-// ErrNetwork refuses staff outside the listed networks.
+// ErrNetwork is returned to staff who connect from outside the allowed networks.
 var ErrNetwork = fault.New(fault.Forbidden, "network_not_allowed",
 	"请在单位的办公网络内使用。网格员须先在办公网络内启用动态口令，才能在外使用")
 
@@ -21,8 +21,9 @@ func WithOutside(ctx context.Context) context.Context {
 
 func isOutside(ctx context.Context) bool { return ctx.Value(outsideKey{}) != nil }
 
-// checkNetwork admits from outside only a grid worker with a second factor. A log-in checks it before
-// the password, so that nobody outside can guess or lock the other accounts.
+// checkNetwork returns ErrNetwork for a request from outside the staff networks, unless the account is a grid worker
+// with a second factor. Login checks this before the password, so that nobody outside can guess passwords or lock other
+// accounts.
 //
 // Law: 互联网政务应用安全管理规定 art. 19.
 func checkNetwork(ctx context.Context, account model.Staff) error {
@@ -32,7 +33,7 @@ func checkNetwork(ctx context.Context, account model.Staff) error {
 	return nil
 }
 
-// CheckNetwork returns ErrNetwork unless the caller may work from where the request comes.
+// CheckNetwork returns ErrNetwork unless the caller may work from the network that the request comes from.
 func (s *Service) CheckNetwork(ctx context.Context, caller model.Caller) error {
 	var account model.Staff
 	if isOutside(ctx) && caller.Role == model.RoleGrid {

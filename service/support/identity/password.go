@@ -9,21 +9,21 @@ import (
 	"gongdi/model"
 )
 
-// ErrPasswordWeak answers a password that the rules do not allow.
+// ErrPasswordWeak is returned for a password that does not meet the password rules.
 var ErrPasswordWeak = fault.New(fault.Invalid, "password_too_weak", "密码不符合要求")
 
-// The rules of passwords, in characters.
+// The password rules; lengths are in characters.
 //
-// Choice: lengths and classes as systems of protection level two are assessed
-// by (GB/T 22239-2019, 8.1.4.1); administrators hold the keys to the others.
+// Choice: the lengths and character classes are those by which systems of protection level two (等保二级) are assessed
+// (GB/T 22239-2019, 8.1.4.1). Administrators need longer passwords because they control the other accounts.
 const (
 	passwordLeast      = 8
 	passwordLeastAdmin = 10
 	passwordMost       = 128
-	passwordClasses    = 3 // of lower case, upper case, digits and others
+	passwordClasses    = 3 // required number of classes among lower case, upper case, digits and others
 )
 
-// commonPasswords are passwords that satisfy the rules and are tried first, in lower case.
+// commonPasswords lists, in lower case, well-known passwords that are rejected although they could satisfy the rules.
 var commonPasswords = strings.Fields(`
 	password1 password1! password123 password@123 password123! passw0rd passw0rd! passw0rd1 p@ssw0rd p@ssw0rd1 p@ssw0rd123
 	p@ssword1 p@ssword123 admin123 admin@123 admin123! admin1234 admin@1234 admin#123 administrator1 root@123 root1234
@@ -35,7 +35,8 @@ var commonPasswords = strings.Fields(`
 	jinsha@123 jinsha1234 guizhou123 guizhou@123 bijie123 bijie@123 china123 china@123
 `)
 
-// checkPassword refuses at a location of the body what the rules do not allow.
+// checkPassword validates a new password against the password rules. It returns ErrPasswordWeak at the given location
+// in the request body.
 func checkPassword(location, password, username string, role model.Role) error {
 	least, tooShort := passwordLeast, "密码至少 8 个字符"
 	if role == model.RoleAdmin {

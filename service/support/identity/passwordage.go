@@ -8,13 +8,13 @@ import (
 	"gongdi/model"
 )
 
-// ErrPasswordReused refuses a recent password, where passwords expire.
+// ErrPasswordReused is returned for a recently used password, if password expiry is enabled.
 var ErrPasswordReused = fault.New(fault.Invalid, "password_reused", "新密码不能与最近五次使用的密码相同")
 
-// formerPasswords is how many hashes are stored beside the present one: five passwords in all.
+// formerPasswords is how many earlier password hashes are stored in addition to the current one, making five in all.
 const formerPasswords = 4
 
-// isExpired reports whether a password that was set at one instant is too old at another.
+// isExpired reports whether a password set at setAt has expired by the time at.
 func (s *Service) isExpired(setAt, at time.Time) bool {
 	return s.PasswordDays > 0 && !at.Before(setAt.AddDate(0, 0, s.PasswordDays))
 }

@@ -14,22 +14,21 @@ import (
 	"gongdi/model/rule/roster"
 )
 
-// residentPhone is the field that a resident's phone is sealed as.
+// residentPhone is the vault field under which a resident's phone number is encrypted.
 const residentPhone vault.Field = "resident.phone"
 
-// Phone asks the platform for the number behind a phone code, as it is
-// compared (rule/roster.CleanPhone). A code works once: this is done before a
-// transaction, AttachPhone in it. The refusals are the platform's.
+// Phone exchanges a WeChat phone code for the number, normalized by rule/roster.CleanPhone. A code works only once, so
+// call Phone before the transaction and AttachPhone inside it. Errors come from WeChat.
 func (s *Service) Phone(ctx context.Context, code string) (string, error) {
 	number, err := s.Platform.Phone(ctx, code)
 	if err != nil {
 		return "", err
 	}
-	cleaned, _ := roster.CleanPhone(number) // one of another country stays as it is
+	cleaned, _ := roster.CleanPhone(number) // A foreign number is left unchanged.
 	return cleaned, nil
 }
 
-// AttachPhone keeps a number that Phone gave as the resident's own, sealed.
+// AttachPhone stores, encrypted, a number returned by Phone as the resident's verified phone number.
 func (s *Service) AttachPhone(_ context.Context, tx *gorm.DB, residentID, number string) error {
 	err := tx.Exec("UPDATE residents SET phone = ?, phone_index = ? WHERE id = ?",
 		s.Vault.Seal(residentPhone, number), s.Vault.Index(residentPhone, number), residentID).Error
@@ -39,7 +38,7 @@ func (s *Service) AttachPhone(_ context.Context, tx *gorm.DB, residentID, number
 	return nil
 }
 
-// VerifyPhone keeps the number behind a phone code as the resident's own.
+// VerifyPhone exchanges a WeChat phone code for the number, and stores it as the resident's verified phone number.
 func (s *Service) VerifyPhone(ctx context.Context, residentID, code string) error {
 	number, err := s.Phone(ctx, code)
 	if err != nil {
@@ -48,8 +47,7 @@ func (s *Service) VerifyPhone(ctx context.Context, residentID, code string) erro
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error { return s.AttachPhone(ctx, tx, residentID, number) })
 }
 
-// Resident shows somebody to themselves, with their phone masked; no phone is
-// an empty one.
+// Resident returns a resident's own account and masked phone number, which is empty if they have none.
 func (s *Service) Resident(ctx context.Context, id string) (resident model.Resident, phoneMasked string, err error) {
 	err = s.DB.Read(ctx).Where("id = ?", id).Take(&resident).Error
 	if err != nil {
@@ -62,7 +60,8 @@ func (s *Service) Resident(ctx context.Context, id string) (resident model.Resid
 	return resident, roster.MaskPhone(number), nil
 }
 
-// FindByPhones returns the residents for whom WeChat has confirmed one of some numbers: the numbers by their ids.
+// FindByPhones finds the residents whose WeChat-verified phone number is among numbers, and returns their numbers by
+// resident ID.
 func (s *Service) FindByPhones(db *gorm.DB, numbers []string) (map[string]string, error) {
 	byIndex := make(map[string]string, len(numbers))
 	for _, number := range numbers {
@@ -80,7 +79,7 @@ func (s *Service) FindByPhones(db *gorm.DB, numbers []string) (map[string]string
 	return phones, nil
 }
 
-// ReadPhones returns the numbers that WeChat has confirmed for some residents, by their ids.
+// ReadPhones returns the WeChat-verified phone numbers of the given residents, by resident ID.
 func (s *Service) ReadPhones(db *gorm.DB, ids []string) (_ map[string]string, err error) {
 	var residents []model.Resident
 	if err := db.Raw("SELECT id, phone FROM residents WHERE id IN ?", ids).Scan(&residents).Error; err != nil {
@@ -100,7 +99,7 @@ func FindResident(db *gorm.DB, id string) (*model.Resident, error) {
 	return store.One[model.Resident](db, "resident "+id, "SELECT * FROM residents WHERE id = ?", id)
 }
 
-// HoldResident reads a resident who stays as they are until the transaction ends.
+// HoldResident locks a resident's row until the transaction ends, and returns it.
 func HoldResident(db *store.DB, tx *gorm.DB, id string) (*model.Resident, error) {
 	if err := db.HoldRows(tx, "residents", "id = ?", id); err != nil {
 		return nil, err
@@ -108,8 +107,8 @@ func HoldResident(db *store.DB, tx *gorm.DB, id string) (*model.Resident, error)
 	return FindResident(tx, id)
 }
 
-// ResidentsByPhone lists the residents who have verified a phone, by its index,
-// the earliest first.
+// ResidentsByPhone returns the IDs of the residents who have verified the phone number with the given search hash,
+// oldest account first.
 func ResidentsByPhone(db *gorm.DB, phoneIndex string) ([]string, error) {
 	var ids []string
 	err := db.Raw("SELECT id FROM residents WHERE phone_index = ? ORDER BY created_at, id", phoneIndex).Scan(&ids).Error
@@ -119,8 +118,7 @@ func ResidentsByPhone(db *gorm.DB, phoneIndex string) ([]string, error) {
 	return ids, nil
 }
 
-// OpenIDOf is by what the platform knows a resident in a mini-program; empty
-// when it does not.
+// OpenIDOf returns a resident's WeChat openid for the given AppID, or "" if there is none.
 func OpenIDOf(db *gorm.DB, residentID, appID string) (string, error) {
 	var openID string
 	err := db.Raw("SELECT open_id FROM wechat_accounts WHERE resident_id = ? AND app_id = ? LIMIT 1", residentID,
@@ -135,8 +133,7 @@ const accountsOfResident = `SELECT COUNT(*) > 0 FROM staff_wechat l JOIN wechat_
 AND w.open_id = l.open_id
 JOIN staff a ON a.id = l.staff_id AND a.disabled_at IS NULL WHERE w.resident_id = ?`
 
-// IsStaff reports whether a resident logs in to an account of the office with
-// the same WeChat, or did so once.
+// IsStaff reports whether a resident's WeChat is, or once was, linked to a staff account that is not disabled.
 func IsStaff(db *gorm.DB, residentID string) (is bool, err error) {
 	if err := db.Raw(accountsOfResident, residentID).Scan(&is).Error; err != nil {
 		return false, fmt.Errorf("find the office's accounts of a resident: %w", err)

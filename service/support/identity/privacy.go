@@ -16,8 +16,7 @@ import (
 	"gongdi/service/support/county"
 )
 
-// ErrPrivacyNotAccepted answers whoever has agreed to no, or to an older,
-// version of the privacy notice.
+// ErrPrivacyNotAccepted is returned when a resident has not agreed to the current version of the privacy notice.
 var ErrPrivacyNotAccepted = fault.New(fault.Invalid, "privacy_not_accepted", "个人信息保护告知已有新版本，请阅读并同意后再继续")
 
 //go:embed privacy.md
@@ -29,13 +28,13 @@ var privacyText string
 //go:embed agreement.md
 var Agreement string
 
-// Privacy is the present privacy notice (个人信息保护告知): what is kept of
-// residents, why, how long, and what they may ask for. The version follows from
-// the text, so that no change goes unnoticed. It names the street of an area; where that
-// does not settle which of several it is, the general notice names none.
+// Privacy returns the version and text of the current privacy notice (个人信息保护告知): what is stored about residents, why,
+// for how long, and what they may request. The version is a digest of the text, so no change goes unnoticed. The notice
+// names the area's street; if the area does not identify one of several streets, the general notice is returned, which
+// names none.
 //
-// Law: PIPL art. 17 (handler and contact, purpose, manner, categories,
-// retention, rights), art. 30 (sensitive data), art. 35 (public bodies).
+// Law: PIPL art. 17 (handler and contact, purpose, manner, categories, retention, rights), art. 30 (sensitive data),
+// art. 35 (public bodies).
 func (s *Service) Privacy(db *gorm.DB, area string) (version, text string, _ error) {
 	d, err := county.ReadDivision(db)
 	if err != nil {
@@ -60,7 +59,8 @@ func (s *Service) Privacy(db *gorm.DB, area string) (version, text string, _ err
 	return hex.EncodeToString(sum[:8]), text, nil
 }
 
-// PrivacyOfHome is the notice of the street that a home lies in; of an unknown home, the general one.
+// PrivacyOfHome returns the privacy notice of the street that contains a home, or the general notice for an unknown
+// home.
 func (s *Service) PrivacyOfHome(db *gorm.DB, propertyID string) (version, text string, _ error) {
 	const areaOfHome = "SELECT e.area_code FROM properties p JOIN estates e ON e.id = p.estate_id WHERE p.id = ?"
 	var area string
@@ -70,7 +70,7 @@ func (s *Service) PrivacyOfHome(db *gorm.DB, propertyID string) (version, text s
 	return s.Privacy(db, area)
 }
 
-// ShowPrivacy is the notice for a home, or else for an area.
+// ShowPrivacy returns the privacy notice for a home or, if propertyID is empty, for an area.
 func (s *Service) ShowPrivacy(ctx context.Context, area, propertyID string) (version, text string, _ error) {
 	if propertyID != "" {
 		return s.PrivacyOfHome(s.DB.Read(ctx), propertyID)
@@ -78,7 +78,8 @@ func (s *Service) ShowPrivacy(ctx context.Context, area, propertyID string) (ver
 	return s.Privacy(s.DB.Read(ctx), area)
 }
 
-// CheckPrivacy returns ErrPrivacyNotAccepted unless a version is that of the home's street, or the general one.
+// CheckPrivacy returns ErrPrivacyNotAccepted unless version is the current version of the general privacy notice, or of
+// the notice of the home's street.
 func (s *Service) CheckPrivacy(db *gorm.DB, propertyID, version string) error {
 	if general, _, err := s.Privacy(db, ""); err != nil || version == general {
 		return err
@@ -100,7 +101,8 @@ const insertAcceptance = `INSERT INTO privacy_acceptances (id, resident_id, vers
 SELECT ?, r.id, ?, ? FROM residents r WHERE r.id = ?
 AND NOT EXISTS (SELECT 1 FROM privacy_acceptances a WHERE a.resident_id = r.id AND a.version = ?)`
 
-// Accept stores, once, that a resident agrees to a version of the notice. It must have passed CheckPrivacy.
+// Accept records, once, that a resident agreed to a version of the privacy notice. The version must have passed
+// CheckPrivacy.
 func (s *Service) Accept(tx *gorm.DB, residentID, version string) error {
 	err := tx.Exec(insertAcceptance, store.NewID(), version, s.Now(), residentID, version).Error
 	if err != nil {

@@ -11,7 +11,7 @@ import (
 	"gongdi/model"
 )
 
-// Sessions lists where the caller is logged in, the latest log-in first.
+// Sessions returns the caller's active sessions, newest first.
 func (s *Service) Sessions(ctx context.Context, caller model.Caller) ([]model.Session, error) {
 	now := s.Now()
 	query := s.DB.Read(ctx).Where("kind = ? AND subject_id = ? AND expires_at > ?", caller.Kind, caller.ID, now)
@@ -25,12 +25,12 @@ func (s *Service) Sessions(ctx context.Context, caller model.Caller) ([]model.Se
 	return sessions, nil
 }
 
-// Leave ends the session that the caller speaks in (退出登录).
+// Leave logs the caller out of the current session (退出登录).
 func (s *Service) Leave(ctx context.Context, caller model.Caller) error {
 	return s.Revoke(ctx, caller, caller.SessionID)
 }
 
-// Revoke ends one of the caller's own sessions; anybody else's is not there.
+// Revoke ends one of the caller's own sessions. It returns a not-found error for anybody else's session.
 func (s *Service) Revoke(ctx context.Context, caller model.Caller, sessionID string) error {
 	return s.revokeSessions(ctx, caller, "leave", func(tx *gorm.DB) error {
 		gone := tx.Exec("DELETE FROM sessions WHERE kind = ? AND subject_id = ? AND id = ?", caller.Kind, caller.ID,
@@ -42,7 +42,7 @@ func (s *Service) Revoke(ctx context.Context, caller model.Caller, sessionID str
 	})
 }
 
-// RevokeAll logs the caller out everywhere, here too.
+// RevokeAll ends all of the caller's sessions, including the current one.
 func (s *Service) RevokeAll(ctx context.Context, caller model.Caller) error {
 	return s.revokeSessions(ctx, caller, "leave_all", func(tx *gorm.DB) error {
 		return endSessions(tx, caller.Kind, caller.ID, "")
@@ -64,7 +64,7 @@ func (s *Service) revokeSessions(ctx context.Context, caller model.Caller, verb 
 	return nil
 }
 
-// endSessions ends all sessions of one person, but the one to keep.
+// endSessions ends all sessions of one person, except the session with the ID keep.
 func endSessions(tx *gorm.DB, kind model.SessionKind, subjectID, keep string) error {
 	return tx.Exec("DELETE FROM sessions WHERE kind = ? AND subject_id = ? AND id <> ?", kind, subjectID, keep).Error
 }

@@ -18,22 +18,21 @@ import (
 	"gongdi/model"
 )
 
-// ErrTokenInvalid answers a token that is nobody's, or no longer anybody's.
+// ErrTokenInvalid is returned for an unknown, expired or revoked session token.
 var ErrTokenInvalid = fault.New(fault.Unauthenticated, "token_invalid", "登录已失效，请重新登录")
 
-// NewSession is a fresh log-in: the token, which is shown this once and kept
-// nowhere, and its session.
+// NewSession is the result of a login: the session and its token, which is returned only once and never stored.
 type NewSession struct {
 	Token   string
 	Session model.Session
 }
 
-// tokenBytes is what nobody guesses; a token is these in URL-safe base64.
+// tokenBytes is the number of random bytes in a session token, which is encoded in URL-safe base64.
 const tokenBytes = 32
 
 var tokenLength = base64.RawURLEncoding.EncodedLen(tokenBytes)
 
-// digest of a token, by which its session is found.
+// digest is the SM3 hash of a token, by which its session is looked up.
 type digest [sm3.Size]byte
 
 func digestOf(token string) digest { return sm3.Sum([]byte(token)) }
@@ -74,12 +73,12 @@ const findSession = `SELECT s.id, s.kind, s.subject_id, s.seen_at, s.expires_at,
 FROM sessions s LEFT JOIN staff a ON a.id = s.subject_id AND s.kind = 'staff'
 WHERE s.token_hash = ?`
 
-// CallerOf tells whose a token is, with the role and area that an account has now.
-// It refuses with ErrTokenInvalid when the session has ended, has not been used
-// for too long, or its account is disabled or of a retired department.
+// CallerOf returns the caller that a session token identifies, with the account's current role and area. It returns
+// ErrTokenInvalid when the session has ended or been idle too long, or when its account is disabled or belongs to a
+// retired department.
 //
-// An answer is kept for a second. What this process revokes ends at once here;
-// what another replica or a command revokes ends within that second.
+// Results are cached for a second. A revocation by this process takes effect at once; one by another replica or a
+// command takes effect within that second.
 func (s *Service) CallerOf(ctx context.Context, token string) (model.Caller, error) {
 	if len(token) != tokenLength {
 		return model.Caller{}, ErrTokenInvalid
@@ -101,7 +100,7 @@ func (s *Service) CallerOf(ctx context.Context, token string) (model.Caller, err
 	}
 	if now.Sub(found.seenAt) >= min(seenEvery, s.IdleLimit()/10) {
 		if ctx.Value(unattendedKey{}) != nil {
-			return found.caller, nil // a cached answer would hide the next use
+			return found.caller, nil // Do not cache: a cache hit would hide the next real use.
 		}
 		s.seen.noteUse(d, found.caller.Kind, now)
 	}
@@ -109,10 +108,10 @@ func (s *Service) CallerOf(ctx context.Context, token string) (model.Caller, err
 	return found.caller, nil
 }
 
-// ForgetCachedSessions makes a change to who may act take effect at once in this process.
+// ForgetCachedSessions clears the session cache, so that changes to accounts take effect at once in this process.
 func (s *Service) ForgetCachedSessions() { s.recent.Clear() }
 
-// sessionState is what the database says about a token.
+// sessionState holds the stored state of a token's session and account.
 type sessionState struct {
 	caller            model.Caller
 	seenAt, expiresAt time.Time
@@ -127,7 +126,8 @@ func (s *Service) lookUpSession(ctx context.Context, d digest) (sessionState, er
 	row := s.DB.Read(ctx).Raw(findSession, d.String()).Row()
 	err := row.Scan(&c.SessionID, &c.Kind, &c.ID, &f.seenAt, &f.expiresAt, &begunAt, &passwordAt,
 		&c.Role, &c.AreaCode, &c.Department, &c.MustChange, &c.MustEnrol, &f.alive, &c.AmongStreets)
-	// The age at the log-in counts, so that nobody is stopped in the middle of a form or a round of doors.
+	// Check the password's age as of login, so that nobody is interrupted in the middle of a form or of door-to-door
+	// visits.
 	if passwordAt.Valid && s.isExpired(passwordAt.Time, begunAt) {
 		c.MustChange = true
 	}

@@ -15,24 +15,24 @@ import (
 )
 
 const (
-	// seenEvery is how fine the last use of a session is noted.
+	// seenEvery is the resolution with which a session's last use is recorded.
 	seenEvery = time.Minute
-	// failuresFor is how long wrong tries are kept: longer than the longest
-	// limit that counts them, which is a day.
+	// failuresFor is how long failed attempts are stored. It exceeds the longest rate-limit window that counts them, which
+	// is a day.
 	failuresFor = 48 * time.Hour
-	// seenBatch bounds one transaction of noting.
+	// seenBatch is the maximum number of session uses written in one transaction.
 	seenBatch = 200
 )
 
 type unattendedKey struct{}
 
-// WithUnattended marks a request that a timer sent. It does not count as a use of its session.
+// WithUnattended marks a request as sent automatically by a timer, so that it does not count as a use of its session.
 func WithUnattended(ctx context.Context) context.Context {
 	return context.WithValue(ctx, unattendedKey{}, true)
 }
 
-// sessionUses collects the sessions that were used, so that a request never waits for
-// it to be written. The zero value holds none.
+// sessionUses buffers the last-use times of sessions in memory, so that no request waits for them to be written. The
+// zero value is ready to use.
 type sessionUses struct {
 	mu   sync.Mutex
 	uses map[digest]sessionUse
@@ -60,9 +60,8 @@ func (s *sessionUses) takeUses() map[digest]sessionUse {
 	return uses
 }
 
-// MaintainSessions writes down which sessions were used, which prolongs residents', and
-// drops ended sessions and wrong tries that no longer count. Several replicas
-// may do so at once.
+// MaintainSessions stores the sessions' last-use times, which extends residents' sessions, and deletes expired sessions
+// and old failed attempts. Several replicas may run it at once.
 func (s *Service) MaintainSessions(ctx context.Context) error {
 	if err := s.noteUses(ctx); err != nil {
 		return fmt.Errorf("note the use of sessions: %w", err)
@@ -89,7 +88,7 @@ const (
 
 func (s *Service) noteUses(ctx context.Context) error {
 	uses := s.seen.takeUses()
-	// In one order everywhere, so that replicas do not lock crosswise.
+	// Update in the same order on every replica, to avoid deadlocks.
 	inOrder := slices.SortedFunc(maps.Keys(uses), func(a, b digest) int { return slices.Compare(a[:], b[:]) })
 	for batch := range slices.Chunk(inOrder, seenBatch) {
 		err := store.Tx(ctx, s.DB, func(tx *gorm.DB) error {

@@ -17,25 +17,25 @@ import (
 	"gongdi/service/support/county"
 )
 
-// What can be wrong with an account to be made or changed.
+// Errors returned when an account cannot be created or changed.
 var (
 	ErrUsernameTaken = fault.New(fault.Conflict, "username_taken", "这个用户名已经有人使用")
 	ErrOwnAccount    = fault.New(fault.Conflict, "own_account", "不能对自己的账号进行这项操作")
 )
 
-// Console is whoever runs a command on the server itself: the accounts it
-// makes can be used at once, wherever they act.
+// Console is the caller for commands run on the server itself. The accounts that it creates may be in any area and can
+// be used at once.
 var Console = model.Caller{Kind: "console"}
 
-// NewStaff is an account to be made.
+// NewStaff is the input for creating a staff account.
 type NewStaff struct {
 	Username string
 	Role     model.Role
-	AreaCode string // must exist, inside the maker's own area
-	// Department is the code of the department whose cases one of role
-	// department sees; without one it sees none.
+	AreaCode string // must exist and lie within the creator's area
+	// Department is, for the department role, the code of the department whose cases the account sees. Without it the
+	// account sees no cases.
 	Department string
-	Name       string // of the person; may be empty
+	Name       string // the person's name; may be empty
 	Password   string
 }
 
@@ -44,15 +44,14 @@ var (
 	areaCodes = regexp.MustCompile(`^[0-9]{6}([0-9]{3}){0,2}$`)
 )
 
-// nameMost is the longest name of a member of staff, in characters.
+// nameMost is the maximum length of a staff member's name, in characters.
 const nameMost = 50
 
-// staffName is the field that the name of a member of staff is sealed as.
+// staffName is the vault field under which a staff member's name is encrypted.
 const staffName vault.Field = "staff.name"
 
-// CreateStaff makes an account. One made by an administrator lies in their
-// area and must change its password before it can do anything else; one made
-// by Console may act anywhere and need not.
+// CreateStaff creates a staff account. An account created by an administrator must lie in their area, and must change
+// its password before doing anything else. Neither applies to an account created by Console.
 func (s *Service) CreateStaff(ctx context.Context, by model.Caller, n NewStaff) (Account, error) {
 	n.Username = normalUsername(n.Username)
 	if err := n.checkNewStaff(by); err != nil {
@@ -69,7 +68,7 @@ func (s *Service) CreateStaff(ctx context.Context, by model.Caller, n NewStaff) 
 		PasswordHash: hash, MustChange: by.Kind != Console.Kind, PasswordAt: now, CreatedAt: now,
 		UnconfirmedBy: s.awaitsConfirmation(by, n.Role),
 	}
-	// What is kept of a repeatable request is the identifier alone.
+	// Only the account's ID is stored with the idempotency key.
 	id, err := store.Do(ctx, s.DB, func(tx *gorm.DB) (string, error) {
 		return account.ID, s.insertAccount(ctx, tx, by, account)
 	})
@@ -110,10 +109,10 @@ func refuseDepartment(d *county.Directory) error {
 	return fault.UnknownCode("body.department", "没有这个部门", d.ListActiveCodes())
 }
 
-// ErrDepartmentRetired refuses the log-in of an account whose department was retired.
+// ErrDepartmentRetired is returned at login when the account's department has been retired.
 var ErrDepartmentRetired = fault.New(fault.Forbidden, "department_retired", "账号所属的部门已经停用，请联系管理员")
 
-// checkDepartment returns the refusal for a department that is unknown or retired.
+// checkDepartment returns the error from refuse if the department is unknown or retired. An empty code is accepted.
 func checkDepartment(tx *gorm.DB, code string, refuse func(*county.Directory) error) error {
 	if code == "" {
 		return nil
@@ -127,7 +126,7 @@ func checkDepartment(tx *gorm.DB, code string, refuse func(*county.Directory) er
 
 var errAreaUnknown = fault.InvalidField("body.area", "没有这个辖区，或者不在您的辖区之内")
 
-// checkPost refuses an area or a department that does not exist, or does not fit the role.
+// checkPost rejects an account whose area or department does not exist, or whose area does not suit its role.
 func checkPost(tx *gorm.DB, account model.Staff) error {
 	err := tx.Where("code = ?", account.AreaCode).Take(&model.Area{}).Error
 	if errors.Is(err, gorm.ErrRecordNotFound) {

@@ -13,13 +13,13 @@ import (
 	"gongdi/model"
 )
 
-// What is refused of a log-in by linked WeChat.
+// Errors returned when staff log in with a linked WeChat.
 var (
 	ErrWechatNotLinked = fault.New(fault.Unauthenticated, "wechat_not_linked", "这个微信尚未关联工作人员账号，请先用账号密码登录并关联")
 	ErrChooseAccount   = fault.New(fault.Conflict, "choose_account", "这个微信关联了几个账号，请选择以哪个身份登录")
 )
 
-// A link that ended stays known: what takes two people is held against it too.
+// Statements on WeChat links. An ended link is retained, because the two-person checks also consider past links.
 const (
 	linkFirst = "INSERT INTO staff_wechat (app_id, open_id, staff_id, linked_at) VALUES (?, ?, ?, ?)"
 	linkAgain = `UPDATE staff_wechat SET linked_at = ?, unlinked_at = NULL
@@ -27,9 +27,9 @@ WHERE app_id = ? AND open_id = ? AND staff_id = ?`
 	endLinks = "UPDATE staff_wechat SET unlinked_at = ? WHERE staff_id = ? AND unlinked_at IS NULL"
 )
 
-// LinkWechat lets a member of staff log in with their WeChat from now on. One
-// person with two roles links both accounts. The password is needed, so that a
-// screen left open links nobody; a wrong one counts like a wrong log-in.
+// LinkWechat links the caller's staff account to their WeChat for future logins. A person with two roles links both
+// accounts. The password is required, so that an unattended screen cannot be used to link a WeChat; a wrong one counts
+// as a failed login.
 func (s *Service) LinkWechat(ctx context.Context, caller model.Caller, password, code string) error {
 	known, err := s.readAccount(ctx, caller.ID)
 	if err != nil {
@@ -60,7 +60,7 @@ func (s *Service) LinkWechat(ctx context.Context, caller model.Caller, password,
 	})
 }
 
-// UnlinkWechat ends log-in by WeChat.
+// UnlinkWechat removes the WeChat login from the caller's staff account.
 func (s *Service) UnlinkWechat(ctx context.Context, caller model.Caller) error {
 	return s.changeOwnAccount(ctx, caller, "unlink_wechat", func(tx *gorm.DB,
 		account model.Staff) error {
@@ -75,7 +75,7 @@ func unlinkWechat(tx *gorm.DB, staffID string, now time.Time) error {
 	return nil
 }
 
-// linkedSince tells since when accounts are linked to a WeChat.
+// linkedSince returns, by account ID, when each account's current WeChat link was made.
 func (s *Service) linkedSince(ctx context.Context, accounts []model.Staff) (map[string]time.Time, error) {
 	ids := make([]string, 0, len(accounts))
 	for _, a := range accounts {
@@ -97,7 +97,7 @@ func (s *Service) linkedSince(ctx context.Context, accounts []model.Staff) (map[
 	return since, nil
 }
 
-// AccountChoice is an account that somebody may choose to log in as.
+// AccountChoice is one of several staff accounts linked to the same WeChat, offered for selection at login.
 type AccountChoice struct {
 	ID       string     `json:"id"`
 	Role     model.Role `json:"role"`
@@ -107,9 +107,8 @@ type AccountChoice struct {
 const linkedAccounts = `SELECT a.* FROM staff_wechat l JOIN staff a ON a.id = l.staff_id
 WHERE l.app_id = ? AND l.open_id = ? AND l.unlinked_at IS NULL AND a.disabled_at IS NULL ORDER BY a.created_at, a.id`
 
-// EnterStaffByWechat logs a member of staff in with the code of wx.login. Who
-// has several accounts says which; ErrChooseAccount carries them. A second
-// factor is asked for as after a password.
+// EnterStaffByWechat logs a member of staff in with a wx.login code. A person with several linked accounts must pass
+// staffID; otherwise ErrChooseAccount is returned with the choices. A second factor is required as in a password login.
 func (s *Service) EnterStaffByWechat(ctx context.Context, code, staffID, totp,
 	device string) (NewSession, Account, error) {
 	person, err := s.Platform.Login(ctx, code)
@@ -167,10 +166,9 @@ AND c.open_id = e.open_id
 WHERE e.staff_id = ? AND c.resident_id = ?`
 )
 
-// OtherThan refuses, with refusal, a caller who is the person behind a staff
-// account: by that account, by another one that was ever linked to the same
-// WeChat, or as the resident of that WeChat. What takes two people, one with two accounts does
-// not do alone.
+// OtherThan returns refusal if the caller is the same person as the holder of the account staffID: the account itself,
+// another account ever linked to the same WeChat, or the resident with that WeChat. This stops one person with two
+// accounts from passing a two-person check.
 func OtherThan(tx *gorm.DB, caller model.Caller, staffID string, refusal *fault.Error) error {
 	query := linkedAsResident
 	if caller.Kind == model.StaffSession {

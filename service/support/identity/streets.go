@@ -20,7 +20,7 @@ import (
 	"gongdi/service/support/figurelog"
 )
 
-// What is refused of streets and communities.
+// Errors returned when a street or community cannot be added or changed.
 var (
 	ErrAreaExists  = fault.New(fault.Conflict, "area_exists", "这个代码或名称已经在使用")
 	ErrCountyAdmin = fault.New(fault.Forbidden, "county_admin_needed", "此项须由县级管理员办理")
@@ -28,7 +28,7 @@ var (
 
 var areaNames = regexp.MustCompile(`^[^\s\p{C}\p{Z}]+$`)
 
-// longestAreaName is in characters.
+// longestAreaName is the maximum length of an area's name, in characters.
 const longestAreaName = 30
 
 func cleanAreaName(name string) (string, error) {
@@ -39,8 +39,8 @@ func cleanAreaName(name string) (string, error) {
 	return name, nil
 }
 
-// AddArea adds a street (nine digits) below the county, or a community (twelve) below a street.
-// The caller must cover the area above it.
+// AddArea adds a street (nine-digit code) to the county, or a community (twelve digits) to a street. The caller's area
+// must include the parent area.
 func (s *Service) AddArea(ctx context.Context, by model.Caller, code, name string) (model.Area, error) {
 	name, err := cleanAreaName(name)
 	if err != nil {
@@ -54,7 +54,7 @@ func (s *Service) AddArea(ctx context.Context, by model.Caller, code, name strin
 	if len(code) == 9 {
 		area.Type = model.Street
 	}
-	defer s.recent.Clear() // what the accounts of a street may do depends on whether it is the only one
+	defer s.recent.Clear() // The permissions of a street's accounts depend on whether it is the only street.
 	area, err = store.Do(ctx, s.DB, func(tx *gorm.DB) (model.Area, error) { return area, s.insertArea(ctx, tx, by, area) })
 	if errors.Is(err, gorm.ErrDuplicatedKey) {
 		return area, ErrAreaExists
@@ -62,7 +62,8 @@ func (s *Service) AddArea(ctx context.Context, by model.Caller, code, name strin
 	return area, err
 }
 
-// peopleRoles see residents, and so belong to one street.
+// peopleRoles lists the roles that can see residents' data, and whose accounts must therefore belong to a single
+// street.
 var peopleRoles = []model.Role{model.RoleStreet, model.RoleCommunity, model.RoleGrid}
 
 func (s *Service) insertArea(ctx context.Context, tx *gorm.DB, by model.Caller, area model.Area) error {
@@ -84,7 +85,7 @@ func (s *Service) insertArea(ctx context.Context, tx *gorm.DB, by model.Caller, 
 		return fmt.Errorf("add area %s: %w", area.Code, err)
 	}
 	if only, isOnly := d.FindStreet(""); isOnly && area.Type == model.Street {
-		// Such accounts saw that street alone, and go on doing so.
+		// County-wide accounts with these roles saw only the first street, and must stay limited to it.
 		err := tx.Exec("UPDATE staff SET area_code = ? WHERE area_code = ? AND role IN ?", only.Code, d.County.Code,
 			peopleRoles).Error
 		if err != nil {
@@ -95,7 +96,7 @@ func (s *Service) insertArea(ctx context.Context, tx *gorm.DB, by model.Caller, 
 		ObjectID: area.Code, AreaCode: area.Code})
 }
 
-// refuseAcrossStreets refuses an account that would see the residents of several streets.
+// refuseAcrossStreets rejects an account that would see the residents of several streets.
 func refuseAcrossStreets(tx *gorm.DB, account model.Staff) error {
 	if model.StreetOf(account.AreaCode) != "" || !slices.Contains(peopleRoles, account.Role) {
 		return nil
@@ -107,8 +108,8 @@ func refuseAcrossStreets(tx *gorm.DB, account model.Staff) error {
 	return err
 }
 
-// RenameArea renames the county, a street with its office, or a community. What was published or
-// sealed under the former name keeps it.
+// RenameArea renames the county, a community, or a street together with its office. Published or sealed (封存) documents
+// retain the former name.
 func (s *Service) RenameArea(ctx context.Context, by model.Caller, code, name string) (area model.Area, _ error) {
 	name, err := cleanAreaName(name)
 	if err != nil {
@@ -140,7 +141,7 @@ func (s *Service) RenameArea(ctx context.Context, by model.Caller, code, name st
 }
 
 func saveAreaName(tx *gorm.DB, area model.Area, former string) error {
-	var within []string // their figures name the street's office
+	var within []string // the areas whose cached statistics contain the street office's name
 	err := county.SetAreaName(tx, area.Code, area.Name)
 	if err == nil {
 		err = tx.Raw("SELECT code FROM areas WHERE code BETWEEN ?", access.Area(area.Code)).Scan(&within).Error
@@ -172,7 +173,8 @@ func MayAdoptCounty(db *gorm.DB, by model.Caller) (bool, error) {
 	return n == 0, nil
 }
 
-// MayAdoptCounty is the function of that name outside a transaction.
+// MayAdoptCounty reports whether the caller may become the county's administrator: an administrator of the only street
+// may, while the county has none.
 func (s *Service) MayAdoptCounty(ctx context.Context, by model.Caller) (bool, error) {
 	return MayAdoptCounty(s.DB.Read(ctx), by)
 }

@@ -20,7 +20,7 @@ import (
 	"gongdi/model"
 )
 
-// What is answered of a second factor (动态口令).
+// Errors related to the second factor (动态口令).
 var (
 	ErrTOTPRequired   = fault.New(fault.Unauthenticated, "totp_required", "请输入动态口令")
 	ErrTOTPEnrolled   = fault.New(fault.Conflict, "totp_enrolled", "已经启用动态口令；更换手机请先停用")
@@ -32,22 +32,22 @@ var (
 const (
 	totpSecret vault.Field = "staff.totp"
 
-	totpPeriod  = 30 // seconds of a step
-	totpDrift   = 1  // steps that a phone's clock may be off, either way
+	totpPeriod  = 30 // length of a time step, in seconds
+	totpDrift   = 1  // allowed clock drift in either direction, in time steps
 	secretBytes = 20
 	recoveries  = 10
 )
 
 var base32Plain = base32.StdEncoding.WithPadding(base32.NoPadding)
 
-// Enrolment is what a phone's authenticator is given, this once.
+// Enrolment holds the TOTP secret for the user's authenticator app. It is shown only once.
 type Enrolment struct {
 	Secret string `json:"secret" doc:"shown this once"`
 	URI    string `json:"uri" doc:"for the authenticator, as a code to scan"`
 }
 
-// OfferTOTP makes a secret for one's own account, against its password. It
-// serves nothing until ConfirmTOTP; asked again, it is another.
+// OfferTOTP verifies the caller's password and generates a TOTP secret (动态口令) for their account. The secret has no
+// effect until ConfirmTOTP; calling OfferTOTP again replaces it.
 func (s *Service) OfferTOTP(ctx context.Context, caller model.Caller, password string) (Enrolment, error) {
 	account, err := s.reauthenticate(ctx, caller, password)
 	if err != nil {
@@ -68,8 +68,8 @@ func (s *Service) OfferTOTP(ctx context.Context, caller model.Caller, password s
 	return Enrolment{Secret: secret, URI: "otpauth://totp/" + label + "?" + query.Encode()}, err
 }
 
-// ConfirmTOTP begins to ask for the second factor, once the phone has shown a
-// right code. It gives ten recovery codes, each good once, for when it is lost.
+// ConfirmTOTP enables the second factor once the caller enters a correct code. It returns ten single-use recovery
+// codes, for use if the phone is lost.
 func (s *Service) ConfirmTOTP(ctx context.Context, caller model.Caller, code string) ([]string, error) {
 	codes := make([]string, recoveries)
 	err := s.changeOwnAccount(ctx, caller, "confirm_totp", func(tx *gorm.DB, account model.Staff) error {
@@ -109,8 +109,8 @@ func (s *Service) ConfirmTOTP(ctx context.Context, caller model.Caller, code str
 	return codes, nil
 }
 
-// DropTOTP ends one's own second factor, against the password and a code. A
-// wrong code counts like a wrong password.
+// DropTOTP disables the caller's own second factor, after verifying the password and a code. A wrong code counts as a
+// wrong password.
 func (s *Service) DropTOTP(ctx context.Context, caller model.Caller, password, code string) error {
 	account, err := s.reauthenticate(ctx, caller, password)
 	if err != nil {
@@ -133,7 +133,7 @@ func (s *Service) DropTOTP(ctx context.Context, caller model.Caller, password, c
 	return err
 }
 
-// ResetTOTP ends somebody's second factor, when phone and recovery codes are lost.
+// ResetTOTP removes another account's second factor, for when its phone and recovery codes are lost.
 func (s *Service) ResetTOTP(ctx context.Context, by model.Caller, id, reason string) error {
 	return s.manageAccount(ctx, by, id, "reset_totp", reason, func(tx *gorm.DB, account model.Staff) error {
 		if err := dropTOTP(tx, id); err != nil {
@@ -155,8 +155,8 @@ func dropTOTP(tx *gorm.DB, id string) error {
 	)
 }
 
-// checkSecondFactor judges a code of an account that is held: no step and no recovery
-// code serves twice, however many try at once.
+// checkSecondFactor reports whether code is a valid TOTP or recovery code, and marks it as used. The account's row must
+// be locked, so that no code works twice even under concurrent attempts.
 func (s *Service) checkSecondFactor(tx *gorm.DB, account model.Staff, code string) (bool, error) {
 	step, err := s.stepOf(account.TOTPSecret, code, account.TOTPStep)
 	if err != nil {
@@ -169,8 +169,8 @@ func (s *Service) checkSecondFactor(tx *gorm.DB, account model.Staff, code strin
 	return used.RowsAffected == 1, used.Error
 }
 
-// stepOf is the step whose code this is, later than one that was used already;
-// 0 when it is none.
+// stepOf returns the TOTP time step that code matches, or 0 if it matches none that is later than after. sealed is the
+// encrypted secret.
 func (s *Service) stepOf(sealed, code string, after int64) (int64, error) {
 	secret, err := s.Vault.Reveal(totpSecret, sealed)
 	if err != nil {
@@ -199,7 +199,7 @@ func (s *Service) recoveryDigest(code string) string {
 	return s.Vault.Index("staff.recovery", strings.ToLower(strings.TrimSpace(code)))
 }
 
-// reauthenticate is one's own account, after its password was shown once more.
+// reauthenticate verifies the caller's password again and returns their account.
 func (s *Service) reauthenticate(ctx context.Context, caller model.Caller, password string) (model.Staff, error) {
 	account, err := s.readAccount(ctx, caller.ID)
 	if err != nil {
@@ -209,7 +209,7 @@ func (s *Service) reauthenticate(ctx context.Context, caller model.Caller, passw
 	return account, s.checkPassword(ctx, c, password, ErrPasswordWrong)
 }
 
-// changeOwnAccount changes one's own account under its lock, and keeps that it was done.
+// changeOwnAccount locks the caller's own account, runs change on it, and writes an audit line.
 func (s *Service) changeOwnAccount(ctx context.Context, caller model.Caller, verb string,
 	change func(*gorm.DB, model.Staff) error) error {
 	defer s.recent.Clear()
@@ -225,7 +225,7 @@ func (s *Service) changeOwnAccount(ctx context.Context, caller model.Caller, ver
 	})
 }
 
-// TOTPAt is the code that a secret shows at an instant, for whoever plays a phone.
+// TOTPAt returns the TOTP code of a secret at the given time, for code that simulates an authenticator app.
 func TOTPAt(secret string, at time.Time) (string, error) {
 	return hotp.GenerateCode(secret, uint64(at.Unix()/totpPeriod))
 }

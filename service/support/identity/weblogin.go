@@ -19,10 +19,11 @@ import (
 	"gongdi/internal/wechat"
 )
 
-// ErrLoginState refuses a callback whose state is not this browser's, has expired or was used.
+// ErrLoginState is returned for an OAuth callback whose state belongs to another browser, has expired or was already
+// used.
 var ErrLoginState = fault.New(fault.Forbidden, "login_state_invalid", "这个链接已经用过，或者过期了")
 
-// WebLoginLife is how long a log-in in the browser may take.
+// WebLoginLife is the time allowed to complete a WeChat login in the browser.
 const WebLoginLife = 30 * time.Minute
 
 const loginTicket vault.Field = "login.ticket"
@@ -33,19 +34,19 @@ type OAuth interface {
 	LoginInBrowser(ctx context.Context, code string) (wechat.Session, error)
 }
 
-// OfficialAccount is the account (公众号) through which residents log in to the browser build.
+// OfficialAccount is the WeChat official account (公众号) through which residents log in to the browser version.
 type OfficialAccount struct {
 	OAuth
 	AppID string
-	// WithUnionID asks for the unionid, which costs the resident a dialogue.
+	// WithUnionID requests the unionid, which makes WeChat show the resident a consent dialogue.
 	WithUnionID bool
 }
 
 // ownPage matches a page of the residents' client, with its escaped parameters.
 var ownPage = regexp.MustCompile(`^/pages(/\w{1,30}){1,4}(\?[\w%=&:.~-]{0,500})?$`)
 
-// BeginWebLogin returns WeChat's address, and the encrypted ticket that only this browser must hold.
-// Anything but one of the client's own pages is replaced by its first page. Nothing is stored.
+// BeginWebLogin returns WeChat's authorization URL, and an encrypted ticket that only this browser may hold. page is
+// where to return afterwards; anything but one of the client's own pages is replaced by "/". Nothing is stored.
 func (s *Service) BeginWebLogin(callback, page string) (address, ticket string, err error) {
 	if !ownPage.MatchString(page) {
 		page = "/"
@@ -55,11 +56,12 @@ func (s *Service) BeginWebLogin(callback, page string) (address, ticket string, 
 	return address, s.Vault.Seal(loginTicket, state+" "+until+" "+page), err
 }
 
-// WebCallback is what a browser brings back from WeChat.
+// WebCallback holds the values that a browser sends when WeChat redirects it back after login.
 type WebCallback struct{ Ticket, State, Code, Device string }
 
-// FinishWebLogin logs a resident in. It returns the page at which the log-in began with a refusal
-// too: ErrLoginState, or WeChat's. For a few seconds the same ticket with the same code succeeds again.
+// FinishWebLogin completes a resident's browser login. It returns the page at which the login began, even with an error
+// (ErrLoginState or one from WeChat). For a few seconds, repeating the call with the same ticket and code succeeds
+// again.
 func (s *Service) FinishWebLogin(ctx context.Context, c WebCallback) (_ NewSession, page string, _ error) {
 	plain, err := s.Vault.Reveal(loginTicket, c.Ticket)
 	parts := strings.Split(plain, " ")
@@ -72,7 +74,7 @@ func (s *Service) FinishWebLogin(ctx context.Context, c WebCallback) (_ NewSessi
 		return NewSession{}, page, ErrLoginState
 	}
 	pass := s.newWebSession(c)
-	// A browser that repeats the callback hangs up on the first, which must still redeem the code.
+	// A browser that repeats the callback cancels the first request, which must still redeem the code.
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), callbackTimeout)
 	defer cancel()
 	switch err = s.useLoginState(ctx, state, pass.Session.TokenHash, time.Unix(until, 0)); {
@@ -98,7 +100,7 @@ func (s *Service) redeemWebCode(ctx context.Context, state, code string, pass *N
 	return failure
 }
 
-// useLoginState succeeds once for a state, on whichever replica.
+// useLoginState marks an OAuth state as used. It returns ErrLoginState if any replica has used the state before.
 func (s *Service) useLoginState(ctx context.Context, state, tokenHash string, until time.Time) error {
 	err := store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 		return tx.Exec("INSERT INTO used_login_states (state_hash, expires_at, token_hash, repeat_until) VALUES (?, ?, ?, ?)",
@@ -113,7 +115,8 @@ func (s *Service) useLoginState(ctx context.Context, state, tokenHash string, un
 	return nil
 }
 
-// deleteLoginStates deletes the states that no replica takes any more, even one whose clock is behind.
+// deleteLoginStates deletes used OAuth states that have been expired for so long that no replica accepts them, even one
+// whose clock is behind.
 func (s *Service) deleteLoginStates(ctx context.Context) error {
 	err := store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 		return tx.Exec("DELETE FROM used_login_states WHERE expires_at < ?", s.Now().Add(-WebLoginLife)).Error

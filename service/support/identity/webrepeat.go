@@ -14,17 +14,17 @@ import (
 	"gongdi/model"
 )
 
-// WeChat's browser may send a callback twice, while WeChat redeems its code only once.
-// The repetition gets the outcome of the first.
+// WeChat's browser may send a login callback twice, but WeChat redeems its code only once. The repeated callback gets
+// the outcome of the first.
 const (
-	repeatLife      = 10 * time.Second // from the end of the first callback
+	repeatLife      = 10 * time.Second // how long a repeat is accepted after the first callback ends
 	callbackTimeout = 20 * time.Second
 	repeatPoll      = 100 * time.Millisecond
 
 	loginToken vault.Field = "login.token"
 )
 
-// The outcomes of a first callback.
+// The stored outcomes of the first callback of a browser login.
 const (
 	outcomeRunning  = ""
 	outcomeLoggedIn = "logged_in"
@@ -32,8 +32,8 @@ const (
 	outcomeFailed   = "failed"
 )
 
-// newWebSession derives the token from the browser's ticket and the code under the data key.
-// A repetition thus gets the same session, although no token is stored.
+// newWebSession returns a session whose token is derived from the browser's ticket and the OAuth code with the data
+// key. A repeated callback thus gets the same session, although no token is stored.
 func (s *Service) newWebSession(c WebCallback) NewSession {
 	pass := s.newPass(model.ResidentSession, "", c.Device)
 	pass.Token = s.Vault.Index(loginToken, c.Ticket+" "+c.Code)[:tokenLength]
@@ -41,7 +41,7 @@ func (s *Service) newWebSession(c WebCallback) NewSession {
 	return pass
 }
 
-// recordOutcome stores how the first callback of a state ended; failure is nil for a log-in.
+// recordOutcome stores how the first callback with an OAuth state ended. failure is nil for a successful login.
 func (s *Service) recordOutcome(ctx context.Context, state string, failure error) error {
 	outcome := outcomeFailed
 	if failure == nil {
@@ -73,7 +73,7 @@ func (s *Service) awaitFirstCallback(ctx context.Context, state string, pass *Ne
 		}
 		err := s.DB.Read(ctx).Raw(findFirstCallback, digestOf(state).String()).Take(&first).Error
 		switch {
-		case errors.Is(err, gorm.ErrRecordNotFound): // this node of a cluster has yet to apply the row
+		case errors.Is(err, gorm.ErrRecordNotFound): // This cluster node has not applied the row yet.
 		case err != nil:
 			return fmt.Errorf("find the first callback of a log-in: %w", err)
 		case first.TokenHash != pass.Session.TokenHash || first.RepeatUntil == nil || !s.Now().Before(*first.RepeatUntil):

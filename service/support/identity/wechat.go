@@ -15,8 +15,8 @@ import (
 	"gongdi/model"
 )
 
-// EnterWechat logs a resident in with the code of wx.login. Whoever comes for
-// the first time becomes a resident. The refusals are the platform's.
+// EnterWechat logs a resident in with a wx.login code, and creates the resident's account on first login. It passes on
+// WeChat's errors.
 func (s *Service) EnterWechat(ctx context.Context, code, device string) (NewSession, model.Resident, error) {
 	person, err := s.Platform.Login(ctx, code)
 	if err != nil {
@@ -40,7 +40,7 @@ func (s *Service) logResidentIn(ctx context.Context, appID string, person wechat
 		return insertSession(tx, pass.Session)
 	}
 	if err = store.Tx(ctx, s.DB, enter); errors.Is(err, gorm.ErrDuplicatedKey) {
-		err = store.Tx(ctx, s.DB, enter) // the same person's first log-in elsewhere came before
+		err = store.Tx(ctx, s.DB, enter) // Retry: a concurrent first login of the same person created the account.
 	}
 	if err != nil {
 		return resident, fmt.Errorf("log a resident in: %w", err)
@@ -60,8 +60,8 @@ FROM wechat_accounts w JOIN residents r ON r.id = w.resident_id WHERE `
 VALUES (?, ?, ?, ?, ?)`
 )
 
-// residentOf finds or creates the resident of an identity. A new identity joins a resident by the
-// unionid alone. Two residents who exist are never merged: each has records of their own.
+// residentOf finds or creates the resident for a WeChat identity. A new identity is linked to an existing resident only
+// by the unionid. Two existing residents are never merged, because each has their own records.
 func (s *Service) residentOf(tx *gorm.DB, appID string, person wechat.Session) (model.Resident, error) {
 	var found struct {
 		model.Resident
@@ -88,10 +88,11 @@ func (s *Service) residentOf(tx *gorm.DB, appID string, person wechat.Session) (
 	return found.Resident, tx.Exec(insertIdentity, appID, person.OpenID, union, found.ID, s.Now()).Error
 }
 
-// randomNickname is a first name to be called by that says nothing about anybody.
+// randomNickname returns an anonymous default nickname for a new resident.
 func randomNickname() string { return "居民" + rand.Text()[:6] }
 
-// CloseAccount logs a resident out for good (注销): their row stays, known by nothing.
+// CloseAccount permanently closes a resident's account (注销). It deletes the WeChat identities and sessions, and clears
+// the nickname and phone number; the row itself remains.
 func CloseAccount(tx *gorm.DB, residentID string, now time.Time) error {
 	for _, statement := range []string{
 		"DELETE FROM wechat_accounts WHERE resident_id = @id",

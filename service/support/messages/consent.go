@@ -17,8 +17,8 @@ import (
 )
 
 const (
-	mostConsents = 20              // of one resident and template; what is beyond is forgotten
-	sameTap      = 2 * time.Minute // between the phone's report of a tap and the platform's
+	mostConsents = 20              // maximum balance per resident and template; further consents are dropped
+	sameTap      = 2 * time.Minute // maximum time between the phone's and WeChat's reports of one tap
 
 	consentsHeld = "SELECT * FROM template_consents WHERE resident_id IN ?"
 	setConsent   = "UPDATE template_consents SET allowed = ?, updated_at = ? WHERE resident_id = ? AND template_id = ?"
@@ -30,10 +30,9 @@ AND at BETWEEN ? AND ? ORDER BY at LIMIT 1`
 
 type consentKey struct{ resident, template string }
 
-// useConsents takes a consent for each letter, and picks out those that have
-// none. Where nothing is known of a resident and template, for a report may be
-// lost, the platform is asked once: it refuses what was not allowed, and that
-// is then known.
+// useConsents deducts one subscription consent (订阅授权) for each push. It returns the pushes to send, and the IDs of
+// those without a consent. If no balance is stored for a resident and template, the push is tried once, because the
+// report of a consent may have been lost; WeChat's refusal then sets the balance.
 func (s *Service) useConsents(tx *gorm.DB, letters []pushMessage,
 	now time.Time) (mine []pushMessage, without []string, err error) {
 	if len(letters) == 0 {
@@ -51,7 +50,7 @@ func (s *Service) useConsents(tx *gorm.DB, letters []pushMessage,
 		n, known := left[key]
 		switch reserved := s.reservedConsents(&l.InboxMessage); {
 		case l.PushGranted || l.template.LongTerm || !known && reserved == 0:
-			// Held since an earlier try, needs none, or unknown.
+			// The push has a consent from an earlier attempt, needs none, or the balance is unknown.
 		case n <= reserved:
 			without = append(without, l.ID)
 			continue
@@ -97,7 +96,7 @@ func (s *Service) holdConsents(tx *gorm.DB, letters []pushMessage) (map[consentK
 	return left, nil
 }
 
-// consentChange is why and when the balance of one resident and template changes.
+// consentChange gives the reason and time of a change to a resident's balance of push consents (订阅授权) for one template.
 type consentChange struct {
 	resident, template string
 	reason             model.ConsentReason
@@ -112,7 +111,8 @@ func entryOf(c consentChange, delta int) model.ConsentEntry {
 	}
 }
 
-// lockConsent holds what a resident allows of a template, from now on known.
+// lockConsent locks and returns a resident's balance of push consents for a template, creating the row if it is
+// missing.
 func (s *Service) lockConsent(tx *gorm.DB, resident, template string, now time.Time) (*model.TemplateConsent, error) {
 	row := model.TemplateConsent{ResidentID: resident, TemplateID: template, UpdatedAt: now}
 	if err := tx.Clauses(clause.OnConflict{DoNothing: true}).Create(&row).Error; err != nil {
@@ -125,7 +125,7 @@ func (s *Service) lockConsent(tx *gorm.DB, resident, template string, now time.T
 	return &row, nil
 }
 
-// insertConsentEntry adds an entry and what it changes.
+// insertConsentEntry stores a consent entry and updates the balance, which it limits to between zero and mostConsents.
 func (s *Service) insertConsentEntry(tx *gorm.DB, b *model.TemplateConsent, e model.ConsentEntry) error {
 	e.Delta = min(max(e.Delta, -b.Allowed), mostConsents-b.Allowed)
 	if err := tx.Create(&e).Error; err != nil {
@@ -146,13 +146,13 @@ func (s *Service) changeConsent(tx *gorm.DB, c consentChange, delta int) error {
 	return s.insertConsentEntry(tx, b, entryOf(c, delta))
 }
 
-// clearConsent notes that nothing is allowed any more.
+// clearConsent sets a resident's balance of push consents for a template to zero.
 func (s *Service) clearConsent(tx *gorm.DB, c consentChange) error {
 	return s.changeConsent(tx, c, -mostConsents)
 }
 
-// recordConsent notes one tap on «allow», which the phone and the platform both
-// report, in any order: the second report of it changes nothing.
+// recordConsent adds one push consent for a tap on "allow". The phone and WeChat both report the tap, in either order;
+// the second report does not change the balance.
 func (s *Service) recordConsent(tx *gorm.DB, c consentChange, source model.ConsentSource, ref string) error {
 	b, err := s.lockConsent(tx, c.resident, c.template, c.at)
 	if err != nil {
@@ -178,9 +178,9 @@ func (s *Service) recordConsent(tx *gorm.DB, c consentChange, source model.Conse
 	return s.insertConsentEntry(tx, b, e)
 }
 
-// Allow notes what a resident answered when asked for subscribe messages, as
-// the phone was told: by template or kind, accept, reject or ban. One accept is
-// one message more; a ban ends what was allowed. The same tap counts once.
+// Allow records a resident's answers to the subscribe message prompt (订阅授权), as reported by the phone. results maps a
+// template ID or kind to accept, reject or ban. An accept allows one more push, and a ban clears the balance. The same
+// tap is counted once.
 func (s *Service) Allow(ctx context.Context, residentID, tap string, results map[string]string) error {
 	if tap == "" {
 		tap = store.NewID()
@@ -193,7 +193,7 @@ func (s *Service) Allow(ctx context.Context, residentID, tap string, results map
 				return fault.UnknownCode("body.results", "没有这类消息", slices.Sorted(maps.Keys(s.Templates)))
 			}
 			if done[template] {
-				continue // two kinds of one template
+				continue // Two kinds share this template.
 			}
 			done[template] = true
 			c := consentChange{residentID, template, model.ConsentAccepted, s.Now()}
@@ -213,7 +213,8 @@ func (s *Service) Allow(ctx context.Context, residentID, tap string, results map
 	})
 }
 
-// templateNamed finds a template's id by itself or by the kind of notification.
+// templateNamed returns the ID of the configured template that key names, either by notification kind or by template
+// ID.
 func (s *Service) templateNamed(key string) (string, bool) {
 	if t, known := s.Templates[key]; known {
 		return t.ID, true
@@ -226,8 +227,8 @@ func (s *Service) templateNamed(key string) (string, bool) {
 	return "", false
 }
 
-// Consent is how many more messages of a kind a resident allows; kinds of one
-// template share them.
+// Consent holds how many more WeChat pushes (订阅消息) of a kind a resident allows. Kinds that share a template share the
+// balance.
 type Consent struct {
 	Kind       string `json:"kind" doc:"of notification; * for all without a template of their own"`
 	TemplateID string `json:"template_id" doc:"to ask with; kinds may share one"`
@@ -235,7 +236,7 @@ type Consent struct {
 	LongTerm   bool   `json:"long_term" doc:"allowed once and for all"`
 }
 
-// ConsentsOf lists the kinds that can be allowed, and how many are.
+// ConsentsOf returns each kind of push that has a template, with the number of pushes that the resident still allows.
 func (s *Service) ConsentsOf(ctx context.Context, residentID string) ([]Consent, error) {
 	var rows []model.TemplateConsent
 	if err := s.DB.Read(ctx).Raw("SELECT * FROM template_consents WHERE resident_id = ?",

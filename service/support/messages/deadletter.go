@@ -13,15 +13,16 @@ import (
 	"gongdi/service/support/county"
 )
 
-// Progress is how far the outbox has come: of Total messages Drained are done
-// with, one way or another.
+// Progress counts messages by the state of their WeChat push. Drained is the number that the outbox has finished with,
+// successfully or not.
 type Progress struct {
 	Total   int64            `json:"total" doc:"messages in inboxes"`
 	Drained int64            `json:"drained" doc:"of which the outbox is done with"`
 	States  map[string]int64 `json:"states" doc:"waiting, sending, retry; done: sent, none (no consent or template), expired, refused, dead, unknown"`
 }
 
-// areaOfMessage is the area of what a message is about, or else of its recipient.
+// areaOfMessage is an SQL expression for the area of a message's subject, or else of its recipient. Its one argument is
+// the fallback area code.
 const areaOfMessage = `COALESCE(CASE about_type
 WHEN 'motion' THEN (SELECT x.area_code FROM motions x WHERE x.id = resident_tidings.about_id)
 WHEN 'complaint' THEN (SELECT x.area_code FROM complaints x WHERE x.id = resident_tidings.about_id)
@@ -32,12 +33,13 @@ WHEN 'notice' THEN (SELECT x.area_code FROM notices x WHERE x.id = resident_tidi
 (SELECT e.area_code FROM bindings b JOIN estates e ON e.id = b.estate_id
 WHERE b.resident_id = resident_tidings.resident_id ORDER BY b.status = 'verified' DESC, b.id DESC LIMIT 1), ?)`
 
-// outsidePractice leaves out the messages of the practice estate. It takes the argument of areaOfMessage.
+// outsidePractice is an SQL condition that excludes the messages of the practice estate (体验小区). It takes the argument
+// of areaOfMessage.
 const outsidePractice = " AND (resident_id NOT IN (SELECT resident_id FROM bindings WHERE estate_id IN " +
 	access.PracticeEstates + ") OR " + areaOfMessage + " NOT" + access.InPractice + ")"
 
-// narrowTo adds to a condition that a message belongs to the caller's street, where there are several.
-// What belongs to none is the first street's.
+// narrowTo extends an SQL condition to select only the messages of the caller's street, if there are several streets. A
+// message that belongs to no street counts as the first street's.
 func narrowTo(db *gorm.DB, caller model.Caller, where string, args ...any) (string, []any, error) {
 	d, err := county.ReadDivision(db)
 	street := d.ScopeOf(caller)
@@ -47,16 +49,16 @@ func narrowTo(db *gorm.DB, caller model.Caller, where string, args ...any) (stri
 	return where + " AND SUBSTR(" + areaOfMessage + ", 1, 9) = ?", append(args, d.Streets[0].Code, street), nil
 }
 
-// ProgressOf counts the messages about one thing by their state, without those to applicants. With a zero About it
-// counts all of the last week.
+// ProgressOf counts the messages about one object by push state, excluding those to residents whose binding is pending.
+// With a zero About it counts all messages of the last week.
 func (s *Service) ProgressOf(ctx context.Context, about model.About) (Progress, error) {
 	return s.ProgressFor(ctx, model.Caller{}, about)
 }
 
-// ProgressFor is ProgressOf within the caller's street.
+// ProgressFor counts messages by push state, as ProgressOf does, within the caller's street.
 func (s *Service) ProgressFor(ctx context.Context, caller model.Caller, about model.About) (Progress, error) {
 	where, args := "at > ?", []any{s.Now().AddDate(0, 0, -7)}
-	index := "resident_tidings_age" // a planner would rather read all messages in the order of their state
+	index := "resident_tidings_age" // Otherwise the query planner would scan all messages in state order.
 	if about.ID != "" {
 		index = "resident_tidings_about"
 		where, args = "about_id = ? AND about_type = ? AND INSTR(kind, ?) <> 1", []any{about.ID, about.Type, wallPrefix}
@@ -93,8 +95,7 @@ func (s *Service) ProgressFor(ctx context.Context, caller model.Caller, about mo
 	return p, nil
 }
 
-// ListDead lists a street's messages that could not be pushed or nobody knows whether they
-// were, the newest first.
+// ListDead returns a page of the caller's street's messages whose push failed or has an unknown outcome, newest first.
 func (s *Service) ListDead(ctx context.Context, caller model.Caller,
 	offset, limit int) ([]model.InboxMessage, int64, error) {
 	where, args, err := narrowTo(s.DB.Read(ctx), caller, isUndelivered)
@@ -107,13 +108,14 @@ func (s *Service) ListDead(ctx context.Context, caller model.Caller,
 	}, offset, limit)
 }
 
-// Blocked is how many messages WeChat refused with one errcode.
+// Blocked holds the number of pushes that WeChat rejected with one errcode.
 type Blocked struct{ Code, Messages int64 }
 
 const countBlocked = `SELECT push_code AS code, COUNT(*) AS messages FROM resident_tidings
 WHERE push_state = 'dead' AND at > ? AND push_code IN (40037, 43107, 45168) GROUP BY push_code ORDER BY push_code`
 
-// CountBlocked counts the last day's dead letters with a deleted template, a ban or a sensitive word.
+// CountBlocked counts, by errcode, the last day's pushes that WeChat rejected because of a deleted template, a ban or a
+// sensitive word.
 func (s *Service) CountBlocked(ctx context.Context) (blocked []Blocked, _ error) {
 	if err := s.DB.Read(ctx).Raw(countBlocked, s.Now().Add(-usefulFor)).Scan(&blocked).Error; err != nil {
 		return nil, fmt.Errorf("count blocked messages: %w", err)
@@ -121,7 +123,7 @@ func (s *Service) CountBlocked(ctx context.Context) (blocked []Blocked, _ error)
 	return blocked, nil
 }
 
-// ErrNotDead says that a message waits for nobody to send it again.
+// ErrNotDead is returned when resending a message whose push has neither failed nor an unknown outcome.
 var ErrNotDead = fault.New(fault.Conflict, "message_not_dead", "这条消息不需要重新发送")
 
 const (
@@ -130,7 +132,7 @@ const (
 push_granted = 0 WHERE `
 )
 
-// Resend puts a dead letter of the caller's street into the outbox again, for a day.
+// Resend queues an undelivered push of the caller's street again, valid for one day.
 func (s *Service) Resend(ctx context.Context, caller model.Caller, id string) error {
 	n, err := s.resendWhere(ctx, caller, isUndelivered+" AND id = ?", id)
 	if err == nil && n == 0 {
@@ -139,8 +141,8 @@ func (s *Service) Resend(ctx context.Context, caller model.Caller, id string) er
 	return err
 }
 
-// ResendAll puts every dead letter of the caller's street into the outbox again: after a mistake of the
-// settings, or a day without the platform. Those that may have arrived are sent again one by one.
+// ResendAll queues every failed push of the caller's street again, for example after a settings mistake or a WeChat
+// outage, and returns their number. Pushes that may have arrived must be resent one by one with Resend.
 func (s *Service) ResendAll(ctx context.Context, caller model.Caller) (int64, error) {
 	return s.resendWhere(ctx, caller, "push_state = 'dead'")
 }

@@ -11,15 +11,15 @@ import (
 	"gongdi/model"
 )
 
-// The platform's events about subscribe messages.
+// The names of WeChat's events about subscribe messages (订阅消息).
 const (
-	EventPopup  = "subscribe_msg_popup_event"  // somebody answered when asked
-	EventChange = "subscribe_msg_change_event" // somebody changed their settings
-	EventSent   = "subscribe_msg_sent_event"   // what became of a message that was sent
+	EventPopup  = "subscribe_msg_popup_event"  // the user answered the subscription prompt
+	EventChange = "subscribe_msg_change_event" // the user changed their subscription settings
+	EventSent   = "subscribe_msg_sent_event"   // the delivery result of a sent message
 )
 
-// Event is what the platform pushed about somebody's subscribe messages, after
-// the push's signature was verified and its body decrypted.
+// Event is a WeChat callback about a user's subscribe messages (订阅消息), with its signature verified and its body
+// decrypted.
 type Event struct {
 	Name   string
 	OpenID string    // FromUserName
@@ -27,16 +27,16 @@ type Event struct {
 	Items  []EventItem
 }
 
-// EventItem is what the event says of one template.
+// EventItem is the part of a WeChat subscribe message event that concerns one template.
 type EventItem struct {
 	TemplateID string
 	Status     string // SubscribeStatusString: accept, reject, ban
-	MsgID      string // of a message that was sent
-	ErrorCode  int64  // zero: it arrived
+	MsgID      string // the ID of a sent message
+	ErrorCode  int64  // zero means delivered
 }
 
-// HandleEvent takes an event into account. The same event again changes nothing; one
-// of somebody unknown, or of another kind, neither.
+// HandleEvent updates push consents or delivery states from a WeChat event. A repeated event, an event of an unknown
+// user and an event of another kind change nothing.
 func (s *Service) HandleEvent(ctx context.Context, e Event) error {
 	var residents []string
 	query := "SELECT resident_id FROM wechat_accounts WHERE app_id = ? AND open_id = ?"
@@ -77,15 +77,15 @@ func (s *Service) applyEventItem(tx *gorm.DB, resident string, e Event, i int) e
 const (
 	pushByMsgID = `SELECT * FROM resident_tidings WHERE resident_id = ? AND push_msgid = ? AND push_state IN ('sent',
 'refused')`
-	// The platform's number is not known of a push whose answer did not come.
+	// unansweredPushes selects the pushes that have no WeChat message ID, because WeChat's response never arrived.
 	unansweredPushes = `SELECT * FROM resident_tidings WHERE resident_id = ? AND push_state IN ('unknown', 'sending')
 AND push_msgid = '' ORDER BY at LIMIT 20`
 	setArrived = `UPDATE resident_tidings SET push_state = ?, push_after = NULL, push_code = ?, push_msgid = ?
 WHERE id = ?`
 )
 
-// recordArrival notes what the platform says of a message: so a push whose answer
-// was lost is known to have arrived, and is not sent again.
+// recordArrival stores the delivery result that WeChat reports for a push. A push whose response was lost is thus known
+// to have arrived, and is not sent again.
 func (s *Service) recordArrival(tx *gorm.DB, resident string, item EventItem) error {
 	var rows []model.InboxMessage
 	if err := tx.Raw(pushByMsgID, resident, item.MsgID).Scan(&rows).Error; err != nil {

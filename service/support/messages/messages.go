@@ -1,5 +1,5 @@
-// Package messages tells residents and staff what concerns them. The inbox
-// (消息) is the record; every other way to reach somebody only points to it.
+// Package messages notifies residents and staff. The inbox (消息) is the authoritative record; every other channel only
+// points to it.
 package messages
 
 import (
@@ -18,64 +18,60 @@ import (
 
 const textField vault.Field = "message.text"
 
-// Service reads inboxes, and announces what is new in them by subscribe messages (订阅消息).
+// Service reads inboxes, and announces new messages with WeChat subscribe messages (订阅消息).
 type Service struct {
 	DB *store.DB
 	store.Clock
-	// Platform sends the pushes; AppID is whose openids are good there, and
-	// Templates are the account's, by the kind of notification. Without any the inbox
-	// stands alone.
+	// Platform sends the pushes through WeChat. AppID is the mini-program whose openids are used, and Templates are its
+	// templates by notification kind. Without templates, messages appear only in the inbox.
 	Platform  Notifier
 	AppID     string
 	Templates map[string]Template
 	Quiet     Quiet
 }
 
-// Notification is what residents are told. A capability that has something to tell
-// makes one call, inside the transaction of the cause:
+// Notification is the content of a message to residents or staff. A feature sends one with a single call, inside the
+// transaction of the change that it reports:
 //
 //	messages.Send(tx, residents, messages.Notification{
 //		Kind: "complaint_progress", AboutType: "complaint", AboutID: c.ID,
-//		Text: "您反映的事有答复了，请看一看\n" + words, PushText: "您反映的事有答复了",
+//		Text: "您反映的事有答复了，请看一看", PushText: "您反映的事有答复了",
 //		Fields: map[string]string{"status": "已答复"},
 //	}, now)
 //
-// The inbox then has it, and the outbox sends a push to the phones of those who
-// allow that: nothing else is to be set up. The account's templates are
-// configured by Kind; a kind without its own takes the one of "*".
+// The message then appears in the inbox, and the outbox pushes it to the phones of those who allow it; no other setup
+// is needed. WeChat templates are configured by Kind; a kind without its own uses the template of "*".
 type Notification struct {
 	Kind      string // at most 32 characters
 	AboutType string
 	AboutID   string
-	// Text stands in the inbox, in full. Its first line says in people's words
-	// what happened and what to do now; the rest follows below.
+	// Text is the full text shown in the inbox. Its first line says in everyday words what happened and what to do;
+	// details follow below.
 	Text string
-	// Asks says that it waits for the reader's answer.
+	// Asks means that the message awaits an answer from the reader.
 	Asks bool
-	// PushText and Fields are what the phone may show, to whoever looks at it: no
-	// name, number, home or choice, and nothing that somebody wrote about their
-	// affairs. PushText is one line, best within 20 characters; Fields are the values
-	// that templates may take by meaning (title, estate, closes, …), instants
-	// written by FormatInstant.
+	// PushText and Fields are shown in the push, where anybody near the phone can see them. They must contain no name,
+	// number, home, choice or private text that somebody wrote. PushText is one line, ideally within 20 characters. Fields
+	// are the named values that templates may use (title, estate, closes, …); format times with FormatInstant.
 	PushText string
 	Fields   map[string]string
-	// Until is from when the push is of no use; the zero value is after a day.
+	// Until is when the push expires; the zero value means after one day.
 	Until time.Time
-	// Urgent lets a notice use the reader's last consent.
+	// Urgent allows a notice to use up the reader's last push consent (订阅授权).
 	Urgent bool
 }
 
-// textMost is the longest text of a message, in characters.
+// textMost is the maximum length of a message's text, in characters.
 const textMost = 500
 
-// Send puts a notification into residents' inboxes, and so into the outbox, inside the
-// transaction of its cause. For a whole audience leave word of the cause in one
-// row, and call Send in the background by some hundreds.
+// Send adds a notification to residents' inboxes, which also queues its push, inside the transaction of the change that
+// it reports. For a whole audience, record the change in one row instead, and call Send from a background job in
+// batches of a few hundred.
 func Send(tx *gorm.DB, residents []string, notification Notification, at time.Time) error {
 	return SendAll(tx, notification.For(residents, at))
 }
 
-// For makes the message of each resident, for SendAll.
+// For returns one inbox message for each resident, to be passed to SendAll.
 func (n Notification) For(residents []string, at time.Time) []model.InboxMessage {
 	if len(residents) == 0 {
 		return nil
@@ -89,7 +85,7 @@ func (n Notification) For(residents []string, at time.Time) []model.InboxMessage
 	return all
 }
 
-// SendAll is Send for the messages of several causes in one transaction.
+// SendAll stores prepared inbox messages, which may come from several notifications, and queues their pushes.
 func SendAll(tx *gorm.DB, all []model.InboxMessage) error {
 	rows := make([][]any, len(all))
 	for i, m := range all {
@@ -114,8 +110,8 @@ const (
 WHERE about_type = ? AND about_id = ? AND resident_id = ? AND asks <> 0`
 )
 
-// Answered notes that a resident has answered what messages about a thing ask,
-// in the transaction of the answer. They then count as read.
+// Answered marks a resident's messages about an object as answered and read. Call it in the transaction that stores the
+// answer.
 func Answered(tx *gorm.DB, resident, aboutType, aboutID string) error {
 	if err := tx.Exec(markAnsweredBy, aboutType, aboutID, resident).Error; err != nil {
 		return fmt.Errorf("note the answer about %s %s: %w", aboutType, aboutID, err)
@@ -123,7 +119,7 @@ func Answered(tx *gorm.DB, resident, aboutType, aboutID string) error {
 	return nil
 }
 
-// Decided notes that nobody's answer about a thing is waited for any more.
+// Decided marks all messages about an object as no longer awaiting an answer.
 func Decided(tx *gorm.DB, aboutType, aboutID string) error {
 	if err := tx.Exec(markAnswered, aboutType, aboutID).Error; err != nil {
 		return fmt.Errorf("note that %s %s is decided: %w", aboutType, aboutID, err)
@@ -131,7 +127,7 @@ func Decided(tx *gorm.DB, aboutType, aboutID string) error {
 	return nil
 }
 
-// newMessage is the message without whom it is for.
+// newMessage returns the notification as an inbox message without a recipient.
 func (n Notification) newMessage(at time.Time) model.InboxMessage {
 	message := model.InboxMessage{
 		Kind: n.Kind, AboutType: n.AboutType, AboutID: n.AboutID, Asks: n.Asks,
@@ -145,8 +141,7 @@ func (n Notification) newMessage(at time.Time) model.InboxMessage {
 	return message
 }
 
-// Inbox is a page of somebody's messages, with how many there are and how many
-// of those are unread.
+// Inbox is a page of a user's messages, with the total and unread counts.
 type Inbox struct {
 	Messages []model.InboxMessage
 	Total    int64
@@ -159,18 +154,18 @@ const (
 	newestFirst = " ORDER BY at DESC, id DESC LIMIT ? OFFSET ?"
 )
 
-// newestOfThing is the condition that no later message about the same thing has taken a message's place.
+// newestOfThing is an SQL condition that no later message about the same object has replaced the message t.
 var newestOfThing = ` AND NOT EXISTS (SELECT 1 FROM resident_tidings l
 WHERE l.resident_id = t.resident_id AND l.staff_id = t.staff_id
 AND l.about_type = t.about_type AND l.about_id = t.about_id AND (l.at > t.at OR l.at = t.at AND l.id > t.id)
 AND ` + mayReplace + ")"
 
-// ToResident is the condition that a message is not for a staff account. Written as an equality, it would make
+// ToResident is the SQL condition that a message is not for a staff account. Written as an equality, it would make
 // SQLite read the messages of all residents through the index on staff_id.
 const ToResident = "LENGTH(staff_id) = 0"
 
-// ofReader says whose messages a caller reads: their own, and as an account of
-// the office none of those that they have as a resident.
+// ofReader returns the SQL condition that selects the caller's messages; it takes the caller's ID. A person's staff and
+// resident inboxes are separate.
 func ofReader(caller model.Caller) string {
 	if caller.Kind == model.StaffSession {
 		return "staff_id = ?"
@@ -178,8 +173,8 @@ func ofReader(caller model.Caller) string {
 	return "resident_id = ? AND " + ToResident
 }
 
-// InboxOf reads the caller's messages, the newest first: a resident's as one for
-// each thing, its newest; the office's all.
+// InboxOf returns a page of the caller's messages, newest first. A resident normally sees only the newest message about
+// each object; staff see all.
 func (s *Service) InboxOf(ctx context.Context, caller model.Caller, offset, limit int) (Inbox, error) {
 	var in Inbox
 	db, own := s.DB.Read(ctx), ofReader(caller)
@@ -195,7 +190,7 @@ func (s *Service) InboxOf(ctx context.Context, caller model.Caller, offset, limi
 	if err := db.Raw(inboxPage+own+newestFirst, caller.ID, limit, offset).Scan(&in.Messages).Error; err != nil {
 		return in, fmt.Errorf("read an inbox: %w", err)
 	}
-	for i := range in.Messages { // nobody waits for an answer that comes too late
+	for i := range in.Messages { // An expired message no longer awaits an answer.
 		m := &in.Messages[i]
 		m.Asks = m.Asks && (m.PushUntil == nil || s.Now().Before(*m.PushUntil))
 	}
@@ -219,7 +214,7 @@ const (
 	markAllRead  = "UPDATE resident_tidings SET read_at = ? WHERE read_at IS NULL AND at <= ? AND "
 )
 
-// CheckOwn refuses, with not found, a message that is not in the caller's inbox.
+// CheckOwn returns a not-found error unless the message is in the caller's inbox.
 func (s *Service) CheckOwn(ctx context.Context, caller model.Caller, id string) error {
 	var n int64
 	if err := s.DB.Read(ctx).Raw(messageThere+ofReader(caller), id, caller.ID).Scan(&n).Error; err != nil {
@@ -231,7 +226,7 @@ func (s *Service) CheckOwn(ctx context.Context, caller model.Caller, id string) 
 	return nil
 }
 
-// Read notes that a message was read; the first time counts.
+// Read marks a message as read. Only the time of the first reading is stored.
 func (s *Service) Read(ctx context.Context, caller model.Caller, id string) error {
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 		if err := tx.Exec(markRead+ofReader(caller), s.Now(), id, caller.ID).Error; err != nil {
@@ -241,7 +236,7 @@ func (s *Service) Read(ctx context.Context, caller model.Caller, id string) erro
 	})
 }
 
-// ReadAll notes that everything was read that is in the inbox by now.
+// ReadAll marks all messages now in the caller's inbox as read.
 func (s *Service) ReadAll(ctx context.Context, caller model.Caller) error {
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 		now := s.Now()
@@ -252,10 +247,11 @@ func (s *Service) ReadAll(ctx context.Context, caller model.Caller) error {
 	})
 }
 
-// How the personal data of messages is erased.
+// The operations that erase the personal data in messages and push consents.
 var (
-	EraseMessages       = store.DeleteRows("resident_tidings")
-	EraseRecipient      = store.EmptyColumns("resident_tidings", "resident_id") // of a message that staff have too
+	EraseMessages = store.DeleteRows("resident_tidings")
+	// for a message that is also in a staff account's inbox
+	EraseRecipient      = store.EmptyColumns("resident_tidings", "resident_id")
 	EraseConsents       = store.DeleteRows("template_consents").By("resident_id")
 	EraseConsentEntries = store.DeleteRows("consent_entries")
 )

@@ -10,25 +10,26 @@ import (
 	"gongdi/model"
 )
 
-// activeAccounts may log in; each comes with the resident whose WeChat it is linked to.
+// activeAccounts is the start of a query for the staff accounts that are not disabled, each with the ID of the resident
+// who has the same WeChat. Append a condition to it.
 const activeAccounts = `SELECT a.id AS staff_id, COALESCE((SELECT MIN(w.resident_id) FROM staff_wechat l
 JOIN wechat_accounts w ON w.app_id = l.app_id AND w.open_id = l.open_id
 WHERE l.staff_id = a.id AND l.unlinked_at IS NULL), '') AS resident_id
 FROM staff a WHERE a.disabled_at IS NULL AND `
 
-// deskAccounts act for departments in an area, the street and the community for what is their own.
+// deskAccounts selects the active staff accounts that act for @departments in @area. Street and community accounts are
+// included when their own handler code is among @departments.
 const deskAccounts = activeAccounts + `SUBSTR(@area, 1, LENGTH(a.area_code)) = a.area_code
 AND (a.role = 'department' AND a.department IN @departments OR a.role = 'street' AND @street IN @departments
 OR a.role = 'community' AND @community IN @departments)
 ORDER BY a.id`
 
-// communityAccounts are those of one community.
+// communityAccounts selects the active staff accounts of the community @area.
 const communityAccounts = activeAccounts + `a.role = 'community' AND a.area_code = @area ORDER BY a.id`
 
-// NotifyDesks puts a notification into the inbox of every account of some departments that
-// reaches an area, the street's by its own code, inside the transaction of the
-// cause. Who linked WeChat and allows it is notified on the phone; a push
-// names no resident, as everywhere.
+// NotifyDesks sends a notification to every account of the given departments that covers an area, inside the
+// transaction of the change that it reports. The street office is named by its own department code. Staff who have
+// linked WeChat and allow it also get a push, which never names a resident.
 func NotifyDesks(tx *gorm.DB, departments []string, area string, notification Notification, at time.Time) error {
 	if len(departments) == 0 {
 		return nil
@@ -37,7 +38,8 @@ func NotifyDesks(tx *gorm.DB, departments []string, area string, notification No
 		"street": model.StreetDepartment, "community": model.CommunityHandler(area)}, notification, at)
 }
 
-// StaffedDepartments selects the departments that have an active account. It takes the area.
+// StaffedDepartments selects the departments that have an active account covering an area. Its argument is the area
+// code.
 const StaffedDepartments = `SELECT DISTINCT department FROM staff WHERE disabled_at IS NULL AND role = 'department'
 AND SUBSTR(?, 1, LENGTH(area_code)) = area_code`
 
@@ -54,7 +56,8 @@ AND SUBSTR(?, 1, LENGTH(area_code)) = area_code`
 	return has, nil
 }
 
-// ListStaffedDesks returns the street, and the departments and the community that have an active account for an area.
+// ListStaffedDesks returns the handler codes of the departments and the community that have an active account for an
+// area, and always the street office's code.
 func ListStaffedDesks(db *gorm.DB, area string) ([]string, error) {
 	var codes []string
 	if err := db.Raw(StaffedDepartments, area).Scan(&codes).Error; err != nil {
@@ -80,13 +83,14 @@ func NotifyAccount(tx *gorm.DB, staffID string, notification Notification, at ti
 	return notifyAccounts(tx, activeAccounts+"a.id = @id", map[string]any{"id": staffID}, notification, at)
 }
 
-// administrators look after the installation. Of several streets those are the county's, if it has any.
+// administrators selects the accounts that administer the installation. With several streets these are the county's
+// administrators, if there are any.
 const administrators = activeAccounts + `a.role = @role AND (LENGTH(a.area_code) = 6
 OR NOT EXISTS (SELECT 1 FROM areas WHERE LENGTH(parent) = 6 AND added_later = 1)
 OR NOT EXISTS (SELECT 1 FROM staff c WHERE c.role = @role AND c.disabled_at IS NULL AND LENGTH(c.area_code) = 6))
 ORDER BY a.id`
 
-// NotifyAdministrators puts a notification into the inbox of those who look after the installation.
+// NotifyAdministrators puts a notification into the inboxes of the installation's administrators.
 func NotifyAdministrators(tx *gorm.DB, notification Notification, at time.Time) error {
 	return notifyAccounts(tx, administrators, map[string]any{"role": model.RoleAdmin}, notification, at)
 }

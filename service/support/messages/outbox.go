@@ -20,44 +20,43 @@ import (
 	"gongdi/model/quantity"
 )
 
-// Notifier sends subscribe messages.
+// Notifier sends WeChat subscribe messages (订阅消息).
 type Notifier interface {
 	Notify(ctx context.Context, n wechat.Note) (msgID string, err error)
 }
 
-// The states of a push. The row of the message is its place in the outbox,
-// written in the transaction of the cause.
+// The states of a push. A message's row doubles as its outbox entry, and is written in the transaction of the change
+// that it reports.
 const (
 	pushNew     = ""
-	pushSending = "sending" // a worker holds it until its push_after
+	pushSending = "sending" // leased to a worker until push_after
 	pushRetry   = "retry"
 	pushSent    = "sent"
-	pushNone    = "none"    // no template, no consent, or nobody to send it to
-	pushExpired = "expired" // of no use any more
-	pushRefused = "refused" // the platform says that no consent is left
-	pushDead    = "dead"    // wrong, or tried too often: for the office to see
-	pushUnknown = "unknown" // the platform was asked and did not answer in time: for the office to see
+	pushNone    = "none"    // no template, no consent, or no WeChat recipient
+	pushExpired = "expired" // too late to be useful
+	pushRefused = "refused" // WeChat reports that no consent is left
+	pushDead    = "dead"    // invalid, or failed too often; shown to the office
+	pushUnknown = "unknown" // WeChat did not respond in time; shown to the office
 )
 
 const (
-	usefulFor     = 24 * time.Hour // unless the cause says until when
+	usefulFor     = 24 * time.Hour // a push's lifetime, unless the notification sets Until
 	leaseDuration = 5 * time.Minute
-	leaseMargin   = 30 * time.Second // no sending begins later before the hold lapses
-	maxClaimed    = 100              // at once by one worker
-	senders       = 8                // of one worker
+	leaseMargin   = 30 * time.Second // no send starts within this time before the lease ends
+	maxClaimed    = 100              // pushes claimed at once by one worker
+	senders       = 8                // concurrent sends per worker
 	maxCandidates = 400
 )
 
-// backoff is how long a push waits after each try that did nothing; after the
-// last it is dead.
+// backoff lists the delays after each failed attempt to send a push. After the last retry the push is marked dead.
 var backoff = []time.Duration{time.Minute, 5 * time.Minute, 30 * time.Minute, 2 * time.Hour, 6 * time.Hour}
 
-// Quiet are the hours in which nobody's phone rings for the office, in
-// Shanghai; the zero value is none.
+// Quiet defines the quiet hours, in Shanghai time, during which no notifications are sent to phones. The zero value
+// means none.
 type Quiet struct{ From, To int }
 
-// Holds says whether t lies in the quiet hours. From is the first quiet hour,
-// To the first that is not.
+// Holds reports whether t lies in the quiet hours. From is the first quiet hour, and To the first hour that is not
+// quiet.
 func (q Quiet) Holds(t time.Time) bool {
 	hour := t.In(quantity.Shanghai).Hour()
 	if q.From <= q.To {
@@ -66,8 +65,8 @@ func (q Quiet) Holds(t time.Time) bool {
 	return hour >= q.From || hour < q.To
 }
 
-// ReadQuiet reads the setting GONGDI_WECHAT_QUIET_HOURS: "22-8" or "none".
-// Left empty it means 22-8, or before a stand-in none.
+// ReadQuiet parses the setting GONGDI_WECHAT_QUIET_HOURS: "22-8" or "none". An empty setting means 22-8, or none if
+// beforeStandIn says that WeChat is simulated.
 func ReadQuiet(text string, beforeStandIn bool) (Quiet, error) {
 	switch {
 	case text == "none", text == "" && beforeStandIn:
@@ -110,8 +109,8 @@ ORDER BY push_after LIMIT @most) again
 UNION ALL SELECT * FROM (SELECT id FROM resident_tidings WHERE push_state = 'sending' AND push_after <= @now
 ORDER BY push_after LIMIT @most) lapsed`
 
-// duePushes finds some of the pushes to send, by chance among the first, so that
-// workers seldom reach for the same.
+// duePushes returns the IDs of a batch of due pushes. The batch starts at a random position among the earliest ones, so
+// that workers seldom compete for the same rows.
 func (s *Service) duePushes(ctx context.Context) ([]string, error) {
 	var ids []string
 	args := map[string]any{"now": s.Now(), "most": maxCandidates}
@@ -125,7 +124,7 @@ func (s *Service) duePushes(ctx context.Context) ([]string, error) {
 	return ids, nil
 }
 
-// pushMessage is a push that this worker holds.
+// pushMessage is a push that this worker has claimed for sending.
 type pushMessage struct {
 	model.InboxMessage
 	template Template
@@ -142,8 +141,8 @@ WHERE id IN ? AND push_state IN ('', 'retry', 'sending') AND push_after <= ?`
 	openIDsOf  = "SELECT resident_id, open_id FROM wechat_accounts WHERE app_id = ? AND resident_id IN ?"
 )
 
-// claimPushes takes pushes for this worker alone, with the consents that they use up,
-// and sets aside what is not to be sent.
+// claimPushes leases the given pushes to this worker and deducts the consents that they use. Pushes that are expired or
+// cannot be sent get their final state instead.
 func (s *Service) claimPushes(ctx context.Context, ids []string) (mine []pushMessage, err error) {
 	err = store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 		mine = nil
@@ -206,8 +205,7 @@ func (s *Service) openIDs(tx *gorm.DB, rows []model.InboxMessage) (map[string]st
 	return out, nil
 }
 
-// sendClaimed sends what was claimed. When ctx ends, or the hold is about to lapse,
-// the rest is given back.
+// sendClaimed sends the claimed pushes. When ctx ends or the lease is about to expire, it releases the rest.
 func (s *Service) sendClaimed(ctx context.Context, mine []pushMessage) error {
 	until := s.Now().Add(leaseDuration - leaseMargin)
 	work := make(chan *pushMessage)
@@ -238,8 +236,8 @@ push_granted = ?
 WHERE id = ? AND push_claim = ? AND push_state = 'sending'`
 )
 
-// sendOne asks the platform and notes what came of it. An end of the process
-// in between leaves the push held; when the hold lapses it is sent again.
+// sendOne sends one push through WeChat and stores the result. If the process dies in between, the push stays leased
+// and is sent again when the lease expires.
 func (s *Service) sendOne(ctx context.Context, l *pushMessage, until time.Time) error {
 	finish := context.WithoutCancel(ctx)
 	if ctx.Err() != nil || !s.Now().Before(until) {
@@ -260,7 +258,7 @@ func (s *Service) sendOne(ctx context.Context, l *pushMessage, until time.Time) 
 		case done.Error != nil:
 			return fmt.Errorf("note the push of message %s: %w", l.ID, done.Error)
 		case done.RowsAffected == 0:
-			return nil // the platform has told already, or another worker holds it
+			return nil // WeChat's event has already set the result, or another worker holds the push.
 		case refund:
 			return s.changeConsent(tx, consentChange{l.ResidentID, l.template.ID, model.ConsentRefunded, now}, 1)
 		case state == pushRefused:
@@ -270,8 +268,8 @@ func (s *Service) sendOne(ctx context.Context, l *pushMessage, until time.Time) 
 	})
 }
 
-// judgeTry says what becomes of a push after its so-many-th try. What may have
-// arrived is not sent again.
+// judgeTry returns a push's new state after its latest attempt, and the time of any retry. A push that may have arrived
+// is not retried.
 func judgeTry(tries int, failed error, now time.Time) (state string, after *time.Time) {
 	switch {
 	case failed == nil:

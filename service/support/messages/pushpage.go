@@ -6,8 +6,9 @@ import (
 	"gongdi/model"
 )
 
-// addSubject names a resident's message in the address of the inbox, which then leads on to the message's own page.
-// A mini-program that ignores the parameters shows its inbox. Any other page is returned as it is.
+// addSubject adds a resident's message's kind and subject to the inbox page's address, so that the inbox can forward to
+// the subject's own page. A mini-program that ignores the parameters shows its inbox. Any other page is returned
+// unchanged.
 func addSubject(page string, m *model.InboxMessage) string {
 	if page != pageOfInbox || m.StaffID != "" {
 		return page

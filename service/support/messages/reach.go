@@ -10,21 +10,22 @@ import (
 	"gongdi/model"
 )
 
-// The kinds of a vote's own messages.
+// The kinds of message that announce a vote and its result.
 const (
 	// KindVoteNotice announces a vote that opens later.
 	KindVoteNotice = "motion_published"
 	KindVoteResult = "motion_result"
 )
 
-// VoteReminders are the kinds that ask somebody to vote now.
+// VoteReminders lists the kinds of message that ask a resident to vote now.
 var VoteReminders = []string{"motion_opened", "motion_closing_48h", "motion_closing_4h"}
 
-// noticeKinds announce something to a whole audience, and ask nothing of it.
+// noticeKinds lists the kinds of message that announce something to a whole audience and need no answer.
 var noticeKinds = []string{"notice", "work_day", KindVoteNotice}
 
-// reservedConsents returns how many consents a message must leave unused. A notice that is not urgent never takes
-// the last one of a template that other kinds share: a reminder to vote or a promised answer will need it.
+// reservedConsents returns how many push consents (订阅授权) a message must leave unused. A notice that is not urgent never
+// uses the last consent of a template shared with other kinds, because a reminder to vote or a promised answer will
+// need it.
 func (s *Service) reservedConsents(m *model.InboxMessage) int {
 	own, _ := s.templateOf(m.Kind)
 	if m.PushUrgent || own.LongTerm || !slices.Contains(noticeKinds, baseKind(m.Kind)) {
@@ -47,7 +48,7 @@ AND EXISTS (SELECT 1 FROM wechat_accounts a WHERE a.resident_id = c.resident_id 
 WHERE about_id IN ? AND kind IN ? AND ` + ToResident
 )
 
-// readConsents returns the consents that some residents have left, if they use the mini-program.
+// readConsents returns the remaining push consents of those of the given residents who use the mini-program.
 func (s *Service) readConsents(db *gorm.DB, residents []string) (map[consentKey]int, error) {
 	left := map[consentKey]int{}
 	for some := range slices.Chunk(residents, idsInQuery) {
@@ -62,21 +63,22 @@ func (s *Service) readConsents(db *gorm.DB, residents []string) (map[consentKey]
 	return left, nil
 }
 
-// Household is a home, or a voter, that was to be told of something.
+// Household is a home, or a voter, that a notification was meant to reach.
 type Household struct {
 	AboutID   string
-	Residents []string // its bound accounts; may be empty
-	Texted    bool     // an SMS was delivered to it
+	Residents []string // the accounts bound to the home; may be empty
+	Texted    bool     // an SMS was delivered to the household
 }
 
-// Mailing names some messages and the households that they were meant for.
+// Mailing identifies a set of sent messages, by kind and time, and the households that they were meant to reach.
 type Mailing struct {
 	Kinds      []string
-	Since      time.Time // earlier messages are left out; may be zero
+	Since      time.Time // earlier messages are ignored; may be zero
 	Households []Household
 }
 
-// Split counts households by how they were told, each under the first way that applies.
+// Split counts households by the channel through which they were notified. Each household counts under the first
+// channel that applies.
 type Split struct {
 	Wechat     int `json:"wechat" doc:"WeChat took the message, or it is queued and has a consent"`
 	SMS        int `json:"sms" doc:"an SMS was delivered"`
@@ -84,7 +86,7 @@ type Split struct {
 	NotReached int `json:"not_reached" doc:"no message of any kind"`
 }
 
-// SplitMailing counts how the households of a mailing were told.
+// SplitMailing counts a mailing's households by the channel that reached them: WeChat, SMS, the inbox only, or none.
 func (s *Service) SplitMailing(db *gorm.DB, m Mailing) (split Split, _ error) {
 	pushed, err := s.findPushed(db, m)
 	if err != nil {
@@ -112,7 +114,8 @@ func (s *Service) SplitMailing(db *gorm.DB, m Mailing) (split Split, _ error) {
 
 type addressee struct{ about, resident string }
 
-// findPushed returns everybody who has a message of a mailing, with whether WeChat delivers one.
+// findPushed returns each recipient of a mailing's messages, mapped to whether WeChat has sent or will send them a
+// push.
 func (s *Service) findPushed(db *gorm.DB, m Mailing) (map[addressee]bool, error) {
 	rows, err := readMailing(db, m)
 	if err != nil {
@@ -163,8 +166,9 @@ func readMailing(db *gorm.DB, m Mailing) (all []model.InboxMessage, _ error) {
 	return all, nil
 }
 
-// NoneReached returns the condition that a resident has messages about some things since an instant, of which she
-// has read none and WeChat has delivered none. All but aboutType are SQL expressions; aboutIDs is a list of them.
+// NoneReached returns an SQL condition that a resident has received messages about the given objects since a time, but
+// has read none and had none pushed through WeChat. All arguments but aboutType are SQL expressions; aboutIDs is a list
+// of them.
 func NoneReached(resident, aboutType, aboutIDs, since string) string {
 	return fmt.Sprintf(`(SELECT MAX(t.read_at IS NOT NULL OR t.push_state = '%s') FROM resident_tidings t
 WHERE t.resident_id = %s AND t.about_type = '%s' AND t.about_id IN (%s) AND t.at >= %s) = 0`,

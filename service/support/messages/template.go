@@ -15,33 +15,32 @@ import (
 	"gongdi/model/rule/roster"
 )
 
-// Template is how the mini-program's account shows one kind of notification, or, under
-// the kind "*", all that have none of their own. Kinds may share a template.
+// Template is the WeChat subscribe message template (订阅消息模板) for one kind of notification or, under the kind "*", for
+// all kinds without their own. Kinds may share a template.
 type Template struct {
-	ID string `json:"id"` // the platform's
-	// Fields say which of the template's keys holds what: {"title":"thing1"}.
-	// Every notification has text, time and remark; its cause adds others (title,
-	// estate, closes, …). What begins with "=" is fixed wording.
+	ID string `json:"id"` // WeChat's template ID
+	// Fields maps a notification's values to the template's keys: {"title":"thing1"}. Every notification has text, time
+	// and remark, and may add others (title, estate, closes, …). A name that begins with "=" is fixed text.
 	Fields map[string]string `json:"fields"`
-	// Page is opened by a touch; {id} stands for what the notification is about. The
-	// inbox when empty.
+	// Page is the mini-program page opened by tapping the push; {id} is replaced by the ID of the notification's subject.
+	// It defaults to the inbox.
 	Page string `json:"page"`
-	// LongTerm is one that is allowed once and for all (长期订阅).
+	// LongTerm marks a long-term subscription (长期订阅), which the user allows once for all messages.
 	LongTerm bool `json:"long_term"`
 
-	values map[string]string // by key; a ChosenTemplate has them in place of Fields
+	values map[string]string // values by template key; set instead of Fields for a ChosenTemplate
 }
 
 const anyKind = "*"
 
-// standIn are the templates of the stand-in, so that whoever tries the
-// product and allows messages sees them arrive.
+// standIn holds the templates used with the simulated WeChat, so that people who try the product and allow messages see
+// them arrive.
 //
 //go:embed standin.json
 var standIn string
 
-// ReadTemplates reads the setting GONGDI_WECHAT_TEMPLATES. Left empty it means
-// none, or before a stand-in the stand-in's.
+// ReadTemplates parses the setting GONGDI_WECHAT_TEMPLATES. An empty setting means no templates, or the built-in ones
+// if beforeStandIn says that WeChat is simulated.
 func ReadTemplates(text string, beforeStandIn bool) (map[string]Template, error) {
 	if text == "" && beforeStandIn {
 		text = standIn
@@ -60,7 +59,7 @@ func ReadTemplates(text string, beforeStandIn bool) (map[string]Template, error)
 	return templates, nil
 }
 
-// templateOf finds how a kind of notification is shown.
+// templateOf returns the template for a kind of notification, falling back to the template of "*".
 func (s *Service) templateOf(kind string) (Template, bool) {
 	t, known := s.Templates[baseKind(kind)]
 	if !known {
@@ -76,26 +75,27 @@ const (
 	usualRemark     = "请打开小程序查看"
 )
 
-// FormatInstant writes an instant as templates take it, for times and dates alike.
+// FormatInstant formats a time for the time and date fields of WeChat templates.
 func FormatInstant(t time.Time) string { return quantity.InstantWords(t) }
 
-// pageOf is what a touch of a push opens.
+// pageOf returns the mini-program page that tapping the message's push opens.
 func (t Template) pageOf(m *model.InboxMessage) string {
 	if m.Kind == BallotEntered || m.Kind == SignatureEntered || m.Kind == MoneyEntered || m.AboutType == "doubt" {
 		return pageOfEntries
 	}
-	isForApplicant := strings.HasPrefix(m.Kind, wallPrefix)          // the template's page may need a verified home
-	if t.Page == "" || isForApplicant || m.Kind == "doubt_decided" { // what nobody denied is explained in the inbox
+	isForApplicant := strings.HasPrefix(m.Kind, wallPrefix) // The template's page may need a verified home.
+	// The decision on an act that nobody denied is explained in the inbox.
+	if t.Page == "" || isForApplicant || m.Kind == "doubt_decided" {
 		return pageOfInbox
 	}
 	return strings.ReplaceAll(t.Page, "{id}", m.AboutID)
 }
 
-// fillTemplate gives a template's keys their values, each fitted to its type.
+// fillTemplate returns the value of each template key for a message, adjusted to the key's type.
 func (t Template) fillTemplate(m *model.InboxMessage) map[string]string {
 	values := map[string]string{}
 	if m.PushFields != "" && json.Unmarshal([]byte(m.PushFields), &values) != nil {
-		values = map[string]string{} // a row of another program: it says less
+		values = map[string]string{} // Another program wrote the row; fall back to the default values.
 	}
 	values["time"], values["remark"] = FormatInstant(m.At), usualRemark
 	if values["text"] == "" {
@@ -123,7 +123,8 @@ func (t Template) valuesByKey() map[string]string {
 	return values
 }
 
-// pushFields is what a push may say, as it is kept: each text short, on one line.
+// pushFields returns the push's text and fields as the JSON to store, each shortened to one line. It returns "" if the
+// JSON is too long.
 func (n Notification) pushFields() string {
 	short := map[string]string{}
 	for name, text := range n.Fields {
@@ -132,7 +133,7 @@ func (n Notification) pushFields() string {
 	short["text"] = store.FitColumn(oneLine(n.PushText), 40)
 	var out strings.Builder
 	encoder := json.NewEncoder(&out)
-	encoder.SetEscapeHTML(false) // or a title of signs takes six times its place
+	encoder.SetEscapeHTML(false) // Otherwise each HTML character in a title would take six bytes.
 	if err := encoder.Encode(short); err != nil || out.Len() > fieldsMost {
 		return ""
 	}
@@ -143,8 +144,8 @@ const fieldsMost = 1000
 
 var firstNumber = regexp.MustCompile(`\d{1,20}(\.\d{1,10})?`)
 
-// fitToType makes a text what the key's type holds, cut on a character: the platform
-// refuses what is longer, empty, or of other signs.
+// fitToType filters and truncates a text to suit the type of a template key. WeChat rejects values that are too long,
+// are empty or contain other characters.
 func fitToType(key, text, now string) string {
 	text = oneLine(text)
 	switch typeOfKey(key) {

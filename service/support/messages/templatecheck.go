@@ -11,14 +11,15 @@ import (
 
 var (
 	fieldKey = regexp.MustCompile(`^[a-z_]+[0-9]+$`)
-	// instantShape is what WeChat takes in a time or date key: a day, a time of day, or both, or a range of them.
+	// instantShape matches the values that WeChat accepts in a time or date key: a day, a time of day, both, or a range.
 	instantShape = regexp.MustCompile(`^(~?(\d{4}[年/-]\d{1,2}[月/-]\d{1,2}日? ?)?(\d{1,2}:\d\d(:\d\d)?)? ?){1,2}$`)
 
-	// instantMeanings are the values of a notification that FormatInstant writes.
+	// instantMeanings lists the names of the notification values that are times, formatted by FormatInstant.
 	instantMeanings = []string{"time", "opens", "closes"}
-	// fittedTypes are the key types into which fitToType can put any text.
+	// fittedTypes lists the template key types to which fitToType can adapt any text.
 	fittedTypes = []string{"thing", "short_thing", "phrase", "name", "character_string", "letter", "number"}
-	// fixedShapes are the key types that no notification has a value for: they take fixed wording alone.
+	// fixedShapes maps the template key types that accept only fixed text, because no notification has such a value, to
+	// their valid formats.
 	fixedShapes = map[string]*regexp.Regexp{
 		"amount":       regexp.MustCompile(`^[¥￥$]?\d{1,10}(\.\d{1,2})?元?$`),
 		"phone_number": regexp.MustCompile(`^[0-9+() -]{1,17}$`),
@@ -36,7 +37,7 @@ func isInstant(text string) bool {
 	return strings.ContainsAny(text, "0123456789") && instantShape.MatchString(text)
 }
 
-// validateTemplates refuses at start what WeChat would refuse, with 47003, in every message.
+// validateTemplates rejects, at startup, templates with which WeChat would reject every message (errcode 47003).
 func validateTemplates(templates map[string]Template) error {
 	firstKind := map[string]string{} // by template id
 	for _, kind := range slices.Sorted(maps.Keys(templates)) {

@@ -17,11 +17,12 @@ type ChosenTemplate struct {
 	ID       string `json:"id"`
 	Title    string `json:"title"`
 	LongTerm bool   `json:"long_term"`
-	// Values say what each key holds: {"thing1":"text"}. Several keys may hold the same.
+	// Values maps each template key to the value that it shows: {"thing1":"text"}. Several keys may show the same value.
 	Values map[string]string `json:"values"`
 }
 
-// ParseChosenTemplate reads a stored choice. The empty text is no choice, and has no ID.
+// ParseChosenTemplate parses the stored choice of template. For an empty text it returns a ChosenTemplate without an
+// ID.
 func ParseChosenTemplate(text string) (ChosenTemplate, error) {
 	var chosen ChosenTemplate
 	if text == "" {
@@ -33,13 +34,14 @@ func ParseChosenTemplate(text string) (ChosenTemplate, error) {
 	return chosen, nil
 }
 
-// ForAllKinds returns the choice as the templates of a Service.
+// ForAllKinds returns a value for Service.Templates that uses the chosen template for every kind of notification.
 func (c ChosenTemplate) ForAllKinds() map[string]Template {
 	return map[string]Template{anyKind: {ID: c.ID, LongTerm: c.LongTerm, values: c.Values}}
 }
 
-// ChooseTemplate validates the values of a template's keys, and takes the proposal for a key that has none.
-// It refuses what WeChat would refuse or what would be cut, and a choice in which no key holds the message's text.
+// ChooseTemplate validates the values chosen for a template's keys, and uses the proposed value for any key without
+// one. It rejects values that WeChat would reject or that would be truncated, and a choice in which no key shows the
+// message's text.
 func ChooseTemplate(t wechat.Template, values map[string]string) (ChosenTemplate, error) {
 	if reason := explainUnfit(t); reason != "" {
 		return ChosenTemplate{}, fault.InvalidField("body.template_id", reason)
@@ -81,7 +83,7 @@ func describeRule(k wechat.Keyword) string {
 	return "请从列表中选择"
 }
 
-// wordingRules say, by the type of a key, what fixed wording WeChat accepts.
+// wordingRules describes in Chinese, for each type of template key, the fixed text that WeChat accepts.
 var wordingRules = map[string]string{
 	"thing": "1 至 20 个字", "short_thing": "1 至 5 个字", "phrase": "1 至 5 个汉字", "name": "1 至 10 个字，不含数字",
 	"character_string": "1 至 32 个字母、数字或符号", "letter": "1 至 32 个字母", "number": "数字",
@@ -91,7 +93,8 @@ var wordingRules = map[string]string{
 
 const enumRule = "微信后台为这一栏列出的值"
 
-// wordingRule is empty for a key that takes no typed wording.
+// wordingRule returns the Chinese description of the fixed text that a template key accepts, or "" if it accepts no
+// typed text.
 func wordingRule(k wechat.Keyword) string {
 	if len(k.Options) > 0 {
 		return ""
@@ -99,7 +102,7 @@ func wordingRule(k wechat.Keyword) string {
 	return wordingRules[typeOfKey(k.Key)]
 }
 
-// listValues returns what a key may hold besides typed wording.
+// listValues returns the predefined values that can be chosen for a template key, as opposed to typed text.
 func listValues(k wechat.Keyword) []string {
 	switch typeOfKey(k.Key) {
 	case "thing":
@@ -114,7 +117,7 @@ func listValues(k wechat.Keyword) []string {
 	return values
 }
 
-// explainUnfit says why a template cannot serve all messages; it is empty for one that can.
+// explainUnfit returns in Chinese why a template cannot be used for all messages, or "" if it can.
 func explainUnfit(t wechat.Template) string {
 	for _, k := range t.Keywords {
 		if wordingRule(k) == "" && len(listValues(k)) == 0 {

@@ -10,7 +10,8 @@ import (
 	"gongdi/internal/wechat"
 )
 
-// TemplateOffer is one of the account's templates, with what its keys would hold.
+// TemplateOffer is one of the mini-program's WeChat templates as offered to an administrator, with the value that each
+// key would show.
 type TemplateOffer struct {
 	ID       string          `json:"id" doc:"WeChat's"`
 	Title    string          `json:"title"`
@@ -20,7 +21,7 @@ type TemplateOffer struct {
 	Fields   []TemplateField `json:"fields"`
 }
 
-// TemplateField is one key of a template.
+// TemplateField is one key of a WeChat message template, with its current and possible values.
 type TemplateField struct {
 	Key         string          `json:"key" doc:"such as thing1"`
 	Label       string          `json:"label" doc:"what the resident reads before the value"`
@@ -29,7 +30,7 @@ type TemplateField struct {
 	Choices     []TemplateValue `json:"choices"`
 }
 
-// TemplateValue is a value that a key may hold.
+// TemplateValue is one value that an administrator can choose for a key of a WeChat message template.
 type TemplateValue struct {
 	Value   string   `json:"value"`
 	Label   string   `json:"label"`
@@ -41,7 +42,8 @@ var valueLabels = map[string]string{
 	"time": "消息的时间", "opens": "开始时间", "closes": "截止时间",
 }
 
-// OfferTemplate describes a template with the values of the present choice, or else with proposed ones.
+// OfferTemplate returns a template's description for an administrator, with the stored values if it is the chosen
+// template, and otherwise with proposed values.
 func OfferTemplate(t wechat.Template, chosen ChosenTemplate, now time.Time) TemplateOffer {
 	offer := TemplateOffer{ID: t.ID, Title: t.Title, LongTerm: t.LongTerm, Chosen: t.ID == chosen.ID}
 	offer.Unfit = explainUnfit(t)
@@ -60,7 +62,8 @@ func OfferTemplate(t wechat.Template, chosen ChosenTemplate, now time.Time) Temp
 	return offer
 }
 
-// fillSamples fills one key as the outbox would, for a message that has every value and for one that has few.
+// fillSamples returns two sample values of a template key, as the outbox would fill it: for a message that has every
+// value, and for one that has few.
 func fillSamples(key, value string, now time.Time) []string {
 	const day = 24 * time.Hour
 	reminder := Notification{PushText: "两天内截止，您家还没有投票", Fields: map[string]string{
@@ -77,7 +80,7 @@ func fillSamples(key, value string, now time.Time) []string {
 	return samples
 }
 
-// What a key's label says about its content.
+// Patterns that guess a template key's content from its Chinese label.
 var (
 	textLabel     = regexp.MustCompile(`内容|详情|进度`)
 	titleLabel    = regexp.MustCompile(`标题|名称|主题|事项|项目`)
@@ -87,7 +90,8 @@ var (
 	neutralOption = regexp.MustCompile(`其他|通知|消息|查看`)
 )
 
-// proposeValues guesses each key's value from its type and label. It leaves empty what the administrator must say.
+// proposeValues guesses each template key's value from its type and label. It leaves empty the values that the
+// administrator must choose.
 func proposeValues(t wechat.Template) map[string]string {
 	textKey := findTextKey(t)
 	values := map[string]string{}
@@ -100,7 +104,7 @@ func proposeValues(t wechat.Template) map[string]string {
 	return values
 }
 
-// findTextKey returns the key that suits the message's text best, or none.
+// findTextKey returns the template key best suited to the message's text, or "" if there is none.
 func findTextKey(t wechat.Template) string {
 	things := slices.DeleteFunc(slices.Clone(t.Keywords), func(k wechat.Keyword) bool {
 		return typeOfKey(k.Key) != "thing"
@@ -118,7 +122,7 @@ func findTextKey(t wechat.Template) string {
 	return things[max(best, 0)].Key
 }
 
-// proposedWordings suit any message.
+// proposedWordings holds, by template key type, default fixed texts that suit any message.
 var proposedWordings = map[string]string{
 	"phrase": "=请查看", "short_thing": "=请查看", "name": "=社区", "character_string": "=-",
 }

@@ -6,11 +6,12 @@ import (
 	"gongdi/model/rule/roster"
 )
 
-// wallPrefix begins the kind of an applicant's message. No figure of who was reached counts such a kind, also after
-// she is verified.
+// wallPrefix is the prefix of the kind of a message to a resident whose binding request (绑定申请) is pending. Delivery
+// statistics never count such kinds, even after the resident is verified.
 const wallPrefix = "wall_"
 
-// ForApplicants returns the notification as it goes to residents whose request is pending. It asks for nothing.
+// ForApplicants returns a copy of the notification for residents whose binding request (绑定申请) is pending. The copy does
+// not ask for an answer.
 func (n Notification) ForApplicants() Notification {
 	n.Kind = wallPrefix + n.Kind
 	n.Asks = false
@@ -18,5 +19,5 @@ func (n Notification) ForApplicants() Notification {
 	return n
 }
 
-// baseKind returns the kind whose template and consents a message uses.
+// baseKind returns a message kind without the prefix for applicants. The result selects the template and push consents.
 func baseKind(kind string) string { return strings.TrimPrefix(kind, wallPrefix) }

@@ -17,8 +17,8 @@ import (
 
 const mediaAddress vault.Field = "safety.media"
 
-// pictureAddress is where the platform fetches a picture: nobody guesses it, and it
-// ends when the verdict is no longer waited for.
+// pictureAddress returns the URL from which WeChat fetches a picture for moderation. The URL is signed, so it cannot be
+// guessed, and it expires when the verdict is no longer awaited.
 func (s *Service) pictureAddress(ctx context.Context, c *model.SafetyCheck) (string, error) {
 	f, err := s.Files.Find(ctx, c.Part)
 	if err != nil && !errors.Is(err, fault.ErrNotFound) {
@@ -36,8 +36,8 @@ func (s *Service) signAddress(file, until string) string {
 	return s.Vault.Index(mediaAddress, file+"-"+until)
 }
 
-// Picture gives what an address was made for, while it lasts; not found for
-// any other.
+// Picture returns the picture for the token of a signed moderation URL. It returns a not-found error for an invalid or
+// expired token.
 func (s *Service) Picture(ctx context.Context, token string) (*model.File, []byte, error) {
 	parts := strings.Split(token, "-")
 	if len(parts) != 3 || !hmac.Equal([]byte(s.signAddress(parts[0], parts[1])), []byte(parts[2])) {
@@ -54,7 +54,7 @@ func (s *Service) Picture(ctx context.Context, token string) (*model.File, []byt
 	return s.Files.Content(ctx, model.About{Type: f.AboutType, ID: f.AboutID}, f.ID)
 }
 
-// PictureOf is the picture of a check, for a person who has to look at it.
+// PictureOf returns the picture of a moderation check, for manual review.
 func (s *Service) PictureOf(ctx context.Context, c *model.SafetyCheck) (*model.File, []byte, error) {
 	if c.Kind != model.SafetyPicture {
 		return nil, nil, fault.ErrNotFound

@@ -14,17 +14,17 @@ import (
 	"gongdi/service/support/messages"
 )
 
-// ErrDecided says that a check has that end already.
+// ErrDecided is returned when a moderation check already has the requested outcome.
 var ErrDecided = fault.New(fault.Conflict, "check_decided", "这条内容已经审核过")
 
-// Listing narrows the list of checks. An empty state is what waits for a
-// person: what the platform doubts, did not judge, or gives no answer on.
+// Listing filters the list of moderation checks. An empty State selects those that await manual review: content that
+// WeChat flagged, could not check, or did not respond about.
 type Listing struct {
 	State         model.SafetyState
 	Offset, Limit int
 }
 
-// OpenCheck is a check, readable.
+// OpenCheck is a moderation check (内容审核) with its text decrypted.
 type OpenCheck struct {
 	model.SafetyCheck
 	Said string
@@ -36,7 +36,7 @@ const (
 AND cause = ?)`
 )
 
-// Checks lists those of the caller's area, the oldest first.
+// Checks returns a page of the moderation checks in the caller's area, oldest first.
 func (s *Service) Checks(ctx context.Context, caller model.Caller, l Listing) ([]OpenCheck, int64, error) {
 	from, args := checksOf, []any{access.Area(caller.AreaCode), any(l.State)}
 	if l.State == "" {
@@ -58,7 +58,7 @@ func (s *Service) Checks(ctx context.Context, caller model.Caller, l Listing) ([
 	return out, total, nil
 }
 
-// FindForStaff is a check as a member of staff may see it: in their area.
+// FindForStaff returns a moderation check, or a not-found error if it is outside the caller's area.
 func (s *Service) FindForStaff(ctx context.Context, caller model.Caller, id string) (*model.SafetyCheck, error) {
 	var rows []model.SafetyCheck
 	if err := s.DB.Read(ctx).Raw(checkByID, id).Scan(&rows).Error; err != nil {
@@ -70,13 +70,13 @@ func (s *Service) FindForStaff(ctx context.Context, caller model.Caller, id stri
 	return &rows[0], nil
 }
 
-// Pass lets it be shown, whatever the platform says.
+// Pass approves checked content for display to others, whatever WeChat's verdict.
 func (s *Service) Pass(ctx context.Context, caller model.Caller, id string) error {
 	return s.decideCheck(ctx, caller, id, model.SafetyPass, "")
 }
 
-// Refuse lets it be shown no more, though it may have passed, and tells the
-// author why. It is kept, and stays visible to its author and the office.
+// Refuse hides checked content from other residents, even if it passed before, and notifies the author of the reason.
+// The content stays visible to its author and the office.
 func (s *Service) Refuse(ctx context.Context, caller model.Caller, id, reason string) error {
 	return s.decideCheck(ctx, caller, id, model.SafetyRefused, reason)
 }

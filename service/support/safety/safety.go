@@ -1,6 +1,5 @@
-// Package safety lets nothing be shown to others that the platform or a person
-// has not passed (内容安全). Writing never waits for it: what somebody writes
-// is kept at once, with a check beside it that is made in the background.
+// Package safety moderates residents' content (内容安全): nothing is shown to others until WeChat or a member of staff has
+// approved it. Content is stored at once and checked in the background, so writing never waits.
 package safety
 
 import (
@@ -18,31 +17,30 @@ import (
 	"gongdi/service/support/audit"
 )
 
-// Judge is the platform, as far as it judges what people write and show.
+// Judge is WeChat's content security API, which checks texts and pictures.
 type Judge interface {
 	CheckText(ctx context.Context, openID, text string) (wechat.Verdict, error)
 	CheckPicture(ctx context.Context, openID, address string) (trace string, err error)
 }
 
-// Service checks what residents write.
+// Service moderates (内容审核) the texts and pictures that residents submit.
 type Service struct {
 	DB    *store.DB
 	Vault *vault.Vault
 	Audit *audit.Log
 	Files *files.Service
 	Judge Judge
-	// AppID is whose openids the judge knows.
+	// AppID is the mini-program whose openids are sent to WeChat's content security API.
 	AppID string
-	// Public is the office's address on the internet, from where the platform
-	// fetches pictures. Without it a person looks at each.
+	// Public is the server's public URL, from which WeChat fetches pictures. Without it, staff review every picture.
 	Public string
 	store.Clock
 }
 
 const checkedWords vault.Field = "safety_check.words"
 
-// Item is what somebody wrote or attached that others will see: all of one
-// thing. AreaCode is whose office looks at it when a person must.
+// Item holds the text and files of one object that others will see, for moderation. AreaCode identifies the office that
+// reviews it if a manual review is needed.
 type Item struct {
 	About    model.About
 	AreaCode string
@@ -50,9 +48,8 @@ type Item struct {
 	Files    []string
 }
 
-// Submit puts what somebody writes to the check, in the transaction that keeps
-// it; the same thing again, changed, is checked anew. What a member of staff
-// enters has been seen by a person, and passes by that.
+// Submit queues content for moderation (内容审核), in the transaction that stores it, and replaces any earlier checks of
+// the same object. Content entered by staff passes at once, because a person has seen it.
 func (s *Service) Submit(tx *gorm.DB, by model.Caller, item Item) error {
 	if err := tx.Exec("DELETE FROM safety_checks WHERE about_type = ? AND about_id = ?", item.About.Type,
 		item.About.ID).Error; err != nil {
@@ -61,8 +58,8 @@ func (s *Service) Submit(tx *gorm.DB, by model.Caller, item Item) error {
 	return s.SubmitOnce(tx, by, item)
 }
 
-// SubmitOnce is Submit for a thing that nobody else changes: what of it is
-// checked already, by another replica say, stays so.
+// SubmitOnce queues content for moderation like Submit, but retains existing checks, such as those added by another
+// replica. Use it for content that nobody else changes.
 func (s *Service) SubmitOnce(tx *gorm.DB, by model.Caller, item Item) error {
 	var rows []model.SafetyCheck
 	if item.Words != "" {
@@ -95,10 +92,10 @@ func (s *Service) newCheck(by model.Caller, item Item, part string, kind model.S
 	return c
 }
 
-// ReviewStatus is where a whole thing stands.
+// ReviewStatus is the overall moderation status of an object's text and pictures.
 type ReviewStatus string
 
-// The standings. A thing that was never submitted has none, and is not shown.
+// The moderation statuses. An object that was never submitted is Unknown, and is not shown.
 const (
 	Unknown ReviewStatus = ""
 	Waiting ReviewStatus = "waiting"
@@ -106,7 +103,7 @@ const (
 	Refused ReviewStatus = "refused"
 )
 
-// Shown reports whether others may see it.
+// Shown reports whether content with this status may be shown to others.
 func (s ReviewStatus) Shown() bool { return s == Passed }
 
 const verdictsByItem = `SELECT about_id AS id, COUNT(*) AS parts,
@@ -114,8 +111,8 @@ SUM(CASE WHEN state = 'pass' THEN 1 ELSE 0 END) AS passed,
 SUM(CASE WHEN state = 'refused' THEN 1 ELSE 0 END) AS refused FROM safety_checks
 WHERE about_type = ? AND about_id IN ? GROUP BY about_id`
 
-// Standings tells of things of one type whether each may be shown to others:
-// when every part of it passed.
+// Standings returns the moderation status of the given objects of one type, by ID. An object has passed only if every
+// part of it has.
 func Standings(db *gorm.DB, aboutType string, ids []string) (map[string]ReviewStatus, error) {
 	out := map[string]ReviewStatus{}
 	if len(ids) == 0 {
@@ -139,8 +136,8 @@ func Standings(db *gorm.DB, aboutType string, ids []string) (map[string]ReviewSt
 	return out, nil
 }
 
-// NeverChecked is the condition under which nothing of a thing was ever put to
-// the check; the thing's id is given as a column.
+// NeverChecked returns an SQL condition that an object was never submitted for moderation. id is the column that holds
+// the object's ID.
 func NeverChecked(aboutType, id string) string {
 	return "NOT EXISTS (SELECT 1 FROM safety_checks c WHERE c.about_type = '" + aboutType + "' AND c.about_id = " + id +
 		")"

@@ -12,13 +12,13 @@ import (
 	"gongdi/model"
 )
 
-// eventRetention is longer than a push is fresh, and than a verdict is waited for.
+// eventRetention is how long WeChat's events are stored. It exceeds both the time in which an event is accepted and the
+// wait for a verdict.
 const eventRetention = 2 * time.Hour
 
-// HandleVerdict keeps a verdict that the platform pushes, and applies it when the
-// picture is known by its trace; one that comes before the platform has
-// answered with the trace is applied then. The same push again, and a verdict
-// on what was decided, change nothing.
+// HandleVerdict stores a moderation verdict that WeChat sends, and applies it to the picture with the same trace ID. A
+// verdict that arrives before its trace ID is stored is applied later. A repeated event, or a verdict on a check that
+// is already decided, changes nothing.
 func (s *Service) HandleVerdict(ctx context.Context, e wechat.Event) error {
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 		fresh, err := RecordEvent(tx, e, s.Now())
@@ -41,8 +41,8 @@ func (s *Service) HandleVerdict(ctx context.Context, e wechat.Event) error {
 	})
 }
 
-// RecordEvent notes a push inside the transaction of what it causes, and says
-// whether it is the first time.
+// RecordEvent stores a WeChat event in the transaction that handles it, and reports whether it is new rather than a
+// repeat.
 func RecordEvent(tx *gorm.DB, e wechat.Event, now time.Time) (fresh bool, err error) {
 	row := model.PlatformEvent{EventKey: e.Key, TraceID: e.Trace, At: now}
 	if e.Verdict != nil {
@@ -54,7 +54,8 @@ func RecordEvent(tx *gorm.DB, e wechat.Event, now time.Time) (fresh bool, err er
 	return fresh, nil
 }
 
-// applyVerdict applies a verdict to a check that still waits for this one.
+// applyVerdict applies WeChat's verdict to a check that is still pending with that trace ID, and reports whether it
+// did. A nil verdict sends the check to manual review.
 func (s *Service) applyVerdict(c *model.SafetyCheck, trace string, v *wechat.Verdict) bool {
 	if c.State != model.SafetyPending || c.TraceID != trace {
 		return false
@@ -71,7 +72,7 @@ const unmatchedEvents = `SELECT c.id, e.trace_id, e.suggest, e.label FROM safety
 JOIN platform_events e ON e.trace_id = c.trace_id
 WHERE c.state = 'pending' AND c.trace_id <> '' LIMIT 200`
 
-// matchEvents brings together what came in either order, and forgets old events.
+// matchEvents applies the stored verdicts that arrived before their checks' trace IDs were saved.
 func (s *Service) matchEvents(ctx context.Context) error {
 	var rows []struct {
 		ID, TraceID, Suggest string
@@ -95,7 +96,7 @@ func (s *Service) matchEvents(ctx context.Context) error {
 	return nil
 }
 
-// DeleteOldEvents removes events that are too old to be repeated or waited for.
+// DeleteOldEvents deletes the stored WeChat events that are too old to be repeated or matched to a check.
 func (s *Service) DeleteOldEvents(ctx context.Context) error {
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 		if err := tx.Exec("DELETE FROM platform_events WHERE at < ?", s.Now().Add(-eventRetention)).Error; err != nil {

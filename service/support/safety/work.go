@@ -17,20 +17,20 @@ import (
 )
 
 const (
-	// VerdictWithin is how long a verdict is waited for before a person looks.
+	// VerdictWithin is how long to wait for WeChat's moderation verdict before the content goes to manual review.
 	VerdictWithin = 30 * time.Minute
-	lease         = 2 * time.Minute // longer than a call with its retries
-	downAfter     = 3               // tries without an answer, after which a person looks as well
+	lease         = 2 * time.Minute // longer than a request to WeChat with its retries
+	downAfter     = 3               // failed attempts after which the check is also listed for manual review
 
 	due       = "SELECT id FROM safety_checks WHERE state = 'pending' AND next_at <= ? ORDER BY next_at LIMIT 50"
 	checkByID = "SELECT * FROM safety_checks WHERE id = ?"
 )
 
-// retryPauses follow each try without an answer; the last one repeats.
+// retryPauses lists the delays after each failed request to WeChat. The last delay repeats.
 var retryPauses = []time.Duration{15 * time.Second, time.Minute, 3 * time.Minute, 5 * time.Minute}
 
-// RunDue makes the checks that are due. Several replicas share them: each is
-// taken for a while, and taken up again by another when whoever took it died.
+// RunDue runs the moderation checks that are due. Several replicas share the work: each check is leased, and another
+// replica takes it over if its holder dies.
 func (s *Service) RunDue(ctx context.Context) error {
 	if err := s.matchEvents(ctx); err != nil {
 		return err
@@ -61,11 +61,11 @@ func (s *Service) runCheck(ctx context.Context, id string) error {
 	}
 	verdict, trace, failed := s.askPlatform(ctx, c, openID)
 	if ctx.Err() != nil {
-		return ctx.Err() // the lease ends, and it is asked again
+		return ctx.Err() // The lease will expire, and the check is retried.
 	}
 	return s.changeCheck(ctx, c.ID, func(now *model.SafetyCheck) bool {
 		if now.State != model.SafetyPending || now.Tries != c.Tries {
-			return false // somebody else was faster
+			return false // Another worker or a clerk was faster.
 		}
 		switch {
 		case failed != nil && errors.Is(failed, wechat.ErrNoJudge):
@@ -84,7 +84,8 @@ func (s *Service) runCheck(ctx context.Context, id string) error {
 
 func pointerTo(t time.Time) *time.Time { return &t }
 
-// leaseCheck leases a check, or gives it to a person when its time is over.
+// leaseCheck leases a due check and returns it with its author's openid. If the wait for a verdict is over, it sends
+// the check to manual review and returns nil.
 func (s *Service) leaseCheck(ctx context.Context, id string) (c *model.SafetyCheck, openID string, err error) {
 	err = s.changeCheck(ctx, id, func(now *model.SafetyCheck) bool {
 		c = nil
@@ -108,7 +109,8 @@ func (s *Service) leaseCheck(ctx context.Context, id string) (c *model.SafetyChe
 	return c, openID, err
 }
 
-// askPlatform has the platform judge: a text at once, a picture later.
+// askPlatform submits a check to WeChat. For a text it returns the verdict; for a picture it returns a trace ID, and
+// the verdict arrives later.
 func (s *Service) askPlatform(ctx context.Context, c *model.SafetyCheck,
 	openID string) (v wechat.Verdict, trace string, err error) {
 	if openID == "" {
@@ -126,7 +128,7 @@ func (s *Service) askPlatform(ctx context.Context, c *model.SafetyCheck,
 	if err != nil {
 		return v, "", fmt.Errorf("read check %s: %w", c.ID, err)
 	}
-	// A longer text is judged in pieces: the worst counts.
+	// A long text is checked in pieces, and the worst verdict counts.
 	for piece := range slices.Chunk([]rune(words), wechat.LongestText) {
 		found, err := s.Judge.CheckText(ctx, openID, string(piece))
 		if err != nil {
@@ -156,8 +158,8 @@ func (s *Service) forPerson(c *model.SafetyCheck, cause model.SafetyCause) {
 	c.State, c.Cause, c.NextAt = model.SafetyReview, cause, nil
 }
 
-// scheduleRetry tries later. After some tries a person may look as well, and the
-// platform goes on being asked until half an hour is over.
+// scheduleRetry schedules the next attempt of a check. After downAfter attempts the check is also listed for manual
+// review, while retries continue until VerdictWithin (half an hour) has passed.
 func (s *Service) scheduleRetry(c *model.SafetyCheck) {
 	next := s.Now().Add(retryPauses[min(c.Tries, len(retryPauses))-1])
 	if end := c.MadeAt.Add(VerdictWithin); next.After(end) {
@@ -169,7 +171,7 @@ func (s *Service) scheduleRetry(c *model.SafetyCheck) {
 	}
 }
 
-// changeCheck holds a check while fn changes it; fn says whether it did.
+// changeCheck locks a check, calls fn, and saves the check if fn returns true.
 func (s *Service) changeCheck(ctx context.Context, id string, fn func(*model.SafetyCheck) bool) error {
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error { return s.changeIn(tx, id, fn) })
 }

@@ -14,11 +14,12 @@ import (
 	"gongdi/internal/vault"
 )
 
-// restoredPrefix, followed by an id, stores the server's settings that a restore found in its backup.
-// They stay until this server's agree with them or are accepted.
+// restoredPrefix, followed by an ID, names the setting that stores the server settings which a restore found in its
+// backup. They remain stored until this server's settings match them or an administrator accepts the differences.
 const restoredPrefix = "restored."
 
-// Difference is a setting that had another value in a restored backup. Secrets are hidden.
+// Difference is a server setting whose value here differs from its value in a restored backup. Secret values are
+// hidden.
 type Difference struct {
 	Name   string `json:"name"`
 	Backup string `json:"backup"`
@@ -34,8 +35,8 @@ func EncodeRestored(values map[string]string) (name, value string) {
 	return restoredPrefix + store.NewID(), encoded.Encode()
 }
 
-// FindRestored returns the settings of restored backups. Where a server was restored again before
-// it got its settings back, the earlier values prevail, unless they are empty.
+// FindRestored returns the server settings saved from restored backups. If a server was restored again before its
+// settings were put back, the earlier values take precedence unless they are empty.
 func FindRestored(stored map[string]string) map[string]string {
 	values := map[string]string{}
 	for _, name := range slices.Sorted(maps.Keys(stored)) {
@@ -50,7 +51,7 @@ func FindRestored(stored map[string]string) map[string]string {
 	return values
 }
 
-// ReplaceRestored forgets the settings of restored backups, except those that remain.
+// ReplaceRestored deletes the settings saved from restored backups, and stores remain in their place.
 func ReplaceRestored(tx *gorm.DB, keys *vault.Vault, remain map[string]string) error {
 	if err := tx.Exec("DELETE FROM settings WHERE name LIKE ?", restoredPrefix+"%").Error; err != nil {
 		return fmt.Errorf("forget the settings of the backup: %w", err)

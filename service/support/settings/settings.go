@@ -1,4 +1,4 @@
-// Package settings stores what is set in the browser, encrypted, by name.
+// Package settings stores the settings that administrators change in the browser, encrypted and keyed by name.
 package settings
 
 import (
@@ -15,10 +15,10 @@ import (
 	"gongdi/internal/vault"
 )
 
-// Field is what values are encrypted as.
+// Field is the vault field under which setting values are encrypted.
 const Field vault.Field = "setting.value"
 
-// The settings that the browser can set. Each has the name of the environment's, which prevails.
+// The settings that can be set in the browser. Each is named after an environment variable, which takes precedence.
 const (
 	County       = "GONGDI_COUNTY"
 	Street       = "GONGDI_AREA"
@@ -41,16 +41,16 @@ const (
 	AppFiling    = "GONGDI_APP_FILING"
 )
 
-// What is known of the mini-program's release. The environment has no such settings.
+// The settings that record the mini-program's release. They have no environment variables.
 const (
 	ReleasedAppID   = "mini_program.released_appid" // empty for none
 	ReleasedVersion = "mini_program.released_version"
 )
 
-// The template that was chosen for all subscribe messages. GONGDI_WECHAT_TEMPLATES prevails.
+// The settings for the template chosen for all subscribe messages (订阅消息). GONGDI_WECHAT_TEMPLATES takes precedence.
 const (
 	MessageTemplate      = "mini_program.template"       // a messages.ChosenTemplate; empty for none
-	MessageTemplateAppID = "mini_program.template_appid" // whose template it is
+	MessageTemplateAppID = "mini_program.template_appid" // the AppID that the template belongs to
 )
 
 // Load returns all stored settings, decrypted.
@@ -58,7 +58,7 @@ func Load(ctx context.Context, db *store.DB, keys *vault.Vault) (map[string]stri
 	return Read(db.Read(ctx), keys)
 }
 
-// Read is Load within a transaction.
+// Read returns all stored settings, decrypted. Unlike Load, it can run inside a transaction.
 func Read(db *gorm.DB, keys *vault.Vault) (map[string]string, error) {
 	var rows []struct{ Name, Content string }
 	if err := db.Raw("SELECT name, content FROM settings").Scan(&rows).Error; err != nil {
@@ -75,7 +75,7 @@ func Read(db *gorm.DB, keys *vault.Vault) (map[string]string, error) {
 	return values, nil
 }
 
-// Save replaces some settings.
+// Save stores the given settings, replacing any existing values.
 func Save(tx *gorm.DB, keys *vault.Vault, values map[string]string) error {
 	for _, name := range slices.Sorted(maps.Keys(values)) {
 		if err := tx.Exec("DELETE FROM settings WHERE name = ?", name).Error; err != nil {
@@ -88,7 +88,7 @@ func Save(tx *gorm.DB, keys *vault.Vault, values map[string]string) error {
 	return nil
 }
 
-// Add stores a setting that must be new; otherwise its error wraps gorm.ErrDuplicatedKey.
+// Add stores a new setting. If the name exists, the error wraps gorm.ErrDuplicatedKey.
 func Add(tx *gorm.DB, keys *vault.Vault, name, value string) error {
 	err := tx.Exec("INSERT INTO settings (name, content) VALUES (?, ?)", name, keys.Seal(Field, value)).Error
 	if err != nil {

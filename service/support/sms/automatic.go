@@ -12,14 +12,15 @@ import (
 	"gongdi/internal/store"
 )
 
-// stoppedPause is how long an automatic run rests after a stop.
+// stoppedPause is how long an automatic SMS batch waits after being stopped before it resumes.
 const stoppedPause = time.Hour
 
-// IsAutomatic reports whether no clerk confirmed the run. It grows through Append, and resumes by itself.
+// IsAutomatic reports whether the SMS batch was started by the system rather than confirmed by a clerk. Such a batch
+// grows through Append, and resumes by itself.
 func (r *Run) IsAutomatic() bool { return r.CreatedBy == "" }
 
-// Append adds a mobile number to the automatic run with the given id, which it creates or reopens, and returns the
-// message's id. A number that the run has already gets no second message, unless its first was skipped.
+// Append queues an SMS to a mobile number in the automatic batch given.ID, creating or reopening the batch, and returns
+// the message's ID. A number already in the batch gets no second message, unless its first was skipped.
 func (s *Service) Append(tx *gorm.DB, given Run, number string) (string, error) {
 	given.ExpiresAt = store.Millisecond(given.ExpiresAt)
 	run, err := s.holdOrCreateRun(tx, given)
@@ -63,7 +64,7 @@ func (s *Service) holdOrCreateRun(tx *gorm.DB, given Run) (*Run, error) {
 	return s.holdRun(tx, given.ID)
 }
 
-// Reword stores the text, street and deadline of a locked automatic run.
+// Reword updates the text, street and deadline of an automatic SMS batch, whose row must be locked.
 func Reword(tx *gorm.DB, run *Run) error {
 	err := tx.Select("template_id", "params", "text", "stamp", "street", "expires_at").UpdateColumns(run).Error
 	if err != nil {

@@ -6,10 +6,10 @@ import (
 	provider "gongdi/internal/sms"
 )
 
-// Cause explains the state of a run or a message.
+// Cause is the reason for the state of an SMS batch (Run) or message.
 type Cause string
 
-// Causes that Check reports.
+// Causes that Service.Check reports for skipping a message or cancelling a batch.
 const (
 	TookPart      Cause = "took_part"
 	OptedOut      Cause = "opted_out"
@@ -18,7 +18,7 @@ const (
 	VoteChanged   Cause = "vote_changed"
 )
 
-// Causes for which a run waits, stops or ends.
+// Causes for which an SMS batch waits, stops or ends.
 const (
 	Night           Cause = "night"
 	DailyLimit      Cause = "daily_limit"
@@ -52,7 +52,7 @@ const (
 	NoReceipt   Cause = "no_receipt"
 )
 
-// CauseWords says each cause in the office's language.
+// CauseWords maps each cause to the Chinese text shown to staff.
 var CauseWords = map[Cause]string{
 	TookPart: "已参与表决", OptedOut: "业主要求不接收短信", NumberChanged: "名册、产权人或号码已变更，或号码有误",
 	VoteEnded: "表决已结束或取消", VoteChanged: "表决时间已变更",
@@ -82,7 +82,8 @@ var CauseWords = map[Cause]string{
 	Undelivered: "运营商回执为接收失败", PullFailed: "暂时无法查询回执", NoReceipt: "未取得回执，已停止查询",
 }
 
-// refusals are the codes after which a message has certainly not been sent. The first match counts.
+// refusals maps the SMS provider's error codes that prove a message was not sent to their causes. The first match
+// applies.
 var refusals = []struct {
 	codes *regexp.Regexp
 	cause Cause
@@ -105,7 +106,8 @@ var refusals = []struct {
 	{regexp.MustCompile(`\.(NotEnterpriseCertification|ProhibitSubAccountUse)$`), Refused},
 }
 
-// classifyCode returns what a code of SendSms makes of a message. A code that is not known proves nothing.
+// classifyCode returns a message's state and cause for a result code of the provider's SendSms. An unrecognised code
+// yields Unknown, because the message may have been sent.
 func classifyCode(code string) (State, Cause) {
 	if code == provider.OK {
 		return Accepted, ""

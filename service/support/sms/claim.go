@@ -11,12 +11,13 @@ import (
 )
 
 const (
-	// batchSize is below the provider's 200, because a crash leaves a whole batch unknown.
+	// batchSize is the number of SMS per request. It is below the provider's limit of 200, because a crash leaves the
+	// outcome of a whole request unknown.
 	batchSize  = 50
 	retryPause = time.Minute
 )
 
-// batch is the claimed messages of one request.
+// batch holds the claimed messages that are sent in one request to the SMS provider.
 type batch struct {
 	account   Account
 	request   provider.Request
@@ -24,7 +25,8 @@ type batch struct {
 	claimedAt time.Time
 }
 
-// claimBatch takes a run's next messages, or else ends, stops or postpones the run. The batch may be empty.
+// claimBatch claims a run's next messages for sending, or else finishes, stops or postpones the run. The returned batch
+// may be empty.
 func (s *Service) claimBatch(tx *gorm.DB, runID string) (b batch, _ error) {
 	run, err := s.holdRun(tx, runID)
 	now := s.Now()
@@ -76,7 +78,8 @@ func (s *Service) claimBatch(tx *gorm.DB, runID string) (b batch, _ error) {
 	return b, s.saveRun(tx, run, retryPause)
 }
 
-// findSendable returns the messages that may go now, or why the queue waits; neither if it is empty.
+// findSendable returns the run's messages that may be sent now, or the cause for which they must wait. It returns
+// neither if the queue is empty.
 func (s *Service) findSendable(tx *gorm.DB, run *Run, limit int, now time.Time) ([]Message, Cause, error) {
 	queue, err := queryMessages(tx, "run_id = ? AND state = ? ORDER BY send_after LIMIT ?", run.ID, Queued, batchSize)
 	switch {

@@ -9,18 +9,19 @@ import (
 )
 
 const (
-	// minFailed keeps one or two dead numbers in a small run from raising an alarm.
+	// minFailed is the least number of failed SMS that raises an alarm, so that one or two dead numbers in a small batch
+	// do not.
 	minFailed     = 3
 	failingPeriod = 24 * time.Hour
 )
 
-// Submitted returns how many messages have gone to the provider.
+// Submitted returns how many messages have been submitted to the SMS provider.
 func (c Counts) Submitted() int { return c.Accepted + c.Delivered + c.Failed + c.Unknown }
 
 func (c Counts) isFailing() bool { return c.Failed >= minFailed && 2*c.Failed > c.Submitted() }
 
-// reportIfFailing follows each failure in a locked run. If most of the run has failed, it tells the clerk and marks
-// the run for the alarm, once a day.
+// reportIfFailing notifies the clerk and flags the run for an alarm if most of its messages have failed, at most once a
+// day. Call it after each failure, with the run's row locked.
 func (s *Service) reportIfFailing(tx *gorm.DB, locked *Run) error {
 	now := s.Now()
 	if locked.FailingAt != nil && now.Sub(*locked.FailingAt) < failingPeriod {
@@ -40,7 +41,8 @@ func (s *Service) reportIfFailing(tx *gorm.DB, locked *Run) error {
 	return s.notifyWithReason(tx, run, "过半短信发送失败，请联系系统管理员，并在表决的“通知与送达”中查看短信明细", reason)
 }
 
-// ListFailing returns the runs that were reported within the last day and still have mostly failed, newest first.
+// ListFailing returns the SMS batches that were flagged as failing within the last day and in which most messages have
+// still failed, newest first.
 func (s *Service) ListFailing(db *gorm.DB) ([]Run, error) {
 	runs, err := queryRuns(db, "failing_at > ?", s.Now().Add(-failingPeriod))
 	return slices.DeleteFunc(runs, func(run Run) bool { return !run.Counts.isFailing() }), err
@@ -49,7 +51,7 @@ func (s *Service) ListFailing(db *gorm.DB) ([]Run, error) {
 const mainFailure = `SELECT cause, code FROM sms_messages WHERE run_id IN ? AND state = 'failed'
 GROUP BY cause, code ORDER BY COUNT(*) DESC, cause, code LIMIT 1`
 
-// FindMainFailure describes the most frequent reason for which the messages of some runs failed.
+// FindMainFailure returns, in Chinese, the most frequent reason why messages in the given SMS batches failed.
 func FindMainFailure(db *gorm.DB, runIDs ...string) (string, error) {
 	var m Message
 	if err := db.Raw(mainFailure, runIDs).Scan(&m).Error; err != nil {

@@ -33,7 +33,7 @@ type smsDay struct {
 	Sent   int
 }
 
-// CountSentOn returns how much of its daily limit a street has used on the day of an instant.
+// CountSentOn returns how many SMS count against a street's daily limit on the day that contains at.
 func CountSentOn(db *gorm.DB, street string, at time.Time) (sent int, _ error) {
 	err := db.Raw("SELECT sent FROM sms_days WHERE street = ? AND day = ?", street, quantity.DateOf(at)).Scan(&sent).Error
 	if err != nil {
@@ -42,7 +42,7 @@ func CountSentOn(db *gorm.DB, street string, at time.Time) (sent int, _ error) {
 	return sent, nil
 }
 
-// holdDay is CountSentOn, and keeps other replicas from changing the count until the transaction ends.
+// holdDay locks a street's daily SMS counter until the transaction ends, and returns its value.
 func (s *Service) holdDay(tx *gorm.DB, street string, at time.Time) (int, error) {
 	day := smsDay{Street: street, Day: quantity.DateOf(at)}
 	sent, err := CountSentOn(tx, street, at)

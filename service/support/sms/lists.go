@@ -8,10 +8,11 @@ import (
 	"gongdi/internal/fault"
 )
 
-// isSet is IS NOT NULL for an instant, written as a range so that SQLite uses the column's index.
+// isSet is an SQL fragment that means IS NOT NULL for a timestamp. It is written as a range so that SQLite uses the
+// column's index.
 const isSet = " > '1970-01-01'"
 
-// FindRun returns a run with its counts, or fault.ErrNotFound.
+// FindRun returns an SMS batch with its message counts, or fault.ErrNotFound.
 func FindRun(db *gorm.DB, id string) (*Run, error) {
 	runs, err := queryRuns(db, "id = ?", id)
 	if err != nil {
@@ -23,12 +24,12 @@ func FindRun(db *gorm.DB, id string) (*Run, error) {
 	return &runs[0], nil
 }
 
-// ListRuns returns a vote's runs with their counts, newest first.
+// ListRuns returns a vote's SMS batches with their message counts, newest first.
 func ListRuns(db *gorm.DB, motionID string) ([]Run, error) {
 	return queryRuns(db, "motion_id = ?", motionID)
 }
 
-// CountRuns returns how many runs a vote has.
+// CountRuns returns how many SMS batches a vote has.
 func CountRuns(db *gorm.DB, motionID string) (runs int, _ error) {
 	if err := db.Raw("SELECT COUNT(*) FROM sms_runs WHERE motion_id = ?", motionID).Scan(&runs).Error; err != nil {
 		return 0, fmt.Errorf("count the SMS runs of motion %s: %w", motionID, err)
@@ -36,12 +37,12 @@ func CountRuns(db *gorm.DB, motionID string) (runs int, _ error) {
 	return runs, nil
 }
 
-// ListStopped returns the stopped runs of all streets with their counts, newest first.
+// ListStopped returns the stopped SMS batches of all streets with their message counts, newest first.
 func ListStopped(db *gorm.DB) ([]Run, error) {
 	return queryRuns(db, "due_at"+isSet+" AND state = ?", Stopped)
 }
 
-// CountQueued returns how many messages wait in a street's running runs.
+// CountQueued returns how many messages are queued in a street's running SMS batches.
 func CountQueued(db *gorm.DB, street string) (queued int, _ error) {
 	runs, err := queryRuns(db, "due_at"+isSet+" AND state = ? AND street = ?", Running, street)
 	for _, run := range runs {
@@ -78,7 +79,7 @@ func queryRuns(db *gorm.DB, where string, args ...any) (runs []Run, _ error) {
 	return runs, nil
 }
 
-// ListMessages returns the messages of some runs.
+// ListMessages returns the messages of the given SMS batches.
 func ListMessages(db *gorm.DB, runIDs ...string) ([]Message, error) {
 	return queryMessages(db, "run_id IN ? ORDER BY id", runIDs)
 }
@@ -90,7 +91,8 @@ func queryMessages(db *gorm.DB, where string, args ...any) (found []Message, _ e
 	return found, nil
 }
 
-// FindPullFailure returns the code with which the request for an awaited receipt last failed; empty for none.
+// FindPullFailure returns the error code of a failed request for a pending SMS delivery receipt, or "" if there is
+// none.
 func FindPullFailure(db *gorm.DB) (string, error) {
 	found, err := queryMessages(db, "pull_after"+isSet+" AND cause = ? LIMIT 1", PullFailed)
 	if err != nil || len(found) == 0 {

@@ -13,14 +13,14 @@ import (
 
 const (
 	numberField vault.Field = "sms_message.number"
-	// numberRetention is how long numbers are stored after their run expires.
+	// numberRetention is how long phone numbers are stored after their SMS batch expires.
 	numberRetention = 30 * 24 * time.Hour
 )
 
-// HashNumber returns a number's Message.NumberHash.
+// HashNumber returns the keyed hash of a phone number, as stored in Message.NumberHash.
 func (s *Service) HashNumber(number string) string { return s.Vault.Index(numberField, number) }
 
-// RevealNumber decrypts a message's number; it is empty once erased.
+// RevealNumber returns a message's decrypted phone number, or "" if it has been erased.
 func (s *Service) RevealNumber(m Message) (string, error) {
 	number, err := s.Vault.Reveal(numberField, m.Number)
 	if err != nil {
@@ -35,7 +35,8 @@ func (s *Service) newMessage(runID, number string, expiresAt time.Time) Message 
 		NumberHash: s.HashNumber(number), State: Queued, SendAfter: s.Now(), EraseAfter: &eraseAfter}
 }
 
-// EraseNumbers erases some numbers that are due, with their hashes and serial numbers. States and counts stay.
+// EraseNumbers erases the phone numbers, hashes and serial numbers of up to 500 SMS whose retention has expired. States
+// and counts are retained.
 func (s *Service) EraseNumbers(ctx context.Context) error {
 	var ids []string
 	err := s.DB.Read(ctx).Raw("SELECT id FROM sms_messages WHERE erase_after <= ? LIMIT 500", s.Now()).Scan(&ids).Error

@@ -14,17 +14,17 @@ import (
 
 const (
 	firstPull = 10 * time.Second
-	// pullPeriod is how long a receipt is awaited; the provider stores them for seven days.
+	// pullPeriod is how long to poll for an SMS delivery receipt. The provider stores receipts for seven days.
 	pullPeriod = 6 * 24 * time.Hour
-	// clockSkew is the most by which the provider lets our clock differ from its own.
+	// clockSkew is the largest difference that the SMS provider tolerates between our clock and its own.
 	clockSkew = 5 * time.Minute
-	// matchWindow is how soon a receipt must follow a message to be matched by time alone.
+	// matchWindow is how soon a delivery receipt must follow a message to be matched to it by time alone.
 	matchWindow = 10 * time.Minute
 	maxSerial   = 100
 	maxReason   = 100
 )
 
-// PullReceipts requests the receipts that are due, one number at a time, and stops at the first failure.
+// PullReceipts fetches the SMS delivery receipts that are due, one number at a time, and stops at the first failure.
 func (s *Service) PullReceipts(ctx context.Context) error {
 	for {
 		due, err := queryMessages(s.DB.Read(ctx), "pull_after <= ? ORDER BY pull_after LIMIT ?", s.Now(), batchSize)
@@ -66,7 +66,7 @@ func (s *Service) pullReceipt(ctx context.Context, account Account, m Message) e
 		}
 		return fmt.Errorf("the request failed with %s", code)
 	}
-	// Read after the receipts: whatever has one was claimed before.
+	// Read the other messages after the receipts: any message with a receipt was claimed before then.
 	others, err := queryMessages(s.DB.Read(ctx), "number_hash = ? AND id <> ? AND sent_at > ?", m.NumberHash, m.ID,
 		m.SentAt.Add(-pullPeriod))
 	if err != nil {
@@ -89,7 +89,7 @@ WHERE id = ? AND pull_after = ?`
 
 func (s *Service) recordUndelivered(tx *gorm.DB, m Message, r provider.Receipt) (err error) {
 	var run *Run
-	if m.RunID != m.ID { // a test message has no run
+	if m.RunID != m.ID { // A test message has no run.
 		if run, err = s.holdRun(tx, m.RunID); err != nil {
 			return err
 		}
@@ -102,7 +102,8 @@ func (s *Service) recordUndelivered(tx *gorm.DB, m Message, r provider.Receipt) 
 	return s.reportIfFailing(tx, run)
 }
 
-// updateAwaited changes a message unless another worker has done so since it was read, and reports whether it did.
+// updateAwaited updates a message that awaits its delivery receipt, unless another worker has changed it since it was
+// read. It reports whether the row was updated.
 func (s *Service) updateAwaited(ctx context.Context, m Message, set string, values ...any) (updated bool, _ error) {
 	err := store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 		done := tx.Exec("UPDATE sms_messages SET "+set+" WHERE id = ? AND pull_after = ?",
@@ -113,8 +114,9 @@ func (s *Service) updateAwaited(ctx context.Context, m Message, set string, valu
 	return updated, err
 }
 
-// matchReceipt returns a message's receipt among those of its number, or the zero value. Without a serial number or
-// a label it must be the only one of its time that none of the number's other messages can own.
+// matchReceipt returns a message's delivery receipt among the receipts for its phone number, or the zero value. Without
+// a serial number or label, a receipt matches only if it is the only one in the time window that cannot belong to
+// another message to that number.
 func matchReceipt(m Message, others []Message, receipts []provider.Receipt) provider.Receipt {
 	var candidates []provider.Receipt
 	for _, r := range receipts {

@@ -13,14 +13,15 @@ import (
 	"gongdi/service/support/messages"
 )
 
-// Refusals of Stop, Resume and Cancel.
+// Errors returned by Stop, Resume and Cancel.
 var (
 	ErrNotStopped = fault.New(fault.Conflict, "sms_not_stopped", "这批短信不在暂停状态，请刷新后查看")
 	ErrEnded      = fault.New(fault.Conflict, "sms_ended", "这批短信已发完或已取消")
 )
 
-// Enqueue stores a run with one message for each distinct mobile number, and returns the messages' ids by number.
-// It sets the run's id, time and state. The caller authorizes and audits, as for Stop, Resume and Cancel.
+// Enqueue stores an SMS batch with one message for each distinct mobile number, and returns the messages' IDs by
+// number. It sets the batch's ID, time and state. The caller must authorize and audit the action, as for Stop, Resume
+// and Cancel.
 func (s *Service) Enqueue(tx *gorm.DB, run *Run, numbers []string) (map[string]string, error) {
 	now := s.Now()
 	run.ID, run.CreatedAt, run.State, run.DueAt = store.NewID(), now, Running, &now
@@ -44,7 +45,7 @@ func (s *Service) Enqueue(tx *gorm.DB, run *Run, numbers []string) (map[string]s
 	return ids, store.InsertAll(tx, queued)
 }
 
-// Stop pauses a run. One that has stopped already keeps its cause.
+// Stop pauses an SMS batch. A batch that is already stopped retains its cause.
 func (s *Service) Stop(tx *gorm.DB, runID string) error {
 	run, err := s.holdRun(tx, runID)
 	if err != nil || run.State == Stopped {
@@ -57,7 +58,7 @@ func (s *Service) Stop(tx *gorm.DB, runID string) error {
 	return s.saveRun(tx, run, retryPause)
 }
 
-// Resume continues a stopped run with its queued messages.
+// Resume continues sending the queued messages of a stopped SMS batch.
 func (s *Service) Resume(tx *gorm.DB, runID string) error {
 	run, err := s.holdRun(tx, runID)
 	if err != nil {
@@ -70,7 +71,7 @@ func (s *Service) Resume(tx *gorm.DB, runID string) error {
 	return s.saveRun(tx, run, 0)
 }
 
-// Cancel skips a run's queued messages. A request that is under way is not recalled.
+// Cancel cancels an SMS batch and skips its queued messages. A request that is already in progress is not recalled.
 func (s *Service) Cancel(tx *gorm.DB, runID string) error {
 	run, err := s.holdRun(tx, runID)
 	if err != nil {
@@ -82,12 +83,12 @@ func (s *Service) Cancel(tx *gorm.DB, runID string) error {
 	return s.cancelRun(tx, run, ByStaff)
 }
 
-// holdRun must precede every change of a run or of its queue.
+// holdRun locks and returns an SMS batch. Call it before every change to the batch or its queue.
 func (s *Service) holdRun(tx *gorm.DB, id string) (*Run, error) {
 	return store.HoldOne[Run](s.DB, tx, "SMS run", "sms_runs", id)
 }
 
-// saveRun stores a run's state. Unless it has ended, the worker returns to it after a pause.
+// saveRun stores an SMS batch's state. Unless the batch has ended, the worker processes it again after pause.
 func (s *Service) saveRun(tx *gorm.DB, run *Run, pause time.Duration) error {
 	dueAt := s.Now().Add(pause)
 	if run.DueAt = &dueAt; run.State == Done || run.State == Cancelled {
@@ -134,8 +135,9 @@ func (s *Service) notifyWithReason(tx *gorm.DB, run *Run, headline, reason strin
 		Text: headline + "\n原因：" + reason + "\n" + store.FitColumn(run.Text, 200)}, s.Now())
 }
 
-// CancelRestored ends the unfinished runs of a restored backup. What was queued then may have been sent since, so
-// it becomes Unknown, and its receipt is looked for at the time when it was due. It needs only DB and Clock.
+// CancelRestored cancels the unfinished SMS batches of a restored backup. Messages queued at backup time may have been
+// sent since, so they become Unknown, and their receipts are searched for around the time when they were due. It uses
+// only s.DB and s.Clock.
 func (s *Service) CancelRestored(tx *gorm.DB, backedUpAt time.Time) error {
 	runs, err := queryRuns(tx, "due_at IS NOT NULL")
 	if err != nil {

@@ -13,10 +13,12 @@ import (
 	"gongdi/internal/store"
 )
 
-// maxFailures stops a run before an outage turns all its messages into unknown ones.
+// maxFailures is the number of consecutive failed requests that stops an SMS batch, before an outage turns all its
+// messages into Unknown.
 const maxFailures = 3
 
-// SendDue sends what is due, a batch of each run in turn. A request under way is finished when ctx ends.
+// SendDue sends the SMS that are due, one request for each Run in turn. A request in progress is completed even if ctx
+// ends.
 func (s *Service) SendDue(ctx context.Context) (failed error) {
 	for failed == nil {
 		var ids []string
@@ -50,14 +52,15 @@ func (s *Service) sendBatch(ctx context.Context, runID string) error {
 	return s.runBounded(ctx, func(tx *gorm.DB) error { return s.recordBatch(tx, runID, b, statuses) })
 }
 
-// runBounded is store.Tx with a deadline of its own: on a full disk MySQL waits instead of failing.
+// runBounded runs fn in a transaction with a 30-second timeout, because on a full disk MySQL waits instead of failing.
 func (s *Service) runBounded(ctx context.Context, fn func(tx *gorm.DB) error) error {
 	ctx, cancel := context.WithTimeout(ctx, 30*time.Second)
 	defer cancel()
 	return store.Tx(ctx, s.DB, fn)
 }
 
-// recordBatch stores the provider's answer, and returns what it refused to the street's daily limit.
+// recordBatch stores the provider's response for each message, and credits rejected messages back to the street's daily
+// limit.
 func (s *Service) recordBatch(tx *gorm.DB, runID string, b batch, statuses []provider.Status) error {
 	run, err := s.holdRun(tx, runID)
 	if err != nil {
@@ -85,8 +88,8 @@ func (s *Service) recordBatch(tx *gorm.DB, runID string, b batch, statuses []pro
 	return s.advanceRun(tx, run, problem)
 }
 
-// advanceRun decides how a run goes on after a request; problem is a code that concerns more than one number.
-// Meanwhile a clerk or another replica may have cancelled, stopped or finished the run.
+// advanceRun sets an SMS batch's next state after a request. problem is a provider error code that affects more than
+// one number, or empty. A clerk or another replica may have cancelled, stopped or finished the batch meanwhile.
 func (s *Service) advanceRun(tx *gorm.DB, run *Run, problem string) error {
 	if run.State == Cancelled {
 		return s.cancelRun(tx, run, run.Cause)
@@ -122,7 +125,7 @@ func (s *Service) recordStatus(tx *gorm.DB, id string, state State, cause Cause,
 		values["code"], values["parts"], values["pull_after"] = "", status.Fee, now.Add(firstPull)
 	case Queued, Failed:
 		values["serial_no"], values["sent_at"], values["pull_after"] = "", nil, nil
-	default: // as it was claimed
+	default: // Unknown: leave the fields as they were set when claimed.
 	}
 	if cause == NumberLimit {
 		values["send_after"] = findLimitEnd(status.Code, now)
@@ -133,7 +136,7 @@ func (s *Service) recordStatus(tx *gorm.DB, id string, state State, cause Cause,
 	return nil
 }
 
-// findLimitEnd returns when a number that has reached one of the provider's limits is tried again.
+// findLimitEnd returns when to retry a phone number that has reached one of the provider's rate limits.
 func findLimitEnd(code string, now time.Time) time.Time {
 	switch {
 	case strings.Contains(code, "Second"):

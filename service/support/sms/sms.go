@@ -1,7 +1,7 @@
-// Package sms queues text messages (短信), sends each at most once, and collects their receipts.
+// Package sms queues text messages (短信), sends each at most once, and collects their delivery receipts.
 //
-// A message is committed as Unknown before the request leaves, and is queued again only when it has certainly not
-// been sent. So a crash needs no recovery. The WeChat outbox does the opposite: it repeats after a crash.
+// A message is committed as Unknown before its request is sent, and is queued again only if it has certainly not been
+// sent, so a crash needs no recovery. The WeChat outbox does the opposite: it resends after a crash.
 package sms
 
 import (
@@ -14,103 +14,106 @@ import (
 	"gongdi/internal/vault"
 )
 
-// Service sends the runs of all streets. Any number of replicas may work at once.
+// Service sends the SMS batches of all streets. Any number of replicas may run it at once.
 type Service struct {
 	DB    *store.DB
 	Vault *vault.Vault
 	store.Clock
 	Client provider.Client
-	// AnyHour lifts the night's pause, for tests against a stand-in.
+	// AnyHour allows sending at night, for tests against a simulated provider.
 	AnyHour bool
 	// ReadConfig returns the current settings, and whether SMS is switched on.
 	ReadConfig func(db *gorm.DB) (_ Config, on bool, _ error)
-	// Check runs in the transaction that claims messages. A run that is waiting or stopped is checked without any.
+	// Check reports which due messages to skip, or that the batch must wait or be cancelled. It runs in the transaction
+	// that claims messages. For a waiting or stopped batch it is called with no messages.
 	Check func(tx *gorm.DB, run *Run, due []Message) (Verdict, error)
 }
 
-// Account is an application at the provider.
+// Account holds the credentials of an application at the SMS provider.
 type Account = provider.Account
 
-// Config is what sending needs of the settings.
+// Config holds the settings needed to send SMS.
 type Config struct {
 	Account
-	DailyLimit int // messages of one street on one day in Shanghai
+	DailyLimit int // maximum messages per street per day, in Shanghai time
 }
 
-// Verdict is what has changed since a run was confirmed. The zero value sends everything.
+// Verdict is the result of Service.Check: how changes since an SMS batch was confirmed affect its sending. The zero
+// value sends everything.
 type Verdict struct {
-	Cancel Cause            // ends the run
-	Wait   bool             // sends nothing for now
-	Skip   map[string]Cause // by message id
+	Cancel Cause            // if set, cancels the batch with this cause
+	Wait   bool             // if set, nothing is sent for now
+	Skip   map[string]Cause // the messages to skip, by ID, with their causes
 }
 
-// RunState is how far a run is.
+// RunState is the state of an SMS batch.
 type RunState string
 
-// The states of a run.
+// The states of an SMS batch.
 const (
 	Running   RunState = "running"
-	Stopped   RunState = "stopped" // until it is resumed or cancelled, or expires
+	Stopped   RunState = "stopped" // until the batch is resumed, is cancelled or expires
 	Cancelled RunState = "cancelled"
-	Done      RunState = "done" // nothing is queued; receipts may still come
+	Done      RunState = "done" // nothing is queued; delivery receipts may still arrive
 )
 
-// Run is one confirmed text to many numbers.
+// Run is an SMS batch: one text sent to many phone numbers.
 type Run struct {
 	ID         string
-	MotionID   string // empty for a lift
-	Street     string // whose daily limit it uses
+	MotionID   string // empty if the batch concerns a lift
+	Street     string // the street whose daily limit applies
 	Kind       string
 	TemplateID string
 	Params     []string `gorm:"serializer:json"`
-	Text       string   // as confirmed, with 【sign name】
-	Stamp      string   // for Check: what the text was based on
+	Text       string   // the full text as confirmed, with the 【sign name】
+	Stamp      string   // the facts that the text was based on, for Service.Check
 	ExpiresAt  time.Time
-	CreatedBy  string // empty for an automatic run
+	CreatedBy  string // the confirming clerk's ID; empty for an automatic batch
 	CreatedAt  time.Time
 
 	State     RunState
-	Cause     Cause      // why it waits, stopped or was cancelled
-	Code      string     // the provider's
-	Failures  int        // requests in a row without an answer
-	DueAt     *time.Time // the worker's next look; nil once it has ended
-	FailingAt *time.Time // when it was last reported because most of its messages failed
+	Cause     Cause      // why the batch is waiting, stopped or cancelled
+	Code      string     // the provider's error code
+	Failures  int        // number of consecutive failed requests
+	DueAt     *time.Time // when the worker next processes the batch; nil once it has ended
+	FailingAt *time.Time // when the batch was last reported because most of its messages failed
 	Counts    Counts     `gorm:"-"`
 }
 
 // TableName names the table for GORM.
 func (Run) TableName() string { return "sms_runs" }
 
-// Counts are a run's messages by state, and the parts of those that the provider is known to have accepted.
+// Counts holds the number of an SMS batch's messages in each state. Parts is the number of SMS segments in the messages
+// that the provider is known to have accepted.
 type Counts struct{ Queued, Accepted, Delivered, Failed, Unknown, Skipped, Parts int }
 
-// State is what is known of a message.
+// State is the delivery state of one SMS.
 type State string
 
-// The states of a message.
+// The delivery states of an SMS.
 const (
 	Queued    State = "queued"
-	Accepted  State = "accepted" // by the provider; no receipt
+	Accepted  State = "accepted" // accepted by the provider; no delivery receipt yet
 	Delivered State = "delivered"
 	Failed    State = "failed"
-	Unknown   State = "unknown" // it may have been sent; also while its request is under way
+	Unknown   State = "unknown" // may have been sent; also the state while its request is in progress
 	Skipped   State = "skipped" // never sent
 )
 
-// Message is a run's text to one number.
+// Message is one SMS: a batch's text to one phone number.
 type Message struct {
 	ID         string
 	RunID      string
-	Number     string // encrypted; empty once erased
-	NumberHash string // the message's id once erased
+	Number     string // the encrypted phone number; empty once erased
+	NumberHash string // the number's hash; replaced by the message's ID once erased
 	State      State
 	Cause      Cause
-	Code       string // the provider's, or the reason in a failed receipt
+	Code       string // the provider's error code, or the reason in a failed delivery receipt
 	SerialNo   string
 	Parts      int
 	SendAfter  time.Time
 	SentAt     *time.Time
-	PullAfter  *time.Time // when to request its receipt; nil when none is awaited
+	PullAfter  *time.Time // when to request the delivery receipt; nil if none is awaited
 	EraseAfter *time.Time
 }
 

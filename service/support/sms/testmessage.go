@@ -10,14 +10,14 @@ import (
 	"gongdi/model/rule/roster"
 )
 
-// Refusals of SendTest. The detail of ErrTestFailed is followed by the cause.
+// Errors returned by SendTest. The cause is appended to the detail of ErrTestFailed.
 var (
 	ErrNight      = fault.New(fault.Conflict, "sms_night", "21:00 至 08:00 不发送短信，请在 08:00 后再试")
 	ErrTestFailed = fault.New(fault.Conflict, "sms_test_failed", "测试未通过：")
 )
 
-// SendTest sends one message at once, outside any transaction and any street's limit, and returns nil if the
-// provider accepts it. The message is stored, so that its receipt is not taken for another's.
+// SendTest sends one SMS immediately, outside any transaction and any street's daily limit, and returns nil if the
+// provider accepts it. The message is stored, so that its delivery receipt is not matched to another message.
 func (s *Service) SendTest(ctx context.Context, account Account, number, templateID string, params []string) error {
 	now := s.Now()
 	if !roster.IsMobile(number) {

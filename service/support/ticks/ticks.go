@@ -1,4 +1,5 @@
-// Package ticks applies a clerk's tick to the checklist of a vote or survey, which stores the ticks on its own row.
+// Package ticks lets a clerk tick (打勾) or untick items on the checklist of a vote or survey. The ticks are stored on
+// the vote's or survey's own row.
 package ticks
 
 import (
@@ -15,15 +16,15 @@ import (
 	"gongdi/model/rule/way"
 )
 
-// Change ticks or unticks one line.
+// Change ticks or unticks one checklist item.
 type Change struct {
 	Code   way.LineCode
 	Done   bool
-	Places int      // where the notice hangs; 0 keeps the stored number
-	Photos []string // of the posted notice, in addition to the stored ones
+	Places int      // number of places where the notice is posted; 0 leaves it unchanged
+	Photos []string // file IDs of photos of the posted notice, added to the stored ones
 }
 
-// Verb returns the audit log's verb.
+// Verb returns the audit log verb for the change: "tick" or "untick".
 func (c Change) Verb() string {
 	if c.Done {
 		return "tick"
@@ -31,14 +32,14 @@ func (c Change) Verb() string {
 	return "untick"
 }
 
-// PhotosOf is what the photos of a vote's or survey's posted notice belong to.
+// PhotosOf returns the reference under which the photos of a vote's or survey's posted notice are attached.
 func PhotosOf(id string) model.About { return model.About{Type: "checklist_posting", ID: id} }
 
-// byClerk are the lines that store a tick. The others follow from stored facts alone.
+// byClerk lists the checklist items that a clerk can tick by hand. The others are derived from stored data.
 var byClerk = []way.LineCode{way.PostNotice, way.PrintPapers, way.TellGroup, way.EnterPapers, way.TellOwners}
 
-// Apply returns the JSON of the ticks after a change, and attaches its photos. A posting keeps its first day when
-// photos are added, and loses its photos when it is unticked.
+// Apply returns the checklist's ticks as JSON after a change, and attaches the change's photos. The item for posting
+// the notice retains its first date when photos are added, and loses its photos when it is unticked.
 func Apply(tx *gorm.DB, caller model.Caller, id string, stored way.Ticks, c Change, now time.Time) (string, error) {
 	if !slices.Contains(byClerk, c.Code) {
 		return "", fault.UnknownCode("path.code", "清单上没有可以手工打勾的这一项", byClerk)
