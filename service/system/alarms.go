@@ -14,13 +14,13 @@ import (
 	"gongdi/service/support/messages"
 )
 
-// Cause is why the administrator is called. It labels the metric.
+// Cause is the reason for a system alarm (告警) to the administrators. It is also the label of the alarm's metric.
 type Cause string
 
 // The causes of alarms.
 const (
 	BackupFailed       Cause = "backup_failed"
-	BackupOld          Cause = "backup_old" // or gone
+	BackupOld          Cause = "backup_old" // the last backup is too old, or its files are gone
 	BackupDamage       Cause = "backup_damage"
 	BackupDisk         Cause = "backup_disk"
 	BackupCopy         Cause = "backup_copy"
@@ -43,45 +43,47 @@ const (
 	CheckFailed        Cause = "check_failed"
 )
 
-// Causes lists all of them.
+// Causes lists the causes of the alarms that Watch raises.
 var Causes = []Cause{BackupFailed, BackupOld, BackupDamage, BackupDisk, BackupCopy, CopyDisk, DataDisk,
 	FolderForeign, CopyForeign, DatabaseCapped, DataKey, CopyUnmounted,
 	CertificateRenewal, WechatMessages, SMSFailing,
 	CertificateExpiry, CertificateRefused, WechatRefusal, VoteHeld, SMSStopped, HolidaysMissing, CheckFailed}
 
-// mayBeTransient are the causes that are raised only when two looks in a row find them.
+// mayBeTransient holds the alarm causes that are raised only when two consecutive checks find them.
 var mayBeTransient = map[Cause]bool{BackupCopy: true, CertificateRefused: true, WechatRefusal: true, CheckFailed: true}
 
-// sentOnChange are the causes that are sent again as soon as their text changes: a repair must not hide a loss.
+// sentOnChange holds the alarm causes that are sent again as soon as their text changes, so that an alarm about a
+// repair does not suppress one about a loss.
 var sentOnChange = map[Cause]bool{BackupDamage: true, FolderForeign: true, CopyForeign: true}
 
 const alarmEvery = 24 * time.Hour
 
-// alarm is the last alarm of a cause.
+// alarm is the stored row of the latest alarm with one cause.
 type alarm struct {
 	Cause        Cause `gorm:"primaryKey"`
 	RaisedAt     time.Time
 	Text         string
-	RobotAfter   *time.Time // nil once the robot has it
+	RobotAfter   *time.Time // when to send it to the group chat robot; nil once sent
 	RobotProblem string
 }
 
-// Watch raises the alarms of one process. It is not safe for concurrent use.
+// Watch runs the system checks and raises alarms (告警) for one server process. It is not safe for concurrent use.
 type Watch struct {
 	*Service
 	last     map[Cause]string
-	office   string              // as last read
-	failures map[Cause]int       // to store an alarm, in a row
-	sentAt   map[Cause]time.Time // to the robot, without the database
+	office   string              // the operator's name, as last read
+	failures map[Cause]int       // consecutive failures to store an alarm
+	sentAt   map[Cause]time.Time // when an alarm was sent straight to the robot, bypassing the database
 }
 
-// NewWatch returns a watch that has seen nothing yet.
+// NewWatch returns a Watch with no recorded alarms.
 func (s *Service) NewWatch() *Watch {
 	return &Watch{Service: s, failures: map[Cause]int{}, sentAt: map[Cause]time.Time{}}
 }
 
-// RaiseAlarms checks the system and returns what is wrong, also with an error. Each cause reaches the
-// administrators' inboxes and the robot once in 24 hours, from the replica that finds it first.
+// RaiseAlarms checks the system and returns the active alarms' texts by cause, even when it also returns an error. Each
+// cause is sent to the administrators' inboxes and the group chat robot once in 24 hours, by the replica that finds it
+// first.
 func (w *Watch) RaiseAlarms(ctx context.Context) (active map[Cause]string, err error) {
 	active = map[Cause]string{}
 	for _, c := range w.runChecks(ctx, true) {
@@ -90,7 +92,7 @@ func (w *Watch) RaiseAlarms(ctx context.Context) (active map[Cause]string, err e
 	if ctx.Err() != nil {
 		return w.last, ctx.Err()
 	}
-	// Before the setup there is nobody to tell, and nothing to lose.
+	// Before first-time setup there is nobody to notify, and no data to lose.
 	if code, err := w.SetupCode(ctx); err == nil && code != "" {
 		return active, nil
 	}
@@ -109,7 +111,8 @@ func (w *Watch) RaiseAlarms(ctx context.Context) (active map[Cause]string, err e
 	return active, errors.Join(err, w.sendPending(ctx))
 }
 
-// raiseAlarm stores an alarm. A database that is full or gone cannot; then each replica tells the robot itself.
+// raiseAlarm stores an alarm for delivery. If that fails twice in a row, as when the database is full or down, each
+// replica sends the alarm to the group chat robot itself.
 func (w *Watch) raiseAlarm(ctx context.Context, a alarm) error {
 	if w.Robot.Webhook != "" && a.RaisedAt.Sub(w.sentAt[a.Cause]) >= alarmEvery {
 		a.RobotAfter = &a.RaisedAt
@@ -128,16 +131,17 @@ func (w *Watch) raiseAlarm(ctx context.Context, a alarm) error {
 	return errors.Join(err, sendErr)
 }
 
-// storeAlarmOnce stores an alarm, unless its cause was stored at or after since.
+// storeAlarmOnce stores an alarm and notifies the administrators, unless an alarm with the same cause was stored at or
+// after since.
 func (s *Service) storeAlarmOnce(ctx context.Context, a alarm, since time.Time) error {
-	ctx, cancel := context.WithTimeout(ctx, 20*time.Second) // on a full disk MySQL waits instead of failing
+	ctx, cancel := context.WithTimeout(ctx, 20*time.Second) // On a full disk MySQL waits instead of failing.
 	defer cancel()
 	var last alarm
 	if err := s.DB.Read(ctx).Raw("SELECT * FROM alarms WHERE cause = ?", a.Cause).Scan(&last).Error; err != nil {
 		return fmt.Errorf("read the last alarm: %w", err)
 	}
 	isNews := sentOnChange[a.Cause] && a.Text != last.Text
-	// A clock that was set back silences nothing.
+	// A clock that was set back must not suppress alarms.
 	if !isNews && !last.RaisedAt.Before(since) && last.RaisedAt.Sub(a.RaisedAt) < alarmEvery {
 		return nil
 	}

@@ -25,7 +25,7 @@ func (s *Service) checkBackup(ctx context.Context) (Check, error) {
 	}
 	if st.Warning != "" {
 		c.addAlarm(BackupOld, st.Warning)
-		c.Summary = st.Warning // it says why
+		c.Summary = st.Warning // The warning already includes the reason.
 	} else if !st.HasPassphrase {
 		c.addWarning(backup.ErrNoPassphrase.Detail)
 	}
@@ -33,7 +33,7 @@ func (s *Service) checkBackup(ctx context.Context) (Check, error) {
 		return c, err
 	}
 	owner, err := s.Backups.ReadFolderOwnership(ctx, st.Folder)
-	if err != nil && !errors.Is(err, backup.ErrFolder) { // the backup itself reports such a folder
+	if err != nil && !errors.Is(err, backup.ErrFolder) { // The backup itself reports an unreadable folder.
 		return c, err
 	}
 	if owner.Foreign {
@@ -44,7 +44,8 @@ func (s *Service) checkBackup(ctx context.Context) (Check, error) {
 	return c, err
 }
 
-// checkDamage gives each finding a text of its own, so that the alarm of one does not hide the next.
+// checkDamage adds to c the damage that the last verified backup found. Each finding gets a distinct alarm text, so
+// that the alarm for one does not suppress the next.
 func (s *Service) checkDamage(ctx context.Context, st backup.Status, c *Check) error {
 	last := st.Verified
 	if st.LossAccepted {
@@ -62,13 +63,14 @@ func (s *Service) checkDamage(ctx context.Context, st backup.Status, c *Check) e
 	}
 	c.addAlarm(BackupDamage, damage)
 	first, err := s.Backups.FindFirstWithDamage(ctx, last)
-	// The names stay on the status page: that of a row may hold a person's id.
+	// Item names appear only on the status page, because a row's name may contain a person's ID.
 	c.alarms[BackupDamage] = fmt.Sprintf("备份时发现%s（始于 %s 的第 %d 次备份）",
 		backup.DescribeProblem(model.Backup{Problem: last.Problem}), formatInstant(first.StartedAt), first.Number)
 	return err
 }
 
-// describeForeign says why a place is not this installation's, what follows, and what to do.
+// describeForeign returns a Chinese message that says why a backup location is not this installation's, the effect, and
+// what to do.
 func describeForeign(place backup.Place, o backup.Ownership, effect string) string {
 	const takeOver = "在“系统状态”中点“接管”"
 	switch {
@@ -90,14 +92,15 @@ func (c *Check) mentionOthers(o backup.Ownership) {
 	c.Detail += fmt.Sprintf("此处有其他系统的 %d 份备份（最新：%s），本系统不会删除", len(o.Others), formatInstant(o.Others[0].At))
 }
 
-// ForeignPlace is a place of backups that belongs to another installation.
+// ForeignPlace is a backup location that belongs to another installation.
 type ForeignPlace struct {
 	Place    backup.Place `json:"place" enum:"@backup_place"`
 	Backups  int          `json:"backups" doc:"of other installations"`
 	NewestAt *time.Time   `json:"newest_at" doc:"of those"`
 }
 
-// ListForeignPlaces returns what an administrator can take over. A place that cannot be read is not among it.
+// ListForeignPlaces returns the backup locations that belong to another installation, which an administrator can take
+// over. Unreadable locations are omitted.
 func (s *Service) ListForeignPlaces(ctx context.Context, folder string) (places []ForeignPlace, _ error) {
 	add := func(place backup.Place, o backup.Ownership) {
 		p := ForeignPlace{Place: place, Backups: len(o.Others)}
@@ -170,7 +173,7 @@ func (s *Service) checkCopy(ctx context.Context) (Check, error) {
 		c.addAlarm(CopyDisk, "存放备份副本的磁盘将满，剩余 "+formatBytes(st.Folder.Free)+"，空间不足时将提前删除最早的副本")
 	}
 	switch {
-	case st.Folder.Shared && st.BesideFirst: // a machine with one disk, as for a trial
+	case st.Folder.Shared && st.BesideFirst: // a machine with a single disk, as in a trial installation
 		c.addWarning("副本与数据在同一磁盘，请确认网络磁盘已挂载")
 	case st.Folder.Shared:
 		c.addAlarm(CopyUnmounted, "副本与数据在同一磁盘，会一起丢失，请确认网络磁盘已挂载，再点“立即备份”")

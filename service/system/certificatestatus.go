@@ -24,7 +24,8 @@ func explainCertificateFiles(problem error) string {
 	return "新的证书文件无法使用，仍在使用原证书，请在重启服务前更正，原因见服务器日志"
 }
 
-// checkACME gives no notice of the expiry while renewals work: a short certificate always ends soon.
+// checkACME returns the status of an automatically renewed certificate. It does not warn of an approaching expiry while
+// renewals work, because a short-lived certificate always expires soon.
 func (s *Service) checkACME(end time.Time, failure error) Check {
 	c := Check{Level: model.CheckOK, Summary: "有效期至 " + formatInstant(end), Detail: "自动申请和续期（ACME）"}
 	state := "现有证书" + c.Summary

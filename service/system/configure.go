@@ -21,18 +21,18 @@ import (
 	"gongdi/service/support/settings"
 )
 
-// ErrWechatRefused says that WeChat gave no token for an AppID and a secret.
+// ErrWechatRefused is returned when WeChat issues no access token for an AppID and secret.
 var ErrWechatRefused = fault.New(fault.Invalid, "wechat_check_failed",
 	"无法连接微信。请核对小程序 ID 和密钥，并确认服务器可访问外网、其 IP 已加入微信的白名单")
 
-// BackupChoice is where backups go and what opens them.
+// BackupChoice is the input for the backup settings: the folder, the passphrase and the mode.
 type BackupChoice struct {
 	Folder      string `json:"folder" minLength:"1" maxLength:"500"`
 	Passphrase  string `json:"passphrase,omitempty" maxLength:"200" doc:"at least 12 characters; never stored"`
 	Incremental *bool  `json:"incremental,omitempty" doc:"store each upload once, beside the nightly files; unchanged unless given"`
 }
 
-// WechatChoice is the mini-program's registration.
+// WechatChoice is the input for the WeChat mini-program's credentials and public URL.
 type WechatChoice struct {
 	AppID     string `json:"appid" minLength:"1" maxLength:"64"`
 	Secret    string `json:"secret" minLength:"1" maxLength:"128"`
@@ -41,7 +41,8 @@ type WechatChoice struct {
 	PublicURL string `json:"public_url,omitempty" maxLength:"200" doc:"https://HOST"`
 }
 
-// CheckFolder tries a folder for backups; at is where a refusal points.
+// CheckFolder validates and test-writes a backup folder, and returns its disk space and ownership. at is the input
+// field to which errors point.
 func (s *Service) CheckFolder(ctx context.Context, at, path string) (backup.Folder, error) {
 	switch path = filepath.Clean(strings.TrimSpace(path)); {
 	case s.Backups.Folder == "":
@@ -64,7 +65,8 @@ func (s *Service) CheckFolder(ctx context.Context, at, path string) (backup.Fold
 	return folder, err
 }
 
-// backupSettings validates a choice and returns what to store; at is the choice's place in the body.
+// backupSettings validates the backup input and returns the settings to store. at is the input's location in the
+// request body.
 func (s *Service) backupSettings(ctx context.Context, at string, c BackupChoice,
 	needsKey bool) (map[string]string, error) {
 	folder, err := s.CheckFolder(ctx, at+".folder", c.Folder)
@@ -89,8 +91,8 @@ func (s *Service) backupSettings(ctx context.Context, at string, c BackupChoice,
 	return values, nil
 }
 
-// SetBackups stores the folder and, if one is given, a new passphrase, and requests a backup.
-// Earlier backups still open with the passphrase of their time.
+// SetBackups stores the backup folder and, if one is given, a new passphrase, and then requests a backup. Earlier
+// backups still need the passphrase that was set when they were made.
 func (s *Service) SetBackups(ctx context.Context, caller model.Caller, c BackupChoice) error {
 	status, err := s.Backups.ReadStatus(ctx)
 	if err != nil {
@@ -110,14 +112,15 @@ func (s *Service) SetBackups(ctx context.Context, caller model.Caller, c BackupC
 	if err := s.save(ctx, caller, verb, values); err != nil {
 		return err
 	}
-	requesting, cancel := audit.WithoutCancel(ctx) // the request's idempotency key is spent
+	requesting, cancel := audit.WithoutCancel(ctx) // The request's idempotency key is already used.
 	defer cancel()
 	return s.Backups.Request(requesting, caller)
 }
 
 var aesKeyPattern = regexp.MustCompile(`^[A-Za-z0-9]{43}$`)
 
-// wechatSettings validates a choice, also with WeChat, and returns what to store.
+// wechatSettings validates the mini-program's credentials, also by trying them with WeChat, and returns the settings to
+// store.
 func (s *Service) wechatSettings(ctx context.Context, at string, c WechatChoice) (map[string]string, error) {
 	c.AppID, c.Secret = strings.TrimSpace(c.AppID), strings.TrimSpace(c.Secret)
 	c.PublicURL = strings.TrimSuffix(strings.TrimSpace(c.PublicURL), "/")
@@ -137,7 +140,7 @@ func (s *Service) wechatSettings(ctx context.Context, at string, c WechatChoice)
 		slog.WarnContext(ctx, "WeChat refused the AppID and secret", "error", err)
 		return nil, explainRefusal(err, "小程序", ErrWechatRefused)
 	}
-	if c.PublicURL == "" && s.Settings.Value(settings.WebAppID) != "" { // the official account needs it
+	if c.PublicURL == "" && s.Settings.Value(settings.WebAppID) != "" { // The official account still needs the URL.
 		c.PublicURL = s.Settings.Value(settings.PublicURL)
 	}
 	return map[string]string{
@@ -156,7 +159,7 @@ func (s *Service) isSiteAddress(text string) bool {
 		err == nil && text == "https://"+u.Host && domainPattern.MatchString(u.Hostname())
 }
 
-// SetWechat stores a registration that WeChat accepts, and puts it into effect.
+// SetWechat verifies the mini-program's credentials with WeChat, stores them and puts them into effect.
 func (s *Service) SetWechat(ctx context.Context, caller model.Caller, c WechatChoice) error {
 	values, err := s.wechatSettings(ctx, "body", c)
 	if err != nil {

@@ -9,10 +9,11 @@ import (
 	"gongdi/model/quantity"
 )
 
-// dailyLine is stored like an alarm, so one replica sends it and a failure is retried. No inbox gets it.
+// dailyLine is the cause of the daily heartbeat report (每日报告) to the group chat robot. The report is stored like an
+// alarm, so one replica sends it and a failure is retried. It goes to no inbox.
 const dailyLine Cause = "daily_line"
 
-// queueDailyLine queues today's sign of life for the robot, once its time has come.
+// queueDailyLine queues today's heartbeat report for the group chat robot, once the configured time has passed.
 func (w *Watch) queueDailyLine(ctx context.Context, activeAlarms int) error {
 	if w.DailyLineAt == "" {
 		return nil

@@ -22,7 +22,7 @@ func (s *Service) checkDatabase(ctx context.Context) (Check, error) {
 	writing, cancel := context.WithTimeout(ctx, 5*time.Second)
 	defer cancel()
 	if err := s.DB.CheckWritable(writing); err != nil {
-		c.addWarning(describeWriteFailure(err)) // WriteWatch raises the alarm
+		c.addWarning(describeWriteFailure(err)) // WriteWatch raises the alarm.
 	}
 	if len(info.Unsynced) > 0 {
 		c.addWarning("数据库提交后不立即写盘（" + strings.Join(info.Unsynced, "，") +
@@ -47,7 +47,8 @@ func describeServer(info store.ServerInfo) string {
 	return fmt.Sprintf("版本 %s，%s，本机最多使用 %d 个连接", info.Version, transport, info.PoolSize)
 }
 
-// describeWriteFailure never quotes the error, which names hosts and accounts.
+// describeWriteFailure returns a Chinese explanation of a failed database write. It never quotes the error, which may
+// name hosts and accounts.
 func describeWriteFailure(err error) string {
 	reason := "请安装人员查看服务器日志"
 	switch kind := store.FaultOf(err); {

@@ -19,15 +19,15 @@ import (
 var errNotReleased = fault.New(fault.Invalid, ErrWechatRefused.Code,
 	"微信答复：这个小程序尚无正式版，或正式版不是本系统的代码包。审核通过后，还须在小程序后台点“发布”")
 
-// ReleaseChoice says whether WeChat has released the mini-program.
+// ReleaseChoice is the administrator's statement of whether the mini-program has been released (发布) on WeChat.
 type ReleaseChoice struct {
 	AppID    string `json:"appid" minLength:"1" maxLength:"64" doc:"the one in effect"`
 	Released bool   `json:"released"`
 	Version  string `json:"version,omitempty" pattern:"^[0-9a-f]{8}$" doc:"of the released build, if known"`
 }
 
-// SeedRelease stores the AppID in effect, or that there is none, as the released one, unless that was done
-// before. So an installation keeps its codes over the upgrade, and any AppID set later begins unreleased.
+// SeedRelease records the current AppID, which may be empty, as the released one, unless that setting already exists.
+// An upgraded installation thus goes on using its mini-program codes, while any AppID set later starts as unreleased.
 func (s *Service) SeedRelease(ctx context.Context) error {
 	stored, err := settings.Load(ctx, s.DB, s.Vault)
 	if _, seeded := stored[settings.ReleasedAppID]; seeded || err != nil {
@@ -36,13 +36,14 @@ func (s *Service) SeedRelease(ctx context.Context) error {
 	err = store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 		return settings.Add(tx, s.Vault, settings.ReleasedAppID, s.Settings.Value(settings.WechatAppID))
 	})
-	if errors.Is(err, gorm.ErrDuplicatedKey) { // another replica was first
+	if errors.Is(err, gorm.ErrDuplicatedKey) { // Another replica was first.
 		return nil
 	}
 	return err
 }
 
-// SetRelease switches new codes and links to the mini-program, if WeChat confirms its release, or back.
+// SetRelease marks the mini-program as released, if WeChat confirms that, or as unreleased. New QR codes and links open
+// the mini-program only while it is marked as released.
 func (s *Service) SetRelease(ctx context.Context, caller model.Caller, c ReleaseChoice) error {
 	if c.AppID != s.Settings.Value(settings.WechatAppID) {
 		return fault.InvalidField("body.appid", "这不是当前接入的小程序，请刷新页面后核对")

@@ -28,7 +28,8 @@ func (s *Service) checkSettings(context.Context) (Check, error) {
 	return c, nil
 }
 
-// AcceptSettings keeps this server's settings where they differ from those of the restored backup.
+// AcceptSettings confirms this server's settings where they differ from those in the restored backup, and discards the
+// backup's.
 func (s *Service) AcceptSettings(ctx context.Context, caller model.Caller) error {
 	var names []string
 	for _, d := range s.Settings.ListUnrestored() {

@@ -7,7 +7,8 @@ import (
 	"gongdi/model"
 )
 
-// These checks, with those of the staff networks and the access log, are what a 等保 review asks of the settings.
+// The checks in this file, with those of the staff networks and the access log, cover the settings that a 等保 (security
+// protection level) review examines.
 
 func (s *Service) checkSecondFactor(ctx context.Context) (Check, error) {
 	counts, err := s.Identity.CountAccounts(ctx)

@@ -16,18 +16,20 @@ import (
 	"gongdi/service/support/audit"
 )
 
-// ErrNoRobot refuses a test where no robot is set.
+// ErrNoRobot is returned by TestRobot when no group chat robot (群机器人) is configured.
 var ErrNoRobot = fault.New(fault.Conflict, "robot_unset", "未配置群机器人，"+askInstaller)
 
-// robotRetry outlasts the ten minutes for which DingTalk blocks a robot that sent too much.
+// robotRetry is the delay before resending to the group chat robot. It exceeds the ten minutes for which DingTalk
+// blocks a robot that sent too much.
 const robotRetry = 11 * time.Minute
 
-// formatForRobot always has 共缔 in it, which serves as DingTalk's keyword.
+// formatForRobot returns an alarm's text for the group chat robot. It always contains 共缔, which serves as DingTalk's
+// keyword.
 func formatForRobot(office string, a alarm) string {
 	return fmt.Sprintf("【共缔】%s\n%s\n%s，详见工作台“系统状态”。", office, a.Text, formatInstant(a.RaisedAt))
 }
 
-// sendPending gives the robot the alarms of the last day that it has not accepted yet.
+// sendPending sends the group chat robot the alarms of the last day that it has not accepted yet.
 func (w *Watch) sendPending(ctx context.Context) error {
 	if w.Robot.Webhook == "" {
 		return nil
@@ -53,7 +55,8 @@ func (w *Watch) sendAlarm(ctx context.Context, a alarm, now time.Time) error {
 	if err != nil || !won {
 		return err
 	}
-	failure := w.Robot.Send(context.WithoutCancel(ctx), formatForRobot(w.office, a)) // a stop sends nothing twice
+	// Finish even if the server stops, so that nothing is sent twice.
+	failure := w.Robot.Send(context.WithoutCancel(ctx), formatForRobot(w.office, a))
 	noting, cancel := audit.WithoutCancel(ctx)
 	defer cancel()
 	return errors.Join(failure, store.Tx(noting, w.DB, func(tx *gorm.DB) error {
@@ -71,18 +74,19 @@ func clearRobotProblem(tx *gorm.DB) error {
 	return tx.Exec("UPDATE alarms SET robot_problem = '' WHERE robot_problem <> ''").Error
 }
 
-// StartAlarm tells the robot of a server that cannot start, because its database does not answer.
+// StartAlarm notifies the group chat robot (群机器人) when the server cannot start because its database does not respond.
 type StartAlarm struct {
 	robot robot.Robot
 	due   time.Time
 }
 
-// NewStartAlarm leaves the database five minutes to come up.
+// NewStartAlarm returns a StartAlarm that allows the database five minutes to come up.
 func NewStartAlarm(to robot.Robot, now time.Time) *StartAlarm {
 	return &StartAlarm{robot: to, due: now.Add(5 * time.Minute)}
 }
 
-// RaiseIfDue is called while the server waits. It sends once a day.
+// RaiseIfDue sends the alarm if it is due, at most once a day. Call it repeatedly while the server waits for the
+// database.
 func (a *StartAlarm) RaiseIfDue(ctx context.Context, now time.Time) {
 	if a.robot.Webhook == "" || now.Before(a.due) {
 		return
@@ -94,7 +98,7 @@ func (a *StartAlarm) RaiseIfDue(ctx context.Context, now time.Time) {
 	}
 }
 
-// TestRobot sends the group a test message, and says why that fails.
+// TestRobot sends a test message through the group chat robot (群机器人). If that fails, the error explains why.
 func (s *Service) TestRobot(ctx context.Context, caller model.Caller) error {
 	if s.Robot.Webhook == "" {
 		return ErrNoRobot
@@ -132,7 +136,8 @@ func (s *Service) checkRobot(ctx context.Context) (Check, error) {
 	return c, err
 }
 
-// checkDangerAlerts warns where only an open console shows a new danger.
+// checkDangerAlerts warns if no group chat robot works, because staff then see a new danger report (险情) only while the
+// console is open.
 func (s *Service) checkDangerAlerts(ctx context.Context) (Check, error) {
 	group, err := s.checkRobot(ctx)
 	if group.Level == model.CheckOK {

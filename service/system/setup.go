@@ -19,13 +19,13 @@ import (
 	"gongdi/service/support/settings"
 )
 
-// ErrSetupCode refuses whoever has not got the link.
+// ErrSetupCode is returned when the code of the first-time setup link is wrong.
 var ErrSetupCode = fault.New(fault.Forbidden, "setup_code_invalid", "初始化验证码不正确，请向安装人员索取")
 
-// setupDone names the stored row by which only one of two setups at once succeeds.
+// setupDone names the setting whose unique row ensures that only one of two concurrent setups succeeds.
 const setupDone = "setup.done"
 
-// AreaChoice is the county and the street of an office.
+// AreaChoice is the county and street entered during first-time setup.
 type AreaChoice struct {
 	CountyCode string `json:"county_code" maxLength:"20"`
 	CountyName string `json:"county_name" maxLength:"30"`
@@ -34,14 +34,14 @@ type AreaChoice struct {
 	Contact    string `json:"contact,omitempty" maxLength:"200" doc:"for questions about personal data"`
 }
 
-// AccountChoice is one of the first accounts.
+// AccountChoice is one of the staff accounts created during first-time setup.
 type AccountChoice struct {
 	Name     string `json:"name" minLength:"1" maxLength:"50"`
 	Username string `json:"username" maxLength:"64"`
 	Password string `json:"password" maxLength:"200"`
 }
 
-// Setup is what the first start asks for. A check may leave out the steps that are still to come.
+// Setup is the input of first-time setup (初始化). For CheckSetup, later steps may be left out.
 type Setup struct {
 	Code     string          `json:"code" maxLength:"100" doc:"from the link that the server prints"`
 	Area     *AreaChoice     `json:"area,omitempty"`
@@ -53,8 +53,8 @@ type Setup struct {
 	Site            *Site                  `json:"site,omitempty"`
 }
 
-// SetupCode returns the code of the one-time link, or nothing once there is an account. It follows
-// from the data key, so that every replica prints the same and nothing is stored.
+// SetupCode returns the code of the one-time setup link, or "" once any account exists. It is derived from the data
+// key, so every replica prints the same code and nothing is stored.
 func (s *Service) SetupCode(ctx context.Context) (string, error) {
 	if done, err := identity.HasAccounts(s.DB.Read(ctx)); err != nil || done {
 		return "", err
@@ -62,7 +62,7 @@ func (s *Service) SetupCode(ctx context.Context) (string, error) {
 	return s.Vault.Index("setup.code", "first start")[:24], nil
 }
 
-// FixedArea returns the county and street as far as the environment sets them.
+// FixedArea returns the county and street if the environment sets them, and the configured contact.
 func (s *Service) FixedArea() (a AreaChoice) {
 	if s.Settings.IsFixed(settings.County) || s.Settings.IsFixed(settings.Street) {
 		a.CountyCode, a.CountyName, _ = strings.Cut(strings.TrimSpace(s.Settings.Value(settings.County)), " ")
@@ -72,7 +72,8 @@ func (s *Service) FixedArea() (a AreaChoice) {
 	return a
 }
 
-// CheckSetup validates the steps that are given, stores nothing, and describes the backup folder if one is.
+// CheckSetup validates the setup steps that are given, without storing anything. If a backup folder is given, it
+// returns the folder's description.
 func (s *Service) CheckSetup(ctx context.Context, in Setup) (folder backup.Folder, _ error) {
 	code, err := s.SetupCode(ctx)
 	switch {
@@ -100,7 +101,7 @@ func (s *Service) CheckSetup(ctx context.Context, in Setup) (folder backup.Folde
 	return s.CheckFolder(ctx, "body.backup.folder", in.Backup.Folder)
 }
 
-// optionalSettings validates the parts that may be skipped, and returns what to store.
+// optionalSettings validates the optional setup steps, and returns the settings to store.
 func (s *Service) optionalSettings(ctx context.Context, in Setup) (map[string]string, error) {
 	var site, wechat, official map[string]string
 	var err error
@@ -144,7 +145,7 @@ func (s *Service) checkArea(a AreaChoice) error {
 	return nil
 }
 
-// newAccounts returns the county's administrator and the street's clerks.
+// newAccounts returns the initial accounts: the county's administrator, then the street's clerks.
 func (in Setup) newAccounts() []identity.NewStaff {
 	accounts := make([]identity.NewStaff, len(in.Accounts))
 	for i, a := range in.Accounts {
@@ -157,7 +158,8 @@ func (in Setup) newAccounts() []identity.NewStaff {
 	return accounts
 }
 
-// CompleteSetup stores all steps or none, once, and puts them into effect.
+// CompleteSetup stores all steps of first-time setup in one transaction and puts them into effect. It can succeed only
+// once.
 func (s *Service) CompleteSetup(ctx context.Context, in Setup) error {
 	if _, err := s.CheckSetup(ctx, in); err != nil {
 		return err

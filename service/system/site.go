@@ -14,7 +14,7 @@ import (
 	"gongdi/service/support/settings"
 )
 
-// Site is who answers for the service. Both clients show it.
+// Site holds the site's sponsor (主办单位), personal data handler and filing numbers (备案号). Both clients show them.
 type Site struct {
 	Sponsor      string `json:"sponsor" maxLength:"60" doc:"主办单位"`
 	DataHandler  string `json:"data_handler" maxLength:"60" doc:"个人信息处理者; empty for each street's office"`
@@ -44,7 +44,7 @@ func (s *Service) ReadSite() (site Site) {
 	return site
 }
 
-// SiteForm is what the forms of WeChat and the sponsor begin with.
+// SiteForm holds the initial values of the console's forms for WeChat and the site's sponsor.
 type SiteForm struct {
 	Site       Site     `json:"site"`
 	WebAppID   string   `json:"web_appid"`
@@ -66,7 +66,8 @@ func (s *Service) ReadSiteForm() SiteForm {
 	return form
 }
 
-// siteSettings validates a site and returns what to store; at is its place in the body.
+// siteSettings validates the sponsor and filing numbers, and returns the settings to store. at is their location in the
+// request body.
 func (s *Service) siteSettings(at string, c Site) (map[string]string, error) {
 	values := map[string]string{}
 	for _, f := range c.fields() {
@@ -82,7 +83,7 @@ func (s *Service) siteSettings(at string, c Site) (map[string]string, error) {
 	return values, nil
 }
 
-// conflicts reports whether the environment sets another value.
+// conflicts reports whether the environment fixes a setting to something other than the given non-empty value.
 func (s *Service) conflicts(setting, value string) bool {
 	given := strings.TrimSpace(s.Settings.Value(setting))
 	return s.Settings.IsFixed(setting) && value != "" && strings.TrimSuffix(given, "/") != value
@@ -97,7 +98,8 @@ func (s *Service) SetSite(ctx context.Context, caller model.Caller, c Site) erro
 	return s.saveAndReload(ctx, caller, "set_site", values)
 }
 
-// OfficialAccountChoice is the official account (公众号) through which residents log in to the browser build.
+// OfficialAccountChoice is the input for the WeChat official account (公众号) through which residents log in to the
+// browser version.
 type OfficialAccountChoice struct {
 	AppID      string `json:"appid" minLength:"1" maxLength:"64"`
 	Secret     string `json:"secret" minLength:"1" maxLength:"128"`
@@ -110,7 +112,8 @@ var errOfficialRefused = fault.New(fault.Invalid, ErrWechatRefused.Code,
 
 var verifyFilePattern = regexp.MustCompile(`^MP_verify_[A-Za-z0-9]{1,64}\.txt$`)
 
-// officialSettings validates a choice, also with WeChat, and returns what to store.
+// officialSettings validates the official account's credentials, also by trying them with WeChat, and returns the
+// settings to store.
 func (s *Service) officialSettings(ctx context.Context, at string, c OfficialAccountChoice) (map[string]string, error) {
 	c.AppID, c.Secret, c.VerifyFile = strings.TrimSpace(c.AppID), strings.TrimSpace(c.Secret),
 		strings.TrimSpace(c.VerifyFile)
@@ -135,7 +138,8 @@ func (s *Service) officialSettings(ctx context.Context, at string, c OfficialAcc
 	}, nil
 }
 
-// SetOfficialAccount stores an official account that WeChat accepts, and puts it into effect.
+// SetOfficialAccount verifies the official account's (公众号) credentials with WeChat, stores them and puts them into
+// effect.
 func (s *Service) SetOfficialAccount(ctx context.Context, caller model.Caller, c OfficialAccountChoice) error {
 	values, err := s.officialSettings(ctx, "body", c)
 	if err != nil {

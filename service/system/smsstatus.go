@@ -44,7 +44,7 @@ func (s *Service) checkSMS(ctx context.Context) (Check, error) {
 	return c, err
 }
 
-// addFailingRuns raises an alarm for runs of which most messages failed.
+// addFailingRuns adds an alarm to c for the SMS batches in which most messages failed.
 func (s *Service) addFailingRuns(ctx context.Context, c *Check) error {
 	runs, err := s.SMS.ListFailing(s.DB.Read(ctx))
 	if err != nil || len(runs) == 0 {

@@ -19,14 +19,14 @@ import (
 	"gongdi/service/voting"
 )
 
-// Check is one line of the status page, in Chinese.
+// Check is the result of one system check, shown in Chinese as a line of the status page (系统状态).
 type Check struct {
 	Item    string           `json:"item" enum:"@system_check"`
 	Level   model.CheckLevel `json:"level" enum:"@check_level"`
 	Summary string           `json:"summary"`
 	Detail  string           `json:"detail"`
 
-	alarms map[Cause]string // they leave the system, so they hold nothing that a person wrote
+	alarms map[Cause]string // sent to outside services, so they must contain no user-written text
 }
 
 func (c *Check) addWarning(text string) {
@@ -36,7 +36,7 @@ func (c *Check) addWarning(text string) {
 	c.Level, c.Summary = model.CheckWarning, text
 }
 
-// addAlarm adds a warning for which the administrator is called.
+// addAlarm adds a warning that also raises an alarm to the administrators.
 func (c *Check) addAlarm(cause Cause, text string) {
 	if c.alarms == nil {
 		c.alarms = map[Cause]string{}
@@ -45,13 +45,13 @@ func (c *Check) addAlarm(cause Cause, text string) {
 	c.addWarning(text)
 }
 
-// ReadStatus checks what an administrator has to look after. A check that fails is a warning.
+// ReadStatus runs all checks of the administrator's status page. A check that cannot run is reported as a warning.
 func (s *Service) ReadStatus(ctx context.Context) []Check { return s.runChecks(ctx, false) }
 
 func (s *Service) runChecks(ctx context.Context, onlyAlarms bool) (checks []Check) {
 	checkStorage := s.checkStorage
 	if onlyAlarms {
-		checkStorage = s.checkDisks // adding up all uploads raises no alarm
+		checkStorage = s.checkDisks // Skip summing the uploads, which never raises an alarm.
 	}
 	for _, c := range []struct {
 		item     string
@@ -131,7 +131,7 @@ func (s *Service) checkDisks(context.Context) (Check, error) {
 			break
 		}
 	}
-	if s.Vault.Refresh() != nil { // the job that reads the keys logs why
+	if s.Vault.Refresh() != nil { // The job that reloads the keys logs the reason.
 		c.addAlarm(DataKey, "数据密钥文件无法读取，登录和备份可能失败，请安装人员检查文件是否还在、是否属于服务的运行账号")
 	}
 	return c, nil
@@ -191,12 +191,13 @@ func (s *Service) checkMessages(ctx context.Context) (Check, error) {
 	return c, err
 }
 
-// missingHolidays is the alarm for years without a notice. The robot's readers may not know the console.
+// missingHolidays is the alarm text for years whose holiday notice is not imported. It gives full directions, because
+// readers in the group chat may not know the console.
 const missingHolidays = "尚未导入 %s 年节假日安排，相关的公示期和办理期限只能暂定。" +
 	"请管理员（有多个街道时为县级管理员）在“系统状态 → 节假日安排”中点“导入”，粘贴国务院办公厅的放假通知全文"
 
-// checkHolidays raises an alarm for this year's notice, and from 1 December for next year's,
-// which is published in October or November.
+// checkHolidays raises an alarm if this year's holiday notice is missing and, from 1 December, if next year's is. The
+// notice is published in October or November.
 func (s *Service) checkHolidays(ctx context.Context) (Check, error) {
 	today := s.Now().In(quantity.Shanghai)
 	year := today.Year()
@@ -239,7 +240,7 @@ func (s *Service) checkAreas(ctx context.Context) (Check, error) {
 	return c, errors.Join(err, compareErr)
 }
 
-// certificateNotice is how long before its end a certificate is an alarm.
+// certificateNotice is how long before its expiry a TLS certificate raises an alarm.
 const certificateNotice = 21 * 24 * time.Hour
 
 func (s *Service) checkCertificate(context.Context) (Check, error) {

@@ -1,4 +1,5 @@
-// Package system sets a new installation up, changes what the browser may set, and reports its status.
+// Package system handles first-time setup, the settings that can be changed in the browser, and the system status with
+// its alarms.
 package system
 
 import (
@@ -21,13 +22,13 @@ import (
 	"gongdi/service/support/sms"
 )
 
-// ErrFixed refuses to change what the environment sets.
+// ErrFixed is returned for an attempt to change a setting that the server's environment sets.
 var ErrFixed = fault.New(fault.Conflict, "setting_fixed", "此项由服务器配置文件指定，请联系安装人员修改")
 
-// Settings are the server's settings in effect, by their names in the environment.
+// Settings provides the server's settings in effect, by their environment variable names.
 type Settings interface {
 	Value(name string) string
-	// IsFixed reports whether the environment sets it, so that the browser cannot.
+	// IsFixed reports whether the environment sets the named setting, which then cannot be changed in the browser.
 	IsFixed(name string) bool
 	MiniProgramReleased() bool
 	// TemplatesFixed reports whether the environment sets the message templates.
@@ -35,33 +36,35 @@ type Settings interface {
 	// ChosenTemplate returns the message template that was chosen in the browser, if it is in effect.
 	ChosenTemplate() string
 	IsTrialAddress(address string) bool
-	// ListUnrestored returns where they differ from those of a restored backup.
+	// ListUnrestored returns the settings whose values differ from those in a restored backup.
 	ListUnrestored() []settings.Difference
-	// ListRepeated returns the names that the settings' file sets more than once.
+	// ListRepeated returns the names that the settings file sets more than once.
 	ListRepeated() []string
 }
 
-// Host is what the process that serves provides. Its zero value suits a server that is never restarted.
+// Host holds the functions and state that the server process provides to Service. Its zero value suits a server that is
+// never restarted.
 type Host struct {
 	StartedAt time.Time
 	// CheckWechat tries an AppID and a secret with WeChat.
 	CheckWechat func(ctx context.Context, appID, secret string) error
-	// CheckRelease asks WeChat whether printed codes would open the mini-program.
+	// CheckRelease asks WeChat whether the mini-program is released, so that printed codes would open it.
 	CheckRelease func(ctx context.Context) error
-	// WechatRefusal returns the error with which WeChat has lately refused the account, if any.
+	// WechatRefusal returns the error with which WeChat recently rejected the account's requests, if any.
 	WechatRefusal func() error
 	// Reload puts the stored settings into effect.
 	Reload func(ctx context.Context)
-	// AccessLog is nil where it is switched off.
+	// AccessLog is the access log, or nil if it is switched off.
 	AccessLog *accesslog.Log
 	// Certificate returns when the TLS certificate in use expires, and why changed files were not loaded.
 	// It is nil without TLS.
 	Certificate func() (notAfter time.Time, reloadErr error)
-	// UsesACME says that the error of Certificate is that of the last attempt to obtain one.
+	// UsesACME means that certificates are obtained automatically. The error from Certificate is then that of the last
+	// attempt to obtain one.
 	UsesACME bool
 }
 
-// Service is the installation as a whole.
+// Service handles the setup, settings and status of the whole installation.
 type Service struct {
 	Host
 	DB       *store.DB
@@ -74,15 +77,15 @@ type Service struct {
 	County   *county.Service
 	Calendar *calendar.Service
 	Settings Settings
-	Version  string // with the commit
+	Version  string // the program's version, with its commit
 	Now      func() time.Time
 
 	MiniProgram   miniprogram.Template
 	Templates     TemplateLister
 	StaffNetworks []string
 	TrustsProxy   bool
-	Robot         robot.Robot // its webhook is empty where there is none
-	DailyLineAt   string      // HH:MM in Beijing; empty for no daily line
+	Robot         robot.Robot // the group chat robot for alarms; its webhook is empty if there is none
+	DailyLineAt   string      // time of the daily heartbeat report, as HH:MM Beijing time; empty for none
 }
 
 func (s *Service) reload(ctx context.Context) {

@@ -14,24 +14,25 @@ import (
 	"gongdi/service/support/settings"
 )
 
-// TemplateLister lists the templates of the mini-program's account.
+// TemplateLister lists the subscribe message templates of the mini-program's WeChat account.
 type TemplateLister interface {
 	ListTemplates(ctx context.Context) ([]wechat.Template, error)
 }
 
-// TemplateChoice is the template for all subscribe messages.
+// TemplateChoice is the input that selects the WeChat template for all subscribe messages (订阅消息).
 type TemplateChoice struct {
 	TemplateID string                `json:"template_id" maxLength:"64" doc:"one of the account's; empty for none"`
 	Fields     []TemplateFieldChoice `json:"fields,omitempty" maxItems:"20" doc:"a key left out takes its proposal"`
 }
 
-// TemplateFieldChoice is what one key of the template holds.
+// TemplateFieldChoice is the value chosen for one key of a WeChat message template.
 type TemplateFieldChoice struct {
 	Key   string `json:"key" maxLength:"32"`
 	Value string `json:"value" maxLength:"100" doc:"one of the key's choices, or = and fixed wording"`
 }
 
-// ListTemplates returns the account's templates as WeChat has them now.
+// ListTemplates fetches the mini-program's current message templates from WeChat, each with its chosen or proposed
+// values.
 func (s *Service) ListTemplates(ctx context.Context) ([]messages.TemplateOffer, error) {
 	templates, err := s.fetchTemplates(ctx)
 	if err != nil {
@@ -57,8 +58,8 @@ func (s *Service) fetchTemplates(ctx context.Context) ([]wechat.Template, error)
 	return templates, nil
 }
 
-// SetTemplate stores the template for all messages and puts it into effect. It holds for the present AppID alone.
-// It returns ErrFixed while GONGDI_WECHAT_TEMPLATES is set.
+// SetTemplate stores the template for all subscribe messages and puts it into effect. It applies only to the current
+// AppID. It returns ErrFixed while GONGDI_WECHAT_TEMPLATES is set.
 func (s *Service) SetTemplate(ctx context.Context, caller model.Caller, c TemplateChoice) error {
 	if s.Settings.TemplatesFixed() {
 		return ErrFixed
@@ -72,7 +73,7 @@ func (s *Service) SetTemplate(ctx context.Context, caller model.Caller, c Templa
 	})
 }
 
-// encodeTemplate validates a choice against the account's templates, and returns what to store.
+// encodeTemplate validates a choice against the mini-program's templates, and returns it as the JSON to store.
 func (s *Service) encodeTemplate(ctx context.Context, c TemplateChoice) (string, error) {
 	if c.TemplateID == "" {
 		return "", nil

@@ -18,7 +18,7 @@ func describeRefusal(err error) string {
 	return text
 }
 
-// explainRefusal names the cause of WeChat's refusal where its errcode is known, and otherwise returns general.
+// explainRefusal returns the error general, with a detail that explains WeChat's errcode if that code is known.
 func explainRefusal(err error, account string, general *fault.Error) *fault.Error {
 	code := wechat.Code(err)
 	if wechat.Explain(code) == "" {
@@ -29,7 +29,7 @@ func explainRefusal(err error, account string, general *fault.Error) *fault.Erro
 	return &explained
 }
 
-// addBlockedPushes raises an alarm for the last day's messages whose template or words WeChat refused.
+// addBlockedPushes adds an alarm to c for the last day's pushes that WeChat rejected because of their template or text.
 func (s *Service) addBlockedPushes(ctx context.Context, c *Check) error {
 	blocked, err := s.Messages.CountBlocked(ctx)
 	if err != nil || len(blocked) == 0 {

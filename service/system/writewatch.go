@@ -12,21 +12,22 @@ import (
 	"gongdi/internal/store"
 )
 
-// DatabaseUnwritable is not among Causes: WriteWatch raises it, apart from the checks that need the database.
+// DatabaseUnwritable is the alarm cause for a database that accepts no writes. It is not in Causes, because WriteWatch
+// raises it separately from the checks that need the database.
 const DatabaseUnwritable Cause = "database_unwritable"
 
-// writeGrace lets a failover pass without an alarm.
+// writeGrace is how long database writes may fail before an alarm is raised, so that a failover causes none.
 const writeGrace = 15 * time.Second
 
-// WriteAlarm tells the robot of a database that takes no writes. Its state is in memory,
-// so each replica sends its own. It is not safe for concurrent use.
+// WriteAlarm notifies the group chat robot (群机器人) when the database accepts no writes. Its state is in memory, so each
+// replica sends its own alarm. It is not safe for concurrent use.
 type WriteAlarm struct {
 	robot  robot.Robot
 	office string
-	since  time.Time     // of the first failure in a row
-	due    time.Time     // of the next message
-	raised bool          // since then
-	budget *rate.Limiter // keeps a database that comes and goes from flooding the group
+	since  time.Time     // time of the first of the consecutive failures
+	due    time.Time     // when the next message is due
+	raised bool          // an alarm was raised for the current failures
+	budget *rate.Limiter // stops an unstable database from flooding the group chat
 }
 
 // NewWriteAlarm returns an alarm that has seen no failure.
@@ -34,7 +35,8 @@ func NewWriteAlarm(to robot.Robot) *WriteAlarm {
 	return &WriteAlarm{robot: to, budget: rate.NewLimiter(rate.Every(time.Hour), 5)}
 }
 
-// NoteFailure raises the alarm once writes have failed for writeGrace, and again each day.
+// NoteFailure records a failed database write. It raises the alarm once writes have failed for writeGrace, and again
+// each day.
 func (a *WriteAlarm) NoteFailure(ctx context.Context, now time.Time, failure error) {
 	if a.since.IsZero() {
 		a.since = now
@@ -53,7 +55,7 @@ func (a *WriteAlarm) NoteFailure(ctx context.Context, now time.Time, failure err
 	}
 }
 
-// NoteRecovery tells the robot that a raised alarm has ended.
+// NoteRecovery resets the alarm and, if it was raised, notifies the group chat robot that the database has recovered.
 func (a *WriteAlarm) NoteRecovery(ctx context.Context, now time.Time) {
 	if a.raised {
 		a.sendText(ctx, a.describeRecovery(now))
@@ -71,7 +73,8 @@ func (a *WriteAlarm) describeRecovery(now time.Time) string {
 		formatInstant(a.since), formatInstant(now))
 }
 
-// sendText returns false if there is a robot and it did not accept the text.
+// sendText sends a text to the group chat robot. It returns false only if a robot is configured and did not accept the
+// text.
 func (a *WriteAlarm) sendText(ctx context.Context, text string) bool {
 	if a.robot.Webhook == "" {
 		return true
@@ -83,19 +86,20 @@ func (a *WriteAlarm) sendText(ctx context.Context, text string) bool {
 	return err == nil
 }
 
-// WriteWatch finds a database that takes no writes, also while nobody uses it. It is not safe for concurrent use.
+// WriteWatch detects a database that accepts no writes, even while the system is idle. It is not safe for concurrent
+// use.
 type WriteWatch struct {
 	service *Service
 	alarm   *WriteAlarm
 }
 
-// NewWriteWatch returns a watch that has seen nothing yet.
+// NewWriteWatch returns a WriteWatch with no recorded failures.
 func (s *Service) NewWriteWatch() *WriteWatch {
 	return &WriteWatch{service: s, alarm: NewWriteAlarm(s.Robot)}
 }
 
-// ProbeDatabase tries one write, and raises or ends the alarm. The end is stored, so it reaches
-// the administrators' inboxes and the robot once for all replicas.
+// ProbeDatabase tries one write, and raises or clears the alarm. The recovery is stored in the database, so it is sent
+// to the administrators' inboxes and the group chat robot once for all replicas.
 func (w *WriteWatch) ProbeDatabase(ctx context.Context) (writable bool, err error) {
 	s := w.service
 	if failure := s.DB.ProbeWrite(ctx); failure != nil {

@@ -14,19 +14,19 @@ import (
 	"gongdi/internal/store"
 )
 
-// ErrCode refuses a code that is wrong, expired or used up.
+// ErrCode is returned for a self-check code that is wrong, expired or used up.
 var ErrCode = fault.New(fault.Forbidden, "check_code_invalid", "自检码不对、已过期或次数已用完，请在“系统状态”中重新生成")
 
 const (
 	phonesPerCode = 20
-	runLife       = 2 * time.Hour // a run that has begun outlives its code
+	runLife       = 2 * time.Hour // how long a started self-check accepts reports, even after its code expires
 )
 
-// Steps are what a self-check tries, in the order shown.
+// Steps lists the features that a phone self-check (手机自检) tests, in display order.
 var Steps = []string{"login", "picture", "signature", "upload", "pdf", "recording", "consent",
 	"number", "copy", "share", "speech"}
 
-// PhoneCheckStep is the outcome of one step.
+// PhoneCheckStep is the outcome of one step of a phone self-check (手机自检).
 type PhoneCheckStep struct { //nolint:revive // the name of its schema in the API
 	Step    string `json:"step" enum:"@phone_check_step"`
 	Outcome string `json:"outcome" enum:"@phone_check_outcome"`
@@ -34,7 +34,7 @@ type PhoneCheckStep struct { //nolint:revive // the name of its schema in the AP
 	Detail  string `json:"detail,omitempty" maxLength:"500" doc:"WeChat's or the server's error; stored scrubbed"`
 }
 
-// PhoneCheckReport is all that a phone has found so far.
+// PhoneCheckReport holds the self-check results that a phone has collected so far.
 type PhoneCheckReport struct { //nolint:revive // the name of its schema in the API
 	Code     string           `json:"code" maxLength:"32"`
 	Run      string           `json:"run" minLength:"8" maxLength:"40" doc:"random, chosen by the phone"`
@@ -45,7 +45,7 @@ type PhoneCheckReport struct { //nolint:revive // the name of its schema in the 
 	PhoneCode string `json:"phone_code,omitempty" maxLength:"256" doc:"exchanged with WeChat; the number is dropped"`
 }
 
-// PhoneCheck is a stored run.
+// PhoneCheck is the stored result of one phone self-check (手机自检).
 type PhoneCheck struct {
 	ID        string           `json:"id"`
 	Revision  int              `json:"-"`
@@ -54,7 +54,8 @@ type PhoneCheck struct {
 	StartedAt time.Time        `json:"started_at"`
 }
 
-// SaveCheck begins a run or replaces its report. It refuses with ErrCode, and after too many of those with ErrTooOften.
+// SaveCheck stores the first report of a phone self-check, or replaces an earlier one. It returns ErrCode for an
+// invalid code, and ErrTooOften after too many invalid codes.
 func (s *Service) SaveCheck(ctx context.Context, r PhoneCheckReport) error {
 	address, now := capacity.AddressOf(ctx), s.Now()
 	if !s.wrongCodes.admit(address, now, 0) {
@@ -69,7 +70,7 @@ func (s *Service) SaveCheck(ctx context.Context, r PhoneCheckReport) error {
 	}
 	save := func(tx *gorm.DB) error { return storeCheck(tx, r.Code, check) }
 	if err = store.Tx(ctx, s.DB, save); errors.Is(err, gorm.ErrDuplicatedKey) {
-		err = store.Tx(ctx, s.DB, save) // the same phone's other request came first
+		err = store.Tx(ctx, s.DB, save) // Retry: another request from the same phone created the row first.
 	}
 	if errors.Is(err, ErrCode) {
 		s.wrongCodes.admit(address, now, 1)
@@ -99,7 +100,8 @@ func storeCheck(tx *gorm.DB, code string, check PhoneCheck) error {
 	return tx.Create(&check).Error
 }
 
-// cleanSteps returns all steps in order, scrubbed.
+// cleanSteps returns all self-check steps in order, with personal data removed. Steps that were not sent are marked as
+// not tried.
 func (s *Service) cleanSteps(sent []PhoneCheckStep) ([]PhoneCheckStep, error) {
 	steps := make([]PhoneCheckStep, len(Steps))
 	for i, step := range sent {

@@ -27,7 +27,8 @@ const (
 	checkPage = "pages/check/index"
 )
 
-// PhoneCheckCode opens the self-check: scanned, or typed where there is no picture.
+// PhoneCheckCode is the code that opens the phone self-check (手机自检). It is scanned, or typed in if there is no QR
+// image.
 type PhoneCheckCode struct { //nolint:revive // the name of its schema in the API
 	Code      string    `json:"code" doc:"eight digits"`
 	ExpiresAt time.Time `json:"expires_at"`
@@ -36,7 +37,8 @@ type PhoneCheckCode struct { //nolint:revive // the name of its schema in the AP
 	Link      string    `json:"link" doc:"of the browser build"`
 }
 
-// IssueCode makes a new code. The console's origin serves where no public address is set.
+// IssueCode generates a new self-check code with its QR image. origin, the console's own origin, is used for the link
+// if no public URL is set.
 func (s *Service) IssueCode(ctx context.Context, caller model.Caller, client Client,
 	origin string) (PhoneCheckCode, error) {
 	if !slices.Contains(s.Clients, client) {
@@ -65,7 +67,7 @@ func (s *Service) IssueCode(ctx context.Context, caller model.Caller, client Cli
 	}
 	if picture, mediaType, err := s.Platform.MiniCodeOfVersion(ctx, string(client), c.Code, checkPage); err == nil {
 		c.Picture = formatDataURL(mediaType, picture)
-	} else { // the digits still work, and a broken account is what the check is for
+	} else { // The digits still work, and the self-check is meant to diagnose a broken WeChat account.
 		slog.WarnContext(ctx, "WeChat drew no code for a self-check", "error", err)
 		c.Problem = "微信没有响应，未能生成小程序码"
 		if errcode := wechat.Code(err); errcode != 0 {

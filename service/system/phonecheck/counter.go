@@ -7,16 +7,16 @@ import (
 	"gongdi/internal/fault"
 )
 
-// ErrTooOften refuses wrong codes and script errors above their rate.
+// ErrTooOften is returned when wrong self-check codes or script error reports exceed their rate limit.
 var ErrTooOften = fault.New(fault.TooMany, "phone_reports_limited", "次数太多，请一分钟后再试").After(time.Minute)
 
-// Limits of one minute, on each replica.
+// Rate limits per minute, on each replica.
 const (
 	perAddress = 10
 	perReplica = 120
 )
 
-// minuteCounter counts events by address. The limit on all of them also bounds its memory.
+// minuteCounter counts events per minute by client address. The limit on the total also bounds its memory.
 type minuteCounter struct {
 	mu        sync.Mutex
 	since     time.Time
@@ -24,7 +24,7 @@ type minuteCounter struct {
 	byAddress map[string]int
 }
 
-// admit reports whether the address is below the limits, and if so counts so many events.
+// admit reports whether the address is within the rate limits and, if so, counts the given number of events.
 func (c *minuteCounter) admit(address string, now time.Time, events int) bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()

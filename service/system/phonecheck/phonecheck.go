@@ -1,5 +1,5 @@
-// Package phonecheck collects what phones report about themselves: self-checks (手机自检) and script errors.
-// Both arrive without a log-in, so everything is bounded and scrubbed.
+// Package phonecheck collects diagnostics from phones: self-checks (手机自检) and script errors. Both arrive without a
+// login, so all input is limited and stripped of personal data.
 package phonecheck
 
 import (
@@ -17,7 +17,7 @@ import (
 	"gongdi/service/support/audit"
 )
 
-// Platform draws a code for one version of the mini-program.
+// Platform is the WeChat API that generates a mini-program code for a given version of the mini-program.
 type Platform interface {
 	MiniCodeOfVersion(ctx context.Context, version, scene, page string) (picture []byte, mediaType string, err error)
 }
@@ -31,15 +31,16 @@ type Service struct {
 	Platform  Platform
 	Scrubber  *Scrubber
 	PublicURL string
-	Clients   []Client // that this installation serves
+	Clients   []Client // the clients that this installation serves
 
 	wrongCodes, errorReports minuteCounter
 }
 
-// Client is the browser build, or a version of the mini-program by WeChat's name for it.
+// Client identifies the residents' client: the browser version, or a version of the mini-program under WeChat's name
+// for it.
 type Client string
 
-// The clients.
+// The residents' clients: three versions of the mini-program, and the browser version.
 const (
 	Develop Client = "develop"
 	Trial   Client = "trial"
@@ -56,7 +57,7 @@ type PhoneDevice struct {
 	Library string `json:"library" maxLength:"100" doc:"the version of the mini-program's base library"`
 }
 
-// PhoneReports is what 系统状态 shows, the newest first.
+// PhoneReports holds the self-checks and script errors shown on the status page (系统状态), newest first.
 type PhoneReports struct {
 	Clients []Client      `json:"clients" enum:"@phone_client" doc:"for which a code can be issued"`
 	Checks  []PhoneCheck  `json:"checks"`
@@ -83,7 +84,8 @@ func (s *Service) List(ctx context.Context) (PhoneReports, error) {
 	return all, nil
 }
 
-// DeleteExpired removes old codes and reports. A check's uploads belong to nothing, and expire as all such files do.
+// DeleteExpired deletes expired codes and old reports. Files uploaded during a self-check are attached to nothing, and
+// expire like all unattached files.
 func (s *Service) DeleteExpired(ctx context.Context) error {
 	now := s.Now()
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {

@@ -11,7 +11,8 @@ import (
 	"gongdi/service/document"
 )
 
-// SignedSample is signed as a vote's result is, and cannot be taken for one.
+// SignedSample is a test text signed in the same way as a vote's result, for the phone self-check. It cannot be
+// mistaken for a result.
 type SignedSample struct {
 	Result    string `json:"result" doc:"the signed text"`
 	Signature string `json:"signature"`
@@ -21,7 +22,7 @@ type SignedSample struct {
 
 // SignSample signs a fixed text with the office's key. Nothing that a caller sends is ever signed.
 func (s *Service) SignSample() (SignedSample, error) {
-	const text = `{"手机自检":"𠮷"}` // results hold Chinese, also beyond U+FFFF
+	const text = `{"手机自检":"𠮷"}` // Real results contain Chinese characters, including some beyond U+FFFF.
 	signature, err := s.Key.Sign([]byte(text))
 	public := s.Key.Public()
 	return SignedSample{Result: text, Signature: signature, PublicKey: public.PEM(), Key: public.Fingerprint()}, err
@@ -40,7 +41,7 @@ var SamplePicture = sync.OnceValues(func() ([]byte, error) {
 	return out.Bytes(), err
 })
 
-// SamplePDF returns one page in the font of all other papers.
+// SamplePDF returns a one-page test PDF in the same font as all other documents.
 var SamplePDF = sync.OnceValues(func() ([]byte, error) {
 	var out bytes.Buffer
 	err := document.DoorCard(&out, "手机自检", []string{"这部手机能打开文件。", "请返回，点“看到了”。"}, nil)

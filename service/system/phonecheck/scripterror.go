@@ -14,9 +14,9 @@ import (
 	"gongdi/service/support/audit"
 )
 
-const mostErrors = 100 // rows
+const mostErrors = 100 // maximum number of stored script errors
 
-// ScriptErrorReport is an error as a phone sends it.
+// ScriptErrorReport is a JavaScript error as reported by a phone.
 type ScriptErrorReport struct {
 	Kind    string      `json:"kind" enum:"@script_error_kind"`
 	Page    string      `json:"page" maxLength:"100"`
@@ -25,7 +25,7 @@ type ScriptErrorReport struct {
 	Device  PhoneDevice `json:"device"`
 }
 
-// ScriptError is a scrubbed error with its repeats.
+// ScriptError is a stored JavaScript error from phones, stripped of personal data, with its number of occurrences.
 type ScriptError struct {
 	ID      string      `json:"id"`
 	Kind    string      `json:"kind" enum:"@script_error_kind"`
@@ -38,7 +38,8 @@ type ScriptError struct {
 	LastAt  time.Time   `json:"last_at"`
 }
 
-// RecordError stores an error or counts its repeat; the one seen longest ago makes room. It refuses with ErrTooOften.
+// RecordError stores a script error, or counts it as a repeat. When the table is full, the least recently seen error is
+// deleted. It returns ErrTooOften above the rate limit.
 func (s *Service) RecordError(ctx context.Context, r ScriptErrorReport) error {
 	now := s.Now()
 	if !s.errorReports.admit(capacity.AddressOf(ctx), now, 1) {

@@ -10,7 +10,7 @@ import (
 	"gongdi/internal/store"
 )
 
-// errorWords are the words of JavaScript engines' and WeChat's errors, in lower case.
+// errorWords lists, in lower case, the words that occur in the error messages of JavaScript engines and WeChat.
 //
 //go:embed words.txt
 var errorWords string
@@ -18,9 +18,10 @@ var errorWords string
 const mask = "*"
 
 var (
-	// dropped are queries, hosts, mail addresses, and data between braces.
+	// dropped matches the parts of an error text that are always removed: URL queries, hosts, email addresses, and data in
+	// braces.
 	dropped = regexp.MustCompile(`[?#&][\w%/]\S*|\w+://[^/\s]*|\b(?:data|blob):\S+|\S+@\S+|\{.*`)
-	// token is a number that an error labels as its own, or else a run of anything but ASCII punctuation.
+	// token matches a labelled error number, such as "errno 5", or else a run of characters other than ASCII punctuation.
 	token       = regexp.MustCompile(`\b(?:errno|errCode|HTTP) -?\d{1,7}\b|[\w$%\x00-\x1f\x{7f}-\x{10ffff}]+`)
 	masks       = regexp.MustCompile(`\*(?:[ .+/_-]*\*)+`)
 	frame       = regexp.MustCompile(`([\w-]{1,40})(?:\.[\w-]{8})?\.js(:\d{1,6}:\d{1,7})\b`)
@@ -30,11 +31,11 @@ var (
 	version     = regexp.MustCompile(`^\d{1,2}(?:\.\d{1,3}){1,2}\b`)
 )
 
-// Scrubber removes personal data from error texts. No pattern finds every name, so it works the other way round:
-// it leaves only the words that errors are made of, and those that stand in the phone's own scripts.
+// Scrubber removes personal data from error texts. No pattern can find every name, so it uses an allowlist: it leaves
+// only the common words of error messages and the identifiers in the phone's own scripts.
 type Scrubber struct{ prose, identifiers map[string]bool }
 
-// NewScrubber reads the identifiers of the scripts that match a pattern.
+// NewScrubber returns a Scrubber that allows the identifiers found in the scripts whose names match pattern.
 func NewScrubber(built fs.FS, pattern string) (*Scrubber, error) {
 	s := &Scrubber{prose: map[string]bool{}, identifiers: map[string]bool{}}
 	for word := range strings.FieldsSeq(errorWords) {
@@ -50,7 +51,8 @@ func NewScrubber(built fs.FS, pattern string) (*Scrubber, error) {
 			return nil, fmt.Errorf("read the phone's scripts: %w", err)
 		}
 		for word := range strings.FieldsFuncSeq(string(script), endsIdentifier) {
-			if len(word) != 2 && !s.identifiers[word] { // a minifier also makes Li and Wu
+			// Skip two-letter names: a minifier also generates surnames such as Li and Wu.
+			if len(word) != 2 && !s.identifiers[word] {
 				s.identifiers[strings.Clone(word)] = true
 			}
 		}
@@ -74,7 +76,8 @@ func (s *Scrubber) Scrub(text string) string {
 	return store.FitColumn(masks.ReplaceAllString(text, mask), 300)
 }
 
-// isProse also accepts words joined by underscores, such as ERR_CERT_DATE_INVALID.
+// isProse reports whether a word is one of the common words of error messages, or several of them joined by
+// underscores, such as ERR_CERT_DATE_INVALID.
 func (s *Scrubber) isProse(word string) bool {
 	for part := range strings.SplitSeq(strings.ToLower(word), "_") {
 		if !s.prose[part] {
@@ -84,7 +87,7 @@ func (s *Scrubber) isProse(word string) bool {
 	return true
 }
 
-// extractFrames returns the first five positions of a stack, and nothing else of it.
+// extractFrames returns the first five source positions of a stack trace, and discards the rest of it.
 func (s *Scrubber) extractFrames(stack string) string {
 	var lines []string
 	for _, found := range frame.FindAllStringSubmatch(stack, 5) {
@@ -93,7 +96,8 @@ func (s *Scrubber) extractFrames(stack string) string {
 	return strings.Join(lines, "\n")
 }
 
-// cleanDevice leaves what a model and a version can look like; a model may have eight digits, as 22081212C.
+// cleanDevice returns the device description with everything removed that does not look like a model name or version. A
+// model may contain eight digits, as in 22081212C.
 func cleanDevice(d PhoneDevice) PhoneDevice {
 	clean := func(text string) string {
 		return store.Truncate(strings.Join(strings.Fields(notOfDevice.ReplaceAllString(text, " ")), " "), 60)

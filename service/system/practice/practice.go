@@ -1,5 +1,5 @@
-// Package practice gives WeChat's reviewers a made-up estate with an open vote (体验小区). It is an ordinary estate
-// in an area that no account of the office covers; see access.PracticeAreas.
+// Package practice provides WeChat's reviewers with a fictitious estate that has an open vote (体验小区). It is an ordinary
+// estate in an area that no staff account covers; see access.PracticeAreas.
 package practice
 
 import (
@@ -24,7 +24,7 @@ import (
 	"gongdi/service/voting"
 )
 
-// Service starts and ends the practice estate, and admits reviewers to it.
+// Service opens and closes the practice estate (体验小区), and admits WeChat's reviewers to it.
 type Service struct {
 	DB       *store.DB
 	Vault    *vault.Vault
@@ -35,7 +35,7 @@ type Service struct {
 	store.Clock
 }
 
-// The names that a reviewer sees.
+// The names shown to a WeChat reviewer in the practice estate.
 const (
 	EstateName    = "体验小区"
 	CommunityName = "练习社区"
@@ -43,14 +43,14 @@ const (
 )
 
 const (
-	roundDays   = 30 // a review takes up to seven
+	roundDays   = 30 // WeChat's review takes up to seven days
 	settingName = "practice_round"
 )
 
-// Round is the practice estate that is open. It is the zero value when none is.
+// Round describes the currently open practice estate (体验小区). It is the zero value when none is open.
 type Round struct {
 	EstateID string    `json:"estate_id"`
-	Digits   string    `json:"digits"` // the last six of every owner's document
+	Digits   string    `json:"digits"` // the last six digits of every owner's ID document
 	EndsAt   time.Time `json:"ends_at"`
 }
 
@@ -67,7 +67,7 @@ func (r Round) Instructions() string {
 		quantity.DateOf(r.EndsAt).Words() + "前有效。"
 }
 
-// ReadRound returns the open round.
+// ReadRound returns the currently open practice estate, or the zero Round if none is open.
 func (s *Service) ReadRound(ctx context.Context) (r Round, _ error) {
 	stored, err := settings.Load(ctx, s.DB, s.Vault)
 	if err != nil || stored[settingName] == "" {
@@ -82,8 +82,8 @@ func (s *Service) ReadRound(ctx context.Context) (r Round, _ error) {
 	return r, nil
 }
 
-// Start opens a new estate with a new vote. It replaces an open one and takes over its digits,
-// so that instructions which WeChat already has still work.
+// Start opens a new practice estate with a new vote. It replaces any open one and reuses its ID digits, so that
+// instructions already submitted to WeChat still work.
 func (s *Service) Start(ctx context.Context, caller model.Caller) error {
 	r, err := s.ReadRound(ctx)
 	if err != nil {
@@ -97,7 +97,7 @@ func (s *Service) Start(ctx context.Context, caller model.Caller) error {
 		r.Digits = fmt.Sprintf("%06d", n)
 	}
 	r.EndsAt = quantity.DateOf(s.Now()).AddDays(roundDays).Start().Add(18 * time.Hour)
-	// The request's idempotency key belongs to the last transaction only. Until that, nobody can enter the estate.
+	// The request's idempotency key is used only by the last transaction. Until that commits, nobody can enter the estate.
 	seeding, cancel := context.WithTimeout(audit.WithRequest(context.Background(), audit.RequestOf(ctx)), time.Minute)
 	defer cancel()
 	if r.EstateID, err = s.seedEstate(seeding, r); err != nil {
@@ -106,7 +106,7 @@ func (s *Service) Start(ctx context.Context, caller model.Caller) error {
 	return s.saveRound(ctx, caller, r, "start_practice")
 }
 
-// End closes the practice estate before its time.
+// End closes the practice estate early.
 func (s *Service) End(ctx context.Context, caller model.Caller) error {
 	return s.saveRound(ctx, caller, Round{}, "end_practice")
 }
@@ -128,7 +128,8 @@ func (s *Service) saveRound(ctx context.Context, caller model.Caller, r Round, v
 	return s.UnbindEnded(ctx)
 }
 
-// UnbindEnded moves reviewers out of the estates of past rounds. Their phones show the first screen again.
+// UnbindEnded ends reviewers' bindings to practice estates that are closed. Their phones then show the first screen
+// again.
 func (s *Service) UnbindEnded(ctx context.Context) error {
 	bindings, err := registry.ListPracticeBindings(s.DB.Read(ctx))
 	if err != nil || len(bindings) == 0 {

@@ -10,10 +10,11 @@ import (
 	"gongdi/service/voting"
 )
 
-// Each reviewer gets a home, and so a ballot, of their own. When all are taken they share.
+// The size of the practice estate. Each reviewer gets their own home, and thus their own ballot; once all are taken,
+// reviewers share.
 const floors, homesPerFloor = 15, 2
 
-// seedEstate imports an estate and publishes its vote, as a clerk would, and returns the estate's id.
+// seedEstate imports the practice estate and publishes its vote, as a clerk would, and returns the estate's ID.
 func (s *Service) seedEstate(ctx context.Context, r Round) (string, error) {
 	area, err := s.Imports.AddPracticeArea(ctx, CommunityName)
 	if err != nil {
@@ -40,7 +41,8 @@ func (s *Service) seedEstate(ctx context.Context, r Round) (string, error) {
 	return estate, nil
 }
 
-// formatRoster returns the owners' list as CSV. It has no phones, and no document that a person could have.
+// formatRoster returns the practice estate's owners' list as CSV. It contains no phone numbers, and no ID number that a
+// real person could have.
 func formatRoster(digits string) string {
 	lines := []string{"小区,楼栋,单元,房号,建筑面积,产权人,证件类型,证件号码"}
 	for i := range floors * homesPerFloor {
