@@ -1,5 +1,5 @@
-// Package assess scores units of work (考核): what was counted of each, by how
-// much it weighs, and who stands before whom. Whole numbers only.
+// Package assess scores and ranks communities and departments (考核) by weighted indicators. It uses integer arithmetic
+// only.
 //
 // Law: 金府办〔2021〕140号 五(五), 「将老旧小区改造工作列入目标考核，建立监督考核制度」；
 // it names no indicator and no weight. Choice: docs/adr/0017.
@@ -7,20 +7,19 @@ package assess
 
 import "errors"
 
-// Hundredths are 0.01 of a point, or of a per cent.
+// Hundredths is a number in units of 0.01 point, or of 0.01 per cent.
 type Hundredths int64
 
-// Full is the most that a unit can have: 100 points.
+// Full is the maximum assessment score: 100 points.
 const Full Hundredths = 100_00
 
-// A Share is what was counted: Num of Den. Without a Den there is no data, and
-// that is neither good nor bad.
+// A Share is the ratio Num ÷ Den counted for an indicator. If Den is 0 there is no data, which is neither good nor bad.
 type Share struct{ Num, Den int64 }
 
-// Known reports whether there is anything to judge by.
+// Known reports whether the share has data, that is, a positive denominator.
 func (s Share) Known() bool { return s.Den > 0 }
 
-// Percent is the share in 0.01 per cent, rounded down; 0 without data.
+// Percent returns the share in hundredths of a per cent, rounded down, or 0 without data.
 func (s Share) Percent() Hundredths {
 	if !s.Known() {
 		return 0
@@ -28,8 +27,8 @@ func (s Share) Percent() Hundredths {
 	return Hundredths(s.Num * 100_00 / s.Den)
 }
 
-// Score is the share of a weight in points, rounded half up to 0.01 point
-// (四舍五入). What has no data scores nothing: never the full weight.
+// Score returns share × weight in points, rounded half up to 0.01 point (四舍五入). Without data it returns 0, never the
+// full weight.
 func (s Share) Score(weight int64) Hundredths {
 	if !s.Known() {
 		return 0
@@ -37,7 +36,7 @@ func (s Share) Score(weight int64) Hundredths {
 	return Hundredths((2*s.Num*weight*100 + s.Den) / (2 * s.Den))
 }
 
-// Total adds up scores and items entered by hand, within 0 and Full.
+// Total returns the sum of the indicator scores and the manual adjustments, clamped between 0 and Full.
 func Total(scores []Hundredths, items Hundredths) Hundredths {
 	for _, s := range scores {
 		items += s
@@ -45,20 +44,20 @@ func Total(scores []Hundredths, items Hundredths) Hundredths {
 	return min(max(items, 0), Full)
 }
 
-// A Result is what a unit reached of what it could reach.
+// A Result holds the points that a community or department scored, and the points that it could have scored.
 type Result struct {
-	Points   Hundredths // by its indicators
-	Measured int64      // the weight of those of which there is data
-	Items    Hundredths // entered by hand
+	Points   Hundredths // points scored on the indicators
+	Measured int64      // total weight of the indicators that have data
+	Items    Hundredths // manual adjustments
 }
 
-// reached is the share in 0.01 per cent, times Measured.
+// reached returns the score rate in hundredths of a per cent, multiplied by Measured.
 func (r Result) reached() int64 {
 	return min(max(int64(r.Points)*100+int64(r.Items)*r.Measured, 0), int64(Full)*r.Measured)
 }
 
-// Percent is the share of Measured that was reached, with the items on top, in
-// 0.01 per cent within 0 and 100, rounded down; 0 without data.
+// Percent returns the score rate (得分率): Points as a share of Measured, plus the manual adjustments. It is in hundredths
+// of a per cent, rounded down and clamped to 0–100%; 0 without data.
 func (r Result) Percent() Hundredths {
 	if r.Measured == 0 {
 		return 0
@@ -66,8 +65,8 @@ func (r Result) Percent() Hundredths {
 	return Hundredths(r.reached() / r.Measured)
 }
 
-// Ranks gives each result its place, the largest share first: equal shares have
-// one place, and the next counts all before it (1, 2, 2, 4). Nil has none.
+// Ranks returns the rank of each result, highest score rate first. Equal rates share a rank, and the following ranks
+// are skipped (1, 2, 2, 4). A nil result gets rank 0.
 func Ranks(results []*Result) []int {
 	ranks := make([]int, len(results))
 	for i, r := range results {
@@ -84,11 +83,11 @@ func Ranks(results []*Result) []int {
 	return ranks
 }
 
-// ErrWeights says that weights are not those of every indicator, or not 100.
+// ErrWeights is returned for weights that do not match the indicators, are out of range or do not sum to 100.
 var ErrWeights = errors.New("weights of every indicator, 0 to 100, that sum to 100")
 
-// Sound refuses weights that are not one for each indicator of a kind, each
-// from 0 to 100 points, together 100.
+// Sound validates the weights for a kind of unit: one for each indicator, each from 0 to 100, summing to 100. Otherwise
+// it returns ErrWeights.
 func Sound(kind Kind, weights map[string]int64) error {
 	of, sum := Of(kind), int64(0)
 	for _, i := range of {

@@ -1,19 +1,19 @@
 package assess
 
-// Kind is what a unit is.
+// Kind is the type of an assessed unit: community or department.
 type Kind string
 
-// The kinds of units.
+// The kinds of assessed unit.
 const (
 	Community  Kind = "community"  // 社区
 	Department Kind = "department" // 部门、单位
 )
 
-// Kinds lists them.
+// Kinds lists the kinds of assessed unit.
 var Kinds = []Kind{Community, Department}
 
-// An Indicator is one thing that a kind of unit is measured by: Num of Den, in
-// the office's words.
+// An Indicator is one ratio on which units are assessed (考核指标). Num and Den are the Chinese labels of its numerator and
+// denominator.
 type Indicator struct {
 	Code     string
 	Label    string
@@ -49,14 +49,14 @@ var all = map[string]Indicator{
 	FaultsMended:   {FaultsMended, "督查问题按期整改率", "按期整改", "期内到期"},
 }
 
-// kinds are what each kind is measured by, in the order in which it is shown.
+// kinds maps each kind of unit to its indicator codes, in display order.
 var kinds = map[Kind][]string{
 	Community: {CasesInTime, CasesSatisfied, CasesCalled, Participation, SurveyContent, DoorsReached, Progress,
 		DecisionsDone, FaultsMended},
 	Department: {CasesInTime, CasesFirstTime, CasesSatisfied, CasesKept, Progress, DecisionsDone, FaultsMended},
 }
 
-// Of lists the indicators of a kind.
+// Of returns the indicators for a kind of unit, in display order.
 func Of(kind Kind) []Indicator {
 	out := make([]Indicator, 0, len(kinds[kind]))
 	for _, code := range kinds[kind] {

@@ -10,13 +10,13 @@ import (
 	"gongdi/model/quantity"
 )
 
-// A Period is a month or a quarter: its first and its last day.
+// A Period is an assessment period, a month or a quarter, with its first and last day.
 type Period struct {
 	Name        string // "2026-11", "2026-Q4"
 	From, Until quantity.Date
 }
 
-// ErrPeriod says that a text names no period.
+// ErrPeriod is returned for a text that is neither a valid month nor a valid quarter.
 var ErrPeriod = errors.New("no month such as 2026-11, and no quarter such as 2026-Q4")
 
 var periods = regexp.MustCompile(`^(20[0-9]{2})-(?:Q([1-4])|(0[1-9]|1[0-2]))$`)
@@ -44,7 +44,7 @@ func ParsePeriod(text string) (Period, error) {
 	return Period{Name: text, From: quantity.Date(fmt.Sprintf("%04d-%02d-01", year, first)), Until: end.AddDays(-1)}, nil
 }
 
-// Words are what a period is called: 2026年11月, 2026年第4季度.
+// Words returns the period's Chinese name, such as 2026年11月 or 2026年第4季度.
 func (p Period) Words() string {
 	if quarter, is := strings.CutPrefix(p.Name[4:], "-Q"); is {
 		return p.Name[:4] + "年第" + quarter + "季度"

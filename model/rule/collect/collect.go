@@ -9,10 +9,10 @@ import (
 	"gongdi/model/rule/share"
 )
 
-// Basis says what a collection's amount stands for.
+// Basis says whether a collection's amount is per home, per m², or a total shared by area.
 type Basis string
 
-// The bases.
+// The bases of a collection's amount.
 const (
 	PerHome     Basis = "per_home"
 	PerM2       Basis = "per_m2"
@@ -22,7 +22,7 @@ const (
 // Whole is 100 % in hundredths of a percent.
 const Whole = 10_000
 
-// OneM2 is a square metre in the unit of areas.
+// OneM2 is one square metre in units of quantity.Area (0.01 m²).
 const OneM2 = 100
 
 // OneYuan is a yuan in fen.
@@ -75,8 +75,8 @@ type Rate struct {
 	Unit   quantity.Fen // to which a home's amount is rounded
 }
 
-// Apply returns the amount of a corrected area, rounded half up. It reports false for an unknown area, and for an
-// amount that cannot be booked.
+// Apply returns the amount for a corrected area at this rate, rounded half up. It reports false for an unknown area,
+// and for an amount above quantity.MaxFen.
 //
 // Choice: a total is not shared again, so that no other home's amount changes.
 func (r Rate) Apply(area quantity.Area) (quantity.Fen, bool) {
@@ -95,13 +95,13 @@ func (r Rate) Apply(area quantity.Area) (quantity.Fen, bool) {
 	return quantity.Fen(fen.Int64()), true
 }
 
-// Progress is how much of what was asked has been paid.
+// Progress compares the amounts that a collection asked for with the amounts paid.
 type Progress struct {
 	Asked, Received, Counted quantity.Fen
 	HomesAsked, HomesPaid    int
 }
 
-// Add counts one home. What it paid above its amount counts for no other home.
+// Add adds one home to the totals. An overpayment does not make up for other homes.
 func (p *Progress) Add(asked, received quantity.Fen) {
 	p.Asked, p.Received, p.Counted = p.Asked+asked, p.Received+received, p.Counted+min(asked, received)
 	if asked > 0 {
@@ -112,8 +112,8 @@ func (p *Progress) Add(asked, received quantity.Fen) {
 	}
 }
 
-// Share is the share paid by yuan, in hundredths of a percent. It is rounded down, so that it never shows a
-// target as reached that is not.
+// Share returns the paid fraction of the amount asked (出资率), in hundredths of a percent. It is rounded down, so that a
+// missed target never looks reached.
 func (p Progress) Share() int {
 	if p.Asked == 0 {
 		return 0
@@ -121,7 +121,8 @@ func (p Progress) Share() int {
 	return int(p.Counted * Whole / p.Asked)
 }
 
-// Meets reports whether the share by yuan reaches a target. Without a target, everything must be paid.
+// Meets reports whether Share reaches the target, in hundredths of a percent. A target of 0 means that everything must
+// be paid.
 func (p Progress) Meets(target int) bool {
 	if target == 0 {
 		target = Whole
@@ -129,9 +130,10 @@ func (p Progress) Meets(target int) bool {
 	return p.Share() >= target
 }
 
-// PublicTenths is the share paid as residents see it: in whole tenths, at most nine, and only of ten homes or more.
+// PublicTenths returns the paid fraction as shown to residents: in whole tenths, at most nine. It is not shown for
+// fewer than ten homes.
 //
-// Choice: the exact share and the sum received would give the sum asked, and with it the area of an exempt home.
+// Choice: the exact share and the sum received would reveal the sum asked, and with it the area of an exempt home.
 func (p Progress) PublicTenths(homesInScope int) (tenths int, shown bool) {
 	if homesInScope < 10 {
 		return 0, false

@@ -1,5 +1,5 @@
-// Package committee holds the rules of founding an owners' committee (业主委员会): its
-// periods and sizes, and whom several elections have chosen together.
+// Package committee holds the rules for founding an owners' committee (业主委员会): its time limits and sizes, and the
+// combined winners of several elections.
 package committee
 
 import (
@@ -8,7 +8,8 @@ import (
 	"gongdi/model/quantity"
 )
 
-// Rules are the periods, in natural days unless named otherwise, and the sizes that a street works by.
+// Rules are a street's time limits and size limits for owners' committees. Time limits are in calendar days unless the
+// field's name says otherwise.
 type Rules struct {
 	PrepareDays   int `json:"prepare_days" minimum:"1" maximum:"366" doc:"from the application to the 筹备组"`
 	PostDays      int `json:"post_days" minimum:"1" maximum:"90" doc:"from the posting to the meeting, at least"`
@@ -21,10 +22,10 @@ type Rules struct {
 	TermYears     int `json:"term_years" minimum:"1" maximum:"10" doc:"at most"`
 }
 
-// Defaults hold where a street has set nothing.
+// Defaults are the rules for a street that has configured none.
 //
-// Law: 物业管理条例 art. 14 (15 days of notice) and art. 16 (30 days to file). Choice: the
-// others follow 建房〔2009〕274号 as it is commonly quoted; local rules differ.
+// Law: 物业管理条例 art. 14 (15 days of notice) and art. 16 (30 days to file). Choice: the others follow 建房〔2009〕274号 as it
+// is commonly quoted; local rules differ.
 var Defaults = Rules{
 	PrepareDays: 60, PostDays: 15, MeetingDays: 90, OfficersDays: 7, FilingDays: 30, RenewalMonths: 3,
 	LeastMembers: 5, MostMembers: 11, TermYears: 5,
@@ -49,10 +50,10 @@ func (r Rules) RenewalDue(termEnds quantity.Date) quantity.Date {
 	return quantity.DateOf(last.AddDate(0, 0, min(0, day-last.Day())))
 }
 
-// Step is a step of a founding.
+// Step is a step in founding an owners' committee (筹建).
 type Step string
 
-// The steps.
+// The steps in founding a committee.
 const (
 	Applied  Step = "applied"
 	Prepared Step = "prepared"
@@ -63,27 +64,27 @@ const (
 	Filed    Step = "filed"
 )
 
-// Steps are in the order in which they are taken.
+// Steps lists the founding steps in order.
 var Steps = []Step{Applied, Prepared, Posted, Convened, Elected, Officers, Filed}
 
-// StepNames are the office's words.
+// StepNames maps each founding step to its Chinese label.
 var StepNames = map[Step]string{
 	Applied: "收到成立申请", Prepared: "成立筹备组", Posted: "公示筹备事项", Convened: "召开业主大会",
 	Elected: "选出委员", Officers: "推选主任、副主任", Filed: "备案",
 }
 
-// Progress is what is known of a founding.
+// Progress holds the known dates of a committee's founding.
 type Progress struct {
 	Done     map[Step]quantity.Date
-	OpensOn  quantity.Date // of the published election, also while that day is ahead
-	SealedOn quantity.Date // of the latest election that has chosen anybody
+	OpensOn  quantity.Date // opening day of the published election, even if it is in the future
+	SealedOn quantity.Date // the day the latest election with a winner was sealed (封存)
 }
 
-// Due returns the last day for a step that is not done; none where no period runs yet, or a
-// later step is done. It is provisional while it is counted from a day that may still move.
+// Due returns the deadline for a founding step. It returns "" if the step or a later one is done, or if no time limit
+// runs yet. The deadline is provisional while it is counted from a day that may still move.
 //
-// Law: Civil Code art. 201, the day on which a period begins is not counted. Choice: the
-// days for filing run from the seal at which the committee reaches its least size.
+// Law: Civil Code art. 201, the day on which a period begins is not counted. Choice: the days for filing run from the
+// sealing of the election with which the committee reaches its minimum size.
 func (r Rules) Due(step Step, p Progress) (due quantity.Date, provisional bool) {
 	if p.hasReached(step) {
 		return "", false
@@ -110,7 +111,7 @@ func (r Rules) Due(step Step, p Progress) (due quantity.Date, provisional bool) 
 	return "", false
 }
 
-// hasReached reports whether a step, or one after it, is done.
+// hasReached reports whether the step, or a later one, is done.
 func (p Progress) hasReached(step Step) bool {
 	from := false
 	for _, s := range Steps {
@@ -121,7 +122,7 @@ func (p Progress) hasReached(step Step) bool {
 	return false
 }
 
-// Next returns the step after the last one that is done; none when all are.
+// Next returns the step after the last completed one, or "" if all are done.
 func (p Progress) Next() Step {
 	for _, s := range Steps {
 		if !p.hasReached(s) {

@@ -5,27 +5,27 @@ import (
 	"strings"
 )
 
-// Purpose is what an election is for.
+// Purpose is the purpose of an election.
 type Purpose string
 
-// The purposes.
+// The purposes of an election.
 const (
-	NewCommittee Purpose = "new_committee" // the first one, or 换届
+	NewCommittee Purpose = "new_committee" // the first committee, or a new term (换届)
 	ByElection   Purpose = "by_election"
 	OtherBody    Purpose = "other_body" // such as the 监事会
 )
 
-// PurposeWords are the office's words.
+// PurposeWords maps each election purpose to its Chinese label.
 var PurposeWords = map[Purpose]string{
 	NewCommittee: "首届或换届选举", ByElection: "补选委员", OtherBody: "选举监事会等其他组织",
 }
 
-// Circumstances are what is known of an election that states no purpose.
+// Circumstances are the facts from which the purpose of an election is guessed, if none was stated.
 type Circumstances struct {
 	Title           string
 	Seats           int
-	Pending         Slate // elected before, and not formed into a committee yet
-	Size, Vacancies int   // of the standing committee; zero without one
+	Pending         Slate // winners of earlier elections who do not form a committee yet
+	Size, Vacancies int   // of the current committee; zero if there is none
 }
 
 var (
@@ -34,7 +34,7 @@ var (
 	namesByElection = regexp.MustCompile(`补选|增补|增选`)
 )
 
-// Contradicts reports whether a title speaks of another purpose than the stated one.
+// Contradicts reports whether an election's title suggests a purpose other than p.
 func (p Purpose) Contradicts(title string) bool {
 	switch {
 	case p == "":
@@ -49,7 +49,7 @@ func (p Purpose) Contradicts(title string) bool {
 	return p == ByElection && strings.Contains(title, "换届")
 }
 
-// GuessPurpose guesses from the title, and then from the number of seats.
+// GuessPurpose guesses an election's purpose from its title, and then from the number of seats.
 //
 // Choice: an election for every seat elects a new committee, even if all members have left.
 func (r Rules) GuessPurpose(c Circumstances) Purpose {
@@ -66,7 +66,7 @@ func (r Rules) GuessPurpose(c Circumstances) Purpose {
 	return NewCommittee
 }
 
-// FillVacancies gives empty seats to the winners of one election, who are in rank order.
+// FillVacancies assigns vacant seats to the winners of one election, who must be in rank order.
 //
 // Choice: of winners with equal votes, either all get a seat or none does.
 func FillVacancies(winners []Candidate, vacancies int) (seated, unseated []Candidate) {

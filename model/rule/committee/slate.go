@@ -16,8 +16,8 @@ type Candidate struct {
 	SealedOn            quantity.Date
 }
 
-// IsSamePerson compares by the owners' list where both come from it, and by name otherwise.
-// Two options of one election are two people.
+// IsSamePerson reports whether two candidates are the same person: by owner ID if both have one, otherwise by name. Two
+// options of one election are always two people.
 func (c Candidate) IsSamePerson(other Candidate) bool {
 	switch {
 	case c.MotionID != "" && c.MotionID == other.MotionID:
@@ -28,7 +28,7 @@ func (c Candidate) IsSamePerson(other Candidate) bool {
 	return c.Name == other.Name
 }
 
-// Round is one sealed election, with its candidates in rank order.
+// Round is one election with a final (sealed, 封存) result, with its candidates in rank order.
 type Round struct {
 	MotionID                  string
 	SealedOn                  quantity.Date
@@ -37,14 +37,14 @@ type Round struct {
 	Elected, Tied, Alternates []Candidate
 }
 
-// Slate is whom an election and those that continue it have chosen together.
+// Slate is the combined list of winners of an election and its follow-up rounds (当选名单).
 type Slate struct {
 	Rounds              []Round
 	Members, Alternates []Candidate
 }
 
-// Add returns the slate after a further round. Who lost the vote that settled a tie is the
-// first alternate.
+// Add returns the slate extended by a further round. Candidates who lose a tie-breaking round become the first
+// alternates.
 func (s Slate) Add(r Round) Slate {
 	next := Slate{Rounds: append(slices.Clone(s.Rounds), r), Members: appendNew(s.Members, r.Elected)}
 	var losers []Candidate
@@ -66,7 +66,7 @@ func appendNew(list, more []Candidate) []Candidate {
 	return list
 }
 
-// OpenSeats is how many seats of the first round nobody has taken.
+// OpenSeats returns how many seats of the first round are still unfilled.
 func (s Slate) OpenSeats() int {
 	if len(s.Rounds) == 0 {
 		return 0
@@ -74,12 +74,13 @@ func (s Slate) OpenSeats() int {
 	return max(0, s.Rounds[0].Seats-len(s.Members))
 }
 
-// IsContinuedBy reports whether a round fills seats of this slate, and does not elect a whole committee anew.
+// IsContinuedBy reports whether the round fills seats of this slate, rather than electing a whole new committee.
 func (s Slate) IsContinuedBy(r Round, rules Rules) bool {
 	return len(s.Rounds) > 0 && (r.Seats < rules.LeastMembers || len(s.Members) > 0 && r.Seats <= s.OpenSeats())
 }
 
-// ReachedOn returns the day of the seal at which the slate had so many members; none until it has.
+// ReachedOn returns the sealing day of the election with which the slate reached the given number of members, or "" if
+// it has fewer.
 func (s Slate) ReachedOn(members int) quantity.Date {
 	if len(s.Members) < members {
 		return ""

@@ -8,7 +8,7 @@ import (
 	"unicode"
 )
 
-// gram is a pair of neighbouring characters, or one character and a zero.
+// gram is an n-gram for the classifier: two adjacent characters, or one character and a zero.
 type gram [2]rune
 
 // gramsAt returns the grams that begin at a position. Only Chinese characters count.
@@ -22,20 +22,21 @@ func (l *passage) gramsAt(i int) []gram {
 	return []gram{{l.text[i]}, {l.text[i], l.text[i+1]}}
 }
 
-// weightsFile has a weight and its grams on each line. TestWeightsAreTrainedOnTheOpenLetters writes it.
+// weightsFile holds the classifier's weights; each line has a weight and its n-grams.
+// TestWeightsAreTrainedOnTheOpenLetters writes the file.
 //
 //go:embed weights.txt
 var weightsFile string
 
-// gramWeights is a naive Bayes classifier. A weight is the natural logarithm, in tenths, of how much likelier
-// a gram is in a letter with a danger than in a calm one.
+// gramWeights returns the weights of the naive Bayes danger classifier. A weight is the natural logarithm, in tenths,
+// of how much likelier an n-gram is in a complaint with a danger than in one without.
 var gramWeights = sync.OnceValue(func() map[gram]int {
 	weights := map[gram]int{}
 	for line := range strings.Lines(weightsFile) {
 		fields := strings.Fields(line)
 		weight, err := strconv.Atoi(fields[0])
 		if err != nil {
-			panic(err) // the file is part of the program
+			panic(err) // the file is embedded, so this is a programming error
 		}
 		for _, text := range fields[1:] {
 			var g gram
@@ -46,7 +47,8 @@ var gramWeights = sync.OnceValue(func() map[gram]int {
 	return weights
 })
 
-// scoreDanger is positive where a part of the text reads like a letter with a danger, and negative otherwise.
+// scoreDanger returns the classifier's score for a part of the text: positive if it resembles a report of a danger, and
+// negative otherwise.
 func (l *passage) scoreDanger(part place) int {
 	if l.scores == nil {
 		l.scores = l.sumWeights()
@@ -54,7 +56,8 @@ func (l *passage) scoreDanger(part place) int {
 	return l.scores[part.end] - l.scores[part.start]
 }
 
-// sumWeights returns the running total of the grams' weights. A gram that is soon repeated counts once.
+// sumWeights returns the prefix sums of the n-gram weights. An n-gram repeated within contextReach characters counts
+// once.
 func (l *passage) sumWeights() []int {
 	weights := gramWeights()
 	sums := make([]int, len(l.text)+1)

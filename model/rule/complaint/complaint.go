@@ -1,5 +1,5 @@
-// Package complaint says which step may be taken with a case (诉求) in which
-// state, as a table. It knows no clock beyond the instants it is given.
+// Package complaint holds the state machine of a case (诉求), and suggests a category and detects dangers from a
+// complaint's text. It never reads the clock; callers pass the time.
 package complaint
 
 import (
@@ -7,10 +7,10 @@ import (
 	"time"
 )
 
-// State is where a case stands.
+// State is the status of a case (诉求).
 type State string
 
-// The states, in the order of a case's life.
+// The states of a case, in lifecycle order.
 const (
 	Submitted      State = "submitted"       // 已提交
 	Accepted       State = "accepted"        // 已受理
@@ -26,19 +26,19 @@ const (
 	CalledBack     State = "called_back"     // 已回访
 	Archived       State = "archived"        // 已归档
 	Reopened       State = "reopened"        // 重办
-	Merged         State = "merged"          // 已并入另一件
+	Merged         State = "merged"          // merged into another case (已并入另一件)
 )
 
-// States lists every state.
+// States lists every state of a case.
 var States = []State{
 	Submitted, Accepted, Refused, Assigned, Returned, Taken, InProgress, ExtensionAsked,
 	Answered, NotRated, Rated, CalledBack, Archived, Reopened, Merged,
 }
 
-// Step is what somebody, or the clock, does with a case.
+// Step is an action on a case, taken by a person or automatically.
 type Step string
 
-// The steps. Lapse is the clock's: seven days without a rating.
+// The steps of a case. Lapse is automatic, after seven days without a rating.
 const (
 	Accept          Step = "accept"
 	Refuse          Step = "refuse"
@@ -57,15 +57,15 @@ const (
 	Merge           Step = "merge"
 )
 
-// Steps lists every step.
+// Steps lists every step of the case state machine.
 var Steps = []Step{Accept, Refuse, Assign, Take, Return, Contact, Extend, DecideExtension, Answer, Rate, Lapse,
 	CallBack, Archive, Reopen, Merge}
 
-// Table says which step leads from which state to which; what is not in it is
-// not lawful.
+// Table is the state transition table of a case: it maps a state and a step to the next state. A step that is not in it
+// is not allowed.
 //
-// Choice: whoever comes second to assign or to take is refused, so that two
-// people at once cannot undo each other.
+// Choice: a second attempt to assign or to take a case is refused, so that two people acting at once cannot undo each
+// other.
 var Table = map[State]map[Step]State{
 	Submitted:      {Accept: Accepted, Refuse: Refused, Merge: Merged},
 	Accepted:       {Assign: Assigned, Merge: Merged},
@@ -82,32 +82,32 @@ var Table = map[State]map[Step]State{
 	Reopened:       {Assign: Assigned, Take: Taken, Merge: Merged},
 }
 
-// Limits of a case's life.
+// Limits on reopening, returning and rating a case.
 const (
-	// MostReopened and ReopenDays bound how often, and for how many natural days
-	// after the answer, a resident may have a case taken up again.
+	// MostReopened and ReopenDays limit how often, and for how many calendar days after the answer, a resident may reopen
+	// a case.
 	MostReopened = 2
 	ReopenDays   = 15
-	// MostReturned: after so many returns the street's next assignment is final.
+	// MostReturned is the number of returns (退单) after which the street's next assignment is final.
 	MostReturned = 2
-	// RatingDays of silence after an answer are «not rated».
+	// RatingDays is the number of days after an answer at which an unrated case becomes NotRated.
 	RatingDays = 7
 )
 
-// Facts are what beside the state decides whether a step is lawful.
+// Facts holds a case's state and the other data that decide whether a step is allowed.
 type Facts struct {
 	State      State
-	Final      bool      // the street has designated the department for good
-	ReturnDue  time.Time // the last instant at which the department may return it
-	Extended   bool      // an extension was asked for before
+	Final      bool      // the street's assignment is final, so the department cannot return the case
+	ReturnDue  time.Time // the last instant at which the department may return the case
+	Extended   bool      // an extension was already requested
 	Rated      bool
 	Reopened   int
-	AnsweredAt time.Time // the latest answer
+	AnsweredAt time.Time // time of the latest answer
 
-	IsOnlyAnswered bool // an objection to the office's own record is not refused, assigned or merged away
+	IsOnlyAnswered bool // the case objects to the office's own record, so it cannot be refused, assigned or merged
 }
 
-// Next is the state after a step at an instant, and whether the step is lawful.
+// Next returns the state after taking the step at the given time, and whether the step is allowed.
 func (f Facts) Next(step Step, at time.Time) (State, bool) {
 	to, ok := Table[f.State][step]
 	if !ok {
@@ -134,7 +134,7 @@ func (f Facts) Next(step Step, at time.Time) (State, bool) {
 	return to, true
 }
 
-// Allowed lists the steps that are lawful at an instant, in the order of Steps.
+// Allowed returns the steps allowed at the given time, in the order of Steps. It leaves out the automatic Lapse.
 func (f Facts) Allowed(at time.Time) []Step {
 	allowed := []Step{}
 	for _, step := range Steps {
@@ -145,7 +145,7 @@ func (f Facts) Allowed(at time.Time) []Step {
 	return allowed
 }
 
-// Open reports whether the office still owes an answer.
+// Open reports whether a case in this state still awaits the office's answer.
 func (s State) Open() bool {
 	return slices.Contains([]State{Submitted, Accepted, Assigned, Returned, Taken, InProgress, ExtensionAsked, Reopened},
 		s)
@@ -156,7 +156,7 @@ func (s State) HasAnswer() bool {
 	return slices.Contains([]State{Answered, NotRated, Rated, CalledBack, Archived}, s)
 }
 
-// IsAssigned reports whether the case lies with its departments.
+// IsAssigned reports whether the case is currently with its assigned departments.
 func (s State) IsAssigned() bool {
 	return slices.Contains([]State{Assigned, Taken, InProgress, ExtensionAsked, Reopened}, s)
 }

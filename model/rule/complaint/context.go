@@ -2,8 +2,9 @@ package complaint
 
 import "slices"
 
-// Word lists miss most wordings that they were not written for, and the classifier overlooks a danger that is
-// a side remark. So the classifier never decides alone: it confirms a word that is too weak by itself.
+// Parameters of the danger classifier. Keyword lists miss most wordings that they were not written for, and the
+// classifier overlooks a danger mentioned in passing. So the classifier never decides alone: it confirms a keyword that
+// is too weak by itself.
 
 const (
 	// contextReach is how many characters on each side of a word the classifier reads.
@@ -11,9 +12,9 @@ const (
 	// dangerScore and calmScore are the classifier's thresholds, chosen by cross-validation.
 	dangerScore = 100
 	calmScore   = -100
-	// hintWeight marks the terms that name only a thing, and no state.
+	// hintWeight is the weight of danger terms that name only an object, and not its dangerous condition.
 	hintWeight = 1
-	// leadInLength is the most characters of a clause that only introduces the next: 宣传单上写着，….
+	// leadInLength is the maximum length, in characters, of a clause that only introduces the next: 宣传单上写着，….
 	leadInLength = 14
 )
 
@@ -21,12 +22,14 @@ func (m mention) context() place {
 	return place{max(0, m.state.start-contextReach), min(len(m.text), m.state.end+contextReach)}
 }
 
-// readsLikeDanger reports whether the words around a thing are those of a danger. A short text has too few.
+// readsLikeDanger reports whether the classifier finds a danger in the text around the mention. It is false for a short
+// text, which has too few words.
 func (m mention) readsLikeDanger() bool {
 	return len(m.text) > shortText && m.scoreDanger(m.context()) >= dangerScore
 }
 
-// isBackground reports whether a state is quoted, past or supposed, amid calm words on another matter.
+// isBackground reports whether the mentioned danger is quoted, past or hypothetical, within calm text on another
+// matter.
 func (m mention) isBackground() bool {
 	clause := place{m.before.start, m.after.end}
 	if len(m.text) <= shortText || m.holds("@witnessed", clause) || m.holds("@pressing", m.context()) {
@@ -35,7 +38,7 @@ func (m mention) isBackground() bool {
 	return m.isDistanced() && m.scoreDanger(m.context()) <= calmScore
 }
 
-// isDistanced reports whether a word suggests that the writer does not report the state as present.
+// isDistanced reports whether a keyword suggests that the writer does not report the danger as current.
 func (m mention) isDistanced() bool {
 	frame := m.before
 	if previous := m.previousClause(); previous.end-previous.start <= leadInLength {
@@ -46,14 +49,15 @@ func (m mention) isDistanced() bool {
 	case follows("@quoted") || m.holds("@document", m.after):
 		return true
 	case m.holds("@removed", m.state):
-		return false // neither time nor another repair puts a bearing wall back
+		return false // a removed load-bearing wall stays dangerous despite time or other repairs
 	case m.holds("@passing", m.state) && (follows("@bygone") || m.follows("@supposing", "@witnessed", m.before)):
 		return true
 	}
 	return (follows("@earlier") || follows("@hearsay")) && m.isSettled()
 }
 
-// isSettled reports whether a repair or an all-clear soon follows, as a fact and not as a wish or somebody's claim.
+// isSettled reports whether a repair or an all-clear closely follows the mention, stated as a fact and not as a wish or
+// somebody's claim.
 func (m mention) isSettled() bool {
 	words := m.within(m.lists["@settled"], place{m.state.end, m.state.end + frameReach})
 	return slices.ContainsFunc(words, func(word place) bool {

@@ -12,33 +12,35 @@ import (
 //go:embed dangers.txt
 var dangersFile string
 
-// dangers keeps words that cross, so that a wrong division loses no danger.
+// dangers returns the lexicon of danger keywords. It allows overlapping words, so that a wrong word segmentation loses
+// no danger.
 var dangers = loadLexicon(dangersFile, true)
 
 const (
-	// subjectReach is how many characters before its state a thing may stand, objectReach how many after it.
+	// subjectReach and objectReach are how many characters before and after a danger keyword, respectively, the affected
+	// object may be named.
 	subjectReach, objectReach = 32, 7
-	// negationReach is how many characters before a state may deny or suppose it.
+	// negationReach is how many characters before a danger keyword are searched for a negation or a condition.
 	negationReach = 14
 )
 
-// denied matches what stands between a negation and the state that it denies: 没有[闻到明显的煤气]味.
+// denied matches the text allowed between a negation and the danger keyword that it negates: 没有[闻到明显的煤气]味.
 var denied = regexp.MustCompile(`^(有|得|是|会|再|见|过|被|的|像|算|属于|发现|发生|出现|存在|造成|闻到|闻见|看到|看见|查出|测出|` +
 	`什么|啥|任何|明显|一点|异|([燃煤]|天然|液化)气?|往[下外]|人员?[被受]?|..[和或、])*$`)
 
-// danger is a term that holds in a letter, with the words that say so.
+// danger is a danger term found in a complaint, with the matched words as the reason.
 type danger struct {
 	*term
 	reason string
 }
 
-// kind is the first name in the code of a danger's term.
+// kind returns the kind of danger, which is the first comma-separated part of the term's code.
 func (t *term) kind() string {
 	kind, _, _ := strings.Cut(t.code, ",")
 	return kind
 }
 
-// FindDangers finds every kind of danger that a text states. The first is the one that Suggest names.
+// FindDangers returns every kind of danger (险情) that a text reports. The first is the one that Suggest returns.
 func FindDangers(text string, day quantity.Date) []string {
 	var kinds []string
 	for _, d := range readLetter(text, day).findDangers() {
@@ -47,8 +49,8 @@ func FindDangers(text string, day quantity.Date) []string {
 	return kinds
 }
 
-// findDangers finds the weightiest term of each kind that a letter states, the weightiest first and an injury last.
-// A thing without a state counts only if nothing else explains why the letter reads like a danger.
+// findDangers returns the highest-weighted term of each kind of danger in the text, by descending weight, with an
+// injury last. A term that names only an object counts only if nothing else explains why the text reads like a danger.
 func (l *passage) findDangers() (found []danger) {
 	r := l.findWords(dangers())
 	for _, t := range r.rankTerms() {
@@ -65,7 +67,7 @@ func (l *passage) findDangers() (found []danger) {
 	return found
 }
 
-// rankTerms gives the terms that may hold, the weightiest first.
+// rankTerms returns the terms whose required words all occur in the text, by descending weight.
 func (r *reading) rankTerms() (terms []*term) {
 	for i := range r.terms {
 		if t := &r.terms[i]; r.mayHold(t) {
@@ -76,7 +78,7 @@ func (r *reading) rankTerms() (terms []*term) {
 	return terms
 }
 
-// findPresent finds the words of a term's first mention that holds here and now; nil when there is none.
+// findPresent returns the word positions of the term's first mention that describes a current, local danger, or nil.
 func (r *reading) findPresent(t *term) []place {
 	for _, state := range r.found[t.needs[len(t.needs)-1]] {
 		places := r.findThing(t, state)
@@ -99,8 +101,8 @@ func (m mention) isPresent() bool {
 		!m.isBackground()
 }
 
-// findThing finds what a state is said of, and gives the places of both. The thing stands in the state's clause.
-// A clause that names no thing goes on speaking of the last one: 燃气管老化了，已经裂开.
+// findThing finds the object that a danger keyword (state) describes, and returns the positions of both. The object is
+// in the keyword's clause; a clause without an object refers to the last one named: 燃气管老化了，已经裂开.
 func (r *reading) findThing(t *term, state place) []place {
 	clause := r.clause[state.start]
 	if r.excludes(t, clause) {
@@ -125,7 +127,7 @@ func (r *reading) findThing(t *term, state place) []place {
 	return nil
 }
 
-// namesOtherThing reports whether a part of the text names a thing, other than as an agent (被树枝) or a place (墙上).
+// namesOtherThing reports whether a part of the text names an object, other than as an agent (被树枝) or a location (墙上).
 func (r *reading) namesOtherThing(part place) bool {
 	return slices.ContainsFunc(r.within(r.lists["@thing"], part), func(p place) bool {
 		before := place{max(part.start, r.clause[p.start].start), p.start}
@@ -133,7 +135,8 @@ func (r *reading) namesOtherThing(part place) bool {
 	})
 }
 
-// isStated reports whether a state is neither denied, a condition, merely named nor a past event without a sequel.
+// isStated reports whether the danger is asserted: it is not negated, conditional, merely named, or a past event that
+// has ended.
 func (m mention) isStated() bool {
 	state := m.state
 	if whole := m.covering[state.start][0]; whole.end >= state.end {
@@ -156,7 +159,7 @@ func (m mention) isStated() bool {
 	return !risk && !past
 }
 
-// isDenied reports whether the last negation in a part of the text denies what follows that part.
+// isDenied reports whether the last negation in the span before negates the word that follows that span.
 func (r *reading) isDenied(before place) bool {
 	for _, no := range slices.Backward(r.within(r.lists["@not"], before)) {
 		if no.end <= before.end {
@@ -166,7 +169,8 @@ func (r *reading) isDenied(before place) bool {
 	return false
 }
 
-// isOver reports whether the letter goes on to say that a state was mended, and not that it is back.
+// isOver reports whether the text goes on to say that the danger at state was fixed, and does not say that it came
+// back.
 func (r *reading) isOver(state place) bool {
 	mended := r.within(r.lists["@mended"], place{state.end, state.end + subjectReach})
 	return slices.ContainsFunc(mended, func(p place) bool {
@@ -176,12 +180,12 @@ func (r *reading) isOver(state place) bool {
 	})
 }
 
-// putDangerFirst gives the danger to the likeliest of the categories that can end it, and puts that first.
-// Its code is the danger and those categories, the usual one first: falling,daily_repair,quality.
+// putDangerFirst attaches the danger to the likeliest category that can resolve it, and moves that match to the front.
+// The danger's code lists its kind and those categories, the default first: falling,daily_repair,quality.
 func putDangerFirst(matches []Match, d danger) []Match {
 	names := strings.Split(d.code, ",")
 	first := Match{Category: names[1], Danger: names[0], Reason: d.reason}
-	const enough = 1200 // another category than the usual one needs more than a passing word
+	const enough = 1200 // the minimum score for overriding the default category
 	if i := slices.IndexFunc(matches, func(m Match) bool {
 		return m.score >= enough && slices.Contains(names[1:], m.Category)
 	}); i >= 0 {

@@ -15,17 +15,17 @@ var injuriesFile string
 var injuries = loadLexicon(injuriesFile, true)
 
 var (
-	// deniedHarm matches what stands between a negation and the harm that it denies: 没有[造成人员]受伤.
+	// deniedHarm matches the text allowed between a negation and the injury that it negates: 没有[造成人员]受伤.
 	deniedHarm = regexp.MustCompile(`^(有|得|是|再|见|被|遭|让|把|发生|造成|出现|什么|怎么|用|需|人员?|老人|孩子|小孩|[摔砸撞])*$`)
-	// notAnEvent matches what makes a harm an experience, a date or an attribute:
-	// 摔倒[过], 骨折[三个月], 倒在[门口的垃圾].
+	// notAnEvent matches text after an injury keyword that makes it a past experience, a duration or an attribute: 摔倒[过],
+	// 骨折[三个月], 倒在[门口的垃圾].
 	notAnEvent = regexp.MustCompile(`^([去来人]?过([^去来程道路]|$)|的[^很厉不好满头]|了?[0-9一两二三四五六几半多]+个?多?[年月]|` +
 		`.{0,2}[去来面口边上]的[^上里下中内边旁了井坑沟池塘河洞道]*$|[以之]后)`)
 	// writtenDate matches a year, a month or a day.
 	writtenDate = regexp.MustCompile(`(?:(\d{4})年)?(\d{1,2})月(\d{1,2})|\d{4}年|[\d一二三四五六七八九十腊正]月`)
 )
 
-// findInjury finds the first harm that a person has just come to.
+// findInjury returns the first mention in the text of a person who has just been injured.
 func (l *passage) findInjury() (danger, bool) {
 	r := l.findWords(injuries())
 	for _, state := range r.found[r.lists["@harm"]] {
@@ -42,7 +42,7 @@ func (l *passage) findInjury() (danger, bool) {
 	return danger{}, false
 }
 
-// isWordOf reports whether the word at a place belongs to a group.
+// isWordOf reports whether the word at the given position belongs to the named keyword group.
 func (r *reading) isWordOf(group string, word place) bool {
 	return slices.Contains(r.within(r.lists[group], word), word)
 }
@@ -53,7 +53,7 @@ func (m mention) surroundings() place {
 	return place{max(0, m.state.start-frameReach), m.state.end + frameReach}
 }
 
-// isUnreal reports whether a harm is denied, feared, narrowly missed, habitual or a figure of speech.
+// isUnreal reports whether the mentioned injury is negated, feared, narrowly avoided, habitual or a figure of speech.
 func (m mention) isUnreal() bool {
 	no, found := m.findLast("@not", m.before)
 	if found && deniedHarm.MatchString(m.textAt(place{no.end, m.state.start})) {
@@ -71,7 +71,7 @@ func (m mention) isUnreal() bool {
 	return m.holds("@then", m.after) || !m.isCompleted() && (m.holds("@liable", near) || m.isConditional())
 }
 
-// isConditional reports whether a harm depends on an earlier clause, or is asked about: 掉下去怎么办.
+// isConditional reports whether the mentioned injury depends on an earlier clause, or is part of a question: 掉下去怎么办.
 func (m mention) isConditional() bool {
 	if m.is("@cry") && m.before.start == m.state.start {
 		return false
@@ -84,7 +84,8 @@ func (m mention) isCompleted() bool {
 	return strings.ContainsAny(m.textAt(place{m.state.start, m.after.end}), "了啦咯喽")
 }
 
-// isToldAsEvent tells 老人摔倒了 from the 老人摔倒 that a letter gives as a reason for a handrail.
+// isToldAsEvent reports whether the injury is told as an actual event (老人摔倒了), rather than as a general risk, such as
+// 老人摔倒 given as the reason for a handrail.
 func (m mention) isToldAsEvent() bool {
 	switch {
 	case m.holds("@fresh", m.lead()), m.holds("@pressing", m.surroundings()):
@@ -101,7 +102,7 @@ func (m mention) isToldAsEvent() bool {
 	return !m.is("@hurt") || m.holds("@person", near) || m.holds("@body", near)
 }
 
-// isOldHarm reports whether a harm is dated in the past, or the letter has gone on to what came of it.
+// isOldHarm reports whether the injury is dated in the past, or the text goes on to its aftermath.
 func (m mention) isOldHarm() bool {
 	if m.isDatedEarlier() {
 		return true
@@ -115,8 +116,8 @@ func (m mention) isOldHarm() bool {
 	return m.holds("@unhurt", rest) || hasSequel && !m.holds("@fresh", m.lead())
 }
 
-// isDatedEarlier reports whether a past time dates the harm, and not its cause: 去年挖的沟.
-// The time of one harm holds for the next, also in a new sentence.
+// isDatedEarlier reports whether a past time refers to the injury itself, and not to its cause (去年挖的沟). The time of one
+// injury also applies to the next, even in a new sentence.
 func (m mention) isDatedEarlier() bool {
 	part := m.lead()
 	if earlier, found := m.findLast("@harm", place{m.state.start - subjectReach, part.start}); found {

@@ -7,8 +7,8 @@ import (
 	"sync"
 )
 
-// term is one word or several that speak together for a category or a danger.
-// needs, without and topics are numbers of word lists.
+// term is a rule of one or more keywords that together indicate a category or a danger. needs, without and topics hold
+// indexes of word lists.
 type term struct {
 	code                   string
 	weight                 int
@@ -23,17 +23,18 @@ type word struct {
 	hiding bool
 }
 
-// lexicon is a file of terms made ready. A list is a set of words that can stand for each other.
+// lexicon is a parsed file of keyword rules. Each of its lists is a set of interchangeable words.
 type lexicon struct {
 	root   word
 	groups map[string][]string
-	lists  map[string]int // the number of a list by how it is written
+	lists  map[string]int // the index of each word list, by its spelling in the file
 	terms  []term
-	// crossing lets two words that share a character both stand.
+	// crossing allows two overlapping words to both match.
 	crossing bool
 }
 
-// loadLexicon reads an embedded file once; a fault in it is one of the program.
+// loadLexicon returns a function that parses an embedded lexicon file on first use. That function panics if the file is
+// invalid.
 func loadLexicon(text string, crossing bool) func() *lexicon {
 	return sync.OnceValue(func() *lexicon {
 		l, err := parseLexicon(text)
@@ -74,14 +75,14 @@ func parseLexicon(text string) (*lexicon, error) {
 	return l, nil
 }
 
-// addHiding notes words that hide the shorter ones in them.
+// addHiding adds words that suppress matches of the shorter words inside them.
 func (l *lexicon) addHiding(words []string) {
 	for _, text := range expandWords(words) {
 		l.addWord(text).hiding = true
 	}
 }
 
-// expandWords spells out compounds: 怕/万一+起火/着火 are four words.
+// expandWords expands compound patterns: 怕/万一+起火/着火 becomes four words.
 func expandWords(words []string) (out []string) {
 	for _, written := range words {
 		first, second, _ := strings.Cut(written, "+")
@@ -123,7 +124,7 @@ func (l *lexicon) numberList(written string) int {
 	return l.lists[written]
 }
 
-// addWords puts words, and those of the groups among them, into a list.
+// addWords adds words to a word list, expanding any @group names among them.
 func (l *lexicon) addWords(words []string, list int) error {
 	for _, text := range words {
 		if !strings.HasPrefix(text, "@") {

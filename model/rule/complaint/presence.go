@@ -7,27 +7,27 @@ import (
 	"strings"
 )
 
-// A missed danger is worse than a false alarm. So each rule here dismisses one mention, never the letter,
-// and any word that returns to the here and now ends its effect.
+// Distances for dismissing a mention of a danger. A missed danger is worse than a false alarm, so each rule here
+// dismisses one mention, never the whole text, and any word that returns to the here and now cancels the rule.
 
 const (
-	// frameReach is how many characters before a state may put it into another time or place.
+	// frameReach is how many characters before a danger keyword are searched for another time or place.
 	frameReach = 48
-	// sequelReach is how many characters after a past event may say that it goes on.
+	// sequelReach is how many characters after a past event are searched for a sign that it continues.
 	sequelReach = 80
-	// timeTail is how many characters may follow the time in a clause that holds nothing else: 2011年[冬天，].
+	// timeTail is how many characters may follow a time expression in a clause that has nothing else: 2011年[冬天，].
 	timeTail = 4
 )
 
-// exactDay follows the year in a report, and seldom in a memory.
+// exactDay matches a month and day, which follow the year in a report but seldom in a recollection.
 var exactDay = regexp.MustCompile(`^\d+月\d+`)
 
-// mention is a place where a letter names the state of a danger.
+// mention is one occurrence of a danger keyword in a complaint's text. state is the keyword's position.
 type mention struct {
 	*reading
 	kind  string // gas, fire, lift, electric, falling or injury
 	state place
-	// before and after are the rest of the state's clause.
+	// before and after are the parts of the clause on either side of the danger keyword.
 	before, after place
 }
 
@@ -48,19 +48,19 @@ func (r *reading) findLast(group string, part place) (place, bool) {
 	return place{}, false
 }
 
-// follows reports whether the state comes after a word of a group in a part of the text,
-// with no word of the ending group between them.
+// follows reports whether the danger keyword comes after a word of group within part, with no word of the group ending
+// between them.
 func (m mention) follows(group, ending string, part place) bool {
 	word, found := m.findLast(group, part)
 	return found && !m.holds(ending, place{word.end, m.state.start + 1})
 }
 
-// lead is the state's sentence up to the state.
+// lead returns the span of the sentence before the danger keyword, limited to frameReach characters.
 func (m mention) lead() place {
 	return place{max(m.sentence[m.state.start].start, m.state.start-frameReach), m.state.start}
 }
 
-// previousClause is empty at the start of a sentence.
+// previousClause returns the clause before the danger keyword's clause, or an empty span at the start of a sentence.
 func (m mention) previousClause() place {
 	if m.before.start <= m.lead().start {
 		return place{m.before.start, m.before.start}
@@ -68,12 +68,13 @@ func (m mention) previousClause() place {
 	return m.clause[m.before.start-1]
 }
 
-// isRemote reports whether the state belongs to another time or place.
+// isRemote reports whether the mentioned danger belongs to another time or place.
 func (m mention) isRemote() bool {
 	return m.isElsewhere() || m.isLongAgo() && m.hasEnded() || m.isFormerFire() || m.wasPutRight()
 }
 
-// wasPutRight reports whether a state is dated in the past, and the letter goes on to its repair or aftermath.
+// wasPutRight reports whether the mentioned danger is dated in the past, and the text goes on to its repair or
+// aftermath.
 func (m mention) wasPutRight() bool {
 	rest := place{m.state.end, m.state.end + sequelReach}
 	if !m.follows("@formerly", "@onwards", m.lead()) || m.holds("@unresolved", rest) || m.holds("@removed", m.state) {
@@ -88,13 +89,13 @@ func (m mention) wasPutRight() bool {
 	})
 }
 
-// isFormerFire reports whether a fire is told as an experience, which needs no date: 曾发生火灾.
+// isFormerFire reports whether a fire is described as a past experience, even without a date: 曾发生火灾.
 func (m mention) isFormerFire() bool {
 	return m.kind == "fire" && m.holds("@blaze", m.state) && m.follows("@once", "@now", m.before) &&
 		!m.holds("@now", m.before)
 }
 
-// continuesRemote reports whether the letter still tells of a dismissed fire: 前年起火，火势很大.
+// continuesRemote reports whether the mention continues the account of a past or distant fire: 前年起火，火势很大.
 func (m mention) continuesRemote() bool {
 	return m.kind == "fire" && slices.ContainsFunc(m.within(m.lists["@blaze"], m.lead()), func(fire place) bool {
 		return !m.holds("@return", place{fire.start, m.after.end}) && m.newMention(m.kind, fire).isRemote()
@@ -109,7 +110,8 @@ func (m mention) isElsewhere() bool {
 		m.follows("@news", "@return", m.lead()) && m.follows("@somewhere", "@return", m.before)
 }
 
-// isLongAgo reports whether a time years ago dates the state, and not the building or the start of a trouble.
+// isLongAgo reports whether the text dates the danger itself to years ago, rather than the building or the start of a
+// problem.
 func (m mention) isLongAgo() bool {
 	previous := m.previousClause()
 	dates := func(time place) bool {
@@ -129,13 +131,14 @@ func (m mention) isLongAgo() bool {
 	return false
 }
 
-// isYearLongPast reports whether words such as 2014年 name a year before last year, which may have ended yesterday.
+// isYearLongPast reports whether words such as 2014年 name a year before last year. Last year is excluded because it may
+// have ended yesterday.
 func (l *passage) isYearLongPast(words string) bool {
 	year, err := strconv.Atoi(strings.TrimSuffix(words, "年"))
 	return err == nil && year >= 1900 && year < l.written.Year()-1
 }
 
-// hasEnded reports whether time has ended a state. A fire goes out; a crack stays.
+// hasEnded reports whether a danger mentioned long ago can be assumed to be over. A fire goes out, but a crack stays.
 func (m mention) hasEnded() bool {
 	if m.kind == "fire" {
 		return true
@@ -145,24 +148,25 @@ func (m mention) hasEnded() bool {
 	return (once || !lasts) && !m.holds("@persists", place{m.state.end, m.state.end + sequelReach})
 }
 
-// isImagined reports whether the state is supposed, planned, feared or a figure of speech.
+// isImagined reports whether the mentioned danger is hypothetical, planned, feared or a figure of speech.
 func (m mention) isImagined() bool {
 	return m.isSupposed() || m.isPlanned() || m.isFeared() || m.isFigurative() || m.isNuisance() ||
 		m.kind == "fire" && m.follows("@staged", "@real", m.lead())
 }
 
-// isNuisance reports whether smoke is the daily output of a stove.
+// isNuisance reports whether the mentioned smoke is the everyday smoke of a stove.
 func (m mention) isNuisance() bool {
 	return m.holds("@smoke", m.state) && m.holds("@stove", m.lead()) && m.follows("@habit", "@real", m.lead())
 }
 
-// isPlanned reports whether a removal is only intended, asked about or forbidden: 承重墙能不能拆.
+// isPlanned reports whether the mentioned removal of a structure is only intended, asked about or forbidden: 承重墙能不能拆.
 func (m mention) isPlanned() bool {
 	return m.holds("@removed", m.state) && m.follows("@intends", "@done", m.before) &&
 		!strings.Contains(m.textAt(place{m.state.start, m.after.end}), "了")
 }
 
-// isSupposed finds a condition in the clause before the state, or one that has no word for "if".
+// isSupposed reports whether the mentioned danger is hypothetical, because of a condition in the previous clause or an
+// implicit one without a word for "if".
 func (m mention) isSupposed() bool {
 	if m.holds("@fact", place{m.before.start, m.state.end}) || strings.Contains(m.textAt(m.after), "了") &&
 		!m.holds("@outcome", m.after) {
@@ -183,8 +187,8 @@ func (m mention) isSupposed() bool {
 	return unplaced || concluded || m.text[m.state.end] == '时'
 }
 
-// isFeared reports whether a state is only feared. A feared fall counts if it is imminent, if the thing
-// hangs overhead, or if the letter names damage.
+// isFeared reports whether the mentioned danger is only feared. A feared falling object is still a danger if the fall
+// is imminent, the object hangs overhead, or the text names damage.
 func (m mention) isFeared() bool {
 	near := place{max(m.before.start, m.state.start-negationReach), m.state.start}
 	suspected := m.text[m.state.end-1] == '了' && m.after.end-m.after.start <= 1 // 怕煤气漏了
@@ -205,14 +209,14 @@ func (m mention) isFeared() bool {
 	})
 }
 
-// isFigurative reports whether the state only illustrates a nuisance or a feeling: 灰尘像浓烟一样.
+// isFigurative reports whether the danger keyword is only a simile for a nuisance or a feeling: 灰尘像浓烟一样.
 func (m mention) isFigurative() bool {
 	near := place{max(m.before.start, m.state.start-objectReach), m.state.start}
 	return m.kind != "lift" && m.follows("@like", "@fact", near) && m.holds("@alike", m.after) &&
 		m.holds("@nuisance", m.lead())
 }
 
-// isBelonging reports whether a thing is part of a car or the like, and not of the building.
+// isBelonging reports whether the object at thing is part of a car or similar belonging, and not of the building.
 func (r *reading) isBelonging(thing place) bool {
 	sentence := r.sentence[thing.start]
 	return r.holds("@movable", thing) && !r.holds("@overhead", sentence) &&

@@ -8,37 +8,38 @@ import (
 	"gongdi/model/quantity"
 )
 
-// Match is a category that the words of a complaint speak for.
+// Match is a category suggested by the text of a complaint.
 type Match struct {
 	Category string
-	Danger   string // what calls for help at once; empty for none
-	Reason   string // the words that speak for it most
-	Close    bool   // not the first, but nearly as likely
+	Danger   string // the kind of emergency (险情); empty for none
+	Reason   string // the keywords that support the category most
+	Close    bool   // not the first match, but nearly as likely
 	score    int
 }
 
 const (
 	// maxWordGap is how many characters may lie between the words of one term.
 	maxWordGap = 16
-	// closePercent is how much of the first category's score makes another close to it.
+	// closePercent is the percentage of the best category's score from which another category counts as close.
 	closePercent = 85
-	// shortText is the most characters of a text in which every word is to the point.
+	// shortText is the maximum length, in characters, of a text in which every word is assumed to be relevant.
 	shortText = 40
-	// In a longer text a category needs leastScore, and one more for each character up to longText.
+	// leastScore is the base score that a category needs in a text longer than shortText. One point is added for each
+	// character, up to longText.
 	leastScore = 600
 	longText   = 500
 	// mostRepeats is how many further mentions of a word add to its weight.
 	mostRepeats = 4
 )
 
-// What a term counts, in per cent of its weight, by where it stands.
+// Percentages by which a term's weight is scaled, depending on where it occurs.
 const (
 	requestPercent = 125 // in a clause that asks for something
 	laterPercent   = 80  // after the first sentence, which mostly names the cause
-	asidePercent   = 50  // in a clause on what follows, what is feared or who was told
-	spreadPercent  = 75  // its words are in several clauses
-	chancePercent  = 55  // it rests on a single character, which a letter may hold by chance
-	repeatPercent  = 12  // more for each further mention
+	asidePercent   = 50  // in a clause about consequences, fears or who was informed
+	spreadPercent  = 75  // the term's words are spread over several clauses
+	chancePercent  = 55  // the term depends on a single character, which may occur by chance
+	repeatPercent  = 12  // added for each further mention
 )
 
 //go:embed cues.txt
@@ -46,9 +47,9 @@ var cuesFile string
 
 var cues = loadLexicon(cuesFile, false)
 
-// Suggest finds the categories that words speak for, the likeliest first. What
-// names a danger comes before everything else. A letter with only weak words has no category.
-// The day of writing tells which years are long past.
+// Suggest returns the categories that a complaint's text suggests, the likeliest first. A match with a danger comes
+// before all others. A text with only weak keywords gets no category. The date written decides which years count as
+// long past.
 func Suggest(words string, written quantity.Date) []Match {
 	l := readLetter(words, written)
 	matches := l.rankCategories()
@@ -58,7 +59,7 @@ func Suggest(words string, written quantity.Date) []Match {
 	return l.judgeScores(matches)
 }
 
-// SuggestCategories is Suggest as if the text stated no danger.
+// SuggestCategories is like Suggest, but ignores dangers.
 func SuggestCategories(text string, day quantity.Date) []Match {
 	l := readLetter(text, day)
 	return l.judgeScores(l.rankCategories())
@@ -70,7 +71,7 @@ func readLetter(text string, day quantity.Date) *passage {
 	return l
 }
 
-// rankCategories gives every category that a word speaks for, the likeliest first.
+// rankCategories returns every category that a keyword in the text suggests, the likeliest first.
 func (l *passage) rankCategories() []Match {
 	r, spoken := l.findWords(cues()), map[string][]foundTerm{}
 	emphasis := r.weighClauses()
@@ -92,7 +93,8 @@ func (l *passage) rankCategories() []Match {
 	return out
 }
 
-// judgeScores drops all categories if the first is weak, and marks those that are close to it.
+// judgeScores returns nil if the best match is too weak. Otherwise it returns the matches, and marks those that are
+// close to the best.
 func (l *passage) judgeScores(out []Match) []Match {
 	if len(out) > 0 && len(l.text) > shortText && out[0].score < leastScore+min(len(l.text), longText) {
 		return nil
@@ -103,7 +105,7 @@ func (l *passage) judgeScores(out []Match) []Match {
 	return out
 }
 
-// weighClauses gives for each character what its clause counts, in per cent.
+// weighClauses returns, for each character, the weight of its clause in per cent.
 func (r *reading) weighClauses() []int {
 	out := make([]int, 0, len(r.text))
 	for len(out) < len(r.text) {
@@ -121,7 +123,7 @@ func (r *reading) weighClauses() []int {
 	return out
 }
 
-// foundTerm is a term that was found, with what it counts there.
+// foundTerm is an occurrence of a term in the text, with its weight at that position.
 type foundTerm struct {
 	places []place
 	weight int
@@ -134,7 +136,7 @@ func (f foundTerm) length() (n int) {
 	return n
 }
 
-// findTerm finds the place where a term counts most.
+// findTerm returns the occurrence of the term with the highest weight.
 func (r *reading) findTerm(t *term, emphasis []int) (best foundTerm) {
 	for _, first := range r.found[t.needs[0]] {
 		weight := t.weight * emphasis[first.start]
@@ -158,7 +160,8 @@ func (r *reading) findTerm(t *term, emphasis []int) (best foundTerm) {
 	return best
 }
 
-// isChance reports whether a term is a single character, or has one that stands apart from its other words.
+// isChance reports whether a match may be accidental: it is a single character, or includes one that is far from its
+// other words.
 func isChance(places []place) bool {
 	const beside = 4
 	return slices.ContainsFunc(places, func(p place) bool {
@@ -167,8 +170,8 @@ func isChance(places []place) bool {
 	})
 }
 
-// findNearby finds in a part of the text a word of each list, near the first and apart from the
-// others; nil when there is none.
+// findNearby returns first and one word from each list, all within part, near first and not overlapping. It returns nil
+// if a list has no such word.
 func (r *reading) findNearby(lists []int, first, part place) []place {
 	part = place{max(part.start, first.start-maxWordGap-2), min(part.end, first.end+maxWordGap+1)}
 	found := append(make([]place, 0, 4), first)
@@ -183,9 +186,9 @@ func (r *reading) findNearby(lists []int, first, part place) []place {
 	return slices.Clone(found)
 }
 
-// weighCategory sums what speaks for a category: the heaviest term whole, each further
-// one half of what the last one counted, so that many words are no strong ones.
-// A term that has no word of its own beside the heavier ones says nothing new.
+// weighCategory scores a category from its matched terms: the heaviest counts in full, the next half, the next a
+// quarter and so on, so that many weak words do not equal a strong one. A term whose words all overlap heavier terms
+// adds nothing.
 func (l *passage) weighCategory(category string, said []foundTerm) Match {
 	slices.SortStableFunc(said, func(a, b foundTerm) int { return cmp.Or(b.weight-a.weight, b.length()-a.length()) })
 	m := Match{Category: category, Reason: l.quote(said[0].places)}

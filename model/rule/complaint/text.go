@@ -11,7 +11,7 @@ import (
 	"golang.org/x/text/width"
 )
 
-// place is where a word or a clause stands, in characters; end is behind it.
+// place is the span of a word or clause in the text, in characters; end is exclusive.
 type place struct{ start, end int }
 
 func (p place) overlaps(o place) bool { return p.start < o.end && o.start < p.end }
@@ -19,9 +19,9 @@ func (p place) overlaps(o place) bool { return p.start < o.end && o.start < p.en
 // passage is a resident's text without its spaces, divided into sentences and clauses.
 type passage struct {
 	text             []rune
-	clause, sentence []place   // of each character
-	scores           []int     // the classifier's running total, once it is needed
-	written          time.Time // the start of that day
+	clause, sentence []place   // the clause and the sentence that contain each character
+	scores           []int     // prefix sums of the classifier's weights, computed on first use
+	written          time.Time // the start of the day on which the text was written
 }
 
 func readPassage(words string) *passage {
@@ -47,10 +47,11 @@ func readPassage(words string) *passage {
 	return l
 }
 
-// textAt is empty for a place that ends before it starts, as the rest of a clause does after a word with a space in it.
+// textAt returns the text of a span. It returns "" if the span ends before it starts, as the rest of a clause does
+// after a word that contains a space.
 func (l *passage) textAt(p place) string { return string(l.text[p.start:max(p.start, p.end)]) }
 
-// quote gives the words at some places in the order of the text.
+// quote returns the words at the given spans in text order, joined by 、.
 func (l *passage) quote(places []place) string {
 	var words []string
 	for _, p := range slices.SortedFunc(slices.Values(places), func(a, b place) int { return a.start - b.start }) {
@@ -59,27 +60,27 @@ func (l *passage) quote(places []place) string {
 	return strings.Join(words, "、")
 }
 
-// reading is a letter with the words of one lexicon found in it.
+// reading is a complaint's text together with the words of one lexicon found in it.
 type reading struct {
 	*passage
 	*lexicon
-	found    [][]place      // of each list, by start
-	covering [][]*foundWord // the words that hold each character, the longest first
+	found    [][]place      // the matches of each word list, sorted by start
+	covering [][]*foundWord // the words that cover each character, longest first
 }
 
-// foundWord is a word at its place.
+// foundWord is a lexicon word with its position in the text.
 type foundWord struct {
 	place
 	*word
 	hidden bool
 }
 
-// findWords finds whole words. Of two that cross, the longer or else the first stands:
-// 一楼下水道 speaks of 下水道, not of 楼下.
+// findWords finds the lexicon's words in the text. Of two overlapping words the longer wins, or else the first, unless
+// the lexicon allows overlaps: 一楼下水道 contains 下水道, not 楼下.
 func (l *passage) findWords(x *lexicon) *reading {
 	all := l.scanWords(x)
 	covering := make([][]*foundWord, len(l.text))
-	const usual = 2 // words that hold one character
+	const usual = 2 // the usual number of words that cover one character
 	room := make([]*foundWord, usual*len(l.text))
 	for i := range covering {
 		covering[i] = room[usual*i : usual*i : usual*(i+1)]
@@ -120,7 +121,8 @@ func (l *passage) scanWords(x *lexicon) []foundWord {
 	return all
 }
 
-// longestFirst keeps the order of words of one length. Words are short, so a pass for each length beats a sort.
+// longestFirst returns the words in a stable order by descending length. Words are short, so one pass per length is
+// faster than a sort.
 func longestFirst(words []foundWord) []*foundWord {
 	longest := 0
 	for _, w := range words {
@@ -137,40 +139,40 @@ func longestFirst(words []foundWord) []*foundWord {
 	return out
 }
 
-// hides reports whether a longer word takes the place of one that it overlaps.
+// hides reports whether the longer word suppresses the overlapping word w.
 func (l *lexicon) hides(longer, w *foundWord) bool {
 	within := longer.start <= w.start && w.end <= longer.end
-	isResult := l.crossing && longer.end == w.end && strings.Contains("断裂破塌垮", w.text) // 刮断 is 断
+	isResult := l.crossing && longer.end == w.end && strings.Contains("断裂破塌垮", w.text) // 刮断 still matches 断
 	return !within && !l.crossing || longer.hiding || w.end-w.start == 1 && !isResult && !longer.isSynonym(w.word)
 }
 
-// isSynonym reports whether a word means what one character of it does: 坏了 is 坏, and
-// 漏水 can stand for 漏, but 水管 is no 水.
+// isSynonym reports whether the word means the same as one of its characters: 坏了 means 坏, and 漏水 can replace 漏, but 水管
+// does not mean 水.
 func (w *word) isSynonym(character *word) bool {
 	rest, begins := strings.CutPrefix(w.text, character.text)
 	return begins && strings.Trim(rest, "了子头起到在住掉得") == "" ||
 		slices.ContainsFunc(w.lists, func(list int) bool { return slices.Contains(character.lists, list) })
 }
 
-// within gives the words of a list that begin in a part of the text.
+// within returns the matches of a word list that begin in a part of the text.
 func (r *reading) within(list int, part place) []place {
 	all := r.found[list]
 	all = all[sort.Search(len(all), func(i int) bool { return all[i].start >= part.start }):]
 	return all[:sort.Search(len(all), func(i int) bool { return all[i].start >= part.end })]
 }
 
-// holds reports whether a word of a group begins in a part of the text.
+// holds reports whether a word of the named keyword group begins in a part of the text.
 func (r *reading) holds(group string, part place) bool {
 	return len(r.within(r.lists[group], part)) > 0
 }
 
-// mayHold reports whether the letter has a word of each list that a term needs.
+// mayHold reports whether the text has a word from each list that the term requires.
 func (r *reading) mayHold(t *term) bool {
 	absent := func(list int) bool { return len(r.found[list]) == 0 }
 	return !slices.ContainsFunc(t.needs, absent) && !slices.ContainsFunc(t.topics, absent)
 }
 
-// excludes reports whether a part of the text has a word that a term must be without.
+// excludes reports whether a part of the text has a word that rules the term out.
 func (r *reading) excludes(t *term, part place) bool {
 	return slices.ContainsFunc(t.without, func(list int) bool { return len(r.within(list, part)) > 0 })
 }

@@ -7,36 +7,36 @@ import (
 )
 
 var (
-	// adverb matches a word between a subject and its verb that names nothing else.
+	// adverb matches an adverb or filler word that may come between a subject and its verb.
 	adverb = regexp.MustCompile(`(们|儿|子|家|刚才?|今[天早晚]|昨[天晚]|[早晚]上|[上中下]午|现在|突然|忽然|一?不小心|不慎|意外|` +
 		`一下|一[头脚]|已经?|好像|可能|怕是|直接|整个|自己|结果|然后|真的|当场|半天|一直|一起|一同|` +
 		`有[一两几]个|.{1,2}一[翻滑歪断晃软]|没站稳|(没|过了|不到).{1,2}(分钟|久|会)|很快|想|为了|随后|没注意|` +
 		`[都也又就还全快正在给俩些])`)
 	adverbs = regexp.MustCompile(`^` + adverb.String() + `*$`)
-	// ownedThing matches words that end in a thing, and not in a place or a time: 我[晒的床单]掉下去了.
+	// ownedThing matches a phrase that ends in an object, rather than a place or a time: 我[晒的床单]掉下去了.
 	ownedThing = regexp.MustCompile(`^[^从踩]*的[^时上里边旁中处口前]+$`)
-	// beforeBodyPart matches what stands between a person and a part of their body: 孩子[的一只]脚.
+	// beforeBodyPart matches the text between a person and a part of their body: 孩子[的一只]脚.
 	beforeBodyPart = regexp.MustCompile(`^(.*[时把]|.*不小心)?[的一两半只条根个截左右大小下]*$`)
-	// circumstance matches what makes a thing the place or the cause of a fall: 墙[上], 盖板[一翻]就掉下去了.
+	// circumstance matches text that makes the preceding object the place or cause of a fall: 墙[上], 盖板[一翻]就掉下去了.
 	circumstance = regexp.MustCompile(`^([上下里边旁顶]|一[翻滑歪断晃])`)
-	// timeClause matches words up to the end of a time, after which a new subject may stand: 我[做饭的时候]勺子.
+	// timeClause matches text up to the end of a time clause, after which a new subject may follow: 我[做饭的时候]勺子.
 	timeClause = regexp.MustCompile(`^.*(时候?|[以之]后)`)
-	// governs matches what stands between a verb and the thing that it takes: 踩[到松动的]井盖.
+	// governs matches the text between a verb and the thing that is its object: 踩[到松动的]井盖.
 	governs = regexp.MustCompile(`^([到着了上].*|[^的时路车]?|[^的]+的)$`)
-	// beforeObject matches what stands between a verb and its object: 撞倒[了一个过路的]老人.
+	// beforeObject matches the text between a verb and the person who is its object: 撞倒[了一个过路的]老人.
 	beforeObject = regexp.MustCompile(`^[去来]?[了到着]?(好?[一两二三四五几\d]?[个位名].{0,2}|我家|.{2,6}的)?[小老大]?$`)
 )
 
-// surnames are common ones that begin few other words.
+// surnames are common Chinese surnames that begin few other words.
 const surnames = "王李张刘陈杨赵吴徐孙朱郭罗郑谢宋唐韩冯邓曹彭肖袁潘蒋蔡廖"
 
-// bareCallLength is the most characters of a text that only calls for somebody to come.
+// bareCallLength is the maximum length, in characters, of a text that only calls for somebody to come.
 const bareCallLength = 7
 
-// belongingLength is the most characters in the name of an everyday thing.
+// belongingLength is the maximum length, in characters, of the name of an everyday object.
 const belongingLength = 3
 
-// hasVictim reports whether a harm is said of a person, and not of a thing or an animal.
+// hasVictim reports whether the mentioned injury happened to a person, and not to an object or an animal.
 func (m mention) hasVictim() bool {
 	switch {
 	case m.is("@call"):
@@ -51,7 +51,7 @@ func (m mention) hasVictim() bool {
 	return m.hasPersonAsSubject()
 }
 
-// fitsSetting reports whether a word that is harmless elsewhere has the surroundings in which it means harm.
+// fitsSetting reports whether an ambiguous keyword appears in a context in which it means an injury.
 func (m mention) fitsSetting() bool {
 	near := place{m.lead().start, m.after.end}
 	switch {
@@ -68,7 +68,8 @@ func (m mention) fitsSetting() bool {
 	return !m.is("@stuck") || m.holds("@gap", place{m.before.start, m.after.end})
 }
 
-// isCryForPerson is false where 救命 is for a pet or sighs over a nuisance. A cry that somebody heard is always meant.
+// isCryForPerson reports whether a cry for help (救命) is for a person, rather than for a pet or as a sigh about a
+// nuisance. A cry that somebody heard always counts.
 func (m mention) isCryForPerson() bool {
 	sentence := m.sentence[m.state.start]
 	forPet := m.holds("@animal", sentence) && !m.holds("@person", sentence) && !m.holds("@agent", sentence)
@@ -108,13 +109,13 @@ func (m mention) followsName() bool {
 	return false
 }
 
-// followsBodyPart reports whether the clause speaks of a part of the body: 脚被压住了.
+// followsBodyPart reports whether the subject of the clause is a part of the body: 脚被压住了.
 func (m mention) followsBodyPart() bool {
 	part, found := m.findLast("@body", m.before)
 	return found && part.start == m.before.start && m.leadsToState(part.end)
 }
 
-// hasPersonAsObject tells 撞了邻居 from 撞了邻居的车.
+// hasPersonAsObject reports whether the object of the injury verb is a person: true for 撞了邻居, false for 撞了邻居的车.
 func (m mention) hasPersonAsObject() bool {
 	return slices.ContainsFunc(m.within(m.lists["@person"], m.after), func(person place) bool {
 		between := m.textAt(place{m.state.end, person.start})
@@ -130,7 +131,8 @@ func (m mention) hasPersonAsObject() bool {
 	})
 }
 
-// findSubject finds the last person, animal or thing before the harm that is neither its agent nor its place.
+// findSubject finds the last person, animal or object before the injury keyword that is neither its agent nor its
+// place.
 func (m mention) findSubject() (place, bool) {
 	words := m.within(m.lists["@subject"], place{m.state.start - subjectReach, m.state.start})
 	for _, word := range slices.Backward(words) {
@@ -145,7 +147,8 @@ func (m mention) findSubject() (place, bool) {
 	return place{}, false
 }
 
-// isCircumstance reports whether a word names an agent (被车), a place (墙上) or what somebody was busy with (骑车).
+// isCircumstance reports whether a word names an agent (被车), a place (墙上) or the object of an activity (骑车), rather
+// than the subject.
 func (m mention) isCircumstance(word place) bool {
 	before := place{max(m.clause[word.start].start, word.start-objectReach), word.start}
 	if _, found := m.findLast("@handles", before); found {
@@ -162,7 +165,8 @@ func (m mention) isCircumstance(word place) bool {
 	return found && governs.MatchString(m.textAt(place{verb.end, word.start}))
 }
 
-// leadsToState reports whether the words from a position up to the harm bring in no subject that the lists lack.
+// leadsToState reports whether the text between from and the injury keyword introduces no new subject that is missing
+// from the keyword lists.
 func (m mention) leadsToState(from int) bool {
 	between := place{from, m.state.start}
 	part, found := m.findLast("@body", between)
@@ -176,7 +180,7 @@ func (m mention) leadsToState(from int) bool {
 	if m.holds("@handles", between) || ownedThing.MatchString(words) && !m.holds("@agent", between) {
 		return false
 	}
-	// Right after a subject, a few unknown characters are a belonging (我手链), and more are what they were doing.
+	// Right after a subject, a few unknown characters name a belonging (我手链), and more describe an activity.
 	unknown := adverb.ReplaceAllString(words, "")
 	isActivity := len([]rune(unknown)) > belongingLength || strings.ContainsAny(unknown, "不没着")
 	if unknown == "" || isActivity && from > m.before.start && m.text[from] != '的' && !m.holds("@tells", between) {
@@ -188,7 +192,7 @@ func (m mention) leadsToState(from int) bool {
 	return adverbs.MatchString(m.textAt(between))
 }
 
-// isSuffered reports whether the subject takes a blow, and does not deal it.
+// isSuffered reports whether the subject receives the blow, rather than deals it.
 func (m mention) isSuffered(subject place) bool {
 	if next := m.state.end; m.text[next] == '了' && m.holds("@object", place{next + 1, next + 2}) {
 		return false
@@ -198,7 +202,7 @@ func (m mention) isSuffered(subject place) bool {
 		m.holds("@body", place{m.state.end, m.state.end + 2}) || m.holds("@body", place{m.state.start - 2, m.state.start})
 }
 
-// isBareReport reports whether a hurried text leaves the person out: 被车撞了.
+// isBareReport reports whether the text is a short, hurried report that omits the victim: 被车撞了.
 func (m mention) isBareReport() bool {
 	return len(m.text) <= shortText && !m.is("@stuck") && m.leadsToState(m.before.start) &&
 		(m.before.start == 0 || m.holds("@pressing", place{0, m.before.start}))

@@ -1,5 +1,5 @@
-// Package lift computes a lift's stage and next step (下一步) from stored facts. It is pure, and forbids nothing:
-// the gates of the official steps decide what can be recorded.
+// Package lift computes a lift's stage and next step (下一步) from stored facts. It is pure, and forbids nothing: the
+// conditions of the official steps decide what can be recorded.
 package lift
 
 import (
@@ -9,53 +9,53 @@ import (
 	"gongdi/model/rule/way"
 )
 
-// Facts is what is stored about the present version of one variant.
+// Facts holds the stored data about the current version of one lift plan.
 type Facts struct {
 	PlanID, UnitID   string
 	Today, CreatedOn quantity.Date
-	WithdrawnOn      quantity.Date // empty while the variant is open
-	Variants         int           // open ones of the stairwell
-	RivalID          string        // another variant that is in force
+	WithdrawnOn      quantity.Date // empty while the plan is open
+	Variants         int           // number of open plans for the stairwell
+	RivalID          string        // another plan of the stairwell that is in force
 	Cost, Subsidy    quantity.Fen
 
 	Vote      way.Vote
 	Agreement Agreement
 	Publicity Publicity
-	Steps     []OfficialStep // all, in their order
+	Steps     []OfficialStep // all official steps, in order
 	Money     Money
-	Concerns  []Concern // those without an answer, the first due first
+	Concerns  []Concern // unanswered objections, earliest deadline first
 
-	HasGoneAhead  bool // its works are recorded, or a settlement is confirmed
-	IsEnteredLate bool // it has gone ahead, although neither an agreement nor an outside vote was ever entered
+	HasGoneAhead  bool // construction is recorded, or a settlement is confirmed
+	IsEnteredLate bool // the lift has gone ahead, although neither an agreement nor an offline vote was ever entered
 
 	Withdrawal, Revision, Signatures Check
 
 	Records         way.OpenRecords
-	IsVoteOutside   bool // Vote is an outside record, and has no id
-	AwaitsOldSheets bool // and no signature stands yet
+	IsVoteOutside   bool // Vote comes from an offline record (线下登记), and has no ID
+	AwaitsOldSheets bool // the vote was held offline, and no signature is valid yet
 }
 
-// Agreement is how far the signing has come.
+// Agreement is the signing progress of a lift's cost agreement.
 type Agreement struct {
 	Missing                     []string // the rooms whose signature or consent is missing
-	Refused                     []string // those of them that have said no to this version
+	Refused                     []string // the rooms in Missing that have refused this version
 	InForce                     bool
 	FirstSignedOn, LastSignedOn quantity.Date
 }
 
-// Publicity is the latest publicity period of the version, and the objections to any version.
+// Publicity holds the latest publicity period (公示) of a lift plan's current version, and the objections to any version.
 type Publicity struct {
 	NoticeID, DraftID string
 	BeginsOn, EndsOn  quantity.Date
-	Objections        int    // those that hold the lift up
-	ObjectedNoticeID  string // a notice with such an objection
+	Objections        int    // number of objections that block the lift
+	ObjectedNoticeID  string // a notice that has a blocking objection
 }
 
 // Concern is a case in which an owner objects outside the publicity period (有意见).
 type Concern struct {
 	CaseID      string
 	DueOn       quantity.Date
-	IsForStreet bool // the community cannot answer it
+	IsForStreet bool // the street must answer, because the community cannot
 }
 
 // OfficialStep is one of the steps that the office records (办理步骤).
@@ -68,21 +68,22 @@ type OfficialStep struct {
 // Money is the state of the lift's account.
 type Money struct {
 	HasAccount bool          // homes have been told where to pay
-	DueOn      quantity.Date // and by when
+	DueOn      quantity.Date // the payment deadline
 	IsBooked   bool          // the ledger has an entry
 
-	Paid, Spent quantity.Fen // Paid is by homes, less refunds
-	Asked       quantity.Fen // signed shares, or after a settlement the homes' parts
-	Owed        quantity.Fen // signed shares, or after a settlement the balances, with those only requested
+	Paid, Spent quantity.Fen // Paid is the homes' payments less refunds
+	Asked       quantity.Fen // total asked: the signed shares, or after a settlement the homes' parts
+	// unpaid signed shares, or after a settlement the balances, including top-ups not yet accepted
+	Owed        quantity.Fen
 	OwingHomes  int
-	Refundable  quantity.Fen // now
-	UnpaidBills quantity.Fen // by the settlement in effect
+	Refundable  quantity.Fen // the amount that can be refunded now
+	UnpaidBills quantity.Fen // unpaid bills according to the settlement in effect
 
 	FirstPaidOn, LastPaidOn quantity.Date
 
-	SettledOn       quantity.Date // of the settlement in effect
-	IsOutdated      bool          // it must be computed again
-	NeedsSettlement bool          // it is outdated, or the lift has ended with money spent and unsettled
+	SettledOn       quantity.Date // date of the settlement in effect
+	IsOutdated      bool          // the settlement must be computed again
+	NeedsSettlement bool          // the settlement is outdated, or the lift has ended with money spent and not settled
 
 	Account, Vouchers, Settlement Check
 
@@ -100,10 +101,10 @@ type HomeMoney struct {
 	SaidPaidOn quantity.Date `json:"said_paid_on,omitempty" format:"date" doc:"as of its pledge" example:"2026-10-12"`
 }
 
-// Check is what waits for a second person, as the ids of the staff who entered it.
+// Check represents entries that await a second person's check, as the IDs of the staff who entered them.
 type Check []string
 
-// IsOnlyBy reports whether one member of staff entered all of it, and so can check none.
+// IsOnlyBy reports whether staffID entered all of the pending entries, and so can check none of them.
 func (c Check) IsOnlyBy(staffID string) bool {
 	return len(c) > 0 && !slices.ContainsFunc(c, func(id string) bool { return id != staffID })
 }
@@ -141,7 +142,7 @@ func earliest(days ...quantity.Date) quantity.Date {
 	return first
 }
 
-// IsBeforeVote reports whether no vote on the variant is published, and the lift has not gone ahead without one.
+// IsBeforeVote reports whether no vote on the lift plan is published, and the lift has not gone ahead without one.
 func (f *Facts) IsBeforeVote() bool {
 	return (f.Vote.State == way.NoVote || f.Vote.State == way.Draft) && !f.HasGoneAhead
 }
@@ -157,19 +158,19 @@ func (f *Facts) isSettled() bool {
 
 // ProvesWorks reports whether a settlement shows that the lift is built.
 //
-// Choice: bills of up to a quarter may be open, such as a retention or an overrun. A settlement that leaves more
-// only asks the homes for money.
+// Choice: bills of up to a quarter may be unpaid, such as a retention or an overrun. A settlement that leaves more
+// unpaid only asks the homes for money.
 func (m *Money) ProvesWorks() bool {
 	return m.SettledOn != "" && m.Spent > 0 && m.Spent >= 3*m.UnpaidBills
 }
 
-// isBuilding reports whether the works have evidently begun, whatever was recorded before them. Spending never
-// shows that.
+// isBuilding reports whether construction has evidently begun, even if earlier steps were not recorded. Spending alone
+// never shows that.
 func (f *Facts) isBuilding() bool {
 	return f.startedOn("construction") != "" || f.Money.ProvesWorks()
 }
 
-// PaidWithoutWorksText is what the office reads of a lift that is paid for and not begun.
+// PaidWithoutWorksText is the label for a lift that has been paid for but has no recorded start of construction.
 const PaidWithoutWorksText = "已付款，未登记开工"
 
 // IsHalfSpent reports whether spending has reached half of the cost (一半以上).

@@ -9,23 +9,24 @@ import (
 	"gongdi/model/rule/way"
 )
 
-// mostRooms is how many rooms a step names.
+// mostRooms is the maximum number of rooms listed in a next step's text.
 const mostRooms = 12
 
-// hasOwnJob lists the steps that 今日待办 shows as jobs of their own.
+// hasOwnJob lists the step codes that the task list (今日待办) already shows as separate tasks.
 var hasOwnJob = []string{"check_withdrawal", "check_revision", "check_signatures", "check_account", "check_vouchers",
 	"check_settlement", "settle_again", "end_hold", way.CheckRecord, way.AnswerRecord}
 
-// IsTask reports whether the next step needs a line in 今日待办. Money paid without works never just waits.
+// IsTask reports whether the next step needs an entry in the task list (今日待办). A step that only waits needs none,
+// unless the lift is paid for and construction has not begun.
 func (w *Way) IsTask() bool {
 	return w.Next != nil && (!w.Next.Waiting || w.PaidWithoutWorks) && !slices.Contains(hasOwnJob, w.Next.Code)
 }
 
-// moneySteps are the steps that remain when a stairwell has dropped a variant.
+// moneySteps are the next-step codes about money, which remain after a stairwell has dropped a lift plan.
 var moneySteps = []string{"check_vouchers", "check_settlement", "settle_again", "pay_refunds", "collect_balances",
 	"record_expenses"}
 
-// IsAboutMoney reports whether money that has moved needs the office.
+// IsAboutMoney reports whether the office must act on money that has already been paid or spent.
 func (w *Way) IsAboutMoney() bool {
 	return w.PaidWithoutWorks || w.Next != nil && slices.Contains(moneySteps, w.Next.Code)
 }
@@ -40,7 +41,7 @@ func (f *Facts) pageLink(code string) string {
 	return "/lifts/" + f.UnitID + "?plan=" + f.PlanID + "&do=" + code
 }
 
-// at returns a step that is done at another address.
+// at returns a step that is done on the page at link.
 func (f *Facts) at(link, code, title, detail, button string) *way.Step {
 	step := f.onPage(code, title, detail, button)
 	step.Link = link
@@ -56,7 +57,8 @@ func (f *Facts) offerRecord(kind way.RecordKind, step *way.Step) *way.Step {
 	return f.Records.Offer(step, kind, f.pageLink(way.CheckRecord))
 }
 
-// findCheck returns the first thing that waits for a second person. Whatever follows depends on it.
+// findCheck returns the step for the first entry that awaits a second person's check, with the staff who entered it.
+// All later steps depend on that check.
 func (f *Facts) findCheck() (*way.Step, Check) {
 	const detail = "须由登记人以外的同事复核。"
 	const button = "去复核"
@@ -91,8 +93,8 @@ func (f *Facts) findNext() *way.Step {
 		f.nextOfPublicity(), f.nextOfPayment(), f.nextOfficialStep(), f.settle(), f.collectBalances(), f.payBills())
 }
 
-// putConcernsFirst returns the step that takes the place of next while an owner waits for a first answer. Only
-// second checks and refunds come before that. The title names no home, because the board copies it.
+// putConcernsFirst returns the step that replaces next while an owner's objection awaits its first answer. Only
+// second-person checks and refunds take priority. The title names no home, because the progress board (进展表) shows it.
 func (f *Facts) putConcernsFirst(next *way.Step) *way.Step {
 	switch {
 	case len(f.Concerns) == 0, next != nil && next.Code == way.CheckRecord:
@@ -196,7 +198,8 @@ func (f *Facts) nextOfPublicity() *way.Step {
 		f.at("/notices/new?lift="+f.PlanID, "post_publicity", "公示方案", "现行版本尚未公示。", "起草方案公示"))
 }
 
-// nextOfPayment asks for the signed shares until the office goes on without them.
+// nextOfPayment returns the step of collecting the signed shares. It returns nil once they are paid, or the office has
+// gone on without them.
 func (f *Facts) nextOfPayment() *way.Step {
 	m := &f.Money
 	if m.Owed == 0 || m.SettledOn != "" || f.startedOn("assessment") != "" || f.isBuilding() {
@@ -232,7 +235,7 @@ func (f *Facts) nextOfficialStep() *way.Step {
 		return nil
 	}
 	if f.indexOf(s.Code) < f.indexOf("construction") {
-		// A built lift whose records lack what the gates ask for cannot catch up on them.
+		// A built lift whose records do not meet the steps' conditions cannot complete those steps afterwards.
 		isBlocked := !f.Agreement.InForce || !f.isPublicityOver() || f.Publicity.Objections > 0
 		if f.isSettled() || f.isBuilding() && isBlocked && f.doneOn("permit") == "" {
 			return nil
@@ -248,7 +251,8 @@ func (f *Facts) nextOfficialStep() *way.Step {
 	return step
 }
 
-// settle returns the first settlement of a lift that is built. Where the office books no money, there is none.
+// settle returns the step towards the first settlement of a built lift. It returns nil if the lift is settled, or the
+// office books no money for it.
 func (f *Facts) settle() *way.Step {
 	switch m := &f.Money; {
 	case m.SettledOn != "" || !m.IsBooked && f.doneOn("registration") != "":

@@ -9,10 +9,10 @@ import (
 	"gongdi/model/rule/way"
 )
 
-// Stage is how far a lift has come.
+// Stage is the stage that a lift plan has reached, from planning to completion.
 type Stage string
 
-// The stages.
+// The stages of a lift plan.
 const (
 	Planning    Stage = "plan"
 	Voting      Stage = "vote"
@@ -27,14 +27,14 @@ const (
 	GivenUp     Stage = "given_up"
 )
 
-// Stages are those of a lift that is built, in their order.
+// Stages lists the stages of a lift plan in order, without GivenUp.
 var Stages = []Stage{Planning, Voting, Signing, Publicising, Paying, Approval, Works, Acceptance, Settling, Done}
 
-// StageNames are the stages in the office's words.
+// StageNames maps each stage of a lift plan to its Chinese label.
 var StageNames = map[Stage]string{Planning: "方案", Voting: "表决", Signing: "签字", Publicising: "公示", Paying: "交款",
 	Approval: "报批", Works: "施工", Acceptance: "验收", Settling: "结算", Done: "已完成", GivenUp: "已撤回"}
 
-// Way is where a lift stands.
+// Way is the progress of a lift plan (进展): its stage, its next step and anything still missing.
 type Way struct {
 	Stage   Stage
 	Since   quantity.Date // empty if unknown
@@ -43,18 +43,18 @@ type Way struct {
 
 	PaidWithoutWorks bool // half of the cost is spent, and neither a step nor a settlement shows any works
 
-	Check           Check         // who entered what Next checks
-	BegunOn, DoneOn quantity.Date // of the official step that Next records, where other records give them
+	Check           Check         // the staff who entered the item that Next asks to check
+	BegunOn, DoneOn quantity.Date // suggested dates for the official step that Next records, taken from other records
 }
 
-// Omission is what an earlier stage still lacks (还缺).
+// Omission is something that is still missing from an earlier stage of a lift plan (还缺).
 type Omission struct {
 	Code    string `json:"code" example:"post_publicity"`
 	Message string `json:"message"`
 	Stage   Stage  `json:"stage" enum:"@lift_stage" doc:"the stage that lacks it"`
 }
 
-// FindWay returns a variant's stage, which is the furthest that has begun, and its next step.
+// FindWay returns the progress of a lift plan: its stage, which is the furthest that has begun, and its next step.
 func FindWay(f *Facts) Way {
 	var w Way
 	w.Next, w.Check = f.findCheck()
@@ -66,7 +66,7 @@ func FindWay(f *Facts) Way {
 	case f.WithdrawnOn != "":
 		w.Stage = GivenUp
 		w.Since = f.WithdrawnOn
-	case w.Stage == Settling && w.Next == nil: // a concern does not undo this
+	case w.Stage == Settling && w.Next == nil: // an unanswered objection does not prevent Done
 		w.Stage = Done
 		w.Since = max(w.Since, f.Money.SettledOn, f.doneOn("subsidy"))
 	}
@@ -86,9 +86,9 @@ func FindWay(f *Facts) Way {
 
 func rank(stage Stage) int { return slices.Index(Stages, stage) }
 
-// Leads reports whether a variant stands for its stairwell before another: the one in force, else the one whose
-// vote has passed or runs, else the one that has gone ahead, else the one that was voted on. It does not read
-// Publicity, Steps or Money.
+// Leads reports whether plan a takes precedence over plan b as the plan that represents their stairwell. First comes
+// the plan in force, then one whose vote has passed or is running, then one that has gone ahead, then one that was
+// voted on. It does not read Publicity, Steps or Money.
 func Leads(a, b *Facts) bool {
 	return cmp.Or(cmp.Compare(a.standing(), b.standing()), cmp.Compare(a.progress(), b.progress())) > 0
 }
@@ -152,7 +152,7 @@ func (f *Facts) findStage() (Stage, quantity.Date) {
 	return Planning, f.CreatedOn
 }
 
-// listOmissions returns what each stage lacks, whether or not a later one has begun.
+// listOmissions returns the missing items of every stage, whether or not a later stage has begun.
 func (f *Facts) listOmissions() []Omission {
 	var all []Omission
 	add := func(stage Stage, code, message string) {
@@ -195,11 +195,12 @@ var lastSteps = []struct {
 	code  string
 }{{Approval, "notification"}, {Works, "construction"}, {Acceptance, "registration"}}
 
-// knownDates returns when an official step began and was done, where the vote, the signatures or the notice say so.
+// knownDates returns when an official step began and was done, if the vote, the signatures or the notice provide the
+// dates.
 func (f *Facts) knownDates(code string) (begunOn, doneOn quantity.Date) {
 	switch code {
 	case "scheme":
-		if f.IsVoteOutside { // the scheme is older than its entry here
+		if f.IsVoteOutside { // the real plan predates its entry in this system
 			return "", ""
 		}
 		return f.CreatedOn, f.CreatedOn

@@ -8,16 +8,15 @@ import (
 	"unicode/utf8"
 )
 
-// Answers are what one household or person answered, by the questions' codes.
+// Answers maps question codes to the answers of one household or person.
 type Answers map[string]Value
 
-// LongestText is the longest answer in words, in characters.
+// LongestText is the maximum length of a free-text answer, in characters.
 const LongestText = 500
 
-// CheckAnswers finds what is wrong with answers: an unknown question, one that
-// was not shown, a value that the question does not take, a required one that
-// is left empty, a sensitive one without its tick. Locations are under
-// "body.answers". What was left empty is dropped.
+// CheckAnswers validates a complete response, and returns the valid non-empty answers and the errors. It rejects an
+// answer to an unknown or hidden question, an invalid value, a missing required answer, and a sensitive answer without
+// its consent in ticked. Errors about answers are located under "body.answers".
 func CheckAnswers(questions []Question, answers Answers, ticked []string) (Answers, []InvalidField) {
 	findings := refuseUnasked(questions, answers)
 	add := func(code, message string) {
@@ -53,9 +52,9 @@ func CheckAnswers(questions []Question, answers Answers, ticked []string) (Answe
 	return kept, findings
 }
 
-// CheckBegun finds what is wrong with answers that are not yet whole: an
-// unknown question, a value that the question does not take, a sensitive one
-// without its tick. What is missing or not shown is no fault yet.
+// CheckBegun validates a draft response, and returns the valid non-empty answers and the errors. It rejects an unknown
+// question, an invalid value, and a sensitive answer without its consent in ticked. Missing answers and answers to
+// hidden questions are allowed.
 func CheckBegun(questions []Question, answers Answers, ticked []string) (Answers, []InvalidField) {
 	findings := refuseUnasked(questions, answers)
 	kept := Answers{}
@@ -84,7 +83,7 @@ func refuseUnasked(questions []Question, answers Answers) (findings []InvalidFie
 	return findings
 }
 
-// refuseValue describes a value that a question does not take, with the codes of its options if it has any.
+// refuseValue returns the error for an invalid answer to q, with the codes of its options if it has any.
 func refuseValue(q *Question, v Value) InvalidField {
 	finding := InvalidField{Location: "body.answers." + q.Code, Message: whyRefused(q, v)}
 	if slices.Contains([]Type{Single, Satisfaction, Multiple, Ranking}, q.Type) {
@@ -121,7 +120,7 @@ func answersNotAsked(questions []Question, answers Answers) (codes []string) {
 	return codes
 }
 
-// Shown says which questions answers lead to.
+// Shown returns, for each question, whether it is displayed given these answers.
 func Shown(questions []Question, answers Answers) []bool {
 	return markShown(make([]bool, len(questions)), questions, parentsOf(questions), answers)
 }
@@ -139,7 +138,8 @@ func markShown(shown []bool, questions []Question, parents []int, answers Answer
 	return shown
 }
 
-// parentsOf says on which earlier question each depends; on none, itself.
+// parentsOf returns, for each question, the index of the earlier question that it depends on, or its own index if there
+// is none.
 func parentsOf(questions []Question) []int {
 	parents, at := make([]int, len(questions)), make(map[string]int, len(questions))
 	for i := range questions {
@@ -162,7 +162,7 @@ func meetsCondition(v, wanted Value) bool {
 		v.Kind != Other
 }
 
-// whyRefused says why a question does not take a value, and nothing if it does.
+// whyRefused returns the message that explains why v is not a valid answer to q, or "" if it is valid.
 func whyRefused(q *Question, v Value) string {
 	if v.isUnknown() && q.Type != Text {
 		return ""

@@ -6,19 +6,20 @@ import (
 	"strconv"
 )
 
-// A matrix row and the line after 其他 are ordinary questions, so they are answered, stored,
-// counted and erased like any other. Only their presentation differs.
+// A matrix row and the fill-in blank after 其他 are ordinary questions, so they are answered, stored, counted and erased
+// like any other. Only their presentation differs.
 
 // MostColumns is how many choices fit across a page: in a matrix, or as the boxes of a scale.
 const MostColumns = 11
 
-// IsWideScale reports whether a scale has too many marks for a box each.
+// IsWideScale reports whether a scale question has too many values to print a box for each.
 func (q *Question) IsWideScale() bool {
 	low, high := q.ScaleBounds()
 	return q.Type == Scale && high-low >= MostColumns*DecimalUnit
 }
 
-// Title is the label where it stands alone; that of a matrix row begins with the stem.
+// Title returns the question's label for standalone display. For a matrix row it begins with the matrix's shared
+// question text.
 func (q *Question) Title() string {
 	if q.Matrix == "" {
 		return q.Label
@@ -32,7 +33,7 @@ func continuesBlock(questions []Question, i int) bool {
 	return i > 0 && (q.Inline || q.Matrix != "" && q.Matrix == questions[i-1].Matrix)
 }
 
-// BlockAt returns question i with those that are presented with it: its line, or further matrix rows.
+// BlockAt returns question i and the questions displayed with it: its fill-in blank, or the further rows of its matrix.
 func BlockAt(questions []Question, i int) []Question {
 	end := i + 1
 	for end < len(questions) && continuesBlock(questions, end) {
@@ -41,7 +42,8 @@ func BlockAt(questions []Question, i int) []Question {
 	return questions[i:end]
 }
 
-// Numbers returns each question's printed number: "3", or "3.2" for a matrix row. A line has its question's.
+// Numbers returns each question's printed number: "3", or "3.2" for a matrix row. A fill-in blank shares its question's
+// number.
 func Numbers(questions []Question) []string {
 	numbers, block, first := make([]string, len(questions)), 0, 0
 	for i := range questions {

@@ -2,8 +2,8 @@ package opinion
 
 import "slices"
 
-// Pair is a figure of two rounds of a survey and what lies between them, in
-// hundredths: of a rate or a share, percentage points.
+// Pair holds one statistic from two rounds of a survey and the difference, in hundredths. For a rate or a share the
+// difference is in percentage points.
 type Pair struct {
 	Now    Hundredths `json:"now"`
 	Before Hundredths `json:"before"`
@@ -17,18 +17,17 @@ type OptionPair struct {
 	Pair
 }
 
-// Change is what became of a question between two rounds.
+// Change compares the results of one question in two rounds of a survey.
 type Change struct {
-	Question           *Question // as it is now
-	Valid, ValidBefore int64     // the two bases
+	Question           *Question // the question in the current round
+	Valid, ValidBefore int64     // the number of valid answers in each round
 	Rate, Score, Mean  *Pair
-	Shares             []OptionPair // of the options that both have
+	Shares             []OptionPair // for the options that both rounds have
 }
 
-// Compare sets two rounds side by side: questions that both have, by code and
-// type. A change is that of the figures as they are printed, so that whoever
-// subtracts gets the same. Where 基本满意 counts in one round only, 满意率 is left
-// out: sameRule says that it is counted alike.
+// Compare compares two rounds of a survey on the questions that both have, matched by code and type. Differences are
+// calculated from the rounded figures, so that a reader who subtracts them gets the same. The satisfaction rate (满意率)
+// is compared only if sameRule says that both rounds count 基本满意 alike.
 func Compare(now, before []Figure, sameRule bool) []Change {
 	earlier := make(map[string]*Figure, len(before))
 	for i := range before {
@@ -54,7 +53,7 @@ func Compare(now, before []Figure, sameRule bool) []Change {
 	return out
 }
 
-// isComparable reports whether two questions measure alike: 4 of 5 marks is not 4 of 10.
+// isComparable reports whether two questions use the same type and scale: 4 out of 5 is not 4 out of 10.
 func isComparable(a, b *Question) bool {
 	if a.GradeConflict() != "" || b.GradeConflict() != "" {
 		return false

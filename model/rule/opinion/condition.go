@@ -7,8 +7,8 @@ import (
 	"strings"
 )
 
-// Condition shows a question only to those who answered an earlier one so; of
-// several choices one of them is enough.
+// Condition displays a question only to respondents who gave a certain answer to an earlier question. For a
+// multiple-choice answer, one matching choice is enough.
 type Condition struct {
 	Question string  `json:"question" doc:"code of an earlier one"`
 	Equals   Value   `json:"equals" doc:"one answer, or a list of which any is enough"`
@@ -20,7 +20,7 @@ type conditionJSON[T any] struct {
 	Equals   T      `json:"equals"`
 }
 
-// MarshalJSON writes "equals" as it was given.
+// MarshalJSON encodes "equals" as a list if AnyOf is set, and as a single answer otherwise.
 func (c Condition) MarshalJSON() ([]byte, error) {
 	if len(c.AnyOf) > 0 {
 		return json.Marshal(conditionJSON[[]Value]{c.Question, c.AnyOf})
@@ -41,7 +41,7 @@ func (c *Condition) UnmarshalJSON(b []byte) error {
 	return c.Equals.UnmarshalJSON(raw.Equals)
 }
 
-// Answers returns the answers of which any meets the condition.
+// Answers returns the answers that satisfy the condition; any one of them is enough.
 func (c *Condition) Answers() []Value {
 	if len(c.AnyOf) > 0 {
 		return c.AnyOf
@@ -61,12 +61,13 @@ func (c *Condition) implies(o *Condition) bool {
 	return c.Question == o.Question && !slices.ContainsFunc(c.Answers(), func(v Value) bool { return !o.isMetBy(v) })
 }
 
-// CanBeMet reports whether q can be answered with each of the condition's answers.
+// CanBeMet reports whether each of the condition's answers is a possible answer to q.
 func (c *Condition) CanBeMet(q *Question) bool {
 	return !slices.ContainsFunc(c.Answers(), func(v Value) bool { return !canMeetCondition(q, v) })
 }
 
-// SayCondition words when question i is shown: 第 2 题答“不满意”或“非常不满意”. It is empty for always.
+// SayCondition returns the display condition of question i in Chinese: 第 2 题答“不满意”或“非常不满意”. It returns "" if the
+// question is always shown.
 func SayCondition(questions []Question, i int) string {
 	parent := parentsOf(questions)[i]
 	if parent == i {

@@ -9,10 +9,12 @@ import (
 // AgreeOption is the code of the option that means yes in a consent question of type Single.
 const AgreeOption = "agree"
 
-// templateConsentLabel is the first question of 入户意愿调查表, which earlier releases stored without a mark.
+// templateConsentLabel is the text of the first question in the 入户意愿调查表 template, which earlier releases stored without
+// the Consent flag.
 const templateConsentLabel = "您家是否同意对本小区进行改造"
 
-// FindConsent returns the index of the consent question, or -1. Without a marked one it is our template's question.
+// FindConsent returns the index of the question that asks for consent to the renewal, or -1. If none is flagged, it
+// looks for the built-in template's question.
 func FindConsent(questions []Question) int {
 	if i := slices.IndexFunc(questions, func(q Question) bool { return q.Consent }); i >= 0 {
 		return i
@@ -20,8 +22,8 @@ func FindConsent(questions []Question) int {
 	return slices.IndexFunc(questions, func(q Question) bool { return q.IsTemplateConsent() })
 }
 
-// IsTemplateConsent recognizes our template's question by its code and its words: a clerk may have reworded the
-// template to ask anything.
+// IsTemplateConsent reports whether q is the built-in template's consent question. It checks both the code and the
+// text, because a clerk may have reworded the question to ask anything.
 func (q *Question) IsTemplateConsent() bool {
 	return q.Code == "agree" && q.Label == templateConsentLabel && q.whyUnfitForConsent() == "" &&
 		slices.Contains(q.Options, Option{Code: AgreeOption, Label: "同意"})
@@ -56,18 +58,18 @@ func (c *checker) checkConsent(all []Question, i int) {
 var (
 	assent = regexp.MustCompile(`同意|赞成|赞同|支持|愿意|认可|认同`)
 	denial = regexp.MustCompile(`[不没未否难]|无法|无所谓|反对|拒绝`)
-	// emphasis has the characters of a denial and denies nothing.
+	// emphasis matches phrases that contain a negative character but do not negate.
 	emphasis = regexp.MustCompile(`没有?(?:意见|问题|异议)|毫不犹豫`)
 )
 
-// saysYes reports whether an option has a word of assent that nothing before it denies.
+// saysYes reports whether an option's label has a word of agreement with no negation before it.
 func saysYes(label string) bool {
 	parts := assent.Split(emphasis.ReplaceAllString(label, ""), 2)
 	return len(parts) == 2 && !denial.MatchString(parts[0])
 }
 
-// CheckOneYes finds the options of the consent question that say yes and would not count as one, such as 非常同意
-// beside 同意. It is for unpublished questionnaires: a published one is counted as it was.
+// CheckOneYes returns an error for each option of the consent question that means yes but would not be counted as yes,
+// such as 非常同意 beside 同意. Use it on unpublished questionnaires only: a published one is counted as it was.
 func CheckOneYes(questions []Question, prefix string) []InvalidField {
 	i := FindConsent(questions)
 	if i < 0 || !hasOption(questions[i].Options, AgreeOption) {
@@ -83,8 +85,8 @@ func CheckOneYes(questions []Question, prefix string) []InvalidField {
 	return c.findings
 }
 
-// CountConsent counts the answers to a consent question. 不清楚 takes part and does not agree; who skipped the
-// question does not take part.
+// CountConsent returns how many took part in a consent question and how many agreed. "Don't know" (不清楚) counts as
+// taking part but not as agreeing; skipping the question counts as neither.
 func (f *Figure) CountConsent() (participating, agree int64) {
 	yes := AgreeOption
 	if f.Question.Type == YesNo {

@@ -7,10 +7,10 @@ import (
 	"strings"
 )
 
-// ErrAnswers says that stored answers cannot be read.
+// ErrAnswers is returned when stored answers cannot be decoded.
 var ErrAnswers = errors.New("answers that cannot be read")
 
-// Encode writes answers as they are stored: one JSON object.
+// Encode returns answers in their storage format, one JSON object.
 func Encode(answers Answers) (string, error) {
 	text, err := json.Marshal(answers)
 	if err != nil {
@@ -19,8 +19,8 @@ func Encode(answers Answers) (string, error) {
 	return string(text), nil
 }
 
-// Decode reads what Encode wrote, fast: a hundred thousand responses are read
-// for one page of figures.
+// Decode parses the output of Encode. It has a hand-written fast path, because one page of statistics may read a
+// hundred thousand responses.
 func Decode(text string) (Answers, error) {
 	if strings.Contains(text, `\`) {
 		answers := Answers{}
@@ -49,7 +49,7 @@ func Decode(text string) (Answers, error) {
 	return answers, nil
 }
 
-// reader reads JSON without escapes and blanks.
+// reader parses JSON that has no escapes and no white space.
 type reader struct{ rest string }
 
 func (r *reader) takeByte(c byte) bool {

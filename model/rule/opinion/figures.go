@@ -8,13 +8,13 @@ import (
 	"strings"
 )
 
-// Hundredths are a figure of two decimals, rounded half up: 6667 is 66.67.
+// Hundredths is a number with two decimals, rounded half up: 6667 is 66.67.
 type Hundredths int64
 
-// MarshalJSON writes what is needed of two decimals, for answers: it is not read back.
+// MarshalJSON encodes the value as a JSON number with up to two decimals. It is for API responses and is never decoded.
 func (h Hundredths) MarshalJSON() ([]byte, error) { return json.Marshal(float64(h) / 100) }
 
-// Round divides, rounding half up; half of a negative figure goes away from zero.
+// Round returns n ÷ d, rounding halves away from zero. It returns 0 if d is not positive.
 func Round(n, d int64) Hundredths {
 	if d <= 0 {
 		return 0
@@ -25,32 +25,32 @@ func Round(n, d int64) Hundredths {
 	return Hundredths((2*n + d) / (2 * d))
 }
 
-// Percent is a part of a whole in per cent; of nothing it is 0.
+// Percent returns part ÷ whole as a percentage with two decimals, or 0 if whole is 0.
 func Percent(part, whole int64) Hundredths { return Round(part*10_000, whole) }
 
 // Count is how often an option was chosen.
 type Count struct {
 	Option
 	N     int64
-	Share Hundredths // of the valid answers, in per cent
+	Share Hundredths // percentage of the valid answers
 }
 
-// RankedOption is how an option stands in a ranking.
+// RankedOption is the result of one option in a ranking question.
 type RankedOption struct {
 	Option
 	Named  int64      `json:"named"`
 	First  int64      `json:"first"`
 	Points int64      `json:"points" doc:"of n options the first named gets n, the next n-1"`
-	Mean   Hundredths `json:"mean_place"` // among those who named it; 0 for nobody
+	Mean   Hundredths `json:"mean_place"` // mean rank among those who ranked the option; 0 if nobody did
 }
 
-// Figure is what is computed of one question. «Don't know» and what was left
-// empty are outside the base, which is Valid.
+// Figure holds the statistics of one question. Percentages are based on Valid, which excludes "don't know" and blank
+// answers.
 type Figure struct {
 	Question *Question
 	Valid    int64
 	Unknown  int64
-	Missing  int64 // was shown and left empty
+	Missing  int64 // respondents who saw the question and left it blank
 	NotShown int64
 	Counts   []Count
 	Rate     *Hundredths // 满意率, in per cent
@@ -59,17 +59,17 @@ type Figure struct {
 	Median   *Hundredths
 	Places   []RankedOption // the most wanted first
 
-	fairly bool // the middle grade counts in Rate
+	fairly bool // the middle grade (基本满意) counts as satisfied in Rate
 }
 
-// Tally counts answers.
+// Tally accumulates the answer counts of a survey.
 type Tally struct {
 	questions []Question
 	fairly    bool
 	sums      []sum
-	parents   []int  // which question each depends on; itself for none
-	shown     []bool // of the response that is being counted
-	N         int64  // responses
+	parents   []int  // the index of the question that each depends on; its own index for none
+	shown     []bool // which questions were displayed in the response being counted
+	N         int64  // number of responses
 }
 
 type sum struct {
@@ -79,7 +79,7 @@ type sum struct {
 	at                                map[string]int
 }
 
-// NewTally begins to count; fairly says whether 基本满意 counts as satisfied.
+// NewTally returns an empty tally for the questions. fairly says whether the middle grade (基本满意) counts as satisfied.
 func NewTally(questions []Question, fairly bool) *Tally {
 	t := &Tally{questions: questions, fairly: fairly, sums: make([]sum, len(questions)), parents: parentsOf(questions),
 		shown: make([]bool, len(questions))}
@@ -103,7 +103,7 @@ func newSum(at map[string]int) sum {
 // Add counts one response.
 func (t *Tally) Add(answers Answers) { t.countAnswers(answers, 1) }
 
-// Remove takes one back that was counted.
+// Remove subtracts a response that was added before.
 func (t *Tally) Remove(answers Answers) { t.countAnswers(answers, -1) }
 
 func (t *Tally) countAnswers(answers Answers, n int64) {
@@ -172,7 +172,7 @@ func (s *sum) addNumber(v Decimal, n int64) {
 	}
 }
 
-// Figures computes what was counted.
+// Figures returns the statistics of every question.
 func (t *Tally) Figures() []Figure {
 	out := make([]Figure, len(t.questions))
 	for i := range t.questions {
@@ -181,7 +181,7 @@ func (t *Tally) Figures() []Figure {
 	return out
 }
 
-// Figure computes what was counted of question i.
+// Figure returns the statistics of question i.
 func (t *Tally) Figure(i int) Figure {
 	q, s := &t.questions[i], &t.sums[i]
 	f := Figure{Question: q, Valid: s.valid, Unknown: s.unknown, Missing: s.missing, NotShown: s.notShown,
@@ -201,7 +201,7 @@ func (t *Tally) Figure(i int) Figure {
 	return f
 }
 
-// KeepOnly forgets what was counted of all questions but those at some indexes.
+// KeepOnly resets the counts of all questions except those at the given indexes.
 func (t *Tally) KeepOnly(indexes ...int) {
 	for i := range t.sums {
 		if !slices.Contains(indexes, i) {
@@ -210,12 +210,13 @@ func (t *Tally) KeepOnly(indexes ...int) {
 	}
 }
 
-// gradeIndex returns the place of a grade in Grades, which is the same among four grades as among five.
+// gradeIndex returns the index of a grade's code in Grades. It is the same for a four-grade question as for a
+// five-grade one.
 func gradeIndex(code string) int {
 	return slices.IndexFunc(Grades, func(g Option) bool { return g.Code == code })
 }
 
-// Satisfied counts the satisfied answers to a satisfaction question; fairly includes 基本满意.
+// Satisfied returns the number of satisfied answers to a satisfaction question. If fairly is set, it includes 基本满意.
 func (f *Figure) Satisfied(fairly bool) (n int64) {
 	for _, c := range f.Counts {
 		if isSatisfied(c.Code, fairly) {
@@ -232,7 +233,8 @@ func isSatisfied(code string, fairly bool) bool {
 	return gradeIndex(code) <= goodGrade
 }
 
-// RateFormula words Rate with the question's own grades: （满意＋比较满意）÷有效回答. It is empty for other types.
+// RateFormula returns the formula of Rate in the question's own grade labels: （满意＋比较满意）÷有效回答. It returns "" unless this
+// is a satisfaction question.
 func (f *Figure) RateFormula() string {
 	if f.Question.Type != Satisfaction {
 		return ""

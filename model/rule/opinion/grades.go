@@ -25,8 +25,8 @@ const (
 
 func wholeLabel(pattern string) *regexp.Regexp { return regexp.MustCompile(`^(?:` + pattern + `)$`) }
 
-// wordings are the ways to word a grade, the best first. Each lists its usual grade, then the one that it takes
-// where its neighbours leave no room: beside 不太满意, 不满意 is the worst grade.
+// wordings are the patterns of satisfaction labels, best first. Each lists its usual grade, then the grade that it gets
+// when a neighbouring label takes the usual one: beside 不太满意, 不满意 is the worst grade.
 var wordings = []struct {
 	pattern *regexp.Regexp
 	grades  []int
@@ -47,7 +47,7 @@ var wordings = []struct {
 var (
 	noOpinion = wholeLabel(`(?:不太?(?:了解|清楚|知道|确定|知情)(?:情况)?|不适用|不涉及|说不[清好准]楚?|不好说|很?难说|弃权|拒答|` +
 		`(?:无法|不予|不作|不做|不便|不)(?:评价|判断|回答)|(?:未|没有?)(?:接触|使用|用|参与|参加|体验)过?|或)+`)
-	// decoration is what stands around a grade's words: A. 满意（4分）.
+	// decoration matches the numbering and scores around a grade's label, as in A. 满意（4分）.
 	decoration = regexp.MustCompile(`[(（][^)）]*[)）]|[0-9０-９]+\s*[分星级]|^[一二三四五六][、.]|\P{Han}`)
 )
 
@@ -74,8 +74,8 @@ type GradeError struct {
 
 func (e *GradeError) Error() string { return e.Message }
 
-// ReadGrades returns the grade that each option's label means, whatever their order; Unknown for 不了解 and the
-// like. It fails with a GradeError on words that are no grade, and on two labels for one grade.
+// ReadGrades returns the satisfaction grade code that each option's label means, in any order of options; Unknown for
+// 不了解 and the like. It returns a GradeError for a label that is not a grade, and for two labels with the same grade.
 func ReadGrades(options []Option) ([]string, error) {
 	codes := make([]string, len(options))
 	ranks := make([]int, len(options))
@@ -111,8 +111,8 @@ func ReadGrades(options []Option) ([]string, error) {
 	return codes, nil
 }
 
-// fitGrades gives sorted wordings a grade each, none better than from; nil if they do not fit. It prefers the
-// usual grades, and then the moves that leave 满意率 as it is.
+// fitGrades assigns a distinct grade, no better than from, to each of the sorted wordings; it returns nil if they do
+// not fit. It prefers the usual grades, and then the changes that leave the satisfaction rate (满意率) unchanged.
 func fitGrades(ranks []int, from int) (best []int, leastCost int) {
 	if len(ranks) == 0 {
 		return []int{}, 0
@@ -135,8 +135,8 @@ func fitGrades(ranks []int, from int) (best []int, leastCost int) {
 	return best, leastCost
 }
 
-// Regrade gives a satisfaction question the grades that its labels mean, and no others. It returns the new code
-// of each former one. On an error the question is unchanged.
+// Regrade recodes a satisfaction question's options to exactly the grades that their labels mean. It returns a map from
+// each old code to the new one. On an error the question is unchanged.
 func (q *Question) Regrade() (map[string]string, error) {
 	codes, err := ReadGrades(q.Options)
 	if err != nil {
@@ -164,11 +164,11 @@ func (q *Question) namedGrades() []Option {
 	return slices.DeleteFunc(slices.Clone(Grades), func(g Option) bool { return !hasOption(q.Options, g.Code) })
 }
 
-// HasFewerGrades reports whether a satisfaction question leaves grades out.
+// HasFewerGrades reports whether a satisfaction question offers fewer than the five grades.
 func (q *Question) HasFewerGrades() bool { return q.Grades >= FewestGrades && q.Grades < len(Grades) }
 
-// GradeConflict says which labels of a satisfaction question contradict the grades that they are counted as.
-// It is empty if none does. Words that are not known contradict nothing.
+// GradeConflict returns a message naming the labels of a satisfaction question that contradict the grades they are
+// counted as, or "" if there are none. Unrecognised labels are not conflicts.
 func (q *Question) GradeConflict() string {
 	if q.Type != Satisfaction || len(q.Options) == 0 {
 		return ""
@@ -198,8 +198,8 @@ func GradeConflicts(questions []Question) (conflicts []string) {
 	return conflicts
 }
 
-// RepairGrades regrades the questions that have a GradeConflict, for a questionnaire that nobody has answered.
-// Conditions keep their meaning. A question whose words do not tell its grades keeps its conflict.
+// RepairGrades regrades the questions that have a GradeConflict; use it only on a questionnaire that nobody has
+// answered. Display conditions keep their meaning. A question whose labels cannot be graded is left unchanged.
 func RepairGrades(questions []Question) {
 	recoded := map[string]map[string]string{}
 	for i := range questions {

@@ -7,7 +7,7 @@ import (
 	"strings"
 )
 
-// IsOverall reports whether a question is marked as standing for the renewal as a whole.
+// IsOverall reports whether the question is marked as the overall rating of the renewal.
 func (q *Question) IsOverall() bool { return q.Overall != nil && *q.Overall }
 
 // FindOverall returns the index of the question that is marked as overall, or -1.
@@ -23,8 +23,8 @@ func FindSatisfaction(questions []Question) int {
 	return slices.IndexFunc(questions, func(q Question) bool { return q.Type == Satisfaction })
 }
 
-// AsksConsent reports whether a questionnaire asks for consent to the renewal, even where the answers do not count:
-// an anonymous copy of our template has the question's words without its mark.
+// AsksConsent reports whether a questionnaire asks for consent to the renewal, even if the answers do not count: an
+// anonymous copy of the built-in template has the question's text without the Consent flag.
 func AsksConsent(questions []Question) bool {
 	return slices.ContainsFunc(questions, func(q Question) bool { return q.Consent || q.Label == templateConsentLabel })
 }
@@ -45,7 +45,7 @@ var (
 )
 
 // MarkOverall marks the question that asks about the renewal as a whole, unless one is marked already, and reports
-// whether it did. It passes over a question whose author said no.
+// whether it did. It skips a question whose Overall is explicitly false.
 func MarkOverall(title string, questions []Question) bool {
 	if FindOverall(questions) >= 0 {
 		return false
@@ -64,8 +64,8 @@ func MarkOverall(title string, questions []Question) bool {
 	return best != nil
 }
 
-// rateAsOverall is 0 for a question that is not about the renewal as a whole, and higher the more plainly it is.
-// A matrix's stem is shared by its rows, so 总体 must stand in the row.
+// rateAsOverall scores how clearly the question asks about the renewal as a whole; 0 means that it does not. The rows
+// of a matrix share their question text, so 总体 must be in the row's own label.
 func (q *Question) rateAsOverall(title string) int {
 	switch {
 	case q.Type != Satisfaction, q.Overall != nil, !asAWhole.MatchString(q.Label), beforeRenewal.MatchString(q.Title()):
@@ -80,14 +80,14 @@ func (q *Question) rateAsOverall(title string) int {
 	return 0
 }
 
-// GradeCount counts the answers to a satisfaction question, without 不清楚 in Valid.
+// GradeCount holds the answer counts of a satisfaction question. Valid excludes "don't know" (不清楚).
 type GradeCount struct {
 	Valid, Unknown int64
 	Satisfied      int64 // the two best grades
 	Fairly         int64 // 基本满意
 }
 
-// CountGrades groups the answers to a satisfaction question.
+// CountGrades returns the grouped answer counts of a satisfaction question.
 func (f *Figure) CountGrades() GradeCount {
 	satisfied := f.Satisfied(false)
 	return GradeCount{Valid: f.Valid, Unknown: f.Unknown, Satisfied: satisfied, Fairly: f.Satisfied(true) - satisfied}

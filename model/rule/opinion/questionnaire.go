@@ -1,6 +1,5 @@
-// Package opinion holds the rules of surveys (意愿调查、满意度调查): what a sound
-// questionnaire is, what a sound answer to it, and what is computed from
-// answers. It is pure and reads no clock.
+// Package opinion holds the rules of surveys (意愿调查、满意度调查): it validates questionnaires and answers, and computes
+// statistics from the answers. It is pure and reads no clock.
 package opinion
 
 import (
@@ -12,49 +11,48 @@ import (
 	"unicode/utf8"
 )
 
-// Type is what sort of question it is.
+// Type is the type of a survey question.
 type Type string
 
-// The types.
+// The question types.
 const (
 	Single       Type = "single"       // 单选
-	Multiple     Type = "multiple"     // 多选, with the least and the most
+	Multiple     Type = "multiple"     // 多选, with a minimum and a maximum number of choices
 	Satisfaction Type = "satisfaction" // five grades, or fewer
 	Scale        Type = "scale"        // whole numbers from Min to Max
-	Ranking      Type = "ranking"      // the first named comes first; not all need be named
+	Ranking      Type = "ranking"      // options in order of preference; not all need be ranked
 	Number       Type = "number"
 	Text         Type = "text"
 	YesNo        Type = "yesno"
 )
 
-// Unknown is the answer 「不清楚」: one of its own, and no option.
+// Unknown is the answer "don't know" (不清楚). It is a separate answer, not one of a question's options.
 const Unknown = "unknown"
 
-// Option is what can be chosen.
+// Option is one choice of a survey question.
 type Option struct {
 	Code      string `json:"code"`
 	Label     string `json:"label"`
 	Exclusive bool   `json:"exclusive,omitempty" doc:"of several choices: chosen alone or not at all"`
 }
 
-// Grades are the five steps of satisfaction, the best first, as the office
-// words them.
+// Grades are the five satisfaction grades with their default Chinese labels, best first.
 var Grades = []Option{
 	{Code: "very_satisfied", Label: "非常满意"}, {Code: "satisfied", Label: "满意"}, {Code: "fairly", Label: "基本满意"},
 	{Code: "dissatisfied", Label: "不满意"}, {Code: "very_dissatisfied", Label: "非常不满意"},
 }
 
-// FourGrades is Question.Grades of a satisfaction question that leaves one grade out.
+// FourGrades is the value of Question.Grades for a satisfaction question that leaves one grade out.
 const FourGrades = 4
 
-// FewestGrades is the least Question.Grades: 满意 and 不满意.
+// FewestGrades is the minimum value of Question.Grades: 满意 and 不满意.
 const FewestGrades = 2
 
-// Weights are what a grade scores (满意度得分), in the order of Grades.
+// Weights are the points of each grade for the satisfaction score (满意度得分), in the order of Grades.
 var Weights = []int64{100, 80, 60, 40, 20}
 
-// Question is one question, as it is sent, stored and shown. Least and Most are 0 for no bound.
-// A sensitive one needs separate consent (PIPL arts 28, 29).
+// Question is one survey question, as it is sent, stored and shown. Least and Most are 0 for no limit. A sensitive
+// question needs separate consent (PIPL arts 28, 29).
 type Question struct {
 	Code      string     `json:"code"`
 	Type      Type       `json:"type" enum:"@question_type"`
@@ -79,26 +77,25 @@ type Question struct {
 	UnknownOption string `json:"unknown_option,omitempty" doc:"set by the server: the option that says 不清楚 itself; unknown is then not offered, and is counted as it"`
 }
 
-// InvalidField is something wrong, and where.
+// InvalidField is a validation error with its location.
 type InvalidField struct {
 	Location, Message string
-	Allowed           []string // the codes that the place accepts, if it was given another
+	Allowed           []string // the valid codes, if an invalid one was given
 }
 
 // Limits of a questionnaire.
 const (
 	MostQuestions        = 100
 	MostOptions          = 60
-	MostConditionAnswers = widestScale + 2 // every mark, and 不清楚
+	MostConditionAnswers = widestScale + 2 // every value of the widest scale, and 不清楚
 	widestScale          = 100
 	longestCode          = 32
 	longestLabel         = 200
 )
 
-// Check finds what is wrong with a questionnaire; locations are under prefix,
-// such as "body.questions". A question may depend on an earlier one only, and
-// on an answer that it can have: so nothing goes in a circle and nothing is
-// out of reach.
+// Check validates a questionnaire and returns the errors, located under prefix, such as "body.questions". A question
+// may depend only on an earlier question and on a possible answer to it, so there are no cycles and no unreachable
+// questions.
 func Check(questions []Question, prefix string) []InvalidField {
 	c := checker{prefix: prefix, at: map[string]int{}}
 	switch {
@@ -120,7 +117,7 @@ func Check(questions []Question, prefix string) []InvalidField {
 
 type checker struct {
 	prefix   string
-	at       map[string]int // the first question of a code
+	at       map[string]int // the index of the first question with each code
 	findings []InvalidField
 }
 
@@ -198,7 +195,8 @@ func (c *checker) checkCode(place, code string) {
 	}
 }
 
-// isUnprintable is what no font draws and no workbook can hold, line breaks apart.
+// isUnprintable reports whether r is a control character other than a line break or tab. Fonts and workbooks cannot
+// handle these.
 func isUnprintable(r rune) bool { return unicode.IsControl(r) && r != '\n' && r != '\r' && r != '\t' }
 
 func (c *checker) checkLabel(place, label string) {
@@ -238,8 +236,8 @@ func (c *checker) checkOptions(place string, q *Question) {
 	}
 }
 
-// checkGrades allows the steps to be written out, in whole or in part, with words
-// of their own.
+// checkGrades validates the options of a satisfaction question, which may list some or all of the grades with custom
+// labels.
 func (c *checker) checkGrades(place string, q *Question) {
 	seen, offered := map[string]bool{}, q.gradeOptions()
 	for j, o := range q.Options {
@@ -297,7 +295,7 @@ func (c *checker) checkScale(place string, q *Question) {
 	}
 }
 
-// ScaleBounds returns the lowest and the highest mark of a scale.
+// ScaleBounds returns the lowest and the highest value of a scale question; the default is 0 to 10.
 func (q *Question) ScaleBounds() (low, high Decimal) {
 	high = 10 * DecimalUnit
 	if q.Min != nil {
@@ -348,7 +346,8 @@ func hasOption(options []Option, code string) bool {
 	return false
 }
 
-// Choices are the options of a question as they are counted.
+// Choices returns the options under which the question's answers are counted, including the implicit ones of
+// satisfaction, yes/no and scale questions.
 func (q *Question) Choices() []Option {
 	switch q.Type {
 	case Satisfaction:
@@ -367,7 +366,7 @@ func (q *Question) Choices() []Option {
 	}
 }
 
-// Say words an answer to a question, as somebody would read it out.
+// Say returns an answer as display text, using the labels of the question's options.
 func Say(q *Question, v Value) string {
 	codes := v.Codes
 	switch v.Kind {
@@ -392,7 +391,7 @@ func Say(q *Question, v Value) string {
 	return strings.Join(said, "、")
 }
 
-// gradeOptions are the offered grades in the questionnaire's own words.
+// gradeOptions returns the grades that a satisfaction question offers, with its custom labels.
 func (q *Question) gradeOptions() []Option {
 	out := slices.Clone(Grades)
 	if q.HasFewerGrades() {

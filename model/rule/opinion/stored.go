@@ -8,10 +8,10 @@ import (
 	"strings"
 )
 
-// ErrTally says that a kept tally cannot be read.
+// ErrTally is returned when a stored tally cannot be parsed.
 var ErrTally = errors.New("a tally that cannot be read")
 
-// Like begins an empty tally of the same questions.
+// Like returns a new, empty tally for the same questions.
 func (t *Tally) Like() *Tally {
 	o := &Tally{questions: t.questions, fairly: t.fairly, sums: make([]sum, len(t.sums)), parents: t.parents,
 		shown: make([]bool, len(t.shown))}
@@ -21,7 +21,7 @@ func (t *Tally) Like() *Tally {
 	return o
 }
 
-// Merge adds what another tally of the same questions counted.
+// Merge adds the counts of another tally of the same questions.
 func (t *Tally) Merge(o *Tally) {
 	t.N += o.N
 	for i := range t.sums {
@@ -38,8 +38,8 @@ func (t *Tally) Merge(o *Tally) {
 	}
 }
 
-// Save writes a tally as it is kept: whole numbers in the order of the
-// questionnaire, which is frozen.
+// Save returns the tally in its storage format: space-separated integers in the order of the questionnaire, which is
+// frozen.
 func (t *Tally) Save() string {
 	b := strconv.AppendInt(make([]byte, 0, 256), t.N, 10)
 	add := func(numbers ...int64) {
@@ -67,7 +67,7 @@ func (t *Tally) Save() string {
 
 func (q *Question) isNumeric() bool { return q.Type == Scale || q.Type == Number }
 
-// Restore adds what Save wrote.
+// Restore adds the counts from a string written by Save. It returns ErrTally if the string is malformed.
 func (t *Tally) Restore(text string) error {
 	r := counter{rest: text}
 	t.N += r.next()
@@ -92,7 +92,7 @@ func (t *Tally) Restore(text string) error {
 	return nil
 }
 
-// counter reads numbers that blanks part.
+// counter reads space-separated integers.
 type counter struct {
 	rest string
 	bad  bool

@@ -2,14 +2,13 @@ package opinion
 
 import "slices"
 
-// FewestShown is how many respondents a slice of an anonymous survey needs to
-// be shown.
+// FewestShown is the minimum number of respondents for showing one slice of an anonymous survey's results.
 const FewestShown = 5
 
-// Hidden says which slices of a whole that is shown are not: each of fewer
-// than FewestShown, and, where those together could be had by subtraction, the
-// next smallest with them. Rest are those of the whole who are in no slice. What
-// is hidden together with them is nobody, or at least FewestShown.
+// Hidden returns which slices of an anonymous survey's results must be hidden, given their sizes. It hides each slice
+// smaller than FewestShown, and the next smallest too if the hidden ones could be derived by subtraction from the
+// total. rest is the number of respondents in no slice; together with the hidden slices they number either 0 or at
+// least FewestShown.
 func Hidden(sizes []int64, rest int64) []bool {
 	hidden := make([]bool, len(sizes))
 	order := make([]int, len(sizes))

@@ -8,8 +8,8 @@ import (
 
 var dontKnow = regexp.MustCompile(`不清楚|不知道|说不清`)
 
-// MarkUnknownOptions lets an option that says 不清楚 take the place of the answer Unknown, in a questionnaire that
-// nobody has answered. It is counted like any option: beside 很清楚, it is an opinion.
+// MarkUnknownOptions lets a question's own "don't know" (不清楚) option replace the built-in answer Unknown; use it only
+// on a questionnaire that nobody has answered. That option is counted like any other: beside 很清楚, it is an opinion.
 func MarkUnknownOptions(questions []Question) {
 	recoded := map[string]map[string]string{}
 	for i := range questions {
@@ -28,7 +28,8 @@ func MarkUnknownOptions(questions []Question) {
 	}
 }
 
-// foldUnknown returns answers in which Unknown is the question's own option for it.
+// foldUnknown returns a copy of answers in which Unknown is replaced by the question's own "don't know" option, if it
+// has one.
 func foldUnknown(questions []Question, answers Answers) Answers {
 	folded := maps.Clone(answers)
 	for _, q := range questions {

@@ -9,10 +9,10 @@ import (
 	"strings"
 )
 
-// Kind is what an answer is made of.
+// Kind is the data type of an answer: text, list, number or boolean.
 type Kind int
 
-// The kinds. What is none of the others is Other, and no question takes it.
+// The kinds of answer value. Anything else is Other, which no question accepts.
 const (
 	Other Kind = iota
 	Word
@@ -21,7 +21,7 @@ const (
 	Flag
 )
 
-// Value is an answer.
+// Value is the answer to one question. Kind says which field holds it.
 type Value struct {
 	Kind   Kind
 	Text   string
@@ -30,20 +30,20 @@ type Value struct {
 	Yes    bool
 }
 
-// Decimal is a number of 1/10000.
+// Decimal is a fixed-point number in units of 1/10000.
 type Decimal int64
 
-// DecimalUnit is one whole.
+// DecimalUnit is the number 1 as a Decimal.
 const DecimalUnit Decimal = 10_000
 
-// NoDecimal stands for a limit that could not be read.
+// NoDecimal marks a limit that could not be parsed.
 const NoDecimal Decimal = -1 << 63
 
-// mostWhole bounds a number, so that a million of them add up.
+// mostWhole is the largest allowed number, so that the sum of a million of them does not overflow.
 const mostWhole = 100_000_000
 
-// ErrDecimal says that a text is no number of at most four decimals within a
-// thousand million.
+// ErrDecimal is returned for a text that is not a number with at most four decimals and a magnitude of at most
+// 100,000,000.
 var ErrDecimal = errors.New("no number of at most four decimals within 100000000")
 
 // ParseDecimal reads a JSON number exactly.
@@ -78,7 +78,7 @@ func ParseDecimal(text string) (Decimal, error) {
 	return Decimal(n), nil
 }
 
-// String writes no more decimals than there are.
+// String formats the number without trailing zeros.
 func (d Decimal) String() string {
 	sign := ""
 	if d < 0 {
@@ -88,11 +88,11 @@ func (d Decimal) String() string {
 	return strings.TrimSuffix(strings.TrimRight(text, "0"), ".")
 }
 
-// MarshalJSON writes a number.
+// MarshalJSON encodes the value as a JSON number.
 func (d Decimal) MarshalJSON() ([]byte, error) { return []byte(d.String()), nil }
 
-// UnmarshalJSON reads a number exactly. One that cannot be becomes NoDecimal, so that the
-// questionnaire's check can say where it stands.
+// UnmarshalJSON decodes a number exactly. An invalid one becomes NoDecimal instead of an error, so that Check can
+// report its location.
 func (d *Decimal) UnmarshalJSON(b []byte) error {
 	*d = NoDecimal
 	if v, err := ParseDecimal(string(b)); err == nil && json.Valid(b) {
@@ -101,7 +101,7 @@ func (d *Decimal) UnmarshalJSON(b []byte) error {
 	return nil
 }
 
-// MarshalJSON writes an answer as it was given.
+// MarshalJSON encodes the answer as a JSON string, list, number or boolean, according to its Kind.
 func (v Value) MarshalJSON() ([]byte, error) {
 	switch v.Kind {
 	case Word:
@@ -117,8 +117,8 @@ func (v Value) MarshalJSON() ([]byte, error) {
 	}
 }
 
-// UnmarshalJSON takes whatever is sent; what can be no answer becomes Other,
-// so that its place can be told.
+// UnmarshalJSON accepts any JSON value. One that cannot be an answer gets the kind Other, so that validation can report
+// its location.
 func (v *Value) UnmarshalJSON(b []byte) error {
 	*v = Value{}
 	b = bytes.TrimSpace(b)
@@ -159,7 +159,7 @@ func readWords(b []byte) ([]string, bool) {
 	return out, true
 }
 
-// Don't know, for every type but text.
+// isUnknown reports whether the answer is "don't know". This applies to every question type except text.
 func (v Value) isUnknown() bool { return v.Kind == Word && v.Text == Unknown }
 
 // Empty reports whether nothing was filled in.

@@ -2,7 +2,7 @@ package opinion
 
 import "slices"
 
-// Wish is how much a content of a renovation is wanted (改造内容意愿).
+// Wish is the demand for one kind of renewal work, as measured by a survey (改造内容意愿).
 type Wish struct {
 	Option
 	Rank     int        `json:"rank" doc:"equal wishes share one"`
@@ -13,12 +13,11 @@ type Wish struct {
 	First    int64      `json:"first" doc:"who named it first"`
 	Points   int64      `json:"points" doc:"as in a ranking; of several choices one each"`
 
-	most int64 // points that one answer can give
+	most int64 // the maximum points that one answer can give
 }
 
-// Wishes ranks the contents that were named in questions of wishes, by the
-// points had out of those that could be had, then by who named them and in the
-// questionnaire's order. What nobody named is left out.
+// Wishes ranks the renewal works chosen in Wish questions: by points as a share of the possible points, then by the
+// share of respondents who chose them, then in questionnaire order. Works that nobody chose are left out.
 func Wishes(figures []Figure) []Wish {
 	out := []Wish{}
 	for i := range figures {
@@ -32,7 +31,7 @@ func Wishes(figures []Figure) []Wish {
 			if at := slices.IndexFunc(f.Places, func(p RankedOption) bool { return p.Code == c.Code }); at >= 0 {
 				w.First, w.Points, w.most = f.Places[at].First, f.Places[at].Points, int64(len(f.Places))
 			}
-			if w.Named > 0 && !c.Exclusive { // 都不需要 is no content
+			if w.Named > 0 && !c.Exclusive { // an exclusive option such as 都不需要 is not a kind of work
 				out = append(out, w)
 			}
 		}
@@ -46,7 +45,8 @@ func Wishes(figures []Figure) []Wish {
 	return out
 }
 
-// compareWish says which of two is wanted more, by cross-multiplying.
+// compareWish returns 1 if w is wanted more than o, -1 if less and 0 if equally. It compares the ratios by
+// cross-multiplying.
 func (w *Wish) compareWish(o *Wish) int {
 	if d := w.Points*o.Valid*o.most - o.Points*w.Valid*w.most; d != 0 {
 		return sign(d)

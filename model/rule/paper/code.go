@@ -1,5 +1,5 @@
-// Package paper is the code on a printed paper, which a clerk may type: no
-// character in it is mistaken for another, and a slip of the hand is noticed.
+// Package paper generates and parses the codes on printed ballot papers, which a clerk may type in. The alphabet has no
+// look-alike characters, and a check character detects typing errors.
 package paper
 
 import (
@@ -8,8 +8,8 @@ import (
 	"strings"
 )
 
-// alphabet has a prime number of characters, so that the check character
-// notices every wrong character and every two that changed places.
+// alphabet has a prime number of characters, so that the check character detects any single wrong character and any two
+// swapped ones.
 const alphabet = "23456789ABCDEFGHJKMNPQRSTUVWXYZ"
 
 const (
@@ -17,28 +17,27 @@ const (
 	group  = 4
 )
 
-// ErrCode says that a text is no code, or was typed wrong.
+// ErrCode is returned for a text that is not a paper's code, or was mistyped.
 var ErrCode = errors.New("no code of a paper")
 
-// Code names one printed paper (表决票编号): "7K3M-Q9TX-2PFC".
+// Code identifies one printed ballot paper (表决票编号): "7K3M-Q9TX-2PFC".
 type Code string
 
-// New draws a code by chance.
+// New returns a random code, using chance as the source of randomness.
 func New(chance io.Reader) (Code, error) {
 	digits := make([]byte, 0, length)
 	for one := make([]byte, 1); len(digits) < length-1; {
 		if _, err := io.ReadFull(chance, one); err != nil {
 			return "", err
 		}
-		if value := int(one[0]); value < len(alphabet)*8 { // evenly
+		if value := int(one[0]); value < len(alphabet)*8 { // avoids modulo bias
 			digits = append(digits, alphabet[value%len(alphabet)])
 		}
 	}
 	return formatCode(append(digits, checkCharacter(digits))), nil
 }
 
-// Parse reads what was typed or scanned: in any case, with or without the
-// hyphens, in full-width characters too.
+// Parse parses a typed or scanned code. It accepts any letter case, missing hyphens and full-width characters.
 func Parse(text string) (Code, error) {
 	digits := make([]byte, 0, length)
 	for _, r := range strings.ToUpper(strings.TrimSpace(text)) {
@@ -62,13 +61,14 @@ func Parse(text string) (Code, error) {
 	return formatCode(digits), nil
 }
 
-// checkCharacter is the character that makes the weighted sum of all vanish.
+// checkCharacter returns the character that makes the weighted sum of the whole code zero, modulo the size of the
+// alphabet.
 func checkCharacter(digits []byte) byte {
 	sum := 0
 	for i, d := range digits {
 		sum += (i + 1) * strings.IndexByte(alphabet, d)
 	}
-	// The check character's own weight is its place, and has an inverse.
+	// The check character's weight is its position, which has a modular inverse.
 	for value := range len(alphabet) {
 		if (sum+length*value)%len(alphabet) == 0 {
 			return alphabet[value]

@@ -8,22 +8,24 @@ import (
 	"gongdi/model/rule/way"
 )
 
-// Building is a building with dwellings, in an estate where some have their own votes or schemes (一栋一个方案).
+// Building is the progress of one residential building, in an estate where buildings have their own votes or schemes
+// (一栋一个方案).
 type Building struct {
 	ID, Label                string
 	Willingness, SchemeVotes Votes
 	Plan                     Plan
-	Shown                    Publicity // its own, or else the estate's
+	Shown                    Publicity // the publicity of the building's own scheme, or else of the estate's
 }
 
-// Publicity is how far a scheme was shown.
+// Publicity is the status of a scheme's publicity period (公示).
 type Publicity struct {
-	Until                  quantity.Date // the last day of its period
-	Objections             int           // written ones that stand
+	Until                  quantity.Date // the last day of the period
+	Objections             int           // number of open written objections
 	NoticeID, ObjectedToID string
 }
 
-// SumPublicities returns the publicity of all buildings: none until each has one, and then the one that ends last.
+// SumPublicities combines the publicity periods of all buildings. Until is the latest end, or empty unless every
+// building has a period; objections are summed.
 func SumPublicities(buildings []Building) Publicity {
 	var all Publicity
 	var counted []string // buildings can share the estate's notice
@@ -48,7 +50,8 @@ func SumPublicities(buildings []Building) Publicity {
 
 func (b *Building) hasBegunScheme() bool { return b.Plan.ID != "" || len(b.SchemeVotes.All) > 0 }
 
-// HasSchemesByBuilding reports whether the way to the owners' consent leads through the buildings' own schemes.
+// HasSchemesByBuilding reports whether the owners' consent is sought through each building's own scheme, rather than
+// one for the estate.
 func (p *Progress) HasSchemesByBuilding() bool {
 	switch {
 	case p.Scheme.Source == FromBuildings && p.Scheme.Outcome == Passed:
@@ -66,7 +69,7 @@ func (p *Progress) narrowTo(b *Building) *Progress {
 		Plan: b.Plan, Facts: Facts{Today: p.Today, Shown: b.Shown}}
 }
 
-// nextOfBuildings returns the first step of a building that somebody can do, else the first that waits.
+// nextOfBuildings returns the first building's step that somebody can act on, or else the first that is waiting.
 func (p *Progress) nextOfBuildings(find func(*Progress) *way.Step) *way.Step {
 	var waiting *way.Step
 	for i := range p.Buildings {
@@ -83,7 +86,8 @@ func (p *Progress) nextOfBuildings(find func(*Progress) *way.Step) *way.Step {
 	return waiting
 }
 
-// nextOfBuildingSchemes leads each building to the result of its vote, and names those that lack a scheme.
+// nextOfBuildingSchemes returns the next step towards the buildings' scheme votes. Its detail names the buildings that
+// have no scheme.
 func (p *Progress) nextOfBuildingSchemes() *way.Step {
 	step := p.nextOfBuildings(func(one *Progress) *way.Step {
 		if !one.building.hasBegunScheme() {
@@ -110,12 +114,12 @@ func (p *Progress) nextOfBuildingSchemes() *way.Step {
 	return step
 }
 
-// nextOfBuildingWishes returns the step of a building's willingness vote that has one.
+// nextOfBuildingWishes returns the next step of the first building whose willingness poll needs one.
 func (p *Progress) nextOfBuildingWishes() *way.Step {
 	return p.nextOfBuildings(func(one *Progress) *way.Step { return one.Willingness.current().Next() })
 }
 
-// askBuildings leads to the willingness vote of the first building that has no yes.
+// askBuildings returns the step of polling the first building whose willingness poll has not passed.
 func (p *Progress) askBuildings() *way.Step {
 	return p.nextOfBuildings(func(one *Progress) *way.Step {
 		switch vote := one.Willingness.current(); vote.State {
@@ -131,7 +135,7 @@ func (p *Progress) askBuildings() *way.Step {
 	})
 }
 
-// placeQuery names the estate, and the building if there is one, in the address of a new draft.
+// placeQuery returns the URL query for a new draft, with the estate and the building, if any.
 func (p *Progress) placeQuery() string {
 	if p.building == nil {
 		return "estate=" + p.EstateID

@@ -7,18 +7,19 @@ import (
 	"gongdi/model/rule/way"
 )
 
-// CodeOpenCollection is the code of the step that asks residents for their part.
+// CodeOpenCollection is the code of the next step that starts collecting the residents' contribution (筹资).
 const CodeOpenCollection = "open_collection"
 
-// Share is the residents' own part of a passed scheme, for which no collection is published.
+// Share is the residents' contribution to a passed scheme, for which no collection (筹资) is published yet.
 type Share struct {
 	SchemeID     string
 	Amount       quantity.Fen
-	DraftID      string // of its collection
+	DraftID      string // the draft of its collection
 	IsPassedOver bool
 }
 
-// OwesCollection reports whether a share is neither being collected nor passed over. No gate depends on it.
+// OwesCollection reports whether a residents' contribution is neither being collected nor deferred. No step's
+// completion depends on it.
 func (p *Progress) OwesCollection() bool { return p.nextOfShares() != nil }
 
 func (p *Progress) nextOfShares() *way.Step {
@@ -43,7 +44,8 @@ func (p *Progress) openCollection(s Share) *way.Step {
 	return step
 }
 
-// listUncollected returns the shares that were passed over, or that the works have overtaken.
+// listUncollected returns the residents' contributions that were deferred, or that are still uncollected outside the
+// vote stage.
 func (p *Progress) listUncollected(stage Stage) []Lack {
 	var lacking []Lack
 	for _, s := range p.Shares {

@@ -7,20 +7,20 @@ import (
 	"gongdi/model/quantity"
 )
 
-// Matter is what an estate's residents consent to.
+// Matter is the subject of residents' consent: willingness to renew, a scheme or a lift.
 type Matter string
 
-// The matters.
+// The subjects of consent.
 const (
 	OnWillingness Matter = "willingness"
 	OnScheme      Matter = "scheme"
-	OnLift        Matter = "lift" // only for showing a stairwell's vote like an estate's
+	OnLift        Matter = "lift" // used only to display a stairwell's vote like an estate's
 )
 
-// Source is where an estate's consent comes from.
+// Source is the origin of an estate's consent, such as a vote or a survey.
 type Source string
 
-// The sources, the highest first.
+// The sources of consent, highest priority first.
 const (
 	FromVote      Source = "vote"
 	FromBuildings Source = "buildings"
@@ -28,10 +28,10 @@ const (
 	FromOutside   Source = "outside"
 )
 
-// Outcome is what a source says.
+// Outcome is the result of a vote, survey or offline record on consent.
 type Outcome string
 
-// The outcomes; the zero value is that nobody was asked.
+// The outcomes of a consent. The zero value means that residents were not asked.
 const (
 	NoVote       Outcome = ""
 	Pending      Outcome = "pending"
@@ -40,27 +40,27 @@ const (
 	Undetermined Outcome = "undetermined"
 	Annulled     Outcome = "annulled"
 	Replaced     Outcome = "replaced"
-	Hidden       Outcome = "hidden"      // by a survey's anonymity
-	NotCounted   Outcome = "not_counted" // an anonymous survey's yes, which nobody can check or deny
-	TooFew       Outcome = "too_few"     // answered a survey; reports show that, and it is no source
+	Hidden       Outcome = "hidden"      // the result is hidden to protect a survey's anonymity
+	NotCounted   Outcome = "not_counted" // an anonymous survey's yes, which nobody can verify or deny
+	TooFew       Outcome = "too_few"     // too few answered a survey; shown in reports, but not a source of consent
 )
 
-// Approval is the share that must agree. It converts to and from vote.Fraction.
+// Approval is the fraction that must agree. It converts to and from vote.Fraction.
 type Approval struct {
 	Num, Den int64
 	Strict   bool
 }
 
-// Result is what one vote or survey came to.
+// Result is the outcome and the counts of one vote or survey.
 type Result struct {
 	ID                                     string
 	Outcome                                Outcome
 	EndedAt                                time.Time
 	HasQuorum, IsChallenged                bool
-	IsOpposed                              bool // over a third of the homes said no in a willingness vote
+	IsOpposed                              bool // over a third of the homes said no in a willingness poll
 	Roll, Participating, Agree             int64
-	RollArea, ParticipatingArea, AgreeArea quantity.Area // of an owners' vote
-	Approval                               Approval      // zero where it is not known
+	RollArea, ParticipatingArea, AgreeArea quantity.Area // set for an owners' vote
+	Approval                               Approval      // zero if unknown
 }
 
 func (r Result) isRefusal() bool { return r.Outcome == NotPassed && r.HasQuorum }
@@ -70,42 +70,44 @@ func (r Result) IsInconclusive() bool {
 	return r.Outcome == NotPassed && !r.HasQuorum && !r.IsChallenged && !r.IsOpposed
 }
 
-// IsVoid reports whether a survey's anonymity makes its result count for nothing.
+// IsVoid reports whether the result does not count because the survey was anonymous.
 func (r Result) IsVoid() bool { return r.Outcome == Hidden || r.Outcome == NotCounted }
 
 // PlaceVotes are the votes of an estate or a building on one matter. A Result without an ID means none.
 type PlaceVotes struct {
-	Label   string // of a building
-	Sealed  Result // the one that counts
+	Label   string // the building's label
+	Sealed  Result // the finished vote whose result counts
 	Running Result
 }
 
-// Sources are everything that an estate's residents said on one matter, without drafts and cancelled votes.
+// Sources holds all votes, surveys and offline records of an estate on one matter, without drafts and cancelled votes.
 type Sources struct {
 	Matter    Matter
 	Estate    PlaceVotes
-	Buildings []PlaceVotes // each one with dwellings, whether or not it voted
-	Surveys   []Result     // closed ones with a consent question, the latest first
-	Outside   Result       // the latest outside record; undetermined while an objection to its yes is open
-	IsOpposed bool         // over a third of the homes said no in a vote or survey held here, or a result is hidden
+	Buildings []PlaceVotes // every building with dwellings, whether or not it voted
+	Surveys   []Result     // closed surveys with a consent question, latest first
+	Outside   Result       // the latest offline record; undetermined while an objection to its yes is open
+	IsOpposed bool         // over a third of the homes said no in a vote or survey in this system, or a result is hidden
 }
 
 // IsOverAThird reports whether so many homes said no that two thirds of all cannot have agreed.
 func IsOverAThird(oppose, homes int64) bool { return 3*oppose > homes }
 
-// Consent is what an estate's residents say on a matter. Its Source is empty when nobody was asked.
+// Consent is the overall answer of an estate's residents on a matter, with its source. Source is empty if they were not
+// asked.
 type Consent struct {
 	Matter Matter
 	Source Source
-	Result // of buildings, only the outcome and its time: their figures are never added up
+	Result // for FromBuildings, only the outcome and its time: the counts are never added up
 
 	Buildings, BuildingsPassed int
-	Named                      []string // the buildings that stand in the way of a yes
+	Named                      []string // the buildings that prevent a yes
 	ByBuilding                 []PlaceVotes
 }
 
-// FindConsent returns the first source that exists, whether it says yes or no. A running vote makes that pending,
-// unless a yes stands. Gates, the way, the board and reports all read this one function.
+// FindConsent returns the estate's consent from the highest-priority source that exists, whether it says yes or no. A
+// running vote makes the consent pending, unless a yes is in force. Step conditions, next steps, the progress board and
+// reports all use this function.
 func (s *Sources) FindConsent() Consent {
 	standing := s.findStanding()
 	isOutranked := standing.Source == FromVote && !standing.yields()
@@ -119,7 +121,7 @@ func (s *Sources) FindConsent() Consent {
 	return standing
 }
 
-// findStanding returns the consent by what has ended.
+// findStanding returns the consent according to the finished votes, surveys and records.
 func (s *Sources) findStanding() Consent {
 	said := []Consent{s.newConsent(FromVote, s.Estate.Sealed), s.sumBuildings(false), s.findSurvey(), s.findOutside()}
 	said = slices.DeleteFunc(said, func(c Consent) bool { return c.Outcome == NoVote })
@@ -144,8 +146,8 @@ func (s *Sources) findStanding() Consent {
 	return fallback
 }
 
-// yields reports whether an ended source gives way to every other, earlier or later. Of several that do, the latest is
-// shown, and a record that was taken back comes last.
+// yields reports whether a finished source gives way to every other source, earlier or later. If all of them yield, the
+// latest is shown, and a reverted offline record comes last.
 func (c Consent) yields() bool {
 	switch c.Source {
 	case FromVote:
@@ -159,7 +161,8 @@ func (c Consent) yields() bool {
 	}
 }
 
-// isRefusedLater reports whether a later no has ended a yes. Owners' decisions do not end that way.
+// isRefusedLater reports whether a later no has overridden a yes. This applies only to willingness, not to owners'
+// decisions.
 func (s *Sources) isRefusedLater(yes Consent, said []Consent) bool {
 	return s.Matter == OnWillingness &&
 		slices.ContainsFunc(said, func(c Consent) bool { return c.isRefusal() && c.EndedAt.After(yes.EndedAt) })
@@ -169,7 +172,8 @@ func (s *Sources) newConsent(source Source, r Result) Consent {
 	return Consent{Matter: s.Matter, Source: source, Result: r}
 }
 
-// findSurvey returns the latest survey that two thirds answered. A void one is returned only if there is no other.
+// findSurvey returns the consent from the latest survey that two thirds answered. A survey that is void through
+// anonymity is used only if there is no other.
 func (s *Sources) findSurvey() Consent {
 	var void Result
 	for _, r := range s.Surveys {
@@ -184,7 +188,8 @@ func (s *Sources) findSurvey() Consent {
 	return s.newConsent(FromSurvey, void)
 }
 
-// findOutside returns the outside record, unless it is a yes against what was counted here.
+// findOutside returns the consent from the offline record. It ignores a yes that contradicts the answers counted in
+// this system.
 func (s *Sources) findOutside() Consent {
 	if s.IsOpposed && s.Outside.Outcome != NotPassed {
 		return Consent{}
@@ -192,11 +197,11 @@ func (s *Sources) findOutside() Consent {
 	return s.newConsent(FromOutside, s.Outside)
 }
 
-// buildingOutcomes are ordered so that the first which any building has is that of the estate.
+// buildingOutcomes is in order of precedence: the first outcome that any building has becomes the estate's.
 var buildingOutcomes = []Outcome{NotPassed, Annulled, Replaced, Undetermined, Pending, Passed}
 
-// sumBuildings says no as soon as one building has refused, and yes when all have passed. With isRunning it is
-// pending whatever they said before.
+// sumBuildings combines the buildings' votes: no as soon as one building has refused, and yes when all have passed.
+// With isRunning the result is pending, whatever the earlier votes said.
 func (s *Sources) sumBuildings(isRunning bool) Consent {
 	c := Consent{Matter: s.Matter, Source: FromBuildings, Buildings: len(s.Buildings), ByBuilding: s.Buildings}
 	if !isRunning && !slices.ContainsFunc(s.Buildings, func(b PlaceVotes) bool { return b.Sealed.ID != "" }) {
@@ -236,7 +241,8 @@ func (s *Sources) sumBuildings(isRunning bool) Consent {
 	return c
 }
 
-// RestsOn reports whether a consent's yes or no is that of a sealed vote, alone or among those of the buildings.
+// RestsOn reports whether the consent's yes or no comes from the given sealed vote, alone or as one of the buildings'
+// votes.
 func (c Consent) RestsOn(motionID string) bool {
 	isThis := func(r Result) bool {
 		return r.ID == motionID && slices.Contains([]Outcome{Passed, NotPassed}, r.Outcome)
@@ -244,12 +250,12 @@ func (c Consent) RestsOn(motionID string) bool {
 	return isThis(c.Result) || slices.ContainsFunc(c.ByBuilding, func(b PlaceVotes) bool { return isThis(b.Sealed) })
 }
 
-// AdmitsBuildings reports whether votes of buildings could still bring a yes.
+// AdmitsBuildings reports whether votes in the individual buildings could still produce a yes for the estate.
 func (c Consent) AdmitsBuildings() bool {
 	return c.Source != FromVote || c.yields()
 }
 
-// AdmitsSurvey reports whether a new survey could still bring a yes.
+// AdmitsSurvey reports whether a new survey could still produce a yes for the estate.
 func (c Consent) AdmitsSurvey() bool {
 	return c.AdmitsBuildings() && (c.Source != FromBuildings || c.Outcome == Pending)
 }

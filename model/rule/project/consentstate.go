@@ -1,9 +1,10 @@
 package project
 
-// ConsentState is how the board and its weekly table count an estate. Every consent has exactly one.
+// ConsentState is the category under which the progress board (进展表) and its weekly table count an estate's consent.
+// Every consent has exactly one.
 type ConsentState string
 
-// The states.
+// The states of an estate's consent.
 const (
 	StatePassed    ConsentState = "passed"
 	StateNotPassed ConsentState = "not_passed"
@@ -11,19 +12,19 @@ const (
 	StateNotAsked  ConsentState = "not_asked"
 )
 
-// ConsentStates are all states, in the order in which they are shown.
+// ConsentStates lists all consent states in display order.
 var ConsentStates = []ConsentState{StatePassed, StateNotPassed, StateRunning, StateNotAsked}
 
-// ConsentStateWords are the states in the office's words.
+// ConsentStateWords maps each consent state to its Chinese label.
 //
 //nolint:gosec // Passed is no password
 var ConsentStateWords = map[ConsentState]string{StatePassed: "通过", StateNotPassed: "未通过", StateRunning: "进行中",
 	StateNotAsked: "尚无结论"}
 
-// State returns how a consent is counted.
+// State returns the category under which the progress board counts the consent.
 //
-// Choice: a result in dispute is still running. One that was annulled, replaced, taken back or voided by anonymity is
-// neither a yes nor a no, nor is a survey that too few answered: its estate has no verdict.
+// Choice: a disputed result counts as running. A result that was annulled, replaced, reverted or voided by anonymity is
+// neither a yes nor a no, nor is a survey that too few answered: such an estate has no conclusion.
 func (c Consent) State() ConsentState {
 	switch c.Outcome {
 	case Passed:
@@ -37,5 +38,5 @@ func (c Consent) State() ConsentState {
 	}
 }
 
-// IsTakenBack reports whether a consent is an outside record that was taken back.
+// IsTakenBack reports whether the consent comes from an offline record (线下登记) that was reverted.
 func (c Consent) IsTakenBack() bool { return c.Source == FromOutside && c.Outcome == Annulled }

@@ -8,7 +8,7 @@ import (
 	"gongdi/model/rule/way"
 )
 
-// OutcomeWords are the outcomes in the office's words.
+// OutcomeWords maps each consent outcome to its Chinese label.
 //
 //nolint:gosec // Passed is no password
 var OutcomeWords = map[Outcome]string{Pending: "进行中", Passed: "通过", NotPassed: "未通过", Undetermined: "待定",
@@ -16,7 +16,7 @@ var OutcomeWords = map[Outcome]string{Pending: "进行中", Passed: "通过", No
 
 var matterWords = map[Matter]string{OnWillingness: "意愿征询", OnScheme: "方案表决", OnLift: "电梯表决"}
 
-// DescribeSource names where the consent comes from.
+// DescribeSource returns the Chinese name of the consent's source.
 func (c Consent) DescribeSource() string {
 	name := matterWords[c.Matter]
 	switch c.Source {
@@ -29,7 +29,7 @@ func (c Consent) DescribeSource() string {
 	}
 }
 
-// Headline names the source and the outcome.
+// Headline returns a short Chinese text with the consent's source and outcome.
 func (c Consent) Headline() string {
 	if c.Outcome == Hidden {
 		return "入户问卷匿名，结果不显示"
@@ -46,7 +46,7 @@ func (c Consent) Headline() string {
 	return c.DescribeSource() + OutcomeWords[c.Outcome]
 }
 
-// DescribeOutcome returns the outcome for a table's cell, with its source unless that is the estate's vote.
+// DescribeOutcome returns the outcome's label for a table cell, with its source unless that is the estate's own vote.
 func (c Consent) DescribeOutcome() string {
 	switch c.Source {
 	case FromBuildings:
@@ -60,12 +60,13 @@ func (c Consent) DescribeOutcome() string {
 	}
 }
 
-// HasCount reports whether Agree is known and still stands.
+// HasCount reports whether the number of agreeing homes is known and still valid.
 func (c Consent) HasCount() bool {
 	return c.Roll > 0 && slices.Contains([]Outcome{Passed, NotPassed, Undetermined, TooFew}, c.Outcome)
 }
 
-// DescribeFigures returns the agreement with its base in a few words, or the outcome where there is no count.
+// DescribeFigures returns the counts as a short Chinese text, such as 同意 80/100 户, or the outcome's label if there are
+// none.
 func (c Consent) DescribeFigures() string {
 	switch {
 	case c.Source == FromBuildings:
@@ -86,7 +87,7 @@ func (c Consent) DescribeFigures() string {
 var lackWords = map[Outcome]string{Pending: "尚无结果", NotPassed: "没有通过", Undetermined: "结果待定", Annulled: "已撤销",
 	Replaced: "已被新的决定取代"}
 
-// DescribeLack says why a consent opens no gate.
+// DescribeLack returns a Chinese explanation of why the consent is not enough to complete a project step.
 func (c Consent) DescribeLack() string {
 	name := "改造意愿征询"
 	if c.Matter == OnScheme {
@@ -113,7 +114,7 @@ func (c Consent) DescribeLack() string {
 	return name + lackWords[c.Outcome]
 }
 
-// mostLabels keeps a step's title on one line.
+// mostLabels is the maximum number of building labels in a step's title, so that it fits on one line.
 const mostLabels = 8
 
 func joinLabels(labels []string) string {

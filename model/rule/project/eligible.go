@@ -1,14 +1,13 @@
-// Package project holds the rules of renewal projects (改造项目): which estates
-// the policy is for, what each of its five steps needs, and how long warranty
-// runs. It is pure and reads no clock.
+// Package project holds the rules of renewal projects (改造项目): which estates are eligible, the conditions of the five
+// steps, and the warranty periods. It is pure and reads no clock.
 package project
 
 import "fmt"
 
-// Aspect is one thing that the policy asks of an estate.
+// Aspect is one of the policy's eligibility criteria for an estate.
 type Aspect string
 
-// The aspects: what makes an estate one of the policy's, and what takes it out.
+// The eligibility criteria: first the conditions that an estate must meet, then the exclusions.
 const (
 	BuiltBefore       Aspect = "built_before"       // 2000年以前建成
 	PoorConditions    Aspect = "poor_conditions"    // 居住环境条件差
@@ -22,13 +21,13 @@ const (
 	UrbanVillage      Aspect = "urban_village"      // 城中村
 )
 
-// Rule is an aspect with its name and the words of the policy.
+// Rule is an eligibility criterion with its name and the policy's wording.
 type Rule struct {
 	Aspect   Aspect
 	Name     string
 	Clause   string
-	Excludes bool // an estate of which it is true is none of the policy's
-	Counted  bool // known without anybody's finding: the year, the cases
+	Excludes bool // an estate that meets this criterion is excluded
+	Counted  bool // derived from data (the year built, the number of cases), not from a staff finding
 }
 
 const (
@@ -37,7 +36,7 @@ const (
 	exclusionClause = "金府办〔2021〕140号 二(一)：“已纳入城镇棚户区改造计划、拟通过拆除新建（改建、扩建、翻建）实施改造的棚户区（居民住房），以及以居民自建住房为主的区域和城中村等，不属于城镇老旧小区范畴”"
 )
 
-// Rules are the policy's, in its order.
+// Rules lists the policy's eligibility criteria in its order.
 //
 // Law: 金府办〔2021〕140号 二(一).
 var Rules = []Rule{
@@ -53,53 +52,53 @@ var Rules = []Rule{
 	{UrbanVillage, "城中村", exclusionClause, true, false},
 }
 
-// Answer is what is known of an aspect.
+// Answer is the finding on one eligibility criterion: yes, no or unknown.
 type Answer string
 
-// The answers; the zero value is that nobody has looked.
+// The findings on a criterion. The zero value means that it has not been checked.
 const (
 	Unknown Answer = ""
 	Yes     Answer = "yes"
 	No      Answer = "no"
 )
 
-// Estate is what an estate is judged by.
+// Estate holds the data from which an estate's eligibility is decided.
 type Estate struct {
 	BuiltYear *int
-	// BuiltUntil is the last year that the street takes for “2000年以前”.
+	// BuiltUntil is the last year that the street counts as “2000年以前”.
 	BuiltUntil int
-	// Cases are those of a year, Strong how many are 群众反映强烈.
+	// Cases is the number of cases in one year. Strong is the threshold from which they count as strong complaints
+	// (群众反映强烈).
 	Cases, Strong int64
 	Found         map[Aspect]Answer
 }
 
-// Verdict is what a judgement comes to.
+// Verdict is the result of an estate's eligibility check.
 type Verdict string
 
-// The verdicts.
+// The results of an eligibility check.
 const (
 	Eligible    Verdict = "eligible"
 	Incomplete  Verdict = "incomplete" // something is not known yet
 	NotEligible Verdict = "not_eligible"
-	Excluded    Verdict = "excluded" // of another programme, or no estate of the policy
+	Excluded    Verdict = "excluded" // covered by another programme, or outside the policy's scope
 )
 
-// Point is the judgement of one aspect.
+// Point is the result for one eligibility criterion, with the reason.
 type Point struct {
 	Rule
 	Answer Answer
 	Why    string
 }
 
-// Met reports whether the point speaks for the estate.
+// Met reports whether the criterion supports eligibility: a condition is met, or an exclusion does not apply.
 func (p Point) Met() bool { return p.Answer == Yes && !p.Excludes || p.Answer == No && p.Excludes }
 
-// Judge says whether an estate is one of the policy's, point by point.
+// Judge returns whether an estate is eligible for renewal, and the result for each criterion.
 //
-// Choice: the policy names its conditions one after the other, so all of them
-// are asked; what nobody has looked at makes a judgement incomplete, not
-// negative. Few cases say nothing: residents may have spoken elsewhere, and
-// then a finding says where.
+// Choice: the policy lists its conditions one after the other, so all of them are required. An unchecked criterion
+// makes the verdict incomplete, not negative. A low number of cases proves nothing: residents may have complained
+// elsewhere, which a finding can record.
 func Judge(e Estate) (Verdict, []Point) {
 	points := make([]Point, 0, len(Rules))
 	verdict := Eligible
@@ -137,8 +136,8 @@ func (e Estate) judgePoint(r Rule) Point {
 	return p
 }
 
-// judgeYear compares years. Whether the year 2000 itself is “2000年以前” is the
-// street's to say: BuiltUntil 1999 takes it out, 2000 in.
+// judgeYear checks the year of construction, and returns the answer with its reason. The street decides whether 2000
+// itself counts as “2000年以前”: BuiltUntil 1999 excludes it, 2000 includes it.
 func (e Estate) judgeYear() (Answer, string) {
 	switch {
 	case e.BuiltYear == nil:
@@ -150,7 +149,8 @@ func (e Estate) judgeYear() (Answer, string) {
 	}
 }
 
-// DescribeObstacle says why the point makes its estate not eligible or excluded; it is empty if it does not.
+// DescribeObstacle returns a Chinese explanation of why this criterion makes the estate ineligible or excluded, or ""
+// if it does not.
 func (p Point) DescribeObstacle() string {
 	switch {
 	case p.Met() || p.Answer == Unknown:

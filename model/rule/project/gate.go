@@ -12,7 +12,7 @@ import (
 // Law: 金府办〔2021〕140号 三.
 type Step string
 
-// The steps.
+// The five steps of a project.
 const (
 	Survey       Step = "survey"       // 摸底调查
 	Design       Step = "design"       // 设计
@@ -21,18 +21,19 @@ const (
 	Evaluation   Step = "evaluation"   // 评估完善
 )
 
-// Steps are the five in their order.
+// Steps lists the five project steps in order.
 var Steps = []Step{Survey, Design, Construction, Acceptance, Evaluation}
 
-// StepNames are the office's words.
+// StepNames maps each project step to its Chinese label.
 var StepNames = map[Step]string{Survey: "摸底调查", Design: "设计", Construction: "项目建设", Acceptance: "工程验收和移交",
 	Evaluation: "评估完善"}
 
-// ConfirmWords name the completion of each step by the stages, which are the console's only ladder.
+// ConfirmWords maps each project step to the Chinese label for confirming its completion. The labels use the names of
+// the stages, because the console shows only stages.
 var ConfirmWords = map[Step]string{Survey: "确认摸底和意愿", Design: "确认方案", Construction: "确认完工",
 	Acceptance: "确认验收和移交", Evaluation: "确认评估"}
 
-// Before is the step before, and whether there is one.
+// Before returns the previous step, and whether there is one.
 func (s Step) Before() (Step, bool) {
 	for i, one := range Steps {
 		if one == s && i > 0 {
@@ -42,52 +43,52 @@ func (s Step) Before() (Step, bool) {
 	return "", false
 }
 
-// Facts are what the gates of one project are judged by.
+// Facts holds the data against which the completion conditions (关口) of a project's steps are checked.
 type Facts struct {
 	Today quantity.Date
 	Done  map[Step]bool
 
 	Verdict         Verdict
-	Obstacles       []Gap // what makes it not eligible or excluded; the codes are aspects
+	Obstacles       []Gap // reasons why the estate is not eligible or is excluded; the codes are Aspect values
 	Willing, Scheme Consent
-	// Answered of Asked homes answered the consent question of the latest survey, if that was too few.
+	// Answered is how many of the Asked homes answered the latest survey's consent question. Both are set only if too few
+	// answered.
 	Answered, Asked int64
 
-	Shown     Publicity    // of the scheme
-	Works     int          // lines of work
-	Untouched []string     // those with a planned quantity of which nothing is done
-	Unplanned []string     // those with no quantity at all
+	Shown     Publicity    // the scheme's publicity period
+	Works     int          // number of work items
+	Untouched []string     // work items with a planned quantity and nothing done
+	Unplanned []string     // work items with no quantity at all
 	Total     quantity.Fen // the budget
-	BySource  quantity.Fen // what the sources come to
-	Named     bool         // who is responsible: unit and person
+	BySource  quantity.Fen // the sum of the funding sources
+	Named     bool         // the responsible unit and person are entered
 
-	Reviewed, Tendered, AcceptanceReport, HandoverRecord bool // papers that are there
+	Reviewed, Tendered, AcceptanceReport, HandoverRecord bool // which documents are on file
 
 	Contractor                           string
-	TenderOn, StartOn, DoneOn            quantity.Date // as it was
+	TenderOn, StartOn, DoneOn            quantity.Date // actual dates
 	OpenProblems                         int
 	WorksDone                            int // hundredths of a percent
 	Qualified                            bool
 	AcceptedOn, ReportedOn, HandedOverOn quantity.Date
 
-	Satisfaction bool   // the estate answered a survey of satisfaction that ended on the day of acceptance or later
+	Satisfaction bool   // the estate answered a satisfaction survey that ended on or after the day of acceptance
 	Unmanaged    string // why long-term management is not settled; empty when it is
 }
 
-// AllDone is all of the works, in hundredths of a percent.
+// AllDone is 100% progress of the works, in hundredths of a percent.
 const AllDone = 10_000
 
-// Gap is what a gate still needs.
+// Gap is an unmet condition for completing a project step.
 type Gap struct {
 	Code    string `json:"code"`
 	Message string `json:"message"`
 }
 
-// GapEligibility is the code of the gap that an estate was not found eligible.
+// GapEligibility is the Gap code for an estate that has not been found eligible.
 const GapEligibility = "eligibility"
 
-// Missing says precisely what a step still needs; nothing when it may be
-// completed.
+// Missing returns the unmet conditions of a step, or nil if the step may be completed.
 func (f Facts) Missing(step Step) []Gap {
 	var g gaps
 	if before, has := step.Before(); has {
@@ -120,7 +121,7 @@ var verdictWords = map[Verdict]string{
 	Incomplete: "改造对象资格还有情况没有排查", NotEligible: "小区不符合改造对象的条件", Excluded: "小区属于政策排除的范围", "": "改造对象资格尚未认定",
 }
 
-// checkSurvey: 「组织开展居民改造意愿调查工作，在群众改造意愿的基础上…提出改造建议」.
+// checkSurvey adds the unmet conditions of the survey step: 「组织开展居民改造意愿调查工作，在群众改造意愿的基础上…提出改造建议」.
 func (f Facts) checkSurvey(g *gaps) {
 	g.addUnless(f.Verdict == Eligible, GapEligibility, f.describeVerdict())
 	g.addUnless(f.Willing.Outcome == Passed, "willingness", f.describeUnwilling())
@@ -147,7 +148,7 @@ func (f Facts) describeUnwilling() string {
 	return "尚未开展改造意愿征询"
 }
 
-// checkDesign: 「先设计、拉清单、做预算、分责任、抓实施」.
+// checkDesign adds the unmet conditions of the design step: 「先设计、拉清单、做预算、分责任、抓实施」.
 func (f Facts) checkDesign(g *gaps) {
 	if f.Scheme.Outcome == NoVote {
 		g.addUnless(false, "scheme", "改造方案尚未交业主表决")
@@ -171,7 +172,7 @@ func (f Facts) checkDesign(g *gaps) {
 	g.addUnless(f.Named, "responsible", "台账没有责任单位和责任人")
 }
 
-// checkConstruction: 「建立项目台账，完成设计施工图预算评审，组织工程招标，确定施工单位」.
+// checkConstruction adds the unmet conditions of the construction step: 「建立项目台账，完成设计施工图预算评审，组织工程招标，确定施工单位」.
 func (f Facts) checkConstruction(g *gaps) {
 	g.addUnless(f.Contractor != "", "contractor", "尚未确定施工单位")
 	g.addUnless(f.StartOn != "", "started", "尚无开工日期")
@@ -182,10 +183,9 @@ func (f Facts) checkConstruction(g *gaps) {
 	g.addUnless(f.OpenProblems == 0, "problems", fmt.Sprintf("还有 %d 个问题没有销号", f.OpenProblems))
 }
 
-// ListOptional returns what a step lacks without being held up by it.
+// ListOptional returns the missing items of a step that do not block its completion.
 //
-// Choice: the budget review and the tender are the county's (金府办〔2021〕140号 三(三)), so a street may never see
-// their files.
+// Choice: the county does the budget review and the tender (金府办〔2021〕140号 三(三)), so a street may never see their files.
 func (f Facts) ListOptional(step Step) []Gap {
 	if step != Construction {
 		return nil
@@ -197,7 +197,8 @@ func (f Facts) ListOptional(step Step) []Gap {
 	return g
 }
 
-// checkAcceptance: 「验收合格后，向县人民政府办公室上报验收情况；验收完成的小区应及时交付鼓场街道办事处接管」.
+// checkAcceptance adds the unmet conditions of the acceptance step:
+// 「验收合格后，向县人民政府办公室上报验收情况；验收完成的小区应及时交付鼓场街道办事处接管」.
 func (f Facts) checkAcceptance(g *gaps) {
 	g.addUnless(f.AcceptedOn != "", "accepted", "尚无验收日期")
 	if f.AcceptedOn == "" {
@@ -214,21 +215,21 @@ func (f Facts) checkAcceptance(g *gaps) {
 	}
 }
 
-// checkEvaluation: 「评估完善」, and the long-term management of 二(五).
+// checkEvaluation adds the unmet conditions of the evaluation step: 「评估完善」, and the long-term management of 二(五).
 func (f Facts) checkEvaluation(g *gaps) {
 	g.addUnless(f.Satisfaction, "satisfaction", "验收以后尚未完成满意度调查")
 	g.addUnless(f.Unmanaged == "", "management", f.Unmanaged)
 	g.addUnless(f.AcceptedOn != "", "warranty", "没有验收日期，保修期无法起算")
 }
 
-// Warranty is how long what was renewed is under warranty: the last days.
+// Warranty holds the last days of the warranty periods for renewal works.
 type Warranty struct {
 	Waterproofing quantity.Date `json:"waterproofing_until" format:"date" doc:"five years from acceptance"`
 	Equipment     quantity.Date `json:"equipment_until" format:"date" doc:"two years: pipes, wires, equipment, fittings"`
 }
 
-// WarrantyFrom computes from the day of acceptance, the anniversary included;
-// nothing runs from no day.
+// WarrantyFrom returns the warranty periods counted from the day of acceptance, including the anniversary. It returns
+// the zero value for an empty date.
 //
 // Law: 建设工程质量管理条例 art. 40: 防水 five years; 电气管线、给排水管道、设备安装和
 // 装修 two years; 「自竣工验收合格之日起计算」.

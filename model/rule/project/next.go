@@ -37,7 +37,7 @@ func (p *Progress) findNext(stage Stage) *way.Step {
 	}
 }
 
-// nextOfGaps returns the step for the first gap of a gate; nil when it has none.
+// nextOfGaps returns the next step for the first unmet condition of a project step, or nil if all are met.
 func (p *Progress) nextOfGaps(step Step) *way.Step {
 	if missing := p.ownGaps(step); len(missing) > 0 {
 		return p.stepFor(missing[0])
@@ -56,7 +56,7 @@ func (p *Progress) nextOfGate(step Step) *way.Step {
 	})
 }
 
-// nextOfDesign leads from a scheme that has passed to the completion of the design.
+// nextOfDesign returns the next step between a passed scheme and the completion of the design step.
 func (p *Progress) nextOfDesign() *way.Step {
 	switch {
 	case p.Project.ID == "":
@@ -76,9 +76,9 @@ func (p *Progress) hasApprovedPlan() bool {
 	return p.Plan.IsApproved || slices.ContainsFunc(p.Buildings, func(b Building) bool { return b.Plan.IsApproved })
 }
 
-// nextOfWorks leads through construction, acceptance and evaluation. A project whose design was completed here
-// goes gate by gate, unless its handover has overtaken its construction. Any other has left its earlier steps behind:
-// they come last, and never as work to do anew.
+// nextOfWorks returns the next step during construction, acceptance and evaluation. A project whose design step was
+// completed in this system goes through the steps in order, unless it was handed over before construction was
+// confirmed. For any other project the skipped earlier steps come last, and never as work to be done again.
 func (p *Progress) nextOfWorks(gate Step) *way.Step {
 	open := gate
 	for before, has := open.Before(); has && !p.Done[before]; before, has = open.Before() {
@@ -127,7 +127,7 @@ func (p *Progress) openProject() *way.Step {
 	return p.newEstateStep("open_project", "立项", "把小区列入年度改造计划，建立项目台账。", "立项")
 }
 
-// nextOfWillingness returns nil when the gate accepts what residents have said.
+// nextOfWillingness returns the next step towards the residents' consent to renewal, or nil if they have consented.
 func (p *Progress) nextOfWillingness() *way.Step {
 	if p.Willing.Outcome == Passed {
 		return nil
@@ -159,7 +159,8 @@ func (p *Progress) newWishLink() string {
 	return "/motions/new?" + p.placeQuery() + "&kind=willingness"
 }
 
-// postWishes returns what the votes behind the estate's willingness still need; nil for nothing.
+// postWishes returns the remaining step of the polls behind the estate's willingness, such as posting the result, or
+// nil.
 func (p *Progress) postWishes() *way.Step {
 	if p.Willing.Source == FromBuildings {
 		return p.nextOfBuildingWishes()
@@ -167,7 +168,7 @@ func (p *Progress) postWishes() *way.Step {
 	return p.Willingness.Counted.Next()
 }
 
-// nextOfPolls returns the step of a survey that runs or is drafted; nil for none.
+// nextOfPolls returns the next step of a running or drafted survey, or nil if there is none.
 func nextOfPolls(polls []Poll) *way.Step {
 	if i := slices.IndexFunc(polls, func(s Poll) bool { return !s.IsDraft && !s.IsOver }); i >= 0 {
 		return polls[i].Next()
@@ -180,7 +181,8 @@ func nextOfPolls(polls []Poll) *way.Step {
 	return nil
 }
 
-// nextOfSchemeVote leads from writing the scheme to the notice of its vote's result; nil once that is posted.
+// nextOfSchemeVote returns the next step between writing the scheme and posting its vote's result, or nil once that is
+// posted.
 func (p *Progress) nextOfSchemeVote() *way.Step {
 	vote := p.SchemeVotes.current()
 	switch {
@@ -212,7 +214,7 @@ func (p *Progress) nextOfSchemeVote() *way.Step {
 	return vote.AskAgain(p.askOwners().Link)
 }
 
-// prepareScheme returns what the present version needs before its vote; nil for nothing.
+// prepareScheme returns the step that the scheme's current version needs before its vote, or nil.
 func (p *Progress) prepareScheme() *way.Step {
 	switch {
 	case p.Plan.ID == "" && p.HasUnitSchemes:
@@ -283,10 +285,11 @@ func (p *Progress) askOwners() *way.Step {
 	return step
 }
 
-// LinkOf returns the console's address where a gap of a gate is closed.
+// LinkOf returns the console URL at which an unmet condition can be resolved.
 func (p *Progress) LinkOf(g Gap) string { return p.stepFor(g).Link }
 
-// ledgerSteps are the gaps that are closed on the project's page: the step's title, its button, and the form.
+// ledgerSteps maps the unmet conditions that are resolved on the project's page to the next step's title, button and
+// form.
 var ledgerSteps = map[string]struct{ title, button, form string }{
 	"works":             {"填写改造内容", "填写台账", "works"},
 	"budget":            {"填写总投资和资金来源", "填写台账", "budget"},
@@ -298,7 +301,7 @@ var ledgerSteps = map[string]struct{ title, button, form string }{
 	"finished":          {"施工，完工后登记", "登记完工", "finished"},
 	"works_done":        {"上报工程进度", "上传进度", "works_done"},
 	"works_at_zero":     {"登记各项完成量", "登记完成量", "works_at_zero"},
-	codeComplete:        {"", "", codeComplete}, // for its link under 还缺
+	codeComplete:        {"", "", codeComplete}, // used only for its link in the list of missing items (还缺)
 	"quantities":        {"登记各项完成量", "登记完成量", "quantities"},
 	"problems":          {"整改问题并销号", "查看问题", ""},
 	"accepted":          {"组织验收", "登记验收", "accepted"},
@@ -309,11 +312,11 @@ var ledgerSteps = map[string]struct{ title, button, form string }{
 	"handover":          {"移交街道", "登记移交", "handover"},
 }
 
-// departmentGaps are the gaps that a project's named departments can close.
+// departmentGaps are the codes of the unmet conditions that a project's named departments (参与部门) can resolve.
 var departmentGaps = []string{"budget_review", "tender", "started", "finished", "works_done", "problems", "accepted",
 	"qualified", "acceptance_report", "reported", "handover"}
 
-// stepFor returns the step that closes a gap.
+// stepFor returns the next step that resolves an unmet condition.
 func (p *Progress) stepFor(g Gap) *way.Step {
 	entry := ledgerSteps[g.Code]
 	switch {

@@ -5,13 +5,14 @@ import (
 	"gongdi/model/rule/way"
 )
 
-// Outside is what an estate's way needs of its outside records, beside what its gates read.
+// Outside holds the data from an estate's offline records (线下登记) that its stage and next step need, in addition to
+// Facts.
 type Outside struct {
 	way.OpenRecords
-	AskedOn, ShownOn, VotedOn quantity.Date // when the recorded willingness, publicity and vote began
+	AskedOn, ShownOn, VotedOn quantity.Date // start dates of the recorded willingness poll, publicity period and vote
 }
 
-// recordsOfSteps are the kinds of outside record that can stand in for steps, by the steps' codes.
+// recordsOfSteps maps a next step's code to the kind of offline record (线下登记) that can replace the step.
 var recordsOfSteps = map[string]way.RecordKind{
 	"ask_willingness": way.WillingnessRecord,
 	"write_scheme":    way.SchemeRecord,
@@ -28,7 +29,7 @@ func (p *Progress) offerRecord(step *way.Step) *way.Step {
 	return p.Outside.Offer(step, recordsOfSteps[step.Code], p.estateLink(way.CheckRecord))
 }
 
-// isSchemeRecorded reports whether an outside record says that the scheme passed, even if somebody objects.
+// isSchemeRecorded reports whether an offline record says that the scheme passed, even if somebody objects.
 func (p *Progress) isSchemeRecorded() bool {
 	return p.Scheme.Source == FromOutside && (p.Scheme.Outcome == Passed || p.Scheme.Outcome == Undetermined)
 }

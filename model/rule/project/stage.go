@@ -8,10 +8,10 @@ import (
 	"gongdi/model/rule/way"
 )
 
-// Stage is where an estate stands on its way from the list of owners to its handover.
+// Stage is the stage that an estate's renewal has reached, from the owners' list to the handover.
 type Stage string
 
-// The stages.
+// The stages of an estate's renewal.
 const (
 	StageNotStarted  Stage = "not_started"
 	StageSurvey      Stage = "survey"
@@ -26,23 +26,23 @@ const (
 	StageNotEligible Stage = "not_eligible"
 )
 
-// Stages are all stages, in their order.
+// Stages lists all stages of an estate's renewal in order.
 var Stages = []Stage{StageNotStarted, StageSurvey, StageWillingness, StageScheme, StageVote, StageWorks,
 	StageAcceptance, StageEvaluation, StageDone, StageStopped, StageNotEligible}
 
-// StageNames are the stages in the office's words.
+// StageNames maps each stage of an estate's renewal to its Chinese label.
 var StageNames = map[Stage]string{StageNotStarted: "未开始", StageSurvey: "摸底", StageWillingness: "意愿",
 	StageScheme: "方案", StageVote: "表决", StageWorks: "施工", StageAcceptance: "验收", StageEvaluation: "评估",
 	StageDone: "已完成", StageStopped: "已终止", StageNotEligible: "不符合条件"}
 
-// Progress is what is stored about an estate, as far as its stage and its next step depend on it.
+// Progress holds the stored data from which an estate's stage and next step are computed.
 type Progress struct {
 	EstateID string
-	Facts    // as the gates read them; without a project, those of the estate alone
+	Facts    // the data for the steps' conditions; without a project, only the estate's
 
 	FirstFindingOn           quantity.Date
 	Willingness, SchemeVotes Votes
-	WishSurveys, RateSurveys []Poll // on willingness and on satisfaction, the newest first
+	WishSurveys, RateSurveys []Poll // surveys on willingness and on satisfaction, newest first
 	Plan                     Plan
 	Buildings                []Building // empty unless one has a vote or a scheme
 	HasUnitSchemes           bool
@@ -50,49 +50,49 @@ type Progress struct {
 	Project                  Entry
 	Outside                  Outside
 
-	building *Building // see narrowTo
+	building *Building // set when narrowed to one building; see narrowTo
 }
 
 // Votes are the votes of the whole estate, or of one building, on one matter.
 type Votes struct {
 	All     []way.Vote // the newest first
-	Counted way.Vote   // the one that its consent rests on
+	Counted way.Vote   // the vote on which the consent is based
 }
 
-// Poll is a survey that asks the whole estate and that no vote carries.
+// Poll is a survey of the whole estate that is not attached to a vote.
 type Poll struct {
 	way.Survey
 	IsDraft, IsOver bool
-	IsShared        bool // with other estates
+	IsShared        bool // the survey also covers other estates
 	PublishedOn     quantity.Date
 }
 
 // Plan is the scheme of the whole estate, or of one building; its ID is empty when there is none.
 type Plan struct {
 	ID          string
-	PublishedOn quantity.Date // of its first version
-	IsApproved  bool          // in any version
+	PublishedOn quantity.Date // publication date of the first version
+	IsApproved  bool          // some version was approved
 
-	// These are about its present version.
+	// The following fields describe the scheme's current version.
 	IsPublished, IsNewerThanVote  bool
 	ShownUntil                    quantity.Date
 	PublicityID, PublicityDraftID string
 }
 
-// Entry is the project that the way follows; its ID is empty when there is none.
+// Entry is the project on which an estate's stage and next step are based. Its ID is empty if there is none.
 type Entry struct {
 	ID                  string
 	OpenedOn, StoppedOn quantity.Date
 	DoneOn              map[Step]quantity.Date
-	LetPass             map[Step]bool // by the county
-	IsRejected          bool          // at its acceptance
+	LetPass             map[Step]bool // steps whose conditions the county waived (放行)
+	IsRejected          bool          // the works failed their acceptance
 	IsImported          bool
-	IsWorkedOn          bool // a step, report, problem, paper or day of work was entered
+	IsWorkedOn          bool // a step, report, problem, document or day of work was entered
 
-	Departments []string // the names of those that enter its works
+	Departments []string // names of the departments that enter the project's works
 }
 
-// Lack is something that an earlier stage still lacks (还缺).
+// Lack is an item that is still missing from an earlier stage of an estate's renewal (还缺).
 type Lack struct {
 	Code    string `json:"code"`
 	Message string `json:"message"`
@@ -105,21 +105,22 @@ type Lack struct {
 	Outside way.RecordKind `json:"outside,omitempty" enum:"@outside_kind" doc:"as in a step"`
 }
 
-// Way is where an estate stands, and what comes next.
+// Way is the progress of an estate's renewal (进展): its stage, its next step and anything still missing.
 type Way struct {
 	Stage   Stage
 	Since   quantity.Date // empty where no day is known
 	Next    *way.Step     // nil when nothing is to be done
 	Lacking []Lack
-	IsTask  bool // the next step belongs in the day's work of whoever can do it
+	IsTask  bool // the next step belongs on the task list (今日待办) of the staff who can do it
 
-	RuledOut string // see ExplainRuledOut
+	RuledOut string // why the estate is not eligible; see ExplainRuledOut
 }
 
-// FindWay returns an estate's stage and its next step. It decides nothing that the gates decide.
+// FindWay returns an estate's stage and its next step. It does not decide whether a project step may be completed;
+// Facts.Missing does.
 //
 // Choice: the policy has five steps and no stages. Offices work out of order, so the stage is the furthest that has
-// begun, and what earlier ones lack comes next only when it is in the way.
+// begun, and an item missing from an earlier stage becomes the next step only if it blocks progress.
 func FindWay(p Progress) Way {
 	var w Way
 	w.Stage, w.Since = p.findStage()
@@ -188,7 +189,8 @@ func (p *Progress) ExplainRuledOut() string {
 	return p.describeVerdict() + "。" + remedy
 }
 
-// findFirstDays returns when willingness was first asked, a scheme first published, and its vote.
+// findFirstDays returns when residents' willingness was first polled, when a scheme was first published, and when a
+// scheme was first put to a vote.
 func (p *Progress) findFirstDays() (askedOn, plannedOn, votedOn quantity.Date) {
 	askedOn = earliest(p.Willingness.firstPublishedOn(), p.Outside.AskedOn)
 	plannedOn = earliest(p.Plan.PublishedOn, p.Outside.ShownOn)
@@ -215,7 +217,8 @@ func (v Votes) firstPublishedOn() quantity.Date {
 	return first
 }
 
-// current returns the vote to follow: the one that has passed, else one that runs, a draft, or the last that ended.
+// current returns the most relevant vote: the one that has passed, else a running one, else a draft, else the last that
+// ended.
 func (v Votes) current() way.Vote {
 	if v.Counted.State == way.Passed {
 		return v.Counted
@@ -223,7 +226,7 @@ func (v Votes) current() way.Vote {
 	for _, matches := range []func(way.Vote) bool{
 		way.Vote.IsRunning,
 		func(one way.Vote) bool { return one.State == way.Draft },
-		func(one way.Vote) bool { return one.State != way.Passed }, // a yes that the gate does not read is superseded
+		func(one way.Vote) bool { return one.State != way.Passed }, // a passed vote other than Counted is superseded
 	} {
 		if i := slices.IndexFunc(v.All, matches); i >= 0 {
 			return v.All[i]
@@ -232,7 +235,7 @@ func (v Votes) current() way.Vote {
 	return way.Vote{}
 }
 
-// earliest returns the first of the days that are known.
+// earliest returns the earliest of the non-empty dates.
 func earliest(days ...quantity.Date) quantity.Date {
 	var first quantity.Date
 	for _, day := range days {
@@ -243,11 +246,13 @@ func earliest(days ...quantity.Date) quantity.Date {
 	return first
 }
 
-// gateOf is the gate that each stage leads to. The stages before it lead to the survey's.
+// gateOf maps each stage to the project step that it leads to. Stages that are not listed, before these, lead to the
+// survey step.
 var gateOf = map[Stage]Step{StageScheme: Design, StageVote: Design, StageWorks: Construction,
 	StageAcceptance: Acceptance, StageEvaluation: Evaluation}
 
-// lastStageOf is the stage that ends with each gate. Its gaps belong to that stage, unless stageOfGap names an earlier.
+// lastStageOf maps each project step to the stage that ends with it. The step's unmet conditions belong to that stage,
+// unless stageOfGap names an earlier one.
 var lastStageOf = map[Step]Stage{Survey: StageWillingness, Design: StageVote, Construction: StageWorks,
 	Acceptance: StageAcceptance, Evaluation: StageEvaluation}
 
@@ -255,14 +260,14 @@ var stageOfGap = map[string]Stage{GapEligibility: StageSurvey, "publicity": Stag
 
 func (p *Progress) newLack(gate Step, g Gap, next *way.Step) Lack {
 	step := p.offerRecord(p.stepFor(g))
-	if step.Code == way.CollectAnswers { // the gate does not know of a survey until it has ended
+	if step.Code == way.CollectAnswers { // the conditions ignore a survey until it has ended
 		g.Message = "问卷调查到" + step.DueOn.Words() + "为止，尚未结束"
 	}
-	if g.Code == GapEligibility && (next == nil || next.Code != codeAskCounty) { // that step says it all
+	if g.Code == GapEligibility && (next == nil || next.Code != codeAskCounty) { // that step already has the explanation
 		g.Message = cmp.Or(p.ExplainRuledOut(), g.Message)
 	}
 	stage := cmp.Or(stageOfGap[g.Code], lastStageOf[gate])
-	if g.Code == codeComplete && gate == Survey { // it needs the project, and nothing more of the residents
+	if g.Code == codeComplete && gate == Survey { // this needs only the project, and nothing more from the residents
 		stage = StageScheme
 	}
 	return Lack{Code: g.Code, Message: g.Message, Link: step.Link, Stage: stage, Waiting: step.Waiting,
@@ -282,7 +287,7 @@ func (p *Progress) listLacking(stage Stage, next *way.Step) []Lack {
 			}
 		}
 	}
-	for _, step := range []Step{Survey, Design} { // each of these gates spans two stages
+	for _, step := range []Step{Survey, Design} { // each of these steps spans two stages
 		for _, g := range p.ownGaps(step) {
 			if stage == lastStageOf[step] && stageOfGap[g.Code] != "" {
 				lacking = append(lacking, p.newLack(step, g, next))
@@ -315,8 +320,8 @@ func (p *Progress) listOptional(stage Stage) []Lack {
 	return lacking
 }
 
-// listStanding returns what an earlier step still lacks. Of one that was completed with nothing missing, that is
-// only a consent which has been lost since.
+// listStanding returns the conditions that an earlier step still lacks. For a step that was completed with nothing
+// missing, that can only be a consent that has been lost since.
 func (p *Progress) listStanding(step Step) []Gap {
 	missing := p.ownGaps(step)
 	switch {
@@ -328,7 +333,7 @@ func (p *Progress) listStanding(step Step) []Gap {
 	return slices.DeleteFunc(missing, func(g Gap) bool { return g.Code != "willingness" && g.Code != "scheme" })
 }
 
-// ownGaps returns what a step lacks, apart from the step before it.
+// ownGaps returns a step's unmet conditions, except the completion of the previous step.
 func (p *Progress) ownGaps(step Step) []Gap {
 	return slices.DeleteFunc(p.Missing(step), func(g Gap) bool { return g.Code == codeStepBefore })
 }

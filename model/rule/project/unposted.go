@@ -11,7 +11,8 @@ func (p *Progress) HasUnpostedResult() bool {
 	return isLatestUnposted(p.Willingness, p.SchemeVotes)
 }
 
-// isLatestUnposted looks at the result on the scheme, and where there is none at that on willingness.
+// isLatestUnposted reports whether the latest scheme vote result, or else the latest willingness result, has not been
+// posted.
 func isLatestUnposted(willingness, scheme Votes) bool {
 	for _, votes := range []Votes{scheme, willingness} {
 		for _, v := range votes.All {

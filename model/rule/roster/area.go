@@ -9,7 +9,7 @@ import (
 	"gongdi/model/quantity"
 )
 
-// ErrAreaBlank says that nothing is written where an area should be.
+// ErrAreaBlank is returned when the text for an area is blank.
 var ErrAreaBlank = errors.New("no area is given")
 
 var (
@@ -18,18 +18,18 @@ var (
 	longDecimal = regexp.MustCompile(`^(-?[0-9]+\.[0-9]{2})([0-9]+)$`)
 )
 
-// ExactArea is an area in millionths of a square metre. Finer digits are the noise of a cell
-// that kept the number as a binary fraction, 104.93999999999999.
+// ExactArea is an area in millionths of a square metre. Finer digits are floating-point noise from a spreadsheet cell,
+// such as 104.93999999999999.
 type ExactArea int64
 
 const exactPerHundredth = 10_000
 
-// Round gives the nearest hundredth, half up, and whether that differs.
+// Round returns the area rounded half up to 0.01 m², and whether rounding changed it.
 func (a ExactArea) Round() (rounded quantity.Area, differs bool) {
 	return quantity.Area(a/exactPerHundredth + a%exactPerHundredth*2/exactPerHundredth), a%exactPerHundredth != 0
 }
 
-// String gives square metres with two decimals, or more where it has them.
+// String formats the area in square metres with two decimals, or more if it has them.
 func (a ExactArea) String() string {
 	if a < 0 {
 		return "-" + (-a).String()
@@ -45,8 +45,8 @@ func Area(text string) (quantity.Area, error) {
 	return rounded, err
 }
 
-// ReadExactArea reads an area (专有部分面积) as the office wrote it: full-width digits,
-// ㎡ or 平方米 after the number, 1,234.5.
+// ReadExactArea parses an area (专有部分面积) as offices write it. It accepts full-width digits, a unit such as ㎡ or 平方米, and
+// thousands separators (1,234.5).
 func ReadExactArea(text string) (ExactArea, error) {
 	s := strings.ToUpper(foldText(text))
 	if strings.Trim(s, "-/\\") == "" {

@@ -8,8 +8,9 @@ import (
 	"golang.org/x/text/unicode/norm"
 )
 
-// StandardCharacter returns the standard code of a character that has a second one: a private-use code of GBK,
-// a radical, or a compatibility ideograph. A traditional or variant form is another character, and stays.
+// StandardCharacter maps a duplicate encoding of a Chinese character (a GBK private-use code, a radical or a
+// compatibility ideograph) to its standard code point. Traditional and variant forms are different characters, and are
+// left unchanged.
 func StandardCharacter(r rune) rune {
 	if r >= 0xE000 && r <= 0xF8FF { // some of these are radicals
 		r = cmp.Or(gbkPrivateUse[r], r)

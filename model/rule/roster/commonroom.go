@@ -13,17 +13,17 @@ var commonRoom = regexp.MustCompile(`^(?:物业|物管|社区|配套|公建|公�
 	`(?:值班|保安|警卫|警务|收发|监控|消控|消防控制|活动|设备|锅炉|换热|热力|水?泵|水箱|电表|[强弱]电|垃圾)(?:用房|中心|[室房间站])|` +
 	`门房|岗亭|机房|开闭所|公厕|公共厕所|公共卫生间|架空层|楼梯间`)
 
-// FindCommonRoom returns the words by which a use or a room's name tells a room that serves the whole estate,
-// such as 配电室; empty for none. They are only a sign: the register says who owns it.
+// FindCommonRoom returns the words in a use or room name that indicate a common room of the estate, such as 配电室, or ""
+// for none. This is only a hint: the property register decides ownership.
 //
-// Law: Civil Code art. 274, 「建筑区划内的其他公共场所、公用设施和物业服务用房，属于业主共有」; art. 278
-// counts exclusive parts only.
+// Law: Civil Code art. 274, 「建筑区划内的其他公共场所、公用设施和物业服务用房，属于业主共有」; art. 278 counts exclusive parts only.
 func FindCommonRoom(text string) string {
-	if text == "住宅" || !strings.ContainsFunc(text, func(r rune) bool { return r > 0xff }) { // nearly every row
+	// fast path for nearly every row
+	if text == "住宅" || !strings.ContainsFunc(text, func(r rune) bool { return r > 0xff }) {
 		return ""
 	}
 	return commonRoom.FindString(strings.ReplaceAll(Fold(text), "非人防", ""))
 }
 
-// OtherUsePrinted is stored for an OtherUse that was checked and names no common room.
+// OtherUsePrinted is stored as the printed use of a home with OtherUse that was checked and is not a common room.
 const OtherUsePrinted = "其他"

@@ -1,6 +1,5 @@
-// Package roster reads what street offices write into lists of owners: the
-// numbers of documents, the labels of homes, areas, floors, names. It is pure;
-// the workbook around these texts is somebody else's.
+// Package roster parses the texts in street offices' owners' lists (业主名册): document numbers, home labels, areas, floors
+// and names. It is pure; reading the workbook itself is done elsewhere.
 package roster
 
 import (
@@ -11,16 +10,16 @@ import (
 	"gongdi/model/quantity"
 )
 
-// Kind says who an owner is before the law: a natural person or a body.
+// Kind says whether an owner is a natural person or an organisation.
 type Kind string
 
 // The kinds of owners.
 const (
-	Person       Kind = "person"       // 自然人, known by a resident number
-	Organisation Kind = "organisation" // 单位, known by a unified social credit code
+	Person       Kind = "person"       // 自然人, identified by a resident ID number
+	Organisation Kind = "organisation" // 单位, identified by a unified social credit code
 )
 
-// Check characters and weights of the two standards.
+// Check characters and length for resident ID numbers (GB 11643) and organisation codes (GB 32100).
 const (
 	residentChecks       = "10X98765432"
 	organisationAlphabet = "0123456789ABCDEFGHJKLMNPQRTUWXY"
@@ -32,10 +31,9 @@ var (
 	organisationWeights = [...]int{1, 3, 9, 27, 19, 26, 16, 17, 20, 29, 25, 13, 8, 24, 10, 30, 28}
 )
 
-// SoundResident reports whether a number keeps GB 11643-1999: 18 characters,
-// a day of birth that exists and is not after today, and the check character.
-// Residence permits of Hong Kong, Macao and Taiwan residents keep it too; the
-// old numbers of 15 digits need ExpandOldNumber first.
+// SoundResident reports whether a resident ID number is valid under GB 11643-1999: 18 characters, a real date of birth
+// not after today, and a correct check character. Residence permits of Hong Kong, Macao and Taiwan residents use the
+// same format. Old 15-digit numbers need ExpandOldNumber first.
 func SoundResident(number string, today quantity.Date) bool {
 	if len(number) != numberLength || number[0] == '0' || !allDigits(number[:17]) {
 		return false
@@ -56,8 +54,8 @@ func residentCheck(digits string) byte {
 	return residentChecks[sum%11]
 }
 
-// MayBeRounded reports whether a number of 18 digits looks as a spreadsheet leaves one that it took for
-// a quantity: with zeros after the 15th digit, or as the nearest float64.
+// MayBeRounded reports whether an 18-digit number looks as if a spreadsheet rounded it: it has zeros after the 15th
+// digit, or is exactly a float64.
 func MayBeRounded(number string) bool {
 	n, err := strconv.ParseUint(number, 10, 64)
 	if err != nil || len(number) != numberLength {
@@ -67,8 +65,8 @@ func MayBeRounded(number string) bool {
 	return n%1000 == 0 || bits.Len64(n)-bits.TrailingZeros64(n) <= mantissaBits
 }
 
-// SoundOrganisation reports whether a code keeps GB 32100-2015: 18 characters
-// of an alphabet without I, O, S, V and Z, and the check character.
+// SoundOrganisation reports whether a unified social credit code is valid under GB 32100-2015: 18 characters from an
+// alphabet without I, O, S, V and Z, and a correct check character.
 func SoundOrganisation(code string) bool {
 	if len(code) != numberLength {
 		return false
@@ -86,9 +84,8 @@ func SoundOrganisation(code string) bool {
 	return code[17] == organisationAlphabet[(31-sum%31)%31]
 }
 
-// CleanDocument gives a document number as it is compared: half-width,
-// upper-case, without spaces and punctuation around it. Marks for «none» give
-// the empty text.
+// CleanDocument normalises an identity document number for comparison: half-width, upper case, without spaces and
+// surrounding punctuation. A placeholder such as 无 becomes "".
 func CleanDocument(text string) string {
 	s := strings.ToUpper(foldText(text))
 	if _, after, labelled := strings.Cut(s, ":"); labelled {
@@ -108,8 +105,8 @@ var bodyEndings = []string{
 	"总厂", "商行", "酒店", "宾馆", "超市", "门市部", "经营部", "总站", "大队", "财政局", "管理局", "粮食局",
 }
 
-// NameKind guesses from the name alone; it serves where no document number
-// says more.
+// NameKind guesses from the name alone whether an owner is a person or an organisation. It is the fallback when no
+// document number decides.
 func NameKind(name string) Kind {
 	n, bare := len([]rune(name)), stripNotes(name)
 	for _, ending := range bodyEndings {

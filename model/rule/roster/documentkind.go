@@ -7,8 +7,8 @@ import (
 	"gongdi/model/quantity"
 )
 
-// DocumentKind is which document an owner's number is from (证件种类). It is
-// empty where nobody says so, and of an organisation, whose code is its own.
+// DocumentKind is the type of an owner's identity document (证件种类). It is empty if not stated, and for an organisation's
+// code.
 type DocumentKind string
 
 // The kinds of documents.
@@ -19,11 +19,11 @@ const (
 	HKMacaoPermit   DocumentKind = "hk_macao_permit"  // 港澳居民来往内地通行证 (回乡证)
 	TaiwanPermit    DocumentKind = "taiwan_permit"    // 台湾居民来往大陆通行证 (台胞证)
 	ResidencePermit DocumentKind = "residence_permit" // 港澳台居民居住证, 外国人永久居留身份证
-	OtherDocument   DocumentKind = "other"            // 户口簿 and whatever else
+	OtherDocument   DocumentKind = "other"            // 户口簿 and any other document
 )
 
-// The first word that a text contains decides: 港澳台居民居住证 is no 通行证,
-// 外国人永久居留身份证 no 身份证, and 香港身份证 no identity card of GB 11643.
+// documentWords maps keywords to document kinds. The first entry that matches decides, so 港澳台居民居住证 is not a 通行证, and
+// neither 外国人永久居留身份证 nor 香港身份证 is a GB 11643 identity card.
 var documentWords = []word[DocumentKind]{
 	{"", []string{"社会信用代码", "信用代码证", "营业执照"}},
 	{ResidencePermit, []string{"居住证", "永久居留", "永居"}},
@@ -35,15 +35,14 @@ var documentWords = []word[DocumentKind]{
 	{IDCard, []string{"身份证", "身份證", "公民身份", "idcard", "二代证"}},
 }
 
-// DocumentKindOf reads a kind as lists write it (证件类型): 护照, 士官证, 回乡证.
-// Words that name an organisation's code, and none, give the empty kind; what
-// is written but unknown, 户口簿 among it, is OtherDocument.
+// DocumentKindOf parses a document type as owners' lists write it (证件类型): 护照, 士官证, 回乡证. It returns "" for a blank text
+// or the name of an organisation's code, and OtherDocument for an unrecognised text, including 户口簿.
 func DocumentKindOf(text string) DocumentKind {
 	return decideByWords(text, documentWords, OtherDocument)
 }
 
-// Forms of the numbers, without spaces and marks within. A permit's last two
-// digits count its renewals and are left out on newer cards.
+// Formats of document numbers, without spaces and punctuation. A travel permit's last two digits count its renewals and
+// are left out on newer cards.
 var (
 	passportForm     = regexp.MustCompile(`^[A-Z0-9]*[0-9][A-Z0-9]*$`)
 	officerForm      = regexp.MustCompile(`^\p{Han}{0,6}[A-Z]{0,2}[0-9]{4,12}$`)
@@ -53,16 +52,16 @@ var (
 	otherForm        = regexp.MustCompile(`^[\p{Han}A-Z]*[0-9][\p{Han}A-Z0-9]{3,39}$`)
 	citizenLikeForm  = regexp.MustCompile(`^[0-9]{17}[0-9X]$`)
 
-	// plainPassport are those of this country, which nothing else looks like:
-	// E12345678, EA1234567, G12345678, and for service DE, SE, PE.
+	// plainPassport matches Chinese passport numbers, which resemble no other document: E12345678, EA1234567, G12345678,
+	// and DE, SE, PE for official passports.
 	plainPassport = regexp.MustCompile(`^(?:[EG][0-9]{8}|E[A-Z][0-9]{7}|[DSP]E?[0-9]{7,8})$`)
 	plainPermit   = regexp.MustCompile(`^[HM][0-9]{8}(?:[0-9]{2})?$`)
 	plainOfficer  = regexp.MustCompile(`^\p{Han}{1,3}字第?[0-9]{4,12}号?$`)
 )
 
-// CheckDocument reports whether a clean number can be one of its kind. Only
-// GB 11643 has a check character, which residence permits keep too; the others
-// are known by their form alone. The empty kind is judged as an identity card.
+// CheckDocument reports whether a normalised number is valid for the kind of document. Only GB 11643 numbers, which
+// residence permits also use, have a check character; the others are checked by format alone. The empty kind is treated
+// as an identity card.
 func CheckDocument(kind DocumentKind, number string, today quantity.Date) bool {
 	core := documentCore(number)
 	switch kind {
@@ -78,20 +77,19 @@ func CheckDocument(kind DocumentKind, number string, today quantity.Date) bool {
 		return taiwanForm.MatchString(core)
 	case ResidencePermit:
 		return SoundResident(number, today) || oldResidenceForm.MatchString(core)
-	case OtherDocument: // a booklet (户口簿) holds its people's identity numbers
+	case OtherDocument: // a household register (户口簿) contains its members' ID numbers
 		return otherForm.MatchString(core) && (!citizenLikeForm.MatchString(core) || SoundResident(core, today) ||
 			SoundOrganisation(core))
 	}
 	return false
 }
 
-// JudgeDocument says whose a clean number is, from which document, and whether
-// it is sound. Kind is what the list or the office says, or empty.
+// JudgeDocument classifies a normalised document number. It returns the kind of owner, the kind of document, and
+// whether the number is valid. kind is the type stated by the list or the office, or empty.
 //
-// Choice: without a kind a number is a resident's or an organisation's, as ever;
-// only forms that nothing else has, E12345678, H12345678 and 军字第1234567号, are
-// taken for the passport, permit or officer's card that they are. Numbers of
-// digits alone, as on 台胞证, may be cut identity numbers, and need their kind.
+// Choice: without a kind, a number is taken as a resident ID or an organisation's code. Only unambiguous formats
+// (E12345678, H12345678 and 军字第1234567号) are recognised as a passport, permit or officer's card. All-digit numbers, as
+// on 台胞证, may be truncated ID numbers, and need their kind stated.
 func JudgeDocument(kind DocumentKind, number, name string, today quantity.Date) (Kind, DocumentKind, bool) {
 	if number == "" {
 		return NameKind(name), "", false
@@ -110,7 +108,8 @@ func JudgeDocument(kind DocumentKind, number, name string, today quantity.Date) 
 	return ownerKindOf(kind, name), kind, kind != ""
 }
 
-// ownerKindOf: a body may have an old code of another sort, a person any document.
+// ownerKindOf returns Person for a specific personal document. Otherwise it guesses from the name, because an
+// organisation may have an old code of another kind.
 func ownerKindOf(kind DocumentKind, name string) Kind {
 	if kind == "" || kind == OtherDocument {
 		return NameKind(name)
@@ -118,8 +117,8 @@ func ownerKindOf(kind DocumentKind, name string) Kind {
 	return Person
 }
 
-// residentDocument tells residence permits from identity cards: 81 to 83 are of
-// Hong Kong, Macao and Taiwan, 9 of foreigners.
+// residentDocument returns whether a GB 11643 number belongs to a residence permit or an identity card. Permits begin
+// with 81 to 83 (Hong Kong, Macao, Taiwan) or 9 (foreigners).
 func residentDocument(number string) DocumentKind {
 	if number[0] == '9' || number[0] == '8' && strings.Contains("123", number[1:2]) {
 		return ResidencePermit
@@ -139,7 +138,7 @@ func plainKind(number string) DocumentKind {
 	return ""
 }
 
-// documentCore is a number without marks: 军1234567 of 军字第1234567号.
+// documentCore returns a number without punctuation and filler characters: 军1234567 for 军字第1234567号.
 func documentCore(number string) string {
 	return strings.Map(func(r rune) rune {
 		if r < '0' || r > '9' && r < 'A' || r > 'Z' && r < 0x80 || strings.ContainsRune("字第号號", r) {
@@ -149,11 +148,9 @@ func documentCore(number string) string {
 	}, number)
 }
 
-// DocumentKey is what two numbers have in common when they are from the same
-// document of one person. Citizens' numbers and organisations' codes are one
-// space whatever the document is called; others are one within their kind, and
-// a permit stays the same when it is renewed. Other documents may be a whole
-// family's, as 户口簿 is, and are one person's only with the name.
+// DocumentKey returns a key that is equal for two numbers from the same document of one person. Resident ID numbers and
+// organisation codes share one namespace, whatever the kind; other numbers are compared within their kind, ignoring a
+// permit's renewal count. An OtherDocument, such as a 户口簿, may belong to a whole family, so its key includes the name.
 func DocumentKey(kind DocumentKind, number, name string) string {
 	core := documentCore(number)
 	switch {
@@ -169,9 +166,8 @@ func DocumentKey(kind DocumentKind, number, name string) string {
 	return string(kind) + ":" + core
 }
 
-// DocumentEnd is how the last characters of a number are told: letters and
-// digits only. A permit's count of renewals is left out; of a shorter number it
-// is the whole, and nothing of one with fewer than four.
+// DocumentEnd returns the last length letters and digits of a document number, ignoring a permit's renewal count. It
+// returns all of a shorter number, and "" for one with fewer than four.
 func DocumentEnd(kind DocumentKind, number string, length int) string {
 	_, core, ok := strings.Cut(DocumentKey(kind, number, ""), ":")
 	if !ok {

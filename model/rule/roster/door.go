@@ -6,8 +6,8 @@ import (
 	"strings"
 )
 
-// Lists, searches and bank notes all read a door in the same steps: FoldDoor, then Building and Unit for the parts
-// that have a word, Home.Continue for the numbers after them, and ReadDoor for the room.
+// Lists, searches and bank remarks all parse a door number in the same steps: FoldDoor, then Building and Unit for the
+// parts marked by a word, Home.Continue for the numbers after them, and ReadDoor for the room.
 
 var (
 	otherSpellings = strings.NewReplacer("棟", "栋", "單", "单", "號", "号", "樓", "楼", "層", "层", "戶", "户", "區", "区",
@@ -20,7 +20,8 @@ var (
 	codedDoor    = regexp.MustCompile(`^([0-9]{1,2})([0-9]{2}|[^0-9]+)$`)
 )
 
-// FoldDoor returns a text in one spelling of width, case and hyphens. A space stays only between two numbers.
+// FoldDoor normalises the width, case and hyphens of a text with a door number. A space is preserved only between two
+// numbers.
 func FoldDoor(text string) string {
 	const numbers = "0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ" + Numerals
 	var b strings.Builder
@@ -42,10 +43,10 @@ func FoldDoor(text string) string {
 	return s
 }
 
-// DoorForm is how a room says its floor.
+// DoorForm is the way in which a room number indicates its floor.
 type DoorForm int
 
-// The forms. Only custom says that a hyphenated or coded room begins with its floor.
+// The forms of a room number. That a hyphenated or coded room begins with its floor is only a convention.
 const (
 	NoFloor    DoorForm = iota // 西户, 2, 商铺1
 	NamedFloor                 // 3楼2, 3楼302, 3F2
@@ -53,10 +54,10 @@ const (
 	Coded                      // 302, 3西
 )
 
-// Door is a room without its spelling: 302, 3-2 and 3层02号 are door 2 on floor 3.
+// Door is a parsed room number, independent of spelling: 302, 3-2 and 3层02号 are all door 2 on floor 3.
 type Door struct {
 	Floor      int
-	Name       string // empty for a floor alone
+	Name       string // empty if only a floor is given
 	Form       DoorForm
 	AfterFloor string // the room that follows a named or hyphenated floor: 302 of 3楼302
 }
@@ -86,7 +87,7 @@ func ReadDoor(room string) Door {
 	return d
 }
 
-// Key is the same for all spellings of a door.
+// Key returns a string that is the same for all spellings of a door number.
 func (d Door) Key() string {
 	if d.Form == NoFloor {
 		return d.Name
@@ -94,7 +95,8 @@ func (d Door) Key() string {
 	return RoomOnFloor(d.Floor, d.Name)
 }
 
-// IsDoorOfFloor reports whether a normalised room may come again on the next floor: 西户, 2, A.
+// IsDoorOfFloor reports whether a normalised room names a door without its floor, and so may repeat on every floor: 西户,
+// 2, A.
 func IsDoorOfFloor(room string) bool {
 	if allDigits(room) {
 		return len(room) <= 2
@@ -102,8 +104,8 @@ func IsDoorOfFloor(room string) bool {
 	return doorOfFloor.MatchString(room)
 }
 
-// ShortenDoor returns one word for such a door: 西 for 西户 and 西边.
+// ShortenDoor removes the suffix from a door's name: it returns 西 for 西户 and 西边.
 func ShortenDoor(door string) string { return strings.TrimRight(door, "户边侧室门套") }
 
-// RoomOnFloor returns the room of such a door with its floor: 3楼西户.
+// RoomOnFloor joins a floor and a door's name into a room label, such as 3楼西户.
 func RoomOnFloor(floor int, door string) string { return strconv.Itoa(floor) + "楼" + door }

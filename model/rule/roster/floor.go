@@ -11,10 +11,9 @@ var (
 	floorStart = regexp.MustCompile(`^(?:F)?(B|-|负|地下)?(?:F)?([0-9]{1,6})(?:层|楼|F)?($|[-/~至到跃+、,;及和东西左右商门铺住])`)
 )
 
-// Floor reads a floor (楼层) as the office wrote it: 3, 3层, 三楼, 5F; -1, 负1,
-// B1, 地下一层; 2/7, the second of seven; 5-6, a maisonette, counts where it
-// begins. False when the text does not say a number: 顶层, 架空层, 吊一层 depend
-// on the slope. A floor is never read out of a room number.
+// Floor parses a floor (楼层) as offices write it: 3, 3层, 三楼, 5F; -1, 负1, B1, 地下一层; 2/7 (the second of seven); 5-6 (a
+// maisonette, counted where it begins). It reports false if the text has no number: 顶层, 架空层 and 吊一层 depend on the
+// slope. It never derives a floor from a room number.
 func Floor(text string) (int, bool) {
 	if n, err := strconv.ParseUint(text, 10, 8); err == nil && len(text) <= 2 {
 		return int(n), true

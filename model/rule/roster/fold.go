@@ -9,8 +9,8 @@ import (
 	"golang.org/x/text/unicode/norm"
 )
 
-// foldText gives a text in one spelling: compatibility forms resolved (NFKC), no
-// white space or invisible characters, one sort of hyphen and bracket.
+// foldText normalises a text: it applies NFKC, removes white space and invisible characters, and unifies hyphens and
+// brackets.
 func foldText(text string) string {
 	if isPlain(text) {
 		return text
@@ -42,8 +42,7 @@ func foldRune(r rune) rune {
 	return r
 }
 
-// isPlain reports whether fold has nothing to do: visible ASCII and the common
-// ideographs, of which most cells consist.
+// isPlain reports whether s needs no normalising: it has only visible ASCII and common ideographs, as most cells do.
 func isPlain(s string) bool {
 	for _, r := range s {
 		common := r >= 0x4e00 && r <= 0x9fff || r == '、'
@@ -54,39 +53,36 @@ func isPlain(s string) bool {
 	return true
 }
 
-// Compact gives a text in one spelling of width, hyphens and brackets, without
-// white space.
+// Compact normalises the character width, hyphens and brackets of a text, and removes white space.
 func Compact(text string) string { return foldText(text) }
 
-// Fold gives a text as headings and fixed words are compared:
-// compact, and in lower case.
+// Fold normalises a text like Compact and converts it to lower case, for comparing headings and keywords.
 func Fold(text string) string { return strings.ToLower(foldText(text)) }
 
-// errorValue is what spreadsheets show in a cell that they cannot compute.
+// errorValue matches spreadsheet error values such as #N/A.
 var errorValue = regexp.MustCompile(`^#(?:n/a|ref!|value!|name\?|div/0!|num!|null!|spill!|calc!|getting_data|#+$)`)
 
-// IsBlank reports whether a text says nothing: empty, or one of the marks that
-// people put where there is nothing to say.
+// IsBlank reports whether a text is empty or only a placeholder, such as 无, N/A or a dash.
 func IsBlank(text string) bool {
 	if text != "" && text[0] >= '0' && text[0] <= '9' {
 		return false
 	}
 	if first, _ := utf8.DecodeRuneInString(text); first >= 0x4e00 && first <= 0x9fff && !strings.ContainsRune("无没不未暂空待",
 		first) {
-		return false // no word for nothing begins so
+		return false // no placeholder word begins with this character
 	}
 	switch s := strings.Trim(Fold(text), "()<>"); s {
 	case "无", "没有", "不详", "未知", "暂无", "空", "空白", "待补", "待查", "未填写":
 		return true
 	case "null", "n/a", "na", "nan", "nat", "none", "nil", "undefined", "\\n", "-nan", "1.#qnan", "missing", "(null)":
-		return true // what programs write for nothing
+		return true // placeholders written by programs
 	default:
 		return strings.Trim(s, "-/\\_.*。、,;:") == "" || errorValue.MatchString(s)
 	}
 }
 
-// Clean gives a text as it is kept: trimmed, without invisible characters,
-// inner white space collapsed, at most limit characters.
+// Clean prepares a text for storage: it trims it, removes invisible characters, collapses inner white space and cuts it
+// to limit characters.
 func Clean(text string, limit int) string {
 	if isPlain(text) && len(text) <= limit {
 		return text
@@ -109,8 +105,8 @@ func Clean(text string, limit int) string {
 
 var wideBrackets = strings.NewReplacer("(", "（", ")", "）")
 
-// PlaceName gives the name of an estate or a community in one spelling, with
-// the full-width brackets that names are printed with.
+// PlaceName normalises the name of an estate or a community, using the full-width brackets with which names are
+// printed.
 func PlaceName(text string) string {
 	s := wideBrackets.Replace(foldText(text))
 	if IsBlank(s) {

@@ -5,27 +5,28 @@ import (
 	"strings"
 )
 
-// A Home is where a home is within its estate, in normalised words: 1栋, 1单元,
-// 101. Building and Unit may be empty; without Room it is no home.
+// A Home is the normalised address of a home within its estate: 1栋, 1单元, 101. Building and Unit may be empty, but Room
+// is required.
 type Home struct{ Building, Unit, Room string }
 
 const number = `(?:[A-Z]?[0-9]+|[` + Numerals + `]+|[A-Z]|[甲乙丙丁戊己庚辛])`
 
-// UnitNumber is the pattern of what stands before 单元.
+// UnitNumber is the regular expression for a stairwell's number, the part before 单元.
 const UnitNumber = `(?:` + number + `|[东南西北中左右])`
 
 var (
 	fullLabel = regexp.MustCompile(`^.*?((?:[0-9` + Numerals + `]+[期区])?` + number +
 		`(?:甲|乙|丙|丁)?(?:号?[栋幢]|号楼|#楼|#|座))(.*)$`)
-	// 2楼, 2号, 2- and 综合楼 are buildings only before a stairwell.
+	// beforeUnit matches 2楼, 2号, 2- and 综合楼, which name a building only when a stairwell follows.
 	beforeUnit = regexp.MustCompile(`^(?:(` + number + `)[-楼号 ]|(\p{Han}{1,3}楼))(` + UnitNumber + `单元[0-9].*)$`)
 	unitLabel  = regexp.MustCompile(`^[-/,、]?第?(` + UnitNumber + `(?:号?单元|门洞))(.*)$`)
-	// 2门 is a stairwell only before a room with its floor, or at the end of a building's cell.
+	// gateAndRoom and buildingAndGate match 2门, which names a stairwell only before a room with its floor, or at the end
+	// of a building's cell.
 	gateAndRoom     = regexp.MustCompile(`^(` + UnitNumber + `号?[门梯])[-,、/]?(.+)$`)
 	buildingAndGate = regexp.MustCompile(`([栋幢座楼#]` + number + `)号?[门梯]$`)
 	unitAndRoom     = regexp.MustCompile(`^([0-9]{1,2}|[A-Z])[-/_.# ](.+)$`)
 	floorAndRoom    = regexp.MustCompile(`^[-/]?(?:` + number + `(?:层|楼))-?([0-9]{3,}.*)$`)
-	// 1/1/101, 1 1 101, 1.1.3.2
+	// otherMarks matches addresses with separators other than hyphens: 1/1/101, 1 1 101, 1.1.3.2.
 	otherMarks = regexp.MustCompile(`^(?:[A-Z]?[0-9]{1,2}|[A-Z])(?:(?:[/_. ](?:[0-9]{1,2}|[A-Z])[/_. ]|[/_])` +
 		`[0-9]{3,4}[^/_. ]*|(?:[/_. ][1-9][0-9]?){2}[/_. ][0-9]{1,4})$`)
 	asHyphens  = strings.NewReplacer("/", "-", "_", "-", ".", "-", " ", "-")
@@ -37,14 +38,12 @@ var (
 	twoParts     = regexp.MustCompile(`^([A-Z]?[0-9]+|[A-Z])-([0-9]{3,}[0-9A-Z]*[甲乙丙丁]?)$`)
 )
 
-// Place reads where a home is from the three cells for it. Each of them may
-// hold more than its own part: a room cell 1栋1单元101, 1-1-101 or 2-301, a
-// building cell 1栋2单元. What a cell of its own says goes before what is read
-// out of another.
+// Place parses a home's address from its building, stairwell and room cells. A cell may hold more than its own part:
+// 1栋1单元101, 1-1-101 or 2-301 in the room cell, 1栋2单元 in the building cell. A part's own cell takes precedence over a
+// value found in another cell.
 //
-// Choice: of two numbers in the room cell the first is the stairwell when the
-// building is known, else the building, and only when the second has three
-// digits; 3-1 alone is a room (third floor, first door).
+// Choice: of two numbers in the room cell the first is the stairwell if the building is known, else the building, and
+// only if the second has three digits; 3-1 alone is a room (third floor, first door).
 func Place(building, unit, room string) Home {
 	var h Home
 	h.Building, h.Unit = splitBuilding(building, unit)
@@ -71,7 +70,8 @@ func Place(building, unit, room string) Home {
 	return h
 }
 
-// Continue reads the numbers that follow a building or a stairwell in one text, such as the 1-3-2 of 2栋1-3-2.
+// Continue returns h completed with the numbers that follow a building or a stairwell in one text, such as the 1-3-2 of
+// 2栋1-3-2.
 func (h Home) Continue(rest string) Home {
 	if m := unitAndRoom.FindStringSubmatch(rest); m != nil && h.Building != "" && h.Unit == "" {
 		room := asHyphens.Replace(m[2])
@@ -81,21 +81,20 @@ func (h Home) Continue(rest string) Home {
 			rest = room
 		}
 	}
-	if h.Building != "" || h.Unit == "" { // no building follows its stairwell
+	if h.Building != "" || h.Unit == "" { // a building never follows its stairwell
 		rest = h.shortenRoom(rest)
 	}
 	h.Room = Room(rest)
 	return h
 }
 
-// hasFloor reports whether a room is a floor and a door on it.
+// hasFloor reports whether a room number consists of a floor and a door on it.
 func hasFloor(room string) bool {
 	d := ReadDoor(Room(room))
 	return d.Form != NoFloor && IsDoorOfFloor(d.Name)
 }
 
-// splitBuilding takes a stairwell out of the building's cell, or a building
-// out of the stairwell's.
+// splitBuilding returns the normalised building and stairwell, even if one of the two cells contains both.
 func splitBuilding(building, unit string) (string, string) {
 	if isNormalLabel(building, "栋") && (unit == "" || isNormalLabel(unit, "单元")) {
 		return building, unit
@@ -136,8 +135,8 @@ func roomLabel(text string) string {
 	return s
 }
 
-// readLabel takes building and stairwell off the front of a full label and
-// gives what is left, the room.
+// readLabel parses the building and stairwell at the start of a full label, and returns them with the rest, which is
+// the room.
 func readLabel(s string) (Home, string) {
 	var h Home
 	if allDigits(s) || !strings.ContainsAny(s, "栋幢楼#座单洞") {
@@ -161,7 +160,7 @@ func readLabel(s string) (Home, string) {
 	return h, strings.Trim(rest, "-,、/")
 }
 
-// shortenRoom takes the numbers of building and stairwell off 1-1-101 and 1-101.
+// shortenRoom moves the building and stairwell numbers of 1-1-101 or 1-101 into h, and returns the room.
 func (h *Home) shortenRoom(room string) string {
 	if !strings.Contains(room, "-") {
 		return room
@@ -197,11 +196,11 @@ func (h *Home) matchesPlace(building, unit string) bool {
 	return (h.Building == "" || h.Building == Building(building)) && (h.Unit == "" || h.Unit == Unit(unit))
 }
 
-// AreSeveral reports whether a room's cell holds several: 101、102 or 101-102.
+// AreSeveral reports whether a room cell lists several rooms: 101、102 or 101-102.
 func AreSeveral(room string) bool { return severalRooms.MatchString(room) }
 
-// Section reads a line that only says which building, or which stairwell, the
-// lines below it belong to: 1栋, 2号楼1单元, 东楼.
+// Section parses a heading row that only names the building or stairwell of the rows below it: 1栋, 2号楼1单元, 东楼. It
+// reports false for any other text.
 func Section(text string) (Home, bool) {
 	if s := foldText(text); besideOthers.MatchString(s) {
 		return Home{Building: Building(s)}, true

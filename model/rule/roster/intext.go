@@ -10,11 +10,11 @@ var (
 	documentLabel = regexp.MustCompile(`身份证|证件号|身份号`)
 )
 
-// MaskNumbersIn hides the resident numbers in a public text, also those written in groups. Only the county's six
-// digits stay: the last six, with the name, would bind a stranger to the home.
+// MaskNumbersIn masks the resident ID numbers in a public text, including those written in groups. Only the first six
+// digits (the county) stay visible: with the last six and the name, a stranger could bind to the home.
 func MaskNumbersIn(text string) string {
 	const labelLength = 12
-	const beforeDatedCodes = "2009-12-31" // a later date may be that of a project's code
+	const beforeDatedCodes = "2009-12-31" // a number with a later date may be a project code
 	characters := []rune(text)
 	outline := outlineRemark(characters)
 	groups := digitGroup.FindAllStringIndex(outline, -1)

@@ -5,8 +5,7 @@ import (
 	"strings"
 )
 
-// What ends the number of a building, a stairwell or a home; longer words
-// first.
+// Suffixes that follow the number of a building, a stairwell or a home; longer words first.
 var (
 	buildingWords = []string{"号楼栋", "号楼", "#楼", "号栋", "号幢", "#栋", "#幢", "栋楼", "幢楼", "栋", "幢", "#", "座", "号", "楼"}
 	unitWords     = []string{"号单元", "单元号", "单元", "号梯", "号门", "门洞", "梯", "门", "号", "#"}
@@ -17,14 +16,14 @@ const sides = "甲乙丙丁戊己庚辛东南西北中左右"
 
 var (
 	numbered = regexp.MustCompile(`^(.*?)([0-9]+|[` + Numerals + `]+|[A-Z]|[` + sides + `])$`)
-	// numberedPart may stand before the A of 1期A栋; 城 of 城东楼 may not.
+	// numberedPart matches the prefixes allowed before a building's number or letter: 1期 in 1期A栋, but not 城 in 城东楼.
 	numberedPart = regexp.MustCompile(`^(?:.*[期区号])?[-0-9A-Z.]*$`)
 	simpleLabel  = regexp.MustCompile(`^(?:[A-Z]?[0-9]+(?:[-.][0-9]+)?[A-Z甲乙丙丁]?|[A-Z]|[` + sides + `]|[` + Numerals +
 		`]+)$`)
 )
 
-// Building gives the one word for a building (楼栋): 1栋 for 1幢, 1号楼, 1#, 一栋
-// or a bare 1; A栋 for a座. A building with a name of its own keeps it.
+// Building normalises a building's label (楼栋): 1栋 for 1幢, 1号楼, 1#, 一栋 or a bare 1; A栋 for a座. A building with a proper
+// name keeps that name.
 func Building(text string) string { return WithoutZeros(normalizeOrdinal(text, buildingWords, "栋")) }
 
 // CutZone splits 2期1栋 into 2期 and 1栋, and 东区1栋 likewise.
@@ -36,8 +35,7 @@ func CutZone(building string) (zone, rest string) {
 	return building[:at+len("期")], building[at+len("期"):]
 }
 
-// Unit gives the one word for a stairwell (单元): 1单元 for 一单元 or a bare 1.
-// It is empty where there is none.
+// Unit normalises a stairwell's label (单元): 1单元 for 一单元 or a bare 1. It returns "" if there is no stairwell.
 func Unit(text string) string {
 	if isNormalLabel(text, "单元") {
 		return text
@@ -74,13 +72,14 @@ func normalizeOrdinal(text string, words []string, word string) string {
 	return numeralsToDigits(m[1]) + ReadNumeral(m[2]) + word
 }
 
-// isNormalLabel reports whether a label is its own one word already, as in most lists.
+// isNormalLabel reports whether a label is already normalised: digits without a leading zero, followed by word. Most
+// labels are.
 func isNormalLabel(text, word string) bool {
 	digits, ok := strings.CutSuffix(text, word)
 	return ok && len(digits) <= 10 && allDigits(digits) && digits[0] != '0'
 }
 
-// foldLabel folds, and keeps labels to a length that fits a door.
+// foldLabel normalises a label's characters, converts it to upper case and cuts it to 40 characters.
 func foldLabel(text string) string {
 	s := wholeNumber(strings.ToUpper(foldText(text)))
 	if r := []rune(s); len(r) > 40 {
@@ -98,8 +97,7 @@ func cutWord(s string, words []string) (string, bool) {
 	return s, false
 }
 
-// WithoutZeros drops the zeros before each number, as in 01栋, 0101 and 商铺01.
-// What is 0 alone stays.
+// WithoutZeros removes the leading zeros of each number in s, as in 01栋, 0101 and 商铺01. A lone 0 is preserved.
 func WithoutZeros(s string) string {
 	isDigit := func(i int) bool { return i >= 0 && i < len(s) && s[i] >= '0' && s[i] <= '9' }
 	for i := 0; i < len(s); i++ {
@@ -110,8 +108,8 @@ func WithoutZeros(s string) string {
 	return s
 }
 
-// Room gives the one word for a home within its stairwell (房号): 101 for 101室,
-// 0101, １０１, 一〇一 or the number 101. Words such as 商铺1 or 501跃 stay.
+// Room normalises a room number (房号): 101 for 101室, 0101, １０１, 一〇一 or the number 101. Labels such as 商铺1 or 501跃 are
+// unchanged.
 func Room(text string) string { return WithoutZeros(roomWithZeros(text)) }
 
 func roomWithZeros(text string) string {
@@ -140,14 +138,13 @@ func endsLikeNumber(s string) bool {
 	return last >= "0" && last <= "9" || last >= "A" && last <= "Z" || strings.Contains("甲乙丙丁号", last)
 }
 
-// Key identifies a home within its estate. Labels that mean the same door give
-// the same key, also those that were stored before they had one word: 0101 is
-// 101, 01栋 is 1栋.
+// Key returns a string that identifies a home within its estate. Different spellings of one address have the same key,
+// including labels stored without normalisation: 0101 is 101, 01栋 is 1栋.
 func Key(building, unit, room string) string {
 	return Building(building) + "/" + Unit(unit) + "/" + Room(room)
 }
 
-// SortKey orders labels as people do: 2栋 before 10栋. It compares as bytes.
+// SortKey returns a key whose byte order sorts labels naturally: 2栋 before 10栋.
 func SortKey(label string) string {
 	var b strings.Builder
 	for i := 0; i < len(label); {

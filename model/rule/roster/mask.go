@@ -5,8 +5,8 @@ import "strings"
 var compoundSurnames = strings.Fields("欧阳 太史 端木 上官 司马 东方 独孤 南宫 万俟 闻人 夏侯 诸葛 尉迟 公羊 赫连 澹台 皇甫 宗政 濮阳 公冶 太叔 申屠 公孙 慕容 仲孙 钟离 " +
 	"长孙 宇文 司徒 鲜于 司空 令狐 百里 呼延 东郭 南门 羊舌 微生 左丘 西门 第五")
 
-// MaskName hides a name: 张*, 张*三, 欧阳**. A body keeps its first and last
-// two characters, which are its place and its sort.
+// MaskName masks a name: 张*, 张*三, 欧阳**. An organisation's name keeps its first and last two characters, which show its
+// place and its type.
 func MaskName(kind Kind, name string) string {
 	name = StandardText(name)
 	r := []rune(name)
@@ -34,8 +34,8 @@ func hasCompoundSurname(name string) bool {
 	return false
 }
 
-// MaskDocument keeps the first six and the last four characters, the county
-// and what a clerk asks back; a shorter number keeps a third.
+// MaskDocument masks a document number except for the first six characters (the county) and the last four (which a
+// clerk asks for). Of a number shorter than 15 characters, only the last third stays visible.
 func MaskDocument(number string) string {
 	r := []rune(number)
 	if len(r) < 15 {
@@ -44,8 +44,7 @@ func MaskDocument(number string) string {
 	return string(r[:6]) + strings.Repeat("*", 8) + string(r[len(r)-4:])
 }
 
-// MaskPhone gives 138****1234, and of a landline the area code and the last
-// three digits.
+// MaskPhone masks a phone number: 138****1234 for a mobile. A landline keeps its area code and its last three digits.
 func MaskPhone(phone string) string {
 	r := []rune(phone)
 	switch {
@@ -61,8 +60,8 @@ func MaskPhone(phone string) string {
 	return "****" + string(r[len(r)-3:])
 }
 
-// MaskCertificate keeps the last four characters of a certificate's number
-// (不动产权证号), the closing 号 not counted.
+// MaskCertificate masks a title certificate number (不动产权证号) except for at most its last four characters, not counting
+// the final 号.
 func MaskCertificate(number string) string {
 	r := []rune(strings.TrimSuffix(number, "号"))
 	if len(r) == 0 {

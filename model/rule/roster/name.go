@@ -6,18 +6,18 @@ import (
 	"unicode"
 )
 
-// OwnerNames are the people that a cell of owners names (产权人).
+// OwnerNames is the result of parsing one owners' cell (产权人) of a list.
 type OwnerNames struct {
-	Names        []string // tenants too, because numbers and phones are listed in the same order
-	tenants      []int    // indexes of Names
+	Names        []string // includes tenants, because document numbers and phones are listed in the same order
+	tenants      []int    // indexes into Names
 	hasRoleWords bool
 
-	Aside bool // something beside a name may be another's: 张三（李四代）
-	More  bool // others are meant and not named: 李四等3人, 王五夫妇
-	Notes bool // something beside the names was taken off
+	Aside bool // a note beside a name may refer to another person: 张三（李四代）
+	More  bool // further owners are implied but not named: 李四等3人, 王五夫妇
+	Notes bool // text other than names was removed
 }
 
-// What stands beside names and is no part of them.
+// Patterns for text that appears beside names and is not part of them.
 var (
 	besideName = regexp.MustCompile(`[0-9]+\*+[0-9Xx]*|(?:\+?86[- ]?)?1[3-9][0-9][- ]?[0-9]{4}[- ]?[0-9]{4}|` +
 		`0[0-9]{2,3}-?[0-9]{7,8}|[0-9]{17}[0-9Xx]|[0-9.]+[%％]|[0-9]+/[0-9]+|` +
@@ -26,26 +26,25 @@ var (
 		`产权人|共有人|权利人|房主|已故)(\p{Han}{2,4})$`)
 	shares       = regexp.MustCompile(`[0-9]+/[0-9]+`)
 	andOthers    = regexp.MustCompile(`[等及]?(?:共)?[0-9一二三四五六七八九十两几多]*(?:人|户|位)(?:共有)?$`)
-	sameAs       = regexp.MustCompile(`^同(?:.*[0-9]|户主|业主|房主|产权人|[左右前后下])`) // 同101: whoever owns that home
+	sameAs       = regexp.MustCompile(`^同(?:.*[0-9]|户主|业主|房主|产权人|[左右前后下])`) // 同101 means the owner of that home
 	twoNames     = regexp.MustCompile(`^(\p{Han}{2,4})(?:以及|和|与|及)(\p{Han}{2,4})$`)
 	joinedNames  = regexp.MustCompile(`^\p{Han}{2,3}(?:[-&+＋＆~～—]+\p{Han}{2,3})+$`) // 张三+李四+王五
 	coupleSuffix = regexp.MustCompile(`(?:夫妇|夫妻|一家|全家|两口子)$`)
 	plainAside   = regexp.MustCompile(`^(?:户主|业主|产权人|房主|权利人|共有人?|本人|代表|男|女|夫|妻|丈夫|妻子|配偶|父|母|父亲|母亲|子|儿子|女儿|长子|次子|长女|` +
 		`已故|故|去世|已去世|死亡|单独所有|共同共有|按份共有|汉族|电话|联系电话|手机|身份证号?码?|[-0-9Xx./%:：]*)*$`)
 	namesWithoutSeparator = regexp.MustCompile(`^\p{Han}{5}\p{Han}*$`)
-	// Others than owners in the same cell: 业主：张三 联系人：李四.
+	// roleLabel and otherPeople find people other than owners in the same cell: 业主：张三 联系人：李四.
 	roleLabel     = regexp.MustCompile(`[\s　]+((?:` + OwnerWords + `|户主|现住|联系人|代理人|原业主|前业主)[:：])`)
 	otherPeople   = regexp.MustCompile(`^(?:现住|联系人|代理人|代办人?|(?:原|前)(?:业主|房主|产权人))(?:[:：]|\p{Han}{2,4}$)`)
 	tenantsNumber = regexp.MustCompile(`((?:` + occupantNouns + `)[:：])\s*([0-9])`)
-	// Why nobody is named: 无法联系, 未入住, 已搬走.
+	// noOwnerNote matches a note that explains why no owner is named: 无法联系, 未入住, 已搬走.
 	noOwnerNote = regexp.MustCompile(`^(?:不[在详明清知愿便肯配同住]|未[联登填知找办提接出售入住确核签]|无[法人房此业主信产]|没[人有找联]|拒[绝签访不接]|` +
 		`暂[无缺不未时]|待[查定补核确办联完售]|失联|联系不|打不通|外出|在外|已[搬迁拆故卖售过死去]|见备注|详见|空[置房户关挂]|` +
 		`(?:家[中里]?|[屋房室][里内中]|长期|常年|经常|敲门|上门)(?:[无没]有?人|不在|在外)|(?:查无|缺失|[男是否有]|同上)$)`)
 )
 
-// ReadNames reads the owners in one cell. What offices write beside a name, in
-// brackets or not, is taken off: （户主）, 等3人, a door, a telephone number. count, when
-// above zero, is how many document numbers stand beside.
+// ReadNames parses the owners' names in one cell. It removes the notes beside a name, in brackets or not: （户主）, 等3人, a
+// door number, a telephone number. count, if positive, is how many document numbers are listed for these owners.
 func ReadNames(text string, count int) OwnerNames {
 	if isPlainName(text) {
 		return OwnerNames{Names: []string{text}}
@@ -58,7 +57,7 @@ func ReadNames(text string, count int) OwnerNames {
 	if strings.ContainsAny(text, "0123456789") {
 		text = shares.ReplaceAllString(text, " ")
 	}
-	text = tenantsNumber.ReplaceAllString(text, "$1、$2") // keeps the colon, which SplitAtNumbers would take
+	text = tenantsNumber.ReplaceAllString(text, "$1、$2") // preserves the colon, which SplitAtNumbers would remove
 	if !sameAs.MatchString(text) {
 		text, read.Notes = SplitAtNumbers(text)
 	}
@@ -68,14 +67,15 @@ func ReadNames(text string, count int) OwnerNames {
 	for _, part := range outsideBrackets(joinBrokenNames(text)) {
 		read.addEntry(part, count)
 	}
-	if read.hasRoleWords && len(read.Names) > 0 { // alone they say nothing, and must not replace a stored remark
+	// role words alone carry no information, and must not replace a stored remark
+	if read.hasRoleWords && len(read.Names) > 0 {
 		read.Notes = true
 		read.Aside = read.Aside || len(read.tenants) > 0
 	}
 	return read
 }
 
-// addPart reads the owners between two marks.
+// addPart adds the names found in the text between two separators.
 func (read *OwnerNames) addPart(part string, count int) {
 	switch {
 	case isPlainName(part):
@@ -105,8 +105,8 @@ func (read *OwnerNames) addPart(part string, count int) {
 	}
 }
 
-// isPlainName tells a name such as 张三 at once. All that ReadNames takes off or
-// leaves out has one of the characters here, or is a role word.
+// isPlainName is a fast check for a simple name such as 张三. Anything that ReadNames removes or skips has one of the
+// characters listed here, or is a role word.
 func isPlainName(text string) bool {
 	n := 0
 	for _, r := range text {
@@ -118,21 +118,19 @@ func isPlainName(text string) bool {
 	return (n == 2 || n == 3) && !IsRoleWord(text)
 }
 
-// AreTogether reports whether a name is so long that it is probably several,
-// written without a mark between them.
+// AreTogether reports whether a person's name is so long that it is probably several names without a separator.
 func AreTogether(name string) bool {
 	return namesWithoutSeparator.MatchString(name) && NameKind(name) == Person
 }
 
-// Names splits the owners in one cell (产权人). Commas and the like part them;
-// a space does only between names that are whole, and not within 张 三 or John
-// Smith.
+// Names returns the owners' names in one cell (产权人), without tenants. Commas and similar marks separate names; a space
+// does only between complete names, and not within 张 三 or John Smith.
 func Names(text string, count int) []string {
 	read := ReadNames(text, count)
 	return read.Owners()
 }
 
-// outsideBrackets splits at the marks between entries that stand in no bracket.
+// outsideBrackets splits text at the separators that are not inside brackets.
 func outsideBrackets(text string) []string {
 	depth := 0
 	return strings.FieldsFunc(text, func(r rune) bool {
@@ -146,8 +144,8 @@ func outsideBrackets(text string) []string {
 	})
 }
 
-// joinBrokenNames closes a line break within a name, which a narrow cell made:
-// nobody's name is a single character.
+// joinBrokenNames removes a line break that a narrow cell put inside a name. It relies on no name being a single
+// character.
 func joinBrokenNames(text string) string {
 	if !strings.ContainsAny(text, "\r\n") {
 		return text
@@ -162,8 +160,8 @@ func joinBrokenNames(text string) string {
 	return b.String()
 }
 
-// withoutAsides takes out what stands in brackets. Names on both sides of one
-// are two: 张三（夫）李四（妻）.
+// withoutAsides removes bracketed notes and returns the remaining names. Text on both sides of a note is two names:
+// 张三（夫）李四（妻）.
 func (read *OwnerNames) withoutAsides(part string) []string {
 	part = nameBrackets.Replace(part)
 	if !strings.ContainsAny(part, "(（[【〔") {
@@ -207,14 +205,13 @@ func (read *OwnerNames) judgeAside(inner string) {
 	}
 }
 
-// besideInWords is what stands behind a name without brackets: 郑三 女.
+// besideInWords matches an unbracketed note after a name: 郑三 女.
 var besideInWords = regexp.MustCompile(`[\s　]+(?:男|女|户主|本人|已故)(?:[\s　]*[0-9]+岁)?$`)
 
-// courtesy stands behind a whole name, not behind a surname: 赵先生.
+// courtesy matches a title such as 先生 after a full name, but not after a surname alone (赵先生).
 var courtesy = regexp.MustCompile(`^(\p{Han}{2,4})(?:先生|女士|同志)$`)
 
-// cleanName takes labels, numbers and words for others off one name; empty when
-// nobody is named.
+// cleanName removes labels, numbers and references to other people from one name. It returns "" if no owner is named.
 func (read *OwnerNames) cleanName(name string) string {
 	s := besideInWords.ReplaceAllString(strings.TrimSpace(name), "")
 	if strings.ContainsAny(s, "0123456789") {

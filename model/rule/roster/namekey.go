@@ -11,13 +11,12 @@ var (
 	namePoints = strings.NewReplacer("·", "", "•", "", "・", "", "‧", "", "∙", "", "⋅", "", ".", "", "●", "")
 )
 
-// shortName is the length in bytes of three Chinese characters: no note fits in.
+// shortName is the length in bytes of three Chinese characters, which is too short for a name with a note.
 const shortName = 9
 
-// NameKey is a name as it is compared: one width, lower case, without spaces,
-// invisible marks and the point within names such as 阿依古丽·买买提. Of a person
-// it leaves out what lists write beside the name, 陈试甲（户主）; brackets in an
-// organisation's name belong to it.
+// NameKey normalises a name for comparison: one character width, lower case, and without spaces, invisible characters
+// or the dot in names such as 阿依古丽·买买提. It removes notes beside a person's name, as in 陈试甲（户主）, but keeps brackets in
+// an organisation's name.
 func NameKey(name string) string {
 	if len(name) <= shortName && isPlain(name) && chineseName(name) {
 		return name

@@ -32,14 +32,15 @@ var (
 	onlySerial   = regexp.MustCompile(`^ ?[(（]?(?:[0-9]{1,2}|[` + ordinals + circled + `]+)[.．:：)）]*$`)
 	startsSerial = regexp.MustCompile(`^\s*(?:[(（]?[0-9]|[` + circled + `])`)
 	wordSerial   = regexp.MustCompile(`[` + ordinals + `]+[、.．)）\t]`)
-	// A number belongs to the words around it in 金园小区2栋, 业主101, 同101, 3栋业主, 第3小学, 等3人 and 50%.
+	// ownsNextNumber and ownsLastNumber match words that an adjacent number belongs to, as in 金园小区2栋, 业主101, 同101, 3栋业主,
+	// 第3小学, 等3人 and 50%.
 	ownsNextNumber = regexp.MustCompile(`(?:小区|家属院|宿舍|花园|公司|^同|` + roleWords + `)$`)
 	ownsLastNumber = regexp.MustCompile(`^(?:[%％年月日岁人户位]|[A-Za-z])|` + roleWords + `|` +
 		`(?:公司|中心|热线|[小中大]学|银行|委会|[局厂院所社站处部店馆校队])$`)
 )
 
-// SplitAtNumbers replaces the serial numbers, doors and telephone numbers among names by 、. hadMore reports whether
-// any of them was more than a serial number.
+// SplitAtNumbers replaces the serial numbers, door numbers and telephone numbers between names with 、. hadMore reports
+// whether it removed anything other than a serial number.
 func SplitAtNumbers(text string) (_ string, hadMore bool) {
 	narrow := narrowNumbers.Replace(text)
 	s := dropWordSerials(narrow)
@@ -61,7 +62,8 @@ func SplitAtNumbers(text string) (_ string, hadMore bool) {
 	return b.String() + s[end:], hadMore
 }
 
-// dropWordSerials takes 一、 for a serial number where an entry begins, or where it counts on: 张 三、 is a name.
+// dropWordSerials removes Chinese list numbers such as 一、 at the start of an entry, or where they continue the
+// sequence. In 张 三、 the numeral is part of the name.
 func dropWordSerials(text string) string {
 	var b strings.Builder
 	end := 0
@@ -80,7 +82,7 @@ func dropWordSerials(text string) string {
 	return b.String() + text[end:]
 }
 
-// standsApart reports whether a match of numberOrNote is no part of a name or a description.
+// standsApart reports whether a match of numberOrNote is separate from the surrounding name or description.
 func standsApart(before, number, after string) bool {
 	inWord := func(r rune) bool { return unicode.IsLetter(r) || r == '%' || r == '％' }
 	left := before[len(strings.TrimRightFunc(before, inWord)):]
@@ -102,5 +104,6 @@ func standsApart(before, number, after string) bool {
 	case strings.IndexAny(number, ordinals) == 0, len([]rune(right)) == 1: // 王一栋, 供销社3号库
 		return false
 	}
-	return right != "" || !onlySerial.MatchString(number) || startsSerial.MatchString(before) // 张三2 tells two apart
+	// the 2 in 张三2 distinguishes two people
+	return right != "" || !onlySerial.MatchString(number) || startsSerial.MatchString(before)
 }

@@ -6,10 +6,11 @@ import (
 	"strings"
 )
 
-// While a cell is read, these stand for a word that calls somebody a tenant. No name has such a character.
+// Placeholders that replace a word for "tenant" while a cell is parsed. No name contains these characters.
 const (
 	tenantMark = "\x00"
-	noteMark   = tenantMark + "\x01" // in brackets or touching the name before it, so it leans to that name
+	// the word is in brackets or attached to the preceding name, so it refers to that name
+	noteMark = tenantMark + "\x01"
 )
 
 const fieldMarks = " 　:：-—－"
@@ -17,11 +18,12 @@ const fieldMarks = " 　:：-—－"
 // nameField matches a note in brackets, or a word with the marks that follow it.
 var nameField = regexp.MustCompile(`[(（\[【〔][^)）\]】〕]*[)）\]】〕]?|[^\s　:：\-—－(（\[【〔]+[:：\-—－]*`)
 
-// addEntry reads the people between two separators, and notes whom a word before or after the name calls a tenant.
+// addEntry adds the people named between two separators, and records which of them a word before or after the name
+// marks as a tenant.
 func (read *OwnerNames) addEntry(entry string, count int) {
 	marked := read.markRoleWords(entry)
 	start := len(read.Names)
-	var marks []int // for each tenant's word, how many names stand before it
+	var marks []int // for each tenant word, the number of names before it
 	for i, segment := range strings.Split(strings.ReplaceAll(marked, noteMark, tenantMark), tenantMark) {
 		if i > 0 {
 			marks = append(marks, len(read.Names))
@@ -42,7 +44,7 @@ func (read *OwnerNames) addEntry(entry string, count int) {
 	}
 }
 
-// markRoleWords replaces the words for a tenant by marks, and takes out those for an occupancy: 周试兰 出租.
+// markRoleWords replaces words for "tenant" with placeholders, and removes occupancy words, as in 周试兰 出租.
 func (read *OwnerNames) markRoleWords(entry string) string {
 	if isPlainName(entry) {
 		return entry
@@ -72,10 +74,10 @@ func (read *OwnerNames) markRoleWords(entry string) string {
 	return marked
 }
 
-// IsTenant reports whether the cell calls the person at an index of Names a tenant.
+// IsTenant reports whether the cell marks Names[i] as a tenant.
 func (read *OwnerNames) IsTenant(i int) bool { return slices.Contains(read.tenants, i) }
 
-// Owners returns the Names that are no tenant's.
+// Owners returns Names without the tenants.
 func (read *OwnerNames) Owners() (owners []string) {
 	for i, name := range read.Names {
 		if !read.IsTenant(i) {

@@ -15,8 +15,8 @@ var numeralValues = map[rune]int{
 	'十': 10, '拾': 10, '百': 100, '千': 1000,
 }
 
-// ReadNumeral reads a Chinese numeral, by place (十二, 一百零三) or digit by digit
-// (一〇一), and gives its decimal digits. Anything else is returned as it is.
+// ReadNumeral converts a Chinese numeral, positional (十二, 一百零三) or digit by digit (一〇一), to decimal digits. Any other
+// text is returned unchanged.
 func ReadNumeral(s string) string {
 	digits := ""
 	for _, r := range s {
@@ -61,8 +61,8 @@ var (
 	numeralRun   = regexp.MustCompile(`[` + Numerals + `]+`)
 )
 
-// numeralsToDigits rewrites the numerals that count something, 三号门面 or
-// 门面三, and leaves those that are part of a word.
+// numeralsToDigits converts Chinese numerals that number something, as in 三号门面 or 门面三, to digits. It leaves numerals
+// that are part of a word.
 func numeralsToDigits(s string) string {
 	if !strings.ContainsAny(s, Numerals) {
 		return s
@@ -78,8 +78,8 @@ func formatDecimal(n int) string { return strconv.Itoa(n) }
 
 var exponent = regexp.MustCompile(`^(-?)(\d+)(?:\.(\d+))?[eE]([+-]?\d{1,2})$`)
 
-// plainNumber writes out a number as cells hold it, 1.99E10 or 101.0, without
-// ever passing through a binary fraction. Other texts are returned as they are.
+// plainNumber rewrites a spreadsheet number such as 1.99E10 or 101.0 as a plain decimal, without using floating point.
+// Other texts are returned unchanged.
 func plainNumber(s string) string {
 	if !strings.ContainsAny(s, "eE") {
 		return wholeNumber(s)
@@ -121,7 +121,7 @@ func shiftDecimalPoint(sign, whole, fraction, power string) string {
 	return sign + whole + "." + fraction
 }
 
-// Digits folds a text and writes its Chinese numerals in figures.
+// Digits normalises a text with Fold and converts its Chinese numerals to digits.
 func Digits(text string) string {
 	return numeralsToDigits(strings.ReplaceAll(Fold(text), "两", "二"))
 }

@@ -2,9 +2,9 @@ package roster
 
 const oldNumberLength = 15
 
-// ExpandOldNumber returns the 18 characters of a first-generation resident number of 15 digits: 19 goes before the
-// year, and the check character is added. It returns any other clean number unchanged, with false. That includes
-// one with an impossible birthday, and an organisation's, because old business licences have 15 digits too.
+// ExpandOldNumber converts a first-generation 15-digit resident ID number to 18 characters, by inserting 19 before the
+// year and adding the check character. It returns any other number unchanged, with false. That includes a number with
+// an impossible birthday, and an organisation's, because old business licences have 15 digits too.
 func ExpandOldNumber(kind DocumentKind, number, name string) (_ string, wasOld bool) {
 	if len(number) != oldNumberLength || !allDigits(number) {
 		return number, false
@@ -19,7 +19,7 @@ func ExpandOldNumber(kind DocumentKind, number, name string) (_ string, wasOld b
 	return expanded, true
 }
 
-// OldNumberTail returns the last six of the 15 digits from which a number was expanded.
+// OldNumberTail returns the last six digits of the original 15-digit ID number, given its 18-character form.
 func OldNumberTail(expanded string) string {
 	if len(expanded) != numberLength {
 		return ""

@@ -2,25 +2,25 @@ package roster
 
 import "slices"
 
-// Holding is one owner's part in one home, as lists are compared: equal texts
-// are equal names and documents. Empty is not known.
+// Holding is one owner's ownership of one home, with the name and document as comparison keys. An empty key means
+// unknown.
 type Holding struct {
 	Home, Label, Name, NameMasked, Document string
 }
 
-// Namesake is an owner without a document number, whose name another home has too.
+// Namesake is an owner without a document number who has the same name as an owner of another home.
 type Namesake struct {
 	PropertyID string `json:"property_id" doc:"empty while the home is only in a list"`
 	Label      string `json:"label"`
 	NameMasked string `json:"name_masked"`
 }
 
-// Namesakes are the holdings under one name.
+// Namesakes are the holdings that share one owner name.
 type Namesakes []Holding
 
-// ProbablyOneOwner finds the names that stand on several homes, while not every home has a document number for
-// them: only the number joins heads (interpretation of 2020, art. 9), so a clerk has to look. The holdings keep
-// their order.
+// ProbablyOneOwner finds the owner names that appear on several homes and lack a document number on at least one. Only
+// the number merges homes into one voter (judicial interpretation of 2020, art. 9), so a clerk has to check these. The
+// holdings keep their order.
 func ProbablyOneOwner(holdings []Holding) (found []Namesakes) {
 	groups := make(map[string]Namesakes, len(holdings))
 	for _, h := range holdings {
@@ -38,7 +38,7 @@ func ProbablyOneOwner(holdings []Holding) (found []Namesakes) {
 	return found
 }
 
-// Labels returns the doors.
+// Labels returns the labels of the homes.
 func (n Namesakes) Labels() (labels []string) {
 	for _, h := range n {
 		labels = append(labels, h.Label)
@@ -46,7 +46,7 @@ func (n Namesakes) Labels() (labels []string) {
 	return slices.Compact(labels)
 }
 
-// Unnumbered returns those who lack a document number.
+// Unnumbered returns the owners who lack a document number.
 func (n Namesakes) Unnumbered() (found []Namesake) {
 	for _, h := range n {
 		if h.Document == "" {

@@ -2,7 +2,8 @@ package roster
 
 import "strings"
 
-// lostMarks are what an export writes for a character that its encoding lacks, once or twice for each.
+// lostMarks are the replacement characters that an export writes, once or twice, for a character that its encoding
+// lacks.
 const lostMarks = "?？\uFFFD"
 
 // HasLostCharacter reports whether an export has lost a character of a name: 吴试?.
@@ -11,8 +12,9 @@ func HasLostCharacter(name string) bool { return strings.ContainsAny(name, lostM
 // IsPartialName reports whether some characters of a name are lost, or hidden by stars as in posted lists.
 func IsPartialName(name string) bool { return strings.ContainsAny(name, "*"+lostMarks) }
 
-// FitsPartialName reports whether a name can be the one that a partial name stands for. Both are NameKeys. Question
-// marks at the end may also stand for nothing: they can be a clerk's doubt, and earlier releases dropped them.
+// FitsPartialName reports whether name could be the full form of a partly masked or garbled name. Both must come from
+// NameKey. Trailing question marks may also match nothing: they can be a clerk's doubt, and earlier releases dropped
+// them.
 func FitsPartialName(partial, name string) bool {
 	if !IsPartialName(partial) || strings.Trim(partial, "*"+lostMarks) == "" || strings.Contains(name, "*") {
 		return false
@@ -20,7 +22,8 @@ func FitsPartialName(partial, name string) bool {
 	return name == strings.TrimRight(partial, lostMarks) || fitsPieces([]rune(partial), []rune(name))
 }
 
-// fitsPieces lets a run of stars stand for one or more characters, and a run of n lost marks for one to n.
+// fitsPieces reports whether name matches the pattern partial, in which a run of stars matches one or more characters,
+// and a run of n replacement characters matches one to n.
 func fitsPieces(partial, name []rune) bool {
 	fits := make([]bool, len(name)+1) // whether the part read so far fits the first i characters
 	fits[0] = true

@@ -14,10 +14,9 @@ var (
 	country    = regexp.MustCompile(`^(?:\+|00)86|^86(1[3-9][0-9]{9})$`)
 )
 
-// CleanPhone gives a telephone number as it is compared, digits only, and
-// whether it can be one: a mobile number of the mainland, with +86 or without,
-// or a landline with or without its area code, perhaps with an extension.
-// What cannot be one is given back as it was written.
+// CleanPhone normalises a telephone number to digits, and reports whether it is valid: a mainland mobile number with or
+// without +86, or a landline with or without its area code, perhaps with an extension. An invalid number is returned as
+// written.
 func CleanPhone(text string) (string, bool) {
 	if IsMobile(text) {
 		return text, true
@@ -46,6 +45,6 @@ func soundPhone(s string) bool {
 	return mobile.MatchString(s) || landline.MatchString(s) || hotline.MatchString(s)
 }
 
-// IsMobile reports whether a cleaned number is a mobile one, which alone can
-// take part in matching a phone.
+// IsMobile reports whether a normalised number is a mainland mobile number. Only these are used to match a resident's
+// phone.
 func IsMobile(phone string) bool { return mobile.MatchString(phone) }

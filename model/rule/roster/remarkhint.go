@@ -5,7 +5,7 @@ import (
 	"strings"
 )
 
-// HintKind is what a remark suggests has happened to a home's owner.
+// HintKind is the event, a death or a sale, that a remark suggests for a home's owner.
 type HintKind string
 
 // The kinds of hint.
@@ -14,23 +14,24 @@ const (
 	HintSale  HintKind = "sale"
 )
 
-// Hint is a place in a remark that says that the listed owner has died or sold. It proves nothing.
+// Hint is a phrase in a remark that suggests that the listed owner has died or sold the home. It proves nothing.
 type Hint struct {
 	Kind    HintKind
 	Words   string // such as 已故
-	Several bool   // it speaks of more than one person: 夫妻均已故
+	Several bool   // the phrase refers to more than one person: 夫妻均已故
 }
 
-// hintCharacters has a character of each of hintWords, which spares most cells the pattern.
+// hintCharacters contains a character from each phrase of hintWords, so that most cells can skip the regular
+// expression.
 const hintCharacters = "故世亡死逝殁卖售过让易赠换变"
 
 var (
-	// The first group is a death, the rest a sale.
+	// hintWords matches phrases for a death (the first group) or a sale (the rest).
 	hintWords = regexp.MustCompile(`(已经?(?:故|亡|死|逝)|[去过离逝辞]世|[病亡身]故|病逝|死亡|死了|双亡|不在人?世|殁|故于|` +
 		`(?:^|[(,;:])[故亡](?:$|[),;]))|` +
 		`(?:已经?(?:被|办理|办|完成)?(?:法院)?|[0-9年月日])(?:出售|[转出变拍]卖|转让|转售|过户|赠[与予送])|已经?[卖售]|` +
 		`(?:卖|出售|转让|过户|赠与)[给了]|卖[掉出予]|售出|易主|(?:产权人?|业主|房主)已(?:变更|更?换)|已更?换(?:业主|房主)`)
-	// What stands before or after such words and takes their meaning away.
+	// hintDeniedBefore and hintDeniedAfter match adjacent text that negates a hint or changes its meaning.
 	hintDeniedBefore = regexp.MustCompile(`(?:[未没不非无否勿拟待想要将]|没有|不是|不能|不会|不愿|不得|无法|无人|未曾|未能|` +
 		`准备|打算|计划|预计|考虑|正在|误[写填传登记][为成]?)(?:办理|于|[0-9今明下年月]|[转出])*$|` +
 		`(?:租客|租户|承租人|邻居|保姆|宠物|[狗猫]|(?:^|[^和及与连同带、])(?:车位|车库|储藏室|杂物间|煤棚))已?$`)
@@ -39,7 +40,7 @@ var (
 	severalPeople = regexp.MustCompile(`(?:[均都皆俩]|双双|双方|[两二]人|夫妻|夫妇|父母)已?$`)
 )
 
-// FindHints reads a remark, or the cell with the owners' names, for deaths and sales.
+// FindHints returns the phrases that suggest a death or a sale in a remark or an owners' cell.
 func FindHints(text string) (hints []Hint) {
 	if !strings.ContainsAny(text, hintCharacters) {
 		return nil
@@ -61,7 +62,7 @@ func FindHints(text string) (hints []Hint) {
 	return hints
 }
 
-// withoutHints cuts off the words that were written straight after a name: 张三已故.
+// withoutHints removes a death or sale phrase written directly after a name: 张三已故.
 func withoutHints(name string) string {
 	if hints := FindHints(name); len(hints) > 0 {
 		name, _, _ = strings.Cut(name, hints[0].Words)

@@ -8,12 +8,12 @@ import (
 	"unicode/utf8"
 )
 
-// OwnerCellLead introduces, in a remark, the copy of an owners' cell that held more than names.
+// OwnerCellLead is the prefix under which a remark stores the copy of an owners' cell that held more than names.
 const OwnerCellLead = "产权人栏："
 
 var personsName = regexp.MustCompile(`^[\p{Han}\p{Co}` + lostMarks + `]{2,4}$|^\p{Han}+(?:·\p{Han}+)+$`)
 
-// secret is a part of a remark that is shown as a mask. Its bounds count characters.
+// secret is a sensitive part of a remark, with the mask that replaces it. start and end count characters.
 type secret struct {
 	start, end int
 	mask       string
@@ -74,8 +74,8 @@ func maskSecrets(remark string, secrets []secret) string {
 // anyMask matches what looks like a masked number or name, but no product such as 3*4.
 const anyMask = `\p{Nd}*[*＊]{2,}\p{Nd}*X?|\p{Nd}+[*＊]\p{Nd}{4,}|\p{Han}[*＊]\p{Han}`
 
-// UnmaskRemark returns an edited remark with each mask replaced by what it stands for in the stored one. If a mask
-// was changed, or could stand for either of two numbers, it returns that mask as unresolved.
+// UnmaskRemark returns an edited remark with each mask replaced by its original text from the stored remark. If a mask
+// was changed, or matches two different numbers, it returns that mask as unresolved.
 func UnmaskRemark(edited, stored string) (remark, unresolved string) {
 	if edited == MaskRemark(stored) {
 		return stored, ""
@@ -95,7 +95,7 @@ func UnmaskRemark(edited, stored string) (remark, unresolved string) {
 	for _, mask := range masks.FindAllString(edited, -1) {
 		left[mask]++
 	}
-	listed := masks.FindAllString(stored, -1) // the list itself had these stars
+	listed := masks.FindAllString(stored, -1) // stars that were already in the imported list
 	remark = masks.ReplaceAllStringFunc(edited, func(mask string) string {
 		candidates := originals[mask]
 		switch {

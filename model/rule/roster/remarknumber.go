@@ -16,27 +16,29 @@ const (
 	roomPattern  = `(?:[1-3]\d|[1-9])0[1-9]`
 
 	shortestNumber = 7  // digits of a local landline
-	longestKnown   = 18 // characters of a resident's number
+	longestKnown   = 18 // characters of a resident ID number
 )
 
 var (
 	digitGroup = regexp.MustCompile(`\d+X?`)
-	// knownNumber is a mobile, a landline with its area code, or a resident's number of 18 or 15 characters.
+	// knownNumber matches a mobile number, a landline with its area code, or a resident ID number of 18 or 15 characters.
 	knownNumber = regexp.MustCompile(`^(?:1[3-9]\d{9}|0[1-9]\d{9,10}|` +
 		`[1-8]\d{5}` + yearPattern + monthAndDay + `\d{3}[\dX]|[1-8]\d{7}` + monthAndDay + `\d{3})$`)
-	// readableFigure is a date, a span of years, a door, a decimal, or a figure with its unit.
+	// readableFigure matches numbers that need no masking: a date, a span of years, a door number, a decimal, or a figure
+	// with its unit.
 	readableFigure = regexp.MustCompile(`^(?:` + datePattern + `|` + yearPattern + `(?:` + monthAndDay +
 		`|-` + yearPattern + `)|[1-9]\d?-(?:\d\d?-){1,2}\d{3,4}|[1-9]\d?-` + roomPattern +
 		`|\d{1,8}(?:\.\d{1,4})?\$|\d{1,6}\.\d\d?)(?:\b|$|[^\dX])`)
-	// documentLead ends with a document's name, its letters, or the county of a resident's number.
+	// documentLead matches text that ends with a document's name, its letter prefix, or the county code of a resident ID
+	// number.
 	documentLead = regexp.MustCompile(`(?:证件?|护照|卡|[账帐]户?)(?:[编号码字第是为:(]|[-0-9])*$|[A-Z]$|\d{6}-?$`)
 
 	dateRange = regexp.MustCompile(`^` + datePattern + `[- ]+` + datePattern + `\b`)
 	roomList  = regexp.MustCompile(`^` + roomPattern + `(?:[-./ ]+` + roomPattern + `)+\b`)
 )
 
-// outlineRemark returns one ASCII byte for each character: digits and the marks between them in one spelling, $ for
-// a unit of money or area, and # for anything else.
+// outlineRemark returns the remark's outline, with one ASCII byte for each character: normalised digits and separators,
+// $ for a unit of money or area, and # for anything else.
 func outlineRemark(text []rune) string {
 	outline := make([]byte, len(text))
 	for i, r := range text {
@@ -57,8 +59,8 @@ func outlineRemark(text []rune) string {
 	return string(outline)
 }
 
-// findNumbers returns the phone, document and account numbers of a remark, in order. Seven digits or more count as
-// one unless they read as something else.
+// findNumbers returns the phone, document and account numbers in a remark, in order. Any seven or more digits count as
+// such a number, unless they are recognised as something else, such as a date.
 func findNumbers(text []rune) (found []secret) {
 	outline := outlineRemark(text)
 	groups := digitGroup.FindAllStringIndex(outline, -1)
@@ -110,7 +112,8 @@ func readKnownNumber(outline string, groups [][]int) (number string, end int) {
 	return number, end
 }
 
-// readOtherNumber joins groups of digits up to a word, a comma, a knownNumber or a readableFigure.
+// readOtherNumber joins consecutive groups of digits until a word, a comma, a knownNumber or a readableFigure, and
+// returns the digits and where they end.
 func readOtherNumber(outline string, groups [][]int) (digits string, end int) {
 	for i, group := range groups {
 		if i > 0 {

@@ -6,7 +6,7 @@ import (
 	"strings"
 )
 
-// The words for who a person is to a home (身份), as regular expressions on folded text.
+// Regular expressions for the words that state a person's relation to a home (身份). They match text normalised by Fold.
 const (
 	PopulationWords = `非?(?:常住|常驻|暂住|流动|流[入出]|户籍|外来|外出|实有|[本外][地市省县籍]|境外|农业|非农|城镇|农村|重点|` +
 		`特殊|留守|空巢|独居|孤寡|高龄|老年|残疾|特困|优抚|五保|脱贫|育龄|退役|空挂)+(?:务工)?(?:人[口员群]?|居民|老人|妇女|儿童|军人|对象|户[口籍]?$)?|` +
@@ -18,21 +18,22 @@ const (
 	RelativeWords = `同住|[家眷]属|家人|成员|配偶|爱人|老[伴公]|公公|朋友|保姆|护工|员工|经营|spouse|family|relative`
 	OwnerWords    = `业主|产权人?|房主|屋主|房东|权利人|共有权?人?|所有权?人|买受人|购房人|owner`
 	HeadWords     = `户主|本人|自己`
-	// PersonKindWords say what kind of person an owner is. 开发商 and 政府 are left out, because they name one.
+	// PersonKindWords matches words for a type of owner, such as 个人 or 企业. 开发商 and 政府 are left out, because they name a
+	// specific owner.
 	PersonKindWords = `个人|私人|自然人|单位|企业|公司|法人|机构|组织|集体|机关|事业|个体|非?住宅|商业|` +
 		`普通|一般|正式|重要|vip|中共|非?党员|团员|群众|干部|职工|工人|农民|在职|[离退]+休|低保户?|人员|自有|客户|无`
 )
 
-// The words for who lives in a home (居住情况).
+// Regular expressions for the words that state a home's occupancy (居住情况).
 const (
 	OwnUseWords = `(?:业主|本人|产权人|自有)?自[住用居营][房中]?|(?:业主|本人|产权人|自己)居?住`
 	LetWords    = `已?(?:出租|租赁|租出|外租|整租|合租|租住|已租|租[户客](?:居住)?)[中房屋]?`
 	EmptyWords  = `(?:长期)?(?:空置|空关|闲置|空闲|空房|无人居?住)[中房]?`
 )
 
-// Whole words, built from the above. A name may contain their characters: 孙子文, 代家属.
+// Patterns for whole words, built from those above. A name may contain their characters: 孙子文, 代家属.
 const (
-	// occupantNouns are also recognised where they touch a name: 租户吴试明.
+	// occupantNouns matches words for a tenant that are also recognised when attached to a name: 租户吴试明.
 	occupantNouns = `(?:` + LodgerWords + `)[人户]?|承租方|(?:实际)?(?:使用|居住|现住)人|非业主`
 	occupantWords = `(?:长期|短期|临时|[承合群续暂廉公借])?(?:` + TenantStems + `)[住宿居用赁房]?(?:[户客者方的]|人[员口]?)?|` +
 		occupantNouns
@@ -48,24 +49,26 @@ var (
 	occupancyWord = regexp.MustCompile(`^(?:` + occupancyWords + `)$`)
 	tenantClause  = regexp.MustCompile(`^(?:本人|此人)?[系是为现]?(?:` + PopulationWords + `)?(?:` + occupantWords + `)[-0-9]*$`)
 	ownerClause   = regexp.MustCompile(`^(?:` + OwnerWords + `|` + HomeUseWords + `)$`)
-	// Its group is the name after or before the word; 周试兰出租房 and 周试兰有租户 have none.
+	// tenantThenName and nameThenTenant capture the name after or before a word for a tenant; 周试兰出租房 and 周试兰有租户 do not
+	// match.
 	tenantThenName = regexp.MustCompile(`^(?:` + occupantNouns + `)(.{2,})$`)
 	nameThenTenant = regexp.MustCompile(`^(.*?.[^出外有无给])(?:` + occupantNouns + `)$`)
 )
 
-// IsRoleWord reports whether a text is only a word of 身份 or 居住情况, and so names nobody.
+// IsRoleWord reports whether a text is only a word for a role (身份) or an occupancy (居住情况), and so is not a name.
 func IsRoleWord(text string) bool {
 	text = Fold(text)
-	// Most names have a character that the pattern lacks, which spares them the match.
+	// Fast path: most names have a character that the pattern lacks.
 	isForeign := func(r rune) bool { return !strings.ContainsRune(anyRoleWord, r) }
 	return text != "" && !strings.ContainsFunc(text, isForeign) && roleWord.MatchString(text)
 }
 
-// MayMentionTenant is false for most texts that have no word for a tenant, and spares them the patterns.
+// MayMentionTenant reports whether a text might contain a word for a tenant. It is a cheap check before the regular
+// expressions.
 func MayMentionTenant(text string) bool { return strings.ContainsAny(text, "租借寄客用住非tT") }
 
-// IsTenantNote reports whether a note on a person calls her a tenant: 租户, or 女，系租客. A note that names another
-// person (租户：吴试明) or says that the home is let does not.
+// IsTenantNote reports whether a note on a person says that this person is a tenant: 租户, or 女，系租客. It is false for a
+// note that names another person (租户：吴试明) or says that the home is let.
 func IsTenantNote(note string) bool {
 	if !MayMentionTenant(note) {
 		return false

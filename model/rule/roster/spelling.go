@@ -2,8 +2,8 @@ package roster
 
 import "slices"
 
-// Stored labels are never rewritten, so a register holds labels that are not in normal form:
-// unit 1门, building 1-01栋, room A01. A query is compared with each of its spellings.
+// Stored labels are never rewritten, so the registry holds labels that are not normalised: unit 1门, building 1-01栋,
+// room A01. A query is therefore compared in each of its spellings.
 
 // BuildingSpellings returns the labels under which a queried building may be stored; none for a blank query.
 func BuildingSpellings(text string) []string {

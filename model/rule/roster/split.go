@@ -6,13 +6,13 @@ import (
 	"unicode"
 )
 
-// cellLimit bounds what one cell is split into; no home has so many owners.
+// cellLimit is the maximum number of bytes of one cell that are parsed; no home has that many owners.
 const cellLimit = 4000
 
-// separators part the entries of a list in one cell.
+// separators are the characters that separate list entries in one cell.
 const separators = "、,，;；/／|｜\n\r﹑､؛。"
 
-// splitEntries splits at the marks that people put between entries of a list.
+// splitEntries splits a cell at the separators and drops blank entries.
 func splitEntries(text string) []string {
 	if len(text) > cellLimit {
 		text = strings.ToValidUTF8(text[:cellLimit], "")
@@ -33,7 +33,7 @@ func bySpaces(part string, count int) []string {
 	return []string{joinFields(fields)}
 }
 
-// chineseName allows for two to four characters, of which some may be hidden or lost.
+// chineseName reports whether s is two to four Chinese characters, of which some may be masked or lost.
 func chineseName(s string) bool {
 	n := 0
 	for _, r := range s {
@@ -45,7 +45,8 @@ func chineseName(s string) bool {
 	return n >= 2 && n <= 4
 }
 
-// joinFields closes the spaces that only pad Chinese characters.
+// joinFields joins fields into one name. It keeps a space only next to Latin words, since others merely pad Chinese
+// characters.
 func joinFields(fields []string) string {
 	var b strings.Builder
 	for i, f := range fields {
@@ -64,8 +65,8 @@ func isLatin(s string) bool {
 	return false
 }
 
-// Documents splits the document numbers in one cell (证件号码) and cleans each.
-// Spaces inside one number are closed; spaces between whole numbers part them.
+// Documents splits the document numbers in one cell (证件号码) and normalises each. Spaces inside a number are removed;
+// spaces between complete numbers separate them.
 func Documents(text string) []string {
 	var numbers []string
 	for _, part := range splitEntries(text) {
@@ -83,8 +84,7 @@ func Documents(text string) []string {
 	return numbers
 }
 
-// Phones splits the telephone numbers in one cell (联系电话) and cleans each;
-// sound is false when one of them cannot be a telephone's.
+// Phones splits the telephone numbers in one cell (联系电话) and normalises each. sound is false if any of them is invalid.
 func Phones(text string) (phones []string, sound bool) {
 	sound = true
 	for _, part := range splitEntries(text) {

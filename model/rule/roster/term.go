@@ -8,11 +8,11 @@ import (
 	"time"
 )
 
-// Use is what a home is for (房屋用途). The empty use is «not given», which is
-// taken for a dwelling where households are counted.
+// Use is a home's designated use (房屋用途). The empty value means not given, and counts as a dwelling when households are
+// counted.
 type Use string
 
-// The uses.
+// The uses of a home.
 const (
 	Residential Use = "residential" // 住宅
 	Mixed       Use = "mixed"       // 商住两用
@@ -24,11 +24,11 @@ const (
 	OtherUse    Use = "other"       // 其他
 )
 
-// Tenure is how a home is held (产权性质). The empty tenure is «not given».
+// Tenure is a home's type of ownership (产权性质). The empty value means not given.
 type Tenure string
 
-// The tenures. All homes of the first two are one head of the developer's
-// (judicial interpretation of 2020, art. 9).
+// The types of ownership. All homes of the first two types count as one voter, the developer (judicial interpretation
+// of 2020, art. 9).
 const (
 	DeveloperUnsold      Tenure = "developer_unsold"      // 建设单位未售
 	DeveloperUndelivered Tenure = "developer_undelivered" // 已售未交付
@@ -37,11 +37,11 @@ const (
 	OtherTenure          Tenure = "other"                 // 其他
 )
 
-// Developer reports whether a home still counts to the developer's one head.
+// Developer reports whether a home with this tenure still belongs to the developer, who counts as one voter.
 func (t Tenure) Developer() bool { return t == DeveloperUnsold || t == DeveloperUndelivered }
 
-// AreaSource is where an area comes from (面积来源), in the order of the law
-// (judicial interpretation of 2020, art. 8). The empty source is «not given».
+// AreaSource is the source of a floor area (面积来源), in the legal order of priority (judicial interpretation of 2020,
+// art. 8). The empty value means not given.
 type AreaSource string
 
 // The sources of areas; only the first three are lawful in an owners' vote.
@@ -52,7 +52,7 @@ const (
 	Declared AreaSource = "declared" // 申报
 )
 
-// A word decides for a code when a text contains it; the first that does wins.
+// word maps keywords to a code. In a table of them, the first entry with a keyword in the text wins.
 type word[T ~string] struct {
 	code  T
 	words []string
@@ -102,13 +102,13 @@ var (
 	notForHome = strings.NewReplacer("非住宅", "", "非居住", "")
 )
 
-// UseOf reads a use; what is written but unknown is OtherUse.
+// UseOf parses a home's use (房屋用途). It returns OtherUse for an unrecognised text.
 func UseOf(text string) Use {
 	s := foldText(text)
 	if main := withoutBrackets(s); main != "" && notForHome.Replace(main) != "" {
 		s = main
 	}
-	if s == "公共用房" || s == string(Common) { // our own word; others are only warned of
+	if s == "公共用房" || s == string(Common) { // our own label; other words for common rooms only cause a warning
 		return Common
 	}
 	if bothUses.MatchString(s) {
@@ -120,10 +120,10 @@ func UseOf(text string) Use {
 	return decideByWords(s, uses, OtherUse)
 }
 
-// TenureOf reads a tenure; what is written but unknown is OtherTenure.
+// TenureOf parses a home's type of ownership (产权性质). It returns OtherTenure for an unrecognised text.
 func TenureOf(text string) Tenure { return decideByWords(text, tenures, OtherTenure) }
 
-// AreaSourceOf reads a source of areas; what is not understood is not given.
+// AreaSourceOf parses the source of a floor area (面积来源). It returns "" for an unrecognised text.
 func AreaSourceOf(text string) AreaSource { return decideByWords(text, areaSources, "") }
 
 var (
@@ -133,8 +133,8 @@ var (
 	serial    = regexp.MustCompile(`^[1-9][0-9]{4}(?:\.[0-9]+)?$`)
 )
 
-// BuiltYear reads a year of completion (建成年份): 1996, 1996年, 1996-05, 98年,
-// or a day as cells count them from 1899-12-30.
+// BuiltYear parses a year of completion (建成年份): 1996, 1996年, 1996-05, 98年, or a spreadsheet's serial date counted from
+// 1899-12-30.
 func BuiltYear(text string) (int, bool) {
 	s := plainNumber(foldText(text))
 	for _, form := range []*regexp.Regexp{fullYear, compact} {

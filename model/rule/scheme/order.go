@@ -4,52 +4,50 @@ import (
 	"gongdi/model/quantity"
 )
 
-// Content is what the catalogue says of the order in which a content comes.
+// Content is a kind of renewal work from the catalogue, with its priority.
 type Content struct {
 	Code  string
-	First bool // it is safety, or lies underground
-	Last  bool // it only adds comfort (提升类)
+	First bool // has priority: safety or underground work
+	Last  bool // lowest priority: only adds comfort (提升类)
 }
 
-// Budget is a scheme with the money that is found for it. Funds are those that
-// are meant for no single content.
+// Budget is a scheme's lines of work with its planned money. Funds is the money that is not earmarked for a single kind
+// of work.
 type Budget struct {
 	Lines     []Line
 	Funds     quantity.Fen
-	Earmarked map[string]quantity.Fen // by content
+	Earmarked map[string]quantity.Fen // by the code of the kind of work
 }
 
-// Cause is why a content that comes first is still open.
+// Cause is the reason why a priority work (safety or underground) is unresolved in a scheme.
 type Cause string
 
-// The causes.
+// The reasons why a priority work is unresolved.
 const (
-	Unsaid       Cause = "not_assessed" // no scheme says how it stands
+	Unsaid       Cause = "not_assessed" // no scheme states its condition
 	IsDeferred   Cause = "deferred"
 	WithoutMoney Cause = "not_funded"
 )
 
-// Open is a content that comes first and is not settled.
+// Open is a priority work (safety or underground) that is unresolved, with the reason.
 type Open struct {
 	Code  string
 	Cause Cause
 }
 
-// Warning says that what comes last has money before what comes first is
-// settled.
+// Warning says that a scheme funds comfort works while priority works (safety or underground) are unresolved.
 type Warning struct {
-	Early []string // the contents that come last and are planned with money
+	Early []string // codes of the comfort works that are planned and funded
 	Open  []Open
 }
 
-// Order warns of money for comfort while safety or what lies underground is
-// open. Beside is what the schemes around say, an estate's of one of its
-// buildings: what they settle is settled. It is nil when there is nothing to
-// warn of.
+// Order returns a warning if the scheme funds comfort works while safety or underground works are unresolved, and nil
+// otherwise. beside holds related schemes, such as the estate's for one of its buildings; works that they resolve count
+// as resolved.
 //
 // Law: 金府办〔2021〕140号 一(二)2, 「按照“先地下，后地上”、“先民生再提升，先功能后景观”、
-// “先解决房屋安全，后考虑功能提升”的要求」. It warns and forbids nothing: the order is a
-// principle of the policy, and a scheme may have its reasons.
+// “先解决房屋安全，后考虑功能提升”的要求」. This is only a warning: the order is a principle of the policy, and a scheme may have its
+// reasons.
 func Order(catalogue []Content, own Budget, beside ...Budget) *Warning {
 	w := &Warning{}
 	for _, c := range catalogue {
@@ -75,8 +73,8 @@ func Order(catalogue []Content, own Budget, beside ...Budget) *Warning {
 	return w
 }
 
-// whyOpenInAll is why a content is open in all of some budgets; the first that names
-// it gives the cause.
+// whyOpenInAll returns why a kind of work is unresolved in all of the budgets, or "" if one resolves it. The first
+// budget that lists the work provides the cause.
 func whyOpenInAll(code string, in []Budget) Cause {
 	cause := Unsaid
 	for _, b := range in {
@@ -106,8 +104,8 @@ func (b Budget) whyOpen(code string) Cause {
 	return ""
 }
 
-// fundingGap is what the planned contents need beyond all money: with a gap, only what
-// is meant for a content is certain.
+// fundingGap returns by how much the planned works exceed the available money. If there is a gap, only earmarked money
+// is certain.
 func (b Budget) fundingGap() quantity.Fen {
 	gap := -b.Funds
 	for _, l := range b.Lines {

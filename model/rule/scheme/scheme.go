@@ -1,6 +1,5 @@
-// Package scheme says what a renovation scheme's contents mean for one another:
-// how two versions differ, and whether what comes last is paid before what
-// comes first.
+// Package scheme compares versions of a renewal scheme (改造方案), and checks whether a scheme funds comfort works before
+// priority works.
 package scheme
 
 import (
@@ -9,18 +8,17 @@ import (
 	"gongdi/model/quantity"
 )
 
-// State is what a scheme says of one content (改造内容).
+// State is a scheme's decision on one kind of work (改造内容): planned, deferred or not needed.
 type State string
 
-// The states. A content that a scheme does not name is one that nobody has
-// looked at.
+// The states of a kind of work. Work that a scheme does not list has not been assessed.
 const (
 	Planned  State = "planned"  // 纳入本次改造
 	Deferred State = "deferred" // 需要改造，暂缓
 	Sound    State = "sound"    // 现状完好，不需改造
 )
 
-// Line is one content of a scheme.
+// Line is one kind of work (改造内容) in a scheme.
 type Line struct {
 	Code     string
 	State    State
@@ -29,15 +27,15 @@ type Line struct {
 	Note     string
 }
 
-// Change is one content on which two versions differ; Before or After is nil
-// where a version does not name it.
+// Change is one kind of work on which two versions of a scheme differ. Before or After is nil if that version does not
+// list it.
 type Change struct {
 	Code          string
 	Before, After *Line
 }
 
-// Diff lists where two versions differ: first what the later one names, in its
-// order, then what it leaves out. Each version names a content once.
+// Diff returns the differences between two versions of a scheme: first the changed and added lines in the order of
+// after, then the removed ones. Each version must list a kind of work at most once.
 func Diff(before, after []Line) []Change {
 	var out []Change
 	for i := range after {

@@ -5,12 +5,12 @@ import (
 	"gongdi/model/rule/share"
 )
 
-// Claim is a right to a refund: what is still open, and what was already refunded on it.
+// Claim is a right to a refund: the amount still owed, and the amount already refunded.
 type Claim struct{ Open, Refunded quantity.Fen }
 
-// Payable returns what can be refunded now on each claim. If too little is available, all reach
-// the same fraction of their whole claim, so the order of refunds changes nobody's total.
-// Whoever has already received more than that gets nothing.
+// Payable returns the amount that can be refunded now on each claim. If too little is available, all claims reach the
+// same fraction of their total, so the order of refunds changes nobody's total. A claim that has already received more
+// than that fraction gets nothing.
 func Payable(claims []Claim, available quantity.Fen) ([]quantity.Fen, error) {
 	quotas := make([]quota, len(claims))
 	amount := max(available, 0)
@@ -27,7 +27,7 @@ func Payable(claims []Claim, available quantity.Fen) ([]quantity.Fen, error) {
 	return parts, err
 }
 
-// quota is a weight, and the bounds of the part that follows from it.
+// quota is one party's weight in an apportionment, with the lower and upper bounds of its part.
 type quota struct{ weight, least, most quantity.Fen }
 
 // apportionWithin divides by largest remainder. A part outside its bounds is fixed at the bound,
@@ -54,7 +54,7 @@ func apportionWithin(amount quantity.Fen, quotas []quota) ([]quantity.Fen, error
 				excess += unbounded[i] - parts[i]
 			}
 		}
-		// Only the bounds on the side that is exceeded more are certain to hold in the end.
+		// Fix only the parts on the side that is exceeded more, because only those bounds are certain to apply in the end.
 		for i, part := range parts {
 			if weights[i] > 0 && (excess == 0 || part != unbounded[i] && (part < unbounded[i]) == (excess > 0)) {
 				fix(i, part)

@@ -9,44 +9,45 @@ import (
 	"gongdi/model/quantity"
 )
 
-// Account is what a settlement is computed from. It is stored with the settlement.
+// Account is the input of a lift's settlement (结算). It is stored with the settlement.
 type Account struct {
-	Spent   map[string]quantity.Fen `json:"spent"`  // money, by source
+	Spent   map[string]quantity.Fen `json:"spent"`  // money spent, by source
 	Unpaid  quantity.Fen            `json:"unpaid"` // bills still to be paid
 	InForce bool                    `json:"in_force"`
 	Parties []Party                 `json:"parties"`
 }
 
-// Party is a home that shares the cost, or a giver of outside money.
+// Party is a home that shares the cost, or a contributor of outside money such as a subsidy.
 type Party struct {
-	ID       string                  `json:"id"`
-	Outside  bool                    `json:"outside,omitempty"`
-	Recalled bool                    `json:"recalled,omitempty"` // outside money that counts only as far as it was spent
-	Share    quantity.Fen            `json:"share,omitempty"`    // as signed
-	Paid     quantity.Fen            `json:"paid"`               // less refunds; with labour and goods
+	ID      string `json:"id"`
+	Outside bool   `json:"outside,omitempty"`
+	// recalled outside money, which counts only as far as it was spent
+	Recalled bool                    `json:"recalled,omitempty"`
+	Share    quantity.Fen            `json:"share,omitempty"`    // the share as signed
+	Paid     quantity.Fen            `json:"paid"`               // net of refunds; includes labour and goods
 	InKind   quantity.Fen            `json:"in_kind,omitempty"`  // labour and goods
-	Refunded quantity.Fen            `json:"refunded,omitempty"` // and not paid in again
+	Refunded quantity.Fen            `json:"refunded,omitempty"` // refunded and not paid in again
 	Received map[string]quantity.Fen `json:"received,omitempty"` // money before refunds, by source
 }
 
-// Money is the most that can be refunded to the party.
+// Money returns the party's net payments without labour and goods, which is the most that can be refunded to it.
 func (p *Party) Money() quantity.Fen { return max(p.Paid-p.InKind, 0) }
 
-// Result is a settlement. A party's balance is its part less what it has paid.
+// Result is a computed settlement (结算). A party's balance is its part less its payments.
 type Result struct {
 	Spent   quantity.Fen `json:"spent"`
 	InKind  quantity.Fen `json:"in_kind"`
-	Cost    quantity.Fen `json:"cost"`    // spent, in kind and unpaid
-	Outside quantity.Fen `json:"outside"` // as far as it pays the cost
+	Cost    quantity.Fen `json:"cost"`    // the sum of spent, in-kind and unpaid amounts
+	Outside quantity.Fen `json:"outside"` // the outside money that goes towards the cost
 	Burden  quantity.Fen `json:"burden"`
-	// Uncovered is the burden that no home bears, because no agreement came into force.
+	// Uncovered is the part of the cost that no home pays, because no agreement came into force.
 	Uncovered quantity.Fen   `json:"uncovered"`
 	Parts     []quantity.Fen `json:"parts"` // in the order of the parties
 }
 
-// Settle shares the cost, less outside money, by the signed shares. Without an agreement in force
-// it is shared by what each paid, and nobody owes more. Labour and goods count as paid and as cost;
-// as they are never refunded, no part is less than they are.
+// Settle divides the cost, less outside money, in proportion to the signed shares. Without an agreement in force it
+// divides in proportion to the payments, and nobody owes more than they paid. Labour and goods count both as paid and
+// as cost; they are never refunded, so no part is less than their value.
 func Settle(a Account) (Result, error) {
 	var r Result
 	for _, fen := range a.Spent {
@@ -80,10 +81,10 @@ func Settle(a Account) (Result, error) {
 	return r, err
 }
 
-// countOutsideMoney returns how much of each giver's money pays the cost. The rest goes back.
+// countOutsideMoney returns how much of each outside contributor's money goes towards the cost. The rest is refunded.
 func countOutsideMoney(a Account, spent quantity.Fen) ([]quantity.Fen, error) {
 	used, quotas := make([]quantity.Fen, len(a.Parties)), make([]quota, len(a.Parties))
-	for source, fen := range a.Spent { // those who paid into one source share what was spent of it
+	for source, fen := range a.Spent { // the payers of one source share the amount spent from it
 		for i, p := range a.Parties {
 			quotas[i] = quota{weight: p.Received[source], most: p.Received[source]}
 			if p.Outside {

@@ -8,12 +8,11 @@ import (
 	"gongdi/model/quantity"
 )
 
-// Apportion divides an amount by weights, by largest remainder (最大余额法): each
-// gets the whole fen of its quota, and the fen that are left go to those with
-// the largest remainders; of equal ones to the earlier.
+// Apportion divides an amount in proportion to weights, by the largest remainder method (最大余额法). Each part is rounded
+// down to the fen, and the remaining fen go to the largest remainders; ties go to the earlier part.
 //
-// Choice: largest remainder, because no part is then a whole fen or more away
-// from its quota, and equal weights differ by at most one fen.
+// Choice: largest remainder, because no part is then a whole fen or more away from its quota, and equal weights differ
+// by at most one fen.
 func Apportion(amount quantity.Fen, weights []int64) ([]quantity.Fen, error) {
 	parts := make([]quantity.Fen, len(weights))
 	sum, err := sumWeights(weights)
@@ -42,13 +41,14 @@ func Apportion(amount quantity.Fen, weights []int64) ([]quantity.Fen, error) {
 		order[i] = i
 	}
 	slices.SortStableFunc(order, func(a, b int) int { return cmp.Compare(remainders[b], remainders[a]) })
-	for _, i := range order[:left] { // fewer are left than remainders are above nothing
+	for _, i := range order[:left] { // left is less than the number of non-zero remainders
 		parts[i]++
 	}
 	return parts, nil
 }
 
-// sumWeights adds weights; it refuses a negative one, and a sum beyond 64 bits.
+// sumWeights returns the sum of the weights. It returns ErrNegative for a negative weight, and ErrTooLarge if the sum
+// exceeds 64 bits.
 func sumWeights(weights []int64) (uint64, error) {
 	sum := uint64(0)
 	for _, w := range weights {

@@ -6,10 +6,10 @@ import (
 	"gongdi/model/quantity"
 )
 
-// Bill is what a lift costs and what others bear of it.
+// Bill is the cost of a lift, with the compensation, the subsidy and other funding.
 type Bill struct {
 	Cost         quantity.Fen
-	Compensation quantity.Fen // to the floors below
+	Compensation quantity.Fen // compensation for the lower floors
 	Subsidy      Subsidy
 	Other        quantity.Fen // 其他资金
 }
@@ -17,24 +17,24 @@ type Bill struct {
 // Grant is how a subsidy is computed.
 type Grant string
 
-// The ways. The zero value is no subsidy.
+// The methods of computing a subsidy. The zero value means no subsidy.
 const (
 	NoGrant      Grant = "none"
-	FixedGrant   Grant = "fixed"   // so much for each lift
-	PercentGrant Grant = "percent" // of the cost, at most the cap
+	FixedGrant   Grant = "fixed"   // a fixed amount per lift
+	PercentGrant Grant = "percent" // a percentage of the cost, up to the cap
 )
 
-// Subsidy is what the treasury gives for a lift (补贴).
+// Subsidy holds the terms of the government subsidy for a lift (补贴).
 type Subsidy struct {
 	Grant   Grant
-	Amount  quantity.Fen // of a fixed one
+	Amount  quantity.Fen // the amount of a FixedGrant
 	Percent int64        // basis points of the cost, rounded down to the fen
 	Cap     *quantity.Fen
-	// LeastFloors is how many floors a stairwell must have to be given it.
+	// LeastFloors is the minimum number of floors that a stairwell needs to qualify for the subsidy.
 	LeastFloors int
 }
 
-// Given is what a subsidy comes to for a cost.
+// Given returns the amount of the subsidy for the given cost.
 func (s Subsidy) Given(cost quantity.Fen) (quantity.Fen, error) {
 	given := quantity.Fen(0)
 	switch s.Grant {
@@ -64,8 +64,8 @@ func (s Subsidy) Given(cost quantity.Fen) (quantity.Fen, error) {
 	return given, nil
 }
 
-// ToShare is what the homes have to pay, and the subsidy in it: cost and
-// compensation less subsidy and other money.
+// ToShare returns the amount that the homes must share, and the subsidy. That amount is the cost plus compensation,
+// less the subsidy and other money.
 func (b Bill) ToShare() (toShare, subsidy quantity.Fen, err error) {
 	for _, money := range []quantity.Fen{b.Cost, b.Compensation, b.Other} {
 		if money < 0 {

@@ -2,21 +2,20 @@ package share
 
 import "gongdi/model/quantity"
 
-// Move is what a later home's joining changes for one home: what it pays now,
-// or what it is given back. One of the two is nothing.
+// Move is what one home pays or is refunded when homes join a lift later (后加入). At most one of Pays and Back is
+// non-zero.
 type Move struct {
 	HomeID string
 	Pays   quantity.Fen
 	Back   quantity.Fen
 }
 
-// BuyIn says what homes that join later pay, and what those who paid before are
-// given back (后加入). Paid is what each has borne until now, whole its sum; as is
-// the division as if the late ones had joined from the start, of the same whole.
-// What comes in is given back to the last fen, and nobody pays a second time.
+// BuyIn returns what the homes that join a lift later pay (后加入), and what the earlier payers are refunded. paid is each
+// home's contribution so far; as divides the same total as if the late homes had joined from the start. All money that
+// comes in is refunded, to the fen, and nobody pays twice.
 //
-// Choice: dividing anew can round a home up by one fen. It is not asked for that
-// fen; the last of those who are given something back gets one fen less.
+// Choice: dividing again can round a home's share up by one fen. That home is not asked for the fen; the last of the
+// refunded homes gets one fen less.
 func BuyIn(paid map[string]quantity.Fen, as []Share) ([]Move, error) {
 	whole, before := quantity.Fen(0), quantity.Fen(0)
 	for _, s := range as {
@@ -48,7 +47,7 @@ func BuyIn(paid map[string]quantity.Fen, as []Share) ([]Move, error) {
 		short -= less
 	}
 	if short > 0 {
-		return nil, ErrFixedNotWhole // other terms, not another home
+		return nil, ErrFixedNotWhole // the terms differ by more than the added homes
 	}
 	return moves, nil
 }

@@ -7,7 +7,7 @@ import (
 	"gongdi/model/quantity"
 )
 
-// wholeWeight is what the weights of FloorThenArea come to before they are rounded down.
+// wholeWeight is the sum of the FloorThenArea weights before they are rounded down.
 const wholeWeight = 1_000_000_000_000
 
 // divideByFloorThenArea is Divide for FloorThenArea. It apportions by exact fractions, whose
@@ -45,7 +45,7 @@ func (s Sharing) divideByFloorThenArea(amount quantity.Fen, homes []Home) ([]Sha
 func (s Sharing) fractionsByFloorThenArea(homes []Home) ([]*big.Rat, error) {
 	areaOf, floors := map[int]int64{}, new(big.Rat)
 	weights, err := weighEach(homes, func(h *Home) (int64, error) {
-		weight, err := s.byFloor(&Home{ID: h.ID, Floor: h.Floor, Area: h.Area}) // without a coefficient of its own
+		weight, err := s.byFloor(&Home{ID: h.ID, Floor: h.Floor, Area: h.Area}) // ignores the home's own coefficient
 		if weight > 0 {
 			areaOf[*h.Floor] += int64(h.Area)
 		}

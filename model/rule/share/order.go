@@ -5,8 +5,8 @@ import (
 	"strings"
 )
 
-// Before orders homes as one walks past them: by building, stairwell, floor and
-// room as numbers. A floor that is not known comes after those that are.
+// Before compares two homes for sorting: by building, stairwell, floor and room, with numbers in numeric order. An
+// unknown floor sorts last.
 func Before(a, b Home) int {
 	return cmp.Or(
 		compareNatural(a.Building, b.Building), compareNatural(a.Unit, b.Unit), byLevel(a.Floor, b.Floor),

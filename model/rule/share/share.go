@@ -1,10 +1,10 @@
-// Package share divides the cost of a lift among the homes of a stairwell
-// (费用分摊): exactly, in whole fen, whatever the order in which the homes come.
+// Package share divides the cost of a lift among the homes of a stairwell (费用分摊). The result is exact, in whole fen,
+// and independent of the order of the homes.
 //
-// Law: what each pays is what those who pay agree on. Civil Code art. 283,
+// Law: the payers' own agreement decides each share. Civil Code art. 283,
 // 「有约定的，按照约定；没有约定或者约定不明确的，按照业主专有部分面积所占比例确定」,
-// is about costs of what is there and makes nobody a debtor of a lift that is yet
-// to be built: without an agreement a home owes nothing.
+// covers the costs of existing facilities and makes nobody a debtor for a lift that is yet to be built: without an
+// agreement a home owes nothing.
 package share
 
 import (
@@ -14,10 +14,10 @@ import (
 	"gongdi/model/quantity"
 )
 
-// Mode is by what the cost is divided.
+// Mode is the method by which a lift's cost is divided among homes.
 type Mode string
 
-// The modes. Equal and Area divide among all who join, the ground floor too.
+// The methods of dividing a cost. Equal and Area divide among all homes that join, including the ground floor.
 const (
 	Coefficient     Mode = "coefficient"      // 楼层系数
 	CoefficientArea Mode = "coefficient_area" // 楼层系数 × 专有部分面积
@@ -28,7 +28,7 @@ const (
 	Fixed           Mode = "fixed"            // 逐户约定
 )
 
-// Modes are all of them.
+// Modes lists all methods of dividing a cost.
 var Modes = []Mode{Coefficient, CoefficientArea, PercentByFloor, Area, Equal, Fixed, FloorThenArea}
 
 // Sharing is how a cost is divided.
@@ -36,35 +36,36 @@ type Sharing struct {
 	Mode Mode
 	// Coefficients are the weights of the floors, in hundredths.
 	Coefficients map[int]int64
-	// Percents are the parts of the whole that the floors bear, in basis
-	// points, 10,000 together. A floor that is not named bears nothing.
+	// Percents are the floors' shares of the total, in basis points that sum to 10,000. A floor that is not listed pays
+	// nothing.
 	Percents map[int]int64
 }
 
-// Home is one home, as far as the division looks at it.
+// Home holds the data of one home that dividing a lift's cost needs.
 type Home struct {
 	ID                   string
-	Building, Unit, Room string        // normalised; they say which home comes first
-	Floor                *int          // above the entrance; nil when it is not known
-	Area                 quantity.Area // 0 when it is not known
-	Out                  bool          // does not join: pays nothing, and does not ride
-	Coefficient          *int64        // of its own, in hundredths, in place of its floor's; 0 exempts it in every mode
-	Fixed                quantity.Fen  // what it pays in mode Fixed
+	Building, Unit, Room string        // normalised; they determine the order of the homes
+	Floor                *int          // counted from the entrance; nil if unknown
+	Area                 quantity.Area // 0 if unknown
+	Out                  bool          // the home does not join: it pays nothing and does not use the lift
+	// overrides the floor's coefficient, in hundredths; 0 exempts the home in every mode
+	Coefficient *int64
+	Fixed       quantity.Fen // the amount that the home pays in mode Fixed
 }
 
 func (h *Home) paysShare() bool { return !h.Out && (h.Coefficient == nil || *h.Coefficient != 0) }
 
-// Share is what one home pays. Weight is in hundredths, times 0.01 m² where the
-// area counts; shares are to the amount as weights are to their sum. Under
-// FloorThenArea it is the part of the whole, rounded down to twelve decimals.
+// Share is the amount that one home pays (分摊额), in proportion to its Weight. Weight is in hundredths, multiplied by the
+// area in 0.01 m² if area counts. Under FloorThenArea it is the home's fraction of the total, rounded down to twelve
+// decimals.
 type Share struct {
 	Home   Home
 	Weight int64
 	Fen    quantity.Fen
 }
 
-// Divide gives each home its share of an amount, in the order of the homes:
-// all of them, those who do not pay with nothing. The shares sum to the amount.
+// Divide returns every home's share of the amount, sorted by Before. Homes that do not pay get 0. The shares sum to the
+// amount.
 func Divide(amount quantity.Fen, by Sharing, homes []Home) ([]Share, error) {
 	if amount < 0 {
 		return nil, ErrNegative
@@ -92,15 +93,15 @@ func Divide(amount quantity.Fen, by Sharing, homes []Home) ([]Share, error) {
 	return shares, nil
 }
 
-// Refusal is why a cost cannot be divided so. Home and Floor say where, when it
-// is about one of them.
+// Refusal is the error returned when a cost cannot be divided as requested. Home and Floor identify the cause, if it is
+// one home or floor.
 type Refusal struct { //nolint:errname // what the office says
 	Code  string
 	Home  string
 	Floor *int
 }
 
-// Error gives the code, and the floor.
+// Error returns the code, followed by the floor if there is one.
 func (r *Refusal) Error() string {
 	if r.Floor != nil {
 		return fmt.Sprintf("%s: floor %d", r.Code, *r.Floor)
@@ -108,7 +109,7 @@ func (r *Refusal) Error() string {
 	return r.Code
 }
 
-// Is reports whether target is the same refusal, wherever.
+// Is reports whether target is a Refusal with the same code, ignoring home and floor.
 func (r *Refusal) Is(target error) bool {
 	t, ok := target.(*Refusal)
 	return ok && t.Code == r.Code
@@ -118,18 +119,18 @@ func (r *Refusal) atHome(h *Home) *Refusal { return &Refusal{Code: r.Code, Home:
 
 func (r *Refusal) onFloor(floor int) *Refusal { return &Refusal{Code: r.Code, Floor: &floor} }
 
-// What is refused.
+// Errors returned when a cost cannot be divided.
 var (
 	ErrNegative           = &Refusal{Code: "negative"}
 	ErrTooLarge           = &Refusal{Code: "too_large"}
 	ErrNobodyPays         = &Refusal{Code: "nobody_pays"}
 	ErrModeUnknown        = &Refusal{Code: "mode_unknown"}
-	ErrFloorUnknown       = &Refusal{Code: "floor_unknown"}        // of a home that is to pay by its floor
-	ErrAreaUnknown        = &Refusal{Code: "area_unknown"}         // of a home that is to pay by its area
+	ErrFloorUnknown       = &Refusal{Code: "floor_unknown"}        // a home pays by floor, but its floor is unknown
+	ErrAreaUnknown        = &Refusal{Code: "area_unknown"}         // a home pays by area, but its area is unknown
 	ErrFloorNotSet        = &Refusal{Code: "floor_not_set"}        // a floor without a coefficient
-	ErrPercentNotWhole    = &Refusal{Code: "percent_not_whole"}    // the percentages are not 100 % together
-	ErrFloorWithoutPayer  = &Refusal{Code: "floor_without_payer"}  // a floor bears a part and nobody on it joins
-	ErrFixedNotWhole      = &Refusal{Code: "fixed_not_whole"}      // the fixed amounts are not the whole
+	ErrPercentNotWhole    = &Refusal{Code: "percent_not_whole"}    // the percentages do not sum to 100%
+	ErrFloorWithoutPayer  = &Refusal{Code: "floor_without_payer"}  // a floor has a percentage, but no home on it joins
+	ErrFixedNotWhole      = &Refusal{Code: "fixed_not_whole"}      // the fixed amounts do not sum to the total
 	ErrSubsidyAboveCost   = &Refusal{Code: "subsidy_above_cost"}   // more subsidy than cost
-	ErrDeductionAboveCost = &Refusal{Code: "deduction_above_cost"} // subsidy and other money exceed what is to be paid
+	ErrDeductionAboveCost = &Refusal{Code: "deduction_above_cost"} // subsidy and other money exceed the total
 )

@@ -11,7 +11,7 @@ import (
 
 const wholePercent = 10_000 // basis points
 
-// weighHomes gives each home its weight.
+// weighHomes returns each home's weight under the sharing mode.
 func (s Sharing) weighHomes(amount quantity.Fen, homes []Home) ([]int64, error) {
 	switch s.Mode {
 	case Coefficient, CoefficientArea:
@@ -24,12 +24,12 @@ func (s Sharing) weighHomes(amount quantity.Fen, homes []Home) ([]int64, error) 
 		return weighEach(homes, func(*Home) (int64, error) { return 100, nil })
 	case Fixed:
 		return fixedShares(amount, homes)
-	case FloorThenArea: // has no whole weights
+	case FloorThenArea: // has no integer weights
 	}
 	return nil, ErrModeUnknown
 }
 
-// weighEach weighs those who pay.
+// weighEach returns weigh's result for each paying home, and 0 for the others.
 func weighEach(homes []Home, weigh func(*Home) (int64, error)) ([]int64, error) {
 	weights := make([]int64, len(homes))
 	for i := range homes {
@@ -81,8 +81,8 @@ func byArea(h *Home) (int64, error) {
 	return int64(h.Area), nil
 }
 
-// byPercent shares each floor's part of the whole equally among those on it who
-// join. Weights are the parts of single homes, over one denominator.
+// byPercent returns weights that split each floor's percentage equally among its paying homes. The weights are
+// numerators over one common denominator.
 func (s Sharing) byPercent(homes []Home) ([]int64, error) {
 	on := map[int]int64{} // homes that join, by floor
 	for i := range homes {
@@ -139,7 +139,8 @@ func (s Sharing) checkWhole(on map[int]int64) error {
 	return nil
 }
 
-// fixedShares takes what was agreed home by home; it must be the whole.
+// fixedShares returns the amount agreed for each home as its weight. It returns ErrFixedNotWhole unless they sum to
+// amount.
 func fixedShares(amount quantity.Fen, homes []Home) ([]int64, error) {
 	weights, err := weighEach(homes, func(h *Home) (int64, error) {
 		if h.Fixed > quantity.MaxFen {
@@ -157,7 +158,7 @@ func fixedShares(amount quantity.Fen, homes []Home) ([]int64, error) {
 	return weights, err
 }
 
-// multiplyChecked multiplies what is not negative.
+// multiplyChecked returns a × b. It returns ErrNegative for a negative factor, and ErrTooLarge on overflow.
 func multiplyChecked(a, b int64) (int64, error) {
 	if a < 0 || b < 0 {
 		return 0, ErrNegative

@@ -2,14 +2,14 @@ package term
 
 import "time"
 
-// The longest and the shortest term of a concern, in working days.
+// The longest and the shortest time limit for answering an objection to a lift (有意见), in working days.
 const (
 	mostConcernDays  = 5
 	leastConcernDays = 2
 )
 
-// ConcernDeadline returns when an owner's concern about a lift (有意见) is due: at the close of the running vote or
-// in five working days, whichever is sooner, but in no less than two. A nil or past close does not count.
+// ConcernDeadline returns the deadline for answering an owner's objection to a lift (有意见): the close of the running
+// vote or five working days, whichever is sooner, but at least two working days. A nil or past closing time is ignored.
 //
 // Choice: the owners should have the answer while they can still change their ballots.
 func (c Calendar) ConcernDeadline(from time.Time, voteClosesAt *time.Time, r Receipt) Deadline {

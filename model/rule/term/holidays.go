@@ -15,9 +15,8 @@ var festivals string
 // amended is the year from which 除夕 and 2 May are holidays too (国务院令第795号).
 const amended = "2025"
 
-// Statutory are the days that everybody has off in every year, by their name,
-// whatever a year's notice adds to them. Years before 2014 and after 2110 are
-// not known.
+// Statutory returns the statutory public holidays with their names, by date, without the days that a yearly holiday
+// schedule adds. It covers the years 2014 to 2110.
 //
 // Law: 全国年节及纪念日放假办法 art. 2, 「元旦，放假1天；春节，放假4天（农历除夕、正月初一至
 // 初三）；清明节，放假1天；劳动节，放假2天（5月1日、2日）；端午节，放假1天；中秋节，放假1天；国庆节，

@@ -1,6 +1,5 @@
-// Package term computes periods of the law over a calendar of holidays and
-// make-up working days: working days, and publicity periods in natural days.
-// The two are never mixed.
+// Package term computes legal deadlines on a calendar of holidays and make-up working days: time limits in working
+// days, and publicity periods in calendar days. The two are never mixed.
 package term
 
 import (
@@ -10,20 +9,20 @@ import (
 	"gongdi/model/quantity"
 )
 
-// Calendar knows which days the law and the State Council's notices make
-// holidays or working days; other days follow the week.
+// Calendar knows the holidays and make-up working days set by law and by the State Council's yearly schedules. Other
+// days follow the normal week.
 type Calendar struct {
 	off   map[quantity.Date]bool
-	known map[int]bool // years that have a notice
+	known map[int]bool // years whose holiday schedule is known
 }
 
-// Day is one that a notice names.
+// Day is one day listed in a yearly holiday schedule (节假日安排).
 type Day struct {
 	Date quantity.Date
-	Off  bool // a holiday; else a weekend day that is worked (调休)
+	Off  bool // true for a holiday, false for a working weekend day (调休)
 }
 
-// NewCalendar is the calendar of some notices, by the years that they are for.
+// NewCalendar returns a calendar built from holiday schedules, keyed by year.
 func NewCalendar(notices map[int][]Day) Calendar {
 	c := Calendar{off: map[quantity.Date]bool{}, known: map[int]bool{}}
 	for year, days := range notices {
@@ -35,9 +34,8 @@ func NewCalendar(notices map[int][]Day) Calendar {
 	return c
 }
 
-// Rest reports whether a day is no working day, and whether that is an
-// estimate, because the day's year has no notice yet. A statutory holiday needs
-// none.
+// Rest reports whether d is a non-working day, and whether that is provisional because the year's holiday schedule is
+// not known yet. A statutory holiday is never provisional.
 func (c Calendar) Rest(d quantity.Date) (rest, provisional bool) {
 	if _, holiday := Statutory()[d]; holiday {
 		return true, false
@@ -56,8 +54,7 @@ type End struct {
 	Provisional bool          `json:"provisional" doc:"it reaches into a year whose notice is not out; an estimate"`
 }
 
-// WorkingDays is the last of n working days. The day on which the period
-// begins is not counted.
+// WorkingDays returns the last day of a period of n working days. The day on which the period begins is not counted.
 //
 // Law: Civil Code art. 201 para. 1, 「开始的当日不计入，自下一日开始计算」.
 func (c Calendar) WorkingDays(from quantity.Date, n int) End {
@@ -73,9 +70,8 @@ func (c Calendar) WorkingDays(from quantity.Date, n int) End {
 	return end
 }
 
-// PublicityEnd is the last day of a publicity period (公示期) of natural days.
-// The first day is not counted; an end on a rest day moves to the day after
-// the rest, and a weekend day that is worked is none.
+// PublicityEnd returns the last day of a publicity period (公示期) of the given calendar days. The first day is not
+// counted. An end on a non-working day moves to the next working day, which may be a working weekend day.
 //
 // Law: Civil Code arts 200–204; art. 203, 「期间的最后一日是法定休假日的，以法定休假日
 // 结束的次日为期间的最后一日」.
@@ -91,26 +87,24 @@ func (c Calendar) PublicityEnd(from quantity.Date, days int) End {
 	}
 }
 
-// Receipt is how the day on which something comes in is found.
+// Receipt is the rule that decides on which day a submission counts as received.
 type Receipt struct {
-	// Closes is when the office closes, in minutes after midnight; what comes
-	// later, or on a rest day, counts as come on the next working day. Zero:
-	// the day is the one of the calendar.
+	// Closes is the office's closing time, in minutes after midnight. A submission after it, or on a non-working day,
+	// counts as received on the next working day. Zero means that the calendar day is used.
 	Closes int
 }
 
 // Deadline is the last instant of a period of working days.
 type Deadline struct {
 	At          time.Time
-	Provisional bool // some day of it lies in a year without a notice
+	Provisional bool // the period reaches into a year whose holiday schedule is not known yet
 }
 
-// Deadline is the last second of the n-th working day after an instant.
+// Deadline returns the last second of the n-th working day after from.
 //
 // Law: Civil Code art. 201 para. 1, 「开始的当日不计入，自下一日开始计算」; art. 203
 // para. 2, 「期间的最后一日的截止时间为二十四时；有业务时间的，停止业务活动的时间为截止时间」.
-// Choice: the day's end, which a resident understands; offices answer on the
-// phone after they have closed.
+// Choice: the end of the day, which a resident understands; offices also answer on the phone after closing time.
 func (c Calendar) Deadline(from time.Time, n int, r Receipt) Deadline {
 	day, provisional := c.receiptDay(from, r)
 	end := c.WorkingDays(day, n)

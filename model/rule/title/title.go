@@ -1,5 +1,5 @@
-// Package title answers who could act for a home on a day (权属), from its sales, deaths, heirs and bindings. It is
-// pure, and the order in which those were entered makes no difference.
+// Package title determines who was entitled to act for a home on a given day (权属), from its sales, deaths, heirs and
+// bindings. It is pure, and the order in which those were entered makes no difference.
 package title
 
 import (
@@ -9,17 +9,17 @@ import (
 	"gongdi/model/quantity"
 )
 
-// History is what is stored about the people of one home.
+// History is the ownership history of one home: its owners, sales, deaths, impostors and bindings.
 type History struct {
-	Owners    []string // today's, the dead included
-	Sales     []Sale   // the first first
+	Owners    []string // the current owners, including deceased ones
+	Sales     []Sale   // oldest first
 	Deaths    []Death
 	Impostors []Removal
 	Bindings  []Binding
-	Testators []string // the owners who have an approved heir; "" where the heir named none
+	Testators []string // the owners who have an approved heir; "" if the heir named no owner
 }
 
-// Entry names the record of a fact.
+// Entry identifies the record of a sale, death or removal, with the time of recording.
 type Entry struct {
 	ID string
 	At time.Time
@@ -30,13 +30,13 @@ type Sale struct {
 	Entry
 	On              quantity.Date
 	Sellers, Buyers []string
-	IsWhole         bool          // no owner stays
-	IsInheritance   bool          // the buyers follow dead sellers, and act for them from the death on
-	BuyersAreHeirs  bool          // by its cause, even if no death was recorded
-	RevertedOn      quantity.Date // it never happened
+	IsWhole         bool          // none of the previous owners remains
+	IsInheritance   bool          // the buyers inherit from deceased sellers, and act for them from the death on
+	BuyersAreHeirs  bool          // the recorded cause is inheritance, even if no death was recorded
+	RevertedOn      quantity.Date // the day the sale was reverted, as if it had never happened
 }
 
-// Removal names accounts that the office has removed from the home.
+// Removal lists the resident accounts that the office has unbound from the home.
 type Removal struct {
 	Entry
 	Accounts []string
@@ -49,34 +49,34 @@ type Death struct {
 	Owners, Grants []string
 }
 
-// Binding says that an account is or was verified as an owner, or in an owner's place.
+// Binding records that an account is or was verified as an owner, or as an owner's representative.
 type Binding struct {
 	ID       string
 	Account  string
-	OwnerID  string // empty where it matched no name
+	OwnerID  string // empty if the binding matched no owner's name
 	Since    time.Time
 	IsActive bool
-	SoldBy   string // the sale that ended it
-	IsBarred bool   // the office has removed the account since
+	SoldBy   string // the sale that ended the binding
+	IsBarred bool   // the office has since removed the account from the home
 }
 
 // Holds reports whether the account is still bound, or lost the home only by selling it.
 func (t Binding) Holds() bool { return t.IsActive || t.SoldBy != "" && !t.IsBarred }
 
-// Act is who did something for the home, and when.
+// Act describes who did something for the home, such as voting or signing, and when.
 type Act struct {
-	Account      string // on the phone: the owner's, also where an agent acted; empty for a paper
+	Account      string // the owner's account, even if an agent acted; empty for an act on paper
 	Agent, Grant string
 	On           quantity.Date
-	At           time.Time // when it was recorded
+	At           time.Time // when the act was recorded
 	NeedsOwner   bool
 
-	// A ballot belongs to the owners on its vote's day of publication.
+	// PublishedAt and RollOwners are set for a ballot, which belongs to the owners on the day its vote was published.
 	PublishedAt *time.Time
 	RollOwners  []string
 }
 
-// decisiveMoment returns when the author had to own the home.
+// decisiveMoment returns the day and time at which the act's author had to own the home.
 func (a Act) decisiveMoment() (quantity.Date, time.Time) {
 	if a.PublishedAt != nil {
 		return quantity.DateOf(*a.PublishedAt), *a.PublishedAt
@@ -84,10 +84,10 @@ func (a Act) decisiveMoment() (quantity.Date, time.Time) {
 	return a.On, a.At
 }
 
-// Flaw is why somebody could not act.
+// Flaw is the reason why a person was not entitled to act for a home.
 type Flaw string
 
-// The flaws.
+// The reasons for lacking entitlement.
 const (
 	Impostor     Flaw = "impostor"
 	Dead         Flaw = "dead"
@@ -97,16 +97,16 @@ const (
 	SaleReverted Flaw = "sale_reverted"
 )
 
-// Finding is a flaw with the record that shows it.
+// Finding is the reason why a person could not act for a home, with the record that proves it.
 type Finding struct {
 	Flaw Flaw
 	Entry
 }
 
-// Check returns why the author of an act could not act on its day, or nil if nothing speaks against it.
+// Check returns why the author of an act was not entitled to act on that day, or nil if nothing suggests that.
 //
-// Law: Civil Code art. 13 (capacity ends with death), art. 209 (a sale takes effect when it is registered) and
-// art. 230 (an heir owns from the death on).
+// Law: Civil Code art. 13 (capacity ends with death), art. 209 (a sale takes effect when it is registered) and art. 230
+// (an heir owns from the death on).
 // Choice: on the day of a sale or a death itself, both sides could act.
 func (h *History) Check(a Act) *Finding {
 	for _, r := range h.Impostors {
@@ -128,12 +128,14 @@ func (h *History) Check(a Act) *Finding {
 	return h.checkAccount(a)
 }
 
-// covers leaves out what an account did after the office verified it anew.
+// covers reports whether the act was made by a removed account before the removal. Later acts are excluded, because the
+// office verified the account again.
 func (r Removal) covers(a Act) bool {
 	return !a.At.After(r.At) && (slices.Contains(r.Accounts, a.Account) || slices.Contains(r.Accounts, a.Agent))
 }
 
-// checkPaper finds a flaw only if nobody could have signed, because a paper names no signer.
+// checkPaper checks an act on paper. It reports a flaw only if no owner could have signed, because a paper record names
+// no signer.
 func (h *History) checkPaper(a Act) *Finding {
 	if slices.Contains(h.Testators, "") {
 		return nil
@@ -171,7 +173,7 @@ func (h *History) listOwnersOn(day quantity.Date) []string {
 	return owners
 }
 
-// checkAccount finds a flaw if each of the account's bindings has one.
+// checkAccount checks an act made by an account. It reports a flaw if each of the account's bindings has one.
 func (h *History) checkAccount(a Act) *Finding {
 	var last *Finding
 	for _, binding := range h.Bindings {
@@ -185,7 +187,7 @@ func (h *History) checkAccount(a Act) *Finding {
 	if last != nil {
 		return last
 	}
-	for _, s := range h.Sales { // taking a sale back leaves its buyers without a binding
+	for _, s := range h.Sales { // reverting a sale leaves its buyers without a binding
 		isOnRoll := slices.ContainsFunc(s.Buyers, func(id string) bool { return slices.Contains(a.RollOwners, id) })
 		if quantity.DateOf(s.At) <= a.On && a.On <= s.RevertedOn && (a.PublishedAt == nil || isOnRoll) {
 			return &Finding{SaleReverted, s.Entry}
@@ -203,7 +205,8 @@ func (h *History) checkBinding(binding Binding, a Act) *Finding {
 		case s.RevertedOn != "" || s.IsInheritance:
 		case s.On < day && s.isSeller(binding):
 			return &Finding{Sold, s.Entry}
-		case s.BuyersAreHeirs && s.isSeller(binding) && (s.On < a.On || s.At.Before(a.At)): // its death is not recorded yet
+		// the seller's death is not recorded yet
+		case s.BuyersAreHeirs && s.isSeller(binding) && (s.On < a.On || s.At.Before(a.At)):
 			return &Finding{Dead, s.Entry}
 		case s.On > day && s.isBuyer(binding) && !slices.Contains(a.RollOwners, binding.OwnerID):
 			return &Finding{NotYetBought, s.Entry}
@@ -237,8 +240,8 @@ func (h *History) CheckCandidate(owner string) *Finding {
 	return nil
 }
 
-// Owned reports whether a binding is that of an owner at the time of an act, or of such an owner's heir. On the day
-// of a sale the order of entry decides, so that neither side reads the other's paper.
+// Owned reports whether a binding belongs to an owner at the time of an act, or to such an owner's heir. On the day of
+// a sale the order of recording decides, so that neither side can read the other's paper.
 func (h *History) Owned(binding Binding, a Act) bool {
 	for _, s := range h.Sales {
 		isEarlier := s.precedes(a)
@@ -255,7 +258,7 @@ func (h *History) Owned(binding Binding, a Act) bool {
 	return true
 }
 
-// ListDeniers returns the accounts that can deny an act.
+// ListDeniers returns the owners' accounts that may deny (否认) an act made in the home's name.
 func (h *History) ListDeniers(a Act) []string {
 	var accounts []string
 	for _, binding := range h.Bindings {
@@ -281,7 +284,8 @@ func (h *History) FindSaleBefore(a Act) string {
 	return ""
 }
 
-// MayFindFlaw reports whether Check can find anything. A sale alone concerns only the accounts that were bound.
+// MayFindFlaw reports whether Check can return a finding for any act. A sale alone affects only accounts that were
+// bound.
 func (h *History) MayFindFlaw() bool {
 	isReverted := func(s Sale) bool { return s.RevertedOn != "" }
 	return len(h.Deaths)+len(h.Impostors)+len(h.Bindings) > 0 || slices.ContainsFunc(h.Sales, isReverted)

@@ -2,11 +2,11 @@ package vote
 
 import "gongdi/model/quantity"
 
-// Choice is what a ballot says. The zero value is no ballot at all.
+// Choice is a ballot's answer, such as agree or oppose. The zero value means no ballot.
 type Choice string
 
-// The choices. Abstaining (弃权) takes part without agreeing; an invalid paper
-// (无效) takes no part.
+// The choices on a ballot. An abstention (弃权) counts as participation but not as agreement; an invalid ballot (无效)
+// counts as neither.
 const (
 	Agree   Choice = "agree"
 	Oppose  Choice = "oppose"
@@ -14,31 +14,31 @@ const (
 	Invalid Choice = "invalid"
 )
 
-// A Count is so many voters (人数) with so much exclusive area (专有部分面积).
+// A Count is a number of voters (人数) with their total exclusive area (专有部分面积).
 type Count struct {
 	Heads int64
 	Area  quantity.Area
 }
 
-// Add is both counts together.
+// Add returns the sum of c and o.
 func (c Count) Add(o Count) Count { return Count{Heads: c.Heads + o.Heads, Area: c.Area + o.Area} }
 
-// Sub is what is left of c without o.
+// Sub returns c minus o.
 func (c Count) Sub(o Count) Count { return Count{Heads: c.Heads - o.Heads, Area: c.Area - o.Area} }
 
-// Totals is a counted vote. Roll is everyone in scope, silent ones too, and is
-// never less than the four choices together; no count is negative.
+// Totals holds the counts of a vote. Roll counts all eligible voters, including non-voters, and is never less than the
+// sum of the four choices. No count is negative.
 type Totals struct {
 	Roll, Agree, Oppose, Abstain, Invalid Count
 
-	// Disputable is the part of Invalid that could be argued to take part: a
-	// spoiled paper of an entitled owner, an unsettled dispute of co-owners.
+	// Disputable is the part of Invalid that could arguably count as participation: an entitled owner's spoiled paper
+	// ballot, or an unsettled dispute among co-owners.
 	Disputable Count
 
-	// Voided is who has no ballot because theirs was voided: what they chose is not known.
+	// Voided counts the voters whose ballots were voided (作废), so that their choice is unknown.
 	Voided Count `json:",omitzero"`
 }
 
-// Participating is who takes part (参与表决): whoever agreed, opposed or
-// abstained. Invalid papers and silence do not.
+// Participating returns the voters who took part (参与表决): those who agreed, opposed or abstained. Invalid ballots and
+// non-voters are excluded.
 func (t Totals) Participating() Count { return t.Agree.Add(t.Oppose).Add(t.Abstain) }

@@ -7,51 +7,48 @@ import (
 	"gongdi/model/quantity"
 )
 
-// Outcome is the verdict that people are shown.
+// Outcome is the published result of a vote, such as passed or not passed.
 type Outcome string
 
-// The outcomes. Undetermined (待定) says that the verdict hangs on whether
-// disputable papers take part, which is not the office's to settle.
+// The outcomes of a vote. Undetermined (待定) means that the result depends on whether disputable ballots count as
+// participation, which the office may not decide.
 const (
 	Passed       Outcome = "passed"
 	NotPassed    Outcome = "not_passed"
 	Undetermined Outcome = "undetermined"
 )
 
-// A Shortfall is what is still missing, heads and area judged apart; a measure
-// that is met misses 0. Areas are 0 under a rule that counts heads only.
+// A Shortfall is how many voters and how much area a vote still needs. The two are computed separately, and each is 0
+// once it is met. Areas are 0 under a rule that counts voters only.
 type Shortfall struct {
-	// What must still take part for the quorum.
+	// QuorumHeads and QuorumArea are the participation still needed for the quorum.
 	QuorumHeads int64
 	QuorumArea  quantity.Area
 
-	// What must still be added in agreement, by voters who have taken no part,
-	// for the approval at the present count. An approval by all participants
-	// cannot be mended so once someone dissents; then it is what dissents.
+	// ApprovalHeads and ApprovalArea are the further agreement needed, from voters who have not taken part, for approval
+	// at the present count. If approval must be unanimous and somebody has dissented, they hold that dissent instead.
 	ApprovalHeads int64
 	ApprovalArea  quantity.Area
 
-	// The larger need of the two stages, if all who come now agree.
+	// ToPassHeads and ToPassArea are the larger of the quorum and approval shortfalls, assuming that all new voters agree.
 	ToPassHeads int64
 	ToPassArea  quantity.Area
 
-	// Whether those who take no part, invalid ones included, are enough for
-	// that: it would pass if all of them agreed.
+	// Reachable is true if the motion would pass if all non-participants, including those with invalid ballots, agreed.
 	Reachable bool
 }
 
-// A Result is a vote judged by a rule. QuorumMet, Approved and Passed follow
-// the literal reading, in which no invalid paper takes part.
+// A Result is the evaluation of a vote under a rule. QuorumMet, Approved and Passed follow the literal reading of the
+// law, in which invalid ballots do not count as participation.
 type Result struct {
 	QuorumMet, Approved, Passed bool
 	Outcome                     Outcome
 	Shortfall                   Shortfall
 }
 
-// Decide judges a count. When nobody takes part nothing is met. The Outcome is
-// Undetermined where counting every disputable paper as taking part without
-// agreeing, or the unknown choices of voided ballots, would turn the verdict. A rule that is not Valid is met by
-// nothing.
+// Decide evaluates a vote's totals under the rule. Without participants no threshold is met. The Outcome is
+// Undetermined if the result would change by counting every disputable ballot as an abstention, or through the unknown
+// choices of voided ballots. Nothing passes under a rule that is not Valid.
 func (r Rule) Decide(t Totals) Result {
 	if !r.Valid() {
 		return Result{Outcome: NotPassed}
@@ -68,8 +65,8 @@ func (r Rule) Decide(t Totals) Result {
 	return res
 }
 
-// couldTurn reports whether another reading of the count gives another verdict. Of voided
-// ballots the two extremes are enough: all agreed, or all opposed.
+// couldTurn reports whether another reading of the disputable and voided ballots changes the result. For voided ballots
+// it is enough to test the two extremes: all agreed, or all opposed.
 func (r Rule) couldTurn(t Totals, passed bool) bool {
 	argued := t
 	argued.Abstain = t.Abstain.Add(t.Disputable)
@@ -85,8 +82,8 @@ func (r Rule) couldTurn(t Totals, passed bool) bool {
 	return false
 }
 
-// judgeTotals judges one reading of the papers, without an outcome: the four
-// comparisons of art. 278 para. 2, both measures at both stages.
+// judgeTotals evaluates one reading of the ballots, without setting Outcome. It makes the four comparisons of art. 278
+// para. 2: quorum and approval, each by voters and by area.
 func (r Rule) judgeTotals(t Totals) Result {
 	p := t.Participating()
 	heads := r.judgeMeasure(measure{roll: t.Roll.Heads, taking: p.Heads, agree: t.Agree.Heads})
@@ -111,10 +108,10 @@ func (r Rule) judgeTotals(t Totals) Result {
 	return res
 }
 
-// A measure is one of the two ways of counting: heads, or area in 0.01 m².
+// A measure holds a vote's counts in one unit: voters, or area in 0.01 m².
 type measure struct{ roll, taking, agree int64 }
 
-// A need is what one measure still misses at each stage.
+// A need is the shortfall for quorum and approval in one unit, voters or area.
 type need struct {
 	quorum, approval int64
 	reachable        bool
@@ -132,12 +129,11 @@ func (r Rule) judgeMeasure(m measure) need {
 	return n
 }
 
-// reachedBy says whether part reaches the fraction of whole: part × Den against
-// Num × whole, nothing divided or rounded. No part meets nothing, be the whole
-// empty too: where nobody takes part nothing is decided.
+// reachedBy reports whether part reaches the fraction of whole. It compares part × Den with Num × whole, without
+// dividing or rounding. A part of 0 never reaches it, even if whole is 0: a vote without participants decides nothing.
 //
-// A roll of 10⁶ homes of 10⁹ units times a denominator of 10⁴ is 10¹⁹, beyond
-// an int64; the products are therefore kept in 128 bits and cannot overflow.
+// A roll of 10⁶ homes of 10⁹ units times a denominator of 10⁴ is 10¹⁹, beyond an int64; the products therefore use 128
+// bits and cannot overflow.
 func (f Fraction) reachedBy(part, whole int64) bool {
 	if part <= 0 {
 		return false
@@ -153,11 +149,11 @@ func (f Fraction) reachedBy(part, whole int64) bool {
 // IsMissedBy reports whether a part of a whole falls short of a valid fraction.
 func (f Fraction) IsMissedBy(part, whole int64) bool { return f.Valid() && !f.reachedBy(part, whole) }
 
-// A Threshold is the least that reaches a fraction of a base as it stands, and what a count lacks of that.
-// Unlike a Shortfall's approval, it does not suppose that more voters come. Areas are 0 where only heads count.
+// A Threshold is the minimum count that reaches a fraction of the current base, and how much a count lacks of that.
+// Unlike a Shortfall's approval, it does not assume that more voters take part. Areas are 0 if only voters count.
 type Threshold struct{ Least, Lacking Count }
 
-// FindThreshold compares a part of a base with one of the rule's fractions.
+// FindThreshold returns the minimum count that reaches fraction f of base, and how much part lacks of it.
 func (r Rule) FindThreshold(f Fraction, part, base Count) Threshold {
 	t := Threshold{Least: Count{Heads: f.Least(base.Heads)}, Lacking: Count{Heads: f.missingFor(part.Heads, base.Heads)}}
 	if !r.HeadsOnly {
@@ -167,11 +163,10 @@ func (r Rule) FindThreshold(f Fraction, part, base Count) Threshold {
 	return t
 }
 
-// Least returns the least part of a whole that reaches a valid fraction.
+// Least returns the smallest part of whole that reaches the fraction, which must be valid.
 func (f Fraction) Least(whole int64) int64 { return f.missingFor(0, whole) }
 
-// missingFor is the least to be added to part so that it reaches the fraction of
-// a whole that stays as it is.
+// missingFor returns the smallest amount to add to part so that it reaches the fraction of an unchanged whole.
 func (f Fraction) missingFor(part, whole int64) int64 {
 	if f.reachedBy(part, whole) {
 		return 0
@@ -179,26 +174,24 @@ func (f Fraction) missingFor(part, whole int64) int64 {
 	return max(1, leastPart(whole, f.Num, f.Den, f.Strict)) - part
 }
 
-// missingAgreement is the least to be added to agree and to taking alike so
-// that the one reaches the fraction of the other. Who dissents stays; agreement
-// must come to Num for every Den−Num of them. It is false where all must agree
-// and someone does not: no addition mends that, and the dissent itself is given.
+// missingAgreement returns the smallest amount to add to both agree and taking so that agree reaches the fraction of
+// taking. The dissent stays fixed, so agreement must reach Num for every Den−Num of it. If unanimity is required and
+// somebody dissents, it returns the dissent and false.
 func (f Fraction) missingAgreement(agree, taking int64) (int64, bool) {
 	dissent := taking - agree
 	switch {
 	case f.reachedBy(agree, taking):
 		return 0, true
 	case dissent == 0:
-		return 1, true // nobody has come yet; the first to agree is enough
+		return 1, true // nobody has voted yet; the first to agree is enough
 	case f.Num == f.Den:
 		return dissent, false
 	}
 	return leastPart(dissent, f.Num, f.Den-f.Num, f.Strict) - agree, true
 }
 
-// leastPart is the least whole number that is num/den of whole or more; when
-// strict, more. Beyond what an int64 holds it is the largest int64: no roll has
-// as much.
+// leastPart returns the smallest integer that is at least num/den of whole, or more than that if strict. On overflow it
+// returns math.MaxInt64, which no voter roll reaches.
 func leastPart(whole, num, den int64, strict bool) int64 {
 	hi, lo := bits.Mul64(uint64(whole), uint64(num))
 	if hi >= uint64(den) {

@@ -6,28 +6,28 @@ import (
 	"slices"
 )
 
-// Order ranks options that all have the majority.
+// Order is the method of ranking the options that have a majority.
 type Order string
 
-// The orders: by heads and, where those are equal, by area; or by share of heads plus share of area.
+// The ranking methods: by number of voters and then by area, or by share of voters plus share of area.
 const (
 	HeadsThenArea Order = "heads_then_area"
 	SumOfShares   Order = "sum_of_shares"
 )
 
-// TieBreak is how a tie for the last seat is ended. Never by name, code or position.
+// TieBreak is how a tie for the last seat is broken. It is never by name, code or position.
 type TieBreak string
 
-// The ways.
+// The ways to break a tie: a run-off vote or drawing lots.
 const (
 	Revote TieBreak = "revote"
 	ByLot  TieBreak = "lot"
 )
 
-// OptionStanding is what became of an option.
+// OptionStanding is the result for one option or candidate, such as elected or alternate.
 type OptionStanding string
 
-// The standings. The winner of ChooseOne is Elected.
+// The results for an option. The winner of a ChooseOne question is Elected.
 const (
 	Elected    OptionStanding = "elected"
 	Alternate  OptionStanding = "alternate"
@@ -41,37 +41,39 @@ const (
 	PartlyPassed  Outcome = "partly_passed"
 )
 
-// Seats are the published terms of a question with options. ChooseOne has one seat and no alternate.
+// Seats holds the published terms of a question with options: the number of seats and alternates, and the ranking
+// method. ChooseOne has one seat and no alternate.
 type Seats struct {
 	Seats, Alternates int
 	Order             Order
 }
 
-// An Option is a candidate, scheme or company with those who ticked it.
+// An Option is a candidate, scheme or company, with the count of the voters who ticked it.
 type Option struct {
 	Code      string
 	Count     Count
-	Withdrawn bool // it stays in the count and is passed over
+	Withdrawn bool // the option stays in the count but cannot win
 }
 
-// A Place is an option with what became of it. Options with equal votes share a Rank, which counts from 1.
+// A Place is an option with its rank and result. Options with equal votes share a Rank, which counts from 1.
 type Place struct {
 	Option
 	Rank     int
 	Standing OptionStanding
 }
 
-// A Seating is a question with options judged by a rule. Places, in the order of the options given, and
-// OpenSeats follow the literal reading. Of the Shortfall only the quorum's part is set.
+// A Seating is the result of an election or another question with options. Places, in the order of the options given,
+// and OpenSeats follow the literal reading, which ignores invalid ballots. Only the quorum fields of the Shortfall are
+// set.
 type Seating struct {
 	Result
 	Places    []Place
 	OpenSeats int
 }
 
-// Elect gives the seats. Every option needs the rule's majority of those taking part, by heads and by
-// area; the most votes alone never win. The Outcome is Undetermined where counting disputable papers as
-// taking part, or the unknown ticks of voided ballots, would change who is elected.
+// Elect assigns the seats. Every winner needs the rule's majority of the participants, by voters and by area; a
+// plurality alone never wins. The Outcome is Undetermined if counting disputable ballots as participation, or the
+// unknown ticks of voided ballots, would change who is elected.
 //
 // Law: Civil Code art. 278 para. 2, applied to each option; 杭州市物业管理条例 art. 28 on alternates.
 // Choice: docs/adr/0032-assemblies.md.
@@ -83,8 +85,9 @@ func (r Rule) Elect(terms Seats, t Totals, options []Option) Seating {
 	return s
 }
 
-// couldReseat tries the other readings. Of voided ballots the extremes are enough: all ticked nobody, or
-// all ticked one option alone, which helps it most against every other.
+// couldReseat reports whether another reading of the disputable and voided ballots changes who is elected. For voided
+// ballots the extremes are enough: all ticked nobody, or all ticked only one option, which helps it most against every
+// other.
 func (r Rule) couldReseat(terms Seats, t Totals, options []Option, elected []string) bool {
 	differs := func(t Totals, options []Option) bool {
 		return !slices.Equal(r.seat(terms, t, options).With(Elected), elected)
@@ -112,11 +115,11 @@ func (r Rule) couldReseat(terms Seats, t Totals, options []Option, elected []str
 	return false
 }
 
-// seat judges one reading.
+// seat assigns the seats for one reading of the ballots.
 func (r Rule) seat(terms Seats, t Totals, options []Option) Seating {
 	s := Seating{Result: r.Attendance(t), Places: rankOptions(terms.Order, t.Roll, options), OpenSeats: terms.Seats}
 	taking := t.Participating()
-	byRank := make([][]*Place, len(options)) // of those that qualify
+	byRank := make([][]*Place, len(options)) // the options that have a majority, grouped by rank
 	for i := range s.Places {
 		p := &s.Places[i]
 		if s.QuorumMet && !p.Withdrawn && r.Approval.reachedBy(p.Count.Heads, taking.Heads) &&
@@ -132,7 +135,7 @@ func (r Rule) seat(terms Seats, t Totals, options []Option) Seating {
 			standing, s.OpenSeats = Elected, s.OpenSeats-len(equals)
 		case ahead < terms.Seats:
 			standing = Tied
-		case ahead < terms.Seats+terms.Alternates: // those who lose a tie have taken the first places
+		case ahead < terms.Seats+terms.Alternates: // the losers of a tie take the first alternate places
 			standing = Alternate
 		}
 		for _, p := range equals {
@@ -156,7 +159,7 @@ func (s *Seating) setOutcome(seats int) {
 	}
 }
 
-// Attendance judges the quorum alone.
+// Attendance evaluates only the quorum of a vote. The Outcome is always NotPassed.
 func (r Rule) Attendance(t Totals) Result {
 	all := r.Decide(t)
 	return Result{QuorumMet: all.QuorumMet, Outcome: NotPassed,
@@ -180,13 +183,13 @@ func rankOptions(order Order, roll Count, options []Option) []Place {
 	return places
 }
 
-// sumOfShares is h/N + s/A times N·A, so that nothing is divided.
+// sumOfShares returns the share of voters plus the share of area, h/N + s/A, multiplied by N·A to avoid division.
 func sumOfShares(c, roll Count) *big.Int {
 	heads := new(big.Int).Mul(big.NewInt(c.Heads), big.NewInt(int64(roll.Area)))
 	return heads.Add(heads, new(big.Int).Mul(big.NewInt(int64(c.Area)), big.NewInt(roll.Heads)))
 }
 
-// With returns the codes of the options that have a standing, in the order of Places.
+// With returns the codes of the options with the given standing, in the order of Places.
 func (s Seating) With(standing OptionStanding) (codes []string) {
 	for _, p := range s.Places {
 		if p.Standing == standing {
@@ -196,8 +199,9 @@ func (s Seating) With(standing OptionStanding) (codes []string) {
 	return codes
 }
 
-// AfterLot gives the open seats to the drawn; the other tied are the first alternates, if there are to be
-// any. It reports false unless exactly as many of the tied were drawn as seats are open.
+// AfterLot returns the result after drawing lots (抽签): the drawn options take the open seats, and the other tied
+// options become alternates if the terms have any. It reports false unless the number of tied options drawn equals the
+// open seats.
 func (s Seating) AfterLot(terms Seats, drawn []string) (Seating, bool) {
 	s.Places = slices.Clone(s.Places)
 	wanted := s.OpenSeats
@@ -217,12 +221,12 @@ func (s Seating) AfterLot(terms Seats, drawn []string) (Seating, bool) {
 	return s, fits
 }
 
-// RunOff returns the options and terms of the vote that follows a question with open seats; no options
-// where none can follow.
+// RunOff returns the options and terms of the run-off (再次投票) for a question with open seats. It returns no options if
+// no run-off can follow.
 //
-// Without a winner it is between the first two, with all who tie for second place. In an election it is
-// among the tied, or else among all who have no seat. A question that is undetermined, or that missed its
-// quorum, is put again whole.
+// A single choice without a winner goes to the top two options, with all that tie for second place. An election goes to
+// the tied candidates, or else to all without a seat. A question that is undetermined, or that missed its quorum, is
+// repeated in full.
 func (s Seating) RunOff(method Method, terms Seats) ([]string, Seats) {
 	standing := slices.DeleteFunc(slices.Clone(s.Places), func(p Place) bool { return p.Withdrawn })
 	tied := s.With(Tied)
@@ -260,7 +264,8 @@ func firstTwo(places []Place) []Place {
 	return slices.DeleteFunc(places, func(p Place) bool { return p.Rank > second })
 }
 
-// Summarise says of an assembly how its questions went, for lists and messages. It decides nothing.
+// Summarise combines the results of an assembly's questions into one, for lists and messages. The summary has no legal
+// effect.
 func Summarise(attendance Result, questions []Result) Result {
 	r, some := attendance, false
 	r.Passed = len(questions) > 0

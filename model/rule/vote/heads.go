@@ -14,21 +14,18 @@ type Part struct {
 	ID   string
 	Area quantity.Area
 
-	// Developer marks what the developer (建设单位) has not sold, or sold and
-	// not handed over.
+	// Developer marks a part that the developer (建设单位) has not sold, or has sold but not handed over.
 	Developer bool
 
 	// Owners are opaque identity keys of the co-owners, in any order.
 	Owners []string
 
-	// Known is false as soon as one owner has no document number: a name alone
-	// proves no identity.
+	// Known is true only if every owner has a document number, because a name alone proves no identity.
 	Known bool
 }
 
-// A Voter is one head (一人) with one ballot for all its parts; their areas add
-// up. Key tells voters of one roll apart, is the same whatever the order of
-// parts and owners, and holds identity keys: it is not for showing.
+// A Voter is one voting unit (一人), with one ballot for all its parts and the sum of their areas. Key is unique within a
+// voter roll and independent of the order of parts and owners. It contains identity keys, so it must not be displayed.
 type Voter struct {
 	Key       string
 	Parts     []Part
@@ -36,22 +33,20 @@ type Voter struct {
 	Developer bool
 }
 
-// Count is what the voter weighs: one head and all its area.
+// Count returns the voter's weight: one voter, with its total area.
 func (v Voter) Count() Count { return Count{Heads: 1, Area: v.Area} }
 
-// Heads makes the voters of an owners' vote, in the order in which their first
-// part appears: one part is one head; the parts of the same owner, or of the
-// same set of co-owners, are one; all the developer's are one. Where an owner's
-// identity is not known nothing is joined.
+// Heads groups parts into the voters of an owners' vote, in the order of each voter's first part. One part is one
+// voter; the parts of the same owner, or of the same set of co-owners, are one; all of the developer's are one. Parts
+// with an unidentified owner are never merged.
 //
 // Law: judicial interpretation on partitioned ownership art. 9, 「一个专有部分按
 // 一人计算。但建设单位尚未出售和虽已出售但尚未交付的部分，以及同一买受人拥有一个以上
-// 专有部分的，按一人计算」. Choice: a set of co-owners is one buyer (同一买受人); a
-// person is another owner than the couple that the person belongs to.
+// 专有部分的，按一人计算」. Choice: a set of co-owners is one buyer (同一买受人); a person is a different owner from the couple that the
+// person belongs to.
 func Heads(parts []Part) []Voter { return groupVoters(parts, headOf) }
 
-// Households makes the voters of a survey of willingness: one per part, whoever
-// owns it.
+// Households returns the voters of a willingness poll: one per part, regardless of its owner.
 func Households(parts []Part) []Voter { return groupVoters(parts, soleKey) }
 
 func groupVoters(parts []Part, key func(Part) string) []Voter {
@@ -74,7 +69,8 @@ func groupVoters(parts []Part, key func(Part) string) []Voter {
 
 func soleKey(p Part) string { return "part:" + p.ID }
 
-// headOf quotes each owner so that no two sets of keys read alike.
+// headOf returns the key of the voter that a part belongs to. It quotes each owner, so that different sets of owners
+// never have the same key.
 func headOf(p Part) string {
 	if p.Developer {
 		return "developer"

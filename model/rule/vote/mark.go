@@ -6,10 +6,11 @@ import (
 	"strings"
 )
 
-// Method is what a motion asks for.
+// Method is a motion's voting method: yes or no, single choice, election or assembly.
 type Method string
 
-// The methods. An Assembly (业主大会) decides nothing itself: it carries motions of the other three on one ballot.
+// The voting methods. An Assembly (业主大会) decides nothing itself: it combines motions of the other three methods on one
+// ballot.
 const (
 	YesNo     Method = "yes_no"
 	ChooseOne Method = "choose_one"
@@ -17,21 +18,21 @@ const (
 	Assembly  Method = "assembly"
 )
 
-// HasOptions reports whether agreeing means naming options.
+// HasOptions reports whether voters choose among options under this method.
 func (m Method) HasOptions() bool { return m == ChooseOne || m == Election }
 
-// A Mark is what a ballot says on one question. With options, Agree names the chosen and Oppose is
-// 都不同意. Invalid is a question that was spoiled on an otherwise valid paper.
+// A Mark is a ballot's answer to one question. With options, Agree lists the chosen ones and Oppose means none of them
+// (都不同意). Invalid marks a spoiled question on an otherwise valid paper.
 type Mark struct {
 	MotionID string   `json:"motion_id"`
 	Choice   Choice   `json:"choice"`
 	Options  []string `json:"options,omitempty"` // in printed order
 }
 
-// MarkOn returns what a ballot says on a question: its mark, or without one the ballot's own choice.
+// MarkOn returns a ballot's answer to one question: its mark for that question, or else the ballot's overall choice.
 //
-// Choice: a question left blank on a signed paper is an abstention, and an invalid paper is invalid on
-// every question (docs/adr/0032-assemblies.md).
+// Choice: a question left blank on a signed paper is an abstention, and an invalid paper is invalid on every question
+// (docs/adr/0032-assemblies.md).
 func MarkOn(motionID string, choice Choice, marks []Mark) Mark {
 	if choice != Invalid {
 		for _, m := range marks {
@@ -56,17 +57,17 @@ func KeyOf(marks []Mark) string {
 	return key.String()
 }
 
-// A Question is what may be marked on one motion. A yes/no question has no Codes and no Seats.
+// A Question describes the answers allowed on one motion of a ballot. A yes/no question has no Codes and no Seats.
 type Question struct {
 	MotionID string
 	Codes    []string // in printed order
 	Seats    int
 }
 
-// Flaw is why a mark cannot stand on a question; the zero value is none.
+// Flaw is the reason why a ballot's answer to a question is invalid; the zero value means that it is valid.
 type Flaw int
 
-// The flaws.
+// The reasons why an answer is invalid.
 const (
 	NoFlaw Flaw = iota
 	NothingTicked
@@ -76,9 +77,9 @@ const (
 	TicksWithoutAgreeing
 )
 
-// FindFlaw checks a mark: agreement names 1 to Seats different options, and no other choice names any.
+// FindFlaw validates an answer: Agree must list 1 to Seats different options, and any other choice must list none.
 //
-// Law: estates' election rules void a ballot with more ticks than seats and take one with fewer.
+// Law: estates' election rules void a ballot with more ticks than seats and accept one with fewer.
 func (q Question) FindFlaw(m Mark) Flaw {
 	for i, code := range m.Options {
 		switch {

@@ -1,12 +1,10 @@
 package vote
 
-// FollowMajority is the count as an estate's own rule on silence would read it
-// (从多数): who was given the ballot and stayed silent goes with the side that
-// has more of those who came, heads and area both. Where no side has more of
-// both, nobody is added and it is false. Abstaining is no side.
+// FollowMajority returns the totals under an estate's silence rule (从多数): non-voters who received the ballot are added
+// to the side that leads in both voters and area. If neither side leads in both, it returns the totals unchanged and
+// false. Abstention is not a side.
 //
-// It is information beside the result and never the result: art. 278 asks who
-// took part.
+// This is shown beside the result and never decides it, because art. 278 counts actual participation.
 //
 // Law: 《业主大会和业主委员会指导规则》 (建房〔2009〕274号) art. 26, 「未参与表决的业主，其投票权数
 // 是否可以计入已表决的多数票，由管理规约或者业主大会议事规则规定」.
@@ -24,14 +22,13 @@ func FollowMajority(t Totals, silent Count) (Totals, bool) {
 	return t, true
 }
 
-// LeastShown is how many must have taken part before a part's figures are shown
-// to residents: of fewer, neighbours would read each other's choice.
+// LeastShown is the minimum number of participants for showing a breakdown, such as one building's totals, to
+// residents. With fewer, neighbours could infer each other's choice.
 const LeastShown = 5
 
-// Shown says which parts of a whole may be shown beside it: those in which
-// enough took part. What is hidden could be had by subtraction; so the smallest
-// of the shown are hidden with it, until it is several parts in which together
-// enough took part.
+// Shown returns which breakdowns of a vote may be shown beside its total: those with at least LeastShown participants.
+// A hidden one could be derived by subtraction, so the smallest of the others are hidden too, until several are hidden
+// that together have enough participants.
 func Shown(parts []Totals) []bool {
 	shown := make([]bool, len(parts))
 	hidden, together := 0, int64(0)

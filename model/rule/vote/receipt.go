@@ -2,19 +2,19 @@ package vote
 
 import "time"
 
-// A ReceiptLine is what the log of papers that came in (收票登记) says of some
-// papers, as far as a paper typed after the close can rest on it.
+// A ReceiptLine is an entry in the receipt log of paper ballots (收票登记), with the data needed to accept a ballot that is
+// entered after voting closed.
 type ReceiptLine struct {
-	ReceivedAt time.Time // when they came in
-	NotedAt    time.Time // when that was written down
-	Sheets     int       // how many
-	Collectors int       // how many named people took them
-	Struck     bool      // a slip (作废)
+	ReceivedAt time.Time // when the papers were received
+	NotedAt    time.Time // when the entry was recorded
+	Sheets     int       // number of papers
+	Collectors int       // number of named collectors
+	Struck     bool      // the entry was invalidated (作废)
 }
 
-// Carries reports whether the line shows that a paper typed after the close had
-// come in before it: received before the close, and noted by then or later by at
-// least two. Others is how many papers rest on the line already.
+// Carries reports whether the log entry proves that a paper ballot entered after the close arrived in time. The papers
+// must have been received before closes, and either logged by then or collected by at least two people. others is the
+// number of ballots that already rely on the entry.
 func (l ReceiptLine) Carries(closes time.Time, others int) bool {
 	noted := l.NotedAt.Before(closes) || l.Collectors >= 2
 	return !l.Struck && noted && l.ReceivedAt.Before(closes) && others < l.Sheets

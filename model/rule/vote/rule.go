@@ -1,7 +1,6 @@
-// Package vote is the law of deciding together: who is one voter, which ballot
-// counts, and whether enough came and enough agreed. It is pure: whole numbers
-// in, a verdict out, so that the office's tally and whoever checks a sealed
-// result compute the same.
+// Package vote implements the law on owners' joint decisions: who counts as one voter, which ballot counts, and whether
+// quorum and majority are met. It is pure and uses only integers, so that the office's tally and anybody verifying a
+// sealed result compute the same.
 package vote
 
 import (
@@ -15,29 +14,28 @@ type Fraction struct {
 	Strict   bool
 }
 
-// maxDen keeps ratios to what an office writes: hundredths of a percent.
+// maxDen is the largest denominator of a Fraction, which allows hundredths of a percent.
 const maxDen = 10_000
 
-// Valid says whether f is a share that voters can reach: above nothing, at most
-// the whole, with a denominator of at most 10,000. "More than the whole" is not.
+// Valid reports whether f is a threshold that voters can reach: above 0 and at most 1, with a denominator of at most
+// 10,000. "More than 100%" is not valid.
 func (f Fraction) Valid() bool {
 	return 0 < f.Num && f.Num <= f.Den && f.Den <= maxDen && (f.Num < f.Den || !f.Strict)
 }
 
-// Base is what the approval is a share of.
+// Base is the denominator of the approval fraction: the participants or the whole voter roll.
 type Base string
 
-// The bases. An owners' vote always takes the participants (参与表决); a survey
-// of willingness may ask for a share of all households on the roll.
+// The bases of approval. An owners' vote always uses the participants (参与表决); a willingness poll may use all households
+// on the roll.
 const (
 	Participants Base = "participants"
 	Roll         Base = "roll"
 )
 
-// A Rule is what must be reached for a motion to pass: Quorum of the roll must
-// take part and Approval of Base must agree, each by heads and by area.
-// HeadsOnly leaves the areas out. Citation names its source, article by
-// article, in the words that are printed. The zero Rule is met by nothing.
+// A Rule holds the thresholds for a motion to pass: Quorum of the voter roll must take part and Approval of Base must
+// agree, each by voters and by area. HeadsOnly ignores the areas. Citation is the legal source, as printed. Nothing
+// passes under the zero Rule.
 type Rule struct {
 	Code             string
 	Quorum, Approval Fraction
@@ -46,13 +44,12 @@ type Rule struct {
 	Citation         string
 }
 
-// Valid says whether motions can be decided by r: both fractions sound, the
-// base known.
+// Valid reports whether r can decide a motion: both fractions are valid and the base is known.
 func (r Rule) Valid() bool {
 	return r.Quorum.Valid() && r.Approval.Valid() && (r.Base == Participants || r.Base == Roll)
 }
 
-// What every owners' vote rests on beside its own sentence of art. 278.
+// Legal citations shared by all owners' votes, in addition to each rule's own sentence of art. 278.
 const (
 	citeQuorum = "《中华人民共和国民法典》第二百七十八条第二款：" +
 		"“应当由专有部分面积占比三分之二以上的业主且人数占比三分之二以上的业主参与表决”；"
@@ -90,16 +87,15 @@ var Ordinary = Rule{
 		citeInclusive + "“过半数”不包括本数；" + citeMeasure,
 }
 
-// DefaultWillingness is the survey of willingness (意愿征询) as it stands when
-// the motion sets nothing: two thirds of the households answer, two thirds of
-// those agree.
+// DefaultWillingness is the default rule of a willingness poll (意愿征询): two thirds of the households must answer, and
+// two thirds of those must agree.
 var DefaultWillingness = Willingness(Fraction{Num: 2, Den: 3}, Fraction{Num: 2, Den: 3}, Participants)
 
-// WillingnessTerms follows the policy in the citation of a survey of wishes.
+// WillingnessTerms is the text that follows the policy's name in the citation of a willingness poll.
 const WillingnessTerms = "按户计算，一户一票，比例由本次征询公布；不属于《中华人民共和国民法典》第二百七十八条规定的业主共同决定。"
 
-// Willingness is the policy's survey with the office's own ratios. It counts
-// households, no areas, and decides nothing under art. 278.
+// Willingness returns the rule of a willingness poll (意愿征询) with the office's own thresholds. It counts households, not
+// areas, and is not a decision under art. 278.
 func Willingness(quorum, approval Fraction, base Base) Rule {
 	return Rule{
 		Code:      "willingness",
@@ -115,11 +111,11 @@ func Willingness(quorum, approval Fraction, base Base) Rule {
 // CivilCodeFrom is the first day of the Civil Code (art. 1260).
 const CivilCodeFrom quantity.Date = "2021-01-01"
 
-// PropertyLaw checks an owners' vote that ended before CivilCodeFrom, and whose papers say that it passed. That law
-// had no separate quorum, so the quorum here is only what the majority implies.
+// PropertyLaw is the rule for checking an owners' vote that ended before CivilCodeFrom, and whose papers say that it
+// passed. That law had no separate quorum, so the quorum here is only the one implied by the majority.
 //
 // Law: 物权法 art. 76 para. 2, 「专有部分占建筑物总面积过半数的业主且占总人数过半数的业主同意」.
-// Choice: it asked two thirds for 改建、重建. Whether a matter was that is not decided again years later.
+// Choice: that law required two thirds for 改建、重建. Whether a matter fell under those is not decided again years later.
 var PropertyLaw = Rule{
 	Code:     "property_law",
 	Quorum:   Fraction{Num: 1, Den: 2, Strict: true},

@@ -8,20 +8,20 @@ import (
 // ServiceState says whether a voter was given the ballot (送达).
 type ServiceState string
 
-// The states. Each voter is in exactly one.
+// The delivery states of a ballot. Each voter is in exactly one.
 const (
 	Served    ServiceState = "served"
 	Announced ServiceState = "announced"
 	Unserved  ServiceState = "unserved"
 )
 
-// ServiceWay is what shows that a voter was served; empty for nothing.
+// ServiceWay is the evidence that a ballot was delivered to a voter (送达); empty for none.
 type ServiceWay string
 
-// The ways. A message, a call and an SMS are reminders, and none of them.
+// The kinds of delivery evidence. A message, a call and an SMS are only reminders, and do not count.
 const (
 	ByTakingPart   ServiceWay = "took_part"
-	ByBallotBack   ServiceWay = "ballot_back" // it came back, but does not count or not yet
+	ByBallotBack   ServiceWay = "ballot_back" // the ballot was returned, but does not count or does not count yet
 	ByOpening      ServiceWay = "opened"
 	ByHand         ServiceWay = "handed"
 	ByLetterbox    ServiceWay = "posted"
@@ -29,10 +29,10 @@ const (
 	ByAnnouncement ServiceWay = "announced"
 )
 
-// ServiceWays lists the ways, the strongest first.
+// ServiceWays lists the kinds of delivery evidence, strongest first.
 var ServiceWays = []ServiceWay{ByTakingPart, ByBallotBack, ByOpening, ByHand, ByLetterbox, ByLetter, ByAnnouncement}
 
-// State returns the state of a voter whose strongest way this is.
+// State returns the delivery state of a voter whose strongest evidence is w.
 func (w ServiceWay) State() ServiceState {
 	switch w {
 	case "":
@@ -44,16 +44,16 @@ func (w ServiceWay) State() ServiceState {
 	}
 }
 
-// Attempt is one try to serve a voter.
+// Attempt is one attempt to deliver the ballot to a voter (送达).
 type Attempt struct {
 	Way ServiceWay
 	At  time.Time
 
-	ByOwner   bool // who opened the vote is a verified owner
-	Picture   bool // of the letterbox
+	ByOwner   bool // a verified owner opened the vote
+	Picture   bool // there is a photo of the letterbox
 	Numbered  bool // the letter has a tracking number
 	Published bool // the announcement is published and not withdrawn
-	Withdrawn bool // a mistake, or a letter that came back
+	Withdrawn bool // withdrawn as a mistake, or because the letter came back
 }
 
 func (a Attempt) isValid() bool {
@@ -68,18 +68,19 @@ func (a Attempt) outranks(b Attempt) bool {
 	return slices.Index(ServiceWays, a.Way) < slices.Index(ServiceWays, b.Way)
 }
 
-// Service is how one voter was served.
+// Service is the result of delivering the ballot to one voter (送达).
 type Service struct {
 	Way     ServiceWay
-	Attempt int  // the index of the attempt that shows it; -1 for none
-	Late    bool // unserved, with a valid attempt after voting had closed
+	Attempt int  // the index of the attempt that proves delivery; -1 for none
+	Late    bool // not delivered in time, but there is a valid attempt after voting closed
 }
 
-// DecideService returns the strongest way in which a voter was served before voting closed. It changes no count.
+// DecideService returns the strongest evidence that the ballot was delivered to a voter before voting closed. It does
+// not affect the tally.
 //
 // Law: 《业主大会和业主委员会指导规则》 (建房〔2009〕274号) art. 22 para. 2, 「采用书面征求意见形式的，应当将征求意见书
 // 送交每一位业主；无法送达的，应当在物业管理区域内公告」.
-// Choice: the article names no ways; see docs/use/ballot-delivery.md.
+// Choice: the article names no delivery methods; see docs/use/ballot-delivery.md.
 func DecideService(tookPart, ballotBack bool, attempts []Attempt, closesAt time.Time) Service {
 	switch {
 	case tookPart:

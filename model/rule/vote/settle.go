@@ -5,34 +5,34 @@ import (
 	"slices"
 )
 
-// Channel is the way on which a ballot came in.
+// Channel is how a ballot was cast: online, on paper or by proxy.
 type Channel string
 
-// The channels: the owner's phone, a signed paper, an agent's ballot on either
-// under a power of attorney (委托).
+// The ballot channels: the owner's phone, a signed paper, or an agent's ballot by either means under a power of
+// attorney (委托).
 const (
 	Online Channel = "online"
 	Paper  Channel = "paper"
 	Proxy  Channel = "proxy"
 )
 
-// Standing is what has become of an entry.
+// Standing is the status of one ballot version, such as counted or unconfirmed.
 type Standing string
 
-// The standings of an entry. The API calls Rejected "invalid".
+// The statuses of a ballot version. The API calls Rejected "invalid".
 const (
-	Counted     Standing = "counted"     // it is the ballot, or says the same as the ballot
-	Unconfirmed Standing = "unconfirmed" // waits for a second person's check, or its line of the receipt log
-	Conflict    Standing = "conflict"    // differs from the phone's ballot; waits for the owner
-	Rejected    Standing = "invalid"     // does not take part, or confirms nothing that waits
+	Counted     Standing = "counted"     // this version is the valid ballot, or has the same answers
+	Unconfirmed Standing = "unconfirmed" // awaits a second person's check, or an entry in the receipt log
+	Conflict    Standing = "conflict"    // differs from the phone ballot; awaits the owner's decision
+	Rejected    Standing = "invalid"     // does not count, or confirms nothing that is pending
 )
 
-// EntryKind tells a ballot from a decision on one. The evidence calls it "word".
+// EntryKind says whether an entry in a ballot's history is a ballot or a decision about one. The evidence bundle calls
+// it "word".
 type EntryKind string
 
-// The kinds. A co-owner disputes the ballot that stands (共有人异议) and may
-// withdraw that; otherwise it is settled by agreement or by holders of two
-// thirds of the shares.
+// The kinds of entry in a ballot's history. A co-owner may dispute the current ballot (共有人异议) and may withdraw the
+// dispute; otherwise it is settled by agreement or by the holders of two thirds of the shares.
 //
 // Law: Civil Code art. 301, 「应当经占份额三分之二以上的按份共有人或者全体共同共有人同意」.
 const (
@@ -40,12 +40,12 @@ const (
 	Dispute  EntryKind = "dispute"
 	Withdraw EntryKind = "withdraw"
 	Settle   EntryKind = "settle"
-	Keep     EntryKind = "keep"    // the owner's decision that the phone's ballot stands against a paper
-	Retract  EntryKind = "retract" // the office's, that a paper was entered for the wrong voter (录错撤回)
-	Strike   EntryKind = "strike"  // the office's, that the line of the receipt log under a paper is void (登记作废)
+	Keep     EntryKind = "keep"    // the owner keeps the phone ballot over a conflicting paper
+	Retract  EntryKind = "retract" // the office retracts a paper entered for the wrong voter (录错撤回)
+	Strike   EntryKind = "strike"  // the office invalidates a paper's entry in the receipt log (登记作废)
 )
 
-// Disputed is the reason under which a ballot in an open dispute is invalid.
+// Disputed is the invalid reason of a ballot whose co-owners have an open dispute.
 const Disputed = "disputed"
 
 // An Entry is one version of one voter's ballot. Versions count from 1.
@@ -53,35 +53,34 @@ type Entry struct {
 	Version int
 	Channel Channel
 	Choice  Choice
-	Marks   string // KeyOf its marks
+	Marks   string // the ballot's answers, as returned by KeyOf
 	Reason  string // why a paper is invalid; empty for others
-	Phone   bool   // cast on a phone, by the owner or an agent, at an instant that nobody dates
+	Phone   bool   // cast on a phone by the owner or an agent, so its time is not entered by hand
 	Double  bool   // a paper that counts only after a second person's check
 	Kind    EntryKind
 
-	// Unlogged is a paper typed after the close without a line of the receipt log
-	// that says when it came in. It changes nothing until it is entered with one.
+	// Unlogged marks a paper ballot entered after the close without a receipt log entry that shows when it arrived. It has
+	// no effect until it is entered with one.
 	Unlogged bool
 
-	// Confirms, when above 0, makes this no ballot but a decision on that earlier
-	// version: by the owner on a conflict when ConfirmedByOwner, otherwise the second
-	// check of an unconfirmed paper. Channel and Choice then say nothing.
-	// Withdraw and Settle name the dispute that they end in it, Retract the paper
-	// that it takes back, Strike the one that loses its line.
+	// Confirms, if positive, is the earlier version that this entry decides on; the entry is then not a ballot, and
+	// Channel and Choice are unused. It is the owner's decision on a conflict if ConfirmedByOwner is set, otherwise the
+	// second check of an unconfirmed paper. For Withdraw and Settle it is the dispute that ends, for Retract the retracted
+	// paper, and for Strike the paper that loses its receipt log entry.
 	Confirms         int
 	ConfirmedByOwner bool
 }
 
 func (e Entry) saysSame(o Entry) bool { return e.Choice == o.Choice && e.Marks == o.Marks }
 
-// A Ledger is what the versions of one voter's ballot come to. The zero Ledger
-// is a voter of whom nothing has come in. A copy can be asked what an entry would do.
+// A Ledger is the state that results from all versions of one voter's ballot (表决记录). The zero Ledger has no ballot.
+// Apply an entry to a copy to preview its effect.
 type Ledger struct {
-	history                       *entryList // what came and was not retracted
+	history                       *entryList // all entries that were not retracted
 	current, waiting, conflicting Entry
-	unlogged                      Entry // typed after the close, without a line of the receipt log
-	before                        Entry // stood when the open dispute was raised
-	settled                       bool  // co-owners have settled what stands
+	unlogged                      Entry // entered after the close, without a receipt log entry
+	before                        Entry // the ballot that counted when the open dispute was raised
+	settled                       bool  // co-owners have settled a dispute, which fixes the ballot
 }
 
 // entryList is a linked list of entries, the latest first. It is never changed, so that
@@ -91,7 +90,7 @@ type entryList struct {
 	earlier *entryList
 }
 
-// listEntries gives the entries in the order in which they came.
+// listEntries returns the entries, oldest first.
 func (h *entryList) listEntries() (entries []Entry) {
 	for ; h != nil; h = h.earlier {
 		entries = append(entries, h.entry)
@@ -100,18 +99,16 @@ func (h *entryList) listEntries() (entries []Entry) {
 	return entries
 }
 
-// Current is the version that counts, an invalid paper included; the zero Entry
-// when there is none. While a dispute is open it is the dispute, which is
-// invalid.
+// Current returns the ballot version that counts, which may be an invalid paper, or the zero Entry if there is none.
+// While a dispute is open it returns the dispute, which counts as invalid.
 func (l Ledger) Current() Entry { return l.current }
 
-// OpenConflict is the paper that differs from the phone's ballot until the
-// owner says which stands; the zero Entry when there is none.
+// OpenConflict returns the paper ballot that differs from the phone ballot and awaits the owner's decision, or the zero
+// Entry.
 func (l Ledger) OpenConflict() Entry { return l.conflicting }
 
-// Unconfirmed is the paper that waits for its second check, or else for its line
-// of the receipt log, at the seal one that takes no part and is listed; the zero
-// Entry when there is none.
+// Unconfirmed returns the paper ballot that awaits its second check, or else its receipt log entry, or the zero Entry.
+// At the seal (封存), such a paper is listed but not counted.
 func (l Ledger) Unconfirmed() Entry {
 	if l.waiting.Version == 0 {
 		return l.unlogged
@@ -119,13 +116,11 @@ func (l Ledger) Unconfirmed() Entry {
 	return l.waiting
 }
 
-// Unlogged is the paper that waits for its line of the receipt log; the zero
-// Entry when there is none. It is no longer Double once a second person has
-// checked it.
+// Unlogged returns the paper ballot that awaits its receipt log entry, or the zero Entry. Its Double is cleared once a
+// second person has checked it.
 func (l Ledger) Unlogged() Entry { return l.unlogged }
 
-// OpenDispute is the co-owner's dispute that nobody has settled; the zero Entry
-// when there is none.
+// OpenDispute returns the co-owner's unsettled dispute, or the zero Entry.
 func (l Ledger) OpenDispute() Entry {
 	if l.current.Kind == Dispute {
 		return l.current
@@ -133,12 +128,12 @@ func (l Ledger) OpenDispute() Entry {
 	return Entry{}
 }
 
-// Settled reports whether co-owners have settled a dispute on this ballot: it
-// then stands, and only another settlement takes its place.
+// Settled reports whether co-owners have settled a dispute on this ballot. Only another settlement can then replace the
+// ballot.
 func (l Ledger) Settled() bool { return l.settled }
 
-// Replay gives the final state of all versions of one ballot, in whatever order
-// they are handed over.
+// Replay applies all versions of one ballot in version order, and returns the final state. The entries may be passed in
+// any order.
 func Replay(entries []Entry) Ledger {
 	ordered := slices.SortedStableFunc(slices.Values(entries), func(a, b Entry) int {
 		return cmp.Compare(a.Version, b.Version)
@@ -150,15 +145,13 @@ func Replay(entries []Entry) Ledger {
 	return l
 }
 
-// Apply takes the next version and says how it stands; for a confirmation, how
-// the confirmed version stands now. What confirms nothing that waits for it, or
-// comes while co-owners are in dispute or after they settled, is Rejected and
-// changes nothing. A retraction that takes effect is Counted.
+// Apply adds the next version and returns its status; for a confirmation, the new status of the confirmed version. An
+// entry that confirms nothing pending, or arrives during or after a co-owners' dispute, is Rejected and changes
+// nothing. A retraction that takes effect is Counted.
 //
-// Choice: the phone has an instant and its owner's log-in, a clerk can date a
-// paper; so a paper never displaces a ballot from the phone by itself, while
-// the phone always displaces a paper and settles an open conflict. Of two papers
-// the later takes the earlier one's place, one that waits for its check too.
+// Choice: a phone ballot has an exact time and its owner's login, whereas a clerk can date a paper. So a paper never
+// replaces a phone ballot by itself, while a phone ballot always replaces a paper and ends an open conflict. A later
+// paper replaces an earlier one, even one that awaits its check.
 func (l *Ledger) Apply(e Entry) Standing {
 	switch e.Kind {
 	case Retract:
@@ -200,8 +193,7 @@ func (l *Ledger) applyEntry(e Entry) Standing {
 	return l.judgePaper(e)
 }
 
-// strikePaper leaves the ledger as if a paper had come without its line of the
-// receipt log.
+// strikePaper rebuilds the ledger as if a paper ballot had been entered without its receipt log entry.
 func (l *Ledger) strikePaper(e Entry) Standing {
 	entries := l.history.listEntries()
 	i := slices.IndexFunc(entries, func(h Entry) bool {
@@ -218,12 +210,11 @@ func (l *Ledger) strikePaper(e Entry) Standing {
 	return Unconfirmed
 }
 
-// retractPaper leaves the ledger as if a paper, and every word on it, had never
-// come: what it displaced stands again, and with nothing before it nothing
-// does.
+// retractPaper rebuilds the ledger as if a paper ballot, and every decision on it, had never been entered. The ballot
+// that it replaced, if any, counts again.
 //
-// Choice: a paper entered for the wrong voter is no vote of theirs, not even an
-// invalid one; so it is taken back and not replaced.
+// Choice: a paper entered for the wrong voter is not that voter's ballot, not even an invalid one; so it is retracted
+// and not replaced.
 func (l *Ledger) retractPaper(e Entry) Standing {
 	if !l.Retractable(e.Confirms) {
 		return Rejected
@@ -238,10 +229,9 @@ func (l *Ledger) retractPaper(e Entry) Standing {
 	return Counted
 }
 
-// Retractable reports whether a version is a paper that stands, differs from
-// the phone's or waits for its check, and so can be taken back. One that its
-// owner took for theirs is their own, and what co-owners dispute or settled is
-// theirs to end.
+// Retractable reports whether a version can be retracted (录错撤回): it must be a paper ballot that is current, in conflict
+// or pending. A paper that the owner has confirmed cannot be retracted, nor can one that co-owners dispute or have
+// settled.
 func (l *Ledger) Retractable(version int) bool {
 	if version == 0 || l.isDisputedOrSettled() {
 		return false
@@ -255,9 +245,8 @@ func (l *Ledger) Retractable(version int) bool {
 	return slices.Contains([]int{l.current.Version, l.conflicting.Version, l.waiting.Version, l.unlogged.Version}, version)
 }
 
-// awaitSecondCheck keeps a paper for its second check. One that differs from the phone's
-// ballot is a conflict at once: its owner is asked before the check, and their
-// word is worth one.
+// awaitSecondCheck holds a paper ballot for its second check. A paper that differs from the phone ballot is a conflict
+// at once: the owner is asked first, and the owner's decision replaces the check.
 func (l *Ledger) awaitSecondCheck(paper Entry) Standing {
 	if l.conflicting.Version == l.waiting.Version {
 		l.conflicting = Entry{}
@@ -270,8 +259,7 @@ func (l *Ledger) awaitSecondCheck(paper Entry) Standing {
 	return Conflict
 }
 
-// clearConflict ends the conflict that waited for its owner, checked or not, and hands
-// over the paper.
+// clearConflict ends the open conflict and any pending check of the conflicting paper, and returns that paper.
 func (l *Ledger) clearConflict() (paper Entry) {
 	paper = l.conflicting
 	if l.waiting.Version == paper.Version {
@@ -281,11 +269,11 @@ func (l *Ledger) clearConflict() (paper Entry) {
 	return paper
 }
 
-// isDisputedOrSettled says that co-owners must end, or have ended, their dispute first.
+// isDisputedOrSettled reports whether co-owners have an open dispute on the ballot, or have settled one.
 func (l *Ledger) isDisputedOrSettled() bool { return l.settled || l.current.Kind == Dispute }
 
-// openDispute takes the ballot that stands out of the count: there must be one, and
-// it must not be settled.
+// openDispute suspends the current ballot for a co-owner's dispute. It returns Rejected unless there is a valid ballot
+// that is neither disputed nor settled.
 func (l *Ledger) openDispute(e Entry) Standing {
 	if l.isDisputedOrSettled() || l.current.Version == 0 || l.current.Choice == Invalid {
 		return Rejected
@@ -305,7 +293,7 @@ func (l *Ledger) withdrawDispute(e Entry) Standing {
 	return Counted
 }
 
-// keepPhoneBallot ends a conflict for the phone's ballot.
+// keepPhoneBallot resolves a conflict in favour of the phone ballot.
 func (l *Ledger) keepPhoneBallot(e Entry) Standing {
 	if l.conflicting.Version == 0 || e.Confirms != l.conflicting.Version || l.isDisputedOrSettled() {
 		return Rejected
@@ -314,8 +302,8 @@ func (l *Ledger) keepPhoneBallot(e Entry) Standing {
 	return Counted
 }
 
-// settleDispute is the co-owners' own end of a dispute, on paper; a later one corrects
-// an earlier one.
+// settleDispute applies the co-owners' settlement of a dispute, made on paper. A later settlement corrects an earlier
+// one.
 func (l *Ledger) settleDispute(e Entry) Standing {
 	open := l.current.Kind == Dispute && e.Confirms == l.current.Version
 	again := l.settled && e.Confirms == l.current.Confirms
@@ -353,8 +341,8 @@ func (l *Ledger) confirmPaper(e Entry) Standing {
 	return Rejected
 }
 
-// judgePaper weighs a paper against what stands. It replaces every earlier paper,
-// one in conflict too; the ballot from a phone it does not.
+// judgePaper applies a paper ballot and returns its status. It replaces any earlier paper, including one in conflict,
+// but never a phone ballot.
 func (l *Ledger) judgePaper(paper Entry) Standing {
 	l.conflicting = Entry{}
 	switch {

@@ -8,14 +8,14 @@ import (
 	"gongdi/model/quantity"
 )
 
-// The steps that have a checklist.
+// Codes of the next steps that have a checklist.
 const (
 	CollectBallots = "collect_ballots"
 	CollectAnswers = "collect_answers"
 	CountAndSeal   = "count_and_seal"
 )
 
-// ChecklistLine is one line of a checklist. It blocks nothing.
+// ChecklistLine is one item on the office's checklist for a vote or survey. An open item blocks nothing.
 type ChecklistLine struct {
 	Code     LineCode           `json:"code" enum:"post_notice,print_papers,tell_group,serve_homes,enter_papers,tell_owners,resolve_doubts"`
 	Title    string             `json:"title" example:"上门送票"`
@@ -30,7 +30,7 @@ type ChecklistLine struct {
 	Warnings []ChecklistWarning `json:"warnings,omitempty" doc:"what the seal would warn of"`
 }
 
-// ChecklistProgress is how much of a line is done.
+// ChecklistProgress is the progress of one checklist item.
 type ChecklistProgress struct {
 	Done    int    `json:"done"`
 	Total   int    `json:"total"`
@@ -38,7 +38,7 @@ type ChecklistProgress struct {
 	Lacking string `json:"lacking,omitempty" example:"20 户未送"`
 }
 
-// Checklist is the lines of one vote or survey.
+// Checklist is the office's checklist for one vote or survey.
 type Checklist []ChecklistLine
 
 // BuildingCount is a number of voters in a building.
@@ -47,22 +47,23 @@ type BuildingCount struct {
 	Heads    int
 }
 
-// VoteWork is what is stored about the office's work on a published vote.
+// VoteWork holds the stored data from which the office's checklist for a published vote is built.
 type VoteWork struct {
 	Vote
 	HasOpened bool
-	Photos    []string // of the posted notice
+	Photos    []string // file IDs of photos of the posted notice
 
-	Heads    int             // of the roll
-	Printed  int             // voters who have a printed paper
-	Unserved []BuildingCount // neither served nor announced, in walking order
-	Logged   int             // sheets of the receipt log
-	Entered  int             // voters whose paper is entered
+	Heads    int             // number of voters on the roll
+	Printed  int             // number of voters whose paper ballot is printed
+	Unserved []BuildingCount // voters without delivery or announcement, by building in walking order
+	Logged   int             // number of papers in the receipt log
+	Entered  int             // number of voters whose paper ballot is entered
 
-	Warnings []ChecklistWarning // of the seal, with code, message and homes
+	Warnings []ChecklistWarning // the warnings that sealing would raise, with code, message and homes
 }
 
-// Checklist returns the lines of a running vote. Of one that has ended, it returns the preparations that were ticked.
+// Checklist returns the checklist of a running vote. For a vote that has ended, it returns only the preparations that
+// were ticked.
 func (w VoteWork) Checklist() Checklist {
 	page := "/motions/" + w.ID
 	if w.IsPoll {
@@ -124,7 +125,7 @@ func joinDetails(parts ...string) string {
 	return strings.Join(slices.DeleteFunc(parts, func(part string) bool { return part == "" }), " · ")
 }
 
-// mostBuildings is how many buildings a line names.
+// mostBuildings is the maximum number of buildings named in a checklist item.
 const mostBuildings = 4
 
 func (w VoteWork) serveHomes(page string) ChecklistLine {
@@ -150,8 +151,8 @@ func (w VoteWork) serveHomes(page string) ChecklistLine {
 	return line
 }
 
-// enterPapers is done when every paper that came back is entered. The clerk ticks it only to say, after the close,
-// that none came back.
+// enterPapers returns the checklist item for entering paper ballots. It is done when every returned paper is entered.
+// The clerk ticks it only to confirm, after the close, that none was returned.
 func (w VoteWork) enterPapers(page string) ChecklistLine {
 	line := ChecklistLine{Code: EnterPapers, Title: "录入纸质票", Button: "去录入", Link: page + "/papers"}
 	switch {
@@ -183,16 +184,17 @@ func (w VoteWork) enterPapers(page string) ChecklistLine {
 	return line
 }
 
-// SurveyWork is what is stored about the office's work on a published survey.
+// SurveyWork holds the stored data from which the office's checklist for a published survey is built.
 type SurveyWork struct {
 	Survey
 	HasOpened, HasEnded bool
-	Photos              []string // of the poster
-	Homes               int      // 0 where each person answers, and so no door is visited
+	Photos              []string // file IDs of photos of the poster
+	Homes               int      // number of homes; 0 in a per-person survey, which has no home visits
 	Left                int      // homes that have neither answered nor refused
 }
 
-// Checklist returns the lines of a running survey. Of one that has ended, it returns the preparations that were ticked.
+// Checklist returns the checklist of a running survey. For a survey that has ended, it returns only the preparations
+// that were ticked.
 func (w SurveyWork) Checklist() Checklist {
 	page := "/surveys/" + w.ID
 	list := listPreparations(page, surveyPreparations, w.Ticks, w.Photos, !w.HasEnded)
@@ -227,7 +229,7 @@ func (c Checklist) find(code LineCode) *ChecklistLine {
 	return nil
 }
 
-// keepDone returns the lines that are done, as a record that no longer changes.
+// keepDone returns only the completed items, made read-only.
 func (c Checklist) keepDone() Checklist {
 	c = slices.DeleteFunc(c, func(line ChecklistLine) bool { return !line.Done })
 	for i := range c {
@@ -236,7 +238,8 @@ func (c Checklist) keepDone() Checklist {
 	return c
 }
 
-// markCurrent marks the first open line that has work to do. Papers that may still come back are no such work.
+// markCurrent marks the first open item that has work to do. Waiting for papers that may still be returned does not
+// count as work.
 func (c Checklist) markCurrent() {
 	isOpen := func(line ChecklistLine) bool { return !line.Done && line.Link != "" }
 	i := slices.IndexFunc(c, func(line ChecklistLine) bool {
@@ -250,7 +253,8 @@ func (c Checklist) markCurrent() {
 	}
 }
 
-// Lead points a step at what is left on its checklist. Whether the step is waiting does not change.
+// Lead updates the text and link of the next step to point at the checklist's current item, or at sealing if none is
+// left. It does not change step.Waiting.
 func (c Checklist) Lead(step *Step) {
 	i := slices.IndexFunc(c, func(line ChecklistLine) bool { return line.Current })
 	switch {

@@ -4,13 +4,13 @@ import (
 	"slices"
 )
 
-// OutsideMark stands wherever an outside record shows.
+// OutsideMark is the label shown wherever the result of an offline record (线下登记) appears.
 const OutsideMark = "线下登记，未经本系统计票"
 
-// RecordKind is what an outside record (线下登记) is about.
+// RecordKind is the subject of a record of a vote, survey or publicity period held offline (线下登记).
 type RecordKind string
 
-// The kinds.
+// The kinds of offline record.
 const (
 	WillingnessRecord  RecordKind = "willingness"
 	SchemeRecord       RecordKind = "scheme"
@@ -20,28 +20,29 @@ const (
 	SatisfactionRecord RecordKind = "satisfaction"
 )
 
-// RecordNames are the kinds in the office's words.
+// RecordNames maps each kind of offline record to its Chinese label.
 var RecordNames = map[RecordKind]string{WillingnessRecord: "改造意愿征询", SchemeRecord: "改造方案表决",
 	LiftRecord: "加装电梯表决", ManagerRecord: "选聘物业表决", PublicityRecord: "方案公示", SatisfactionRecord: "满意度调查"}
 
-// IsOwnersVote reports whether the kind is counted by heads and by area.
+// IsOwnersVote reports whether this kind of offline record is an owners' vote, counted by voters and by area.
 func (k RecordKind) IsOwnersVote() bool {
 	return k == SchemeRecord || k == LiftRecord || k == ManagerRecord
 }
 
-// The codes of the steps that outside records have. 今日待办 lists both under other jobs.
+// Codes of the next steps for offline records. The task list (今日待办) shows both under other tasks.
 const (
 	CheckRecord  = "check_record"
 	AnswerRecord = "answer_record"
 )
 
-// OpenRecords are the outside records of an estate or a lift that need somebody.
+// OpenRecords lists the offline records (线下登记) of an estate or a lift that await confirmation or an answer to an
+// objection.
 type OpenRecords struct {
 	Unconfirmed []RecordKind
-	ObjectionID string // a case in which an owner objects to one; empty for none
+	ObjectionID string // a case in which an owner objects to a record; empty for none
 }
 
-// AnswerObjection returns the step for an objection; nil for none.
+// AnswerObjection returns the step of answering an objection to an offline record, or nil if there is no objection.
 func (o OpenRecords) AnswerObjection() *Step {
 	if o.ObjectionID == "" {
 		return nil
@@ -50,8 +51,9 @@ func (o OpenRecords) AnswerObjection() *Step {
 		TargetID: o.ObjectionID, Button: "去答复", Link: "/complaints/" + o.ObjectionID}
 }
 
-// Offer lets a record of a kind stand in for a step; an empty kind leaves the step as it is. Where a record only
-// waits for an answer or for its second person, that is the step. checkLink is where records are confirmed.
+// Offer marks the step as replaceable by an offline record of the given kind, and returns it; an empty kind leaves the
+// step unchanged. If a record awaits an answer or a second person's check, it returns that step instead. checkLink is
+// the page where records are confirmed.
 func (o OpenRecords) Offer(step *Step, kind RecordKind, checkLink string) *Step {
 	switch {
 	case kind == "":

@@ -5,23 +5,24 @@ import (
 	"slices"
 )
 
-// Turnout is how far the answers to a running willingness poll (意愿征询) have come.
+// Turnout is the progress of the answers to a running willingness poll (意愿征询).
 type Turnout struct {
-	HasBallots bool  // something was cast or entered, whether it counts or not
-	Lacking    int64 // homes that the quorum lacks
+	HasBallots bool  // at least one ballot was cast or entered, whether or not it counts
+	Lacking    int64 // number of homes still needed for the quorum
 	Waiting    int64 // answers that a clerk has yet to accept or refuse
 
-	Uncounted Uncounted // from the close
+	Uncounted Uncounted // set once the poll has closed
 }
 
-// waitingAnswersOf, with a poll's id after it, is the console's list of its waiting answers.
+// waitingAnswersOf is the console URL of a poll's pending answers; append the poll's ID.
 const waitingAnswersOf = "/waiting-answers?motion="
 
 var pollPreparations = []preparation{
 	{PostNotice, "张贴公告", "打印公告，贴到各单元门口", "张贴公告", "补登照片"},
 }
 
-// wordForPoll turns a vote's step into a poll's: post, enter, result. The code stays.
+// wordForPoll adapts a vote's next step to a willingness poll, whose steps are posting, entering forms and the result.
+// The step's code is unchanged.
 func (v Vote) wordForPoll(step *Step) {
 	step.IsPoll = true
 	name := "“" + v.Title + "”"
@@ -36,7 +37,7 @@ func (v Vote) wordForPoll(step *Step) {
 		step.Button = "去录入"
 		step.Link = page
 		step.Waiting = true
-		if !v.Turnout.HasBallots { // answers show that the posting is past
+		if !v.Turnout.HasBallots { // existing answers show that the notice was already posted
 			step.leadToPreparation(name, pollPreparations, v.Ticks)
 		}
 		if step.Waiting {
@@ -54,7 +55,7 @@ func (v Vote) wordForPoll(step *Step) {
 	}
 }
 
-// wordForClosedPoll leads to what is uncounted, and then to the result.
+// wordForClosedPoll sets the next step of a closed poll: first any uncounted answers, then the result.
 func (v Vote) wordForClosedPoll(step *Step) {
 	u := v.Turnout.Uncounted
 	closed := "“" + v.Title + "”已截止"
@@ -85,7 +86,7 @@ func (v Vote) wordForClosedPoll(step *Step) {
 	step.IsPostponed = v.IsPostponed
 }
 
-// pollChecklist returns post_notice, enter_papers and, while there are any, resolve_doubts.
+// pollChecklist returns a poll's checklist: post_notice, enter_papers and, while there are doubts, resolve_doubts.
 func (w VoteWork) pollChecklist(page string) Checklist {
 	list := listPreparations(page, pollPreparations, w.Ticks, w.Photos, w.State == Open && !w.Turnout.HasBallots)
 	if !w.IsRunning() {

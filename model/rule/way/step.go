@@ -1,19 +1,19 @@
-// Package way holds what estates and lifts share on their way through their stages: the next step (下一步), and the
-// steps of a vote. It is pure, reads no clock and forbids nothing.
+// Package way holds the progress logic that estates and lifts share: the next step (下一步), and the steps and checklist
+// of a vote. It is pure, reads no clock and forbids nothing.
 package way
 
 import "gongdi/model/quantity"
 
-// Role is the office whose task a step is.
+// Role is the office, community or street, that is responsible for a step.
 type Role string
 
-// The roles, spelled as those of accounts.
+// The responsible offices, with the same values as the staff roles.
 const (
 	Community Role = "community"
 	Street    Role = "street"
 )
 
-// Step is the one thing to do next.
+// Step is the next action for an estate, lift or vote (下一步), as shown in the console.
 type Step struct {
 	Code     string        `json:"code" example:"post_result"`
 	Title    string        `json:"title" example:"公示表决结果"`

@@ -6,10 +6,10 @@ import (
 	"gongdi/model/quantity"
 )
 
-// LineCode names a line of the checklist of a running vote or survey (办理清单).
+// LineCode identifies an item on the checklist of a running vote or survey (办理清单).
 type LineCode string
 
-// The lines, in their order. The last two appear only when a vote needs them.
+// The checklist items, in order. The last two appear only when a vote needs them.
 const (
 	PostNotice    LineCode = "post_notice"
 	PrintPapers   LineCode = "print_papers"
@@ -20,23 +20,23 @@ const (
 	ResolveDoubts LineCode = "resolve_doubts"
 )
 
-// Tick records that a line was done. Its JSON is stored.
+// Tick records that a checklist item was done. Its JSON is a stored format.
 type Tick struct {
 	StaffID string    `json:"staff,omitempty"` // empty for papers printed before ticks were stored
 	At      time.Time `json:"at,omitzero"`
-	Places  int       `json:"places,omitempty"` // where the notice hangs; 0 if not stated
+	Places  int       `json:"places,omitempty"` // number of places where the notice is posted; 0 if not stated
 }
 
-// Ticks are the stored ticks of a vote or survey.
+// Ticks holds the completed checklist items of a vote or survey.
 type Ticks map[LineCode]Tick
 
-// Has reports whether a line is ticked.
+// Has reports whether the checklist item is ticked.
 func (t Ticks) Has(code LineCode) bool {
 	_, has := t[code]
 	return has
 }
 
-// With returns a copy with a line ticked, or unticked if tick is nil.
+// With returns a copy of t with the checklist item ticked, or unticked if tick is nil.
 func (t Ticks) With(code LineCode, tick *Tick) Ticks {
 	changed := Ticks{}
 	for other, kept := range t {
@@ -50,7 +50,7 @@ func (t Ticks) With(code LineCode, tick *Tick) Ticks {
 	return changed
 }
 
-// preparation is a line that must be done before the office can wait for residents.
+// preparation is a checklist item that the office must complete before it waits for residents' answers.
 type preparation struct {
 	code                         LineCode
 	title, advice, button, again string
@@ -84,18 +84,19 @@ func (s *Step) leadToPreparation(name string, preparations []preparation, ticks 
 	}
 }
 
-// Survey is what is stored about a running survey, as far as its step depends on it.
+// Survey holds the stored data from which a running survey's next step is computed.
 type Survey struct {
 	ID       string
 	Title    string
 	ClosesOn quantity.Date
 	Ticks    Ticks
-	ByStreet bool // it reaches several communities, so only the street can tick its lines
+	ByStreet bool // the survey covers several communities, so only the street can tick its checklist
 
-	HasAnswers bool // they show that the posting is past
+	HasAnswers bool // existing answers show that the notice was already posted
 }
 
-// Next returns collect_answers. As in a poll, it is waiting once the notice hangs.
+// Next returns the survey's next step, collect_answers. As in a poll, the step is marked as waiting once the notice is
+// posted.
 func (v Survey) Next() *Step {
 	name := "“" + v.Title + "”"
 	step := &Step{Code: CollectAnswers, Title: "录入问卷", Detail: name + "已发布。收回的问卷，请按门牌录入。",

@@ -5,8 +5,8 @@ import (
 	"strings"
 )
 
-// Uncounted is what a poll's result would leave out. The clock, its warnings, the next step and the poll's page all
-// read it. Its JSON is stored with the seal.
+// Uncounted counts the forms and answers that a willingness poll's result would leave out. Automatic sealing, its
+// warnings, the next step and the poll's page all use it. Its JSON is stored when the poll is sealed (封存).
 type Uncounted struct {
 	Typed     int64 `json:"typed" doc:"forms that lack their line of the receipt log or their second check"`
 	Declared  int64 `json:"declared" doc:"forms of the receipt log that are not typed"`
@@ -15,13 +15,13 @@ type Uncounted struct {
 	Answers   int64 `json:"answers" doc:"waiting answers of homes that have no other answer"`
 }
 
-// Postpones reports whether the clock waits with the result.
+// Postpones reports whether the uncounted answers postpone the poll's automatic result.
 func (u Uncounted) Postpones() bool { return u.Printed || u.Typed+u.Declared+u.Answers > 0 }
 
-// NeedsTyping reports whether typing forms comes before the result.
+// NeedsTyping reports whether paper forms should be entered before the result is produced.
 func (u Uncounted) NeedsTyping() bool { return u.NoneTyped || u.Declared > 0 }
 
-// Describe words what the clock waits for; it is empty if that is nothing.
+// Describe returns a Chinese description of the uncounted answers that postpone the result, or "" if there are none.
 func (u Uncounted) Describe() string {
 	var parts []string
 	if u.Typed > 0 {

@@ -2,14 +2,14 @@ package way
 
 import "gongdi/model/quantity"
 
-// VoteState is how far a vote has come.
+// VoteState is the status or outcome of a vote, as used to compute its next step.
 type VoteState string
 
-// The states; the zero value is that there is no vote.
+// The states of a vote. The zero value means that there is no vote.
 const (
 	NoVote       VoteState = ""
 	Draft        VoteState = "draft"
-	Open         VoteState = "open" // also before it opens
+	Open         VoteState = "open" // also used before voting opens
 	Held         VoteState = "held"
 	Counting     VoteState = "counting"
 	Passed       VoteState = "passed"
@@ -20,22 +20,22 @@ const (
 	Replaced     VoteState = "replaced"
 )
 
-// Vote is what is stored about a vote, as far as its steps depend on it.
+// Vote holds the stored data from which a vote's next step is computed.
 type Vote struct {
-	ID         string // of the assembly, for one of its questions
+	ID         string // for a question of an assembly, the assembly's ID
 	Title      string
 	IsAssembly bool
 	IsPoll     bool    // 意愿征询
-	Turnout    Turnout // of a running poll
+	Turnout    Turnout // set for a running poll
 	State      VoteState
 	Ticks      Ticks
 
 	PublishedOn, OpensOn, ClosesOn, CountUntil, SealedOn quantity.Date
 
-	IsPostponed   bool   // the clock waits beyond CountUntil with a poll's result
-	IsChallenged  bool   // ballots struck after the seal would turn it
+	IsPostponed   bool   // the poll's automatic result is postponed beyond CountUntil
+	IsChallenged  bool   // ballots invalidated after the seal would change the outcome
 	ResultPosted  bool   // a notice of its result is published
-	ResultDraftID string // the draft of such a notice
+	ResultDraftID string // the draft notice of the result
 }
 
 // IsRunning reports whether the vote is published and has not ended.
@@ -103,7 +103,7 @@ func (v Vote) findStep() *Step {
 var endWords = map[VoteState]string{Passed: "已通过", Failed: "没有通过", Undetermined: "结果待定", Cancelled: "已取消",
 	Annulled: "已撤销", Replaced: "已被新的决定取代"}
 
-// DescribeEnd says in a sentence how the vote ended.
+// DescribeEnd returns a Chinese sentence that says how the vote ended.
 func (v Vote) DescribeEnd() string { return "“" + v.Title + "”" + endWords[v.State] + "。" }
 
 func (v Vote) postResult() *Step {
@@ -119,7 +119,8 @@ func (v Vote) postResult() *Step {
 	return step
 }
 
-// AskAgain returns the step after a vote that failed, was cancelled or has ended; link is where the new one is drafted.
+// AskAgain returns the step of repeating a vote that failed, was cancelled or has ended. link is the page where the new
+// vote is drafted.
 func (v Vote) AskAgain(link string) *Step {
 	what := "表决"
 	if v.IsPoll {

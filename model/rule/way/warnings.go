@@ -6,7 +6,7 @@ import (
 	"strings"
 )
 
-// ChecklistWarning is a warning of the seal, with the way to mend it.
+// ChecklistWarning is a warning that sealing (封存) the vote would raise, with a link to the page that fixes it.
 type ChecklistWarning struct {
 	Code    string   `json:"code" doc:"as in the seal's preflight"`
 	Message string   `json:"message"`
@@ -15,12 +15,12 @@ type ChecklistWarning struct {
 	Link    string   `json:"link" doc:"the console's address where it is mended"`
 }
 
-// remedy says under which line a warning stands, and where it is mended. An address without a slash in front is
+// remedy says under which checklist item a warning appears, and where it is fixed. A link without a leading slash is
 // relative to the vote's page.
 type remedy struct {
 	line         LineCode
 	button, link string
-	isNote       bool // nothing that the clerk does removes it, so it keeps no line open
+	isNote       bool // the clerk cannot clear the warning, so it does not keep its item open
 }
 
 var remedies = map[string]remedy{
@@ -67,7 +67,7 @@ func (r remedy) linkFrom(page string) string {
 	return page + "/" + r.link
 }
 
-// addWarnings puts each warning under its line, and adds the two lines that exist only for warnings.
+// addWarnings attaches each warning to its checklist item, and adds the two items that exist only for warnings.
 func (w VoteWork) addWarnings(list Checklist, page string) Checklist {
 	list = append(list,
 		ChecklistLine{Code: TellOwners, Title: "抽查纸质票", Done: true, Tickable: w.Ticks.Has(TellOwners),
