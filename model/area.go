@@ -1,6 +1,5 @@
-// Package model says what the office's things are: areas and estates, people
-// and staff, motions, rolls and ballots, the states they go through, and who
-// may do what. It holds no queries and knows no JSON.
+// Package model defines the entities (areas, estates, people, staff, motions, voter rolls, ballots and others), their
+// states, and the permissions of each role. It contains no database queries and no API bodies.
 package model
 
 import (
@@ -11,30 +10,29 @@ import (
 // AreaType is a level of the administrative division.
 type AreaType string
 
-// The levels that the product knows.
+// The supported administrative levels.
 const (
 	County    AreaType = "county"    // 县
 	Street    AreaType = "street"    // 街道
 	Community AreaType = "community" // 社区
 )
 
-// Area is a part of the administrative division (行政区划), named by its
-// statistical code: six digits a county, nine a street, twelve a community.
-// A code's prefix is the area above it.
+// Area is an administrative division (行政区划), identified by its statistical code: six digits for a county, nine for a
+// street, twelve for a community. An area's code begins with the code of its parent.
 type Area struct {
 	Code      string `gorm:"primaryKey"`
 	Name      string
 	Type      AreaType
 	Parent    string
-	Telephone string // whom residents call; may be empty
+	Telephone string // the number that residents call; may be empty
 	Address   string // where residents come in person; may be empty
 	Hours     string // when the office is open; may be empty
 	CreatedAt time.Time
-	// AddedLater tells the streets that were added from the one that the installation began with.
+	// AddedLater is true for a street that was added later, and false for the installation's first street.
 	AddedLater bool
 }
 
-// AreaSetting is one setting of a street, or with an empty area of the county. Its content is JSON.
+// AreaSetting is one setting of a street, or of the county if AreaCode is empty. Its content is JSON.
 type AreaSetting struct {
 	AreaCode string `gorm:"primaryKey"`
 	Kind     string `gorm:"primaryKey"`
@@ -42,11 +40,11 @@ type AreaSetting struct {
 	Content  string
 }
 
-// offices are, after the name of their area, who calls owners together where
-// they have no committee of their own, and in whose name papers go out.
+// offices holds, for each area type, the suffix that turns an area's name into the name of its office. That office
+// issues documents, and convenes owners who have no committee of their own.
 var offices = map[AreaType]string{County: "推进老旧小区改造工作组办公室", Street: "办事处", Community: "居民委员会"}
 
-// Office is the office of an area by its name: 石岭社区居民委员会.
+// Office returns the full name of the area's office, such as 石岭社区居民委员会.
 func (a *Area) Office() string {
 	switch {
 	case a.Type == Street && (strings.HasSuffix(a.Name, "镇") || strings.HasSuffix(a.Name, "乡")):
@@ -57,11 +55,10 @@ func (a *Area) Office() string {
 	return a.Name + offices[a.Type]
 }
 
-// Within reports whether an area code lies in, or is, another one.
+// Within reports whether the area with this code is outer or lies inside outer.
 func Within(code, outer string) bool { return outer != "" && strings.HasPrefix(code, outer) }
 
-// StreetOf is the street that a community's or street's code belongs to, and
-// nothing for a county.
+// StreetOf returns the street code for a community or street code, and "" for a county code.
 func StreetOf(code string) string {
 	if len(code) < 9 {
 		return ""

@@ -7,65 +7,64 @@ import (
 	"gongdi/model/rule/assess"
 )
 
-// Assessed is who is assessed, or owns what was decided: a community by its area's
-// code, or a department by its own.
+// Assessed identifies the unit that is assessed (考核对象) or is responsible for a decision: a community by its area code,
+// or a department by its department code.
 type Assessed struct {
 	UnitKind assess.Kind
 	UnitCode string
 }
 
-// AssessmentWeight is how many points an indicator weighs, as a dated row: of
-// the periods that begin within it.
+// AssessmentWeight is the weight of an assessment indicator, in points. It applies to the periods that begin between
+// ValidFrom and ValidUntil.
 type AssessmentWeight struct {
 	UnitKind   assess.Kind   `gorm:"primaryKey"`
 	Indicator  string        `gorm:"primaryKey"`
 	ValidFrom  quantity.Date `gorm:"primaryKey"`
-	ValidUntil quantity.Date // empty while it holds
+	ValidUntil quantity.Date // empty while the weight is in force
 	Weight     int64
 }
 
-// Assessment is the table of a period (考核通报), frozen: its figures stay as
-// they were. A later version, with its reason, does not touch an earlier one.
+// Assessment is the frozen score table of one period (考核通报). Its figures never change: a correction is a new version
+// with a reason.
 type Assessment struct {
 	ID       string `gorm:"primaryKey"`
 	Period   string // "2026-11", "2026-Q4"
-	AreaCode string // of the street or the county whose table it is
-	Version  int    // from 1; 0 while it is not frozen
-	Reason   string // why there is another version
+	AreaCode string // the street or county that the table belongs to
+	Version  int    // starts at 1; 0 while the table is not frozen
+	Reason   string // why this version replaced the previous one
 	AsOf     time.Time
 	FrozenBy string
 }
 
-// AssessmentStanding is one unit's line in a table.
+// AssessmentStanding is the score and rank of one community or department in an assessment table (考核通报).
 type AssessmentStanding struct {
 	AssessmentID string `gorm:"primaryKey"`
 	Position     int    `gorm:"primaryKey"`
 	Assessed     `gorm:"embedded"`
-	UnitName     string // as it was called then
+	UnitName     string // the unit's name at that time
 	Score        assess.Hundredths
-	Place        int   // rank; 0 for a unit of which there is no data
-	Measured     int64 // weight of the indicators of which there is data
+	Place        int   // rank; 0 for a unit without data
+	Measured     int64 // total weight of the indicators that have data
 }
 
-// AssessmentMark is what one indicator gives a unit, with what was counted, or
-// an item that was entered by hand.
+// AssessmentMark is a unit's score on one indicator, with the counts behind it, or a manual adjustment of its score.
 type AssessmentMark struct {
 	AssessmentID string `gorm:"primaryKey"`
 	UnitPosition int    `gorm:"primaryKey"`
 	Position     int    `gorm:"primaryKey"`
-	Indicator    string // empty for an item by hand, whose reason is the label
+	Indicator    string // empty for a manual adjustment, whose reason is in Label
 	Label        string
 	NumLabel     string
 	DenLabel     string
 	Weight       int64
 	Num, Den     int64
 	Score        assess.Hundredths
-	Routes       string // calls that show what was counted, one a line
+	Routes       string // API routes that list the counted records, one per line
 	Note         string // this unit's formula, and what was left out
-	RoundsHalfUp bool   // a satisfaction rate, except in tables frozen by 0.5.0 or earlier
+	RoundsHalfUp bool   // true for a satisfaction rate, except in tables frozen by 0.5.0 or earlier
 }
 
-// Percent returns Num of Den in 0.01 per cent; 0 without data.
+// Percent returns Num ÷ Den in hundredths of a per cent, or 0 without data.
 func (m *AssessmentMark) Percent() assess.Hundredths {
 	share := assess.Share{Num: m.Num, Den: m.Den}
 	if m.RoundsHalfUp {
@@ -74,8 +73,8 @@ func (m *AssessmentMark) Percent() assess.Hundredths {
 	return share.Percent()
 }
 
-// AssessmentItem is what was given or taken by hand, with its reason. A struck
-// one counts no longer and stays.
+// AssessmentItem is a manual bonus or deduction in an assessment, with its reason. A struck (作废) item stays on record
+// but no longer counts.
 type AssessmentItem struct {
 	ID           string `gorm:"primaryKey"`
 	Period       string
@@ -90,34 +89,33 @@ type AssessmentItem struct {
 	StruckReason string
 }
 
-// AssessmentObjection is what a unit has against its line: once a period, and
-// it is answered.
+// AssessmentObjection is a unit's objection to its assessment score, with the answer. A unit may object once per
+// period.
 type AssessmentObjection struct {
 	ID         string `gorm:"primaryKey"`
 	Period     string
 	AreaCode   string
 	Assessed   `gorm:"embedded"`
-	Words      string // sealed
+	Words      string // stored encrypted
 	StaffID    string
 	At         time.Time
-	Answer     string // sealed
+	Answer     string // stored encrypted
 	Upheld     bool
 	AnsweredBy string
 	AnsweredAt *time.Time
 }
 
-// SupervisionVisit is a visit on the spot (督查), with what was found and by
-// when it is to be mended.
+// SupervisionVisit is an on-site inspection (督查), with its findings and the deadline for fixing them.
 type SupervisionVisit struct {
 	ID        string `gorm:"primaryKey"`
 	AreaCode  string
 	Assessed  `gorm:"embedded"`
 	HeldOn    quantity.Date
 	Place     string
-	Findings  string        // sealed
-	DueOn     quantity.Date // empty when there is nothing to mend
+	Findings  string        // stored encrypted
+	DueOn     quantity.Date // empty if there is nothing to fix
 	DoneOn    quantity.Date
-	DoneWords string // sealed
+	DoneWords string // stored encrypted
 	DoneBy    string
 	StaffID   string
 	At        time.Time
@@ -130,25 +128,24 @@ type JointMeeting struct {
 	HeldOn   quantity.Date
 	Title    string
 	Place    string
-	Present  string // sealed
-	Minutes  string // sealed
+	Present  string // stored encrypted
+	Minutes  string // stored encrypted
 	StaffID  string
 	At       time.Time
 }
 
-// JointDecision is what a joint meeting decided: who does it, by when, and
-// whether it is done.
+// JointDecision is one decision of a joint meeting (联席会议): the responsible unit, the deadline and whether it is done.
 type JointDecision struct {
 	ID          string `gorm:"primaryKey"`
 	MeetingID   string
 	Number      int // from 1
 	AreaCode    string
 	Assessed    `gorm:"embedded"`
-	Words       string // sealed
-	ComplaintID string // the case it is about; empty for none
+	Words       string // stored encrypted
+	ComplaintID string // the related case; empty for none
 	DueOn       quantity.Date
 	DoneOn      quantity.Date
-	DoneWords   string // sealed
+	DoneWords   string // stored encrypted
 	DoneBy      string
 	StaffID     string
 	At          time.Time

@@ -1,15 +1,15 @@
 package model
 
-// Object is a thing as the audit log names it, with the area in which it lies.
+// Object identifies an entity in the audit log, by type, ID and the area that it belongs to.
 type Object struct{ Type, ID, AreaCode string }
 
-// Audited is what the audit log can name.
+// Audited is implemented by entities that an audit log entry can refer to.
 type Audited interface{ AuditObject() Object }
 
 // AuditObject implements Audited.
 func (o Object) AuditObject() Object { return o }
 
-// In is the thing as it lies in an area.
+// In returns the audit log Object for this reference in the given area.
 func (a About) In(areaCode string) Object { return Object{a.Type, a.ID, areaCode} }
 
 // AuditObject implements Audited.

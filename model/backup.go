@@ -8,26 +8,26 @@ type Backup struct {
 	Kind      BackupKind
 	State     BackupState
 	StartedAt time.Time
-	AliveAt   time.Time // renewed while it runs; its end afterwards
+	AliveAt   time.Time // heartbeat while the backup runs; afterwards its end time
 	Path      string
 	Size      int64  // bytes
-	Problem   string // the code of why it failed
-	Damaged   string // the first of the files and texts that Problem is about
-	Displaced int    // older backups that were removed early, for room
-	CopyPlace string // a digest of the second place's address
+	Problem   string // error code of a failed backup
+	Damaged   string // the first file or text that Problem refers to
+	Displaced int    // number of older backups deleted early to free space
+	CopyPlace string // digest of the address where the second copy is stored
 	CopyState CopyState
-	CopyAfter *time.Time // until then no replica takes the copy up
+	CopyAfter *time.Time // no replica starts the second copy before this time
 }
 
-// CopyState is how far a backup's second copy has come; empty before it begins.
+// CopyState is the progress of a backup's second copy. It is empty before copying begins.
 type CopyState string
 
-// The states of a copy.
+// The states of a backup's second copy.
 const (
 	CopyRunning CopyState = "running"
 	CopyDone    CopyState = "done"
 	CopyFailed  CopyState = "failed"
-	CopyRefused CopyState = "refused" // the place is another installation's
+	CopyRefused CopyState = "refused" // the destination belongs to another installation
 )
 
 // BackupKind says what caused a backup.
@@ -36,13 +36,13 @@ type BackupKind string
 // The kinds of backup.
 const (
 	BackupNightly BackupKind = "nightly"
-	BackupHourly  BackupKind = "hourly" // while ballots come in
+	BackupHourly  BackupKind = "hourly" // taken hourly while ballots are coming in
 	BackupManual  BackupKind = "manual" // requested in the console
 	BackupCommand BackupKind = "command"
 	BackupUpgrade BackupKind = "upgrade" // before a migration
 )
 
-// BackupState is how far a backup has come.
+// BackupState is the progress or result of a backup.
 type BackupState string
 
 // The states of a backup.
@@ -52,13 +52,14 @@ const (
 	BackupVerified   BackupState = "verified"
 	BackupUnverified BackupState = "unverified" // written with --no-verify
 	BackupFailed     BackupState = "failed"
-	BackupRestored   BackupState = "restored" // this database was restored from it, and so has no record of its end
+	// this database was restored from the backup, so the backup's end is not recorded
+	BackupRestored BackupState = "restored"
 )
 
 // CheckLevel is the result of one check of the system's status.
 type CheckLevel string
 
-// The results.
+// The results of a system status check.
 const (
 	CheckOK      CheckLevel = "ok"
 	CheckUnset   CheckLevel = "unset"

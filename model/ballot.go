@@ -7,14 +7,13 @@ import (
 	"gongdi/model/rule/vote"
 )
 
-// RollVoter is one head of a motion's frozen roll (表决名册上的一户). What it
-// says about the vote is the outcome of the ballot versions, kept here so that
-// a tally is one sum.
+// RollVoter is one voter on a motion's frozen roll (表决名册上的一户). Its vote fields are derived from the voter's ballot
+// versions, and stored here so that a tally is a single sum.
 type RollVoter struct {
 	MotionID       string `gorm:"primaryKey"`
 	ID             string `gorm:"primaryKey"`
 	Position       int
-	Ref            string // stands for the voter in the evidence; leads to nobody
+	Ref            string // anonymous reference to the voter in the evidence bundle
 	Building       string
 	Unit           string
 	OwnersMasked   string
@@ -26,11 +25,11 @@ type RollVoter struct {
 	ByOwner        bool
 	Version        int // the latest version of the ballot, 0 for none
 	CurrentVersion int // the version that counts, 0 for none
-	OpenConflict   int // the paper's version that the owner has yet to confirm
-	Unconfirmed    int // the paper's version that a second person has yet to confirm
+	OpenConflict   int // version of a conflicting paper ballot that the owner has yet to confirm
+	Unconfirmed    int // version of a paper ballot that a second person has yet to confirm
 }
 
-// RollProperty is one property of a voter, as the roll froze it.
+// RollProperty is one property of a voter, as it was when the voter roll (表决名册) was frozen.
 type RollProperty struct {
 	MotionID   string `gorm:"primaryKey"`
 	PropertyID string `gorm:"primaryKey"`
@@ -43,53 +42,52 @@ type RollProperty struct {
 	Area       *quantity.Area
 	AreaSource AreaSource
 	Incomplete string
-	OwnerIDs   string // owners at the freeze, by comma; whoever bought later does not vote
+	OwnerIDs   string // comma-separated owners when the roll was frozen; a later buyer does not vote
 }
 
-// Ballot is one version of one voter's ballot (表决票). It is never changed:
-// the next version follows it.
+// Ballot is one version of one voter's ballot (表决票). The row is immutable: a change adds a new version.
 type Ballot struct {
-	MotionID       string `gorm:"primaryKey"`
-	VoterID        string `gorm:"primaryKey"`
-	Version        int    `gorm:"primaryKey"`
-	ID             string
-	Channel        vote.Channel
-	Choice         vote.Choice
-	Items          []string    `gorm:"serializer:json"`
-	Marks          []vote.Mark `gorm:"serializer:json"` // on options, or on the questions of an assembly
-	Comment        string      // sealed
-	CommentDigest  string
-	InvalidReason  InvalidReason
-	SignedOn       quantity.Date
-	ReceivedAt     *time.Time
-	CastAt         time.Time
-	ResidentID     string
-	StaffID        string
-	Relation       Relation
-	Proof          Proof
-	Proxy          string // sealed
-	DoubleCheck    bool
-	Confirms       int
-	Word           vote.EntryKind
-	SheetID        string // the printed sheet that was entered
-	ReceiptID      string // the line of the receipt log under a paper typed after the close
-	EarlyReceiptID string // the line named for one typed before it: it takes a sheet, and counts without it too
-	Unlogged       bool   // typed after the close without such a line: does not count
-	GrantID        string // under which an agent cast
-	FormID         string // what the motion's questionnaire was answered with it; empty where it carries none
-	// RepresentationID is on what somebody cast, or signed, in an owner's place.
+	MotionID      string `gorm:"primaryKey"`
+	VoterID       string `gorm:"primaryKey"`
+	Version       int    `gorm:"primaryKey"`
+	ID            string
+	Channel       vote.Channel
+	Choice        vote.Choice
+	Items         []string    `gorm:"serializer:json"`
+	Marks         []vote.Mark `gorm:"serializer:json"` // answers on options, or on the questions of an assembly
+	Comment       string      // stored encrypted
+	CommentDigest string
+	InvalidReason InvalidReason
+	SignedOn      quantity.Date
+	ReceivedAt    *time.Time
+	CastAt        time.Time
+	ResidentID    string
+	StaffID       string
+	Relation      Relation
+	Proof         Proof
+	Proxy         string // stored encrypted
+	DoubleCheck   bool
+	Confirms      int
+	Word          vote.EntryKind
+	SheetID       string // the printed ballot paper that was entered
+	ReceiptID     string // receipt log entry (收票登记) of a paper ballot entered after voting closed
+	// receipt log entry of a paper ballot entered before the close; it uses up one logged sheet, but is optional
+	EarlyReceiptID string
+	Unlogged       bool   // entered after the close without a receipt log entry, so it does not count
+	GrantID        string // the grant (委托) under which an agent cast the ballot
+	FormID         string // the questionnaire answers given with the ballot; empty if it carries none
+	// RepresentationID is the representation (代表资格) under which somebody cast or signed the ballot for an owner.
 	RepresentationID string
-	Witnesses        string // who were present when the owner confirmed in person; sealed
+	Witnesses        string // the people present when the owner confirmed in person; encrypted
 	Standing         vote.Standing
 	Reason           string `gorm:"serializer:encrypted" vault:"ballot.reason"`
 	Area             quantity.Area
 	Salt             string
 	Digest           string
-	MAC              string // under the data key
+	MAC              string // computed with the data key
 }
 
-// SignedBy is what whoever gave the ballot is to the home: of a paper under a power of
-// attorney the agent.
+// SignedBy returns the signer's relation to the home. For a proxy paper ballot it returns RelationAgent.
 func (b *Ballot) SignedBy() Relation {
 	if b.Channel == vote.Proxy {
 		return RelationAgent
@@ -97,10 +95,10 @@ func (b *Ballot) SignedBy() Relation {
 	return b.Relation
 }
 
-// InvalidReason says why a paper is invalid (无效票).
+// InvalidReason says why a paper ballot is invalid (无效票).
 type InvalidReason string
 
-// The reasons. Only a spoiled paper is one that an entitled owner handed in.
+// The reasons for an invalid ballot. Among the paper ballots, only a spoiled one comes from an entitled owner.
 const (
 	InvalidNone        InvalidReason = ""
 	InvalidSpoiled     InvalidReason = "spoiled"
@@ -109,22 +107,22 @@ const (
 	InvalidNoAuthority InvalidReason = "no_authority"
 	InvalidLate        InvalidReason = "late"
 	InvalidForged      InvalidReason = "forged"
-	InvalidDisputed    InvalidReason = vote.Disputed // an unsettled dispute among co-owners; nobody enters it
+	InvalidDisputed    InvalidReason = vote.Disputed // an unsettled dispute among co-owners; never entered by staff
 )
 
-// InvalidReasons lists every reason.
+// InvalidReasons lists every reason for which a ballot can be invalid.
 var InvalidReasons = []InvalidReason{InvalidSpoiled, InvalidUnsigned, InvalidNotOwner, InvalidNoAuthority, InvalidLate,
 	InvalidForged, InvalidDisputed}
 
-// Enterable are the reasons that are given for a paper.
+// Enterable lists the reasons that staff may choose when they enter an invalid paper ballot.
 var Enterable = InvalidReasons[:len(InvalidReasons)-1]
 
-// Disputable says whether a ballot that is invalid for this reason is an
-// entitled owner's, and could be argued to take part.
+// Disputable reports whether a ballot that is invalid for this reason comes from an entitled owner, and so could
+// arguably count as participation.
 func (r InvalidReason) Disputable() bool { return r == InvalidSpoiled || r == InvalidDisputed }
 
-// Result is a sealed result (封存结果): the text that the office signed. Tally and
-// PublicKey are copies for outside readers, which this program never trusts.
+// Result is a vote's final, signed result (封存结果). Tally and PublicKey are copies for outside readers, which this
+// program never trusts.
 type Result struct {
 	MotionID   string `gorm:"primaryKey"`
 	SealedAt   time.Time

@@ -6,57 +6,57 @@ import (
 	"gongdi/model/quantity"
 )
 
-// BankList is a list of a bank's statements that somebody uploaded (银行流水).
+// BankList is an uploaded bank statement (银行流水).
 type BankList struct {
 	ID        string `gorm:"primaryKey"`
 	AreaCode  string
-	Findings  string // places and codes, no contents
+	Findings  string // positions and codes of the findings, without cell contents
 	CreatedBy string
 	CreatedAt time.Time
 }
 
-// BankMovement is money that a bank says has moved, once however many lists
-// name it.
+// BankMovement is one payment shown on a bank statement. It is stored once, however many uploaded statements contain
+// it.
 type BankMovement struct {
 	ID         string `gorm:"primaryKey"`
-	Slot       string // keyed digest of the bank's reference, or of the row's facts
+	Slot       string // keyed digest of the bank's reference, or of the row's values
 	Direction  Direction
 	OnDate     quantity.Date
 	Amount     quantity.Fen
-	Reference  string // the bank's own (流水号); empty when the list has none
-	Payer      string // sealed
+	Reference  string // the bank's transaction number (流水号); empty if the statement has none
+	Payer      string // stored encrypted
 	PayerIndex string
-	Words      string // 摘要、附言、用途, sealed
-	VoucherID  string // that was entered of it last
+	Words      string // summary, remark and purpose (摘要、附言、用途); encrypted
+	VoucherID  string // the latest voucher entered from this payment
 	CreatedAt  time.Time
 }
 
 // Direction is whether money came in or went out.
 type Direction string
 
-// The directions.
+// The directions of a bank movement.
 const (
 	MoneyIn  Direction = "in"
 	MoneyOut Direction = "out"
 )
 
-// BankRow is where a list names a movement.
+// BankRow links one row of an uploaded bank statement to its BankMovement.
 type BankRow struct {
 	ListID     string `gorm:"primaryKey"`
 	Position   int    `gorm:"primaryKey"`
 	Sheet      string
-	Line       int // the spreadsheet's own number
+	Line       int // the row number in the spreadsheet
 	MovementID string
-	Known      bool // an earlier list named it
+	Known      bool // an earlier statement already contained the payment
 }
 
-// BankReceipt ties a receipt to the movement that it was entered from, as the whole or as a part.
+// BankReceipt links an income voucher to the bank movement that it covers in whole or in part.
 type BankReceipt struct {
 	VoucherID  string `gorm:"primaryKey"`
 	MovementID string
 }
 
-// TwinAnswer is a clerk's answer to whether two records that look alike are the same payment.
+// TwinAnswer is a clerk's answer to whether two similar records are the same payment.
 type TwinAnswer struct {
 	SubjectID string `gorm:"primaryKey"` // a receipt or a bank movement
 	TwinID    string `gorm:"primaryKey"` // a receipt

@@ -2,7 +2,7 @@ package model
 
 import "time"
 
-// CallSession is a stated purpose for which one clerk may open the numbers of one vote, for a time.
+// CallSession lets one clerk view the phone numbers of one vote's voters, for a stated purpose and a limited time.
 type CallSession struct {
 	ID       string `gorm:"primaryKey"`
 	MotionID string
@@ -11,20 +11,20 @@ type CallSession struct {
 	EndsAt   time.Time
 }
 
-// PhoneCall is a reminder by telephone (电话提醒). It is never service of the ballot.
+// PhoneCall is a reminder by telephone (电话提醒). It never counts as delivery (送达) of the ballot.
 type PhoneCall struct {
 	ID       string `gorm:"primaryKey"`
 	MotionID string
 	StaffID  string
-	OwnerIDs string // the owners' rows that had the number, by comma
+	OwnerIDs string // comma-separated IDs of the owners who had this number
 	Doors    string
 	Phone    string      // encrypted
 	Outcome  CallOutcome // empty during the call
-	NoSMS    bool        // the wish for no SMS was noted in this call
-	At       time.Time   // of the outcome; until then, when the number was last shown
+	NoSMS    bool        // the owner refused SMS during this call
+	At       time.Time   // when the outcome was recorded; before that, when the number was last shown
 }
 
-// CallOutcome is what came of a call. It never says how somebody will vote.
+// CallOutcome is the result of a reminder call. It never records how somebody will vote.
 type CallOutcome string
 
 // The outcomes of a call.

@@ -8,8 +8,8 @@ import (
 	"gongdi/model/rule/collect"
 )
 
-// Collection (筹资) asks the homes of an estate, building or stairwell for money. What they pledge and pay is in
-// the estate's ledger.
+// Collection (筹资) asks the homes of an estate, building or stairwell for money. Their pledges and payments are in the
+// estate's ledger.
 type Collection struct {
 	ID              string `gorm:"primaryKey"`
 	EstateID        string
@@ -29,8 +29,10 @@ type Collection struct {
 	CreatedAt       time.Time
 	PublishedAt     *time.Time
 	EndedAt         *time.Time
-	PausedBy        string // ids of project stops, and PauseByVote with ids of motions, separated by spaces
-	// OverpaymentsFirst is false if it ended under the earlier rule, which shared overpayments like any payment.
+	// space-separated IDs of the project terminations, and of the motions (prefixed by PauseByVote), that pause it
+	PausedBy string
+	// OverpaymentsFirst is false if the collection ended under the earlier rule, which shared overpayments like any
+	// payment.
 	OverpaymentsFirst bool
 }
 
@@ -45,22 +47,23 @@ func (c *Collection) Unit() quantity.Fen {
 // IsPaused reports whether nobody is asked to pay until the office has decided how the collection goes on.
 func (c *Collection) IsPaused() bool { return c.PausedBy != "" }
 
-// PauseByVote marks the id of an annulled or challenged motion in Collection.PausedBy, or an outside record of a vote.
+// PauseByVote is the prefix in Collection.PausedBy for the ID of an annulled or challenged motion, or of the record of
+// a vote held offline.
 const PauseByVote = "vote:"
 
-// IsPausedByVote reports whether the collection is paused because the vote on its scheme does not stand.
+// IsPausedByVote reports whether the collection is paused because the vote on its scheme is not in force.
 func (c *Collection) IsPausedByVote() bool { return strings.Contains(c.PausedBy, PauseByVote) }
 
 // AuditObject implements Audited.
 func (c *Collection) AuditObject() Object { return Object{"collection", c.ID, c.AreaCode} }
 
-// Purpose names the ledger that holds the collection's money.
+// Purpose returns the key of the ledger that holds the collection's money.
 func (c *Collection) Purpose() Purpose { return Purpose{ForEstate, c.EstateID} }
 
-// CollectionStage is how far a collection is.
+// CollectionStage is the status of a collection (筹资).
 type CollectionStage string
 
-// The stages.
+// The stages of a collection.
 const (
 	CollectionDraft     CollectionStage = "draft"
 	CollectionOpen      CollectionStage = "open"
@@ -68,23 +71,23 @@ const (
 	CollectionCancelled CollectionStage = "cancelled"
 )
 
-// CollectionHome is what a collection asks of one home. A draft has rows for its exemptions only.
+// CollectionHome is the amount that a collection asks of one home. A draft has rows for its exemptions only.
 type CollectionHome struct {
-	// ID becomes the id of the home's pledge, so that the remittance code is known before there is one.
+	// ID becomes the ID of the home's pledge, so that the remittance code is known before the pledge exists.
 	ID           string `gorm:"primaryKey"`
 	CollectionID string
 	PropertyID   string
-	Area         *quantity.Area // at publication
-	Standard     quantity.Fen   // by the basis, at publication
+	Area         *quantity.Area // the home's area at publication
+	Standard     quantity.Fen   // the amount calculated from the collection's basis at publication
 	CheckedArea  *quantity.Area // a corrected area that the office has checked the amount against; 0 if unknown
 	Asked        quantity.Fen
-	Reason       string     // of an exemption or a correction, encrypted
-	ReasonAt     *time.Time // when Reason was written, which says whom it is about; nil in older rows
+	Reason       string     // reason for an exemption or a correction; encrypted
+	ReasonAt     *time.Time // when Reason was written, which identifies the owner it concerns; nil in older rows
 	DeclinedBy   string     // the resident who declined for the home (这次不出)
 }
 
-// CollectionOutlay is the part of a voucher that is taken from a collection's money: an expense, or a refund of
-// what was left at the end. It counts while its voucher is entered or booked.
+// CollectionOutlay is the part of a voucher that is paid from a collection's money: an expense, or a refund of the
+// final surplus. It counts while its voucher is entered or booked.
 type CollectionOutlay struct {
 	CollectionID string `gorm:"primaryKey"`
 	VoucherID    string `gorm:"primaryKey"`
@@ -92,12 +95,13 @@ type CollectionOutlay struct {
 	Amount       quantity.Fen
 }
 
-// NotedDecline is a no that an owner told a clerk. It counts only while the home has given no answer of its own.
+// NotedDecline records that an owner told a clerk that the home will not contribute. It counts only while the home has
+// given no answer of its own.
 type NotedDecline struct {
 	PropertyID  string `gorm:"primaryKey"`
 	SubjectID   string `gorm:"primaryKey"` // a collection or a lift plan
 	PlanVersion int    `gorm:"primaryKey"` // 0 for a collection
-	EndingID    string `gorm:"primaryKey"` // the sale or death since which it no longer counts
+	EndingID    string `gorm:"primaryKey"` // the sale or death that invalidated this record
 	NotedBy     string
 	NotedAt     time.Time
 }

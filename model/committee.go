@@ -6,45 +6,46 @@ import (
 	"gongdi/model/quantity"
 )
 
-// RecordSource says what a committee or a manager on record rests on.
+// RecordSource says whether the record of a committee or manager comes from a signed vote result or from paper
+// documents.
 type RecordSource string
 
-// The sources.
+// The sources of a committee or manager record.
 const (
 	SourceVote   RecordSource = "vote"   // taken from a signed result
 	SourcePapers RecordSource = "papers" // typed by the office
 )
 
-// HasEndedBy reports whether the day from which a body is no more has come.
+// HasEndedBy reports whether the residents' body ended on or before day.
 func (b *ResidentBody) HasEndedBy(day quantity.Date) bool { return b.EndedOn != "" && b.EndedOn <= day }
 
-// StandsOn reports whether a body has not ended and is within its term.
+// StandsOn reports whether, on day, the residents' body has not ended and its term has not expired.
 func (b *ResidentBody) StandsOn(day quantity.Date) bool {
 	return !b.HasEndedBy(day) && (b.TermEndsOn == "" || b.TermEndsOn >= day)
 }
 
-// BodyMember is a member or an alternate of a residents' body.
+// BodyMember is a member or an alternate (候补) of an owners' committee or a self-management group.
 type BodyMember struct {
 	ID          string `gorm:"primaryKey"`
 	BodyID      string
 	EstateID    string
-	Position    int    // alternates move up in this order; those with equal votes share one
+	Position    int    // alternates move up in this order; equal votes share a position
 	Name        string // encrypted
 	PropertyID  string // empty when not known
-	OwnerID     string // the row of the owners' list; it goes when the home is sold
+	OwnerID     string // the member's row in the owners' list, which is removed when the home is sold
 	Office      MemberOffice
-	FirstOffice MemberOffice // at the first meeting; empty for who came later
-	MotionID    string       // the election, and the option in it; empty when entered from papers
+	FirstOffice MemberOffice // office held at the first meeting; empty for a member who joined later
+	MotionID    string       // the election (OptionCode is the candidate); empty if entered from paper documents
 	OptionCode  string
 	SinceOn     quantity.Date
 	LeftOn      quantity.Date
-	InError     bool // never was a member; LeftOn is the day of the correction
+	InError     bool // entered by mistake and never a member; LeftOn is the day of the correction
 }
 
 // MemberOffice is a member's office (职务).
 type MemberOffice string
 
-// The offices.
+// The offices in a residents' body.
 const (
 	OfficeDirector  MemberOffice = "director"
 	OfficeDeputy    MemberOffice = "deputy"
@@ -52,7 +53,7 @@ const (
 	OfficeAlternate MemberOffice = "alternate"
 )
 
-// Founding is the file of one committee's founding, from the application to the filing (备案).
+// Founding tracks the founding of an owners' committee (筹建), from the application to the filing (备案).
 type Founding struct {
 	ID         string `gorm:"primaryKey"`
 	EstateID   string
@@ -60,24 +61,24 @@ type Founding struct {
 	Stage      FoundingStage
 	AppliedOn  quantity.Date
 	PreparedOn quantity.Date
-	Preparers  string // the 筹备组 as encrypted JSON
+	Preparers  string // the preparatory group (筹备组) as encrypted JSON
 	PostedOn   quantity.Date
 
-	// Set when the committee is formed; until then the two days are read from the votes.
+	// ConvenedOn and ElectedOn are set when the committee is formed; until then both days are read from the votes.
 	ConvenedOn quantity.Date
 	ElectedOn  quantity.Date
 	BodyID     string
-	Place      string // of the committee's first meeting
-	Minutes    string // its further decisions, encrypted
+	Place      string // where the committee's first meeting was held
+	Minutes    string // further decisions of the first meeting; encrypted
 
 	OpenedAt time.Time
 	ClosedAt *time.Time
 }
 
-// FoundingStage is how far a founding has come.
+// FoundingStage is the status of a committee's founding (筹建).
 type FoundingStage string
 
-// The stages.
+// The stages of a committee's founding.
 const (
 	FoundingOpen      FoundingStage = "open"
 	FoundingFiled     FoundingStage = "filed"

@@ -8,23 +8,25 @@ import (
 	"gongdi/model/rule/complaint"
 )
 
-// Department is a body that handles cases (责任部门), as it is called from one
-// day to another. Its code stays when it is renamed.
+// Department is a department that handles cases (责任部门). Each row is valid for a date range; the code stays the same
+// when the department is renamed.
 type Department struct {
 	Code         string        `gorm:"primaryKey"`
 	ValidFrom    quantity.Date `gorm:"primaryKey"`
-	ValidUntil   quantity.Date // the last day; none while it holds
+	ValidUntil   quantity.Date // the last valid day; empty while in force
 	Name         string
-	Clause       string // its duties as the policy words them
-	DutyRow      int    // of the policy's 17; 0 for one that the street added
-	ContactName  string // 联络员; sealed
-	ContactPhone string // sealed
+	Clause       string // the department's duties as worded in the policy
+	DutyRow      int    // number among the policy's 17 duty rows; 0 for a department that the street added
+	ContactName  string // liaison (联络员); encrypted
+	ContactPhone string // stored encrypted
 }
 
-// StreetDepartment is who owns every case, and gets what nobody else does.
+// StreetDepartment is the department code of the street office, which oversees every case and handles those that no
+// other department does.
 const StreetDepartment = "street"
 
-// CommunityPrefix begins the code of a community that handles a case. No department's code has a colon.
+// CommunityPrefix is the prefix of the handler code of a community that handles a case. No department's code has a
+// colon.
 const CommunityPrefix = "community:"
 
 // CommunityHandler returns the code under which the community of an area handles cases.
@@ -33,39 +35,38 @@ func CommunityHandler(area string) string { return CommunityPrefix + area }
 // IsCommunityHandler reports whether a handler's code is that of a community.
 func IsCommunityHandler(code string) bool { return strings.HasPrefix(code, CommunityPrefix) }
 
-// Category is what a case is about, and whose it then is, from one day to
-// another.
+// Category is a case category, with its responsible department and deadlines. Each row is valid for a date range.
 type Category struct {
 	Code           string        `gorm:"primaryKey"`
 	ValidFrom      quantity.Date `gorm:"primaryKey"`
 	ValidUntil     quantity.Date
 	Label          string
 	DepartmentCode string
-	Co             string // codes of co-handling departments, a blank between
-	ClauseOf       string // the department whose clause says so
-	AcceptDays     int    // all in working days
+	Co             string // space-separated codes of the co-handling departments (协办)
+	ClauseOf       string // the department whose duty clause justifies this assignment
+	AcceptDays     int    // in working days, like the other day counts
 	ContactDays    int
 	ResolveDays    int
 	ComplexDays    int
-	ExtensionDays  int // the most that an extension may add
-	Closes         int // minutes after midnight from which the next working day counts; 0 for never
-	WarrantyYears  int // after the estate's acceptance the builder handles it; 0 for none
+	ExtensionDays  int // the most days that an extension may add
+	Closes         int // daily cut-off in minutes after midnight, after which the next working day counts; 0 for none
+	WarrantyYears  int // years after the estate's acceptance in which the builder handles the case; 0 for none
 	Sort           int
 }
 
-// TableName tells them from other categories.
+// TableName returns "complaint_categories", to distinguish the table from other kinds of category.
 func (Category) TableName() string { return "complaint_categories" }
 
-// UnclassifiedCategory is what nothing else fits.
+// UnclassifiedCategory is the category code for cases that fit no other category.
 const UnclassifiedCategory = "other"
 
-// DisputeCategory is a quarrel between neighbours, which nobody else sees.
+// DisputeCategory is the category code for disputes between neighbours. Other residents do not see these cases.
 const DisputeCategory = "dispute"
 
-// CaseKind is what somebody wants with a case (诉求类型).
+// CaseKind is the type of a case (诉求类型): complaint, request for help, inquiry or suggestion.
 type CaseKind string
 
-// The kinds.
+// The kinds of case.
 const (
 	Complaining CaseKind = "complaint"    // 投诉
 	HelpWanted  CaseKind = "help"         // 求助
@@ -73,10 +74,10 @@ const (
 	Suggesting  CaseKind = "suggestion"   // 建议
 )
 
-// CaseChannel is how a case came.
+// CaseChannel is the channel through which a case was reported.
 type CaseChannel string
 
-// The channels.
+// The channels through which a case is reported.
 const (
 	ByMiniProgram CaseChannel = "mini_program"
 	ByCall        CaseChannel = "call"
@@ -84,10 +85,10 @@ const (
 	ByHotline     CaseChannel = "hotline_12345"
 )
 
-// Danger is what calls for help at once; a case of it is due in two hours.
+// Danger is a kind of emergency (险情). A case with a danger is due in two hours.
 type Danger string
 
-// The dangers.
+// The kinds of danger.
 const (
 	NoDanger       Danger = ""
 	GasDanger      Danger = "gas"      // 燃气泄漏
@@ -95,101 +96,100 @@ const (
 	FallingDanger  Danger = "falling"  // 高空坠物
 	LiftDanger     Danger = "lift"     // 电梯困人
 	FireDanger     Danger = "fire"     // 火情
-	InjuryDanger   Danger = "injury"   // 有人可能受伤, of no kind above
+	InjuryDanger   Danger = "injury"   // 有人可能受伤: any other risk of injury
 )
 
-// DangerDue is within how long a case of danger is to be dealt with.
+// DangerDue is the time limit for handling an emergency case (险情).
 const DangerDue = 2 * time.Hour
 
-// Complaint is a case (诉求): what somebody reported, whose it is and by when,
-// and how far it has come. What it was promised is copied into it, so that a
-// department's new name or a changed term never touches it.
+// Complaint is a case (诉求): the report, the responsible department, the deadlines and the status. The department's name
+// and the time limits are copied into the case, so that later changes to them do not affect it.
 type Complaint struct {
 	ID             string `gorm:"primaryKey"`
-	Number         string // said on the phone
+	Number         string // the case number, as quoted on the phone
 	AreaCode       string
 	EstateID       string
-	Building       string // normalised, from the place; empty when unknown
+	Building       string // normalised building name taken from Place; empty if unknown
 	Kind           CaseKind
 	Channel        CaseChannel `gorm:"column:came_by"`
-	ResidentID     string      // empty when staff filed it
-	FiledBy        string      // the member of staff
-	Words          string      // sealed
-	Place          string      // sealed
-	ContactName    string      // sealed
-	ContactPhone   string      // sealed
-	Anonymous      bool        // to departments
+	ResidentID     string      // empty if staff filed the case
+	FiledBy        string      // the member of staff who filed the case
+	Words          string      // stored encrypted
+	Place          string      // stored encrypted
+	ContactName    string      // stored encrypted
+	ContactPhone   string      // stored encrypted
+	Anonymous      bool        // the reporter's identity is hidden from departments
 	CategoryCode   string
-	CategoryBy     string // the word it was found by; empty when somebody chose it
-	DepartmentCode string // the lead
-	DepartmentName string // as it was called then
+	CategoryBy     string // the keyword that matched the category; empty if a person chose it
+	DepartmentCode string // the lead department (主办)
+	DepartmentName string // the department's name at that time
 	Clause         string
 	Status         complaint.State
 	Danger         Danger
-	Warranty       bool // within it, so that the builder handles
+	Warranty       bool // the case falls in the warranty period, so the builder handles it
 
 	FiledAt       time.Time
 	AcceptDueAt   time.Time
 	ContactDueAt  *time.Time
 	ReturnDueAt   *time.Time
 	DueAt         time.Time
-	FirstDueAt    time.Time  // as first computed
-	CentreDueAt   *time.Time // until when the 12345 centre wants the answer
-	Provisional   bool       // a day of the period lies in a year without a notice
+	FirstDueAt    time.Time  // the deadline as first calculated
+	CentreDueAt   *time.Time // the 12345 hotline centre's deadline for the answer
+	Provisional   bool       // the period reaches into a year whose holiday schedule is not known yet
 	ResolveDays   int
-	ExtensionDays int // that were granted
-	AskedDays     int // that are asked for
+	ExtensionDays int // days of extension granted
+	AskedDays     int // days of extension requested
 	Closes        int
 	Promise       string
-	DueFrom       time.Time // from which the period runs: the filing, or the reopening
+	DueFrom       time.Time // start of the handling period: the filing, or the reopening
 
-	Extended    bool // an extension was asked for in this round
+	Extended    bool // an extension was requested in this round
 	Returns     int
 	Final       bool
 	Reopened    int
-	Round       int // 0, and one more with each reopening
+	Round       int // starts at 0 and increases with each reopening
 	AssignedAt  *time.Time
 	ContactedAt *time.Time
 	AnsweredAt  *time.Time
 	Stars       int // 0 while not rated
 	Resolved    bool
 	RatedAt     *time.Time // nil until the latest answer is rated
-	RatingWords string     // sealed
+	RatingWords string     // stored encrypted
 	CallBack    CallBackResult
 	MergedInto  string
-	Ticket      string // of the 12345 centre
-	Alerts      int    // how many were raised for this deadline
+	Ticket      string // the 12345 hotline's ticket number
+	Alerts      int    // number of alerts raised for the current deadline
 	NextAt      *time.Time
 	FiledMonth  string // "2026-03", in the office's zone
-	DaysTaken   int    // natural days from the filing to the latest answer
+	DaysTaken   int    // calendar days from the filing to the latest answer
 	UpdatedAt   time.Time
 
 	DangerAt     *time.Time // when the danger was raised; nil if at DueFrom
-	DangerDueAt  *time.Time // the deadline that marking or merging gave it, until an extension is granted
+	DangerDueAt  *time.Time // the deadline set by marking a danger or by merging, until an extension is granted
 	MergedDueAt  *time.Time // the earlier deadline of a case that was merged into this one
-	RobotAfter   *time.Time // when the group robot is told of the danger; nil once accepted or sent
-	RobotProblem string     // why the last attempt failed
+	RobotAfter   *time.Time // when to notify the group chat robot of the danger; nil once accepted or sent
+	RobotProblem string     // why the last attempt to notify the robot failed
 
-	ProposedCategory string // by the text, at the filing; empty if the filer chose one
-	CloseCategory    string // nearly as likely as the proposed one
+	ProposedCategory string // category suggested from the text at the filing; empty if the filer chose one
+	CloseCategory    string // a second category that is nearly as likely as ProposedCategory
 
 	FiledDanger     Danger // the danger at the filing; 0.2.0 and earlier did not store it
-	SuspectedDanger Danger // the words suggest it, and the resident said that nobody is in danger
+	SuspectedDanger Danger // a danger that the text suggests, although the resident said that nobody is in danger
 	LastMessageBy   string // staff or resident; empty once the case is closed
-	SplitFrom       string // the case of which this was a second matter
+	SplitFrom       string // the case from which this one was split
 
-	AboutCommunity  bool   // the resident says so; the community then does not answer
+	AboutCommunity  bool   // the resident says the case is about the community office, which then does not answer it
 	DangerAsked     bool   // the reporter has yet to answer the question about the danger
-	DangerLowerable bool   // only the reporter's words raised the danger, and nobody has accepted or confirmed it
-	RatedDepartment string // who gave the rated answer; if empty, the lead
+	DangerLowerable bool   // only the reporter's text raised the danger, and nobody has accepted or confirmed it
+	RatedDepartment string // the department that gave the rated answer; empty means the lead department
 
 	LiftPlanID      string // the lift plan to which an owner objects with this case
-	OutsideRecordID string // the outside record to which an owner objects with this case
+	OutsideRecordID string // the offline record (线下登记) to which an owner objects with this case
 	SurveyID        string // the survey in which an owner denies what staff entered
-	ResponseID      string // that entry
+	ResponseID      string // the survey response that the owner denies
 
-	HasConcernTerm bool       // it is due as a concern about a lift, whatever its category; not so up to 0.4.0
-	VoteClosesAt   *time.Time // of the vote on that lift which ran at the filing
+	HasConcernTerm bool       // the deadline for lift concerns applies, whatever the category; false up to 0.4.0
+	VoteClosesAt   *time.Time // closing time of the lift vote that was running when the case was filed
 
 	Unchecked Unchecked `gorm:"embedded;embeddedPrefix:unchecked_"`
 
@@ -206,7 +206,7 @@ func (c *Complaint) HasRating() bool {
 	return c.RatedAt != nil || c.Stars > 0 || c.RatedDepartment != ""
 }
 
-// CallBackResult is what the community heard when it called back (回访结果).
+// CallBackResult is the result of the community's follow-up call to the reporter of a case (回访结果).
 type CallBackResult string
 
 // The results of a call-back.
@@ -217,7 +217,7 @@ const (
 	CalledNobody  CallBackResult = "unreached"
 )
 
-// Facts are what the table of steps asks of a case.
+// Facts returns the facts about the case that the state machine needs to decide which steps are allowed.
 func (c *Complaint) Facts() complaint.Facts {
 	f := complaint.Facts{State: c.Status, Final: c.Final, Extended: c.Extended, Rated: c.RatedAt != nil,
 		Reopened: c.Reopened, IsOnlyAnswered: c.OutsideRecordID != ""}
@@ -230,11 +230,10 @@ func (c *Complaint) Facts() complaint.Facts {
 	return f
 }
 
-// Overdue reports whether an answer is owed and late.
+// Overdue reports whether the case is still open after its deadline.
 func (c *Complaint) Overdue(now time.Time) bool { return c.Status.Open() && now.After(c.DueAt) }
 
-// ComplaintHandler is a department's part in a case: of the lead (主办), or of
-// one that helps (协办).
+// ComplaintHandler is a department's assignment to a case, as the lead (主办) or as a co-handler (协办).
 type ComplaintHandler struct {
 	ComplaintID    string `gorm:"primaryKey"`
 	DepartmentCode string `gorm:"primaryKey"`
@@ -244,15 +243,15 @@ type ComplaintHandler struct {
 	At             time.Time
 }
 
-// ComplaintJoin is a neighbour who has met the same («me too»), with what they
-// say of the answer.
+// ComplaintJoin records that a neighbour has the same problem and follows the case ("me too"), with that neighbour's
+// rating of the answer.
 type ComplaintJoin struct {
 	ComplaintID string `gorm:"primaryKey"`
 	ResidentID  string `gorm:"primaryKey"`
 	At          time.Time
-	Stars       int // 0 while not rated, or left out
+	Stars       int // 0 if not rated, or rated without stars
 	Resolved    bool
-	RatingWords string // sealed
+	RatingWords string // stored encrypted
 	RatedAt     *time.Time
 	Origin      JoinOrigin
 }
@@ -260,78 +259,79 @@ type ComplaintJoin struct {
 // JoinOrigin is how a resident came to follow a case. It is empty in rows of 0.2.0 and earlier.
 type JoinOrigin string
 
-// The origins of a join.
+// The ways in which a resident can come to follow a case.
 const (
 	JoinedByTap   JoinOrigin = "tap"
 	JoinedByMerge JoinOrigin = "merge"
 )
 
-// HandlerState is how far a department's part has come.
+// HandlerState is the progress of one department's assignment to a case.
 type HandlerState string
 
-// The states of a part. What a department returned is its own no longer.
+// The states of a department's assignment. A department that returns a case (退单) is no longer assigned to it.
 const (
 	PartAssigned HandlerState = "assigned"
 	PartTaken    HandlerState = "taken"
 	PartAnswered HandlerState = "answered"
 )
 
-// ComplaintStep is one step of a case: who, when, what was said.
+// ComplaintStep is one entry in a case's history: who did what and when, with their remarks.
 type ComplaintStep struct {
 	ID             string `gorm:"primaryKey"`
 	ComplaintID    string
 	Number         int // from 1
 	Step           complaint.Step
-	Status         complaint.State // after it
+	Status         complaint.State // the case's status after the step
 	ActorKind      string
 	ActorID        string
-	ActorName      string // the office that acted, as it was called then; empty for a resident and the clock
-	DepartmentCode string // who handles the case
+	ActorName      string // name of the acting office at that time; empty for a resident or an automatic step
+	DepartmentCode string // the department that handles the case
 	DepartmentName string
-	Detail         string // what the step decided, in words
-	Words          string // sealed
+	Detail         string // the step's decision as display text
+	Words          string // stored encrypted
 	OpenToResident bool
 	At             time.Time
 
 	CorrectedAt *time.Time
-	TypedOffice string     // the office of ActorID, if it typed the step for a department without an account
-	WithdrawnAt *time.Time // of an answer that the street took back
+	TypedOffice string     // the office of ActorID, if it entered the step for a department without an account
+	WithdrawnAt *time.Time // when the street withdrew this answer
 }
 
-// Steps beside those of the table, which move nothing.
+// Steps that are recorded in a case's history but are not transitions of its state machine.
 const (
 	StepFiled      complaint.Step = "file"
 	StepCoTake     complaint.Step = "co-take"
 	StepCoAnswer   complaint.Step = "co-answer"
 	StepNote       complaint.Step = "note"      // 督办意见
-	StepRecomputed complaint.Step = "recompute" // a calendar was corrected
+	StepRecomputed complaint.Step = "recompute" // deadlines were recalculated after a calendar correction
 	StepJoined     complaint.Step = "join"
-	StepAbsorbed   complaint.Step = "absorb" // another case was merged into it
+	StepAbsorbed   complaint.Step = "absorb" // another case was merged into this one
 
 	StepMarkDanger  complaint.Step = "mark-danger"
 	StepLiftDanger  complaint.Step = "lift-danger"
-	StepNotifyGroup complaint.Step = "notify-group" // the group robot was told of a danger
+	StepNotifyGroup complaint.Step = "notify-group" // the group chat robot was notified of a danger
 
-	StepRuleOutDanger complaint.Step = "rule-out-danger" // a report without words shows no danger
+	StepRuleOutDanger complaint.Step = "rule-out-danger" // a clerk found no danger in a report without text
 
-	StepMessage complaint.Step = "message" // between the reporting resident and the office
+	StepMessage complaint.Step = "message" // a message between the reporting resident and the office
 	StepSplit   complaint.Step = "split"
 
-	StepProposeAnswer complaint.Step = "propose-answer" // the first of two answers to an objection
+	// a proposed answer to an objection, the first of the two answers required
+	StepProposeAnswer complaint.Step = "propose-answer"
 
-	StepSummarize complaint.Step = "summarize" // a clerk writes a line for a report without words
-	StepTell      complaint.Step = "tell"      // the reporter was told of the answer or refusal
-	StepUnreached complaint.Step = "unreached" // the office has given up ringing the reporter
+	StepSummarize complaint.Step = "summarize" // a clerk summarises a report without text
+	StepTell      complaint.Step = "tell"      // the reporter was informed of the answer or refusal
+	StepUnreached complaint.Step = "unreached" // the office has given up phoning the reporter
 )
 
-// Steps by which the street puts a mistake right. They return a case to an earlier state.
+// Steps by which the street corrects a mistake. They return a case to an earlier state.
 const (
-	StepTransfer       complaint.Step = "transfer" // to another street
+	StepTransfer       complaint.Step = "transfer" // transfers the case to another street
 	StepUnmerge        complaint.Step = "unmerge"
 	StepWithdrawAnswer complaint.Step = "withdraw-answer"
 )
 
-// ComplaintAlert is what the office is reminded of, once for each deadline.
+// ComplaintAlert is a warning to staff about a case's deadline (催办). Each kind is raised once per deadline.
 type ComplaintAlert struct {
 	ComplaintID    string    `gorm:"primaryKey"`
 	DueAt          time.Time `gorm:"primaryKey"`
@@ -341,21 +341,23 @@ type ComplaintAlert struct {
 	At             time.Time
 }
 
-// AlertKind is how far a late case has gone up.
+// AlertKind is the escalation level of a deadline alert (催办) for a case.
 type AlertKind string
 
-// The alerts in their order.
+// The kinds of alert, in order of escalation.
 const (
-	AlertDueSoon AlertKind = "due_soon"      // a day before, to the department
-	AlertOverdue AlertKind = "overdue"       // to the department's contact
-	AlertStreet  AlertKind = "street"        // a working day later
-	AlertJoint   AlertKind = "joint_meeting" // three working days later: 联席会议
+	AlertDueSoon AlertKind = "due_soon" // to the department, a day before the deadline; an hour before for a danger
+	AlertOverdue AlertKind = "overdue"  // the deadline has passed; to the department's contact
+	// to the street, one working day after the deadline; an hour after for a danger
+	AlertStreet AlertKind = "street"
+	// to the joint meeting (联席会议), three working days after the deadline; a day after for a danger
+	AlertJoint AlertKind = "joint_meeting"
 )
 
-// AlertKinds lists the alerts in their order.
+// AlertKinds lists the kinds of deadline alert in order of escalation.
 var AlertKinds = []AlertKind{AlertDueSoon, AlertOverdue, AlertStreet, AlertJoint}
 
-// EmergencyNumber is whom to call in a danger.
+// EmergencyNumber is the phone number to call for one kind of danger.
 type EmergencyNumber struct {
 	Danger Danger `gorm:"primaryKey"`
 	Label  string `gorm:"primaryKey"`
@@ -363,12 +365,11 @@ type EmergencyNumber struct {
 	Sort   int
 }
 
-// RefusalReasons are the lawful reasons not to accept a case (不予受理), with
-// the words by which they are known.
+// RefusalReasons are the lawful reasons not to accept a case (不予受理), with the keywords that identify each.
 //
 // Law: 信访工作条例 (2022) arts 24, 28 and the 12345 regulations of other cities;
-// Choice: the street's list, until Bijie has one. A petition (信访) has a track
-// and terms of its own, of which its Note tells; no two run on one matter.
+// Choice: the street's list, until Bijie has one. A petition (信访) has its own procedure and deadlines, which its Note
+// explains; one matter never runs through both procedures.
 var RefusalReasons = []struct{ Code, Label, Words, Note string }{
 	{"litigation", "已进入诉讼程序", "诉讼 起诉 法院 判决", ""},
 	{"arbitration", "已进入仲裁程序", "仲裁", ""},

@@ -16,7 +16,8 @@ const (
 // IsAbsent reports whether the owners are known to live elsewhere.
 func (o Occupancy) IsAbsent() bool { return o == OccupancyLet || o == OccupancyEmpty }
 
-// WrongNumber says that a number does not reach an owner. It applies while the list has that number for them.
+// WrongNumber records that a phone number does not reach an owner. It applies while the owners' list has that number
+// for that owner.
 type WrongNumber struct {
 	OwnerID    string `gorm:"primaryKey"`
 	PhoneIndex string `gorm:"primaryKey"`
@@ -26,6 +27,6 @@ type WrongNumber struct {
 // SmsRefusal says that the holder of a number wants no SMS, about any home.
 type SmsRefusal struct {
 	PhoneIndex string `gorm:"primaryKey"`
-	ResidentID string // who refused on the phone; empty where staff noted it
+	ResidentID string // the resident who refused in the app; empty if staff recorded the refusal
 	At         time.Time
 }

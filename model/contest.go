@@ -7,27 +7,27 @@ import (
 	"gongdi/model/rule/vote"
 )
 
-// Contest is the options of a motion and the terms on which they win. It is stored as JSON, and a
-// motion's MAC covers that text: a new member must be left out where it is zero.
+// Contest holds the options of a motion and the rules for winning. It is stored as JSON, and the motion's MAC covers
+// that text, so a new field must be omitted when it is zero.
 type Contest struct {
 	Options    []Option      `json:"options,omitempty"` // in printed order
-	Seats      int           `json:"seats,omitempty"`   // 1 where one option is chosen
+	Seats      int           `json:"seats,omitempty"`   // 1 if a single option is chosen
 	Alternates int           `json:"alternates,omitempty"`
 	Order      vote.Order    `json:"order,omitempty"`
 	Tie        vote.TieBreak `json:"tie,omitempty"`
 	FollowsID  string        `json:"follows_id,omitempty"` // the motion whose run-off this is
 
-	// Purpose is what an election is for. The result does not sign it.
+	// Purpose is the purpose of an election. The signed result does not cover it.
 	Purpose committee.Purpose `json:"purpose,omitempty"`
-	// PurposeGuessed says that none was stated at publication, so the office may correct it.
+	// PurposeGuessed is true if no purpose was stated at publication, so the office may correct it.
 	PurposeGuessed bool `json:"purpose_guessed,omitempty"`
 
-	// The decision that ends if this motion passes, and the sentence that says so on the ballot.
+	// ReplacesID is the earlier decision that ends if this motion passes. ReplacesText says so on the ballot.
 	ReplacesID   string `json:"replaces_id,omitempty"`
 	ReplacesText string `json:"replaces_text,omitempty"`
 }
 
-// Terms returns the terms as the rule takes them.
+// Terms returns the seats, alternates and order in the form that package vote uses.
 func (c Contest) Terms() vote.Seats {
 	return vote.Seats{Seats: c.Seats, Alternates: c.Alternates, Order: c.Order}
 }
@@ -38,19 +38,19 @@ type Option struct {
 	Label  string `json:"label"`
 	Detail string `json:"detail,omitempty"`
 
-	// A candidate's line of the owners' list. Of it residents are shown the Building alone.
+	// OwnerID and the next three fields identify a candidate in the owners' list. Residents see only Building.
 	OwnerID    string `json:"owner_id,omitempty"`
 	PropertyID string `json:"property_id,omitempty"`
 	Home       string `json:"home,omitempty"`
 	Building   string `json:"building,omitempty"`
-	Consented  bool   `json:"consented,omitempty"` // to what is shown of them
+	Consented  bool   `json:"consented,omitempty"` // the candidate agreed to the publication of these details
 
-	Withdrawn bool       `json:"withdrawn,omitempty"` // after publication
+	Withdrawn bool       `json:"withdrawn,omitempty"` // withdrawn after publication
 	Ref       *OptionRef `json:"ref,omitempty"`
-	Financing string     `json:"financing,omitempty"` // who would pay for the scheme that Ref names, in sentences
+	Financing string     `json:"financing,omitempty"` // text that describes who would pay for the scheme that Ref names
 }
 
-// FullDetail returns what voters read of an option beside its label.
+// FullDetail returns the text shown to voters beside the option's label: the financing, then the detail.
 func (o Option) FullDetail() string {
 	if o.Financing == "" {
 		return o.Detail
@@ -58,18 +58,19 @@ func (o Option) FullDetail() string {
 	return strings.TrimSpace(o.Financing + "\n" + o.Detail)
 }
 
-// OptionRef is what an option stands for, so that what follows from the vote can hang on the winner.
+// OptionRef refers to the scheme, lift plan, company or management mode behind an option, so that the vote's
+// consequences can be applied to the winner.
 type OptionRef struct {
 	Type    RefType `json:"type"`
 	ID      string  `json:"id,omitempty"`
 	Version int     `json:"version,omitempty"`
-	Digest  string  `json:"sm3,omitempty"` // of that version
+	Digest  string  `json:"sm3,omitempty"` // digest of the referenced version
 }
 
 // RefType is the kind of thing that an option stands for.
 type RefType string
 
-// The kinds. A company is known by the option's label; the ID of a mode is a ManagementMode.
+// The kinds of OptionRef. A company is identified by the option's label; the ID of a mode is a ManagementMode.
 const (
 	RefScheme   RefType = "scheme"
 	RefLiftPlan RefType = "lift_plan"
@@ -77,7 +78,7 @@ const (
 	RefMode     RefType = "mode"
 )
 
-// Question is one motion of an assembly (议题), stored in the assembly's row as Contest is.
+// Question is one motion of an assembly (议题). It is stored as JSON in the assembly's row, like Contest.
 type Question struct {
 	ID            string      `json:"id"`
 	Kind          MotionKind  `json:"kind"`
@@ -91,30 +92,32 @@ type Question struct {
 	Contest       Contest     `json:"contest,omitzero"`
 }
 
-// AssemblyMotion leads from a question's id to its assembly.
+// AssemblyMotion maps the ID of an assembly's question to the assembly.
 type AssemblyMotion struct {
 	ID         string `gorm:"primaryKey"`
 	AssemblyID string
 }
 
-// MotionLot is a lot that ended a tie (抽签), beside the sealed count.
+// MotionLot records the drawing of lots (抽签) that broke a tie. It is stored separately from the sealed result.
 type MotionLot struct {
 	MotionID  string `gorm:"primaryKey"`
-	VoteID    string // the motion or assembly whose result it belongs to
-	Record    string // what the office signed, with the signature
-	Witnesses string // names; sealed
+	VoteID    string // the motion or assembly whose result had the tie
+	Record    string // the record that the office signed, with the signature
+	Witnesses string // the witnesses' names; encrypted
 }
 
-// EventWithdrawn is a withdrawal after publication. Its detail is the motion's id and the option's code.
+// EventWithdrawn records that an option was withdrawn after publication. Its detail is the motion's ID and the option's
+// code.
 const EventWithdrawn MotionEventKind = "withdrawn"
 
-// IsAssembly reports whether the motion is an assembly (业主大会): a roll, a period and a ballot for its Questions.
+// IsAssembly reports whether the motion is an assembly (业主大会), whose Questions share one voter roll, voting period and
+// ballot.
 func (m *Motion) IsAssembly() bool { return m.Method == vote.Assembly }
 
-// HasOptions reports whether voters name options.
+// HasOptions reports whether voters choose among options, such as candidates.
 func (m *Motion) HasOptions() bool { return m.Method.HasOptions() }
 
-// IsPlain reports whether a ballot is one choice of yes or no, without marks.
+// IsPlain reports whether the motion is a single yes-or-no question, without options or assembly questions.
 func (m *Motion) IsPlain() bool { return !m.IsAssembly() && !m.HasOptions() }
 
 // VoteID returns the id under which the motion's roll, ballots and result are stored.
@@ -125,8 +128,8 @@ func (m *Motion) VoteID() string {
 	return m.ID
 }
 
-// Motions returns what is counted: an assembly's questions, each with the assembly's scope, dates and
-// stage, or else the motion itself. Changing a question's copy changes nothing stored.
+// Motions returns the motions to be counted: an assembly's questions, each with the assembly's scope, dates and stage,
+// or else the motion itself. The questions are copies, so changing them has no effect on the assembly.
 func (m *Motion) Motions() []*Motion {
 	if !m.IsAssembly() {
 		return []*Motion{m}
@@ -142,7 +145,7 @@ func (m *Motion) Motions() []*Motion {
 	return motions
 }
 
-// FindMotion returns the one of Motions that has an id; nil for none.
+// FindMotion returns the element of Motions with the given ID, or nil.
 func (m *Motion) FindMotion(id string) *Motion {
 	for _, one := range m.Motions() {
 		if one.ID == id {
@@ -152,7 +155,7 @@ func (m *Motion) FindMotion(id string) *Motion {
 	return nil
 }
 
-// Form returns what may be marked on the motion's ballot.
+// Form returns the ballot's questions, each with its number of seats and the option codes that may be marked.
 func (m *Motion) Form() (form []vote.Question) {
 	for _, one := range m.Motions() {
 		q := vote.Question{MotionID: one.ID, Seats: one.Contest.Seats}

@@ -6,16 +6,16 @@ import (
 	"gongdi/model/quantity"
 )
 
-// RollCorrection brings homes of a published roll to what the registry has
-// since been mended to (名册更正): proposed by one, applied by another, appended.
+// RollCorrection updates homes on a published voter roll to match the corrected registry (名册更正). One person proposes it
+// and another applies it. Corrections are append-only.
 type RollCorrection struct {
 	ID           string `gorm:"primaryKey"`
 	MotionID     string
-	Number       int // among those applied, from 1; 0 until then
+	Number       int // sequence number among applied corrections, from 1; 0 until applied
 	Status       CorrectionStatus
 	Reason       string
 	Changes      []HomeChange `gorm:"serializer:json"`
-	LinesBefore  string       // of the roll, as they are proven
+	LinesBefore  string       // the affected roll lines before the correction, in the evidence format
 	LinesAfter   string
 	DigestBefore string
 	DigestAfter  string
@@ -23,49 +23,49 @@ type RollCorrection struct {
 	ProposedAt   time.Time
 	DecidedBy    string
 	DecidedAt    *time.Time
-	Answer       string `gorm:"serializer:encrypted" vault:"roll_correction.answer"` // why it was refused
+	Answer       string `gorm:"serializer:encrypted" vault:"roll_correction.answer"` // why the correction was refused
 }
 
-// CorrectionStatus is where a correction stands.
+// CorrectionStatus is the status of a voter roll correction.
 type CorrectionStatus string
 
-// The states of a correction.
+// The states of a voter roll correction.
 const (
 	CorrectionProposed CorrectionStatus = "proposed"
 	CorrectionApplied  CorrectionStatus = "applied"
 	CorrectionRefused  CorrectionStatus = "refused"
 )
 
-// HomeChange is what a correction does to one home.
+// HomeChange describes how a voter roll correction changes one home.
 type HomeChange struct {
 	PropertyID string
 	Label      string
 	Kinds      []ChangeKind
-	// Voter is with whom the home counts afterwards: a voter of the roll, or
-	// a name for one to be made.
+	// Voter is the voter that the home belongs to after the correction: an existing voter of the roll, or a placeholder
+	// name for a new voter.
 	Voter                   string
 	AreaBefore, AreaAfter   *quantity.Area
-	OwnersBefore            string // masked
+	OwnersBefore            string // owners' names before the correction, masked
 	OwnersAfter             string
 	OwnerIDs                string
 	IncompleteAfter         string
 	CountsWith, CountedWith []string `json:",omitempty"` // labels of the same voter's other homes, after and before
 }
 
-// ChangeKind says what changes for a home.
+// ChangeKind is the kind of change that a voter roll correction makes to a home.
 type ChangeKind string
 
-// The kinds of change.
+// The kinds of change that a voter roll correction makes to a home.
 const (
 	ChangeArea   ChangeKind = "area"
 	ChangeOwners ChangeKind = "owners"
 	ChangeAdd    ChangeKind = "add"
 	ChangeRemove ChangeKind = "remove"
-	ChangeMove   ChangeKind = "move" // to another voter's homes, or away from them
+	ChangeMove   ChangeKind = "move" // the home joins another voter's homes, or is separated from them
 )
 
-// StruckVoter is a voter whom a correction took off the roll; the ballot
-// versions stay under the reference, and do not count.
+// StruckVoter is a voter whom a correction removed from the roll. The voter's ballot versions stay stored under Ref,
+// but do not count.
 type StruckVoter struct {
 	MotionID     string `gorm:"primaryKey"`
 	ID           string `gorm:"primaryKey"`

@@ -2,8 +2,7 @@ package model
 
 import "time"
 
-// DataRequest asks that what the office keeps about a resident's home be
-// corrected.
+// DataRequest is a resident's request to correct the data that the office stores about their home.
 //
 // Law: PIPL art. 46.
 type DataRequest struct {
@@ -11,7 +10,7 @@ type DataRequest struct {
 	ResidentID string
 	PropertyID string
 	AreaCode   string
-	Words      string // sealed
+	Words      string // stored encrypted
 	Status     DataRequestStatus
 	Answer     string `gorm:"serializer:encrypted" vault:"data_request.answer"`
 	AnsweredBy string
@@ -19,10 +18,10 @@ type DataRequest struct {
 	At         time.Time
 }
 
-// DataRequestStatus is what became of a request.
+// DataRequestStatus is the status of a data correction request.
 type DataRequestStatus string
 
-// The states of a request.
+// The states of a data correction request.
 const (
 	RequestOpen    DataRequestStatus = "open"
 	RequestDone    DataRequestStatus = "done"

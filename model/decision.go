@@ -7,8 +7,8 @@ import (
 	"gongdi/model/quantity"
 )
 
-// DecisionEnds is what has ended the decisions of a sealed vote. It is stored as JSON in the vote's row, outside
-// its MAC and its signed result.
+// DecisionEnds holds the annulments, replacements and challenges of a sealed vote's decisions. It is stored as JSON in
+// the vote's row, outside its MAC and its signed result.
 type DecisionEnds struct {
 	Annulments   []Annulment   `json:"annulments,omitempty"`
 	Replacements []Replacement `json:"replacements,omitempty"`
@@ -30,15 +30,15 @@ type Annulment struct {
 	Signature  string        `json:"signature"`
 }
 
-// Annullers names who can annul a decision.
+// Annullers maps each authority that can annul a decision to its Chinese name.
 var Annullers = map[string]string{"court": "人民法院", "government": "政府主管机关"}
 
-// Describe says who annulled, when, and by which document.
+// Describe returns a Chinese sentence that says who annulled the decision, when, and by which document.
 func (a *Annulment) Describe() string {
 	return fmt.Sprintf("%s于%s撤销，文书：%s", Annullers[a.By], a.On.Words(), a.Document)
 }
 
-// Replacement records that a later vote, which named a decision on its ballot, has passed.
+// Replacement records that a decision was replaced by a later vote, which named that decision on its ballot and passed.
 type Replacement struct {
 	MotionID string        `json:"motion_id"`
 	ByID     string        `json:"by_id"`
@@ -47,23 +47,24 @@ type Replacement struct {
 	EndingID string        `json:"ending_id"`
 }
 
-// Ended says what has ended a decision. Caveat also covers a decision that is only suspended.
+// Ended is the reason why a vote's decision has ended. Caveat is broader: it also covers a decision that is only
+// suspended.
 type Ended string
 
-// The causes. Only an assembly can be partly ended.
+// The reasons why a decision has ended. Only an assembly can be partly ended.
 const (
 	Annulled    Ended = "annulled"
 	Replaced    Ended = "replaced"
 	PartlyEnded Ended = "partly_ended"
 )
 
-// EndedWords are the causes in the office's words.
+// EndedWords maps each reason why a decision has ended to its Chinese label.
 var EndedWords = map[Ended]string{Annulled: "已撤销", Replaced: "已被取代", PartlyEnded: "有议题已撤销或被取代"}
 
-// Words returns the cause in the office's words.
+// Words returns the Chinese label of the reason why a decision has ended.
 func (e Ended) Words() string { return EndedWords[e] }
 
-// Annulment returns the annulment of the motion, or of the assembly that it is a question of; nil for none.
+// Annulment returns the annulment (撤销) of the motion or of its assembly, or nil if there is none.
 func (m *Motion) Annulment() *Annulment {
 	for _, a := range m.Ends.Annulments {
 		if a.MotionID == m.ID || a.MotionID == m.AssemblyID {
@@ -73,7 +74,7 @@ func (m *Motion) Annulment() *Annulment {
 	return nil
 }
 
-// Replacement returns the first replacement of the motion; nil for none.
+// Replacement returns the first record that a later vote replaced the motion's decision, or nil.
 func (m *Motion) Replacement() *Replacement {
 	for _, r := range m.Ends.Replacements {
 		if r.MotionID == m.ID {
@@ -83,7 +84,7 @@ func (m *Motion) Replacement() *Replacement {
 	return nil
 }
 
-// Ended returns why the motion's decision no longer stands.
+// Ended returns why the motion's decision is no longer in force, or "" if it was neither annulled nor replaced.
 func (m *Motion) Ended() Ended {
 	switch {
 	case m.Annulment() != nil:
@@ -96,7 +97,8 @@ func (m *Motion) Ended() Ended {
 	return ""
 }
 
-// EndedText says what has ended the decision: in one line, or in one for each ended question.
+// EndedText returns a Chinese sentence that says why the decision ended. For a partly ended assembly it returns one
+// line per ended question.
 func (m *Motion) EndedText() string {
 	switch m.Ended() {
 	case Annulled:

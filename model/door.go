@@ -6,21 +6,21 @@ import (
 	"gongdi/model/quantity"
 )
 
-// DoorVisit is what came of a visit at a voter's door (入户走访), apart from any vote.
+// DoorVisit records the result of a visit to a voter's home (入户走访). It does not record a ballot.
 type DoorVisit struct {
 	ID       string `gorm:"primaryKey"`
 	MotionID string
 	VoterID  string
 	Result   VisitResult
-	Note     string // sealed
+	Note     string // stored encrypted
 	StaffID  string
 	At       time.Time
 }
 
-// VisitResult is what came of a visit.
+// VisitResult is the result of a visit to a voter's home.
 type VisitResult string
 
-// The results of a visit.
+// The results of a home visit.
 const (
 	NobodyHome VisitResult = "nobody_home"
 	LeftForm   VisitResult = "left_form"
@@ -29,21 +29,21 @@ const (
 	MetOwner   VisitResult = "met"
 )
 
-// Delivery notes that a voter was given the ballot (送达): what a rule of
-// silence, and every answer to «nobody told me», rests on.
+// Delivery records that the ballot was delivered to a voter (送达). It is the basis for the silence rule (从多数), and the
+// evidence when a voter claims not to have been informed.
 type Delivery struct {
 	ID       string `gorm:"primaryKey"`
 	MotionID string
 	VoterID  string
 	Way      DeliveryWay
-	Proven   bool // by a signature or a picture, or because the phone itself told
+	Proven   bool // proven by a signature or a photo, or reported by the voter's phone
 	StaffID  string
-	At       time.Time // when it was recorded
+	At       time.Time // when the delivery was recorded
 
-	OpenedAs       Relation      // of who opened the vote; empty where that is not known
-	TrackingNumber string        // of a letter; encrypted
-	NoticeID       string        // of the announcement that lists the voter
-	ServedOn       quantity.Date // set if it was recorded on a later day
+	OpenedAs       Relation      // relation to the home of the person who opened the vote; empty if unknown
+	TrackingNumber string        // tracking number of a letter; encrypted
+	NoticeID       string        // the public announcement that lists the voter
+	ServedOn       quantity.Date // the day of delivery, if it was recorded on a later day
 
 	WithdrawnAt     *time.Time
 	WithdrawnBy     string
@@ -51,7 +51,8 @@ type Delivery struct {
 	WithdrawnReason string // encrypted
 }
 
-// ServedAt is when the ballot was delivered at the latest.
+// ServedAt returns the latest time at which the ballot can have been delivered: the end of ServedOn, or else the time
+// of recording.
 func (d *Delivery) ServedAt() time.Time {
 	if d.ServedOn == "" {
 		return d.At
@@ -59,38 +60,39 @@ func (d *Delivery) ServedAt() time.Time {
 	return d.ServedOn.AddDays(1).Start().Add(-time.Millisecond).UTC()
 }
 
-// DeliveryEnd is why a delivery was withdrawn.
+// DeliveryEnd is the reason why a ballot delivery record was withdrawn.
 type DeliveryEnd string
 
-// The causes.
+// The reasons for withdrawing a delivery record.
 const (
 	DeliveryMistaken  DeliveryEnd = "mistake"
 	DeliveryReturned  DeliveryEnd = "returned"  // the letter came back
 	DeliveryCorrected DeliveryEnd = "corrected" // another row has the right tracking number
 )
 
-// ServiceRecord is how a vote's ballots were served, frozen at its seal.
+// ServiceRecord is the signed record of how a vote's ballots were delivered (送达记录). It is frozen when the vote is
+// sealed (封存).
 type ServiceRecord struct {
 	MotionID string `gorm:"primaryKey"`
 	Record   string // signed JSON
-	Voters   string // JSON; the record has its digest
+	Voters   string // JSON; Record contains its digest
 }
 
 // DeliveryWay is how a ballot reached a voter.
 type DeliveryWay string
 
-// The ways of delivery.
+// The methods of delivering a ballot.
 const (
-	Opened  DeliveryWay = "opened"  // on the phone
-	Message DeliveryWay = "message" // sent to the phone
-	Handed  DeliveryWay = "handed"  // with a signature
-	Posted  DeliveryWay = "posted"  // at the door, with a picture
+	Opened  DeliveryWay = "opened"  // the voter opened the vote on the phone
+	Message DeliveryWay = "message" // a message was sent to the voter's phone
+	Handed  DeliveryWay = "handed"  // handed over against a signature
+	Posted  DeliveryWay = "posted"  // posted on the door, with a photo
 
-	ByLetter  DeliveryWay = "letter"    // registered, with its tracking number
-	Announced DeliveryWay = "announced" // listed in a 未送达公告
+	ByLetter  DeliveryWay = "letter"    // registered letter, with its tracking number
+	Announced DeliveryWay = "announced" // listed in a public notice of undelivered ballots (未送达公告)
 )
 
-// StaffBuilding is a building that a member of the grid looks after (网格).
+// StaffBuilding assigns a building to a grid worker (网格员).
 type StaffBuilding struct {
 	StaffID    string `gorm:"primaryKey"`
 	BuildingID string `gorm:"primaryKey"`

@@ -7,33 +7,33 @@ import (
 	"gongdi/model/quantity"
 )
 
-// Doubt says that an act may not be its owner's (待核实). Only denials and decided doubts are stored; the others
-// follow from the recorded sales, deaths and impostors whenever they are read.
+// Doubt records that an act, such as a ballot or signature, may not have been made by the owner (待核实). Only denials and
+// decided doubts are stored; the others are derived on each read from the recorded sales, deaths and impostors.
 type Doubt struct {
 	ID       string `gorm:"primaryKey"`
 	EstateID string
-	MotionID string // of a ballot or candidacy: the vote, never a question of it
+	MotionID string // for a ballot or candidacy: the whole vote, never one question of an assembly
 	Cause    DoubtCause
 	Status   DoubtStatus
-	Acts     []Act  `gorm:"serializer:json"` // of one kind, on one matter, the latest last
-	Why      string // names nobody, so a result may print it
+	Acts     []Act  `gorm:"serializer:json"` // acts of one kind on one matter, oldest first
+	Why      string // contains no names, so it may be printed in a result
 	RaisedAt time.Time
 
-	ResidentID string // who denied on the phone
-	RecordedBy string // who took a denial at the counter
-	Name       string // of who came there; encrypted
+	ResidentID string // the resident who denied the act on the phone
+	RecordedBy string // the clerk who recorded a denial at the counter
+	Name       string // the person who came to the counter; encrypted
 	Words      string // encrypted
 
-	EndingID   string // the decision
-	Answer     string // its reason, which the owner reads; encrypted
-	ByInvolved bool   // the street had no account that had neither entered nor checked the act
+	EndingID   string // the Ending that records the decision
+	Answer     string // reason for the decision, shown to the owner; encrypted
+	ByInvolved bool   // decided by involved staff, because every street account had entered or checked the act
 	DecidedAt  *time.Time
 }
 
-// Latest returns the act that stands for all of a doubt's.
+// Latest returns the doubt's most recent act, which represents all of its acts.
 func (d *Doubt) Latest() *Act { return &d.Acts[len(d.Acts)-1] }
 
-// ListActIDs returns the ids of a doubt's acts.
+// ListActIDs returns the IDs of the acts, such as ballots or signatures, that are in doubt.
 func (d *Doubt) ListActIDs() []string {
 	ids := make([]string, len(d.Acts))
 	for i := range d.Acts {
@@ -42,74 +42,76 @@ func (d *Doubt) ListActIDs() []string {
 	return ids
 }
 
-// DoubtCause is why an act is in doubt.
+// DoubtCause is the reason for doubting that an act, such as a ballot, was the owner's.
 type DoubtCause string
 
-// The causes.
+// The causes of a doubt (待核实).
 const (
 	DoubtDenied      DoubtCause = "denied"
 	DoubtNotEntitled DoubtCause = "not_entitled"
 	DoubtImpostor    DoubtCause = "impostor"
 )
 
-// DoubtStatus is what became of a doubt.
+// DoubtStatus is the status of a doubt about an owner's act (待核实).
 type DoubtStatus string
 
-// The statuses.
+// The statuses of a doubt (待核实).
 const (
 	DoubtOpen     DoubtStatus = "open"
 	DoubtStruck   DoubtStatus = "struck"
 	DoubtStands   DoubtStatus = "stands"
-	DoubtUnneeded DoubtStatus = "unneeded" // its vote was cancelled before anybody decided it
+	DoubtUnneeded DoubtStatus = "unneeded" // the vote was cancelled before the doubt was decided
 )
 
-// ActKind is what was done in a home's name.
+// ActKind is the kind of act made in a home's name, such as a ballot, signature or pledge.
 type ActKind string
 
-// The kinds.
+// The kinds of act.
 const (
 	ActBallot    ActKind = "ballot"
-	ActSignature ActKind = "signature" // under a lift's agreement
-	ActConsent   ActKind = "consent"   // to a lift that takes up the home's own part
+	ActSignature ActKind = "signature" // a signature on a lift agreement
+	ActConsent   ActKind = "consent"   // consent to a lift that occupies part of the home (专有部分)
 	ActPledge    ActKind = "pledge"
 	ActTopUp     ActKind = "top_up"
 	ActCandidacy ActKind = "candidacy"
 )
 
-// ActWords are the kinds in the office's words.
+// ActWords maps each kind of act to its Chinese label.
 var ActWords = map[ActKind]string{ActBallot: "表决票", ActSignature: "电梯协议签字", ActConsent: "占用同意书",
 	ActPledge: "认缴", ActTopUp: "同意补缴", ActCandidacy: "候选人资格"}
 
-// Act is something done in a home's name. It holds no name and no choice. Its JSON is a stored format.
+// Act is a ballot, signature, pledge or other act made in a home's name (行为). It contains no personal name and no vote
+// choice. Its JSON is a stored format.
 type Act struct {
 	Kind ActKind
-	ID   string // of its row; of a candidacy, the option's code
+	ID   string // the ID of the act's row; for a candidacy, the option's code
 
 	EstateID, PropertyID, Label string
-	Title                       string // of the vote or the lift plan
+	Title                       string // title of the vote or the lift plan
 
 	MotionID, VoterID, QuestionID string
 	PlanID, PledgeID              string
-	Amount                        quantity.Fen // 0 where it has none
+	Amount                        quantity.Fen // 0 for an act without an amount
 
-	Day quantity.Date // on which it was signed
-	At  time.Time     // when it was recorded
+	Day quantity.Date // the day of signing
+	At  time.Time     // when the act was recorded
 
-	ResidentID           string // on the phone
-	GrantID, PrincipalID string // of an agent on the phone
-	EnteredBy, CheckedBy string // of a paper
-	OwnerID              string // a candidate
-	PaperID, SheetID     string // what its scans are attached to
-	IsAccepted           bool   `json:",omitempty"` // a waiting answer, so there is no paper
-	SharesPaper          bool   // other homes stand on the same paper
+	ResidentID           string // the resident who acted on the phone
+	GrantID, PrincipalID string // set if an agent acted on the phone
+	EnteredBy, CheckedBy string // the staff who entered and checked an act on paper
+	OwnerID              string // the candidate, for a candidacy
+	PaperID, SheetID     string // the records to which the paper's scans are attached
+	IsAccepted           bool   `json:",omitempty"` // a pending answer that a clerk accepted, so there is no paper
+	SharesPaper          bool   // other homes signed on the same paper
 
-	NeedsOwner  bool       // unlike a gift, or a tenant's answer
-	Counts      bool       // or waits to; a replaced or invalid ballot does not
-	PublishedAt *time.Time // of a ballot's vote, which belongs to the owners of that day
-	RollOwners  string     // their ids, by comma
+	NeedsOwner  bool       // only an owner may make this act, unlike a gift or a tenant's answer
+	Counts      bool       // the act counts or is waiting to count; false for a replaced or invalid ballot
+	PublishedAt *time.Time // when the ballot's vote was published; the owners of that day are its voters
+	RollOwners  string     // comma-separated IDs of the owners on the voter roll
 }
 
-// SeenEntry says that an owner has put away an act that staff entered. It is no evidence of consent.
+// SeenEntry records that an owner has dismissed the notification of an act that staff entered for the home. It is no
+// evidence of consent.
 type SeenEntry struct {
 	ResidentID string `gorm:"primaryKey"`
 	ActID      string `gorm:"primaryKey"`
@@ -117,17 +119,19 @@ type SeenEntry struct {
 	At         time.Time
 }
 
-// Challenge says that the ballots struck after the seal would turn a verdict. Until two people uphold the decision, it
-// opens no gate and no fund.
+// Challenge records that ballots invalidated after the seal (封存) would change the outcome. Until two people uphold the
+// decision, it cannot be used to complete a step or to spend funds.
 type Challenge struct {
-	MotionID     string        `json:"motion_id"`
-	EndingID     string        `json:"ending_id"`              // the strike that holds the street's task
+	MotionID string `json:"motion_id"`
+	// the Ending that invalidated the ballots and holds the street's task
+	EndingID     string        `json:"ending_id"`
 	OfRejection  bool          `json:"of_rejection,omitempty"` // the signed outcome is not_passed
 	UpheldOn     quantity.Date `json:"upheld_on,omitempty"`
-	UpheldReason string        `json:"upheld_reason,omitempty"` // public
+	UpheldReason string        `json:"upheld_reason,omitempty"` // shown to the public
 }
 
-// IsChallenged reports whether the street has to annul or uphold the decision, or one of an assembly's.
+// IsChallenged reports whether the motion, or a question of its assembly, has a challenge that the street must still
+// decide by annulling or upholding the decision.
 func (m *Motion) IsChallenged() bool { return slices.ContainsFunc(m.Ends.Challenges, m.isUndecided) }
 
 func (m *Motion) isUndecided(c Challenge) bool {
@@ -135,7 +139,8 @@ func (m *Motion) isUndecided(c Challenge) bool {
 	return q != nil && c.UpheldOn == "" && q.Ended() == ""
 }
 
-// DescribeChallenges says to the public what has become of each challenge.
+// DescribeChallenges returns a public Chinese description of each challenge and its status. It skips decisions that
+// have ended.
 func (m *Motion) DescribeChallenges() []string {
 	var lines []string
 	for _, c := range m.Ends.Challenges {

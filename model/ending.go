@@ -6,34 +6,35 @@ import (
 	"gongdi/model/quantity"
 )
 
-// Ending records that something ended or was corrected (变更登记): a binding, an owner's life, a label, a decision.
+// Ending records that something ended or was corrected (变更登记), such as an ended binding, an owner's death, a
+// renumbering or an annulled decision.
 type Ending struct {
 	ID        string `gorm:"primaryKey"`
 	Kind      string
 	SubjectID string
-	// PageType and PageID name the thing whose history shows it: a property, estate, motion, project or staff.
+	// PageType and PageID identify the property, estate, motion, project or staff account whose history shows this record.
 	PageType    string
 	PageID      string
-	Label       string // the subject in words; never a resident's name
+	Label       string // display text for the subject; never a resident's name
 	EstateID    string
 	AreaCode    string
 	Cause       string
 	HappenedOn  quantity.Date
 	Status      EndingStatus
-	RequestedBy string // who waits for a second person, to confirm it or to revert it
+	RequestedBy string // the member of staff whose request to confirm or revert awaits a second person
 	ProposedBy  string
-	ConfirmedBy string // empty where one person was enough
+	ConfirmedBy string // empty if no second person was required
 	EffectiveAt *time.Time
-	Content     string // encrypted JSON: reasons, input, and what reverting needs
+	Content     string // encrypted JSON: reasons, input, and the data needed to revert
 }
 
 // AuditObject implements Audited.
 func (e *Ending) AuditObject() Object { return Object{e.PageType, e.PageID, e.AreaCode} }
 
-// EndingStatus says whether an ending is in effect.
+// EndingStatus says whether a registered change (变更登记) is in effect.
 type EndingStatus string
 
-// The statuses. An ending stays effective while its reversal waits for a second person.
+// The statuses of an Ending. It stays effective while its reversal waits for a second person.
 const (
 	EndingProposed  EndingStatus = "proposed"
 	EndingEffective EndingStatus = "effective"
@@ -41,7 +42,7 @@ const (
 	EndingReverted  EndingStatus = "reverted"
 )
 
-// EndingTask is something that an ending leaves for the street to decide.
+// EndingTask is a follow-up that the street must decide after a registered change (变更登记).
 type EndingTask struct {
 	ID       string `gorm:"primaryKey"`
 	EndingID string

@@ -9,12 +9,12 @@ import (
 // Estate is a residential estate (小区), sometimes a single building.
 type Estate struct {
 	ID         string `gorm:"primaryKey"`
-	AreaCode   string // its community, or its street when no community is known
+	AreaCode   string // the estate's community, or its street if no community is known
 	Name       string
 	BuiltYear  *int
-	AcceptedOn quantity.Date // 竣工验收日, from which warranty runs; none until then
+	AcceptedOn quantity.Date // final acceptance day (竣工验收日), when the warranty starts; empty until then
 	CreatedAt  time.Time
-	RetiredAt  *time.Time // its homes are retired with it
+	RetiredAt  *time.Time // when the estate and its homes were retired (注销)
 }
 
 // Building is a block of an estate (楼栋). Its label is normalised, "1栋".
@@ -42,48 +42,48 @@ type Property struct {
 	UnitID        string
 	Room          string
 	Label         string // normalised, "1栋1单元101"
-	LabelPrinted  string // as the list had it
+	LabelPrinted  string // as written in the imported owners' list
 	SortKey       string // building, unit, floor, room as numbers
-	Floor         *int   // as printed
+	Floor         *int   // the floor number as printed
 	FloorPrinted  string
-	FloorPhysical *int           // above the entrance; hillside blocks have 吊层
+	FloorPhysical *int           // counted from the entrance; hillside blocks have floors below it (吊层)
 	Use           Use            `gorm:"column:property_use"`
-	UsePrinted    string         // the list's words for a common room, or roster.OtherUsePrinted
-	Area          *quantity.Area // unknown until completed when nil
+	UsePrinted    string         // the imported list's text for a common room, or roster.OtherUsePrinted
+	Area          *quantity.Area // nil while the area is unknown
 	AreaSource    AreaSource
-	Certificate   string // 不动产权证号, sealed
+	Certificate   string // title certificate number (不动产权证号); encrypted
 	Tenure        Tenure
 	TenurePrinted string
 	Occupancy     Occupancy
-	Incomplete    string // the finding that keeps it incomplete; none when sound
-	Note          string // sealed
-	SparePhones   string // encrypted; the list's numbers beyond one for each owner
-	ImportID      string // the last import that changed it
-	FirstImport   string // the one that brought it
-	ListDigest    string // of the line that the last list had for it; the same line again changes nothing
+	Incomplete    string // the import finding that makes the record incomplete; empty if complete
+	Note          string // stored encrypted
+	SparePhones   string // phone numbers in the imported list beyond one per owner; encrypted
+	ImportID      string // the last import that changed the property
+	FirstImport   string // the import that created the property
+	ListDigest    string // digest of its row in the last imported list; importing the same row again changes nothing
 	Version       int
 	CreatedAt     time.Time
 	UpdatedAt     time.Time
-	RetiredAt     *time.Time // 注销: from then on it is in no new roll, audience or figure
+	RetiredAt     *time.Time // when it was retired (注销); it is then left out of new voter rolls, audiences and statistics
 }
 
-// FormerLabel is what a place was called before it was renumbered, renamed or moved.
+// FormerLabel is the earlier name of an estate, building, stairwell or home that was renumbered, renamed or moved.
 type FormerLabel struct {
 	ID                   string `gorm:"primaryKey"`
 	PlaceType            PlaceType
 	PlaceID              string
 	EstateID             string
-	AreaCode             string // of an estate: where it lay
+	AreaCode             string // for an estate: its former area
 	Building, Unit, Room string
-	Label                string // an estate's name, else the three parts joined
+	Label                string // an estate's name, or else Building, Unit and Room joined
 	EndingID             string
 	At                   time.Time
 }
 
-// PlaceType is a level of the registry.
+// PlaceType is a level of the registry: estate, building, stairwell or home.
 type PlaceType string
 
-// The levels.
+// The levels of the registry.
 const (
 	PlaceEstate   PlaceType = "estate"
 	PlaceBuilding PlaceType = "building"
@@ -91,7 +91,7 @@ const (
 	PlaceHome     PlaceType = "home"
 )
 
-// RollOmission is a retired home that a vote names as left out of its roll.
+// RollOmission is a retired (注销) home that a vote lists as left out of its voter roll.
 type RollOmission struct {
 	MotionID   string `gorm:"primaryKey"`
 	PropertyID string `gorm:"primaryKey"`
@@ -99,10 +99,10 @@ type RollOmission struct {
 	Label      string
 }
 
-// Use is what a property is for (房屋用途).
+// Use is the designated use of a property (房屋用途).
 type Use string
 
-// The uses. A property whose use the list does not give counts as a dwelling.
+// The uses of a property. A property with an unknown use counts as a dwelling.
 const (
 	UseUnknown     Use = ""
 	UseResidential Use = "residential" // 住宅
@@ -115,18 +115,18 @@ const (
 	UseOther       Use = "other"
 )
 
-// Dwelling reports whether a household can live there.
+// Dwelling reports whether a property with this use is a dwelling. An unknown use counts as one.
 func (u Use) Dwelling() bool { return u == UseUnknown || u == UseResidential || u == UseMixed }
 
-// Accessory reports whether it serves other properties, as parking spaces, storage rooms and
-// common rooms do; a roll leaves those out unless the motion includes them.
+// Accessory reports whether the use is a parking space, storage room or common room. A voter roll leaves those out
+// unless the motion includes them.
 func (u Use) Accessory() bool { return u == UseParking || u == UseStorage || u == UseCommon }
 
-// AreaSource says where an area comes from (面积来源), in the order in which
-// the interpretation of 2020, art. 8, accepts them.
+// AreaSource is the source of a property's floor area (面积来源). The values are in the order in which the judicial
+// interpretation of 2020, art. 8, accepts them.
 type AreaSource string
 
-// The sources. A declared area is not a lawful base for an owners' vote.
+// The sources of a floor area. A declared area is not a lawful basis for an owners' vote.
 const (
 	AreaUnknown    AreaSource = ""
 	AreaRegistered AreaSource = "registry" // 登记
@@ -135,10 +135,10 @@ const (
 	AreaDeclared   AreaSource = "declared" // 申报
 )
 
-// Tenure is how a property is held (产权性质).
+// Tenure is a property's type of ownership (产权性质).
 type Tenure string
 
-// The tenures that the law of voting tells apart; others are kept as printed.
+// The tenures that voting law distinguishes; others are stored as printed.
 const (
 	TenureUnknown              Tenure = ""
 	TenurePrivate              Tenure = "private"
@@ -148,8 +148,8 @@ const (
 	TenureOther                Tenure = "other"
 )
 
-// Developer reports whether it belongs to the developer's one head
-// (interpretation of 2020, art. 9).
+// Developer reports whether a property with this tenure belongs to the developer, who counts as one voter (judicial
+// interpretation of 2020, art. 9).
 func (t Tenure) Developer() bool {
 	return t == TenureDeveloperUnsold || t == TenureDeveloperUndelivered
 }
@@ -161,26 +161,26 @@ type Owner struct {
 	PropertyID        string
 	Position          int
 	Kind              OwnerKind
-	Name              string // sealed
+	Name              string // stored encrypted
 	NameIndex         string
 	NameMasked        string
-	Document          string // sealed; a number that is not sound is kept here without an index
-	DocumentKind      string // id_card, passport, …; empty of an organisation's code
-	DocumentIndex     string // of a sound number only: it joins heads
-	DocumentTailIndex string // of the last six characters, for binding
-	OldTailIndex      string // of the last six of 15 digits, if the number was listed in that form
-	Phone             string // sealed
+	Document          string // identity document number, encrypted; an invalid number is stored without an index
+	DocumentKind      string // id_card, passport, …; empty for an organisation's code
+	DocumentIndex     string // search hash of a valid document number; joins one owner's homes into one voter
+	DocumentTailIndex string // search hash of the document number's last six characters, for binding
+	OldTailIndex      string // search hash of the last six digits, if the number was listed in the old 15-digit form
+	Phone             string // stored encrypted
 	PhoneIndex        string
-	PhoneEndIndex     string // of the last four digits, for staff who look for somebody
-	DocumentEndIndex  string // of the last four characters, likewise
-	Address           string // encrypted; where letters reach them (通讯地址)
+	PhoneEndIndex     string // search hash of the phone's last four digits, for staff searches
+	DocumentEndIndex  string // search hash of the document number's last four characters, for staff searches
+	Address           string // postal address (通讯地址); encrypted
 	ShareNum          int64  // 0/0 when shares are not known
 	ShareDen          int64
 
-	PhoneEnteredAt *time.Time // when staff gave her this number; nil if it came with the home's first import
+	PhoneEnteredAt *time.Time // when staff entered this number; nil if it came with the home's first import
 }
 
-// OwnerKind tells a person from an organisation.
+// OwnerKind says whether an owner is a person or an organisation.
 type OwnerKind string
 
 // The kinds of owner, by their document number.
@@ -190,8 +190,8 @@ const (
 	OwnerUnknown      OwnerKind = "unknown"
 )
 
-// PropertyChange is one entry of a property's history: who changed which
-// fields, why, and both states, sealed.
+// PropertyChange is one entry of a property's history: who changed which fields and why, with the encrypted states
+// before and after.
 type PropertyChange struct {
 	ID          string `gorm:"primaryKey"`
 	PropertyID  string
@@ -205,7 +205,7 @@ type PropertyChange struct {
 	At          time.Time
 }
 
-// RosterImport is one list that was read into the registry (名册导入).
+// RosterImport is one import of an owners' list into the registry (名册导入).
 type RosterImport struct {
 	ID              string `gorm:"primaryKey"`
 	StaffID         string
@@ -216,13 +216,12 @@ type RosterImport struct {
 	IncompleteCount int
 	Report          string
 	At              time.Time
-	Traced          bool // what it did is known home by home
+	Traced          bool // the import's changes were recorded for each home
 	RevertedAt      *time.Time
-	Removed         *string // the outlined homes that it removed, as JSON
+	Removed         *string // JSON of the placeholder homes that the import removed
 }
 
-// RosterImportHome is a home that an import found stored, and what stood beside
-// it when the import changed it.
+// RosterImportHome records an existing home that an import matched, with the home's import data from before the change.
 type RosterImportHome struct {
 	ImportID      string `gorm:"primaryKey"`
 	PropertyID    string `gorm:"primaryKey"`
@@ -230,16 +229,16 @@ type RosterImportHome struct {
 	ImportBefore  string
 	DigestBefore  string
 	PrintedBefore string
-	Reopened      string // the bindings and representations that it ended, as JSON
+	Reopened      string // the bindings and representations that the import ended, as JSON
 }
 
-// RosterDryRun is a list that was tried (试导入) and can be imported by its id
-// until it expires. The file lies with the uploads.
+// RosterDryRun is a trial import of an owners' list (试导入), which can be imported by its ID until it expires. The file
+// is stored with the uploads.
 type RosterDryRun struct {
 	ID        string `gorm:"primaryKey"`
 	StaffID   string
 	AreaCode  string
-	Options   string // sealed: the file's name may be a person's
+	Options   string // encrypted, because the file name may contain a person's name
 	Report    string
 	At        time.Time
 	ExpiresAt time.Time

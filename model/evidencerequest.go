@@ -2,12 +2,12 @@ package model
 
 import "time"
 
-// EvidenceRequest is an owner's request for the bundle of a result (核验材料申请).
+// EvidenceRequest is an owner's request for the evidence bundle of a vote result (核验材料申请).
 type EvidenceRequest struct {
 	ID         string `gorm:"primaryKey"`
 	MotionID   string
 	ResidentID string
-	Home       string // the label of the owner's first home on the roll
+	Home       string // the label of the owner's first home on the voter roll
 	Reason     string // encrypted
 	Status     EvidenceStatus
 	Answer     string `gorm:"serializer:encrypted" vault:"evidence_request.answer"`
@@ -16,10 +16,10 @@ type EvidenceRequest struct {
 	At         time.Time
 }
 
-// EvidenceStatus says whether an owner may take the bundle.
+// EvidenceStatus is the status of an owner's request to download an evidence bundle.
 type EvidenceStatus string
 
-// The statuses; EvidenceNotAsked is never stored.
+// The statuses of an evidence request. EvidenceNotAsked is never stored.
 const (
 	EvidenceNotAsked EvidenceStatus = "none"
 	EvidenceOpen     EvidenceStatus = "open"

@@ -6,16 +6,16 @@ import (
 	"gongdi/model/quantity"
 )
 
-// Figure holds what the overview needs of one motion, estate, area's cases or purpose of
-// money. It can be computed anew from their rows.
+// Figure caches the overview statistics of one motion, one estate, one area's cases or one ledger. It can be recomputed
+// from the source rows.
 type Figure struct {
 	Kind      string `gorm:"primaryKey"`
 	SubjectID string `gorm:"primaryKey"`
-	Version   int64  // rises with each transaction that stores figures
+	Version   int64  // increases with each transaction that stores statistics
 	Body      string // JSON
 }
 
-// OverviewDay is what the overview of an area said at the end of a day.
+// OverviewDay is a snapshot of an area's overview statistics at the end of a day.
 type OverviewDay struct {
 	AreaCode string        `gorm:"primaryKey"`
 	Day      quantity.Date `gorm:"primaryKey"`

@@ -2,19 +2,19 @@ package model
 
 import "time"
 
-// File is an upload: a scan, a certificate's picture. It is visible only with
-// what it belongs to.
+// File is an upload, such as a scan or a photo of a certificate. It is visible only through the record that it is
+// attached to.
 type File struct {
 	ID        string `gorm:"primaryKey"`
 	OwnerKind SessionKind
-	OwnerID   string // who uploaded it
+	OwnerID   string // the uploader
 	MediaType string
 	Size      int64
-	Digest    string // SM3 of what was stored, in hexadecimal
-	AboutType string // what it belongs to; empty until then
+	Digest    string // SM3 of the stored content, in hexadecimal
+	AboutType string // type of the record that the file is attached to; empty until attached
 	AboutID   string
 	CreatedAt time.Time
 }
 
-// About names the thing that a file belongs to.
+// About identifies the record that a file is attached to, by type and ID.
 type About struct{ Type, ID string }

@@ -6,80 +6,81 @@ import (
 	"gongdi/model/quantity"
 )
 
-// Purpose is what money is for: a variant of a lift, or an estate's works.
+// Purpose identifies what money is collected for: a lift plan, or an estate's works.
 type Purpose struct {
 	Type PurposeType
 	ID   string
 }
 
-// PurposeType is a kind of purpose.
+// PurposeType says whether money is for a lift or for an estate's works.
 type PurposeType string
 
-// The kinds of purpose.
+// The purposes of money.
 const (
 	ForLift   PurposeType = "lift"
 	ForEstate PurposeType = "estate"
 )
 
-// Pledge is what somebody means to contribute (认缴). It is no payment, and no
-// debt before the cost agreement is signed.
+// Pledge is a promise to contribute (认缴). It is not a payment, and not a debt until the cost agreement is signed.
 type Pledge struct {
 	ID          string `gorm:"primaryKey"`
 	PurposeType PurposeType
 	PurposeID   string
 	EstateID    string
 	AreaCode    string
-	PlanVersion int // of the variant; 0 of an estate's works
+	PlanVersion int // version of the lift plan; 0 for an estate's works
 	Contributor Contributor
-	PropertyID  string // of a household
-	Label       string // of its home
-	Name        string // of another contributor, sealed
-	ResidentID  string // who pledged on the phone
-	AsOwner     bool   // and was an owner then, so that it is the home's word
-	Payer       Payer  // who promised it
-	KeptBy      Payer  // sellers who still owe it and get its refunds
+	PropertyID  string // set for a household's pledge
+	Label       string // the label of the household's home
+	Name        string // name of a contributor other than a household; encrypted
+	ResidentID  string // the resident who pledged on the phone
+	AsOwner     bool   // the resident was an owner at that time, so the pledge speaks for the home
+	Payer       Payer  // the people who made the pledge
+	KeptBy      Payer  // sellers of the home who still owe the pledge and receive its refunds
 	Gift        bool
 	Offer       OfferKind
 	Note        string        `gorm:"serializer:encrypted" vault:"pledge.note"`
-	Most        *quantity.Fen // only if the own share is at most so much
-	LeastHomes  *int          // only if at least so many homes pay
+	Most        *quantity.Fen // condition: the home's own share is at most this amount
+	LeastHomes  *int          // condition: at least this many homes pay
 	DueOn       quantity.Date
 	Ground      FiscalGround
 	Stage       PledgeStage
-	Lapse       string // why it has lapsed; empty until that is stored
-	LapsedBy    string // the ending that made it lapse, or else its plan
+	Lapse       string // why the pledge lapsed (失效); empty until a lapse is stored
+	LapsedBy    string // the ID of the Ending that made the pledge lapse, or else of its plan
 	RemindedOn  quantity.Date
-	CreatedBy   string // a member of staff; empty on the phone
+	CreatedBy   string // the member of staff who entered the pledge; empty if made on the phone
 	CreatedAt   time.Time
 	UpdatedAt   time.Time
 
-	CollectionID string       // the collection that it answers; empty for any other pledge
-	Promised     quantity.Fen // to that collection; 0 where the home has only paid
-	PromisedAt   *time.Time   // the latest promise to it; nil in rows of earlier releases
+	CollectionID string       // the collection (筹资) that the pledge responds to; empty for any other pledge
+	Promised     quantity.Fen // the amount promised to the collection; 0 if the home paid without promising
+	PromisedAt   *time.Time   // time of the latest promise to the collection; nil in rows of earlier releases
 
-	SaidPaidOn quantity.Date // on which a resident said 我交了; it moves to the next receipt
+	SaidPaidOn quantity.Date // the day a resident reported having paid (我交了); moved to the next receipt
 }
 
-// SaidPaidDays is for how many days 我交了 rests the asking and is a task of the office.
+// SaidPaidDays is the number of days for which a resident's report of payment (我交了) suspends payment requests and stays
+// on the office's task list.
 const SaidPaidDays = 14
 
-// IsResting reports whether nobody is asked for a payment today, because it was said to be paid on a day.
+// IsResting reports whether payment requests are suspended today, because a resident reported having paid less than
+// SaidPaidDays ago.
 func IsResting(saidPaidOn, today quantity.Date) bool {
 	return saidPaidOn > today.AddDays(-SaidPaidDays)
 }
 
-// PledgePart is what a pledge takes from one source.
+// PledgePart is the amount of a pledge that comes from one source of money.
 type PledgePart struct {
 	PledgeID string `gorm:"primaryKey"`
 	Source   Source `gorm:"primaryKey"`
 	Amount   quantity.Fen
 }
 
-// PledgeStage is what was said of a pledge. What follows from a vote, from a
-// plan and from the ledger is not stored.
+// PledgeStage is the stored status of a pledge. Statuses that follow from a vote, a plan or the ledger are derived and
+// not stored.
 type PledgeStage string
 
-// The stages.
+// The stages of a pledge.
 const (
 	PledgeMade      PledgeStage = "pledged"
 	PledgeConfirmed PledgeStage = "confirmed" // 确认
@@ -89,10 +90,10 @@ const (
 // Contributor is a kind of contributor (出资人).
 type Contributor string
 
-// The contributors.
+// The kinds of contributor.
 const (
 	Household       Contributor = "household"
-	AllOwners       Contributor = "all_owners"       // 全体业主, of what their common parts earn
+	AllOwners       Contributor = "all_owners"       // 全体业主, from the income of their common parts
 	OriginalUnit    Contributor = "original_unit"    // 原产权单位
 	PipelineCompany Contributor = "pipeline_company" // 管线单位
 	SocialCapital   Contributor = "social_capital"   // 社会资本
@@ -104,7 +105,7 @@ const (
 // Law: 金府办〔2021〕140号 二(四).
 type Source string
 
-// The sources.
+// The sources of money.
 const (
 	Cash             Source = "cash"             // 直接出资
 	HousingFund      Source = "hpf"              // 住房公积金
@@ -118,24 +119,24 @@ const (
 	Fiscal           Source = "fiscal" // 财政资金
 )
 
-// Sources are all of them with the office's words.
+// Sources maps each source of money to its Chinese label.
 var Sources = map[Source]string{
 	Cash: "直接出资", HousingFund: "住房公积金", MaintenanceFund: "维修资金", CommonIncome: "共同收益", Donation: "捐资", InKind: "捐物、投工投劳",
 	FromOriginalUnit: "原产权单位", FromCapital: "社会资本", FromPipelines: "管线单位", Fiscal: "财政资金",
 }
 
-// SourceOrder are all sources in the order in which papers list them.
+// SourceOrder lists all sources of money in the order used in printed documents.
 var SourceOrder = []Source{
 	Cash, HousingFund, MaintenanceFund, CommonIncome, Donation, InKind, FromOriginalUnit, FromPipelines, FromCapital,
 	Fiscal,
 }
 
-// FiscalGround is why the policy allows money of the treasury.
+// FiscalGround is the reason for which the policy allows the use of treasury money (财政资金).
 //
 // Law: 金府办〔2021〕140号 二(四).
 type FiscalGround string
 
-// The grounds.
+// The grounds for using treasury money.
 const (
 	GroundInfrastructure FiscalGround = "public_infrastructure" // 公共基础设施
 	GroundNoOwnerUnit    FiscalGround = "no_owner_unit"         // 无产权单位管理
@@ -143,11 +144,11 @@ const (
 	GroundNoFund         FiscalGround = "no_maintenance_fund"   // 无维修资金
 )
 
-// Voucher is one entry of income or expenditure with its paper (凭证): entered
-// by one person, and booked when another has checked it.
+// Voucher is one entry of income or expenditure with its supporting document (凭证). One person enters it, and it is
+// booked when another has checked it.
 type Voucher struct {
 	ID          string `gorm:"primaryKey"`
-	Slot        string // keeps one paper one voucher while it stands
+	Slot        string // unique key that prevents a second voucher for the same document while this one is valid
 	PurposeType PurposeType
 	PurposeID   string
 	EstateID    string
@@ -157,12 +158,12 @@ type Voucher struct {
 	PledgeID    string
 	PropertyID  string
 	Amount      quantity.Fen
-	OnDate      quantity.Date // on which money moved
-	Reference   string        // of the bank's slip or the invoice
+	OnDate      quantity.Date // the day the money moved
+	Reference   string        // number of the bank slip or the invoice
 	Note        string        `gorm:"serializer:encrypted" vault:"voucher.note"`
-	Payee       string        // sealed
-	Payer       Payer         // of a household: who paid, or who got the refund
-	MotionID    string        // that allows it
+	Payee       string        // stored encrypted
+	Payer       Payer         // for a household: who paid, or who received the refund
+	MotionID    string        // the motion that authorizes the voucher
 	Ground      FiscalGround
 	Reverses    string // the voucher that a correction undoes
 	Stage       VoucherStage
@@ -171,17 +172,17 @@ type Voucher struct {
 	CheckedBy   string
 	CheckedAt   *time.Time
 
-	SaidPaidOn quantity.Date // of the 我交了 that a receipt answers
+	SaidPaidOn quantity.Date // the day of the resident's report of payment (我交了) that this receipt settles
 	AboveShare quantity.Fen  // the part of a receipt by which a home rounded up its lift share
 }
 
-// MostAboveShare is by how much a home's cash may exceed its lift share in all.
+// MostAboveShare is the maximum total by which a home's cash payments may exceed its lift share.
 const MostAboveShare quantity.Fen = 100_00
 
-// VoucherKind is a kind of voucher.
+// VoucherKind is the type of a voucher (凭证), such as receipt, refund or expense.
 type VoucherKind string
 
-// The kinds.
+// The kinds of voucher.
 const (
 	Receipt  VoucherKind = "receipt"  // 到账
 	Refund   VoucherKind = "refund"   // 退还
@@ -189,10 +190,10 @@ const (
 	Reversal VoucherKind = "reversal" // 冲销
 )
 
-// VoucherStage is how far a voucher is.
+// VoucherStage is the status of a voucher (凭证).
 type VoucherStage string
 
-// The stages.
+// The stages of a voucher.
 const (
 	VoucherEntered  VoucherStage = "entered"
 	VoucherBooked   VoucherStage = "booked"
@@ -200,7 +201,7 @@ const (
 	VoucherReversed VoucherStage = "reversed"
 )
 
-// Ledger is a purpose's; whoever books in it holds its row.
+// Ledger is the header row of the accounts of one lift or estate (收支台账). A transaction that books money locks this row.
 type Ledger struct {
 	PurposeType PurposeType `gorm:"primaryKey"`
 	PurposeID   string      `gorm:"primaryKey"`
@@ -208,8 +209,8 @@ type Ledger struct {
 	PayAccount
 }
 
-// PayAccount is into which account households pay what they pledged, and by
-// when; empty until the office has said so.
+// PayAccount is the bank account into which households pay their pledges, and the due date. It is empty until the
+// office sets it.
 type PayAccount struct {
 	Holder        string // 户名
 	Bank          string // 开户行
@@ -217,8 +218,8 @@ type PayAccount struct {
 	DueOn         quantity.Date
 }
 
-// PayAccountChange is an account that one person has named and another has yet
-// to confirm; households do not see it before.
+// PayAccountChange is a payment account that one person has entered and another has yet to confirm. Households do not
+// see it until then.
 type PayAccountChange struct {
 	PurposeType PurposeType `gorm:"primaryKey"`
 	PurposeID   string      `gorm:"primaryKey"`
@@ -230,8 +231,7 @@ type PayAccountChange struct {
 	EnteredAt time.Time
 }
 
-// LedgerLine is one side of a booking. Lines are only added; those of one
-// voucher balance.
+// LedgerLine is one debit or credit line of a booking. Lines are append-only, and the lines of one voucher balance.
 type LedgerLine struct {
 	VoucherID   string `gorm:"primaryKey"`
 	Position    int    `gorm:"primaryKey"`
@@ -241,26 +241,25 @@ type LedgerLine struct {
 	AreaCode    string
 	Account     Account
 	Source      Source
-	Kind        VoucherKind // of a reversal what it takes back, so that it cancels that
+	Kind        VoucherKind // for a reversal: the kind of the reversed voucher, so that the two cancel out
 	Debit       quantity.Fen
 	Credit      quantity.Fen
-	OnDate      quantity.Date // of a reversal that of the first
+	OnDate      quantity.Date // for a reversal: the date of the reversed voucher
 	PledgeID    string
 	At          time.Time
 }
 
-// Account is a side of the ledger.
+// Account is an account of the double-entry ledger.
 type Account string
 
-// The accounts.
+// The ledger accounts.
 const (
-	Assets Account = "assets" // what is there
-	Funds  Account = "funds"  // what contributors gave
-	Spent  Account = "spent"  // what was used
+	Assets Account = "assets" // money on hand
+	Funds  Account = "funds"  // money received from contributors
+	Spent  Account = "spent"  // money spent
 )
 
-// MaintenanceBalance is what the maintenance fund's own account of a home
-// (分户账) holds, as the office recorded it.
+// MaintenanceBalance is the balance of a home's account in the maintenance fund (分户账), as recorded by the office.
 type MaintenanceBalance struct {
 	PropertyID string `gorm:"primaryKey"`
 	Balance    quantity.Fen
@@ -269,19 +268,18 @@ type MaintenanceBalance struct {
 	UpdatedAt  time.Time
 }
 
-// FundRaise is money that came into the maintenance fund's account of a home
-// (续筹、补建) after the owners' special vote: entered by one person, added when
-// another has checked it.
+// FundRaise is a payment into a home's maintenance fund account (续筹、补建) after a special vote of the owners. One person
+// enters it, and it is added to the balance when another has checked it.
 type FundRaise struct {
 	ID         string `gorm:"primaryKey"`
-	Slot       string // keeps one paper one entry while it stands
+	Slot       string // unique key that prevents a second entry for the same document while this one is valid
 	PropertyID string
 	EstateID   string
 	AreaCode   string
-	MotionID   string // that allows it
+	MotionID   string // the motion that authorizes the payment
 	Amount     quantity.Fen
-	OnDate     quantity.Date // on which money came in
-	Reference  string        // of the bank's slip
+	OnDate     quantity.Date // the day the money was received
+	Reference  string        // number of the bank slip
 	Note       string        `gorm:"serializer:encrypted" vault:"fund_raise.note"`
 	Reverses   string        // the entry that a correction undoes
 	Stage      VoucherStage

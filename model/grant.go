@@ -2,16 +2,16 @@ package model
 
 import "time"
 
-// Grant lets another verified person cast for an owner (委托).
+// Grant authorizes another verified person to vote for an owner (委托).
 //
 // Law: Civil Code art. 165, 「授权委托书应当载明代理人的姓名或者名称、代理事项、权限和期限，
 // 并由被代理人签名或者盖章」.
 type Grant struct {
 	ID              string `gorm:"primaryKey"`
 	PrincipalID     string // a resident; empty for an owner without a phone
-	PrincipalName   string // sealed
+	PrincipalName   string // stored encrypted
 	AgentID         string
-	AgentName       string // sealed
+	AgentName       string // stored encrypted
 	AgentPhoneIndex string
 	TokenHash       string
 	EstateID        string
@@ -30,28 +30,26 @@ type Grant struct {
 	Reason          string `gorm:"serializer:encrypted" vault:"grant.reason"`
 }
 
-// GrantProperty is a home that a grant speaks for.
+// GrantProperty is a home covered by a proxy grant (委托).
 type GrantProperty struct {
 	GrantID    string `gorm:"primaryKey"`
 	PropertyID string `gorm:"primaryKey"`
-	OwnerIDs   string // as on the roll that the grant was given for
+	OwnerIDs   string // the owners on the voter roll for which the grant was given
 }
 
-// GrantSource is where a grant comes from.
+// GrantSource says whether a proxy grant (委托) was made on the phone or on paper.
 type GrantSource string
 
-// The sources: the owner's phone, or a signed paper (授权委托书).
+// The sources of a grant: the owner's phone, or a signed paper (授权委托书).
 const (
 	GrantByPhone GrantSource = "phone"
 	GrantByPaper GrantSource = "paper"
 )
 
-// GrantStatus is where a grant stands. A grant past its period is over
-// whatever its status says.
+// GrantStatus is the stored status of a proxy grant (委托). A grant past its period has expired, whatever its status.
 type GrantStatus string
 
-// The states of a grant: offered until the agent accepts, pending until the
-// office approves a paper.
+// The states of a proxy grant: offered until the agent accepts, pending until the office approves a paper grant.
 const (
 	GrantOffered GrantStatus = "offered"
 	GrantPending GrantStatus = "pending"

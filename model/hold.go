@@ -5,31 +5,30 @@ import (
 	"time"
 )
 
-// HoldReason says why a vote is on hold (暂缓封存).
+// HoldReason says why the sealing of a vote is on hold (暂缓封存).
 type HoldReason string
 
-// The reasons of a hold.
+// The reasons for putting a vote on hold.
 const (
 	HoldRestored       HoldReason = "restored"        // the database was restored from a backup
-	HoldOutage         HoldReason = "outage"          // no server took ballots near the vote's end
+	HoldOutage         HoldReason = "outage"          // no server accepted ballots near the end of voting
 	HoldEvidenceBroken HoldReason = "evidence_broken" // a record failed authentication
 	HoldDenialOpen     HoldReason = "denial_open"     // counting ended while an owner's denial was undecided
 )
 
-// Hold keeps a vote from being sealed until the street decides. From and Until are the
-// instants of the backup and of the restore, or the ends of the outage; for broken
-// evidence both are the instant of its discovery.
+// Hold prevents a vote from being sealed until the street decides (暂缓封存). From and Until are the times of the backup
+// and the restore, or the start and end of the outage; for broken evidence both are the time of its discovery.
 type Hold struct {
 	Reason      HoldReason
 	From, Until time.Time
 }
 
-// Detail returns the hold as the detail of its event.
+// Detail encodes the hold as a string for MotionEvent.Detail.
 func (h Hold) Detail() string {
 	return string(h.Reason) + " " + h.From.UTC().Format(time.RFC3339Nano) + " " + h.Until.UTC().Format(time.RFC3339Nano)
 }
 
-// ParseHold reads what Hold.Detail wrote.
+// ParseHold decodes a string written by Hold.Detail, and reports whether it is well-formed.
 func ParseHold(detail string) (Hold, bool) {
 	parts := strings.Split(detail, " ")
 	if len(parts) != 3 {
@@ -40,14 +39,15 @@ func ParseHold(detail string) (Hold, bool) {
 	return Hold{Reason: HoldReason(parts[0]), From: from, Until: until}, errFrom == nil && errUntil == nil
 }
 
-// The events of a hold. It ends with EventResumed, EventExtended or EventClosed.
+// The events of a hold (暂缓封存). A hold ends with EventResumed, EventExtended or EventClosed.
 const (
 	EventHeld    MotionEventKind = "held"
 	EventResumed MotionEventKind = "resumed"
-	EventVoided  MotionEventKind = "voided" // ballots that failed authentication or were cast without a right
+	// ballots were voided: they failed authentication or were cast without entitlement
+	EventVoided MotionEventKind = "voided"
 )
 
-// Hold returns the hold that a motion is on, or nil.
+// Hold returns the motion's current hold (暂缓封存), or nil.
 func (m *Motion) Hold() *Hold {
 	if m.HoldReason == "" || m.HoldFrom == nil || m.HoldUntil == nil {
 		return nil
@@ -55,7 +55,7 @@ func (m *Motion) Hold() *Hold {
 	return &Hold{Reason: m.HoldReason, From: *m.HoldFrom, Until: *m.HoldUntil}
 }
 
-// SetHold puts a motion on a hold; nil ends it.
+// SetHold puts the motion on hold (暂缓封存), or clears the hold if h is nil.
 func (m *Motion) SetHold(h *Hold) {
 	m.HoldReason, m.HoldFrom, m.HoldUntil = "", nil, nil
 	if h != nil {
@@ -63,12 +63,12 @@ func (m *Motion) SetHold(h *Hold) {
 	}
 }
 
-// VoidedBallot is all versions that a voter's ballot had when the street voided it (作废).
+// VoidedBallot preserves all versions of a voter's ballot that the street voided (作废).
 type VoidedBallot struct {
 	ID       string `gorm:"primaryKey"`
 	MotionID string
 	VoterID  string
-	Ref      string // empty for a voter who was never on the roll
+	Ref      string // the voter's reference; empty for a voter who was never on the roll
 	Reason   string
 	VoidedAt time.Time
 	Versions string // the rows as they were found, in JSON; encrypted

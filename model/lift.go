@@ -9,8 +9,7 @@ import (
 	"gongdi/model/rule/share"
 )
 
-// LiftIntent is what one household says of a lift in its stairwell, without
-// binding itself (意愿摸底). The latest stands.
+// LiftIntent is a household's non-binding opinion on a lift in its stairwell (意愿摸底). The latest answer counts.
 type LiftIntent struct {
 	UnitID     string `gorm:"primaryKey"`
 	PropertyID string `gorm:"primaryKey"`
@@ -18,38 +17,38 @@ type LiftIntent struct {
 	Relation   Relation
 	Stance     Stance
 	WillPay    WillPay
-	MaxFen     *quantity.Fen // at most so much; nil when not said
+	MaxFen     *quantity.Fen // the most that the household would pay; nil if not stated
 	Concerns   []Concern     `gorm:"serializer:json"`
-	EndingID   string        // by which its author lost the home; it no longer counts
+	EndingID   string        // the Ending by which the author lost the home; if set, the intent no longer counts
 	At         time.Time
 
-	Declined map[string]int `gorm:"serializer:json"` // by plan, the version whose share the owner would not pay
+	Declined map[string]int `gorm:"serializer:json"` // for each plan ID, the version whose share the owner declined to pay
 }
 
 // Stance is whether a household wants a lift.
 type Stance string
 
-// The stances.
+// A household's possible stances on a lift.
 const (
 	StanceWant    Stance = "want"
 	StanceNeutral Stance = "neutral"
 	StanceAgainst Stance = "against"
 )
 
-// WillPay is whether a household would pay.
+// WillPay is whether a household would pay towards a lift.
 type WillPay string
 
-// The answers.
+// The answers to whether a household would pay.
 const (
 	WouldPay    WillPay = "yes"
 	WouldNotPay WillPay = "no"
 	UnsureToPay WillPay = "unsure"
 )
 
-// Concern is what worries a household about a lift.
+// Concern is a worry that a household has about a lift, such as noise.
 type Concern string
 
-// The concerns.
+// The concerns about a lift.
 const (
 	ConcernDaylight Concern = "daylight" // 采光
 	ConcernNoise    Concern = "noise"    // 噪声
@@ -58,10 +57,10 @@ const (
 	ConcernCost     Concern = "cost"     // 费用
 )
 
-// Concerns are all of them, in the order in which they are asked for.
+// Concerns lists all concerns about a lift, in the order in which the form shows them.
 var Concerns = []Concern{ConcernDaylight, ConcernNoise, ConcernAccess, ConcernValue, ConcernCost}
 
-// LiftCampaign is a stairwell that has begun to ask for a lift (发起).
+// LiftCampaign records that a stairwell has started a request for a lift (发起).
 type LiftCampaign struct {
 	ID         string `gorm:"primaryKey"`
 	UnitID     string
@@ -72,32 +71,31 @@ type LiftCampaign struct {
 	StartedAt  time.Time
 }
 
-// LiftPlan is one variant of a lift for a stairwell (方案). What it says is in
-// its versions.
+// LiftPlan is one proposal for a lift in a stairwell (加装电梯方案). Its content is in LiftPlanVersion.
 type LiftPlan struct {
 	ID        string `gorm:"primaryKey"`
 	EstateID  string
 	UnitID    string
 	AreaCode  string
 	UnitLabel string // "金园小区3栋1单元"
-	Version   int    // the present one, from 1
+	Version   int    // the current version, from 1
 	Stage     LiftStage
 	CreatedBy string
 	CreatedAt time.Time
 	UpdatedAt time.Time
 }
 
-// LiftStage is whether a variant is still before the stairwell.
+// LiftStage says whether a lift plan is open or withdrawn.
 type LiftStage string
 
-// The stages.
+// The stages of a lift plan.
 const (
 	LiftOpen      LiftStage = "open"
 	LiftWithdrawn LiftStage = "withdrawn"
 )
 
-// LiftPlanVersion is a variant as it read from one change to the next. What is
-// signed of it never changes; a corrected title or name of a cost stands beside.
+// LiftPlanVersion is one version of a lift plan. Its signed content never changes; a corrected title or cost item name
+// is stored separately.
 type LiftPlanVersion struct {
 	PlanID    string `gorm:"primaryKey"`
 	Version   int    `gorm:"primaryKey"`
@@ -106,43 +104,44 @@ type LiftPlanVersion struct {
 	Subsidy   quantity.Fen
 	ToShare   quantity.Fen
 	Edition   ClauseEdition
-	Digest    string // of terms, shares and edition; what is signed
-	MotionID  string // step A: the special motion on this version
-	Reason    string // why it replaced the one before
+	Digest    string // digest of the terms, shares and edition; this is what owners sign
+	MotionID  string // the special-majority motion on this version (step A)
+	Reason    string // why this version replaced the previous one
 	CreatedBy string
 	CreatedAt time.Time
 
-	SignedTitle string     // the title that is signed, when Title was corrected since
-	ItemNames   []string   `gorm:"serializer:json"` // of Terms.Items, corrected since; nil for none
-	CorrectedAt *time.Time // the last time
+	SignedTitle string     // the title as signed, if Title was corrected afterwards
+	ItemNames   []string   `gorm:"serializer:json"` // corrected names of Terms.Items; nil if none was corrected
+	CorrectedAt *time.Time // time of the last correction
 
-	SignedBlankAsZero bool // it was signed when papers printed an unknown running cost as 0.00
+	SignedBlankAsZero bool // signed when documents printed an unknown running cost as 0.00
 
-	CameIntoForce *bool       // at any time; nil where an older program wrote the version
-	VotedVersion  int         // the earlier version that the motion was on; 0 for this one
+	CameIntoForce *bool       // whether the version was ever in force (生效); nil if an older release wrote it
+	VotedVersion  int         // the earlier version that the motion voted on; 0 if it voted on this one
 	Joining       LiftJoining `gorm:"serializer:json"`
 }
 
-// ClauseEdition is a wording of the standard clauses in a lift's agreement. A new one needs a migration that stops
+// ClauseEdition is a version of the standard clauses in a lift agreement. A new edition needs a migration that stops
 // older servers, which cannot print it.
 type ClauseEdition int
 
-// The editions.
+// The editions of the standard clauses.
 const (
 	FirstEdition   ClauseEdition = 1
 	OverrunEdition ClauseEdition = 2 // adds a clause on overruns and a missing subsidy
 	NewestEdition                = OverrunEdition
 )
 
-// LiftJoining is what a version that only lets homes join (后加入) takes over. It is zero for any other version.
+// LiftJoining describes what a plan version inherits from earlier ones when its only change is that homes join later
+// (后加入). It is zero for any other version.
 type LiftJoining struct {
-	Keeps      []int    // the versions that it continues, the oldest first
-	SignedFrom int      // the oldest version whose signatures count; its own where the price needs consent
-	Joiners    []string // the homes that joined since the oldest
-	Judgment   string   // the court's document that sets the price in place of consent
+	Keeps      []int    // the earlier versions that this one continues, oldest first
+	SignedFrom int      // the oldest version whose signatures count; this version if the price needs consent
+	Joiners    []string // the homes that joined since the oldest continued version
+	Judgment   string   // the court document that sets the price in place of consent
 }
 
-// Items are the lines of the cost by their present names.
+// Items returns the cost items, with any corrected names applied.
 func (v *LiftPlanVersion) Items() []CostItem {
 	items := slices.Clone(v.Terms.Items)
 	for i := range min(len(items), len(v.ItemNames)) {
@@ -151,8 +150,8 @@ func (v *LiftPlanVersion) Items() []CostItem {
 	return items
 }
 
-// LiftRevision is a new version of a variant whose present one is signed, voted
-// on or paid for, until another person has decided on it.
+// LiftRevision is a proposed new version of a lift plan that awaits a second person's decision. It is needed when the
+// current version has been signed, voted on or paid for.
 type LiftRevision struct {
 	PlanID      string `gorm:"primaryKey"`
 	AreaCode    string
@@ -160,24 +159,24 @@ type LiftRevision struct {
 	Terms       LiftTerms `gorm:"serializer:json"`
 	Reason      string
 	Judgment    string
-	OnlyJoining bool // it was proposed as keeping the vote, and is refused once it no longer would
+	OnlyJoining bool // proposed as a change that preserves the vote; rejected once that is no longer true
 	ProposedBy  string
 	ProposedAt  time.Time
 }
 
-// LiftTerms is all that a variant says beside what follows from it.
+// LiftTerms holds the terms of a lift plan, without the values calculated from them.
 type LiftTerms struct {
 	Bill       share.Bill
-	Items      []CostItem // of Bill.Cost
+	Items      []CostItem // the breakdown of Bill.Cost
 	Sharing    share.Sharing
 	Households []LiftHousehold
 	Running    LiftRunning
 	Works      LiftWorks `json:",omitzero"`
-	Clauses    []string  `json:",omitempty"` // that the office adds to the agreement
+	Clauses    []string  `json:",omitempty"` // extra clauses that the office adds to the agreement
 	DrawingIDs []string  `json:",omitempty"` // uploads, in the order in which they are shown
 }
 
-// LiftWorks is what is built, in words.
+// LiftWorks describes the planned construction of a lift in free text.
 type LiftWorks struct{ Place, Size, Drawings, Supplier string }
 
 // CostItem is one line of the cost (概算).
@@ -186,32 +185,32 @@ type CostItem struct {
 	Fen  quantity.Fen
 }
 
-// LiftHousehold is what holds for one home in place of what holds for its floor.
+// LiftHousehold holds the terms for one home that override those of its floor in a lift plan.
 type LiftHousehold struct {
 	PropertyID   string
-	Out          bool   // does not join
-	Coefficient  *int64 // hundredths
+	Out          bool   // the home does not join the lift
+	Coefficient  *int64 // in hundredths
 	Fixed        quantity.Fen
-	Compensation quantity.Fen // it is given of Bill.Compensation
-	Occupied     bool         // its exclusive part is occupied: it consents for itself
+	Compensation quantity.Fen // the home's part of Bill.Compensation
+	Occupied     bool         // the lift occupies part of the home (专有部分), so its own consent is required
 }
 
-// LiftRunning is what the lift costs each year, and how that is shared.
+// LiftRunning is the yearly running cost of a lift, and how it is shared.
 type LiftRunning struct {
 	Yearly  quantity.Fen
 	Sharing share.Sharing
 	Free    bool `json:",omitempty"` // Yearly was given as 0, not left out
 }
 
-// IsKnown reports whether the yearly cost was given.
+// IsKnown reports whether the lift's yearly running cost was entered.
 func (r LiftRunning) IsKnown() bool { return r.Yearly > 0 || r.Free }
 
-// LiftShare is what one home has in one version of a variant: frozen with it.
+// LiftShare is one home's share of the costs in one version of a lift plan (分摊额). It is frozen with that version.
 type LiftShare struct {
 	PlanID       string `gorm:"primaryKey"`
 	Version      int    `gorm:"primaryKey"`
 	PropertyID   string `gorm:"primaryKey"`
-	Position     int    // building, unit, floor, room
+	Position     int    // sort order by building, unit, floor and room
 	Label        string
 	Floor        *int
 	Area         *quantity.Area
@@ -224,9 +223,8 @@ type LiftShare struct {
 	Occupied     bool
 }
 
-// LiftSignature is one declaration of one home on one version: that it signs
-// the cost agreement, or consents to its own part being occupied, or takes that
-// back. A row that stands is never removed; the latest counts.
+// LiftSignature is one home's declaration on one version of a lift plan: it signs the cost agreement, consents to the
+// occupation of its exclusive part, or withdraws either. A valid row is never deleted; the latest counts.
 type LiftSignature struct {
 	ID          string `gorm:"primaryKey"`
 	PlanID      string
@@ -234,63 +232,63 @@ type LiftSignature struct {
 	PropertyID  string
 	Kind        LiftPaper
 	Accept      bool
-	Channel     string // phone, paper
-	ResidentID  string // on the phone
+	Channel     string // LiftByPhone or LiftByPaper
+	ResidentID  string // the resident who signed on the phone
 	Relation    Relation
 	Proof       Proof
-	Digest      string // of the version that was signed
-	Receipt     string // the office's signature under the receipt
+	Digest      string // digest of the version that was signed
+	Receipt     string // the office's digital signature on the receipt
 	SignedOn    quantity.Date
-	IsOutside   bool   // it is on the owners' own paper agreement, which is older than the version's text
-	EnteredBy   string // of a paper
+	IsOutside   bool   // signed on the owners' own paper agreement, which predates this version's text
+	EnteredBy   string // the member of staff who entered a paper signature
 	SheetID     string // shared by the homes on one paper; empty for a paper entered for one home
-	EndingID    string // that struck it
-	LapsedBy    string // as Pledge.LapsedBy; it no longer counts
-	ConfirmedBy string // another
+	EndingID    string // the Ending that invalidated (作废) the signature
+	LapsedBy    string // like Pledge.LapsedBy; if set, the signature no longer counts
+	ConfirmedBy string // the second person, who checked the paper
 	ConfirmedAt *time.Time
 	At          time.Time
 }
 
-// Stands reports whether a declaration counts: one on the phone at once, a
-// paper when another person has compared it.
+// Stands reports whether the declaration is confirmed: one made on the phone is at once, one on paper after a second
+// person has checked it.
 func (s *LiftSignature) Stands() bool { return s.Channel == LiftByPhone || s.ConfirmedBy != "" }
 
-// Sheet identifies the paper that a declaration is on.
+// Sheet returns the ID of the paper that the declaration is on: SheetID, or else the declaration's own ID.
 func (s *LiftSignature) Sheet() string { return cmp.Or(s.SheetID, s.ID) }
 
-// The channels of a declaration.
+// The channels through which a lift agreement or consent is signed.
 const (
 	LiftByPhone = "phone"
 	LiftByPaper = "paper"
 )
 
-// LiftPaper is which paper a declaration is on.
+// LiftPaper is the kind of lift document that a home signs.
 type LiftPaper string
 
-// The papers.
+// The lift documents that a home can sign.
 const (
 	LiftAgreement LiftPaper = "agreement" // 费用分摊协议
 	LiftConsent   LiftPaper = "consent"   // 占用专有部分同意书
 )
 
-// LiftHearing is a neighbour who is affected, or another owner of the building,
-// who was heard and is not counted (征求意见).
+// LiftHearing records the opinion of an affected neighbour or another owner in the building (征求意见). It is not counted
+// as a vote.
 type LiftHearing struct {
 	ID         string `gorm:"primaryKey"`
 	PlanID     string
 	Version    int
-	PropertyID string // empty for somebody without a home on the list
-	Words      string // sealed
+	PropertyID string // empty for a person without a home in the registry
+	Words      string // stored encrypted
 	HeardOn    quantity.Date
 	StaffID    string
 	At         time.Time
 }
 
-// LiftPreset is a table of coefficients or percentages that a street offers to
-// begin from, with its source (系数参考表).
+// LiftPreset is a table of floor coefficients or percentages that a street offers as a starting point for sharing lift
+// costs (系数参考表), with its source.
 type LiftPreset struct {
 	ID        string `gorm:"primaryKey"`
-	AreaCode  string // empty for a shipped one
+	AreaCode  string // empty for a built-in preset
 	Name      string
 	Sharing   share.Sharing `gorm:"serializer:json"`
 	Source    string
@@ -298,8 +296,8 @@ type LiftPreset struct {
 	UpdatedAt time.Time
 }
 
-// Of is what holds for one home; without anything of its own, it joins as its
-// floor does.
+// Of returns the terms for one home. A home without its own entry gets the defaults: it joins on the terms of its
+// floor.
 func (t *LiftTerms) Of(propertyID string) LiftHousehold {
 	for _, h := range t.Households {
 		if h.PropertyID == propertyID {

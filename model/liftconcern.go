@@ -2,15 +2,15 @@ package model
 
 import "time"
 
-// LiftConcern is how a case stands in which an owner objects to a lift outside its publicity period (有意见).
+// LiftConcern is the status of a case in which an owner objects to a lift plan outside its publicity period (有意见).
 type LiftConcern struct {
 	CaseID, PlanID, ResidentID string
 	Words, Place               string // encrypted
 	FiledAt                    time.Time
 
-	HandledAs    string // the case itself, or the one that it is merged into
+	HandledAs    string // ID of this case, or of the case that it was merged into
 	DueAt        time.Time
-	IsUnanswered bool // it waits for its first answer; a reopened case has had that
+	IsUnanswered bool // the case awaits its first answer; false for a reopened case
 	IsRefused    bool
-	IsForStreet  bool // the community cannot answer it
+	IsForStreet  bool // the street must answer, because the community cannot
 }

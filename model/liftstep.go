@@ -6,7 +6,7 @@ import (
 	"gongdi/model/quantity"
 )
 
-// LiftStep is how far one official step of a lift has come.
+// LiftStep is the progress of one official step of a lift plan.
 type LiftStep struct {
 	PlanID  string `gorm:"primaryKey"`
 	Step    Step   `gorm:"primaryKey"`
@@ -20,33 +20,34 @@ type LiftStep struct {
 // Step is an official step of a lift (办理步骤).
 type Step string
 
-// Gate is what a step needs before it is done. What the ledger, the vote and
-// the notices know is asked there and never ticked by hand.
+// Gate is a condition for completing an official step of a lift. Conditions that depend on the ledger, the vote or the
+// notices are read from there, never ticked by hand.
 type Gate string
 
-// The gates.
+// The conditions for completing a lift step.
 const (
-	GatePaper      Gate = "paper"       // a file of this step
-	GateMotion     Gate = "motion"      // the owners' special motion passed this version
-	GateAgreement  Gate = "agreement"   // all who pay have signed, and whoever's own part is occupied consents
+	GatePaper  Gate = "paper"  // a file is attached to this step
+	GateMotion Gate = "motion" // the owners' special motion passed this version
+	// all payers have signed, and every owner whose exclusive part is occupied has consented
+	GateAgreement  Gate = "agreement"
 	GatePublicity  Gate = "publicity"   // a publicity period on this version has ended
-	GateObjections Gate = "objections"  // no written objection stands unsettled, where the street so decides
+	GateObjections Gate = "objections"  // no written objection is unsettled, if the street requires that
 	GateBefore     Gate = "step_before" // the named step is done
 )
 
-// StepRule is one step as the office works it off.
+// StepRule defines one official step of a lift: its name, responsible department, conditions and preceding steps.
 type StepRule struct {
 	Code       Step
 	Name       string
 	Department string
 	Gates      []Gate
-	After      []Step // done before this one is
+	After      []Step // steps that must be done before this one
 }
 
-// Steps are the official steps in their order.
+// Steps lists the official steps of a lift in order.
 //
-// Law: 特种设备安全法 arts 23 (告知), 25 (监督检验), 33 (使用登记); assessment of
-// schemes under 市场监管局, 金府办〔2021〕140号; the order follows 济南, 无锡, 成都.
+// Law: 特种设备安全法 arts 23 (告知), 25 (监督检验), 33 (使用登记); assessment of schemes under 市场监管局, 金府办〔2021〕140号; the order follows
+// 济南, 无锡, 成都.
 var Steps = []StepRule{
 	{"intents", "意愿摸底", "社区居民委员会", nil, nil},
 	{"scheme", "方案与概算", "业主、设计单位", []Gate{GatePaper}, nil},

@@ -6,7 +6,7 @@ import (
 	"gongdi/model/quantity"
 )
 
-// Mediation is one session between neighbours (矛盾纠纷调解).
+// Mediation is one mediation session between neighbours (矛盾纠纷调解).
 type Mediation struct {
 	ID          string `gorm:"primaryKey"`
 	ComplaintID string
@@ -14,21 +14,21 @@ type Mediation struct {
 	HeldOn      quantity.Date
 	Place       string `gorm:"serializer:encrypted" vault:"mediation.place"`
 	Outcome     MediationOutcome
-	Present     string        // who came and as what; sealed
-	Facts       string        // sealed
-	Agreement   string        // sealed
-	DueOn       quantity.Date // by when it is to be kept
-	FollowUp    string        // sealed
+	Present     string        // the attendees and their roles; encrypted
+	Facts       string        // stored encrypted
+	Agreement   string        // stored encrypted
+	DueOn       quantity.Date // deadline for carrying out the agreement
+	FollowUp    string        // stored encrypted
 	FollowedAt  *time.Time
 	Kept        bool
 	StaffID     string
 	At          time.Time
 }
 
-// MediationOutcome is how a session ended.
+// MediationOutcome is the result of a mediation session.
 type MediationOutcome string
 
-// The outcomes.
+// The outcomes of a mediation session.
 const (
 	MediationAgreed    MediationOutcome = "agreed"
 	MediationAdjourned MediationOutcome = "adjourned"

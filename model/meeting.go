@@ -2,8 +2,8 @@ package model
 
 import "time"
 
-// Meeting is one of residents with the committee or the street, called by a
-// notice, signed in to on the spot, and written up in minutes.
+// Meeting is a meeting of residents with the committee or the street. It is announced by a notice, attendees sign in on
+// site, and minutes are written afterwards.
 type Meeting struct {
 	ID              string `gorm:"primaryKey"`
 	AreaCode        string
@@ -15,28 +15,28 @@ type Meeting struct {
 	AudienceLabel   string
 	StartsAt        time.Time
 	EndsAt          time.Time
-	Code            string // what is scanned or typed on the spot to sign in
-	NoticeID        string // the notice that calls it
-	MinutesID       string // the notice that its minutes are; empty until then
+	Code            string // the sign-in code that attendees scan or type on site
+	NoticeID        string // the notice that announces the meeting
+	MinutesID       string // the notice that contains the minutes; empty until they are written
 	CancelledAt     *time.Time
 	CancelledReason string
 	CreatedBy       string
 	CreatedAt       time.Time
 }
 
-// MeetingKind is what sort of meeting it is.
+// MeetingKind is the type of a residents' meeting.
 type MeetingKind string
 
-// The kinds.
+// The kinds of meeting.
 const (
 	Mobilisation MeetingKind = "mobilisation" // 动员会
 	Council      MeetingKind = "council"      // 居民议事会
 )
 
-// MeetingStatus is what a meeting is at an instant.
+// MeetingStatus is the status of a meeting at a given time.
 type MeetingStatus string
 
-// The statuses.
+// The statuses of a meeting.
 const (
 	MeetingCalled    MeetingStatus = "called"
 	MeetingUnderWay  MeetingStatus = "under_way"
@@ -44,7 +44,7 @@ const (
 	MeetingCancelled MeetingStatus = "cancelled"
 )
 
-// StatusAt derives the status from the clock.
+// StatusAt returns the meeting's status at the given time.
 func (m *Meeting) StatusAt(now time.Time) MeetingStatus {
 	switch {
 	case m.CancelledAt != nil:
@@ -57,24 +57,23 @@ func (m *Meeting) StatusAt(now time.Time) MeetingStatus {
 	return MeetingOver
 }
 
-// signInBefore is how long before a meeting begins one may sign in.
+// signInBefore is how long before a meeting starts that sign-in opens.
 const signInBefore = time.Hour
 
-// SignInFrom is the first instant at which people may sign in; EndsAt is the
-// first at which they no longer do on the phone.
+// SignInFrom returns the time at which sign-in opens. Sign-in on the phone closes at EndsAt.
 func (m *Meeting) SignInFrom() time.Time { return m.StartsAt.Add(-signInBefore) }
 
 // Attendee is somebody who came to a meeting.
 type Attendee struct {
 	ID         string `gorm:"primaryKey"`
 	MeetingID  string
-	Attendee   string // the resident, or the row's own id for one who signed on paper
-	ResidentID string // empty for one who signed on paper
+	Attendee   string // the resident's ID, or this row's ID for a person who signed in on paper
+	ResidentID string // empty for a person who signed in on paper
 	PropertyID string // the home; empty where it is not known
-	Name       string // sealed
-	NotedBy    string // who typed the sheet of paper; empty for the phone
+	Name       string // stored encrypted
+	NotedBy    string // the member of staff who entered the paper sign-in sheet; empty for the phone
 	At         time.Time
 }
 
-// TableName is where attendees lie.
+// TableName returns the table name for GORM.
 func (Attendee) TableName() string { return "meeting_attendees" }

@@ -9,10 +9,10 @@ import (
 	"gongdi/model/rule/way"
 )
 
-// Motion is a matter put to a vote or a survey of wishes (表决事项).
+// Motion is a matter put to an owners' vote or a willingness poll (表决事项).
 type Motion struct {
 	ID          string `gorm:"primaryKey"`
-	AreaCode    string // of its estate
+	AreaCode    string // the area of the motion's estate
 	EstateID    string
 	ScopeType   ScopeType
 	ScopeID     string
@@ -20,19 +20,19 @@ type Motion struct {
 	Kind        MotionKind
 	Subject     Subject
 	Convener    string // 召集人
-	Policy      string // that a survey of wishes cites, as Policy.Cite wrote it; may be empty
-	BallotBox   string // where papers are put, as it is printed (票箱)
+	Policy      string // the policy that a willingness poll cites, formatted by Policy.Cite; may be empty
+	BallotBox   string // location of the ballot box (票箱), as printed
 	Title       string
 	Text        string `gorm:"column:body"`
 	Question    string // in one plain sentence, the same on the phone and on paper
-	Summary     string // what, how much, when: a few lines above the text; may be empty
+	Summary     string // a few lines above the text on the works, cost and dates; may be empty
 	Items       []Item `gorm:"serializer:json"`
 	IncludeUses []Use  `gorm:"serializer:json"`
 
 	Method    vote.Method
-	Contest   Contest    `gorm:"serializer:json"` // of a motion with options
-	Questions []Question `gorm:"serializer:json"` // of an assembly
-	// Set on a question that was taken out of its assembly; see Motions.
+	Contest   Contest    `gorm:"serializer:json"` // set for a motion with options
+	Questions []Question `gorm:"serializer:json"` // set for an assembly
+	// AssemblyID and AssemblyTitle are set on a copy that represents one question of an assembly; see Motions.
 	AssemblyID, AssemblyTitle string `gorm:"-"`
 
 	QuorumNum   int64
@@ -49,43 +49,45 @@ type Motion struct {
 	PublishedAt *time.Time
 	SealedAt    *time.Time
 	ClosedEarly bool       // 提前截止: sealed before closes_at
-	PausedUntil *time.Time // no votes are taken until then, so that an early close finds an end of them
+	PausedUntil *time.Time // no ballots are accepted until then, so that an early close sees a final set of ballots
 
-	// Of a poll. Neither is part of its MAC or of its signed result.
-	PostponedFrom *time.Time     // the end of counting before the clock first postponed the result
-	LeftUncounted *way.Uncounted `gorm:"serializer:json"` // by the seal; nil for nothing, or if it was not stored
+	// The next two fields apply to willingness polls. The MAC and the signed result cover neither.
+	PostponedFrom *time.Time // the end of counting before the result was first postponed automatically
+	// what was still uncounted at the seal; nil if nothing, or if it was not stored
+	LeftUncounted *way.Uncounted `gorm:"serializer:json"`
 
 	CancelledAt  *time.Time
 	CancelReason string
 
 	Ends DecisionEnds `gorm:"column:decision_ends;serializer:json"`
-	// OtherMatter marks a willingness vote that neither supersedes another one nor counts for a project.
+	// OtherMatter marks a willingness poll on another subject, which neither supersedes another poll nor counts for a
+	// project.
 	OtherMatter bool
-	// DoorList says that the result shows which doors took part, and how (参与情况表).
+	// DoorList is true if the result shows which homes took part, and how (参与情况表).
 	DoorList bool
-	// Ticks are the office's checklist. They are no part of the vote's MAC or of its result.
+	// Ticks is the office's checklist. The vote's MAC and result do not cover it.
 	Ticks way.Ticks `gorm:"serializer:json"`
 
-	CopiedFrom string // the vote of another estate of which this is a copy
+	CopiedFrom string // the vote in another estate from which this one was copied
 
-	DemandProof Proof      // the least proof of identity for casting on a phone; empty for any
-	CheckUntil  *time.Time // the end of the check week, while it is a draft (名册核对期)
-	Silence     *Silence   `gorm:"serializer:json"` // the estate's own rule on silence (从多数)
+	DemandProof Proof      // the minimum proof of identity for voting on a phone; empty for any
+	CheckUntil  *time.Time // end of the period in which owners check the draft's voter roll (名册核对期)
+	Silence     *Silence   `gorm:"serializer:json"` // the estate's rule that non-voters follow the majority (从多数)
 
-	// BeforeLog says that papers were typed after the close when none had to name
-	// its line of the receipt log yet.
+	// BeforeLog marks an old vote in which paper ballots were entered after the close, before that required an entry in
+	// the receipt log (收票登记).
 	BeforeLog bool
 
 	VersionDigest string // SM3 of the scheme or lift plan version that is decided; empty for none
 	// SchemeWording is the digest of the summary and the text as they were drafted from a scheme; empty if they were not.
 	SchemeWording string
 
-	// The hold that it is on, if any; see Hold.
+	// HoldReason and the next two fields store the current hold (暂缓封存), if any; see Hold.
 	HoldReason          HoldReason
 	HoldFrom, HoldUntil *time.Time
 
-	MAC             string // of a published motion and its history
-	UpgradedBallots int64  // how many versions got their MAC at the upgrade
+	MAC             string // authenticates a published motion and its history
+	UpgradedBallots int64  // number of ballot versions that got their MAC during the upgrade
 
 	RollDigest     string
 	RollHeads      int64
@@ -97,33 +99,32 @@ type Motion struct {
 	UpdatedAt time.Time
 }
 
-// Silence is the estate's own rule that silent owners follow the majority
-// (从多数), shown beside the result and never deciding it. Its paper is attached
-// to the motion.
+// Silence is the estate's own rule that non-voters follow the majority (从多数). Its effect is shown beside the result and
+// never decides it. The source document is attached to the motion.
 //
 // Law: 《业主大会和业主委员会指导规则》 art. 26 leaves it to the 管理规约 or 议事规则.
 type Silence struct {
-	Rule      string        `json:"rule"`   // which rule of the estate
-	Clause    string        `json:"clause"` // its number
+	Rule      string        `json:"rule"`   // name of the estate's rules that contain the clause
+	Clause    string        `json:"clause"` // the clause number
 	Quote     string        `json:"quote"`
 	AdoptedOn quantity.Date `json:"adopted_on"`
 }
 
-// ScopeType is how far a motion reaches.
+// ScopeType says whether a motion covers an estate, a building or a stairwell.
 type ScopeType string
 
-// The scopes.
+// The scopes of a motion.
 const (
 	ScopeEstate   ScopeType = "estate"
 	ScopeBuilding ScopeType = "building"
 	ScopeUnit     ScopeType = "unit"
 )
 
-// MotionKind is the rule that decides a motion.
+// MotionKind selects the majority rule that decides a motion.
 type MotionKind string
 
-// The kinds: the two majorities of Civil Code art. 278 para. 2, and the
-// policy's survey of wishes (意愿征询), which is no owners' vote.
+// The kinds of motion: the two majorities of Civil Code art. 278 para. 2, and the policy's willingness poll (意愿征询),
+// which is not an owners' vote.
 const (
 	Special     MotionKind = "special"
 	Ordinary    MotionKind = "ordinary"
@@ -133,12 +134,10 @@ const (
 // Subject is the item of Civil Code art. 278 para. 1 that a motion falls under.
 type Subject string
 
-// Subjects lists which kinds a subject can have: an item of the law has one
-// majority only.
+// Subjects maps each subject to the motion kinds allowed for it. Each item of the law has exactly one majority.
 //
-// Law: Civil Code art. 278 para. 1 (1)–(9). Choice: accepting a scheme is item
-// (9), or (7) for who prefers caution; a motion without a named subject may be
-// either.
+// Law: Civil Code art. 278 para. 1 (1)–(9). Choice: accepting a scheme is item (9), or (7) on a cautious reading; a
+// motion without a named subject may be of either kind.
 var Subjects = map[Subject][]MotionKind{
 	"lift":                  {Special},           // (7)
 	"alteration":            {Special},           // (7)
@@ -150,39 +149,38 @@ var Subjects = map[Subject][]MotionKind{
 	"management_mode":       {Ordinary},          // (4)
 	"committee":             {Ordinary},          // (3)
 	"rules":                 {Ordinary},          // (1), (2)
-	"scheme":                {Ordinary, Special}, // (9), cautious: (7)
+	"scheme":                {Ordinary, Special}, // (9), or (7) on a cautious reading
 	"other":                 {Ordinary, Special},
 }
 
-// Item is one wished content to tick (改造内容).
+// Item is one kind of renewal work that a voter can tick as wanted (改造内容).
 type Item struct {
 	Code  string
 	Label string
 }
 
-// LiveTally is what anybody is shown before the seal.
+// LiveTally says how much of the running count is shown before the result is sealed (封存).
 type LiveTally string
 
-// The displays: participation alone, so that nobody is swayed, or everything.
+// The live tally settings: participation only, so that no voter is influenced, or the full count.
 const (
 	LiveParticipation LiveTally = "participation"
 	LiveFull          LiveTally = "full"
 )
 
-// PaperCheck says whether entered paper counts at once or after a second
-// person has confirmed it.
+// PaperCheck says whether an entered paper ballot counts at once or only after a second person has confirmed it.
 type PaperCheck string
 
-// The checks.
+// The checking modes for paper ballots.
 const (
 	PaperSingle PaperCheck = "single"
 	PaperDouble PaperCheck = "double"
 )
 
-// Stage is what was done to a motion; its status also depends on the time.
+// Stage is the stored state of a motion. Its Status also depends on the time.
 type Stage string
 
-// The stages.
+// The stages of a motion.
 const (
 	StageDraft     Stage = "draft"
 	StagePublished Stage = "published"
@@ -190,22 +188,22 @@ const (
 	StageCancelled Stage = "cancelled"
 )
 
-// Status is what a motion is at an instant.
+// Status is the status of a motion at a given time.
 type Status string
 
-// The statuses.
+// The statuses of a motion.
 const (
 	StatusDraft     Status = "draft"
 	StatusScheduled Status = "scheduled"
 	StatusOpen      Status = "open"
-	StatusCounting  Status = "counting" // no more votes on the phone; received paper is entered
+	StatusCounting  Status = "counting" // voting on the phone has ended; received paper ballots are still entered
 	StatusClosed    Status = "closed"
 	StatusCancelled Status = "cancelled"
 )
 
-// StatusAt derives the status from the clock, so that no job that is late
-// lets a vote in or keeps one out: open from opens_at inclusive to closes_at
-// exclusive, counting until count_until exclusive, or for as long as it is on hold.
+// StatusAt returns the motion's status at the given time, so that a late background job cannot admit or exclude a
+// ballot. The motion is open from OpensAt inclusive to ClosesAt exclusive, then counting until CountUntil exclusive, or
+// for as long as it is on hold.
 func (m *Motion) StatusAt(now time.Time) Status {
 	switch {
 	case m.Stage == StageDraft:
@@ -223,10 +221,11 @@ func (m *Motion) StatusAt(now time.Time) Status {
 	}
 }
 
-// mostPostponedWeeks is how long the clock waits for what a poll has not counted.
+// mostPostponedWeeks is the maximum number of weeks by which a poll's result is postponed automatically while answers
+// remain uncounted.
 const mostPostponedWeeks = 8
 
-// CountDue returns the end of counting without the clock's postponements.
+// CountDue returns the end of counting, ignoring automatic postponements.
 func (m *Motion) CountDue() time.Time {
 	if m.PostponedFrom != nil {
 		return *m.PostponedFrom
@@ -234,10 +233,10 @@ func (m *Motion) CountDue() time.Time {
 	return m.CountUntil
 }
 
-// LatestSeal returns when the clock seals a poll although something is uncounted.
+// LatestSeal returns the time at which a poll is sealed (封存) automatically, even if answers remain uncounted.
 func (m *Motion) LatestSeal() time.Time { return m.CountDue().AddDate(0, 0, 7*mostPostponedWeeks) }
 
-// EndedEarlyAt is when the office ended casting before closes_at; nil where it did not.
+// EndedEarlyAt returns when the office closed voting early, or nil if it did not.
 func (m *Motion) EndedEarlyAt() *time.Time {
 	if !m.ClosedEarly {
 		return nil
@@ -245,7 +244,7 @@ func (m *Motion) EndedEarlyAt() *time.Time {
 	return m.SealedAt
 }
 
-// Rule is the arithmetic that decides the motion.
+// Rule returns the quorum and majority rule that decides the motion.
 func (m *Motion) Rule() vote.Rule {
 	switch m.Kind {
 	case Special:
@@ -260,14 +259,15 @@ func (m *Motion) Rule() vote.Rule {
 	}
 }
 
-// OwnersVote reports whether only owners may cast (Civil Code art. 278).
+// OwnersVote reports whether only owners may vote (Civil Code art. 278). It is false for a willingness poll.
 func (m *Motion) OwnersVote() bool { return m.Kind != Willingness }
 
-// PollWords turns a sentence about an owners' vote into one about a willingness poll.
+// PollWords replaces the Chinese terms of an owners' vote with those of a willingness poll.
 var PollWords = strings.NewReplacer("纸质表决票", "征询表", "表决票", "征询表", "纸质票", "征询表", "封存", "出结果",
 	"处房屋", "户", "套房屋", "户")
 
-// Reword returns one of our own sentences in the words of this kind of motion. It is not for text that people typed.
+// Reword adapts a built-in sentence to the terms of a willingness poll, and returns it unchanged for an owners' vote.
+// Do not use it on user input.
 func (m *Motion) Reword(sentence string) string {
 	if m.OwnersVote() {
 		return sentence
@@ -275,7 +275,7 @@ func (m *Motion) Reword(sentence string) string {
 	return PollWords.Replace(sentence)
 }
 
-// Takes reports whether a property of this use is on the roll.
+// Takes reports whether properties with this use belong on the motion's voter roll.
 func (m *Motion) Takes(use Use) bool {
 	for _, u := range m.IncludeUses {
 		if u == use {
@@ -288,8 +288,7 @@ func (m *Motion) Takes(use Use) bool {
 	return !use.Accessory()
 }
 
-// MotionEvent is something the office did to a motion, with its reason; the
-// result prints them.
+// MotionEvent records an action of the office on a motion, with its reason. The events are printed in the result.
 type MotionEvent struct {
 	ID       string `gorm:"primaryKey"`
 	MotionID string
@@ -300,20 +299,20 @@ type MotionEvent struct {
 	At       time.Time
 }
 
-// MotionEventKind names what was done.
+// MotionEventKind is the type of a MotionEvent.
 type MotionEventKind string
 
-// The events.
+// The main events of a motion.
 const (
 	EventPublished MotionEventKind = "published"
 	EventExtended  MotionEventKind = "extended"
 	EventClosed    MotionEventKind = "closed"
 	EventCancelled MotionEventKind = "cancelled"
-	EventCorrected MotionEventKind = "corrected" // the published roll
+	EventCorrected MotionEventKind = "corrected" // the published voter roll was corrected
 )
 
-// Asks reports whether a motion asks the owners of a place: of its stairwell, its
-// building or its estate. What is not known of the place is empty.
+// Asks reports whether the motion's scope is the given estate, building or stairwell. Pass "" for an ID that is not
+// known.
 func (m *Motion) Asks(estateID, buildingID, unitID string) bool {
 	switch m.ScopeType {
 	case ScopeEstate:

@@ -7,8 +7,8 @@ import (
 	"gongdi/model/rule/roster"
 )
 
-// Masked returns a copy for residents and for paper, in whose texts whole ID numbers are hidden.
-// It must be neither stored nor signed.
+// Masked returns a copy of the motion with full ID numbers masked in its texts, for residents and for printing. The
+// copy must be neither stored nor signed.
 func (m *Motion) Masked() *Motion {
 	masked := *m
 	maskTexts(&masked.Title, &masked.Question, &masked.Summary, &masked.Text, &masked.AssemblyTitle,
@@ -27,7 +27,7 @@ func (m *Motion) Masked() *Motion {
 	return &masked
 }
 
-// HasIDNumber reports whether Masked hides anything.
+// HasIDNumber reports whether the motion's texts contain an ID number that Masked would hide.
 func (m *Motion) HasIDNumber() bool { return !reflect.DeepEqual(m, m.Masked()) }
 
 func (c Contest) masked() Contest {

@@ -7,29 +7,29 @@ import (
 	"gongdi/model/quantity"
 )
 
-// Notice is what the committee or the street tells an audience (公告、公示).
+// Notice is an announcement from the committee or the street to an audience (公告、公示).
 type Notice struct {
 	ID            string `gorm:"primaryKey"`
 	AreaCode      string
 	Kind          NoticeKind
-	Subject       string // of a publicity period: which least number of days it has
+	Subject       string // subject of a publicity period, which sets its minimum number of days
 	Title         string
 	Reference     string // 文号, such as 鼓街办发〔2026〕12号; may be empty
 	Issuer        string // the office in whose name it was published; empty for a draft
 	Body          string // as typed: plain text with headings and pipe tables
-	HTML          string `gorm:"column:html"` // of the body, sanitised
+	HTML          string `gorm:"column:html"` // Body rendered as sanitised HTML
 	AudienceType  AudienceType
 	AudienceID    string
 	AudienceLabel string
-	Buildings     string // the ids of those in its estate that it is for, apart by spaces; empty for all
-	// a building or estate whose homes are heard, too, though the notice is not for them; empty for none
+	Buildings     string // space-separated IDs of the estate's buildings that the notice is for; empty for all
+	// HearsID is a building or estate outside the audience whose homes may also open the notice; empty for none.
 	HearsID         string
-	PictureID       string // the file that is shown large; empty for none
+	PictureID       string // the file shown as the main picture; empty for none
 	Files           FileList
 	AboutType       string
 	AboutID         string
 	AboutVersion    int
-	HappensFrom     *time.Time // of works, an outage, a meeting
+	HappensFrom     *time.Time // start of the works, outage or meeting
 	HappensUntil    *time.Time
 	Pinned          bool
 	Urgent          bool
@@ -49,10 +49,10 @@ type Notice struct {
 	UpdatedAt       time.Time
 }
 
-// NoticeKind is what sort of notice it is.
+// NoticeKind is the type of a notice.
 type NoticeKind string
 
-// The kinds. Only a publicity period can be objected to.
+// The kinds of notice. Only a publicity period can be objected to.
 const (
 	Announcement NoticeKind = "announcement" // 公告
 	Publicity    NoticeKind = "publicity"    // 公示
@@ -62,7 +62,7 @@ const (
 	CallToMeet   NoticeKind = "meeting"      // 动员会通知
 )
 
-// NoticeKinds gives each kind by its code and by the office's word.
+// NoticeKinds maps each notice kind's code, and its Chinese label, to the kind.
 var NoticeKinds = map[string]NoticeKind{
 	"announcement": Announcement, "publicity": Publicity, "policy": PolicyNotice, "works": WorksNotice,
 	"outage": OutageNotice, "meeting": CallToMeet,
@@ -70,10 +70,10 @@ var NoticeKinds = map[string]NoticeKind{
 	"动员会通知": CallToMeet,
 }
 
-// AudienceType is how far a notice reaches.
+// AudienceType is the level that a notice addresses, from a street down to a stairwell.
 type AudienceType string
 
-// The audiences.
+// The audience levels.
 const (
 	ToStreet    AudienceType = "street"
 	ToCommunity AudienceType = "community"
@@ -82,20 +82,20 @@ const (
 	ToUnit      AudienceType = "unit"
 )
 
-// NoticeStage is what was done to a notice; its status also depends on the day.
+// NoticeStage is the stored state of a notice. Its NoticeStatus also depends on the time.
 type NoticeStage string
 
-// The stages.
+// The stages of a notice.
 const (
 	NoticeDraft     NoticeStage = "draft"
 	NoticePublished NoticeStage = "published"
 	NoticeWithdrawn NoticeStage = "withdrawn"
 )
 
-// NoticeStatus is what a notice is at an instant.
+// NoticeStatus is the status of a notice at a given time.
 type NoticeStatus string
 
-// The statuses.
+// The statuses of a notice.
 const (
 	NoticeIsDraft     NoticeStatus = "draft"
 	NoticeIsScheduled NoticeStatus = "scheduled"
@@ -104,8 +104,7 @@ const (
 	NoticeIsWithdrawn NoticeStatus = "withdrawn"
 )
 
-// StatusAt derives the status from the clock: a publicity period runs until
-// the end of its last day.
+// StatusAt returns the notice's status at the given time. A publicity period runs until the end of its last day.
 func (n *Notice) StatusAt(now time.Time) NoticeStatus {
 	switch {
 	case n.Stage == NoticeDraft:
@@ -123,8 +122,8 @@ func (n *Notice) StatusAt(now time.Time) NoticeStatus {
 // ListBuildings returns the buildings that a notice to an estate is limited to.
 func (n *Notice) ListBuildings() []string { return strings.Fields(n.Buildings) }
 
-// HappeningEnd returns when works, an outage or a meeting end. It returns nil if no end is given, or one in the
-// minute of the start, which says nothing about the length.
+// HappeningEnd returns when the announced works, outage or meeting ends. It returns nil if no end is given, or if the
+// end is in the same minute as the start and so says nothing about the duration.
 func (n *Notice) HappeningEnd() *time.Time {
 	if n.HappensFrom == nil || n.HappensUntil == nil {
 		return nil
@@ -135,16 +134,16 @@ func (n *Notice) HappeningEnd() *time.Time {
 	return n.HappensUntil
 }
 
-// FileList is some files' ids in order, apart by spaces.
+// FileList is an ordered, space-separated list of file IDs.
 type FileList string
 
-// Files makes a list of ids.
+// Files joins file IDs into a FileList.
 func Files(ids ...string) FileList { return FileList(strings.Join(ids, " ")) }
 
-// IDs are the files of a list.
+// IDs returns the file IDs in the list.
 func (l FileList) IDs() []string { return append([]string{}, strings.Fields(string(l))...) }
 
-// Posting is a notice's sheet as it hung on a wall (张贴), with pictures that prove it.
+// Posting records that a printed notice was posted on site (张贴), with photos as proof.
 type Posting struct {
 	ID       string `gorm:"primaryKey"`
 	NoticeID string
@@ -155,10 +154,10 @@ type Posting struct {
 	At       time.Time
 }
 
-// TableName is where postings lie.
+// TableName returns the table name for GORM.
 func (Posting) TableName() string { return "notice_postings" }
 
-// NoticeRevision is a material edit that waits for somebody else's review.
+// NoticeRevision is a substantive edit of a notice that awaits review by a second person.
 type NoticeRevision struct {
 	NoticeID   string `gorm:"primaryKey"`
 	Title      string
@@ -169,10 +168,10 @@ type NoticeRevision struct {
 	ProposedBy string
 	At         time.Time
 
-	HappensFrom, HappensUntil *time.Time // without a start, the notice's stay
+	HappensFrom, HappensUntil *time.Time // if HappensFrom is nil, the notice's times stay unchanged
 }
 
-// NoticeVersion is a notice as it read from one edit to the next.
+// NoticeVersion is one published version of a notice.
 type NoticeVersion struct {
 	NoticeID    string `gorm:"primaryKey"`
 	Version     int    `gorm:"primaryKey"`
@@ -190,25 +189,24 @@ type NoticeVersion struct {
 	HappensFrom, HappensUntil *time.Time
 }
 
-// Objection is what an owner or an affected neighbour has against what is
-// publicised (书面异议).
+// Objection is a written objection (书面异议) of an owner or an affected neighbour to a publicity notice.
 type Objection struct {
 	ID         string `gorm:"primaryKey"`
 	NoticeID   string
 	Version    int
-	ResidentID string // empty for one on paper
+	ResidentID string // empty for an objection on paper
 	PropertyID string
-	Name       string // of who wrote one on paper; sealed
-	Words      string // sealed
+	Name       string // author of an objection on paper; encrypted
+	Words      string // stored encrypted
 	Status     ObjectionStatus
-	At         time.Time     // when it came in
-	DueOn      quantity.Date // the last working day to answer it
+	At         time.Time     // when the objection was received
+	DueOn      quantity.Date // the last working day for answering the objection
 
-	DueDays        int  // in working days, from the day it came in
-	DueProvisional bool // DueOn lies in a year without a notice of holidays
+	DueDays        int  // time limit in working days from receipt
+	DueProvisional bool // DueOn is in a year whose holiday schedule is not known yet
 }
 
-// ObjectionStatus is where an objection stands.
+// ObjectionStatus is the status of an objection to a publicity notice.
 type ObjectionStatus string
 
 // The states of an objection.
@@ -222,12 +220,12 @@ const (
 	ObjectionUnsettled   ObjectionStatus = "unsettled"
 )
 
-// Over reports whether an objection goes on no further.
+// Over reports whether the objection is closed: settled, withdrawn or unsettled.
 func (s ObjectionStatus) Over() bool {
 	return s == ObjectionSettled || s == ObjectionWithdrawn || s == ObjectionUnsettled
 }
 
-// ObjectionSteps says which states may follow which.
+// ObjectionSteps maps each objection status to the statuses that may follow it.
 var ObjectionSteps = map[ObjectionStatus][]ObjectionStatus{
 	ObjectionSubmitted: {ObjectionAccepted, ObjectionWithdrawn},
 	ObjectionAccepted: {ObjectionNegotiating, ObjectionMediating, ObjectionSettled, ObjectionUnsettled,
@@ -243,20 +241,20 @@ type ObjectionStep struct {
 	ObjectionID string
 	Number      int // from 1
 	Status      ObjectionStatus
-	Words       string // sealed
+	Words       string // stored encrypted
 	StaffID     string
 	At          time.Time
 
 	CorrectedAt *time.Time
 }
 
-// Suggestion is a proposal on a draft, a drawing, a scheme (意见建议).
+// Suggestion is a resident's comment on a published draft, drawing or scheme (意见建议).
 type Suggestion struct {
 	ID         string `gorm:"primaryKey"`
 	NoticeID   string
 	Version    int
 	ResidentID string
-	Words      string // sealed
+	Words      string // stored encrypted
 	Status     SuggestionStatus
 	Answer     string `gorm:"serializer:encrypted" vault:"suggestion.answer"`
 	AnsweredBy string
@@ -266,7 +264,7 @@ type Suggestion struct {
 	CorrectedAt *time.Time
 }
 
-// SuggestionStatus is what became of a suggestion.
+// SuggestionStatus says whether a suggestion is open, adopted or not adopted.
 type SuggestionStatus string
 
 // The states of a suggestion.
@@ -276,8 +274,8 @@ const (
 	SuggestionNotAdopted SuggestionStatus = "not_adopted"
 )
 
-// Broadcast is a notification for a notice's whole audience, told in the background:
-// Reached is the last resident who has it.
+// Broadcast is a notification that is sent to a notice's whole audience in the background. Reached is the last resident
+// notified so far.
 type Broadcast struct {
 	ID       string `gorm:"primaryKey"`
 	NoticeID string
@@ -288,7 +286,7 @@ type Broadcast struct {
 	DoneAt   *time.Time
 }
 
-// NoticeRead is what one household knows of a notice.
+// NoticeRead records when one household read or confirmed a notice, or was informed of it by staff.
 type NoticeRead struct {
 	NoticeID    string `gorm:"primaryKey"`
 	PropertyID  string `gorm:"primaryKey"`
@@ -299,8 +297,8 @@ type NoticeRead struct {
 	ToldBy      string
 }
 
-// Matter is what a notice is about: a thing of another capability, by its own
-// words; Version 0 is any.
+// Matter identifies the record that a notice is about, by the type and ID that the record's own service uses. Version 0
+// matches any version.
 type Matter struct {
 	Type, ID string
 	Version  int

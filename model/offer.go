@@ -1,15 +1,15 @@
 package model
 
-// OfferKind says what a pledge from the source InKind is. It is empty for money, and where nobody has said which.
+// OfferKind says whether a pledge from the source InKind is labour or goods. It is empty for money, or if not stated.
 type OfferKind string
 
-// The kinds.
+// The kinds of in-kind offer.
 const (
 	OfferLabour OfferKind = "labour" // 投工投劳
 	OfferGoods  OfferKind = "goods"  // 捐物
 )
 
-// OfferKinds are the kinds with the office's words.
+// OfferKinds maps each kind of in-kind offer to its Chinese label.
 var OfferKinds = map[OfferKind]string{OfferLabour: "出力", OfferGoods: "出物"}
 
 // IsOffer reports whether a pledge is a household's voluntary offer to its estate (自愿出资出力).
@@ -17,7 +17,8 @@ func (p *Pledge) IsOffer() bool {
 	return p.PurposeType == ForEstate && p.PropertyID != "" && p.CollectionID == ""
 }
 
-// DescribeInKind names what an offer of labour or goods gives.
+// DescribeInKind returns the Chinese label for an offer of labour or goods, or one that covers both if the kind is
+// empty.
 func (k OfferKind) DescribeInKind() string {
 	if k == "" {
 		return "出力或出物"

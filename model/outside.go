@@ -8,26 +8,26 @@ import (
 	"gongdi/model/rule/way"
 )
 
-// OutsideRecord says what was done without Gongdi (线下登记). The row never changes its figures. The ending with the
-// same id has its status, its two makers and its scans.
+// OutsideRecord records a vote, survey or publicity period held without Gongdi (线下登记). Its numbers never change. The
+// Ending with the same ID holds its status, the two staff who made it, and its scans.
 type OutsideRecord struct {
 	ID          string `gorm:"primaryKey"`
 	Kind        way.RecordKind
 	EstateID    string
-	ScopeType   ScopeType // a unit for a lift's vote and publicity, else the estate
+	ScopeType   ScopeType // a stairwell for a lift's vote and publicity, else the estate
 	ScopeID     string
-	PlanID      string // of a lift; empty until the stairwell has a plan
+	PlanID      string // the lift plan; empty until the stairwell has a plan
 	PlanVersion int
 
 	BeganOn, EndedOn quantity.Date
 	Organiser        string
-	Company          string // that a vote on a manager chose; may be empty
+	Company          string // the company chosen by a vote on a property manager; may be empty
 
 	Roll          vote.Count `gorm:"embedded;embeddedPrefix:roll_"`
 	Participating vote.Count `gorm:"embedded;embeddedPrefix:participating_"`
 	Agree         vote.Count `gorm:"embedded;embeddedPrefix:agree_"`
 
-	// The rule that judged the totals, and what it found. Without a rule there is nothing to fail, so IsPassed is true.
+	// RuleCode is the rule applied to the totals; HasQuorum and IsPassed are its result. Without a rule, IsPassed is true.
 	RuleCode            string
 	HasQuorum, IsPassed bool
 

@@ -2,8 +2,8 @@ package model
 
 import "time"
 
-// Sheet is a printed paper for one voter (表决票、征询表): its code names the
-// voter and the motions that stand on it.
+// Sheet is a printed ballot paper or poll form for one voter (表决票、征询表). Its code identifies the voter and the motions
+// printed on it.
 type Sheet struct {
 	ID        string `gorm:"primaryKey"`
 	Code      string
@@ -12,82 +12,81 @@ type Sheet struct {
 	PrintedBy string
 	PrintedAt time.Time
 
-	IsEnlarged bool // to fill its page; scans are read by the layout that was printed
-	IsShort    bool // a poll's form of half a page, or a scheme's ballot of one
+	IsEnlarged bool // printed enlarged to fill the page; scans are read with the layout that was printed
+	IsShort    bool // a half-page poll form, or a one-page ballot on a scheme
 
-	HasSmallCode bool // an owners' vote has the clerk's code small, and the resident's large
+	HasSmallCode bool // on an owners' vote, the clerk's code is printed small and the resident's code large
 }
 
-// SheetBallot is one motion on a sheet.
+// SheetBallot links a printed ballot paper to one motion on it, and to the voter.
 type SheetBallot struct {
 	SheetID  string `gorm:"primaryKey"`
 	MotionID string `gorm:"primaryKey"`
 	VoterID  string
 }
 
-// PaperReceipt notes that papers came in (收票登记): which way, where, how many,
-// who took them and when.
+// PaperReceipt is an entry in the receipt log of paper ballots (收票登记): how, where and when they arrived, how many, and
+// who collected them.
 type PaperReceipt struct {
 	ID         string `gorm:"primaryKey"`
 	MotionID   string
 	Way        string // box 票箱, visit 入户, counter 窗口, post 邮寄
 	Place      string
 	Sheets     int
-	Collectors string // names; sealed
+	Collectors string // the collectors' names; encrypted
 	ReceivedAt time.Time
 	StaffID    string
 	At         time.Time
-	OfAnswers  bool // it carries accepted answers, and no paper; Way then says nothing
-	// A slip stays in the log; struck, it no longer counts.
+	OfAnswers  bool // the entry covers accepted answers instead of papers; Way is then meaningless
+	// StruckAt is when the entry was invalidated (作废). It stays in the log but no longer counts.
 	StruckAt     *time.Time
 	StruckBy     string
 	StruckReason string
 }
 
-// Scrutineer is an owner named to check the entry of papers (监票人).
+// Scrutineer is an owner appointed to check the entry of paper ballots (监票人).
 type Scrutineer struct {
 	MotionID   string `gorm:"primaryKey"`
 	ResidentID string `gorm:"primaryKey"`
-	Name       string // sealed
+	Name       string // stored encrypted
 	NamedBy    string
 	NamedAt    time.Time
-	// DismissedAt is when their part ended; what they checked stays checked.
+	// DismissedAt is when the scrutineer was dismissed. Their earlier checks stay valid.
 	DismissedAt *time.Time
 }
 
-// Dispute is a co-owner's objection to the ballot that stands for their home
-// (共有人异议).
+// Dispute is a co-owner's objection to the ballot that currently counts for their home (共有人异议).
 type Dispute struct {
 	ID         string `gorm:"primaryKey"`
 	MotionID   string
 	VoterID    string
-	Version    int // of the ballot, that says so in the ledger
+	Version    int // the ballot version that records the dispute in the ballot history
 	ResidentID string
-	Reason     string // sealed
+	Reason     string // stored encrypted
 	Status     DisputeStatus
 	SettledBy  Settlement
-	SharesNum  int64 // held by those who settled
+	SharesNum  int64 // numerator of the ownership share held by the co-owners who settled
 	SharesDen  int64
-	Words      string // sealed
+	Words      string // stored encrypted
 	OpenedAt   time.Time
 	EndedAt    *time.Time
 }
 
-// DisputeStatus is where a dispute stands; one still open at the seal makes the
-// ballot a spoiled one of an entitled owner.
+// DisputeStatus is the status of a co-owner's dispute. If a dispute is still open at the seal (封存), the ballot is
+// treated as an entitled owner's spoiled ballot.
 type DisputeStatus string
 
-// The states of a dispute.
+// The states of a co-owner's dispute.
 const (
 	DisputeOpen      DisputeStatus = "open"
 	DisputeWithdrawn DisputeStatus = "withdrawn"
 	DisputeSettled   DisputeStatus = "settled"
 )
 
-// Settlement is how co-owners came to one ballot.
+// Settlement is how co-owners settled a dispute about their home's ballot.
 type Settlement string
 
-// The settlements: all agree, or holders of at least two thirds of the shares.
+// The ways to settle a dispute: all co-owners agree, or the holders of at least two thirds of the shares do.
 //
 // Law: Civil Code art. 301.
 const (
@@ -95,14 +94,14 @@ const (
 	ByShares    Settlement = "shares"
 )
 
-// RollReport is what a bound owner reports as wrong about the own home during
-// the check week (名册核对).
+// RollReport is a bound owner's report of an error in their home's data, made while the voter roll is open for checking
+// (名册核对).
 type RollReport struct {
 	ID         string `gorm:"primaryKey"`
 	MotionID   string
 	PropertyID string
 	ResidentID string
-	Words      string // sealed
+	Words      string // stored encrypted
 	Status     ReportStatus
 	Answer     string `gorm:"serializer:encrypted" vault:"roll_report.answer"`
 	AnsweredBy string
@@ -110,10 +109,10 @@ type RollReport struct {
 	At         time.Time
 }
 
-// ReportStatus is what became of a report.
+// ReportStatus is the status of an owner's report of an error in the voter roll.
 type ReportStatus string
 
-// The states of a report: the registry was mended, or kept with an explanation.
+// The states of a RollReport: open, the registry was corrected, or it was left unchanged with an explanation.
 const (
 	ReportOpen   ReportStatus = "open"
 	ReportMended ReportStatus = "mended"

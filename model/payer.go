@@ -5,15 +5,15 @@ import (
 	"strings"
 )
 
-// Payer names people of one home by their ids, sorted and joined by commas. An id is an owner's, present or
-// former; a resident's, for somebody who is not on the roster; or that of the pledge which holds the giver's name.
-// It is empty for other contributors than households, and in rows that are older than the column.
+// Payer identifies the people of one home who pledge or pay (交款人), as sorted, comma-separated IDs. Each is the ID of a
+// present or former owner, of a resident who is not on the owners' list, or of the pledge that holds the giver's name.
+// Payer is empty for contributors other than households, and in rows older than the column.
 type Payer string
 
-// UnknownPayer stands for the home where no person can be named.
+// UnknownPayer represents the home itself when no person can be identified as the payer.
 const UnknownPayer Payer = "unknown"
 
-// NewPayer joins the ids of people.
+// NewPayer returns the Payer for the given people's IDs, or UnknownPayer if there are none.
 func NewPayer(ids ...string) Payer {
 	if len(ids) == 0 {
 		return UnknownPayer
@@ -21,7 +21,7 @@ func NewPayer(ids ...string) Payer {
 	return Payer(strings.Join(slices.Compact(slices.Sorted(slices.Values(ids))), ","))
 }
 
-// IDs lists the people.
+// IDs returns the IDs of the people in p, or nil if p is empty or unknown.
 func (p Payer) IDs() []string {
 	if p == "" || p == UnknownPayer {
 		return nil
@@ -29,17 +29,17 @@ func (p Payer) IDs() []string {
 	return strings.Split(string(p), ",")
 }
 
-// Has reports whether a person is one of them.
+// Has reports whether p includes the person with this ID.
 func (p Payer) Has(id string) bool { return slices.Contains(p.IDs(), id) }
 
-// Overlaps reports whether both have a person in common.
+// Overlaps reports whether the two payers have a person in common.
 func (p Payer) Overlaps(other Payer) bool { return slices.ContainsFunc(p.IDs(), other.Has) }
 
-// IsGift reports whether a household's pledge is a person's gift: no lift share and no amount of a collection.
-// A gift stays with its giver when the home is sold.
+// IsGift reports whether a household's pledge is a personal gift (捐资), rather than a lift share or an amount asked by a
+// collection. A gift stays with its giver when the home is sold.
 func (p *Pledge) IsGift() bool { return p.Gift }
 
-// SellerAccount is a resident who was bound as an owner when that owner left a home with pledges.
+// SellerAccount links the former owner of a home with pledges to the resident account that was bound as that owner.
 type SellerAccount struct {
 	PropertyID string `gorm:"primaryKey"`
 	OwnerID    string `gorm:"primaryKey"`

@@ -5,18 +5,17 @@ import (
 	"time"
 )
 
-// Resident is somebody who has logged in with WeChat. Who they are in the
-// registry, only a binding says.
+// Resident is a person who has logged in with WeChat (居民). Only a Binding links a resident to the registry.
 type Resident struct {
 	ID         string `gorm:"primaryKey"`
 	Nickname   string
-	Phone      string // sealed
+	Phone      string // stored encrypted
 	PhoneIndex string
 	CreatedAt  time.Time
-	IsNew      bool `gorm:"-"` // this log-in has created it
+	IsNew      bool `gorm:"-"` // the current login created the account
 }
 
-// Binding is a resident's tie to a home (绑定).
+// Binding links a resident's account to a home (绑定).
 type Binding struct {
 	ID             string `gorm:"primaryKey"`
 	ResidentID     string
@@ -26,61 +25,61 @@ type Binding struct {
 	Relation       Relation
 	Status         BindingStatus
 	Proof          Proof
-	Name           string // as the resident wrote it; sealed
-	Phone          string // sealed
+	Name           string // as the resident wrote it; encrypted
+	Phone          string // stored encrypted
 	PrivacyVersion string
 	Reason         string `gorm:"serializer:encrypted" vault:"binding.reason"`
 	DecidedBy      string
 	DecidedAt      *time.Time
 	CreatedAt      time.Time
 
-	RepresentationID string     // why somebody who is no owner is bound as one
-	UntilAt          *time.Time // when that ends
-	EndingID         string     // where the office ended it
-	SourceID         string     // the binding to another home of the same owner, whose proof this one took over
+	RepresentationID string     // the representation (代表资格) under which a non-owner is bound as an owner
+	UntilAt          *time.Time // when the representation ends
+	EndingID         string     // the Ending by which the office ended the binding
+	SourceID         string     // the owner's binding to another home, from which this one inherited its proof
 
 	ContactPhone   string // encrypted; typed by the applicant for the clerk to call, so it proves nothing
-	CameFor        string // what the applicant was about to do when she was asked to bind
-	ToAnswer       bool   // she came to answer a poll or survey, and has not asked to be verified
+	CameFor        string // the action that the applicant was attempting when asked to bind
+	ToAnswer       bool   // the applicant came to answer a poll or survey, and has not asked to be verified
 	DigitsCompared bool   // the last six characters of a document were compared with the list; they are not stored
-	DigitsOwnerID  string // the owner whose document ends with them, whatever the name
+	DigitsOwnerID  string // the owner whose document number ends with those characters, whatever the name
 
-	AnsweredAt *time.Time // when the request was passed or refused; unlike DecidedAt, it stays when the binding ends
+	AnsweredAt *time.Time // when the request was approved or refused; unlike DecidedAt, unchanged when the binding ends
 
-	PhoneEnteredAt *time.Time // the Owner.PhoneEnteredAt of the listed number that verified it
-	WasReopened    bool       // a change of owners once sent it back for verification
+	PhoneEnteredAt *time.Time // Owner.PhoneEnteredAt of the listed phone number that verified the binding
+	WasReopened    bool       // a change of owners once sent the binding back for verification
 }
 
-// BindingTry is a wrong try at the owners of a home.
+// BindingTry is a failed attempt to bind to a home with details that do not match its owners (核对不符).
 type BindingTry struct {
 	ID         string `gorm:"primaryKey"`
 	PropertyID string
 	ResidentID string
 	At         time.Time
-	LookedAt   *time.Time // by the community, which follows it up
+	LookedAt   *time.Time // when the community, which follows up failed attempts, reviewed this one
 }
 
-// ActiveAt reports whether a binding gives a right at an instant.
+// ActiveAt reports whether the binding is verified and has not expired at the given time.
 func (b *Binding) ActiveAt(now time.Time) bool {
 	return b.Status == BindingVerified && (b.UntilAt == nil || b.UntilAt.After(now))
 }
 
-// Relation is what a resident is to a home.
+// Relation is a resident's relation to a home, such as owner or tenant.
 type Relation string
 
-// The relations.
+// The relations of a resident to a home.
 const (
 	RelationOwner  Relation = "owner"
 	RelationTenant Relation = "tenant"
 	RelationFamily Relation = "family"
-	RelationAgent  Relation = "agent" // casts under an owner's grant
+	RelationAgent  Relation = "agent" // votes under an owner's grant (委托)
 )
 
-// BindingStatus is where a binding stands.
+// BindingStatus is the status of a resident's binding to a home.
 type BindingStatus string
 
-// The states of a binding: pending is for the community to decide; ended is by
-// moving out, by the office, or by the owner's death.
+// The states of a binding. A pending binding awaits the community's decision. A binding ends when the resident moves
+// out, the office ends it, or the owner dies.
 const (
 	BindingPending  BindingStatus = "pending"
 	BindingVerified BindingStatus = "verified"
@@ -88,26 +87,27 @@ const (
 	BindingEnded    BindingStatus = "ended"
 )
 
-// Proof is how somebody's identity was shown.
+// Proof is the method by which a person's identity was verified.
 type Proof string
 
-// The ways of proof, from the weakest.
+// The methods of identity proof, weakest first.
 const (
 	ProofNone        Proof = ""
-	ProofRosterPhone Proof = "roster_phone" // name and the roster's phone
-	ProofDocument    Proof = "document"     // name and the document's last six
-	ProofInPerson    Proof = "in_person"    // shown to the community
+	ProofRosterPhone Proof = "roster_phone" // name and the phone number in the owners' list
+	ProofDocument    Proof = "document"     // name and the last six characters of the document number
+	ProofInPerson    Proof = "in_person"    // verified in person by the community
 	ProofPaper       Proof = "paper"        // a signed paper
-	ProofAccepted    Proof = "accepted"     // a waiting answer that a clerk accepted
+	ProofAccepted    Proof = "accepted"     // a pending answer that a clerk accepted
 	ProofByOwner     Proof = "by_owner"     // a tenant or relative whom an owner confirmed
 )
 
-// Rank orders proofs from the weakest; a signature on paper and an owner's confirmation are beside them.
+// Rank returns the strength of the proof, from 0 for none to 3 for in person. It returns -1 for the proofs outside that
+// order: a signed paper, an accepted answer and an owner's confirmation.
 func (p Proof) Rank() int {
 	return slices.Index([]Proof{ProofNone, ProofRosterPhone, ProofDocument, ProofInPerson}, p)
 }
 
-// SessionKind tells residents' sessions from those of the office.
+// SessionKind says whether a session belongs to a resident or to staff.
 type SessionKind string
 
 // The kinds of session.
@@ -116,7 +116,7 @@ const (
 	StaffSession    SessionKind = "staff"
 )
 
-// Session is a log-in. Only the digest of its token is kept.
+// Session is a login session. Only the digest of its token is stored.
 type Session struct {
 	TokenHash string `gorm:"primaryKey"`
 	ID        string
@@ -128,54 +128,52 @@ type Session struct {
 	ExpiresAt time.Time
 }
 
-// InboxMessage is a message in somebody's inbox (消息): a resident's, or where StaffID
-// is set an account's of the office.
+// InboxMessage is a message in the inbox (消息) of a resident, or of a staff account if StaffID is set.
 type InboxMessage struct {
 	ID         string `gorm:"primaryKey"`
-	ResidentID string // whose phone is hinted at; of an account whoever it is linked to, or empty
+	ResidentID string // the resident who gets the push; for a staff account, its linked resident or empty
 	StaffID    string
 	Kind       string
 	AboutType  string
 	AboutID    string
 	Text       string `gorm:"serializer:encrypted" vault:"message.text"`
-	Asks       bool   // it waits for the reader's answer
+	Asks       bool   // the message awaits the reader's answer
 	At         time.Time
 	ReadAt     *time.Time
 
-	// The outbox: its push to the phone, in the row of the message itself.
-	PushState   string // what became of it
+	// The Push fields form the outbox: they track the WeChat push (订阅消息) of this message.
+	PushState   string // status of the push
 	PushTries   int
-	PushAfter   *time.Time // due from; of one that is being sent, when its worker's hold lapses
-	PushUntil   *time.Time // of no use later; nil for a day
-	PushFields  string     // what it says, JSON by meaning: text, title, closes, …
-	PushClaim   string     // of the worker that holds it
-	PushUrgent  bool       // it may use the last consent, although it is a notice
-	PushGranted bool       // it has used up one consent
-	PushCode    int64      // the platform's errcode
-	PushMsgid   string     // the platform's number
+	PushAfter   *time.Time // earliest time to send; while being sent, when the worker's lease expires
+	PushUntil   *time.Time // the push is useless after this time; nil means one day
+	PushFields  string     // the push's content as JSON, keyed by meaning: text, title, closes, …
+	PushClaim   string     // claim of the worker that is sending the push
+	PushUrgent  bool       // the push may use the resident's last push permission, although it is a notice
+	PushGranted bool       // the push has used up one push permission (订阅授权)
+	PushCode    int64      // WeChat's errcode
+	PushMsgid   string     // WeChat's message ID
 }
 
-// TableName is from when residents alone were told.
+// TableName returns the table name for GORM. The name dates from when only residents had an inbox.
 func (InboxMessage) TableName() string { return "resident_tidings" }
 
-// Failure is one wrong try: at a password, or at matching a home.
+// Failure is one failed attempt, either at a password or at binding to a home.
 type Failure struct {
 	ID      string `gorm:"primaryKey"`
 	Subject string
 	At      time.Time
 }
 
-// TemplateConsent is how many more subscribe messages of a template a resident
-// allows (订阅授权): the balance of the consent entries. Without a row nothing is
-// known of what they allow.
+// TemplateConsent is the number of further WeChat subscribe messages of one template that a resident allows (订阅授权). It
+// is the sum of the ConsentEntry rows. Without a row, the number is unknown.
 type TemplateConsent struct {
 	ResidentID string `gorm:"primaryKey"`
-	TemplateID string `gorm:"primaryKey"` // the platform's
+	TemplateID string `gorm:"primaryKey"` // WeChat's template ID
 	Allowed    int
 	UpdatedAt  time.Time
 }
 
-// ConsentEntry is one change of a balance; entries are only added.
+// ConsentEntry is one change to a resident's balance of push permissions (订阅授权). Entries are append-only.
 type ConsentEntry struct {
 	ID         string `gorm:"primaryKey"`
 	ResidentID string
@@ -183,27 +181,27 @@ type ConsentEntry struct {
 	Delta      int
 	Reason     ConsentReason
 	Source     ConsentSource
-	SourceRef  string // what the source called it: once each
-	PairedID   string // the other report of the same tap, which counted
+	SourceRef  string // the source's own ID for the report, so that each is recorded once
+	PairedID   string // the other report of the same tap, which is the one that was counted
 	At         time.Time
 }
 
-// ConsentReason is why a balance changed.
+// ConsentReason is why a resident's balance of push permissions changed.
 type ConsentReason string
 
-// The reasons.
+// The reasons for a change in push permissions.
 const (
 	ConsentAccepted ConsentReason = "accept"
 	ConsentSent     ConsentReason = "send"
-	ConsentRefunded ConsentReason = "refund"  // nothing was sent after all
-	ConsentUsedUp   ConsentReason = "used_up" // says the platform
-	ConsentRevoked  ConsentReason = "revoked" // by the resident, in the platform's settings
+	ConsentRefunded ConsentReason = "refund"  // given back because no push was sent
+	ConsentUsedUp   ConsentReason = "used_up" // WeChat reports that no permission is left
+	ConsentRevoked  ConsentReason = "revoked" // revoked by the resident in WeChat's settings
 )
 
-// ConsentSource is who reported it.
+// ConsentSource is the origin of a change in push permissions.
 type ConsentSource string
 
-// The sources; a tap is reported by the phone and by the platform.
+// The sources of a change in push permissions. A resident's tap is reported both by the phone and by WeChat.
 const (
 	ConsentByPhone    ConsentSource = "phone"
 	ConsentByPlatform ConsentSource = "platform"

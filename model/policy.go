@@ -2,22 +2,22 @@ package model
 
 import "gongdi/model/rule/vote"
 
-// Policy is the document by which a county renews its estates, and which its papers cite.
+// Policy is a county's policy document on estate renewal, which printed documents cite.
 type Policy struct {
 	Title  string // without 《》
 	Number string // 发文字号; may be empty
 }
 
-// DefaultCounty is the county whose departments and policy the migrations bring.
+// DefaultCounty is the code of the county whose departments and policy the migrations install.
 const DefaultCounty = "520523"
 
-// The policies that the program knows. A county other than the default one starts with the national one.
+// The built-in renewal policies. A county other than the default one starts with the national policy.
 var (
 	DefaultPolicy  = Policy{Title: "金沙县2021-2022年度城镇老旧小区改造工作方案", Number: "金府办〔2021〕140号"}
 	NationalPolicy = Policy{Title: "国务院办公厅关于全面推进城镇老旧小区改造工作的指导意见", Number: "国办发〔2020〕23号"}
 )
 
-// Cite returns the title in book-title marks, followed by the number.
+// Cite returns the policy's title in 《》, followed by its document number.
 func (p Policy) Cite() string {
 	if p.Number == "" {
 		return "《" + p.Title + "》"
@@ -25,8 +25,8 @@ func (p Policy) Cite() string {
 	return "《" + p.Title + "》（" + p.Number + "）"
 }
 
-// CiteSection returns the number with a section of the default policy. The sections of any other
-// policy are not known, so that it is cited as a whole.
+// CiteSection returns a citation of one section of the default policy: its number followed by section. Any other policy
+// is cited as a whole, because its sections are not known.
 func (p Policy) CiteSection(section string) string {
 	if p != DefaultPolicy {
 		return p.Cite()
@@ -34,8 +34,8 @@ func (p Policy) CiteSection(section string) string {
 	return p.Number + section
 }
 
-// citePolicy makes the rule of a survey of wishes cite the motion's policy. One that stores none
-// cites what its county began with.
+// citePolicy returns the rule of a willingness poll with its citation set to the motion's policy. A motion that stores
+// no policy cites its county's initial policy.
 func (m *Motion) citePolicy(rule vote.Rule) vote.Rule {
 	policy := m.Policy
 	if policy == "" && m.AreaCode != "" && !Within(m.AreaCode, DefaultCounty) {

@@ -7,8 +7,8 @@ import (
 	"gongdi/model/rule/project"
 )
 
-// EstateFinding is what staff found of one aspect of an estate (摸底排查), with
-// the words of the evidence. Its pictures and papers are attached to it.
+// EstateFinding is what staff found about one aspect of an estate's eligibility (摸底排查), with a description of the
+// evidence. Photos and documents are attached to it.
 type EstateFinding struct {
 	EstateID string         `gorm:"primaryKey"`
 	Aspect   project.Aspect `gorm:"primaryKey"`
@@ -18,18 +18,17 @@ type EstateFinding struct {
 	FoundAt  time.Time
 }
 
-// Project is an entry of the project ledger (项目台账): the renewal of one estate
-// in one batch year. What the register knows of the estate is nil here unless
-// it is set otherwise, with a reason.
+// Project is an entry of the project ledger (项目台账): the renewal of one estate in one batch year. Values that the
+// registry already has for the estate are nil here, unless they are overridden with a reason.
 type Project struct {
 	ID                string `gorm:"primaryKey"`
 	Number            string // 项目编号
 	BatchYear         int    // 批次
 	EstateID          string
 	AreaCode          string
-	StreetCode        string // within which its number is unique, or shared by one zone
-	Zone              string // 片区: the name that it shares with projects of other estates; empty for none
-	NumberSlot        string // its estate where it shares its number, so that the unique index admits it
+	StreetCode        string // the street within which Number is unique, or shared by one zone
+	Zone              string // the zone (片区) shared with projects of other estates; empty for none
+	NumberSlot        string // the estate's ID if Number is shared, so that the unique index allows the row
 	Name              string
 	Address           string
 	BuiltYear         *int
@@ -39,7 +38,7 @@ type Project struct {
 	Area              *quantity.Area
 	Longitude         *quantity.Degree // GCJ-02, as WeChat's maps use it; both or neither
 	Latitude          *quantity.Degree
-	OverrideReason    string // why the register is not followed
+	OverrideReason    string // why values from the registry are overridden
 	Nature            Nature
 	OriginalUnit      string // 原产权单位
 	Fund              FundState
@@ -47,28 +46,29 @@ type Project struct {
 	ManagedAfter      string
 	Total             quantity.Fen // 总投资
 	ResponsibleUnit   string
-	ResponsiblePerson string // sealed
-	Party             string // code of the department that carries it out (代建); empty for none
+	ResponsiblePerson string // stored encrypted
+	Party             string // code of the department that carries out the project (代建); empty for none
 	Contractor        string
-	ContractorPhone   string `gorm:"column:contractor_telephone"` // at the site; shown to residents
+	ContractorPhone   string `gorm:"column:contractor_telephone"` // the contractor's phone on site; shown to residents
 	Supervisor        string
 	Designer          string
 	WorksDone         int // 形象进度, in hundredths of a percent
 	Paid              int // 支付进度, in hundredths of a percent; see FindPaid
 	PaidGiven         bool
 	Result            AcceptanceResult
-	Opinion           string        // of the acceptance
-	ReportedOn        quantity.Date // to 县政府办公室
-	Receiver          string        // who took it over for the street
-	StoppedOn         quantity.Date // 终止; empty while it runs
-	StopID            string        // the ending that stopped it
+	Opinion           string        // the opinion given at the acceptance (验收)
+	ReportedOn        quantity.Date // the day the project was reported to 县政府办公室
+	Receiver          string        // the person who took over the project for the street
+	StoppedOn         quantity.Date // the day the project was terminated (终止); empty while it runs
+	StopID            string        // the Ending that terminated the project
 	Origin            ProjectOrigin // empty for projects stored before 0.3.0
 	CreatedBy         string
 	CreatedAt         time.Time
 	UpdatedAt         time.Time
 }
 
-// FindPaid returns the share paid, or nil if nobody has entered one. A 0 counts only with PaidGiven.
+// FindPaid returns the payment progress in hundredths of a percent, or nil if nobody has entered it. A 0 counts as
+// entered only if PaidGiven is set.
 func (p *Project) FindPaid() *int {
 	if p.Paid == 0 && !p.PaidGiven {
 		return nil
@@ -76,7 +76,7 @@ func (p *Project) FindPaid() *int {
 	return &p.Paid
 }
 
-// ZoneBudget is the money that is planned for the projects of a zone together. It counts once, and is never split.
+// ZoneBudget is the joint budget of the projects in a zone (片区). It is counted once, and never split among them.
 type ZoneBudget struct {
 	StreetCode string `gorm:"primaryKey"`
 	Zone       string `gorm:"primaryKey"`
@@ -84,14 +84,14 @@ type ZoneBudget struct {
 	Money      map[InvestedSource]quantity.Fen `gorm:"serializer:json"`
 	Paid       *int                            // 支付进度, in hundredths of a percent; nil until it is given
 
-	PaidOn       quantity.Date // of that share; empty if 0.5.0 stored it
-	PaidOutdated bool          // a project's share has changed since
+	PaidOn       quantity.Date // the date of Paid; empty if 0.5.0 stored it
+	PaidOutdated bool          // a project's payment progress has changed since Paid was entered
 }
 
-// ProjectOrigin is how a project came into the ledger.
+// ProjectOrigin says whether a project was entered by hand or imported.
 type ProjectOrigin string
 
-// The origins.
+// The origins of a project.
 const (
 	ProjectEntered  ProjectOrigin = "entered"
 	ProjectImported ProjectOrigin = "imported"
@@ -103,10 +103,10 @@ type ProjectDepartment struct {
 	Department string `gorm:"primaryKey"`
 }
 
-// Nature is how the homes of an estate are held (产权性质).
+// Nature is the type of ownership of an estate's homes (产权性质).
 type Nature string
 
-// The natures.
+// The ownership types of an estate.
 const (
 	NatureUnknown   Nature = ""
 	NatureCommodity Nature = "commodity" // 商品房
@@ -115,36 +115,36 @@ const (
 	NatureMixed     Nature = "mixed"     // 混合
 )
 
-// Natures gives each by the office's word.
+// Natures maps each ownership type to its Chinese label.
 var Natures = map[Nature]string{NatureCommodity: "商品房", NatureReformed: "房改房", NatureUnit: "单位房", NatureMixed: "混合"}
 
 // FundState says whether there is a maintenance fund (维修资金).
 type FundState string
 
-// The states.
+// The answers to whether an estate has a maintenance fund.
 const (
 	FundUnknown FundState = ""
 	HasFund     FundState = "yes"
 	HasNoFund   FundState = "no"
 )
 
-// AcceptanceResult is what an acceptance came to (验收结论).
+// AcceptanceResult is the result of a project's final inspection (验收结论).
 type AcceptanceResult string
 
-// The results.
+// The results of a final inspection.
 const (
 	NotAccepted AcceptanceResult = ""
 	Qualified   AcceptanceResult = "qualified"  // 合格
 	ToRectify   AcceptanceResult = "to_rectify" // 整改后复验
 )
 
-// ResidentReview is the part that residents' representatives (居民代表) took in a project's acceptance.
+// ResidentReview records the participation of residents' representatives (居民代表) in a project's final inspection (验收).
 type ResidentReview struct {
 	ProjectID string        `gorm:"primaryKey"`
-	OnDate    quantity.Date // of the acceptance that it was entered for
+	OnDate    quantity.Date // date of the inspection that this review belongs to
 	Headcount int           // 0 if none took part
 	Verdict   ReviewVerdict // empty if none took part
-	Names     string        // encrypted, one a line
+	Names     string        // one name per line; encrypted
 	Opinion   string        // encrypted
 	EnteredAt time.Time
 }
@@ -152,14 +152,14 @@ type ResidentReview struct {
 // ReviewVerdict is the representatives' overall opinion of the works.
 type ReviewVerdict string
 
-// The verdicts.
+// The verdicts of the residents' representatives.
 const (
 	ReviewSatisfied       ReviewVerdict = "satisfied"
 	ReviewMostlySatisfied ReviewVerdict = "mostly_satisfied"
 	ReviewDissatisfied    ReviewVerdict = "dissatisfied"
 )
 
-// ReviewVerdicts are the office's words for them.
+// ReviewVerdicts maps each ReviewVerdict to its Chinese label.
 var ReviewVerdicts = map[ReviewVerdict]string{
 	ReviewSatisfied: "满意", ReviewMostlySatisfied: "基本满意", ReviewDissatisfied: "不满意",
 }
@@ -176,43 +176,43 @@ type ProjectWork struct {
 	Done      int64
 }
 
-// Planned is so much of its unit as is to be done.
+// Planned returns the planned quantity of the work, with its unit.
 func (w *ProjectWork) Planned() quantity.Amount {
 	return quantity.Amount{Hundredths: w.Quantity, Unit: w.Unit}
 }
 
-// Finished is so much of its unit as is done.
+// Finished returns the completed quantity of the work, with its unit.
 func (w *ProjectWork) Finished() quantity.Amount {
 	return quantity.Amount{Hundredths: w.Done, Unit: w.Unit}
 }
 
-// WorkClass is the class of a content of renewal: 国办发〔2020〕23号.
+// WorkClass is the class of a kind of renewal work, as defined in 国办发〔2020〕23号.
 type WorkClass string
 
-// The classes.
+// The classes of renewal work.
 const (
 	ClassBasic    WorkClass = "basic"    // 基础类
 	ClassComplete WorkClass = "complete" // 完善类
 	ClassUpgrade  WorkClass = "upgrade"  // 提升类
 )
 
-// WorkClasses gives each by the office's word.
+// WorkClasses maps each class of renewal work to its Chinese label.
 var WorkClasses = map[WorkClass]string{ClassBasic: "基础类", ClassComplete: "完善类", ClassUpgrade: "提升类"}
 
-// ProjectMoney is what is planned of one source.
+// ProjectMoney is a project's planned investment from one source.
 type ProjectMoney struct {
 	ProjectID string         `gorm:"primaryKey"`
 	Source    InvestedSource `gorm:"primaryKey"`
 	Planned   quantity.Fen
 }
 
-// TableName keeps the office's word.
+// TableName returns the table name for GORM, which is not pluralised.
 func (ProjectMoney) TableName() string { return "project_money" }
 
-// InvestedSource is a source of investment as statistics name it.
+// InvestedSource is a source of project investment, as named in official statistics.
 type InvestedSource string
 
-// The sources.
+// The sources of project investment.
 const (
 	OfState     InvestedSource = "central"
 	OfProvince  InvestedSource = "province"
@@ -225,8 +225,8 @@ const (
 	OfSociety   InvestedSource = "society"
 )
 
-// InvestedSources lists the sources in their order, with the office's word and
-// the group in which the ledger of money tells them apart: it knows 财政 as one.
+// InvestedSources lists the sources of investment in order, each with its Chinese label and its group in the money
+// ledger. The ledger treats all treasury money (财政) as one group.
 var InvestedSources = []struct {
 	Source InvestedSource
 	Name   string
@@ -238,11 +238,10 @@ var InvestedSources = []struct {
 	{OfSociety, "社会", FromSociety},
 }
 
-// MoneyGroup is a group of sources of which both what is planned and what has
-// come in is known.
+// MoneyGroup is a group of funding sources for which both the planned and the received amounts are known.
 type MoneyGroup string
 
-// The groups.
+// The groups of funding sources.
 const (
 	FromTreasury  MoneyGroup = "treasury"  // 财政
 	FromResidents MoneyGroup = "residents" // 居民
@@ -251,13 +250,13 @@ const (
 	FromSociety   MoneyGroup = "society"   // 社会
 )
 
-// MoneyGroups lists the groups in their order with the office's word.
+// MoneyGroups lists the groups of funding sources in order, with their Chinese labels.
 var MoneyGroups = []struct {
 	Group MoneyGroup
 	Name  string
 }{{FromTreasury, "财政"}, {FromResidents, "居民"}, {FromUnit, "原产权单位"}, {FromPipes, "管线单位"}, {FromSociety, "社会"}}
 
-// GroupOf is the group that a source of the ledger of money belongs to.
+// GroupOf returns the MoneyGroup of a source in the money ledger.
 func GroupOf(s Source) MoneyGroup {
 	switch s {
 	case Fiscal:
@@ -273,7 +272,7 @@ func GroupOf(s Source) MoneyGroup {
 	return FromResidents
 }
 
-// ProjectDate is a milestone's day, planned and as it was; either may be empty.
+// ProjectDate holds the planned and actual dates of a project milestone; either may be empty.
 type ProjectDate struct {
 	ProjectID string    `gorm:"primaryKey"`
 	Milestone Milestone `gorm:"primaryKey"`
@@ -281,10 +280,10 @@ type ProjectDate struct {
 	Actual    quantity.Date
 }
 
-// Milestone is a day of a project that the ledger notes.
+// Milestone is a key date of a project that the project ledger records.
 type Milestone string
 
-// The milestones.
+// The milestones of a project.
 const (
 	SetUp      Milestone = "set_up"      // 立项
 	Approved   Milestone = "approved"    // 批复
@@ -295,35 +294,35 @@ const (
 	HandedOver Milestone = "handed_over" // 移交
 )
 
-// Milestones lists them in their order with the office's word.
+// Milestones lists the project milestones in order, with their Chinese labels.
 var Milestones = []struct {
 	Milestone Milestone
 	Name      string
 }{{SetUp, "立项"}, {Approved, "批复"}, {Tendered, "招标"}, {Started, "开工"}, {Finished, "完工"}, {Accepted, "验收"},
 	{HandedOver, "移交"}}
 
-// ProjectReport is how far works have come on a day, with its pictures.
+// ProjectReport is a progress report on a project's works for one day, with attached photos.
 type ProjectReport struct {
 	ID         string `gorm:"primaryKey"`
 	ProjectID  string
 	OnDate     quantity.Date
 	WorksDone  int
 	Paid       int
-	PaidGiven  bool // as in a Project
+	PaidGiven  bool // Paid was entered, even if it is 0
 	Words      string
 	StaffID    string
-	Department string // whose account it was; empty for the office's own
+	Department string // the department whose account made the report; empty for the office's own
 	MadeAt     time.Time
 
 	CorrectedAt *time.Time
 }
 
-// ProjectProblem is something to be put right (问题清单), until it is closed (销号).
+// ProjectProblem is an entry on a project's list of problems (问题清单). It stays open until it is closed (销号).
 type ProjectProblem struct {
 	ID          string `gorm:"primaryKey"`
 	ProjectID   string
 	Words       string
-	Owner       string // who is to put it right
+	Owner       string // who is responsible for fixing the problem
 	DueOn       quantity.Date
 	OpenedBy    string
 	OpenedAt    time.Time
@@ -332,7 +331,7 @@ type ProjectProblem struct {
 	ClosedAt    *time.Time
 }
 
-// ProjectPaper is a paper of a project; its pages are attached to it.
+// ProjectPaper is a project document. Its pages are attached as files.
 type ProjectPaper struct {
 	ID        string `gorm:"primaryKey"`
 	ProjectID string
@@ -342,31 +341,31 @@ type ProjectPaper struct {
 	StaffID   string
 	EnteredAt time.Time
 
-	Department string // whose account filed it; empty for the office's own
+	Department string // the department whose account filed the document; empty for the office's own
 	Readers    PaperReaders
 }
 
-// PaperReaders says who may open a paper.
+// PaperReaders says who may open a project document.
 type PaperReaders string
 
-// The readers.
+// The reader groups of a project document.
 const (
-	AllReaders    PaperReaders = "all"    // whoever sees the project
-	OfficeReaders PaperReaders = "office" // street and community, because it names residents
+	AllReaders    PaperReaders = "all"    // everyone who can see the project
+	OfficeReaders PaperReaders = "office" // street and community only, because the document names residents
 )
 
-// PaperReaderWords are the office's words for them.
+// PaperReaderWords maps each reader group of a project document to its Chinese label.
 var PaperReaderWords = map[PaperReaders]string{AllReaders: "街道、社区、项目的部门和县级", OfficeReaders: "仅街道和社区"}
 
-// IsHiddenFrom reports whether a caller may know no more of the paper than its kind and day.
+// IsHiddenFrom reports whether the caller may see only the document's kind and date.
 func (p *ProjectPaper) IsHiddenFrom(caller Caller) bool {
 	return p.Readers == OfficeReaders && !caller.May(RevealPerson)
 }
 
-// PaperKind is what sort of paper it is.
+// PaperKind is the type of a project document.
 type PaperKind string
 
-// The kinds.
+// The kinds of project document.
 const (
 	ApprovalPaper   PaperKind = "approval"          // 立项批复
 	BudgetReview    PaperKind = "budget_review"     // 施工图预算评审
@@ -377,8 +376,7 @@ const (
 	OtherPaper      PaperKind = "other"
 )
 
-// ProjectDay is what is worked on one day, in a stairwell or in all of the
-// estate, for those who live there.
+// ProjectDay tells residents which works take place on one day in their stairwell, building or estate.
 type ProjectDay struct {
 	ID         string `gorm:"primaryKey"`
 	ProjectID  string
@@ -391,8 +389,8 @@ type ProjectDay struct {
 	EnteredAt  time.Time
 }
 
-// ProjectStep is a step that was completed. One that the county let pass says
-// why, and what it lacked.
+// ProjectStep records a completed step of a project. If the county waived its conditions (放行), it also holds the reason
+// and the unmet conditions.
 type ProjectStep struct {
 	ProjectID  string       `gorm:"primaryKey"`
 	Step       project.Step `gorm:"primaryKey"`
@@ -402,20 +400,20 @@ type ProjectStep struct {
 	Lacked     []project.Gap `gorm:"serializer:json"`
 }
 
-// EstateManagement is how an estate is kept after its renewal (长效管理).
+// EstateManagement records how an estate is managed after its renewal (长效管理).
 //
 // Law: 金府办〔2021〕140号 二(五).
 type EstateManagement struct {
 	EstateID      string `gorm:"primaryKey"`
 	AreaCode      string
 	Mode          ManagementMode
-	FromResidents quantity.Fen // 居民缴费, a year
-	FromCommon    quantity.Fen // 公共收益, a year
-	FeeMonthly    quantity.Fen // of a home, a month; 0 for none
-	FeeArea       quantity.Fen // of a square metre, a month; 0 for none
+	FromResidents quantity.Fen // residents' fees (居民缴费) per year
+	FromCommon    quantity.Fen // income from common parts (公共收益) per year
+	FeeMonthly    quantity.Fen // monthly fee per home; 0 for none
+	FeeArea       quantity.Fen // monthly fee per square metre; 0 for none
 	Services      []string     `gorm:"serializer:json"` // 菜单式购买社会服务
 	Company       string
-	MotionID      string // the owners' vote that hired it, or chose the mode
+	MotionID      string // the owners' vote that hired the company or chose the mode
 	Source        RecordSource
 	BeginsOn      quantity.Date
 	EndsOn        quantity.Date
@@ -423,26 +421,27 @@ type EstateManagement struct {
 	StaffID       string
 	UpdatedAt     time.Time
 
-	OutsideRecordID string // the outside record of the vote that hired the company; empty for none
+	OutsideRecordID string // the record of an offline vote that hired the company; empty for none
 }
 
-// ManagementMode says who looks after an estate. The policy names the first two; owners can choose only those.
+// ManagementMode says who manages an estate. The policy names self-management and a property company; owners can choose
+// only those two.
 type ManagementMode string
 
-// The modes.
+// The management modes of an estate.
 const (
 	SelfManaged    ManagementMode = "self"    // 居民自治管理
 	CompanyManaged ManagementMode = "company" // 物业公司管理
 
 	CommunityManaged ManagementMode = "community" // 社区托管
-	EmployerManaged  ManagementMode = "employer"  // 原产权单位管理; Company names it
+	EmployerManaged  ManagementMode = "employer"  // 原产权单位管理; the unit's name is in Company
 )
 
-// ManagementModes lists the modes in their order.
+// ManagementModes lists the management modes in order.
 var ManagementModes = []ManagementMode{SelfManaged, CompanyManaged, CommunityManaged, EmployerManaged}
 
-// ResidentBody is a 业主委员会 or 居民自治小组 on record, with how many members it
-// has; its papers are attached to it.
+// ResidentBody is a registered owners' committee (业主委员会) or residents' self-management group (居民自治小组), with its number
+// of members. Its documents are attached to it.
 type ResidentBody struct {
 	ID         string `gorm:"primaryKey"`
 	EstateID   string
@@ -451,20 +450,20 @@ type ResidentBody struct {
 	Name       string
 	Members    int
 	SetUpOn    quantity.Date
-	RecordedOn quantity.Date // 备案; empty until then
-	EndedOn    quantity.Date // empty while it stands
+	RecordedOn quantity.Date // the day of filing (备案); empty until then
+	EndedOn    quantity.Date // empty while the body exists
 	TermEndsOn quantity.Date // the last day of its term; empty when not known
-	MotionID   string        // the owners' vote that elected it
+	MotionID   string        // the owners' vote that elected the body
 	Source     RecordSource
 	Words      string
 	StaffID    string
 	EnteredAt  time.Time
 }
 
-// BodyKind is a kind of residents' body.
+// BodyKind says whether a residents' body is an owners' committee or a self-management group.
 type BodyKind string
 
-// The kinds.
+// The kinds of residents' body.
 const (
 	Committee BodyKind = "committee" // 业主委员会
 	SelfGroup BodyKind = "group"     // 居民自治小组

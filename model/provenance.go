@@ -2,9 +2,9 @@ package model
 
 import "time"
 
-// Provenance is from when the figures of a paper are, and who made it.
+// Provenance says when a document's data was taken, who produced the document and which office issues it.
 type Provenance struct {
 	At   time.Time
 	By   string
-	Unit string // in whose name it goes out, and whose seal it bears: 石岭社区居民委员会
+	Unit string // the issuing office, whose stamp the document bears, such as 石岭社区居民委员会
 }

@@ -7,7 +7,7 @@ type RecordCorrection struct {
 	ID       string `gorm:"primaryKey"`
 	Kind     string
 	RecordID string
-	ParentID string // once the record is withdrawn: the id or area code of what it belonged to
+	ParentID string // set once the record is withdrawn: the ID or area code of its parent
 	Content  string // encrypted JSON: the reason, and each field before and after
 	StaffID  string
 	At       time.Time

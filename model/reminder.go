@@ -2,8 +2,8 @@ package model
 
 import "time"
 
-// MotionReminder is word of a motion that falls due by the clock, told in the
-// background: Reached is the last resident who has it.
+// MotionReminder is a scheduled notification about a motion, sent in the background. Reached is the last resident
+// notified so far.
 type MotionReminder struct {
 	MotionID string       `gorm:"primaryKey"`
 	Kind     ReminderKind `gorm:"primaryKey"`
@@ -13,10 +13,10 @@ type MotionReminder struct {
 	DoneAt   *time.Time
 }
 
-// ReminderKind is what residents are told of a motion, and when.
+// ReminderKind is the occasion on which residents are notified about a motion.
 type ReminderKind string
 
-// The reminders; those of the close go to who has not taken part.
+// The kinds of motion reminder. The closing reminders go to voters who have not voted yet.
 const (
 	RemindOpened    ReminderKind = "opened"
 	RemindClosing48 ReminderKind = "closing_48h"

@@ -6,40 +6,41 @@ import (
 	"gongdi/model/quantity"
 )
 
-// Representation is why somebody who is not the registered owner votes in an
-// owner's place, not as their agent: entered with its papers by one member of
-// staff, approved by another.
+// Representation is the right of somebody other than the registered owner, such as a guardian or heir, to vote in the
+// owner's place without being an agent (代表资格). One member of staff enters it with its documents, and another approves
+// it.
 //
-// Law: Civil Code arts 23, 34 (guardians), 61 (organisations), 230 (heirs);
-// interpretation of 2020 art. 1 para. 2 (lawful possession before registration).
+// Law: Civil Code arts 23, 34 (guardians), 61 (organisations), 230 (heirs); interpretation of 2020 art. 1 para. 2
+// (lawful possession before registration).
 type Representation struct {
 	ID         string `gorm:"primaryKey"`
 	EstateID   string
 	AreaCode   string
 	PropertyID string
-	OwnerID    string // who is represented; empty for all owners of the home
+	OwnerID    string // the owner who is represented; empty for all owners of the home
 	Basis      Basis
-	DiedOn     quantity.Date // of the owner whom an heir follows; may be empty
-	Name       string        // sealed
-	Phone      string        // sealed
+	DiedOn     quantity.Date // for an heir: the day the owner died; may be empty
+	Name       string        // stored encrypted
+	Phone      string        // stored encrypted
 	PhoneIndex string
-	Words      string // what the basis is and which papers show it; sealed
+	Words      string // description of the legal basis and its supporting documents; encrypted
 	Status     RepresentationStatus
-	ResidentID string // empty for whoever votes on paper only
+	ResidentID string // empty for a representative who votes on paper only
 	UntilAt    *time.Time
 	EnteredBy  string
 	EnteredAt  time.Time
-	DecidedBy  string // who approved or refused it
+	DecidedBy  string // who approved or refused the representation
 	DecidedAt  *time.Time
-	EndedBy    string // empty where the term or a change of owners ended it
+	EndedBy    string // empty if it expired or a change of owners ended it
 	EndedAt    *time.Time
-	Reason     string `gorm:"serializer:encrypted" vault:"representation.reason"` // of the refusal or the end
+	// reason for refusing or ending the representation
+	Reason string `gorm:"serializer:encrypted" vault:"representation.reason"`
 }
 
-// Basis is on what somebody votes in an owner's place.
+// Basis is the legal basis on which a representative votes in an owner's place.
 type Basis string
 
-// The bases.
+// The legal bases of a representation.
 const (
 	BasisGuardian     Basis = "guardian"     // 监护人
 	BasisOrganisation Basis = "organisation" // 法人、非法人组织的代表人
@@ -48,7 +49,7 @@ const (
 	BasisPossessor    Basis = "possessor"    // 合法占有、尚未登记
 )
 
-// RepresentationStatus is where a representation stands.
+// RepresentationStatus is the status of a representation (代表资格).
 type RepresentationStatus string
 
 // The states of a representation.
@@ -59,15 +60,15 @@ const (
 	RepresentationEnded   RepresentationStatus = "ended"
 )
 
-// BarredAgent is somebody who may not cast for owners (不得担任代理人): of the
-// office, or of the estate's property company.
+// BarredAgent is a person who may not vote as an agent for owners (不得担任代理人): staff of the office or of the estate's
+// property company.
 type BarredAgent struct {
 	ID         string `gorm:"primaryKey"`
 	AreaCode   string
 	PhoneIndex string
-	Phone      string // sealed
-	Name       string // sealed
-	Why        string // staff, property_company
+	Phone      string // stored encrypted
+	Name       string // stored encrypted
+	Why        string // "staff" or "property_company"
 	NamedBy    string
 	NamedAt    time.Time
 }

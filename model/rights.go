@@ -2,107 +2,109 @@ package model
 
 import "slices"
 
-// Right is one thing that an account may be allowed to do. The table below is
-// the only place that says which role has which; areas narrow it further.
+// Right is a permission of a staff account. The rights table is the only place that assigns permissions to roles; an
+// account's area restricts them further.
 type Right string
 
-// The rights of the office.
+// The permissions of staff accounts.
 const (
-	ReadOwnAccount Right = "own_account"   // oneself: session, password
-	ReadAreas      Right = "areas.read"    // the tree of areas
-	ReadRegistry   Right = "registry.read" // estates, buildings, homes, masked owners
+	ReadOwnAccount Right = "own_account"   // manage one's own session and password
+	ReadAreas      Right = "areas.read"    // read the tree of areas
+	ReadRegistry   Right = "registry.read" // read estates, buildings, homes and masked owners
 	EditRegistry   Right = "registry.edit" // complete and correct homes
-	ImportRoster   Right = "roster.import" // owners' lists
-	RevealPerson   Right = "person.reveal" // full name, number, phone; logged
+	ImportRoster   Right = "roster.import" // import owners' lists
+	RevealPerson   Right = "person.reveal" // see a person's full name, ID number and phone; logged
 	DecideBindings Right = "bindings.decide"
 	ReadMotions    Right = "motions.read"
 	DraftMotions   Right = "motions.draft"   // write, change, copy, delete drafts
 	ConductMotions Right = "motions.conduct" // publish, extend, cancel, close
-	ReadVoters     Right = "voters.read"     // doors to visit: who took part, never what
-	VisitDoors     Right = "doors.visit"     // visits and deliveries
+	ReadVoters     Right = "voters.read"     // see which voters took part, never how they voted
+	VisitDoors     Right = "doors.visit"     // record home visits and ballot deliveries
 	EnterPaper     Right = "paper.enter"
-	CheckPaper     Right = "paper.check"  // second checks, conflicts, disputes
-	PrintPapers    Right = "papers.print" // with owners' names; logged
-	AssignGrid     Right = "grid.assign"  // who of the grid looks after which building
+	CheckPaper     Right = "paper.check"  // confirm paper ballots; resolve conflicts and disputes
+	PrintPapers    Right = "papers.print" // print documents with owners' names; logged
+	AssignGrid     Right = "grid.assign"  // assign buildings to grid workers
 	ReadTally      Right = "tally.read"
-	ExportResult   Right = "result.export" // announcement and workbook
+	ExportResult   Right = "result.export" // export a result's announcement and workbook
 	ExportEvidence Right = "evidence.export"
-	AnswerEvidence Right = "evidence.answer" // owners' requests for the bundle
+	AnswerEvidence Right = "evidence.answer" // answer owners' requests for the evidence bundle
 	ReadAudit      Right = "audit.read"
 	UploadFiles    Right = "files.upload"
 	ManageAccounts Right = "accounts.manage"
 	ManageAreas    Right = "areas.manage"        // add and rename streets and communities
-	ManageCounty   Right = "county.manage"       // policy, eligible years, ranks
-	ReadSystem     Right = "system.read"         // status and backups
-	ManageSystem   Right = "system.manage"       // backups and WeChat
-	ReadBackupGap  Right = "backup_warning.read" // that there is no recent backup, and no more
+	ManageCounty   Right = "county.manage"       // set the county's policy, eligible years and ranks
+	ReadSystem     Right = "system.read"         // see system status and backups
+	ManageSystem   Right = "system.manage"       // manage backups and WeChat settings
+	ReadBackupGap  Right = "backup_warning.read" // see only the warning that there is no recent backup
 	ReadCalendar   Right = "calendar.read"
 	TendMessages   Right = "messages.tend"
 	WriteNotices   Right = "notices.write"
 	ReadNotices    Right = "notices.read"
-	EditCalendar   Right = "calendar.edit" // a year's holidays
-	CheckContent   Right = "content.check" // what residents wrote for others to see
+	EditCalendar   Right = "calendar.edit" // edit a year's holidays
+	CheckContent   Right = "content.check" // moderate residents' content that others will see
 
-	HandleEndings  Right = "endings.handle" // each kind also needs its own right
-	ReviewEndings  Right = "endings.review" // settle what an ending leaves open
+	HandleEndings  Right = "endings.handle" // register changes (变更登记); each kind also needs its own right
+	ReviewEndings  Right = "endings.review" // resolve the follow-up tasks of a registered change
 	AnnulDecisions Right = "motions.annul"
 	MoveEstates    Right = "registry.move"
 
-	ReadComplaints  Right = "complaints.read"    // a department: its own
-	FileComplaints  Right = "complaints.file"    // for those who call or walk in
-	ConductCases    Right = "complaints.conduct" // accept, assign, decide, merge, supervise
-	HandleCases     Right = "complaints.handle"  // take, return, extend, answer
+	ReadComplaints  Right = "complaints.read"    // read cases; a department sees only its own
+	FileComplaints  Right = "complaints.file"    // file cases for people who call or walk in
+	ConductCases    Right = "complaints.conduct" // accept, assign, decide, merge and supervise cases
+	HandleCases     Right = "complaints.handle"  // take, return, extend and answer cases
 	CallBackCases   Right = "complaints.call_back"
 	MarkDangers     Right = "complaints.mark_danger"
-	RevealCase      Right = "complaints.reveal" // contact and full words; logged
+	RevealCase      Right = "complaints.reveal" // see a case's contact details and full text; logged
 	ReadCaseFigures Right = "complaints.figures"
-	SetRouting      Right = "complaints.routing" // departments, categories, terms
+	SetRouting      Right = "complaints.routing" // set departments, categories and time limits
 	ReadRouting     Right = "routing.read"
 	MediateCases    Right = "complaints.mediate"
 	ReadDepartments Right = "departments.read"
-	ReadLifts       Right = "lifts.read"    // intents by home, variants, who has signed
-	PlanLifts       Right = "lifts.plan"    // write and change variants, tie them to a vote
-	SignLifts       Right = "lifts.sign"    // enter and confirm what was signed on paper
-	EditPresets     Right = "lifts.presets" // tables of coefficients to begin from
-	ReadFunds       Right = "funds.read"    // pledges, vouchers, the ledger
+	ReadLifts       Right = "lifts.read"    // read intents by home, lift plans and signatures
+	PlanLifts       Right = "lifts.plan"    // write and change lift plans, and link them to a vote
+	SignLifts       Right = "lifts.sign"    // enter and confirm signatures on paper
+	EditPresets     Right = "lifts.presets" // edit the preset tables of floor coefficients
+	ReadFunds       Right = "funds.read"    // read pledges, vouchers and the ledger
 	KeepFunds       Right = "funds.keep"    // enter pledges and vouchers
-	CheckFunds      Right = "funds.check"   // book what another entered
+	CheckFunds      Right = "funds.check"   // book vouchers that another person entered
 
-	ReadAssessments    Right = "assessments.read"    // a community and a department: their own line
-	ConductAssessments Right = "assessments.conduct" // weights, items by hand, freeze, answer, supervise, meet
+	ReadAssessments Right = "assessments.read" // read assessments; a community or department sees only its own score
+	// set weights, adjust scores, freeze tables, answer objections, record visits and meetings
+	ConductAssessments Right = "assessments.conduct"
 	ObjectAssessments  Right = "assessments.object"
-	FollowDecisions    Right = "decisions.follow" // say that one's own is done
+	FollowDecisions    Right = "decisions.follow" // mark one's own assigned decisions as done
 
 	ReadSurveys      Right = "surveys.read"
-	WriteSurveys     Right = "surveys.write"   // draft, publish, close, open the figures
-	EnterSurveys     Right = "surveys.enter"   // answers and visits at the door
-	ReadSurveyCounts Right = "surveys.figures" // never what one household answered
-	ExportSurveys    Right = "surveys.export"  // answers in words, coded data; logged
+	WriteSurveys     Right = "surveys.write"   // draft, publish and close surveys, and publish their results
+	EnterSurveys     Right = "surveys.enter"   // enter answers and visits made door to door
+	ReadSurveyCounts Right = "surveys.figures" // read survey statistics, never one household's answers
+	ExportSurveys    Right = "surveys.export"  // export free-text answers and coded data; logged
 
-	ReadTodo      Right = "todo.read"      // what waits for the caller today, on the screen and on paper
-	ReadOverview  Right = "overview.read"  // figures of an area, no people
-	ExportReports Right = "reports.export" // papers that go upward; logged
-	ExportDossier Right = "dossier.export" // an estate's whole file (一小区一档); logged
+	ReadTodo      Right = "todo.read"      // read one's tasks for today, on screen and on paper
+	ReadOverview  Right = "overview.read"  // read an area's statistics, without personal data
+	ExportReports Right = "reports.export" // export reports for higher offices; logged
+	ExportDossier Right = "dossier.export" // export an estate's whole file (一小区一档); logged
 
-	JudgeEstates    Right = "estates.judge"     // enter what was found of an estate
-	ReadCandidates  Right = "candidates.read"   // which estates the policy is for, and why
-	ReadProjects    Right = "projects.read"     // a department: those it carries out or is named for
-	KeepProjects    Right = "projects.keep"     // the ledger's entries
+	JudgeEstates   Right = "estates.judge"   // enter findings on an estate's eligibility
+	ReadCandidates Right = "candidates.read" // see which estates are eligible for renewal, and why
+	// read projects; a department sees those that it carries out or is named for
+	ReadProjects    Right = "projects.read"
+	KeepProjects    Right = "projects.keep"     // edit the entries of the project ledger
 	AssignProjects  Right = "projects.assign"   // name a project's departments
-	RecordProjects  Right = "projects.record"   // papers and acceptance; a department: where it is named
-	ReportProjects  Right = "projects.report"   // progress, pictures, problems, the works of a day
-	CompleteSteps   Right = "projects.complete" // close one of the five steps
-	ImportProjects  Right = "projects.import"   // an existing ledger in Excel
-	ExportProjects  Right = "projects.export"   // the ledger in Excel
-	SettleKeeping   Right = "management.settle" // long-term management of an estate
+	RecordProjects  Right = "projects.record"   // enter documents and acceptance; a department only where it is named
+	ReportProjects  Right = "projects.report"   // report progress, photos, problems and daily works
+	CompleteSteps   Right = "projects.complete" // complete one of a project's five steps
+	ImportProjects  Right = "projects.import"   // import an existing project ledger from Excel
+	ExportProjects  Right = "projects.export"   // export the project ledger to Excel
+	SettleKeeping   Right = "management.settle" // record an estate's long-term management
 	ReadManagements Right = "management.read"
 
-	SetCommitteeRules Right = "management.set" // a street's periods and sizes
+	SetCommitteeRules Right = "management.set" // set a street's time limits and sizes for committees
 
 	ReadSchemes   Right = "schemes.read"
-	WriteSchemes  Right = "schemes.write"     // draft, publish, tie to a vote, withdraw
-	EditCatalogue Right = "schemes.catalogue" // classes and contents
-	RunExports    Right = "exports.run"       // long exports, each with the right of its kind
+	WriteSchemes  Right = "schemes.write"     // draft, publish and withdraw schemes, and link them to a vote
+	EditCatalogue Right = "schemes.catalogue" // edit the catalogue of renewal works and their classes
+	RunExports    Right = "exports.run"       // run long exports; each kind also needs its own right
 	Search        Right = "search"
 )
 
@@ -205,15 +207,17 @@ var rights = map[Right][]Role{
 	Search:        {RoleStreet, RoleCommunity, RoleGrid, RoleDepartment, RoleCounty},
 }
 
-// sharedRights reach every street of an installation, so that one street of several has none of them.
+// sharedRights are the permissions that affect every street of an installation. An account of one street among several
+// has none of them.
 var sharedRights = []Right{ManageCounty, ReadSystem, ManageSystem, EditCalendar}
 
-// May reports whether a member of staff has a right where they act.
+// May reports whether the caller's role has the permission. Installation-wide permissions are denied to an account of
+// one street among several.
 func (c Caller) May(right Right) bool {
 	return c.Role.May(right) && (!c.AmongStreets || !slices.Contains(sharedRights, right))
 }
 
-// Rights lists what a member of staff may do, in the order of the alphabet.
+// Rights returns the caller's permissions in alphabetical order.
 func (c Caller) Rights() []Right {
 	var own []Right
 	for right := range rights {
@@ -225,11 +229,10 @@ func (c Caller) Rights() []Right {
 	return own
 }
 
-// May reports whether a role has a right at all.
+// May reports whether the role has the permission, regardless of area.
 func (r Role) May(right Right) bool { return slices.Contains(rights[right], r) }
 
-// Covers reports whether an area lies in the part of the division that a
-// member of staff acts in.
+// Covers reports whether the caller is a member of staff whose area contains the given area.
 func (c Caller) Covers(areaCode string) bool {
 	return c.Kind == StaffSession && Within(areaCode, c.AreaCode)
 }

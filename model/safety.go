@@ -2,42 +2,42 @@ package model
 
 import "time"
 
-// SafetyCheck is one text or picture of a resident that others would see, and
-// whether it may be shown (内容安全).
+// SafetyCheck is the moderation record (内容安全) of one text or picture that other residents would see. It says whether
+// the content may be shown.
 type SafetyCheck struct {
 	ID        string `gorm:"primaryKey"`
-	AboutType string // what it is part of
+	AboutType string // type of the record that the content belongs to
 	AboutID   string
-	Part      string // "words", or a file's id
+	Part      string // "words" for the text, or a picture's file ID
 	Kind      SafetyKind
 	AreaCode  string
-	AuthorID  string // the resident; empty for what the office entered
-	Words     string // sealed; empty for a picture
+	AuthorID  string // the resident; empty for content that the office entered
+	Words     string // the text, encrypted; empty for a picture
 	State     SafetyState
-	Cause     SafetyCause // why a person has to look, or why it passed without the platform
-	Label     int         // the platform's
-	TraceID   string      // of a picture that is being judged
+	Cause     SafetyCause // why a person must review it, or why it passed without WeChat's check
+	Label     int         // WeChat's label code
+	TraceID   string      // WeChat's trace ID for a picture that is being checked
 	Tries     int
-	NextAt    *time.Time // when it is taken up again, while it is pending
+	NextAt    *time.Time // time of the next attempt, while the check is pending
 	MadeAt    time.Time
 	DecidedAt *time.Time
-	DecidedBy string // the member of staff; empty when the platform decided
-	Reason    string `gorm:"serializer:encrypted" vault:"safety_check.reason"` // of a refusal, for the author
+	DecidedBy string // the member of staff; empty if WeChat decided
+	Reason    string `gorm:"serializer:encrypted" vault:"safety_check.reason"` // reason for a refusal, shown to the author
 }
 
-// SafetyKind is what is checked.
+// SafetyKind says whether moderated content is a text or a picture.
 type SafetyKind string
 
-// The kinds.
+// The kinds of moderated content.
 const (
 	SafetyText    SafetyKind = "text"
 	SafetyPicture SafetyKind = "picture"
 )
 
-// SafetyState is where a check stands. Only what passed is shown to others.
+// SafetyState is the status of a moderation check (内容审核). Only content that passed is shown to others.
 type SafetyState string
 
-// The states. Review and risky are the platform's words; a person decides both.
+// The states of a moderation check. "review" and "risky" are WeChat's verdicts; in both cases a person decides.
 const (
 	SafetyPending SafetyState = "pending"
 	SafetyPass    SafetyState = "pass"
@@ -46,20 +46,20 @@ const (
 	SafetyRefused SafetyState = "refused"
 )
 
-// SafetyCause is why a check waits for a person, or was not asked for.
+// SafetyCause is why content awaits manual moderation, or why WeChat's check was skipped.
 type SafetyCause string
 
-// The causes.
+// The causes of manual or skipped moderation.
 const (
-	CausePlatform  SafetyCause = "platform"   // it says so
-	CauseDown      SafetyCause = "down"       // it gives no answer
-	CauseNoVerdict SafetyCause = "no_verdict" // none came within half an hour
-	CauseNotJudged SafetyCause = "not_judged" // it does not judge this
-	CauseOffice    SafetyCause = "office"     // a member of staff entered it
+	CausePlatform  SafetyCause = "platform"   // WeChat flagged the content
+	CauseDown      SafetyCause = "down"       // WeChat does not respond
+	CauseNoVerdict SafetyCause = "no_verdict" // no verdict arrived within half an hour
+	CauseNotJudged SafetyCause = "not_judged" // WeChat does not check this content
+	CauseOffice    SafetyCause = "office"     // a member of staff entered the content
 )
 
-// PlatformEvent is a push that was taken, so that it is not taken twice; of a
-// verdict also what it said, until the picture it is about is known.
+// PlatformEvent records an event received from WeChat, so that it is not processed twice. For a moderation verdict it
+// also stores the result until the matching picture is known.
 type PlatformEvent struct {
 	EventKey string `gorm:"primaryKey"`
 	TraceID  string

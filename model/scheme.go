@@ -7,37 +7,37 @@ import (
 	"gongdi/model/rule/scheme"
 )
 
-// Scheme is how an estate, a building or a stairwell is to be renovated
-// (改造方案). What it says is in its versions; each place has one that stands.
+// Scheme is the renewal plan for an estate, a building or a stairwell (改造方案). Its content is in SchemeVersion. Each
+// place has at most one active scheme.
 //
 // Law: 金府办〔2021〕140号 三(一), 「一区一个方案、一栋一个方案，一个单元一个方案」.
 type Scheme struct {
 	ID         string `gorm:"primaryKey"`
-	Slot       string // keeps a place's standing scheme one
+	Slot       string // unique key that allows only one active scheme per place
 	EstateID   string
 	AreaCode   string
 	ScopeType  ScopeType
 	ScopeID    string
 	ScopeLabel string // "金园小区3栋1单元"
-	Version    int    // the present one, from 1
-	Published  int    // the latest that residents may read; 0 for none
+	Version    int    // the current version, from 1
+	Published  int    // the latest version that residents may read; 0 for none
 	Stage      SchemeStage
 	CreatedBy  string
 	CreatedAt  time.Time
 	UpdatedAt  time.Time
 }
 
-// SchemeStage is whether a scheme still stands.
+// SchemeStage says whether a scheme is active or withdrawn.
 type SchemeStage string
 
-// The stages.
+// The stages of a scheme.
 const (
 	SchemeOpen      SchemeStage = "open"
 	SchemeWithdrawn SchemeStage = "withdrawn"
 )
 
-// SchemeVersion is a scheme as it read from one change to the next. Once
-// published it is never changed, but for its title and the motion that votes on it.
+// SchemeVersion is one version of a renewal scheme. After publication it never changes, except for its title and the
+// motion that votes on it.
 type SchemeVersion struct {
 	SchemeID    string `gorm:"primaryKey"`
 	Version     int    `gorm:"primaryKey"`
@@ -48,34 +48,34 @@ type SchemeVersion struct {
 	StartsOn    quantity.Date
 	EndsOn      quantity.Date
 	Drawings    []SchemeDrawing `gorm:"serializer:json"`
-	Estimate    quantity.Fen    // of what is planned
-	Funds       quantity.Fen    // planned for it
-	Digest      string          // of a published one: what is voted on
-	MotionID    string          // the owners' vote on it
-	Reason      string          // why it replaced the one before
+	Estimate    quantity.Fen    // estimated cost of the planned works
+	Funds       quantity.Fen    // the funds planned for this version
+	Digest      string          // digest of a published version; this is what owners vote on
+	MotionID    string          // the owners' vote on this version
+	Reason      string          // why this version replaced the previous one
 	PublishedBy string
 	PublishedAt *time.Time
 	CreatedBy   string
 	CreatedAt   time.Time
 
-	PublishedTitle string     // the title that the digest is of, when Title was corrected since
-	CorrectedAt    *time.Time // the last time
+	PublishedTitle string     // the title covered by Digest, if Title was corrected afterwards
+	CorrectedAt    *time.Time // time of the last correction
 
-	Homes                int  // in the scope at publication; 0 in a draft and in older rows
+	Homes                int  // number of homes in the scope at publication; 0 in a draft and in older rows
 	CollectionPassedOver bool // the office does not collect the residents' part for now (暂不筹资)
 }
 
 // SchemeDrawing is a drawing with its name (图纸).
 type SchemeDrawing struct{ FileID, Title string }
 
-// SchemeLine is one content in one version, with the words that the catalogue
-// had for it then.
+// SchemeLine is one kind of work (改造内容) in one version of a scheme, with the names that the catalogue had for it at
+// that time.
 type SchemeLine struct {
 	SchemeID  string `gorm:"primaryKey"`
 	Version   int    `gorm:"primaryKey"`
 	Code      string `gorm:"primaryKey"`
 	Position  int
-	Part      int // of the policy's six contents
+	Part      int // which of the policy's six parts the work belongs to
 	ClassCode string
 	ClassName string
 	Name      string
@@ -86,38 +86,37 @@ type SchemeLine struct {
 	Note      string
 }
 
-// Amount is so much of its unit as is meant.
+// Amount returns the line's quantity of work, with its unit.
 func (l *SchemeLine) Amount() quantity.Amount {
 	return quantity.Amount{Hundredths: l.Quantity, Unit: l.Unit}
 }
 
-// SchemeFund is money that is meant for a version of a scheme: of one content,
-// or of all.
+// SchemeFund is money planned for one version of a scheme, either for one kind of work or for the whole scheme.
 type SchemeFund struct {
 	SchemeID string `gorm:"primaryKey"`
 	Version  int    `gorm:"primaryKey"`
 	Position int    `gorm:"primaryKey"`
 	Source   Source
-	Content  string // the code of one; empty for the whole
+	Content  string // code of one kind of work; empty for the whole scheme
 	Amount   quantity.Fen
-	Ground   FiscalGround // of the treasury's
+	Ground   FiscalGround // the ground for using treasury money
 	Note     string
 }
 
-// SchemeClass is a class of contents: 基础类, 完善类, 提升类, as the office's own
-// data, for a province may have others.
+// SchemeClass is a class of renewal works, such as 基础类, 完善类 or 提升类. The classes are editable data, because a province
+// may have others.
 //
 // Law: 国办发〔2020〕23号 二(二).
 type SchemeClass struct {
 	Code      string `gorm:"primaryKey"`
 	Name      string
 	Position  int
-	ComesLast bool // only comfort: what should not be paid before safety
+	ComesLast bool // comfort works only, which should not be funded before safety works
 	UpdatedBy string
 	UpdatedAt time.Time
 }
 
-// SchemeContent is an entry of the catalogue of contents.
+// SchemeContent is one kind of renewal work in the catalogue (改造内容).
 //
 // Law: 金府办〔2021〕140号 二(二) names six parts.
 type SchemeContent struct {
@@ -127,22 +126,22 @@ type SchemeContent struct {
 	Name        string
 	Unit        string
 	Position    int
-	Categories  string // of complaints that speak for it, apart by spaces
+	Categories  string // space-separated case categories that indicate a need for this work
 	Underground bool   // 先地下，后地上
 	Safety      bool   // 先解决房屋安全
-	Retired     bool   // no longer offered; versions that name it keep it
+	Retired     bool   // no longer offered; existing scheme versions still include it
 	UpdatedBy   string
 	UpdatedAt   time.Time
 }
 
-// SchemeParts are the policy's six contents, from 1.
+// SchemeParts are the names of the six parts of renewal work in the policy. Parts are numbered from 1.
 //
 // Law: 金府办〔2021〕140号 二(二).
 var SchemeParts = []string{
 	"小区内基础设施的更新改造", "小区内服务设施的更新改造", "小区内房屋公共区域的修缮改造", "建筑节能改造", "加装电梯等上下楼设施", "小区安全系统的改造",
 }
 
-// SchemeMatter is what notices and motions say a version of a scheme is.
+// SchemeMatter returns the Matter by which notices and motions refer to one version of a scheme.
 func SchemeMatter(id string, version int) Matter {
 	return Matter{Type: "scheme", ID: id, Version: version}
 }

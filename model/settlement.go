@@ -7,20 +7,21 @@ import (
 	"gongdi/model/rule/settle"
 )
 
-// LiftSettlement is a lift's final account (结算). It changes neither vote nor signatures.
+// LiftSettlement is a lift's final account (结算). It changes neither the vote nor the signatures.
 type LiftSettlement struct {
 	ID          string `gorm:"primaryKey"`
 	PlanID      string
 	Number      int // from 1, in the order of confirmation
 	Stage       SettlementStage
 	Reason      string
-	PlanVersion int            // whose shares were used; 0 if no agreement came into force
-	GivenUp     bool           // the plan was withdrawn
-	Bookings    int            // how many the ledger held
-	LiftEnd     LiftEnd        // when it was computed
-	LapsedBy    string         // the annulment, or else the plan, by which the lift has ended or resumed since
-	Struck      bool           // a signature or a top-up was struck or restored since
-	Outdated    bool           // as last reviewed; an account computes it anew
+	PlanVersion int     // the plan version whose shares were used; 0 if no agreement came into force
+	GivenUp     bool    // the plan was withdrawn
+	Bookings    int     // number of bookings in the ledger when the settlement was computed
+	LiftEnd     LiftEnd // why the lift had ended, if it had, when the settlement was computed
+	LapsedBy    string  // the annulment, or else the plan, by which the lift has since ended or resumed
+	Struck      bool    // a signature or top-up has since been invalidated or restored
+	// the settlement was out of date at the last review; recomputed when the lift's account is loaded
+	Outdated    bool
 	Basis       settle.Account `gorm:"serializer:json"`
 	Result      settle.Result  `gorm:"serializer:json"`
 	ComputedBy  string
@@ -29,18 +30,18 @@ type LiftSettlement struct {
 	ConfirmedAt *time.Time
 }
 
-// LiftEnd is why a lift has ended; it is empty while the lift goes on.
+// LiftEnd is the reason why a lift plan has ended. It is empty while the plan goes on.
 type LiftEnd string
 
-// The ends.
+// The reasons why a lift plan ends.
 const (
 	LiftEndWithdrawn    LiftEnd = "withdrawn"
-	LiftEndVoteEnded    LiftEnd = "vote_ended"    // annulled or replaced
-	LiftEndVoteLost     LiftEnd = "vote_lost"     // failed or cancelled
-	LiftEndOtherVariant LiftEnd = "other_variant" // is in force
+	LiftEndVoteEnded    LiftEnd = "vote_ended"    // the vote was annulled or replaced
+	LiftEndVoteLost     LiftEnd = "vote_lost"     // the vote failed or was cancelled
+	LiftEndOtherVariant LiftEnd = "other_variant" // another plan for the stairwell is in force
 )
 
-// LiftEndWords are the ends in the office's words.
+// LiftEndWords maps each reason why a lift plan ended to its Chinese label.
 var LiftEndWords = map[LiftEnd]string{
 	LiftEndWithdrawn:    "方案已撤回",
 	LiftEndVoteEnded:    "业主表决已撤销或被取代",
@@ -48,13 +49,13 @@ var LiftEndWords = map[LiftEnd]string{
 	LiftEndOtherVariant: "本单元另一个方案已经生效",
 }
 
-// IsByVote reports whether the lift has ended with its vote.
+// IsByVote reports whether the lift plan ended because its vote was annulled, replaced, lost or cancelled.
 func (e LiftEnd) IsByVote() bool { return e == LiftEndVoteEnded || e == LiftEndVoteLost }
 
-// SettlementStage is how far a settlement has come.
+// SettlementStage is the status of a lift's final account (结算).
 type SettlementStage string
 
-// The stages. A plan has at most one settlement that is confirmed.
+// The stages of a lift settlement. A plan has at most one confirmed settlement.
 const (
 	SettlementProposed  SettlementStage = "proposed"
 	SettlementConfirmed SettlementStage = "confirmed"
@@ -62,21 +63,22 @@ const (
 	SettlementDropped   SettlementStage = "dropped"
 )
 
-// TopUp is a home's acceptance of a part above its signed share (同意补缴), or its refusal.
+// TopUp is a home's acceptance or refusal to pay more than its signed lift share (同意补缴).
 type TopUp struct {
 	ID           string `gorm:"primaryKey"`
 	SettlementID string
 	PledgeID     string
-	Part         quantity.Fen  // the most that the home bears in all
-	ResidentID   string        // on the phone
-	EnteredBy    string        // of a paper
-	PaperID      string        // the acceptance that holds the scans; an earlier one if this was carried over
-	AcceptedOn   quantity.Date // or declined
+	Part         quantity.Fen  // the most that the home pays in total
+	ResidentID   string        // the resident who answered on the phone
+	EnteredBy    string        // the member of staff who entered an answer on paper
+	PaperID      string        // the TopUp to which the scans are attached; an earlier one if this was carried over
+	AcceptedOn   quantity.Date // the day of acceptance or refusal
 	Declined     bool
 	RevokedAt    *time.Time
 }
 
-// LiftWithdrawal is a request to withdraw a plan that holds money, until a second person repeats it.
+// LiftWithdrawal is a pending request to withdraw a lift plan that holds money. It takes effect when a second person
+// repeats it.
 type LiftWithdrawal struct {
 	PlanID      string `gorm:"primaryKey"`
 	Version     int
@@ -89,7 +91,7 @@ type LiftWithdrawal struct {
 // corrections that reverse no voucher, so that it counts as neither income nor a new expense.
 const Transfer VoucherKind = "transfer"
 
-// ShownKind tells a transfer from other corrections.
+// ShownKind returns the voucher's kind for display: Transfer for a correction that reverses no voucher, otherwise Kind.
 func (v *Voucher) ShownKind() VoucherKind {
 	if v.Kind == Reversal && v.Reverses == "" {
 		return Transfer

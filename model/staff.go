@@ -8,26 +8,26 @@ type Staff struct {
 	Username     string
 	Role         Role
 	AreaCode     string
-	Department   string // code of the department that one of role department acts for
-	Name         string // sealed
+	Department   string // for RoleDepartment: the code of the account's department
+	Name         string // stored encrypted
 	PasswordHash string
 	MustChange   bool
 	PasswordAt   time.Time
 	DisabledAt   *time.Time
 	CreatedAt    time.Time
-	// UnconfirmedBy is the administrator who made or reset it, until another
-	// one confirms that; empty when it may be used.
+	// UnconfirmedBy is the administrator who created or reset the account, until a second administrator confirms that. It
+	// is empty when the account may be used.
 	UnconfirmedBy string
-	FormerAreas   []FormerArea `gorm:"serializer:json"` // the oldest first
+	FormerAreas   []FormerArea `gorm:"serializer:json"` // the account's earlier areas, oldest first
 	// FormerPasswords are the hashes of the passwords before the present one, the newest first.
 	FormerPasswords []string `gorm:"serializer:json"`
 
-	TOTPSecret  string `gorm:"column:totp_secret"`  // sealed; empty when the account has no second factor
-	TOTPOffered string `gorm:"column:totp_offered"` // sealed; to be confirmed by a code
-	TOTPStep    int64  `gorm:"column:totp_step"`    // the last that was used
+	TOTPSecret  string `gorm:"column:totp_secret"`  // encrypted; empty if the account has no second factor
+	TOTPOffered string `gorm:"column:totp_offered"` // a new secret that awaits confirmation by a code; encrypted
+	TOTPStep    int64  `gorm:"column:totp_step"`    // the last TOTP time step that was used
 }
 
-// FormerArea is where an account worked until it was moved.
+// FormerArea is an area in which a staff account worked before it was moved.
 type FormerArea struct {
 	Code  string    `json:"code"`
 	Until time.Time `json:"until"`
@@ -43,19 +43,19 @@ func (s Staff) AreaAt(at time.Time) string {
 	return s.AreaCode
 }
 
-// TableName keeps the office's word.
+// TableName returns the table name for GORM, which is not pluralised.
 func (Staff) TableName() string { return "staff" }
 
-// Role is what an account is for.
+// Role is the role of a staff account, which determines its permissions.
 type Role string
 
-// The roles.
+// The staff roles.
 const (
-	RoleStreet     Role = "street"     // the whole street
-	RoleCommunity  Role = "community"  // one community
-	RoleGrid       Role = "grid"       // 网格员: doors, visits, papers
-	RoleDepartment Role = "department" // what is assigned to it
-	RoleCounty     Role = "county"     // figures, no list of people
+	RoleStreet     Role = "street"     // acts for the whole street
+	RoleCommunity  Role = "community"  // acts for one community
+	RoleGrid       Role = "grid"       // grid worker (网格员): home visits and paper ballots
+	RoleDepartment Role = "department" // handles the work assigned to one department
+	RoleCounty     Role = "county"     // sees statistics, but no lists of people
 	RoleAuditor    Role = "auditor"    // reads the audit log
 	RoleAdmin      Role = "admin"      // accounts and settings, no business data
 )
@@ -63,32 +63,32 @@ const (
 // Roles lists every role.
 var Roles = []Role{RoleStreet, RoleCommunity, RoleGrid, RoleDepartment, RoleCounty, RoleAuditor, RoleAdmin}
 
-// RoleWords are the office's words.
+// RoleWords maps each staff role to its Chinese label.
 var RoleWords = map[Role]string{
 	RoleStreet: "街道", RoleCommunity: "社区", RoleGrid: "网格员", RoleDepartment: "部门", RoleCounty: "县级",
 	RoleAuditor: "审计", RoleAdmin: "系统管理员",
 }
 
-// Caller is whoever a request comes from, as far as rights go. The zero value
-// is nobody.
+// Caller is the authenticated user of a request, with the data needed to check permissions. The zero value is an
+// anonymous caller.
 type Caller struct {
 	Kind      SessionKind
-	ID        string // of the resident or the account
+	ID        string // the ID of the resident or the staff account
 	SessionID string
 	Role      Role
 	AreaCode  string
-	// Department is whose cases one of role department sees.
+	// Department is the department whose cases a RoleDepartment account sees.
 	Department string
-	// AmongStreets: the account belongs to one street of several.
+	// AmongStreets is true if the account belongs to one street in an installation with several.
 	AmongStreets bool
-	// MustChange: the account may do nothing but change its password.
+	// MustChange is true if the account may do nothing except change its password.
 	MustChange bool
-	// MustEnrol: the account may do nothing but set up its second factor.
+	// MustEnrol is true if the account may do nothing except set up its second factor.
 	MustEnrol bool
 }
 
-// AuditEntry is one line of the append-only log (审计日志) of what the office
-// wrote, revealed, exported and was refused. Seal is a keyed digest of the line.
+// AuditEntry is one entry of the append-only audit log (审计日志), which records writes, reveals of personal data, exports
+// and refused requests. Seal is a keyed digest of the entry.
 type AuditEntry struct {
 	ID         string `gorm:"primaryKey"`
 	At         time.Time
@@ -103,18 +103,18 @@ type AuditEntry struct {
 	Reason     string
 	RequestID  string
 	Seal       string
-	// Number is the line's place in the log, 0 until a job gives it one; NumberMAC binds it to the line.
+	// Number is the entry's sequence number, 0 until a background job assigns it. NumberMAC binds it to the entry.
 	Number    int64
 	NumberMAC string
 }
 
-// TableName is one log, not entries.
+// TableName returns the table name for GORM.
 func (AuditEntry) TableName() string { return "audit_log" }
 
-// AuditOutcome tells what was done from what was refused.
+// AuditOutcome says whether an audited action was done or refused.
 type AuditOutcome string
 
-// The outcomes of what staff tried.
+// The outcomes of an audited action.
 const (
 	AuditDone    AuditOutcome = "done"
 	AuditRefused AuditOutcome = "refused"

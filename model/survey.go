@@ -6,8 +6,8 @@ import (
 	"gongdi/model/rule/way"
 )
 
-// Survey is a questionnaire for the homes of an area (问卷): what residents
-// want (意愿调查), or how satisfied they are (满意度调查).
+// Survey is a questionnaire (问卷) for the homes of an area, about residents' wishes (意愿调查) or their satisfaction
+// (满意度调查).
 type Survey struct {
 	ID            string `gorm:"primaryKey"`
 	AreaCode      string
@@ -18,55 +18,54 @@ type Survey struct {
 	AudienceLabel string
 	Unit          SurveyUnit
 	Anonymous     bool
-	ByDoor        bool // its introduction says that answers are exported with their doors
-	FairlyCounts  bool // 基本满意 counts as satisfied; stated with every figure
+	ByDoor        bool // the introduction tells residents that answers are exported with their door numbers
+	FairlyCounts  bool // 基本满意 counts as satisfied; this is stated with every statistic
 	OpensAt       time.Time
 	ClosesAt      time.Time
-	Questions     string // JSON of rule/opinion
+	Questions     string // the questions as JSON, in the format of package rule/opinion
 	Stage         SurveyStage
-	Version       int    // of its questionnaire; a change of a published one is a new survey
-	FollowsID     string // the survey it is the new version, or the next round, of
-	MotionID      string // the willingness motion that carries it: one paper, one submit; empty for none
-	Open          bool   `gorm:"column:results_open"` // residents may read the figures
-	Base          int64  // homes of the audience, counted when it was published
+	Version       int    // version of the questionnaire; changing a published one creates a new survey
+	FollowsID     string // the earlier survey of which this is a new version or the next round
+	MotionID      string // the willingness poll that shares one paper and one submission with the survey; empty for none
+	Open          bool   `gorm:"column:results_open"` // residents may read the results
+	Base          int64  // number of homes in the audience at publication
 	ClosedAt      *time.Time
 	PublishedAt   *time.Time
 	CreatedBy     string
 	CreatedAt     time.Time
 	UpdatedAt     time.Time
 
-	AnonymousYesCounts bool // it ended under a release that took an anonymous yes for consent
+	AnonymousYesCounts bool // the survey ended under a release that accepted an anonymous yes as consent
 
-	Reached string     // the last resident who was told of it
-	Told    int        // how many were
-	ToldAt  *time.Time // when all were
+	Reached string     // the last resident notified of the survey so far
+	Told    int        // number of residents notified
+	ToldAt  *time.Time // when all residents had been notified
 
 	Ticks way.Ticks `gorm:"serializer:json"` // the office's checklist
 }
 
-// SurveyUnit is who has one answer.
+// SurveyUnit says whether a survey takes one response per household or per person.
 type SurveyUnit string
 
-// The units.
+// The response units of a survey.
 const (
 	PerHousehold SurveyUnit = "household" // 一户一表
 	PerPerson    SurveyUnit = "person"
 )
 
-// SurveyStage is where a survey stands for the office; whether a published one
-// is open, its period says.
+// SurveyStage is the stored state of a survey. Whether a published survey is open depends on its period.
 type SurveyStage string
 
-// The stages.
+// The stages of a survey.
 const (
 	SurveyDraft     SurveyStage = "draft"
 	SurveyPublished SurveyStage = "published"
 )
 
-// SurveyStatus is where a survey stands at an instant.
+// SurveyStatus is the status of a survey at a given time.
 type SurveyStatus string
 
-// The statuses.
+// The statuses of a survey.
 const (
 	SurveyUnpublished SurveyStatus = "draft"
 	SurveyScheduled   SurveyStatus = "scheduled"
@@ -74,8 +73,8 @@ const (
 	SurveyClosed      SurveyStatus = "closed"
 )
 
-// StatusAt derives where a survey stands: it is open from OpensAt, and until
-// before ClosesAt or until it was closed.
+// StatusAt returns the survey's status at the given time. It is open from OpensAt inclusive to ClosesAt exclusive,
+// unless it was closed earlier.
 func (s *Survey) StatusAt(now time.Time) SurveyStatus {
 	switch {
 	case s.Stage == SurveyDraft:
@@ -89,7 +88,7 @@ func (s *Survey) StatusAt(now time.Time) SurveyStatus {
 	}
 }
 
-// EndsAt is when the survey closes, or was closed before that.
+// EndsAt returns ClosesAt, or the time of closing if the survey was closed earlier.
 func (s *Survey) EndsAt() time.Time {
 	if s.ClosedAt != nil && s.ClosedAt.Before(s.ClosesAt) {
 		return *s.ClosedAt
@@ -97,11 +96,11 @@ func (s *Survey) EndsAt() time.Time {
 	return s.ClosesAt
 }
 
-// CanGiveConsent reports whether the survey's yes opens a gate. Nobody can check or deny anonymous answers.
+// CanGiveConsent reports whether a yes in this survey can satisfy a step's condition of consent. Anonymous answers
+// normally cannot, because nobody can verify or deny them.
 func (s *Survey) CanGiveConsent() bool { return !s.Anonymous || s.AnonymousYesCounts }
 
-// SurveyHome is a home of a survey's audience as it was when the survey was
-// published, and what came of visits there.
+// SurveyHome is a home in a survey's audience as of publication, with the result of visits to it.
 type SurveyHome struct {
 	SurveyID   string `gorm:"primaryKey"`
 	PropertyID string `gorm:"primaryKey"`
@@ -114,7 +113,7 @@ type SurveyHome struct {
 	VisitedAt  *time.Time
 }
 
-// SurveyVisit is what came of a visit (入户结果).
+// SurveyVisit is the result of a home visit for a survey (入户结果).
 type SurveyVisit string
 
 // The results of a visit.
@@ -125,24 +124,24 @@ const (
 	VisitRefused    SurveyVisit = "refused"
 )
 
-// SurveyResponse is what a household or person answered in a survey that is
-// not anonymous. A later answer takes its place.
+// SurveyResponse holds the answers of a household or person to a survey that is not anonymous (答卷). A later response
+// replaces it.
 type SurveyResponse struct {
 	ID         string `gorm:"primaryKey"`
 	SurveyID   string
-	PartyID    string // whose one answer it is: of the home, or of the resident
+	PartyID    string // the home's ID or the resident's ID; each has one response
 	PropertyID string
-	ResidentID string // empty when staff entered it
+	ResidentID string // empty if staff entered the response
 	EstateID   string
 	BuildingID string
 	UnitID     string
 	FloorGroup string
-	Relation   Relation // of whoever answered; empty when the staff did not say
+	Relation   Relation // the respondent's relation to the home; empty if staff did not record it
 	Channel    SurveyChannel
-	Answers    string // coded answers; of words, only that there are some
-	Sealed     string // words and sensitive answers; sealed
-	Version    int    // from 1, one more with each answer that took its place
-	Late       bool   // typed or accepted after the close
+	Answers    string // coded answers; for free text, only the fact that there is some
+	Sealed     string // free text and sensitive answers; encrypted
+	Version    int    // starts at 1 and increases with each replacement
+	Late       bool   // entered or accepted after the survey closed
 	EnteredBy  string
 	AnsweredAt time.Time
 	UpdatedAt  time.Time
@@ -162,14 +161,13 @@ type SurveyRemark struct {
 // Those of a survey that is not anonymous can be computed anew from its
 // responses, and are when the rows are gone.
 type SurveyTally struct {
-	ID       string `gorm:"primaryKey"` // the survey's id and the part: all, or a slicing and its key
+	ID       string `gorm:"primaryKey"` // the survey's ID and the part: all, or a slicing dimension and its key
 	SurveyID string
-	State    string // of rule/opinion; sealed, for a slice may be one household's
+	State    string // tally state of package rule/opinion; encrypted, because a slice may be one household
 }
 
-// SurveyForm is what a household answered to the questionnaire that goes with a
-// motion, together with its choice (一户一表). It is never changed: a later one is
-// another, and the ballot that stands says which counts.
+// SurveyForm holds a household's answers to the questionnaire that is submitted together with its ballot (一户一表). It is
+// immutable: later answers make a new row, and the valid ballot says which row counts.
 type SurveyForm struct {
 	ID         string `gorm:"primaryKey"`
 	SurveyID   string
@@ -179,38 +177,37 @@ type SurveyForm struct {
 	LaidAt     time.Time
 }
 
-// BegunResponse is what a resident has filled in so far of a survey that is not
-// anonymous; it is gone when they send it, or when the survey is over.
+// BegunResponse is a resident's draft answers to a survey that is not anonymous. It is deleted when the resident
+// submits them or the survey ends.
 type BegunResponse struct {
 	ID         string `gorm:"primaryKey"`
 	SurveyID   string
 	ResidentID string
-	Content    string // the answers and which home they are for; sealed
+	Content    string // the answers and the home that they are for; encrypted
 	UpdatedAt  time.Time
 }
 
-// SurveyChannel is how an answer came.
+// SurveyChannel is the channel through which a survey response arrived.
 type SurveyChannel string
 
-// The channels.
+// The channels of a survey response.
 const (
 	SurveyByPhone  SurveyChannel = "mini_program"
 	SurveyAtDoor   SurveyChannel = "door"
-	SurveyAccepted SurveyChannel = "accepted" // a waiting answer
+	SurveyAccepted SurveyChannel = "accepted" // a WaitingAnswer that a clerk accepted
 )
 
-// SurveyParticipant notes that a party has answered an anonymous survey, and
-// nothing else: no answer, no instant.
+// SurveyParticipant records only that a household or person has answered an anonymous survey. It stores neither the
+// answers nor the time.
 type SurveyParticipant struct {
 	SurveyID string `gorm:"primaryKey"`
 	PartyID  string `gorm:"primaryKey"`
 }
 
-// SurveyAnswer is what somebody answered in an anonymous survey. Its number is
-// drawn by lot, and drawn anew whenever others answer.
+// SurveyAnswer is one response to an anonymous survey. Its ID is random, and is drawn again whenever others answer.
 type SurveyAnswer struct {
 	ID       int64 `gorm:"primaryKey;autoIncrement:false"`
 	SurveyID string
-	Content  string // the answers with estate and building, filled up to one length; sealed
-	Released bool   // is in the figures
+	Content  string // the answers with estate and building, padded to a fixed length; encrypted
+	Released bool   // the response is included in the statistics
 }

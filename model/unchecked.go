@@ -6,24 +6,24 @@ import (
 	"gongdi/model/quantity"
 )
 
-// UncheckedKind is what a clerk must open to judge a report without words.
+// UncheckedKind is the kind of attachment, voice or photos, that a clerk must open to assess a report without text.
 type UncheckedKind string
 
-// The kinds. A case with both is UncheckedVoice.
+// The kinds of unchecked attachment. A case with both is UncheckedVoice.
 const (
 	UncheckedVoice  UncheckedKind = "voice"  // 待听
 	UncheckedPhotos UncheckedKind = "photos" // 待看
 )
 
-// Unchecked sums up a case's reports and additions without words, of which no clerk has said yet whether they show
-// a danger. It includes those of the cases that are merged into it.
+// Unchecked summarises a case's reports and additions that have no text and that no clerk has yet checked for a danger
+// (险情). It includes those of the cases merged into it.
 type Unchecked struct {
 	Kind  UncheckedKind
-	Since *time.Time // when the first arrived
+	Since *time.Time // when the first such report arrived
 	Count int
 }
 
-// Add includes further reports.
+// Add merges further unchecked reports into u.
 func (u *Unchecked) Add(more Unchecked) {
 	if more.Count == 0 {
 		return
@@ -37,10 +37,11 @@ func (u *Unchecked) Add(more Unchecked) {
 	u.Count += more.Count
 }
 
-// DueOn returns the day on which a clerk must check the reports: the day of the first. Count must not be 0.
+// DueOn returns the day by which a clerk must check the reports: the day on which the first arrived. Count must not be
+// 0.
 func (u *Unchecked) DueOn() quantity.Date { return quantity.DateOf(*u.Since) }
 
-// AwaitsCheck reports whether a clerk has to say if an open case is a danger.
+// AwaitsCheck reports whether the case is open and has reports without text that a clerk must still check for a danger.
 func (c *Complaint) AwaitsCheck() bool {
 	return c.Unchecked.Count > 0 && c.Status.Open() && c.Danger == NoDanger
 }

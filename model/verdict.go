@@ -7,26 +7,26 @@ import (
 	"gongdi/model/rule/vote"
 )
 
-// Caveat says why the signed outcome of a vote does not stand today. It is empty while the outcome stands.
+// Caveat says why the signed outcome of a vote is not in force today. It is empty while the outcome is in force.
 type Caveat string
 
-// The caveats besides those of Ended. Only an assembly can be partly challenged.
+// The caveats in addition to the values of Ended. Only an assembly can be partly challenged.
 const (
 	Challenged       Caveat = "challenged"
 	PartlyChallenged Caveat = "partly_challenged"
 )
 
-// CaveatWords are the caveats in the office's words.
+// CaveatWords maps each Caveat to its Chinese label.
 var CaveatWords = map[Caveat]string{
 	Caveat(Annulled): Annulled.Words(), Caveat(Replaced): Replaced.Words(), Caveat(PartlyEnded): PartlyEnded.Words(),
 	Challenged: "待定", PartlyChallenged: "有议题待定",
 }
 
-// Words returns the caveat in the office's words.
+// Words returns the caveat's Chinese label.
 func (c Caveat) Words() string { return CaveatWords[c] }
 
-// Caveat answers whether a sealed decision stands. Every page, paper, message and demand that uses a signed outcome
-// must use this too, directly or through Verdict; test/architecture checks that.
+// Caveat returns why a sealed (封存) decision is not in force, or "" if it is. Every page, document, message and payment
+// request that uses a signed outcome must also call this, directly or through Verdict; test/architecture checks that.
 //
 // Choice: a challenged rejection stays a rejection, because neither annulling nor upholding it adopts anything.
 func (m *Motion) Caveat() Caveat {
@@ -40,7 +40,7 @@ func (m *Motion) Caveat() Caveat {
 	return Challenged
 }
 
-// Verdict returns what a signed outcome amounts to today: itself, undetermined, annulled or replaced.
+// Verdict returns the vote's effective outcome today: the signed outcome, or else undetermined, annulled or replaced.
 func (m *Motion) Verdict(signed vote.Outcome) vote.Outcome {
 	switch caveat := m.Caveat(); caveat {
 	case Challenged, PartlyChallenged:
@@ -51,7 +51,8 @@ func (m *Motion) Verdict(signed vote.Outcome) vote.Outcome {
 	return signed
 }
 
-// CaveatText is what screens and papers say before the result: one line, or one for each question concerned.
+// CaveatText returns the Chinese warning shown before a result that is challenged, annulled or replaced: one line, or
+// one for each affected question.
 func (m *Motion) CaveatText() string {
 	switch m.Caveat() {
 	case Challenged:

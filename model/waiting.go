@@ -3,56 +3,57 @@ package model
 import "time"
 
 // WaitingAnswer is an unverified resident's answer to a poll or survey, which counts once a clerk accepts it
-// (手机作答，社区核对). It belongs to her account and the home, not to one request.
+// (手机作答，社区核对). It belongs to the resident's account and the home, not to one binding request.
 type WaitingAnswer struct {
 	ID                 string `gorm:"primaryKey"`
-	MotionID, SurveyID string // one is empty
+	MotionID, SurveyID string // exactly one of the two is set
 	ResidentID         string
 	PropertyID         string
-	BindingID          string // her last request before the decision
+	BindingID          string // the resident's last binding request before the decision
 	State              AnswerState
-	Content            string // encrypted JSON; erased with the decision
+	Content            string // encrypted JSON; erased when the answer is decided
 	AnsweredAt         time.Time
 	DecidedAt          *time.Time
 	DecidedBy          string
 
-	// Of an accepted answer.
-	EntryID     string // the ballot or the survey's response
+	// The following fields are set for an accepted answer.
+	EntryID     string // the resulting ballot or survey response
 	Relation    Relation
 	Name, Phone string // encrypted
 	NameMatched bool
-	WasFlagged  *bool // its row was not ticked for the clerk; nil if that was not stored
+	WasFlagged  *bool // the answer was flagged, so not pre-selected for the clerk; nil if that was not stored
 
-	// HomeHadAnswered says that a clerk refused it when its home had an answer. That does not speak against the account.
+	// HomeHadAnswered is true if a clerk refused the answer when the home already had one. Such a refusal does not count
+	// against the account.
 	HomeHadAnswered bool
 }
 
-// AnswerState is what became of a waiting answer.
+// AnswerState is the status of a WaitingAnswer.
 type AnswerState string
 
-// The states.
+// The states of a WaitingAnswer.
 const (
 	AnswerWaiting   AnswerState = "waiting"
 	AnswerAccepted  AnswerState = "accepted"
-	AnswerRefused   AnswerState = "refused"   // by a clerk, or with her request
-	AnswerWithdrawn AnswerState = "withdrawn" // she withdrew her request, or closed her account
-	AnswerOwn       AnswerState = "own"       // she was verified in time, and it became her own answer
-	AnswerLapsed    AnswerState = "lapsed"    // nobody decided it in time
+	AnswerRefused   AnswerState = "refused"   // refused by a clerk, or together with the binding request
+	AnswerWithdrawn AnswerState = "withdrawn" // the resident withdrew the binding request, or closed the account
+	AnswerOwn       AnswerState = "own"       // the resident was verified in time, so it became a normal answer
+	AnswerLapsed    AnswerState = "lapsed"    // nobody decided on the answer in time
 )
 
-// AcceptedWords name accepted answers on screens and papers.
+// AcceptedWords is the label, on screens and documents, for phone answers that a clerk accepted.
 const AcceptedWords = "手机作答，社区核对"
 
-// LateAnswerDays is how long after a survey's close its waiting answers can be accepted.
+// LateAnswerDays is the number of days after a survey closes in which its waiting answers can still be accepted.
 const LateAnswerDays = 30
 
-// TakesWaitingAnswers reports whether residents may answer before they are verified. The list of doors is what shows
-// an owner that somebody has answered in her name.
+// TakesWaitingAnswers reports whether residents may answer the poll before they are verified. That requires DoorList,
+// because the list of participating homes lets an owner see that somebody has answered in their name.
 func (m *Motion) TakesWaitingAnswers() bool {
 	return m.Kind == Willingness && m.DemandProof == ProofNone && m.PaperCheck != PaperDouble && m.DoorList
 }
 
-// TakesWaitingAnswers reports whether residents may answer before they are verified.
+// TakesWaitingAnswers reports whether residents may answer the survey before they are verified.
 func (s *Survey) TakesWaitingAnswers() bool {
 	return !s.Anonymous && s.Unit == PerHousehold && s.MotionID == ""
 }

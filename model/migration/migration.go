@@ -1,9 +1,8 @@
-// Package migration holds the schema as numbered SQL files. Every statement
-// is a step of its own, because DDL is not transactional on the MySQL protocol:
-// a start that was cut off goes on where it stopped.
+// Package migration holds the schema as numbered SQL files. Every statement is a separate step, because DDL is not
+// transactional on MySQL: an interrupted migration resumes where it stopped.
 //
-// A file whose first line is "-- compatible" declares that the previous program may go on
-// serving the database after it, as in a rolling upgrade. Any other file needs older servers stopped.
+// A file whose first line is "-- compatible" declares that the previous release may go on serving the database after
+// it, as in a rolling upgrade. Any other file needs older servers stopped.
 package migration
 
 import (
@@ -27,7 +26,7 @@ type Step struct {
 	Compatible bool
 }
 
-// Steps lists the whole schema in order. Callers share the list and must not change it.
+// Steps returns all migration steps in order. Callers share the slice and must not change it.
 func Steps() ([]Step, error) { return cachedSteps() }
 
 var cachedSteps = sync.OnceValues(readSteps)
@@ -55,8 +54,8 @@ func readSteps() ([]Step, error) {
 	return steps, nil
 }
 
-// OldestProgram returns the schema version that a program must know to serve the newest schema:
-// that of the last step which is not compatible.
+// OldestProgram returns the minimum schema version that a release must know to run on the newest schema. This is the
+// version of the last step that is not compatible.
 func OldestProgram() (version int64, _ error) {
 	steps, err := Steps()
 	for _, step := range steps {
@@ -83,8 +82,8 @@ func splitStatements(text string) []string {
 	return out
 }
 
-// Seeds are the statements that put the first rows into tables, and that
-// change those, by table: what a new database of a version holds before anybody has used it.
+// Seeds returns, by table, the statements up to version that insert or update seed data, that is, the rows of a new,
+// unused database.
 func Seeds(version int64) (map[string][]string, error) {
 	steps, err := Steps()
 	if err != nil {

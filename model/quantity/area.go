@@ -1,5 +1,5 @@
-// Package quantity holds the measures that law and money are counted in, as
-// integers: areas in 0.01 m² and days in Asia/Shanghai.
+// Package quantity defines exact types for legal and financial quantities, such as areas in 0.01 m² and dates in
+// Asia/Shanghai.
 package quantity
 
 import (
@@ -11,17 +11,17 @@ import (
 // Area is a floor area in units of 0.01 m². The zero value is no area.
 type Area int64
 
-// What ParseArea answers when a text is not an area.
+// Errors returned by ParseArea.
 var (
 	ErrAreaSyntax   = errors.New("not a number of square metres")
 	ErrAreaFraction = errors.New("more than two decimals of a square metre")
 	ErrAreaRange    = errors.New("an area beyond what a building can have")
 )
 
-// maxArea keeps the sum of any roll far from overflowing: 10 km² for one home.
+// maxArea is the largest area of one home, 10 km². It keeps the total of any voter roll far from overflowing.
 const maxArea Area = 1_000_000_000
 
-// parseArea reads a decimal number of square metres of any size that fits.
+// parseArea parses a decimal number of square metres, without the maxArea limit.
 func parseArea(s string) (Area, error) {
 	negative := strings.HasPrefix(s, "-")
 	s = strings.TrimPrefix(s, "-")
@@ -43,9 +43,8 @@ func parseArea(s string) (Area, error) {
 	return Area(n), nil
 }
 
-// ParseArea reads a plain decimal number of square metres such as "104.94",
-// with at most two decimals (trailing zeros beyond are allowed). It accepts a sign;
-// whether an area may be negative or zero is the caller's question.
+// ParseArea parses a plain decimal number of square metres such as "104.94", with at most two decimals (further
+// trailing zeros are allowed). It accepts a minus sign; the caller decides whether a negative or zero area is valid.
 func ParseArea(s string) (Area, error) {
 	a, err := parseArea(s)
 	if err == nil && (a > maxArea || a < -maxArea) {
@@ -58,10 +57,10 @@ func isDigits(s string) bool {
 	return strings.IndexFunc(s, func(r rune) bool { return r < '0' || r > '9' }) < 0
 }
 
-// Grouped gives square metres as a paper has them, "10,931.40".
+// Grouped formats the area in square metres with thousands separators, as "10,931.40".
 func (a Area) Grouped() string { return grouped(int64(a)) }
 
-// String gives square metres with exactly two decimals, as programs read them.
+// String formats the area in square metres with exactly two decimals and no separators.
 func (a Area) String() string {
 	n, sign := int64(a), ""
 	if n < 0 {
@@ -70,11 +69,11 @@ func (a Area) String() string {
 	return sign + strconv.FormatInt(n/100, 10) + "." + strconv.FormatInt(100+n%100, 10)[1:]
 }
 
-// MarshalJSON gives a JSON number of square metres with two decimals.
+// MarshalJSON encodes the area as a JSON number of square metres with two decimals.
 func (a Area) MarshalJSON() ([]byte, error) { return []byte(a.String()), nil }
 
-// UnmarshalJSON reads a JSON number of square metres, of one home or of a whole
-// roll; exponents and more than two decimals it refuses.
+// UnmarshalJSON decodes a JSON number of square metres, which may be the total of many homes. It rejects exponents and
+// more than two decimals.
 func (a *Area) UnmarshalJSON(b []byte) error {
 	v, err := parseArea(string(b))
 	if err == nil {

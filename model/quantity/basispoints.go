@@ -2,11 +2,11 @@ package quantity
 
 import "fmt"
 
-// BasisPoints is a share in hundredths of a percent.
+// BasisPoints is a ratio in hundredths of a percent.
 type BasisPoints int64
 
-// ShareOf returns a part of a whole, rounded down so that it never looks as if it reached a line that it missed.
-// It is 0 of an empty whole.
+// ShareOf returns part ÷ whole in basis points, rounded down so that a missed threshold never looks reached. It returns
+// 0 if whole is not positive.
 func ShareOf[N ~int64](part, whole N) BasisPoints {
 	if whole <= 0 {
 		return 0
@@ -14,7 +14,7 @@ func ShareOf[N ~int64](part, whole N) BasisPoints {
 	return BasisPoints(part/whole*10_000 + part%whole*10_000/whole)
 }
 
-// FindShare is ShareOf, and nil where the whole is empty: a share of nothing is not 0.
+// FindShare is like ShareOf, but returns nil instead of 0 if whole is not positive.
 func FindShare[N ~int64](part, whole N) *BasisPoints {
 	if whole <= 0 {
 		return nil
@@ -22,7 +22,7 @@ func FindShare[N ~int64](part, whole N) *BasisPoints {
 	return new(ShareOf(part, whole))
 }
 
-// String returns 62.50%, or 70% for a whole number.
+// String formats the ratio as "62.50%", or as "70%" for a whole number.
 func (b BasisPoints) String() string {
 	if b%100 == 0 {
 		return fmt.Sprintf("%d%%", b/100)

@@ -12,10 +12,11 @@ var Shanghai = time.FixedZone("+08:00", 8*60*60)
 // Dates compare as strings do.
 type Date string
 
-// ErrDateSyntax says that a text is not a day of the calendar.
+// ErrDateSyntax is returned for a text that is not a valid calendar date.
 var ErrDateSyntax = errors.New("not a day such as 2026-01-31")
 
-// ParseDate reads "2006-01-02" and refuses days that do not exist.
+// ParseDate parses a date in the form "2006-01-02". It returns ErrDateSyntax for any other text, or a day that does not
+// exist.
 func ParseDate(s string) (Date, error) {
 	if _, err := time.Parse(time.DateOnly, s); err != nil {
 		return "", ErrDateSyntax
@@ -23,10 +24,10 @@ func ParseDate(s string) (Date, error) {
 	return Date(s), nil
 }
 
-// DateOf is the day on which an instant falls in Shanghai.
+// DateOf returns the date of t in Shanghai time.
 func DateOf(t time.Time) Date { return Date(t.In(Shanghai).Format(time.DateOnly)) }
 
-// Start is the day's first instant. It is the zero time for no day.
+// Start returns midnight at the start of the day in Shanghai time, or the zero time for an empty date.
 func (d Date) Start() time.Time {
 	t, err := time.ParseInLocation(time.DateOnly, string(d), Shanghai)
 	if err != nil {
@@ -35,7 +36,7 @@ func (d Date) Start() time.Time {
 	return t
 }
 
-// Words is a day in a sentence, 2026年1月2日; nothing for no day.
+// Words formats the date in Chinese, as 2026年1月2日. It returns "" for an empty date.
 func (d Date) Words() string {
 	if d == "" {
 		return ""
@@ -43,8 +44,8 @@ func (d Date) Words() string {
 	return d.Start().Format("2006年1月2日")
 }
 
-// Until is the last day of a term in a sentence. One that a notice of holidays
-// may still move is 暂定.
+// Until formats the date as a deadline in Chinese. It appends （暂定） if provisional is set, that is, if a future holiday
+// schedule may still move the date.
 func (d Date) Until(provisional bool) string {
 	if provisional {
 		return d.Words() + "（暂定）"
@@ -52,8 +53,8 @@ func (d Date) Until(provisional bool) string {
 	return d.Words()
 }
 
-// InstantWords is an instant as people in Shanghai write it, "2027年3月1日 18:00".
+// InstantWords formats t in Chinese and in Shanghai time, as "2027年3月1日 18:00".
 func InstantWords(t time.Time) string { return t.In(Shanghai).Format("2006年1月2日 15:04") }
 
-// AddDays moves by natural days.
+// AddDays returns the date n calendar days later.
 func (d Date) AddDays(n int) Date { return DateOf(d.Start().AddDate(0, 0, n)) }

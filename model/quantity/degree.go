@@ -6,10 +6,10 @@ import (
 	"strings"
 )
 
-// Degree is an angle on a map in millionths of a degree, some 0.1 m.
+// Degree is a latitude or longitude in millionths of a degree, about 0.1 m.
 type Degree int64
 
-// ErrDegree says that a text is not an angle.
+// ErrDegree is returned for a text that is not a valid number of degrees.
 var ErrDegree = errors.New("not a number of degrees")
 
 const perDegree = 1_000_000
@@ -36,7 +36,7 @@ func ParseDegree(s string) (Degree, error) {
 	return Degree(n), nil
 }
 
-// String gives degrees with six decimals.
+// String formats the angle in degrees with six decimals.
 func (d Degree) String() string {
 	n, sign := int64(d), ""
 	if n < 0 {
