@@ -9,14 +9,14 @@ import (
 
 const annulmentFormat = "gongdi-annulment/1"
 
-// SignAnnulment signs an annulment for the signed text of a result, which stays as it is.
+// SignAnnulment signs an annulment (撤销) and binds it to the signed text of a result. The result is not changed.
 func (k *Key) SignAnnulment(a model.Annulment, result string) (_ model.Annulment, err error) {
 	a.Format, a.Result, a.RecordedAt = annulmentFormat, digestOf([]byte(result)), toMillisecond(a.RecordedAt)
 	a.Signature, err = k.Sign(annulmentText(a))
 	return a, err
 }
 
-// HasSignedAnnulment reports whether the office signed the annulment for this text of a result.
+// HasSignedAnnulment reports whether the annulment was signed with this key for the given result text.
 func (p *PublicKey) HasSignedAnnulment(a model.Annulment, result string) bool {
 	return a.Format == annulmentFormat && a.Result == digestOf([]byte(result)) && p.Signed(annulmentText(a), a.Signature)
 }
@@ -32,14 +32,14 @@ func annulmentText(a model.Annulment) []byte {
 	return r
 }
 
-// AnnulmentReport is a checked annulment. It has the record only if that is signed.
+// AnnulmentReport is the result of verifying an annulment. Record is set only if the signature is valid.
 type AnnulmentReport struct {
 	Signed bool             `json:"signed"`
 	Record *model.Annulment `json:"record,omitempty"`
 }
 
-// CheckAnnulment checks a record in JSON against the bundle's result, with the trusted key or else the bundle's own.
-// It refuses the record of a later release with ErrNewerFormat.
+// CheckAnnulment verifies a JSON annulment record against the bundle's result, using the trusted key or else the
+// bundle's own. It returns ErrNewerFormat for a record from a later release.
 func (b *Bundle) CheckAnnulment(text []byte, trusted *PublicKey) (*AnnulmentReport, error) {
 	if needsNewerProgram(text, annulmentFormat) {
 		return nil, ErrNewerFormat

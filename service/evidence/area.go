@@ -7,19 +7,18 @@ import (
 	"gongdi/model/rule/vote"
 )
 
-// Area is an area in units of 0.01 m² as the files write it: a number of square
-// metres with exactly two decimals. Unlike quantity.Area it may be the sum of a
-// whole roll.
+// Area is an area in units of 0.01 m², written in evidence files as square metres with exactly two decimals. It may be
+// the total of a whole voter roll.
 type Area quantity.Area
 
-// String gives square metres with exactly two decimals.
+// String formats the area in square metres with exactly two decimals.
 func (a Area) String() string { return quantity.Area(a).String() }
 
-// MarshalJSON gives a number of square metres with two decimals.
+// MarshalJSON encodes the area as a JSON number of square metres with two decimals.
 func (a Area) MarshalJSON() ([]byte, error) { return []byte(a.String()), nil }
 
-// UnmarshalJSON reads a number by its value, for other tools write 93.3 for
-// 93.30. That a bundle is written to the byte as Write does it, Open checks.
+// UnmarshalJSON decodes a JSON number of square metres. It accepts 93.3 for 93.30, as other tools write it; Open
+// separately checks that a bundle has exactly the bytes that Write produces.
 func (a *Area) UnmarshalJSON(b []byte) error { return (*quantity.Area)(a).UnmarshalJSON(b) }
 
 // Count is a number of voters and the area of their exclusive parts.
@@ -30,7 +29,7 @@ type Count struct {
 
 func countOf(c vote.Count) Count { return Count{Heads: c.Heads, Area: Area(c.Area)} }
 
-// VoteCount returns the count as the rule takes it.
+// VoteCount converts the count to a vote.Count.
 func (c Count) VoteCount() vote.Count {
 	return vote.Count{Heads: c.Heads, Area: quantity.Area(c.Area)}
 }

@@ -13,11 +13,11 @@ import (
 	"gongdi/internal/fault"
 )
 
-// ErrBundle says that a file is no bundle at all.
+// ErrBundle is returned for a file that is not an evidence bundle (证据包).
 var ErrBundle = fault.New(fault.Unreadable, "bundle_unreadable", "不是可以读取的证据包")
 
-// The most that is unpacked of each file, in bytes: room for 200,000 voters and
-// far from what would exhaust a computer.
+// fileLimits is the maximum unpacked size of each file in a bundle, in bytes. It allows 200,000 voters without
+// exhausting a computer's memory.
 var fileLimits = map[string]int64{
 	resultFile:      8 << 20,
 	motionFile:      1 << 20,
@@ -33,21 +33,21 @@ var fileLimits = map[string]int64{
 
 const (
 	maxLine    = 32 << 10
-	maxEntries = 64 // of a bundle, where ten belong at most
+	maxEntries = 64 // most zip entries accepted; a valid bundle has at most ten
 )
 
-// Bundle is an evidence bundle that has been read, sound or not. Lines that
-// cannot be read are left out and noted.
+// Bundle is a parsed evidence bundle (证据包), which may or may not be valid. Unreadable lines are skipped and recorded as
+// findings.
 type Bundle struct {
 	manifest      manifest
 	resultText    []byte
 	sealed        Sealed
-	legible       bool // the result could be read
+	legible       bool // the result file could be parsed
 	text          []byte
 	explained     []byte
 	key           *PublicKey
 	roll          []RollLine
-	rollAt        []int // the line number of each
+	rollAt        []int // the line number of each element of roll
 	corrections   []Correction
 	correctionAt  []int
 	ballots       []BallotLine
@@ -59,8 +59,8 @@ type Bundle struct {
 	found         findings
 }
 
-// Open reads a bundle within limits, whatever is in it. It refuses only what is
-// no bundle at all (ErrBundle), or one of a later release (ErrNewerFormat).
+// Open parses an untrusted evidence bundle, within size limits. It returns ErrBundle if the file is not a bundle, and
+// ErrNewerFormat if it is from a later release; other problems become findings.
 func Open(r io.ReaderAt, size int64) (*Bundle, error) {
 	archive, err := zip.NewReader(r, size)
 	if err != nil || len(archive.File) > maxEntries {
@@ -134,8 +134,8 @@ func (b *Bundle) readTexts(files map[string]*zip.File) error {
 	return nil
 }
 
-// checkReadable notes a text that cannot be read, or is not as it was written, and
-// says whether anything can be learned from it.
+// checkReadable records a finding if a file could not be parsed or is not in canonical form, and reports whether its
+// content is usable.
 func (b *Bundle) checkReadable(name string, text []byte, err error) bool {
 	switch {
 	case text == nil:
@@ -149,7 +149,7 @@ func (b *Bundle) checkReadable(name string, text []byte, err error) bool {
 	return true
 }
 
-// readSmallFile reads a small file whole; nil when it is not there.
+// readSmallFile returns the whole content of a small file, or nil if it is missing.
 func (b *Bundle) readSmallFile(f *zip.File) []byte {
 	var all []byte
 	b.readFile(f, func(r io.Reader) error {
@@ -160,7 +160,7 @@ func (b *Bundle) readSmallFile(f *zip.File) []byte {
 	return all
 }
 
-// readFile hands a file over within its limit and notes its length and digest.
+// readFile passes a file's content, up to its size limit, to take, and records its size and digest.
 func (b *Bundle) readFile(f *zip.File, take func(io.Reader) error) {
 	if f == nil {
 		return
@@ -186,8 +186,8 @@ func (b *Bundle) readFile(f *zip.File, take func(io.Reader) error) {
 	b.facts[f.Name] = manifestFact{Name: f.Name, Size: sum.size, Digest: sum.sumDigest()}
 }
 
-// readLines reads a value a line and notes every line that cannot be read or is
-// not, to the byte, what Write writes. It gives up after too many of them.
+// readLines parses one JSON value per line, and returns the values with their line numbers. It records a finding for
+// each line that is unreadable or differs from what Write would produce, and stops after maxFindings of them.
 func readLines[T any](r io.Reader, file string, normal func(T) T, found *findings) (values []T, at []int, err error) {
 	lines := bufio.NewScanner(r)
 	lines.Buffer(make([]byte, 0, maxLine), maxLine)
@@ -213,7 +213,7 @@ func readLines[T any](r io.Reader, file string, normal func(T) T, found *finding
 	return values, at, lines.Err()
 }
 
-// wholeLines splits after each line feed and drops nothing.
+// wholeLines is a bufio.SplitFunc that splits after each line feed and keeps every byte.
 func wholeLines(data []byte, atEOF bool) (int, []byte, error) {
 	if i := bytes.IndexByte(data, '\n'); i >= 0 {
 		return i + 1, data[:i+1], nil

@@ -7,10 +7,9 @@ import (
 	"github.com/emmansun/gmsm/sm3"
 )
 
-// Chain ties all versions of all ballots of a motion to one another and to its
-// roll: it starts from the motion and the roll's digest, and each further value
-// is SM3 of the one before and the next recorded digest. Whoever leaves out,
-// adds, moves or changes one comes to another head.
+// Chain returns the head of the hash chain over all ballot versions of a motion, and their number. The chain starts
+// from the motion's ID and the voter roll's digest; each link is the SM3 of the previous link and the next recorded
+// digest. Omitting, adding, reordering or changing a version changes the head.
 func Chain(motionID, rollDigest string, lines []BallotLine) (head string, count int64) {
 	if !slices.IsSortedFunc(lines, byTime) {
 		lines = slices.SortedStableFunc(slices.Values(lines), byTime)
@@ -27,8 +26,8 @@ func Chain(motionID, rollDigest string, lines []BallotLine) (head string, count 
 	return hex.EncodeToString(link[:]), int64(len(lines))
 }
 
-// linkOf is the digest's bytes; of a text that is no digest, its own digest, so
-// that no two texts are one link.
+// linkOf returns the bytes of a hexadecimal SM3 digest. For any other text it returns that text's SM3, so that
+// different texts never produce the same link.
 func linkOf(digest string) []byte {
 	b, err := hex.DecodeString(digest)
 	if err == nil && len(b) == sm3.Size && hex.EncodeToString(b) == digest {

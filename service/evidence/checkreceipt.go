@@ -2,31 +2,30 @@ package evidence
 
 import "slices"
 
-// Presence says what became of a receipt's ballot version in a bundle.
+// Presence says whether the ballot version named by a receipt is in a bundle, unchanged.
 type Presence string
 
-// What a receipt can find. Absent or Altered, under a receipt that is signed,
-// proves that the office changed its records after it gave the receipt.
+// The results of looking up a receipt. Absent or Altered with a validly signed receipt proves that the office changed
+// its records after issuing the receipt.
 const (
 	Present   Presence = "present"
 	Absent    Presence = "absent"
 	Altered   Presence = "altered"
-	Voided    Presence = "voided"       // the street voided it, and the result says so
-	Elsewhere Presence = "other_motion" // the receipt is of another motion
+	Voided    Presence = "voided"       // the street voided the ballot, and the result says so
+	Elsewhere Presence = "other_motion" // the receipt is for another motion
 )
 
-// ReceiptReport is what comes of holding a receipt against a bundle.
+// ReceiptReport is the result of checking a voter's receipt against an evidence bundle.
 type ReceiptReport struct {
 	Presence Presence
-	Signed   error    // nil when the office signed the receipt as it stands
-	Version  *Version // as the bundle has it, for the voter to read; nil when absent
-	Current  bool     // it is the version that counts
+	Signed   error    // nil if the receipt's signature is valid
+	Version  *Version // the ballot version in the bundle, for the voter to read; nil if absent
+	Current  bool     // this is the version that counts
 	Message  string   // in Chinese
 }
 
-// CheckReceipt looks a receipt's version up. It says nothing about the rest of
-// the bundle, which Verify does. Without a trusted key the receipt's signature
-// is judged by the bundle's own.
+// CheckReceipt looks up a receipt's ballot version in the bundle and verifies the receipt's signature, using the
+// trusted key or else the bundle's own. It does not check the rest of the bundle; Verify does.
 func (b *Bundle) CheckReceipt(r Receipt, trusted *PublicKey) ReceiptReport {
 	key := trusted
 	if key == nil {
@@ -79,8 +78,7 @@ func (b *Bundle) lookUp(r Receipt, report *ReceiptReport) {
 	}
 }
 
-// keepsPromise says whether a line, and its voter's line on the roll as it was
-// then, are what the receipt promises.
+// keepsPromise reports whether a ballot line, and an area that its voter had on the roll, match the receipt.
 func (b *Bundle) keepsPromise(r Receipt, l BallotLine) bool {
 	onRoll := slices.Contains(b.areasOverTime()[r.Ref], r.Area)
 	return onRoll && r.Heads == 1 && l.Digest() == r.Digest && l.Area == r.Area &&

@@ -8,9 +8,8 @@ import (
 	"gongdi/model/rule/vote"
 )
 
-// Correction is one change of a published roll (名册更正): the lines that were
-// struck and those that stand in their place. Corrections are appended; a roll
-// is never edited.
+// Correction is one change to a published voter roll (名册更正): the removed lines and the lines that replace them.
+// Corrections are appended; a roll is never edited.
 type Correction struct {
 	Number       int        `json:"number"` // from 1, without gaps
 	At           time.Time  `json:"at"`
@@ -21,8 +20,8 @@ type Correction struct {
 	DigestAfter  string     `json:"sm3_after"`
 }
 
-// Corrected says what corrections did to a result: the fingerprint that was
-// published, and what the published roll would have come to.
+// Corrected summarises the voter roll's corrections in a result: their number, the fingerprint of the roll as
+// published, and the outcome without the corrections.
 type Corrected struct {
 	Count       int64        `json:"count"`
 	Published   string       `json:"sm3_published"`
@@ -35,7 +34,7 @@ func (c Correction) inCanonicalForm() Correction {
 	return c
 }
 
-// undoOn gives the roll as it was before the correction.
+// undoOn returns the voter roll as it was before the correction.
 func (c Correction) undoOn(roll []RollLine) []RollLine {
 	before := slices.DeleteFunc(slices.Clone(roll), func(l RollLine) bool {
 		return slices.ContainsFunc(c.After, func(a RollLine) bool { return a.Ref == l.Ref })
@@ -45,7 +44,7 @@ func (c Correction) undoOn(roll []RollLine) []RollLine {
 	return before
 }
 
-// publishedRoll walks back from the final roll to the one that was published.
+// publishedRoll returns the voter roll as published, by undoing the corrections on the final roll.
 func publishedRoll(roll []RollLine, corrections []Correction) []RollLine {
 	for _, c := range slices.Backward(corrections) {
 		roll = c.undoOn(roll)
@@ -66,8 +65,8 @@ func correctedOf(m Motion, rule vote.Rule, roll []RollLine, corrections []Correc
 	}
 }
 
-// walkBack goes back through the corrections and holds each fingerprint against the
-// lines that it stands for.
+// walkBack undoes the corrections, latest first, and verifies each recorded fingerprint against the resulting voter
+// roll.
 func (c *check) walkBack() {
 	roll, m := c.roll, c.sealed.Motion
 	for i, change := range slices.Backward(c.corrections) {
@@ -95,8 +94,8 @@ func (c *check) walkBack() {
 	}
 }
 
-// areasOverTime is every area that a voter had on the roll, from its publication to
-// the seal; who was struck is there too.
+// areasOverTime returns, by voter reference, every area that the voter had on the roll between publication and sealing.
+// Removed voters are included.
 func (b *Bundle) areasOverTime() map[string][]Area {
 	areas := make(map[string][]Area, len(b.roll))
 	add := func(lines []RollLine) {

@@ -7,8 +7,8 @@ import (
 	"gongdi/model"
 )
 
-// Motion is the facts of a motion. Its text is in a file of its own, bound here
-// by digest. Instants are in UTC to the millisecond.
+// Motion is the data of a motion in the signed result. Its text is in a separate file, bound here by digest. Times are
+// in UTC to the millisecond.
 type Motion struct {
 	ID          string    `json:"id"`
 	Title       string    `json:"title"`
@@ -26,29 +26,31 @@ type Motion struct {
 	ClosedEarly bool      `json:"closed_early"` // 提前截止
 	Events      []Event   `json:"events"`
 
-	// Since gongdi-result/2: what stood above the boxes to tick, and the version
-	// of a scheme or lift plan that was decided. Left out where there was none.
+	// Question and Summary are the text above the tick boxes, and VersionDigest identifies the scheme or lift plan version
+	// that was decided. They exist since gongdi-result/2, and are omitted if empty.
 	Question      string `json:"question,omitempty"`
 	Summary       string `json:"summary,omitempty"`
 	VersionDigest string `json:"version_sm3,omitempty"`
 
-	// Since gongdi-result/3, each left out where it does not apply.
+	// The following fields exist since gongdi-result/3; each is omitted if it does not apply.
 	Voided []Voiding `json:"voided,omitempty"`
-	// AuthenticatedAtUpgrade is how many versions got their MAC at the upgrade, not when they were cast.
+	// AuthenticatedAtUpgrade is the number of ballot versions that got their MAC during an upgrade, rather than when they
+	// were cast.
 	AuthenticatedAtUpgrade int64 `json:"authenticated_at_upgrade,omitempty"`
-	// BeforeLog says that papers were typed after the close when none had to name its line of the receipt log.
+	// BeforeLog marks an old vote in which paper ballots were entered after the close, before that required an entry in
+	// the receipt log (收票登记).
 	BeforeLog bool `json:"before_receipt_log,omitempty"`
-	// Questions are those of an assembly, or the motion itself where it has options.
+	// Questions are the questions of an assembly, or the motion itself if it has options.
 	Questions []Question `json:"questions,omitempty"`
 }
 
-// Item is one wished content (改造内容) that could be ticked.
+// Item is one kind of renewal work (改造内容) that voters could tick as wanted.
 type Item struct {
 	Code  string `json:"code"`
 	Label string `json:"label"`
 }
 
-// Event is something the office did to the motion, and why.
+// Event is an action of the office on the motion, with its reason.
 type Event struct {
 	Kind   string    `json:"kind"`
 	At     time.Time `json:"at"`
@@ -56,7 +58,7 @@ type Event struct {
 	Detail string    `json:"detail"`
 }
 
-// MotionOf takes the facts of a motion that is being sealed at an instant.
+// MotionOf returns the signed form of a motion that is being sealed (封存) at sealedAt.
 func MotionOf(m *model.Motion, events []model.MotionEvent, sealedAt time.Time) Motion {
 	facts := Motion{
 		ID: m.ID, Title: m.Title, TextDigest: digestOf([]byte(m.Text)),

@@ -5,7 +5,7 @@ import (
 	"strconv"
 )
 
-// A figure is one number of a result, with the name that people know it by.
+// A figure is one value of a result with its Chinese label, used to report mismatches.
 type figure struct{ name, value string }
 
 func (r Roll) listFigures() []figure {

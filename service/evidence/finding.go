@@ -5,32 +5,32 @@ import (
 	"strconv"
 )
 
-// Finding is one thing that does not match, or that is worth knowing.
+// Finding is one mismatch or remark found when verifying an evidence bundle.
 type Finding struct {
 	Code    string `json:"code"`
 	Where   string `json:"where"` // file, or file:line
 	Message string `json:"message"`
 }
 
-// Report is what checking a bundle came to.
+// Report is the result of verifying an evidence bundle.
 type Report struct {
-	Sealed   Sealed    // as the bundle claims it
-	Tally    Tally     // as it comes out of roll and ballots
-	Result   Result    // the same, judged by the rule
-	Pinned   bool      // checked with a key from elsewhere
-	Findings []Finding // what does not match, at most maxFindings of them
-	Further  int       // how many more there were
-	Remarks  []Finding // what matches but can be objected to, or cannot be known
+	Sealed   Sealed    // the result as stated in the bundle
+	Tally    Tally     // recounted from the voter roll and the ballots
+	Result   Result    // the recount evaluated under the rule
+	Pinned   bool      // verified with a trusted key from outside the bundle
+	Findings []Finding // the mismatches, at most maxFindings of them
+	Further  int       // number of mismatches beyond maxFindings
+	Remarks  []Finding // points that are consistent but open to objection, or cannot be verified
 
-	Questions []QuestionResult // recounted, in the order of Sealed.Motion.Questions
-	Lots      []Lot            // those that are signed and fit
+	Questions []QuestionResult // the recounted questions, in the order of Sealed.Motion.Questions
+	Lots      []Lot            // the drawings of lots that are signed and valid
 }
 
-// Sound reports whether everything matches. Without a key from elsewhere that
-// says only that the bundle agrees with itself.
+// Sound reports whether verification found no mismatch. Without a trusted key this only means that the bundle is
+// self-consistent.
 func (r Report) Sound() bool { return len(r.Findings) == 0 }
 
-// maxFindings is how many findings, and how many remarks, are told one by one.
+// maxFindings is the maximum number of findings, and of remarks, that a report lists individually.
 const maxFindings = 200
 
 type findings struct {
@@ -46,5 +46,5 @@ func (f *findings) addFinding(code, where, format string, args ...any) {
 	f.list = append(f.list, Finding{Code: code, Where: where, Message: fmt.Sprintf(format, args...)})
 }
 
-// lineName names a line of a file, from 1.
+// lineName returns "file:number" for a line, counted from 1.
 func lineName(file string, number int) string { return file + ":" + strconv.Itoa(number) }

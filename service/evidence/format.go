@@ -12,7 +12,7 @@ import (
 // ErrNewerFormat says that a bundle, result or receipt was written by a later release.
 var ErrNewerFormat = fault.New(fault.Unreadable, "format_newer", "这份文件的格式比本程序新，请使用新版本的程序核对")
 
-// isNewer reports whether a format is a later number of one that this program writes.
+// isNewer reports whether format is a later version of own, the format that this program writes.
 func isNewer(format, own string) bool {
 	name, number, _ := strings.Cut(format, "/")
 	ownName, ownNumber, _ := strings.Cut(own, "/")
@@ -21,8 +21,8 @@ func isNewer(format, own string) bool {
 	return err == nil && ownErr == nil && name == ownName && n > known
 }
 
-// needsNewerProgram reads only the two members that every format has in common: "format", and
-// "requires", which names features beyond it. This program knows one, of a result.
+// needsNewerProgram reports whether a JSON text has a later format than own, or requires an unknown feature. It reads
+// only "format" and "requires", which every format has. The only known feature is optionsFeature, in a result.
 func needsNewerProgram(text []byte, own string) bool {
 	var head struct {
 		Format   string   `json:"format"`

@@ -16,7 +16,7 @@ type Voiding struct {
 	Refs   []string  `json:"refs"`
 }
 
-// voidedRefs returns, by reference, when a voter's ballot was last voided.
+// voidedRefs returns, for each voter reference, when that voter's ballot was last voided.
 func (m Motion) voidedRefs() map[string]time.Time {
 	refs := map[string]time.Time{}
 	for _, v := range m.Voided {
@@ -27,7 +27,8 @@ func (m Motion) voidedRefs() map[string]time.Time {
 	return refs
 }
 
-// countMissing returns the voters whose ballot was voided and who have none since; nil where nothing was voided.
+// countMissing counts the voters whose ballot was voided and who have not voted again. It returns nil if nothing was
+// voided.
 func countMissing(m Motion, roll []RollLine, lines []BallotLine) *Count {
 	if len(m.Voided) == 0 {
 		return nil
@@ -44,7 +45,7 @@ func countMissing(m Motion, roll []RollLine, lines []BallotLine) *Count {
 	return missing
 }
 
-// wasReopenedAfter reports whether an instant lies between a close and the extension that lifted it.
+// wasReopenedAfter reports whether at lies between a close of voting and the extension that reopened it.
 func (m Motion) wasReopenedAfter(at time.Time) bool {
 	return slices.ContainsFunc(m.Events, func(e Event) bool {
 		if e.Kind != string(model.EventExtended) {
@@ -56,7 +57,7 @@ func (m Motion) wasReopenedAfter(at time.Time) bool {
 	})
 }
 
-// remarkOnIncidents notes holds, voided ballots, and ballots from before there were MACs.
+// remarkOnIncidents adds remarks on holds (暂缓封存), voided ballots, and ballots stored before MACs were introduced.
 func (c *check) remarkOnIncidents() {
 	m := c.sealed.Motion
 	for _, e := range m.Events {
@@ -73,7 +74,7 @@ func (c *check) remarkOnIncidents() {
 			c.remarked.addFinding("hold_outage", resultFile, "%s 至 %s 服务中断，部分业主可能未能投票", from, until)
 		case model.HoldEvidenceBroken:
 			c.remarked.addFinding("hold_evidence_broken", resultFile, "%s 发现有记录未通过校验，表决曾暂缓封存", from)
-		case model.HoldDenialOpen: // it is never signed
+		case model.HoldDenialOpen: // this hold is never part of a signed result
 		}
 	}
 	for _, v := range m.Voided {

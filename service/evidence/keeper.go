@@ -21,8 +21,8 @@ const (
 	privateKey vault.Field = "signing_key.private"
 )
 
-// LoadKey reads the office's signing key, and makes it when there is none yet.
-// Several replicas may start at once: one key is kept and all use it.
+// LoadKey returns the office's signing key, creating it if there is none yet. If several replicas start at once, one
+// key is stored and all use it.
 func LoadKey(ctx context.Context, db *store.DB, v *vault.Vault) (*Key, error) {
 	key, err := readKey(ctx, db, v)
 	if !errors.Is(err, gorm.ErrRecordNotFound) {
@@ -64,7 +64,7 @@ func newKey(private *sm2.PrivateKey) (*Key, error) {
 	if err != nil {
 		return nil, err
 	}
-	signerHash, err := sm2.CalculateZA(&private.PublicKey, nil) // with the default signer's id
+	signerHash, err := sm2.CalculateZA(&private.PublicKey, nil) // with the default signer ID
 	if err != nil {
 		return nil, fmt.Errorf("hash the signer's id: %w", err)
 	}
@@ -89,8 +89,8 @@ func insertNewKey(ctx context.Context, db *store.DB, v *vault.Vault) error {
 	})
 }
 
-// upgradedMark follows the private key, inside its encryption, in a database whose votes
-// have MACs. A release from before there were MACs cannot read such a key, and does not start.
+// upgradedMark is appended to the private key before encryption, in a database whose votes have MACs. A release from
+// before MACs cannot read such a key, and does not start.
 const upgradedMark = " macs"
 
 func revealPrivateKey(db *gorm.DB, v *vault.Vault) (string, error) {
@@ -105,14 +105,14 @@ func revealPrivateKey(db *gorm.DB, v *vault.Vault) (string, error) {
 	return text, nil
 }
 
-// IsUpgraded reports whether the unsealed votes of this database have been given their MACs.
-// Only a signing key that was stored without the mark says no; a missing one does not.
+// IsUpgraded reports whether the unsealed votes of this database have been given their MACs. It is false only if a
+// signing key is stored without upgradedMark; a missing key counts as upgraded.
 func IsUpgraded(db *gorm.DB, v *vault.Vault) (bool, error) {
 	text, err := revealPrivateKey(db, v)
 	return text == "" || strings.HasSuffix(text, upgradedMark), err
 }
 
-// MarkUpgraded makes IsUpgraded true for good.
+// MarkUpgraded permanently marks the signing key so that IsUpgraded returns true.
 func MarkUpgraded(ctx context.Context, db *store.DB, v *vault.Vault) error {
 	return store.Tx(ctx, db, func(tx *gorm.DB) error {
 		text, err := revealPrivateKey(tx, v)

@@ -14,25 +14,25 @@ import (
 	"gongdi/internal/fault"
 )
 
-// ErrPublicKey says that a text is not a public key that this program wrote.
+// ErrPublicKey is returned for a text that is not a public key as this program writes it.
 var ErrPublicKey = fault.New(fault.Unreadable, "public_key_unreadable", "不是可以读取的公钥文件")
 
-// Key is the office's signing key (签章密钥, SM2). It may be used by many at once.
+// Key is the office's signing key (签章密钥, SM2). It is safe for concurrent use.
 type Key struct {
-	Name    string // under which it is kept
+	Name    string // the name under which the key is stored
 	public  *PublicKey
 	private *sm2.PrivateKey
 
-	fingerprint string // of public, kept because every receipt carries it
+	fingerprint string // fingerprint of the public key, cached because every receipt contains it
 	signerHash  []byte // Z_A of GB/T 32918.2, which is hashed before every text
 }
 
-// Public is the half of the key that everybody may have.
+// Public returns the public key.
 func (k *Key) Public() *PublicKey { return k.public }
 
-// Sign signs a text by SM2 with SM3 and the standard's default signer's id
-// (GB/T 32918.2, GB/T 35276), DER in base64: at most 96 characters.
-// The nonce is derived from key and text (RFC 6979), so that a text has one signature.
+// Sign signs a text with SM2 and SM3, using the standard's default signer ID (GB/T 32918.2, GB/T 35276). It returns DER
+// in base64, at most 96 characters. The nonce is derived from key and text (RFC 6979), so a text always has the same
+// signature.
 func (k *Key) Sign(text []byte) (string, error) {
 	hash := sm3.Sum(slices.Concat(k.signerHash, text))
 	signature, err := sm2.SignDeterministic(k.private, hash[:], nil)
@@ -42,7 +42,7 @@ func (k *Key) Sign(text []byte) (string, error) {
 	return base64.StdEncoding.EncodeToString(signature), nil
 }
 
-// PublicKey tells what the office signed from what it did not.
+// PublicKey is the office's SM2 public key, which verifies its signatures.
 type PublicKey struct {
 	key *ecdsa.PublicKey
 	der []byte
@@ -58,7 +58,7 @@ func newPublicKey(key *ecdsa.PublicKey) (*PublicKey, error) {
 	return &PublicKey{key: key, der: der}, nil
 }
 
-// ParsePublicKey reads what PEM gives, to the byte.
+// ParsePublicKey parses a public key. It returns ErrPublicKey unless the text is exactly as PublicKey.PEM writes it.
 func ParsePublicKey(text string) (*PublicKey, error) {
 	block, _ := pem.Decode([]byte(text))
 	if block == nil {
@@ -79,18 +79,19 @@ func ParsePublicKey(text string) (*PublicKey, error) {
 	return p, nil
 }
 
-// PEM is the key as other programs read it: SubjectPublicKeyInfo on curve SM2.
+// PEM returns the key in PEM format, as a SubjectPublicKeyInfo on curve SM2.
 func (p *PublicKey) PEM() string {
 	return string(pem.EncodeToMemory(&pem.Block{Type: pemType, Bytes: p.der}))
 }
 
-// Fingerprint is the SM3 digest of the key (公钥指纹), for posting on a notice.
+// Fingerprint returns the SM3 digest of the key (公钥指纹), for posting on a notice.
 func (p *PublicKey) Fingerprint() string { return digestOf(p.der) }
 
-// Signed reports whether the signature is this key's on this text.
+// Signed reports whether signature is a valid signature of text by this key.
 func (p *PublicKey) Signed(text []byte, signature string) bool {
 	der, err := base64.StdEncoding.Strict().DecodeString(signature)
-	if err != nil || base64.StdEncoding.EncodeToString(der) != signature { // it skips line feeds
+	// the decoder skips line feeds, so compare the re-encoded text
+	if err != nil || base64.StdEncoding.EncodeToString(der) != signature {
 		return false
 	}
 	return sm2.VerifyASN1WithSM2(p.key, nil, text, der)

@@ -8,8 +8,8 @@ import (
 	"gongdi/model/rule/vote"
 )
 
-// Lot is a lot that ended a tie (抽签). It is drawn after the seal, so it is signed apart and names its
-// result by digest. It counts the witnesses; the announcement names them.
+// Lot records the drawing of lots (抽签) that broke a tie. It happens after the seal, so it is signed separately and
+// refers to its result by digest. It has only the number of witnesses; the announcement names them.
 type Lot struct {
 	MotionID   string        `json:"motion_id"`
 	Result     string        `json:"result_sm3"`
@@ -20,7 +20,7 @@ type Lot struct {
 	Signature  string        `json:"signature"`
 }
 
-// SignLot signs a lot for the signed text of a result.
+// SignLot signs the record of a drawing of lots (抽签) and binds it to the signed text of a result.
 func (k *Key) SignLot(l Lot, result string) (_ Lot, err error) {
 	l = l.inCanonicalForm()
 	l.Result = digestOf([]byte(result))
@@ -28,7 +28,7 @@ func (k *Key) SignLot(l Lot, result string) (_ Lot, err error) {
 	return l, err
 }
 
-// IsSigned reports whether the office signed the lot for this text of a result.
+// IsSigned reports whether the drawing of lots was signed with p for the given result text.
 func (l Lot) IsSigned(p *PublicKey, result string) bool {
 	return l.Result == digestOf([]byte(result)) && p.Signed(l.signedText(), l.Signature)
 }
@@ -52,7 +52,8 @@ func (l Lot) inCanonicalForm() Lot {
 	return l
 }
 
-// SeatingAfter returns a question's seats after a lot, or false if the lot does not end a tie of this result.
+// SeatingAfter returns a question's result after the drawing of lots l. It reports false if l does not break a tie in
+// this result.
 func (s Sealed) SeatingAfter(l Lot) (vote.Seating, bool) {
 	i := slices.IndexFunc(s.Motion.Questions, func(q Question) bool { return q.ID == l.MotionID })
 	if i < 0 || s.Motion.Questions[i].Tie != vote.ByLot {

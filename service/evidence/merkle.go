@@ -10,19 +10,19 @@ import (
 	"gongdi/model/rule/vote"
 )
 
-// LeafState says what became of a voter's ballot in a result.
+// LeafState is the status of a voter's ballot in a result's Merkle tree.
 type LeafState string
 
 // The states of a leaf.
 const (
-	LeafCounted LeafState = "counted" // a ballot takes part
+	LeafCounted LeafState = "counted" // the ballot counts
 	LeafInvalid LeafState = "invalid" // an invalid paper, or an open dispute of co-owners
-	LeafVoided  LeafState = "voided"  // the street voided the ballot, and none came after it
+	LeafVoided  LeafState = "voided"  // the street voided the ballot, and the voter did not vote again
 	LeafNone    LeafState = "none"
 )
 
-// Leaf is one voter of the final roll with the version that counts. It binds the
-// choice through the salted digest and does not reveal it.
+// Leaf is a Merkle tree leaf for one voter of the final roll, with the ballot version that counts. It commits to the
+// choice through a salted digest without revealing it.
 type Leaf struct {
 	MotionID string    `json:"motion_id"`
 	Ref      string    `json:"ref"`
@@ -33,7 +33,7 @@ type Leaf struct {
 	VoidedAt string    `json:"voided_at" doc:"when the voter's earlier versions were last voided, in UTC; else empty"`
 }
 
-// Step is a sibling on the way from a leaf to the root.
+// Step is one sibling hash on the Merkle path from a leaf to the root.
 type Step struct {
 	Side   string `json:"side" enum:"left,right" doc:"on which side the sibling stands"`
 	Digest string `json:"sm3"`
@@ -112,7 +112,7 @@ func hashPair(left, right []byte) node {
 	return sm3.Sum(slices.Concat([]byte{nodePrefix}, left, right))
 }
 
-// Root returns the root in hexadecimal digits; that of an empty roll is the digest of nothing.
+// Root returns the root hash in hexadecimal. For an empty voter roll it is the digest of empty input.
 func (t *Tree) Root() string {
 	if len(t.leaves) == 0 {
 		return digestOf(nil)
@@ -143,7 +143,7 @@ func (t *Tree) Path(ref string) (Leaf, []Step, bool) {
 	return leaf, path, true
 }
 
-// RootBy returns the root that a path leads to from the leaf, as a phone computes it.
+// RootBy returns the root hash computed from the leaf and its Merkle path, as a voter's phone computes it.
 func (l Leaf) RootBy(path []Step) string {
 	sum := l.hash()
 	for _, step := range path {

@@ -8,16 +8,17 @@ import (
 	"gongdi/model/rule/vote"
 )
 
-// Papers is what came in on paper, by the receipt log, against what counts.
+// Papers compares the paper ballots in the receipt log (收票登记) with those that were counted.
 type Papers struct {
-	Logged       int64         `json:"logged"`                 // sheets in the log, struck lines left out
-	Counted      int64         `json:"counted"`                // papers that stand, invalid ones too
+	Logged int64 `json:"logged"` // papers in the log, without invalidated entries
+	// papers that are a voter's current ballot, including invalid ones
+	Counted      int64         `json:"counted"`
 	TypedLate    int64         `json:"typed_after_close"`      // voters whose paper was entered after the close
-	LateCounting int64         `json:"counted_of_after_close"` // and stands
+	LateCounting int64         `json:"counted_of_after_close"` // current paper ballots that were entered after the close
 	Log          []ReceiptLine `json:"log"`
 }
 
-// ReceiptLine is a line of the receipt log (收票登记). It names nobody.
+// ReceiptLine is an entry of the receipt log of paper ballots (收票登记). It contains no names.
 type ReceiptLine struct {
 	ID         string    `json:"id"`
 	ReceivedAt time.Time `json:"received_at"`
@@ -27,7 +28,7 @@ type ReceiptLine struct {
 	Struck     bool      `json:"struck"`
 }
 
-// Rule is the line as the rule takes it.
+// Rule converts the log entry to a vote.ReceiptLine.
 func (l ReceiptLine) Rule() vote.ReceiptLine {
 	return vote.ReceiptLine{ReceivedAt: l.ReceivedAt, NotedAt: l.NotedAt, Sheets: l.Sheets, Collectors: l.Collectors,
 		Struck: l.Struck}
@@ -63,7 +64,7 @@ func papersOf(m Motion, roll []RollLine, lines []BallotLine, log []ReceiptLine) 
 	return p
 }
 
-// receiptLog is the receipt log that a result was sealed with.
+// receiptLog returns the receipt log (收票登记) included in the signed result.
 func (s Sealed) receiptLog() []ReceiptLine {
 	if s.Papers == nil {
 		return nil
@@ -71,13 +72,13 @@ func (s Sealed) receiptLog() []ReceiptLine {
 	return s.Papers.Log
 }
 
-// isPaper says that a version is the entry of a paper, not a word on one.
+// isPaper reports whether the version is a paper ballot, and not a phone ballot or a decision about a ballot.
 func (v Version) isPaper() bool {
 	return v.Word == vote.Ballot && v.Confirms == 0 && !v.Entry().Phone
 }
 
-// lateOf says that a version is a paper that was typed after the close.
-// That may be a close which an extension lifted afterwards.
+// lateOf reports whether the version is a paper ballot entered after voting closed, even if an extension later reopened
+// voting.
 func (v Version) lateOf(m Motion) bool {
 	marked := v.Receipt != "" || v.Unlogged
 	return v.isPaper() && (!v.CastAt.Before(m.ClosesAt) || marked && m.wasReopenedAfter(v.CastAt))
@@ -90,14 +91,14 @@ func takenBack(lines []BallotLine, own []int, version int) bool {
 	})
 }
 
-// latePapers holds every paper typed after the close against the receipt log:
-// it rests on a line that carries it, or does not count.
+// latePapers verifies every paper ballot entered after the close: it must have a valid entry in the receipt log, or be
+// marked as not counting.
 func (c *check) latePapers() {
 	if c.sealed.Format == firstFormat || c.sealed.Papers == nil {
 		return
 	}
 	m, voters := c.sealed.Motion, byVoter(c.ballots)
-	resting := map[string]map[string]bool{} // voters by line
+	resting := map[string]map[string]bool{} // the voters that rely on each log entry
 	rolled := map[string]bool{}
 	for _, voter := range c.roll {
 		rolled[voter.Ref] = true

@@ -9,10 +9,10 @@ import (
 	"gongdi/model/rule/vote"
 )
 
-// optionsFeature is named in the "requires" of a result whose ballots carry marks.
+// optionsFeature is listed in the "requires" of a result whose ballots have answers on options or assembly questions.
 const optionsFeature = "options"
 
-// Question is a motion with options, or one of an assembly, as it was frozen at publication.
+// Question is a motion with options, or one question of an assembly, as frozen at publication.
 type Question struct {
 	ID            string        `json:"id"`
 	Title         string        `json:"title"`
@@ -31,7 +31,8 @@ type Question struct {
 	FollowsID     string        `json:"follows_id,omitempty"`
 }
 
-// Option is an option as it is signed. A candidate's home is bound by digest, because every voter reads this.
+// Option is a candidate or other option in the signed result. A candidate's home is included only as a digest, because
+// every voter can read the result.
 type Option struct {
 	Code      string           `json:"code"`
 	Label     string           `json:"label"`
@@ -42,7 +43,7 @@ type Option struct {
 	Ref       *model.OptionRef `json:"ref,omitempty"`
 }
 
-// QuestionResult is the count of one question and what came of it.
+// QuestionResult is the tally and the result of one question.
 type QuestionResult struct {
 	ID        string        `json:"id"`
 	Rule      Rule          `json:"rule"`
@@ -50,11 +51,11 @@ type QuestionResult struct {
 	Options   []OptionTally `json:"options,omitempty"`
 	OpenSeats int           `json:"open_seats,omitempty"`
 	Result    Result        `json:"result"`
-	// Uncorrected is what the roll as published would have come to; there only where it was corrected.
+	// Uncorrected is the result on the voter roll as published. It is set only if the roll was corrected.
 	Uncorrected *Uncorrected `json:"uncorrected,omitempty"`
 }
 
-// OptionTally is who ticked an option, and what became of it.
+// OptionTally is the vote count, rank and result of one option.
 type OptionTally struct {
 	Code string `json:"code"`
 	Count
@@ -62,7 +63,7 @@ type OptionTally struct {
 	Standing vote.OptionStanding `json:"standing"`
 }
 
-// Uncorrected is a question's verdict on the roll as published.
+// Uncorrected is a question's result on the voter roll as published, before corrections.
 type Uncorrected struct {
 	Outcome vote.Outcome `json:"outcome"`
 	Elected []string     `json:"elected,omitempty"`
@@ -100,7 +101,7 @@ func questionOf(m *model.Motion) Question {
 	return q
 }
 
-// IsAssembly reports whether the facts are an assembly's.
+// IsAssembly reports whether the motion is an assembly (业主大会) with several questions on one ballot.
 func (m Motion) IsAssembly() bool { return len(m.Questions) > 0 && m.Questions[0].ID != m.ID }
 
 // Asked reports whether a stored motion, question or assembly has the options and questions that were signed.
@@ -112,12 +113,13 @@ func (m Motion) Asked(stored *model.Motion) bool {
 	return slices.ContainsFunc(m.Questions, func(q Question) bool { return reflect.DeepEqual(q, own) })
 }
 
-// VoteRule returns the law's rule for the question; the zero Rule, which nothing meets, for an unknown kind.
+// VoteRule returns the legal rule for the question's kind. For an unknown kind it returns the zero Rule, under which
+// nothing passes.
 func (q Question) VoteRule() vote.Rule {
 	return map[string]vote.Rule{vote.Special.Code: vote.Special, vote.Ordinary.Code: vote.Ordinary}[q.Kind]
 }
 
-// Terms returns the terms as the rule takes them.
+// Terms returns the question's seats, alternates and order as a vote.Seats.
 func (q Question) Terms() vote.Seats {
 	return vote.Seats{Seats: q.Seats, Alternates: q.Alternates, Order: q.Order}
 }
@@ -130,7 +132,7 @@ func (q Question) form() vote.Question {
 	return form
 }
 
-// Seating returns the result of a question with options as the rule gave it.
+// Seating converts the result of a question with options to a vote.Seating.
 func (r QuestionResult) Seating(q Question) vote.Seating {
 	s := vote.Seating{Result: r.Result.VoteResult(), OpenSeats: r.OpenSeats}
 	for i, o := range r.Options {
@@ -140,13 +142,13 @@ func (r QuestionResult) Seating(q Question) vote.Seating {
 	return s
 }
 
-// countedBallot is the version that counts for a voter of the roll.
+// countedBallot is the ballot version that counts for one voter, with that voter's weight.
 type countedBallot struct {
 	*BallotLine
 	weight Count
 }
 
-// countQuestions counts every question of a motion alone, from one replay of the versions.
+// countQuestions returns a separate count for each question of a motion. It replays the ballot versions only once.
 func countQuestions(m Motion, roll []RollLine, lines []BallotLine) []QuestionResult {
 	if len(m.Questions) == 0 {
 		return nil
@@ -183,7 +185,7 @@ func countQuestion(q Question, t Tally, ballots []countedBallot) QuestionResult 
 	}
 	rule := q.VoteRule()
 	r := QuestionResult{ID: q.ID, Rule: ruleOf(rule), Tally: t}
-	r.Rule.Citation = "" // a later release may word it better, and must still recount this to the byte
+	r.Rule.Citation = "" // a later release may reword the citation, and its recount must still match byte for byte
 	if !q.Method.HasOptions() {
 		r.Result = resultOf(rule.Decide(t.Totals()))
 		return r
@@ -200,7 +202,8 @@ func countQuestion(q Question, t Tally, ballots []countedBallot) QuestionResult 
 	return r
 }
 
-// verdictOf judges a motion: by its rule, by its options, or an assembly by how its questions went.
+// verdictOf returns a motion's overall result: its rule applied to the tally, the result of its options, or for an
+// assembly the summary of its questions.
 func verdictOf(m Motion, rule vote.Rule, t Tally, questions []QuestionResult) vote.Result {
 	var verdicts []vote.Result
 	for _, q := range questions {

@@ -9,17 +9,16 @@ import (
 	"gongdi/internal/fault"
 )
 
-// What a receipt can be refused for.
+// Errors returned when a receipt cannot be parsed or verified.
 var (
 	ErrReceiptUnreadable = fault.New(fault.Unreadable, "receipt_unreadable", "不是可以读取的回执文件")
 	ErrReceiptForeign    = fault.New(fault.Invalid, "receipt_other_key", "回执是用另一把密钥签发的，用这把公钥不能核对")
 	ErrReceiptUnsigned   = fault.New(fault.Invalid, "receipt_not_signed", "回执的签名不成立，内容被改动过，或者不是本系统签发的")
 )
 
-// Receipt is the office's signed promise that it took one version of a ballot
-// (回执): its digest, what it counts with, and when. It does not say the choice.
-// With its salt, though, a choice can be found by trying all; Shown leaves the
-// salt out, for showing the receipt to others.
+// Receipt is the office's signed confirmation that it accepted one version of a ballot (回执), with its digest, weight
+// and time. It does not state the choice, but the salt lets somebody find the choice by trial. Shown removes the salt,
+// for showing the receipt to others.
 type Receipt struct {
 	Format    string    `json:"format"`
 	MotionID  string    `json:"motion_id"`
@@ -27,7 +26,7 @@ type Receipt struct {
 	Version   int       `json:"version"`
 	Digest    string    `json:"digest"`
 	Number    string    `json:"number,omitempty" doc:"回执号 of this version: the digest's first eight digits"`
-	Salt      string    `json:"salt,omitempty"` // not under the signature, but in the digest
+	Salt      string    `json:"salt,omitempty"` // not signed directly, but covered by the digest
 	Heads     int64     `json:"heads"`
 	Area      Area      `json:"area_m2"`
 	CastAt    time.Time `json:"cast_at"`
@@ -35,8 +34,8 @@ type Receipt struct {
 	Signature string    `json:"signature"`
 }
 
-// Receipt signs for a version and the digest that was recorded with it. A voter is one head,
-// however many homes.
+// Receipt returns a signed receipt (回执) for a ballot version and its recorded digest. A voter always counts as one,
+// however many homes they own.
 func (k *Key) Receipt(v Version, digest string) (Receipt, error) {
 	r := Receipt{
 		Format: receiptFormat, MotionID: v.MotionID, Ref: v.Ref, Version: v.Version,
@@ -48,7 +47,7 @@ func (k *Key) Receipt(v Version, digest string) (Receipt, error) {
 	return r, err
 }
 
-// ReceiptNumber is the number that people read out (回执号), such as "843A D05F". Each version has its own.
+// ReceiptNumber returns the short receipt number (回执号) for a ballot version's digest, such as "843A D05F".
 func ReceiptNumber(digest string) string {
 	if len(digest) < 8 {
 		return ""
@@ -56,8 +55,8 @@ func ReceiptNumber(digest string) string {
 	return strings.ToUpper(digest[:4] + " " + digest[4:8])
 }
 
-// ParseReceipt reads a receipt's file: the receipt itself, or an object that has it under
-// "receipt", as the answer to a ballot does.
+// ParseReceipt parses a receipt file: either the receipt itself, or an object that has it under "receipt", like the API
+// response to a ballot.
 func ParseReceipt(text []byte) (Receipt, error) {
 	text = bytes.TrimPrefix(text, []byte("\uFEFF"))
 	var wrapped struct {
@@ -89,13 +88,14 @@ func (r Receipt) signedText() []byte {
 	return t
 }
 
-// Shown is the receipt without what a choice could be guessed by.
+// Shown returns the receipt without its salt, which could reveal the voter's choice.
 func (r Receipt) Shown() Receipt {
 	r.Salt = ""
 	return r
 }
 
-// Verify says whether the office signed this receipt, as it stands.
+// Verify checks the receipt's signature. It returns ErrReceiptForeign if the receipt names another key, and
+// ErrReceiptUnsigned if it was altered or not signed.
 func (r Receipt) Verify(p *PublicKey) error {
 	switch {
 	case r.Key != p.Fingerprint():

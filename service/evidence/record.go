@@ -8,9 +8,8 @@ import (
 	"github.com/emmansun/gmsm/sm3"
 )
 
-// A record is a text that can be read one way only, so that its digest stands
-// for its meaning: the format on the first line, then a line for each field,
-// "name length:value", the length in bytes.
+// A record is an unambiguous encoding of fields for hashing and signing: the format on the first line, then one line
+// per field, "name length:value", with the length in bytes.
 type record []byte
 
 func newRecord(format string) record {
@@ -36,7 +35,7 @@ func (r *record) addInstant(name string, t time.Time) {
 
 func (r record) sumDigest() string { return digestOf(r) }
 
-// digestOf is the SM3 digest (GB/T 32905) in small hexadecimal digits.
+// digestOf returns the SM3 digest (GB/T 32905) in lower-case hexadecimal.
 func digestOf(content []byte) string {
 	sum := sm3.Sum(content)
 	return hex.EncodeToString(sum[:])
@@ -45,5 +44,5 @@ func digestOf(content []byte) string {
 // DigestText returns the SM3 of a text in hexadecimal.
 func DigestText(text string) string { return digestOf([]byte(text)) }
 
-// toMillisecond is an instant as databases keep it.
+// toMillisecond returns t in UTC, truncated to milliseconds as the databases store it.
 func toMillisecond(t time.Time) time.Time { return t.UTC().Truncate(time.Millisecond) }

@@ -8,18 +8,17 @@ import (
 	"gongdi/model"
 )
 
-// RollLine is one voter of the frozen roll (表决名册上的一户) as it is proven.
+// RollLine is one voter of the frozen roll (表决名册上的一户), as written in the evidence bundle.
 type RollLine struct {
 	Ref        string `json:"ref"`
 	Heads      int64  `json:"heads"`
 	Area       Area   `json:"area_m2"`
-	Incomplete bool   `json:"incomplete"` // owner or area not known; in the denominator all the same
-	Parts      string `json:"parts"`      // PartsDigest of what the voter votes for
+	Incomplete bool   `json:"incomplete"` // the owner or area is unknown; the voter still counts in the denominator
+	Parts      string `json:"parts"`      // PartsDigest of the voter's properties
 }
 
-// PartsDigest binds a voter's frozen properties without telling where they are:
-// who owned what, with which area from which source. Their ids are made by
-// chance and cannot be guessed. The order of the properties says nothing.
+// PartsDigest returns a digest of a voter's frozen properties (owners, use, area and its source) that does not reveal
+// their addresses. The IDs in it are random and cannot be guessed. The order of the properties does not matter.
 func PartsDigest(properties []model.RollProperty) string {
 	ordered := slices.SortedFunc(slices.Values(properties), func(a, b model.RollProperty) int {
 		return cmp.Compare(a.PropertyID, b.PropertyID)
@@ -38,8 +37,7 @@ func PartsDigest(properties []model.RollProperty) string {
 	return r.sumDigest()
 }
 
-// RollDigest is the fingerprint of a roll (名册指纹), the same whatever the order
-// of its lines.
+// RollDigest returns the fingerprint of a voter roll (名册指纹). The order of the lines does not matter.
 func RollDigest(motionID string, lines []RollLine) string {
 	if !slices.IsSortedFunc(lines, byRef) {
 		lines = slices.SortedStableFunc(slices.Values(lines), byRef)
@@ -61,7 +59,8 @@ func byRef(a, b RollLine) int { return strings.Compare(a.Ref, b.Ref) }
 
 func (l RollLine) inCanonicalForm() RollLine { return l }
 
-// PlacesDigest binds each voter's reference to the building and stairwell in which the voter is counted.
+// PlacesDigest returns a digest of each voter's reference with the building and stairwell in which the voter is
+// counted.
 func PlacesDigest(voters []model.RollVoter) string {
 	r := newRecord(placesFormat)
 	for _, v := range slices.SortedFunc(slices.Values(voters), func(a, b model.RollVoter) int {

@@ -7,15 +7,15 @@ import (
 	"fmt"
 )
 
-// Seal is a signed result as it is kept: the exact text and what proves it.
+// Seal is a signed result (封存结果) as it is stored: the exact text, its signature and the key.
 type Seal struct {
-	Text      string // of the Sealed, to the byte
-	Signature string // on Text
+	Text      string // the exact JSON of the Sealed
+	Signature string // signature of Text
 	KeyName   string
 	PublicKey string // PEM
 }
 
-// Seal signs a result. What it signs names the key.
+// Seal signs a vote's result (封存). The signed text includes the key's name and fingerprint.
 func (k *Key) Seal(s Sealed) (Seal, error) {
 	s.Motion = s.Motion.inCanonicalForm()
 	s.Key = KeyName{Name: k.Name, Fingerprint: k.fingerprint}
@@ -30,7 +30,8 @@ func (k *Key) Seal(s Sealed) (Seal, error) {
 // ErrResultUnsigned says that a stored result is not one that the office signed for its motion.
 var ErrResultUnsigned = errors.New("the signature of the stored result does not hold")
 
-// OpenResult checks a stored result against this key and returns what it says of a motion.
+// OpenResult verifies a stored result's signature and returns the parsed result. It returns ErrResultUnsigned if the
+// signature is invalid or the result is for another motion.
 func (p *PublicKey) OpenResult(motionID, text, signature string) (Sealed, error) {
 	if !p.Signed([]byte(text), signature) {
 		return Sealed{}, ErrResultUnsigned
@@ -44,8 +45,7 @@ func (p *PublicKey) OpenResult(motionID, text, signature string) (Sealed, error)
 
 var errNotAsWritten = errors.New("not as this program writes it")
 
-// ParseSealed reads the text of a Seal. It refuses a text that is not, to the
-// byte, what this program writes.
+// ParseSealed parses the text of a Seal. It rejects a text that is not byte for byte as this program writes it.
 func ParseSealed(text string) (Sealed, error) {
 	if needsNewerProgram([]byte(text), resultFormat) {
 		return Sealed{}, ErrNewerFormat
@@ -57,7 +57,7 @@ func ParseSealed(text string) (Sealed, error) {
 	return s, nil
 }
 
-// writeJSON is the one text of a value in JSON, for people to read.
+// writeJSON returns the canonical, indented JSON encoding of a value.
 func writeJSON(value any) ([]byte, error) {
 	var b bytes.Buffer
 	e := json.NewEncoder(&b)

@@ -5,11 +5,11 @@ import (
 	"gongdi/model/rule/vote"
 )
 
-// Sealed is a result as the office signs it (封存结果): what was asked and when,
-// by which rule, of which roll, on which ballots, and what came of it.
+// Sealed is a vote's result as the office signs it (封存结果): the motion and its dates, the rule, the voter roll, the
+// ballots, the tally and the outcome.
 type Sealed struct {
 	Format string `json:"format"`
-	// Requires names what a program must know beyond the format.
+	// Requires lists the features, beyond the format, that a verifying program must support.
 	Requires []string `json:"requires,omitempty"`
 
 	Motion  Motion  `json:"motion"`
@@ -19,27 +19,28 @@ type Sealed struct {
 	Tally   Tally   `json:"tally"`
 	Result  Result  `json:"result"`
 	Key     KeyName `json:"key"`
-	// Corrected is there only when the roll was corrected after publishing.
+	// Corrected is set only if the voter roll was corrected after publication.
 	Corrected *Corrected `json:"corrected,omitempty"`
-	// Papers is there since gongdi-result/2.
+	// Papers summarises the paper ballots and their receipt log. It exists since gongdi-result/2.
 	Papers *Papers `json:"papers,omitempty"`
-	// Annex is there since gongdi-result/3.
+	// Annex holds further signed data for the announcement. It exists since gongdi-result/3.
 	Annex *Annex `json:"annex,omitempty"`
 	// Questions are the counts of Motion.Questions, in their order.
 	Questions []QuestionResult `json:"questions,omitempty"`
 }
 
-// Annex is what the announcement prints beside the count. It is signed, but a bundle cannot recount it.
+// Annex is additional data that the announcement prints beside the count. It is signed, but cannot be recomputed from a
+// bundle.
 type Annex struct {
 	// Places is the PlacesDigest of the buildings and stairwells by which the result is broken down.
 	Places  string       `json:"places_sm3"`
 	Bases   []BasisTally `json:"representatives,omitempty"`
 	Silence *Silence     `json:"silence,omitempty"`
-	// Wording is the WordingDigest of the scrutineers' names and of what corrections changed.
+	// Wording is the WordingDigest of the scrutineers' names and of the descriptions of the roll's corrections.
 	Wording string `json:"wording_sm3,omitempty"`
 }
 
-// WordingDigest binds texts without telling them; no texts have none.
+// WordingDigest returns a digest that commits to the texts without revealing them, or "" if there are none.
 func WordingDigest(texts []string) string {
 	if len(texts) == 0 {
 		return ""
@@ -51,19 +52,20 @@ func WordingDigest(texts []string) string {
 	return r.sumDigest()
 }
 
-// BasisTally is how many voters were voted for on one basis, such as by a guardian.
+// BasisTally is the number of voters whose ballot was cast by a representative on one legal basis, such as a guardian.
 type BasisTally struct {
 	Basis model.Basis `json:"basis"`
 	Heads int64       `json:"heads"`
 }
 
-// Silence is the estate's own rule on silence, and who was given the ballot and did not answer.
+// Silence is the estate's rule that non-voters follow the majority (从多数), with the count of voters who received the
+// ballot and did not vote.
 type Silence struct {
 	model.Silence
 	Silent Count `json:"silent"`
 }
 
-// Rule is the arithmetic that decided, with its source.
+// Rule is the quorum and majority rule that decided the vote, with its legal citation.
 type Rule struct {
 	Code      string   `json:"code"`
 	Quorum    Fraction `json:"quorum"`
@@ -87,7 +89,7 @@ func ruleOf(r vote.Rule) Rule {
 	}
 }
 
-// VoteRule returns the rule as it decides.
+// VoteRule converts the rule to a vote.Rule.
 func (r Rule) VoteRule() vote.Rule {
 	return vote.Rule{
 		Code: r.Code, Quorum: vote.Fraction(r.Quorum), Approval: vote.Fraction(r.Approval),
@@ -95,8 +97,8 @@ func (r Rule) VoteRule() vote.Rule {
 	}
 }
 
-// Roll is the frozen roll in figures. Incomplete is how many of its voters have
-// an owner or an area that is not known.
+// Roll summarises the frozen voter roll (表决名册): its fingerprint, voters and area. Incomplete is the number of voters
+// with an unknown owner or area.
 type Roll struct {
 	Digest     string `json:"sm3"`
 	Heads      int64  `json:"heads"`
@@ -104,23 +106,23 @@ type Roll struct {
 	Incomplete int64  `json:"incomplete"`
 }
 
-// Ballots is how many versions were recorded, and where their chain ends.
+// Ballots summarises the recorded ballot versions: their number, the head of their hash chain and the Merkle root.
 type Ballots struct {
 	Count     int64  `json:"versions"`
 	ChainHead string `json:"chain_head"`
-	// Root is that of the Tree over each voter's counted version, since gongdi-result/3.
+	// Root is the root of the Merkle Tree over each voter's counted version. It exists since gongdi-result/3.
 	Root string `json:"root,omitempty"`
 }
 
-// KeyName says which key signed.
+// KeyName identifies the signing key by name and fingerprint.
 type KeyName struct {
 	Name        string `json:"name"`
 	Fingerprint string `json:"fingerprint"`
 }
 
-// Compose counts a motion from its final roll and its ballot versions alone,
-// and says what the roll as published would have come to. The
-// office's own tally must come to the same.
+// Compose builds a motion's result, ready for signing, by counting its final voter roll and ballot versions. If the
+// roll was corrected, it also computes the outcome on the roll as published. The office's own tally must match the
+// count.
 func Compose(m Motion, rule vote.Rule, roll []RollLine, corrections []Correction, lines []BallotLine,
 	log []ReceiptLine) Sealed {
 	return composeAs(resultFormat, m, rule, roll, corrections, lines, log)
@@ -145,7 +147,7 @@ func composeAs(format string, m Motion, rule vote.Rule, roll []RollLine, correct
 	return s
 }
 
-// Covers reports whether a roll and ballot versions are those that were signed.
+// Covers reports whether the voter roll and ballot versions are those that were signed.
 func (s Sealed) Covers(roll []RollLine, lines []BallotLine) bool {
 	for i := range lines {
 		if lines[i].Digest() != lines[i].Recorded {

@@ -10,8 +10,8 @@ import (
 
 const serviceFormat = "gongdi-service/1"
 
-// ServiceRecord says how many voters had been served when a result was sealed (送达记录). It is signed apart from
-// the result and is no member of the bundle, which earlier releases would call tampering.
+// ServiceRecord says how many voters had received the ballot when a result was sealed (送达记录). It is signed separately
+// from the result and is not in the bundle, because earlier releases would report an extra file as tampering.
 type ServiceRecord struct {
 	Format       string         `json:"format"`
 	MotionID     string         `json:"motion_id"`
@@ -21,18 +21,19 @@ type ServiceRecord struct {
 	Announced    Count          `json:"announced"`
 	Unserved     Count          `json:"unserved"`
 	Ways         []ServiceByWay `json:"ways"`
-	RecordedLate int64          `json:"recorded_late"` // heads served in time by an entry made after the close
+	RecordedLate int64          `json:"recorded_late"` // voters whose timely delivery was recorded after the close
 	Table        string         `json:"table"`         // SM3 of the office's table of voters
 	Signature    string         `json:"signature"`
 }
 
-// ServiceByWay counts the voters whose strongest way of service this is.
+// ServiceByWay counts the voters whose strongest evidence of ballot delivery (送达) is Way.
 type ServiceByWay struct {
 	Way vote.ServiceWay `json:"way"`
 	Count
 }
 
-// SignService signs a record for the signed text of a result and a table of voters, and returns it as JSON.
+// SignService signs a ballot delivery record (送达记录), binding it to a result's signed text and a table of voters, and
+// returns it as JSON.
 func (k *Key) SignService(r ServiceRecord, result string, table []byte) (_ []byte, err error) {
 	r.Format, r.Result, r.Table = serviceFormat, digestOf([]byte(result)), digestOf(table)
 	r.SealedAt = toMillisecond(r.SealedAt)
@@ -42,7 +43,8 @@ func (k *Key) SignService(r ServiceRecord, result string, table []byte) (_ []byt
 	return writeJSON(r)
 }
 
-// OpenService returns the record in a JSON text if the office signed it for this text of a result, and else nil.
+// OpenService parses a ballot delivery record (送达记录). It returns nil unless the record was signed with this key for the
+// given result text.
 func (p *PublicKey) OpenService(text []byte, result string) *ServiceRecord {
 	var r ServiceRecord
 	if json.Unmarshal(text, &r) == nil && r.Format == serviceFormat && r.Result == digestOf([]byte(result)) &&
@@ -76,13 +78,15 @@ func serviceText(s ServiceRecord) []byte {
 	return r
 }
 
-// ServiceReport is a checked record of service. It has the record only if that is signed.
+// ServiceReport is the result of verifying a ballot delivery record (送达记录). Record is set only if the signature is
+// valid.
 type ServiceReport struct {
 	Signed bool           `json:"signed"`
 	Record *ServiceRecord `json:"record,omitempty"`
 }
 
-// CheckService is CheckAnnulment for a record of service.
+// CheckService verifies a JSON ballot delivery record (送达记录) against the bundle's result, using the trusted key or else
+// the bundle's own. It returns ErrNewerFormat for a record from a later release.
 func (b *Bundle) CheckService(text []byte, trusted *PublicKey) (*ServiceReport, error) {
 	if needsNewerProgram(text, serviceFormat) {
 		return nil, ErrNewerFormat

@@ -9,23 +9,24 @@ import (
 	"gongdi/model/rule/vote"
 )
 
-// Tally is a counted vote. Invalid papers and silence take no part. Disputable
-// is the part of Invalid that could be argued to take part.
+// Tally holds the counts of a vote. Invalid ballots and non-voters do not count as participation. Disputable is the
+// part of Invalid that arguably could.
 type Tally struct {
 	Roll          Count `json:"roll"`
 	Participating Count `json:"participating"`
 	Choices
-	Disputable  Count          `json:"disputable"`
-	ByReason    []ReasonTally  `json:"invalid_by_reason"`
-	ByChannel   []ChannelTally `json:"by_channel"`
-	Items       []ItemTally    `json:"items"`
-	Conflicts   int64          `json:"open_conflicts"`     // papers that differ from the phone, never confirmed
-	Unconfirmed int64          `json:"unconfirmed_papers"` // papers that nobody checked; they take no part
-	// Voided is who has no ballot since theirs was voided; there only where ballots were voided.
+	Disputable Count          `json:"disputable"`
+	ByReason   []ReasonTally  `json:"invalid_by_reason"`
+	ByChannel  []ChannelTally `json:"by_channel"`
+	Items      []ItemTally    `json:"items"`
+	// paper ballots that differ from the phone ballot and were never resolved
+	Conflicts   int64 `json:"open_conflicts"`
+	Unconfirmed int64 `json:"unconfirmed_papers"` // paper ballots that were never confirmed; they do not count
+	// Voided counts the voters whose ballot was voided and who did not vote again. It is set only if ballots were voided.
 	Voided *Count `json:"voided,omitempty"`
 }
 
-// Choices is who chose what.
+// Choices holds the number of voters and their area for each choice.
 type Choices struct {
 	Agree   Count `json:"agree"`
 	Oppose  Count `json:"oppose"`
@@ -33,14 +34,14 @@ type Choices struct {
 	Invalid Count `json:"invalid"`
 }
 
-// ReasonTally is the invalid papers of one reason.
+// ReasonTally counts the invalid ballots with one reason.
 type ReasonTally struct {
 	Reason model.InvalidReason `json:"reason"`
 	Count
 }
 
-// ChannelTally is what came in by one channel: the choices until gongdi-result/2, since then
-// only who took part, because a channel that few used would name them.
+// ChannelTally counts the ballots of one channel. Up to gongdi-result/2 it has the choices; later formats have only the
+// participation, because a rarely used channel would reveal its voters' choices.
 type ChannelTally struct {
 	Channel vote.Channel `json:"channel"`
 	*Choices
@@ -56,13 +57,13 @@ func (t *Tally) hideChannelChoices() {
 	}
 }
 
-// ItemTally is who of those taking part ticked one wished content.
+// ItemTally counts the participating voters who ticked one kind of renewal work (改造内容).
 type ItemTally struct {
 	Code string `json:"code"`
 	Count
 }
 
-// Result is the tally judged by the rule.
+// Result is the evaluation of the tally under the vote's rule.
 type Result struct {
 	QuorumMet bool         `json:"quorum_met"`
 	Approved  bool         `json:"approved"`
@@ -71,7 +72,7 @@ type Result struct {
 	Shortfall Shortfall    `json:"shortfall"`
 }
 
-// Shortfall is what is still missing, as vote.Shortfall has it.
+// Shortfall is how many voters and how much area a vote lacks; see vote.Shortfall.
 type Shortfall struct {
 	QuorumHeads   int64 `json:"quorum_heads"`
 	QuorumArea    Area  `json:"quorum_area_m2"`
@@ -94,7 +95,7 @@ func resultOf(r vote.Result) Result {
 	}
 }
 
-// VoteResult returns the result as the rule gave it.
+// VoteResult converts the result to a vote.Result.
 func (r Result) VoteResult() vote.Result {
 	s := r.Shortfall
 	return vote.Result{
@@ -107,7 +108,7 @@ func (r Result) VoteResult() vote.Result {
 	}
 }
 
-// Totals is the tally as the rule takes it.
+// Totals converts the tally to a vote.Totals.
 func (t Tally) Totals() vote.Totals {
 	totals := vote.Totals{
 		Roll: t.Roll.VoteCount(), Agree: t.Agree.VoteCount(), Oppose: t.Oppose.VoteCount(),
@@ -119,10 +120,9 @@ func (t Tally) Totals() vote.Totals {
 	return totals
 }
 
-// Recount counts from the roll and the ballot versions: for each voter the
-// ballot that stands after all versions, with the heads and the area of the
-// roll. Versions of nobody on the roll do not count. Items are counted for
-// ballots that take part.
+// Recount computes the tally from the voter roll and the ballot versions. Each voter's final ballot counts with the
+// weight on the roll; ballots of voters who are not on the roll are ignored. Items are counted only for participating
+// ballots.
 func Recount(items []Item, roll []RollLine, lines []BallotLine) Tally {
 	t := newTally(items)
 	itemAt := make(map[string]int, len(items))
@@ -166,8 +166,7 @@ func newTally(items []Item) Tally {
 	return t
 }
 
-// byVoter sorts out whose versions are where among the lines, each voter's in
-// their order.
+// byVoter returns, for each voter reference, the indexes of that voter's lines in version order.
 func byVoter(lines []BallotLine) map[string][]int {
 	voters := make(map[string][]int, len(lines))
 	for i := range lines {
@@ -181,7 +180,7 @@ func byVoter(lines []BallotLine) map[string][]int {
 	return voters
 }
 
-// replayVersions gives what a voter's versions come to, and the line that stands.
+// replayVersions replays one voter's ballot versions, and returns the final state and the line that counts, or nil.
 func replayVersions(lines []BallotLine, versions []int) (vote.Ledger, *BallotLine) {
 	var ledger vote.Ledger
 	for _, i := range versions {
@@ -216,7 +215,7 @@ func (c *Choices) addChoice(choice vote.Choice, n Count) bool {
 	return true
 }
 
-// countBallot counts a ballot and says whether it takes part.
+// countBallot adds a ballot to the tally, and reports whether it counts as participation.
 func (t *Tally) countBallot(ballot vote.Entry, c Count) bool {
 	if !t.addChoice(ballot.Choice, c) {
 		return false

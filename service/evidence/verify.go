@@ -11,11 +11,10 @@ import (
 	"gongdi/model/rule/vote"
 )
 
-// Verify checks a bundle without a database: what it says it is, against what
-// can be computed from it. With trusted, a public key that came from elsewhere,
-// the signature must be of that key; with nil only the bundle's own key is at
-// hand, and the report says so in a remark. A bundle that cannot be opened is
-// ErrBundle, one of a later release ErrNewerFormat; everything else is a finding.
+// Verify opens an evidence bundle and compares its stated result with a recount, without a database. If trusted, a
+// public key from an independent source, is set, the signature must match it; otherwise the bundle's own key is used,
+// and the report has a remark. It returns ErrBundle for a file that cannot be opened and ErrNewerFormat for one from a
+// later release; any other problem is a finding.
 func Verify(r io.ReaderAt, size int64, trusted *PublicKey) (Report, error) {
 	b, err := Open(r, size)
 	if err != nil {
@@ -24,7 +23,7 @@ func Verify(r io.ReaderAt, size int64, trusted *PublicKey) (Report, error) {
 	return b.Verify(trusted), nil
 }
 
-// Verify is the check of a bundle that is open already.
+// Verify verifies a bundle that is already open, like the package-level Verify.
 func (b *Bundle) Verify(trusted *PublicKey) Report {
 	c := &check{Bundle: b, found: findings{list: slices.Clone(b.found.list), further: b.found.further}}
 	c.checkFiles()
@@ -50,7 +49,7 @@ func (b *Bundle) Verify(trusted *PublicKey) Report {
 	return report
 }
 
-// A check goes through one bundle once.
+// A check holds the state of one verification of a bundle.
 type check struct {
 	*Bundle
 	found    findings
@@ -122,8 +121,8 @@ func (c *check) checkMotion() {
 	}
 }
 
-// checkRule holds the sealed rule against the law's own: whoever seals does not
-// choose the majority of an owners' vote.
+// checkRule compares the signed rule with the one required by law, because the signer may not choose the majority of an
+// owners' vote.
 func (c *check) checkRule() {
 	r := c.sealed.Rule.VoteRule()
 	lawful := r
@@ -138,7 +137,7 @@ func (c *check) checkRule() {
 		c.found.addFinding("rule_unknown", resultFile, "不认识的表决规则")
 		return
 	}
-	lawful.Citation = r.Citation // its wording may have been improved since
+	lawful.Citation = r.Citation // the citation may have been reworded in a later release
 	if r != lawful || !r.Valid() || r.Code != c.sealed.Motion.Kind {
 		c.found.addFinding("rule_differs", resultFile, "封存结果写明的参与、同意比例不是这类事项的规则")
 	}
@@ -159,7 +158,7 @@ func (c *check) rollLines() {
 	}
 }
 
-// checkResult compares what is sealed with what comes out, figure by figure.
+// checkResult compares the signed result with the recount, value by value.
 func (c *check) checkResult(counted Sealed) {
 	said := c.sealed
 	counted.Key, counted.Annex = said.Key, said.Annex
@@ -190,7 +189,7 @@ func (c *check) checkFigures(code, where string, said, counted []figure) {
 	}
 }
 
-// truncatePrintable keeps a text from a file that may be anybody's to a printable size.
+// truncatePrintable shortens and escapes a text from an untrusted file, so that it is safe to print.
 func truncatePrintable(text string) string {
 	const most = 64
 	if len(text) > most {

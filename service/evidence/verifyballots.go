@@ -10,7 +10,7 @@ import (
 	"gongdi/model/rule/vote"
 )
 
-// ballotLines goes through every line, and then through each voter's versions.
+// ballotLines verifies every ballot line, and then each voter's sequence of versions.
 func (c *check) ballotLines() {
 	areas := c.areasOverTime()
 	offered := map[string]bool{}
@@ -35,7 +35,7 @@ func (c *check) ballotLines() {
 		c.ballotLine(l, where)
 	}
 	voters := byVoter(c.ballots)
-	for i := range c.ballots { // in the order of the file, so that reports are the same twice
+	for i := range c.ballots { // in file order, so that the report is deterministic
 		if versions := voters[c.ballots[i].Ref]; versions != nil {
 			c.checkVersions(versions)
 			delete(voters, c.ballots[i].Ref)
@@ -60,7 +60,7 @@ func (c *check) ballotLine(l *BallotLine, where string) {
 	}
 }
 
-// isPlausible says whether a version can have been recorded at all.
+// isPlausible reports whether a ballot version has a combination of values that the server could have recorded.
 func isPlausible(v Version) bool {
 	known := v.Version > 0 && slices.Contains([]vote.Channel{vote.Online, vote.Paper, vote.Proxy}, v.Channel) &&
 		slices.Contains([]vote.Choice{vote.Agree, vote.Oppose, vote.Abstain, vote.Invalid}, v.Choice)
@@ -76,7 +76,7 @@ func isPlausible(v Version) bool {
 	return known && v.InvalidReason == model.InvalidNone
 }
 
-// plausibleWord is plausible for a version that says something on another.
+// plausibleWord is isPlausible for a version that is a decision about another one, such as a dispute or a retraction.
 func plausibleWord(v Version) bool {
 	earlier := 0 < v.Confirms && v.Confirms < v.Version
 	switch v.Word {
@@ -94,10 +94,9 @@ func plausibleWord(v Version) bool {
 	return false
 }
 
-// checkWindow holds the instant of recording against the motion's own: a ballot on
-// the phone, and a co-owner's dispute, from its opening inclusive to its close
-// exclusive; paper, checks, settlements and the owner's word on a conflict from
-// publication until counting ends; nothing after the seal.
+// checkWindow verifies that a ballot version was recorded in the allowed period. Phone ballots and co-owners' disputes
+// are allowed from OpensAt inclusive to ClosesAt exclusive; papers, checks, settlements and an owner's decision on a
+// conflict from publication until counting ends; nothing after the seal.
 func (c *check) checkWindow(l *BallotLine, where string) {
 	m := c.sealed.Motion
 	from, to := m.PublishedAt, m.CountUntil
@@ -110,7 +109,8 @@ func (c *check) checkWindow(l *BallotLine, where string) {
 	}
 }
 
-// checkPaper remarks on what may be objected to: it is the clerk who dates a paper.
+// checkPaper adds remarks if a paper ballot was signed outside the days from publication to close, or received after
+// the close. They are only remarks, because a clerk enters these dates.
 func (c *check) checkPaper(l *BallotLine, where string) {
 	m := c.sealed.Motion
 	if l.SignedOn < quantity.DateOf(m.PublishedAt) || l.SignedOn > quantity.DateOf(m.ClosesAt) {
@@ -122,8 +122,8 @@ func (c *check) checkPaper(l *BallotLine, where string) {
 	}
 }
 
-// checkVersions goes through one voter's: each follows the last without a gap, and
-// stands as the rule makes it stand after those before.
+// checkVersions verifies one voter's ballot versions: their numbers must be consecutive, and each recorded status must
+// match a replay of the versions.
 func (c *check) checkVersions(at []int) {
 	var ledger vote.Ledger
 	var before time.Time

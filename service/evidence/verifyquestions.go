@@ -43,7 +43,7 @@ func (q Question) isLawful() bool {
 	return false
 }
 
-// checkMarks checks that every version says on each question what a ballot may say there.
+// checkMarks verifies that every ballot version has a valid answer to each question.
 func (c *check) checkMarks() {
 	var form []vote.Question
 	for _, q := range c.sealed.Motion.Questions {
@@ -71,7 +71,8 @@ func marksFit(form []vote.Question, v Version) bool {
 	return true
 }
 
-// checkLots checks that each lot is signed for this result and ends a tie that was to be ended so.
+// checkLots verifies that each drawing of lots is signed for this result and breaks a tie that was to be decided by
+// lot. It returns the valid ones.
 func (c *check) checkLots(key *PublicKey, counted Sealed) (sound []Lot) {
 	for i, lot := range c.lots {
 		where := lineName(lotsFile, c.lotAt[i])

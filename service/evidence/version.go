@@ -11,31 +11,31 @@ import (
 	"gongdi/model/rule/vote"
 )
 
-// Version is one version of one voter's ballot as it is proven (表决票的一个版本).
-// It names nobody. Instants count in UTC to the millisecond.
+// Version is one version of one voter's ballot, as written in the evidence bundle (表决票的一个版本). It contains no names.
+// Times are in UTC to the millisecond.
 type Version struct {
 	MotionID      string              `json:"motion_id"`
-	Ref           string              `json:"ref"`     // stands for the voter; made by chance
+	Ref           string              `json:"ref"`     // random reference to the voter
 	Version       int                 `json:"version"` // from 1, without gaps
 	Channel       vote.Channel        `json:"channel"`
 	Choice        vote.Choice         `json:"choice"`
 	Items         []string            `json:"items"`
 	CommentDigest string              `json:"comment_digest"`
 	InvalidReason model.InvalidReason `json:"invalid_reason"`
-	SignedOn      quantity.Date       `json:"signed_on"`   // of a paper
-	ReceivedAt    *time.Time          `json:"received_at"` // of a paper, where noted
-	CastAt        time.Time           `json:"cast_at"`     // when it was recorded
+	SignedOn      quantity.Date       `json:"signed_on"`   // signing date of a paper ballot
+	ReceivedAt    *time.Time          `json:"received_at"` // when a paper ballot was received, if recorded
+	CastAt        time.Time           `json:"cast_at"`     // when the version was recorded
 	Relation      model.Relation      `json:"relation"`
 	Proof         model.Proof         `json:"proof"`
 	DoubleCheck   bool                `json:"double_check"`
-	Confirms      int                 `json:"confirms"` // the version that this one is a word on, or 0
+	Confirms      int                 `json:"confirms"` // the earlier version that this one confirms or decides on, or 0
 	Word          vote.EntryKind      `json:"word,omitempty"`
-	Standing      vote.Standing       `json:"standing"` // as it stood when it was recorded
-	Area          Area                `json:"area_m2"`  // that it counts with
+	Standing      vote.Standing       `json:"standing"` // the version's status when it was recorded
+	Area          Area                `json:"area_m2"`  // the area with which the ballot counts
 	Salt          string              `json:"salt"`
 
-	// Of a paper typed after the close: the line of the receipt log that it rests
-	// on, or that it had none and so does not count.
+	// Receipt is the receipt log entry of a paper ballot entered after the close. Unlogged is set if it had none, and so
+	// does not count.
 	Receipt  string `json:"receipt,omitempty"`
 	Unlogged bool   `json:"unlogged,omitempty"`
 
@@ -43,18 +43,18 @@ type Version struct {
 	Marks []vote.Mark `json:"marks,omitempty"`
 }
 
-// BallotLine is a version with the digest that was recorded with it and that
-// its receipt promises. A line whose own digest differs was changed afterwards.
+// BallotLine is a ballot version with the digest that was recorded with it and appears on its receipt. If the version's
+// computed digest differs, it was changed afterwards.
 type BallotLine struct {
 	Version
 	Recorded string `json:"digest"`
 }
 
-// NewSalt makes the chance in a version's digest, so that nobody guesses a
-// choice from the digest alone: 32 hexadecimal digits.
+// NewSalt returns a random salt of 32 hexadecimal digits for a ballot version, so that nobody can guess a choice from
+// its digest.
 func NewSalt() string { return randomText(16) }
 
-// NewRef makes the reference of a voter in the evidence: 24 hexadecimal digits.
+// NewRef returns a random voter reference of 24 hexadecimal digits, for use in the evidence.
 func NewRef() string { return randomText(12) }
 
 func randomText(n int) string {
@@ -63,7 +63,8 @@ func randomText(n int) string {
 	return hex.EncodeToString(b)
 }
 
-// CommentDigest binds a comment without telling it; no comment has none.
+// CommentDigest returns a salted digest that commits to a ballot's comment without revealing it, or "" for an empty
+// comment.
 func CommentDigest(comment, salt string) string {
 	if comment == "" {
 		return ""
@@ -74,7 +75,7 @@ func CommentDigest(comment, salt string) string {
 	return r.sumDigest()
 }
 
-// Digest is the SM3 digest of everything that the version says.
+// Digest returns the SM3 digest of all fields of the ballot version.
 func (v Version) Digest() string {
 	format := ballotFormat
 	if v.Receipt != "" || v.Unlogged {
@@ -104,7 +105,7 @@ func (v Version) Digest() string {
 	r.addField("proof", string(v.Proof))
 	r.addBool("double_check", v.DoubleCheck)
 	r.addNumber("confirms", int64(v.Confirms))
-	if v.Word != vote.Ballot { // absent in ordinary versions, whose digests are as they always were
+	if v.Word != vote.Ballot { // omitted for ordinary ballots, so that their stored digests stay valid
 		r.addField("word", string(v.Word))
 	}
 	r.addField("standing", string(v.Standing))
@@ -124,11 +125,9 @@ func (v Version) Digest() string {
 	return r.sumDigest()
 }
 
-// Entry is the version as the rule replays it. A confirmation under the
-// relation of an owner is the owner's word on a conflict, whether it came from
-// the phone or was given in person; any other is the second check of a paper.
-// What was cast under a grant on a phone has no date of signing; an agent's
-// paper has one.
+// Entry converts the ballot version to a vote.Entry for replay. A confirmation with the relation "owner" is the owner's
+// decision on a conflict, made on the phone or in person; any other is the second check of a paper. A proxy ballot
+// counts as a phone ballot if it has no signing date.
 func (v Version) Entry() vote.Entry {
 	return vote.Entry{
 		Phone:            v.Channel == vote.Online || v.Channel == vote.Proxy && v.SignedOn == "",
@@ -145,8 +144,7 @@ func (v Version) Entry() vote.Entry {
 	}
 }
 
-// Compare orders versions as the chain has them: by the instant of casting,
-// then reference, then version.
+// Compare orders ballot versions as in the hash chain: by time of casting, then reference, then version.
 func (v Version) Compare(o Version) int {
 	return cmp.Or(v.CastAt.Compare(o.CastAt), cmp.Compare(v.Ref, o.Ref), cmp.Compare(v.Version, o.Version))
 }

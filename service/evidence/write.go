@@ -23,17 +23,17 @@ import (
 const (
 	resultFile      = "result.json"
 	motionFile      = "motion.txt"
-	questionsFile   = "questions.json" // only of an assembly
-	lotsFile        = "lots.jsonl"     // only where a lot was drawn
+	questionsFile   = "questions.json" // only for an assembly
+	lotsFile        = "lots.jsonl"     // only if lots were drawn
 	rollFile        = "roll.jsonl"
-	correctionsFile = "corrections.jsonl" // only where the roll was corrected
+	correctionsFile = "corrections.jsonl" // only if the voter roll was corrected
 	ballotsFile     = "ballots.jsonl"
 	keyFile         = "key.pem"
 	explanationFile = "说明.txt"
 	manifestFile    = "manifest.json"
 )
 
-// contentFiles are those that the manifest of a result lists.
+// contentFiles returns the names of the files that the manifest must list for a result.
 func contentFiles(s Sealed, withLots bool) []string {
 	files := []string{resultFile, motionFile}
 	if s.Motion.IsAssembly() {
@@ -63,25 +63,24 @@ type manifestFact struct {
 	Digest string `json:"sm3"`
 }
 
-// Contents is what a bundle is made of. The roll comes sorted by reference, the
-// ballots by instant, reference and version.
+// Contents is the input for writing an evidence bundle. Roll must be sorted by reference, and Ballots by time,
+// reference and version.
 type Contents struct {
 	Seal        Seal
-	Text        string // of the motion
+	Text        string // the motion's text
 	Roll        iter.Seq2[RollLine, error]
-	Corrections []Correction // in their order
+	Corrections []Correction // in the order in which they were applied
 	Ballots     iter.Seq2[BallotLine, error]
 
-	QuestionTexts map[string]string // of an assembly, by the questions' ids
+	QuestionTexts map[string]string // an assembly's question texts, by question ID
 	Lots          []Lot
 }
 
-// ErrOrder says that the roll or the ballots came in another order than the
-// bundle has.
+// ErrOrder is returned by Write if the voter roll or the ballots are not in the required order.
 var ErrOrder = errors.New("the lines of a bundle are not in order")
 
-// Write makes a bundle. The same contents make the same bytes. It judges
-// nothing: contents that do not agree with their seal are for Verify to name.
+// Write writes an evidence bundle (证据包) as a zip file. The same contents always produce the same bytes. It does not
+// check the contents against their signed result; Verify does.
 func Write(w io.Writer, c Contents) error {
 	sealed, err := ParseSealed(c.Seal.Text)
 	if err != nil {
@@ -144,8 +143,7 @@ func shanghaiTime(t time.Time) string {
 	return t.In(quantity.Shanghai).Format("2006-01-02 15:04:05.000") + "（北京时间）"
 }
 
-// bundleWriter puts files into a bundle and notes their digests; after an error it
-// does nothing more.
+// bundleWriter writes files into a bundle and records their digests. After an error it does nothing more.
 type bundleWriter struct {
 	zip   *zip.Writer
 	at    time.Time
@@ -240,7 +238,7 @@ func writeLines[T any](w io.Writer, lines iter.Seq2[T, error], compare func(a, b
 	return nil
 }
 
-// lineOf is the one text of a line.
+// lineOf returns the canonical encoding of one line: compact JSON and a line feed.
 func lineOf(line any) ([]byte, error) {
 	text, err := json.Marshal(line)
 	return append(text, '\n'), err
