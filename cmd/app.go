@@ -24,26 +24,26 @@ import (
 	"gongdi/service/system"
 )
 
-// app is an open, migrated database with the services above it.
+// app holds an open, migrated database and the services that use it.
 type app struct {
 	*server.Server
 	db         *store.DB
-	newLimiter io.Closer // to Redis
+	newLimiter io.Closer // closes the rate limiter's Redis connection; nil without Redis
 	files      files.Storage
 	keys       *vault.Vault
 	limits     api.Limiter
 	now        func() time.Time
 	startedAt  time.Time
-	accessLog  *accesslog.Log // nil where it is off; only a server opens it
+	accessLog  *accesslog.Log // nil if the access log is off; only a server opens its file
 
-	given     config.Settings    // by the environment
-	effective config.Settings    // with those that were set in the browser
+	given     config.Settings    // the settings from the environment and the settings file
+	effective config.Settings    // the given settings merged with those stored from the console
 	reloads   chan chan struct{} // requests to apply stored settings; each is closed when that is done
 	adjust    func()             // repeats the demo's changes on new services; may be nil
 }
 
-// openApp opens what the settings name. Without migrate an older schema is left
-// as it is.
+// openApp opens the database, the data key and the file storage, and starts the services. If migrate is false, an older
+// schema is not migrated.
 func openApp(ctx context.Context, given config.Settings, migrate bool, now func() time.Time) (*app, error) {
 	db, err := openDatabase(ctx, given)
 	if err != nil {
@@ -86,7 +86,7 @@ func (h *app) open(ctx context.Context, migrate bool) (err error) {
 	return h.startServices(ctx)
 }
 
-// startServices makes the services, and completes a database that is new or was just restored.
+// startServices creates the services, and finishes setting up a database that is new or was just restored.
 func (h *app) startServices(ctx context.Context) error {
 	wasInUse, err := backup.IsInUse(ctx, h.db)
 	if err != nil {
@@ -121,7 +121,7 @@ func (h *app) readEffective(ctx context.Context) (config.Settings, error) {
 	return h.given.WithStored(stored), err
 }
 
-// newServices makes the services for some settings; on an error those that there are stay.
+// newServices builds the services from the given settings. On an error the existing services stay in use.
 func (h *app) newServices(ctx context.Context, effective config.Settings) error {
 	mini := wechatConfig(effective.Wechat)
 	mini.Trial = !effective.MiniProgramReleased()
@@ -175,7 +175,7 @@ func wechatConfig(w config.Wechat) wechat.Config {
 	return wechat.Config{AppID: w.AppID, Secret: w.Secret, Token: w.Token, AESKey: w.AESKey, BaseURL: w.BaseURL}
 }
 
-// openDatabase connects, and refuses a server that lacks what the program needs.
+// openDatabase connects to the database, and returns an error if its server does not meet the program's requirements.
 func openDatabase(ctx context.Context, settings config.Settings) (*store.DB, error) {
 	db, err := connectDatabase(ctx, settings)
 	if err != nil {

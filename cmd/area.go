@@ -108,8 +108,8 @@ func printAreas(out *printer, areas []identity.Division, indent string) {
 	}
 }
 
-// chooseStreet returns the street of a code. Without a code it is that of GONGDI_AREA where that is
-// given, and otherwise the first one.
+// chooseStreet returns the street (街道) with the given code. If code is empty, it returns the street of GONGDI_AREA
+// where that is set, and otherwise the first street.
 func (h *app) chooseStreet(ctx context.Context, code string) (model.Area, error) {
 	d, err := county.ReadDivision(h.db.Read(ctx))
 	if err != nil {

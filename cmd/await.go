@@ -14,8 +14,8 @@ import (
 	"gongdi/service/system"
 )
 
-// awaitDatabase answers, alive and never ready, until the database takes writes or ctx ends.
-// What waiting does not mend, such as a wrong password, is returned at once.
+// awaitDatabase waits until the database accepts writes or ctx ends. Meanwhile the web server reports itself alive but
+// not ready. An error that waiting cannot fix, such as a wrong password, is returned at once.
 func (web *webServer) awaitDatabase(ctx context.Context, settings config.Settings) error {
 	group := robot.Robot{Webhook: settings.AlarmWebhook, Secret: settings.AlarmSecret}
 	absent := system.NewStartAlarm(group, time.Now())
@@ -75,7 +75,8 @@ func connectDatabase(ctx context.Context, settings config.Settings) (*store.DB, 
 		BatchConnections: settings.DatabaseBatchConnections, CAFile: settings.DatabaseCA})
 }
 
-// awaitSchema answers, alive and never ready, until somebody has migrated the database or ctx ends.
+// awaitSchema waits until the database has been migrated or ctx ends. Meanwhile the web server reports itself alive but
+// not ready.
 func (web *webServer) awaitSchema(ctx context.Context, settings config.Settings) error {
 	db, err := connectDatabase(ctx, settings)
 	if err != nil {

@@ -30,15 +30,15 @@ func (backupCommand) Help() string {
 		"gongdi-2026-11-24.age < passphrase.txt"
 }
 
-// Run writes a backup and restores it to see that it can be. Only then it
-// takes its name.
+// Run writes a backup and, unless NoVerify is set, verifies it by a trial restore. The file gets its final name only
+// after that.
 func (c backupCommand) Run(s *environment) (err error) {
 	s.onlyReads = true
 	settings, passphrase, err := s.settingsAndPassphrase(readForBackup)
 	if err != nil {
 		return err
 	}
-	if isTerminal(s.in) { // a slip that nobody saw would lock the backup for good
+	if isTerminal(s.in) { // an unnoticed typo would make the backup unreadable for ever
 		if again, err := s.readSecret("请再输入一遍"); err != nil || again != passphrase {
 			return cmp.Or(err, errPassphrasesDiffer)
 		}
@@ -61,7 +61,8 @@ func (c backupCommand) Run(s *environment) (err error) {
 	if err != nil {
 		return err
 	}
-	if err := backups.Record(s, model.BackupCommand, written); err != nil { // as on a schema that is yet to be migrated
+	// can fail, for example on a schema that is not migrated yet
+	if err := backups.Record(s, model.BackupCommand, written); err != nil {
 		slog.WarnContext(s, "the backup is whole, but is not in the audit log", "error", err)
 	}
 	p := printSummary(s.out, "备份完成，所含时点：", written.Summary)
@@ -79,7 +80,8 @@ func (c backupCommand) Run(s *environment) (err error) {
 	return p.err
 }
 
-// readForBackup only warns of settings that would stop a server: they are no reason to be without a backup.
+// readForBackup reads the settings for a backup. Settings that a server would reject only cause a warning, because they
+// should not prevent a backup.
 func readForBackup(file string) (config.Settings, error) {
 	settings, err := config.Parse(file)
 	if err != nil {

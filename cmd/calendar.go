@@ -20,7 +20,7 @@ func (calendarImportCommand) Help() string {
 		"week.\n\nExamples:\n  gongdi calendar import 通知.txt\n  gongdi calendar import -     (paste, then Ctrl-D)"
 }
 
-// Run takes a notice of holidays and says what it changes.
+// Run imports a year's official holiday notice and prints the days that were added, changed or removed.
 func (c calendarImportCommand) Run(s *environment) error {
 	settings, err := s.readSettings()
 	if err != nil {

@@ -26,9 +26,9 @@ type certificate struct {
 	now               func() time.Time
 	inUse             atomic.Pointer[tls.Certificate]
 
-	mu      sync.Mutex // one reload at a time
-	host    string     // of the public address; may be empty
-	content []byte     // of the files that inUse came from
+	mu      sync.Mutex // allows one reload at a time
+	host    string     // the host name of the public address; may be empty
+	content []byte     // the content of the two files from which inUse was loaded
 	logged  string     // the last reload's error, so that it is logged once
 }
 
@@ -58,15 +58,15 @@ func (c *certificate) setHost(host string) {
 	}
 }
 
-// watchFiles reloads until ctx ends.
+// watchFiles periodically reloads the certificate files until ctx ends.
 func (c *certificate) watchFiles(ctx context.Context) {
 	for sleepFor(ctx, reloadEvery) {
 		_, _ = c.reloadFiles() // it logs its error
 	}
 }
 
-// reloadFiles loads the files if they have changed. It returns when the certificate in use
-// expires, and why the files were not loaded or it does not fit the host.
+// reloadFiles loads the certificate files if they have changed, and returns the expiry time of the certificate in use.
+// It also returns an error if the files could not be loaded or the certificate does not cover the host.
 func (c *certificate) reloadFiles() (notAfter time.Time, err error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -126,8 +126,8 @@ func (c *certificate) checkHost() error {
 	return nil
 }
 
-// isSameSite reports whether next may replace old. The public host decides; if neither covers it, they must
-// have a name in common.
+// isSameSite reports whether the certificate next may replace old. It may if it covers the public host. If neither
+// certificate covers that host, the two must have a name in common.
 func (c *certificate) isSameSite(old, next *x509.Certificate) bool {
 	if coversAny(next, c.host) {
 		return true

@@ -57,7 +57,7 @@ type commands struct {
 	MiniProgram miniProgramCommand `cmd:"" name:"miniprogram" help:"Write the mini-program for WeChat's developer tools; needs no database."`
 }
 
-// environment are what a command works with.
+// environment holds the context, streams, clock and arguments that a command runs with.
 type environment struct {
 	context.Context
 	config string
@@ -66,12 +66,12 @@ type environment struct {
 	now    func() time.Time
 
 	remarks   io.Writer    // standard error, unless a test reads it
-	installed installation // zero where none is looked for
+	installed installation // the paths of a packaged installation; zero if none is to be looked for
 	args      []string
-	onlyReads bool          // the command may be pointed at the installation
-	isServer  bool          // its standard error is a log
-	found     bool          // config is the installation's, and was not given
-	lines     *bufio.Reader // of in; see input
+	onlyReads bool          // the command only reads, so it may use the installation's settings
+	isServer  bool          // the command is a server, so its standard error is a log
+	found     bool          // config was found in the installation, and not given by --config
+	lines     *bufio.Reader // buffered reader of in, created by the input method
 }
 
 func (s *environment) readSettings() (config.Settings, error) { return s.readSettingsBy(config.Read) }
@@ -103,13 +103,12 @@ func (s *environment) readSettingsBy(read settingsReader) (config.Settings, erro
 	return settings, err
 }
 
-// remark writes a line for the person, apart from the command's output.
+// remark writes a line for the user to standard error, separate from the command's output.
 func (s *environment) remark(format string, args ...any) {
 	(&printer{to: s.remarks}).printLine(format, args...)
 }
 
-// Main runs a command and gives the process's exit code: 0 done, 1 failed, 2
-// not understood.
+// Main runs a command and returns the process's exit code: 0 for success, 1 for failure, 2 for invalid arguments.
 func Main(args []string) int {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
@@ -117,7 +116,7 @@ func Main(args []string) int {
 		installed: packaged}, args)
 }
 
-// errSaid is a failure that the command has told about itself.
+// errSaid marks a failure that the command has already printed, so that it is not printed again.
 var errSaid = errors.New("said")
 
 func newParser(c *commands, out io.Writer) (*kong.Kong, error) {
@@ -154,7 +153,7 @@ func runCommand(s *environment, args []string) int {
 	})
 }
 
-// exit carries kong's wish to end, after --help, past the parser.
+// exit is the panic value that carries kong's exit code, as after --help, out of the parser.
 type exit int
 
 func recoverCommand(run func() int) (code int) {

@@ -10,20 +10,19 @@ import (
 	"time"
 )
 
-// Connections that one process holds, and those of one address: an estate may
-// stand behind one of a mobile network.
+// Limits on open connections: per process, and per client IP address. The second is high because a whole estate may
+// share one address of a mobile network.
 const (
 	maxConnections = 4096
 	maxOfAddress   = 1024
 )
 
-// connections is a listener that never runs out of places for long: when all
-// are taken, or all of one address, the connection that has been idle the
-// longest makes room for a new one.
+// connections is a listener that limits open connections, in total and per client address. When a limit is reached, it
+// closes the connection that has been idle the longest to make room for the new one.
 type connections struct {
 	net.Listener
 	most, ofAddress int
-	proxies         []netip.Prefix // their connections carry many people's requests
+	proxies         []netip.Prefix // exempt from the per-address limit, because they carry many people's requests
 
 	mu   sync.Mutex
 	open map[*connection]struct{}
@@ -52,7 +51,7 @@ func limitConnections(l net.Listener, proxies []string) *connections {
 	return c
 }
 
-// Accept waits for a connection that there is room for.
+// Accept returns the next connection that fits within the limits, and closes those that do not.
 func (l *connections) Accept() (net.Conn, error) {
 	for {
 		accepted, err := l.Listener.Accept()
@@ -62,7 +61,7 @@ func (l *connections) Accept() (net.Conn, error) {
 		if c := l.trackConnection(accepted); c != nil {
 			return c, nil
 		}
-		_ = accepted.Close() // nothing was said yet
+		_ = accepted.Close() // nothing has been written to it yet
 	}
 }
 
@@ -94,8 +93,7 @@ func (l *connections) isProxy(ip netip.Addr) bool {
 	return false
 }
 
-// closeIdle ends the connection that has been idle the longest of some. There
-// may be none.
+// closeIdle closes the longest idle connection among those that match the filter, and reports whether there was one.
 func (l *connections) closeIdle(of func(*connection) bool) bool {
 	var longest *connection
 	for c := range l.open {
@@ -107,7 +105,7 @@ func (l *connections) closeIdle(of func(*connection) bool) bool {
 		return false
 	}
 	l.removeConnection(longest)
-	_ = longest.Conn.Close() // whoever left it idle opens another
+	_ = longest.Conn.Close() // the client will reconnect when it needs to
 	return true
 }
 
@@ -121,7 +119,7 @@ func (l *connections) removeConnection(c *connection) {
 	}
 }
 
-// Close gives the place back.
+// Close closes the connection and frees its slot in the listener's limits.
 func (c *connection) Close() error {
 	c.of.mu.Lock()
 	c.of.removeConnection(c)
@@ -129,7 +127,7 @@ func (c *connection) Close() error {
 	return c.Conn.Close()
 }
 
-// noteState is the server's word on what a connection does.
+// noteState is the http.Server's ConnState hook. It records whether a connection is active or idle.
 func (l *connections) noteState(conn net.Conn, state http.ConnState) {
 	if secured, ok := conn.(*tls.Conn); ok {
 		conn = secured.NetConn()
@@ -145,6 +143,6 @@ func (l *connections) noteState(conn net.Conn, state http.ConnState) {
 		c.idleSince = time.Time{}
 	case http.StateIdle:
 		c.idleSince = time.Now()
-	default: // a new one is idle since it came; one that ends is forgotten
+	default: // a new connection counts as idle since it was accepted; Close removes a closed one
 	}
 }

@@ -113,7 +113,7 @@ func demoSettings(folder, platform string, rateLimit int) config.Settings {
 	}
 }
 
-// demoAESKey opens what the demo's own platform pushes.
+// demoAESKey decrypts the messages that the demo's WeChat stand-in pushes.
 //
 //nolint:gosec // of a platform that lives as long as the demo
 const demoAESKey = "MDEyMzQ1Njc4OWFiY2RlZjAxMjM0NTY3ODlhYmNkZWY"
@@ -144,7 +144,7 @@ func playPlatform(s *environment) (*standin.Platform, string, func(), error) {
 	return platform, "http://" + listener.Addr().String(), stop, nil
 }
 
-// listenNear takes the address, or any free port of its host when it is busy.
+// listenNear listens on address, or on any free port of the same host if that fails.
 func listenNear(ctx context.Context, address string) (net.Listener, error) {
 	listener, err := (&net.ListenConfig{}).Listen(ctx, "tcp", address)
 	if err == nil {
@@ -157,7 +157,7 @@ func listenNear(ctx context.Context, address string) (net.Listener, error) {
 	return (&net.ListenConfig{}).Listen(ctx, "tcp", net.JoinHostPort(host, "0"))
 }
 
-// printWelcome prints what a newcomer needs.
+// printWelcome prints the demo's addresses, logins and first steps.
 func printWelcome(w io.Writer, street *demo.Street, wechat *standin.Platform, now time.Time,
 	api, platform string) error {
 	logins, first := street.Logins()

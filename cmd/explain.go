@@ -14,7 +14,8 @@ import (
 	"gongdi/service/support/backup"
 )
 
-// explainRefusal says a refusal in words, where a command has no problem answer.
+// explainRefusal turns a fault.Error into a plain error for the command line, with its detail, field errors and code.
+// Other errors are returned unchanged.
 func explainRefusal(err error) error {
 	var f *fault.Error
 	if !errors.As(err, &f) {
@@ -30,7 +31,7 @@ func explainRefusal(err error) error {
 	return fmt.Errorf("%s (%s)", text, f.Code)
 }
 
-// refusalWords are the refusals of backups, restores and keys in Chinese. The first that matches is said.
+// refusalWords maps the errors of backups, restores and keys to Chinese explanations. The first match is printed.
 var refusalWords = []struct {
 	refusal error
 	words   string
@@ -73,7 +74,7 @@ var refusalWords = []struct {
 
 const howToGetTheKey = "请放回密钥的抄件，或按恢复单恢复并选“替换”：数据库会保留，只取回密钥、上传文件和配置。"
 
-// translateRefusal returns a further line in Chinese, or nothing.
+// translateRefusal returns a newline and a Chinese explanation of err, or "" if there is nothing to add.
 func translateRefusal(err error) string {
 	for _, known := range refusalWords {
 		if errors.Is(err, known.refusal) {

@@ -13,7 +13,7 @@ func (figuresCommand) Help() string {
 		"meanwhile.\n\nExample:\n  gongdi figures rebuild"
 }
 
-// Run computes the overview's figures anew.
+// Run recomputes the stored statistics of the overview (总览).
 func (figuresCommand) Run(s *environment) (err error) {
 	settings, err := s.readSettings()
 	if err != nil {

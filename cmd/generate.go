@@ -24,7 +24,7 @@ func (generateCommand) Help() string {
 
 var errInhabited = errors.New("there are estates in this database: a county is made up in an empty one only")
 
-// Run makes a county up.
+// Run fills an empty database with a generated county for benchmarks.
 func (c generateCommand) Run(s *environment) (err error) {
 	settings, err := s.readSettings()
 	if err != nil {
@@ -52,7 +52,7 @@ func (c generateCommand) Run(s *environment) (err error) {
 	if _, err := county.Fill(s, h.db, h.Voting.Base, size, told); err != nil {
 		return err
 	}
-	// What a server would do at its start, and be busy with for minutes: deadlines, alerts, figures.
+	// Compute the deadlines, alerts and statistics here. Otherwise a server would spend minutes on them at its start.
 	for _, step := range []func(context.Context) error{
 		h.Calendar.Seed, h.Complaints.HandleDue, h.Reporting.Rebuild, h.Surveys.CatchUp,
 	} {

@@ -15,9 +15,11 @@ import (
 )
 
 const (
-	// directHeaderTimeout is for a phone's handshake, and again for its headers, with no proxy to wait for them.
+	// directHeaderTimeout limits a client's TLS handshake, and separately its request headers, when no proxy is in front
+	// of the server.
 	directHeaderTimeout = 10 * time.Second
-	// maxCompressions bounds the compressors, of about 1 MiB each; further answers go uncompressed.
+	// maxCompressions limits the concurrent gzip compressors, of about 1 MiB each. Further responses are sent
+	// uncompressed.
 	maxCompressions = 32
 )
 
@@ -50,7 +52,7 @@ func (web *webServer) renewCertificate(ctx context.Context) {
 
 type certificateSource func(*tls.ClientHelloInfo) (*tls.Certificate, error)
 
-// enableTLS has a server that has not started speak HTTPS, in a proxy's place.
+// enableTLS makes the server serve HTTPS itself, without a proxy. It must be called before the server starts.
 func (web *webServer) enableTLS(source certificateSource, otherProtocols ...string) (err error) {
 	web.ReadHeaderTimeout = directHeaderTimeout
 	web.listener = tls.NewListener(web.listener, &tls.Config{

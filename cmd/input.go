@@ -18,7 +18,7 @@ func isTerminal(in io.Reader) bool {
 	return isFile && term.IsTerminal(int(file.Fd()))
 }
 
-// input is the one buffer that a secret and an answer share.
+// input returns the buffered reader of standard input. All prompts share it, so that no buffered input is lost.
 func (s *environment) input() *bufio.Reader {
 	if s.lines == nil {
 		s.lines = bufio.NewReader(s.in)
@@ -60,11 +60,12 @@ func normalizeAnswer(line string) string {
 	return strings.ToLower(strings.TrimSpace(norm.NFKC.String(line)))
 }
 
-// awaitLine returns the next line with its line break, or nothing if none comes. Then in is not to be read again.
+// awaitLine returns the next line of in with its line break, or "" if patience runs out or ctx ends first. In that case
+// a goroutine is still reading, so in must not be read again.
 func awaitLine(ctx context.Context, in *bufio.Reader, patience time.Duration) string {
 	lines := make(chan string, 1)
 	go func() {
-		line, _ := in.ReadString('\n') // an input that ends or fails has not answered
+		line, _ := in.ReadString('\n') // EOF or a read error counts as no answer
 		lines <- line
 	}()
 	select {

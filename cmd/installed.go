@@ -14,18 +14,19 @@ import (
 	"gongdi/internal/store"
 )
 
-// installation is where a package has its settings and runs its service.
+// installation holds the settings file and the working folder of a Gongdi that was installed from a package.
 type installation struct{ settingsFile, folder string }
 
 var packaged = installation{settingsFile: "/etc/gongdi/gongdi.env", folder: "/var/lib/gongdi"}
 
-// localDatabase is that of a command without settings.
+// localDatabase is the SQLite file that a command uses when it has no settings.
 const localDatabase = "data/gongdi.db"
 
 var errDeclined = errors.New("nothing was done")
 
-// findInstallation points a command that only reads and has no settings at the package's.
-// Any other command without settings warns that it is not using those, and on a terminal asks.
+// findInstallation handles a command that has no settings on a machine with a packaged installation. A read-only
+// command uses the installation's settings, unless a local database exists. Any other command warns that it is not
+// using them, and on a terminal asks for confirmation.
 func (s *environment) findInstallation() error {
 	if s.config != "" || os.Getenv("GONGDI_DATABASE") != "" || isMissing(s.installed.settingsFile) {
 		return nil
@@ -33,7 +34,7 @@ func (s *environment) findInstallation() error {
 	installed, unreadable := config.Parse(s.installed.settingsFile)
 	here, unknown := os.Getwd()
 	if unknown == nil && here == s.installed.folder && installed.Database == "sqlite:"+localDatabase {
-		return nil // the service itself, where its settings name no database
+		return nil // this is the installed service, whose settings use the default database
 	}
 	if _, err := os.Stat(localDatabase); err != nil && s.onlyReads {
 		return s.useInstallation(installed, unreadable)
@@ -68,7 +69,8 @@ func (s *environment) useInstallation(installed config.Settings, unreadable erro
 	return nil
 }
 
-// openApp opens the database for a command. An installation that was only found gets no key and no migration.
+// openApp opens the database for a command. If the settings come from an installation that was found automatically, it
+// neither creates a data key nor migrates, and returns errNeverStarted for an empty database.
 func (s *environment) openApp(settings config.Settings) (*app, error) {
 	if s.found {
 		if inUse, err := isDatabaseInUse(s, settings); err != nil || !inUse {
@@ -82,7 +84,7 @@ var errNeverStarted = errors.New("the installed database is empty: no server has
 
 var plainWord = regexp.MustCompile(`^[\pL\pN_./:=,@+-]+$`)
 
-// formatInstalledCommand returns this command as it is typed for the installation.
+// formatInstalledCommand returns the shell command line that runs the current command on the packaged installation.
 func (s *environment) formatInstalledCommand() string {
 	if s.isServer {
 		return "sudo systemctl start gongdi  # 即 gongdi serve --config " + s.installed.settingsFile

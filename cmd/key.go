@@ -23,7 +23,7 @@ func (createKeyCommand) Help() string {
 
 var errKeyThere = errors.New("there is a data key already: what is stored can only be read with it")
 
-// Run makes the key. The other settings need not be complete yet.
+// Run creates the data key file. The other settings need not be complete yet.
 func (createKeyCommand) Run(s *environment) error {
 	settings, err := s.readSettingsBy(config.Parse)
 	if err != nil {
@@ -33,7 +33,7 @@ func (createKeyCommand) Run(s *environment) error {
 	if _, err := os.Lstat(path); err == nil {
 		return errKeyThere
 	}
-	if inUse, err := isDatabaseInUse(s, settings); err != nil { // it need not be running yet
+	if inUse, err := isDatabaseInUse(s, settings); err != nil { // the database need not be running yet
 		slog.WarnContext(s, "the database cannot be reached: the new key serves only if it is empty", "error", err)
 	} else if inUse {
 		return backup.ErrDataKeyMissing
@@ -57,7 +57,7 @@ func (createKeyCommand) Run(s *environment) error {
 func isDatabaseInUse(ctx context.Context, settings config.Settings) (bool, error) {
 	if path, isFile := strings.CutPrefix(settings.Database, "sqlite:"); isFile {
 		if isMissing(path) {
-			return false, nil // opening would make it
+			return false, nil // opening the file would create it
 		}
 	}
 	db, err := connectDatabase(ctx, settings)

@@ -22,7 +22,7 @@ func (migrateCommand) Help() string {
 	return "Example:\n  GONGDI_DATABASE=sqlite:data/gongdi.db gongdi migrate\n\nSafe while other replicas start or serve."
 }
 
-// Run migrates.
+// Run migrates the database to the latest schema.
 func (c migrateCommand) Run(s *environment) error {
 	settings, err := s.readSettings()
 	if err != nil {
@@ -47,7 +47,8 @@ func (c migrateCommand) Run(s *environment) error {
 	return err
 }
 
-// backUpAndMigrate migrates, after a backup where a SQLite database in use is about to change.
+// backUpAndMigrate migrates the database. It makes a backup first if the database is SQLite, is in use and has pending
+// migrations.
 func backUpAndMigrate(ctx context.Context, db *store.DB, settings config.Settings, now func() time.Time) error {
 	schema, err := store.ReadSchema(ctx, db)
 	if err != nil {
@@ -78,7 +79,7 @@ func (configCommand) Help() string {
 	return "Example:\n  gongdi config --config /etc/gongdi/gongdi.env"
 }
 
-// Run prints the settings, also those that are refused, and then why.
+// Run prints the settings, even invalid ones, and then returns any validation error.
 func (configCommand) Run(s *environment) error {
 	s.onlyReads = true
 	settings, err := s.readSettings()

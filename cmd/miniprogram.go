@@ -26,7 +26,7 @@ func (miniProgramCommand) Help() string {
 		"  gongdi miniprogram try.zip --appid wx0123456789abcdef --url http://192.168.1.20:8080 --preview"
 }
 
-// Run writes the project. It reads no settings.
+// Run writes the mini-program project as a zip file. It reads no settings.
 func (c miniProgramCommand) Run(s *environment) error {
 	if !strings.EqualFold(filepath.Ext(c.File), ".zip") {
 		return fmt.Errorf("%s: the file's name must end in .zip", c.File)

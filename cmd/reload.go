@@ -8,10 +8,12 @@ import (
 	"time"
 )
 
-// reloadEvery is how soon a replica applies what was set in the browser through another.
+// reloadEvery is the interval at which a replica checks for settings that were saved through another replica, and for
+// new TLS certificate files.
 const reloadEvery = 5 * time.Second
 
-// requestReload returns once the stored settings are in effect in this process.
+// requestReload asks this process to apply the stored settings, and waits until it has done so. It gives up if the
+// request is not taken within reloadEvery.
 func (h *app) requestReload(ctx context.Context) {
 	ctx, cancel := context.WithTimeout(ctx, reloadEvery)
 	defer cancel()
@@ -19,7 +21,7 @@ func (h *app) requestReload(ctx context.Context) {
 	select {
 	case h.reloads <- done:
 		<-done
-	case <-ctx.Done(): // the next regular look applies them
+	case <-ctx.Done(): // the next periodic check applies them
 	}
 }
 
@@ -29,7 +31,7 @@ func (h *app) runServices(ctx context.Context, web *webServer) {
 	var backups sync.WaitGroup
 	defer backups.Wait()
 	first := h.Server
-	backups.Go(func() { first.RunBackups(ctx) }) // it reads its settings itself, and a reload must not cut it short
+	backups.Go(func() { first.RunBackups(ctx) }) // this job reads its own settings, and a reload must not interrupt it
 	for ctx.Err() == nil {
 		services := h.Server
 		working, stop := context.WithCancel(ctx)
@@ -41,7 +43,8 @@ func (h *app) runServices(ctx context.Context, web *webServer) {
 	}
 }
 
-// awaitReload returns when ctx has ended or new services answer.
+// awaitReload waits until the stored settings change, then replaces the services and returns. It also returns when ctx
+// ends.
 func (h *app) awaitReload(ctx context.Context, web *webServer) {
 	ticker := time.NewTicker(reloadEvery)
 	defer ticker.Stop()

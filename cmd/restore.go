@@ -25,7 +25,7 @@ type restoreCommand struct {
 	Replace             bool   `xor:"purpose" help:"This replaces the server: take over its places of backups, and keep its database if that has survived."`
 	Rehearse            bool   `xor:"purpose" help:"This is a rehearsal: leave the server's backups alone. So is a restore that gets no answer."`
 
-	pipe  io.ReadCloser     // the backup, where From is no regular file
+	pipe  io.ReadCloser     // the open backup, if From is not a regular file
 	saved map[string]string // the settings in the backup
 }
 
@@ -45,7 +45,7 @@ func (restoreCommand) Help() string {
 		"GONGDI_DATABASE=sqlite:new/gongdi.db gongdi restore --replace gongdi-2026-11-24.age < passphrase.txt"
 }
 
-// Validate refuses a wrong file before the passphrase is typed.
+// Validate rejects a missing backup file or a directory before the user types the passphrase.
 func (c restoreCommand) Validate() error {
 	if c.FromCopy {
 		return nil
@@ -108,8 +108,8 @@ func (c restoreCommand) Run(s *environment) error {
 	})
 }
 
-// finish records what was done, resumes the backups and lists the settings that differ.
-// A restore that is killed before is a rehearsal.
+// finish records the restore by calling record, resumes the backups and lists the settings that differ from the
+// backup's. A restore that is killed before this step counts as a rehearsal (演练).
 func (c restoreCommand) finish(s *environment, settings config.Settings, out *printer,
 	record func(*backup.Service) error) (err error) {
 	keys, err := vault.Open(settings.DataKeyFile, false)
@@ -134,7 +134,8 @@ func (c restoreCommand) finish(s *environment, settings config.Settings, out *pr
 	return errors.Join(err, c.reportSettings(s, settings, backups, out))
 }
 
-// resumeBackups gives a replacement the places of its server.
+// resumeBackups restarts backups after a restore. With --replace, this server first takes over the old server's backup
+// folder and backup copy.
 func (c restoreCommand) resumeBackups(ctx context.Context, backups *backup.Service, out *printer) error {
 	if !c.Replace {
 		out.printLine("这是演练：本机不改动原服务器的备份。以后要正式使用，请管理员在“系统状态”中点“接管”。")
@@ -155,7 +156,8 @@ func (c restoreCommand) restoreBackup(ctx context.Context, passphrase string,
 	return applyBackup(ctx, c, passphrase, settings, backup.Restore)
 }
 
-// applyBackup opens the backup and what the settings name, for backup.Restore or backup.Recover.
+// applyBackup opens the backup, the target database and the file storage, and calls apply with them. The function apply
+// is backup.Restore or backup.Recover.
 func applyBackup[T any](ctx context.Context, c restoreCommand, passphrase string, settings config.Settings,
 	apply func(context.Context, io.Reader, string, backup.Target) (T, error)) (sum T, err error) {
 	to := backup.Target{KeyFile: settings.DataKeyFile, AllowMissing: c.AllowMissingUploads,

@@ -19,7 +19,7 @@ import (
 var errEmptyNewest = errors.New("nothing was restored: the newest backup holds no homes, and another " +
 	"installation's does; name the one to restore, as --from-copy NAME")
 
-// announceBackup settles which backup is restored, and says what it holds.
+// announceBackup selects the backup to restore and prints a summary of its contents.
 func (c *restoreCommand) announceBackup(ctx context.Context, passphrase string, settings config.Settings,
 	out *printer) error {
 	others, err := c.chooseNewest(ctx, settings)
@@ -57,7 +57,8 @@ func (c *restoreCommand) announceBackup(ctx context.Context, passphrase string, 
 	return c.mentionSubfolders(out)
 }
 
-// chooseNewest names the backup for a bare --from-copy, and returns the other installations' newest.
+// chooseNewest sets c.From to the newest backup when --from-copy has no file name. It returns the name of the newest
+// backup of each other installation.
 func (c *restoreCommand) chooseNewest(ctx context.Context, settings config.Settings) ([]string, error) {
 	if c.From != "" {
 		return nil, nil
@@ -93,7 +94,8 @@ func (c *restoreCommand) readPreview(ctx context.Context, passphrase string,
 	return backup.ReadPreview(ctx, io.TeeReader(from, &head), passphrase)
 }
 
-// rewoundPipe repeats what the preview has read of a backup that cannot be opened twice.
+// rewoundPipe reads a backup that cannot be opened twice. It replays the bytes that the preview consumed, and then
+// reads the rest.
 type rewoundPipe struct {
 	io.Reader
 	io.Closer
@@ -105,7 +107,8 @@ func describePreview(p backup.Preview) string {
 		p.Homes, p.Votes, p.Ballots)
 }
 
-// mentionSubfolders points to the backups of an installation that never took the folder over.
+// mentionSubfolders warns if a subfolder holds a newer backup than the chosen one. Subfolders hold the backups of
+// installations that never took over the backup folder.
 func (c *restoreCommand) mentionSubfolders(out *printer) error {
 	if c.FromCopy {
 		return nil

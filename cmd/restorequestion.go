@@ -6,13 +6,15 @@ import (
 	"time"
 )
 
-// How long the question waits. A script may hold its input open without answering, on a terminal too.
+// How long a restore waits for the answer to "replace or rehearse?". There is a limit because a script may hold its
+// input open without answering, even on a terminal.
 const (
 	terminalPatience = time.Minute
 	pipePatience     = 2 * time.Second
 )
 
-// askWhetherReplacing asks what a restore is for. Without an answer it is a rehearsal.
+// askWhetherReplacing asks the user whether the restore replaces the old server or is a rehearsal (演练), and reports
+// whether it replaces. No answer means a rehearsal.
 func askWhetherReplacing(ctx context.Context, in *bufio.Reader, out *printer, onTerminal bool) (bool, error) {
 	patience := pipePatience
 	if onTerminal {

@@ -17,10 +17,12 @@ import (
 	"gongdi/service/support/settings"
 )
 
-// restoredSettingsFile lies beside the data key.
+// restoredSettingsFile is the file, in the data key's folder, to which a restore writes those settings of the backup
+// that differ from this server's.
 const restoredSettingsFile = "restored-settings.env"
 
-// reportSettings lists where the backup's settings differ, and writes those into a file. It applies none.
+// reportSettings prints the settings that differ between the backup and this server, and writes the backup's values to
+// restoredSettingsFile. It applies none of them.
 func (c restoreCommand) reportSettings(ctx context.Context, given config.Settings, backups *backup.Service,
 	out *printer) error {
 	if len(c.saved) == 0 {

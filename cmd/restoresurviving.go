@@ -11,7 +11,8 @@ import (
 	"gongdi/service/support/backup"
 )
 
-// announceDatabase reports whether the database is in use. If it is not, it points to one that may have survived.
+// announceDatabase reports whether the target database already holds data, and prints a note if it does. If it is empty
+// and the backup names a different MySQL database, it warns that the old database may have survived.
 func (c restoreCommand) announceDatabase(ctx context.Context, settings config.Settings, out *printer) (bool, error) {
 	inUse, err := isDatabaseInUse(ctx, settings)
 	former := store.DescribeAddress(c.saved["GONGDI_DATABASE"])
@@ -25,7 +26,8 @@ func (c restoreCommand) announceDatabase(ctx context.Context, settings config.Se
 	return inUse, err
 }
 
-// keepDatabase brings back what was lost with a server whose database has survived.
+// keepDatabase recovers the data key, uploads and settings of a lost server from a backup, and keeps the server's
+// surviving database.
 func (c restoreCommand) keepDatabase(s *environment, passphrase string, settings config.Settings, out *printer) error {
 	got, err := applyBackup(s, c, passphrase, settings, backup.Recover)
 	if err != nil {

@@ -30,8 +30,8 @@ func refuseUnderServer(ctx context.Context, settings config.Settings) error {
 	return errors.Join(db.CheckUnused(ctx), db.Close())
 }
 
-// upgradeVotes gives the unsealed votes of a migrated database their MACs, if it is from before there were any.
-// It returns as much of the voting service as a command needs without a server.
+// upgradeVotes adds MACs to the unsealed votes of a migrated database, if that database was written before votes had
+// MACs. It returns a minimal voting service for commands that run without a server.
 func upgradeVotes(s *environment, db *store.DB, keys *vault.Vault) (*voting.Service, error) {
 	if err := db.UseVault(keys); err != nil {
 		return nil, err
@@ -45,7 +45,8 @@ func upgradeVotes(s *environment, db *store.DB, keys *vault.Vault) (*voting.Serv
 	return votes, votes.Upgrade(s)
 }
 
-// upgradeVotesIfKeyed is upgradeVotes where the data key is at hand; else the first start does it.
+// upgradeVotesIfKeyed calls upgradeVotes if the data key file exists. Otherwise the upgrade is left to the server's
+// first start.
 func upgradeVotesIfKeyed(s *environment, settings config.Settings, db *store.DB) error {
 	keys, err := vault.Open(settings.DataKeyFile, false)
 	if errors.Is(err, vault.ErrNoKey) {
@@ -89,8 +90,10 @@ func holdRestoredVotes(s *environment, settings config.Settings, out *printer) (
 	return out.err
 }
 
-// finishRestore holds unsealed votes, ends SMS runs and writes the audit line, if a restore has left its mark.
-// The mark commits with the restored rows and nothing serves before this has run, so no kill loses a hold.
+// finishRestore completes a restore if the database has a restore mark: it puts unsealed votes on hold (暂缓封存), cancels
+// SMS runs and writes the audit entry. It returns the motions on hold.
+// The mark commits with the restored rows, and no request is served before this has run, so a killed process cannot
+// lose a hold.
 func finishRestore(ctx context.Context, votes *voting.Service, settings config.Settings) ([]*model.Motion, error) {
 	backedUpAt, err := store.ReadRestoreMark(ctx, votes.DB)
 	if err != nil || backedUpAt.IsZero() {
@@ -104,7 +107,7 @@ func finishRestore(ctx context.Context, votes *voting.Service, settings config.S
 	if err != nil {
 		return nil, err
 	}
-	// A county that was named in the browser is in the database only.
+	// A county that was set in the console is stored only in the database.
 	if err := votes.DB.Read(ctx).Raw("SELECT COALESCE(MIN(code), ?) FROM areas", county).Scan(&county).Error; err != nil {
 		return nil, fmt.Errorf("read the county: %w", err)
 	}

@@ -42,7 +42,7 @@ func (rosterImportCommand) Help() string {
 With errors and without --accept-valid nothing is stored and the exit code is 1.`
 }
 
-// Run imports for the whole street.
+// Run imports an owners' list (业主名册) with the rights of the whole street, and prints the report.
 func (c rosterImportCommand) Run(s *environment) error {
 	s.onlyReads = c.DryRun
 	settings, err := s.readSettings()
@@ -136,7 +136,7 @@ var homeChangeWords = map[string]string{
 	importing.HomeKept: "保留手工登记", importing.HomeRemoved: "删除",
 }
 
-// describeHome is what a list means for a home, as a line.
+// describeHome returns one line that describes how the imported list changes a home.
 func describeHome(h importing.HomeChange) string {
 	words := []string{homeChangeWords[h.Kind] + " " + h.Label}
 	for _, d := range h.Differences {
@@ -158,7 +158,8 @@ func describeHome(h importing.HomeChange) string {
 	return strings.Join(append(words, h.Consequences...), "；")
 }
 
-// describeFinding is a finding as a line: where, which home, what stands there, what is wrong.
+// describeFinding formats an import error or warning as one line: its position, the home, the cell's value and the
+// message.
 func describeFinding(f workbook.Finding) string {
 	var words []string
 	if f.Row > 0 {

@@ -59,8 +59,8 @@ type rotation struct {
 	out    *printer
 }
 
-// How long it takes until running servers have read a new key, and until what
-// they sealed before has been written down.
+// The waits of a key rotation: takenUp until running servers have loaded the new key, and settled until the data that
+// they encrypted with the old key has been written.
 var (
 	takenUp = 12 * time.Second
 	settled = writeTimeout + readTimeout
@@ -68,7 +68,8 @@ var (
 
 func (r *rotation) rotateKey(ctx context.Context, c rotateCommand) error {
 	schema, err := store.ReadSchema(ctx, r.db)
-	if err = errors.Join(err, schema.CheckKnown()); err != nil { // it may have encrypted columns that are unknown here
+	// a newer schema may have encrypted columns that this program does not know
+	if err = errors.Join(err, schema.CheckKnown()); err != nil {
 		return err
 	}
 	if !c.ResealOnly {
@@ -91,7 +92,8 @@ func (r *rotation) rotateKey(ctx context.Context, c rotateCommand) error {
 	return nil
 }
 
-// resealAll waits, and then seals anew until nothing is left to.
+// resealAll waits for the given duration, and then re-encrypts the stored data with the current key until a pass finds
+// nothing left.
 func (r *rotation) resealAll(ctx context.Context, after time.Duration) error {
 	if !sleepFor(ctx, after) {
 		return ctx.Err()

@@ -76,8 +76,8 @@ func (c serveCommand) Run(s *environment) error {
 	return errors.Join(web.serveApp(s, h, settings), h.closeAll())
 }
 
-// Limits of one process: enough for an estate's evening, and no more than a
-// small server can hold.
+// Timeouts and size limits of the HTTP server. They are enough for an estate's evening peak, and within what a small
+// server can handle.
 const (
 	headerTimeout   = 5 * time.Second
 	readTimeout     = time.Minute
@@ -86,8 +86,8 @@ const (
 	maxHeader       = 32 << 10
 	shutdownTimeout = 30 * time.Second
 
-	// memoryShare of what the machine or container has is the program's; beyond
-	// it garbage is collected without a pause, before the system ends the process.
+	// memoryShare is the fraction of the machine's or container's memory that is set as Go's memory limit. Above it the
+	// garbage collector runs continuously, so that the system does not kill the process.
 	memoryShare = 0.8
 )
 
@@ -96,7 +96,7 @@ type webServer struct {
 	http.Server
 	listener net.Listener
 	handler  atomic.Pointer[http.Handler]
-	failed   chan error // of this server and that of the metrics
+	failed   chan error // receives the errors of this server and of the metrics server
 
 	certificate *certificate  // nil without GONGDI_TLS_CERT
 	acme        *acme.Manager // nil without GONGDI_TLS_ACME
@@ -132,7 +132,7 @@ func (web *webServer) setServices(h *app) {
 	web.setHandler(h.API.Handler())
 }
 
-// closeEarly ends a server that has not come to serve the application.
+// closeEarly shuts the server down when startup ends before the application is served.
 func (web *webServer) closeEarly() error {
 	if web.handler.Load() == nil {
 		return web.listener.Close()
@@ -140,7 +140,7 @@ func (web *webServer) closeEarly() error {
 	return web.Close()
 }
 
-// serveApp answers until ctx ends, then lets the requests under way finish.
+// serveApp serves the application and runs its background jobs until ctx ends, then lets the requests under way finish.
 func (web *webServer) serveApp(ctx context.Context, h *app, settings config.Settings) error {
 	release, err := h.db.MarkInUse(ctx)
 	if err != nil {
@@ -176,7 +176,7 @@ func (web *webServer) serveApp(ctx context.Context, h *app, settings config.Sett
 	return err
 }
 
-// serveMetrics answers Prometheus on an address of its own, when one is set.
+// serveMetrics serves Prometheus metrics on a separate address, if one is set.
 func serveMetrics(ctx context.Context, address string, failed chan<- error,
 	background *sync.WaitGroup) (*http.Server, error) {
 	s := &http.Server{Handler: promhttp.Handler(), ReadHeaderTimeout: headerTimeout}

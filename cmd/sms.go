@@ -5,8 +5,8 @@ import (
 	"gongdi/internal/sms"
 )
 
-// newSMSClient chooses where SMS go. Only production reaches the provider, so that no demo, test or trial
-// with a real owners' list does.
+// newSMSClient returns the SMS client for the settings. Only production uses the real provider, so that no demo, test
+// or trial with a real owners' list sends real messages.
 func newSMSClient(settings config.Settings) (sms.Client, error) {
 	switch {
 	case settings.SMSBaseURL != "":

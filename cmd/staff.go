@@ -24,7 +24,7 @@ func (staffCreateCommand) Help() string {
 		"520523001\n\nThe account can be used at once."
 }
 
-// Run makes the account.
+// Run creates a staff account.
 func (c staffCreateCommand) Run(s *environment) error {
 	settings, err := s.readSettings()
 	if err != nil {

@@ -31,7 +31,7 @@ var errNotLoopback = errors.New("the stand-in serves on a loopback address only"
 
 // Run serves until the context ends.
 func (c standinCommand) Run(s *environment) error {
-	settings, err := config.Read(s.config) // it has no database
+	settings, err := config.Read(s.config) // the stand-in has no database
 	if err == nil {
 		err = startLog(settings.LogLevel)
 	}
@@ -57,7 +57,7 @@ func (c standinCommand) Run(s *environment) error {
 	return serveUntil(s, &http.Server{Handler: handler, ReadHeaderTimeout: headerTimeout}, listener)
 }
 
-// pushPath is where the office listens for what the platform pushes.
+// pushPath is the endpoint at which the server receives WeChat's push messages.
 const pushPath = "/api/v1/public/wechat/push"
 
 func newStandin(settings config.Settings, s *environment) *standin.Platform {

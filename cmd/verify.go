@@ -42,11 +42,12 @@ func (c verifyCommand) Run(s *environment) error {
 	return err
 }
 
-// verification is what checking a bundle, and perhaps a receipt, came to.
+// verification holds the results of checking an evidence bundle (证据包) and, optionally, a receipt, an annulment and a
+// record of service.
 type verification struct {
 	report    evidence.Report
 	receipt   *evidence.ReceiptReport
-	number    string // of the receipt
+	number    string // the receipt's number
 	annulment *evidence.AnnulmentReport
 	service   *evidence.ServiceReport
 }
@@ -173,7 +174,7 @@ func printReceipt(s *environment, v *verification) error {
 	return out.err
 }
 
-// evidenceWords says codes of the evidence to people.
+// evidenceWords maps the outcome and choice codes of an evidence bundle to Chinese labels.
 var evidenceWords = map[string]string{ //nolint:gosec // words of a result, no credentials
 	"passed": "通过", "not_passed": "未通过", "undetermined": "待定", "agree": "同意", "oppose": "反对", "abstain": "弃权",
 	"invalid": "无效", "partly_elected": "部分当选", "partly_passed": "部分通过", "elected": "当选", "alternate": "候补",

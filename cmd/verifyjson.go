@@ -18,14 +18,14 @@ type verificationJSON struct {
 	MotionID string             `json:"motion_id,omitempty"`
 	Key      string             `json:"key,omitempty"`
 	Pinned   bool               `json:"key_pinned"`
-	Outcome  vote.Outcome       `json:"outcome,omitempty"` // recounted
+	Outcome  vote.Outcome       `json:"outcome,omitempty"` // the outcome of the recount
 	Tally    *evidence.Tally    `json:"tally,omitempty"`
 	Findings []evidence.Finding `json:"findings"`
 	Further  int                `json:"further_findings"`
 	Remarks  []evidence.Finding `json:"remarks"`
 	Receipt  *receiptJSON       `json:"receipt,omitempty"`
 
-	Questions []evidence.QuestionResult `json:"questions,omitempty"` // recounted
+	Questions []evidence.QuestionResult `json:"questions,omitempty"` // the recount of each question
 	Lots      []evidence.Lot            `json:"lots,omitempty"`
 	Annulment *evidence.AnnulmentReport `json:"annulment,omitempty"`
 	Service   *evidence.ServiceReport   `json:"service,omitempty"`
@@ -40,7 +40,7 @@ type receiptJSON struct {
 	Marks    []vote.Mark       `json:"marks,omitempty"`
 }
 
-// printVerification prints a verification, or why there is none.
+// printVerification prints the result of a verification as JSON, or the failure that prevented it.
 func printVerification(s *environment, v *verification, failure error) error {
 	out := verificationJSON{Findings: []evidence.Finding{}, Remarks: []evidence.Finding{}}
 	if failure != nil {

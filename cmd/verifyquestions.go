@@ -15,7 +15,7 @@ func printCount(out *printer, t evidence.Tally, agreeing, opposing string) {
 		opposing, t.Oppose.Heads, t.Oppose.Area, t.Abstain.Heads, t.Abstain.Area, t.Invalid.Heads, t.Invalid.Area)
 }
 
-// printQuestions prints the recount of each question, with its options and its lot.
+// printQuestions prints the recount of each question, with its options and any drawing of lots (抽签).
 func printQuestions(out *printer, r evidence.Report) {
 	for i, counted := range r.Questions {
 		q := r.Sealed.Motion.Questions[i]
@@ -49,7 +49,7 @@ func labelsOf(q evidence.Question, codes []string) string {
 	return strings.Join(labels, "、")
 }
 
-// describeBallot says what a version chose, on each question where there are several.
+// describeBallot returns the choice of a ballot version in Chinese, for each question if there are several.
 func describeBallot(m evidence.Motion, v *evidence.Version) string {
 	if len(m.Questions) == 0 {
 		return evidenceWords[string(v.Choice)]

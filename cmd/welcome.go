@@ -29,8 +29,9 @@ func (h *app) announceStart(s *environment, listening net.Addr) error {
 	return err
 }
 
-// siteAddress is where a browser on this machine reaches the server, unless the public address is known. A server that
-// listens on all interfaces behind a proxy, as in compose.yaml, publishes no port of its own.
+// siteAddress returns the server's base URL for a browser: the public URL if it is set, and otherwise an address that
+// works on this machine. A server that listens on all interfaces behind a proxy, as in compose.yaml, publishes no port
+// of its own.
 func siteAddress(settings config.Settings, listening net.Addr) string {
 	if settings.PublicURL != "" {
 		return strings.TrimSuffix(settings.PublicURL, "/")

@@ -14,7 +14,8 @@ import (
 	"gongdi/service/voting/doors"
 )
 
-// assemblySealed is a first assembly that chose a company and elected a whole committee.
+// assemblySealed seeds a sealed first owners' assembly (业主大会) that chose a property management company and elected a
+// full committee.
 func (s *Street) assemblySealed(ctx context.Context) error {
 	m, err := s.publishAssembly(ctx, "供电局家属院", 24, 8)
 	if err != nil {
@@ -29,7 +30,8 @@ func (s *Street) assemblySealed(ctx context.Context) error {
 	return err
 }
 
-// assemblyOpen is a first assembly in which some have voted, and papers wait for their check.
+// assemblyOpen seeds an open first owners' assembly (业主大会) in which some owners have voted, and some paper ballots
+// await their second check.
 func (s *Street) assemblyOpen(ctx context.Context) error {
 	m, err := s.publishAssembly(ctx, "粮站大院", 5, -10)
 	if err != nil {
@@ -75,7 +77,7 @@ func (s *Street) publishAssembly(ctx context.Context, estate string, opensAgo, c
 
 const (
 	committeeSeats    = 5
-	opensAt, closesAt = 9 * time.Hour, 18 * time.Hour // of the day
+	opensAt, closesAt = 9 * time.Hour, 18 * time.Hour // times of day
 )
 
 // nominate returns seven sole owners of an estate as candidates.
@@ -102,8 +104,9 @@ func (s *Street) nominate(ctx context.Context, estate string) (candidates []mode
 	return nil, fmt.Errorf("%s has too few candidates", estate)
 }
 
-// castMarks goes from door to door by a pattern: w votes in WeChat, p on paper, u on a paper that waits
-// for its check, x on a paper with a tick too many in the election, and . is not at home.
+// castMarks casts the voters' ballots in an assembly by a repeating pattern, one character per voter: w votes in
+// WeChat, p on paper, u on a paper that awaits its second check, x on a paper with one tick too many in the election,
+// and . does not vote.
 func (s *Street) castMarks(ctx context.Context, m *model.Motion, pattern string) error {
 	list, _, err := s.Voting.Doors.List(ctx, doors.Query{MotionID: m.ID, Limit: 1000})
 	if err != nil {

@@ -8,9 +8,8 @@ import (
 	"gongdi/model/rule/assess"
 )
 
-// FreezeAssessment freezes last month's table of departments and communities; one of them
-// objects, is heard, and the table is frozen again. Both versions are printed
-// as circulars.
+// FreezeAssessment freezes last month's assessment (考核) of departments and communities. One department then objects,
+// its objection is upheld, and the table is frozen again. Both versions are printed as circulars.
 func (s *Street) FreezeAssessment(ctx context.Context) error {
 	today := quantity.DateOf(s.clock.Now())
 	lastDay := (today[:8] + "01").AddDays(-1)

@@ -12,11 +12,11 @@ import (
 	"gongdi/service/complaints"
 )
 
-// waterDepartment is the demo's department: what leads to it, its login sees.
+// waterDepartment is the code of the demo's water department. Its login sees the cases that are assigned to it.
 const waterDepartment = "water"
 
-// demoCase is a case of the demo: filed so many days ago, and the steps that
-// were taken with it since.
+// demoCase describes a case (诉求件) of the demo: its text and place, how many days ago it was filed, and the steps taken
+// since.
 type demoCase struct {
 	text, estate, place string
 	filed               float64
@@ -25,10 +25,10 @@ type demoCase struct {
 
 type demoStep struct {
 	step complaint.Step
-	days float64 // ago
+	days float64 // how many days ago the step was taken
 }
 
-// demoCases has one in every state, and some that are late.
+// demoCases lists the demo's cases (诉求件): at least one in every state, and some that are late.
 var demoCases = []demoCase{
 	{"楼道台阶开裂，老人容易绊倒", "临江花园", "3栋2单元", 0.1, nil},
 	{"单元门口路灯不亮", "临江花园", "1栋", 12, nil}, // overdue
@@ -63,7 +63,7 @@ var demoCases = []demoCase{
 	{"电梯困人了", "供电局家属院", "1栋1单元", 0.01, nil},
 }
 
-// fileCases are filed by residents, and brought as far as each has come.
+// fileCases files each of demoCases as a resident, and takes its steps.
 func (s *Street) fileCases(ctx context.Context) error {
 	people := slices.SortedFunc(maps.Values(s.phones), func(a, b resident) int { return cmp.Compare(a.openID, b.openID) })
 	var first string
@@ -85,7 +85,7 @@ func (s *Street) fileCases(ctx context.Context) error {
 		}
 	}
 	s.clock.daysAgo(0)
-	return s.Complaints.HandleDue(ctx) // what is late was noticed
+	return s.Complaints.HandleDue(ctx) // so that the overdue cases are already detected
 }
 
 var demoWords = map[complaint.Step]string{
@@ -96,8 +96,8 @@ var demoWords = map[complaint.Step]string{
 	complaint.Merge: "与前一件相同",
 }
 
-// takeStep is taken by whose it is: the resident, the department, the street, or
-// the clock.
+// takeStep takes one step of a case as the proper actor: the resident, the department or the street's clerk. For a
+// lapse it runs the deadline job instead.
 func (s *Street) takeStep(ctx context.Context, resident model.Caller, c model.Complaint,
 	act complaints.StepRequest) error {
 	act.Words = demoWords[act.Step]

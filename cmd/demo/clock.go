@@ -7,10 +7,10 @@ import (
 	"gongdi/model/quantity"
 )
 
-// Clock can be turned back, so that a demo has a past.
+// Clock is a clock that can be set back, so that the demo can seed events in the past.
 type Clock struct {
 	now  func() time.Time
-	back atomic.Int64 // nanoseconds
+	back atomic.Int64 // how far the clock is set back, in nanoseconds
 }
 
 // NewClock returns a clock that follows now.
@@ -19,7 +19,7 @@ func NewClock(now func() time.Time) *Clock { return &Clock{now: now} }
 // Now returns the time that the clock shows.
 func (c *Clock) Now() time.Time { return c.now().Add(-time.Duration(c.back.Load())) }
 
-// daysAgo turns the clock to so many days ago; a negative number is ahead.
+// daysAgo sets the clock to the given number of days before the real time. A negative number sets it ahead.
 func (c *Clock) daysAgo(days float64) { c.back.Store(int64(days * 24 * float64(time.Hour))) }
 
 func (c *Clock) turnTo(t time.Time) { c.back.Store(int64(c.now().Sub(t))) }

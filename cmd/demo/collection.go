@@ -9,7 +9,8 @@ import (
 	"gongdi/service/funds"
 )
 
-// runCollection has a stairwell of the estate under construction collect for its own works. Most have paid.
+// runCollection seeds a collection of money (筹资) for the works of one stairwell in the estate under construction. Most
+// homes have paid.
 func (s *Street) runCollection(ctx context.Context) error {
 	unit, err := s.findStairwell(ctx, "纺织厂宿舍")
 	if err != nil {

@@ -16,7 +16,8 @@ import (
 
 const committeeEstate = "石岭小区"
 
-// foundCommittee leads an estate from its application to a committee that has yet to file.
+// foundCommittee seeds the founding (筹建) of an owners' committee, from the owners' application to an elected committee
+// that has not yet been filed (备案).
 func (s *Street) foundCommittee(ctx context.Context) error {
 	s.clock.daysAgo(45)
 	e, err := s.Projects.EstateOf(ctx, s.clerk, s.estates[committeeEstate])
@@ -54,7 +55,7 @@ func (s *Street) foundCommittee(ctx context.Context) error {
 	})
 }
 
-// pickCandidates returns sole owners of an estate's homes.
+// pickCandidates returns n election candidates, each the sole owner of a home in the estate.
 func (s *Street) pickCandidates(ctx context.Context, e *model.Estate, n int) (options []model.Option, _ error) {
 	var homes []struct{ ID, Label string }
 	err := s.DB.Read(ctx).Raw("SELECT id, label FROM properties WHERE estate_id = ? ORDER BY room, sort_key", e.ID).
@@ -74,7 +75,8 @@ func (s *Street) pickCandidates(ctx context.Context, e *model.Estate, n int) (op
 	return nil, fmt.Errorf("%s has fewer than %d candidates", e.Name, n)
 }
 
-// electCommittee has four of five doors elect five members and an alternate, on paper.
+// electCommittee seeds a committee election in which four in five voters elect five members and an alternate on paper
+// ballots.
 func (s *Street) electCommittee(ctx context.Context, candidates []model.Option) error {
 	now := s.clock.Now()
 	m, err := s.publishMotion(ctx, committeeEstate, voting.Draft{
@@ -91,7 +93,7 @@ func (s *Street) electCommittee(ctx context.Context, candidates []model.Option) 
 	if err != nil {
 		return err
 	}
-	const passedOver = "6656-4635-6546-" // whom each door does not tick; nobody is home at a dash
+	const passedOver = "6656-4635-6546-" // the candidate whom each voter leaves out; a dash means no vote
 	for i, door := range voters {
 		p := ballot.Paper{MotionID: m.ID, VoterID: door.ID, Channel: vote.Paper, Choice: vote.Agree,
 			SignedOn: quantity.DateOf(s.clock.Now())}

@@ -15,7 +15,8 @@ import (
 	"gongdi/service/voting"
 )
 
-// askByVote finds an estate eligible so many days ago, asks all its owners, and opens the project.
+// askByVote records an estate as eligible, holds its willingness poll (意愿征询) ago days ago, and creates and returns its
+// project.
 func (s *Street) askByVote(ctx context.Context, estate string, ago float64) (*model.Project, error) {
 	s.clock.daysAgo(ago + 5)
 	if err := s.findEligible(ctx, estate); err != nil {
@@ -27,7 +28,8 @@ func (s *Street) askByVote(ctx context.Context, estate string, ago float64) (*mo
 	return s.createProject(ctx, estate)
 }
 
-// askByBuildings has each building vote by itself, and opens the project.
+// askByBuildings holds a separate willingness poll (意愿征询) in each building of the estate, and then creates the estate's
+// project.
 func (s *Street) askByBuildings(ctx context.Context, estate string) error {
 	s.clock.daysAgo(60)
 	if err := s.findEligible(ctx, estate); err != nil {
@@ -49,7 +51,8 @@ func (s *Street) askByBuildings(ctx context.Context, estate string) error {
 
 const pollWorks = "改造内容：屋面防水、雨污分流、楼道照明。"
 
-// askWillingness holds the vote of an estate, or of the scope that a draft names.
+// askWillingness holds and seals a willingness poll (意愿征询) that opened ago days ago. The poll covers the estate named
+// place, unless the draft d names another scope.
 func (s *Street) askWillingness(ctx context.Context, d voting.Draft, place string, ago float64) error {
 	s.clock.daysAgo(ago)
 	d.Kind = model.Willingness
@@ -69,7 +72,7 @@ func (s *Street) askWillingness(ctx context.Context, d voting.Draft, place strin
 	return s.carryVote(ctx, m, "aaaaaaa.oaaa.aaa")
 }
 
-// askBySurvey goes from door to door with the questionnaire.
+// askBySurvey records the estate as eligible and seeds a door-to-door survey of its households' wishes.
 func (s *Street) askBySurvey(ctx context.Context, estate string) error {
 	s.clock.daysAgo(19)
 	if err := s.findEligible(ctx, estate); err != nil {
@@ -83,7 +86,8 @@ func (s *Street) askBySurvey(ctx context.Context, estate string) error {
 	return s.doorToDoor(ctx, v, 9, 10)
 }
 
-// passScheme publicises an estate's scheme so many days ago, and has its owners pass it.
+// passScheme starts the publicity period (公示) of an estate's renewal scheme ago days ago, and seeds an owners' vote
+// that passes it.
 func (s *Street) passScheme(ctx context.Context, estate string, ago float64) error {
 	s.clock.daysAgo(ago)
 	homes, err := s.countHomes(ctx, estate)
@@ -104,7 +108,7 @@ func (s *Street) passScheme(ctx context.Context, estate string, ago float64) err
 	return s.carryVote(ctx, m, "aaa.aaoaaaaa.")
 }
 
-// carryVote enters a vote's papers, seals it and posts its result.
+// carryVote casts a motion's ballots by the pattern (see castBallots), seals the motion (封存) and posts its result.
 func (s *Street) carryVote(ctx context.Context, m *model.Motion, pattern string) error {
 	s.clock.turnTo(m.OpensAt.AddDate(0, 0, 1))
 	if err := s.castBallots(ctx, m, 0, pattern); err != nil {
@@ -113,7 +117,7 @@ func (s *Street) carryVote(ctx context.Context, m *model.Motion, pattern string)
 	return s.sealAndPost(ctx, m)
 }
 
-// sealAndPost leaves the clock at the seal of a vote that passes.
+// sealAndPost seals a motion (封存) and posts the notice that it has passed. It leaves the clock at the time of the seal.
 func (s *Street) sealAndPost(ctx context.Context, m *model.Motion) error {
 	s.clock.turnTo(m.CountUntil.Add(time.Hour))
 	if _, err := s.Voting.EnsureSealed(ctx, m.ID); err != nil {
@@ -132,7 +136,8 @@ func (s *Street) countHomes(ctx context.Context, estate string) (all vote.Count,
 	return all, err
 }
 
-// recordOutside has both clerks record what an estate did on paper, one thing after another in the last weeks.
+// recordOutside enters and confirms one outside record (线下登记) of each given kind: a vote or publicity period that the
+// estate held without Gongdi. The records follow each other over the preceding weeks.
 func (s *Street) recordOutside(ctx context.Context, estate string, kinds ...way.RecordKind) error {
 	all, err := s.countHomes(ctx, estate)
 	if err != nil {

@@ -9,7 +9,7 @@ import (
 	"gongdi/service/funds"
 )
 
-// contribution is a pledge to an estate's works, what has arrived of it, and what that has paid for.
+// contribution describes a pledge (认缴) to an estate's works, with the amounts received and spent.
 type contribution struct {
 	estate, name             string
 	from                     model.Contributor

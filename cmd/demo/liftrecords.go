@@ -10,7 +10,7 @@ import (
 	"gongdi/service/notices"
 )
 
-// publiciseLift posts the present version of a variant for ten days.
+// publiciseLift posts the current version of a lift plan for a publicity period (公示) of ten days.
 func (s *Street) publiciseLift(ctx context.Context, p *model.LiftPlan) error {
 	_, err := s.postPublicity(ctx, notices.Draft{
 		AudienceType: model.ToUnit, AudienceID: p.UnitID,
@@ -32,13 +32,14 @@ func (s *Street) postPublicity(ctx context.Context, d notices.Draft) (*model.Not
 	return n, err
 }
 
-// builtDaysAgo is when each official step of the settled lift was done: its homes signed 17 days ago and paid the
-// day after, and its bills were paid 6 days ago.
+// builtDaysAgo maps each official step of the demo's finished lift to the number of days ago that it was done. The
+// lift's homes signed 17 days ago and paid the day after, and its bills were paid 6 days ago.
 var builtDaysAgo = map[model.Step]int{"intents": 39, "scheme": 38, "vote": 17, "agreement": 17, "publicity": 17,
 	"objections": 17, "assessment": 16, "permit": 15, "notification": 15, "construction": 8, "inspection": 7,
 	"acceptance": 7, "registration": 6, "subsidy": 6}
 
-// recordBuiltLift records all official steps of a lift that now runs. The clock stands 5 days ago.
+// recordBuiltLift records all official steps of a lift that is already in service. The caller must have set the clock
+// to 5 days ago.
 func (s *Street) recordBuiltLift(ctx context.Context, p *model.LiftPlan) error {
 	today := quantity.DateOf(s.clock.Now()).AddDays(5)
 	for _, rule := range model.Steps {

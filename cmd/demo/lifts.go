@@ -10,8 +10,8 @@ import (
 	"gongdi/service/lifts"
 )
 
-// liftVariants are three ways to pay for one lift, and what a stairwell has
-// made of the first: it was voted on, and half of those who pay have signed.
+// liftVariants seeds three rival plans for one stairwell's lift, each with another way to share the cost, and posts the
+// first for publicity (公示). Later steps seed the first plan's vote and signatures.
 func (s *Street) liftVariants(ctx context.Context) error {
 	s.clock.daysAgo(39)
 	unit, err := s.findStairwell(ctx, "供电局家属院")
@@ -53,7 +53,8 @@ func demoTerms(sharing share.Sharing) model.LiftTerms {
 	}
 }
 
-// liftIntents is what the homes with a phone said before there was a plan.
+// liftIntents seeds the non-binding opinions (意愿摸底) that residents with a phone account gave before the lift had a
+// plan.
 func (s *Street) liftIntents(ctx context.Context) error {
 	s.clock.daysAgo(45)
 	unit, err := s.findStairwell(ctx, "供电局家属院")
@@ -63,7 +64,7 @@ func (s *Street) liftIntents(ctx context.Context) error {
 	for _, r := range s.phones {
 		ties, err := s.Lifts.TiesTo(ctx, r.caller, unit)
 		if err != nil {
-			continue // lives elsewhere
+			continue // the resident has no home in this stairwell
 		}
 		most := quantity.Fen(3_000_000)
 		said := model.LiftIntent{Stance: model.StanceWant, WillPay: model.WouldPay, MaxFen: &most,
@@ -75,8 +76,8 @@ func (s *Street) liftIntents(ctx context.Context) error {
 	return nil
 }
 
-// signHalf has every other home that pays sign the cost agreement, on the
-// phone where the owner has one here, and else on paper.
+// signHalf has every second paying home sign the lift's cost agreement (费用分摊协议): on the phone if the owner has an
+// account, and otherwise on paper.
 func (s *Street) signHalf(ctx context.Context) error {
 	s.clock.daysAgo(3)
 	p, err := s.Lifts.PlanOf(ctx, s.clerk, s.lift)
@@ -104,7 +105,7 @@ func (s *Street) signHalf(ctx context.Context) error {
 	return nil
 }
 
-// liftSteps walks the official steps as far as they go: three are done, and the agreement waits for signatures.
+// liftSteps records the official steps of the demo's lift: three are done, and the agreement waits for signatures.
 func (s *Street) liftSteps(ctx context.Context) error {
 	s.clock.daysAgo(2.5)
 	p, err := s.Lifts.PlanOf(ctx, s.clerk, s.lift)

@@ -10,8 +10,8 @@ import (
 	"gongdi/service/funds"
 )
 
-// liftMoney has the stairwell's homes pledge: one pledge stands in each state.
-// Homes that have signed the agreement have pledged by it.
+// liftMoney seeds the pledges (认缴) of the lift's homes, one in each state, and an expense. A home that has signed the
+// cost agreement already has a pledge through it.
 func (s *Street) liftMoney(ctx context.Context) error {
 	s.clock.daysAgo(2)
 	p, err := s.Funds.PurposeOf(ctx, s.clerk, model.Purpose{Type: model.ForLift, ID: s.lift}, "")
@@ -75,7 +75,8 @@ func (s *Street) liftMoney(ctx context.Context) error {
 
 type enterVoucherFunc func(context.Context, model.Caller, *model.Pledge, funds.Entry) (*model.Voucher, error)
 
-// bookFor has the clerk enter, and the colleague check.
+// bookFor books a voucher (凭证) of the given amount for a pledge: the clerk enters it with enter, and the colleague
+// checks it.
 func (s *Street) bookFor(ctx context.Context, enter enterVoucherFunc, p *model.Pledge, fen quantity.Fen) error {
 	v, err := enter(ctx, s.clerk, p, funds.Entry{Amount: fen, OnDate: quantity.DateOf(s.clock.Now()),
 		Reference: "回单" + p.Label + strconv.FormatInt(int64(fen), 10)})

@@ -12,16 +12,16 @@ import (
 	"gongdi/service/document"
 )
 
-// The demo's county has a second street, made up, with a year behind it.
+// The size of the demo's second street, which is generated with a year of history.
 const (
 	pastEstates = 20
 	pastHomes   = 80
 	pastDays    = 365
-	pastEvery   = 5 * time.Millisecond // between estates and days, so that the demo answers meanwhile
+	pastEvery   = 5 * time.Millisecond // pause between estates and between days, so that the demo stays responsive
 )
 
-// SeedPastYear gives the demo's county a year of history and an assessment of the
-// last month, after it is ready. It ends with the context.
+// SeedPastYear adds a year of history and last month's assessment (考核) to the demo's county. It runs while the demo is
+// already serving, and stops when ctx ends.
 func (s *Street) SeedPastYear(ctx context.Context) {
 	err := s.fillYear(ctx)
 	if err == nil {
@@ -35,7 +35,7 @@ func (s *Street) SeedPastYear(ctx context.Context) {
 	}
 }
 
-// releaseMemory gives back what seeding took, which an idle program would keep.
+// releaseMemory returns the memory that seeding used to the operating system. An idle program would otherwise keep it.
 func (s *Street) releaseMemory(ctx context.Context) error {
 	document.ReleaseFont()
 	runtime.GC() // pools are emptied by the second collection
@@ -52,7 +52,7 @@ func (s *Street) fillYear(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	if err := s.Reporting.Rebuild(ctx); err != nil { // these rows were written past the services
+	if err := s.Reporting.Rebuild(ctx); err != nil { // these rows were written directly, bypassing the services
 		return err
 	}
 	today := quantity.DateOf(now)
@@ -62,7 +62,7 @@ func (s *Street) fillYear(ctx context.Context) error {
 				return ctx.Err()
 			}
 			day := today.AddDays(-ago)
-			if ago > 1 || area != StreetCode[:6] { // the county's yesterday holds the other street too
+			if ago > 1 || area != StreetCode[:6] { // yesterday's county totals must include the other street too
 				if err := s.Reporting.KeepSums(ctx, area, day, history.On(area, day)); err != nil {
 					return err
 				}

@@ -16,13 +16,14 @@ import (
 	"gongdi/service/waiting"
 )
 
-// The estates of the ordinary case, a willingness poll.
+// The two demo estates in which a willingness poll (意愿征询), the most common kind of vote, is open.
 const (
 	trialEstate     = "运输公司宿舍"
 	namesOnlyEstate = "茶厂宿舍"
 )
 
-// seedTrial runs the poll to which 试一试 leads. It has its quorum, and the visitor has yet to answer.
+// seedTrial seeds the open willingness poll that the demo's 试一试 (try it) button leads to. The poll has reached its
+// quorum, and the visitor has not answered yet.
 func (s *Street) seedTrial(ctx context.Context) error {
 	m, homes, err := s.openPoll(ctx, trialEstate)
 	if err != nil {
@@ -46,7 +47,8 @@ func (s *Street) seedTrial(ctx context.Context) error {
 	return err
 }
 
-// seedWaitingAnswers runs a poll where the list has only names. Of ten waiting answers, three need a look.
+// seedWaitingAnswers seeds a poll in an estate whose owners' list has only names. Ten answers wait for their senders to
+// be verified, and three of them need a clerk's attention.
 func (s *Street) seedWaitingAnswers(ctx context.Context) error {
 	m, homes, err := s.openPoll(ctx, namesOnlyEstate)
 	if err != nil {
@@ -79,8 +81,8 @@ func (s *Street) seedWaitingAnswers(ctx context.Context) error {
 	return s.seedTypedNumbers(ctx, homes[10:])
 }
 
-// seedTypedNumbers types the numbers of some homes of the list of names. The first owner has asked for her home, and
-// is verified by it.
+// seedTypedNumbers enters the owners' phone numbers for some homes of the estate whose list has only names. The first
+// home's owner has already applied to bind it (绑定), and the number verifies her.
 func (s *Street) seedTypedNumbers(ctx context.Context, homes []doors.Door) error {
 	listed := func(door doors.Door) smallOwner { return s.listed[namesOnlyEstate+door.Properties[0].Label] }
 	request := binding.BindRequest{Name: listed(homes[0]).name, Relation: model.RelationOwner}
@@ -97,7 +99,7 @@ func (s *Street) seedTypedNumbers(ctx context.Context, homes []doors.Door) error
 	return nil
 }
 
-// openPoll publishes a poll as the console's form fills it in, and returns its doors.
+// openPoll publishes a willingness poll with the defaults of the console's form, and returns the poll and its voters.
 func (s *Street) openPoll(ctx context.Context, estate string) (*model.Motion, []doors.Door, error) {
 	s.clock.daysAgo(13) // before the poll of 石岭小区, which browser journeys find as the latest
 	if err := s.findEligible(ctx, estate); err != nil {
@@ -115,8 +117,8 @@ func (s *Street) openPoll(ctx context.Context, estate string) (*model.Motion, []
 	return m, homes, err
 }
 
-// applyFor has a new account ask for a home of a small estate, with a number that WeChat confirms.
-// It returns the account and the id of its binding.
+// applyFor creates a resident account that applies to bind (绑定) a home of a small estate, with a phone number that
+// WeChat confirms. It returns the account and the id of its binding.
 func (s *Street) applyFor(ctx context.Context, estate string, door doors.Door,
 	request binding.BindRequest) (r resident, _ string, _ error) {
 	home := door.Properties[0]

@@ -11,8 +11,8 @@ import (
 	"gongdi/service/registry"
 )
 
-// createProjects are two projects: one is under construction, with a problem and the
-// works of tomorrow, the other was accepted and handed over.
+// createProjects seeds two renewal projects. One is under construction, with an open problem and a notice of tomorrow's
+// works. The other was accepted and handed over.
 func (s *Street) createProjects(ctx context.Context) error {
 	if err := s.underConstruction(ctx); err != nil {
 		return err
@@ -21,7 +21,7 @@ func (s *Street) createProjects(ctx context.Context) error {
 	return err
 }
 
-// findEligible enters the findings by which an estate is one of the policy's.
+// findEligible records the findings (排查记录) that make an estate eligible for renewal.
 func (s *Street) findEligible(ctx context.Context, estate string) error {
 	e, err := s.Projects.EstateOf(ctx, s.clerk, s.estates[estate])
 	if err != nil {
@@ -38,7 +38,7 @@ func (s *Street) findEligible(ctx context.Context, estate string) error {
 	return err
 }
 
-// createProject opens a project with its works and money, and confirms its first step.
+// createProject creates an estate's renewal project with its works and budget, and completes its first step.
 func (s *Street) createProject(ctx context.Context, estate string) (*model.Project, error) {
 	homes, err := s.countHomes(ctx, estate)
 	if err != nil {
@@ -71,7 +71,8 @@ func (s *Street) createProject(ctx context.Context, estate string) (*model.Proje
 	return &v.Project, err
 }
 
-// completeRegistry enters the year and the one area that an estate's list left out.
+// completeRegistry enters the year of construction and the one floor area that are missing from an estate's owners'
+// list.
 func (s *Street) completeRegistry(ctx context.Context, estate string) error {
 	const reason = "房产档案"
 	_, err := s.Registry.DateEstate(ctx, s.clerk, s.estates[estate], registry.Dates{BuiltYear: new(1992), Reason: reason})
@@ -143,7 +144,8 @@ func (s *Street) underConstruction(ctx context.Context) error {
 	return nil
 }
 
-// renewOnPaper is an estate that was asked on paper, whose works ended so many days ago and were then handed over.
+// renewOnPaper seeds and returns the project of an estate whose votes were held on paper, outside Gongdi. The works
+// ended ago days ago and were then handed over.
 func (s *Street) renewOnPaper(ctx context.Context, estate string, ago float64) (*model.Project, error) {
 	s.clock.daysAgo(ago + 250)
 	if err := s.findEligible(ctx, estate); err != nil {
@@ -185,7 +187,8 @@ func (s *Street) handOver(ctx context.Context, p *model.Project) error {
 	return err
 }
 
-// beginWorks confirms the design. Three weeks later the works are tendered and begin, planned for so many days.
+// beginWorks completes the project's design step. Three weeks later it records the tender and the start of the works,
+// which are planned to last the given number of days.
 func (s *Street) beginWorks(ctx context.Context, p *model.Project, days int) error {
 	if _, err := s.Projects.Complete(ctx, s.clerk, p, project.Design, ""); err != nil {
 		return err
@@ -212,7 +215,7 @@ func (s *Street) filePapers(ctx context.Context, p *model.Project, titles map[mo
 	return nil
 }
 
-// buildProject begins the works, and so many days ago finishes them, with three quarters paid.
+// buildProject begins the project's works and finishes them ago days ago, with three quarters of the cost paid.
 func (s *Street) buildProject(ctx context.Context, p *model.Project, ago float64) error {
 	if err := s.beginWorks(ctx, p, 240); err != nil {
 		return err

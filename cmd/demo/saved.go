@@ -12,7 +12,7 @@ import (
 
 const savedFile = "street.json"
 
-// savedStreet is what a seeded street needs besides its database and uploads.
+// savedStreet holds the data that a saved demo street needs besides its database and uploads.
 type savedStreet struct {
 	Logins  []server.DemoAccount
 	First   string
@@ -20,7 +20,8 @@ type savedStreet struct {
 	OpenIDs []string
 }
 
-// Save adds the past year to a seeded street, and writes what LoadOrSeed reads into the folder of its database.
+// Save adds a year of history to the seeded street, and writes the file that LoadOrSeed reads into folder, which holds
+// the street's database.
 func (s *Street) Save(ctx context.Context, folder string) error {
 	if err := s.fillYear(ctx); err != nil {
 		return err

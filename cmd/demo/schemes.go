@@ -10,8 +10,8 @@ import (
 	"gongdi/service/schemes"
 )
 
-// demoScheme is a scheme of the demo: its contents with quantities in
-// hundredths, and the money by source.
+// demoScheme describes a renewal scheme (改造方案) of the demo: its works, with quantities in hundredths of a unit, and its
+// funding by source.
 type demoScheme struct {
 	title, coverage, focus string
 	lines                  []scheme.Line
@@ -30,7 +30,7 @@ func (d demoScheme) toDraft(from quantity.Date, reason string) schemes.Draft {
 	}
 }
 
-// newUsualScheme has the works that createProject puts into the ledger.
+// newUsualScheme returns a renewal scheme with the same works that createProject enters in the project ledger.
 func newUsualScheme(estate string, homes int64) demoScheme {
 	n := quantity.Fen(homes)
 	return demoScheme{estate + "改造方案", "全部楼栋和公共区域", "给排水管网和屋面",
@@ -70,8 +70,8 @@ var (
 	}
 )
 
-// createSchemes are schemes at the three levels: a building's that its owners have
-// passed, a stairwell's in two versions; the estate's is before the owners.
+// createSchemes seeds two renewal schemes (改造方案): one for a building, which its owners have passed, and one for a
+// stairwell, in two versions. The scheme for a whole estate is seeded by schemeOpen.
 func (s *Street) createSchemes(ctx context.Context) error {
 	if err := s.buildingPassed(ctx); err != nil {
 		return err
@@ -112,7 +112,8 @@ func (s *Street) publiciseBuilding(ctx context.Context, label string) (*model.Sc
 	return shown, s.publiciseScheme(ctx, shown)
 }
 
-// buildingPassed has one building pass its scheme. The other has yet to vote.
+// buildingPassed publicises the renewal schemes of two buildings. The owners of one pass their scheme; the other
+// building has not voted yet.
 func (s *Street) buildingPassed(ctx context.Context) error {
 	s.clock.daysAgo(38)
 	if _, err := s.publiciseBuilding(ctx, "2栋"); err != nil {
@@ -134,7 +135,7 @@ func (s *Street) buildingPassed(ctx context.Context) error {
 	return s.Voting.SealDue(ctx)
 }
 
-// showScheme makes a scheme and publishes its first version.
+// showScheme creates a renewal scheme and publishes its first version.
 func (s *Street) showScheme(ctx context.Context, kind model.ScopeType, place string,
 	d demoScheme) (*model.Scheme, error) {
 	draft := d.toDraft(quantity.DateOf(s.clock.Now()).AddDays(60), "")
@@ -165,7 +166,8 @@ func (s *Street) publiciseScheme(ctx context.Context, shown *model.Scheme) error
 	return err
 }
 
-// putScheme puts the published version to the owners, with time to read it first.
+// putScheme publishes an owners' vote on the scheme's published version. The vote opens 16 days later, so that the
+// owners can read the scheme first.
 func (s *Street) putScheme(ctx context.Context, shown *model.Scheme) (*model.Motion, error) {
 	now := s.clock.Now()
 	m, err := s.Schemes.DraftMotion(ctx, s.clerk, shown, schemes.Vote{Kind: model.Ordinary, OpensAt: now.AddDate(0, 0, 16),

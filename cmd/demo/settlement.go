@@ -11,7 +11,8 @@ import (
 	"gongdi/service/voting"
 )
 
-// liftSettled is a lift that cost less than was agreed. It is settled, and half of its homes have their refund.
+// liftSettled seeds a lift that cost less than was agreed. Its final account (结算) is confirmed, and half of its homes
+// have received their refund.
 func (s *Street) liftSettled(ctx context.Context) error {
 	plan, err := s.agreeOnLift(ctx, "供电局家属院")
 	if err != nil {
@@ -64,7 +65,7 @@ func (s *Street) agreeOnLift(ctx context.Context, estate string) (*lifts.Plan, e
 	return p, s.signLift(ctx, p, "")
 }
 
-// putLift makes a stairwell's plan, publicises it and announces its vote.
+// putLift creates a lift plan for a stairwell, posts it for publicity (公示) and publishes the vote on it.
 func (s *Street) putLift(ctx context.Context, unit string) (*lifts.Plan, *model.Motion, error) {
 	sharing := share.Sharing{Mode: share.Coefficient,
 		Coefficients: map[int]int64{1: 0, 2: 50, 3: 100, 4: 110, 5: 120, 6: 130, 7: 140, 8: 150}}
@@ -86,7 +87,7 @@ func (s *Street) putLift(ctx context.Context, unit string) (*lifts.Plan, *model.
 	return p, m, s.Lifts.LinkMotion(ctx, s.clerk, p.Plan.ID, m.ID)
 }
 
-// signLift has every home sign that pays, except one if it is named.
+// signLift has every paying home sign the lift's cost agreement, apart from the home whose id is except.
 func (s *Street) signLift(ctx context.Context, p *lifts.Plan, except string) error {
 	for _, own := range p.Shares {
 		if own.Fen == 0 || own.PropertyID == except {

@@ -12,11 +12,13 @@ import (
 	"gongdi/service/support/endings"
 )
 
-// smallEstates stand in the stages that none of the roster's is in. A building has one stairwell and two homes a floor.
+// smallEstates lists extra demo estates for the stages that no estate of the embedded owners' list is in. Each building
+// has one stairwell and two homes per floor.
 var smallEstates = []struct {
 	name, community              string
 	builtYear, buildings, floors int
-	advance                      func(*Street, context.Context, string) error // nil if too new, or while a poll runs
+	// brings the estate to its stage; nil if the estate is too new, or has an open poll
+	advance func(*Street, context.Context, string) error
 }{
 	{"食品厂宿舍", "新城社区", 1995, 2, 7, (*Street).findEligible},
 	{"邮电局宿舍", "石岭社区", 1991, 2, 5, (*Street).askBySurvey},
@@ -29,10 +31,10 @@ var smallEstates = []struct {
 	{namesOnlyEstate, "石岭社区", 1987, 1, 6, nil},
 }
 
-// smallOwner owns a home in a small estate. The list may lack her number.
+// smallOwner is the owner of a home in one of smallEstates. The imported owners' list may omit the phone number.
 type smallOwner struct{ name, phone string }
 
-// importSmallEstates imports their homes, with invented owners.
+// importSmallEstates imports the homes of smallEstates, with invented owners.
 func (s *Street) importSmallEstates(ctx context.Context) error {
 	surnames := []rune("王李张刘陈杨黄赵周吴徐孙胡朱高林何郭罗")
 	names := strings.Fields("秀英 建国 桂兰 志强 玉珍 德明 淑芬 永贵 丽华 国平 春梅")
@@ -60,7 +62,7 @@ func (s *Street) importSmallEstates(ctx context.Context) error {
 	return s.importList(ctx, list)
 }
 
-// seedStages brings each small estate to its stage, through every gate.
+// seedStages advances each of smallEstates to its stage of renewal, meeting the conditions (关口) of every step.
 func (s *Street) seedStages(ctx context.Context) error {
 	for _, e := range smallEstates {
 		if e.advance == nil {
@@ -74,7 +76,8 @@ func (s *Street) seedStages(ctx context.Context) error {
 	return nil
 }
 
-// renewByVotes leads an estate through both votes and its works. It waits for the acceptance.
+// renewByVotes takes an estate through its willingness poll, the vote on its scheme and its works. The project then
+// awaits acceptance (验收).
 func (s *Street) renewByVotes(ctx context.Context, estate string) error {
 	p, err := s.askByVote(ctx, estate, 330)
 	if err != nil {
@@ -86,7 +89,8 @@ func (s *Street) renewByVotes(ctx context.Context, estate string) error {
 	return s.buildProject(ctx, p, 12)
 }
 
-// renewAndEvaluate is an estate whose owners were asked on paper, and that has a manager now.
+// renewAndEvaluate seeds a renewed and evaluated estate whose owners voted on paper, and which has since hired a
+// property management company.
 func (s *Street) renewAndEvaluate(ctx context.Context, estate string) error {
 	p, err := s.renewOnPaper(ctx, estate, 110)
 	if err != nil {
@@ -121,7 +125,7 @@ func (s *Street) stopForPlanning(ctx context.Context, estate string) error {
 	return err
 }
 
-// prepareVotes gives the estates that are voting their earlier stages.
+// prepareVotes seeds the earlier stages of the estates in which the demo's votes take place.
 func (s *Street) prepareVotes(ctx context.Context) error {
 	s.clock.daysAgo(75)
 	for _, estate := range []string{"临江花园", "供电局家属院"} {

@@ -32,23 +32,23 @@ import (
 //go:embed demodata/roster.xlsx
 var demoRoster []byte
 
-// Street is the demo's: an estate in each stage, their owners, staff of each
-// role, and votes in every state.
+// Street is the demo's made-up street (街道) and seeds its data: an estate in each stage, the owners, staff of each role,
+// and votes in every state.
 type Street struct {
 	*server.Server
 	platform    *standin.Platform
 	clock       *Clock
-	colleague   model.Caller // checks what the clerk has entered
+	colleague   model.Caller // a community account that checks the clerk's entries
 	clerk       model.Caller
 	secondClerk model.Caller
-	water       model.Caller // of the department for water
+	water       model.Caller // the water department's account
 	logins      []server.DemoAccount
-	estates     map[string]string         // by name
-	owners      map[string][]roster.Owner // by estate and label of the home
-	phones      map[string]resident       // by the owner's document number
-	lift        string                    // the variant that a stairwell votes on
-	first       string                    // openid of the resident whose code is shown
-	listed      map[string]smallOwner     // by estate and label of the home
+	estates     map[string]string         // estate ids by name
+	owners      map[string][]roster.Owner // owners by estate name plus home label
+	phones      map[string]resident       // resident accounts by the owner's identity document number
+	lift        string                    // id of the lift plan that a stairwell votes on
+	first       string                    // openid of the resident whose login code is printed at the start
+	listed      map[string]smallOwner     // owners in the small estates, by estate name plus home label
 	answerers   []string                  // openids of the residents of small estates
 	Trial       server.DemoTrial
 }
@@ -66,7 +66,7 @@ type resident struct {
 	caller model.Caller
 }
 
-// Seed seeds the street, from the past to now.
+// Seed fills the database with the demo street's data, dated from 400 days ago to the present.
 func (s *Street) Seed(ctx context.Context) error {
 	s.estates, s.owners, s.phones = map[string]string{}, map[string][]roster.Owner{}, map[string]resident{}
 	s.clock.daysAgo(400)
@@ -89,7 +89,8 @@ func (s *Street) Seed(ctx context.Context) error {
 	return nil
 }
 
-// StreetCode is the division code of the street. A test seeds a street of another county.
+// StreetCode is the administrative division code of the demo's street. It is a variable because a test seeds a street
+// of another county.
 var StreetCode = "520523001"
 
 func (s *Street) importRoster(ctx context.Context) error {
@@ -167,7 +168,7 @@ func (s *Street) createStaff(ctx context.Context) error {
 	return s.Identity.SetContact(ctx, s.clerk, StreetCode, contact)
 }
 
-// assignGrid gives a member of the grid the first two buildings of 临江花园.
+// assignGrid assigns the first two buildings of the estate 临江花园 to a grid worker (网格员).
 func (s *Street) assignGrid(ctx context.Context, id string) error {
 	member, err := s.Voting.Doors.InGrid(ctx, s.clerk, id)
 	if err != nil {
@@ -184,7 +185,7 @@ func (s *Street) assignGrid(ctx context.Context, id string) error {
 	return s.Voting.Doors.AssignBuildings(ctx, s.clerk, member, ids)
 }
 
-// liftSealed is an owners' vote that one stairwell carried.
+// liftSealed seeds a sealed owners' vote in which one stairwell approved a lift.
 func (s *Street) liftSealed(ctx context.Context) error {
 	s.clock.daysAgo(38)
 	now := s.clock.Now()
@@ -209,8 +210,8 @@ func (s *Street) liftSealed(ctx context.Context) error {
 	return s.sealAndPost(ctx, m)
 }
 
-// schemeOpen is a scheme before the owners: some have voted, many doors are
-// left, one paper differs from the phone.
+// schemeOpen seeds an open vote on an estate's renewal scheme: some owners have voted, many have not, and one paper
+// ballot conflicts with the ballot cast on the phone.
 func (s *Street) schemeOpen(ctx context.Context) error {
 	s.clock.daysAgo(40)
 	shown, err := s.showScheme(ctx, model.ScopeEstate, s.estates["临江花园"], estateScheme)
@@ -232,7 +233,7 @@ func (s *Street) schemeOpen(ctx context.Context) error {
 	return s.bindVisitor(ctx, m)
 }
 
-// liftScheduled is a vote that has been announced.
+// liftScheduled seeds a vote on a lift that is published but not open yet.
 func (s *Street) liftScheduled(ctx context.Context) error {
 	s.clock.daysAgo(0.1)
 	now := s.clock.Now()
@@ -247,9 +248,8 @@ func (s *Street) liftScheduled(ctx context.Context) error {
 	return err
 }
 
-// publiciseParking is a publicity that is running: somebody has objected on
-// the phone, somebody on paper, somebody had an idea that was answered, and a meeting is
-// called.
+// publiciseParking seeds a running publicity period (公示) on parking spaces, with one objection from the phone, one on
+// paper and an answered suggestion. It also calls a meeting.
 func (s *Street) publiciseParking(ctx context.Context) error {
 	s.clock.daysAgo(3)
 	n, err := s.postPublicity(ctx, notices.Draft{Subject: "other", Title: "关于临江花园临时停车位的公示",
@@ -300,8 +300,8 @@ func (s *Street) publiciseParking(ctx context.Context) error {
 	return s.Messages.Push(ctx)
 }
 
-// surveyClosing closes tomorrow: who has not answered was reminded, but for
-// one, whose reminder the platform would not take: a dead letter for the office.
+// surveyClosing seeds a willingness poll that closes tomorrow, and reminds the voters who have not answered. WeChat
+// rejects one reminder, which leaves a dead letter for the office.
 func (s *Street) surveyClosing(ctx context.Context) error {
 	s.clock.daysAgo(12)
 	now := s.clock.Now()
@@ -330,7 +330,7 @@ func (s *Street) surveyClosing(ctx context.Context) error {
 	return s.Messages.Push(ctx)
 }
 
-// bindSilent lets some who have not taken part bind their homes.
+// bindSilent binds (绑定) the owners of up to most homes that have not voted on the motion.
 func (s *Street) bindSilent(ctx context.Context, m *model.Motion, most int) error {
 	doors, _, err := s.Voting.Doors.List(ctx, doors.Query{MotionID: m.ID, Participation: doors.NotYet, Limit: most})
 	for _, door := range doors {
@@ -360,7 +360,8 @@ func (s *Street) publishMotion(ctx context.Context, estate string, d voting.Draf
 	return s.announceVote(ctx, m.ID)
 }
 
-// announceVote publishes a draft, and ticks what the office does at once.
+// announceVote publishes a draft motion, and ticks off the office's first checklist items: posting the notice, printing
+// the ballots and telling the chat group.
 func (s *Street) announceVote(ctx context.Context, id string) (*model.Motion, error) {
 	p, err := s.Voting.Publish(ctx, s.clerk, id)
 	if err != nil {
@@ -374,9 +375,9 @@ func (s *Street) announceVote(ctx context.Context, id string) (*model.Motion, er
 	return p.Motion, nil
 }
 
-// castBallots goes from door to door by a pattern: agree, oppose, abstain on paper,
-// b a phone that a paper contradicts, c a spoiled paper, . nobody home. Every
-// so-many-th answers on the phone.
+// castBallots casts a motion's ballots by a repeating pattern, one character per voter: a agrees, o opposes, b agrees
+// on the phone but opposes on paper, c hands in a spoiled paper, and . does not vote. Every phoneEvery-th voter uses
+// the phone, and the others use paper.
 func (s *Street) castBallots(ctx context.Context, m *model.Motion, phoneEvery int, pattern string) error {
 	doors, _, err := s.Voting.Doors.List(ctx, doors.Query{MotionID: m.ID, Limit: 1000})
 	if err != nil {
@@ -420,7 +421,7 @@ func (s *Street) enterPaper(ctx context.Context, m *model.Motion, door doors.Doo
 	standing, err := s.Voting.Ballots.EnterPaper(ctx, s.clerk, p)
 	isRunning := m.ClosesAt.After(s.clock.now())
 	if err != nil || standing != vote.Unconfirmed || isRunning && m.Kind == model.Ordinary && door.Position%5 == 0 {
-		return err // some wait for the second look
+		return err // some papers are left waiting for their second check
 	}
 	_, err = s.Voting.Ballots.ConfirmPaper(ctx, s.secondClerk, m.ID, door.ID)
 	return err
@@ -439,15 +440,15 @@ func (s *Street) castOnPhone(ctx context.Context, m *model.Motion, door doors.Do
 func tickedItems(m *model.Motion, n int) []string {
 	var codes []string
 	for i, item := range m.Items {
-		if (n*11+i)%(i+4) > 1 { // each item is wished for by another share
+		if (n*11+i)%(i+4) > 1 { // a different share of the voters ticks each item
 			codes = append(codes, item.Code)
 		}
 	}
 	return codes
 }
 
-// bindOwner is an owner of the door's first home, logged in and bound to it; there
-// is none where the list knows no owner with a number.
+// bindOwner logs in an owner of the voter's first home and binds (绑定) the account to that home. It returns false if the
+// home has no owner, or its first owner has no valid identity document number.
 func (s *Street) bindOwner(ctx context.Context, m *model.Motion, door doors.Door) (resident, bool, error) {
 	var estate string
 	if err := s.DB.Read(ctx).Raw("SELECT name FROM estates WHERE id = ?", m.EstateID).Row().Scan(&estate); err != nil {

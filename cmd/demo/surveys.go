@@ -15,7 +15,8 @@ import (
 	"gongdi/service/surveys"
 )
 
-// surveySatisfaction leaves a finished survey of a renewed estate, begun so many days ago, with public results.
+// surveySatisfaction seeds a finished satisfaction survey of a renewed estate, with public results. The survey began
+// ago days ago.
 func (s *Street) surveySatisfaction(ctx context.Context, estate string, ago float64) error {
 	s.clock.daysAgo(ago)
 	survey, err := s.publishSurvey(ctx, "satisfaction", estate, 14)
@@ -31,7 +32,7 @@ func (s *Street) surveySatisfaction(ctx context.Context, estate string, ago floa
 	return err
 }
 
-// surveyWishes leaves a household form that is under way.
+// surveyWishes seeds an open survey of the households' wishes.
 func (s *Street) surveyWishes(ctx context.Context) error {
 	s.clock.daysAgo(2)
 	running, err := s.publishSurvey(ctx, "household_wishes", "临江花园", 10)
@@ -74,8 +75,8 @@ AND NOT EXISTS (SELECT 1 FROM survey_responses r WHERE r.survey_id = survey_home
 AND r.party_id = survey_homes.property_id)`
 )
 
-// answeredByMany has nine homes of ten answer, a third of them on the phone;
-// written at once, for the demo is to be there quickly.
+// answeredByMany stores survey responses for nine in ten homes, a third of them from the phone. It inserts the rows
+// directly in one transaction, so that the demo starts quickly.
 func (s *Street) answeredByMany(ctx context.Context, v *model.Survey) error {
 	questions, err := surveys.Questions(v)
 	if err != nil {
@@ -114,7 +115,8 @@ func (s *Street) answeredByMany(ctx context.Context, v *model.Survey) error {
 	})
 }
 
-// doorToDoor has so many of so many homes answer at the door.
+// doorToDoor enters a survey's door-to-door visits. The fraction some/of of the homes answers, and at the others nobody
+// is at home.
 func (s *Street) doorToDoor(ctx context.Context, v *model.Survey, some, of int) error {
 	doors, _, err := s.Surveys.Doors(ctx, s.clerk, v, registry.DoorFilter{Page: registry.Page{Limit: 2000}})
 	if err != nil {
@@ -141,8 +143,8 @@ func (s *Street) doorToDoor(ctx context.Context, v *model.Survey, some, of int) 
 	return nil
 }
 
-// householdAnswers is what the i-th household answers: mostly content, and each a little
-// differently.
+// householdAnswers returns the survey answers of the i-th household. Most households are satisfied, and each answers a
+// little differently.
 func householdAnswers(questions []opinion.Question, i int) opinion.Answers {
 	answers := opinion.Answers{}
 	for j := range questions {

@@ -12,7 +12,8 @@ import (
 	"gongdi/service/voting/doors"
 )
 
-// bindVisitor binds the owner whose phone a visitor takes: one upstairs who has yet to vote on the scheme.
+// bindVisitor binds the owner whose account the demo's visitor uses: an owner on an upper floor who has not voted on
+// the motion yet.
 func (s *Street) bindVisitor(ctx context.Context, m *model.Motion) error {
 	silent, _, err := s.Voting.Doors.List(ctx, doors.Query{MotionID: m.ID, Participation: doors.NotYet, Limit: 1000})
 	if err != nil {
@@ -39,7 +40,8 @@ func (s *Street) bindVisitor(ctx context.Context, m *model.Motion) error {
 	return fmt.Errorf("no owner is left to vote on %s", m.Title)
 }
 
-// awaitVisitor has her stairwell pass a lift while she is away. Her signature is the last that is missing.
+// awaitVisitor seeds a lift that the home's stairwell has passed without this home's vote. The visitor's signature is
+// the only one missing from the cost agreement.
 func (s *Street) awaitVisitor(ctx context.Context, home *model.Property) error {
 	s.clock.daysAgo(38.8)
 	p, m, err := s.putLift(ctx, home.UnitID)
@@ -59,7 +61,7 @@ func (s *Street) awaitVisitor(ctx context.Context, home *model.Property) error {
 	return s.signLift(ctx, p, home.ID)
 }
 
-// askToBind leaves the office a request to decide: a buyer whom the owners' list does not know yet.
+// askToBind seeds a binding request (绑定) for the office to decide, from a buyer who is not on the owners' list yet.
 func (s *Street) askToBind(ctx context.Context) error {
 	s.clock.daysAgo(0.5)
 	_, person, err := s.Identity.EnterWechat(ctx, s.platform.LoginCode("demo-applicant"), "演示手机")

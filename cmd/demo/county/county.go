@@ -1,8 +1,6 @@
-// Package county fills a database with a county that nobody lives in: estates,
-// homes, votes, cases, money, projects and satisfaction of a year, for load
-// tests and for the demo; its homes have no owners. It
-// writes many rows at once and past the services, so its results, though signed,
-// are of ballots that nobody cast.
+// Package county fills a database with a generated county for load tests and the demo: estates, homes, and a year of
+// votes, cases, money, projects and satisfaction surveys. Its homes have no owners. It inserts rows in bulk and
+// bypasses the services, so its vote results, although signed, count ballots that nobody cast.
 package county
 
 import (
@@ -22,22 +20,22 @@ import (
 	"gongdi/service/voting/motion"
 )
 
-// Size says how large a county is made.
+// Size specifies the county to generate: its code, its size, its end date and the random seed.
 type Size struct {
-	County     string // its code of six digits
-	First      int    // the number of its first street, from which streets are numbered
+	County     string // the county's six-digit division code
+	First      int    // the number of the first street; the others are numbered from it
 	Streets    int
 	Estates    int
-	Homes      int // of an estate
+	Homes      int // homes per estate
 	Until      time.Time
 	Seed       uint64
-	StreetName string // of the only one; «街道 n» when there are several
+	StreetName string // the name of a single street; if empty, the streets are named 街道1, 街道2 and so on
 }
 
 const communitiesOfStreet = 5
 
-// Fill makes the county, an estate to a transaction, and ends early with the
-// context. It tells after each how many estates there are.
+// Fill generates the county, one estate per transaction, and returns its history. After each estate it calls made with
+// the number of estates so far. It stops early if ctx ends.
 func Fill(ctx context.Context, db *store.DB, keys *motion.Base, size Size,
 	made func(estates int)) (*History, error) {
 	//nolint:gosec // rows for tests
@@ -52,7 +50,7 @@ func Fill(ctx context.Context, db *store.DB, keys *motion.Base, size Size,
 		}
 		street := size.First + i%size.Streets
 		area := fmt.Sprintf("%s%03d%03d", size.County, street, 1+i/size.Streets%communitiesOfStreet)
-		// fn may run again: what it draws, and what history notes, is made before.
+		// The transaction may be retried, so the rows are generated and added to the history before it.
 		e := b.drawEstate(i, area)
 		if err := store.Tx(ctx, db, e.insertRows); err != nil {
 			return b.history, fmt.Errorf("make estate %d: %w", i, err)
@@ -88,13 +86,13 @@ func (b *builder) createAreas(tx *gorm.DB) error {
 	return county.AddAreas(tx.Clauses(clause.OnConflict{DoNothing: true}), areas...)
 }
 
-// timeBeforeEnd is an instant so many days, and some hours, before the end.
+// timeBeforeEnd returns the instant that is the given number of days, and some random hours, before Size.Until.
 func (b *builder) timeBeforeEnd(days int) time.Time {
 	return b.size.Until.AddDate(0, 0,
 		-days).Add(-time.Duration(b.chance.IntN(20)) * time.Hour).UTC().Truncate(time.Millisecond)
 }
 
-// drawEstate draws the rows of one estate.
+// drawEstate generates the random rows of one estate.
 func (b *builder) drawEstate(number int, area string) *rows {
 	year := 1975 + b.chance.IntN(30)
 	e := model.Estate{ID: store.NewID(), AreaCode: area, Name: fmt.Sprintf("模拟小区%04d", number+1), BuiltYear: &year,
@@ -138,10 +136,10 @@ func (b *builder) drawEstate(number int, area string) *rows {
 	return r
 }
 
-// rows are an estate's, ready to be written.
+// rows holds the generated rows of one estate, ready to be inserted.
 type rows struct {
 	estate     model.Estate
-	excluded   bool // of the policy
+	excluded   bool // the estate is excluded from the renewal policy
 	buildings  []model.Building
 	units      []model.Unit
 	homes      []model.Property
@@ -151,7 +149,7 @@ type rows struct {
 	ballots    []model.Ballot
 	deliveries []model.Delivery
 	results    []model.Result
-	passed     []string // ids of motions
+	passed     []string // ids of the motions that passed
 	cases      []model.Complaint
 	pledges    []model.Pledge
 	parts      []model.PledgePart

@@ -13,7 +13,7 @@ import (
 	"gongdi/service/reporting"
 )
 
-// History is what a county's overview would have said on earlier days.
+// History holds a generated county's rows, from which the overview (总览) of any earlier day can be computed.
 type History struct {
 	areas map[string]bool
 	rows  []*rows
@@ -27,10 +27,10 @@ func (h *History) countRows(r *rows) {
 	}
 }
 
-// Areas lists the codes of the division that there is a history of.
+// Areas returns the sorted codes of the county, streets and communities that have generated estates.
 func (h *History) Areas() []string { return slices.Sorted(maps.Keys(h.areas)) }
 
-// On is what the overview of an area said at the end of a day.
+// On returns the overview statistics (总览) of an area as they were at the end of the given day.
 func (h *History) On(area string, day quantity.Date) *reporting.Sums {
 	var out reporting.Sums
 	cases, money := map[string]*reporting.Cases{}, map[model.Source]*reporting.Money{}
@@ -95,8 +95,8 @@ func (h *History) motionsOn(r *rows, day quantity.Date, out *reporting.Sums) {
 	}
 }
 
-// votersOn adds who had been reached, had taken part and, once sealed, had
-// agreed by the end of a day.
+// votersOn adds to stage the motion's voters who had been reached and who had taken part by the end of the day. For a
+// sealed motion it also adds those who agreed.
 func (r *rows) votersOn(day quantity.Date, motionID string, stage *reporting.Stage) {
 	reached, took := map[string]bool{}, map[string]bool{}
 	for _, d := range r.deliveries {

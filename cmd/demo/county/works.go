@@ -12,13 +12,12 @@ import (
 	"gongdi/model/rule/project"
 )
 
-// scope is the last year of completion within the policy's scope where no
-// setting says otherwise.
+// scope is the latest year of construction that the renewal policy covers by default.
 const scope = 2000
 
-// addRenewal has the office look at six estates of ten: one of them is to be pulled
-// down, the others are eligible unless they are too young, and of those half
-// have a project that was accepted and handed over.
+// addRenewal adds eligibility findings (排查记录) to six in ten estates. One of the six is to be demolished, and the others
+// are eligible unless they are too new. About half of the eligible ones get a project that was accepted and handed
+// over.
 func (b *builder) addRenewal(r *rows) {
 	lot := b.chance.IntN(10)
 	if lot >= 6 {
@@ -61,18 +60,18 @@ func (b *builder) addRenewal(r *rows) {
 	}
 }
 
-// needsRenewal says whether an estate's homes should be renewed.
+// needsRenewal reports whether the estate is due for renewal: it is old enough and not excluded.
 func (r *rows) needsRenewal() bool { return !r.excluded && *r.estate.BuiltYear <= scope }
 
 const satisfaction = `[{"code":"whole","type":"satisfaction","label":"对改造的总体评价","required":true,"overall":true}]`
 
-// possibleAnswers are the answers that there can be, the best first.
+// possibleAnswers returns every encoded answer to the satisfaction question, the best grade first.
 func possibleAnswers() []string {
 	var out []string
 	for _, grade := range append(slices.Clone(opinion.Grades), opinion.Option{Code: opinion.Unknown}) {
 		text, err := opinion.Encode(opinion.Answers{"whole": {Kind: opinion.Word, Text: grade.Code}})
 		if err != nil {
-			panic(err) // words only
+			panic(err) // cannot happen: the answers are plain strings
 		}
 		out = append(out, text)
 	}
@@ -83,8 +82,7 @@ func floorGroup(floor int) string {
 	return []string{"1", "2-3", "4-5", "6+"}[min(floor/2, 3)]
 }
 
-// addSurveys puts two rounds of a survey of satisfaction to all homes; six of ten
-// answer each.
+// addSurveys adds two rounds of a satisfaction survey of all the estate's homes. Six in ten homes answer each round.
 func (b *builder) addSurveys(r *rows) {
 	replies := possibleAnswers()
 	before, ago := "", 60+b.chance.IntN(200)

@@ -15,12 +15,12 @@ import (
 )
 
 const (
-	window   = 14 // days of a vote
-	counting = 3  // days after it
+	window   = 14 // days for which a vote is open
+	counting = 3  // days of counting after a vote closes
 )
 
-// addMotion puts a survey of wishes to all homes that began so many days ago; a
-// sealed one was over before the end.
+// addMotion adds a willingness poll (意愿征询) of all the estate's homes that opened daysAgo days before Size.Until. If
+// sealed is true, the poll is over and has its final result.
 func (b *builder) addMotion(r *rows, daysAgo int, sealed bool) {
 	opens := b.timeBeforeEnd(daysAgo)
 	m := model.Motion{
@@ -39,7 +39,7 @@ func (b *builder) addMotion(r *rows, daysAgo int, sealed bool) {
 	} else {
 		m.ClosesAt, m.CountUntil = m.ClosesAt.AddDate(0, 0, window), m.CountUntil.AddDate(0, 0, window)
 	}
-	come := 3 + b.chance.IntN(7) // of ten
+	come := 3 + b.chance.IntN(7) // the turnout, in tenths
 	voters, ballots := len(r.voters), len(r.ballots)
 	for i := range r.homes {
 		m.RollArea += b.newVoter(r, &m, i, come, sealed).Area
@@ -49,13 +49,14 @@ func (b *builder) addMotion(r *rows, daysAgo int, sealed bool) {
 	r.motions = append(r.motions, m)
 }
 
-// addEvidence gives a made-up motion its roll's digest and, if it is sealed, its signed result.
+// addEvidence sets the digest of a generated motion's voter roll (表决名册) and, if the motion is sealed, adds its signed
+// result.
 func (b *builder) addEvidence(r *rows, m *model.Motion, voters []model.RollVoter, ballots []model.Ballot) {
 	refs := make(map[string]string, len(voters))
 	roll := make([]evidence.RollLine, len(voters))
 	for i, v := range voters {
 		var homes []model.RollProperty
-		if m.SealedAt == nil { // a sealed one has none
+		if m.SealedAt == nil { // no roll properties are generated for a sealed motion
 			homes = r.rolled[len(r.rolled)-len(voters)+i:][:1]
 		}
 		refs[v.ID] = v.Ref
@@ -72,7 +73,7 @@ func (b *builder) addEvidence(r *rows, m *model.Motion, voters []model.RollVoter
 	result := evidence.Compose(evidence.MotionOf(m, nil, *m.SealedAt), m.Rule(), roll, nil, lines, nil)
 	seal, err := b.keys.Key.Seal(result)
 	if err != nil {
-		panic(err) // numbers and words only
+		panic(err) // cannot happen: the result holds only numbers and strings
 	}
 	if result.Result.Outcome == vote.Passed {
 		r.passed = append(r.passed, m.ID)
@@ -119,7 +120,7 @@ var departments = []struct{ category, code, name string }{
 		"鼓场街道办事处"}, {"greening", "urban_management", "县综合行政执法局"},
 }
 
-// addComplaints files a case for each fourth home, over the year.
+// addComplaints adds one case (诉求件) for every four homes of the estate, spread over the year.
 func (b *builder) addComplaints(r *rows) {
 	for range len(r.homes) / 4 {
 		at, what := b.timeBeforeEnd(1+b.chance.IntN(350)), departments[b.chance.IntN(len(departments))]
@@ -143,7 +144,7 @@ func (b *builder) addComplaints(r *rows) {
 	}
 }
 
-// addPledges has some homes pledge, and half of them pay.
+// addPledges adds pledges (认缴) for up to four homes of the estate, and payments for half of them.
 func (b *builder) addPledges(r *rows) {
 	for i := range min(4, len(r.homes)) {
 		at, home := b.timeBeforeEnd(2+b.chance.IntN(300)), &r.homes[i]
