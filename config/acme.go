@@ -19,7 +19,8 @@ func (s Settings) PublicHost() string {
 	return strings.ToLower(u.Hostname())
 }
 
-// ACMEFolder is "acme" beside a SQLite database, or else beside the data key.
+// ACMEFolder returns the folder for ACME keys and certificates: "acme" beside a SQLite database, or else beside the
+// data key.
 func (s Settings) ACMEFolder() string { return filepath.Join(s.dataFolder(), "acme") }
 
 func (s *Settings) checkACME(refuse func(bad bool, text string)) {

@@ -26,52 +26,61 @@ type Settings struct {
 	Env           Environment `env:"GONGDI_ENV" envDefault:"development"`
 	Listen        string      `env:"GONGDI_LISTEN" envDefault:"127.0.0.1:8080"`
 	MetricsListen string      `env:"GONGDI_METRICS_LISTEN"`
-	// MetricsUnpublished says that no port leads from outside to MetricsListen, as in a container.
-	MetricsUnpublished bool     `env:"GONGDI_METRICS_UNPUBLISHED"`
-	Database           string   `env:"GONGDI_DATABASE" envDefault:"sqlite:data/gongdi.db" secret:"true"`
-	Area               string   `env:"GONGDI_AREA" envDefault:"520523001 鼓场街道"`
-	County             string   `env:"GONGDI_COUNTY" envDefault:"520523 金沙县"`
-	Redis              string   `env:"GONGDI_REDIS" secret:"true"`
-	Files              string   `env:"GONGDI_FILES" envDefault:"file:data/files"`
-	FilesAccessKey     string   `env:"GONGDI_FILES_ACCESS_KEY" secret:"true"` // of a bucket
-	FilesSecretKey     string   `env:"GONGDI_FILES_SECRET_KEY" secret:"true"`
-	DataKeyFile        string   `env:"GONGDI_DATA_KEY_FILE" envDefault:"data/data.key"`
-	DataKeyCreate      bool     `env:"GONGDI_DATA_KEY_CREATE"` // in production too, for an empty database
-	BackupDir          string   `env:"GONGDI_BACKUP_DIR"`
-	PublicURL          string   `env:"GONGDI_PUBLIC_URL"` // of the office on the internet: plain codes, pictures to be judged, pushes
-	RateLimit          int      `env:"GONGDI_RATE_LIMIT" envDefault:"50"`
-	TrustedProxies     []string `env:"GONGDI_TRUSTED_PROXIES"`
-	LogLevel           string   `env:"GONGDI_LOG_LEVEL" envDefault:"info"`
+	// MetricsUnpublished declares that MetricsListen cannot be reached from outside, as in a container that does not
+	// publish the port.
+	MetricsUnpublished bool   `env:"GONGDI_METRICS_UNPUBLISHED"`
+	Database           string `env:"GONGDI_DATABASE" envDefault:"sqlite:data/gongdi.db" secret:"true"`
+	Area               string `env:"GONGDI_AREA" envDefault:"520523001 鼓场街道"`
+	County             string `env:"GONGDI_COUNTY" envDefault:"520523 金沙县"`
+	Redis              string `env:"GONGDI_REDIS" secret:"true"`
+	Files              string `env:"GONGDI_FILES" envDefault:"file:data/files"`
+	FilesAccessKey     string `env:"GONGDI_FILES_ACCESS_KEY" secret:"true"` // the S3 access key, if Files is a bucket
+	FilesSecretKey     string `env:"GONGDI_FILES_SECRET_KEY" secret:"true"`
+	DataKeyFile        string `env:"GONGDI_DATA_KEY_FILE" envDefault:"data/data.key"`
+	// create a missing data key for an empty database, even in production
+	DataKeyCreate bool   `env:"GONGDI_DATA_KEY_CREATE"`
+	BackupDir     string `env:"GONGDI_BACKUP_DIR"`
+	// PublicURL is the server's address on the internet. It is used in plain QR codes, for pictures sent to moderation,
+	// and for WeChat's pushes.
+	PublicURL      string   `env:"GONGDI_PUBLIC_URL"`
+	RateLimit      int      `env:"GONGDI_RATE_LIMIT" envDefault:"50"`
+	TrustedProxies []string `env:"GONGDI_TRUSTED_PROXIES"`
+	LogLevel       string   `env:"GONGDI_LOG_LEVEL" envDefault:"info"`
 
-	// With TLSCert and TLSKey, two PEM files, Listen speaks HTTPS.
+	// TLSCert and TLSKey name two PEM files. If they are set, the server serves HTTPS on Listen.
 	TLSCert string `env:"GONGDI_TLS_CERT"`
 	TLSKey  string `env:"GONGDI_TLS_KEY"`
-	// TLSACME is the ACME directory that issues the certificate instead, for the domain of PublicURL.
+	// TLSACME is the URL of an ACME directory that issues the certificate for PublicURL's domain. It replaces TLSCert and
+	// TLSKey.
 	TLSACME string `env:"GONGDI_TLS_ACME"`
 
-	// BackupCopy is the second place for backups, written like Files; see BackupCopyKeys.
+	// BackupCopy is the folder or bucket that holds a second copy of the backups, in the same format as Files. See
+	// BackupCopyKeys for its credentials.
 	BackupCopy          string `env:"GONGDI_BACKUP_COPY"`
 	BackupCopyAccessKey string `env:"GONGDI_BACKUP_COPY_ACCESS_KEY" secret:"true"`
 	BackupCopySecretKey string `env:"GONGDI_BACKUP_COPY_SECRET_KEY" secret:"true"`
 
-	AlarmWebhook string `env:"GONGDI_ALARM_WEBHOOK" secret:"true"` // of a group robot; it contains the robot's key
-	AlarmSecret  string `env:"GONGDI_ALARM_SECRET" secret:"true"`  // DingTalk's signing secret (加签)
-	AlarmDaily   string `env:"GONGDI_ALARM_DAILY"`                 // when the robot gets a daily line: HH:MM in Beijing
+	// URL of the chat group's robot that gets alarms; it contains the robot's key
+	AlarmWebhook string `env:"GONGDI_ALARM_WEBHOOK" secret:"true"`
+	AlarmSecret  string `env:"GONGDI_ALARM_SECRET" secret:"true"` // DingTalk's signing secret (加签)
+	// Beijing time (HH:MM) of the robot's daily status message
+	AlarmDaily string `env:"GONGDI_ALARM_DAILY"`
 
-	// The pools of one process on a MySQL server, and a PEM file with that server's authority.
+	// DatabaseConnections and DatabaseBatchConnections are the sizes of one process's connection pools to a MySQL server.
+	// DatabaseCA is a PEM file with that server's certificate authority.
 	DatabaseConnections      int    `env:"GONGDI_DATABASE_CONNECTIONS" envDefault:"32"`
 	DatabaseBatchConnections int    `env:"GONGDI_DATABASE_BATCH_CONNECTIONS" envDefault:"8"`
 	DatabaseCA               string `env:"GONGDI_DATABASE_CA"`
 
-	SMSBaseURL string `env:"GONGDI_SMS_BASE_URL"` // of a stand-in
-	SMSAnyHour bool   `env:"GONGDI_SMS_ANY_HOUR"` // sends to a stand-in at night too
+	SMSBaseURL string `env:"GONGDI_SMS_BASE_URL"` // URL of a stand-in for the SMS provider; not allowed in production
+	SMSAnyHour bool   `env:"GONGDI_SMS_ANY_HOUR"` // send SMS to a stand-in at night too
 
 	Wechat Wechat `envPrefix:"GONGDI_WECHAT_"`
 	Web    Web    `envPrefix:"GONGDI_WEB_"`
 	Site   Site   `envPrefix:"GONGDI_"`
 
 	StaffNetworks []string `env:"GONGDI_STAFF_NETWORKS"`
-	AccessLog     string   `env:"GONGDI_ACCESS_LOG"` // a folder
+	AccessLog     string   `env:"GONGDI_ACCESS_LOG"` // the folder for access logs; empty turns them off
 	AccessLogDays int      `env:"GONGDI_ACCESS_LOG_DAYS" envDefault:"366"`
 
 	StaffTOTP    TOTP          `env:"GONGDI_STAFF_TOTP" envDefault:"optional"`
@@ -79,35 +88,42 @@ type Settings struct {
 	StaffIdle    time.Duration `env:"GONGDI_STAFF_IDLE" envDefault:"30m"`
 	// StaffPasswordDays is the age at which a password must be changed; 0 is never.
 	StaffPasswordDays int `env:"GONGDI_STAFF_PASSWORD_DAYS" envDefault:"0"`
-	// StaffSecondAdmin has another administrator confirm accounts that may read people, and their resets.
+	// StaffSecondAdmin requires a second administrator to confirm staff accounts that may read personal data, and resets
+	// of those accounts.
 	StaffSecondAdmin bool   `env:"GONGDI_STAFF_SECOND_ADMIN"`
 	OfficeContact    string `env:"GONGDI_OFFICE_CONTACT"`
 
 	NoticeDays   int `env:"GONGDI_VOTE_NOTICE_DAYS" envDefault:"15"`
 	CountingDays int `env:"GONGDI_VOTE_COUNTING_DAYS" envDefault:"3"`
-	// VersionsADay is how often a resident may cast one ballot in a day; 0 is the default.
+	// VersionsADay limits how many times a day a resident may cast or change one ballot; 0 means the default.
 	VersionsADay int `env:"GONGDI_VOTE_VERSIONS_A_DAY" envDefault:"30"`
 	BuiltUntil   int `env:"GONGDI_BUILT_UNTIL" envDefault:"2000"`
-	StrongCases  int `env:"GONGDI_STRONG_CASES" envDefault:"3"` // cases of a year that are 群众反映强烈
+	// the number of cases in a year that counts as strong public concern (群众反映强烈)
+	StrongCases int `env:"GONGDI_STRONG_CASES" envDefault:"3"`
 
 	RetentionDays int `env:"GONGDI_RETENTION_DAYS" envDefault:"1095"`
-	Principals    int `env:"GONGDI_AGENT_PRINCIPALS" envDefault:"3"` // that one agent may cast for
+	// the maximum number of owners (委托人) for whom one agent may vote
+	Principals int `env:"GONGDI_AGENT_PRINCIPALS" envDefault:"3"`
 
-	NoticeReview  []string `env:"GONGDI_NOTICE_REVIEW"`                 // kinds that another person reviews
-	ObjectionDays int      `env:"GONGDI_OBJECTION_DAYS" envDefault:"5"` // working days to answer one
+	// the kinds of notice that a second person must review
+	NoticeReview []string `env:"GONGDI_NOTICE_REVIEW"`
+	// working days allowed for answering an objection (异议)
+	ObjectionDays int `env:"GONGDI_OBJECTION_DAYS" envDefault:"5"`
 
-	LiftObjectionsPass bool `env:"GONGDI_LIFT_OBJECTIONS_PASS"` // a lift goes on while written objections stand
+	// lets a lift proceed while written objections are unresolved
+	LiftObjectionsPass bool `env:"GONGDI_LIFT_OBJECTIONS_PASS"`
 
-	// PublicityDays is retired: its values are stored at the start, and changed in the console.
+	// PublicityDays holds the length of publicity periods (公示) in days, by subject. The setting is retired: its values are
+	// stored at startup, and are then changed in the console.
 	PublicityDays map[string]int `env:"GONGDI_PUBLICITY_DAYS"`
 
-	given    map[string]string // the environment and the file
-	exported map[string]string // see Export
-	restored map[string]string // those of a restored backup
+	given    map[string]string // the raw values from the environment and the settings file
+	exported map[string]string // the values that Export returns
+	restored map[string]string // the settings that came with a restored backup
 	repeated []string          // names that the file sets more than once
 }
 
-// Wechat is the mini-program's registration with the platform.
+// Wechat holds the settings of the WeChat mini-program.
 type Wechat struct {
 	AppID   string `env:"APPID"`
 	Secret  string `env:"SECRET" secret:"true"`
@@ -115,16 +131,16 @@ type Wechat struct {
 	AESKey  string `env:"AES_KEY" secret:"true"`
 	BaseURL string `env:"BASE_URL"`
 
-	Templates string `env:"TEMPLATES"` // of subscribe messages, JSON
-	// Quiet is when no phone rings, "22-8": from the first quiet hour to the
-	// first that is not; "none" for never. Empty is 22-8, before a stand-in none.
+	Templates string `env:"TEMPLATES"` // the templates of subscribe messages (订阅消息), as JSON
+	// Quiet is the range of hours in which no message is pushed, such as "22-8": from the first quiet hour to the first
+	// hour that is not. "none" means no quiet hours. Empty means 22-8, or none with a WeChat stand-in.
 	Quiet string `env:"QUIET_HOURS"`
 
-	unreleased     bool   // see Settings.MiniProgramReleased
-	chosenTemplate string // see Settings.ChosenTemplate
+	unreleased     bool   // the mini-program is not released yet; see Settings.MiniProgramReleased
+	chosenTemplate string // the message template chosen in the console; see Settings.ChosenTemplate
 }
 
-// Environment tells a place to try things from one that people rely on.
+// Environment is the kind of deployment: development or production.
 type Environment string
 
 // The environments.
@@ -133,21 +149,21 @@ const (
 	Production  Environment = "production"
 )
 
-// TOTP says whether staff must show a second factor.
+// TOTP is the setting for whether staff must log in with a second factor.
 type TOTP string
 
-// The ways.
+// The values of the TOTP setting.
 const (
 	TOTPOptional TOTP = "optional"
 	TOTPRequired TOTP = "required"
 )
 
-// ErrKeyMissing refuses production without a data key.
+// ErrKeyMissing is returned when the data key file is missing in production.
 var ErrKeyMissing = errors.New("GONGDI_DATA_KEY_FILE is missing: for a new database make it once with " +
 	"gongdi create-key; for one in use put your copy back, or run gongdi restore: every backup holds the key")
 
-// Read takes the settings from the environment, on top of those of a file when
-// one is named: a line NAME=VALUE each, # before remarks.
+// Read reads and validates the settings. The environment overrides the settings file, if one is named. The file has one
+// NAME=VALUE per line, and lines that begin with # are comments.
 func Read(file string) (Settings, error) {
 	s, err := ReadWithoutKey(file)
 	if _, missing := os.Stat(s.DataKeyFile); s.Env == Production && missing != nil && !s.DataKeyCreate {
@@ -156,7 +172,8 @@ func Read(file string) (Settings, error) {
 	return s, err
 }
 
-// ReadWithoutKey is Read for a restore, whose backup brings the data key along.
+// ReadWithoutKey is like Read, but does not require the data key file. A restore uses it, because the backup contains
+// the key.
 func ReadWithoutKey(file string) (Settings, error) {
 	s, unknown, err := parse(file)
 	if err != nil {
@@ -171,8 +188,8 @@ func Parse(file string) (Settings, error) {
 	return s, err
 }
 
-// parse also tells, in production, of settings that are none: a slip in a name
-// would leave a default in effect.
+// parse reads the settings without validating them. In production it also reports, in unknown, each GONGDI_ variable
+// that is not a setting, because a misspelt name would leave a default in effect.
 func parse(file string) (s Settings, unknown, err error) {
 	values := env.ToMap(os.Environ())
 	if file != "" {
@@ -240,8 +257,8 @@ func readFile(path string) (values map[string]string, repeated []string, _ error
 // ListRepeated returns the names that the settings' file sets more than once.
 func (s Settings) ListRepeated() []string { return s.repeated }
 
-// InspectFile looks for repeated names in a file that systemd has turned into the environment.
-// A file that cannot be read, or names another database, is not that of these settings.
+// InspectFile records the names that a settings file sets more than once, for when systemd has loaded that file into
+// the environment. It ignores a file that cannot be read or that names another database.
 func (s *Settings) InspectFile(path string) {
 	if values, repeated, err := readFile(path); err == nil && values["GONGDI_DATABASE"] == s.Database {
 		s.repeated = repeated
@@ -292,7 +309,7 @@ func (s *Settings) checkSettings() error {
 	return errors.Join(wrong...)
 }
 
-// Warnings names the settings that are accepted but need attention.
+// Warnings returns a message for each setting that is accepted but needs attention.
 func (s Settings) Warnings() (warnings []string) {
 	for _, name := range s.repeated {
 		warnings = append(warnings, name+" is set twice in the settings' file, and the last line prevails（重复填写，最后一行生效）")
@@ -319,7 +336,7 @@ func (s Settings) Warnings() (warnings []string) {
 	return warnings
 }
 
-// checkProduction refuses what is only fit for trying things out.
+// checkProduction rejects settings that are only suitable for development.
 func (s *Settings) checkProduction(refuse func(bad bool, text string)) {
 	refuse(s.Wechat.BaseURL != "",
 		"GONGDI_WECHAT_BASE_URL must be empty in production: log-ins would be taken from a stand-in")
@@ -351,8 +368,8 @@ func (s *Settings) checkProduction(refuse func(bad bool, text string)) {
 	}
 }
 
-// isProxy reports whether an address or network can be that of a proxy. One of
-// more than sixteen million addresses is no proxy's.
+// isProxy reports whether an address or network is plausible as a trusted proxy. It rejects the unspecified address,
+// and networks larger than /8 in IPv4 or /32 in IPv6.
 func isProxy(text string) bool {
 	if !strings.Contains(text, "/") {
 		ip, err := netip.ParseAddr(text)
@@ -384,7 +401,8 @@ func isPublic(text string) bool {
 	return !ip.IsUnspecified() && !ip.IsLoopback() && !ip.IsPrivate() && !ip.IsLinkLocalUnicast()
 }
 
-// Division reads "520523001 鼓场街道": a code of so many digits and a name.
+// Division parses an administrative division such as "520523001 鼓场街道" into its code, which must have the given number
+// of digits, and its name.
 func Division(text string, digits int) (code, name string, err error) {
 	code, name, _ = strings.Cut(strings.TrimSpace(text), " ")
 	name = strings.TrimSpace(name)

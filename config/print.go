@@ -20,7 +20,7 @@ func (s Settings) Print(w io.Writer) error {
 	return nil
 }
 
-// field is a setting, with its value as a settings file has it.
+// field is one setting, with its value formatted as in a settings file.
 type field struct {
 	name, value string
 	secret      bool
@@ -68,8 +68,8 @@ func formatPairs(values map[string]int) string {
 	return strings.Join(pairs, ",")
 }
 
-// hideInURL drops what may be a key from an address: who logs in, and all
-// parameters but those of a bucket that are none.
+// hideInURL masks the parts of a URL that may be credentials: the user information, and all query parameters except a
+// bucket's endpoint, region and style.
 func hideInURL(value string) string {
 	u, err := url.Parse(value)
 	if err != nil {
@@ -93,8 +93,8 @@ func hideInURL(value string) string {
 	return u.String()
 }
 
-// hideSecrets keeps what helps and drops what a password could stand in: of a
-// database the engine and, for a file, its path.
+// hideSecrets masks a secret value. It keeps only the scheme of a MySQL or Redis address, and the whole of a SQLite
+// address.
 func hideSecrets(value string) string {
 	if value == "" || strings.HasPrefix(value, "sqlite:") {
 		return value

@@ -8,27 +8,28 @@ import (
 	"gongdi/service/support/settings"
 )
 
-// locations say where the data lies. A restore may have put it elsewhere, so they need not agree with its backup.
+// locations lists the settings that say where the data is stored. A restore may have put the data elsewhere, so they
+// need not match those in the backup.
 var locations = []string{"GONGDI_DATABASE", "GONGDI_DATABASE_CA", "GONGDI_FILES", "GONGDI_DATA_KEY_FILE"}
 
-// Export returns what a backup holds of the settings: the values of the environment and the file, and the defaults.
-// It includes secrets. What was set in the browser is in the database.
+// Export returns the settings that a backup includes: the values from the environment and the settings file, and the
+// defaults. It includes secrets. Values set in the console are not included, because they are in the database.
 func (s Settings) Export() map[string]string { return s.exported }
 
 func (s Settings) exportValues() map[string]string {
 	values := map[string]string{}
 	for _, f := range s.listFields() {
-		values[f.name] = strings.ReplaceAll(strings.TrimSpace(f.value), "\n", " ") // a file has one line for each
+		values[f.name] = strings.ReplaceAll(strings.TrimSpace(f.value), "\n", " ") // a settings file has one line per value
 	}
 	for name := range s.storable() {
-		if s.given[name] == "" { // its default, written into a file, would override the browser
+		if s.given[name] == "" { // a default that is written into a file would override the console's value
 			values[name] = ""
 		}
 	}
 	return values
 }
 
-// Compare returns where a backup's settings differ from these.
+// Compare returns the differences between a backup's settings and these, with secrets hidden.
 func (s Settings) Compare(backup map[string]string) (differences []settings.Difference) {
 	for _, f := range s.listFields() {
 		then, isKnown := backup[f.name]
@@ -40,14 +41,16 @@ func (s Settings) Compare(backup map[string]string) (differences []settings.Diff
 	return differences
 }
 
-// ListUnrestored returns the differences to a restored backup that nobody has accepted. It needs WithStored.
+// ListUnrestored returns the settings that differ from those of a restored backup, where nobody has accepted the
+// difference yet. Call it on the result of WithStored.
 func (s Settings) ListUnrestored() []settings.Difference {
 	return slices.DeleteFunc(s.Compare(s.restored), func(d settings.Difference) bool {
 		return slices.Contains(locations, d.Name)
 	})
 }
 
-// keepLongerRetention erases nothing that the server of a restored backup would have kept.
+// keepLongerRetention raises the retention periods to those of a restored backup if these were longer, so that this
+// server deletes nothing that the old one would have kept.
 func (s *Settings) keepLongerRetention() {
 	for name, days := range map[string]*int{
 		"GONGDI_RETENTION_DAYS": &s.RetentionDays, "GONGDI_ACCESS_LOG_DAYS": &s.AccessLogDays,

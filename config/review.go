@@ -8,17 +8,19 @@ import (
 	"strings"
 )
 
-// Web is the official account (公众号) through which residents log in to /phone/.
+// Web holds the settings of the WeChat official account (公众号) through which residents log in to /phone/.
 type Web struct {
 	AppID  string `env:"APPID"`
 	Secret string `env:"SECRET" secret:"true"`
 	// VerifyFile names the file by which WeChat verifies the domain: MP_verify_….txt.
 	VerifyFile string `env:"VERIFY_FILE"`
-	// UnionID asks for the unionid before there is a mini-program; with one it is always asked for.
+	// UnionID makes the log-in request WeChat's unionid even though there is no mini-program yet. With a mini-program the
+	// unionid is always requested.
 	UnionID bool `env:"UNIONID"`
 }
 
-// Site is who answers for the service, as both clients show it.
+// Site holds the legal details that both clients display: the site's sponsor, the data handler and the filing numbers
+// (备案号).
 type Site struct {
 	Sponsor      string `env:"SPONSOR"`
 	DataHandler  string `env:"DATA_HANDLER"`
@@ -27,7 +29,7 @@ type Site struct {
 	AppFiling    string `env:"APP_FILING"`
 }
 
-// accessLogDaysLeast covers a year with a leap day (互联网政务应用安全管理规定 art. 20).
+// accessLogDaysLeast is the minimum retention of access logs in days: a year with a leap day (互联网政务应用安全管理规定 art. 20).
 const accessLogDaysLeast = 366
 
 var verifyFile = regexp.MustCompile(`^MP_verify_[A-Za-z0-9]{1,64}\.txt$`)
@@ -35,8 +37,8 @@ var verifyFile = regexp.MustCompile(`^MP_verify_[A-Za-z0-9]{1,64}\.txt$`)
 // IsVerifyFile reports whether a name is that of a file by which WeChat verifies a domain.
 func IsVerifyFile(name string) bool { return verifyFile.MatchString(name) }
 
-// ParseStaffNetworks returns the networks from which staff may call; none allows all.
-// An address alone is a network of one.
+// ParseStaffNetworks returns the networks from which staff may send requests; an empty list allows all. A single IP
+// address counts as a network of one address.
 func (s Settings) ParseStaffNetworks() ([]netip.Prefix, error) {
 	var networks []netip.Prefix
 	for _, text := range s.StaffNetworks {

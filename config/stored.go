@@ -7,7 +7,8 @@ import (
 	"gongdi/service/support/settings"
 )
 
-// storable returns the settings that the browser can set, by name. Backups read their stored folder themselves.
+// storable returns pointers to the settings that can be set in the console, by name. The backup folder is not among
+// them, because the backup service reads it itself.
 func (s *Settings) storable() map[string]*string {
 	return map[string]*string{
 		"GONGDI_COUNTY": &s.County, "GONGDI_AREA": &s.Area, "GONGDI_OFFICE_CONTACT": &s.OfficeContact,
@@ -21,7 +22,7 @@ func (s *Settings) storable() map[string]*string {
 	}
 }
 
-// Value returns a setting that the browser can set.
+// Value returns the value of a setting that can be set in the console, or "" for any other name.
 func (s Settings) Value(name string) string {
 	if value := s.storable()[name]; value != nil {
 		return *value
@@ -29,8 +30,9 @@ func (s Settings) Value(name string) string {
 	return ""
 }
 
-// IsFixed reports whether the environment or the settings' file gives a value, which the browser
-// then cannot change. An AppID fixes its secrets too. Settings that were not read are all fixed.
+// IsFixed reports whether the environment or the settings file sets the named setting, which the console then cannot
+// change. Setting an AppID also fixes its secrets. In a Settings value that was built in code rather than read, every
+// setting is fixed.
 func (s Settings) IsFixed(name string) bool {
 	if s.given == nil || strings.HasPrefix(name, "GONGDI_WECHAT_") && s.given["GONGDI_WECHAT_APPID"] != "" {
 		return true
@@ -38,7 +40,8 @@ func (s Settings) IsFixed(name string) bool {
 	return s.given[name] != "" || strings.HasPrefix(name, "GONGDI_WEB_") && s.given["GONGDI_WEB_APPID"] != ""
 }
 
-// WithStored returns the settings with the values that were set in the browser, where they are not fixed.
+// WithStored returns the settings merged with the values stored from the console. Values from the environment or the
+// settings file take precedence.
 func (s Settings) WithStored(stored map[string]string) Settings {
 	for name, value := range s.storable() {
 		if stored[name] != "" && !s.IsFixed(name) {
@@ -66,8 +69,9 @@ func (s Settings) TemplatesFixed() bool { return s.Wechat.Templates != "" }
 // templates are fixed, or if it was chosen for another AppID.
 func (s Settings) ChosenTemplate() string { return s.Wechat.chosenTemplate }
 
-// BackupFolder is GONGDI_BACKUP_DIR, by default "backups" beside a SQLite database or else beside the
-// data key. Settings that were not read, such as the demo's, have no default: they make no backups.
+// BackupFolder returns the backup folder: GONGDI_BACKUP_DIR, or by default "backups" beside a SQLite database or else
+// beside the data key. Settings built in code, such as the demo's, have no default: it returns "", and no backups are
+// made.
 func (s Settings) BackupFolder() string {
 	folder := s.BackupDir
 	if folder == "" {
@@ -82,7 +86,7 @@ func (s Settings) BackupFolder() string {
 	return folder
 }
 
-// dataFolder is that of a SQLite database, or else that of the data key.
+// dataFolder returns the folder of the SQLite database, or else the folder of the data key.
 func (s Settings) dataFolder() string {
 	if database, isFile := strings.CutPrefix(s.Database, "sqlite:"); isFile {
 		return filepath.Dir(database)

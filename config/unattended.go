@@ -18,7 +18,7 @@ func (s Settings) BackupCopyKeys() (access, secret string) {
 	return s.FilesAccessKey, s.FilesSecretKey
 }
 
-// checkUnattended validates TLS, the second copy and the group robot. No message quotes a value.
+// checkUnattended validates the settings for TLS, the backup copy and the alarm robot. No error message quotes a value.
 func (s *Settings) checkUnattended(refuse func(bad bool, text string)) {
 	refuse((s.TLSCert == "") != (s.TLSKey == ""), "GONGDI_TLS_CERT and GONGDI_TLS_KEY belong together")
 	s.checkACME(refuse)

@@ -1,6 +1,6 @@
 package docs
 
-// Moved maps the names under which releases served pages to their present names.
+// Moved maps the old names of manual pages, as earlier releases served them, to their present paths.
 var Moved = map[string]string{
 	"agreements.md":  "use/lift-agreements.md",
 	"alarms.md":      "operate/alarms.md",

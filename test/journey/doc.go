@@ -1,3 +1,3 @@
-// Package journey holds tests of whole ways through the product: over real
-// HTTP, and over the built program where a process has to die.
+// Package journey holds end-to-end tests of whole workflows. They run over real HTTP, and against the built program
+// where a process has to be killed.
 package journey

@@ -13,13 +13,13 @@
 //   - collections: pledges, declining, exemptions, corrected amounts and areas, stopped projects, annulled and
 //     challenged schemes, ending and reopening;
 //   - offers: gifts of money, and labour and goods without a price;
-//   - every ledger: payments, expenses and their warnings, refunds, reminders, 我交了, receipts that await their
-//     check, bank lists, divided transfers, and payments entered both by hand and from the bank.
+//   - every ledger: payments, expenses and their warnings, refunds, reminders, 我交了, receipts that await their check,
+//     bank lists, divided transfers, and payments entered both by hand and from the bank.
 //
 // The model computes every share, debt, claim and payable refund to the fen, and takes no sum from the server.
 // The ledger, the phone, the overview and the papers must agree with it, also on who paid and who is asked to pay.
 // No sum of the model depends on what a resident says. Once a debt has changed hands or its promise has changed, an
-// earlier 我交了 may rest it or not.
+// earlier 我交了 (I have paid) may or may not pause the request to pay it.
 // The model predicts the code of each 409; only an old owners' list and a denial may be refused with any code.
 //
 // Sales, deaths, paper ballots and lift sheets are dated up to half a year back. From who owned a home and was alive
