@@ -13,13 +13,13 @@ import (
 
 var uriEscaper = strings.NewReplacer("%", "%25", "#", "%23", "?", "%3F")
 
-// sqliteURI names a file to SQLite, which reads %, # and ? as a URI's syntax.
+// sqliteURI returns the SQLite URI of a file. It escapes %, # and ?, which SQLite would read as URI syntax.
 func sqliteURI(path, query string) string { return "file:" + uriEscaper.Replace(path) + "?" + query }
 
 var percentEscape = regexp.MustCompile(`%[0-9A-Fa-f]{2}`)
 
-// locateSQLite returns the file of a database. Releases up to 0.3.0 passed the path on unescaped:
-// they left an empty file there, and stored the data where the path leads as a URI.
+// locateSQLite returns the file that really holds the SQLite database configured as path. Releases up to 0.3.0 did not
+// escape the path: they left an empty file at path, and stored the data in the file that path names when read as a URI.
 func locateSQLite(path string) string {
 	if info, err := os.Stat(path); err != nil || info.Size() > 0 {
 		return path
@@ -27,7 +27,7 @@ func locateSQLite(path string) string {
 	earlier, _, _ := strings.Cut(path, "#")
 	earlier, _, _ = strings.Cut(earlier, "?")
 	earlier = percentEscape.ReplaceAllStringFunc(earlier, func(escape string) string {
-		character, _ := url.PathUnescape(escape) // the pattern admits only valid ones
+		character, _ := url.PathUnescape(escape) // the pattern matches only valid escapes
 		return character
 	})
 	if holdsTables(earlier) {
@@ -36,8 +36,8 @@ func locateSQLite(path string) string {
 	return path
 }
 
-// holdsTables reports whether a file or its log is larger than the one page of an empty database. It opens neither:
-// closing a file would release the locks that this process holds on it.
+// holdsTables reports whether a SQLite file or its write-ahead log is larger than an empty database. It opens neither,
+// because closing a file would release the locks that this process holds on it.
 func holdsTables(path string) bool {
 	const page = 4096
 	return slices.ContainsFunc([]string{path, path + "-wal"}, func(name string) bool {
@@ -46,7 +46,8 @@ func holdsTables(path string) bool {
 	})
 }
 
-// DescribeAddress names a database to people: a file by its whole path, a server without account and password.
+// DescribeAddress returns a database address that is safe to display: the absolute path of a SQLite file, or a MySQL
+// address without user and password.
 func DescribeAddress(address string) string {
 	if path, isFile := strings.CutPrefix(address, "sqlite:"); isFile {
 		if whole, err := filepath.Abs(locateSQLite(path)); err == nil {
@@ -56,7 +57,8 @@ func DescribeAddress(address string) string {
 	}
 	dsn, isServer := strings.CutPrefix(address, "mysql:")
 	cfg, err := mysqldriver.ParseDSN(dsn)
-	if !isServer || err != nil || strings.Contains(cfg.DBName, "@") { // a slash in the password, and no name
+	// the password has a slash, and the database name is missing
+	if !isServer || err != nil || strings.Contains(cfg.DBName, "@") {
 		return "****"
 	}
 	return "mysql:" + cfg.Addr + "/" + cfg.DBName

@@ -16,25 +16,27 @@ import (
 
 const (
 	maxBatch = 64
-	// minSecondBatch is the smallest batch that is worth running beside another: a batch as
-	// such costs about as much as four of its rows. See docs/operate/speed.md.
+	// minSecondBatch is the smallest batch that is worth running in parallel with another, because a batch's overhead
+	// costs about as much as four of its rows. See docs/operate/speed.md.
 	minSecondBatch = 8
-	// slowBatch is how long the next batch waits for the one before it, so that a
-	// connection that hangs stops only those who use it.
+	// slowBatch is the longest time that a batch waits for the previous one, so that a hanging connection blocks only the
+	// calls in its own batch.
 	slowBatch = 200 * time.Millisecond
-	// pauseFactor leaves a Batcher with a MaxPause a fifth of one core.
+	// pauseFactor is the ratio of a Batcher's pause to the duration of its last batch. It limits a Batcher with a MaxPause
+	// to a fifth of one core.
 	pauseFactor = 4
 )
 
-// Batcher serves calls that come at the same time with one piece of work. The first call is
-// served at once, and those that come meanwhile make the next batch.
+// Batcher combines concurrent calls into batches, each served by one call of Serve. The first call is served at once,
+// and the calls that arrive meanwhile form the next batch.
 type Batcher[In, Out any] struct {
-	// Serve answers a batch: one result for each input in their order, or one error for all.
+	// Serve processes a batch. It returns one result for each input, in order, or one error for all.
 	Serve func(ctx context.Context, inputs []In) ([]Out, error)
-	// Parallel lets a second batch run beside the first, when minSecondBatch calls wait.
+	// Parallel lets a second batch run concurrently with the first, once minSecondBatch calls are waiting.
 	Parallel bool
-	// MaxPause is for work that costs the same for one call as for many. While calls overlap, a batch is
-	// followed by a pause of pauseFactor times its own length, at most this long, in which the next one fills.
+	// MaxPause, if set, enables a pause between batches while calls overlap, so that the next batch fills up. The pause is
+	// pauseFactor times the batch's duration, and at most MaxPause. Use it for work that costs the same for one call as
+	// for many.
 	MaxPause time.Duration
 
 	mu      sync.Mutex
@@ -44,13 +46,13 @@ type Batcher[In, Out any] struct {
 
 type batchCall[In, Out any] struct {
 	in   In
-	out  Out   // read after done
-	err  error // read after done
+	out  Out   // valid once done is closed
+	err  error // valid once done is closed
 	done chan struct{}
 }
 
-// Do has one input served. A caller whose context ends before its batch begins is left
-// out of it; once the batch has begun, Do waits for its end.
+// Do adds one input to a batch and returns its result. If ctx ends before the batch begins, the input is left out. Once
+// the batch has begun, Do waits for it to finish.
 func (b *Batcher[In, Out]) Do(ctx context.Context, in In) (Out, error) {
 	c := &batchCall[In, Out]{in: in, done: make(chan struct{})}
 	if err := ctx.Err(); err != nil {
@@ -78,7 +80,7 @@ func (b *Batcher[In, Out]) addCall(c *batchCall[In, Out]) {
 	}
 }
 
-// removeCall reports whether the call was still waiting.
+// removeCall removes a call from the queue, and reports whether it was still waiting there.
 func (b *Batcher[In, Out]) removeCall(c *batchCall[In, Out]) bool {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -89,7 +91,7 @@ func (b *Batcher[In, Out]) removeCall(c *batchCall[In, Out]) bool {
 	return i >= 0
 }
 
-// nextBatch gives a worker its calls, or none when it is to end.
+// nextBatch takes the next batch of waiting calls for a worker. It returns nil when the worker should exit.
 func (b *Batcher[In, Out]) nextBatch() []*batchCall[In, Out] {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -132,7 +134,7 @@ func (b *Batcher[In, Out]) countWaiting() int {
 }
 
 func (b *Batcher[In, Out]) serveBatch(calls []*batchCall[In, Out]) (results []Out, err error) {
-	defer func() { // no request's own recovery stands above this goroutine
+	defer func() { // no request's panic recovery covers this goroutine
 		if failure := recover(); failure != nil {
 			err = fmt.Errorf("panic of kind %T in a batch: %s", failure, debug.Stack())
 		}
@@ -159,13 +161,13 @@ type keyedInput[In any] struct {
 	repeatable bool
 }
 
-// NewBatchWriter makes one. writeAll gives an outcome for each input, or nil for one
-// that it leaves untouched; it waits for no row (LockedIfFree, SharedIfFree). What it
-// leaves, and all of a batch that fails, goes to writeOne in a transaction of its own.
+// NewBatchWriter returns a BatchWriter. writeAll writes a batch and returns an outcome for each input, or nil for an
+// input that it skips; it must not wait for row locks (see LockedIfFree and SharedIfFree). Skipped inputs, and all
+// inputs of a failed batch, are passed to writeOne, each in its own transaction.
 func NewBatchWriter[In, Out any](db *DB, writeAll func(*gorm.DB, []In) ([]*Out, error),
 	writeOne func(*gorm.DB, In) (Out, error)) *BatchWriter[In, Out] {
 	w := &BatchWriter[In, Out]{db: db, writeAll: writeAll, writeOne: writeOne}
-	w.batches.Serve, w.batches.Parallel = w.writeBatch, db.engine != engineSQLite // which has one writer
+	w.batches.Serve, w.batches.Parallel = w.writeBatch, db.engine != engineSQLite // SQLite has only one writer
 	return w
 }
 

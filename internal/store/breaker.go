@@ -16,31 +16,30 @@ import (
 	mysqldriver "github.com/go-sql-driver/mysql"
 )
 
-// serverTimeouts says how long a server is waited for that takes connections
-// and does not answer.
+// serverTimeouts holds the circuit breaker's timeouts for a database server that accepts connections but does not
+// answer.
 type serverTimeouts struct {
-	silence time.Duration // until it is asked whether it answers anybody
-	ask     time.Duration // until that question is given up
-	pause   time.Duration // until somebody tries again
+	silence time.Duration // how long a connection may be silent before the server is probed
+	ask     time.Duration // the timeout of that probe, and of dialling
+	pause   time.Duration // how long to wait before connecting again after a failure
 }
 
 var defaultTimeouts = serverTimeouts{silence: 5 * time.Second, ask: 10 * time.Second, pause: 5 * time.Second}
 
-// errSilent says that the server takes connections and does not answer.
+// errSilent is returned when the database server accepts connections but does not answer.
 var errSilent = fmt.Errorf("the database server does not answer: %w", ErrAbsent)
 
-// breaker is a circuit breaker: it ends the wait for a server that does not
-// answer, such as one that was stopped. A statement may take as long as it needs
-// while the server answers others.
+// breaker is a circuit breaker that stops waiting for a database server that does not answer, such as a suspended one.
+// As long as the server answers other connections, a statement may take any time.
 type breaker struct {
 	driver.Connector
 	serverTimeouts
-	asking   sync.Mutex   // one asks at a time
-	cappedAt atomic.Int64 // when a limit last refused a connection, in Unix milliseconds
+	asking   sync.Mutex   // allows one probe at a time
+	cappedAt atomic.Int64 // when the server's connection limit last rejected a connection, in Unix milliseconds
 
 	mu    sync.Mutex
-	heard time.Time // when the server answered last
-	until time.Time // until when it is left alone; zero while it answers
+	heard time.Time // when the server last answered
+	until time.Time // no connection is tried before this time; zero while the server answers
 }
 
 func newBreaker(cfg *mysqldriver.Config) (*breaker, error) {
@@ -65,7 +64,8 @@ func newBreaker(cfg *mysqldriver.Config) (*breaker, error) {
 	return b, nil
 }
 
-// Connect refuses at once while the server is silent, but for one try after each pause.
+// Connect opens a database connection. While the server is not answering, it returns errSilent at once, except for one
+// attempt after each pause.
 func (b *breaker) Connect(ctx context.Context) (driver.Conn, error) {
 	if !b.mayConnect() {
 		return nil, errSilent
@@ -107,7 +107,8 @@ func (b *breaker) pauseConnecting(ctx context.Context) {
 	b.until = time.Now().Add(b.pause)
 }
 
-// lastAnswer reports whether the server answers, where that was seen just now.
+// lastAnswer reports whether the database server is answering, and whether that state is recent enough to rely on
+// without a probe.
 func (b *breaker) lastAnswer() (answers, known bool) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -115,7 +116,7 @@ func (b *breaker) lastAnswer() (answers, known bool) {
 	return answers, !answers || time.Since(b.heard) < b.silence
 }
 
-// probeServer asks the server by a connection of its own. Whatever it says is an answer.
+// probeServer reports whether the database server answers a new connection. Any reply counts, even an error.
 func (b *breaker) probeServer(plain driver.Connector) bool {
 	b.asking.Lock()
 	defer b.asking.Unlock()
@@ -130,13 +131,14 @@ func (b *breaker) probeServer(plain driver.Connector) bool {
 		return false
 	}
 	if err == nil {
-		_ = conn.Close() // it has answered
+		_ = conn.Close() // only its answer mattered
 	}
 	b.noteAnswer()
 	return true
 }
 
-// watchedConn waits for a server as long as that answers anybody.
+// watchedConn is a database connection whose reads and writes wait only as long as the server still answers some
+// connection.
 type watchedConn struct {
 	net.Conn
 	breaker *breaker
@@ -179,7 +181,7 @@ func (c *watchedConn) SyscallConn() (syscall.RawConn, error) {
 	if !ok {
 		return nil, errors.ErrUnsupported
 	}
-	if err := c.SetReadDeadline(time.Time{}); err != nil { // that of the last answer has passed
+	if err := c.SetReadDeadline(time.Time{}); err != nil { // clear the deadline of the last read, which has passed
 		return nil, err
 	}
 	return conn.SyscallConn()

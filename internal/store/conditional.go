@@ -8,28 +8,28 @@ import (
 	"gorm.io/gorm"
 )
 
-// Conditional makes a request's transaction (Do) depend on the version of a resource.
+// Conditional makes a request's transaction (see Do) conditional on the version of a resource, for optimistic locking.
 type Conditional struct {
-	// Check runs first in the transaction; an error refuses the write.
+	// Check runs at the start of the transaction. If it returns an error, nothing is written.
 	Check func(tx *gorm.DB) error
-	// ReadVersion runs last in the transaction.
+	// ReadVersion runs at the end of the transaction, and returns the resource's new version.
 	ReadVersion func(tx *gorm.DB, outcome any) (string, error)
 
-	// Version is what the write left. A repeated request gets that of the first one,
-	// which does not cover what others have written since.
+	// Version is set to the resource's version after the write. A repeated request gets the version from its first run,
+	// which does not reflect later writes by others.
 	Version string
 }
 
 type conditionalInContext struct{}
 
-// WithConditional applies c to the Do that runs under the returned context.
+// WithConditional returns a context under which Do applies c to its transaction.
 func WithConditional(ctx context.Context, c *Conditional) context.Context {
 	return context.WithValue(ctx, conditionalInContext{}, c)
 }
 
 func runConditional[T any](ctx context.Context, db *DB, c *Conditional, fn func(*gorm.DB) (T, error)) (T, error) {
 	key, repeatable := keyOf(ctx)
-	key.Key = fmt.Sprintf("version %x", sha256.Sum256([]byte(key.Key))) // a client's key has no space
+	key.Key = fmt.Sprintf("version %x", sha256.Sum256([]byte(key.Key))) // cannot collide: a client's key contains no space
 	out, err := runRepeatable(ctx, db, func(tx *gorm.DB) (out T, err error) {
 		if err := c.Check(tx); err != nil {
 			return out, err

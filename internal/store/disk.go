@@ -12,23 +12,23 @@ import (
 
 // Disk is a file system, with its sizes in bytes.
 type Disk struct {
-	Device      string // equal for paths on one file system
+	Device      string // identifies the file system; equal for all paths on it
 	Free, Total uint64
 }
 
-// IsNearlyFull reports whether more than 85% are used.
+// IsNearlyFull reports whether more than 85% of the disk is used.
 func (d Disk) IsNearlyFull() bool { return d.Free < d.Total/100*15 }
 
-// Free is how many bytes can still be written to the disk that holds a path.
+// Free returns how many bytes can still be written to the disk that holds a path.
 func Free(path string) (uint64, error) {
 	disk, err := ReadDisk(path)
 	return disk.Free, err
 }
 
-// Path is the file of a SQLite database; empty for a server.
+// Path returns the file of a SQLite database, or "" for a database server.
 func (d *DB) Path() string { return d.path }
 
-// Size is about how many bytes the database takes, with its indexes.
+// Size returns the approximate size of the database in bytes, including its indexes.
 func (d *DB) Size(ctx context.Context) (size uint64, _ error) {
 	query := "SELECT page_count * page_size FROM pragma_page_count(), pragma_page_size()"
 	if d.engine == engineMySQL {
@@ -47,7 +47,7 @@ func (d *DB) CopyTo(ctx context.Context, path string) error {
 	if err != nil {
 		return fmt.Errorf("copy the database: %w", err)
 	}
-	defer os.Remove(draft.Name()) // gone already when all went well
+	defer os.Remove(draft.Name()) // already renamed if the copy succeeded
 	durable.KeepOwner(draft)
 	err = d.write.WithContext(ctx).Exec("VACUUM INTO ?", draft.Name()).Error
 	if err = errors.Join(err, draft.Sync(), draft.Close()); err != nil {

@@ -15,15 +15,15 @@ import (
 	"gongdi/model/migration"
 )
 
-// Snapshot is a database as it stood at one instant, to be read table by table.
+// Snapshot is a consistent read-only view of the database at one instant, to be read table by table.
 type Snapshot struct {
 	tx      *sql.Tx
 	engine  engine
-	At      time.Time // whatever was acknowledged before is in it
-	Version int64     // of the schema
+	At      time.Time // every write acknowledged before this time is included
+	Version int64     // the schema version
 }
 
-// TakeSnapshot reads a database as it stands, while others go on writing.
+// TakeSnapshot calls read with a consistent snapshot of the database. Other connections can go on writing meanwhile.
 func TakeSnapshot(ctx context.Context, db *DB, now func() time.Time, read func(*Snapshot) error) error {
 	pool, err := db.read.DB()
 	if err != nil {
@@ -33,7 +33,7 @@ func TakeSnapshot(ctx context.Context, db *DB, now func() time.Time, read func(*
 	if s.tx, err = pool.BeginTx(ctx, db.atOnce()); err != nil {
 		return fmt.Errorf("begin a snapshot: %w", err)
 	}
-	// The first question fixes the instant for all that follow.
+	// The first query fixes the snapshot's instant for all later queries.
 	err = s.tx.QueryRowContext(ctx, "SELECT MAX(version_id) FROM goose_db_version WHERE is_applied = ?",
 		true).Scan(&s.Version)
 	if err == nil {
@@ -47,7 +47,7 @@ const (
 	tablesMySQL  = "SELECT table_name FROM information_schema.tables WHERE table_schema = DATABASE() ORDER BY table_name"
 )
 
-// Tables are those that hold the office's things, by name.
+// Tables returns the sorted names of the application's tables, without the migration tool's own.
 func (s *Snapshot) Tables(ctx context.Context) ([]string, error) {
 	return tablesIn(ctx, s.tx, s.engine)
 }
@@ -78,8 +78,8 @@ func tablesIn(ctx context.Context, q querier, e engine) (names []string, err err
 	return names, rows.Err()
 }
 
-// Rows reads a table's columns, in the order of their names, and then each
-// row: whole numbers, texts, instants in UTC, or nil, the same on every engine.
+// Rows reads a whole table. It calls columns once with the sorted column names, and then row for each row. Values are
+// int64, string, time.Time in UTC or nil, the same on every database engine.
 func (s *Snapshot) Rows(ctx context.Context, table string, columns func([]string) error,
 	row func([]any) error) (err error) {
 	//nolint:gosec // the name is the schema's own, and quoted
@@ -128,7 +128,8 @@ func eachRow(rows *sql.Rows, names []string, row func([]any) error) error {
 	return rows.Err()
 }
 
-// neutralValue is a value as no engine in particular has it.
+// neutralValue converts a scanned column value to a type that is the same on every database engine: nil, int64, string
+// or time.Time in UTC.
 func neutralValue(v any, kind string) (any, error) {
 	switch x := v.(type) {
 	case nil, int64, string:
@@ -167,17 +168,17 @@ func quoteNames(names []string) string {
 	return strings.Join(quotedNames, ", ")
 }
 
-// ErrNotEmpty says that a database to restore into holds something already.
+// ErrNotEmpty is returned when the target database of a restore already holds data.
 var ErrNotEmpty = errors.New("the database is not empty: restore into a new one")
 
-// Loading puts rows into an empty database, all of them or none.
+// Loading inserts the rows of a restore into an empty database, in one transaction.
 type Loading struct {
 	tx      *sql.Tx
-	columns map[string][]string // sorted, by table
+	columns map[string][]string // the sorted column names of each table
 }
 
-// Load makes the schema as it was at a version, lets fill put the rows in, and
-// brings the schema up to this program's. It refuses with ErrNotEmpty.
+// Load restores a database: it creates the schema at the given version, calls fill to insert the rows, and then
+// migrates to the latest version. It returns ErrNotEmpty if the database already holds data.
 func Load(ctx context.Context, db *DB, version int64, fill func(*Loading) error) error {
 	release, err := db.holdFile(ctx)
 	if err != nil {
@@ -259,10 +260,10 @@ func (l *Loading) inspectTable(ctx context.Context, table string) (err error) {
 // HasTable reports whether the schema that is being filled has a table.
 func (l *Loading) HasTable(table string) bool { return l.columns[table] != nil }
 
-// mostPlaceholders of one statement stays below every engine's limit.
+// mostPlaceholders is the maximum number of placeholders in one statement. It is below every database engine's limit.
 const mostPlaceholders = 20_000
 
-// Insert puts rows into a table; what the schema does not have is refused.
+// Insert inserts rows into a table. It returns an error if the table or its columns do not match the schema.
 func (l *Loading) Insert(ctx context.Context, table string, columns []string, rows [][]any) error {
 	known, exists := l.columns[table]
 	if !exists {

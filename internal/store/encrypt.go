@@ -35,7 +35,7 @@ func (d *DB) UseVault(keys *vault.Vault) error {
 	return nil
 }
 
-// Encrypt encrypts a value for SQL that is written where no vault is at hand.
+// Encrypt encrypts a value with the database's data key, for hand-written SQL in code that has no Vault.
 func Encrypt(tx *gorm.DB, field vault.Field, plain string) (string, error) {
 	keys, err := findVault(tx)
 	if err != nil {
@@ -90,7 +90,8 @@ func (encryptedText) Value(ctx context.Context, field *schema.Field, _ reflect.V
 	return plugin.keys.Load().Seal(vault.Field(field.Tag.Get("vault")), plain), nil
 }
 
-// Scan accepts plain text too: earlier releases stored it, and SQL may set a fixed phrase.
+// Scan decrypts a column into its field. It accepts plain text too, because earlier releases stored it, and SQL may set
+// a fixed phrase.
 func (encryptedText) Scan(ctx context.Context, field *schema.Field, row reflect.Value, value any) error {
 	var text sql.NullString
 	if err := text.Scan(value); err != nil {

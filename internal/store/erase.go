@@ -9,33 +9,35 @@ import (
 	"gorm.io/gorm"
 )
 
-// Erasure says how the personal data in rows of a table is removed. The package that owns
-// the table declares it; package privacy says which rows, and when.
+// Erasure describes how personal data is removed from the rows of a table. The package that owns the table declares it;
+// package privacy decides which rows are erased, and when.
 type Erasure struct{ table, statement, key string }
 
-// DeleteRows is the erasure of whole rows.
+// DeleteRows returns an Erasure that deletes whole rows.
 func DeleteRows(table string) Erasure { return Erasure{table, "DELETE FROM " + table, "id"} }
 
-// EmptyColumns is the erasure of some texts in rows that stay.
+// EmptyColumns returns an Erasure that sets the given text columns to the empty string and keeps the rows.
 func EmptyColumns(table string, columns ...string) Erasure {
 	return Erasure{table, "UPDATE " + table + " SET " + strings.Join(columns, " = '', ") + " = ''", "id"}
 }
 
-// MarkRows is the erasure of rows that their package removes once a column has a constant mark.
+// MarkRows returns an Erasure that sets a column to a constant mark. The table's own package later removes the marked
+// rows.
 func MarkRows(table, column, mark string) Erasure {
 	return Erasure{table, "UPDATE " + table + " SET " + column + " = '" + mark + "'", "id"}
 }
 
-// By names the column by which EraseSome takes the rows of a table that has no id.
+// By returns a copy of the Erasure in which EraseSome selects rows by the column key, for a table that has no id
+// column.
 func (e Erasure) By(key string) Erasure {
 	e.key = key
 	return e
 }
 
-// Table is the table that is erased from.
+// Table returns the name of the table that the Erasure applies to.
 func (e Erasure) Table() string { return e.table }
 
-// Erase erases the rows that a condition with named arguments finds, and counts them.
+// Erase erases the rows that match a condition with named arguments, and returns their number.
 func (e Erasure) Erase(tx *gorm.DB, where string, args map[string]any) (int64, error) {
 	done := tx.Exec(e.statement+" WHERE "+where, args)
 	if done.Error != nil {
@@ -44,8 +46,8 @@ func (e Erasure) Erase(tx *gorm.DB, where string, args map[string]any) (int64, e
 	return done.RowsAffected, nil
 }
 
-// EraseSome is Erase in a transaction of its own, for at most so many values of the table's
-// key. It looks for them beforehand, which may take seconds, so that no writer waits for that.
+// EraseSome erases the matching rows of up to most key values in its own transaction, and reports whether more may
+// remain. It finds the keys before the transaction, because that may take seconds and must not block writers.
 func (e Erasure) EraseSome(ctx context.Context, db *DB, where string, args map[string]any,
 	most int) (more bool, _ error) {
 	var ids []string
@@ -60,22 +62,24 @@ func (e Erasure) EraseSome(ctx context.Context, db *DB, where string, args map[s
 	args = maps.Clone(args)
 	args["ids"] = ids
 	return len(ids) == most, Tx(ctx, db, func(tx *gorm.DB) error {
-		_, err := e.Erase(tx, e.key+" IN @ids AND ("+where+") = 1", args) // "= 1": the rows are found by their ids
+		// "= 1" makes the database find the rows by their ids
+		_, err := e.Erase(tx, e.key+" IN @ids AND ("+where+") = 1", args)
 		return err
 	})
 }
 
-// Unlinking erases a person's id where it is part of a key: the row stays and still counts, under a
-// random value that leads nowhere.
+// Unlinking erases a person's id from a column that is part of a key, by replacing it with a random id. The row stays
+// and is still counted, but cannot be traced to the person.
 type Unlinking struct{ table, scope, column string }
 
-// UnlinkColumn is the Unlinking of a column that is unique together with the column scope.
+// UnlinkColumn returns the Unlinking of a column that forms a unique key together with the column scope.
 func UnlinkColumn(table, scope, column string) Unlinking { return Unlinking{table, scope, column} }
 
-// Table is the table that is erased from.
+// Table returns the name of the table that the Unlinking applies to.
 func (u Unlinking) Table() string { return u.table }
 
-// EraseSome is as that of Erasure. The condition must not find a row again once it is unlinked.
+// EraseSome unlinks up to most matching rows in its own transaction, and reports whether more may remain. The condition
+// must not match a row again once it is unlinked.
 func (u Unlinking) EraseSome(ctx context.Context, db *DB, where string, args map[string]any,
 	most int) (more bool, _ error) {
 	var rows []struct{ Scope, Person string }

@@ -17,7 +17,7 @@ import (
 	"gongdi/internal/fault"
 )
 
-// What people are told when the database cannot do its work.
+// Errors shown to users when the database is unreachable, busy or full, or when a commit's outcome is unknown.
 var (
 	ErrAbsent = fault.New(fault.Unavailable, "database_unavailable",
 		"系统暂时连不上数据库，这次操作没有生效，请稍后重试").After(5 * time.Second)
@@ -27,16 +27,17 @@ var (
 		"连接中断，不能确定这次操作是否生效。请刷新查看是否已生效").After(5 * time.Second)
 )
 
-// These share the code of ErrAbsent, so errors.Is does not tell them apart; compare the result of FaultOf.
+// Errors for a database that is read-only or at its connection limit. They share the code of ErrAbsent, so errors.Is
+// cannot tell them apart; compare the result of FaultOf instead.
 var (
 	ErrReadOnly = fault.New(fault.Unavailable, ErrAbsent.Code,
 		"系统暂时不能保存，这次操作没有生效。请稍后重试，一直不行请联系街道办事处").After(5 * time.Second)
 	ErrCapped = fault.New(fault.Unavailable, ErrAbsent.Code, "系统繁忙，这次操作没有生效，请稍后重试").After(2 * time.Second)
 )
 
-// commitFault is ErrOutcomeUnknown when the connection broke after the commit
-// was sent and before it was answered. What the server refused, and what was
-// never sent, is known not to be in effect.
+// commitFault wraps a commit's error in ErrOutcomeUnknown if the connection broke after the commit was sent and before
+// it was answered. A commit that the server rejected, or that was never sent, is known to have failed, so its error is
+// returned unchanged.
 func commitFault(err error) error {
 	var refused *mysqldriver.MySQLError
 	switch {
@@ -47,7 +48,7 @@ func commitFault(err error) error {
 	return fmt.Errorf("%w: %w", ErrOutcomeUnknown, err)
 }
 
-// fileFault is ErrReadOnly for a disk that the kernel has made read-only, as it does after errors.
+// fileFault wraps err in ErrReadOnly if the file system is read-only, as the kernel makes it after disk errors.
 func fileFault(err error) error {
 	if errors.Is(err, syscall.EROFS) {
 		return fmt.Errorf("%w: %w", ErrReadOnly, err)
@@ -55,7 +56,7 @@ func fileFault(err error) error {
 	return err
 }
 
-// Server error numbers of a database that is full, or not there for us.
+// MySQL error numbers for a server that is full, overloaded or shutting down, and for a missing table.
 const (
 	mysqlDiskFull        = 1021
 	mysqlTableFull       = 1114
@@ -67,7 +68,7 @@ const (
 	mysqlAccountLimit    = 1226 // an account's own limit
 )
 
-// Server error numbers of a database that is locked.
+// MySQL error numbers for a database or account that may not write.
 const (
 	mysqlReadOnly        = 1290 // read_only, and Aliyun's LOCK_WRITE, LOCK_WRITE_GROWTH and LOCK_READ
 	mysqlTableReadOnly   = 1036
@@ -81,9 +82,8 @@ const (
 	mariadbAccountLocked = 4151
 )
 
-// FaultOf is what people are told of an error of the database itself; nil for
-// any other. Of several errors the first that has a word counts: what undoing a
-// failed transaction says is the lesser one.
+// FaultOf returns the user-facing error for a failure of the database itself, or nil for any other error. Among joined
+// errors the first match wins, because a later one, such as a failed rollback, matters less.
 func FaultOf(err error) *fault.Error {
 	switch e := err.(type) { //nolint:errorlint // each link of the chain is looked at
 	case nil:

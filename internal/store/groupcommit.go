@@ -10,32 +10,30 @@ import (
 	"gorm.io/gorm"
 )
 
-// groupCommit lets writers that come at the same time share one commit, and so
-// one wait for the disk: SQLite has one writer anyway, so those who wait for it
-// may as well go into the transaction that is open. Each works within a
-// savepoint of its own, and none is answered before the commit.
+// groupCommit lets concurrent SQLite writers share one commit, and so one disk sync. SQLite has only one writer anyway,
+// so waiting writers join the open transaction. Each works within its own savepoint, and none returns before the
+// commit.
 type groupCommit struct {
 	write   *gorm.DB
-	turn    sync.Mutex // who holds it works in the open transaction
+	turn    sync.Mutex // its holder may use the open transaction
 	waiting atomic.Int32
-	open    *sharedTx // belongs to whoever holds the turn
+	open    *sharedTx // the open transaction, or nil; guarded by turn
 }
 
-// sharedTx is one transaction of several writers.
+// sharedTx is a transaction that several writers share.
 type sharedTx struct {
 	tx      *gorm.DB
 	writers int
 	done    chan struct{}
-	err     error // of the commit; read after done
+	err     error // the commit's error; valid once done is closed
 }
 
-// maxWriters bounds how long the first writer of a transaction waits for the
-// last.
+// maxWriters is the maximum number of writers in one shared transaction. It bounds how long the first writer waits for
+// the commit.
 const maxWriters = 64
 
-// runShared works in the transaction that is open, or opens one. A request that is
-// given up is finished all the same: to interrupt a statement would undo the
-// work of the others.
+// runShared runs fn in the open shared transaction, or opens one, and waits for the commit. Once started, fn is not
+// cancelled with ctx, because interrupting a statement would roll back the other writers' work.
 func (t *groupCommit) runShared(ctx context.Context, fn func(tx *gorm.DB) error) error {
 	s, err := t.joinShared(context.WithoutCancel(ctx), ctx.Err, fn)
 	if s == nil {
@@ -117,13 +115,12 @@ func (t *groupCommit) beginShared(ctx context.Context) (*sharedTx, error) {
 	return &sharedTx{tx: tx, done: make(chan struct{})}, nil
 }
 
-// errUndone answers the writers of a transaction that could not go on; each
-// works again in another.
+// errUndone is returned to the writers of a shared transaction that had to be rolled back. Each of them retries in
+// another transaction.
 var errUndone = errors.New("the transaction was undone")
 
-// runInSavepoint runs fn between savepoints. It reports whether the transaction is
-// intact: when the engine has undone it on its own (a full disk), nobody else
-// may go on in it.
+// runInSavepoint runs fn inside a savepoint, and reports whether the transaction is still intact. It is not if SQLite
+// has rolled it back by itself, as on a full disk; then no other writer may continue in it.
 func (s *sharedTx) runInSavepoint(ctx context.Context, fn func(tx *gorm.DB) error) (intact bool, err error) {
 	if err := s.runStatement(ctx, "SAVEPOINT writer"); err != nil {
 		return false, err

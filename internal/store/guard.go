@@ -21,9 +21,9 @@ var errTxEnded = errors.New("not sent, because the transaction has ended")
 // It needs no lock: database/sql serializes the calls to a connection, its statements and its rows.
 type txGuard struct {
 	inTx       bool
-	pipelined  bool  // any error ends it, because the rest of the packet is dropped
-	rolledBack bool  // as reported by SQLite
-	ended      error // what statements fail with until the rollback
+	pipelined  bool  // the transaction is pipelined: any error ends it, because the rest of the packet is dropped
+	rolledBack bool  // SQLite has reported a rollback
+	ended      error // the error that later statements return until the rollback
 }
 
 // noteError records whether err has ended the transaction, and returns it.
@@ -45,9 +45,9 @@ const (
 	mysqlCheckViolated = 3819
 )
 
-// mayEndTransaction reports whether a server may have rolled back more than the statement. An error
-// packet does not say so, and for a lock timeout it depends on the server's settings. So every error
-// counts that is not known to concern the statement alone.
+// mayEndTransaction reports whether err may have made the server roll back the whole transaction, not only the
+// statement. An error packet does not say which, and for a lock timeout it depends on the server's settings. So it
+// returns true for every server error that is not known to affect only the statement.
 func mayEndTransaction(err error) bool {
 	e, refused := errors.AsType[*mysqldriver.MySQLError](err)
 	if !refused {

@@ -10,7 +10,7 @@ import (
 	mysqldriver "github.com/go-sql-driver/mysql"
 )
 
-// What the drivers of SQLite and MySQL both implement.
+// The database/sql/driver interfaces that both the SQLite and the MySQL driver implement.
 type (
 	driverConn interface {
 		driver.Conn
@@ -35,18 +35,18 @@ type (
 	}
 )
 
-// guardedConn, with its transactions, statements and rows, shows every error to a txGuard and
-// sends nothing that the guard refuses.
+// guardedConn wraps a driver connection with its transactions, statements and rows. It reports every error to a
+// txGuard, and sends no statement once the guard has marked the transaction as ended.
 type guardedConn struct {
 	driverConn
 	txGuard
 	checker  driver.NamedValueChecker // nil for SQLite
-	readOnly bool                     // a server has refused it a write
+	readOnly bool                     // the server has rejected a write on this connection as read-only
 	sent     *atomic.Int64
 }
 
-// IsValid has the pool drop a read-only connection. It would stay on the former primary after
-// a failover, or keep its old privileges, long after new connections can write.
+// IsValid returns false for a connection that was found read-only, so that the pool drops it. Otherwise it would stay
+// on the former primary after a failover, or keep its old privileges, long after new connections can write.
 func (c *guardedConn) IsValid() bool { return !c.readOnly && c.driverConn.IsValid() }
 
 func (c *guardedConn) noteReadOnly(err error) {
@@ -142,7 +142,8 @@ func (s guardedStmt) QueryContext(ctx context.Context, args []driver.NamedValue)
 	return s.guardRows(s.driverStmt.QueryContext(ctx, args))
 }
 
-// guardedRows are needed because a locking read can deadlock after its first rows.
+// guardedRows reports errors from reading rows to the txGuard, because a locking read can deadlock after its first
+// rows.
 type guardedRows struct {
 	driverRows
 	*txGuard

@@ -9,8 +9,8 @@ import (
 
 var idAlphabet = base32.NewEncoding("0123456789abcdefghjkmnpqrstvwxyz").WithPadding(base32.NoPadding)
 
-// NewID makes an identifier of 26 characters that sorts by the time it was
-// made and cannot be guessed: 48 bits of milliseconds, 80 of chance.
+// NewID returns a 26-character id that sorts by creation time and cannot be guessed: 48 bits of milliseconds and 80
+// random bits.
 func NewID() string {
 	var b [16]byte
 	binary.BigEndian.PutUint64(b[:8], uint64(time.Now().UnixMilli())<<16)
@@ -18,7 +18,8 @@ func NewID() string {
 	return idAlphabet.EncodeToString(b[:])
 }
 
-// TimeOfID is when an identifier was made, by its maker's clock; zero for any other text.
+// TimeOfID returns the time at which an id was created, by its creator's clock. It returns the zero time for a string
+// that is not an id.
 func TimeOfID(id string) time.Time {
 	b, err := idAlphabet.DecodeString(id)
 	if err != nil || len(id) != IDLength {

@@ -13,18 +13,18 @@ import (
 	"gongdi/internal/vault"
 )
 
-// ErrKeyReused answers a request that carries the key of another one.
+// ErrKeyReused is returned when a request carries an idempotency key that a different request has used.
 var ErrKeyReused = fault.New(fault.Conflict, "idempotency_key_reused", "这个请求编号已经用于另一项操作，请返回重新提交")
 
-// Key is what a phone sends along so that a repeated request is one: whose it
-// is, the key, and the digest of what was asked.
+// Key identifies an idempotent request: the sender (Scope), the idempotency key that the client sent, and a digest of
+// the request.
 type Key struct {
 	Scope, Key, Digest string
 }
 
 type keyInContext struct{}
 
-// WithKey makes the transactions under ctx repeatable.
+// WithKey returns a context that carries an idempotency key, which makes the Do transactions under it safe to repeat.
 func WithKey(ctx context.Context, key Key) context.Context {
 	return context.WithValue(ctx, keyInContext{}, key)
 }
@@ -34,7 +34,7 @@ func keyOf(ctx context.Context) (Key, bool) {
 	return key, ok
 }
 
-// keyedOutcome is what came of a repeatable request.
+// keyedOutcome is the result of an idempotent request, with its key.
 type keyedOutcome struct {
 	key     Key
 	outcome any
@@ -42,7 +42,8 @@ type keyedOutcome struct {
 
 const (
 	answerField vault.Field = "idempotency_key.answer"
-	// A request's digest is stored keyed: from a plain one, a phone number in the request could be guessed.
+	// digestField is the vault field under which a request's digest is stored as an HMAC. From a plain digest, a phone
+	// number in the request could be guessed.
 	digestField vault.Field = "idempotency_key.digest"
 )
 
@@ -69,8 +70,8 @@ func saveOutcomes(tx *gorm.DB, outcomes ...keyedOutcome) error {
 
 const recallKey = "SELECT digest, answer FROM idempotency_keys WHERE scope = ? AND idempotency_key = ?"
 
-// recallOutcome answers a request that failed: as the first one under its key was
-// answered, if there was one, and else with its own failure.
+// recallOutcome returns the stored result of an earlier request with the same idempotency key. If there is none, it
+// returns out and failure unchanged. It returns ErrKeyReused if the earlier request was a different one.
 func recallOutcome[T any](ctx context.Context, db *DB, key Key, out T, failure error) (T, error) {
 	keys, err := findVault(db.read)
 	if err != nil {
@@ -86,7 +87,8 @@ func recallOutcome[T any](ctx context.Context, db *DB, key Key, out T, failure e
 		return out, failure
 	case err != nil:
 		return out, errors.Join(failure, fmt.Errorf("look up a repeated request: %w", err))
-	case kept.Digest != keys.Index(digestField, key.Digest) && kept.Digest != key.Digest: // plain up to 0.2.0
+	// releases up to 0.2.0 stored the plain digest
+	case kept.Digest != keys.Index(digestField, key.Digest) && kept.Digest != key.Digest:
 		return out, ErrKeyReused
 	}
 	var first T
@@ -96,8 +98,8 @@ func recallOutcome[T any](ctx context.Context, db *DB, key Key, out T, failure e
 	return first, nil
 }
 
-// ForgetKeys drops the keys kept before an instant; a phone that has not
-// repeated by then will not.
+// ForgetKeys deletes the idempotency keys stored before the given time. A client that has not retried by then is not
+// expected to.
 func ForgetKeys(ctx context.Context, db *DB, before time.Time) error {
 	return Tx(ctx, db, func(tx *gorm.DB) error {
 		return tx.Exec("DELETE FROM idempotency_keys WHERE created_at < ?", before.UTC()).Error

@@ -11,14 +11,14 @@ import (
 	"time"
 )
 
-// ErrInUse refuses what must not happen under a running server.
+// ErrInUse is returned for an operation, such as a restore, that must not run while a server is using the database.
 var ErrInUse = errors.New("a server is using this database: stop every server first")
 
 // The lock's name on a MySQL server, where names are shared by all databases and have at most 64 characters.
 const inUseLock = "CONCAT('gongdi:', LEFT(DATABASE(), 57))"
 
-// MarkInUse shows other processes that a server uses this database, until release is called or the
-// process ends. The mark is a lock and no row, so that it outlasts the emptying of the database.
+// MarkInUse signals to other processes that a server is using this database, until release is called or the process
+// ends. The mark is a lock rather than a row, so that it survives emptying the database.
 func (d *DB) MarkInUse(ctx context.Context) (release func(), err error) {
 	ctx, stop := context.WithCancel(context.WithoutCancel(ctx))
 	if d.engine == engineMySQL {
@@ -39,7 +39,7 @@ func (d *DB) MarkInUse(ctx context.Context) (release func(), err error) {
 		}
 	}
 	tx, err := lock.BeginTx(ctx, nil)
-	if err == nil { // a reader shares the file with other servers
+	if err == nil { // take a read lock, which other servers can share
 		err = tx.QueryRowContext(ctx, "SELECT COUNT(*) FROM sqlite_master").Scan(new(int))
 	}
 	if err != nil {
@@ -63,8 +63,9 @@ func (d *DB) openInUseFile(mode string, waitMillis int) (*sql.DB, error) {
 	return lock, nil
 }
 
-// holdNamedLock tries for the named lock until ctx ends: one of several replicas has it, and
-// a connection may be lost. Galera has no named locks; there a restore refuses only a database that is not empty.
+// holdNamedLock acquires and holds MySQL's named in-use lock until ctx ends. It keeps retrying, because another replica
+// may hold the lock, or the connection may be lost. Galera has no named locks; there a restore only refuses a database
+// that is not empty.
 func (d *DB) holdNamedLock(ctx context.Context, tried func()) {
 	for ctx.Err() == nil {
 		if err := d.keepNamedLock(ctx, tried); err != nil && ctx.Err() == nil {

@@ -50,7 +50,7 @@ func (d *DB) migrateUp(ctx context.Context) error {
 	return nil
 }
 
-// Newest is the version of this program's schema.
+// Newest returns the latest schema version that this program knows.
 func Newest() (int64, error) {
 	steps, err := migration.Steps()
 	if err != nil {
@@ -59,8 +59,8 @@ func Newest() (int64, error) {
 	return steps[len(steps)-1].Version, nil
 }
 
-// holdFile keeps other processes from migrating the same SQLite file: they
-// wait for the lock of a file beside it, which a crash lets go.
+// holdFile takes a lock that keeps other processes from migrating the same SQLite file. The lock is on a file beside
+// the database, and a crash releases it. On MySQL it does nothing.
 func (d *DB) holdFile(ctx context.Context) (release func(), err error) {
 	if d.engine != engineSQLite {
 		return func() {}, nil
@@ -102,8 +102,7 @@ func (d *DB) newMigrations() (*goose.Provider, error) {
 	dialect := database.DialectSQLite3
 	if d.engine == engineMySQL {
 		dialect = database.DialectMySQL
-		// Probed three times a second for five minutes, so that the replicas
-		// that wait do not start late.
+		// Poll for the lock three times a second for five minutes, so that waiting replicas start promptly.
 		locker, err := lock.NewMySQLTableLocker(lock.WithTableLockTimeout(333*time.Millisecond, 900))
 		if err != nil {
 			return nil, fmt.Errorf("lock the migration: %w", err)
@@ -121,8 +120,8 @@ func (d *DB) newMigrations() (*goose.Provider, error) {
 	return provider, nil
 }
 
-// Server error numbers of a statement that was carried out before the start
-// that ran it was cut off, because DDL commits by itself there.
+// MySQL error numbers that mean a migration statement has already been applied. That happens after an interrupted
+// start, because MySQL commits DDL by itself.
 const (
 	tableExists    = 1050
 	tableDropped   = 1051
@@ -142,9 +141,8 @@ func unlessDone(err error) error {
 	return err
 }
 
-// localizeStatement adds to a table what only one engine knows: its character set, or
-// that its primary key is the table itself. An index is dropped from its table
-// by one engine and by its name alone by the other.
+// localizeStatement adapts a migration statement to the database engine. For MySQL it adds a table's storage engine and
+// character set. For SQLite it adds WITHOUT ROWID, drops an index by its name alone, and skips MODIFY COLUMN.
 func (d *DB) localizeStatement(statement string) string {
 	switch {
 	case d.engine == engineSQLite && strings.HasPrefix(statement, "DROP INDEX"):
@@ -162,7 +160,7 @@ func (d *DB) localizeStatement(statement string) string {
 	return statement
 }
 
-// sqliteTimes gives an instant the type by whose name SQLite's driver knows it.
+// sqliteTimes replaces the column type DATETIME(3) with DATETIME, the name by which SQLite's driver recognises a time.
 func sqliteTimes(statement string) string {
 	return strings.ReplaceAll(statement, "DATETIME(3)", "DATETIME")
 }

@@ -1,6 +1,5 @@
-// Package store opens the database and runs transactions. It serves embedded
-// SQLite and any engine that speaks the MySQL protocol, and hides between them
-// only what differs: how to connect, how to name an error, how to retry.
+// Package store opens the database and runs transactions. It supports embedded SQLite and any engine that speaks the
+// MySQL protocol, and hides only their differences: how to connect, how errors are reported, and how to retry.
 package store
 
 import (
@@ -28,7 +27,7 @@ import (
 	"gongdi/internal/durable"
 )
 
-// ErrAddress says that GONGDI_DATABASE names no engine that is served.
+// ErrAddress is returned when GONGDI_DATABASE is not a valid SQLite or MySQL address.
 var ErrAddress = errors.New("database address must be sqlite:PATH or mysql:DSN")
 
 // DB is an open database. Writes go through Tx; reads outside a transaction
@@ -36,13 +35,13 @@ var ErrAddress = errors.New("database address must be sqlite:PATH or mysql:DSN")
 type DB struct {
 	write, read *gorm.DB
 	engine      engine
-	path        string       // of the SQLite file
-	groupCommit *groupCommit // its writers
-	pipelines   *sql.DB      // of a server: the only connections that take several statements at once
-	noPipelines atomic.Bool  // see singleMariaDB
-	shareIfFree string       // see findShareIfFree
-	options     Options      // of a server, with the defaults filled in
-	connector   *breaker     // of its main pool
+	path        string       // the path of the SQLite file
+	groupCommit *groupCommit // shares commits among SQLite's writers; nil for MySQL
+	pipelines   *sql.DB      // the MySQL pool for batches; only its connections accept multi-statement packets
+	noPipelines atomic.Bool  // the server does not support pipelines; see singleMariaDB
+	shareIfFree string       // the SQL clause that SharedIfFree appends; see findShareIfFree
+	options     Options      // the MySQL connection options, with the defaults filled in
+	connector   *breaker     // the circuit breaker of the main MySQL pool
 	health      writeHealth
 	sent        *atomic.Int64
 }
@@ -54,11 +53,11 @@ const (
 	engineMySQL  engine = "mysql"
 )
 
-// maxConnections keeps a burst from opening a connection per request; idle
-// ones are kept, because reconnecting under load costs more than they do.
+// maxConnections is the default size of a connection pool. It keeps a burst from opening a connection per request. Idle
+// connections stay open, because reconnecting under load costs more than keeping them.
 const maxConnections = 32
 
-// maxPipelines are for batches, of which two run at a time unless they hang.
+// maxPipelines is the default size of the connection pool for batches. Two batches run at a time, unless some hang.
 const maxPipelines = 8
 
 // Open connects to "sqlite:PATH" or "mysql:DSN". It does not migrate.
@@ -106,7 +105,8 @@ func openSQLite(ctx context.Context, path string) (*DB, error) {
 		groupCommit: &groupCommit{write: write}}, nil
 }
 
-// restrictToOwner lets only the owner read the file; those beside it take its mode.
+// restrictToOwner creates the file if it is missing, and makes it accessible only to its owner. SQLite gives the files
+// beside it the same mode.
 func restrictToOwner(path string) error {
 	file, err := os.OpenFile(path, os.O_CREATE|os.O_EXCL|os.O_RDWR, 0o600)
 	if err == nil {
@@ -187,15 +187,15 @@ func mysqlPool(connector driver.Connector, connections int, sent *atomic.Int64) 
 	return pool
 }
 
-// driverLog puts what the driver says of its connections into the program's log.
+// driverLog writes the MySQL driver's messages about its connections to the program's log.
 type driverLog struct{}
 
-// Print notes one saying.
+// Print logs one driver message as a warning.
 func (driverLog) Print(words ...any) { slog.Warn("database connection", "says", fmt.Sprint(words...)) }
 
-// readCommitted prepares every connection: without gap locks two first
-// writers of one row do not deadlock, and one statement a connection is cheaper
-// than one a transaction.
+// readCommitted is a connector that sets READ COMMITTED and other session settings on every MySQL connection. Without
+// gap locks, two transactions that insert the same row do not deadlock. Setting it once per connection is cheaper than
+// once per transaction.
 type readCommitted struct{ driver.Connector }
 
 func (c readCommitted) Connect(ctx context.Context) (driver.Conn, error) {
@@ -210,9 +210,10 @@ func (c readCommitted) Connect(ctx context.Context) (driver.Conn, error) {
 	for _, statement := range []string{
 		"SET SESSION TRANSACTION ISOLATION LEVEL READ COMMITTED",
 		"SET SESSION time_zone = '+00:00', SESSION sql_mode = 'STRICT_ALL_TABLES,NO_ENGINE_SUBSTITUTION', " +
-			"SESSION innodb_lock_wait_timeout = 5" + // seconds: somebody waits for the answer
-			// MariaDB alone reads these. To find the bindings of ten homes it would first list all that are verified;
-			// and having sorted an index of more than 1,024 bytes it would read each row that an OFFSET skips.
+			"SESSION innodb_lock_wait_timeout = 5" + // seconds, because a user is waiting for the response
+			// Only MariaDB reads these two settings. Without the first, it would list all verified bindings to find those of ten
+			// homes. Without the second, after sorting an index of more than 1,024 bytes it would read each row that an OFFSET
+			// skips.
 			" /*M!100403 , SESSION optimizer_switch = 'rowid_filter=off', SESSION max_length_for_sort_data = 2048 */",
 	} {
 		if _, err := execer.ExecContext(ctx, statement, nil); err != nil {
@@ -228,7 +229,7 @@ func openPool(ctx context.Context, pool *sql.DB, dialect gorm.Dialector) (*gorm.
 		TranslateError:         true,
 		DisableAutomaticPing:   true,
 		NowFunc:                func() time.Time { return time.Now().UTC().Truncate(time.Millisecond) },
-		Logger:                 logger.Discard, // an error is logged once, by whoever answers for it
+		Logger:                 logger.Discard, // an error is logged once, by the code that handles it
 	})
 	if err == nil {
 		err = connectSQLite(ctx, pool)
@@ -239,8 +240,8 @@ func openPool(ctx context.Context, pool *sql.DB, dialect gorm.Dialector) (*gorm.
 	return db, nil
 }
 
-// connectSQLite tries again while another process turns a new SQLite file into a
-// write-ahead one, which no busy timeout waits for.
+// connectSQLite pings the database, and retries while another process is switching a new SQLite file to WAL mode. The
+// busy timeout does not cover that switch.
 func connectSQLite(ctx context.Context, pool *sql.DB) error {
 	for attempt := 0; ; attempt++ {
 		err := pool.PingContext(ctx)
@@ -250,15 +251,15 @@ func connectSQLite(ctx context.Context, pool *sql.DB) error {
 	}
 }
 
-// Read is where queries outside a transaction start.
+// Read returns a GORM handle for queries outside a transaction.
 func (d *DB) Read(ctx context.Context) *gorm.DB { return d.read.WithContext(ctx) }
 
-// ReadAtOnce reads several things as they stood at one instant.
+// ReadAtOnce calls read in a read-only transaction, so that all its queries see the same snapshot.
 func (d *DB) ReadAtOnce(ctx context.Context, read func(db *gorm.DB) error) error {
 	return d.Read(ctx).Transaction(read, d.atOnce())
 }
 
-// atOnce has each question of a transaction see what the first saw.
+// atOnce returns the options of a read-only transaction in which every query sees the same snapshot.
 func (d *DB) atOnce() *sql.TxOptions {
 	options := &sql.TxOptions{ReadOnly: true}
 	if d.engine == engineMySQL {
@@ -267,16 +268,16 @@ func (d *DB) atOnce() *sql.TxOptions {
 	return options
 }
 
-// SetClock replaces the clock from which rows get the instants that no service gives them.
-// It is called before the database is used.
+// SetClock replaces the clock that GORM uses for timestamps that no service sets itself. Call it before the database is
+// used.
 func (d *DB) SetClock(now func() time.Time) {
 	stamp := func() time.Time { return Millisecond(now()) }
 	d.write.NowFunc = stamp
 	d.read.NowFunc = stamp
 }
 
-// DisableSync lets SQLite write without waiting for the disk. A power cut then may
-// tear the file: it is for a database that nobody keeps, such as a demo's.
+// DisableSync lets SQLite write without waiting for the disk. A power cut may then corrupt the file, so it is only for
+// a throwaway database such as the demo's.
 func (d *DB) DisableSync(ctx context.Context) error {
 	if d.engine != engineSQLite {
 		return nil
@@ -302,8 +303,8 @@ func (d *DB) ReleaseCache(ctx context.Context) error {
 // counts once, and so does a statement that is prepared for many rows.
 func (d *DB) CountStatements() int64 { return d.sent.Load() }
 
-// Free is how many bytes the disk of an embedded database can still take; a
-// server's own disk is not known here.
+// Free returns the free bytes on the disk of a SQLite database. For a MySQL server, whose disk is unknown here, it
+// returns the largest uint64.
 func (d *DB) Free() (uint64, error) {
 	if d.engine != engineSQLite {
 		return math.MaxUint64, nil

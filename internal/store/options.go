@@ -13,8 +13,8 @@ import (
 // Options say how to connect to a MySQL server. SQLite ignores them.
 type Options struct {
 	Connections      int    // the size of the main pool; 0 for the default
-	BatchConnections int    // that of the pool for batches, which only a single MariaDB uses; 0 for the default
-	CAFile           string // PEM; with it TLS is required, and only its authorities are trusted
+	BatchConnections int    // the size of the batch pool, used only with a standalone MariaDB; 0 for the default
+	CAFile           string // a PEM file of certificate authorities; if set, TLS is required and only they are trusted
 }
 
 // requireAuthority demands TLS with a certificate from an authority in a PEM file. With tls=skip-verify

@@ -13,18 +13,19 @@ import (
 	"gongdi/internal/fault"
 )
 
-// List is what can be counted whole and read a page at a time.
+// List describes an SQL query that Page can count and read one page at a time.
 type List struct {
-	Of      string // what it lists, as an error names it
+	Of      string // the name of the listed things, for error messages
 	Columns string
 	From    string // the tables with their condition: FROM … WHERE …
 	Order   string
-	Args    []any // of From
+	Args    []any // the arguments for the placeholders in From
 
-	// ByID, for a long list, is "FROM … WHERE x.id". From then names one table, in which only the
-	// ids of the page are looked for; Columns are read and computed for these rows alone.
+	// ByID, if set, makes Page read a long list in two steps. From must then name one table, from which only the page's
+	// ids are selected. ByID has the form "FROM … WHERE x.id", and Columns are read for those ids alone.
 	ByID string
-	// Reversed, beside ByID, is Order the other way round: the later pages are then found from the end.
+	// Reversed, used together with ByID, is Order in the opposite direction. Pages in the second half of the list are then
+	// found from its end.
 	Reversed string
 }
 
@@ -44,15 +45,14 @@ func Page[T any](db *gorm.DB, l List, offset, limit int) (rows []T, total int64,
 	if total <= int64(offset) {
 		return nil, total, nil
 	}
-	// The two numbers are part of the text: beside arguments that have names
-	// there is no place for others.
+	// The limit and offset are written into the SQL, because positional arguments cannot be mixed with named ones.
 	const page = "%s ORDER BY %s LIMIT %d OFFSET %d"
 	from := fmt.Sprintf(page, l.From, l.Order, limit, offset)
 	if left := int(total) - offset; l.Reversed != "" && left < offset {
 		from = fmt.Sprintf(page, l.From, l.Reversed, min(limit, left), max(left-limit, 0))
 	}
 	args := l.Args
-	if l.ByID != "" { // a query of its own: as a subquery, a deep page has MariaDB read the whole table
+	if l.ByID != "" { // a separate query: as a subquery, a deep page makes MariaDB read the whole table
 		var ids []string
 		if err := db.Raw("SELECT id "+from, args...).Scan(&ids).Error; err != nil {
 			return nil, 0, fmt.Errorf("find a page of %s: %w", l.Of, err)
@@ -69,7 +69,7 @@ func Page[T any](db *gorm.DB, l List, offset, limit int) (rows []T, total int64,
 // then plans faster, and stale statistics cannot make it begin with a large table.
 const SelectInOrder = "SELECT /*! STRAIGHT_JOIN */ "
 
-// ForceIndex follows a table in a query and names the index to read it by, where an
+// ForceIndex returns the SQL hint, to be placed after a table's name, that forces the named index. Use it where an
 // engine would choose a worse one.
 func (d *DB) ForceIndex(name string) string {
 	if d.engine == engineSQLite {
@@ -78,8 +78,8 @@ func (d *DB) ForceIndex(name string) string {
 	return " FORCE INDEX (" + name + ")"
 }
 
-// One reads the row that a query finds, or not found; of says what it is, as an
-// error names it.
+// One returns the first row of a query, or fault.ErrNotFound if there is none. The argument of names the row in error
+// messages.
 func One[T any](db *gorm.DB, of, query string, args ...any) (*T, error) {
 	var row T
 	if err := db.Raw(query, args...).Take(&row).Error; err != nil {
@@ -114,16 +114,16 @@ func NotFound(err error) error {
 	return err
 }
 
-// Clock tells a service the time.
+// Clock is a service's source of the current time.
 type Clock func() time.Time
 
-// Now is the present instant as both databases keep it.
+// Now returns the current time as the database stores it: in UTC, truncated to milliseconds.
 func (c Clock) Now() time.Time { return Millisecond(c()) }
 
-// Millisecond is an instant as both databases keep it.
+// Millisecond returns t as the database stores it: in UTC, truncated to milliseconds.
 func Millisecond(t time.Time) time.Time { return t.UTC().Truncate(time.Millisecond) }
 
-// FitColumn shortens a text to what a column holds.
+// FitColumn shortens text to at most the given number of characters, ending it with an ellipsis if it was cut.
 func FitColumn(text string, characters int) string {
 	if r := []rune(text); len(r) > characters {
 		return string(r[:characters-1]) + "…"
@@ -131,7 +131,8 @@ func FitColumn(text string, characters int) string {
 	return text
 }
 
-// Truncate is FitColumn without the ellipsis, for a text that may have come from outside.
+// Truncate drops invalid UTF-8 from text and cuts it to at most the given number of characters, without an ellipsis. It
+// is for text that may have come from outside.
 func Truncate(text string, characters int) string {
 	r := []rune(strings.ToValidUTF8(text, ""))
 	return string(r[:min(len(r), characters)])

@@ -13,23 +13,24 @@ import (
 	"gorm.io/gorm"
 )
 
-// pipeline is a transaction on a server with few round trips. Statements whose result
-// nobody reads (BEGIN, InsertRows, UpdateRows) are queued, and sent in one packet with the
-// next query or the COMMIT. The server stops at the first that fails, and the packet has its error.
+// pipeline is a MariaDB transaction that needs few round trips. Statements whose result is not read (BEGIN, InsertRows,
+// UpdateRows) are queued, and sent in one packet with the next query or the COMMIT. The server stops at the first
+// statement that fails, and the packet returns that error.
 type pipeline struct {
 	conn       *sql.Conn
 	statements []string
-	args       [][]any // in the order of their placeholders
+	args       [][]any // the queued statements' arguments, in the order of their placeholders
 }
 
 var errNoPipelines = errors.New("the server is no single MariaDB")
 
-// singleMariaDB connects only to a MariaDB that is no node of a cluster. Galera may roll a
-// transaction back between two statements of a packet without an error, and commits those
-// that follow one by one: ballots would be acknowledged and lost. Other servers are untried.
+// singleMariaDB is a connector that accepts only a standalone MariaDB, not a cluster node. Galera may silently roll
+// back a transaction between two statements of a packet, and then commit the following ones one by one, so ballots
+// would be acknowledged and lost. Other servers are untested.
 type singleMariaDB struct{ driver.Connector }
 
-// Connect asks on every connection, for a server may become a node while this program runs.
+// Connect opens a connection, or returns errNoPipelines if the server is not a standalone MariaDB. It checks every
+// time, because a server may join a cluster while this program runs.
 func (c singleMariaDB) Connect(ctx context.Context) (driver.Conn, error) {
 	conn, err := c.Connector.Connect(ctx)
 	if err != nil {
@@ -53,7 +54,8 @@ AND @@version LIKE '%MariaDB%'`
 	return conn, nil
 }
 
-// runPipelined is runTransaction for work to which it does not matter which statement failed.
+// runPipelined runs fn in a pipelined transaction where the server supports it, and otherwise in an ordinary one. It is
+// only for work that does not need to know which statement failed.
 func (d *DB) runPipelined(ctx context.Context, fn func(tx *gorm.DB) error) error {
 	if d.pipelines == nil || d.noPipelines.Load() {
 		return d.runTransaction(ctx, fn)
@@ -85,8 +87,8 @@ func (d *DB) runPipelined(ctx context.Context, fn func(tx *gorm.DB) error) error
 	return translateError(tx, commitFault(err))
 }
 
-// setGuard tells a connection's guard of a transaction that database/sql does not know of.
-// It fails only for a connection that is closed.
+// setGuard sets the state of a connection's txGuard, for a transaction that database/sql does not know about. It fails
+// only if the connection is closed.
 func setGuard(conn *sql.Conn, state txGuard) error {
 	return conn.Raw(func(c any) error {
 		c.(*guardedConn).txGuard = state
@@ -94,7 +96,8 @@ func setGuard(conn *sql.Conn, state txGuard) error {
 	})
 }
 
-// releaseConn rolls back before it returns a connection, whose next BEGIN would commit unfinished work.
+// releaseConn returns a connection to the pool. It first rolls back an uncommitted transaction, because the next BEGIN
+// would commit it.
 func releaseConn(ctx context.Context, conn *sql.Conn, committed bool) {
 	defer conn.Close()
 	if closed := setGuard(conn, txGuard{}) != nil; closed || committed {
@@ -109,7 +112,8 @@ func (p *pipeline) queueStatement(statement string, args ...[]any) {
 	p.statements, p.args = append(p.statements, statement), append(p.args, args...)
 }
 
-// takeQueue empties the queue into one text that ends with a statement.
+// takeQueue empties the queue, and returns its statements followed by the given one as a single SQL text, with all
+// their arguments.
 func (p *pipeline) takeQueue(statement string, args []any) (string, []any) {
 	p.queueStatement(statement, args)
 	statement, args = strings.Join(p.statements, ";"), slices.Concat(p.args...)
@@ -117,25 +121,26 @@ func (p *pipeline) takeQueue(statement string, args []any) (string, []any) {
 	return statement, args
 }
 
-// ExecContext runs the queue and a statement.
+// ExecContext runs the queued statements and then statement, in one round trip.
 func (p *pipeline) ExecContext(ctx context.Context, statement string, args ...any) (sql.Result, error) {
 	statement, args = p.takeQueue(statement, args)
 	return p.conn.ExecContext(ctx, statement, args...)
 }
 
-// QueryContext runs the queue and a query.
+// QueryContext runs the queued statements and then query, in one round trip.
 func (p *pipeline) QueryContext(ctx context.Context, query string, args ...any) (*sql.Rows, error) {
 	query, args = p.takeQueue(query, args)
 	return p.conn.QueryContext(ctx, query, args...)
 }
 
-// QueryRowContext runs the queue and a query for one row.
+// QueryRowContext runs the queued statements and then a query for one row, in one round trip.
 func (p *pipeline) QueryRowContext(ctx context.Context, query string, args ...any) *sql.Row {
 	query, args = p.takeQueue(query, args)
 	return p.conn.QueryRowContext(ctx, query, args...)
 }
 
-// PrepareContext refuses: a prepared statement would run before the queue, and so outside the transaction.
+// PrepareContext always returns an error, because a prepared statement would run before the queued ones, and so outside
+// the transaction.
 func (*pipeline) PrepareContext(context.Context, string) (*sql.Stmt, error) {
 	return nil, errors.ErrUnsupported
 }

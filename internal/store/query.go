@@ -10,16 +10,17 @@ import (
 	"gorm.io/gorm"
 )
 
-// Query is a query in plain SQL whose rows are read without gorm, whose reflection costs as
-// much as the query itself. It is for what is asked for every ballot, and for thousands of short rows.
+// Query is a plain SQL query whose rows are scanned without GORM, whose reflection costs as much as the query itself.
+// Use it for queries that run for every ballot, or that return thousands of short rows.
 type Query struct {
 	SQL  string
 	Args []any // one for each placeholder: a list is not expanded
-	// NextRow adds a row to the result, and gives the places of its columns.
+	// NextRow adds an empty row to the result, and returns the scan destinations for its columns.
 	NextRow func() []any
 }
 
-// AppendTo is a Query's NextRow that collects the rows in a list.
+// AppendTo returns a function for Query.NextRow that appends each row to list. columns returns the scan destinations of
+// a row.
 func AppendTo[T any](list *[]*T, columns func(row *T) []any) func() []any {
 	return func() []any {
 		row := new(T)
@@ -28,7 +29,7 @@ func AppendTo[T any](list *[]*T, columns func(row *T) []any) func() []any {
 	}
 }
 
-// JSONColumn is the place of a column that holds JSON. NULL leaves the value as it is.
+// JSONColumn returns a scan destination that decodes a JSON column into value. NULL leaves value unchanged.
 func JSONColumn(value any) sql.Scanner { return jsonColumn{value} }
 
 type jsonColumn struct{ value any }

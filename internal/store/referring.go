@@ -14,9 +14,9 @@ WHERE m.type = 'table' AND c.name = ? ORDER BY m.name`
 WHERE table_schema = DATABASE() AND column_name = ? ORDER BY table_name`
 )
 
-// Referring finds a table with a row that names, in a column such as
-// "property_id", one of the things whose ids a query gives; empty when there is
-// none. Tables that a later migration adds are looked at by themselves.
+// Referring returns the name of a table whose column, such as "property_id", refers to any id that the subquery ids
+// selects, or "" if there is none. It searches every table with that column apart from those in except, so tables from
+// later migrations are covered automatically.
 func (d *DB) Referring(tx *gorm.DB, column, ids string, named map[string]any, except ...string) (string, error) {
 	tables, err := d.listTablesWith(tx, column, except)
 	if err != nil {
@@ -35,7 +35,8 @@ func (d *DB) Referring(tx *gorm.DB, column, ids string, named map[string]any, ex
 	return "", nil
 }
 
-// ListReferred returns those of some ids that any table names in a column; an id may come several times.
+// ListReferred returns those of the ids that occur in the named column of any table, apart from the tables in except.
+// The result may contain duplicates.
 func (d *DB) ListReferred(tx *gorm.DB, column string, ids []string, except ...string) (referred []string, _ error) {
 	tables, err := d.listTablesWith(tx, column, except)
 	if err != nil {

@@ -8,14 +8,15 @@ import (
 	"gorm.io/gorm"
 )
 
-// The mark must commit with rows of any schema version. So its table is bookkeeping of
-// migrations, like goose's own, and is in no backup.
+// The table of the restore mark. The mark must commit together with rows of any schema version, so the table counts as
+// migration bookkeeping, like goose's own, and is not included in backups.
 const (
 	restoreTable  = "goose_restore"
 	createRestore = "CREATE TABLE IF NOT EXISTS " + restoreTable + " (backed_up_ms BIGINT NOT NULL PRIMARY KEY)"
 )
 
-// MarkRestored records, with the loaded rows, that the consequences of a restore are still to be drawn.
+// MarkRestored stores a restore mark in the same transaction as the loaded rows. The mark says that the follow-up work
+// of a restore, such as putting votes on hold, is still to be done.
 func (l *Loading) MarkRestored(ctx context.Context, backedUpAt time.Time) error {
 	_, err := l.tx.ExecContext(ctx, "REPLACE INTO "+restoreTable+" VALUES (?)", backedUpAt.UnixMilli())
 	if err != nil {

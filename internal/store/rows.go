@@ -13,9 +13,10 @@ import (
 )
 
 const (
-	// rowsPerInsert keeps a statement well below the size of a server's packet.
+	// rowsPerInsert is the number of rows in one MySQL INSERT. It keeps the statement well below the server's packet size.
 	rowsPerInsert = 500
-	// rowsPerPrepared share what SQLite spends on opening a statement's cursors and checks.
+	// rowsPerPrepared is the number of rows in one prepared SQLite INSERT. They share the cost of opening the statement's
+	// cursors and checks.
 	rowsPerPrepared = 10
 )
 
@@ -47,8 +48,8 @@ func InsertRows(tx *gorm.DB, into string, rows [][]any) error {
 	return nil
 }
 
-// InsertAll is InsertRows for entities, with all their columns as they are: unlike gorm's
-// Create it sets no defaults and no times.
+// InsertAll bulk-inserts entities with all their columns as they are. Unlike GORM's Create, it sets no defaults and no
+// timestamps.
 func InsertAll[T any](tx *gorm.DB, entities []T) error {
 	statement := gorm.Statement{DB: tx}
 	if err := statement.Parse(new(T)); err != nil {
@@ -69,14 +70,14 @@ func InsertAll[T any](tx *gorm.DB, entities []T) error {
 	return InsertRows(tx, table.Table+" (`"+strings.Join(table.DBNames, "`, `")+"`)", rows)
 }
 
-// RowUpdate is the new values of one row, whose key is its parent's id and its own.
+// RowUpdate holds the new values for one row, which is identified by its parent's id and its own.
 type RowUpdate struct {
 	ParentID, ID string
 	Values       []any // comparable, one for each column
 }
 
-// UpdateRows gives each row its own values, in one statement on a server. The table's key
-// is (parent, id), and no id comes twice in it.
+// UpdateRows updates several rows, each with its own values; on MySQL it uses one statement. The table's key must be
+// (parent, id), and each id must be unique in the table.
 func UpdateRows(tx *gorm.DB, table, parent string, columns []string, rows []RowUpdate) error {
 	if len(rows) == 0 {
 		return nil
@@ -104,7 +105,7 @@ func UpdateRows(tx *gorm.DB, table, parent string, columns []string, rows []RowU
 		args, values)
 }
 
-// valueByID is an expression that gives each row its value of one column.
+// valueByID returns an SQL expression, with its arguments, that evaluates to each row's new value for one column.
 func valueByID(rows []RowUpdate, column int) (expression string, args []any) {
 	first := rows[0].Values[column]
 	for _, r := range rows {
@@ -118,12 +119,12 @@ func valueByID(rows []RowUpdate, column int) (expression string, args []any) {
 	return "CASE id" + strings.Repeat(" WHEN ? THEN ?", len(args)/2) + " ELSE ? END", append(args, first)
 }
 
-// WhereKeys is the condition that finds one or more rows by a key of several columns. Keys
-// that differ only in the last column share a list, which a server searches instead of
-// comparing each row with each key.
+// WhereKeys returns an SQL condition, with its arguments, that matches one or more rows by a composite key. Keys that
+// differ only in the last column share an IN list, which the server can search instead of comparing each row with each
+// key.
 func WhereKeys(columns []string, keys [][]any) (condition string, args []any) {
 	last := len(columns) - 1
-	var groups [][]any // the common values, then the last of each key
+	var groups [][]any // each group holds the shared key values, then the last value of each key
 	for _, key := range keys {
 		at := slices.IndexFunc(groups, func(g []any) bool { return slices.Equal(g[:last], key[:last]) })
 		if at < 0 {
@@ -139,7 +140,7 @@ func WhereKeys(columns []string, keys [][]any) (condition string, args []any) {
 	return "(" + strings.Join(conditions, " OR ") + ")", slices.Concat(groups...)
 }
 
-// WhereIn is the condition that a column has one of some values, of which there is at least one.
+// WhereIn returns an SQL condition "column IN (…)" with its arguments. values must not be empty.
 func WhereIn(column string, values []string) (condition string, args []any) {
 	for _, value := range slices.Compact(slices.Sorted(slices.Values(values))) {
 		args = append(args, value)
@@ -166,7 +167,7 @@ func execEach(tx *gorm.DB, statement string, rows [][]any) error {
 	case 0:
 		return nil
 	case 1:
-		return execPlain(tx, statement, rows[0]) // from the connection's cache
+		return execPlain(tx, statement, rows[0]) // uses the connection's statement cache
 	}
 	ctx := tx.Statement.Context
 	prepared, err := tx.Statement.ConnPool.PrepareContext(ctx, statement)
@@ -182,7 +183,8 @@ func execEach(tx *gorm.DB, statement string, rows [][]any) error {
 	return nil
 }
 
-// translateError names a broken constraint as gorm's own calls do, without the values that broke it.
+// translateError converts a constraint violation to GORM's error for it, as GORM's own calls do. The result omits the
+// offending values.
 func translateError(tx *gorm.DB, err error) error {
 	if translator, ok := tx.Dialector.(gorm.ErrorTranslator); ok && err != nil {
 		return translator.Translate(err)

@@ -11,16 +11,16 @@ import (
 	"gongdi/model/migration"
 )
 
-// Why a program cannot work on a database's schema.
+// Errors for a database whose schema version this program cannot work with.
 var (
 	ErrSchemaOlder = errors.New("the database's schema is older than this program: run gongdi migrate")
 	ErrSchemaNewer = errors.New("the database's schema is newer than this program: install the version that migrated it")
 )
 
-// Schema relates a database's schema to this program's.
+// Schema holds the database's schema version and the newest one that this program knows.
 type Schema struct {
-	Version int64 // of the database; 0 when it was never migrated
-	Known   int64 // the newest that this program knows
+	Version int64 // the database's schema version; 0 if it was never migrated
+	Known   int64 // the newest schema version that this program knows
 	// Compatible is set when a newer schema declares that this program may serve it.
 	Compatible bool
 }
@@ -44,7 +44,8 @@ func (s Schema) CheckKnown() error {
 	return nil
 }
 
-// The table is bookkeeping of migrations: like goose's own, it is in no backup.
+// The table that records which programs may serve a schema. Like goose's own table, it is migration bookkeeping and is
+// not included in backups.
 const (
 	compatibilityTable  = "goose_compatibility"
 	createCompatibility = "CREATE TABLE IF NOT EXISTS " + compatibilityTable +

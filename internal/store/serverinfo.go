@@ -8,10 +8,10 @@ import (
 	"time"
 )
 
-// ServerInfo is what an operator should know of a MySQL server's settings.
+// ServerInfo holds the settings of a MySQL server that matter to an operator.
 type ServerInfo struct {
 	Version string
-	// Unsynced lists the settings, as name=value, by which a crash loses acknowledged commits.
+	// Unsynced lists the settings, as name=value, with which a crash can lose acknowledged commits.
 	Unsynced []string
 	// ConnectionLimit is the lower of the server's and the account's limits; 0 if the server names none.
 	ConnectionLimit int
@@ -20,11 +20,13 @@ type ServerInfo struct {
 	Encrypted bool
 }
 
-// The session's max_user_connections is the account's own limit, where it has one.
+// serverVariables queries the MySQL settings for ServerInfo. The session's max_user_connections is the account's own
+// limit, if it has one.
 const serverVariables = `SHOW VARIABLES WHERE variable_name IN ('version', 'innodb_flush_log_at_trx_commit',
 'log_bin', 'sync_binlog', 'max_connections', 'max_user_connections', 'wsrep_on')`
 
-// ReadServerInfo needs no privilege. It returns the zero value for SQLite.
+// ReadServerInfo returns the MySQL server's version, durability settings and connection limit. It needs no privileges,
+// and returns the zero value for SQLite.
 func (d *DB) ReadServerInfo(ctx context.Context) (ServerInfo, error) {
 	if d.engine != engineMySQL {
 		return ServerInfo{}, nil

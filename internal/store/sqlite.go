@@ -13,8 +13,8 @@ import (
 	sqlite3 "modernc.org/sqlite/lib"
 )
 
-// sqliteDialect teaches gorm to speak to SQLite over a driver without cgo.
-// It has no migrator: the schema comes from numbered SQL alone.
+// sqliteDialect is the GORM dialect for the cgo-free SQLite driver. It has no migrator, because the schema comes only
+// from numbered SQL migrations.
 type sqliteDialect struct{ pool *sql.DB }
 
 func (sqliteDialect) Name() string { return "sqlite" }
@@ -26,7 +26,7 @@ func (d sqliteDialect) Initialize(db *gorm.DB) error {
 		UpdateClauses: []string{"UPDATE", "SET", "FROM", "WHERE"},
 		DeleteClauses: []string{"DELETE", "FROM", "WHERE"},
 	})
-	// The one writing connection holds the lock already; row locks are unknown.
+	// Omit FOR clauses: SQLite has no row locks, and the only writing connection already holds the database lock.
 	db.ClauseBuilders["FOR"] = func(clause.Clause, clause.Builder) {}
 	return nil
 }
@@ -45,7 +45,7 @@ func (sqliteDialect) Explain(statement string, vars ...any) string {
 	return logger.ExplainSQL(statement, nil, `"`, vars...)
 }
 
-// Translate names SQLite's constraint errors as gorm does.
+// Translate converts SQLite's constraint errors to GORM's.
 func (sqliteDialect) Translate(err error) error {
 	var e *sqlite.Error
 	if !errors.As(err, &e) || errors.Is(err, errTxEnded) {

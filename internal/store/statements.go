@@ -8,15 +8,17 @@ import (
 	"regexp"
 )
 
-// The bounds of one connection's cache. A statement's memory grows with its text.
+// The limits of one connection's prepared statement cache. A statement's memory grows with its text.
 const (
 	maxStatements     = 256
 	maxStatementBytes = 128 << 10
-	// A longer list or batch rarely comes twice at the same length, and would displace the statements that do.
+	// maxCachedArgs is the most arguments that a cached statement may have. A longer list or batch rarely recurs at the
+	// same length, and would evict the statements that do recur.
 	maxCachedArgs = 64
 )
 
-// reusable leaves out schema changes, and pragmas, some of which act while they are parsed.
+// reusable matches the statements that may be cached. It excludes schema changes, and pragmas, some of which take
+// effect while they are parsed.
 var reusable = regexp.MustCompile(`^\s*(SELECT|INSERT|UPDATE|DELETE|WITH)\b`)
 
 // cachingConn keeps the statements that an SQLite connection used last, because parsing costs more than running

@@ -15,20 +15,21 @@ import (
 	sqlite3 "modernc.org/sqlite/lib"
 )
 
-// attempts bounds how often a transaction that lost a deadlock is run again.
+// attempts is the maximum number of times that a transaction is run when it keeps failing with a retryable error, such
+// as a deadlock.
 const attempts = 8
 
-// Tx runs fn in one transaction. After a deadlock, a lock timeout or a connection
-// that was lost before the commit fn runs again, so it touches nothing outside tx.
-// After an error that ends the transaction, later statements and the commit fail unsent.
+// Tx runs fn in one transaction. After a deadlock, a lock timeout or a connection lost before the commit, fn is run
+// again, so it must have no side effects outside tx. After an error that ends the transaction, later statements and the
+// commit fail without being sent.
 func Tx(ctx context.Context, db *DB, fn func(tx *gorm.DB) error) error {
 	_, err := runWithRetry(ctx, db, func(tx *gorm.DB) (struct{}, error) { return struct{}{}, fn(tx) })
 	return err
 }
 
-// Do is Tx for the one transaction that is what a request asked for. When the
-// context carries an idempotency key the outcome commits with it, and the same
-// request again is given the outcome of the first, read back from JSON.
+// Do runs the main transaction of a request, like Tx, and returns its result. If the context carries an idempotency
+// key, the result is stored with the key in the same transaction, and a repeated request gets that first result,
+// decoded from JSON.
 func Do[T any](ctx context.Context, db *DB, fn func(tx *gorm.DB) (T, error)) (T, error) {
 	if c, ok := ctx.Value(conditionalInContext{}).(*Conditional); ok {
 		return runConditional(ctx, db, c, fn)
@@ -48,7 +49,8 @@ func runRepeatable[T any](ctx context.Context, db *DB, fn func(tx *gorm.DB) (T, 
 	return out, err
 }
 
-// runUnderKey commits the outcome of fn with its key, or gives the one that the key has.
+// runUnderKey runs fn and commits its result together with the idempotency key. If that fails and the key already has a
+// stored result, it returns the stored one.
 func runUnderKey[T any](ctx context.Context, db *DB, key Key, fn func(tx *gorm.DB) (T, error)) (T, error) {
 	out, err := runWithRetry(ctx, db, func(tx *gorm.DB) (T, error) {
 		out, err := fn(tx)
@@ -63,8 +65,8 @@ func runUnderKey[T any](ctx context.Context, db *DB, key Key, fn func(tx *gorm.D
 	return out, nil
 }
 
-// repeatUnknown does work again whose commit was not answered; should that commit have come
-// through, the key lets only one of them be. While the database is gone it stays unknown.
+// repeatUnknown runs fn again after a commit whose outcome is unknown. If that commit did succeed, the idempotency key
+// prevents a second write. While the database is unavailable, it returns the error unknown.
 func repeatUnknown[T any](ctx context.Context, db *DB, key Key, fn func(tx *gorm.DB) (T, error),
 	unknown error) (T, error) {
 	out, err := runUnderKey(ctx, db, key, fn)
@@ -74,7 +76,7 @@ func repeatUnknown[T any](ctx context.Context, db *DB, key Key, fn func(tx *gorm
 	return out, err
 }
 
-// Perform is Do for a request that is answered with nothing.
+// Perform is like Do, for a request that returns no result.
 func Perform(ctx context.Context, db *DB, fn func(tx *gorm.DB) error) error {
 	_, err := Do(ctx, db, func(tx *gorm.DB) (struct{}, error) { return struct{}{}, fn(tx) })
 	return err
@@ -121,8 +123,8 @@ func (d *DB) runTransaction(ctx context.Context, fn func(tx *gorm.DB) error) err
 	return commitFault(tx.Commit().Error)
 }
 
-// backOff backs off a little longer each time, by chance, so that two losers do
-// not meet again.
+// backOff sleeps for a random time that grows with the attempt, so that two conflicting transactions do not collide
+// again.
 func backOff(ctx context.Context, attempt int) error {
 	pause := time.NewTimer(rand.N(time.Duration(attempt+1) * 20 * time.Millisecond))
 	defer pause.Stop()
@@ -141,8 +143,8 @@ const (
 	tidbWriteConflict = 9007
 	tidbRetryable     = 8022
 	recordChanged     = 1020
-	outsidePrimary    = 1047 // a node that its cluster has lost
-	commitRefused     = 1180 // the same, noticed while it commits
+	outsidePrimary    = 1047 // a Galera node that has lost contact with its cluster
+	commitRefused     = 1180 // a Galera node that notices during the commit that it has lost its cluster
 )
 
 func isRetryable(err error) bool {
@@ -163,17 +165,17 @@ func isRetryable(err error) bool {
 		s.Code()&0xff == sqlite3.SQLITE_LOCKED)
 }
 
-// Locks of one row, for the engines that have them: nobody else may write it,
-// or nobody may until we are done. SQLite has one writer and needs neither.
+// The MySQL clauses for exclusive and shared row locks, and for skipping locked rows. SQLite has one writer and needs
+// none of them.
 const (
 	forUpdate  = " FOR UPDATE"
 	forShare   = " LOCK IN SHARE MODE"
 	skipLocked = " SKIP LOCKED"
 )
 
-// HoldRows keeps rows as they are until the transaction ends, on every node of a
-// cluster. A row lock is known to one node only; a write conflicts on all of them. What a
-// transaction decides on and does not change itself is held so.
+// HoldRows locks the matching rows until the transaction ends, on every node of a cluster. It increments their
+// lock_version, because a row lock is known to only one node, whereas a write conflicts on all of them. Use it for rows
+// that a transaction bases a decision on but does not change.
 func (d *DB) HoldRows(tx *gorm.DB, table, where string, args ...any) error {
 	if d.engine == engineSQLite {
 		return nil
@@ -184,8 +186,8 @@ func (d *DB) HoldRows(tx *gorm.DB, table, where string, args ...any) error {
 	return nil
 }
 
-// HoldOne reads the row of a thing by its id and keeps it as HoldRows does. A thing that
-// is not there is not found.
+// HoldOne locks a row by its id, as HoldRows does, and returns it. It returns fault.ErrNotFound if there is no such
+// row. The argument thing names the row in error messages.
 func HoldOne[T any](d *DB, tx *gorm.DB, thing, table, id string) (*T, error) {
 	if err := d.HoldRows(tx, table, "id = ?", id); err != nil {
 		return nil, err
@@ -193,24 +195,24 @@ func HoldOne[T any](d *DB, tx *gorm.DB, thing, table, id string) (*T, error) {
 	return One[T](tx, thing+" "+id, "SELECT * FROM "+table+" WHERE id = ?", id)
 }
 
-// Locked appends an exclusive row lock to a query of one transaction that writes
-// the row as well; see HoldRows.
+// Locked returns the query with an exclusive row lock appended. Use it in a transaction that also writes the row;
+// otherwise see HoldRows.
 func (d *DB) Locked(query string) string { return d.withLock(query, forUpdate) }
 
-// Shared appends a shared row lock to a query of one transaction.
+// Shared returns the query with a shared row lock appended, for use in a transaction.
 func (d *DB) Shared(query string) string { return d.withLock(query, forShare) }
 
-// LockedIfFree is Locked, but leaves out the rows that it would have to wait for.
+// LockedIfFree returns the query with an exclusive row lock that skips rows locked by others (SKIP LOCKED).
 func (d *DB) LockedIfFree(query string) string { return d.withLock(query, forUpdate+skipLocked) }
 
-// SharedIfFree is Shared, but leaves out the rows that it would have to wait for.
+// SharedIfFree returns the query with a shared row lock that skips the rows it would have to wait for (SKIP LOCKED).
 func (d *DB) SharedIfFree(query string) string { return d.withLock(query, d.shareIfFree) }
 
-// skipsLockedRows reports whether the engine knows LockedIfFree and SharedIfFree.
+// skipsLockedRows reports whether the database engine supports LockedIfFree and SharedIfFree.
 func (d *DB) skipsLockedRows() bool { return d.engine == engineSQLite || d.shareIfFree != "" }
 
-// findShareIfFree asks a server how it spells SharedIfFree: as MariaDB 10.6 or as MySQL 8.
-// It is empty for one that knows neither.
+// findShareIfFree returns the server's SQL clause for a shared lock with SKIP LOCKED, in the syntax of MariaDB 10.6 or
+// of MySQL 8. It returns "" if the server accepts neither.
 func findShareIfFree(db *gorm.DB) string {
 	for _, mode := range []string{forShare + skipLocked, " FOR SHARE" + skipLocked} {
 		if db.Exec("SELECT 1 FROM DUAL"+mode).Error == nil {

@@ -13,16 +13,17 @@ import (
 	"gorm.io/gorm"
 )
 
-// ErrWriteTimeout says that a write neither succeeded nor failed: MySQL waits on a full disk.
+// ErrWriteTimeout is returned when a probe write hangs, as it does when MySQL waits on a full disk.
 var ErrWriteTimeout = fmt.Errorf("a write does not finish: %w", ErrAbsent)
 
 const (
 	probeTimeout = 20 * time.Second
-	// probePadding needs new pages, which a full database lacks while it still updates rows in place.
+	// probePadding is the size in bytes of the probe's value after a failed write. It needs new pages, which a full
+	// database lacks even while it can still update rows in place.
 	probePadding = 128 << 10
 )
 
-// writeHealth is what a process knows of its database's ability to write.
+// writeHealth tracks whether the database has recently rejected a write.
 type writeHealth struct {
 	suspect atomic.Bool // a write was refused, and no probe has succeeded since
 	probes  singleflight.Group
@@ -34,15 +35,16 @@ func (h *writeHealth) noteError(err error) {
 	}
 }
 
-// emptyWrites change no row, and a locked server refuses them all the same. The variable read_only
-// would not do: a cloud's own lock and revoked privileges leave it off, and some accounts are exempt.
+// emptyWrites are statements that change no row, but that a read-only server still rejects. Checking the variable
+// read_only is not enough: a cloud provider's own lock and revoked privileges leave it off, and some accounts are
+// exempt from it.
 var emptyWrites = []string{
 	"INSERT INTO goose_db_version (version_id, is_applied) SELECT 0, 0 FROM DUAL WHERE 1 = 0",
 	"UPDATE goose_db_version SET is_applied = 1 WHERE 1 = 0",
 }
 
-// CheckWritable returns why the database takes no writes. It is cheap, and writes
-// nothing unless a write has failed before. The database need not be migrated.
+// CheckWritable returns an error if the database does not accept writes. It is cheap, and writes nothing unless a write
+// has failed before. The database need not be migrated.
 func (d *DB) CheckWritable(ctx context.Context) error {
 	if d.engine == engineMySQL {
 		for _, statement := range emptyWrites {
@@ -58,7 +60,8 @@ func (d *DB) CheckWritable(ctx context.Context) error {
 	return nil
 }
 
-// ProbeWrite commits a transaction that leaves no row behind. It returns ErrWriteTimeout if that hangs.
+// ProbeWrite tests that the database can write, by committing a transaction that leaves no row behind. It returns
+// ErrWriteTimeout if that hangs.
 func (d *DB) ProbeWrite(ctx context.Context) error {
 	// A commit cannot be interrupted, so callers share one probe and stop waiting for it.
 	done := d.health.probes.DoChan("", func() (any, error) {
@@ -100,8 +103,8 @@ func (d *DB) commitProbe(ctx context.Context) error {
 	})
 }
 
-// CheckReady fails on a database that accepts connections but no work: a node without
-// its cluster, or one that is locked or full. The database need not be migrated.
+// CheckReady returns an error if the database accepts connections but cannot work: it is a node cut off from its
+// cluster, read-only or full. The database need not be migrated.
 func (d *DB) CheckReady(ctx context.Context) error {
 	if err := d.Read(ctx).Transaction(func(*gorm.DB) error { return nil }); err != nil {
 		return err

@@ -1,5 +1,4 @@
-// Package dbtest gives tests a real, migrated, empty database on each engine
-// that is there.
+// Package dbtest provides tests with a real, migrated, empty database on each available engine.
 package dbtest
 
 import (
@@ -38,8 +37,8 @@ func SkipUnlessLong(t testing.TB) {
 	}
 }
 
-// EachAddress is Each for a test that opens the database itself, or lets a
-// process of its own open it.
+// EachAddress is like Each, but passes the database's address, for a test that opens the database itself or in a child
+// process.
 func EachAddress(t *testing.T, test func(t *testing.T, address string)) {
 	t.Helper()
 	t.Run("sqlite", func(t *testing.T) { test(t, sqliteCopy(t)) })
@@ -48,7 +47,7 @@ func EachAddress(t *testing.T, test func(t *testing.T, address string)) {
 	}
 }
 
-// EmptyAddresses returns the address of a database without a schema on each engine that is there.
+// EmptyAddresses returns, by engine name, the address of a database without a schema on each available engine.
 func EmptyAddresses(t testing.TB) map[string]string {
 	t.Helper()
 	addresses := map[string]string{"sqlite": "sqlite:" + filepath.Join(t.TempDir(), "empty.db")}
@@ -71,15 +70,13 @@ func EmptyAddresses(t testing.TB) map[string]string {
 	return addresses
 }
 
-// SQLite opens a database on the embedded engine alone, for tests of what does
-// not touch data in a way of its own.
+// SQLite opens a migrated, empty SQLite database, for tests that do not depend on the database engine.
 func SQLite(t testing.TB) *store.DB { return openDatabase(t, sqliteCopy(t)) }
 
-// SQLiteAddress is the address of a database on the embedded engine.
+// SQLiteAddress returns the address of a new, migrated, empty SQLite database.
 func SQLiteAddress(t testing.TB) string { return sqliteCopy(t) }
 
-// ServerAddress is the address of a database on the server that
-// GONGDI_TEST_MYSQL names.
+// ServerAddress returns the address of a migrated, empty database on the server that GONGDI_TEST_MYSQL names.
 func ServerAddress(t testing.TB) string {
 	return takeDatabase(t, os.Getenv("GONGDI_TEST_MYSQL"))
 }
@@ -165,7 +162,7 @@ func sharedFolder() string {
 	return work
 }
 
-// template is a migrated database; every test starts from a copy.
+// template returns the content of a migrated SQLite database. Every test starts from a copy.
 var template = sync.OnceValues(func() ([]byte, error) {
 	work := sharedFolder()
 	if work == "" {
@@ -210,7 +207,8 @@ func migrateTemplate() ([]byte, error) {
 	return os.ReadFile(path)
 }
 
-// collectLessOften trades memory for time, as .ci/run does by GOGC.
+// collectLessOften raises the GC percentage unless GOGC is set, to speed tests up at the cost of memory, as .ci/run
+// does.
 var collectLessOften = sync.OnceFunc(func() {
 	if os.Getenv("GOGC") == "" {
 		debug.SetGCPercent(400)

@@ -8,7 +8,8 @@ import (
 	"gongdi/internal/store"
 )
 
-// ExplainQuery returns the steps of SQLite's plan for a query. It triggers no GORM callback, so one may call it.
+// ExplainQuery returns the steps of SQLite's plan for a query. It triggers no GORM callback, so it may be called from
+// within a callback.
 func ExplainQuery(t testing.TB, db *gorm.DB, query string, args []any) (steps []*string) {
 	t.Helper()
 	err := store.RunQueries(db, store.Query{

@@ -21,9 +21,9 @@ import (
 	"gongdi/model/migration"
 )
 
-// Migrating a database on a server takes longer than most tests, so an emptied one is
-// lent again, also to the other packages of one `go test`. A free database is an empty
-// file of its name in the pool's folder, and whoever removes that file has it.
+// Migrating a database on a server takes longer than most tests, so an emptied database is reused, also by the other
+// packages of one `go test`. A free database is marked by an empty file of its name in the pool's folder. The process
+// that removes the file owns the database.
 
 // prefix begins a test database's name. The id of the process that owns it follows.
 const prefix = "gongdi_test_"
@@ -33,7 +33,8 @@ var (
 	swept    bool // whether this process has dropped abandoned databases
 )
 
-// poolOwner returns the process that the databases last for, and a folder that lasts as long.
+// poolOwner returns the id of the process that owns the pooled test databases, and a folder that exists as long as that
+// process.
 var poolOwner = sync.OnceValues(func() (int, string) {
 	if work := sharedFolder(); work != "" {
 		return os.Getppid(), work

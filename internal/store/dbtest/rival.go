@@ -9,11 +9,12 @@ import (
 	"gongdi/internal/store"
 )
 
-// BeginRival opens a transaction on a server that holds the locks of one statement. It wins a
-// deadlock, because InnoDB rolls back the transaction that has written less.
+// BeginRival opens a competing MySQL transaction that runs one statement and holds its locks. The rival wins any
+// deadlock: it also inserts many rows, and InnoDB rolls back the transaction that has written less.
 func BeginRival(t testing.TB, db *store.DB, statement string, args ...any) *gorm.DB {
 	t.Helper()
-	rival := db.Read(t.Context()).Begin(&sql.TxOptions{Isolation: sql.LevelRepeatableRead}) // it can lock gaps
+	// this isolation level can lock gaps
+	rival := db.Read(t.Context()).Begin(&sql.TxOptions{Isolation: sql.LevelRepeatableRead})
 	t.Cleanup(func() { rival.Rollback() })
 	if err := rival.Exec(statement, args...).Error; err != nil {
 		t.Fatal(err)
