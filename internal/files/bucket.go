@@ -25,16 +25,15 @@ import (
 	"gongdi/internal/store"
 )
 
-// ErrUnavailable says that the bucket gives no answer: nothing was kept.
+// ErrUnavailable is returned when a request to the S3 bucket fails, so that the file was not stored or read.
 var ErrUnavailable = fault.New(fault.Unavailable, "files_unavailable", "文件暂时无法存取，请稍后再试")
 
 const (
-	bucketPatience = time.Minute // one file, with its retries
+	bucketPatience = time.Minute // the timeout for one file, including retries
 	bucketTries    = 3
 )
 
-// bucket keeps uploads as objects of a bucket that speaks S3 (OSS, COS, OBS,
-// MinIO, …).
+// bucket stores uploads as objects in an S3-compatible bucket (OSS, COS, OBS, MinIO, …).
 type bucket struct {
 	client       *minio.Client
 	name, prefix string
@@ -46,7 +45,8 @@ type bucket struct {
 var hostStyleDomains = []string{".myqcloud.com", ".tencentcos.cn", ".myhuaweicloud.com", ".myhuaweicloud.eu",
 	".aliyuncs.com"}
 
-// chooseLookup returns where requests name the bucket; an empty style goes by the service.
+// chooseLookup returns whether requests put the bucket's name in the host or in the path. An empty style is chosen by
+// the storage provider's host name.
 func chooseLookup(style, host string) (minio.BucketLookupType, error) {
 	insists := slices.ContainsFunc(hostStyleDomains, func(d string) bool {
 		return strings.HasSuffix(strings.ToLower(host), d)
@@ -113,8 +113,8 @@ func openBucket(ctx context.Context, address string, keys Keys, dial dialFunc) (
 	return b, nil
 }
 
-// findBucket lists the prefix, because a key that is limited to it may not call HeadBucket.
-// A key that may not list is tried with that call.
+// findBucket reports whether the bucket exists. It lists the prefix, because an access key that is limited to the
+// prefix may not call HeadBucket. If listing is forbidden, it falls back to HeadBucket.
 func (b *bucket) findBucket(ctx context.Context) (bool, error) {
 	options := minio.ListObjectsOptions{Prefix: strings.TrimPrefix(b.prefix+"/", "/"), MaxKeys: 1, UseV1: true}
 	var first minio.ObjectInfo
@@ -130,8 +130,8 @@ func (b *bucket) findBucket(ctx context.Context) (bool, error) {
 	return true, cmp.Or(first.Err, ctx.Err())
 }
 
-// CheckWritable writes, reads and removes an object, so that a bucket's refusal shows at the
-// start. A folder is not tried: a server with a full disk still starts, to be read.
+// CheckWritable writes, reads and removes a test object, so that a bucket's missing permissions show at startup. A
+// local folder is not tested, so that a server with a full disk still starts and can be read.
 func CheckWritable(ctx context.Context, s Storage) error {
 	if _, isBucket := s.(*bucket); !isBucket {
 		return nil
@@ -147,13 +147,13 @@ func CheckWritable(ctx context.Context, s Storage) error {
 	return err
 }
 
-// Close lets the lines to the bucket go.
+// Close closes the idle connections to the bucket.
 func (b *bucket) Close() error {
 	b.idle.CloseIdleConnections()
 	return nil
 }
 
-// Free is without bound: a bucket grows.
+// Free returns the largest uint64, because a bucket has no fixed size.
 func (*bucket) Free() (uint64, error) { return math.MaxUint64, nil }
 
 func (b *bucket) Get(ctx context.Context, id string) ([]byte, error) {
@@ -178,7 +178,7 @@ func (b *bucket) Put(ctx context.Context, id string, content []byte) error {
 
 func (b *bucket) Remove(ctx context.Context, id string) error { return b.RemoveObject(ctx, PathOf(id)) }
 
-// translateError tells what is not there from a bucket that is of no help.
+// translateError converts an S3 error to fs.ErrNotExist if the object is missing, and to ErrUnavailable otherwise.
 func (b *bucket) translateError(what, id string, err error) error {
 	var answer minio.ErrorResponse
 	if errors.As(err, &answer) && answer.Code == minio.NoSuchKey {
@@ -187,7 +187,8 @@ func (b *bucket) translateError(what, id string, err error) error {
 	return fmt.Errorf("%w: %s file %s: %w", ErrUnavailable, what, id, b.addAdvice(err))
 }
 
-// addAdvice explains OSS's refusal of its own public endpoint. The answer to HEAD has only a status for a code.
+// addAdvice adds a hint to the error with which Alibaba OSS rejects its own public endpoint. A HEAD response has no
+// error code, so its status 400 is matched too.
 func (b *bucket) addAdvice(err error) error {
 	answer := minio.ToErrorResponse(err)
 	isOSS := strings.HasSuffix(b.client.EndpointURL().Hostname(), ".aliyuncs.com")

@@ -17,7 +17,7 @@ import (
 	"gongdi/internal/fault"
 )
 
-// What is refused of an upload.
+// Errors for rejected uploads.
 var (
 	ErrEmpty       = fault.New(fault.Invalid, "file_empty", "文件是空的，请重新选择")
 	ErrTooLarge    = fault.New(fault.TooLarge, "file_too_large", "文件超过 20 MB，请压缩后再上传")
@@ -29,25 +29,24 @@ var (
 	ErrActive  = fault.New(fault.Invalid, "pdf_active", "PDF 文件中含有加密或可执行内容，请重新扫描")
 )
 
-// Limits of what is taken.
+// Limits and media types of uploads. Largest is the maximum size of an upload in bytes.
 const (
 	Largest       = 20 << 20
-	maxSidePixels = 12_000     // pixels of a side
-	mostArea      = 50_000_000 // pixels
+	maxSidePixels = 12_000     // the maximum width or height of a picture, in pixels
+	mostArea      = 50_000_000 // the maximum number of pixels in a picture
 	quality       = 88
 	typeJPEG      = "image/jpeg"
 	typePNG       = "image/png"
-	typeWebP      = "image/webp" // kept as JPEG
+	typeWebP      = "image/webp" // converted to JPEG for storage
 	typePDF       = "application/pdf"
 	pdfMarker     = "%PDF-"
 
 	drawnWithin = 30 * time.Second
-	mostDrawn   = 2 * Largest // bytes that a picture may grow to
+	mostDrawn   = 2 * Largest // the maximum size of a re-encoded picture, in bytes
 )
 
-// cleanContent judges a file by what it holds, whatever it is called, and gives what
-// may be kept of it: of a picture its pixels, upright, and nothing else that
-// the camera wrote, such as the place.
+// cleanContent validates an upload by its content, not its name, and returns its media type and the bytes to store. A
+// picture is re-encoded upright, without the camera's metadata such as the location.
 func cleanContent(ctx context.Context, content []byte) (mediaType string, kept []byte, err error) {
 	switch {
 	case len(content) == 0:
@@ -85,9 +84,8 @@ func cleanContent(ctx context.Context, content []byte) (mediaType string, kept [
 	return "", nil, ErrUnsupported
 }
 
-// redrawPicture draws a picture anew, after its size was read and before it is
-// decoded: a few bytes may claim a billion pixels. It ends with its request, and
-// after half a minute.
+// redrawPicture decodes a picture and re-encodes it with draw. It checks the dimensions before decoding, because a few
+// bytes may claim a billion pixels. It stops when ctx ends, or after half a minute.
 func redrawPicture(ctx context.Context, content []byte, draw func(io.Writer, image.Image) error) ([]byte, error) {
 	size, _, err := image.DecodeConfig(bytes.NewReader(content))
 	if err != nil || size.Width <= 0 || size.Height <= 0 {
@@ -114,8 +112,8 @@ func redrawPicture(ctx context.Context, content []byte, draw func(io.Writer, ima
 	return out.Bytes(), nil
 }
 
-// whileWanted reads and writes until its context ends: so ends a decoder or an
-// encoder, which know of none.
+// whileWanted is a reader and writer that fails once its context has ended. It cancels image decoders and encoders,
+// which take no context.
 type whileWanted struct {
 	ctx  context.Context
 	from io.Reader
@@ -136,15 +134,14 @@ func (w whileWanted) Write(p []byte) (int, error) {
 	return w.to.Write(p)
 }
 
-// audioTypes are the recordings that phones make (语音), by what they are kept as.
+// audioTypes maps the detected media types of phone recordings (语音) to the types under which they are stored.
 var audioTypes = map[string]string{
 	"audio/mpeg": "audio/mpeg", "audio/aac": "audio/aac", "audio/x-m4a": "audio/mp4", "audio/mp4": "audio/mp4",
 	"audio/amr": "audio/amr", "audio/wav": "audio/wav", "audio/ogg": "audio/ogg",
 }
 
-// hasOnlySound reports whether an MP4 file has tracks of sound and none of pictures:
-// many phones and browsers name their recordings as they name films. A track says
-// what it is 12 bytes after the name of its handler's box.
+// hasOnlySound reports whether an MP4 file has audio tracks and no video tracks. Many phones and browsers give their
+// audio recordings a video type. A track's type is in the 12 bytes that follow the name of its handler box.
 func hasOnlySound(content []byte) bool {
 	kinds := map[string]bool{}
 	for _, box := range bytes.Split(content, []byte("hdlr"))[1:] {
@@ -158,7 +155,8 @@ func hasOnlySound(content []byte) bool {
 // webMCodec finds the start of a track's codec name, such as A_OPUS or V_VP8.
 var webMCodec = regexp.MustCompile(`[AV]_[A-Z][A-Z0-9]{2}`)
 
-// hasOnlyWebMSound is hasOnlySound for WebM, whose tracks are listed before its first cluster.
+// hasOnlyWebMSound reports whether a WebM file has audio tracks and no video tracks. The tracks are listed before the
+// file's first cluster.
 func hasOnlyWebMSound(content []byte) bool {
 	const cluster, longestHead = "\x1f\x43\xb6\x75", 64 << 10
 	const seekID = "\x53\xab\x84" // an index before the tracks names the cluster too

@@ -10,8 +10,8 @@ import (
 	"gongdi/model"
 )
 
-// Duplicate stores the files of a thing again as the caller's uploads, and returns their ids in order.
-// Like any upload they are removed unless they are attached soon.
+// Duplicate copies the files attached to a record as new uploads of the caller, and returns their ids in order. Like
+// any upload, the copies are removed unless they are attached soon.
 func (s *Service) Duplicate(ctx context.Context, caller model.Caller, of model.About) ([]string, error) {
 	originals, err := List(s.DB.Read(ctx), of)
 	if err != nil {

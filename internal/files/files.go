@@ -1,6 +1,5 @@
-// Package files keeps what people upload: scans of papers, pictures of
-// certificates and of what was posted. A file is judged by what it holds, kept
-// sealed, and seen only with what it belongs to.
+// Package files stores uploads: scans of papers, and photos of certificates and posted notices. A file is validated by
+// its content, stored encrypted, and readable only through the record that it is attached to.
 package files
 
 import (
@@ -23,20 +22,20 @@ import (
 	"gongdi/model"
 )
 
-// Service takes and gives files.
+// Service stores and retrieves uploaded files.
 type Service struct {
 	DB    *store.DB
 	Vault *vault.Vault
 	Place Storage
 	store.Clock
-	// Drawing bounds how many pictures are drawn anew at once, and so the memory.
+	// Drawing limits how many pictures are re-encoded at once, and thereby the memory used.
 	Drawing *capacity.Queue
 }
 
 const content vault.Field = "file.content"
 
-// CheckMayUpload refuses with ErrNoRoom on a disk that fills up, and with
-// ErrQuota whoever sends more than they use: before their file is read.
+// CheckMayUpload returns ErrNoRoom if the disk is nearly full, and ErrQuota if the caller has exceeded the upload
+// quota. Call it before reading the file.
 func (s *Service) CheckMayUpload(ctx context.Context, caller model.Caller) error {
 	if err := s.CheckRoom(); err != nil {
 		return err
@@ -44,13 +43,13 @@ func (s *Service) CheckMayUpload(ctx context.Context, caller model.Caller) error
 	return s.checkQuota(ctx, caller)
 }
 
-// Upload keeps a file that somebody sends; it belongs to nothing yet. It
-// refuses as CheckMayUpload does.
+// Upload validates, encrypts and stores an uploaded file, which is not attached to any record yet. Like CheckMayUpload,
+// it can return ErrNoRoom or ErrQuota.
 func (s *Service) Upload(ctx context.Context, caller model.Caller, from io.Reader) (*model.File, error) {
 	return s.storeUpload(ctx, caller, from, cleanContent)
 }
 
-// UploadAttachment is Upload that also accepts Word and Excel files. Only AttachDocuments takes those.
+// UploadAttachment is like Upload, but also accepts Word and Excel files. Only AttachDocuments can attach those.
 func (s *Service) UploadAttachment(ctx context.Context, caller model.Caller, from io.Reader) (*model.File, error) {
 	return s.storeUpload(ctx, caller, from, cleanAttachment)
 }
@@ -66,14 +65,13 @@ func (s *Service) storeUpload(ctx context.Context, caller model.Caller, from io.
 	if err != nil {
 		return nil, err
 	}
-	// The row first: bytes that no row names would never be found again, and a
-	// row whose bytes did not come belongs to nothing and is swept. Nobody knows
-	// its id until both are there.
+	// Insert the row first. Content without a row would never be found again, whereas a row without content stays
+	// unattached and is cleaned up. Nobody learns the id until both exist.
 	err = store.Tx(ctx, s.DB, func(tx *gorm.DB) error { return tx.Create(f).Error })
 	if err != nil {
 		return nil, fmt.Errorf("keep an upload: %w", err)
 	}
-	if err := s.checkQuota(ctx, caller); err != nil { // of several at once, each sees the others' rows
+	if err := s.checkQuota(ctx, caller); err != nil { // check again: concurrent uploads see each other's rows here
 		return nil, errors.Join(err, s.giveUp(ctx, f.ID))
 	}
 	if err := s.Place.Put(ctx, f.ID, sealed); err != nil {
@@ -82,8 +80,8 @@ func (s *Service) storeUpload(ctx context.Context, caller model.Caller, from io.
 	return f, nil
 }
 
-// readUpload reads, judges and seals an upload. So many at once, in turn: each
-// takes a core, and several times its size in memory.
+// readUpload reads, validates and encrypts an upload, and returns its row and the encrypted content. It waits in the
+// Drawing queue, because each upload takes a core and several times its size in memory.
 func (s *Service) readUpload(ctx context.Context, caller model.Caller, from io.Reader,
 	clean cleaner) (*model.File, []byte, error) {
 	leave, err := s.Drawing.Enter(ctx, caller.ID)
@@ -100,7 +98,7 @@ func (s *Service) readUpload(ctx context.Context, caller model.Caller, from io.R
 		return nil, nil, err
 	}
 	sum := sm3.New()
-	for piece := range slices.Chunk(kept, 256<<10) { // others are answered between two
+	for piece := range slices.Chunk(kept, 256<<10) { // other requests can run between two chunks
 		_, _ = sum.Write(piece) // never fails
 	}
 	f := &model.File{
@@ -112,17 +110,16 @@ func (s *Service) readUpload(ctx context.Context, caller model.Caller, from io.R
 
 const filesByID = "SELECT * FROM files WHERE id IN ?"
 
-// Attach makes the caller's own uploads belong to a thing, in the transaction
-// that makes the thing; those that belong to it already stay, whoever sent them.
-// It refuses, at a location of the body, what is not there, not theirs, or
-// belongs to another thing.
+// Attach attaches the caller's own uploads to the record about, within the transaction that creates the record. Files
+// already attached to that record stay, whoever uploaded them. It returns a field error at location for a file that
+// does not exist, is not the caller's, or is attached to another record.
 func Attach(tx *gorm.DB, caller model.Caller, about model.About, ids []string, location string) error {
 	return attachUploads(tx, about, ids, location, func(f model.File) bool {
 		return canAttach(f, caller, about) && OfficeExtensions[f.MediaType] == ""
 	})
 }
 
-// AttachDocuments is Attach that also takes Word and Excel files.
+// AttachDocuments is like Attach, but also accepts Word and Excel files.
 func AttachDocuments(tx *gorm.DB, caller model.Caller, about model.About, ids []string, location string) error {
 	return attachUploads(tx, about, ids, location, func(f model.File) bool { return canAttach(f, caller, about) })
 }
@@ -155,13 +152,13 @@ func canAttach(f model.File, caller model.Caller, about model.About) bool {
 	return f.OwnerKind == caller.Kind && f.OwnerID == caller.ID
 }
 
-// DetachBut lets go of a thing's files but for some; they are removed unless
-// they are attached again soon.
+// DetachBut detaches all files from the record about, except those in ids. Detached files are removed unless they are
+// attached again soon.
 func DetachBut(tx *gorm.DB, about model.About, ids []string) error {
 	return Move(tx, about, model.About{}, ids...)
 }
 
-// Move has the files of a thing belong to another, except those that stay.
+// Move reattaches the files of the record from to the record to, except those whose ids are in stay.
 func Move(tx *gorm.DB, from, to model.About, stay ...string) error {
 	err := tx.Exec("UPDATE files SET about_type = ?, about_id = ? WHERE about_type = ? AND about_id = ? AND id NOT IN ?",
 		to.Type, to.ID, from.Type, from.ID, append([]string{""}, stay...)).Error
@@ -171,7 +168,7 @@ func Move(tx *gorm.DB, from, to model.About, stay ...string) error {
 	return nil
 }
 
-// IDs are the files of a thing, in the order in which they came.
+// IDs returns the ids of the files attached to a record, in upload order.
 func (s *Service) IDs(ctx context.Context, about model.About) ([]string, error) {
 	of, err := List(s.DB.Read(ctx), about)
 	ids := make([]string, 0, len(of))
@@ -188,7 +185,7 @@ const (
 	fileOf  = "SELECT * FROM files WHERE id = ? AND about_type = ? AND about_id = ?"
 )
 
-// List lists the files that belong to a thing.
+// List returns the files attached to a record, in upload order.
 func List(db *gorm.DB, about model.About) ([]model.File, error) {
 	var rows []model.File
 	if err := db.Raw(filesOf, about.Type, about.ID).Scan(&rows).Error; err != nil {
@@ -197,8 +194,7 @@ func List(db *gorm.DB, about model.About) ([]model.File, error) {
 	return rows, nil
 }
 
-// IDsOf are the files of some things of one type, by thing, in the order in which
-// they came.
+// IDsOf returns the ids of the files attached to the given records of one type, keyed by record id and in upload order.
 func IDsOf(db *gorm.DB, aboutType string, ids []string) (map[string][]string, error) {
 	byThing := map[string][]string{}
 	rows, err := ListOf(db, aboutType, ids)
@@ -208,7 +204,7 @@ func IDsOf(db *gorm.DB, aboutType string, ids []string) (map[string][]string, er
 	return byThing, err
 }
 
-// ListOf lists the files that belong to any of some things of one type.
+// ListOf returns the files attached to any of the given records of one type, in upload order.
 func ListOf(db *gorm.DB, aboutType string, ids []string) ([]model.File, error) {
 	var rows []model.File
 	if len(ids) == 0 {
@@ -222,7 +218,7 @@ func ListOf(db *gorm.DB, aboutType string, ids []string) ([]model.File, error) {
 	return rows, nil
 }
 
-// AboutOf is what a file belongs to; not found when it belongs to nothing.
+// AboutOf returns the record to which a file is attached. It returns fault.ErrNotFound if the file is not attached.
 func AboutOf(db *gorm.DB, id string) (model.About, error) {
 	about, err := store.One[model.About](db, "file "+id,
 		"SELECT about_type AS type, about_id AS id FROM files WHERE id = ? AND about_type NOT IN ('', ?)", id, discarded)
@@ -241,8 +237,8 @@ func IsPicture(db *gorm.DB, id string) (is bool, err error) {
 	return is, nil
 }
 
-// Content is a file that belongs to a thing, with what it holds. Whoever asks
-// has shown that they may see the thing.
+// Content returns the row and the decrypted content of a file that is attached to the record about. The caller must
+// already have checked that the user may see that record.
 func (s *Service) Content(ctx context.Context, about model.About, id string) (*model.File, []byte, error) {
 	f, err := s.fileOf(ctx, about, id)
 	if err != nil {
@@ -252,7 +248,7 @@ func (s *Service) Content(ctx context.Context, about model.About, id string) (*m
 	return f, kept, err
 }
 
-// ReadOwn is a file that the caller sent themselves, with what it holds.
+// ReadOwn returns the row and the decrypted content of a file that the caller uploaded.
 func (s *Service) ReadOwn(ctx context.Context, caller model.Caller, id string) (*model.File, []byte, error) {
 	f, err := s.findFile(ctx, id, ownFile, id, caller.Kind, caller.ID)
 	if err != nil {
@@ -280,7 +276,7 @@ func (s *Service) findFile(ctx context.Context, id, query string, args ...any) (
 	return &rows[0], nil
 }
 
-// ErrLost says that an upload has its row but no content, as after a restore.
+// ErrLost is returned when an upload has a database row but its content is missing, as can happen after a restore.
 var ErrLost = fault.New(fault.NotFound, "file_lost", "这个文件已丢失，请向提供文件的人索取")
 
 func (s *Service) readContent(ctx context.Context, id string) ([]byte, error) {
@@ -298,8 +294,8 @@ func (s *Service) readContent(ctx context.Context, id string) ([]byte, error) {
 	return []byte(kept), nil
 }
 
-// Find is an upload that belongs to a thing, whichever it is. Whoever asks has
-// shown that they may see the file.
+// Find returns the row of a file that is attached to any record. The caller must already have checked that the user may
+// see the file.
 func (s *Service) Find(ctx context.Context, id string) (*model.File, error) {
 	var rows []model.File
 	if err := s.DB.Read(ctx).Raw("SELECT * FROM files WHERE id = ? AND about_type NOT IN ('', ?)", id,
@@ -312,10 +308,10 @@ func (s *Service) Find(ctx context.Context, id string) (*model.File, error) {
 	return &rows[0], nil
 }
 
-// discarded marks what is to be removed: nothing can be made to own it any more.
+// discarded is the about_type of files that are to be removed. Such a file cannot be attached again.
 const discarded = "(discarded)"
 
-// ListWanted returns the uploads for which IsWanted holds.
+// ListWanted returns all uploads that are not marked for removal.
 func ListWanted(db *gorm.DB) (all []model.File, _ error) {
 	if err := db.Raw("SELECT * FROM files WHERE about_type <> ?", discarded).Scan(&all).Error; err != nil {
 		return nil, fmt.Errorf("list the uploads: %w", err)
@@ -332,7 +328,7 @@ func IsWanted(db *gorm.DB, id string) (is bool, _ error) {
 	return is, nil
 }
 
-// Discard gives up the files of a thing, in the transaction that removes it.
+// Discard marks the files attached to a record for removal. Call it in the transaction that deletes the record.
 func Discard(tx *gorm.DB, about model.About) error {
 	if err := tx.Exec("UPDATE files SET about_type = ? WHERE about_type = ? AND about_id = ?", discarded, about.Type,
 		about.ID).Error; err != nil {
@@ -341,7 +337,7 @@ func Discard(tx *gorm.DB, about model.About) error {
 	return nil
 }
 
-// looseFor is how long an upload may belong to nothing.
+// looseFor is how long an upload may stay unattached before it is removed.
 const looseFor = 48 * time.Hour
 
 const (
@@ -349,8 +345,8 @@ const (
 	discardedFiles = "SELECT id FROM files WHERE about_type = ? ORDER BY created_at LIMIT 200"
 )
 
-// RemoveUnused removes uploads that nobody used or that were given up: the bytes
-// first, so that after a stop halfway the row still says what is to go.
+// RemoveUnused removes uploads that stayed unattached too long or were discarded. It deletes the content before the
+// row, so that an interrupted run can be continued from the remaining rows.
 func (s *Service) RemoveUnused(ctx context.Context) error {
 	before := s.Now().Add(-looseFor)
 	err := store.Tx(ctx, s.DB, func(tx *gorm.DB) error { return tx.Exec(giveUpLoose, discarded, before).Error })
@@ -373,8 +369,10 @@ func (s *Service) RemoveUnused(ctx context.Context) error {
 	return nil
 }
 
-// EraseFile gives files up: nobody can read them any more, and the next sweep removes them.
+// EraseFile is the erasure step that marks files as discarded. Nobody can read them afterwards, and the next clean-up
+// removes them.
 var EraseFile = store.MarkRows("files", "about_type", discarded)
 
-// EraseLink takes files from what they belong to; they are then swept.
+// EraseLink is the erasure step that detaches files from their records. The clean-up of unattached uploads then removes
+// them.
 var EraseLink = store.EmptyColumns("files", "about_type", "about_id")

@@ -18,11 +18,11 @@ import (
 	"gongdi/internal/store"
 )
 
-// Folder keeps uploads as files of one folder, two characters of the id to a
-// sub-folder. Whatever an id holds, nothing outside the folder is touched.
+// Folder stores uploads as files in a local folder, in sub-folders named after the last two characters of the id. No id
+// can reach a path outside the folder.
 type Folder struct {
 	root    *os.Root
-	writing sync.Mutex // one file at a time
+	writing sync.Mutex // allows one write at a time
 }
 
 // OpenFolder opens "file:FOLDER", making it when it is missing.
@@ -41,21 +41,21 @@ func OpenFolder(address string) (*Folder, error) {
 	return &Folder{root: root}, nil
 }
 
-// Close lets the folder go.
+// Close closes the folder's handle.
 func (f *Folder) Close() error { return f.root.Close() }
 
-// Path is where the folder is.
+// Path returns the folder's path.
 func (f *Folder) Path() string { return f.root.Name() }
 
-// Free is the free space of the disk.
+// Free returns the free space of the folder's disk, in bytes.
 func (f *Folder) Free() (uint64, error) { return store.Free(f.root.Name()) }
 
 // PathOf returns where an upload lies in its folder or bucket.
 func PathOf(id string) string {
-	return path.Join(id[max(len(id)-2, 0):], id) // the end is chance, the beginning the time
+	return path.Join(id[max(len(id)-2, 0):], id) // the end of an id is random; its beginning is a timestamp
 }
 
-// HalfSuffix ends the name of a file while it is written.
+// HalfSuffix is appended to a file's name while the file is being written.
 const HalfSuffix = ".half"
 
 // Put writes a file whole or not at all: it is on the disk when Put returns.
@@ -110,11 +110,12 @@ func (f *Folder) syncParent(name string) error {
 	return durable.SyncFolder(filepath.Join(f.Path(), path.Dir(name)))
 }
 
-// syncEvery is how much is written before the disk is waited for. A ballot's
-// commit waits for all that other files have yet to write.
+// syncEvery is the number of bytes written between two syncs of a file. It is small because a ballot's commit has to
+// wait for the pending writes of all other files.
 const syncEvery = 1 << 20
 
-// writeGently leaves the disk to others half of the time, however slow it is.
+// writeGently copies size bytes to file in synced chunks. After each full chunk it sleeps as long as the chunk took,
+// which leaves the disk to other writers half of the time.
 func writeGently(ctx context.Context, file *os.File, content io.Reader, size int64) error {
 	for ; size > 0; size -= syncEvery {
 		begun := time.Now()
@@ -131,7 +132,7 @@ func writeGently(ctx context.Context, file *os.File, content io.Reader, size int
 	return nil
 }
 
-// Get reads a file as it lies there.
+// Get returns a file's stored bytes, without decrypting them.
 func (f *Folder) Get(_ context.Context, id string) ([]byte, error) {
 	content, err := f.root.ReadFile(PathOf(id))
 	if err != nil {
@@ -140,5 +141,5 @@ func (f *Folder) Get(_ context.Context, id string) ([]byte, error) {
 	return content, nil
 }
 
-// Remove removes a file, and the half of one that a stop has left.
+// Remove removes a file, and any partial file that an interrupted write left.
 func (f *Folder) Remove(ctx context.Context, id string) error { return f.RemoveObject(ctx, PathOf(id)) }

@@ -1,15 +1,16 @@
 package files
 
-// Limits of a JPEG beside its pixels. A scan is a few bytes and may touch every
-// pixel: a quarter of a million of them would be decoded for hours. Cameras
-// write one scan, programs for the web some ten.
+// Limits on the structure of a JPEG. A scan takes a few bytes but may touch every pixel, so a quarter of a million
+// scans would take hours to decode. Cameras write one scan, and web tools about ten.
 const (
-	mostScans           = 32
-	mostSegments        = 4_000
-	mostAreaProgressive = 25_000_000 // pixels of a progressive one, which is held whole while it grows
+	mostScans    = 32
+	mostSegments = 4_000
+	// the maximum pixels of a progressive JPEG, which is held whole in memory while decoding
+	mostAreaProgressive = 25_000_000
 )
 
-// checkScans counts scans and segments as the decoder will come upon them.
+// checkScans returns ErrPicture if a JPEG has too many scans or segments, or is progressive and too large. It counts
+// them as the decoder would meet them.
 func checkScans(content []byte) error {
 	scans, segments := 0, 0
 	for at := 2; at+3 < len(content); {
@@ -18,7 +19,7 @@ func checkScans(content []byte) error {
 		case content[at] != 0xff || marker == 0xff:
 			at++
 			continue
-		case marker == 0 || marker >= 0xd0 && marker <= 0xd7: // a byte of pixels, or a restart
+		case marker == 0 || marker >= 0xd0 && marker <= 0xd7: // an escaped data byte, or a restart marker
 			at += 2
 			continue
 		case marker == 0xd9:

@@ -13,10 +13,10 @@ import (
 	"gongdi/model"
 )
 
-// LargestMade bounds a file that the program makes.
+// LargestMade is the maximum size, in bytes, of a file that the program generates, such as an export.
 const LargestMade = 128 << 20
 
-// ErrMadeTooLarge asks for a smaller part.
+// ErrMadeTooLarge is returned when a generated file exceeds LargestMade. It asks the user to export less.
 var ErrMadeTooLarge = fault.New(fault.TooLarge, "export_too_large", "导出的文件太大，请缩小范围")
 
 // NewFile is a file that the program makes for a member of staff.
@@ -27,8 +27,7 @@ type NewFile struct {
 	Content   []byte
 }
 
-// Store keeps a file that the program has made, sealed as uploads are. It belongs to its
-// thing at once.
+// Store encrypts and stores a file that the program has generated, and attaches it to the record m.About at once.
 func (s *Service) Store(ctx context.Context, m NewFile) (*model.File, error) {
 	kept := m.Content
 	if len(kept) > LargestMade {
@@ -47,7 +46,7 @@ func (s *Service) Store(ctx context.Context, m NewFile) (*model.File, error) {
 	return f, s.Place.Put(ctx, f.ID, []byte(s.Vault.Seal(content, string(kept))))
 }
 
-// DiscardWhere gives up the files of a type of thing that meet a condition.
+// DiscardWhere marks for removal the files that are attached to records of aboutType and match an SQL condition.
 func DiscardWhere(tx *gorm.DB, aboutType, condition string) error {
 	err := tx.Exec("UPDATE files SET about_type = ? WHERE about_type = ? AND "+condition, discarded, aboutType).Error
 	if err != nil {

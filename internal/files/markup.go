@@ -8,11 +8,12 @@ import (
 	"unicode/utf8"
 )
 
-// mostDecodedBytes bounds the links, fields and comments of one package. Only those go
-// through encoding/xml, which needs a second for 8 MB.
+// mostDecodedBytes limits the bytes of links, fields and comments in one Word or Excel file. Only those go through
+// encoding/xml, which needs a second for 8 MB.
 const mostDecodedBytes = 2 << 20
 
-// markupChecker looks for active content in the XML parts of one package.
+// markupChecker looks for active content, such as macros and external links, in the XML parts of one Word or Excel
+// file.
 type markupChecker struct {
 	room    uint64 // bytes that may still be unpacked
 	decoded int
@@ -32,8 +33,8 @@ func (m *markupChecker) readPart(part io.Reader, size uint64) error {
 	return m.checkMarkup(content.Bytes())
 }
 
-// checkMarkup goes from one < to the next. Outside comments, CDATA and processing instructions
-// each begins a tag, and a tag's name cannot be escaped.
+// checkMarkup scans an XML part for active content, jumping from one < to the next. This is safe because outside
+// comments, CDATA and processing instructions each < begins a tag, and a tag's name cannot be escaped.
 func (m *markupChecker) checkMarkup(content []byte) error {
 	isCutOff := bytes.LastIndexByte(content, '<') > bytes.LastIndexByte(content, '>')
 	if isCutOff || !utf8.Valid(content) || bytes.IndexByte(content, 0) >= 0 { // UTF-16 would hide the names
@@ -56,7 +57,8 @@ func (m *markupChecker) checkMarkup(content []byte) error {
 	return nil
 }
 
-// needsDecoding reports whether what follows a < may matter, or is no ordinary tag.
+// needsDecoding reports whether the XML after a < must be parsed: it is an element that may be active content, or not
+// an ordinary tag.
 func needsDecoding(tag []byte) bool {
 	start := 0
 	for i, c := range tag {
@@ -73,7 +75,8 @@ func needsDecoding(tag []byte) bool {
 	return true
 }
 
-// decodeTag checks the token at the start of content, and a field code that follows. It returns their length.
+// decodeTag checks the XML token at the start of content, and any Word field code that follows it. It returns the
+// number of bytes consumed.
 func (m *markupChecker) decodeTag(content []byte) (int, error) {
 	room := mostDecodedBytes - m.decoded
 	decoder := xml.NewDecoder(bytes.NewReader(content[:min(len(content), room+1)]))

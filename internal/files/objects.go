@@ -14,16 +14,16 @@ import (
 	"github.com/minio/minio-go/v7"
 )
 
-// Objects is a folder or a bucket as streams under slash-separated names.
+// Objects gives streaming access to a folder or an S3 bucket, by slash-separated object names.
 type Objects interface {
-	// ListObjects returns the size of each object in a directory ("." for the top), and with deep of
-	// those below it, by full name. A directory that does not exist is empty.
+	// ListObjects returns the size of each object in a directory ("." for the top), keyed by full name. If deep is true,
+	// it includes subdirectories. A directory that does not exist is empty.
 	ListObjects(ctx context.Context, dir string, deep bool) (map[string]int64, error)
-	// OpenObject returns fs.ErrNotExist for an unknown name.
+	// OpenObject opens an object for reading. It returns fs.ErrNotExist for an unknown name.
 	OpenObject(ctx context.Context, name string) (io.ReadCloser, error)
 	// WriteObject stores an object durably, whole or not at all.
 	WriteObject(ctx context.Context, name string, content io.Reader, size int64) error
-	// RemoveObject succeeds for an unknown name too.
+	// RemoveObject deletes an object. An unknown name is not an error.
 	RemoveObject(ctx context.Context, name string) error
 }
 
@@ -78,7 +78,7 @@ func (b *bucket) ListObjects(ctx context.Context, dir string, deep bool) (map[st
 	defer cancel()
 	prefix := strings.TrimPrefix(path.Join(b.prefix, dir)+"/", "./")
 	sizes := map[string]int64{}
-	// Every service has the first version of the listing.
+	// Every S3 provider supports version 1 of the listing API.
 	options := minio.ListObjectsOptions{Prefix: prefix, Recursive: deep, UseV1: true}
 	for object := range b.client.ListObjectsIter(ctx, b.name, options) {
 		if object.Err != nil {
@@ -101,8 +101,8 @@ func (b *bucket) OpenObject(ctx context.Context, name string) (io.ReadCloser, er
 }
 
 const (
-	partSize    = 16 << 20 // of a multipart upload; with 10,000 parts an object may have 156 GiB
-	slowestLine = 32 << 10 // bytes a second
+	partSize    = 16 << 20 // bytes per part of a multipart upload; 10,000 parts allow 156 GiB
+	slowestLine = 32 << 10 // the slowest upload speed that the timeout allows for, in bytes a second
 )
 
 func (b *bucket) WriteObject(ctx context.Context, name string, content io.Reader, size int64) error {

@@ -17,7 +17,7 @@ import (
 	"gongdi/internal/fault"
 )
 
-// What is refused of a Word or Excel file.
+// Errors for rejected Word and Excel files.
 var (
 	ErrOfficeActive = fault.New(fault.Invalid, "document_active",
 		"文件含有宏、嵌入对象或外部引用，请删除这些内容，或另存为 PDF 后上传")
@@ -33,13 +33,13 @@ const (
 	TypeXLSX = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
 )
 
-// OfficeExtensions maps those media types to their file extensions.
+// OfficeExtensions maps the media types of Word and Excel files to their file extensions.
 var OfficeExtensions = map[string]string{TypeDOCX: "docx", TypeXLSX: "xlsx"}
 
 const (
 	mostOfficeParts = 2000
-	mostOfficeBytes = 64 << 20 // of all parts, unpacked
-	longestPartName = 255      // and content type
+	mostOfficeBytes = 64 << 20 // the maximum unpacked size of all parts together
+	longestPartName = 255      // the maximum length of a part's name, and of its content type
 	zipMarker       = "PK\x03\x04"
 
 	// Markup may unpack to freeMarkupBytes, plus mostMarkupRatio times the file's size.
@@ -48,14 +48,14 @@ const (
 )
 
 var (
-	// activeType matches the content type or relationship of code, or of a file inside the file.
+	// activeType matches the content types and relationship types of macros, other code and embedded files.
 	activeType = regexp.MustCompile(`(?i)macro|vba|activex|oleobject|jde|/(package|control|afchunk|connections)$`)
-	// localTarget is a path on the writer's own PC, such as Word stores for its template.
+	// localTarget matches a path on the author's own PC, such as Word stores for its template.
 	localTarget = regexp.MustCompile(`^((file:///)?[A-Za-z]:[\\/])?[^:\\/%\s][^:]*$`)
 	activeField = regexp.MustCompile(`(?im)^[\s"]*(DDE|DDEAUTO|INCLUDETEXT|LINK)\b`)
 )
 
-// cleanAttachment is cleanContent that also accepts .docx and .xlsx without active content.
+// cleanAttachment is like cleanContent, but also accepts .docx and .xlsx files without active content such as macros.
 func cleanAttachment(ctx context.Context, content []byte) (mediaType string, kept []byte, err error) {
 	if len(content) <= Largest && bytes.HasPrefix(content, []byte(zipMarker)) {
 		mediaType, err = checkOffice(content)
@@ -95,7 +95,8 @@ func checkOffice(content []byte) (string, error) {
 	return mediaType, nil
 }
 
-// openPackage bounds the declared sizes; archive/zip fails on a part that exceeds its own.
+// openPackage opens a Word or Excel file as a zip archive, and rejects it if its parts are too many or their declared
+// sizes too large. archive/zip itself fails on a part that exceeds its declared size.
 func openPackage(content []byte) (*zip.Reader, error) {
 	archive, err := zip.NewReader(bytes.NewReader(content), int64(len(content)))
 	if err != nil {
@@ -121,7 +122,7 @@ func readContentTypes(archive *zip.Reader) (map[string]string, error) {
 	if err != nil {
 		return nil, errOfficeType
 	}
-	defer func() { _ = part.Close() }() // only read
+	defer func() { _ = part.Close() }() // opened only for reading
 	var list struct {
 		Entries []struct {
 			PartName    string `xml:",attr"`
@@ -153,7 +154,7 @@ func checkPart(part *zip.File, name, partType string, markup *markupChecker) err
 	if err != nil {
 		return errOfficeDamaged
 	}
-	defer func() { _ = opened.Close() }() // only read
+	defer func() { _ = opened.Close() }() // opened only for reading
 	content := bufio.NewReader(opened)
 	head, err := content.Peek(4)
 	switch {
@@ -171,7 +172,8 @@ func checkPart(part *zip.File, name, partType string, markup *markupChecker) err
 	return nil
 }
 
-// isCheckedElement lists the elements of isActiveElement, and those of fields.
+// isCheckedElement reports whether an XML element must be parsed: it is one that isActiveElement examines, or part of a
+// Word field.
 func isCheckedElement(name []byte) bool {
 	switch string(name) {
 	case "macrosheet", "ddeLink", "oleLink", "oleObject", "OLEObject", "altChunk", "fldSimple", "Relationship",

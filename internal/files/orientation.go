@@ -6,8 +6,7 @@ import (
 	"image/color"
 )
 
-// readOrientation reads from a JPEG how the camera was held, 1 to 8 as EXIF
-// numbers it; 1 when it does not say.
+// readOrientation returns a JPEG's EXIF orientation, from 1 to 8. It returns 1 (upright) if there is none.
 func readOrientation(jpeg []byte) int {
 	for at := 2; at+4 <= len(jpeg) && jpeg[at] == 0xff; {
 		marker, size := jpeg[at+1], int(binary.BigEndian.Uint16(jpeg[at+2:]))
@@ -49,7 +48,7 @@ func readTIFFOrientation(tiff []byte) int {
 	return 1
 }
 
-// turnUpright shows a picture as it was seen.
+// turnUpright returns the picture rotated or mirrored according to the EXIF orientation held.
 func turnUpright(i image.Image, held int) image.Image {
 	if held == 1 {
 		return i
@@ -57,13 +56,13 @@ func turnUpright(i image.Image, held int) image.Image {
 	return turnedPicture{i, held}
 }
 
-// turnedPicture is a picture that is looked at another way; no pixel is copied.
+// turnedPicture is a rotated or mirrored view of an image. No pixels are copied.
 type turnedPicture struct {
 	image.Image
 	held int
 }
 
-// Bounds are those of the picture as seen.
+// Bounds returns the bounds of the rotated picture.
 func (t turnedPicture) Bounds() image.Rectangle {
 	b := t.Image.Bounds()
 	if t.held >= 5 {
@@ -72,7 +71,7 @@ func (t turnedPicture) Bounds() image.Rectangle {
 	return image.Rect(0, 0, b.Dx(), b.Dy())
 }
 
-// At is the pixel that is seen at a place.
+// At returns the colour of the pixel at (x, y) in the rotated picture.
 func (t turnedPicture) At(x, y int) color.Color {
 	b := t.Image.Bounds()
 	right, bottom := b.Dx()-1, b.Dy()-1

@@ -17,14 +17,13 @@ var activeNames = []string{
 }
 
 const (
-	longestActive = 13       // characters of the longest of them
-	mostUnpacked  = 64 << 20 // bytes of all object streams of a file
-	mostWords     = 10_000   // of a stream's dictionary
+	longestActive = 13       // the length of the longest of activeNames
+	mostUnpacked  = 64 << 20 // the maximum unpacked bytes of all object streams in a file
+	mostWords     = 10_000   // the maximum number of tokens in a stream's dictionary
 )
 
-// checkPDF refuses a PDF that does something when it is opened, or that nobody
-// without a password can check. It reads names as a reader does: written with
-// #xx, and in compressed object streams too.
+// checkPDF rejects a PDF that has active content, or that is encrypted and so cannot be checked. It finds names as a
+// PDF reader would: also when they are escaped with #xx or lie in compressed object streams.
 func checkPDF(content []byte) error {
 	if !bytes.HasPrefix(content, []byte(pdfMarker)) || !bytes.Contains(content, []byte("%%EOF")) {
 		return ErrDamaged
@@ -32,10 +31,10 @@ func checkPDF(content []byte) error {
 	if holdsActive(content) {
 		return ErrActive
 	}
-	// Where "obj" stands without an object the words after it may be read again
-	// and again; a sound file's are read twice at most.
+	// Limit the parsing work. If "obj" occurs without an object, the tokens after it may be read many times. In a valid
+	// file they are read at most twice.
 	budget := 4*len(content) + 1<<16
-	unpacked := min(mostUnpacked, 4<<20+50*int64(len(content))) // a small file gets little work
+	unpacked := min(mostUnpacked, 4<<20+50*int64(len(content))) // a small file may unpack to only a little
 	for at := 0; ; {
 		next := bytes.Index(content[at:], []byte("obj"))
 		if next < 0 {
@@ -55,7 +54,7 @@ func checkPDF(content []byte) error {
 		}
 		switch packed, known := compressionOf(dictionary); {
 		case !known:
-			return ErrActive // no writer of documents packs objects so
+			return ErrActive // no normal PDF writer compresses objects this way
 		case packed:
 			active, err := inflateStream(content[words.afterLine():], &unpacked)
 			if err != nil {
@@ -68,8 +67,8 @@ func checkPDF(content []byte) error {
 	}
 }
 
-// compressionOf tells whether an object stream is compressed, and whether in the one
-// way that is read here.
+// compressionOf inspects an object stream's dictionary. packed reports whether the stream is compressed, and known
+// whether its encoding is supported here: none, or plain FlateDecode.
 func compressionOf(dictionary []string) (packed, known bool) {
 	filters := 0
 	for i, word := range dictionary {
@@ -101,11 +100,11 @@ func inflateStream(from []byte, left *int64) (active bool, err error) {
 	if err != nil && len(objects) == 0 {
 		return false, ErrDamaged
 	}
-	return holdsActive(objects), nil // a reader shows what comes before a tear
+	return holdsActive(objects), nil // a PDF reader still uses the part before the damage
 }
 
-// holdsActive looks for the names wherever they stand: what is no name to a
-// careful reader may be one to another.
+// holdsActive reports whether any of activeNames occurs anywhere in content. It ignores the syntax, because a lax PDF
+// reader may see a name where a strict one does not.
 func holdsActive(content []byte) bool {
 	for {
 		at := bytes.IndexByte(content, '/')
@@ -119,7 +118,8 @@ func holdsActive(content []byte) bool {
 	}
 }
 
-// pdfName is the name that begins here, as far as it could be an active one.
+// pdfName decodes the PDF name at the start of from, with its #xx escapes. It reads only enough characters to compare
+// the name with activeNames.
 func pdfName(from []byte) string {
 	var name [longestActive + 1]byte
 	n := 0
@@ -137,14 +137,14 @@ func pdfName(from []byte) string {
 
 func endsWord(b byte) bool { return strings.IndexByte("\x00\t\n\f\r ()<>[]{}/%", b) >= 0 }
 
-// pdfWords reads the words of a PDF's syntax, one after another.
+// pdfWords is a tokenizer for PDF syntax.
 type pdfWords struct {
 	content []byte
 	at      int
 }
 
-// dictionary reads a dictionary that begins here, with all within it, and
-// whether a stream follows.
+// dictionary reads the dictionary at the current position, with any nested ones. It returns the tokens, and whether a
+// stream follows.
 func (w *pdfWords) dictionary() (words []string, isStream bool) {
 	if w.next() != "<<" {
 		return nil, false
@@ -166,7 +166,7 @@ func (w *pdfWords) dictionary() (words []string, isStream bool) {
 	return words, w.next() == "stream"
 }
 
-// afterLine is where the line that was read to ends.
+// afterLine returns the offset just after the line break at the current position.
 func (w *pdfWords) afterLine() int {
 	at := w.at
 	if at < len(w.content) && w.content[at] == '\r' {
@@ -178,8 +178,8 @@ func (w *pdfWords) afterLine() int {
 	return at
 }
 
-// next is the next word: a mark, a name with its slash, "()" for any text, or
-// what stands between; empty at the end.
+// next returns the next token: a delimiter, a name with its slash, "()" for any string, or a keyword or number. It
+// returns "" at the end.
 func (w *pdfWords) next() string {
 	w.skipBlanks()
 	if w.at >= len(w.content) {
@@ -200,7 +200,7 @@ func (w *pdfWords) next() string {
 			w.at++
 			return string([]byte{c, c})
 		}
-		if c == '<' { // a text in hexadecimal
+		if c == '<' { // a hexadecimal string
 			for w.at < len(w.content) && w.content[w.at-1] != '>' {
 				w.at++
 			}

@@ -6,29 +6,28 @@ import (
 	"strings"
 )
 
-// ErrAddress says that GONGDI_FILES names no store that is served.
+// ErrAddress is returned when a storage address, such as GONGDI_FILES, is neither a folder nor an S3 bucket.
 var ErrAddress = errors.New("files address must be file:FOLDER or s3://BUCKET/PREFIX?endpoint=https://HOST")
 
-// Storage keeps uploads by their ids, sealed: a folder, or a bucket.
+// Storage stores encrypted uploads by id, in a folder or an S3 bucket.
 type Storage interface {
 	Objects
-	// Get is a file as it lies there, sealed; fs.ErrNotExist when it is not there.
+	// Get returns a file's stored, still encrypted bytes. It returns fs.ErrNotExist if the file is missing.
 	Get(ctx context.Context, id string) ([]byte, error)
-	// Put keeps a file whole or not at all, in the place of one with its id. It
-	// is kept for good when Put returns.
+	// Put stores a file atomically, replacing any file with the same id. The file is durable when Put returns.
 	Put(ctx context.Context, id string, content []byte) error
-	// Remove forgets a file; one that is not there is no error.
+	// Remove deletes a file. A missing file is not an error.
 	Remove(ctx context.Context, id string) error
-	// Free is how many bytes can still be kept.
+	// Free returns how many more bytes can be stored.
 	Free() (uint64, error)
 	Close() error
 }
 
-// Keys open a bucket; a folder needs none.
+// Keys are the access key and secret key of an S3 bucket. A folder needs none.
 type Keys struct{ Access, Secret string }
 
-// Open opens what an address names: "file:FOLDER", made when it is missing, or
-// "s3://BUCKET/PREFIX?endpoint=https://HOST&region=REGION", which must be there.
+// Open opens the storage at an address: "file:FOLDER", which is created if it is missing, or
+// "s3://BUCKET/PREFIX?endpoint=https://HOST&region=REGION", which must exist.
 func Open(ctx context.Context, address string, keys Keys) (Storage, error) {
 	if strings.HasPrefix(address, "s3:") {
 		b, err := openBucket(ctx, address, keys, nil)

@@ -12,22 +12,21 @@ import (
 	"gongdi/model"
 )
 
-// What keeps uploads from filling the disk.
+// Errors that keep uploads from filling the disk.
 var (
 	ErrQuota  = fault.New(fault.TooMany, "upload_quota", "您最近上传的文件太多。请先提交已经上传的，或者两天后再传").After(time.Hour)
 	ErrNoRoom = fault.New(fault.Unavailable, "storage_low", "服务器空间不足，暂时不能上传文件或导出大文件；投票和其他操作不受影响").After(10 * time.Minute)
 )
 
-// Of what somebody sent within two days so much may belong to nothing, and a
-// resident may send so much in all.
+// Quotas on one user's uploads of the last two days: the number and bytes of unattached files, and for a resident the
+// bytes of all files.
 const (
 	mostLooseFiles = 200
-	mostLoose      = 220 << 20 // sealed they take a third more: under 300 MiB of the disk
+	mostLoose      = 220 << 20 // encryption adds a third, which stays under 300 MiB of disk
 	mostOfResident = 1 << 30
 )
 
-// Reserve is the free space, in bytes, below which no uploads are taken:
-// ballots need it more.
+// Reserve is the free disk space, in bytes, below which uploads are rejected, so that ballots can still be stored.
 const Reserve = 1 << 30
 
 const sentLately = `SELECT COUNT(CASE WHEN about_type = '' THEN 1 END) AS loose_files,
@@ -47,7 +46,7 @@ func (s *Service) checkQuota(ctx context.Context, caller model.Caller) error {
 	return nil
 }
 
-// CheckRoom is ErrNoRoom below the reserve.
+// CheckRoom returns ErrNoRoom if the file storage has less than Reserve bytes free.
 func (s *Service) CheckRoom() error {
 	free, err := s.Place.Free()
 	if err != nil {
@@ -59,7 +58,7 @@ func (s *Service) CheckRoom() error {
 	return nil
 }
 
-// giveUp has an upload swept that nobody will ask for.
+// giveUp marks an upload as discarded, so that the next clean-up removes it.
 func (s *Service) giveUp(ctx context.Context, id string) error {
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 		return tx.Exec("UPDATE files SET about_type = ? WHERE id = ?", discarded, id).Error

@@ -17,7 +17,7 @@ import (
 	"gongdi/model"
 )
 
-// ErrNoThumbnail says that a file is no picture.
+// ErrNoThumbnail is returned when a thumbnail is requested for a file that is not a picture.
 var ErrNoThumbnail = fault.New(fault.Invalid, "no_thumbnail", "只有图片有缩略图")
 
 const (
@@ -27,9 +27,8 @@ const (
 
 func thumbID(id string) string { return "t-" + id }
 
-// Thumbnail is Content for a list of pictures: a small JPEG. It is drawn when
-// somebody first asks and kept beside the picture; one that cannot be read is
-// drawn anew.
+// Thumbnail returns a small JPEG of a picture that is attached to the record about. The thumbnail is generated on the
+// first request and stored beside the picture; an unreadable one is generated again.
 func (s *Service) Thumbnail(ctx context.Context, about model.About, id string) (*model.File, []byte, error) {
 	f, err := s.fileOf(ctx, about, id)
 	if err != nil {
@@ -78,8 +77,8 @@ func (s *Service) drawThumbnail(ctx context.Context, f *model.File) ([]byte, err
 	return out.Bytes(), nil
 }
 
-// shrinkPicture is a picture that fits the side, on white where it is transparent; a
-// small one keeps its size.
+// shrinkPicture scales a picture down so that its longer side is at most thumbSide, and makes transparent areas white.
+// A smaller picture keeps its size.
 func shrinkPicture(i image.Image) image.Image {
 	w, h := i.Bounds().Dx(), i.Bounds().Dy()
 	if longer := max(w, h); longer > thumbSide {

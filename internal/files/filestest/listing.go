@@ -9,7 +9,7 @@ import (
 	"strings"
 )
 
-// listPage is small, so that a client has to follow the marker.
+// listPage is the number of objects in one page of a listing. It is small, so that a client has to fetch several pages.
 const listPage = 50
 
 func (s *Shelf) listObjects(w http.ResponseWriter, query url.Values) {
@@ -32,5 +32,5 @@ func (s *Shelf) listObjects(w http.ResponseWriter, query url.Values) {
 		}
 		page.Contents = append(page.Contents, object{key, len(s.Objects[key])})
 	}
-	_ = xml.NewEncoder(w).Encode(page) // the client reports a broken answer
+	_ = xml.NewEncoder(w).Encode(page) // the client reports a broken response
 }

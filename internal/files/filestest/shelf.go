@@ -1,4 +1,4 @@
-// Package filestest plays a bucket for tests of what keeps files in one.
+// Package filestest provides a fake S3 bucket for tests of code that stores files.
 package filestest
 
 import (
@@ -11,21 +11,22 @@ import (
 	"time"
 )
 
-// Shelf is as much of an S3 server as a bucket of uploads asks of one.
+// Shelf is a fake in-memory S3 server. It implements only the requests that the file storage uses.
 type Shelf struct {
 	mu      sync.Mutex
 	Objects map[string][]byte
-	Down    bool // refuses every call
+	Down    bool // if true, every request is rejected
 	// ReadOnly refuses writes. HostStyle refuses requests that name the bucket in the path, as COS and OBS do.
 	ReadOnly, HostStyle bool
-	// Domain is the bucket's custom domain. With one, other hosts are refused, as for a newer account of OSS.
+	// Domain is the bucket's custom domain. If it is set, requests to other hosts are rejected, as they are for newer
+	// Alibaba OSS accounts.
 	Domain string
-	// Prefix limits the keys to what lies below it, and refuses calls on the bucket as a whole.
+	// Prefix restricts access to the object keys below it. Requests on the bucket as a whole are then rejected.
 	Prefix string
-	parts  map[string][]byte // of the multipart upload, by number
+	parts  map[string][]byte // the parts of the current multipart upload, by part number
 }
 
-// ServeHTTP answers for the bucket "uploads", to whoever signs with the keys "access" and "secret".
+// ServeHTTP serves the bucket "uploads" to requests that are signed with the keys "access" and "secret".
 func (s *Shelf) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -82,7 +83,7 @@ func writeRefusal(w http.ResponseWriter, status int, code string) {
 	_, _ = fmt.Fprintf(w, "<Error><Code>%s</Code></Error>", code)
 }
 
-// Names are what lies on the shelf, in any order.
+// Names returns the keys of all stored objects, in no particular order.
 func (s *Shelf) Names() (out []string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
