@@ -5,24 +5,23 @@ import (
 	"time"
 )
 
-// busy is the platform's «system error»: nothing was done, ask again.
+// busy is WeChat's errcode for «system error»: nothing was done, and the request may be retried.
 const busy = -1
 
 const retries = 2
 
-// A send is one call of the SDK. It may be made more than once.
+// send makes one request through the WeChat SDK. It may be called more than once.
 type send func(ctx context.Context) error
 
-// callWithoutToken makes a call that needs no access token.
+// callWithoutToken makes a WeChat request that needs no access token.
 func (c *Client) callWithoutToken(ctx context.Context, api string, call send) error {
 	ctx, cancel := context.WithTimeout(ctx, c.timeout)
 	defer cancel()
 	return c.callWithRetry(ctx, api, "", call)
 }
 
-// withToken makes a call with an access token. One that the platform no longer
-// knows is replaced and the call made once more: it was refused before
-// anything was done, so that a single-use code is still good.
+// withToken makes a WeChat request with an access token. If WeChat rejects the token, it gets a new one and retries
+// once. That is safe even with a single-use code, because a rejected request has no effect.
 func (c *Client) withToken(ctx context.Context, api string, call send) error {
 	ctx, cancel := context.WithTimeout(ctx, c.timeout)
 	defer cancel()
@@ -43,8 +42,8 @@ func tokenRefused(code int64) bool {
 	return code == 40001 || code == 40014 || code == 42001
 }
 
-// callWithRetry makes a call and, while the platform is busy, makes it again. Any
-// other failure may have used up a code, and stands.
+// callWithRetry makes a WeChat request, and retries it a few times while WeChat reports that it is busy. Other failures
+// are not retried, because they may have used up a single-use code.
 func (c *Client) callWithRetry(ctx context.Context, api, token string, call send) error {
 	if !c.ready {
 		return &failure{api: api, reason: "no mini-program is configured"}

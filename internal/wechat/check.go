@@ -5,8 +5,8 @@ import (
 	"time"
 )
 
-// CheckConnection reports whether WeChat gives an access token for the client's AppID and secret.
-// A token that is still valid counts, so that checking costs none of the day's quota.
+// CheckConnection returns an error unless WeChat issues an access token for the client's AppID and secret. A cached
+// token that is still valid counts, so that checking uses none of the daily quota.
 func (c *Client) CheckConnection(ctx context.Context) error {
 	if !c.ready {
 		return ErrUnavailable
@@ -15,7 +15,8 @@ func (c *Client) CheckConnection(ctx context.Context) error {
 	return err
 }
 
-// accountRefusal is an errcode that only the office can mend: its AppID, secret, address, rights or quota.
+// accountRefusal records a WeChat error that only the account's administrator can fix, such as a wrong AppID, secret or
+// IP address, a missing permission or an exhausted quota.
 type accountRefusal struct {
 	err error
 	at  time.Time

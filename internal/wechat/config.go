@@ -17,38 +17,35 @@ import (
 
 const (
 	platform        = "https://api.weixin.qq.com"
-	callTimeout     = 10 * time.Second       // a call, its retries included
-	firstRetryPause = 200 * time.Millisecond // before the first retry; twice that before the second
+	callTimeout     = 10 * time.Second       // the default timeout of one request, including retries
+	firstRetryPause = 200 * time.Millisecond // the default wait before the first retry; doubled for the second
 )
 
-// Config is the mini-program as the platform knows it, and how long to wait
-// for the platform.
+// Config holds the credentials of a WeChat mini-program or official account, and the client's timeouts.
 type Config struct {
-	// AppID and Secret are the mini-program's. Without them every call answers
-	// ErrUnavailable: an office may run without the mini-program.
+	// AppID and Secret are the account's credentials. Without them every request returns ErrUnavailable, because an office
+	// may run without a mini-program.
 	AppID, Secret string
-	// Token and AESKey are for what the platform pushes to the office.
+	// Token and AESKey verify and decrypt the messages that WeChat pushes to the server.
 	Token, AESKey string
-	// BaseURL is the platform's address: empty for the real one, otherwise
-	// that of a stand-in.
+	// BaseURL is the address of a stand-in for WeChat's API. If it is empty, the real API is used.
 	BaseURL string
-	// Trial has messages open the trial version (体验版), while there is no released one.
+	// Trial makes subscribe messages open the mini-program's trial version (体验版), for as long as there is no released
+	// version.
 	Trial bool
 	// Timeout bounds one call with its retries; zero is ten seconds.
 	Timeout time.Duration
-	// Pause is waited before a busy platform is asked again, doubled for the
-	// second time; zero is a fifth of a second.
+	// Pause is the wait before retrying when WeChat is busy, doubled for the second retry. Zero means a fifth of a second.
 	Pause time.Duration
-	// Transport carries the calls; nil is a connection pool of the client's own.
+	// Transport sends the HTTP requests. If it is nil, the client uses its own connection pool.
 	Transport http.RoundTripper
-	// Log hears why the platform was of no help; nil is slog's default.
+	// Log receives the reasons for failed WeChat requests. If it is nil, slog's default is used.
 	Log *slog.Logger
 	// Now reads the clock; nil is time.Now.
 	Now func() time.Time
 }
 
-// New makes a client; it calls nobody yet. Clients with different addresses
-// may live side by side.
+// New returns a WeChat client without making any request. Clients with different base URLs can be used side by side.
 func New(cfg Config) (*Client, error) {
 	line, err := newRoute(cfg.BaseURL, cfg.Transport)
 	if err != nil {
@@ -62,7 +59,7 @@ func New(cfg Config) (*Client, error) {
 		pause:   orElse(cfg.Pause, firstRetryPause),
 		log:     cfg.Log,
 		trial:   cfg.Trial,
-		// The SDK puts both into the login's address as they are.
+		// The SDK puts the AppID and secret into the login URL without escaping them.
 		auth: auth.NewAuth(&mpcontext.Context{
 			Config: &config.Config{
 				AppID:     url.QueryEscape(cfg.AppID),
@@ -87,8 +84,8 @@ func New(cfg Config) (*Client, error) {
 	return c, nil
 }
 
-// stableToken is the call for an access token. The SDK insists on a cache,
-// which this call never touches.
+// stableToken returns the function that fetches a stable access token from WeChat. The SDK requires a cache, which that
+// function never uses.
 func (c *Client) stableToken(appID, secret string) (fetchToken, error) {
 	handle := credential.NewStableAccessToken(appID, secret, "", cache.NewMemory())
 	sdk, ok := handle.(*credential.StableAccessToken)

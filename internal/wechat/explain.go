@@ -5,7 +5,7 @@ import (
 	"errors"
 )
 
-// accountCodes are the refusals that only the account's administrator can mend.
+// accountCodes maps the WeChat errcodes that only the account's administrator can fix to Chinese explanations.
 var accountCodes = map[int64]string{
 	40013:   "开发者 ID 有误，请在微信后台核对",
 	40125:   "密钥有误或已重置，请在微信后台核对",
@@ -23,7 +23,7 @@ var accountCodes = map[int64]string{
 	1400001: "手机号验证的额度已用完，请在微信后台购买",
 }
 
-// noteCodes are the refusals of a subscribe message that a retry does not mend.
+// noteCodes maps the WeChat errcodes that permanently reject a subscribe message to Chinese explanations.
 var noteCodes = map[int64]string{
 	40003: "收件人不是这个小程序的用户",
 	40037: "消息模板不存在，请核对模板 ID",
@@ -34,7 +34,8 @@ var noteCodes = map[int64]string{
 	47003: "内容与消息模板的字段不符，请核对模板配置",
 }
 
-// Explain says in the office's language what an errcode means and what to do. It is empty for an unknown one.
+// Explain returns a Chinese explanation of a WeChat errcode for staff, with what to do about it. It returns "" for an
+// unknown code.
 func Explain(code int64) string { return cmp.Or(accountCodes[code], noteCodes[code]) }
 
 // RefusedAddress returns this server's address as WeChat sees it, if that is why a call failed.

@@ -16,17 +16,16 @@ import (
 	"gongdi/internal/fault"
 )
 
-// failure is why a call was of no use, in words that hold nothing secret: the
-// platform's number and reference, or a reason from a fixed list. The text of
-// the SDK, of the transport and of the platform is dropped, since it repeats
-// addresses with their secrets and pieces of answers.
+// failure is the error of a WeChat request, free of secrets: it holds WeChat's errcode and request id, or a reason from
+// a fixed list. The error texts of the SDK, the transport and WeChat are dropped, because they quote URLs with secrets
+// and parts of responses.
 type failure struct {
 	api     string
-	code    int64  // the platform's errcode; 0 when there was none
-	rid     string // the platform's reference for its support desk
-	address string // of this server, where the platform refuses that
+	code    int64  // WeChat's errcode; 0 if there was none
+	rid     string // WeChat's request id, for its support staff
+	address string // this server's IP address, if WeChat rejects it
 	reason  string
-	cause   error // only the context's own errors
+	cause   error // context.Canceled, context.DeadlineExceeded or nil
 }
 
 func (f *failure) Error() string {
@@ -48,7 +47,7 @@ func (f *failure) Error() string {
 
 func (f *failure) Unwrap() error { return f.cause }
 
-// adviceByCode say what whoever runs the office can do about a code.
+// adviceByCode maps WeChat errcodes to English explanations for the server's operator.
 var adviceByCode = map[int64]string{
 	busy:    "the platform is busy",
 	40013:   "the appid is not the platform's",
@@ -68,7 +67,7 @@ var requestIDPattern = regexp.MustCompile(`rid: ?([0-9a-f]{8}-[0-9a-f]{8}-[0-9a-
 
 var refusedAddressPattern = regexp.MustCompile(`invalid ip ([0-9A-Fa-f.:]+)`)
 
-// scrubError keeps of an error what may be logged and returned; nil stays nil.
+// scrubError converts err to a failure that is safe to log and return. A nil error stays nil.
 func scrubError(api string, err error) error {
 	var known *failure
 	var refused *util.CommonError
@@ -94,7 +93,7 @@ func scrubError(api string, err error) error {
 	return &failure{api: api, reason: networkFault(err)}
 }
 
-// networkFault names what went wrong on the line.
+// networkFault returns a fixed description of a transport error, free of secrets.
 func networkFault(err error) string {
 	var status statusError
 	var line *net.OpError
@@ -120,7 +119,7 @@ func networkFault(err error) string {
 	return "the answer cannot be read"
 }
 
-// codeOf is the platform's errcode, 0 when there is none.
+// codeOf returns the WeChat errcode in err, or 0 if there is none.
 func codeOf(err error) int64 {
 	var f *failure
 	if errors.As(err, &f) {
@@ -129,7 +128,8 @@ func codeOf(err error) int64 {
 	return 0
 }
 
-// translateError says what the person is told. What is not theirs is logged.
+// translateError returns the user-facing error for a failed WeChat request. An errcode in refusals maps to its error;
+// any other failure is logged and wrapped in ErrUnavailable.
 func (c *Client) translateError(ctx context.Context, err error, refusals map[int64]*fault.Error) error {
 	if told, ok := refusals[codeOf(err)]; ok {
 		return told

@@ -10,9 +10,8 @@ import (
 
 const codeAddress = platform + "/wxa/getwxacodeunlimit?access_token="
 
-// MiniCode draws the mini-program's own code (小程序码) for a scene, which opens a
-// page with it: a picture, and its media type. An error that the platform
-// answers in the place of a picture is an error.
+// MiniCode returns the picture and media type of a mini-program code (小程序码) that opens page with the given scene value.
+// If WeChat responds with anything but a picture, it returns ErrUnavailable.
 func (c *Client) MiniCode(ctx context.Context, scene, page string) ([]byte, string, error) {
 	return c.MiniCodeOfVersion(ctx, "release", scene, page)
 }

@@ -10,28 +10,27 @@ import (
 
 // Note is a subscribe message (订阅消息) to one person.
 type Note struct {
-	To       string // openid
+	To       string // the recipient's openid
 	Template string
 	Page     string
-	Data     map[string]string // by the template's keys, fitted to their types
+	Data     map[string]string // the values by template key, each formatted for its key's type
 }
 
-// What can become of a note that is not delivered.
+// Errors for a subscribe message that was not, or may not have been, delivered.
 var (
-	// ErrNoGrant says that the person has not allowed another one.
+	// ErrNoGrant means that the recipient has not permitted another subscribe message (订阅授权).
 	ErrNoGrant = errors.New("wechat: no grant is left for this template")
-	// ErrNoteWrong says that the note, the template or the openid is wrong or banned:
-	// sending it again would be refused again.
+	// ErrNoteWrong means that the message, its template or the openid is invalid or banned, so a retry would be rejected
+	// too.
 	ErrNoteWrong = errors.New("wechat: the note was refused")
-	// ErrUnsure says that the call was cut off: it may have been delivered.
+	// ErrUnsure means that the request was interrupted, so the message may or may not have been delivered.
 	ErrUnsure = errors.New("wechat: it is not known whether the note was delivered")
 )
 
 const sendAddress = platform + "/cgi-bin/message/subscribe/send?access_token="
 
-// Notify sends a note and answers the platform's number of it. ErrNoGrant and
-// ErrNoteWrong stand; after ErrUnsure nobody knows; ErrUnavailable says that
-// nothing was done.
+// Notify sends a subscribe message (订阅消息) and returns WeChat's id for it. ErrNoGrant and ErrNoteWrong are permanent,
+// ErrUnsure means that the outcome is unknown, and ErrUnavailable means that nothing was sent.
 func (c *Client) Notify(ctx context.Context, n Note) (msgID string, err error) {
 	type value struct {
 		Value string `json:"value"`
@@ -87,12 +86,13 @@ func judgeNote(err error) error {
 	return nil
 }
 
-// isOutcomeUnknown picks the mishaps after which the platform may have done its part.
+// isOutcomeUnknown reports whether WeChat may have carried out a request despite err, as after a timeout or a broken
+// connection.
 func isOutcomeUnknown(err error) bool {
 	var f *failure
 	return errors.As(err, &f) && f.api != "token" && (f.reason == "no answer in time" ||
 		f.reason == "the connection broke" || f.reason == "the answer cannot be read" || f.cause != nil)
 }
 
-// Code is the platform's errcode of a failure, 0 when there was none.
+// Code returns the WeChat errcode in err, or 0 if there is none.
 func Code(err error) int64 { return codeOf(err) }

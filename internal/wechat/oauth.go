@@ -12,20 +12,21 @@ import (
 	"gongdi/internal/fault"
 )
 
-// ErrSnapshot refuses the made-up account with which WeChat previews a page (快照页).
+// ErrSnapshot is returned for a log-in by the dummy account that WeChat uses to preview a page (快照页).
 var ErrSnapshot = fault.New(fault.Unauthenticated, "wechat_snapshot", "请点屏幕最下面的“使用完整服务”")
 
 const authorizeHost = "https://open.weixin.qq.com"
 
-// newOAuth escapes the AppID and the secret, which the SDK puts into addresses as they are.
+// newOAuth returns the SDK's OAuth client. It escapes the AppID and the secret, because the SDK puts them into URLs
+// unescaped.
 func newOAuth(cfg Config) *oauth.Oauth {
 	return oauth.NewOauth(&oacontext.Context{
 		Config: &config.Config{AppID: url.QueryEscape(cfg.AppID), AppSecret: url.QueryEscape(cfg.Secret)},
 	})
 }
 
-// AuthorizeURL returns where an official account's log-in (网页授权) begins. WeChat gives the
-// unionid only after a dialogue; without it the log-in is silent.
+// AuthorizeURL returns the URL that starts an official account's log-in (网页授权). With withUnionID, WeChat shows a
+// consent dialogue, which it requires for the unionid; otherwise the log-in is silent.
 func (c *Client) AuthorizeURL(callback, state string, withUnionID bool) (string, error) {
 	scope := "snsapi_base"
 	if withUnionID {
@@ -38,8 +39,8 @@ func (c *Client) AuthorizeURL(callback, state string, withUnionID bool) (string,
 	return address, err
 }
 
-// LoginInBrowser redeems the code of an official account's callback. It refuses as Login does,
-// and with ErrSnapshot. The user's access token is dropped: no profile is ever read.
+// LoginInBrowser exchanges the code from an official account's OAuth callback for the user's identity. It returns the
+// same errors as Login, and also ErrSnapshot. The user's access token is discarded, because no profile is ever read.
 func (c *Client) LoginInBrowser(ctx context.Context, code string) (Session, error) {
 	if !wellFormed(code) {
 		return Session{}, ErrCodeInvalid

@@ -16,43 +16,42 @@ import (
 	"github.com/silenceper/wechat/v2/util"
 )
 
-// What is wrong with a push. Neither changes anything.
+// Errors for an invalid push from WeChat. Such a push has no effect.
 var (
-	// ErrForged says that it does not come from the platform, or came long ago.
+	// ErrForged means that a push was not signed by WeChat, or that its timestamp is too old.
 	ErrForged = errors.New("wechat: a push that the platform did not just sign")
-	// ErrPushTorn says that the platform signed what cannot be read.
+	// ErrPushTorn means that a push has a valid signature, but its content cannot be parsed.
 	ErrPushTorn = errors.New("wechat: a push that cannot be read")
 )
 
-// freshFor is how far a push's timestamp may be from now; what is repeated
-// within it is known by its Event.Key.
+// freshFor is how far a push's timestamp may be from the current time. A push that is repeated within that time is
+// recognised by its Event.Key.
 const freshFor = 10 * time.Minute
 
-// PushReceiver opens what the platform pushes (消息推送, in JSON and 安全模式: encrypted).
+// PushReceiver verifies and decrypts the messages that WeChat pushes to the server (消息推送, as JSON in 安全模式, the
+// encrypted mode).
 type PushReceiver struct {
 	AppID, Token, AESKey string
 	Now                  func() time.Time
 }
 
-// Event is what the platform tells: a verdict on a picture, or what people did
-// with subscribe messages.
+// Event is an event that WeChat has pushed: a moderation verdict on a picture, or news about subscribe messages.
 type Event struct {
-	Name string // wxa_media_check, subscribe_msg_popup_event, …; empty for what is no event
-	From string // openid
-	Key  string // of this event, the same when it is pushed again
-	// Verdict is the picture's, of wxa_media_check; nil when the platform could
-	// not judge it.
+	Name string // wxa_media_check, subscribe_msg_popup_event, …; empty if the push is not an event
+	From string // the user's openid
+	Key  string // identifies the event; the same when it is pushed again
+	// Verdict is the moderation result of a wxa_media_check event. It is nil if WeChat could not check the picture.
 	Verdict *Verdict
 	Trace   string
-	At      time.Time      // when it happened; zero when the platform does not say
-	Items   []Subscription // of events about subscribe messages
+	At      time.Time      // when the event happened; zero if WeChat does not say
+	Items   []Subscription // the templates concerned, in events about subscribe messages
 }
 
-// MediaChecked is the event that brings a verdict.
+// MediaChecked is the name of the WeChat event that carries a picture's moderation verdict.
 const MediaChecked = "wxa_media_check"
 
-// Handshake answers the platform's question whether this desk is the office's:
-// the echo, or ErrForged.
+// Handshake answers the request with which WeChat verifies the push URL. It returns the echo string, or ErrForged if
+// the signature is invalid.
 func (d *PushReceiver) Handshake(q url.Values) (string, error) {
 	if !d.isSigned(q.Get("signature"), q, nil) {
 		return "", ErrForged
@@ -60,8 +59,8 @@ func (d *PushReceiver) Handshake(q url.Values) (string, error) {
 	return q.Get("echostr"), nil
 }
 
-// Open verifies a push and reads it. The signature binds the body: one that
-// was not encrypted, or belongs to another mini-program, is ErrForged.
+// Open verifies a push's signature, which covers the body, and decrypts and parses the event. It returns ErrForged for
+// a push that is not encrypted or belongs to another mini-program.
 func (d *PushReceiver) Open(q url.Values, body []byte) (Event, error) {
 	var sealed struct {
 		Encrypt string `json:"Encrypt"`
@@ -77,8 +76,8 @@ func (d *PushReceiver) Open(q url.Values, body []byte) (Event, error) {
 	return readEvent(message)
 }
 
-// isSigned compares a signature, in the same time whatever differs, and the age
-// of what it is over. A desk without a token trusts nobody.
+// isSigned reports whether a push's signature is valid and its timestamp is fresh. The comparison takes constant time.
+// Without a Token it always returns false.
 func (d *PushReceiver) isSigned(signature string, q url.Values, more []string) bool {
 	parts := append([]string{d.Token, q.Get("timestamp"), q.Get("nonce")}, more...)
 	slices.Sort(parts)
@@ -89,7 +88,7 @@ func (d *PushReceiver) isSigned(signature string, q url.Values, more []string) b
 		[]byte(signature))
 }
 
-// readEvent is tolerant: the platform sends numbers as texts at times.
+// readEvent parses a decrypted push. It accepts numbers as strings too, because WeChat sometimes sends them so.
 func readEvent(message []byte) (Event, error) {
 	var m struct {
 		From    string       `json:"FromUserName"`

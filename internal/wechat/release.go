@@ -10,7 +10,8 @@ import (
 // ErrNotReleased says that no released version of the mini-program has the page.
 var ErrNotReleased = errors.New("wechat: the page is not released")
 
-// CheckReleased requests a code with check_path, which WeChat draws only for a page of the released version.
+// CheckReleased returns ErrNotReleased unless page is in the mini-program's released version. It requests a
+// mini-program code with check_path, which WeChat generates only for such a page.
 func (c *Client) CheckReleased(ctx context.Context, page string) error {
 	request := map[string]any{"scene": "released", "page": page, "check_path": true}
 	err := c.withToken(ctx, "code", func(ctx context.Context) error {

@@ -12,17 +12,16 @@ import (
 	"github.com/silenceper/wechat/v2/util"
 )
 
-// answerLimit is the most that is read of one answer, in bytes.
+// answerLimit is the maximum size of a WeChat response, in bytes.
 const answerLimit = 4 << 20
 
-// installTransport puts the SDK's calls through our transport. The SDK has one HTTP client
-// for the whole process, so it is set once and knows no address itself: each
-// call carries its own in its context.
+// installTransport routes the SDK's requests through our transport. The SDK has one HTTP client for the whole process,
+// so this is done once, and each request carries its own base URL in its context.
 var installTransport = sync.OnceFunc(func() {
 	util.DefaultHTTPClient = &http.Client{Transport: transport{}}
 })
 
-// requestContext is what the context of a call carries: its route and its access token.
+// requestContext holds the route and the access token of one WeChat request, and is stored in that request's context.
 type requestContext struct {
 	route *route
 	token string
@@ -34,8 +33,8 @@ func withRequestContext(ctx context.Context, p requestContext) context.Context {
 	return context.WithValue(ctx, requestContextKey{}, p)
 }
 
-// contextTokens gives the SDK the token that the call carries, so that a
-// refused one is known for certain.
+// contextTokens supplies the SDK with the access token from the request's context, so that the client knows exactly
+// which token WeChat rejected.
 type contextTokens struct{}
 
 var errNoRequestContext = errors.New("wechat: a call outside a client")
@@ -49,7 +48,7 @@ func (contextTokens) GetAccessTokenContext(ctx context.Context) (string, error) 
 	return "", errNoRequestContext
 }
 
-// transport hands each call to its line. A call without one goes nowhere.
+// transport sends each request through the route in its context. A request without a route fails.
 type transport struct{}
 
 func (transport) RoundTrip(r *http.Request) (*http.Response, error) {
@@ -60,7 +59,7 @@ func (transport) RoundTrip(r *http.Request) (*http.Response, error) {
 	return p.route.RoundTrip(r)
 }
 
-// route leads what is meant for the platform to one address.
+// route redirects requests for WeChat's API to one base URL: the real API or a stand-in.
 type route struct {
 	base *url.URL
 	next http.RoundTripper
@@ -88,9 +87,8 @@ func newTransport() http.RoundTripper {
 	return &http.Transport{Proxy: http.ProxyFromEnvironment}
 }
 
-// statusError is an answer other than 200. It is made here, before the SDK
-// would print the address with its secrets; a redirect is one of these and is
-// never followed.
+// statusError is the error for an HTTP status other than 200, including a redirect, which is never followed. The
+// transport returns it so that the SDK cannot print the URL with its secrets.
 type statusError int
 
 func (e statusError) Error() string { return fmt.Sprintf("HTTP status %d", int(e)) }

@@ -7,42 +7,41 @@ import (
 	"github.com/silenceper/wechat/v2/miniprogram/security"
 )
 
-// Suggest is what the platform makes of a text or a picture.
+// Suggest is the result of WeChat's content moderation (内容审核) of a text or picture.
 type Suggest string
 
-// The platform's three judgements; nothing else is one.
+// The three results of WeChat's content moderation. No other value is valid.
 const (
 	SuggestPass   Suggest = "pass"
-	SuggestReview Suggest = "review" // somebody should look at it
+	SuggestReview Suggest = "review" // a person should review the content
 	SuggestRisky  Suggest = "risky"
 )
 
 func (s Suggest) isKnown() bool { return s == SuggestPass || s == SuggestReview || s == SuggestRisky }
 
-// Verdict is the platform's judgement, with its label: 100 for normal, 10001
-// advertising, 20001 politics, 20002 pornography, 20003 abuse and so on.
+// Verdict is the result of WeChat's content moderation, with its category label: 100 for normal, 10001 advertising,
+// 20001 politics, 20002 pornography, 20003 abuse and so on.
 type Verdict struct {
 	Suggest Suggest
 	Label   int
 	TraceID string
 }
 
-// ErrNoJudge says that the platform will not judge this, however often it is
-// asked: the author has not opened the mini-program for two hours, or what was
-// sent cannot be judged. A person has to.
+// ErrNoJudge means that WeChat will not moderate this content, even on a retry: the author has not opened the
+// mini-program in the last two hours, or the content cannot be checked. A person must review it.
 var ErrNoJudge = errors.New("wechat: the platform does not judge this")
 
-// noJudge are the codes after which asking again is of no use.
+// noJudge is the set of errcodes after which retrying a moderation request is pointless.
 var noJudge = map[int64]bool{40003: true, 40066: true, 40129: true, 45002: true, 47001: true, 61010: true}
 
-// forumScene is the platform's scene for what people post.
+// forumScene is the scene value of WeChat's moderation API for users' posts.
 const forumScene = 3
 
-// LongestText is how many characters the platform judges at once.
+// LongestText is the maximum number of characters that WeChat moderates in one request.
 const LongestText = 2500
 
-// CheckText has a text judged (msg_sec_check, version 2) that a person wrote.
-// ErrNoJudge stands; ErrUnavailable says that nothing was judged.
+// CheckText submits a user's text to WeChat's content moderation (msg_sec_check, version 2) and returns the verdict.
+// ErrNoJudge is permanent; ErrUnavailable means that the text was not checked.
 func (c *Client) CheckText(ctx context.Context, openID, text string) (Verdict, error) {
 	var v Verdict
 	err := c.withToken(ctx, "check text", func(ctx context.Context) error {
@@ -62,9 +61,9 @@ func (c *Client) CheckText(ctx context.Context, openID, text string) (Verdict, e
 
 const picture = 2
 
-// CheckPicture has a picture at an address judged (media_check_async): the
-// verdict is pushed later and carries the trace that is returned here; it may
-// come before this returns. The errors are those of CheckText.
+// CheckPicture submits the picture at a URL to WeChat's content moderation (media_check_async) and returns a trace id.
+// WeChat pushes the verdict separately with that id, possibly before CheckPicture returns. The errors are those of
+// CheckText.
 func (c *Client) CheckPicture(ctx context.Context, openID, address string) (trace string, err error) {
 	err = c.withToken(ctx, "check picture", func(ctx context.Context) (err error) {
 		trace, err = c.newSecurity().MediaCheckAsyncContext(ctx, &security.MediaCheckAsyncRequest{

@@ -7,15 +7,15 @@ import (
 	"strings"
 )
 
-// Subscription is what an event says of one template of subscribe messages.
+// Subscription is the part of a WeChat event that concerns one template of subscribe messages (订阅消息).
 type Subscription struct {
 	TemplateID string
-	Status     string // accept, reject, ban
-	MsgID      string // of a message that was sent
-	ErrorCode  int64  // zero: it arrived
+	Status     string // the user's choice: accept, reject or ban
+	MsgID      string // the message's id, in an event about a sent message
+	ErrorCode  int64  // zero if the message was delivered
 }
 
-// textOrNumber is a text that the platform sends as a number at times.
+// textOrNumber is a JSON string that WeChat sometimes sends as a number.
 type textOrNumber string
 
 // UnmarshalJSON takes a text or a number.
@@ -39,7 +39,7 @@ func (w textOrNumber) toNumber() int64 {
 	return n
 }
 
-// readSubscriptions reads the list of an event, which is a single object at times.
+// readSubscriptions parses the List of a subscribe message event, which WeChat sometimes sends as a single object.
 func readSubscriptions(message []byte) ([]Subscription, error) {
 	var m struct{ List json.RawMessage }
 	if err := json.Unmarshal(message, &m); err != nil {

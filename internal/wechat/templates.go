@@ -11,7 +11,7 @@ import (
 
 const (
 	templatesAddress = platform + "/wxaapi/newtmpl/gettemplate?access_token="
-	longTermType     = 3 // a one-time template is 2
+	longTermType     = 3 // WeChat's type number of a long-term template; a one-time template has 2
 )
 
 // keywordPattern matches one line of a template's content, such as 会议地点:{{thing1.DATA}}.
@@ -25,14 +25,14 @@ type Template struct {
 	Keywords []Keyword
 }
 
-// Keyword is one line of a template.
+// Keyword is one field of a subscribe message template.
 type Keyword struct {
 	Key     string   // such as thing1
-	Label   string   // what the resident reads before the value
+	Label   string   // the label displayed before the value
 	Options []string // the only values that an enumeration accepts
 }
 
-// ListTemplates returns the account's templates. Code and Explain read its error.
+// ListTemplates returns the account's subscribe message templates. Use Code and Explain to interpret its error.
 func (c *Client) ListTemplates(ctx context.Context) ([]Template, error) {
 	var list subscribe.TemplateList
 	err := c.withToken(ctx, "templates", func(ctx context.Context) error {

@@ -9,8 +9,7 @@ import (
 	"golang.org/x/sync/singleflight"
 )
 
-// The platform lets a token be forced anew twenty times a day, half a minute
-// apart.
+// WeChat allows a forced refresh of the access token twenty times a day, at least half a minute apart.
 const (
 	forcesADay = 20
 	forceGap   = 30 * time.Second
@@ -18,8 +17,8 @@ const (
 
 type fetchToken func(ctx context.Context, force bool) (value string, life time.Duration, err error)
 
-// tokens keeps the platform's access token (接口调用凭据) of one process. The
-// stable token is the same for every replica, so they need not agree.
+// tokens caches WeChat's access token (接口调用凭据) within one process. The stable token is the same for every replica, so
+// replicas need not coordinate.
 type tokens struct {
 	fetch  fetchToken
 	now    func() time.Time
@@ -32,8 +31,8 @@ type tokens struct {
 	forced   []time.Time
 }
 
-// currentToken is a token that should work. However many ask, one fetches; who
-// stops waiting does not stop the fetch.
+// currentToken returns the cached access token, or fetches a new one. Concurrent callers share one fetch, which
+// continues even if a caller's context ends.
 func (t *tokens) currentToken(ctx context.Context) (string, error) {
 	if value := t.keptToken(); value != "" {
 		return value, nil
@@ -53,8 +52,8 @@ func (t *tokens) currentToken(ctx context.Context) (string, error) {
 	}
 }
 
-// rejectToken says that the platform refused a token. One that was replaced in the
-// meantime is left alone.
+// rejectToken drops the cached access token after WeChat has rejected value. It does nothing if the token has been
+// replaced meanwhile.
 func (t *tokens) rejectToken(value string) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -72,8 +71,8 @@ func (t *tokens) keptToken() string {
 	return ""
 }
 
-// renewToken asks for the token, and insists on another one only when the platform
-// offers the very one that it has just refused.
+// renewToken fetches and caches an access token. It forces a refresh only if WeChat returns the same token that it has
+// just rejected.
 func (t *tokens) renewToken(ctx context.Context) (string, error) {
 	if value := t.keptToken(); value != "" {
 		return value, nil

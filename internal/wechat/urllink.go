@@ -10,7 +10,7 @@ import (
 
 const linkAddress = platform + "/wxa/generate_urllink?access_token="
 
-// linkDays is the longest that the platform lets a link live.
+// linkDays is the longest lifetime, in days, that WeChat allows for a URL Link.
 const linkDays = 30
 
 // URLLink makes a link (URL Link) that opens a page of the mini-program from a
@@ -19,7 +19,7 @@ func (c *Client) URLLink(ctx context.Context, page, query string) (link string, 
 	ask := struct {
 		Path     string `json:"path"`
 		Query    string `json:"query"`
-		Expires  int    `json:"expire_type"` // 1: after so many days
+		Expires  int    `json:"expire_type"` // 1: the link expires after Interval days
 		Interval int    `json:"expire_interval"`
 	}{page, query, 1, linkDays}
 	err = c.withToken(ctx, "link", func(ctx context.Context) error {

@@ -1,7 +1,6 @@
-// Package wechat is the office's line to the mini-program platform (微信小程序):
-// who is logging in, and which phone they let us know. What it hands out are
-// this product's own words; no type of the SDK, no session key, no secret and
-// no access token leaves it, in an error or a log line either.
+// Package wechat is the client for WeChat's mini-program API (微信小程序), such as log-in and phone numbers. It exposes only
+// this program's own types. No SDK type, session key, secret or access token leaves it, not even in an error or a log
+// line.
 package wechat
 
 import (
@@ -16,7 +15,7 @@ import (
 	"gongdi/internal/fault"
 )
 
-// What a person is told when logging in or handing over a phone does not work.
+// Errors shown to a user whose WeChat log-in or phone number authorisation fails.
 var (
 	ErrCodeInvalid      = fault.New(fault.Unauthenticated, "wechat_code_invalid", "微信登录凭证无效或已经用过，请重新登录")
 	ErrPhoneCodeInvalid = fault.New(fault.Invalid, "phone_code_invalid", "手机号授权无效或已经用过，请重新授权")
@@ -24,23 +23,22 @@ var (
 	ErrUnavailable      = fault.New(fault.Unavailable, "wechat_unavailable", "微信服务暂时没有响应，请稍后再试")
 )
 
-// What the platform's codes mean to the person whose call it was. Any other
-// code is between the office and the platform.
+// The WeChat errcodes that the user can act on, mapped to user-facing errors. Any other code is a matter for the
+// office.
 var (
 	loginRefusals = map[int64]*fault.Error{40029: ErrCodeInvalid, 40163: ErrCodeInvalid, 40226: ErrUserBlocked}
 	phoneRefusals = map[int64]*fault.Error{40029: ErrPhoneCodeInvalid, 40163: ErrPhoneCodeInvalid}
 )
 
-// Session is who has just logged in. OpenID names the person within this
-// mini-program; UnionID across the operator's programs, and is empty unless
-// the platform has them bound together.
+// Session identifies a user who has just logged in with WeChat. OpenID identifies the user within this mini-program.
+// UnionID identifies the user across the operator's WeChat accounts, and is empty unless those are linked.
 type Session struct {
 	OpenID  string
 	UnionID string
 }
 
-// Client calls the platform for one mini-program or official account. It may be used by many
-// goroutines; make one with New.
+// Client calls WeChat's API for one mini-program or official account. It is safe for concurrent use. Create one with
+// New.
 type Client struct {
 	route    *route
 	auth     *auth.Auth
@@ -51,13 +49,12 @@ type Client struct {
 	timeout  time.Duration
 	pause    time.Duration
 	log      *slog.Logger
-	refusals sync.Map // accountRefusal by endpoint
+	refusals sync.Map // the last accountRefusal of each endpoint
 }
 
-// Login turns the code of wx.login into the person it stands for. A code works
-// once and for five minutes: otherwise ErrCodeInvalid. ErrUserBlocked when the
-// platform holds the account for risky; ErrUnavailable when it gives no answer
-// that helps, the reason being logged.
+// Login exchanges the code from wx.login for the user's identity. A code works once and for five minutes; otherwise
+// Login returns ErrCodeInvalid. It returns ErrUserBlocked if WeChat considers the account risky. Any other failure is
+// logged and returned as ErrUnavailable.
 func (c *Client) Login(ctx context.Context, code string) (Session, error) {
 	if !wellFormed(code) {
 		return Session{}, ErrCodeInvalid
@@ -80,10 +77,9 @@ func (c *Client) Login(ctx context.Context, code string) (Session, error) {
 	return session, nil
 }
 
-// Phone turns the code of the phone button into the number that WeChat has
-// verified: bare for the mainland, with its country code for any other. A code
-// works once and for five minutes: otherwise ErrPhoneCodeInvalid. ErrUnavailable
-// as for Login.
+// Phone exchanges the code from the mini-program's phone button for the number that WeChat has verified. A mainland
+// number has no country code; any other has one. A code works once and for five minutes; otherwise Phone returns
+// ErrPhoneCodeInvalid. Other failures return ErrUnavailable.
 func (c *Client) Phone(ctx context.Context, code string) (string, error) {
 	if !wellFormed(code) {
 		return "", ErrPhoneCodeInvalid
@@ -113,8 +109,8 @@ func phoneNumber(p auth.PhoneInfo) string {
 	return p.PhoneNumber
 }
 
-// wellFormed says whether a code may go into a call: the SDK puts it into the
-// address as it is, where "&" would begin a parameter of the sender's choice.
+// wellFormed reports whether a client's code is safe to send to WeChat. The SDK puts the code into the URL unescaped,
+// where "&" would let the sender add a parameter.
 func wellFormed(code string) bool {
 	for _, b := range []byte(code) {
 		letter := 'a' <= b && b <= 'z' || 'A' <= b && b <= 'Z'

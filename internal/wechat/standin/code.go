@@ -14,10 +14,10 @@ const (
 	webCode
 )
 
-// codesKept bounds what a hard-driven platform remembers at once.
+// codesKept is the maximum number of codes that the stand-in remembers, which bounds its memory under load.
 const codesKept = 1_000_000
 
-// code stands for a person, or for a person's number, until it is used.
+// code is a single-use code that the stand-in has issued for a user's log-in or phone number.
 type code struct {
 	kind    kind
 	openID  string
@@ -25,13 +25,12 @@ type code struct {
 	expires time.Time
 	used    bool
 
-	scope    string // of a log-in in the browser
+	scope    string // the OAuth scope, for a log-in in the browser
 	snapshot bool
 }
 
-// codes remembers each code for its five minutes, a used one too, so that it
-// can be told from one that never was. All live equally long, hence the oldest
-// is the next to go.
+// codes stores each issued code for its five minutes. Used codes are stored too, so that they can be told from unknown
+// ones. All codes live equally long, so the oldest expires first.
 type codes struct {
 	byText map[string]*code
 	order  []string
@@ -63,7 +62,8 @@ func (c *codes) dropExpired(now time.Time) {
 	}
 }
 
-// redeemCode uses a code up.
+// redeemCode marks a code as used and returns it. It returns a WeChat error if the code is unknown, expired or already
+// used.
 func (c *codes) redeemCode(text string, k kind, now time.Time) (*code, *refusal) {
 	found := c.byText[text]
 	switch {
@@ -76,7 +76,7 @@ func (c *codes) redeemCode(text string, k kind, now time.Time) (*code, *refusal)
 	return found, nil
 }
 
-// randomHex cannot fail: crypto/rand ends the program rather than give less.
+// randomHex returns size random bytes in hexadecimal. It cannot fail, because crypto/rand ends the program instead.
 func randomHex(size int) string {
 	b := make([]byte, size)
 	_, _ = rand.Read(b)

@@ -20,7 +20,7 @@ var (
 	errPhone  = errors.New("phone must be 1 to 32 digits, + and - allowed")
 )
 
-// controlHandler are the orders that a driver may give.
+// controlHandler returns the handler of the control API below /_standin/, with which tests drive the stand-in.
 func (p *Platform) controlHandler() http.Handler {
 	mux := http.NewServeMux()
 	mux.HandleFunc("GET /_standin/{$}", p.servePage)
@@ -40,9 +40,8 @@ func (p *Platform) controlHandler() http.Handler {
 	return mux
 }
 
-// loopbackOnly keeps the desk to this machine: the peer must be on the loopback, the
-// address asked for too, so that no foreign name leads a browser here, and no
-// page of another site may give orders through it.
+// loopbackOnly restricts the control API to this machine. Both the peer's address and the Host header must be loopback,
+// so that a foreign domain name cannot lead a browser here. Requests from other sites' pages are rejected too.
 func (p *Platform) loopbackOnly(desk http.Handler) http.Handler {
 	sameSite := http.NewCrossOriginProtection()
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
@@ -57,7 +56,7 @@ func (p *Platform) loopbackOnly(desk http.Handler) http.Handler {
 	})
 }
 
-// isLoopback takes host:port or a host alone.
+// isLoopback reports whether an address, given as host or host:port, is a loopback address.
 func isLoopback(address string) bool {
 	host, _, err := net.SplitHostPort(address)
 	if err != nil {
@@ -70,7 +69,7 @@ func isLoopback(address string) bool {
 	return err == nil && ip.Unmap().IsLoopback()
 }
 
-// codeOrder asks for a code.
+// codeOrder is the control API's request for a log-in code or a phone code.
 type codeOrder struct {
 	OpenID string `json:"openid"`
 	Phone  string `json:"phone"`
@@ -102,7 +101,7 @@ func (p *Platform) orderFault(f Fault) (any, error) {
 	return map[string]bool{"ok": true}, p.Fail(f)
 }
 
-// listMessages lists what was sent and, with their errcode, what was refused.
+// listMessages responds with the subscribe messages that were sent, and with the rejected ones and their errcode.
 func (p *Platform) listMessages(w http.ResponseWriter, r *http.Request) {
 	q := r.URL.Query()
 	var since time.Time
@@ -125,7 +124,8 @@ func (p *Platform) listMessages(w http.ResponseWriter, r *http.Request) {
 	writeControlAnswer(w, http.StatusOK, list)
 }
 
-// handleOrder reads a body and answers what the desk makes of it.
+// handleOrder returns a control API handler that decodes the JSON body, passes it to act and writes the result or
+// error.
 func handleOrder[T any](act func(T) (any, error)) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		var ask T
@@ -154,7 +154,8 @@ func answerDone(act func()) http.HandlerFunc {
 	}
 }
 
-// writeControlAnswer answers the driver; one who has hung up is not told.
+// writeControlAnswer writes a JSON response of the control API. It ignores write errors, which mean that the client is
+// gone.
 func writeControlAnswer(w http.ResponseWriter, status int, answer any) {
 	w.Header().Set("Content-Type", "application/json; charset=utf-8")
 	w.WriteHeader(status)

@@ -10,19 +10,18 @@ import (
 
 const (
 	faultsKept = 1000
-	longDelay  = 60_000 // milliseconds
+	longDelay  = 60_000 // the longest delay allowed, in milliseconds
 )
 
-// Fault is a failure ordered for the next calls to a path. A delay comes first;
-// then the connection is closed, or the status or the errcode answered. With
-// a delay alone the call is served, late.
+// Fault describes a failure to inject into the next requests to a path. The delay is applied first. Then the connection
+// is closed, or the HTTP status or errcode is returned. With only a delay, the request is served normally, but late.
 type Fault struct {
 	Path    string `json:"path"`
 	Errcode int    `json:"errcode"`
 	HTTP    int    `json:"http"`
 	DelayMS int    `json:"delay_ms"`
 	Close   bool   `json:"close"`
-	// Times is how many calls fail; zero is one.
+	// Times is how many requests fail; zero means one.
 	Times int `json:"times"`
 }
 
@@ -42,7 +41,7 @@ func (f Fault) checkFault() error {
 	return nil
 }
 
-// Fail orders a fault, after those already ordered for its path.
+// Fail queues a fault for its path, after any that are already queued.
 func (p *Platform) Fail(f Fault) error {
 	if err := f.checkFault(); err != nil {
 		return err
@@ -61,14 +60,15 @@ func (p *Platform) Fail(f Fault) error {
 	return nil
 }
 
-// Heal withdraws every fault.
+// Heal removes all queued faults.
 func (p *Platform) Heal() {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.faults = map[string][]Fault{}
 }
 
-// nextFault counts the call and uses one turn of the fault ordered for it.
+// nextFault counts a request to path, and returns the fault that is due for it, if any. That uses up one of the fault's
+// Times.
 func (p *Platform) nextFault(path string) (Fault, bool) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -89,7 +89,7 @@ func (p *Platform) nextFault(path string) (Fault, bool) {
 	return next, true
 }
 
-// applyFault does what was ordered and says whether that was the answer.
+// applyFault injects the fault into a request, and reports whether it has thereby handled the request.
 func (f Fault) applyFault(w http.ResponseWriter, r *http.Request) bool {
 	if f.DelayMS > 0 {
 		timer := time.NewTimer(time.Duration(f.DelayMS) * time.Millisecond)
@@ -114,7 +114,7 @@ func (f Fault) applyFault(w http.ResponseWriter, r *http.Request) bool {
 	return true
 }
 
-// hangUp breaks the connection without an answer.
+// hangUp closes the connection without a response.
 func hangUp(w http.ResponseWriter) {
 	conn, _, err := http.NewResponseController(w).Hijack()
 	if err != nil {

@@ -14,7 +14,8 @@ const (
 	period     = instant + `( ?~ ?` + instant + `)?`
 )
 
-// fieldShapes are the values that WeChat takes, by the field's type: its name without the number.
+// fieldShapes maps each field type of a subscribe message to the pattern of the values that WeChat accepts. A field's
+// type is its key without the trailing number.
 var fieldShapes = map[string]*regexp.Regexp{
 	"thing":            whole(`.{1,20}`),
 	"short_thing":      whole(`.{1,5}`),

@@ -8,8 +8,7 @@ import (
 	"time"
 )
 
-// answerLogin is jscode2session. A parameter given twice is somebody's attempt to
-// smuggle one in.
+// answerLogin implements WeChat's jscode2session endpoint. It rejects a repeated parameter as an injection attempt.
 func (p *Platform) answerLogin(r *http.Request, _ []byte) (any, *refusal) {
 	q := r.URL.Query()
 	if no := p.checkApp(q.Get("appid"), q.Get("secret")); no != nil {
@@ -43,7 +42,7 @@ func (p *Platform) answerLogin(r *http.Request, _ []byte) (any, *refusal) {
 	}{base64.StdEncoding.EncodeToString(key), c.openID, p.unionIDOf(c.openID)}, nil
 }
 
-// isTooFast counts a log-in and says whether it is one too many in its minute.
+// isTooFast counts a log-in of the user, and reports whether it exceeds the limit for the current minute.
 func (u *user) isTooFast(now time.Time, limit int) bool {
 	if minute := now.Truncate(time.Minute); !minute.Equal(u.minute) {
 		u.minute, u.logins = minute, 0
@@ -64,7 +63,7 @@ type phoneInfo struct {
 	Watermark       watermark `json:"watermark"`
 }
 
-// answerPhoneNumber is getuserphonenumber.
+// answerPhoneNumber implements WeChat's getuserphonenumber endpoint.
 func (p *Platform) answerPhoneNumber(_ *http.Request, body []byte) (any, *refusal) {
 	var ask struct {
 		Code string `json:"code"`

@@ -11,13 +11,12 @@ import (
 
 const messagesKept = 10_000
 
-// Text is one field of a message as the platform carries it.
+// Text is one field value of a subscribe message, in WeChat's JSON format.
 type Text struct {
 	Value string `json:"value"`
 }
 
-// Message is a subscribe message (订阅消息) as it reached the person's phone, or
-// was refused.
+// Message is a subscribe message (订阅消息) that the stand-in delivered or rejected.
 type Message struct {
 	ID       int64           `json:"msgid"`
 	To       string          `json:"touser"`
@@ -27,10 +26,10 @@ type Message struct {
 	State    string          `json:"miniprogram_state"`
 	Lang     string          `json:"lang"`
 	At       time.Time       `json:"at"`
-	Errcode  int             `json:"errcode"` // zero: delivered
+	Errcode  int             `json:"errcode"` // zero if the message was delivered
 }
 
-// answerSend is subscribe/send.
+// answerSend implements WeChat's subscribe/send endpoint.
 func (p *Platform) answerSend(_ *http.Request, body []byte) (any, *refusal) {
 	var ask struct {
 		Message
@@ -72,7 +71,7 @@ func (p *Platform) answerSend(_ *http.Request, body []byte) (any, *refusal) {
 		event := p.subscribeEvent(m.To, "subscribe_msg_sent_event", map[string]any{
 			"TemplateId": m.Template, "MsgID": strconv.FormatInt(m.ID, 10), "ErrorCode": "0", "ErrorStatus": "success",
 		})
-		p.runLater(0, func(ctx context.Context) { _ = p.deliverEvent(ctx, event) }) // who does not listen does without
+		p.runLater(0, func(ctx context.Context) { _ = p.deliverEvent(ctx, event) }) // a failed push is ignored
 	}
 	return struct {
 		Code int    `json:"errcode"`
@@ -81,7 +80,7 @@ func (p *Platform) answerSend(_ *http.Request, body []byte) (any, *refusal) {
 	}{0, "ok", m.ID}, nil
 }
 
-// saveMessage notes what was sent or refused; the lock is held.
+// saveMessage records a delivered or rejected message. The caller must hold the lock.
 func (p *Platform) saveMessage(m Message) {
 	p.messages = append(p.messages, m)
 	if len(p.messages) > messagesKept {
@@ -89,7 +88,8 @@ func (p *Platform) saveMessage(m Message) {
 	}
 }
 
-// takeGrant uses up a grant, unless the template is long-term; whoever never allowed the template has none.
+// takeGrant reports whether the user has permitted another message of the template, and uses that permission up unless
+// the template is long-term.
 func (u *user) takeGrant(template string) bool {
 	if u.grants[template] <= 0 {
 		return false

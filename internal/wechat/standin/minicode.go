@@ -12,7 +12,8 @@ import (
 
 var sceneShaped = regexp.MustCompile(`^[0-9A-Za-z!#$&'()*+,/:;=?@\-._~]{1,32}$`)
 
-// miniCode is getwxacodeunlimit: a picture that holds standin://page?scene=….
+// miniCode implements WeChat's getwxacodeunlimit endpoint. It returns a QR code picture that encodes
+// standin://page?scene=….
 func (p *Platform) miniCode(_ *http.Request, body []byte) (any, *refusal) {
 	var ask struct {
 		Scene, Page string
@@ -46,10 +47,10 @@ func (p *Platform) miniCode(_ *http.Request, body []byte) (any, *refusal) {
 	return picture(drawn.Bytes()), nil
 }
 
-// picture is an answer that is no JSON.
+// picture is a response that is sent as a JPEG instead of JSON.
 type picture []byte
 
-// urlLink is generate_urllink: the link names the page that it opens.
+// urlLink implements WeChat's generate_urllink endpoint. The returned link contains the page that it opens.
 func (p *Platform) urlLink(_ *http.Request, body []byte) (any, *refusal) {
 	var ask struct {
 		Path, Query string

@@ -15,26 +15,29 @@ type OfficialAccount struct {
 	AppID, Secret string
 	// Domain is the one host to which a log-in may return (网页授权域名).
 	Domain string
-	// Linked says that it shares an Open Platform account with the mini-program, so that unionids exist.
+	// Linked means that the account shares an Open Platform account with the mini-program, so that unionids exist.
 	Linked bool
 }
 
 const (
 	authorizePath = "/connect/oauth2/authorize"
-	// PersonCookie says who holds the browser, by their openid in the mini-program.
+	// PersonCookie is the cookie that identifies a browser's user to the stand-in, by the user's openid in the
+	// mini-program.
 	PersonCookie = "standin_person"
 	scopeSilent  = "snsapi_base"
 	scopeAsking  = "snsapi_userinfo"
 )
 
-// authorizeQuery holds the parameters to their order, as WeChat does; the callback must be escaped.
+// authorizeQuery matches the query of an OAuth authorisation request. Like WeChat, it requires the parameters in this
+// order, and an escaped callback.
 var authorizeQuery = regexp.MustCompile(
 	`^appid=[^&]*&redirect_uri=[^&:/]*&response_type=code&scope=[^&]*(&state=[A-Za-z0-9]{0,128})?$`)
 
 var authorizePage = template.Must(template.New("").Parse(`<!doctype html><meta charset="utf-8">
 <meta name="viewport" content="width=device-width"><p>{{.Text}}</p>{{if .Next}}<a href="{{.Next}}">允许</a>{{end}}`))
 
-// refuseAuthorize returns what WeChat shows instead of a log-in; nothing when the request is right.
+// refuseAuthorize returns the error text that WeChat shows for an invalid authorisation request, or "" if the request
+// is valid.
 func (p *Platform) refuseAuthorize(r *http.Request) string {
 	q, account := r.URL.Query(), p.cfg.Official
 	callback, err := url.Parse(q.Get("redirect_uri"))
@@ -55,8 +58,8 @@ func (p *Platform) refuseAuthorize(r *http.Request) string {
 	return ""
 }
 
-// serveAuthorize is the page of open.weixin.qq.com. A dialogue that no tap has led to is not shown:
-// the page gets a made-up account instead (快照页).
+// serveAuthorize serves the OAuth authorisation page of open.weixin.qq.com. Like WeChat, it shows the consent dialogue
+// only after a tap by the user; otherwise the caller gets a dummy account (快照页).
 func (p *Platform) serveAuthorize(w http.ResponseWriter, r *http.Request) {
 	page := struct{ Text, Next string }{Text: p.refuseAuthorize(r)}
 	if q := r.URL.Query(); page.Text == "" {
@@ -89,7 +92,7 @@ func personOf(w http.ResponseWriter, r *http.Request) string {
 	return person
 }
 
-// deriveID makes a person's id of another kind, which does not give the first away.
+// deriveID derives another kind of id, such as a unionid, from a user's openid. The result does not reveal the openid.
 func deriveID(kind, person string) string {
 	sum := sha256.Sum256([]byte(kind + "\n" + person))
 	return "o" + hex.EncodeToString(sum[:])[:27]
@@ -112,7 +115,8 @@ func (a OfficialAccount) checkApp(appID, secret string) *refusal {
 	return nil
 }
 
-// answerOAuth is /sns/oauth2/access_token. Only a log-in with the dialogue has a unionid.
+// answerOAuth implements WeChat's /sns/oauth2/access_token endpoint. Only a log-in with the consent dialogue returns a
+// unionid.
 func (p *Platform) answerOAuth(r *http.Request, _ []byte) (any, *refusal) {
 	q := r.URL.Query()
 	switch no := p.cfg.Official.checkApp(q.Get("appid"), q.Get("secret")); {

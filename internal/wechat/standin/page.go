@@ -10,7 +10,7 @@ import (
 	"gongdi/model/quantity"
 )
 
-// What the page shows at most.
+// The maximum numbers of users, and of messages per user, on the stand-in's status page.
 const (
 	peopleShown   = 50
 	messagesShown = 20
@@ -21,7 +21,7 @@ var pageText string
 
 var pageTemplate = template.Must(template.New("page").Parse(pageText))
 
-// screen is one person's phone: what reached it, latest first.
+// screen is one user's phone on the status page, with the messages that it received, latest first.
 type screen struct {
 	OpenID, Seen string
 	Messages     []line
@@ -32,10 +32,10 @@ type line struct{ At, Template, Page, Text string }
 func (p *Platform) servePage(w http.ResponseWriter, _ *http.Request) {
 	w.Header().Set("Content-Type", "text/html; charset=utf-8")
 	w.Header().Set("Content-Security-Policy", "default-src 'none'; style-src 'unsafe-inline'")
-	_ = pageTemplate.Execute(w, p.recentScreens()) // fails only when the reader is gone
+	_ = pageTemplate.Execute(w, p.recentScreens()) // fails only when the client has disconnected
 }
 
-// recentScreens are those of the people seen last.
+// recentScreens returns the screens of the most recently seen users.
 func (p *Platform) recentScreens() []screen {
 	p.mu.Lock()
 	defer p.mu.Unlock()

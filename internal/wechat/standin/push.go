@@ -28,8 +28,8 @@ const (
 	pushPatience = 5 * time.Second
 )
 
-// PushTo says where the office listens, and asks there whether it is the
-// office: it must echo what it is given.
+// PushTo sets the URL to which the stand-in pushes events. It first verifies the URL as WeChat does: the server must
+// echo a random string.
 func (p *Platform) PushTo(ctx context.Context, address string) error {
 	echo, q := randomHex(8), p.signPush("", randomHex(5))
 	q.Set("echostr", echo)
@@ -46,8 +46,7 @@ func (p *Platform) PushTo(ctx context.Context, address string) error {
 	return nil
 }
 
-// PushOnceThere is PushTo in the background, again each second until the office
-// is there.
+// PushOnceThere calls PushTo in the background, and retries every second until the server answers.
 func (p *Platform) PushOnceThere(address string) {
 	p.runLater(0, func(ctx context.Context) {
 		turn := time.NewTicker(time.Second)
@@ -62,7 +61,8 @@ func (p *Platform) PushOnceThere(address string) {
 	})
 }
 
-// signPush is what comes in the address of a push.
+// signPush returns the signed query parameters of a push. sealed is the encrypted message, or "" for the URL
+// verification.
 func (p *Platform) signPush(sealed, nonce string) url.Values {
 	at := strconv.FormatInt(p.cfg.Now().Unix(), 10)
 	q := url.Values{"timestamp": {at}, "nonce": {nonce}, "signature": {signParts(p.cfg.Token, at, nonce)}}
@@ -79,7 +79,7 @@ func signParts(parts ...string) string {
 	return hex.EncodeToString(sum[:])
 }
 
-// Sealed is an event as it travels: the address's query and the body.
+// Sealed encrypts and signs an event as WeChat would push it, and returns the request's query and body.
 func (p *Platform) Sealed(event any) (url.Values, []byte, error) {
 	message, err := json.Marshal(event)
 	if err != nil {
@@ -95,11 +95,11 @@ func (p *Platform) Sealed(event any) (url.Values, []byte, error) {
 	return p.signPush(secret, randomHex(5)), body, err
 }
 
-// paddedTo is the block of the padding, twice that of the cipher.
+// paddedTo is the block size of the padding in bytes, which is twice the AES block size.
 const paddedTo = 32
 
-// encryptPush encrypts as the platform does: sixteen bytes of chance, the length, the
-// message and the appid, AES-256-CBC with the key's first half as its start.
+// encryptPush encrypts a message as WeChat does. The plaintext is 16 random bytes, the length, the message and the
+// appid. The cipher is AES-256-CBC, with the first half of the key as the IV.
 func encryptPush(random [16]byte, message []byte, appID, aesKey string) (string, error) {
 	key, err := base64.StdEncoding.DecodeString(aesKey + "=")
 	if err != nil || len(key) != 32 {
@@ -118,8 +118,7 @@ func encryptPush(random [16]byte, message []byte, appID, aesKey string) (string,
 	return base64.StdEncoding.EncodeToString(plain), nil
 }
 
-// Push sends an event to the office, as often as the platform tries: the same
-// message again until it is answered "success" or with nothing.
+// Push sends an event to the server. Like WeChat, it tries up to three times, until the response is "success" or empty.
 func (p *Platform) Push(ctx context.Context, event any) error { return p.deliverEvent(ctx, event) }
 
 func (p *Platform) deliverEvent(ctx context.Context, event any) (err error) {
@@ -166,7 +165,7 @@ func (p *Platform) askProduct(ctx context.Context, method, address string, body 
 	return string(said), err
 }
 
-// runLater does something after a while, unless the platform closes before.
+// runLater calls do in the background after wait, unless the stand-in is closed first.
 func (p *Platform) runLater(wait time.Duration, do func(context.Context)) {
 	p.background.Go(func() {
 		timer := time.NewTimer(wait)
@@ -179,13 +178,13 @@ func (p *Platform) runLater(wait time.Duration, do func(context.Context)) {
 	})
 }
 
-// Close ends what the platform still does in the background, and waits for it.
+// Close stops the stand-in's background work and waits for it to end.
 func (p *Platform) Close() {
 	p.close()
 	p.background.Wait()
 }
 
-// pushOrder says where the office listens.
+// pushOrder is the control API's request that sets the server's push URL.
 type pushOrder struct {
 	URL string `json:"url"`
 }
@@ -206,7 +205,7 @@ func (p *Platform) listTraces(w http.ResponseWriter, _ *http.Request) {
 	writeControlAnswer(w, http.StatusOK, p.Traces())
 }
 
-// orderVerdict pushes a verdict now.
+// orderVerdict is the control API handler that pushes a moderation verdict on a picture at once.
 func (p *Platform) orderVerdict(w http.ResponseWriter, r *http.Request) {
 	handleOrder(func(j judgement) (any, error) {
 		return map[string]bool{"ok": true}, p.Verdict(r.Context(), r.PathValue("trace"), j.Suggest, j.Label)

@@ -12,11 +12,11 @@ import (
 )
 
 const (
-	visitLife   = 2 * time.Hour // within which a person's content is judged
+	visitLife   = 2 * time.Hour // WeChat moderates a user's content only this long after the user's last visit
 	longestText = 2500
 )
 
-// judgement is the platform's of a text or a picture.
+// judgement is WeChat's moderation result for a text or a picture.
 type judgement struct {
 	Suggest string `json:"suggest"`
 	Label   int    `json:"label"`
@@ -28,8 +28,8 @@ var (
 	unlawful = judgement{"risky", 20002}
 )
 
-// ofText finds the words that order a verdict. Like the real platform it does
-// not see through texts that were sent with their characters escaped.
+// ofText returns the moderation result for a text, chosen by the marker 【risky】 or 【review】 in it. Like the real
+// WeChat, it does not recognise text that was sent with its characters escaped.
 func ofText(text string) judgement {
 	switch {
 	case strings.Contains(text, "【risky】"):
@@ -49,7 +49,7 @@ type detail struct {
 
 func newDetails(j judgement) []detail { return []detail{{"content_model", 0, j, 90}} }
 
-// checkText is msg_sec_check.
+// checkText implements WeChat's msg_sec_check endpoint.
 func (p *Platform) checkText(_ *http.Request, body []byte) (any, *refusal) {
 	var ask struct {
 		Content, OpenID string
@@ -73,7 +73,7 @@ func (p *Platform) checkText(_ *http.Request, body []byte) (any, *refusal) {
 	}{refusal{0, "ok"}, newDetails(j), randomHex(16), j}, nil
 }
 
-// checkAsk judges who is asked about, and how; the lock is held.
+// checkAsk validates the user, version and scene of a moderation request. The caller must hold the lock.
 func (p *Platform) checkAsk(openID string, version, scene int) *refusal {
 	switch u := p.users[openID]; {
 	case version != 2, scene < 1, scene > 4:
@@ -86,25 +86,25 @@ func (p *Platform) checkAsk(openID string, version, scene int) *refusal {
 	return nil
 }
 
-// MediaMode is how verdicts on pictures come.
+// MediaMode configures when and how the stand-in pushes moderation verdicts on pictures.
 type MediaMode struct {
 	DelayMS int    `json:"delay_ms"`
-	Never   bool   `json:"never"` // not by themselves
-	Twice   bool   `json:"twice"` // the same push again
-	First   bool   `json:"first"` // before the call is answered
-	Fetch   bool   `json:"fetch"` // the picture is fetched, and must be one
+	Never   bool   `json:"never"` // push no verdict automatically
+	Twice   bool   `json:"twice"` // push each verdict twice
+	First   bool   `json:"first"` // push the verdict before responding to the request
+	Fetch   bool   `json:"fetch"` // fetch the URL, and reject the request unless it is a picture
 	Suggest string `json:"suggest"`
 	Label   int    `json:"label"`
 }
 
-// Media orders how verdicts on pictures come from now on.
+// Media sets how moderation verdicts on pictures are pushed from then on.
 func (p *Platform) Media(m MediaMode) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.media = m
 }
 
-// checkPicture is media_check_async.
+// checkPicture implements WeChat's media_check_async endpoint.
 func (p *Platform) checkPicture(r *http.Request, body []byte) (any, *refusal) {
 	var ask struct {
 		Media          string `json:"media_url"`
@@ -142,7 +142,7 @@ func (p *Platform) checkPicture(r *http.Request, body []byte) (any, *refusal) {
 	}
 	send := func(ctx context.Context) {
 		for range map[bool]int{false: 1, true: 2}[mode.Twice] {
-			_ = p.deliverEvent(ctx, p.mediaEvent(trace, ask.OpenID, j)) // nobody who listens: the office waits in vain
+			_ = p.deliverEvent(ctx, p.mediaEvent(trace, ask.OpenID, j)) // if the push fails, the server never gets the verdict
 		}
 	}
 	if mode.First {
@@ -152,13 +152,13 @@ func (p *Platform) checkPicture(r *http.Request, body []byte) (any, *refusal) {
 	return answer, nil
 }
 
-// delayedAnswer is an answer that waits for something else to be done.
+// delayedAnswer is a response that is written only after its function before has run.
 type delayedAnswer struct {
 	answer any
 	before func()
 }
 
-// mediaEvent is a verdict as it is pushed. It says the same each time.
+// mediaEvent returns the wxa_media_check event that carries a verdict on a picture.
 func (p *Platform) mediaEvent(trace, openID string, j judgement) map[string]any {
 	return map[string]any{
 		"ToUserName": originalID, "FromUserName": openID, "CreateTime": p.cfg.Now().Unix(), "MsgType": "event",
@@ -168,7 +168,7 @@ func (p *Platform) mediaEvent(trace, openID string, j judgement) map[string]any 
 	}
 }
 
-// Verdict pushes the verdict on a picture now.
+// Verdict immediately pushes a moderation verdict on the picture with the given trace id.
 func (p *Platform) Verdict(ctx context.Context, trace, suggest string, label int) error {
 	p.mu.Lock()
 	openID, known := p.traces[trace]
@@ -179,7 +179,7 @@ func (p *Platform) Verdict(ctx context.Context, trace, suggest string, label int
 	return p.deliverEvent(ctx, p.mediaEvent(trace, openID, judgement{suggest, label}))
 }
 
-// Traces lists the pictures that were given to be judged.
+// Traces returns the trace ids of the pictures that were submitted for moderation.
 func (p *Platform) Traces() []string {
 	p.mu.Lock()
 	defer p.mu.Unlock()

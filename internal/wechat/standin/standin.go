@@ -1,8 +1,6 @@
-// Package standin plays the mini-program platform (微信小程序平台) for tests, the
-// demo and client development. It speaks the platform's own wire protocol, with its
-// errors inside answers of status 200, for the calls that the product makes;
-// below /_standin/ it takes orders from whoever drives it. Everything is in
-// memory and gone at the end.
+// Package standin simulates WeChat's mini-program API (微信小程序平台) for tests, the demo and client development. It speaks
+// WeChat's own wire protocol for the endpoints that Gongdi uses, with errors inside responses of status 200. A control
+// API is served below /_standin/. All state is in memory.
 package standin
 
 import (
@@ -13,30 +11,31 @@ import (
 	"time"
 )
 
-// How long the platform lets things live.
+// The lifetimes of WeChat's codes and access tokens.
 const (
 	codeLife  = 5 * time.Minute
 	tokenLife = 2 * time.Hour
-	tokenEdge = 5 * time.Minute // before its end a stable token is renewed; a replaced one lives on for as long
+	// a stable token is renewed this long before it expires; a replaced token stays valid this long
+	tokenEdge = 5 * time.Minute
 )
 
-// Config is the mini-program that the platform knows, and the platform's clock.
+// Config holds the credentials that the WeChat stand-in accepts, and its clock.
 type Config struct {
-	// AppID and Secret are what a caller must know.
+	// AppID and Secret are the mini-program's credentials, which callers must present.
 	AppID, Secret string
-	// Token and AESKey secure what the platform pushes to the office.
+	// Token and AESKey sign and encrypt the events that the stand-in pushes to the server.
 	Token, AESKey string
-	// Official is the official account beside it, if there is one.
+	// Official is the official account (公众号) that accompanies the mini-program, if there is one.
 	Official OfficialAccount
 	// Now reads the clock; nil is time.Now.
 	Now func() time.Time
-	// LoginsPerMinute is how often one person may log in, above it errcode
-	// 45011; zero is no limit. The real platform's is a hundred.
+	// LoginsPerMinute limits how often one user may log in; further attempts get errcode 45011. Zero means no limit. The
+	// real WeChat allows a hundred.
 	LoginsPerMinute int
 }
 
-// Platform is the stand-in, an http.Handler for both its sides. Many callers
-// may use it at once; make one with New.
+// Platform is the WeChat stand-in: an http.Handler that serves both WeChat's API and the control API. It is safe for
+// concurrent use. Create one with New.
 type Platform struct {
 	cfg     Config
 	control http.Handler
@@ -50,7 +49,7 @@ type Platform struct {
 	faults   map[string][]Fault
 	calls    map[string]int
 	media    MediaMode
-	traces   map[string]string // of pictures that are judged → openid
+	traces   map[string]string // the submitter's openid by the trace id of each moderated picture
 	pushTo   string
 
 	background sync.WaitGroup
@@ -58,16 +57,16 @@ type Platform struct {
 	close      context.CancelFunc
 }
 
-// user is a person with an account at the platform.
+// user is the state of one WeChat user in the stand-in.
 type user struct {
 	seen   time.Time
-	minute time.Time // of the latest log-ins
+	minute time.Time // the minute that logins counts
 	logins int
-	grants map[string]int // template → messages still allowed
-	heard  bool           // answered at the desk: the office is told what becomes of messages
+	grants map[string]int // the number of messages still permitted, by template
+	heard  bool           // the user has answered a subscription prompt, so delivery events are pushed to the server
 }
 
-// New makes a platform that knows nobody yet.
+// New returns a WeChat stand-in without any users.
 func New(cfg Config) *Platform {
 	if cfg.Now == nil {
 		cfg.Now = time.Now
@@ -79,8 +78,8 @@ func New(cfg Config) *Platform {
 	return p
 }
 
-// Reset forgets everything but where the office listens: people, codes, tokens,
-// messages, faults and counts.
+// Reset clears the stand-in's users, codes, tokens, messages, faults and request counts. It keeps the server's push
+// URL.
 func (p *Platform) Reset() {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -93,14 +92,14 @@ func (p *Platform) Reset() {
 	p.media, p.traces = MediaMode{}, map[string]string{}
 }
 
-// LoginCode makes the code that wx.login would give this person: good once,
-// for five minutes. A person not yet known is made.
+// LoginCode issues the code that wx.login would return for this user, valid once and for five minutes. An unknown user
+// is created.
 func (p *Platform) LoginCode(openID string) string {
 	return p.issueCode(code{kind: loginCode, openID: openID})
 }
 
-// PhoneCode makes the code that the phone button would give: good once, for
-// five minutes, for this number.
+// PhoneCode issues the code that the mini-program's phone button would return for this user and phone number, valid
+// once and for five minutes.
 func (p *Platform) PhoneCode(openID, phone string) string {
 	return p.issueCode(code{kind: phoneCode, openID: openID, phone: phone})
 }
@@ -119,8 +118,8 @@ func (p *Platform) Messages(openID string) []Message {
 	return list
 }
 
-// Grant lets so many messages of a template reach a person: each delivery
-// uses one up, and without one a message is refused with 43101.
+// Grant permits the given number of further messages of a template to a user. Each delivery uses one permission;
+// without one, a message is rejected with errcode 43101.
 func (p *Platform) Grant(openID, template string, messages int) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -131,15 +130,14 @@ func (p *Platform) Grant(openID, template string, messages int) {
 	u.grants[template] += messages
 }
 
-// Calls counts the calls to a path of the platform, failed ones included.
+// Calls returns the number of requests to a path of WeChat's API, including failed ones.
 func (p *Platform) Calls(path string) int {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	return p.calls[path]
 }
 
-// ServeHTTP answers as the platform does, and below /_standin/ as its driver's
-// desk.
+// ServeHTTP serves WeChat's API, and the control API below /_standin/.
 func (p *Platform) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	if strings.HasPrefix(r.URL.Path, "/_standin/") {
 		p.control.ServeHTTP(w, r)
@@ -159,7 +157,8 @@ func (p *Platform) issueCode(c code) string {
 	return p.codes.issueCode(c, p.cfg.Now())
 }
 
-// findUser finds or makes an account; the lock is held.
+// findUser returns the user with an openid, creating one if needed, and marks the user as just seen. The caller must
+// hold the lock.
 func (p *Platform) findUser(openID string) *user {
 	u := p.users[openID]
 	if u == nil {

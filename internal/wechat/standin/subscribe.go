@@ -6,9 +6,9 @@ import (
 	"slices"
 )
 
-// Subscribe is what a person answers when the mini-program asks for subscribe
-// messages: by template accept, one message more, reject, or ban, none any
-// more. The office is told of it when it listens.
+// Subscribe simulates a user's answers to the mini-program's prompt for subscribe messages. results maps each template
+// to "accept" (one more message), "reject" or "ban" (no more messages). The event is pushed to the server if a push URL
+// is set.
 func (p *Platform) Subscribe(ctx context.Context, openID string, results map[string]string) error {
 	for _, result := range results {
 		if result != "accept" && result != "reject" && result != "ban" {
@@ -32,8 +32,8 @@ func (p *Platform) Subscribe(ctx context.Context, openID string, results map[str
 	})
 }
 
-// Unsubscribe is what a person takes back in the settings: the templates that
-// are named, or all; the office is told of it when it listens.
+// Unsubscribe simulates a user who withdraws permission in WeChat's settings for the named templates, or for all if
+// none is named. The event is pushed to the server if a push URL is set.
 func (p *Platform) Unsubscribe(ctx context.Context, openID string, templates ...string) error {
 	if !openIDShaped(openID) {
 		return errOpenID
@@ -51,7 +51,7 @@ func (p *Platform) Unsubscribe(ctx context.Context, openID string, templates ...
 	})
 }
 
-// notifyOf changes what a person allows and pushes an event of it.
+// notifyOf applies change to a user's message permissions, and pushes an event about the change to the server.
 func (p *Platform) notifyOf(ctx context.Context, event, openID string, change func(*user) []map[string]any) error {
 	p.mu.Lock()
 	u := p.findUser(openID)
@@ -68,7 +68,7 @@ func (p *Platform) notifyOf(ctx context.Context, event, openID string, change fu
 	return p.deliverEvent(ctx, told)
 }
 
-// subscribeEvent is an event about subscribe messages as it is pushed.
+// subscribeEvent returns the push payload of an event about subscribe messages.
 func (p *Platform) subscribeEvent(openID, event string, list any) map[string]any {
 	return map[string]any{
 		"ToUserName": originalID, "FromUserName": openID, "CreateTime": p.cfg.Now().Unix(), "MsgType": "event",
@@ -85,7 +85,7 @@ func sortedKeys[V any](m map[string]V) []string {
 	return keys
 }
 
-// subscribeOrder says whose answers they are, by template.
+// subscribeOrder is the control API's request with a user's answers to a subscription prompt, by template.
 type subscribeOrder struct {
 	OpenID  string            `json:"openid"`
 	Results map[string]string `json:"results"`

@@ -6,7 +6,7 @@ import (
 	"strings"
 )
 
-// The types of a template.
+// WeChat's type numbers for one-time and long-term message templates.
 const (
 	oneTime  = 2
 	longTerm = 3
@@ -64,7 +64,7 @@ func findTemplate(id string) (accountTemplate, bool) {
 	return accountTemplates[i], true
 }
 
-// listTemplates is newtmpl/gettemplate.
+// listTemplates implements WeChat's newtmpl/gettemplate endpoint.
 func (p *Platform) listTemplates(_ *http.Request, _ []byte) (any, *refusal) {
 	data := make([]map[string]any, len(accountTemplates))
 	for i, t := range accountTemplates {
@@ -92,8 +92,9 @@ func (t accountTemplate) describe() map[string]any {
 	return item
 }
 
-// checkKeywords refuses data that lacks a key of one of the account's templates, has another key, or leaves an
-// enumeration. Other ids are accepted with any keys, so that a county can try its real settings here.
+// checkKeywords rejects message data that does not fit its template: a key is missing or extra, or a value is not in
+// the key's enumeration. Unknown template ids are accepted with any keys, so that a county can try its real settings
+// here.
 func checkKeywords(id string, data map[string]Text) *refusal {
 	t, known := findTemplate(id)
 	if !known {

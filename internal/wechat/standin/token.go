@@ -7,8 +7,8 @@ import (
 
 const tokensKept = 1000
 
-// tokens are the access tokens given out, the stable one and the old kind
-// apart, as on the platform.
+// tokens holds the access tokens that the stand-in has issued. Like WeChat, it keeps the stable token and the legacy
+// token separate.
 type tokens struct {
 	expires map[string]time.Time
 	order   []string
@@ -30,7 +30,7 @@ func (t *tokens) issueToken(now time.Time) string {
 	return value
 }
 
-// retireToken lets a replaced token live a little longer.
+// retireToken shortens the life of a replaced access token to tokenEdge from now.
 func (t *tokens) retireToken(value string, now time.Time) {
 	edge := now.Add(tokenEdge)
 	if until, ok := t.expires[value]; ok && until.After(edge) {
@@ -38,8 +38,8 @@ func (t *tokens) retireToken(value string, now time.Time) {
 	}
 }
 
-// RevokeTokens makes every access token given out unknown at once (errcode
-// 40001), as when somebody else has forced a new one.
+// RevokeTokens invalidates every issued access token at once (errcode 40001), as when another program has forced a
+// refresh.
 func (p *Platform) RevokeTokens() {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -64,7 +64,7 @@ func (p *Platform) stableToken(_ *http.Request, body []byte) (any, *refusal) {
 		return nil, newRefusal(47001)
 	}
 	if ask.GrantType == "client_credential" && p.cfg.Official.checkApp(ask.AppID, ask.Secret) == nil {
-		// No call of the mini-program takes the official account's token.
+		// The official account's token is not stored, because no mini-program endpoint accepts it.
 		return tokenAnswer{AccessToken: "99_" + randomHex(64), ExpiresIn: int64(tokenLife / time.Second)}, nil
 	}
 	if r := p.mayHaveToken(ask.GrantType, ask.AppID, ask.Secret); r != nil {
@@ -85,7 +85,8 @@ func (p *Platform) stableToken(_ *http.Request, body []byte) (any, *refusal) {
 	return tokenAnswer{AccessToken: t.stable, ExpiresIn: int64(left / time.Second)}, nil
 }
 
-// countForced counts a forced renewal: twenty a day, half a minute apart.
+// countForced records a forced token refresh, or returns a WeChat error if it breaks the limit of twenty a day, half a
+// minute apart.
 func (t *tokens) countForced(now time.Time) *refusal {
 	for len(t.forced) > 0 && now.Sub(t.forced[0]) >= 24*time.Hour {
 		t.forced = t.forced[1:]
@@ -100,8 +101,8 @@ func (t *tokens) countForced(now time.Time) *refusal {
 	return nil
 }
 
-// oldToken is the former kind, another one at each call, so that two programs
-// that use it drive each other out.
+// oldToken implements WeChat's legacy token endpoint. Each request issues a new token and retires the last, so two
+// programs that use it invalidate each other's token.
 func (p *Platform) oldToken(r *http.Request, _ []byte) (any, *refusal) {
 	q := r.URL.Query()
 	if r := p.mayHaveToken(q.Get("grant_type"), q.Get("appid"), q.Get("secret")); r != nil {
@@ -130,7 +131,7 @@ func (p *Platform) checkApp(appID, secret string) *refusal {
 	return nil
 }
 
-// checkToken settles whether a call carries a live access token.
+// checkToken returns a WeChat error unless value is a valid, unexpired access token.
 func (p *Platform) checkToken(value string) *refusal {
 	until, known := p.tokens.expires[value]
 	switch {

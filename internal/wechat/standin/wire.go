@@ -10,8 +10,8 @@ import (
 
 const bodyLimit = 1 << 20
 
-// endpoint is one call of the platform: how it is made and what it answers.
-// The lock is held while it does.
+// endpoint describes one endpoint of WeChat's API: its method, whether it needs an access token, and its handler. The
+// handler runs with the lock held.
 type endpoint struct {
 	method string
 	token  bool
@@ -32,7 +32,7 @@ var endpoints = map[string]endpoint{
 	"/wxa/media_check_async":           {http.MethodPost, true, (*Platform).checkPicture},
 }
 
-// refusal is the platform's way to say no: a number and a text, with status 200.
+// refusal is an error response of WeChat's API: an errcode and a message, sent with status 200.
 type refusal struct {
 	Code int    `json:"errcode"`
 	Text string `json:"errmsg"`
@@ -73,7 +73,7 @@ var texts = map[int]string{
 
 func newRefusal(code int) *refusal { return refuseFor(code, "") }
 
-// refuseFor names what was wrong after the platform's usual text.
+// refuseFor returns the WeChat error for an errcode, with detail appended to the usual message.
 func refuseFor(code int, detail string) *refusal {
 	text, ok := texts[code]
 	if !ok {
@@ -83,10 +83,10 @@ func refuseFor(code int, detail string) *refusal {
 	return &refusal{Code: code, Text: text + detail + " rid: " + rid}
 }
 
-// servePlatform answers on the platform's side: a fault that was ordered comes
-// first, before the call could use anything up.
+// servePlatform serves a request to WeChat's API. An injected fault is applied first, before the request can use up a
+// code or a permission.
 func (p *Platform) servePlatform(w http.ResponseWriter, r *http.Request) {
-	// Only once the body is read does the server notice a caller who hangs up.
+	// The HTTP server notices a disconnected client only after the body has been read.
 	body, err := io.ReadAll(http.MaxBytesReader(w, r.Body, bodyLimit))
 	if fault, ok := p.nextFault(r.URL.Path); ok && fault.applyFault(w, r) {
 		return
@@ -131,7 +131,8 @@ func (p *Platform) settle(r *http.Request, body []byte) (any, *refusal) {
 	return e.answer(p, r, body)
 }
 
-// writeAnswer writes as the platform does; whoever has hung up is not told.
+// writeAnswer writes a response as WeChat does: JSON, or a JPEG for a picture. It ignores write errors, which mean that
+// the client is gone.
 func writeAnswer(w http.ResponseWriter, answer any) {
 	if drawn, ok := answer.(picture); ok {
 		w.Header().Set("Content-Type", "image/jpeg")
@@ -144,7 +145,7 @@ func writeAnswer(w http.ResponseWriter, answer any) {
 	_ = enc.Encode(answer)
 }
 
-// decodeJSON reads exactly one JSON value; members it does not know are let pass.
+// decodeJSON decodes a body that holds exactly one JSON value. Unknown members are ignored.
 func decodeJSON(body []byte, into any) error {
 	dec := json.NewDecoder(bytes.NewReader(body))
 	if err := dec.Decode(into); err != nil {
