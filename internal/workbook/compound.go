@@ -11,17 +11,16 @@ import (
 	"gongdi/internal/fault"
 )
 
-// errPassword is ErrUnreadable with what to do about a password.
+// errPassword is the variant of ErrUnreadable that tells the user to remove the file's password.
 var errPassword = fault.New(fault.Invalid, ErrUnreadable.Code, "文件设有打开密码，无法读取：请用 Excel 或 WPS 打开，去掉密码后另存为 .xlsx 格式再上传")
 
-// constantPassword is what office programs encrypt with when somebody protects a
-// workbook without giving a password; they open it without asking.
+// constantPassword is the password with which Office encrypts a workbook that is protected without a password. Office
+// opens such a file without asking.
 const constantPassword = "VelvetSweatshop"
 
-// openCompound opens a file of the old Office container: an .xls, or an .xlsx
-// that is encrypted.
+// openCompound opens a file in the old Office container format (OLE compound file): an .xls, or an encrypted .xlsx.
 func openCompound(src io.ReaderAt, size int64) (tables []table, err error) {
-	defer func() { // of the libraries, with damaged files
+	defer func() { // the libraries can panic on damaged files
 		if recover() != nil {
 			tables, err = nil, ErrUnreadable
 		}
@@ -32,7 +31,7 @@ func openCompound(src io.ReaderAt, size int64) (tables []table, err error) {
 	}
 	refusal := error(ErrUnreadable)
 	for _, file := range doc.File {
-		if len(file.Path) > 0 { // of an embedded object
+		if len(file.Path) > 0 { // the stream belongs to an embedded object
 			continue
 		}
 		switch strings.ToLower(file.Name) { // [MS-CFB] 2.6.4: names are compared without case
@@ -55,8 +54,7 @@ func openCompound(src io.ReaderAt, size int64) (tables []table, err error) {
 	return nil, refusal
 }
 
-// maxSpins bounds how often a password is hashed; office programs do it 100,000
-// times.
+// maxSpins is the most password hashing rounds that an encrypted workbook may demand. Office programs use 100,000.
 const maxSpins = 1_000_000
 
 func isAffordable(info *mscfb.File) bool {
@@ -64,7 +62,7 @@ func isAffordable(info *mscfb.File) bool {
 	if err != nil || len(head) < 8 {
 		return false
 	}
-	if bytes.HasPrefix(head, []byte{4, 0, 4, 0}) { // what follows is XML, or else hashed 50,000 times
+	if bytes.HasPrefix(head, []byte{4, 0, 4, 0}) { // this version has an XML header; the others always use 50,000 rounds
 		for tags := newXMLReader(bytes.NewReader(head[8:])); tags.nextToken(); {
 			if tags.kind == xmlOpen && (countOf(tags.attribute("spinCount")) > maxSpins ||
 				len(tags.attribute("spinCount")) > 7) {

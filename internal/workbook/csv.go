@@ -11,18 +11,18 @@ import (
 	"strings"
 )
 
-// Lists with separators (.csv, .txt). encoding/csv takes neither ="0101", which
-// programs write so that Excel leaves the zeros, nor tells a quotation mark that
-// is never closed from the end of the list.
+// This file reads delimited text (.csv, .txt). encoding/csv is not used for two reasons: it rejects ="0101", which
+// programs write so that Excel keeps leading zeros, and it cannot tell an unclosed quotation mark from the end of the
+// file.
 
 // defaultSheetName is what a sheet is called where the file does not name it.
 const defaultSheetName = "Sheet1"
 
-// separatorWord begins the line sep=; with which a list may tell Excel.
+// separatorWord begins a first line such as "sep=;", with which a CSV file declares its separator to Excel.
 const separatorWord = "sep="
 
 const (
-	maxField  = 32_767 // characters that a cell of Excel holds
+	maxField  = 32_767 // the most characters that an Excel cell holds
 	maxSample = 64 << 10
 )
 
@@ -59,8 +59,8 @@ func openCSV(file *textFile) ([]table, error) {
 	return []table{{name: defaultSheetName, rows: rows}}, nil
 }
 
-// paddedWidth returns how many fields most of the first lines have, if all of those end with a
-// separator, as some programs write them; else 0.
+// paddedWidth detects a CSV file whose lines end with a separator, as some programs write them. It returns the most
+// common field count of the first lines if all lines of that count end so, and otherwise 0.
 func paddedWidth(file *textFile, separator rune) (int, error) {
 	sample, err := io.ReadAll(io.LimitReader(file.newReader(), maxSample))
 	if err != nil {
@@ -70,7 +70,8 @@ func paddedWidth(file *textFile, separator rune) (int, error) {
 	lines, filled, best := map[int]int{}, map[int]bool{}, 0
 	for fields, err := r.readRecord(); err == nil; fields, err = r.readRecord() {
 		n := len(fields)
-		if _, more := r.src.Peek(1); n < 2 || more != nil && len(sample) == maxSample { // cut off
+		// skip single fields, and a line that the sample cuts off
+		if _, more := r.src.Peek(1); n < 2 || more != nil && len(sample) == maxSample {
 			continue
 		}
 		lines[n]++
@@ -85,14 +86,14 @@ func paddedWidth(file *textFile, separator rune) (int, error) {
 	return best, nil
 }
 
-// OverflowMessage explains a row that Overflows.
+// OverflowMessage is the Chinese message for a row that has more fields than its header; see Row.Overflows.
 const OverflowMessage = "这一行的列数比表头多，内容可能已经错位（数字或文字中有逗号），本行没有导入；请用 Excel 或 WPS 打开，核对后另存为 .xlsx 格式"
 
 var restOfNumber = regexp.MustCompile(`^[0-9]{1,2}$|^[0-9]{3}(?:\.[0-9]+)?$`)
 
-// Overflows reports whether a line of a text file has more fields than its header, so that its
-// cells may stand under the wrong headings. A separator at the end of every line is no field,
-// unless a number in one of the given columns seems to go on in the next.
+// Overflows reports whether a line of a text file has more fields than its header, so that its cells may be under the
+// wrong headings. A separator at the end of every line does not count as a field, unless a number in one of
+// numberColumns seems to continue in the next column.
 func (r Row) Overflows(headerFields int, numberColumns ...int) bool {
 	if headerFields == 0 || r.Fields <= headerFields {
 		return false
@@ -103,8 +104,8 @@ func (r Row) Overflows(headerFields int, numberColumns ...int) bool {
 	})
 }
 
-// findSeparator tries comma, semicolon and tab on the first lines, and takes
-// what gives most of them the same number of fields.
+// findSeparator detects a CSV file's separator. Unless the file declares one, it tries comma, tab and semicolon on the
+// first lines, and returns the one that gives the most lines the same number of fields.
 func findSeparator(file *textFile) (rune, error) {
 	sample := make([]byte, maxSample)
 	n, err := io.ReadFull(file.newReader(), sample)
@@ -134,20 +135,20 @@ func findSeparator(file *textFile) (rune, error) {
 		}
 	}
 	if width < 2 {
-		return 0, ErrUnreadable // words in lines are no table
+		return 0, ErrUnreadable // plain lines of text are not a table
 	}
 	return best, nil
 }
 
-// A csvReader reads records as Excel does: words after a closed quotation mark
-// belong to the field, and an empty line is a record.
+// A csvReader reads CSV records as Excel does: text after a closing quotation mark belongs to the field, and an empty
+// line is a record.
 type csvReader struct {
 	src       *bufio.Reader
 	separator rune
-	text      strings.Builder // of the field at hand
+	text      strings.Builder // the text of the current field
 }
 
-// readRecord gives io.EOF at the end.
+// readRecord returns the fields of the next record, or io.EOF at the end.
 func (r *csvReader) readRecord() ([]string, error) {
 	if _, err := r.src.Peek(1); err != nil {
 		return nil, err
@@ -164,7 +165,7 @@ func (r *csvReader) readRecord() ([]string, error) {
 	}
 }
 
-// readField reads up to the next separator, and tells whether the record ends there.
+// readField reads the next field into r.text, and reports whether it is the last of its record.
 func (r *csvReader) readField() (last bool, err error) {
 	r.text.Reset()
 	quoted, severalLines := false, false
@@ -188,7 +189,7 @@ func (r *csvReader) readField() (last bool, err error) {
 				return false, err
 			}
 		case severalLines && c != ' ':
-			return false, ErrUnreadable // a later mark closed what another had opened
+			return false, ErrUnreadable // an unclosed quotation mark was closed by one on a later line
 		case c != endOfFile:
 			r.text.WriteRune(c)
 		}
@@ -196,8 +197,8 @@ func (r *csvReader) readField() (last bool, err error) {
 	return false, ErrUnreadable
 }
 
-// readQuoted reads up to the mark that closes it, and tells whether it goes over
-// several lines.
+// readQuoted reads a quoted field into r.text, up to its closing quotation mark, and reports whether it spans several
+// lines.
 func (r *csvReader) readQuoted() (severalLines bool, err error) {
 	r.text.Reset()
 	for r.text.Len() <= 4*maxField {

@@ -10,8 +10,8 @@ import (
 
 var monthForm = regexp.MustCompile(`^((?:19|20)[0-9]{2})(?:[-/.年]([0-9]{1,2})(?:月份?)?|([0-9]{2}))$`)
 
-// Day reads a day between 1950 and 2119 as 2026-03-05. A month without a day (2026年3月, 2026.03)
-// is its first day, and monthOnly is true.
+// Day parses the cell as a date between 1950 and 2119, and returns it in the form 2026-03-05. A month without a day
+// (2026年3月, 2026.03) yields its first day, with monthOnly true. sound is false if the cell holds no such date.
 func (c Cell) Day() (day string, monthOnly, sound bool) {
 	if m := monthForm.FindStringSubmatch(rule.Fold(c.Text)); m != nil && c.Kind != Date {
 		month := parseNumber(m[2] + m[3])
@@ -21,7 +21,7 @@ func (c Cell) Day() (day string, monthOnly, sound bool) {
 		return time.Date(parseNumber(m[1]), time.Month(month), 1, 0, 0, 0, 0, time.UTC).Format(time.DateOnly), true, true
 	}
 	if digits := strings.TrimSuffix(c.Text, ".0"); c.Kind == Text && len(digits) == 5 && isDigits(digits) {
-		c = Cell{Kind: Number, Text: digits} // a count of days that lost its format
+		c = Cell{Kind: Number, Text: digits} // an Excel date serial number that lost its date format
 	}
 	at, _, sound := c.Instant(time.UTC)
 	if !sound || at.Year() < 1950 || at.Year() > 2119 {
@@ -30,9 +30,10 @@ func (c Cell) Day() (day string, monthOnly, sound bool) {
 	return at.Format(time.DateOnly), false, true
 }
 
-// Clock reads a time of day that stands in a cell without its day: 10:05, 下午3点, a time of the program.
+// Clock parses the cell as a time of day without a date, such as 10:05, 下午3点 or an Excel time value. sound is false if
+// the cell holds no such time.
 func (c Cell) Clock() (sinceMidnight time.Duration, sound bool) {
-	const day = "36526" // 2000-01-01 as a count of days
+	const day = "36526" // 2000-01-01 as an Excel date serial number
 	text := rule.Fold(c.Text)
 	switch {
 	case c.Kind != Text && strings.HasPrefix(text, "0."):

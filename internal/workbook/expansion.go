@@ -2,11 +2,11 @@ package workbook
 
 import "strings"
 
-// expansion bounds the work on an .xlsx by the file's size, so that a small file cannot cost seconds.
-// Any file may have a million rows of nothing but formats.
+// expansion holds the limits on how far an .xlsx may unpack. They grow with the file's size, so that a small file
+// cannot cost seconds. Any file may have a million rows that hold only formats.
 type expansion struct {
-	sheetBytes, sheetTags int    // of all sheets
-	otherBytes            uint64 // of each other part
+	sheetBytes, sheetTags int    // the limits for all sheets together
+	otherBytes            uint64 // the limit for each part that is not a sheet
 }
 
 func allowExpansion(fileBytes int) expansion {
@@ -20,7 +20,8 @@ func allowExpansion(fileBytes int) expansion {
 var errExpansion = tooLarge("表格太大：解压后的内容过多。一个文件最多 %d 万个单元格，请把需要的行和列复制到新文件后上传",
 	Large.Cells/10_000)
 
-// readOther is readPart for a part that is no sheet.
+// readOther is like readPart for a part that is not a sheet. It returns errExpansion if the part unpacks to more than
+// is allowed.
 func (x *xlsx) readOther(name string, visit func(*xmlReader) error) error {
 	if part := x.parts[strings.ToLower(name)]; part != nil && part.UncompressedSize64 > x.allowed.otherBytes {
 		return errExpansion

@@ -9,7 +9,7 @@ import (
 	"time"
 )
 
-// A numberFormat is how a program shows numbers.
+// A numberFormat is a spreadsheet cell's display format for numbers and dates.
 type numberFormat struct {
 	code  string
 	date  bool
@@ -20,8 +20,8 @@ type numberFormat struct {
 
 const generalFormat = "General" // the format of cells that have none
 
-// builtinFormats are the numbers that stand for a format without naming it, as
-// Excel and WPS write them in China (ISO/IEC 29500-1, 18.8.30, zh-cn).
+// builtinFormats maps the ids of built-in number formats to their format codes, as Excel and WPS use them in China
+// (ISO/IEC 29500-1, 18.8.30, zh-cn).
 var builtinFormats = map[int]string{
 	1: "0", 2: "0.00", 3: "#,##0", 4: "#,##0.00", 9: "0%", 10: "0.00%", 11: "0.00E+00", 12: "# ?/?", 13: "# ??/??",
 	14: "yyyy/m/d", 15: "d-mmm-yy", 16: "d-mmm", 17: "mmm-yy", 18: "h:mm AM/PM", 19: "h:mm:ss AM/PM",
@@ -33,7 +33,8 @@ var builtinFormats = map[int]string{
 	57: `yyyy"年"m"月"`, 58: `m"月"d"日"`,
 }
 
-// formatOf gives the format of a number, which a file may describe itself.
+// formatOf returns the number format for a format id. If the file defines its own format code, code takes precedence
+// over the built-in one.
 func formatOf(id int, code string) numberFormat {
 	if code == "" {
 		code = builtinFormats[id]
@@ -48,8 +49,8 @@ func formatOf(id int, code string) numberFormat {
 	return f
 }
 
-// plainSection is a format for numbers above zero without its words, colours
-// and blanks.
+// plainSection returns the section of a format code that applies to positive numbers, without its literal text, colours
+// and spaces.
 func plainSection(code string) string {
 	var b strings.Builder
 	for i := 0; i < len(code); i++ {
@@ -74,8 +75,8 @@ func plainSection(code string) string {
 	return b.String()
 }
 
-// datePattern gives the parts of a date or time in their order, each once: md
-// for m"月"d"日", dm for d-mmm, ymd, hms. It is empty for a format of numbers.
+// datePattern returns the date and time parts of a format code in their order, each once: "md" for m"月"d"日", "dm" for
+// d-mmm, "ymd", "hms". It returns "" for a plain number format.
 func datePattern(code string) string {
 	section := strings.ToLower(plainSection(code))
 	if strings.HasPrefix(section, "general") || strings.HasPrefix(section, "g/") {
@@ -91,7 +92,8 @@ func datePattern(code string) string {
 	return string(b)
 }
 
-// cellOfNumber makes a cell of a number as a program keeps it.
+// cellOfNumber returns the cell for a stored floating-point value in this format. from1904 says that the workbook
+// counts dates from 1904.
 func (f numberFormat) cellOfNumber(value float64, from1904 bool) Cell {
 	if math.IsInf(value, 0) || math.IsNaN(value) {
 		return Cell{Kind: Fault}
@@ -113,8 +115,8 @@ func (f numberFormat) cellOfText(text string, from1904 bool) Cell {
 	return cell
 }
 
-// cellOfDigits makes a cell of a number in digits. A whole number is left as it
-// stands, so that it can be seen when it has too many.
+// cellOfDigits returns the cell for a number that is stored as text. A whole number keeps its digits unchanged, so that
+// callers can detect one with too many digits.
 func (f numberFormat) cellOfDigits(value string, from1904 bool) (Cell, error) {
 	value = strings.TrimSpace(value)
 	if value == "" {
@@ -130,8 +132,8 @@ func (f numberFormat) cellOfDigits(value string, from1904 bool) (Cell, error) {
 	return f.cellOfNumber(number, from1904), nil
 }
 
-// plainNumber writes a number without an exponent and with the 15 digits that
-// spreadsheets show: 80.450000000000003 is 80.45.
+// plainNumber formats a number without an exponent, rounded to the 15 significant digits that spreadsheets show:
+// 80.450000000000003 becomes 80.45.
 func plainNumber(value float64) string {
 	shown, err := strconv.ParseFloat(strconv.FormatFloat(value, 'e', 14, 64), 64)
 	if err != nil || shown == 0 { // never -0
@@ -142,7 +144,8 @@ func plainNumber(value float64) string {
 
 func isDigits(text string) bool { return text != "" && strings.Trim(text, "0123456789") == "" }
 
-// Days are counted from here; files of old Macintosh programs count from 1904.
+// dayZero is the day from which Excel counts its date serial numbers. Files of old Macintosh programs count from 1904
+// instead.
 var dayZero = time.Date(1899, 12, 30, 0, 0, 0, 0, time.UTC)
 
 const days1904 = 1462
@@ -159,7 +162,7 @@ func addDays(count string, days int) string {
 	return whole
 }
 
-// dateCell reads a date that is written in words of ISO 8601.
+// dateCell returns the Date cell for a value in ISO 8601 form, or a text cell if the value cannot be parsed.
 func (f numberFormat) dateCell(value string) Cell {
 	for _, layout := range []string{"2006-01-02T15:04:05Z07:00", "2006-01-02T15:04:05", "2006-01-02"} {
 		if t, err := time.Parse(layout, strings.TrimSpace(value)); err == nil {

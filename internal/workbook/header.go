@@ -9,7 +9,8 @@ import (
 	rule "gongdi/model/rule/roster"
 )
 
-// namedColumn is what a heading stands for. Of several for one field the least rank is the best.
+// namedColumn is the field that a column heading maps to. If several columns map to one field, the lowest rank is
+// preferred.
 type namedColumn[F comparable] struct {
 	field F
 	rank  int
@@ -26,21 +27,21 @@ func (l *List[F]) columnNames() map[string]namedColumn[F] {
 	return out
 }
 
-// listReader goes through a sheet.
+// listReader reads the rows of one sheet, detects its headers and turns the rows below them into records.
 type listReader[F comparable] struct {
 	list    *List[F]
 	sheet   string
 	names   map[string]namedColumn[F]
-	seen    map[string]namedColumn[F] // by the text of a cell
+	seen    map[string]namedColumn[F] // a cache of looked-up headings, by the cell's text
 	merged  map[Range]Cell
 	columns Columns[F]
 	header  *Header
 
-	last, lastWide []string // the row above, as texts and with merged ranges spread
+	last, lastWide []string // the previous row's texts; in lastWide, merged ranges are repeated in all their cells
 	lastAt         int
-	fresh          bool // the row above is the header: a second row of names may follow
+	fresh          bool // the previous row was a header, so a second header row may follow
 	above          []Cell
-	lines          []string // that are no rows of a table
+	lines          []string // the recent lines that are not table rows, such as titles
 }
 
 func (l *List[F]) newReader(sheet string) *listReader[F] {
@@ -51,7 +52,7 @@ func (l *List[F]) newReader(sheet string) *listReader[F] {
 // maxLinesAbove is how many lines above a table are remembered.
 const maxLinesAbove = 40
 
-// guessed is the rank of a column that List.Guess names.
+// guessed is the rank of a column whose field List.Guess has chosen. It ranks after all others.
 const guessed = math.MaxInt
 
 func textsOf(cells []Cell) []string {
@@ -85,7 +86,8 @@ func (r *listReader[F]) readRow(row Row) *Record[F] {
 		row: row, wide: wide}
 }
 
-// takeHeader takes a row of names, of one line or of two, and a row of units below it.
+// takeHeader reports whether a row is part of a header, and records it if so. A header has one or two rows of names,
+// and may be followed by a row of units.
 func (r *listReader[F]) takeHeader(row Row, texts []string) bool {
 	next, fresh := r.last != nil && row.Number == r.lastAt+1, r.fresh
 	r.fresh = false
@@ -110,7 +112,7 @@ func (r *listReader[F]) takeHeader(row Row, texts []string) bool {
 	return r.fresh
 }
 
-// takeUnits adds a row that holds only units to the headings above it.
+// takeUnits reports whether a row holds only units, and if so appends them to the headings above.
 func (r *listReader[F]) takeUnits(texts []string) bool {
 	if slices.ContainsFunc(texts, func(text string) bool { return !IsUnit(text) && !rule.IsBlank(text) }) {
 		return false
@@ -153,7 +155,8 @@ func (r *listReader[F]) columnNamed(text string) namedColumn[F] {
 	return named
 }
 
-// columnAt is columnNamed, unless the file's sender has named the column.
+// columnAt returns the field of the column at index: the one that the uploader assigned in List.Named, or else the one
+// that its heading text maps to.
 func (r *listReader[F]) columnAt(index int, text string) namedColumn[F] {
 	if field, named := r.list.Named[HeadedColumn{r.sheet, index, text}]; named {
 		return namedColumn[F]{field: field, rank: -1, known: true}
@@ -161,7 +164,7 @@ func (r *listReader[F]) columnAt(index int, text string) namedColumn[F] {
 	return r.columnNamed(text)
 }
 
-// findColumns returns the columns of a row of names; nil when it is no header.
+// findColumns maps a row's headings to fields. It returns nil if the row lacks a needed column, and so is not a header.
 func (r *listReader[F]) findColumns(texts []string) Columns[F] {
 	found, strange := Columns[F]{}, 0
 	for i, text := range texts {
@@ -186,7 +189,7 @@ func (r *listReader[F]) findColumns(texts []string) Columns[F] {
 	return found
 }
 
-// onlyNames reports whether a row holds names of columns and nothing else.
+// onlyNames reports whether a row holds column headings and no data.
 func (r *listReader[F]) onlyNames(texts []string, belowHeader bool) bool {
 	n := 0
 	for _, text := range texts {
@@ -201,7 +204,7 @@ func (r *listReader[F]) onlyNames(texts []string, belowHeader bool) bool {
 	return n > 0
 }
 
-// joinHeaderRows is a header of two rows in one: what stands below counts.
+// joinHeaderRows merges two header rows into one. A non-empty lower cell replaces the upper one.
 func joinHeaderRows(upper, lower []string) []string {
 	out := slices.Clone(upper)
 	for i, text := range lower {

@@ -12,9 +12,9 @@ import (
 	"golang.org/x/net/html"
 )
 
-// Pages with tables, which property software and registers call .xls. All
-// tables of a page are one sheet, one below the other, as Excel shows them:
-// many programs write the heading as a table of its own.
+// This file reads HTML pages with tables, which property software and registries export as .xls. All tables of a page
+// form one sheet, one below the other, as Excel shows them, because many programs write the heading as a separate
+// table.
 
 var sheetName = regexp.MustCompile(`<x:Name>([^<]+)</x:Name>`)
 
@@ -43,7 +43,7 @@ func openHTML(file *textFile) ([]table, error) {
 	}
 }
 
-// sheetTitle makes a name that Excel takes for a sheet.
+// sheetTitle turns name into a valid Excel sheet name.
 func sheetTitle(name string) string {
 	name = strings.Map(func(r rune) rune {
 		if strings.ContainsRune(`:\/?*[]'`, r) {
@@ -55,26 +55,26 @@ func sheetTitle(name string) string {
 	return cmp.Or(strings.TrimSpace(string(letters[:min(len(letters), 31)])), defaultSheetName)
 }
 
-// An htmlPage gathers the cells of a page's tables.
+// An htmlPage collects the rows and cells of an HTML page's tables.
 type htmlPage struct {
 	take   func(Row) error
-	depth  int // of tables within tables
-	number int // of the row at hand
+	depth  int // the nesting depth of tables
+	number int // the number of the current row
 	inRow  bool
-	passed bool // a table within the row has ended
+	passed bool // a table nested in the current row has ended
 	cells  []Cell
 	merges mergedRanges
-	above  []Range // merged ranges that come down into the row
+	above  []Range // the merged ranges that extend into the current row from above
 
 	inCell  bool
-	column  int // of the cell at hand, or the next one, from 0
-	next    int // of the one after it
+	column  int // the column of the current cell, or of the next one between cells, from 0
+	next    int // the column after the current cell
 	text    strings.Builder
 	isValue bool   // the cell holds a number
-	value   string // the number, where the page gives more of it than it shows
-	hidden  string // the element at hand whose text is not shown
+	value   string // the cell's exact number, if an attribute has more digits than are shown
+	hidden  string // the open element whose text is not shown: script or style
 
-	struck, inStrike bool // by the style of the cell; by an element within it
+	struck, inStrike bool // struck through by the cell's style; inside a strike element
 	runs             runFonts
 }
 
@@ -122,7 +122,7 @@ func (p *htmlPage) openTag(tag html.Token) error {
 	case "table":
 		p.endCell()
 		if p.depth++; p.depth > 1 && len(p.cells) > 0 {
-			return ErrUnreadable // a table in a cell beside others
+			return ErrUnreadable // a nested table in a row that has other cells
 		}
 		return p.endTable()
 	case "tr":
@@ -185,7 +185,7 @@ func (p *htmlPage) beginCell(attributes []html.Attribute) error {
 			across = spanOf(a.Val, maxColumns)
 		case "rowspan":
 			down = spanOf(a.Val, 1<<16)
-		case "x:num", "sdval": // of Excel, of LibreOffice
+		case "x:num", "sdval": // Excel's and LibreOffice's attributes for the exact number
 			p.isValue, p.value = true, a.Val
 		}
 	}
@@ -219,8 +219,8 @@ func (p *htmlPage) endCell() {
 	p.column = p.next
 }
 
-// newCell makes a cell of what the page shows. Pages that Excel wrote give the
-// number itself beside it: 522424195001010008 is shown as 5.22424E+17.
+// newCell returns the cell for the displayed text. It uses the exact number where a page written by Excel gives one in
+// an attribute: 522424195001010008 is displayed as 5.22424E+17.
 func (p *htmlPage) newCell(text string) Cell {
 	if p.isValue && isDigits(text) {
 		return Cell{Kind: Number, Text: text, Format: generalFormat}
@@ -242,7 +242,7 @@ func (p *htmlPage) endRow() error {
 	row := Row{Number: p.number, Cells: p.cells}
 	p.inRow, p.cells = false, nil
 	if len(row.Cells) > 0 && p.passed {
-		return ErrUnreadable // a table in a cell beside others
+		return ErrUnreadable // a nested table in a row that has other cells
 	}
 	row.Merges = p.merges.rangesAt(row.Number)
 	return p.take(row)

@@ -16,10 +16,9 @@ var (
 		`pm)?(\d{1,2})(?:[:时点](\d{1,2})?)?(?:[:分](\d{1,2}))?(?:\.\d+)?秒?分?(am|pm)?(z|[-+]\d\d:?\d\d)?$`)
 )
 
-// Instant reads a time that stands in a cell, in a zone unless the text names
-// one: a date of the program, or as people and programs write it, with dashes,
-// dots, slashes, 年月日, T, 上午 and 下午. Without a time of day it is the day's
-// start, and day is true.
+// Instant parses the cell as a date and time, in zone unless the text names another zone. It accepts an Excel date, and
+// text with dashes, dots, slashes, 年月日, T, 上午 and 下午. Without a time of day, at is the start of the day and day is
+// true. sound is false if the cell holds no date.
 func (c Cell) Instant(zone *time.Location) (at time.Time, day, sound bool) {
 	fields := strings.Fields(c.Text)
 	for i, field := range fields {
@@ -62,7 +61,7 @@ func (c Cell) Instant(zone *time.Location) (at time.Time, day, sound bool) {
 	return time.Date(year, time.Month(month), date, hour, minute, second, 0, zoneNamed(clock[6], zone)), false, true
 }
 
-// zoneNamed reads z, +08:00 or +0800; an empty name is the zone given.
+// zoneNamed parses a time zone written as z, +08:00 or +0800. For an empty name it returns zone.
 func zoneNamed(name string, zone *time.Location) *time.Location {
 	name = strings.ReplaceAll(name, ":", "")
 	if name == "" {
@@ -78,7 +77,8 @@ func zoneNamed(name string, zone *time.Location) *time.Location {
 	return time.FixedZone("", offset)
 }
 
-// parseSerial reads the number of days since 1899-12-30 that a sheet keeps.
+// parseSerial parses an Excel date serial number, the days since 1899-12-30. day reports that it has no time of day,
+// and sound that it is valid.
 func parseSerial(text string, zone *time.Location) (at time.Time, day, sound bool) {
 	const last = 2_958_465 // the year 9999
 	days, err := strconv.ParseFloat(text, 64)
@@ -90,7 +90,7 @@ func parseSerial(text string, zone *time.Location) (at time.Time, day, sound boo
 	return time.Date(1899, 12, 30+whole, 0, 0, seconds, 0, zone), seconds == 0, true
 }
 
-// parseNumber reads digits; none are 0.
+// parseNumber returns the value of a string of decimal digits, or 0 for an empty string.
 func parseNumber(digits string) int {
 	n := 0
 	for _, d := range digits {

@@ -7,17 +7,17 @@ import (
 	"gongdi/internal/fault"
 )
 
-// Limits bound what is read of one file, over all its sheets.
+// Limits are the maximum amounts that are read from one spreadsheet file, over all its sheets.
 type Limits struct {
-	Rows  int // that hold something
-	Cells int // of each row from column A to the last cell that holds something
+	Rows  int // non-empty rows
+	Cells int // cells, counting each row from column A to its last non-empty cell
 	Text  int // bytes of all cells together; a shared text counts in each cell that shows it
 }
 
 var (
-	// Large are the limits of Open: enough for the owners of a street.
+	// Large holds the limits that Open applies. They are enough for the owners' list of a whole street.
 	Large = Limits{Rows: 400_000, Cells: 3_000_000, Text: 64 << 20}
-	// Small are the limits of List.Read and Spread.
+	// Small holds the limits that List.Read and Spread apply.
 	Small = Limits{Rows: 30_000, Cells: 500_000, Text: 16 << 20}
 )
 
@@ -26,11 +26,11 @@ const MaxCellLength = 10_000
 
 // Limits of a file's structure. A list of 200,000 homes unpacks to some 150 MiB.
 const (
-	maxColumns       = 256 // columns after IV are not read: what stands there is no list
+	maxColumns       = 256 // columns after IV are ignored, because no list is that wide
 	maxParts         = 2_000
 	maxUnpacked      = 192 << 20 // bytes of one part
 	maxUnpackedInAll = 512 << 20 // bytes of all sheets
-	maxTexts         = 64 << 20  // bytes of the table of texts, which is held in memory
+	maxTexts         = 64 << 20  // bytes of the shared strings table, which is held in memory
 	maxMerges        = 100_000
 )
 
@@ -43,7 +43,7 @@ func tooManyCells(limit int) error {
 	return tooLarge("表格太大：一个文件最多 %d 万个单元格，请删除用不到的列和工作表，或者分成几个文件", limit/10_000)
 }
 
-// chargeRow adds a row to what was read of the book, and returns ErrTooLarge past a limit.
+// chargeRow counts a row towards the book's limits, and returns ErrTooLarge if one is exceeded.
 func (b *Book) chargeRow(sheet string, row Row) error {
 	b.used.Rows++
 	b.used.Cells += len(row.Cells)

@@ -13,26 +13,26 @@ import (
 	rule "gongdi/model/rule/roster"
 )
 
-// List says what a sort of list calls its columns. F names a column for the
-// program.
+// List describes the columns of one kind of imported spreadsheet, by their possible headings. F is the type of the
+// program's field names.
 type List[F comparable] struct {
-	Headings map[F][]string // as Heading gives them, the better ones first
-	Needed   [][]F          // a header has at least one column of each set
+	Headings map[F][]string // each field's headings, normalised as by Heading, the preferred ones first
+	Needed   [][]F          // a header row must have a column for at least one field of each set
 
-	// Guess says what a column holds whose heading is none of Headings; it gets the whole heading,
-	// folded. Such columns rank last. It may be nil.
+	// Guess, if not nil, chooses the field for a column whose heading is not in Headings. It gets the whole heading,
+	// normalised by rule.Fold. Such columns rank last.
 	Guess func(heading string) (F, bool)
-	// Grouped lets the second row of a header hold names that are not known (笔数 under 借方).
+	// Grouped allows unknown names in the second row of a header, such as 笔数 under 借方.
 	Grouped bool
-	// Named are the columns of one file that its sender has named. They rank first.
+	// Named maps columns to the fields that the file's uploader has assigned to them. They take precedence over all
+	// headings.
 	Named map[HeadedColumn]F
 }
 
-// Columns are the columns (from 0) in which each field stands, the better
-// heading first.
+// Columns maps each field to the indexes (from 0) of the columns that hold it, the best-matching heading first.
 type Columns[F comparable] map[F][]int
 
-// Record is a row below a header.
+// Record is one data row of an imported spreadsheet, with the header that it belongs to.
 type Record[F comparable] struct {
 	Sheet   string
 	Number  int
@@ -44,17 +44,17 @@ type Record[F comparable] struct {
 	wide []Cell
 }
 
-// Header is the head of one table.
+// Header is the header of one table in a sheet.
 type Header struct {
-	Row      int      // its number
-	Headings []string // by column
-	Groups   []string // the row above the headings, with merged ranges spread
-	Above    []string // the lines of the sheet above it that are no rows of a table
+	Row      int      // the header's row number
+	Headings []string // the heading of each column
+	Groups   []string // the row above the headings, with merged ranges repeated in all their cells
+	Above    []string // the lines above the header that are not table rows, such as titles
 
 	fields int
 }
 
-// Finding is an error or a warning at its cell, as the office is told of it.
+// Finding is an import error or warning about one spreadsheet cell, as it is reported to staff.
 type Finding struct {
 	Sheet   string `json:"sheet"`
 	Row     int    `json:"row"`
@@ -75,17 +75,17 @@ var (
 	headingMarks = strings.NewReplacer("*", "", "★", "", "※", "", "必填", "", "选填", "", ":", "", "。", "", "!", "", "?", "",
 		`"`, "", "'", "")
 	unitBehind = regexp.MustCompile(`(?:m2|m²|平方米|平米|㎡|/|人民币|rmb)+$`)
-	// scaleBehind is a unit that changes the numbers below it; UnitOf reads it.
+	// scaleBehind matches a unit at the end of a heading that scales the column's numbers, such as 万元. UnitOf interprets
+	// it.
 	scaleBehind = regexp.MustCompile(`/?(?:单位)?(?:人民币)?(?:(?:[十百千]?[万亿]|[百千])(?:[美港欧日]?元|m2|平方米|平米|平方?)|` +
 		`[十百千]?[万亿]|[美港欧日]元)$|/分$`)
 )
 
-// maxHeading is the most bytes of a heading.
+// maxHeading is the maximum length of a column heading, in bytes.
 const maxHeading = 200
 
-// Heading gives the name of a column as it is compared: without blanks, stars,
-// what stands in brackets (必填, a unit) and the unit behind it, in one spelling
-// of width and case. Aside is what the brackets say.
+// Heading normalises a column heading for comparison. name is the heading without spaces, stars, bracketed text (必填, a
+// unit) and a trailing unit, in uniform width and case. aside is the bracketed text.
 func Heading(text string) (name, aside string) {
 	if len(text) > maxHeading {
 		return "", ""
@@ -109,11 +109,10 @@ func Heading(text string) (name, aside string) {
 	return s, strings.Trim(aside, "()")
 }
 
-// Read hands over the rows below the header of each sheet that has one, and
-// tells how many sheets have. A header may have two rows, and one that comes
-// again counts from there. Marks for «as above» are followed, and what programs
-// write for nothing is nothing. It refuses as Open and Rows do; an error of take
-// stops it and is returned.
+// Read calls take for each row below a header, in every sheet, and returns the number of sheets that have a header. A
+// header may have two rows, and a later header applies from its row on. Ditto marks («as above») are resolved, and
+// placeholders for an empty value count as empty. It returns the errors of Open and Rows; an error from take stops it
+// and is returned.
 func (l *List[F]) Read(ctx context.Context, src io.ReaderAt, size int64,
 	take func(*Record[F]) error) (headers int, err error) {
 	book, err := Open(ctx, src, size)
@@ -141,7 +140,7 @@ func (l *List[F]) Read(ctx context.Context, src io.ReaderAt, size int64,
 	return headers, nil
 }
 
-// IsDitto reports whether a text only says that the cell above counts again.
+// IsDitto reports whether text is a ditto mark, such as 同上, which stands for the cell above.
 func IsDitto(text string) bool {
 	if len(text) > 12 {
 		return false
@@ -154,7 +153,7 @@ func IsDitto(text string) bool {
 	return false
 }
 
-// followDitto puts the cell above in the place of a mark that means it.
+// followDitto returns a copy of cells in which each ditto mark is replaced by the cell above it.
 func followDitto(cells, above []Cell) []Cell {
 	out := slices.Clone(cells)
 	for i, c := range out {
@@ -168,7 +167,8 @@ func followDitto(cells, above []Cell) []Cell {
 	return out
 }
 
-// At gives a cell by its column; one outside the row is empty.
+// At returns the cell in a column (from 0). It returns an empty cell for a column outside the row, or for a cell with
+// an error value.
 func (r *Record[F]) At(column int) Cell {
 	if column < 0 || column >= len(r.Cells) || r.Cells[column].Kind == Fault {
 		return Cell{}
@@ -176,8 +176,8 @@ func (r *Record[F]) At(column int) Cell {
 	return r.Cells[column]
 }
 
-// Column is the first column of a field that says something in this row, else
-// the field's best; -1 for none.
+// Column returns the index of the field's first column that is not blank in this row, or else of its preferred column.
+// It returns -1 if the field has no column.
 func (r *Record[F]) Column(field F) int {
 	at := r.Columns[field]
 	for _, i := range at {
@@ -191,11 +191,11 @@ func (r *Record[F]) Column(field F) int {
 	return -1
 }
 
-// Cell gives what a field holds.
+// Cell returns the field's cell in this row.
 func (r *Record[F]) Cell(field F) Cell { return r.At(r.Column(field)) }
 
-// Text gives what was typed for a field: empty for nothing and for what
-// programs write for nothing, and 1-1 again where it became a date.
+// Text returns the text that was typed for a field in this row, or "" for an empty cell or a placeholder for an empty
+// value. A label such as 1-1 that Excel turned into a date is restored.
 func (r *Record[F]) Text(field F) string {
 	if c := r.Cell(field); !rule.IsBlank(c.Text) {
 		return c.Words()
@@ -203,8 +203,8 @@ func (r *Record[F]) Text(field F) string {
 	return ""
 }
 
-// Words gives what was typed into a cell; a day that cannot be had back as it
-// was typed is written as 2026-01-31.
+// Words returns the text that was typed into the cell, trimmed. A date whose typed form cannot be recovered is
+// formatted like 2026-01-31.
 func (c Cell) Words() string {
 	if typed, whole := c.Typed(); whole {
 		return strings.TrimSpace(typed)
@@ -215,18 +215,17 @@ func (c Cell) Words() string {
 	return strings.TrimSpace(c.Text)
 }
 
-// Place names the cell of a field as spreadsheets do, B7; empty where the list
-// has no such column.
+// Place returns the spreadsheet address of the field's cell, such as B7, or "" if the list has no such column.
 func (r *Record[F]) Place(field F) string {
 	return CellName(r.Column(field), r.Number)
 }
 
-// HeadingAt is what the list writes above a column.
+// HeadingAt returns the heading of a column (from 0), as the file has it.
 func (r *Record[F]) HeadingAt(column int) string {
 	return textAt(r.Header.Headings, column)
 }
 
-// GroupAt is what the list writes above the heading of a column.
+// GroupAt returns the text in the row above a column's heading, such as the name of a group of columns.
 func (r *Record[F]) GroupAt(column int) string { return textAt(r.Header.Groups, column) }
 
 func textAt(texts []string, column int) string {
@@ -236,8 +235,8 @@ func textAt(texts []string, column int) string {
 	return texts[column]
 }
 
-// Shown returns a cell as a reader sees it: the content of a merged range that comes down to it,
-// and also the fault of a formula.
+// Shown returns the cell in a column as a person sees it. Unlike At, it includes the content of a merged range from
+// above, and a formula's error value.
 func (r *Record[F]) Shown(column int) Cell {
 	switch {
 	case column >= 0 && column < len(r.Cells) && r.Cells[column].Kind != Empty:
@@ -248,7 +247,7 @@ func (r *Record[F]) Shown(column int) Cell {
 	return Cell{}
 }
 
-// Overflows is Row.Overflows under the record's header.
+// Overflows reports whether the row has more fields than its header; see Row.Overflows.
 func (r *Record[F]) Overflows(numberColumns ...int) bool {
 	return r.row.Overflows(r.Header.fields, numberColumns...)
 }
@@ -269,7 +268,8 @@ func (r *Record[F]) Unnamed() (columns []int) {
 	return columns
 }
 
-// CellName names a cell as spreadsheets do, B7; empty for no column.
+// CellName returns the spreadsheet address, such as B7, of a column (from 0) and a row number. It returns "" for a
+// negative column.
 func CellName(column, row int) string {
 	if column < 0 {
 		return ""
@@ -277,7 +277,7 @@ func CellName(column, row int) string {
 	return Letters(column) + strconv.Itoa(row)
 }
 
-// Says reports whether any of the fields says something.
+// Says reports whether any of the fields has a non-blank value in this row.
 func (r *Record[F]) Says(fields ...F) bool {
 	return slices.ContainsFunc(fields, func(f F) bool { return r.Text(f) != "" })
 }

@@ -2,15 +2,14 @@ package workbook
 
 import "slices"
 
-// mergedRanges gives the ranges that touch each row, while the rows come in
-// order.
+// mergedRanges tracks a sheet's merged ranges, and finds those that cover each row as the rows are read in order.
 type mergedRanges struct {
 	waiting []Range
 	active  []Range
 	sorted  bool
 }
 
-// addRange takes a range; one that is none is passed over.
+// addRange adds a merged range, and ignores an invalid one.
 func (m *mergedRanges) addRange(r Range) error {
 	if r.Top < 1 || r.Left < 1 || r.Bottom < r.Top || r.Right < r.Left || r.Left > maxColumns {
 		return nil
@@ -22,12 +21,12 @@ func (m *mergedRanges) addRange(r Range) error {
 	return nil
 }
 
-// coversColumn reports whether one of the ranges takes a column (from 0).
+// coversColumn reports whether any of the ranges includes a column (from 0).
 func coversColumn(ranges []Range, column int) bool {
 	return slices.ContainsFunc(ranges, func(r Range) bool { return r.Left <= column+1 && column+1 <= r.Right })
 }
 
-// rangesAt gives the ranges that touch a row.
+// rangesAt returns the merged ranges that cover a row. Rows must be requested in ascending order.
 func (m *mergedRanges) rangesAt(row int) []Range {
 	if !m.sorted {
 		slices.SortStableFunc(m.waiting, func(a, b Range) int { return a.Top - b.Top })
@@ -37,7 +36,7 @@ func (m *mergedRanges) rangesAt(row int) []Range {
 	for len(m.waiting) > 0 && m.waiting[0].Top <= row {
 		r := m.waiting[0]
 		m.waiting = m.waiting[1:]
-		if r.Bottom >= row && len(m.active) < maxColumns { // more could not stand side by side
+		if r.Bottom >= row && len(m.active) < maxColumns { // more ranges than columns cannot fit side by side
 			m.active = append(m.active, r)
 		}
 	}

@@ -13,8 +13,8 @@ import (
 	"gongdi/internal/fault"
 )
 
-// ParseColumnNames reads what a caller says of columns by their letters, in every sheet or in one:
-// {"I": "area", "Sheet2!B": "room"}. An empty text names none.
+// ParseColumnNames parses a JSON object that assigns field names to column letters, for every sheet or for one: {"I":
+// "area", "Sheet2!B": "room"}. Each field name must be among names. An empty text assigns none.
 func ParseColumnNames(text string, names []string) (map[string]string, error) {
 	if strings.TrimSpace(text) == "" {
 		return nil, nil
@@ -31,25 +31,25 @@ func ParseColumnNames(text string, names []string) (map[string]string, error) {
 	return columns, nil
 }
 
-// HeadedColumn is a column of a sheet, counted from 0, under one heading.
+// HeadedColumn identifies a spreadsheet column by its sheet, its index (from 0) and its heading.
 type HeadedColumn struct {
 	Sheet   string
 	Index   int
 	Heading string
 }
 
-// FoundHeading is a cell of the row that is, or most looks like, a sheet's header.
+// FoundHeading is one heading in the row that is, or most looks like, a sheet's header.
 type FoundHeading struct {
 	HeadedColumn
 	Row   int
-	Known bool // the list has a field for it
+	Known bool // the heading maps to a field of the List
 }
 
-// errHeaderRead stops the reading of a sheet.
+// errHeaderRead is a sentinel that stops reading a sheet once its header has been found.
 var errHeaderRead = errors.New("the header is read")
 
-// FindHeadings returns the headings of each sheet, so that a caller can name the unknown ones in List.Named.
-// Where it knows no header, it takes the widest of the first rows that holds no data. It refuses as Read does.
+// FindHeadings returns the headings of each sheet, so that a caller can assign the unknown ones in List.Named. If it
+// recognises no header, it uses the widest of the first rows that hold no data. It returns the same errors as Read.
 func (l *List[F]) FindHeadings(ctx context.Context, src io.ReaderAt, size int64) (found []FoundHeading, err error) {
 	book, err := Open(ctx, src, size)
 	if err != nil {
@@ -93,7 +93,7 @@ func (r *listReader[F]) findLikelyHeader(ctx context.Context, book *Book) (*Head
 	return cmp.Or(r.header, likely), nil
 }
 
-// dataForm matches a number, a serial number or a sentence.
+// dataForm matches text that looks like data rather than a heading: a number, a serial number or a sentence.
 var dataForm = regexp.MustCompile(`\p{Nd}{3}|^\p{Nd}+$|-\p{Nd}|[,。]`)
 
 func isData(text string) bool {

@@ -9,29 +9,30 @@ import (
 	rule "gongdi/model/rule/roster"
 )
 
-// Why a cell is no number.
+// Errors for a cell that cannot be read as a number.
 var (
 	ErrNumber = errors.New("not a number of at most two decimals")
 	ErrComma  = errors.New("a comma that does not separate groups of three digits")
 	ErrUnit   = errors.New("a unit that is not understood")
 )
 
-// IsNothing reports whether a cell is empty or holds a mark for «nothing»: /, —, 无, 暂无, NULL.
-// The fault of a formula is not nothing: it hides a value.
+// IsNothing reports whether a cell is empty or holds a placeholder for an empty value: /, —, 无, 暂无, NULL. A formula's
+// error value does not count as empty, because it hides a value.
 func (c Cell) IsNothing() bool { return c.Kind != Fault && rule.IsBlank(c.Text) }
 
 var (
 	numberForm = regexp.MustCompile(`^([+-]?)([0-9][0-9,]{0,23}(?:\.[0-9,]{0,20})?(?:e[+-]?[0-9]{1,2})?)(.{0,8})$`)
 	grouped    = regexp.MustCompile(`^[1-9][0-9]{0,2}(?:,[0-9]{3})+(?:\.[0-9]*)?$`)
-	// A blank between digits is only passed over before a group of three.
+	// blankInNumber matches a space between digits that makes a number invalid. A space is accepted only before a group of
+	// three digits.
 	blankInNumber = regexp.MustCompile(`[0-9][\s\x{a0}\x{3000}]+(?:[0-9]{1,2}(?:[^0-9]|$)|[0-9]{4})`)
 	currencySigns = strings.NewReplacer("人民币", "", "rmb", "", "cny", "", "¥", "")
 	formatWords   = regexp.MustCompile(`[十百千]?[万亿]`)
 )
 
-// Hundredths reads a number in hundredths of its measure: fen, 0.01 m², basis points. A unit in the
-// cell (12.5万元, 85%) or in its format goes before that of the column. Brackets are a minus. It
-// returns ErrUnit, ErrComma, or ErrNumber for anything else that is not a whole number of hundredths.
+// Hundredths parses the cell as a number in hundredths of its measure: fen, 0.01 m² or basis points. A unit in the cell
+// (12.5万元, 85%) or in its format takes precedence over the column's. Brackets mean a negative number. It returns
+// ErrUnit, ErrComma, or ErrNumber for anything else that is not a whole number of hundredths.
 func (c Cell) Hundredths(m Measure, column Unit) (int64, error) {
 	value, own, err := c.parseNumber(m)
 	if err != nil {
@@ -41,7 +42,7 @@ func (c Cell) Hundredths(m Measure, column Unit) (int64, error) {
 	if unit.Unknown != "" {
 		return 0, ErrUnit
 	}
-	// Choice: where nothing says per cent, what is at most 1 is a fraction, as a sheet stores 85% as 0.85.
+	// Choice: without a per cent sign, a value of at most 1 is a fraction, because a sheet stores 85% as 0.85.
 	if m == Percent && !unit.Written && value.Cmp(big.NewRat(1, 1)) <= 0 {
 		unit.Power = 2
 	}
@@ -52,7 +53,7 @@ func (c Cell) Hundredths(m Measure, column Unit) (int64, error) {
 	if !ok || whole.BitLen() > 60 {
 		return 0, ErrNumber
 	}
-	// A binary fraction is off by less than this; a computed percentage is rounded as the sheet shows it.
+	// Floating-point error is smaller than this tolerance. A computed percentage is rounded, as the sheet shows it.
 	off := value.Sub(value, new(big.Rat).SetInt(whole))
 	if off.Abs(off).Cmp(big.NewRat(1, 100_000)) > 0 && (m != Percent || c.Kind != Number) {
 		return 0, ErrNumber
@@ -102,7 +103,7 @@ func (c Cell) unitOfFormat(m Measure) Unit {
 	case multiplier == "":
 		return Unit{}
 	case strings.Contains(c.Format, "!.") || strings.Contains(c.Format, `\.`) || strings.Contains(c.Format, `"."`):
-		return Unit{Written: true} // 0\.0,"万" only draws a point into the plain number
+		return Unit{Written: true} // a format like 0\.0,"万" only changes the display; the stored number is not scaled
 	}
 	return parseUnit(multiplier, m)
 }
@@ -116,7 +117,8 @@ func (c Cell) Whole(column Unit) (int, error) {
 	return int(n / 100), err
 }
 
-// ExplainNumber returns the sentence for an error of Hundredths; otherwise is that for ErrNumber.
+// ExplainNumber returns the Chinese message for an error from Cell.Hundredths. For ErrNumber and any other error it
+// returns otherwise.
 func ExplainNumber(err error, column Unit, otherwise string) string {
 	switch {
 	case errors.Is(err, ErrComma):

@@ -27,7 +27,8 @@ var (
 	errPicture = notATable("图片", askForXLSX)
 )
 
-// refuseBySignature names a file that its first bytes show to be no table; nil for any other.
+// refuseBySignature returns an error that names the file's type if its first bytes show that it is not a spreadsheet,
+// and nil otherwise.
 func refuseBySignature(head []byte) error {
 	begins := func(signature string) bool { return bytes.HasPrefix(head, []byte(signature)) }
 	switch {
@@ -43,7 +44,7 @@ func refuseBySignature(head []byte) error {
 	return nil
 }
 
-// refuseArchive names a zip archive that holds no .xlsx workbook.
+// refuseArchive returns the error for a zip archive that is not an .xlsx workbook. Its message names the file's type.
 func refuseArchive(parts map[string]*zip.File) error {
 	switch {
 	case parts["word/document.xml"] != nil:

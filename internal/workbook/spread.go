@@ -6,9 +6,9 @@ import (
 	"io"
 )
 
-// Spread hands over the rows of all sheets within the Small limits, and beside each the same row
-// with the content of every merged range in all the cells that it covers. It refuses
-// as Open and Rows do; an error of take stops it and is returned.
+// Spread calls take for each row of all sheets, within the Small limits. wide is the same row with the content of each
+// merged range repeated in all its cells. It returns the errors of Open and Rows; an error from take stops it and is
+// returned.
 func Spread(ctx context.Context, src io.ReaderAt, size int64,
 	take func(sheet string, row Row, wide []Cell) error) (err error) {
 	book, err := Open(ctx, src, size)
@@ -18,7 +18,7 @@ func Spread(ctx context.Context, src io.ReaderAt, size int64,
 	defer func() { err = cmp.Or(err, book.Close()) }()
 	book.limits = Small
 	for _, sheet := range book.Sheets() {
-		merged := map[Range]Cell{} // those that began above
+		merged := map[Range]Cell{} // the content of the merged ranges seen so far
 		if err := book.Rows(ctx, sheet, func(row Row) error {
 			return take(sheet, row,
 				row.spreadMerged(merged))
@@ -29,7 +29,8 @@ func Spread(ctx context.Context, src io.ReaderAt, size int64,
 	return nil
 }
 
-// MergedFromAbove reports whether a merged range that began in an earlier row comes down a column (from 0).
+// MergedFromAbove reports whether a merged range from an earlier row extends into this row at the given column (from
+// 0).
 func (r Row) MergedFromAbove(column int) bool {
 	for _, m := range r.Merges {
 		if m.Left == column+1 && m.Top < r.Number {

@@ -12,11 +12,11 @@ const (
 	PartlyStruck
 )
 
-// runFonts says in which fonts the runs of a text are written.
+// runFonts is a bit set of the fonts that the runs of a rich text use: the cell's own, plain or struck through.
 type runFonts uint8
 
 const (
-	cellFont runFonts = 1 << iota // that of the cell
+	cellFont runFonts = 1 << iota // the cell's own font
 	plainFont
 	struckFont
 )
@@ -39,7 +39,7 @@ func runIn(inStrike bool, text []byte) runFonts {
 	return cellFont
 }
 
-// withStrike marks a cell by its own font and the fonts of its runs, if it has any.
+// withStrike returns the cell with Strike set, from the cell's own font and the fonts of its rich text runs, if any.
 func (c Cell) withStrike(cellStruck bool, runs runFonts) Cell {
 	if runs == 0 || runs&cellFont != 0 {
 		runs |= fontOf(cellStruck)

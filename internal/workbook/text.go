@@ -12,7 +12,7 @@ import (
 	"golang.org/x/text/transform"
 )
 
-// A textFile is a file of characters: a list with separators, a page, or XML.
+// A textFile is a spreadsheet in a text format: CSV, HTML or XML.
 type textFile struct {
 	src      io.ReaderAt
 	size     int64
@@ -40,9 +40,9 @@ func openText(src io.ReaderAt, size int64) ([]table, error) {
 	return openHTML(file)
 }
 
-// decodeText finds out how the characters are written: in UTF-16 or UTF-8 where
-// the file begins by saying so, in UTF-8 where that fits, else in GB 18030.
-// What a page says of itself is not looked at: programs copy it from elsewhere.
+// decodeText detects a text file's encoding: UTF-16 or UTF-8 by its byte order mark, otherwise UTF-8 if the bytes
+// mostly fit, and else GB 18030. A charset that an HTML page declares is ignored, because programs copy it from
+// elsewhere.
 func decodeText(src io.ReaderAt, size int64) (*textFile, error) {
 	head := make([]byte, 3)
 	n, err := src.ReadAt(head, 0)
@@ -54,14 +54,14 @@ func decodeText(src io.ReaderAt, size int64) (*textFile, error) {
 	}
 	t := &textFile{src: src, size: size, encoding: unicode.UTF8BOM}
 	fitting, strange, err := t.countCharacters()
-	if strange > fitting { // a few may be characters that a program cut in half
+	if strange > fitting { // a few invalid bytes may be characters that a program cut in half
 		t.encoding = simplifiedchinese.GB18030
 	}
 	return t, err
 }
 
-// countCharacters tells how many characters beyond ASCII fit UTF-8 and how many bytes do
-// not. It refuses what is no text at all.
+// countCharacters counts the file's valid non-ASCII UTF-8 characters (fitting) and its invalid bytes (strange). It
+// returns ErrUnreadable if the file has control characters that show it is not text.
 func (t *textFile) countCharacters() (fitting, strange int, err error) {
 	src := io.NewSectionReader(t.src, 0, t.size)
 	buf := make([]byte, 64<<10)
@@ -92,10 +92,10 @@ func (t *textFile) countCharacters() (fitting, strange int, err error) {
 	}
 }
 
-// endOfFile closes the text files of DOS programs.
+// endOfFile is the Ctrl-Z byte with which DOS programs end a text file.
 const endOfFile = 0x1A
 
-// newReader reads the file from its beginning in UTF-8.
+// newReader returns a reader of the whole file, converted to UTF-8.
 func (t *textFile) newReader() io.Reader {
 	return transform.NewReader(io.NewSectionReader(t.src, 0, t.size), t.encoding.NewDecoder())
 }

@@ -18,12 +18,10 @@ var (
 
 var months = []string{"Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"}
 
-// Typed gives back what a person typed into a cell that holds a label, such as
-// a room. Programs turn 1-1 and 5-6 into a day of the current year and show
-// 1月1日 or 1-Jan. It is false where the typed text cannot be had back with
-// certainty: 1-2002 and 2002-1 both become Jan-02, 1-2-3 becomes 2001/2/3. A day
-// that has lost its format is a number such as 45292; whether it can be a label
-// is for the caller to say.
+// Typed recovers the text that a person typed into a cell that holds a label, such as a room number. Spreadsheet
+// programs turn 1-1 and 5-6 into dates of the current year, shown as 1月1日 or 1-Jan. ok is false if the text cannot be
+// recovered with certainty: 1-2002 and 2002-1 both become Jan-02, and 1-2-3 becomes 2001/2/3. A date that has lost its
+// format is a number such as 45292; the caller must decide whether that can be a label.
 func (c Cell) Typed() (text string, ok bool) {
 	switch c.Kind {
 	case Empty, Number:
@@ -39,7 +37,7 @@ func (c Cell) Typed() (text string, ok bool) {
 		return monthDay(int(day.Month()), day.Day())
 	case Text:
 		text := strings.TrimSpace(c.Text)
-		if !strings.ContainsAny(text, "-/月") { // every date has one
+		if !strings.ContainsAny(text, "-/月") { // every date contains one of these characters
 			return c.Text, true
 		}
 		if m := monthAndDay.FindStringSubmatch(text); m != nil {
@@ -61,8 +59,8 @@ func monthDay(month, day int) (string, bool) {
 	return strconv.Itoa(month) + "-" + strconv.Itoa(day), true
 }
 
-// Cut reports whether the cell has lost digits: spreadsheets keep 15 of a
-// number, so that a longer one (a resident's has 18) is never whole.
+// Cut reports whether the cell's number has lost digits. Spreadsheets keep 15 digits, so a longer number, such as an
+// 18-digit identity number, is never intact.
 func (c Cell) Cut() bool {
 	switch c.Kind {
 	case Number:

@@ -8,7 +8,7 @@ import (
 	rule "gongdi/model/rule/roster"
 )
 
-// Measure is what the numbers of a column measure.
+// Measure is the kind of quantity in a column: money, area, a count or a percentage.
 type Measure uint8
 
 // Measures, with the unit in which they are returned.
@@ -19,14 +19,15 @@ const (
 	Percent                    // per cent
 )
 
-// Unit is the unit that a table writes for a column; the zero Unit is none.
+// Unit is the unit that a spreadsheet states for a column or a cell. The zero Unit means that none is stated.
 type Unit struct {
 	Written bool
-	Power   int    // of ten, by which a number is multiplied: 4 for 万元, -2 for 分
-	Unknown string // the words, where they are not understood
+	Power   int    // the power of ten by which numbers are multiplied: 4 for 万元, -2 for 分
+	Unknown string // the unit's text, if it is not understood
 }
 
-// Or returns the unit if it is written, else the one that stands further from the number.
+// Or returns u if it is stated, and otherwise further, the unit that is stated further away from the number, such as
+// the column's.
 func (u Unit) Or(further Unit) Unit {
 	if u.Written {
 		return u
@@ -42,7 +43,7 @@ var (
 		Count:   {"户": 0, "栋": 0, "幢": 0, "个": 0, "套": 0, "单元": 0, "个单元": 0, "年": 0, "年度": 0},
 		Percent: {"%": 0, "百分比": 0, "百分数": 0, "‰": -1},
 	}
-	// otherUnits are recognised as units and never converted.
+	// otherUnits matches the units that are recognised but never converted, such as foreign currencies and 亩.
 	otherUnits = map[Measure]*regexp.Regexp{
 		Money: regexp.MustCompile(`^[十百千万亿]*(?:[^单]{1,3}元|[港台外美韩]币|美金|英镑|卢布|法郎|泰铢|厘|块|w|k|usd|hkd|eur|jpy|gbp|[$€£])$|` +
 			`^[十百千万亿兆]{2,}元?$`),
@@ -50,7 +51,7 @@ var (
 	}
 	currencyWords = strings.NewReplacer("人民币", "", "rmb", "", "cny", "", "¥", "", "+", "", "-", "")
 	wordBreaks    = regexp.MustCompile(`[\s(),:;/、。]+|单位[为是]?`)
-	// unitAtEnd is a unit behind a heading, without brackets: 总投资万元, 金额/分.
+	// unitAtEnd matches a unit at the end of a heading, without brackets: 总投资万元, 金额/分.
 	unitAtEnd = regexp.MustCompile(`(?:[十百千]?[万亿]|[百千])?(?:[美港欧日]?元|m2|平方米|平米)$|[十百千]?[万亿](?:平方?)?$`)
 )
 
@@ -83,7 +84,7 @@ func unitWords(text string) []string {
 	return slices.DeleteFunc(wordBreaks.Split(strings.Join(fields, " "), -1), func(word string) bool { return word == "" })
 }
 
-// IsUnit reports whether a cell says a unit and nothing else, as in a row of units below the headings.
+// IsUnit reports whether text is a unit and nothing else, as in a row of units below the headings.
 func IsUnit(text string) bool {
 	if len(text) > 40 {
 		return false
@@ -95,7 +96,7 @@ func IsUnit(text string) bool {
 		})
 }
 
-// UnitOf returns the unit that a heading writes, in brackets or behind its name.
+// UnitOf returns the unit that a column heading states, in brackets or after its name.
 func UnitOf(heading string, m Measure) Unit {
 	if len(heading) > maxHeading {
 		return Unit{}
@@ -107,7 +108,7 @@ func UnitOf(heading string, m Measure) Unit {
 	var found Unit
 	for i, word := range unitWords(heading) {
 		u := parseUnit(word, m)
-		if i == 0 && (!u.Written || u.Unknown != "") { // the name itself
+		if i == 0 && (!u.Written || u.Unknown != "") { // the first word is the column's name
 			u = Unit{}
 			if !strings.HasSuffix(word, "单元") {
 				u = parseUnit(unitAtEnd.FindString(word), m)
@@ -120,14 +121,15 @@ func UnitOf(heading string, m Measure) Unit {
 	return found
 }
 
-// isOtherUnit reports whether a word of a heading is a unit of another measure, or is called a unit.
+// isOtherUnit reports whether a word of a heading is a unit of another measure, or is labelled as a unit (单位).
 func isOtherUnit(word, heading string) bool {
 	called := strings.Contains(heading, "单位:"+word) && currencyWords.Replace(word) != ""
 	return called || parseUnit(word, Money).Written || parseUnit(word, Area).Written || word == "%" ||
 		slices.Contains([]string{"吨", "斤", "公斤", "克", "千克"}, word)
 }
 
-// agree joins two units that are written for the same numbers; two different ones are not understood.
+// agree combines two units that are stated for the same numbers. If they differ, it returns an unknown unit whose text
+// is words.
 func agree(a, b Unit, words string) Unit {
 	if a.Written && b.Written && a != b {
 		return Unit{Written: true, Unknown: rule.Clean(words, 30)}
@@ -137,8 +139,8 @@ func agree(a, b Unit, words string) Unit {
 
 var endsInDigit = regexp.MustCompile(`[0-9]$`)
 
-// UnitAbove returns the unit that the lines above a table write for a measure (单位：万元、万㎡). The
-// last line that writes one counts. A foreign currency (币种：美元) is a unit that is not understood.
+// UnitAbove returns the unit that the lines above a table state for a measure (单位：万元、万㎡). The last line that states one
+// wins. A foreign currency (币种：美元) yields an unknown unit.
 func UnitAbove(lines []string, m Measure) Unit {
 	var found Unit
 	for _, line := range lines {
@@ -161,7 +163,7 @@ func unitInLine(line string, m Measure) (found Unit) {
 		case endsInDigit.MatchString(before) && !strings.HasSuffix(before, "m2") && !strings.Contains(line, "单位"):
 			// 共 12.5 万元 is an amount
 		case strings.HasPrefix(before, "币") && u.Unknown == "": // 币种：人民币元
-		case u.Unknown != "" && !strings.ContainsAny(line, "位币(（"): // a name
+		case u.Unknown != "" && !strings.ContainsAny(line, "位币(（"): // probably a name, not a unit
 		case multiplierAlone && m == Area && !strings.Contains(before, "面积"):
 		case multiplierAlone && m == Money && strings.Contains(before, "面积"):
 		default:

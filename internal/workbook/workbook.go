@@ -1,6 +1,5 @@
-// Package workbook reads the tables that offices send, whatever program wrote
-// them, as sheets of cells. It knows what a cell holds (a text, a number, a
-// date), not what the table is about. Lists of owners, bank statements, hotline
+// Package workbook reads the spreadsheets that offices send, whichever program wrote them, as sheets of cells. It knows
+// a cell's type (text, number or date), but not what the table is about. Owners' lists, bank statements, hotline
 // tickets, questionnaires and project ledgers are all read through it.
 package workbook
 
@@ -17,26 +16,27 @@ import (
 	"gongdi/internal/fault"
 )
 
-// What can be told about a file as a whole.
+// Errors about a spreadsheet file as a whole.
 var (
 	ErrUnreadable = fault.New(fault.Invalid, "roster_unreadable", "文件无法读取：请用 Excel 或 WPS 打开，另存为 .xlsx 格式（不加密码）后再上传")
 	ErrTooLarge   = fault.New(fault.TooLarge, "roster_too_large", "文件太大：请按小区分成几个文件后再上传")
 )
 
-// Kind says what a cell holds.
+// Kind is the type of a cell's value.
 type Kind uint8
 
 // Kinds of cells.
 const (
 	Empty  Kind = iota // nothing, or blanks only
-	Text               // words as they were typed, without blanks around them
+	Text               // text as it was typed, without surrounding spaces
 	Number             // a number; Text is its plain decimal form, with the zeros that a format like 0000 shows
-	Date               // a day or an instant that the program keeps as a count of days; Text is that count
-	Fault              // #VALUE!, #N/A; characters that cannot be read; or, without Text, a formula that has no result
+	Date               // a date or time that the file stores as a count of days; Text is that count
+	// an error value such as #VALUE! or #N/A; undecodable characters; or, without Text, a formula with no result
+	Fault
 )
 
-// Cell is one cell. Format is the number format in words of the program
-// (yyyy/m/d, m"月"d"日", 0000); it is empty for a text.
+// Cell is one spreadsheet cell. Format is its number format code, such as yyyy/m/d, m"月"d"日" or 0000, and is empty for
+// text.
 type Cell struct {
 	Kind   Kind
 	Strike Strike
@@ -44,15 +44,14 @@ type Cell struct {
 	Format string
 }
 
-// faultWords are what programs show for a formula that went wrong.
+// faultWords are the error values that spreadsheets show for a failed formula.
 var faultWords = []string{"#NULL!", "#DIV/0!", "#VALUE!", "#REF!", "#NAME?", "#NUM!", "#N/A"}
 
-// quotedText are the ways in which programs write 0101 so that Excel leaves it a
-// text: ="0101" and '0101.
+// quotedText matches the forms ="0101" and '0101, with which programs make Excel treat 0101 as text.
 var quotedText = regexp.MustCompile(`^(?:="(.*)"|'(\d.*))$`)
 
-// textCell makes a cell of words. A character that could not be read makes it a
-// fault: half a name is no name.
+// textCell returns the cell for a text value. Text with an undecodable character becomes a Fault cell, because a partly
+// lost name is unusable.
 func textCell(text string) Cell {
 	text = strings.TrimSpace(text)
 	if text == "" {
@@ -73,22 +72,21 @@ func truthCell(value string) Cell {
 	return textCell(map[string]string{"0": "FALSE", "1": "TRUE"}[value])
 }
 
-// Range is a merged range; all four are counted from 1 and belong to it.
+// Range is a range of merged cells. All four bounds count from 1 and are inclusive.
 type Range struct{ Top, Left, Bottom, Right int }
 
-// Row is one row of a sheet. Number is the program's own, from 1. Cells[0] is
-// column A. Merges are the merged ranges that touch the row; a merged range has
-// its content in its first cell alone.
+// Row is one row of a sheet. Number is the row number that the spreadsheet shows, from 1. Cells[0] is column A. Merges
+// are the merged ranges that cover the row; a merged range has its content only in its first cell.
 type Row struct {
 	Number int
 	Cells  []Cell
 	Merges []Range
 
-	Fields int  // of a line of a text file with separators, empty ones too; else 0
-	padded bool // most lines of that file have as many, and end with a separator
+	Fields int  // in a CSV file, the number of fields in the line, including empty ones; otherwise 0
+	padded bool // most lines of the CSV file have this many fields, and end with a separator
 }
 
-// handOver gives the row to take if there is anything in it.
+// handOver passes the row to take unless it is empty. It also checks every 256 rows whether ctx has ended.
 func (r Row) handOver(ctx context.Context, take func(Row) error) error {
 	if r.Number%256 == 0 && ctx.Err() != nil {
 		return ctx.Err()
@@ -99,21 +97,20 @@ func (r Row) handOver(ctx context.Context, take func(Row) error) error {
 	return take(r)
 }
 
-// Book is an opened file.
+// Book is an open spreadsheet file.
 type Book struct {
 	tables       []table
 	limits, used Limits
 }
 
-// A table is a sheet that somebody looking at the file can see.
+// A table is one visible sheet of a spreadsheet file.
 type table struct {
 	name string
 	rows func(ctx context.Context, take func(Row) error) error
 }
 
-// Open finds out by its content what kind of file it is. Nothing is written to
-// disk, and src must stay readable until Close. It refuses with ErrUnreadable
-// and ErrTooLarge.
+// Open opens a spreadsheet file, and detects its format from its content. Nothing is written to disk, and src must stay
+// readable until Close. It returns ErrUnreadable or ErrTooLarge for a file that it cannot read.
 func Open(_ context.Context, src io.ReaderAt, size int64) (*Book, error) {
 	head := make([]byte, 8)
 	if n, err := src.ReadAt(head, 0); err != nil && !errors.Is(err, io.EOF) || n == 0 {
@@ -139,13 +136,13 @@ func Open(_ context.Context, src io.ReaderAt, size int64) (*Book, error) {
 	return &Book{tables: tables, limits: Large}, nil
 }
 
-// Close lets go of what the book holds in memory.
+// Close releases the book's memory.
 func (b *Book) Close() error {
 	b.tables = nil
 	return nil
 }
 
-// Sheets names the visible sheets in order.
+// Sheets returns the names of the visible sheets, in order.
 func (b *Book) Sheets() []string {
 	names := make([]string, len(b.tables))
 	for i, t := range b.tables {
@@ -154,9 +151,8 @@ func (b *Book) Sheets() []string {
 	return names
 }
 
-// Rows hands over the rows of a sheet that have any content, in order. An error
-// of take stops it and is returned. It refuses with ErrUnreadable and
-// ErrTooLarge, perhaps after some rows.
+// Rows calls take for each non-empty row of a sheet, in order. An error from take stops it and is returned. It can
+// return ErrUnreadable or ErrTooLarge, possibly after some rows.
 func (b *Book) Rows(ctx context.Context, sheet string, take func(Row) error) error {
 	for _, t := range b.tables {
 		if t.name == sheet {
@@ -171,7 +167,7 @@ func (b *Book) Rows(ctx context.Context, sheet string, take func(Row) error) err
 	return nil
 }
 
-// Letters names a column (from 0) as spreadsheets do; empty for none.
+// Letters returns the spreadsheet letters of a column (from 0), such as A or AB. It returns "" for a negative column.
 func Letters(column int) string {
 	name := ""
 	for n := column + 1; n > 0; n = (n - 1) / 26 {

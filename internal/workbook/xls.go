@@ -14,19 +14,18 @@ import (
 	"github.com/richardlehane/mscfb"
 )
 
-// An xls is a workbook of Excel 97 to 2003: a stream of records in the format
-// BIFF8 ([MS-XLS]). The readers of it that can be had for Go know no merged
-// cells, so the dozen records that matter here are read by ourselves.
+// An xls is a workbook of Excel 97 to 2003: a stream of records in the format BIFF8 ([MS-XLS]). The available Go
+// readers do not support merged cells, so this package parses the dozen record types that it needs itself.
 type xls struct {
 	data     []byte
 	texts    []string
-	formats  []numberFormat // by the number of a cell's style
+	formats  []numberFormat // number formats, by cell style index
 	from1904 bool
-	struck   []bool           // by the number of a font
-	runs     map[int]runFonts // of the texts that have runs
+	struck   []bool           // whether each font is struck through, by font index
+	runs     map[int]runFonts // the fonts of each shared text that has rich text runs, by text index
 }
 
-// Records ([MS-XLS], 2.3.2).
+// BIFF8 record types ([MS-XLS], 2.3.2).
 const (
 	recFormula       = 0x06
 	recEnd           = 0x0A
@@ -43,8 +42,8 @@ const (
 	recSharedText    = 0xFD
 	recNumber        = 0x203
 	recText          = 0x204
-	recBoolean       = 0x205 // or a fault
-	recResult        = 0x207 // the text that a formula gives
+	recBoolean       = 0x205 // a boolean or an error value
+	recResult        = 0x207 // a formula's text result
 	recArray         = 0x221 // formulas of several cells
 	recTable         = 0x236
 	recShort         = 0x27E // a number in 30 bits
@@ -53,9 +52,9 @@ const (
 	recBegin         = 0x809
 )
 
-const maxXLS = 64 << 20 // bytes; it is held in memory
+const maxXLS = 64 << 20 // the maximum size of an .xls in bytes, because it is held in memory
 
-// A record is one record and what continues it.
+// A record is one BIFF8 record of an .xls file.
 type record struct {
 	kind uint16
 	body []byte
@@ -84,12 +83,13 @@ func openXLS(file *mscfb.File) ([]table, error) {
 	x := &xls{data: data}
 	first, ok := x.recordAt(0)
 	if !ok || first.kind != recBegin || len(first.body) < 4 || binary.LittleEndian.Uint16(first.body) != 0x600 {
-		return nil, ErrUnreadable // older yet
+		return nil, ErrUnreadable // a format older than Excel 97
 	}
 	return x.readGlobals()
 }
 
-// readGlobals reads what stands before the sheets and belongs to all of them.
+// readGlobals reads the workbook-wide records that precede the sheets, such as formats and shared texts, and returns
+// the visible sheets.
 func (x *xls) readGlobals() ([]table, error) {
 	var tables []table
 	custom := map[int]string{}
@@ -147,7 +147,7 @@ func (x *xls) isStruck(font int) bool {
 	return font < len(x.struck) && x.struck[font]
 }
 
-// continuedFields gives the fields of a record and of those that continue it.
+// continuedFields returns a reader over the record at an offset and its CONTINUE records.
 func (x *xls) continuedFields(at int) fields {
 	var b fields
 	for r, ok := x.recordAt(at); ok && (r.kind == recContinue || len(b.parts) == 0); r, ok = x.recordAt(r.next) {
@@ -176,8 +176,7 @@ func (x *xls) readTexts(at int) error {
 	return nil
 }
 
-// fields reads the values of a record one after the other. Once there is no
-// more to read it is broken, and all that follows is 0.
+// fields reads the values of a BIFF8 record in sequence. Reading past the end sets broken, and yields zeros.
 type fields struct {
 	parts  [][]byte
 	broken bool
@@ -203,7 +202,7 @@ func (f *fields) readFloat() float64 {
 	return math.Float64frombits(binary.LittleEndian.Uint64(f.readBytes(8)))
 }
 
-// skipBytes passes over bytes that may lie in several parts.
+// skipBytes skips n bytes, which may span several CONTINUE records.
 func (f *fields) skipBytes(n int) {
 	for n > 0 && !f.broken {
 		step := min(n, max(1, len(f.parts[0])))
@@ -212,8 +211,8 @@ func (f *fields) skipBytes(n int) {
 	}
 }
 
-// readText reads a flag and n characters, which have one byte or two. Where they go
-// on in another part, that begins with a flag of its own.
+// readText reads a flag byte and then n characters, of one or two bytes each. Where the text continues in another
+// record, that record begins with its own flag.
 func (f *fields) readText(n int) string {
 	return f.readCharacters(n, f.readUint8())
 }
@@ -244,7 +243,8 @@ func (f *fields) readCharacters(n int, flag byte) string {
 	return ""
 }
 
-// richText reads a text of the table of texts. Fonts and pronunciation follow it.
+// richText reads one entry of the shared strings table, and returns its text and the fonts of its runs. It skips the
+// phonetic data that follows.
 func (f *fields) richText(isStruck func(font int) bool) (text string, runs runFonts) {
 	n, flag := int(f.readUint16()), f.readUint8()
 	count, after := 0, 0
@@ -274,7 +274,7 @@ type xlsSheet struct {
 	begin int
 }
 
-// A cellRecord says where a record with a cell stands, or with several.
+// A cellRecord is the row, column and stream offset of a record that holds one or more cells.
 type cellRecord struct {
 	row, column uint16
 	at          uint32
@@ -300,10 +300,10 @@ func (s *xlsSheet) readRows(ctx context.Context, take func(Row) error) error {
 	return nil
 }
 
-// indexRecords finds the cells and the merged ranges of the sheet. Some programs write
-// cells in the order in which they were filled.
+// indexRecords returns the sheet's cell records, sorted by row and column, and its merged ranges. Sorting is needed
+// because some programs write cells in the order in which they were filled.
 func (s *xlsSheet) indexRecords() (records []cellRecord, merges mergedRanges, err error) {
-	depth := 0 // a chart on the sheet has a part of its own within it
+	depth := 0 // a chart on the sheet is a nested substream
 	for at := s.begin; ; {
 		r, ok := s.book.recordAt(at)
 		if !ok || at == s.begin && r.kind != recBegin {
@@ -353,7 +353,7 @@ func (s *xlsSheet) readCells(at, column int, cells *[]Cell) error {
 	r, _ := s.book.recordAt(at)
 	b := fields{parts: [][]byte{r.body[4:]}}
 	if r.kind == recNumbers {
-		for ; len(b.parts[0]) >= 8; column++ { // the last column stands at the end
+		for ; len(b.parts[0]) >= 8; column++ { // the record's last two bytes are the last column's index
 			placeCell(cells, column, s.numberCell(int(b.readUint16()), shortNumber(b.readUint32())))
 		}
 		return nil
@@ -409,7 +409,7 @@ func (s *xlsSheet) numberCell(style int, value float64) Cell {
 	return format.cellOfNumber(value, s.book.from1904).withStrike(format.struck, cellFont)
 }
 
-// shortNumber gives a number that is kept in 30 bits, perhaps as hundredths.
+// shortNumber decodes an RK value of an .xls: a number stored in 30 bits, possibly in hundredths.
 func shortNumber(bits uint32) float64 {
 	value := math.Float64frombits(uint64(bits&^3) << 32)
 	if bits&2 != 0 {
@@ -421,7 +421,7 @@ func shortNumber(bits uint32) float64 {
 	return value
 }
 
-// formulaResult gives what a formula came to. A text stands in a record after it.
+// formulaResult returns a formula's stored result as a cell. A text result is in a separate record after the formula.
 func (s *xlsSheet) formulaResult(style int, b *fields, next int) Cell {
 	value := b.readBytes(8)
 	if value[6] != 0xFF || value[7] != 0xFF {

@@ -9,9 +9,8 @@ import (
 	"unicode/utf16"
 )
 
-// decryptConstant takes off the constant password, with which Excel encrypts an .xls
-// whose structure is protected ([MS-XLS] 2.2.10, [MS-OFFCRYPTO] 2.3.5 and 2.3.6).
-// It is false where another password is needed.
+// decryptConstant decrypts the stream in place with Excel's default password, which it uses for an .xls whose structure
+// is protected ([MS-XLS] 2.2.10, [MS-OFFCRYPTO] 2.3.5 and 2.3.6). It returns false if another password is needed.
 func (x *xls) decryptConstant(info []byte) bool {
 	key := keyOf(info)
 	if key == nil {
@@ -38,11 +37,11 @@ func (x *xls) decryptConstant(info []byte) bool {
 		if !ok {
 			return true
 		}
-		open := 4 + len(r.body) // what stands there as it is: the record's head, and sometimes more
+		open := 4 + len(r.body) // the number of unencrypted bytes: the record's header, and sometimes more
 		switch r.kind {
 		case recBegin, recPassword, 0xE1, 0x194, 0x138, 0x196:
 		case recSheet:
-			open = 8 // where the sheet begins
+			open = 8 // the sheet's offset is not encrypted either
 		default:
 			open = 4
 		}
@@ -52,8 +51,8 @@ func (x *xls) decryptConstant(info []byte) bool {
 	}
 }
 
-// keyOf gives the cipher for each block of the stream, or nil when the constant
-// password does not fit.
+// keyOf returns a function that creates the RC4 cipher for each block of an encrypted .xls. It returns nil if Excel's
+// default password is not the right one.
 func keyOf(info []byte) func(block int) *rc4.Cipher {
 	if len(info) < 54 || binary.LittleEndian.Uint16(info) != 1 {
 		return nil // the obfuscation of Excel 95

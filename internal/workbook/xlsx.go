@@ -12,20 +12,20 @@ import (
 	"unicode/utf16"
 )
 
-// An xlsx is a workbook of Office Open XML. Sheets are unpacked while they are
-// read, so that a long one takes no more memory than a short one; excelize
-// holds them whole and gives cells without their kind and format.
+// An xlsx is a workbook of Office Open XML. Sheets are unpacked as they are read, so a long one takes no more memory
+// than a short one. excelize is not used, because it holds sheets whole and returns cells without their kind and
+// format.
 type xlsx struct {
-	parts    map[string]*zip.File // by their names in small letters
+	parts    map[string]*zip.File // the archive's files, by lower-case name
 	texts    []string
-	runs     map[int]runFonts // of the texts that have runs
-	formats  []numberFormat   // by the number of a cell's style
+	runs     map[int]runFonts // the fonts of each shared text that has rich text runs, by text index
+	formats  []numberFormat   // number formats, by cell style index
 	sheets   []*xlsxSheet
 	from1904 bool // days are counted from 1904
 	allowed  expansion
 }
 
-// maxTextCount is for tables of texts that are all empty.
+// maxTextCount is the maximum number of entries in a shared strings table. It limits a table whose texts are all empty.
 const maxTextCount = 4 << 20
 
 func openXLSX(src io.ReaderAt, size int64) ([]table, error) {
@@ -74,7 +74,7 @@ func openXLSX(src io.ReaderAt, size int64) ([]table, error) {
 func (x *xlsx) readShared(links []link) (err error) {
 	seen := map[string]bool{}
 	for _, l := range links {
-		if seen[l.kind] { // a workbook has one of each
+		if seen[l.kind] { // a workbook has only one part of each kind
 			continue
 		}
 		seen[l.kind] = true
@@ -91,7 +91,8 @@ func (x *xlsx) readShared(links []link) (err error) {
 	return nil
 }
 
-// readPart goes through the tags of a part. One that is not there has none.
+// readPart calls visit for each XML token of the named part, which may unpack to at most limit bytes. A missing part is
+// not an error.
 func (x *xlsx) readPart(name string, limit uint64, visit func(*xmlReader) error) error {
 	return x.readThrough(name, limit, func(r io.Reader) io.Reader { return r }, visit)
 }
@@ -124,7 +125,7 @@ func (x *xlsx) readThrough(name string, limit uint64, through func(io.Reader) io
 	return nil
 }
 
-// A link leads from one part to another: kind is the last word of its type.
+// A link is a relationship from one part of an .xlsx to another. kind is the last segment of its type.
 type link struct{ id, kind, target string }
 
 func (x *xlsx) readLinks(from string) (links []link, err error) {
@@ -167,12 +168,11 @@ func (x *xlsx) readTexts(name string) error {
 	})
 }
 
-// A textReader gathers the text of an entry that may have several runs, without
-// the signs that say how it is pronounced.
+// A textReader collects the text of a string entry, which may have several runs. It leaves out phonetic guides.
 type textReader struct {
 	text          []byte
 	inside, sound bool
-	font, runs    runFonts // of the run at hand, 0 for the cell's; of all so far
+	font, runs    runFonts // the current run's font, 0 for the cell's own; the fonts of all runs so far
 }
 
 func (r *textReader) visitTag(tags *xmlReader) {
@@ -206,7 +206,7 @@ func (r *textReader) endText() (string, runFonts) {
 
 var officeEscape = regexp.MustCompile(`_x[0-9A-Fa-f]{4}_`)
 
-// unescapeOffice gives the characters that office programs write as _x000D_.
+// unescapeOffice decodes the character escapes that Office programs write, such as _x000D_.
 func unescapeOffice(text string) string {
 	if !strings.Contains(text, "_x") {
 		return text
@@ -247,7 +247,7 @@ func (x *xlsx) readStyles(name string) error {
 			}
 			format.struck = struck[countOf(tags.attribute("fontId"))]
 			if x.formats = append(x.formats, format); len(x.formats) > 1<<16 {
-				return ErrUnreadable // no program has as many
+				return ErrUnreadable // no program writes this many styles
 			}
 		}
 		return nil
@@ -288,7 +288,7 @@ func (x *xlsx) readSheets(main string, links []link) ([]table, error) {
 	return tables, err
 }
 
-// countOf reads a count from an attribute; what is none is 0.
+// countOf parses a non-negative integer from an attribute's bytes. It returns 0 if they are empty or not a number.
 func countOf(raw []byte) int {
 	n := 0
 	for _, c := range raw {

@@ -6,8 +6,8 @@ import (
 	"strings"
 )
 
-// scanSheets goes over the sheets without reading their cells. It gathers the merged ranges, which
-// stand after the rows, and refuses a workbook past the limits before memory is spent on it.
+// scanSheets makes a first pass over the sheets without parsing their cells. It collects the merged ranges, which come
+// after the rows in the file, and rejects a workbook that exceeds the limits before memory is spent on it.
 func (x *xlsx) scanSheets() error {
 	count := valueCounter{allowed: x.allowed}
 	merges := 0
@@ -45,7 +45,8 @@ func (s *xlsxSheet) scanTag(tags *xmlReader) error {
 	return s.scanned.addRange(Range{Top: rowOf(first), Left: left, Bottom: rowOf(last), Right: right})
 }
 
-// valueCounter counts the cells with a value in the bytes that pass, and ends them past a limit.
+// valueCounter is a reader that counts the bytes, tags and non-empty cells of the sheet XML that passes through it. It
+// returns ErrTooLarge once a limit is exceeded.
 type valueCounter struct {
 	src                 io.Reader
 	values, bytes, tags int

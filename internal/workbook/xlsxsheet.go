@@ -10,10 +10,10 @@ type xlsxSheet struct {
 	book    *xlsx
 	part    string
 	merges  mergedRanges
-	scanned mergedRanges // all of them, before any row is read
-	number  int          // of the row at hand
+	scanned mergedRanges // all the sheet's merged ranges, collected before any row is read
+	number  int          // the number of the current row
 
-	// The cell at hand.
+	// The state of the current cell.
 	column  int // from 0
 	style   int
 	kind    string
@@ -35,7 +35,7 @@ func (s *xlsxSheet) readRows(ctx context.Context, take func(Row) error) error {
 		switch {
 		case tags.name == "sheetData":
 			inside = tags.kind == xmlOpen
-		case !inside: // a row in what follows is that of a drawing
+		case !inside: // a row element outside sheetData belongs to a drawing
 		case tags.name != "row":
 			return s.visitTag(tags, &cells)
 		case tags.kind == xmlOpen:
@@ -60,7 +60,7 @@ func (s *xlsxSheet) beginRow(tags *xmlReader) error {
 	return nil
 }
 
-// visitTag takes a tag or a text within a row and adds the cell that it ends.
+// visitTag processes one XML token within a row. At the end of a cell, it appends that cell to cells.
 func (s *xlsxSheet) visitTag(tags *xmlReader, cells *[]Cell) error {
 	s.text.visitTag(tags)
 	switch {
@@ -105,7 +105,7 @@ func (s *xlsxSheet) visitTag(tags *xmlReader, cells *[]Cell) error {
 	return nil
 }
 
-// cellKind spares an allocation for the word that says what a cell holds.
+// cellKind returns a cell's type attribute as a string, "n" by default, without allocating for the common types.
 func cellKind(raw []byte) string {
 	switch string(raw) {
 	case "", "n":
@@ -163,7 +163,7 @@ func (s *xlsxSheet) sharedText(format numberFormat) (Cell, error) {
 	return textCell(s.book.texts[index]).withStrike(format.struck, s.book.runs[index]), nil
 }
 
-// columnOf reads the letters of a reference such as AB12, from 0; -1 for none.
+// columnOf returns the column index (from 0) of a cell reference such as AB12, or -1 if it has no letters.
 func columnOf(ref []byte) int {
 	n := 0
 	for _, c := range ref {
@@ -175,7 +175,7 @@ func columnOf(ref []byte) int {
 	return n - 1
 }
 
-// rowOf reads the number of a reference such as AB12.
+// rowOf returns the row number of a cell reference such as AB12.
 func rowOf(ref string) int {
 	return countOf([]byte(strings.TrimLeft(ref, "ABCDEFGHIJKLMNOPQRSTUVWXYZ")))
 }

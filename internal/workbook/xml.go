@@ -9,21 +9,20 @@ import (
 	"unicode/utf8"
 )
 
-// An xmlReader reads XML tag by tag and holds no more of it than one tag.
-// encoding/xml does the same at a tenth of the speed, which a sheet of a
-// million rows does not allow. Names are without their namespace.
+// An xmlReader reads XML token by token, and holds no more than one tag in memory. encoding/xml does the same at a
+// tenth of the speed, which is too slow for a sheet of a million rows. Names are returned without their namespace.
 type xmlReader struct {
 	src  io.Reader
 	buf  []byte
-	at   int // what lies before it in buf has been read
+	at   int // the offset of the first unread byte in buf
 	err  error
 	open []byte // names of the open elements, a / before each
-	ends bool   // the element just opened has no content: its end comes next
+	ends bool   // the element just opened is self-closing, so its end is the next token
 
 	kind xmlKind
-	name string // of the element that opens or ends, empty for a text
-	raw  []byte // of a text, its bytes; of an element that opens, its attributes; until the next call
-	data bool   // the text is written without entities
+	name string // the name of the element that opens or ends; empty for text
+	raw  []byte // the bytes of a text, or a start tag's attributes; valid until the next token
+	data bool   // the text is CDATA, so it has no entities
 }
 
 type xmlKind uint8
@@ -35,8 +34,8 @@ const (
 )
 
 const (
-	maxTag   = 1 << 20 // bytes of one tag or text
-	maxDepth = 4 << 10 // bytes of the names of open elements
+	maxTag   = 1 << 20 // the maximum bytes of one tag or text
+	maxDepth = 4 << 10 // the maximum total bytes of the names of open elements
 )
 
 var errXML = errors.New("workbook: malformed XML")
@@ -47,8 +46,8 @@ func newXMLReader(src io.Reader) *xmlReader {
 	return &xmlReader{src: src, buf: make([]byte, 0, 64<<10)}
 }
 
-// nextToken goes on to the next opening, end or text. It is false at the end of the
-// document, where err is nil, and at a fault.
+// nextToken advances to the next start tag, end tag or text. It returns false at the end of the document, where x.err
+// is nil, and on an error.
 func (x *xmlReader) nextToken() bool {
 	if x.ends {
 		x.ends, x.kind = false, xmlEnd
@@ -92,8 +91,8 @@ func (x *xmlReader) nextToken() bool {
 	}
 }
 
-// readSpecial passes over a comment or a declaration, and gives the text of a
-// CDATA section.
+// readSpecial reads markup that begins with "<!". It skips a comment, returns the text of a CDATA section, and fails on
+// anything else.
 func (x *xmlReader) readSpecial() (text []byte, isText bool) {
 	head := x.buf[x.at:min(len(x.buf), x.at+9)]
 	switch {
@@ -108,14 +107,13 @@ func (x *xmlReader) readSpecial() (text []byte, isText bool) {
 	return nil, false
 }
 
-// skipContent passes over what is in the element that has just opened, without
-// looking at it.
+// skipContent skips the content of the element that has just opened, without parsing it.
 func (x *xmlReader) skipContent() {
 	word := []byte(x.name + ">")
 	for !x.ends {
 		i := bytes.Index(x.buf[x.at:], word)
 		if i < 0 {
-			x.at = max(x.at, len(x.buf)-128) // the end may have begun
+			x.at = max(x.at, len(x.buf)-128) // keep the tail, where the end tag may have begun
 			if !x.readMore() {
 				x.failReading()
 				return
@@ -195,7 +193,8 @@ func (x *xmlReader) checkText() bool {
 	return true
 }
 
-// findAhead gives how far ahead a word stands, looking from a distance on, or -1.
+// findAhead returns the distance from the read position to the next occurrence of word, searching from the distance
+// from. It returns -1 if there is none.
 func (x *xmlReader) findAhead(from int, word []byte) int {
 	for {
 		if i := bytes.Index(x.buf[x.at+from:], word); i >= 0 {
@@ -208,7 +207,7 @@ func (x *xmlReader) findAhead(from int, word []byte) int {
 	}
 }
 
-// readUntil reads up to a word and over it.
+// readUntil consumes and returns the input up to and including word.
 func (x *xmlReader) readUntil(word string) []byte {
 	end := x.findAhead(0, []byte(word))
 	if end < 0 {
@@ -223,7 +222,8 @@ func (x *xmlReader) skipBytes(n int) []byte {
 	return x.buf[x.at-n : x.at]
 }
 
-// readMore reads on. What is still unread moves to the front of the buffer.
+// readMore reads more input into the buffer, and reports whether it got any. Unread bytes move to the front of the
+// buffer.
 func (x *xmlReader) readMore() bool {
 	rest := len(x.buf) - x.at
 	if x.at > 0 {
@@ -250,7 +250,7 @@ func (x *xmlReader) readMore() bool {
 	return x.failReading()
 }
 
-// wordLength is how far the name at the beginning of a tag goes.
+// wordLength returns the length of the element name at the start of a tag.
 func wordLength(tag []byte) int {
 	for i, c := range tag {
 		if c <= ' ' {
@@ -262,7 +262,7 @@ func wordLength(tag []byte) int {
 
 func localName(name []byte) []byte { return name[bytes.IndexByte(name, ':')+1:] }
 
-// internName spares an allocation for the names that a sheet is made of.
+// internName returns an element name as a string, without allocating for the names that are common in a sheet.
 func (x *xmlReader) internName(name []byte) string {
 	switch string(name) {
 	case "c":
@@ -285,7 +285,7 @@ func (x *xmlReader) internName(name []byte) string {
 	return string(name)
 }
 
-// attribute gives the raw value of an attribute of the element that opens.
+// attribute returns the raw value of the named attribute of the current start tag, or nil if it has none.
 func (x *xmlReader) attribute(name string) []byte {
 	rest := x.raw
 	for {
@@ -311,12 +311,12 @@ func (x *xmlReader) attribute(name string) []byte {
 	}
 }
 
-// attrText is attr with its entities replaced.
+// attrText returns the value of the named attribute, with its entities decoded.
 func (x *xmlReader) attrText(name string) string {
 	return string(x.unescapeText(nil, x.attribute(name)))
 }
 
-// addText appends the text at hand with its entities replaced.
+// addText appends the current text token to a buffer, with its entities decoded.
 func (x *xmlReader) addText(to []byte) []byte {
 	if len(to)+len(x.raw) > 8*maxField {
 		x.failReading() // more than a cell can hold
@@ -351,7 +351,7 @@ func (x *xmlReader) unescapeText(to, raw []byte) []byte {
 	}
 }
 
-// entityRune gives the character of an entity of XML, or -1.
+// entityRune returns the character that an XML entity stands for, or -1 if the entity is invalid.
 func entityRune(entity string) rune {
 	switch entity {
 	case "amp":

@@ -6,13 +6,12 @@ import (
 	"context"
 )
 
-// Workbooks in XML of Excel 2003 (SpreadsheetML), which programs call .xls or
-// .xml.
+// This file reads workbooks in the XML format of Excel 2003 (SpreadsheetML), which programs name .xls or .xml.
 
-// maxXMLWork is how many bytes may be gone through, once for each sheet.
+// maxXMLWork limits the total bytes parsed in an Excel 2003 XML file, which is read once for each visible sheet.
 const maxXMLWork = 1 << 30
 
-// namedFormats are formats that have a name instead of signs.
+// namedFormats maps the named number formats of Excel 2003 XML to format codes.
 var namedFormats = map[string]string{
 	"General Date": "yyyy/m/d h:mm", "Short Date": "yyyy/m/d", "Medium Date": "d-mmm-yy", "Long Date": `yyyy"年"m"月"d"日"`,
 	"Short Time": "h:mm", "Medium Time": "h:mm AM/PM", "Long Time": "h:mm:ss", "General Number": generalFormat,
@@ -108,15 +107,15 @@ type xmlRow struct {
 	cells  []Cell
 	merges mergedRanges
 
-	above        []Range // merged ranges that come down into the row
-	column, next int     // of the cell at hand and the one after it, from 0
-	after        int     // of the next row
+	above        []Range // the merged ranges that extend into this row from above
+	column, next int     // the column indexes, from 0, of the current cell and of the next one
+	after        int     // the default number of the next row
 	style, kind  string
 	text         []byte
 	inData       bool
 	inStrike     bool
 	runs         runFonts
-	inComment    bool // which has data of its own
+	inComment    bool // inside a cell's comment, which has its own Data element
 }
 
 func (r *xmlRow) visitTag(tags *xmlReader) error {
