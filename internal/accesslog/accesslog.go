@@ -16,10 +16,11 @@ import (
 	"gongdi/model/quantity"
 )
 
-// fileLayout names a day's file. Other files in the folder are left alone.
+// fileLayout is the time layout of a daily log file's name. Other files in the folder are left alone.
 const fileLayout = "access-2006-01-02.jsonl"
 
-// Entry is one request. It has no room for a path's parameters, a query, a header or a body.
+// Entry is the log line of one request. It deliberately has no field for path parameters, the query, headers or the
+// body.
 type Entry struct {
 	Time      time.Time `json:"time"`
 	Address   string    `json:"address"`
@@ -34,24 +35,24 @@ type Entry struct {
 // and the replicas of one machine may share a folder.
 type Log struct {
 	Folder string
-	Days   int // whole days that a file is kept after its own
+	Days   int // how many whole days a log file is kept after its own day
 	Now    func() time.Time
 
 	mu     sync.Mutex
 	file   *os.File
 	until  time.Time // the end of the file's day
-	failed error     // of the last write
+	failed error     // the error of the last write, or nil
 }
 
-// Check opens today's file anew, and returns why the log cannot be written, if so.
+// Check reopens today's log file, and returns an error if that fails or if the last write failed.
 func (l *Log) Check() error {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	return errors.Join(l.openDay(l.Now()), l.failed)
 }
 
-// Write appends an entry with the present time. A failure stops no request: it is logged when it
-// begins, and Check reports it.
+// Write appends an entry with the current time. A write failure does not fail the request: the first one in a series is
+// logged, and Check reports it.
 func (l *Log) Write(e Entry) {
 	e.Time = l.Now().In(quantity.Shanghai).Truncate(time.Millisecond)
 	line, err := json.Marshal(e)

@@ -18,20 +18,21 @@ import (
 	"github.com/mholt/acmez/v3"
 )
 
-// Protocol must be among the listener's ALPN protocols.
+// Protocol is the ALPN protocol name of the TLS-ALPN-01 challenge. The TLS listener must offer it.
 const Protocol = acmez.ACMETLS1Protocol
 
-// Why there is no new certificate. Any other error means that the CA could not be reached.
+// Errors for a failed certificate order or renewal. Any other error means that the CA could not be reached.
 var (
 	ErrValidation = errors.New("the CA could not validate the domain on port 443")
 	ErrRefused    = errors.New("the CA refused the request")
 	ErrStorage    = errors.New("the ACME folder cannot be used")
 )
 
-// retryPauses stay below Let's Encrypt's five failed validations an hour. The last one repeats.
+// retryPauses are the waits after consecutive failures; the last one repeats. They stay below Let's Encrypt's limit of
+// five failed validations an hour.
 var retryPauses = []time.Duration{time.Minute, 4 * time.Minute, 15 * time.Minute, time.Hour}
 
-// Config says which certificate to obtain from whom.
+// Config names the domain, the CA and the folder that a Manager uses.
 type Config struct {
 	Directory string // the CA's URL
 	Domain    string
@@ -48,7 +49,7 @@ type Manager struct {
 	failure atomic.Pointer[error]
 
 	unsaved  []byte // the PEM of inUse, until it is stored
-	failures int    // in a row
+	failures int    // consecutive failed attempts
 	nextTry  time.Time
 }
 
@@ -73,7 +74,8 @@ func (m *Manager) GetCertificate(hello *tls.ClientHelloInfo) (*tls.Certificate, 
 	return pair, nil
 }
 
-// ReadStatus returns when the certificate expires, zero without one, and why the last attempt failed.
+// ReadStatus returns the certificate's expiry time (zero if there is no certificate) and the error of the last attempt
+// to obtain one, if it failed.
 func (m *Manager) ReadStatus() (notAfter time.Time, failure error) {
 	if last := m.failure.Load(); last != nil {
 		failure = *last
@@ -114,7 +116,7 @@ func (m *Manager) renewAndSave(ctx context.Context) error {
 			return fmt.Errorf("%w: its certificate is unusable: %w", ErrRefused, err)
 		}
 		m.unsaved = bundle
-		// By a clock that is far ahead the new one is due at once; ordering again would exhaust the CA's limits.
+		// If the clock is far ahead, the new certificate is due at once, and ordering again would exhaust the CA's limits.
 		m.nextTry = m.config.Now().Add(renewalPeriod(m.inUse.Load().Leaf))
 	}
 	return m.saveCertificate()
@@ -124,7 +126,8 @@ func renewalPeriod(leaf *x509.Certificate) time.Duration {
 	return leaf.NotAfter.Sub(leaf.NotBefore) / 3
 }
 
-// useCertificate takes a key and its chain as one PEM text.
+// useCertificate parses a private key and its certificate chain from one PEM text, checks that they cover the domain,
+// and starts serving them.
 func (m *Manager) useCertificate(bundle []byte) error {
 	pair, err := tls.X509KeyPair(bundle, bundle)
 	if err != nil {

@@ -17,7 +17,8 @@ import (
 	"gongdi/internal/durable"
 )
 
-// locateFile gives each CA its own folder, so that a staging certificate is not served after the switch.
+// locateFile returns the path of a stored key or certificate. Each CA has its own folder, so that a staging certificate
+// is not served after a switch to another CA.
 func (m *Manager) locateFile(name string) string {
 	sum := sha256.Sum256([]byte(m.config.Directory))
 	return filepath.Join(m.config.Folder, hex.EncodeToString(sum[:6]), name)

@@ -1,5 +1,5 @@
-// Package cache holds answers in memory for a second, for what clients
-// request again and again. Another replica's change is seen within that second.
+// Package cache holds values in memory for a second, for data that clients request repeatedly. A change made on another
+// replica is seen within that second.
 package cache
 
 import (
@@ -57,7 +57,8 @@ func (c *Cache[K, V]) Put(key K, value V, ticket Ticket, deadlines ...time.Time)
 	c.PutUntil(key, value, ticket, until)
 }
 
-// PutUntil may exceed TTL. It is for values whose reader checks their version against the database.
+// PutUntil caches a value until the given time, which may exceed TTL. Use it for values whose version the reader checks
+// against the database.
 func (c *Cache[K, V]) PutUntil(key K, value V, ticket Ticket, until time.Time) {
 	c.mu.Lock()
 	defer c.mu.Unlock()

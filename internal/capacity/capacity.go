@@ -1,5 +1,5 @@
-// Package capacity bounds the work under way, of each person and in all, so
-// that one person cannot stop the others. It also paces the garbage collector.
+// Package capacity limits concurrent work, per person and in total, so that one person cannot block the others. It also
+// paces the garbage collector.
 package capacity
 
 import (
@@ -12,20 +12,18 @@ import (
 	"gongdi/internal/fault"
 )
 
-// ErrBusy says that as much is under way as the server can hold: of the person
-// who asks, or in all.
+// ErrBusy is returned when the limit on concurrent work is reached, either for the requesting person or in total.
 var ErrBusy = fault.New(fault.Unavailable, "busy", "正在处理的内容太多，请稍候再试").After(5 * time.Second)
 
-// HalfTheCores is how much heavy work may run at once, so that the rest of the
-// server goes on beside it.
+// HalfTheCores returns half the number of CPU cores, and at least 1. It is the limit on concurrent heavy jobs, so that
+// the rest of the server stays responsive.
 func HalfTheCores() int { return max(runtime.GOMAXPROCS(0)/2, 1) }
 
-// Queue lets so many pieces of heavy work run at once. Whoever comes meanwhile
-// waits, and each person is served in turn: a hundred pieces of one person keep
-// another waiting for one.
+// Queue limits how many heavy jobs run at once. Further jobs wait, and persons are served round-robin, so a hundred
+// jobs of one person delay another person by only one job.
 type Queue struct {
-	AtOnce  int // pieces under way
-	Waiting int // of one person; a further one is ErrBusy
+	AtOnce  int // the maximum number of running jobs
+	Waiting int // the maximum number of waiting jobs per person; beyond it Enter returns ErrBusy
 
 	mu      sync.Mutex
 	running int
@@ -33,8 +31,7 @@ type Queue struct {
 	turns   []string // the persons who wait, the next one first
 }
 
-// Enter waits until a piece of a person's work may begin. Whoever is let in
-// calls leave when it is done.
+// Enter waits until one of the person's jobs may start. The caller must call leave when the job is done.
 func (q *Queue) Enter(ctx context.Context, person string) (leave func(), err error) {
 	q.mu.Lock()
 	if q.running < q.AtOnce {
@@ -70,7 +67,7 @@ func (q *Queue) leave() {
 	q.letNextIn()
 }
 
-// letNextIn gives the place that became free to the next person.
+// letNextIn hands a freed slot to the next waiting person.
 func (q *Queue) letNextIn() {
 	if len(q.turns) == 0 {
 		q.running--
@@ -91,7 +88,7 @@ func (q *Queue) giveUp(person string, turn chan struct{}) {
 	q.mu.Lock()
 	defer q.mu.Unlock()
 	at := slices.Index(q.waiting[person], turn)
-	if at < 0 { // let in at this moment
+	if at < 0 { // the job was admitted just as it gave up, so pass its slot on
 		q.letNextIn()
 		return
 	}
@@ -102,8 +99,7 @@ func (q *Queue) giveUp(person string, turn chan struct{}) {
 	}
 }
 
-// Budget bounds what is held at once, such as bytes of requests: of each person
-// and in all.
+// Budget limits the amount of a resource that is in use at once, such as bytes of requests, per person and in total.
 type Budget struct {
 	Each, All int64
 
@@ -112,8 +108,8 @@ type Budget struct {
 	sum  int64
 }
 
-// Reserve holds so much for a person until giveBack is called. More than a bound
-// allows is ErrBusy.
+// Reserve reserves amount for a person until giveBack is called. It returns ErrBusy if that would exceed the person's
+// limit or the total limit.
 func (b *Budget) Reserve(person string, amount int64) (giveBack func(), err error) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -137,12 +133,12 @@ func (b *Budget) Reserve(person string, amount int64) (giveBack func(), err erro
 
 type addressInContext struct{}
 
-// WithAddress notes the network address that a request comes from.
+// WithAddress returns a context that carries the network address of the request's client.
 func WithAddress(ctx context.Context, address string) context.Context {
 	return context.WithValue(ctx, addressInContext{}, address)
 }
 
-// AddressOf is the address that a request comes from; empty for work without one.
+// AddressOf returns the client address that WithAddress stored in ctx, or "" if there is none.
 func AddressOf(ctx context.Context) string {
 	address, _ := ctx.Value(addressInContext{}).(string)
 	return address

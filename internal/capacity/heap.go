@@ -7,20 +7,20 @@ import (
 	"runtime/metrics"
 )
 
-// minHeap is how far the heap may grow before garbage is collected. A server keeps some
-// 20 MiB, so that Go would collect after every 500 ballots: a sixth of their time.
+// minHeap is the size, in bytes, to which the heap may grow before garbage is collected. A server's live heap is about
+// 20 MiB, so by default Go would collect after every 500 ballots, which would take a sixth of their processing time.
 const minHeap = 80 << 20
 
-// SetMinHeap lets the garbage collector wait until the heap has minHeap bytes. Once half of
-// that is in use it works as by default, so that the most memory needed stays as it was.
-// Where GOGC is set, that decides.
+// SetMinHeap makes the garbage collector wait until the heap reaches minHeap bytes. Once half of that is live, the
+// collector behaves as by default, so peak memory use does not grow. It does nothing if GOGC is set.
 func SetMinHeap() {
 	if os.Getenv("GOGC") == "" {
 		adjustGCPercent(struct{}{})
 	}
 }
 
-// adjustGCPercent runs again after each collection.
+// adjustGCPercent sets the GC percentage from the size of the live heap, and schedules itself to run again after the
+// next collection.
 func adjustGCPercent(struct{}) {
 	live := []metrics.Sample{{Name: "/gc/heap/live:bytes"}}
 	metrics.Read(live)
@@ -28,7 +28,7 @@ func adjustGCPercent(struct{}) {
 	runtime.AddCleanup(new([32]byte), adjustGCPercent, struct{}{})
 }
 
-// gcPercent is by how much a heap of so many live bytes may grow.
+// gcPercent returns the GC percentage that lets a heap of live bytes grow to minHeap, kept between 100 and 400.
 func gcPercent(live uint64) int {
 	const byDefault, most = 100, 400
 	return min(max(int(minHeap*100/max(live, 1))-100, byDefault), most)

@@ -33,8 +33,8 @@ func SyncFolder(path string) error {
 	return errors.Join(err, folder.Close())
 }
 
-// WriteSecret writes a file that only its owner can read beside its place, and then puts it there:
-// os.Rename replaces an existing file, and os.Link does not.
+// WriteSecret writes content to a temporary file that only its owner can read, and then moves it to path with put. Pass
+// os.Rename to replace an existing file, or os.Link to fail if there is one.
 func WriteSecret(path string, content []byte, put func(draft, path string) error) error {
 	draft, err := os.CreateTemp(filepath.Dir(path), ".key")
 	if err != nil {

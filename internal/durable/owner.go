@@ -8,8 +8,8 @@ import (
 	"path/filepath"
 )
 
-// KeepOwner gives a file that root has just made to the owner of its folder, so that the service can still use it.
-// In a folder of root's, it takes the owner of a file that it is to replace. A failure is logged.
+// KeepOwner changes the owner of a file that root has just created to the owner of its folder, so that the service can
+// still use it. If root owns the folder, it uses the owner of the file to be replaced. A failure is only logged.
 func KeepOwner(made *os.File, replaces ...string) {
 	if os.Geteuid() != 0 {
 		return
@@ -31,7 +31,7 @@ func MakeFolder(path string) error {
 	path = filepath.Clean(path)
 	parent := filepath.Dir(path)
 	if _, err := os.Stat(path); !errors.Is(err, fs.ErrNotExist) || parent == path {
-		return os.MkdirAll(path, 0o700) // it names what is in the way
+		return os.MkdirAll(path, 0o700) // its error names the file that is in the way
 	}
 	if err := MakeFolder(parent); err != nil {
 		return err
@@ -39,7 +39,7 @@ func MakeFolder(path string) error {
 	if err := os.MkdirAll(path, 0o700); err != nil || os.Geteuid() != 0 {
 		return err
 	}
-	made, err := os.OpenInRoot(parent, filepath.Base(path)) // a link put in its place cannot lead elsewhere
+	made, err := os.OpenInRoot(parent, filepath.Base(path)) // a symbolic link swapped in here cannot lead outside parent
 	if err != nil {
 		return err
 	}

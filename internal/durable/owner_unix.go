@@ -6,7 +6,7 @@ import (
 	"syscall"
 )
 
-// readOwner returns the ids of a path's owner; those of root where they are unknown.
+// readOwner returns the user and group ids of a path's owner, or 0, 0 (root) if they cannot be read.
 func readOwner(path string) (user, group int) {
 	var file syscall.Stat_t
 	if syscall.Stat(path, &file) != nil {

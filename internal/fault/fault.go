@@ -1,6 +1,5 @@
-// Package fault is the vocabulary of what can be told to a person: an error
-// with a stable code for programs and a Chinese sentence for people. Any other
-// error is ours to mend and is never shown.
+// Package fault defines the errors that may be shown to users. Each has a stable code for programs and a Chinese
+// message for people. Any other error is internal and is never shown.
 package fault
 
 import (
@@ -9,70 +8,68 @@ import (
 	"time"
 )
 
-// Kind says what sort of refusal an error is. The API turns it into a status;
-// nothing else does.
+// Kind is the category of an Error. Only the API uses it, to choose the HTTP status.
 type Kind int
 
-// The kinds, in the order of the API's statuses.
+// The kinds of error, in the order of their HTTP statuses.
 const (
-	Unreadable      Kind = iota + 1 // cannot be read at all
-	Unauthenticated                 // nobody, or no longer anybody
-	Forbidden                       // somebody else's to do
-	NotFound                        // not there, or not visible to the caller
-	Conflict                        // the state does not allow it
-	Stale                           // changed since the caller read it
-	TooLarge                        // above a limit of size
-	Invalid                         // readable but wrong
-	TooMany                         // tried too often
+	Unreadable      Kind = iota + 1 // the request cannot be parsed
+	Unauthenticated                 // the caller is not logged in, or the session has ended
+	Forbidden                       // the caller lacks the right to do this
+	NotFound                        // the resource does not exist, or is not visible to the caller
+	Conflict                        // the resource's current state does not allow the action
+	Stale                           // the resource has changed since the caller read it
+	TooLarge                        // a size limit is exceeded
+	Invalid                         // the request can be parsed, but a value is invalid
+	TooMany                         // the caller has tried too often
 	Unavailable                     // a service we depend on does not answer
 )
 
-// Field is one wrong place in what was sent: a location such as
-// "body.closes_at" and a sentence in Chinese.
+// Field describes one invalid field of a request: its location, such as "body.closes_at", and a message in Chinese.
 type Field struct {
 	Location string
 	Message  string
-	Allowed  []string // for programs: the codes that the place accepts, if it was given another
+	Allowed  []string // the codes that the field accepts, if it was given an unknown one; for programs
 }
 
-// Error is a refusal that a person may read. Declare it once, as a sentinel,
-// at the top of the file that returns it; errors.Is compares by Code.
+// Error is an error that may be shown to a user. Declare it once, as a sentinel, at the top of the file that returns
+// it. errors.Is compares by Code.
 type Error struct {
 	Kind       Kind
 	Code       string
 	Detail     string
 	Fields     []Field
 	RetryAfter time.Duration
-	Extra      map[string]any // further members of the problem answer
+	Extra      map[string]any // extra members of the API's error response (problem details)
 }
 
-// New makes a sentinel.
+// New returns an Error with the given kind, code and Chinese message, to be declared as a sentinel.
 func New(kind Kind, code, detail string) *Error {
 	return &Error{Kind: kind, Code: code, Detail: detail}
 }
 
-// Error gives the code: what is logged says no more than that.
+// Error returns only the code, so that logs contain nothing more.
 func (e *Error) Error() string { return e.Code }
 
-// Is reports whether target is the same refusal, whatever it was decorated with.
+// Is reports whether target is an Error with the same code, regardless of its message and fields.
 func (e *Error) Is(target error) bool {
 	t, ok := target.(*Error)
 	return ok && t.Code == e.Code
 }
 
-// At returns a copy that names a wrong place.
+// At returns a copy of e with a field error added for the given location, such as "body.title".
 func (e *Error) At(location, message string) *Error {
 	return e.With(Field{Location: location, Message: message})
 }
 
-// With returns a copy with a further wrong place.
+// With returns a copy of e with the field error f added.
 func (e *Error) With(f Field) *Error {
 	c := *e
 	c.Fields = append(append([]Field(nil), e.Fields...), f)
 	return &c
 }
 
-// Because returns a copy with the sentence of the refusal that caused it.
+// Because returns a copy of e that takes its message from cause, if cause is an Error.
 func (e *Error) Because(cause error) *Error {
 	c := *e
 	var refused *Error
@@ -82,21 +79,21 @@ func (e *Error) Because(cause error) *Error {
 	return &c
 }
 
-// Saying returns a copy with a more precise sentence.
+// Saying returns a copy of e with a more specific message for the user.
 func (e *Error) Saying(detail string) *Error {
 	c := *e
 	c.Detail = detail
 	return &c
 }
 
-// After returns a copy that says when to try again.
+// After returns a copy of e that tells the client how long to wait before it retries.
 func (e *Error) After(wait time.Duration) *Error {
 	c := *e
 	c.RetryAfter = wait
 	return &c
 }
 
-// Carrying returns a copy with a further member of the problem answer.
+// Carrying returns a copy of e that adds a named value to the API's error response.
 func (e *Error) Carrying(name string, value any) *Error {
 	c := *e
 	c.Extra = maps.Clone(e.Extra)
@@ -107,7 +104,7 @@ func (e *Error) Carrying(name string, value any) *Error {
 	return &c
 }
 
-// Refusals that every capability shares.
+// Errors that all services share.
 var (
 	ErrNotFound  = New(NotFound, "not_found", "没有找到，或者您无权查看")
 	ErrForbidden = New(Forbidden, "forbidden", "您没有权限进行这项操作")
@@ -117,7 +114,8 @@ var (
 // InvalidField returns ErrInvalid with a message for the field at a location, such as body.title.
 func InvalidField(location, message string) *Error { return ErrInvalid.At(location, message) }
 
-// UnknownCode is InvalidField for a code that is none of the allowed ones. Screens show only the message.
+// UnknownCode returns ErrInvalid for a field whose value is not one of the allowed codes, and lists those codes for
+// programs. Screens show only the message.
 func UnknownCode[Code ~string](location, message string, allowed []Code) *Error {
 	codes := CodesOf(allowed, func(c Code) string { return string(c) })
 	return ErrInvalid.With(Field{Location: location, Message: message, Allowed: codes})
@@ -132,7 +130,7 @@ func CodesOf[Row any, Code ~string](rows []Row, codeOf func(Row) Code) []Code {
 	return codes
 }
 
-// First is the first refusal among joined errors, or the error itself where there is none.
+// First returns the first *Error among joined or wrapped errors, or err itself if there is none.
 func First(err error) error {
 	var refused *Error
 	if errors.As(err, &refused) {

@@ -12,22 +12,23 @@ import (
 	"path"
 )
 
-// What clients/resident/pack.mjs builds with.
+// The placeholders that clients/resident/pack.mjs puts into the build.
 const (
 	urlPlaceholder    = "https://gongdi.invalid"
 	speechPlaceholder = "GONGDI_SPEECH_VERSION"
 )
 
-// Template is the zipped build, with placeholders.
+// Template is the zipped mini-program build, with placeholders for the server's URL and the speech plugin's version.
 type Template []byte
 
-// Version identifies the build. WeChat accepts it as the version of an upload.
+// Version returns a short hash that identifies the build. WeChat accepts it as the version of an upload.
 func (t Template) Version() string {
 	sum := sha256.Sum256(t)
 	return hex.EncodeToString(sum[:4])
 }
 
-// Fill returns the project as a zip. The same options give the same bytes.
+// Fill fills in the template's placeholders and returns the project as a zip file. The same options produce the same
+// bytes.
 func (t Template) Fill(o Options) ([]byte, error) {
 	o, err := o.normalize()
 	if err != nil {

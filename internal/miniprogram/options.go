@@ -9,10 +9,10 @@ import (
 	"gongdi/internal/fault"
 )
 
-// Options are what differs between two counties' mini-programs.
+// Options are the values that differ between the mini-programs of two counties.
 type Options struct {
 	AppID string
-	URL   string // of the server, without a path
+	URL   string // the server's base URL, without a path
 	// Speech is the version of the plugin 微信同声传译; empty leaves reading aloud out.
 	Speech string
 	// Preview switches the developer tools' domain check off, and allows HTTP and IP addresses.
@@ -27,7 +27,8 @@ var (
 	hostPattern    = regexp.MustCompile(`^([a-z0-9]([a-z0-9-]*[a-z0-9])?\.)*[a-z]([a-z0-9-]*[a-z0-9])?$`)
 )
 
-// normalize validates the options. A refusal names its field as body.appid, body.url or body.speech.
+// normalize validates the options and returns them trimmed. An error names its field as body.appid, body.url or
+// body.speech.
 func (o Options) normalize() (Options, error) {
 	o.AppID, o.Speech = strings.TrimSpace(o.AppID), strings.TrimSpace(o.Speech)
 	o.URL = strings.TrimSuffix(strings.ToLower(strings.TrimSpace(o.URL)), "/")

@@ -1,5 +1,5 @@
-// Package robot posts texts to a group robot of WeCom (企业微信) or DingTalk (钉钉). Both take the same
-// JSON, and refuse with status 200 and an errcode.
+// Package robot posts text messages to a group chat robot of WeCom (企业微信) or DingTalk (钉钉). Both accept the same JSON,
+// and report errors with status 200 and an errcode.
 package robot
 
 import (
@@ -19,12 +19,12 @@ import (
 	"time"
 )
 
-// maxTextBytes is WeCom's limit, the lower of the two.
+// maxTextBytes is the maximum length of a message. It is WeCom's limit, which is lower than DingTalk's.
 const maxTextBytes = 2048
 
-// Robot is a group's webhook.
+// Robot is the webhook of a group chat's robot (群机器人).
 type Robot struct {
-	Webhook string // it holds the robot's key
+	Webhook string // the robot's URL, which contains its secret key
 	Secret  string // DingTalk's signing secret (加签); optional
 }
 
@@ -35,7 +35,8 @@ var adviceByCode = map[int]string{
 	93000: "，地址无效或机器人已被移除", 310000: "，请核对安全设置中的关键词（共缔）、加签密钥或 IP 地址",
 }
 
-// Send posts a text. Its errors are in Chinese, for the administrator, and never hold the address.
+// Send posts a text message to the group chat. Its errors are in Chinese, for the administrator, and never contain the
+// webhook's URL.
 func (r Robot) Send(ctx context.Context, text string) error {
 	request, err := r.newRequest(ctx, text)
 	if err != nil {

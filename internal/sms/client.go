@@ -1,6 +1,6 @@
-// Package sms is a client for Tencent Cloud SMS. It never repeats a request, because the provider has no
-// idempotency key. Of the provider's answers it passes on only codes and a receipt's masked reason,
-// as their texts may quote a number or a key.
+// Package sms is a client for Tencent Cloud SMS. It never repeats a request, because the provider has no idempotency
+// key. From the provider's responses it passes on only codes and a receipt's masked reason, because their texts may
+// quote a phone number or a key.
 package sms
 
 import (
@@ -28,18 +28,18 @@ const Host = "sms.tencentcloudapi.com"
 // Timeout limits one request.
 const Timeout = 10 * time.Second
 
-// The codes that this client adds to the provider's.
+// Result codes that this client returns besides the SMS provider's own.
 const (
 	OK           = "Ok"
-	NoEndpoint   = "NoEndpoint"   // the zero Client
+	NoEndpoint   = "NoEndpoint"   // the Client is the zero value, which has no endpoint
 	NotConnected = "NotConnected" // the request did not leave this machine
 	NoAnswer     = "NoAnswer"     // the request may have been carried out
 )
 
-// Account is an application at the provider. An empty Region is ap-guangzhou.
+// Account holds the credentials of an application at the SMS provider. An empty Region means ap-guangzhou.
 type Account struct{ SecretID, SecretKey, AppID, Region, SignName string }
 
-// Client sends to one endpoint. The zero value has none and sends nothing.
+// Client sends SMS through one endpoint of the provider. The zero value has no endpoint and sends nothing.
 type Client struct{ scheme, host string }
 
 // NewTencent returns the client of the real provider.
@@ -62,14 +62,15 @@ type Request struct {
 	Label      string // returned in receipts where the provider has enabled SessionContext
 }
 
-// Status is the provider's answer for one number.
+// Status is the SMS provider's result for one phone number.
 type Status struct {
 	Code     string
 	SerialNo string
-	Fee      int // billed parts
+	Fee      int // the number of message parts that are billed
 }
 
-// Send returns a status for each number, in their order. A failure of the whole request is the code of each.
+// Send sends an SMS and returns a status for each phone number, in the request's order. If the whole request fails,
+// every status has that failure's code.
 func (c Client) Send(ctx context.Context, a Account, r Request) []Status {
 	numbers := make([]string, len(r.Numbers))
 	for i, number := range r.Numbers {
@@ -104,11 +105,11 @@ type Receipt struct {
 	Status     string `json:"ReportStatus"`    // SUCCESS or FAIL
 	ReceivedAt int64  `json:"UserReceiveTime"` // Unix seconds
 	Label      string `json:"SessionContext"`
-	Reason     string `json:"Description"` // the carrier's code or words
+	Reason     string `json:"Description"` // the carrier's status code or text, with phone numbers masked
 }
 
-// PullReceipts returns the receipts of all messages to a number since an instant of the last seven days.
-// The code is OK, or says why there are none.
+// PullReceipts returns the delivery receipts of the messages sent to a phone number since the given time, which must be
+// within the last seven days. code is OK, or the reason why the request failed.
 func (c Client) PullReceipts(ctx context.Context, a Account, number string,
 	since time.Time) (_ []Receipt, code string) {
 	var answer struct{ PullSmsSendStatusSet []Receipt }
@@ -147,7 +148,7 @@ func (c Client) post(ctx context.Context, a Account, action string, params map[s
 		return OK
 	case !connected.Load():
 		return NotConnected
-	case errors.As(err, &refusal) && refusal.RequestId != "": // the SDK's own errors have none
+	case errors.As(err, &refusal) && refusal.RequestId != "": // errors that the SDK raises itself have no request id
 		return sanitizeCode(refusal.Code)
 	}
 	return NoAnswer

@@ -7,7 +7,7 @@ import (
 	"unicode/utf16"
 )
 
-// The provider's limits, in characters.
+// The SMS provider's limits, in characters, on one template variable and on a whole message.
 const (
 	MaxVariable = 6
 	MaxLength   = 500 // with the sign name and its brackets

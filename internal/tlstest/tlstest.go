@@ -23,7 +23,8 @@ type Pair struct {
 	NotAfter  time.Time
 }
 
-// NewPair makes one that is valid for a year and expires in so many days. Without domains it is for 127.0.0.1.
+// NewPair returns a self-signed certificate that is valid for a year and expires in the given number of days. Without
+// domains it is for 127.0.0.1.
 func NewPair(t testing.TB, days int, domains ...string) Pair {
 	t.Helper()
 	key, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)

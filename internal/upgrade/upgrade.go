@@ -1,7 +1,7 @@
 // Package upgrade runs one-off changes of stored data that SQL cannot make, and records which have finished.
 //
-// The record is an ordinary table. A backup holds it as of the same instant as the data, so a restored
-// database runs exactly the steps that its data lacks.
+// The record is an ordinary table. A backup holds it as of the same instant as the data, so a restored database runs
+// exactly the steps that its data lacks.
 package upgrade
 
 import (
@@ -18,15 +18,15 @@ import (
 
 // Step is one data upgrade.
 type Step struct {
-	Number int // identifies it in the database; never changed or reused
+	Number int // identifies the step in the database; never changed or reused
 	Name   string
-	// Run returns nil only when nothing is left to do. It must be safe to repeat after a crash,
+	// Run performs the upgrade, and returns nil only when nothing is left to do. It must be safe to repeat after a crash,
 	// and to run on several replicas at once.
 	Run func(context.Context) error
-	// Background steps run while the server serves; the others run before it does.
+	// Background makes the step run while the server is serving. Other steps run before it starts to serve.
 	Background bool
-	// RecordsItself is for a step that must not depend on a row that anybody with access to the database
-	// can write. Run is called at every start, and checks its own record.
+	// RecordsItself means that the step tracks its own completion, so Run is called at every start. It is for a step that
+	// must not depend on a row that anybody with access to the database can write.
 	RecordsItself bool
 }
 

@@ -20,12 +20,12 @@ import (
 	"gongdi/internal/durable"
 )
 
-// indexName is the line of the key file that holds the look-up key; it stays
-// when the sealing keys are rotated.
+// indexName is the name of the key file's line that holds the HMAC key for look-ups. That key is kept when the
+// encryption keys are rotated.
 const indexName = "index"
 
-// Open reads the key file. When it is missing and create is set, it makes one
-// that only its owner may read.
+// Open returns a Vault for the key file at path. If the file is missing, it creates one that only its owner may read
+// when create is set, and otherwise returns ErrNoKey.
 func Open(path string, create bool) (*Vault, error) {
 	v := &Vault{path: path}
 	err := v.Refresh()
@@ -54,8 +54,8 @@ func Parse(content []byte) (*Vault, error) {
 	return v, nil
 }
 
-// Refresh reads the key file again, so that a key which was added serves
-// without a stop. It refuses a file with another look-up key.
+// Refresh reloads the key file, so that an added key takes effect without a restart. It returns ErrBadKey if the file
+// has a different look-up key.
 func (v *Vault) Refresh() error {
 	v.mu.Lock()
 	defer v.mu.Unlock()
@@ -92,8 +92,8 @@ func readFile(path string) (content []byte, info fs.FileInfo, err error) {
 	return content, info, err
 }
 
-// cipherFor is one of the file's, which may have been added a moment ago: the file
-// is read again for an unknown one, if it is another than was read last.
+// cipherFor returns the cipher of the named key, or ErrForeign. For an unknown name it first reloads the key file if
+// that has changed, because the key may just have been added.
 func (v *Vault) cipherFor(name string) (cipher.AEAD, error) {
 	if gcm, ok := v.keys.Load().sealing[name]; ok {
 		return gcm, nil
@@ -114,9 +114,8 @@ func (v *Vault) cipherFor(name string) (cipher.AEAD, error) {
 	return nil, errors.Join(ErrForeign, err)
 }
 
-// Rotate adds a sealing key to the file and seals with it from now on. What is
-// sealed with an earlier one stays readable. No name serves a second key, so
-// that a retired key's texts never look like another's.
+// Rotate adds a new encryption key to the key file and encrypts with it from then on. Data encrypted with earlier keys
+// stays readable. Key names are never reused, so a retired key's ciphertexts cannot be mistaken for another key's.
 func (v *Vault) Rotate() error {
 	next := 1
 	for name := range v.keys.Load().sealing {
@@ -130,8 +129,8 @@ func (v *Vault) Rotate() error {
 	})
 }
 
-// Retire removes every sealing key but the current one from the file. What is
-// still sealed with one of them is lost.
+// Retire removes every encryption key except the current one from the key file. Data still encrypted with a removed key
+// is lost.
 func (v *Vault) Retire() error {
 	current := v.Current()
 	return v.rewriteFile(func(lines []string) []string {
@@ -153,9 +152,8 @@ func (v *Vault) rewriteFile(change func([]string) []string) error {
 	return v.Refresh()
 }
 
-// MergeKeys is a key file with the keys of an earlier one and of a later one,
-// whose current key is the current one: it reveals what was sealed at any time
-// between.
+// MergeKeys returns a key file with the keys of both an earlier and a later key file; the later file's current key
+// stays current. The result can decrypt data that was encrypted at any time between the two.
 func MergeKeys(earlier, later []byte) []byte {
 	now := splitLines(later)
 	before := slices.DeleteFunc(splitLines(earlier), func(line string) bool {
@@ -165,8 +163,8 @@ func MergeKeys(earlier, later []byte) []byte {
 	return joinLines(append(before, now...))
 }
 
-// Fits reports, with ErrOther, that the file at a path lacks a key of this
-// content. No file fits.
+// Fits returns ErrOther if the key file at path lacks any key that content has. It returns nil if there is no file at
+// path.
 func Fits(path string, content []byte) error {
 	if _, err := parseRing(bytes.NewReader(content)); err != nil {
 		return err
@@ -187,7 +185,8 @@ func Fits(path string, content []byte) error {
 	return nil
 }
 
-// Place puts a key file where there is none. One that Fits stays.
+// Place writes content as the key file at path, if there is none. An existing file is kept if it has all the keys of
+// content; otherwise Place returns ErrOther.
 func Place(path string, content []byte) error {
 	if err := Fits(path, content); err != nil {
 		return err
@@ -199,8 +198,8 @@ func makeFile(path string) error {
 	return createKeyFile(path, fmt.Appendf(nil, "%s %s\nk1 %s\n", indexName, randomHex(32), randomHex(32)))
 }
 
-// createKeyFile makes a key file and its folder, unless it is there: of two starters
-// one wins and both use the same key.
+// createKeyFile creates a key file and its folder, unless the file exists. If two processes start at once, one wins and
+// both use its key.
 func createKeyFile(path string, content []byte) error {
 	if err := durable.MakeFolder(filepath.Dir(path)); err != nil {
 		return fmt.Errorf("make the data key's folder: %w", err)
@@ -211,7 +210,8 @@ func createKeyFile(path string, content []byte) error {
 	return nil
 }
 
-// ReplaceFile replaces a file beside the key at once; only its owner may read it.
+// ReplaceFile atomically writes or replaces a file that only its owner may read. It is for secret files beside the data
+// key.
 func ReplaceFile(path string, content []byte) error {
 	return durable.WriteSecret(path, content, os.Rename)
 }

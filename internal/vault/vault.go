@@ -1,7 +1,6 @@
-// Package vault keeps personal data unreadable at rest: names, document
-// numbers and phones are sealed with SM4-GCM, and a keyed digest (HMAC-SM3)
-// beside them serves look-up. Nobody without the key file can read or guess
-// either.
+// Package vault encrypts personal data at rest. Names, identity document numbers and phone numbers are encrypted with
+// SM4-GCM, and a keyed digest (HMAC-SM3) stored beside them is used for look-ups. Without the key file, nobody can read
+// or guess either.
 package vault
 
 import (
@@ -24,7 +23,7 @@ import (
 	"github.com/emmansun/gmsm/sm4"
 )
 
-// What can be wrong with a key file or a sealed text.
+// Errors for a missing, invalid or wrong key file, and for ciphertext that cannot be decrypted.
 var (
 	ErrNoKey   = errors.New("data key file is missing")
 	ErrBadKey  = errors.New("data key file cannot be read: expected lines of a name and 64 hexadecimal digits")
@@ -33,25 +32,25 @@ var (
 	ErrTorn    = errors.New("sealed text is damaged")
 )
 
-// Field says what a sealed text is, such as "owner.name". A text sealed as one
-// field does not open as another.
+// Field names the kind of an encrypted value, such as "owner.name". A value encrypted as one field cannot be decrypted
+// as another.
 type Field string
 
-// Vault seals and reveals with the keys of one file, and takes up what is
-// added to it while it works.
+// Vault encrypts and decrypts with the keys of one key file. It picks up keys that are added to the file while the
+// program runs.
 type Vault struct {
 	path string
 	keys atomic.Pointer[ring]
 	mu   sync.Mutex  // one reader of the file at a time
-	read fs.FileInfo // the file as it was read last
+	read fs.FileInfo // the key file's metadata at the last read
 }
 
-// ring is what a key file holds.
+// ring holds the parsed keys of a key file.
 type ring struct {
 	current string
 	sealing map[string]cipher.AEAD
 	index   []byte
-	digests sync.Pool // of hashes that have taken in the index key
+	digests sync.Pool // a pool of HMAC hashes that are keyed with the index key
 }
 
 func newRing() *ring {
@@ -60,7 +59,7 @@ func newRing() *ring {
 	return r
 }
 
-// Current is the name of the key that seals now.
+// Current returns the name of the key that is used for encrypting.
 func (v *Vault) Current() string { return v.keys.Load().current }
 
 // IsRelated reports whether two vaults hold the keys of one installation, before or after a rotation.
@@ -68,7 +67,7 @@ func (v *Vault) IsRelated(other *Vault) bool {
 	return hmac.Equal(v.keys.Load().index, other.keys.Load().index)
 }
 
-// Sealed says under which key a text is sealed; empty when it is not.
+// Sealed returns the name of the key with which text is encrypted, or "" if text is not encrypted.
 func Sealed(text string) (key string) {
 	if parts := strings.SplitN(text, ":", 3); len(parts) == 3 && parts[0] == "1" {
 		return parts[1]
@@ -76,13 +75,15 @@ func Sealed(text string) (key string) {
 	return ""
 }
 
-// encryptedStart matches the version, a key's name, and the length of a nonce, one byte and a tag.
+// encryptedStart matches the start of a ciphertext: the format version, a key's name, and enough base64 for a nonce,
+// one byte and a tag.
 var encryptedStart = regexp.MustCompile(`^1:[^:\s]+:[A-Za-z0-9+/]{39}`)
 
-// IsEncrypted tells ciphertext from the plain text that an earlier release stored in the same column.
+// IsEncrypted reports whether text is ciphertext, as opposed to plain text that an earlier release stored in the same
+// column.
 func IsEncrypted(text string) bool { return encryptedStart.MatchString(text) }
 
-// RevealIfEncrypted is Reveal for a column that may also hold plain text.
+// RevealIfEncrypted decrypts a stored value if it is ciphertext, and returns it unchanged if it is plain text.
 func (v *Vault) RevealIfEncrypted(field Field, stored string) (string, error) {
 	if !IsEncrypted(stored) {
 		return stored, nil
@@ -90,8 +91,8 @@ func (v *Vault) RevealIfEncrypted(field Field, stored string) (string, error) {
 	return v.Reveal(field, stored)
 }
 
-// newCipher derives the cipher's 128-bit key, so that the file's keys serve one
-// purpose each whatever the cipher's key length.
+// newCipher returns the SM4-GCM cipher for a key of the key file. It derives the cipher's 128-bit key from that key, so
+// that each of the file's keys has one purpose whatever the cipher's key length.
 func newCipher(master []byte) (cipher.AEAD, error) {
 	block, err := sm4.NewCipher(digestParts(master, "seal")[:sm4.BlockSize])
 	if err != nil {
@@ -113,15 +114,16 @@ func sumParts(h hash.Hash, parts ...string) []byte {
 	return h.Sum(text[:0])
 }
 
-// pieceSize is how much is sealed in one step. The program cannot do anything
-// else during a step, so that a file in one piece would hold up every request.
+// pieceSize is the number of bytes encrypted in one step. A step cannot be pre-empted, so encrypting a large file in
+// one piece would hold up every request.
 const pieceSize = 256 << 10
 
-// encoding writes a piece in one way only, so that no changed text opens.
+// encoding is strict base64, in which each piece has only one valid spelling, so that no altered ciphertext can be
+// decrypted.
 var encoding = base64.RawStdEncoding.Strict()
 
-// Seal makes a text unreadable. Nothing stays nothing, so that what is absent
-// can still be told from what is there.
+// Seal encrypts plain as a value of the given field. An empty string stays empty, so that absent values can still be
+// told from present ones.
 func (v *Vault) Seal(field Field, plain string) string {
 	if plain == "" {
 		return ""
@@ -131,7 +133,7 @@ func (v *Vault) Seal(field Field, plain string) string {
 	pieces := (len(plain) + pieceSize - 1) / pieceSize
 	sealed := make([]byte, 0, len(plain)+len(plain)/2+64)
 	sealed = append(sealed, "1:"+keys.current+":"...)
-	var first []byte // nonce, by which the pieces of one text know each other
+	var first []byte // the first piece's nonce, which ties all pieces of one text together
 	for i := range pieces {
 		piece := plain[i*pieceSize : min((i+1)*pieceSize, len(plain))]
 		nonce := make([]byte, gcm.NonceSize(), gcm.NonceSize()+len(piece)+gcm.Overhead())
@@ -147,8 +149,9 @@ func (v *Vault) Seal(field Field, plain string) string {
 	return string(sealed)
 }
 
-// pieceLabel binds a piece to its field and, where there are several, to its
-// text and its place there: none can be left out, moved or taken from elsewhere.
+// pieceLabel returns the additional authenticated data of one encrypted piece. It binds the piece to its field and, if
+// there are several pieces, to its text and position, so that none can be dropped, reordered or taken from another
+// text.
 func pieceLabel(field Field, first []byte, piece, pieces int) []byte {
 	if pieces == 1 {
 		return []byte(field)
@@ -156,7 +159,8 @@ func pieceLabel(field Field, first []byte, piece, pieces int) []byte {
 	return fmt.Appendf(nil, "%s\x00%x\x00%d/%d", field, first, piece, pieces)
 }
 
-// Reveal reads what Seal made for the same field.
+// Reveal decrypts a value that Seal encrypted for the same field. It returns ErrForeign for an unknown key and ErrTorn
+// for damaged ciphertext.
 func (v *Vault) Reveal(field Field, sealed string) (string, error) {
 	if sealed == "" {
 		return "", nil
@@ -187,8 +191,8 @@ func (v *Vault) Reveal(field Field, sealed string) (string, error) {
 	return string(plain), nil
 }
 
-// Index is the look-up digest of a normalised text; equal texts of one field
-// have equal ones. Nothing has none.
+// Index returns the keyed digest (HMAC) by which a normalised value is looked up. Equal values of one field have equal
+// digests, and an empty value has an empty digest.
 func (v *Vault) Index(field Field, plain string) string {
 	if plain == "" {
 		return ""

@@ -26,12 +26,12 @@ import (
 // Domain is the only name that the CA resolves, to 127.0.0.1.
 const Domain = "gongdi.test"
 
-// CA issues certificates for 45 days, and validates the domain anew for each.
+// CA is a test ACME server. It issues certificates for 45 days, and validates the domain again for each.
 type CA struct {
 	*httptest.Server
 	Directory  string
 	Browser    *tls.Config // accepts only this CA's certificates for Domain
-	Unresolved atomic.Bool // removes Domain from the DNS
+	Unresolved atomic.Bool // if true, Domain does not resolve in the CA's DNS
 }
 
 // Start runs a CA that validates at the port of a loopback address, in place of 443. The test cannot be parallel.

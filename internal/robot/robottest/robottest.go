@@ -15,14 +15,16 @@ import (
 	"time"
 )
 
-// The robots that the stand-in knows. DingTalk's wants both the signature and the keyword 共缔.
+// The webhook paths and the signing secret that the stand-in accepts. The DingTalk robot requires both the signature
+// and the keyword 共缔.
 const (
 	WeCom    = "/cgi-bin/webhook/send?key=robot-key"
 	DingTalk = "/robot/send?access_token=robot-key"
 	Secret   = "SEC-of-tests" //nolint:gosec // of the stand-in
 )
 
-// Group receives messages, at most 20 between two calls of Drain, as the real ones do in a minute.
+// Group is a fake group chat robot. It accepts at most 20 messages between two calls of Drain, as the real robots do in
+// a minute.
 type Group struct {
 	Busy  atomic.Bool
 	mu    sync.Mutex

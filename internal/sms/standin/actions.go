@@ -81,7 +81,8 @@ func fillTemplate(template string, params []string) (text, code string) {
 	return text, ""
 }
 
-// checkRecipient applies the default limits of a number: the same text once in 30 seconds, and two messages a day.
+// checkRecipient returns "Ok" or the error code for sending m to a phone number. It applies the provider's default
+// limits per number: the same text once in 30 seconds, and two messages a day.
 func (p *Provider) checkRecipient(number string, m Message) string {
 	today, repeated := 0, false
 	for _, earlier := range p.sent {

@@ -15,8 +15,8 @@ import (
 var authorization = regexp.MustCompile(
 	`^TC3-HMAC-SHA256 Credential=([^/]+)/(\S+), SignedHeaders=(content-type;host[a-z;-]*), Signature=([0-9a-f]{64})$`)
 
-// checkSignature verifies TC3-HMAC-SHA256 and returns an error code or nothing.
-// It uses the real clock, as the SDK does.
+// checkSignature verifies a request's TC3-HMAC-SHA256 signature, and returns an error code or "". It uses the real
+// clock, as the SDK does.
 func checkSignature(r *http.Request, body []byte) string {
 	parts := authorization.FindStringSubmatch(r.Header.Get("Authorization"))
 	seconds, err := strconv.ParseInt(r.Header.Get("X-TC-Timestamp"), 10, 64)

@@ -1,5 +1,5 @@
-// Package standin plays Tencent Cloud SMS for tests and the demo, as its documentation describes it.
-// It shares no logic with the client or the SDK, so that it notices their mistakes.
+// Package standin simulates Tencent Cloud SMS for tests and the demo, following the provider's documentation. It shares
+// no logic with the client or the SDK, so that it catches their mistakes.
 package standin
 
 import (
@@ -14,12 +14,12 @@ import (
 	"time"
 )
 
-// Account is the only one that the stand-in knows. It can be assigned to an sms.Account.
+// Account is the only SMS account that the stand-in accepts. It can be assigned to an sms.Account.
 var Account = struct{ SecretID, SecretKey, AppID, Region, SignName string }{
 	"AKIDstandin", "standin-secret-key", "1400000000", "ap-guangzhou", "鼓场街道办事处",
 }
 
-// Message is one that the stand-in accepted.
+// Message is an SMS that the stand-in accepted.
 type Message struct {
 	Number   string    `json:"number"` // 11 digits
 	Text     string    `json:"text"`
@@ -27,27 +27,27 @@ type Message struct {
 	At       time.Time `json:"at"`
 	serialNo string
 	label    string
-	blocked  string // the reason of its failed receipt
+	blocked  string // the failure reason for its receipt, if the carriers block it
 }
 
-// Phone is how a number behaves; the zero value receives everything.
+// Phone is the simulated behaviour of a phone number. The zero value receives every message.
 type Phone string
 
-// The behaviours.
+// The simulated behaviours of a phone number.
 const (
 	Blacklisted  Phone = "blacklisted"
-	OutOfService Phone = "out_of_service" // the receipt says FAIL
-	SwitchedOff  Phone = "switched_off"   // no receipt while it lasts
+	OutOfService Phone = "out_of_service" // the delivery receipt says FAIL
+	SwitchedOff  Phone = "switched_off"   // no delivery receipt while the phone is off
 )
 
-// Fault spoils the next request that has a valid signature.
+// Fault describes a failure to inject into the next request that has a valid signature.
 type Fault struct {
-	Process bool   `json:"process"` // the request is carried out all the same
-	Code    string `json:"code"`    // the error to answer; without one the connection is dropped
-	Hang    bool   `json:"hang"`    // until the client gives up
+	Process bool   `json:"process"` // carry out the request despite the failure
+	Code    string `json:"code"`    // the error code to return; if empty, the connection is dropped
+	Hang    bool   `json:"hang"`    // do not respond until the client gives up
 }
 
-// Provider is the stand-in. It is safe for concurrent use.
+// Provider is the stand-in for the SMS provider. It is safe for concurrent use.
 type Provider struct {
 	now func() time.Time
 
@@ -79,7 +79,7 @@ func (p *Provider) withLock(f func()) {
 // Approve adds a template, whose variables are {1}, {2}, …; an empty text withdraws it.
 func (p *Provider) Approve(id, text string) { p.withLock(func() { p.templates[id] = text }) }
 
-// SetBalance sets how many parts are left.
+// SetBalance sets how many prepaid message parts are left.
 func (p *Provider) SetBalance(parts int) { p.withLock(func() { p.balance = parts }) }
 
 // SetPhone sets how a number behaves.
@@ -87,11 +87,12 @@ func (p *Provider) SetPhone(number string, phone Phone) {
 	p.withLock(func() { p.phones[number] = phone })
 }
 
-// BlockAtCarriers has later messages accepted and billed, and their receipts fail with a reason, as without the
-// sign name's real-name filing (签名实名制报备). An empty reason ends that.
+// BlockAtCarriers makes the carriers reject later messages: they are accepted and billed, but their receipts fail with
+// the given reason. This happens when the sign name lacks its real-name filing (签名实名制报备). An empty reason ends the
+// blocking.
 func (p *Provider) BlockAtCarriers(reason string) { p.withLock(func() { p.blocked = reason }) }
 
-// EnableLabels makes receipts carry SessionContext, which the provider does only on application.
+// EnableLabels makes receipts carry SessionContext, which the real provider enables only on request.
 func (p *Provider) EnableLabels() { p.withLock(func() { p.withLabels = true }) }
 
 // Fail queues faults, one for each request.
@@ -156,7 +157,7 @@ func (p *Provider) runAction(h http.Header, body []byte) object {
 	return newError("InvalidAction")
 }
 
-// decodeParams decodes parameters by their exact names, and returns an error code or nothing.
+// decodeParams decodes a request's parameters by their exact names, and returns an error code or "".
 func decodeParams(body []byte, into object, required ...string) string {
 	var given map[string]json.RawMessage
 	if json.Unmarshal(body, &given) != nil {
