@@ -1,6 +1,5 @@
-// Package assessment says how communities and departments do (考核): scores
-// with the figures behind each, frozen by period; what was found on the spot
-// (督查); what joint meetings decided (联席会议).
+// Package assessment scores the performance of communities and departments (考核) and freezes the scores of each period
+// with the figures behind them. It also records supervision visits (督查) and the decisions of joint meetings (联席会议).
 //
 // Law: 金府办〔2021〕140号 五(五).
 package assessment
@@ -26,7 +25,7 @@ import (
 	"gongdi/service/support/county"
 )
 
-// Service keeps assessments, and reads the figures of others.
+// Service computes and stores assessments (考核). It reads its figures from the other services.
 type Service struct {
 	DB         *store.DB
 	Vault      *vault.Vault
@@ -38,30 +37,31 @@ type Service struct {
 
 func (s *Service) today() quantity.Date { return quantity.DateOf(s.Now()) }
 
-// What is refused of an assessment.
+// Errors for operations that need an ended period or a frozen (定稿) assessment.
 var (
 	ErrRunning   = fault.New(fault.Conflict, "period_running", "这一期尚未结束")
 	ErrNotFrozen = fault.New(fault.Conflict, "assessment_not_frozen", "这一期考核尚未定稿")
 )
 
-// Table is the assessment of a period: live until it is frozen.
+// Table is the assessment (考核) of one period. It is computed from current data until it is frozen (定稿).
 type Table struct {
 	model.Assessment
 	Span    assess.Period
-	Ranked  int  // units that have a place
-	Hidden  bool // the county hides ranks and points: all of them are zero
+	Ranked  int  // number of ranked communities and departments
+	Hidden  bool // the county hides ranks and points, so all of them are zero
 	Lines   []Line
 	Weights map[assess.Kind]map[string]int64
 }
 
-// Line is one unit of a table, with what its score is made of.
+// Line is the row of one community or department in an assessment table, with the components of its score.
 type Line struct {
 	model.AssessmentStanding
 	Marks     []model.AssessmentMark
 	Objection *Objection
 }
 
-// Period finds the period that a path names: one that has begun.
+// Period parses the name of an assessment period from a URL path. It returns fault.ErrNotFound if the name is invalid
+// or the period has not begun.
 func (s *Service) Period(name string) (assess.Period, error) {
 	p, err := assess.ParsePeriod(name)
 	if err != nil || s.today() < p.From {
@@ -70,8 +70,8 @@ func (s *Service) Period(name string) (assess.Period, error) {
 	return p, nil
 }
 
-// tableArea is whose table a caller reads: a county's its own, of everybody
-// else their street's.
+// tableArea returns the code of the area whose assessment table the caller reads: the caller's street, or the county
+// for county staff.
 func tableArea(caller model.Caller) string {
 	if street := model.StreetOf(caller.AreaCode); street != "" {
 		return street
@@ -79,7 +79,8 @@ func tableArea(caller model.Caller) string {
 	return caller.AreaCode
 }
 
-// ownUnit is the unit whose line a caller may see; whoever assesses sees all.
+// ownUnit returns the community or department whose assessment row the caller may see. all is true for street and
+// county staff, who see every row.
 func ownUnit(caller model.Caller) (unit model.Assessed, all bool) {
 	switch caller.Role {
 	case model.RoleCommunity:
@@ -93,8 +94,8 @@ func ownUnit(caller model.Caller) (unit model.Assessed, all bool) {
 	return model.Assessed{}, false
 }
 
-// Table shows a period to a caller, a unit its own line alone: the latest
-// frozen version or the one that is asked for, else the figures of now.
+// Table returns the assessment table of a period in the given frozen version. Version 0 means the latest, or the
+// current figures if none is frozen. A community or department sees only its own row.
 func (s *Service) Table(ctx context.Context, caller model.Caller, p assess.Period, version int) (*Table, error) {
 	db, area := s.DB.Read(ctx), tableArea(caller)
 	t, err := readFrozen(db, p, area, version)
@@ -120,7 +121,8 @@ func (s *Service) Table(ctx context.Context, caller model.Caller, p assess.Perio
 	return t, nil
 }
 
-// hideRanks leaves of each line what was counted, and puts the lines in the order of their codes.
+// hideRanks removes the ranks, points, weights and manual items from the table, leaving only the counts. It sorts the
+// rows by kind and code.
 func (t *Table) hideRanks() {
 	t.Hidden, t.Ranked = true, 0
 	for i := range t.Lines {
@@ -144,7 +146,7 @@ func linesOf(lines []Line, unit model.Assessed) []Line {
 	return out
 }
 
-// computeTable computes a table from the rows as they are.
+// computeTable computes the assessment table of a period from the current data.
 func (s *Service) computeTable(ctx context.Context, db *gorm.DB, p assess.Period, area string) (*Table, error) {
 	t := &Table{Assessment: model.Assessment{Period: p.Name, AreaCode: area, AsOf: s.Now()}, Span: p,
 		Weights: map[assess.Kind]map[string]int64{}}
@@ -172,7 +174,7 @@ func (s *Service) computeTable(ctx context.Context, db *gorm.DB, p assess.Period
 	return t, nil
 }
 
-// scoreUnit scores one unit: by its indicators, then by what was entered by hand.
+// scoreUnit scores one community or department by its indicators, then adds the manually entered points.
 func scoreUnit(u namedUnit, weights map[string]int64, facts facts, items []model.AssessmentItem) Line {
 	l := Line{AssessmentStanding: model.AssessmentStanding{Assessed: u.Assessed, UnitName: u.Name}}
 	var scores []assess.Hundredths
@@ -198,7 +200,7 @@ func scoreUnit(u namedUnit, weights map[string]int64, facts facts, items []model
 	return l
 }
 
-// Result is what a unit reached of what it could reach.
+// Result returns the row's indicator points, its manually entered points and the points it could have reached.
 func (l *Line) Result() assess.Result {
 	r := assess.Result{Measured: l.Measured}
 	for _, m := range l.Marks {
@@ -211,14 +213,13 @@ func (l *Line) Result() assess.Result {
 	return r
 }
 
-// ranksKind reports whether a table gives places to a kind of unit: a street ranks
-// its communities, and not the county's bureaus.
+// ranksKind reports whether the table ranks units of the given kind. A street ranks its communities, but not the
+// county's departments.
 func (t *Table) ranksKind(kind assess.Kind) bool {
 	return kind == assess.Community || model.StreetOf(t.AreaCode) == ""
 }
 
-// rankUnits gives the places, the first ones first; a unit of which nothing is
-// known has none and stands last.
+// rankUnits assigns the ranks and sorts the rows by rank. A unit with no measured indicator has no rank and comes last.
 func (t *Table) rankUnits() {
 	results := make([]*assess.Result, len(t.Lines))
 	for i := range t.Lines {
@@ -234,7 +235,7 @@ func (t *Table) rankUnits() {
 	inOrder(t.Lines)
 }
 
-// namedUnit is a unit by its name on the period's last day.
+// namedUnit is an assessed community or department with the name it had on the period's last day.
 type namedUnit struct {
 	model.Assessed `gorm:"embedded"`
 	Name           string
@@ -257,7 +258,8 @@ func (s *Service) listUnits(db *gorm.DB, p assess.Period, area string) ([]namedU
 
 const communityThere = "SELECT COUNT(*) > 0 FROM areas WHERE type = 'community' AND code = ? AND code BETWEEN ?"
 
-// requireUnitInArea refuses a unit that is not in a table's area.
+// requireUnitInArea returns a validation error for the field named by at, unless the unit is a community in the area or
+// a known department.
 func (s *Service) requireUnitInArea(db *gorm.DB, area string, unit model.Assessed, at string) error {
 	var there bool
 	if unit.UnitKind == assess.Department {

@@ -192,7 +192,7 @@ WHERE type = 'community' AND code BETWEEN ? ORDER BY code`
 		codes = append(codes, d.Code)
 	}
 	if present.UnitKind == assess.Department && !slices.Contains(codes, present.UnitCode) {
-		codes = append(codes, present.UnitCode) // retired since
+		codes = append(codes, present.UnitCode) // The department has since been retired.
 	}
 	for _, code := range codes {
 		choices = append(choices, corrections.Choice{Value: "department:" + code, Label: directory.NameOf(area, code)})

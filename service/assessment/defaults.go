@@ -13,7 +13,8 @@ import (
 	"gongdi/service/support/county"
 )
 
-// startingWeights replace some of a community's seeded weights: turnout's 15 points go to three other indicators.
+// startingWeights replace some of the seeded indicator weights for communities: the 15 points for vote turnout go to
+// three other indicators.
 var startingWeights = map[string]int64{
 	assess.Participation: 0,
 	assess.CasesInTime:   20,
@@ -24,7 +25,7 @@ var startingWeights = map[string]int64{
 // dismissals records, by role, who has dismissed the Notice in a street or in the county.
 const dismissals county.Setting[bool] = "assessment_notice"
 
-// everybody is the county's dismissal for all roles and streets.
+// everybody is the key in the dismissals setting that dismisses the Notice for all roles and streets.
 const everybody = "everybody"
 
 // InstallDefaults hides the ranks and leaves turnout unscored in a database that is being set up. Both are the
@@ -45,13 +46,14 @@ func InstallDefaults(tx *gorm.DB) error {
 	return dismissals.Save(tx, "", everybody, true)
 }
 
-// Notice names the settings that differ from InstallDefaults and that its reader can change.
+// Notice lists the assessment settings that differ from those of InstallDefaults and that the caller can change.
 type Notice struct {
 	RanksShown    bool `json:"ranks_shown" doc:"ranks and points are shown, and the caller can hide them"`
 	TurnoutScored bool `json:"turnout_scored" doc:"turnout earns points, and the caller can change the weights"`
 }
 
-// ReadNotice returns what a caller has yet to be told. While ranks are hidden, nothing earns points.
+// ReadNotice returns the Notice about assessment settings to show to the caller. It is empty if it was dismissed, or
+// while ranks are hidden, because then nothing earns points.
 func (s *Service) ReadNotice(ctx context.Context, caller model.Caller) (Notice, error) {
 	db := s.DB.Read(ctx)
 	if profile, err := county.ReadProfile(db); err != nil || profile.HideRanks {
@@ -76,7 +78,8 @@ func (s *Service) ReadNotice(ctx context.Context, caller model.Caller) (Notice, 
 	}, nil
 }
 
-// DismissNotice ends the Notice for the caller's role in their street or county. It changes no setting.
+// DismissNotice hides the Notice for the caller's role in the caller's street or county. It changes no assessment
+// setting.
 func (s *Service) DismissNotice(ctx context.Context, caller model.Caller) error {
 	if notice, err := s.ReadNotice(ctx, caller); err != nil || notice == (Notice{}) {
 		return err

@@ -18,7 +18,8 @@ import (
 	"gongdi/service/voting/count"
 )
 
-// fact is what was counted of one unit, and the calls that show it.
+// fact holds the counts of one indicator for one community or department, and the API routes that show the underlying
+// data.
 type fact struct {
 	assess.Share
 	shown []string
@@ -27,8 +28,8 @@ type fact struct {
 
 func (f fact) routeText() string { return strings.Join(f.shown, "\n") }
 
-// facts are those of every unit, by indicator and the unit's code: codes of
-// areas are numbers and those of departments words, so they never meet.
+// facts holds the counts of all assessed units, keyed by indicator and then by unit code. Area codes are digits and
+// department codes are words, so they never collide.
 type facts map[string]map[string]fact
 
 func (f facts) addFact(code, unit string, num, den int64, route string) {
@@ -45,8 +46,7 @@ func (f facts) addFact(code, unit string, num, den int64, route string) {
 
 const staffRoutePrefix = "GET /api/v1/staff/"
 
-// gatherFacts counts everything of a period in an area, with a handful of sums for
-// all units together.
+// gatherFacts counts all indicators of a period in an area, using a few aggregate queries for all units together.
 func (s *Service) gatherFacts(ctx context.Context, db *gorm.DB, p assess.Period, area string) (facts, error) {
 	f := facts{}
 	err := errors.Join(s.countCases(ctx, f, p, area), s.countDeadlines(db, f, p, area), s.countVotes(db, f, p, area),
@@ -79,7 +79,7 @@ func (s *Service) countCases(ctx context.Context, f facts, p assess.Period, area
 	return nil
 }
 
-// periodBounds are what every sum over a period asks for.
+// periodBounds returns the named SQL parameters (dates, times and area) shared by the aggregate queries of a period.
 func (s *Service) periodBounds(p assess.Period, area string) map[string]any {
 	return map[string]any{
 		"from": p.From.Start().UTC(), "until": p.Until.AddDays(1).Start().UTC(), "now": s.Now(),
@@ -87,14 +87,14 @@ func (s *Service) periodBounds(p assess.Period, area string) map[string]any {
 	}
 }
 
-// sumRow is one line of a sum.
+// sumRow is one result row of an aggregate query for an indicator.
 type sumRow struct {
 	Unit, ID          string
 	Num, Den, Reached int64
 }
 
-// keptCases are the cases that were assigned to a department in a period, and
-// those of them that it did not give back in it.
+// keptCases counts, for each department, the cases assigned to it in a period (den) and those it did not return (退单) in
+// that period (num).
 const keptCases = `SELECT given.department_code AS unit, COUNT(*) AS den,
 SUM(CASE WHEN EXISTS (SELECT 1 FROM complaint_steps r WHERE r.complaint_id = given.complaint_id AND r.step = 'return'
 AND r.department_code = given.department_code AND r.at >= @from AND r.at < @until) THEN 0 ELSE 1 END) AS num
@@ -114,8 +114,8 @@ func (s *Service) countDeadlines(db *gorm.DB, f facts, p assess.Period, area str
 	return nil
 }
 
-// turnoutOfMotions are the rolls of the motions whose casting ended in the period: who
-// took part, and whose door was reached. Nobody's choice is read.
+// turnoutOfMotions counts, for each motion whose voting ended in the period, the voters on the roll, those who took
+// part and those who were reached. It reveals no voter's choice.
 const turnoutOfMotions = `SELECT m.area_code AS unit, m.id AS id, COUNT(*) AS den,
 SUM(CASE WHEN v.choice IN ('agree', 'oppose', 'abstain') THEN 1 ELSE 0 END) AS num,
 SUM(CASE WHEN v.choice <> '' OR EXISTS (SELECT 1 FROM deliveries d
@@ -140,9 +140,9 @@ func (s *Service) countVotes(db *gorm.DB, f facts, p assess.Period, area string)
 	return nil
 }
 
-// plannedMilestones are the milestones of projects whose planned day lies in the period
-// and is past, or that came already: of the community where the estate lies, and
-// of whoever carries the project out. What was not yet overdue when a project was stopped is not missed.
+// plannedMilestones counts each project's milestones that were planned in the period and are completed or overdue, and
+// those completed on time. They count for the estate's community and for the executing department (代建单位). A milestone
+// that was not yet overdue when its project was stopped is not counted as missed.
 const plannedMilestones = `SELECT p.id, p.area_code AS unit, p.party, COUNT(*) AS den,
 SUM(CASE WHEN d.actual <> '' AND d.actual <= d.planned THEN 1 ELSE 0 END) AS num
 FROM project_dates d JOIN projects p ON p.id = d.project_id WHERE d.planned >= @first AND d.planned <= @last
@@ -167,8 +167,8 @@ func (s *Service) countProgress(db *gorm.DB, f facts, p assess.Period, area stri
 	return nil
 }
 
-// What a joint meeting decided and what a visit found, of which the day came in
-// the period and is past, or which is done already; of the county's too.
+// Queries that count, for each unit, the joint meeting decisions and supervision findings that were due in the period
+// and are done or overdue. Those recorded by the county are included.
 const (
 	promisedByUnit = `SELECT x.unit_code AS unit, COUNT(*) AS den,
 SUM(CASE WHEN x.done_on <> '' AND x.done_on <= x.due_on THEN 1 ELSE 0 END) AS num FROM `
@@ -194,7 +194,7 @@ func (s *Service) countPromises(db *gorm.DB, f facts, p assess.Period, area stri
 	return nil
 }
 
-// inOrder puts lines by their place, those without one last.
+// inOrder sorts the rows by rank, with unranked rows last, and sets their positions.
 func inOrder(lines []Line) {
 	last := func(place int) int {
 		if place == 0 {

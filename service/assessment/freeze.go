@@ -13,13 +13,12 @@ import (
 	"gongdi/model/rule/assess"
 )
 
-// errAgain asks why a table that is frozen is to be frozen again; it may have
-// been frozen by another meanwhile.
+// errAgain is returned when a frozen assessment is frozen again without a reason, or was frozen concurrently by
+// somebody else.
 var errAgain = fault.ErrInvalid.At("body.reason", "这一期已经定稿，重新定稿须说明理由")
 
-// Freeze keeps a period's table as it is now (定稿): every figure with what it
-// was counted from. Freezing again needs a reason and makes another version;
-// the earlier ones stay as they were.
+// Freeze stores the current assessment table of a period as final (定稿), with the counts behind every score. Freezing
+// again requires a reason and creates a new version; earlier versions are unchanged.
 func (s *Service) Freeze(ctx context.Context, caller model.Caller, p assess.Period, reason string) error {
 	if !p.Over(s.today()) {
 		return ErrRunning
@@ -80,7 +79,7 @@ ORDER BY version DESC LIMIT 1`
 	marksOf     = "SELECT * FROM assessment_marks WHERE assessment_id = ? ORDER BY unit_position, position"
 )
 
-// readFrozen reads a table as it was kept.
+// readFrozen returns a frozen (定稿) assessment table in the given version, or the latest if version is 0.
 func readFrozen(db *gorm.DB, p assess.Period, area string, version int) (*Table, error) {
 	t := &Table{Span: p, Weights: map[assess.Kind]map[string]int64{}}
 	err := db.Raw(frozenTable, p.Name, area, version, version).Take(&t.Assessment).Error

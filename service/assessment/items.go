@@ -13,7 +13,7 @@ import (
 	"gongdi/service/support/county"
 )
 
-// mostItems is how far items by hand may move a unit in one period, up or down.
+// mostItems limits the sum of one unit's manually added or deducted points (加减分) in one period, in either direction.
 //
 // Choice: ten points, docs/adr/0017.
 const mostItems assess.Hundredths = 10_00
@@ -33,7 +33,8 @@ func itemsOf(db *gorm.DB, period, area string) (map[model.Assessed][]model.Asses
 	return out, nil
 }
 
-// Items lists what was entered by hand for a period, struck ones too; nothing while points are hidden.
+// Items lists the manual point adjustments (加减分) of a period, including cancelled ones. It returns none while points
+// are hidden.
 func (s *Service) Items(ctx context.Context, caller model.Caller, p assess.Period) ([]model.AssessmentItem, error) {
 	if profile, err := county.ReadProfile(s.DB.Read(ctx)); err != nil || profile.HideRanks {
 		return nil, err
@@ -46,8 +47,8 @@ func (s *Service) Items(ctx context.Context, caller model.Caller, p assess.Perio
 	return rows, nil
 }
 
-// AddItem gives or takes points by hand (加减分), with the reason. A frozen
-// table keeps its figures: the item counts in the next version.
+// AddItem records a manual addition or deduction of points (加减分) with its reason. A frozen table is not changed: the
+// item counts in the next version.
 func (s *Service) AddItem(ctx context.Context, caller model.Caller, p assess.Period,
 	item model.AssessmentItem) (*model.AssessmentItem, error) {
 	if item.Points == 0 {
@@ -88,13 +89,13 @@ func (s *Service) AddItem(ctx context.Context, caller model.Caller, p assess.Per
 	})
 }
 
-// ErrRanksHidden refuses points that nobody would be shown.
+// ErrRanksHidden rejects a manual point adjustment while the county hides ranks and points.
 var ErrRanksHidden = fault.New(fault.Conflict, "ranks_hidden", "考核不计分、不排名，不能加分或减分")
 
-// ErrStruck says that an item counts no longer.
+// ErrStruck is returned when a manual point adjustment has already been cancelled.
 var ErrStruck = fault.New(fault.Conflict, "item_struck", "这一项已经撤销")
 
-// ItemOf finds an item of a caller's table.
+// ItemOf returns a manual point adjustment of the period in the caller's area, or fault.ErrNotFound.
 func (s *Service) ItemOf(ctx context.Context, caller model.Caller, p assess.Period,
 	id string) (*model.AssessmentItem, error) {
 	var rows []model.AssessmentItem
@@ -108,7 +109,7 @@ func (s *Service) ItemOf(ctx context.Context, caller model.Caller, p assess.Peri
 	return &rows[0], nil
 }
 
-// StrikeItem takes an item back, with the reason; it stays to be read.
+// StrikeItem cancels a manual point adjustment and stores the reason. The item remains on record.
 func (s *Service) StrikeItem(ctx context.Context, caller model.Caller, item *model.AssessmentItem,
 	reason string) error {
 	const strike = `UPDATE assessment_items SET struck_at = ?, struck_by = ?, struck_reason = ?

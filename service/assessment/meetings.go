@@ -26,7 +26,7 @@ const (
 	decisionDone   vault.Field = "joint_decision.done_words"
 )
 
-// Meeting is a joint meeting, readable, with what it decided.
+// Meeting is a joint meeting (联席会议) with its decrypted attendees and minutes, and its decisions.
 type Meeting struct {
 	model.JointMeeting
 	Came      []string
@@ -34,7 +34,7 @@ type Meeting struct {
 	Decisions []Decision
 }
 
-// Decision is one of a joint meeting's, readable.
+// Decision is a decision of a joint meeting (议定事项) with its texts decrypted.
 type Decision struct {
 	model.JointDecision
 	UnitName      string
@@ -44,7 +44,7 @@ type Decision struct {
 	What, Outcome string
 }
 
-// Meet notes a joint meeting with what it decided, and tells the owners.
+// Meet records a joint meeting (联席会议) with its decisions, notifies the responsible units and returns the meeting's ID.
 func (s *Service) Meet(ctx context.Context, caller model.Caller, m Meeting) (string, error) {
 	if m.HeldOn > s.today() {
 		return "", fault.ErrInvalid.At("body.held_on", "会议日期不能在将来")
@@ -74,7 +74,8 @@ func (s *Service) Meet(ctx context.Context, caller model.Caller, m Meeting) (str
 const caseOfArea = `SELECT COALESCE((SELECT id FROM complaints WHERE (id = ? OR number = ?)
 AND +area_code BETWEEN ?), '')`
 
-// recordDecision keeps one decision: its owner, its day, and the case that it is about.
+// recordDecision validates and stores one decision of a joint meeting, with its responsible unit, due date and related
+// case, and notifies that unit.
 func (s *Service) recordDecision(tx *gorm.DB, caller model.Caller, m *model.JointMeeting, number int, d Decision,
 	at string) error {
 	if err := s.requireUnitInArea(tx, m.AreaCode, d.Assessed, at+".unit.code"); err != nil {
@@ -110,7 +111,8 @@ func (s *Service) recordDecision(tx *gorm.DB, caller model.Caller, m *model.Join
 // Decide adds a decision to a meeting.
 func (s *Service) Decide(ctx context.Context, caller model.Caller, m *Meeting, d Decision) error {
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
-		if err := s.DB.HoldRows(tx, "joint_meetings", "id = ?", m.ID); err != nil { // two decisions at once get two numbers
+		// The lock gives concurrent decisions different numbers.
+		if err := s.DB.HoldRows(tx, "joint_meetings", "id = ?", m.ID); err != nil {
 			return err
 		}
 		var held model.JointMeeting
@@ -165,7 +167,7 @@ func (s *Service) openMeeting(row model.JointMeeting) (Meeting, error) {
 	return m, nil
 }
 
-// MeetingOf is one meeting of a caller's area, with its decisions.
+// MeetingOf returns a joint meeting in the caller's area, with its decisions.
 func (s *Service) MeetingOf(ctx context.Context, caller model.Caller, id string) (*Meeting, error) {
 	db, area := s.DB.Read(ctx), tableArea(caller)
 	var rows []model.JointMeeting
@@ -183,10 +185,10 @@ func (s *Service) MeetingOf(ctx context.Context, caller model.Caller, id string)
 	return &m, err
 }
 
-// mostDecisions is the most that one meeting has.
+// mostDecisions is the maximum number of decisions that are read for one joint meeting.
 const mostDecisions = 100
 
-// Decisions lists what joint meetings decided, by its day; a unit its own.
+// Decisions lists the decisions of joint meetings by due date. A community or department sees only its own.
 func (s *Service) Decisions(ctx context.Context, caller model.Caller, n Filter) ([]Decision, int64, error) {
 	where, args := s.visibleTo(caller, n)
 	return s.listDecisions(s.DB.Read(ctx), where, args, n.Offset, n.Limit)
@@ -220,13 +222,13 @@ func (s *Service) listDecisions(db *gorm.DB, where string, args []any, offset, l
 	return rows, total, nil
 }
 
-// DecisionOf is one decision that a caller may see.
+// DecisionOf returns a joint meeting's decision by ID, if the caller may see it.
 func (s *Service) DecisionOf(ctx context.Context, caller model.Caller, id string) (*Decision, error) {
 	return onlyRow(s.Decisions(ctx, caller, Filter{id: id, Limit: 1}))
 }
 
-// Fulfil notes that a decision is done, by its owner or by who assesses; today
-// is the day.
+// Fulfil marks a joint meeting's decision as done today and stores the description of the outcome. The caller is the
+// responsible unit or the assessing office.
 func (s *Service) Fulfil(ctx context.Context, caller model.Caller, d *Decision, words string) error {
 	const fulfil = "UPDATE joint_decisions SET done_on = ?, done_words = ?, done_by = ? WHERE id = ? AND done_on = ''"
 	return s.markDone(ctx, caller, "joint_decision", d.ID, d.AreaCode, fulfil, s.Vault.Seal(decisionDone, words))

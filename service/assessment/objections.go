@@ -20,20 +20,20 @@ const (
 	objectionAnswer vault.Field = "assessment_objection.answer"
 )
 
-// What is refused of objections.
+// Errors for an objection to an assessment that was already filed or already answered.
 var (
 	ErrObjected = fault.New(fault.Conflict, "objection_made", "贵单位本期已经提出过异议")
 	ErrAnswered = fault.New(fault.Conflict, "objection_answered", "这一异议已经答复")
 )
 
-// Objection is a unit's, readable.
+// Objection is a community's or department's objection (异议) to its assessment, with its text and the reply decrypted.
 type Objection struct {
 	model.AssessmentObjection
 	Said, Reply string
 }
 
-// Object takes what a unit has against its own line: once, when the period is
-// over.
+// Object files an objection of the caller's community or department to its own assessment. A unit may object once per
+// period, after the period has ended.
 func (s *Service) Object(ctx context.Context, caller model.Caller, p assess.Period, words string) error {
 	if !p.Over(s.today()) {
 		return ErrRunning
@@ -62,7 +62,7 @@ func (s *Service) Object(ctx context.Context, caller model.Caller, p assess.Peri
 	return err
 }
 
-// withObjections puts each unit's objection beside its line.
+// withObjections attaches each unit's objection to its row of the assessment table.
 func (s *Service) withObjections(db *gorm.DB, t *Table) error {
 	rows, err := s.objectionsOf(db, t.Period, t.AreaCode)
 	if err != nil {
@@ -96,7 +96,7 @@ func (s *Service) objectionsOf(db *gorm.DB, period, area string) ([]Objection, e
 	return out, nil
 }
 
-// ObjectionOf finds an objection of a caller's table.
+// ObjectionOf returns an objection to the period's assessment in the caller's area, or fault.ErrNotFound.
 func (s *Service) ObjectionOf(ctx context.Context, caller model.Caller, p assess.Period,
 	id string) (*Objection, error) {
 	rows, err := s.objectionsOf(s.DB.Read(ctx), p.Name, tableArea(caller))
@@ -111,8 +111,8 @@ func (s *Service) ObjectionOf(ctx context.Context, caller model.Caller, p assess
 	return nil, fault.ErrNotFound
 }
 
-// Answer answers an objection for good. What it changes is entered by hand, and
-// counts in the version that is frozen next.
+// Answer stores the reply to an objection and notifies the objecting unit. It returns ErrAnswered if there is a reply
+// already. Any change of points is entered manually and counts in the next frozen version.
 func (s *Service) Answer(ctx context.Context, caller model.Caller, o *Objection, words string, upheld bool) error {
 	const answer = `UPDATE assessment_objections SET answer = ?, upheld = ?, answered_by = ?, answered_at = ?
 WHERE id = ? AND answered_at IS NULL`

@@ -19,8 +19,9 @@ import (
 const estatesOfArea = `SELECT id, name, area_code FROM estates WHERE area_code BETWEEN ? AND name <> ?
 ORDER BY name, id`
 
-// countSatisfaction adds up for each community the rates that its estates had at the end of a period, where their
-// sources ended in it. A survey that gives no estate its rate counts in no period.
+// countSatisfaction adds to f, for each community, the combined satisfaction rates (满意率) that its estates had at the
+// end of the period. A rate counts only if its source ended in the period. A survey that supplies no estate's rate
+// counts in no period.
 func (s *Service) countSatisfaction(ctx context.Context, db *gorm.DB, f facts, p assess.Period, area string) error {
 	var estates []model.Estate
 	if err := db.Raw(estatesOfArea, access.Area(area), reporting.TrialEstate).Scan(&estates).Error; err != nil {

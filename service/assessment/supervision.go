@@ -26,19 +26,19 @@ const (
 	visitDone     vault.Field = "supervision_visit.done_words"
 )
 
-// ErrDone says that what was promised is done already.
+// ErrDone is returned when a joint meeting's decision or a supervision finding is already marked as done.
 var ErrDone = fault.New(fault.Conflict, "already_done", "这一事项已经完成")
 
-// Visit is a supervision visit, readable.
+// Visit is a supervision visit (督查) with its texts decrypted.
 type Visit struct {
 	model.SupervisionVisit
 	UnitName    string
-	Found, Said string   // what was found; what was done about it
+	Found, Said string   // the findings; the description of the remedy
 	Files       []string `gorm:"-"`
 }
 
-// VisitPictures is what the pictures of a visit belong to: whoever may see the
-// visit may see them.
+// VisitPictures returns the owner reference to which a supervision visit's photos are attached. Anybody who may see the
+// visit may see the photos.
 func VisitPictures(id string) model.About { return model.About{Type: "supervision_visit", ID: id} }
 
 // notifyUnit puts a notification into the inboxes of a unit's accounts.
@@ -49,8 +49,8 @@ func notifyUnit(tx *gorm.DB, unit model.Assessed, area string, notification mess
 	return messages.NotifyDesks(tx, []string{unit.UnitCode}, area, notification, at)
 }
 
-// NoteVisit notes a visit on the spot with its pictures, and tells the unit what
-// it has to mend.
+// NoteVisit records a supervision visit (督查) with its photos, and notifies the inspected unit of the visit and of any
+// deadline for rectification.
 func (s *Service) NoteVisit(ctx context.Context, caller model.Caller, v model.SupervisionVisit, found string,
 	pictures []string) (*Visit, error) {
 	switch {
@@ -88,23 +88,24 @@ func (s *Service) NoteVisit(ctx context.Context, caller model.Caller, v model.Su
 	})
 }
 
-// Filter is which visits or decisions are asked for.
+// Filter selects the supervision visits or joint meeting decisions to list.
 type Filter struct {
-	id          string        // of the only one
-	Unit        string        // its code
-	From, Until quantity.Date // of the day by which they are to be done
-	Open        bool          // not done
-	Overdue     bool          // not done, and the day is past
+	id          string        // selects a single record
+	Unit        string        // code of the responsible community or department
+	From, Until quantity.Date // range of the due date
+	Open        bool          // only items that are not done
+	Overdue     bool          // only items that are not done and past their due date
 	Offset      int
 	Limit       int
 }
 
-// withUnit reads how a row's unit is called too; of a department the code, which Directory.NameOf names.
+// withUnit selects a row's columns plus unit_name: the name of a community, or the code of a department, which
+// Directory.NameOf turns into a name.
 const withUnit = `x.*, COALESCE((SELECT a.name FROM areas a WHERE x.unit_kind = 'community' AND a.code = x.unit_code),
 x.unit_code) AS unit_name`
 
-// visibleTo narrows a list to what a caller may see: their area's, and what the
-// county noted of it; a unit what is its own.
+// visibleTo returns the SQL conditions for the filter and for the records the caller may see: those of the caller's
+// area, including the ones that the county recorded about it. A community or department sees only its own.
 func (s *Service) visibleTo(caller model.Caller, n Filter) (conditions string, args []any) {
 	area := tableArea(caller)
 	parts := []string{"(x.area_code BETWEEN ? OR SUBSTR(?, 1, LENGTH(x.area_code)) = x.area_code)"}
@@ -138,7 +139,7 @@ func (s *Service) visibleTo(caller model.Caller, n Filter) (conditions string, a
 	return strings.Join(parts, " AND "), args
 }
 
-// Visits lists what was found on the spot, the latest first.
+// Visits lists the supervision visits (督查) that the caller may see, the latest first.
 func (s *Service) Visits(ctx context.Context, caller model.Caller, n Filter) ([]Visit, int64, error) {
 	db := s.DB.Read(ctx)
 	where, args := s.visibleTo(caller, n)
@@ -177,12 +178,12 @@ func withPictures(db *gorm.DB, visits []Visit) error {
 	return err
 }
 
-// VisitOf is one visit that a caller may see.
+// VisitOf returns a supervision visit by ID, if the caller may see it.
 func (s *Service) VisitOf(ctx context.Context, caller model.Caller, id string) (*Visit, error) {
 	return onlyRow(s.Visits(ctx, caller, Filter{id: id, Limit: 1}))
 }
 
-// onlyRow is what a list of an id holds; not found when it holds nothing.
+// onlyRow returns the first row of a list that was filtered by ID, or fault.ErrNotFound if the list is empty.
 func onlyRow[T any](rows []T, _ int64, err error) (*T, error) {
 	if err == nil && len(rows) == 0 {
 		err = fault.ErrNotFound
@@ -193,11 +194,11 @@ func onlyRow[T any](rows []T, _ int64, err error) (*T, error) {
 	return &rows[0], nil
 }
 
-// ErrNothingToMend says that a visit set no day.
+// ErrNothingToMend is returned when a supervision visit set no deadline for rectification (整改).
 var ErrNothingToMend = fault.New(fault.Conflict, "nothing_to_mend", "这次督查没有需要整改的问题")
 
-// Mend notes that what a visit found is mended, by the unit or by who assesses;
-// today is the day.
+// Mend marks the findings of a supervision visit as rectified (整改) today and stores the description. The caller is the
+// inspected unit or the assessing office.
 func (s *Service) Mend(ctx context.Context, caller model.Caller, v *Visit, words string) error {
 	const mend = "UPDATE supervision_visits SET done_on = ?, done_words = ?, done_by = ? WHERE id = ? AND done_on = ''"
 	if v.DueOn == "" {

@@ -17,10 +17,12 @@ import (
 	"gongdi/service/support/county"
 )
 
-// ownWeights are the dated weights that one street of several has set, by kind of unit.
+// ownWeights stores the indicator weights, with their validity dates, that a street has set for itself where there are
+// several streets. It is keyed by kind of unit.
 const ownWeights county.Setting[[]model.AssessmentWeight] = "assessment_weights"
 
-// endBefore returns the weights of a kind as far as they hold before a day, and those of other kinds.
+// endBefore returns rows with the weights of the given kind cut off before day: later ones are dropped and running ones
+// end the day before. Other kinds are unchanged.
 func endBefore(rows []model.AssessmentWeight, kind assess.Kind, day quantity.Date) (kept []model.AssessmentWeight) {
 	for _, r := range rows {
 		if r.UnitKind == kind && r.ValidFrom >= day {
@@ -34,7 +36,7 @@ func endBefore(rows []model.AssessmentWeight, kind assess.Kind, day quantity.Dat
 	return kept
 }
 
-// readWeights returns the weights of an area: the county's until the street's own begin.
+// readWeights returns the indicator weights of an area. The county's weights apply until the street's own begin.
 func readWeights(db *gorm.DB, area string) (rows []model.AssessmentWeight, _ error) {
 	own, err := ownWeights.Read(db, area)
 	if err = errors.Join(err, db.Raw("SELECT * FROM assessment_weights").Scan(&rows).Error); err != nil {
@@ -50,8 +52,8 @@ func readWeights(db *gorm.DB, area string) (rows []model.AssessmentWeight, _ err
 	return rows, nil
 }
 
-// weightsOn are those that hold on a day; an indicator without a row weighs
-// nothing.
+// weightsOn returns the indicator weights in force on a day for a kind of unit. An indicator without a row has weight
+// 0.
 func weightsOn(db *gorm.DB, area string, kind assess.Kind, day quantity.Date) (map[string]int64, error) {
 	rows, err := readWeights(db, area)
 	if err != nil {
@@ -72,14 +74,13 @@ func weightsOn(db *gorm.DB, area string, kind assess.Kind, day quantity.Date) (m
 	return out, nil
 }
 
-// Weights lists every weight that held, holds or will, by kind and date.
+// Weights lists all past, current and future indicator weights of the caller's area, by kind of unit and date.
 func (s *Service) Weights(ctx context.Context, caller model.Caller) ([]model.AssessmentWeight, error) {
 	return readWeights(s.DB.Read(ctx), caller.AreaCode)
 }
 
-// SetWeights sets what a kind is measured by from a day on, of the periods
-// that begin then or later: so a unit knows before a period by what it is
-// judged. They are those of every indicator and sum to 100.
+// SetWeights sets the indicator weights for a kind of unit. They apply to periods that begin on or after from, so a
+// unit knows in advance how it is assessed. The weights must cover every indicator and sum to 100.
 func (s *Service) SetWeights(ctx context.Context, caller model.Caller, kind assess.Kind, from quantity.Date,
 	weights map[string]int64) error {
 	if assess.Sound(kind, weights) != nil {
