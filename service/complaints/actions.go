@@ -12,12 +12,12 @@ import (
 	"gongdi/model/rule/complaint"
 )
 
-// RelatedCase is the other case of a merge or a split.
+// RelatedCase identifies a case that is linked to another by a merge (并案) or a split.
 type RelatedCase struct {
 	ID, Number, Relation string
 }
 
-// addActions adds what a reader may do with a case, and the cases to which it leads.
+// addActions fills in the actions that the caller may take on an opened case, and its related cases.
 func (s *Service) addActions(db *gorm.DB, caller model.Caller, o *OpenedCase, hasOtherStreets bool) (err error) {
 	c := &o.Complaint
 	if o.Related, err = s.listRelated(db, caller, c); err != nil {

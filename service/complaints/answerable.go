@@ -14,8 +14,9 @@ import (
 	"gongdi/service/support/figurelog"
 )
 
-// answerable is the department that answers for a case c in the statistics. Its category only proposes a lead, so
-// a case is the street's until it is assigned, and again after it was returned.
+// answerable is an SQL expression for the department that is responsible for case c in the statistics. A category only
+// proposes a lead department, so a case counts for the street until it is assigned, and again after it was returned
+// (退单).
 const answerable = "CASE WHEN c.status IN ('submitted', 'accepted', 'refused', 'returned') THEN '" +
 	model.StreetDepartment + "' ELSE c.department_code END"
 
@@ -30,7 +31,8 @@ type host struct {
 const hostsByID = "SELECT c.id, c.merged_into, " + answerable + " AS department, " + standingOf +
 	" AS standing, c.due_at, c.answered_at FROM complaints c WHERE c.id IN ?"
 
-// readHosts returns for each of some cases the one on which the office works: itself, or the last of its merges.
+// readHosts maps each case ID to the case that the office handles for it: the case itself, or the last case in its
+// chain of merges.
 func (s *Service) readHosts(db *gorm.DB, ids []string) (map[string]host, error) {
 	hosts := map[string]host{}
 	var further []string
@@ -58,8 +60,8 @@ func (s *Service) readHosts(db *gorm.DB, ids []string) (map[string]host, error) 
 	return hosts, err
 }
 
-// followHosts gives merged cases the standing and the department of the cases that they joined. It returns the next
-// deadline of those, or zero.
+// followHosts sets the deadline status and department of merged cases to those of the cases they were merged into. It
+// returns the earliest upcoming deadline among the latter, or the zero time.
 func (s *Service) followHosts(db *gorm.DB, groups []caseGroup, by GroupBy) (nextDue time.Time, _ error) {
 	var ids []string
 	for _, g := range groups {
@@ -85,7 +87,7 @@ func (s *Service) followHosts(db *gorm.DB, groups []caseGroup, by GroupBy) (next
 	return nextDue, err
 }
 
-// recordMergedChange marks the figures of the other communities whose merged cases follow one that has changed.
+// recordMergedChange marks as changed the case statistics of other communities that have cases merged into c.
 func recordMergedChange(tx *gorm.DB, c *model.Complaint) error {
 	merged, err := listAllMerged(tx, c.ID)
 	if err != nil {
@@ -103,7 +105,8 @@ func recordMergedChange(tx *gorm.DB, c *model.Complaint) error {
 const answeredOrMerged = `SELECT estate_id, merged_into FROM complaints WHERE area_code BETWEEN ?
 AND (status = 'merged' OR answered_at >= ?)`
 
-// CountAnswered counts by estate the cases of an area that were answered since an instant, the merged ones too.
+// CountAnswered counts, by estate, the cases of an area that were answered since the given time. A merged case counts
+// if the case it was merged into was answered.
 func (s *Service) CountAnswered(db *gorm.DB, area string, since time.Time) (map[string]int64, error) {
 	var cases []struct{ EstateID, MergedInto string }
 	if err := db.Raw(answeredOrMerged, access.Area(area), since).Scan(&cases).Error; err != nil {
@@ -125,7 +128,8 @@ func (s *Service) CountAnswered(db *gorm.DB, area string, since time.Time) (map[
 	return counts, err
 }
 
-// handlingStep is a return, an answer or a reopening, with the part in which its case is counted.
+// handlingStep is a return (退单), answer or reopening of a case, with the statistics group (Part) in which the case is
+// counted.
 type handlingStep struct {
 	CaseID, HostID, Part, Department string
 	Step                             complaint.Step
@@ -135,8 +139,8 @@ const handlingSteps = `SELECT x.id AS case_id, x.merged_into AS host_id, x.part,
 FROM (SELECT c.id, c.merged_into, ` + answerable + ` AS part %s) x CROSS JOIN complaint_steps t ON t.complaint_id = x.id
 WHERE t.step IN ('return', 'answer', 'reopen') ORDER BY x.id, t.number`
 
-// moveToAuthors moves each return to the department that made it, and each reopening to the one whose answer was
-// not accepted. The case may have gone to another since.
+// moveToAuthors corrects the statistics by department: it counts each return (退单) for the department that made it, and
+// each reopening for the department whose answer was rejected. The case may have been reassigned since.
 func (s *Service) moveToAuthors(db *gorm.DB, q *caseQuery, parts caseParts) error {
 	q = q.narrow("c.returns + c.reopened > 0")
 	var steps []handlingStep

@@ -10,8 +10,8 @@ import (
 	"gongdi/model/rule/term"
 )
 
-// assignCase gives the case to its lead and those who help, and copies what was
-// promised: a term that changes later does not change this case.
+// assignCase assigns the case to its lead department (主办) and co-handlers (协办). It copies the promised time limit into
+// the case, so that later changes to the category do not affect it.
 func (d *runningStep) assignCase() error {
 	c := d.c
 	if d.act.Category != "" && d.act.Category != c.CategoryCode {
@@ -20,7 +20,7 @@ func (d *runningStep) assignCase() error {
 		}
 	}
 	category, there := d.r.findCategory(c.CategoryCode)
-	if !there { // the category has ended since
+	if !there { // The category has since been retired.
 		category = model.Category{Code: c.CategoryCode, ContactDays: 2, ComplexDays: c.ResolveDays}
 	}
 	helpers, err := d.chooseLead(category)
@@ -42,7 +42,7 @@ func (d *runningStep) assignCase() error {
 	return d.insertHandlers(helpers)
 }
 
-// chooseLead settles the lead of an assignment, and gives those who help.
+// chooseLead sets the lead department (主办) of an assignment and returns the codes of the co-handlers (协办).
 func (d *runningStep) chooseLead(category model.Category) ([]string, error) {
 	c := d.c
 	code := cmp.Or(d.act.Department, c.DepartmentCode)
@@ -76,7 +76,7 @@ func (d *runningStep) chooseLead(category model.Category) ([]string, error) {
 	return helpers, nil
 }
 
-// insertHandlers writes the parts of an assignment.
+// insertHandlers replaces the case's handler rows with one for the lead department and one for each co-handler.
 func (d *runningStep) insertHandlers(helpers []string) error {
 	c := d.c
 	if err := d.tx.Exec("DELETE FROM complaint_handlers WHERE complaint_id = ?", c.ID).Error; err != nil {

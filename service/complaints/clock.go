@@ -18,9 +18,8 @@ import (
 
 const dueNow = "SELECT id FROM complaints WHERE next_at <= ? ORDER BY next_at, id LIMIT 200"
 
-// HandleDue does what falls due by the clock: it raises alerts, notes that nobody
-// rated, and archives. Any replica may, at any time: under the case's lock each
-// happens once.
+// HandleDue runs the timed actions on cases: it raises deadline alerts, records that an answer was not rated in time,
+// and archives cases. Any replica may call it at any time, since the case's row lock makes each action happen once.
 func (s *Service) HandleDue(ctx context.Context) error {
 	for ctx.Err() == nil {
 		var ids []string
@@ -46,7 +45,7 @@ func (s *Service) fallDue(ctx context.Context, tx *gorm.DB, id string) error {
 	}
 	now := s.Now()
 	if c.NextAt == nil || c.NextAt.After(now) {
-		return nil // another replica came first
+		return nil // Another replica has handled it.
 	}
 	if c.Status.Open() {
 		return s.raiseAlerts(tx, c, now)
@@ -59,7 +58,7 @@ func (s *Service) fallDue(ctx context.Context, tx *gorm.DB, id string) error {
 	return err
 }
 
-// raiseAlerts raises the alerts that are due, each once for a deadline.
+// raiseAlerts raises the case's alerts (催办) that are due. Each kind is raised once per deadline.
 func (s *Service) raiseAlerts(tx *gorm.DB, c *model.Complaint, now time.Time) error {
 	cal, err := calendar.Load(tx, quantity.DateOf(c.DueFrom))
 	if err != nil {
@@ -69,7 +68,7 @@ func (s *Service) raiseAlerts(tx *gorm.DB, c *model.Complaint, now time.Time) er
 		kind := model.AlertKinds[c.Alerts]
 		c.Alerts++
 		if kind == model.AlertDueSoon && now.After(c.DueAt) {
-			continue // nobody needs to hear that it will be late
+			continue // The case is already overdue, so "due soon" is pointless.
 		}
 		a := model.ComplaintAlert{ComplaintID: c.ID, DueAt: c.DueAt, Kind: kind, DepartmentCode: c.DepartmentCode,
 			AreaCode: c.AreaCode, At: now}
@@ -78,7 +77,7 @@ func (s *Service) raiseAlerts(tx *gorm.DB, c *model.Complaint, now time.Time) er
 			return fmt.Errorf("raise an alert: %w", err)
 		}
 		if !raised {
-			continue // this deadline had it before a correction of the calendar
+			continue // Already raised for this deadline before a calendar correction.
 		}
 		if err := s.sendAlert(tx, c, kind, now); err != nil {
 			return err
@@ -88,8 +87,8 @@ func (s *Service) raiseAlerts(tx *gorm.DB, c *model.Complaint, now time.Time) er
 	return s.updateCase(tx, c)
 }
 
-// Recompute computes the deadlines of open cases anew over a corrected calendar,
-// and keeps what was promised first, with the reason.
+// Recompute recalculates the deadlines of open cases after the working-day calendar was corrected. It preserves the
+// first promised deadline and records the reason in the case history.
 func (s *Service) Recompute(_ context.Context, tx *gorm.DB, cal term.Calendar) error {
 	var rows []model.Complaint
 	if err := tx.Raw(s.DB.Locked("SELECT * FROM complaints WHERE status IN ? ORDER BY id"),
@@ -129,8 +128,8 @@ func (s *Service) Recompute(_ context.Context, tx *gorm.DB, cal term.Calendar) e
 	return nil
 }
 
-// lastDay is the day on which a term ends, in words; one that the next notice
-// of holidays may move says so.
+// lastDay formats the last day of a time limit for display. A provisional date, which the next holiday announcement may
+// move, is labelled as such.
 func lastDay(t time.Time, provisional bool) string { return quantity.DateOf(t).Until(provisional) }
 
 // AlertedCase is an alert with the case that it is about.
@@ -140,8 +139,8 @@ type AlertedCase struct {
 	Status                 complaint.State
 }
 
-// Alerts lists what the caller is reminded of, the latest first: a department
-// of its own cases, the rest of the office of their area's.
+// Alerts lists the deadline alerts (催办) for the caller, the latest first. A department sees those of its own cases;
+// other staff see those of their area.
 func (s *Service) Alerts(ctx context.Context, caller model.Caller, kind model.AlertKind, offset,
 	limit int) ([]AlertedCase, int64, error) {
 	inArea, args := access.WhereArea("a.area_code", caller.AreaCode)

@@ -12,7 +12,7 @@ import (
 	"gongdi/service/support/messages"
 )
 
-// ownCommunity stands in an assignment for the community of the case, unless a department has this code.
+// ownCommunity is the department code that assigns a case to its own community, unless a real department has this code.
 const ownCommunity = "community"
 
 // isLedByCommunity reports whether a case is assigned to the community in which it lies.
@@ -20,7 +20,7 @@ func isLedByCommunity(c *model.Complaint) bool {
 	return c.Status.IsAssigned() && c.DepartmentCode == model.CommunityHandler(c.AreaCode)
 }
 
-// nameHandler names a department of a case, or the community that leads it.
+// nameHandler returns the display name of a case's handler: a department, or the community that leads the case.
 func nameHandler(directory *county.Directory, c *model.Complaint, code string) string {
 	if model.IsCommunityHandler(code) {
 		return c.DepartmentName
@@ -34,7 +34,7 @@ func setLead(c *model.Complaint, lead model.Department) {
 	c.Clause = lead.Clause
 }
 
-// readCommunity returns the community of a case as a handler.
+// readCommunity returns the community of a case in the form of a department, so that it can act as a handler.
 func readCommunity(db *gorm.DB, c *model.Complaint) (model.Department, error) {
 	community := model.Department{Code: model.CommunityHandler(c.AreaCode)}
 	if err := db.Raw(areaName, c.AreaCode).Scan(&community.Name).Error; err != nil {
@@ -43,7 +43,8 @@ func readCommunity(db *gorm.DB, c *model.Complaint) (model.Department, error) {
 	return community, nil
 }
 
-// findAssignableCommunity returns the community to which the street can give a case, or else why it cannot.
+// findAssignableCommunity returns the community to which the street can assign a case, or else a message that explains
+// why it cannot.
 func findAssignableCommunity(db *gorm.DB, c *model.Complaint) (_ *model.Department, refusal string, _ error) {
 	if c.AreaCode == model.StreetOf(c.AreaCode) {
 		return nil, "这件诉求没有登记小区，请先更正小区，再交给社区", nil
@@ -70,7 +71,8 @@ func isAboutCommunity(db *gorm.DB, c *model.Complaint) (bool, error) {
 	return slices.ContainsFunc(append(merged, *c), func(one model.Complaint) bool { return one.AboutCommunity }), err
 }
 
-// checkNotAboutCaller keeps a community from speaking for or to somebody who has complained of it.
+// checkNotAboutCaller returns fault.ErrForbidden if the caller is community staff and the case is a complaint about the
+// community. The community must not speak for or to such a complainant.
 func checkNotAboutCaller(caller model.Caller, c *model.Complaint) error {
 	if caller.Role == model.RoleCommunity && c.AboutCommunity {
 		return fault.ErrForbidden
@@ -90,7 +92,8 @@ func (d *runningStep) giveToCommunity() error {
 	return nil
 }
 
-// checkCommunityStep lets a community take a handler's steps only in a case that the street gave it.
+// checkCommunityStep returns fault.ErrForbidden if community staff take a handler's step in a case that the street has
+// not assigned to the community.
 func (d *runningStep) checkCommunityStep() error {
 	isHandling := d.caller.Role == model.RoleCommunity && rightOf[d.act.Step] == model.HandleCases
 	if isHandling && d.c.DepartmentCode != model.CommunityHandler(d.c.AreaCode) {
@@ -99,7 +102,7 @@ func (d *runningStep) checkCommunityStep() error {
 	return nil
 }
 
-// checkCommunityMerge keeps a case about the community from reaching it through a merge.
+// checkCommunityMerge rejects merging a complaint about the community into a case that a community handles.
 func (d *runningStep) checkCommunityMerge(host *model.Complaint) error {
 	if !isLedByCommunity(host) {
 		return nil

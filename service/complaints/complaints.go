@@ -1,6 +1,5 @@
-// Package complaints takes what residents report (诉求), leads it to the
-// department whose duty it is, and follows it until the resident has had the
-// last word.
+// Package complaints manages the cases that residents report (诉求). It files each case, routes it to the responsible
+// department and tracks it up to the resident's final feedback.
 package complaints
 
 import (
@@ -29,13 +28,13 @@ import (
 	"gongdi/service/support/identity"
 )
 
-// Service keeps cases.
+// Service files, routes and tracks residents' cases (诉求).
 type Service struct {
 	DB    *store.DB
 	Vault *vault.Vault
 	Audit *audit.Log
 	Files *files.Service
-	Robot robot.Robot // its webhook is empty where there is none
+	Robot robot.Robot // group chat robot; its webhook is empty if none is configured
 	store.Clock
 	// DangerReported is called when a resident has filed a case in an estate whose words name a danger.
 	DangerReported func(tx *gorm.DB, residentID, estateID string) error
@@ -49,57 +48,56 @@ const (
 	ratingWords  vault.Field = "complaint.rating_words"
 	stepWords    vault.Field = "complaint_step.words"
 
-	residentPhone vault.Field = "resident.phone" // as identity keeps it
+	residentPhone vault.Field = "resident.phone" // the same field name as in package identity
 )
 
 // wordsMost is the longest text of a case or a step, in characters.
 const wordsMost = 2000
 
-// Filing is what a case is made from.
+// Filing is the input for filing a new case (诉求).
 type Filing struct {
 	Kind     model.CaseKind
 	Channel  model.CaseChannel
 	Words    string
-	Category string // found from the words when empty
+	Category string // derived from Words if empty
 	EstateID string
-	Street   string // a resident's choice where no estate is named
+	Street   string // the street that a resident chose, if no estate is given
 	Place    string
 	Files    []string // pictures, up to nine
-	Voice    string   // a voice note, kept beside the words
+	Voice    string   // file ID of a voice note, stored in addition to Words
 	Danger   model.Danger
-	NoDanger bool // the resident was asked, and says that nobody is in danger now
-	// SharePhone lets departments see Phone, or else the resident's own; without it they
-	// do not learn who filed it.
+	NoDanger bool // the resident was asked and said that nobody is in danger now
+	// SharePhone lets departments see Phone, or the resident's own number if Phone is empty. Without it, departments do
+	// not learn who filed the case.
 	SharePhone bool
-	// Name and Phone are of whoever called or walked in; Anonymous keeps them
-	// from departments.
+	// Name and Phone identify a reporter who telephoned or came in person. Anonymous hides both from departments.
 	Name, Phone string
 	Anonymous   bool
-	Ticket      string    // of the 12345 centre
-	At          time.Time // when the centre took it; else now
-	Due         time.Time // until when the centre wants the answer; else by the days of the category
+	Ticket      string    // ticket number of the 12345 hotline
+	At          time.Time // when the 12345 hotline received the case; zero means now
+	Due         time.Time // the 12345 hotline's deadline; if zero, the category's time limit applies
 
 	AboutCommunity  bool
-	LiftPlanID      string // see FileLiftObjection
-	OutsideRecordID string // see FileRecordObjection
+	LiftPlanID      string // the lift plan that is objected to; see FileLiftObjection
+	OutsideRecordID string // the offline record (线下登记) that is objected to; see FileRecordObjection
 
-	SurveyID, ResponseID string // see FileAnswerDenial
+	SurveyID, ResponseID string // the survey response that a resident denies; see FileAnswerDenial
 
 	VoteClosesAt *time.Time // of the running vote on the lift; nil for none
 
 	remark *Remark // see FileRemark
 }
 
-// Filed is a case that was taken, and whom to call at once.
+// Filed is a newly filed case, with the emergency numbers that the reporter should call at once.
 type Filed struct {
 	Case     model.Complaint
-	Numbers  []model.EmergencyNumber // in a danger, and after a report without words
+	Numbers  []model.EmergencyNumber // set for a danger (险情), and for a report without text
 	Question *DangerQuestion
 
 	CategoryName, Estate string // as in a list
 }
 
-// FileCase takes a case and leads it to whose duty it is.
+// FileCase files a new case and routes it to the responsible department.
 func (s *Service) FileCase(ctx context.Context, caller model.Caller, f Filing) (Filed, error) {
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (Filed, error) {
 		filed, err := s.fileCase(ctx, tx, caller, f)
@@ -206,7 +204,7 @@ func newFiled(c *model.Complaint, r *routing, estate *model.Estate) Filed {
 	return filed
 }
 
-// checkWords judges the words of a case or a step.
+// checkWords validates the text of a case or step: it must not be blank or longer than wordsMost characters.
 func checkWords(words string) error {
 	switch n := len([]rune(words)); {
 	case strings.TrimSpace(words) == "":
@@ -217,13 +215,13 @@ func checkWords(words string) error {
 	return nil
 }
 
-// What stands for the words of whoever only spoke, or only took a picture.
+// Placeholder texts for a report that has only a voice note or only pictures.
 const (
 	voiceOnlyText   = "（语音反映，请听录音）"
 	pictureOnlyText = "（只拍了照片，请看照片）"
 )
 
-// setFiler notes who filed a case, and how they can be reached.
+// setFiler records who filed a case, and the encrypted contact details.
 func (s *Service) setFiler(tx *gorm.DB, caller model.Caller, c *model.Complaint, f Filing) error {
 	if caller.Kind == model.ResidentSession {
 		c.ResidentID = caller.ID
@@ -259,7 +257,7 @@ func (s *Service) setFiler(tx *gorm.DB, caller model.Caller, c *model.Complaint,
 	return nil
 }
 
-// buildingIn finds the block that a place names, normalised; none is "".
+// buildingIn returns the normalised name of the first building mentioned in place, or "" if there is none.
 func buildingIn(place string) string {
 	mentions := address.FindMentions(place)
 	if len(mentions) == 0 {
@@ -268,9 +266,8 @@ func buildingIn(place string) string {
 	return mentions[0].Building
 }
 
-// setDeadlines sets the deadlines that run from c.DueFrom. A deadline that the 12345
-// centre gave stands as it is, until an extension is granted; a danger never
-// waits for it.
+// setDeadlines sets the case's deadlines, counted from c.DueFrom. A deadline from the 12345 hotline is used unchanged
+// until an extension is granted. The deadline of a danger (险情) takes precedence over the hotline's.
 func setDeadlines(c *model.Complaint, cal term.Calendar) {
 	accept := cal.Deadline(c.DueFrom, 1, term.Receipt{Closes: c.Closes})
 	due := cal.Deadline(c.DueFrom, c.ResolveDays+c.ExtensionDays, term.Receipt{Closes: c.Closes})
@@ -305,7 +302,7 @@ func setDeadlines(c *model.Complaint, cal term.Calendar) {
 
 const mostPictures = 9
 
-// attachFiles makes the uploads belong to a case: pictures, and one voice note. It returns them.
+// attachFiles attaches the uploaded pictures and voice note of a filing to a case, validates them and returns them.
 func (s *Service) attachFiles(tx *gorm.DB, caller model.Caller, about model.About, f Filing) ([]model.File, error) {
 	if err := files.Attach(tx, caller, about, f.Files, "body.file_ids"); err != nil {
 		return nil, err
@@ -318,12 +315,12 @@ func (s *Service) attachFiles(tx *gorm.DB, caller model.Caller, about model.Abou
 	return s.onlySound(tx, about, f.Voice != "")
 }
 
-// longestVoice is the most bytes of a voice note: a minute at the best quality
-// that the platform records in (320 kbit/s).
+// longestVoice is the maximum size of a voice note in bytes: one minute at WeChat's best recording quality (320
+// kbit/s).
 const longestVoice = 60 * 320_000 / 8
 
-// onlySound refuses more than nine pictures, more than one voice note, and one
-// that is no sound or longer than a minute. It returns the files.
+// onlySound validates and returns the files attached to a case or step. It rejects more than nine pictures, more than
+// one voice note, and a voice note that is not audio or is longer than a minute.
 func (s *Service) onlySound(tx *gorm.DB, about model.About, voice bool) ([]model.File, error) {
 	of, err := files.List(tx, about)
 	if err != nil {
@@ -343,13 +340,13 @@ func (s *Service) onlySound(tx *gorm.DB, about model.About, voice bool) ([]model
 	return of, nil
 }
 
-// FilesOf is what the pictures and the voice note of a case belong to.
+// FilesOf returns the owner reference to which a case's pictures and voice note are attached.
 func FilesOf(id string) model.About { return model.About{Type: "complaint", ID: id} }
 
-// StepPapers is what the pictures of a step belong to.
+// StepPapers returns the owner reference to which the pictures of a case step are attached.
 func StepPapers(stepID string) model.About { return model.About{Type: "complaint_step", ID: stepID} }
 
-// numbersFor returns whom to call in a danger.
+// numbersFor returns the emergency numbers to call in an area for a kind of danger.
 func numbersFor(db *gorm.DB, area string, danger model.Danger) ([]model.EmergencyNumber, error) {
 	if danger == model.NoDanger {
 		return nil, nil

@@ -14,7 +14,7 @@ import (
 	"gongdi/service/registry"
 )
 
-// FileLiftObjection files an owner's concern about the lift plan of a filing (有意见).
+// FileLiftObjection files an owner's concern (有意见) about the lift plan f.LiftPlanID as a case.
 func (s *Service) FileLiftObjection(ctx context.Context, caller model.Caller, home *registry.BoundHome,
 	f Filing) (Filed, error) {
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (Filed, error) { return s.fileObjection(ctx, tx, caller, home, f) })
@@ -28,8 +28,8 @@ func findConcernDeadline(c *model.Complaint, cal term.Calendar) term.Deadline {
 	return cal.Deadline(due.At, c.ExtensionDays, term.Receipt{})
 }
 
-// ListConcerns returns the concerns about some lift plans, the first due first. A merged one stands as the case does
-// that is handled for it, and takes one more statement.
+// ListConcerns returns the owners' concerns (有意见) about the given lift plans, ordered by deadline. A merged concern
+// takes its status from the case it was merged into, which costs one more SQL query.
 func ListConcerns(db *gorm.DB, planIDs []string) ([]model.LiftConcern, error) {
 	var rows []model.Complaint
 	err := db.Raw("SELECT * FROM complaints WHERE lift_plan_id IN ? ORDER BY filed_at, id", planIDs).Scan(&rows).Error

@@ -20,7 +20,8 @@ type Contractor struct {
 	Telephone string `json:"telephone,omitempty" doc:"at the site"`
 }
 
-// contractorsAtWork takes an estate. Works run from their start until they have passed acceptance.
+// contractorsAtWork selects the contractors that are at work in an estate. Works run from their start until they have
+// passed acceptance (验收).
 const contractorsAtWork = `SELECT p.name AS project, p.contractor AS name, p.contractor_telephone AS telephone
 FROM projects p WHERE p.estate_id = ? AND p.contractor <> '' AND p.stopped_on = '' AND p.result <> 'qualified'
 AND (p.works_done > 0 OR EXISTS (SELECT 1 FROM project_dates d WHERE d.project_id = p.id AND d.actual <> ''
@@ -28,10 +29,11 @@ AND d.milestone IN ('started', 'finished')))
 AND (p.result = 'to_rectify' OR NOT EXISTS (SELECT 1 FROM project_dates d WHERE d.project_id = p.id AND d.actual <> ''
 AND d.milestone IN ('accepted', 'handed_over'))) ORDER BY p.batch_year, p.id`
 
-// addContractors adds to an open case the firms at work in its estate, and the text that passes it on to them.
-// Disputes, objections and reports about the community are not passed on.
+// addContractors adds to an open case the contractors at work in its estate, and a text for forwarding the case to
+// them. Disputes, objections and complaints about the community are not forwarded.
 func (s *Service) addContractors(db *gorm.DB, caller model.Caller, o *OpenedCase) error {
-	isCategoryGuessed := o.Status == complaint.Submitted && o.CategoryBy != "" // sand at a door reads like a dispute
+	// A guess can be wrong: a report of sand at a door reads like a dispute.
+	isCategoryGuessed := o.Status == complaint.Submitted && o.CategoryBy != ""
 	isKnownPrivate := isPrivate(&o.Complaint) && !isCategoryGuessed
 	isPassedOn := o.Status.Open() && o.EstateID != "" && !isKnownPrivate && !o.AboutCommunity
 	if !isPassedOn || !caller.May(model.FileComplaints) {
@@ -57,7 +59,8 @@ func (s *Service) addContractors(db *gorm.DB, caller model.Caller, o *OpenedCase
 	return nil
 }
 
-// listReporterNames returns the name that a case stores, and those that its resident gave for her homes.
+// listReporterNames returns the contact name stored in a case, and the names that the reporting resident entered when
+// binding homes.
 func (s *Service) listReporterNames(db *gorm.DB, c *model.Complaint) ([]string, error) {
 	name, err := s.Vault.Reveal(contactName, c.ContactName)
 	if err != nil {

@@ -14,7 +14,7 @@ import (
 	"gongdi/service/support/messages"
 )
 
-// maxMessagesPerDay bounds what one resident can put into the office's inboxes about one case.
+// maxMessagesPerDay limits how many messages a resident can add to one case in a day, to protect the office's inboxes.
 const maxMessagesPerDay = 30
 
 var (
@@ -22,17 +22,17 @@ var (
 	errConversationOver = fault.New(fault.Conflict, ErrStep.Code, "这件事已经不在办理中，不能再留言")
 )
 
-// Message is what the reporting resident or the office adds to an open case.
+// Message is a follow-up message that the reporting resident or the office adds to an open case.
 type Message struct {
 	Text     string
 	Files    []string
-	Danger   model.Danger // tapped by the resident
-	NoDanger bool         // the resident was asked, and says that nobody is in danger now
-	Answer   DangerAnswer // to the question that follows a danger
+	Danger   model.Danger // the kind of danger that the resident selected
+	NoDanger bool         // the resident was asked and said that nobody is in danger now
+	Answer   DangerAnswer // the resident's answer to the follow-up question about a danger
 }
 
-// AddMessage adds a message to an open case, or one merged into an open case, and tells the other side.
-// It pauses no deadline.
+// AddMessage adds a message to an open case, or to a case merged into an open one, and notifies the other party
+// (resident or office). It does not pause any deadline.
 func (s *Service) AddMessage(ctx context.Context, caller model.Caller, id string, m Message) (*model.Complaint, error) {
 	if strings.TrimSpace(m.Text) == "" && len(m.Files) > 0 {
 		m.Text = pictureOnlyText
@@ -60,7 +60,7 @@ func (s *Service) AddMessage(ctx context.Context, caller model.Caller, id string
 	})
 }
 
-// saveMessage stores a message, which settles any earlier question in the resident's inbox.
+// saveMessage stores a message on the case and marks any earlier question about it in the resident's inbox as answered.
 func (d *runningStep) saveMessage() error {
 	if err := endConversation(d.tx, d.c); err != nil {
 		return err
@@ -76,7 +76,7 @@ func (d *runningStep) saveMessage() error {
 	return d.addUnchecked(newUnchecked(d.act.Words, attached, d.at))
 }
 
-// endConversation stops waiting for either side.
+// endConversation marks the case as no longer awaiting a reply from the resident or the office.
 func endConversation(tx *gorm.DB, c *model.Complaint) error {
 	if c.LastMessageBy == "" {
 		return nil
@@ -85,7 +85,7 @@ func endConversation(tx *gorm.DB, c *model.Complaint) error {
 	return messages.Answered(tx, c.ResidentID, "complaint", c.ID)
 }
 
-// endConversations ends the open questions of a case that closes, and of those that are merged into it.
+// endConversations clears the pending questions of a case that is being closed, and of the cases merged into it.
 func (d *runningStep) endConversations() error {
 	merged, err := listAllMerged(d.tx, d.c.ID)
 	if err != nil {
@@ -154,7 +154,7 @@ func (d *runningStep) addResidentMessage(m Message) error {
 	return nil
 }
 
-// isAddition reports whether a step holds more of the reporting resident's account.
+// isAddition reports whether a step adds to the resident's report: a reopening, or a message from the resident.
 func isAddition(step model.ComplaintStep) bool {
 	return step.Step == complaint.Reopen ||
 		step.Step == model.StepMessage && step.ActorKind == string(model.ResidentSession)
@@ -169,8 +169,9 @@ func (d *runningStep) countRecentAdditions(history []model.ComplaintStep) (n int
 	return n
 }
 
-// notifyOfAddition tells the street, the departments that have the case, and the lead or the community if it asked
-// or there is a danger.
+// notifyOfAddition notifies staff that the resident added to the report. It always notifies the street, and the
+// departments if the case is assigned. It also notifies the lead department or the community if that office had written
+// to the resident or the case is a danger.
 func (d *runningStep) notifyOfAddition(history []model.ComplaintStep) error {
 	c := d.chain.handled()
 	hasAsked := func(office string) bool {
@@ -196,7 +197,8 @@ func (d *runningStep) notifyOfAddition(history []model.ComplaintStep) error {
 	return d.notifyOf(d.tx, c, to, messages.Notification{Kind: "case_message", Text: text, PushText: "一件诉求有补充"}, d.at)
 }
 
-// readAdditions returns what the resident added, in full. An anonymous case stays masked for a department.
+// readAdditions returns the full texts that the resident added to a case. For a department, the numbers in an anonymous
+// case stay masked.
 func (s *Service) readAdditions(db *gorm.DB, caller model.Caller, c *model.Complaint) (texts []string, _ error) {
 	history, err := readHistory(db, c.ID)
 	if err != nil {
@@ -218,7 +220,8 @@ func (s *Service) readAdditions(db *gorm.DB, caller model.Caller, c *model.Compl
 	return texts, nil
 }
 
-// listReportedFiles returns what the reporter's files belong to: the case and its additions.
+// listReportedFiles returns the owner references of the reporter's files: the case itself and each step that added to
+// the report.
 func listReportedFiles(c *model.Complaint, history []model.ComplaintStep) []model.About {
 	all := []model.About{FilesOf(c.ID)}
 	for _, step := range history {

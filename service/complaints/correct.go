@@ -28,7 +28,7 @@ func readCaseInArea(db *gorm.DB, caller model.Caller, id string) (*model.Complai
 	return c, registry.CheckArea(caller, c.AreaCode)
 }
 
-// CaseRecord opens a case for correction. Of one that a resident filed, only the location can change.
+// CaseRecord opens a case for correction. If a resident filed the case, only its location can be changed.
 func (s *Service) CaseRecord(db *gorm.DB, caller model.Caller, id string) (*corrections.Record, error) {
 	c, err := readCaseInArea(db, caller, id)
 	if err != nil {
@@ -63,7 +63,7 @@ func (s *Service) CaseRecord(db *gorm.DB, caller model.Caller, id string) (*corr
 	return r, nil
 }
 
-// explainFinal says why a case can no longer be corrected; it is empty while it can.
+// explainFinal returns the message that explains why a case can no longer be corrected, or "" if it still can.
 func explainFinal(c *model.Complaint) string {
 	if c.Status == complaint.Archived || c.Status == complaint.Merged {
 		return "这件诉求" + StatusWords[c.Status] + "，不能再更正"
@@ -109,8 +109,8 @@ func (s *Service) applyCorrection(tx *gorm.DB, caller model.Caller, before, c *m
 		PushText: headline, Text: headline + "\n编号" + c.Number + "。" + text}, c.UpdatedAt)
 }
 
-// markCorrectedDanger raises a danger that only the corrected text states. One that the former text stated too
-// may have been lifted, and stays so.
+// markCorrectedDanger marks the case as a danger (险情) if the corrected text states a danger that the former text did
+// not. A danger that both texts state may have been cleared by staff, so it is not raised again.
 func (s *Service) markCorrectedDanger(tx *gorm.DB, c *model.Complaint, made corrections.Correction) error {
 	i := slices.IndexFunc(made.Changes, func(change corrections.Change) bool { return change.Field == "text" })
 	if i < 0 || !c.Status.Open() {
@@ -124,7 +124,8 @@ func (s *Service) markCorrectedDanger(tx *gorm.DB, c *model.Complaint, made corr
 	return d.markDanger(kind, "更正后的事项提到：", "")
 }
 
-// moveCase gives a case the area of its new estate. Until it is assigned, that estate's warranty decides the lead.
+// moveCase moves a case to the area of its new estate. If the case is not yet assigned, that estate's warranty decides
+// the lead department.
 func (s *Service) moveCase(tx *gorm.DB, caller model.Caller, c *model.Complaint) error {
 	estate, err := s.locateCase(tx, caller, c, c.EstateID, "")
 	if err != nil {
@@ -159,12 +160,12 @@ func (s *Service) notifyOfficeOfCorrection(tx *gorm.DB, before, c *model.Complai
 	if err := s.notifyOf(tx, c, to, n, s.Now()); err != nil || before.AreaCode == c.AreaCode {
 		return err
 	}
-	n.AboutType = "former_complaint" // the former community can no longer open it
+	n.AboutType = "former_complaint" // The former community can no longer open the case.
 	return messages.NotifyCommunity(tx, before.AreaCode, n, s.Now())
 }
 
-// MediationRecord opens a mediation for correction. An agreement that was followed up counts as signed:
-// only the follow-up can then change.
+// MediationRecord opens a mediation (调解) for correction. An agreement that was followed up counts as signed, so only
+// the follow-up can then be changed.
 func (s *Service) MediationRecord(db *gorm.DB, caller model.Caller, id string) (*corrections.Record, error) {
 	m, err := store.One[model.Mediation](db, "mediation "+id, "SELECT * FROM mediations WHERE id = ?", id)
 	if err != nil {

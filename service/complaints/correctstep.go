@@ -16,7 +16,7 @@ import (
 	"gongdi/service/support/messages"
 )
 
-// StepRecord opens the text and the pictures of a step for the office that took it.
+// StepRecord opens the text and pictures of a case step for correction by the office that took the step.
 func (s *Service) StepRecord(db *gorm.DB, caller model.Caller, id string) (*corrections.Record, error) {
 	step, err := store.One[model.ComplaintStep](db, "step "+id, "SELECT * FROM complaint_steps WHERE id = ?", id)
 	if err != nil {
@@ -56,7 +56,7 @@ func (s *Service) StepRecord(db *gorm.DB, caller model.Caller, id string) (*corr
 	if slices.Contains(stepsToResident, step.Step) {
 		r.Note += "用手机反映的居民可在“消息”里看到这一步更正过，其他诉求人请另行告知。"
 	}
-	// A refusal without text has been erased, and so has its case.
+	// A refusal without text has been erased, together with its case.
 	if step.Step == complaint.Refuse && step.Words != "" && caller.May(rightOf[step.Step]) {
 		ground, _, _ := strings.Cut(step.Detail, "。")
 		r.Withdrawal = &corrections.Withdrawal{Parent: c.ID,
@@ -68,7 +68,8 @@ func (s *Service) StepRecord(db *gorm.DB, caller model.Caller, id string) (*corr
 	return r, nil
 }
 
-// withdrawRefusal lets a case wait for acceptance again. Its deadline stays, since the mistake was the office's.
+// withdrawRefusal undoes a refusal (不予受理), so that the case awaits acceptance again. The deadline is unchanged, since
+// the mistake was the office's.
 func (s *Service) withdrawRefusal(tx *gorm.DB, id string) error {
 	c, err := s.lockCase(tx, id)
 	if err != nil {
@@ -95,7 +96,7 @@ func (s *Service) withdrawRefusal(tx *gorm.DB, id string) error {
 	return s.notifyReadersOfStep(tx, c, complaint.Refuse, "您反映的事，重新等受理了")
 }
 
-// stepsToResident are the steps whose text the phone shows.
+// stepsToResident are the case steps whose text is shown to the resident in the mini-program.
 var stepsToResident = []complaint.Step{complaint.Contact, complaint.Answer, complaint.Extend,
 	complaint.DecideExtension, complaint.Refuse, model.StepLiftDanger, model.StepMessage, model.StepTransfer,
 	model.StepWithdrawAnswer}

@@ -17,7 +17,7 @@ import (
 	"gongdi/service/support/messages"
 )
 
-// DangerWords are the dangers in the office's words.
+// DangerWords maps each kind of danger (险情) to its Chinese label for staff.
 var DangerWords = map[model.Danger]string{
 	model.GasDanger: "燃气泄漏", model.ElectricDanger: "触电", model.FallingDanger: "高空坠物",
 	model.LiftDanger: "电梯困人", model.FireDanger: "火情", model.InjuryDanger: "有人可能受伤",
@@ -25,7 +25,7 @@ var DangerWords = map[model.Danger]string{
 
 var errNoDanger = fault.New(fault.Conflict, ErrStep.Code, "这件诉求现在不是险情，无需解除")
 
-// pickDanger returns the first of two dangers, unless only the second names its kind.
+// pickDanger returns first, or second if first is empty. The unspecific InjuryDanger also yields to a second danger.
 func pickDanger(first, second model.Danger) model.Danger {
 	if first == model.InjuryDanger {
 		return cmp.Or(second, first)
@@ -33,8 +33,9 @@ func pickDanger(first, second model.Danger) model.Danger {
 	return cmp.Or(first, second)
 }
 
-// decideDanger weighs what a resident tapped, what the words suggest, and their answer that nobody is in danger.
-// A tap outweighs that answer.
+// decideDanger returns the confirmed or the merely suspected danger of a report. tapped is the danger that the resident
+// selected, read is the one detected in the text, and isDenied means the resident said that nobody is in danger. A
+// denial makes read only suspected, but never overrides tapped.
 func decideDanger(tapped, read model.Danger, isDenied bool) (danger, suspected model.Danger) {
 	if isDenied && tapped == model.NoDanger {
 		return model.NoDanger, read
@@ -42,7 +43,7 @@ func decideDanger(tapped, read model.Danger, isDenied bool) (danger, suspected m
 	return pickDanger(tapped, read), model.NoDanger
 }
 
-// readDanger returns the danger that a text states.
+// readDanger returns the kind of danger (险情) detected in a text that was written at the given time.
 func readDanger(words string, written time.Time) model.Danger {
 	return dangerOf(complaint.Suggest(words, quantity.DateOf(written)))
 }
@@ -61,13 +62,14 @@ func checkDanger(kind model.Danger) error {
 	return nil
 }
 
-// isUrgent reports whether a case's term is counted in hours: a danger for which no extension was granted.
+// isUrgent reports whether a case's time limit is counted in hours, which is so for a danger (险情) that has not been
+// granted an extension.
 func isUrgent(c *model.Complaint) bool {
 	return c.Danger != model.NoDanger && (c.DangerDueAt != nil || c.ExtensionDays == 0)
 }
 
-// setDanger makes a case a danger, and reports whether that changed it. Two hours begin unless they are
-// running already; a deadline that is nearer, or has passed, stays.
+// setDanger marks a case as a danger (险情) and reports whether the case changed. It starts the two-hour time limit
+// unless that is already running. An earlier or already passed deadline is preserved.
 func setDanger(c *model.Complaint, kind model.Danger, at time.Time, cal term.Calendar) bool {
 	if kind == model.NoDanger || kind == c.Danger && isUrgent(c) {
 		return false
@@ -100,7 +102,8 @@ func earlierOf(a, b time.Time) time.Time {
 	return a
 }
 
-// renewTerm recomputes the deadlines and the promise. A deadline that stays keeps its alerts.
+// renewTerm recomputes a case's deadlines and the text of its promised time limit. If the deadline is unchanged, alerts
+// already raised are not raised again.
 func renewTerm(c *model.Complaint, at time.Time, cal term.Calendar) {
 	due, alerts := c.DueAt, c.Alerts
 	setDeadlines(c, cal)
@@ -114,7 +117,7 @@ func renewTerm(c *model.Complaint, at time.Time, cal term.Calendar) {
 	c.UpdatedAt = at
 }
 
-// saveDanger stores a case that setDanger changed, adds the step to its history and tells the office.
+// saveDanger stores a case that setDanger changed, adds the step to its history and notifies the office.
 func (d *runningStep) saveDanger(c *model.Complaint, origin, words string) error {
 	if err := d.updateCase(d.tx, c); err != nil {
 		return err
@@ -130,7 +133,7 @@ func (d *runningStep) saveDanger(c *model.Complaint, origin, words string) error
 	return d.Audit.RecordOn(d.ctx, d.tx, d.caller, model.MarkDangers, c, "mark_danger", "")
 }
 
-// MarkDanger makes an open case a danger, or corrects the kind. Repeating it changes nothing.
+// MarkDanger marks an open case as a danger (险情), or corrects the kind of danger. Repeating the call changes nothing.
 func (s *Service) MarkDanger(ctx context.Context, caller model.Caller, id string, kind model.Danger,
 	words string) (*model.Complaint, error) {
 	return s.changeOpenCase(ctx, caller, id, func(d *runningStep) error { return d.markDanger(kind, "", words) })
@@ -160,10 +163,11 @@ func (d *runningStep) markDanger(kind model.Danger, origin, words string) error 
 	return d.saveDanger(d.c, origin, words)
 }
 
-// raiseReportedDanger marks the danger that a reporter adds to their case, and to its hosts if it is merged.
+// raiseReportedDanger marks the danger that a reporter adds to their case, on that case and on every case it was merged
+// into.
 func (d *runningStep) raiseReportedDanger(kind model.Danger) error {
 	if handled := d.chain.handled(); !isUrgent(handled) {
-		scheduleRobot(handled, d.at) // the case may be accepted, but nobody has seen its danger
+		scheduleRobot(handled, d.at) // The case may be accepted already, but no staff member has seen this danger.
 	}
 	if err := d.markDanger(pickDanger(kind, d.c.Danger), "", ""); err != nil {
 		return err
@@ -183,8 +187,8 @@ func (d *runningStep) raiseReportedDanger(kind model.Danger) error {
 	return nil
 }
 
-// setDangerOfStep applies a danger that came with a step or stands in the reason for reopening,
-// once the state has moved.
+// setDangerOfStep applies a danger that was sent with a step or is stated in the reason for reopening, and reports
+// whether the case changed. It runs after the status transition.
 func (d *runningStep) setDangerOfStep() (changed bool, _ error) {
 	if d.act.Step == complaint.Reopen && d.c.Danger == model.NoDanger {
 		d.act.Danger = readDanger(d.act.Words, d.at)
@@ -202,8 +206,8 @@ func (d *runningStep) setDangerOfStep() (changed bool, _ error) {
 	return setDanger(d.c, d.act.Danger, d.at, d.cal), nil
 }
 
-// markNeighboursDanger raises the danger that a joining neighbour reports. Each resident can do so once
-// for a case, so that a repeated request does not undo the street's lifting.
+// markNeighboursDanger marks the danger reported by a neighbour who joins the case. Each resident can do so once per
+// case, so that a repeated request does not restore a danger that the street has cleared.
 func (d *runningStep) markNeighboursDanger(kind model.Danger) error {
 	if kind == model.NoDanger {
 		return nil
@@ -217,12 +221,13 @@ func (d *runningStep) markNeighboursDanger(kind model.Danger) error {
 		return nil
 	}
 	if !isUrgent(d.c) {
-		scheduleRobot(d.c, d.at) // the case may be accepted, but nobody has seen its danger
+		scheduleRobot(d.c, d.at) // The case may be accepted already, but no staff member has seen this danger.
 	}
 	return d.markDanger(pickDanger(d.c.Danger, kind), "也遇到的邻居反映：", "")
 }
 
-// LiftDanger gives a case the deadline that it would have without its danger, and tells the office and the residents.
+// LiftDanger clears a case's danger status (解除险情), restores its normal deadline and notifies the office and the
+// residents.
 func (s *Service) LiftDanger(ctx context.Context, caller model.Caller, id, reason string) (*model.Complaint, error) {
 	return s.changeOpenCase(ctx, caller, id, func(d *runningStep) error {
 		c := d.c

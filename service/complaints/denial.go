@@ -14,8 +14,9 @@ import (
 	"gongdi/service/registry"
 )
 
-// FileAnswerDenial files an owner's word that the consent which staff entered in a survey is not hers (不是我答的).
-// Only the street answers the case. Its text quotes the entry, which she can still replace. It changes no count.
+// FileAnswerDenial files a case in which an owner denies the consent answer that staff entered for her in a survey
+// (不是我答的). Only the street answers the case. The case text quotes the entered answer, because the owner can still
+// replace it. The denial changes no survey count.
 func (s *Service) FileAnswerDenial(ctx context.Context, caller model.Caller, propertyID, entered string,
 	f Filing) (Filed, error) {
 	f.Words = strings.TrimSpace("工作人员在问卷里替我家填的改造意愿（" + entered + "）不是我答的。\n" + f.Words)

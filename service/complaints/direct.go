@@ -15,7 +15,8 @@ var (
 	errHasHandler       = fault.New(fault.Conflict, ErrStep.Code, "这件诉求已经派单，请由承办单位答复")
 )
 
-// isFreeToAnswer reports whether a case is open and lies with nobody who could keep the caller from answering it.
+// isFreeToAnswer reports whether a street or community caller can answer a case directly: the case is open, and is not
+// assigned to a department that must answer it instead.
 func isFreeToAnswer(caller model.Caller, c *model.Complaint) bool {
 	if !c.Status.Open() || caller.Role != model.RoleStreet && caller.Role != model.RoleCommunity {
 		return false
@@ -32,11 +33,11 @@ const isOrdinary = `c.danger = '' AND c.suspected_danger = '' AND c.came_by <> '
 AND c.about_community = 0 AND NOT EXISTS (SELECT 1 FROM complaints m WHERE m.merged_into = c.id
 AND (m.suspected_danger <> '' OR m.came_by = 'hotline_12345' OR m.reopened > 0 OR m.about_community = 1))`
 
-// explainStreetOnly says why a community may not answer a case directly. It is empty if it may.
-// The answer would also close the cases that are merged into it, so those count too.
+// explainStreetOnly returns the message that explains why a community may not answer a case directly, or "" if it may.
+// The answer would also close the cases merged into this one, so they are checked too.
 func explainStreetOnly(db *gorm.DB, c *model.Complaint) (string, error) {
 	const refusal = "，社区不能直接答复"
-	if c.OutsideRecordID != "" { // answerObjection brings in the street
+	if c.OutsideRecordID != "" { // answerObjection involves the street.
 		return "", nil
 	}
 	if c.Danger != model.NoDanger {
@@ -82,7 +83,7 @@ func (d *runningStep) answerDirectly() error {
 		if err := d.acceptCase(); err != nil {
 			return err
 		}
-		d.step.Detail = "" // the resident reads it as a part of the answer
+		d.step.Detail = "" // The resident would read the detail as part of the answer.
 	}
 	setLead(c, office)
 	d.step.DepartmentCode = office.Code

@@ -15,7 +15,7 @@ import (
 	"gongdi/model/rule/term"
 )
 
-// applyStep does what a step does beside moving the state.
+// applyStep applies the side effects of a step, other than the status transition.
 func (d *runningStep) applyStep() error {
 	c := d.c
 	switch d.act.Step {
@@ -59,7 +59,7 @@ func setAnswered(c *model.Complaint, at time.Time) {
 	c.DaysTaken = int(quantity.DateOf(at).Start().Sub(quantity.DateOf(c.FiledAt).Start()) / (24 * time.Hour))
 }
 
-// acceptCase may set the category right.
+// acceptCase changes the case's category if the accept request (受理) names a different one.
 func (d *runningStep) acceptCase() error {
 	if d.act.Category == "" || d.act.Category == d.c.CategoryCode {
 		return nil
@@ -94,7 +94,8 @@ func (d *runningStep) findEstate() (*model.Estate, error) {
 	return &e, nil
 }
 
-// refuseCase needs a lawful reason: its code, or words that name it.
+// refuseCase validates that a refusal (不予受理) has a lawful reason, given as a code or named in the text, and records the
+// reason in the step.
 func (d *runningStep) refuseCase() error {
 	for _, reason := range model.RefusalReasons {
 		named := d.act.Reason == "" && slices.ContainsFunc(strings.Fields(reason.Words),
@@ -111,7 +112,7 @@ func (d *runningStep) refuseCase() error {
 	return fault.ErrInvalid.At("body.reason", "不予受理须有法定理由："+strings.Join(lawful, "、"))
 }
 
-// advanceLead moves the lead's part.
+// advanceLead sets the state of the lead department's handler row.
 func (d *runningStep) advanceLead(to model.HandlerState) error {
 	err := d.tx.Exec("UPDATE complaint_handlers SET state = ?, at = ? WHERE complaint_id = ? AND lead_part = ?", to, d.at,
 		d.c.ID, true).Error
@@ -121,7 +122,7 @@ func (d *runningStep) advanceLead(to model.HandlerState) error {
 	return nil
 }
 
-// giveBack returns a case to the street, with the clause.
+// giveBack returns a case from its department to the street (退单), and records the clause on which the return is based.
 func (d *runningStep) giveBack() error {
 	c := d.c
 	c.Returns++
@@ -139,7 +140,8 @@ func (d *runningStep) giveBack() error {
 	return nil
 }
 
-// readExtensionDays reads how many working days an extension is for.
+// readExtensionDays returns the requested length of an extension in working days, which must be from 1 to most. The
+// default is most.
 func (d *runningStep) readExtensionDays(most int) (int, error) {
 	if d.act.Days == nil {
 		return most, nil
@@ -150,7 +152,7 @@ func (d *runningStep) readExtensionDays(most int) (int, error) {
 	return *d.act.Days, nil
 }
 
-// mostExtension is the longest extension where the category has ended.
+// mostExtension is the longest deadline extension, in working days, for a case whose category has been retired.
 const mostExtension = 10
 
 func (d *runningStep) askExtension() error {
@@ -212,13 +214,13 @@ func (d *runningStep) callBack() error {
 	return nil
 }
 
-// reopenCase takes a case up again, with a period of its own.
+// reopenCase reopens a case (重办) and starts a new time limit.
 func (d *runningStep) reopenCase() error {
 	c := d.c
 	c.Reopened++
 	c.Round++
 	c.Extended, c.AskedDays = false, 0
-	c.CentreDueAt = nil // it was of the first answer
+	c.CentreDueAt = nil // The 12345 hotline's deadline applied to the first answer only.
 	restartTerm(c, d.at, d.cal)
 	if isUrgent(c) {
 		scheduleRobot(c, d.at)
@@ -233,7 +235,7 @@ func (d *runningStep) reopenCase() error {
 	if err != nil {
 		return fmt.Errorf("take case %s up again: %w", c.ID, err)
 	}
-	if d.act.Stars > 0 || c.Stars >= satisfiedStars { // who reopens a case is no longer satisfied
+	if d.act.Stars > 0 || c.Stars >= satisfiedStars { // A resident who reopens a case is no longer satisfied.
 		d.setRating(c.DepartmentCode)
 	}
 	if err := cancelCalls(d.tx, c); err != nil {
@@ -245,7 +247,8 @@ func (d *runningStep) reopenCase() error {
 	return d.dropRetiredHandlers()
 }
 
-// restartTerm begins a period that no extension, marking or merge has changed.
+// restartTerm starts a new time limit for a case at from, discarding the effects of extensions, danger marks and merges
+// on its deadline.
 func restartTerm(c *model.Complaint, from time.Time, cal term.Calendar) {
 	c.DueFrom = from
 	c.ExtensionDays = 0
@@ -255,8 +258,8 @@ func restartTerm(c *model.Complaint, from time.Time, cal term.Calendar) {
 	setDeadlines(c, cal)
 }
 
-// dropRetiredHandlers takes a case from departments that were retired, and a reopened one from the community.
-// The street takes the place of its lead.
+// dropRetiredHandlers removes retired departments from a case's handlers, and the community if the case was reopened.
+// If the lead is removed, the street becomes the lead.
 func (d *runningStep) dropRetiredHandlers() error {
 	c := d.c
 	var helpers []string
@@ -280,8 +283,8 @@ func (d *runningStep) dropRetiredHandlers() error {
 	return d.insertHandlers(slices.DeleteFunc(helpers, isRetired))
 }
 
-// takeHelperStep takes a step in the part of a department that helps: it takes and
-// answers apart, and the lead's case moves by the lead alone.
+// takeHelperStep validates and records a step of a co-handling department (协办). A co-handler takes and answers its part
+// separately; only the lead department changes the case's status.
 func (d *runningStep) takeHelperStep() error {
 	if err := d.checkHelperStep(); err != nil {
 		return err
@@ -314,7 +317,7 @@ func (d *runningStep) saveHelperStep() error {
 	return d.markDanger(d.act.Danger, "", "")
 }
 
-// checkHelperStep refuses a step that a helping department's part does not allow.
+// checkHelperStep rejects a step that the co-handler (协办) may not take in the current state of its part.
 func (d *runningStep) checkHelperStep() error {
 	allowed := map[model.HandlerState][]complaint.Step{model.PartAssigned: {complaint.Take},
 		model.PartTaken: {complaint.Answer}}[d.part.State]

@@ -2,7 +2,8 @@ package complaints
 
 import "gongdi/internal/store"
 
-// How the personal data of a case is erased. Its number, category, dates and stars stay for the statistics.
+// Erasure rules for the personal data of a case. The case's number, category, dates and star rating remain for the
+// statistics.
 var (
 	EraseCase = store.EmptyColumns("complaints", "resident_id", "words", "place", "rating_words", "contact_name",
 		"contact_phone", "summary", "visit_home_id")

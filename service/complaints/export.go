@@ -17,7 +17,7 @@ import (
 	"gongdi/service/support/identity"
 )
 
-// ErrTooManyCases asks to narrow a list that is to be written to one file.
+// ErrTooManyCases is returned when a list has too many cases to export to one file.
 var ErrTooManyCases = fault.New(fault.TooLarge, "complaints_too_many", "一次最多导出 10000 件，请按日期或者状态缩小范围")
 
 const mostExported = 10_000
@@ -25,13 +25,12 @@ const mostExported = 10_000
 const answersOf = `SELECT s.complaint_id AS id, s.words AS text FROM complaint_steps s
 WHERE s.step = 'answer' AND s.withdrawn_at IS NULL AND s.complaint_id IN ? ORDER BY s.complaint_id, s.number`
 
-// KindWords are the kinds in the office's words.
+// KindWords maps each kind of case to its Chinese label for staff.
 var KindWords = map[model.CaseKind]string{model.Complaining: "投诉", model.HelpWanted: "求助", model.Consulting: "咨询",
 	model.Suggesting: "建议"}
 
-// Export writes the cases of a list as .xlsx, with the tickets of the 12345
-// centre and the latest answer; numbers that the words mention are masked, and
-// that it was written is logged. Progress is told case by case.
+// Export writes the filtered cases to w as .xlsx, with their 12345 hotline ticket numbers and latest answers. It masks
+// numbers in the texts, records the export in the audit log and calls progress after each case.
 func (s *Service) Export(ctx context.Context, caller model.Caller, f Filter, w io.Writer,
 	progress func(done, total int64)) error {
 	f.Offset, f.Limit = 0, mostExported
@@ -78,7 +77,7 @@ func (s *Service) Export(ctx context.Context, caller model.Caller, f Filter, w i
 	return document.CaseList(w, lines, from)
 }
 
-// latestAnswers are the latest ones, sealed, by case.
+// latestAnswers returns the latest answer of each case, still encrypted, by case ID.
 func (s *Service) latestAnswers(db *gorm.DB, rows []ListedCase) (map[string]string, error) {
 	ids := make([]string, len(rows))
 	for i := range rows {

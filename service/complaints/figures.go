@@ -20,8 +20,8 @@ import (
 	"gongdi/service/support/identity"
 )
 
-// Figures are the statistics of one part of the cases. Days are natural ones until the
-// answer, of those answered.
+// Figures holds the statistics of one group of cases. The day counts are calendar days from filing to the answer, over
+// the answered cases only.
 type Figures struct {
 	Part          string `json:"code"`
 	Label         string `json:"label"`
@@ -43,14 +43,15 @@ type Figures struct {
 
 	InTimeRate *quantity.BasisPoints `json:"in_time_bp" nullable:"true" doc:"按期办结率: in_time of in_time and late; null without either"`
 
-	FirstAnswers int64     `json:"-"` // the base of Reopened
-	HostDueAt    time.Time `json:"-"` // of the whole: the next deadline of a case that merged ones follow
+	FirstAnswers int64     `json:"-"` // the denominator for Reopened
+	HostDueAt    time.Time `json:"-"` // total row only: the next deadline of a case into which counted cases were merged
 }
 
-// CountDue returns the base of 按期办结率. A case that is refused, or open and not yet due, is in no rate.
+// CountDue returns the denominator of the on-time completion rate (按期办结率). It excludes refused cases and open cases
+// that are not yet due.
 func (f *Figures) CountDue() int64 { return f.InTime + f.Late }
 
-// ToDocument returns the figures as every paper prints them.
+// ToDocument converts the figures to the form that all printed documents use.
 func (f *Figures) ToDocument() document.CaseFigures {
 	return document.CaseFigures{
 		Label: f.Label, Received: f.Received, InTime: f.InTime, Late: f.Late, Open: f.Open, Unanswered: f.Unanswered,
@@ -60,10 +61,10 @@ func (f *Figures) ToDocument() document.CaseFigures {
 	}
 }
 
-// GroupBy is what statistics are parted by.
+// GroupBy is the dimension by which case statistics are grouped.
 type GroupBy string
 
-// The ways to part cases.
+// The dimensions by which case statistics can be grouped.
 const (
 	ByCategory   GroupBy = "category"
 	ByDepartment GroupBy = "department"
@@ -74,7 +75,8 @@ const (
 
 const estateLabels = "SELECT id, name AS text FROM estates WHERE id IN ?"
 
-// groupings give the column that parts the cases, the query for the parts' labels, and the office's word.
+// groupings holds, for each GroupBy, the SQL column to group by, the query for the groups' labels, and the dimension's
+// Chinese name.
 var groupings = map[GroupBy]struct{ column, labels, word string }{
 	ByCategory: {"c.category_code",
 		"SELECT code AS id, label AS text FROM complaint_categories WHERE code IN ? ORDER BY valid_from", "分类"},
@@ -84,10 +86,10 @@ var groupings = map[GroupBy]struct{ column, labels, word string }{
 	ByMonth:      {"c.filed_month", "", "月份"},
 }
 
-// caseGroup counts the cases that are alike in everything the statistics ask.
+// caseGroup counts the cases that have the same values in every attribute that the statistics use.
 type caseGroup struct {
 	Part, RatedPart                                  string
-	HostID                                           string // of merged cases
+	HostID                                           string // for merged cases, the case they were merged into
 	Standing                                         standing
 	IsAnswered                                       bool
 	DaysTaken                                        int64
@@ -95,7 +97,7 @@ type caseGroup struct {
 	Returned, Reopened, CalledBack, Rated, Satisfied int64
 }
 
-// standing is how a case stands towards its deadline.
+// standing is the status of a case relative to its deadline: answered in time or late, not yet due, or overdue.
 type standing string
 
 const (
@@ -105,7 +107,8 @@ const (
 	overdue      standing = "overdue"
 )
 
-// standingOf is the standing of a case c, and empty for a refused or merged one. It takes standingArguments.
+// standingOf is an SQL expression for the deadline status (standing) of case c. It is empty for a refused or merged
+// case. Its parameters come from standingArguments.
 const standingOf = `CASE WHEN c.status IN ? THEN CASE WHEN c.due_at < ? THEN 'overdue' ELSE 'open' END
 WHEN c.answered_at > c.due_at THEN 'late' WHEN c.answered_at IS NOT NULL THEN 'in_time' ELSE '' END`
 
@@ -119,10 +122,11 @@ COUNT(*) AS cases, SUM(c.returns > 0) AS returned, SUM(c.reopened > 0) AS reopen
 SUM(c.call_back <> '') AS called_back, SUM(c.stars > 0) AS rated, SUM(c.stars > 3) AS satisfied
 %s GROUP BY 1, 2, 3, 4, 5, 6`
 
-// readGroups reads the merged cases apart, because the covering index lacks their hosts.
+// readGroups returns the case counts for the statistics. It queries merged cases separately, because the covering index
+// lacks merged_into.
 func (s *Service) readGroups(db *gorm.DB, q *caseQuery, by GroupBy) (groups []caseGroup, _ error) {
 	ratedPart := "''"
-	if by == ByDepartment { // a rating stays with whoever gave the answer, also when the case moves on
+	if by == ByDepartment { // A rating counts for the department that answered, even if the case is later reassigned.
 		ratedPart = "c.rated_department"
 	}
 	for host, of := range map[string]*caseQuery{
@@ -138,7 +142,7 @@ func (s *Service) readGroups(db *gorm.DB, q *caseQuery, by GroupBy) (groups []ca
 	return groups, nil
 }
 
-// caseParts are figures by the code of their part, while they are added up.
+// caseParts accumulates case statistics by group code.
 type caseParts map[string]*caseCounts
 
 func (parts caseParts) get(code string) *caseCounts {
@@ -148,7 +152,7 @@ func (parts caseParts) get(code string) *caseCounts {
 	return parts[code]
 }
 
-// Figures adds up the cases of a list part by part; the last is the whole.
+// Figures returns the statistics of the filtered cases, one row per group. The last row is the total.
 func (s *Service) Figures(ctx context.Context, caller model.Caller, f Filter, by GroupBy) ([]Figures, error) {
 	db := s.DB.Read(ctx)
 	q := s.newQuery(caller, f, statisticsIndex)
@@ -190,7 +194,7 @@ func (s *Service) Figures(ctx context.Context, caller model.Caller, f Filter, by
 	return append(rows, whole.finish()), nil
 }
 
-// readLabels returns what an area calls some parts of its cases.
+// readLabels returns the display names of the given statistics groups in an area, by group code.
 func readLabels(db *gorm.DB, area string, by GroupBy, parts []string) (map[string]string, error) {
 	if query := groupings[by].labels; query != "" {
 		return readTexts(db, query, parts)
@@ -217,7 +221,8 @@ func readLabels(db *gorm.DB, area string, by GroupBy, parts []string) (map[strin
 	return labels, err
 }
 
-// readTexts runs a query of id and text for any number of ids. Of several texts for one id the last counts.
+// readTexts runs a query that selects id and text, in chunks of ids, and returns the texts by ID. If an ID has several
+// rows, the last one wins.
 func readTexts(db *gorm.DB, query string, ids []string) (map[string]string, error) {
 	texts := make(map[string]string, len(ids))
 	for some := range slices.Chunk(ids, 500) {
@@ -232,10 +237,10 @@ func readTexts(db *gorm.DB, query string, ids []string) (map[string]string, erro
 	return texts, nil
 }
 
-// caseCounts are figures while they are added up.
+// caseCounts accumulates the statistics of one group of cases.
 type caseCounts struct {
 	Figures
-	days []int64 // that each answer took
+	days []int64 // calendar days from filing to answer, one entry per answered case
 }
 
 func (f *caseCounts) addGroup(g caseGroup) {
@@ -271,8 +276,8 @@ func (f *caseCounts) addRatings(g caseGroup) {
 	f.Satisfied += g.Satisfied
 }
 
-// finish adds the rate, the median and the ninetieth percentile: the first day by
-// which at least that share was answered.
+// finish returns the figures with the on-time rate, and the median and 90th percentile of the days taken. A percentile
+// is the first day by which at least that share of the answers was given.
 func (f *caseCounts) finish() Figures {
 	f.InTimeRate = quantity.FindShare(f.InTime, f.CountDue())
 	if n := len(f.days); n > 0 {
@@ -283,7 +288,7 @@ func (f *caseCounts) finish() Figures {
 	return f.Figures
 }
 
-// FiguresSheet writes the statistics as they are on the screen.
+// FiguresSheet writes the case statistics to w as a spreadsheet, with the same figures as on the screen.
 func (s *Service) FiguresSheet(ctx context.Context, caller model.Caller, f Filter, by GroupBy, w io.Writer) error {
 	rows, err := s.Figures(ctx, caller, f, by)
 	if err != nil {
@@ -309,14 +314,14 @@ func (s *Service) FiguresSheet(ctx context.Context, caller model.Caller, f Filte
 	return document.CaseStatistics(w, groupings[by].word, lines, proposals, from)
 }
 
-// SupportingCases counts, as a column, the cases of an estate e that speak for its
-// renewal (群众反映强烈): all but those refused or merged. It takes the instant
-// from which they are counted.
+// SupportingCases is an SQL column expression that counts the cases of estate e that show a need for renewal (群众反映强烈):
+// complaints and requests for help, except refused or merged ones. Its parameter is the earliest filing time.
 const SupportingCases = "(SELECT COUNT(*) FROM complaints c WHERE c.estate_id = e.id AND " + supportsSince + ")"
 
 const supportsSince = "c.filed_at >= ? AND c.kind IN ('complaint', 'help') AND c.status NOT IN ('refused', 'merged')"
 
-// FindSupportingCase gives when the nth newest of an estate's SupportingCases was filed; zero if it has fewer.
+// FindSupportingCase returns the filing time of the nth newest of an estate's SupportingCases, or the zero time if the
+// estate has fewer.
 func FindSupportingCase(db *gorm.DB, estateID string, since time.Time, nth int) (filed time.Time, _ error) {
 	const query = "SELECT c.filed_at FROM complaints c WHERE c.estate_id = ? AND " + supportsSince +
 		" ORDER BY c.filed_at DESC LIMIT 1 OFFSET ?"

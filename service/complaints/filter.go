@@ -13,49 +13,49 @@ import (
 	"gongdi/service/support/messages"
 )
 
-// Work is a list that the office works through.
+// Work names one of the office's work lists of cases, such as those overdue or due today.
 type Work string
 
 // The work lists.
 const (
 	AllWork       Work = ""
-	WorkMine      Work = "mine" // what waits for the caller: to accept, assign, decide; or to take and answer
+	WorkMine      Work = "mine" // Cases that wait for the caller: to accept, assign or decide, or to take and answer.
 	WorkDueToday  Work = "due_today"
 	WorkOverdue   Work = "overdue"
 	WorkReturned  Work = "returned"
 	WorkReopened  Work = "reopened"
 	WorkJoint     Work = "joint_meeting"
 	WorkDanger    Work = "danger"
-	WorkUnchecked Work = "unchecked" // 待听、待看
-	WorkUntold    Work = "untold"    // closed, and its reporter has to be rung
+	WorkUnchecked Work = "unchecked" // reports without text that staff must listen to or look at (待听、待看)
+	WorkUntold    Work = "untold"    // closed cases whose reporter must still be telephoned
 	WorkOpen      Work = "open"
 	WorkMergeable Work = "mergeable" // what the caller may merge
 )
 
-// Filter narrows a list of cases, and the statistics of the same.
+// Filter selects cases for a list or for statistics.
 type Filter struct {
 	Status     complaint.State
 	Department string
 	Category   string
 	EstateID   string
-	PropertyID string // reported by whoever is tied to this home
+	PropertyID string // only cases reported by residents bound to this home
 	LiftPlanID string // objections to this plan
 	Named      bool   // only where the filer left a number to call
 	Area       string // exactly this area, none below it
 	Kind       model.CaseKind
 	Overdue    *bool
-	Open       bool // only those that are owed an answer
+	Open       bool // only cases that still await an answer
 	Work       Work
-	Query      string // see matchWords
+	Query      string // search text; see matchWords
 	From       quantity.Date
-	Until      quantity.Date // the last day
+	Until      quantity.Date // the last filing day, inclusive
 	Offset     int
 	Limit      int
 }
 
-// caseQuery selects cases c: its conditions all hold.
+// caseQuery builds an SQL query on the table complaints, aliased c. Its conditions are joined with AND.
 type caseQuery struct {
-	index      string // empty where a key finds the few cases
+	index      string // the index to force; empty if a key lookup finds the few matching cases
 	conditions []string
 	args       []any
 }
@@ -80,18 +80,18 @@ func (s *Service) fromCases(q *caseQuery) string {
 	return from + " WHERE " + strings.Join(q.conditions, " AND ")
 }
 
-// The covering indexes of lists, of work lists and of statistics.
+// The names of the covering indexes for case lists, work lists and statistics.
 const (
 	listIndex       = "complaints_listed"
 	openIndex       = "complaints_open_listed"
 	statisticsIndex = "complaints_statistics"
 )
 
-// isOverdue takes the open states and the present instant.
+// isOverdue is the SQL condition for an overdue case c. Its parameters are the open states and the current time.
 const isOverdue = "(c.status IN ? AND c.due_at < ?)"
 
-// newQuery selects the cases of the caller's area that a filter keeps, by the given index unless another is better.
-// The filter's Query is left to matchWords.
+// newQuery builds the query for the cases in the caller's area that match the filter. It uses the given index unless
+// another fits better. It does not apply f.Query; matchWords does that.
 func (s *Service) newQuery(caller model.Caller, f Filter, index string) *caseQuery {
 	q := &caseQuery{index: index}
 	inArea, codes := access.WhereArea("c.area_code", caller.AreaCode)
@@ -144,15 +144,17 @@ func (s *Service) newListQuery(caller model.Caller, f Filter) *caseQuery {
 	return q
 }
 
-// handledBy takes a department, and leaves its bracket open for a further condition.
+// handledBy is the SQL condition that a department, its parameter, is a handler of case c. Its bracket is left open, so
+// that a further condition can be appended before closing it.
 const handledBy = "c.id IN (SELECT complaint_id FROM complaint_handlers WHERE department_code = ?"
 
-// handlersStates are those in which a case waits for its handler alone.
+// handlersStates are the states in which a case waits only for its assigned handler.
 var handlersStates = []complaint.State{complaint.Assigned, complaint.Taken, complaint.InProgress}
 
 const ledByCommunity = "REPLACE(c.department_code, '" + model.CommunityPrefix + "', '') = c.area_code"
 
-// matchCommunityWork selects what a community can answer directly, was given, or has to call back.
+// matchCommunityWork restricts the query to the cases that a community can answer directly, was assigned, or must call
+// back (回访).
 func (q *caseQuery) matchCommunityWork() {
 	unassigned := []complaint.State{complaint.Submitted, complaint.Accepted}
 	over := []complaint.State{complaint.Rated, complaint.NotRated}

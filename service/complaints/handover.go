@@ -21,8 +21,9 @@ import (
 
 var errNotAssigned = fault.New(fault.Conflict, ErrStep.Code, "已派单、尚未答复的诉求才能打印交办单")
 
-// PrintHandover writes the 交办单 for a department, or else for each one without an account, or else for the lead.
-// It holds what a department's account would see, and the number of a resident who agreed to calls. It is logged.
+// PrintHandover writes the assignment form (交办单) of a case to w, and logs the printing. The form is addressed to the
+// given department, or else to every handler without an account, or else to the lead. It contains what a department's
+// account would see, plus the phone number of a resident who agreed to calls.
 func (s *Service) PrintHandover(ctx context.Context, caller model.Caller, c *model.Complaint, department string,
 	w io.Writer) error {
 	if !c.Status.IsAssigned() {
@@ -96,7 +97,7 @@ func newHandover(o *OpenedCase) document.Handover {
 	return h
 }
 
-// newHandoverReport returns what one reporter said and photographed, and how to reach them.
+// newHandoverReport returns one reporter's text, photos and contact details for the assignment form (交办单).
 func (s *Service) newHandoverReport(ctx context.Context, o *OpenedCase) (document.HandoverReport, error) {
 	h := document.HandoverReport{Number: o.Number, Place: strings.TrimSpace(o.Street + o.Estate + " " + o.Where),
 		Filed: quantity.InstantWords(o.FiledAt), Text: describeMatter(o.Said, o.SummarySaid)}

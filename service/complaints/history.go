@@ -29,7 +29,7 @@ func findLastStep(history []model.ComplaintStep, kind complaint.Step) *model.Com
 	return nil
 }
 
-// findLastOpenState returns where a case stood before it was answered or merged.
+// findLastOpenState returns the status that a case had before it was answered or merged.
 func findLastOpenState(history []model.ComplaintStep) complaint.State {
 	for _, step := range slices.Backward(history) {
 		if step.Status.Open() {

@@ -26,7 +26,7 @@ import (
 	"gongdi/service/support/calendar"
 )
 
-// What is refused of a file of the 12345 centre as a whole.
+// Errors that reject a whole import file from the 12345 hotline.
 var (
 	ErrNoTickets      = fault.New(fault.Invalid, "tickets_no_header", "没有找到表头：第一行应有“工单编号”和“诉求内容”")
 	ErrTooManyTickets = fault.New(fault.TooLarge, "tickets_too_many", "一个文件最多 5000 行，请分成几个文件")
@@ -34,32 +34,31 @@ var (
 
 const mostTickets = 5000
 
-// Tickets is what came of a file of the 12345 centre.
+// Tickets is the result of importing a file of 12345 hotline tickets (工单).
 type Tickets struct {
 	Rows     int
 	Filed    []TicketFiled
-	Known    int // were here already and were left as they are
-	Closed   int // the centre has closed them; they are left out with a warning
+	Known    int // number of tickets that were imported earlier and are not filed again
+	Closed   int // number of tickets that the hotline has closed; skipped with a warning
 	Errors   []workbook.Finding
 	Warnings []workbook.Finding
 
-	UnknownColumns []workbook.Finding // also those that the clerk has named
+	UnknownColumns []workbook.Finding // unrecognised columns, including those that the clerk has mapped
 }
 
-// TicketFiled is a row that became a case.
+// TicketFiled is a row of a 12345 hotline file that was filed as a case.
 type TicketFiled struct {
 	Row    int
 	Ticket string
 	Filed
 }
 
-// errDry undoes what a dry run has filed.
+// errDry rolls back the transaction of a dry run.
 var errDry = errors.New("a dry run")
 
-// ImportTickets files the rows of the 12345 centre's table, each in a
-// transaction of its own and each ticket once: a file that is sent again, or
-// was cut off, files only what is not here yet. The term runs from the time
-// that the centre took the call. columns is what the clerk says of columns, as workbook.ParseColumnNames reads it.
+// ImportTickets files the rows of a 12345 hotline spreadsheet as cases, each in its own transaction. Each ticket is
+// filed once, so a repeated or interrupted import adds only the missing tickets. A case's time limit runs from when the
+// hotline received the call. columns is the clerk's column mapping, in the format of workbook.ParseColumnNames.
 func (s *Service) ImportTickets(ctx context.Context, caller model.Caller, src io.ReaderAt, size int64,
 	columns string, dry bool) (Tickets, error) {
 	headings, err := tickets.FindHeadings(ctx, src, size)
@@ -99,7 +98,7 @@ func (s *Service) ImportTickets(ctx context.Context, caller model.Caller, src io
 	return run.out, nil
 }
 
-// ticketImport is one file under way.
+// ticketImport holds the state of one running import of 12345 hotline tickets.
 type ticketImport struct {
 	*Service
 	caller     model.Caller
@@ -108,11 +107,11 @@ type ticketImport struct {
 	cal        term.Calendar
 	estates    estateNames
 	categories map[string]string
-	seen       map[[2]string]bool // a number with its sheet, and with its words
+	seen       map[[2]string]bool // pairs of ticket number and sheet, and of ticket number and text, seen so far
 	out        Tickets
 }
 
-// readRow returns what a row would file, with its errors and warnings.
+// readRow converts a spreadsheet row to a Filing, and returns it with the row's errors and warnings.
 func (t *ticketImport) readRow(r row) (f Filing, wrong, odd []workbook.Finding) {
 	f, wrong, odd = r.toFiling(t.now, t.cal)
 	inSheet, withWords := [2]string{f.Ticket, "sheet " + r.Sheet}, [2]string{f.Ticket, "words " + f.Words}
@@ -137,7 +136,8 @@ func (t *ticketImport) importRow(ctx context.Context, r row) error {
 	}
 	closed, returned, state := r.readState()
 	came, err := t.fileTicket(ctx, f, r, closed)
-	for attempt := 0; errors.Is(err, gorm.ErrDuplicatedKey) && attempt < 3; attempt++ { // filed by somebody else just now
+	// Somebody else has just filed this ticket.
+	for attempt := 0; errors.Is(err, gorm.ErrDuplicatedKey) && attempt < 3; attempt++ {
 		came, err = t.fileTicket(ctx, f, r, closed)
 	}
 	if err != nil {
@@ -171,16 +171,16 @@ func (t *ticketImport) importRow(ctx context.Context, r row) error {
 	return nil
 }
 
-// ticketOutcome is what became of a ticket.
+// ticketOutcome is the result of importing one hotline ticket.
 type ticketOutcome struct {
 	filed   Filed
-	same    *model.Complaint // the case that has its number and its words
-	hidden  bool             // that case was made anonymous
-	earlier string           // the number of the latest case with its number and other words
+	same    *model.Complaint // the existing case with the same ticket number and text
+	hidden  bool             // the existing case was made anonymous
+	earlier string           // number of the latest case with the same ticket number but another text
 }
 
-// fileTicket files a ticket unless it is closed or a case has its number and words. It returns
-// gorm.ErrDuplicatedKey when somebody else files one of that number at the same moment.
+// fileTicket files a hotline ticket as a case, unless it is closed or a case has the same ticket number and text. It
+// returns gorm.ErrDuplicatedKey if somebody else files that ticket number concurrently.
 func (t *ticketImport) fileTicket(ctx context.Context, f Filing, r row,
 	closed bool) (out ticketOutcome, err error) {
 	err = store.Tx(ctx, t.DB, func(tx *gorm.DB) error {
@@ -190,7 +190,7 @@ func (t *ticketImport) fileTicket(ctx context.Context, f Filing, r row,
 		if err != nil {
 			return fmt.Errorf("look for a ticket: %w", err)
 		}
-		taken := len(cases) // in any street: the centre may send one ticket to several
+		taken := len(cases) // Counts all streets: the hotline may send one ticket to several.
 		cases = slices.DeleteFunc(cases, func(c model.Complaint) bool {
 			street := model.StreetOf(t.caller.AreaCode)
 			return street != "" && model.StreetOf(c.AreaCode) != "" && !model.Within(c.AreaCode, street)
@@ -202,7 +202,7 @@ func (t *ticketImport) fileTicket(ctx context.Context, f Filing, r row,
 		case out.same != nil && f.Anonymous && !out.same.Anonymous && t.caller.Covers(out.same.AreaCode):
 			out.hidden, err = true, t.hideCaller(tx, out.same.ID)
 		case out.same == nil && !closed:
-			// A ticket that comes back without a word on secrecy may be the same caller's.
+			// A ticket that comes back with nothing about confidentiality may be from the same caller.
 			f.Anonymous = f.Anonymous || len(cases) > 0 && cases[len(cases)-1].Anonymous &&
 				!r.Says(anonymousColumn, publicColumn)
 			out.filed, err = t.insertTicket(ctx, tx, f, taken)
@@ -218,8 +218,8 @@ func (t *ticketImport) fileTicket(ctx context.Context, f Filing, r row,
 	return out, err
 }
 
-// compareCases finds the case that has a ticket's words, with or without its title, and as an
-// export masks them.
+// compareCases finds the case whose text equals a ticket's text, with or without the ticket's title. It compares the
+// texts with numbers masked, as an export masks them.
 func (t *ticketImport) compareCases(cases []model.Complaint, words, withoutTitle string) (out ticketOutcome, _ error) {
 	plain := func(text string) string { return roster.Fold(maskNumbers(document.PlainText(text))) }
 	said := []string{plain(words), plain(withoutTitle)}
@@ -237,7 +237,7 @@ func (t *ticketImport) compareCases(cases []model.Complaint, words, withoutTitle
 	return out, nil
 }
 
-// hideCaller keeps the caller of a case from departments.
+// hideCaller makes a case anonymous, so that departments do not see who called the hotline.
 func (t *ticketImport) hideCaller(tx *gorm.DB, id string) error {
 	c, err := t.lockCase(tx, id)
 	if err != nil {
@@ -247,8 +247,8 @@ func (t *ticketImport) hideCaller(tx *gorm.DB, id string) error {
 	return t.updateCase(tx, c)
 }
 
-// insertTicket files a case under a key that only one import can take: the ticket's number, or
-// for a further case of that number its digest and a count.
+// insertTicket files a case and stores a unique key, so that only one import can file it. The key is the ticket number,
+// or its hash and a counter if earlier cases have that number.
 func (t *ticketImport) insertTicket(ctx context.Context, tx *gorm.DB, f Filing, earlier int) (Filed, error) {
 	key := f.Ticket
 	if earlier > 0 {
@@ -288,7 +288,8 @@ func ticketRows(ctx context.Context, src io.ReaderAt, size int64,
 	return rows, err
 }
 
-// estatesAndCategories finds the caller's estates and the categories of today by name.
+// estatesAndCategories returns the IDs of the caller's estates by name, and the codes of today's case categories by
+// label and by code.
 func (s *Service) estatesAndCategories(ctx context.Context,
 	caller model.Caller) (estates estateNames, categories map[string]string, err error) {
 	var known []struct{ ID, Name string }

@@ -10,7 +10,7 @@ import (
 	"gongdi/internal/workbook"
 )
 
-// columnNames are the words by which a clerk names a column.
+// columnNames maps the names in a clerk's column mapping to the columns of a hotline file.
 var columnNames = map[string]column{
 	"ticket": ticketColumn, "text": wordsColumn, "title": titleColumn, "name": nameColumn, "phone": phoneColumn,
 	"kind": kindColumn, "place": placeColumn, "estate": estateColumn, "category": categoryColumn, "time": timeColumn,
@@ -18,10 +18,12 @@ var columnNames = map[string]column{
 	"ignore": ignoredColumn,
 }
 
-// repeatableColumns are read from several columns at once; of the others a second one would be lost.
+// repeatableColumns are the fields that may be read from several spreadsheet columns at once. For any other field, a
+// second column would be lost.
 var repeatableColumns = []column{timeColumn, dueColumn, anonymousColumn, publicColumn, stateColumn, ignoredColumn}
 
-// likelyColumns hint at what an unknown heading means; the first that fits counts. Only the clerk decides.
+// likelyColumns are patterns that suggest the meaning of an unknown column heading; the first match wins. They are only
+// hints for the clerk, who decides.
 var likelyColumns = []struct {
 	name string
 	form *regexp.Regexp
@@ -37,7 +39,8 @@ var likelyColumns = []struct {
 	{"name", regexp.MustCompile(`用户|姓名|昵称|人$`)},
 }
 
-// nameColumns applies what a clerk says of columns to the headings of a file.
+// nameColumns applies the clerk's column mapping, said, to the headings of a hotline file, and returns the meaning of
+// each mapped column.
 func nameColumns(headings []workbook.FoundHeading, said string) (map[workbook.HeadedColumn]column, error) {
 	names, err := workbook.ParseColumnNames(said, slices.Sorted(maps.Keys(columnNames)))
 	if err != nil {
@@ -45,7 +48,7 @@ func nameColumns(headings []workbook.FoundHeading, said string) (map[workbook.He
 	}
 	named := map[workbook.HeadedColumn]column{}
 	unused := maps.Clone(names)
-	taken := map[[2]string]string{} // the letters of a column by its sheet and name
+	taken := map[[2]string]string{} // column letters by sheet and mapped name
 	for _, h := range headings {
 		letters := workbook.Letters(h.Index)
 		name := cmp.Or(names[h.Sheet+"!"+letters], names[letters])
@@ -67,7 +70,8 @@ func nameColumns(headings []workbook.FoundHeading, said string) (map[workbook.He
 	return named, nil
 }
 
-// listUnknownColumns returns the columns that are read only if a clerk names them.
+// listUnknownColumns returns the unrecognised columns of a hotline file, which are imported only if the clerk maps
+// them.
 func listUnknownColumns(headings []workbook.FoundHeading) []workbook.Finding {
 	unknown := []workbook.Finding{}
 	for _, h := range headings {
@@ -88,7 +92,7 @@ func listUnknownColumns(headings []workbook.FoundHeading) []workbook.Finding {
 	return unknown
 }
 
-// listUnreadSheets warns of each sheet that has headings and gave no row.
+// listUnreadSheets returns a warning for each worksheet that has headings but yielded no ticket row.
 func listUnreadSheets(headings []workbook.FoundHeading, rows []row) (unread []workbook.Finding) {
 	done := map[string]bool{}
 	for _, r := range rows {

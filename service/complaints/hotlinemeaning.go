@@ -11,7 +11,7 @@ import (
 	"gongdi/model/rule/roster"
 )
 
-// ticketForms are headings that centres word freely; the first that fits decides.
+// ticketForms are patterns for the column headings that hotline centres word in many ways. The first match decides.
 var ticketForms = []struct {
 	column column
 	form   *regexp.Regexp
@@ -36,17 +36,18 @@ func guessTicketColumn(heading string) (column, bool) {
 var (
 	yesWords = strings.Fields(`是 是的 y yes true 1 √ ✓ ✔ 要 需要 要求 同意 愿意 可以 可 允许`)
 	noWords  = strings.Fields(`否 不 不是 n no false 0 × ✗ 不要 不需要 无需 不用 不要求 未要求 无要求 不同意 不愿意 不可以 不允许 拒绝`)
-	// Words that mean the same under any heading.
+	// Cell texts that ask for confidentiality, or decline it, under any heading.
 	secretWords = regexp.MustCompile(`^(?:是[,(]?)?(?:市民|来电人|诉求人)?(?:要求|需要?|请|希望)?(?:个人)?(?:信息)?` +
 		`(?:保密|匿名|不(?:予|愿意?|同意)?公开)\)?$`)
 	openWords = regexp.MustCompile(`^(?:否[,(]?)?(?:(?:不|非|未|无|无需|不需要?|不用|[不未]要求)(?:保密|匿名)|(?:可以?|同意|愿意)?公开|实名)\)?$`)
-	// wishInText is the wish within a sentence, also after 不 or 未, which deny it.
+	// wishInText matches a request for confidentiality inside a sentence. It includes a preceding 不 or 未, which negates
+	// the request.
 	wishInText = regexp.MustCompile(`[不未无]?(?:要求|请|希望|需要?)[^,。;不]{0,10}(?:保密|匿名)|[(【](?:保密|匿名)件?[)】]|` +
 		`匿名(?:举报|投诉|反映)|不愿意?(?:透露|公开)`)
 )
 
-// wishOf reads a cell under a heading about secrecy, or about making public. What is not
-// understood is a wish for secrecy.
+// wishOf reports whether a cell asks for confidentiality, and whether the cell was understood. aboutPublic means that
+// the heading asks about publishing instead. A cell that is not understood counts as a request for confidentiality.
 func wishOf(c workbook.Cell, aboutPublic bool) (secret, understood bool) {
 	text := roster.Fold(c.Text)
 	switch {
@@ -67,7 +68,8 @@ func wishOf(c workbook.Cell, aboutPublic bool) (secret, understood bool) {
 	return true, false
 }
 
-// readSecrecy reports whether the caller asked for secrecy, in any cell of the row.
+// readSecrecy reports whether any cell of the row says that the hotline's caller asked for confidentiality. It also
+// returns a warning where this was only assumed.
 func (r row) readSecrecy() (secret bool, odd []workbook.Finding) {
 	for _, what := range []column{anonymousColumn, publicColumn} {
 		for _, at := range r.Columns[what] {
@@ -101,7 +103,8 @@ var (
 	answeredState = regexp.MustCompile(`^已(?:回复|答复|反馈|回访|评价)|^待(?:回访|评价|归档)`)
 )
 
-// readState reports whether the centre has closed the ticket or sends it back, and in which column.
+// readState reports whether the 12345 hotline has closed the ticket or is sending it back for rework, and the index of
+// the column that says so.
 func (r row) readState() (closed, returned bool, at int) {
 	for _, at := range r.Columns[stateColumn] {
 		if returnedState.MatchString(r.Shown(at).Text) {
@@ -123,8 +126,8 @@ func (r row) readState() (closed, returned bool, at int) {
 	return false, false, -1
 }
 
-// instantOf reads a day with its time of day, which may stand in another of the field's columns.
-// A day without a year is the last such day up to a limit.
+// instantOf parses the date and time of a field. The time of day may be in another of the field's columns. A date
+// without a year is taken as the latest such date up to limit.
 func (r row) instantOf(what column, limit time.Time) (at time.Time, dayOnly, sound bool) {
 	for _, i := range r.Columns[what] {
 		c := r.Shown(i)
@@ -145,13 +148,14 @@ func (r row) instantOf(what column, limit time.Time) (at time.Time, dayOnly, sou
 }
 
 var (
-	// withinEstate is what may stand beside an estate's name in its own column.
+	// withinEstate matches the address parts that may surround an estate's name in the estate column. "|" stands for the
+	// name.
 	withinEstate = regexp.MustCompile(`^(?:.*(?:社区|街道|[路街]|号))?\|(?:小区)?(?:[0-9a-z一二三四五六七八九十]+(?:栋|幢|号楼|单元|#|-).*)?$`)
 	namesEstate  = regexp.MustCompile(`小区|苑|花园|家园|新村|家属院|宿舍|公寓`)
 )
 
-// findEstate returns the estate of a row. What its own column or its address says stands: an estate
-// that is not here is not replaced by one that the words mention.
+// findEstate sets f.EstateID from the row and returns any warnings. The estate column and the address take precedence:
+// if they name an unknown estate, an estate mentioned in the text is not used instead.
 func (r row) findEstate(estates estateNames, f *Filing) (odd []workbook.Finding) {
 	if own := r.Shown(r.Column(estateColumn)); !own.IsNothing() {
 		name := estates.nameIn(own.Text)

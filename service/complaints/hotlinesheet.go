@@ -16,7 +16,7 @@ import (
 	"gongdi/model/rule/term"
 )
 
-// column is what a column of the centre's file holds.
+// column identifies the meaning of a column in a 12345 hotline file.
 type column int
 
 const (
@@ -32,16 +32,14 @@ const (
 	timeColumn
 	dueColumn
 	anonymousColumn
-	publicColumn // 否 is a wish for secrecy
+	publicColumn // 否 in this column asks for confidentiality
 	stateColumn
 	ignoredColumn
 )
 
-// tickets are the names under which the columns are known, with or without
-// 12345 before them.
+// tickets defines the recognised column headings of a 12345 hotline file, with or without the prefix 12345.
 //
-// Choice: names that the centres of several cities use; Bijie's has published
-// no form.
+// Choice: names that the centres of several cities use; Bijie's has published no form.
 var tickets = workbook.List[column]{
 	Headings: numberHeadings(map[column]string{
 		ticketColumn: "工单编号 工单号 工单编码 工单id 受理编号 受理单号 受理号 工单流水号 流水号 诉求编号 诉求工单号 诉求件编号 案件编号 事件编号 事项编号 办件编号 派单编号 来电编号 热线编号 " +
@@ -85,16 +83,16 @@ var kinds = map[string]model.CaseKind{
 	"求决": model.HelpWanted, "报修": model.HelpWanted,
 }
 
-// row is one of the file.
+// row is one data row of a 12345 hotline file.
 type row struct{ *workbook.Record[column] }
 
-// newFinding says what is wrong with a cell of the row, and what to do.
-// It quotes no name, place or words, and masks numbers, also one that slipped into another column.
+// newFinding returns an error or warning about one cell of the row, with advice for the clerk. It never quotes a name,
+// place or case text, and it masks numbers, even in the wrong column.
 func (r row) newFinding(what column, code, message string) workbook.Finding {
 	return r.findingAt(what, r.Column(what), code, message)
 }
 
-// findingAt is newFinding at one of several columns.
+// findingAt is like newFinding, but for the column with index at, for a field that has several columns.
 func (r row) findingAt(what column, at int, code, message string) workbook.Finding {
 	f := workbook.Finding{Sheet: r.Sheet, Row: r.Number, Column: tickets.Headings[what][0],
 		Cell: workbook.CellName(at, r.Number), Heading: r.HeadingAt(at), Code: code, Message: message,
@@ -110,15 +108,15 @@ func (r row) findingAt(what column, at int, code, message string) workbook.Findi
 	return f
 }
 
-// Longest texts of a row, in characters.
+// Maximum lengths of a hotline row's texts, in characters.
 const (
 	ticketMost = 64
 	placeMost  = 200
 	nameMost   = 50
 )
 
-// toFiling reads a row: what it makes, what is wrong so that it makes nothing,
-// and what is only odd.
+// toFiling converts a hotline row to a Filing. It also returns the errors that prevent filing (wrong) and the warnings
+// (odd).
 func (r row) toFiling(now time.Time, cal term.Calendar) (f Filing, wrong, odd []workbook.Finding) {
 	f = Filing{
 		Kind: model.Complaining, Channel: model.ByHotline, Ticket: r.Text(ticketColumn), Words: r.Text(wordsColumn),
@@ -134,7 +132,7 @@ func (r row) toFiling(now time.Time, cal term.Calendar) (f Filing, wrong, odd []
 		f.Words = strings.TrimSpace(title + "\n" + f.Words)
 	}
 	if _, typed := r.Cell(ticketColumn).Typed(); r.Cell(ticketColumn).Cut() || !typed {
-		f.Ticket = "" // what is left of it may be another ticket's
+		f.Ticket = "" // The truncated number may be another ticket's.
 		wrong = append(wrong, r.newFinding(ticketColumn, "number_cut",
 			"工单编号被表格软件当成数字或日期保存，末尾几位已经丢失；请先把这一列设为“文本”格式，再照原工单重新填写"))
 	}
@@ -169,7 +167,8 @@ func (r row) toFiling(now time.Time, cal term.Calendar) (f Filing, wrong, odd []
 	return f, wrong, append(odd, r.readTimes(&f, now, cal)...)
 }
 
-// readTimes reads when the centre took the call and until when it wants the answer.
+// readTimes sets f.At to when the hotline received the call and f.Due to the hotline's deadline. It returns warnings
+// for unusable values.
 func (r row) readTimes(f *Filing, now time.Time, cal term.Calendar) (odd []workbook.Finding) {
 	if !r.Shown(r.Column(timeColumn)).IsNothing() {
 		took, _, sound := r.instantOf(timeColumn, now)
@@ -199,13 +198,13 @@ func (r row) readTimes(f *Filing, now time.Time, cal term.Calendar) (odd []workb
 
 var (
 	periodForm  = regexp.MustCompile(`^([0-9]{1,3}|[一二三四五六七八九十])个?(工作日|小时|天|日)(?:以内|之内|内)?$`)
-	dayWithin   = regexp.MustCompile(`^[0-9]{1,2}(?:月[0-9]|[-/.][0-9]+:)`) // 3-5 alone may be a period
+	dayWithin   = regexp.MustCompile(`^[0-9]{1,2}(?:月[0-9]|[-/.][0-9]+:)`) // 3-5 alone may be a duration
 	dayMark     = strings.NewReplacer("日", "日 ", "号", "日 ")
 	beforeWords = regexp.MustCompile(`(?:以前|之前|前)$`)
 )
 
-// deadlineIn reads until when the centre wants the answer: an instant, a day,
-// which lasts until it ends, or a period from the call on, such as 5个工作日.
+// deadlineIn parses the hotline's deadline from a cell. The cell holds a time, a date (meaning the end of that day), or
+// a duration counted from the call, such as 5个工作日.
 func deadlineIn(c workbook.Cell, from time.Time, cal term.Calendar) (due time.Time, sound bool) {
 	text := beforeWords.ReplaceAllString(roster.Fold(c.Text), "")
 	if m := periodForm.FindStringSubmatch(text); m != nil && c.Kind == workbook.Text {
@@ -234,15 +233,15 @@ func deadlineIn(c workbook.Cell, from time.Time, cal term.Calendar) (due time.Ti
 	return due, sound
 }
 
-// latestDeadline is the last day that a deadline without a year can mean. It covers the rest of the call's year
-// and at least six months, but at most eleven: on 1 January, 12月31日 is yesterday.
+// latestDeadline returns the latest date that a deadline without a year can mean. The range covers the rest of the
+// call's year and at least six months, but at most eleven: on 1 January, 12月31日 is yesterday.
 func latestDeadline(call time.Time) time.Time {
 	monthsLeft := int(time.December-call.In(quantity.Shanghai).Month()) + 1
 	return call.AddDate(0, min(max(monthsLeft, 6), 11), 0)
 }
 
-// addYear completes a day without a year, such as 12月30日, to the last such day up to a limit.
-// It looks back one year, so 29 February may stay unreadable.
+// addYear completes a date without a year, such as 12月30日, to the latest such date up to limit. It looks back only one
+// year, so 29 February may remain unparsable.
 func addYear(c workbook.Cell, limit time.Time) workbook.Cell {
 	if c.Kind != workbook.Text || !dayWithin.MatchString(roster.Fold(c.Text)) {
 		return c
@@ -258,11 +257,11 @@ func addYear(c workbook.Cell, limit time.Time) workbook.Cell {
 	return c
 }
 
-// estateNames are the estates of an area by name.
+// estateNames maps the names of an area's estates to their IDs.
 type estateNames map[string]string
 
-// nameIn returns the estate that a text names: the longest name in it. Two different
-// ones are none.
+// nameIn returns the longest estate name that occurs in text. It returns "" if the text names no estate, or two
+// different ones.
 func (e estateNames) nameIn(text string) string {
 	text = roster.Fold(text)
 	var found []string
@@ -283,7 +282,7 @@ func (e estateNames) nameIn(text string) string {
 	return found[0]
 }
 
-// shortName leaves out the 小区 behind a name that is long enough without it.
+// shortName returns an estate's normalised name without the suffix 小区, if at least three characters remain.
 func shortName(name string) string {
 	name = roster.Fold(name)
 	if short := strings.TrimSuffix(name, "小区"); len([]rune(short)) >= 3 {

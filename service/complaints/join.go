@@ -17,14 +17,14 @@ import (
 	"gongdi/service/registry"
 )
 
-// What is refused of «me too».
+// Errors that reject joining a neighbour's case ("me too", 我也遇到).
 var (
 	ErrJoinClosed   = fault.New(fault.Conflict, "complaint_closed", "这件事已经办完了，还有问题请另外反映")
 	ErrNotNeighbour = fault.New(fault.Forbidden, "not_a_neighbour", "住在这个小区的人才能点“我也遇到”，请先找到您家")
 )
 
-// NearbyCase is a like case nearby, as other residents may see it: nothing that
-// anybody wrote, and no more of the place than the block.
+// NearbyCase is a similar case in the same estate, as shown to other residents. It contains no text that anybody wrote,
+// and no location more exact than the building.
 type NearbyCase struct {
 	ID           string          `json:"id"`
 	Number       string          `json:"number"`
@@ -36,7 +36,7 @@ type NearbyCase struct {
 	Joined       int64           `json:"me_too"`
 }
 
-// nearDays is how far back a like case is looked for.
+// nearDays is how many days back Nearby looks for similar cases.
 const nearDays = 30
 
 const nearbyCases = `SELECT c.id, c.number, c.category_code, c.building, c.status, c.filed_at, (SELECT COUNT(*)
@@ -48,8 +48,8 @@ AND +c.outside_record_id = '' AND c.survey_id = '' AND c.resident_id <> ?
 AND NOT EXISTS (SELECT 1 FROM complaint_joins m WHERE m.complaint_id = c.id AND m.resident_id = ?)
 ORDER BY c.filed_at DESC, c.id DESC LIMIT 20`
 
-// Nearby lists the open cases of an estate that are like one to be filed, without
-// those that the caller reported or joined. A quarrel of neighbours is nobody else's.
+// Nearby lists an estate's open cases that resemble the one a resident is about to file. It omits the cases that the
+// caller reported or joined, and disputes between neighbours, which are private.
 func (s *Service) Nearby(ctx context.Context, caller model.Caller, estateID, category,
 	building string) ([]NearbyCase, error) {
 	rows := []NearbyCase{}
@@ -70,7 +70,7 @@ func (s *Service) Nearby(ctx context.Context, caller model.Caller, estateID, cat
 	return rows, nil
 }
 
-// HasNear refuses, with not found, a case that is not shown to other residents.
+// HasNear returns fault.ErrNotFound unless the case exists and may be shown to other residents.
 func (s *Service) HasNear(ctx context.Context, id string) error {
 	var n int64
 	const shown = `SELECT COUNT(*) FROM complaints WHERE id = ? AND estate_id <> '' AND kind IN ('complaint', 'help')
@@ -84,7 +84,8 @@ AND category_code <> 'dispute' AND lift_plan_id = '' AND outside_record_id = '' 
 	return nil
 }
 
-// MeToo joins a like case: whoever joined is told of the answer. With a danger the case becomes one.
+// MeToo joins the caller to a neighbour's open case (我也遇到), so that the caller is notified of the answer. If danger is
+// set, the case is marked as a danger. It returns the number of residents who have joined.
 func (s *Service) MeToo(ctx context.Context, caller model.Caller, id string,
 	danger model.Danger) (joined int64, err error) {
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (int64, error) {
@@ -113,7 +114,7 @@ func (s *Service) MeToo(ctx context.Context, caller model.Caller, id string,
 	})
 }
 
-// AddNote adds a supervision note (督办意见), which the resident does not read.
+// AddNote adds a supervision note (督办意见) to a case. The note is hidden from the resident.
 func (s *Service) AddNote(ctx context.Context, caller model.Caller, id, words string) error {
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 		c, err := s.lockCase(tx, id)
@@ -133,7 +134,7 @@ func (s *Service) AddNote(ctx context.Context, caller model.Caller, id, words st
 	})
 }
 
-// AssignmentResult is what became of one case of a bulk assignment.
+// AssignmentResult is the outcome of a bulk assignment for one case.
 type AssignmentResult struct {
 	ID      string
 	Case    *model.Complaint

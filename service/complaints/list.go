@@ -16,18 +16,17 @@ func openStates() []complaint.State {
 	return slices.DeleteFunc(slices.Clone(complaint.States), func(s complaint.State) bool { return !s.Open() })
 }
 
-// ListedCase is a case in a list. Its words are shown by Open alone.
+// ListedCase is a case as shown in a list. The full text is shown only by ReadCase.
 type ListedCase struct {
 	model.Complaint
 	Estate       string
 	CategoryName string
-	Gist         string // the first words; of a neighbour's case its kind and block
-	Joins        bool   // it is a neighbour's, whom the reader joined
-	OwnCaseID    string // the reader's own case that is merged into it
+	Gist         string // the start of the text; for a neighbour's case, its category and building
+	Joins        bool   // this is a neighbour's case that the reader joined
+	OwnCaseID    string // ID of the reader's own case that was merged into this one
 }
 
-// AsksForRating reports whether a case of ListMine waits for its reader's word
-// on the answer.
+// AsksForRating reports whether a case returned by ListMine is waiting for the reader to rate the answer.
 func (l *ListedCase) AsksForRating(now time.Time) bool {
 	if l.Joins {
 		return asksNeighbour(l.Status, &model.ComplaintJoin{RatedAt: l.RatedAt})
@@ -35,12 +34,12 @@ func (l *ListedCase) AsksForRating(now time.Time) bool {
 	return slices.Contains(l.Facts().Allowed(now), complaint.Rate)
 }
 
-// gistMost is how many characters a list shows of what somebody wrote.
+// gistMost is how many characters of a case's text a list shows.
 const gistMost = 40
 
 const categoryLabels = "SELECT code, label FROM complaint_categories WHERE " + validOnDay
 
-// describeRows adds what a row is recognised by: its category and first words.
+// describeRows fills in the category label and the text excerpt of each listed case.
 func (s *Service) describeRows(ctx context.Context, caller model.Caller, rows []ListedCase) error {
 	today := quantity.DateOf(s.Now())
 	labels, err := store.ReadNames(s.DB.Read(ctx), categoryLabels, today, today)
@@ -58,8 +57,8 @@ func (s *Service) describeRows(ctx context.Context, caller model.Caller, rows []
 	return nil
 }
 
-// List is a page of what the caller may see: what is late first where a list
-// is worked through, else the newest first. On a work list dangers go before all.
+// List returns a page of the cases that the caller may see, and their total. Lists of pending work start with the most
+// overdue case, other lists with the newest. Work lists put dangers (险情) first.
 func (s *Service) List(ctx context.Context, caller model.Caller, f Filter) ([]ListedCase, int64, error) {
 	q := s.newListQuery(caller, f)
 	if err := s.matchWords(s.DB.Read(ctx), caller, q, f.Query); err != nil {
@@ -105,8 +104,7 @@ const casesOfResident = `FROM (SELECT c.id, c.filed_at FROM complaints c WHERE c
 UNION ALL SELECT c.id, c.filed_at FROM complaint_joins j JOIN complaints c ON c.id = j.complaint_id
 WHERE j.resident_id = ? AND ` + visibleToNeighbour + ") found"
 
-// ListMine is a page of a resident's own cases and of those that they joined,
-// the newest first.
+// ListMine returns a page of the cases that a resident filed or joined, the newest first.
 func (s *Service) ListMine(ctx context.Context, caller model.Caller, offset, limit int) ([]ListedCase, int64, error) {
 	ids, total, err := store.Page[string](s.DB.Read(ctx), store.List{Of: "a resident's cases", Columns: "id",
 		From: casesOfResident, Order: "filed_at DESC, id DESC", Args: []any{caller.ID, caller.ID, s.Now()}}, offset, limit)
@@ -144,7 +142,7 @@ func (s *Service) ListMine(ctx context.Context, caller model.Caller, offset, lim
 const casesByID = `SELECT c.*, COALESCE((SELECT e.name FROM estates e WHERE e.id = c.estate_id), '') AS estate
 FROM complaints c WHERE c.id IN ?`
 
-// readCases reads the cases of a page, in the order of their ids.
+// readCases returns the cases with the given IDs as list rows, in the order of ids.
 func (s *Service) readCases(ctx context.Context, caller model.Caller, ids []string) ([]ListedCase, error) {
 	if len(ids) == 0 {
 		return nil, nil

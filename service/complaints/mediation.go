@@ -26,21 +26,21 @@ const (
 	mediationFollowUp  vault.Field = "mediation.follow_up"
 )
 
-// What is refused of mediations.
+// Errors that reject printing or following up a mediation (调解).
 var (
 	ErrNoAgreement = fault.New(fault.Conflict, "mediation_not_agreed", "这次调解没有达成协议")
 	ErrFollowedUp  = fault.New(fault.Conflict, "mediation_followed_up", "这次调解的履行情况已经回访")
 )
 
-// Session is one mediation to be noted, or readable.
+// Session is one mediation session (调解) with its texts in plain form, as input or after decryption.
 type Session struct {
 	model.Mediation
-	Came         []string // who came, and as what
-	Said, Agreed string   // the facts, the agreement
+	Came         []string // the attendees and their roles
+	Said, Agreed string   // the facts of the dispute; the terms of the agreement
 	Followed     string
 }
 
-// Mediate notes a session.
+// Mediate records a mediation session (调解) for the case with the given ID.
 func (s *Service) Mediate(ctx context.Context, caller model.Caller, id string, m Session) (Session, error) {
 	switch {
 	case m.HeldOn > quantity.DateOf(s.Now()):
@@ -75,7 +75,7 @@ func (s *Service) Mediate(ctx context.Context, caller model.Caller, id string, m
 	return m, err
 }
 
-// Sessions are the mediations of a case, the first one first.
+// Sessions returns the mediation sessions (调解) of a case, decrypted, the earliest first.
 func (s *Service) Sessions(ctx context.Context, id string) ([]Session, error) {
 	var rows []model.Mediation
 	if err := s.DB.Read(ctx).Raw("SELECT * FROM mediations WHERE complaint_id = ? ORDER BY number",
@@ -98,7 +98,7 @@ func (s *Service) Sessions(ctx context.Context, id string) ([]Session, error) {
 	return out, nil
 }
 
-// SessionOf is one mediation of a case.
+// SessionOf returns one mediation session of a case, or fault.ErrNotFound.
 func (s *Service) SessionOf(ctx context.Context, id, mediationID string) (Session, error) {
 	all, err := s.Sessions(ctx, id)
 	if err != nil {
@@ -112,7 +112,8 @@ func (s *Service) SessionOf(ctx context.Context, id, mediationID string) (Sessio
 	return Session{}, fault.ErrNotFound
 }
 
-// FollowUp notes whether an agreement is kept.
+// FollowUp records whether a mediation agreement was honoured. It returns ErrNoAgreement if none was reached, and
+// ErrFollowedUp on a second follow-up.
 func (s *Service) FollowUp(ctx context.Context, caller model.Caller, c *model.Complaint, m Session, kept bool,
 	words string) error {
 	const update = "UPDATE mediations SET kept = ?, follow_up = ?, followed_at = ? WHERE id = ? AND followed_at IS NULL"
@@ -131,8 +132,8 @@ func (s *Service) FollowUp(ctx context.Context, caller model.Caller, c *model.Co
 	})
 }
 
-// Agreement prints what was agreed to, to be signed (人民调解协议书); that it was
-// printed, with names, is logged.
+// Agreement writes the mediation agreement (人民调解协议书) to w for signing. The printing is recorded in the audit log,
+// because the document contains names.
 func (s *Service) Agreement(ctx context.Context, caller model.Caller, c *model.Complaint, m Session,
 	w io.Writer) error {
 	if m.Outcome != model.MediationAgreed {

@@ -17,7 +17,7 @@ import (
 	"gongdi/service/support/messages"
 )
 
-// mergeCase joins a case to another one, which goes on for both.
+// mergeCase merges the case into another one (并案), which is then handled for both.
 func (d *runningStep) mergeCase() error {
 	c := d.c
 	other, err := d.findMergeTarget()
@@ -44,7 +44,7 @@ func (d *runningStep) mergeCase() error {
 	return d.absorbInto(other)
 }
 
-// listFollowers returns who reported a case or joined it.
+// listFollowers returns the IDs of the residents who reported or joined a case.
 func listFollowers(tx *gorm.DB, c *model.Complaint) (residents []string, _ error) {
 	err := tx.Raw("SELECT resident_id FROM complaint_joins WHERE complaint_id = ?", c.ID).Scan(&residents).Error
 	if err != nil {
@@ -56,13 +56,15 @@ func listFollowers(tx *gorm.DB, c *model.Complaint) (residents []string, _ error
 	return residents, nil
 }
 
-// How the details of a merge's steps begin, in every release. Unmerging recognises the steps by them.
+// Prefixes of the Detail of a merge's steps. Unmerging recognises the steps by these prefixes, so they must be the same
+// in every release.
 const (
 	absorbedPrefix     = "并入了编号 "
 	mergedDangerPrefix = "随并入的诉求："
 )
 
-// absorbInto gives the remaining case the danger and the earlier deadline of the two, and tells who handles it.
+// absorbInto passes the merged case's danger, and its deadline if that is earlier, to the remaining case other, and
+// notifies that case's handlers.
 func (d *runningStep) absorbInto(other *model.Complaint) error {
 	due := other.DueAt
 	cal, err := calendar.Load(d.tx, quantity.DateOf(earlierOf(d.c.DueFrom, other.DueFrom)))
@@ -96,8 +98,9 @@ func (d *runningStep) absorbInto(other *model.Complaint) error {
 		Text: "诉求 " + other.Number + " " + step.Detail + "，请一并办理", PushText: "一件诉求并入了另一件"}, d.at)
 }
 
-// passOnTerm reports whether the other case's danger changed. The deadlines without danger are compared too,
-// since they hold again if it is lifted.
+// passOnTerm passes the danger and any earlier deadline of the merged case c to the remaining case other, and reports
+// whether other's danger changed. It also compares the deadlines without danger, since they apply again if the danger
+// is cleared.
 func passOnTerm(c model.Complaint, other *model.Complaint, at time.Time, cal term.Calendar) (marked bool) {
 	calm, calmOther := c, *other
 	for _, one := range []*model.Complaint{&calm, &calmOther} {
@@ -125,8 +128,8 @@ func passOnTerm(c model.Complaint, other *model.Complaint, at time.Time, cal ter
 	return marked
 }
 
-// moveMergedDeadline recomputes a provisional deadline that a case took over in a merge.
-// One that was extended since the merge stays.
+// moveMergedDeadline recomputes a provisional deadline that a case inherited in a merge. A deadline that was extended
+// since the merge is unchanged.
 func moveMergedDeadline(tx *gorm.DB, c *model.Complaint, cal term.Calendar) error {
 	if c.MergedDueAt == nil {
 		return nil
@@ -171,9 +174,10 @@ func (d *runningStep) findMergeTarget() (*model.Complaint, error) {
 	return &other, nil
 }
 
-// joinCase notes that a resident has met the same; once is enough.
+// joinCase records that a resident has the same problem as a case. It adds each resident only once, and never the
+// case's reporter.
 func (s *Service) joinCase(tx *gorm.DB, c *model.Complaint, residentID string, origin model.JoinOrigin) error {
-	if origin == model.JoinedByTap { // it outlasts a merge that brought the same resident
+	if origin == model.JoinedByTap { // The resident's own join must survive the undoing of a merge that also added them.
 		err := tx.Exec("UPDATE complaint_joins SET origin = ? WHERE complaint_id = ? AND resident_id = ?",
 			origin, c.ID, residentID).Error
 		if err != nil {

@@ -16,13 +16,14 @@ import (
 	"gongdi/service/support/messages"
 )
 
-// A merged case remains its reporter's: it stores their messages and their rating. The office works on its host,
-// the case into which it was merged. A host can be merged in turn.
+// A merged case still belongs to its reporter: it stores the reporter's messages and rating. The office works on its
+// host, the case into which it was merged. A host can be merged in turn.
 
-// mergeChain is a case followed by its hosts.
+// mergeChain is a case followed by the case it was merged into (并案), and so on to the end of the chain.
 type mergeChain []*model.Complaint
 
-// loadChain follows the merges of a case; load either reads or locks.
+// loadChain returns c followed by each case it was successively merged into. load fetches a case, with or without a row
+// lock.
 func loadChain(db *gorm.DB, c *model.Complaint,
 	load func(*gorm.DB, string) (*model.Complaint, error)) (mergeChain, error) {
 	chain := mergeChain{c}
@@ -36,10 +37,10 @@ func loadChain(db *gorm.DB, c *model.Complaint,
 	return chain, nil
 }
 
-// handled returns the case on which the office works.
+// handled returns the last case of the merge chain, which is the one that the office works on.
 func (chain mergeChain) handled() *model.Complaint { return chain[len(chain)-1] }
 
-// listAllMerged returns the cases that are merged into one, also through others.
+// listAllMerged returns the cases that were merged into a case, directly or through other cases.
 func listAllMerged(db *gorm.DB, id string) ([]model.Complaint, error) {
 	all, err := listMergedInto(db, id)
 	if err != nil {
@@ -55,7 +56,7 @@ func listAllMerged(db *gorm.DB, id string) ([]model.Complaint, error) {
 	return all, nil
 }
 
-// findOwnMerged returns the ids of a resident's merged cases, by the id of each of their hosts.
+// findOwnMerged returns the IDs of a resident's merged cases, keyed by the ID of each case they were merged into.
 func findOwnMerged(db *gorm.DB, residentID string) (map[string]string, error) {
 	var merged []model.Complaint
 	const query = "SELECT id, merged_into FROM complaints WHERE resident_id = ? AND merged_into <> '' ORDER BY filed_at"
@@ -75,7 +76,8 @@ func findOwnMerged(db *gorm.DB, residentID string) (map[string]string, error) {
 	return own, nil
 }
 
-// turnToOwnCase makes the step of a merged reporter who addresses a host a step of their own case.
+// turnToOwnCase redirects a resident's step to their own case, if they addressed it to a case into which their own was
+// merged.
 func (d *runningStep) turnToOwnCase(load func(*gorm.DB, string) (*model.Complaint, error)) error {
 	if d.joined == nil {
 		return nil
@@ -96,7 +98,8 @@ func (d *runningStep) isMergedReporter() bool {
 	return d.caller.Kind == model.ResidentSession && d.joined == nil && d.c.Status == complaint.Merged
 }
 
-// listMergedSteps returns what the reporter of a chain's first case may say of the answer to its last.
+// listMergedSteps returns the steps (rate, reopen) that the reporter of a merged case may take on the answer to the
+// case it was merged into.
 func listMergedSteps(db *gorm.DB, caller model.Caller, chain mergeChain, now time.Time) ([]complaint.Step, error) {
 	allowed := []complaint.Step{}
 	host := chain.handled()
@@ -104,7 +107,7 @@ func listMergedSteps(db *gorm.DB, caller model.Caller, chain mergeChain, now tim
 		return allowed, nil
 	}
 	joined, err := joinOf(db, host, caller, now)
-	if err != nil && !errors.Is(err, fault.ErrNotFound) { // who reported both cases rates the host
+	if err != nil && !errors.Is(err, fault.ErrNotFound) { // A resident who reported both cases rates the host directly.
 		return nil, err
 	}
 	if joined != nil && asksNeighbour(host.Status, joined) {
@@ -118,7 +121,8 @@ func listMergedSteps(db *gorm.DB, caller model.Caller, chain mergeChain, now tim
 	return allowed, nil
 }
 
-// checkMergedStep refuses a step that a merged reporter cannot take now, and reports whether they can reopen.
+// checkMergedStep rejects a step that the reporter of a merged case cannot take now, and reports whether they can
+// reopen the case.
 func (d *runningStep) checkMergedStep() (mayReopen bool, _ error) {
 	allowed, err := listMergedSteps(d.tx, d.caller, d.chain, d.at)
 	if err != nil {
@@ -130,7 +134,8 @@ func (d *runningStep) checkMergedStep() (mayReopen bool, _ error) {
 	return slices.Contains(allowed, complaint.Reopen), nil
 }
 
-// takeMergedStep stores a merged reporter's verdict. 没办好 reopens their case, also when it comes as a rating.
+// takeMergedStep stores the feedback of a merged case's reporter. "Not resolved" (没办好) reopens their own case if that
+// is allowed, even when it is sent as a rating.
 func (d *runningStep) takeMergedStep() error {
 	mayReopen, err := d.checkMergedStep()
 	if err != nil {
@@ -156,7 +161,8 @@ func (d *runningStep) takeMergedStep() error {
 	return d.saveStep()
 }
 
-// reopenMerged takes a case out of its merge, and reopens it with those who answered. The host stays as it is.
+// reopenMerged takes a case out of its merge and reopens it with the departments that answered the case it was merged
+// into. That case is not reopened.
 func (d *runningStep) reopenMerged() error {
 	c := d.c
 	host := d.chain.handled()
@@ -176,7 +182,7 @@ func (d *runningStep) reopenMerged() error {
 	}
 	c.AssignedAt = &d.at
 	setAnswered(c, *host.AnsweredAt)
-	if c.Danger != model.NoDanger && host.Danger == model.NoDanger { // the street lifted it
+	if c.Danger != model.NoDanger && host.Danger == model.NoDanger { // The street cleared the danger on the host.
 		clearDanger(c)
 	}
 	d.act.Step = complaint.Reopen
@@ -184,7 +190,8 @@ func (d *runningStep) reopenMerged() error {
 	return d.takeLeadStep(complaint.Reopened)
 }
 
-// copyAnswer puts the host's answer, as the reporter read it, into the history of their own case.
+// copyAnswer copies the answer of the case that this one was merged into, as the reporter saw it, into the history of
+// the reporter's own case.
 func (d *runningStep) copyAnswer() error {
 	steps, err := d.readHostSteps(d.tx, d.caller, d.chain)
 	if err != nil {

@@ -10,7 +10,7 @@ import (
 	"gongdi/model/rule/complaint"
 )
 
-// readMergedReports returns for staff the words, files and steps of the cases that are merged into one.
+// readMergedReports returns, for staff, the text, files and steps of every case that was merged into the given case.
 func (s *Service) readMergedReports(db *gorm.DB, caller model.Caller, id string) (reports []OpenedCase, _ error) {
 	merged, err := listAllMerged(db, id)
 	if err != nil {
@@ -26,7 +26,8 @@ func (s *Service) readMergedReports(db *gorm.DB, caller model.Caller, id string)
 	return reports, nil
 }
 
-// addProgress shows a merged reporter how their matter goes on, and what they may say of it.
+// addProgress adds to a merged case, for its reporter, the steps of the case it was merged into and the feedback steps
+// that the reporter may take.
 func (s *Service) addProgress(db *gorm.DB, caller model.Caller, o *OpenedCase, chain mergeChain) error {
 	steps, err := s.readHostSteps(db, caller, chain)
 	if err != nil {
@@ -38,7 +39,8 @@ func (s *Service) addProgress(db *gorm.DB, caller model.Caller, o *OpenedCase, c
 	return err
 }
 
-// readHostSteps returns what the office did with the handled case since a merge, as a neighbour may read it.
+// readHostSteps returns the office's steps, since the merge, on the last case of a merge chain. They are redacted as
+// for a neighbour.
 func (s *Service) readHostSteps(db *gorm.DB, caller model.Caller, chain mergeChain) (shown []OpenedStep, _ error) {
 	host := chain.handled()
 	if len(chain) == 1 || isPrivate(host) && host.ResidentID != caller.ID {
@@ -66,6 +68,6 @@ func (s *Service) readHostSteps(db *gorm.DB, caller model.Caller, chain mergeCha
 	return shown, nil
 }
 
-// progressSteps are those of a host that concern every reporter.
+// progressSteps are the steps of a case that are shown to the reporters of the cases merged into it.
 var progressSteps = []complaint.Step{complaint.Accept, complaint.Refuse, complaint.Assign, complaint.Take,
 	complaint.Extend, complaint.DecideExtension, complaint.Answer, model.StepLiftDanger, model.StepWithdrawAnswer}

@@ -14,9 +14,9 @@ import (
 	"gongdi/service/registry"
 )
 
-// visibleToNeighbour is the condition, on complaints c and complaint_joins j, under
-// which who joined a case sees it: no dispute, and they live there still, or
-// reported the same themselves. It takes the present instant.
+// visibleToNeighbour is the SQL condition, on complaints c and complaint_joins j, under which a resident who joined a
+// case may see it: the case is not a dispute, and the resident still lives in the estate or reported the same problem
+// in a merged case. Its parameter is the current time.
 const visibleToNeighbour = `c.category_code <> 'dispute' AND (EXISTS (SELECT 1 FROM ` + registry.ActiveBindings +
 	` b WHERE b.resident_id = j.resident_id AND b.estate_id = c.estate_id)
 OR EXISTS (SELECT 1 FROM complaints m WHERE m.resident_id = j.resident_id AND +m.status = 'merged'
@@ -25,8 +25,8 @@ AND (m.estate_id = c.estate_id OR j.origin = 'merge')))`
 const joinsOf = "SELECT j.* FROM complaint_joins j JOIN complaints c ON c.id = j.complaint_id WHERE c.id = ? AND " +
 	visibleToNeighbour
 
-// joinOf is a resident's part in a neighbour's case; without one the case is
-// not found.
+// joinOf returns the record of the caller having joined a neighbour's case. It returns fault.ErrNotFound if there is
+// none or the caller may no longer see the case.
 func joinOf(tx *gorm.DB, c *model.Complaint, caller model.Caller, now time.Time) (*model.ComplaintJoin, error) {
 	var rows []model.ComplaintJoin
 	if err := tx.Raw(joinsOf+" AND j.resident_id = ?", c.ID, now, caller.ID).Scan(&rows).Error; err != nil {
@@ -38,7 +38,7 @@ func joinOf(tx *gorm.DB, c *model.Complaint, caller model.Caller, now time.Time)
 	return &rows[0], nil
 }
 
-// neighboursOf are those who joined a case and may see it.
+// neighboursOf returns the IDs of the residents who joined a case and may still see it.
 func neighboursOf(tx *gorm.DB, c *model.Complaint, now time.Time) ([]string, error) {
 	var rows []model.ComplaintJoin
 	if err := tx.Raw(joinsOf+" ORDER BY j.resident_id", c.ID, now).Scan(&rows).Error; err != nil {
@@ -51,8 +51,8 @@ func neighboursOf(tx *gorm.DB, c *model.Complaint, now time.Time) ([]string, err
 	return residents, nil
 }
 
-// asksNeighbour reports whether a case waits for what a neighbour says of the
-// answer: from it on, until it is filed away.
+// asksNeighbour reports whether a case awaits the rating of a neighbour who joined it. That is so from the answer until
+// the case is archived, unless the neighbour has rated.
 func asksNeighbour(status complaint.State, j *model.ComplaintJoin) bool {
 	return j.RatedAt == nil && slices.Contains([]complaint.State{complaint.Answered, complaint.NotRated, complaint.Rated,
 		complaint.CalledBack}, status)
@@ -69,8 +69,8 @@ func (d *runningStep) mayRate() error {
 	return nil
 }
 
-// rateForOneself keeps what a neighbour says of the answer. It moves nothing:
-// the case is that of who reported it.
+// rateForOneself stores a neighbour's rating of the answer. It does not change the case's status, because the case
+// belongs to its reporter.
 func (d *runningStep) rateForOneself() error {
 	if err := d.mayRate(); err != nil {
 		return err
@@ -82,7 +82,7 @@ func (d *runningStep) rateForOneself() error {
 	return d.insertStep(d.tx, d.caller, d.c, step, d.act.Words)
 }
 
-// rateJoined stores the caller's verdict with their part in somebody else's case.
+// rateJoined stores the caller's rating in the record of their joining somebody else's case.
 func (d *runningStep) rateJoined(c *model.Complaint) error {
 	const rate = `UPDATE complaint_joins SET stars = ?, resolved = ?, rating_words = ?, rated_at = ?
 WHERE complaint_id = ? AND resident_id = ?`
@@ -93,16 +93,16 @@ WHERE complaint_id = ? AND resident_id = ?`
 	return nil
 }
 
-// stepsForNeighbours are the steps whose words neighbours read too.
+// stepsForNeighbours are the case steps whose text is also shown to neighbours who joined the case.
 var stepsForNeighbours = []complaint.Step{complaint.Accept, complaint.Refuse, complaint.Extend,
 	complaint.DecideExtension,
 	complaint.Answer, complaint.Merge}
 
-// privateSteps are those of which neighbours do not even learn.
+// privateSteps are the case steps that are hidden entirely from neighbours who joined the case.
 var privateSteps = []complaint.Step{complaint.Rate, model.StepMessage, model.StepSplit}
 
-// forNeighbour leaves of a step what a neighbour may read of it; who reported
-// the case, named by the office in its answer, is 反映人.
+// forNeighbour redacts a step for a neighbour who joined the case. whose is the reporter's name, which is replaced with
+// 反映人 in the step's text.
 func forNeighbour(step *OpenedStep, whose string) {
 	if !slices.Contains(stepsForNeighbours, step.Step) {
 		step.Said, step.Files = "", []string{}
@@ -114,9 +114,8 @@ func forNeighbour(step *OpenedStep, whose string) {
 	}
 }
 
-// openForNeighbour leaves of a case the block, the kind, the steps and the
-// answer, and what the neighbour said of it. Nothing tells who reported it, or
-// is their words, pictures or voice.
+// openForNeighbour redacts a case for a neighbour who joined it. The building, the category, the steps, the answer and
+// the neighbour's own rating remain. The reporter's identity, text, pictures and voice note are removed.
 func (s *Service) openForNeighbour(o *OpenedCase, j *model.ComplaintJoin) (err error) {
 	o.Steps = slices.DeleteFunc(o.Steps, func(step OpenedStep) bool { return slices.Contains(privateSteps, step.Step) })
 	for i := range o.Steps {
@@ -136,8 +135,8 @@ func (s *Service) openForNeighbour(o *OpenedCase, j *model.ComplaintJoin) (err e
 	return err
 }
 
-// ownRating puts a neighbour's rating in the place of who reported the case,
-// and nothing in the place of that person.
+// ownRating replaces the reporter's rating in c with that of a neighbour who joined the case, and clears the fields
+// about the reporter.
 func ownRating(c *model.Complaint, j *model.ComplaintJoin) {
 	c.ResidentID, c.CategoryBy = "", ""
 	c.LastMessageBy = ""

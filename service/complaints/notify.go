@@ -12,7 +12,7 @@ import (
 	"gongdi/service/support/messages"
 )
 
-// StatusWords are the states in the office's words.
+// StatusWords maps each case status to its Chinese label for staff.
 var StatusWords = map[complaint.State]string{
 	complaint.Submitted: "已提交", complaint.Accepted: "已受理", complaint.Refused: "不予受理", complaint.Assigned: "已派单",
 	complaint.Returned: "已退单",
@@ -22,7 +22,7 @@ var StatusWords = map[complaint.State]string{
 	complaint.Reopened: "重办", complaint.Merged: "已并案",
 }
 
-// StepWords are the steps in the office's words.
+// StepWords maps each kind of case step to its Chinese label for staff.
 var StepWords = map[complaint.Step]string{
 	complaint.Accept: "受理", complaint.Refuse: "不予受理", complaint.Assign: "派单", complaint.Take: "签收", complaint.Return: "退单",
 	complaint.Contact: "联系诉求人", complaint.Extend: "申请延期", complaint.DecideExtension: "审批延期", complaint.Answer: "答复",
@@ -38,8 +38,8 @@ var StepWords = map[complaint.Step]string{
 	model.StepUnreached: "联系不上本人",
 }
 
-// hiddenSteps are the steps that a resident does not read of; of stepsWithoutText
-// they read that it was taken, and not what was said.
+// hiddenSteps are the case steps that are hidden from residents. For stepsWithoutText, residents see that the step was
+// taken, but not its text.
 var (
 	hiddenSteps = []complaint.Step{complaint.Return, complaint.CallBack, model.StepNote, model.StepCoTake,
 		model.StepCoAnswer, model.StepProposeAnswer, model.StepRuleOutDanger, model.StepSummarize, model.StepTell,
@@ -47,9 +47,8 @@ var (
 	stepsWithoutText = []complaint.Step{complaint.Assign, complaint.Take, model.StepMarkDanger}
 )
 
-// notifyResident tells whoever reported a case, and the neighbours who met the
-// same, what they have to know: that it is refused, takes longer, is answered or
-// goes on with another. Every other step stands in the case itself.
+// notifyResident notifies the reporter of a case, and the neighbours who joined it, of important steps such as a
+// refusal, an extension, an answer or a merge. Other steps appear only in the case's history.
 func (d *runningStep) notifyResident() error {
 	c := d.c
 	headline, rest := "", "\n编号"+c.Number+"。"+d.step.Detail
@@ -106,8 +105,8 @@ func (d *runningStep) notifyResident() error {
 	return messages.Send(d.tx, neighbours, notification, d.at)
 }
 
-// askMergedReporters sends a reporter's request for a rating to those neighbours whose own case was merged,
-// and returns the others.
+// askMergedReporters sends the request for a rating to those neighbours whose own case was merged into this one, and
+// returns the remaining neighbours.
 func (d *runningStep) askMergedReporters(request messages.Notification, neighbours []string) ([]string, error) {
 	merged, err := listAllMerged(d.tx, d.c.ID)
 	if err != nil {
@@ -127,20 +126,20 @@ func (d *runningStep) askMergedReporters(request messages.Notification, neighbou
 	return neighbours, nil
 }
 
-// desks says which part of the office a notification is for.
+// desks is a bit set of the staff groups that receive a notification about a case.
 type desks int
 
 const (
-	leadDesk      desks = 1 << iota // the lead's accounts
-	helperDesk                      // those of who helps
-	streetDesk                      // the street's
-	communityDesk                   // those of the community in which the case lies
+	leadDesk      desks = 1 << iota // accounts of the lead department (主办)
+	helperDesk                      // accounts of the co-handling departments (协办)
+	streetDesk                      // accounts of the street office
+	communityDesk                   // accounts of the case's community
 )
 
 const allDesks = leadDesk | helperDesk | streetDesk | communityDesk
 
-// officeNotifications is what the office is told at once of a step that it has to act
-// on; the rest stands in its work lists.
+// officeNotifications defines the notification, and its recipients, for each case step that staff must act on. Other
+// steps appear only in the work lists.
 var officeNotifications = map[complaint.Step]struct {
 	kind, words string
 	to          desks
@@ -160,8 +159,7 @@ var officeNotifications = map[complaint.Step]struct {
 	model.StepSplit:           {"case_split", "已拆分", leadDesk | helperDesk},
 }
 
-// notifyDesks lets the accounts of the office know that a step leaves something
-// for them to do.
+// notifyDesks notifies the staff accounts that have to act on the running step.
 func (d *runningStep) notifyDesks() error {
 	return d.notifyOffice(d.tx, d.c, d.act.Step, d.step.Detail, d.at)
 }
@@ -183,7 +181,7 @@ func (s *Service) notifyOffice(tx *gorm.DB, c *model.Complaint, step complaint.S
 const helpersOf = `SELECT department_code FROM complaint_handlers WHERE complaint_id = ? AND lead_part = ?
 ORDER BY department_code`
 
-// notifyOf tells some desks of a case.
+// notifyOf sends a notification about a case to the staff groups selected by to.
 func (s *Service) notifyOf(tx *gorm.DB, c *model.Complaint, to desks, notification messages.Notification,
 	at time.Time) error {
 	var codes []string
@@ -205,9 +203,8 @@ func (s *Service) notifyOf(tx *gorm.DB, c *model.Complaint, to desks, notificati
 	return messages.NotifyDesks(tx, codes, c.AreaCode, notification, at)
 }
 
-// alertTexts is what an alert says, and to whom: to the department the day
-// before, to it and its contact when the deadline has passed, then to the
-// street, then to both, for the joint meeting.
+// alertTexts defines the text and recipients of each deadline alert (催办). Alerts escalate: to the lead department the
+// day before, to it and its liaison once overdue, then to the street, then to both for the joint meeting.
 var alertTexts = map[model.AlertKind]struct {
 	text, pushText string
 	to             desks
@@ -218,7 +215,7 @@ var alertTexts = map[model.AlertKind]struct {
 	model.AlertJoint:   {"逾期未办结，已列入联席会议清单", "一件诉求列入联席会议", leadDesk | streetDesk},
 }
 
-// sendAlert tells who is to hear of an alert, in the transaction that raised it.
+// sendAlert notifies the recipients of a deadline alert (催办), in the transaction that raised the alert.
 func (s *Service) sendAlert(tx *gorm.DB, c *model.Complaint, kind model.AlertKind, at time.Time) error {
 	alert := alertTexts[kind]
 	text := fmt.Sprintf("诉求 %s（%s，%s到期）%s", c.Number, c.DepartmentName, messages.FormatInstant(c.DueAt), alert.text)
@@ -234,7 +231,8 @@ func (s *Service) sendAlert(tx *gorm.DB, c *model.Complaint, kind model.AlertKin
 		messages.Notification{Kind: "case_" + string(kind), Text: text, PushText: alert.pushText}, at)
 }
 
-// notifyOfDanger tells the street, the community and whose duty it is of a danger. For a merged case its host does.
+// notifyOfDanger notifies the street, the community and the responsible departments of a danger (险情). It skips a merged
+// case, because the case it was merged into sends the notification.
 func (s *Service) notifyOfDanger(tx *gorm.DB, c *model.Complaint, at time.Time) error {
 	if c.Danger == model.NoDanger || c.Status == complaint.Merged {
 		return nil

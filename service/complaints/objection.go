@@ -19,8 +19,8 @@ import (
 
 var errObjectedBefore = fault.New(fault.Conflict, "objected_before", "您已经提过意见，可以在“我反映的”里看答复、补充")
 
-// FileRecordObjection files an owner's objection to the outside record of a filing. An owner objects once, and can
-// then add to the case or reopen it.
+// FileRecordObjection files, as a case, an owner's objection to the offline record (线下登记) f.OutsideRecordID. An owner
+// can object only once, and can then add to that case or reopen it.
 func (s *Service) FileRecordObjection(ctx context.Context, caller model.Caller, f Filing) (Filed, error) {
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (Filed, error) {
 		if err := outside.Hold(s.DB, tx, f.OutsideRecordID); err != nil {
@@ -42,7 +42,8 @@ func (s *Service) FileRecordObjection(ctx context.Context, caller model.Caller, 
 	})
 }
 
-// fileObjection files a dispute that has the owner's name and home, so that the office can talk to her.
+// fileObjection files an owner's objection as a dispute case that carries the owner's name and home, so that the office
+// can contact the owner.
 func (s *Service) fileObjection(ctx context.Context, tx *gorm.DB, caller model.Caller, home *registry.BoundHome,
 	f Filing) (_ Filed, err error) {
 	if f.Name, err = s.Vault.Reveal(registry.BoundNameField, home.Name); err != nil {
@@ -56,8 +57,9 @@ func (s *Service) fileObjection(ctx context.Context, tx *gorm.DB, caller model.C
 
 var errOwnAnswer = fault.New(fault.Conflict, "second_person_needed", "您的答复已记下，须由另一名工作人员答复后才发给居民")
 
-// answerObjection answers an objection to an outside record. A street account that did not make the record does so
-// alone. Anybody else's answer is only noted, until a second person answers too; one of the two is from the street.
+// answerObjection answers an objection to an offline record (线下登记). A street account that did not make the record can
+// answer alone. Anybody else's answer is stored as a draft until a second person also answers; one of the two must be
+// from the street.
 func (d *runningStep) answerObjection() error {
 	if !isFreeToAnswer(d.caller, d.c) {
 		return d.refuseState()
@@ -107,7 +109,7 @@ func (d *runningStep) isIndependent() (bool, error) {
 	return d.caller.Role == model.RoleStreet, nil
 }
 
-// findProposedAnswer returns the answer that waits for a second person; nil for none.
+// findProposedAnswer returns the draft answer (拟答复) that awaits a second staff member, or nil.
 func findProposedAnswer(history []model.ComplaintStep) *model.ComplaintStep {
 	for _, step := range slices.Backward(history) {
 		if step.Step == complaint.Answer {
@@ -120,7 +122,7 @@ func findProposedAnswer(history []model.ComplaintStep) *model.ComplaintStep {
 	return nil
 }
 
-// isPrivate reports whether neighbours must not learn of a case. An objection stays private under any category.
+// isPrivate reports whether a case must be hidden from neighbours: a dispute, or an owner's objection in any category.
 func isPrivate(c *model.Complaint) bool {
 	return c.CategoryCode == model.DisputeCategory || c.LiftPlanID != "" || c.OutsideRecordID != "" || c.SurveyID != ""
 }

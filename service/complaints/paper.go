@@ -22,7 +22,7 @@ var (
 
 const notAHandler = "这件诉求没有派给该部门"
 
-// PaperHandler is an assigned department that has no account, and so works from a printed handover.
+// PaperHandler is an assigned department that has no account, and so works from a printed assignment form (交办单).
 type PaperHandler struct {
 	Code     string `json:"code"`
 	Name     string `json:"name"`
@@ -30,7 +30,7 @@ type PaperHandler struct {
 	Answered bool   `json:"answered"`
 }
 
-// readParts returns the departments' parts in a case, the lead's first.
+// readParts returns the handler rows of a case, one per department, with the lead department first.
 func readParts(db *gorm.DB, id string) (parts []model.ComplaintHandler, _ error) {
 	const query = "SELECT * FROM complaint_handlers WHERE complaint_id = ? ORDER BY lead_part DESC, department_code"
 	if err := db.Raw(query, id).Scan(&parts).Error; err != nil {
@@ -65,10 +65,12 @@ func listPaperHandlers(db *gorm.DB, c *model.Complaint) (handlers []PaperHandler
 	return handlers, nil
 }
 
-// leadsSteps are those that the street types for a lead without an account. It contacts the resident in its own name.
+// leadsSteps are the steps that the street enters on behalf of a lead department without an account. Contacting the
+// resident is not among them: the street does that in its own name.
 var leadsSteps = []complaint.Step{complaint.Take, complaint.Return, complaint.Extend, complaint.Answer}
 
-// findAuthor attributes the running step to the lead, if the street types it for want of an account.
+// findAuthor attributes the running step to the lead department if the street enters it because that department has no
+// account.
 func (d *runningStep) findAuthor() error {
 	if d.caller.Role != model.RoleStreet || d.act.InOwnName || !slices.Contains(leadsSteps, d.act.Step) {
 		return nil
@@ -80,8 +82,8 @@ func (d *runningStep) findAuthor() error {
 	return err
 }
 
-// RecordReply stores the reply of a department without an account as its own; that is the lead unless one is named.
-// The reply counts from now, when the resident gets it.
+// RecordReply stores, in a department's name, the reply of a department that has no account. An empty department means
+// the lead. The reply is dated now, when the resident receives it.
 func (s *Service) RecordReply(ctx context.Context, caller model.Caller, id, department, text string,
 	fileIDs []string) (*model.Complaint, error) {
 	return s.changeCase(ctx, caller, id, func(d *runningStep) error {

@@ -19,7 +19,7 @@ const estateByID = "SELECT * FROM estates WHERE id = ?"
 
 var errNoEstate = fault.InvalidField("body.estate_id", "没有这个小区")
 
-// ListStreets returns the county's streets. The first one gets the cases that have no place.
+// ListStreets returns the county's streets. The first one receives the cases that have no location.
 func (s *Service) ListStreets(ctx context.Context) ([]model.Area, error) {
 	division, err := county.ReadDivision(s.DB.Read(ctx))
 	return division.Streets, err
@@ -34,7 +34,7 @@ func findStreet(division county.Division, code string) (model.Area, error) {
 	return division.Streets[i], nil
 }
 
-// locateCase gives a case its area and its estate, if it has one.
+// locateCase sets a case's area, and its estate if it has one. It returns that estate, or nil.
 func (s *Service) locateCase(tx *gorm.DB, caller model.Caller, c *model.Complaint,
 	estateID, street string) (estate *model.Estate, err error) {
 	c.AreaCode, estate, err = findPlace(tx, caller, estateID, street)
@@ -44,7 +44,8 @@ func (s *Service) locateCase(tx *gorm.DB, caller model.Caller, c *model.Complain
 	return estate, err
 }
 
-// warnOfUnstaffedStreet tells the administrators of a resident's case that nobody can accept.
+// warnOfUnstaffedStreet notifies the administrators when a resident files a case in a street that has no account to
+// accept it.
 func (s *Service) warnOfUnstaffedStreet(tx *gorm.DB, c *model.Complaint, division county.Division) error {
 	if c.ResidentID == "" || access.IsPractice(c.AreaCode) {
 		return nil
@@ -54,12 +55,13 @@ func (s *Service) warnOfUnstaffedStreet(tx *gorm.DB, c *model.Complaint, divisio
 	}
 	street, _ := division.FindStreet(c.AreaCode)
 	return messages.NotifyAdministrators(tx, messages.Notification{Kind: "case_unstaffed",
-		AboutType: "former_complaint", AboutID: c.ID, PushText: "一件诉求无人受理", // they cannot open it
+		AboutType: "former_complaint", AboutID: c.ID, PushText: "一件诉求无人受理", // Administrators cannot open the case.
 		Text: street.Name + "没有街道账号，诉求 " + c.Number + "（办结期限" + formatDeadline(c) + "）无人受理，请立即开通账号",
 	}, s.Now())
 }
 
-// findPlace returns where a report belongs. Staff file inside their own area. The estate may be nil.
+// findPlace returns the area and the estate to which a new case belongs. Staff can file only inside their own area. The
+// estate may be nil.
 func findPlace(db *gorm.DB, caller model.Caller, estateID, street string) (area string, _ *model.Estate, _ error) {
 	isStaff := caller.Kind == model.StaffSession
 	if estateID == "" {
@@ -79,9 +81,9 @@ func findPlace(db *gorm.DB, caller model.Caller, estateID, street string) (area 
 	return e.AreaCode, &e, nil
 }
 
-// findResidentPlace places a report that names no estate: in the chosen street, else in the only estate or street
-// of the resident's homes, else in the first street. None is refused, because the word list can miss a danger.
-// WeChat's reviewers stay in the practice estate.
+// findResidentPlace returns the area for a resident's report that names no estate: the chosen street, else the only
+// estate or street of the resident's homes, else the first street. No report is rejected for lack of a place, because
+// keyword matching can miss a danger. WeChat's reviewers stay in the practice estate (体验小区).
 func findResidentPlace(db *gorm.DB, residentID, chosen string) (area string, _ *model.Estate, _ error) {
 	estates, err := county.ListResidentEstates(db, residentID)
 	if err != nil {

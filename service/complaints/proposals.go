@@ -10,7 +10,7 @@ import (
 	"gongdi/model/rule/complaint"
 )
 
-// ProposalFigures say how often clerks changed the category that the text suggested.
+// ProposalFigures counts how often clerks changed the category that was proposed automatically from a case's text.
 type ProposalFigures struct {
 	Proposed int64            `json:"proposed" doc:"accepted cases with a proposed category, without merged ones"`
 	Close    int64            `json:"close" doc:"of them, with two proposals"`
@@ -18,7 +18,7 @@ type ProposalFigures struct {
 	Changes  []ProposalChange `json:"changes" doc:"the most frequent first"`
 }
 
-// ProposalChange counts the cases that went from one first proposal to one category.
+// ProposalChange counts the cases that were moved from one automatically proposed category to one other category.
 type ProposalChange struct {
 	From      string `json:"from"`
 	FromLabel string `json:"from_label"`
@@ -32,7 +32,8 @@ SUM(c.close_category <> '') AS close_cases,
 SUM(c.category_code <> c.proposed_category AND c.category_code <> c.close_category) AS changed_cases
 %s GROUP BY 1, 2`
 
-// CountProposals compares the proposed and the present category of the cases that a filter keeps.
+// CountProposals compares the automatically proposed category with the current one, for the cases that match the
+// filter.
 func (s *Service) CountProposals(ctx context.Context, caller model.Caller, f Filter) (out ProposalFigures, _ error) {
 	db, q := s.DB.Read(ctx), s.newQuery(caller, f, "complaints_proposed")
 	q.where("c.proposed_category <> '' AND c.status NOT IN ?",

@@ -13,10 +13,10 @@ import (
 	"gongdi/model/rule/complaint"
 )
 
-// DangerAnswer is what a reporter says of a danger after it was sent.
+// DangerAnswer is a reporter's answer to the follow-up question about a reported danger (险情).
 type DangerAnswer string
 
-// Only DangerPast can lower a danger; the other answers are about the present.
+// The answers to a DangerQuestion. Only DangerPast can downgrade a danger; the others describe the present situation.
 const (
 	DangerPresent DangerAnswer = "yes"
 	DangerUnsure  DangerAnswer = "unsure"
@@ -24,7 +24,7 @@ const (
 	DangerPast    DangerAnswer = "past"
 )
 
-// DangerQuestion asks a reporter about the thing that they reported.
+// DangerQuestion is the follow-up question that asks a reporter whether the reported danger (险情) still exists.
 type DangerQuestion struct {
 	Text    string
 	Hint    string
@@ -57,7 +57,8 @@ func newDangerQuestion(kind model.Danger, offersPast bool) *DangerQuestion {
 	return &DangerQuestion{Text: words.text, Hint: words.hint, Answers: answers}
 }
 
-// findDangerQuestion returns the question that a case's reporter has yet to answer, or nil.
+// findDangerQuestion returns the follow-up question about a danger that the case's reporter has not yet answered, or
+// nil.
 func findDangerQuestion(c *model.Complaint) *DangerQuestion {
 	if !c.DangerAsked || c.Danger == model.NoDanger {
 		return nil
@@ -65,8 +66,8 @@ func findDangerQuestion(c *model.Complaint) *DangerQuestion {
 	return newDangerQuestion(c.Danger, c.DangerLowerable)
 }
 
-// mayBePast reports whether a resident can take back the danger of a text: they did not mark it themselves,
-// and no word of it speaks of gas, fire or an injury.
+// mayBePast reports whether a resident may downgrade a danger detected in their text by saying that it is over. That
+// requires that they did not select the danger themselves, and that the text mentions no gas, fire or injury.
 func mayBePast(tapped model.Danger, text string, written time.Time) bool {
 	isGrave := func(kind string) bool {
 		return slices.Contains([]model.Danger{model.GasDanger, model.FireDanger, model.InjuryDanger}, model.Danger(kind))
@@ -74,14 +75,16 @@ func mayBePast(tapped model.Danger, text string, written time.Time) bool {
 	return tapped == model.NoDanger && !slices.ContainsFunc(complaint.FindDangers(text, quantity.DateOf(written)), isGrave)
 }
 
-// isUntouched reports whether the office has neither accepted a case, nor moved it, nor merged another into it.
+// isUntouched reports whether a case's history shows that it never left the status Submitted, and that no other case
+// was merged into it.
 func isUntouched(history []model.ComplaintStep) bool {
 	return !slices.ContainsFunc(history, func(step model.ComplaintStep) bool {
 		return step.Status != complaint.Submitted || step.Step == model.StepAbsorbed
 	})
 }
 
-// wordAnswer puts the question and its answer before the text of a message.
+// wordAnswer returns the text of a message, preceded by the follow-up question about the danger and the resident's
+// answer.
 func wordAnswer(c *model.Complaint, m Message) (string, error) {
 	kind := cmp.Or(c.Danger, c.SuspectedDanger)
 	if kind == model.NoDanger {
@@ -98,7 +101,8 @@ func wordAnswer(c *model.Complaint, m Message) (string, error) {
 	return "", fault.UnknownCode("body.danger_answer", "没有这个回答", offered)
 }
 
-// applyDangerAnswer settles the question. A yes confirms the danger, and raises a suspected one again.
+// applyDangerAnswer applies the reporter's answer to the follow-up question about a danger. A yes confirms the danger,
+// or raises a suspected one again; DangerPast downgrades it if that is allowed.
 func (d *runningStep) applyDangerAnswer(answer DangerAnswer) error {
 	c := d.c
 	c.DangerAsked = false
@@ -113,7 +117,7 @@ func (d *runningStep) applyDangerAnswer(answer DangerAnswer) error {
 	return d.updateCase(d.tx, c)
 }
 
-// lowerDanger makes a danger a suspected one (疑似险情), and tells those who were alarmed.
+// lowerDanger downgrades a case's danger to a suspected danger (疑似险情), and notifies the staff who were alerted to it.
 func (d *runningStep) lowerDanger() error {
 	c := d.c
 	alarmed := *c
@@ -135,7 +139,8 @@ func (d *runningStep) lowerDanger() error {
 	return d.notifyOffice(d.tx, &alarmed, model.StepLiftDanger, step.Detail, d.at)
 }
 
-// proposeWithoutDanger classifies a case again, unless somebody chose its category.
+// proposeWithoutDanger proposes a case's category again while ignoring dangers, unless somebody chose the category by
+// hand.
 func (d *runningStep) proposeWithoutDanger() error {
 	c := d.c
 	if c.ProposedCategory == "" {
@@ -153,7 +158,8 @@ func (d *runningStep) proposeWithoutDanger() error {
 	return d.r.followCategory(c, estate)
 }
 
-// findDangerToCall returns the danger whose emergency numbers a case shows. One that its reporter lowered keeps them.
+// findDangerToCall returns the kind of danger whose emergency numbers a case shows. The numbers are still shown after
+// the reporter downgraded the danger.
 func findDangerToCall(o *OpenedCase) model.Danger {
 	wasLowered := slices.ContainsFunc(o.Steps, func(step OpenedStep) bool {
 		return step.Step == model.StepLiftDanger && step.ActorKind == string(model.ResidentSession)

@@ -10,7 +10,8 @@ import (
 // satisfiedStars is the lowest rating that counts as satisfied.
 const satisfiedStars = 4
 
-// setRating stores the step's verdict in place of any earlier one. It counts for the department that answered.
+// setRating stores the step's rating on the case, replacing any earlier one. The rating counts for the given
+// department, which answered the case.
 func (d *runningStep) setRating(department string) {
 	c := d.c
 	c.Stars = d.act.Stars
@@ -20,7 +21,8 @@ func (d *runningStep) setRating(department string) {
 	c.RatedDepartment = department
 }
 
-// awaitRatings lets everybody rate the next answer. Until they do, their last rating counts.
+// awaitRatings lets the reporter and the neighbours who joined rate the case's next answer. Until they do, their last
+// rating counts.
 func (d *runningStep) awaitRatings() error {
 	c := d.c
 	if c.HasRating() {
@@ -34,7 +36,7 @@ func (d *runningStep) awaitRatings() error {
 	return nil
 }
 
-// ratingOf says what a resident thinks of an answer; stars are given or not.
+// ratingOf formats a resident's rating as Chinese text: resolved or not, and the stars if any were given.
 func ratingOf(stars int, resolved bool) string {
 	words := map[bool]string{true: "已解决", false: "未解决"}[resolved]
 	if stars == 0 {

@@ -15,8 +15,8 @@ import (
 	"gongdi/model/rule/complaint"
 )
 
-// FindForStaff is a case as a member of staff may see it: in their area, and for a
-// department only when it has a part in it.
+// FindForStaff returns a case if the caller may see it. The case must be in the caller's area, and a department must be
+// one of its handlers.
 func (s *Service) FindForStaff(ctx context.Context, caller model.Caller, id string) (*model.Complaint, error) {
 	db := s.DB.Read(ctx)
 	c, err := readCase(db, id)
@@ -27,17 +27,17 @@ func (s *Service) FindForStaff(ctx context.Context, caller model.Caller, id stri
 	return c, d.checkOwnCase()
 }
 
-// FindOwn is a resident's own case, or a neighbour's that they joined.
+// FindOwn returns a case that the resident filed, or a neighbour's case that the resident joined.
 func (s *Service) FindOwn(ctx context.Context, caller model.Caller, id string) (*model.Complaint, error) {
 	return s.FindForStaff(ctx, caller, id)
 }
 
-// OpenedCase is a case with all that its reader may see of it.
+// OpenedCase is the detail view of a case: decrypted, and limited to what its reader may see.
 type OpenedCase struct {
 	model.Complaint
 	Said, Where  string
-	Contact      string // name, masked for who is not to see it whole
-	Phone        string // masked
+	Contact      string // the reporter's name, masked for readers who may not see it in full
+	Phone        string // the reporter's phone number, masked
 	RatingSaid   string
 	Estate       string
 	CategoryName string
@@ -46,47 +46,50 @@ type OpenedCase struct {
 	Handlers     []OpenedHandler
 	Numbers      []model.EmergencyNumber
 	Joined       int64
-	Joins        bool // it is a neighbour's, whom the reader joined
+	Joins        bool // this is a neighbour's case that the reader joined
 	Allowed      []complaint.Step
 
 	Street         string
-	Actions        []string // what the reader may do beside the steps of the table
+	Actions        []string // actions open to the reader, besides the status transitions in Allowed
 	Related        []RelatedCase
 	WithoutAccount []PaperHandler
 
-	Question   *DangerQuestion   // for the reporter
-	Host       *model.Complaint  // of a merged case: the one on which the office works
-	OwnCaseID  string            // of a neighbour's case: the reader's own that is merged into it
-	Merged     []OpenedCase      // for staff: the reports that are merged into it
-	Community  *model.Department // for the street: the community to which it can be given
-	StreetOnly string            // for a community: why it may not answer directly
+	Question   *DangerQuestion   // for the reporter: the pending follow-up question about a danger
+	Host       *model.Complaint  // for a merged case: the case that the office works on instead
+	OwnCaseID  string            // for a neighbour's case: ID of the reader's own case that was merged into it
+	Merged     []OpenedCase      // for staff: the cases that were merged into this one
+	Community  *model.Department // for the street: the community to which the case can be assigned
+	StreetOnly string            // for a community: the reason why it may not answer the case directly
 
-	Telephone *OfficeTelephone // for a resident: whom to call while the case is overdue
+	Telephone *OfficeTelephone // for a resident: the office number to call while the case is overdue
 
 	Wordless    bool   // the report has only a recording or photos
-	SummarySaid string // a clerk's line for such a report
-	Gist        string // of such a report, as in a list
+	SummarySaid string // a clerk's one-line summary of a report without text
+	Gist        string // the list excerpt of a report without text
 
-	Untold         []UntoldReporter // for the street and the community, as are the next two
+	// Untold lists the reporters who must still be told the outcome. Like Contractors and ContractorText, it is set only
+	// for the street and the community.
+	Untold         []UntoldReporter
 	Contractors    []Contractor
 	ContractorText string
 }
 
-// AwaitsCheck reports whether a clerk has to say if the case is a danger; for a merged case, on its host's page.
+// AwaitsCheck reports whether a clerk must still listen to or look at a report without text, to decide if it is a
+// danger (险情). For a merged case, this is done on the page of the case it was merged into.
 func (o *OpenedCase) AwaitsCheck() bool {
 	return o.Unchecked.Count > 0 && cmp.Or(o.Host, &o.Complaint).AwaitsCheck()
 }
 
-// OpenedStep is a step, readable.
+// OpenedStep is a step in a case's history, with its text decrypted.
 type OpenedStep struct {
 	model.ComplaintStep
 	Said    string
 	Files   []string
-	Voice   string // the recording among the files
-	TypedBy string // the member of staff, for staff only
+	Voice   string // ID of the voice note among Files
+	TypedBy string // ID of the staff member who entered the step on a department's behalf; shown to staff only
 }
 
-// addFiles picks the step's own from the files of several steps.
+// addFiles adds to the step those files in all that are attached to it.
 func (step *OpenedStep) addFiles(all []model.File) {
 	for _, f := range all {
 		if f.AboutID != step.ID {
@@ -99,14 +102,14 @@ func (step *OpenedStep) addFiles(all []model.File) {
 	}
 }
 
-// OpenedHandler is a department's part, by name.
+// OpenedHandler is a department's handler row in a case, with the department's name.
 type OpenedHandler struct {
 	model.ComplaintHandler
 	Name string
 }
 
-// ReadCase shows a case to its reader: to its resident the public part, to a
-// neighbour who joined it less, to a department what it needs, masked.
+// ReadCase returns the detail view of a case for the caller. The reporter sees the public steps, a neighbour who joined
+// sees less, and a department sees the case with personal data masked.
 func (s *Service) ReadCase(ctx context.Context, caller model.Caller, c *model.Complaint) (OpenedCase, error) {
 	db := s.DB.Read(ctx)
 	o, err := s.readReport(db, caller, c)
@@ -153,7 +156,7 @@ func (s *Service) ReadCase(ctx context.Context, caller model.Caller, c *model.Co
 	return o, err
 }
 
-// restrictToNeighbour leaves of a case what the neighbour who joined it may see.
+// restrictToNeighbour reduces an opened case to what a neighbour who joined it may see.
 func (s *Service) restrictToNeighbour(db *gorm.DB, caller model.Caller, o *OpenedCase) error {
 	joined, err := joinOf(db, &o.Complaint, caller, s.Now())
 	if err != nil {
@@ -167,7 +170,7 @@ func (s *Service) restrictToNeighbour(db *gorm.DB, caller model.Caller, o *Opene
 	return s.openForNeighbour(o, joined)
 }
 
-// readReport returns a case with its words, files and steps, masked for the reader.
+// readReport returns a case with its text, files and steps, masked for the reader.
 func (s *Service) readReport(db *gorm.DB, caller model.Caller, c *model.Complaint) (o OpenedCase, err error) {
 	o.Complaint = *c
 	if err := s.unsealCase(caller, &o); err != nil {
@@ -220,8 +223,8 @@ func (s *Service) readSteps(db *gorm.DB, caller model.Caller, id string) ([]Open
 	return out, nil
 }
 
-// FileAbout finds what a file of a case belongs to, as far as the reader may
-// see it: the case, or one of its steps.
+// FileAbout returns the owner reference of a case's file: the step to which it is attached, if the caller may see that,
+// or else the case itself. A neighbour gets fault.ErrNotFound instead of the case.
 func (s *Service) FileAbout(ctx context.Context, caller model.Caller, c *model.Complaint,
 	fileID string) (model.About, error) {
 	neighbour := caller.Kind == model.ResidentSession && c.ResidentID != caller.ID

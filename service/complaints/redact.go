@@ -20,12 +20,12 @@ var (
 	longNumber    = regexp.MustCompile(address.Digit + `(?:[-—.()（）\s\p{Zs}]{0,2}` + address.Digit + `){6,}[Xx]?`)
 )
 
-// redactReporter removes from a text what tells who wrote it: the given names, names that it introduces, telephone
-// and document numbers, and doors. Buildings, stairwells and floors stay.
+// redactReporter removes from a text the details that identify its writer: the given names, names that the text
+// introduces, telephone and document numbers, and door numbers. Buildings, stairwells and floors remain.
 func redactReporter(text string, names []string) string {
 	text = fullWidthPart.ReplaceAllStringFunc(text, width.Narrow.String)
 	for _, name := range names {
-		if secretWords.MatchString(name) { // 保密 in a ticket's column of callers
+		if secretWords.MatchString(name) { // A hotline ticket may have 保密 in its name column.
 			continue
 		}
 		for _, part := range strings.FieldsFunc(name, func(r rune) bool { return !unicode.IsLetter(r) }) {
@@ -40,7 +40,8 @@ func redactReporter(text string, names []string) string {
 	return address.RedactDoors(text, redacted)
 }
 
-// matchName matches a name of letters, its surname as people address it, and a given name of two characters or more.
+// matchName returns a pattern that matches a person's full name, the surname in forms of address (such as 王阿姨 or 老王),
+// and the given name if it has at least two characters. name must consist of letters.
 func matchName(name string) *regexp.Regexp {
 	letters := strings.Split(name, "")
 	forms := []string{letters[0] + titles, "[老小姓]" + letters[0]}

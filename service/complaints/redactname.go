@@ -9,7 +9,8 @@ import (
 )
 
 const (
-	// surname has the common ones. Those that mostly begin ordinary words (房, 路) count only in a name that plainly ends.
+	// surname matches the common Chinese surnames. Those that mostly begin ordinary words (房, 路) are left out here, and
+	// count only in a name with a clear end.
 	surname = `(?:欧阳|司马|上官|诸葛|皇甫|令狐|司徒|慕容|夏侯|[` +
 		`王李张刘陈杨黄赵吴周徐孙马朱胡郭何高林罗郑梁谢宋唐许韩冯邓曹彭曾肖萧田董袁潘于蒋蔡余杜叶程苏魏吕丁任沈姚卢姜崔钟谭陆汪范金石廖贾夏韦付傅方白邹孟熊秦邱江尹薛闫阎段雷侯龙` +
 		`史陶黎贺顾毛郝龚邵万钱严覃武戴莫孔向汤常温康施文牛樊葛邢安齐易乔伍庞颜倪庄聂章鲁岳翟殷詹申耿关兰焦俞左柳甘祝包宁尚符舒阮柯纪梅童凌毕季裴霍涂苗谷盛曲翁冉骆蓝游辛靳柴蒙鲍` +
@@ -17,21 +18,22 @@ const (
 	signerLabels = `(?:反映|反应|投诉|举报|来电|来信|来访|诉求|申请|报修|建议|提议|留言|写信|求助|联系|联络|信访|当事|提交|填表|落款|署名|签名)[人者]|` +
 		`落款|署名|签名|签字|姓名|名字`
 	selfLabels = `本人|我本人|我是|我叫|我系|名叫|市民|居民|业主|住户|户主|房主|产权人|租户|租客|群众|网友|—{2}|-{2}`
-	// afterName are words that follow a name in a report.
+	// afterName matches the words that typically follow a person's name in a report.
 	afterName = `反映|反应|投诉|举报|来电|来访|致电|表示|要求|电话|手机|[家现居]?住|[称说是系的]`
 	nameEnd   = `(?:\P{Han}|$)`
 )
 
 var (
 	ownSurname = regexp.MustCompile(`((?:我|本人|免贵)姓)(?:` + surname + `|[^名\P{Han}])`)
-	// A name after a firm label needs no common surname.
+	// firmLabel matches a label that is certainly followed by a name, such as 反映人：. That name need not have a common
+	// surname.
 	firmLabel = regexp.MustCompile(`(?:(?:` + signerLabels + `)\s*[:：]|我叫|名叫|(?:姓名|名字)[是叫]?)[\s　]*`)
 	anyLabel  = regexp.MustCompile(`(?:` + signerLabels + `|` + selfLabels + `)(?:代表)?(?:名?叫|[是系为])?[\s　:：,，(（]*`)
 	ownPlace  = regexp.MustCompile(`(?:我是|本人[是系])[^，,。]{1,20}?的`)
 	ownDoor   = regexp.MustCompile(`(?:我是|本人[是系])[^，,。]{0,20}[0-9][室号]?`)
 
 	anyName = regexp.MustCompile(`^(\p{Han}{2,3}?)(?:` + afterName + `|` + nameEnd + `)`)
-	// The first that fits gives the name's length.
+	// nameForms match a name at the start of a text. The first match decides the name's length.
 	nameForms = []*regexp.Regexp{
 		regexp.MustCompile(`^(\p{Han}{1,6}(?:[·•]\p{Han}{1,6}?)+)(?:` + afterName + `|` + nameEnd + `)`),
 		regexp.MustCompile(`^((?:` + surname + `|[房单解路管连成全明车时])[\p{Han}*?]{1,2}?)(?:` + afterName + `|[^\p{Han}*?]|$)`),
@@ -48,8 +50,8 @@ var (
 	inNoName = regexp.MustCompile(`保密|匿名|要求|[了过他她们这那很都也不没被把]|[多两几]次|反映|投诉|物业|社区|街道|小区|居委|电话|手机|工人|漏水|单元`)
 )
 
-// findIntroducedNames returns the names after the labels with which writers sign or introduce themselves, the
-// longest first. Ordinary words after such a label are no names.
+// findIntroducedNames returns the personal names that follow labels such as 反映人 or 我叫 in a text, the longest first. It
+// skips ordinary words after such a label.
 func findIntroducedNames(text string) (names []string) {
 	for _, label := range []*regexp.Regexp{firmLabel, anyLabel, ownPlace, ownDoor} {
 		for _, at := range label.FindAllStringIndex(text, -1) {
@@ -63,7 +65,7 @@ func findIntroducedNames(text string) (names []string) {
 	return names
 }
 
-// readNamesAt returns the names with which a text begins: 周试兰、吴试明.
+// readNamesAt returns the personal names at the start of a text, such as 周试兰、吴试明.
 func readNamesAt(text string, isFirm bool) []string {
 	forms := nameForms
 	if isFirm {

@@ -7,11 +7,12 @@ import (
 	"gongdi/service/support/endings"
 )
 
-// FollowBuildingLabel keeps the cases of a renumbered building with it. What residents wrote stays.
+// FollowBuildingLabel returns the consequence that updates the building of an estate's cases when that building is
+// renumbered. The texts that residents wrote are unchanged.
 func FollowBuildingLabel() endings.Consequence {
 	follow := func(r *endings.Run) error {
 		before, after, err := places.ReadLabelChange(r)
-		if err != nil || before == "" || after != buildingIn(after) { // cases know numbered buildings only
+		if err != nil || before == "" || after != buildingIn(after) { // Cases store only numbered buildings.
 			return err
 		}
 		if err := r.Tx.Exec("UPDATE complaints SET building = ? WHERE estate_id = ? AND building = ?",

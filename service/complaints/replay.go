@@ -10,14 +10,15 @@ import (
 	"gongdi/model/rule/term"
 )
 
-// replayTerm returns a case with the danger and deadlines that its history leads to, if of all its merges only
-// the given ones had happened. A snapshot from before the merge would lose what was decided since.
+// replayTerm replays a case's history as if only the given merges had happened, and returns a copy with the resulting
+// danger and deadlines. Restoring a snapshot from before a merge would lose later decisions.
 func replayTerm(stored model.Complaint, history []model.ComplaintStep, merged []model.Complaint,
 	cal term.Calendar) *model.Complaint {
 	c := new(stored)
 	c.Status = complaint.Accepted
 	c.Danger = stored.FiledDanger
-	if c.Danger == model.NoDanger && c.FirstDueAt.Equal(c.FiledAt.Add(model.DangerDue)) { // filed by 0.2.0 or earlier
+	// Filed by release 0.2.0 or earlier.
+	if c.Danger == model.NoDanger && c.FirstDueAt.Equal(c.FiledAt.Add(model.DangerDue)) {
 		c.Danger = cmp.Or(stored.Danger, model.InjuryDanger)
 	}
 	start := c.DueFrom
@@ -29,7 +30,8 @@ func replayTerm(stored model.Complaint, history []model.ComplaintStep, merged []
 	for _, step := range history {
 		other, isMerge := merges[step.ID]
 		switch {
-		case isMerge && other.DangerAt != nil && other.DangerAt.After(step.At): // its reporter added the danger later
+		// The merged case's reporter added the danger after the merge.
+		case isMerge && other.DangerAt != nil && other.DangerAt.After(step.At):
 			passOnTerm(other, c, *other.DangerAt, cal)
 		case isMerge:
 			passOnTerm(other, c, step.At, cal)
@@ -47,7 +49,7 @@ func replayTerm(stored model.Complaint, history []model.ComplaintStep, merged []
 	return c
 }
 
-// indexMerges returns merged cases by the id of the latest step that absorbed each.
+// indexMerges returns the merged cases, each keyed by the ID of the latest history step that records its merge.
 func indexMerges(history []model.ComplaintStep, merged []model.Complaint) map[string]model.Complaint {
 	merges := map[string]model.Complaint{}
 	for _, c := range merged {
@@ -75,8 +77,9 @@ func readMarkedDanger(mark model.ComplaintStep) model.Danger {
 	return model.InjuryDanger
 }
 
-// dropBorrowedTerm takes from a case what differs between its replays with and without a merge, and reports
-// whether anything did. It adds nothing that the case lacks: the merges of 0.1.0 passed nothing on.
+// dropBorrowedTerm removes from c the danger and deadline that came from an undone merge, and reports whether c
+// changed. with and without are replays of the case with and without that merge. It adds nothing that c lacks, because
+// merges in release 0.1.0 passed nothing on.
 func dropBorrowedTerm(c, with, without *model.Complaint) (changed bool) {
 	if c.MergedDueAt != nil && (without.MergedDueAt == nil || !isSameInstant(with.MergedDueAt, without.MergedDueAt)) {
 		c.MergedDueAt = without.MergedDueAt

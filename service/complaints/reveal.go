@@ -16,7 +16,7 @@ import (
 	"gongdi/service/support/audit"
 )
 
-// unsealCase reads what is sealed, masked for the reader.
+// unsealCase decrypts the texts and contact details of a case into o, masked for the caller.
 func (s *Service) unsealCase(caller model.Caller, o *OpenedCase) error {
 	var errs [5]error
 	o.Said, o.SummarySaid, errs[0] = s.revealMatter(&o.Complaint)
@@ -51,7 +51,7 @@ func (s *Service) unsealCase(caller model.Caller, o *OpenedCase) error {
 
 var personalNumber = regexp.MustCompile(`[0-9]{17}[0-9Xx]|1[3-9][0-9]{9}`)
 
-// maskNumbers hides the numbers that a text mentions: phones and document numbers.
+// maskNumbers masks the mobile phone numbers and identity document numbers in a text.
 func maskNumbers(text string) string {
 	return personalNumber.ReplaceAllStringFunc(text, func(number string) string {
 		if len(number) > 11 {
@@ -61,7 +61,7 @@ func maskNumbers(text string) string {
 	})
 }
 
-// Revealed is what a case keeps hidden.
+// Revealed holds the unmasked text, place and contact details of one case.
 type Revealed struct {
 	Said    string `json:"text"`
 	Where   string `json:"place"`
@@ -73,14 +73,14 @@ type Revealed struct {
 	Number string `json:"number"`
 }
 
-// RevealedCase is what a case keeps hidden, with the reports that are merged into it.
+// RevealedCase holds the unmasked personal data of a case and of the cases merged into it.
 type RevealedCase struct {
 	Revealed
 	Merged []Revealed `json:"merged,omitempty"`
 }
 
-// RevealHome lists all that who is tied to a home reported, also without leaving a
-// contact, for a purpose that goes into the audit log with who asked.
+// RevealHome lists all cases reported by the residents bound to a home, including those filed without contact details.
+// It records the caller and the required purpose in the audit log.
 func (s *Service) RevealHome(ctx context.Context, caller model.Caller, propertyID, purpose string,
 	limit int) (cases []ListedCase, total int64, err error) {
 	if strings.TrimSpace(purpose) == "" {
@@ -98,9 +98,8 @@ func (s *Service) RevealHome(ctx context.Context, caller model.Caller, propertyI
 
 var errPurpose = fault.ErrInvalid.At("body.reason", "请填写用途")
 
-// Reveal shows the words and the contact of a case in full, for a purpose that
-// goes into the audit log with who asked. To a department an anonymous contact
-// stays so.
+// Reveal returns the unmasked text and contact details of a case, and records the caller and the required purpose in
+// the audit log. The contact of an anonymous case stays hidden from a department.
 func (s *Service) Reveal(ctx context.Context, caller model.Caller, c *model.Complaint,
 	purpose string) (RevealedCase, error) {
 	if strings.TrimSpace(purpose) == "" {
@@ -145,5 +144,5 @@ func (s *Service) revealReport(db *gorm.DB, caller model.Caller, c *model.Compla
 	return out, err
 }
 
-// EraseContact erases whom to call about a case.
+// EraseContact is the erasure rule for the contact name and phone number of a case.
 var EraseContact = store.EmptyColumns("complaints", "contact_name", "contact_phone")

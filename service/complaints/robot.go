@@ -16,11 +16,12 @@ import (
 )
 
 const (
-	// robotWait is how long a danger may wait for the office before the group is told.
+	// robotWait is how long a danger (险情) may stay unaccepted before the group chat robot notifies the work group.
 	robotWait = 30 * time.Minute
-	// robotRetry outlasts a request to the robot, so it also keeps other replicas from sending.
+	// robotRetry is the delay before a message to the group chat robot is retried. It is longer than one request, so it
+	// also stops other replicas from sending meanwhile.
 	robotRetry = 2 * time.Minute
-	// mostForRobot keeps a message within the 2,048 bytes that WeCom takes.
+	// mostForRobot is the maximum number of cases in one robot message, so that it fits WeCom's limit of 2,048 bytes.
 	mostForRobot = 20
 )
 
@@ -31,7 +32,8 @@ func scheduleRobot(c *model.Complaint, from time.Time) {
 
 func cancelRobot(c *model.Complaint) { c.RobotAfter, c.RobotProblem = nil, "" }
 
-// DescribeRobot tells staff whether the group will hear of a danger. It is empty where nothing is to be sent.
+// DescribeRobot returns a note for staff on whether the group chat robot will report the case's danger. It is empty if
+// nothing is to be sent.
 func (s *Service) DescribeRobot(c *model.Complaint) string {
 	switch {
 	case c.RobotAfter == nil:
@@ -44,12 +46,13 @@ func (s *Service) DescribeRobot(c *model.Complaint) string {
 	return "险情30分钟内无人受理的，编号将发送到工作群。"
 }
 
-// dueForRobot leaves out the practice estate, whose cases no clerk sees.
+// dueForRobot selects the cases that the group chat robot is due to report. It excludes the practice estate (体验小区),
+// whose cases no clerk sees.
 const dueForRobot = "SELECT id FROM complaints WHERE robot_after <= ? AND area_code NOT" + access.InPractice + `
 ORDER BY robot_after, id LIMIT ?`
 
-// SendUnaccepted tells the group robot the numbers of dangers that have waited for robotWait, in one message.
-// Any replica may call it. A failure, or a crash before the result is stored, is retried after robotRetry.
+// SendUnaccepted sends the group chat robot one message with the numbers of the danger cases (险情) that have waited for
+// robotWait. Any replica may call it. A failure, or a crash before the result is stored, is retried after robotRetry.
 func (s *Service) SendUnaccepted(ctx context.Context) error {
 	if s.Robot.Webhook == "" {
 		return nil
@@ -68,7 +71,7 @@ func (s *Service) SendUnaccepted(ctx context.Context) error {
 	if len(claimed) == 0 {
 		return err
 	}
-	failure := s.Robot.Send(context.WithoutCancel(ctx), // a stop sends nothing twice
+	failure := s.Robot.Send(context.WithoutCancel(ctx), // A shutdown must not cause a second sending.
 		"【共缔】险情超过30分钟无人受理\n"+strings.Join(lines, "\n")+"\n请立即到工作台“今日待办”处理。")
 	saving, cancel := audit.WithoutCancel(ctx)
 	defer cancel()
@@ -78,7 +81,8 @@ func (s *Service) SendUnaccepted(ctx context.Context) error {
 	return errors.Join(failure, err)
 }
 
-// claimForRobot returns a case's line of the message; none if a clerk or another replica came first.
+// claimForRobot claims a case for sending and returns its line of the robot message. It returns "" if a clerk or
+// another replica has already dealt with the case.
 func (s *Service) claimForRobot(ctx context.Context, id string) (line string, _ error) {
 	err := store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 		line = ""

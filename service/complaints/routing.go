@@ -18,14 +18,14 @@ import (
 	"gongdi/service/support/messages"
 )
 
-// builder handles what is under warranty: the agent for construction (代建).
+// builder is the code of the construction agent (代建), the department that handles cases under warranty.
 const builder = "construction_group"
 
-// routing is who handles what on one day.
+// routing holds the case categories and the departments that handle them on one day.
 type routing struct {
 	day         quantity.Date
 	categories  []model.Category
-	departments map[string]model.Department // without the retired ones
+	departments map[string]model.Department // active departments only
 	directory   *county.Directory
 }
 
@@ -34,10 +34,9 @@ const (
 	categoriesOn = "SELECT * FROM complaint_categories WHERE " + validOnDay + " ORDER BY sort, code"
 )
 
-// routingOn reads who handles what in an area on a day.
+// routingOn returns the case categories and responsible departments of an area on a day.
 //
-// Law: 金府办〔2021〕140号 四; what the policy does not divide falls to the
-// street, 「作为辖区内老旧小区改造工作的责任主体，协调处理老旧小区改造中的各类群众问题」.
+// Law: 金府办〔2021〕140号 四; what the policy does not divide falls to the street, 「作为辖区内老旧小区改造工作的责任主体，协调处理老旧小区改造中的各类群众问题」.
 func routingOn(db *gorm.DB, area string, day quantity.Date) (*routing, error) {
 	directory, err := county.ReadDirectory(db)
 	if err != nil {
@@ -58,18 +57,19 @@ func routingOn(db *gorm.DB, area string, day quantity.Date) (*routing, error) {
 	own, err := ownCategories.Read(db, area)
 	for i, shared := range r.categories {
 		if c, isSet := own[shared.Code]; isSet && c.ValidFrom <= day {
-			c.Label = shared.Label // the county's, so that the streets' statistics add up
+			c.Label = shared.Label // Use the county's label, so that the streets' statistics add up.
 			r.categories[i] = c
 		}
 	}
 	return r, err
 }
 
-// routingFor reads today's routing for a caller; see findPlace.
+// routingFor returns today's categories and departments for the area in which the caller would file a case, and that
+// area's code. See findPlace.
 func (s *Service) routingFor(db *gorm.DB, caller model.Caller,
 	estateID, street string) (_ *routing, area string, _ error) {
 	area, _, err := findPlace(db, caller, estateID, street)
-	if errors.Is(err, errNoEstate) { // or no such street: the county's routing and numbers are better than none
+	if errors.Is(err, errNoEstate) { // Unknown estate or street: the county's routing and numbers are better than none.
 		err = nil
 	}
 	if err != nil {
@@ -96,7 +96,7 @@ func (r *routing) refuseDepartment(location string) error {
 	return fault.UnknownCode(location, "没有这个部门", slices.Sorted(maps.Keys(r.departments)))
 }
 
-// leadOf is who handles a category, and the street where nobody does.
+// leadOf returns the lead department (主办) of a category, or the street if that department is not active.
 func (r *routing) leadOf(c model.Category) model.Department {
 	d, there := r.departments[c.DepartmentCode]
 	if !there {
@@ -112,7 +112,7 @@ func (r *routing) findClause(c model.Category) string {
 	return r.leadOf(c).Clause
 }
 
-// helpersOf lists who helps with a category.
+// helpersOf returns the active co-handling departments (协办) of a category.
 func (r *routing) helpersOf(c model.Category) []model.Department {
 	out := []model.Department{}
 	for code := range strings.FieldsSeq(c.Co) {
@@ -123,25 +123,25 @@ func (r *routing) helpersOf(c model.Category) []model.Department {
 	return out
 }
 
-// Suggestion is a category that the words speak for, with the words that do.
+// Suggestion is a case category proposed from a text, with the keyword that matched.
 type Suggestion struct {
 	Category   model.Category
 	Department model.Department
 	Clause     string
 	Word       string
-	Close      bool // not the first, but nearly as likely
+	Close      bool // this is not the top suggestion, but is nearly as likely
 }
 
-// Proposal is what a text suggests.
+// Proposal holds the case categories and the danger that were detected in a text.
 type Proposal struct {
 	Categories []Suggestion // the likeliest first
-	Danger     model.Danger // whichever category it belongs to
+	Danger     model.Danger // the detected danger, regardless of category
 }
 
-// mostSuggestions is how many categories are worth showing.
+// mostSuggestions is the maximum number of categories proposed for a text.
 const mostSuggestions = 5
 
-// suggestCategories finds the categories of the day that words speak for, and their danger.
+// suggestCategories returns the current categories that match a text, and any danger detected in it.
 func (r *routing) suggestCategories(words string) Proposal {
 	return r.newProposal(complaint.Suggest(words, r.day))
 }
@@ -157,11 +157,11 @@ func (r *routing) newProposal(matches []complaint.Match) (p Proposal) {
 	return p
 }
 
-// routeCase settles the category of a new case, the danger and who handles it.
+// routeCase sets the category, the danger and the lead department of a new case.
 func (r *routing) routeCase(c *model.Complaint, f Filing, estate *model.Estate) error {
 	p := r.suggestCategories(f.Words)
 	c.Danger, c.SuspectedDanger = decideDanger(f.Danger, p.Danger, f.NoDanger)
-	if c.SuspectedDanger != model.NoDanger { // a denied danger does not choose the category
+	if c.SuspectedDanger != model.NoDanger { // A danger that the resident denied must not decide the category.
 		p = r.newProposal(complaint.SuggestCategories(f.Words, r.day))
 	}
 	c.CategoryCode = f.Category
@@ -171,7 +171,7 @@ func (r *routing) routeCase(c *model.Complaint, f Filing, estate *model.Estate) 
 	return r.followCategory(c, estate)
 }
 
-// setProposal gives a case the category that its text suggests.
+// setProposal sets a case's category to the top suggestion of p, or to unclassified if there is none.
 func setProposal(c *model.Complaint, p Proposal) {
 	c.CategoryCode = model.UnclassifiedCategory
 	c.CategoryBy = ""
@@ -186,7 +186,8 @@ func setProposal(c *model.Complaint, p Proposal) {
 	c.ProposedCategory = c.CategoryCode
 }
 
-// resetLead gives a case the lead of its category, if that still exists. Its term stays.
+// resetLead resets a case's lead department to that of its category, if the category still exists. The case's time
+// limit is unchanged.
 func (r *routing) resetLead(c *model.Complaint, estate *model.Estate) {
 	if category, there := r.findCategory(c.CategoryCode); there {
 		category.ResolveDays = c.ResolveDays
@@ -195,7 +196,7 @@ func (r *routing) resetLead(c *model.Complaint, estate *model.Estate) {
 	}
 }
 
-// followCategory gives a case the lead and the term of its category.
+// followCategory sets a case's lead department and time limit from its category. It rejects an unknown category.
 func (r *routing) followCategory(c *model.Complaint, estate *model.Estate) error {
 	category, there := r.findCategory(c.CategoryCode)
 	if !there {
@@ -205,10 +206,10 @@ func (r *routing) followCategory(c *model.Complaint, estate *model.Estate) error
 	return nil
 }
 
-// setCategory makes a case one of a category: its lead, its clause, its days.
+// setCategory sets a case's category, with the lead department, the clause on its duty and the time limit in days. A
+// case under warranty goes to the construction agent (代建).
 //
-// Law: 建设工程质量管理条例 art. 40, waterproofing five years, equipment two, from
-// the acceptance.
+// Law: 建设工程质量管理条例 art. 40, waterproofing five years, equipment two, from the acceptance.
 func (r *routing) setCategory(c *model.Complaint, category model.Category, estate *model.Estate) {
 	d := r.leadOf(category)
 	c.CategoryCode, c.Clause, c.Warranty = category.Code, r.findClause(category), false
@@ -230,7 +231,8 @@ func underWarranty(c model.Category, acceptedOn, day quantity.Date) bool {
 	return day <= quantity.DateOf(acceptedOn.Start().AddDate(c.WarrantyYears, 0, 0))
 }
 
-// RoutedCategory is a category as it is shown: who handles it, and why.
+// RoutedCategory is a case category with its lead department, its co-handlers and the clause that makes them
+// responsible.
 type RoutedCategory struct {
 	Category   model.Category
 	Department model.Department
@@ -238,7 +240,7 @@ type RoutedCategory struct {
 	Clause     string
 }
 
-// Categories lists what can be reported today, with who handles it and why.
+// Categories lists today's case categories, each with its responsible departments and the clause on their duty.
 func (s *Service) Categories(ctx context.Context, caller model.Caller, estateID string) ([]RoutedCategory, error) {
 	r, _, err := s.routingFor(s.DB.Read(ctx), caller, estateID, "")
 	if err != nil {
@@ -251,8 +253,8 @@ func (s *Service) Categories(ctx context.Context, caller model.Caller, estateID 
 	return out, nil
 }
 
-// Suggest finds categories from words, with the reason, and whom to call at
-// once when the words speak of a danger.
+// Suggest proposes case categories for a text, each with the keyword that matched. If the text mentions a danger, it
+// also returns the emergency numbers to call.
 func (s *Service) Suggest(ctx context.Context, caller model.Caller,
 	estateID, street, words string) (Proposal, []model.EmergencyNumber, error) {
 	db := s.DB.Read(ctx)
@@ -265,7 +267,7 @@ func (s *Service) Suggest(ctx context.Context, caller model.Caller,
 	return found, numbers, err
 }
 
-// describeTerm says a term in words, to be copied to the case.
+// describeTerm returns the Chinese text of a case's promised time limit, which is stored in the case.
 func describeTerm(c *model.Complaint) string {
 	if isUrgent(c) {
 		return "险情，2小时内处置"

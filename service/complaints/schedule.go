@@ -8,7 +8,7 @@ import (
 	"gongdi/model/rule/term"
 )
 
-// scheduleNextCheck sets when the clock has next to look at a case.
+// scheduleNextCheck sets c.NextAt, the time at which HandleDue must next process the case.
 func scheduleNextCheck(c *model.Complaint, cal term.Calendar) {
 	var next *time.Time
 	at := func(t time.Time) { t = t.UTC(); next = &t }
@@ -23,8 +23,7 @@ func scheduleNextCheck(c *model.Complaint, cal term.Calendar) {
 	c.NextAt = next
 }
 
-// Working days after a deadline until a late case goes to the street, and to
-// the joint meeting's list.
+// Working days after the deadline until an overdue case is escalated to the street, and to the joint meeting's list.
 //
 // Choice: one and three; the policy names the joint meeting (五(五)) and no term.
 const (
@@ -32,8 +31,8 @@ const (
 	jointAfter  = 3
 )
 
-// alertAt is when the next alert of a case falls due. In a danger hours count,
-// and there is no day before.
+// alertAt returns when the next deadline alert (催办) of a case is due. For a danger (险情) the intervals are counted in
+// hours, so the first alert does not come a day ahead.
 func alertAt(c *model.Complaint, cal term.Calendar) time.Time {
 	danger := isUrgent(c)
 	switch model.AlertKinds[c.Alerts] {

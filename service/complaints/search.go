@@ -18,8 +18,8 @@ import (
 
 const casesByKey = "SELECT id FROM complaints WHERE number = ? UNION SELECT id FROM complaints WHERE ticket IN ?"
 
-// matchWords narrows a selection to the case with a number or ticket. Failing that, it keeps the cases of a block,
-// those whose estate's or department's name contains the query, and those whose texts contain all its words.
+// matchWords applies a search text to the case query. An exact case number or hotline ticket number wins. Otherwise it
+// matches the building, part of the estate's or department's name, or cases whose texts contain all the search words.
 func (s *Service) matchWords(db *gorm.DB, caller model.Caller, q *caseQuery, query string) error {
 	words := strings.Fields(query)
 	joined := strings.Join(words, "") // a number may be typed in groups
@@ -36,14 +36,14 @@ func (s *Service) matchWords(db *gorm.DB, caller model.Caller, q *caseQuery, que
 		return nil
 	}
 	found := []string{}
-	if caller.May(model.ReadComplaints) { // who only reads statistics must not learn what was written
+	if caller.May(model.ReadComplaints) { // A caller who may only read statistics must not learn what was written.
 		var err error
 		if found, err = s.searchTexts(db, q, words); err != nil {
 			return fmt.Errorf("search the texts of cases: %w", err)
 		}
 	}
 	isFound := gorm.Expr("c.id IN ?", found)
-	if db.Name() == "sqlite" { // it limits the number of arguments
+	if db.Name() == "sqlite" { // SQLite limits the number of arguments.
 		list, err := json.Marshal(found)
 		if err != nil {
 			return err
@@ -62,9 +62,9 @@ OR c.estate_id IN (SELECT id FROM estates WHERE area_code BETWEEN ? AND INSTR(na
 	return nil
 }
 
-// searchTexts returns the selected cases whose text, place and messages contain every word of a query,
-// or mention the door that it names.
-// It decrypts them one by one, because an index would give away what they say and outlive their erasure.
+// searchTexts returns the IDs of the selected cases whose text, place and messages contain all the search words, or
+// mention the door that the words name. It decrypts the cases one by one, because a search index would leak their
+// content and outlive their erasure.
 func (s *Service) searchTexts(db *gorm.DB, q *caseQuery, words []string) ([]string, error) {
 	conversations := map[string]string{}
 	// CROSS JOIN makes SQLite begin with the few messages.
@@ -102,7 +102,8 @@ func matchMentions(query string) func(text string) bool {
 	return func(text string) bool { return slices.ContainsFunc(address.FindMentions(text), fits) }
 }
 
-// scanTexts decrypts the rows of a query for id, text, place and summary.
+// scanTexts runs a query that selects id, text, place and summary, and calls visit with each row's decrypted texts
+// joined.
 func (s *Service) scanTexts(query *gorm.DB, field vault.Field, visit func(id, text string)) error {
 	rows, err := query.Rows()
 	if err != nil {

@@ -27,19 +27,19 @@ const (
 	departmentPhone   vault.Field = "department.contact_phone"
 )
 
-// What one street of several sets for itself.
+// Settings that a street can override for itself where the county has several streets.
 const (
 	ownCategories county.Setting[model.Category]        = "complaint_category"
 	ownNumbers    county.Setting[model.EmergencyNumber] = "emergency_number"
 )
 
-// DepartmentChange is what is set of a department from today on.
+// DepartmentChange holds a department's new name, duty clause and contact, effective from today.
 type DepartmentChange struct {
 	Code, Name, Clause, Contact, Phone string
 }
 
-// SetDepartment names a department anew from today on, adds one, or brings a retired one back; what
-// was routed before keeps the name that it had. One street of several sets its own office only.
+// SetDepartment updates a department from today on, adds a new one or reactivates a retired one. Cases routed earlier
+// retain the old name. Where there are several streets, a street may change only its own office.
 func (s *Service) SetDepartment(ctx context.Context, caller model.Caller, d DepartmentChange) error {
 	if d.Phone != "" {
 		clean, sound := roster.CleanPhone(d.Phone)
@@ -59,7 +59,7 @@ func (s *Service) SetDepartment(ctx context.Context, caller model.Caller, d Depa
 			return err
 		}
 		row.Name, row.Clause, row.ValidFrom, row.ValidUntil = d.Name, cmp.Or(d.Clause, row.Clause), today, ""
-		// Whoever is not shown the contact cannot mean to erase it.
+		// A caller who cannot see the contact does not mean to erase it by leaving it empty.
 		if caller.Role.May(model.ReadComplaints) || d.Contact != "" || d.Phone != "" {
 			row.ContactName = s.Vault.Seal(departmentContact, d.Contact)
 			row.ContactPhone = s.Vault.Seal(departmentPhone, d.Phone)
@@ -67,7 +67,7 @@ func (s *Service) SetDepartment(ctx context.Context, caller model.Caller, d Depa
 		if err := county.SaveDepartment(tx, row); err != nil {
 			return fmt.Errorf("set department %s: %w", d.Code, err)
 		}
-		var areas []string // whose figures name it
+		var areas []string // areas whose statistics may show the department's name
 		if err := tx.Raw("SELECT DISTINCT area_code FROM complaints").Scan(&areas).Error; err != nil {
 			return fmt.Errorf("find the areas that have cases: %w", err)
 		}
@@ -78,7 +78,8 @@ func (s *Service) SetDepartment(ctx context.Context, caller model.Caller, d Depa
 	})
 }
 
-// findStoredCode returns the code of the rows that a caller changes by a department's code.
+// findStoredCode returns the code under which the department that the caller wants to change is stored; each street's
+// office has its own. It returns an error if the caller may not change that department.
 func findStoredCode(d *county.Directory, caller model.Caller, code string) (string, error) {
 	street := model.StreetOf(caller.AreaCode)
 	switch isOffice := code == model.StreetDepartment; {
@@ -92,14 +93,14 @@ func findStoredCode(d *county.Directory, caller model.Caller, code string) (stri
 	return code, nil
 }
 
-// ErrDepartmentNeeded refuses to retire a department that cases depend on.
+// ErrDepartmentNeeded rejects retiring a department that cases depend on.
 var ErrDepartmentNeeded = fault.New(fault.Conflict, "department_needed", "街道办事处承接无人认领的事项，不能停用")
 
 const openCasesOfDepartment = `SELECT COUNT(*) FROM complaints c WHERE c.status IN ? AND (c.department_code = ?
 OR c.id IN (SELECT complaint_id FROM complaint_handlers WHERE department_code = ? AND state <> 'answered'))`
 
-// RetireDepartment ends a department that has no open case. From today on its categories fall to the
-// street; closed cases, projects and frozen assessments keep its name.
+// RetireDepartment deactivates (停用) a department that has no open case. From today on the street handles its
+// categories. Closed cases, projects and frozen assessments retain its name.
 func (s *Service) RetireDepartment(ctx context.Context, caller model.Caller, code string) error {
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 		d, err := county.ReadDirectory(tx)
@@ -134,8 +135,7 @@ func (s *Service) changeSetting(ctx context.Context, tx *gorm.DB, caller model.C
 		ObjectID: code, AreaCode: caller.AreaCode})
 }
 
-// CategoryChange is what the street sets of a category from today on; what is
-// nil stays.
+// CategoryChange holds changes to a case category, effective from today. Nil or empty fields are left unchanged.
 type CategoryChange struct {
 	Code          string
 	Label         string
@@ -147,8 +147,8 @@ type CategoryChange struct {
 	Closes        *int
 }
 
-// SetCategory changes who handles a category, and its terms, from today on.
-// Cases that were filed before keep what they were promised.
+// SetCategory changes the responsible departments and time limits of a case category from today on. Cases filed earlier
+// retain their promised time limits.
 func (s *Service) SetCategory(ctx context.Context, caller model.Caller, ch CategoryChange) error {
 	today := quantity.DateOf(s.Now())
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
@@ -209,7 +209,8 @@ func (ch CategoryChange) applyTo(c *model.Category, r *routing) error {
 	return nil
 }
 
-// Numbers are whom to call in each danger, also those that nobody has set yet.
+// Numbers returns the emergency numbers for each kind of danger in the caller's area, including entries whose number is
+// not yet set.
 func (s *Service) Numbers(ctx context.Context, caller model.Caller) ([]model.EmergencyNumber, error) {
 	return readNumbers(s.DB.Read(ctx), caller.AreaCode)
 }
@@ -227,10 +228,10 @@ func readNumbers(db *gorm.DB, area string) (rows []model.EmergencyNumber, err er
 	return rows, err
 }
 
-// SetNumber sets whom to call in a danger, the gas company above all.
+// SetNumber stores an emergency number for a kind of danger, such as the gas company's.
 func (s *Service) SetNumber(ctx context.Context, caller model.Caller, n model.EmergencyNumber) error {
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
-		n.Sort = 9 // after those that are the same everywhere
+		n.Sort = 9 // Sort after the numbers that are the same everywhere.
 		err := ownNumbers.Write(tx, caller, numberKey(n), n, func() error {
 			return errors.Join(
 				tx.Exec("DELETE FROM emergency_numbers WHERE danger = ? AND label = ?", n.Danger, n.Label).Error,
@@ -244,15 +245,15 @@ func (s *Service) SetNumber(ctx context.Context, caller model.Caller, n model.Em
 	})
 }
 
-// KnownDepartment is a department with its contact, readable.
+// KnownDepartment is a department with the decrypted name and phone number of its liaison (联络员).
 type KnownDepartment struct {
 	model.Department
 	Contact, Phone string
 	HasAccount     bool
 }
 
-// Contacts lists the departments of today, each with its contact (联络员) for
-// those who work on cases.
+// Contacts lists today's departments. Each liaison's (联络员) name and phone number are included only if the caller may
+// read cases.
 func (s *Service) Contacts(ctx context.Context, caller model.Caller) ([]KnownDepartment, error) {
 	directory, err := county.ReadDirectory(s.DB.Read(ctx))
 	if err != nil {

@@ -9,8 +9,8 @@ import (
 	"gongdi/model/rule/complaint"
 )
 
-// SplitCase makes a new case of a second matter, and returns it. It has the first one's reporter, place and
-// photos, and its term runs from the same instant.
+// SplitCase splits a second problem off a case (拆分) and returns the new case. The new case has the same reporter, place
+// and photos, and its time limit runs from the same moment.
 func (s *Service) SplitCase(ctx context.Context, caller model.Caller,
 	id, text, category string) (*model.Complaint, error) {
 	owner, copies, err := s.copyReportedFiles(ctx, caller, id)
@@ -46,8 +46,8 @@ func (s *Service) SplitCase(ctx context.Context, caller model.Caller,
 	})
 }
 
-// copyReportedFiles duplicates what came with a case and with its resident's messages, because each case
-// is erased at its own time.
+// copyReportedFiles duplicates the files attached to a case and to its resident's messages, and returns their owner and
+// the new IDs. A split needs copies because each case is erased at its own time.
 func (s *Service) copyReportedFiles(ctx context.Context, caller model.Caller,
 	id string) (owner model.Caller, copies []string, _ error) {
 	c, err := s.FindForStaff(ctx, caller, id)
@@ -97,8 +97,8 @@ func (d *runningStep) newSecondCase(categoryCode string) (*model.Complaint, erro
 	return c, nil
 }
 
-// markSplitDanger reads the new case's text. A danger that the first case has gains no time by the split,
-// and one that its resident denied stays suspected.
+// markSplitDanger marks any danger stated in the text of a split-off case. A danger that the first case already has
+// gains no time from the split, and one that the resident denied stays only suspected.
 func (d *runningStep) markSplitDanger(first *model.Complaint) error {
 	c := d.c
 	kind := readDanger(d.act.Words, d.at)
@@ -110,7 +110,7 @@ func (d *runningStep) markSplitDanger(first *model.Complaint) error {
 		return d.updateCase(d.tx, c)
 	}
 	if isUrgent(first) {
-		c.DueAt = first.DueAt // setDanger keeps a nearer deadline
+		c.DueAt = first.DueAt // setDanger preserves an earlier deadline.
 	}
 	return d.markDanger(kind, "拆出的事项提到：", "")
 }

@@ -24,35 +24,37 @@ import (
 	"gongdi/service/support/messages"
 )
 
-// ErrStep refuses a step that the state does not allow; it carries the state,
-// the steps that it allows, and in words who was there first.
+// ErrStep rejects a step that the case's status does not allow. The error carries the status and the allowed steps, and
+// its message names the office that last acted.
 var ErrStep = fault.New(fault.Conflict, "step_not_allowed", "这件事现在不能进行这一步")
 
-// StepRequest is what somebody does with a case. Which fields a step reads, it says;
-// all but the words may be left out.
+// StepRequest is the input for one workflow step on a case. Each field's comment names the steps that use it. All
+// fields except Step and Words are optional.
 type StepRequest struct {
 	Step       complaint.Step
 	Words      string
 	Files      []string
-	Category   string               // accept, assign: the right one
-	Danger     model.Danger         // any step that leaves the case open: marks it
-	Department string               // assign: the lead, else the category's
-	Co         []string             // assign: who helps, else the category's
-	Complex    bool                 // assign: the longer term of the category
-	Reason     string               // refuse: code of a lawful one, else found from the words
-	Clause     string               // return: whose duty it is, else the department's own duties are cited
-	Days       *int                 // extend, decide-extension: working days, else the most there is
-	Granted    *bool                // decide-extension: true unless said otherwise
-	Result     model.CallBackResult // call-back: resolved unless said otherwise
-	Into       string               // merge: the id or number of the other case
-	InOwnName  bool                 // the street acts for itself, although the lead has no account
-	Direct     bool                 // answer: the street or a community answers a case that no department has
-	Told       bool                 // answer, refuse: the case's own reporter knows of it already
-	Stars      int                  // rate, reopen
-	Resolved   bool                 // rate
+	Category   string       // for accept and assign: the corrected category
+	Danger     model.Danger // for any step that leaves the case open: marks the case as this danger
+	Department string       // for assign: the lead department; defaults to the category's
+	Co         []string     // for assign: the co-handlers; default to the category's
+	Complex    bool         // for assign: use the category's longer time limit for complex cases
+	Reason     string       // for refuse: code of a lawful reason; if empty, it is derived from Words
+	// for return: the clause on who is responsible; defaults to the department's own duties
+	Clause    string
+	Days      *int                 // for extend and decide-extension: working days; defaults to the maximum
+	Granted   *bool                // for decide-extension: whether the extension is granted; defaults to true
+	Result    model.CallBackResult // for call-back: the result; defaults to resolved
+	Into      string               // for merge: the ID or number of the case to merge into
+	InOwnName bool                 // the street acts in its own name, not for a lead department without an account
+	// for answer: the street or a community directly answers a case not assigned to a department
+	Direct   bool
+	Told     bool // for answer and refuse: the case's own reporter has already been told the outcome
+	Stars    int  // for rate and reopen: the star rating
+	Resolved bool // for rate: whether the problem is resolved
 }
 
-// runningStep is a step under way, in its transaction.
+// runningStep holds the state of one step on a case while its transaction runs.
 type runningStep struct {
 	*Service
 	ctx    context.Context
@@ -65,12 +67,12 @@ type runningStep struct {
 	step   model.ComplaintStep
 	cal    term.Calendar
 	r      *routing
-	part   *model.ComplaintHandler // the caller's own, when it helps
-	joined *model.ComplaintJoin    // of a neighbour who has met the same
-	author string                  // the department without an account whose step the street types
+	part   *model.ComplaintHandler // the caller's department's handler row, if it has one
+	joined *model.ComplaintJoin    // the caller's join record, if the caller is a neighbour who joined the case
+	author string                  // name of the department without an account for which the street enters the step
 }
 
-// rightOf says what a member of staff needs for a step.
+// rightOf maps each case step to the permission that staff need for it.
 var rightOf = map[complaint.Step]model.Right{
 	complaint.Accept: model.ConductCases, complaint.Refuse: model.ConductCases, complaint.Assign: model.ConductCases,
 	complaint.DecideExtension: model.ConductCases, complaint.Merge: model.ConductCases,
@@ -94,8 +96,8 @@ func RightOf(step complaint.Step) model.Right {
 	return rightOf[step]
 }
 
-// TakeStep takes a step with a case. The state is judged before anything that came
-// with the step: what it does not allow is ErrStep.
+// TakeStep performs a workflow step on a case. It checks the case's status before validating the rest of the request,
+// and returns ErrStep if the status does not allow the step.
 func (s *Service) TakeStep(ctx context.Context, caller model.Caller, id string,
 	act StepRequest) (*model.Complaint, error) {
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*model.Complaint, error) {
@@ -145,7 +147,8 @@ func (s *Service) takeStep(ctx context.Context, tx *gorm.DB, caller model.Caller
 	return c, d.takeLeadStep(to)
 }
 
-// beginStep locks a case that is the caller's to touch.
+// beginStep locks a case and the cases it is merged into, checks that the caller may access it, and returns the state
+// for a step.
 func (s *Service) beginStep(ctx context.Context, tx *gorm.DB, caller model.Caller, id string) (*runningStep, error) {
 	c, err := s.lockCase(tx, id)
 	if err != nil {
@@ -159,7 +162,8 @@ func (s *Service) beginStep(ctx context.Context, tx *gorm.DB, caller model.Calle
 	return d, err
 }
 
-// changeCase runs change on a case of the caller's under its lock, and returns the case that d.c then names.
+// changeCase locks a case that the caller may access and runs change on it in a transaction. It returns d.c as change
+// left it.
 func (s *Service) changeCase(ctx context.Context, caller model.Caller, id string,
 	change func(d *runningStep) error) (*model.Complaint, error) {
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*model.Complaint, error) {
@@ -172,7 +176,7 @@ func (s *Service) changeCase(ctx context.Context, caller model.Caller, id string
 	})
 }
 
-// changeOpenCase is changeCase for a case that is still owed an answer.
+// changeOpenCase is like changeCase, but rejects a case that no longer awaits an answer.
 func (s *Service) changeOpenCase(ctx context.Context, caller model.Caller, id string,
 	change func(*runningStep) error) (*model.Complaint, error) {
 	return s.changeCase(ctx, caller, id, func(d *runningStep) error {
@@ -202,7 +206,7 @@ func (d *runningStep) prepareStep(act StepRequest) (err error) {
 	return err
 }
 
-// takeLeadStep takes a step that moves the case itself to a state.
+// takeLeadStep takes a step that moves the case itself to the status to.
 func (d *runningStep) takeLeadStep(to complaint.State) error {
 	if err := d.prepareStep(d.act); err != nil {
 		return err
@@ -213,7 +217,8 @@ func (d *runningStep) takeLeadStep(to complaint.State) error {
 	return d.finishStep(to)
 }
 
-// finishStep applies and stores a lawful step, with the danger that came with it.
+// finishStep applies and stores an allowed step, moves the case to the status to, and marks any danger sent with the
+// step.
 func (d *runningStep) finishStep(to complaint.State) error {
 	isClosing := d.c.Status.Open() && !to.Open() && to != complaint.Merged
 	d.c.Status = to
@@ -249,7 +254,7 @@ func (d *runningStep) finishStep(to complaint.State) error {
 	return nil
 }
 
-// saveSideStep stores the case with a step of the caller's own that leaves its state as it is.
+// saveSideStep stores the case with a step in the caller's own name that does not change its status.
 func (d *runningStep) saveSideStep(step complaint.Step, words string) error {
 	d.c.UpdatedAt = d.at
 	d.author = ""
@@ -258,8 +263,8 @@ func (d *runningStep) saveSideStep(step complaint.Step, words string) error {
 	return d.saveStep()
 }
 
-// CheckStep refuses a step that the state of a case does not allow, before anything
-// that came with it is read. TakeStep judges again, under the lock.
+// CheckStep rejects a step that the case's status does not allow, so that this can be reported before the request body
+// is read. TakeStep checks again under the row lock.
 func (s *Service) CheckStep(ctx context.Context, caller model.Caller, id string, step complaint.Step) error {
 	db := s.DB.Read(ctx)
 	c, err := readCase(db, id)
@@ -285,8 +290,8 @@ func (s *Service) CheckStep(ctx context.Context, caller model.Caller, id string,
 		_, err := d.checkMergedStep()
 		return err
 	case step == complaint.Answer && isFreeToAnswer(caller, c):
-		return nil // only the body says whether it is a direct answer
-	case step != complaint.Answer: // who comes second with a direct answer is told who was first
+		return nil // Only the request body says whether it is a direct answer.
+	case step != complaint.Answer: // A direct answer that comes second must get the error that names who answered first.
 		if err := d.checkCommunityStep(); err != nil {
 			return err
 		}
@@ -297,17 +302,16 @@ func (s *Service) CheckStep(ctx context.Context, caller model.Caller, id string,
 	return nil
 }
 
-// needsNoWords are the steps that may be taken without a word.
+// needsNoWords reports whether a step may be taken without a text.
 func needsNoWords(step complaint.Step) bool {
 	return step == complaint.Rate || step == complaint.Archive
 }
 
-// checkOwnCase refuses, with not found, a case that is not the caller's to touch, and
-// finds the department's part in it.
+// checkOwnCase returns fault.ErrNotFound unless the caller may access the case. It also loads the handler row of the
+// caller's department. Staff who can open a case can open those that are merged into it.
 //
-// Choice: a case is a department's own from the moment that the duties lead it
-// there, or it has a part in it, until it leads to another (docs/adr/0018).
-// Staff who can open a case can open those that are merged into it.
+// Choice: a department may access a case from the moment that the case is routed to it or it becomes a handler, until
+// the case is routed to another (docs/adr/0018).
 func (d *runningStep) checkOwnCase() error {
 	err := d.findOwnPart()
 	if !errors.Is(err, fault.ErrNotFound) || d.caller.Kind != model.StaffSession || d.c.MergedInto == "" {
@@ -322,7 +326,7 @@ func (d *runningStep) checkOwnCase() error {
 
 func (d *runningStep) findOwnPart() error {
 	switch {
-	case d.caller.Kind == "": // the clock
+	case d.caller.Kind == "": // a timed action of the system
 		return nil
 	case d.caller.Kind == model.ResidentSession:
 		if d.c.ResidentID == d.caller.ID {
@@ -351,7 +355,7 @@ func (d *runningStep) findOwnPart() error {
 
 const partOf = "SELECT * FROM complaint_handlers WHERE complaint_id = ? AND department_code = ?"
 
-// refuseStep says what a case allows now, and who was there first.
+// refuseStep returns an ErrStep that names the case's status, the office that last acted and the steps allowed now.
 func (d *runningStep) refuseStep(allowed []complaint.Step) error {
 	e := *ErrStep
 	subject := "这件诉求"
@@ -379,7 +383,7 @@ ORDER BY number DESC LIMIT 1`, d.c.ID, d.c.Status, model.StepMessage).Scan(&last
 	return e.Carrying("allowed", allowed).Carrying("state", d.c.Status)
 }
 
-// saveStep writes the case and the step, and tells who is concerned.
+// saveStep stores the case and the running step, and notifies the residents and staff concerned.
 func (d *runningStep) saveStep() error {
 	c := d.c
 	if err := d.updateCase(d.tx, c); err != nil {
@@ -416,8 +420,8 @@ func (s *Service) updateCase(tx *gorm.DB, c *model.Complaint) error {
 	return recordChange(tx, c)
 }
 
-// recordChange marks the overview's figures as out of date; cases also decide
-// whether an estate is to be renewed.
+// recordChange marks the overview's figures for the case's area and estate as out of date. The estate is included
+// because cases help to decide whether it needs renewal.
 func recordChange(tx *gorm.DB, c *model.Complaint) error {
 	if err := figurelog.Record(tx, figurelog.Cases, c.AreaCode); err != nil {
 		return err
@@ -425,8 +429,8 @@ func recordChange(tx *gorm.DB, c *model.Complaint) error {
 	return figurelog.Record(tx, figurelog.Estate, c.EstateID)
 }
 
-// insertStep adds a step to a case's history, with who took it. A step that already names an office
-// was typed for it by the caller.
+// insertStep adds a step to a case's history with the caller as its actor. If the step already names an office, the
+// caller is recorded as having entered it for that office.
 func (s *Service) insertStep(tx *gorm.DB, caller model.Caller, c *model.Complaint, step *model.ComplaintStep,
 	words string) error {
 	step.ActorKind, step.ActorID = string(caller.Kind), caller.ID
@@ -463,8 +467,8 @@ func (s *Service) appendStep(tx *gorm.DB, c *model.Complaint, step *model.Compla
 
 const areaName = "SELECT name FROM areas WHERE code = ?"
 
-// officeOf names the office that a member of staff acts for: their department,
-// their community, else the street.
+// officeOf returns the name of the office that a member of staff acts for: their department, their community, or else
+// the street.
 func (s *Service) officeOf(tx *gorm.DB, caller model.Caller) (name string, err error) {
 	if caller.Kind != model.StaffSession {
 		return "", nil
@@ -486,7 +490,7 @@ func (s *Service) officeOf(tx *gorm.DB, caller model.Caller) (name string, err e
 
 const caseByID = "SELECT * FROM complaints WHERE id = ?"
 
-// lockCase keeps others from a case until the transaction ends.
+// lockCase reads a case and locks its row until the transaction ends.
 func (s *Service) lockCase(tx *gorm.DB, id string) (*model.Complaint, error) {
 	return store.HoldOne[model.Complaint](s.DB, tx, "case", "complaints", id)
 }

@@ -12,17 +12,17 @@ import (
 	"gongdi/model/quantity"
 )
 
-// A report that has only a recording or photos is known by its summary: one line that a clerk writes.
+// caseSummary is the encrypted field for a clerk's one-line summary of a report that has only a recording or photos.
 
 const caseSummary vault.Field = "complaint.summary"
 
-// summaryMark follows a summary wherever it stands in place of the resident's words.
+// summaryMark is appended to a clerk's summary wherever that is shown instead of the resident's own text.
 const summaryMark = "（工作人员记录）"
 
 var errHasWords = fault.New(fault.Conflict, ErrStep.Code, "这件诉求有居民自己的文字，不需要代记")
 
-// Summarize stores or replaces the summary of a report without words. Earlier lines stay among the steps.
-// A danger that only the new line states marks the case.
+// Summarize stores or replaces a clerk's one-line summary of a report without text. Earlier summaries remain in the
+// history. If only the new summary states a danger, the case is marked as one.
 func (s *Service) Summarize(ctx context.Context, caller model.Caller, id, line string) (*model.Complaint, error) {
 	line = strings.Join(strings.Fields(line), " ")
 	if err := checkWords(line); err != nil {
@@ -58,7 +58,7 @@ func (s *Service) Summarize(ctx context.Context, caller model.Caller, id, line s
 	})
 }
 
-// revealMatter decrypts a case's words and its summary, which may be empty.
+// revealMatter decrypts a case's text and the clerk's summary of it, which may be empty.
 func (s *Service) revealMatter(c *model.Complaint) (words, summary string, err error) {
 	if words, err = s.Vault.Reveal(caseWords, c.Words); err != nil {
 		return "", "", fmt.Errorf("read case %s: %w", c.ID, err)
@@ -69,7 +69,8 @@ func (s *Service) revealMatter(c *model.Complaint) (words, summary string, err e
 	return words, summary, nil
 }
 
-// describeMatter returns what a paper says of a case: its marked summary, or else its words.
+// describeMatter returns the description of a case for printing: the clerk's summary, labelled as such, or else the
+// case's text.
 func describeMatter(words, summary string) string {
 	if summary == "" {
 		return words
@@ -77,7 +78,7 @@ func describeMatter(words, summary string) string {
 	return summary + summaryMark
 }
 
-// makeGist returns the line by which a reader recognises a case.
+// makeGist returns the short excerpt by which the caller recognises a case in a list.
 func makeGist(caller model.Caller, words, summary string, filedAt, now time.Time) string {
 	switch {
 	case summary != "":
@@ -93,7 +94,7 @@ func makeGist(caller model.Caller, words, summary string, filedAt, now time.Time
 	return words
 }
 
-// nameByDay names a report without words for its resident, such as 您1月3日说的事.
+// nameByDay returns a title, made from the filing date, for a resident's report without text, such as 您1月3日说的事.
 func nameByDay(words string, filedAt, now time.Time) string {
 	filed := filedAt.In(quantity.Shanghai)
 	layout := "1月2日"

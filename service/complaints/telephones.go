@@ -36,11 +36,12 @@ func listNumbersToCall(db *gorm.DB, area string, danger model.Danger,
 
 // OfficeTelephone is the number on which a resident can ask about an overdue case.
 type OfficeTelephone struct {
-	IsStreet bool // else it is the community's
+	IsStreet bool // true for the street's number, false for the community's
 	Number   string
 }
 
-// FindTelephone returns whom a resident of an area calls about an overdue answer; nil for nobody.
+// FindTelephone returns the office number that a resident of an area can call about an overdue answer, or nil if there
+// is none.
 func (s *Service) FindTelephone(ctx context.Context, area string) (*OfficeTelephone, error) {
 	db := s.DB.Read(ctx)
 	division, err := county.ReadDivision(db)

@@ -27,13 +27,13 @@ type UntoldReporter struct {
 	Door    string `json:"door,omitempty" doc:"where to visit her, if there is no number to ring"`
 }
 
-// awaitCalls notes that the reporters of a case that closes, and of those merged into it, do not know of it yet.
+// awaitCalls marks the reporters of a closing case, and of the cases merged into it, as not yet told of the outcome.
 func (d *runningStep) awaitCalls() error {
 	merged, err := listAllMerged(d.tx, d.c.ID)
 	if err != nil {
 		return err
 	}
-	// A clerk can add a caller's number later; a resident's case never gets one.
+	// A clerk can add a number later to a case filed by staff, but never to one filed by a resident.
 	mayBeRung := func(c model.Complaint) bool { return c.ContactPhone != "" || c.FiledBy != "" }
 	if mayBeRung(*d.c) && !d.isToldWithStep() {
 		d.c.UntoldSince = &d.at
@@ -49,10 +49,11 @@ func (d *runningStep) awaitCalls() error {
 	return nil
 }
 
-// isToldWithStep reports whether the street or the community has ticked 已告知本人.
+// isToldWithStep reports whether the street or the community ticked "reporter already told" (已告知本人) on the step.
 func (d *runningStep) isToldWithStep() bool { return d.act.Told && d.caller.May(model.CallBackCases) }
 
-// cancelCalls drops the calls about a case that is open again. The caller stores the case.
+// cancelCalls cancels the pending telephone calls to the reporters of a case that is open again. The caller must store
+// c.
 func cancelCalls(tx *gorm.DB, c *model.Complaint) error {
 	c.UntoldSince = nil
 	merged, err := listAllMerged(tx, c.ID)
@@ -67,8 +68,8 @@ func cancelCalls(tx *gorm.DB, c *model.Complaint) error {
 	return nil
 }
 
-// RecordCall ends the task of ringing a closed case's reporter, who was told or could not be reached.
-// Repeating it changes nothing.
+// RecordCall records that a closed case's reporter was told the outcome or could not be reached, which ends the task of
+// telephoning them. Repeating it changes nothing.
 func (s *Service) RecordCall(ctx context.Context, caller model.Caller, id string, isReached bool,
 	words string) (*model.Complaint, error) {
 	step := model.StepUnreached

@@ -12,8 +12,8 @@ import (
 
 var errHasMerged = fault.New(fault.Conflict, ErrStep.Code, "有其他诉求并入了这一件，请先撤销并案，再逐件转交")
 
-// TransferCase passes an open case on to another street, where it waits for acceptance without an estate.
-// Its number and deadline stay.
+// TransferCase transfers an open case to another street, where it awaits acceptance and has no estate. Its number and
+// deadline are unchanged.
 func (s *Service) TransferCase(ctx context.Context, caller model.Caller, id, streetCode, reason string) error {
 	_, err := s.changeOpenCase(ctx, caller, id, func(d *runningStep) error {
 		if d.c.OutsideRecordID != "" {
@@ -55,7 +55,8 @@ func (d *runningStep) checkTransfer(street model.Area) error {
 	return fault.InvalidField("body.street_code", street.Name+"还没有街道账号，转过去无人受理。请先电话告知，并请管理员开通账号")
 }
 
-// leaveStreet tells those who lose sight of the case, and ends their parts in it.
+// leaveStreet notifies the staff and neighbours who lose access to a case that is being transferred, and deletes its
+// handler and join rows.
 func (d *runningStep) leaveStreet(to model.Area) error {
 	c := d.c
 	parts, err := readParts(d.tx, c.ID)
@@ -90,7 +91,8 @@ func (d *runningStep) leaveStreet(to model.Area) error {
 	if err := recordChange(d.tx, c); err != nil {
 		return err
 	}
-	return d.Audit.RecordOn(d.ctx, d.tx, d.caller, model.ConductCases, c, "transfer", "") // each street's log has it
+	// Both streets' audit logs record the transfer.
+	return d.Audit.RecordOn(d.ctx, d.tx, d.caller, model.ConductCases, c, "transfer", "")
 }
 
 func (d *runningStep) enterStreet(street model.Area) error {
@@ -101,7 +103,7 @@ func (d *runningStep) enterStreet(street model.Area) error {
 	c.AssignedAt = nil
 	c.ContactDueAt = nil
 	c.ReturnDueAt = nil
-	c.Extended = c.ExtensionDays > 0 // an undecided request lapses
+	c.Extended = c.ExtensionDays > 0 // A pending extension request lapses.
 	if err := followArea(d.tx, c, nil); err != nil {
 		return err
 	}

@@ -17,8 +17,8 @@ import (
 	"gongdi/model"
 )
 
-// Gongdi finds dangers in words. A recording or photos alone are therefore "unchecked" (待听, 待看) until a clerk has
-// opened them, and has either marked a danger or ruled it out.
+// Gongdi detects dangers only in text. A report with only a recording or photos is therefore "unchecked" (待听, 待看) until
+// a clerk has opened it, and has either marked a danger or ruled one out.
 
 var (
 	errIsDanger       = fault.New(fault.Conflict, ErrStep.Code, "这件诉求已经是险情，须由街道解除")
@@ -26,18 +26,21 @@ var (
 	errStreetMustRule = fault.New(fault.Forbidden, "street_must_check", aboutCommunityWords+"，是不是险情由街道确认")
 )
 
-// The texts that released phones send with files that are uploaded after their report, or in place of them.
+// Placeholder texts that released versions of the mini-program send with files uploaded after their report, or in place
+// of such files.
 const (
 	lateFilesText  = "（照片或录音随后补传）"
 	latePhotosText = "（补传的照片）"
 	lateVoiceText  = "（补传的录音）"
 )
 
-// generatedText matches what the server or the phone writes for a resident. The last part is a mistyped number.
+// generatedText matches the placeholder texts that the server or the mini-program writes on a resident's behalf. The
+// last alternative is the note about a mistyped phone number.
 var generatedText = regexp.MustCompile(strings.Join(
 	[]string{voiceOnlyText, pictureOnlyText, lateFilesText, latePhotosText, lateVoiceText, "（留的电话号码有误：.*）"}, "|"))
 
-// newUnchecked returns one unchecked report if a resident sent or announced files without words, else none.
+// newUnchecked returns a count of one unchecked report (待听, 待看) if a resident sent or announced files without any text
+// of their own. Otherwise it returns the zero value.
 func newUnchecked(text string, attached []model.File, at time.Time) model.Unchecked {
 	if hasOwnWords(text) || len(attached) == 0 && !strings.Contains(text, lateFilesText) {
 		return model.Unchecked{}
@@ -53,12 +56,14 @@ func hasOwnWords(text string) bool {
 	return strings.ContainsFunc(generatedText.ReplaceAllString(text, ""), unicode.IsLetter)
 }
 
-// isWordless reports whether a case's text only stands in for a recording or photos. An erased one is empty.
+// isWordless reports whether a case's text is only a placeholder for a recording or photos. It is false for an erased,
+// and so empty, text.
 func isWordless(text string) bool { return text != "" && !hasOwnWords(text) }
 
 func isRecording(f model.File) bool { return strings.HasPrefix(f.MediaType, "audio/") }
 
-// addUnchecked notes an addition without words in its case, and in the cases into which that is merged.
+// addUnchecked adds a resident's message without text to the unchecked reports of its case, and of the cases into which
+// that case is merged.
 func (d *runningStep) addUnchecked(addition model.Unchecked) error {
 	if addition.Count == 0 {
 		return nil
@@ -80,8 +85,8 @@ func storeUnchecked(tx *gorm.DB, c *model.Complaint) error {
 	return nil
 }
 
-// RuleOutDanger records that a case's unchecked reports show no danger. The clerk has opened checkedCount of them,
-// and is refused if more have arrived; 0 stands for all. Repeating it changes nothing.
+// RuleOutDanger records that a case's unchecked recordings and photos show no danger. checkedCount is how many reports
+// the clerk has opened, or 0 for all; the call fails if more have arrived since. Repeating it changes nothing.
 func (s *Service) RuleOutDanger(ctx context.Context, caller model.Caller, id string, checkedCount int,
 	words string) (*model.Complaint, error) {
 	return s.changeOpenCase(ctx, caller, id, func(d *runningStep) error {
@@ -105,7 +110,7 @@ func (s *Service) RuleOutDanger(ctx context.Context, caller model.Caller, id str
 	})
 }
 
-// findRuleOutRefusal returns why a member of staff may not rule out a danger, or nil if they may.
+// findRuleOutRefusal returns the reason why the caller may not rule out a danger in the case, or nil if the caller may.
 func findRuleOutRefusal(db *gorm.DB, caller model.Caller, c *model.Complaint) (*fault.Error, error) {
 	switch caller.Role {
 	case model.RoleStreet:
@@ -121,7 +126,8 @@ func findRuleOutRefusal(db *gorm.DB, caller model.Caller, c *model.Complaint) (*
 	}
 }
 
-// clearUnchecked ends the wait of a case and of those that are merged into it. The caller stores the case and its step.
+// clearUnchecked marks the recordings and photos of a case, and of the cases merged into it, as checked. The caller
+// must store the case and its step.
 func (d *runningStep) clearUnchecked() error {
 	if d.c.Unchecked.Count == 0 {
 		return nil
@@ -147,7 +153,8 @@ func (d *runningStep) clearUnchecked() error {
 	return nil
 }
 
-// dropLeftUnchecked takes from a host the unchecked reports of a case that has left it.
+// dropLeftUnchecked recounts the unchecked reports (待听, 待看) of host after a case that was merged into it has been
+// separated again.
 func (d *runningStep) dropLeftUnchecked(host *model.Complaint) error {
 	if host.Unchecked.Count == 0 {
 		return nil
@@ -175,7 +182,8 @@ func (s *Service) recountUnchecked(tx *gorm.DB, c *model.Complaint) error {
 	return storeUnchecked(tx, c)
 }
 
-// readOwnUnchecked returns what a case's reporter sent without words since a clerk last said that it is no danger.
+// readOwnUnchecked counts the reports without text that a case's reporter has sent since staff last ruled out or
+// cleared a danger.
 func (s *Service) readOwnUnchecked(db *gorm.DB, c *model.Complaint) (unchecked model.Unchecked, _ error) {
 	history, err := readHistory(db, c.ID)
 	if err != nil {
@@ -210,7 +218,8 @@ func (s *Service) readOwnUnchecked(db *gorm.DB, c *model.Complaint) (unchecked m
 	return unchecked, nil
 }
 
-// BackfillUnchecked finds the reports without words in the cases that an earlier release left open.
+// BackfillUnchecked fills in the counts of unchecked recordings and photos (待听, 待看) for the cases that an earlier
+// release left open.
 func (s *Service) BackfillUnchecked(ctx context.Context) error {
 	var ids []string
 	const openCases = "SELECT id FROM complaints WHERE status IN ?"
@@ -225,7 +234,8 @@ func (s *Service) BackfillUnchecked(ctx context.Context) error {
 	return nil
 }
 
-// backfillCase recounts a case after those that are merged into it, the innermost first.
+// backfillCase recounts the unchecked reports of the cases merged into a case, the deepest first, and then those of the
+// case itself.
 func (s *Service) backfillCase(tx *gorm.DB, id string) error {
 	c, err := s.lockCase(tx, id)
 	if err != nil {

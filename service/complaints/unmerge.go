@@ -14,8 +14,9 @@ import (
 	"gongdi/service/support/calendar"
 )
 
-// UnmergeCase takes a merge back. The case goes on where it stood, by its own deadline. The other case loses
-// the followers, the danger and the earlier deadline that came with it, and so does any that it was merged into since.
+// UnmergeCase undoes a merge (撤销并案). The case resumes in its former status with its own deadline. The case it was
+// merged into, and any further case up the chain, loses the followers, the danger and the earlier deadline that came
+// with the merge.
 func (s *Service) UnmergeCase(ctx context.Context, caller model.Caller, id, reason string) (*model.Complaint, error) {
 	return s.changeCase(ctx, caller, id, func(d *runningStep) error {
 		c := d.c
@@ -59,8 +60,8 @@ func listMergedInto(db *gorm.DB, id string) (merged []model.Complaint, _ error) 
 	return merged, nil
 }
 
-// releaseHost updates the case into which a changed one was merged. It takes the changed case as it was,
-// and returns the host as it was.
+// releaseHost updates, during an unmerge, the case into which changed was merged. changed is that case as it was before
+// the unmerge; the result is the updated case's former state.
 func (d *runningStep) releaseHost(changed model.Complaint, leaving []string) (former model.Complaint, _ error) {
 	host, err := d.lockCase(d.tx, changed.MergedInto)
 	if err != nil {
@@ -97,7 +98,8 @@ func (d *runningStep) releaseHost(changed model.Complaint, leaving []string) (fo
 	return former, d.saveHost(&former, host)
 }
 
-// saveHost stores the other case of an unmerge. Its residents hear of it only if their deadline changed.
+// saveHost stores the case from which another was unmerged, with a history step. Its residents are notified only if its
+// deadline changed.
 func (d *runningStep) saveHost(former, host *model.Complaint) error {
 	step := &model.ComplaintStep{Step: model.StepUnmerge, Detail: "编号 " + d.c.Number + " 改回单独办理"}
 	if host.Danger != former.Danger {
@@ -122,8 +124,8 @@ func (d *runningStep) saveHost(former, host *model.Complaint) error {
 	return d.notifyReadersOfStep(d.tx, host, complaint.Merge, "您反映的事，答复的日子改了")
 }
 
-// dropMergedJoins removes the leaving residents from a host, unless they joined it themselves or follow
-// a case that stays merged.
+// dropMergedJoins removes the leaving residents from the followers of host, unless they joined it themselves or follow
+// a case that remains merged into it.
 func dropMergedJoins(tx *gorm.DB, host *model.Complaint, history []model.ComplaintStep, merged []model.Complaint,
 	leaving []string) error {
 	var staying []string
@@ -150,10 +152,11 @@ func dropMergedJoins(tx *gorm.DB, host *model.Complaint, history []model.Complai
 	return nil
 }
 
-// mergeDuration is the most that a merge takes between writing its joins and its step.
+// mergeDuration is the longest time that a merge takes between writing its join rows and writing its history step.
 const mergeDuration = 2 * time.Second
 
-// cameByMerge reports whether a merge made a join. A row without origin is recognised by its time.
+// cameByMerge reports whether a join row was created by a merge. A row without an origin is recognised by its
+// timestamp.
 func cameByMerge(j model.ComplaintJoin, history []model.ComplaintStep) bool {
 	if j.Origin != "" {
 		return j.Origin == model.JoinedByMerge

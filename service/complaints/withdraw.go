@@ -12,8 +12,8 @@ import (
 
 var errErased = fault.New(fault.Conflict, ErrStep.Code, "这件诉求已过保存期限，内容已删除，不能恢复办理")
 
-// WithdrawAnswer takes a wrong answer back. The case is owed an answer again by the same deadline, as if
-// none had been given, and the resident loses neither a reopening nor their rating.
+// WithdrawAnswer retracts a wrong answer (撤回答复). The case awaits an answer again with the same deadline, as if none had
+// been given. The resident retains their rating and uses up no reopening.
 func (s *Service) WithdrawAnswer(ctx context.Context, caller model.Caller,
 	id, reason string) (*model.Complaint, error) {
 	return s.changeCase(ctx, caller, id, func(d *runningStep) error {
@@ -38,8 +38,8 @@ func (s *Service) WithdrawAnswer(ctx context.Context, caller model.Caller,
 	})
 }
 
-// strikeAnswer removes an answer of the history from the statistics, and from the phone: it may have been meant
-// for somebody else.
+// strikeAnswer marks an answer as withdrawn and removes it from the statistics. It also hides the answer from the
+// resident, because it may have been meant for somebody else.
 func (d *runningStep) strikeAnswer(answer *model.ComplaintStep, history []model.ComplaintStep) error {
 	c := d.c
 	answer.WithdrawnAt = &d.at
@@ -51,7 +51,7 @@ func (d *runningStep) strikeAnswer(answer *model.ComplaintStep, history []model.
 	d.step.Detail = "撤回" + messages.FormatInstant(answer.At) + "的答复。" + d.step.Detail
 	c.AnsweredAt = nil
 	c.DaysTaken = 0
-	if earlier := findLastStep(history, complaint.Answer); earlier != nil { // before a reopening
+	if earlier := findLastStep(history, complaint.Answer); earlier != nil { // An answer from before a reopening.
 		setAnswered(c, earlier.At)
 	}
 	part := model.PartTaken
@@ -73,7 +73,8 @@ func (d *runningStep) strikeAnswer(answer *model.ComplaintStep, history []model.
 	return nil
 }
 
-// resumeCase returns a closed case to its last open state. Its term has run on, since the mistake was the office's.
+// resumeCase returns a closed case to its last open status. Its time limit was not paused meanwhile, since the mistake
+// was the office's.
 func (d *runningStep) resumeCase(step complaint.Step, reason string, history []model.ComplaintStep) error {
 	c := d.c
 	if c.Words == "" {
@@ -94,7 +95,7 @@ func (d *runningStep) resumeCase(step complaint.Step, reason string, history []m
 	return d.dropRetiredHandlers()
 }
 
-// saveResumed stores a case that is back on somebody's desk, and raises its danger there.
+// saveResumed stores a case that is open again or was transferred, and notifies staff again of any danger.
 func (d *runningStep) saveResumed() error {
 	c := d.c
 	if isUrgent(c) && c.Status == complaint.Submitted && c.RobotAfter == nil {
@@ -106,7 +107,8 @@ func (d *runningStep) saveResumed() error {
 	return d.notifyOfDanger(d.tx, c, d.at)
 }
 
-// formatDeadline names the day, or the minute where hours count.
+// formatDeadline formats a case's deadline as a date, or to the minute for an urgent danger or a deadline set by the
+// 12345 hotline.
 func formatDeadline(c *model.Complaint) string {
 	if isUrgent(c) || c.CentreDueAt != nil {
 		return messages.FormatInstant(c.DueAt)

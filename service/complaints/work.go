@@ -10,8 +10,8 @@ import (
 	"gongdi/model/quantity"
 )
 
-// PlaceCount is how many cases of a work list lie in one building. Building is empty for
-// cases that name none, and so is the estate.
+// PlaceCount is the number of a work list's cases in one building. Building, or the estate, is empty for cases that
+// name none.
 type PlaceCount struct {
 	EstateID, Estate, Building string
 	Count, Overdue             int64
@@ -50,7 +50,7 @@ func (s *Service) CountWork(ctx context.Context, caller model.Caller, lists ...W
 	return places, nil
 }
 
-// selectOverdue returns the condition under which a case c of a work list is late, with its arguments.
+// selectOverdue returns the SQL condition, with its arguments, under which case c counts as overdue in a work list.
 func (s *Service) selectOverdue(work Work) (condition string, args []any) {
 	if work == WorkUnchecked {
 		return "(c.unchecked_since < ?)", []any{quantity.DateOf(s.Now()).Start().UTC()}
